@@ -6,6 +6,7 @@
 #include "common/define/terms.h"
 
 #include "common/base/clock.h"
+#include "common/words/date.h"
 #include "common/words/words.h"
 
 #include <assert.h>
@@ -125,6 +126,25 @@ static void say_claims(struct terms *t, const struct manifest_claims *c)
 	clock_format_here(latest, c->announce_by);
 	say(t, words_in(l, "Announcement"),
 	    words_in(l, "the organisers see the result first; it is published by %s"), latest);
+}
+
+const char *terms_disclosure(char out[static TERM_TEXT], const struct manifest *m,
+                             const char *language)
+{
+	char latest[WORDS_MOMENT];
+	int len = 0;
+
+	out[0] = '\0';
+	if (m->claims.has_voted_list)
+		len = snprintf(out, TERM_TEXT, "%s%s", words_in(language, "After voting closes, the "
+		               "organisers get a list of who voted. It does not show your choices, unless "
+		               "everybody votes the same way."), m->claims.announce_by != 0 ? " " : "");
+	if (m->claims.announce_by == 0 || len >= TERM_TEXT)
+		return out;
+	words_moment_here(latest, language, m->claims.announce_by);
+	(void)snprintf(out + len, (size_t)(TERM_TEXT - len), words_in(language, "The organisers see "
+	               "the result first. It will be published by %s."), latest);
+	return out;
 }
 
 uint32_t terms_smallest_group(const struct manifest *m)

@@ -389,7 +389,7 @@ paths:
         schema:
           type: string
           enum: [form.xlsx, letters.pdf, report.pdf, result.csv, result.zip, election.kalpis,
-                 cards.pdf, sign-in.pdf, minutes.pdf, minutes.txt]
+                 cards.pdf, sign-in.pdf, minutes.pdf, minutes.txt, voted.csv]
     get:
       operationId: download
       summary: A file that `downloads` lists
@@ -715,6 +715,10 @@ components:
         zone: {type: string, maxLength: 64, examples: [Europe/London]}
         opens: {$ref: "#/components/schemas/LocalTime"}   # null: as soon as possible
         closes: {$ref: "#/components/schemas/LocalTime"}
+        announce_by: {$ref: "#/components/schemas/LocalTime"}   # null: the result is not held
+        voted_list:
+          type: boolean
+          description: The organisers get `voted.csv` after the close, and voters are told so.
     Question:
       type: object
       required: [kind]
@@ -1038,6 +1042,9 @@ components:
       properties:
         url: {type: string}
         urls: {type: array, items: {type: string}, description: "With partners, each server's."}
+        held_until:
+          type: integer
+          description: The result is not public yet and has no `url`. It is published by this time.
         is_withheld: {type: boolean, description: Too few voted for a result to be published.}
         notes: {type: array, items: {type: string}, description: Sentences on the whole election.}
         questions:
@@ -1110,13 +1117,14 @@ components:
         | `correct` | `question`, `option`, `text` | proposes a public correction; without `option`, to the question |
         | `lot` | `question`, `winners`, `reason` | proposes to record a lot that was drawn |
         | `run-off` | `question`, `winners`, `reason` | the same for the winners of a run-off |
+        | `announce` | | publishes a result that `announce_by` holds back |
         | `cancel` | `reason` | proposes to cancel the election |
         | `delete` | | deletes the personal data of a finished election now |
       properties:
         order:
           type: string
           enum: [test, start, add, resend, remove, letters, remind, remind-trustee,
-                 replace-partner, extend, withdraw, correct, lot, run-off, cancel, delete]
+                 replace-partner, extend, withdraw, correct, lot, run-off, cancel, delete, announce]
         member: {type: integer, minimum: 1}
         like: {type: integer, minimum: 1, description: A member who has the same ballot.}
         address: {$ref: "#/components/schemas/Address"}

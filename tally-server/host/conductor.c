@@ -9,6 +9,7 @@
 #include "common/office/due.h"
 #include "common/office/office.h"
 #include "common/text/hex.h"
+#include "tally-server/host/embargo.h"
 #include "tally-server/host/invitations.h"
 #include "tally-server/host/local_trustees.h"
 #include "tally-server/host/nodes.h"
@@ -192,7 +193,7 @@ static enum status verify_archive(struct conductor *c, struct fault *fault)
 		return st;
 	st = office_archive(&read, dir_path(work, LAYOUT_ARCHIVE).text, fingerprint, fault);
 	if (st == ST_OK && c->manifest_name != NULL)
-		st = dir_publish(&c->dir.public, fault, LAYOUT_PUBLIC_CHAIN, work, LAYOUT_ARCHIVE);
+		st = embargo_publish_chain(&c->dir, read.election, fault);
 	if (st != ST_OK) {
 		audit_free(&read);
 		return st;

@@ -173,7 +173,9 @@ class Server:
             words = ["sign-genesis", "--yes", "--manifest",
                      self.write("manifest.json", self.fetch("/manifest"))]
         else:
-            words = [task, "--yes", "--archive", self.write("chain", self.fetch("/chain"))]
+            chain = (self.fetch("/trustee-chain", self.token(trustee))
+                     if "announce_by" in json.loads(self.fetch("/state")) else self.fetch("/chain"))
+            words = [task, "--yes", "--archive", self.write("chain", chain)]
         if task == "approve":
             words.append(self.write("proposal", self.fetch("/proposal")))
         self.run("tally-trustee", *words, *own, "--out", out)

@@ -41,6 +41,18 @@ async function firstVisit(node) {
 }
 
 await run({
+  async the_chain_of_a_held_result_is_fetched_with_the_token() {
+    const fetch = async (url, { body = [] }) => {
+      if (url.endsWith("chain")) return new Response(`${url} ${Buffer.from(body)}`);
+      const state = { announce_by: 1, trustees: [{ task: "decrypt" }] };
+      return new Response(JSON.stringify(url.endsWith("/state") ? state : { trustee: 1 }));
+    };
+    const { chain } = await new Promise((resolve) => {
+      const show = (s) => (["files", "stop"].includes(s.name) ? resolve(s) : s.answer?.("files"));
+      new page.Session(hostOf({ fetch, show }), { server: "http://127.0.0.1", token: TOKEN }).run();
+    });
+    assert.equal(String(Buffer.from(await chain())), `http://127.0.0.1/trustee-chain ${TOKEN}`);
+  },
   lines_are_found_in_quoted_and_wrapped_mail() {
     const wrapped = line(2).toUpperCase().replace(" CDEF ", " CDEF\r\n> > \u200b");
     assert.equal(outcome("[12:01] hello", line(1), `> ${wrapped}`, "bye"), "same");

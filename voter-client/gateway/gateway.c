@@ -47,15 +47,21 @@ static void on_head(void *ctx, const struct certified_head *head)
 
 /* If one of the two stored certified block headers is the tip or its child, hands it to the
  * receipts and to the proof that the polls opened. Blocks are applied only up to one of the last
- * two certified headers or its parent, so no older header is needed. */
-static void match_heads(struct gateway *g, const struct block_header *tip)
+ * two certified headers or its parent, so no older header is needed.
+ *
+ * If the result is announced later, no header after `end` is used: the counts could be found by
+ * trying values until the hashes match. */
+static void match_heads(struct gateway *g, const struct election *e, const struct block_header *tip)
 {
+	const uint64_t last = g->c.manifest->claims.announce_by != 0 ? election_end_height(e) : 0;
 	uint8_t tip_id[BLOCK_ID_BYTES], id[BLOCK_ID_BYTES];
 
 	block_id(tip_id, tip);
 	for (size_t i = 0; i < 2; i++) {
 		const struct certified_head *head = &g->heads[i];
 
+		if (last != 0 && head->header.height > last)
+			continue;
 		block_id(id, &head->header);
 		if (memcmp(id, tip_id, sizeof(id)) != 0 &&
 		    memcmp(head->header.parent, tip_id, sizeof(id)) != 0)
@@ -83,7 +89,7 @@ static enum status on_block(void *ctx, const struct election *e, const struct bl
 		open_proof_add_tx(g->open_proof, e, &tx);
 	}
 	open_proof_add_header(g->open_proof, h);
-	match_heads(g, h);
+	match_heads(g, e, h);
 	return ST_OK;
 }
 

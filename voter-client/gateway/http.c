@@ -108,6 +108,14 @@ static enum MHD_Result send_file(struct peer *c, const char *folder, const char 
 	return send_file_as(c, MHD_HTTP_OK, folder, name, is_shared);
 }
 
+static enum MHD_Result send_whole_chain(const struct inbox *in, struct peer *c)
+{
+	const char *name = inbox_whole_chain(in, c->body, c->body_len);
+
+	return name == NULL ? send_reply(c, api_refusal(ST_NOT_FOUND)) :
+	                      send_file(c, in->public_folder, name, true);
+}
+
 static enum MHD_Result send_lost_link(const struct inbox *in, struct peer *c, const char *path,
                                       bool is_form)
 {
@@ -240,6 +248,8 @@ static enum MHD_Result answer_request(void *ctx, struct peer *c, const char *pat
 	struct request *r = (struct request *)c;
 
 	(void)method;
+	if (r->upload == INBOX_CHAIN)
+		return send_whole_chain(&h->site->inbox, c);
 	if (r->upload != INBOX_NONE)
 		return send_reply(c, inbox_answer(&h->site->inbox, r->upload, c->body, c->body_len));
 	if (r->endpoint == API_NONE)

@@ -16,11 +16,14 @@
 enum { ID_LEN = 2 * HASH256_BYTES, NUMBER_MAX = 99999999, FILES_MAX = 4096 };
 enum { PAPER_BYTES_MAX = 1 << 20, INVITATION_BYTES_MAX = 16 << 10 };
 
+static const char TRUSTEE_CHAIN[] = "/trustee-chain";
+
 enum inbox_endpoint inbox_find(const struct inbox *in, const char *path)
 {
 	if (in->public_folder[0] == '\0')
 		return INBOX_NONE;
 	return strcmp(path, "/invitation") == 0 ? INBOX_INVITATION :
+	       strcmp(path, TRUSTEE_CHAIN) == 0 ? INBOX_CHAIN :
 	       strcmp(path, "/card") == 0 ? INBOX_CARD :
 	       strcmp(path, "/paper") == 0 ? INBOX_PAPER : INBOX_NONE;
 }
@@ -102,11 +105,34 @@ static struct api_reply reply_to(enum status st)
 	return api_refusal(st == ST_EXISTS ? st : ST_AGAIN);
 }
 
+static bool find_invitation(const struct inbox *in, char id[static ID_LEN + 1],
+                            char path[static LIMIT_PATH_BYTES], const uint8_t *token)
+{
+	uint8_t digest[HASH256_BYTES];
+	char name[ID_LEN + 16];
+
+	hash256(digest, token, INBOX_TOKEN_BYTES);
+	hex_encode(id, digest, sizeof(digest));
+	(void)snprintf(name, sizeof(name), "invitation-%s", id);
+	return file_join(path, LIMIT_PATH_BYTES, in->public_folder, name) == ST_OK &&
+	       file_is_there(path);
+}
+
+const char *inbox_whole_chain(const struct inbox *in, const uint8_t *body, size_t len)
+{
+	char id[ID_LEN + 1], path[LIMIT_PATH_BYTES];
+
+	if (len != INBOX_TOKEN_BYTES || !find_invitation(in, id, path, body))
+		return NULL;
+	return file_join(path, sizeof(path), in->public_folder, TRUSTEE_CHAIN + 1) == ST_OK &&
+	       file_is_there(path) ? TRUSTEE_CHAIN : "/chain";
+}
+
 struct api_reply inbox_answer(const struct inbox *in, enum inbox_endpoint endpoint,
                               const uint8_t *body, size_t len)
 {
 	char id[ID_LEN + 1], name[ID_LEN + 16], path[LIMIT_PATH_BYTES];
-	uint8_t digest[HASH256_BYTES], *invitation;
+	uint8_t *invitation;
 	size_t invitation_len;
 	struct blob *answer;
 
@@ -114,10 +140,7 @@ struct api_reply inbox_answer(const struct inbox *in, enum inbox_endpoint endpoi
 		return api_refusal(ST_LIMIT);
 	if (len < (size_t)INBOX_TOKEN_BYTES + (endpoint != INBOX_INVITATION))
 		return api_refusal(ST_FORMAT);
-	hash256(digest, body, INBOX_TOKEN_BYTES);
-	hex_encode(id, digest, sizeof(digest));
-	(void)snprintf(name, sizeof(name), "invitation-%s", id);
-	if (file_join(path, sizeof(path), in->public_folder, name) != ST_OK || !file_is_there(path))
+	if (!find_invitation(in, id, path, body))
 		return api_refusal(ST_NOT_FOUND);
 	body += INBOX_TOKEN_BYTES;
 	len -= INBOX_TOKEN_BYTES;

@@ -10,6 +10,7 @@
 #include "voter-client/observer/table.h"
 
 #include "common/table/xlsx_write.h"
+#include "common/text/csv_cell.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -32,17 +33,8 @@ static void write_text(struct sheet *s, const char *text)
 	struct csv *csv = (struct csv *)s;
 
 	next_cell(csv);
-	if (text[0] == '\0')
-		return;
-	(void)fputc('"', csv->f);
-	if (strchr("=+-@", text[0]) != NULL)
-		(void)fputc('\'', csv->f);   /* spreadsheets evaluate even quoted formulas */
-	for (; *text != '\0'; text++) {
-		if (*text == '"')
-			(void)fputc('"', csv->f);
-		(void)fputc(*text, csv->f);
-	}
-	(void)fputc('"', csv->f);
+	if (text[0] != '\0')
+		csv_cell_put(csv->f, text, "");
 }
 
 static void write_number(struct sheet *s, uint64_t value, unsigned int decimals)

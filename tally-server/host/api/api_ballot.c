@@ -9,6 +9,7 @@
 #include "common/define/rule_words.h"
 #include "common/words/words.h"
 #include "crypto/rng.h"
+#include "tally-server/host/api/api_disclosure.h"
 #include "tally-server/host/api/api_format5.h"
 #include "tally-server/host/api/api_reader.h"
 #include "tally-server/host/api/api_text.h"
@@ -35,6 +36,7 @@ static enum status complete(struct api *a, bool is_test, size_t members, struct 
 	const enum status st = is_test ? test_ballot_complete(a->o, fault) :
 	                                 setup_complete(a->o, members, fault);
 
+	api_disclosure_claim(a, is_test);
 	if (st == ST_OK)
 		api_format5_complete(a);
 	return st;

@@ -15,6 +15,7 @@
 #include "tally-server/host/api/api_schema.h"
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
+#include "tally-server/host/embargo.h"
 #include "tally-server/host/online/members/reissue.h"
 #include "tally-server/host/online/members/sign_in.h"
 
@@ -231,6 +232,10 @@ enum status api_copy_export(struct api *a, struct fault *fault)
 
 	for (const char *const *key = NOT_COPIED; st == ST_OK && *key != NULL; key++)
 		(void)json_object_del(draft, *key);
+	if (json_is_string(json_object_get(draft, "announce_by")))
+		api_put(draft, "announce_by", json_string(""));   /* the copy asks for a new date */
+	if (st == ST_OK && run_off != SIZE_MAX)
+		st = embargo_check_announced(&a->o->dir, fault);
 	if (st == ST_OK && run_off != SIZE_MAX)
 		st = export_run_off(draft, a, run_off, fault);
 	else if (dir_get(&a->o->dir.work, name, sizeof(name), API_FORM_NAME))

@@ -9,10 +9,12 @@
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/api/api_disclosure.h"
 #include "tally-server/host/api/api_format5.h"
 #include "tally-server/host/api/api_list.h"
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
+#include "tally-server/host/embargo.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/service/test_ballot.h"
@@ -208,6 +210,7 @@ void api_draft_answer(struct api *a)
 	answer_members(a);
 	answer_key(a);
 	answer_times(a);
+	api_disclosure_check(a);
 	if (answer_check_message(message, &fault) != ST_OK) {
 		api_add_problem(a, "invalid", "/message", true, &fault);
 		message = "";
@@ -546,6 +549,7 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
 		if (is_from_draft(which))
 			st = answer_save(a->o, which, fault);
 	if (st != ST_OK || (st = save_record(a, record, b->manifest, fault)) != ST_OK ||
+	    (st = embargo_set(&a->o->dir, b->manifest->claims.announce_by, fault)) != ST_OK ||
 	    (st = setup_start_with(a->o, &d, fault)) != ST_OK)
 		return st;
 	a->record = json_incref(record);

@@ -5,13 +5,15 @@
 #include "tally-server/host/api/api_files.h"
 
 #include "common/table/zip.h"
+#include "tally-server/host/embargo.h"
+#include "tally-server/host/online/members/turnout.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #define LETTERS_FETCHED API_FOLDER "/letters-fetched"
 
-enum file { FORM, LETTERS, REPORT, TABLE, ARCHIVE, BUNDLE, FILES };
+enum file { FORM, LETTERS, VOTED, REPORT, TABLE, ARCHIVE, BUNDLE, FILES };
 
 static const struct {
 	const char *name, *type;
@@ -20,17 +22,26 @@ static const struct {
 	[FORM] = { "form.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 	           NULL },
 	[LETTERS] = { "letters.pdf", "application/pdf", NULL },
+	[VOTED] = { "voted.csv", "text/csv; charset=utf-8", NULL },
 	[REPORT] = { "report.pdf", "application/pdf", "result.pdf" },
 	[TABLE] = { "result.csv", "text/csv; charset=utf-8", "results.csv" },
 	[ARCHIVE] = { "election.kalpis", "application/octet-stream", LAYOUT_ARCHIVE },
 	[BUNDLE] = { "result.zip", "application/zip", LAYOUT_INDEX },
 };
 
+static struct dir result_folder(const struct election_dir *dir)
+{
+	return embargo_holds_result(dir) ? embargo_folder(dir) : dir->result;
+}
+
 static bool is_there(const struct api *a, enum file file)
 {
+	const struct dir result = result_folder(&a->o->dir);
+
 	return file == FORM ? a->record == NULL :
 	       file == LETTERS ? dir_has(&a->o->dir.work, API_LETTERS) :
-	       dir_has(&a->o->dir.result, FILE_OF[file].published);
+	       file == VOTED ? dir_has(&a->o->dir.work, TURNOUT_LIST) :
+	       dir_has(&result, FILE_OF[file].published);
 }
 
 json_t *api_files_list(const struct api *a)
@@ -110,13 +121,16 @@ static enum status bundle(struct envelope *out, const struct dir *result)
 static enum status fetch(struct api *a, enum file file)
 {
 	const struct election_dir *dir = &a->o->dir;
+	const struct dir result = result_folder(dir);
 	struct envelope *out = &a->response;
 
 	if (file == FORM)
 		return form_empty(&out->body, &out->len, a->language);
 	if (file == BUNDLE)
-		return bundle(out, &dir->result);
-	return dir_read(file == LETTERS ? &dir->work : &dir->result,
+		return bundle(out, &result);
+	if (file == VOTED)
+		return dir_read(&dir->work, TURNOUT_LIST, &out->body, &out->len, API_FILE_BYTES);
+	return dir_read(file == LETTERS ? &dir->work : &result,
 	                file == LETTERS ? API_LETTERS : FILE_OF[file].published, &out->body, &out->len,
 	                API_FILE_BYTES);
 }

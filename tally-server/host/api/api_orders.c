@@ -320,6 +320,13 @@ static enum status cancel(struct api *a, struct fault *fault)
 	               fault);
 }
 
+static enum status announce(struct api *a, struct fault *fault)
+{
+	return confirm(a, action_announce(a->o, fault),
+	               WORDS("The result is being published, and members are getting an email."), 0,
+	               fault);
+}
+
 static enum status delete_data(struct api *a, struct fault *fault)
 {
 	return confirm(a, action_delete(a->o, fault),
@@ -351,6 +358,7 @@ static const struct order {
 	{ "lot", .give = record_lot, .needs = { "question" } },
 	{ "run-off", .give = record_lot, .needs = { "question" } },
 	{ "cancel", .give = cancel },
+	{ "announce", .give = announce },
 	{ "delete", .give = delete_data },
 	{ .name = NULL }
 };

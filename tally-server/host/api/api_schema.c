@@ -81,6 +81,8 @@ const struct api_key API_DRAFT_KEYS[] = {
 	NUMBER("/key/threshold", ONLINE_TRUSTEES_MAX),
 	OR_NULL("/provider", JSON_STRING, SHORT_TEXT),
 	STRING("/zone", SHORT_TEXT),
+	BOOLEAN("/voted_list"),
+	OR_NULL("/announce_by", JSON_STRING, SHORT_TEXT),
 	OR_NULL("/opens", JSON_STRING, SHORT_TEXT),
 	OR_NULL("/closes", JSON_STRING, SHORT_TEXT),
 	{ .path = NULL }

@@ -8,6 +8,7 @@
 #include "common/text/search.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
+#include "tally-server/host/api/api_disclosure.h"
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_files.h"
 #include "tally-server/host/api/api_sign_in.h"
@@ -292,6 +293,7 @@ static json_t *describe_started(struct api *a)
 	if (json_array_size(json_object_get(state, "servers")) > 0)
 		api_put(json_object_get(out, "result"), "urls",
 		        result_urls(json_object_get(state, "servers")));
+	api_disclosure_describe(a, json_object_get(out, "result"));
 	api_put(out, "deletes", time_in(status, "deletion"));
 	api_put(out, "is_deleted", json_boolean(api_state_is_deleted(a)));
 	add_problems(a, status, state);

@@ -6,6 +6,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
+#include "common/define/terms.h"
 #include "common/office/key_holders.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
@@ -340,7 +341,7 @@ static void put_language(const struct body *b, const struct mail_message *messag
 {
 	const struct manifest *m = message->m;
 	const char *tag = m->languages[language];
-	char holders[KEY_HOLDERS_TEXT];
+	char holders[KEY_HOLDERS_TEXT], disclosure[TERM_TEXT];
 
 	line(b, "%s", words_in(tag, message->kind == MAIL_REMINDER ? REMINDER : DO_NOT_FORWARD));
 	put(b->w, "\n");
@@ -364,6 +365,8 @@ static void put_language(const struct body *b, const struct mail_message *messag
 	                       "your vote afterwards."));
 	if (message->is_online)
 		line(b, "%s", key_holders_sentence(holders, m, tag));
+	if (is_said(terms_disclosure(disclosure, m, tag)))
+		line(b, "%s", disclosure);
 	if (message->is_online)
 		line(b, words_in(tag, "If you lose this link, ask for a new one at %s/lost"),
 		     m->remote.gateways[0]);

@@ -9,6 +9,7 @@
 #include "common/audit/result_words.h"
 #include "common/ledger/amend.h"
 #include "common/table/xlsx_write.h"
+#include "common/text/csv_cell.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -79,26 +80,16 @@ static enum status put_rows(const struct rows *to, const struct election *e)
 	return st;
 }
 
-static void put_text(FILE *out, const char *text, const char *after)
-{
-	(void)fputc('"', out);
-	if (text[0] != '\0' && strchr("=+-@", text[0]) != NULL)
-		(void)fputc('\'', out);   /* or a spreadsheet would treat it as a formula */
-	for (; *text != '\0'; text++)
-		(void)fprintf(out, *text == '"' ? "\"\"" : "%c", *text);
-	(void)fprintf(out, "\"%s", after);
-}
-
 static void put_line(void *ctx, const struct figure *f)
 {
-	put_text(ctx, f->contest, ",");
-	put_text(ctx, f->district, ",");
-	put_text(ctx, f->choice == NULL ? "Blank" : f->choice, ",");
-	put_text(ctx, f->is_weight ? "by weight" : "votes", ",");
+	csv_cell_put(ctx, f->contest, ",");
+	csv_cell_put(ctx, f->district, ",");
+	csv_cell_put(ctx, f->choice == NULL ? "Blank" : f->choice, ",");
+	csv_cell_put(ctx, f->is_weight ? "by weight" : "votes", ",");
 	xlsx_write_decimal(ctx, f->count, f->decimals);
 	(void)fputc(',', ctx);
-	put_text(ctx, f->notice, ",");
-	put_text(ctx, f->outcome, "\r\n");
+	csv_cell_put(ctx, f->notice, ",");
+	csv_cell_put(ctx, f->outcome, "\r\n");
 }
 
 enum status stick_table(char **out, size_t *len, const struct election *e)

@@ -16,6 +16,7 @@ import { questionView } from "./view_question.ts";
 import { noticesOf, tooFew } from "./view_rules.ts";
 import { longText } from "./view_text.ts";
 import {
+  disclosure,
   foldedIdentity,
   greeting,
   identity,
@@ -86,6 +87,7 @@ export function welcome(
       ...warnings(polls),
       polls.m.description && longText(textOf(polls.m.description)),
       secrecy(polls.m),
+      disclosure(polls),
       signInRisk(polls.m),
       identity(polls),
       outageAdvice(polls),

@@ -7,8 +7,9 @@ import type { Manifest } from "verifier/manifest.ts";
 import { posterWords } from "verifier/poster.ts";
 import { card, digitGrid, el, note, p } from "./dom.ts";
 import type { Child } from "./dom.ts";
+import { MINUTE_MS } from "./polls.ts";
 import type { Polls } from "./polls.ts";
-import { count, say } from "./words.ts";
+import { count, dateOf, say, timeOf } from "./words.ts";
 
 const holdersOf = ({ trustees, threshold }: Manifest): KeyHolders =>
   keyHolders(
@@ -118,6 +119,23 @@ function voterList(polls: Polls): Child {
     );
   });
   return line;
+}
+
+export function disclosure({ m: { claims }, closes }: Polls): Child {
+  const ms = claims.announceBy * MINUTE_MS;
+  const who = claims.hasVotedList
+    ? say(
+        "After voting closes, the organisers get a list of who voted. It does not show your " +
+          "choices, unless everybody votes the same way.",
+      )
+    : say("Whoever issued your voting code can look up whether you have voted.");
+  const when = say(
+    "The organisers see the result first. It will be published by %s at %s.",
+    dateOf(ms),
+    timeOf(ms),
+  );
+  const title = say("What do the organisers see?");
+  return card("", title, p(who), claims.announceBy > closes ? p(when) : null);
 }
 
 export const foldedIdentity = (m: Manifest, advice: string): Child =>

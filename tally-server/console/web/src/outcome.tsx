@@ -101,6 +101,13 @@ function Tie(p: Counted) {
   const { run, isBusy, error } = useAction();
   const { id, kind } = p.store.election;
   const names = listOf(tiedIn(p.outcome).map((option) => option.name));
+  if (p.store.election.result?.held_until)
+    return (
+      <div class="inset warn tight">
+        <h3>{say("There is a tie between %s.", names)}</h3>
+        <p>{say("You can record a lot or set up a run-off once the result is announced.")}</p>
+      </div>
+    );
   return (
     <div class="inset warn tight">
       <h3>{say("There is a tie between %s.", names)}</h3>

@@ -13,7 +13,7 @@ import { keySentence } from "./setup/sentences.ts";
 import type { Store } from "./store.ts";
 import type { Delivery, Election, Members } from "./types.ts";
 import { Alert, Button, Card, Failure, Note } from "./ui.tsx";
-import { count, dateOf, percent, say } from "./words.ts";
+import { count, dateOf, momentOf, percent, say } from "./words.ts";
 
 function headline({ phase, result }: Election): string {
   const ties = result?.questions?.filter(hasTie).length ?? 0;
@@ -67,11 +67,38 @@ function Share({ store, url }: { store: Store; url: string }) {
   );
 }
 
+function Announce({ store, until }: { store: Store; until: number }) {
+  const [isAsking, setAsking] = useState(false);
+  const latest = momentOf(until, store.election.zone);
+  return (
+    <Card look="warn" title={say("Members cannot see the result yet")}>
+      <p>{say("If you do nothing, it is published on %s.", latest)}</p>
+      <Button id="announce" look="go" act={() => setAsking(true)}>
+        {say("Announce the result")}
+      </Button>
+      {isAsking && (
+        <OrderDialog
+          store={store}
+          title={say("Announce the result now?")}
+          action={say("Announce the result")}
+          order={() => ({ order: "announce" })}
+          close={() => setAsking(false)}>
+          <p>
+            {say("The result page becomes public, and members get an email.")}{" "}
+            {say("This cannot be undone.")}
+          </p>
+        </OrderDialog>
+      )}
+    </Card>
+  );
+}
+
 function Downloads({ store }: { store: Store }) {
   const { run, error } = useAction();
   const files = Object.entries({
     "report.pdf": say("Report to sign"),
     "result.csv": say("All figures"),
+    "voted.csv": say("List of who voted"),
     "result.zip": say("Copy of the result page"),
     "election.kalpis": say("File to check the count"),
   }).filter(([file]) => store.election.downloads?.includes(file));
@@ -196,13 +223,14 @@ function Afterwards({ store }: { store: Store }) {
 
 export function Finished({ store }: { store: Store }) {
   const { election } = store;
-  const { questions = [], notes = [], url } = election.result ?? {};
+  const { questions = [], notes = [], url, held_until: heldUntil } = election.result ?? {};
   return (
     <Page screen="result" title={titleOf(election)} crumb={election.title}>
       <Band election={election} />
+      {heldUntil && <Announce store={store} until={heldUntil} />}
       <ProposalAlert election={election} />
       {election.problems
-        .filter(({ code }) => code !== "tie")
+        .filter(({ code }) => code !== "tie" && code !== "held")
         .map(({ what, next }, i) => (
           <Alert key={i} what={what} next={next} />
         ))}
@@ -225,7 +253,7 @@ export function Finished({ store }: { store: Store }) {
           {url && <Share store={store} url={url} />}
           <NeverReached store={store} />
           <Downloads store={store} />
-          <PersonalData store={store} />
+          {!heldUntil && <PersonalData store={store} />}
           <Afterwards store={store} />
         </div>
       </div>

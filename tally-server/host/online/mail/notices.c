@@ -8,6 +8,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/words/words.h"
+#include "tally-server/host/embargo.h"
 #include "tally-server/host/objection.h"
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/members/sign_in.h"
@@ -306,6 +307,7 @@ static enum status run_publish(const struct online *o, const struct stated *stat
 	const char *all[5] = { "--no-documents", online_has_partners(o) ? NULL : "--one-operator",
 	                       page[0] == '\0' ? NULL : "--trustee-page", page };
 	const char *const *options = has_documents ? all + 1 : all;
+	const struct dir site = embargo_until(&o->dir) != 0 ? embargo_folder(&o->dir) : o->dir.result;
 	char list[STATED_TEXT];
 	enum status st;
 
@@ -313,7 +315,7 @@ static enum status run_publish(const struct online *o, const struct stated *stat
 	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace",
 	                 "--stated", stated_format(list, stated),
 	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o),
-	                 o->dir.result.path, options[0], options[1], options[2], options[3]), fault);
+	                 site.path, options[0], options[1], options[2], options[3]), fault);
 	zone_leave();
 	return st;
 }
@@ -424,20 +426,37 @@ static void describe_end(char *text, size_t size, const struct online *o, const 
 	append(text, size, link);
 }
 
+static enum status tell_of_held_result(const struct online *o, struct fault *fault)
+{
+	char when[WORDS_MOMENT], text[ONLINE_TEXT];
+
+	online_time_in_words(when, o, embargo_until(&o->dir));
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The votes have been counted. Members "
+	               "cannot see the result yet. Log in to read it and to announce it. If you do "
+	               "nothing, it is published on %s."), when);
+	return outbox_tell_organiser(o, "held", text, fault);
+}
+
 /* A cancellation that trustees signed is published like a result, so that it can be verified. */
 enum status step_result(struct online *o, struct fault *fault)
 {
 	const enum online_phase phase = online_phase(o);
 	const char *key = phase == ONLINE_FINAL ? "over" : "cancelled-official";
+	const uint64_t until = embargo_until(&o->dir);
 	char link[ONLINE_TEXT] = "", text[2 * ONLINE_TEXT];
 	enum status st = ST_OK;
 
 	if (phase < ONLINE_FINAL)
 		return ST_OK;
+	if (until != 0 && (phase != ONLINE_FINAL || clock_unix_min() >= until) &&
+	    (st = embargo_lift(&o->dir, fault)) != ST_OK)
+		return st;
 	if (phase != ONLINE_FAILED && !dir_has(&o->dir.work, STATE_ABANDONED))
 		st = publish_result(o, link, fault);
 	if (st != ST_OK || dir_has(&o->dir.work, STATE_OVER))
 		return st;
+	if (embargo_until(&o->dir) != 0)
+		return tell_of_held_result(o, fault);
 	if (o->own != 0)   /* a partner has nobody to tell */
 		return dir_mark(&o->dir.work, fault, STATE_OVER);
 	describe_end(text, sizeof(text), o, link);

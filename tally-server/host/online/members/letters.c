@@ -6,6 +6,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
+#include "common/define/terms.h"
 #include "common/office/key_holders.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
@@ -48,6 +49,17 @@ static void draw_code(struct pdf *p, const struct manifest *m, const char *tag,
 	pdf_paragraph(p, &BODY, m->remote.gateways[1]);
 }
 
+static void put_disclosure(struct pdf *p, const struct online *o, const struct manifest *m,
+                           const char *tag)
+{
+	char text[TERM_TEXT];
+
+	zone_enter(o->answer[ANSWER_ZONE]);
+	if (terms_disclosure(text, m, tag)[0] != '\0')
+		pdf_paragraph(p, &PDF_SOFT, text);
+	zone_leave();
+}
+
 /* The code is below the upper third, so a folded letter shows only the name. */
 static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint16_t language)
 {
@@ -80,6 +92,7 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 	pdf_paragraph(p, &BODY, words_in(tag, "Vote in private. You can vote only once, and you cannot "
 	                                 "change your vote afterwards."));
 	pdf_paragraph(p, &BODY, key_holders_sentence(holders, m, tag));
+	put_disclosure(p, job->r->o, m, tag);
 	pdf_format(p, &BODY, words_in(tag, "Help: %s"), m->remote.help.in[language]);
 }
 

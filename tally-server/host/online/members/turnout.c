@@ -1,9 +1,10 @@
 /*
- * turnout.c: writes two files for the web console of a hosted election: the turnout over time, and
+ * turnout.c: writes files for the web console of a hosted election: the turnout over time, and
  * which members have voted.
  */
 #include "tally-server/host/online/members/turnout.h"
 
+#include "common/text/csv_cell.h"
 #include "tally-server/host/online/members/reissue.h"
 
 #include <stdlib.h>
@@ -41,6 +42,32 @@ static enum status record(const struct online *o, uint64_t ballots, struct fault
 	return draft_save(&d, &o->dir.home, STATE_TURNOUT, FILE_PRIVATE, fault);
 }
 
+static void put_member_row(FILE *f, const struct reissue *r, size_t i)
+{
+	const struct member *who = &r->delivery.members.at[i];
+
+	csv_cell_put(f, who->name[0] != '\0' ? who->name : who->identifier, ",");
+	csv_cell_put(f, who->label, ",");
+	csv_cell_put(f, who->address, ",");
+	csv_cell_put(f, r->has_voted[i] ? "online" :
+	                r->delivery.state[i] == DELIVERY_REMOVED ? "removed" : "no", "\r\n");
+}
+
+static enum status write_list(const struct online *o, const struct reissue *r, struct fault *fault)
+{
+	struct draft d;
+	enum status st = ST_OK;
+
+	if (!o->conductor.chain.manifest->claims.has_voted_list ||
+	    (online_phase(o) != ONLINE_COUNTING && online_phase(o) != ONLINE_FINAL) ||
+	    (st = draft_open(&d, fault)) != ST_OK)
+		return st;
+	(void)fputs("\xef\xbb\xbf" "name,number,email,voted\r\n", d.f);   /* Excel needs the BOM */
+	for (size_t i = 0; i < r->delivery.members.count; i++)
+		put_member_row(d.f, r, i);
+	return draft_save(&d, &o->dir.work, TURNOUT_LIST, FILE_PRIVATE, fault);
+}
+
 static enum status list_voters(const struct online *o, struct fault *fault)
 {
 	struct reissue r;
@@ -52,6 +79,8 @@ static enum status list_voters(const struct online *o, struct fault *fault)
 			(void)fputc(r.has_voted[i] ? '1' : '0', d.f);
 		st = draft_save(&d, &o->dir.work, STATE_VOTED, FILE_PRIVATE, fault);
 	}
+	if (st == ST_OK)
+		st = write_list(o, &r, fault);
 	reissue_close(&r);
 	return st;
 }

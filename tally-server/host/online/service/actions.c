@@ -8,6 +8,7 @@
 #include "common/ledger/amend.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/embargo.h"
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/service/amendments.h"
 
@@ -122,6 +123,20 @@ enum status action_remind(const struct online *o, const char *message, struct fa
 	return unlock(lock, st);
 }
 
+enum status action_announce(const struct online *o, struct fault *fault)
+{
+	int lock;
+	enum status st = action_lock(o, &lock, fault);
+
+	if (st != ST_OK)
+		return st;
+	if (!embargo_holds_result(&o->dir))
+		st = fault_set(fault, ST_PHASE, "no result is waiting to be announced");
+	else if (embargo_until(&o->dir) > clock_unix_min())
+		st = embargo_set(&o->dir, clock_unix_min(), fault);
+	return unlock(lock, st);
+}
+
 enum status action_delete(const struct online *o, struct fault *fault)
 {
 	int lock;
@@ -129,6 +144,8 @@ enum status action_delete(const struct online *o, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
+	if ((st = embargo_check_announced(&o->dir, fault)) != ST_OK)
+		return unlock(lock, st);
 	if (!has_ended(o))
 		st = fault_set(fault, ST_PHASE, "the election is not over yet");
 	else if (amendments_are_pending(&o->dir))
@@ -223,7 +240,7 @@ static enum status cancel(const struct online *o, bool *needs_approval, const ch
 	enum status st;
 
 	*needs_approval = has_votes && action_check_not_closed(o, fault) == ST_OK;
-	if (has_ended(o))
+	if (has_ended(o) || embargo_holds_result(&o->dir))
 		return fault_set(fault, ST_PHASE, "the election is already over");
 	if ((st = check_text(reason, fault)) != ST_OK && (*needs_approval || st != ST_LIMIT))
 		return st;
@@ -408,6 +425,8 @@ enum status action_lot(const struct online *o, uint16_t contest, const uint16_t 
 
 	if (count == 0)
 		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
+	if ((st = embargo_check_announced(&o->dir, fault)) != ST_OK)
+		return st;
 	if (!dir_has(&o->dir.work, STATE_OVER) || dir_has(&o->dir.work, STATE_ABANDONED) ||
 	    dir_has(&o->dir.work, STATE_DELETE_NOW))
 		return fault_set(fault, ST_PHASE, "there is no tie to settle");

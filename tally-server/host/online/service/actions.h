@@ -19,6 +19,8 @@ MUST_USE enum status action_invite(const struct online *o, unsigned int trustee,
 MUST_USE enum status action_remind(const struct online *o, const char *message,
                                    struct fault *fault);
 MUST_USE enum status action_delete(const struct online *o, struct fault *fault);
+/* Has a held result published now (embargo.h). */
+MUST_USE enum status action_announce(const struct online *o, struct fault *fault);
 
 /*
  * The trustees must approve the following commands. If the server holds the keys (see

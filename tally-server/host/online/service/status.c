@@ -7,6 +7,7 @@
 #include "common/ledger/amend.h"
 #include "common/office/key_holders.h"
 #include "common/words/words.h"
+#include "tally-server/host/embargo.h"
 #include "tally-server/host/html.h"
 #include "tally-server/host/objection.h"
 #include "tally-server/host/online/joint/awaited.h"
@@ -169,6 +170,8 @@ static void put_state(FILE *f, const struct online *o)
 	(void)fprintf(f, "], \"key_holders\": \"%s\", \"lost_link\": %s",
 	              online_has_people(o) ? "people" : o->answer[ANSWER_KEY_HOLDERS],
 	              offers_lost_links(o) ? "true" : "false");
+	if (embargo_until(&o->dir) != 0)
+		(void)fprintf(f, ", \"announce_by\": %llu", 60ULL * embargo_until(&o->dir));
 	awaited_put_json(f, o);
 	sign_in_put_json(f, o);
 }
@@ -308,6 +311,9 @@ static void put_summary(FILE *f, const struct online *o, void (*put_text)(FILE *
 		put_time(f, o, words_in(o->language, "Opening time:"), answer_time(o, ANSWER_OPENS));
 	if (phase <= ONLINE_OPEN)
 		put_time(f, o, words_in(o->language, "Closing time:"), online_closes(o));
+	if (embargo_until(&o->dir) > online_closes(o))
+		put_time(f, o, words_in(o->language, "The result will be published by:"),
+		         embargo_until(&o->dir));
 	if (phase >= ONLINE_OPEN && phase <= ONLINE_FINAL)
 		(void)fprintf(f, words_in(o->language, "Turnout: %llu of %llu\n"), t.ballots, t.voters);
 	for (unsigned int i = 0; i < online_trustees(o); i++)

@@ -78,7 +78,12 @@ export type Screen =
       readonly typed: string;
     } & Asks<SavedKey | "new" | "files" | "lost">)
   /** For a trustee who uses tally-trustee. `statuses` are those of the last upload. */
-  | ({ readonly name: "files"; readonly statuses: readonly number[] } & Asks<Uint8Array[]>)
+  | ({
+      readonly name: "files";
+      readonly statuses: readonly number[];
+      /** Downloads the chain, if that needs the trustee's token. */
+      readonly chain: (() => Promise<Uint8Array | null>) | null;
+    } & Asks<Uint8Array[]>)
   | ({
       readonly name: "ballot";
       readonly election: Election;

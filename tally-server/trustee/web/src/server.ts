@@ -26,6 +26,7 @@ export interface State {
   readonly threshold?: number;
   readonly fingerprint?: string | null;
   readonly proposal: string | null;
+  readonly announce_by?: number;
   readonly trustees: readonly {
     readonly name: string;
     readonly task: string;
@@ -55,6 +56,9 @@ const TIMEOUT_MS = 300_000;
 
 /** Requests are repeated until the server answers. `offline` is called after each failure. */
 export class Server {
+  /** The last state said that the result is announced later, so /chain lacks the count. */
+  holdsResult = false;
+
   constructor(
     private readonly network: Network,
     private readonly link: Link,
@@ -84,7 +88,9 @@ export class Server {
 
   /** Downloads a file. Returns null unless the status is 200, as when it does not exist yet. */
   async get(path: "/state" | "/manifest" | "/chain" | "/proposal"): Promise<Uint8Array | null> {
-    const [status, body] = await this.request(path, {});
+    const [status, body] = await (path === "/chain" && this.holdsResult
+      ? this.post("/trustee-chain", new Uint8Array(0))
+      : this.request(path, {}));
     return status === 200 ? body : null;
   }
 
@@ -112,7 +118,11 @@ export class Server {
   async state(): Promise<State> {
     for (;;) {
       const body = await this.get("/state");
-      if (body !== null) return JSON.parse(new TextDecoder().decode(body)) as State;
+      if (body !== null) {
+        const state = JSON.parse(new TextDecoder().decode(body)) as State;
+        this.holdsResult = state.announce_by !== undefined;
+        return state;
+      }
       await this.network.sleep(RETRY_MS);
     }
   }

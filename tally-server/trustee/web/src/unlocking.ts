@@ -175,8 +175,11 @@ export class Unlocking {
   /** Uploads the files that tally-trustee wrote, except those that mayUpload refuses. */
   private async carryFiles(): Promise<never> {
     let statuses: number[] = [];
+    await this.server.state();
+    const chain = this.server.holdsResult ? () => this.server.get("/chain") : null;
     for (;;) {
-      const files = await this.ask<Uint8Array[]>((answer) => ({ name: "files", statuses, answer }));
+      const screen = { name: "files", statuses, chain } as const;
+      const files = await this.ask<Uint8Array[]>((answer) => ({ ...screen, answer }));
       const path = this.taskIn(await this.server.state()) === "card" ? "/card" : "/paper";
       statuses = [];
       for (const file of files)

@@ -173,14 +173,16 @@ export function unlockView(screen: Screen & { name: "unlock" }): View {
 }
 
 export function filesView(
-  { statuses, answer }: Screen & { name: "files" },
+  { statuses, chain, answer }: Screen & { name: "files" },
   invitation: Invitation | null,
   server: string,
 ): View {
   const { name = "", address = "", node = "" } = invitation ?? {};
   const input = el("input", { type: "file", id: "file", multiple: "" });
   const link = (path: string): HTMLElement =>
-    el("a", { href: server + path, download: "", target: "_blank", rel: "noreferrer" }, path);
+    path === "/chain" && chain !== null
+      ? button("chain", "word", path, () => chain().then((bytes) => bytes && save("chain", bytes)))
+      : el("a", { href: server + path, download: "", target: "_blank", rel: "noreferrer" }, path);
   // tally-trustee writes OUT, OUT.2, OUT.3 and so on, and they must arrive in that order.
   const upload = async (): Promise<void> => {
     const files = [...(input.files ?? [])];

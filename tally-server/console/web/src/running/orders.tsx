@@ -84,6 +84,14 @@ export function ExtendDialog(p: Ordering) {
         value={closes}
         set={setCloses}
       />
+      {closes && election.draft.announce_by && closes >= election.draft.announce_by && (
+        <p role="alert" class="bad">
+          {say(
+            "This is after the date promised for the result, so you will not see the result " +
+              "first. It will be published as soon as it is counted.",
+          )}
+        </p>
+      )}
       {closes && closes > localTime(old + 31 * DAY, zone) && (
         <p role="alert" class="bad">
           {say("Check the date: %s is more than a month later.", localMomentOf(closes))}

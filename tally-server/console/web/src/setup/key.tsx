@@ -9,6 +9,7 @@ import type { Key } from "../types.ts";
 import { Button, Card, Chip, Inset, Note, Tradeoff } from "../ui.tsx";
 import { count, say } from "../words.ts";
 import { Dates } from "./dates.tsx";
+import { Disclosure } from "./disclosure.tsx";
 import { Partners } from "./partners.tsx";
 import { catchOf, MAX_PARTNERS, thresholdOf } from "./sentences.ts";
 import { withItem } from "./steps.ts";
@@ -206,6 +207,7 @@ export function KeyAndDates({ editor }: { editor: Editor }) {
         <OperatorTrust />
       </Card>
       <Dates editor={editor} />
+      <Disclosure editor={editor} />
     </>
   );
 }

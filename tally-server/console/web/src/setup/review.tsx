@@ -7,6 +7,7 @@ import type { Draft, Election } from "../types.ts";
 import { Button, Card, Inset, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { count, dayOf, languageName, listOf, localMomentOf, say, zoneName } from "../words.ts";
+import { announcementOf } from "./disclosure.tsx";
 import { DraftActions } from "./draft_actions.tsx";
 import { HostDialog } from "./host_dialog.tsx";
 import { Mail } from "./mail.tsx";
@@ -98,6 +99,19 @@ const KeyDetails = ({ draft: { key } }: { draft: Draft }) => (
   </>
 );
 
+const DateFacts = ({ draft, change }: { draft: Draft; change: () => unknown }) => (
+  <>
+    <Fact label={say("Dates")} value={period(draft)} change={change}>
+      <Note>
+        {say("Time zone: %s. Voting can be extended, but not shortened.", zoneName(draft.zone))}
+      </Note>
+    </Fact>
+    <Fact label={say("Result")} value={announcementOf(draft)} change={change}>
+      {draft.voted_list && <p>{say("You get a list of who voted, and voters are told so.")}</p>}
+    </Fact>
+  </>
+);
+
 function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const [isNaming, setNaming] = useState(false);
   const { id, title, form, plan, members = 0, origin, sign_in: signIn } = store.election;
@@ -150,11 +164,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
         <Fact label={say("Key")} value={keySentence(draft.key)} change={to("key")}>
           <KeyDetails draft={draft} />
         </Fact>
-        <Fact label={say("Dates")} value={period(draft)} change={to("key")}>
-          <Note>
-            {say("Time zone: %s. Voting can be extended, but not shortened.", zoneName(draft.zone))}
-          </Note>
-        </Fact>
+        <DateFacts draft={draft} change={to("key")} />
         <Fact
           id="change-host"
           label={say("Web address")}

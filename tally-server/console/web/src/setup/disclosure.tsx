@@ -1,0 +1,78 @@
+/** What the organisers learn: a list of who voted, and the result before it is announced. */
+import { useState } from "preact/hooks";
+import type { Editor } from "../editor.ts";
+import { Moment, Tick } from "../fields.tsx";
+import type { Draft } from "../types.ts";
+import { Note } from "../ui.tsx";
+import { DAY, localMomentOf, localTime, say } from "../words.ts";
+
+export const announcementOf = ({ announce_by: latest }: Draft): string =>
+  latest
+    ? say("Published when you announce it, at the latest on %s", localMomentOf(latest))
+    : say("Published as soon as it is counted");
+
+function AnnounceLater({ editor }: { editor: Editor }) {
+  const { announce_by: latest, closes, key } = editor.draft;
+  const isOn = typeof latest === "string";
+  const hasPartners = key?.holder === "partners";
+  const closing = Date.parse(`${closes}Z`) / 1000;
+  const usual = closing ? localTime(closing + 7 * DAY, "UTC") : "";
+  return (
+    <div class="tight">
+      <Tick
+        at="/announce"
+        label={say("Let me see the result first, and announce it later")}
+        isOn={isOn}
+        isDisabled={hasPartners && !isOn}
+        set={(wanted) => editor.edit({ announce_by: wanted ? usual : null })}
+      />
+      <Note>
+        {hasPartners
+          ? say("This is not possible with partner servers, because each publishes the result.")
+          : say(
+              "Voters are told the latest date. You cannot change the result or keep it secret " +
+                "for longer. Key holders and the server's operator can also know it early.",
+            )}
+      </Note>
+      {isOn && (
+        <div class="two">
+          <Moment
+            at="/announce_by"
+            label={say("Publish it at the latest on")}
+            value={latest || null}
+            set={(local) => editor.edit({ announce_by: local ?? "" })}
+          />
+        </div>
+      )}
+    </div>
+  );
+}
+
+export function Disclosure({ editor }: { editor: Editor }) {
+  const { voted_list: hasList = false, announce_by: latest } = editor.draft;
+  const [startsOpen] = useState(hasList || typeof latest === "string");
+  return (
+    <details class="card" open={startsOpen}>
+      <summary id="more-disclosure">
+        {say("Announce the result later, or get a list of who voted")}
+      </summary>
+      <div class="stack">
+        <AnnounceLater editor={editor} />
+        <div class="tight">
+          <Tick
+            at="/voted_list"
+            label={say("Give me a list of who voted, after voting closes")}
+            isOn={hasList}
+            set={(isOn) => editor.edit({ voted_list: isOn })}
+          />
+          <Note>
+            {say(
+              "Voters are told before they vote. If the result is unanimous, the list shows how " +
+                "everybody on it voted.",
+            )}
+          </Note>
+        </div>
+      </div>
+    </details>
+  );
+}
