@@ -202,7 +202,7 @@ unsigned int meeting_quorum_ballots(const struct meeting *h, const struct meetin
 	       (unsigned int)meeting_quorum_needed(h, q);
 }
 
-bool meeting_needs_present_shares(const struct meeting_question *q)
+static bool needs_present_shares(const struct meeting_question *q)
 {
 	return (q->count_by != MEETING_HEADS && q->base == BASE_CARDS) ||
 	       (q->quorum_rule.is_shares && q->quorum_rule.of != QUORUM_VOTED);
@@ -210,7 +210,7 @@ bool meeting_needs_present_shares(const struct meeting_question *q)
 
 bool meeting_knows_shares(const struct meeting_question *q, unsigned int uncollected)
 {
-	if (uncollected == 0 || !meeting_needs_present_shares(q))
+	if (uncollected == 0 || !needs_present_shares(q))
 		return true;
 	chair_say(TALK_WAIT, "This question depends on the shares that are present. Type table 0, and "
 	          "name the missing members with absent.");

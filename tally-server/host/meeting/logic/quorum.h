@@ -29,9 +29,8 @@ uint64_t meeting_quorum_reached(const struct meeting *h, const struct meeting_qu
                                 uint64_t ballots, uint64_t shares);
 /* How many ballots it requires; 0 if it counts something else. */
 unsigned int meeting_quorum_ballots(const struct meeting *h, const struct meeting_question *q);
-/* Does a rule of q refer to the shares that are present? */
-bool meeting_needs_present_shares(const struct meeting_question *q);
-/* Those are unknown while cards are counted as uncollected. False: the chair has been told so. */
+/* False if q depends on the shares present, which are unknown while cards are counted as
+ * uncollected. The chair has then been told so. */
 bool meeting_knows_shares(const struct meeting_question *q, unsigned int uncollected);
 
 #endif
