@@ -4,6 +4,7 @@ import os
 from testlib import expect
 from verify.audit import Audit
 from verify.chain import BLOCK, Block, records
+from verify.rules import END, RESULT
 
 ROUTES = """/ /state /manifest /chain /proposal /trustee.html /trustee-chain /offer /peer /phase
     /open /meeting /lost /status/ /result/ /result-1/ /results/ /held-result/""".split()
@@ -14,15 +15,14 @@ def blocks_after_end(archive):
     blocks = [Block(data) for kind, data in records(archive, lambda: 5) if kind == BLOCK]
     for block in blocks:
         block.open_body()
-        block.read_items(5)
-    end, = (block.height for block in blocks for tx in block.items if tx.name == "end")
-    return [block for block in blocks[end + 1:] if block.items]
+    end, = (block.height for block in blocks for tx in block.wires if tx[0] == END)
+    return [block for block in blocks[end + 1:] if block.wires]
 
 
 def count_secrets(election):
     """The transactions of the count, and the hashes against which a guess could be checked."""
     blocks = blocks_after_end(election.get("/downloads/election.kalpis").body)
-    expect(blocks[-1].items[-1].name, "result", "the organiser's last transaction")
+    expect(blocks[-1].wires[-1][0], RESULT, "the organiser's last transaction")
     return [secret for b in blocks for secret in (*b.wires, b.body_hash, b.log_root)]
 
 
