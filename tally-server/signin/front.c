@@ -22,6 +22,9 @@ enum { ACTIVE_MAX = 48, ACTIVE_EACH_MAX = 12 };
 enum { QUEUE_MAX = PEERS_MAX * 3 / 4, QUEUE_PROVIDER_MAX = 1200, QUEUE_REPEAT_MAX = 1000 };
 enum { QUEUE_CLIENT_MAX = 500 };
 enum { QUEUE_MS = 180000, ANSWER_MS = WORKER_TOTAL_MS + 10000, TRANSFER_MS = 5000, IDLE_MS = 1000 };
+/* TARA's codes last 30 seconds. If a long queue were served in order, every code would expire in
+ * it, so requests up to this age go first. */
+enum { FRESH_MS = 25000 };
 enum { DAY_S = 24 * 3600 };
 
 struct waiter {
@@ -147,13 +150,15 @@ static enum status ask(struct front *f, struct waiter *w)
 	return ST_OK;
 }
 
-static void serve_queue(struct front *f, bool may_repeat_client)
+/* Starts the requests that have room and have waited for at most max_age_ms. */
+static void serve_queue(struct front *f, bool may_repeat_client, uint64_t max_age_ms)
 {
 	const uint64_t now_ms = clock_mono_ms();
 
 	for (struct waiter *w = TAILQ_FIRST(&f->queue), *next; w != NULL; w = next) {
 		const bool is_late = now_ms >= w->deadline_ms;
-		const enum status st = !is_late && has_room(f, &w->visit, may_repeat_client) ? ask(f, w) :
+		const bool is_due = !is_late && now_ms + QUEUE_MS - w->deadline_ms <= max_age_ms;
+		const enum status st = is_due && has_room(f, &w->visit, may_repeat_client) ? ask(f, w) :
 		                       ST_AGAIN;
 
 		next = TAILQ_NEXT(w, link);
@@ -247,8 +252,10 @@ enum status front_run(const char *socket, const char *supervisor, struct fault *
 		(void)poll(ready, f.active_count + 1, peers_has_work(&f.peers) ? 0 : IDLE_MS);
 		collect(&f, ready);
 		peers_run(&f.peers, clock_mono_ms());
-		serve_queue(&f, false);
-		serve_queue(&f, true);
+		serve_queue(&f, false, FRESH_MS);
+		serve_queue(&f, true, FRESH_MS);
+		serve_queue(&f, false, QUEUE_MS);
+		serve_queue(&f, true, QUEUE_MS);
 		log_flush();
 	}
 	log_counts(&f);

@@ -93,21 +93,26 @@ enum outcome token_verify(json_t **claims, const char *token, const json_t *keys
 
 /* --- the claims ------------------------------------------------------------------------------- */
 
-/* Google's documentation allows its issuer without the scheme. No audience besides this client is
- * trusted. */
+/* Google's documentation allows its issuer without the scheme. A token may have further audiences,
+ * as ZITADEL's do, only if `azp` says that it was issued to this client. */
 enum outcome token_check_parties(const json_t *claims, const json_t *provider)
 {
 	const char *issuer = json_text(provider, "issuer");
 	const char *client = json_text(provider, "client-id");
 	const json_t *audience = json_object_get(claims, "aud");
+	bool is_named = has(claims, "aud", client);
 
 	if (!has(claims, "iss", issuer) && !(strcmp(issuer, "https://accounts.google.com") == 0 &&
 	                                     has(claims, "iss", "accounts.google.com")))
 		return OUTCOME_WRONG_ISSUER;
-	if (json_array_size(audience) == 1)
-		audience = json_array_get(audience, 0);
-	return json_is_string(audience) && strcmp(json_string_value(audience), client) == 0 &&
-	       has_if_present(claims, "azp", client) ? OUTCOME_OK : OUTCOME_WRONG_AUDIENCE;
+	for (size_t i = 0; i < json_array_size(audience); i++) {
+		const char *name = json_string_value(json_array_get(audience, i));
+
+		is_named = is_named || (name != NULL && strcmp(name, client) == 0);
+	}
+	if (json_array_size(audience) > 1 && !has(claims, "azp", client))
+		return OUTCOME_WRONG_AUDIENCE;
+	return is_named && has_if_present(claims, "azp", client) ? OUTCOME_OK : OUTCOME_WRONG_AUDIENCE;
 }
 
 /* Some providers date their tokens back by a few minutes, which AGE_MAX_S allows for. */

@@ -24,6 +24,7 @@ static const struct profile {
 		{ "auth", "client_secret_post" }, { "parameters", "prompt=select_account hd=*" } } },
 	{ "entra", {
 		{ "label", "Microsoft" }, { "claim", "oid" }, { "auth", "client_secret_post" },
+		{ "parameters", "prompt=login max_age=300" },   /* max_age may also shorten `exp` */
 		{ "pattern", "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}" },
 		{ "example", "6f1c2d3e-4a5b-4c6d-8e7f-90a1b2c3d4e5" } } },
 	{ "login.gov", {
