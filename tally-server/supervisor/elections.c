@@ -146,11 +146,24 @@ static unsigned int refuse_started(struct call *c)
 	                   NULL);
 }
 
+/* Returns 0, or the HTTP status of an error response. */
+static unsigned int use_name_for_test(struct call *c, const char *name)
+{
+	const enum status st = names_use_for_test(&c->settings, &c->election, name);
+
+	if (st != ST_QUOTA)
+		return st == ST_OK ? 0 : call_fail(c, "folder-failed", st);
+	return call_refuse_limit(c, HTTP_FORBIDDEN, WORDS("The test ballots of a draft can use at most "
+	                         "%u web addresses."), NAMES_TESTED_MAX,
+	                         WORDS("Use one of the earlier addresses, or continue with a copy of "
+	                               "this draft."), NULL);
+}
+
 static unsigned int set_name(struct call *c)
 {
 	struct record *r = &c->election;
 	const char *name;
-	const unsigned int status = call_parse(c, "{ss!}", "name", &name);
+	unsigned int status = call_parse(c, "{ss!}", "name", &name);
 
 	if (status != 0)
 		return status;
@@ -160,6 +173,8 @@ static unsigned int set_name(struct call *c)
 		return call_refuse_limit(c, HTTP_INVALID, WORDS("Use at most %u characters: lower-case "
 		                         "letters from a to z, digits, and single hyphens between them."),
 		                         c->settings.name_max, NULL, "/name");
+	if (name[0] != '\0' && is_being_tested(r) && (status = use_name_for_test(c, name)) != 0)
+		return status;
 	if (name[0] != '\0' && !names_take(&c->store, r, name))
 		return call_refuse(c, HTTP_CONFLICT, "taken", WORDS("This address is already taken."),
 		                   WORDS("Add the year, or your organisation's name."), "/name");
@@ -279,7 +294,7 @@ static unsigned int refuse_unlisted(struct call *c)
 static unsigned int give_order(struct call *c)
 {
 	const char *order;
-	const unsigned int status = call_parse(c, "{ss}", "order", &order);
+	unsigned int status = call_parse(c, "{ss}", "order", &order);
 	enum status st;
 
 	if (status != 0)
@@ -296,6 +311,8 @@ static unsigned int give_order(struct call *c)
 	if (strcmp(order, "test") == 0 && !tokens_allow(&c->store, "test", c->caller, TESTS_MAX))
 		return call_refuse_limit(c, HTTP_TOO_MANY, WORDS("You can ask for at most %u test ballots "
 		                         "in 15 minutes."), TESTS_MAX, NULL, NULL);
+	if (strcmp(order, "test") == 0 && (status = use_name_for_test(c, c->election.name)) != 0)
+		return status;
 	if ((st = records_lease(&c->store, &c->election, &c->settings)) == ST_QUOTA)
 		return call_refuse_limit(c, HTTP_FORBIDDEN, WORDS("You have reached your limit of running "
 		                         "elections and tests, which is %u."), c->settings.running_each_max,

@@ -4,6 +4,7 @@
 #include "tally-server/supervisor/names.h"
 
 #include "common/text/fold.h"
+#include "tally-server/supervisor/folders.h"
 
 #include <string.h>
 
@@ -49,6 +50,23 @@ bool names_take(struct store *store, struct record *r, const char *name)
 		return false;
 	(void)snprintf(r->name, sizeof(r->name), "%s", name);
 	return true;
+}
+
+enum status names_use_for_test(const struct settings *s, const struct record *r, const char *name)
+{
+	const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, r->id);
+	const struct dir tested = dir_child(&hosted, NAMES_TESTED);
+	struct file_names names = { 0 };
+	enum status st;
+
+	if (s->certificate[0] != '\0' || dir_has(&tested, name))
+		return ST_OK;
+	if ((st = dir_make(&hosted, NULL, ".", FILE_PRIVATE)) == ST_OK &&
+	    (st = dir_make(&tested, NULL, ".", FILE_PRIVATE)) == ST_OK &&
+	    (st = dir_list(&tested, ".", &names, SUFFIXES_MAX)) == ST_OK)
+		st = names.count < NAMES_TESTED_MAX ? dir_mark(&tested, NULL, name) : ST_QUOTA;
+	file_names_free(&names);
+	return st;
 }
 
 /* Keeps the title's Latin letters and digits, and shortens it at the end of a word if it can. */

@@ -7,6 +7,11 @@
 
 #include "tally-server/supervisor/records.h"
 
+enum { NAMES_TESTED_MAX = 4 };
+
+/* In a draft's hosted settings: the supervisor writes an empty file for each tested name. */
+#define NAMES_TESTED "tested-names"
+
 /* A valid name has at most `max` bytes: lower-case letters and digits, with single hyphens between
  * them. */
 bool names_is_valid(const char *name, size_t max);
@@ -16,5 +21,10 @@ bool names_is_reserved(const char *name);
 bool names_take(struct store *store, struct record *r, const char *name);
 /* Gives election r a free name that resembles the title: "Board 2027" becomes "board-2027". */
 void names_derive(struct store *store, struct record *r, const char *title, size_t max);
+/* Records that a test ballot of draft r is served under `name`, for which Caddy would order a
+ * certificate. ST_QUOTA: the draft has used NAMES_TESTED_MAX other names. There is no limit with a
+ * wildcard certificate. */
+MUST_USE enum status names_use_for_test(const struct settings *s, const struct record *r,
+                                        const char *name);
 
 #endif

@@ -15,6 +15,7 @@
 enum { NAME_BYTES_MIN = 12, MAILS_MAX = 100000000 };
 
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789.-"
+#define PATH_CHARACTERS HOST_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZ/_"
 
 const struct conf_key SETTINGS_KEYS[] = {
 	{ "server", "domain", CONF_TEXT, NULL, 1, 253,
@@ -24,6 +25,8 @@ const struct conf_key SETTINGS_KEYS[] = {
 	{ "server", "contact", CONF_TEXT, NULL, 3, MAIL_ADDRESS_BYTES - 1, "the operator's address" },
 	{ "server", "organisers", CONF_TEXT, "", 0, CONF_LINE_BYTES,
 	  "who may create elections: addresses and @domains, or * for anybody on localhost" },
+	{ "tls", "certificate", CONF_TEXT, "", 0, LIMIT_TEXT_BYTES,
+	  "a PEM file with a certificate for *.DOMAIN and its key; empty: Caddy obtains one per name" },
 	{ "mail", "from", CONF_FREE_TEXT, NULL, 3, LIMIT_TEXT_BYTES, "the sender of all mail" },
 	{ "mail", "server", CONF_TEXT, NULL, 1, LIMIT_TEXT_BYTES, "the SMTP server, or SERVER:PORT" },
 	{ "mail", "user", CONF_FREE_TEXT, "", 0, LIMIT_TEXT_BYTES, "the login, if one is needed" },
@@ -114,6 +117,7 @@ static enum status check_domain(struct settings *s, struct fault *fault)
 static enum status check(struct settings *s, struct fault *fault)
 {
 	const char *key = conf_text(&s->conf, "backup", "key"), *server = s->mail.server;
+	const char *pem = s->certificate;
 	char address[MAIL_ADDRESS_BYTES];
 
 	if (!mail_any_address(address, s->contact) || strcasecmp(address, s->contact) != 0)
@@ -121,6 +125,9 @@ static enum status check(struct settings *s, struct fault *fault)
 	if (!are_organisers(s))
 		return refuse(s, "server", "organisers", FAULT_TEXT("give addresses like kim@example.org "
 		              "or domains like @example.org, separated by spaces"), fault);
+	if (pem[0] != '\0' && (pem[0] != '/' || pem[strspn(pem, PATH_CHARACTERS)] != '\0'))
+		return refuse(s, "tls", "certificate", FAULT_TEXT("give a full path without spaces, like "
+		              "/etc/caddy/kalpis.pem"), fault);
 	if (!mail_any_address(address, s->from))
 		return refuse(s, "mail", "from", FAULT_TEXT("this is not an email address"), fault);
 	if (server[strspn(server, HOST_CHARACTERS ":")] != '\0')
@@ -152,6 +159,7 @@ static enum status take_values(struct settings *s, struct fault *fault)
 	s->operator_name = conf_text(c, "server", "operator");
 	s->contact = conf_text(c, "server", "contact");
 	s->organisers = conf_text(c, "server", "organisers");
+	s->certificate = conf_text(c, "tls", "certificate");
 	s->from = conf_text(c, "mail", "from");
 	s->mail = (struct smtp_account){ conf_text(c, "mail", "server"), conf_text(c, "mail", "user"),
 	                                 conf_text(c, "mail", "password"), s->console };

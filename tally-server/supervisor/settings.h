@@ -37,6 +37,7 @@ struct settings {
 	size_t name_max;                  /* longest election name that fits an origin */
 	const char *operator_name, *contact;
 	const char *organisers;
+	const char *certificate;          /* the wildcard certificate's file; "": there is none */
 	const char *from;
 	struct smtp_account mail;
 	struct throttle_limits mail_limits;

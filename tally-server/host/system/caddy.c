@@ -190,16 +190,20 @@ enum status caddy_configure(const char *origin, const char *port, struct fault *
 	return st;
 }
 
-/* Adds the global option on_demand_tls with the URL `ask`. Caddy allows that option only once, so
- * this fails if the Caddyfile already sets it with a different URL. */
-static enum status add_on_demand(char **text, const char *ask, struct fault *fault)
+/* Adds `lines` to the global options, unless the Caddyfile already has the option `name`. */
+static void add_option(char **text, const char *name, const char *lines)
 {
-	char option[SITE_BYTES];
-	const char *options;
+	const char *options = *text == NULL ? NULL : find_line(*text, "{");
 
-	if (strstr(*text, ask) != NULL)
-		return ST_OK;
-	if (strstr(*text, "on_demand_tls") != NULL) {
+	if (options != NULL && strstr(*text, name) == NULL)
+		splice_text(text, options + 1, 0, lines);
+}
+
+/* Adds the server's global options. Caddy allows on_demand_tls only once, so this fails if the
+ * Caddyfile already sets it with a URL other than `ask`. */
+static enum status add_server_options(char **text, const char *ask, struct fault *fault)
+{
+	if (ask != NULL && strstr(*text, ask) == NULL && strstr(*text, "on_demand_tls") != NULL) {
 		(void)fault_set(fault, ST_CONFIG, "/etc/caddy/Caddyfile already uses on_demand_tls for "
 		                "other sites, so nothing was changed");
 		fault_next(fault, "Remove that option, or install Kalpis on another server.");
@@ -207,9 +211,10 @@ static enum status add_on_demand(char **text, const char *ask, struct fault *fau
 	}
 	if (find_line(*text, "{") == NULL)
 		splice_text(text, *text, 0, OPTIONS);
-	(void)snprintf(option, sizeof(option), "\n\ton_demand_tls {\n\t\task %s\n\t}", ask);
-	if (*text != NULL && (options = find_line(*text, "{")) != NULL)
-		splice_text(text, options + 1, 0, option);
+	if (ask != NULL) {
+		add_option(text, "on_demand_tls", FORMAT("\n\ton_demand_tls {\n\t\task %s\n\t}", ask));
+		add_option(text, "storage_clean_interval", "\n" CADDY_KEEP_EXPIRED);
+	}
 	return ST_OK;
 }
 
@@ -220,7 +225,7 @@ enum status caddy_configure_server(const char *sites, const char *ask, struct fa
 
 	if (st == ST_OK && find_line(text, IMPORT) != NULL)
 		st = read_text(&online, SITE, fault);
-	if (st == ST_OK && (st = add_on_demand(&text, ask, fault)) == ST_OK) {
+	if (st == ST_OK && (st = add_server_options(&text, ask, fault)) == ST_OK) {
 		const char *begin = online == NULL ? NULL : find_line(online, "{\n");
 		const char *end = begin == NULL ? NULL : find_line(begin, "}\n");
 

@@ -15,13 +15,17 @@
 	"\tservers {\n\t\ttimeouts {\n\t\t\tread_header 15s\n\t\t\tread_body 6m\n" \
 	"\t\t\tidle 60s\n\t\t}\n\t\tmax_header_size 64KiB\n\t}\n" \
 	"\tlog {\n\t\texclude http.log.error http.handlers.reverse_proxy tls.on_demand\n\t}\n"
+/* A global option. Caddy 2.6 hangs on a name whose expired on-demand certificate it has cached and
+ * has since deleted from its storage. With this, it deletes certificates only when it starts. */
+#define CADDY_KEEP_EXPIRED "\tstorage_clean_interval 36500d"
 
 /* Adds the site of `kalpis online`, which forwards `origin` to the gateway on the local `port`.
  * Needs root. origin and port are written as they are, so the caller must have checked them. */
 MUST_USE enum status caddy_configure(const char *origin, const char *port, struct fault *fault);
 /*
  * Adds the sites of `kalpis server`, and lets Caddy obtain a certificate for any name that the URL
- * `ask` approves.  Needs root.  The site of `kalpis online` may be added before or afterwards.
+ * `ask` approves, unless that is NULL.  Needs root.  The site of `kalpis online` may be added
+ * before or afterwards.
  */
 MUST_USE enum status caddy_configure_server(const char *sites, const char *ask,
                                             struct fault *fault);

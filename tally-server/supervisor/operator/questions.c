@@ -21,8 +21,8 @@
 #include <string.h>
 
 enum step {
-	DOMAIN, OPERATOR, ORGANISERS, FROM, SERVER, USER, PASSWORD, PER_HOUR, PER_DAY, CONTACT,
-	BACKUP_PORT, BACKUP, STEPS
+	DOMAIN, CERTIFICATE, OPERATOR, ORGANISERS, FROM, SERVER, USER, PASSWORD, PER_HOUR, PER_DAY,
+	CONTACT, BACKUP_PORT, BACKUP, STEPS
 };
 enum { KEY_TEXT = 2 * SEALED_FILE_KEY_BYTES + 1 };
 
@@ -31,6 +31,7 @@ static const struct {
 	const char *empty;   /* what an empty answer stands for; NULL: one is required */
 } ASKED[STEPS] = {
 	[DOMAIN] = { "server", "domain", WORDS("Domain for the elections, like vote.example.org") },
+	[CERTIFICATE] = { "tls", "certificate", WORDS("File with the wildcard certificate"), "" },
 	[OPERATOR] = { "server", "operator", WORDS("Who runs this server? Organisers will see this") },
 	[ORGANISERS] = { "server", "organisers", WORDS("Who may create elections? Give addresses or "
 	                                               "@domains") },
@@ -204,6 +205,10 @@ static void introduce(const struct setup *u, enum step step)
 {
 	char key[DIR_TEXT];
 
+	if (step == CERTIFICATE)
+		talk_say(TALK_PLAIN, "We recommend one certificate for *.%s, renewed by certbot or lego: "
+		         "see the server guide. If you give none, each election gets its own, and "
+		         "certificate authorities publish its name.", u->s.domain);
 	if (step == FROM)
 		prompts_advise_sender();
 	if (step == PASSWORD)
@@ -265,7 +270,8 @@ static enum status ask_all(struct setup *u, const char *domain, struct fault *fa
 		if (st == ST_DENIED && fault->st == ST_OK)
 			return st;
 		if (st == ST_OK) {
-			step = step == CONTACT ? BACKUP : step + 1;
+			step = step == CONTACT ? BACKUP :
+			       step == DOMAIN && site_is_under_localhost(&u->s) ? OPERATOR : step + 1;
 			continue;
 		}
 		talk_fault(fault);

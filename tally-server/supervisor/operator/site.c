@@ -21,13 +21,16 @@
 /* The arguments of `header_up` that remove every other cookie. */
 #define ONLY_COOKIE(name) "Cookie \"^(?:(?:.*; )?(" name "=[^;]*))?.*$\" \"$1\""
 
-/* Is the domain localhost or a name under it? Browsers and curl resolve such names without DNS, and
- * only Caddy's own certificate authority can certify them. */
-static bool is_under_localhost(const struct settings *s)
+bool site_is_under_localhost(const struct settings *s)
 {
 	const char *last = strrchr(s->domain, '.');
 
 	return last == NULL || strcmp(last, ".localhost") == 0;
+}
+
+static bool is_on_demand(const struct settings *s)
+{
+	return !s->is_local && s->certificate[0] == '\0';
 }
 
 /* Writes a Caddy `map` that sets {kalpis_name} to the host name's first label. It accepts only
@@ -73,9 +76,13 @@ static void put_sites(FILE *f, const struct settings *s, const char *run)
 	(void)fprintf(f, "# Written by kalpis server setup.\n%s {\n", origin);
 	if (s->is_local)
 		(void)fputs("\tbind 127.0.0.1\n", f);
+	else if (is_on_demand(s))
+		(void)fprintf(f, "\ttls %s{\n\t\ton_demand\n\t}\n",
+		              site_is_under_localhost(s) ? "internal " : "");
 	else
-		(void)fprintf(f, "\ttls %s{\n\t\ton_demand\n\t}\n\theader Strict-Transport-Security "
-		              "\"max-age=31536000\"\n", is_under_localhost(s) ? "internal " : "");
+		(void)fprintf(f, "\ttls %s %s\n", s->certificate, s->certificate);
+	if (!s->is_local)
+		(void)fputs("\theader Strict-Transport-Security \"max-age=31536000\"\n", f);
 	(void)fputs("\tencode gzip\n", f);
 	put_name(f, s, "{host}");
 	put_missing(f, run);
@@ -85,7 +92,7 @@ static void put_sites(FILE *f, const struct settings *s, const char *run)
 	put_proxy(f, s, "@signin ", run);
 	put_proxy(f, s, "", run);
 	(void)fputs("}\n", f);
-	if (s->is_local)
+	if (!is_on_demand(s))
 		return;
 	(void)fputs(ASK " {\n\tbind 127.0.0.1\n", f);
 	put_name(f, s, "{query.domain}");
@@ -100,16 +107,16 @@ enum status site_write(const struct settings *s, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
-	(void)fprintf(d.f, "{\n\tadmin off\n" CADDY_OPTIONS "%s}\n",
-	              s->is_local ? "" : "\ton_demand_tls {\n\t\task " ASK "\n\t}\n");
+	(void)fprintf(d.f, "{\n\tadmin off\n" CADDY_OPTIONS "%s}\n", !is_on_demand(s) ? "" :
+	              CADDY_KEEP_EXPIRED "\n\ton_demand_tls {\n\t\task " ASK "\n\t}\n");
 	put_sites(d.f, s, dir_path(&s->home, SETTINGS_OWN_RUN).text);
 	return draft_save(&d, &s->home, OWN_CADDYFILE, FILE_PRIVATE, fault);
 }
 
-static enum status start_services(const char *sites, struct fault *fault)
+static enum status start_services(const char *sites, const char *ask, struct fault *fault)
 {
 	static const struct dir ROOT = { "/" };
-	enum status st = caddy_configure_server(sites, ASK, fault);
+	enum status st = caddy_configure_server(sites, ask, fault);
 
 	if (st != ST_OK)
 		return st;
@@ -129,7 +136,7 @@ enum status site_install(const struct settings *s, struct fault *fault)
 		return st;
 	put_sites(d.f, s, SETTINGS_RUN);
 	home_as_root(true);
-	st = fclose(d.f) == 0 ? start_services(d.text, fault) :
+	st = fclose(d.f) == 0 ? start_services(d.text, is_on_demand(s) ? ASK : NULL, fault) :
 	                        fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	home_as_root(false);
 	free(d.text);
@@ -146,7 +153,7 @@ enum status site_check_dns(const struct settings *s, struct fault *fault)
 	char name[SETTINGS_ORIGIN_BYTES + 32];
 	struct addrinfo *found;
 
-	if (is_under_localhost(s))
+	if (site_is_under_localhost(s))
 		return ST_OK;
 	(void)snprintf(name, sizeof(name), "test-%llu.%s", (unsigned long long)clock_unix_s(),
 	               s->domain);

@@ -19,5 +19,8 @@ MUST_USE enum status site_check_dns(const struct settings *s, struct fault *faul
 /* Requests /health at the console's public address. If is_patient, retries for about 90 seconds. */
 MUST_USE enum status site_check_health(const struct settings *s, bool is_patient,
                                        struct fault *fault);
+/* Is the domain localhost or a name under it? Browsers and curl resolve such names without DNS, and
+ * no public authority certifies them. */
+bool site_is_under_localhost(const struct settings *s);
 
 #endif

@@ -7,6 +7,14 @@ import type { Store } from "../store.ts";
 import { Note } from "../ui.tsx";
 import { say } from "../words.ts";
 
+export const AddressIsPublic = () => (
+  <Note>
+    {say(
+      "Outsiders can find this web address, even during a test, and read the ballot and the result there. Change it if its words are confidential.",
+    )}
+  </Note>
+);
+
 export function HostDialog({ store, close }: { store: Store; close: () => void }) {
   const [name, setName] = useState(store.election.name);
   const send = (revision: number) => store.change("PUT", "/name", { name: name.trim() }, revision);
@@ -27,6 +35,7 @@ export function HostDialog({ store, close }: { store: Store; close: () => void }
       <Note>
         {say("Use small letters, digits and hyphens. Members see this address in their link.")}
       </Note>
+      <AddressIsPublic />
     </ChangeDialog>
   );
 }

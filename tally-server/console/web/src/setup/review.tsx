@@ -9,7 +9,7 @@ import type { Parent } from "../ui.tsx";
 import { count, dayOf, languageName, listOf, localMomentOf, say, zoneName } from "../words.ts";
 import { announcementOf } from "./disclosure.tsx";
 import { DraftActions } from "./draft_actions.tsx";
-import { HostDialog } from "./host_dialog.tsx";
+import { AddressIsPublic, HostDialog } from "./host_dialog.tsx";
 import { Mail } from "./mail.tsx";
 import { quorumSentences } from "./quorum.tsx";
 import { catchOf, keySentence, signInCatch, soonOf } from "./sentences.ts";
@@ -172,6 +172,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
           change={() => setNaming(true)}
         />
       </ul>
+      <AddressIsPublic />
       <LaterChanges vacant={plan?.vacant} />
       {isNaming && <HostDialog store={store} close={() => setNaming(false)} />}
     </Card>
