@@ -111,6 +111,7 @@ packages() {
 	try   systemd-container  boots a minimal Debian (full_online_packages)
 	full  libreoffice-calc-nogui opens the result's workbook (full_spreadsheet)
 	full  default-jre-headless runs Keycloak (full_sign_in_keycloak)
+	full  buildah            builds and runs the container image (full_container)
 	full  maven              downloads Keycloak
 	full  qemu-system-x86    boots the packages (full_packages_boot)
 	emulate bochs            a processor with AVX-512 IFMA (full_ifma)

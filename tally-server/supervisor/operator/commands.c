@@ -23,6 +23,7 @@
 #include "tally-server/supervisor/tokens.h"
 
 #include <fnmatch.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -86,7 +87,9 @@ static enum status start_site(const struct dir *home, struct fault *fault)
 
 	if (st == ST_OK)
 		st = opt->home == NULL ? site_install(&s, fault) : site_write(&s, fault);
-	if (st == ST_OK && opt->home != NULL) {
+	if (st == ST_OK && getenv("KALPIS_IN_CONTAINER") != NULL) {
+		talk_say(TALK_PLAIN, "Start the container, or restart it if it is running.");
+	} else if (st == ST_OK && opt->home != NULL) {
 		talk_say(TALK_PLAIN, "Start these two programs:");
 		printf("kalpis-server serve --home %s\ncaddy run --config %s/Caddyfile\n", home->path,
 		       home->path);
