@@ -397,7 +397,7 @@ static void client_tend(struct client *c)
 static enum status client_turn(struct client *c, int wait_ms)
 {
 	uint32_t tags[WATCH_TAGS_MAX];
-	bool is_left = false;
+	bool is_left = false, is_connected = true;
 	size_t count;
 	enum status st;
 
@@ -405,8 +405,10 @@ static enum status client_turn(struct client *c, int wait_ms)
 	for (uint32_t i = 0; i < c->slot_count; i++)
 		if ((st = slot_serve(c, i, &is_left)) != ST_OK)
 			return st;
-	if (wait_ms < 0 || wait_ms > RULE_TEND_MS)
-		wait_ms = RULE_TEND_MS;
+	for (uint32_t i = 0; i < c->slot_count; i++)
+		is_connected = is_connected && gate_live(c->gate, c->slots[i].target) > 0;
+	if (wait_ms < 0 || wait_ms > tend_interval_ms(is_connected))
+		wait_ms = tend_interval_ms(is_connected);
 	wait_ms = deadlines_pass(c, wait_ms);
 	if (is_left || done_first(c) != NULL)
 		wait_ms = 0;

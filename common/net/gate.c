@@ -6,6 +6,7 @@
 #include "common/net/gate_impl.h"
 
 #include "common/base/clock.h"
+#include "common/base/idle.h"
 #include "common/wire/address.h"
 #include "crypto/rng.h"
 
@@ -289,7 +290,7 @@ static bool source_has_room(const struct gate *g, const struct gate_route *r,
 {
 	uint32_t count = 0;
 
-	for (size_t i = 0; i < GATE_CONNS_MAX; i++) {
+	for (size_t i = 0; i < g->conns_len; i++) {
 		const struct gate_conn *c = &g->conns[i];
 
 		if (c->is_used && !c->is_ending && c->route == r &&
@@ -350,7 +351,7 @@ static void evict(struct gate *g, const struct gate_route *r, uint64_t now_ms)
 	for (uint32_t i = 0; i < r->count - r->rule.kept; i++)
 		if (atomic_load(&g->targets[r->first + i].live) == 0)
 			return;   /* a place that rests is free in a moment */
-	for (size_t i = 0; i < GATE_CONNS_MAX; i++) {
+	for (size_t i = 0; i < g->conns_len; i++) {
 		struct gate_conn *c = &g->conns[i];
 		uint64_t since;
 
@@ -490,7 +491,7 @@ static void target_kill(struct gate *g, struct gate_target *t)
 {
 	uint32_t index = (uint32_t)(t - g->targets);
 
-	for (size_t i = 0; i < GATE_CONNS_MAX; i++) {
+	for (size_t i = 0; i < g->conns_len; i++) {
 		struct gate_conn *c = &g->conns[i];
 
 		if (!c->is_used || c->is_dead || c->target != index)
@@ -537,7 +538,8 @@ static bool conn_is_silent(const struct gate *g, struct gate_conn *c, uint64_t n
 	if (c->is_dialling || (c->outer.interest & EPOLLIN) == 0 ||
 	    atomic_load(&g->targets[c->target].is_paused))
 		c->heard_ms = now_ms;
-	return c->route->rule.silent_ms != 0 && now_ms - c->heard_ms > c->route->rule.silent_ms;
+	return c->route->rule.silent_ms != 0 && now_ms - c->heard_ms > c->route->rule.silent_ms &&
+	       now_ms - c->heard_ms > (uint64_t)idle_interval_ms(0, GATE_SILENT_IDLE_MS);
 }
 
 static void tick(struct gate *g, uint64_t now_ms)
@@ -557,7 +559,7 @@ static void tick(struct gate *g, uint64_t now_ms)
 		else if (r->listener.fd >= 0)
 			end_want(g, &r->listener, EPOLLIN);
 	}
-	for (size_t i = 0; i < GATE_CONNS_MAX; i++) {
+	for (size_t i = 0; i < g->conns_len; i++) {
 		struct gate_conn *c = &g->conns[i];
 
 		if (!c->is_used || c->is_dead)
@@ -600,7 +602,7 @@ static void dispatch(struct gate *g, struct end *e, uint32_t events, uint64_t no
 static void bury(struct gate *g, uint64_t now_ms)
 {
 	g->has_dead = false;
-	for (size_t i = 0; i < GATE_CONNS_MAX; i++) {
+	for (size_t i = 0; i < g->conns_len; i++) {
 		struct gate_conn *c = &g->conns[i];
 
 		if (!c->is_used || !c->is_dead)
@@ -616,11 +618,11 @@ static void *gate_run(void *arg)
 {
 	struct gate *g = arg;
 	struct epoll_event events[64];
+	const int idle_ms = idle_interval_ms(GATE_TICK_MS, GATE_TICK_IDLE_MS);
 	uint64_t ticked_ms = 0;
 
 	while (!atomic_load(&g->must_stop)) {
-		int n = epoll_wait(g->epoll, events, 64,
-				   g->is_busy ? GATE_TICK_BUSY_MS : GATE_TICK_MS);
+		int n = epoll_wait(g->epoll, events, 64, g->is_busy ? GATE_TICK_BUSY_MS : idle_ms);
 		uint64_t now_ms = clock_mono_ms();
 		bool is_woken = n <= 0;
 
@@ -662,7 +664,7 @@ void gate_close(struct gate *g)
 		wake(g);
 		(void)pthread_join(g->thread, NULL);
 	}
-	for (size_t i = 0; i < GATE_CONNS_MAX; i++)
+	for (size_t i = 0; i < g->conns_len; i++)
 		if (g->conns[i].is_used)
 			conn_reap(g, &g->conns[i]);
 	for (uint32_t i = 0; i < g->route_count; i++) {

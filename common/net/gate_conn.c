@@ -62,6 +62,7 @@ struct gate_conn *conn_take(struct gate *g, struct gate_route *route, uint32_t t
 		return NULL;
 	memset(c, 0, sizeof(*c));
 	c->is_used = true;
+	g->conns_len += c == &g->conns[g->conns_len];
 	c->inward.bytes = buffers;
 	c->outward.bytes = buffers + GATE_BUFFER_BYTES;
 	c->outer = (struct end){ .kind = END_OUTER, .fd = -1, .conn = c };
@@ -185,6 +186,7 @@ void conn_begin_inward(struct gate *g, struct gate_conn *c, int fd)
 void conn_begin_outward(struct gate *g, struct gate_conn *c, int fd, uint64_t now_ms)
 {
 	c->must_dial = true;
+	g->is_busy = true;
 	if (!end_add(g, &c->inner, fd)) {
 		conn_kill(g, c);
 		return;

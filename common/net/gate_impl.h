@@ -18,6 +18,8 @@ enum {
 	GATE_CONNS_MAX = 1536,
 	GATE_TICK_BUSY_MS = 50,       /* while something is paused or waits to be dialled */
 	GATE_TICK_MS = 500,
+	GATE_TICK_IDLE_MS = 10000,
+	GATE_SILENT_IDLE_MS = 270000, /* three heartbeats of a process with long timers (idle.h) */
 	GATE_CREDIT_PER_S = 256,      /* heartbeats are bytes too, and deliver nothing */
 	GATE_ENDLESS_MS = 2000,       /* paused so long, with nothing to deliver: endless */
 	GATE_ENDLESS_STRIKES = 3,
@@ -140,6 +142,7 @@ struct gate {
 	struct gate_target targets[GATE_TARGETS_MAX];
 	uint32_t target_count;
 	struct gate_source sources[GATE_SOURCES_MAX];
+	size_t conns_len;               /* no later entry of conns has ever been used */
 	struct gate_conn conns[GATE_CONNS_MAX];
 };
 

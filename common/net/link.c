@@ -290,16 +290,20 @@ static void link_tend(struct link *l)
 }
 
 /* Milliseconds to sleep until deadline, but not longer than until we tend again. */
-static int wait_until(uint64_t start_ms, int timeout_ms)
+static int wait_until(const struct link *l, uint64_t start_ms, int timeout_ms)
 {
 	uint64_t passed_ms = clock_mono_ms() - start_ms;
+	bool is_connected = true;
+	int tend_ms;
 
+	for (const struct source *s = l->sources; s < l->sources + l->source_count; s++)
+		is_connected = is_connected && (s->is_server || gate_live(l->gate, s->target) > 0);
+	tend_ms = tend_interval_ms(is_connected);
 	if (timeout_ms < 0)
-		return RULE_TEND_MS;
+		return tend_ms;
 	if (passed_ms >= (uint64_t)timeout_ms)
 		return 0;
-	return timeout_ms - (int)passed_ms < RULE_TEND_MS ? timeout_ms - (int)passed_ms :
-	       RULE_TEND_MS;
+	return timeout_ms - (int)passed_ms < tend_ms ? timeout_ms - (int)passed_ms : tend_ms;
 }
 
 enum status link_poll(struct link *l, struct link_event *event, int timeout_ms)
@@ -318,7 +322,7 @@ enum status link_poll(struct link *l, struct link_event *event, int timeout_ms)
 		if (st != ST_AGAIN)
 			return st;
 		is_busy = has_pending(l);
-		wait_ms = is_busy ? 0 : wait_until(start_ms, timeout_ms);
+		wait_ms = is_busy ? 0 : wait_until(l, start_ms, timeout_ms);
 		if ((st = descriptors_look(l, wait_ms)) != ST_OK)
 			return st;
 		if (!is_busy && wait_ms == 0 && !has_pending(l))

@@ -6,6 +6,8 @@
  */
 #include "common/net/socket.h"
 
+#include "common/base/idle.h"
+
 #include <assert.h>
 #include <errno.h>
 #include <string.h>
@@ -18,6 +20,7 @@ enum {
 	CURVE_OVERHEAD = 33,       /* a MESSAGE command round its bytes */
 	HANDSHAKE_MS = 5000,
 	HEARTBEAT_MS = 2000,
+	HEARTBEAT_IDLE_MS = 90000,
 	HEARTBEAT_TIMEOUT_MS = 120000,   /* a whole message; the gate knows sooner who is gone */
 	RECONNECT_MS = 100,
 	RECONNECT_MAX_MS = 2000,
@@ -60,7 +63,7 @@ static bool set_bounds(void *zmq, const struct sock_config *config)
 	       set_int(zmq, ZMQ_SNDTIMEO, 0) &&
 	       set_int(zmq, ZMQ_RCVTIMEO, 0) &&
 	       set_int(zmq, ZMQ_HANDSHAKE_IVL, HANDSHAKE_MS) &&
-	       set_int(zmq, ZMQ_HEARTBEAT_IVL, HEARTBEAT_MS) &&
+	       set_int(zmq, ZMQ_HEARTBEAT_IVL, idle_interval_ms(HEARTBEAT_MS, HEARTBEAT_IDLE_MS)) &&
 	       set_int(zmq, ZMQ_HEARTBEAT_TIMEOUT, HEARTBEAT_TIMEOUT_MS) &&
 	       set_int(zmq, ZMQ_HEARTBEAT_TTL, HEARTBEAT_TIMEOUT_MS) &&
 	       set_int(zmq, ZMQ_RECONNECT_IVL, RECONNECT_MS) &&

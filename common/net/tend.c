@@ -3,6 +3,7 @@
  */
 #include "common/net/tend.h"
 
+#include "common/base/idle.h"
 #include "common/net/rules.h"
 
 void tend_look(struct tend *t, struct gate *g, uint32_t target, struct sock *s, uint64_t now_ms)
@@ -18,4 +19,9 @@ void tend_look(struct tend *t, struct gate *g, uint32_t target, struct sock *s, 
 		sock_reconnect(s, endpoint);
 		t->alone_ms = now_ms;
 	}
+}
+
+int tend_interval_ms(bool is_connected)
+{
+	return is_connected ? idle_interval_ms(RULE_TEND_MS, RULE_TEND_IDLE_MS) : RULE_TEND_MS;
 }

@@ -18,5 +18,7 @@ struct tend {
 
 /* Look at a client socket; call every RULE_TEND_MS or so. */
 void tend_look(struct tend *t, struct gate *g, uint32_t target, struct sock *s, uint64_t now_ms);
+/* The longest sleep before the next look, which depends on whether every socket is connected. */
+int tend_interval_ms(bool is_connected);
 
 #endif

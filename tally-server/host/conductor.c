@@ -23,6 +23,7 @@
 #include <sys/wait.h>
 
 /* Nodes cosign a block shortly after it is final, so the chain is exported again for a while. */
+enum { IDLE_AFTER_MS = 30000, IDLE_ASK_MIN = 3 };
 enum { COSIGN_WAIT_MS = 20000, COSIGN_EXPORT_MS = 2000 };
 /* A hall waits for every program that a meeting starts, so a new export is not checked again. */
 enum { MEETING_FRESH_MS = 20 };
@@ -226,8 +227,15 @@ static enum status export_chain(struct conductor *c, struct fault *fault)
 	return st;
 }
 
+bool conductor_is_idle(const struct conductor *c)
+{
+	return conductor_is_in(c, PHASE_OPEN) && c->height[0] != '\0' &&
+	       clock_mono_ms() >= c->grown_ms + IDLE_AFTER_MS;
+}
+
 enum status conductor_read_chain(struct conductor *c, struct fault *fault)
 {
+	const uint64_t wal_ns = dir_changed_ns(&c->dir.work, layout_name(NODE_WAL, 0).text);
 	char height[NODES_VALUE];
 	enum status st;
 
@@ -237,10 +245,15 @@ enum status conductor_read_chain(struct conductor *c, struct fault *fault)
 	if (c->is_meeting && c->height[0] != '\0' &&
 	    clock_mono_ms() < c->exported_ms + MEETING_FRESH_MS)
 		return ST_OK;
+	if (conductor_is_idle(c) && wal_ns == c->asked_wal_ns &&
+	    clock_unix_min() - c->asked_min < IDLE_ASK_MIN)
+		return ST_OK;   /* asking starts a process */
 	nodes_status(&c->dir.work, "height", height);
 	if (height[0] == '\0' ||
 	    strtoull(height, NULL, 10) < dir_number(&c->dir.work, LAYOUT_HEIGHT_MIN))
 		return fault_set(fault, ST_AGAIN, "the nodes do not answer");
+	c->asked_min = clock_unix_min();
+	c->asked_wal_ns = wal_ns;
 	if (!is_export_due(c, height))
 		return ST_OK;
 	if ((st = export_chain(c, fault)) == ST_OK)

@@ -72,6 +72,8 @@ struct conductor {
 	char height[HEIGHT_TEXT];             /* chain height at the last export; "" forces one */
 	pid_t node[LIMIT_TRUSTEES];           /* 0: not running */
 	uint64_t grown_ms, exported_ms;
+	uint64_t asked_min, asked_wal_ns;     /* the last time that the node reported its height, and
+	                                       * when its store had changed before that */
 	struct conductor_verdict verdict;
 	bool has_devices;                     /* admit_devices has succeeded */
 	bool has_advanced;                    /* the last step changed something */
@@ -118,6 +120,8 @@ MUST_USE enum status conductor_start_nodes(struct conductor *c, struct fault *fa
 MUST_USE enum status conductor_refresh(struct conductor *c, struct fault *fault);
 /* Like conductor_refresh, but only if the chain has grown. */
 MUST_USE enum status conductor_read_chain(struct conductor *c, struct fault *fault);
+/* True if voting is open, and the chain has not grown for half a minute. */
+bool conductor_is_idle(const struct conductor *c);
 /* Stops the nodes, and frees and resets the "State" fields that describe the chain and its devices.
  * The "Settings" fields are kept. */
 void conductor_stop(struct conductor *c);

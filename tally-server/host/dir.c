@@ -60,6 +60,14 @@ struct dir dir_child(const struct dir *d, const char *name)
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
+uint64_t dir_changed_ns(const struct dir *d, const char *name)
+{
+	struct stat info;
+
+	return stat(dir_path(d, name).text, &info) != 0 ? 0 :
+	       (uint64_t)info.st_mtim.tv_sec * 1000000000 + (uint64_t)info.st_mtim.tv_nsec;
+}
+
 bool dir_has(const struct dir *d, const char *name)
 {
 	return file_is_there(dir_path(d, name).text);

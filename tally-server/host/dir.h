@@ -35,6 +35,8 @@ struct dir dir_child(const struct dir *d, const char *name);
 struct path dir_path(const struct dir *d, const char *name);
 
 bool dir_has(const struct dir *d, const char *name);
+/* The modification time in nanoseconds since 1970; 0: the file is missing. */
+uint64_t dir_changed_ns(const struct dir *d, const char *name);
 /* Reads a text file into out. If it is missing or too long, returns false and sets out to "". */
 bool dir_get(const struct dir *d, char *out, size_t size, const char *name);
 /* Returns the decimal number in a file, or 0 if the file is missing or does not begin with a

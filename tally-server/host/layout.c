@@ -48,6 +48,7 @@ struct layout_name layout_name(enum layout_file file, unsigned int index)
 		[NODE_SETTINGS] = { "server-", ".ini", 0 },
 		[NODE_ADDRESS] = { "address-", "", 0 },
 		[NODE_LOG] = { "server-", ".log", 0 },
+		[NODE_WAL] = { "server-", "/data/chain.db-wal", 0 },   /* changes with each block */
 		[NODE_PID] = { "server-", ".pid", 0 },
 	};
 	struct layout_name name;

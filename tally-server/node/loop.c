@@ -8,6 +8,7 @@
 #include "tally-server/node/node.h"
 
 #include "common/base/clock.h"
+#include "common/base/idle.h"
 #include "common/base/log.h"
 #include "common/base/notify.h"
 
@@ -16,6 +17,7 @@
 enum {
 	HOUSEKEEPING_MS = 1000,
 	WAIT_MAX_MS = 1000,
+	WAIT_IDLE_MS = 3000,          /* peers must still hear of the clock within NODE_SILENCE_MS */
 	FULL_BYTES = 4 << 20          /* with less room a disk counts as full */
 };
 
@@ -114,6 +116,8 @@ static int wait_ms(const struct node *n)
 {
 	uint64_t now = clock_mono_ms();
 	uint64_t at = asks_deadline(n->asks);
+	const int most = branch_phase(n->branch) != PHASE_OPEN ? WAIT_MAX_MS :
+	                 idle_interval_ms(WAIT_MAX_MS, WAIT_IDLE_MS);
 
 	if (engine_deadline(n->engine) < at)
 		at = engine_deadline(n->engine);
@@ -121,7 +125,7 @@ static int wait_ms(const struct node *n)
 		at = n->gather_ms;
 	if (n->tick || at <= now)
 		return 0;
-	return at - now < WAIT_MAX_MS ? (int)(at - now) : WAIT_MAX_MS;
+	return at - now < (uint64_t)most ? (int)(at - now) : most;
 }
 
 static void turn(struct node *n)

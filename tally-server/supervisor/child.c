@@ -6,6 +6,7 @@
 
 #include "common/base/address_filter.h"
 #include "common/base/clock.h"
+#include "common/base/idle.h"
 #include "common/base/sandbox.h"
 #include "common/base/sibling.h"
 #include "tally-server/supervisor/key_guard.h"
@@ -182,6 +183,7 @@ static void run(const struct child *c, pid_t parent)
 	if (getppid() == parent && setpgid(0, 0) == 0 && chdir("/") == 0 &&
 	    unsetenv("NOTIFY_SOCKET") == 0 && unsetenv("LANGUAGE") == 0 &&
 	    setenv("LC_ALL", "C.UTF-8", 1) == 0 && sibling_path(path, c->argv[0]) == ST_OK &&
+	    setenv(IDLE_VARIABLE, "1", 1) == 0 &&
 	    (c->filter == NULL || setenv(ADDRESS_FILTER_VARIABLE, c->filter, 1) == 0) &&
 	    (c->work == NULL || enter(c->work)) &&
 	    (c->brokered == NULL || key_guard_fork(c->brokered)) &&

@@ -6,6 +6,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
+#include "common/base/idle.h"
 #include "common/base/log.h"
 #include "crypto/mem.h"
 #include "voter-client/gateway/metrics.h"
@@ -22,6 +23,7 @@
 #include <sys/statvfs.h>
 
 enum { TICK_MS = 25, IDLE_MS = 250, METRICS_MS = 15000, EVENTS_PER_TURN = 64 };
+enum { UNVISITED_AFTER_MS = 30000, UNVISITED_MS = 5000 };
 enum { RETRY_MS = 10000, RESTART_FREE_BYTES = 16 << 20 };
 /* New settings announce a change on the chain, such as the close of a meeting's vote, so the
  * gateway follows the chain closely for this long. */
@@ -36,6 +38,7 @@ struct instance {
 };
 
 struct server {
+	uint64_t busy_ms;   /* when it last had a browser, a ballot or a state other than open */
 	const char *config;
 	struct http *http;
 	struct instance *instance;           /* NULL: there is no election yet */
@@ -258,7 +261,7 @@ static void run_without_election(struct server *server)
 
 /* Returns how long to wait for events; any request or message ends the wait early. A gateway on a
  * Unix socket is one of many on its server, so it wakes less often while it is idle. */
-static int wait_ms_of(const struct server *server)
+static int wait_ms_of(struct server *server)
 {
 	const struct gateway *g = server->instance->gateway;
 
@@ -266,9 +269,13 @@ static int wait_ms_of(const struct server *server)
 		return 0;
 	if (clock_mono_ms() < server->alert_until_ms)
 		return TICK_MS;
-	return server->settings->socket[0] != '\0' && g->state == GATEWAY_OPEN &&
-	       booth_pending(g->booth) == 0 && http_figures(server->http).connections == 0 ? IDLE_MS :
-	                                                                                     TICK_MS;
+	if (server->settings->socket[0] == '\0' || g->state != GATEWAY_OPEN ||
+	    booth_pending(g->booth) > 0 || http_figures(server->http).connections > 0) {
+		server->busy_ms = g->now_ms;
+		return TICK_MS;
+	}
+	return g->now_ms < server->busy_ms + UNVISITED_AFTER_MS ? IDLE_MS :
+	       idle_interval_ms(IDLE_MS, UNVISITED_MS);
 }
 
 static void run_once(struct server *server)

@@ -23,7 +23,6 @@
 
 #include <signal.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <sys/timex.h>
 #include <sys/wait.h>
@@ -274,19 +273,10 @@ static uint64_t pause_ms(const struct online *o)
 	return IDLE_MS;
 }
 
-static uint64_t change_time_ns(const char *path)
-{
-	struct stat info;
-
-	return stat(path, &info) != 0 ? 0 :
-	       (uint64_t)info.st_mtim.tv_sec * 1000000000 + (uint64_t)info.st_mtim.tv_nsec;
-}
-
 /* Returns a number that changes with every upload, and with every file from another server. */
 static uint64_t inbox_time_ns(const struct online *o)
 {
-	return change_time_ns(o->dir.inbox.path) +
-	       change_time_ns(dir_path(&o->dir.home, WANTED_FOLDER).text);
+	return dir_changed_ns(&o->dir.inbox, ".") + dir_changed_ns(&o->dir.home, WANTED_FOLDER);
 }
 
 /* Sleeps until the next round. In a hosted election, a command from the organiser ends the sleep at
@@ -295,13 +285,15 @@ static uint64_t inbox_time_ns(const struct online *o)
 static void pause_between(const struct online *o, uint64_t inbox_ns, uint64_t began_min)
 {
 	const uint64_t length = pause_ms(o);
+	const uint64_t step = length == IDLE_MS && conductor_is_idle(&o->conductor) ? USUAL_MS :
+	                      GLANCE_MS;
 
-	for (uint64_t slept = 0; slept < length && must_stop == 0; slept += GLANCE_MS) {
-		(void)usleep((useconds_t)(1000 * (length < GLANCE_MS ? length : GLANCE_MS)));
+	for (uint64_t slept = 0; slept < length && must_stop == 0; slept += step) {
+		(void)usleep((useconds_t)(1000 * (length < step ? length : step)));
 		if (o->hosted != NULL &&
 		    (dir_has(&o->dir.work, STATE_ORDERED) || test_ballot_is_replaced(&o->dir.home) ||
 		     clock_unix_min() > began_min + 1 ||
-		     (slept + GLANCE_MS >= USUAL_MS && inbox_time_ns(o) != inbox_ns)))
+		     (slept + step >= USUAL_MS && inbox_time_ns(o) != inbox_ns)))
 			return;
 	}
 }
