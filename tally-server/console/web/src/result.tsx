@@ -73,7 +73,7 @@ function Announce({ store, until }: { store: Store; until: number }) {
   return (
     <Card look="warn" title={say("Members cannot see the result yet")}>
       <p>{say("If you do nothing, it is published on %s.", latest)}</p>
-      <Button id="announce" look="go" act={() => setAsking(true)}>
+      <Button id="announce" look="btn go" act={() => setAsking(true)}>
         {say("Announce the result")}
       </Button>
       {isAsking && (
