@@ -38,7 +38,7 @@ static const char *const NOT_WITH_PARTNERS[] = {
 static const char *const NOT_OF_SERVER[] = {
 	FOLDERS_ELECTIONS, FOLDERS_RUNNING, FOLDERS_HOSTED, FOLDERS_SITES, FOLDERS_MAIL, FOLDERS_FRONT,
 	("*" FOLDERS_METRICS "*"), PARTS_WORK, PROVIDERS_TESTS, "run", "*.log", STORE_FILE,
-	STORE_JOURNAL, NULL
+	(STORE_JOURNAL), NULL
 };
 /* Files whose contents must leave the backup once they have left the server. */
 static const char *const SECRETS[] = {
