@@ -15,6 +15,8 @@ enum { THINGS = STATED_COUNTS, DIGITS_MAX = 9 };
 static const char *const KEYS[] = {
 	[STATED_UNREACHED] = "unreached=", [STATED_REMOVED] = "removed=", [STATED_PRINTED] = "printed=",
 	[STATED_REDIRECTED] = "redirected=", [STATED_BLOCKED] = "blocked=", [THINGS] = "things=",
+	[STATED_SPOILED] = "spoiled=", [STATED_UNTYPED] = "untyped=", [STATED_UNOPENED] = "unopened=",
+	[STATED_CONFIRMERS] = "confirmers=",
 };
 
 static bool parse_item(struct stated *s, const char *item, size_t len)
@@ -98,6 +100,27 @@ const char *stated_sentence(char out[static STATED_TEXT], const struct stated *s
 	case STATED_BLOCKED:
 		(void)snprintf(out, STATED_TEXT, words_count(tag, "The organiser blocked %u voting code.",
 		               "The organiser blocked %u voting codes.", n), n);
+		break;
+	case STATED_SPOILED:
+		(void)snprintf(out, STATED_TEXT, words_count(tag,
+		               "%u paper ballot was spoiled.",
+		               "%u paper ballots were spoiled.", n), n);
+		break;
+	case STATED_UNTYPED:
+		(void)snprintf(out, STATED_TEXT, words_count(tag,
+		               "%u paper ballot was not typed in time, and is NOT counted.",
+		               "%u paper ballots were not typed in time, and are NOT counted.", n), n);
+		break;
+	case STATED_UNOPENED:
+		(void)snprintf(out, STATED_TEXT, words_count(tag,
+		               "%u further envelope was refused, for example after an online vote.",
+		               "%u further envelopes were refused, for example after an online vote.",
+		               n), n);
+		break;
+	case STATED_CONFIRMERS:
+		(void)snprintf(out, STATED_TEXT, words_count(tag,
+		               "%u organiser confirmed the numbers of paper ballots.",
+		               "%u organisers confirmed the numbers of paper ballots.", n), n);
 		break;
 	case STATED_COUNTS:
 		break;

@@ -17,6 +17,10 @@ enum stated_count {
 	STATED_PRINTED,      /* codes that the organiser printed */
 	STATED_REDIRECTED,   /* codes that went to an address other than the listed one */
 	STATED_BLOCKED,      /* codes that the organiser made invalid */
+	STATED_SPOILED,      /* paper ballots that the tellers found invalid */
+	STATED_UNTYPED,      /* paper ballots that were neither entered nor spoiled */
+	STATED_UNOPENED,     /* members' envelopes that were refused */
+	STATED_CONFIRMERS,   /* organisers who confirmed the numbers of paper ballots */
 	STATED_COUNTS
 };
 

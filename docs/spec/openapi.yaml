@@ -389,7 +389,7 @@ paths:
         schema:
           type: string
           enum: [form.xlsx, letters.pdf, report.pdf, result.csv, result.zip, election.kalpis,
-                 cards.pdf, sign-in.pdf, minutes.pdf, minutes.txt, voted.csv]
+                 cards.pdf, sign-in.pdf, minutes.pdf, minutes.txt, voted.csv, paper-ballot.pdf]
     get:
       operationId: download
       summary: A file that `downloads` lists
@@ -712,6 +712,14 @@ components:
           description: >-
             The name of a Provider with which members sign in. Without one, all get a link or a
             letter. Changing it reads the member list again.
+        paper:
+          type: [object, "null"]
+          additionalProperties: false
+          description: Members may also vote on paper (paper.md). `closes` stays their deadline.
+          properties:
+            until: {$ref: "#/components/schemas/LocalTime"}   # the end of typing
+            address: {$ref: "#/components/schemas/Text"}   # where papers are returned
+            limit: {type: integer, minimum: 0, maximum: 10000, description: 0 is all members.}
         zone: {type: string, maxLength: 64, examples: [Europe/London]}
         opens: {$ref: "#/components/schemas/LocalTime"}   # null: as soon as possible
         closes: {$ref: "#/components/schemas/LocalTime"}
@@ -970,6 +978,31 @@ components:
               delivery: {$ref: "#/components/schemas/Delivery"}
               reason: {type: string, description: Why the mail was refused.}
               has_voted: {type: boolean}
+    Paper:
+      type: object
+      description: Present once an election with paper ballots has opened (paper.md).
+      required: [until, received, entered, spoiled, untyped, confirmed_by, waiting, accepted,
+                 refused]
+      properties:
+        until: {type: integer, description: The end of typing.}
+        link: {type: string, description: The tellers' secret link. Absent once typing has ended.}
+        received: {type: integer, description: The sum of the next three.}
+        entered: {type: integer}
+        spoiled: {type: integer}
+        untyped: {type: integer}
+        confirmed_by: {type: array, items: {type: string}}
+        waiting: {type: array, items: {type: integer}, description: Members without an outcome yet.}
+        accepted: {type: array, items: {type: integer}}
+        refused:
+          type: array
+          items:
+            type: object
+            required: [member, name, reason]
+            properties:
+              member: {type: integer}
+              name: {type: string}
+              reason: {type: string, enum: [voted, removed, no-place, limit, late]}
+
     State:
       type: object
       description: Present after the start.
@@ -977,6 +1010,7 @@ components:
         fingerprint: {type: [string, "null"]}
         vacant: {type: integer, description: How many more members can be added.}
         replacements_left: {type: integer}
+        paper: {$ref: "#/components/schemas/Paper"}
         next_batch: {$ref: "#/components/schemas/Time"}   # when new links next go out
         next_reminder: {$ref: "#/components/schemas/Time"}
         reminded: {type: array, items: {type: integer}}
@@ -1113,6 +1147,10 @@ components:
         | `remind-trustee` | `trustee` | mails a key holder their link again |
         | `replace-partner` | `partner`, `with` | before voting opens, starts the setup again with another or the same server |
         | `extend` | `closes` | proposes a later closing time |
+        | `find-members` | `lines` | looks members up by name, number or address, and changes nothing |
+        | `check-in` | `members` | checks their envelopes in; `state.paper` later has the outcomes |
+        | `extend-typing` | `closes` | proposes a later end of typing |
+        | `confirm-papers` | `entered`, `spoiled` | records that the caller counted these papers |
         | `withdraw` | `question`, `option`, `reason` | proposes to withdraw a candidate |
         | `correct` | `question`, `option`, `text` | proposes a public correction; without `option`, to the question |
         | `lot` | `question`, `winners`, `reason` | proposes to record a lot that was drawn |
@@ -1124,8 +1162,13 @@ components:
         order:
           type: string
           enum: [test, start, add, resend, remove, letters, remind, remind-trustee,
+                 find-members, check-in, extend-typing, confirm-papers,
                  replace-partner, extend, withdraw, correct, lot, run-off, cancel, delete, announce]
         member: {type: integer, minimum: 1}
+        members: {type: array, maxItems: 500, items: {type: integer, minimum: 1}}
+        lines: {type: array, maxItems: 500, items: {type: string, maxLength: 254}}
+        entered: {type: integer, minimum: 0, maximum: 10000}
+        spoiled: {type: integer, minimum: 0, maximum: 10000}
         like: {type: integer, minimum: 1, description: A member who has the same ballot.}
         address: {$ref: "#/components/schemas/Address"}
         name: {$ref: "#/components/schemas/Text"}
@@ -1146,6 +1189,27 @@ components:
       required: [what]
       properties:
         what: {type: string, description: What happens next.}
+        found:
+          type: array
+          description: >-
+            For `find-members`: each line's member, or why there is none. A slow search answers
+            only the first lines.
+          items:
+            type: object
+            properties:
+              member: {type: integer}
+              name: {type: string}
+              what: {type: string}
+              next: {type: string}
+        already:
+          type: array
+          description: "For `check-in`: the members who were checked in before, and when."
+          items:
+            type: object
+            required: [member, time]
+            properties:
+              member: {type: integer}
+              time: {type: integer}
         due: {$ref: "#/components/schemas/Time"}
 
     # --- meetings ---

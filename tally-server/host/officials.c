@@ -189,6 +189,17 @@ enum status officials_sign(const struct conductor *c, struct proposal *p, struct
 	return st == ST_OK && needs.officer ? sign_as(c, false, p, fault) : st;
 }
 
+enum status officials_finish(const struct conductor *c, struct proposal *p, const char *tx,
+                             struct fault *fault)
+{
+	const enum status st = officials_sign(c, p, fault);
+
+	if (st != ST_OK)
+		return st;
+	return written(proposal_finish(c->chain.election, p, tx,
+	                               &(const struct approvals){ .count = 0 }, IN_WORK(c, tx), fault));
+}
+
 enum status officials_change_card(const struct conductor *c, struct card_change change,
                                   const char *tx, struct fault *fault)
 {
@@ -203,11 +214,8 @@ enum status officials_change_card(const struct conductor *c, struct card_change 
 	change.archive = archive.text;
 	change.reserve = reserve.text;
 	change.issued = change.issued == NULL ? NULL : issued.text;
-	if ((st = card_change_draft(&p, body, sizeof(body), c->chain.election, &change, fault)) !=
-	    ST_OK || (st = officials_sign(c, &p, fault)) != ST_OK)
-		return st;
-	return written(proposal_finish(c->chain.election, &p, tx,
-	                               &(const struct approvals){ .count = 0 }, IN_WORK(c, tx), fault));
+	st = card_change_draft(&p, body, sizeof(body), c->chain.election, &change, fault);
+	return st == ST_OK ? officials_finish(c, &p, tx, fault) : st;
 }
 
 enum status officials_report(struct conductor *c, const struct report_wish *wish, const char *tx,

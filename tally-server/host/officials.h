@@ -25,6 +25,9 @@ MUST_USE enum status officials_enrol(const struct conductor *c, struct fault *fa
 /* Adds the officials' signatures that this proposal needs. */
 MUST_USE enum status officials_sign(const struct conductor *c, struct proposal *p,
                                     struct fault *fault);
+/* Signs a proposal that needs no trustee, and writes its transaction to the file `tx`. */
+MUST_USE enum status officials_finish(const struct conductor *c, struct proposal *p, const char *tx,
+                                      struct fault *fault);
 
 /* Admits a kiosk or a gateway, unless the chain already has a device with this number. `keys` is
  * the device's public-key file. The transaction is kept in the file `tx`, and reused if that file

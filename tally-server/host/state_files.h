@@ -23,7 +23,7 @@
 
 /* Written by the organiser's commands, for the service to act on. */
 #define STATE_ORDERED "ordered"   /* time: a command was given; wakes the service */
-#define STATE_REQUEST "wish"   /* "extend" or "cancel", then the time or the reason */
+#define STATE_REQUEST "wish"   /* "extend", "extend-typing" or "cancel", then time or reason */
 #define STATE_EXTEND_UNTIL "extend-until"   /* time: the requested end of voting */
 #define STATE_CANCEL_REASON "cancel-reason"   /* the reason that members are told */
 #define STATE_ABANDONED "abandoned"   /* time: it was cancelled without a transaction */

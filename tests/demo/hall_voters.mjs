@@ -5,6 +5,9 @@
  * Standard input is a JSON list of [link, choices].  The choices are a list of options for each
  * question: in order of preference, and empty for an abstention.  For each member a line of JSON is
  * printed: the link, and after a failure the screen that the page showed.
+ *
+ * With the tellers' link, the choices are a paper's number and what is typed for each question, or
+ * only the number if it is spoiled.  The page's answer is always printed.
  */
 import { readFileSync } from "node:fs";
 import http from "node:http";
@@ -56,10 +59,27 @@ async function vote(link, choices) {
   await reach("voted", () => session.cast());
 }
 
+async function typePaper(link, [number, ...typed]) {
+  const host = { now: Date.now, sleep: setTimeout, fetch: request, show: () => undefined };
+  const tellers = new page.Tellers(
+    { ...host, startProver: () => page.Prover.start(module) },
+    page.readTellersFragment(...link.split(/\/#| /)),
+  );
+  await tellers.take(String(number));
+  if (tellers.news !== null) return tellers.news;
+  tellers.typed = typed;
+  if (typed.length > 0) tellers.check();
+  if (tellers.flaws.some(Boolean)) return tellers.flaws.join();
+  const press = () => (typed.length > 0 ? tellers.cast() : tellers.spoil());
+  await Promise.all([press(), press()]); // a double press
+  return tellers.news;
+}
+
 async function voteInTurn() {
   while (waiting.length > 0) {
     const [link, choices] = waiting.pop();
-    const error = await vote(link, choices).catch((failure) => failure.message);
+    const act = link.includes("#tellers.") ? typePaper : vote;
+    const error = await act(link, choices).catch((failure) => failure.message);
     console.log(JSON.stringify({ link, error }));
   }
 }

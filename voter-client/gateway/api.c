@@ -6,6 +6,7 @@
 
 #include "voter-client/gateway/intake.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 enum { KEY_BYTES = 32 };   /* a credential, a tracker, or the id of a ballot opening */
@@ -111,16 +112,19 @@ static enum polls polls_of(enum gateway_state state)
 static struct api_reply get_phase(const struct gateway *g)
 {
 	struct election_day day = { .closes = 0 };
+	enum polls polls = polls_of(g->state);
 	uint8_t out[41];
 	struct writer w;
 
 	if (gateway_election(g) != NULL)
 		election_day(gateway_election(g), &day);
+	if (polls == POLLS_OPEN && intake_is_closed_to_members(g))
+		polls = POLLS_CLOSED;
 	writer_init(&w, out, sizeof(out));
 	writer_bytes(&w, g->c.manifest->election_id, 32);
-	writer_u8(&w, (uint8_t)polls_of(g->state));
+	writer_u8(&w, (uint8_t)polls);
 	writer_u32(&w, (uint32_t)relay_minute(g->relay));
-	writer_u32(&w, day.closes);
+	writer_u32(&w, day.members_close != 0 ? day.members_close : day.closes);
 	return success(out, w.pos);
 }
 
@@ -132,6 +136,23 @@ static struct api_reply get_open(struct gateway *g)
 	if (st == ST_OK)
 		return (struct api_reply){ 200, proof };
 	return api_refusal(st == ST_PHASE ? ST_PHASE : ST_AGAIN);
+}
+
+static int compare_keys(const void *a, const void *b)
+{
+	return memcmp(a, b, KEY_BYTES);
+}
+
+/* Was this the first credential of a place that now belongs to a paper ballot? */
+static bool was_checked_in(const struct roll *roll, const uint8_t *credential)
+{
+	const uint8_t *entry;
+
+	if (roll == NULL || roll->papers == 0)
+		return false;
+	entry = bsearch(credential, roll->entries, roll->count, roll->entry_len, compare_keys);
+	return entry != NULL &&
+	       roll_is_paper(roll, (uint32_t)((size_t)(entry - roll->entries) / roll->entry_len));
 }
 
 static struct api_reply post_voter(const struct gateway *g, const uint8_t *credential)
@@ -146,7 +167,7 @@ static struct api_reply post_voter(const struct gateway *g, const uint8_t *crede
 	struct writer w;
 
 	if (voter == ROLL_NONE)
-		return refusal_with(404, ST_ROLL);
+		return refusal_with(404, was_checked_in(roll, credential) ? ST_VOTED : ST_ROLL);
 	roll_at(roll, voter, &entry);
 	writer_init(&w, out, sizeof(out));
 	writer_u16(&w, entry.style);

@@ -66,6 +66,16 @@ static void remember_refusal(struct gateway *g, uint32_t voter, const struct bal
 
 /* --- checks before the proof ----------------------------------------------------------------- */
 
+bool intake_is_closed_to_members(const struct gateway *g)
+{
+	struct election_day day;
+
+	if (gateway_election(g) == NULL || !manifest_has_paper(g->c.manifest))
+		return false;
+	election_day(gateway_election(g), &day);
+	return day.members_close < day.closes && relay_minute(g->relay) >= day.members_close;
+}
+
 static enum status check_roll(const struct election *e, uint32_t *voter, const struct ballot *b)
 {
 	const struct roll *roll = election_roll(e);
@@ -111,6 +121,8 @@ static enum status check_card(const struct gateway *g, uint32_t voter, const str
 		return ST_EXISTS;
 	if ((st = check_state(g)) != ST_OK)
 		return st;
+	if (!roll_is_paper(election_roll(gateway_election(g)), voter) && intake_is_closed_to_members(g))
+		return ST_PHASE;
 	if (known != NULL)
 		return has_voted ? ST_VOTED : ST_DUPLICATE;
 	return earlier_refusal(g, voter, b);

@@ -21,5 +21,7 @@ struct upload {
 
 /* Sets the result of each of at most INTAKE_BATCH_MAX uploads. */
 void intake_ballots(struct gateway *g, struct upload *uploads, size_t len);
+/* Has the members' deadline passed, while tellers may still type paper ballots? */
+bool intake_is_closed_to_members(const struct gateway *g);
 
 #endif

@@ -521,7 +521,8 @@ enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
 	remote = &out->manifest->remote;
 	if (remote->gateways_len == 1 &&
 	    strcmp(remote->gateways[0], a->o->answer[ANSWER_ADDRESS]) == 0 &&
-	    (is_test || out->manifest->day.closes == answer_time(a->o, ANSWER_CLOSES)))
+	    (is_test || out->manifest->day.closes == (a->o->paper.until != 0 ? a->o->paper.until :
+	                                              answer_time(a->o, ANSWER_CLOSES))))
 		return ST_OK;
 	return fault_set(fault, ST_INTERNAL, "the process that reads the file ended unexpectedly");
 }

@@ -232,6 +232,7 @@ enum status api_copy_export(struct api *a, struct fault *fault)
 
 	for (const char *const *key = NOT_COPIED; st == ST_OK && *key != NULL; key++)
 		(void)json_object_del(draft, *key);
+	(void)json_object_del(json_object_get(draft, "paper"), "until");
 	if (json_is_string(json_object_get(draft, "announce_by")))
 		api_put(draft, "announce_by", json_string(""));   /* the copy asks for a new date */
 	if (st == ST_OK && run_off != SIZE_MAX)

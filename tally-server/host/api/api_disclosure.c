@@ -8,13 +8,7 @@
 /* The manifest's closing time, which with paper ballots is the end of typing; 0: it is unknown. */
 static uint32_t count_begins(const struct api *a)
 {
-	const uint32_t closes = answer_time(a->o, ANSWER_CLOSES);
-	const char *typing = json_text(json_object_get(a->draft, "paper"), "until");
-	struct fault ignored;
-	uint32_t until;
-
-	return closes != 0 && answer_moment(a->o, &until, typing, &ignored) == ST_OK && until > closes ?
-	       until : closes;
+	return a->o->paper.until != 0 ? a->o->paper.until : answer_time(a->o, ANSWER_CLOSES);
 }
 
 /* Sets *out to 0 unless the draft has a valid time. */

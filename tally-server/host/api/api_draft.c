@@ -12,6 +12,7 @@
 #include "tally-server/host/api/api_disclosure.h"
 #include "tally-server/host/api/api_format5.h"
 #include "tally-server/host/api/api_list.h"
+#include "tally-server/host/api/api_paper.h"
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/embargo.h"
@@ -210,6 +211,7 @@ void api_draft_answer(struct api *a)
 	answer_members(a);
 	answer_key(a);
 	answer_times(a);
+	api_paper_check_draft(a);
 	api_disclosure_check(a);
 	if (answer_check_message(message, &fault) != ST_OK) {
 		api_add_problem(a, "invalid", "/message", true, &fault);

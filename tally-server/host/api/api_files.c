@@ -5,6 +5,7 @@
 #include "tally-server/host/api/api_files.h"
 
 #include "common/table/zip.h"
+#include "tally-server/host/api/api_paper.h"
 #include "tally-server/host/embargo.h"
 #include "tally-server/host/online/members/turnout.h"
 
@@ -13,7 +14,7 @@
 
 #define LETTERS_FETCHED API_FOLDER "/letters-fetched"
 
-enum file { FORM, LETTERS, VOTED, REPORT, TABLE, ARCHIVE, BUNDLE, FILES };
+enum file { FORM, BLANK, LETTERS, VOTED, REPORT, TABLE, ARCHIVE, BUNDLE, FILES };
 
 static const struct {
 	const char *name, *type;
@@ -21,6 +22,7 @@ static const struct {
 } FILE_OF[FILES] = {
 	[FORM] = { "form.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 	           NULL },
+	[BLANK] = { "paper-ballot.pdf", "application/pdf", NULL },
 	[LETTERS] = { "letters.pdf", "application/pdf", NULL },
 	[VOTED] = { "voted.csv", "text/csv; charset=utf-8", NULL },
 	[REPORT] = { "report.pdf", "application/pdf", "result.pdf" },
@@ -39,6 +41,7 @@ static bool is_there(const struct api *a, enum file file)
 	const struct dir result = result_folder(&a->o->dir);
 
 	return file == FORM ? a->record == NULL :
+	       file == BLANK ? api_paper_has_ballot(a) :
 	       file == LETTERS ? dir_has(&a->o->dir.work, API_LETTERS) :
 	       file == VOTED ? dir_has(&a->o->dir.work, TURNOUT_LIST) :
 	       dir_has(&result, FILE_OF[file].published);
@@ -145,7 +148,10 @@ enum status api_files_get(struct api *a, struct fault *fault)
 		file++;
 	if (file == FILES || !is_there(a, file))
 		return fault_set(fault, ST_NOT_FOUND, "this election has no such file");
-	if ((st = fetch(a, file)) == ST_LIMIT) {
+	st = file == BLANK ? api_paper_print(a, fault) : fetch(a, file);
+	if (st != ST_OK && file == BLANK)
+		return st;
+	if (st == ST_LIMIT) {
 		(void)fault_set(fault, st, "this file is too large for the console");
 		fault_next(fault, "Download it from the result page.");
 		return st;

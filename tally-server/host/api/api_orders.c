@@ -10,6 +10,7 @@
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_files.h"
 #include "tally-server/host/api/api_format5.h"
+#include "tally-server/host/api/api_paper.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/online/members/letters.h"
 #include "tally-server/host/online/service/actions.h"
@@ -266,6 +267,13 @@ static enum status extend(struct api *a, struct fault *fault)
 	                       fault);
 }
 
+static enum status extend_typing(struct api *a, struct fault *fault)
+{
+	return confirm_request(a, api_paper_extend(a, fault),
+	                       WORDS("Typing is being extended. The new time appears in a moment."),
+	                       fault);
+}
+
 static enum status withdraw(struct api *a, struct fault *fault)
 {
 	const enum status st = action_withdraw(a->o, (uint16_t)api_number(a->body, "question"),
@@ -353,6 +361,10 @@ static const struct order {
 	{ "remind-trustee", .give = remind_trustee, .needs = { "trustee" } },
 	{ "replace-partner", .give = replace_partner, .needs = { "partner", "with" } },
 	{ "extend", .give = extend },
+	{ "find-members", .give = api_paper_find, .needs = { "lines" } },
+	{ "check-in", .give = api_paper_check_in, .needs = { "members" } },
+	{ "extend-typing", .give = extend_typing },
+	{ "confirm-papers", .give = api_paper_confirm, .needs = { "entered", "spoiled" } },
 	{ "withdraw", .give = withdraw, .needs = { "question", "option" } },
 	{ "correct", .give = correct, .needs = { "question", "text" } },
 	{ "lot", .give = record_lot, .needs = { "question" } },

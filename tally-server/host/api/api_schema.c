@@ -6,6 +6,7 @@
 
 #include "common/table/limit.h"
 #include "tally-server/host/accounts/identifier.h"
+#include "tally-server/host/api/api_paper.h"
 #include "tally-server/officer/register/postal.h"
 
 #include <string.h>
@@ -80,6 +81,10 @@ const struct api_key API_DRAFT_KEYS[] = {
 	STRING("/key/people/#/address", ADDRESS),
 	NUMBER("/key/threshold", ONLINE_TRUSTEES_MAX),
 	OR_NULL("/provider", JSON_STRING, SHORT_TEXT),
+	OR_NULL("/paper", JSON_OBJECT, 0),
+	OR_NULL("/paper/until", JSON_STRING, SHORT_TEXT),
+	STRING("/paper/address", LIMIT_TEXT_BYTES),
+	NUMBER("/paper/limit", CARD_CHANGES_MAX),
 	STRING("/zone", SHORT_TEXT),
 	BOOLEAN("/voted_list"),
 	OR_NULL("/announce_by", JSON_STRING, SHORT_TEXT),
@@ -119,6 +124,12 @@ const struct api_key API_ORDER_KEYS[] = {
 	OBJECT("", "order"),
 	STRING("/order", SHORT_TEXT),
 	NUMBER("/member", UINT32_MAX),
+	ARRAY("/members", API_ENVELOPES_MAX),
+	NUMBER("/members/#", UINT32_MAX),
+	ARRAY("/lines", API_ENVELOPES_MAX),
+	STRING("/lines/#", ADDRESS),
+	NUMBER("/entered", CARD_CHANGES_MAX),
+	NUMBER("/spoiled", CARD_CHANGES_MAX),
 	NUMBER("/like", UINT32_MAX),
 	STRING("/address", ADDRESS),
 	STRING("/name", LIMIT_TEXT_BYTES),

@@ -11,6 +11,7 @@
 #include "tally-server/host/api/api_disclosure.h"
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_files.h"
+#include "tally-server/host/api/api_paper.h"
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/members/delivery.h"
@@ -296,6 +297,7 @@ static json_t *describe_started(struct api *a)
 	api_disclosure_describe(a, json_object_get(out, "result"));
 	api_put(out, "deletes", time_in(status, "deletion"));
 	api_put(out, "is_deleted", json_boolean(api_state_is_deleted(a)));
+	api_paper_describe(state, a);
 	add_problems(a, status, state);
 	api_put(out, "state", state);
 	json_decref(status);

@@ -89,6 +89,10 @@ struct online {
 	bool has_ballot;
 	bool reviews_members;                /* the next import asks how the list is to be read */
 	const struct conf *settings;         /* online.ini, or NULL */
+	struct {
+		uint32_t until;                  /* the end of typing; 0: there are no paper ballots */
+		uint32_t limit;                  /* 0: as many as there can be members */
+	} paper;
 
 	pid_t gateway;                       /* 0: not running */
 	struct conductor conductor;
@@ -240,7 +244,8 @@ bool online_has_lapsed(const struct online *o);
 /* Returns true once the current problem has lasted a few minutes. Most problems, such as nodes that
  * are still starting, go away sooner. */
 bool online_problem_lasts(const struct online *o);
-/* The closing time with any extension, in minutes since 1970; 0: there is none. */
+/* When voting closes for members, with any extension, in minutes since 1970; 0: never.  Tellers may
+ * type paper ballots for longer, and the phase stays ONLINE_OPEN until then. */
 uint64_t online_closes(const struct online *o);
 
 #endif

@@ -275,7 +275,8 @@ static void put_hours(const struct body *b, const struct mail_message *message, 
 	}
 	if (m->day.closes != 0) {
 		(void)words_moment_here(when, tag,
-		                        message->closes != 0 ? (uint32_t)message->closes : m->day.closes);
+		                        message->closes != 0 ? (uint32_t)message->closes :
+		                        manifest_has_paper(m) ? m->day.members_close : m->day.closes);
 		line(b, words_in(tag, "Voting closes: %s"), when);
 	}
 }

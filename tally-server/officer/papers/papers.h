@@ -23,6 +23,15 @@ enum { PRINT_NOTE_BYTES = 201 };
 MUST_USE enum status print_ballot(uint8_t **out, size_t *len, const struct manifest *m,
                                   uint16_t style, enum pdf_size size, struct fault *fault);
 
+/* Writes how many options or points a voter may give. */
+void print_ballot_rule(struct pdf *p, const struct manifest_contest *c, const char *language);
+
+/* For each style and language: instructions, a ballot to fill in, and its descriptions.  address is
+ * where it is returned, and deadline is shown in the local time zone. */
+MUST_USE enum status print_paper_ballot(uint8_t **out, size_t *len, const struct manifest *m,
+                                        const char *address, uint32_t deadline,
+                                        struct fault *fault);
+
 /* The poster for polling places, with the fingerprint as digits, six words and a QR code. */
 MUST_USE enum status print_poster(uint8_t **out, size_t *len, const struct manifest *m,
                                   enum pdf_size size, struct fault *fault);

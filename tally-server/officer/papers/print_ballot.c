@@ -19,7 +19,7 @@ struct sample {
 
 /* --- what voters see ------------------------------------------------------------------------- */
 
-static void say_rule(struct pdf *p, const struct manifest_contest *c, const char *language)
+void print_ballot_rule(struct pdf *p, const struct manifest_contest *c, const char *language)
 {
 	switch (c->type) {
 	case CONTEST_CHOOSE:
@@ -49,12 +49,14 @@ static void say_rule(struct pdf *p, const struct manifest_contest *c, const char
 }
 
 /* Prints an option as one table row, so that no ruled line separates its name from its cost, list
- * or description. */
+ * or description.  A long description follows the row, because a row cannot span pages. */
 static void say_option(struct pdf *p, const char *box, const char *name, const char *facts,
                        const struct manifest_details *d, uint16_t language)
 {
 	static const struct pdf_type OPTION = { .points = 11 };
-	const char *const parts[] = { facts, d->description.in[language], d->link };
+	const char *description = d->description.in[language];
+	const bool is_long = description != NULL && manifest_is_long_text(description);
+	const char *const parts[] = { facts, is_long ? NULL : description, d->link };
 	char text[RULE_SENTENCE_TEXT + MANIFEST_LINK_BYTES + 2 * LIMIT_TEXT_BYTES + 16];
 	size_t len = (size_t)snprintf(text, sizeof(text), "%s", name);
 
@@ -64,6 +66,8 @@ static void say_option(struct pdf *p, const char *box, const char *name, const c
 			                        len == 0 ? "" : i == 0 ? " · " : "\n", parts[i]);
 	if (len > 0)
 		pdf_row(p, &OPTION, (const char *[]){ box, text });
+	if (is_long)
+		pdf_paragraph(p, &PDF_TEXT, description);
 }
 
 static void say_contest(struct pdf *p, const struct manifest_contest *c, uint16_t language,
@@ -74,7 +78,7 @@ static void say_contest(struct pdf *p, const struct manifest_contest *c, uint16_
 	char facts[RULE_SENTENCE_TEXT];
 
 	pdf_heading(p, c->title.in[language]);
-	say_rule(p, c, tag);
+	print_ballot_rule(p, c, tag);
 	pdf_table(p, COLUMNS, 2);
 	pdf_go_on(p, c->title.in[language]);
 	say_option(p, "", "", NULL, &c->details, language);
@@ -96,6 +100,8 @@ static void say_ballot(struct pdf *p, const struct sample *s, uint16_t language)
 	pdf_paragraph(p, &PDF_TITLE, s->m->title.in[language]);
 	piece_rehearsal(p, s->m, tag);
 	pdf_paragraph(p, &PDF_HEADING, s->m->units[style->unit].name.in[language]);
+	if (s->m->details.description.in[language] != NULL)
+		pdf_paragraph(p, &PDF_TEXT, s->m->details.description.in[language]);
 	for (uint16_t i = 0; i < style->contests_len; i++)
 		say_contest(p, &s->m->contests[style->contests[i].contest], language, tag);
 }

@@ -1,7 +1,7 @@
 /** Asks the gateways about one voting card, and casts its ballot (docs/spec/remote.md §3). */
 import { Reader } from "verifier/bytes.ts";
 import type { Manifest } from "verifier/manifest.ts";
-import { isRefusal, Refusal } from "./gateways.ts";
+import { isOnPaper, isRefusal, Refusal } from "./gateways.ts";
 import type { Gateways } from "./gateways.ts";
 import { verifyReceipt } from "./receipt.ts";
 import type { Receipt } from "./receipt.ts";
@@ -21,6 +21,8 @@ const POLL_MAX_MS = 3000;
 export class Card {
   /** The card's ballot style according to a gateway that refused the ballot for its style. */
   otherStyle: number | null = null;
+  /** A gateway refused the ballot, and says that a paper ballot came first. */
+  isOnPaper = false;
 
   constructor(
     private readonly m: Manifest,
@@ -105,6 +107,8 @@ export class Card {
       return { isRefused: false, other: null };
     } catch (error) {
       if (!(error instanceof Refusal) || error.status >= 500) throw error;
+      if (isRefusal(error, "roll") && this.m.day.membersClose > 0)
+        this.isOnPaper = await this.voter(origin).then(() => false, isOnPaper);
       // Once the polls have closed, the refusal is "phase" even if the card has voted before.
       if (!isRefusal(error, "voted", "duplicate", "phase", "style"))
         return { isRefused: true, other: null };

@@ -21,6 +21,8 @@ const ANSWER_MAX = {
   receipt: 8192,
   opening: 0,
   check: 2 << 20,
+  invitation: 16 << 10,
+  paper: 0,
 };
 const REFUSAL_MAX = 1024;
 const TIMEOUT_MS = 30_000;
@@ -46,6 +48,10 @@ export class Failures extends Error {
 
 export const isRefusal = (error: unknown, ...reasons: string[]): boolean =>
   error instanceof Refusal && reasons.includes(error.reason);
+
+/** Whether /voter said that a paper ballot has taken this card's place. */
+export const isOnPaper = (error: unknown): boolean =>
+  error instanceof Refusal && error.status === 404 && error.reason === "voted";
 
 async function readBounded(response: Response, max: number): Promise<Uint8Array> {
   const reader = response.body?.getReader();

@@ -1,5 +1,6 @@
 /** The link on a voting card or in an email: docs/spec/remote.md §1. */
 import { bytesOf } from "verifier/base32.ts";
+import { unhex } from "verifier/bytes.ts";
 import { unwrapLink } from "./unwrap.ts";
 
 export interface Link {
@@ -17,6 +18,14 @@ export interface Link {
 
 /** The fragment that makes a device a shared one at a meeting. */
 export const SHARED = "shared";
+/** The beginning of the fragment with which tellers type paper ballots. */
+export const TELLERS = "tellers.";
+
+/** Parses the tellers' fragment. The link's code is their secret. */
+export function readTellersFragment(origin: string, fragment: string): Link | null {
+  const [, code, id = ""] = /^tellers\.([0-9a-f]{32})\.([0-9a-f]{64})$/.exec(fragment) ?? [];
+  return code === undefined ? null : { origin, code, fingerprint: unhex(id), isMeeting: false };
+}
 
 const FINGERPRINT = /^[0-9A-HJKMNP-TV-Z]{51}[0G]$/;
 const ADDRESS = /^(https?:\/\/)?([a-z0-9.-]+(?::\d{1,5})?)(?:\/[^#]*)?(?:#(.*))?$/i;

@@ -2,18 +2,20 @@
 import { keep, recall } from "./card_store.ts";
 import { el, named } from "./dom.ts";
 import { languageMenu } from "./language_menu.ts";
-import { SHARED } from "./link.ts";
+import { SHARED, TELLERS } from "./link.ts";
 import { MINUTE_MS } from "./polls.ts";
 import type { Screen } from "./screen.ts";
 import { Tab } from "./tab.ts";
 import { viewOf } from "./view.ts";
 import { cardName, meetingNotice, ofMeeting } from "./view_meeting.ts";
+import { ofTellers } from "./view_tellers.ts";
 import { language, say, textOf, timeOf } from "./words.ts";
 import { startWorker } from "./worker_client.ts";
 
 const WARNING_MS = 5 * MINUTE_MS;
 /** The second tap of a double tap must not press the next screen's button, to cast or finish. */
 const DOUBLE_TAP_MS = 500;
+const TAP_GUARDED = ["review", "voted", "earlier", "waiting", "compare", "spoil"];
 const FILLING: readonly Screen["name"][] = ["question", "review"];
 const UNSAFE_TO_LEAVE: readonly Screen["name"][] = [...FILLING, "sending", "unconfirmed"];
 
@@ -69,8 +71,8 @@ function showNotice(): void {
 const typedField = (): HTMLInputElement | null => main.querySelector("#typed");
 
 function draw(keepsTyped: boolean): void {
-  const { session, meeting } = tab;
-  const m = session?.polls?.m;
+  const { session, meeting, tellers } = tab;
+  const m = (session ?? tellers)?.polls?.m;
   const typed = keepsTyped ? (typedField()?.value ?? "") : "";
   // Between the rounds of a meeting, earlier titles keep their language.
   language.ballot = m?.languages ?? (meeting === null ? [] : language.ballot);
@@ -86,7 +88,9 @@ function draw(keepsTyped: boolean): void {
     warning,
   );
   const { body, foot = [] } =
-    (meeting && ofMeeting(meeting, screen)) ?? viewOf(session, screen, (text) => tab.paste(text));
+    (meeting && ofMeeting(meeting, screen)) ??
+    (tellers && ofTellers(tellers, screen)) ??
+    viewOf(session, screen, (text) => tab.paste(text));
   main.dataset["screen"] = screen.name;
   main.replaceChildren(
     el("div", { class: "body" }, ...body),
@@ -103,14 +107,15 @@ function show(next: Screen): void {
   draw(keepsTyped);
   shownAt = performance.now();
   scrollTo(0, 0);
-  main.querySelector<HTMLElement>("[aria-invalid]")?.focus();
+  main.querySelector<HTMLElement>("[aria-invalid], [data-focus]")?.focus();
   if (!main.contains(document.activeElement)) main.querySelector("h1")?.focus();
 }
 
 /** Starts afresh from the URL's fragment, and removes the voting code from the address bar. */
 function restart(): void {
   const fragment = location.hash.slice(1);
-  if (fragment !== SHARED) history.replaceState(null, "", location.href.replace(/#.*/s, ""));
+  if (fragment !== SHARED && !fragment.startsWith(TELLERS))
+    history.replaceState(null, "", location.href.replace(/#.*/s, ""));
   if (top !== self) show({ name: "framed" });
   else tab.open(location.protocol.startsWith("http") ? location.origin : null, fragment);
 }
@@ -119,13 +124,13 @@ function restart(): void {
 for (const old of document.querySelectorAll("header, main, .unseen")) old.remove();
 document.body.prepend(header, main, announcer);
 addEventListener("hashchange", restart);
-let wasInMeeting = false;
+let canResume = false;
 addEventListener("pagehide", () => {
-  wasInMeeting = tab.meeting !== null;
+  canResume = (tab.meeting ?? tab.tellers) !== null;
   tab.leave();
 });
 addEventListener("pageshow", ({ persisted }) => {
-  if (persisted && wasInMeeting) restart();
+  if (persisted && canResume) restart();
 });
 for (const input of ["pointerdown", "keydown", "input", "wheel"])
   addEventListener(input, () => tab.touch(), { capture: true, passive: true });
@@ -140,8 +145,7 @@ main.addEventListener(
   "click",
   (event) => {
     const isTooSoon = event.detail > 0 && performance.now() - shownAt < DOUBLE_TAP_MS;
-    if (isTooSoon && ["review", "voted", "earlier", "waiting"].includes(screen.name))
-      event.stopPropagation();
+    if (isTooSoon && TAP_GUARDED.includes(screen.name)) event.stopPropagation();
   },
   true,
 );

@@ -2,9 +2,10 @@
 import { Refused, Unknown } from "verifier/fault.ts";
 import { readPhase, verifyManifest, verifyOpen } from "./election.ts";
 import type { Opened, Phase, RemoteManifest } from "./election.ts";
-import { Failures, Gateways, PATIENCE_MS } from "./gateways.ts";
+import { Failures, Gateways, isOnPaper, isRefusal, PATIENCE_MS } from "./gateways.ts";
 import type { Host } from "./gateways.ts";
 import type { Link } from "./link.ts";
+import type { Message } from "./screen.ts";
 
 export const MINUTE_MS = 60_000;
 
@@ -12,6 +13,14 @@ export const MINUTE_MS = 60_000;
 export const isFalseData = (error: unknown): boolean =>
   error instanceof Failures &&
   error.errors.some((e) => e instanceof Refused || e instanceof Unknown);
+
+/** The screen that explains why a step failed. */
+export function explain(error: unknown): Message {
+  if (!(error instanceof Failures)) return "failed";
+  if (isFalseData(error)) return "wrong election";
+  if (error.errors.some(isOnPaper)) return "on paper";
+  return error.errors.some((e) => isRefusal(e, "roll")) ? "unknown card" : "unreachable";
+}
 
 class NotOpen extends Error {
   constructor(readonly phase: Phase) {
@@ -43,7 +52,7 @@ export class Polls {
     /** The origin in the voter's link. */
     readonly origin: string,
   ) {
-    this.closes = m.day.closes;
+    this.closes = m.day.membersClose || m.day.closes;
   }
 
   static async load(host: Host, link: Link): Promise<Polls> {

@@ -11,6 +11,7 @@ export type Message =
   | "unreachable"
   | "wrong election"
   | "unknown card"
+  | "on paper"
   | "early"
   | "cancelled"
   | "sending"
@@ -19,6 +20,8 @@ export type Message =
 
 export type Screen =
   | { readonly name: Message }
+  /** The screens of tellers, who type paper ballots. */
+  | { readonly name: "pile" | "type" | "compare" | "spoil" }
   /** A meeting between rounds, after its end, and after "Forget my card". */
   | { readonly name: "waiting" | "ended" | "forgotten" }
   | { readonly name: "add card"; readonly mistyped: Mistyped | null }

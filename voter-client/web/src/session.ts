@@ -3,7 +3,7 @@ import { same } from "verifier/bytes.ts";
 import { Failures, isRefusal, PATIENCE_MS } from "./gateways.ts";
 import type { Host } from "./gateways.ts";
 import type { Link } from "./link.ts";
-import { isFalseData, MINUTE_MS, Polls } from "./polls.ts";
+import { explain, MINUTE_MS, Polls } from "./polls.ts";
 import type { Offers } from "./polls.ts";
 import type { AsyncProver } from "./prover.ts";
 import type { Receipt } from "./receipt.ts";
@@ -83,10 +83,7 @@ export class Session {
       // After an unknown card the voter may want to type another code.
       if (!isOver()) this.retry = () => (isUnknown ? this.load() : this.step(work));
       if (isUnknown) await this.findOffers();
-      if (!(error instanceof Failures)) show({ name: "failed" });
-      else if (isFalseData(error)) show({ name: "wrong election" });
-      else if (isUnknown) show({ name: "unknown card" });
-      else show({ name: "unreachable" });
+      show({ name: explain(error) });
     }
   }
 

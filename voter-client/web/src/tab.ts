@@ -1,13 +1,14 @@
 /** One browser tab, without a DOM: decides whether an address leads to an election or a meeting. */
 import type { Kept } from "./card_store.ts";
 import { Gateways } from "./gateways.ts";
-import { readFragment, readLink, SHARED } from "./link.ts";
+import { readFragment, readLink, readTellersFragment, SHARED, TELLERS } from "./link.ts";
 import type { Link } from "./link.ts";
 import { Meeting, POLL_MS } from "./meeting.ts";
 import type { MeetingHost } from "./meeting.ts";
 import { askMeetingState } from "./meeting_state.ts";
 import { Session } from "./session.ts";
 import { SharedDevice } from "./shared_device.ts";
+import { Tellers } from "./tellers.ts";
 
 export interface TabHost extends Omit<MeetingHost, "keep"> {
   /** Storage that survives a reload of this tab. */
@@ -17,6 +18,7 @@ export interface TabHost extends Omit<MeetingHost, "keep"> {
 
 export class Tab {
   meeting: Meeting | null = null;
+  tellers: Tellers | null = null;
   /** The session of an election that is not a meeting. */
   private election: Session | null = null;
 
@@ -34,8 +36,10 @@ export class Tab {
     else if (origin === null) this.host.show({ name: "link", isWrong: false });
     else if (fragment === SHARED) this.share(origin);
     else {
-      const link = readFragment(origin, fragment);
+      const isForTellers = fragment.startsWith(TELLERS);
+      const link = (isForTellers ? readTellersFragment : readFragment)(origin, fragment);
       if (link === null) this.host.show({ name: "damaged link" });
+      else if (isForTellers) void (this.tellers = new Tellers(this.host, link)).load();
       else this.follow(link);
     }
   }
@@ -51,7 +55,8 @@ export class Tab {
   leave(): void {
     this.election?.finish();
     this.meeting?.stop();
-    this.election = this.meeting = null;
+    this.tellers?.stop();
+    this.election = this.meeting = this.tellers = null;
   }
 
   /** Reports user input, which restarts the idle timer of a shared device. */

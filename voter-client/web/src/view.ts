@@ -56,6 +56,11 @@ function problems(
       say("It may be for another election, or it may have been replaced by a new code."),
       "retry",
     ],
+    "on paper": [
+      "no",
+      say("The tellers have your paper ballot"),
+      say("It counts instead of an online vote. If you sent no paper, tell the organiser at once."),
+    ],
     early: [
       "wait",
       say("Voting has not opened yet"),
@@ -83,8 +88,9 @@ function message(s: Session | null, name: Message): View {
   }
   const [shape, title, advice, retry] = problems(s)[name];
   const lost = s !== null && name === "unknown card" ? ballot.lostLink(s) : null;
+  const paper = name === "unknown card" && s?.polls ? ballot.paperNote(s.polls.m) : null;
   return {
-    body: [band(shape, title), p(advice), lost, s && after.help(s)],
+    body: [band(shape, title), p(advice), paper, lost, s && after.help(s)],
     foot: retry === undefined ? [] : [button("retry", "go", say("Try again"), () => s?.retry())],
   };
 }
@@ -115,6 +121,7 @@ function link(isWrong: boolean, open: (pasted: string) => void): View {
 function ofElection(s: Session, screen: Screen): View | null {
   const { polls, voter } = s;
   if (polls === null) return null;
+  if (screen.name === "refused" && voter?.card.isOnPaper) return message(s, "on paper");
   switch (screen.name) {
     case "welcome":
       return ballot.welcome(s, polls, screen.needsCode, screen.mistyped);

@@ -68,6 +68,11 @@ function closingTime({ closes }: Polls): Child {
   return closes === 0 ? null : p(say("Voting closes on %s at %s.", dateOf(ms), timeOf(ms)));
 }
 
+export const paperNote = (m: Manifest): Child =>
+  m.day.membersClose > 0
+    ? note(say("Members may also vote on paper. Whichever vote is recorded first counts."))
+    : null;
+
 export function welcome(
   s: Session,
   polls: Polls,
@@ -81,6 +86,7 @@ export function welcome(
       heading(named(polls.m.title)),
       greeting(polls.m),
       s.isOpen ? closingTime(polls) : null,
+      paperNote(polls.m),
       needsCode ? signInLink(s) : null,
       needsCode ? code.element : null,
       needsCode ? lostLink(s) : null,

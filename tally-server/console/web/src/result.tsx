@@ -8,6 +8,7 @@ import { Icon } from "./icons.tsx";
 import { create } from "./list.tsx";
 import { OrganisersDialog } from "./organisers.tsx";
 import { hasTie, OutcomeCard } from "./outcome.tsx";
+import { PaperCard } from "./running/paper.tsx";
 import { ProposalAlert } from "./running/running.tsx";
 import { keySentence } from "./setup/sentences.ts";
 import type { Store } from "./store.ts";
@@ -252,6 +253,7 @@ export function Finished({ store }: { store: Store }) {
         <div class="stack">
           {url && <Share store={store} url={url} />}
           <NeverReached store={store} />
+          <PaperCard store={store} />
           <Downloads store={store} />
           {!heldUntil && <PersonalData store={store} />}
           <Afterwards store={store} />

@@ -202,10 +202,11 @@ enum status notices_tell_members(const struct online *o, const char *key, const 
 
 static enum status announce_extension(const struct online *o, struct fault *fault)
 {
+	const struct manifest *m = o->conductor.chain.manifest;
 	const unsigned long long closes = online_closes(o);
 	char when[WORDS_MOMENT], text[ONLINE_TEXT], key[64];
 
-	if (closes == o->conductor.chain.manifest->day.closes)
+	if (closes == (manifest_has_paper(m) ? m->day.members_close : m->day.closes))
 		return ST_OK;
 	online_time_in_words(when, o, closes);
 	(void)snprintf(key, sizeof(key), "extended-%llu", closes);

@@ -216,9 +216,12 @@ static bool is_on_roll(const struct online *o, const struct print_card *card)
 #define RESERVE(number, name) FORMAT(STATE_CHANGE_RESERVE name, number)
 
 /* ST_DENIED: the election's rules do not allow this change. */
-static enum status change_card(const struct online *o, unsigned int number, size_t member,
+static enum status change_card(const struct online *o, const struct change *request,
                                const char *style, struct fault *fault)
 {
+	const struct roll *roll = election_roll(o->conductor.chain.election);
+	const unsigned int number = request->number;
+	const size_t member = request->member;
 	const struct dir *work = &o->dir.work;
 	struct card_change change = { .reason = CARD_LOST, .card = 1,
 	                              .reserve = RESERVE(number, "/reserve.txt") };
@@ -227,6 +230,8 @@ static enum status change_card(const struct online *o, unsigned int number, size
 
 	if (dir_has(work, RESERVE(number, CHANGE_TX)))
 		return nodes_offer(work, RESERVE(number, CHANGE_TX), fault);
+	if (request->is_removal && roll->removed < roll->manifest->day.card_changes[CARD_REMOVED - 1])
+		change.reason = CARD_REMOVED;
 	(void)snprintf(envelope, sizeof(envelope), "%zu", member);
 	if (dir_get(work, old, sizeof(old), FORMAT(STATE_MEMBER_CARD, member))) {
 		change.old_card = old;
@@ -321,7 +326,7 @@ static enum status serve(struct online *o, const struct change *change, const st
 
 	if (is_on_roll(o, card))
 		return complete(o, change, who, card, fault);
-	if ((st = change_card(o, change->number, change->member, who->style, fault)) == ST_AGAIN)
+	if ((st = change_card(o, change, who->style, fault)) == ST_AGAIN)
 		return st;
 	if (conductor_refresh(&o->conductor, fault) != ST_OK)
 		return fault->st;

@@ -12,7 +12,9 @@
 #include "crypto/mem.h"
 #include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/online/members/codes.h"
+#include "tally-server/host/online/members/places.h"
 #include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/online/paper/envelopes.h"
 #include "tally-server/host/online/service/actions.h"
 #include "tally-server/officer/register/voters.h"
 
@@ -82,7 +84,8 @@ static enum status find_voters(struct reissue *r, struct fault *fault)
 		mark_voters(r, &issued, used, used_count);
 	voters_free(&issued);
 	free(used);
-	return st;
+	return st != ST_OK ? st :
+	       envelopes_mark(&r->o->dir, r->has_voted, r->delivery.members.count, fault);
 }
 
 enum status reissue_begin(struct reissue *r, const struct online *o, struct fault *fault)
@@ -94,7 +97,7 @@ enum status reissue_begin(struct reissue *r, const struct online *o, struct faul
 	if (st == ST_OK && dir_has(&o->dir.work, STATE_OPENED) &&
 	    (st = online_verify(&r->chain, o, fault)) == ST_OK) {
 		election_day(r->chain.election, &day);
-		r->closes = day.closes;
+		r->closes = day.members_close != 0 ? day.members_close : day.closes;
 	}
 	return st == ST_OK ? reissue_refresh(r, fault) : st;
 }
@@ -415,7 +418,8 @@ enum status reissue_remove(struct reissue *r, struct reissue_outcome *out, size_
 	if (out->way == REISSUE_NEW_CARD)
 		st = request(r, out, (struct change){ .member = index + 1, .is_urgent = is_urgent,
 		                                      .is_removal = true }, fault);
-	else if ((st = delivery_mark(dir, index + 1, DELIVERY_REMOVED, fault)) == ST_OK)
+	else if ((st = places_note_removal(dir, fault)) == ST_OK &&
+	         (st = delivery_mark(dir, index + 1, DELIVERY_REMOVED, fault)) == ST_OK)
 		st = count_listed(r, r->delivery.total[DELIVERY_REMOVED] + 1, fault);
 	if (st != ST_OK || (st = sign_in_withhold(dir, index + 1, true, fault)) != ST_OK)
 		return st;

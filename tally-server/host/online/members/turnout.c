@@ -6,6 +6,7 @@
 
 #include "common/text/csv_cell.h"
 #include "tally-server/host/online/members/reissue.h"
+#include "tally-server/host/online/paper/envelopes.h"
 
 #include <stdlib.h>
 
@@ -42,30 +43,38 @@ static enum status record(const struct online *o, uint64_t ballots, struct fault
 	return draft_save(&d, &o->dir.home, STATE_TURNOUT, FILE_PRIVATE, fault);
 }
 
-static void put_member_row(FILE *f, const struct reissue *r, size_t i)
+static void put_member_row(FILE *f, const struct reissue *r, const struct envelopes *papers,
+                           size_t i)
 {
+	const struct paper_envelope *paper = envelopes_find(papers, i + 1);
 	const struct member *who = &r->delivery.members.at[i];
 
 	csv_cell_put(f, who->name[0] != '\0' ? who->name : who->identifier, ",");
 	csv_cell_put(f, who->label, ",");
 	csv_cell_put(f, who->address, ",");
-	csv_cell_put(f, r->has_voted[i] ? "online" :
+	csv_cell_put(f, paper != NULL && paper->state == ENVELOPE_ACCEPTED ? "paper" :
+	                r->has_voted[i] ? "online" :
 	                r->delivery.state[i] == DELIVERY_REMOVED ? "removed" : "no", "\r\n");
 }
 
 static enum status write_list(const struct online *o, const struct reissue *r, struct fault *fault)
 {
+	struct envelopes papers;
 	struct draft d;
-	enum status st = ST_OK;
+	enum status st;
 
 	if (!o->conductor.chain.manifest->claims.has_voted_list ||
-	    (online_phase(o) != ONLINE_COUNTING && online_phase(o) != ONLINE_FINAL) ||
-	    (st = draft_open(&d, fault)) != ST_OK)
-		return st;
-	(void)fputs("\xef\xbb\xbf" "name,number,email,voted\r\n", d.f);   /* Excel needs the BOM */
-	for (size_t i = 0; i < r->delivery.members.count; i++)
-		put_member_row(d.f, r, i);
-	return draft_save(&d, &o->dir.work, TURNOUT_LIST, FILE_PRIVATE, fault);
+	    (online_phase(o) != ONLINE_COUNTING && online_phase(o) != ONLINE_FINAL))
+		return ST_OK;
+	if ((st = envelopes_read(&papers, &o->dir, 0, fault)) == ST_OK &&
+	    (st = draft_open(&d, fault)) == ST_OK) {
+		(void)fputs("\xef\xbb\xbf" "name,number,email,voted\r\n", d.f);   /* Excel needs the BOM */
+		for (size_t i = 0; i < r->delivery.members.count; i++)
+			put_member_row(d.f, r, &papers, i);
+		st = draft_save(&d, &o->dir.work, TURNOUT_LIST, FILE_PRIVATE, fault);
+	}
+	envelopes_free(&papers);
+	return st;
 }
 
 static enum status list_voters(const struct online *o, struct fault *fault)

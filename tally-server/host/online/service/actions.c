@@ -17,9 +17,7 @@
 
 enum { STATE_BYTES_MAX = 1 << 20, REMIND_AGAIN_MIN = 6 * HOUR_MIN, OPENING_MIN = 5 };
 
-/* Returns the closing time that the service last wrote to status.json, in minutes since 1970, or 0
- * if there is none. */
-static uint64_t read_closes(const struct online *o)
+uint64_t action_read_closes(const struct online *o)
 {
 	static const char KEY[] = "\"closes\": ";
 	uint8_t *state;
@@ -41,7 +39,7 @@ static bool has_ended(const struct online *o)
 
 enum status action_check_not_closed(const struct online *o, struct fault *fault)
 {
-	const uint64_t closes = read_closes(o);
+	const uint64_t closes = action_read_closes(o);
 
 	if (has_ended(o) || dir_has(&o->dir.work, STATE_CODES_ACCOUNTED) ||
 	    (dir_has(&o->dir.work, STATE_OPENED) && closes != 0 && clock_unix_min() >= closes))
@@ -214,21 +212,26 @@ static enum status check_text(const char *text, struct fault *fault)
 	       fault_set(fault, st, "the answer contains a control character");
 }
 
-enum status action_extend(const struct online *o, uint32_t closes, struct fault *fault)
+enum status action_request_extension(const struct online *o, const char *kind, uint32_t minutes,
+                                     struct fault *fault)
 {
 	char until[CLOCK_TEXT_BYTES];
+	const enum status st = dir_put(&o->dir.work, fault, STATE_EXTEND_UNTIL, "%u", minutes);
+
+	clock_format(until, 60ULL * minutes, 1);
+	return st != ST_OK ? st : dir_put(&o->dir.work, fault, STATE_REQUEST, "%s\n%s", kind, until);
+}
+
+enum status action_extend(const struct online *o, uint32_t closes, struct fault *fault)
+{
 	int lock;
 	enum status st = action_lock(o, &lock, fault);
 
 	if (st != ST_OK)
 		return st;
-	if ((st = action_check_open(o, fault)) == ST_OK && closes <= read_closes(o))
+	if ((st = action_check_open(o, fault)) == ST_OK && closes <= action_read_closes(o))
 		st = fault_set(fault, ST_FORMAT, "the new closing time must be later than the old one");
-	if (st == ST_OK)
-		st = dir_put(&o->dir.work, fault, STATE_EXTEND_UNTIL, "%u", closes);
-	clock_format(until, 60ULL * closes, 1);
-	return unlock(lock, st != ST_OK ? st :
-	                    dir_put(&o->dir.work, fault, STATE_REQUEST, "extend\n%s", until));
+	return unlock(lock, st != ST_OK ? st : action_request_extension(o, "extend", closes, fault));
 }
 
 /* Until the codes are sent there are no votes, so the organiser decides alone.  The same holds if
@@ -245,7 +248,7 @@ static enum status cancel(const struct online *o, bool *needs_approval, const ch
 	if ((st = check_text(reason, fault)) != ST_OK && (*needs_approval || st != ST_LIMIT))
 		return st;
 	if (has_votes && !*needs_approval &&
-	    clock_unix_min() < read_closes(o) + (uint64_t)ONLINE_KEEP_DAYS * DAY_MIN) {
+	    clock_unix_min() < action_read_closes(o) + (uint64_t)ONLINE_KEEP_DAYS * DAY_MIN) {
 		(void)fault_set(fault, ST_PHASE, "voting has closed");
 		fault_next(fault, "Ask the trustees to count. If they cannot, you can cancel the election "
 		           "30 days after voting closed.");

@@ -53,5 +53,12 @@ MUST_USE enum status action_replace_partner(struct online *o, const char *old, c
 MUST_USE enum status action_lock(const struct online *o, int *lock, struct fault *fault);
 MUST_USE enum status action_check_not_closed(const struct online *o, struct fault *fault);
 MUST_USE enum status action_check_open(const struct online *o, struct fault *fault);
+/* Returns online_closes as the service last wrote it, or 0. */
+uint64_t action_read_closes(const struct online *o);
+
+#define ACTION_EXTEND_TYPING "extend-typing"
+/* Writes a checked request of the kind "extend" or ACTION_EXTEND_TYPING.  Hold the lock. */
+MUST_USE enum status action_request_extension(const struct online *o, const char *kind,
+                                              uint32_t minutes, struct fault *fault);
 
 #endif

@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/words/words.h"
 #include "tally-server/host/online/joint/partners.h"
+#include "tally-server/host/online/service/actions.h"
 #include "tally-server/host/uploads.h"
 
 #include <stdlib.h>
@@ -32,11 +33,19 @@ static enum status tell_lapse(const struct online *o, const char *step, struct f
 	return propose_tell_lapse(o, step, FORMAT("%llu", proposed), fault);
 }
 
-/* STATE_REQUEST holds the organiser's request: "extend" or "cancel", and on a second line the new
- * closing time or the reason. */
+static uint64_t chain_closes(const struct online *o)
+{
+	struct election_day day;
+
+	election_day(o->conductor.chain.election, &day);
+	return day.closes;
+}
+
+/* STATE_REQUEST holds the organiser's request, and on a second line the new time or the reason.
+ * When the members get more time, the tellers' time moves by as much. */
 static enum status propose_request(struct online *o, struct fault *fault)
 {
-	char request[ONLINE_TEXT], *value = request;
+	char request[ONLINE_TEXT], *value = request, typing_ends[CLOCK_TEXT_BYTES];
 	struct proposal_request r = { .type = TX_EXTEND };
 	enum status st;
 
@@ -47,6 +56,12 @@ static enum status propose_request(struct online *o, struct fault *fault)
 		r = (struct proposal_request){ .type = TX_CANCEL, .text = value };
 	else
 		r.wish.closes = value;
+	if (r.type == TX_EXTEND && strcmp(request, ACTION_EXTEND_TYPING) != 0 &&
+	    manifest_has_paper(o->conductor.chain.manifest)) {
+		clock_format(typing_ends, 60 * (dir_number(&o->dir.work, STATE_EXTEND_UNTIL) +
+		                                chain_closes(o) - online_closes(o)), 1);
+		r.wish = (struct draft_wish){ .closes = typing_ends, .members_close = value };
+	}
 	if ((st = proposal_request(&o->conductor, &r, fault)) != ST_OK &&
 	    online_phase(o) != ONLINE_OPEN &&
 	    (st = dir_mark(&o->dir.work, fault, LAYOUT_PROPOSED)) == ST_OK)
@@ -100,6 +115,7 @@ static enum tx_type due_proposal(const struct online *o)
 
 static enum status drop_if_stale(const struct online *o, bool has_late_list, struct fault *fault)
 {
+	const uint64_t until = dir_number(&o->dir.work, STATE_EXTEND_UNTIL);
 	struct proposal p;
 	uint8_t *bytes;
 	const bool is_read = proposal_read(&o->conductor, &p, &bytes);
@@ -116,7 +132,7 @@ static enum status drop_if_stale(const struct online *o, bool has_late_list, str
 		is_good = is_good && has_late_list == (type == TX_KIOSK_CLOSING);
 	if (!is_good && is_request && online_phase(o) != ONLINE_CANCELLED &&
 	    !(proposal_is_approved(&o->conductor) && online_phase(o) == ONLINE_OPEN) &&
-	    !(type == TX_EXTEND && online_closes(o) == dir_number(&o->dir.work, STATE_EXTEND_UNTIL)))
+	    !(type == TX_EXTEND && (online_closes(o) == until || chain_closes(o) == until)))
 		st = tell_lapse(o, tx_type_name(type), fault);
 	if (!is_good && st == ST_OK)
 		proposal_drop(&o->conductor);

@@ -12,8 +12,10 @@
 #include "tally-server/host/online/mail/objections.h"
 #include "tally-server/host/online/members/codes.h"
 #include "tally-server/host/online/members/lost_links.h"
+#include "tally-server/host/online/members/places.h"
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/members/turnout.h"
+#include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/expiry.h"
 #include "tally-server/host/online/service/propose.h"
@@ -161,7 +163,8 @@ static void log_problem(struct fault problem)
 static online_step *const STEPS[] = {
 	step_disk, step_answers, step_ordered, step_page, step_conduct, step_partners, step_propose,
 	step_exchange, step_awaited, step_gateway, step_codes, step_restored, step_lost_links,
-	step_changes, step_sign_in, step_remind, step_result, step_server_keys, step_amendments,
+	step_changes, step_removals, step_paper,
+	step_sign_in, step_remind, step_result, step_server_keys, step_amendments,
 	step_objections, step_summon, step_problem, step_turnout, step_status, step_backup, step_send,
 	step_expire, step_rest, step_delete, NULL
 };

@@ -4,6 +4,7 @@
 #include "tally-server/host/online/service/statements.h"
 
 #include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/online/paper/paper.h"
 
 #include <stdlib.h>
 
@@ -29,5 +30,6 @@ struct stated statements_collect(const struct online *o)
 		s.count[STATED_REMOVED] = (uint32_t)d.total[DELIVERY_REMOVED];
 	}
 	delivery_free(&d);
+	paper_state(&s, &o->dir);
 	return s;
 }

@@ -81,10 +81,18 @@ const char *online_phase_name(enum online_phase phase)
 	return PHASES[phase].name;
 }
 
+static bool is_left_to_tellers(const struct online *o)
+{
+	return online_phase(o) == ONLINE_OPEN && manifest_has_paper(o->conductor.chain.manifest) &&
+	       clock_unix_min() >= online_closes(o);
+}
+
 static const char *describe_phase(const struct online *o)
 {
 	const enum online_phase phase = online_phase(o);
 
+	if (is_left_to_tellers(o))
+		return words_in(o->language, "Voting has closed. The tellers are typing paper ballots.");
 	if (!online_has_people(o) && phase < ONLINE_READY)
 		return words_in(o->language, "The election is being prepared.");
 	if (!online_has_people(o) && phase == ONLINE_COUNTING)
@@ -118,7 +126,7 @@ uint64_t online_closes(const struct online *o)
 	if (o->conductor.chain.election == NULL)
 		return answer_time(o, ANSWER_CLOSES);
 	election_day(o->conductor.chain.election, &day);
-	return day.closes;
+	return day.members_close != 0 ? day.members_close : day.closes;
 }
 
 /* --- outputs ---------------------------------------------------------------------------------- */
@@ -135,7 +143,7 @@ static struct turnout turnout_of(const struct online *o)
 		return (struct turnout){ dir_number(&o->dir.work, STATE_LISTED),
 		                         dir_number(&o->dir.work, STATE_VACANT), 0 };
 	election_summary(o->conductor.chain.election, &s);
-	return (struct turnout){ s.voters, s.roll_count - s.voters, s.live };
+	return (struct turnout){ s.voters, election_roll(o->conductor.chain.election)->vacant, s.live };
 }
 
 static bool offers_lost_links(const struct online *o)

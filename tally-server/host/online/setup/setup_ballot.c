@@ -25,10 +25,9 @@ static const char TYPED[] = "ballot", FORM[] = "ballot-form", FORM_NAME[] = "bal
 
 /* --- the definition --------------------------------------------------------------------------- */
 
-static const char *time_of(struct online *o, enum answer which)
+static const char *time_of(struct online *o, uint64_t minutes)
 {
 	char text[CLOCK_TEXT_BYTES];
-	const uint64_t minutes = answer_time(o, which);
 
 	clock_format(text, minutes * 60, 1);
 	return minutes == 0 ? NULL : arena_text(&o->form->plan.arena, text);
@@ -62,17 +61,30 @@ static enum status complete(struct online *o, struct fault *fault)
 	return form_try(o->form, fault);
 }
 
+static void allow_papers(struct online *o, size_t places)
+{
+	struct plan *p = &o->form->plan;
+
+	p->members_close = p->closes;
+	p->closes = time_of(o, o->paper.until);
+	p->papers = o->paper.limit != 0 ? o->paper.limit :
+	            places > CARD_CHANGES_MAX ? CARD_CHANGES_MAX : (uint32_t)places;
+	p->removals = p->lost_codes;
+}
+
 enum status setup_complete(struct online *o, size_t members, struct fault *fault)
 {
 	struct plan *p = &o->form->plan;
 
-	p->opens = time_of(o, ANSWER_OPENS);
-	p->closes = time_of(o, ANSWER_CLOSES);
+	p->opens = time_of(o, answer_time(o, ANSWER_OPENS));
+	p->closes = time_of(o, answer_time(o, ANSWER_CLOSES));
 	p->closes_automatically = p->closes != NULL;
 	p->publish_min = (uint32_t)strtoul(o->answer[ANSWER_MINIMUM], NULL, 10);
 	p->late_voters = members_vacant(members);
 	p->lost_codes = members < LOST_CODES_MIN ? LOST_CODES_MIN :
 	                members > LOST_CODES_MAX ? LOST_CODES_MAX : (uint32_t)members;
+	if (o->paper.until != 0)
+		allow_papers(o, members + p->late_voters);
 	return complete(o, fault);
 }
 

@@ -10,6 +10,7 @@ import type { Sign } from "../ui.tsx";
 import { count, say } from "../words.ts";
 import { MemberDialog, nameOf } from "./member_orders.tsx";
 import type { Wish } from "./member_orders.tsx";
+import { isLeftToTellers } from "./paper.tsx";
 
 const SEARCH_AFTER_MS = 250;
 const PAGE_SIZE = 50;
@@ -127,7 +128,8 @@ export function Members({
   const [wish, setWish] = useState<Wish | null>(null);
   const { phase, form } = store.election;
   const { value, error, offset, setOffset } = useSearch(store, text, filter);
-  const ask = phase === "closed" || phase === "counting" ? null : setWish;
+  const isClosed = phase === "closed" || phase === "counting" || isLeftToTellers(store.election);
+  const ask = isClosed ? null : setWish;
   const states = Object.entries(deliverySigns())
     .filter(([name]) => name !== "sign-in" || store.election.sign_in)
     .map(([name, sign]) => [name as Filter, sign[2]] as const);

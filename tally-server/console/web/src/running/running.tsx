@@ -24,6 +24,7 @@ import {
   RemindDialog,
   WithdrawDialog,
 } from "./orders.tsx";
+import { isLeftToTellers, PaperCard } from "./paper.tsx";
 
 const DIALOGS = {
   remind: RemindDialog,
@@ -36,7 +37,8 @@ const DIALOGS = {
 };
 type Open = (dialog: keyof typeof DIALOGS) => void;
 
-const isClosed = ({ phase }: Election): boolean => phase === "closed" || phase === "counting";
+const isClosed = (e: Election): boolean =>
+  e.phase === "closed" || e.phase === "counting" || isLeftToTellers(e);
 
 function status(e: Election): string {
   const at = (time: number): string => `${momentOf(time, e.zone)} (${zoneName(e.zone)})`;
@@ -190,12 +192,12 @@ export function Running({ editor }: { editor: Editor }) {
     setFilter(delivery);
     focusField("/filter");
   };
-  const isOpen = election.phase === "open";
+  const isOpen = election.phase === "open" && !isClosed(election);
   return (
     <Page screen="running" title={titleOf(election)} crumb={election.title}>
       <Head
         title={titleOf(election)}
-        chip={<Chip sign={phaseSign(election.phase)} />}
+        chip={<Chip sign={phaseSign(isClosed(election) ? "closed" : election.phase)} />}
         line={status(election)}>
         {isOpen && (
           <Button id="remind" icon="mail" act={() => setDialog("remind")}>
@@ -212,6 +214,7 @@ export function Running({ editor }: { editor: Editor }) {
       <Alerts election={election} open={setDialog} show={show} />
       <div class="split">
         <div class="stack">
+          <PaperCard store={store} />
           {!isOpen && <KeyHolders store={store} />}
           {(isOpen || isClosed(election)) && <Turnout election={election} />}
           <Members store={store} filter={filter} setFilter={setFilter} />

@@ -12,10 +12,10 @@ export const announcementOf = ({ announce_by: latest }: Draft): string =>
     : say("Published as soon as it is counted");
 
 function AnnounceLater({ editor }: { editor: Editor }) {
-  const { announce_by: latest, closes, key } = editor.draft;
+  const { announce_by: latest, closes, key, paper } = editor.draft;
   const isOn = typeof latest === "string";
   const hasPartners = key?.holder === "partners";
-  const closing = Date.parse(`${closes}Z`) / 1000;
+  const closing = Date.parse(`${paper?.until ?? closes}Z`) / 1000;
   const usual = closing ? localTime(closing + 7 * DAY, "UTC") : "";
   return (
     <div class="tight">

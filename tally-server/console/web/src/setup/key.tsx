@@ -10,6 +10,7 @@ import { Button, Card, Chip, Inset, Note, Tradeoff } from "../ui.tsx";
 import { count, say } from "../words.ts";
 import { Dates } from "./dates.tsx";
 import { Disclosure } from "./disclosure.tsx";
+import { PaperChoice } from "./paper.tsx";
 import { Partners } from "./partners.tsx";
 import { catchOf, MAX_PARTNERS, thresholdOf } from "./sentences.ts";
 import { withItem } from "./steps.ts";
@@ -207,6 +208,7 @@ export function KeyAndDates({ editor }: { editor: Editor }) {
         <OperatorTrust />
       </Card>
       <Dates editor={editor} />
+      <PaperChoice editor={editor} />
       <Disclosure editor={editor} />
     </>
   );

@@ -11,6 +11,7 @@ import { announcementOf } from "./disclosure.tsx";
 import { DraftActions } from "./draft_actions.tsx";
 import { AddressIsPublic, HostDialog } from "./host_dialog.tsx";
 import { Mail } from "./mail.tsx";
+import { paperLines } from "./paper.tsx";
 import { quorumSentences } from "./quorum.tsx";
 import { catchOf, keySentence, signInCatch, soonOf } from "./sentences.ts";
 import type { Step } from "./steps.ts";
@@ -105,6 +106,7 @@ const DateFacts = ({ draft, change }: { draft: Draft; change: () => unknown }) =
       <Note>
         {say("Time zone: %s. Voting can be extended, but not shortened.", zoneName(draft.zone))}
       </Note>
+      {draft.paper && paperLines(draft).map((line) => <Note key={line}>{line}</Note>)}
     </Fact>
     <Fact label={say("Result")} value={announcementOf(draft)} change={change}>
       {draft.voted_list && <p>{say("You get a list of who voted, and voters are told so.")}</p>}
@@ -181,7 +183,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
 
 /** The schedule after the election is started: pairs of a time and what happens then. */
 function timeline(
-  { opens, closes, key, zone }: Draft,
+  { opens, closes, key, zone, paper }: Draft,
   { plan = {}, members = 0 }: Election,
 ): string[][] {
   const byPeople = key?.holder === "people";
@@ -213,8 +215,9 @@ function timeline(
       : [],
     [opening, `${say("Voting opens.")} ${mails} ${duration}`],
     reminders.length > 0 ? [listOf([...new Set(reminders)]), say("Members are reminded.")] : [],
+    paper && closes ? [localMomentOf(closes), say("The members' deadline, also for papers.")] : [],
     [
-      closes ? localMomentOf(closes) : "–",
+      closes ? localMomentOf(paper?.until ?? closes) : "–",
       byPeople
         ? say("Voting closes. The key holders unlock the count, and members get the result.")
         : say("Voting closes. The votes are counted, and members get the result."),

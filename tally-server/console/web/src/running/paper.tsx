@@ -1,0 +1,121 @@
+/** The paper ballots of a running election: printing, checking in, typing and confirming. */
+import { useState } from "preact/hooks";
+import { OrderDialog } from "../dialog.tsx";
+import { Moment, Numeric } from "../fields.tsx";
+import { useAction } from "../hooks.ts";
+import { mistake } from "../refusal.ts";
+import type { Store } from "../store.ts";
+import type { Election, Paper } from "../types.ts";
+import { Button, Card, Failure, Note } from "../ui.tsx";
+import { DAY, listOf, localTime, momentOf, now, say, zoneName } from "../words.ts";
+import { CheckInDialog, refusalOf } from "./check_in.tsx";
+import { Approval } from "./orders.tsx";
+import type { Ordering } from "./orders.tsx";
+
+/** Whether the members' deadline has passed, although the phase is still "open". */
+export const isLeftToTellers = ({ state, closes }: Election): boolean =>
+  state?.paper !== undefined && now() >= (closes ?? Infinity);
+
+function MoreTimeDialog(p: Ordering) {
+  const { election } = p.store;
+  const { zone, state } = election;
+  const [closes, set] = useState<string | null>(localTime((state?.paper?.until ?? 0) + DAY, zone));
+  const order = () => {
+    if (closes === null) throw mistake("/closes", say("Enter a day and a time."));
+    return { order: "extend-typing", closes };
+  };
+  return (
+    <OrderDialog {...p} title={say("Give more time")} action={say("Extend")} order={order}>
+      <p>
+        {say("The votes are counted later. The members' deadline stays.")}{" "}
+        {say("You cannot take an extension back.")}
+      </p>
+      <Moment at="/closes" label={zoneName(zone)} value={closes} set={set} />
+      <Approval election={election} />
+    </OrderDialog>
+  );
+}
+
+function ConfirmDialog(p: Ordering) {
+  const [entered, setEntered] = useState<number | null>(null);
+  const [spoiled, setSpoiled] = useState<number | null>(null);
+  const order = () => ({ order: "confirm-papers", entered: entered ?? 0, spoiled: spoiled ?? 0 });
+  const title = say("Confirm the numbers");
+  return (
+    <OrderDialog {...p} title={title} action={title} order={order}>
+      <p>{say("Count the papers by hand. Two organisers should each do this.")}</p>
+      <Numeric at="/entered" label={say("Valid")} max={10000} value={entered} set={setEntered} />
+      <Numeric at="/spoiled" label={say("Spoiled")} max={10000} value={spoiled} set={setSpoiled} />
+    </OrderDialog>
+  );
+}
+
+const DIALOGS = { checkIn: CheckInDialog, time: MoreTimeDialog, confirm: ConfirmDialog };
+
+const Progress = ({ paper: p, zone }: { paper: Paper; zone: string | undefined }) => (
+  <>
+    <p id="papers">
+      <b>{say("Received: %u · Entered: %u · Spoiled: %u", p.received, p.entered, p.spoiled)}</b>
+    </p>
+    {!p.link && p.untyped > 0 && (
+      <p class="bad">{say("Not typed, and not counted: %u", p.untyped)}</p>
+    )}
+    <Note>
+      {p.link && say("Typing ends on %s.", momentOf(p.until, zone))}{" "}
+      {p.link && say("Whoever has the typing page's link can fill in the untyped papers.")}{" "}
+      {!p.link && say("Entered papers rest on the tellers. Keep all papers for a recount.")}{" "}
+      {p.confirmed_by.length > 0 && say("Confirmed by %s.", listOf(p.confirmed_by))}
+    </Note>
+    {p.refused.length > 0 && (
+      <details>
+        <summary>{say("Envelopes that stay closed: %u", p.refused.length)}</summary>
+        {p.refused.map(({ member, name, reason }) => (
+          <Note key={member}>
+            <b>{name}</b> {refusalOf(reason)}
+          </Note>
+        ))}
+      </details>
+    )}
+  </>
+);
+
+export function PaperCard({ store }: { store: Store }) {
+  const { state, zone, downloads = [] } = store.election;
+  const [dialog, setDialog] = useState<keyof typeof DIALOGS | null>(null);
+  const { run, error } = useAction();
+  const Dialog = dialog && DIALOGS[dialog];
+  const paper = state?.paper;
+  const canPrint = downloads.includes("paper-ballot.pdf");
+  if (!paper && !canPrint) return null;
+  const print = () => run(() => store.download("paper-ballot.pdf"));
+  const printButton = (
+    <Button id="paper-ballot" look="word" icon="printer" act={print}>
+      {say("Print the blank ballot")}
+    </Button>
+  );
+  return (
+    <Card title={say("Paper ballots")} beside={canPrint && printButton}>
+      <Failure error={error} />
+      {paper && <Progress paper={paper} zone={zone} />}
+      {paper?.link && /^https?:/.test(paper.link) && (
+        <div class="line wrap">
+          <Button id="check-in" look="btn go small" act={() => setDialog("checkIn")}>
+            {say("Check envelopes in")}
+          </Button>
+          <a class="btn small" id="type-papers" href={paper.link} target="_blank" rel="noreferrer">
+            {say("Type the paper ballots")}
+          </a>
+          {paper.received > 0 && paper.untyped === 0 && (
+            <Button id="confirm-papers" look="btn small" act={() => setDialog("confirm")}>
+              {say("Confirm the numbers")}
+            </Button>
+          )}
+          <Button id="extend-typing" look="btn small" act={() => setDialog("time")}>
+            {say("Give more time")}
+          </Button>
+        </div>
+      )}
+      {Dialog && <Dialog store={store} close={() => setDialog(null)} />}
+    </Card>
+  );
+}

@@ -1,0 +1,77 @@
+/** The choice to let members vote on paper too. */
+import type { Editor } from "../editor.ts";
+import { Moment, Numeric, Text, Tick, useField } from "../fields.tsx";
+import type { Draft } from "../types.ts";
+import { Card, Note } from "../ui.tsx";
+import { DAY, localMomentOf, localTime, say } from "../words.ts";
+
+export const paperLines = ({ paper }: Draft): string[] =>
+  paper
+    ? [
+        say("Members may send a paper ballot to: %s", paper.address ?? "–"),
+        say("Typing ends on %s.", paper.until ? localMomentOf(paper.until) : "–"),
+      ]
+    : ["–"];
+
+function obstacle({ draft, store }: Editor): string {
+  const weights = store.election.plan?.weights;
+  if (draft.key?.holder === "partners")
+    return say("Not with partners: they cannot check what your tellers type.");
+  return weights && weights.least !== weights.most
+    ? say("Not with unequal weights: a paper's weight could tell whose it is.")
+    : "";
+}
+
+export function PaperChoice({ editor }: { editor: Editor }) {
+  const { paper, closes } = editor.draft;
+  const edit = (change: Draft["paper"]): void => editor.edit({ paper: { ...paper, ...change } });
+  const until = closes ? localTime(Date.parse(`${closes}Z`) / 1000 + DAY, "UTC") : null;
+  const why = obstacle(editor);
+  const { attributes, message } = useField("/paper");
+  return (
+    <Card title={say("Paper ballots")}>
+      <div class="tight" {...attributes}>
+        <Tick
+          at="/paper/on"
+          label={say("Members may also vote on paper")}
+          isOn={Boolean(paper)}
+          isDisabled={!paper && why !== ""}
+          set={(isOn) => editor.edit({ paper: isOn ? { until } : null })}
+        />
+        {message || (why && <Note>{why}</Note>)}
+      </div>
+      {paper && (
+        <>
+          <p>
+            {say(
+              "Your tellers check the envelopes in, and type the papers. Nobody can verify their " +
+                "work online, so the result says how many ballots rest on them.",
+            )}
+          </p>
+          <Text
+            at="/paper/address"
+            label={say("Where do members send or bring their papers?")}
+            value={paper.address}
+            set={(address) => edit({ address })}
+          />
+          <div class="two">
+            <Moment
+              at="/paper/until"
+              label={say("Typing ends, and the votes are counted")}
+              value={paper.until}
+              set={(time) => edit({ until: time })}
+            />
+            <Numeric
+              at="/paper/limit"
+              label={say("Most papers allowed")}
+              hint={say("(optional)")}
+              max={10000}
+              value={paper.limit || null}
+              set={(limit) => edit({ limit: limit ?? 0 })}
+            />
+          </div>
+        </>
+      )}
+    </Card>
+  );
+}

@@ -1,0 +1,26 @@
+/*
+ * api_paper.h: the console's requests about paper ballots (docs/spec/paper.md).
+ */
+#ifndef KALPIS_HOST_API_API_PAPER_H
+#define KALPIS_HOST_API_API_PAPER_H
+
+#include "tally-server/host/api/api.h"
+
+enum { API_ENVELOPES_MAX = 500 };   /* in one order */
+
+/* Checks the draft's key `paper`, after the times and the key holders.  Sets a->o->paper if it is
+ * valid, and adds problems if not. */
+void api_paper_check_draft(struct api *a);
+/* Adds `paper` to the state of an election that has opened with paper ballots, and its problems. */
+void api_paper_describe(json_t *state, struct api *a);
+
+/* Orders. */
+api_handler api_paper_find, api_paper_check_in, api_paper_confirm;
+/* Requests a later end of typing, and leaves the response to the caller. */
+api_handler api_paper_extend;
+
+bool api_paper_has_ballot(const struct api *a);
+/* Makes the blank ballot the response's body. */
+api_handler api_paper_print;
+
+#endif

@@ -1,0 +1,276 @@
+/*
+ * pile.c: derives the papers' keys, and keeps track of which papers are entered or spoiled.
+ */
+#include "tally-server/host/online/paper/pile.h"
+
+#include "common/base/alloc.h"
+#include "common/define/credential.h"
+#include "common/text/hex.h"
+#include "crypto/mem.h"
+#include "crypto/rng.h"
+#include "tally-server/host/uploads.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* The tellers' secret, in hexadecimal. */
+static const char SECRET_FILE[] = "paper-secret";
+/* The object of paper.md 4.  Nothing else records which papers are spoiled. */
+static const char PILE_FILE[] = "paper-pile.json";
+/* Its copy, which the gateway gives to whoever has the token with this hash. */
+#define PUBLIC_FILE "invitation-%s"
+/* {"counts": "RECEIVED ENTERED SPOILED", "by": [ADDRESS, ...]} */
+static const char CONFIRMED_FILE[] = "paper-confirmed.json";
+
+enum { UNTYPED = '.', ENTERED = 'e', SPOILED = 's' };
+enum { SECRET_BYTES = 16, TOKEN_BYTES = 16, ID_LEN = 2 * HASH256_BYTES, UPLOAD_BYTES = 4 };
+enum { URGENT_MIN = 6 * HOUR_MIN };
+
+/* --- the secret ------------------------------------------------------------------------------- */
+
+enum status pile_secret(char out[static PILE_SECRET_TEXT], const struct election_dir *dir,
+                        struct fault *fault)
+{
+	if (dir_get(&dir->work, out, PILE_SECRET_TEXT, SECRET_FILE) &&
+	    strlen(out) == PILE_SECRET_TEXT - 1)
+		return ST_OK;
+	return fault_set(fault, ST_IO, "%s cannot be read: %s", SECRET_FILE, fault_reason(ST_FORMAT));
+}
+
+static enum status make_secret(char out[static PILE_SECRET_TEXT], const struct election_dir *dir,
+                               struct fault *fault)
+{
+	uint8_t bytes[SECRET_BYTES];
+
+	rng_bytes(bytes, sizeof(bytes));
+	hex_encode(out, bytes, sizeof(bytes));
+	mem_wipe(bytes, sizeof(bytes));
+	return dir_write(&dir->work, fault, SECRET_FILE, out, strlen(out), FILE_PRIVATE);
+}
+
+void pile_key(uint8_t out[static ROLL_CARD_BYTES], const struct manifest *m, const char *secret,
+              uint16_t style, uint32_t number)
+{
+	uint8_t digest[HASH256_BYTES];
+	struct credential_code code;
+	struct credential card;
+	struct hash h;
+	enum status st;
+
+	hash256_purpose(&h, "pile");
+	hash_field_text(&h, secret);
+	hash_field_u32(&h, style);
+	hash_field_u32(&h, number);
+	hash256_final(&h, digest);
+	for (size_t i = 0; i < CREDENTIAL_CODE_DATA; i++)
+		code.digit[i] = digest[i] & 31;
+	credential_code_complete(&code);
+	st = credential_derive(&card, m->suite, m->election_id, &code);
+	assert(st == ST_OK);   /* it fails only if a hash is zero */
+	memcpy(out, card.key_bytes, ROLL_CARD_BYTES);
+	credential_wipe(&card);
+	mem_wipe(&code, sizeof(code));
+	mem_wipe(digest, sizeof(digest));
+}
+
+/* The gateway knows the tellers by the hash of a token, as it knows trustees. */
+static void derive_id(char out[static ID_LEN + 1], const char *secret)
+{
+	uint8_t digest[HASH256_BYTES];
+	char token[2 * TOKEN_BYTES + 1];
+	struct hash h;
+
+	hash256_purpose(&h, "tellers-token");
+	hash_field_text(&h, secret);
+	hash256_final(&h, digest);
+	hex_encode(token, digest, TOKEN_BYTES);
+	hash256(digest, token, strlen(token));
+	hex_encode(out, digest, sizeof(digest));
+	mem_wipe(token, sizeof(token));
+}
+
+/* --- the stored piles ------------------------------------------------------------------------- */
+
+json_t *pile_read(const struct election_dir *dir)
+{
+	return json_read(&dir->work, PILE_FILE);
+}
+
+/* Returns one character for each paper of this style. */
+static const char *marks_of(const json_t *pile, size_t style)
+{
+	const char *marks = json_string_value(json_array_get(json_object_get(pile, "piles"), style));
+
+	return marks == NULL ? "" : marks;
+}
+
+struct pile_counts pile_count(const json_t *pile)
+{
+	struct pile_counts n = { 0 };
+
+	for (size_t style = 0; style < json_array_size(json_object_get(pile, "piles")); style++)
+		for (const char *mark = marks_of(pile, style); *mark != '\0'; mark++) {
+			n.received++;
+			n.entered += *mark == ENTERED;
+			n.spoiled += *mark == SPOILED;
+			n.untyped += *mark == UNTYPED;
+		}
+	return n;
+}
+
+uint64_t pile_end(const json_t *pile)
+{
+	return (uint64_t)json_integer_value(json_object_get(pile, "until")) / 60;
+}
+
+bool pile_is_urgent(const json_t *pile)
+{
+	const uint64_t now = clock_unix_min();
+
+	return now < pile_end(pile) && now + URGENT_MIN >= pile_end(pile) &&
+	       pile_count(pile).untyped > 0;
+}
+
+json_t *pile_confirmers(const struct election_dir *dir, struct pile_counts n)
+{
+	json_t *stored = json_read(&dir->work, CONFIRMED_FILE);
+	const bool is_current = strcmp(json_text(stored, "counts"),
+	                               FORMAT("%u %u %u", n.received, n.entered, n.spoiled)) == 0;
+	json_t *by = is_current ? json_incref(json_object_get(stored, "by")) : json_array();
+
+	json_decref(stored);
+	return by;
+}
+
+enum status pile_confirm(const struct election_dir *dir, struct pile_counts n,
+                         const char *organiser, struct fault *fault)
+{
+	json_t *by = pile_confirmers(dir, n), *own = json_string(organiser), *stored;
+	enum status st;
+
+	for (size_t i = json_array_size(by); i-- > 0;)
+		if (json_equal(json_array_get(by, i), own))
+			(void)json_array_remove(by, i);
+	(void)json_array_append_new(by, own);
+	stored = json_pack("{ss so}", "counts", FORMAT("%u %u %u", n.received, n.entered, n.spoiled),
+	                   "by", by);
+	st = json_save(&dir->work, CONFIRMED_FILE, stored, fault);
+	json_decref(stored);
+	return st;
+}
+
+/* --- following the chain ---------------------------------------------------------------------- */
+
+struct update {
+	const struct online *o;
+	char secret[PILE_SECRET_TEXT], id[ID_LEN + 1];
+	struct file_names inbox;
+	json_t *old;
+	uint32_t unmarked;   /* entered papers that are not marked as such yet */
+};
+
+uint32_t *pile_sizes(const struct roll *roll)
+{
+	uint32_t *sizes = alloc_zero(roll->manifest->styles_len, sizeof(*sizes));
+	struct roll_entry entry;
+
+	for (uint32_t place = 0; sizes != NULL && roll->papers > 0 && place < roll->count; place++)
+		if (roll_is_paper(roll, place)) {
+			roll_at(roll, place, &entry);
+			sizes[entry.style]++;
+		}
+	return sizes;
+}
+
+static bool is_from_tellers(const struct update *u, size_t file)
+{
+	return strncmp(u->inbox.name[file], u->id, ID_LEN) == 0;
+}
+
+static void mark_spoiled(char *marks, uint32_t size, const struct update *u, uint16_t style)
+{
+	for (size_t i = 0; i < u->inbox.count; i++) {
+		size_t len = 0;
+		uint8_t *b = is_from_tellers(u, i) ? uploads_read(&len, &u->o->dir, u->inbox.name[i]) :
+		                                     NULL;
+		const bool is_this = b != NULL && len == UPLOAD_BYTES && 256u * b[0] + b[1] == style;
+		const uint32_t number = is_this ? 256u * b[2] + b[3] : 0;
+
+		if (number >= 1 && number <= size && marks[number - 1] == UNTYPED)
+			marks[number - 1] = SPOILED;
+		free(b);
+	}
+}
+
+static void mark_entered(char *marks, uint32_t size, struct update *u, uint16_t style)
+{
+	const struct election *e = u->o->conductor.chain.election;
+	uint8_t key[ROLL_CARD_BYTES];
+	struct ballot_record ballot;
+
+	for (uint32_t i = 0, place; i < size && u->unmarked > 0; i++) {
+		if (marks[i] == ENTERED)
+			continue;
+		pile_key(key, election_manifest(e), u->secret, style, i + 1);
+		place = roll_find(election_roll(e), key);
+		if (place != ROLL_NONE && election_find_voter(e, place, &ballot) == ST_OK) {
+			marks[i] = ENTERED;
+			u->unmarked--;
+		}
+	}
+}
+
+/* Returns NULL if there is not enough memory. */
+static json_t *updated_pile(struct update *u)
+{
+	const struct election *e = u->o->conductor.chain.election;
+	uint32_t *sizes = pile_sizes(election_roll(e));
+	char *marks = alloc_zero((size_t)election_roll(e)->papers + 1, 1);
+	json_t *piles = json_array(), *pile;
+	bool is_whole = sizes != NULL && marks != NULL;
+	struct election_day day;
+
+	election_day(e, &day);
+	u->unmarked = day.papers_entered - pile_count(u->old).entered;
+	for (uint16_t style = 0; is_whole && style < election_manifest(e)->styles_len; style++) {
+		const char *old = marks_of(u->old, style);
+
+		memset(marks, UNTYPED, sizes[style]);
+		memcpy(marks, old, strnlen(old, sizes[style]));
+		mark_spoiled(marks, sizes[style], u, style);
+		mark_entered(marks, sizes[style], u, style);
+		is_whole = json_array_append_new(piles, json_stringn(marks, sizes[style])) == 0;
+	}
+	pile = json_pack("{sI sb sO}", "until", 60 * (json_int_t)day.closes, "is_open",
+	                 online_phase(u->o) == ONLINE_OPEN, "piles", is_whole ? piles : NULL);
+	json_decref(piles);
+	free(marks);
+	free(sizes);
+	return pile;
+}
+
+enum status pile_follow(struct online *o, struct fault *fault)
+{
+	const struct election_dir *dir = &o->dir;
+	struct update u = { .o = o, .old = pile_read(dir) };
+	json_t *pile = NULL;
+	enum status st = dir_has(&dir->work, SECRET_FILE) || u.old != NULL ?
+	                 pile_secret(u.secret, dir, fault) : make_secret(u.secret, dir, fault);
+
+	derive_id(u.id, u.secret);
+	if (dir_list(&dir->inbox, ".", &u.inbox, ONLINE_FILES_MAX) != ST_OK)
+		u.inbox = (struct file_names){ .count = 0 };
+	if (st == ST_OK)
+		st = json_save(&dir->work, PILE_FILE, pile = updated_pile(&u), fault);
+	if (st == ST_OK)
+		st = dir_publish(&dir->public, fault, FORMAT(PUBLIC_FILE, u.id), &dir->work, PILE_FILE);
+	for (size_t i = 0; st == ST_OK && i < u.inbox.count; i++)
+		if (is_from_tellers(&u, i) && dir_remove(&dir->inbox, u.inbox.name[i]))
+			o->needs_backup = true;
+	file_names_free(&u.inbox);
+	json_decref(u.old);
+	json_decref(pile);
+	mem_wipe(u.secret, sizeof(u.secret));
+	return st;
+}

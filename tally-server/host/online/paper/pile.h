@@ -1,0 +1,45 @@
+/*
+ * pile.h: the numbered paper ballots that tellers type (docs/spec/paper.md).
+ *
+ * Each ballot style has a pile.  The voting code of a paper follows from the tellers' secret, the
+ * style and the paper's number, so the chain accepts each number once.
+ */
+#ifndef KALPIS_HOST_ONLINE_PAPER_PILE_H
+#define KALPIS_HOST_ONLINE_PAPER_PILE_H
+
+#include "tally-server/host/json.h"
+#include "tally-server/host/online/online.h"
+
+enum { PILE_SECRET_TEXT = 33 };
+
+struct pile_counts {
+	uint32_t received, entered, spoiled, untyped;
+};
+
+/* Reads the tellers' secret, which the caller wipes. */
+MUST_USE enum status pile_secret(char out[static PILE_SECRET_TEXT], const struct election_dir *dir,
+                                 struct fault *fault);
+/* Derives the public key of a paper.  Numbers count from 1. */
+void pile_key(uint8_t out[static ROLL_CARD_BYTES], const struct manifest *m, const char *secret,
+              uint16_t style, uint32_t number);
+/* Allocates the number of papers of each style.  NULL: not enough memory. */
+uint32_t *pile_sizes(const struct roll *roll);
+
+/* Brings the piles up to date with the chain and the tellers' uploads, and publishes them for the
+ * tellers.  The first call makes the secret. */
+online_step pile_follow;
+/* Returns the object of paper.md 4, which the caller releases, or NULL if there is none. */
+json_t *pile_read(const struct election_dir *dir);
+struct pile_counts pile_count(const json_t *pile);
+/* The end of typing, in minutes since 1970. */
+uint64_t pile_end(const json_t *pile);
+/* Are papers untyped, with little time left? */
+bool pile_is_urgent(const json_t *pile);
+
+/* Returns the addresses of the organisers who confirmed exactly these numbers.  The caller releases
+ * the array. */
+json_t *pile_confirmers(const struct election_dir *dir, struct pile_counts counts);
+MUST_USE enum status pile_confirm(const struct election_dir *dir, struct pile_counts counts,
+                                  const char *organiser, struct fault *fault);
+
+#endif
