@@ -98,6 +98,7 @@ packages() {
 	test  tzdata             times that daylight saving skips (test_online)
 	remote rsync             copies the backups of full_online
 	remote openssh-server    receives the backups of full_online
+	remote pebble            a certificate authority that refuses (full_server_outages)
 	remote caddy             TLS in front of a gateway (full_remote)
 	remote msmtp             sends voting codes to a mail server
 	remote python3-aiosmtpd  mail servers on loopback

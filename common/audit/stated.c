@@ -17,6 +17,7 @@ static const char *const KEYS[] = {
 	[STATED_REDIRECTED] = "redirected=", [STATED_BLOCKED] = "blocked=", [THINGS] = "things=",
 	[STATED_SPOILED] = "spoiled=", [STATED_UNTYPED] = "untyped=", [STATED_UNOPENED] = "unopened=",
 	[STATED_CONFIRMERS] = "confirmers=",
+	[STATED_UNCONFIRMED] = "unconfirmed=",
 };
 
 static bool parse_item(struct stated *s, const char *item, size_t len)
@@ -121,6 +122,12 @@ const char *stated_sentence(char out[static STATED_TEXT], const struct stated *s
 		(void)snprintf(out, STATED_TEXT, words_count(tag,
 		               "%u organiser confirmed the numbers of paper ballots.",
 		               "%u organisers confirmed the numbers of paper ballots.", n), n);
+		break;
+	case STATED_UNCONFIRMED:
+		(void)snprintf(out, STATED_TEXT, words_count(tag,
+		               "%u member may not have received a voting code, because a server failed.",
+		               "%u members may not have received a voting code, because a server failed.",
+		               n), n);
 		break;
 	case STATED_COUNTS:
 		break;

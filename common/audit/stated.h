@@ -21,6 +21,7 @@ enum stated_count {
 	STATED_UNTYPED,      /* paper ballots that were neither entered nor spoiled */
 	STATED_UNOPENED,     /* members' envelopes that were refused */
 	STATED_CONFIRMERS,   /* organisers who confirmed the numbers of paper ballots */
+	STATED_UNCONFIRMED,  /* members who had no code when the mailing server last answered */
 	STATED_COUNTS
 };
 

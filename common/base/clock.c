@@ -6,6 +6,8 @@
 #include "common/base/clock.h"
 
 #include <assert.h>
+#include <stdlib.h>
+#include <sysexits.h>
 #include <time.h>
 
 static struct timespec read_clock(clockid_t which)
@@ -29,9 +31,19 @@ uint64_t clock_mono_ms(void)
 	return clock_mono_us() / 1000;
 }
 
+int64_t clock_boot_time_s(void)
+{
+	return (int64_t)read_clock(CLOCK_REALTIME_COARSE).tv_sec - read_clock(CLOCK_BOOTTIME).tv_sec;
+}
+
 uint64_t clock_unix_s(void)
 {
-	return (uint64_t)read_clock(CLOCK_REALTIME).tv_sec;
+	const uint64_t now = (uint64_t)read_clock(CLOCK_REALTIME).tv_sec;
+	const char *limit = getenv(CLOCK_LIMIT_VARIABLE);
+
+	if (limit != NULL && clock_boot_time_s() > strtoll(limit, NULL, 10))
+		_Exit(EX_TEMPFAIL);
+	return now;
 }
 
 uint64_t clock_unix_min(void)

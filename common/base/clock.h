@@ -19,6 +19,12 @@ uint64_t clock_unix_s(void);
 /* Whole minutes since 1970-01-01 UTC: what block headers carry. */
 uint64_t clock_unix_min(void);
 
+/* When this machine booted, in seconds since 1970. It changes only when the clock is set. */
+int64_t clock_boot_time_s(void);
+/* If this environment variable is set and clock_boot_time_s exceeds it, the clock has jumped ahead.
+ * Reading the time of day then ends the process, before it can close an election early. */
+#define CLOCK_LIMIT_VARIABLE "KALPIS_BOOT_TIME_MAX"
+
 enum { CLOCK_TEXT_BYTES = 32 };
 /* "2026-05-03T09:12:41Z"; with to_minute, "2026-05-03T09:12Z".  Years to 9999. */
 void clock_format(char out[static CLOCK_TEXT_BYTES], uint64_t unix_s, int to_minute);

@@ -504,6 +504,8 @@ components:
           type: string
           description: A JSON pointer into the draft, or `/members`, `/form` or `/agenda`.
         blocks: {type: boolean, description: The election cannot start like this.}
+        since: {type: integer, description: When a problem of the server began.}
+        actor: {type: string, description: Who can solve it., examples: [operator, organiser]}
 
     # --- logging in ---
     Login:

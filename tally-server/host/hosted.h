@@ -17,6 +17,8 @@
  * the whole folder. */
 #define HOSTED_SETTINGS "settings"
 #define HOSTED_PASSWORD "../mail-password"
+/* From the supervisor: exists unless its last request to the public address succeeded. */
+#define HOSTED_UNREACHED "unreached"
 
 /* Every text is one line, and none is NULL. */
 struct hosted {

@@ -9,6 +9,7 @@
 #include "common/base/idle.h"
 #include "common/base/sandbox.h"
 #include "common/base/sibling.h"
+#include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/key_guard.h"
 
 #include <fcntl.h>
@@ -185,6 +186,7 @@ static void run(const struct child *c, pid_t parent)
 	    setenv("LC_ALL", "C.UTF-8", 1) == 0 && sibling_path(path, c->argv[0]) == ST_OK &&
 	    setenv(IDLE_VARIABLE, "1", 1) == 0 &&
 	    (c->filter == NULL || setenv(ADDRESS_FILTER_VARIABLE, c->filter, 1) == 0) &&
+	    (!c->needs_right_time || clock_guard_export()) &&
 	    (c->work == NULL || enter(c->work)) &&
 	    (c->brokered == NULL || key_guard_fork(c->brokered)) &&
 	    (c->write == NULL || confine(c) == ST_OK))

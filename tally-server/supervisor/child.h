@@ -17,6 +17,7 @@ struct child {
 	const char *const *write, *const *read;   /* permitted paths; write NULL: not confined */
 	const char *brokered;             /* unless NULL: a folder to use through key_guard.h */
 	bool has_tcp;
+	bool needs_right_time;            /* it exits if the clock jumps ahead (clock_guard.h) */
 	const struct dir *work;           /* for `server.log` and temporary files; NULL: our stderr */
 	const char *filter;               /* exceptions to the address filter; NULL: no filter */
 	int socket;                       /* the child's stdin and stdout; 0: /dev/null */

@@ -15,7 +15,7 @@
 #define FOLDERS_MAIL      "mail"        /* state of the shared rate limit on mail */
 #define FOLDERS_PARTNERS  "partners"    /* the listed servers (partners.h) */
 #define FOLDERS_SITES     "sites"       /* static pages of finished elections (sites.h) */
-#define FOLDERS_FAILING   "running/failing"   /* exists while a service keeps failing */
+#define FOLDERS_FAILING   "running/failing"   /* lists the services that keep failing */
 #define FOLDERS_LOCK      "private/serve.lock"   /* the running supervisor holds it */
 #define FOLDERS_FRONT     "socket"      /* holds FOLDERS_SOCKET, for kalpis-console */
 #define FOLDERS_SOCKET    "socket/supervisor"

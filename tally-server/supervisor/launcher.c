@@ -10,6 +10,7 @@
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/host/partners/partner_list.h"
 #include "tally-server/supervisor/child.h"
+#include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/names.h"
 #include "tally-server/supervisor/sites.h"
@@ -198,7 +199,7 @@ static void start_gateway(const struct launcher *l, struct gateway *g)
 	join_all(read, storage[1], &election, FOLDERS_GATEWAY_READS);
 	child_begin(&g->slot, child_start(&(struct child){
 		.argv = ARGV("voter-gateway", "--config", config.text), .write = write, .read = read,
-		.has_tcp = true, .filter = g->is_filtered ? filter : NULL,
+		.has_tcp = true, .filter = g->is_filtered ? filter : NULL, .needs_right_time = true,
 	}));
 }
 
@@ -225,6 +226,7 @@ static void take_exit(struct launcher *l, pid_t pid, int how)
 
 static void update(struct launcher *l)
 {
+	const bool is_time_right = clock_guard_check() == 0;
 	pid_t pid;
 	int how;
 
@@ -236,7 +238,7 @@ static void update(struct launcher *l)
 	if (child_is_due(&l->sign_in) && dir_has(l->home, FOLDERS_SOCKET))
 		child_begin(&l->sign_in, start_sign_in(l));
 	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++) {
-		if (g->is_listed && child_is_due(&g->slot))
+		if (is_time_right && g->is_listed && child_is_due(&g->slot))
 			start_gateway(l, g);
 		if (!g->is_listed || (!g->is_filtered && has_partners(l, g)) ||
 		    g->folder != folder_of(l, g))

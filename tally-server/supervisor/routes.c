@@ -11,6 +11,7 @@
 #include "tally-server/supervisor/elections.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/login.h"
+#include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/offers.h"
 #include "tally-server/supervisor/pairing.h"
 #include "tally-server/supervisor/partners.h"
@@ -39,10 +40,19 @@ static unsigned int describe_server(struct call *c)
 /* Reaching this handler shows that the HTTP front end, supervisor, settings and database work. */
 static unsigned int check_health(struct call *c)
 {
-	const bool is_well = !dir_has(&c->settings.home, FOLDERS_FAILING);
+	const struct problems list = monitor_summary(&c->settings.home);
+	const char *only = json_text(json_object_get(c->request.head, "query"), "only");
+	json_t *codes;
 
-	return envelope_reply(&c->response, is_well ? HTTP_OK : HTTP_UNAVAILABLE,
-	                      json_pack("{ss si}", "health", is_well ? "ok" : "election-failing",
+	if (strcmp(only, "console") == 0 || problems_since(&list, PROBLEM_IS_FAILURE) == 0)
+		return envelope_reply(&c->response, HTTP_OK,
+		                      json_pack("{ss si}", "health", "ok", "format", MANIFEST_FORMAT_5));
+	codes = json_array();
+	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
+		if (list.of[k].since != 0 && problem_has(k, PROBLEM_IS_FAILURE))
+			(void)json_array_append_new(codes, json_string(problem_name(k)));
+	return envelope_reply(&c->response, HTTP_UNAVAILABLE,
+	                      json_pack("{ss so si}", "health", "election-failing", "problems", codes,
 	                                "format", MANIFEST_FORMAT_5));
 }
 
@@ -64,7 +74,8 @@ static unsigned int follow(struct call *c, const struct route *route)
 	if (route->is_public) {
 		st = child_confine(ARGV(dir_path(home, FOLDERS_PRIVATE).text,
 		                        dir_path(home, FOLDERS_MAIL).text),
-		                   ARGV(dir_path(home, FOLDERS_PARTNERS).text), true);
+		                   ARGV(dir_path(home, FOLDERS_PARTNERS).text,
+		                        dir_path(home, FOLDERS_RUNNING).text), true);
 		return st == ST_OK ? route->handler(c) : call_fail(c, "confining-failed", st);
 	}
 	if ((status = login_check(c)) != 0)

@@ -8,11 +8,15 @@
 #include "common/base/log.h"
 #include "common/base/notify.h"
 #include "common/http/unix_socket.h"
+#include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/monitor.h"
+#include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/routes.h"
 #include "tally-server/supervisor/services.h"
 
 #include <poll.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -23,12 +27,12 @@ enum { STOP_MS = 30000, CLASSES = 6, FAILED = 5 };
 
 struct supervisor {
 	struct services services;
-	struct child_slot web, backup;
+	struct child_slot web, backup, monitor;
 	bool has_web;
 	int listener, watch;
 	unsigned int workers;
 	uint64_t requests[CLASSES];   /* by the first digit of the status */
-	uint64_t update_ms, metrics_ms;
+	uint64_t update_ms, metrics_ms, metrics_min;
 	struct fault logged;
 };
 
@@ -62,6 +66,9 @@ static void take_exit(struct supervisor *s, pid_t pid, int how)
 	if (pid == s->web.pid || pid == s->backup.pid) {
 		log_exit(pid == s->web.pid ? "launcher-ended" : "backup-ended", how);
 		child_note_end(pid == s->web.pid ? &s->web : &s->backup);
+	} else if (pid == s->monitor.pid) {
+		log_exit("monitor-ended", how);
+		child_note_end(&s->monitor);
 	} else if (services_take_exit(&s->services, pid, how)) {
 		s->update_ms = 0;
 	} else if (s->workers > 0) {
@@ -79,8 +86,18 @@ static void put_metric(FILE *f, const char *name, const char *type, const char *
 	              type);
 }
 
-static enum status write_metrics(const struct supervisor *s, uint64_t running, uint64_t failing,
-                                 struct fault *fault)
+static void put_problems(FILE *f, const struct dir *home)
+{
+	const struct problems list = monitor_summary(home);
+
+	put_metric(f, "problem_since_seconds", "gauge", "When a problem began; 0 if there is none.");
+	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
+		(void)fprintf(f, "kalpis_server_problem_since_seconds{code=\"%s\",actor=\"%s\"} %llu\n",
+		              problem_name(k), problem_actor(k), 60ULL * list.of[k].since);
+}
+
+static enum status write_metrics(const struct supervisor *s, const struct dir *folder,
+                                 uint64_t running, uint64_t failing, struct fault *fault)
 {
 	const struct {
 		const char *name, *type, *help;
@@ -91,6 +108,8 @@ static enum status write_metrics(const struct supervisor *s, uint64_t running, u
 		{ "services_failing", "gauge", "Elections whose processes keep ending.", failing },
 		{ "service_failures_total", "counter", "Services that ended with an error.",
 		  s->services.restarts },
+		{ "backup_time_seconds", "gauge", "When the last complete backup was made.",
+		  60 * dir_number(s->services.home, PARTS_WORK "/" PARTS_SAVED) },
 		{ "requests_active", "gauge", "Requests that are being answered.", s->workers },
 	};
 	struct draft d;
@@ -107,26 +126,33 @@ static enum status write_metrics(const struct supervisor *s, uint64_t running, u
 	for (unsigned int i = 2; i < CLASSES; i++)
 		(void)fprintf(d.f, "kalpis_server_requests_total{status=\"%uxx\"} %llu\n", i,
 		              (unsigned long long)s->requests[i]);
-	return draft_save(&d, s->services.home, FOLDERS_METRICS, FILE_PUBLIC, fault);
+	put_problems(d.f, s->services.home);
+	return draft_save(&d, folder, FOLDERS_METRICS, FILE_PUBLIC, fault);
 }
 
 static enum status report(struct supervisor *s, struct fault *fault)
 {
+	const char *runtime = getenv("RUNTIME_DIRECTORY");   /* from systemd; everybody can read it */
+	char ids[SERVICES_FAILING_BYTES];
 	uint64_t running, failing;
+	struct dir shared;
 	enum status st = ST_OK;
 
-	services_count(&s->services, &running, &failing);
+	services_count(&s->services, &running, &failing, ids);
 	if (failing == 0)
 		(void)dir_remove(s->services.home, FOLDERS_FAILING);
 	else
-		st = dir_put(s->services.home, fault, FOLDERS_FAILING, "%s", "");
-	if (st != ST_OK || clock_mono_ms() < s->metrics_ms)
+		st = dir_put(s->services.home, fault, FOLDERS_FAILING, "%s", ids);
+	if (clock_mono_ms() < s->metrics_ms && clock_unix_min() == s->metrics_min)
 		return st;
 	s->metrics_ms = clock_mono_ms() + METRICS_MS;
-	return write_metrics(s, running, failing, fault);
+	s->metrics_min = clock_unix_min();
+	if (runtime != NULL && (st = dir_open(&shared, runtime, fault)) == ST_OK)
+		st = write_metrics(s, &shared, running, failing, fault);
+	return st != ST_OK ? st : write_metrics(s, s->services.home, running, failing, fault);
 }
 
-/* Starts the launcher of the web processes and the backup process when due. Neither is confined:
+/* Starts the launcher of the web processes, the monitor and the backups. None is confined:
  * they need the folders of all elections, and no client can connect to them. */
 static void start_helpers(struct supervisor *s)
 {
@@ -136,9 +162,12 @@ static void start_helpers(struct supervisor *s)
 		child_begin(&s->web, child_start(&(struct child){
 			.argv = ARGV("kalpis-server", "web", "--home", home, "--run", s->services.run->path),
 		}));
-	if (s->services.has_backup && child_is_due(&s->backup))
+	if (child_is_due(&s->monitor))
+		child_begin(&s->monitor, monitor_start(s->services.home));
+	if (s->services.has_backup && clock_guard_check() == 0 && child_is_due(&s->backup))
 		child_begin(&s->backup, child_start(&(struct child){
-			.argv = ARGV("kalpis-server", "backup", "--home", home, "--watch") }));
+			.argv = ARGV("kalpis-server", "backup", "--home", home, "--watch"),
+			.needs_right_time = true }));
 }
 
 /* Updates services and metrics, and logs each new error once. The message of a configuration error
@@ -147,10 +176,10 @@ static void update(struct supervisor *s)
 {
 	struct fault fault = { 0 };
 	struct log_line line;
-	enum status st = services_update(&s->services, &fault);
+	enum status st = clock_guard_check() != 0 ? ST_OK : services_update(&s->services, &fault);
+	const enum status reported = report(s, st == ST_OK ? &fault : NULL);
 
-	if (st == ST_OK)
-		st = report(s, &fault);
+	st = st == ST_OK ? reported : st;
 	start_helpers(s);
 	if (st != ST_OK && strcmp(fault.what, s->logged.what) != 0) {
 		log_begin(&line, LOG_LEVEL_ERROR, "update-failed");
@@ -227,6 +256,8 @@ enum status serve_supervise(const struct dir *home, const struct dir *run, bool 
 	(void)close(s.listener);
 	(void)unlink(socket.text);
 	deadline = clock_mono_ms() + STOP_MS;
+	child_stop(&s.monitor);
+	child_await(&s.monitor, deadline);
 	child_stop(&s.backup);
 	child_stop(&s.web);
 	child_await(&s.backup, deadline);

@@ -232,16 +232,24 @@ bool services_take_exit(struct services *s, pid_t pid, int how)
 	return false;
 }
 
-void services_count(const struct services *s, uint64_t *running, uint64_t *failing)
+void services_count(const struct services *s, uint64_t *running, uint64_t *failing,
+                    char ids[static SERVICES_FAILING_BYTES])
 {
+	size_t len = 0;
+
+	ids[0] = '\0';
 	*running = *failing = 0;
 	for (const struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
 		const bool has_recovered = e->service.pid != 0 &&
 		                           clock_mono_ms() >= e->service.started_ms + CHILD_LONG_RUN_MS;
 
 		*running += e->service.pid != 0;
-		*failing += e->id != 0 && !has_recovered &&
-		            (e->service.failures >= FAILING_FROM || e->settler.failures >= FAILING_FROM);
+		if (e->id == 0 || has_recovered ||
+		    (e->service.failures < FAILING_FROM && e->settler.failures < FAILING_FROM))
+			continue;
+		++*failing;
+		len += (size_t)snprintf(ids + len, SERVICES_FAILING_BYTES - len, " %llu,",
+		                        (unsigned long long)e->id);
 	}
 }
 

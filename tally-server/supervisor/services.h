@@ -11,7 +11,7 @@
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/settings.h"
 
-enum { SERVICES_MAX = 512 };
+enum { SERVICES_MAX = 512, SERVICES_FAILING_BYTES = 24 * SERVICES_MAX };
 
 struct services_entry {
 	uint64_t id;                       /* 0: unused */
@@ -36,8 +36,10 @@ MUST_USE enum status services_open(struct services *s, struct fault *fault);
 MUST_USE enum status services_update(struct services *s, struct fault *fault);
 /* Records the exit of a reaped child. Returns false if it does not belong to an election. */
 bool services_take_exit(struct services *s, pid_t pid, int how);
-/* Counts the running services, and the elections whose processes keep failing. */
-void services_count(const struct services *s, uint64_t *running, uint64_t *failing);
+/* Counts the running services, and the elections whose processes keep failing. `ids` lists
+ * the latter, each as " ID,". */
+void services_count(const struct services *s, uint64_t *running, uint64_t *failing,
+                    char ids[static SERVICES_FAILING_BYTES]);
 void services_stop(struct services *s, uint64_t deadline_ms);
 
 #endif

@@ -73,7 +73,9 @@ def main():
     say("Four servers start, and each operator lists the other three.")
     with Partners(4) as p:
         hold_election(p)
-    say(f"All {VOTERS} ballots were counted, and the result equals the members' choices.")
+        say(f"All {VOTERS} ballots were counted, and the result equals the members' choices.")
+        if os.isatty(0) and os.isatty(1):
+            input("You can open the result links now. Press Enter to stop the servers. ")
 
 
 if __name__ == "__main__":

@@ -247,7 +247,7 @@ class Server:
         expect(self.process.poll(), None, f"the server's exit code; its log: {self.log()}")
         if self.has_caddy:
             socket.create_connection(("127.0.0.1", self.port)).close()
-        return self.fetch(self.console + "/health").status == 200
+        return self.fetch(self.console + "/health?only=console").status == 200
 
     def halt(self):
         """Stops the server alone, so that start() continues."""

@@ -84,9 +84,32 @@ static void add_server_problems(struct api *a, const json_t *status)
 	json_array_foreach(json_object_get(status, "servers"), i, server)
 		if (is_stuck(server) && !api_is(status, "phase", "final") &&
 		    !api_is(status, "phase", "cancelled") && !api_is(status, "phase", "failed"))
-			add_problem(a, "partner", json_text(server, "text"), can_replace && i > 0 ?
-			            fault_word("You can wait, or replace this partner.") :
-			            fault_word("If this lasts, tell the server's operator."));
+			add_problem(a, "partner", json_text(server, "text"), !can_replace || i == 0 ?
+			            fault_word("If this lasts, tell the server's operator.") :
+			            api_is(server, "state", "withdrawn") || api_is(server, "state", "no-key") ?
+			            fault_word("Replace this partner, so that voting can open.") :
+			            fault_word("You can wait, or replace this partner."));
+}
+
+/* Partners and their questions are left to add_server_problems, which names each server. */
+static void add_saved_problems(struct api *a)
+{
+	struct problems list = { 0 };
+
+	problems_load(&list, &a->o->dir.work);
+	if (hosted_need(&a->o->dir) == HOSTED_ALWAYS)
+		problems_load(&list, &a->o->hosted->folder);
+	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++) {
+		const struct fault words = problem_explain(&list, k, false, a->language);
+
+		if (list.of[k].since == 0 || k == PROBLEM_PARTNER ||
+		    (k == PROBLEM_QUESTION && online_has_partners(a->o)))
+			continue;
+		api_append(a->problems, json_pack(
+			"{ss ss ss so ss}", "what", words.what, "next", words.next,
+			"code", problem_name(k == PROBLEM_LAPSED ? PROBLEM_STEP : k),
+			"since", api_time(60 * list.of[k].since), "actor", problem_actor(k)));
+	}
 }
 
 static void add_problems(struct api *a, const json_t *status, const json_t *state)
@@ -96,21 +119,8 @@ static void add_problems(struct api *a, const json_t *status, const json_t *stat
 	const bool is_open = api_is(status, "phase", "open");
 	char what[TALK_LINE];
 
-	if (json_is_true(json_object_get(status, "mail_paused")))
-		add_problem(a, "mail-paused", fault_word("emails cannot be sent at the moment"),
-		            fault_word("They are tried again. If this lasts, tell the server's operator."));
-	else if (json_is_true(json_object_get(status, "problem_lasts")))
-		add_problem(a, "service", words_in(a->language, json_text(status, "problem")),
-		            words_in(a->language, json_text(status, "problem_next")));
-	if (json_is_true(json_object_get(status, "mail_limited")))
-		add_problem(a, "mail-limit",
-		            fault_word("emails are waiting, because this server has reached its limit"),
-		            fault_word("They are sent as soon as the limit allows. If that is too late, "
-		                       "ask the server's operator to raise it."));
+	add_saved_problems(a);
 	add_server_problems(a, status);
-	if (!api_is(status, "question", "") && !online_has_partners(a->o))
-		add_problem(a, "operator", fault_word("the server's operator must approve the next step"),
-		            fault_word("The operator is asked by email. If it takes long, get in touch."));
 	add_trustee_problems(a, json_object_get(state, "trustees"), true);
 	(void)snprintf(what, sizeof(what), words_count(a->language, "%u member's email was refused",
 	               "%u members' emails were refused", refused), refused);

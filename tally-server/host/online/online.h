@@ -23,6 +23,7 @@
 #include "tally-server/host/online/mail/outbox.h"
 #include "tally-server/host/online/service/backup.h"
 #include "tally-server/host/partners/offer.h"
+#include "tally-server/host/problems.h"
 #include "tally-server/host/programs.h"
 #include "tally-server/host/proposals.h"
 #include "tally-server/host/state_files.h"
@@ -108,7 +109,9 @@ struct online {
 	uint64_t next_backup_ms;
 	struct fault backup_fault;           /* the error of the last backup attempt */
 	struct outbox outbox;
-	struct fault problem;
+	struct problems problems;            /* see watch.h */
+	uint64_t node_asked;                 /* the minute in which its health was last checked */
+	struct fault problem;                /* of the first step that failed in the last round */
 	uint64_t problem_since;              /* in minutes since 1970; 0: there is no problem */
 };
 

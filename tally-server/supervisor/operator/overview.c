@@ -8,20 +8,19 @@
 #include "common/office/auto_record.h"
 #include "common/office/office.h"
 #include "common/text/text.h"
+#include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/layout.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/operator/site.h"
 #include "tally-server/supervisor/records.h"
 #include "tally-server/supervisor/takedown.h"
 
 #include <string.h>
-#include <sys/statvfs.h>
 
 #define TRUSTEE_OFFER "offer"   /* the offer that an automatic trustee has accepted */
-
-enum { BACKUP_LATE_MIN = 10, FREE_MB_MIN = 1024 };
 
 static enum status read_elections(json_t **rows, const struct settings *s, struct fault *fault)
 {
@@ -67,7 +66,8 @@ static bool show_services(const struct settings *s)
 		         "systemctl start kalpis-server kalpis-web" : "kalpis server serve --home FOLDER");
 	} else if (dir_has(&s->home, FOLDERS_FAILING)) {
 		talk_say(TALK_STOP, "An election's service keeps stopping. The server's log has its "
-		         "number, and the reason is in %s/elections/NUMBER/server.log.", s->home.path);
+		         "number, and the reason is in %s/elections/NUMBER/private/server.log.",
+		         s->home.path);
 	} else if (site_check_health(s, false, &fault) != ST_OK) {
 		talk_fault(&fault);
 	} else {
@@ -77,36 +77,60 @@ static bool show_services(const struct settings *s)
 	return false;
 }
 
-static bool show_backup(const struct settings *s)
+/* Prints either the server's own problems or the others. Returns false if one is a failure. */
+static bool show_problems(const struct problems *list, bool is_server_wide)
 {
-	const struct dir work = dir_child(&s->home, PARTS_WORK);
-	const uint64_t saved = dir_number(&work, PARTS_SAVED);
-	const bool is_recent = clock_unix_min() <= saved + BACKUP_LATE_MIN;
-	char problem[DIR_TEXT], when[CLOCK_TEXT_BYTES];
+	char when[CLOCK_TEXT_BYTES];
+	bool is_well = true;
 
-	if (s->backup[0] == '\0') {
-		talk_say(TALK_WAIT, "Without backups, every election is lost if this server's disk is.");
-		return true;
+	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++) {
+		struct fault f = problem_explain(list, k, true, words_here());
+		const bool is_failure = problem_has(k, PROBLEM_IS_FAILURE);
+
+		if (list->of[k].since == 0 || problem_has(k, PROBLEM_IS_SERVER_WIDE) != is_server_wide ||
+		    k == PROBLEM_QUESTION)   /* shown with its id */
+			continue;
+		clock_format_here(when, list->of[k].since);
+		talk_say(is_failure ? TALK_STOP : TALK_WAIT, "Since %s: %s", when, f.what);
+		say_lines(TALK_PLAIN, f.why);
+		say_lines(TALK_NEXT, f.next);
+		is_well = is_well && !is_failure;
 	}
-	clock_format_here(when, saved);
-	if (saved == 0)
-		talk_say(TALK_STOP, "No backup has been made yet.");
-	else
-		talk_say(is_recent ? TALK_OK : TALK_STOP, "The last complete backup is from %s.", when);
-	if (!dir_get(&work, problem, sizeof(problem), PARTS_PROBLEM))
-		return is_recent;
-	say_lines(TALK_STOP, problem);
-	return false;
+	return is_well;
 }
 
-static bool show_disk(const struct settings *s)
+/* The disk and the backups are checked again, because the monitor may not be running. */
+static bool show_server(const struct settings *s)
 {
-	struct statvfs disk;
-	const unsigned long long mb = statvfs(s->home.path, &disk) != 0 ? 0 :
-	                              (unsigned long long)disk.f_bavail * disk.f_frsize >> 20;
+	const uint64_t saved = dir_number(&s->home, PARTS_WORK "/" PARTS_SAVED);
+	struct problems list = monitor_summary(&s->home), found = list;
+	char when[CLOCK_TEXT_BYTES];
 
-	talk_say(mb >= FREE_MB_MIN ? TALK_OK : TALK_STOP, "Free space on the disk: %llu MB", mb);
-	return mb >= FREE_MB_MIN;
+	found.of[PROBLEM_DISK].since = found.of[PROBLEM_BACKUP].since = 0;
+	monitor_check_server(&found, s, clock_unix_min());
+	problems_update(&list, &found, clock_unix_min());
+	clock_format_here(when, saved);
+	if (s->backup[0] == '\0')
+		talk_say(TALK_WAIT, "Without backups, every election is lost if this server's disk is.");
+	else if (saved == 0)
+		talk_say(TALK_STOP, "No backup has been made yet.");
+	else
+		talk_say(list.of[PROBLEM_BACKUP].since == 0 ? TALK_OK : TALK_STOP,
+		         "The last complete backup is from %s.", when);
+	talk_say(list.of[PROBLEM_DISK].since == 0 ? TALK_OK : TALK_STOP,
+	         "Free space on the disk: %llu MB", (unsigned long long)monitor_free_mb(&s->home));
+	return show_problems(&list, true);
+}
+
+static bool show_election_problems(const struct settings *s, const json_t *row)
+{
+	const unsigned long long id = store_number_of(row, "id");
+	const struct problems list = monitor_election(&s->home, id);
+
+	if (store_number_of(row, "service") != RECORDS_ALWAYS || show_problems(&list, false))
+		return true;
+	talk_say(TALK_PLAIN, "Its log is %s/elections/%llu/private/server.log.", s->home.path, id);
+	return false;
 }
 
 /* Partners' operators compare this before they approve a count without one server. */
@@ -142,6 +166,7 @@ static bool show_elections(const struct settings *s, const json_t *rows)
 			talk_say(TALK_LIST, "%s",
 			         talk_word(takedown_sentence((enum takedown)store_number_of(row, "state"))));
 		show_end(&trustee);
+		is_well = show_election_problems(s, row) && is_well;
 		if (auto_record_pending(&q, trustee.path)) {
 			talk_say(TALK_STOP, "This election is waiting for you. Run: sudo kalpis server approve "
 			         "%s", q.id);
@@ -157,8 +182,7 @@ enum status overview_status(const struct settings *s, bool *is_well, struct faul
 	const enum status st = read_elections(&rows, s, fault);
 
 	*is_well = show_services(s);
-	*is_well = show_backup(s) && *is_well;
-	*is_well = show_disk(s) && *is_well;
+	*is_well = show_server(s) && *is_well;
 	talk_gap();
 	*is_well = st == ST_OK && show_elections(s, rows) && *is_well;
 	json_decref(rows);
@@ -178,7 +202,7 @@ static enum status answer(const char *folder, const char *id, enum overview_repl
 	                 "Enter") != ST_OK || choice == 0))
 		return ST_OK;
 	if ((st = auto_record_answer(folder, id, choice == 1, fault)) == ST_OK)
-		talk_say(TALK_OK, "%s", choice == 1 ? talk_word("Approved. The election continues.") :
+		talk_say(TALK_OK, "%s", choice == 1 ? talk_word("Approved.") :
 		         talk_word("Refused. The election waits until you approve, or it is cancelled."));
 	return st;
 }

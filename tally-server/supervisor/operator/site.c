@@ -168,10 +168,10 @@ enum status site_check_dns(const struct settings *s, struct fault *fault)
 
 enum status site_check_health(const struct settings *s, bool is_patient, struct fault *fault)
 {
-	char url[SETTINGS_ORIGIN_BYTES + 8];
+	char url[SETTINGS_ORIGIN_BYTES + 32];
 	enum status st;
 
-	(void)snprintf(url, sizeof(url), "%s/health", s->console);
+	(void)snprintf(url, sizeof(url), "%s/health?only=console", s->console);
 	st = tool_run(&s->home, fault, ARGV("curl", "-q", "-fsS", "--noproxy", "*", "--max-time", "20",
 	                                    "--retry", is_patient ? "30" : "0", "--retry-delay", "2",
 	                                    "--retry-max-time", "90", "--retry-all-errors", url));

@@ -1,6 +1,8 @@
 /*
  * shifted.c: a clock that a test can move, for processes that are started with LD_PRELOAD.  The
  * file $SHIFTED_CLOCK holds the seconds to add, as an int64_t.  Timers go on as they were.
+ * That stands for time that passes.  An optional second number stands for a clock that was set
+ * wrongly, which clock_boot_time_s can see.
  */
 #include <fcntl.h>
 #include <stdint.h>
@@ -17,7 +19,8 @@ __attribute__((constructor)) static void map_shift(void)
 {
 	const char *path = getenv("SHIFTED_CLOCK");
 	int fd = path == NULL ? -1 : open(path, O_RDONLY | O_CLOEXEC);
-	void *mapped = fd < 0 ? MAP_FAILED : mmap(NULL, sizeof(*shift), PROT_READ, MAP_SHARED, fd, 0);
+	void *mapped = fd < 0 ? MAP_FAILED :
+	               mmap(NULL, 2 * sizeof(*shift), PROT_READ, MAP_SHARED, fd, 0);
 
 	if (mapped != MAP_FAILED)
 		shift = mapped;
@@ -31,5 +34,7 @@ int clock_gettime(clockid_t which, struct timespec *t)
 
 	if (rc == 0 && which == CLOCK_REALTIME && shift != NULL)
 		t->tv_sec += *shift;
+	if (rc == 0 && (which == CLOCK_REALTIME || which == CLOCK_REALTIME_COARSE) && shift != NULL)
+		t->tv_sec += shift[1];
 	return rc;
 }

@@ -6,7 +6,7 @@ import { useAction, useLoaded, usePolling } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { stepOf } from "./setup/steps.ts";
 import type { ElectionList, Summary } from "./types.ts";
-import { Button, Card, Chip, Failure, isOver, Meter, phaseSign } from "./ui.tsx";
+import { Button, Card, Chip, Failure, isOver, Meter, electionSign } from "./ui.tsx";
 import type { Sign } from "./ui.tsx";
 import { count, dateOf, DAY, language, momentOf, now, percent, say } from "./words.ts";
 
@@ -32,10 +32,11 @@ function when({ phase, opens, closes, changed, deletes, zone }: Summary): string
   return say("Closed on %s", dateOf(Math.min(closes, now()), zone));
 }
 
-function signOf({ kind, phase }: Summary): Sign {
+function signOf(election: Summary): Sign {
+  const { kind, phase } = election;
   if (kind === "meeting" && phase === "open") return ["open", "people", say("In session")];
   if (kind === "meeting" && phase === "ready") return ["blue", "clock", say("Not begun yet")];
-  return phaseSign(phase);
+  return electionSign(election);
 }
 
 function Figures({ election: { members = 0, ballots = 0, phase, kind } }: { election: Summary }) {

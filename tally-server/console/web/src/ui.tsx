@@ -144,3 +144,11 @@ export const Meter = (p: {
     {p.mark ? <u style={{ left: share(p.mark, p.whole) }} /> : null}
   </span>
 );
+
+const STOPS_VOTING = ["keys-lost", "clock", "stopped", "chain-halted", "unreachable"];
+
+/** The sign of the election's phase, unless voting is open and members cannot vote. */
+export const electionSign = (e: { phase: Phase; problem?: { code: string } }): Sign =>
+  e.phase === "open" && STOPS_VOTING.includes(e.problem?.code ?? "")
+    ? ["no", "warning", say("Voting is interrupted")]
+    : phaseSign(e.phase);

@@ -261,7 +261,8 @@ static void choose_request(struct choice *out, const struct online *o, const jso
 	                  json_incref(json_object_get(o->partners->peer[0].doc, "request"));
 
 	if (take(out, o, request, agreement_is_request) && is_kept((enum tx_type)out->p.tx[0]) &&
-	    json_array_size(list) >= KEPT_MAX && !has_value(list, request))
+	    (json_array_size(list) >= KEPT_MAX || partners_is_home_outdated(o)) &&
+	    !has_value(list, request))
 		(void)discard(out);
 	json_decref(request);
 }
@@ -346,6 +347,17 @@ static enum status keep(json_t **out, const struct online *o, struct fault *faul
 }
 
 /* --- the steps -------------------------------------------------------------------------------- */
+
+void agreement_drop_outdated(struct online *o)
+{
+	struct proposal p;
+	uint8_t *bytes = NULL;
+
+	if (o->partners != NULL && o->partners->has_woken && partners_is_home_outdated(o) &&
+	    proposal_read(&o->conductor, &p, &bytes) && is_kept((enum tx_type)p.tx[0]))
+		proposal_drop(&o->conductor);
+	free(bytes);
+}
 
 enum status agreement_follow(struct online *o, struct fault *fault)
 {

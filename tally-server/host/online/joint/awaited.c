@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { TELL_AFTER_MIN = 10, TELL_AGAIN_MIN = 3 * DAY_MIN };
+enum { TELL_AFTER_MIN = 10, TELL_SILENT_MIN = 3, TELL_AGAIN_MIN = 3 * DAY_MIN };
 
 enum state { READY, OFFERED, DECLINED, WITHDRAWN, WORKING, SILENT, ASKS, REFUSES, NO_KEY };
 
@@ -128,6 +128,51 @@ static struct server describe(const struct online *o, unsigned int i)
 	return s;
 }
 
+static bool leaves_too_few(const struct online *o, unsigned int missing)
+{
+	return missing > online_trustees(o) - online_threshold(o);
+}
+
+/* During the count, a server that has already decrypted no longer needs its key. */
+bool awaited_are_keys_lost(const struct online *o)
+{
+	const enum online_phase phase = online_phase(o);
+	unsigned int lost = 0;
+
+	if (o->partners == NULL || phase < ONLINE_OPEN || phase >= ONLINE_FINAL)
+		return false;
+	for (unsigned int i = 0; i < o->offer.count; i++)
+		lost += strcmp(trustee_of(o, i), STATES[NO_KEY].name) == 0 &&
+		        (phase != ONLINE_COUNTING || conductor_task(&o->conductor, i) == TASK_DECRYPT);
+	return leaves_too_few(o, lost);
+}
+
+/* A document from the proposal's first minutes may still refer to the previous proposal. */
+bool awaited_is_refused(const struct online *o)
+{
+	const uint64_t proposed = dir_number(&o->dir.work, LAYOUT_PROPOSED);
+	unsigned int refusals = 0;
+
+	if (o->partners == NULL || !dir_has(&o->dir.work, LAYOUT_PROPOSAL))
+		return false;
+	for (unsigned int i = 0; i < o->offer.count; i++)
+		refusals += describe(o, i).state == REFUSES && o->partners->peer[i].time > proposed + 1;
+	return leaves_too_few(o, refusals);
+}
+
+bool awaited_find_failure(const struct online *o, struct fault *out)
+{
+	for (unsigned int i = 0; o->partners != NULL && i < o->offer.count; i++) {
+		const struct server s = describe(o, i);
+
+		if (s.state != READY && s.state != OFFERED && s.state != WORKING && s.state != ASKS) {
+			(void)fault_set(out, ST_AGAIN, "%s", s.text);
+			return true;
+		}
+	}
+	return false;
+}
+
 /* --- the status ------------------------------------------------------------------------------- */
 
 void awaited_put_json(FILE *f, const struct online *o)
@@ -165,7 +210,12 @@ void awaited_put_lines(FILE *f, const struct online *o, void (*put_text)(FILE *,
 static const char *advice(const struct online *o, enum state state)
 {
 	const char *l = o->language;
+	unsigned int silent = 0;
 
+	for (unsigned int i = 0; i < o->offer.count; i++)
+		silent += partners_is_silent(o, i);
+	if (awaited_are_keys_lost(o))
+		return words_in(l, "The votes cannot be counted, so this election must be repeated.");
 	if (state == ASKS)
 		return words_in(l, "That operator was asked by email. Please get in touch if it is "
 		                "urgent.");
@@ -174,6 +224,9 @@ static const char *advice(const struct online *o, enum state state)
 		                "operator, or replace a partner to start the setup again.");
 	if (state == REFUSES)
 		return words_in(l, "Please get in touch with that server's operator.");
+	if (silent > 1)
+		return words_in(l, "Several servers do not answer. Nobody can vote, and nothing can be "
+		                "counted, until they are back. Please get in touch with their operators.");
 	if (online_trustees(o) > online_threshold(o))
 		return words_in(l, "Voting and the count need three of the four servers. With only three, "
 		                "their operators may have to approve the count, a day after voting "
@@ -222,6 +275,8 @@ static enum status follow(const struct online *o, unsigned int i, struct fault *
 	if (strcmp(name + (name[0] == ' '), STATES[s.state].name) != 0)
 		return dir_put(&o->dir.work, fault, file, "%llu %s", (unsigned long long)clock_unix_min(),
 		               STATES[s.state].name);
+	if (s.state == SILENT && clock_unix_min() >= since + TELL_SILENT_MIN)
+		return tell(o, i, &s, since, fault);
 	if (!STATES[s.state].is_told_at_once &&
 	    (clock_unix_min() < since + TELL_AFTER_MIN ||
 	     clock_unix_min() < o->partners->awake_since + TELL_AFTER_MIN))

@@ -11,6 +11,13 @@
  * own operator instead, if home is silent, if that lasts days, or if its own trustee refuses. */
 online_step step_awaited;
 
+/* True if voting has opened, and too few servers still have their key to count the votes. */
+bool awaited_are_keys_lost(const struct online *o);
+/* True if so many servers refuse the pending proposal that it cannot be approved. */
+bool awaited_is_refused(const struct online *o);
+/* Describes the first server that has failed or refuses. Returns false if there is none. */
+bool awaited_find_failure(const struct online *o, struct fault *out);
+
 /* Writes a comma and the JSON members "role" and "servers". */
 void awaited_put_json(FILE *f, const struct online *o);
 /* Writes a line about each server that is not ready. */

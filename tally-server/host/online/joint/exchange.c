@@ -9,6 +9,7 @@
 #include "common/wire/pubfile.h"
 #include "crypto/hash.h"
 #include "tally-server/host/online/joint/awaited.h"
+#include "tally-server/host/online/service/statements.h"
 #include "tally-server/host/uploads.h"
 
 #include <jansson.h>
@@ -166,6 +167,16 @@ enum status exchange_take(struct online *o, struct fault *fault)
 	return st;
 }
 
+void exchange_state_unsent(struct stated *s, const struct online *o)
+{
+	const struct peer_state *home = &o->partners->peer[0];
+	const json_int_t unsent = json_integer_value(json_object_get(home->doc, "unsent"));
+
+	if (unsent > 0 && unsent <= LIMIT_VOTERS)
+		s->count[home->time > online_closes(o) ? STATED_UNREACHED : STATED_UNCONFIRMED] =
+			(uint32_t)unsent;
+}
+
 /* --- publishing ------------------------------------------------------------------------------- */
 
 bool exchange_is_urgent(const struct online *o)
@@ -216,8 +227,13 @@ static enum status write_peer(const struct online *o, struct fault *fault)
 {
 	json_t *doc = describe_self(o);
 	enum status st = agreement_put(doc, o, fault);
-	char *text = json_dumps(doc, 0);
+	char *text;
 
+	if (o->own == 0)
+		(void)json_object_set_new(doc, "unsent", json_integer(
+			dir_has(&o->dir.work, STATE_OPENED) ? statements_collect(o).count[STATED_UNREACHED] :
+			                                      o->offer.members));
+	text = json_dumps(doc, 0);
 	if (st == ST_OK)
 		st = text == NULL ? fault_set(fault, ST_NO_MEMORY, "not enough memory") :
 		     dir_write(&o->dir.public, fault, PEER_FILE, text, strlen(text), FILE_PUBLIC);

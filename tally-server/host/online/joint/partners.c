@@ -9,6 +9,7 @@
 #include "common/office/office.h"
 #include "common/words/words.h"
 #include "tally-server/host/json.h"
+#include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/setup/setup.h"
 
 #include <jansson.h>
@@ -149,7 +150,8 @@ static void read_surroundings(struct online *o)
 	p->node_host = partner_list_node_host(o->offer.servers[o->own].host);
 	(void)snprintf(p->address_filter, sizeof(p->address_filter), "%s %s", list.exceptions,
 	               p->node_host.text);
-	if (now > p->last_round + SILENT_MIN) {
+	p->has_woken = now > p->last_round + SILENT_MIN;
+	if (p->has_woken) {
 		p->awake_since = now;
 		p->advanced_ms = clock_mono_ms();
 	}
@@ -210,6 +212,11 @@ bool partners_is_silent(const struct online *o, unsigned int server)
 	       now >= o->partners->awake_since + SILENT_MIN;
 }
 
+bool partners_is_home_outdated(const struct online *o)
+{
+	return o->own != 0 && o->partners->peer[0].time + SILENT_MIN < o->partners->awake_since;
+}
+
 static bool is_in(const struct peer_state *peer, enum online_phase first, enum online_phase last)
 {
 	for (enum online_phase phase = first; phase <= last; phase++)
@@ -258,7 +265,7 @@ static bool must_give_up(const struct online *o)
 	const bool has_home_left = home->has_other_offer || strcmp(home->phase, PEER_WITHDRAWN) == 0;
 	const uint64_t now = clock_unix_min(), closes = online_closes(o);
 
-	if (now >= closes + KEEP_MIN && (is_withdrawn || has_home_left))
+	if ((now >= closes + KEEP_MIN || awaited_are_keys_lost(o)) && (is_withdrawn || has_home_left))
 		return true;
 	if (is_withdrawn && !dir_has(&o->dir.work, STATE_OPENED))
 		return true;
@@ -334,6 +341,21 @@ static enum status take_archive(struct online *o, unsigned int server, struct fa
 	audit_free(&read);
 	(void)dir_remove(&p->fetched, LAYOUT_ARCHIVE);
 	return st;
+}
+
+enum status partners_finish(const struct online *o, const char *link, struct fault *fault)
+{
+	char text[ONLINE_TEXT];
+	enum status st = ST_OK;
+
+	if (o->partners != NULL && online_phase(o) == ONLINE_FINAL &&
+	    (partners_is_silent(o, 0) || o->partners->peer[0].time < online_closes(o))) {
+		(void)snprintf(text, sizeof(text), words_in(o->language, "The votes have been counted, but "
+		               "%s does not answer, so it cannot tell the members. Please pass this "
+		               "address on to the organiser:\n\n%s"), o->offer.servers[0].host, link);
+		st = outbox_tell_operator(o, "over", text, fault);
+	}
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_OVER) : st;
 }
 
 /* --- the step --------------------------------------------------------------------------------- */

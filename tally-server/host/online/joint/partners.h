@@ -8,6 +8,7 @@
 #ifndef KALPIS_HOST_ONLINE_JOINT_PARTNERS_H
 #define KALPIS_HOST_ONLINE_JOINT_PARTNERS_H
 
+#include "common/audit/stated.h"
 #include "tally-server/host/online/online.h"
 #include "tally-server/host/partners/partner_list.h"
 #include "tally-server/host/partners/peer.h"
@@ -21,6 +22,7 @@ struct partners {
 	struct partner_name node_host;
 	char address_filter[PARTNER_LIST_EXCEPTIONS_BYTES + PARTNER_LIST_HOST_BYTES + 1];
 	uint64_t awake_since, last_round;   /* minutes since 1970: it has run without a gap */
+	bool has_woken;                     /* this is the first round after a gap */
 	struct {
 		uint64_t next, pause;           /* minutes; the pause doubles with each bad archive */
 	} archive[OFFER_SERVERS_MAX];
@@ -36,10 +38,14 @@ void partners_free(struct online *o);
 /* Notes that voting has opened, gives up an election that will not be held, and takes the result
  * from another server if this node cannot get it. */
 online_step step_partners;
+/* Marks a partner's election as over. If home is lost, mails the operator the result's link. */
+MUST_USE enum status partners_finish(const struct online *o, const char *link, struct fault *fault);
 
 /* False after a restore, and once the keys of an abandoned election have been erased. */
 bool partners_has_key(const struct online *o);
 bool partners_is_silent(const struct online *o, unsigned int server);
+/* True on a partner that has not heard from home since a gap in its own service. */
+bool partners_is_home_outdated(const struct online *o);
 bool partners_has_withdrawal(const struct online *o);
 /* True while another server may need this node to catch up, or to record how a tie was settled. */
 bool partners_need_node(const struct online *o);
@@ -50,6 +56,8 @@ bool partners_want_archive(const struct online *o, unsigned int server);
 
 /* Stores the other servers' public keys and signatures, and home's manifest. */
 online_step exchange_take;
+/* On a partner: states how many members had no code when home last answered. */
+void exchange_state_unsent(struct stated *s, const struct online *o);
 /* Writes this server's /peer, and what the fetcher is to get. */
 online_step step_exchange;
 /* True if the other servers are expected to act within seconds. */
@@ -61,6 +69,8 @@ struct layout_name exchange_gateway_keys(const struct online *o, unsigned int se
 
 /* Makes the right proposal the pending one, and stores the other servers' approvals of it. */
 online_step agreement_follow;
+/* Runs before the conductor: drops a request that may have lapsed while this partner was down. */
+void agreement_drop_outdated(struct online *o);
 /* Adds `request`, `approved`, `approvals`, `late` and `refused` to this server's /peer. */
 MUST_USE enum status agreement_put(struct json_t *doc, const struct online *o,
                                    struct fault *fault);

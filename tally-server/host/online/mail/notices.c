@@ -10,6 +10,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/embargo.h"
 #include "tally-server/host/objection.h"
+#include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/service/amendments.h"
@@ -458,8 +459,8 @@ enum status step_result(struct online *o, struct fault *fault)
 		return st;
 	if (embargo_until(&o->dir) != 0)
 		return tell_of_held_result(o, fault);
-	if (o->own != 0)   /* a partner has nobody to tell */
-		return dir_mark(&o->dir.work, fault, STATE_OVER);
+	if (o->own != 0)
+		return partners_finish(o, link, fault);
 	describe_end(text, sizeof(text), o, link);
 	if (dir_has(&o->dir.work, STATE_OPENED))
 		st = notices_tell_members(o, phase == ONLINE_FINAL ? "result" : "cancelled", text, fault);

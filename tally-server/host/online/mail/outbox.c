@@ -13,6 +13,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/online/mail/subject.h"
 #include "tally-server/host/online/members/members.h"
+#include "tally-server/host/online/service/watch.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -353,7 +354,8 @@ static enum status send_due(struct online *o, struct throttle *t, struct fault *
 	const struct queue *q = &o->outbox.listed;
 	const struct throttle_limits limits = outbox_limits(o);
 	const uint64_t begun_ms = clock_mono_ms();
-	const bool is_paused = throttle_is_paused(t), may_call = outbox_may_call_to_vote(o);
+	const bool is_paused = throttle_is_paused(t);
+	const bool may_call = outbox_may_call_to_vote(o) && !watch_holds_links(o);
 	enum status st = ST_OK;
 
 	if (o->outbox.next_mail_ms + ROUND_MS < begun_ms)

@@ -234,12 +234,20 @@ enum status action_extend(const struct online *o, uint32_t closes, struct fault 
 	return unlock(lock, st != ST_OK ? st : action_request_extension(o, "extend", closes, fault));
 }
 
+static bool can_be_counted(const struct online *o)
+{
+	struct problems list = { 0 };
+
+	problems_load(&list, &o->dir.work);
+	return list.of[PROBLEM_KEYS_LOST].since == 0;
+}
+
 /* Until the codes are sent there are no votes, so the organiser decides alone.  The same holds if
  * the trustees never count: otherwise the personal data could never be deleted. */
 static enum status cancel(const struct online *o, bool *needs_approval, const char *reason,
                           struct fault *fault)
 {
-	const bool has_votes = dir_has(&o->dir.work, STATE_OPENED);
+	const bool has_votes = dir_has(&o->dir.work, STATE_OPENED) && can_be_counted(o);
 	enum status st;
 
 	*needs_approval = has_votes && action_check_not_closed(o, fault) == ST_OK;

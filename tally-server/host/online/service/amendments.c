@@ -6,6 +6,7 @@
 
 #include "common/ledger/amend.h"
 #include "common/words/words.h"
+#include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/service/propose.h"
 
@@ -105,7 +106,7 @@ static bool has_lapsed(const struct online *o, const struct amendment *a)
 
 	if (is_possible && a->type == TX_DECISION &&
 	    result_new(&r, o->conductor.chain.election, false) == ST_OK)
-		is_possible = amendments_is_tied(r, a->contest, a->option);
+		is_possible = amendments_is_tied(r, a->contest, a->option) && !awaited_is_refused(o);
 	result_free(r);
 	return !is_possible || clock_unix_min() >= a->asked + PROPOSE_REQUEST_MIN;
 }

@@ -157,6 +157,7 @@ enum status step_conduct(struct online *o, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	configure(o);
+	agreement_drop_outdated(o);
 	if (!online_has_people(o))
 		st = dir_make(&o->dir.work, fault, LAYOUT_AUTOMATIC, FILE_PRIVATE);
 	if (st == ST_OK && !dir_has(&o->dir.work, LAYOUT_KEYS_MADE) &&

@@ -23,6 +23,10 @@ enum status propose_tell_lapse(const struct online *o, const char *command, cons
 	(void)snprintf(text, sizeof(text), words_in(o->language, "Your request \"%s\" was not carried "
 	               "out, because too few trustees approved it in time. If it is still possible, "
 	               "you can make it again."), command);
+	if (online_has_partners(o))
+		(void)snprintf(text + strlen(text), sizeof(text) - strlen(text), "\n\n%s",
+		               words_in(o->language, "Approvals cannot be taken back. If a server approved "
+		                        "while it was out of reach, the request may still take effect."));
 	return outbox_tell_organiser(o, FORMAT("lapsed-%s", id), text, fault);
 }
 

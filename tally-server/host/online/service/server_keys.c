@@ -24,12 +24,10 @@ bool server_keys_remain(const struct online *o)
 
 /* Other servers can cause any number of questions, and must not use up this server's mail limits.
  * Returns the key under which the next question is counted, or NULL if today's are used up. */
-static const char *next_allowance(const struct online *o)
+static const char *next_allowance(char key[static FORMAT_BYTES], const struct online *o)
 {
 	for (unsigned int i = 0; i < QUESTIONS_PER_DAY; i++) {
-		const char *key = FORMAT("asked-%llu-%u", (unsigned long long)clock_unix_min() / DAY_MIN,
-		                         i);
-
+		(void)format_into(key, "asked-%llu-%u", (unsigned long long)clock_unix_min() / DAY_MIN, i);
 		if (queue_key_time(&o->dir, key) == 0)
 			return key;
 	}
@@ -43,9 +41,9 @@ static enum status ask_operator(const struct online *o, const struct auto_questi
 	enum status st;
 
 	if (online_has_partners(o) && queue_key_time(&o->dir, FORMAT("question-%s", q->id)) == 0) {
-		if (next_allowance(o) == NULL)
+		if (next_allowance(FORMAT_BUFFER, o) == NULL)
 			return ST_OK;
-		if ((st = queue_key_mark(&o->dir, next_allowance(o), fault)) != ST_OK)
+		if ((st = queue_key_mark(&o->dir, next_allowance(FORMAT_BUFFER, o), fault)) != ST_OK)
 			return st;
 	}
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election at %s is waiting for "

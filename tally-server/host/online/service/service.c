@@ -21,6 +21,7 @@
 #include "tally-server/host/online/service/propose.h"
 #include "tally-server/host/online/service/server_keys.h"
 #include "tally-server/host/online/service/test_ballot.h"
+#include "tally-server/host/online/service/watch.h"
 #include "tally-server/host/online/setup/setup.h"
 
 #include <signal.h>
@@ -83,40 +84,19 @@ static enum status step_ordered(struct online *o, struct fault *fault)
 	return ST_OK;
 }
 
-/* Mails a problem to the operator. The organiser of a hosted election has no access to the
- * server, but is told as well. If the closing time passed before voting opened, only the
- * organiser is told. */
-static enum status tell_problem(struct online *o, const char *key, const char *text,
-                                struct fault *fault)
-{
-	char notice[ONLINE_TEXT];
-	enum status st = ST_OK;
-
-	if (o->hosted == NULL || !online_has_lapsed(o))
-		st = outbox_tell_operator(o, key, text, fault);
-	if (st != ST_OK || o->hosted == NULL || o->own != 0)
-		return st;
-	(void)snprintf(notice, sizeof(notice), words_in(o->language, "The election has a problem: %s\n"
-	               "%s"), o->problem.what, online_has_lapsed(o) ? o->problem.next :
-	               words_in(o->language, "The server's operator has been told."));
-	return outbox_tell_organiser(o, FORMAT("%s-organiser", key), notice, fault);
-}
-
 /* Sends mail only if a problem lasts, because most are transient, such as nodes that are still
- * starting. */
+ * starting. For a hosted election, the supervisor's monitor sends it. */
 static enum status step_problem(struct online *o, struct fault *fault)
 {
 	const unsigned long long now = clock_unix_min(), since = o->problem_since;
 	char text[ONLINE_TEXT], key[64];
 
-	if (since == 0 || now < since + TELL_AFTER_MIN)
+	if (o->hosted != NULL || since == 0 || now < since + TELL_AFTER_MIN)
 		return ST_OK;
-	(void)snprintf(text, sizeof(text), online_advice(o, WORDS("The election server needs you: %s\n"
-	               "%s\n\nOn the server, run: kalpis online"), WORDS("The election server needs "
-	               "you: %s\n%s\n\nOn the server, run: kalpis server status")), o->problem.what,
-	               o->problem.next);
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The election server needs you: %s\n"
+	               "%s\n\nOn the server, run: kalpis online"), o->problem.what, o->problem.next);
 	(void)snprintf(key, sizeof(key), "problem-%llu-%llu", since, (now - since) / DAY_MIN);
-	if (tell_problem(o, key, text, fault) == ST_OK)
+	if (outbox_tell_operator(o, key, text, fault) == ST_OK)
 		return ST_OK;
 	o->problem_since = now + DAY_MIN;   /* it cannot be queued: send it directly, once a day */
 	return outbox_alarm(o, text, fault);
@@ -170,7 +150,7 @@ static online_step *const STEPS[] = {
 };
 static online_step *const PARTNER_STEPS[] = {
 	step_disk, step_ordered, step_conduct, step_partners, step_propose, step_exchange, step_awaited,
-	step_gateway, step_result, step_server_keys, step_problem, step_status, step_send, step_rest,
+	step_gateway, step_result, step_server_keys, step_status, step_send, step_rest,
 	step_expire, step_delete, NULL
 };
 static online_step *const TEST_STEPS[] = {
@@ -185,6 +165,7 @@ static void take_steps(struct online *o)
 	online_step *const *steps = o->is_test ? TEST_STEPS : is_resting ? RESTING_STEPS :
 	                            o->own != 0 ? PARTNER_STEPS : STEPS;
 	struct fault first = { 0 };
+	struct problems found = { 0 };
 
 	if (!is_resting)
 		(void)dir_remove(&o->dir.work, HOSTED_RESTING);
@@ -192,6 +173,8 @@ static void take_steps(struct online *o)
 		struct fault fault = { 0 };
 		enum status st = steps[i](o, &fault);
 
+		if (st != ST_OK)
+			watch_note_failure(&found, o, steps[i], &fault);
 		if (st != ST_OK && first.st == ST_OK) {
 			first = fault;
 			first.st = st;
@@ -204,6 +187,8 @@ static void take_steps(struct online *o)
 		o->problem_since = 0;
 	else if (o->problem_since == 0)
 		o->problem_since = clock_unix_min();
+	if (must_stop == 0)
+		watch_finish(o, &found);
 }
 
 void service_stop_nodes(struct online *o)

@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/online/service/statements.h"
 
+#include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/paper/paper.h"
 
@@ -31,5 +32,7 @@ struct stated statements_collect(const struct online *o)
 	}
 	delivery_free(&d);
 	paper_state(&s, &o->dir);
+	if (o->own != 0 && o->partners != NULL && online_phase(o) == ONLINE_FINAL)
+		exchange_state_unsent(&s, o);
 	return s;
 }

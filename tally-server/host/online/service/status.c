@@ -19,6 +19,7 @@
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/restores.h"
 #include "tally-server/host/online/service/server_keys.h"
+#include "tally-server/host/online/service/watch.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -93,6 +94,8 @@ static const char *describe_phase(const struct online *o)
 
 	if (is_left_to_tellers(o))
 		return words_in(o->language, "Voting has closed. The tellers are typing paper ballots.");
+	if (watch_interruption(o) != NULL)
+		return watch_interruption(o);
 	if (!online_has_people(o) && phase < ONLINE_READY)
 		return words_in(o->language, "The election is being prepared.");
 	if (!online_has_people(o) && phase == ONLINE_COUNTING)

@@ -8,7 +8,7 @@ import { OrganisersDialog } from "../organisers.tsx";
 import { Version } from "../setup/conflict.tsx";
 import { ballotsNeeded } from "../setup/quorum.tsx";
 import type { Delivery, Draft, Election } from "../types.ts";
-import { Alert, Button, Card, Chip, Note, phaseSign } from "../ui.tsx";
+import { Alert, Button, Card, Chip, electionSign, Note } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { count, listOf, momentOf, now, number, percent, say, zoneName } from "../words.ts";
 import { Announcement, CorrectDialog, SignedBallot } from "./ballot.tsx";
@@ -92,6 +92,10 @@ function Turnout({ election }: { election: Election }) {
 export function ProposalAlert({ election }: { election: Election }) {
   const proposal = election.state?.proposal;
   if (!proposal?.waiting_for.length) return null;
+  const refusing = (election.state?.servers ?? []).filter(({ state }) => state === "refuses");
+  const awaited = proposal.waiting_for.filter((name) => !refusing.some((s) => s.host === name));
+  if (awaited.length === 0)
+    return <Alert icon="people" what={say("The other servers have refused your request.")} />;
   const request = {
     open: say("The key holders are asked to open voting."),
     extend: say("The key holders are asked to extend voting."),
@@ -101,7 +105,7 @@ export function ProposalAlert({ election }: { election: Election }) {
     <Alert
       icon="people"
       what={request ?? say("A request is waiting for the key holders.")}
-      next={say("No answer yet from %s.", listOf(proposal.waiting_for))}
+      next={say("No answer yet from %s.", listOf(awaited))}
     />
   );
 }
@@ -123,6 +127,11 @@ function Alerts({
         .filter(({ code }) => code !== "letters")
         .map(({ code, what, next }, i) => (
           <Alert key={i} what={what} next={next}>
+            {code === "time-lost" && election.phase === "open" && (
+              <Button id="make-up" look="btn go small" act={() => open("extend")}>
+                {say("Extend voting")}
+              </Button>
+            )}
             {code === "mail-refused" && (
               <Button id="correct" look="btn go small" act={() => show("refused")}>
                 {say("Correct the addresses")}
@@ -197,7 +206,7 @@ export function Running({ editor }: { editor: Editor }) {
     <Page screen="running" title={titleOf(election)} crumb={election.title}>
       <Head
         title={titleOf(election)}
-        chip={<Chip sign={phaseSign(isClosed(election) ? "closed" : election.phase)} />}
+        chip={<Chip sign={electionSign(isClosed(election) ? { phase: "closed" } : election)} />}
         line={status(election)}>
         {isOpen && (
           <Button id="remind" icon="mail" act={() => setDialog("remind")}>

@@ -18,6 +18,7 @@ function signOf(state: string): Sign {
     working: ["blue", "clock", say("At work")],
     asks: ["wait", "person", say("Waits for its operator")],
     silent: ["no", "warning", say("Does not answer")],
+    withdrawn: ["no", "stop", say("Has withdrawn")],
     "no-key": ["no", "warning", say("Has lost its key")],
   };
   return signs[state] ?? ["no", "stop", say("Has refused")];

@@ -1,0 +1,91 @@
+/*
+ * watch.c: derives an election's problems from its failed steps, its node and its partners.
+ */
+#include "tally-server/host/online/service/watch.h"
+
+#include "common/words/words.h"
+#include "tally-server/host/online/joint/awaited.h"
+#include "tally-server/host/online/service/server_keys.h"
+
+#include <string.h>
+
+enum { ASK_EVERY_MIN = 4 };
+
+void watch_note_failure(struct problems *found, const struct online *o, online_step *step,
+                        const struct fault *fault)
+{
+	struct fault cause = *fault;
+
+	if (step == step_send && fault->st == ST_AGAIN) {
+		cause.next[0] = '\0';   /* that advice is for the organiser */
+		problems_add(found, PROBLEM_MAIL, &cause);
+	} else if (online_has_lapsed(o)) {
+		problems_add(found, PROBLEM_LAPSED, NULL);
+	} else {
+		problems_add(found, PROBLEM_STEP, &cause);
+	}
+}
+
+/* A receipt needs a quorum of nodes, and a node reports `stalled` while it hears fewer. Asking
+ * starts a process, so a healthy node is asked rarely. */
+static bool is_halted(struct online *o, bool has_failed_step)
+{
+	const struct dir *work = &o->dir.work;
+	const bool has_spare_server = o->offer.count > online_threshold(o);
+	char stalled[NODES_VALUE];
+
+	if (!dir_has(work, LAYOUT_GENESIS) || dir_has(work, STATE_OVER) ||
+	    online_phase(o) >= ONLINE_FINAL ||
+	    (clock_unix_min() - o->node_asked < ASK_EVERY_MIN && !has_failed_step &&
+	     o->problems.of[PROBLEM_CHAIN].since == 0))
+		return false;
+	o->node_asked = clock_unix_min();
+	nodes_status(work, "stalled", stalled);
+	return stalled[0] == '\0' ? !has_spare_server : strcmp(stalled, "yes") == 0;
+}
+
+void watch_finish(struct online *o, struct problems *found)
+{
+	const uint64_t now = clock_unix_min();
+	struct auto_question question;
+	struct problems lasting;
+	struct fault cause;
+
+	if (o->is_test || !dir_has(&o->dir.work, STATE_STARTED))
+		return;
+	if (is_halted(o, found->of[PROBLEM_STEP].since != 0)) {
+		problems_add(found, PROBLEM_CHAIN, found->of[PROBLEM_STEP].since != 0 ? &o->problem : NULL);
+		found->of[PROBLEM_STEP].since = 0;
+	}
+	if (awaited_are_keys_lost(o))
+		problems_add(found, PROBLEM_KEYS_LOST, NULL);
+	if (awaited_find_failure(o, &cause))
+		problems_add(found, PROBLEM_PARTNER, &cause);
+	if (online_phase(o) == ONLINE_OPEN && backup_holds_codes(o) && !outbox_may_call_to_vote(o))
+		problems_add(found, PROBLEM_CODES_HELD, NULL);
+	if (o->hosted != NULL && outbox_is_limited(o))
+		problems_add(found, PROBLEM_MAIL_LIMIT, NULL);
+	if (server_keys_question(&question, o))
+		problems_add(found, PROBLEM_QUESTION, NULL);
+	problems_load(&o->problems, &o->dir.work);   /* start times survive a restart */
+	problems_update(&o->problems, found, now);
+	lasting = problems_lasting(&o->problems, now);
+	problems_save(&lasting, &o->dir.work);
+}
+
+bool watch_holds_links(const struct online *o)
+{
+	return awaited_are_keys_lost(o) ||
+	       (o->hosted != NULL && !o->is_test && dir_has(&o->hosted->folder, HOSTED_UNREACHED));
+}
+
+const char *watch_interruption(const struct online *o)
+{
+	if (awaited_are_keys_lost(o))
+		return words_in(o->language, "The votes cannot be counted, so this election must be "
+		                "repeated.");
+	if (online_phase(o) == ONLINE_OPEN &&
+	    problems_lasting(&o->problems, clock_unix_min()).of[PROBLEM_CHAIN].since != 0)
+		return words_in(o->language, "Voting is interrupted. Please try again later.");
+	return NULL;
+}

@@ -1,0 +1,367 @@
+/*
+ * monitor.c: checks the server, requests each election's public address as a member would, and
+ * counts the voting time that is lost.
+ *
+ * It keeps the last readable settings and list of elections, so that it can still tell people when
+ * those files break. Times are minutes since 1970, without a jump that clock_guard.h distrusts.
+ */
+#include "tally-server/supervisor/monitor.h"
+
+#include "common/base/clock.h"
+#include "common/words/words.h"
+#include "tally-server/host/hosted.h"
+#include "tally-server/host/https.h"
+#include "tally-server/host/state_files.h"
+#include "tally-server/supervisor/alerts.h"
+#include "tally-server/supervisor/clock_guard.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/operator/parts.h"
+#include "tally-server/supervisor/records.h"
+#include "tally-server/supervisor/services.h"
+#include "tally-server/supervisor/takedown.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#define LAST_PASS FOLDERS_HOSTED "/monitored"   /* when the monitor last ran */
+/* In an election's settings folder: the closing time that would make up for all interruptions. */
+#define FAIR_CLOSE "fair-close"
+
+enum { PASS_MS = 5000, PAUSE_MS = 500, PROBE_MS = 20000, PROBE_EVERY_MIN = 4, STARTING_MIN = 2 };
+enum { BACKUP_LATE_MIN = 10, FREE_MB_MIN = 1024, LOST_MIN = 5, PAGE_BYTES = 1 << 20 };
+
+struct watched {
+	uint64_t id;                     /* 0: unused */
+	const json_t *row;               /* in monitor.rows */
+	struct problems own;             /* what the monitor has found */
+	struct alerts to_operator, to_organisers;
+	struct https_request probe;
+	bool is_probing;
+	struct fault unreachable;        /* the outcome of the last probe */
+	uint64_t first_seen, probed;
+	uint64_t fair_close, counted;    /* interruptions up to `counted` are in fair_close */
+};
+
+struct monitor {
+	struct settings buffers[2], *s;
+	json_t *rows;
+	struct https *client;            /* only during probes, so that each checks the certificate */
+	char hosts[FORMAT_BYTES];
+	struct problems server;
+	struct alerts to_operator;
+	uint64_t now, down_since;        /* down_since is 0 except in the first pass after downtime */
+	size_t count;
+	struct watched election[SERVICES_MAX];
+};
+
+struct problems monitor_summary(const struct dir *home)
+{
+	const struct dir running = dir_child(home, FOLDERS_RUNNING);
+	struct problems list = { 0 };
+
+	problems_load(&list, &running);
+	return list;
+}
+
+static struct election_dir folders_of_election(const struct dir *home, uint64_t id)
+{
+	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
+	struct election_dir dir;
+
+	layout_online(&dir, &folder);
+	return dir;
+}
+
+struct problems monitor_election(const struct dir *home, uint64_t id)
+{
+	const struct election_dir dir = folders_of_election(home, id);
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
+	struct problems list = { 0 };
+
+	problems_load(&list, &dir.work);
+	problems_load(&list, &hosted);
+	return list;
+}
+
+/* --- the server ------------------------------------------------------------------------------- */
+
+uint64_t monitor_free_mb(const struct dir *home)
+{
+	struct statvfs disk;
+
+	return statvfs(home->path, &disk) != 0 ? 0 : (uint64_t)disk.f_bavail * disk.f_frsize >> 20;
+}
+
+void monitor_check_server(struct problems *found, const struct settings *s, uint64_t now)
+{
+	const struct dir work = dir_child(&s->home, PARTS_WORK);
+	char text[DIR_TEXT], *rest = text;
+	struct fault cause;
+
+	if (monitor_free_mb(&s->home) < FREE_MB_MIN)
+		problems_add(found, PROBLEM_DISK, NULL);
+	if (s->backup[0] == '\0' || (!dir_get(&work, text, sizeof(text), PARTS_PROBLEM) &&
+	                             now <= dir_number(&work, PARTS_SAVED) + BACKUP_LATE_MIN))
+		return;
+	(void)fault_set(&cause, ST_IO, "%s", strsep(&rest, "\n"));
+	fault_next(&cause, "%s", rest == NULL ? "" : rest);
+	problems_add(found, PROBLEM_BACKUP, &cause);
+}
+
+/* The error is not kept, because it may quote the line with the mail password. */
+static void read_settings(struct monitor *m, struct problems *found, const struct dir *home)
+{
+	struct settings *spare = &m->buffers[m->s == m->buffers];
+	struct fault ignored;
+
+	if (settings_read(spare, home->path, &ignored) != ST_OK) {
+		problems_add(found, PROBLEM_DATABASE, NULL);
+		settings_release(spare);
+		return;
+	}
+	if (m->s != NULL)
+		settings_release(m->s);
+	m->s = spare;
+}
+
+static void watch(struct monitor *m, const json_t *row)
+{
+	const uint64_t id = store_number_of(row, "id");
+	const struct dir hosted = folders_of(&m->s->home, FOLDERS_HOSTED, id);
+	struct watched *unused = NULL;
+
+	for (struct watched *w = m->election; w < m->election + m->count; w++) {
+		if (w->id == id) {
+			w->row = row;
+			return;
+		}
+		unused = w->id == 0 ? w : unused;
+	}
+	if (unused == NULL && m->count == SERVICES_MAX)
+		return;
+	unused = unused != NULL ? unused : &m->election[m->count++];
+	*unused = (struct watched){ .id = id, .row = row, .first_seen = m->now,
+	                            .fair_close = dir_number(&hosted, FAIR_CLOSE),
+	                            .counted = dir_number(&m->s->home, LAST_PASS) };
+}
+
+static void read_elections(struct monitor *m, struct problems *found)
+{
+	struct fault fault = { 0 };
+	struct store store;
+	json_t *rows = store_connect(&store, &m->s->home, &fault) != ST_OK ? NULL : store_rows(&store,
+		"SELECT id, name, kind, language, (SELECT coalesce(group_concat(address, ' '), '') FROM "
+		"organisers WHERE election = id) AS addresses FROM elections WHERE is_started AND "
+		"service = ? AND " TAKEDOWN_MAY_RUN, "n", (uint64_t)RECORDS_ALWAYS);
+
+	store_disconnect(&store);
+	if (rows == NULL) {
+		problems_add(found, PROBLEM_DATABASE, &fault);
+		return;
+	}
+	for (struct watched *w = m->election; w < m->election + m->count; w++) {
+		w->id = w->row != NULL || w->is_probing ? w->id : 0;
+		w->row = NULL;
+	}
+	json_decref(m->rows);
+	m->rows = rows;
+	for (size_t i = 0; i < json_array_size(rows); i++)
+		watch(m, json_array_get(rows, i));
+}
+
+/* --- the public address ----------------------------------------------------------------------- */
+
+static bool is_meeting(const struct watched *w)
+{
+	return strcmp(json_text(w->row, "kind"), "meeting") == 0;
+}
+
+static bool is_probe_due(const struct monitor *m, const struct watched *w)
+{
+	const struct dir hosted = folders_of(&m->s->home, FOLDERS_HOSTED, w->id);
+
+	if (w->row == NULL || m->s->is_local)
+		return false;
+	if (w->unreachable.st != ST_OK)   /* at first, the gateway is probably still starting */
+		return m->now != w->probed || m->now < w->first_seen + STARTING_MIN;
+	return m->now - w->probed >= PROBE_EVERY_MIN || dir_has(&hosted, HOSTED_UNREACHED);
+}
+
+/* The address filter is off, because the operator's own domain may lead to a private address. */
+static void start_probes(struct monitor *m)
+{
+	const struct https_policy policy = { .hosts = m->hosts, .exceptions = "0.0.0.0/0 ::/0" };
+	char origin[SETTINGS_ORIGIN_BYTES];
+	size_t started = 0;
+
+	(void)format_into(m->hosts, "*.%s", m->s->host);
+	for (struct watched *w = m->election; w < m->election + m->count; w++) {
+		if (started == HTTPS_PENDING_MAX || !is_probe_due(m, w) ||
+		    (m->client == NULL && (m->client = https_new(&policy)) == NULL))
+			continue;
+		settings_origin(origin, m->s, json_text(w->row, "name"));
+		w->probe = (struct https_request){
+			.url = FORMAT("%s/%s", origin, is_meeting(w) ? "meeting" : "state"),
+			.max_bytes = PAGE_BYTES, .timeout_ms = PROBE_MS };
+		https_start(m->client, &w->probe);
+		w->is_probing = true;
+		w->probed = m->now;
+		started++;
+	}
+}
+
+static void finish_probes(struct monitor *m)
+{
+	https_free(m->client);
+	m->client = NULL;
+	for (struct watched *w = m->election; w < m->election + m->count; w++) {
+		const struct dir hosted = folders_of(&m->s->home, FOLDERS_HOSTED, w->id);
+
+		if (!w->is_probing)
+			continue;
+		w->is_probing = false;
+		w->unreachable = w->probe.fault;
+		if (w->probe.st == ST_OK && w->probe.status != 200 &&
+		    !(is_meeting(w) && w->probe.status == 404))   /* a meeting that has not begun */
+			(void)fault_set(&w->unreachable, ST_IO, "the answer has the HTTP status %u",
+			                w->probe.status);
+		https_release(&w->probe);
+		if (w->unreachable.st == ST_OK)
+			(void)dir_remove(&hosted, HOSTED_UNREACHED);
+		else
+			(void)!dir_put(&hosted, NULL, HOSTED_UNREACHED, "%s", "");   /* or at the next probe */
+	}
+}
+
+/* --- one election ----------------------------------------------------------------------------- */
+
+static uint64_t later(uint64_t a, uint64_t b)
+{
+	return a > b ? a : b;
+}
+
+/* Counts an interruption from `since` until now, unless since is 0. Returns the lost minutes that
+ * no extension has made up for. */
+static uint64_t count_lost_time(struct watched *w, const struct election_dir *dir, uint64_t since,
+                                uint64_t now)
+{
+	const uint64_t opened = since == 0 && w->fair_close == 0 ? 0 :
+	                        dir_number(&dir->work, STATE_OPENED);
+	json_t *state = opened == 0 ? NULL : json_read(&dir->public, LAYOUT_PUBLIC_STATE);
+	const uint64_t closes = store_number_of(state, "closes") / 60;
+	const uint64_t from = later(later(since, opened), w->counted), to = now < closes ? now : closes;
+
+	json_decref(state);
+	if (since != 0 && from < to) {
+		w->fair_close = later(w->fair_close, closes) + to - from;
+		w->counted = to;
+	}
+	return closes == 0 ? 0 : later(w->fair_close, closes) - closes;
+}
+
+/* Saves what the monitor knows about the election, and returns that with the service's problems. */
+static struct problems check_election(const struct monitor *m, struct watched *w)
+{
+	const struct election_dir dir = folders_of_election(&m->s->home, w->id);
+	const struct dir hosted = folders_of(&m->s->home, FOLDERS_HOSTED, w->id);
+	struct problems found = m->server, list = problems_lasting(&w->own, m->now);
+	char failing[SERVICES_FAILING_BYTES];
+	uint64_t stopped, lost;
+	struct fault minutes;
+
+	if (dir_get(&m->s->home, failing, sizeof(failing), FOLDERS_FAILING) &&
+	    strstr(failing, FORMAT(" %llu,", (unsigned long long)w->id)) != NULL)
+		problems_add(&found, PROBLEM_STOPPED, NULL);
+	if (w->unreachable.st != ST_OK && found.of[PROBLEM_CLOCK].since == 0)
+		problems_add(&found, PROBLEM_ADDRESS, &w->unreachable);
+	problems_load(&list, &dir.work);
+	stopped = m->down_since != 0 ? m->down_since : problems_since(&list, PROBLEM_STOPS_VOTING);
+	lost = count_lost_time(w, &dir, stopped, m->now);
+	(void)fault_set(&minutes, ST_OK, "%llu", (unsigned long long)lost);
+	if (lost >= LOST_MIN && stopped == 0)
+		problems_add(&found, PROBLEM_TIME_LOST, &minutes);
+	if (lost > 0)   /* after a failure, the next pass saves it */
+		(void)!dir_put(&hosted, NULL, FAIR_CLOSE, "%llu", (unsigned long long)w->fair_close);
+	problems_update(&w->own, &found, m->now);
+	list = problems_lasting(&w->own, m->now);
+	problems_save(&list, &hosted);
+	problems_load(&list, &dir.work);
+	return list;
+}
+
+static void mail_election(const struct monitor *m, struct watched *w, const struct problems *list)
+{
+	struct alerts_audience to = { json_text(w->row, "addresses"), json_text(w->row, "language"),
+	                              json_text(w->row, "name"), w->id, false };
+
+	alerts_send(&w->to_organisers, m->s, &to, list, m->now);
+	to = (struct alerts_audience){ m->s->contact, words_here(), to.election, w->id, true };
+	alerts_send(&w->to_operator, m->s, &to, list, m->now);
+}
+
+/* --- the loop --------------------------------------------------------------------------------- */
+
+/* A slow mail server must not hold up the list, so mail that does not fit in a pass has to wait. */
+static void pass(struct monitor *m, const struct dir *home, bool has_clock_jumped)
+{
+	const struct dir running = dir_child(home, FOLDERS_RUNNING);
+	struct problems found = { 0 }, all;
+	uint64_t mail_until_ms;
+
+	read_settings(m, &found, home);
+	if (m->s == NULL)
+		return;
+	read_elections(m, &found);
+	monitor_check_server(&found, m->s, m->now);
+	if (has_clock_jumped)
+		problems_add(&found, PROBLEM_CLOCK, NULL);
+	problems_update(&m->server, &found, m->now);
+	all = problems_lasting(&m->server, m->now);
+	mail_until_ms = clock_mono_ms() + PASS_MS;
+	alerts_send(&m->to_operator, m->s, &(struct alerts_audience){
+		.addresses = m->s->contact, .language = words_here(), .is_operator = true }, &all, m->now);
+	for (struct watched *w = m->election; w < m->election + m->count; w++)
+		if (w->row != NULL) {
+			found = check_election(m, w);
+			problems_merge(&all, &found);
+			if (clock_mono_ms() < mail_until_ms)
+				mail_election(m, w, &found);
+		}
+	if (dir_has(home, FOLDERS_FAILING))   /* also that of a draft or a finished election */
+		problems_add(&all, PROBLEM_STOPPED, NULL);
+	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
+		if (!problem_has(k, PROBLEM_IS_SERVER_WIDE))   /* its cause may name a member */
+			all.of[k] = (struct problem){ .since = all.of[k].since };
+	problems_save(&all, &running);
+	(void)!dir_put(home, NULL, LAST_PASS, "%llu", (unsigned long long)m->now);   /* or next time */
+	m->down_since = 0;
+	if (m->client == NULL)
+		start_probes(m);
+}
+
+pid_t monitor_start(const struct dir *home)
+{
+	static struct monitor m;
+	const pid_t pid = fork();
+
+	if (pid != 0)
+		return pid < 0 ? 0 : pid;
+	(void)child_detach(-1);
+	if (dir_number(home, LAST_PASS) + LOST_MIN <= clock_unix_min())
+		m.down_since = dir_number(home, LAST_PASS);
+	for (uint64_t next_ms = 0;;) {
+		const uint64_t ahead = clock_guard_check(), now = clock_unix_min() - ahead;
+
+		if ((now != m.now || clock_mono_ms() >= next_ms) && ahead == clock_guard_check()) {
+			m.now = now;
+			pass(&m, home, ahead != 0);
+			next_ms = clock_mono_ms() + PASS_MS;
+		}
+		if (m.client == NULL)
+			(void)usleep(1000 * PAUSE_MS);
+		else if (https_wait(m.client, PAUSE_MS))
+			finish_probes(&m);
+	}
+}
