@@ -14,7 +14,7 @@ import { inGroups } from "./receipt.ts";
 import type { Session } from "./session.ts";
 import { questionView } from "./view_question.ts";
 import { noticesOf, tooFew } from "./view_rules.ts";
-import { longText } from "./view_text.ts";
+import { introduction } from "./view_text.ts";
 import {
   disclosure,
   foldedIdentity,
@@ -91,7 +91,7 @@ export function welcome(
       needsCode ? code.element : null,
       needsCode ? lostLink(s) : null,
       ...warnings(polls),
-      polls.m.description && longText(textOf(polls.m.description)),
+      polls.m.description && introduction(textOf(polls.m.description)),
       secrecy(polls.m),
       disclosure(polls),
       signInRisk(polls.m),

@@ -26,7 +26,7 @@ const TYPED_POINTS = 10;
 
 class QuestionView {
   readonly status = el("p", { id: "status", role: "status" });
-  private readonly list = el("div", { class: "options" });
+  readonly list = el("div", { class: "options" });
   /** Callbacks that each update one control to show the current answer. */
   private readonly updates: (() => void)[] = [];
   /** Each is made once, so that it stays unfolded when a ranking is redrawn. */
@@ -266,6 +266,14 @@ export function questionView(
 ): { fieldset: HTMLElement; status: HTMLElement; accept: () => boolean } {
   const view = new QuestionView(q);
   const accept = (): boolean => {
+    // Below a long motion, the voter may not have seen the options yet.
+    const top = (element: Element): number => element.getBoundingClientRect().top;
+    const isUnseen = top(view.list) > top(view.status);
+    if (isUnseen && q.contest.description !== null && q.total === 0 && !q.isBlank) {
+      view.list.querySelector<HTMLElement>("input, button")?.focus();
+      view.list.scrollIntoView();
+      return false;
+    }
     if (q.state === "too few") view.update("", tooFew(q));
     return q.state !== "too few";
   };

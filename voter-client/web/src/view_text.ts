@@ -34,3 +34,12 @@ export function folded(name: string, text: string, content: Child[]): Child[] {
   const label = { "aria-label": `${say("Read more")}${say(": ")}${name}` };
   return [el("details", {}, el("summary", label, say("Read more")), ...content)];
 }
+
+/** It is framed, and folded if long, so that it can neither imitate nor push away the page's own
+ * statements about the election. */
+export function introduction(text: string): HTMLElement {
+  const title = el("summary", {}, say("From the organiser"));
+  const box = el("details", { class: "option" }, title, longText(text));
+  box.open = text.length <= 400 && text.split("\n").length <= 8;
+  return box;
+}

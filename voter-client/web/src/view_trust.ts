@@ -160,7 +160,7 @@ export function identity(polls: Polls): Child {
       "div",
       { class: "options" },
       voterList(polls),
-      note(say("All voters, and the public announcement, must have these six words:")),
+      note(say("Check that the public announcement shows the same six words:")),
       words,
       foldedIdentity(m, say("The result page must show the same fingerprint.")),
     );
