@@ -1051,7 +1051,7 @@ components:
               text: {type: string, description: The state in a sentence.}
         proposal:
           type: object
-          description: Present while a request waits for the key holders.
+          description: Present while a request waits for the trustees.
           required: [kind, needed, waiting_for]
           properties:
             kind: {type: string}
@@ -1146,7 +1146,7 @@ components:
         | `remove` | `member`, `now` | invalidates an unused link |
         | `letters` | `member` | makes `letters.pdf` for all without an address, or for this member |
         | `remind` | `message` | reminds all members |
-        | `remind-trustee` | `trustee` | mails a key holder their link again |
+        | `remind-trustee` | `trustee` | mails a trustee their link again |
         | `replace-partner` | `partner`, `with` | before voting opens, starts the setup again with another or the same server |
         | `extend` | `closes` | proposes a later closing time |
         | `find-members` | `lines` | looks members up by name, number or address, and changes nothing |
@@ -1444,8 +1444,8 @@ components:
         | `accept`, `decline` | `question`, `name` | records a winner's answer, or a withdrawal from a run-off |
         | `undo` | | takes back the last change, if it was a `drop`, `hands`, `accept` or `decline` that is on no chain |
         | `answer` | `prompt`, and `answer` or `name` | answers the prompt |
-        | `help` | | interrupts the wait for the key holders' phones |
-        | `trustees` | `names` | names three new key holders; with none, this server holds the key |
+        | `help` | | interrupts the wait for the trustees' phones |
+        | `trustees` | `names` | names three new trustees; with none, this server holds the key |
         | `finish` | | writes the minutes, publishes the results, and deletes cards and keys |
         | `delete` | | deletes the minutes and the members' names |
       properties:

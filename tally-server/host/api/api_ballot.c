@@ -583,7 +583,7 @@ json_t *api_ballot_lines(const struct manifest *m, const char *language)
 		for (unsigned int i = 0; rule_sentence(text, c, i, 0, language); i++)
 			api_append(lines, json_string(text));
 	}
-	api_append(lines, json_string(words_in(language, "The dates, the key holders and the fewest "
+	api_append(lines, json_string(words_in(language, "The dates, the trustees and the fewest "
 	                                       "votes for a result are not taken from the form.")));
 	return lines;
 }

@@ -7,7 +7,7 @@
 
 #include "tally-server/host/api/api.h"
 
-/* Adds the problems of these choices. The draft's times and key holders must have been read. */
+/* Adds the problems of these choices. The draft's times and trustees must have been read. */
 void api_disclosure_check(struct api *a);
 /* Copies the valid choices to a->o->form. A test ballot has no result to announce. */
 void api_disclosure_claim(struct api *a, bool is_test);

@@ -104,7 +104,7 @@ static void answer_times(struct api *a)
 		api_add_problem(a, "far-ahead", "/closes", false, &warning);
 }
 
-/* Validates one key holder. The setting has the form NAME <ADDRESS>, so the name must not contain
+/* Validates one trustee. The setting has the form NAME <ADDRESS>, so the name must not contain
  * an address. */
 static void answer_person(struct api *a, unsigned int index, const json_t *person)
 {
@@ -163,12 +163,12 @@ static void answer_key(struct api *a)
 	if (!api_is(key, "holder", "people"))
 		return;
 	if (json_array_size(people) < ONLINE_TRUSTEES_MIN)
-		add_problem(a, "missing", "/key/people", FAULT_TEXT("name at least three key holders"));
+		add_problem(a, "missing", "/key/people", FAULT_TEXT("name at least three trustees"));
 	json_array_foreach(people, i, person)
 		answer_person(a, (unsigned int)i, person);
 	if (threshold == 0 || threshold == online_threshold(a->o))
 		return;
-	(void)fault_set(&fault, ST_FORMAT, "the count needs a majority of the key holders, which is %u",
+	(void)fault_set(&fault, ST_FORMAT, "the count needs a majority of the trustees, which is %u",
 	                online_threshold(a->o));
 	api_add_problem(a, "invalid", "/key/threshold", true, &fault);
 }
@@ -524,7 +524,7 @@ enum status api_draft_test(struct api *a, struct fault *fault)
 	return st;
 }
 
-/* Saves the permanent record of the election. It omits the key holders' names and addresses and the
+/* Saves the permanent record of the election. It omits the trustees' names and addresses and the
  * personal message, which must be deleted with the member list. */
 static enum status save_record(struct api *a, json_t *record, const struct manifest *m,
                                struct fault *fault)

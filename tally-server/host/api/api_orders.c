@@ -34,7 +34,7 @@ static enum status confirm_request(struct api *a, enum status st, const char *al
                                    struct fault *fault)
 {
 	return confirm(a, st, online_has_people(a->o) ?
-	               WORDS("The key holders are being asked by email to agree.") :
+	               WORDS("The trustees are being asked by email to agree.") :
 	               online_has_partners(a->o) ? WORDS("The partners are being asked to agree.") :
 	               alone, 0, fault);
 }
@@ -73,7 +73,7 @@ static enum status start(struct api *a, struct fault *fault)
 		               0,
 		               fault);
 	return confirm(a, st, online_has_people(a->o) ?
-	               WORDS("The key holders are being invited. Voting can open once they are "
+	               WORDS("The trustees are being invited. Voting can open once they are "
 	                     "ready.") :
 	               WORDS("The election has started. Members get their email when voting opens."),
 	               opens, fault);

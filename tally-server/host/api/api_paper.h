@@ -8,7 +8,7 @@
 
 enum { API_ENVELOPES_MAX = 500 };   /* in one order */
 
-/* Checks the draft's key `paper`, after the times and the key holders.  Sets a->o->paper if it is
+/* Checks the draft's key `paper`, after the times and the trustees.  Sets a->o->paper if it is
  * valid, and adds problems if not. */
 void api_paper_check_draft(struct api *a);
 /* Adds `paper` to the state of an election that has opened with paper ballots, and its problems. */

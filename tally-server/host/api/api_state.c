@@ -61,10 +61,10 @@ static void add_trustee_problems(struct api *a, const json_t *trustees, bool is_
 			continue;
 		(void)snprintf(what, sizeof(what), is_objection ?
 		               fault_word("%s does not agree, or cannot go on") :
-		               fault_word("it is %s's turn as a key holder"), json_text(t, "name"));
+		               fault_word("it is %s's turn as a trustee"), json_text(t, "name"));
 		add_problem(a, is_objection ? "objection" : "waiting", what, is_objection ?
 		            fault_word("The details are in an email to you. Please get in touch.") :
-		            fault_word("Key holders are asked by email. If it takes long, get in touch."));
+		            fault_word("Trustees are asked by email. If it takes long, get in touch."));
 	}
 }
 

@@ -1,4 +1,4 @@
-/** The side panels on the page of a running election: sign-in, mail, key holders and backup. */
+/** The side panels on the page of a running election: sign-in, mail, trustees and backup. */
 import { Address, CopyButton } from "../address.tsx";
 import { useServer } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
@@ -98,7 +98,7 @@ export function KeyHolders({ store }: { store: Store }) {
       </Card>
     );
   return (
-    <Card title={say("Key holders")}>
+    <Card title={say("Trustees")}>
       <ul class="tight">
         {trustees.map(({ name, task }, trustee) => (
           <li key={trustee} class="line wrap">

@@ -30,7 +30,7 @@ export function Approval({ election: { state } }: { election: Election }) {
   return (
     <Inset icon="people">
       {say(
-        "This takes effect only when %u key holders have agreed. They are asked by email.",
+        "This takes effect only when %u trustees have agreed. They are asked by email.",
         state.threshold ?? 0,
       )}
     </Inset>

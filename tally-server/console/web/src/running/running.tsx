@@ -97,14 +97,14 @@ export function ProposalAlert({ election }: { election: Election }) {
   if (awaited.length === 0)
     return <Alert icon="people" what={say("The other servers have refused your request.")} />;
   const request = {
-    open: say("The key holders are asked to open voting."),
-    extend: say("The key holders are asked to extend voting."),
-    cancel: say("The key holders are asked to cancel the election."),
+    open: say("The trustees are asked to open voting."),
+    extend: say("The trustees are asked to extend voting."),
+    cancel: say("The trustees are asked to cancel the election."),
   }[proposal.kind];
   return (
     <Alert
       icon="people"
-      what={request ?? say("A request is waiting for the key holders.")}
+      what={request ?? say("A request is waiting for the trustees.")}
       next={say("No answer yet from %s.", listOf(awaited))}
     />
   );

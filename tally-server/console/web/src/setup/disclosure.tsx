@@ -31,7 +31,7 @@ function AnnounceLater({ editor }: { editor: Editor }) {
           ? say("This is not possible with partner servers, because each publishes the result.")
           : say(
               "Voters are told the latest date. You cannot change the result or keep it secret " +
-                "for longer. Key holders and the server's operator can also know it early.",
+                "for longer. Trustees and the server's operator can also know it early.",
             )}
       </Note>
       {isOn && (

@@ -120,7 +120,7 @@ function People({ value, edit }: Keying) {
   const spare = people.length - thresholdOf(value);
   return (
     <div class="split">
-      <Group at="/key/people" label={say("Your key holders (trustees)")}>
+      <Group at="/key/people" label={say("Your trustees, who hold the key")}>
         {people.map((person, i) => (
           <div key={i} class="line wrap top-aligned">
             <Text

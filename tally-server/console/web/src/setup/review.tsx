@@ -205,7 +205,7 @@ function timeline(
       ? [
           say("Now"),
           say(
-            "The key holders are asked to make their keys. " +
+            "The trustees are asked to make their keys. " +
               "Voting cannot open until all have done so.",
           ),
         ]
@@ -219,7 +219,7 @@ function timeline(
     [
       closes ? localMomentOf(paper?.until ?? closes) : "–",
       byPeople
-        ? say("Voting closes. The key holders unlock the count, and members get the result.")
+        ? say("Voting closes. The trustees unlock the count, and members get the result.")
         : say("Voting closes. The votes are counted, and members get the result."),
     ],
   ].filter((pair) => pair.length > 0);

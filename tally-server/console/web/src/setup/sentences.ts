@@ -168,6 +168,6 @@ export const signInCatch = (label: string): string =>
 /** When voting opens, if no day is set. */
 export const soonOf = (key: Key | undefined): string | undefined =>
   ({
-    people: say("As soon as the key holders are ready"),
+    people: say("As soon as the trustees are ready"),
     partners: say("As soon as the partners are ready"),
   })[key?.holder as string];
