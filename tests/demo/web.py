@@ -66,7 +66,9 @@ class Demo(Server):
             pass   # the hall plays the members of a meeting
         elif found := TRUSTEE_LINK.search(mail.text):
             e = self.election(found[1])
-            if mail.to not in self.own:
+            if mail.to in self.own:
+                e.has_real_trustee = True
+            else:
                 self.invitations.append((e, found[2].encode()))
         elif (found := VOTING_LINK.search(mail.text)) and mail.to not in self.own:
             e = self.election(found[1])

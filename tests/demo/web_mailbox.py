@@ -35,6 +35,7 @@ email address, such as you@example.org. The login link arrives below.
 trustees are simulated:</strong> they really vote, at random. From the 20th member on, every tenth
 one stays away, so that you can try reminders and new links.
 <li>Once you have voted, skip to the closing time here, and compare the result with the plain count.
+If you are a trustee yourself, choose a closing time a few minutes ahead instead.
 </ol><p>To chair a meeting instead, open the <a href="/hall" target="_blank">meeting hall</a>.
 <details><summary>Sample member list, as messy as a real one</summary>
 <p><button onclick="const t = document.querySelector('textarea'); t.select();
@@ -112,7 +113,12 @@ def show_election(e, is_skipping):
         out.append("<p><strong>Their plain count.</strong> Add your own vote to get the result. "
                    "Rankings appear as first choices, and weights are not applied.</p>" +
                    show_count(e.count))
-    if phase in ("ready", "open"):
+    if e.has_real_trustee:
+        out.append("<p>Your trustee page goes by this computer's clock, so it does not count "
+                   "before the real closing time. After a skip, only simulated trustees can.</p>")
+    if phase == "open" and e.has_real_trustee and len(e.tokens) < e.known["threshold"]:
+        out.append("<p>They are too few, so this election cannot skip to its closing time.")
+    elif phase in ("ready", "open"):
         state = " disabled" * bool(is_skipping or e.links)
         out.append(f'<button value="{e.origin}" onclick="skip(this)"{state}>Skip to the '
                    f'{"opening" if phase == "ready" else "closing"} time</button>')

@@ -57,6 +57,7 @@ class Election(online_cases.Server):
         self.origin, self.folder, self.env = origin, tempfile.mkdtemp(dir=folder), env
         self.write("passphrase", "machine-key:" + os.urandom(32).hex())
         self.tokens, self.done = {}, {}    # by the trustee's index
+        self.has_real_trustee = False
         self.members, self.absent, self.links = set(), set(), set()   # links: still to vote
         self.count, self.known, self.failures, self.trouble = PlainCount(), {}, [], None
 
