@@ -44,7 +44,7 @@ static bool is_old(const struct api *a, const char *host)
 
 static enum status refuse_partner(const char *host, struct fault *fault)
 {
-	(void)fault_set(fault, ST_FORMAT, "%s runs a version of Kalpis that is too old for this "
+	(void)fault_set(fault, ST_FORMAT, "the version of Kalpis at %s is too old for this "
 	                "election", host);
 	fault_next(fault, "Ask its operator to upgrade, and then choose it again.");
 	return ST_FORMAT;

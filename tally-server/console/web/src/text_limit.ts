@@ -9,9 +9,9 @@ export function measure(typed: string, limit: number): { excess?: string; room?:
   const text = typed.normalize().replaceAll("\t", "    ").trimEnd();
   const { read, written } = new TextEncoder().encodeInto(text, new Uint8Array(limit));
   const over = text.length - read;
-  const left = Math.floor(((limit - written) * read) / written);
+  const n = Math.floor(((limit - written) * read) / written);
   if (text === "") return {};
   return over > 0
     ? { excess: count("This is %u character too long.", "This is %u characters too long.", over) }
-    : { room: count("Room for about %u more character", "Room for about %u more characters", left) };
+    : { room: count("Room for about %u more character", "Room for about %u more characters", n) };
 }
