@@ -84,14 +84,15 @@ def a_dialog_sends_nothing_while_a_number_is_refused(o):
     m = new_meeting(o)
     o.press("add-item")
     o.fill("f-text", "Paint the hall?")
-    o.fill("f-quorum", "2")
+    o.fill("f-min_votes", "2")
     o.browser.type("%")
     o.press("confirm")
-    o.browser.wait("document.activeElement.id === 'f-quorum' || !document.querySelector('dialog')")
+    o.browser.wait("document.activeElement.id === 'f-min_votes' || "
+                   "!document.querySelector('dialog')")
     expect(len(m.view()["agenda"]), 2, "the questions")
-    o.fill("f-quorum", "3")
+    o.fill("f-min_votes", "3")
     o.close_dialog()
-    expect(m.question(3)["quorum"], 3, "the quorum")
+    expect(m.question(3)["min_votes"], 3, "the fewest votes")
 
 
 def a_dialog_does_not_act_on_the_question_that_took_its_number(o):
