@@ -154,11 +154,24 @@ static enum status add_text(struct table *t, uint32_t *at, const char *text, siz
 	return ST_OK;
 }
 
-/* Stores the displayed form of a multi-line cell: each line cleaned, and joined with '\n'. */
+static enum status insert_line_feed(struct table *t, size_t at)
+{
+	enum status st = reserve((void **)&t->text, &t->text_cap, t->text_len, 1, 1, TABLE_TEXT_BYTES);
+
+	if (st != ST_OK)
+		return st == ST_LIMIT ? table_limit_exceeded(t->usage, TABLE_LIMIT_TEXT) : st;
+	memmove(t->text + at + 1, t->text + at, t->text_len - at);
+	t->text[at] = '\n';
+	t->text_len++;
+	return ST_OK;
+}
+
+/* Stores the displayed form of a multi-line cell: each line cleaned, and joined with '\n'.  One
+ * empty line is kept between paragraphs. */
 static enum status put_lines(struct table *t, const char *text, size_t len)
 {
 	struct table_cell *cell = &t->cell[t->cells - 1];
-	size_t lines = 0;
+	size_t lines = 0, breaks = 0;
 
 	for (size_t at = 0, n; at < len; at += n + 1) {
 		uint32_t from = 0;
@@ -170,8 +183,14 @@ static enum status put_lines(struct table *t, const char *text, size_t len)
 		kept = n;
 		if ((st = add_text(t, &from, text + at, &kept)) != ST_OK)
 			return st;
-		if (kept > 0 && lines++ > 0)
+		if (kept > 0 && lines++ > 0) {
 			t->text[from - 1] = '\n';
+			if (breaks > 1 && (st = insert_line_feed(t, from)) != ST_OK)
+				return st;
+		}
+		if (kept > 0)
+			breaks = 0;
+		breaks += at + n + 1 < len && memcmp(text + at + n, "\r\n", 2) != 0;
 	}
 	cell->has_shown = lines > 1;
 	return ST_OK;

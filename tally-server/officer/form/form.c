@@ -167,6 +167,8 @@ static bool read_answer(struct form_reading *r, const char *question, const char
 		return true;
 	if (form_asks(question, "name of the election") && language < LIMIT_LANGUAGES)
 		p->title.in[language] = form_keep(r, form_seen(r));
+	else if (form_asks(question, "introduction for voters") && language < LIMIT_LANGUAGES)
+		p->description.in[language] = form_keep_long(r);
 	else if (form_asks(question, "languages"))
 		read_languages(r, answer);
 	else if (form_asks(question, "districts"))

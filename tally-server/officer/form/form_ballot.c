@@ -214,6 +214,9 @@ static void check_contests(struct form_reading *r, unsigned int question, unsign
 		else if (c->max > names)
 			form_mistake(r, "voters cannot choose %u, because the number of names is only %u",
 			             c->max, names);
+		if (c->is_ranked && r->f->plan.has_weights)
+			findings_note(&r->f->found, "Weights do not apply to the ranked question \"%s\": each "
+			              "voter has one vote there", table_text(r->t, r->row, question));
 	}
 }
 

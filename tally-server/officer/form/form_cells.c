@@ -78,6 +78,23 @@ const char *form_keep(const struct form_reading *r, const char *text)
 	return copy == NULL ? "" : copy;
 }
 
+const char *form_keep_long(const struct form_reading *r)
+{
+	const char *text = table_shown(r->t, r->row, r->column), *copy = "";
+	enum text_flaw flaw = text_long_flaw(text, strlen(text), NULL);
+
+	/* An election for Belenios cannot have format 5. */
+	if (r->f->for_belenios || table_kind(r->t, r->row, r->column) != CELL_TEXT)
+		return form_keep(r, form_seen(r));
+	if (strlen(text) > MANIFEST_LONG_TEXT_BYTES)
+		form_mistake(r, "this text is too long: the limit is %d bytes", MANIFEST_LONG_TEXT_BYTES);
+	else if (flaw != TEXT_FINE)
+		form_mistake(r, "this text %s", fault_word(text_flaw_phrase(flaw)));
+	else
+		copy = arena_text(&r->f->plan.arena, text);
+	return copy == NULL ? "" : copy;
+}
+
 void form_keep_number(const struct form_reading *r, uint32_t *out, const char *text, uint32_t max)
 {
 	uint64_t value;

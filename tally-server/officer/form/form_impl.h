@@ -67,6 +67,8 @@ const char *form_seen(const struct form_reading *r);
 /* Copies text into the plan's arena. If it is too long or has forbidden characters, records an
  * error and returns "". */
 const char *form_keep(const struct form_reading *r, const char *text);
+/* Like form_keep for the current cell, which is a description: it may be long and have lines. */
+const char *form_keep_long(const struct form_reading *r);
 void form_keep_number(const struct form_reading *r, uint32_t *out, const char *text, uint32_t max);
 void form_keep_yes(const struct form_reading *r, bool *out, const char *text);
 /* Copies the next item of a list separated by commas, semicolons or line breaks, and advances *at

@@ -117,7 +117,7 @@ static bool read_details(const struct form_reading *r, const char *word,
 	if (form_asks(word, "description") && language == LIMIT_LANGUAGES)
 		form_mistake(r, "this is not one of the election's languages: %s", word);
 	else if (form_asks(word, "description"))
-		out->description.in[language] = form_keep(r, form_seen(r));
+		out->description.in[language] = form_keep_long(r);
 	else if (strcmp(word, "link") != 0)
 		return false;
 	else if (!manifest_is_link(out->link = form_keep(r, form_seen(r))))
@@ -208,6 +208,40 @@ static void read_method(const struct form_reading *r, struct plan_rules *rules)
 		form_mistake(r, "write D'Hondt, Sainte-Laguë or Hare");
 }
 
+/* Parses "1/3" or "12.5%". */
+static bool parse_share(struct quorum_share *out, const char *text)
+{
+	const char *slash = strchr(text, '/');
+	uint64_t numerator, denominator;
+
+	if (slash == NULL) {
+		out->denominator = 1000;
+		return form_tenths(&out->numerator, text, 1, 1000);
+	}
+	if (number_decode(&numerator, text, (size_t)(slash - text), UINT32_MAX) != ST_OK ||
+	    number_decode(&denominator, slash + 1, strlen(slash + 1), UINT32_MAX) != ST_OK)
+		return false;
+	out->numerator = (uint32_t)numerator;
+	out->denominator = (uint32_t)denominator;
+	return numerator > 0 && numerator <= denominator;
+}
+
+/* Reads a number, or a share of all members. A leading ">" means "more than" that share. */
+static void read_quorum(const struct form_reading *r, uint32_t *number, struct quorum_share *share,
+                        uint32_t max)
+{
+	const char *text = table_shown(r->t, r->row, r->column);
+
+	*share = (struct quorum_share){ .is_more_than = text[0] == '>' };
+	if (table_kind(r->t, r->row, r->column) == CELL_DAY)
+		form_mistake(r, "the spreadsheet has turned this into a date: %s.  Format the cell as text "
+		             "and type it again", text);
+	else if (strpbrk(text, "%/") == NULL)
+		*number = read_number(r, 1, max);
+	else if (!parse_share(share, text + strspn(text, "> ")))
+		form_mistake(r, "\"%s\" is not a share such as 1/3, 25%% or >50%%", text);
+}
+
 /* Reads a rule that applies to a whole contest. Returns its key in the definition, or NULL if word
  * is not one of these rules. */
 static const char *read_question_rule(const struct form_reading *r, const char *word,
@@ -223,7 +257,6 @@ static const char *read_question_rule(const struct form_reading *r, const char *
 		{ "ranks", "ranks", &rules->ranks, 1, PLAN_RANKED_MAX - 1, false },
 		{ "votes for one name", "each_max", &rules->each_max, 1, 100, false },
 		{ "votes needed to win", "min_votes", &rules->min_votes, 1, LIMIT_VOTERS, false },
-		{ "quorum", "quorum", &rules->quorum, 1, LIMIT_VOTERS, false },
 		{ "budget", "budget", &rules->budget, 1, OUTCOME_AMOUNT_MAX, false },
 		{ "threshold in percent", "apportion.threshold", &rules->threshold, 0,
 		  OUTCOME_THRESHOLD_MAX, true },
@@ -237,6 +270,14 @@ static const char *read_question_rule(const struct form_reading *r, const char *
 				r, numbers[i].min, numbers[i].max);
 			return numbers[i].key;
 		}
+	if (strcmp(word, "quorum") == 0) {
+		read_quorum(r, &rules->quorum, &rules->quorum_share, LIMIT_VOTERS);
+		return "quorum";
+	}
+	if (strcmp(word, "quorum by weight") == 0) {
+		read_quorum(r, &rules->quorum_weight, &rules->quorum_weight_share, UINT32_MAX);
+		return "quorum_weight";
+	}
 	if (strcmp(word, "method for lists") == 0) {
 		read_method(r, rules);
 		return "apportion";
@@ -356,6 +397,12 @@ static void read_rule(struct form_reading *r, const struct columns *at)
 		read_bound(r, c, subset, strcmp(word, "at most") == 0);
 	} else if (strcmp(word, "size of list") == 0) {
 		read_size(r, c, subset);
+	} else if (strcmp(word, "shuffle the names") == 0) {
+		bool is_shuffled = false;
+
+		form_keep_yes(r, &is_shuffled, form_seen(r));
+		c->order = is_shuffled ? ORDER_SHUFFLED : ORDER_FIXED;
+		remember(r, c, "order");
 	} else if ((key = read_question_rule(r, word, &c->rules)) != NULL ||
 	           (key = read_word_rule(r, word, c)) != NULL) {
 		remember(r, c, "%s", key);
@@ -395,8 +442,8 @@ static void check_complete(struct form *f, const struct plan_contest *c)
 		                                      "rule \"Currency\""));
 	if (c->is_ranked && r->each_max > 1)
 		refuse_key(f, c, "each_max", FAULT_TEXT("this rule cannot be used for a ranked question"));
-	if (c->is_ranked && r->quorum > 0)
-		refuse_key(f, c, "quorum", FAULT_TEXT("this rule cannot be used for a ranked question"));
+	if (!f->plan.has_weights && (r->quorum_weight > 0 || r->quorum_weight_share.denominator > 0))
+		refuse_key(f, c, "quorum_weight", FAULT_TEXT("this rule needs votes that have a weight"));
 	if (!c->is_ranked && r->ranks > 0)
 		refuse_key(f, c, "ranks", FAULT_TEXT("this rule is only for ranked questions"));
 	for (unsigned int i = 0; i < r->categories.len; i++) {

@@ -44,6 +44,7 @@ static const char *const ELECTION[][FORM_COLUMNS] = {
 	  "~" WORDS("Only for voting from home: vote.example.org. Use it only if voters are unlikely "
 	            "to be pressured") },
 	{ WORDS("Help for voters"), "", "~" WORDS("With a website: whom voters can call or write to") },
+	{ WORDS("Introduction for voters"), "", "~" WORDS("Voters read it before the first question") },
 };
 
 static const char *const BALLOT[][FORM_COLUMNS] = {
@@ -117,6 +118,10 @@ static const char *const RULES[][FORM_COLUMNS] = {
 	  "~" WORDS("yes: no project after it is funded; empty: it is skipped") },
 	{ "", WORDS("Description"), "", "", "~" WORDS("Voters can read it with the question") },
 	{ "", WORDS("Link"), "", "", "~https://example.org/page" },
+	{ "", WORDS("Quorum by weight"), "", "",
+	  "~" WORDS("The weight that must take part. Either quorum can be a share, such as 1/3") },
+	{ "", WORDS("Shuffle the names"), "", "",
+	  "~" WORDS("yes: each voter sees the names in a different order") },
 };
 /* NOLINTEND(bugprone-suspicious-missing-comma) */
 

@@ -107,7 +107,8 @@ void postal_get(char out[static POSTAL_BYTES], const struct postal *p, const str
 		if (len > 0)
 			out[len++] = is_same_line ? ' ' : '|';
 		for (size_t k = 0; k < fits; k++)
-			out[len++] = (char)(text[k] == '\n' ? '|' : text[k]);
+			if (text[k] != '\n' || text[k + 1] != '\n')
+				out[len++] = (char)(text[k] == '\n' ? '|' : text[k]);
 		is_same_line = true;
 	}
 	out[len] = '\0';

@@ -30,15 +30,17 @@ static struct form *f;
 static struct manifest *m;
 static char refusal[1024];
 
-/* Rows end with a newline, and cells are separated by bars. */
+/* Rows end with a newline, and cells are separated by bars. "^" is a line break in a cell. */
 static void put_sheet(struct xlsx_writer *w, const char *name, const char *text)
 {
 	xlsx_write_sheet(w, name);
 	while (*text != '\0') {
 		const size_t len = strcspn(text, "|\n");
-		char cell[128];
+		static char cell[MANIFEST_LONG_TEXT_BYTES + 2];
 
 		(void)snprintf(cell, sizeof(cell), "%.*s", (int)len, text);
+		for (char *at = cell; (at = strchr(at, '^')) != NULL; )
+			*at = '\n';
 		xlsx_write_styled(w, XLSX_PLAIN, cell);
 		if (text[len] == '\n')
 			xlsx_write_row_end(w);
@@ -205,7 +207,8 @@ static void a_refusal_names_the_cell_and_the_reason(void **state)
 		{ MOTION, RULES "Majority of|all members\n", "B2", "first name the majority" },
 		{ MOTION, RULES "At most|1\n", "B2", "\"Category\"" },
 		{ RANKED, RULES "Majority needed|two thirds\n", "B2", "ranked question" },
-		{ RANKED, RULES "Quorum|9\n", "B2", "ranked question" },
+		{ RANKED, RULES "Quorum|4/3\n", "B2", "not a share" },
+		{ MOTION, RULES "Quorum by weight|1/3\n", "B2", "have a weight" },
 		{ CANDIDATES, RULES, "E4", "\"Method for lists\"" },
 		{ BOARD, RULES "At most|1|Acme, Inc.\nAt most|1|Staff\n", "F5", "\"At least\"" },
 		{ BOARD, RULES "At most|1|Acne\n", "B2", "\"Acne\"" },
@@ -222,9 +225,31 @@ static void a_refusal_names_the_cell_and_the_reason(void **state)
 	}
 }
 
+static void only_its_additions_need_format_5(void **state)
+{
+	static char rules[MANIFEST_LONG_TEXT_BYTES + 100];
+	const struct manifest_contest *c;
+
+	(void)accepted(MOTION, RULES "Description|One line^\nQuorum|9\nShuffle the names|no\n");
+	assert_true(m->format < MANIFEST_FORMAT_5);
+	c = accepted(MOTION, RULES "Description|Aims:^^- roof^- lift\n");
+	assert_string_equal(c->details.description.in[0], "Aims:\n\n- roof\n- lift");
+	c = accepted(RANKED, RULES "Quorum|> 50%\nShuffle the names|yes\n");
+	assert_int_equal(c->order, ORDER_SHUFFLED);
+	assert_true(c->outcome.quorum_share.is_more_than);
+	assert_int_equal(2 * c->outcome.quorum_share.numerator, c->outcome.quorum_share.denominator);
+	(void)snprintf(rules, sizeof(rules), RULES "Description|%0*d\n", MANIFEST_LONG_TEXT_BYTES, 1);
+	c = accepted(MOTION, rules);
+	assert_int_equal(strlen(c->details.description.in[0]), MANIFEST_LONG_TEXT_BYTES);
+	(void)snprintf(rules, sizeof(rules), RULES "Description|x%0*d\n", MANIFEST_LONG_TEXT_BYTES, 1);
+	assert_null(compile(MOTION, rules));
+	assert_non_null(strstr(refusal, "too long"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(only_its_additions_need_format_5),
 		cmocka_unit_test(categories_are_capped_and_reserved),
 		cmocka_unit_test(one_row_caps_every_category),
 		cmocka_unit_test(a_motion_has_a_majority_a_quorum_and_a_tie_rule),
