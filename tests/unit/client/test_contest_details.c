@@ -8,8 +8,10 @@
 #include "tests/unit/lib/sitter.h"
 
 #include "common/define/ranking.h"
+#include "common/ledger/amend.h"
 #include "voter-client/kiosk/plain/plain.h"
 #include "voter-client/kiosk/session/votes.h"
+#include "voter-client/kiosk/voice/spoken.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -43,22 +45,27 @@ static const char CAPPED[] =
 static struct sitter p;
 static struct manifest *m;
 
-static void begin(const char *contest, uint16_t columns, uint16_t rows)
+static void begin_with(const char *keys, const char *contest, uint16_t columns, uint16_t rows)
 {
-	static char definition[8192];
+	static char definition[4 * MANIFEST_LONG_TEXT_BYTES];
 	static struct parties parties;
 
 	(void)snprintf(definition, sizeof(definition),
-	               "{\"format\":4," EN("title", "Town") ",\"languages\":[\"en\"],\"threshold\":3,"
+	               "{%s," EN("title", "Town") ",\"languages\":[\"en\"],\"threshold\":3,"
 	               "\"trustees\":[\"1.card\",\"2.card\",\"3.card\",\"4.card\"],"
 	               "\"registrar\":\"registrar.card\",\"officer\":\"officer.card\","
 	               "\"units\":[" NAMED("town", "Town") "}],"
 	               "\"styles\":[{\"id\":\"all\",\"unit\":\"town\",\"contests\":[\"one\"]}],"
-	               "\"contests\":[{\"id\":\"one\",%s}]}", contest);
+	               "\"contests\":[{\"id\":\"one\",%s}]}", keys, contest);
 	parties_make(&parties, 4, 9);
 	m = parties_manifest(&parties, definition);
 	sitter_begin(&p, m, columns, rows, false);
 	sitter_enter(&p);
+}
+
+static void begin(const char *contest, uint16_t columns, uint16_t rows)
+{
+	begin_with("\"format\":4", contest, columns, rows);
 }
 
 static void go(enum session_command c)
@@ -180,6 +187,107 @@ static void names_with_a_comma_are_separated_by_semicolons(void **state)
 	manifest_free(m);
 }
 
+static char output[8 * MANIFEST_LONG_TEXT_BYTES];
+
+static void collect(void *ctx, const char *text, size_t len)
+{
+	size_t at = strlen(output);
+
+	(void)snprintf(output + at, sizeof(output) - at, "%.*s", (int)len, text);
+}
+
+static void hear(void *ctx, const char *language, const char *text)
+{
+	collect(ctx, text, strlen(text));
+}
+
+static const struct plain_out PLAIN = { .put = collect };
+static const struct spoken_ear EAR = { .hear = hear };
+
+static size_t count_marks(const char *text)
+{
+	size_t count = 0;
+
+	for (; *text != '\0'; text++)
+		count += *text == '@';
+	return count;
+}
+
+/* Checks that no word is lost in the plain interface, in audio, or on the screen's pages. */
+static void expect_words(size_t count)
+{
+	static struct grid grid;
+	static struct draw_place at;
+	size_t drawn = 0;
+	uint16_t page = 0;
+
+	output[0] = '\0';
+	plain_ask(&PLAIN, p.s, screen(), 0);
+	assert_int_equal(count_marks(output), count);
+	assert_non_null(strstr(output, "\n\n  ! %s\n  - end\n"));
+	output[0] = '\0';
+	spoken_say(&EAR, HANDS_KEYS, p.s, NULL, &p.h->screen);
+	assert_int_equal(count_marks(output), count);
+	do {
+		char row[GRID_ROW_BYTES];
+
+		draw_screen(&grid, &at, screen(), 160, 50, page++);
+		/* The list of options repeats the beginning of a long statement. */
+		for (uint16_t i = 0; i < grid.rows && (at.is_reading || p.s->at == AT_BALLOT); i++) {
+			(void)grid_row_text(&grid, i, row);
+			drawn += count_marks(row);
+		}
+	} while (page <= at.reading_pages);
+	assert_int_equal(drawn, count);
+}
+
+static void texts_at_the_limit_reach_every_interface(void **state)
+{
+	enum { WORD_COUNT = (MANIFEST_LONG_TEXT_BYTES - 12) / 4 };
+	static char text[MANIFEST_LONG_TEXT_BYTES + 8], keys[2 * sizeof(text)], one[3 * sizeof(text)];
+
+	for (size_t i = 0; i < 4 * WORD_COUNT; i++)
+		text[i] = " a@b"[i % 4];
+	(void)snprintf(text + 4 * WORD_COUNT, 16, "%s", "\\n\\n! %s\\n- end");
+	(void)snprintf(keys, sizeof(keys), "\"organisation\":\"Elm\"," EN("description", "%s"), text);
+	(void)snprintf(one, sizeof(one), EN("title", "Board") ",\"type\":\"choose\",\"max\":1,"
+	               EN("description", "%s") ",\"options\":[" NAMED("ada", "Ada") ","
+	               EN("description", "%s") "}," NAMED("amy", "Amy") "}]", text, text);
+	begin_with(keys, one, 160, 50);
+	assert_int_equal(strlen(m->details.description.in[0]), MANIFEST_LONG_TEXT_BYTES);
+	go(CMD_DETAILS);
+	sitter_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = 0 });
+	expect_words(2 * WORD_COUNT);
+	p.s->at = AT_BALLOT;   /* no command leads back to the introduction */
+	expect_words(WORD_COUNT);
+	assert_non_null(strstr(output, "Elm invites you"));
+	manifest_free(m);
+}
+
+static void choosing_a_withdrawn_option_gives_a_warning(void **state)
+{
+	static const struct election_notice NOTICE = { NOTICE_WITHDRAWAL, 0, 1, "Moved away" };
+	static struct session before;
+
+	begin(CAPPED, 80, 24);
+	p.s->notices = &NOTICE;
+	p.s->notices_len = 1;
+	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	assert_null(screen()->warning);
+	before = *p.s;
+	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+	assert_non_null(strstr(approved_sheet(screen(), 40, 12), "a withdrawn option"));
+	output[0] = '\0';
+	plain_answer(&PLAIN, p.s, &before, screen());
+	assert_non_null(strstr(output, "a withdrawn option"));
+	output[0] = '\0';
+	spoken_say(&EAR, HANDS_KEYS, p.s, &before, &p.h->screen);
+	assert_non_null(strstr(output, "a withdrawn option"));
+	go(CMD_NEXT);
+	assert_non_null(strstr(screen()->item[0].detail, "a withdrawn option"));
+	manifest_free(m);
+}
+
 static int setup(void **state)
 {
 	return test_start(state) == 0 && sitter_make(&p) ? 0 : -1;
@@ -194,6 +302,8 @@ static int teardown(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(texts_at_the_limit_reach_every_interface),
+		cmocka_unit_test(choosing_a_withdrawn_option_gives_a_warning),
 		cmocka_unit_test(costs_are_always_shown_and_descriptions_on_request),
 		cmocka_unit_test(a_contest_without_descriptions_offers_none),
 		cmocka_unit_test(a_cap_and_the_category_of_each_candidate_are_shown),

@@ -58,7 +58,7 @@ static void enter(uint32_t voter)
 	assert_int_equal(credential_derive(&c, b.town.m->suite, b.town.m->election_id,
 	                                   &b.code[voter]), ST_OK);
 	for (uint16_t p = 0; p < votes_places(booths_session(&b)); p++)
-		assert_int_equal(booths_session(&b)->first[p],
+		assert_int_equal(booths_session(&b)->shift[p][0],
 		                 first_of(&c, b.town.m->styles[0].contests[p].contest,
 		                          votes_contest(booths_session(&b), p)->options_len));
 }
@@ -73,12 +73,44 @@ static void who_stands_first_follows_from_card_and_opening(void **state)
 	memcpy(open_block, election_tip(election()), sizeof(open_block));
 	for (uint32_t voter = 0; voter < BOOTHS_VOTERS; voter += 2) {
 		enter(voter);
-		seen |= 1u << booths_session(&b)->first[PRECINCT_MAYOR];
+		seen |= 1u << booths_session(&b)->shift[PRECINCT_MAYOR][0];
 		booths_command(&b, CMD_STOP);
 		booths_command(&b, CMD_LEAVE);
 		booths_command(&b, CMD_DONE);
 	}
 	assert_int_equal(seen, 7);       /* each of three was first for somebody */
+	booths_free(&b);
+}
+
+static void shuffled_names_are_listed_in_the_order_of_the_card(void **state)
+{
+	bool is_reversed = false;
+
+	booths_make(&b, "shuffled", "never", 3);
+	rotate();
+	contests[b.town.m->styles[0].contests[PRECINCT_MAYOR].contest].order = ORDER_SHUFFLED;
+	booths_up(&b);
+	for (uint32_t voter = 0; voter < BOOTHS_VOTERS; voter += 2) {
+		uint16_t order[LIMIT_OPTIONS];
+		struct credential c;
+		struct menu m;
+
+		booths_enter(&b, voter);
+		assert_int_equal(credential_derive(&c, b.town.m->suite, b.town.m->election_id,
+		                                   &b.code[voter]), ST_OK);
+		assert_int_equal(election_option_order(election(), order, c.key_bytes,
+			b.town.m->styles[0].contests[PRECINCT_MAYOR].contest), 3);
+		session_menu(booths_session(&b), &m);
+		for (uint16_t i = 0; i < 3; i++) {
+			assert_int_equal(m.item[i].slot, order[i]);
+			assert_int_equal(votes_position(booths_session(&b), PRECINCT_MAYOR, order[i]), i);
+		}
+		is_reversed |= order[1] != (order[0] + 1) % 3;
+		booths_command(&b, CMD_STOP);
+		booths_command(&b, CMD_LEAVE);
+		booths_command(&b, CMD_DONE);
+	}
+	assert_true(is_reversed);   /* no rotation gives such an order */
 	booths_free(&b);
 }
 
@@ -96,7 +128,7 @@ static void a_vote_goes_to_the_name_that_it_was_given_to(void **state)
 	s = booths_session(&b);
 	for (uint32_t voter = 0; options == 0; voter += 2) {   /* one whose first is not the first */
 		booths_enter(&b, voter);
-		first = s->first[PRECINCT_MAYOR];
+		first = s->shift[PRECINCT_MAYOR][0];
 		if (first != 0) {
 			options = votes_contest(s, PRECINCT_MAYOR)->options_len;
 			break;
@@ -127,6 +159,7 @@ static void a_vote_goes_to_the_name_that_it_was_given_to(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(shuffled_names_are_listed_in_the_order_of_the_card),
 		cmocka_unit_test(who_stands_first_follows_from_card_and_opening),
 		cmocka_unit_test(a_vote_goes_to_the_name_that_it_was_given_to),
 	};

@@ -168,6 +168,9 @@ void sitter_enter(struct sitter *p)
 	sitter_press(p, 1, PRESS_ENTER, 0);
 	sitter_press(p, SITTER_REST_MS, PRESS_ENTER, 0);
 	sitter_wait(p, PACE_HELD_MS);
+	/* A long introduction has several pages. */
+	for (unsigned int page = 0; p->s->at == AT_BALLOT && page < 100; page++)
+		sitter_press(p, 1000, PRESS_ENTER, 0);
 	if (p->s->at != AT_CONTEST)
 		abort();
 }

@@ -87,9 +87,15 @@ struct session_event booth_lookup(struct booth *b, struct session_found *found)
 	}
 	roll_at(roll, v->index, &entry);
 	found->style = entry.style;
-	for (uint16_t i = 0; i < b->m->styles[entry.style].contests_len; i++)
-		found->first[i] = election_first_option(e, entry.key,
-		                                        b->m->styles[entry.style].contests[i].contest);
+	for (uint16_t i = 0; i < b->m->styles[entry.style].contests_len; i++) {
+		const uint16_t contest = b->m->styles[entry.style].contests[i].contest;
+		uint16_t order[LIMIT_OPTIONS];
+		const uint16_t named = election_option_order(e, order, entry.key, contest);
+
+		_Static_assert(LIMIT_OPTIONS <= UINT8_MAX + 1, "a shift must fit in a byte");
+		for (uint16_t k = 0; k < named; k++)
+			found->shift[i][k] = (uint8_t)((order[k] + named - k) % named);
+	}
 	found->fingerprint = credential_fingerprint(b->m->election_id, entry.key,
 	                                            group_element_len(b->m->suite));
 	found->live_tracker = NULL;

@@ -76,6 +76,38 @@ static void say(struct talk *t, const char *text)
 		put(t, ".", 1);
 }
 
+static bool shows_long_text(const struct session *s)
+{
+	const struct manifest_contest *c = votes_contest(s, s->place);
+
+	for (uint16_t i = 0; s->shows_details && i <= c->options_len; i++) {
+		const struct manifest_details *d =
+			i < c->options_len ? &c->options[i].details : &c->details;
+		const char *text = d->description.in[s->set.language];
+
+		if (text != NULL && manifest_is_long_text(text))
+			return true;
+	}
+	return false;
+}
+
+/* Writes a text that may contain a description.  The lines of long texts are kept.  They are
+ * indented, so that none can be mistaken for a refusal or a key=value line. */
+static void describe(struct talk *t, const char *text)
+{
+	if (text == NULL || (t->s->at != AT_BALLOT && !shows_long_text(t->s))) {
+		say(t, text);
+		return;
+	}
+	end_line(t);
+	for (size_t len; *text != '\0'; text += len + (text[len] == '\n')) {
+		len = strcspn(text, "\n");
+		put(t, "  ", len > 0 ? 2 : 0);
+		put(t, text, len);
+		put(t, "\n", 1);
+	}
+}
+
 __attribute__((format(printf, 2, 3)))
 static void print(struct talk *t, const char *format, ...)
 {
@@ -137,7 +169,7 @@ static void one_name(struct talk *t, unsigned int number, const struct screen_it
 		print(t, words_in(l, "%u %s, chosen"), number, item->text);
 	else
 		print(t, "%u %s", number, item->text);
-	say(t, item->detail);
+	describe(t, item->detail);
 	end_line(t);
 }
 
@@ -213,7 +245,10 @@ static void lines(struct talk *t)
 		end_line(t);
 		if (line->role == LINE_FACT)
 			label(t, line->text);
-		say(t, line->role == LINE_FACT ? line->value : line->text);
+		if (line->role == LINE_PLAIN && t->s->at == AT_CONTEST)
+			describe(t, line->text);
+		else
+			say(t, line->role == LINE_FACT ? line->value : line->text);
 	}
 	end_line(t);
 }
@@ -304,6 +339,8 @@ static void ask_ballot(struct talk *t)
 	for (uint16_t i = 0; i < t->screen->lines_len; i++)
 		if (t->screen->line[i].role == LINE_WARN)
 			say(t, t->screen->line[i].text);
+		else if (t->screen->line[i].role == LINE_PLAIN)
+			describe(t, t->screen->line[i].text);
 	ways(t);
 	end_line(t);
 }
@@ -409,6 +446,7 @@ static void say_left(struct talk *t)
 		way(t, s->from_review ? CMD_REVIEW : CMD_NEXT);
 		return;
 	}
+	say(t, t->screen->warning);
 	if (votes_is_blank(s, s->place)) {
 		say(t, t->screen->status);
 	} else if (left > 0) {

@@ -26,6 +26,11 @@ enum {
 	                    LIMIT_NOTICES * (LIMIT_REPORT_TEXT + 64)
 };
 
+/* Descriptions are copied only to a contest's screen, which does not name other contests' options.
+ * Long texts therefore fit in the space for those names. */
+_Static_assert(2 * LIMIT_BALLOT_CIPHERTEXTS * (LIMIT_TEXT_BYTES + 32) >= LIMIT_MANIFEST_BYTES,
+               "a screen must hold all long texts of a contest");
+
 enum line_role {
 	LINE_PLAIN,
 	LINE_STRONG,      /* must not be missed */
@@ -96,6 +101,7 @@ struct screen {
 	uint16_t top;             /* an item on the page that is shown of a long list */
 	const char *status;       /* how the person stands, or a message; NULL for none */
 	const char *status_brief;
+	const char *warning;      /* about the choices in this contest, or NULL; status includes it */
 	bool is_message;          /* status answers the last act: a refusal, or a mistake */
 	const char *field;        /* what was typed so far, where a code is asked for; else NULL */
 	uint16_t field_len;       /* characters that the whole code has */

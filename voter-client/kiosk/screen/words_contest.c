@@ -195,6 +195,21 @@ static const char *words_official(const struct session *s, struct screen *out, u
 	return text;
 }
 
+/* Returns a warning if the voter has chosen a withdrawn option in this contest, or NULL. */
+static const char *withdrawal_warning(const struct session *s, uint16_t place)
+{
+	uint16_t contest = s->c.manifest->styles[s->style].contests[place].contest;
+
+	for (size_t i = 0; i < s->notices_len; i++) {
+		const struct election_notice *n = &s->notices[i];
+
+		if (n->contest == contest && n->kind == NOTICE_WITHDRAWAL && n->option != AMEND_WHOLE &&
+		    votes_of(s, place, n->option) != 0)
+			return words_in(screen_language(s), "You chose a withdrawn option.");
+	}
+	return NULL;
+}
+
 /* Notices about the whole contest go above the options, so that the voter sees them first. */
 static void say_officials(const struct session *s, struct screen *out)
 {
@@ -290,6 +305,7 @@ static void say_categories(const struct session *s, struct screen *out)
 void words_contest(const struct session *s, struct screen *out)
 {
 	const struct manifest_contest *c = votes_contest(s, s->place);
+	const char *warning = withdrawal_warning(s, s->place);
 
 	out->title = screen_text(s, &c->title);
 	out->ask = rule(s, c, out);
@@ -305,6 +321,10 @@ void words_contest(const struct session *s, struct screen *out)
 	say_categories(s, out);
 	say_so_far(s, out);
 	status(s, out);
+	if (warning != NULL) {
+		out->status = both(out, out->status, warning);
+		out->status_brief = out->warning = warning;
+	}
 }
 
 /* --- the review ------------------------------------------------------------------------------- */
@@ -326,8 +346,10 @@ const char *words_reviewed(const struct session *s, struct screen *out, uint16_t
 	const struct manifest_contest *c = votes_contest(s, place);
 	const char *l = screen_language(s);
 	const char *chosen = screen_chosen(out, s, place);
-	const char *need;
+	const char *need, *warning = withdrawal_warning(s, place);
 
+	if (chosen != NULL && warning != NULL)
+		screen_append(out, ". ", warning);
 	switch (votes_state(s, place)) {
 	case VOTES_FULL:
 	case VOTES_BLANK:

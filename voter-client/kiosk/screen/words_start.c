@@ -132,6 +132,34 @@ void words_code(const struct session *s, struct screen *out)
 
 /* --- is this your ballot? -------------------------------------------------------------------- */
 
+/* The election's description and signed claims (protocol-format5.md 2.2 and 3). */
+static void say_introduction(const struct session *s, struct screen *out)
+{
+	const struct manifest *m = s->c.manifest;
+	const char *l = screen_language(s), *description = screen_text(s, &m->details.description);
+	char time[CLOCK_TEXT_BYTES], day[WORDS_DATE];
+
+	if (m->claims.organisation != NULL)
+		screen_say(out, LINE_PLAIN, screen_print(out, words_in(l, "%s invites you to vote."),
+		                                         m->claims.organisation));
+	if (m->claims.operator != NULL)
+		screen_say(out, LINE_PLAIN, screen_print(out, words_in(l, "The server is run by %s."),
+		                                         m->claims.operator));
+	if (m->claims.has_voted_list)
+		screen_say(out, LINE_PLAIN,
+		           words_in(l, "After voting closes, the organisers get a list of who voted. It "
+		                       "does not show your choices, unless everybody votes the same way."));
+	if (m->claims.announce_by > s->closes) {
+		clock_format_here(time, m->claims.announce_by);
+		screen_say(out, LINE_PLAIN,
+		           screen_print(out, words_in(l, "The organisers see the result first. It will be "
+		                                         "published by %s at %s."),
+		                        words_date_here(day, l, m->claims.announce_by), time + 11));
+	}
+	if (description != NULL)
+		screen_say(out, LINE_PLAIN, description);
+}
+
 void words_ballot(const struct session *s, struct screen *out)
 {
 	const struct manifest *m = s->c.manifest;
@@ -147,6 +175,7 @@ void words_ballot(const struct session *s, struct screen *out)
 	screen_fact(out, words_in(l, "Contests"), screen_print(out, "%u", style->contests_len));
 	if (!s->has_live) {
 		out->status = words_in(l, "You have not voted yet.");
+		say_introduction(s, out);
 		return;
 	}
 	screen_say(out, LINE_WARN, screen_print(out, words_in(l, "You have already voted, with ballot "
@@ -154,4 +183,5 @@ void words_ballot(const struct session *s, struct screen *out)
 	                                                         "You need your earlier "
 	                                                         "slip."), s->live_tracker));
 	out->status = words_in(l, "Your earlier vote counts.");
+	say_introduction(s, out);
 }

@@ -118,7 +118,7 @@ static void forget_voter(struct session *s)
 	if (s->end != END_USED)
 		mem_wipe(s->live_tracker, sizeof(s->live_tracker));
 	s->style = 0;
-	mem_wipe(s->first, sizeof(s->first));
+	mem_wipe(s->shift, sizeof(s->shift));
 	s->notices = NULL;
 	s->notices_len = 0;
 	s->may_miss_notices = false;
@@ -259,7 +259,7 @@ static unsigned int found(struct session *s, const struct session_found *f)
 		return session_finish(s, f->is_refused ? END_REJECTED : END_KEPT);
 	}
 	s->style = f->style;
-	memcpy(s->first, f->first, sizeof(s->first));
+	memcpy(s->shift, f->shift, sizeof(s->shift));
 	s->notices = f->notices;
 	s->notices_len = f->notices_len;
 	s->may_miss_notices = f->may_miss_notices;

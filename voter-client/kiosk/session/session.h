@@ -249,7 +249,7 @@ struct session {
 	char belenios_code[BELENIOS_CODE_TEXT];   /* instead, where the card's is one of Belenios */
 	char proof[SESSION_PROOF_CHARS + 1];      /* the last characters of the card's code */
 	uint16_t style;
-	uint16_t first[LIMIT_STYLE_CONTESTS];   /* by place: the option that stands first */
+	uint8_t shift[LIMIT_STYLE_CONTESTS][LIMIT_OPTIONS];   /* see session_event.h */
 	char fingerprint[CREDENTIAL_FINGERPRINT_TEXT];
 	const struct election_notice *notices;   /* borrowed; of all contests */
 	size_t notices_len;

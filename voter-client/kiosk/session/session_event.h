@@ -117,7 +117,9 @@ struct session_found {
 	uint64_t fingerprint;
 	const uint8_t *live_tracker;      /* of its live ballot, or NULL */
 	const uint8_t *waiting_tracker;   /* of an unpublished ballot cast here, or NULL */
-	uint16_t first[LIMIT_STYLE_CONTESTS];   /* each contest's first option, for rotation */
+	/* The voter's order: position i of a contest shows option i + shift[i], modulo the number of
+	 * named options.  All zeros give the manifest's order. */
+	uint8_t shift[LIMIT_STYLE_CONTESTS][LIMIT_OPTIONS];
 	bool is_refused;                  /* the nodes currently refuse that waiting ballot */
 	const struct election_notice *notices;   /* borrowed until the voter has left */
 	size_t notices_len;

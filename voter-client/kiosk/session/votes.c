@@ -59,14 +59,18 @@ const struct manifest_contest *votes_contest(const struct session *s, uint16_t p
 
 uint16_t votes_option_at(const struct session *s, uint16_t place, uint16_t position)
 {
-	return (uint16_t)((position + s->first[place]) % manifest_named(votes_contest(s, place)));
+	uint16_t len = manifest_named(votes_contest(s, place));
+
+	return (uint16_t)((position + s->shift[place][position % len]) % len);
 }
 
 uint16_t votes_position(const struct session *s, uint16_t place, uint16_t option)
 {
-	uint16_t len = manifest_named(votes_contest(s, place));
+	uint16_t len = manifest_named(votes_contest(s, place)), position = 0;
 
-	return (uint16_t)((option + len - s->first[place]) % len);
+	for (uint16_t i = 0; i < len; i++)
+		position += (uint16_t)(i * (votes_option_at(s, place, i) == option));
+	return position;
 }
 
 size_t votes_blank_slot(const struct session *s, uint16_t place)

@@ -17,7 +17,7 @@ enum { LAST_CALL_S = 25 };    /* when the time-out warning is repeated */
 /* Speaks one line, without the "! " that marks a warning on the screen. */
 static void one_line(struct spoken *t, const char *text, size_t len)
 {
-	char line[SPOKEN_TEXT];
+	char line[MANIFEST_LONG_TEXT_BYTES + 1];
 
 	if (len > 1 && text[0] == '!' && text[1] == ' ') {
 		text += 2;
@@ -29,9 +29,11 @@ static void one_line(struct spoken *t, const char *text, size_t len)
 		t->ear->hear(t->ear->ctx, t->language, text);
 		return;
 	}
-	(void)snprintf(line, sizeof(line), "%.*s", (int)len, text);
+	len = len < sizeof(line) ? len : sizeof(line) - 1;
+	memcpy(line, text, len);
+	line[len] = '\0';
 	t->ear->hear(t->ear->ctx, t->language, line);
-	mem_wipe(line, sizeof(line));
+	mem_wipe(line, len);
 }
 
 void spoken_text(struct spoken *t, const char *text)
@@ -233,10 +235,12 @@ static void deed(struct spoken *t)
 			spoken_print(t, words_in(l, "%s, no points."), name);
 		else
 			spoken_print(t, words_count(l, "%s, %u point.", "%s, %u points.", here), name, here);
+		spoken_text(t, t->screen->warning);
 		if (!c->may_be_equal)
 			spoken_print(t, words_count(l, "%u is left.", "%u are left.", left), left);
 		return;
 	}
+	spoken_text(t, t->screen->warning);
 	if (left == 0)
 		spoken_text(t, words_in(l, "That is all you can choose here."));
 	else

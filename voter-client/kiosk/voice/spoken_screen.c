@@ -94,6 +94,9 @@ static void ballot(struct spoken *t)
 	if (t->s->has_live)
 		spoken_text(t, words_in(t->language, "You have already voted. A new ballot will replace "
 		                                     "that vote. You need your earlier slip."));
+	for (uint16_t i = 0; i < t->screen->lines_len; i++)
+		if (t->screen->line[i].role == LINE_PLAIN)
+			spoken_text(t, t->screen->line[i].text);
 	spoken_ways(t);
 }
 

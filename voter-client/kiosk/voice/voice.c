@@ -8,6 +8,7 @@
 #include "common/base/clock.h"
 #include "common/base/sibling.h"
 #include "common/words/words.h"
+#include "common/text/text.h"
 #include "crypto/mem.h"
 #include "voter-client/kiosk/voice/aloud.h"
 #include "voter-client/kiosk/voice/clips.h"
@@ -231,7 +232,7 @@ static size_t cut(const char *text, size_t len)
 		return len;
 	while (at > 0 && text[at - 1] != ' ')
 		at--;
-	return at == 0 ? most : at;
+	return at == 0 ? text_fit(text, len, most) : at;
 }
 
 static void write_down(const struct voice *v, const char *language, const char *text)
