@@ -139,6 +139,14 @@ static void keep_facts(struct call *c, const json_t *facts)
 	delegate_configure(c);
 }
 
+/* A request that only reads must also work on a full disk, so a failure to write is ignored. */
+static void cache_summary(const struct call *c, const struct record *r)
+{
+	struct store store = c->store;
+
+	records_keep_summary(&store, r, delegate_facts(c), c->language);
+}
+
 static unsigned int refuse_started(struct call *c)
 {
 	return call_refuse(c, HTTP_CONFLICT, "started",
@@ -415,7 +423,7 @@ unsigned int elections_route(struct call *c)
 		return change(c, method);
 	status = handle(c, method);
 	if (delegate_facts(c) != NULL)
-		records_keep_summary(&c->store, &c->election, delegate_facts(c), c->language);
+		cache_summary(c, &c->election);
 	return complete(c, status);
 }
 
@@ -428,7 +436,7 @@ static void refresh_summary(struct call *c, const struct record *r)
 	if (place < 0)
 		return;
 	if (is_success(ask_state(c, r)))
-		records_keep_summary(&c->store, r, delegate_facts(c), c->language);
+		cache_summary(c, r);
 	(void)close(place);
 }
 

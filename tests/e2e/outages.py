@@ -119,6 +119,7 @@ def run_cell(s, cell):
     if early:
         e.order("start")
         vote_on_page(mailed_links(s, origin, 6)[:early], BALLOTS[:early], RUN=s.run)
+        s.wait_for("the monitor", lambda: read(s.path("home", "hosted", str(e.id), "problems")))
     with cell.breaker(s, e):
         if cell.phase == "opening":
             e.order("start")
