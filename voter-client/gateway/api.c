@@ -5,8 +5,8 @@
 #include "voter-client/gateway/api.h"
 
 #include "voter-client/gateway/intake.h"
+#include "voter-client/kiosk/booth/chainview.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 enum { KEY_BYTES = 32 };   /* a credential, a tracker, or the id of a ballot opening */
@@ -138,23 +138,6 @@ static struct api_reply get_open(struct gateway *g)
 	return api_refusal(st == ST_PHASE ? ST_PHASE : ST_AGAIN);
 }
 
-static int compare_keys(const void *a, const void *b)
-{
-	return memcmp(a, b, KEY_BYTES);
-}
-
-/* Was this the first credential of a place that now belongs to a paper ballot? */
-static bool was_checked_in(const struct roll *roll, const uint8_t *credential)
-{
-	const uint8_t *entry;
-
-	if (roll == NULL || roll->papers == 0)
-		return false;
-	entry = bsearch(credential, roll->entries, roll->count, roll->entry_len, compare_keys);
-	return entry != NULL &&
-	       roll_is_paper(roll, (uint32_t)((size_t)(entry - roll->entries) / roll->entry_len));
-}
-
 static struct api_reply post_voter(const struct gateway *g, const uint8_t *credential)
 {
 	const struct election *e = gateway_election(g);
@@ -167,7 +150,7 @@ static struct api_reply post_voter(const struct gateway *g, const uint8_t *crede
 	struct writer w;
 
 	if (voter == ROLL_NONE)
-		return refusal_with(404, was_checked_in(roll, credential) ? ST_VOTED : ST_ROLL);
+		return refusal_with(404, chainview_is_on_paper(roll, credential) ? ST_VOTED : ST_ROLL);
 	roll_at(roll, voter, &entry);
 	writer_init(&w, out, sizeof(out));
 	writer_u16(&w, entry.style);

@@ -431,6 +431,22 @@ static bool may_replace(const struct chainview *v, const struct ballot *b,
 	       memcmp(b->body.replaced, live->tracker, sizeof(live->tracker)) == 0;
 }
 
+static int compare_keys(const void *a, const void *b)
+{
+	return memcmp(a, b, ROLL_CARD_BYTES);
+}
+
+bool chainview_is_on_paper(const struct roll *roll, const uint8_t *credential)
+{
+	const uint8_t *entry;
+
+	if (roll == NULL || roll->papers == 0)
+		return false;
+	entry = bsearch(credential, roll->entries, roll->count, roll->entry_len, compare_keys);
+	return entry != NULL &&
+	       roll_is_paper(roll, (uint32_t)((size_t)(entry - roll->entries) / roll->entry_len));
+}
+
 enum ballot_prospect chainview_prospect(const struct chainview *v, const uint8_t *wire, size_t len)
 {
 	const struct election *e = replay_election(v->replay);
@@ -450,5 +466,12 @@ enum ballot_prospect chainview_prospect(const struct chainview *v, const uint8_t
 	if (roll != NULL && (voter = roll_find(roll, b.credential)) != ROLL_NONE &&
 	    election_find_voter(e, voter, &r) == ST_OK && !may_replace(v, &b, &r))
 		return PROSPECT_TAKEN;
+	if (chainview_is_on_paper(roll, b.credential))
+		return PROSPECT_TAKEN;
+	/* Listing a ballot whose card was changed would hold up the count.  Before the close, an
+	 * unknown card may only mean that this view is behind. */
+	if (v->m->format >= 5 && election_phase(e) == PHASE_CLOSED && roll != NULL &&
+	    roll_find(roll, b.credential) == ROLL_NONE)
+		return PROSPECT_LOST;
 	return election_phase(e) >= PHASE_ENDED ? PROSPECT_LOST : PROSPECT_OPEN;
 }

@@ -82,12 +82,15 @@ bool chainview_has_closing(const struct chainview *v, uint16_t kiosk);
 MUST_USE enum status chainview_would_apply(const struct chainview *v, uint64_t minute,
                                            const struct tx *tx, const struct verdict *verdict);
 
+/* Was this the first credential of a place that a paper ballot has taken?  roll may be NULL. */
+bool chainview_is_on_paper(const struct roll *roll, const uint8_t *credential);
+
 /* Can a signed ballot transaction still come to count? */
 enum ballot_prospect {
 	PROSPECT_OPEN,      /* perhaps */
 	PROSPECT_IN,        /* it is on the chain */
-	PROSPECT_TAKEN,     /* never: another ballot of its card counts */
-	PROSPECT_LOST       /* never: the election has ended, or its number is another's */
+	PROSPECT_TAKEN,     /* never: another ballot of its card counts, or a paper */
+	PROSPECT_LOST       /* never: the election has ended, its card is gone, or its number is taken */
 };
 enum ballot_prospect chainview_prospect(const struct chainview *v, const uint8_t *wire,
                                         size_t len);

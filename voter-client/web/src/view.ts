@@ -121,7 +121,11 @@ function link(isWrong: boolean, open: (pasted: string) => void): View {
 function ofElection(s: Session, screen: Screen): View | null {
   const { polls, voter } = s;
   if (polls === null) return null;
-  if (screen.name === "refused" && voter?.card.isOnPaper) return message(s, "on paper");
+  if (screen.name === "refused") {
+    if (voter?.card.isOnPaper) return message(s, "on paper");
+    const view = after.refused(s, screen.tracker);
+    return { ...view, body: [...view.body, ballot.paperNote(polls.m)] };
+  }
   switch (screen.name) {
     case "welcome":
       return ballot.welcome(s, polls, screen.needsCode, screen.mistyped);
@@ -134,7 +138,6 @@ function ofElection(s: Session, screen: Screen): View | null {
     case "review":
       return voter && ballot.review(s, polls, voter);
     case "unconfirmed":
-    case "refused":
     case "pending":
       return after[screen.name](s, screen.tracker);
     case "other questions":
