@@ -24,7 +24,7 @@ from server_harness import Election, Organiser
 RELEASE = os.path.join(stored.HERE, "0.4.0")
 ARCHIVE = os.path.join(RELEASE, "servers.tar.xz")
 # Sentences for people, and values that change while a server runs.
-NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision"}
+NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision", "backup"}
 
 
 def enter_namespace(sentence):
