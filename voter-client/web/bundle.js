@@ -42,6 +42,21 @@ export function readCatalogue(path) {
   return { plurals: /X-Plural-Table: (\d+)/.exec(po)[1], texts };
 }
 
+/** The script that declares CATALOGUES.  It has each English text once, not once per language. */
+function declareCatalogues(translations) {
+  const english = [...new Set(translations.flatMap(([, { texts }]) => Object.keys(texts)))];
+  const rows = translations.map(([tag, c]) => [tag, c.plurals, english.map((s) => c.texts[s])]);
+  const unpack = (english, rows) =>
+    Object.fromEntries(
+      rows.map(([tag, plurals, forms]) => {
+        const entries = english.map((text, i) => [text, forms[i]]).filter(([, found]) => found);
+        return [tag, { plurals, texts: Object.fromEntries(entries) }];
+      }),
+    );
+  const data = JSON.stringify([english, rows]).replaceAll("<", "\\u003c");
+  return `"use strict";const CATALOGUES=(${unpack})(...${data});`;
+}
+
 /**
  * The page of `folder`/src/page.ts and worker.ts.  `binaries` maps constants of the script to files,
  * which they hold in base64.  `english` is shown, with its translations, if scripts are off.
@@ -50,13 +65,13 @@ export async function page({ folder, title, licences, english, styles, binaries,
   const shipped = { format: "iife", minify: true };
   const translations = catalogues.map((path) => [basename(path, ".po"), readCatalogue(path)]);
   const define = {
-    CATALOGUES: JSON.stringify(Object.fromEntries(translations)),
     WORDLIST: JSON.stringify(wordlist()),
     WORKER: JSON.stringify(await bundle(folder, "worker.ts", shipped)),
   };
   for (const [name, path] of Object.entries(binaries))
     define[name] = JSON.stringify(readFileSync(path, "base64"));
-  const script = await bundle(folder, "page.ts", { ...shipped, define });
+  const banner = { js: declareCatalogues(translations) };
+  const script = await bundle(folder, "page.ts", { ...shipped, define, banner });
   const css = styles.map((path) => readFileSync(path, "utf8")).join("");
   const style = (await transform(css, { loader: "css", minify: true })).code;
   const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
