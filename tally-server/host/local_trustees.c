@@ -153,7 +153,7 @@ static enum status submit_answers(struct conductor *c, const unsigned int *trust
                                   struct fault *fault)
 {
 	struct layout_name first[LIMIT_TRUSTEES];
-	const char *names[LIMIT_TRUSTEES];
+	const char *names[LIMIT_TRUSTEES] = { NULL };
 	enum status st;
 
 	for (size_t i = 0; i < count; i++) {
