@@ -76,14 +76,16 @@ enum status queue_end_mailing(const struct election_dir *dir, enum status st, st
 static enum status put_file(const struct dir *work, const char *file, const char *bytes, size_t len,
                             struct fault *fault)
 {
-	static const char TEMP[] = STATE_QUEUED "/mailing";
+	/* Landlock version 1 forbids every rename from one folder to another. */
+	const struct name temp = name_of("%s.part", file);
 	enum status st;
 
 	if (!mailing.is_open || ++mailing.count <= SYNCED_SINGLY)
 		return dir_write(work, fault, file, bytes, len, FILE_PRIVATE);
-	(void)dir_remove(work, TEMP);   /* a crash may have left it */
-	st = bulk_write(dir_path(work, TEMP).text, bytes, len, FILE_PRIVATE);
-	return st == ST_OK ? dir_rename(work, fault, TEMP, file) : dir_refuse(work, fault, st, file);
+	(void)dir_remove(work, temp.text);   /* a crash may have left it */
+	st = bulk_write(dir_path(work, temp.text).text, bytes, len, FILE_PRIVATE);
+	return st == ST_OK ? dir_rename(work, fault, temp.text, file) :
+	                     dir_refuse(work, fault, st, file);
 }
 
 static enum status put_message(const struct election_dir *dir, const char *file, const char *to,
