@@ -14,9 +14,12 @@
 #include <unistd.h>
 
 #define LOCK_FILE "lock"   /* held while a process updates the shared counts */
+#define BACKLOG_FILE "backlog-"   /* before a mailing's name: a time, and its waiting messages */
 
 enum { HOUR_WINDOW = 61, RESERVE_MAX = 10, FILE_BYTES = 20 * THROTTLE_MINUTES };
 enum { FAILURES_TO_PAUSE = 3, PAUSE_FIRST_MIN = 5, PAUSE_MAX_MIN = 60 };
+enum { SHARE_FACTOR = 3, FORECAST_MAX_MIN = 366 * 24 * 60 };
+enum { BACKLOG_STEP_MIN = 10, BACKLOG_STALE_MIN = 30, BACKLOG_FILES_MAX = 1 << 16 };
 enum { LOCK_TRIES = 500, LOCK_PAUSE_US = 2000 };
 
 static const char NAME[] = "mail-throttle";
@@ -73,13 +76,34 @@ static uint64_t members_share(uint64_t limit)
 	return limit - (limit / 10 < RESERVE_MAX ? limit / 10 : RESERVE_MAX);
 }
 
-static bool has_room(const struct throttle *t, size_t window, uint64_t limit, bool is_for_members)
+static uint64_t sent_in(const struct throttle *t, size_t window)
 {
 	uint64_t sent = 0;
 
 	for (size_t age = 0; age < window; age++)
 		sent += t->sent[age];
-	return limit == 0 || sent < (is_for_members ? members_share(limit) : limit);
+	return sent;
+}
+
+static bool has_room(const struct throttle *t, size_t window, uint64_t limit, bool is_for_members)
+{
+	return limit == 0 || sent_in(t, window) < (is_for_members ? members_share(limit) : limit);
+}
+
+static bool is_fair(uint64_t own, uint64_t all, uint64_t limit, bool is_for_members)
+{
+	const uint64_t usable = limit - limit / (is_for_members ? 10 : 20);
+
+	return limit == 0 || (all < usable && (!is_for_members || own < SHARE_FACTOR * (usable - all)));
+}
+
+bool throttle_is_fair(const struct throttle *own, const struct throttle *all,
+                      const struct throttle_limits *limits, bool is_for_members)
+{
+	return is_fair(sent_in(own, HOUR_WINDOW), sent_in(all, HOUR_WINDOW), limits->per_hour,
+	               is_for_members) &&
+	       is_fair(sent_in(own, THROTTLE_MINUTES), sent_in(all, THROTTLE_MINUTES), limits->per_day,
+	               is_for_members);
 }
 
 bool throttle_allows(const struct throttle *t, const struct throttle_limits *limits,
@@ -178,4 +202,103 @@ uint64_t throttle_estimate(const struct throttle_limits *limits, uint64_t count)
 		longest = minutes > longest ? minutes : longest;
 	}
 	return longest;
+}
+
+/* --- estimates on a shared account ------------------------------------------------------------ */
+
+static struct path backlog_file(const char *name)
+{
+	struct path file;
+
+	(void)snprintf(file.text, sizeof(file.text), BACKLOG_FILE "%.255s", name);
+	return file;
+}
+
+enum status throttle_note_backlog(const struct dir *shared, const char *name, uint64_t count,
+                                  struct fault *fault)
+{
+	const unsigned long long time = clock_unix_min() / BACKLOG_STEP_MIN * BACKLOG_STEP_MIN;
+
+	if (count > 0)
+		return dir_put(shared, fault, backlog_file(name).text, "%llu %llu", time,
+		               (unsigned long long)count);
+	(void)dir_remove(shared, backlog_file(name).text);
+	return ST_OK;
+}
+
+uint64_t throttle_backlog(const struct dir *shared, const char *except)
+{
+	struct file_names files;
+	uint64_t count = 0;
+	char text[64], *at;
+
+	if (dir_list(shared, ".", &files, BACKLOG_FILES_MAX) != ST_OK)
+		return 0;
+	for (size_t i = 0; i < files.count; i++)
+		if (strstr(files.name[i], BACKLOG_FILE) == files.name[i] &&
+		    strcmp(files.name[i], backlog_file(except).text) != 0 &&
+		    dir_get(shared, text, sizeof(text), files.name[i]) &&
+		    clock_unix_min() < strtoull(text, &at, 10) + BACKLOG_STALE_MIN)
+			count += (uint32_t)strtoul(at, NULL, 10);
+	file_names_free(&files);
+	return count;
+}
+
+/* A simulated mailing.  `sent` is a ring, indexed by the minute. */
+struct flow {
+	uint32_t sent[THROTTLE_MINUTES];
+	uint64_t hour, day, left;
+};
+
+static void flow_add(struct flow *f, size_t slot, uint32_t count, bool is_recent)
+{
+	f->sent[slot] += count;
+	f->hour += is_recent ? count : 0;
+	f->day += count;
+}
+
+static bool flow_send(struct flow *f, const struct flow *other, size_t slot,
+                      const struct throttle_limits *limits)
+{
+	if (f->left == 0 || !is_fair(f->hour, f->hour + other->hour, limits->per_hour, true) ||
+	    !is_fair(f->day, f->day + other->day, limits->per_day, true) ||
+	    (limits->per_minute != 0 &&
+	     f->sent[slot] + other->sent[slot] >= members_share(limits->per_minute)))
+		return false;
+	flow_add(f, slot, 1, true);
+	f->left--;
+	return true;
+}
+
+static void flow_enter(struct flow *f, size_t slot)
+{
+	f->hour -= f->sent[(slot + THROTTLE_MINUTES - HOUR_WINDOW) % THROTTLE_MINUTES];
+	f->day -= f->sent[slot];
+	f->sent[slot] = 0;
+}
+
+uint64_t throttle_forecast(const struct throttle *own, const struct throttle *all,
+                           const struct throttle_limits *limits, uint64_t count, uint64_t backlog)
+{
+	struct flow ours = { .left = count }, others = { .left = backlog };
+	uint64_t minutes = 0;
+
+	for (size_t age = 0; age < THROTTLE_MINUTES; age++) {
+		const size_t slot = (THROTTLE_MINUTES - age) % THROTTLE_MINUTES;
+
+		flow_add(&ours, slot, own->sent[age], age < HOUR_WINDOW);
+		if (all->sent[age] > own->sent[age])
+			flow_add(&others, slot, all->sent[age] - own->sent[age], age < HOUR_WINDOW);
+	}
+	while (ours.left > 0 && minutes < FORECAST_MAX_MIN) {
+		const size_t slot = minutes++ % THROTTLE_MINUTES;
+
+		for (bool has_sent = true; has_sent && ours.left > 0;) {
+			has_sent = flow_send(&ours, &others, slot, limits);
+			has_sent = flow_send(&others, &ours, slot, limits) || has_sent;
+		}
+		flow_enter(&ours, minutes % THROTTLE_MINUTES);
+		flow_enter(&others, minutes % THROTTLE_MINUTES);
+	}
+	return minutes;
 }

@@ -50,4 +50,21 @@ MUST_USE enum status throttle_give_back(const struct dir *shared, struct fault *
 /* About how many minutes it takes to send so many messages to members. */
 uint64_t throttle_estimate(const struct throttle_limits *limits, uint64_t count);
 
+/*
+ * Whether an election may take a message from shared hourly and daily limits. Members' mail leaves
+ * a tenth of each, and other mail a twentieth, for login links. An election's members get no more
+ * once it has sent three times what is still free, so a later mailing finds room.
+ */
+bool throttle_is_fair(const struct throttle *own, const struct throttle *all,
+                      const struct throttle_limits *limits, bool is_for_members);
+/* Records how many messages the mailing `name` has yet to send.  This lapses in half an hour. */
+MUST_USE enum status throttle_note_backlog(const struct dir *shared, const char *name,
+                                           uint64_t count, struct fault *fault);
+/* The sum of those numbers for all other mailings. */
+uint64_t throttle_backlog(const struct dir *shared, const char *except);
+/* Like throttle_estimate, but under throttle_is_fair, after what has been sent, and while one other
+ * mailing sends `backlog` messages.  At most a year. */
+uint64_t throttle_forecast(const struct throttle *own, const struct throttle *all,
+                           const struct throttle_limits *limits, uint64_t count, uint64_t backlog);
+
 #endif

@@ -117,6 +117,27 @@ static void pauses_grow_to_an_hour(void **state)
 	assert_true(throttle_allows(&t, &none, false));
 }
 
+static void a_large_mailing_leaves_room_for_others(void **state)
+{
+	const struct throttle_limits limits = { .per_day = 100 };
+	struct throttle large = { .now = START }, small = large, all = large;
+
+	(void)state;
+	while (all.sent[0] < 100 && throttle_is_fair(&large, &all, &limits, true))
+		all.sent[0] = ++large.sent[0];
+	assert_int_equal(large.sent[0], 68);
+	assert_int_equal(throttle_forecast(&small, &all, &limits, 17, 532), 1);
+	assert_int_equal(throttle_forecast(&small, &all, &limits, 18, 532), DAY + 2);
+	assert_int_equal(throttle_forecast(&small, &all, &limits, 80, 0), DAY + 2);
+	assert_int_equal(throttle_forecast(&small, &all, &limits, 80, 532), 2 * DAY + 3);
+	all.sent[0] = 90;
+	assert_false(throttle_is_fair(&small, &all, &limits, true));
+	assert_true(throttle_is_fair(&large, &all, &limits, false));
+	all.sent[0] = 95;
+	assert_false(throttle_is_fair(&small, &all, &limits, false));
+	assert_true(throttle_allows(&all, &limits, false));   /* a login link */
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -124,6 +145,7 @@ int main(void)
 		cmocka_unit_test(domains_become_punycode),
 		cmocka_unit_test(the_estimate_is_the_time_that_sending_takes),
 		cmocka_unit_test(members_leave_room_for_officials),
+		cmocka_unit_test(a_large_mailing_leaves_room_for_others),
 		cmocka_unit_test(pauses_grow_to_an_hour),
 	};
 
