@@ -18,13 +18,14 @@ import sys
 import threading
 import time
 
+from testlib.mail import html_of
 import ports
 from hall import Hall
 from web_people import TRUSTEE_LINK, VOTING_LINK, Election, vote
 from server_harness import Server   # web_people has put its folder on the path
 import web_mailbox
 
-Mail = collections.namedtuple("Mail", "to subject text")
+Mail = collections.namedtuple("Mail", "to subject text html")
 FINISH_S = 5 * 60   # after the close, for ballots that are under way
 
 
@@ -130,7 +131,8 @@ class Demo(Server):
         """An election's gateway may not be there yet, and a trustee may come too early."""
         for message in self.mailbox.messages[len(self.mails):]:
             self.mails.append(Mail(message["To"].addresses[0].addr_spec.lower(),
-                                   str(message["Subject"]), message.get_content()))
+                                   str(message["Subject"]), message.get_content(),
+                                   html_of(message)))
             self.take_mail(self.mails[-1])
         for e, token in list(self.invitations):
             with contextlib.suppress(AssertionError):

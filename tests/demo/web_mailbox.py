@@ -83,9 +83,17 @@ def linked(text):
                    for i, p in enumerate(map(html.escape, parts)))
 
 
+def show_body(mail):
+    """The HTML comes from the demo's own server, which has escaped all text."""
+    if not mail.html:
+        return f'<p class="mail">{linked(mail.text)}</p>'
+    body = mail.html.partition("<body>")[2].partition("</body>")[0]
+    return body.replace("<a ", '<a target="_blank" ').replace("<h1", "<h4").replace("h1>", "h4>")
+
+
 def show_mails(mails):
     return "".join(f'<section><h3>{html.escape(m.subject)}</h3><small>To: {html.escape(m.to)}'
-                   f'</small><p class="mail">{linked(m.text)}</p></section>'
+                   f'</small>{show_body(m)}</section>'
                    for m in reversed(mails)) or "<p>None yet."
 
 

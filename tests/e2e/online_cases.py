@@ -2,7 +2,6 @@
 online_cases.py: `kalpis-host online` on loopback, with trustees who use tally-trustee and HTTP.
 """
 import email
-import email.policy
 import glob
 import http.client
 import json
@@ -14,6 +13,7 @@ import subprocess
 import time
 
 from testlib import BUILD, expect, polling
+from testlib.mail import MAIL_POLICY
 from gateway_cases import read
 from last_steps import vote_on_page
 from ports import free_base
@@ -141,7 +141,7 @@ class Server:
         for path in sorted(glob.glob(self.path("mail", "*"))):
             if path not in self.parsed:
                 with open(path, "rb") as f:
-                    m = email.message_from_binary_file(f, policy=email.policy.default)
+                    m = email.message_from_binary_file(f, policy=MAIL_POLICY)
                 self.parsed[path] = (str(m["To"]), m.get_content())
         return [text for who, text in self.parsed.values()
                 if who == f"{to}@example.org" and containing in text]

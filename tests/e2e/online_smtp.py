@@ -4,7 +4,6 @@ STARTTLS and a login, and can throttle, refuse and stall.  It needs /usr/bin/pyt
 """
 import asyncio
 import email
-import email.policy
 import glob
 import json
 import logging
@@ -17,6 +16,7 @@ import warnings
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
 
+from testlib.mail import MAIL_POLICY
 from gateway_cases import read
 from online_cases import Server
 from ports import free_base
@@ -150,7 +150,7 @@ class Site(Server):
     def messages(self, to):
         """The whole messages to an address, as it is spelled in the header."""
         texts = [read(path).decode() for path in sorted(glob.glob(self.path("mail", "*")))]
-        return [email.message_from_string(text, policy=email.policy.default)
+        return [email.message_from_string(text, policy=MAIL_POLICY)
                 for text in texts if f"\nTo: {to}\n" in text]
 
     def subjects(self, name):

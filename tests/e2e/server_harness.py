@@ -12,7 +12,6 @@ that tests can move.
 Requests go straight to the Unix sockets.  A browser needs Server(has_caddy=True).
 """
 import email
-import email.policy
 import http.client
 import json
 import os
@@ -29,6 +28,7 @@ import time
 import urllib.parse
 
 from testlib import BUILD, expect, wait_for
+from testlib.mail import MAIL_POLICY
 import ports
 
 PROGRAMS = ["kalpis-server", "kalpis-console", "kalpis-host", "voter-gateway", "voter-observer",
@@ -60,7 +60,7 @@ class MailSession(socketserver.StreamRequestHandler):
         for line in self.rfile:
             if line == b".\r\n":
                 self.server.messages.append(email.message_from_bytes(
-                    b"".join(lines).replace(b"\r\n", b"\n"), policy=email.policy.default))
+                    b"".join(lines).replace(b"\r\n", b"\n"), policy=MAIL_POLICY))
                 return
             lines.append(line.removeprefix(b"."))
 
