@@ -82,6 +82,8 @@ const char *stated_sentence(char out[static STATED_TEXT], const struct stated *s
 		               "%u member never got a voting code, or a new one that was requested.",
 		               "%u members never got a voting code, or a new one that was requested.", n),
 		               n);
+		(void)snprintf(out + strlen(out), STATED_TEXT - strlen(out), " %s", words_in(tag,
+		               "This number cannot include mail that was accepted and bounced later."));
 		break;
 	case STATED_REMOVED:
 		(void)snprintf(out, STATED_TEXT, words_count(tag,

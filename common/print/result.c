@@ -193,8 +193,9 @@ static void say_key(struct pdf *p, const struct result_sheet *s)
 	if (sign_in_name_sentence(text, s->m, s->tag) != NULL)
 		pdf_paragraph(p, &PDF_TEXT, text);
 	if (s->risk.is_remote)
-		pdf_paragraph(p, &PDF_TEXT, words_in(s->tag, "Whoever supplied the voting page could have "
-		                                     "read or changed votes."));
+		pdf_format(p, &PDF_TEXT, "%s %s", words_in(s->tag, "Whoever supplied the voting page could "
+		           "have read or changed votes."), words_in(s->tag, "The organiser made the list "
+		           "of voters, which the checks cannot confirm."));
 }
 
 static void say_risks(struct pdf *p, const struct result_sheet *s)

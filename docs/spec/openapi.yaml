@@ -696,6 +696,7 @@ components:
         description: {$ref: "#/components/schemas/BallotText"}   # on the first screen
         organisation: {$ref: "#/components/schemas/Text"}
         contact: {$ref: "#/components/schemas/Address"}
+        letter_help: {type: string, maxLength: 254, description: A phone number or address for letters.}
         language: {type: string, enum: [en, de, fr, es]}
         message: {$ref: "#/components/schemas/LongText"}
         questions: {type: array, maxItems: 64, items: {$ref: "#/components/schemas/Question"}}
@@ -829,6 +830,7 @@ components:
       required: [from, subject, text]
       properties:
         from: {type: string}
+        sender_name: {type: string, description: "Unless empty, it replaces the name in `from`."}
         subject: {type: string}
         text: {type: string}
 
@@ -1144,8 +1146,9 @@ components:
         | `add` | `address`, `name`, `identifier`, `like`, `now` | adds a member; without an address or identifier, they get a letter |
         | `resend` | `member`, `address`, `identifier`, `now` | replaces an unused code; with the identifier "", the member gets a link or a letter |
         | `remove` | `member`, `now` | invalidates an unused link |
+        | `rename` | `member`, `name` | corrects a member's name |
         | `letters` | `member` | makes `letters.pdf` for all without an address, or for this member |
-        | `remind` | `message` | reminds all members |
+        | `remind` | `message`, `only_non_voters` | reminds all members, or those who have not voted |
         | `remind-trustee` | `trustee` | mails a trustee their link again |
         | `replace-partner` | `partner`, `with` | before voting opens, starts the setup again with another or the same server |
         | `extend` | `closes` | proposes a later closing time |
@@ -1163,7 +1166,7 @@ components:
       properties:
         order:
           type: string
-          enum: [test, start, add, resend, remove, letters, remind, remind-trustee,
+          enum: [test, start, add, resend, remove, rename, letters, remind, remind-trustee,
                  find-members, check-in, extend-typing, confirm-papers,
                  replace-partner, extend, withdraw, correct, lot, run-off, cancel, delete, announce]
         member: {type: integer, minimum: 1}
@@ -1177,6 +1180,7 @@ components:
         identifier: {type: string, maxLength: 255}
         partner: {$ref: "#/components/schemas/Host"}
         with: {$ref: "#/components/schemas/Host"}
+        only_non_voters: {type: boolean}
         now: {type: boolean, description: Do not wait for the next batch.}
         message: {$ref: "#/components/schemas/LongText"}
         trustee: {type: integer, minimum: 0}

@@ -63,7 +63,7 @@ static enum status exchange(struct envelope *response, const struct envelope *re
 	return child_ask(response, request, (struct child){
 		.argv = ARGV("kalpis-host", "api", "--home", p->home.path, "--hosted", p->hosted.path),
 		.write = ARGV(NULL), .brokered = p->home.path, .work = &p->work,
-		.read = ARGV(p->hosted.path,
+		.read = ARGV(p->hosted.path, p->throttle.path,
 		             dir_path(&p->work, AUDIT_CACHE).text),   /* audit/cache.h */
 	}, clock_mono_ms() + UINT64_C(1000) * REQUEST_SECONDS);
 }

@@ -18,6 +18,7 @@
 #include "tally-server/host/embargo.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/mail/notices.h"
+#include "tally-server/host/online/members/letters.h"
 #include "tally-server/host/online/service/test_ballot.h"
 #include "tally-server/host/online/setup/unprintable.h"
 #include "tally-server/host/partners/partner_list.h"
@@ -213,6 +214,8 @@ void api_draft_answer(struct api *a)
 	answer_times(a);
 	api_paper_check_draft(a);
 	api_disclosure_check(a);
+	if (answer_check_message(json_text(d, "letter_help"), &fault) != ST_OK)
+		api_add_problem(a, "invalid", "/letter_help", true, &fault);
 	if (answer_check_message(message, &fault) != ST_OK) {
 		api_add_problem(a, "invalid", "/message", true, &fault);
 		message = "";
@@ -240,7 +243,14 @@ static void warn_of_ballot(struct api *a, const struct manifest *m)
 		                name);
 		if (is_candidate)
 			api_add_problem(a, "candidate", FORMAT("/key/people/%u/name", i), false, &fault);
+		if (mail_trustee_is_alias(&fault, a->o, i, envelope_text(&a->request, "organiser")))
+			api_add_problem(a, "alias", FORMAT("/key/people/%u/address", i), false, &fault);
 	}
+	(void)fault_set(&fault, ST_FORMAT, "a result of only one or two ballots shows how those "
+	                "members voted");
+	fault_next(&fault, "Choose a higher minimum.");
+	if (api_number(a->draft, "minimum") == 1 || api_number(a->draft, "minimum") == 2)
+		api_add_problem(a, "minimum", "/minimum", false, &fault);
 	if (unprintable_in_ballot(&fault, a->o, m))
 		api_add_problem(a, "font", "/questions", false, &fault);
 	if (members > 0 && unprintable_in_letters(&fault, a->o))
@@ -270,13 +280,12 @@ static void warn_of_approval(struct api *a, const struct manifest *m)
 static json_t *plan_of(struct api *a)
 {
 	const struct online *o = a->o;
-	const struct throttle_limits limits = outbox_limits(o);
 	const uint64_t members = dir_number(&o->dir.work, STATE_LISTED);
 	const uint64_t opens = answer_time(o, ANSWER_OPENS), closes = answer_time(o, ANSWER_CLOSES);
 	const uint64_t from = opens != 0 ? opens : clock_unix_min();
 	json_t *findings = json_read(&o->dir.work, API_FINDINGS), *reminders = json_array(), *plan;
 	const uint32_t letters = members == 0 ? 0 : api_number(findings, "letters");
-	const uint64_t minutes = throttle_estimate(&limits, members - letters);
+	const uint64_t minutes = outbox_estimate(o, members - letters);
 	const char *minimum = o->answer[ANSWER_MINIMUM];
 	uint64_t times[2];
 	struct fault fault;
@@ -474,7 +483,8 @@ enum status api_draft_preview(struct api *a, struct fault *fault)
 	if (st == ST_OK) {
 		body = text;
 		(void)strsep(&body, "\n");
-		st = api_reply(a, API_OK, json_pack("{ss ss ss}", "from", a->o->answer[ANSWER_FROM],
+		st = api_reply(a, API_OK, json_pack("{ss ss ss ss}", "from", a->o->answer[ANSWER_FROM],
+		                                    "sender_name", mail_sender_name(a->o),
 		                                    "subject", text, "text", body + 1), fault);
 	}
 	free(text);
@@ -532,6 +542,7 @@ static enum status save_record(struct api *a, json_t *record, const struct manif
 	json_t *draft = json_deep_copy(a->draft);
 
 	(void)json_object_del(draft, "message");
+	(void)json_object_del(draft, "letter_help");
 	(void)json_object_del(json_object_get(draft, "key"), "people");
 	api_put(record, "draft", draft);
 	api_put(record, "phase", json_string("keys"));
@@ -547,6 +558,9 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
 	const struct setup_definition d = definition_of(b);
 	enum status st = answer_give_message(a->o, json_text(a->draft, "message"), fault);
 
+	if (st == ST_OK)
+		st = dir_put(&a->o->dir.work, fault, LETTERS_HELP, "%s",
+		             json_text(a->draft, "letter_help"));
 	for (enum answer which = 0; st == ST_OK && which < ANSWERS; which++)
 		if (is_from_draft(which))
 			st = answer_save(a->o, which, fault);

@@ -206,6 +206,16 @@ static enum status remove_member(struct api *a, struct reissue *r, struct fault 
 	                     "counts."), outcome.due, fault);
 }
 
+static enum status rename_member(struct api *a, struct reissue *r, struct fault *fault)
+{
+	size_t index;
+	enum status st = find_member(&index, a, r, "member", fault);
+
+	if (st == ST_OK)
+		st = api_blame(a, "/name", reissue_rename(r, index, json_text(a->body, "name"), fault));
+	return confirm(a, st, WORDS("The name was corrected."), 0, fault);
+}
+
 static enum status print_letters(struct api *a, struct reissue *r, struct fault *fault)
 {
 	struct letters l = { .pdf = NULL };
@@ -217,7 +227,7 @@ static enum status print_letters(struct api *a, struct reissue *r, struct fault 
 	if (st == ST_OK && (st = letters_make(&l, r, only, fault)) == ST_NOT_FOUND)
 		st = ST_PHASE;
 	if (st == ST_OK && (st = api_files_keep_letters(a, l.pdf, l.len, fault)) == ST_OK)
-		st = letters_confirm(&l, &a->o->dir, fault);
+		st = letters_confirm(&l, r, fault);
 	letters_free(&l);
 	return confirm(a, st, WORDS("Print the file, post the letters in sealed envelopes, and then "
 	                            "delete the file. Whoever reads it can vote in these members' "
@@ -228,17 +238,19 @@ static enum status print_letters(struct api *a, struct reissue *r, struct fault 
 
 static enum status remind(struct api *a, struct fault *fault)
 {
-	const enum status st = action_remind(a->o, json_text(a->body, "message"), fault);
+	const bool is_limited = json_is_true(json_object_get(a->body, "only_non_voters"));
+	const enum status st = action_remind(a->o, json_text(a->body, "message"), is_limited, fault);
 
-	return confirm(a, api_blame(a, "/message", st), WORDS("All members will get a reminder."), 0,
-	               fault);
+	return confirm(a, api_blame(a, "/message", st), is_limited ?
+	               WORDS("Members who have not voted will get a reminder.") :
+	               WORDS("All members will get a reminder."), 0, fault);
 }
 
 static enum status remind_trustee(struct api *a, struct fault *fault)
 {
 	const enum status st = action_invite(a->o, api_number(a->body, "trustee"), fault);
 
-	return confirm(a, api_blame(a, "/trustee", st), WORDS("The invitation is being sent again."), 0,
+	return confirm(a, api_blame(a, "/trustee", st), WORDS("Their link is being sent again."), 0,
 	               fault);
 }
 
@@ -356,6 +368,7 @@ static const struct order {
 	{ "add", .give_member = add },
 	{ "resend", .give_member = resend },
 	{ "remove", .give_member = remove_member },
+	{ "rename", .give_member = rename_member },
 	{ "letters", .give_member = print_letters },
 	{ "remind", .give = remind },
 	{ "remind-trustee", .give = remind_trustee, .needs = { "trustee" } },

@@ -152,14 +152,11 @@ enum status online_verify(struct audit *out, const struct online *o, struct faul
 	       office_archive(out, dir_path(&o->dir.work, LAYOUT_ARCHIVE).text, fingerprint, fault);
 }
 
-void online_quote(char out[static ONLINE_TEXT], const struct online *o, const char *message)
+void online_quote(char out[static ONLINE_TEXT], const char *message)
 {
 	size_t len = 0;
 
 	out[0] = '\0';
-	if (message[0] != '\0')
-		len = (size_t)snprintf(out, ONLINE_TEXT, "%s\n",
-		                       words_in(o->language, "A message from the organiser:"));
 	while (message[0] != '\0' && len < ONLINE_TEXT) {
 		const size_t line = strcspn(message, "\n");
 

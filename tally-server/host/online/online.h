@@ -151,7 +151,7 @@ __attribute__((format_arg(2)))
 const char *online_advice(const struct online *o, const char *terminal, const char *console);
 /* Quotes the organiser's personal message with "> " before each line, so that it cannot pass for
  * the server's own text. An empty message gives "". */
-void online_quote(char out[static ONLINE_TEXT], const struct online *o, const char *message);
+void online_quote(char out[static ONLINE_TEXT], const char *message);
 /* Verifies the last export of the chain, which may be slow.  Call audit_free in any case. */
 MUST_USE enum status online_verify(struct audit *out, const struct online *o, struct fault *fault);
 

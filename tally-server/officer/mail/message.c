@@ -16,6 +16,7 @@
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/officer/cards/link.h"
+#include "tally-server/officer/mail/mail_html.h"
 #include "tally-server/officer/mail/punycode.h"
 
 #include <stdarg.h>
@@ -31,6 +32,11 @@ enum {
 	BODY_COLUMNS = 72,         /* an encoded line gets a soft break after this column */
 	SUBJECT_COLUMNS = 42       /* an encoded word ends at the next character after this column */
 };
+
+/* Quoted-printable text never contains "=_", so no text can end a part. */
+#define BOUNDARY "=_kalpis"
+#define PART_HEADERS(type) \
+	"Content-Type: text/" type "; charset=utf-8\nContent-Transfer-Encoding: quoted-printable\n\n"
 
 static const char DO_NOT_FORWARD[] = WORDS("Do not forward this message: it is your vote. Anyone "
                                            "who has it can vote in your place.");
@@ -147,7 +153,7 @@ static size_t put_byte(struct writer *w, unsigned char c, bool is_literal)
 	return 3;
 }
 
-/* Writes one line in the quoted-printable encoding (RFC 2045 6.7). */
+/* Writes text in the quoted-printable encoding (RFC 2045 6.7). */
 static void put_quoted_printable(struct writer *w, const char *text)
 {
 	size_t column = 0;
@@ -155,12 +161,17 @@ static void put_quoted_printable(struct writer *w, const char *text)
 	for (const char *p = text; *p != '\0'; p++) {
 		unsigned char c = (unsigned char)*p;
 
+		if (c == '\n') {
+			put(w, "\n");
+			column = 0;
+			continue;
+		}
 		if (column >= BODY_COLUMNS) {
 			put(w, "=\n");
 			column = 0;
 		}
 		column += put_byte(w, c, (c > ' ' && c <= '~' && c != '=' && (c != '.' || column > 0)) ||
-		                         (c == ' ' && p[1] != '\0'));
+		                         (c == ' ' && p[1] != '\0' && p[1] != '\n'));
 	}
 }
 
@@ -192,7 +203,9 @@ static void put_encoded_words(struct writer *w, const char *text, size_t len)
 	for (const char *p = text; p < text + len; p++) {
 		unsigned char c = (unsigned char)*p;
 
-		if (column >= SUBJECT_COLUMNS && (c & 0xc0) != 0x80) {
+		/* Some readers show a space between two words, so a real one is the best place. */
+		if ((column >= SUBJECT_COLUMNS && (c & 0xc0) != 0x80) ||
+		    (column >= SUBJECT_COLUMNS - 12 && p[-1] == ' ')) {
 			put(w, "?=\n =?UTF-8?Q?");
 			column = 0;
 		}
@@ -202,8 +215,13 @@ static void put_encoded_words(struct writer *w, const char *text, size_t len)
 	put(w, "?=\n");
 }
 
+static bool is_said(const char *text)
+{
+	return text != NULL && text[0] != '\0';
+}
+
 /* Writes the From header.  cell is like "Chess Club <vote@example.org>", or a bare address. */
-static void put_from(struct writer *w, const char *cell, const char *address)
+static void put_from(struct writer *w, const char *cell, const char *name, const char *address)
 {
 	size_t len = strchr(cell, '<') == NULL ? 0 : strcspn(cell, "<");
 
@@ -212,6 +230,10 @@ static void put_from(struct writer *w, const char *cell, const char *address)
 	if (len >= 2 && cell[0] == '"' && cell[len - 1] == '"') {
 		cell++;
 		len -= 2;
+	}
+	if (is_said(name)) {
+		cell = name;
+		len = strlen(name);
 	}
 	put(w, "From: ");
 	if (len > 0) {
@@ -250,7 +272,7 @@ static void put_headers(struct writer *w, const struct mail_message *message)
 	hex_encode(id, random, sizeof(random));
 	wire_address(from, message->from);
 	wire_address(to, message->to);
-	put_from(w, message->from, from);
+	put_from(w, message->from, message->sender_name, from);
 	(void)snprintf(text, sizeof(text), "To: %s\nDate: %s\nMessage-ID: <%s%s>\nSubject: ", to, date,
 	               id, from + strcspn(from, "@"));
 	put(w, text);
@@ -260,8 +282,10 @@ static void put_headers(struct writer *w, const struct mail_message *message)
 	else
 		make_subject(text, message);
 	put_encoded_words(w, text, strlen(text));
-	put(w, "Auto-Submitted: auto-generated\nMIME-Version: 1.0\n"
-	    "Content-Type: text/plain; charset=utf-8\nContent-Transfer-Encoding: quoted-printable\n\n");
+	wire_address(to, message->reply_to != NULL ? message->reply_to : "");
+	if (to[0] != '\0')
+		line(&(struct body){ w, put }, "Reply-To: %s", to);
+	put(w, "Auto-Submitted: auto-generated\nMIME-Version: 1.0\n");
 }
 
 static void put_hours(const struct body *b, const struct mail_message *message, const char *tag)
@@ -269,7 +293,7 @@ static void put_hours(const struct body *b, const struct mail_message *message, 
 	const struct manifest *m = message->m;
 	char when[WORDS_MOMENT];
 
-	if (m->day.opens != 0) {
+	if (m->day.opens != 0 && !message->is_online) {
 		(void)words_moment_here(when, tag, m->day.opens);
 		line(b, words_in(tag, "Voting opens: %s"), when);
 	}
@@ -318,6 +342,8 @@ static void put_instructions(const struct body *b, const struct mail_message *me
 		                       "device, use another address:"));
 		for (uint16_t i = 1; i < m->remote.gateways_len; i++)
 			put_link(b, m, i, code);
+		if (message->is_online)
+			line(b, "%s", words_in(tag, MAIL_OTHER_SERVER));
 		put(b->w, "\n");
 	}
 }
@@ -332,9 +358,38 @@ static void put_lines(const struct body *b, const char *text)
 	}
 }
 
-static bool is_said(const char *text)
+const char *mail_trust_text(char out[static MAIL_TRUST_TEXT], const struct manifest *m,
+                            const struct mail_roll *roll, const char *tag)
 {
-	return text != NULL && text[0] != '\0';
+	char holders[KEY_HOLDERS_TEXT], list[LIMIT_TEXT_BYTES], words[LIMIT_TEXT_BYTES];
+	const bool has_people = key_holders_on_one_server(m) == 0;
+
+	(void)snprintf(list, sizeof(list), words_count(tag,
+	               "The organiser made the list of voters, and %u person can vote.",
+	               "The organiser made the list of voters, and %u people can vote.", roll->voters),
+	               roll->voters);
+	(void)snprintf(words, sizeof(words), words_in(tag, "The voting page and the public "
+	               "announcement must show these six words: %s"),
+	               roll->words[0] != '\0' ? roll->words : "XXXX XXXX XXXX XXXX XXXX XXXX");
+	(void)snprintf(out, MAIL_TRUST_TEXT, "%s %s%s%s\n%s", list,
+	               key_holders_sentence(holders, m, tag), has_people ? " " : "",
+	               has_people ? words_in(tag, "The organiser named these people.") : "", words);
+	return out;
+}
+
+static void put_greeting(const struct body *b, const struct mail_message *message,
+                         uint16_t language)
+{
+	const char *tag = message->m->languages[language];
+
+	if (language == 0 && is_said(message->note)) {
+		put_lines(b, message->note);
+		put(b->w, "\n");
+	}
+	if (is_said(message->organisation))
+		line(b, words_in(tag, "%s invites you to vote."), message->organisation);
+	else
+		line(b, "%s", words_in(tag, "You are invited to vote."));
 }
 
 static void put_language(const struct body *b, const struct mail_message *message,
@@ -342,30 +397,31 @@ static void put_language(const struct body *b, const struct mail_message *messag
 {
 	const struct manifest *m = message->m;
 	const char *tag = m->languages[language];
-	char holders[KEY_HOLDERS_TEXT], disclosure[TERM_TEXT];
+	char trust[MAIL_TRUST_TEXT], disclosure[TERM_TEXT];
 
-	line(b, "%s", words_in(tag, message->kind == MAIL_REMINDER ? REMINDER : DO_NOT_FORWARD));
+	if (message->is_online)
+		put_greeting(b, message, language);
+	else
+		line(b, "%s", words_in(tag, message->kind == MAIL_REMINDER ? REMINDER : DO_NOT_FORWARD));
 	put(b->w, "\n");
 	if (m->rehearsal)
 		line(b, "%s", words_in(tag, "REHEARSAL: this is not an election."));
 	line(b, "%s", m->title.in[language]);
-	if (is_said(message->organisation))
-		line(b, words_in(tag, "Organised by: %s"), message->organisation);
 	put_hours(b, message, tag);
 	if (is_said(message->holder))
 		line(b, words_in(tag, "This code is for %s."), message->holder);
 	if (message->is_replacement)
 		line(b, "%s", words_in(tag, "This is a new code. Your earlier code no longer works."));
 	put(b->w, "\n");
-	if (language == 0 && is_said(message->note)) {
-		put_lines(b, message->note);
-		put(b->w, "\n");
-	}
 	put_instructions(b, message, tag);
 	line(b, "%s", words_in(tag, "Vote in private. You can vote only once, and you cannot change "
 	                       "your vote afterwards."));
-	if (message->is_online)
-		line(b, "%s", key_holders_sentence(holders, m, tag));
+	if (message->is_online) {
+		line(b, "%s\n", words_in(tag, "Anyone who has your link or code can vote in your place. "
+		                         "Do not forward this message, and delete its text if you reply."));
+		put_lines(b, mail_trust_text(trust, m, &message->roll, tag));
+		put(b->w, "\n");
+	}
 	if (is_said(terms_disclosure(disclosure, m, tag)))
 		line(b, "%s", disclosure);
 	if (message->is_online)
@@ -391,10 +447,41 @@ static void put_body(const struct body *b, const struct mail_message *message)
 	}
 }
 
+static void put_html(struct writer *w, const struct mail_message *message, uint16_t language)
+{
+	const bool is_notice = message->kind == MAIL_NOTICE;
+	const char *tag = is_notice ? message->language : message->m->languages[language];
+	/* If either is too small, its full contents also overflow the message. */
+	char text[MAIL_MESSAGE_BYTES] = "", html[MAIL_MESSAGE_BYTES] = "";
+	struct writer part;
+
+	writer_init(&part, (uint8_t *)text, sizeof(text) - 1);
+	if (!is_notice)
+		put_language(&(struct body){ &part, put }, message, language);
+	writer_init(&part, (uint8_t *)html, sizeof(html) - 1);
+	mail_html_write(&part, message, is_notice ? message->text : text, tag,
+	                is_notice ? message->button : words_in(tag, "Vote now"));
+	put_quoted_printable(w, html);
+	mem_wipe(text, strlen(text));
+	mem_wipe(html, strlen(html));
+}
+
 void mail_message_write(struct writer *w, const struct mail_message *message)
 {
 	put_headers(w, message);
+	if (message->origin != NULL)
+		put(w, "Content-Type: multipart/alternative; boundary=\"" BOUNDARY "\"\n\n"
+		    "--" BOUNDARY "\n");
+	put(w, PART_HEADERS("plain"));
 	put_body(&(struct body){ w, put_quoted_printable }, message);
+	if (message->origin == NULL)
+		return;
+	put(w, "\n--" BOUNDARY "\n" PART_HEADERS("html"));
+	put_quoted_printable(w, "<!doctype html>\n<html><head><meta charset=\"utf-8\">\n"
+	                     "<meta name=\"viewport\" content=\"width=device-width\"></head><body>\n");
+	for (uint16_t i = 0; i < (message->kind == MAIL_NOTICE ? 1 : message->m->languages_len); i++)
+		put_html(w, message, i);
+	put(w, "</body></html>\n\n--" BOUNDARY "--\n");
 }
 
 void mail_message_preview(struct writer *w, const struct mail_message *message)
@@ -411,6 +498,7 @@ enum status mail_envelope_new(struct mail_envelope **out, const struct mail_mess
                               struct fault *fault)
 {
 	struct mail_envelope *e = *out = alloc_zero(1, sizeof(*e));
+	struct mail_message plain = *message;
 	struct writer w;
 
 	if (e == NULL)
@@ -422,6 +510,11 @@ enum status mail_envelope_new(struct mail_envelope **out, const struct mail_mess
 		                 e->from[0] == '\0' ? message->from : message->to);
 	writer_init(&w, e->bytes, sizeof(e->bytes));
 	mail_message_write(&w, message);
+	if (writer_end(&w, &e->len) == ST_OK)
+		return ST_OK;
+	plain.origin = NULL;   /* it may fit without the HTML part */
+	writer_init(&w, e->bytes, sizeof(e->bytes));
+	mail_message_write(&w, &plain);
 	if (writer_end(&w, &e->len) != ST_OK)
 		return fault_set(fault, ST_LIMIT, "the message is too long");
 	return ST_OK;

@@ -1,5 +1,5 @@
 /*
- * message.h: the plain-text mail that brings a voting code, a reminder or a notice (RFC 5322).
+ * message.h: the mail that brings a voting code, a reminder or a notice (RFC 5322).
  *
  * Invariant: titles and other texts of the manifest are encoded, so they cannot add a header; an
  * address is used only after mail_any_address has accepted it.
@@ -8,6 +8,8 @@
 #define KALPIS_OFFICER_MAIL_MESSAGE_H
 
 #include "common/base/writer.h"
+#include "common/office/key_holders.h"
+#include "common/text/wordlist.h"
 #include "tally-server/officer/papers/papers.h"
 
 enum { MAIL_ADDRESS_BYTES = 255, MAIL_MESSAGE_BYTES = 128 << 10 };
@@ -19,16 +21,27 @@ enum mail_kind {
 	MAIL_NOTICE          /* any subject and text */
 };
 
+/* What lets a member notice a false list of voters, or a look-alike election. */
+struct mail_roll {
+	uint32_t voters;
+	char words[WORDLIST_TEXT];          /* the fingerprint's six words; "": not known yet */
+};
+
 struct mail_message {
-	const struct manifest *m;           /* must allow remote voting; unused for MAIL_NOTICE */
+	const struct manifest *m;           /* must allow remote voting; optional for MAIL_NOTICE */
 	enum mail_kind kind;
 	const char *from;                   /* as for mail_any_address; a display name is kept */
 	const char *to;                     /* a bare address */
+	const char *sender_name;            /* replaces the display name, unless NULL or "" */
+	const char *reply_to;               /* a bare address, or NULL */
+	const char *origin;                 /* the election's address; NULL: there is no HTML part */
+	const char *language, *button;      /* of a MAIL_NOTICE's HTML part; button may be NULL */
+	struct mail_roll roll;              /* only with is_online */
 	const struct print_card *card;      /* the voter's code; only for MAIL_CARD */
 	const char *subject, *text;         /* only for MAIL_NOTICE */
 	const char *holder;                 /* whose code it is; NULL or "": omitted */
 	const char *organisation;           /* NULL or "": omitted */
-	const char *note;                   /* lines above the instructions; NULL or "": none */
+	const char *note;                   /* the greeting, with is_online; NULL or "": none */
 	bool is_replacement;                /* the voter had another code before */
 	bool is_test;                       /* the code is for the organiser's test ballot */
 	bool is_online;                     /* the election has no voting cards on paper */
@@ -55,6 +68,14 @@ bool mail_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
 /* Like mail_address, but also accepts a domain without a dot, as in root@localhost.  Use it for
  * addresses that are verified by a test mail, and for addresses that are already stored. */
 bool mail_any_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
+
+#define MAIL_OTHER_SERVER \
+	WORDS("Whoever runs the address that you open could read your code and your vote.")
+
+enum { MAIL_TRUST_TEXT = KEY_HOLDERS_TEXT + 2048 };
+/* Writes the paragraph of an invitation or letter that says whom the member has to trust. */
+const char *mail_trust_text(char out[static MAIL_TRUST_TEXT], const struct manifest *m,
+                            const struct mail_roll *roll, const char *tag);
 
 /* Writes the headers and the body, with LF line ends as sendmail expects.  The output may contain a
  * secret voting code. */

@@ -123,6 +123,7 @@ static void codes(const struct site *s)
 	html_text(s, words_in(s->tag, "The number of voters, but not who they are or who really made "
 	                      "their codes."));
 	end_item(s, words_in(s->tag, "This safeguard was not used. The operator made and sent the "
+	                     "codes. The organiser chose the voters, and could print or redirect their "
 	                     "codes."));
 }
 

@@ -27,7 +27,8 @@ function holdersText(m: Manifest): string {
   if (kind === "servers")
     return say("Decrypting needs %u of these servers: %s.", m.threshold, list);
   return kind === "people"
-    ? say("Decrypting needs %u of these %u people: %s.", m.threshold, names.length, list)
+    ? say("Decrypting needs %u of these %u people: %s.", m.threshold, names.length, list) +
+        ` ${say("The organiser named these people.")}`
     : say("Decrypting needs %u of these %u trustees: %s.", m.threshold, names.length, list);
 }
 

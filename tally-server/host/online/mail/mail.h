@@ -34,7 +34,14 @@ void mail_settings_estimate(const struct online *o);
  * cannot vote.  The caller frees *out. */
 MUST_USE enum status mail_sample(char **out, const struct online *o, const struct manifest *m,
                                  struct fault *fault);
-/* Prints that sample. */
+/* The name that members see as the sender; "": the one in the setting `from`. */
+const char *mail_sender_name(const struct online *o);
+struct mail_roll mail_roll_of(const struct election *e);
+/* Returns true, with a warning, if this trustee seems to share a mailbox with an earlier one, with
+ * the address for questions, or with `organiser`, which may be "". */
+bool mail_trustee_is_alias(struct fault *warning, const struct online *o, unsigned int trustee,
+                           const char *organiser);
+/* Prints the sample, and those warnings. */
 MUST_USE enum status mail_preview(const struct online *o, const struct manifest *m,
                                   struct fault *fault);
 

@@ -14,6 +14,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define OLD_MAIL_SETTINGS "msmtprc"   /* earlier releases wrote the mail account here */
 
@@ -65,14 +66,74 @@ enum status mail_sample(char **out, const struct online *o, const struct manifes
 		(void)answer_trustee(o, i, name, address);
 		(void)snprintf(trustees[i].name, sizeof(trustees[i].name), "%.*s", LIMIT_TEXT_BYTES, name);
 	}
-	online_quote(note, o, o->message);
+	online_quote(note, o->message);
 	writer_init(&w, (uint8_t *)*out, MAIL_MESSAGE_BYTES);
 	zone_enter(o->answer[ANSWER_ZONE]);
 	mail_message_preview(&w, &(struct mail_message){
 		.kind = MAIL_CARD, .m = &named, .card = &SAMPLE, .is_online = true, .note = note,
+		.roll.voters = (uint32_t)dir_number(&o->dir.work, STATE_LISTED),
 		.organisation = o->answer[ANSWER_ORGANISATION] });
 	zone_leave();
 	return ST_OK;
+}
+
+const char *mail_sender_name(const struct online *o)
+{
+	return o->hosted == NULL && strchr(o->answer[ANSWER_FROM], '<') != NULL ? "" :
+	       o->answer[ANSWER_ORGANISATION];
+}
+
+struct mail_roll mail_roll_of(const struct election *e)
+{
+	const struct roll *roll = election_roll(e);
+	struct mail_roll out = { .voters = roll->count - roll->vacant - roll->removed };
+
+	wordlist_text(out.words, roll->manifest->election_id);
+	return out;
+}
+
+/* Drops what providers commonly ignore: dots and a "+tag" before the @. */
+static const char *mailbox_of(char out[static MAIL_ADDRESS_BYTES], const char *address)
+{
+	const char *domain = address + strcspn(address, "@");
+	size_t len = 0;
+
+	for (const char *p = address; p < domain && *p != '+' && len + 1 < MAIL_ADDRESS_BYTES; p++)
+		if (*p != '.')
+			out[len++] = *p;
+	(void)snprintf(out + len, MAIL_ADDRESS_BYTES - len, "%s",
+	               strcasecmp(domain, "@googlemail.com") == 0 ? "@gmail.com" : domain);
+	return out;
+}
+
+static bool is_same_mailbox(const char *a, const char *b)
+{
+	char x[MAIL_ADDRESS_BYTES], y[MAIL_ADDRESS_BYTES];
+
+	return strcasecmp(mailbox_of(x, a), mailbox_of(y, b)) == 0;
+}
+
+bool mail_trustee_is_alias(struct fault *warning, const struct online *o, unsigned int trustee,
+                           const char *organiser)
+{
+	char name[TALK_LINE], own[MAIL_ADDRESS_BYTES], other[MAIL_ADDRESS_BYTES];
+	unsigned int i = 0;
+
+	if (!answer_trustee(o, trustee, name, own))
+		return false;
+	while (i < trustee && !(answer_trustee(o, i, name, other) && is_same_mailbox(own, other)))
+		i++;
+	if (i < trustee)
+		(void)fault_set(warning, ST_DUPLICATE, "the addresses %s and %s seem to be one mailbox",
+		                other, own);
+	else if (is_same_mailbox(own, organiser) || is_same_mailbox(own, o->answer[ANSWER_ORGANISER]))
+		(void)fault_set(warning, ST_DUPLICATE, "the address %s seems to be the organiser's own",
+		                own);
+	else
+		return false;
+	fault_next(warning, "Anyone who gets most of the invitations can read every vote. Choose "
+	           "people who are independent of you and of each other.");
+	return true;
 }
 
 enum status mail_preview(const struct online *o, const struct manifest *m, struct fault *fault)
@@ -80,6 +141,7 @@ enum status mail_preview(const struct online *o, const struct manifest *m, struc
 	char *text;
 	const enum status st = mail_sample(&text, o, m, fault);
 	char *rest = text;
+	struct fault warning;
 
 	if (st != ST_OK)
 		return st;
@@ -87,6 +149,9 @@ enum status mail_preview(const struct online *o, const struct manifest *m, struc
 	while (rest != NULL && rest[0] != '\0')
 		talk_say(TALK_LIST, "| %s", strsep(&rest, "\n"));
 	free(text);
+	for (unsigned int i = 0; i < online_trustees(o); i++)
+		if (mail_trustee_is_alias(&warning, o, i, ""))
+			talk_fault(&warning);
 	return ST_OK;
 }
 

@@ -33,8 +33,7 @@ void mail_status_totals_json(FILE *f, const struct delivery *d)
 void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,
                           const char *language, size_t count, uint64_t minutes_left)
 {
-	const struct throttle_limits limits = outbox_limits(o);
-	const unsigned long minutes = throttle_estimate(&limits, count);
+	const unsigned long minutes = outbox_estimate(o, count);
 	const unsigned long hours = (minutes + HOUR_MIN / 2) / HOUR_MIN;
 	size_t len;
 

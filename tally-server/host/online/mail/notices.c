@@ -11,8 +11,8 @@
 #include "tally-server/host/embargo.h"
 #include "tally-server/host/objection.h"
 #include "tally-server/host/online/joint/partners.h"
+#include "tally-server/host/online/mail/personal.h"
 #include "tally-server/host/online/members/delivery.h"
-#include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/api_result.h"
 #include "tally-server/host/online/service/propose.h"
@@ -22,7 +22,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #define LAST_DEALER "last-dealer"   /* the number of the last trustee awaited as a dealer */
 
@@ -41,6 +40,13 @@ enum status notices_invite(const struct online *o, unsigned int trustee, const c
 
 	if (!answer_trustee(o, trustee, name, to) || !invitation_link(link, o, trustee))
 		return ST_OK;
+	if (strncmp(key, "turn-", 5) == 0) {
+		(void)snprintf(text, sizeof(text), words_in(o->language, "The organiser asks you to open "
+		               "your page again, in the same way as before. It shows what there is to do, "
+		               "such as counting the votes.\n\n%s\n\nNever send anybody your key file or "
+		               "your words."), link);
+		return queue_notice(&o->dir, key, to, text, fault);
+	}
 	(void)snprintf(text, sizeof(text), words_in(o->language, "%s asks you to be one of %u "
 	               "trustees of this election. Any %u of you can count the votes. Please begin "
 	               "today, and bookmark this page:\n\n%s\n\nCheck with the organiser that the "
@@ -171,18 +177,6 @@ enum status step_summon(struct online *o, struct fault *fault)
 
 /* --- members ---------------------------------------------------------------------------------- */
 
-/* A reminder refers to the code, so it is not for a member who has yet to get one.  The organiser
- * gets the result in a mail of their own. */
-static bool is_told(const struct online *o, const char *key, const struct member *who,
-                    enum delivery_state state)
-{
-	if (strncmp(key, "remind-", 7) == 0 && state == DELIVERY_WAITING)
-		return false;
-	if (strcmp(key, "result") == 0 && strcasecmp(who->address, o->answer[ANSWER_ORGANISER]) == 0)
-		return false;
-	return who->address[0] != '\0' && state != DELIVERY_REMOVED;
-}
-
 enum status notices_tell_members(const struct online *o, const char *key, const char *text,
                                  struct fault *fault)
 {
@@ -194,7 +188,7 @@ enum status notices_tell_members(const struct online *o, const char *key, const 
 	st = delivery_read(&d, &o->dir, fault);
 	queue_begin_mailing();
 	for (size_t i = 0; st == ST_OK && i < d.members.count; i++)
-		if (is_told(o, key, &d.members.at[i], d.state[i]))
+		if (d.members.at[i].address[0] != '\0' && d.state[i] != DELIVERY_REMOVED)
 			st = queue_for_member(&o->dir, key, i + 1, d.members.at[i].address, text, fault);
 	st = queue_end_mailing(&o->dir, st, fault);
 	delivery_free(&d);
@@ -229,27 +223,6 @@ size_t notices_reminders(uint64_t out[static 2], uint64_t opens, uint64_t closes
 	return count;
 }
 
-static enum status remind(const struct online *o, const char *key, const char *message,
-                          struct fault *fault)
-{
-	char when[WORDS_MOMENT], note[ONLINE_TEXT], facts[ONLINE_TEXT], text[2 * ONLINE_TEXT + 2];
-	enum status st;
-
-	if (queue_key_time(&o->dir, key) != 0)
-		return ST_OK;
-	online_time_in_words(when, o, online_closes(o));
-	online_quote(note, o, message);
-	(void)snprintf(facts, sizeof(facts), words_in(o->language, "Voting closes on %s. If you have "
-	               "not voted yet, use the link in the mail with your voting code. This reminder "
-	               "goes to all members.\n\nIf you cannot find that mail, look in your spam "
-	               "folder, or ask for a new link here:\n\n%s/lost\n\nHelp: %s"), when,
-	               o->answer[ANSWER_ADDRESS], o->answer[ANSWER_ORGANISER]);
-	sign_in_word_reminder(facts, o, when);
-	(void)snprintf(text, sizeof(text), "%s%s%s", note, note[0] == '\0' ? "" : "\n", facts);
-	st = notices_tell_members(o, key, text, fault);
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_REMINDED) : st;
-}
-
 enum status step_remind(struct online *o, struct fault *fault)
 {
 	const unsigned long long now = clock_unix_min(),
@@ -264,15 +237,16 @@ enum status step_remind(struct online *o, struct fault *fault)
 		return ST_OK;
 	if ((st = announce_extension(o, fault)) != ST_OK)
 		return st;
-	(void)snprintf(key, sizeof(key), "remind-%llu", asked);
+	(void)snprintf(key, sizeof(key), "%s%llu", dir_number(&o->dir.work, PERSONAL_NON_VOTERS) != 0 ?
+	               PERSONAL_NON_VOTERS_KEY : "remind-", asked);
 	if (asked != 0 && queue_key_time(&o->dir, key) == 0) {
 		(void)dir_get(&o->dir.work, message, sizeof(message), STATE_REMIND_MESSAGE);
-		return remind(o, key, message, fault);
+		return personal_remind(o, key, message, fault);
 	}
 	if (notices_reminders(times, opened, closes) == 0 || now < times[0])
 		return ST_OK;
 	(void)snprintf(key, sizeof(key), "remind-last-day-%llu", closes);
-	return remind(o, closes - now > DAY_MIN ? "remind-half-time" : key, "", fault);
+	return personal_remind(o, closes - now > DAY_MIN ? "remind-half-time" : key, "", fault);
 }
 
 /* --- the result ------------------------------------------------------------------------------- */
@@ -413,8 +387,7 @@ static void describe_end(char *text, size_t size, const struct online *o, const 
 	char reason[TALK_LINE], sentence[2 * TALK_LINE];
 
 	if (online_phase(o) == ONLINE_FINAL) {
-		(void)snprintf(text, size, words_in(o->language, "The votes have been counted. You can see "
-		               "and check the result here:\n\n%s"), link);
+		personal_describe_result(text, o, link);
 		return;
 	}
 	(void)snprintf(text, size, "%s",
@@ -445,7 +418,7 @@ enum status step_result(struct online *o, struct fault *fault)
 	const enum online_phase phase = online_phase(o);
 	const char *key = phase == ONLINE_FINAL ? "over" : "cancelled-official";
 	const uint64_t until = embargo_until(&o->dir);
-	char link[ONLINE_TEXT] = "", text[2 * ONLINE_TEXT];
+	char link[ONLINE_TEXT] = "", own[ONLINE_TEXT] = "", text[PERSONAL_RESULT_BYTES];
 	enum status st = ST_OK;
 
 	if (phase < ONLINE_FINAL)
@@ -463,9 +436,12 @@ enum status step_result(struct online *o, struct fault *fault)
 		return partners_finish(o, link, fault);
 	describe_end(text, sizeof(text), o, link);
 	if (dir_has(&o->dir.work, STATE_OPENED))
-		st = notices_tell_members(o, phase == ONLINE_FINAL ? "result" : "cancelled", text, fault);
+		st = phase == ONLINE_FINAL ? personal_tell_result(o, own, text, fault) :
+		                             notices_tell_members(o, "cancelled", text, fault);
 	if (st == ST_OK)
 		st = tell_trustees(o, key, text, fault);
+	if (own[0] != '\0')
+		append(text, sizeof(text), own);
 	advise_on_result(text, sizeof(text), o);
 	if (st == ST_OK)
 		st = outbox_tell_organiser(o, key, text, fault);

@@ -11,7 +11,7 @@ online_step step_summon, step_remind, step_result, step_delete;
 
 /* Queues a trustee's invitation. `key` identifies the mail, and nothing is queued if that
  * identifier was used before. Does nothing until the link exists, or if the trustees are not
- * people. */
+ * people. A key that begins with "turn-" gives a reminder with the same link. */
 MUST_USE enum status notices_invite(const struct online *o, unsigned int trustee, const char *key,
                                     struct fault *fault);
 /* Queues a text for each member who has an address and was not removed. `key` identifies the

@@ -11,7 +11,10 @@
 #include "common/base/crash.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/online/mail/mail.h"
+#include "tally-server/host/online/mail/personal.h"
 #include "tally-server/host/online/mail/subject.h"
+#include "tally-server/host/online/members/interventions.h"
 #include "tally-server/host/online/members/members.h"
 #include "tally-server/host/online/service/watch.h"
 
@@ -20,6 +23,7 @@
 
 /* when the organiser was last told of refused mail */
 #define REFUSALS_REPORTED "refusals-reported"
+#define REPORTED_KEY "reported-%zu"   /* the organiser knows that this member's mail is refused */
 
 enum { START_WITHIN_MS = 1500, ROUND_MS = 2000, TEST_POLL_MS = 1000 };
 enum { RETRY_FIRST_MIN = 5, RETRY_MAX_MIN = 6 * HOUR_MIN, REJECTIONS_MAX = 3 };
@@ -124,11 +128,21 @@ enum status outbox_tell_operator(const struct online *o, const char *key, const 
 
 /* --- outcomes of delivery attempts ------------------------------------------------------------ */
 
-/* Returns true for the notice to a member's previous address. It is only a precaution, and that
- * address is often invalid, so a failure is not reported. */
+static bool is_for_non_voter(const struct queue_entry *e)
+{
+	return strstr(e->name, "member-" PERSONAL_NON_VOTERS_KEY) == e->name;
+}
+
+/* Returns true if a failure is not reported. The organiser often acts on a code because its address
+ * is invalid, and must not learn who has not voted. */
 static bool is_optional(const struct queue_entry *e)
 {
-	return strncmp(e->name, "a-moved-", 8) == 0;
+	return interventions_is_notice(e->name) || is_for_non_voter(e);
+}
+
+static bool is_for_member(const struct queue_entry *e)
+{
+	return e->kind != QUEUE_OFFICIAL || interventions_is_notice(e->name);
 }
 
 static enum status postpone(const struct online *o, struct queue_entry *e,
@@ -193,7 +207,7 @@ static enum status record(struct online *o, struct throttle *t, const struct smt
 	crash_point("online-mailed");
 	count_result(t, e, result->verdict);
 	o->needs_backup = o->needs_backup || result->verdict != SMTP_UNAVAILABLE;
-	if (!is_accepted)
+	if (!is_accepted && (!is_for_non_voter(e) || result->verdict == SMTP_UNAVAILABLE))
 		st = dir_put(&o->dir.work, fault, STATE_LAST_REFUSAL, "%s", result->reason);
 	if (st == ST_OK && o->hosted != NULL && result->verdict == SMTP_UNAVAILABLE) {
 		const struct dir shared = shared_folder(o);
@@ -238,7 +252,17 @@ static enum status begin(struct online *o, struct throttle *t, const struct queu
 	struct fault cause;
 	enum status st;
 
-	online_quote(note, o, o->message);
+	if (e->kind == QUEUE_CODE)
+		message.roll = mail_roll_of(o->conductor.chain.election);
+	if (is_for_member(e)) {
+		message.sender_name = mail_sender_name(o);
+		message.origin = o->answer[ANSWER_ADDRESS];
+		message.language = o->language;
+		message.button = subject_button(o, e->name, m->text);
+	}
+	if (is_for_member(e) || strcmp(m->to, o->answer[ANSWER_ORGANISER]) != 0)
+		message.reply_to = o->answer[ANSWER_ORGANISER];
+	online_quote(note, o->message);
 	if (o->is_test)
 		(void)snprintf(note + strlen(note), sizeof(note) - strlen(note), "%s\n",
 		               words_in(o->language, "This is your test ballot. It works for two hours, or "
@@ -295,7 +319,8 @@ bool outbox_may_call_to_vote(const struct online *o)
  * message tests the mail account and not a doubtful address. */
 static unsigned int rank(const struct queue_entry *e, bool is_paused)
 {
-	const unsigned int has_failed = e->stage != QUEUE_FRESH, kind = e->kind;
+	const unsigned int has_failed = e->stage != QUEUE_FRESH;
+	const unsigned int kind = e->kind == QUEUE_OFFICIAL && is_for_member(e) ? QUEUE_CODE : e->kind;
 
 	return is_paused ? has_failed * QUEUE_KINDS + kind : kind * 2 + has_failed;
 }
@@ -328,24 +353,63 @@ static enum status send_entry(struct online *o, struct throttle *t, const struct
 
 /* Counts the message against the limits that all hosted elections share. Returns ST_QUOTA if a
  * limit has been reached. */
-static enum status take_shared_turn(const struct online *o, const struct queue_entry *e,
-                                    struct fault *fault)
+static enum status take_shared_turn(const struct online *o, const struct throttle *own,
+                                    const struct queue_entry *e, struct fault *fault)
 {
+	struct throttle all;
 	struct dir shared;
 
 	if (o->hosted == NULL)
 		return ST_OK;
 	shared = shared_folder(o);
-	return throttle_take(&shared, &o->hosted->limits, e->kind != QUEUE_OFFICIAL, fault);
+	throttle_load(&all, &shared, own->now);
+	return !throttle_is_fair(own, &all, &o->hosted->limits, is_for_member(e)) ? ST_QUOTA :
+	       throttle_take(&shared, &o->hosted->limits, is_for_member(e), fault);
 }
 
 bool outbox_is_limited(const struct online *o)
 {
 	const struct dir shared = shared_folder(o);
-	struct throttle t;
+	struct throttle own, all;
 
-	throttle_load(&t, &shared, clock_unix_min());
-	return !throttle_allows(&t, &o->hosted->limits, true) && outbox_count_in(&o->dir).fresh > 0;
+	throttle_load(&own, &o->dir.work, clock_unix_min());
+	throttle_load(&all, &shared, own.now);
+	return !throttle_is_fair(&own, &all, &o->hosted->limits, true) &&
+	       outbox_count_in(&o->dir).fresh > 0;
+}
+
+/* Identifies a hosted election among those that share the mail account. */
+static const char *mailing_name(const struct online *o)
+{
+	const char *slash = strrchr(o->dir.home.path, '/');
+
+	return slash != NULL ? slash + 1 : o->dir.home.path;
+}
+
+uint64_t outbox_estimate(const struct online *o, uint64_t count)
+{
+	const struct throttle_limits limits = outbox_limits(o);
+	const uint64_t now = clock_unix_min(), opens = answer_time(o, ANSWER_OPENS);
+	struct throttle own, all;
+	struct dir shared;
+
+	if (o->hosted == NULL)
+		return throttle_estimate(&limits, count);
+	shared = shared_folder(o);
+	throttle_load(&own, &o->dir.work, opens > now ? opens : now);
+	throttle_load(&all, &shared, own.now);
+	return throttle_forecast(&own, &all, &o->hosted->limits, count,
+	                         throttle_backlog(&shared, mailing_name(o)));
+}
+
+static enum status note_backlog(const struct online *o, const struct queue *q, struct fault *fault)
+{
+	const struct dir shared = shared_folder(o);
+	uint64_t fresh = 0;
+
+	for (size_t i = 0; i < q->count; i++)
+		fresh += q->at[i].stage == QUEUE_FRESH;
+	return throttle_note_backlog(&shared, mailing_name(o), fresh, fault);
 }
 
 /* Sends from o->outbox.listed. A message is tried at most once for each listing. */
@@ -372,11 +436,11 @@ static enum status send_due(struct online *o, struct throttle *t, struct fault *
 			    o->outbox.next_mail_ms > clock_mono_ms() ||
 			    clock_mono_ms() >= begun_ms + START_WITHIN_MS)
 				return st;
-			if (!throttle_allows(t, &limits, e->kind != QUEUE_OFFICIAL))
+			if (!throttle_allows(t, &limits, is_for_member(e)))
 				break;
 			if (!is_due(o, e, t->now))
 				continue;
-			if ((st = take_shared_turn(o, e, fault)) == ST_QUOTA)
+			if ((st = take_shared_turn(o, t, e, fault)) == ST_QUOTA)
 				return ST_OK;
 			if (st == ST_OK)
 				st = send_entry(o, t, e, begun_ms + ROUND_MS, fault);
@@ -387,10 +451,12 @@ static enum status send_due(struct online *o, struct throttle *t, struct fault *
 
 /* --- reports ---------------------------------------------------------------------------------- */
 
+/* A member is reported once, and again only if a new code is refused. */
 static bool is_unreported(struct queue_failure *failure, const struct online *o,
                           const struct queue_entry *e)
 {
-	if (e->stage == QUEUE_FRESH || is_optional(e))
+	if (e->stage == QUEUE_FRESH || is_optional(e) ||
+	    (e->kind == QUEUE_MEMBER && queue_key_time(&o->dir, FORMAT(REPORTED_KEY, e->member)) != 0))
 		return false;
 	queue_failure_get(failure, &o->dir, e->name);
 	return failure->tries > 0 && !failure->is_reported;
@@ -457,6 +523,8 @@ static enum status write_report(const struct online *o, struct queue *q, struct 
 		if (is_unreported(&failure, o, &q->at[i])) {
 			failure.is_reported = true;
 			st = queue_failure_put(&o->dir, &q->at[i], q->at[i].stage, &failure, fault);
+			if (st == ST_OK && q->at[i].member != 0)
+				st = queue_key_mark(&o->dir, FORMAT(REPORTED_KEY, q->at[i].member), fault);
 		}
 	return st;
 }
@@ -527,6 +595,7 @@ enum status step_send(struct online *o, struct fault *fault)
 	o->outbox.listed_ms = clock_mono_ms();
 	throttle_load(&t, &o->dir.work, clock_unix_min());
 	if ((st = finish(o, &t, 0, fault)) != ST_OK || (st = queue_list(q, &o->dir, fault)) != ST_OK ||
+	    (o->hosted != NULL && (st = note_backlog(o, q, fault)) != ST_OK) ||
 	    (q->count == 0 && is_idle && t.failures == 0))
 		return st;
 	if (drop_outdated(o, q) == 0)

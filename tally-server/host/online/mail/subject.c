@@ -14,6 +14,7 @@ static const struct {
 	const char *prefix, *text;
 } SUBJECTS[] = {
 	{ "a-backup-stays", WORDS("Please delete the backup") },
+	{ "a-blocked-", WORDS("Your voting link was replaced") },
 	{ "a-cancelled", WORDS("The election was cancelled") },
 	{ "a-deletion", WORDS("The members' data will be deleted") },
 	{ "a-expiry-", WORDS("The election will be cancelled") },
@@ -30,6 +31,7 @@ static const struct {
 	{ "a-opened", WORDS("Voting is open") },
 	{ "a-over", WORDS("The result") },
 	{ "a-own-restored-", WORDS("The election server was restored") },
+	{ "a-printed-", WORDS("Your code was printed for a letter") },
 	{ "a-problem-", WORDS("The election server needs you") },
 	{ "a-question-", WORDS("Your approval is needed") },
 	{ "a-refusals", WORDS("Some mails were refused") },
@@ -68,4 +70,14 @@ void subject_of(char out[static SUBJECT_BYTES], const struct online *o, const ch
 		if (strncmp(name, SUBJECTS[i].prefix, strlen(SUBJECTS[i].prefix)) == 0)
 			(void)snprintf(out, SUBJECT_BYTES, "%s: %s", words_in(o->language, SUBJECTS[i].text),
 			               title);
+}
+
+const char *subject_button(const struct online *o, const char *name, const char *text)
+{
+	if (strstr(name, "member-result-") == name || strstr(name, "a-over") == name)
+		return words_in(o->language, "See the result");
+	if (strstr(name, "member-signin-") != name && strstr(name, "member-remind-") != name)
+		return NULL;
+	return strstr(text, "/lost") != NULL ? words_in(o->language, "Get a new voting link") :
+	                                       words_in(o->language, "Sign in to vote");
 }

@@ -11,5 +11,7 @@ enum { SUBJECT_BYTES = 2 * TALK_LINE };
 /* Writes the subject line for the queued message with this name, such as "Reminder to vote: TITLE",
  * where TITLE is the election's title. An unknown name gives the title alone. */
 void subject_of(char out[static SUBJECT_BYTES], const struct online *o, const char *name);
+/* Returns the label of the button in that message, or NULL if it has none. */
+const char *subject_button(const struct online *o, const char *name, const char *text);
 
 #endif

@@ -13,6 +13,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/nodes.h"
 #include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/online/members/interventions.h"
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/officer/cards/card_files.h"
 
@@ -278,16 +279,9 @@ static enum status tell_refusal(const struct online *o, const struct change *cha
 static enum status complete_removal(const struct online *o, size_t member, const struct member *who,
                                     struct fault *fault)
 {
-	char text[ONLINE_TEXT];
 	const enum status st = delivery_mark(&o->dir, member, DELIVERY_REMOVED, fault);
 
-	if (st != ST_OK || who->address[0] == '\0')
-		return st;
-	(void)snprintf(text, sizeof(text), words_in(o->language, "The organiser has removed %s from "
-	               "the list of voters, and the voting code no longer works. If this is a mistake, "
-	               "write to %s at once."), who->name[0] != '\0' ? who->name : who->address,
-	               o->answer[ANSWER_ORGANISER]);
-	return queue_notice(&o->dir, FORMAT("removed-%zu", member), who->address, text, fault);
+	return st == ST_OK ? interventions_remove(o, member, who, fault) : st;
 }
 
 /* Finishes a card change once the new card is on the roll: queues its code, or records the removal.
@@ -307,6 +301,8 @@ static enum status complete(const struct online *o, const struct change *change,
 	                 delivery_mark(&o->dir, member, had_code ? DELIVERY_REPLACED : DELIVERY_SENT,
 	                               fault);
 
+	if (st == ST_OK && !change->is_removal)
+		st = interventions_block(o, member, who, fault);
 	if (st == ST_OK)
 		st = sign_in_store(o, member, who, change->is_removal ? NULL : card, fault);
 	if (st == ST_OK && !change->is_removal &&

@@ -6,6 +6,8 @@
 
 #include "tally-server/host/online/members/reissue.h"
 
+#define LETTERS_HELP "letter-help"   /* a phone number or postal address for questions */
+
 /* Whoever has the PDF can vote in these members' place. */
 struct letters {
 	uint8_t *pdf;
@@ -22,9 +24,9 @@ struct letters {
  */
 MUST_USE enum status letters_make(struct letters *out, const struct reissue *r, size_t only,
                                   struct fault *fault);
-/* Marks the letters' members as printed, and deletes their codes from the queue. Call it only once
+/* Tells the members, marks them as printed, and deletes their queued codes. Call it only once
  * the PDF has been stored, because the PDF is then the only copy of those codes. */
-MUST_USE enum status letters_confirm(const struct letters *l, const struct election_dir *dir,
+MUST_USE enum status letters_confirm(const struct letters *l, const struct reissue *r,
                                      struct fault *fault);
 void letters_free(struct letters *l);
 

@@ -5,6 +5,8 @@
  * Each confirmation link is recorded in the file `links/HASH`, where HASH is the hash of its token.
  * The file holds the time of mailing, the member's index and the hash of the email address. The
  * empty file `renew-HASH` in the public folder tells the gateway that the link is valid.
+ *
+ * Reminders have a link for every member, so their tokens are derived from one secret instead.
  */
 #include "tally-server/host/online/members/lost_links.h"
 
@@ -16,6 +18,7 @@
 #include "tally-server/host/html.h"
 #include "tally-server/host/online/members/reissue.h"
 #include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/officer/cards/bulk.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -23,6 +26,7 @@
 #include <strings.h>
 
 #define LINKS_FOLDER "links"   /* one file for each confirmation link that was mailed */
+#define REMINDER_SECRET "reminder-secret"   /* the tokens in reminders are derived from it */
 #define RENEWALS_FILE "queued/renewals-%zu"   /* how many new links a member has had */
 
 enum { TOKEN_BYTES = 16, INBOX_FILES_MAX = 4096, SHARING_MAX = 10 };
@@ -77,7 +81,8 @@ static const struct page {
 	  WORDS("Your old link and code will stop working when the new link is sent. If you have "
 	        "already voted, your vote stays as it is."), WORDS("Replace my voting link") },
 	{ "lost-confirmed.html", WORDS("Your request has arrived"),
-	  WORDS("In a few minutes you will get a mail that says when your new link is sent."), NULL },
+	  WORDS("In a few minutes you will get a mail with your new link, or one that says what "
+	        "happens next."), NULL },
 	{ "lost-expired.html", WORDS("This link no longer works"),
 	  WORDS("It has already been used, or it is more than a day old."), NULL },
 	{ "lost-busy.html", WORDS("Your request could not be saved"),
@@ -105,6 +110,8 @@ static void put_page(FILE *f, const struct online *o, const struct page *p)
 			              words_in(l, "Email address"));
 		(void)fprintf(f, "<button class=\"go\">%s</button></form>\n", words_in(l, p->button));
 	}
+	if (strcmp(p->name, "lost-expired.html") == 0)
+		(void)fprintf(f, "<p><a href=\"/lost\">%s</a></p>", words_in(l, "Get a new voting link"));
 	(void)fprintf(f, "<footer><p>%s ", words_in(l, "If you need help, write to:"));
 	html_put_text(f, o->answer[ANSWER_ORGANISER]);
 	(void)fputs("</footer></html>\n", f);
@@ -145,6 +152,51 @@ static enum status make_link(FILE *mail, const struct online *o, size_t index,
 	             (unsigned long long)clock_unix_min(), index, digest_of(who->address).text);
 	return st != ST_OK ? st :
 	       dir_write(&o->dir.public, fault, named(CONFIRMED, d.text).text, "", 0, FILE_PUBLIC);
+}
+
+/* The token changes with the member's address, and with each use.  "": there was no reminder. */
+static struct digest reminder_token(const struct online *o, size_t index, const struct member *who)
+{
+	struct digest secret, token = { "" };
+	uint8_t hash[HASH256_BYTES];
+	char renewals[24];
+	struct hash h;
+
+	if (!dir_get(&o->dir.work, secret.text, sizeof(secret.text), REMINDER_SECRET))
+		return token;
+	(void)dir_get(&o->dir.work, renewals, sizeof(renewals), FORMAT(RENEWALS_FILE, index + 1));
+	hash256_purpose(&h, "reminder-link");
+	hash_field_text(&h, secret.text);
+	hash_field_text(&h, FORMAT("%zu %s", index, renewals));
+	hash_field_text(&h, who->address);
+	hash256_final(&h, hash);
+	hex_encode(token.text, hash, TOKEN_BYTES);
+	mem_wipe(&secret, sizeof(secret));
+	return token;
+}
+
+enum status lost_links_put_personal(FILE *mail, const struct online *o, size_t index,
+                                    const struct member *who, struct fault *fault)
+{
+	uint8_t random[TOKEN_BYTES];
+	struct digest token;
+	struct path mark;
+	enum status st = ST_OK;
+
+	if (!dir_has(&o->dir.work, REMINDER_SECRET)) {
+		rng_bytes(random, sizeof(random));
+		hex_encode(token.text, random, sizeof(random));
+		mem_wipe(random, sizeof(random));
+		st = dir_put(&o->dir.work, fault, REMINDER_SECRET, "%s", token.text);
+	}
+	token = reminder_token(o, index, who);
+	mark = named(CONFIRMED, digest_of(token.text).text);
+	(void)fprintf(mail, "%s/lost/%s", o->answer[ANSWER_ADDRESS], token.text);
+	mem_wipe(&token, sizeof(token));
+	if (st != ST_OK || dir_has(&o->dir.public, mark.text))
+		return st;
+	st = bulk_write(dir_path(&o->dir.public, mark.text).text, "", 0, FILE_PUBLIC);
+	return st == ST_OK ? st : dir_refuse(&o->dir.public, fault, st, mark.text);
 }
 
 static void drop_link(const struct online *o, const char *digest)
@@ -271,35 +323,55 @@ static enum status tell_member(const struct reissue *r, size_t index, enum statu
 	                        text, fault);
 }
 
-/* The link is void if the member has got another address, or an identifier, since it was mailed. */
+/* Returns the index of the member whose token has this digest, or SIZE_MAX. A link is void if the
+ * member has got another address since it was mailed. */
+static size_t find_owner(bool *is_reminder, const struct reissue *r, const char *digest)
+{
+	const struct members *m = &r->delivery.members;
+	char record[128], *at = record;
+	uint64_t mailed;
+	size_t index;
+
+	*is_reminder = !dir_get(&r->o->dir.work, record, sizeof(record),
+	                        named(LINKS_FOLDER "/", digest).text);
+	if (*is_reminder && dir_has(&r->o->dir.public, named(CONFIRMED, digest).text))
+		for (size_t i = 0; i < m->count; i++)
+			if (strcmp(digest_of(reminder_token(r->o, i, &m->at[i]).text).text, digest) == 0)
+				return i;
+	mailed = strtoull(at, &at, 10);
+	index = strtoul(at, &at, 10);
+	return clock_unix_min() < mailed + DAY_MIN && index < m->count &&
+	       strcmp(at + (*at == ' '), digest_of(m->at[index].address).text) == 0 ? index : SIZE_MAX;
+}
+
+/* After a reminder, the new code is the only further mail, so it cannot wait for a daily batch. */
 static enum status confirm(struct reissue *r, const char *token, struct fault *fault)
 {
 	const struct dir *work = &r->o->dir.work;
 	const struct digest d = digest_of(token);
 	struct reissue_outcome outcome = { .due = 0 };
-	char record[128], counter[48], *at = record;
-	uint64_t mailed, renewals;
-	size_t index;
+	bool is_reminder;
+	const size_t index = find_owner(&is_reminder, r, d.text);
+	char counter[48];
+	uint64_t renewals;
 	enum status st;
 
-	(void)dir_get(work, record, sizeof(record), named(LINKS_FOLDER "/", d.text).text);
-	mailed = strtoull(at, &at, 10);
-	index = strtoul(at, &at, 10);
-	if (clock_unix_min() >= mailed + DAY_MIN || index >= r->delivery.members.count ||
-	    members_signs_in(&r->delivery.members.at[index]) ||
-	    strcmp(at + (*at == ' '), digest_of(r->delivery.members.at[index].address).text) != 0) {
+	if (index == SIZE_MAX || members_signs_in(&r->delivery.members.at[index])) {
 		drop_link(r->o, d.text);
 		return ST_OK;
 	}
 	(void)snprintf(counter, sizeof(counter), RENEWALS_FILE, index + 1);
 	renewals = dir_number(work, counter);
 	st = renewals >= RENEWALS_MAX && !r->has_voted[index] ? ST_QUOTA :
-	     reissue_resend(r, &outcome, index, "", false, fault);
+	     reissue_resend(r, &outcome, index, "", is_reminder && r->o->hosted == NULL, fault);
 	if (st != ST_OK && st != ST_VOTED && st != ST_QUOTA && st != ST_NOT_FOUND)
 		return st;
-	if ((st = tell_member(r, index, st, outcome.due, fault)) != ST_OK)
+	if ((st != ST_OK || !is_reminder) &&
+	    (st = tell_member(r, index, st, outcome.due, fault)) != ST_OK)
 		return st;
 	drop_link(r->o, d.text);
+	drop_link(r->o,
+	          digest_of(reminder_token(r->o, index, &r->delivery.members.at[index]).text).text);
 	st = dir_put(work, fault, counter, "%llu", (unsigned long long)renewals + 1);
 	return st == ST_OK ? reissue_refresh(r, fault) : st;
 }

@@ -9,6 +9,7 @@
 #ifndef KALPIS_HOST_ONLINE_MEMBERS_LOST_LINKS_H
 #define KALPIS_HOST_ONLINE_MEMBERS_LOST_LINKS_H
 
+#include "tally-server/host/online/members/members.h"
 #include "tally-server/host/online/online.h"
 
 /* While members can vote, publishes the pages for requesting a new link, and serves the requests in
@@ -16,5 +17,8 @@
 online_step step_lost_links;
 
 bool lost_links_are_offered(const struct online *o);
+/* Writes a reminder's link, with which this member can ask for a new code once. */
+MUST_USE enum status lost_links_put_personal(FILE *mail, const struct online *o, size_t index,
+                                             const struct member *who, struct fault *fault);
 
 #endif

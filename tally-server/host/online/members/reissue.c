@@ -8,10 +8,10 @@
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "common/text/text.h"
-#include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/online/members/codes.h"
+#include "tally-server/host/online/members/interventions.h"
 #include "tally-server/host/online/members/places.h"
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/paper/envelopes.h"
@@ -278,6 +278,14 @@ static enum status find_model(size_t *model, const struct members *m, const char
 	return ST_OK;
 }
 
+static enum status check_name(const char *name, struct fault *fault)
+{
+	const enum status st = text_check(name, strlen(name), QUEUE_HOLDER_BYTES - 1);
+
+	return st == ST_OK ? st : st == ST_LIMIT ? fault_set(fault, st, "the answer is too long") :
+	       fault_set(fault, st, "the answer contains a control character");
+}
+
 /* The request is saved before the member, so an interruption leaves nobody without a code. */
 enum status reissue_add_member(struct reissue *r, struct reissue_outcome *out,
                                const struct member *who, const char *like, struct fault *fault)
@@ -292,10 +300,8 @@ enum status reissue_add_member(struct reissue *r, struct reissue_outcome *out,
 
 	*out = (struct reissue_outcome){ .way = enrolled == 0 ? REISSUE_AT_OPENING :
 	                                                        REISSUE_FIRST_CARD };
-	if ((st = text_check(name, strlen(name), QUEUE_HOLDER_BYTES - 1)) != ST_OK)
-		return st == ST_LIMIT ? fault_set(fault, st, "the answer is too long") :
-		                        fault_set(fault, st, "the answer contains a control character");
-	if ((st = find_model(&model, m, like, fault)) != ST_OK ||
+	if ((st = check_name(name, fault)) != ST_OK ||
+	    (st = find_model(&model, m, like, fault)) != ST_OK ||
 	    ((address[0] != '\0' || (name[0] == '\0' && !members_signs_in(who))) &&
 	     (st = check_address(clean, r, address, SIZE_MAX, fault)) != ST_OK))
 		return st;
@@ -319,26 +325,6 @@ enum status reissue_add(struct reissue *r, struct reissue_outcome *out, const ch
 	                          fault);
 }
 
-static enum status tell_old_address(const struct reissue *r, size_t index, struct fault *fault)
-{
-	const struct member *who = &r->delivery.members.at[index];
-	const struct online *o = r->o;
-	char text[ONLINE_TEXT], key[64];
-	unsigned int number = 1;
-
-	if (who->address[0] == '\0')
-		return ST_OK;
-	do
-		(void)snprintf(key, sizeof(key), "moved-%zu-%u", index + 1, number++);
-	while (queue_key_time(&o->dir, key) != 0);
-	(void)snprintf(text, sizeof(text), words_in(o->language, "The organiser of this election has "
-	               "changed the email address of %s. The voting code goes to the new address, and "
-	               "a code that was sent here will stop working. If this is a mistake, write to %s "
-	               "at once."), who->name[0] != '\0' ? who->name : who->address,
-	               o->answer[ANSWER_ORGANISER]);
-	return queue_notice(&o->dir, key, who->address, text, fault);
-}
-
 /* address is "" and identifier is NULL if they stay as they are. */
 static enum status change_details(struct reissue *r, size_t index, const char *address,
                                   const char *identifier, struct fault *fault)
@@ -347,7 +333,7 @@ static enum status change_details(struct reissue *r, size_t index, const char *a
 	const struct member old = *who;
 	const bool has_address = address[0] != '\0';
 	enum status st = !has_address || strcasecmp(old.address, address) == 0 ? ST_OK :
-	                 tell_old_address(r, index, fault);
+	                 interventions_redirect(r->o, index + 1, &old, fault);
 
 	who->address = has_address ? address : old.address;
 	who->identifier = identifier != NULL ? identifier : old.identifier;
@@ -389,6 +375,9 @@ enum status reissue_change(struct reissue *r, struct reissue_outcome *out, size_
 	if ((st = check_member(r, index, out->way, false, fault)) != ST_OK ||
 	    (has_address && (st = check_address(clean, r, address, index, fault)) != ST_OK))
 		return st;
+	if (out->way == REISSUE_NEW_CARD && !r->is_borrowed &&   /* the service acts for the member */
+	    (st = interventions_order_block(r->o, index + 1, fault)) != ST_OK)
+		return st;
 	if (out->way == REISSUE_NEW_CARD || out->way == REISSUE_FIRST_CARD) {
 		if ((st = request(r, out, (struct change){ .member = index + 1, .is_urgent = is_urgent },
 		                  fault)) != ST_OK)
@@ -413,6 +402,8 @@ enum status reissue_remove(struct reissue *r, struct reissue_outcome *out, size_
 	enum status st = check_member(r, index, way_of(r, index), true, fault);
 
 	*out = (struct reissue_outcome){ .way = way_of(r, index) };
+	if (st == ST_OK && out->way == REISSUE_UNSEEN)
+		st = interventions_remove(r->o, index + 1, &r->delivery.members.at[index], fault);
 	if (st != ST_OK)
 		return st;
 	if (out->way == REISSUE_NEW_CARD)
@@ -425,4 +416,24 @@ enum status reissue_remove(struct reissue *r, struct reissue_outcome *out, size_
 		return st;
 	queue_code_drop(dir, index + 1);
 	return queue_readdress(dir, index + 1, "", fault);
+}
+
+enum status reissue_rename(struct reissue *r, size_t index, const char *name, struct fault *fault)
+{
+	const struct election_dir *dir = &r->o->dir;
+	struct member *who = &r->delivery.members.at[index];
+	struct queue_code code;
+	enum status st = name[0] == '\0' ? fault_set(fault, ST_FORMAT, "type the member's name") :
+	                                   check_name(name, fault);
+
+	if (st != ST_OK)
+		return st;
+	who->name = name;
+	if ((st = members_write(&r->delivery.members, dir, fault)) == ST_OK &&
+	    queue_code_is_unseen(dir, index + 1) && queue_code_get(&code, dir, index + 1)) {
+		(void)snprintf(code.holder, sizeof(code.holder), "%s", name);
+		st = queue_code_put(dir, index + 1, who->address, &code, fault);
+	}
+	mem_wipe(&code, sizeof(code));
+	return st;
 }

@@ -83,5 +83,8 @@ MUST_USE enum status reissue_change(struct reissue *r, struct reissue_outcome *o
  * replaced. */
 MUST_USE enum status reissue_remove(struct reissue *r, struct reissue_outcome *out, size_t index,
                                     bool is_urgent, struct fault *fault);
+/* Corrects the name in the list, and in mails and letters from now on.  r borrows the name. */
+MUST_USE enum status reissue_rename(struct reissue *r, size_t index, const char *name,
+                                    struct fault *fault);
 
 #endif

@@ -13,6 +13,7 @@
 #include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/html.h"
 #include "tally-server/host/json.h"
+#include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/officer/cards/card_files.h"
 #include "tally-server/officer/cards/link.h"
@@ -207,14 +208,15 @@ static enum status queue_draft(const struct online *o, const char *key, size_t m
 enum status sign_in_invite(const struct online *o, size_t member, const struct member *who,
                            bool is_replacement, struct fault *fault)
 {
-	char note[ONLINE_TEXT], name[TALK_LINE], when[WORDS_MOMENT], holders[KEY_HOLDERS_TEXT];
+	char note[ONLINE_TEXT], name[TALK_LINE], when[WORDS_MOMENT], trust[MAIL_TRUST_TEXT];
+	const struct mail_roll roll = mail_roll_of(o->conductor.chain.election);
 	const char *l = o->language, *help = o->answer[ANSWER_ORGANISER];
 	struct draft d;
 	enum status st = ST_OK;
 
 	if (who->address[0] == '\0' || (st = draft_open(&d, fault)) != ST_OK)
 		return st;
-	online_quote(note, o, o->message);
+	online_quote(note, o->message);
 	online_time_in_words(when, o, online_closes(o));
 	(void)sign_in_label(name, &o->dir);
 	(void)fprintf(d.f, "%s%s", note, note[0] == '\0' ? "" : "\n");
@@ -227,22 +229,9 @@ enum status sign_in_invite(const struct online *o, size_t member, const struct m
 	(void)fprintf(d.f, words_in(l, "Voting closes: %s"), when);
 	(void)fprintf(d.f, "\n\n%s\n\n%s\n\n", words_in(l, "Vote in private. You can vote only once, "
 	              "and you cannot change your vote afterwards."),
-	              key_holders_sentence(holders, o->conductor.chain.manifest, l));
+	              mail_trust_text(trust, o->conductor.chain.manifest, &roll, l));
 	(void)fprintf(d.f, words_in(l, "Help: %s"), help);
 	return queue_draft(o, "signin", member, who->address, &d, fault);
-}
-
-void sign_in_word_reminder(char text[static ONLINE_TEXT], const struct online *o,
-                           const char *closes)
-{
-	char name[TALK_LINE];
-
-	if (sign_in_label(name, &o->dir))
-		(void)snprintf(text, ONLINE_TEXT, words_in(o->language, "Voting closes on %s. This "
-		               "reminder goes to all members. If you have not voted yet, sign in with %s "
-		               "here:\n\n%s\n\nIf you got a personal voting link, use that instead, or ask "
-		               "for a new one here:\n\n%s/lost\n\nHelp: %s"), closes, name,
-		               sign_in_url(o).text, o->answer[ANSWER_ADDRESS], o->answer[ANSWER_ORGANISER]);
 }
 
 const char *sign_in_registrar(const struct online *o, const char *name)

@@ -52,9 +52,6 @@ MUST_USE enum status sign_in_withhold(const struct election_dir *dir, size_t mem
 /* Mails the address of the sign-in page to a member who has an email address. */
 MUST_USE enum status sign_in_invite(const struct online *o, size_t member, const struct member *who,
                                     bool is_replacement, struct fault *fault);
-/* Replaces the text of a reminder, if the election has sign-in. `closes` is the closing time. */
-void sign_in_word_reminder(char text[static ONLINE_TEXT], const struct online *o,
-                           const char *closes);
 /* Returns the registrar's name, with the provider's host if the election has sign-in. The text is
  * valid until the next call. */
 const char *sign_in_registrar(const struct online *o, const char *name);

@@ -10,6 +10,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/embargo.h"
 #include "tally-server/host/online/mail/notices.h"
+#include "tally-server/host/online/mail/personal.h"
 #include "tally-server/host/online/service/amendments.h"
 
 #include <stdlib.h>
@@ -88,7 +89,8 @@ enum status action_invite(const struct online *o, unsigned int trustee, struct f
 	if (has_ended(o) && !amendments_are_pending(&o->dir))
 		return unlock(lock, fault_set(fault, ST_PHASE, "the election is already over"));
 	do
-		(void)snprintf(key, sizeof(key), "invitation-%u-%u", trustee + 1, ++number);
+		(void)snprintf(key, sizeof(key), "%s-%u-%u", dir_has(&o->dir.work, STATE_OPENED) ?
+		               "turn-again" : "invitation", trustee + 1, ++number);
 	while (queue_key_time(&o->dir, key) != 0);
 	return unlock(lock, notices_invite(o, trustee, key, fault));
 }
@@ -107,7 +109,8 @@ static enum status check_reminder_is_due(const struct online *o, struct fault *f
 	return ST_PHASE;
 }
 
-enum status action_remind(const struct online *o, const char *message, struct fault *fault)
+enum status action_remind(const struct online *o, const char *message, bool only_non_voters,
+                          struct fault *fault)
 {
 	enum status st = answer_check_message(message, fault);
 	int lock;
@@ -116,6 +119,7 @@ enum status action_remind(const struct online *o, const char *message, struct fa
 		return st;
 	if ((st = action_check_open(o, fault)) == ST_OK &&
 	    (st = check_reminder_is_due(o, fault)) == ST_OK &&
+	    (st = dir_put(&o->dir.work, fault, PERSONAL_NON_VOTERS, "%d", only_non_voters)) == ST_OK &&
 	    (st = dir_put(&o->dir.work, fault, STATE_REMIND_MESSAGE, "%s", message)) == ST_OK)
 		st = dir_mark(&o->dir.work, fault, STATE_REMIND);
 	return unlock(lock, st);

@@ -14,10 +14,10 @@
 /* Queues a trustee's invitation again, to the same address. trustee counts from 0. */
 MUST_USE enum status action_invite(const struct online *o, unsigned int trustee,
                                    struct fault *fault);
-/* Requests a reminder to every member who has an email address and was not removed. message may be
+/* Requests a reminder to all members, or only to those who have not voted. message may be
  * "", and must pass answer_check_message. A hosted election allows one in six hours. */
 MUST_USE enum status action_remind(const struct online *o, const char *message,
-                                   struct fault *fault);
+                                   bool only_non_voters, struct fault *fault);
 MUST_USE enum status action_delete(const struct online *o, struct fault *fault);
 /* Has a held result published now (embargo.h). */
 MUST_USE enum status action_announce(const struct online *o, struct fault *fault);

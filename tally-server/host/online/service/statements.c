@@ -5,6 +5,7 @@
 
 #include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/online/members/interventions.h"
 #include "tally-server/host/online/paper/paper.h"
 
 #include <stdlib.h>
@@ -25,7 +26,10 @@ struct stated statements_collect(const struct online *o)
 
 	if (dir_get(&o->dir.work, mask, sizeof(mask), THINGS_FILE))
 		s.things = strtoull(mask, NULL, 16);
+	interventions_count(&s, o);
 	if (delivery_read(&d, &o->dir, NULL) == ST_OK) {
+		if (s.count[STATED_PRINTED] < d.total[DELIVERY_PRINTED])   /* printed by release 0.4.0 */
+			s.count[STATED_PRINTED] = (uint32_t)d.total[DELIVERY_PRINTED];
 		s.count[STATED_UNREACHED] = (uint32_t)(d.total[DELIVERY_WAITING] +
 		                                       d.total[DELIVERY_REFUSED]);
 		s.count[STATED_REMOVED] = (uint32_t)d.total[DELIVERY_REMOVED];

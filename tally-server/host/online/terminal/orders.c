@@ -58,7 +58,7 @@ static enum status invite(struct online *o, const struct order_call *call, struc
 
 static enum status remind(struct online *o, const struct order_call *call, struct fault *fault)
 {
-	const enum status st = action_remind(o, call->argument[0], fault);
+	const enum status st = action_remind(o, call->argument[0], false, fault);
 
 	if (st == ST_OK)
 		talk_say(TALK_OK, "All members will get a reminder.");

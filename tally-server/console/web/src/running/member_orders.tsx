@@ -110,6 +110,17 @@ function ResendDialog({ member, ...p }: Ordering & { member: Member }) {
   );
 }
 
+function RenameDialog({ member, ...p }: Ordering & { member: Member }) {
+  const [name, setName] = useState(member.name);
+  const order = () => ({ order: "rename", member: member.member, name: name.trim() });
+  return (
+    <OrderDialog {...p} title={say("Correct the name")} action={say("Save")} order={order}>
+      <Text at="/name" label={say("Name")} value={name} set={setName} />
+      <p>{say("Later emails and letters use this name. The voting link stays the same.")}</p>
+    </OrderDialog>
+  );
+}
+
 function RemoveDialog({ member, ...p }: Ordering & { member: Member }) {
   const [isNow, setNow] = useState(false);
   const order = () => ({ order: "remove", member: member.member, now: isNow });
@@ -167,7 +178,8 @@ function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
 }
 
 export type Wish =
-  { kind: "add"; member?: Member } | { kind: "resend" | "remove" | "letter"; member: Member };
+  | { kind: "add"; member?: Member }
+  | { kind: "resend" | "rename" | "remove" | "letter"; member: Member };
 
 /** The dialog that changes a member's voting link. It asks the server whether this member has
  * voted, because a long member list omits that. */
@@ -193,6 +205,7 @@ function LinkDialog({
 
 export function MemberDialog({ wish, ...p }: Ordering & { wish: Wish }) {
   if (wish.kind === "add") return <AddDialog {...p} like={wish.member} />;
+  if (wish.kind === "rename") return <RenameDialog {...p} member={wish.member} />;
   if (wish.kind === "letter") return <LettersDialog {...p} member={wish.member.member} />;
   return <LinkDialog {...p} wish={wish} />;
 }

@@ -67,6 +67,7 @@ function MemberRow({
         {canChange &&
           action("resend", m.delivery === "refused" ? say("Correct the address") : resend)}
         {canChange && m.delivery === "refused" && action("letter", say("Print a letter"))}
+        {ask && action("rename", say("Correct the name"))}
         {canChange && action("remove", say("Remove"))}
         {ask && hasStyles && action("add", say("Add a member with this ballot"))}
         {ask && m.has_voted && <Note>{say("A used link cannot be replaced.")}</Note>}

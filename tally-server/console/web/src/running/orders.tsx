@@ -1,7 +1,7 @@
 /** The dialogs for commands ("orders" in the API) that concern the whole election. */
 import { useState } from "preact/hooks";
 import { ChangeDialog, OrderDialog } from "../dialog.tsx";
-import { Moment, Select, Text } from "../fields.tsx";
+import { Moment, Select, Text, Tick } from "../fields.tsx";
 import { mistake } from "../refusal.ts";
 import type { Store } from "../store.ts";
 import type { Election } from "../types.ts";
@@ -39,6 +39,7 @@ export function Approval({ election: { state } }: { election: Election }) {
 
 export function RemindDialog(p: Ordering) {
   const [message, setMessage] = useState("");
+  const [isLimited, setLimited] = useState(false);
   const { state, zone } = p.store.election;
   const last = state?.reminded?.at(-1);
   return (
@@ -46,9 +47,17 @@ export function RemindDialog(p: Ordering) {
       {...p}
       title={say("Remind the members?")}
       action={say("Send reminder")}
-      order={() => ({ order: "remind", message })}>
+      order={() => ({ order: "remind", message, only_non_voters: isLimited })}>
+      <Tick
+        at="/only_non_voters"
+        label={say("Only members who have not voted")}
+        isOn={isLimited}
+        set={setLimited}
+      />
       <p>
-        {say("All members get a short email, whether or not they have voted.")}{" "}
+        {isLimited
+          ? say("They get a short email. You are not shown who they are.")
+          : say("All members get a short email, whether or not they have voted.")}{" "}
         {last && say("The last reminder went out on %s.", momentOf(last, zone))}
       </p>
       <Text

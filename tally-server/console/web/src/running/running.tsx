@@ -210,7 +210,7 @@ export function Running({ editor }: { editor: Editor }) {
         line={status(election)}>
         {isOpen && (
           <Button id="remind" icon="mail" act={() => setDialog("remind")}>
-            {say("Remind all")}
+            {say("Remind members")}
           </Button>
         )}
         {isOpen && (

@@ -10,7 +10,7 @@ export function Mail({ editor }: { editor: Editor }) {
   const { draft, store } = editor;
   const { run, isBusy, error } = useAction();
   const preview = useLoaded(
-    () => store.get<{ from: string; subject: string; text: string }>("/preview"),
+    () => store.get<Record<"from" | "sender_name" | "subject" | "text", string>>("/preview"),
     [store.election.revision, language.page],
   );
   const test = () => run(() => editor.save().then(() => store.order({ order: "test" })));
@@ -32,6 +32,13 @@ export function Mail({ editor }: { editor: Editor }) {
         value={draft.contact}
         set={(contact) => editor.edit({ contact })}
       />
+      <Text
+        at="/letter_help"
+        label={say("Phone number or postal address for questions")}
+        hint={say("(optional, printed on letters)")}
+        value={draft.letter_help}
+        set={(text) => editor.edit({ letter_help: text })}
+      />
       {store.election.sign_in && (
         <Note>
           {say(
@@ -44,7 +51,7 @@ export function Mail({ editor }: { editor: Editor }) {
         <div class="mail" id="mail" lang={draft.language}>
           <p>
             <b>{preview.value.subject}</b>
-            <span class="note block">{preview.value.from}</span>
+            <span class="note block">{preview.value.sender_name || preview.value.from}</span>
           </p>
           <p>{preview.value.text}</p>
         </div>

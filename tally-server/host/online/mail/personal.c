@@ -1,0 +1,153 @@
+/*
+ * personal.c: words and queues each member's reminder and result mail.
+ */
+#include "tally-server/host/online/mail/personal.h"
+
+#include "common/audit/result_words.h"
+#include "common/words/words.h"
+#include "tally-server/host/online/members/interventions.h"
+#include "tally-server/host/online/members/lost_links.h"
+#include "tally-server/host/online/members/reissue.h"
+#include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/online/service/statements.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+struct reminder {
+	const char *key;
+	bool is_for_all;
+	char note[ONLINE_TEXT], closes[WORDS_MOMENT], provider[TALK_LINE];
+};
+
+static enum status remind_member(const struct online *o, const struct reminder *r, size_t index,
+                                 const struct member *who, struct fault *fault)
+{
+	const char *l = o->language;
+	struct draft d;
+	enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	(void)fprintf(d.f, "%s%s%s\n", r->note, r->note[0] == '\0' ? "" : "\n", o->title);
+	(void)fprintf(d.f, words_in(l, "Voting closes: %s"), r->closes);
+	(void)fputs("\n\n", d.f);
+	if (members_signs_in(who)) {
+		(void)fprintf(d.f, words_in(l, "If you have not voted yet, sign in with %s here:\n\n%s"),
+		              r->provider, sign_in_url(o).text);
+	} else {
+		(void)fprintf(d.f, words_in(l, "If you have not voted yet, use the link in your "
+		              "invitation. If you cannot find it, we can send a new link for %s:\n\n"),
+		              who->name[0] != '\0' ? who->name : who->address);
+		st = lost_links_put_personal(d.f, o, index, who, fault);
+	}
+	(void)fprintf(d.f, "\n\n%s\n", r->is_for_all ?
+	              words_in(l, "This reminder goes to all members.") :
+	              words_in(l, "This reminder goes only to members who had not voted. The organiser "
+	                       "is not told who gets it."));
+	(void)fprintf(d.f, words_in(l, "Help: %s"), o->answer[ANSWER_ORGANISER]);
+	if (fclose(d.f) != 0)
+		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if (st == ST_OK)
+		st = queue_for_member(&o->dir, r->key, index + 1, who->address, d.text, fault);
+	free(d.text);
+	return st;
+}
+
+/* A reminder refers to the code, so it is not for a member who has yet to get one. */
+enum status personal_remind(const struct online *o, const char *key, const char *message,
+                            struct fault *fault)
+{
+	struct reminder reminder = { .key = key,
+	                             .is_for_all = strstr(key, PERSONAL_NON_VOTERS_KEY) != key };
+	struct reissue r;
+	enum status st;
+
+	if (queue_key_time(&o->dir, key) != 0)
+		return ST_OK;
+	online_time_in_words(reminder.closes, o, online_closes(o));
+	online_quote(reminder.note, message);
+	(void)sign_in_label(reminder.provider, &o->dir);
+	st = reissue_borrow(&r, o, fault);
+	queue_begin_mailing();
+	for (size_t i = 0; st == ST_OK && i < r.delivery.members.count; i++)
+		if (r.delivery.members.at[i].address[0] != '\0' && !reissue_is_removed(&r, i) &&
+		    r.delivery.state[i] != DELIVERY_WAITING && (reminder.is_for_all || !r.has_voted[i]))
+			st = remind_member(o, &reminder, i, &r.delivery.members.at[i], fault);
+	st = queue_end_mailing(&o->dir, st, fault);
+	reissue_close(&r);
+	if (st == ST_OK)
+		st = queue_key_mark(&o->dir, key, fault);
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_REMINDED) : st;
+}
+
+void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const struct online *o,
+                              const char *link)
+{
+	const struct result_locale l = { 0, o->language };
+	const size_t size = PERSONAL_RESULT_BYTES;
+	size_t len = (size_t)snprintf(out, size, "%s\n\n",
+	                              words_in(l.tag, "The votes have been counted."));
+	char headline[RESULT_TEXT];
+	struct result *r;
+
+	if (result_new(&r, o->conductor.chain.election, false) == ST_OK) {
+		const struct result_contest *c = r->contests, *end = c + r->contests_len;
+
+		r->stated = statements_collect(o);
+		for (; c < end && len + strlen(result_headline(headline, c, l)) < size / 2; c++)
+			len += (size_t)snprintf(out + len, size - len, "%s\n%s\n\n", result_title(c, l).text,
+			                        headline);
+		if (c < end)
+			len += (size_t)snprintf(out + len, size - len, "%s\n\n", words_in(l.tag,
+			                        "The other questions are on the result page."));
+		result_free(r);
+	}
+	(void)snprintf(out + len, size - len,
+	               words_in(l.tag, "You can see and check the whole result here:\n\n%s"), link);
+}
+
+static void describe_ballot(char out[static ONLINE_TEXT], const struct reissue *r, size_t index)
+{
+	const struct member *who = &r->delivery.members.at[index];
+	const char *l = r->o->language;
+
+	(void)snprintf(out, ONLINE_TEXT, r->has_voted[index] ?
+	               words_in(l, "A ballot was cast in the name of %s. If you did not vote, tell %s "
+	                        "and somebody else who oversees this election.") :
+	               words_in(l, "No ballot was cast in the name of %s. If you did vote, tell %s "
+	                        "and somebody else who oversees this election."),
+	               who->name[0] != '\0' ? who->name : who->address, r->o->answer[ANSWER_ORGANISER]);
+}
+
+/* The first listed address gets a copy, because the organiser may have chosen the present one. */
+enum status personal_tell_result(const struct online *o, char own[static ONLINE_TEXT],
+                                 const char *text, struct fault *fault)
+{
+	const bool is_due = queue_key_time(&o->dir, "result") == 0;
+	char ballot[ONLINE_TEXT], all[QUEUE_TEXT_BYTES], listed[MAIL_ADDRESS_BYTES];
+	struct reissue r;
+	enum status st = reissue_borrow(&r, o, fault);
+
+	own[0] = '\0';
+	queue_begin_mailing();
+	for (size_t i = 0; st == ST_OK && i < r.delivery.members.count; i++) {
+		const char *to = r.delivery.members.at[i].address;
+
+		if (to[0] == '\0' || (r.delivery.state[i] == DELIVERY_REMOVED && !r.has_voted[i]))
+			continue;
+		describe_ballot(ballot, &r, i);
+		(void)snprintf(all, sizeof(all), "%s\n\n%s", text, ballot);
+		if (own[0] == '\0' && strcasecmp(to, o->answer[ANSWER_ORGANISER]) == 0)
+			memcpy(own, ballot, strlen(ballot) + 1);
+		else if (is_due)
+			st = queue_for_member(&o->dir, "result", i + 1, to, all, fault);
+		if (st == ST_OK && interventions_listed_address(listed, o, i + 1) &&
+		    strcasecmp(listed, to) != 0)
+			st = queue_notice(&o->dir, FORMAT("over-listed-%zu", i + 1), listed, all, fault);
+	}
+	st = queue_end_mailing(&o->dir, st, fault);
+	reissue_close(&r);
+	return st == ST_OK ? queue_key_mark(&o->dir, "result", fault) : st;
+}
