@@ -54,7 +54,9 @@ function Turnout({ election }: { election: Election }) {
   const quorum = election.form ? 0 : ballotsNeeded(election.draft, members);
   const needsWeights = !election.form && election.draft.quorum_weight_share;
   const missing = quorum - ballots;
-  const added = Object.values(election.state?.mail ?? {}).reduce((a, b) => a + b, -members);
+  const mail = election.state?.mail ?? {};
+  const offRoll = (election.plan?.format ?? 0) >= 5 ? (mail["removed"] ?? 0) : 0;
+  const added = Object.values(mail).reduce((a, b) => a + b, -members - offRoll);
   const sign: Sign =
     missing > 0
       ? [
