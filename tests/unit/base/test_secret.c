@@ -123,9 +123,9 @@ static void made_words_are_read_back(void **state)
 }
 
 /* Whole, by four letters each, or with accents: whatever language the computer speaks. */
-static void words_of_every_language_open_what_they_closed(void **state)
+static void passphrases_round_trip_in_every_language(void **state)
 {
-	static const char *const tongues[] = { "de", "es-MX", "fr_CH", "en", "pl" };
+	static const char *const locales[] = { "de", "es-MX", "fr_CH", "en", "pl" };
 	struct passphrase made, typed, out;
 	char shown[SECRET_SHOWN];
 	struct secret_line found;
@@ -133,7 +133,7 @@ static void words_of_every_language_open_what_they_closed(void **state)
 	for (unsigned int i = 0; i < 2000; i++) {
 		size_t letters = 0;
 
-		secret_make_in(&made, tongues[i % 5]);
+		secret_make_in(&made, locales[i % 5]);
 		secret_show(shown, &made);
 		assert_true(secret_read(&out, &found, line(shown)));
 		assert_true(out.len == made.len && memcmp(out.text, made.text, made.len) == 0);
@@ -152,7 +152,7 @@ static void words_of_every_language_open_what_they_closed(void **state)
 }
 
 /* Four of them begin as English words do; and the first four bytes of the other are "pie". */
-static void an_accent_makes_no_word_one_of_another_language(void **state)
+static void accented_french_words_are_not_read_as_english(void **state)
 {
 	static const char *const ways[] = {
 		"automne pièce victoire causer million", "auto pièc vict caus mill",
@@ -177,8 +177,8 @@ int main(void)
 		cmocka_unit_test(whoever_types_all_five_again_is_understood),
 		cmocka_unit_test(numbers_stand_for_known_words),
 		cmocka_unit_test(made_words_are_read_back),
-		cmocka_unit_test(words_of_every_language_open_what_they_closed),
-		cmocka_unit_test(an_accent_makes_no_word_one_of_another_language),
+		cmocka_unit_test(passphrases_round_trip_in_every_language),
+		cmocka_unit_test(accented_french_words_are_not_read_as_english),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -58,7 +58,7 @@ static struct town_tx list(unsigned int i)
 	return town_complain(t, i);
 }
 
-static void say(struct town_tx (*what)(unsigned int i), trustee_set by)
+static void submit(struct town_tx (*what)(unsigned int i), trustee_set by)
 {
 	struct town_tx txs[LIMIT_TRUSTEES];
 	size_t len = 0;
@@ -82,10 +82,10 @@ static void begin(const char *definition, bool is_cheated, struct town_tx *late)
 	ceremony_deal(&c);
 	if (is_cheated)
 		cheat_bad_share(&c, &r, 1, LATE);
-	say(commit, ALL);
-	say(deal, ALL);
+	submit(commit, ALL);
+	submit(deal, ALL);
 	*late = list(LATE);
-	say(list, IN_TIME);
+	submit(list, IN_TIME);
 	t->minutes += t->m->dkg_min_minutes;
 	town_block_one(t, town_phase(t, TX_ADVANCE, IN_TIME));
 	assert_int_equal(election_phase(t->e), PHASE_ENROL);
@@ -103,7 +103,7 @@ static struct town_tx complain_of(unsigned int i, uint8_t dealer)
 
 /* --- late lists ------------------------------------------------------------------------------ */
 
-static void a_list_may_come_until_the_polls_open(void **state)
+static void complaint_lists_are_accepted_until_the_polls_open(void **state)
 {
 	struct state_summary before, after;
 	struct due due;
@@ -245,7 +245,7 @@ static void a_false_complaint_is_evidence(void **state)
 
 /* --- hours ----------------------------------------------------------------------------------- */
 
-static const char *third(void)
+static const char *format3_town(void)
 {
 	static char text[8192];
 
@@ -256,14 +256,14 @@ static const char *third(void)
 }
 
 /* Nobody has handed in `close`: ballots are taken no longer than if somebody had. */
-static void ballots_end_with_the_hours(void **state)
+static void ballots_are_refused_after_the_grace_period(void **state)
 {
 	static const uint32_t ADA[3] = { 0, 1, 0 };
 	const uint64_t closes = ACTS_CLOSES;
 	struct town *before = t;
 	struct town_tx late;
 
-	t = acts_town(third(), PHASE_OPEN, 4, 4);
+	t = acts_town(format3_town(), PHASE_OPEN, 4, 4);
 	t->minutes = closes + 9;
 	town_block_one(t, town_ballot(t, 0, 0, ADA, 3));
 	t->minutes = closes + 10;
@@ -299,7 +299,7 @@ static enum status try_end(void)
 /* finish_minutes are for who still votes: when all kiosks have closed nobody does. */
 static void the_end_waits_for_nobody_when_all_is_in(void **state)
 {
-	const char *definition[] = { third(), ACTS_TOWN };
+	const char *definition[] = { format3_town(), ACTS_TOWN };
 	struct town *before = t;
 
 	for (int i = 0; i < 2; i++) {
@@ -319,12 +319,12 @@ static void the_end_waits_for_nobody_when_all_is_in(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_list_may_come_until_the_polls_open),
+		cmocka_unit_test(complaint_lists_are_accepted_until_the_polls_open),
 		cmocka_unit_test(format_2_takes_no_late_list),
 		cmocka_unit_test(a_late_true_complaint_brings_a_new_round),
 		cmocka_unit_test(open_is_void_after_a_new_round),
 		cmocka_unit_test(a_false_complaint_is_evidence),
-		cmocka_unit_test(ballots_end_with_the_hours),
+		cmocka_unit_test(ballots_are_refused_after_the_grace_period),
 		cmocka_unit_test(the_end_waits_for_nobody_when_all_is_in),
 	};
 

@@ -143,13 +143,13 @@ static void hold_ceremony(trustee_set deal, trustee_set complain)
 	town_enrol(t, NULL, NULL, 5);
 }
 
-static void exactly_as_many_as_it_takes_is_red(void **state)
+static void having_no_spare_trustee_is_red(void **state)
 {
-	char third[8192];
+	char format3[8192];
 
-	(void)snprintf(third, sizeof(third), "%s", ACTS_TOWN);
-	*strchr(third, '2') = '3';
-	t = acts_town(third, PHASE_COMMIT, 0, 0);
+	(void)snprintf(format3, sizeof(format3), "%s", ACTS_TOWN);
+	*strchr(format3, '2') = '3';
+	t = acts_town(format3, PHASE_COMMIT, 0, 0);
 	hold_ceremony(0x3, 0x3);
 	look(TX_OPEN);
 	assert_int_equal(lines(READY_RED, "there may be NO result: only the minimum of 2 trustees"), 1);
@@ -159,13 +159,13 @@ static void exactly_as_many_as_it_takes_is_red(void **state)
 }
 
 /* In format 3 it can still be heard, and a bad part be replaced. */
-static void nobody_opens_before_all_have_tried_their_part(void **state)
+static void an_unconfirmed_secret_share_is_red(void **state)
 {
-	char third[8192];
+	char format3[8192];
 
-	(void)snprintf(third, sizeof(third), "%s", ACTS_TOWN);
-	*strchr(third, '2') = '3';
-	t = acts_town(third, PHASE_COMMIT, 0, 0);
+	(void)snprintf(format3, sizeof(format3), "%s", ACTS_TOWN);
+	*strchr(format3, '2') = '3';
+	t = acts_town(format3, PHASE_COMMIT, 0, 0);
 	hold_ceremony(0x7, 0x5);
 	look(TX_OPEN);
 	assert_int_equal(lines(READY_RED, "have not checked theirs with tally-trustee ceremony: "
@@ -203,7 +203,7 @@ static void who_was_silent_is_not_counted_on(void **state)
 /* In format 1 a remainder at a root is never published, whatever its neighbours are. */
 static void two_roots_of_format_1_are_judged_apart(void **state)
 {
-	static const char FIRST[] =
+	static const char FORMAT1[] =
 		"{\"format\": 1, \"title\": {\"en\": \"T\"}, \"languages\": [\"en\"], \"threshold\": 2, "
 		"\"trustees\": [\"t1.card\", \"t2.card\", \"t3.card\"], "
 		"\"registrar\": \"registrar.card\", \"officer\": \"officer.card\", \"publish_min\": 4, "
@@ -214,7 +214,7 @@ static void two_roots_of_format_1_are_judged_apart(void **state)
 		"\"contests\": [{\"id\": \"mayor\", \"type\": \"choose\", \"max\": 1, "
 		"\"title\": {\"en\": \"M\"}, \"options\": [{\"id\": \"a\", \"name\": {\"en\": \"A\"}}]}]}";
 
-	t = acts_town(FIRST, PHASE_ENROL, 5, 3);
+	t = acts_town(FORMAT1, PHASE_ENROL, 5, 3);
 	look(TX_OPEN);
 	assert_int_equal(lines(READY_RED, "contest \"mayor\" in unit \"v\" can NEVER be published: 3 "
 	                       "may vote"), 1);
@@ -244,15 +244,15 @@ static void weights_points_and_keys_are_told(void **state)
 	done();
 }
 
-static void where_few_compare_names_a_strange_order_can_show(void **state)
+static void a_small_pairwise_contest_gets_a_privacy_note(void **state)
 {
-	char third[8192];
+	char format3[8192];
 
-	(void)snprintf(third, sizeof(third), "%s",
+	(void)snprintf(format3, sizeof(format3), "%s",
 	               with("\"score\", \"each_max\": 20, \"max\": 20",
 	                    "\"ranked\", \"rule\": \"borda\""));
-	*strchr(third, '2') = '3';
-	t = acts_town(third, PHASE_ENROL, 5, 4);
+	*strchr(format3, '2') = '3';
+	t = acts_town(format3, PHASE_ENROL, 5, 4);
 	look(TX_OPEN);
 	assert_int_equal(lines(READY_NOTE, "contest \"parks\" compares names for only 4 voters"), 1);
 	assert_int_equal(lines(READY_NOTE, "compares names"), 1);
@@ -342,7 +342,7 @@ static void a_kiosk_that_owes_something_is_red(void **state)
 }
 
 /* A narrow lead wants more of them, and one machine that nobody tested can hide everything. */
-static void tests_of_machines_are_asked_for(void **state)
+static void kiosk_audits_are_recommended(void **state)
 {
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 600, 500);
 	look(TX_OPEN);
@@ -389,18 +389,18 @@ int main(void)
 		cmocka_unit_test(entries_are_told_by_unit_and_style),
 		cmocka_unit_test(a_contest_that_is_too_small_for_ever_is_red),
 		cmocka_unit_test(a_long_question_hides_no_warning),
-		cmocka_unit_test(exactly_as_many_as_it_takes_is_red),
-		cmocka_unit_test(nobody_opens_before_all_have_tried_their_part),
+		cmocka_unit_test(having_no_spare_trustee_is_red),
+		cmocka_unit_test(an_unconfirmed_secret_share_is_red),
 		cmocka_unit_test(who_was_silent_is_not_counted_on),
 		cmocka_unit_test(two_roots_of_format_1_are_judged_apart),
 		cmocka_unit_test(weights_points_and_keys_are_told),
-		cmocka_unit_test(where_few_compare_names_a_strange_order_can_show),
+		cmocka_unit_test(a_small_pairwise_contest_gets_a_privacy_note),
 		cmocka_unit_test(without_a_kiosk_nobody_can_vote),
 		cmocka_unit_test(the_hours_of_the_polls_are_told),
 		cmocka_unit_test(whoever_opens_hears_until_when_people_can_vote),
 		cmocka_unit_test(what_was_cast_decides_what_is_published),
 		cmocka_unit_test(a_kiosk_that_owes_something_is_red),
-		cmocka_unit_test(tests_of_machines_are_asked_for),
+		cmocka_unit_test(kiosk_audits_are_recommended),
 		cmocka_unit_test(nobody_is_asked_to_test_a_gateway),
 	};
 

@@ -60,7 +60,7 @@ static void a_round_gives_its_key_to_its_members(void **state)
 	}
 }
 
-static void a_deal_holds_parcels_for_the_members_only(void **state)
+static void a_deal_holds_shares_for_the_members_only(void **state)
 {
 	static uint8_t bytes[BYTES], again[BYTES];
 	static struct dkg_deal deal;
@@ -103,7 +103,7 @@ static void a_commit_does_not_depend_on_the_members(void **state)
 	}
 }
 
-static void who_is_no_member_says_nothing_and_is_told_nothing(void **state)
+static void an_excluded_trustee_neither_deals_nor_receives(void **state)
 {
 	struct dkg_complaint complaint;
 	struct scalar share;
@@ -214,7 +214,7 @@ static void a_polynomial_is_dealt_once(void **state)
 /* --- lists ----------------------------------------------------------------------------------- */
 
 /* Whoever has nothing to complain of says which keys it confirms. */
-static void a_list_of_none_ends_with_what_it_confirms(void **state)
+static void an_empty_complaint_list_carries_a_confirmation(void **state)
 {
 	struct dkg_complaint list[DKG_MAX], one;
 	uint8_t bytes[256], confirm[DKG_CONFIRM_BYTES];
@@ -243,14 +243,14 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_round_gives_its_key_to_its_members),
-		cmocka_unit_test(a_deal_holds_parcels_for_the_members_only),
+		cmocka_unit_test(a_deal_holds_shares_for_the_members_only),
 		cmocka_unit_test(a_commit_does_not_depend_on_the_members),
-		cmocka_unit_test(who_is_no_member_says_nothing_and_is_told_nothing),
+		cmocka_unit_test(an_excluded_trustee_neither_deals_nor_receives),
 		cmocka_unit_test(a_round_has_t_members_at_least),
 		cmocka_unit_test(another_round_has_another_deal),
 		cmocka_unit_test(nothing_of_one_round_serves_another),
 		cmocka_unit_test(a_polynomial_is_dealt_once),
-		cmocka_unit_test(a_list_of_none_ends_with_what_it_confirms),
+		cmocka_unit_test(an_empty_complaint_list_carries_a_confirmation),
 	};
 	return cmocka_run_group_tests(tests, test_start, NULL);
 }

@@ -73,7 +73,7 @@ static uint64_t top(void)
 	return town.blocks - 1;
 }
 
-static void say(uint8_t from, const struct writer *w)
+static void enqueue(uint8_t from, const struct writer *w)
 {
 	assert_true(!w->failed && queued < FRAMES);
 	queue[queued] = (struct frame){ .from = from, .bytes = malloc(w->pos), .len = w->pos };
@@ -81,7 +81,7 @@ static void say(uint8_t from, const struct writer *w)
 	memcpy(queue[queued++].bytes, w->buf, w->pos);
 }
 
-static void say_where_we_are(uint8_t from)
+static void send_status(uint8_t from)
 {
 	static uint8_t buf[4096];
 	struct certificate c;
@@ -94,11 +94,11 @@ static void say_where_we_are(uint8_t from)
 	at = wire_count_begin(&w, 1);
 	certificate_write(&w, &c);
 	wire_count_set(&w, at, 1, 1);
-	say(from, &w);
+	enqueue(from, &w);
 }
 
 /* Everything above a height. */
-static void say_blocks(uint8_t from, uint64_t height)
+static void send_blocks(uint8_t from, uint64_t height)
 {
 	static uint8_t buf[LIMIT_FRAME_BULK];
 	struct certificate c;
@@ -113,7 +113,7 @@ static void say_blocks(uint8_t from, uint64_t height)
 		wire_sync_block_write(&w, &town.block[h].header, town.block[h].body,
 		                      town.block[h].header.body_len, true);
 	wire_count_set(&w, at, 2, (unsigned int)(top() - height));
-	say(from, &w);
+	enqueue(from, &w);
 }
 
 /* --- in place of common/net ------------------------------------------------------------------- */
@@ -176,7 +176,7 @@ enum status link_send(struct link *l, uint32_t peer, enum link_lane lane, const 
 	if (wire_kind_read(&r, &kind) == ST_OK && kind == WIRE_SYNC_REQ) {
 		assert_int_equal(wire_sync_req_read(&r, &req), ST_OK);
 		if (req.height < top())
-			say_blocks((uint8_t)peer, req.height);
+			send_blocks((uint8_t)peer, req.height);
 	}
 	return ST_OK;
 }
@@ -264,7 +264,7 @@ static void open_node(const struct settings *set, int signer)
 	assert_int_equal(node_found(node, &fault), ST_OK);
 }
 
-static void who_joins_late_waits_for_proofs_only(void **state)
+static void a_late_node_catches_up_without_idling(void **state)
 {
 	struct settings set = {
 		.key = "none", .genesis = scratch_path("genesis"), .data = scratch_path("data"),
@@ -285,7 +285,7 @@ static void who_joins_late_waits_for_proofs_only(void **state)
 	open_node(&set, beside_start(&signer));
 	for (uint8_t i = 0; i < NODES; i++)
 		if (i != SELF)
-			say_where_we_are(i);
+			send_status(i);
 	begun = now_ms;
 	assert_int_equal(node_run(node), ST_OK);
 	assert_int_equal(branch_tip(node->branch)->height, top());
@@ -302,7 +302,7 @@ static void who_joins_late_waits_for_proofs_only(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(who_joins_late_waits_for_proofs_only),
+		cmocka_unit_test(a_late_node_catches_up_without_idling),
 	};
 	int failed;
 

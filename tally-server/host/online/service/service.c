@@ -31,8 +31,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { BUSY_MS = 20, REHEARSAL_MS = 150, USUAL_MS = 1000, IDLE_MS = 10000, GLANCE_MS = 250 };
-enum { TELL_AFTER_MIN = 10, MAILING_MS = 5000 };
+enum { BUSY_MS = 20, REHEARSAL_MS = 150, USUAL_MS = 1000, IDLE_MS = 10000, POLL_MS = 250 };
+enum { WARN_AFTER_MIN = 10, MAILING_MS = 5000 };
 enum { FREE_BYTES_MIN = 200 << 20, CLOCK_WAIT_MS = 180000 };
 
 static volatile sig_atomic_t must_stop;
@@ -91,7 +91,7 @@ static enum status step_problem(struct online *o, struct fault *fault)
 	const unsigned long long now = clock_unix_min(), since = o->problem_since;
 	char text[ONLINE_TEXT], key[64];
 
-	if (o->hosted != NULL || since == 0 || now < since + TELL_AFTER_MIN)
+	if (o->hosted != NULL || since == 0 || now < since + WARN_AFTER_MIN)
 		return ST_OK;
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election server needs you: %s\n"
 	               "%s\n\nOn the server, run: kalpis online"), o->problem.what, o->problem.next);
@@ -248,15 +248,15 @@ static uint64_t pause_ms(const struct online *o)
 	if (o->hosted == NULL)
 		return online_is_rehearsal(o) ? REHEARSAL_MS : USUAL_MS;
 	if ((c->has_advanced && c->fingerprint[0] != '\0') ||
-	    (clock_mono_ms() < o->outbox.sent_ms + GLANCE_MS &&
+	    (clock_mono_ms() < o->outbox.sent_ms + POLL_MS &&
 	     o->outbox.next_mail_ms < clock_mono_ms()))
 		return BUSY_MS;
 	if (c->has_advanced || (has_new_problem && c->chain.election == NULL))
-		return GLANCE_MS;
+		return POLL_MS;
 	if (has_new_problem || o->outbox.sender.is_busy || backup_holds_codes(o) ||
 	    clock_mono_ms() < o->outbox.sent_ms + MAILING_MS || conductor_awaits_cosignatures(c) ||
 	    exchange_is_urgent(o) ||
-	    (online_phase(o) == ONLINE_CLOSED && clock_unix_min() < online_closes(o) + TELL_AFTER_MIN))
+	    (online_phase(o) == ONLINE_CLOSED && clock_unix_min() < online_closes(o) + WARN_AFTER_MIN))
 		return USUAL_MS;
 	return IDLE_MS;
 }
@@ -274,7 +274,7 @@ static void pause_between(const struct online *o, uint64_t inbox_ns, uint64_t be
 {
 	const uint64_t length = pause_ms(o);
 	const uint64_t step = length == IDLE_MS && conductor_is_idle(&o->conductor) ? USUAL_MS :
-	                      GLANCE_MS;
+	                      POLL_MS;
 
 	for (uint64_t slept = 0; slept < length && must_stop == 0; slept += step) {
 		(void)usleep((useconds_t)(1000 * (length < step ? length : step)));
