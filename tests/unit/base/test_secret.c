@@ -122,7 +122,7 @@ static void made_words_are_read_back(void **state)
 	}
 }
 
-/* Whole, by four letters each, or with accents: whatever language the computer speaks. */
+/* Words may be typed in full, as their first four letters, or with accents. */
 static void passphrases_round_trip_in_every_language(void **state)
 {
 	static const char *const locales[] = { "de", "es-MX", "fr_CH", "en", "pl" };
@@ -151,7 +151,10 @@ static void passphrases_round_trip_in_every_language(void **state)
 	assert_false(secret_is_word(line("ecole maison"), 2, ""));
 }
 
-/* Four of them begin as English words do; and the first four bytes of the other are "pie". */
+/*
+ * Four of these French words share a prefix with English ones. The first four bytes of "pièce" hold
+ * only three letters, so a prefix must be counted in letters.
+ */
 static void accented_french_words_are_not_read_as_english(void **state)
 {
 	static const char *const ways[] = {

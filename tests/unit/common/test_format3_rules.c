@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ALL = 0xf, IN_TIME = 0x7, LATE = 4 };   /* 3 of 4; trustee 4 is late for its list */
+enum { ALL = 0xf, IN_TIME = 0x7, LATE = 4 };   /* trustee 4 sends its complaint list late */
 
 static const char DEFINITION[] =
 	"{\"format\": 3, \"title\": {\"en\": \"Test\"}, \"languages\": [\"en\"], \"threshold\": 2, "
@@ -69,7 +69,10 @@ static void submit(struct town_tx (*what)(unsigned int i), trustee_set by)
 	town_block(t, txs, len);
 }
 
-/* The key stands, and LATE has not said whether its part is good.  *late: what it had signed. */
+/*
+ * Completes the key ceremony without the complaint list of trustee LATE, which is returned in
+ * *late. If is_cheated, dealer 1 gives LATE a bad secret share.
+ */
 static void begin(const char *definition, bool is_cheated, struct town_tx *late)
 {
 	static struct prng r;
@@ -115,7 +118,7 @@ static void complaint_lists_are_accepted_until_the_polls_open(void **state)
 	assert_int_equal(election_confirmed(t->e), IN_TIME);
 	due_of(&due, t->e);
 	assert_int_equal(due.lists, 1u << (LATE - 1));
-	assert_int_equal(try_once(complain_of(LATE, 1)), ST_REFUTED);   /* its part is good */
+	assert_int_equal(try_once(complain_of(LATE, 1)), ST_REFUTED);   /* its share is valid */
 	assert_int_equal(try_once(list(1)), ST_DUPLICATE);
 	town_block_one(t, town_tx_copy(&late));
 	election_summary(t->e, &after);
@@ -132,7 +135,7 @@ static void complaint_lists_are_accepted_until_the_polls_open(void **state)
 	town_free(t);
 }
 
-/* In format 2 the same list comes too late, and the bad part stays. */
+/* Format 2 refuses a late complaint list, so the bad share stays. */
 static void format_2_takes_no_late_list(void **state)
 {
 	char second[sizeof(DEFINITION)];
@@ -207,7 +210,7 @@ static void a_late_true_complaint_brings_a_new_round(void **state)
 	town_free(t);
 }
 
-/* The roll was whole: what t trustees signed for the key before opens nothing. */
+/* An `open` signed for the previous round's key is refused, although the roll is unchanged. */
 static void open_is_void_after_a_new_round(void **state)
 {
 	struct town_tx late, open;
@@ -224,7 +227,7 @@ static void open_is_void_after_a_new_round(void **state)
 	town_free(t);
 }
 
-/* Whoever complains of a good part has signed something false, whatever becomes of it. */
+/* A signed complaint about a valid share is evidence, even if it never reaches the chain. */
 static void a_false_complaint_is_evidence(void **state)
 {
 	struct judgement j;
@@ -255,7 +258,7 @@ static const char *format3_town(void)
 	return text;
 }
 
-/* Nobody has handed in `close`: ballots are taken no longer than if somebody had. */
+/* Ballots are refused finish_minutes after the closing time, even without a `close`. */
 static void ballots_are_refused_after_the_grace_period(void **state)
 {
 	static const uint32_t ADA[3] = { 0, 1, 0 };
@@ -284,7 +287,7 @@ static void ballots_are_refused_after_the_grace_period(void **state)
 	t = before;
 }
 
-/* As officer and trustees make it, with the kiosks that owe something. */
+/* Proposes and signs `end` as the officer and trustees would, and returns its status. */
 static enum status try_end(void)
 {
 	static const unsigned int two[] = { 1, 3, 0 };
@@ -296,7 +299,7 @@ static enum status try_end(void)
 	return try_once(acts_sign(t, &p, two));
 }
 
-/* finish_minutes are for who still votes: when all kiosks have closed nobody does. */
+/* finish_minutes lets voters finish. Format 3 skips it once all kiosks have closed. */
 static void the_end_waits_for_nobody_when_all_is_in(void **state)
 {
 	const char *definition[] = { format3_town(), ACTS_TOWN };

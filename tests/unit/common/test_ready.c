@@ -1,6 +1,6 @@
 /*
- * test_ready.c: the list that officer and trustees look at before a step: each line says what the
- * chain calls for, and is red where votes or a count would be lost.
+ * test_ready.c: the checklist that the officer and the trustees see before a step. A line is red if
+ * votes or a result would be lost.
  */
 #include "common/office/ready.h"
 #include "common/rules/state.h"
@@ -20,7 +20,7 @@ static void look(enum tx_type step)
 	assert_int_equal(ready_make(&list, t->e, step), ST_OK);
 }
 
-/* How many lines of this colour hold this. */
+/* Counts the lines of this colour that contain `what`. */
 static unsigned int lines(enum ready_colour colour, const char *what)
 {
 	unsigned int count = 0;
@@ -89,7 +89,7 @@ static void a_contest_that_is_too_small_for_ever_is_red(void **state)
 	done();
 }
 
-/* The plain words of the red line that holds this; NULL: there is none. */
+/* The plain-language version of the red line that contains `what`, or NULL. */
 static const char *plain_red(const char *what)
 {
 	for (size_t i = 0; i < list.count; i++)
@@ -98,7 +98,7 @@ static const char *plain_red(const char *what)
 	return NULL;
 }
 
-/* A question of a referendum is as long as the law that it is about. */
+/* Referendum questions can be very long. */
 static void a_long_question_hides_no_warning(void **state)
 {
 	static const char WARNING[] = "The result can NEVER be published";
@@ -120,7 +120,10 @@ static void a_long_question_hides_no_warning(void **state)
 
 /* --- who can open the sums ------------------------------------------------------------------- */
 
-/* These commit and deal, and these send a list; whoever is silent is not waited for. */
+/*
+ * Runs the key ceremony. The trustees in `deal` commit and deal, and those in `complain` send their
+ * complaint lists. The others time out.
+ */
 static void hold_ceremony(trustee_set deal, trustee_set complain)
 {
 	struct town_tx txs[LIMIT_TRUSTEES];
@@ -158,7 +161,7 @@ static void having_no_spare_trustee_is_red(void **state)
 	done();
 }
 
-/* In format 3 it can still be heard, and a bad part be replaced. */
+/* Format 3 accepts a late complaint, so a bad secret share can still be replaced. */
 static void an_unconfirmed_secret_share_is_red(void **state)
 {
 	char format3[8192];
@@ -178,7 +181,7 @@ static void an_unconfirmed_secret_share_is_red(void **state)
 	done();
 }
 
-/* In format 2 whoever was late for its list may have a bad part for ever. */
+/* In format 2, a trustee who missed the complaint phase may be left with a bad secret share. */
 static void who_was_silent_is_not_counted_on(void **state)
 {
 	t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
@@ -200,7 +203,7 @@ static void who_was_silent_is_not_counted_on(void **state)
 	done();
 }
 
-/* In format 1 a remainder at a root is never published, whatever its neighbours are. */
+/* Format 1 never merges top-level units, so one with too few ballots is not published. */
 static void two_roots_of_format_1_are_judged_apart(void **state)
 {
 	static const char FORMAT1[] =
@@ -341,7 +344,7 @@ static void a_kiosk_that_owes_something_is_red(void **state)
 	done();
 }
 
-/* A narrow lead wants more of them, and one machine that nobody tested can hide everything. */
+/* A narrower lead needs more ballot audits, and an unaudited kiosk could cheat unnoticed. */
 static void kiosk_audits_are_recommended(void **state)
 {
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 600, 500);

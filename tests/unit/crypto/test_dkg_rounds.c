@@ -1,6 +1,6 @@
 /*
- * test_dkg_rounds.c: the ceremony of format 2, in which those left deal afresh (protocol.md §6;
- * attacks.md N44, N46).
+ * test_dkg_rounds.c: the key ceremony of format 2, in which the remaining trustees start a new
+ * round after an exclusion (protocol.md §6; attacks.md N44, N46).
  */
 #include "crypto/ceremony/dkg.h"
 #include "crypto/mem.h"
@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-enum { ALL = 0x1f, LEFT = 0x1d, BYTES = 8192 };   /* of five; without 2 */
+enum { ALL = 0x1f, LEFT = 0x1d, BYTES = 8192 };   /* bit sets: trustees 1 to 5; all but 2 */
 
 static struct ceremony c;   /* the first round, of all */
 static struct ceremony d;   /* the second, without 2 */
@@ -31,7 +31,7 @@ static void fresh(const struct group *g)
 
 /* --- members --------------------------------------------------------------------------------- */
 
-/* Any three of the members hold the key; what the excluded one was dealt before fits nothing. */
+/* Any three members can recover the key. The excluded trustee's old share does not help. */
 static void a_round_gives_its_key_to_its_members(void **state)
 {
 	static const uint8_t pick[] = { 1, 3, 5 }, cheat[] = { 1, 2, 3 };
@@ -163,7 +163,7 @@ static void another_round_has_another_deal(void **state)
 		                            &d.deal[0].parcel[j].ephemeral));
 }
 
-/* R is in the commit, in every proof, in every pad: by the document's own words. */
+/* Commitments, proofs and share encryption are all bound to round_start (R in protocol.md). */
 static void nothing_of_one_round_serves_another(void **state)
 {
 	struct dkg_complaint complaint;
@@ -189,8 +189,8 @@ static void nothing_of_one_round_serves_another(void **state)
 }
 
 /*
- * Dealer 1 deals the polynomial of the first round again, with all its proofs made anew: 2, who was
- * excluded since, holds a part of it.  The list of what was dealt stops that.
+ * Dealer 1 reuses a coefficient of its first polynomial, of which the excluded trustee 2 holds a
+ * share. Comparing with earlier commitments detects this.
  */
 static void a_polynomial_is_dealt_once(void **state)
 {

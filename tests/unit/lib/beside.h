@@ -1,8 +1,6 @@
 /*
- * beside.h: a signer beside a node under test: the production code of tally-signer (serve.h) in a
- * thread of the test's process, at the other end of a socket.
- *
- * Invariant: what the node is answered is what its signer said.
+ * beside.h: runs tally-signer's production code (serve.h) in a thread, connected by a socket to the
+ * node under test. Its responses reach the node unchanged.
  */
 #ifndef KALPIS_TESTS_UNIT_LIB_BESIDE_H
 #define KALPIS_TESTS_UNIT_LIB_BESIDE_H
@@ -11,7 +9,7 @@
 
 #include <pthread.h>
 
-/* A request that was answered, before the node has the answer. */
+/* Called with each request and its response, before the node receives the response. */
 typedef void beside_answered_fn(const uint8_t *request, size_t len, const uint8_t *answer,
                                 size_t answer_len);
 
@@ -19,16 +17,16 @@ struct beside {
 	const struct town *town;
 	unsigned int node;                    /* whose keys it holds */
 	const struct sign_secret *checkpoint;
-	const char *log;                      /* of votes */
+	const char *log;                      /* path of the vote log */
 	const char *memory;
-	beside_answered_fn *answered;         /* NULL: nobody looks */
+	beside_answered_fn *answered;         /* may be NULL */
 	pthread_t thread;
 	int fd;
 };
 
-/* Everything above thread is set.  Returns the node's end of the socket, for remote_over. */
+/* Set the fields before `thread` first.  Returns the node's socket, for remote_over. */
 int beside_start(struct beside *b);
-/* The node has closed its end: the signer ends. */
+/* Waits for the signer to exit.  The node must have closed its socket. */
 void beside_end(struct beside *b);
 
 #endif

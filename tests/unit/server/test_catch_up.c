@@ -1,10 +1,7 @@
 /*
- * test_catch_up.c: a node that joins late is kept by proofs, not by waiting: while anything is left
- * to be judged its worker judges (loop.c).
- *
- * The node is the production code, from its folder to its loop; the peers, who have the chain, and
- * the clock are the test's.  The clock moves only while the node waits for something to happen and
- * nothing is under way: by as long as it was willing to wait.
+ * test_catch_up.c: a node that joins late never idles while it has blocks to verify (loop.c). The
+ * node is production code; its peers and its clock are simulated. The clock advances only when a
+ * poll times out, so it measures idle time.
  */
 #include "tally-server/node/node.h"
 
@@ -47,10 +44,10 @@ static struct node *node;
 static volatile bool stop;
 static struct frame queue[FRAMES];
 static size_t queued;
-static uint8_t *lent;                 /* to whoever called link_poll */
+static uint8_t *lent;                 /* the frame that link_poll last returned */
 static uint64_t now_ms = 1000;
 static unsigned int polls;
-static unsigned int jobs;             /* that the worker was given */
+static unsigned int jobs;             /* number of jobs given to the worker */
 
 uint64_t __wrap_clock_mono_ms(void);
 uint64_t __wrap_clock_mono_ms(void)
@@ -121,7 +118,7 @@ static void send_blocks(uint8_t from, uint64_t height)
 enum status link_public(uint8_t public_key[static LINK_KEY_BYTES],
                         const uint8_t secret[static LINK_KEY_BYTES])
 {
-	memcpy(public_key, secret, LINK_KEY_BYTES);   /* beside.h gives the public one for it */
+	memcpy(public_key, secret, LINK_KEY_BYTES);   /* beside.h's secret is the public key */
 	return ST_OK;
 }
 
@@ -229,7 +226,7 @@ enum status link_poll(struct link *l, struct link_event *ev, int timeout_ms)
 
 /* --- the election ----------------------------------------------------------------------------- */
 
-/* A ballot a block, as a quiet day makes them. */
+/* Builds a chain with one ballot per block. */
 static void vote(void)
 {
 	static const uint32_t ADA[2] = { 1, 0 };
@@ -289,9 +286,9 @@ static void a_late_node_catches_up_without_idling(void **state)
 	begun = now_ms;
 	assert_int_equal(node_run(node), ST_OK);
 	assert_int_equal(branch_tip(node->branch)->height, top());
-	/* Before it asks for the blocks (R11); then there is always one to be judged. */
+	/* The node idles only before it requests the blocks (consensus.md, R11). */
 	assert_in_range(now_ms - begun, 0, set.delta_ms);
-	/* What stands in small blocks is looked at together, but where the snapshot changes. */
+	/* Small blocks are verified in one job, unless the snapshot changes between them. */
 	assert_in_range(jobs, 1, top() - BALLOTS + 1);
 	node_close(node);
 	beside_end(&signer);

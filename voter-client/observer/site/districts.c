@@ -1,6 +1,7 @@
 /*
  * districts.c: the table of a contest's results by district, with a row per district and a column
- * per option, ordered by votes.
+ * per option, ordered by votes. A contest that is counted both unweighted and weighted has two
+ * tables, for which `way` is 0 and 1.
  */
 #include "voter-client/observer/site/site.h"
 

@@ -1,19 +1,23 @@
-"""Layers of mixing that are of no use, and who may begin anew (ranked.md §6, protocol-mix.md)."""
+"""Invalid mix steps and invalid restarts of the mix (ranked.md §6, protocol-mix.md).
+
+A layer is one trustee's mix step. A turn is one attempt to mix all ballots, and a MIXERS
+transaction starts the next turn.
+"""
 from verify.rules import MIX, MIXERS, RESULT
 
 from ..copy import flipped
 from .registry import mutant, mutants
 
-LAYER = 6                                      # turn, layer, contest and list stand before it
+LAYER = 6                                      # offset after turn, layer, contest and list
 
 
 def _instead(n, **other):
-    """Another layer in the place of the nth; the first of the second turn is number 1."""
+    """Replaces mix step n by one with other fields. Step 1 begins the second turn."""
     return lambda c: c.put(MIX, n, (c.e.begun if n == 0 else c.e.again).mix(**other))
 
 
 def _spoilt(n, at):
-    """A bit of the nth layer, signed anew."""
+    """Flips a bit of mix step n, and signs it again."""
     def change(c):
         body, turn = c.tx(MIX, n)[1:-64], (c.e.begun, c.e.again, c.e.again)[n].state.mixing
         signer = c.e.trustees[turn.members[body[1]] - 1].sign
