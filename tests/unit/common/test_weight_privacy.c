@@ -28,7 +28,7 @@ static bool warns(const struct town *t, enum tx_type step, const char *contest)
 }
 
 /* How many ballots are left of `times` the heads less `less` times the weights. */
-static unsigned int speaks_of(const uint32_t *weights, unsigned int len, unsigned int times,
+static unsigned int remaining(const uint32_t *weights, unsigned int len, unsigned int times,
                               unsigned int less)
 {
 	unsigned int left = 0;
@@ -38,11 +38,11 @@ static unsigned int speaks_of(const uint32_t *weights, unsigned int len, unsigne
 	return left;
 }
 
-static bool is_told(const uint32_t *weights, unsigned int len)
+static bool can_isolate_few(const uint32_t *weights, unsigned int len)
 {
 	for (unsigned int times = 0; times <= WEIGHT_MAX; times++)
 		for (unsigned int less = 0; less <= 1; less++) {
-			unsigned int left = speaks_of(weights, len, times, less);
+			unsigned int left = remaining(weights, len, times, less);
 
 			if (left > 0 && left < PUBLISH_MIN)
 				return true;
@@ -67,7 +67,7 @@ static struct town *with_weights(const char *count, const uint16_t *styles,
 	return t;
 }
 
-static void no_difference_tells_of_few_without_a_warning(void **state)
+static void totals_that_isolate_few_ballots_get_a_warning(void **state)
 {
 	struct prng r;
 	unsigned int told = 0, silent = 0;
@@ -83,7 +83,7 @@ static void no_difference_tells_of_few_without_a_warning(void **state)
 			weights[i] = prng_below(&r, 4) != 0 ? 1 : 1 + (uint32_t)prng_below(&r, kinds) * 2;
 		t = with_weights("both", styles, weights, VOTERS);
 		is_warned = warns(t, TX_OPEN, "mayor");
-		if (is_told(weights, VOTERS))
+		if (can_isolate_few(weights, VOTERS))
 			assert_true(is_warned);
 		told += is_warned;
 		silent += !is_warned;
@@ -93,7 +93,7 @@ static void no_difference_tells_of_few_without_a_warning(void **state)
 }
 
 /* Sixteen voters in the north, then eight in the south; the last of each weighs 2. */
-static void who_has_a_weight_alone_is_counted(void **state)
+static void a_rare_weight_gets_a_warning(void **state)
 {
 	static const char *const COUNTS[] = { "heads", "weight", "both" };
 	uint32_t weights[VOTERS];
@@ -119,7 +119,7 @@ static void who_has_a_weight_alone_is_counted(void **state)
 }
 
 /* Six have the weight 2, which is enough, until only one of them has voted. */
-static void who_has_voted_decides_before_the_end(void **state)
+static void at_the_close_only_cast_ballots_matter(void **state)
 {
 	static const uint32_t ADA[3] = { 0, 1, 0 };
 	uint32_t weights[VOTERS];
@@ -143,9 +143,9 @@ static void who_has_voted_decides_before_the_end(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(no_difference_tells_of_few_without_a_warning),
-		cmocka_unit_test(who_has_a_weight_alone_is_counted),
-		cmocka_unit_test(who_has_voted_decides_before_the_end),
+		cmocka_unit_test(totals_that_isolate_few_ballots_get_a_warning),
+		cmocka_unit_test(a_rare_weight_gets_a_warning),
+		cmocka_unit_test(at_the_close_only_cast_ballots_matter),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
