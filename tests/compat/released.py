@@ -24,7 +24,7 @@ BUILD = os.path.abspath(os.environ.get("BUILD", "build"))
 
 @contextlib.contextmanager
 def unpacked(release):
-    """A folder with them, in which we are."""
+    """Unpacks the release's scripts into a temporary folder, and changes to it."""
     before = os.getcwd()
     with tempfile.TemporaryDirectory(prefix=f"kalpis-{release}-") as folder:
         with tarfile.open(os.path.join(HERE, release, "scripts.tar.xz")) as tar:
@@ -48,8 +48,8 @@ def build(commit, folder, *targets):
 
 def demo(release, programs="cheap", **settings):
     """
-    A whole election.  programs: a folder below the build; key files of the cheap ones cost little
-    to open.  What is wrong, as a list.
+    Runs the release's demo election, and returns a list of failures.  programs: a folder below
+    the build; those in "cheap" unlock key files quickly.
     """
     with unpacked(release) as folder:
         env = {**os.environ, "BUILD": os.path.join(BUILD, programs), "FOLDER": "demo",
@@ -74,8 +74,8 @@ def reworded():
 
 def manual(release, **renamed):
     """
-    Each command of the manual, in order, and what it says that one sees.  renamed: a phase that
-    there is no more, and the one that is seen in its place.
+    Runs the manual's commands in order, and checks their documented output.  renamed maps each
+    phase that no longer exists to its replacement.
     """
     with unpacked(release):
         loader = importlib.machinery.SourceFileLoader("manual", "tests/e2e/test_operating")

@@ -1,6 +1,5 @@
 """
-The print server of CUPS itself, for tests, with a printer that it believes in: a program of ours
-that says how its paper is, as those of CUPS do, and keeps what comes out.
+A real CUPS server with a fake printer backend, which reports a paper state and saves each job.
 
 All of it is on loopback and in one folder; a CUPS of this machine is left alone.
 """
@@ -16,8 +15,8 @@ import time
 import testlib  # noqa: F401
 from ports import free_base
 
-# What CUPS starts for each job: the file "state" beside it says how the printer is.  It is asked
-# for, as the programs for printers behind networks do, before anything else.
+# CUPS runs this for each job. Like a network backend, it first reports the printer's state, which
+# it reads from the file "state".
 BACKEND = """#!/bin/sh
 set -u
 dir={folder}/printer
@@ -152,7 +151,7 @@ class Spooler:
             time.sleep(0.05)
 
     def set(self, reason):
-        """How its paper is: "none", or what CUPS calls it."""
+        """Sets the printer-state reason, such as "none" or "media-empty-error"."""
         self.write("printer/state.new", reason, 0o644)
         os.rename(os.path.join(self.folder, "printer/state.new"),
                   os.path.join(self.folder, "printer/state"))
@@ -161,7 +160,7 @@ class Spooler:
         return sorted(glob.glob(os.path.join(self.folder, "printer/paper-*.pdf")))
 
     def kept(self):
-        """What the server has of documents: they are read by whoever may read its folder."""
+        """The documents left in the spool folder."""
         return glob.glob(os.path.join(self.folder, "spool/d*"))
 
     def end(self):

@@ -1,7 +1,7 @@
 /*
- * test_endings.c: how a visit can end, and what lies in front of the voter's own screen: each end
- * says what is true, and each way back leads to where the voter was, with every choice
- * (kiosk.md: K5, K8, K10).
+ * test_endings.c: a kiosk session's final screens and overlays. A final screen says correctly
+ * whether the voter has voted, and closing an overlay keeps the position and the choices (kiosk.md:
+ * K5, K8, K10). A sitter is a simulated voter.
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/precinct.h"
@@ -25,7 +25,7 @@ static void command(enum session_command c)
 	does(EV_COMMAND, c);
 }
 
-/* With a mayor and two of the council, all seen. */
+/* Chooses a mayor and two councillors, and goes to the review screen. */
 static void review(void)
 {
 	sitter_begin(&p, m, 80, 24, false);
@@ -48,7 +48,7 @@ static void lock(void)
 
 /* --- ends ------------------------------------------------------------------------------------ */
 
-/* Who has voted, comes again and stops has voted. */
+/* A voter who abandons a second session is told that the first vote counts. */
 static void an_earlier_vote_is_never_denied(void **state)
 {
 	static const enum session_command leaves[] = { CMD_STOP, CMD_LEAVE };
@@ -91,7 +91,7 @@ static void who_has_not_voted_is_told_and_asked_to(void **state)
 	command(CMD_LEAVE);
 	assert_string_equal(screen->title, "You have not voted");
 	assert_int_equal(screen->sign, SIGN_NOT_VOTED);
-	/* One key begins anew, as the voter likes it; the code is asked for again. */
+	/* One key starts again with the voter's settings, and asks for the code. */
 	assert_int_equal(sitter_focus(&p).command, CMD_VOTE_NOW);
 	does(EV_SELECT, 0);
 	assert_int_equal(p.s->at, AT_CREDENTIAL);
@@ -179,7 +179,7 @@ static void the_last_screen_stays_while_somebody_uses_it(void **state)
 	assert_int_not_equal(p.s->at, AT_END);
 }
 
-/* After some minutes somebody is called; only who has the card goes on. */
+/* An idle kiosk calls a poll worker. Resuming needs the end of the card's code (`proof`). */
 static void a_locked_ballot_left_alone_is_its_voters_only(void **state)
 {
 	char proof[SESSION_PROOF_CHARS + 1];

@@ -1,7 +1,7 @@
 /*
- * test_weight_privacy.c: whose vote a sum of weights may tell.  In random elections a second
- * reckoning takes what is published as equations of the ballots, and searches for two of which the
- * difference speaks of too few: whenever there is one, the list before the polls open has said so.
+ * test_weight_privacy.c: weighted totals can reveal votes. In random elections, the test looks for
+ * a combination of the unweighted and weighted totals that depends on too few ballots. If there is
+ * one, the checklist before opening must warn.
  */
 #include "common/office/ready.h"
 #include "tests/unit/lib/acts.h"
@@ -27,7 +27,7 @@ static bool warns(const struct town *t, enum tx_type step, const char *contest)
 	return found;
 }
 
-/* How many ballots are left of `times` the heads less `less` times the weights. */
+/* Counts the ballots that do not cancel in times * (unweighted total) - less * (weighted total). */
 static unsigned int remaining(const uint32_t *weights, unsigned int len, unsigned int times,
                               unsigned int less)
 {
@@ -79,7 +79,7 @@ static void totals_that_isolate_few_ballots_get_a_warning(void **state)
 		struct town *t;
 		bool is_warned;
 
-		for (unsigned int i = 0; i < VOTERS; i++)   /* most have the first */
+		for (unsigned int i = 0; i < VOTERS; i++)   /* most have weight 1 */
 			weights[i] = prng_below(&r, 4) != 0 ? 1 : 1 + (uint32_t)prng_below(&r, kinds) * 2;
 		t = with_weights("both", styles, weights, VOTERS);
 		is_warned = warns(t, TX_OPEN, "mayor");

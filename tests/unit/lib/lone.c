@@ -1,5 +1,6 @@
 /*
- * lone.c: makes such a node of the production code, and does to it what consensus would.
+ * lone.c: builds a node without peers from production code, and proposes and finalises its blocks
+ * in place of consensus.
  */
 #include "tests/unit/lib/lone.h"
 
