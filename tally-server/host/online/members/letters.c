@@ -107,7 +107,7 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 	}
 	if (m->rehearsal)
 		pdf_paragraph(p, &BOLD, words_in(tag, "REHEARSAL: this is not an election."));
-	pdf_format(p, &BOLD, words_in(tag, "Your voting code: %s"), m->title.in[language]);
+	pdf_paragraph(p, &BOLD, m->title.in[language]);
 	online_time_in_words(when, o, job->r->closes);
 	if (job->r->closes != 0)
 		pdf_format(p, &BODY, words_in(tag, "Voting closes: %s"), when);
