@@ -36,7 +36,7 @@ static enum status is_kept_away(const struct election *e, const struct ballot *b
 	struct ballot_record r;
 	uint32_t voter = roll_find(election_roll(e), b->credential);
 
-	if (voter == ROLL_NONE)
+	if (voter == ROLL_NONE || roll_is_removed(election_roll(e), voter))
 		return ST_ROLL;
 	if (election_find_voter(e, voter, &r) == ST_OK)
 		return ST_OPENING;

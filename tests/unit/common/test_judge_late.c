@@ -20,18 +20,14 @@ static struct town_tx ballot;
 static struct evidence said;         /* the node's promise, as the kiosk kept it */
 static uint8_t tracker[1][32];
 
-/* The polls have closed, and a node promises a ballot of the last voter. */
-static void promise_late(char format)
+/* A node promises a ballot of the first voter. */
+static void promise(void)
 {
 	static const uint32_t BLANK[] = { 0, 0, 1 };
-	static char definition[8192];
 	uint8_t body[PROMISE_BODY_BYTES];
 	struct signable m = { .purpose = "promise", .body = body, .body_len = sizeof(body) };
 	struct facts f;
 
-	(void)snprintf(definition, sizeof(definition), "%s", ACTS_TOWN);
-	*strchr(definition, '2') = format;
-	t = acts_town(definition, PHASE_CLOSED, 2, 2);
 	ballot = town_ballot(t, 0, 0, BLANK, 3);
 	assert_int_equal(facts_of(&f, t->m, ballot.wire, ballot.len), ST_OK);
 	memcpy(tracker[0], f.tracker, sizeof(tracker[0]));
@@ -42,6 +38,16 @@ static void promise_late(char format)
 	m.election_id = t->m->election_id;
 	promise_body(body, &said.promise);
 	sign_message(&t->node[NODE], said.promise.sig, &m);
+}
+
+static void promise_late(char format)
+{
+	static char definition[8192];
+
+	(void)snprintf(definition, sizeof(definition), "%s", ACTS_TOWN);
+	*strchr(definition, '2') = format;
+	t = acts_town(definition, PHASE_CLOSED, 2, 2);
+	promise();
 }
 
 /* Without a quorum no block comes until the time to finish is over; then the kiosk closes. */
@@ -89,11 +95,41 @@ static void what_was_listed_could_come(void **state)
 	}
 }
 
+/* The officials choose a removed place's key, so they could otherwise frame a node. */
+static void a_ballot_of_a_removed_place_breaks_no_promise(void **state)
+{
+	static const unsigned int BOTH[] = { ACT_REGISTRAR, ACT_OFFICER, 0 };
+	static char definition[8192];
+	uint8_t body[1 + DRAFT_PLACE_BYTES];
+	struct draft_place change;
+	struct judgement who;
+	struct proposal p;
+	struct fault fault;
+
+	(void)snprintf(definition, sizeof(definition), "{\"card_changes\": {\"lost\": 1, \"removed\": "
+	               "1, \"proxy_given\": 0, \"proxy_withdrawn\": 0}%s", strchr(ACTS_TOWN, ','));
+	for (int is_removed = 0; is_removed <= 1; is_removed++) {
+		t = acts_town(definition, PHASE_OPEN, 2, 2);
+		change.place = roll_find(election_roll(t->e), t->voter[0].key_bytes);
+		town_credential(t, &t->voter[0]);
+		memcpy(change.new_key, t->voter[0].key_bytes, sizeof(change.new_key));
+		assert_int_equal(draft_cards(&p, body, sizeof(body), t->e, &change, 1,
+		                             is_removed ? CARD_REMOVED : CARD_LOST, &fault), ST_OK);
+		town_block_one(t, acts_sign(t, &p, BOTH));
+		t->minutes = ACTS_CLOSES;
+		acts_step(t, TX_CLOSE);
+		promise();
+		assert_int_equal(judged(true, &who), is_removed ? ST_ROLL : ST_OK);
+		end();
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_no_block_could_hold_breaks_no_promise),
 		cmocka_unit_test(what_was_listed_could_come),
+		cmocka_unit_test(a_ballot_of_a_removed_place_breaks_no_promise),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

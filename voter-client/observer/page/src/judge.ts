@@ -207,7 +207,7 @@ function breach(court: Court, r: Reader): Offence {
   demand(s.couldHold(tx.ballot.tracker, time + PATIENCE),
     "no block could have included the ballot",
   );
-  demand(votes.couldTake(tx.ballot), "the ballot was left out for a valid reason");
+  demand(votes.couldTake(tx.ballot, s.removed), "the ballot was left out for a valid reason");
   demand(court.proves(bytes), "the promised ballot is invalid");
   return { kind: 4, accused: { role: Role.node, index: node }, act: hex(id) };
 }

@@ -132,7 +132,7 @@ export class Votes {
   }
 
   /** Whether nothing on the chain justified leaving this ballot out (formats-evidence.md 2.5). */
-  couldTake(b: Ballot): boolean {
+  couldTake(b: Ballot, removed: ReadonlySet<number>): boolean {
     const n = this.credentials.find(b.credential.key);
     const place = n < this.roll.entries.length ? n : (this.placeOf.get(n) as number);
     const alphas = new Set<string>();
@@ -144,6 +144,7 @@ export class Votes {
     return (
       n >= 0 &&
       this.present[place] === n &&
+      !removed.has(place) &&
       this.cast[place] === 0 &&
       this.entry(place).style === b.style &&
       b.replaced === null &&
