@@ -20,6 +20,7 @@
 #define STATE_STARTED     "started"        /* time: the service took over the election */
 #define STATE_REOPENED    "reopened"       /* time: the election went back to the setup */
 #define STATE_UPLOADED_LIST "console/list"   /* the member list as it was uploaded */
+#define STATE_LETTERS "console/letters.pdf"   /* codes to print; erased after the download */
 
 /* Written by the organiser's commands, for the service to act on. */
 #define STATE_ORDERED "ordered"   /* time: a command was given; wakes the service */

@@ -22,7 +22,7 @@
 #define API_LIST      STATE_UPLOADED_LIST
 #define API_FINDINGS  API_FOLDER "/findings.json"   /* the result of parsing that list */
 #define API_ROWS      API_FOLDER "/rows"
-#define API_LETTERS   API_FOLDER "/letters.pdf"
+#define API_LETTERS   STATE_LETTERS
 
 enum { API_FILE_BYTES = 256 << 20, API_FIELD_BYTES = 96 };
 enum { API_OK = 200, API_ACCEPTED = 202 };

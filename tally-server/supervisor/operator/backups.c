@@ -130,9 +130,11 @@ static enum status back_up(struct backup *b, bool may_skip, struct fault *fault)
 {
 	const struct dir *work = &b->parts.work;
 	const unsigned long long begun = clock_unix_min();
+	const struct dir stage = dir_child(work, PARTS_STAGE);
 	char sent[PARTS_NAME_BYTES];
 	enum status st = recover_copy(b, fault);
 
+	folders_remove(&stage);   /* an interrupted restore leaves keys and members there */
 	if (st != ST_OK || (st = packing_run(&b->packed, &b->parts, b->s, fault)) != ST_OK)
 		return st;
 	(void)dir_get(work, sent, sizeof(sent), SENT);

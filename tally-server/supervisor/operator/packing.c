@@ -44,25 +44,52 @@ static const char *const NOT_OF_SERVER[] = {
 static const char *const SECRETS[] = {
 	(WORK LAYOUT_CARDS "/*"), (WORK STATE_OUTBOX "/code-*"), (WORK STATE_CHANGES "/letter-*"),
 	(WORK STATE_CHANGES "/reserve-*/*"), (WORK STATE_CHANGES "/reserve-*/*/*"),
-	(WORK STATE_UPLOADED_LIST), NULL
+	(WORK STATE_UPLOADED_LIST), (WORK STATE_LETTERS), NULL
 };
 
-/* Every stage after the start needs a file that proves it, so a loss never looks like one. */
+/* Tells the deletion of the personal data from a lost working folder: it also removes the public
+ * state and the gateway's key. An election that was cancelled while its nodes did not run has no
+ * STATE_FINAL. */
+static bool is_deleted(const struct dir *folder)
+{
+	return !dir_has(folder, WORK STATE_STARTED) &&
+	       !dir_has(folder, LAYOUT_PUBLIC "/" LAYOUT_PUBLIC_STATE) &&
+	       !dir_has(folder, LAYOUT_GATEWAY "/" LAYOUT_GATEWAY_KEY) &&
+	       (dir_has(folder, STATE_FINAL) ||
+	        dir_has(folder, LAYOUT_GATEWAY "/" LAYOUT_GATEWAY_SETTINGS));
+}
+
+static enum generations_stage meeting_stage(const struct dir *folder)
+{
+	json_t *view = json_read(folder, STATE_MEETING_VIEW);
+	const enum generations_stage stage =
+		json_is_true(json_object_get(view, "is_deleted")) ? GENERATIONS_NO_MEMBERS :
+		strcmp(json_text(view, "phase"), "final") == 0 ? GENERATIONS_NO_KEY : GENERATIONS_STARTED;
+
+	json_decref(view);
+	return stage;
+}
+
+/* The later stages need proof in the folder, because a loss also lowers the record's `service`. */
 bool packing_stage(enum generations_stage *out, const struct dir *home, const struct record *r)
 {
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);
 	const bool has_work = dir_has(&folder, WORK STATE_STARTED);
-	const bool is_final = dir_has(&folder, STATE_FINAL);
 	const bool has_met = r->is_started && dir_has(&folder, STATE_MEETING_VIEW);
+	const bool is_election = dir_has(&folder, API_RECORD) || dir_has(&folder, STATE_FINAL) ||
+	                         r->kind == &RECORDS_PARTNER;
 
-	if ((is_final && !has_work) || (has_met && r->service == RECORDS_NEVER))
+	if (has_met)
+		*out = meeting_stage(&folder);
+	else if (r->is_started && is_election && is_deleted(&folder))
 		*out = GENERATIONS_NO_MEMBERS;
 	else if (dir_has(&folder, WORK STATE_KEYS_ERASED) ||
-	         ((is_final || has_met) && r->service == RECORDS_DAILY))
+	         (dir_has(&folder, STATE_FINAL) && r->service == RECORDS_DAILY))
 		*out = GENERATIONS_NO_KEY;
 	else
 		*out = r->is_started || has_work ? GENERATIONS_STARTED : GENERATIONS_DRAFT;
-	return r->is_started ? has_work || is_final || has_met : dir_has(&folder, LAYOUT_WORK);
+	return r->is_started ? has_work || has_met || *out == GENERATIONS_NO_MEMBERS :
+	                       dir_has(&folder, LAYOUT_WORK);
 }
 
 static enum status pack_election(struct packing_election *e, const struct parts *p,
@@ -111,7 +138,7 @@ static enum status pack_elections(struct packing *out, const struct parts *p,
 		struct fault failure = { 0 };
 		struct record r;
 
-		(void)records_parse(&r, json_array_get(rows, out->count));   /* its kind does not matter */
+		(void)records_parse(&r, json_array_get(rows, out->count));   /* any kind is packed */
 		e->id = r.id;
 		e->part = parts_find(&old, FORMAT("%llu", (unsigned long long)r.id));
 		if ((failure.st = pack_election(e, p, home, &r, &failure)) != ST_OK &&
@@ -130,8 +157,8 @@ static enum status read_database(json_t **rows, const struct dir *home, struct f
 	struct store store;
 	enum status st = store_connect(&store, home, fault);
 
-	*rows = store_rows(&store, "SELECT id, is_started, service FROM elections WHERE id NOT IN "
-	                   "(SELECT election FROM takedowns WHERE state = ?)", "n",
+	*rows = store_rows(&store, "SELECT id, kind, is_started, service FROM elections WHERE id NOT "
+	                   "IN (SELECT election FROM takedowns WHERE state = ?)", "n",
 	                   (uint64_t)TAKEDOWN_ERASED);
 	if (st == ST_OK)
 		st = store_copy(&store, home, DATABASE_COPY, fault);

@@ -19,6 +19,7 @@
 /* Files in PARTS_WORK. */
 #define PARTS_SAVED   "saved"         /* when the remote backup was last up to date */
 #define PARTS_PROBLEM "problem"       /* why the last backup failed */
+#define PARTS_STAGE   "restoring"     /* a folder: what a restore has unpacked */
 
 enum { PARTS_NAME_BYTES = 128, PARTS_MAX = 1 << 20 };
 

@@ -22,7 +22,7 @@
 enum { INDEX_BYTES_MAX = PARTS_MAX * PARTS_NAME_BYTES };
 
 /* This path exists while a restore is unfinished. */
-static const char STAGE[] = PARTS_WORK "/restoring";
+static const char STAGE[] = PARTS_WORK "/" PARTS_STAGE;
 
 struct job {
 	const struct restore_request *request;
