@@ -10,6 +10,7 @@ import time
 from testlib import BUILD, expect
 from api_cases import draft, in_days, member_list, wait_mail
 from verify.audit import Audit
+from verify.hashing import h
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 
@@ -30,6 +31,11 @@ def open_election(s, members, **changes):
 
 def paper_of(e):
     return e.get()["state"].get("paper")
+
+
+def tellers_token(e):
+    secret = paper_of(e)["link"].split(".")[-2]
+    return h("tellers-token", secret.encode())[:16].hex().encode()
 
 
 def link_of(s, member):

@@ -17,6 +17,8 @@ enum { ID_LEN = 2 * HASH256_BYTES, NUMBER_MAX = 99999999, FILES_MAX = 4096 };
 enum { PAPER_BYTES_MAX = 1 << 20, INVITATION_BYTES_MAX = 16 << 10 };
 
 static const char TRUSTEE_CHAIN[] = "/trustee-chain";
+/* How the file of a valid token begins. Tellers must not get the chain of a held result. */
+static const char TRUSTEE[] = "invitation", TELLERS[] = "tellers";
 
 enum inbox_endpoint inbox_find(const struct inbox *in, const char *path)
 {
@@ -106,14 +108,15 @@ static struct api_reply reply_to(enum status st)
 }
 
 static bool find_invitation(const struct inbox *in, char id[static ID_LEN + 1],
-                            char path[static LIMIT_PATH_BYTES], const uint8_t *token)
+                            char path[static LIMIT_PATH_BYTES], const char *kind,
+                            const uint8_t *token)
 {
 	uint8_t digest[HASH256_BYTES];
 	char name[ID_LEN + 16];
 
 	hash256(digest, token, INBOX_TOKEN_BYTES);
 	hex_encode(id, digest, sizeof(digest));
-	(void)snprintf(name, sizeof(name), "invitation-%s", id);
+	(void)snprintf(name, sizeof(name), "%.10s-%s", kind, id);
 	return file_join(path, LIMIT_PATH_BYTES, in->public_folder, name) == ST_OK &&
 	       file_is_there(path);
 }
@@ -122,7 +125,7 @@ const char *inbox_whole_chain(const struct inbox *in, const uint8_t *body, size_
 {
 	char id[ID_LEN + 1], path[LIMIT_PATH_BYTES];
 
-	if (len != INBOX_TOKEN_BYTES || !find_invitation(in, id, path, body))
+	if (len != INBOX_TOKEN_BYTES || !find_invitation(in, id, path, TRUSTEE, body))
 		return NULL;
 	return file_join(path, sizeof(path), in->public_folder, TRUSTEE_CHAIN + 1) == ST_OK &&
 	       file_is_there(path) ? TRUSTEE_CHAIN : "/chain";
@@ -140,7 +143,8 @@ struct api_reply inbox_answer(const struct inbox *in, enum inbox_endpoint endpoi
 		return api_refusal(ST_LIMIT);
 	if (len < (size_t)INBOX_TOKEN_BYTES + (endpoint != INBOX_INVITATION))
 		return api_refusal(ST_FORMAT);
-	if (!find_invitation(in, id, path, body))
+	if (!find_invitation(in, id, path, TRUSTEE, body) &&
+	    (endpoint == INBOX_CARD || !find_invitation(in, id, path, TELLERS, body)))
 		return api_refusal(ST_NOT_FOUND);
 	body += INBOX_TOKEN_BYTES;
 	len -= INBOX_TOKEN_BYTES;

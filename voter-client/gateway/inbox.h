@@ -24,7 +24,7 @@ enum inbox_endpoint inbox_find(const struct inbox *in, const char *path);
 /* Does this URL path name a file in the public folder that anybody may fetch? */
 bool inbox_is_public(const struct inbox *in, const char *path);
 /* Answers INBOX_CHAIN with the URL path of the whole chain in the public folder, or with NULL
- * unless the body is a valid token. */
+ * unless the body is a trustee's token. */
 const char *inbox_whole_chain(const struct inbox *in, const uint8_t *body, size_t len);
 size_t inbox_body_max(enum inbox_endpoint endpoint);
 struct api_reply inbox_answer(const struct inbox *in, enum inbox_endpoint endpoint,

@@ -197,6 +197,15 @@ enum status step_paper(struct online *o, struct fault *fault)
 	return st;
 }
 
+uint64_t paper_typing_ends(const struct election_dir *dir)
+{
+	json_t *pile = pile_read(dir);
+	const uint64_t end = pile_end(pile);
+
+	json_decref(pile);
+	return end;
+}
+
 void paper_state(struct stated *s, const struct election_dir *dir)
 {
 	json_t *pile = pile_read(dir);

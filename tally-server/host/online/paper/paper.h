@@ -11,5 +11,7 @@
 online_step step_paper;
 /* Adds what the chain does not show about the papers. */
 void paper_state(struct stated *s, const struct election_dir *dir);
+/* In minutes since 1970; 0 without paper ballots, or before voting opens. */
+uint64_t paper_typing_ends(const struct election_dir *dir);
 
 #endif

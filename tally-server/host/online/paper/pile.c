@@ -19,7 +19,7 @@ static const char SECRET_FILE[] = "paper-secret";
 /* The object of paper.md 4.  Nothing else records which papers are spoiled. */
 static const char PILE_FILE[] = "paper-pile.json";
 /* Its copy, which the gateway gives to whoever has the token with this hash. */
-#define PUBLIC_FILE "invitation-%s"
+#define PUBLIC_FILE "tellers-%s"
 /* {"counts": "RECEIVED ENTERED SPOILED", "by": [ADDRESS, ...]} */
 static const char CONFIRMED_FILE[] = "paper-confirmed.json";
 

@@ -11,6 +11,7 @@
 #include "tally-server/host/embargo.h"
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/mail/personal.h"
+#include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/service/amendments.h"
 
 #include <stdlib.h>
@@ -238,6 +239,14 @@ enum status action_extend(const struct online *o, uint32_t closes, struct fault 
 	return unlock(lock, st != ST_OK ? st : action_request_extension(o, "extend", closes, fault));
 }
 
+/* With paper ballots, the count can begin only when typing ends. */
+static uint64_t count_begins(const struct online *o)
+{
+	const uint64_t typing_ends = paper_typing_ends(&o->dir);
+
+	return typing_ends != 0 ? typing_ends : action_read_closes(o);
+}
+
 static bool can_be_counted(const struct online *o)
 {
 	struct problems list = { 0 };
@@ -260,10 +269,10 @@ static enum status cancel(const struct online *o, bool *needs_approval, const ch
 	if ((st = check_text(reason, fault)) != ST_OK && (*needs_approval || st != ST_LIMIT))
 		return st;
 	if (has_votes && !*needs_approval &&
-	    clock_unix_min() < action_read_closes(o) + (uint64_t)ONLINE_KEEP_DAYS * DAY_MIN) {
+	    clock_unix_min() < count_begins(o) + (uint64_t)ONLINE_KEEP_DAYS * DAY_MIN) {
 		(void)fault_set(fault, ST_PHASE, "voting has closed");
 		fault_next(fault, "Ask the trustees to count. If they cannot, you can cancel the election "
-		           "30 days after voting closed.");
+		           "30 days after the count was due.");
 		return ST_PHASE;
 	}
 	if ((st = dir_put(&o->dir.work, fault, STATE_CANCEL_REASON, "%s", reason)) != ST_OK)
