@@ -7,6 +7,8 @@
 #include "common/base/clock.h"
 #include "common/base/log.h"
 #include "common/base/notify.h"
+#include "common/http/unix_socket.h"
+#include "tally-server/host/gateway_check.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/host/partners/partner_list.h"
 #include "tally-server/supervisor/child.h"
@@ -16,6 +18,7 @@
 #include "tally-server/supervisor/sites.h"
 
 #include <poll.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -24,7 +27,7 @@
 #define LOCK_FILE ".lock"   /* in the run folder: the running launcher holds it */
 
 enum { GATEWAYS_MAX = 512, SITES_MAX = 1 << 20, LIST_BYTES = 64 << 20, FOLDERS_MAX = 8 };
-enum { TICK_MS = 250, STOP_MS = 10000 };
+enum { TICK_MS = 250, STOP_MS = 10000, CHECK_MS = 8000 };
 
 static const char FRONT[] = "console", TO_FRONT[] = "../console/http", SIGN_IN[] = "signin";
 
@@ -35,6 +38,9 @@ struct gateway {
 	bool is_filtered;   /* it was started with the address filter */
 	ino_t folder;       /* the election's folder at that time; a restore replaces it */
 	struct child_slot slot;
+	uint64_t checks;         /* GATEWAY_CHECK when it was last read */
+	uint64_t check_ends_ms;  /* 0: no check is under way */
+	int check_socket;        /* during a check; -1: the gateway accepted no connection */
 };
 
 struct launcher {
@@ -175,6 +181,37 @@ static ino_t folder_of(const struct launcher *l, const struct gateway *g)
 	return stat(folders_of(l->home, FOLDERS_ELECTIONS, g->id).path, &info) == 0 ? info.st_ino : 0;
 }
 
+static uint64_t requested_checks(const struct launcher *l, const struct gateway *g)
+{
+	const struct dir election = folders_of(l->home, FOLDERS_ELECTIONS, g->id);
+
+	return dir_number(&election, LAYOUT_GATEWAY "/" GATEWAY_CHECK);
+}
+
+/* Carries out the check of gateway_check.h, without blocking. Any answer will do. */
+static void check_gateway(const struct launcher *l, struct gateway *g)
+{
+	static const char REQUEST[] = "GET /meeting HTTP/1.1\r\nHost: localhost\r\n\r\n";
+	struct pollfd answer = { .fd = g->check_socket, .events = POLLIN };
+
+	if (g->check_ends_ms == 0) {
+		if (g->slot.pid == 0 || g->checks == requested_checks(l, g))
+			return;
+		g->checks = requested_checks(l, g);
+		g->check_ends_ms = clock_mono_ms() + CHECK_MS;
+		if (unix_socket_connect(&g->check_socket, folders_socket(l->run, g->name).text) == ST_OK)
+			(void)!write(g->check_socket, REQUEST, sizeof(REQUEST) - 1);
+		else
+			g->check_socket = -1;
+	} else if (g->slot.pid == 0 || poll(&answer, 1, 0) > 0) {
+		if (g->check_socket >= 0)
+			(void)close(g->check_socket);
+		g->check_ends_ms = 0;
+	} else if (clock_mono_ms() >= g->check_ends_ms) {
+		(void)kill(g->slot.pid, SIGKILL);
+	}
+}
+
 /* Partners choose their nodes' addresses, so the gateway then gets the address filter. This
  * server's own node may have a private address. */
 static void start_gateway(const struct launcher *l, struct gateway *g)
@@ -191,6 +228,7 @@ static void start_gateway(const struct launcher *l, struct gateway *g)
 	if (!file_is_there(config.text))
 		return;
 	g->folder = folder_of(l, g);
+	g->checks = requested_checks(l, g);
 	g->is_filtered = has_partners(l, g);
 	partner_list_read(&list, &sites);
 	(void)snprintf(filter, sizeof(filter), "%s %s", list.exceptions,
@@ -238,6 +276,7 @@ static void update(struct launcher *l)
 	if (child_is_due(&l->sign_in) && dir_has(l->home, FOLDERS_SOCKET))
 		child_begin(&l->sign_in, start_sign_in(l));
 	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++) {
+		check_gateway(l, g);
 		if (is_time_right && g->is_listed && child_is_due(&g->slot))
 			start_gateway(l, g);
 		if (!g->is_listed || (!g->is_filtered && has_partners(l, g)) ||

@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/meeting/web/web_abandon.h"
 
+#include "tally-server/host/gateway_check.h"
 #include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
@@ -11,6 +12,7 @@
 #include "tally-server/host/meeting/web/web_folder.h"
 
 #include <signal.h>
+#include <string.h>
 #include <sys/prctl.h>
 #include <unistd.h>
 
@@ -43,6 +45,15 @@ void web_abandon_start_watchdog(const struct dir *home)
 	_exit(0);
 }
 
+/* A frozen gateway may be why the vote hung. Abandoning must work even if this request fails. */
+static void request_gateway_check(const struct dir *gateway)
+{
+	const char *next = FORMAT("%llu", (unsigned long long)dir_number(gateway, GATEWAY_CHECK) + 1);
+	struct fault ignored;
+
+	(void)!dir_write(gateway, &ignored, GATEWAY_CHECK, next, strlen(next), FILE_PUBLIC);
+}
+
 enum status web_abandon_carry_out(struct web_chair *c, struct fault *fault)
 {
 	struct meeting *h = c->h;
@@ -52,6 +63,7 @@ enum status web_abandon_carry_out(struct web_chair *c, struct fault *fault)
 	if (!dir_has(home, WEB_ABANDON))
 		return ST_OK;
 	(void)dir_remove(home, WEB_PENDING);
+	request_gateway_check(&h->dir.gateway);
 	web_chair_begin(c, NULL);
 	if (h->is_open && h->round == dir_number(home, WEB_ABANDON)) {
 		web_chair_offer_undo(c, NULL, NULL);
