@@ -1436,7 +1436,7 @@ components:
         | `proxy` | `member`, and `holder` or `text` | gives a card to a member or a guest; "" revokes the proxy. A former holder's card is replaced |
         | `proxy-limit` | `limit` | sets the most proxies for one holder |
         | `exclude` | `question`, `members` | stores who may not vote on a waiting question |
-        | `show` | `question`, `page` | puts a question or its outcome on the projector |
+        | `show` | `question`, `page` | puts a question or its outcome on the projector; during a vote, turns that question's page |
         | `lost` | `member` | replaces a card with a reserve card |
         | `member` | `text`, `shares` | gives a new member a reserve card |
         | `mail` | `member` | mails a member's link again |
@@ -1458,6 +1458,11 @@ components:
           enum: [add, agenda, change, drop, swap, start, begin, present, absent, proxy, lost, member,
                  mail, amend, open, close, stop, hands, accept, decline, answer, help, trustees,
                  undo, finish, delete, proxy-limit, exclude, show, abandon]
+        timeout_s:
+          type: integer
+          minimum: 1
+          maximum: 90
+          description: Seconds until a meeting that does not answer causes 503 `interrupted`; by default 90.
         confirmed: {type: boolean}
         item: {$ref: "#/components/schemas/AgendaItem"}
         text: {type: string, maxLength: 65536}

@@ -25,7 +25,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { ORDER_MS = 20000 };   /* the chair can give no other order meanwhile */
+enum { ORDER_S = 90 };   /* the default and the maximum of an order's timeout_s */
 
 struct call {
 	const struct envelope *request;
@@ -225,13 +225,13 @@ static void create(struct call *c)
 
 /* Sends an order to the service. While the service is busy, only `help` and answers to its prompt
  * are accepted. */
-static void ask_service(struct call *c, json_t *order)
+static void ask_service(struct call *c, json_t *order, uint64_t timeout_s)
 {
 	const json_t *meeting = json_object_get(c->view, "meeting");
 	const bool is_busy = json_object_get(meeting, "busy") != NULL &&
 	                     json_object_get(meeting, "prompt") == NULL &&
 	                     strcmp(json_text(order, "order"), "help") != 0;
-	const uint64_t deadline_ms = clock_mono_ms() + ORDER_MS;
+	const uint64_t deadline_ms = clock_mono_ms() + 1000 * timeout_s;
 	char token[WEB_TOKEN_TEXT] = "";
 	const struct envelope request = { order, (uint8_t *)token, sizeof(token) - 1 };
 	struct envelope reply = { 0 };
@@ -278,16 +278,20 @@ static void abandon(struct call *c)
 static void give_order(struct call *c)
 {
 	const char *name = json_text(c->body, "order");
+	const json_t *timeout = json_object_get(c->body, "timeout_s");
+	const json_int_t timeout_s = timeout == NULL ? ORDER_S : json_integer_value(timeout);
 	struct fault fault;
 
-	if (name[0] == '\0' || strcmp(name, WEB_MISSING) == 0 || c->request->len > ENVELOPE_HEAD_BYTES)
+	(void)json_object_del(c->body, "timeout_s");
+	if (name[0] == '\0' || strcmp(name, WEB_MISSING) == 0 || timeout_s < 1 || timeout_s > ORDER_S ||
+	    c->request->len > ENVELOPE_HEAD_BYTES)
 		refuse(c, 422, "invalid", talk_word("This request does not fit the API's description."));
 	else if (strcmp(name, "abandon") == 0)
 		abandon(c);
 	else if (c->view == NULL)
 		order_in_draft(c, c->body);
 	else if (!is_in(c->view, "final"))
-		ask_service(c, c->body);
+		ask_service(c, c->body, (uint64_t)timeout_s);
 	else if (strcmp(name, "delete") != 0 || json_object_get(c->view, "is_deleted") != NULL)
 		refuse_phase(c);
 	else if (web_folder_delete(c->home, &fault) == ST_OK)
@@ -303,7 +307,7 @@ static void get_missing(struct call *c)
 	json_t *order = json_pack("{s:s}", "order", WEB_MISSING);
 
 	if (is_in(c->view, "open"))
-		ask_service(c, order);
+		ask_service(c, order, ORDER_S);
 	else
 		refuse_phase(c);
 	json_decref(order);

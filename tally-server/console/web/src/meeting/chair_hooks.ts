@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { linkTo } from "../frame.tsx";
 import type { Problem } from "../types.ts";
 import { now } from "../words.ts";
-import { listed, nextQuestion } from "./orders.ts";
+import { listed, nextQuestion, TIMEOUT } from "./orders.ts";
 import type { MeetingStore, ShowDialog } from "./orders.ts";
 import type { MeetingElection } from "./types.ts";
 
@@ -58,7 +58,9 @@ export function useProjector(
     own.select(question);
     // After a failure, the screen offers a button for this.
     if (isNew && phase === "open" && !meeting.vote && !meeting.busy)
-      sent.current = store.change("POST", "/orders", { order: "show", question }).catch(() => null);
+      sent.current = store
+        .change("POST", "/orders", { order: "show", question, ...TIMEOUT })
+        .catch(() => null);
   };
   const showNext: ShowDialog = (make) => void sent.current.then(() => show(make));
   return { shown: own.shown, select, show: showNext };

@@ -20,10 +20,13 @@ export type ShowDialog = (make: (p: DialogOf) => ComponentChildren) => void;
  * meanwhile. Their meaning does not depend on such changes. */
 const REPEATABLE = ["present", "absent", "proxy", "close", "stop", "answer", "help", "abandon"];
 
+/** How long a command may hang. The chair cannot abandon the vote meanwhile. */
+export const TIMEOUT = { timeout_s: 20 };
+
 export async function give(store: MeetingStore, order: Order, revision?: number): Promise<void> {
-  await store.order(order, revision).catch((error: unknown) => {
+  await store.order({ ...order, ...TIMEOUT }, revision).catch((error: unknown) => {
     if (!hasStatus(error, 412) || !REPEATABLE.includes(order.order)) throw error;
-    return store.order(order);
+    return store.order({ ...order, ...TIMEOUT });
   });
 }
 
