@@ -359,6 +359,13 @@ enum status meeting_renew_card(struct meeting *h, unsigned int card, struct faul
 	if ((st = take_reserve(h, fault)) != ST_OK ||
 	    (st = give_reserve(h, card, true, fault)) != ST_OK)
 		return st;
+	if (h->member[card].holder[0] != '\0')
+		meeting_note(h, "%s ceased to hold the proxy of %s, so that card was replaced.",
+		             bidi_isolate(h->member[card].holder).text,
+		             bidi_isolate(h->member[card].label).text);
+	else
+		meeting_note(h, "The proxy of %s had ended, so that card was replaced.",
+		             bidi_isolate(h->member[card].label).text);
 	return record_replacement(h, card, fault);
 }
 

@@ -13,6 +13,7 @@
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
@@ -267,6 +268,24 @@ static void put_links(FILE *f, const struct meeting *h, const char *folder, unsi
 	(void)fputs("</ul>\n", f);
 }
 
+/* Members who do not get the minutes must also learn that a vote was given up. */
+static void put_uncounted(FILE *f, const struct meeting *h)
+{
+	bool is_first = true;
+
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++) {
+		if (e->kind != EVENT_UNCOUNTED || e->question == 0)
+			continue;
+		if (is_first)
+			meeting_put_html(f, "h2", talk_word("Votes that were not counted"));
+		is_first = false;
+		meeting_put_html(f, "h3", h->question[e->question - 1].text);
+		meeting_put_html(f, "p", FORMAT(talk_word("Secret ballot %u has no result. %s"),
+		                                (unsigned int)e->n[0],
+		                                meeting_uncounted_text((enum meeting_uncounted)e->n[2])));
+	}
+}
+
 static enum status write_front_page(const struct meeting *h, const char *folder)
 {
 	const struct meeting_question *q[MEETING_QUESTIONS];
@@ -305,6 +324,7 @@ static enum status write_front_page(const struct meeting *h, const char *folder)
 		if (q[i]->round > 0)
 			put_links(f, h, folder, q[i]->round);
 	}
+	put_uncounted(f, h);
 	st = fclose(f) == 0 && is_whole ? file_join(path, sizeof(path), folder, MEETING_INDEX) :
 	     ST_NO_MEMORY;
 	if (st == ST_OK)

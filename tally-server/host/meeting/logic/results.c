@@ -263,10 +263,11 @@ static void word_outcome(const struct meeting *h, struct meeting_question *q,
 
 	if (c->outcome.kind == OUTCOME_NO_QUORUM && meeting_has_quorum_rule(q))
 		(void)snprintf(text, MEETING_OUTCOME_BYTES,
-		               talk_word("No quorum (%s): %s were needed, and there were %s."),
-		               meeting_quorum_text(FORMAT_BUFFER, q),
+		               talk_word("No quorum: %s were needed, and there were %s. The vote is valid "
+		                         "only if %s."),
 		               meeting_quorum_figure(FORMAT_BUFFER, h, q, c->quorum),
-		               meeting_quorum_figure(FORMAT_BUFFER, h, q, c->reached));
+		               meeting_quorum_figure(FORMAT_BUFFER, h, q, c->reached),
+		               meeting_quorum_text(FORMAT_BUFFER, q));
 	else if (c->outcome.kind == OUTCOME_NO_QUORUM)
 		(void)snprintf(text, MEETING_OUTCOME_BYTES,
 		               talk_word("No quorum: %llu took part, and the quorum is %u."),
@@ -557,6 +558,21 @@ static void publish_lot(struct meeting *h, const struct meeting_question *q,
 	}
 }
 
+/* Verifiers do not know who was present, so the vote's own page would show a winner although such
+ * a quorum was missed. An annulment on the chain prevents that, and gives the reason. */
+static void publish_missed_quorum(struct meeting *h, const struct meeting_question *q,
+                                  const struct counted *c)
+{
+	struct fault fault = { 0 };
+
+	if (c->reached >= c->quorum || q->quorum_rule.of == QUORUM_VOTED)
+		return;
+	if (meeting_unlock_for_decision(h, h->round, &fault) != ST_OK ||
+	    meeting_publish_decision(h, "annulled", (unsigned int)(q - h->question), MEETING_OPTIONS,
+	                             q->outcome, &fault) != ST_OK)
+		meeting_say_decision_unpublished();
+}
+
 /* --- secret ballots --------------------------------------------------------------------------- */
 
 /* Announces and saves one question's outcome, after any lot or offer of a run-off. */
@@ -589,6 +605,7 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 	if (q->round > 0) {
 		put_page(projector, q, c);
 		publish_lot(h, q, c);
+		publish_missed_quorum(h, q, c);
 	}
 	record(h, q, c);
 	return meeting_save(h, fault);

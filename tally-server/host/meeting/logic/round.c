@@ -572,8 +572,9 @@ enum status meeting_publish_decision(const struct meeting *h, const char *kind,
 {
 	char contest[32], option[16];
 	const struct proposal_request r = {
-		.type = TX_DECISION, .wish = { .kind = kind, .contest = contest, .option = option },
-		.text = text,
+		.type = TX_DECISION, .text = text,
+		.wish = { .kind = kind, .contest = contest,
+		          .option = name < MEETING_OPTIONS ? option : NULL },
 	};
 	bool by[MEETING_TRUSTEES];
 	enum status st;

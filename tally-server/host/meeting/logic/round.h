@@ -29,7 +29,8 @@ MUST_USE enum status meeting_unlock_for_decision(struct meeting *h, unsigned int
                                                  struct fault *fault);
 void meeting_say_decision_unpublished(void);
 /* Records a decision about one option on the chain of round h->round, after its count. kind is
- * "lot" or "declined"; question and name are indexes from 0. */
+ * "lot", "declined" or "annulled"; question and name are indexes from 0. The name MEETING_OPTIONS
+ * stands for the whole question. */
 MUST_USE enum status meeting_publish_decision(const struct meeting *h, const char *kind,
                                               unsigned int question, unsigned int name,
                                               const char *text, struct fault *fault);
