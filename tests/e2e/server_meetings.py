@@ -1,8 +1,20 @@
 """
 server_meetings.py: a chair who uses the API of a Kalpis server, and members who use its gateway.
 """
+import contextlib
+import glob
+
 from testlib import expect
+from gateway_cases import read
 import hall
+
+
+def descendants(pid):
+    for path in glob.glob(f"/proc/{pid}/task/*/children"):
+        with contextlib.suppress(OSError):
+            for child in read(path).split():
+                yield int(child)
+                yield from descendants(int(child))
 
 
 def member_list(names):

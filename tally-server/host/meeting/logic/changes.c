@@ -12,7 +12,7 @@
 #include <string.h>
 
 #define SPACES " \n"
-enum { EQUAL_WORDS = 3, SEARCHED_WORDS = 600, CONTEXT_BYTES = 40 };
+enum { EQUAL_WORDS = 3, SEARCHED_WORDS = 600, CONTEXT_BYTES = 40, OPENING_BYTES = 24 };
 
 /* A passage of the old text, and what replaces it. Each word includes the spaces before it. */
 struct change {
@@ -66,20 +66,28 @@ static bool append(char out[static MEETING_BODY], const char *text, ptrdiff_t le
 	       MEETING_BODY;
 }
 
-/* Appends a line with a passage of `text` in brackets, and a few words on either side. */
+/* Appends a line with a passage of `text` in brackets, and a few words on either side. It begins
+ * with the first words of the paragraph, which tell similar clauses apart. */
 static bool append_passage(char out[static MEETING_BODY], const char *label, const char *text,
                            const char *from, const char *to)
 {
-	const char *before = text, *after = to, *first = from == to ? to : from + strspn(from, SPACES);
+	const char *before, *after = to, *first = from == to ? to : from + strspn(from, SPACES);
+	const char *paragraph = from, *opening_end;
 	const size_t used = strlen(out);
 	size_t len;
 
-	while (from - before > CONTEXT_BYTES || memchr(before, '\n', (size_t)(from - before)) != NULL)
+	while (paragraph > text && paragraph[-1] != '\n')
+		paragraph--;
+	before = opening_end = paragraph;
+	while (from - before > CONTEXT_BYTES)
 		before = skip_word(before);
+	while (opening_end < before && skip_word(opening_end) - paragraph <= OPENING_BYTES)
+		opening_end = skip_word(opening_end);
 	while (*after != '\0' && *after != '\n' && skip_word(after) - to <= CONTEXT_BYTES)
 		after = skip_word(after);
-	len = (size_t)snprintf(out + used, MEETING_BODY - used, "%s %s%.*s%s[%.*s]%.*s%s", label,
-	                       before > text ? "…" : "", (int)(first - before), before,
+	len = (size_t)snprintf(out + used, MEETING_BODY - used, "%s %.*s%s%.*s%s[%.*s]%.*s%s", label,
+	                       (int)(opening_end - paragraph), paragraph,
+	                       before > opening_end ? " …" : "", (int)(first - before), before,
 	                       from == to && from > text ? " " : "", (int)(to - first), first,
 	                       (int)(after - to), to, *after != '\0' ? " …" : "");
 	return used + len < MEETING_BODY && append(out, "\n", 1);

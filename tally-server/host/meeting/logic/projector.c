@@ -39,11 +39,16 @@ bool meeting_read_bar(char *line, const char **name, unsigned int *permille, con
 
 /* --- the web page ---------------------------------------------------------------------------- */
 
+static void put_html_byte(FILE *f, char c)
+{
+	(void)fprintf(f, strchr("<>&\"", c) != NULL ? "&#%d;" : "%c", c);
+}
+
 void meeting_put_html(FILE *f, const char *tag, const char *text)
 {
 	(void)fprintf(f, "<%s dir=auto>", tag);
 	for (; *text != '\0'; text++)
-		(void)fprintf(f, strchr("<>&\"", *text) != NULL ? "&#%d;" : "%c", *text);
+		put_html_byte(f, *text);
 	(void)fprintf(f, "</%s>\n", tag);
 }
 
@@ -76,8 +81,24 @@ static void put_html_fingerprint(FILE *f, const uint8_t print[static 32], const 
 	(void)fputs("</aside>\n", f);
 }
 
+/* Writes a line of an amendment, and highlights the changed words, which are in brackets. */
+static void put_html_change(FILE *f, const char *line, bool *is_marked)
+{
+	(void)fputs(*is_marked ? "<p dir=auto><mark>" : "<p dir=auto>", f);
+	for (; *line != '\0'; line++)
+		if (*line == (*is_marked ? ']' : '[')) {
+			(void)fputs(*is_marked ? "]</mark>" : "<mark>[", f);
+			*is_marked = !*is_marked;
+		} else {
+			put_html_byte(f, *line);
+		}
+	(void)fputs(*is_marked ? "</mark></p>\n" : "</p>\n", f);
+}
+
 static void put_html_section(FILE *f, char *page)
 {
+	const bool has_changes = strstr(page, FORMAT("\n%s ", talk_word("After:"))) != NULL;
+	bool is_marked = false;
 	const char *name, *figure;
 	unsigned int permille;
 
@@ -91,7 +112,11 @@ static void put_html_section(FILE *f, char *page)
 			(void)fprintf(f, "<i style=\"width:%u%%\"></i>", permille / 10);
 			meeting_put_html(f, "b", figure);
 			(void)fputs("</div>", f);
-		} else if (line[0] != '\0') {
+		} else if (line[0] == '\0') {
+			is_marked = false;
+		} else if (has_changes) {
+			put_html_change(f, line, &is_marked);
+		} else {
 			meeting_put_html(f, "p", line);
 		}
 	(void)fputs("</section>\n", f);
@@ -261,19 +286,24 @@ void meeting_project_end(const struct meeting *h)
 
 /* --- the question under debate ---------------------------------------------------------------- */
 
-/* Returns the length of the text's first page, which can be read from the back of a hall. */
+/* Returns the length of the text's first page, which can be read from the back of a hall. It
+ * ends at an empty line if possible, so that both versions of a changed passage stay together. */
 static size_t measure_page(const char *text)
 {
 	enum { COLUMNS = 80, LINES = 10 };
 	const size_t all = strlen(text);
-	size_t len = 0, paragraphs = 0, take, skip;
+	size_t len = 0, paragraphs = 0, blocks = 0, take, skip;
 
 	for (unsigned int lines = 0; lines < LINES && len < all; lines += take > 0) {
 		text_wrap(text + len, all - len, COLUMNS, &take, &skip);
 		len += take + skip;
 		if (text[len - 1] == '\n' && lines >= LINES / 2)
 			paragraphs = len;
+		if (text[len - 1] == '\n' && text[len] == '\n' && lines >= LINES / 3)
+			blocks = len + 1;
 	}
+	if (len < all && blocks > 0)
+		return blocks;
 	return len < all && paragraphs > 0 ? paragraphs : len;
 }
 
@@ -284,6 +314,11 @@ unsigned int meeting_count_pages(const struct meeting_question *q)
 	for (const char *at = q->rules.body; *(at += measure_page(at)) != '\0';)
 		pages++;
 	return pages;
+}
+
+unsigned int meeting_shown_page(const struct meeting *h, const struct meeting_question *q)
+{
+	return h->debated_page > 0 && h->debated_page <= meeting_count_pages(q) ? h->debated_page : 1;
 }
 
 void meeting_put_question(FILE *f, const struct meeting *h, const struct meeting_question *q,
@@ -300,7 +335,7 @@ void meeting_put_question(FILE *f, const struct meeting *h, const struct meeting
 	if (text[0] != '\0')
 		(void)fprintf(f, "\n%.*s", (int)measure_page(text), text);
 	if (pages > 1)
-		(void)fprintf(f, "\n%s", FORMAT(talk_word("Page %u of %u"), page, pages));
+		(void)fprintf(f, "\n\n%s", FORMAT(talk_word("Page %u of %u"), page, pages));
 	for (unsigned int i = 0; i < q->names && !q->is_motion; i++)
 		(void)fprintf(f, "%s%s", i == 0 ? "\n" : " · ", bidi_isolate(q->name[i]).text);
 	(void)fprintf(f, "\n%s: %s", talk_word("Needed"), meeting_majority_text(q));

@@ -33,6 +33,8 @@ void meeting_project_end(const struct meeting *h);
 void meeting_put_question(FILE *f, const struct meeting *h, const struct meeting_question *q,
                           unsigned int page);
 unsigned int meeting_count_pages(const struct meeting_question *q);
+/* The page that the projector shows of a question that is under debate or open. */
+unsigned int meeting_shown_page(const struct meeting *h, const struct meeting_question *q);
 /* Shows a page of a waiting question, or the outcome of a decided one. */
 void meeting_project_item(struct meeting *h, const struct meeting_question *q, unsigned int page);
 /* Call it after every command, which may have changed the question under debate. */

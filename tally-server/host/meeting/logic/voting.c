@@ -92,6 +92,7 @@ bool meeting_needs_attendance(const struct meeting *h)
 static enum status check_quorum(struct meeting *h, struct fault *fault)
 {
 	bool has_quorum = true;
+	const struct meeting_question *lacks_shares = NULL;
 	enum status st;
 
 	for (unsigned int i = 0; i < h->questions; i++) {
@@ -112,13 +113,19 @@ static enum status check_quorum(struct meeting *h, struct fault *fault)
 			chair_say(TALK_WAIT, "No quorum: question %u needs %u ballots, but only %u cards are "
 			          "in use.", i + 1, (unsigned int)needed, meeting_present_count(h));
 		has_quorum = false;
+		lacks_shares = q->quorum_rule.is_shares ? q : lacks_shares;
 	}
 	if (has_quorum)
 		return ST_OK;
 	if ((st = chair_confirm(ASK_NO_QUORUM, fault)) != ST_OK)
 		return st;
-	meeting_note(h, "A vote began without a quorum: only %u cards were in use.",
-	             meeting_present_count(h));
+	if (lacks_shares != NULL)
+		meeting_note(h, "A vote began without a quorum: only %s shares were present.",
+		             meeting_quorum_figure(FORMAT_BUFFER, h, lacks_shares,
+		                                   meeting_present_shares(h)));
+	else
+		meeting_note(h, "A vote began without a quorum: only %u cards were in use.",
+		             meeting_present_count(h));
 	return ST_OK;
 }
 
@@ -129,7 +136,7 @@ enum status meeting_begin_vote(struct meeting *h, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	h->is_committed = true;
-	h->debated = 0;
+	h->debated = h->debated_page = 0;
 	chair_wait(talk_word("Preparing the vote. This takes a few seconds."));
 	if ((st = meeting_open_round(h, fault)) != ST_AGAIN || !h->has_phone_trustees)
 		return st;
@@ -200,7 +207,7 @@ void meeting_project_turnout(const struct meeting *h, unsigned long count)
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
 		if (q->state == MEETING_OPEN) {
 			(void)fputs("\n\n", f);
-			meeting_put_question(f, h, q, 1);
+			meeting_put_question(f, h, q, meeting_shown_page(h, q));
 		}
 	if (fclose(f) == 0)
 		meeting_project_question(h, text);

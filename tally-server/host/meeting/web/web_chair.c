@@ -114,10 +114,15 @@ static json_t *describe_meeting(const struct web_chair *c)
 	for (unsigned int i = 0;
 	     i < MEETING_TRUSTEES && h->has_phone_trustees && meeting_has_phone_keys(h); i++)
 		(void)json_array_append_new(trustees, json_string(h->trustee[i]));
-	if (h->debated != 0)
-		projector = json_pack("{s:i, s:i, s:i}", "question", (int)h->debated, "page",
-		                      (int)h->debated_page, "pages",
-		                      (int)meeting_count_pages(&h->question[h->debated - 1]));
+	for (const struct meeting_question *q = h->question;
+	     q < h->question + h->questions && projector == NULL; q++) {
+		const int number = (int)(q - h->question) + 1;
+
+		if (h->is_open ? q->state == MEETING_OPEN : number == (int)h->debated)
+			projector = json_pack("{s:i, s:i, s:i}", "question", number, "page",
+			                      (int)meeting_shown_page(h, q), "pages",
+			                      (int)meeting_count_pages(q));
+	}
 	return json_pack(
 		"{s:o, s:o, s:b, s:i, s:i, s:s*, s:o, s:s, s:o, s:o*, s:b, s:s*, s:O, s:O*, s:o*, s:o*, "
 		"s:O*, s:I}",

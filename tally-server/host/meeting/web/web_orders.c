@@ -180,7 +180,12 @@ static enum status show(struct web_chair *c, struct fault *fault)
 	if (q == NULL || (get(c, "page") != NULL &&
 	                  !read_number(&page, get(c, "page"), 1, meeting_count_pages(q))))
 		return ST_FORMAT;
-	meeting_project_item(c->h, q, page);
+	if (!c->h->is_open)
+		meeting_project_item(c->h, q, page);
+	else if (q->state == MEETING_OPEN)
+		c->h->debated_page = page;   /* it is shown with the turnout */
+	else
+		return chair_refuse("During a vote, the projector shows only that vote.");
 	return ST_OK;
 }
 
@@ -483,7 +488,7 @@ static const struct order {
 	{ "swap", " question with ", DRAFT | STARTED, swap },
 	{ "amend", " question text description ", STARTED, amend },
 	{ "exclude", " question members ", STARTED, exclude },
-	{ "show", " question page ", BETWEEN, show },
+	{ "show", " question page ", BETWEEN | VOTING, show },
 	{ "present", " members ", STARTED, set_absent },
 	{ "absent", " members ", STARTED, set_absent },
 	{ "proxy", " member text holder ", STARTED, set_proxy },

@@ -50,7 +50,8 @@ export function handsAction({ show }: Chair, q: Question, label: string): Action
 export function projectorAction({ meeting, store, order }: Chair, q: Question): Action | false {
   const { question, page = 1, pages = 1 } = meeting.projector ?? {};
   const turnTo = (to: number) => () => order({ order: "show", question: q.number, page: to });
-  if (meeting.vote || store.election.phase !== "open") return false;
+  if (meeting.vote && (meeting.vote.is_closed || question !== q.number)) return false;
+  if (store.election.phase !== "open") return false;
   if (question !== q.number) return [say("Show on the projector"), turnTo(1)];
   return (
     pages > 1 && [

@@ -193,7 +193,8 @@ function Shares({ typed: t, edit }: Fields) {
 export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: number) => void }) {
   const { store, question } = p;
   const hasShares = store.election.meeting.has_shares;
-  const [typed, setTyped] = useState(question ? typedOf(question) : EMPTY);
+  const count = store.election.meeting.agenda.at(-1)?.count ?? EMPTY.count;
+  const [typed, setTyped] = useState(question ? typedOf(question) : { ...EMPTY, count });
   const fields = { typed, edit: (changes: Partial<Typed>) => setTyped({ ...typed, ...changes }) };
   const isRanked = typed.kind !== "motion" && typed.is_ranked;
   const kinds = [

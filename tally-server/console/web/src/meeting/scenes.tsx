@@ -151,7 +151,8 @@ function Turnout({ vote: { ballots, voters }, quorum }: { vote: Vote; quorum: nu
   );
 }
 
-export function votingScene({ meeting, show, order }: Chair, q: Question, vote: Vote): Scene {
+export function votingScene(chair: Chair, q: Question, vote: Vote): Scene {
+  const { meeting, show, order } = chair;
   const { round } = vote;
   const open = meeting.agenda.filter((other) => other.state === "open");
   const quorum = Math.max(...open.map((other) => other.quorum_ballots));
@@ -195,6 +196,7 @@ export function votingScene({ meeting, show, order }: Chair, q: Question, vote: 
         () => show((p) => <MissingDialog {...p} />),
       ],
       !vote.is_closed && [say("Stop without counting"), stop],
+      projectorAction(chair, q),
     ],
     main: [
       vote.is_closed ? say("Count") : say("Close the vote and count"),

@@ -129,7 +129,9 @@ function StartDialog(p: DialogOf) {
       send={(revision) => give(p.store, { order: "start" }, revision)}>
       <p>
         {count("%u member gets a card.", "%u members get a card.", members)}{" "}
-        {draft.sends_links ? say("The links are emailed now.") : say("Nobody is emailed.")}
+        {draft.sends_links
+          ? say("Members who have an email address in the list get their link now.")
+          : say("Nobody is emailed.")}
       </p>
       {byHeads.length > 0 && (
         <Inset icon="warning" isWarning>
