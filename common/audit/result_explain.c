@@ -115,6 +115,20 @@ static void explain_later_ties(const struct result_sentences *to, const struct r
 	}
 }
 
+static void explain_tie_winners(const struct result_sentences *to, const struct result_contest *c,
+                                struct result_locale l)
+{
+	uint16_t those[LIMIT_OPTIONS], len = 0;
+	char names[RESULT_TEXT];
+
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		if (c->outcome.is_tied[i] && c->option[i].status == RESULT_ELECTED)
+			those[len++] = i;
+	if (len > 0 && c->lots > 0)
+		say(to, "tie-winners", words_in(l.tag, "After the published decision, %s won."),
+		    result_names(names, c, those, len, l));
+}
+
 /* The manifest's tie rule defaults to "again" (a new vote), so that value may not be a deliberate
  * choice.  The text therefore names the tie rule only if it is a lot. */
 static void explain_tie(const struct result_sentences *to, const struct result_contest *c,
@@ -130,6 +144,7 @@ static void explain_tie(const struct result_sentences *to, const struct result_c
 		return;
 	say(to, "tie", words_in(l.tag, "There is a tie in the count: %s."),
 	    result_names(names, c, those, len, l));
+	explain_tie_winners(to, c, l);
 	explain_later_ties(to, c, l);
 	len = result_with_status(c, RESULT_TIED, those);
 	if (len > 0 && c->result->stated.is_meeting)

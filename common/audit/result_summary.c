@@ -104,6 +104,14 @@ static void explain_notices(const struct result_sentences *to, const struct resu
 	result_notices(&(struct result_lines){ say_notice, &copy }, c, l);
 }
 
+/* The notices about an adopted text are shown above it, so that nobody copies it without them. */
+static void explain_other_notices(const struct result_sentences *to, const struct result_contest *c,
+                                  struct result_locale l)
+{
+	if (result_adopted_text(c, l) == NULL)
+		explain_notices(to, c, l);
+}
+
 static void say_turnout(const struct result_sentences *to, const struct result *r, const char *tag)
 {
 	char live[DIGITS_TEXT], roll[DIGITS_TEXT], share[DIGITS_TEXT], text[RESULT_TEXT];
@@ -127,6 +135,7 @@ void result_summarise(const struct result_summary *to, const struct result *r,
 		if (result_adopted_text(c, l) == NULL)
 			continue;
 		to->contest(ctx, c, all > 1 ? "adopted-title" : NULL);
+		explain_notices(&to->sentences, c, l);
 		to->adopted(ctx, result_adopted_text(c, l));
 		to->contest(ctx, NULL, NULL);
 	}
@@ -138,7 +147,7 @@ void result_summarise(const struct result_summary *to, const struct result *r,
 	say_section(to, r, l, (struct section){ WORDS("Ties"), "ties-title", result_explain_ties,
 	                                        all });
 	say_section(to, r, l, (struct section){ WORDS("Corrections and withdrawals"), "notices-title",
-	                                        explain_notices, all });
+	                                        explain_other_notices, all });
 	if (r->manifest->claims.organisation != NULL || r->manifest->claims.operator != NULL)
 		to->heading(ctx, words_in(l.tag, "Who held the vote"));
 	result_explain_claims(&to->sentences, r, l);

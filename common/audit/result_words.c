@@ -437,7 +437,7 @@ const char *result_headline(char out[static RESULT_TEXT], const struct result_co
 /* --- the margin ------------------------------------------------------------------------------ */
 
 /* Finds the weakest winner (*last) and the strongest loser (*next).  Returns false if there is no
- * such pair. */
+ * such pair, or if the last seat was tied. */
 static bool find_cutoff(const struct result_contest *c, uint16_t *last, uint16_t *next)
 {
 	uint16_t order[LIMIT_OPTIONS];
@@ -448,6 +448,8 @@ static bool find_cutoff(const struct result_contest *c, uint16_t *last, uint16_t
 		return false;
 	*last = order[seats - 1];
 	*next = order[seats];
+	if (c->has_outcome && c->outcome.is_tied[*next])
+		return false;
 	return result_votes(c, 0, *last) > result_votes(c, 0, *next);
 }
 
@@ -632,8 +634,12 @@ void result_decisions(const struct result_lines *to, const struct result *r,
 	struct election_notice d;
 
 	for (size_t i = 0; election_decision_at(r->election, i, l.names, &d); i++) {
-		if (d.contest != AMEND_WHOLE)
-			say(&t, "%s.", bidi_isolate(r->manifest->contests[d.contest].title.in[l.names]).text);
+		if (d.contest != AMEND_WHOLE) {
+			const char *title = r->manifest->contests[d.contest].title.in[l.names];
+			const char *mark = strrchr(title, '?');
+
+			say(&t, mark != NULL && mark[1] == '\0' ? "%s" : "%s.", bidi_isolate(title).text);
+		}
 		say_announcement(&t, r->manifest, chronicle_decision_name(l.tag, d.kind), &d);
 		flush(&t, to);
 	}

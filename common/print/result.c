@@ -15,6 +15,8 @@
 #include "common/words/digits.h"
 #include "common/words/words.h"
 
+#include <string.h>
+
 /* --- verdict --------------------------------------------------------------------------------- */
 
 static void say_verdict(struct pdf *p, const struct result_sheet *s)
@@ -217,11 +219,14 @@ static void say_risks(struct pdf *p, const struct result_sheet *s)
 
 static size_t signers(const struct result_sheet *s, const char *names[static LIMIT_TRUSTEES + 3])
 {
+	const char *server = words_in(s->m->languages[0], "Election server");
+	const char *registrar = s->m->registrar->name;
 	size_t len = 0;
 
 	names[len++] = words_in(s->tag, "Place and date");
 	names[len++] = s->m->officer->name;
-	names[len++] = s->m->registrar->name;
+	/* A server cannot sign on paper. */
+	names[len++] = strstr(registrar, server) == registrar ? words_in(s->tag, "Witness") : registrar;
 	for (uint16_t i = 0; i < s->m->trustees_len; i++)
 		if (!key_holders_is_server(s->m, i))
 			names[len++] = s->m->trustees[i].name;

@@ -247,11 +247,13 @@ function tieFacts(r: Result): Fact[] {
 function outcomeFacts(r: Result): Fact[] {
   const seats = r.rule?.seats ?? r.seats;
   const namesSeats = Boolean(r.rules?.apportion) || (seats > 1 && !r.rules?.budget);
+  const tieWinners = (r.outcome?.level ?? []).filter((i) => withStatus(r, "elected").includes(i));
   const unsupported = withStatus(r, "elected").filter((i) => !hasSupport(r, i));
   return [
     inSentence("seats", namesSeats && seats),
     inSentence("needed", number(Number(r.outcome?.least[0] ?? 0n), r.counts[0]?.decimals)),
     inSentence("tie", ...namesOf(r, r.outcome?.level ?? [])),
+    inSentence("tie-winners", ...namesOf(r, tieWinners)),
     inSentence("tied-alone", ...namesOf(r, withStatus(r, "level"))),
     inSentence("unsupported", ...namesOf(r, unsupported)),
     inSentence("invalid", r.invalidRankings),

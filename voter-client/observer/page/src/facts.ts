@@ -26,13 +26,17 @@ const MISMATCHES_LISTED = 16;
 function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
   const [first, ...others] = r.results;
   const days = daysAround(d.endTime);
+  const older = decisionsOf(r.results, r.decisions, ".");
   return [
     ...[
       exactly("tab", `${r.title}${say(": ")}${first ? headlineOf(first, isSure) : ""}`),
       exactly("title", r.title),
       labelled(say("Date"), { ...exactly("date", days[0]), or: days }),
       ...(r.isRehearsal ? [inSentence("rehearsal")] : []),
-      ...decisionsOf(r.results, r.decisions).map((text) => exactly("decision", text)),
+      ...decisionsOf(r.results, r.decisions).map((text, i) => ({
+        ...exactly("decision", text),
+        or: older.slice(i, i + 1),
+      })),
       ...others.map((one) => exactly("summary", one.title, headlineOf(one, isSure))),
       exactly("words", r.words), // beside the first contest
       exactly("words", r.words), // beside the fingerprint

@@ -279,10 +279,16 @@ export function noticesOf(r: Result): string[] {
   return r.notices.map((n) => announcement(kinds[n.kind] ?? "", r, n));
 }
 
-export function decisionsOf(results: readonly Result[], decisions: readonly Said[]): string[] {
+/** `afterQuestion` follows a title that ends in a question mark. Up to 0.4.0 it was a full stop. */
+export function decisionsOf(
+  results: readonly Result[],
+  decisions: readonly Said[],
+  afterQuestion = "",
+): string[] {
   const kinds = ["", say("Tie settled"), say("Declined"), say("Annulled"), say("Decision")];
   return decisions.map((d) => {
     const r = results[d.contest];
-    return joined(" ", r ? `${r.title}.` : "", announcement(kinds[d.kind] ?? "", r, d));
+    const title = r ? r.title + (/\?\p{Cf}*$/u.test(r.title) ? afterQuestion : ".") : "";
+    return joined(" ", title, announcement(kinds[d.kind] ?? "", r, d));
   });
 }
