@@ -20,9 +20,16 @@ const holdersOf = ({ trustees, threshold }: Manifest): KeyHolders =>
 function holdersText(m: Manifest): string {
   const { kind, names } = holdersOf(m);
   const list = names.map(isolated).join(", ");
+  if (kind === "server" && m.claims.operator)
+    return say(
+      "You must trust %s, who runs this website, holds the key, and so could read or change " +
+        "your vote. Anybody can check the count.",
+      isolated(m.claims.operator),
+    );
   if (kind === "server")
     return say(
-      "This server holds the key. Its operator could read your vote. Anybody can check the count.",
+      "This server holds the key. Its operator could read or change your vote. Anybody can " +
+        "check the count.",
     );
   if (kind === "servers")
     return say("Decrypting needs %u of these servers: %s.", m.threshold, list);
@@ -83,25 +90,17 @@ const isolated = (name: string): string => `\u2068${name}\u2069`;
 export const greeting = ({ claims: { organisation } }: Manifest): Child =>
   organisation ? p(say("%s invites you to vote.", isolated(organisation))) : null;
 
-export function secrecy(m: Manifest): Child {
-  const { operator } = m.claims;
-  const title = say("Who could read your vote?");
-  const encrypted = p(say("Your choices are encrypted on this device before they are sent."));
-  if (operator && holdersOf(m).kind === "server") {
-    const text = say(
-      "You must trust %s, who runs this website, holds the key, and so could read or change " +
-        "your vote. Anybody can check the count.",
-      isolated(operator),
-    );
-    return card("", title, encrypted, el("p", { id: "holders" }, text));
-  }
+/** The one card on whom a voter must trust. It ends with `more`. */
+export function secrecy(m: Manifest, ...more: Child[]): Child {
+  const isKeyShared = holdersOf(m).kind !== "server";
   return card(
     "",
-    title,
-    encrypted,
+    say("Who could read your vote?"),
+    isKeyShared ? p(say("Your choices are encrypted on this device before they are sent.")) : null,
     el("p", { id: "holders" }, holdersText(m)),
     homeText(m),
-    p(say("Whoever supplies this page could read or change your vote.")),
+    isKeyShared ? p(say("Whoever supplies this page could read or change your vote.")) : null,
+    ...more,
   );
 }
 
@@ -122,7 +121,7 @@ function voterList(polls: Polls): Child {
   return line;
 }
 
-export function disclosure({ m: { claims }, closes }: Polls): Child {
+export function disclosure({ m: { claims }, closes }: Polls): Child[] {
   const ms = claims.announceBy * MINUTE_MS;
   const who = claims.hasVotedList
     ? say(
@@ -135,8 +134,7 @@ export function disclosure({ m: { claims }, closes }: Polls): Child {
     dateOf(ms),
     timeOf(ms),
   );
-  const title = say("What do the organisers see?");
-  return card("", title, p(who), claims.announceBy > closes ? p(when) : null);
+  return [p(who), claims.announceBy > closes ? p(when) : null];
 }
 
 export const foldedIdentity = (m: Manifest, advice: string): Child =>
