@@ -74,7 +74,8 @@ void subject_of(char out[static SUBJECT_BYTES], const struct online *o, const ch
 
 const char *subject_button(const struct online *o, const char *name, const char *text)
 {
-	if (strstr(name, "member-result-") == name || strstr(name, "a-over") == name)
+	if (strstr(name, "member-result-") == name || strstr(name, "member-lot-") == name ||
+	    strstr(name, "a-over") == name)
 		return words_in(o->language, "See the result");
 	if (strstr(name, "member-signin-") != name && strstr(name, "member-remind-") != name)
 		return NULL;

@@ -67,6 +67,21 @@ static void put_disclosure(struct pdf *p, const struct online *o, const struct m
 	zone_leave();
 }
 
+/* Each line is laid out alone, so that lines in both writing directions share one edge. */
+static void draw_address(struct pdf *p, char *address)
+{
+	const double whole = pdf_measure(p, WINDOW_WIDE_MM, &BODY, address);
+	double y = WINDOW_Y_MM;
+	char *rest = NULL;
+
+	for (const char *line = strtok_r(address, "\n", &rest); line != NULL;
+	     line = strtok_r(NULL, "\n", &rest)) {
+		const double share = pdf_measure(p, WINDOW_WIDE_MM, &BODY, line) / whole;
+
+		y += pdf_fit(p, WINDOW_X_MM, y, WINDOW_WIDE_MM, share * WINDOW_HIGH_MM, &BODY, line);
+	}
+}
+
 static void draw_head(struct pdf *p, const struct online *o, const struct member *who)
 {
 	char address[ONLINE_TEXT];
@@ -79,7 +94,7 @@ static void draw_head(struct pdf *p, const struct online *o, const struct member
 		(void)snprintf(address, sizeof(address), "%s\n%s", who->name, who->postal);
 	for (char *at = strchr(address, '\n'); at != NULL; at = strchr(at, '|'))
 		*at = '\n';
-	(void)pdf_fit(p, WINDOW_X_MM, WINDOW_Y_MM, WINDOW_WIDE_MM, WINDOW_HIGH_MM, &BODY, address);
+	draw_address(p, address);
 	pdf_line(p, 5, FOLD_MM, 10, FOLD_MM, 0.2);
 	pdf_set_y(p, BODY_Y_MM);
 }
