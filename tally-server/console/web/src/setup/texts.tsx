@@ -38,6 +38,13 @@ export function Reading({ title, parts }: { title: string; parts: (string | unde
   );
 }
 
+/** A statement cannot be added after the start, so a forgotten one must be easy to notice. */
+function MissingStatements({ q: { options = [] } }: { q: Question }) {
+  const missing = options.filter(({ statement, link }) => !statement && !link);
+  if (missing.length === 0 || missing.length === options.length) return null;
+  return <p>{say("There is no statement for %s.", missing.map(({ name }) => name).join("; "))}</p>;
+}
+
 export const QuestionDetails = ({ q }: { q: Question }) => (
   <>
     <Reading title={say("Full text")} parts={[q.description, q.link]} />
@@ -48,6 +55,7 @@ export const QuestionDetails = ({ q }: { q: Question }) => (
       q.options?.map(({ name = "", statement, link }, i) => (
         <Reading key={i} title={say("Statement of %s", name)} parts={[statement, link]} />
       ))}
+    {q.kind !== "motion" && <MissingStatements q={q} />}
     <Note>{ruleSentences(q).join(" ")}</Note>
   </>
 );
