@@ -72,12 +72,13 @@ static void draw_address(struct pdf *p, char *address)
 {
 	const double whole = pdf_measure(p, WINDOW_WIDE_MM, &BODY, address);
 	double y = WINDOW_Y_MM;
-	char *rest = NULL;
 
-	for (const char *line = strtok_r(address, "\n", &rest); line != NULL;
-	     line = strtok_r(NULL, "\n", &rest)) {
-		const double share = pdf_measure(p, WINDOW_WIDE_MM, &BODY, line) / whole;
+	for (char *line = address, *next; line != NULL; line = next) {
+		double share;
 
+		if ((next = strchr(line, '\n')) != NULL)
+			*next++ = '\0';
+		share = pdf_measure(p, WINDOW_WIDE_MM, &BODY, line) / whole;
 		y += pdf_fit(p, WINDOW_X_MM, y, WINDOW_WIDE_MM, share * WINDOW_HIGH_MM, &BODY, line);
 	}
 }
