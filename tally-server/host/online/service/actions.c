@@ -297,6 +297,18 @@ enum status action_cancel(const struct online *o, bool *needs_approval, const ch
 
 /* --- withdrawals and ties --------------------------------------------------------------------- */
 
+/* The service moves amendments from the list to the chain while it holds the lock. If the chain
+ * were read before the lock is taken, an amendment could be missing from both. */
+static enum status lock_chain(struct audit *chain, const struct online *o, int *lock,
+                              struct fault *fault)
+{
+	enum status st = action_lock(o, lock, fault);
+
+	if (st == ST_OK && (st = online_verify(chain, o, fault)) != ST_OK)
+		file_unlock(*lock);
+	return st;
+}
+
 static enum status add(struct amendments *list, const struct manifest *m, struct amendment a,
                        const char *text, struct fault *fault)
 {
@@ -344,8 +356,7 @@ enum status action_withdraw(const struct online *o, uint16_t contest, uint16_t o
 	if (text[0] == '\0')
 		text = words_in(o->language, "This candidate can no longer be elected.");
 	if ((st = check_text(text, fault)) == ST_OK && (st = action_check_open(o, fault)) == ST_OK &&
-	    (st = online_verify(&chain, o, fault)) == ST_OK &&
-	    (st = action_lock(o, &lock, fault)) == ST_OK)
+	    (st = lock_chain(&chain, o, &lock, fault)) == ST_OK)
 		st = unlock(lock, withdraw(o, &chain, a, text, fault));
 	audit_free(&chain);
 	return st;
@@ -357,7 +368,10 @@ static enum status correct(const struct online *o, const struct audit *chain,
 {
 	struct election_day day;
 	struct amendments list;
+	const enum status st = action_check_open(o, fault);
 
+	if (st != ST_OK)
+		return st;
 	amendments_read(&list, &o->dir);
 	election_day(chain->election, &day);
 	if (!amendments_is_on_ballot(chain->manifest, a))
@@ -385,8 +399,7 @@ enum status action_correct(const struct online *o, uint16_t contest, uint16_t op
 		return fault_set(fault, ST_FORMAT, "write the correction as one short paragraph");
 	(void)snprintf(a.text, sizeof(a.text), "%s", text);
 	if ((st = action_check_open(o, fault)) == ST_OK &&
-	    (st = online_verify(&chain, o, fault)) == ST_OK &&
-	    (st = action_lock(o, &lock, fault)) == ST_OK)
+	    (st = lock_chain(&chain, o, &lock, fault)) == ST_OK)
 		st = unlock(lock, correct(o, &chain, &a, fault));
 	audit_free(&chain);
 	return st;
@@ -418,12 +431,20 @@ static enum status try_winners(struct amendments *list, size_t first, struct res
 	return ST_OK;
 }
 
+static enum status check_can_settle(const struct online *o, struct fault *fault)
+{
+	if (!dir_has(&o->dir.work, STATE_OVER) || dir_has(&o->dir.work, STATE_ABANDONED) ||
+	    dir_has(&o->dir.work, STATE_DELETE_NOW))
+		return fault_set(fault, ST_PHASE, "there is no tie to settle");
+	return ST_OK;
+}
+
 static enum status settle(const struct online *o, struct result *r, struct amendment a,
                           const uint16_t *winners, size_t count, const char *text,
                           struct fault *fault)
 {
 	struct amendments list;
-	enum status st = ST_OK;
+	enum status st = check_can_settle(o, fault);
 
 	amendments_read(&list, &o->dir);
 	for (size_t i = 0; st == ST_OK && i < count; i++) {
@@ -449,19 +470,17 @@ enum status action_lot(const struct online *o, uint16_t contest, const uint16_t 
 
 	if (count == 0)
 		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
-	if ((st = embargo_check_announced(&o->dir, fault)) != ST_OK)
+	if ((st = embargo_check_announced(&o->dir, fault)) != ST_OK ||
+	    (st = check_can_settle(o, fault)) != ST_OK)
 		return st;
-	if (!dir_has(&o->dir.work, STATE_OVER) || dir_has(&o->dir.work, STATE_ABANDONED) ||
-	    dir_has(&o->dir.work, STATE_DELETE_NOW))
-		return fault_set(fault, ST_PHASE, "there is no tie to settle");
 	if (text[0] == '\0')
 		text = words_in(o->language, "Lots were drawn.");
 	if ((st = check_text(text, fault)) == ST_OK &&
-	    (st = online_verify(&chain, o, fault)) == ST_OK &&
-	    (st = result_new(&r, chain.election, false)) != ST_OK)
-		(void)fault_set(fault, st, "not enough memory");
-	if (st == ST_OK && (st = action_lock(o, &lock, fault)) == ST_OK)
-		st = unlock(lock, settle(o, r, a, winners, count, text, fault));
+	    (st = lock_chain(&chain, o, &lock, fault)) == ST_OK) {
+		st = result_new(&r, chain.election, false);
+		st = unlock(lock, st == ST_OK ? settle(o, r, a, winners, count, text, fault) :
+		                                fault_set(fault, st, "not enough memory"));
+	}
 	result_free(r);
 	audit_free(&chain);
 	return st;
