@@ -9,15 +9,27 @@
 
 enum { UNFOLDED_BYTES = 600 };   /* a longer adopted text is folded */
 
+/* As on the ballot, a link's host is plain ASCII and has no user name, so that it cannot pass for
+ * another. `rest` is the address after its scheme. */
+static bool has_plain_host(const char *rest, size_t len)
+{
+	size_t at = strspn(rest, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-");
+
+	if (at > 0 && rest[at] == ':')
+		at += 1 + strspn(rest + at + 1, "0123456789");
+	return at > 0 && (at >= len || strchr("/?#", rest[at]) != NULL);
+}
+
 /* Returns the length of the https address at the start of text, without closing punctuation. */
 static size_t address_len(const char *text)
 {
 	static const char SCHEME[] = "https://";
-	size_t len = strncmp(text, SCHEME, strlen(SCHEME)) != 0 ? 0 : strcspn(text, " \n<>\"");
+	const size_t host = strlen(SCHEME);
+	size_t len = strncmp(text, SCHEME, host) != 0 ? 0 : strcspn(text, " \n<>\"");
 
 	while (len > 0 && strchr(".,;:!?)]'", text[len - 1]) != NULL)
 		len--;
-	return len > strlen(SCHEME) ? len : 0;
+	return len > host && has_plain_host(text + host, len - host) ? len : 0;
 }
 
 static void put_piece(const struct site *s, const char *text, size_t len)
