@@ -30,6 +30,7 @@ static bool parse_item(struct stated *s, const char *item, size_t len)
 		    strspn(item + at, "0123456789") != len - at)
 			continue;
 		n = (uint32_t)strtoul(item + at, NULL, 10);
+		s->is_mailed = s->is_mailed || key == STATED_UNREACHED;
 		if (key != THINGS)
 			s->count[key] = n;
 		else if (n >= 1 && n <= LIMIT_CONTESTS)
@@ -57,13 +58,19 @@ enum status stated_parse(struct stated *s, const char *list, struct fault *fault
 	return ST_OK;
 }
 
+static bool is_stated(const struct stated *s, enum stated_count which)
+{
+	return s->count[which] != 0 || (which == STATED_UNREACHED && s->is_mailed);
+}
+
 const char *stated_format(char out[static STATED_TEXT], const struct stated *s)
 {
 	size_t at = 0;
 
 	for (unsigned int key = 0; key < STATED_COUNTS; key++)
-		at += (size_t)snprintf(out + at, STATED_TEXT - at, "%s%s%u", key == 0 ? "" : ",", KEYS[key],
-		                       s->count[key]);
+		if (key != STATED_UNREACHED || is_stated(s, STATED_UNREACHED))
+			at += (size_t)snprintf(out + at, STATED_TEXT - at, "%s%s%u", at == 0 ? "" : ",",
+			                       KEYS[key], s->count[key]);
 	for (unsigned int i = 0; i < LIMIT_CONTESTS; i++)
 		if (s->things >> i & 1)
 			at += (size_t)snprintf(out + at, STATED_TEXT - at, ",%s%u", KEYS[THINGS], i + 1);
@@ -76,7 +83,7 @@ const char *stated_sentence(char out[static STATED_TEXT], const struct stated *s
 	const uint32_t n = s->count[which];
 
 	out[0] = '\0';
-	switch (n == 0 ? STATED_COUNTS : which) {
+	switch (is_stated(s, which) ? which : STATED_COUNTS) {
 	case STATED_UNREACHED:
 		(void)snprintf(out, STATED_TEXT, words_count(tag,
 		               "%u member never got a voting code, or a new one that was requested.",

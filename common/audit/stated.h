@@ -29,6 +29,7 @@ struct stated {
 	uint32_t count[STATED_COUNTS];
 	uint64_t things;     /* bit i: the options of contest i are chosen, and not elected */
 	bool is_meeting;     /* the meeting may have settled a tie outside this archive */
+	bool is_mailed;      /* codes went by mail, so STATED_UNREACHED is stated even if it is 0 */
 };
 
 enum { STATED_TEXT = 1024 };
@@ -38,8 +39,8 @@ enum { STATED_TEXT = 1024 };
 MUST_USE enum status stated_parse(struct stated *s, const char *list, struct fault *fault);
 /* Writes the list that stated_parse reads. */
 const char *stated_format(char out[static STATED_TEXT], const struct stated *s);
-/* Returns the sentence about one number, or "" if it is 0. The result page's script allows only one
- * number in such a sentence. */
+/* Returns the sentence about one number, or "" if there is nothing to say. The result page's script
+ * allows only one number in such a sentence. */
 const char *stated_sentence(char out[static STATED_TEXT], const struct stated *s,
                             enum stated_count which, const char *tag);
 

@@ -33,6 +33,7 @@ struct stated statements_collect(const struct online *o)
 		s.count[STATED_UNREACHED] = (uint32_t)(d.total[DELIVERY_WAITING] +
 		                                       d.total[DELIVERY_REFUSED]);
 		s.count[STATED_REMOVED] = (uint32_t)d.total[DELIVERY_REMOVED];
+		s.is_mailed = o->hosted != NULL && d.total[DELIVERY_SENT] > 0;
 	}
 	delivery_free(&d);
 	paper_state(&s, &o->dir);
