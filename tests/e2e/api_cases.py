@@ -69,6 +69,11 @@ def wait_mail(s, to, containing, count=1):
                       lambda: s.mailbox.texts(to, containing)[count - 1:])[-1]
 
 
+def served(s, url):
+    """The body at this address.  The gateway may still be starting."""
+    return s.wait_for(url, lambda: (r := s.fetch(url)).status == 200 and r).body
+
+
 def code_of(s, address, count=1):
     return re.search(r"voting code: (\S+)", wait_mail(s, address, "voting code:", count))[1]
 
@@ -81,7 +86,7 @@ def vote(s, origin, choices):
         os.mkdir(cards)
         os.mkdir(made)
         with open(chain, "wb") as f:
-            f.write(s.fetch(origin + "/chain").body)
+            f.write(served(s, origin + "/chain"))
         wanted, codes = [], []
         for code, n in choices.items():   # `cast` gives the nth card the nth option
             while len(codes) % WHEEL != n:
