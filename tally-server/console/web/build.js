@@ -23,7 +23,7 @@ async function pack(catalogues) {
     const keys = Object.keys(texts).map(textKey);
     if (new Set(keys).size < keys.length) throw new Error("Two texts have one key; reword one.");
     const lines = Object.values(texts).map((forms) => forms.join("\t"));
-    return `${tag} ${JSON.stringify({ plurals, keys: keys.join(" "), texts: lines.join("\n") })}\n`;
+    return `${tag} ${JSON.stringify({ plurals, keys: keys.join(""), texts: lines.join("\n") })}\n`;
   };
   return catalogues.map(lineOf).join("");
 }

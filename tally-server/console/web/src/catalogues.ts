@@ -1,9 +1,9 @@
 /** Loads a translation when it is needed, into the form that the voting page's words.ts reads. */
-import { textKey } from "./text_key.ts";
+import { KEY_LENGTH, textKey } from "./text_key.ts";
 
 interface Packed {
   readonly plurals: string;
-  /** The hashes (textKey) of the English texts, separated by spaces. */
+  /** The hashes (textKey) of the English texts, without separators. */
   readonly keys: string;
   /** One line for each hash, with tabs between the plural forms. */
   readonly texts: string;
@@ -20,8 +20,8 @@ export async function loadCatalogue(tag: string): Promise<void> {
   if (!Object.hasOwn(CATALOGUES, tag) || CATALOGUES[tag]) return;
   const response = await fetch(`/words/${tag}`);
   const { plurals, keys, texts } = (await response.json()) as Packed;
-  const lines = texts.split("\n");
-  const byKey = new Map(keys.split(" ").map((key, i) => [key, lines[i]?.split("\t")]));
+  const keyAt = (i: number) => keys.slice(i * KEY_LENGTH, (i + 1) * KEY_LENGTH);
+  const byKey = new Map(texts.split("\n").map((line, i) => [keyAt(i), line.split("\t")]));
   const get = (_: object, english: string) => byKey.get(textKey(english));
   CATALOGUES[tag] = { plurals, texts: new Proxy({}, { get }) };
 }
