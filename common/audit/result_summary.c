@@ -27,7 +27,7 @@ static bool has_adopted_text(const struct result *r, struct result_locale l)
 
 bool result_has_summary(const struct result *r, struct result_locale l)
 {
-	return manifest_is_remote(r->manifest) || r->manifest->format >= MANIFEST_FORMAT_5 ||
+	return manifest_is_remote(r->manifest) || manifest_has_change_lists(r->manifest) ||
 	       has_adopted_text(r, l);
 }
 

@@ -494,7 +494,11 @@ enum status election_pop(struct election *e)
 	return ST_OK;
 }
 
-uint16_t election_first_option(const struct election *e, const uint8_t *key, uint16_t contest)
+/*
+ * Where options are rotated (formats-files.md 2.12): which stands first for the voter with this
+ * credential key.  Else, and before `open`, 0.
+ */
+static uint16_t first_option(const struct election *e, const uint8_t *key, uint16_t contest)
 {
 	const struct manifest_contest *c = &e->m->contests[contest];
 	uint8_t digest[HASH256_BYTES];
@@ -518,7 +522,7 @@ uint16_t election_option_order(const struct election *e, uint16_t out[static LIM
                                const uint8_t *key, uint16_t contest)
 {
 	const uint16_t named = election_named(e, contest);
-	const uint16_t first = election_first_option(e, key, contest);
+	const uint16_t first = first_option(e, key, contest);
 	uint8_t digest[LIMIT_OPTIONS][HASH256_BYTES];
 
 	for (uint16_t i = 0; i < named; i++)

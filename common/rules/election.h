@@ -137,11 +137,6 @@ MUST_USE enum status election_find(const struct election *e, const uint8_t prefi
                                    struct ballot_record *out);
 /* Format 2: this key was on the roll, and is no more. */
 bool election_was_card(const struct election *e, const uint8_t *key);
-/*
- * Where options are rotated (formats-files.md 2.12): which stands first for the voter with this
- * credential key.  Else, and before `open`, 0.
- */
-uint16_t election_first_option(const struct election *e, const uint8_t *key, uint16_t contest);
 /* Lists the named options as this voter sees them: fixed, rotated or shuffled.  Returns how
  * many. */
 uint16_t election_option_order(const struct election *e, uint16_t out[static LIMIT_OPTIONS],

@@ -90,7 +90,7 @@ enum ballot_prospect {
 	PROSPECT_OPEN,      /* perhaps */
 	PROSPECT_IN,        /* it is on the chain */
 	PROSPECT_TAKEN,     /* never: another ballot of its card counts, or a paper */
-	PROSPECT_LOST       /* never: the election has ended, its card is gone, or its number is taken */
+	PROSPECT_LOST       /* never: voting has ended, its card is gone, or its number is taken */
 };
 enum ballot_prospect chainview_prospect(const struct chainview *v, const uint8_t *wire,
                                         size_t len);

@@ -59,7 +59,8 @@ export class Chain {
     manifest: Uint8Array,
     block: Uint8Array,
   ) {
-    this.state = new { 1: FirstState, 2: SecondState, 3: State, 4: State, 5: State }[m.format](maths, m);
+    const states = { 1: FirstState, 2: SecondState, 3: State, 4: State, 5: State };
+    this.state = new states[m.format](maths, m);
     this.log = new Log(maths);
     const bytes = concat(u8(Kind.genesis), manifest);
     this.log.add(

@@ -10,7 +10,8 @@ import { say } from "../words.ts";
 export const AddressIsPublic = () => (
   <Note>
     {say(
-      "Outsiders can find this web address, even during a test, and read the ballot and the result there. Change it if its words are confidential.",
+      "Outsiders can find this web address, even during a test, and read the ballot and " +
+        "the result there. Change it if its words are confidential.",
     )}
   </Note>
 );
