@@ -74,8 +74,8 @@ static void check_proxies(const struct meeting *h, const char *minutes)
 	}
 	for (const struct meeting_member *m = h->member; m < h->member + h->members; m++) {
 		first += was_held[m - h->member];
-		(void)snprintf(sentence, sizeof(sentence), "%s held the card of %s as", m->holder,
-		               m->label);
+		(void)snprintf(sentence, sizeof(sentence), "%.*s held the card of %.*s as", MEETING_NAME,
+		               m->holder, MEETING_LABEL, m->label);
 		require(m->holder[0] == '\0' || strstr(minutes, sentence) != NULL, "a proxy is missing",
 		        minutes);
 	}
