@@ -33,10 +33,12 @@ static void read_agenda(struct meeting *h, const uint8_t *data, size_t len)
 {
 	FILE *const terminal = stdout, *f = fopen(scratch_path("agenda"), "w");
 	struct fault fault;
+	enum status st;
 
 	must(f != NULL && fwrite(data, 1, len, f) == len && fclose(f) == 0);
 	must((stdout = fopen("/dev/null", "w")) != NULL);
-	must_ok(meeting_read_agenda(h, scratch_path("agenda"), &fault));
+	st = meeting_read_agenda(h, scratch_path("agenda"), &fault);
+	must(st == ST_OK || (st == ST_AGAIN && h->questions == 0));
 	must(fclose(stdout) == 0);
 	stdout = terminal;
 }

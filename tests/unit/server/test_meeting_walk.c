@@ -641,8 +641,8 @@ static void two_amendments_edit_one_text(void **state)
 	           "hand 2|6|1|0|yes|show 3|", 0);
 	shows("at most [84,000] euros.|at most [70,000] euros.");
 	read_projector();
-	shows("3. Amendment to the text of|obtains [three] offers.|obtains [two] offers.|"
-	      "more than 50% of all members are present");
+	shows("3. Amendment to the text of|obtains <mark>[three]</mark> offers.|"
+	      "obtains <mark>[two]</mark> offers.|more than 50% of all members are present");
 	never_shows("84,000");
 	play_again("|hand 3|6|1|0|yes|hand 3|1|6|0|yes|hand 3|6|1|0|yes|hand 1|5|1|0|yes|finish|yes|",
 	           0);
