@@ -246,9 +246,9 @@ static void texts_at_the_limit_reach_every_interface(void **state)
 	enum { WORD_COUNT = (MANIFEST_LONG_TEXT_BYTES - 12) / 4 };
 	static char text[MANIFEST_LONG_TEXT_BYTES + 8], keys[2 * sizeof(text)], one[3 * sizeof(text)];
 
-	for (size_t i = 0; i < 4 * WORD_COUNT; i++)
+	for (size_t i = 0; i < (size_t)4 * WORD_COUNT; i++)
 		text[i] = " a@b"[i % 4];
-	(void)snprintf(text + 4 * WORD_COUNT, 16, "%s", "\\n\\n! %s\\n- end");
+	(void)snprintf(text + (size_t)4 * WORD_COUNT, 16, "%s", "\\n\\n! %s\\n- end");
 	(void)snprintf(keys, sizeof(keys), "\"organisation\":\"Elm\"," EN("description", "%s"), text);
 	(void)snprintf(one, sizeof(one), EN("title", "Board") ",\"type\":\"choose\",\"max\":1,"
 	               EN("description", "%s") ",\"options\":[" NAMED("ada", "Ada") ","
@@ -257,7 +257,7 @@ static void texts_at_the_limit_reach_every_interface(void **state)
 	assert_int_equal(strlen(m->details.description.in[0]), MANIFEST_LONG_TEXT_BYTES);
 	go(CMD_DETAILS);
 	sitter_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = 0 });
-	expect_words(2 * WORD_COUNT);
+	expect_words((size_t)2 * WORD_COUNT);
 	p.s->at = AT_BALLOT;   /* no command leads back to the introduction */
 	expect_words(WORD_COUNT);
 	assert_non_null(strstr(output, "Elm invites you"));
