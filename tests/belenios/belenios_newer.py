@@ -1,9 +1,9 @@
 """
-belenios_newer.py: elections made by belenios-tool 3.0 alone, whose commands differ in places from
-those of 2.0; where that program is; and what is wrong in copies of what it made.
+belenios_newer.py: runs elections with belenios-tool 3.0, whose commands differ from those of 2.0,
+and forges copies of their archives.
 
-BELENIOS_TOOL_3 names it, or a script that starts it.  Debian 12 does not have it, Debian 13 does
-(docs/check/belenios.md, "Versions").
+BELENIOS_TOOL_3 names that program, or a script that starts it. It is in Debian 13 but not in Debian
+12 (docs/check/belenios.md, "Versions").
 """
 import json
 import os
@@ -22,7 +22,7 @@ def kept(name):
 
 
 def program():
-    """Its path, or None: then nothing can be said of what it says."""
+    """The path of belenios-tool 3, or None if it is not installed."""
     path = shutil.which(os.environ.get("BELENIOS_TOOL_3") or "belenios-tool")
     if path is None:
         return None
@@ -31,7 +31,7 @@ def program():
 
 
 class Election(bel.Election):
-    """program is set by who uses it."""
+    """The caller must set the attribute `program`."""
 
     choice_option = "--choice"
 
@@ -61,10 +61,10 @@ class Election(bel.Election):
         return self.names
 
 
-# --- false copies --------------------------------------------------------------------------------
+# --- forged archives ----------------------------------------------------------------------------
 
 class Kept:
-    """The secrets of an election in tests/vectors/belenios/, beside it in a file of JSON."""
+    """The secrets of a stored election, from the JSON file next to its archive."""
 
     def __init__(self, path):
         with open(path, encoding="utf-8") as f:
@@ -76,7 +76,7 @@ class Kept:
 
 
 class Forge(mutants.Forge):
-    """Codes give other keys than with 2.0, and whoever lies about trustees signs all of it anew."""
+    """Adapts the forger to 3.0, which derives keys differently and has more trustee signatures."""
 
     def secret(self, voter):
         text = f"derive_credential|{self.e.uuid}|%d|{self.e.codes[voter]}"
@@ -107,7 +107,7 @@ class Forge(mutants.Forge):
             key["signature"] = self.sigmsg(cert, key["public_key"])
 
 
-# name, what we name, what is done: what only newer versions write
+# Mutants of fields that 2.0 lacks: (name, the expected "check/reason", function that builds it).
 NEWER = []
 
 
@@ -122,7 +122,7 @@ def newer(name, blames):
 
 
 def another_context(f, **wrong):
-    """Signed by its trustee, and by all."""
+    """Changes the context in one certificate, and renews all signatures over it."""
     cert = f.pedersen()["certs"][1]
     said = json.loads(cert["message"])
     said["context"].update(wrong)

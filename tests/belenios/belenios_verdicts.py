@@ -1,6 +1,6 @@
 """
-belenios_verdicts.py: what voter-observer says of an archive, what belenios-tool says of it, what
-verdicts.txt says that both say; and how a test tells its result.
+belenios_verdicts.py: gets the verdicts of voter-observer and belenios-tool on an archive, and reads
+the expected ones from verdicts.txt.
 """
 import json
 import os
@@ -45,7 +45,7 @@ def fingerprint(path):
 
 
 def put(folder, data):
-    """The only archive in a folder, as belenios-tool wants it."""
+    """Writes the folder's only archive, because belenios-tool expects exactly one."""
     os.makedirs(folder, exist_ok=True)
     for old in bel.ending(folder, ".bel"):
         os.unlink(os.path.join(folder, old))
@@ -60,7 +60,7 @@ def says(folder, program="belenios-tool"):
 
 
 def rows_of_page():
-    """{mutant: (blame, belenios-tool 2.0, belenios-tool 3.0)} from the table of the page."""
+    """{mutant: (our "check/reason", verdict of 2.0, verdict of 3.0)} from verdicts.txt."""
     rows = re.findall(r"^\| ([a-z0-9 ,:-]+?) \| `([a-z/]+)` \| (\w+) \| (\w+) \|",
                       bel.read_text(PAGE), re.M)
     return {name: (blamed, older, newer) for name, blamed, older, newer in rows}

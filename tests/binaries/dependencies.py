@@ -1,9 +1,9 @@
 """
-dependencies.py: what a make target starts, and which Debian packages bring it.
+dependencies.py: finds the programs, headers and libraries that a make target uses, and the Debian
+packages that provide them.
 
-`make -n` says what a target would run; scripts in it are read for what they run in turn.  dpkg
-knows whose each program, header and library is.  What only a running machine could tell is in
-tests/e2e/full_bare.
+It scans the output of `make -n` and the scripts named there, and asks dpkg who owns each file.
+tests/e2e/full_bare checks the same by running the targets on a minimal Debian.
 """
 import ast
 import functools
@@ -15,17 +15,17 @@ import tempfile
 
 from testlib import ROOT
 
-# What the first line of the README asks for, on a Debian without anything.
+# The packages that the README assumes to be installed.
 BARE = ("apt", "git", "make")
 BUILTIN = {"kill", "time", "GET", "POST"}   # the last two are HTTP methods here, not programs
-# Of a Node.js that did not come from Debian these are not told apart.
+# Fixed owners, because Node.js may have been installed without dpkg.
 RENAMED = {"npm": "npm", "npx": "npm", "node": "nodejs"}
 RUNS = ("run", "Popen", "call", "check_call", "check_output", "execvp", "execlp", "said")
 SCRIPTS = re.compile(r"[\w./-]*\b[\w-]+(?:\.py|\.sh|\.bash|\.mjs)\b|"
                      r"\b(?:tests|common|\.ci)/[\w./-]+")
 
 
-# --- what Debian has ----------------------------------------------------------------------------
+# --- Debian packages ----------------------------------------------------------------------------
 
 OWNED = re.compile(r"^(?:/usr)?/s?bin/([^/\n]+)$|^/usr/include/(?:\w+-linux-gnu/)?(.+\.h)$|"
                    r"^/usr/lib/(?:[^/\n]+-linux-gnu/)?lib([^/\n]+)\.(?:so|a)$", re.M)
@@ -53,7 +53,7 @@ def owners(lists="/var/lib/dpkg/info"):
 
 @functools.lru_cache(None)
 def depends():
-    """{package: what it needs, each as names that would do}; under "" what every Debian has."""
+    """{package: dependencies, each a list of alternatives}. The key "" has the base system."""
     said = subprocess.run(["dpkg-query", "-W", "-f", "${Package}\t${Essential}${Priority}\t"
                            "${Provides}\t${Pre-Depends}, ${Depends}\n"], capture_output=True,
                           text=True, check=True).stdout
@@ -74,7 +74,7 @@ def depends():
 
 
 def brought(packages):
-    """These packages, what every Debian has, and what all of them need."""
+    """These packages, the base system, and all their transitive dependencies."""
     known, waiting = set(), ["", *packages]
     while waiting:
         package = waiting.pop()
@@ -89,10 +89,10 @@ def listed(groups):
                           capture_output=True, check=True).stdout.split()
 
 
-# --- what is started ----------------------------------------------------------------------------
+# --- commands in scripts ------------------------------------------------------------------------
 
 def of_shell(text):
-    """The words that stand where a command begins."""
+    """The words in command position in a shell script."""
     text = re.sub(r"\\\n", " ", text)
     text = re.sub(r"(?ms)(\b(?:python3|node)\b[^\n]*<<-?'?(\w+)[^\n]*).*?^\s*\2$", r"\1", text)
     text = re.sub(r"(?:^|(?<=\s))#.*", "", text)
@@ -103,10 +103,10 @@ def of_shell(text):
 
 
 def of_python(text):
-    """Words in the place of a command: first in a list, or given to what runs one."""
+    """Strings that may be commands: first in a list, or first argument of a function in RUNS."""
     found, asked = set(), set()
     if not re.search(r"^import (?:subprocess|pty)|^from \w+ import", text, re.M):
-        return found            # lists of other things
+        return found            # it starts no programs
     for node in ast.walk(ast.parse(text)):
         called = getattr(node.func, "attr", getattr(node.func, "id", "")) \
             if isinstance(node, ast.Call) else ""
@@ -114,7 +114,7 @@ def of_python(text):
             node.args if called in RUNS or called == "which" else []
         if first and isinstance(first[0], ast.Constant) and isinstance(first[0].value, str):
             (asked if called == "which" else found).add(first[0].value)
-    return found - asked    # who asks whether it is there goes on without it
+    return found - asked    # a program that is looked up with which() is optional
 
 
 def imported(text):
@@ -152,7 +152,7 @@ def read_script(path):
 
 
 def script(name, beside=ROOT):
-    """The file of the tree that is meant, if one is; what installs is needed by nobody."""
+    """Resolves a name to a script in the source tree, or None. deps.sh is ignored."""
     if name.endswith("deps.sh"):
         return None
     for path in (os.path.join(beside, name), os.path.join(ROOT, name),
@@ -164,7 +164,7 @@ def script(name, beside=ROOT):
 
 
 def follow(scripts):
-    """({what is started: the script that does}, the groups that they install)."""
+    """Follows scripts transitively. Returns ({command: its script}, installed groups)."""
     starts, groups, seen, waiting = {}, set(), set(), list(scripts)
     while waiting:
         path = waiting.pop()
@@ -185,7 +185,7 @@ def headers(path):
 
 @functools.lru_cache(None)
 def target(name):
-    """(the groups that it installs, {what it starts or compiles with: who does})."""
+    """Returns (groups that the target installs, {program, header or library: its user})."""
     with tempfile.TemporaryDirectory() as build:
         said = subprocess.run(["make", "-n", "V=1", f"BUILD={build}", "JOBS=1", "-W",
                                "voter-client/observer/page/package-lock.json", name], cwd=ROOT,
@@ -204,7 +204,7 @@ def target(name):
 
 
 def missing(name, without=(), **where):
-    """What a target starts though nothing brings it, on a Debian with git and make."""
+    """What the target uses but does not install, on a Debian with only git and make."""
     groups, starts = target(name)
     there = brought(set(listed(sorted(groups))) - set(without))
     owner = owners(**where)

@@ -1,12 +1,12 @@
 """
-answers.py: what voter-observer says of the archive and its papers, as text:
+answers.py: records voter-observer's output for an archive, its receipts and its evidence:
 
     $ voter-observer COMMAND...
     what it printed
     exit=CODE
 
-Words for people may change between releases.  What must stay: exit codes, key=value lines, the
-first word of a verdict, every count, what a tested ballot held, and every member of a JSON object.
+Messages may change between releases.  What must stay: exit codes, key=value lines, the first word
+of a verdict, every count, the contents of audited ballots, and every member of a JSON object.
 """
 import glob
 import json
@@ -15,11 +15,11 @@ import re
 import subprocess
 
 ARCHIVE = "election.kalpis"
-RECORD = "election.bel"         # of an election in the form of Belenios
+RECORD = "election.bel"         # the election in Belenios's format
 
 
 def ask(programs, folder, command):
-    """The answer to a command, which is one line, as it is typed in that folder."""
+    """Runs a command line in the folder. Returns its output and exit code as one text."""
     program, *args = command.split()
     p = subprocess.run([os.path.join(os.path.abspath(programs), program), *args], cwd=folder,
                        text=True, capture_output=True, check=False)
@@ -27,10 +27,7 @@ def ask(programs, folder, command):
 
 
 def questions(folder, fingerprint, theirs=None):
-    """
-    Everything that can be asked of the archive and the papers beside it.  theirs: the fingerprint
-    of the record, if there is one.
-    """
+    """Yields the commands to run. `theirs` is the fingerprint of the Belenios record, if any."""
     of = f"--archive {ARCHIVE} --fingerprint {fingerprint}"
     yield f"voter-observer verify {ARCHIVE} --fingerprint {fingerprint}"
     yield f"voter-observer verify {ARCHIVE} --fingerprint {fingerprint} --json"
@@ -54,14 +51,14 @@ def parse(text):
 
 
 def stays(answer):
-    """The lines of an answer that every later release gives as well."""
+    """The lines of an output that later releases must also print."""
     lines = (re.sub(r"^(YES|NO|CANNOT TELL):.*", r"\1", line) for line in answer.splitlines())
     return [" ".join(line.split()) for line in lines if re.match(
         r"[a-z][a-z-]*=|YES\b|NO\b|CANNOT TELL\b|TEST\b|    \S+$|    \S.* \d+$", line)]
 
 
 def within(old, new):
-    """Does `new` say all that `old` says?  Lists of checks may have new ones between."""
+    """Does `new` contain everything in `old`? Lists of checks may gain entries."""
     if isinstance(old, dict):
         return isinstance(new, dict) and all(k in ("number", "shows") or k in new and
                                              within(v, new[k]) for k, v in old.items())
@@ -73,7 +70,7 @@ def within(old, new):
 
 
 def missing(command, old, new):
-    """What the old answer to a command says and the new one does not."""
+    """The parts of a command's old output that the new output lacks."""
     if "--json" in command:
         old, new = (answer.rsplit("\n", 2)[:2] for answer in (old, new))
         same = old[1] == new[1] and within(json.loads(old[0]), json.loads(new[0]))

@@ -1,8 +1,7 @@
 """
-continue_v1.py: an election that the first release left open (v1/NAME/town.tar.xz) goes on with
-today's programs: the nodes start on their data, the kiosk brings the ballots that it kept, voters
-with old cards vote, trustees close, decrypt and count with their old keys, and the result is the
-plain count of the votes.  test_v1_election and test_v1_belenios run it.
+continue_v1.py: finishes an election that the first release left open (v1/NAME/town.tar.xz) with
+today's programs. Nodes, kiosk, voters and trustees all use their old files, and the result must
+equal the sum of the votes. test_v1_election and test_v1_belenios run it.
 """
 import json
 import os
@@ -28,7 +27,7 @@ def count(t):
 
 
 def define(t):
-    """The old definition and cards give the old manifest, if it asks for the first format."""
+    """The old definition and key cards give the old manifest, if format 1 is requested."""
     old = read(t.path("definition.json"))
     with open(t.path("definition.json"), "w", encoding="utf-8") as f:
         f.write('{ "format": 1,' + old.lstrip()[1:])
@@ -38,7 +37,7 @@ def define(t):
 
 
 def logs(t):
-    """What the nodes logged as an error, or of one another."""
+    """The log lines in which a node reports an error or a misbehaving peer."""
     return [line for i in day.EVERYBODY for line in read(t.path(f"node{i}.log")).splitlines()
             if " error " in line or " evidence " in line or " peer-bad " in line]
 

@@ -1,7 +1,7 @@
 """
-day.py: one election day in the town.  In the morning it is made, and voters vote; then everything
-stops while ballots wait.  In the evening it goes on, with the programs of the same release or of
-another.
+day.py: the script of one election day, run on a Town (town.py). The morning sets it up and casts
+votes. At noon everything stops while ballots are pending. The evening finishes the election,
+possibly with the programs of a later release.
 """
 import glob
 import json
@@ -23,23 +23,22 @@ def write(path, text):
 
 
 def voters(t):
-    """Style and weight of each; where there is one style, all have it."""
+    """Each voter's ballot style and weight. An unknown style becomes the election's first."""
     styles = [style["id"] for style in t.definition["styles"]]
     return [(style if style in styles else styles[0], weight) for style, weight in VOTERS]
 
 
 def test(t, voter, marked):
-    """Test the machine, and leave."""
-    sure = ["yes"] if "belenios" in t.definition else []   # such a test shows whose card it was
+    """The voter audits a ballot instead of casting it, and leaves."""
+    # Confirms that the audit identifies the card.
+    sure = ["yes"] if "belenios" in t.definition else []
     vote(t, "(test)", voter, marked, end=("test", *sure, "stop", "yes"), fate="TESTED")
 
 
 def vote(t, name, voter, marked, *, old=None, end=("cast",), fate="CAST", **more):
-    """
-    Vote, and remember the vote if it is to count; the ballot's number.  Contests that are not on
-    the voter's ballot are left out, those that `marked` does not name left empty.  old: the ballot
-    that is replaced.  more: for Town.visit.
-    """
+    """Votes at the kiosk, records the vote if it should count, and returns the ballot's number.
+    Contests missing from `marked` stay empty. `old` is the ballot to replace, and `fate` the
+    expected status."""
     style, weight = voters(t)[voter - 1]
     contests = contests_of(t.definition, style)
     marked = {c["id"]: marked.get(c["id"], {}) for c in contests}
@@ -55,7 +54,7 @@ def vote(t, name, voter, marked, *, old=None, end=("cast",), fate="CAST", **more
 # --- the morning ------------------------------------------------------------------------------
 
 def make_keys(t, shipped):
-    """`shipped`: the programs that seal keys at the cost that people pay; one key of each kind."""
+    """If given, the programs in `shipped` make one key of each kind at full Argon2id cost."""
     for i in EVERYBODY:
         dear = shipped if i == 1 else None
         t.run("keygen", "tally-server", "keygen", "--out", t.path(f"node{i}"), *t.secret(),
@@ -116,7 +115,7 @@ def open_polls(t, definition, shipped=None):
 
 
 def morning(t):
-    """Ballots of every fate."""
+    """Makes cast, replaced, audited and void ballots. Returns one to replace later."""
     first = vote(t, "(cast)", 1, {"mayor": {"ada": 1}, "budget": {"school": 3, "pool": 2}})
     vote(t, "(cast again)", 1, {"mayor": {"alan": 1}, "budget": {"road": 1}}, old=first)
     second = vote(t, "(cast)", 2, {"mayor": {"blank": 1}, "budget": {"school": 1, "road": 3}})
@@ -131,10 +130,8 @@ def morning(t):
 
 
 def noon(t, replaceable):
-    """
-    Two nodes of four promise a ballot and cannot make it final, and the kiosk dies before it tells
-    anybody of another.  Then all stops: two nodes in good order, two not.
-    """
+    """Leaves two ballots pending: one that only two of four nodes have accepted, and one that the
+    kiosk stored just before it crashed. Two nodes stop cleanly, and two are killed."""
     t.stop(3, how=signal.SIGKILL)
     t.stop(4)
     promised = vote(t, "(recorded)", 6, {"mayor": {"alan": 1}, "parks": {"south": 1}},
@@ -149,7 +146,7 @@ def noon(t, replaceable):
 # --- the evening ------------------------------------------------------------------------------
 
 def deliver(t, waiting):
-    """The kiosk brings what it kept, and serves meanwhile."""
+    """The kiosk submits its pending ballots while it serves other voters."""
     if [t.fate(ballot) for ballot in waiting] != [None] * len(waiting):
         raise Failure("a ballot that waits has its fate already")
     vote(t, "(cast)", 4, {"mayor": {"emmy": 1}, "budget": {"school": 2, "road": 2, "pool": 1}})
@@ -164,7 +161,7 @@ def deliver(t, waiting):
 
 
 def evening(t, noted):
-    """The stopped election goes on: everybody's files serve, and voters vote."""
+    """Restarts the election from its files, and casts more votes."""
     t.start(*EVERYBODY)
     t.run("status", "tally-server", "status", "--config", t.config(1))
     t.run("status --json", "tally-server", "status", "--config", t.config(2), "--json")
@@ -196,10 +193,10 @@ def finish(t):
 
 
 def plain(t):
-    """What is to be published, by adding up the votes."""
+    """The expected result, from adding up the recorded votes."""
     return count.count(t.definition, list(t.votes.values()))
 
 
 def published(report):
-    """The same, as `voter-observer verify --json` says it."""
+    """The result in a report of `voter-observer verify --json`, in the same form."""
     return count.published(report)

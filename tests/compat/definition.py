@@ -1,6 +1,6 @@
 """
-definition.py: the elections of tests/compat and their configuration files: one with every member
-and key that the first release knew, and one in the form of Belenios.
+definition.py: the two elections of tests/compat and their configuration files. One uses every
+setting of the first release, and the other is compatible with Belenios.
 """
 NODES, THRESHOLD = 4, 3
 
@@ -39,16 +39,16 @@ KALPIS = {
                for style, contests in STYLES.items()],
     "contests": CONTESTS,
 }
-# There one unit, one style and choices are possible.
+# Belenios allows only one unit, one ballot style, and contests of the type "choose".
 BELENIOS = {
     **KALPIS, "suite": "belenios-2048", "publish_min": 1,
     "belenios": {"administrator": "Clerk", "credential_authority": "Registrar"},
     "units": KALPIS["units"][:1], "contests": CONTESTS[:2],
     "styles": [{"id": "town", "unit": "town", "contests": ["mayor", "parks"]}],
 }
-# Those that are kept, and the street of each (town.py).
+# The stored elections, each with its loopback subnet (town.py).
 ELECTIONS = {"kalpis": (KALPIS, 1), "belenios": (BELENIOS, 3)}
-# Voters count from 1: style and weight.
+# The ballot style and weight of voters 1, 2, and so on.
 VOTERS = [("town", 1), ("town", 2), ("town", 1), ("town", 1), ("village", 1), ("village", 3),
           ("town", 1), ("town", 1), ("village", 1), ("village", 1), ("hamlet", 1)]
 
@@ -103,7 +103,7 @@ def contests_of(definition, style):
 
 
 def marks(contests, vote):
-    """What a voter types at the kiosk, from the first contest to the lock."""
+    """What a voter types at the kiosk, from the first contest to the command `lock`."""
     for contest in contests:
         points = [(number, vote[contest["id"]].get(option["id"], 0))
                   for number, option in enumerate(contest["options"], 1)]

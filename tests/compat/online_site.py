@@ -12,7 +12,7 @@ import testlib  # noqa: F401
 import stored
 from online_cases import Server
 
-# As v4/online.ini has them.
+# The ports in v4/online.ini.
 GATEWAY_PORT, MAIL_PORT = 8440, 2525
 LOGIN = "AGtpbQBvbGQgc2VjcmV0"   # AUTH PLAIN for kim, "old secret"
 RECOVERY_KEY = "5a" * 32

@@ -1,8 +1,6 @@
 """
-promises.py: what scripts see of the programs, as text: a line for each command,
-`NAME: WORD WORD ...`.
-
-Later programs may say more, never less: `broken` names what is gone.
+promises.py: records the interface that scripts rely on (exit codes, output keys and options), as
+one line `NAME: WORD WORD ...` per command. Later releases may add words but not remove any.
 """
 import os
 import re
@@ -12,7 +10,7 @@ PROGRAMS = ("tally-officer", "tally-server", "tally-signer", "tally-trustee", "v
             "voter-follow", "voter-observer")
 
 
-# An exit code of then that raised a false alarm, and the one that takes its place.
+# (old, new) exit codes, where the old one wrongly reported fraud.
 MENDED = {"voter-observer verify (not an archive)": ("exit=1", "exit=65")}
 
 
@@ -27,7 +25,7 @@ def parse(text):
 
 
 def broken(old, new):
-    """What `old` promises and `new` does not keep; both as {name: words}."""
+    """The words in `old` that `new` lacks. Both are {name: words}."""
     def today(name, word):
         old_word, new_word = MENDED.get(name, (None, None))
         return new_word if word == old_word else word
@@ -52,7 +50,7 @@ def offered(programs):
 
 
 def mistakes(t):
-    """What people do wrong in a town whose nodes are not running, for the exit codes."""
+    """Runs mistaken commands while the nodes are down, to record their exit codes."""
     node, kiosk = ["--config", t.config(2)], ["--config", t.path("kiosk", "kiosk.ini")]
     key, of = ["--key", t.path("t2.key")], ["--fingerprint", t.print]
     with open(t.path("wrong"), "w", encoding="utf-8") as f:

@@ -2,7 +2,7 @@
 released.py: the scripts of an earlier release, as they were, with today's programs.
 
 vN/scripts.tar.xz holds them: the demo, the manual, and the test that typed the manual's commands.
-When a script no longer ends well, the program is wrong, not the script.
+When a script fails, the program is wrong, not the script.
 """
 import contextlib
 import glob

@@ -1,12 +1,10 @@
 """
-town.py: drives the election of tests/compat, typed as the manual pages of the first release say:
-by make-v1 with the programs of that release, by test_v1_* with today's.
+town.py: drives an election with the commands in the first release's manual. make-v1 uses that
+release's programs, and test_v1_* use today's. These commands must keep working: if one fails, fix
+the program and not this file.
 
-What is typed here is a promise.  When a program no longer does what this file expects of it, the
-program is wrong, not the file.
-
-Nodes listen at 127.86.STREET.N, port 4000 and following: their cards say so, and cards cannot be
-changed.  Who uses a street holds its name (`alone`), so that two runs on one machine take turns.
+Nodes listen at 127.86.SUBNET.N, from port 4000. The addresses are signed into the stored election,
+so runs that use the same subnet take turns.
 """
 import contextlib
 import json
@@ -19,19 +17,19 @@ import subprocess
 import tempfile
 import time
 
-WAIT_S = 120                    # for whatever the nodes have to bring about
+WAIT_S = 120                    # for the nodes to reach an expected state
 TURN_S = 300                    # for another run to end
-# Keys whose values are words that scripts ask for.
+# Output keys whose values scripts depend on, too.
 WORDS = ("phase", "stalled", "fate", "closing", "key", "why", "waiting")
 
 
 class Failure(Exception):
-    """Something is not as the first release promised; the message says what."""
+    """A program does not behave as the first release did."""
 
 
 @contextlib.contextmanager
 def alone(street):
-    """A new folder, once no other run on this machine uses the street.  KEEP=1 keeps the folder."""
+    """Locks the subnet against other runs, and yields a new folder. KEEP=1 keeps the folder."""
     held = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
     until = time.monotonic() + TURN_S
     while True:
@@ -54,7 +52,7 @@ def alone(street):
 
 
 def facts(text):
-    """What is printed for scripts, key=value lines or a JSON object: {key: value}."""
+    """Parses key=value lines or a JSON object into a dictionary."""
     found = {}
     if text.startswith("{"):
         return {key: str(value) for key, value in json.loads(text).items()}
@@ -70,7 +68,7 @@ def read(path):
 
 
 class Town:
-    """A folder with everybody's files.  `votes` holds what each voter's ballot says that counts."""
+    """An election with all participants' files in one folder. `votes` has the votes that count."""
 
     def __init__(self, folder, programs, street=1, env=None):
         self.folder, self.programs = os.path.abspath(folder), os.path.abspath(programs)
@@ -80,22 +78,20 @@ class Town:
         self.said = {}          # name of a command: its exit code, and the keys that it printed
         self.papers = 0
         self.votes = {}         # voter: (style, weight, {contest: {option: number}})
-        self.definition = self.print = None       # of the election, and its fingerprint
+        self.definition = self.print = None
 
     def path(self, *parts):
         return os.path.join(self.folder, *parts)
 
     def paper(self, name):
-        """A new file for something that somebody signs."""
+        """A new path for a proposal, signature or transaction."""
         self.papers += 1
         os.makedirs(self.path("papers"), exist_ok=True)
         return self.path("papers", f"{self.papers:03}-{name}")
 
     def run(self, name, program, *args, exits=0, typed="", env=None, programs=None):
-        """
-        Run a program to its end, and return what it printed.  What scripts see of it is noted in
-        `said` under the program and `name`; exits=None takes any exit code.
-        """
+        """Runs a program and returns its output. Records its exit code and output keys under
+        `name`. exits=None accepts any exit code."""
         command = [os.path.join(programs or self.programs, program), *map(str, args)]
         p = subprocess.run(command, input=typed, capture_output=True, text=True, timeout=240,
                            cwd=self.folder, env={**self.env, **(env or {})}, check=False)
@@ -144,7 +140,7 @@ class Town:
                 node.wait(30)
 
     def status(self, i):
-        """What a node says of itself; {} when it does not answer."""
+        """The node's status, or {} if it does not answer."""
         if self.nodes[i].poll() is not None:
             raise Failure(f"node {i} ended with {self.nodes[i].returncode}:\n"
                           f"{read(self.path(f'node{i}.log'))[-3000:]}")
@@ -154,7 +150,7 @@ class Town:
         return dict(line.split("=", 1) for line in p.stdout.splitlines() if not p.returncode)
 
     def one_head(self):
-        """All running nodes have the same chain."""
+        """Waits until all running nodes have the same last block."""
         self.until("all nodes have one head",
                    lambda: len({self.status(i).get("head", i) for i in self.nodes}) == 1)
 
@@ -168,19 +164,19 @@ class Town:
         self.run("submit", "tally-server", "submit", "--config", self.config(node), "--wait",
                  WAIT_S, *files)
 
-    # --- people with keys ----------------------------------------------------------------------
+    # --- officials and trustees -----------------------------------------------------------------
 
     def secret(self):
         return ["--passphrase-file", self.path("pass")]
 
     def officer(self, name, *args, key=None):
-        """An officer's or a registrar's command about the election as it stands."""
+        """Runs tally-officer on the current archive."""
         keys = ["--key", self.path(key), *self.secret()] if key else []
         self.run(name, "tally-officer", *args, *keys, "--archive", self.archive(),
                  "--fingerprint", self.print)
 
     def trustees(self, command, *args, by):
-        """What each of them wrote."""
+        """Runs a command for each trustee in `by`. Returns the files that they wrote."""
         archive, written = self.archive(), []
         for i in by:
             written.append(self.paper(f"{command}-{i}"))
@@ -189,7 +185,7 @@ class Town:
         return written
 
     def phase(self, step, by=(1, 2, 3)):
-        """Propose, approve, put together, submit."""
+        """Changes the phase: proposes the step, collects approvals, and submits it."""
         proposal, paper = self.paper(f"{step}.proposal"), self.paper(f"{step}.tx")
         self.officer("propose", "propose", step, "--out", proposal)
         approvals = self.trustees("approve", proposal, by=by)
@@ -200,7 +196,7 @@ class Town:
     # --- voters --------------------------------------------------------------------------------
 
     def visit(self, name, voter, *lines, exits=0, env=None):
-        """One voter at the kiosk; the key=value lines."""
+        """Runs one voter's session at the kiosk. Returns its key=value output."""
         card = read(self.path("cards", f"{voter:04}.card"))
         code = next(line.strip() for line in card.splitlines() if line.startswith("    "))
         return facts(self.run(name, "voter-client", "--config", self.path("kiosk", "kiosk.ini"),
@@ -208,15 +204,15 @@ class Town:
                               typed="\n".join([code, "yes", *lines, ""])))
 
     def slip_secret(self, ballot):
-        """Of the folded paper of a ballot that is to be replaced."""
+        """The secret from the voter's slip, which is needed to replace that ballot."""
         text = read(self.path("kiosk", "slips", f"{ballot}.secret.txt"))
         return re.search(r"\b(?:[0-9A-Z]{4}-){5}[0-9A-Z]{4}\b", text)[0]
 
     def fate(self, ballot):
-        """As the ballot's slip says it."""
+        """The ballot's status on its slip, or None while it is pending."""
         return facts(read(self.path("kiosk", "slips", f"{ballot}.txt"))).get("fate")
 
-    # --- what is kept between two releases -----------------------------------------------------
+    # --- test state that is stored with the election --------------------------------------------
 
     def note(self, **more):
         with open(self.path("noted.json"), "w", encoding="utf-8") as f:

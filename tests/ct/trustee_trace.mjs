@@ -62,7 +62,7 @@ async function unlocked(key) {
   return module;
 }
 
-/** The trace of module[step](), which must make this many papers. */
+/** The trace of module[step](), which must produce `papers` signed messages. */
 function traceOf(module, archive, step, papers) {
   if (archive !== null) module.readChain(archive, null);
   return tracer.trace(() => assert.equal(module[step]()?.length, papers));

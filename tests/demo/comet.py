@@ -1,5 +1,5 @@
 """
-comet.py: CometBFT in the demo and in whole elections: where the program is, and whose turn it is.
+comet.py: finds the CometBFT program for demos and tests, and asks it for the current proposer.
 """
 import hashlib
 import json
@@ -21,10 +21,7 @@ def find_cometbft():
 
 
 def for_a_test(build):
-    """
-    The program, or where it is not here the one that stands in for it (tests/e2e/cometbft.c).
-    With CI=true nobody stands in: the test ends with how to get it.
-    """
+    """The real program, or else the mock (tests/e2e/cometbft.c). CI=true requires the real one."""
     program = find_cometbft()
     if program is None and os.environ.get("CI") == "true":
         print(f"[  FAILED  ] on_the_real_cometbft: {HOW}\n0 passed, 1 failed", flush=True)
@@ -33,7 +30,7 @@ def for_a_test(build):
 
 
 def show_the_way():
-    """Nodes look for it in PATH.  False: it is not there."""
+    """Adds CometBFT to PATH, where nodes look for it. Returns False if it is not installed."""
     program = find_cometbft()
     if program is not None:
         os.environ["PATH"] = os.path.dirname(program) + os.pathsep + os.environ["PATH"]
@@ -41,7 +38,7 @@ def show_the_way():
 
 
 def _ask(data, question):
-    """Of the CometBFT whose node has this data folder; the path may be long for a socket."""
+    """Sends an RPC request. It goes through /proc, since the socket's path may be too long."""
     folder = os.open(os.path.join(data, "cometbft"), os.O_RDONLY | os.O_DIRECTORY)
     try:
         with socket.socket(socket.AF_UNIX) as s:
@@ -64,4 +61,4 @@ def proposer(data, manifest):
 
 
 if __name__ == "__main__":
-    print(for_a_test(sys.argv[1]))   # tests/e2e/town.bash
+    print(for_a_test(sys.argv[1]))   # for tests/e2e/town.bash

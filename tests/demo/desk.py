@@ -1,6 +1,8 @@
 """
-desk.py: people who hold an election with one command each.  They know what stands on the screen,
-and what is on their own papers: nothing else.  The stick goes to whom the last line names.
+desk.py: simulates the officials of the guided workflow ("desk"), in which a white USB drive
+("stick") is passed from person to person, and red drives hold spare keys. A visit is one run of a
+person's program. People know only their screens and notes, and the last line says who gets the
+drive next.
 """
 import os
 import pty
@@ -14,7 +16,7 @@ import time
 
 from ports import free_base
 
-# A question is answered by the first of these that it holds; a name is looked up in the papers.
+# Default answers; the first match wins. "words", "number" and "poster" are computed.
 ANSWERS = [
     ("press Enter. Then they disappear", ""),
     ("Secret words", "words"),
@@ -40,17 +42,16 @@ QUIET_S = 60
 QUESTIONS_MAX = 2000   # in one visit
 
 
-# A desk asks in one line, and in further ones that are indented; the voting machine says more
-# before its "> ".
+# A workflow prompt is one line plus indented continuations. A kiosk prompt is all text before "> ".
 QUESTION = re.compile(r"((?s:.*)\n> |(?:\S[^\n]*\n(?:  \S[^\n]*\n)*  )?\S[^\n]*(?: > |: ))$")
 
 
 class Stuck(Exception):
-    """Somebody does not know what to type, or the program says nothing more."""
+    """A person has no answer to a prompt, or the program has stopped responding."""
 
 
 class Person:
-    """papers: {words of a question: what is typed}; a list is used up line by line."""
+    """`answers` maps part of a prompt to a text, a list of successive texts, or a function."""
 
     def __init__(self, place, name, command, papers=None):
         self.place, self.name, self.command = place, name, command
@@ -60,9 +61,9 @@ class Person:
             self.red = place.folder("red-" + os.path.basename(self.home))
         self.papers = dict(papers or {})
         self.words = None
-        self.quiet_s = QUIET_S       # so long may a program say nothing
+        self.quiet_s = QUIET_S       # timeout for the program's next output
         self.visits = 0
-        self.running = None          # the program, where a window is left open
+        self.running = None          # (pid, terminal), while the window is left open
         self.screen = self.printed = ""
         self.screens = []
 
@@ -72,7 +73,7 @@ class Person:
             args.append("--plain")
         return args + (["--spare", self.red] if self.red else [])
 
-    # --- what somebody types --------------------------------------------------------------------
+    # --- answering prompts ----------------------------------------------------------------------
 
     def number(self):
         found = re.findall(r"^  (\d+)  (.*?)\r?$", self.screen, re.M)
@@ -82,7 +83,7 @@ class Person:
         return own[-1]
 
     def poster(self):
-        """The word that stands on the poster and not on the screen."""
+        """The word from the election's poster that the screen leaves blank."""
         shown = re.findall(r"^\s+([A-Z_]+(?:  [A-Z_]+){5})\r?$", self.screen, re.M)[-1].split()
         return self.place.poster()[shown.index("______")].lower()
 
@@ -101,16 +102,14 @@ class Person:
     # --- the screen -------------------------------------------------------------------------------
 
     def look(self):
-        """New words are written down as soon as they are shown."""
+        """Notes the person's secret words as soon as they are shown."""
         shown = re.findall(r"^        ([^\W\d_]+(?: [^\W\d_]+){4})\r?$", self.screen, re.M)
         if shown:
             self.words = shown[-1]
 
     def visit(self, stop_at=None, env=None, nth=0):
-        """
-        Type the command, and answer until it ends.  stop_at: pull the plug when this is asked; nth:
-        at this question.  The exit code; None when the plug was pulled.
-        """
+        """Runs the command and answers its prompts. Kills it at the prompt that contains `stop_at`,
+        or at the `nth` prompt. Returns the exit code, or None if it was killed."""
         pid, fd = self.begin(env)
         asked, left = 0, QUESTIONS_MAX
         while not self.waits():
@@ -146,11 +145,11 @@ class Person:
         return None if code == -signal.SIGKILL else code
 
     def waits(self):
-        """Has the program left its window open, until the stick comes back?"""
+        """Is the program still running, waiting for the drive to come back?"""
         return False
 
     def begin(self, env=None):
-        """Type the command on a terminal of its own."""
+        """Starts the command on a new pseudo-terminal."""
         self.visits += 1
         self.place.commands += 1
         self.screen = ""
@@ -161,14 +160,14 @@ class Person:
         return pid, fd
 
     def next(self):
-        """What the last line says."""
+        """The last NEXT instruction on the screen."""
         lines = re.findall(r"^NEXT  (.*(?:\n {6}.*)*)", self.screen.replace("\r", ""), re.M)
         return re.sub(r"\s+", " ", lines[-1]) if lines else ""
 
 
 class Stayer(Person):
-    """Leaves the window open, and types the command once."""
-    AWAY_S = 0.7     # a program looks twice a second
+    """A person who starts the program once, and leaves its window open between visits."""
+    AWAY_S = 0.7     # the program checks for the drive twice a second
 
     def __init__(self, *args):
         super().__init__(*args)
@@ -181,7 +180,7 @@ class Stayer(Person):
         return [*args, "--stay"]
 
     def waits(self):
-        """What follows NEXT is a whole line."""
+        """Unplugs the drive once the NEXT line is complete."""
         if not re.search(r"Leave this window open.*^NEXT  [^>]*\.\r?\n$", self.screen, re.M | re.S):
             return False
         if os.path.lexists(self.medium):
@@ -208,26 +207,23 @@ class Stayer(Person):
 
 
 def printed(path, order="-layout"):
-    """What stands on paper when somebody prints the file."""
+    """The text of a PDF."""
     return subprocess.run(["pdftotext", order, path, "-"], capture_output=True, text=True,
                           check=True).stdout
 
 
-# A code stands in two lines: six groups of four, or five of three where Belenios makes them.
+# A code is printed on two lines: six groups of four characters, or five of three for Belenios.
 CODE = r"^((?:\w{4}-){2}\w{4}|(?:\w{3}-)+\w{3})\s+((?:\w{4}-){2}\w{4}|(?:\w{3}-)*\w{3})$"
 
 
 def codes_of(path):
-    """Of the voting cards that were printed, by the number in their corner."""
+    """The codes in a PDF of voting cards, sorted by card number."""
     cards = re.findall(rf"{CODE}.*?^(\d+)$", printed(path, "-raw"), re.M | re.S)
     return [f"{one}-{other}" for one, other, _ in sorted(cards, key=lambda card: int(card[2]))]
 
 
 def unlike(page, label, screens):
-    """
-    What a page says one sees, and nobody has seen.  Its blocks begin with ```screen LABEL.  The
-    lines of a block stand on one screen, in this order; "…" stands for anything.
-    """
+    """The ```screen LABEL blocks of a manual page that match no real screen. "…" is a wildcard."""
     with open(page, encoding="utf-8") as f:
         blocks = re.findall(rf"^```screen {label}\n(.*?)^```$", f.read(), re.M | re.S)
     faults = [] if blocks else [f"{page} has no screen of {label}"]
@@ -240,7 +236,7 @@ def unlike(page, label, screens):
 
 
 class Booth:
-    """A voting machine that runs, with a thread that looks at its screen."""
+    """A running kiosk, with a thread that collects its output."""
 
     def __init__(self, worker, mistyped=None):
         self.worker = worker
@@ -284,19 +280,19 @@ class Booth:
         self.type("done")
 
     def end(self):
-        """It closes by itself when the polls do.  The exit code."""
+        """Waits for the kiosk to exit after the polls close, and returns its exit code."""
         return os.waitstatus_to_exitcode(os.waitpid(self.pid, 0)[1])
 
 
 class Place:
-    """A town hall, a court, a school: folders that stand for sticks and laptops."""
+    """The people of one election, with folders that simulate their drives and laptops."""
 
     def __init__(self, root, programs, stayers=()):
         self.root, self.programs, self.stayers = root, programs, stayers
         self.stick = self.folder("white")
         self.commands = 0
         self.people = {}
-        self.words = None        # on the poster
+        self.words = None        # the poster's words, once read
 
     def folder(self, name):
         path = os.path.join(self.root, name)
@@ -310,11 +306,11 @@ class Place:
         return self.people[name]
 
     def lose_stick(self):
-        """Any other one will do."""
+        """Replaces the white drive by an empty one."""
         self.stick = self.folder(f"white-{len(os.listdir(self.root))}")
 
     def poster(self):
-        """The six words, as everybody can read them on the wall."""
+        """The six words on the poster, which encode the election's fingerprint."""
         if self.words:
             return self.words
         text = printed(os.path.join(self.stick, "kalpis", "1-to-print", "poster.pdf"))
@@ -322,7 +318,7 @@ class Place:
         return self.words
 
     def named(self, line):
-        """To whom the last line of a screen gives the stick."""
+        """The person whom this NEXT instruction names, or None."""
         for name, person in self.people.items():
             if re.search(rf"(give it to|to the voting machine:) {re.escape(name)}", line, re.I):
                 return person
@@ -332,7 +328,7 @@ class Place:
         return f"127.0.0.1:{free_base()}"
 
     def servers(self, below=""):
-        """The processes that run with the files of this place, or of a folder in it."""
+        """The process IDs of the nodes whose configuration is below this folder."""
         found, folder = [], below or self.root
         for name in os.listdir("/proc"):
             try:

@@ -128,7 +128,7 @@ def prepare_remote_election(e, gateways):
 
 def start_remote_election(folder, build, definition, voters, gateways=1, trustees=4,
                           is_open=True):
-    """voters: (style, weight) each.  Returns the election, its running gateways, and the codes.
+    """Each voter is a (style, weight).  Returns the election, its running gateways, and the codes.
     Call stop_remote_election afterwards."""
     e = Election(folder, build, trustees, definition)
     running = [Gateway(e, number + 1) for number in range(gateways)]

@@ -1,9 +1,9 @@
 """
-hall.py: the meeting hall of `make demo-web`: an evening to chair, and simulated members whose
+hall.py: the meeting hall of `make demo-web`: an agenda to chair, and simulated members whose
 ballots are listed for counting by hand.
 
-The members hold the cards as if these had been printed, so they take their codes from the
-meeting's folder.  They vote through the gateway.
+The members hold the cards as if these had been printed, so they take their codes from the meeting's
+folder.  They vote through the gateway.
 """
 import glob
 import html

@@ -1,6 +1,6 @@
 """
-hands.py: an election of the demo whose officials type one command each, and hand the stick on: the
-same to the rest of the demo as one that is driven by single commands (election.py).
+hands.py: runs the demo's election through the guided workflow (desk.py), in which officials pass a
+USB drive from hand to hand. It has the same interface as election.py.
 """
 import glob
 import hashlib
@@ -24,7 +24,7 @@ VISITS_MAX = 400
 
 
 class Running:
-    """A server that somebody else has started."""
+    """A Popen-like handle for a node that another program has started."""
 
     def __init__(self, pid):
         self.pid = pid
@@ -53,7 +53,7 @@ class Hands(Election):
     def __init__(self, folder, build, trustees, definition, say=print):
         super().__init__(folder, build, trustees, definition, say)
         self.place = Place(self.path("officials"), self.build)
-        self.who = None          # has the stick
+        self.who = None          # the person who has the drive
         self.codes = []
 
     def config(self, i):
@@ -70,7 +70,7 @@ class Hands(Election):
         d = dict(self.definition)
         d["trustees"] = [f"trustee-{i + 1}.card" for i in range(self.n)]
         d["registrar"], d["officer"] = "registrar.card", "officer.card"
-        d.setdefault("finish_minutes", 0)   # nobody wants to wait for `end`
+        d.setdefault("finish_minutes", 0)   # no grace period after the polls close
         path = self.path("keys", "definition.json")
         with open(path, "w", encoding="utf-8") as f:
             json.dump(d, f, ensure_ascii=False, indent=1)
@@ -97,15 +97,15 @@ class Hands(Election):
         p.person("Lucy Hart", "voter-client", "stick")
 
     def take_cards(self, registrar):
-        """Paper comes out of the printer, and voters fetch it."""
+        """Reads the codes from the PDF that the registrar was told to print."""
         self.codes = codes_of(next(w for w in reversed(registrar.screen.split())
                                    if w.endswith(".pdf")))
         return "printed"
 
-    # --- the stick -------------------------------------------------------------------------------
+    # --- passing the drive on -------------------------------------------------------------------
 
     def travel(self, until=None):
-        """From hand to hand, until a last line says this, or nobody is named any more."""
+        """Passes the drive on until the NEXT instruction contains `until`, or names nobody."""
         for _ in range(VISITS_MAX):
             try:
                 code = self.who.visit()
@@ -125,7 +125,7 @@ class Hands(Election):
         raise Failure("the stick travels for ever")
 
     def open_polls(self, plan):
-        """Everything from the officer's first question to open polls; the voters' codes."""
+        """Runs the workflow until the polls are open. Returns the voters' codes."""
         self.take_ports()
         voters = self.path("keys", "voters")
         with open(voters, "w", encoding="utf-8") as f:
@@ -136,7 +136,7 @@ class Hands(Election):
         self.find_machine()
         if len(self.codes) < len(plan):
             raise Failure(f"{len(self.codes)} cards for {len(plan)} voters")
-        return self.codes[:len(plan)]      # behind them are reserve cards
+        return self.codes[:len(plan)]      # the rest are reserve cards
 
     def find_servers(self):
         for pid in sorted(self.place.servers(), reverse=True):
@@ -144,10 +144,10 @@ class Hands(Election):
                 config = f.read().split(b"\0")[3].decode()
             for i in range(self.n):
                 if config == self.config(i):
-                    self.nodes[i] = Running(pid)    # the lowest is the server, others are its own
+                    self.nodes[i] = Running(pid)    # the lowest ID is the node; others are children
 
     def find_machine(self):
-        """The demo's voters type at a machine with the keys that Lucy Hart has made."""
+        """Copies the poll worker's kiosk key to where the demo's kiosk expects it."""
         worker = self.place.people["Lucy Hart"]
         folder = os.path.dirname(glob.glob(os.path.join(worker.home, "*", "machine-1.key"))[0])
         os.makedirs(self.path("kiosk"), exist_ok=True)
@@ -161,7 +161,7 @@ class Hands(Election):
             f.write(self.fingerprint + "\n")
 
     def count(self, close_machine):
-        """The polls close, the machine hears of it, and the stick goes on to the result."""
+        """Runs the workflow from the close to the result, while the kiosk closes in parallel."""
         machine = threading.Thread(target=close_machine)
         machine.start()
         self.travel()

@@ -79,7 +79,7 @@ def code_of(s, address, count=1):
 
 
 def vote(s, origin, choices):
-    """choices maps codes to n: that member chooses option n, counting round, in every question."""
+    """choices maps codes to n: that member chooses option n (wrapping around) in every question."""
     cast = os.path.join(BUILD, "tests", "e2e", "cast")
     with tempfile.TemporaryDirectory() as folder:
         chain, key, cards, made = (os.path.join(folder, n) for n in ("chain", "key", "in", "out"))

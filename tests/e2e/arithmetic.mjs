@@ -1,6 +1,4 @@
-/*
- * arithmetic.mjs: the engines of the public page, for tests outside a browser.
- */
+/** arithmetic.mjs: loads the result page's arithmetic backends ("engines") in Node.js. */
 import "./browser.mjs";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -20,7 +18,7 @@ export function allowFused(folder) {
     setFlagsFromString("--experimental-wasm-relaxed-simd");
 }
 
-/** By name, the fastest first; without "fused" where it cannot run. */
+/** All engines, fastest first. "fused" (fused multiply-add) is left out where it cannot run. */
 export async function engines(page, folder) {
   allowFused(folder);
   const names = canFuse ? ["fused", "whole"] : ["whole"];

@@ -69,18 +69,18 @@ class Debian:
             f.write(text)
 
     def make(self):
-        """With what every server has: systemd, and a name."""
+        """Creates the system, with systemd and a host name."""
         sh(f".ci/bare.sh new {RELEASE} {self.root} >/dev/null")
         self.prepare("apt-get update && apt-get install -y --no-install-recommends systemd-sysv")
         self.write("etc/hosts", f"127.0.0.1 localhost {NAME} server\n")
         self.write("etc/hostname", "server\n")
 
     def prepare(self, command):
-        """Before isolate(), so that apt can download."""
+        """Runs a setup command. Call it before isolate(), so that apt can download."""
         sh(f".ci/bare.sh in {self.root} sh -c '{command}' >/dev/null")
 
     def copy_packages(self, debs, names, to):
-        """Those of the folder `debs` that are built for this Debian."""
+        """Copies the packages in `debs` that were built for this Debian release."""
         version = read(self.path("etc/debian_version")).decode().split(".")[0]
         os.makedirs(self.path(to), exist_ok=True)
         for name in names:
@@ -128,7 +128,7 @@ class Debian:
         sh("umount -l /run/systemd/nspawn/unix-export/* 2>/dev/null; rm -rf /run/systemd/nspawn")
 
     def command(self, *words):
-        """A command line that runs words there, as root.  Variables may come first."""
+        """The command line that runs `words` inside as root. VARIABLE=VALUE may come first."""
         return ["nsenter", "--target", self.init, "--mount", "--pid", "--uts", "--ipc", "env", "-i",
                 "HOME=/root", "LC_ALL=C.UTF-8", "PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
                 *map(str, words)]

@@ -1,11 +1,10 @@
 """
-blind_voter.py ear|switches|lines KIOSK.INI CODE NAME [LANGUAGE [LANGUAGE]]: a voter who cannot see
-the screen, and votes for NAME.
+blind_voter.py ear|switches|lines KIOSK.INI CODE NAME [LANGUAGE [LANGUAGE]]
 
-What they know is what they heard: sentences, and the keys or words that those name.  `ear` hears
-the voice, with the screen off; what it says stands in the file `heard` beside the configuration.
-`switches` hears it, too, and has no keys but 1 and 2.  `lines` reads the conversation of --plain.
-A second language is taken in the middle of the ballot, and is the next one of the election.
+Simulates a blind voter who votes for NAME, using only the keys that the kiosk's prompts name. `ear`
+uses audio with the screen off, and reads the transcript `heard` next to KIOSK.INI. `switches` does
+the same with only two switches. `lines` uses --plain, as with a screen reader. The voter changes to
+the second LANGUAGE in mid-ballot; it must be the election's next one.
 """
 import fcntl
 import gettext
@@ -21,7 +20,7 @@ import time
 BUILD = os.environ.get("BUILD", "build")
 PROGRAM = os.path.join(BUILD, "cheap", "voter-client")
 CATALOGUES = os.path.join(BUILD, "share", "kalpis", "C", "LC_MESSAGES")
-REST_S = 0.85       # on a new screen a key counts when all keys have rested
+REST_S = 0.85       # a new screen ignores keys until none has been pressed for a moment
 WAV_HEAD_BYTES = 44
 KEYS = {"press Enter": "\r", "press the down arrow": "\x1b[B", "press the up arrow": "\x1b[A",
         "press the right arrow": "\x1b[C", "press the select switch": "\r",
@@ -31,7 +30,7 @@ NAMES = {"en": "English", "fr": "Français", "de": "Deutsch", "es": "Español"}
 
 
 class Words:
-    """What somebody of this language understands."""
+    """The kiosk's messages in one language."""
 
     def __init__(self, language):
         self.language = language
@@ -44,13 +43,13 @@ class Words:
         return self.known.gettext(text)
 
     def pattern(self, text, *values):
-        """The sentence as a pattern: its places are the values, or anything."""
+        """A regular expression for the message. Placeholders match `values`, then anything."""
         parts = re.split("%[su]", text)
         values = [re.escape(v) for v in values] + ["(.*?)"] * len(parts)
         return "".join(re.escape(p) + v for p, v in zip(parts, values[:len(parts) - 1] + [""]))
 
     def key(self, how):
-        """What to press, and how often."""
+        """The keystrokes that a spoken instruction asks for."""
         for text, key in KEYS.items():
             if how == self.text(text):
                 return key
@@ -63,7 +62,7 @@ class Words:
 
 
 class Voter:
-    """Somebody at a terminal.  `said` is what they heard since their last act."""
+    """A voter at a pseudo-terminal, who remembers the prompts since their last keystroke."""
 
     def __init__(self, languages, *command):
         self.words = Words(languages[0])
@@ -77,7 +76,7 @@ class Voter:
         self.said = ""
 
     def look(self, seconds=0.05):
-        """Take what came onto the terminal."""
+        """Reads the terminal's pending output."""
         while select.select([self.fd], [], [], seconds)[0]:
             try:
                 more = os.read(self.fd, 65536)
@@ -87,17 +86,17 @@ class Voter:
             seconds = 0
 
     def hear(self):
-        """More of `said`."""
+        """Collects new prompts."""
         raise NotImplementedError
 
     def act(self, text):
-        """Type, and listen from now on."""
+        """Forgets the prompts so far, and types the text."""
         self.hear()
         self.said = ""
         os.write(self.fd, text.encode())
 
     def wait(self, text, *values, seconds=90):
-        """For a sentence; what stands in its places."""
+        """Waits for a message, and returns the value of its first open placeholder."""
         pattern = self.words.pattern(self.words.text(text), *values)
         until = time.monotonic() + seconds
         while not (m := re.search(pattern, self.said)):
@@ -135,7 +134,7 @@ class Ear(Voter):
         self.press(self.words.key(self.wait(purpose)))
 
     def listen(self, seconds=2):
-        """Until so much of the last sentences was played into the file."""
+        """Waits until this much audio has been written to the WAV file."""
         until, sound = time.monotonic() + 60, f"{self.heard}.wav"
         wanted = WAV_HEAD_BYTES + seconds * 2 * 22050
         while not os.path.exists(sound) or os.path.getsize(sound) < wanted:
@@ -146,7 +145,7 @@ class Ear(Voter):
     def begin(self):
         while "headphones" not in self.seen:    # a poll worker leads them to a ready kiosk,
             self.look(1)
-        self.act("m")                           # and presses the key that begins the voice
+        self.act("m")                           # and presses the key that turns audio on
         while self.said == "":
             self.hear()
         name = NAMES[self.words.language]
@@ -189,7 +188,7 @@ class Ear(Voter):
         self.wait(name)
         self.obey("To lock your ballot, %s.")
         self.wait("To cast your ballot, %s.")
-        os.remove(f"{self.heard}.wav")      # a new voice says the rest, and begins the file anew
+        os.remove(f"{self.heard}.wav")      # a new audio process speaks the rest, into a new file
         self.obey("To cast your ballot, %s.")
         self.wait("You have voted")
         self.listen()
@@ -197,7 +196,7 @@ class Ear(Voter):
 
 
 class Switches(Ear):
-    """Has one that moves and one that chooses; the code is scanned."""
+    """One switch moves the focus and one selects. The code is scanned."""
 
     def act(self, text):
         super().act({"\r": "2", KEYS["press the down arrow"]: "1"}.get(text, text))

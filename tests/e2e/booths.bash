@@ -1,5 +1,4 @@
-# booths.bash: kiosks of a town with their voters, on cables that can be pulled out.  Sourced after
-# town.bash by tests/e2e/test_kiosk_offline*.
+# booths.bash: kiosks whose network can be disconnected. Source it after town.bash.
 #
 #	booths_town N T VOTERS KIOSK...   town_new to `open`, and each kiosk serves
 #	plug_kiosks, unplug               the line of all kiosks; nodes keep theirs
@@ -12,7 +11,7 @@ client=$bin/voter-client observer=$bin/voter-observer
 code() { sed -n 's/^    //p' "$town/roll/cards/$(printf '%04d' "$1").card"; }
 said() { grep -q -- "$1" "$town/answer"; }
 
-# --- cables: nodes hear each other by some, kiosks reach them by others -----------------------------
+# --- TCP forwarders: one between the nodes, and one from the kiosks to the nodes ----------------
 
 plug() {   # name, port...
 	local name=$1
@@ -24,7 +23,7 @@ plug() {   # name, port...
 plug_kiosks() { plug kiosks "${town_ports[@]}"; }
 unplug() { kill "$wires" && wait "$wires" 2>/dev/null; }
 
-# --- kiosks that wait for their voters ---------------------------------------------------------------
+# --- kiosks -------------------------------------------------------------------------------------
 
 declare -A input pid
 make_kiosk() {   # number

@@ -1,6 +1,5 @@
-/*
- * browser.mjs: what browsers have and an older Node.js keeps elsewhere.  Whoever loads the page's
- * script in a test imports this first.
+/**
+ * browser.mjs: provides the browser globals that an older Node.js lacks. Import it before the page.
  */
 import { webcrypto } from "node:crypto";
 

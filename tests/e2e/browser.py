@@ -1,6 +1,6 @@
 """
-Chromium and Firefox without a screen, as tests need them: both are told what to do over their own
-protocols, and have one proxy, on loopback, through which every request of theirs must go.
+Drives headless Chromium and Firefox over their remote protocols. All their requests go through a
+proxy on loopback, which records and refuses them.
 """
 import base64
 import contextlib
@@ -15,14 +15,14 @@ import threading
 
 from testlib import wait_for
 
-# Whom browsers ask by themselves.
+# Hosts that the browsers contact on their own.
 OWN = re.compile(r"\b(google|googleapis|gvt1|mozilla|firefox)\.(com|org|net)\b")
-PATIENCE = 600          # seconds, on a machine that does much else
+PATIENCE = 600          # seconds; generous, for a busy machine
 QUIET = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-sync",
          "--disable-background-networking", "--disable-component-update", "--disable-default-apps",
          "--remote-debugging-pipe", "--disable-extensions", "--disable-breakpad",
          "--disable-component-extensions-with-background-pages",
-         # Pages and processes that Chromium prepares for a user, at more cost than the test's own.
+         # Disables preloaded pages and spare processes, which cost more CPU time than the test.
          "--disable-features=Translate,OptimizationHints,MediaRouter,PreloadTopChromeWebUI,"
          "SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,"
          "WebUIReloadButton"]
@@ -41,7 +41,7 @@ PREFS = {"network.proxy.type": 1, "network.proxy.no_proxies_on": "",
 
 
 class Proxy:
-    """Hears the first line of every request, and refuses it."""
+    """Records the first line of every request, and refuses the request."""
 
     def __init__(self):
         self.heard = []
@@ -59,7 +59,7 @@ class Proxy:
                     asked.sendall(b"HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n")
 
     def asked_by_pages(self):
-        """What is not the browser's own."""
+        """The recorded requests, except the browser's own."""
         return [line for line in self.heard if not OWN.search(line)]
 
     def close(self):
@@ -67,7 +67,7 @@ class Proxy:
 
 
 def renderers(folder):
-    """The processes that show pages, of the Chromium that has this folder."""
+    """The renderer processes of the Chromium with this profile folder."""
     for pid in filter(str.isdigit, os.listdir("/proc")):
         with contextlib.suppress(OSError), open(f"/proc/{pid}/cmdline", encoding="latin-1") as f:
             command = f.read()
@@ -76,7 +76,7 @@ def renderers(folder):
 
 
 class Browser:
-    """Pages are files; scripts that run() evaluates return what JSON can say."""
+    """open() takes a file's path, and run() returns a script's value as JSON data."""
 
     def __init__(self, command, **more):
         self.folder = tempfile.mkdtemp(prefix="browser")
@@ -96,12 +96,12 @@ class Browser:
         shutil.rmtree(self.folder, ignore_errors=True)
 
     def wait(self, script):
-        """What the script says once that is neither null nor false."""
+        """Evaluates the script until its value is neither null nor false, and returns that."""
         return wait_for(script, lambda: self.run(script), PATIENCE)
 
 
 class Chromium(Browser):
-    """By the DevTools protocol, over a pipe."""
+    """Controlled through the DevTools protocol, over a pipe."""
     name = "chromium"
     flags = ["--proxy-bypass-list=<-loopback>"]
 
@@ -150,27 +150,27 @@ class Chromium(Browser):
         return said["result"].get("value")
 
     def choose(self, selector, paths):
-        """Files in an input, as if a person had chosen them."""
+        """Selects files in a file input."""
         root = self.say("DOM.getDocument")["root"]["nodeId"]
         node = self.say("DOM.querySelector", nodeId=root, selector=selector)["nodeId"]
         self.say("DOM.setFileInputFiles", nodeId=node, files=paths)
 
     def look(self, width, scheme):
-        """The page as somebody sees it: pixels, and "light" or "dark"."""
+        """Sets the viewport's width in pixels, and the colour scheme ("light" or "dark")."""
         self.say("Emulation.setDeviceMetricsOverride", width=width, height=900,
                  deviceScaleFactor=1, mobile=False)
         self.say("Emulation.setEmulatedMedia",
                  features=[{"name": "prefers-color-scheme", "value": scheme}])
 
     def sheets(self):
-        """What stands on each sheet of paper when the page is printed."""
+        """Prints the page, and returns the text of each sheet."""
         pdf = base64.b64decode(self.say("Page.printToPDF", preferCSSPageSize=True)["data"])
         text = subprocess.run(["pdftotext", "-layout", "-", "-"], input=pdf, capture_output=True,
                               check=True).stdout.decode()
         return [" ".join(sheet.split()) for sheet in text.split("\f")[:-1]]
 
     def press(self, key):
-        """Tab or Enter."""
+        """Presses Tab or Enter."""
         code, text = {"Tab": (9, ""), "Enter": (13, "\r")}[key]
         for kind in ("keyDown", "keyUp"):
             self.say("Input.dispatchKeyEvent", type=kind, key=key, code=key, text=text,
@@ -180,7 +180,7 @@ class Chromium(Browser):
         self.say("Input.insertText", text=text)
 
     def tree(self):
-        """What a screen reader is told: (role, name) of everything that has both."""
+        """The accessibility tree, as (role, name) of each node that has both."""
         nodes = self.say("Accessibility.getFullAXTree")["nodes"]
         said = ((n.get("role", {}).get("value"), n.get("name", {}).get("value")) for n in nodes
                 if not n["ignored"])
@@ -196,7 +196,7 @@ class Chromium(Browser):
 
 
 class Firefox(Browser):
-    """By Marionette, over a socket."""
+    """Controlled through Marionette, over a socket."""
     name = "firefox"
     flags, prefs = [], PREFS
 
@@ -250,6 +250,6 @@ class Firefox(Browser):
         return self.say("WebDriver:ExecuteScript", script=f"return ({script})", args=[])["value"]
 
     def choose(self, selector, paths):
-        self.run(f"document.querySelector('{selector}').value = ''")      # else they are added
+        self.run(f"document.querySelector('{selector}').value = ''")      # or Firefox appends
         found = self.say("WebDriver:FindElement", using="css selector", value=selector)["value"]
         self.say("WebDriver:ElementSendKeys", id=next(iter(found.values())), text="\n".join(paths))

@@ -1,6 +1,6 @@
-/*
- * contest.mjs: whether the public page accepts each contest on standard input, which has one a line
- * as [FORMAT, CONTEST], of an election in English with weights.
+/**
+ * contest.mjs: prints whether the result page accepts each contest on standard input. Each line is
+ * [FORMAT, CONTEST], for a weighted election in English.
  *
  *   node contest.mjs CORE <CONTESTS
  */

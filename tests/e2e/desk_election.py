@@ -1,6 +1,6 @@
 """
-desk_election.py: an election of three trustees, held by people who do what the screen says
-(tests/demo/desk.py); for test_desk and full_desk, in which things go wrong on the way.
+desk_election.py: the fixture of the tests of the guided workflow: an election with three trustees,
+whose simulated officials (tests/demo/desk.py) pass a USB drive around and follow the screen.
 """
 import collections
 import os
@@ -19,7 +19,7 @@ COUNTED = r"All checks passed.*Blank +0\s+Ada Lovelace +3\s+Alan Turing +1\s"
 
 
 def print_cards(registrar):
-    """The codes are on paper now, and nowhere else."""
+    """Reads the codes from the registrar's PDF, and confirms that it was printed."""
     path = re.findall(r"^(/.*\.pdf)\r?$", registrar.screen, re.M)[-1]
     codes = codes_of(path)
     registrar.place.cards, registrar.place.reserve = codes[:len(VOTES)], codes[len(VOTES):]
@@ -27,8 +27,8 @@ def print_cards(registrar):
 
 
 def town(root, stayers=(), trustees=len(TRUSTEES), options=(), machine="Lucy Hart"):
-    """stayers: who leaves the window open; options: with which the election begins; machine: where
-    it stands."""
+    """Creates the officials. `stayers` leave their windows open, `options` go to the officer's
+    command, and `machine` names the kiosk's poll worker."""
     names, keepers = TRUSTEES[:trustees], KEEPERS[:trustees]
     place = Place(root, PROGRAMS, stayers)
     voters = os.path.join(root, "voters.txt")
@@ -57,7 +57,7 @@ def town(root, stayers=(), trustees=len(TRUSTEES), options=(), machine="Lucy Har
 
 
 def vote(place):
-    """Everybody has a card from the registrar."""
+    """Starts the kiosk, after one wrong passphrase, and casts VOTES."""
     booth = Booth(place.machine, "these are not its words")
     for code, choice in zip(place.cards, VOTES):
         booth.vote(code, choice)
@@ -65,22 +65,22 @@ def vote(place):
 
 
 class Story:
-    """From hand to hand until nobody is named any more."""
+    """Passes the drive on until the screen names nobody. Subclasses inject failures."""
 
     def __init__(self, place):
         self.place, self.booth = place, None
-        self.commands = collections.Counter()    # that were not interrupted
-        self.twice = []              # who had to type another one before the stick went on
+        self.commands = collections.Counter()    # completed visits, by person
+        self.twice = []              # people who needed two commands in a row
 
     def before(self, who):
-        """What goes wrong before this visit."""
+        """Hook that runs before each visit."""
 
     def sit_down(self, who):
-        """The exit code."""
+        """Runs the person's program, and returns its exit code."""
         return who.visit()
 
     def accepts(self, who, code):
-        """Does a visit that ends like this stop the election?"""
+        """May the election continue after a visit with this exit code?"""
         return code == 0
 
     def visit(self, who):
@@ -96,15 +96,15 @@ class Story:
         return line
 
     def vote(self):
-        """The polls are open."""
+        """Called when the polls are open."""
         return vote(self.place)
 
     def next(self, line):
-        """Who gets the stick."""
+        """The person who gets the drive next."""
         return self.place.named(line)
 
     def hold(self):
-        """The last who had it."""
+        """Runs the whole election. Returns the person who had the drive last."""
         who = self.place.people["Anna Lind"]
         for _ in range(VISITS_MAX):
             line = self.visit(who)

@@ -1,6 +1,7 @@
 """
-dishonest_home.py: a home server that follows no policy.  It speaks docs/spec/partners.md to real
-partners, through a mock, and signs whatever a test wants with the tools that people use.
+dishonest_home.py: an election's home server (its organiser's), which ignores the rules.  It speaks
+docs/spec/partners.md to real partners, through a mock, and signs whatever a test wants with the
+tools that people use.
 """
 import glob
 import hashlib
@@ -118,7 +119,7 @@ class Home(Election):
         self.wait_all("the time", lambda d: d["time"] >= moment)
 
     def walk_to(self, minute):
-        """Moves the clocks in steps that are no interruption."""
+        """Advances the clocks in steps so small that no trustee suspects an outage."""
         while self.p.now() < 60 * minute:
             self.pass_minutes(STEP_MINUTES)
 
@@ -136,7 +137,7 @@ class Home(Election):
         self.wait_node(0)
 
     def take_ceremony_step(self):
-        """Returns whether the key stands."""
+        """Returns whether the election key is complete."""
         archive, out = self.archive(), self.paper("ceremony")
         if self.trustee(0, "ceremony", archive, out, ok=(0, 75)).returncode == 0:
             self.submit(out)
@@ -197,7 +198,7 @@ class Home(Election):
         return os.path.join(server.election_folder(self.origins[server]), "private", "trustee")
 
     def markers(self, server):
-        """A trustee writes its marker before it makes any decryption share."""
+        """The marker files, one of which a trustee writes before it makes any decryption share."""
         folder = self.trustee_folder(server)
         expect(bool(glob.glob(f"{folder}/*.key")), True, "a key in the folder")
         return [read(path) for path in glob.glob(f"{folder}/*.opening.*")]

@@ -1,5 +1,6 @@
-/*
- * engines.mjs: the engines of the public page against figures of others, and against each other.
+/**
+ * engines.mjs: checks the result page's arithmetic backends against published test vectors and each
+ * other: "fused" and "whole" (WebAssembly with floats and with integers), and "noble" (JavaScript).
  *
  *   node engines.mjs BUILT VECTORS    BUILT: build/page; VECTORS: tests/vectors
  */
@@ -24,7 +25,7 @@ function tell(sentence, flaws) {
   for (const flaw of flaws.slice(0, 3)) console.log(flaw);
 }
 
-/** The texts of an array in a header, neighbours joined as the C does. */
+/** The strings of an array in a C header, with adjacent literals joined. */
 function texts(file, array) {
   const source = readFileSync(join(vectors, file), "utf8").replace(/"\s*\n\s*"/g, "");
   const at = source.indexOf(`${array}[]`);
@@ -33,7 +34,7 @@ function texts(file, array) {
 
 const signatures = JSON.parse(readFileSync(join(vectors, "verify/signature.json")));
 
-/** What they say, where they differ. */
+/** The engines' answers if they differ, and otherwise []. */
 const differ = (ask) => {
   const said = engines.map((e) => String(ask(e)));
   return said.every((s) => s === said[0]) ? [] : [said.join(" and ")];
@@ -72,7 +73,7 @@ tell("all_engines_have_the_same_sums", times(40, (_, i) => {
   const terms = page.Terms.of(...points.slice(0, i).map((p) => [scalar(), p]));
   return differ((e) => hex(e.sum(terms)));
 }));
-/** More elements than one window of digits serves. */
+/** Enough terms for the multi-scalar multiplication to take its path for large inputs. */
 tell("a_sum_of_many_elements_is_that_of_few", times(2, () => {
   const [many, factors] = [new page.Terms(), points.map(() => 0n)];
   for (let i = 0; i < 3000; i++) {
@@ -94,7 +95,7 @@ tell("all_engines_compute_the_same_for_signatures_and_any_key", times(40, () => 
   const [key, s, k] = [random(32), scalar(), scalar()];
   return differ((e) => `${e.isKey(key)} ${hex(e.edwards(s, k, key))}`);
 }));
-/** Encodings around 0, p and 2^255, and such of which many bits are the same. */
+/** Encodings near 0, p and 2^255, and those with long runs of equal bits. */
 tell("all_engines_take_the_same_encodings_at_the_edges", times(64, (_, i) => {
   const p = (1n << 255n) - 19n;
   const edges = [BigInt(i), p - BigInt(i), p + BigInt(i), (1n << BigInt(4 * i)) - 1n,
@@ -105,11 +106,13 @@ tell("all_engines_take_the_same_encodings_at_the_edges", times(64, (_, i) => {
   });
 }));
 
-/** The best engine that a browser has, where it gets these modules. */
+/** The name of the engine that the page selects, given these modules. */
 const best = async (...modules) =>
   (await page.bestEngine(modules.map((code, i) => [["fused", "whole"][i], async () => code]))).name;
 const [fused, whole] = [moduleOf(built, "fused"), moduleOf(built, "whole")];
-/** As where a processor does not multiply and add at once: relaxed_madd does something else. */
+/**
+ * Simulates a CPU without fused multiply-add, by replacing relaxed_madd with another instruction.
+ */
 const rounding = new Uint8Array(Buffer.from(
   Buffer.from(fused).toString("latin1").replaceAll("\xfd\x87\x02", "\xfd\xd2\x00"), "latin1"));
 if (canFuse)

@@ -1,7 +1,8 @@
-/*
+/**
  * forgeries.mjs: changes a parsed result page in one place at a time, and asks the page's check.
  *
- * What to change is found in the text that people see, and never from the markup of facts.
+ * What to change is found in the text that people see, and never from the markup that the check
+ * relies on.
  */
 import { Element, textNode } from "./html.mjs";
 

@@ -64,7 +64,7 @@ def credential(ballot):
 
 
 def tracker(e, ballot):
-    """protocol.md 7.7."""
+    """The hash that identifies a ballot (protocol.md 7.7)."""
     election = bytes.fromhex(e.fingerprint)
     commitment = h("cred", election, credential(ballot), ballot[-WITNESS:][32:64])
     return h("tracker", election + ballot[1:3] + commitment + ballot[3:-WITNESS])

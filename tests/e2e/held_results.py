@@ -27,7 +27,7 @@ def count_secrets(election):
 
 
 def public_answers(election, trackers):
-    """Of every route, and of every file name that the service has written."""
+    """Fetches every route, and every file name that the service has written."""
     server, origin = election.organiser.server, election.get()["origin"]
     files = [prefix + name for prefix, folder in (("/", "public"), ("/status/", "status"),
                                                   ("/result/", "private/held-result"))

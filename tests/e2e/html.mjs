@@ -24,7 +24,7 @@ export class Element {
     return this.attributes.get(name) ?? null;
   }
 
-  /** Of a template. */
+  /** The content of a <template>. */
   get content() {
     return { textContent: this.childNodes.map((node) => node.data).join("") };
   }

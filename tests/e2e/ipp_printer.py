@@ -1,12 +1,10 @@
-"""
-A printer that speaks IPP, for tests: it says how its paper is, and keeps what it is sent.
-"""
+"""A mock IPP printer, which reports its paper status and stores the documents that it receives."""
 import http.server
 import struct
 import threading
 
 PRINT_JOB, CANCEL_JOB, GET_JOB, GET_PRINTER = 0x0002, 0x0008, 0x0009, 0x000b
-GET_PRINTERS = 0x4002            # of CUPS alone
+GET_PRINTERS = 0x4002            # an operation that only CUPS has
 OPERATION, JOB, PRINTER, END = 1, 2, 4, 3
 INTEGER, BOOLEAN, ENUM, KEYWORD, CHARSET, LANGUAGE, MIME = 0x21, 0x22, 0x23, 0x44, 0x47, 0x48, 0x49
 NAME = 0x42
@@ -58,7 +56,7 @@ class Queue:
         self.device = f"ipp://127.0.0.1:{self.server.server_port}/ipp/print"
         self.reason, self.papers, self.cancelled = "none", [], 0
         self.format = "application/pdf"
-        self.names = []              # as a CUPS, whose printers are called so
+        self.names = []              # the printers that it lists when acting as a CUPS server
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
 
     def answer(self, operation, request, body):

@@ -34,7 +34,7 @@ def keys_in(top):
 
 
 class Probe:
-    """Takes effect when the server is next started."""
+    """Installs the probe, which takes effect when the server is next started."""
 
     def __init__(self, server, paths):
         self.server, self.reports = server, collections.defaultdict(list)

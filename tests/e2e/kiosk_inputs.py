@@ -1,15 +1,14 @@
 """
-kiosk_inputs.py HAND LANGUAGE CODE PROGRAM...: a voter at the kiosk's full screen on a real terminal
-(tmux), who begins in this language, goes on in the next one in the middle, and has nothing but
+kiosk_inputs.py DEVICE LANGUAGE CODE PROGRAM...: votes on the kiosk's full screen in tmux, and
+changes to the next language in mid-ballot. DEVICE is one of:
 
     arrows      a keyboard: the code is typed, then arrows and Enter
-    switches    two switches: 1 moves and 2 chooses, through the code, too
-    switch      one switch: the focus moves by itself; the code comes from a scanner
-    mouse       a mouse, or a finger: also on the letters of the code
+    switches    two switches: 1 moves and 2 selects, also to enter the code
+    switch      one switch: the focus moves by itself; the code is scanned
+    mouse       a mouse or touch screen, also to enter the code
 
-The second name is chosen, then all is checked, locked and cast.  Prints the number
-of the ballot as the last screen has it.  Waits for what is on the screen, never for time; but keys
-that choose come as slowly as a finger.
+It casts a vote for the second name, and prints the ballot's number. It pauses before selecting,
+because the kiosk ignores keys that come too fast.
 """
 import gettext
 import os
@@ -20,15 +19,15 @@ import sys
 import tempfile
 import time
 
-REST = 0.85          # seconds that keys rest before one may choose on a new screen
-MOVED = 0.3          # after the focus moved by itself nobody can have aimed sooner
+REST = 0.85          # seconds without a key before a new screen accepts a selection
+MOVED = 0.3          # a person's reaction time after the focus has moved by itself
 LETTERS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
-OTHERS = 5           # besides them: what was typed, Delete, the way on, Back, Help
-# Letter by letter where no slip has it.
+OTHERS = 5           # focus stops besides the letters: the input field, Delete, Check, Back, Help
+# The ballot's number. Without a printed slip, the screen spaces its letters out.
 NUMBER = re.compile(r"\b(?:[0-9A-Z] ?){4}(?:[- ](?:[0-9A-Z] ?){4}){3}(?![0-9A-Z])")
 
 
-LANGUAGES = ["en", "fr", "de", "es"]      # of the election, in its order
+LANGUAGES = ["en", "fr", "de", "es"]      # in the election's order
 WORDS = os.path.join(os.environ.get("BUILD", "build"), "share/kalpis/C/LC_MESSAGES")
 
 
@@ -37,7 +36,7 @@ class Lost(Exception):
 
 
 class Speech:
-    """What the kiosk says, in the language that it speaks now."""
+    """Translates messages into the kiosk's current language."""
 
     def __init__(self, language):
         self.use(language)
@@ -53,11 +52,11 @@ class Speech:
         return self.words.gettext(text).split("%")[0]
 
     def ones(self, text):
-        """With 1 for each number."""
+        """The translation, with 1 in place of each number."""
         return self.words.gettext(text).replace("%u", "1")
 
     def next(self):
-        """The language behind this one."""
+        """Changes to the next language."""
         self.use(LANGUAGES[(LANGUAGES.index(self.language) + 1) % len(LANGUAGES)])
 
 
@@ -84,7 +83,7 @@ class Kiosk:
         self.tmux("send-keys", "-l", text)
 
     def until(self, *texts, seconds=60):
-        """Which of these the screen shows first."""
+        """Waits until the screen shows one of these texts, and returns it."""
         end = time.monotonic() + seconds
         while time.monotonic() < end:
             shown = "\n".join(self.rows())
@@ -95,15 +94,15 @@ class Kiosk:
         raise Lost(f"never seen: {texts}; but:\n{shown}")
 
     def focus(self):
-        """What stands between the marks of the focus."""
+        """The text between the focus markers."""
         marked = [re.search("► *(.*?) *◄", row) for row in self.rows()]
         found = [m[1] for m in marked if m]
         return found[0] if found else ""
 
     def click(self, text):
-        """Down and up on the first place that has the text."""
+        """Clicks on the first occurrence of the text."""
         for y, row in enumerate(self.rows()):
-            # What was typed stands above the letters that can be pressed.
+            # For a single letter, skip the input field above the on-screen keyboard.
             if text in row and not (len(text) == 3 and "[" not in row):
                 x = row.index(text) + 2
                 self.write(f"\033[<0;{x};{y + 1}M")
@@ -118,21 +117,21 @@ class Kiosk:
 
 
 class Hand:
-    """By keys: one moves the focus, one chooses."""
+    """Input with two keys: one moves the focus, and one selects."""
 
     def __init__(self, kiosk, say, move="Down", choose="Enter", waits=False):
         self.k, self.say, self.move, self.key, self.waits = kiosk, say, move, choose, waits
 
     def go(self, *texts):
         end = time.monotonic() + 120
-        fresh = not self.waits               # a focus that moves by itself may be about to
+        fresh = not self.waits               # when scanning, wait until the focus has just moved
         while time.monotonic() < end:
             focus = self.k.focus()
             if fresh and focus.startswith(texts):
                 return
             if not self.waits:
                 self.k.press(self.move)
-            for _ in range(20):              # it moves before the next key comes
+            for _ in range(20):              # wait for the focus to move
                 if self.k.focus() != focus:
                     fresh = True
                     break
@@ -154,10 +153,10 @@ class Hand:
 
 
 class Switches(Hand):
-    """The letters are drawn, and each is chosen."""
+    """Enters the code on the on-screen keyboard."""
 
     def type(self, letter):
-        """A press that comes too soon after another one is none: then the voter presses again."""
+        """Presses until the screen changes, since the kiosk ignores a press that comes too soon."""
         before = self.k.rows()
         for _ in range(5):
             self.k.press(self.key)
@@ -169,7 +168,7 @@ class Switches(Hand):
 
     def code(self, code):
         time.sleep(REST)
-        at = -1                                        # on what was typed
+        at = -1                                        # the focus starts on the input field
         for letter in code.replace("-", ""):
             steps = (LETTERS.index(letter) - at) % (len(LETTERS) + OTHERS)
             self.k.press(*[self.move] * steps)
@@ -195,7 +194,7 @@ class Mouse(Hand):
 
 
 def begin_one_switch(kiosk, say):
-    """Help, and there the focus that moves by itself, once a second."""
+    """Turns on single-switch scanning in the help screen, at one step per second."""
     kiosk.press("F1")
     kiosk.until(say("Help and settings"))
     Hand(kiosk, say).choose(say("Single-switch scanning"))
@@ -205,7 +204,7 @@ def begin_one_switch(kiosk, say):
 
 
 def sit_down(kiosk, name, say):
-    """Choose the language, and go on in it."""
+    """Chooses the language, and returns the input device."""
     hands = {"arrows": Hand, "switch": Hand, "mouse": Mouse}
     hand = Switches(kiosk, say, "1", "2") if name == "switches" else hands[name](kiosk, say)
     kiosk.until("Start in English")
@@ -219,7 +218,7 @@ def sit_down(kiosk, name, say):
 
 
 def contest(kiosk, hand, say):
-    """Choose the second name, go on in another language, and to the next contest."""
+    """Chooses the second name, changes the language, and continues to the review."""
     names = [row.split("[ ]")[1].strip() for row in kiosk.rows() if "[ ]" in row]
     hand.choose("[ ] " + names[1])
     kiosk.until("[x] " + names[1])

@@ -28,7 +28,7 @@ def vote_on_page(links, ballots, **route):
 
 
 def skip_to_count(election, *others):
-    """The others close at the same time."""
+    """Moves the clock past the close. The other elections close at the same time."""
     server = election.organiser.server
     server.pass_minutes(max(election.get()["closes"] - server.now(), 0) / 60 + 2)
     server.wait_for("the close",

@@ -66,7 +66,7 @@ class Relay(socketserver.ThreadingTCPServer):
 
 
 class Caddy:
-    """With the Caddyfile of the documentation."""
+    """Runs Caddy with the Caddyfile from the documentation."""
 
     def __init__(self, root):
         subprocess.run([".ci/deps.sh", "install", "remote"], stdout=sys.stderr, check=True)

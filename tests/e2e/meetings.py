@@ -33,7 +33,7 @@ class Chair:
                       inherited | {"TERM": "xterm", "LC_ALL": "C"} | (env or {}))
 
     def sees(self, pattern):
-        """Waits for it behind what was seen last.  A space also matches the end of a line."""
+        """Waits for the pattern after the previous match. A space also matches a line break."""
         wanted = re.compile(pattern.replace(" ", r"\s+"), re.S)
         end = time.monotonic() + PATIENCE_S
         while not (found := wanted.search(self.screen, self.read_to)):
@@ -62,7 +62,7 @@ class Chair:
             self.answer("Secret words", " ".join(self.words[name]))
 
     def invite_trustees(self):
-        """Names three who use their phones, and yields each one's link while it is shown."""
+        """Names three trustees who use phones, and yields each one's link while it is shown."""
         for prompt, name in zip(("First of the three", "Second", "Third"), TRUSTEES):
             self.answer(prompt, name)
         for name in TRUSTEES:
@@ -70,7 +70,7 @@ class Chair:
             self.type("")
 
     def agree(self):
-        """Two trustees.  Returns the screen while they typed their words."""
+        """Two trustees approve. Returns the screen while they typed their secret words."""
         typed = ""
         for name in TRUSTEES[:2]:
             self.answer("If this person is absent", "")

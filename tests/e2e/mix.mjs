@@ -1,6 +1,6 @@
-/*
- * mix.mjs: what the public page says of the same layers as `mix check`, with WebAssembly and with
- * its second engine.
+/**
+ * mix.mjs: verifies the same mix steps as `mix check` with the result page's code, using both its
+ * WebAssembly and its JavaScript arithmetic.
  *
  *   node mix.mjs CORE WASM <CASES
  */

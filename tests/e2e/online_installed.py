@@ -35,7 +35,7 @@ def install_packages(debian, debs):
 
 
 class Systemd:
-    """In place of the service's process, which the tests never have to start again."""
+    """Stands in for the service's process, which systemd restarts by itself."""
 
     def poll(self):
         return None
@@ -86,7 +86,7 @@ class Installed(story.Site):
 
 
 class Packaged(Installed):
-    """For a Debian from install_packages."""
+    """The site on a Debian from install_packages."""
 
     def __init__(self, folder, debian):
         super().__init__(folder, debian)

@@ -24,7 +24,7 @@ class Walk(Server):
         super().__init__(folder, members)
         self.use_shifted_clock()
         self.members = [f"member{i}" for i in range(1, members + 1)]
-        self.votes = {}          # the index of a member: the candidate's
+        self.votes = {}          # maps a member's index to the chosen candidate's
         self.replacing = set()   # members who asked for a new code
         self.gone = set()        # trustees who never come again
         self.ceremony = [set(), set(), set()]

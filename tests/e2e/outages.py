@@ -20,7 +20,7 @@ from server_harness import Server
 
 OPERATOR, ORGANISER = "operator@", "kim@"
 BALLOTS = [[[i % 2]] for i in range(5)]
-# phase: "opening", "voting" or "counting".  words: a part of the problem's sentence.
+# One test case. phase: "opening", "voting" or "counting". words: part of the expected message.
 Cell = collections.namedtuple("Cell", "breaker phase code words mailed")
 
 
@@ -56,8 +56,8 @@ def codes(e):
 
 
 def notice(clock, condition, seconds):
-    """Lets up to seven minutes pass.  The servers get so many real seconds for each, because they
-    look at intervals of real time."""
+    """Advances the clock by up to seven minutes, pausing after each because servers poll in real
+    time."""
     for _ in range(7):
         deadline = time.monotonic() + seconds
         while time.monotonic() < deadline:
@@ -86,7 +86,7 @@ def port(s, e):
 def check_views(s, e, cell):
     """Everybody must be told within ten minutes."""
     broken = s.shift
-    if cell.code != "clock":   # which is listed at once
+    if cell.code != "clock":   # a wrong clock is reported at once
         notice(s, lambda: s.metric(cell.code), 12)
         s.wait_for("the metric", lambda: s.metric(cell.code))
     s.wait_for("/health", lambda: s.health().status == 500 if cell.code == "database" else

@@ -1,6 +1,6 @@
 """
 Outcome cases for test_outcome and full_outcomes: hand-worked and random ones, the three
-implementations that decide them, and a plain counter that does not use the allocation procedure.
+implementations that decide them, and a naive counter that does not use the allocation procedure.
 """
 import json
 import os
@@ -49,7 +49,7 @@ def decide_all(cases, build=BUILD):
             "TypeScript": ask(["node", f"{HERE}/outcome.mjs", f"{build}/page/core.mjs"], cases)}
 
 
-# --- the plain counter ---------------------------------------------------------------------------
+# --- a naive counter, for comparison ------------------------------------------------------------
 
 def is_allowed(c, chosen, eligible):
     """Can these be elected together, and still leave every minimum its seats?"""
@@ -132,7 +132,7 @@ def plain_lists(c):
 
 
 def count_plainly(c):
-    """What summary() takes from an answer."""
+    """The expected summary() of this case."""
     kind, seats = "decided", []
     if "places" in c:
         elected, tied = walk_down(c, [1000 - place for place in c["places"]], 1)
@@ -157,7 +157,7 @@ def summary(answer):
 # --- random cases --------------------------------------------------------------------------------
 
 def random_way(r, options):
-    """Often few different counts, so that there are many ties; sometimes the largest possible."""
+    """Random vote totals: often with many ties, and sometimes the largest possible."""
     largest = r.choice((3, 9, 40, 10**4, 2**36))
     votes = [r.randint(0, largest) for _ in range(options)]
     valid = max(votes + [r.randint(0, sum(votes))])
@@ -219,7 +219,7 @@ def random_case(r):
 
 
 def check_random(r, count):
-    """Tests and failures: the three agree in everything, and with the plain counter in seats."""
+    """The three implementations must agree fully, and with the naive counter on the seats."""
     wrong, reasons = {}, set()
     for start in range(0, count, 10000):
         cases = [random_case(r) for _ in range(min(10000, count - start))]

@@ -247,7 +247,7 @@ def check_core(e, x):
 
 
 def figure(x, n):
-    """As people read it."""
+    """Formats a number as the outputs show it."""
     return f"{n:.5f}" if any(v % 1 for r in x.rounds for v in r.values()) else f"{n:.0f}"
 
 
@@ -260,7 +260,7 @@ def round_figures(x):
 
 
 def check_headline(e, x):
-    """The page's headline names the winners; wall, sheet and terminal have the same one."""
+    """The page's headline names the winners; wall display, PDF and terminal repeat it."""
     headline = "".join(e.page.texts[f"h-c{x.index}"])
     winners = headline.split(". ")[0]       # a tie may follow
     named = sorted(o for o, name in x.names.items() if isolated(name) in winners)

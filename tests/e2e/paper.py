@@ -1,15 +1,15 @@
 """
-paper.py: what people and telephones make of a PDF: its text, its QR codes, and whether any text
-lies over another or too near the edge for a printer.
+paper.py: reads the text and QR codes of a PDF, and finds text that overlaps or is too near the
+edge.
 """
 import os
 import re
 import subprocess
 
-EDGE = 14   # points: what a printer cannot reach
+EDGE = 14   # the unprintable margin, in points
 WORD = re.compile(r'xMin="([-\d.]+)" yMin="([-\d.]+)" xMax="([-\d.]+)" yMax="([-\d.]+)">'
                   r'(.*?)</word>')
-# Two words of which one lies over the other, as pdftotext tells it, and one at the edge.
+# Sample pdftotext output for a self-test: two overlapping words, and one at the edge.
 OVER = ('<page width="595" height="842">'
         '<word xMin="100" yMin="100" xMax="150" yMax="112">Ada</word>'
         '<word xMin="140" yMin="102" xMax="190" yMax="114">Alan</word>'
@@ -28,12 +28,12 @@ def done(*words):
 
 
 def text_of(path):
-    """What stands on the paper, with single spaces."""
+    """The PDF's text, with white space collapsed."""
     return " ".join(done("pdftotext", "-layout", path, "-").split())
 
 
 def codes_of(path):
-    """What a telephone reads from a picture of the paper."""
+    """Renders the PDF, and scans its QR codes."""
     picture = path + ".picture"
     done("pdftoppm", "-r", "150", "-gray", path, picture)
     pages = sorted(p for p in os.listdir(os.path.dirname(path))
@@ -46,7 +46,7 @@ def codes_of(path):
 
 
 def faults_in(told):
-    """Each word at an edge, and each pair of words that lie over each other."""
+    """Each word in the margin, and each pair of overlapping words."""
     found = []
     for number, page in enumerate(told.split("<page ")[1:], 1):
         wide, high = map(float, re.match(r'width="([\d.]+)" height="([\d.]+)"', page).groups())

@@ -19,7 +19,7 @@ from web_people import VOTING_LINK, vote
 STV = {"kind": "people", "text": "Who shall sit on the board?", "method": "stv", "seats": 2,
        "options": [{"name": name} for name in ("Ada", "Ben", "Cleo", "Dov", "Eve", "Finn", "Gus")]}
 FINISH_S, DAY_S = 5 * 60, 86400
-STEP_MINUTES = 3   # a trustee takes more than five for an interruption
+STEP_MINUTES = 3   # a trustee treats a gap of over five minutes as an outage
 QUIET_S = 6
 
 
@@ -132,12 +132,12 @@ class SharedElection:
         self.p.wait_for("the services", lambda: all(map(self.has_noticed, self.running())))
 
     def walk_to(self, moment):
-        """Moves the clocks in steps that are no interruption."""
+        """Advances the clocks in steps so small that no trustee suspects an outage."""
         while self.p.now() < moment:
             self.jump(STEP_MINUTES)
 
     def skip_to(self, moment, walked_s=0):
-        """With one partner, every jump would be an interruption."""
+        """Jumps ahead, except with one partner, which would treat a jump as an outage."""
         if len(self.servers) > 2 and (gap := moment - walked_s - self.p.now()) > 0:
             self.jump(gap / 60)
         self.walk_to(moment)
@@ -177,7 +177,7 @@ class SharedElection:
                            self.document(s, "/peer").get("trustee") == "asks")
                 is_refused = self.document(s, "/peer").get("clause") == self.refused_clause
                 s.operate("approve", question, "--no" if is_refused else "--yes",
-                          codes=(0, 66))   # it may be moot by now
+                          codes=(0, 66))   # 66: the question has been withdrawn
                 self.approvals.append(s.host)
 
     def wait_quiet(self):

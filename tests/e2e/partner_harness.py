@@ -250,7 +250,7 @@ class Partners:
             s.pass_minutes(minutes)
 
     def organiser(self, address="kim@example.org"):
-        """One at home, whose token outlasts any test."""
+        """An organiser on the home server, whose token outlasts any test."""
         return Organiser(self[0], self[0].operate("token", address).split("token=")[1], address)
 
     def prepare(self, title, members, partners=None, **draft):

@@ -139,7 +139,7 @@ def said(p, when, kind, c):
 
 
 def names_of(p, c):
-    """By id, for the options that have a name."""
+    """Maps the id of each named option to its name."""
     given = {c["options"][-1]["id"]: text[3:] for _, ident, _, text in p["before"]
              if ident == c["id"]}
     return {o["id"]: given.get(o["id"], o["name"]["en"]) for o in c["options"]
@@ -157,7 +157,7 @@ def cast(p, c):
 
 
 def votes_of(p, c):
-    """By id; under STV, first choices among the candidates who have not withdrawn."""
+    """Votes by option id. For STV: first choices among candidates who have not withdrawn."""
     if c["type"] == "ranked":
         firsts = [next((IDS[i] for i in ranking if IDS[i] in standing(p, c)), None)
                   for _, ranking in cast(p, c)]
@@ -168,7 +168,7 @@ def votes_of(p, c):
 
 
 def seat(claims, seats):
-    """(elected, tied) among the options with these claims."""
+    """(elected, tied) among the options, given each one's score."""
     above = {o: sum(other > claim for other in claims.values()) for o, claim in claims.items()}
     reach = {o: sum(other >= claim for other in claims.values()) for o, claim in claims.items()}
     return ([o for o in claims if reach[o] <= seats],

@@ -1,6 +1,6 @@
 """
-Ranked elections for test_ranked_count and full_ranked_count: read from files, or random; counted by
-the C, the Python, the TypeScript, and once more here, paper by paper.
+Ranked elections for test_ranked_count and full_ranked_count, random or read from files. They are
+counted by the C, Python and TypeScript implementations, and by a naive counter in this file.
 """
 import csv
 import json
@@ -20,7 +20,7 @@ ZEROS = bytes(32)
 NIXOS_WINNERS = {"cafkafk", "julienmalka", "k900", "philiptaron", "tomberek"}   # of 2025
 
 
-# --- the plain counter ---------------------------------------------------------------------------
+# --- a naive counter, for comparison ------------------------------------------------------------
 
 def drawn(case, stage, option):
     fields = (b"kalpis/v1/lot", ZEROS, ZEROS,
@@ -29,7 +29,7 @@ def drawn(case, stage, option):
 
 
 def orders(case):
-    """Each paper by itself, without the names that do not count."""
+    """One ranking per ballot, without withdrawn candidates."""
     gone = {o for o, is_out in enumerate(case["withdrawn"]) if is_out}
     for many, *order in case["papers"]:
         if case["ranks"]:
@@ -40,8 +40,8 @@ def orders(case):
 
 
 def count_plainly(case):
-    """As the rules say it, with no thought of speed: a paper is its value and the names on it that
-    are still of use, and the first of them has it."""
+    """A literal, slow STV count. A ballot is its value and its remaining preferences, and counts
+    for the first of them."""
     papers = list(orders(case))
     options, seats = range(len(case["withdrawn"])), case["seats"]
     running = [o for o in options if not case["withdrawn"][o]]
@@ -81,7 +81,7 @@ def count_plainly(case):
 
 
 def reach(before, standing, start, strength):
-    """Whom a chain of wins that are all at least so strong leads to."""
+    """The candidates reachable through pairwise wins of at least this strength."""
     found, new = set(), {start}
     while new:
         found |= new
@@ -109,7 +109,7 @@ def place_plainly(case):
                       for o in options]}
 
 
-# --- the three ----------------------------------------------------------------------------------
+# --- the three implementations ------------------------------------------------------------------
 
 def by_reference(case):
     if "numbers" in case:
@@ -138,7 +138,7 @@ def ask(program, cases):
 
 
 def count_all(cases):
-    """{who: answers}."""
+    """{implementation: answers}."""
     return {"C": ask([f"{BUILD}/tests/e2e/ranked"], cases),
             "Python": [by_reference(c) for c in cases],
             "TypeScript": ask(["node", f"{HERE}/ranked.mjs", f"{BUILD}/page/core.mjs"], cases)}
@@ -152,7 +152,7 @@ def stv_case(papers, options, seats, **more):
 
 
 def random_stv(r):
-    """Small, so that much is equal; ranks as on ballots of ours, or papers as others have them."""
+    """A small election, so that ties are common. Ballots are encoded rankings or plain lists."""
     options = r.randint(1, 6)
     ranks = r.choice((0, 0, *range(1, options + 1)))
     papers = []
@@ -172,7 +172,7 @@ def random_pairs(r):
 
 
 def read_blt(path):
-    """As counting programs write elections by single transferable vote.  Also the names."""
+    """Reads an STV election in the BLT format. Returns the case and the candidates' names."""
     with open(path, encoding="utf-8-sig") as f:
         lines = [line for line in f.read().split("\n") if line.strip()]
     options, seats = map(int, lines[0].split()[:2])
@@ -185,7 +185,7 @@ def read_blt(path):
 
 
 def official_stages(path):
-    """A list of (case, what an answer must say): the figures that were published."""
+    """Reads an official STV result, with the published totals of each stage."""
     case, names = read_blt(path + ".blt")
     with open(path + ".stages.json", encoding="utf-8") as f:
         said = json.load(f)
@@ -195,7 +195,7 @@ def official_stages(path):
         return int(whole) * ONE + int(part.ljust(5, "0") if part else 0)
 
     def figures(answer):
-        """The answer, as far as something official stands beside it."""
+        """The parts of an answer that the official result also has."""
         out = [answer["papers"], answer["quota"], len(answer["stages"])]
         for stage, theirs in zip(answer["stages"], said["stages"]):
             out += [stage["votes"][names.index(name.lower())]
@@ -225,7 +225,7 @@ def official_places(path):
 
 
 def official_elections(folder):
-    """{name: (case, figures of an answer, official figures)} of all in a folder."""
+    """{name: (case, function that extracts an answer's numbers, official numbers)}."""
     found = {}
     for name in sorted(os.listdir(folder)):
         path, end = os.path.splitext(os.path.join(folder, name))
@@ -236,7 +236,7 @@ def official_elections(folder):
     return found
 
 
-# --- verdicts ------------------------------------------------------------------------------------
+# --- checks -------------------------------------------------------------------------------------
 
 def check_official(folder):
     elections = official_elections(folder)
@@ -251,7 +251,7 @@ def check_official(folder):
 
 
 def check_random(r, cases):
-    """All agree, and with the plain counter."""
+    """The three implementations must agree with each other and with the naive counter."""
     some = [random_pairs(r) if i % 5 == 0 else random_stv(r) for i in range(cases)]
     said = count_all(some)
     said["a_plain_counter"] = [place_plainly(c) if "before" in c else count_plainly(c)

@@ -1,6 +1,6 @@
 """
-A receipt printer on a pseudo-terminal, or behind a port of this machine, for tests: it
-obeys ESC/POS, says how its paper is, and keeps what it prints as pictures.
+A mock ESC/POS receipt printer on a pseudo-terminal or a local TCP port. It reports its paper
+status, and keeps its printouts as images.
 """
 import os
 import socket
@@ -12,13 +12,13 @@ import zlib
 
 DLE, ENQ, EOT, ESC, GS = 0x10, 0x05, 0x04, 0x1b, 0x1d
 FIXED = 0x12                     # the bits that every answer to DLE EOT has
-# What it says when it is asked DLE EOT 2, 3 and 4.
+# The status bits in the replies to DLE EOT 2, 3 and 4, for each paper state.
 SAYS = {"good": {}, "low": {4: 0x0c}, "empty": {2: 0x20, 4: 0x6c}, "open": {2: 0x04},
         "jam": {2: 0x40, 3: 0x08}, "mended": {2: 0x40, 3: 0x08}}
 
 
 class Printer:
-    """device is its name; papers are the pictures of what was cut off."""
+    """`device` is its address, and `papers` has an image of each slip that was cut off."""
 
     def __init__(self, behind_a_port=False):
         if behind_a_port:
@@ -26,14 +26,14 @@ class Printer:
             self.device = f"tcp:127.0.0.1:{self.held.getsockname()[1]}"
             self.master = None
         else:
-            self.master, self.held = os.openpty()   # held, so that the line stays up
+            self.master, self.held = os.openpty()   # kept open, to avoid a hangup
             tty.setraw(self.master)
             self.device = os.ttyname(self.held)
         self.state = "good"
         self.rows_left = None        # until the paper ends
         self.rows = []
         self.papers = []
-        self.obeyed_inside = 0       # requests that stood in the middle of dots
+        self.obeyed_inside = 0       # real-time commands found inside image data
         self.buffer = bytearray()
         self.lock = threading.Lock()
         self.thread = threading.Thread(target=self.run, daemon=True)
@@ -60,11 +60,11 @@ class Printer:
     def set(self, state, rows_left=None):
         with self.lock:
             self.state, self.rows_left = state, rows_left
-            while state in ("good", "low") and self.obey():   # it goes on where it stopped
+            while state in ("good", "low") and self.obey():   # resume the buffered commands
                 pass
 
     def obey_at_once(self):
-        """DLE EOT and DLE ENQ are seen wherever they stand, and before everything else."""
+        """Handles the real-time commands DLE EOT and DLE ENQ, wherever they occur in the input."""
         at = 0
         while (at := self.buffer.find(DLE, at)) >= 0 and at + 2 < len(self.buffer):
             kind, what = self.buffer[at + 1], self.buffer[at + 2]
@@ -79,12 +79,12 @@ class Printer:
             del self.buffer[at:at + 3]
 
     def is_inside(self, at):
-        """Is this byte one of the dots of the command that stands first?"""
+        """Is this byte part of the image data of the first buffered command?"""
         head = self.buffer[:8]
         return head[:3] == bytes([GS, 0x76, 0x30]) and 8 <= at < 8 + head[4] * head[6]
 
     def obey(self):
-        """One command of those that wait for their turn; False: it is not whole yet."""
+        """Executes the first buffered command. Returns False if it is incomplete."""
         b = self.buffer
         if b[:2] == bytes([ESC, 0x40]):
             del b[:2]
@@ -114,12 +114,12 @@ class Printer:
         return True
 
     def picture(self):
-        """What hangs out of the printer, as a PNG."""
+        """The paper printed since the last cut, as a PNG."""
         return png(self.rows)
 
 
 def png(rows):
-    """Rows of dots, of which 1 is dark, as a picture of one bit a dot."""
+    """Encodes rows of pixels (1 is black) as a 1-bit PNG."""
     def chunk(kind, data):
         return struct.pack(">I", len(data)) + kind + data + \
             struct.pack(">I", zlib.crc32(kind + data))
@@ -132,7 +132,7 @@ def png(rows):
 
 
 def codes(picture, path):
-    """The texts of the QR codes in a picture, as another program reads them."""
+    """Scans the QR codes in an image with an independent decoder."""
     with open(path, "wb") as f:
         f.write(picture)
     found = subprocess.run(["zbarimg", "-q", "--raw", path], capture_output=True, text=True,

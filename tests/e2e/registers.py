@@ -1,12 +1,11 @@
 #!/usr/bin/env python3
 """
-registers.py FOLDER VOTERS: one register of so many voters as Excel, LibreOffice and a German
-spreadsheet save it: excel.xlsx, libreoffice.ods, german.csv.
+registers.py FOLDER VOTERS: writes one voter register as excel.xlsx, libreoffice.ods and german.csv.
 
-registers.py FOLDER OFFICER MANIFEST COUNT SEED: one small register in so many shapes that people
-give it: other columns beside it, other words above them, sheets, remarks, sums, people who left.
-Each must be read right, or refused with the option that makes it right, and a clean one without a
-question.  The manifest has the districts Harbour and Town, and weights.
+registers.py FOLDER OFFICER MANIFEST COUNT SEED: tests COUNT random layouts of a small register,
+with extra columns, other headings, several sheets, comments, totals and former members. Each must
+be read correctly, or refused with a message that names the option to use. A clean one must be
+accepted at once. The manifest needs weights, and the districts Harbour and Town.
 """
 import random
 import subprocess
@@ -23,7 +22,7 @@ MAIN = "xmlns='http://schemas.openxmlformats.org/spreadsheetml/2006/main'"
 
 
 class Cell(NamedTuple):
-    """A number has the text that people see; whatever is crossed out says so."""
+    """A cell with its displayed text, which may be a formatted number or struck through."""
     value: str
     shown: str = ""
     form: str = ""
@@ -37,7 +36,7 @@ class Sheet(NamedTuple):
     name: str
     rows: list[Row]
     hidden: bool = False
-    merged: str = ""     # "D2:D3"
+    merged: str = ""     # a range such as "D2:D3"
 
 
 def cell_of(cell: Cell | str) -> Cell:
@@ -51,7 +50,7 @@ def pack(path: str, parts: dict[str, str]) -> None:
 
 
 def excel(path: str, sheets: list[Sheet]) -> None:
-    """Texts are shared, numbers are shown by a style."""
+    """Writes an XLSX file with shared strings and number formats."""
     texts: dict[str, int] = {}
     forms: dict[tuple[str, bool], int] = {("", False): 0}
 
@@ -136,9 +135,9 @@ def many(count: int) -> list[Sheet]:
     return [Sheet("Wähler", rows)]
 
 
-# --- many shapes ----------------------------------------------------------------------------------
+# --- many layouts -------------------------------------------------------------------------------
 
-# Number, surname, first name, district, weight; then a street, a house, a telephone, a remark.
+# Headings: number, surname, first name, district, weight, street, house number, telephone, comment.
 WORDS = {
     "en": "Member no.|Surname|First name|District|Votes|Street|No.|Telephone|Remarks",
     "de": "Mitgliedsnr.|Nachname|Vorname|Wahlkreis|Anzahl Stimmrechte|Straße|Nr.|Tel.-Nr.|Notiz",
@@ -163,7 +162,7 @@ class Person(NamedTuple):
 
 
 class Shape:
-    """One register, and what is right: the voters, and the options without which it is refused."""
+    """One layout of the register, with the expected voters and the options needed to read it."""
 
     def __init__(self, rng: random.Random, language: str) -> None:
         self.rng = rng
@@ -177,7 +176,7 @@ class Shape:
         self.below: list[Row] = []
         self.sheets: list[Sheet] = []
         self.needs_book = False
-        self.gone = -1      # who is in the register, and has no vote
+        self.gone = -1      # index of a listed person who may not vote
         self.done: list[str] = [language]
 
     def add_column(self, word: str, values: list[str], at: int | None = None) -> None:
@@ -186,7 +185,7 @@ class Shape:
         for person, value in zip(self.people, values):
             person.row.insert(at, value)
 
-    # What people do to a register.  Each is done once at most.
+    # Variations of the layout. Each is applied at most once.
 
     def other_columns(self) -> None:
         for i, values in ((5, ["Oak St"] * 8), (6, list("35791246")),
@@ -198,7 +197,7 @@ class Shape:
         order = list(range(len(self.head)))
         street = self.words[5] in self.head
         self.rng.shuffle(order)
-        if street:   # the number of a house stands behind its street
+        if street:   # the house number follows the street
             house = self.head.index(self.words[5]) + 1
             order.remove(house)
             order.insert(order.index(house - 1) + 1, house)
@@ -234,7 +233,7 @@ class Shape:
         self.needs_book = True
 
     def letters(self) -> None:
-        """A heading for each letter: rows with one cell."""
+        """Adds a one-cell heading row for each initial letter."""
         self.initials = True
         self.options += ["--leave-out", "unlike"]
 
@@ -247,7 +246,7 @@ class Shape:
     split: list[list[Person]] = []
 
     def sheet_for_each_district(self) -> None:
-        """Its name alone says where people vote."""
+        """Only the sheet's name gives the district."""
         at = self.head.index(self.words[3])
         del self.head[at]
         for person in self.people:
@@ -260,7 +259,7 @@ class Shape:
     names = ["2027", "2027 II"]
 
     def last_year(self) -> None:
-        """The same people once more, with the same headings."""
+        """Adds a sheet with the same people and headings."""
         self.sheets = [Sheet("2026", [[*self.head], *([*p.row] for p in self.people)])]
         self.options += ["--sheet", "2027"]
         self.needs_book = True
@@ -324,7 +323,7 @@ class Shape:
                        for i, p in enumerate(self.people) if i != self.gone)
 
 
-# What does not change who is there, and what does; the second may be refused at first.
+# HARMLESS variations must be accepted at once. ODD ones may be refused until an option is given.
 HARMLESS = ["other_columns", "title", "sums", "active", "summary_first", "shown_by_format",
             "two_sheets", "numbers_begin_anew", "sheet_for_each_district"]
 ODD = ["footer", "resigned", "struck", "letters", "no_weight", "last_year"]
@@ -338,7 +337,7 @@ APART = [{"shown_by_format", "numbers_begin_anew"}, {"active", "resigned"},
 
 
 def make(rng: random.Random, number: int) -> Shape:
-    """Each language and each kind comes in turn; the rest is chance."""
+    """Cycles through the languages and variations; everything else is random."""
     shape = Shape(rng, list(WORDS)[number % len(WORDS)])
     kinds = HARMLESS + ODD
     chosen = [kinds[number % len(kinds)], *rng.sample(HARMLESS, rng.randint(0, 2))]

@@ -13,7 +13,7 @@ MEMBERS = b"Name,Email\n" + b"".join(b"Member %d,member%d@example.com\n" % (i, i
 
 
 def operations():
-    """Each as its method, its path with {placeholders}, and whether it needs a token."""
+    """Each API operation as (method, path with {placeholders}, whether it needs a token)."""
     with open(SPEC) as f:
         spec = yaml.load(f, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     return [(method.upper(), path, operation.get("security") != [])

@@ -164,7 +164,7 @@ class Election(Client):
 
 
 def hold_ports(count):
-    """The first of so many ports in a row, which no other test takes."""
+    """Reserves a range of consecutive ports, and returns the first."""
     for _ in range(400):
         first = random.SystemRandom().randrange(10240, 32768 - count, 32)
         if ports.hold_all(range(first, first + count, 32)):
@@ -201,7 +201,7 @@ class Server:
         return os.path.join(self.folder, *names)
 
     def install(self):
-        """Confined processes can read what lies beside the programs, so the clock is there too."""
+        """Confined processes can read the programs' folder, so the clock file goes there too."""
         os.mkdir(self.path("bin"))
         os.symlink(os.path.abspath(os.path.join(BUILD, "share")), self.path("share"))
         for source in [os.path.join(BUILD, "cheap", name) for name in PROGRAMS] + \

@@ -35,7 +35,7 @@ class Meeting:
         return self.api.get()["meeting"]
 
     def settle(self):
-        """The view, once the meeting is idle or needs a decision."""
+        """Returns the chair's view, once the meeting is idle or needs a decision."""
         def settled():
             r = self.api.get(status=0)
             view = r["meeting"] if r.status == 200 and r["phase"] != "keys" else {"is_down": True}

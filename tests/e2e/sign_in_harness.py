@@ -133,7 +133,7 @@ class MockProvider(http.server.ThreadingHTTPServer):
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def handle_error(self, *_):
-        """Workers close their connections without a word."""
+        """Ignores errors, because workers close their connections abruptly."""
 
     def __exit__(self, *_):
         self.shutdown()

@@ -1,7 +1,8 @@
-/*
- * slips.mjs: what the public page says of slips as they are printed, each a text of a QR code.
+/**
+ * slips.mjs: looks up the QR codes of printed slips as the result page does, and prints each
+ * verdict.
  *
- *   node slips.mjs CORE PAGE <TEXTS    PAGE: index.html; one title a line, one for each text
+ *   node slips.mjs CORE PAGE <TEXTS    PAGE: index.html; TEXTS: one QR code's text per line
  */
 import "./browser.mjs";
 import { readFileSync } from "node:fs";

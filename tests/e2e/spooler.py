@@ -110,14 +110,14 @@ class Spooler:
         os.chmod(folder, 0o755)
         for name in ("etc/ppd", "bin/backend", "cache", "run", "spool/tmp", "log", "printer"):
             os.makedirs(os.path.join(folder, name))
-        os.chmod(os.path.join(folder, "printer"), 0o777)    # CUPS prints as a user of its own
+        os.chmod(os.path.join(folder, "printer"), 0o777)    # CUPS runs backends as another user
         for part in ("daemon", "notifier"):
             shutil.copytree(os.path.join(PARTS, part), os.path.join(folder, "bin", part))
         os.makedirs(os.path.join(folder, "bin/filter"))
         for name, text, mode in (("bin/backend/paper", BACKEND, 0o755), ("etc/files", FILES, 0o640),
                                  ("etc/printers.conf", PRINTERS, 0o600)):
             self.write(name, text.format(folder=folder, data=DATA), mode)
-        # Debian's own rules, at a port of ours.
+        # Debian's default configuration, with our port.
         with open(os.path.join(DATA, "cupsd.conf.default"), encoding="ascii") as f:
             conf = f.read()
         assert SOCKETS in conf
@@ -128,7 +128,7 @@ class Spooler:
         self.set("none")
         self.server = subprocess.Popen([PROGRAM, "-f", "-c", os.path.join(folder, "etc/conf"),
                                         "-s", os.path.join(folder, "etc/files")])
-        atexit.register(self.server.kill)      # also when a test gives up
+        atexit.register(self.server.kill)      # also if the test fails
         self.env = dict(os.environ, CUPS_SERVER=f"127.0.0.1:{self.port}")
         self.wait(self.answers)
 

@@ -4,7 +4,7 @@ tcp_forwarder.py: forwards connections on loopback. Tests cut them by ending thi
 
     tcp_forwarder.py PORT...
 
-carries what comes to 127.0.0.2:PORT to 127.0.0.1:PORT and back, and says "ready".
+It forwards 127.0.0.2:PORT to 127.0.0.1:PORT, and prints "ready".
 """
 import asyncio
 import sys

@@ -1,5 +1,5 @@
-# town.bash: a town with an election, for scripts: N nodes on this machine, made with the real
-# programs and driven to any phase.  Sourced by tests/e2e/test_*.
+# town.bash: the election fixture of the shell tests. It sets up a town council election with N real
+# nodes in the folder $town, and drives it to any phase.
 #
 #	town_new DIR N T         keys, cards, manifest, genesis, node.ini of N nodes; town_suite=SUITE;
 #	                         town_format=2, 3: by the rules of this format;
@@ -17,8 +17,8 @@
 
 build=${BUILD:-build}
 case $build in /*) ;; *) build=$PWD/$build ;; esac
-# The programs, but for key files that cost little to open (tests.mk); a script that is to have
-# those that people run says: shipped=1.  Then officials have them, trustee 1 and node 1: `of`.
+# The programs in build/cheap unlock key files quickly (tests.mk). With shipped=1, the officials,
+# trustee 1 and node 1 use the production programs instead.
 bin=$build/cheap
 [ -z "${shipped:-}" ] || bin=$build
 server=$bin/tally-server trustee=$bin/tally-trustee officer=$bin/tally-officer
@@ -27,7 +27,7 @@ passed=0 failed=0
 town_pids=()
 town_height=
 
-# program, number: that of this trustee or node
+# Arguments: program, number. Prints the build of the program that this trustee or node uses.
 of() {
 	if [ -z "${shipped:-}" ] || [ "$2" = 1 ]; then echo "$1"; else echo "$build/cheap/${1##*/}"; fi
 }
@@ -42,7 +42,7 @@ holds() {
 	if "$@" >"$town/said" 2>&1; then pass "$sentence"; else fail "$sentence"; cat "$town/said"; fi
 }
 
-# exit code, sentence, command...: what it said is then in $town/answer
+# exits CODE NAME COMMAND...: a case that expects this exit code. Output goes to $town/answer.
 exits() {
 	local want=$1 sentence=$2 got=0
 	shift 2
@@ -61,7 +61,7 @@ die() {
 }
 must() { "$@" >"$town/said" 2>&1 || die "$*"; }
 
-# A shell just forked for a program runs this too, if a signal comes before the program does.
+# The exit trap. A forked shell also runs it if it gets a signal before exec, and must do nothing.
 town_end() {
 	local i
 	[ "$BASHPID" = "$$" ] || return 0
@@ -70,12 +70,12 @@ town_end() {
 	wait 2>/dev/null
 	if [ -n "${KEEP:-}" ]; then echo "kept: $town"; else rm -rf "$town"; fi
 	echo "$passed passed, $failed failed"
-	[ "$failed" -eq 0 ] || exit 1   # in a trap, a status alone would be forgotten
+	[ "$failed" -eq 0 ] || exit 1   # a trap's return status would be ignored
 }
 
 town_has_rules2() { [ -n "${ENGINE:-}" ] || [ "${town_format:-1}" -ge 2 ]; }
 
-# A test that knows nothing of format 2 has few voters, and does not want to wait for `end`.
+# ENGINE needs format 2. Tests written for format 1 get no minimum turnout and no grace period.
 town_engine() {
 	[ -n "${ENGINE:-}" ] || return 0
 	[ "${town_format:-1}" -ge 2 ] || town_extra="${town_extra:-} \"publish_min\": 1, \"finish_minutes\": 0,"
@@ -84,7 +84,7 @@ town_engine() {
 	town_extra="$town_extra \"engine\": \"$ENGINE\","
 }
 
-# Where tests/e2e/cometbft.c is the program, one process of it plays for all nodes.
+# Starts the CometBFT mock (cometbft.c) if it is in use. One process serves all nodes.
 town_orderer() {
 	case ${COMETBFT:-} in
 	*/tests/e2e/cometbft) ;;
@@ -93,7 +93,7 @@ town_orderer() {
 	"$COMETBFT" serve "$town/node1/data/cometbft/config/genesis.json" >"$town/orderer" 2>&1 &
 }
 
-town_definition() {   # voters choose 1 of 5; town_suite: another than ristretto255
+town_definition() {   # voters choose 1 of 5; town_suite selects the cryptographic group
 	local i cards="" suite=${town_suite:-ristretto255} more=
 	[ "$suite" = ristretto255 ] ||
 		more='"belenios": {"administrator": "Clerk", "credential_authority": "Registrar"},'
@@ -164,7 +164,7 @@ town_start() {   # node, environment...
 	shift
 	env "$@" "$(of "$server" "$i")" --config "$town/node$i/node.ini" 2>>"$town/node$i/log" &
 	town_pids[i]=$!
-	# A signal that comes while it is still a fork of this shell is lost, or taken for ours.
+	# Wait for the exec: before it, a signal would be lost or would run this shell's trap.
 	while kill -0 $! 2>/dev/null && [ "$comm" != tally-server ]; do
 		sleep 0.01
 		read -r comm <"/proc/$!/comm"
@@ -199,7 +199,7 @@ town_wait_up() {
 	done
 }
 
-# A number is forgotten with its process: another one may have it soon.
+# Also forgets the process ID, which may soon be reused.
 town_end_node() {   # signal, node
 	local pid=${town_pids[$2]:-}
 	town_pids[$2]=
@@ -246,7 +246,7 @@ town_enrol() {   # voters
 	must submit 1 "$town"/roll/roll-*.tx "$town/kiosk.tx"
 }
 
-# A step was final at one node; another may be a moment behind.
+# Waits until the node has the block of the last town_step.
 town_level() {   # node
 	[ -z "$town_height" ] || within 60 at_height "$1" "$town_height" || die "node $1 lags"
 }

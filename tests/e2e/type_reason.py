@@ -1,6 +1,6 @@
 """
-type_reason.py LINE COMMAND...: run a command on a terminal, type the line when it asks for a
-reason, and end as it ends.
+type_reason.py LINE COMMAND...: runs the command on a terminal, types LINE when it asks for a
+reason, and exits with its exit code.
 """
 import os
 import pty

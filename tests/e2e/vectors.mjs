@@ -1,5 +1,5 @@
-/*
- * vectors.mjs: the same as vectors.c, by the verifier of the public page.
+/**
+ * vectors.mjs: prints the same answers as vectors.c, using the result page's verifier.
  *
  *   node vectors.mjs BUILT FILE ...    BUILT: build/page
  */

@@ -1,10 +1,11 @@
-/*
+/**
  * verify.mjs: the page's verifier on many archives, outside a browser.
  *
  *   node verify.mjs BUILT FOLDER EVERY    BUILT: build/page; FOLDER: what make/corpus.py writes
  *
- * For each archive and engine a line of JSON: {file, name, engine, verdict, check, cause, reports, figures, beside, counts}.
- * The fastest looks at all archives, the others at every so manieth.
+ * For each archive and engine a line of JSON: {file, name, engine, verdict, check, cause, reports,
+ * figures, beside, counts}. The fastest engine (arithmetic backend) verifies all archives, and the
+ * others one in EVERY.
  */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";

@@ -19,14 +19,14 @@ RELATION = "<Relationship Id='{0}' Type='r/{1}' Target='{0}.xml'/>"
 
 
 def many(text, count):
-    """The text so many times, in pieces."""
+    """Yields the repeated text in chunks."""
     step = max(1, MB // len(text))
     for done in range(0, count, step):
         yield text * min(step, count - done)
 
 
 def each(text, count):
-    """The same with the numbers 1, 2, ... in it."""
+    """Repeats the text with the numbers 1, 2, ... filled in."""
     for start in range(1, count + 1, 10000):
         yield "".join(text.format(i) for i in range(start, min(start + 10000, count + 1)))
 
@@ -57,7 +57,7 @@ def ods_row(text="x", rows=1, columns=1):
 
 
 def padded(parts, megabytes):
-    """Incompressible bytes make the file larger, and so allow it to grow more."""
+    """Adds incompressible bytes, since a larger file may unpack to a larger size."""
     return {**parts, "picture": [random.Random(1).randbytes(megabytes * MB)]}
 
 

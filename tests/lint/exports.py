@@ -1,8 +1,7 @@
 """
-exports.py: names the functions that a file of the product exports and no other file uses.
+exports.py: finds functions that a product file exports and no other file uses.
 
-One that its own file uses is static; one that nobody calls goes.  A test is a user: what shows
-something of the product may ask for it.
+Such a function should be static, or deleted if nothing calls it. A use in a test counts.
 """
 import re
 from collections.abc import Callable
@@ -14,7 +13,7 @@ PROTOTYPE = re.compile(r"^[a-zA-Z][^;{}]*\)\s*;", re.M)
 
 
 def unused(files: list[str], code: Callable[[str], str]) -> list[tuple[str, int, str]]:
-    """(path, line, function) of each.  code gives a file without comments and quoted text."""
+    """(path, line, function) of each. `code` returns a file without comments and strings."""
     users: dict[str, set[str]] = {}
     exported = []
     for path in files:

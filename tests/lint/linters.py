@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """
-linters.py: the usual linters, on every file that before.txt does not name: clang-tidy for C,
+linters.py: runs the standard linters on every file that before.txt does not name: clang-tidy for C,
 flake8 for Python, ESLint for TypeScript; and on the product mypy and tsc.
 
-A finding goes by the linter's own name for it.  Run alone (`make lint-moved`), this gives the
-files of before.txt that were renamed their new names, which git knows.
+Findings keep the linter's rule name.  Run alone (`make lint-moved`), this updates before.txt with
+the renames that git has recorded.
 """
 import concurrent.futures
 import functools
@@ -23,7 +23,7 @@ BEFORE = "tests/lint/before.txt"
 
 
 def files(root):
-    """Every file of the house, but for what others made."""
+    """Every file in the source tree, except third-party ones."""
     for tree in rules.TREES:
         for folder, dirs, names in os.walk(os.path.join(root, tree)):
             rel = os.path.relpath(folder, root) + "/"
@@ -39,7 +39,7 @@ def is_python(root, path):
 
 
 def has_typescript():
-    """Whether the tools are here that the page brings, and with it its TypeScript."""
+    """Are the result page's npm tools, including TypeScript, installed?"""
     return os.path.exists(os.path.join(ROOT, "voter-client/observer/page/node_modules"))
 
 
@@ -52,7 +52,7 @@ def before(root):
 
 
 def run(command, folder):
-    """What a program says; that a linter found something is no failure of it."""
+    """Runs a linter. An exit code that only signals findings is not an error."""
     try:
         return subprocess.run(command, cwd=folder, text=True, capture_output=True)
     except FileNotFoundError:
@@ -71,7 +71,7 @@ def digest(path):
 
 
 class Linters:
-    """lint: a tree, examined by lint.py.  cache: a folder for what was found before."""
+    """`lint` is lint.py's view of a source tree, and `cache` a folder for earlier results."""
 
     def __init__(self, lint, cache):
         self.lint, self.root, self.cache = lint, lint.root, os.path.abspath(cache)
@@ -97,7 +97,7 @@ class Linters:
         return len(c) + len(python) + len(script)
 
     def read(self, linter, folder, pattern, said):
-        """Each line that is a finding: pattern names its path, line, rule and text."""
+        """Records each output line that matches; the pattern captures path, line, rule and text."""
         found = list(re.finditer(pattern, said.stdout, re.M))
         for m in found:
             path = os.path.relpath(os.path.join(self.root, folder, m["path"]), self.root)
@@ -114,7 +114,7 @@ class Linters:
                           r"(?:warning|error): (?P<text>.*?)(?: \[(?P<rule>[\w.-]+).*\])?$", said)
 
     def tidy(self, path):
-        """Slow, so asked once for each state of the file and of all that it reaches."""
+        """clang-tidy is slow, so results are cached by the contents of the file and its headers."""
         command = ["clang-tidy", "--quiet", path, "--", "-std=c17", "-D_GNU_SOURCE",
                    *self.lint.cppflags]
         state = [version("clang-tidy"), digest(os.path.join(ROOT, ".clang-tidy")), *command,
@@ -124,7 +124,7 @@ class Linters:
             with open(kept, encoding="utf-8") as f:
                 return subprocess.CompletedProcess(command, 0, f.read(), "")
         said = run(command, self.root)
-        said.stdout = said.stdout.replace(self.root + "/", "")   # another checkout may ask
+        said.stdout = said.stdout.replace(self.root + "/", "")   # checkouts share the cache
         if said.returncode == 0:
             os.makedirs(self.cache, exist_ok=True)
             with open(f"{kept}.{os.getpid()}", "w", encoding="utf-8") as f:
@@ -139,7 +139,7 @@ class Linters:
                   run(["flake8", "--isolated", f"--max-line-length={rules.COLUMNS}", *paths],
                       self.root))
         product = [p for p in paths if p.startswith(tuple(rules.PRODUCT))]
-        # A program imports what lies beside it.
+        # One run per folder, because programs import modules from their own folder.
         for folder in sorted({os.path.dirname(p) for p in product}):
             names = [os.path.basename(p) for p in product if os.path.dirname(p) == folder]
             self.read("mypy", folder,
@@ -184,7 +184,7 @@ def git(*args):
 
 
 def moved():
-    """Write before.txt anew: today's name of each file, and none of one that is gone."""
+    """Rewrites before.txt with each file's current name, and drops deleted files."""
     first = git("log", "--diff-filter=A", "--format=%H", "-1", "--", BEFORE).strip()
     how = ["-M", "--diff-filter=R", "--name-status"]
     said = (git("log", "--reverse", "--format=", *how, f"{first}..HEAD") if first else "") \

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 """
-The election of docs/spec/example.md, which is always the same one, and every figure on that page.
+Generates the fixed election of docs/spec/example.md, and every value on that page.
 
     example.py --archive FILE   writes the election, as an observer would get it
-    example.py --page FILE      puts the figures of today into the page
+    example.py --page FILE      updates the values in the page
     example.py                  prints them
 
-The election is made by make/ and read by verify/; the figures are those that the latter computes.
+The election is made by make/ and read by verify/; the latter computes the values.
 """
 import argparse
 import os
@@ -24,8 +24,8 @@ from verify.hashing import h, h64, message, sha256, sha512, u8, u32, u64    # no
 from vectors import NAMES, Traced                                           # noqa: E402
 
 SEED = "docs/spec/example.md"
-NAME = 20                                      # columns of a name on the page
-DIGITS = 76                                    # of a value in one line; of a longer one 64 in each
+NAME = 20                                      # width of the column of names
+DIGITS = 76  # longest value on one line; longer ones wrap at 64 digits
 
 
 class Diary(Traced):
@@ -50,7 +50,7 @@ class Diary(Traced):
 
 
 class Figures(dict):
-    """What a verifier computes, by its name on the page, in the order in which it is needed."""
+    """The values that a verifier computes, in order, under their names on the page."""
 
     def __init__(self, data, fingerprint):
         super().__init__()
@@ -78,7 +78,7 @@ class Figures(dict):
             self.put(name, value)
 
     def block(self, height):
-        """What its header says of log and state, and its id."""
+        """Adds a block's id, and the log and state hashes in its header."""
         block = self.blocks[height]
         self.put(f"log_root {height}", block.log_root)
         self.put(f"numbers {height}", block.numbers)
@@ -140,7 +140,7 @@ class Figures(dict):
         self.block(5)
 
     def _body(self, body):
-        """Of the first ballot, and the challenges of its proof."""
+        """The body of the first ballot, and the challenges of its proof."""
         y, encoded, proof = self.state.y, self.elements(body.ciphertexts), self.elements(body.proof)
         self.put("commitment", body.commitment)
         self.put("device", body.device)
@@ -177,7 +177,7 @@ class Figures(dict):
         self.block(9)
 
     def _share(self):
-        """That of trustee 1, and its proof."""
+        """The decryption share of trustee 1, and its proof."""
         d, key = self.state.decryption, self.state.ceremony.public[1][1]
         tx = next(tx for tx in self.blocks[10].items if tx.payload[0] == 1)
         *encoded, c, s = self.elements(tx.payload[5:-64])
@@ -216,13 +216,13 @@ def figures(e=None):
 
 
 def lines(name, value):
-    """A figure as the page has it: the name, and the whole value, in as many lines as it needs."""
+    """Formats a name and its value for the page, wrapping long values."""
     parts = [value] if len(value) <= DIGITS else [value[i:i + 64] for i in range(0, len(value), 64)]
     return [f"    {n:<{NAME}}{part}" for n, part in zip([name] + [""] * len(parts), parts)]
 
 
 def refreshed(page, known):
-    """The page with these figures; and the names of those that it lacks or should not have."""
+    """Returns the updated page, and the names of missing or unexpected values."""
     out, names = [], []
     for line in page.splitlines():
         if re.match(" {5}", line):

@@ -1,12 +1,11 @@
 #!/usr/bin/env python3
-"""Edge cases of signatures, judged by protocol.md 5.2 alone.
+"""
+Generates Ed25519 edge cases, with the verdicts that protocol.md 5.2 requires.
 
     signature.py > tests/vectors/verify/signature.json
 
-writes the cases that every verifier must judge so.
-
-Keys, signatures and points with a part of small order, on which libraries differ.  Whoever makes
-them knows the secret key: it is that of the second test of RFC 8032, 7.1.
+Their points have small-order components, on which libraries disagree. The secret key is that of the
+second test in RFC 8032, 7.1.
 """
 import hashlib
 import json
@@ -18,16 +17,16 @@ from verify.field import P, Q, total
 SEED = bytes.fromhex("4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb")
 HALVES = hashlib.sha512(SEED).digest()
 A = (int.from_bytes(HALVES[:32], "little") & (1 << 254) - 8 | 1 << 254) % Q
-# A point of order 8 (any but its multiples would do as well).
+# A point of order 8.
 EIGHTH = ed25519.decode(bytes.fromhex(
     "26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05"))
-# Other encodings of points of small order: a sign where x is 0, and numbers from p on.
+# Non-canonical encodings of small-order points: a sign bit with x = 0, or y >= p.
 STRANGE = [(y | sign << 255).to_bytes(32, "little")
            for y, sign in ((1, 1), (P - 1, 1), (P, 0), (P, 1), (P + 1, 0), (P + 1, 1))]
 
 
 def point(number, eighths=0):
-    """So often the generator, and so many eighths."""
+    """A multiple of the generator plus a multiple of the point of order 8."""
     return ed25519.encode(total([(number, ed25519.BASE), (eighths, EIGHTH)]))
 
 
@@ -36,7 +35,7 @@ def challenge(r, key, message):
 
 
 def forge(r, number, key, wanted=lambda k: True):
-    """A signature with this R, made with A, of the first message whose challenge is wanted."""
+    """Signs, with this R and the secret A, the first message whose challenge is wanted."""
     for i in range(256):
         message = bytes([i])
         k = challenge(r, key, message)
@@ -46,7 +45,7 @@ def forge(r, number, key, wanted=lambda k: True):
 
 
 def verdict(key, message, signature):
-    """5.2, in its order."""
+    """Applies the checks of 5.2 in order."""
     try:
         ed25519.check_key(key)
     except Refused:

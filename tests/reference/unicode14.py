@@ -1,19 +1,19 @@
 #!/usr/bin/env python3
-"""What Unicode 14.0 says of codes, as tables (formats-files.md 1.5).
+"""
+Generates tables of Unicode 14.0 character properties (formats-files.md 1.5).
 
     unicode14.py c > common/text/unicode_table.c
     unicode14.py python > tests/reference/verify/characters.py
     unicode14.py typescript > voter-client/observer/page/src/characters.ts
 
-Made once and frozen.  The source is the unicodedata of a Python that has Unicode 14.0, 3.11 say;
-any other is refused.
+The tables are frozen. Generating them needs a Python with Unicode 14.0, such as 3.11.
 """
 import sys
 import unicodedata
 
 VERSION = "14.0.0"
 CODES = range(0x110000)
-HANGUL = range(0xac00, 0xd7a4)      # composed by arithmetic, so in no table
+HANGUL = range(0xac00, 0xd7a4)      # composed algorithmically, so not in the tables
 
 C_HEAD = """\
 /*
@@ -36,7 +36,7 @@ TYPESCRIPT_HEAD = '''\
 
 
 def runs(value):
-    """(first, last, value) of neighbouring codes with one value that is not false."""
+    """(first, last, value) of each run of code points with the same true value."""
     out = []
     for code in CODES:
         now = value(chr(code))
@@ -56,7 +56,7 @@ def is_never_nfc(c):
 
 
 def composites():
-    """(whole, first, second), by whole: what normal form C writes as one code."""
+    """The sorted (composite, first, second) of every pair that NFC composes."""
     out = []
     for code in CODES:
         c = chr(code)
@@ -64,7 +64,7 @@ def composites():
         if parts and not parts[0].startswith("<") and code not in HANGUL and not is_never_nfc(c):
             out.append((code, *(int(part, 16) for part in parts)))
     seconds = {second for _, _, second in out}
-    for _, first, second in out:        # what unicode.c takes for granted
+    for _, first, second in out:        # check the assumptions of unicode.c
         assert first not in seconds
         assert not is_never_nfc(chr(first)) and unicodedata.decomposition(chr(second)) == ""
         assert unicodedata.combining(chr(first)) == 0
@@ -72,7 +72,7 @@ def composites():
 
 
 def filled(items, prefix, columns=100):
-    """Items with a space between them, in lines behind a tab."""
+    """Wraps the items into tab-indented lines."""
     line = prefix
     for item in items:
         if len(line.expandtabs(4)) + len(item) + 1 > columns:

@@ -1,10 +1,7 @@
 #!/usr/bin/env python3
 """
-Whole elections for verifiers: every hash on the way, and copies in which one thing is changed.
-
-    vectors.py     writes the elections of tests/vectors/verify/ anew; README.md there explains them
-
-make/ makes the elections, and the figures are those that verify/ computes.
+Regenerates the elections in tests/vectors/verify/ (see its README.md), with every intermediate hash
+and their mutants (copies with one change). make/ builds them, and verify/ computes the values.
 """
 import json
 import os
@@ -24,10 +21,10 @@ ELECTIONS = {make.__name__: make for make in corpus.SCENARIOS
              if make.__name__ in ("hamlet", "borough", "hall", "choir", "chamber", "online",
                                   "outage", "postal", "owners")}
 SEED = "vectors"
-HEADER = 5 + 207                               # of a record with a block, and of the block in it
-NEAR = 16                                      # so many equal bytes part two changes
-SHORT = 64                                     # so many bytes of a field are written out
-LONG = 16000                                   # digits of a change; copies with more are left out
+HEADER = 5 + 207                               # bytes in a record's header and a block's header
+NEAR = 16                                      # this many equal bytes separate two changes
+SHORT = 64                                     # fields up to this many bytes are written out
+LONG = 16000  # mutants whose changes need more hex digits are omitted
 KINDS = {"h": "H", "h64": "H64", "message": "H64", "h2s": "H2S", "x": "X", "expand": "expand",
          "leaf_hash": "leaf"}
 NAMES = {                                      # protocol.md 7.12
@@ -40,7 +37,7 @@ NAMES = {                                      # protocol.md 7.12
 
 
 class Traced(Audit):
-    """A verifier that writes each hash down, under the block that needs it first."""
+    """A verifier that records each hash under the first block that needs it."""
 
     def __init__(self, data, fingerprint):
         super().__init__(data, fingerprint)
@@ -85,7 +82,7 @@ class Traced(Audit):
         return [KINDS[name], purpose, fields, value.hex()]
 
     def _field(self, data):
-        """Its digits; of a long one where it stands in the archive."""
+        """A field in hex, or for a long one its position in the archive."""
         at = self.data.find(data) if len(data) > SHORT else -1
         return data.hex() if at < 0 else [at, len(data)]
 
@@ -104,7 +101,7 @@ class Traced(Audit):
 
 
 def decrypted(state):
-    """Of each sum that was opened: α, β, and M, which is the count times g."""
+    """α, β and M (the count times g) of each decrypted total."""
     d, t = state.decryption, state.m.t
     shares = d.shares[:t]
     for k, a in enumerate(d.tally.opened):
@@ -114,7 +111,7 @@ def decrypted(state):
 
 
 def election(e):
-    """What a verifier meets in an election that is right."""
+    """The test vector of a valid election."""
     data = e.archive()
     audit = Traced(data, e.id).run()
     assert audit.verdict == "yes", audit.reason
@@ -126,7 +123,7 @@ def election(e):
             "archive": data.hex()}
 
 
-# --- copies in which one thing is changed
+# --- mutants ------------------------------------------------------------------------------------
 
 def records(data):
     out, at = [data[:len(MAGIC)]], len(MAGIC)
@@ -138,11 +135,11 @@ def records(data):
 
 
 def change(at, old, new):
-    """[where, how many bytes go, what comes] for each piece that differs."""
+    """[offset, number of bytes removed, bytes inserted] for each difference."""
     if old == new:
         return []
     middle = len(old) // 2
-    if len(old) == len(new) > 2 * NEAR:        # pieces far from each other stand alone
+    if len(old) == len(new) > 2 * NEAR:        # distant differences become separate changes
         for cut in range(middle, len(old) - NEAR):
             if old[cut:cut + NEAR] == new[cut:cut + NEAR]:
                 return change(at, old[:cut], new[:cut]) + change(at + cut, old[cut:], new[cut:])
@@ -153,7 +150,7 @@ def change(at, old, new):
 
 
 def changes(old, new):
-    """Record by record, and of blocks first the header."""
+    """Compares two archives record by record, with each block's header separately."""
     out, at, theirs = [], 0, records(new)
     for i, mine in enumerate(records(old)[:len(theirs)]):
         last = b"".join(theirs[i:]) if i + 1 == len(records(old)) else theirs[i]
@@ -170,7 +167,7 @@ def applied(data, edits):
 
 
 def shortest(data, fingerprint, answer):
-    """What stands behind a fault is left out: nobody reads it."""
+    """Truncates the archive after its error, where verifiers stop reading."""
     parts = records(data)
     for n in range(2, len(parts)) if answer[0] == "no" else ():
         short = b"".join(parts[:n])
@@ -182,7 +179,7 @@ def shortest(data, fingerprint, answer):
 
 
 def copies(e, name):
-    """Each that corpus.py has of this election."""
+    """The mutants of this election in corpus.py."""
     data = e.archive()
     for sentence, of, verdict, check, spoil in mutants.MUTANTS:
         if of == name:
@@ -203,7 +200,7 @@ def copies(e, name):
 # --- files
 
 def text(value, depth=1):
-    """JSON, in which a list within a list stands in one line, and so does one of numbers."""
+    """Formats JSON, with nested lists and lists of numbers on one line."""
     if depth == 0 or not isinstance(value, (dict, list)) or isinstance([*value, 0][0], int):
         return json.dumps(value, ensure_ascii=False)
     if isinstance(value, list):

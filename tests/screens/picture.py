@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """
-picture.py FOLDER: the kiosk's main screens as pictures, for README and manuals.  The real screen
-runs on a real terminal (tmux), with an election of tests/screens/town.json; ImageMagick draws what
-the terminal has.  Run it after `make test-build`, then look at each picture.
+picture.py FOLDER: makes screenshots of the kiosk for the README and the manuals. The kiosk runs in
+tmux with tests/screens/town.json, and ImageMagick renders the terminal's contents. Run it after
+`make test-build`, and check each picture.
 """
 import os
 import re
@@ -15,14 +15,14 @@ from kiosk_inputs import Hand, Kiosk, Speech
 
 BOOTH = os.environ.get("BUILD", "build") + "/tests/unit/client/test_face_full"
 FONT = "DejaVu-Sans-Mono"
-COLUMNS, WIDE, HIGH = 80, 10, 20         # of the terminal; points of a cell
+COLUMNS, WIDE, HIGH = 80, 10, 20         # terminal width; a cell's size in pixels
 BLOCKS = {"▄": (0, .5, 1, 1), "▀": (0, 0, 1, .5), "█": (0, 0, 1, 1)}
 LINES = {"─": "lr", "│": "ud", "┌": "rd", "┐": "ld", "└": "ru", "┘": "lu", "├": "udr", "┤": "udl"}
 STEPS = (0, 95, 135, 175, 215, 255)
 
 
 def shade(n):
-    """Colour n of xterm's 256, of those from 16 on."""
+    """Colour n of xterm's palette, for n from 16 to 255."""
     if n >= 232:
         return "#" + f"{8 + 10 * (n - 232):02x}" * 3
     n -= 16
@@ -30,7 +30,7 @@ def shade(n):
 
 
 def cells(text):
-    """(column, row, character, ink, paper, bold) of each cell; colours go on to the next row."""
+    """Each cell's (column, row, character, foreground, background, bold)."""
     ink, paper, bold, turned = "#000000", "#ffffff", False, False
     x = y = 0
     for codes, char in re.findall(r"\033\[([0-9;]*)m|([^\033])", text):
@@ -70,7 +70,7 @@ def line(x, y, ways, colour):
 
 
 def draw(text, path, columns=COLUMNS):
-    """Blocks and lines go to the edge of their cell, as terminals draw them."""
+    """Block and line characters fill their cells to the edge, as in a terminal."""
     back, front = [], []
     for x, y, char, ink, paper, bold in cells(text):
         if paper != "#ffffff":

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """
-ceremony_mutants.py: does test_ceremonies find faults?  (docs/develop/testing.md)
+Mutation tests for test_ceremonies (docs/develop/testing.md).
 
-Each mutant takes one rule of the key ceremony away, and the stories of three trustees must show it:
-`make ceremony-mutants` prints what they say.
+Each mutant removes one rule of the key ceremony, and the search with three trustees must detect it.
+`make ceremony-mutants` runs them.
 """
 import argparse
 import subprocess
@@ -14,7 +14,7 @@ from mutants import build
 
 R = "common/rules/"
 
-# name, [(file, old, new)...]; every old stands exactly once.
+# name, [(file, old, new)...]; each old text appears exactly once.
 MUTANTS = [
     ("no-late-lists", [(
         R + "check.c",
@@ -46,7 +46,7 @@ MUTANTS = [
 
 
 def main(mutants: list, says: str) -> int:
-    """Each must make the program fail; says: what stands in the line that tells how."""
+    """Each mutant must make the test fail. `says` identifies the output line with the reason."""
     parser = argparse.ArgumentParser()
     for name in ("cc", "cflags", "ldflags", "main", "ar", "libs", "build"):
         parser.add_argument("--" + name, required=True)

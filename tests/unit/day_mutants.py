@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """
-day_mutants.py: does test_day_end find faults?  (docs/develop/testing.md)
+Mutation tests for test_day_end (docs/develop/testing.md).
 
-Each mutant takes away what once mended a lost ballot, and some small polling day must show it:
-`make day-mutants` prints which.
+Each mutant disables one safeguard against lost ballots, and a simulated election must detect it.
+`make day-mutants` runs them.
 """
 import sys
 
@@ -11,7 +11,7 @@ from ceremony_mutants import main
 
 B = "voter-client/kiosk/booth/"
 
-# name, [(file, old, new)...]; every old stands exactly once.
+# name, [(file, old, new)...]; each old text appears exactly once.
 MUTANTS = [
     ("what-was-promised-has-one-turn", [(
         B + "booth_fate.c",

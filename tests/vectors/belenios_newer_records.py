@@ -1,19 +1,18 @@
 #!/usr/bin/env python3
 """
 belenios_newer_records.py: makes tests/vectors/belenios/newer/: whole elections of belenios-tool 3.0
-(Debian 13's package), of which no byte was made by us.
+(Debian 13's package).
 
     BELENIOS_TOOL_3=/path/to/belenios-tool python3 tests/vectors/belenios_newer_records.py
 
-ed25519.bel: in the group that is usual since 2.1; one trustee and two of three; weights; a ballot
-that replaces another.
-contexts.bel: the same kind of trustees in BELENIOS-2048; what belenios_mutants.py spoils.
+ed25519.bel: the default group since 2.1; one trustee and two of three; weights; a ballot that
+replaces another.
+contexts.bel: the same kind of trustees in BELENIOS-2048; the base for belenios_mutants.py.
 older-group.bel: RFC-3526-2048; two trustees, one voter of two.
 kinds.bel: questions of every kind, of which we check one.
 
-Beside each stand its codes and the seeds of its trustees, which an election would keep secret, and
-the counts of a plain count.  Another run makes other numbers: the files are kept, and this script
-says how they came about.
+A JSON file next to each has its voting codes, its trustees' seeds and the expected counts. Each run
+gives different files, so they are committed.
 """
 import json
 import os

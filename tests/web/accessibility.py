@@ -36,8 +36,8 @@ def save_pictures(phone, state):
 
 
 def auditor(phone, stored=()):
-    """Checks a state in every language at 320 pixels.  A language is dark in one browser and
-    light in the other.  stored: the keys that the page may have in browser storage."""
+    """Checks a state in every language at 320 pixels.  Each language uses dark mode in one browser
+    and light mode in the other.  stored: the keys that the page may have in browser storage."""
     schemes = ("dark", "light") if phone.name == "chromium" else ("light", "dark")
     with open(os.path.join(WEB, "node_modules/axe-core/axe.min.js"), encoding="utf-8") as f:
         axe = f.read()

@@ -1,4 +1,7 @@
-/* choices.mjs MANIFEST: the page's answers against the kiosk's.  Each style has one contest. */
+/**
+ * choices.mjs MANIFEST: compares how the voting page and the kiosk encode answers. Each ballot
+ * style has one contest.
+ */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -20,7 +23,7 @@ function shuffled(list) {
   return list.map(() => left.splice(below(left.length), 1)[0]);
 }
 
-/** A random answer, which may break a limit: as the kiosk takes it, and the page's question. */
+/** A random answer, which may break a limit, in the kiosk's form and in the page's. */
 function randomAnswer(style) {
   const q = questionOf(style);
   const values = q.values.map(() => 0);

@@ -41,7 +41,7 @@ class Phone:
             raise AssertionError(f"phone {self.name} {complaint}: {self.shown}")
 
     def enter(self, card, is_typed):
-        """On a phone without a card, or in place of its cards."""
+        """Enters a card on a phone that has none, or in place of its cards."""
         screen = self.do("open", "" if is_typed and not self.cards else f"{card}.meeting")
         if is_typed and not self.cards:
             self.expect(screen == "add card", "does not ask for the code")

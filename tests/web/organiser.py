@@ -15,7 +15,7 @@ KIM, REFUSED = "kim@example.org", "gone@example.org"
 
 
 class RefusingSession(MailSession):
-    """Knows no mailbox for one address."""
+    """An SMTP session that rejects one address."""
 
     def handle(self):
         self.wfile.write(b"220 test\r\n")

@@ -41,7 +41,7 @@ class PartnerKeys(ServerKeys):
         self.origins = [self.origin, *(f"http://board.{host}" for host in HOSTS[1:])]
         self.definition["remote"] = {"gateways": self.origins, "help": {"en": "Ask Kim."}}
         self.definition = translated(self.definition, self.languages)
-        self.gateways = list(ALL)   # whose keys each server's /peer has
+        self.gateways = list(ALL)   # the gateway whose keys each server publishes at /peer
         self.said, self.ahead, self.holding, self.folder_asked = {}, -60, None, None
         for i in ALL:
             os.makedirs(self.path("servers", str(i)))
@@ -101,7 +101,7 @@ class PartnerKeys(ServerKeys):
         return [f"{language}={text}" for language in self.languages]
 
     def expect_question(self, *parts):
-        """They must appear in this order."""
+        """The expected texts must appear in this order."""
         rest = text = self.question().replace("\u2068", "").replace("\u2069", "")
         for part in parts:
             assert part in rest, f"{part} is missing in: {text}"

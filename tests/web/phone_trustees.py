@@ -51,7 +51,7 @@ class TrusteePhone(ChromiumTrustee):
         self.enter("typed", self.words)
 
     def recover_key(self):
-        """After the browser has dropped all that the page had stored."""
+        """Restores the key after the browser has cleared the page's storage."""
         self.clear_storage("/".join(self.link.split("/")[:3]))
         self.load(self.link, "key file")
         self.look("key-file")

@@ -20,7 +20,7 @@ SCREEN = "document.querySelector('main')?.dataset.screen"
 
 
 class Voter:
-    """Needs visit, run and key."""
+    """A mixin for a browser class that provides visit, run and key."""
 
     def wait(self, script):
         wait_for(lambda: f"{script}; {self.name} shows {self.text()}", lambda: self.run(script),
@@ -83,7 +83,7 @@ class Voter:
                         self.activate(f"more-{option[1:]}")
 
     def fill(self, link, contests, votes, look=lambda state: None):
-        """From the link to the review."""
+        """Opens the link and fills in the ballot, up to the review screen."""
         self.load(link)
         look("welcome")
         self.mark(contests, votes, look)
@@ -132,7 +132,7 @@ class ChromiumPhone(Voter, Chromium):
             super().wait(script)
 
     def navigate(self, method, **params):
-        """As a voter who confirms that the page may be left."""
+        """Navigates, and confirms any prompt about leaving the page."""
         self.run("Event.prototype.preventDefault = () => {}; window.isOld = true")
         self.say(method, **params)
         self.wait("document.readyState === 'complete' && !window.isOld")
@@ -172,7 +172,7 @@ class ChromiumPhone(Voter, Chromium):
 
 
 class WebDriverKeys:
-    """Needs perform."""
+    """A mixin for a browser class that provides perform."""
 
     def press_all(self, strokes):
         self.perform([{"type": "key", "id": "keyboard",
@@ -237,6 +237,6 @@ class FirefoxPhone(Voter, WebDriverKeys, Firefox):
             self.say("WebDriver:ExecuteScript", script=script, args=[], sandbox=None)
 
     def in_page(self, script):
-        """With the page's own globals."""
+        """Runs a script with the page's own globals."""
         return self.say("WebDriver:ExecuteScript", script=f"return ({script})", args=[],
                         sandbox=None)["value"]

@@ -41,7 +41,7 @@ class ServerKeys(Stage):
         return ["env", f"LD_PRELOAD={BUILD}/tests/e2e/late.so"] if is_behind else []
 
     def auto(self, i, task, *more, answer="yes", clause=None, is_behind=None):
-        """Returns the files that it wrote."""
+        """Runs `tally-trustee auto`, and returns the files that it wrote."""
         clock = self.clock(self.is_behind if is_behind is None else is_behind)
         out = self.paper(task)
         done = self.run(*clock, self.program("tally-trustee"), "auto", *self.key(i), task, *more,

@@ -93,7 +93,7 @@ class Walk:
         self.browser.wait("document.readyState === 'complete' && !window.isOld")
 
     def sign_in(self, url, user, button="#kc-login"):
-        """As somebody who has a browser of their own.  Returns the text of the last page."""
+        """Signs in with a fresh browser session. Returns the text of the last page."""
         self.browser.say("Network.clearBrowserCookies")
         self.browser.visit(url)
         self.look("welcome")

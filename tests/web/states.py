@@ -137,7 +137,7 @@ def troubles_after_sending(club, phone, look):
         phone.until("refused")
         look("refused")
         phone.leave()
-        time.sleep(0.5)   # requests of the page that was left
+        time.sleep(0.5)   # let the previous page's requests finish
     with club.rules({"/voter": (200, b"\0\1\1" + bytes(range(32)))}):
         phone.load(g.link(code))
         phone.activate("start", "pending")

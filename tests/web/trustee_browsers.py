@@ -51,7 +51,7 @@ class Trustee:
         self.unlock()
 
     def enter_text(self, ident, text):
-        """All at once, as pasting does."""
+        """Inserts the whole text at once, as pasting does."""
         self.reach(ident)
         self.run(f"document.activeElement.value = {json.dumps(text)}")
 

@@ -1,4 +1,8 @@
-"""Copies of elections of format 2 (copy.py): who signed what, for which step of the ceremony."""
+"""
+Extends the editable election copies of copy.py to format 2, so that a mutant can change a
+transaction and sign it again. S is the value that identifies a step of the key ceremony in
+signatures.
+"""
 from verify.codec import Reader
 from verify.hashing import u8
 from verify.rules import (ADVANCE, CANCEL, CARD_CHANGE, CLOSE, CLOSING, COMPLAIN, DECISION, END,
@@ -12,7 +16,7 @@ ANCHORED = {ADVANCE: 2, **dict.fromkeys((OPEN, CLOSE, END, CANCEL, EXTEND, RESUL
 
 
 def _size(kind, payload, languages):
-    """Of what is signed."""
+    """The length of a transaction's signed part."""
     r = Reader(payload)
 
     def texts():
@@ -46,7 +50,7 @@ def _size(kind, payload, languages):
 class Copy2(Copy):
     def __init__(self, election):
         super().__init__(election)
-        # What is signed anew when its step has another S.
+        # Ceremony messages, which must be signed again when their step's S changes.
         self.said = [tx for d in self.drafts for tx in d.items]
 
     def signer(self, tx):
@@ -55,12 +59,12 @@ class Copy2(Copy):
         return super().signer(tx)
 
     def of(self, kind, trustee, n):
-        """Which message of this kind is the nth of a trustee."""
+        """The index of a trustee's nth message, among all messages of this kind."""
         have = [tx for d in self.drafts for tx in d.items if tx[0] == kind]
         return [at for at, tx in enumerate(have) if tx[1] == trustee][n]
 
     def say(self, kind, trustee, n, message):
-        """A trustee says something else, in the place of its nth message of this kind."""
+        """Replaces a trustee's nth message of this kind."""
         at, e = self.of(kind, trustee, n), self.e
         e.is_before_y, e.step = True, self.place(kind, at)[0].step
         tx = e.from_trustee(kind, trustee, message)
@@ -69,7 +73,7 @@ class Copy2(Copy):
         self.put(kind, at, tx)
 
     def resigned(self, tx, by=None, step=None):
-        """by: other trustees; step: S, or that of the block in which the transaction stands."""
+        """Signs again. `by` overrides the signers, and `step` overrides the S of its block."""
         kind, e = tx[0], self.e
         if kind == RESULT:
             return tx
@@ -82,7 +86,7 @@ class Copy2(Copy):
         return out
 
     def _signed(self, kind, body, tail, by):
-        """By those whose signatures stand in the tail."""
+        """Signs with the parties whose signatures end the original transaction."""
         e = self.e
         if kind in COSIGNED:
             return e.cosigned(kind, body, by or self._trustees(tail))
@@ -121,7 +125,7 @@ class Copy2(Copy):
 
 
 def now(c, kind, n=0):
-    """The maker of what could come in the place of this transaction: it names the right anchor."""
+    """The election as it was at this transaction, for building a valid replacement."""
     e = c.e.moment()
     before = c.e.drafts[:c.drafts.index(c.place(kind, n)[0])]
     e.state.anchor = next((d for d in reversed(before) if d.items[0][0] in e.state.PHASE_CHANGES),

@@ -1,6 +1,6 @@
 """
-Every election of these scenarios, and every copy in which one thing is wrong, for verifiers that
-are to be compared: each with the verdict and the check that must say so.
+Generates the corpus on which verifiers are compared: every scenario's election and every mutant (a
+copy with one error), each with its expected verdict and failing check.
 """
 import json
 import os
@@ -16,8 +16,8 @@ SCENARIOS = (scenarios.town, scenarios.hamlet, scenarios.deserted, scenarios.une
 
 
 def corpus(seed, scenarios_wanted=None, only=None):
-    """(sentence, archive, fingerprint, verdict, check), check being None when the verdict is yes.
-    scenarios_wanted and only are names, or None for all."""
+    """Yields (name, archive, fingerprint, verdict, failing check or None). The arguments
+    `scenarios_wanted` and `only` select by name; None selects all."""
     memo.remember()
     elections = {}
     for make in SCENARIOS:
@@ -37,7 +37,7 @@ def corpus(seed, scenarios_wanted=None, only=None):
 
 
 def write(folder, cases):
-    """Each archive as a file, and cases.json, which names them with what is expected."""
+    """Writes each archive, and cases.json with the expected answers."""
     said = []
     for i, (sentence, data, fingerprint, verdict, check) in enumerate(cases):
         name = f"{i:04}.kalpis"

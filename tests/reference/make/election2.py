@@ -1,4 +1,6 @@
-"""An election of format 2 with all its keys.  Written from docs/spec/protocol.md alone."""
+"""
+Builds an election of format 2, playing every party.  Written from docs/spec/protocol.md alone.
+"""
 import copy
 
 from verify.chain import ATTACHMENT, REPORT_TEXT
@@ -9,8 +11,8 @@ from verify.rules import (ADVANCE, CANCEL, CARD_CHANGE, CLOSING, COMMIT, COMPLAI
 from . import provers
 from .election import NONE, Election
 
-ROUND = (COMMIT, DEAL, COMPLAIN, ADVANCE)      # what is signed for a step of the ceremony
-NOBODY = (1, 0)                                # about whom a report is that is about nobody
+ROUND = (COMMIT, DEAL, COMPLAIN, ADVANCE)      # their signatures cover the ceremony's step
+NOBODY = (1, 0)                                # the subject of a report that accuses nobody
 
 
 def sized(data, width=4):
@@ -20,12 +22,12 @@ def sized(data, width=4):
 class Election2(Election):
     def __init__(self, definition, seed, trustees=4, deputies=()):
         self.OFFICIALS = (*Election.OFFICIALS, *deputies)
-        self.step = None                       # another S, or another end, for which is signed
-        self.records = []                      # (kind, bytes) that stand behind the chain
+        self.step = None  # overrides the ceremony step or end block that signatures cover
+        self.records = []  # (kind, bytes) of the archive's records after the blocks
         super().__init__({"format": "kalpis/v2/manifest", **definition}, seed, trustees)
 
     def moment(self):
-        """The election as it now is, for what is to be made for this moment later."""
+        """A snapshot of the election, for building transactions for this state later."""
         out = copy.copy(self)
         out.sealer = copy.copy(self.sealer)
         out.sealer.state = copy.copy(self.state)
@@ -52,7 +54,7 @@ class Election2(Election):
     # ------------------------------------------------------------ the ceremony
 
     def commits(self, trustees, polynomials=None):
-        """polynomials: by trustee, where they are not by chance."""
+        """`polynomials` fixes the polynomials of some trustees; the others are random."""
         for i in trustees:
             self.prepare_commit(i, (polynomials or {}).get(i))
         return [self.from_trustee(COMMIT, i, self.trustees[i - 1].commit) for i in trustees]
@@ -70,13 +72,13 @@ class Election2(Election):
         return self.from_trustee(COMPLAIN, j, u8(0) + self.state.ceremony.confirmation)
 
     def whole_round(self, trustees):
-        """Nobody is silent, nobody complains."""
+        """A round of the ceremony in which everybody takes part and nobody complains."""
         self.block(*self.commits(trustees))
         self.block(*self.deals(trustees))
         self.block(*(self.complain(i) for i in trustees))
         self.take_shares()
 
-    # ------------------------------------------------------------ who signs
+    # --- signatures -----------------------------------------------------------------------------
 
     def official(self, kind, body, role, deputy=False):
         signer = self.officials[role + "_deputy" * deputy]
@@ -93,14 +95,14 @@ class Election2(Election):
     # ------------------------------------------------------------ the roll
 
     def entry(self, name, weight, style):
-        """A voter's entry; the key is new."""
+        """A voter's roll entry, with a new key."""
         key = provers.Schnorr(self.chance)
         styles = [s["id"] for s in self.value["styles"]]
         self.voters[name] = (key, styles.index(style))
         return key.public + u32(weight) + u16(styles.index(style))
 
     def roll_change(self, struck=(), added=(), deputies=(False, False), **other):
-        """struck: names; added: entries.  What follows from these is tried out here."""
+        """Removes the voters named in `struck`, and adds the entries in `added`."""
         s = self.state
         keys = sorted(self.voters[name][0].public for name in struck)
         entries = sorted(added)
@@ -114,7 +116,7 @@ class Election2(Election):
                             f["new_root"] + u32(f["count"]) + u64(f["weight"]), deputies)
 
     def card_change(self, name, reason, deputies=(False, False), **other):
-        """A new key for somebody's place."""
+        """Replaces a voter's key on the roll."""
         old, style = self.voters[name]
         new = provers.Schnorr(self.chance)
         voter = self.state.voters.get(old.public)
@@ -123,7 +125,7 @@ class Election2(Election):
         return self.by_both(CARD_CHANGE, u32(f["place"]) + sized(f["old"], 2) +
                             sized(f["new"], 2) + u8(reason), deputies)
 
-    # ------------------------------------------------------------ the day
+    # --- voting and counting --------------------------------------------------------------------
 
     def extend(self, closes, by, anchor=None):
         return self.cosigned(EXTEND, (anchor or self.state.anchor.id) + u32(closes), by)
@@ -140,12 +142,12 @@ class Election2(Election):
                              b"".join(map(u16, kiosks)), by)
 
     def result(self, by=(), counts=None, height=None, anchor=None):
-        """Nobody signs it."""
+        """The result transaction, which has no signature."""
         signed = super().result((), counts, height, anchor)
         return signed[:-1]
 
     def mix(self, trustee=None, **other):
-        """The next layer of the first list."""
+        """The next mix step for the first list of ballots."""
         mixing = self.state.mixing
         f = {"turn": mixing.turn, "layer": mixing.layers, "contest": mixing.lists[0].contest,
              "list": 0, **other}
@@ -158,10 +160,10 @@ class Election2(Election):
         turn = self.state.mixing.turn + 1 if turn is None else turn
         return self.cosigned(MIXERS, (end or self.state.decryption.end.id) + u8(turn), by)
 
-    # ------------------------------------------------------------ what is said
+    # --- notices, decisions and reports ---------------------------------------------------------
 
     def words(self, *texts):
-        """In every language of the election."""
+        """Encodes one text for each language of the election."""
         return b"".join(sized(t.encode(), 2) for t in texts)
 
     def notice(self, kind, contest, option, texts, by, number=None, deputy=False):
@@ -179,7 +181,7 @@ class Election2(Election):
                              (u8(1) + successor if successor else u8(0)) + self.words(*texts), by)
 
     def tell(self, by, about, number, text, attachment=b"", signer_of=None, **other):
-        """A report; its text and attachment go behind the chain."""
+        """An incident report. Its text and attachment become records after the blocks."""
         chance = self.chance.bytes()
         f = {"text": sha256(chance + text.encode()), "size": len(attachment),
              "digest": sha256(attachment) if attachment else NONE, **other}

@@ -1,4 +1,4 @@
-"""An election of format 4 with all its keys.  Written from docs/spec/ alone."""
+"""Builds an election of format 4, playing every party.  Written from docs/spec/ alone."""
 from verify.hashing import leaf_hash, tree_root, u8, u16, u32
 from verify.rules import CARD_CHANGE, MIXERS, bits
 from verify.rules4 import ADDED

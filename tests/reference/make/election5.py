@@ -1,4 +1,4 @@
-"""An election of format 5 with all its keys (protocol-format5.md)."""
+"""Builds an election of format 5, playing every party (protocol-format5.md)."""
 from verify.hashing import h, u8, u32
 from verify.rules import CARD_CHANGE, EXTEND
 
@@ -11,7 +11,7 @@ PAPER, REMOVED = 5, 6
 
 class Election5(Election4):
     def change(self, name, reason, old=None, new=None):
-        """One Change.  The name then stands for the new card."""
+        """Encodes one card change. The voter's name then refers to the new card."""
         card, style = self.voters[name]
         old = old or card.public
         self.voters[name] = (provers.Schnorr(self.chance), style)

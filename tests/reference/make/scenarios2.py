@@ -1,12 +1,13 @@
 """
-Elections of format 2 (protocol.md A1 to A3) that between them hold what one can hold.
+Elections that together use every feature of format 2 (protocol.md A1 to A3).
 
-borough: a bad share costs a trustee and a round; the roll is corrected, cards are changed, deputies
-sign; ballots come late, listed, and never; small groups join the largest; one contest is withheld,
-one published though it is small, one called off; people report each other.  parish: one trustee
-after another is silent, and nobody votes.  moot: it is cancelled while people vote.  scattered:
-units, contests and voters as chance has them, for the groups that they make.  bazaar: what its
-kiosks say of themselves does not fit.
+borough: an invalid share excludes a trustee; the roll is corrected, cards are replaced, and
+deputies sign; ballots arrive late or never; small groups are merged; one contest is withheld and
+one called off; incidents are reported.
+parish: one trustee after another fails to respond, and nobody votes.
+moot: cancelled during voting.
+scattered: random units, contests and voters, to test how ballots are grouped.
+bazaar: the kiosks' reports disagree with the chain.
 """
 import random
 
@@ -17,7 +18,7 @@ from verify.rules3 import ALL, CALLED_OFF, CORRECTION, WITHDRAWAL
 from .election2 import Election2
 from .scenarios import _contest, _named
 
-START = 29_000_000                             # minutes: before the first block
+START = 29_000_000  # a time just before the first block, in minutes since 1970
 OFFICE = (OFFICER, 0)
 LOST, PROXY_GIVEN = 1, 2                       # why a card is changed
 LOT, DECLINED, ANNULLED, OTHER = range(1, 5)   # kinds of decisions
@@ -79,7 +80,7 @@ def borough(seed):
     every, left = (1, 2, 3, 4), (1, 3, 4)
     e.block(*e.commits(every), e.tell(OFFICE, None, 0, "It begins."))
     e.block(*e.deals(every, {2: (3,)}))
-    e.false_complaint = e.complaint(3, 4)                  # which nobody makes
+    e.false_complaint = e.complaint(3, 4)                  # never sent; for mutants
     e.block(*(e.complain(i) for i in (1, 2, 4)), e.complain(3, e.complaint(3, 2)))
     e.first_round = {i: (e.trustees[i - 1].poly, e.trustees[i - 1].ephemeral) for i in left}
     e.whole_round(left)                                    # without 2, whose share was bad
@@ -122,7 +123,7 @@ def _vote(e):
     e.block(vote("fay", [0, 1, 0, 1, 0]), vote("gil", [0, 0, 1, 0, 1]),
             e.notice(WITHDRAWAL, 4, 1, ["Dry has withdrawn."], (3, 4), deputy=True))
     e.block(e.card_change("lou", PROXY_GIVEN))
-    e.block(e.card_change("lou", PROXY_GIVEN))             # to another: one place, all the same
+    e.block(e.card_change("lou", PROXY_GIVEN))             # a second change of the same entry
     e.block(vote("eva", [0, 1, 0, 1, 0]), vote("hal", [0, 0, 1, 1, 1, 0, 1]),
             e.notice(CALLED_OFF, 4, ALL, ["The well has caved in."], (1, 3, 4)))
     e.block(e.extend(START + 110, (1, 4)),
@@ -133,7 +134,7 @@ def _vote(e):
 
 def _finish(e):
     vote, locks = e.cast_vote, e.locks
-    e.block(vote("cid", [0, 1, 0, 0, 0]), vote("ann", [0, 0, 1, 1, 0]))    # had begun before
+    e.block(vote("cid", [0, 1, 0, 0, 0]), vote("ann", [0, 0, 1, 1, 0]))    # began earlier
     e.tested = e.lock(0, [0, 1, 0, 1, 1], locks["cid"]["tracker"])
     e.listed = [vote("ivy", [0, 1, 0, 1, 0]), vote("dot", [0, 0, 1, 3, 1])]
     e.never, locks["kim"] = e.vote("kim", [0, 1, 0, 0, 0])
@@ -145,7 +146,7 @@ def _finish(e):
             e.closing(8, 2, 0, 0, waiting=waiting("ivy", "kim")))
     e.block(e.closing(9, 1, 0, 0, waiting=waiting("dot"), by=(1, 4)), minutes=40)
     e.block(*e.listed)
-    e.block(e.end((1, 4)))                                 # names 8, where kim's waits, and 10
+    e.block(e.end((1, 4)))  # names kiosks 8 (kim's ballot is pending) and 10
     e.block(e.closing(10, 0, 0, 0))
 
 
@@ -158,11 +159,11 @@ def parish(seed):
     e.block(*e.commits((1, 2, 3, 4)))
     e.block(*e.deals((1, 2, 3, 4), {4: (1,)}))
     e.block(e.complain(1, e.complaint(1, 4)))
-    e.block(e.advance((2, 3)), minutes=5)                  # one complaint is enough for a third
+    e.block(e.advance((2, 3)), minutes=5)                  # one complaint forces a third round
     e.block(*e.commits((1, 2, 3)))
     e.block(*e.deals((1, 2, 3)))
     e.block(e.complain(1), e.complain(2))
-    e.block(e.advance((1, 2)), minutes=5)                  # 3 is silent, and stays
+    e.block(e.advance((1, 2)), minutes=5)                  # 3 is silent, but not excluded
     e.take_shares()
     e.block(*e.roll([("una", 1, "all")]))
     e.block(e.open((1, 3)))
@@ -186,7 +187,7 @@ def moot(seed):
 
 
 def _scattered(rng):
-    """A definition: one tree of units, and contests on some styles."""
+    """A random definition: one tree of units, with each contest on some ballot styles."""
     units = [_named(f"u{i}", **({"merge_into": f"u{rng.randrange(i)}"} if i else {}))
              for i in range(6)]
     contests = []
@@ -223,8 +224,8 @@ def scattered(seed):
 
 
 def bazaar(seed):
-    """Its kiosks say that 900 ballots were cast, and each says of one test more than it made.  The
-    one that came is too few to publish."""
+    """The kiosks claim 900 ballots and one audit too many each. The single real ballot is too few
+    to publish."""
     e = Election2({**PARISH, "title": {"en": "Bazaar"}, "publish_min": 2}, seed, trustees=3)
     e.whole_round((1, 2, 3))
     e.block(*e.roll([("una", 1, "all"), ("vic", 1, "all")]), *map(e.device, range(20)))

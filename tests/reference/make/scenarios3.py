@@ -1,13 +1,13 @@
 """
-Elections of format 3 that between them hold what only these can hold.
+Elections that together use every feature that format 3 added.
 
-hall: a trustee complains after its time, truly: a new round comes between the halves of the roll;
-another confirms late; ballots come after closing time.  choir: two contests put people in order, by
-rankings and by comparisons.  chamber: one of two free places gets a name; numbers are mixed, and
-one who began does not go on.
-small: nothing but what every election has, for docs/spec/example.md.
-annex: it is cancelled while the roll is made, and lists are missing.  unmade, of format 2: it is
-cancelled while trustees complain.
+hall: a valid late complaint restarts the key ceremony during enrolment, another trustee confirms
+late, and ballots arrive after the closing time.
+choir: two ranked contests, one counted by rankings and one pairwise.
+chamber: a placeholder candidate is named, and a trustee drops out of the mix.
+small: the minimal election of docs/spec/example.md.
+annex: cancelled during enrolment, with confirmations missing.
+unmade (format 2): cancelled during the ceremony's complaint step.
 """
 from verify.reports import OFFICER
 from verify.rules3 import NAMED
@@ -18,7 +18,7 @@ from .scenarios2 import PARISH, START, _one_of
 
 
 def _in_order(ident, rule, ranks):
-    """Three people are put in order (ranked.md)."""
+    """A contest that ranks three candidates (ranked.md)."""
     return {"id": ident, "title": {"en": ident.capitalize()}, "type": "ranked", "rule": rule,
             "options": [_named(o) for o in ("ada", "alan", "grace")], "count": "heads", "seats": 1,
             "too_small": "publish", "order": "fixed", "ranks": ranks}
@@ -44,7 +44,7 @@ CHAMBER = {
                               *({**_named(o), "spare": True} for o in ("one", "other"))]}],
     "styles": [{"id": "all", "unit": "all", "contests": ["seats"]}],
 }
-# For the leader: blank; then whether 0 stands before 1 and 2, 1 before 0 and 2, 2 before 0 and 1.
+# Pairwise ballots: blank, then whether 0 beats 1 and 2, 1 beats 0 and 2, and 2 beats 0 and 1.
 FIRST_TO_LAST, TWO_ARE_EQUAL, NOBODY = [0, 1, 1, 0, 1, 0, 0], [0, 1, 1, 0, 0, 0, 0], [1] + [0] * 6
 SMALL = {
     **PARISH, "format": "kalpis/v3/manifest", "title": {"en": "Example"},
@@ -62,9 +62,9 @@ def hall(seed):
     e.block(*e.commits(every))
     e.block(*e.deals(every, {4: (3,)}))
     e.block(e.complain(1), e.complain(2))
-    e.block(e.advance((1, 2)), minutes=5)                  # 3 and 4 are silent, and stay
+    e.block(e.advance((1, 2)), minutes=5)                  # 3 and 4 are silent, but not excluded
     e.late = e.moment()
-    e.false_complaint = e.complaint(3, 1)                  # which nobody makes
+    e.false_complaint = e.complaint(3, 1)                  # never sent; for mutants
     e.halves = e.roll(people, 2)
     e.block(e.halves[0], e.device(7))
     e.block(e.complain(3, e.complaint(3, 4)), e.device(8))  # a second round
@@ -73,7 +73,7 @@ def hall(seed):
     e.block(e.complain(1), e.complain(3))
     e.block(e.advance((1, 3)), minutes=5)
     e.take_shares()
-    e.block(e.halves[1])                                   # as it was signed before the round
+    e.block(e.halves[1])                                   # signed before the new round
     e.enrolled = e.moment()
     e.block(e.complain(2), e.roll_change(added=[e.entry("fay", 1, "all")]))
     e.block(e.open((1, 2)))
@@ -91,8 +91,8 @@ def _vote(e):
 
     e.block(vote("ann", [1, 0, 0, 1, 0]))
     e.block(vote("bob", [1, 0, 0, 0, 1]), minutes=START + 129 - e.minute)    # the last minute
-    e.block(minutes=1)                                     # in which no ballot could stand
-    e.block(e.extend(START + 110, (1, 3)), vote("cid", [0, 1, 0, 1, 0]))     # room again
+    e.block(minutes=1)                                     # too late to hold a ballot
+    e.block(e.extend(START + 110, (1, 3)), vote("cid", [0, 1, 0, 1, 0]))     # reopened
     e.listed = vote("dot", [0, 0, 1, 1, 0])
     e.block(e.close((1, 2)), minutes=2)
     e.block(e.closing(7, 3, 0, 0), minutes=START + 139 - e.minute)
@@ -117,7 +117,7 @@ def small(seed):
 
 
 def song(ranking):
-    """One of ten (ranked.md 5.1)."""
+    """Encodes one of the ten possible rankings (ranked.md 5.1)."""
     return [int(i == ranking) for i in range(10)]
 
 
@@ -149,7 +149,7 @@ def chamber(seed):
     e.block(e.end((1, 2)))
     e.begun = e.moment()
     e.block(e.mix())
-    e.block(e.mixers((1, 3)))                              # 2 is nowhere to be seen
+    e.block(e.mixers((1, 3)))                              # trustee 2 has dropped out
     e.again = e.moment()
     e.block(e.mix())
     e.block(e.mix())
@@ -171,7 +171,7 @@ def annex(seed):
 
 def unmade(seed):
     e = Election2(UNMADE, seed, trustees=3)
-    e.block(*e.commits((1, 2, 3), {1: [7, 7]}))            # two C_k that are the same
+    e.block(*e.commits((1, 2, 3), {1: [7, 7]}))            # two equal coefficient commitments
     e.block(*e.deals((1, 2, 3)))
     e.block(e.complain(2))
     e.block(e.cancel(["There is another day."], (1, 3)))

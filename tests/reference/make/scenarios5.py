@@ -97,7 +97,7 @@ def postal(seed):
 
 
 def owners(seed):
-    """A weight of 8 votes, out of 12 for the roof and 10 for the others; 2 more were removed."""
+    """Voters with a weight of 8 take part, of 12 for the roof and 10 otherwise; 2 were removed."""
     e = _opened(OWNERS, seed, [("ann", 5, "all"), ("bob", 3, "all"), ("cid", 2, "all"),
                                ("dot", 2, "all"), ("eva", 2, "shop")])
     e.block(e.changes(REMOVED, "dot"))

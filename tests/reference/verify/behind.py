@@ -1,6 +1,6 @@
 """
-Reports of format 2 and what stands behind the chain (protocol.md 7.15): the chain has hashes,
-the archive may have texts and attachments.
+Incident reports of format 2 (protocol.md 7.15). The chain has only their hashes; the texts and
+attachments may follow the blocks in the archive.
 """
 from collections import namedtuple
 
@@ -13,7 +13,7 @@ from .reports import (BREACH, FALSE_MESSAGE, KINDS, TRUSTEE, TWO_FATES,
                       Reports, read_party, read_text)
 
 REPORT, ALONE = 25, (6, 9, 12, 13, 16, 21, 24)
-REPORT_TEXT = 6                                # a kind of record; the other one is 7
+REPORT_TEXT = 6                                # a record type; attachments have type 7
 MAX_NUMBER, MAX_ATTACHMENT = 15, 2**20
 NONE = bytes(32)
 
@@ -21,7 +21,7 @@ Report = namedtuple("Report", "id by about text size attachment")
 
 
 class SpokenInRounds(Spoken):
-    """formats-evidence.md 2.4: a message of the last round."""
+    """formats-evidence.md 2.4: checks evidence about a message of the last ceremony round."""
 
     def _step(self, state, phase):
         rounds = state.ceremony.steps.get(phase)
@@ -51,7 +51,7 @@ def false_message(state, r):
 
 
 class Reports2(Reports):
-    """list: every Report of the chain; texts and attachments: what the archive has of them."""
+    """`list` has every Report on the chain, and `texts` and `attachments` those in the archive."""
 
     TYPES, ALONE = (*range(1, 17), *range(20, 27)), ALONE
     OF_THE_CHAIN = {FALSE_MESSAGE: false_message, BREACH: breach, TWO_FATES: two_fates}
@@ -59,10 +59,10 @@ class Reports2(Reports):
     def __init__(self, manifest):
         super().__init__(manifest)
         self.texts, self.attachments = {}, {}  # by the report's id; by SHA-256
-        self.last = b""                        # what the record before is known by
+        self.last = b""                        # the previous record's sort key
 
     def apply(self, kind, payload, state):
-        """7.15."""
+        """7.15: applies a report transaction."""
         r = Reader(payload)
         by = read_party(r)
         about = self._about(r)
@@ -86,10 +86,10 @@ class Reports2(Reports):
             return None                        # nobody in particular
         return read_party(r)
 
-    # ------------------------------------------------------------ behind the chain
+    # --- records after the blocks ---------------------------------------------------------------
 
     def take(self, kind, data):
-        """7.15: a record of the archive."""
+        """7.15: reads a text or attachment record."""
         if kind == REPORT_TEXT:
             r = Reader(data)
             key, chance = r.hash(), r.raw(32)
@@ -107,7 +107,7 @@ class Reports2(Reports):
         self.last = kind, key
 
     def proven(self, report, state):
-        """7.15: the name of the evidence that is attached, if it holds."""
+        """7.15: the kind of the attached evidence, if it is valid."""
         data = self.attachments.get(report.attachment)
         if data is None:
             return None
@@ -119,7 +119,7 @@ class Reports2(Reports):
 
 
 def said(reports, state, name):
-    """Who says what of whom, beside the verdict; name: of a party."""
+    """The reports for output: author, subject and text. `name` formats a party."""
     out = []
     for r in reports.list:
         kind = reports.proven(r, state)

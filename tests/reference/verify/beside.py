@@ -1,4 +1,4 @@
-"""An election of format 2 for people: its result, and what is told beside the verdict."""
+"""Prints the result of an election of format 2, and the notes that accompany the verdict."""
 from . import winners
 from .rules3 import ALL, P_CANCELLED
 

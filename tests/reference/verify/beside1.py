@@ -1,10 +1,10 @@
-"""An election of format 1 for programs and people: what others say in beside.py and audit.py."""
+"""The result and incident reports of an election of format 1, as JSON and as text."""
 from . import rules
 from .reports import name
 
 
 def reports(state):
-    """Who says what of whom, as voter-observer verify --json has it (heights left out)."""
+    """The incident reports as in `voter-observer verify --json`, without block heights."""
     out = []
     for r in state.reports.list:
         entry = {"type": rules.NAMES[r.kind], "by": name(r.by),
@@ -22,7 +22,7 @@ def reports(state):
 
 
 def result(manifest, state):
-    """As voter-observer verify --json has it."""
+    """The result as in `voter-observer verify --json`."""
     counts, out = iter(state.counts or ()), []
     for g in state.tally.groups:
         contest = manifest.contests[g.contest]

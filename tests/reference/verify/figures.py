@@ -1,13 +1,13 @@
 """
-What kiosks said of themselves at the close and does not fit the chain (protocol.md 7.10, 10.3).  It
-proves nothing, and is told beside the verdict: the sum of ballots first.
+Finds discrepancies between the kiosks' close-of-poll reports and the chain (protocol.md 7.10,
+10.3). They prove nothing, so they are listed without changing the verdict.
 """
 from .rules import P_FINAL
 
 
 def figures(state):
-    """Each as voter-observer verify --json has it."""
-    if state.phase != P_FINAL:                 # a kiosk may still say it
+    """The discrepancies as in `voter-observer verify --json`, the ballot total first."""
+    if state.phase != P_FINAL:                 # a kiosk may still report
         return []
     closings, kiosks, out = state.closings, len(state.kiosks), []
     cast = sum(c[0] for c in closings.values())

@@ -1,5 +1,6 @@
-"""Which format an election has, and the manifest of that format (formats-files.md 2.13, 3.1,
-protocol.md 1.3)."""
+"""
+Detects an election's format, and parses its manifest (formats-files.md 2.13, 3.1, protocol.md 1.3).
+"""
 import re
 
 from . import limits
@@ -14,14 +15,14 @@ MANIFESTS = {1: Manifest, 2: Manifest2, 3: Manifest3, 4: Manifest4, 5: Manifest5
 
 
 def _number(name):
-    """N of kalpis/vN/manifest."""
+    """The N in "kalpis/vN/manifest"."""
     found = re.fullmatch(r"kalpis/v([1-9][0-9]{0,2})/manifest", name) if type(name) is str else None
     require(found, "it is named as no manifest is")
     return int(found[1])
 
 
 def _known(value, key, names):
-    """A name that this program has not heard of is no fault of the manifest."""
+    """An unknown name means "cannot tell", not an invalid manifest."""
     name = value.get(key) if isinstance(value, dict) else None
     if isinstance(name, str) and name not in names:
         raise Missing(f"this program does not know the {key} {name[:40]!r}")
@@ -35,7 +36,7 @@ def _is_canonical(value, data):
 
 
 def read(data):
-    """The manifest of whatever format it says."""
+    """Parses the manifest according to the format that it declares."""
     require(len(data) <= limits.MANIFEST_BYTES, "the manifest is too long")
     value = parse(data)
     require(_is_canonical(value, data), "the manifest is not in canonical form")

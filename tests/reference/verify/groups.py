@@ -1,4 +1,7 @@
-"""What is added up, and where each ballot stands (protocol.md §8, 3.2)."""
+"""
+Divides the ballots that count ("live") into reporting groups, and adds up their ciphertexts
+(protocol.md §8, 3.2).
+"""
 from collections import namedtuple
 
 from . import group, hashing, mix
@@ -29,12 +32,12 @@ class Cell:
 
 
 def for_each_set(contest, heads, weight):
-    """8.1: of these two what each set of slots counts."""
+    """8.1: picks the unweighted or the weighted value for each set of slots."""
     return {"heads": (heads,), "weight": (weight,), "both": (heads, weight)}[contest.count]
 
 
 def check_all_stand(manifest, live, groups):
-    """8.2: each ballot of a contest is in one group of it."""
+    """8.2: each ballot of a contest is in exactly one of its groups."""
     for number, contest in enumerate(manifest.contests):
         have = sum(number in manifest.styles[style].contests for style, _, _ in live)
         require(sum(g.ballots for g in groups if g.contest == number) == have,
@@ -73,7 +76,7 @@ class Groups:
 
     # protocol.md 8.5
     def digest(self):
-        """8.5."""
+        """8.5: the hash of everything that is to be decrypted."""
         fields = [self.manifest.id]
         for g in self.groups:
             fields += [*map(u32, (g.contest, g.unit, len(g.units), *g.units, g.ballots)),
@@ -84,7 +87,7 @@ class Groups:
 
     # ranked.md 6.2
     def _lists(self, number, live):
-        """live: in the order of the roll."""
+        """The lists of ballots to mix. `live` is in the order of the roll."""
         pairs, styles, width = [], self.manifest.styles, self.manifest.contests[number].width
         for i in sorted(range(len(live)), key=lambda i: self.order(number, i)):
             style, _, ballot = live[i]
@@ -96,7 +99,7 @@ class Groups:
             yield List(number, i, pairs[i * len(pairs) // count:(i + 1) * len(pairs) // count])
 
     def list_fields(self):
-        """What hashes say of lists (ranked.md 6.2)."""
+        """The fields with which the lists enter hashes (ranked.md 6.2)."""
         return [f for x in self.lists for f in (*map(u32, (x.contest, x.number, len(x.pairs))),
                                                 *(e for pair in x.pairs for e in pair))]
 
@@ -134,7 +137,7 @@ class Groups:
 
     # protocol.md 8.2
     def _of_contest(self, number, live):
-        """8.2."""
+        """8.2: the groups of one contest."""
         m, contest = self.manifest, self.manifest.contests[number]
         cells = self._cells(number, live)
         for unit in sorted(range(len(m.units)), key=lambda u: -m.depth[u]):

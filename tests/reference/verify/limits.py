@@ -1,6 +1,6 @@
 """
 The limits of formats.md §2, as common/base/limits.h and manifest_day.c name them.
-tests/binaries/test_documents compares the figures.
+tests/binaries/test_documents compares the values.
 """
 TRUSTEES = 13
 LANGUAGES = 8
@@ -32,7 +32,7 @@ MANIFEST_BYTES = 2**20 - 1
 BLOCK_BYTES = 2**20
 BLOCK_ITEMS = 4096
 REPORT_TEXT = 512
-NOTICES = 64                                   # whose texts are kept, names among them
+NOTICES = 64  # notices whose texts are kept, including candidates' names
 COMPLAINTS = 16
 INCIDENTS = 64
 EVIDENCE_BY = 32

@@ -1,5 +1,4 @@
-"""What the manifest of an election of format 2 has besides (protocol.md A1, formats-files.md
-§2)."""
+"""The fields that format 2 adds to the manifest (protocol.md A1, formats-files.md §2)."""
 from . import limits
 from .errors import require
 from .manifest import Contest, Manifest, members, number, one_of
@@ -10,7 +9,7 @@ REASONS = ("lost", "proxy_given", "proxy_withdrawn")
 
 
 class Contest2(Contest):
-    """2.4."""
+    """A contest (formats-files.md 2.4)."""
 
     KEYS, OPTIONAL = Contest.KEYS + ("count", "too_small"), ("weight_decimals", "weight_name")
     EACH_MAX = limits.EACH_MAX_2
@@ -31,7 +30,7 @@ class Contest2(Contest):
 
 
 class Manifest2(Manifest):
-    """2.1 and 2.3."""
+    """The top-level fields (formats-files.md 2.1, 2.3)."""
 
     format, CONTEST = 2, Contest2
     KEYS = Manifest.KEYS + ("archive_days", "archive_readers", "card_changes", "engine",

@@ -1,5 +1,7 @@
-"""What a contest of format 3 has besides (formats-files.md 2.11, 2.12), and ranked ones (ranked.md
-§4)."""
+"""
+The fields that format 3 adds to contests (formats-files.md 2.11, 2.12), and ranked contests
+(ranked.md §4).
+"""
 from itertools import permutations
 
 from . import limits
@@ -17,7 +19,7 @@ class Contest3(Contest2):
     KEYS = (*Contest2.KEYS, "order")
     OPTIONAL = (*Contest2.OPTIONAL, "needed", *BESIDE_NEEDED)
     OPTION_OPTIONAL = ("spare",)
-    rules = {}                                 # those of format 4
+    rules = {}                                 # set by format 4
 
     def __init__(self, value, every_language):
         super().__init__(value, every_language)
@@ -33,7 +35,7 @@ class Contest3(Contest2):
         return len(self.options)
 
     def _outcome(self, value):
-        """2.11."""
+        """Reads the rule that decides the winners (formats-files.md 2.11)."""
         self.needed = one_of(value["needed"], ("most", "half", "two-thirds", "three-quarters"),
                              "needed")
         for key in ("seats", "tie") + ("needed_of",) * (self.needed != "most"):
@@ -59,8 +61,8 @@ class Ranked:
     KEYS = ("count", "id", "options", "order", "ranks", "rule", "seats", "title", "too_small",
             "type")
     OPTIONAL, OPTION_OPTIONAL = ("equal",), ("spare",)
-    rules, has_long_rankings = {}, False       # of format 4
-    quorums = {}                               # of format 5
+    rules, has_long_rankings = {}, False       # set by format 4
+    quorums = {}                               # set by format 5
     sets = min = each_max = 1
     count, blank, is_ranked, is_mixed = "heads", True, True, False
 

@@ -1,4 +1,7 @@
-"""Layers of mixing (protocol-mix.md): one equation after the other, as the page has them."""
+"""
+Verifies one trustee's mix step ("layer"). The symbols and clause numbers are those of
+protocol-mix.md.
+"""
 import functools
 import typing
 
@@ -10,26 +13,26 @@ from .hashing import h2s, h64, u8, u32, x
 from .limits import MIX_LIST
 
 ROW, HEAD = 7 * 32, 11 * 32
-WIDE_LIST = 1024        # the most ballots with long rankings in a list
+WIDE_LIST = 1024        # the limit on ballots per list, with long rankings
 
 
 class Statement(typing.NamedTuple):
-    """What is known of a layer before it is made."""
+    """The public inputs of a mix step."""
     election_id: bytes
     end: bytes              # id of the block that ended the election
     y: bytes
-    public: dict            # of each trustee: Y_j, and its encoding
+    public: dict            # by trustee: its verification key Y_j, and the encoding
     contest: int
     list: int
     turn: int
     members: int            # bit j - 1: trustee j
     layer: int
-    bound: int              # S: each number is below it
-    inputs: list            # of each ballot alpha and beta of its w ciphertexts, encoded
+    bound: int              # S: an upper bound on each plaintext
+    inputs: list            # for each ballot, the encoded alpha and beta of its w ciphertexts
 
 
 class Place:
-    """1: whose layer it is, and the keys before and after it."""
+    """§1: the trustee who makes this step, and the keys before and after it."""
 
     def __init__(self, s):
         members = [j for j in range(1, 14) if s.members >> (j - 1) & 1]
@@ -47,7 +50,7 @@ class Place:
 
 @functools.lru_cache(maxsize=MIX_LIST + 1)
 def base(i):
-    """F_i (2)."""
+    """§2: the generator F_i."""
     return group.derive(x(64, "mix-generator", group.NAME, u32(i)))
 
 
@@ -57,7 +60,7 @@ def _cut(data):
 
 # 3.2
 def digest(s, place, rows):
-    """D, of rows that begin with their outputs and c."""
+    """The digest D. Each row begins with its outputs and its commitment c."""
     size = len(s.inputs[0])
     return h64("mix-1", group.NAME, s.election_id, s.end, s.y, u32(s.contest), u32(s.list),
                u8(s.turn), u32(s.members), u8(s.layer), u8(place.trustee),
@@ -79,7 +82,7 @@ def list_max(width):
 
 
 def fold(ballot, z):
-    """7.3: the ciphertexts of a ballot as one."""
+    """7.3: combines a ballot's ciphertexts into one."""
     if len(ballot) == 2:
         return tuple(ballot)
     return tuple(group.encode(total([(pow(z, k, group.Q), group.decode(e))
@@ -87,7 +90,7 @@ def fold(ballot, z):
 
 
 def check(s, data):
-    """4 and 7: the outputs, and in the last layer the numbers, w of them for each ballot."""
+    """§4, §7: verifies the step. Returns the outputs, and in the last step the plaintexts."""
     n, place = len(s.inputs), Place(s)
     w = len(s.inputs[0]) // 2 if n else 1
     size = ROW + 64 * (w - 1)

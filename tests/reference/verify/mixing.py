@@ -1,11 +1,14 @@
-"""Which ballots are mixed, by whom, and what they say then (ranked.md §6)."""
+"""
+Tracks the mixing of ranked ballots (ranked.md §6). A layer is one trustee's mix step, and a turn is
+one attempt to mix all ballots.
+"""
 from . import mix, ranked
 from .errors import require
 from .hashing import u8, u32
 
 
 class Mixing:
-    """From `end` on; members: trustees who signed."""
+    """The state after `end`. The first members are the trustees who signed it."""
 
     def __init__(self, state, signers):
         self.state, self.lists = state, state.tally.lists
@@ -22,11 +25,11 @@ class Mixing:
         return not self.lists or self.layers == self.state.m.t
 
     def figures(self):
-        """6.7."""
+        """6.7: the values that enter the state hash."""
         return u8(self.turn), u32(sum(1 << j - 1 for j in self.members)), u8(self.layers)
 
     def mixers(self, end, turn, signers):
-        """6.5."""
+        """6.5: starts a new turn."""
         require(end == self.state.decryption.end.id, "another end is mixed")
         require(not self.is_done() and turn == self.turn + 1, "no such turn is awaited")
         self._begin(turn, signers)
@@ -43,7 +46,7 @@ class Mixing:
         self.next[contest, number] = mix.check(self.statement(contest, number), data)
 
     def statement(self, contest, number):
-        """What the next layer of a list is about."""
+        """The public inputs of a list's next layer."""
         s = self.state
         return mix.Statement(
             s.m.id, s.decryption.end.id, s.y, s.ceremony.public, contest, number, self.turn,
@@ -57,7 +60,7 @@ class Mixing:
             self.layers += 1
 
     def rankings(self, number):
-        """What the ballots of a contest say, in no meaningful order; None for an invalid one."""
+        """A contest's decrypted rankings in shuffled order, with None for an invalid one."""
         c = self.state.m.contests[number]
         numbers = [n for (contest, _), (_, opened) in self.made.items() if contest == number
                    for n in opened] if self.lists else []

@@ -1,4 +1,5 @@
-"""Who is elected by the rule that was signed before the vote (docs/spec/outcomes.md).
+"""
+Computes the winners under a contest's outcome rule (docs/spec/outcomes.md).
 
 A case is a dictionary as in tests/vectors/outcome.json.  Options, categories and lists are indices.
 """
@@ -12,7 +13,7 @@ SHARES = {"two-thirds": Fraction(2, 3), "three-quarters": Fraction(3, 4)}
 
 
 def needed(word: str, base: int) -> int:
-    """protocol.md 8.7."""
+    """The number of votes needed to win (protocol.md 8.7)."""
     if word == "most":
         return 1
     return max(1, base // 2 + 1 if word == "half" else ceil(SHARES[word] * base))
@@ -90,7 +91,7 @@ def seat_by_counts(case: Case, enough: Sequence[int]) -> list[str]:
 
 
 def claim_of(case: Case, votes: int, held: int, total: int) -> Fraction:
-    """5.2."""
+    """5.2: a list's priority for its next seat."""
     how = case["apportion"]
     if how["method"] == "hare":
         return Fraction(votes * case["seats"] - held * total)

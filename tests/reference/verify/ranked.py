@@ -1,13 +1,13 @@
-"""Rankings as numbers, and how they are counted (ranked.md §1 to §3)."""
+"""Decodes rankings from numbers, and counts them by STV, Schulze or Borda (ranked.md §1 to §3)."""
 from .hashing import h, u32
 
 ONE = 100000          # a vote, in hundred-thousandths
-COUNT_MAX = 1431655766   # rankings that one number can tell apart
+COUNT_MAX = 1431655766   # the most rankings that one number can encode
 DIGITS = 5            # ranks in one number of a long ranking
 
 
 def size(options, ranks):
-    """S(n, k)."""
+    """S(n, k): the number of rankings of up to k among n options."""
     return 1 if 0 in (options, ranks) else 1 + options * size(options - 1, ranks - 1)
 
 
@@ -27,7 +27,7 @@ def width(options, ranks):
 
 
 def bound(options, ranks):
-    """Each of them is below this."""
+    """The exclusive upper bound on each number of a mixed ballot."""
     return size(options, ranks) if width(options, ranks) == 1 else (options + 1) ** DIGITS
 
 
@@ -71,7 +71,7 @@ class Count:
             self.votes[to] += value * n
 
     def pick(self, those, best):
-        """2.7."""
+        """2.7: picks one candidate, breaking ties."""
         for votes in [self.votes] + [s["votes"] for s in reversed(self.stages)]:
             top = best(votes[o] for o in those)
             those = [o for o in those if votes[o] == top]
@@ -103,7 +103,7 @@ class Count:
 
 
 def schulze(before, standing):
-    """Places from 1; equal ones share theirs."""
+    """Each option's place, from 1. Tied options share a place."""
     way = {(i, j): before[i][j] if before[i][j] > before[j][i] else 0
            for i in standing for j in standing}
     for k in standing:

@@ -1,4 +1,7 @@
-"""The key ceremony in rounds (protocol.md §6): a round that excludes somebody gives no key."""
+"""
+The key ceremony (protocol.md §6). A round that excludes a trustee yields no key, and is repeated. A
+"list" is a trustee's complaints, or its confirmation of the key.
+"""
 import copy
 
 from .ceremony import Ceremony
@@ -11,10 +14,8 @@ NONE = bytes(32)
 
 # protocol.md 6.1
 class Rounds(Ceremony):
-    """
-    began and stepped are R and S of 5.1.  steps has what each step of the present round began with,
-    by phase: evidence is judged by that later.  has_key: all lists that come now are late (6.9).
-    """
+    """`began` and `stepped` are R and S of 5.1. `steps` keeps the start of each step of the current
+    round, to check evidence later. Once `has_key` is set, further lists are late (6.9)."""
 
     def __init__(self, manifest):
         super().__init__(manifest)
@@ -31,7 +32,7 @@ class Rounds(Ceremony):
     # protocol.md 6.4
     @staticmethod
     def never_again(es, commitments):
-        """6.4."""
+        """6.4: the values of a deal that must never be used again."""
         return es + commitments
 
     # protocol.md 6.9
@@ -64,7 +65,7 @@ class Rounds(Ceremony):
 
     # protocol.md 6.3
     def next_step(self, phase, silent):
-        """The step is over; the phase that follows."""
+        """Ends the current step, and returns the next phase."""
         phase = COMPLAIN if phase == ENROLMENT else phase
         if phase != COMPLAIN:
             self.excluded |= silent

@@ -10,17 +10,17 @@ from .tally1 import Tally
 
 
 class OneRound(Ceremony):
-    """B4 to B7."""
+    """B4 to B7: the key ceremony, which has a single round."""
 
     def complain(self, j, data):
-        """B6: every entry must prove what it reveals; judged later, all together."""
+        """B6: each complaint must prove the share that it reveals. All are judged later."""
         entries = self.entries(j, data)
         require(not self.excluded.intersection(i for i, _ in entries),
                 "a complaint names no dealer")
         self.complaints[j] = entries
 
     def judge(self):
-        """B7, when the complaints have ended; then the key.  False: the ceremony has failed."""
+        """B7: judges the complaints and computes the key. Returns False if the ceremony failed."""
         self.judge_complaints()
         self.transcript = h("ceremony-end", self.transcript, self.excluded_bytes())
         m = self.manifest
@@ -53,14 +53,14 @@ class State1(State):
             self.y = c.y
 
     def rest(self):
-        """B3."""
+        """B3: this format's fields of the state hash."""
         return ()
 
     def handler(self, kind):
         return self._confirm if kind == CONFIRM else super().handler(kind)
 
     def y_in(self, kind):
-        """B3."""
+        """B3: the election key Y, as far as this transaction's signature covers it."""
         return self.y
 
     def context(self, kind):

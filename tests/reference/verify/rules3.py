@@ -1,4 +1,7 @@
-"""Today's rules of the chain (protocol.md §6, §7), besides what every format has (rules.py)."""
+"""
+The chain's rules in format 3 (protocol.md §6, §7), in addition to the common ones in rules.py. A
+"closing" is a kiosk's close-of-poll report.
+"""
 from collections import Counter, namedtuple
 
 from . import group, limits
@@ -16,7 +19,7 @@ from .rules import (ADVANCE, BALLOT, CANCEL, CARD_CHANGE, CLOSE, CLOSING, COMMIT
 
 P_CANCELLED = 11
 CORRECTION, WITHDRAWAL, CALLED_OFF, NAMED = 1, 2, 3, 4   # kinds of notices
-ALL = 65_535                                   # options of a contest, or contests
+ALL = 65_535                                   # stands for all options, or all contests
 
 Change = namedtuple("Change", "place old new reason")
 Closing = namedtuple("Closing", "cast tested voided waiting is_approved")
@@ -37,14 +40,14 @@ class State3(State):
 
     def __init__(self, manifest, genesis):
         super().__init__(manifest, genesis)
-        self.anchor_before = NONE              # as it was when the block came
+        self.anchor_before = NONE              # the anchor at the start of this block
         self.close_time, self.closes = 0, manifest.closes
         self.ever = set()                      # all keys that were on the roll
-        self.corrections, self.struck, self.added = 0, [], []   # of the roll; Voters
-        self.changed_cards = []                # (place, reason)
-        self.trackers, self.late = set(), 0    # of ballots
+        self.corrections, self.struck, self.added = 0, [], []   # roll corrections and their voters
+        self.changed_cards = []                # (index on the roll, reason)
+        self.trackers, self.late = set(), 0    # ballots' trackers; number of late ballots
         self.listed = {}                       # tracker: height of the closing that has it
-        self.room = []                         # (height, time, is for all) of blocks for ballots
+        self.room = []  # (height, time, open to all) of blocks that allowed ballots
         self.notices, self.decisions = [], []
         self.successor = self.mixing = None
         self.running = dict.fromkeys((CARD_CHANGE, DEVICE, CLOSING, NOTICE, REPORT, MIX), NONE)
@@ -70,7 +73,7 @@ class State3(State):
         return self.phase in (P_OPEN, P_CLOSED) and not self.is_full
 
     def _next_step(self, silent):
-        """7.12: who has sent a list is told until the polls open."""
+        """7.12: the state records who has complained or confirmed, until the polls open."""
         self.phase, self.step_time = self.ceremony.next_step(self.phase, silent), self.block.time
         if self.phase != P_ENROLMENT:
             self.acted = set()
@@ -78,18 +81,18 @@ class State3(State):
 
     # protocol.md 7.13
     def is_in_time(self):
-        """7.13."""
+        """7.13: may a ballot still be accepted?"""
         if not self.closes and self.phase == P_OPEN:
             return True
         return self.block.time < (self.closes or self.close_time) + self.m.finish_minutes
 
     def has_steps(self):
-        """Does the state tell the present step of the ceremony (7.12)?"""
+        """Does the state hash include the ceremony's current step (7.12)?"""
         return self.phase <= P_COMPLAIN or self.phase == P_ENROLMENT
 
     # protocol.md 7.12
     def rest(self):
-        """7.12."""
+        """7.12: this format's fields of the state hash."""
         c, run = self.ceremony, self.running
         steps = u8(0), u32(0), NONE, NONE
         if self.has_steps():
@@ -119,7 +122,7 @@ class State3(State):
                 MIX: self._mix}.get(kind) or super().handler(kind)
 
     def y_in(self, kind):
-        """5.1."""
+        """5.1: the election key Y, as far as this transaction's signature covers it."""
         return b"" if kind in self.KEYLESS else self.y
 
     def context(self, kind):
@@ -128,7 +131,7 @@ class State3(State):
             super().context(kind)
 
     def _sign_result(self, r):
-        """8.6: nobody does."""
+        """8.6: the result is unsigned in this format."""
 
     # protocol.md 5.5
     def _official(self, r, kind, role, body):
@@ -222,7 +225,7 @@ class State3(State):
     def _check_reason(self, reason, old):
         require(1 <= reason <= 3, "a card is changed for an unknown reason")
 
-    # ------------------------------------------------------------ the day
+    # --- voting and counting --------------------------------------------------------------------
 
     def _open(self, r):
         super()._open(r)
@@ -328,7 +331,7 @@ class State3(State):
         return any(time >= since and (is_for_all or self.listed.get(tracker, height + 1) <= height)
                    for height, time, is_for_all in self.room)
 
-    # ------------------------------------------------------------ when something happens
+    # --- notices, decisions and cancellation ----------------------------------------------------
 
     def _texts(self, r):
         return {language: read_text(r) for language in self.m.languages}
@@ -379,7 +382,7 @@ class State3(State):
         self._anchored(anchor)
         self.phase, self.y = P_CANCELLED, self.ceremony.y or b""
 
-    # ------------------------------------------------------------ what the verdict says beside
+    # --- statistics that accompany the verdict --------------------------------------------------
 
     def electorate(self, contest, with_removed=False):
         """The voters of a contest (7.21; protocol-format5.md 6.2)."""

@@ -12,7 +12,7 @@ class State5(State4):
     def __init__(self, manifest, genesis):
         super().__init__(manifest, genesis)
         self.members_close = manifest.members_close
-        self.paper, self.removed = set(), set()    # places
+        self.paper, self.removed = set(), set()    # indices on the roll
         self.open_block = None
 
     # ------------------------------------------------------------ card changes

@@ -1,4 +1,8 @@
-"""Reports of format 2, and what stands behind the chain (protocol.md 7.15)."""
+"""
+Mutants of incident reports in format 2, and of the texts and attachments that follow the blocks in
+an archive (protocol.md 7.15). Each mutant edits a copy `c` of an election `e` from
+../scenarios*.py, and names the check that must fail (registry.py).
+"""
 from verify.chain import ATTACHMENT, REPORT_TEXT
 from verify.hashing import sha256, u8, u32
 from verify.reports import KIOSK, NODE, OFFICER, TRUSTEE
@@ -14,7 +18,7 @@ from .registry import WEIGHED, mutant, mutants
 
 def _tells(by=OFFICE, about=(NODE, 1), number=3, text="It is so.", attachment=b"", after=RESULT,
            **other):
-    """One more report, as a rule after the result."""
+    """Adds a report, by default after the result."""
     def change(c):
         e = c.e.moment()
         c.block_after(after, 0, e.tell(by, about, number, text, attachment, **other))
@@ -50,7 +54,7 @@ def a_report_about_a_kiosk_that_comes_later(c):
     c.block_before(DEVICE, 0, c.e.moment().tell(OFFICE, (KIOSK, 7), 3, "It is slow."))
 
 
-# --- types of the other format
+# --- transaction types of the other format ------------------------------------------------------
 
 def _type(kind):
     return lambda c: c.block_before(CLOSE, 0, u8(kind) + c.tx(REPORT)[1:])
@@ -69,7 +73,7 @@ def a_report_of_format_2_in_format_1(c):
     c.block_before(CLOSE, 0, u8(REPORT) + bytes(100))
 
 
-# --- records behind the chain
+# --- records after the blocks -------------------------------------------------------------------
 
 def _records(make):
     """texts and attachments are lists of bytes."""
@@ -114,7 +118,7 @@ def a_text_behind_a_chain_of_format_1(c):
 # --- what an attachment proves
 
 def _weighed(proof, election="borough", after=RESULT, **attachments):
-    """Each is a function of the election: who is accused, and the bytes."""
+    """Registers cases with evidence. Each maps the election to (accused party, attachment)."""
     WEIGHED.extend((sentence, election, proof, _attached(make, after))
                    for sentence, make in attachments.items())
 
@@ -126,19 +130,19 @@ def _attached(make, after):
     return change
 
 
-# Steps of the borough: that in which trustee 1 sent its nth message of this kind.
+# Ceremony steps in "borough", as (kind, n): where trustee 1 sent its nth message of that kind.
 FIRST_DEAL, FIRST_LISTS = (DEAL, 0), (DKG_COMPLAIN, 0)
 SECOND_DEAL, SECOND_LISTS = (DEAL, 1), (DKG_COMPLAIN, 1)
 
 
 def _begun(e, step):
-    """S of a step."""
+    """The value S that identifies this ceremony step in signatures."""
     kind, n = step
     return [d.step for d in e.drafts for tx in d.items if tx[:2] == u8(kind) + u8(1)][n]
 
 
 def _spoken(kind, trustee, step, message):
-    """What a trustee signs for a step; message: a function of the election."""
+    """Evidence of a trustee's signed message for a step. `message` takes the election."""
     def make(e):
         data = message(e)
         e.step = _begun(e, step) if step else bytes(32)
@@ -149,7 +153,7 @@ def _spoken(kind, trustee, step, message):
 
 
 def _message(kind, trustee, n, at=None):
-    """What it said, perhaps with another bit."""
+    """The trustee's original message, optionally with a flipped bit."""
     def make(e):
         said = [tx for d in e.drafts for tx in d.items if tx[0] == kind and tx[1] == trustee][n]
         message = said[6:-64]
@@ -158,7 +162,7 @@ def _message(kind, trustee, n, at=None):
 
 
 def _promised(name, minutes, node=1, before=None, lock=None):
-    """minutes: after the close."""
+    """Evidence of a node's promise to include a ballot, `minutes` after the close."""
     def make(e):
         maker = before(e) if before else e
         tx = lock(e) if lock else maker.vote(name, [0, 1, 0, 0, 0])[0]
@@ -228,7 +232,7 @@ _weighed(
 
 
 def _before_the_last(minutes):
-    """A promise to vic, so long before the last block that could have held a ballot."""
+    """A promise to the voter vic, this long before the last block that could hold a ballot."""
     def make(e):
         tx = e.vote("vic", [1, 0])[0]
         return (NODE, 1), e.breach(1, e.state.room[-1][1] - minutes, tx)

@@ -1,4 +1,9 @@
-"""The key ceremony in rounds (protocol.md §6).  The borough's first round excludes trustee 2."""
+"""
+Mutants of the key ceremony (protocol.md §6). In "borough", the first round excludes trustee 2. A
+"list" is a trustee's complaints or confirmation, and a "parcel" is an encrypted share. Each mutant
+edits a copy `c` of an election `e` from ../scenarios*.py, and names the check that must fail
+(registry.py).
+"""
 import contextlib
 
 from verify import group
@@ -14,14 +19,14 @@ FIRST, SECOND = 0, 1                           # rounds
 
 @contextlib.contextmanager
 def _as_it_was(trustee):
-    """What is made for a mutant is forgotten afterwards."""
+    """Restores the election's state after building a mutant's messages."""
     keep = dict(vars(trustee))
     yield trustee
     vars(trustee).update(keep)
 
 
 def _deal_again(make):
-    """Trustee 1 commits and deals in the second round with what make(e, poly) says."""
+    """In the second round, trustee 1 commits and deals with the result of make(e, poly)."""
     def change(c):
         e = c.e
         with _as_it_was(e.trustees[0]) as t:
@@ -56,7 +61,7 @@ mutants("borough", "ceremony", {
 # protocol.md 6.1
 @mutant("borough", "ceremony")
 def the_deal_of_an_earlier_round(c):
-    """As it was signed then."""
+    """Replays it with its original signature."""
     c.put(DEAL, c.of(DEAL, 1, SECOND), c.tx(DEAL, c.of(DEAL, 1, FIRST)))
 
 
@@ -129,7 +134,7 @@ def a_confirmation_as_in_format_1(c):
 
 @mutant("borough", "ceremony")
 def a_bad_share_that_nobody_complains_about_in_rounds(c):
-    """The key of the first round stands, and nobody may begin a second one."""
+    """The first round then yields the key, so a second round is invalid."""
     confirmed = next(tx for tx in c.said if tx[0] == COMPLAIN and tx[6] == 0)
     c.say(COMPLAIN, 3, FIRST, confirmed[6:-64])
 

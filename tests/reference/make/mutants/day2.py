@@ -1,4 +1,8 @@
-"""The day: times, late ballots, what kiosks owe, and the result (protocol.md 7.13, A3)."""
+"""
+Mutants of closing times, late ballots, kiosks' close-of-poll reports ("closings") and the result
+(protocol.md 7.13, A3). Each mutant edits a copy `c` of an election `e` from ../scenarios*.py, and
+names the check that must fail (registry.py).
+"""
 from verify.hashing import sha256, u8, u16
 from verify.rules import (BALLOT, CANCEL, CLOSE, CLOSING, DECISION, END, EXTEND, OPEN, REPORT,
                           RESULT, SHARE)
@@ -9,7 +13,7 @@ from .registry import mutant, mutants
 
 
 def _at(kind, minute, n=0):
-    """This block comes at this minute, and all behind it as much sooner or later."""
+    """Moves this block to the given minute, and shifts all later blocks with it."""
     def change(c):
         draft, _ = c.place(kind, n)
         by = (minute(c) if callable(minute) else minute) - draft.time
@@ -43,7 +47,7 @@ mutants("borough", None, {
 
 
 def _ends_early(*kinds):
-    """All is in before the time to finish is over; these are left out, and `end` names who owes."""
+    """Ends within the grace period, omitting these items. `end` names unreported kiosks."""
     def change(c):
         _at(CLOSING, START + 134)(c)
         for kind, n in kinds:
@@ -82,7 +86,7 @@ def a_closing_time_that_there_is_not(c):
 # --- ballots that come late
 
 def _closes(kiosk, *names, by=(), also=(), order=sorted):
-    """The closing of this kiosk (8 or 9) lists other ballots, or is signed by others."""
+    """Changes the ballots listed in the closing of kiosk 8 or 9, or its signers."""
     def change(c):
         e = c.e
         waiting = order([*(e.locks[name]["tracker"] for name in names), *also])
@@ -124,7 +128,7 @@ mutants("borough", None, {
 # --- the end and the result
 
 def _closes_over_its_test(c):
-    """7 lists the ballot that it has opened: no ballot has its tracker."""
+    """Kiosk 7 lists an audited ballot, whose tracker matches no cast ballot."""
     n = next(n for n in range(4) if c.tx(CLOSING, n)[1:3] == u16(7))
     c.put(CLOSING, n, c.e.closing(7, 7, 1, 0, waiting=[c.e.tested["tracker"]]))
 

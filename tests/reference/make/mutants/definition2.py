@@ -1,4 +1,7 @@
-"""The manifest of format 2 (protocol.md 1.3, formats-files.md §2)."""
+"""
+Mutants of the manifest of format 2 (protocol.md 1.3, formats-files.md §2). Each mutant edits a copy
+`c` of an election `e` from ../scenarios*.py, and names the check that must fail (registry.py).
+"""
 from verify.manifest import canonical
 
 from ..election import signed_card
@@ -25,7 +28,7 @@ def _contest_without(number, key):
 
 
 def _deputy(**changes):
-    """The officer's deputy has another card."""
+    """Replaces the public-key card of the officer's deputy."""
     def change(c):
         e = c.e
         card = signed_card({**e.value["officer_deputy"], **changes}, e.officials["officer_deputy"])
@@ -34,7 +37,7 @@ def _deputy(**changes):
 
 
 def _many_units(count, options=128):
-    """One contest that is added up twice, for so many units."""
+    """One contest, counted with and without weights, in this many units."""
     def change(c):
         first = c.e.value["contests"][0]
         contest = {**first, "count": "both", "weight_decimals": 0, "blank": False, "options": [
@@ -81,7 +84,7 @@ mutants("borough", "manifest", {
     "a_manifest_of_format_1_that_says_2": _without("engine"),
 })
 
-# What this program has not heard of is not wrong.
+# Unknown values make the verdict "cannot tell", not "no".
 mutants("borough", "manifest", {
     "a_format_of_the_future": _manifest(format="kalpis/v6/manifest", colour="red"),
     "an_engine_of_the_future": _manifest(engine="tower", publish_min=0),
@@ -89,7 +92,7 @@ mutants("borough", "manifest", {
     "a_format_of_the_future_and_nothing_else": _manifest(format="kalpis/v6/manifest"),
 }, verdict="cannot tell")
 
-# At the limit; the blocks behind are of another election.
+# Valid manifests at the limit. The blocks then fail, because they belong to another election.
 mutants("borough", "blocks", {
     "a_hundred_points": _contest(1, each_max=100, max=200),
     "as_many_sums_as_can_be_opened": _many_units(64),

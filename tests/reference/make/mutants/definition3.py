@@ -1,5 +1,8 @@
-"""The manifest of format 3, and which formats there are (protocol.md 1.3, A1; formats-files.md 2.11
-to 2.13, 3.1)."""
+"""
+Mutants of the manifest of format 3, and of the format number (protocol.md 1.3, A1; formats-files.md
+2.11 to 2.13, 3.1). Each mutant edits a copy `c` of an election `e` from ../scenarios*.py, and names
+the check that must fail (registry.py).
+"""
 from verify import group
 from verify.manifest import canonical
 
@@ -15,7 +18,7 @@ def _format(name, **changes):
 
 
 def _bytes(make):
-    """The manifest in other bytes, which are not canonical."""
+    """Gives the manifest a non-canonical encoding."""
     def change(c):
         c.manifest = make(canonical({**c.e.value, "format": "kalpis/v6/manifest"}))
     return change
@@ -27,12 +30,12 @@ def _future_title(json_text):
 
 
 def _score(**changes):
-    """The first contest gives points."""
+    """Makes the first contest a score contest."""
     return _contest(0, type="score", each_max=2, max=2, **changes)
 
 
 def _reckoned(needed, *without, **more):
-    """The first contest with another outcome, and without some of its keys."""
+    """Changes the first contest's outcome rule, and removes some of its keys."""
     def change(value):
         contests = [dict(x) for x in value["contests"]]
         contests[0].update(needed=needed, **more)
@@ -93,7 +96,7 @@ mutants("hall", "manifest", {
 
 
 def _ranked(*without, **changes):
-    """The first contest puts up to two of three people in order (ranked.md §4)."""
+    """Makes the first contest rank up to two of three candidates (ranked.md §4)."""
     def change(value):
         first, *others = value["contests"]
         first = {k: first[k] for k in ("id", "title", "options", "too_small", "order")}
@@ -124,14 +127,14 @@ mutants("hall", "manifest", {
     "more_people_than_can_be_compared": _ranked(rule="borda", options=[
         {"id": f"p{i}", "name": {"en": f"P{i}"}} for i in range(17)]),
 })
-mutants("hall", "blocks", {                    # sound; the blocks behind are of another election
+mutants("hall", "blocks", {                    # valid manifests, which the blocks no longer match
     "a_contest_that_puts_people_in_order": _ranked(),
     "a_contest_that_compares_people": _ranked(rule="schulze"),
 })
 
 
 def _deputys_key(**keys):
-    """A trustee's card has the key of the officer's deputy, too.  keys: what it makes of it."""
+    """Puts the key of the officer's deputy on a trustee's card; `keys` chooses the fields."""
     def change(c):
         e = c.e
         t, deputy = e.trustees[1], e.officials["officer_deputy"].public
@@ -147,11 +150,11 @@ mutants("borough", "manifest", {
     "a_deputys_key_for_the_votes_of_cometbft": _deputys_key(
         cometbft_keys=lambda key: key.hex() + provers.Signer(provers.Chance(3)).public.hex()),
 })
-mutants("borough", "blocks", {                 # sound all the same
+mutants("borough", "blocks", {                 # valid manifests, which the blocks no longer match
     "cometbft_and_no_keys_for_it": _manifest(engine="cometbft"),
 })
 
-# Sound; the blocks behind are of another election.
+# Valid manifests, which the blocks no longer match.
 mutants("hall", "blocks", {
     "the_most_votes_are_enough": _reckoned("most", "needed_of", seats=3, quorum=1_000_000),
     "ballots_decide_and_nobody_need_choose": _contest(0, min=0, needed_of="ballots"),

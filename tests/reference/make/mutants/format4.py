@@ -1,4 +1,7 @@
-"""One refusal for each rule that format 4 introduced."""
+"""
+One invalid election (mutant) for each rule that format 4 introduced. Each mutant edits a copy `c`
+of an election `e` from ../scenarios*.py, and names the check that must fail (registry.py).
+"""
 from verify.rules import CANCEL, CARD_CHANGE, CLOSE, CLOSING, DEVICE, END, MIXERS, OPEN, SHARE, TEST
 
 from ..scenarios4 import CLOSES, FINISH, GATEWAY, ONLINE, ORIGIN, OUTAGE

@@ -1,4 +1,7 @@
-"""Refusals for the rules of format 5, and the nearest cases that are still valid."""
+"""
+Refusals for the rules of format 5, and the nearest cases that are still valid. Each mutant edits a
+copy `c` of an election `e` from ../scenarios*.py, and names the check that must fail (registry.py).
+"""
 from verify.rules import BALLOT, CARD_CHANGE, CLOSING, EXTEND, OPEN
 
 from ..election5 import PAPER, REMOVED, Election5
@@ -177,7 +180,7 @@ mutants("owners", "phases", {
 
 
 def _listed_ballot(c):
-    """The ballot of gil comes after the time to finish, and the kiosk lists it."""
+    """The voter gil's ballot arrives after the grace period, and the kiosk's report lists it."""
     ballot = c.place(BALLOT, 1)[0].items.pop()
     c.put(CLOSING, 0, c.e.closing(0, 4, 0, 0, waiting=[c.e.last_tracker], by=(1, 2)))
     c.beside(CLOSING, 0, ballot)

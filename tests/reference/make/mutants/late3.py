@@ -1,4 +1,8 @@
-"""Lists that come late, and ballots after closing time (protocol.md 6.9, 7.13)."""
+"""
+Mutants of trustees' late complaints or confirmations ("lists"), and of ballots after the closing
+time (protocol.md 6.9, 7.13). Each mutant edits a copy `c` of an election `e` from ../scenarios*.py,
+and names the check that must fail (registry.py).
+"""
 from verify.hashing import u8, u32
 from verify.rules import (ADVANCE, BALLOT, CLOSE, CLOSING, COMPLAIN, DEVICE, END, OPEN, ROLL,
                           ROLL_CHANGE)
@@ -10,13 +14,13 @@ from .behind2 import SECOND_LISTS, _spoken, _weighed
 from .day2 import _at
 from .registry import mutant, mutants
 
-LATE = 2                                       # the list with which trustee 3 complains late
+LATE = 2                                       # index of trustee 3's late complaint
 
 
 # --- the ceremony
 
 def _says(trustee, n, message):
-    """message: a function of the election and of what the trustee said."""
+    """Replaces a trustee's message by message(election, original)."""
     def change(c):
         tx = c.tx(COMPLAIN, c.of(COMPLAIN, trustee, n))
         c.say(COMPLAIN, trustee, n, message(c.e, tx[6:-64]))
@@ -24,7 +28,7 @@ def _says(trustee, n, message):
 
 
 def _sends(trustee, after, n=0):
-    """Once more what it confirmed in the second round, behind another transaction."""
+    """Repeats a trustee's second-round confirmation after another transaction."""
     def change(c):
         at = c.of(COMPLAIN, trustee, -1)
         c.block_after(after, n, c.tx(COMPLAIN, at))
@@ -72,7 +76,7 @@ def a_late_list_is_waited_for_with_advance(c):
 
 
 def _with_the_key(kind, who):
-    """Signed as in format 2."""
+    """Signs over the election key too, as format 2 does."""
     def change(c):
         body = c.tx(kind)[1:-64]
         signer = c.e.officials[who]
@@ -88,7 +92,7 @@ mutants("hall", "roll", {
 })
 
 
-# --- hours: closing time is START + 100, then START + 110; 30 minutes are left to finish
+# --- times: the polls close at START + 100, then START + 110, with a 30-minute grace period
 
 def _votes(name, minute):
     """Somebody votes at this minute, after the close."""
@@ -103,7 +107,7 @@ mutants("hall", "ballots", {
     "a_ballot_half_an_hour_after_closing_time_and_nobody_closed": _at(BALLOT, START + 130, 1),
     "a_ballot_half_an_hour_after_closing_time": _votes("eva", 140),
 })
-mutants("hall", "shares", {                    # it counts: the shares are of other sums
+mutants("hall", "shares", {  # a valid ballot, so the decryption shares no longer match
     "a_ballot_in_the_last_minute_after_closing_time": _votes("eva", 139),
 })
 

@@ -1,7 +1,9 @@
-"""Invalid mix steps and invalid restarts of the mix (ranked.md §6, protocol-mix.md).
+"""
+Invalid mix steps and invalid restarts of the mix (ranked.md §6, protocol-mix.md).
 
 A layer is one trustee's mix step. A turn is one attempt to mix all ballots, and a MIXERS
-transaction starts the next turn.
+transaction starts the next turn. Each mutant edits a copy `c` of an election `e` from
+../scenarios*.py, and names the check that must fail (registry.py).
 """
 from verify.rules import MIX, MIXERS, RESULT
 

@@ -1,4 +1,8 @@
-"""Names that come while the roll is made (protocol.md 7.16, formats-files.md 2.14)."""
+"""
+Mutants of notices that name a placeholder candidate during enrolment (protocol.md 7.16,
+formats-files.md 2.14). Each mutant edits a copy `c` of an election `e` from ../scenarios*.py, and
+names the check that must fail (registry.py).
+"""
 from verify.rules import NOTICE, OPEN
 from verify.rules3 import ALL, NAMED
 
@@ -11,7 +15,7 @@ def _instead(*, kind=NAMED, option=3, by=(1, 3)):
 
 
 def _options(*spare, **changes):
-    """The first contest, in which these options are spare."""
+    """Makes these options of the first contest placeholders ("spare")."""
     return _contest(0, options=[
         {"id": f"p{i}", "name": {"en": f"P{i}"}, **({"spare": is_spare} if is_spare else {})}
         for i, is_spare in enumerate(spare)], **changes)

@@ -1,4 +1,8 @@
-"""Ballots that put people in no order (ranked.md §5, protocol-ballotproof.md 2.7)."""
+"""
+Mutants with ballots that encode no valid ranking (ranked.md §5, protocol-ballotproof.md 2.7). Each
+mutant edits a copy `c` of an election `e` from ../scenarios*.py, and names the check that must fail
+(registry.py).
+"""
 from verify.rules import CLOSE
 
 from .. import provers
@@ -7,7 +11,7 @@ from .registry import mutants
 
 
 def _votes(ranking, leader, placed=None):
-    """dot votes before the polls close; the places are those of `placed`."""
+    """Adds a ballot from the voter dot before the polls close."""
     def change(c):
         e, selection = c.e, song(ranking) + leader
         layout = e.m.styles[0].layout
@@ -27,6 +31,6 @@ mutants("choir", "ballots", {
     "nobody_in_order_and_not_blank": _votes(1, [0] * 7),
     "a_ranking_that_there_is_not": _votes(10, FIRST_TO_LAST),
 })
-mutants("choir", "shares", {                   # it counts: the shares are of other sums
+mutants("choir", "shares", {  # a valid ballot, so the decryption shares no longer match
     "an_order_that_comes_later": _votes(1, FIRST_TO_LAST),
 })

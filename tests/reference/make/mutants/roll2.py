@@ -1,4 +1,7 @@
-"""Corrections of the roll and changed cards (protocol.md 7.4, 7.6)."""
+"""
+Mutants of roll corrections and of replaced voting cards (protocol.md 7.4, 7.6). Each mutant edits a
+copy `c` of an election `e` from ../scenarios*.py, and names the check that must fail (registry.py).
+"""
 from verify import group
 from verify.hashing import u8, u16, u32
 from verify.rules import BALLOT, CARD_CHANGE, CLOSE, DEVICE, OPEN, ROLL, ROLL_CHANGE
@@ -9,7 +12,7 @@ from .registry import mutant, mutants
 
 
 def _corrected(**make):
-    """One more correction before the polls open; each part is a function of the election."""
+    """Adds a correction before the polls open. Each argument is a function of the election."""
     def change(c):
         e = c.e.enrolled.moment()
         c.block_before(OPEN, 0, e.roll_change(**{k: f(e) for k, f in make.items()}))
@@ -25,7 +28,7 @@ def _new(e, weight=1, style=0, key=None):
 
 
 def _added(**entry):
-    """One new entry of which something is so."""
+    """Adds one roll entry with the given fields."""
     return _corrected(added=lambda e: [_new(e, **{k: f(e) if callable(f) else f
                                                   for k, f in entry.items()})])
 
@@ -67,7 +70,7 @@ mutants("borough", "roll", {
         added=lambda e: [_new(e)], weight=lambda e: e.state.weight_sum),
 })
 
-# The correction is sound, and the trustees open another roll.
+# The correction is valid, but `open` was signed for the roll without it.
 mutants("borough", "phases", {
     "the_roll_is_corrected_after_the_signatures": _added(),
     "somebody_is_struck_after_the_signatures": _corrected(struck=lambda e: ["ann"]),
@@ -75,7 +78,7 @@ mutants("borough", "phases", {
 
 
 def _signed(first, second, flags=(0, 0)):
-    """By these, with these words about deputies."""
+    """Signs with these officials, and these flags for whether a deputy signed."""
     def change(c):
         e = c.e.enrolled.moment()
         tx = e.roll_change(added=[_new(e)])
@@ -122,7 +125,7 @@ def a_roll_is_corrected_while_people_vote(c):
 # --- cards
 
 def _card(name="fay", reason=LOST, **other):
-    """The first card that is changed is another one, or changed otherwise."""
+    """Replaces the first card change by a different one."""
     def change(c):
         e = c.e.enrolled.moment()
         tx = e.card_change(name, reason, **{k: f(e) for k, f in other.items()})
@@ -192,7 +195,7 @@ def a_kiosk_with_a_deputys_key(c):
 
 @mutant("borough", "roll")
 def a_kiosk_after_the_close(c):
-    # Kiosk 9 is reported before the close: it must be there.
+    # Kiosk 9 must stay admitted, because a report before the close refers to it.
     n = next(n for n in range(4) if c.tx(DEVICE, n)[1:3] != b"\0\x09")
     tx = c.tx(DEVICE, n)
     c.drop(DEVICE, n)

@@ -1,4 +1,7 @@
-"""Notices, decisions and cancellation (protocol.md 7.16, 7.17)."""
+"""
+Mutants of notices, decisions and cancellation (protocol.md 7.16, 7.17). Each mutant edits a copy
+`c` of an election `e` from ../scenarios*.py, and names the check that must fail (registry.py).
+"""
 from verify.rules import CANCEL, CLOSE, COMMIT, DEAL, DECISION, END, EXTEND, NOTICE, OPEN, RESULT
 from verify.rules3 import ALL, CALLED_OFF, CORRECTION, WITHDRAWAL
 
@@ -11,7 +14,7 @@ TEXT = ["It is so."]
 
 
 def _notice(kind=CORRECTION, contest=0, option=0, texts=TEXT, by=(1, 3), number=1, **other):
-    """The first notice is another one."""
+    """Replaces the first notice."""
     return lambda c: c.put(NOTICE, 0, c.e.notice(kind, contest, option, texts, by, number, **other))
 
 
@@ -47,7 +50,7 @@ mutants("borough", None, {
 
 @mutant("borough", "phases")
 def a_notice_that_names_the_joint_key(c):
-    """It could be signed before there is one, so it never does."""
+    """A notice may precede the election key, so its signature never covers that key."""
     e = c.e.moment()
     e.y_in = lambda kind: e.state.y
     c.put(NOTICE, 0, e.notice(CORRECTION, 0, 0, TEXT, (1, 3), 1))
@@ -78,7 +81,7 @@ mutants("borough", None, {
 # --- cancellation
 
 def _cancelled(*texts, by=(1, 3), **other):
-    """The moot is cancelled otherwise; what comes behind is left out."""
+    """Replaces the cancellation in "moot", and drops everything after it."""
     def change(c):
         c.put(CANCEL, 0, now(c, CANCEL).cancel(texts, by, **other))
         del c.drafts[c.drafts.index(c.place(CANCEL)[0]) + 1:]
@@ -104,7 +107,7 @@ mutants("borough", "phases", {
 
 
 def _instead_of(kind, n=0):
-    """It is cancelled where this would have come."""
+    """Cancels the election in place of this transaction."""
     def change(c):
         tx = now(c, kind, n).cancel(WORDS, (1, 3))
         del c.drafts[c.drafts.index(c.place(kind, n)[0]):]
