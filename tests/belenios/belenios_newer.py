@@ -17,7 +17,7 @@ import belenios_mutants as mutants
 HERE = os.path.dirname(os.path.abspath(__file__))
 
 
-def kept(name):
+def vector_path(name):
     return os.path.join(HERE, "..", "vectors", "belenios", "newer", name)
 
 
@@ -63,7 +63,7 @@ class Election(bel.Election):
 
 # --- forged archives ----------------------------------------------------------------------------
 
-class Kept:
+class StoredSecrets:
     """The secrets of a stored election, from the JSON file next to its archive."""
 
     def __init__(self, path):
@@ -86,11 +86,11 @@ class Forge(mutants.Forge):
         item = self.pedersen()
         certs = item["certs"]
         for i, cert in enumerate(certs):
-            said = json.loads(cert["message"])
-            context = dict(said["context"], size=len(certs), threshold=item["threshold"],
+            parsed = json.loads(cert["message"])
+            context = dict(parsed["context"], size=len(certs), threshold=item["threshold"],
                            index=i + 1)
-            if context != said["context"]:
-                message = bel.dumps(dict(said, context=context)).decode()
+            if context != parsed["context"]:
+                message = bel.dumps(dict(parsed, context=context)).decode()
                 certs[i] = {"message": message, "signature": self.sigmsg(cert, message)}
         self.sign_together()
 
@@ -111,7 +111,7 @@ class Forge(mutants.Forge):
 NEWER = []
 
 
-def newer(name, blames):
+def mutant(name, blames):
     def keep(spoil):
         def build(f):
             spoil(f)
@@ -124,38 +124,38 @@ def newer(name, blames):
 def another_context(f, **wrong):
     """Changes the context in one certificate, and renews all signatures over it."""
     cert = f.pedersen()["certs"][1]
-    said = json.loads(cert["message"])
-    said["context"].update(wrong)
-    cert["message"] = bel.dumps(said).decode()
+    parsed = json.loads(cert["message"])
+    parsed["context"].update(wrong)
+    cert["message"] = bel.dumps(parsed).decode()
     cert["signature"] = f.sigmsg(cert, cert["message"])
     f.sign_together()
 
 
-@newer("newer: a certificate for another place", "pedersen/election")
+@mutant("newer: a certificate for another place", "pedersen/election")
 def _(f):
     another_context(f, index=3)
 
 
-@newer("newer: a certificate for another threshold", "pedersen/election")
+@mutant("newer: a certificate for another threshold", "pedersen/election")
 def _(f):
     another_context(f, threshold=1)
 
 
-@newer("newer: a certificate for another group", "trustees/election")
+@mutant("newer: a certificate for another group", "trustees/election")
 def _(f):
     another_context(f, group="Ed25519")
 
 
-@newer("newer: a signature of all certificates", "pedersen/signature")
+@mutant("newer: a signature of all certificates", "pedersen/signature")
 def _(f):
     mutants.plus(f.pedersen()["signatures"][2], "response")
 
 
-@newer("newer: signatures of all certificates change places", "pedersen/signature")
+@mutant("newer: signatures of all certificates change places", "pedersen/signature")
 def _(f):
     f.pedersen()["signatures"].reverse()
 
 
-@newer("newer: a signature of a key", "pedersen/signature")
+@mutant("newer: a signature of a key", "pedersen/signature")
 def _(f):
     mutants.plus(f.pedersen()["verification_keys"][0]["signature"], "challenge")

@@ -19,7 +19,7 @@ from testlib import ROOT
 BARE = ("apt", "git", "make")
 BUILTIN = {"kill", "time", "GET", "POST"}   # the last two are HTTP methods here, not programs
 # Fixed owners, because Node.js may have been installed without dpkg.
-RENAMED = {"npm": "npm", "npx": "npm", "node": "nodejs"}
+FIXED_OWNERS = {"npm": "npm", "npx": "npm", "node": "nodejs"}
 RUNS = ("run", "Popen", "call", "check_call", "check_output", "execvp", "execlp", "said")
 SCRIPTS = re.compile(r"[\w./-]*\b[\w-]+(?:\.py|\.sh|\.bash|\.mjs)\b|"
                      r"\b(?:tests|common|\.ci)/[\w./-]+")
@@ -37,7 +37,7 @@ def owners(lists="/var/lib/dpkg/info"):
     {program, <header.h> or -llibrary: package}, of the packages that .ci/deps.sh can bring.  Others
     are ignored: any word of a script might be the name of a program in one of them.
     """
-    found, ours = {}, brought(listed(["all"]))
+    found, ours = {}, with_dependencies(listed(["all"]))
     for path in sorted(glob.glob(f"{lists}/*.list")):
         package = os.path.basename(path)[:-5].split(":")[0]
         if package not in ours:
@@ -48,21 +48,21 @@ def owners(lists="/var/lib/dpkg/info"):
     for link in glob.glob("/etc/alternatives/*"):
         true = os.path.basename(os.path.realpath(link))
         found.setdefault(os.path.basename(link), found.get(true))
-    return {**found, **RENAMED, **dict.fromkeys(BUILTIN)}
+    return {**found, **FIXED_OWNERS, **dict.fromkeys(BUILTIN)}
 
 
 @functools.lru_cache(None)
 def depends():
     """{package: dependencies, each a list of alternatives}. The key "" has the base system."""
-    said = subprocess.run(["dpkg-query", "-W", "-f", "${Package}\t${Essential}${Priority}\t"
-                           "${Provides}\t${Pre-Depends}, ${Depends}\n"], capture_output=True,
-                          text=True, check=True).stdout
+    output = subprocess.run(["dpkg-query", "-W", "-f", "${Package}\t${Essential}${Priority}\t"
+                             "${Provides}\t${Pre-Depends}, ${Depends}\n"], capture_output=True,
+                            text=True, check=True).stdout
     found, provided = {"": [[name] for name in BARE]}, {}
 
     def names(field):
         return [[part.split()[0].split(":")[0] for part in one.split("|")]
                 for one in field.split(",") if one.strip()]
-    for line in said.splitlines():
+    for line in output.splitlines():
         package, rank, provides, needs = line.split("\t")
         found[package] = names(needs)
         if rank.startswith("yes") or rank.endswith("required"):
@@ -73,7 +73,7 @@ def depends():
             for package, needs in found.items()}
 
 
-def brought(packages):
+def with_dependencies(packages):
     """These packages, the base system, and all their transitive dependencies."""
     known, waiting = set(), ["", *packages]
     while waiting:
@@ -91,7 +91,7 @@ def listed(groups):
 
 # --- commands in scripts ------------------------------------------------------------------------
 
-def of_shell(text):
+def shell_commands(text):
     """The words in command position in a shell script."""
     text = re.sub(r"\\\n", " ", text)
     text = re.sub(r"(?ms)(\b(?:python3|node)\b[^\n]*<<-?'?(\w+)[^\n]*).*?^\s*\2$", r"\1", text)
@@ -102,7 +102,7 @@ def of_shell(text):
     return re.findall(begins + settings + r"([a-z][\w.+-]*)(?=[\s;)]|$)", text, re.M)
 
 
-def of_python(text):
+def python_commands(text):
     """Strings that may be commands: first in a list, or first argument of a function in RUNS."""
     found, asked = set(), set()
     if not re.search(r"^import (?:subprocess|pty)|^from \w+ import", text, re.M):
@@ -130,8 +130,8 @@ def modules():
 
 def installs(text):
     """The groups of .ci/deps.sh that a script asks for."""
-    return {g for said in re.findall(r"deps\.sh\W+install\W(.*)", text)
-            for g in re.findall(r"\w+", said)}
+    return {g for output in re.findall(r"deps\.sh\W+install\W(.*)", text)
+            for g in re.findall(r"\w+", output)}
 
 
 @functools.lru_cache(None)
@@ -142,7 +142,7 @@ def read_script(path):
     is_python = path.endswith(".py") or "python" in text.split("\n", 1)[0]
     if path.endswith(".mjs"):
         return set(re.findall(r"\bspawn(?:Sync)?\(\"([\w-]+)\"", text)) | {"node"}, set(), set()
-    starts = of_python(text) | {"python3"} if is_python else set(of_shell(text))
+    starts = python_commands(text) | {"python3"} if is_python else set(shell_commands(text))
     code = re.sub(r'"""[\s\S]*?"""', "", text) if is_python else text
     code = re.sub(r"(?:^|(?<=\s))#.*", "", code)
     names = set(SCRIPTS.findall(code))
@@ -187,16 +187,16 @@ def headers(path):
 def target(name):
     """Returns (groups that the target installs, {program, header or library: its user})."""
     with tempfile.TemporaryDirectory() as build:
-        said = subprocess.run(["make", "-n", "V=1", f"BUILD={build}", "JOBS=1", "-W",
-                               "voter-client/observer/page/package-lock.json", name], cwd=ROOT,
-                              capture_output=True, text=True, check=True).stdout
+        output = subprocess.run(["make", "-n", "V=1", f"BUILD={build}", "JOBS=1", "-W",
+                                 "voter-client/observer/page/package-lock.json", name], cwd=ROOT,
+                                capture_output=True, text=True, check=True).stdout
     # WebAssembly is compiled without the system's headers.
-    said = re.sub(r"(--target=wasm32).* -c -o .*", r"\1", said.replace("\\\n", " "))
-    compiled = set(re.findall(r" -c -o \S+ (\S+\.c)$", said, re.M))
-    rest = re.sub(r"^.* -c -o .*\n", "", said, flags=re.M)
+    output = re.sub(r"(--target=wasm32).* -c -o .*", r"\1", output.replace("\\\n", " "))
+    compiled = set(re.findall(r" -c -o \S+ (\S+\.c)$", output, re.M))
+    rest = re.sub(r"^.* -c -o .*\n", "", output, flags=re.M)
     starts, groups = follow({found for word in set(SCRIPTS.findall(rest))
                              if (found := script(word))})
-    starts = {**starts, **dict.fromkeys(of_shell(rest), "its recipe"),
+    starts = {**starts, **dict.fromkeys(shell_commands(rest), "its recipe"),
               **dict.fromkeys(re.findall(r"(?<= )-l[\w+-]+", rest), "its recipe")}
     for path in compiled:
         starts.update(dict.fromkeys(headers(path), path))
@@ -206,7 +206,7 @@ def target(name):
 def missing(name, without=(), **where):
     """What the target uses but does not install, on a Debian with only git and make."""
     groups, starts = target(name)
-    there = brought(set(listed(sorted(groups))) - set(without))
+    there = with_dependencies(set(listed(sorted(groups))) - set(without))
     owner = owners(**where)
     return sorted(f"{word} of the package {owner[word]}, for {by}" for word, by in starts.items()
                   if owner.get(word) and owner[word] not in there)

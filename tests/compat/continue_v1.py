@@ -11,7 +11,7 @@ from testlib import run_checks
 import day
 import promises
 from definition import ELECTIONS
-from town import Town, alone, read
+from town import Town, reserve_subnet, read
 
 V1 = os.path.join(os.path.dirname(os.path.abspath(__file__)), "v1")
 BUILD = os.environ.get("BUILD", "build")
@@ -19,8 +19,8 @@ BUILD = os.environ.get("BUILD", "build")
 
 def count(t):
     report = json.loads(t.run("verify", "voter-observer", "verify", "chain.kalpis", "--fingerprint",
-                              t.print, "--json"))
-    plain, published = day.plain(t), day.published(report)
+                              t.fingerprint, "--json"))
+    plain, published = day.expected_result(t), day.published(report)
     return ([] if plain == published and report["verdict"] == "yes" and
             report["turnout"]["live"] == len(t.votes) else
             [f"plain {plain}", f"published {published}", f"{report['turnout']}", report["verdict"]])
@@ -43,23 +43,24 @@ def logs(t):
 
 
 def main(name):
-    street = ELECTIONS[name][1]
-    with alone(street) as folder:
+    subnet = ELECTIONS[name][1]
+    with reserve_subnet(subnet) as folder:
         with tarfile.open(os.path.join(V1, name, "town.tar.xz")) as tar:
             tar.extractall(folder)
-        t = Town(folder, os.path.join(BUILD, "cheap"), street)
-        noted = t.remember()
+        t = Town(folder, os.path.join(BUILD, "cheap"), subnet)
+        noted = t.load_notes()
         kept = promises.parse(read(os.path.join(V1, "said")))
         try:
             return run_checks([
                 ("a_definition_gives_the_same_manifest", lambda: define(t)),
-                ("mistakes_are_told_as_before", lambda: promises.mistakes(t)),
+                ("mistaken_commands_are_run", lambda: promises.mistakes(t)),
                 ("nodes_kiosk_and_cards_go_on", lambda: day.evening(t, noted)),
-                ("old_keys_bring_the_result", lambda: day.finish(t)),
+                ("old_keys_decrypt_the_result", lambda: day.finish(t)),
                 ("the_result_is_the_plain_count", lambda: count(t)),
                 ("no_node_complains", lambda: logs(t)),
-                ("scripts_see_what_they_saw", lambda: promises.broken(
-                    {name: words for name, words in kept.items() if name in t.said}, t.said)),
+                ("exit_codes_and_output_keys_stay", lambda: promises.broken(
+                    {name: words for name, words in kept.items() if name in t.interface},
+                    t.interface)),
             ])
         finally:
             t.stop(*list(t.nodes))

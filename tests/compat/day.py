@@ -9,7 +9,7 @@ import os
 import signal
 
 import testlib  # noqa: F401
-from definition import KIOSK, NODE, NODE_WHOLE, NODES, VOTERS, contests_of, marks
+from definition import KIOSK, NODE, NODE_ALL_KEYS, NODES, VOTERS, contests_of, marks
 from town import Failure, read
 import count
 
@@ -28,7 +28,7 @@ def voters(t):
     return [(style if style in styles else styles[0], weight) for style, weight in VOTERS]
 
 
-def test(t, voter, marked):
+def audit(t, voter, marked):
     """The voter audits a ballot instead of casting it, and leaves."""
     # Confirms that the audit identifies the card.
     sure = ["yes"] if "belenios" in t.definition else []
@@ -56,15 +56,15 @@ def vote(t, name, voter, marked, *, old=None, end=("cast",), fate="CAST", **more
 def make_keys(t, shipped):
     """If given, the programs in `shipped` make one key of each kind at full Argon2id cost."""
     for i in EVERYBODY:
-        dear = shipped if i == 1 else None
+        programs = shipped if i == 1 else None
         t.run("keygen", "tally-server", "keygen", "--out", t.path(f"node{i}"), *t.secret(),
-              programs=dear)
+              programs=programs)
         t.run("keygen", "tally-trustee", "keygen", "--key", t.path(f"t{i}.key"), *t.secret(),
-              "--suite", t.definition["suite"], programs=dear)
+              "--suite", t.definition["suite"], programs=programs)
         t.run("card", "tally-trustee", "card", "--key", t.path(f"t{i}.key"), *t.secret(), "--node",
               t.path(f"node{i}", "node.pub"), "--name", f"Trustee {i}", "--address",
               f"{t.host(i)}:4000", "--out", t.path(f"t{i}.card"))
-        write(t.config(i), (NODE_WHOLE if i == 1 else NODE).format(host=t.host(i)))
+        write(t.config(i), (NODE_ALL_KEYS if i == 1 else NODE).format(host=t.host(i)))
     write(t.path("node1", "node.d", "10-delta.ini"), "[net]\ndelta_ms = 100\n")
     for role in ("registrar", "officer"):
         t.run("keygen", "tally-officer", "keygen", "--role", role, "--name", role.capitalize(),
@@ -77,13 +77,14 @@ def make_keys(t, shipped):
 def define(t):
     write(t.path("definition.json"), json.dumps(t.definition, ensure_ascii=False, indent=1) + "\n")
     t.run("check", "tally-officer", "check", "definition.json")
-    said = t.run("define", "tally-officer", "define", "definition.json", "--out", "manifest.json")
-    t.print = next(line[12:] for line in said.splitlines() if line.startswith("fingerprint="))
-    write(t.path("kiosk", "kiosk.ini"), KIOSK.format(fingerprint=t.print))
-    signatures = [t.paper(f"t{i}.sig") for i in EVERYBODY]
+    output = t.run("define", "tally-officer", "define", "definition.json", "--out", "manifest.json")
+    t.fingerprint = next(line[12:]
+                         for line in output.splitlines() if line.startswith("fingerprint="))
+    write(t.path("kiosk", "kiosk.ini"), KIOSK.format(fingerprint=t.fingerprint))
+    signatures = [t.new_file(f"t{i}.sig") for i in EVERYBODY]
     for i in EVERYBODY:
         t.run("sign-genesis", "tally-trustee", "sign-genesis", "--key", t.path(f"t{i}.key"),
-              *t.secret(), "--manifest", "manifest.json", "--fingerprint", t.print, "--out",
+              *t.secret(), "--manifest", "manifest.json", "--fingerprint", t.fingerprint, "--out",
               signatures[i - 1], "--yes")
     t.run("genesis", "tally-officer", "genesis", "--manifest", "manifest.json", "--out",
           "genesis.kalpis", *signatures)
@@ -94,7 +95,7 @@ def enrol(t):
                                     for number, (style, weight) in enumerate(voters(t), 1)))
     t.officer("enrol", "enrol", "--voters", "voters", "--out", "enrolment", key="registrar.key")
     os.rename(t.path("enrolment", "cards"), t.path("cards"))
-    device = t.paper("device.tx")
+    device = t.new_file("device.tx")
     t.officer("device", "device", "--kiosk", 7, "--keys", t.path("kiosk", "kiosk.pub"), "--label",
               "Booth 7", "--out", device, key="officer.key")
     t.submit(*sorted(glob.glob(t.path("enrolment", "*.tx"))), device)
@@ -119,13 +120,13 @@ def morning(t):
     first = vote(t, "(cast)", 1, {"mayor": {"ada": 1}, "budget": {"school": 3, "pool": 2}})
     vote(t, "(cast again)", 1, {"mayor": {"alan": 1}, "budget": {"road": 1}}, old=first)
     second = vote(t, "(cast)", 2, {"mayor": {"blank": 1}, "budget": {"school": 1, "road": 3}})
-    test(t, 3, {"mayor": {"emmy": 1}, "budget": {"blank": 1}})
+    audit(t, 3, {"mayor": {"emmy": 1}, "budget": {"blank": 1}})
     vote(t, "(void)", 4, {"mayor": {"ada": 1}, "budget": {}}, end=(), fate="VOID", exits=65)
     vote(t, "(cast)", 5, {"mayor": {"emmy": 1}, "parks": {"north": 1, "west": 1}})
     vote(t, "(cast)", 11, {"mayor": {"ada": 1}, "parks": {}})
     t.submit(*t.trustees("report", "--category", "power", "--text", "Es war dunkel.", by=[2]))
     t.run("watch", "voter-follow", "--dir", "watch", "--once", "--manifest", "manifest.json",
-          "--fingerprint", t.print)
+          "--fingerprint", t.fingerprint)
     return second
 
 
@@ -140,7 +141,7 @@ def noon(t, replaceable):
                   exits=137, env={"KALPIS_CRASH_AT": "cast-recorded"})
     t.stop(1, how=signal.SIGKILL)
     t.stop(2)
-    t.note(replaceable=replaceable, waiting=[promised, untold])
+    t.save_notes(replaceable=replaceable, waiting=[promised, untold])
 
 
 # --- the evening ------------------------------------------------------------------------------
@@ -151,10 +152,10 @@ def deliver(t, waiting):
         raise Failure("a ballot that waits has its fate already")
     vote(t, "(cast)", 4, {"mayor": {"emmy": 1}, "budget": {"school": 2, "road": 2, "pool": 1}})
 
-    def brought():
+    def are_cast():
         t.visit("(stop)", 11, "stop", "yes")
         return all(t.fate(ballot) == "CAST" for ballot in waiting)
-    t.until("the kiosk brings the ballots that waited", brought)
+    t.until("the kiosk brings the ballots that waited", are_cast)
     for ballot in waiting:
         if not os.path.getsize(t.path("kiosk", "receipts", f"{ballot}.receipt")):
             raise Failure(f"ballot {ballot} has no receipt")
@@ -168,10 +169,10 @@ def evening(t, noted):
     deliver(t, noted["waiting"])
     vote(t, "(cast again)", 2, {"mayor": {"ada": 1}, "budget": {"blank": 1}},
          old=noted["replaceable"])
-    test(t, 8, {"mayor": {"ada": 1}, "budget": {}})
+    audit(t, 8, {"mayor": {"ada": 1}, "budget": {}})
     vote(t, "(cast)", 8, {"mayor": {"emmy": 1}, "budget": {"road": 3}})
     vote(t, "(cast)", 9, {"mayor": {"alan": 1}, "parks": {"south": 1, "west": 1}})
-    paper = t.paper("report.tx")
+    paper = t.new_file("report.tx")
     t.officer("report", "report", "--about", "kiosk:7", "--text", "It was slow.", "--out", paper,
               key="officer.key")
     t.submit(paper)
@@ -186,13 +187,13 @@ def finish(t):
           "--archive", t.archive())
     t.submit(*t.trustees("decrypt", by=(1, 2, 4)))
     t.phase("result", by=(2, 3, 4))
-    t.one_head()
-    t.run("watch", "voter-follow", "--dir", "watch", "--once", "--fingerprint", t.print)
+    t.wait_in_sync()
+    t.run("watch", "voter-follow", "--dir", "watch", "--once", "--fingerprint", t.fingerprint)
     t.run("export --tlog", "tally-server", "export", "--config", t.config(2), "--tlog", "tlog")
     t.archive(3)
 
 
-def plain(t):
+def expected_result(t):
     """The expected result, from adding up the recorded votes."""
     return count.count(t.definition, list(t.votes.values()))
 

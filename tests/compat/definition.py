@@ -62,7 +62,7 @@ bind = {host}
 delta_ms = 100
 """
 # A file in node.d replaces delta_ms.
-NODE_WHOLE = """; Every key there is.
+NODE_ALL_KEYS = """; Every key there is.
 [node]
 key = node.key
 passphrase_file = ../pass

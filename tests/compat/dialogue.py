@@ -90,7 +90,7 @@ class Typist(Person):
         try:
             code = self.visit(env=env)
         finally:
-            self.switch_off()
+            self.shut_down()
         if self.lines:
             raise Stuck(f"it ended before {self.lines[0]}:\n{self.screen[-4000:]}")
         return code
@@ -99,7 +99,7 @@ class Typist(Person):
         self.running = super().begin(env)
         return self.running
 
-    def switch_off(self):
+    def shut_down(self):
         """Ends the program if it is stuck, and the nodes that it started."""
         for pid in ([self.running[0]] if self.running else []) + self.place.servers():
             try:

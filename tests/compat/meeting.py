@@ -27,7 +27,7 @@ class Chair(Person):
             "What do you vote on?": ["Who shall chair?", "Shall the fee be 40 euros?"],
             "Who or what can be chosen": ["Nora Bell, Ivan Costa", ""],
             "put them in order": "", "How many of them": "", "If all is right": "",
-            "All others look away": self.sit_down, "If this person": self.sit_down,
+            "All others look away": self.take_turn, "If this person": self.take_turn,
             "To agree, type the": self.one_word, "To vote on all that is ready": self.menu,
             "lie on the table": "", "Next member": self.next_member, "If it is over": "over",
             "your voting card": self.card, "type lock": "lock",
@@ -40,14 +40,14 @@ class Chair(Person):
         return ["/usr/bin/env", "-C", self.place.root, *self.command, "--home", self.home,
                 "--plain"]
 
-    def look(self):
-        super().look()
+    def note_words(self):
+        super().note_words()
         written = self.notes.setdefault("words", {})
         if self.sitting and self.words and self.words not in written.values():
             written[self.sitting] = self.words
         self.words = written.get(self.sitting)
 
-    def sit_down(self, _):
+    def take_turn(self, _):
         self.sitting = re.findall(r"([A-Z]\w+ [A-Z]\w+), please come", self.screen)[-1]
         return ""
 

@@ -11,7 +11,7 @@ PROGRAMS = ("tally-officer", "tally-server", "tally-signer", "tally-trustee", "v
 
 
 # (old, new) exit codes, where the old one wrongly reported fraud.
-MENDED = {"voter-observer verify (not an archive)": ("exit=1", "exit=65")}
+CORRECTED = {"voter-observer verify (not an archive)": ("exit=1", "exit=65")}
 
 
 def lines(promises):
@@ -27,7 +27,7 @@ def parse(text):
 def broken(old, new):
     """The words in `old` that `new` lacks. Both are {name: words}."""
     def today(name, word):
-        old_word, new_word = MENDED.get(name, (None, None))
+        old_word, new_word = CORRECTED.get(name, (None, None))
         return new_word if word == old_word else word
 
     return [f"{name}: {word}" for name, words in old.items() for word in words
@@ -52,7 +52,7 @@ def offered(programs):
 def mistakes(t):
     """Runs mistaken commands while the nodes are down, to record their exit codes."""
     node, kiosk = ["--config", t.config(2)], ["--config", t.path("kiosk", "kiosk.ini")]
-    key, of = ["--key", t.path("t2.key")], ["--fingerprint", t.print]
+    key, of = ["--key", t.path("t2.key")], ["--fingerprint", t.fingerprint]
     with open(t.path("wrong"), "w", encoding="utf-8") as f:
         f.write("another passphrase\n")
     with open(t.path("bad.ini"), "w", encoding="utf-8") as f:

@@ -20,7 +20,7 @@ import time
 WAIT_S = 120                    # for the nodes to reach an expected state
 TURN_S = 300                    # for another run to end
 # Output keys whose values scripts depend on, too.
-WORDS = ("phase", "stalled", "fate", "closing", "key", "why", "waiting")
+STABLE_VALUES = ("phase", "stalled", "fate", "closing", "key", "why", "waiting")
 
 
 class Failure(Exception):
@@ -28,13 +28,13 @@ class Failure(Exception):
 
 
 @contextlib.contextmanager
-def alone(street):
+def reserve_subnet(subnet):
     """Locks the subnet against other runs, and yields a new folder. KEEP=1 keeps the folder."""
     held = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
     until = time.monotonic() + TURN_S
     while True:
         try:
-            held.bind(f"\0kalpis-compat-{street}")
+            held.bind(f"\0kalpis-compat-{subnet}")
             break
         except OSError:
             if time.monotonic() > until:
@@ -51,7 +51,7 @@ def alone(street):
         held.close()
 
 
-def facts(text):
+def parse_output(text):
     """Parses key=value lines or a JSON object into a dictionary."""
     found = {}
     if text.startswith("{"):
@@ -70,24 +70,24 @@ def read(path):
 class Town:
     """An election with all participants' files in one folder. `votes` has the votes that count."""
 
-    def __init__(self, folder, programs, street=1, env=None):
+    def __init__(self, folder, programs, subnet=1, env=None):
         self.folder, self.programs = os.path.abspath(folder), os.path.abspath(programs)
-        self.street = street
+        self.subnet = subnet
         self.env = {**os.environ, **(env or {})}
         self.nodes = {}
-        self.said = {}          # name of a command: its exit code, and the keys that it printed
-        self.papers = 0
+        self.interface = {}  # name of a command: its exit code, and the keys that it printed
+        self.file_count = 0
         self.votes = {}         # voter: (style, weight, {contest: {option: number}})
-        self.definition = self.print = None
+        self.definition = self.fingerprint = None
 
     def path(self, *parts):
         return os.path.join(self.folder, *parts)
 
-    def paper(self, name):
+    def new_file(self, name):
         """A new path for a proposal, signature or transaction."""
-        self.papers += 1
+        self.file_count += 1
         os.makedirs(self.path("papers"), exist_ok=True)
-        return self.path("papers", f"{self.papers:03}-{name}")
+        return self.path("papers", f"{self.file_count:03}-{name}")
 
     def run(self, name, program, *args, exits=0, typed="", env=None, programs=None):
         """Runs a program and returns its output. Records its exit code and output keys under
@@ -98,9 +98,9 @@ class Town:
         if exits not in (None, p.returncode):
             raise Failure(f"{' '.join(command)}\nexit {p.returncode} instead of {exits}:\n"
                           f"{p.stdout[-3000:]}{p.stderr[-3000:]}")
-        words = {k + (f"={v}" if k in WORDS and "/" not in v else "")
-                 for k, v in facts(p.stdout).items()}
-        self.said.setdefault(f"{program} {name}", [f"exit={p.returncode}", *sorted(words)])
+        words = {k + (f"={v}" if k in STABLE_VALUES and "/" not in v else "")
+                 for k, v in parse_output(p.stdout).items()}
+        self.interface.setdefault(f"{program} {name}", [f"exit={p.returncode}", *sorted(words)])
         return p.stdout
 
     def until(self, what, holds):
@@ -114,7 +114,7 @@ class Town:
     # --- nodes ---------------------------------------------------------------------------------
 
     def host(self, i):
-        return f"127.86.{self.street}.{i}"
+        return f"127.86.{self.subnet}.{i}"
 
     def config(self, i):
         return self.path(f"node{i}", "node.ini")
@@ -149,7 +149,7 @@ class Town:
                            check=False)
         return dict(line.split("=", 1) for line in p.stdout.splitlines() if not p.returncode)
 
-    def one_head(self):
+    def wait_in_sync(self):
         """Waits until all running nodes have the same last block."""
         self.until("all nodes have one head",
                    lambda: len({self.status(i).get("head", i) for i in self.nodes}) == 1)
@@ -173,20 +173,20 @@ class Town:
         """Runs tally-officer on the current archive."""
         keys = ["--key", self.path(key), *self.secret()] if key else []
         self.run(name, "tally-officer", *args, *keys, "--archive", self.archive(),
-                 "--fingerprint", self.print)
+                 "--fingerprint", self.fingerprint)
 
     def trustees(self, command, *args, by):
         """Runs a command for each trustee in `by`. Returns the files that they wrote."""
         archive, written = self.archive(), []
         for i in by:
-            written.append(self.paper(f"{command}-{i}"))
+            written.append(self.new_file(f"{command}-{i}"))
             self.run(command, "tally-trustee", command, "--key", self.path(f"t{i}.key"),
                      *self.secret(), "--archive", archive, "--out", written[-1], "--yes", *args)
         return written
 
     def phase(self, step, by=(1, 2, 3)):
         """Changes the phase: proposes the step, collects approvals, and submits it."""
-        proposal, paper = self.paper(f"{step}.proposal"), self.paper(f"{step}.tx")
+        proposal, paper = self.new_file(f"{step}.proposal"), self.new_file(f"{step}.tx")
         self.officer("propose", "propose", step, "--out", proposal)
         approvals = self.trustees("approve", proposal, by=by)
         self.officer("propose --combine", "propose", "--combine", proposal, "--out", paper,
@@ -199,9 +199,10 @@ class Town:
         """Runs one voter's session at the kiosk. Returns its key=value output."""
         card = read(self.path("cards", f"{voter:04}.card"))
         code = next(line.strip() for line in card.splitlines() if line.startswith("    "))
-        return facts(self.run(name, "voter-client", "--config", self.path("kiosk", "kiosk.ini"),
-                              "--plain", "--once", exits=exits, env=env,
-                              typed="\n".join([code, "yes", *lines, ""])))
+        return parse_output(self.run(name, "voter-client", "--config",
+                                     self.path("kiosk", "kiosk.ini"),
+                                     "--plain", "--once", exits=exits, env=env,
+                                     typed="\n".join([code, "yes", *lines, ""])))
 
     def slip_secret(self, ballot):
         """The secret from the voter's slip, which is needed to replace that ballot."""
@@ -210,17 +211,17 @@ class Town:
 
     def fate(self, ballot):
         """The ballot's status on its slip, or None while it is pending."""
-        return facts(read(self.path("kiosk", "slips", f"{ballot}.txt"))).get("fate")
+        return parse_output(read(self.path("kiosk", "slips", f"{ballot}.txt"))).get("fate")
 
     # --- test state that is stored with the election --------------------------------------------
 
-    def note(self, **more):
+    def save_notes(self, **more):
         with open(self.path("noted.json"), "w", encoding="utf-8") as f:
-            json.dump({"fingerprint": self.print, "votes": self.votes, **more}, f, indent=1)
+            json.dump({"fingerprint": self.fingerprint, "votes": self.votes, **more}, f, indent=1)
 
-    def remember(self):
+    def load_notes(self):
         noted = json.loads(read(self.path("noted.json")))
-        self.print = noted["fingerprint"]
+        self.fingerprint = noted["fingerprint"]
         self.definition = json.loads(read(self.path("definition.json")))
         self.votes = {int(voter): vote for voter, vote in noted["votes"].items()}
         return noted

@@ -20,7 +20,7 @@ def find_cometbft():
     return next((os.path.abspath(p) for p in places if p and os.access(p, os.X_OK)), None)
 
 
-def for_a_test(build):
+def real_or_mock(build):
     """The real program, or else the mock (tests/e2e/cometbft.c). CI=true requires the real one."""
     program = find_cometbft()
     if program is None and os.environ.get("CI") == "true":
@@ -61,4 +61,4 @@ def proposer(data, manifest):
 
 
 if __name__ == "__main__":
-    print(for_a_test(sys.argv[1]))   # for tests/e2e/town.bash
+    print(real_or_mock(sys.argv[1]))   # for tests/e2e/town.bash

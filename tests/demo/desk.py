@@ -53,13 +53,13 @@ class Stuck(Exception):
 class Person:
     """`answers` maps part of a prompt to a text, a list of successive texts, or a function."""
 
-    def __init__(self, place, name, command, papers=None):
+    def __init__(self, place, name, command, answers=None):
         self.place, self.name, self.command = place, name, command
         self.home = place.folder("home-" + re.sub("[^a-z]", "", name.lower()))
         self.red = None
         if os.path.basename(command[0]) in ("tally-trustee", "tally-officer"):
             self.red = place.folder("red-" + os.path.basename(self.home))
-        self.papers = dict(papers or {})
+        self.answers = dict(answers or {})
         self.words = None
         self.quiet_s = QUIET_S       # timeout for the program's next output
         self.visits = 0
@@ -88,7 +88,7 @@ class Person:
         return self.place.poster()[shown.index("______")].lower()
 
     def answer(self, question):
-        for part, text in self.papers.items():
+        for part, text in self.answers.items():
             if part in question:
                 if callable(text):
                     return text(self)
@@ -101,7 +101,7 @@ class Person:
 
     # --- the screen -------------------------------------------------------------------------------
 
-    def look(self):
+    def note_words(self):
         """Notes the person's secret words as soon as they are shown."""
         shown = re.findall(r"^        ([^\W\d_]+(?: [^\W\d_]+){4})\r?$", self.screen, re.M)
         if shown:
@@ -125,7 +125,7 @@ class Person:
             self.screen += more.decode(errors="replace")
             question = QUESTION.search(self.screen[asked:])
             if question:
-                self.look()
+                self.note_words()
                 asked = len(self.screen)
                 nth, left = nth - 1, left - 1
                 asks = " ".join(question[1].split())
@@ -165,7 +165,7 @@ class Person:
         return re.sub(r"\s+", " ", lines[-1]) if lines else ""
 
 
-class Stayer(Person):
+class OpenWindowPerson(Person):
     """A person who starts the program once, and leaves its window open between visits."""
     AWAY_S = 0.7     # the program checks for the drive twice a second
 
@@ -206,7 +206,7 @@ class Stayer(Person):
             os.waitpid(self.running[0], 0)
 
 
-def printed(path, order="-layout"):
+def pdf_text(path, order="-layout"):
     """The text of a PDF."""
     return subprocess.run(["pdftotext", order, path, "-"], capture_output=True, text=True,
                           check=True).stdout
@@ -218,18 +218,18 @@ CODE = r"^((?:\w{4}-){2}\w{4}|(?:\w{3}-)+\w{3})\s+((?:\w{4}-){2}\w{4}|(?:\w{3}-)
 
 def codes_of(path):
     """The codes in a PDF of voting cards, sorted by card number."""
-    cards = re.findall(rf"{CODE}.*?^(\d+)$", printed(path, "-raw"), re.M | re.S)
+    cards = re.findall(rf"{CODE}.*?^(\d+)$", pdf_text(path, "-raw"), re.M | re.S)
     return [f"{one}-{other}" for one, other, _ in sorted(cards, key=lambda card: int(card[2]))]
 
 
-def unlike(page, label, screens):
+def unseen_screens(page, label, screens):
     """The ```screen LABEL blocks of a manual page that match no real screen. "…" is a wildcard."""
     with open(page, encoding="utf-8") as f:
         blocks = re.findall(rf"^```screen {label}\n(.*?)^```$", f.read(), re.M | re.S)
     faults = [] if blocks else [f"{page} has no screen of {label}"]
     for block in blocks:
-        said = re.sub(r"^\$ .*\n", "", block)
-        pattern = r"\s+".join(re.escape(word).replace("…", ".*?") for word in said.split())
+        output = re.sub(r"^\$ .*\n", "", block)
+        pattern = r"\s+".join(re.escape(word).replace("…", ".*?") for word in output.split())
         if not any(re.search(pattern, s.replace("\r", ""), re.S) for s in screens):
             faults.append(f"{page}: nobody has seen\n{block}")
     return faults
@@ -299,10 +299,10 @@ class Place:
         os.makedirs(path, exist_ok=True)
         return path
 
-    def person(self, name, *command, **papers):
+    def person(self, name, *command, **answers):
         program = os.path.join(self.programs, command[0])
-        kind = Stayer if name in self.stayers else Person
-        self.people[name] = kind(self, name, [program, *command[1:]], papers.get("papers"))
+        kind = OpenWindowPerson if name in self.stayers else Person
+        self.people[name] = kind(self, name, [program, *command[1:]], answers.get("answers"))
         return self.people[name]
 
     def lose_stick(self):
@@ -313,11 +313,11 @@ class Place:
         """The six words on the poster, which encode the election's fingerprint."""
         if self.words:
             return self.words
-        text = printed(os.path.join(self.stick, "kalpis", "1-to-print", "poster.pdf"))
+        text = pdf_text(os.path.join(self.stick, "kalpis", "1-to-print", "poster.pdf"))
         self.words = re.search(r"^\s*([A-Z]+(?:\s+[A-Z]+){5})\s*$", text, re.M)[1].split()
         return self.words
 
-    def named(self, line):
+    def recipient(self, line):
         """The person whom this NEXT instruction names, or None."""
         for name, person in self.people.items():
             if re.search(rf"(give it to|to the voting machine:) {re.escape(name)}", line, re.I):
@@ -341,7 +341,7 @@ class Place:
                 pass
         return found
 
-    def switch_off(self):
+    def shut_down(self):
         for pid in self.servers():
             try:
                 os.kill(pid, signal.SIGTERM)

@@ -18,12 +18,12 @@ from election import Election, Failure
 TRUSTEES = ("Ruth Okafor", "Tom Reyes", "Mina Sato", "Karl Brandt", "Lea Winter", "Paul Novak",
             "Amy Stone", "Ivan Costa", "Nora Bell", "Hugo Blanc", "Ines Roth", "Jan Visser",
             "Kim Lee")
-KEEPERS = ("Ben Adler", "Nina Falk", "Omar Haddad", "Eva Lund", "Sam Cole", "Ada Quist",
-           "Lars Holm", "Rosa Diaz", "Max Engel", "Ute Kern", "Finn Moss", "Gus Ford", "Zoe Hart")
+OPERATORS = ("Ben Adler", "Nina Falk", "Omar Haddad", "Eva Lund", "Sam Cole", "Ada Quist",
+             "Lars Holm", "Rosa Diaz", "Max Engel", "Ute Kern", "Finn Moss", "Gus Ford", "Zoe Hart")
 VISITS_MAX = 400
 
 
-class Running:
+class NodeProcess:
     """A Popen-like handle for a node that another program has started."""
 
     def __init__(self, pid):
@@ -57,7 +57,7 @@ class Hands(Election):
         self.codes = []
 
     def config(self, i):
-        found = glob.glob(os.path.join(self.place.people[KEEPERS[i]].home, "*",
+        found = glob.glob(os.path.join(self.place.people[OPERATORS[i]].home, "*",
                                        f"server-{i + 1}.ini"))
         return found[0] if found else self.path("none")
 
@@ -77,23 +77,23 @@ class Hands(Election):
         return path
 
     def invite(self, voters):
-        names, keepers = TRUSTEES[:self.n], KEEPERS[:self.n]
+        names, operators = TRUSTEES[:self.n], OPERATORS[:self.n]
         p = self.place
         answers = {
             "What is the election called?": next(iter(self.definition["title"].values())),
             "Your own name": "Anna Lind", "telephone number": "555 0142",
             "Who keeps the list": "Piet Vos", "First trustee": names[0],
-            "Next trustee": [*names[1:], ""], **{f"For {t}": k for t, k in zip(names, keepers)},
+            "Next trustee": [*names[1:], ""], **{f"For {t}": k for t, k in zip(names, operators)},
             "first voting machine": "Lucy Hart", "And the next one": ""}
         self.who = p.person("Anna Lind", "tally-officer", "stick", "--definition",
-                            self.write_definition(), papers=answers)
+                            self.write_definition(), answers=answers)
         p.person("Piet Vos", "tally-officer", "stick",
-                 papers={"list of voters": voters, "type printed": self.take_cards})
+                 answers={"list of voters": voters, "type printed": self.take_cards})
         for name in names:
             p.person(name, "tally-trustee", "stick")
-        for i, name in enumerate(keepers):
+        for i, name in enumerate(operators):
             p.person(name, "tally-server", "stick",
-                     papers={"If that is right": [self.address(i), ""]})
+                     answers={"If that is right": [self.address(i), ""]})
         p.person("Lucy Hart", "voter-client", "stick")
 
     def take_cards(self, registrar):
@@ -104,7 +104,7 @@ class Hands(Election):
 
     # --- passing the drive on -------------------------------------------------------------------
 
-    def travel(self, until=None):
+    def pass_drive(self, until=None):
         """Passes the drive on until the NEXT instruction contains `until`, or names nobody."""
         for _ in range(VISITS_MAX):
             try:
@@ -117,7 +117,7 @@ class Hands(Election):
             self.say(f"{self.who.name}: {step[0] if step else 'an election begins'}")
             if code != 0:
                 raise Failure(f"{self.who.name}: exit {code}\n{self.who.screen}")
-            following = self.place.named(line)
+            following = self.place.recipient(line)
             if following is None or (until and until in line):
                 self.who = following
                 return
@@ -131,7 +131,7 @@ class Hands(Election):
         with open(voters, "w", encoding="utf-8") as f:
             f.writelines(f"{style} {weight} {i + 1}\n" for i, (style, weight) in enumerate(plan))
         self.invite(voters)
-        self.travel("When the polls are to close")
+        self.pass_drive("When the polls are to close")
         self.find_servers()
         self.find_machine()
         if len(self.codes) < len(plan):
@@ -144,7 +144,7 @@ class Hands(Election):
                 config = f.read().split(b"\0")[3].decode()
             for i in range(self.n):
                 if config == self.config(i):
-                    self.nodes[i] = Running(pid)    # the lowest ID is the node; others are children
+                    self.nodes[i] = NodeProcess(pid)  # the lowest ID wins: it is the parent
 
     def find_machine(self):
         """Copies the poll worker's kiosk key to where the demo's kiosk expects it."""
@@ -164,7 +164,7 @@ class Hands(Election):
         """Runs the workflow from the close to the result, while the kiosk closes in parallel."""
         machine = threading.Thread(target=close_machine)
         machine.start()
-        self.travel()
+        self.pass_drive()
         machine.join()
 
     def final_archive(self):

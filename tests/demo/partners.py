@@ -16,7 +16,7 @@ from partner_elections import SharedElection
 from partner_harness import Partners
 
 LOSE, VOTERS = int(os.environ.get("LOSE", 1)), int(os.environ.get("VOTERS", 12))
-MOOT = 66   # the exit code if the question has been withdrawn meanwhile
+WITHDRAWN = 66   # the exit code if the question has been withdrawn meanwhile
 
 
 def say(text, indent=""):
@@ -29,9 +29,9 @@ class Demo(SharedElection):
         for s in self.running():
             for question in s.questions():
                 say(f"{s.host}$ kalpis server approve {question} --yes", "    ")
-                said = s.operate("approve", question, "--yes", codes=(0, MOOT))
+                output = s.operate("approve", question, "--yes", codes=(0, WITHDRAWN))
                 if s is self.running()[0]:
-                    for paragraph in re.split(" (?=OK )", said):
+                    for paragraph in re.split(" (?=OK )", output):
                         say(paragraph, "        ")
                 self.approvals.append(s.host)
 

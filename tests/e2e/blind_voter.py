@@ -25,11 +25,11 @@ WAV_HEAD_BYTES = 44
 KEYS = {"press Enter": "\r", "press the down arrow": "\x1b[B", "press the up arrow": "\x1b[A",
         "press the right arrow": "\x1b[C", "press the select switch": "\r",
         "press the move switch": "\x1b[B"}
-OFTEN = {"press the down arrow %u times": "\x1b[B", "press the up arrow %u times": "\x1b[A"}
+REPEATED = {"press the down arrow %u times": "\x1b[B", "press the up arrow %u times": "\x1b[A"}
 NAMES = {"en": "English", "fr": "Français", "de": "Deutsch", "es": "Español"}
 
 
-class Words:
+class Messages:
     """The kiosk's messages in one language."""
 
     def __init__(self, language):
@@ -53,7 +53,7 @@ class Words:
         for text, key in KEYS.items():
             if how == self.text(text):
                 return key
-        for text, key in OFTEN.items():
+        for text, key in REPEATED.items():
             often = self.known.ngettext(text.replace("times", "time"), text, 2)
             m = re.fullmatch(self.pattern(often), how)
             if m:
@@ -65,7 +65,7 @@ class Voter:
     """A voter at a pseudo-terminal, who remembers the prompts since their last keystroke."""
 
     def __init__(self, languages, *command):
-        self.words = Words(languages[0])
+        self.words = Messages(languages[0])
         self.later = languages[1:]
         self.pid, self.fd = pty.fork()
         if self.pid == 0:
@@ -73,9 +73,9 @@ class Voter:
             os.execv(PROGRAM, [PROGRAM, *command])
         fcntl.ioctl(self.fd, termios.TIOCSWINSZ, struct.pack("HHHH", 24, 80, 0, 0))
         self.seen = ""
-        self.said = ""
+        self.prompts = ""
 
-    def look(self, seconds=0.05):
+    def read_screen(self, seconds=0.05):
         """Reads the terminal's pending output."""
         while select.select([self.fd], [], [], seconds)[0]:
             try:
@@ -92,17 +92,17 @@ class Voter:
     def act(self, text):
         """Forgets the prompts so far, and types the text."""
         self.hear()
-        self.said = ""
+        self.prompts = ""
         os.write(self.fd, text.encode())
 
     def wait(self, text, *values, seconds=90):
         """Waits for a message, and returns the value of its first open placeholder."""
         pattern = self.words.pattern(self.words.text(text), *values)
         until = time.monotonic() + seconds
-        while not (m := re.search(pattern, self.said)):
+        while not (m := re.search(pattern, self.prompts)):
             self.hear()
             if time.monotonic() > until:
-                raise SystemExit(f"never heard: {pattern}\nbut: {self.said}")
+                raise SystemExit(f"never heard: {pattern}\nbut: {self.prompts}")
         return m[1] if m.groups() else None
 
     def leave(self):
@@ -110,19 +110,19 @@ class Voter:
         os.waitpid(self.pid, 0)
 
 
-class Ear(Voter):
+class AudioVoter(Voter):
     def __init__(self, languages, config):
         super().__init__(languages, "--config", config, "--once")
         self.heard = os.path.join(os.path.dirname(config), "heard")
         self.at = os.path.getsize(self.heard) if os.path.exists(self.heard) else 0
 
     def hear(self):
-        self.look()
+        self.read_screen()
         if os.path.exists(self.heard):
             with open(self.heard, encoding="utf-8") as f:
                 f.seek(self.at)
                 for line in f.read().splitlines(True):
-                    self.said += line.split("\t", 1)[1]
+                    self.prompts += line.split("\t", 1)[1]
                 self.at = f.tell()
 
     def press(self, keys):
@@ -130,7 +130,7 @@ class Ear(Voter):
             time.sleep(REST_S if key == "\r" else 0.05)
             self.act(key)
 
-    def obey(self, purpose):
+    def follow_prompt(self, purpose):
         self.press(self.words.key(self.wait(purpose)))
 
     def listen(self, seconds=2):
@@ -140,120 +140,120 @@ class Ear(Voter):
         while not os.path.exists(sound) or os.path.getsize(sound) < wanted:
             if time.monotonic() > until:
                 raise SystemExit("nothing was played")
-            self.look()
+            self.read_screen()
 
     def begin(self):
         while "headphones" not in self.seen:    # a poll worker leads them to a ready kiosk,
-            self.look(1)
+            self.read_screen(1)
         self.act("m")                           # and presses the key that turns audio on
-        while self.said == "":
+        while self.prompts == "":
             self.hear()
         name = NAMES[self.words.language]
         if self.words.language != "en":
             self.press(self.words.key(self.wait("%s: %s, then Enter.", name)))
             self.press("\r")
-        elif f"{name}: " in self.said:
+        elif f"{name}: " in self.prompts:
             self.press("\r")
         start = self.wait("To start, %s.")
         self.act("h")
         self.wait("The screen is off.")
-        self.look(0.3)
+        self.read_screen(0.3)
         self.seen = ""
         self.press(self.words.key(start))
 
-    def show(self, code):
+    def enter_code(self, code):
         self.act(code)
-        self.obey("To check the code, %s.")
+        self.follow_prompt("To check the code, %s.")
 
-    def turn(self):
+    def change_language(self):
         for language in self.later:
-            self.words = Words(language)
+            self.words = Messages(language)
             self.act("l")
 
     def vote(self, code, name):
         self.begin()
         self.wait("Type the code from your voting card")
-        self.show(code)
-        self.obey("If yes, %s.")
-        self.obey("For the first name, %s.")
+        self.enter_code(code)
+        self.follow_prompt("If yes, %s.")
+        self.follow_prompt("For the first name, %s.")
         self.wait("To choose, %s.")
-        while not self.said.startswith(name):
+        while not self.prompts.startswith(name):
             self.press(KEYS["press the down arrow"])
             self.wait("%s. %u of %u. Not chosen.")
         self.press("\r")
         self.wait("Chosen: %s.", name)
-        self.turn()
-        self.obey("To check your ballot, %s.")
+        self.change_language()
+        self.follow_prompt("To check your ballot, %s.")
         self.wait("Check your ballot.")
         self.wait(name)
-        self.obey("To lock your ballot, %s.")
+        self.follow_prompt("To lock your ballot, %s.")
         self.wait("To cast your ballot, %s.")
         os.remove(f"{self.heard}.wav")      # a new audio process speaks the rest, into a new file
-        self.obey("To cast your ballot, %s.")
+        self.follow_prompt("To cast your ballot, %s.")
         self.wait("You have voted")
         self.listen()
         return re.sub(r"\x1b(\[[0-9;?]*[A-Za-z]|[()][A-Z0-9]|[=>]|\]P[0-9a-f]{7})", "", self.seen)
 
 
-class Switches(Ear):
+class SwitchVoter(AudioVoter):
     """One switch moves the focus and one selects. The code is scanned."""
 
     def act(self, text):
         super().act({"\r": "2", KEYS["press the down arrow"]: "1"}.get(text, text))
 
-    def show(self, code):
+    def enter_code(self, code):
         self.act(f"{code}\r")       # as scanners do
 
-    def obey(self, purpose):
+    def follow_prompt(self, purpose):
         how = self.wait(purpose)
         if how == self.words.text("press the move switch until you hear it"):
             chooses = self.words.text("press the select switch")
             sentence = self.words.text(purpose).replace("%s", chooses)
-            while sentence not in self.said:
+            while sentence not in self.prompts:
                 self.press(KEYS["press the down arrow"])
-                while self.said == "":
+                while self.prompts == "":
                     self.hear()
             how = chooses
         self.press(self.words.key(how))
 
 
-class Lines(Voter):
+class LineVoter(Voter):
     def __init__(self, languages, config):
         super().__init__(languages, "--config", config, "--plain", "--once")
 
     def hear(self):
-        self.look()
-        self.said, self.seen = self.said + self.seen.replace("\r", ""), ""
+        self.read_screen()
+        self.prompts, self.seen = self.prompts + self.seen.replace("\r", ""), ""
 
-    def obey(self, purpose):
+    def follow_prompt(self, purpose):
         how = self.wait(purpose)
         self.act(re.fullmatch(self.words.pattern(self.words.text("type %s")), how)[1] + "\n")
 
     def vote(self, code, name):
-        while "> " not in self.said:
+        while "> " not in self.prompts:
             self.hear()
         if self.words.language != "en":
             self.act(self.words.language + "\n")
         self.wait("Type the code from your voting card")
         self.act(code + "\n")
-        self.obey("If yes, %s.")
+        self.follow_prompt("If yes, %s.")
         self.wait("To check your ballot, %s.")
-        self.act(re.search(rf"^(\d+) {name}", self.said, re.M)[1] + "\n")
+        self.act(re.search(rf"^(\d+) {name}", self.prompts, re.M)[1] + "\n")
         self.wait("Added %s.", name)
         for language in self.later:
-            self.words = Words(language)
+            self.words = Messages(language)
             self.act(language + "\n")
-        self.obey("To check your ballot, %s.")
+        self.follow_prompt("To check your ballot, %s.")
         self.wait(name)
-        self.obey("To lock your ballot, %s.")
-        self.obey("To cast your ballot, %s.")
+        self.follow_prompt("To lock your ballot, %s.")
+        self.follow_prompt("To cast your ballot, %s.")
         self.wait("You have voted")
-        return self.said
+        return self.prompts
 
 
 def main():
     way, config, code, name, *languages = sys.argv[1:]
-    ways = {"ear": Ear, "switches": Switches, "lines": Lines}
+    ways = {"ear": AudioVoter, "switches": SwitchVoter, "lines": LineVoter}
     voter = ways[way](languages or ["en"], config)
     try:
         print(voter.vote(code, name))

@@ -1,15 +1,15 @@
 # booths.bash: kiosks whose network can be disconnected. Source it after town.bash.
 #
-#	booths_town N T VOTERS KIOSK...   town_new to `open`, and each kiosk serves
-#	plug_kiosks, unplug               the line of all kiosks; nodes keep theirs
+#	booths_town N T VOTERS KIOSK...   opens an election, and starts these kiosks
+#	plug_kiosks, unplug               connect or disconnect all kiosks, but not the nodes
 #	type_at KIOSK LINE...             the voter there types
-#	shows KIOSK TEXT                  the kiosk has said so
-#	slip_says KIOSK TEXT              one of its slips does
+#	shows KIOSK TEXT                  has the kiosk printed this?
+#	slip_says KIOSK TEXT              does one of its slips contain this?
 #	switch_off KIOSK, close_kiosk KIOSK
 client=$bin/voter-client observer=$bin/voter-observer
 
 code() { sed -n 's/^    //p' "$town/roll/cards/$(printf '%04d' "$1").card"; }
-said() { grep -q -- "$1" "$town/answer"; }
+answer_has() { grep -q -- "$1" "$town/answer"; }
 
 # --- TCP forwarders: one between the nodes, and one from the kiosks to the nodes ----------------
 
@@ -33,7 +33,7 @@ make_kiosk() {   # number
 		[kiosk]
 		number = $1
 		manifest = ../manifest.json
-		fingerprint = $print
+		fingerprint = $fingerprint
 		key = kiosk.key
 		passphrase_file = ../pass
 		spool = spool
@@ -42,7 +42,7 @@ make_kiosk() {   # number
 		idle_s = 300
 	END
 	must "$officer" device -k "$town/officer.key" -p "$town/pass" -a "$town/election.kalpis" \
-		-f "$print" -n "$1" -d "$dir/kiosk.pub" -l "Booth $1" -o "$dir/device.tx"
+		-f "$fingerprint" -n "$1" -d "$dir/kiosk.pub" -l "Booth $1" -o "$dir/device.tx"
 	must submit 1 "$dir/device.tx"
 }
 serve() {   # number

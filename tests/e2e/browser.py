@@ -131,8 +131,8 @@ class Chromium(Browser):
                 if not piece:
                     raise ConnectionError("chromium has gone")
                 self.rest += piece
-            said, self.rest = self.rest.split(b"\0", 1)
-            answer = json.loads(said)
+            output, self.rest = self.rest.split(b"\0", 1)
+            answer = json.loads(output)
             if answer.get("id") == self.number:
                 if "error" in answer:
                     raise RuntimeError(f"{method}: {answer['error']}")
@@ -143,11 +143,11 @@ class Chromium(Browser):
         self.wait("document.readyState === 'complete' && location.protocol === 'file:'")
 
     def run(self, script):
-        said = self.say("Runtime.evaluate", expression=script, returnByValue=True,
-                        awaitPromise=True)
-        if "exceptionDetails" in said:
-            raise RuntimeError(said["exceptionDetails"])
-        return said["result"].get("value")
+        parsed = self.say("Runtime.evaluate", expression=script, returnByValue=True,
+                          awaitPromise=True)
+        if "exceptionDetails" in parsed:
+            raise RuntimeError(parsed["exceptionDetails"])
+        return parsed["result"].get("value")
 
     def choose(self, selector, paths):
         """Selects files in a file input."""
@@ -182,9 +182,9 @@ class Chromium(Browser):
     def tree(self):
         """The accessibility tree, as (role, name) of each node that has both."""
         nodes = self.say("Accessibility.getFullAXTree")["nodes"]
-        said = ((n.get("role", {}).get("value"), n.get("name", {}).get("value")) for n in nodes
-                if not n["ignored"])
-        return [(role, name) for role, name in said if role and name]
+        output = ((n.get("role", {}).get("value"), n.get("name", {}).get("value")) for n in nodes
+                  if not n["ignored"])
+        return [(role, name) for role, name in output if role and name]
 
     def focused(self):
         """(role, name) of what has the focus."""

@@ -12,7 +12,7 @@ from desk import Booth, Place, Stuck, codes_of
 
 PROGRAMS = os.path.join(os.path.abspath(os.environ.get("BUILD", "build")), "cheap")
 TRUSTEES = ["Ruth Okafor", "Tom Reyes", "Mina Sato"]
-KEEPERS = ["Ben Adler", "Nina Falk", "Omar Haddad"]
+OPERATORS = ["Ben Adler", "Nina Falk", "Omar Haddad"]
 VOTES = ["1", "2", "1", "1"]
 VISITS_MAX = 90
 COUNTED = r"All checks passed.*Blank +0\s+Ada Lovelace +3\s+Alan Turing +1\s"
@@ -26,31 +26,31 @@ def print_cards(registrar):
     return "printed"
 
 
-def town(root, stayers=(), trustees=len(TRUSTEES), options=(), machine="Lucy Hart"):
+def make_town(root, stayers=(), trustees=len(TRUSTEES), options=(), machine="Lucy Hart"):
     """Creates the officials. `stayers` leave their windows open, `options` go to the officer's
     command, and `machine` names the kiosk's poll worker."""
-    names, keepers = TRUSTEES[:trustees], KEEPERS[:trustees]
+    names, operators = TRUSTEES[:trustees], OPERATORS[:trustees]
     place = Place(root, PROGRAMS, stayers)
     voters = os.path.join(root, "voters.txt")
     with open(voters, "w", encoding="utf-8") as f:
         f.writelines(f"all 1 voter {i}\n" for i in range(len(VOTES)))
-    place.person("Anna Lind", "tally-officer", "stick", "--rehearse", *options, papers={
+    place.person("Anna Lind", "tally-officer", "stick", "--rehearse", *options, answers={
         "What is the election called?": "Town council", "What do you vote on?": "Mayor",
         "What else do you vote on?": "", "First name on the ballot": "Ada Lovelace",
         "Next name": ["Alan Turing", ""], "Your own name": "Anna Lind",
         "telephone number": "555 0142", "Who keeps the list": "Piet Vos",
         "First trustee": TRUSTEES[0], "Next trustee": [*names[1:], ""],
-        **{f"For {t}": k for t, k in zip(names, keepers)},
+        **{f"For {t}": k for t, k in zip(names, operators)},
         "first voting machine": machine, "And the next one": "",
         "how many minutes": "0", "If it is right": "",
     })
-    place.person("Piet Vos", "tally-officer", "stick", papers={
+    place.person("Piet Vos", "tally-officer", "stick", answers={
         "list of voters": voters, "type printed": print_cards})
     for name in names:
         place.person(name, "tally-trustee", "stick")
-    for name in keepers:
-        command = ["kalpis"] if name == KEEPERS[1] else ["tally-server", "stick"]
-        place.person(name, *command, papers={
+    for name in operators:
+        command = ["kalpis"] if name == OPERATORS[1] else ["tally-server", "stick"]
+        place.person(name, *command, answers={
             "If that is right": [place.address(), ""], "Type the number": "3"})
     place.machine = place.person(machine, "voter-client", "stick")
     return place
@@ -64,7 +64,7 @@ def vote(place):
     return booth
 
 
-class Story:
+class Workflow:
     """Passes the drive on until the screen names nobody. Subclasses inject failures."""
 
     def __init__(self, place):
@@ -75,7 +75,7 @@ class Story:
     def before(self, who):
         """Hook that runs before each visit."""
 
-    def sit_down(self, who):
+    def take_turn(self, who):
         """Runs the person's program, and returns its exit code."""
         return who.visit()
 
@@ -86,12 +86,12 @@ class Story:
     def visit(self, who):
         self.before(who)
         begun = time.monotonic()
-        got, line = self.sit_down(who), who.next()
+        got, line = self.take_turn(who), who.next()
         print(f"    {time.monotonic() - begun:5.2f} s  {who.name}: {line}")
         if not self.accepts(who, got):
             raise Stuck(f"{who.name}: exit {got}\n{who.screen}")
         self.commands[who.name] += 1
-        if self.place.named(line) is who or "next step is yours too" in line:
+        if self.place.recipient(line) is who or "next step is yours too" in line:
             self.twice.append(who.name)
         return line
 
@@ -101,7 +101,7 @@ class Story:
 
     def next(self, line):
         """The person who gets the drive next."""
-        return self.place.named(line)
+        return self.place.recipient(line)
 
     def hold(self):
         """Runs the whole election. Returns the person who had the drive last."""
@@ -110,7 +110,7 @@ class Story:
             line = self.visit(who)
             if "When the polls are to close" in line:
                 self.booth = self.vote()
-            if self.place.named(line) is None:
+            if self.place.recipient(line) is None:
                 return who
             who = self.next(line)
         raise Stuck("the stick travels for ever")

@@ -74,7 +74,7 @@ tell("all_engines_have_the_same_sums", times(40, (_, i) => {
   return differ((e) => hex(e.sum(terms)));
 }));
 /** Enough terms for the multi-scalar multiplication to take its path for large inputs. */
-tell("a_sum_of_many_elements_is_that_of_few", times(2, () => {
+tell("a_long_sum_equals_its_collapsed_form", times(2, () => {
   const [many, factors] = [new page.Terms(), points.map(() => 0n)];
   for (let i = 0; i < 3000; i++) {
     const k = scalar() >> (i % 3 === 0 ? 124n : 0n);
@@ -121,9 +121,9 @@ else
   console.log("[  SKIPPED ] the_fastest_arithmetic_is_taken: no relaxed SIMD here");
 tell("arithmetic_that_is_not_exact_is_not_taken", WebAssembly.validate(rounding) &&
   (await best(rounding, whole)) === "whole" ? [] : ["it is"]);
-tell("whole_numbers_serve_where_the_browser_does_not_know_the_other_module",
+tell("the_integer_module_is_the_first_fallback",
      (await best(fused.slice(0, -1), whole)) === "whole" ? [] : ["no"]);
-tell("without_webassembly_the_second_engine_serves",
+tell("javascript_is_used_without_webassembly",
      (await best(whole.slice(0, -1), whole.slice(0, -1))) === "noble" ? [] : ["no"]);
 tell("hashes_are_those_of_fips_180_4", times(300, (_, len) => {
   const data = random(len);

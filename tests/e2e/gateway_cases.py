@@ -38,9 +38,9 @@ def make_ballots(e, name):
 
 def cast_at_once(e, gateway, files, phones):
     """Returns the seconds until the last receipt was verified."""
-    said = e.run(os.path.join(BUILD, "tests", "e2e", "phones"), e.path("manifest.json"),
-                 gateway.port, phones, *files, timeout=400).stdout
-    return float(said.split("=")[1])
+    output = e.run(os.path.join(BUILD, "tests", "e2e", "phones"), e.path("manifest.json"),
+                   gateway.port, phones, *files, timeout=400).stdout
+    return float(output.split("=")[1])
 
 
 @contextlib.contextmanager

@@ -19,8 +19,8 @@ import sys
 import tempfile
 import time
 
-REST = 0.85          # seconds without a key before a new screen accepts a selection
-MOVED = 0.3          # a person's reaction time after the focus has moved by itself
+PAUSE_S = 0.85          # seconds without a key before a new screen accepts a selection
+REACTION_S = 0.3          # a person's reaction time after the focus has moved by itself
 LETTERS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 OTHERS = 5           # focus stops besides the letters: the input field, Delete, Check, Back, Help
 # The ballot's number. Without a printed slip, the screen spaces its letters out.
@@ -28,14 +28,14 @@ NUMBER = re.compile(r"\b(?:[0-9A-Z] ?){4}(?:[- ](?:[0-9A-Z] ?){4}){3}(?![0-9A-Z]
 
 
 LANGUAGES = ["en", "fr", "de", "es"]      # in the election's order
-WORDS = os.path.join(os.environ.get("BUILD", "build"), "share/kalpis/C/LC_MESSAGES")
+CATALOGUES = os.path.join(os.environ.get("BUILD", "build"), "share/kalpis/C/LC_MESSAGES")
 
 
-class Lost(Exception):
+class ScreenError(Exception):
     pass
 
 
-class Speech:
+class Translator:
     """Translates messages into the kiosk's current language."""
 
     def __init__(self, language):
@@ -45,7 +45,7 @@ class Speech:
         self.language = language
         self.words = gettext.NullTranslations()
         if language != "en":
-            with open(f"{WORDS}/{language}.mo", "rb") as f:
+            with open(f"{CATALOGUES}/{language}.mo", "rb") as f:
                 self.words = gettext.GNUTranslations(f)
 
     def __call__(self, text):
@@ -91,7 +91,7 @@ class Kiosk:
                 if text in shown:
                     return text
             time.sleep(0.05)
-        raise Lost(f"never seen: {texts}; but:\n{shown}")
+        raise ScreenError(f"never seen: {texts}; but:\n{shown}")
 
     def focus(self):
         """The text between the focus markers."""
@@ -109,27 +109,27 @@ class Kiosk:
                 time.sleep(0.05)
                 self.write(f"\033[<0;{x};{y + 1}m")
                 return
-        raise Lost(f"nothing to press: {text}; but:\n" + "\n".join(self.rows()))
+        raise ScreenError(f"nothing to press: {text}; but:\n" + "\n".join(self.rows()))
 
     def end(self):
         self.tmux("kill-server")
         self.folder.cleanup()
 
 
-class Hand:
+class Keyboard:
     """Input with two keys: one moves the focus, and one selects."""
 
-    def __init__(self, kiosk, say, move="Down", choose="Enter", waits=False):
-        self.k, self.say, self.move, self.key, self.waits = kiosk, say, move, choose, waits
+    def __init__(self, kiosk, tr, move="Down", choose="Enter", scans=False):
+        self.k, self.tr, self.move, self.key, self.scans = kiosk, tr, move, choose, scans
 
     def go(self, *texts):
         end = time.monotonic() + 120
-        fresh = not self.waits               # when scanning, wait until the focus has just moved
+        fresh = not self.scans               # when scanning, wait until the focus has just moved
         while time.monotonic() < end:
             focus = self.k.focus()
             if fresh and focus.startswith(texts):
                 return
-            if not self.waits:
+            if not self.scans:
                 self.k.press(self.move)
             for _ in range(20):              # wait for the focus to move
                 if self.k.focus() != focus:
@@ -137,14 +137,14 @@ class Hand:
                     break
                 time.sleep(0.02)
             else:
-                fresh = not self.waits
-        raise Lost(f"the focus never comes to: {texts}; but:\n" + "\n".join(self.k.rows()))
+                fresh = not self.scans
+        raise ScreenError(f"the focus never comes to: {texts}; but:\n" + "\n".join(self.k.rows()))
 
     def choose(self, *texts):
-        time.sleep(REST)
+        time.sleep(PAUSE_S)
         self.go(*texts)
-        if self.waits:
-            time.sleep(MOVED)
+        if self.scans:
+            time.sleep(REACTION_S)
         self.k.press(self.key)
 
     def code(self, code):
@@ -152,7 +152,7 @@ class Hand:
         self.k.press("Enter")
 
 
-class Switches(Hand):
+class Switches(Keyboard):
     """Enters the code on the on-screen keyboard."""
 
     def type(self, letter):
@@ -164,10 +164,10 @@ class Switches(Hand):
                 if self.k.rows() != before:
                     return
                 time.sleep(0.02)
-        raise Lost(f"{letter} is not taken; but:\n" + "\n".join(before))
+        raise ScreenError(f"{letter} is not taken; but:\n" + "\n".join(before))
 
     def code(self, code):
-        time.sleep(REST)
+        time.sleep(PAUSE_S)
         at = -1                                        # the focus starts on the input field
         for letter in code.replace("-", ""):
             steps = (LETTERS.index(letter) - at) % (len(LETTERS) + OTHERS)
@@ -176,74 +176,74 @@ class Switches(Hand):
             time.sleep(0 if steps else 0.35)
             self.type(letter)
             at = LETTERS.index(letter)
-        self.choose(self.say("Check the code"))
+        self.choose(self.tr("Check the code"))
 
 
-class Mouse(Hand):
+class Mouse(Keyboard):
     def choose(self, *texts):
-        time.sleep(REST)
+        time.sleep(PAUSE_S)
         shown = "\n".join(self.k.rows())
         self.k.click(next((text for text in texts if text in shown), texts[0]))
 
     def code(self, code):
-        time.sleep(REST)
+        time.sleep(PAUSE_S)
         for letter in code.replace("-", ""):
             self.k.click(f" {letter} ")
             time.sleep(0.35)
-        self.choose(self.say("Check the code"))
+        self.choose(self.tr("Check the code"))
 
 
-def begin_one_switch(kiosk, say):
+def begin_one_switch(kiosk, tr):
     """Turns on single-switch scanning in the help screen, at one step per second."""
     kiosk.press("F1")
-    kiosk.until(say("Help and settings"))
-    Hand(kiosk, say).choose(say("Single-switch scanning"))
-    kiosk.until(say.words.ngettext("Every %u second", "Every %u seconds", 1).replace("%u", "1"))
+    kiosk.until(tr("Help and settings"))
+    Keyboard(kiosk, tr).choose(tr("Single-switch scanning"))
+    kiosk.until(tr.words.ngettext("Every %u second", "Every %u seconds", 1).replace("%u", "1"))
     kiosk.press("F1")
-    return Hand(kiosk, say, choose="2", waits=True)
+    return Keyboard(kiosk, tr, choose="2", scans=True)
 
 
-def sit_down(kiosk, name, say):
+def choose_language(kiosk, name, tr):
     """Chooses the language, and returns the input device."""
-    hands = {"arrows": Hand, "switch": Hand, "mouse": Mouse}
-    hand = Switches(kiosk, say, "1", "2") if name == "switches" else hands[name](kiosk, say)
+    devices = {"arrows": Keyboard, "switch": Keyboard, "mouse": Mouse}
+    device = Switches(kiosk, tr, "1", "2") if name == "switches" else devices[name](kiosk, tr)
     kiosk.until("Start in English")
-    if say.language != "en":
-        hand.choose("[ ] " + say("English"))
-        kiosk.until(say("Start in English"))
+    if tr.language != "en":
+        device.choose("[ ] " + tr("English"))
+        kiosk.until(tr("Start in English"))
     if name == "switch":
-        hand = begin_one_switch(kiosk, say)
-        kiosk.until(say("Start in English"))
-    return hand
+        device = begin_one_switch(kiosk, tr)
+        kiosk.until(tr("Start in English"))
+    return device
 
 
-def contest(kiosk, hand, say):
+def contest(kiosk, device, tr):
     """Chooses the second name, changes the language, and continues to the review."""
     names = [row.split("[ ]")[1].strip() for row in kiosk.rows() if "[ ]" in row]
-    hand.choose("[ ] " + names[1])
+    device.choose("[ ] " + names[1])
     kiosk.until("[x] " + names[1])
     kiosk.press("l")
-    say.next()
-    kiosk.until(say.ones("Contest %u of %u"))
+    tr.next()
+    kiosk.until(tr.ones("Contest %u of %u"))
     kiosk.until("[x] ")
-    hand.choose(say("Next: check your ballot"))
+    device.choose(tr("Next: check your ballot"))
 
 
 def vote(kiosk, name, language, code):
-    say = Speech(language)
-    hand = sit_down(kiosk, name, say)
-    hand.choose(say("Start in English"))
-    kiosk.until(say("Type the code from your voting card"))
-    hand.code(code)
-    kiosk.until(say("Is this your ballot?"))
-    hand.choose(say("Yes, start voting"))
-    kiosk.until(say.ones("Contest %u of %u"))
-    contest(kiosk, hand, say)
-    kiosk.until(say("Is this what you want?"))
-    hand.choose(say("Yes, lock my ballot"))
-    kiosk.until(say("Your ballot is locked"))
-    hand.choose(say("Cast my ballot"))
-    kiosk.until(say("You have voted"))
+    tr = Translator(language)
+    device = choose_language(kiosk, name, tr)
+    device.choose(tr("Start in English"))
+    kiosk.until(tr("Type the code from your voting card"))
+    device.code(code)
+    kiosk.until(tr("Is this your ballot?"))
+    device.choose(tr("Yes, start voting"))
+    kiosk.until(tr.ones("Contest %u of %u"))
+    contest(kiosk, device, tr)
+    kiosk.until(tr("Is this what you want?"))
+    device.choose(tr("Yes, lock my ballot"))
+    kiosk.until(tr("Your ballot is locked"))
+    device.choose(tr("Cast my ballot"))
+    kiosk.until(tr("You have voted"))
     letters = re.sub("[- ]", "", NUMBER.search("\n".join(kiosk.rows()))[0])
     return "-".join(letters[i:i + 4] for i in range(0, 16, 4))
 
@@ -253,7 +253,7 @@ def main():
     kiosk = Kiosk([os.path.abspath(command[0]), *command[1:]])
     try:
         print(vote(kiosk, name, language, code))
-    except Lost as why:
+    except ScreenError as why:
         print(why)
         return 1
     finally:

@@ -116,19 +116,19 @@ class MemberList:
                                                        [Sheet("Members", self.rows)])
         return f"list.{kind}"
 
-    def react(self, said, keys):
+    def react(self, output, keys):
         """Adds the settings that the output calls for."""
-        if "email_column = " in said:
+        if "email_column = " in output:
             keys["email_column"] = {self.own}
-        if "without_address = letter" in said:
+        if "without_address = letter" in output:
             keys["without_address"] = {"letter"}
-        if "shared_address = allow" in said:
+        if "shared_address = allow" in output:
             keys["shared_address"] = {"allow"}
-        for row in re.findall(r"use keep = (\d+)", said):
+        for row in re.findall(r"use keep = (\d+)", output):
             member = self.row_of.get(int(row))
             keys.setdefault("keep" if member and member.status in CURRENT else "leave_out",
                             set()).add(row)
-        for value in re.findall(r'keep = Status=([\w ]+) \(|"([\w ]+)" \(\d+\)', said):
+        for value in re.findall(r'keep = Status=([\w ]+) \(|"([\w ]+)" \(\d+\)', output):
             if "".join(value) in FORMER:
                 keys.setdefault("leave_out", set()).add("Status=" + "".join(value))
 
@@ -139,25 +139,25 @@ def import_random_list(s, seed):
     name = members.save(s)
     for _ in range(ROUNDS_MAX):
         before = {key: set(values) for key, values in keys.items()}
-        is_accepted, said = s.load(name, *(f"{k} = {' | '.join(sorted(v))}"
-                                           for k, v in keys.items()))
-        context = f"SEED={seed} {keys} {said} {members.rows}"
+        is_accepted, output = s.load(name, *(f"{k} = {' | '.join(sorted(v))}"
+                                             for k, v in keys.items()))
+        context = f"SEED={seed} {keys} {output} {members.rows}"
         if is_accepted:
             expect([a for a in s.stored() if "example.net" in a], [], f"foreign: {context}")
-        members.react(said, keys)
+        members.react(output, keys)
         if keys == before:
             break
     expect(is_accepted, True, f"accepted: {context}")
     expect(s.stored(), members.voters(), f"addresses: {context}")
-    expect(f'addresses in the column "{members.own}"' in said, True, f"column: {context}")
+    expect(f'addresses in the column "{members.own}"' in output, True, f"column: {context}")
     total, *parts = map(int, re.search(
         r"(\d+) rows in all: (\d+) voters?, (\d+) headings?, (\d+) empty rows?, (\d+) rows? left",
-        said).groups())
+        output).groups())
     expect((total, sum(parts), parts[0], parts[1], parts[2]),
            (len(members.rows), total, len(members.voters()), members.rows.count(members.columns),
             members.rows.count([])), f"totals: {context}")
-    named = {int(row) for row in re.findall(r"row (\d+) (?!continues)[a-z ]*left out", said)}
-    for rows in re.findall(r"for the same reason: ([\d, ]+)", said):
+    named = {int(row) for row in re.findall(r"row (\d+) (?!continues)[a-z ]*left out", output)}
+    for rows in re.findall(r"for the same reason: ([\d, ]+)", output):
         named |= {int(row) for row in re.findall(r"\d+", rows)}
     expect(len(named), parts[3], f"rows that were named as left out: {context}")
     return members, not keys

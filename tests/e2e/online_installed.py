@@ -104,5 +104,5 @@ class Packaged(Installed):
 
     def allow_ssh_key(self):
         """The first setup stops, and prints the key for the backup server."""
-        said = self.set_up(ok=range(1, 100)).stderr
-        self.write("allowed", " ".join(re.search(r"ssh-ed25519\s+\S+", said)[0].split()) + "\n")
+        output = self.set_up(ok=range(1, 100)).stderr
+        self.write("allowed", " ".join(re.search(r"ssh-ed25519\s+\S+", output)[0].split()) + "\n")

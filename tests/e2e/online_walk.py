@@ -156,16 +156,16 @@ class Walk(Server):
         return []
 
     def check_result(self):
-        said = self.verify()
-        counts = [int(line.split()[-1]) for line in said.splitlines()
+        output = self.verify()
+        counts = [int(line.split()[-1]) for line in output.splitlines()
                   if re.search(r"\b(ada|ben|cleo)\b", line) and line.split()[-1].isdigit()]
         plain = [list(self.votes.values()).count(c) for c in range(3)]
         expect(self.state()["ballots"], len(self.votes), "ballots on the chain")
-        expect(counts, [] if 0 < len(self.votes) < MINIMUM else plain, said)
-        told = self.wait_mail("kim", "have been counted")
+        expect(counts, [] if 0 < len(self.votes) < MINIMUM else plain, output)
+        reported = self.wait_mail("kim", "have been counted")
         if self.votes:
-            expect(("Too few" in told, "a tie" in told),
-                   (not counts, counts.count(max(plain)) > 1), told)
+            expect(("Too few" in reported, "a tie" in reported),
+                   (not counts, counts.count(max(plain)) > 1), reported)
         for who in self.members:
             self.wait_mail(who, "have been counted")
 

@@ -95,8 +95,8 @@ def check_views(s, e, cell):
     s.wait_for("the metric", lambda: s.metric(cell.code))
     for to in cell.mailed:
         s.wait_for(f"the mail to {to}", lambda: has_mail(s, to, cell.words))
-    code, said = s.operate("status")
-    expect((code != 0, cell.words in said), (True, True), said)
+    code, output = s.operate("status")
+    expect((code != 0, cell.words in output), (True, True), output)
     if cell.code != "database":
         problem, = (p for p in e.get()["problems"] if p["code"] == cell.code)
         expect((problem["actor"], problem["since"] <= s.now() - 300), ("operator", True), problem)

@@ -39,7 +39,7 @@ def apportion(method, lists, first_divisor=10, threshold=0, sizes=None):
 
 
 def by_python(c):
-    return outcome.reckon(c) if "ways" in c else outcome.from_places(c, c["places"])
+    return outcome.from_votes(c) if "ways" in c else outcome.from_places(c, c["places"])
 
 
 def decide_all(cases, build=BUILD):
@@ -223,10 +223,11 @@ def check_random(r, count):
     wrong, reasons = {}, set()
     for start in range(0, count, 10000):
         cases = [random_case(r) for _ in range(min(10000, count - start))]
-        said = decide_all(cases)
-        reasons.update(reason.split()[0] for a in said["C"] for reason in a["reasons"])
-        pairs = {who: zip(said[who], said["C"], strict=True) for who in ("Python", "TypeScript")}
-        pairs["a_plain_counter"] = zip(map(count_plainly, cases), map(summary, said["C"]))
+        parsed = decide_all(cases)
+        reasons.update(reason.split()[0] for a in parsed["C"] for reason in a["reasons"])
+        pairs = {who: zip(parsed[who], parsed["C"], strict=True)
+                 for who in ("Python", "TypeScript")}
+        pairs["a_plain_counter"] = zip(map(count_plainly, cases), map(summary, parsed["C"]))
         for who, answers in pairs.items():
             wrong.setdefault(who, [])
             wrong[who] += [(c, a, b) for c, (a, b) in zip(cases, answers, strict=True) if a != b]

@@ -130,7 +130,7 @@ class Expected:
         self.index, self.c = index, p["definition"]["contests"][index]
         self.id, self.title = self.c["id"], self.c["title"]["en"]
         self.names, self.standing = plans.names_of(p, self.c), plans.standing(p, self.c)
-        self.is_counted = not plans.said(p, "during", "called-off", self.c)
+        self.is_counted = not plans.announced(p, "during", "called-off", self.c)
         self.rounds, self.places, self.quota = [], None, None
         self.votes = plans.votes_of(p, self.c) if self.is_counted else {}
         self.is_stv = self.is_counted and self.c.get("rule") == "stv"
@@ -177,13 +177,13 @@ class Expected:
 # --- one reader for each output ------------------------------------------------------------------
 
 def check_json(e, x):
-    said = x.own(e.json["contests"])
-    options = {o["option"]: o for o in said["options"] if o["status"] != "unused"}
+    parsed = x.own(e.json["contests"])
+    options = {o["option"]: o for o in parsed["options"] if o["status"] != "unused"}
     same("JSON statuses", {o: v["status"] for o, v in options.items()}, x.status)
-    same("JSON annulled", said["annulled"], x.is_annulled)
+    same("JSON annulled", parsed["annulled"], x.is_annulled)
     if x.places is None:
         same("JSON votes", {o: v["votes"] for o, v in options.items() if "votes" in v}, x.votes)
-    same("JSON exhausted", [Decimal(n) / ONE for n in said.get("exhausted", [])],
+    same("JSON exhausted", [Decimal(n) / ONE for n in parsed.get("exhausted", [])],
          [r["(exhausted)"] for r in x.rounds])
     for entry in e.json["outcome"] + e.json.get("rounds", []):
         if entry["contest"] == x.id:
@@ -193,10 +193,11 @@ def check_json(e, x):
 def check_table(e, x):
     rows = [r for r in e.rows if r["contest"] == x.id]
     same("CSV unused options", [r for r in rows if "Spare" in r["option_name"]], [])
-    told = {(r["option"], "not elected" if r["outcome"] == "out" else r["outcome"])
-            for r in rows if r["outcome"]}
+    reported = {(r["option"], "not elected" if r["outcome"] == "out" else r["outcome"])
+                for r in rows if r["outcome"]}
     if x.is_counted:
-        same("CSV outcomes", told, {pair for pair in x.status.items() if pair[1] != "undecided"})
+        same("CSV outcomes", reported,
+             {pair for pair in x.status.items() if pair[1] != "undecided"})
     same("CSV winners", sorted(r["option"] for r in rows if r["outcome"] == "elected"), x.elected)
     for n, wanted in enumerate(x.rounds):
         same("CSV round", {r["option"]: Decimal(r["count"]) for r in rows
@@ -336,9 +337,10 @@ def check_election(e):
 
 def check_script(e, script, expected):
     """The page's own verifier computes the same statuses, and accepts the page."""
-    said = script.confirm(e.archive, e.fingerprint, e.path("index.html"))
+    parsed = script.confirm(e.archive, e.fingerprint, e.path("index.html"))
     same("the script's statuses",
-         [{o: s for o, s in zip(plans.IDS, status) if s != "unused"} for status in said["status"]],
+         [{o: s for o, s in zip(plans.IDS, status) if s != "unused"}
+          for status in parsed["status"]],
          [x.status for x in expected])
 
 
@@ -357,11 +359,11 @@ class Script:
 
     def confirm(self, *args, **more):
         """The same for an honest page: raises Mismatch unless all of it is confirmed."""
-        said = self.ask(*args, **more)
+        output = self.ask(*args, **more)
         same("the page's own check",
-             [said[key] for key in ("verdict", "page", "differences", "unconfirmed")],
+             [output[key] for key in ("verdict", "page", "differences", "unconfirmed")],
              ["yes", "agrees", [], []])
-        return said
+        return output
 
     def close(self):
         self.p.stdin.close()

@@ -10,17 +10,17 @@ EDGE = 14   # the unprintable margin, in points
 WORD = re.compile(r'xMin="([-\d.]+)" yMin="([-\d.]+)" xMax="([-\d.]+)" yMax="([-\d.]+)">'
                   r'(.*?)</word>')
 # Sample pdftotext output for a self-test: two overlapping words, and one at the edge.
-OVER = ('<page width="595" height="842">'
-        '<word xMin="100" yMin="100" xMax="150" yMax="112">Ada</word>'
-        '<word xMin="140" yMin="102" xMax="190" yMax="114">Alan</word>'
-        '<word xMin="500" yMin="300" xMax="590" yMax="312">Emmy</word></page>')
+BAD_LAYOUT = ('<page width="595" height="842">'
+              '<word xMin="100" yMin="100" xMax="150" yMax="112">Ada</word>'
+              '<word xMin="140" yMin="102" xMax="190" yMax="114">Alan</word>'
+              '<word xMin="500" yMin="300" xMax="590" yMax="312">Emmy</word></page>')
 
 
 def run(*words):
     return subprocess.run(words, capture_output=True, check=False, timeout=300)
 
 
-def done(*words):
+def run_ok(*words):
     p = run(*words)
     if p.returncode != 0:
         raise AssertionError(f"exit {p.returncode}: {p.stderr.decode()}")
@@ -29,13 +29,13 @@ def done(*words):
 
 def text_of(path):
     """The PDF's text, with white space collapsed."""
-    return " ".join(done("pdftotext", "-layout", path, "-").split())
+    return " ".join(run_ok("pdftotext", "-layout", path, "-").split())
 
 
 def codes_of(path):
     """Renders the PDF, and scans its QR codes."""
     picture = path + ".picture"
-    done("pdftoppm", "-r", "150", "-gray", path, picture)
+    run_ok("pdftoppm", "-r", "150", "-gray", path, picture)
     pages = sorted(p for p in os.listdir(os.path.dirname(path))
                    if p.startswith(os.path.basename(picture)))
     p = run("zbarimg", "--nodbus", "--quiet", "--raw",
@@ -45,10 +45,10 @@ def codes_of(path):
     return p.stdout.decode().split()
 
 
-def faults_in(told):
+def faults_in(reported):
     """Each word in the margin, and each pair of overlapping words."""
     found = []
-    for number, page in enumerate(told.split("<page ")[1:], 1):
+    for number, page in enumerate(reported.split("<page ")[1:], 1):
         wide, high = map(float, re.match(r'width="([\d.]+)" height="([\d.]+)"', page).groups())
         words = sorted(((*map(float, m[:4]), m[4]) for m in WORD.findall(page)),
                        key=lambda word: word[1])
@@ -68,4 +68,4 @@ def faults_in(told):
 
 def faults_of(path):
     return [f"{os.path.basename(path)}, {fault}"
-            for fault in faults_in(done("pdftotext", "-bbox", path, "-"))]
+            for fault in faults_in(run_ok("pdftotext", "-bbox", path, "-"))]

@@ -93,13 +93,13 @@ class Partner(Server):
             p = subprocess.run(self.command(name, *words), input=typed, capture_output=True,
                                text=True, timeout=PATIENCE_S, env={**self.env, "LC_ALL": "C"},
                                check=False)
-        said = " ".join((p.stdout + p.stderr).split())
-        expect(p.returncode in codes, True, f"{name} exits with {p.returncode}: {said}")
-        return said
+        output = " ".join((p.stdout + p.stderr).split())
+        expect(p.returncode in codes, True, f"{name} exits with {p.returncode}: {output}")
+        return output
 
     def set_up(self):
-        said = self.operate("setup", "--config", self.path("home", "server.ini"))
-        if found := re.search(r"recovery_key=(\w+)", said):
+        output = self.operate("setup", "--config", self.path("home", "server.ini"))
+        if found := re.search(r"recovery_key=(\w+)", output):
             self.recovery_key = found[1]
             self.settings["backup"]["key"] = re.search(
                 r'\nkey = "(\w+)', read(self.path("home", "server.ini")).decode())[1]

@@ -133,7 +133,7 @@ def date_of(p):
             datetime.timedelta(minutes=p["minutes"], hours=p["hours"])).date()
 
 
-def said(p, when, kind, c):
+def announced(p, when, kind, c):
     """The options that announcements of one kind name in a contest; None is the whole contest."""
     return [option for k, ident, option, _ in p[when] if (k, ident) == (kind, c["id"])]
 
@@ -147,7 +147,7 @@ def names_of(p, c):
 
 
 def standing(p, c):
-    return [o for o in names_of(p, c) if o not in said(p, "during", "withdrawal", c)]
+    return [o for o in names_of(p, c) if o not in announced(p, "during", "withdrawal", c)]
 
 
 def cast(p, c):
@@ -186,7 +186,7 @@ def by_votes(p, c):
 
 def statuses(p, c, elected, tied):
     """The status of each named option, from the winners of the count and the decisions."""
-    has_rule = ("needed" in c or "rule" in c) and not said(p, "during", "called-off", c)
+    has_rule = ("needed" in c or "rule" in c) and not announced(p, "during", "called-off", c)
     out = {o: "withdrawn" if o not in standing(p, c) else "undecided" if not has_rule else
            "elected" if o in elected else "level" if o in tied else "not elected"
            for o in names_of(p, c)}

@@ -133,8 +133,9 @@ def by_reference(case):
 
 def ask(program, cases):
     text = "".join(json.dumps(c) + "\n" for c in cases)
-    said = subprocess.run(program, input=text, stdout=subprocess.PIPE, encoding="utf-8", check=True)
-    return [json.loads(line) for line in said.stdout.splitlines()]
+    result = subprocess.run(program, input=text, stdout=subprocess.PIPE, encoding="utf-8",
+                            check=True)
+    return [json.loads(line) for line in result.stdout.splitlines()]
 
 
 def count_all(cases):
@@ -188,7 +189,7 @@ def official_stages(path):
     """Reads an official STV result, with the published totals of each stage."""
     case, names = read_blt(path + ".blt")
     with open(path + ".stages.json", encoding="utf-8") as f:
-        said = json.load(f)
+        parsed = json.load(f)
 
     def parse(votes):
         whole, _, part = votes.partition(".")
@@ -197,14 +198,14 @@ def official_stages(path):
     def figures(answer):
         """The parts of an answer that the official result also has."""
         out = [answer["papers"], answer["quota"], len(answer["stages"])]
-        for stage, theirs in zip(answer["stages"], said["stages"]):
+        for stage, theirs in zip(answer["stages"], parsed["stages"]):
             out += [stage["votes"][names.index(name.lower())]
                     for name, votes in theirs["votes"].items() if votes is not None]
             out += [stage["lost"], {names[o] for o in stage["elected"]}]
         return out
 
-    official = [said["valid_votes"], parse(said["quota"]), len(said["stages"])]
-    for theirs in said["stages"]:
+    official = [parsed["valid_votes"], parse(parsed["quota"]), len(parsed["stages"])]
+    for theirs in parsed["stages"]:
         official += [parse(votes) for votes in theirs["votes"].values() if votes is not None]
         official += [parse(theirs["non_transferable"]), {o.lower() for o in theirs["elected"]}]
     return case, figures, official
@@ -240,9 +241,9 @@ def official_elections(folder):
 
 def check_official(folder):
     elections = official_elections(folder)
-    said = count_all([case for case, _, _ in elections.values()])
+    output = count_all([case for case, _, _ in elections.values()])
     for i, (name, (_, figures, official)) in enumerate(elections.items()):
-        for who, answers in said.items():
+        for who, answers in output.items():
             ours = figures(answers[i])
             same = sum(a == b for a, b in zip(ours, official))
             wrong = ours != official
@@ -253,13 +254,13 @@ def check_official(folder):
 def check_random(r, cases):
     """The three implementations must agree with each other and with the naive counter."""
     some = [random_pairs(r) if i % 5 == 0 else random_stv(r) for i in range(cases)]
-    said = count_all(some)
-    said["a_plain_counter"] = [place_plainly(c) if "before" in c else count_plainly(c)
-                               for c in some]
-    for who, answers in said.items():
-        wrong = [i for i, (a, b) in enumerate(zip(answers, said["C"])) if a != b]
+    parsed = count_all(some)
+    parsed["a_plain_counter"] = [place_plainly(c) if "before" in c else count_plainly(c)
+                                 for c in some]
+    for who, answers in parsed.items():
+        wrong = [i for i, (a, b) in enumerate(zip(answers, parsed["C"])) if a != b]
         report(f"{who}_counts_{cases}_elections_as_the_others",
                wrong or len(answers) != cases)
         if wrong:
-            print(*map(json.dumps, (some[wrong[0]], answers[wrong[0]], said["C"][wrong[0]])),
+            print(*map(json.dumps, (some[wrong[0]], answers[wrong[0]], parsed["C"][wrong[0]])),
                   sep="\n")

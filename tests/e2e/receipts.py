@@ -13,8 +13,8 @@ import zlib
 DLE, ENQ, EOT, ESC, GS = 0x10, 0x05, 0x04, 0x1b, 0x1d
 FIXED = 0x12                     # the bits that every answer to DLE EOT has
 # The status bits in the replies to DLE EOT 2, 3 and 4, for each paper state.
-SAYS = {"good": {}, "low": {4: 0x0c}, "empty": {2: 0x20, 4: 0x6c}, "open": {2: 0x04},
-        "jam": {2: 0x40, 3: 0x08}, "mended": {2: 0x40, 3: 0x08}}
+STATUS_BITS = {"good": {}, "low": {4: 0x0c}, "empty": {2: 0x20, 4: 0x6c}, "open": {2: 0x04},
+               "jam": {2: 0x40, 3: 0x08}, "mended": {2: 0x40, 3: 0x08}}
 
 
 class Printer:
@@ -33,7 +33,7 @@ class Printer:
         self.rows_left = None        # until the paper ends
         self.rows = []
         self.papers = []
-        self.obeyed_inside = 0       # real-time commands found inside image data
+        self.commands_in_image = 0       # real-time commands found inside image data
         self.buffer = bytearray()
         self.lock = threading.Lock()
         self.thread = threading.Thread(target=self.run, daemon=True)
@@ -53,29 +53,29 @@ class Printer:
                 return
             with self.lock:
                 self.buffer += data
-                self.obey_at_once()
-                while self.state in ("good", "low") and self.obey():
+                self.execute_real_time()
+                while self.state in ("good", "low") and self.execute():
                     pass
 
     def set(self, state, rows_left=None):
         with self.lock:
             self.state, self.rows_left = state, rows_left
-            while state in ("good", "low") and self.obey():   # resume the buffered commands
+            while state in ("good", "low") and self.execute():   # resume the buffered commands
                 pass
 
-    def obey_at_once(self):
+    def execute_real_time(self):
         """Handles the real-time commands DLE EOT and DLE ENQ, wherever they occur in the input."""
         at = 0
         while (at := self.buffer.find(DLE, at)) >= 0 and at + 2 < len(self.buffer):
             kind, what = self.buffer[at + 1], self.buffer[at + 2]
             if kind == EOT and 1 <= what <= 4:
-                os.write(self.master, bytes([FIXED | SAYS[self.state].get(what, 0)]))
+                os.write(self.master, bytes([FIXED | STATUS_BITS[self.state].get(what, 0)]))
             elif kind == ENQ and what == 2:
                 self.state = "good" if self.state == "mended" else self.state
             else:
                 at += 1
                 continue
-            self.obeyed_inside += self.is_inside(at)
+            self.commands_in_image += self.is_inside(at)
             del self.buffer[at:at + 3]
 
     def is_inside(self, at):
@@ -83,7 +83,7 @@ class Printer:
         head = self.buffer[:8]
         return head[:3] == bytes([GS, 0x76, 0x30]) and 8 <= at < 8 + head[4] * head[6]
 
-    def obey(self):
+    def execute(self):
         """Executes the first buffered command. Returns False if it is incomplete."""
         b = self.buffer
         if b[:2] == bytes([ESC, 0x40]):

@@ -138,7 +138,7 @@ def many(count: int) -> list[Sheet]:
 # --- many layouts -------------------------------------------------------------------------------
 
 # Headings: number, surname, first name, district, weight, street, house number, telephone, comment.
-WORDS = {
+HEADINGS = {
     "en": "Member no.|Surname|First name|District|Votes|Street|No.|Telephone|Remarks",
     "de": "Mitgliedsnr.|Nachname|Vorname|Wahlkreis|Anzahl Stimmrechte|Straße|Nr.|Tel.-Nr.|Notiz",
     "fr": "N° d'adhérent|Nom|Prénom|Circonscription|Nombre de voix|Rue|N°|Téléphone|Remarques",
@@ -161,12 +161,12 @@ class Person(NamedTuple):
     weight: int
 
 
-class Shape:
+class Layout:
     """One layout of the register, with the expected voters and the options needed to read it."""
 
     def __init__(self, rng: random.Random, language: str) -> None:
         self.rng = rng
-        self.words = WORDS[language].split("|")
+        self.words = HEADINGS[language].split("|")
         self.people = [Person(f"M-{i:03}", [f"M-{i:03}", last, first, district, str(weight)],
                               district, weight)
                        for i, (last, first, district, weight) in enumerate(PEOPLE, 1)]
@@ -336,9 +336,9 @@ APART = [{"shown_by_format", "numbers_begin_anew"}, {"active", "resigned"},
          *({"last_year", kind} for kind in HARMLESS + ODD if kind != "last_year")]
 
 
-def make(rng: random.Random, number: int) -> Shape:
+def make(rng: random.Random, number: int) -> Layout:
     """Cycles through the languages and variations; everything else is random."""
-    shape = Shape(rng, list(WORDS)[number % len(WORDS)])
+    shape = Layout(rng, list(HEADINGS)[number % len(HEADINGS)])
     kinds = HARMLESS + ODD
     chosen = [kinds[number % len(kinds)], *rng.sample(HARMLESS, rng.randint(0, 2))]
     for kind in chosen:
@@ -367,17 +367,17 @@ def check(folder: str, officer: str, manifest: str, count: int, seed: int) -> in
             with open(out, encoding="utf-8") as f:
                 return 0, f.read(), p.stdout + p.stderr
 
-        code, voters, said = run()
+        code, voters, output = run()
         is_right = code == 0 and voters == shape.right()
         if shape.options and not (is_right and "unlike" in shape.options):
             asked += 1
-            is_right = code == 65 and shape.options[0] in said
+            is_right = code == 65 and shape.options[0] in output
             if is_right:
-                code, voters, said = run(*shape.options)
+                code, voters, output = run(*shape.options)
                 is_right = code == 0 and voters == shape.right()
         if not is_right:
             failed += 1
-            print(f"[  FAILED  ] {path}: {' '.join(shape.done)} SEED={seed}\n{said}\n{voters}\n"
+            print(f"[  FAILED  ] {path}: {' '.join(shape.done)} SEED={seed}\n{output}\n{voters}\n"
                   f"expected, with {shape.options}:\n{shape.right()}")
     print(f"{count} registers, {asked} with a question, {failed} misread")
     return int(failed > 0)

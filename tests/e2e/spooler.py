@@ -100,7 +100,7 @@ PROGRAM, PARTS, DATA = "/usr/sbin/cupsd", "/usr/lib/cups", "/usr/share/cups"
 PATIENCE = 30
 
 
-def is_here():
+def is_installed():
     return os.path.exists(PROGRAM)
 
 

@@ -2,15 +2,15 @@
 # nodes in the folder $town, and drives it to any phase.
 #
 #	town_new DIR N T         keys, cards, manifest, genesis, node.ini of N nodes; town_suite=SUITE;
-#	                         town_format=2, 3: by the rules of this format;
-#	                         ENGINE=cometbft in the environment: ordered by that engine, and so by
+#	                         town_format=2, 3: the election's format;
+#	                         ENGINE=cometbft in the environment: that consensus engine, which implies
 #	                         the rules of format 2 (town_has_rules2);
-#	                         town_host: where cards say that nodes are; town_ports: the first of each
+#	                         town_host: the nodes' public address; town_ports: their first ports
 #	town_start I [VAR=VALUE...], town_stop I, town_kill I, town_wait_up
-#	town_ceremony            all trustees, all steps that there are
+#	town_ceremony            runs the whole key ceremony
 #	town_enrol VOTERS        roll and one kiosk
 #	town_step STEP           propose, approve by T trustees, submit, wait
-#	town_ballots             one file for each voter, made beforehand
+#	town_ballots             prepares a ballot file for each voter
 #	town_export I            $town/election.kalpis as node I has it
 #
 # Nodes and trustees are numbered from 1; `status I KEY` prints one value of a node's status.
@@ -28,7 +28,7 @@ town_pids=()
 town_height=
 
 # Arguments: program, number. Prints the build of the program that this trustee or node uses.
-of() {
+build_of() {
 	if [ -z "${shipped:-}" ] || [ "$2" = 1 ]; then echo "$1"; else echo "$build/cheap/${1##*/}"; fi
 }
 
@@ -39,7 +39,7 @@ fail() { failed=$((failed + 1)); echo "[  FAILED  ] $1"; }
 holds() {
 	local sentence=$1
 	shift
-	if "$@" >"$town/said" 2>&1; then pass "$sentence"; else fail "$sentence"; cat "$town/said"; fi
+	if "$@" >"$town/output" 2>&1; then pass "$sentence"; else fail "$sentence"; cat "$town/output"; fi
 }
 
 # exits CODE NAME COMMAND...: a case that expects this exit code. Output goes to $town/answer.
@@ -54,12 +54,12 @@ exits() {
 
 die() {
 	echo "cannot go on: $*"
-	[ -f "$town/said" ] && tail -n 20 "$town/said"
+	[ -f "$town/output" ] && tail -n 20 "$town/output"
 	for i in $(seq "$n"); do tail -n 5 "$town/node$i/log" 2>/dev/null; done
-	fail "the stage of the tests stands"
+	fail "the fixture works"
 	exit 1
 }
-must() { "$@" >"$town/said" 2>&1 || die "$*"; }
+must() { "$@" >"$town/output" 2>&1 || die "$*"; }
 
 # The exit trap. A forked shell also runs it if it gets a signal before exec, and must do nothing.
 town_end() {
@@ -85,7 +85,7 @@ town_engine() {
 }
 
 # Starts the CometBFT mock (cometbft.c) if it is in use. One process serves all nodes.
-town_orderer() {
+town_mock_engine() {
 	case ${COMETBFT:-} in
 	*/tests/e2e/cometbft) ;;
 	*) return 0 ;;
@@ -125,10 +125,10 @@ town_new() {
 		program="cometbft = $COMETBFT"
 	fi
 	for i in $(seq "$n"); do
-		must "$(of "$server" "$i")" keygen --out "$town/node$i" -p "$town/pass"
-		must "$(of "$trustee" "$i")" keygen -k "$town/t$i.key" -p "$town/pass" \
+		must "$(build_of "$server" "$i")" keygen --out "$town/node$i" -p "$town/pass"
+		must "$(build_of "$trustee" "$i")" keygen -k "$town/t$i.key" -p "$town/pass" \
 			-s "${town_suite:-ristretto255}"
-		must "$(of "$trustee" "$i")" card -k "$town/t$i.key" -p "$town/pass" \
+		must "$(build_of "$trustee" "$i")" card -k "$town/t$i.key" -p "$town/pass" \
 			-n "$town/node$i/node.pub" -N "Trustee $i" \
 			-A "${town_host:-127.0.0.1}:${town_ports[i - 1]}" -o "$town/t$i.card"
 		cat >"$town/node$i/node.ini" <<END
@@ -149,20 +149,20 @@ END
 		-p "$town/pass"
 	town_definition >"$town/definition.json"
 	must "$officer" define "$town/definition.json" -o "$town/manifest.json"
-	print=$(sed -n 's/^fingerprint=//p' "$town/said")
+	fingerprint=$(sed -n 's/^fingerprint=//p' "$town/output")
 	for i in $(seq "$n"); do
-		must "$(of "$trustee" "$i")" sign-genesis -k "$town/t$i.key" -p "$town/pass" -f "$print" \
+		must "$(build_of "$trustee" "$i")" sign-genesis -k "$town/t$i.key" -p "$town/pass" -f "$fingerprint" \
 			-m "$town/manifest.json" -o "$town/t$i.sig" -y
 		sigs+=("$town/t$i.sig")
 	done
 	must "$officer" genesis -m "$town/manifest.json" -o "$town/genesis.kalpis" "${sigs[@]}"
-	town_orderer
+	town_mock_engine
 }
 
 town_start() {   # node, environment...
 	local i=$1 comm=
 	shift
-	env "$@" "$(of "$server" "$i")" --config "$town/node$i/node.ini" 2>>"$town/node$i/log" &
+	env "$@" "$(build_of "$server" "$i")" --config "$town/node$i/node.ini" 2>>"$town/node$i/log" &
 	town_pids[i]=$!
 	# Wait for the exec: before it, a signal would be lost or would run this shell's trap.
 	while kill -0 $! 2>/dev/null && [ "$comm" != tally-server ]; do
@@ -216,7 +216,7 @@ town_export() {
 submit() {   # node, file...
 	local i=$1
 	shift
-	"$(of "$server" "$i")" submit --config "$town/node$i/node.ini" --wait 60 "$@"
+	"$(build_of "$server" "$i")" submit --config "$town/node$i/node.ini" --wait 60 "$@"
 }
 
 town_ceremony() {
@@ -226,7 +226,7 @@ town_ceremony() {
 		town_export 1
 		for i in $(seq "$n"); do
 			rm -f "$town/t$i.$step"
-			must "$(of "$trustee" "$i")" ceremony -k "$town/t$i.key" -p "$town/pass" \
+			must "$(build_of "$trustee" "$i")" ceremony -k "$town/t$i.key" -p "$town/pass" \
 				-a "$town/election.kalpis" -o "$town/t$i.$step" -y
 		done
 		must submit 1 "$town"/t*."$step"
@@ -239,15 +239,15 @@ town_enrol() {   # voters
 	for i in $(seq "$1"); do echo "town 1 envelope $i"; done >"$town/voters"
 	town_export 1
 	must "$officer" enrol -k "$town/registrar.key" -p "$town/pass" -a "$town/election.kalpis" \
-		-f "$print" -v "$town/voters" -o "$town/roll"
+		-f "$fingerprint" -v "$town/voters" -o "$town/roll"
 	must "$cast" keygen "$town/kiosk.secret" "$town/kiosk.pub"
 	must "$officer" device -k "$town/officer.key" -p "$town/pass" -a "$town/election.kalpis" \
-		-f "$print" -n 0 -d "$town/kiosk.pub" -l "Town hall" -o "$town/kiosk.tx"
+		-f "$fingerprint" -n 0 -d "$town/kiosk.pub" -l "Town hall" -o "$town/kiosk.tx"
 	must submit 1 "$town"/roll/roll-*.tx "$town/kiosk.tx"
 }
 
 # Waits until the node has the block of the last town_step.
-town_level() {   # node
+town_catch_up() {   # node
 	[ -z "$town_height" ] || within 60 at_height "$1" "$town_height" || die "node $1 lags"
 }
 
@@ -257,17 +257,17 @@ town_step() {   # step, [node]
 		within 60 in_phase "$node" final || die "the result does not come"
 		return
 	fi
-	town_level "$node"
+	town_catch_up "$node"
 	town_export "$node"
 	rm -f "$town/$step".*
-	must "$officer" propose "$step" -a "$town/election.kalpis" -f "$print" \
+	must "$officer" propose "$step" -a "$town/election.kalpis" -f "$fingerprint" \
 		-o "$town/$step.proposal" --reason "A test has few voters." --minutes "$town/minutes"
 	for i in $(seq "$t"); do
-		must "$(of "$trustee" "$i")" approve -k "$town/t$i.key" -p "$town/pass" \
+		must "$(build_of "$trustee" "$i")" approve -k "$town/t$i.key" -p "$town/pass" \
 			-a "$town/election.kalpis" -o "$town/$step.approval$i" -y "$town/$step.proposal"
 		approvals+=("$town/$step.approval$i")
 	done
-	must "$officer" propose --combine "$town/$step.proposal" -a "$town/election.kalpis" -f "$print" \
+	must "$officer" propose --combine "$town/$step.proposal" -a "$town/election.kalpis" -f "$fingerprint" \
 		-o "$town/$step.tx" "${approvals[@]}"
 	must submit "$node" "$town/$step.tx"
 	town_height=$(status "$node" height)
@@ -281,10 +281,10 @@ town_ballots() {
 
 town_shares() {   # node
 	local i
-	town_level "$1"
+	town_catch_up "$1"
 	town_export "$1"
 	for i in $(seq "$t"); do
-		must "$(of "$trustee" "$i")" decrypt -k "$town/t$i.key" -p "$town/pass" \
+		must "$(build_of "$trustee" "$i")" decrypt -k "$town/t$i.key" -p "$town/pass" \
 			-a "$town/election.kalpis" -o "$town/t$i.share" -y
 	done
 	must submit "$1" "$town"/t*.share

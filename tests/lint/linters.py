@@ -96,22 +96,22 @@ class Linters:
             self.check_typescript(project, [p for p in script if self.project(p) == project])
         return len(c) + len(python) + len(script)
 
-    def read(self, linter, folder, pattern, said):
+    def read(self, linter, folder, pattern, result):
         """Records each output line that matches; the pattern captures path, line, rule and text."""
-        found = list(re.finditer(pattern, said.stdout, re.M))
+        found = list(re.finditer(pattern, result.stdout, re.M))
         for m in found:
             path = os.path.relpath(os.path.join(self.root, folder, m["path"]), self.root)
             self.lint.say(m["rule"] or linter, path, int(m["line"]), m["text"])
-        if said.returncode != 0 and not found:
-            self.lint.say(linter, folder, 1, "failed: " + (said.stderr or said.stdout).strip())
+        if result.returncode != 0 and not found:
+            self.lint.say(linter, folder, 1, "failed: " + (result.stderr or result.stdout).strip())
 
     # --- C ---------------------------------------------------------------------------------
 
     def check_c(self, paths):
         with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-            for said in pool.map(self.tidy, paths):
+            for output in pool.map(self.tidy, paths):
                 self.read("clang-tidy", "", r"^(?P<path>\S+?):(?P<line>\d+):\d+: "
-                          r"(?:warning|error): (?P<text>.*?)(?: \[(?P<rule>[\w.-]+).*\])?$", said)
+                          r"(?:warning|error): (?P<text>.*?)(?: \[(?P<rule>[\w.-]+).*\])?$", output)
 
     def tidy(self, path):
         """clang-tidy is slow, so results are cached by the contents of the file and its headers."""
@@ -123,14 +123,14 @@ class Linters:
         if os.path.exists(kept):
             with open(kept, encoding="utf-8") as f:
                 return subprocess.CompletedProcess(command, 0, f.read(), "")
-        said = run(command, self.root)
-        said.stdout = said.stdout.replace(self.root + "/", "")   # checkouts share the cache
-        if said.returncode == 0:
+        result = run(command, self.root)
+        result.stdout = result.stdout.replace(self.root + "/", "")   # checkouts share the cache
+        if result.returncode == 0:
             os.makedirs(self.cache, exist_ok=True)
             with open(f"{kept}.{os.getpid()}", "w", encoding="utf-8") as f:
-                f.write(said.stdout)
+                f.write(result.stdout)
             os.replace(f.name, kept)
-        return said
+        return result
 
     # --- Python ----------------------------------------------------------------------------
 
@@ -163,12 +163,12 @@ class Linters:
             self.lint.say("eslint", paths[0], 1, "has no ESLint.  Next: name eslint and typescript "
                           "in a package.json above it, and run npm ci there")
             return
-        said = run(["node_modules/.bin/eslint", "--format", "json",
-                    *(os.path.relpath(p, project) for p in paths)], folder)
-        if said.returncode > 1:
-            self.lint.say("eslint", project, 1, "failed: " + said.stderr.strip())
+        result = run(["node_modules/.bin/eslint", "--format", "json",
+                      *(os.path.relpath(p, project) for p in paths)], folder)
+        if result.returncode > 1:
+            self.lint.say("eslint", project, 1, "failed: " + result.stderr.strip())
             return
-        for file in json.loads(said.stdout):
+        for file in json.loads(result.stdout):
             for m in file["messages"]:
                 self.lint.say(m["ruleId"] or "eslint", os.path.relpath(file["filePath"], self.root),
                               m.get("line", 1), m["message"])
@@ -187,9 +187,9 @@ def moved():
     """Rewrites before.txt with each file's current name, and drops deleted files."""
     first = git("log", "--diff-filter=A", "--format=%H", "-1", "--", BEFORE).strip()
     how = ["-M", "--diff-filter=R", "--name-status"]
-    said = (git("log", "--reverse", "--format=", *how, f"{first}..HEAD") if first else "") \
+    output = (git("log", "--reverse", "--format=", *how, f"{first}..HEAD") if first else "") \
         + git("diff", *how, "HEAD")
-    renames = [line.split("\t")[1:] for line in said.splitlines() if line]
+    renames = [line.split("\t")[1:] for line in output.splitlines() if line]
     names = set()
     for name in before(ROOT):
         for old, new in renames:

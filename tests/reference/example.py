@@ -28,7 +28,7 @@ NAME = 20                                      # width of the column of names
 DIGITS = 76  # longest value on one line; longer ones wrap at 64 digits
 
 
-class Diary(Traced):
+class RecordingAudit(Traced):
     """A verifier that remembers each block, and the state after it."""
 
     def __init__(self, data, fingerprint):
@@ -54,7 +54,7 @@ class Figures(dict):
 
     def __init__(self, data, fingerprint):
         super().__init__()
-        audit = Diary(data, fingerprint).run()
+        audit = RecordingAudit(data, fingerprint).run()
         if audit.verdict != "yes":
             raise ValueError(f"{audit.verdict}: {audit.check}: {audit.reason}")
         self.m, self.state = audit.m, audit.state

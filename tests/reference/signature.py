@@ -18,16 +18,16 @@ SEED = bytes.fromhex("4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4f
 HALVES = hashlib.sha512(SEED).digest()
 A = (int.from_bytes(HALVES[:32], "little") & (1 << 254) - 8 | 1 << 254) % Q
 # A point of order 8.
-EIGHTH = ed25519.decode(bytes.fromhex(
+ORDER_8 = ed25519.decode(bytes.fromhex(
     "26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05"))
 # Non-canonical encodings of small-order points: a sign bit with x = 0, or y >= p.
-STRANGE = [(y | sign << 255).to_bytes(32, "little")
-           for y, sign in ((1, 1), (P - 1, 1), (P, 0), (P, 1), (P + 1, 0), (P + 1, 1))]
+NON_CANONICAL = [(y | sign << 255).to_bytes(32, "little")
+                 for y, sign in ((1, 1), (P - 1, 1), (P, 0), (P, 1), (P + 1, 0), (P + 1, 1))]
 
 
 def point(number, eighths=0):
     """A multiple of the generator plus a multiple of the point of order 8."""
-    return ed25519.encode(total([(number, ed25519.BASE), (eighths, EIGHTH)]))
+    return ed25519.encode(total([(number, ed25519.BASE), (eighths, ORDER_8)]))
 
 
 def challenge(r, key, message):
@@ -70,7 +70,7 @@ def cases():
     for t in range(8):
         yield f"R is {t}/8 alone", forge(point(0, t), 0, key)
         yield f"the key is {t}/8 alone", forge(r, number, point(0, t))
-    for strange in STRANGE:
+    for strange in NON_CANONICAL:
         yield "R in another encoding", forge(strange, 0, key)
         yield "the key in another encoding", forge(r, number, strange)
 

@@ -185,12 +185,12 @@ def copies(e, name):
         if of == name:
             copy = copy_of(e)
             spoil(copy)
-            spoilt = shortest(copy.build(), copy.fingerprint, (verdict, check))
-            edits = changes(data, spoilt)
-            assert applied(data, edits) == spoilt, sentence
+            damaged = shortest(copy.build(), copy.fingerprint, (verdict, check))
+            edits = changes(data, damaged)
+            assert applied(data, edits) == damaged, sentence
             if sum(len(new) for *_, new in edits) > LONG:
                 continue
-            audit = Audit(spoilt, copy.fingerprint).run()
+            audit = Audit(damaged, copy.fingerprint).run()
             yield {"name": sentence, "verdict": verdict, "check": check,
                    "counts": audit.state.counts if verdict == "yes" else None,
                    "fingerprint": copy.fingerprint.hex() if copy.fingerprint else None,

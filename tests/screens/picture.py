@@ -11,7 +11,7 @@ import sys
 import time
 
 import testlib  # noqa: F401
-from kiosk_inputs import Hand, Kiosk, Speech
+from kiosk_inputs import Keyboard, Kiosk, Translator
 
 BOOTH = os.environ.get("BUILD", "build") + "/tests/unit/client/test_face_full"
 FONT = "DejaVu-Sans-Mono"
@@ -31,14 +31,14 @@ def shade(n):
 
 def cells(text):
     """Each cell's (column, row, character, foreground, background, bold)."""
-    ink, paper, bold, turned = "#000000", "#ffffff", False, False
+    fg, bg, bold, turned = "#000000", "#ffffff", False, False
     x = y = 0
     for codes, char in re.findall(r"\033\[([0-9;]*)m|([^\033])", text):
         if char == "\n":
             x, y = 0, y + 1
             continue
         if char:
-            yield (x, y, char, paper, ink, bold) if turned else (x, y, char, ink, paper, bold)
+            yield (x, y, char, bg, fg, bold) if turned else (x, y, char, fg, bg, bold)
             x += 1
             continue
         numbers = [int(n) for n in (codes or "0").split(";")]
@@ -47,11 +47,11 @@ def cells(text):
             if n in (38, 48):
                 colour = shade(numbers[1])
                 numbers = numbers[2:]
-                ink, paper = (colour, paper) if n == 38 else (ink, colour)
+                fg, bg = (colour, bg) if n == 38 else (fg, colour)
             elif n == 0:
-                ink, paper, bold, turned = "#000000", "#ffffff", False, False
+                fg, bg, bold, turned = "#000000", "#ffffff", False, False
             elif n in (39, 49):
-                ink, paper = ("#000000", paper) if n == 39 else (ink, "#ffffff")
+                fg, bg = ("#000000", bg) if n == 39 else (fg, "#ffffff")
             elif n in (1, 7):
                 bold, turned = bold or n == 1, turned or n == 7
 
@@ -72,16 +72,16 @@ def line(x, y, ways, colour):
 def draw(text, path, columns=COLUMNS):
     """Block and line characters fill their cells to the edge, as in a terminal."""
     back, front = [], []
-    for x, y, char, ink, paper, bold in cells(text):
-        if paper != "#ffffff":
-            back.append(box(x, y, (0, 0, 1, 1), paper))
+    for x, y, char, fg, bg, bold in cells(text):
+        if bg != "#ffffff":
+            back.append(box(x, y, (0, 0, 1, 1), bg))
         if char in BLOCKS:
-            front.append(box(x, y, BLOCKS[char], ink))
+            front.append(box(x, y, BLOCKS[char], fg))
         elif char in LINES:
-            front.append(line(x, y, LINES[char], ink))
+            front.append(line(x, y, LINES[char], fg))
         elif char != " ":
             quoted = char.replace("\\", "\\\\").replace("'", "\\'")
-            front.append(f"font {FONT}{'-Bold' if bold else ''} font-size 16.6 fill {ink} "
+            front.append(f"font {FONT}{'-Bold' if bold else ''} font-size 16.6 fill {fg} "
                          f"text {x * WIDE},{y * HIGH + 16} '{quoted}'")
     rows = text.count("\n")
     subprocess.run(["convert", "-size", f"{columns * WIDE}x{rows * HIGH}", "xc:white",
@@ -94,7 +94,7 @@ class Camera:
         self.folder = folder
         self.k = Kiosk([os.path.abspath(BOOTH), "start", "tests/screens/town.json"],
                        term="tmux-256color")
-        self.hand = Hand(self.k, Speech("en"))
+        self.hand = Keyboard(self.k, Translator("en"))
 
     def shoot(self, name, text):
         self.k.until(text)

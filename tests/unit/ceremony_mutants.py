@@ -55,12 +55,12 @@ def main(mutants: list, says: str) -> int:
     for name, edits in mutants:
         run = subprocess.run([build(args, name, edits)], capture_output=True, text=True,
                              errors="replace", check=False)
-        said = [line for line in run.stdout.splitlines() if says in line]
+        output = [line for line in run.stdout.splitlines() if says in line]
         if run.returncode == 0:
             survived += 1
             print(f"[  FAILED  ] {name}: not found", flush=True)
         else:
-            what = said[0] if said else run.stderr.strip()[:160]
+            what = output[0] if output else run.stderr.strip()[:160]
             print(f"[       OK ] {name}: {what}", flush=True)
     print(f"{len(mutants) - survived} passed, {survived} failed")
     return int(survived > 0)

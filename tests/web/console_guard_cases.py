@@ -11,7 +11,7 @@ from server_harness import Organiser as Client
 from server_meetings import Meeting
 
 # The page's requests to matching paths never end, or fail as they do without a network.
-SPOIL = """((real) => !!(window.fetch = (url, how) => !url.includes('%s') ? real(url, how) :
+BREAK_FETCH = """((real) => !!(window.fetch = (url, how) => !url.includes('%s') ? real(url, how) :
     (window.fetch = real, %s)))(fetch.bind(window))"""
 HANG, FAIL = "new Promise(() => null)", "Promise.reject(new TypeError())"
 
@@ -121,14 +121,14 @@ def a_meetings_draft_can_be_deleted(o):
 def a_failed_download_of_the_cards_is_reported(o):
     new_meeting(o).order("start")
     o.reach("cards")
-    o.in_page(SPOIL % ("/downloads/", FAIL))
+    o.in_page(BREAK_FETCH % ("/downloads/", FAIL))
     o.press("cards")
     o.sees("The server does not answer.", ".checklist")
     o.look("cards-failed")
 
 
 def logging_out_does_not_wait_for_the_server(o):
-    o.in_page(SPOIL % ("/session", HANG))
+    o.in_page(BREAK_FETCH % ("/session", HANG))
     o.press("log-out")
     expect(o.browser.run("localStorage.getItem('token')"), None, "the token")
     o.browser.until("login")

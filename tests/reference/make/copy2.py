@@ -124,7 +124,7 @@ class Copy2(Copy):
         return self.resigned(tx) if new else tx
 
 
-def now(c, kind, n=0):
+def election_at(c, kind, n=0):
     """The election as it was at this transaction, for building a valid replacement."""
     e = c.e.moment()
     before = c.e.drafts[:c.drafts.index(c.place(kind, n)[0])]

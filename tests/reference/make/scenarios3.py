@@ -17,7 +17,7 @@ from .scenarios import _named
 from .scenarios2 import PARISH, START, _one_of
 
 
-def _in_order(ident, rule, ranks):
+def _ranked(ident, rule, ranks):
     """A contest that ranks three candidates (ranked.md)."""
     return {"id": ident, "title": {"en": ident.capitalize()}, "type": "ranked", "rule": rule,
             "options": [_named(o) for o in ("ada", "alan", "grace")], "count": "heads", "seats": 1,
@@ -34,12 +34,12 @@ HALL = {
 }
 CHOIR = {
     **PARISH, "format": "kalpis/v3/manifest", "title": {"en": "Choir"},
-    "contests": [_in_order("song", "stv", 2), {**_in_order("leader", "schulze", 2), "equal": True}],
+    "contests": [_ranked("song", "stv", 2), {**_ranked("leader", "schulze", 2), "equal": True}],
     "styles": [{"id": "all", "unit": "all", "contests": ["song", "leader"]}],
 }
 CHAMBER = {
     **PARISH, "format": "kalpis/v3/manifest", "title": {"en": "Chamber"},
-    "contests": [{**_in_order("seats", "stv", 4),
+    "contests": [{**_ranked("seats", "stv", 4),
                   "options": [*(_named(o) for o in ("ada", "alan", "emmy")),
                               *({**_named(o), "spare": True} for o in ("one", "other"))]}],
     "styles": [{"id": "all", "unit": "all", "contests": ["seats"]}],

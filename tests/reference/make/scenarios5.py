@@ -9,7 +9,7 @@ from verify.rules3 import ALL, CORRECTION
 
 from .election5 import PAPER, REMOVED, Election5
 from .scenarios2 import LOST, PARISH, START, _one_of
-from .scenarios3 import FIRST_TO_LAST, _in_order
+from .scenarios3 import FIRST_TO_LAST, _ranked
 
 DEADLINE, CLOSES, FINISH = START + 100, START + 200, 5   # after the extensions
 LIMITS = {"lost": 3, "proxy_given": 0, "proxy_withdrawn": 0}
@@ -35,9 +35,9 @@ POSTAL = {
     "card_changes": {**LIMITS, "added": 1, "paper": 5, "removed": 3},
     "contests": [_motion("bylaw", needed="half", needed_of="roll",
                          description={"en": "Fees:\n" + "- 12 € a month\n" * 32}),
-                 {**_in_order("board", "stv", 1), "order": "shuffled",
+                 {**_ranked("board", "stv", 1), "order": "shuffled",
                   "quorum": {"more_than": [1, 2]}},
-                 {**_in_order("chair", "schulze", 2), "quorum": 5}],
+                 {**_ranked("chair", "schulze", 2), "quorum": 5}],
     "styles": [{"id": "all", "unit": "all", "contests": ["bylaw", "board", "chair"]}],
 }
 OWNERS = {
@@ -46,7 +46,7 @@ OWNERS = {
     "contests": [_motion("roof", "weight", weight_decimals=1, needed="most",
                          quorum={"at_least": [1, 3]}, quorum_weight={"at_least": [2, 3]}),
                  _motion("lift", needed="most", quorum=2, quorum_weight={"more_than": [4, 5]}),
-                 {**_in_order("board", "stv", 1), "quorum_weight": 9}],
+                 {**_ranked("board", "stv", 1), "quorum_weight": 9}],
     "styles": [{"id": "all", "unit": "all", "contests": ["roof", "lift", "board"]},
                {"id": "shop", "unit": "all", "contests": ["roof"]}],
 }

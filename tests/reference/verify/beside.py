@@ -5,7 +5,7 @@ from .rules3 import ALL, P_CANCELLED
 NOTICES = ("", "correction", "withdrawal", "called off", "named")
 
 
-def _said(audit, said, kinds):
+def _announcements(audit, said, kinds):
     for number, s in enumerate(said, 1):
         contest = None if s.contest == ALL else audit.m.contests[s.contest]
         place = [contest.id] if contest else []
@@ -25,13 +25,13 @@ def _groups(audit):
             yield f"    {line['option']:<40} {line['count'] or 0:12} {what}"
 
 
-def _beside(audit):
+def _notes(audit):
     state = audit.state
     if state.phase == P_CANCELLED:
         yield "cancelled" + (f"; followed by {state.successor.hex()}" if state.successor else "")
-    for line in _said(audit, state.notices, NOTICES):
+    for line in _announcements(audit, state.notices, NOTICES):
         yield f"notice {line}"
-    for line in _said(audit, state.decisions, winners.DECISIONS):
+    for line in _announcements(audit, state.decisions, winners.DECISIONS):
         yield f"decision {line}"
     for unit, changes in sorted(state.by_unit().items()):
         yield f"roll, {audit.m.units[unit][0]}: " + \
@@ -51,6 +51,6 @@ def _beside(audit):
 def show_format2(audit):
     t = audit.turnout()
     print(f"\nturnout: {t['live']} of {t['voters']}; {t['replaced']} replaced, {t['tests']} tests")
-    for line in (*_beside(audit), *(_groups(audit) if audit.state.counts is not None else ()),
+    for line in (*_notes(audit), *(_groups(audit) if audit.state.counts is not None else ()),
                  *winners.lines(audit)):
         print(line)

@@ -140,7 +140,7 @@ def _answer(case: Case, kind: str, reasons: list[str], lists: list[Case]) -> Cas
             "reasons": reasons, "spent": spent(case, won), "lists": lists}
 
 
-def reckon(case: Case) -> Case:
+def from_votes(case: Case) -> Case:
     """The outcome of a contest that counts votes; "least" and "most" are the votes needed."""
     bases = {"votes": ("valid", "valid"), "ballots": ("ballots", "ballots"),
              "cards": ("ballots", "roll"), "roll": ("roll", "roll")}[case["of"]]

@@ -23,7 +23,7 @@ ALL = 65_535                                   # stands for all options, or all 
 
 Change = namedtuple("Change", "place old new reason")
 Closing = namedtuple("Closing", "cast tested voided waiting is_approved")
-Said = namedtuple("Said", "kind contest option texts")          # a notice or a decision
+Announcement = namedtuple("Said", "kind contest option texts")          # a notice or a decision
 
 
 class State3(State):
@@ -337,7 +337,7 @@ class State3(State):
         return {language: read_text(r) for language in self.m.languages}
 
     # protocol.md 7.16
-    def _say(self, r, said, kinds, may_be_all):
+    def _announce(self, r, said, kinds, may_be_all):
         """What notices and decisions have in common (7.16)."""
         number, kind, contest, option = r.u16(), r.u8(), r.u16(), r.u16()
         texts = self._texts(r)
@@ -349,11 +349,11 @@ class State3(State):
             require(contest < len(self.m.contests), "there is no such contest")
             require(option == ALL or option < len(self.m.contests[contest].options),
                     "there is no such option")
-        said.append(Said(kind, contest, option, texts))
+        said.append(Announcement(kind, contest, option, texts))
         return said[-1]
 
     def _notice(self, r):
-        n = self._say(r, self.notices, self.NOTICES, False)
+        n = self._announce(r, self.notices, self.NOTICES, False)
         self._by_officer_and_trustees(r, NOTICE)
         require(n.kind != WITHDRAWAL or n.option != ALL, "a withdrawal names no option")
         require(n.kind != CALLED_OFF or n.option == ALL, "an option is called off")
@@ -369,7 +369,7 @@ class State3(State):
             n.kind == NAMED and n.contest == contest for n in self.notices)
 
     def _decision(self, r):
-        self._say(r, self.decisions, range(1, 5), True)
+        self._announce(r, self.decisions, range(1, 5), True)
         self._by_officer_and_trustees(r, DECISION)
 
     # protocol.md 7.17

@@ -36,7 +36,7 @@ def _of_contest(audit: Any, number: int, groups: list[Json], with_removed: bool)
     if c.needed is None:
         return None
     gone = audit.passed_over(number)
-    return outcome.reckon({
+    return outcome.from_votes({
         "needed": c.needed, "of": c.needed_of or "votes", "seats": c.seats, "quorum": 0,
         "ballots": sum(g["ballots"] for g in groups),
         "ways": list(_ways(audit, number, groups, with_removed)),

@@ -16,8 +16,8 @@ from ..scenarios2 import OFFICE
 from .registry import WEIGHED, mutant, mutants
 
 
-def _tells(by=OFFICE, about=(NODE, 1), number=3, text="It is so.", attachment=b"", after=RESULT,
-           **other):
+def _reports(by=OFFICE, about=(NODE, 1), number=3, text="It is so.", attachment=b"", after=RESULT,
+             **other):
     """Adds a report, by default after the result."""
     def change(c):
         e = c.e.moment()
@@ -27,25 +27,25 @@ def _tells(by=OFFICE, about=(NODE, 1), number=3, text="It is so.", attachment=b"
 
 
 mutants("borough", "reports", {
-    "a_seventeenth_report": _tells(number=16),
-    "a_report_with_a_number_that_was_used": _tells(about=None, number=0),
-    "a_report_of_a_kiosk_in_format_2": _tells(by=(KIOSK, 7)),
-    "a_report_of_a_trustee_that_is_not_there": _tells(
+    "a_seventeenth_report": _reports(number=16),
+    "a_report_with_a_number_that_was_used": _reports(about=None, number=0),
+    "a_report_of_a_kiosk_in_format_2": _reports(by=(KIOSK, 7)),
+    "a_report_of_a_trustee_that_is_not_there": _reports(
         by=(TRUSTEE, 5), signer_of=lambda e: e.trustees[0].sign),
-    "a_report_about_a_trustee_that_is_not_there": _tells(about=(TRUSTEE, 5)),
-    "a_report_about_a_kiosk_that_never_was": _tells(about=(KIOSK, 11)),
-    "a_report_about_the_second_officer": _tells(about=(OFFICER, 1)),
-    "a_report_signed_by_the_deputy": _tells(signer_of=lambda e: e.officials["officer_deputy"]),
-    "an_attachment_without_a_length": _tells(attachment=b"x", size=0),
-    "an_attachment_without_a_hash": _tells(attachment=b"x", digest=bytes(32)),
-    "an_attachment_that_is_too_long": _tells(attachment=b"x", size=2**20 + 1),
+    "a_report_about_a_trustee_that_is_not_there": _reports(about=(TRUSTEE, 5)),
+    "a_report_about_a_kiosk_that_never_was": _reports(about=(KIOSK, 11)),
+    "a_report_about_the_second_officer": _reports(about=(OFFICER, 1)),
+    "a_report_signed_by_the_deputy": _reports(signer_of=lambda e: e.officials["officer_deputy"]),
+    "an_attachment_without_a_length": _reports(attachment=b"x", size=0),
+    "an_attachment_without_a_hash": _reports(attachment=b"x", digest=bytes(32)),
+    "an_attachment_that_is_too_long": _reports(attachment=b"x", size=2**20 + 1),
 })
 mutants("borough", None, {
-    "a_sixteenth_report": _tells(number=15),
-    "a_report_about_oneself": _tells(about=OFFICE),
-    "the_longest_attachment": _tells(attachment=bytes(2**20)),
-    "the_longest_text_behind_the_chain": _tells(text="x" * 512),
-    "a_report_that_says_nothing": _tells(text=""),
+    "a_sixteenth_report": _reports(number=15),
+    "a_report_about_oneself": _reports(about=OFFICE),
+    "the_longest_attachment": _reports(attachment=bytes(2**20)),
+    "the_longest_text_behind_the_chain": _reports(text="x" * 512),
+    "a_report_that_says_nothing": _reports(text=""),
 }, verdict="yes")
 
 
@@ -100,8 +100,8 @@ mutants("borough", "complete", {
     "an_attachment_twice": _records(lambda t, a: _kinds(t, [a[0], *a])),
     "attachments_in_another_order": _records(lambda t, a: _kinds(t, a[::-1])),
     "an_attachment_before_the_texts": _records(lambda t, a: _kinds([], a) + _kinds(t, [])),
-    "an_attachment_of_another_length": _tells(attachment=b"two", size=2),
-    "a_text_that_commands_a_terminal": _tells(text="a\x1b[2Jb"),
+    "an_attachment_of_another_length": _reports(attachment=b"two", size=2),
+    "a_text_that_commands_a_terminal": _reports(text="a\x1b[2Jb"),
 })
 mutants("borough", None, {
     "nothing_stands_behind_the_chain": _records(lambda t, a: []),
@@ -117,7 +117,7 @@ def a_text_behind_a_chain_of_format_1(c):
 
 # --- what an attachment proves
 
-def _weighed(proof, election="borough", after=RESULT, **attachments):
+def _with_evidence(proof, election="borough", after=RESULT, **attachments):
     """Registers cases with evidence. Each maps the election to (accused party, attachment)."""
     WEIGHED.extend((sentence, election, proof, _attached(make, after))
                    for sentence, make in attachments.items())
@@ -126,7 +126,7 @@ def _weighed(proof, election="borough", after=RESULT, **attachments):
 def _attached(make, after):
     def change(c):
         about, data = make(c.e)
-        _tells(about=about, attachment=data, after=after)(c)
+        _reports(about=about, attachment=data, after=after)(c)
     return change
 
 
@@ -135,17 +135,17 @@ FIRST_DEAL, FIRST_LISTS = (DEAL, 0), (DKG_COMPLAIN, 0)
 SECOND_DEAL, SECOND_LISTS = (DEAL, 1), (DKG_COMPLAIN, 1)
 
 
-def _begun(e, step):
+def _step_id(e, step):
     """The value S that identifies this ceremony step in signatures."""
     kind, n = step
     return [d.step for d in e.drafts for tx in d.items if tx[:2] == u8(kind) + u8(1)][n]
 
 
-def _spoken(kind, trustee, step, message):
+def _signed_message(kind, trustee, step, message):
     """Evidence of a trustee's signed message for a step. `message` takes the election."""
     def make(e):
         data = message(e)
-        e.step = _begun(e, step) if step else bytes(32)
+        e.step = _step_id(e, step) if step else bytes(32)
         tx = e.spoken(kind, trustee, u32(len(data)) + data)
         e.step = None
         return (TRUSTEE, trustee), e.false_message(tx)
@@ -182,44 +182,46 @@ def _share(at=None):
     return make
 
 
-_weighed(
+_with_evidence(
     "false-message",
-    a_false_deal_of_the_last_round=_spoken(DEAL, 4, SECOND_DEAL, _message(DEAL, 4, 1, -1)),
-    a_list_that_confirms_another_key=_spoken(
+    a_false_deal_of_the_last_round=_signed_message(DEAL, 4, SECOND_DEAL, _message(DEAL, 4, 1, -1)),
+    a_list_that_confirms_another_key=_signed_message(
         DKG_COMPLAIN, 4, SECOND_LISTS, _message(DKG_COMPLAIN, 4, 1, -1)),
-    a_complaint_that_proves_nothing_in_a_round=_spoken(
+    a_complaint_that_proves_nothing_in_a_round=_signed_message(
         DKG_COMPLAIN, 4, SECOND_LISTS, lambda e: u8(1) + u8(1) + provers.times(5) + bytes(64)),
-    a_complaint_about_one_who_has_not_dealt=_spoken(
+    a_complaint_about_one_who_has_not_dealt=_signed_message(
         DKG_COMPLAIN, 3, SECOND_LISTS, _message(DKG_COMPLAIN, 3, 0)),
     a_false_share_in_format_2=_share(-1))
-_weighed(
+_with_evidence(
     "unsound-block",
     a_changed_card_in_company=_block(21, 25),
     a_block_with_evidence_of_format_1=_block(17),
     a_cancellation_in_company=_block(24, 25))
-_weighed(
+_with_evidence(
     "breach",
     a_promise_to_one_who_never_voted=_promised("jan", -20),
     a_promise_in_time_to_finish=_promised("jan", -8),
     a_promise_of_a_listed_ballot=_promised("kim", 33, lock=lambda e: e.never))
-_weighed(
+_with_evidence(
     "two-fates",
     two_fates_in_format_2=lambda e: (
         (KIOSK, 8), e.two_fates(8, e.kiosks[8].public, bytes(32), (1, 2))))
-_weighed(
+_with_evidence(
     None,
-    an_honest_deal_of_a_round=_spoken(DEAL, 1, SECOND_DEAL, _message(DEAL, 1, 1)),
-    a_false_deal_of_an_earlier_round=_spoken(DEAL, 1, FIRST_DEAL, _message(DEAL, 1, 0, -1)),
-    a_false_complaint_of_an_earlier_round=_spoken(
+    an_honest_deal_of_a_round=_signed_message(DEAL, 1, SECOND_DEAL, _message(DEAL, 1, 1)),
+    a_false_deal_of_an_earlier_round=_signed_message(DEAL, 1, FIRST_DEAL, _message(DEAL, 1, 0, -1)),
+    a_false_complaint_of_an_earlier_round=_signed_message(
         DKG_COMPLAIN, 3, FIRST_LISTS, _message(DKG_COMPLAIN, 3, 0, -1)),
-    a_false_deal_that_is_longer_than_a_sound_one=_spoken(
+    a_false_deal_that_is_longer_than_a_sound_one=_signed_message(
         DEAL, 4, SECOND_DEAL, _message(DEAL, 4, 0)),
-    a_false_deal_that_is_signed_for_no_step=_spoken(DEAL, 1, None, _message(DEAL, 1, 1, -1)),
-    a_false_deal_that_is_signed_for_another_step=_spoken(
+    a_false_deal_that_is_signed_for_no_step=_signed_message(DEAL, 1, None,
+                                                            _message(DEAL, 1, 1, -1)),
+    a_false_deal_that_is_signed_for_another_step=_signed_message(
         DEAL, 1, SECOND_LISTS, _message(DEAL, 1, 1, -1)),
-    a_false_deal_of_one_who_is_not_in_the_round=_spoken(
+    a_false_deal_of_one_who_is_not_in_the_round=_signed_message(
         DEAL, 2, SECOND_DEAL, _message(DEAL, 2, 0, -1)),
-    an_honest_list_of_a_round=_spoken(DKG_COMPLAIN, 4, SECOND_LISTS, _message(DKG_COMPLAIN, 4, 1)),
+    an_honest_list_of_a_round=_signed_message(DKG_COMPLAIN, 4, SECOND_LISTS,
+                                              _message(DKG_COMPLAIN, 4, 1)),
     an_honest_share_in_format_2=_share(),
     two_reports_in_a_block=_block(25, 25),
     a_promise_too_late_to_be_kept=_promised("jan", 20),
@@ -239,5 +241,5 @@ def _before_the_last(minutes):
     return make
 
 
-_weighed("breach", "moot", CANCEL, a_promise_before_it_was_cancelled=_before_the_last(10))
-_weighed(None, "moot", CANCEL, a_promise_just_before_it_was_cancelled=_before_the_last(9))
+_with_evidence("breach", "moot", CANCEL, a_promise_before_it_was_cancelled=_before_the_last(10))
+_with_evidence(None, "moot", CANCEL, a_promise_just_before_it_was_cancelled=_before_the_last(9))

@@ -7,7 +7,7 @@ from verify.hashing import sha256, u8, u16
 from verify.rules import (BALLOT, CANCEL, CLOSE, CLOSING, DECISION, END, EXTEND, OPEN, REPORT,
                           RESULT, SHARE)
 
-from ..copy2 import now
+from ..copy2 import election_at
 from ..scenarios2 import START
 from .registry import mutant, mutants
 
@@ -52,7 +52,7 @@ def _ends_early(*kinds):
         _at(CLOSING, START + 134)(c)
         for kind, n in kinds:
             c.drop(kind, n)
-            c.put(END, 0, now(c, END).end((1, 2)))
+            c.put(END, 0, election_at(c, END).end((1, 2)))
     return change
 
 
@@ -66,7 +66,7 @@ mutants("hall", "phases", {
 # --- closing time
 
 def _extended(closes=START + 110, by=(1, 4), **other):
-    return lambda c: c.put(EXTEND, 0, now(c, EXTEND).extend(closes, by, **other))
+    return lambda c: c.put(EXTEND, 0, election_at(c, EXTEND).extend(closes, by, **other))
 
 
 mutants("borough", "phases", {
@@ -80,7 +80,7 @@ mutants("borough", "phases", {
 
 @mutant("moot", "phases")
 def a_closing_time_that_there_is_not(c):
-    c.block_before(CANCEL, 0, now(c, CANCEL).extend(START + 1000, (1, 2)))
+    c.block_before(CANCEL, 0, election_at(c, CANCEL).extend(START + 1000, (1, 2)))
 
 
 # --- ballots that come late
@@ -134,7 +134,7 @@ def _closes_over_its_test(c):
 
 
 def _ends(*kiosks):
-    return lambda c: c.put(END, 0, now(c, END).end((1, 4), kiosks=kiosks))
+    return lambda c: c.put(END, 0, election_at(c, END).end((1, 4), kiosks=kiosks))
 
 
 mutants("borough", "phases", {

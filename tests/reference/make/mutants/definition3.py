@@ -34,7 +34,7 @@ def _score(**changes):
     return _contest(0, type="score", each_max=2, max=2, **changes)
 
 
-def _reckoned(needed, *without, **more):
+def _with_rule(needed, *without, **more):
     """Changes the first contest's outcome rule, and removes some of its keys."""
     def change(value):
         contests = [dict(x) for x in value["contests"]]
@@ -156,7 +156,7 @@ mutants("borough", "blocks", {                 # valid manifests, which the bloc
 
 # Valid manifests, which the blocks no longer match.
 mutants("hall", "blocks", {
-    "the_most_votes_are_enough": _reckoned("most", "needed_of", seats=3, quorum=1_000_000),
+    "the_most_votes_are_enough": _with_rule("most", "needed_of", seats=3, quorum=1_000_000),
     "ballots_decide_and_nobody_need_choose": _contest(0, min=0, needed_of="ballots"),
     "the_most_points_are_enough": lambda c: _points(c),
 })

@@ -8,7 +8,7 @@ from ..election5 import PAPER, REMOVED, Election5
 from ..scenarios import _named
 from ..scenarios2 import LOST, START
 from ..scenarios5 import CLOSES, DEADLINE, FINISH, POSTAL, VOTE
-from .behind2 import _weighed
+from .behind2 import _with_evidence
 from .definition import _contest, _manifest
 from .definition2 import _changes, _without
 from .registry import mutant, mutants
@@ -220,5 +220,5 @@ def _promised(minute):
 
 
 # protocol-format5.md 5.5
-_weighed("breach", "postal", a_promise_in_time_for_members=_promised(DEADLINE + FINISH - 11))
-_weighed(None, "postal", a_promise_too_late_for_members=_promised(DEADLINE + FINISH - 10))
+_with_evidence("breach", "postal", a_promise_in_time_for_members=_promised(DEADLINE + FINISH - 11))
+_with_evidence(None, "postal", a_promise_too_late_for_members=_promised(DEADLINE + FINISH - 10))

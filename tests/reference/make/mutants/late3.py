@@ -8,9 +8,9 @@ from verify.rules import (ADVANCE, BALLOT, CLOSE, CLOSING, COMPLAIN, DEVICE, END
                           ROLL_CHANGE)
 
 from ..copy import flipped
-from ..copy2 import now
+from ..copy2 import election_at
 from ..scenarios3 import START
-from .behind2 import SECOND_LISTS, _spoken, _weighed
+from .behind2 import SECOND_LISTS, _signed_message, _with_evidence
 from .day2 import _at
 from .registry import mutant, mutants
 
@@ -19,7 +19,7 @@ LATE = 2                                       # index of trustee 3's late compl
 
 # --- the ceremony
 
-def _says(trustee, n, message):
+def _replaced(trustee, n, message):
     """Replaces a trustee's message by message(election, original)."""
     def change(c):
         tx = c.tx(COMPLAIN, c.of(COMPLAIN, trustee, n))
@@ -36,11 +36,11 @@ def _sends(trustee, after, n=0):
 
 
 mutants("hall", "ceremony", {
-    "a_late_complaint_about_a_good_share": _says(
+    "a_late_complaint_about_a_good_share": _replaced(
         3, 0, lambda e, _: u8(1) + e.false_complaint),
-    "a_late_complaint_that_is_true_and_one_that_is_false": _says(
+    "a_late_complaint_that_is_true_and_one_that_is_false": _replaced(
         3, 0, lambda e, said: u8(2) + e.false_complaint + said[1:]),
-    "a_late_list_that_confirms_another_key": _says(2, -1, lambda e, said: flipped(said, 9)),
+    "a_late_list_that_confirms_another_key": _replaced(2, -1, lambda e, said: flipped(said, 9)),
     "a_second_list_after_one_in_time": _sends(1, ROLL, 1),
     "a_second_late_list": _sends(2, ROLL_CHANGE),
     "a_list_when_the_polls_are_open": _sends(2, OPEN),
@@ -64,15 +64,16 @@ def a_late_list_that_is_signed_for_the_round_before(c):
 
 @mutant("hall", "phases")
 def the_polls_open_with_the_key_of_the_round_before(c):
-    e = now(c, OPEN)
+    e = election_at(c, OPEN)
     e.state.y = e.late.state.y
     c.put(OPEN, 0, e.open((1, 2)))
 
 
 @mutant("hall", "phases")
 def a_late_list_is_waited_for_with_advance(c):
-    c.block_after(ROLL, 1, now(c, OPEN).cosigned(ADVANCE, u8(5) + now(c, OPEN).state.anchor.id,
-                                                 (1, 2)))
+    c.block_after(ROLL, 1, election_at(c, OPEN).cosigned(ADVANCE, u8(5) +
+                                                         election_at(c, OPEN).state.anchor.id,
+                                                         (1, 2)))
 
 
 def _with_the_key(kind, who):
@@ -112,18 +113,18 @@ mutants("hall", "shares", {  # a valid ballot, so the decryption shares no longe
 })
 
 
-def _owes(minute):
+def _never_closes(minute):
     """Kiosk 8 never closes, and the election ends at this minute."""
     def change(c):
         draft, _ = c.place(CLOSING, 1)
         draft.items = []
         _at(CLOSING, START + minute - 3)(c)
-        c.put(END, 0, now(c, END).end((1, 2), kiosks=(8,)))
+        c.put(END, 0, election_at(c, END).end((1, 2), kiosks=(8,)))
     return change
 
 
-mutants("hall", "phases", {"it_ends_a_minute_before_a_kiosk_had_time": _owes(139)})
-mutants("hall", None, {"it_ends_when_a_kiosk_had_time": _owes(140)}, verdict="yes")
+mutants("hall", "phases", {"it_ends_a_minute_before_a_kiosk_had_time": _never_closes(139)})
+mutants("hall", None, {"it_ends_when_a_kiosk_had_time": _never_closes(140)}, verdict="yes")
 
 # protocol.md 1.4
 mutants("hall", "blocks", {
@@ -135,9 +136,9 @@ def _promised(minute):
     return lambda e: ((2, 1), e.breach(1, START + minute, e.vote("eva", [1, 0, 0, 1, 0])[0]))
 
 
-_weighed("false-message", "hall", a_complaint_about_a_good_share_in_format_3=_spoken(
+_with_evidence("false-message", "hall", a_complaint_about_a_good_share_in_format_3=_signed_message(
     COMPLAIN, 2, SECOND_LISTS, lambda e: u8(1) + e.complaint(2, 1)))
-_weighed(None, "borough", a_complaint_about_a_good_share_in_format_2=_spoken(
+_with_evidence(None, "borough", a_complaint_about_a_good_share_in_format_2=_signed_message(
     COMPLAIN, 3, SECOND_LISTS, lambda e: u8(1) + e.complaint(3, 1)))
-_weighed("breach", "hall", a_promise_ten_minutes_before_the_last_room=_promised(129))
-_weighed(None, "hall", a_promise_after_which_no_block_had_room=_promised(130))
+_with_evidence("breach", "hall", a_promise_ten_minutes_before_the_last_room=_promised(129))
+_with_evidence(None, "hall", a_promise_after_which_no_block_had_room=_promised(130))

@@ -18,7 +18,7 @@ def _instead(n, **other):
     return lambda c: c.put(MIX, n, (c.e.begun if n == 0 else c.e.again).mix(**other))
 
 
-def _spoilt(n, at):
+def _corrupted(n, at):
     """Flips a bit of mix step n, and signs it again."""
     def change(c):
         body, turn = c.tx(MIX, n)[1:-64], (c.e.begun, c.e.again, c.e.again)[n].state.mixing
@@ -39,9 +39,9 @@ mutants("chamber", "shares", {
     "a_layer_of_another_member": _instead(0, trustee=3),
     "a_layer_that_comes_twice": lambda c: c.block_after(MIX, 1, c.tx(MIX, 1)),
     "a_layer_when_all_is_open": lambda c: c.block_after(MIX, 2, c.tx(MIX, 2)),
-    "another_ballot_in_a_first_layer": _spoilt(0, LAYER + 1),
-    "another_answer_in_a_second_turn": _spoilt(1, LAYER + 3 * 224 - 32),
-    "another_number_at_the_end": _spoilt(2, -1),
+    "another_ballot_in_a_first_layer": _corrupted(0, LAYER + 1),
+    "another_answer_in_a_second_turn": _corrupted(1, LAYER + 3 * 224 - 32),
+    "another_number_at_the_end": _corrupted(2, -1),
     "mixers_whom_too_few_trustees_want": _mixers((1,)),
     "mixers_who_skip_a_turn": _mixers((1, 3), turn=2),
     "mixers_of_the_same_turn": _mixers((1, 3), turn=0),

@@ -6,7 +6,7 @@ from verify.rules import CANCEL, CLOSE, COMMIT, DEAL, DECISION, END, EXTEND, NOT
 from verify.rules3 import ALL, CALLED_OFF, CORRECTION, WITHDRAWAL
 
 from ..chain import Draft
-from ..copy2 import now
+from ..copy2 import election_at
 from ..scenarios2 import LOT, OTHER
 from .registry import mutant, mutants
 
@@ -83,7 +83,7 @@ mutants("borough", None, {
 def _cancelled(*texts, by=(1, 3), **other):
     """Replaces the cancellation in "moot", and drops everything after it."""
     def change(c):
-        c.put(CANCEL, 0, now(c, CANCEL).cancel(texts, by, **other))
+        c.put(CANCEL, 0, election_at(c, CANCEL).cancel(texts, by, **other))
         del c.drafts[c.drafts.index(c.place(CANCEL)[0]) + 1:]
         c.behind = []
     return change
@@ -95,21 +95,23 @@ mutants("moot", "phases", {
     "cancelled_by_one": _cancelled(*WORDS, by=(2,)),
     "cancelled_with_another_anchor": _cancelled(*WORDS, anchor=bytes(32)),
     "cancelled_in_one_language": _cancelled("It is over."),
-    "cancelled_twice": lambda c: c.block_after(CANCEL, 0, now(c, DECISION).cancel(WORDS, (1, 2))),
+    "cancelled_twice": lambda c: c.block_after(CANCEL, 0,
+                                               election_at(c, DECISION).cancel(WORDS, (1, 2))),
     "closed_after_it_was_cancelled": lambda c: c.block_after(
-        CANCEL, 0, now(c, DECISION).close((1, 2))),
+        CANCEL, 0, election_at(c, DECISION).close((1, 2))),
     "a_notice_after_it_was_cancelled": lambda c: c.block_after(
         CANCEL, 0, c.e.notice(CORRECTION, 0, 0, WORDS, (1, 3))),
 })
 mutants("borough", "phases", {
-    "cancelled_after_the_end": lambda c: c.block_after(END, 0, now(c, RESULT).cancel(TEXT, (1, 3))),
+    "cancelled_after_the_end": lambda c: c.block_after(END, 0,
+                                                       election_at(c, RESULT).cancel(TEXT, (1, 3))),
 })
 
 
 def _instead_of(kind, n=0):
     """Cancels the election in place of this transaction."""
     def change(c):
-        tx = now(c, kind, n).cancel(WORDS, (1, 3))
+        tx = election_at(c, kind, n).cancel(WORDS, (1, 3))
         del c.drafts[c.drafts.index(c.place(kind, n)[0]):]
         last = c.drafts[-1]
         c.drafts.append(Draft(last.view + 1, last.time + 1, [tx]))

@@ -1,7 +1,7 @@
 /*
- * said.mjs: the verdict of the result page's script on an archive, and its headlines, as JSON.
+ * headlines.mjs: the verdict of the result page's script on an archive, and its headlines, as JSON.
  *
- *   node said.mjs CORE ARCHIVE FINGERPRINT LANGUAGE
+ *   node headlines.mjs CORE ARCHIVE FINGERPRINT LANGUAGE
  */
 import "./browser.mjs";
 import { readFileSync } from "node:fs";
