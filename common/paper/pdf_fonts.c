@@ -64,7 +64,9 @@ bool pdf_has_fonts(const char *text, size_t len)
 	char *copy;
 	enum status st;
 
-	while (at < len && (unsigned char)text[at] < BEYOND_LATIN)
+	/* Latin letters, quotation marks and dashes (U+2000 to U+203F) need no layout to tell. */
+	while (at < len && ((unsigned char)text[at] < BEYOND_LATIN ||
+	                    (at + 1 < len && memcmp(text + at, "\xe2\x80", 2) == 0)))
 		at++;
 	if (at == len)
 		return true;

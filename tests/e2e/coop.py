@@ -105,6 +105,16 @@ BYLAW = "\n\n".join([
     *(SECTION.format(subject, number=i, months=6 + 2 * i)
       for i, subject in enumerate(SUBJECTS, 1))])
 
+BASIC_FONTS = ["NotoSans-*", "NotoSansArabic-*", "NotoSansMono-*"]
+ALL_FONTS = [*BASIC_FONTS, "NotoSansCJK-*", "NotoColorEmoji*"]
+
+
+def font_config(fonts):
+    """The contents of a FONTCONFIG_FILE that hides all other fonts."""
+    globs = "".join(f"<glob>*/{name}</glob>" for name in fonts)
+    return ("<fontconfig><include>/etc/fonts/fonts.conf</include><selectfont><rejectfont><glob>*.*"
+            f"</glob></rejectfont><acceptfont>{globs}</acceptfont></selectfont></fontconfig>")
+
 
 def questions(has_long_texts=False):
     """The long texts need format 5.  Without them, each text is cut to its first sentence."""

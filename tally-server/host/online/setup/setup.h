@@ -50,7 +50,7 @@ typedef enum status setup_job(struct online *o, const void *argument, struct fau
 /* Runs the job in a child process that has given up root (see home_run_unprivileged). */
 MUST_USE enum status setup_with_ballot(struct online *o, setup_job *job, const void *argument,
                                        struct fault *fault);
-/* Warns of whatever the form says that the answers override, and of trustees who are candidates. */
+/* Warns of overridden parts of the form, trustees who are candidates, and missing fonts. */
 MUST_USE enum status setup_warn(struct online *o, struct fault *fault);
 
 /* --- setup.c ---------------------------------------------------------------------------------- */

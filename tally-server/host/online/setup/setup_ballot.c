@@ -13,6 +13,7 @@
 #include "common/text/number.h"
 #include "common/words/words.h"
 #include "tally-server/host/online/members/members.h"
+#include "tally-server/host/online/setup/unprintable.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <stdlib.h>
@@ -416,7 +417,22 @@ static enum status warn(void *context, struct fault *fault)
 	return st;
 }
 
+static enum status warn_of_fonts(struct online *o, const void *argument, struct fault *fault)
+{
+	struct manifest *m = NULL;
+	struct fault warning;
+
+	(void)argument;
+	if (form_compile(&m, o->form, fault) == ST_OK &&
+	    (unprintable_in_ballot(&warning, o, m) || unprintable_in_letters(&warning, o)))
+		talk_fault(&warning);
+	manifest_free(m);
+	return ST_OK;   /* an invalid ballot is reported when it is defined */
+}
+
 enum status setup_warn(struct online *o, struct fault *fault)
 {
-	return home_run_unprivileged(warn, o, fault);
+	const enum status st = home_run_unprivileged(warn, o, fault);
+
+	return st == ST_OK ? setup_with_ballot(o, warn_of_fonts, NULL, fault) : st;
 }
