@@ -229,6 +229,7 @@ static enum status write_sheet(const struct audit *a, const struct chronicle *da
 	enum status st;
 
 	if ((st = choose_language(&wish.language, a->manifest, fault)) != ST_OK ||
+	    (opt.stated != NULL && (st = stated_parse(&wish.stated, opt.stated, fault)) != ST_OK) ||
 	    (st = print_sheet(&bytes, &len, a, day, &wish, fault)) != ST_OK)
 		return st;
 	st = office_write(opt.out, bytes, len, fault);

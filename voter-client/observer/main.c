@@ -85,9 +85,12 @@ static const struct cli_option RESULTS[] = {
 
 #define OPT_MEETING { "meeting", 'M', CLI_FLAG, &opt.is_meeting, NULL, \
                       "the vote was held at a meeting, without polling stations", 0, 0, false }
+#define OPT_STATED { "stated", 'S', CLI_TEXT, &opt.stated, "LIST", \
+                     "say what the archive cannot show, such as printed=3,blocked=1", 0, 0, false }
 
 static const struct cli_option SHEET[] = {
 	OPT_PRINT(true),
+	OPT_STATED,
 	OPT_MEETING,
 	{ "language", 'l', CLI_TEXT, &opt.language, "NAME",
 	  "language of the sheet, such as fr (default: the election's first)", 0, 0, false },
@@ -121,8 +124,7 @@ static const struct cli_option PUBLISH[] = {
 	  "say that the trustees were invited to use the page at this address", 0, 0, false },
 	{ "unreached", 'U', CLI_NUMBER, &opt.unreached, "N",
 	  "say that N members never got a voting code", 0, UINT32_MAX, false },
-	{ "stated", 'S', CLI_TEXT, &opt.stated, "LIST",
-	  "say what the archive cannot show, such as printed=3,blocked=1", 0, 0, false },
+	OPT_STATED,
 	OPT_END
 };
 

@@ -6,6 +6,7 @@
  */
 #include "tally-server/host/meeting/logic/documents.h"
 
+#include "common/audit/stated.h"
 #include "common/base/alloc.h"
 #include "common/base/cli.h"
 #include "common/base/clock.h"
@@ -178,12 +179,24 @@ static const char *page_folder(char out[static FORMAT_BYTES], const struct meeti
 	return format_into(out, h->is_hosted ? "../result-%u" : "vote-%u", round);
 }
 
+/* Writes the value of --stated that says which of a round's contests are about things. */
+static void list_things(char out[static STATED_TEXT], const struct meeting *h, unsigned int round)
+{
+	struct stated s = { .things = 0 };
+	unsigned int contest = 0;
+
+	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->round == round && q->state == MEETING_DONE && contest < LIMIT_CONTESTS)
+			s.things |= (uint64_t)q->has_things << contest++;
+	(void)stated_format(out, &s);
+}
+
 /* Copies one round's archive, and makes its page and result sheet.  The archive has everything, so
  * a page or a sheet that cannot be made is only reported. */
 static enum status publish(const struct meeting *h, const char *folder, unsigned int round,
                            uint8_t print[static 32], struct fault *fault)
 {
-	char text[65], page[LIMIT_PATH_BYTES], sheet[LIMIT_PATH_BYTES];
+	char text[65], page[LIMIT_PATH_BYTES], sheet[LIMIT_PATH_BYTES], things[STATED_TEXT];
 	struct election_dir dir;
 	enum status st;
 
@@ -191,14 +204,15 @@ static enum status publish(const struct meeting *h, const char *folder, unsigned
 	if ((st = layout_fingerprint(print, &dir.work, fault)) != ST_OK)
 		return st;
 	hex_encode(text, print, 32);
+	list_things(things, h, round);
 	if (file_join(page, sizeof(page), folder, page_folder(FORMAT_BUFFER, h, round)) == ST_OK)
 		(void)program_show(&dir.work, "/dev/null",
 		                   ARGV("voter-observer", "publish", "--meeting", "--fingerprint", text,
-		                        LAYOUT_ARCHIVE, page));
+		                        "--stated", things, LAYOUT_ARCHIVE, page));
 	if (file_join(sheet, sizeof(sheet), folder, FORMAT(MEETING_VOTE_SHEET, round)) != ST_OK ||
 	    program_show(&dir.work, "/dev/null",
 	                 ARGV("voter-observer", "sheet", "--meeting", "--fingerprint", text, "--out",
-	                      sheet, LAYOUT_ARCHIVE)) != 0)
+	                      sheet, "--stated", things, LAYOUT_ARCHIVE)) != 0)
 		chair_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
 	if (!h->is_rehearsal && !h->is_hosted)
 		copy_to_start_folder(h, &dir.work);

@@ -167,11 +167,12 @@ enum status exchange_take(struct online *o, struct fault *fault)
 	return st;
 }
 
-void exchange_state_unsent(struct stated *s, const struct online *o)
+void exchange_state(struct stated *s, const struct online *o)
 {
 	const struct peer_state *home = &o->partners->peer[0];
 	const json_int_t unsent = json_integer_value(json_object_get(home->doc, "unsent"));
 
+	s->things = (uint64_t)json_integer_value(json_object_get(home->doc, "things"));
 	if (unsent > 0 && unsent <= LIMIT_VOTERS)
 		s->count[home->time > online_closes(o) ? STATED_UNREACHED : STATED_UNCONFIRMED] =
 			(uint32_t)unsent;
@@ -229,10 +230,13 @@ static enum status write_peer(const struct online *o, struct fault *fault)
 	enum status st = agreement_put(doc, o, fault);
 	char *text;
 
-	if (o->own == 0)
+	if (o->own == 0) {
+		const struct stated s = statements_collect(o);
+
+		(void)json_object_set_new(doc, "things", json_integer((json_int_t)s.things));
 		(void)json_object_set_new(doc, "unsent", json_integer(
-			dir_has(&o->dir.work, STATE_OPENED) ? statements_collect(o).count[STATED_UNREACHED] :
-			                                      o->offer.members));
+			dir_has(&o->dir.work, STATE_OPENED) ? s.count[STATED_UNREACHED] : o->offer.members));
+	}
 	text = json_dumps(doc, 0);
 	if (st == ST_OK)
 		st = text == NULL ? fault_set(fault, ST_NO_MEMORY, "not enough memory") :

@@ -56,8 +56,8 @@ bool partners_want_archive(const struct online *o, unsigned int server);
 
 /* Stores the other servers' public keys and signatures, and home's manifest. */
 online_step exchange_take;
-/* On a partner: states how many members had no code when home last answered. */
-void exchange_state_unsent(struct stated *s, const struct online *o);
+/* On a partner: adds what home last said about unsent codes and the contests' wording. */
+void exchange_state(struct stated *s, const struct online *o);
 /* Writes this server's /peer, and what the fetcher is to get. */
 online_step step_exchange;
 /* True if the other servers are expected to act within seconds. */

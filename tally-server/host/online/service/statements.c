@@ -38,6 +38,6 @@ struct stated statements_collect(const struct online *o)
 	delivery_free(&d);
 	paper_state(&s, &o->dir);
 	if (o->own != 0 && o->partners != NULL && online_phase(o) == ONLINE_FINAL)
-		exchange_state_unsent(&s, o);
+		exchange_state(&s, o);
 	return s;
 }
