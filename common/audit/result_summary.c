@@ -3,6 +3,7 @@
  */
 #include "common/audit/result_summary.h"
 
+#include "common/define/format_number.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 
@@ -27,7 +28,7 @@ static bool has_adopted_text(const struct result *r, struct result_locale l)
 
 bool result_has_summary(const struct result *r, struct result_locale l)
 {
-	return manifest_is_remote(r->manifest) || manifest_has_change_lists(r->manifest) ||
+	return manifest_is_remote(r->manifest) || format_number_includes_5(r->manifest->format) ||
 	       has_adopted_text(r, l);
 }
 
@@ -110,6 +111,16 @@ static void explain_other_notices(const struct result_sentences *to, const struc
 {
 	if (result_adopted_text(c, l) == NULL)
 		explain_notices(to, c, l);
+}
+
+const char *result_turnout(char out[static RESULT_TEXT], const struct result *r, const char *tag)
+{
+	char live[DIGITS_TEXT], roll[DIGITS_TEXT], share[DIGITS_TEXT];
+
+	(void)snprintf(out, RESULT_TEXT, words_in(tag, "Turnout: %s of %s eligible voters, %s %%"),
+	               digits_text(live, tag, r->sum.live, 0), digits_text(roll, tag, r->sum.voters, 0),
+	               digits_text(share, tag, view_part(r->sum.live, r->sum.voters), 1));
+	return out;
 }
 
 static void say_turnout(const struct result_sentences *to, const struct result *r, const char *tag)

@@ -25,5 +25,7 @@ bool result_has_summary(const struct result *r, struct result_locale l);
 const char *result_adopted_text(const struct result_contest *c, struct result_locale l);
 void result_summarise(const struct result_summary *to, const struct result *r,
                       struct result_locale l);
+/* Writes "Turnout: 9 of 12 eligible voters, 75.0 %", and returns out. */
+const char *result_turnout(char out[static RESULT_TEXT], const struct result *r, const char *tag);
 
 #endif

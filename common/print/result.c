@@ -124,19 +124,15 @@ static void say_adding(struct pdf *p, const struct result_sheet *s)
 	const struct state_summary *sum = &s->result->sum;
 	uint64_t locked = shows_kiosks(s) ? s->day->cast + s->day->tested + s->day->voided : 0;
 	struct fall f = { .p = p, .s = s, .whole = locked > sum->ballots ? locked : sum->ballots };
-	char live[DIGITS_TEXT], roll[DIGITS_TEXT], share[DIGITS_TEXT];
+	char turnout[RESULT_TEXT];
 
 	pdf_heading(p, words_in(s->tag, "Accounting for every ballot"));
 	fall_stated(&f);
 	if (sum->ballots > sum->live)
 		fall_row(&f, WORDS("Replaced by a later ballot"), STEP_MINUS, sum->ballots - sum->live);
 	fall_row(&f, WORDS("Counted"), STEP_SUM, sum->live);
-	(void)digits_text(live, s->tag, sum->live, 0);
-	(void)digits_text(roll, s->tag, sum->voters, 0);
-	(void)digits_text(share, s->tag, view_part(sum->live, sum->voters), 1);
 	pdf_set_y(p, pdf_y(p) + result_say(p, pdf_left(p), pdf_y(p) + 0.5, pdf_wide(p), &PDF_SOFT,
-	          words_in(s->tag, "Turnout: %s of %s eligible voters, %s %%"), live, roll,
-	          share) + 1);
+	          "%s", result_turnout(turnout, s->result, s->tag)) + 1);
 }
 
 /* --- remaining risks ------------------------------------------------------------------------- */
@@ -263,6 +259,20 @@ static double signed_high(struct pdf *p, const struct result_sheet *s)
 	return pdf_signatures_high(p, names, signers(s, names)) + (s->link != NULL ? 20 : 16);
 }
 
+/* Signatures that need a new page get the title and the outcomes above them, so that nobody signs
+ * an empty sheet. */
+static void make_room_to_sign(struct pdf *p, const struct result_sheet *s)
+{
+	if (!s->is_picture && pdf_y(p) + signed_high(p, s) > pdf_bottom(p)) {
+		pdf_new_page(p);
+		say_verdict(p, s);
+		pdf_space(p, 4);
+		if (s->has_summary)
+			result_outcomes(p, s, signed_high(p, s));
+	}
+	pdf_need(p, signed_high(p, s));
+}
+
 /* --- the page -------------------------------------------------------------------------------- */
 
 static void say_strong(void *ctx, const char *text)
@@ -303,7 +313,7 @@ static void draw(struct pdf *p, void *ctx)
 		say_adding(p, s);
 		say_risks(p, s);
 	}
-	pdf_need(p, signed_high(p, s));
+	make_room_to_sign(p, s);
 	say_signed(p, s);
 	if (s->has_summary)
 		result_appendix(p, s);

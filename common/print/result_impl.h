@@ -29,6 +29,8 @@ double result_say(struct pdf *p, double x, double y, double wide, const struct p
 /* Draws all contests from the current position.  They end above `bottom` if they fit, and otherwise
  * continue on further pages. */
 void result_contests(struct pdf *p, const struct result_sheet *s, double bottom);
+/* Draws each contest's outcome, and leaves `room` millimetres on the page below the last. */
+void result_outcomes(struct pdf *p, const struct result_sheet *s, double room);
 /* Draws the outcomes, and then the summary (result_summary.h). */
 void result_minutes(struct pdf *p, const struct result_sheet *s);
 /* Draws the ballot's other long texts, if there are any, from a new page on. */

@@ -63,17 +63,28 @@ static void draw_adopted(void *minutes, const char *text)
 }
 
 /* Lists the winners below the headline if that does not name them all. */
-static void draw_outcome(struct pdf *p, const struct result_contest *c, struct result_locale l)
+static void draw_outcome(struct pdf *p, const struct result_contest *c, struct result_locale l,
+                         double room)
 {
 	uint16_t winners[LIMIT_OPTIONS], len = result_with_status(c, RESULT_ELECTED, winners);
 	char text[RESULT_TEXT];
 
+	pdf_need(p, TITLE_ROOM + room);
 	title(p, &PDF_SOFT, result_title(c, l).text);
 	pdf_paragraph(p, &OUTCOME, result_headline(text, c, l));
 	if (len > RESULT_NAMES_MAX || c->contest->outcome.budget.amount > 0 ||
 	    c->contest->lists != NULL)
-		for (uint16_t i = 0; i < len; i++)
+		for (uint16_t i = 0; i < len; i++) {
+			pdf_need(p, i + 1 == len ? TITLE_ROOM + room : 0);
 			pdf_format(p, &PDF_TEXT, "– %s", result_name(c, winners[i], l).text);
+		}
+}
+
+void result_outcomes(struct pdf *p, const struct result_sheet *s, double room)
+{
+	for (uint16_t i = 0; i < s->result->contests_len; i++)
+		draw_outcome(p, &s->result->contests[i], (struct result_locale){ s->language, s->tag },
+		             i + 1 == s->result->contests_len ? room : 0);
 }
 
 void result_minutes(struct pdf *p, const struct result_sheet *s)
@@ -83,8 +94,7 @@ void result_minutes(struct pdf *p, const struct result_sheet *s)
 	const struct result_summary summary = { result_paragraphs(&m.paragraph, &lines), draw_heading,
 	                                        draw_contest, draw_adopted };
 
-	for (uint16_t i = 0; i < s->result->contests_len; i++)
-		draw_outcome(p, &s->result->contests[i], m.l);
+	result_outcomes(p, s, 0);
 	result_decisions(&lines, s->result, m.l);
 	result_summarise(&summary, s->result, m.l);
 }
