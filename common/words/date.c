@@ -75,7 +75,10 @@ static void name_zone(char out[static 2 * WORDS_DATE], const char *language, int
 		               abs(ahead) % 60);
 	else if (ahead != 0)
 		(void)snprintf(offset, sizeof(offset), "UTC%s%d", sign, abs(ahead) / 60);
-	if (city != NULL)
+	if (city != NULL && ahead == 0)
+		/* Translators: a time zone, by its city: "London time". */
+		(void)snprintf(out, BYTES, words_in(language, "%s time"), city);
+	else if (city != NULL)
 		/* Translators: a time zone, by its city and its offset: "Berlin time, UTC+1". */
 		(void)snprintf(out, BYTES, words_in(language, "%s time, %s"), city, offset);
 	else if (ahead == LAST_ON_EARTH)

@@ -153,7 +153,8 @@ void page_put_outcome(FILE *f, const struct page *p, enum outcome outcome)
 	    p->provider[0] != '\0')
 		put_start(f, p, true);
 	put_footer(f, p);
-	put_if_known(f, p, WORDS("Fingerprint of your code: %s"), p->answer, "print");
+	put_if_known(f, p, WORDS("To confirm your code, the voting page will show this "
+	                         "fingerprint: %s"), p->answer, "print");
 	if (outcome != OUTCOME_OK && outcome != OUTCOME_TESTED) {
 		(void)fprintf(f, "<p>%s <code>%s</code> ", words_in(p->language, "For technical support:"),
 		              outcome_name(outcome));

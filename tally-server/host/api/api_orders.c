@@ -68,10 +68,6 @@ static enum status start(struct api *a, struct fault *fault)
 	if (online_has_partners(a->o))
 		return confirm(a, st, WORDS("The partners are being asked. Voting can open once they are "
 		                            "ready."), opens, fault);
-	if (opens == 0 && !online_has_people(a->o))
-		return confirm(a, st, WORDS("The election has started. Members are getting their email."),
-		               0,
-		               fault);
 	return confirm(a, st, online_has_people(a->o) ?
 	               WORDS("The trustees are being invited. Voting can open once they are "
 	                     "ready.") :

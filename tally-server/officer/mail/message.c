@@ -8,6 +8,7 @@
 #include "common/base/clock.h"
 #include "common/define/terms.h"
 #include "common/office/key_holders.h"
+#include "common/text/bidi.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
 #include "common/text/unicode.h"
@@ -335,6 +336,8 @@ static void put_instructions(const struct body *b, const struct mail_message *me
 		line(b, words_in(tag, "Your voting code: %s"), card->code);
 		line(b, message->is_online ? words_in(tag, "Fingerprint of your code: %s") :
 		     words_in(tag, "Your card's fingerprint: %s"), card->print);
+		if (message->is_online)
+			line(b, "%s", words_in(tag, MAIL_FINGERPRINT_USE));
 		put(b->w, "\n");
 	}
 	if (m->remote.gateways_len > 1) {
@@ -371,8 +374,13 @@ const char *mail_trust_text(char out[static MAIL_TRUST_TEXT], const struct manif
 	(void)snprintf(words, sizeof(words), words_in(tag, "The voting page and the public "
 	               "announcement must show these six words: %s"),
 	               roll->words[0] != '\0' ? roll->words : "XXXX XXXX XXXX XXXX XXXX XXXX");
-	(void)snprintf(out, MAIL_TRUST_TEXT, "%s %s%s%s\n%s", list,
-	               key_holders_sentence(holders, m, tag), has_people ? " " : "",
+	if (m->claims.operator != NULL && key_holders_on_one_server(m) >= m->threshold)
+		(void)snprintf(holders, sizeof(holders), words_in(tag, "You must trust %s, who runs the "
+		               "voting website, holds the key, and so could read or change your vote. "
+		               "Anybody can check the count."), bidi_isolate(m->claims.operator).text);
+	else
+		(void)key_holders_sentence(holders, m, tag);
+	(void)snprintf(out, MAIL_TRUST_TEXT, "%s %s%s%s\n%s", list, holders, has_people ? " " : "",
 	               has_people ? words_in(tag, "The organiser named these people.") : "", words);
 	return out;
 }

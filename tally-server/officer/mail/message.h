@@ -71,6 +71,8 @@ bool mail_any_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
 
 #define MAIL_OTHER_SERVER \
 	WORDS("Whoever runs the address that you open could read your code and your vote.")
+#define MAIL_FINGERPRINT_USE \
+	WORDS("You never type the fingerprint. The voting page shows it to confirm your code.")
 
 enum { MAIL_TRUST_TEXT = KEY_HOLDERS_TEXT + 2048 };
 /* Writes the paragraph of an invitation or letter that says whom the member has to trust. */

@@ -116,6 +116,7 @@ export function ready(s: Session, { m }: Polls, voter: Voter): View {
       voter.mayHaveVoted ? firstCounts() : p(say("This code has not been used yet.")),
       card("", count("%u question", "%u questions", titles.length), el("ol", {}, ...titles)),
       fact(say("Fingerprint of your code"), inGroups(lettersOf(digest).slice(0, 12), 4)),
+      note(say("If your invitation has the same fingerprint, you are using the right code.")),
     ],
     foot: [button("next", "go", say("Next"), () => ask(s, 0))],
   };

@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/office/auto_record.h"
+#include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/meeting/logic/cards.h"
@@ -64,13 +65,18 @@ static enum status give(struct web_mail *m, const struct meeting *h, const char 
 {
 	struct sender_settings settings = { .account = h->hosted->mail, .sendmail = "",
 	                                    .dir = &h->dir.home };
-	const struct mail_message message = { .kind = MAIL_NOTICE, .from = h->hosted->from, .to = to,
-	                                      .subject = subject, .text = text,
-	                                      .unix_s = clock_unix_s() };
+	struct mail_message message = { .kind = MAIL_NOTICE, .from = h->hosted->from, .to = to,
+	                                .subject = subject, .text = text, .unix_s = clock_unix_s() };
 	struct mail_envelope *e = NULL;
 	struct dir shared;
 	enum status st;
 
+	if (m->card < MEETING_MEMBERS) {
+		message.sender_name = message.organisation = h->title;
+		message.origin = h->origin;
+		message.language = words_spoken_here();
+		message.button = talk_word("Open my voting card");
+	}
 	settings.account.origin = h->origin;
 	if ((st = dir_open(&shared, h->hosted->throttle_folder, fault)) == ST_OK &&
 	    (st = mail_envelope_new(&e, &message, fault)) == ST_OK &&
@@ -96,10 +102,12 @@ static enum status send_link(struct web_mail *m, const struct meeting *h, struct
 		len = (size_t)snprintf(text, sizeof(text), "%s\n\n",
 		                       talk_word("REHEARSAL: this is not an election."));
 	(void)snprintf(text + len, sizeof(text) - len,
-	               talk_word("%s\n\nThis is the voting card of %s. Do not forward it: anybody who "
-	                         "has it can vote with it.\n\nOpen this link during the meeting, in "
-	                         "the hall or at home. Each ballot appears when the chair opens the "
-	                         "vote:\n%s\n\nTo vote on another device, type this code: %s\n\n%s\n"),
+	               talk_word("You are invited to vote at this meeting: %s\nThis is the voting "
+	                         "card of %s.\n\nOpen this link during the meeting, in the hall or at "
+	                         "home. Each ballot appears when the chair opens the vote:\n%s\n\nTo "
+	                         "vote on another device, type this code: %s\n\nAnyone who has your "
+	                         "link or code can vote in your place, so do not forward this message "
+	                         "or reply to it. If you need help, ask the chair.\n\n%s\n"),
 	               h->title, h->member[m->card].label, link, code, meeting_trust_sentence(h, 0));
 	st = give(m, h, address_of(m, m->card), subject, text, fault);
 	mem_wipe(code, sizeof(code));

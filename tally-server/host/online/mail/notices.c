@@ -180,16 +180,20 @@ enum status step_summon(struct online *o, struct fault *fault)
 enum status notices_tell_members(const struct online *o, const char *key, const char *text,
                                  struct fault *fault)
 {
+	char help[2 * TALK_LINE], all[QUEUE_TEXT_BYTES];
 	struct delivery d;
 	enum status st;
 
 	if (queue_key_time(&o->dir, key) != 0)
 		return ST_OK;
+	(void)snprintf(help, sizeof(help), words_in(o->language, "Help: %s"),
+	               o->answer[ANSWER_ORGANISER]);
+	(void)snprintf(all, sizeof(all), "%s\n\n%s", text, help);
 	st = delivery_read(&d, &o->dir, fault);
 	queue_begin_mailing();
 	for (size_t i = 0; st == ST_OK && i < d.members.count; i++)
 		if (d.members.at[i].address[0] != '\0' && d.state[i] != DELIVERY_REMOVED)
-			st = queue_for_member(&o->dir, key, i + 1, d.members.at[i].address, text, fault);
+			st = queue_for_member(&o->dir, key, i + 1, d.members.at[i].address, all, fault);
 	st = queue_end_mailing(&o->dir, st, fault);
 	delivery_free(&d);
 	return st == ST_OK ? queue_key_mark(&o->dir, key, fault) : st;

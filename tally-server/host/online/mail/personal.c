@@ -3,7 +3,7 @@
  */
 #include "tally-server/host/online/mail/personal.h"
 
-#include "common/audit/result_words.h"
+#include "common/audit/result_summary.h"
 #include "common/words/words.h"
 #include "tally-server/host/online/members/interventions.h"
 #include "tally-server/host/online/members/lost_links.h"
@@ -102,6 +102,8 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 		if (c < end)
 			len += (size_t)snprintf(out + len, size - len, "%s\n\n", words_in(l.tag,
 			                        "The other questions are on the result page."));
+		len += (size_t)snprintf(out + len, size - len, "%s\n\n",
+		                        result_turnout(headline, r, l.tag));
 		result_free(r);
 	}
 	(void)snprintf(out + len, size - len,

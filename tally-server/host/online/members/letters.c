@@ -16,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { QR_MM = 38, GAP_MM = 3, INSTRUCTIONS_MM = 125 };
+enum { QR_MM = 38, GAP_MM = 3, INSTRUCTIONS_MM = 130 };
 /* The address shows in the left window of a DL envelope, if the sheet is folded at FOLD_MM. */
 enum { WINDOW_X_MM = 25, WINDOW_Y_MM = 55, WINDOW_WIDE_MM = 78, WINDOW_HIGH_MM = 32 };
 enum { HEAD_MM = 22, FOLD_MM = 105, BODY_Y_MM = 94 };
@@ -49,6 +49,7 @@ static void draw_code(struct pdf *p, const struct manifest *m, const char *tag,
 	y += pdf_write(p, x, y, wide, &BOLD, m->remote.gateways[0]) + GAP_MM;
 	y += pdf_write(p, x, y, wide, &CODE, card->code);
 	y += pdf_write(p, x, y, wide, &PDF_SOFT, print);
+	y += pdf_write(p, x, y, wide, &PDF_SOFT, words_in(tag, MAIL_FINGERPRINT_USE));
 	pdf_set_y(p, y > pdf_y(p) + QR_MM ? y : pdf_y(p) + QR_MM);
 	if (m->remote.gateways_len > 1)
 		pdf_format(p, &PDF_SOFT, "%s %s\n%s", words_in(tag, "If that page does not load, or to "
