@@ -32,8 +32,8 @@ class Organiser:
     """`actions` counts the buttons pressed and the fields filled in.  `group` may be the Partners
     whose first server the organiser uses."""
 
-    def __init__(self, folder, make_browser, group=None):
-        self.server = group[0] if group else Server(folder, has_caddy=True)
+    def __init__(self, folder, make_browser, group=None, server=None):
+        self.server = group[0] if group else server or Server(folder, has_caddy=True)
         self.group = group or self.server
         self.server.mailbox.RequestHandlerClass = RefusingSession
         self.group.start()

@@ -11,6 +11,12 @@ $(KIOSK_ANSWERS): $(BUILD)/obj/tests/web/kiosk_answers.o \
 	$(if $(V),,@echo "  link  $@")
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^ $(OFFLINE_LIBS)
 
+PAGE_BUILT += $(BUILD)/tests/web/kiosk_texts
+$(BUILD)/tests/web/kiosk_texts: $(BUILD)/obj/tests/web/kiosk_texts.o $(ALL_AR)
+	@mkdir -p $(@D)
+	$(if $(V),,@echo "  link  $@")
+	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^ $(ALL_LIBS)
+
 .PHONY: bench-vote-page
 bench-vote-page: $(WEB_BUILT) | $(BUILD)/.has-test   ## measure the voting page: its size, and one ballot in Chromium
 	$(Q)BUILD=$(BUILD) tests/bench/vote_page

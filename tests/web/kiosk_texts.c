@@ -1,0 +1,75 @@
+/*
+ * kiosk_texts.c: prints what the kiosk shows a voter who asks for the details of each contest.
+ *
+ * Usage: kiosk_texts MANIFEST plain|full.  Of the full screen, it prints every page of every
+ * option.
+ */
+#include "tests/unit/lib/sitter.h"
+
+#include "common/base/file.h"
+#include "crypto/mem.h"
+#include "voter-client/kiosk/plain/plain.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { COLUMNS = 160, ROWS = 50 };
+
+static void put(void *ctx, const char *text, size_t len)
+{
+	(void)fwrite(text, 1, len, ctx);
+}
+
+static void print_pages(const struct screen *screen)
+{
+	static struct grid grid;
+	static struct draw_place at;
+	char row[GRID_ROW_BYTES];
+	uint16_t page = 0;
+
+	do {
+		draw_screen(&grid, &at, screen, COLUMNS, ROWS, page++);
+		for (uint16_t i = 0; i < grid.rows; i++) {
+			(void)grid_row_text(&grid, i, row);
+			puts(row);
+		}
+	} while (page <= at.reading_pages);
+}
+
+static void print_contest(struct sitter *p, uint16_t options, bool is_plain)
+{
+	if (!p->s->shows_details)
+		sitter_step(p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_DETAILS });
+	for (uint16_t i = 0; i < options; i++) {
+		sitter_step(p, (struct session_event){ .kind = EV_FOCUS, .number = i });
+		session_screen(p->s, &p->h->screen);
+		if (is_plain)
+			plain_ask(&(struct plain_out){ .put = put, .ctx = stdout }, p->s, &p->h->screen, 0);
+		else
+			print_pages(&p->h->screen);
+	}
+	sitter_step(p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	sitter_step(p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+}
+
+int main(int argc, char **argv)
+{
+	struct manifest *m;
+	struct refusal why;
+	struct sitter p;
+	uint8_t *bytes;
+	size_t len;
+
+	if (argc != 3 || crypto_init() != ST_OK || file_read(argv[1], &bytes, &len, 1 << 20) != ST_OK ||
+	    manifest_load(&m, &why, bytes, len) != ST_OK || !sitter_make(&p))
+		return 1;
+	sitter_begin(&p, m, COLUMNS, ROWS, false);
+	sitter_enter(&p);
+	for (uint16_t i = 0; i < m->contests_len; i++)
+		print_contest(&p, m->contests[i].options_len, strcmp(argv[2], "plain") == 0);
+	sitter_free(&p);
+	manifest_free(m);
+	free(bytes);
+	return 0;
+}
