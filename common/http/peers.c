@@ -101,6 +101,7 @@ static void on_completed(void *ctx, struct MHD_Connection *connection, void **st
 	c->is_uploading = false;
 	c->is_discarding = false;
 	c->is_reused = true;
+	c->is_idle = true;
 	if (c->is_listed)
 		list_last(p, c);
 }
@@ -196,6 +197,7 @@ static enum MHD_Result on_request(void *ctx, struct MHD_Connection *connection, 
 	if (*state != NULL)
 		return len > 0 ? receive(p, c, upload, len) : p->answer(p->ctx, c, path, method);
 	*state = c;
+	c->is_idle = false;
 	p->requests++;
 	if (c->is_reused)
 		list_last(p, c);   /* idle time between requests does not count */
@@ -307,6 +309,14 @@ enum status peers_listen(struct peers *p, int listener)
 		MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)POOL_BYTES,
 		MHD_OPTION_END);
 	return p->daemon != NULL ? ST_OK : ST_NO_MEMORY;
+}
+
+bool peers_is_serving(const struct peers *p)
+{
+	for (const struct peer *c = TAILQ_FIRST(&p->list); c != NULL; c = TAILQ_NEXT(c, link))
+		if (!c->is_idle)
+			return true;
+	return p->suspended > 0;
 }
 
 void peers_stop(struct peers *p)

@@ -29,6 +29,7 @@ struct peer {
 	struct MHD_Connection *connection;
 	bool is_listed;            /* false: it is being closed, or is suspended */
 	bool is_reused;
+	bool is_idle;              /* it has been answered, and has sent no further request */
 	bool is_downloading;       /* set by the caller: the response may exceed PEERS_REQUEST_MS */
 	bool is_uploading;         /* set by the caller: a long upload may extend the deadline */
 	bool is_discarding;        /* set by the caller, with body_size: the body is not stored */
@@ -63,6 +64,8 @@ struct peers {
 
 /* Starts the server, which takes ownership of the listening socket. p must not move afterwards. */
 MUST_USE enum status peers_listen(struct peers *p, int listener);
+/* Would stopping the server interrupt a request or a response? */
+bool peers_is_serving(const struct peers *p);
 /* Stops the server. All suspended connections must have been resumed first. */
 void peers_stop(struct peers *p);
 

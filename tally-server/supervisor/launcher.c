@@ -25,9 +25,11 @@
 #include <unistd.h>
 
 #define LOCK_FILE ".lock"   /* in the run folder: the running launcher holds it */
+#define NEW_LINK ".link"    /* in the run folder: a link that is about to replace a socket */
 
 enum { GATEWAYS_MAX = 512, SITES_MAX = 1 << 20, LIST_BYTES = 64 << 20, FOLDERS_MAX = 8 };
 enum { TICK_MS = 250, STOP_MS = 10000, CHECK_MS = 8000 };
+enum { RUNNING_CHECK_TICKS = 4 };   /* checking a running gateway reads three files */
 
 static const char FRONT[] = "console", TO_FRONT[] = "../console/http", SIGN_IN[] = "signin";
 
@@ -49,6 +51,7 @@ struct launcher {
 	struct gateway gateway[GATEWAYS_MAX];
 	struct stat list;      /* the list file's metadata when it was last read */
 	bool must_read;
+	unsigned int ticks;
 };
 
 /* --- the list of host names ------------------------------------------------------------------ */
@@ -57,14 +60,15 @@ struct launcher {
  * replaces the link with its own socket. */
 static void link_to_front(const struct launcher *l, const char *name)
 {
-	const struct path socket = folders_socket(l->run, name);
+	const struct path socket = folders_socket(l->run, name), link = dir_path(l->run, NEW_LINK);
 	struct stat info;
 	struct log_line line;
 
 	if (lstat(socket.text, &info) == 0 && S_ISLNK(info.st_mode))
 		return;
-	(void)unlink(socket.text);   /* there may be none */
-	if (dir_make(l->run, NULL, name, FILE_PUBLIC) == ST_OK && symlink(TO_FRONT, socket.text) == 0)
+	(void)unlink(link.text);   /* there may be none */
+	if (dir_make(l->run, NULL, name, FILE_PUBLIC) == ST_OK && symlink(TO_FRONT, link.text) == 0 &&
+	    rename(link.text, socket.text) == 0)
 		return;
 	log_begin(&line, LOG_LEVEL_ERROR, "link-failed");
 	log_end(&line);
@@ -74,6 +78,8 @@ static void take_line(struct launcher *l, const char *name, uint64_t id)
 {
 	struct gateway *unused = NULL;
 
+	if (id == 0)
+		link_to_front(l, name);   /* before its gateway stops, so that no visitor is refused */
 	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++) {
 		if (g->id != 0 && (g->id == id || strcmp(g->name, name) == 0)) {
 			g->is_listed = g->is_listed || (g->id == id && strcmp(g->name, name) == 0);
@@ -82,7 +88,8 @@ static void take_line(struct launcher *l, const char *name, uint64_t id)
 		if (g->id == 0 && unused == NULL)
 			unused = g;
 	}
-	link_to_front(l, name);
+	if (id != 0)
+		link_to_front(l, name);
 	if (id != 0 && unused != NULL) {
 		*unused = (struct gateway){ .id = id, .is_listed = true };
 		(void)snprintf(unused->name, sizeof(unused->name), "%s", name);
@@ -265,6 +272,7 @@ static void take_exit(struct launcher *l, pid_t pid, int how)
 static void update(struct launcher *l)
 {
 	const bool is_time_right = clock_guard_check() == 0;
+	const bool checks_running = l->ticks++ % RUNNING_CHECK_TICKS == 0;
 	pid_t pid;
 	int how;
 
@@ -276,6 +284,8 @@ static void update(struct launcher *l)
 	if (child_is_due(&l->sign_in) && dir_has(l->home, FOLDERS_SOCKET))
 		child_begin(&l->sign_in, start_sign_in(l));
 	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++) {
+		if (g->is_listed && g->slot.pid != 0 && !checks_running)
+			continue;
 		check_gateway(l, g);
 		if (is_time_right && g->is_listed && child_is_due(&g->slot))
 			start_gateway(l, g);

@@ -296,6 +296,11 @@ bool http_has_work(const struct http *h)
 	return peers_has_work(&h->peers);
 }
 
+bool http_is_serving(const struct http *h)
+{
+	return peers_is_serving(&h->peers);
+}
+
 /* --- start and stop -------------------------------------------------------------------------- */
 
 static enum status start_on(struct http **out, int listener)

@@ -39,6 +39,8 @@ uint16_t http_port(const struct http *h);
 /* Call http_run when this descriptor is readable, when http_has_work, and once a second. */
 int http_descriptor(const struct http *h);
 bool http_has_work(const struct http *h);
+/* Would http_stop interrupt a request or a response? */
+bool http_is_serving(const struct http *h);
 void http_run(struct http *h, const struct http_site *site, uint64_t now_ms);
 struct http_figures http_figures(const struct http *h);
 

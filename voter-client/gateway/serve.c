@@ -28,6 +28,7 @@ enum { RETRY_MS = 10000, RESTART_FREE_BYTES = 16 << 20 };
 /* New settings announce a change on the chain, such as the close of a meeting's vote, so the
  * gateway follows the chain closely for this long. */
 enum { ALERT_MS = 3000 };
+enum { FINISH_MS = 60000 };   /* the longest wait in finish_requests */
 
 /* One election, and the settings that it was started with. */
 struct instance {
@@ -249,7 +250,7 @@ static struct http_site site_of(const struct server *server)
 	                           s->status_folder, s->result_folder, { s->public_folder, s->inbox } };
 }
 
-static void run_without_election(struct server *server)
+static void run_without_nodes(struct server *server)
 {
 	const struct http_site site = site_of(server);
 	struct pollfd browsers = { .fd = http_descriptor(server->http), .events = POLLIN };
@@ -333,6 +334,20 @@ static bool needs_restart(const struct server *server)
 	       (uint64_t)disk.f_bavail * disk.f_frsize >= RESTART_FREE_BYTES;
 }
 
+/* When an election ends, its server replaces the gateway's socket with a link to the static pages,
+ * and stops the gateway. Visitors who are loading the result at that moment still get all of it. */
+static void finish_requests(struct server *server)
+{
+	const uint64_t deadline_ms = clock_mono_ms() + FINISH_MS;
+	struct stat info;
+
+	if (lstat(server->settings->socket, &info) != 0 || !S_ISLNK(info.st_mode))
+		return;
+	do
+		run_without_nodes(server);
+	while (http_is_serving(server->http) && clock_mono_ms() < deadline_ms);
+}
+
 enum status serve_gateway(const char *config, struct fault *fault)
 {
 	struct server server = { .config = config };
@@ -360,12 +375,14 @@ enum status serve_gateway(const char *config, struct fault *fault)
 			reload_and_log(&server);
 		}
 		if (server.instance == NULL)
-			run_without_election(&server);
+			run_without_nodes(&server);
 		else
 			run_once(&server);
 		if (needs_restart(&server))
 			st = fault_set(fault, ST_IO, "the gateway stopped, and is being started again");
 	}
+	if (st == ST_OK)
+		finish_requests(&server);
 	http_stop(server.http);
 	drop_instance(&server);
 	return st;
