@@ -253,8 +253,8 @@ enum status front_run(const char *socket, const char *supervisor, struct fault *
 		collect(&f, ready);
 		peers_run(&f.peers, clock_mono_ms());
 		serve_queue(&f, false, FRESH_MS);
-		serve_queue(&f, true, FRESH_MS);
 		serve_queue(&f, false, QUEUE_MS);
+		serve_queue(&f, true, FRESH_MS);
 		serve_queue(&f, true, QUEUE_MS);
 		log_flush();
 	}
