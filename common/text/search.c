@@ -40,7 +40,7 @@ const char *const *search_spellings(uint32_t letter)
 }
 
 /* Returns what replaces this character, or NULL if it stays. */
-static const char *replacement(uint32_t code, enum search_form form)
+static inline const char *replacement(uint32_t code, enum search_form form)
 {
 	const char *const *spelling = code < 0x80 ? NULL : search_spellings(fold_lower_case(code));
 
@@ -94,15 +94,36 @@ void search_words(char out[static FOLD_BYTES], const char *text, enum search_for
 	fold_words(out, key);
 }
 
+/* Copies the text in lower case. Returns true if that is its key in every form. */
+static bool plain_key(char out[static FOLD_BYTES], const char *text)
+{
+	for (size_t i = 0; i < FOLD_BYTES; i++) {
+		const unsigned char c = (unsigned char)text[i];
+
+		if (c >= 0x80 || replacement(c, SEARCH_SHORT) != NULL)
+			return false;
+		out[i] = (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
+		if (c == '\0')
+			return true;
+	}
+	return false;
+}
+
+static bool keys_match(const char *key, const char *wanted, bool is_whole)
+{
+	return wanted[0] != '\0' && (is_whole ? strcmp(key, wanted) == 0 : strstr(key, wanted) != NULL);
+}
+
 static bool matches(const char *text, const char *typed, bool is_whole)
 {
 	char key[FOLD_BYTES], wanted[FOLD_BYTES];
 
+	if (text[0] != '\0' && plain_key(key, text) && plain_key(wanted, typed))
+		return keys_match(key, wanted, is_whole);   /* the usual case in a long member list */
 	for (enum search_form form = 0; text[0] != '\0' && form < SEARCH_FORMS; form++) {
 		search_key(key, text, form);
 		search_key(wanted, typed, form);
-		if (wanted[0] != '\0' &&
-		    (is_whole ? strcmp(key, wanted) == 0 : strstr(key, wanted) != NULL))
+		if (keys_match(key, wanted, is_whole))
 			return true;
 	}
 	return false;
