@@ -2,7 +2,7 @@
  * tend.h: keeping the connecting sockets alive (see sock_reconnect).
  *
  * Invariant: a client socket whose connection libzmq has given up is connecting again within
- * RULE_ALONE_MS and two looks.
+ * RULE_ALONE_MS and two looks, which are up to tend_interval_ms apart.
  */
 #ifndef KALPIS_NET_TEND_H
 #define KALPIS_NET_TEND_H

@@ -10,11 +10,12 @@
 #include "tally-server/node/node.h"
 
 #include "common/base/clock.h"
+#include "common/base/idle.h"
 #include "common/base/log.h"
 
 #include <stdlib.h>
 
-enum { SAY_EVERY_MS = 10000, SAY_BYTES = 9, FAR_S = 1 << 28 };
+enum { SAY_EVERY_MS = 10000, SAY_EVERY_IDLE_MS = 23000, SAY_BYTES = 9, FAR_S = 1 << 28 };
 
 static void say(struct node *n)
 {
@@ -84,7 +85,7 @@ void clocks_look(struct node *n, uint64_t now_ms)
 
 	if (now_ms < n->clocks_ms)
 		return;
-	n->clocks_ms = now_ms + SAY_EVERY_MS;
+	n->clocks_ms = now_ms + (uint64_t)idle_interval_ms(SAY_EVERY_MS, SAY_EVERY_IDLE_MS);
 	say(n);
 	clocks_compare(n, ahead_s);
 	for (uint32_t i = 0; i < n->committee.n; i++) {

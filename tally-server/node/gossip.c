@@ -14,6 +14,7 @@
 #include "tally-server/node/node.h"
 
 #include "common/base/clock.h"
+#include "common/base/idle.h"
 #include "common/base/log.h"
 #include "common/rules/check.h"
 
@@ -192,10 +193,14 @@ static void look_for_quorum(struct node *n, uint64_t now_ms)
 	log_end(&line);
 }
 
+enum { SILENCE_IDLE_MS = 30000 };   /* longer than SAY_EVERY_IDLE_MS in clocks.c */
+
 void gossip_look(struct node *n, uint64_t now_ms)
 {
+	const uint64_t silence_ms = (uint64_t)idle_interval_ms(NODE_SILENCE_MS, SILENCE_IDLE_MS);
+
 	for (uint32_t i = 0; i < n->committee.n; i++)
-		if (n->peer[i].up && n->peer[i].heard_ms + NODE_SILENCE_MS < now_ms) {
+		if (n->peer[i].up && n->peer[i].heard_ms + silence_ms < now_ms) {
 			n->peer[i].up = false;
 			say_peer(n, i, "peer-down");
 		}

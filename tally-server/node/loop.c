@@ -17,7 +17,7 @@
 enum {
 	HOUSEKEEPING_MS = 1000,
 	WAIT_MAX_MS = 1000,
-	WAIT_IDLE_MS = 3000,          /* peers must still hear of the clock within NODE_SILENCE_MS */
+	WAIT_IDLE_MS = 3000,          /* the same on a server with many elections (idle.h) */
 	FULL_BYTES = 4 << 20          /* with less room a disk counts as full */
 };
 
