@@ -10,6 +10,7 @@ import os
 import shutil
 import subprocess
 
+from testlib import read_text
 import belenios as bel
 import belenios_mutants as mutants
 
@@ -67,8 +68,7 @@ class StoredSecrets:
     """The secrets of a stored election, from the JSON file next to its archive."""
 
     def __init__(self, path):
-        with open(path, encoding="utf-8") as f:
-            kept = json.load(f)
+        kept = json.loads(read_text(path))
         self.uuid, self.codes, self.kept_seeds = kept["uuid"], kept["codes"], kept["seeds"]
 
     def seeds(self):

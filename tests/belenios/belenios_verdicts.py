@@ -7,25 +7,12 @@ import os
 import re
 import subprocess
 
+from testlib import BUILD, finish, report, write_file
 import belenios as bel
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-BUILD = os.environ.get("BUILD", "build")
 PAGE = os.path.join(HERE, "verdicts.txt")
-COUNT = {"passed": 0, "failed": 0}
-
-
-def told(sentence, flaw=None):
-    COUNT["failed" if flaw else "passed"] += 1
-    if flaw is None:
-        print(f"[       OK ] {sentence}", flush=True)
-    else:
-        print(f"[  FAILED  ] {sentence}\n{flaw}", flush=True)
-
-
-def close():
-    print(f"{COUNT['passed']} passed, {COUNT['failed']} failed")
-    return 1 if COUNT["failed"] else 0
+told, close = report, finish   # the names under which test_belenios imports them
 
 
 def verify(path, *args):
@@ -50,8 +37,7 @@ def put(folder, data):
     for old in bel.ending(folder, ".bel"):
         os.unlink(os.path.join(folder, old))
     path = os.path.join(folder, "abcdefghijkmno.bel")
-    with open(path, "wb") as f:
-        f.write(data)
+    write_file(path, data)
     return path
 
 

@@ -11,6 +11,8 @@ import os
 import re
 import sys
 
+from testlib import read
+
 C_TOKEN = re.compile(rb'"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'|(/\*.*?\*/|//[^\n]*|[ \t]+)',
                      re.S)
 GAP = b"\0"
@@ -25,8 +27,7 @@ def c_code(text):
 
 
 def code_hash(path):
-    with open(path, "rb") as f:
-        text = f.read()
+    text = read(path)
     if path.endswith((".c", ".h")):
         text = c_code(text)
     elif path.endswith(".mk"):

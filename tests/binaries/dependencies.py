@@ -13,7 +13,7 @@ import re
 import subprocess
 import tempfile
 
-from testlib import ROOT
+from testlib import ROOT, read_text
 
 # The packages that the README assumes to be installed.
 BARE = ("apt", "git", "make")
@@ -179,8 +179,7 @@ def follow(scripts):
 
 @functools.lru_cache(None)
 def headers(path):
-    with open(os.path.join(ROOT, path), encoding="utf-8") as f:
-        return frozenset(re.findall(r"^#\s*include (<[^>]+>)", f.read(), re.M))
+    return frozenset(re.findall(r"^#\s*include (<[^>]+>)", read_text(ROOT, path), re.M))
 
 
 @functools.lru_cache(None)

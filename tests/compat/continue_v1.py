@@ -7,14 +7,13 @@ import json
 import os
 import tarfile
 
-from testlib import run_checks
+from testlib import BUILD, read_text, run_checks, write_file
 import day
 import promises
 from definition import ELECTIONS
-from town import Town, reserve_subnet, read
+from town import Town, reserve_subnet
 
 V1 = os.path.join(os.path.dirname(os.path.abspath(__file__)), "v1")
-BUILD = os.environ.get("BUILD", "build")
 
 
 def count(t):
@@ -28,17 +27,16 @@ def count(t):
 
 def define(t):
     """The old definition and key cards give the old manifest, if format 1 is requested."""
-    old = read(t.path("definition.json"))
-    with open(t.path("definition.json"), "w", encoding="utf-8") as f:
-        f.write('{ "format": 1,' + old.lstrip()[1:])
+    old = read_text(t.path("definition.json"))
+    write_file(t.path("definition.json"), '{ "format": 1,' + old.lstrip()[1:])
     t.run("define", "tally-officer", "define", "definition.json", "--out", "again.json")
-    same = read(t.path("again.json")) == read(t.path("manifest.json"))
+    same = read_text(t.path("again.json")) == read_text(t.path("manifest.json"))
     return [] if same else ["the manifest is another"]
 
 
 def logs(t):
     """The log lines in which a node reports an error or a misbehaving peer."""
-    return [line for i in day.EVERYBODY for line in read(t.path(f"node{i}.log")).splitlines()
+    return [line for i in day.EVERYBODY for line in read_text(t.path(f"node{i}.log")).splitlines()
             if " error " in line or " evidence " in line or " peer-bad " in line]
 
 
@@ -49,7 +47,7 @@ def main(name):
             tar.extractall(folder)
         t = Town(folder, os.path.join(BUILD, "cheap"), subnet)
         noted = t.load_notes()
-        kept = promises.parse(read(os.path.join(V1, "said")))
+        kept = promises.parse(read_text(os.path.join(V1, "said")))
         try:
             return run_checks([
                 ("a_definition_gives_the_same_manifest", lambda: define(t)),

@@ -8,9 +8,9 @@ import json
 import os
 import signal
 
-import testlib  # noqa: F401
+from testlib import read_text, write_file
 from definition import KIOSK, NODE, NODE_ALL_KEYS, NODES, VOTERS, contests_of, marks
-from town import Failure, read
+from town import Failure
 import count
 
 EVERYBODY = range(1, NODES + 1)
@@ -18,8 +18,7 @@ EVERYBODY = range(1, NODES + 1)
 
 def write(path, text):
     os.makedirs(os.path.dirname(path), exist_ok=True)
-    with open(path, "w", encoding="utf-8") as f:
-        f.write(text)
+    write_file(path, text)
 
 
 def voters(t):
@@ -108,7 +107,7 @@ def open_polls(t, definition, shipped=None):
     make_keys(t, shipped)
     define(t)
     t.start(*EVERYBODY)
-    first = '"format":"kalpis/v1/manifest"' in read(t.path("manifest.json"))
+    first = '"format":"kalpis/v1/manifest"' in read_text(t.path("manifest.json"))
     for _ in ("commit", "deal", "complain", *(["confirm"] if first else [])):
         t.submit(*t.trustees("ceremony", by=EVERYBODY))
     enrol(t)

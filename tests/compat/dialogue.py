@@ -10,12 +10,12 @@ asked.
 import os
 import re
 
+from testlib import PROGRAMS
 from stored import V4, Machine, node_ports
 from desk import Person, Place, Stuck, codes_of
 from meeting import ORDINALS
 from released import reworded
 
-PROGRAMS = os.path.join(os.path.abspath(os.environ.get("BUILD", "build")), "cheap")
 NEW_QUESTIONS_MAX = 6    # in a row
 PATIENCE_S = 300
 ESCAPES = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]")

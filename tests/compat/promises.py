@@ -6,6 +6,8 @@ import os
 import re
 import subprocess
 
+from testlib import write_file
+
 PROGRAMS = ("tally-officer", "tally-server", "tally-signer", "tally-trustee", "voter-client",
             "voter-follow", "voter-observer")
 
@@ -53,10 +55,8 @@ def mistakes(t):
     """Runs mistaken commands while the nodes are down, to record their exit codes."""
     node, kiosk = ["--config", t.config(2)], ["--config", t.path("kiosk", "kiosk.ini")]
     key, of = ["--key", t.path("t2.key")], ["--fingerprint", t.fingerprint]
-    with open(t.path("wrong"), "w", encoding="utf-8") as f:
-        f.write("another passphrase\n")
-    with open(t.path("bad.ini"), "w", encoding="utf-8") as f:
-        f.write("[node]\ncolour = red\n")
+    write_file(t.path("wrong"), "another passphrase\n")
+    write_file(t.path("bad.ini"), "[node]\ncolour = red\n")
     chain, other = t.path("genesis.kalpis"), "0" * 64
     for name, program, *args in (
             ("(no such command)", "tally-server", "dance"),

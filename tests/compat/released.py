@@ -15,11 +15,10 @@ import sys
 import tarfile
 import tempfile
 
-import testlib  # noqa: F401
+from testlib import BUILD
 from node_heights import wait_before_exports
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-BUILD = os.path.abspath(os.environ.get("BUILD", "build"))
 
 
 @contextlib.contextmanager

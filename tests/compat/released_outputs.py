@@ -13,6 +13,8 @@ import re
 import subprocess
 import tempfile
 
+from testlib import read_text
+
 HERE = os.path.dirname(os.path.abspath(__file__))
 STORED = os.path.join(HERE, "outputs")
 RELEASES = ["2e39e44", "62f86bd", "188d444d", "81bdd95d", "5302cdb1"]
@@ -33,8 +35,7 @@ def archives():
 def fingerprint(archive):
     beside = archive.removesuffix("kalpis") + "fingerprint"
     path = beside if os.path.exists(beside) else f"{os.path.dirname(archive)}/fingerprint"
-    with open(path, encoding="ascii") as f:
-        return f.read().strip()
+    return read_text(path).strip()
 
 
 def collect(programs, archive):

@@ -14,7 +14,7 @@ import tarfile
 import tempfile
 import time
 
-import testlib  # noqa: F401
+from testlib import BUILD, read, read_text, write_file
 from ports import free_base
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -46,11 +46,9 @@ def files(folder):
 def relocate(folder):
     """Makes the files below the folder name it in place of FOLDER."""
     for path in files(folder):
-        with open(path, "rb") as f:
-            content = f.read()
+        content = read(path)
         if FOLDER.encode() in content:
-            with open(path, "wb") as f:
-                f.write(content.replace(FOLDER.encode(), folder.encode()))
+            write_file(path, content.replace(FOLDER.encode(), folder.encode()))
 
 
 def pack(name, *members, without=()):
@@ -69,8 +67,7 @@ def node_ports(folder):
     """The first port of each node of the elections below the folder."""
     ports = set()
     for path in glob.glob(f"{folder}/**/manifest.json", recursive=True):
-        with open(path, encoding="utf-8") as f:
-            ports.update(map(int, re.findall(r'"127\.0\.0\.1:(\d+)"', f.read())))
+        ports.update(map(int, re.findall(r'"127\.0\.0\.1:(\d+)"', read_text(path))))
     return sorted(ports)
 
 
@@ -78,11 +75,10 @@ class Machine:
     """The environment of programs whose clock starts at `now`, and whose ports can be moved."""
 
     def __init__(self, folder, now):
-        libraries = os.path.abspath(os.environ.get("PRELOADED", os.environ.get("BUILD", "build")))
+        libraries = os.path.abspath(os.environ.get("PRELOADED", BUILD))
         self.clock, self.moved = os.path.join(folder, "clock"), {}
         self.shift = now - int(time.time())
-        with open(self.clock, "wb") as f:
-            f.write(struct.pack("q", self.shift))
+        write_file(self.clock, struct.pack("q", self.shift))
         self.libraries = [f"{libraries}/tests/e2e/{name}.so" for name in ("shifted", "moved_ports")]
         for library in self.libraries:
             if not os.path.exists(library):   # the loader would only warn

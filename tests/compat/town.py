@@ -15,7 +15,8 @@ import signal
 import socket
 import subprocess
 import tempfile
-import time
+
+from testlib import read_text, wait_for
 
 WAIT_S = 120                    # for the nodes to reach an expected state
 TURN_S = 300                    # for another run to end
@@ -31,15 +32,8 @@ class Failure(Exception):
 def reserve_subnet(subnet):
     """Locks the subnet against other runs, and yields a new folder. KEEP=1 keeps the folder."""
     held = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
-    until = time.monotonic() + TURN_S
-    while True:
-        try:
-            held.bind(f"\0kalpis-compat-{subnet}")
-            break
-        except OSError:
-            if time.monotonic() > until:
-                raise
-            time.sleep(0.5)
+    wait_for("another run to end", lambda: held.bind(f"\0kalpis-compat-{subnet}") is None, TURN_S,
+             ignoring=[OSError])
     folder = tempfile.mkdtemp(prefix="kalpis-compat-")
     try:
         yield folder
@@ -60,11 +54,6 @@ def parse_output(text):
         if re.match(r"[a-z][a-z_-]*=", line):
             found.update(re.findall(r"(?:^| )([a-z][a-z_-]*)=(\S*)", line))
     return found
-
-
-def read(path):
-    with open(path, encoding="utf-8") as f:
-        return f.read()
 
 
 class Town:
@@ -104,12 +93,8 @@ class Town:
         return p.stdout
 
     def until(self, what, holds):
-        deadline = time.monotonic() + WAIT_S
-        while not holds():
-            if time.monotonic() > deadline:
-                raise Failure(f"it does not come within {WAIT_S} s: {what}\n" + "\n".join(
-                    read(self.path(f"node{i}.log"))[-1000:] for i in self.nodes))
-            time.sleep(0.1)
+        wait_for(lambda: "\n".join([what, *(read_text(self.path(f"node{i}.log"))[-1000:]
+                                            for i in self.nodes)]), holds, WAIT_S)
 
     # --- nodes ---------------------------------------------------------------------------------
 
@@ -143,7 +128,7 @@ class Town:
         """The node's status, or {} if it does not answer."""
         if self.nodes[i].poll() is not None:
             raise Failure(f"node {i} ended with {self.nodes[i].returncode}:\n"
-                          f"{read(self.path(f'node{i}.log'))[-3000:]}")
+                          f"{read_text(self.path(f'node{i}.log'))[-3000:]}")
         p = subprocess.run([os.path.join(self.programs, "tally-server"), "status", "--config",
                             self.config(i)], capture_output=True, text=True, env=self.env,
                            check=False)
@@ -197,7 +182,7 @@ class Town:
 
     def visit(self, name, voter, *lines, exits=0, env=None):
         """Runs one voter's session at the kiosk. Returns its key=value output."""
-        card = read(self.path("cards", f"{voter:04}.card"))
+        card = read_text(self.path("cards", f"{voter:04}.card"))
         code = next(line.strip() for line in card.splitlines() if line.startswith("    "))
         return parse_output(self.run(name, "voter-client", "--config",
                                      self.path("kiosk", "kiosk.ini"),
@@ -206,12 +191,12 @@ class Town:
 
     def slip_secret(self, ballot):
         """The secret from the voter's slip, which is needed to replace that ballot."""
-        text = read(self.path("kiosk", "slips", f"{ballot}.secret.txt"))
+        text = read_text(self.path("kiosk", "slips", f"{ballot}.secret.txt"))
         return re.search(r"\b(?:[0-9A-Z]{4}-){5}[0-9A-Z]{4}\b", text)[0]
 
     def fate(self, ballot):
         """The ballot's status on its slip, or None while it is pending."""
-        return parse_output(read(self.path("kiosk", "slips", f"{ballot}.txt"))).get("fate")
+        return parse_output(read_text(self.path("kiosk", "slips", f"{ballot}.txt"))).get("fate")
 
     # --- test state that is stored with the election --------------------------------------------
 
@@ -220,8 +205,8 @@ class Town:
             json.dump({"fingerprint": self.fingerprint, "votes": self.votes, **more}, f, indent=1)
 
     def load_notes(self):
-        noted = json.loads(read(self.path("noted.json")))
+        noted = json.loads(read_text(self.path("noted.json")))
         self.fingerprint = noted["fingerprint"]
-        self.definition = json.loads(read(self.path("definition.json")))
+        self.definition = json.loads(read_text(self.path("definition.json")))
         self.votes = {int(voter): vote for voter, vote in noted["votes"].items()}
         return noted

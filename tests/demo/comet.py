@@ -8,6 +8,8 @@ import shutil
 import socket
 import sys
 
+from testlib import read_text
+
 VERSION = "v0.38.25"
 HOW = ("CometBFT is not here.  Next: make deps, with Go 1.22.11 or later; or: "
        f"GOBIN=/usr/local/bin go install github.com/cometbft/cometbft/cmd/cometbft@{VERSION}")
@@ -54,8 +56,7 @@ def _ask(data, question):
 def proposer(data, manifest):
     """The number of the node whose turn it is to propose."""
     address = _ask(data, "consensus_state")["round_state"]["proposer"]["address"].lower()
-    with open(manifest, encoding="utf-8") as f:
-        cards = json.load(f)["trustees"]
+    cards = json.loads(read_text(manifest))["trustees"]
     return next(i for i, card in enumerate(cards) if address ==
                 hashlib.sha256(bytes.fromhex(card["cometbft_keys"])[:32]).hexdigest()[:40])
 

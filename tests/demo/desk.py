@@ -14,6 +14,7 @@ import subprocess
 import threading
 import time
 
+from testlib import read_text, wait_for
 from ports import free_base
 
 # Default answers; the first match wins. "words", "number" and "poster" are computed.
@@ -224,8 +225,7 @@ def codes_of(path):
 
 def unseen_screens(page, label, screens):
     """The ```screen LABEL blocks of a manual page that match no real screen. "…" is a wildcard."""
-    with open(page, encoding="utf-8") as f:
-        blocks = re.findall(rf"^```screen {label}\n(.*?)^```$", f.read(), re.M | re.S)
+    blocks = re.findall(rf"^```screen {label}\n(.*?)^```$", read_text(page), re.M | re.S)
     faults = [] if blocks else [f"{page} has no screen of {label}"]
     for block in blocks:
         output = re.sub(r"^\$ .*\n", "", block)
@@ -265,11 +265,8 @@ class Booth:
             os.write(self.fd, line.encode() + b"\n")
 
     def wait_for(self, text, after=0):
-        until = time.monotonic() + QUIET_S
-        while text not in self.seen[after:]:
-            if time.monotonic() > until:
-                raise Stuck(f"the machine does not say {text!r}:\n{self.seen[-2000:]}")
-            time.sleep(0.02)
+        wait_for(lambda: f"{text!r} at the kiosk:\n{self.seen[-2000:]}",
+                 lambda: text in self.seen[after:], QUIET_S, 0.02)
 
     def vote(self, code, choice):
         self.wait_for("your voting card", self.read_to)

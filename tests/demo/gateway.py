@@ -10,8 +10,8 @@ import http.client
 import os
 import signal
 import subprocess
-import time
 
+from testlib import wait_for
 from election import Election, Failure
 from ports import free_base
 
@@ -88,11 +88,7 @@ class Gateway:
         return POLLS[self.request("/phase")[1][32]]
 
     def wait_for(self, what, is_true, seconds=90):
-        deadline = time.monotonic() + seconds
-        while not is_true():
-            if time.monotonic() > deadline:
-                raise Failure(f"gateway {self.number}: no {what} in {seconds} s: see {self.log}")
-            time.sleep(0.05)
+        wait_for(f"{what} at gateway {self.number}: see {self.log}", is_true, seconds, 0.05)
 
     def wait_polls(self, state):
         self.wait_for(state, lambda: self.polls() == state)

@@ -13,6 +13,8 @@ import random
 import subprocess
 import time
 
+from testlib import read_text
+
 HERE = os.path.dirname(os.path.abspath(__file__))
 NAMES = """Hannah Abbott, Yusuf Aydin, Nora Bell, Farah Bose, Colin Byrne, Mei Chen, Derek Cole,
     Ivan Costa, Alice Dunn, Omar Eze, Paula Fischer, Tom Gale, Ines Gomez, Raj Gupta, Sara Holm,
@@ -138,16 +140,13 @@ class Hall:
             time.sleep(0.5)
 
     def attend(self, folder):
-        with open(os.path.join(folder, "chair", "view"), encoding="utf-8") as f:
-            meeting = json.load(f)["meeting"]
-        with open(os.path.join(folder, "codes"), encoding="ascii") as f:
-            codes = f.read().split()
+        meeting = json.loads(read_text(folder, "chair", "view"))["meeting"]
+        codes = read_text(folder, "codes").split()
         first = self.first_codes.setdefault(folder, codes[:len(meeting["members"])])
         vote, self.members[folder] = meeting.get("vote"), meeting["members"]
         if vote is None or vote["is_closed"] or "busy" in meeting:
             return
-        with open(os.path.join(folder, "gateway", "manifest.json"), encoding="utf-8") as f:
-            origin = json.load(f)["remote"]["gateways"][0]
+        origin = json.loads(read_text(folder, "gateway", "manifest.json"))["remote"]["gateways"][0]
         now = self.rounds.setdefault((folder, vote["round"]), Round(
             origin, [q for q in meeting["agenda"] if q["state"] == "open"]))
         cards = [card for card, (m, code) in enumerate(zip(meeting["members"], codes[:len(first)]))

@@ -10,8 +10,8 @@ import re
 import shutil
 import signal
 import threading
-import time
 
+from testlib import read, wait_for, write_file
 from desk import Place, Stuck, codes_of
 from election import Election, Failure
 
@@ -42,11 +42,7 @@ class NodeProcess:
         self.send_signal(signal.SIGKILL)
 
     def wait(self, seconds):
-        until = time.monotonic() + seconds
-        while self.poll() is None:
-            if time.monotonic() > until:
-                raise Failure(f"process {self.pid} does not end")
-            time.sleep(0.05)
+        wait_for(f"process {self.pid} to end", lambda: self.poll() is not None, seconds, 0.05)
 
 
 class Hands(Election):
@@ -140,8 +136,7 @@ class Hands(Election):
 
     def find_servers(self):
         for pid in sorted(self.place.servers(), reverse=True):
-            with open(f"/proc/{pid}/cmdline", "rb") as f:
-                config = f.read().split(b"\0")[3].decode()
+            config = read(f"/proc/{pid}/cmdline").split(b"\0")[3].decode()
             for i in range(self.n):
                 if config == self.config(i):
                     self.nodes[i] = NodeProcess(pid)  # the lowest ID wins: it is the parent
@@ -153,12 +148,9 @@ class Hands(Election):
         os.makedirs(self.path("kiosk"), exist_ok=True)
         shutil.copy(os.path.join(folder, "machine-1.key"), self.path("kiosk", "kiosk.key"))
         shutil.copy(os.path.join(folder, "machine-1.json"), self.path("manifest.json"))
-        with open(self.path("keys", "passphrase"), "w", encoding="utf-8") as f:
-            f.write(worker.words + "\n")
-        with open(self.path("manifest.json"), "rb") as f:
-            self.fingerprint = hashlib.sha256(f.read()).hexdigest()
-        with open(self.path("fingerprint"), "w", encoding="utf-8") as f:
-            f.write(self.fingerprint + "\n")
+        write_file(self.path("keys", "passphrase"), worker.words + "\n")
+        self.fingerprint = hashlib.sha256(read(self.path("manifest.json"))).hexdigest()
+        write_file(self.path("fingerprint"), self.fingerprint + "\n")
 
     def count(self, close_machine):
         """Runs the workflow from the close to the result, while the kiosk closes in parallel."""

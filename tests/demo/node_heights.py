@@ -8,7 +8,8 @@ import glob
 import os
 import re
 import subprocess
-import time
+
+from testlib import wait_for
 
 PATIENCE_S = 60
 
@@ -29,11 +30,8 @@ def wait_before_exports(town_class):
     run = town_class.run
 
     def run_when_level(town, block, k):
-        deadline = time.monotonic() + PATIENCE_S
-        while "tally-server export" in block.text and len(found := heights(town)) > 1:
-            if time.monotonic() > deadline:
-                raise OSError(f"{block.where}: the nodes stay at the heights {sorted(found)}")
-            time.sleep(0.1)
+        if "tally-server export" in block.text:
+            wait_for(f"equal heights at {block.where}", lambda: len(heights(town)) <= 1, PATIENCE_S)
         run(town, block, k)
     town_class.run = run_when_level
     return town_class

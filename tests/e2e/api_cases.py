@@ -8,8 +8,7 @@ import subprocess
 import tempfile
 import time
 
-from testlib import BUILD, expect
-from gateway_cases import read
+from testlib import BUILD, expect, read, write_file
 from registers import Sheet, excel
 from server_harness import Server
 
@@ -85,8 +84,7 @@ def vote(s, origin, choices):
         chain, key, cards, made = (os.path.join(folder, n) for n in ("chain", "key", "in", "out"))
         os.mkdir(cards)
         os.mkdir(made)
-        with open(chain, "wb") as f:
-            f.write(served(s, origin + "/chain"))
+        write_file(chain, served(s, origin + "/chain"))
         wanted, codes = [], []
         for code, n in choices.items():   # `cast` gives the nth card the nth option
             while len(codes) % WHEEL != n:
@@ -94,8 +92,7 @@ def vote(s, origin, choices):
             wanted.append(len(codes))
             codes.append(code)
         for i, code in enumerate(codes):
-            with open(os.path.join(cards, f"{i:05}.card"), "w") as f:
-                f.write(f"\n    {code}\n")
+            write_file(os.path.join(cards, f"{i:05}.card"), f"\n    {code}\n")
         subprocess.run([cast, "keygen", key, key + ".pub"], check=True, capture_output=True)
         subprocess.run([cast, "make", chain, key, made, cards], check=True, capture_output=True)
         ballots = [read(os.path.join(made, name)) for name in sorted(os.listdir(made))]

@@ -10,10 +10,8 @@ import platform
 import shutil
 import subprocess
 import sys
-import time
 
-from testlib import expect
-from gateway_cases import read
+from testlib import expect, polling, read, skip, wait_for, write_file
 
 THIS_RELEASE = platform.freedesktop_os_release()["VERSION_CODENAME"]
 RELEASE = os.environ.get("RELEASE") or THIS_RELEASE
@@ -31,7 +29,7 @@ def sh(command):
 
 def require_root():
     if os.geteuid() != 0:
-        print("[  SKIPPED ] only root can make a bare Debian\n0 passed, 0 failed, 1 skipped")
+        skip("only root can make a bare Debian")
         sys.exit(0)
     sh(".ci/deps.sh install remote try >&2")
 
@@ -65,8 +63,7 @@ class Debian:
 
     def write(self, name, text):
         os.makedirs(os.path.dirname(self.path(name)), exist_ok=True)
-        with open(self.path(name), "w", encoding="utf-8") as f:
-            f.write(text)
+        write_file(self.path(name), text)
 
     def make(self):
         """Creates the system, with systemd and a host name."""
@@ -99,11 +96,11 @@ class Debian:
                  "--timezone=off", *LOCKED_MEMORY, *options], stdin=subprocess.DEVNULL,
                 stdout=console, stderr=console,
                 env=os.environ | {"SYSTEMD_NSPAWN_UNIFIED_HIERARCHY": "1"})
-        end, pid = time.monotonic() + PATIENCE, self.nspawn.pid
-        while not self.is_up(read(f"/proc/{pid}/task/{pid}/children").decode().split()):
-            expect(self.nspawn.poll() is None and time.monotonic() < end, True,
-                   f"a boot; see {self.root}.console")
-            time.sleep(0.2)
+        pid = self.nspawn.pid
+        for _ in polling(f"a boot; see {self.root}.console", PATIENCE, 0.2):
+            if self.is_up(read(f"/proc/{pid}/task/{pid}/children").decode().split()):
+                return
+            expect(self.nspawn.poll(), None, f"nspawn's exit code; see {self.root}.console")
 
     def is_up(self, children):
         try:
@@ -117,12 +114,11 @@ class Debian:
         """Kills all its processes at once."""
         if self.nspawn is None:
             return
-        with open(f"{self.cgroup}/cgroup.kill", "w", encoding="ascii") as f:
-            f.write("1")
+        write_file(f"{self.cgroup}/cgroup.kill", "1")
         self.nspawn.wait()
-        self.nspawn, end = None, time.monotonic() + PATIENCE
-        while b"populated 1" in read(f"{self.cgroup}/cgroup.events") and time.monotonic() < end:
-            time.sleep(0.1)
+        self.nspawn = None
+        wait_for("an empty control group",
+                 lambda: b"populated 1" not in read(f"{self.cgroup}/cgroup.events"), PATIENCE)
         for folder, _, _ in os.walk(self.cgroup, topdown=False):
             os.rmdir(folder)
         sh("umount -l /run/systemd/nspawn/unix-export/* 2>/dev/null; rm -rf /run/systemd/nspawn")

@@ -17,7 +17,8 @@ import sys
 import termios
 import time
 
-BUILD = os.environ.get("BUILD", "build")
+from testlib import BUILD, polling
+
 PROGRAM = os.path.join(BUILD, "cheap", "voter-client")
 CATALOGUES = os.path.join(BUILD, "share", "kalpis", "C", "LC_MESSAGES")
 REST_S = 0.85       # a new screen ignores keys until none has been pressed for a moment
@@ -98,12 +99,10 @@ class Voter:
     def wait(self, text, *values, seconds=90):
         """Waits for a message, and returns the value of its first open placeholder."""
         pattern = self.words.pattern(self.words.text(text), *values)
-        until = time.monotonic() + seconds
-        while not (m := re.search(pattern, self.prompts)):
+        for _ in polling(lambda: f"{pattern}; heard: {self.prompts}", seconds, 0):
+            if m := re.search(pattern, self.prompts):
+                return m[1] if m.groups() else None
             self.hear()
-            if time.monotonic() > until:
-                raise SystemExit(f"never heard: {pattern}\nbut: {self.prompts}")
-        return m[1] if m.groups() else None
 
     def leave(self):
         os.kill(self.pid, 15)
@@ -135,11 +134,11 @@ class AudioVoter(Voter):
 
     def listen(self, seconds=2):
         """Waits until this much audio has been written to the WAV file."""
-        until, sound = time.monotonic() + 60, f"{self.heard}.wav"
+        sound = f"{self.heard}.wav"
         wanted = WAV_HEAD_BYTES + seconds * 2 * 22050
-        while not os.path.exists(sound) or os.path.getsize(sound) < wanted:
-            if time.monotonic() > until:
-                raise SystemExit("nothing was played")
+        for _ in polling("audio", 60, 0):
+            if os.path.exists(sound) and os.path.getsize(sound) >= wanted:
+                return
             self.read_screen()
 
     def begin(self):

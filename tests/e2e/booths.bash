@@ -8,7 +8,6 @@
 #	switch_off KIOSK, close_kiosk KIOSK
 client=$bin/voter-client observer=$bin/voter-observer
 
-code() { sed -n 's/^    //p' "$town/roll/cards/$(printf '%04d' "$1").card"; }
 answer_has() { grep -q -- "$1" "$town/answer"; }
 
 # --- TCP forwarders: one between the nodes, and one from the kiosks to the nodes ----------------
@@ -29,21 +28,7 @@ declare -A input pid
 make_kiosk() {   # number
 	local dir=$town/kiosk$1
 	must "$client" keygen --out "$dir" -p "$town/pass"
-	cat >"$dir/kiosk.ini" <<-END
-		[kiosk]
-		number = $1
-		manifest = ../manifest.json
-		fingerprint = $fingerprint
-		key = kiosk.key
-		passphrase_file = ../pass
-		spool = spool
-		receipts = receipts
-		slips = slips
-		idle_s = 300
-	END
-	must "$officer" device -k "$town/officer.key" -p "$town/pass" -a "$town/election.kalpis" \
-		-f "$fingerprint" -n "$1" -d "$dir/kiosk.pub" -l "Booth $1" -o "$dir/device.tx"
-	must submit 1 "$dir/device.tx"
+	town_kiosk "$dir" "$1" "idle_s = 300"
 }
 serve() {   # number
 	local dir=$town/kiosk$1 fd
@@ -76,7 +61,6 @@ booths_town() {   # nodes, threshold, voters, kiosk...
 	town_wait_up
 	town_ceremony
 	town_enrol "$voters"
-	town_export 1
 	for i in "$@"; do make_kiosk "$i"; done
 	town_step open
 	plug_kiosks

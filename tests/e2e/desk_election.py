@@ -7,10 +7,9 @@ import os
 import re
 import time
 
-import testlib  # noqa: F401
+from testlib import PROGRAMS
 from desk import Booth, Place, Stuck, codes_of
 
-PROGRAMS = os.path.join(os.path.abspath(os.environ.get("BUILD", "build")), "cheap")
 TRUSTEES = ["Ruth Okafor", "Tom Reyes", "Mina Sato"]
 OPERATORS = ["Ben Adler", "Nina Falk", "Omar Haddad"]
 VOTES = ["1", "2", "1", "1"]

@@ -9,10 +9,9 @@ import json
 import os
 import struct
 
-from testlib import BUILD, expect
+from testlib import BUILD, expect, read
 from election import Election
 from gateway import Gateway
-from gateway_cases import read
 from ports import free_base
 
 MEMBERS, STEP_MINUTES = 8, 3

@@ -8,6 +8,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { canFuse, engines as enginesOf, moduleOf } from "./arithmetic.mjs";
+import { report } from "../testlib/cases.mjs";
 
 const [, , built, vectors] = process.argv;
 const page = await import(resolve(built, "core.mjs"));
@@ -16,14 +17,6 @@ const hex = (bytes) => (bytes === null ? "refused" : Buffer.from(bytes).toString
 const bytes = (digits) => new Uint8Array(Buffer.from(digits, "hex"));
 const random = (len) => new Uint8Array(randomBytes(len));
 const scalar = () => BigInt(`0x${hex(random(40))}`) % page.Q;
-let passed = 0, failed = 0;
-
-function tell(sentence, flaws) {
-  if (flaws.length === 0) passed++;
-  else failed++;
-  console.log(`[${flaws.length === 0 ? "       OK " : "  FAILED  "}] ${sentence}`);
-  for (const flaw of flaws.slice(0, 3)) console.log(flaw);
-}
 
 /** The strings of an array in a C header, with adjacent literals joined. */
 function texts(file, array) {
@@ -36,8 +29,8 @@ const signatures = JSON.parse(readFileSync(join(vectors, "verify/signature.json"
 
 /** The engines' answers if they differ, and otherwise []. */
 const differ = (ask) => {
-  const said = engines.map((e) => String(ask(e)));
-  return said.every((s) => s === said[0]) ? [] : [said.join(" and ")];
+  const got = engines.map((e) => String(ask(e)));
+  return got.every((s) => s === got[0]) ? [] : [got.join(" and ")];
 };
 const times = (count, make) => Array.from({ length: count }, make).flat();
 
@@ -50,31 +43,31 @@ for (const engine of engines) {
     const [message, key, signature] = cases.slice(3 * i, 3 * i + 3).map(bytes);
     return engine.isKey(key) && maths.signed(key, message, signature) ? [`case ${i}`] : [];
   });
-  tell(`${engine.name}_has_the_multiples_of_the_generator_of_rfc9496`, multiples.flatMap((m, i) =>
+  report(`${engine.name}_has_the_multiples_of_the_generator_of_rfc9496`, multiples.flatMap((m, i) =>
     (hex(maths.sum([BigInt(i), page.G])) === m && maths.isElement(bytes(m)) ? [] : [m])));
-  tell(`${engine.name}_refuses_every_bad_encoding`,
+  report(`${engine.name}_refuses_every_bad_encoding`,
        bad.length < 20 ? ["few"] : bad.filter((b) => maths.isElement(bytes(b))));
-  tell(`${engine.name}_refuses_every_edge_case_of_ed25519`, cases.length === 36 ? taken : ["few"]);
-  tell(`${engine.name}_judges_signatures_by_the_rule`, signatures.length < 40 ? ["few"] :
+  report(`${engine.name}_refuses_every_edge_case_of_ed25519`, cases.length === 36 ? taken : ["few"]);
+  report(`${engine.name}_judges_signatures_by_the_rule`, signatures.length < 40 ? ["few"] :
     signatures.flatMap(({ what, verdict, ...s }) => {
       const [key, message, signature] = [s.key, s.message, s.signature].map(bytes);
-      const said = !engine.isKey(key) ? "key" :
+      const got = !engine.isKey(key) ? "key" :
         maths.signed(key, message, signature) ? "holds" : "signature";
-      return said === verdict ? [] : [`${what}: ${said}`];
+      return got === verdict ? [] : [`${what}: ${got}`];
     }));
 }
 
 const points = times(40, () => engines[0].derive(random(64)));
-tell("all_engines_derive_the_same_elements", times(20, () => {
+report("all_engines_derive_the_same_elements", times(20, () => {
   const uniform = random(64);
   return differ((e) => hex(e.derive(uniform)));
 }));
-tell("all_engines_have_the_same_sums", times(40, (_, i) => {
+report("all_engines_have_the_same_sums", times(40, (_, i) => {
   const terms = page.Terms.of(...points.slice(0, i).map((p) => [scalar(), p]));
   return differ((e) => hex(e.sum(terms)));
 }));
 /** Enough terms for the multi-scalar multiplication to take its path for large inputs. */
-tell("a_long_sum_equals_its_collapsed_form", times(2, () => {
+report("a_long_sum_equals_its_collapsed_form", times(2, () => {
   const [many, factors] = [new page.Terms(), points.map(() => 0n)];
   for (let i = 0; i < 3000; i++) {
     const k = scalar() >> (i % 3 === 0 ? 124n : 0n);
@@ -85,18 +78,18 @@ tell("a_long_sum_equals_its_collapsed_form", times(2, () => {
   const sums = engines.slice(0, -1).flatMap((e) => [hex(e.sum(many)), hex(e.sum(few))]);
   return sums.every((sum) => sum === sums[0]) ? [] : sums;
 }));
-tell("all_engines_take_the_same_encodings", times(200, () => {
+report("all_engines_take_the_same_encodings", times(200, () => {
   const some = random(32);
   some[0] &= 0xfe;
   some[31] &= 0x7f;
   return differ((e) => hex(e.sum(page.Terms.of([1n, some]))));
 }));
-tell("all_engines_compute_the_same_for_signatures_and_any_key", times(40, () => {
+report("all_engines_compute_the_same_for_signatures_and_any_key", times(40, () => {
   const [key, s, k] = [random(32), scalar(), scalar()];
   return differ((e) => `${e.isKey(key)} ${hex(e.edwards(s, k, key))}`);
 }));
 /** Encodings near 0, p and 2^255, and those with long runs of equal bits. */
-tell("all_engines_take_the_same_encodings_at_the_edges", times(64, (_, i) => {
+report("all_engines_take_the_same_encodings_at_the_edges", times(64, (_, i) => {
   const p = (1n << 255n) - 19n;
   const edges = [BigInt(i), p - BigInt(i), p + BigInt(i), (1n << BigInt(4 * i)) - 1n,
                  p - (1n << BigInt(4 * i)), (1n << 255n) + BigInt(i)];
@@ -116,19 +109,17 @@ const [fused, whole] = [moduleOf(built, "fused"), moduleOf(built, "whole")];
 const rounding = new Uint8Array(Buffer.from(
   Buffer.from(fused).toString("latin1").replaceAll("\xfd\x87\x02", "\xfd\xd2\x00"), "latin1"));
 if (canFuse)
-  tell("the_fastest_arithmetic_is_taken", (await best(fused, whole)) === "fused" ? [] : ["not"]);
+  report("the_fastest_arithmetic_is_taken", (await best(fused, whole)) === "fused" ? [] : ["not"]);
 else
   console.log("[  SKIPPED ] the_fastest_arithmetic_is_taken: no relaxed SIMD here");
-tell("arithmetic_that_is_not_exact_is_not_taken", WebAssembly.validate(rounding) &&
+report("arithmetic_that_is_not_exact_is_not_taken", WebAssembly.validate(rounding) &&
   (await best(rounding, whole)) === "whole" ? [] : ["it is"]);
-tell("the_integer_module_is_the_first_fallback",
+report("the_integer_module_is_the_first_fallback",
      (await best(fused.slice(0, -1), whole)) === "whole" ? [] : ["no"]);
-tell("javascript_is_used_without_webassembly",
+report("javascript_is_used_without_webassembly",
      (await best(whole.slice(0, -1), whole.slice(0, -1))) === "noble" ? [] : ["no"]);
-tell("hashes_are_those_of_fips_180_4", times(300, (_, len) => {
+report("hashes_are_those_of_fips_180_4", times(300, (_, len) => {
   const data = random(len);
   return engines.flatMap((e) => ["sha256", "sha512"].filter((name) =>
     hex(e[name](data)) !== createHash(name).update(data).digest("hex")));
 }));
-console.log(`${passed} passed, ${failed} failed`);
-process.exitCode = Number(failed > 0);

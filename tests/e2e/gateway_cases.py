@@ -8,7 +8,7 @@ import os
 import resource
 import socket
 
-from testlib import BUILD, expect
+from testlib import BUILD, expect, read, write_file
 import count
 import elections
 from gateway import start_remote_election, stop_remote_election
@@ -16,11 +16,6 @@ from verify.hashing import h
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 WITNESS = 128   # credential, blinding, signature
-
-
-def read(path):
-    with open(path, "rb") as f:
-        return f.read()
 
 
 def ballot_files(e, name):
@@ -100,8 +95,7 @@ class Polls:
         return ask()[1]
 
     def check_receipt(self, receipt):
-        with open(self.e.path("one.receipt"), "wb") as f:
-            f.write(receipt)
+        write_file(self.e.path("one.receipt"), receipt)
         self.e.run(self.e.program("voter-observer"), "receipt", self.e.path("one.receipt"),
                    "--fingerprint", self.e.fingerprint, "--archive", self.e.archive(), ok=(0,))
 

@@ -11,7 +11,7 @@ import shutil
 import socket
 import threading
 
-from testlib import BUILD
+from testlib import BUILD, write_file
 
 KEYS = ["*.key", "*.key.*", "*/pass", "*/gateway-pass", "*/passphrase"]
 
@@ -38,8 +38,7 @@ class Probe:
 
     def __init__(self, server, paths):
         self.server, self.reports = server, collections.defaultdict(list)
-        with open(names := server.path("bin", "list"), "w") as f:
-            f.write("".join(path + "\n" for path in paths))
+        write_file(names := server.path("bin", "list"), "".join(path + "\n" for path in paths))
         self.udp = socket.socket(type=socket.SOCK_DGRAM)
         self.udp.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 22)
         self.udp.bind(("127.0.0.1", 0))

@@ -19,6 +19,8 @@ import sys
 import tempfile
 import time
 
+from testlib import BUILD, polling
+
 PAUSE_S = 0.85          # seconds without a key before a new screen accepts a selection
 REACTION_S = 0.3          # a person's reaction time after the focus has moved by itself
 LETTERS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
@@ -28,7 +30,7 @@ NUMBER = re.compile(r"\b(?:[0-9A-Z] ?){4}(?:[- ](?:[0-9A-Z] ?){4}){3}(?![0-9A-Z]
 
 
 LANGUAGES = ["en", "fr", "de", "es"]      # in the election's order
-CATALOGUES = os.path.join(os.environ.get("BUILD", "build"), "share/kalpis/C/LC_MESSAGES")
+CATALOGUES = os.path.join(BUILD, "share/kalpis/C/LC_MESSAGES")
 
 
 class ScreenError(Exception):
@@ -84,14 +86,11 @@ class Kiosk:
 
     def until(self, *texts, seconds=60):
         """Waits until the screen shows one of these texts, and returns it."""
-        end = time.monotonic() + seconds
-        while time.monotonic() < end:
+        for _ in polling(lambda: f"{texts}; the screen shows:\n{shown}", seconds, 0.05):
             shown = "\n".join(self.rows())
             for text in texts:
                 if text in shown:
                     return text
-            time.sleep(0.05)
-        raise ScreenError(f"never seen: {texts}; but:\n{shown}")
 
     def focus(self):
         """The text between the focus markers."""

@@ -13,8 +13,8 @@ import ssl
 import subprocess
 import sys
 import threading
-import time
 
+from testlib import polling, read_text, write_file
 from meetings import HERE, PATIENCE_S, Chair
 
 # Caddy stays on loopback, uses its own certificate authority, and leaves the system's trust alone.
@@ -72,25 +72,23 @@ class Caddy:
         subprocess.run([".ci/deps.sh", "install", "remote"], stdout=sys.stderr, check=True)
         self.port, self.gateway_port = free_port(), free_port()
         self.origin = f"https://127.0.0.1:{self.port}"
-        with open(os.path.join(HERE, "../../docs/run/Caddyfile"), encoding="utf-8") as f:
-            config = re.sub(r"\tadmin .*\n", "", f.read())
+        config = re.sub(r"\tadmin .*\n", "", read_text(HERE, "../../docs/run/Caddyfile"))
         for old, new in (("\n{\n", "\n" + LOOPBACK_ONLY), (":8440", f":{self.gateway_port}"),
                          ("\nvote.example.org {\n", f"\n{self.origin} {{\n\tbind 127.0.0.1\n")):
             assert config.count(old) == 1, old
             config = config.replace(old, new)
         home = os.path.join(root, "caddy")
         os.makedirs(home, exist_ok=True)
-        with open(os.path.join(home, "Caddyfile"), "w", encoding="utf-8") as f:
-            f.write(config)
+        write_file(os.path.join(home, "Caddyfile"), config)
         self.authority = os.path.join(home, "caddy/pki/authorities/local")
         self.root_certificate = os.path.join(self.authority, "root.crt")
         self.process = subprocess.Popen(
             ["caddy", "run"], cwd=home, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
             env=os.environ | dict.fromkeys(("HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME"), home))
-        end = time.monotonic() + PATIENCE_S
-        while not (is_listening(self.port) and glob.glob(f"{home}/caddy/certificates/*/*/*.crt")):
-            assert time.monotonic() < end and self.process.poll() is None, "Caddy does not start"
-            time.sleep(0.1)
+        for _ in polling("Caddy", PATIENCE_S):
+            assert self.process.poll() is None, "Caddy does not start"
+            if is_listening(self.port) and glob.glob(f"{home}/caddy/certificates/*/*/*.crt"):
+                break
 
     def close(self):
         self.process.terminate()

@@ -10,10 +10,9 @@ import select
 import signal
 import time
 
-from testlib import BUILD
+from testlib import PROGRAMS, read_text
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-PROGRAMS = os.path.join(BUILD, "cheap")
 PATIENCE_S = int(os.environ.get("PATIENCE_S", 300))
 TRUSTEES = ["Lea Winter", "Paul Novak", "Amy Stone"]
 ORDINALS = ["first", "second", "third", "fourth", "fifth"]
@@ -94,8 +93,7 @@ class Chair:
         return max(glob.glob(os.path.join(self.root, pattern)))
 
     def read(self, pattern):
-        with open(self.file(pattern), encoding="utf-8") as f:
-            return f.read()
+        return read_text(self.file(pattern))
 
     def codes(self):
         return self.read("home/evening-*/codes").split()

@@ -10,8 +10,7 @@ import re
 import shutil
 from typing import NamedTuple
 
-from testlib import expect
-from gateway_cases import read
+from testlib import expect, read
 from online_cases import Server
 from registers import Sheet, excel, libreoffice
 

@@ -12,9 +12,8 @@ import struct
 import subprocess
 import time
 
-from testlib import BUILD, expect, polling
+from testlib import BUILD, expect, polling, read, write_file
 from testlib.mail import MAIL_POLICY
-from gateway_cases import read
 from last_steps import vote_on_page
 from ports import free_base
 
@@ -53,8 +52,7 @@ class Server:
         return os.path.join(self.folder, *names)
 
     def write(self, name, contents):
-        with open(self.path(name), "wb") as f:
-            f.write(contents.encode() if isinstance(contents, str) else contents)
+        write_file(self.path(name), contents.encode() if isinstance(contents, str) else contents)
         return self.path(name)
 
     def in_days(self, days):
@@ -179,8 +177,7 @@ class Server:
         if task == "approve":
             words.append(self.write("proposal", self.fetch("/proposal")))
         self.run("tally-trustee", *words, *own, "--out", out)
-        with open(out, "rb") as f:
-            return f.read()
+        return read(out)
 
     def act(self, trustee, task):
         self.wait_for(f"task {task}", lambda: self.task(trustee) == task)
@@ -234,6 +231,5 @@ class Server:
         for path in [self.path("service.log")] + [
                 os.path.join(at, name) for at, _, names in os.walk(self.home) for name in names]:
             if os.path.isfile(path):
-                with open(path, "rb") as f:
-                    found += [path] * (text in f.read())
+                found += [path] * (text in read(path))
         return found

@@ -13,11 +13,11 @@ import subprocess
 import time
 import warnings
 
+from testlib import read
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
 
 from testlib.mail import MAIL_POLICY
-from gateway_cases import read
 from online_cases import Server
 from ports import free_base
 

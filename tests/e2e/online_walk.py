@@ -10,8 +10,7 @@ import re
 import signal
 import time
 
-from testlib import expect
-from gateway_cases import read
+from testlib import expect, read
 from online_cases import JARGON, Server
 
 NAMES = ["Ruth Okafor", "Jun Sato", "Léa"]

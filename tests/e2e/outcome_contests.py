@@ -1,9 +1,8 @@
 """Contests with each outcome rule, as a definition has them, and elections made of them."""
 import json
-import os
 import subprocess
 
-BUILD = os.environ.get("BUILD", "build")
+from testlib import BUILD
 
 
 def named(ident, name, **more):

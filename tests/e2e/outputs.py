@@ -14,9 +14,9 @@ from decimal import Decimal
 from html.parser import HTMLParser
 from xml.etree import ElementTree
 
+from testlib import BUILD
 import plans
 
-BUILD = os.environ.get("BUILD", "build")
 PROGRAMS = os.environ.get("PROGRAMS", BUILD)
 ONE = 100000
 MARKS = "[\u200e\u2068\u2069\u202a-\u202e]"

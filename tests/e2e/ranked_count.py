@@ -10,11 +10,10 @@ import subprocess
 from collections import Counter
 from hashlib import sha256
 
-from testlib import report
+from testlib import BUILD, read_text, report
 from verify import ranked
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-BUILD = os.environ.get("BUILD", "build")
 ONE = 100000
 ZEROS = bytes(32)
 NIXOS_WINNERS = {"cafkafk", "julienmalka", "k900", "philiptaron", "tomberek"}   # of 2025
@@ -188,8 +187,7 @@ def read_blt(path):
 def official_stages(path):
     """Reads an official STV result, with the published totals of each stage."""
     case, names = read_blt(path + ".blt")
-    with open(path + ".stages.json", encoding="utf-8") as f:
-        parsed = json.load(f)
+    parsed = json.loads(read_text(path + ".stages.json"))
 
     def parse(votes):
         whole, _, part = votes.partition(".")
@@ -217,8 +215,7 @@ def official_places(path):
     ballots = [[None if v.lower().startswith("no") else int(v) for v in row] for row in rows if row]
     before = [[sum(b[i] is not None and b[j] is not None and b[i] < b[j] for b in ballots)
                for j in range(len(names))] for i in range(len(names))]
-    with open(path + ".places.txt", encoding="utf-8") as f:
-        official = f.read().split()
+    official = read_text(path + ".places.txt").split()
 
     def figures(answer):
         return sorted(names, key=lambda name: answer["schulze"][names.index(name)])

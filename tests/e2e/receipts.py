@@ -10,6 +10,8 @@ import threading
 import tty
 import zlib
 
+from testlib import write_file
+
 DLE, ENQ, EOT, ESC, GS = 0x10, 0x05, 0x04, 0x1b, 0x1d
 FIXED = 0x12                     # the bits that every answer to DLE EOT has
 # The status bits in the replies to DLE EOT 2, 3 and 4, for each paper state.
@@ -133,8 +135,7 @@ def png(rows):
 
 def codes(picture, path):
     """Scans the QR codes in an image with an independent decoder."""
-    with open(path, "wb") as f:
-        f.write(picture)
+    write_file(path, picture)
     found = subprocess.run(["zbarimg", "-q", "--raw", path], capture_output=True, text=True,
                            check=False)
     return found.stdout.splitlines()

@@ -14,6 +14,8 @@ import zipfile
 from typing import NamedTuple
 from xml.sax.saxutils import escape, quoteattr
 
+from testlib import read_text
+
 LAST = ["Müller", "O'Neill", "García", "Lefèvre", "Weiß", "Smith"]
 FIRST = ["Jörg", "Zoë", "Íñigo", "François", "Anna", "Mary Ann", "Kim"]
 HEAD = ["Nr.", "Nachname", "Vorname", "Wahlkreis", "Stimmen"]
@@ -364,8 +366,7 @@ def check(folder: str, officer: str, manifest: str, count: int, seed: int) -> in
                                check=False)
             if p.returncode != 0:
                 return p.returncode, "", p.stdout + p.stderr
-            with open(out, encoding="utf-8") as f:
-                return 0, f.read(), p.stdout + p.stderr
+            return 0, read_text(out), p.stdout + p.stderr
 
         code, voters, output = run()
         is_right = code == 0 and voters == shape.right()

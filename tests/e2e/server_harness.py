@@ -27,7 +27,7 @@ import threading
 import time
 import urllib.parse
 
-from testlib import BUILD, expect, wait_for
+from testlib import BUILD, expect, wait_for, write_file
 from testlib.mail import MAIL_POLICY
 import ports
 
@@ -211,8 +211,7 @@ class Server:
                 os.link(source, target)
             except OSError:
                 shutil.copy(source, target)
-        with open(self.path("bin", "clock"), "wb") as f:
-            f.write(bytes(8))
+        write_file(self.path("bin", "clock"), bytes(8))
 
     def configure(self, settings):
         """Changes server.ini, which takes effect at once."""
@@ -235,8 +234,7 @@ class Server:
         self.process = self.spawn(self.command("serve", "--run", self.run, *self.options), "log",
                                   env=self.env)
         if self.has_caddy and self.caddy is None:
-            with open(self.path("Caddyfile"), "w") as f:
-                f.write(CADDYFILE % (self.port, self.run))
+            write_file(self.path("Caddyfile"), CADDYFILE % (self.port, self.run))
             self.caddy = self.spawn(["caddy", "run", "--config", self.path("Caddyfile")],
                                     "caddy.log", env={"PATH": os.environ["PATH"],
                                                       "HOME": self.folder})

@@ -4,8 +4,7 @@ server_meetings.py: a chair who uses the API of a Kalpis server, and members who
 import contextlib
 import glob
 
-from testlib import expect
-from gateway_cases import read
+from testlib import expect, read
 import hall
 
 

@@ -23,8 +23,7 @@ import threading
 import urllib.parse
 import zipfile
 
-from testlib import expect
-from gateway_cases import read
+from testlib import expect, read
 from server_elections import prepare
 from server_harness import PATIENCE_S, Organiser
 

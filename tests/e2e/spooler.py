@@ -9,10 +9,8 @@ import os
 import shutil
 import socket
 import subprocess
-import sys
-import time
 
-import testlib  # noqa: F401
+from testlib import read_text, wait_for, write_file
 from ports import free_base
 
 # CUPS runs this for each job. Like a network backend, it first reports the printer's state, which
@@ -118,8 +116,7 @@ class Spooler:
                                  ("etc/printers.conf", PRINTERS, 0o600)):
             self.write(name, text.format(folder=folder, data=DATA), mode)
         # Debian's default configuration, with our port.
-        with open(os.path.join(DATA, "cupsd.conf.default"), encoding="ascii") as f:
-            conf = f.read()
+        conf = read_text(DATA, "cupsd.conf.default")
         assert SOCKETS in conf
         conf = conf.replace(SOCKETS, f"Listen 127.0.0.1:{self.port}\n")
         self.write("etc/conf", conf.replace("Browsing Yes", "Browsing No") + settings, 0o640)
@@ -134,21 +131,16 @@ class Spooler:
 
     def write(self, name, text, mode):
         path = os.path.join(self.folder, name)
-        with open(path, "w", encoding="ascii") as f:
-            f.write(text)
+        write_file(path, text)
         os.chmod(path, mode)
 
     def answers(self):
         with socket.socket() as s:
             return s.connect_ex(("127.0.0.1", self.port)) == 0
 
-    def wait(self, is_so):
-        end = time.monotonic() + PATIENCE
-        while not is_so():
-            if time.monotonic() > end or self.server.poll() is not None:
-                with open(os.path.join(self.folder, "log/error"), encoding="utf-8") as f:
-                    sys.exit("cupsd does not do as it should:\n" + f.read()[-4000:])
-            time.sleep(0.05)
+    def wait(self, condition):
+        wait_for(lambda: "cupsd:\n" + read_text(self.folder, "log/error")[-4000:], condition,
+                 PATIENCE, 0.05)
 
     def set(self, reason):
         """Sets the printer-state reason, such as "none" or "media-empty-error"."""

@@ -23,33 +23,13 @@ bin=$build/cheap
 [ -z "${shipped:-}" ] || bin=$build
 server=$bin/tally-server trustee=$bin/tally-trustee officer=$bin/tally-officer
 cast=$build/tests/e2e/cast
-passed=0 failed=0
+. tests/testlib/cases.bash
 town_pids=()
 town_height=
 
 # Arguments: program, number. Prints the build of the program that this trustee or node uses.
 build_of() {
 	if [ -z "${shipped:-}" ] || [ "$2" = 1 ]; then echo "$1"; else echo "$build/cheap/${1##*/}"; fi
-}
-
-pass() { passed=$((passed + 1)); echo "[       OK ] $1"; }
-fail() { failed=$((failed + 1)); echo "[  FAILED  ] $1"; }
-
-# sentence, command...: the sentence holds if the command does
-holds() {
-	local sentence=$1
-	shift
-	if "$@" >"$town/output" 2>&1; then pass "$sentence"; else fail "$sentence"; cat "$town/output"; fi
-}
-
-# exits CODE NAME COMMAND...: a case that expects this exit code. Output goes to $town/answer.
-exits() {
-	local want=$1 sentence=$2 got=0
-	shift 2
-	"$@" >"$town/answer" 2>&1 || got=$?
-	if [ "$got" -eq "$want" ]; then pass "$sentence"; else
-		fail "$sentence"; echo "exit $got instead of $want:"; cat "$town/answer"
-	fi
 }
 
 die() {
@@ -69,8 +49,7 @@ town_end() {
 	exec {ports_held}<&-
 	wait 2>/dev/null
 	if [ -n "${KEEP:-}" ]; then echo "kept: $town"; else rm -rf "$town"; fi
-	echo "$passed passed, $failed failed"
-	[ "$failed" -eq 0 ] || exit 1   # a trap's return status would be ignored
+	finish || exit 1   # a trap's return status would be ignored
 }
 
 town_has_rules2() { [ -n "${ENGINE:-}" ] || [ "${town_format:-1}" -ge 2 ]; }
@@ -112,7 +91,7 @@ END
 }
 
 town_new() {
-	town=$1 n=$2 t=$3
+	town=$1 scratch=$1 n=$2 t=$3
 	local i sigs=() program=
 	mkdir -p "$town"
 	trap town_end EXIT
@@ -172,18 +151,6 @@ town_start() {   # node, environment...
 }
 
 status() { "$server" status --config "$town/node$1/node.ini" 2>/dev/null | sed -n "s/^$2=//p"; }
-
-# seconds, command...: until it holds.  What takes long is looked at less often, since looking costs
-# more than nodes that wait.
-within() {
-	local until=$((SECONDS + $1)) tenths=1
-	shift
-	until "$@"; do
-		[ "$SECONDS" -lt "$until" ] || return 1
-		sleep "0.$tenths"
-		[ "$tenths" -eq 5 ] || tenths=$((tenths + 1))
-	done
-}
 
 is_up() { [ -n "$(status "$1" height)" ]; }
 has_peers() { [ "$(status "$1" peers)" = "$2" ]; }
@@ -288,4 +255,43 @@ town_shares() {   # node
 			-a "$town/election.kalpis" -o "$town/t$i.share" -y
 	done
 	must submit "$1" "$town"/t*.share
+}
+
+# code VOTER: prints the code on that voter's card.
+code() { sed -n 's/^    //p' "$town/roll/cards/$(printf '%04d' "$1").card"; }
+
+# visit LINE...: one voter's session at $town/kiosk. The output goes to $town/visit.
+visit() {
+	printf '%s\n' "$@" | timeout 120 "$bin/voter-client" --config "$town/kiosk/kiosk.ini" --plain --once \
+		>"$town/visit" 2>>"$town/kiosk/log"
+}
+screen_has() { grep -q -- "$1" "$town/visit"; }
+value() { sed -n "s/^$1=//p" "$town/visit" | tail -n 1; }
+
+ceremony() {   # trustee, file
+	"$trustee" ceremony -k "$town/t$1.key" -p "$town/pass" -a "$town/election.kalpis" -o "$2" -y
+}
+ceremony_step() {   # folder, trustee...: writes each one's next ceremony message
+	local to=$town/$1 i
+	shift
+	mkdir "$to"
+	town_export 1
+	for i in "$@"; do must ceremony "$i" "$to/$i"; done
+}
+reaches() { within 60 in_phase 1 "$1" || die "the phase is $(status 1 phase), not $1"; }
+
+gone() { ! kill -0 "${town_pids[$1]}" 2>/dev/null; }
+all_same() { same_head 1 2 && same_head 1 3 && same_head 1 4; }
+log_has() { grep -q " $2" "$town/node$1/log"; }
+
+# town_kiosk FOLDER NUMBER [LINE...]: writes kiosk.ini with these extra lines, and admits the kiosk,
+# whose keys must exist.
+town_kiosk() {
+	printf '%s\n' "[kiosk]" "number = $2" "manifest = ../manifest.json" "fingerprint = $fingerprint" \
+		"key = kiosk.key" "passphrase_file = ../pass" "spool = spool" "receipts = receipts" \
+		"slips = slips" "${@:3}" >"$1/kiosk.ini"
+	town_export 1
+	must "$officer" device -k "$town/officer.key" -p "$town/pass" -a "$town/election.kalpis" \
+		-f "$fingerprint" -n "$2" -d "$1/kiosk.pub" -l "Booth $2" -o "$town/booth$2.tx"
+	must submit 1 "$town/booth$2.tx"
 }

@@ -11,9 +11,9 @@ import tempfile
 import time
 import zipfile
 
-from testlib import expect_exit, finish
+from testlib import BUILD, expect_exit, finish
 
-OFFICER = os.path.join(os.environ.get("BUILD", "build"), "tally-officer")
+OFFICER = os.path.join(BUILD, "tally-officer")
 MB = 1 << 20
 RELATION = "<Relationship Id='{0}' Type='r/{1}' Target='{0}.xml'/>"
 

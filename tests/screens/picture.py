@@ -10,10 +10,10 @@ import subprocess
 import sys
 import time
 
-import testlib  # noqa: F401
+from testlib import BUILD
 from kiosk_inputs import Keyboard, Kiosk, Translator
 
-BOOTH = os.environ.get("BUILD", "build") + "/tests/unit/client/test_face_full"
+BOOTH = BUILD + "/tests/unit/client/test_face_full"
 FONT = "DejaVu-Sans-Mono"
 COLUMNS, WIDE, HIGH = 80, 10, 20         # terminal width; a cell's size in pixels
 BLOCKS = {"▄": (0, .5, 1, 1), "▀": (0, 0, 1, .5), "█": (0, 0, 1, 1)}

@@ -7,15 +7,18 @@ Import it before other test modules, because it makes those of the other folders
 import os
 import sys
 
-from .cases import (expect, expect_exit, failures, finish, holds, random_seed, report, run_cases,
-                    run_checks, subtest)
+from .cases import (differ, expect, expect_exit, expect_in, failures, finish, holds, random_seed,
+                    report, run_cases, run_checks, skip, subtest)
+from .files import read, read_text, write_file
 from .waiting import polling, wait_for
 
-__all__ = ["BUILD", "ROOT", "expect", "expect_exit", "failures", "finish", "holds", "polling",
-           "random_seed", "report", "run_cases", "run_checks", "subtest", "wait_for"]
+__all__ = ["BUILD", "PROGRAMS", "ROOT", "differ", "expect", "expect_exit", "expect_in", "failures",
+           "finish", "holds", "polling", "random_seed", "read", "read_text", "report", "run_cases",
+           "run_checks", "skip", "subtest", "wait_for", "write_file"]
 
 ROOT = os.path.realpath(os.path.join(__file__, "..", "..", ".."))
 BUILD = os.path.abspath(os.environ.get("BUILD", "build"))
+PROGRAMS = os.path.join(BUILD, "cheap")   # built with a low Argon2id cost, to unlock keys quickly
 
 sys.path += [os.path.join(ROOT, "tests", folder)
              for folder in ("demo", "e2e", "web", "compat", "reference", "sim")]

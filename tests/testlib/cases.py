@@ -7,12 +7,29 @@ import tempfile
 import traceback
 
 _results = []   # for each case so far, whether it passed
+_skipped = []
 
 
 def expect(got, wanted, what):
     """An assertion inside a case."""
     if got != wanted:
         raise AssertionError(f"{what}: {got!r}, not {wanted!r}")
+
+
+def expect_in(text, *parts):
+    """An assertion that the text contains all these parts."""
+    expect([part for part in parts if part not in text], [], f"missing from {text!r}")
+
+
+def differ(got, wanted):
+    """The faults for report() or run_checks(): none if the two are equal."""
+    return [] if got == wanted else [f"{got!r}", f"instead of {wanted!r}"]
+
+
+def skip(name):
+    """Records a case that cannot run on this machine."""
+    _skipped.append(name)
+    print("[  SKIPPED ]", name, flush=True)
 
 
 def holds(name, condition, detail=""):
@@ -51,9 +68,10 @@ def failures():
 
 
 def finish():
-    """Prints the totals and returns the exit code.  A program that ran no case has failed."""
-    print(f"{sum(_results)} passed, {failures()} failed")
-    return int(failures() > 0 or not _results)
+    """Prints the totals and returns the exit code.  A program without any case has failed."""
+    print(f"{sum(_results)} passed, {failures()} failed" +
+          (f", {len(_skipped)} skipped" if _skipped else ""))
+    return int(failures() > 0 or not (_results or _skipped))
 
 
 def _selected(names, independent=False):

@@ -9,7 +9,7 @@ import argparse
 import subprocess
 import sys
 
-import testlib  # noqa: F401
+from testlib import finish, holds
 from mutants import build
 
 R = "common/rules/"
@@ -51,19 +51,13 @@ def main(mutants: list, says: str) -> int:
     for name in ("cc", "cflags", "ldflags", "main", "ar", "libs", "build"):
         parser.add_argument("--" + name, required=True)
     args = parser.parse_args()
-    survived = 0
     for name, edits in mutants:
         run = subprocess.run([build(args, name, edits)], capture_output=True, text=True,
                              errors="replace", check=False)
         output = [line for line in run.stdout.splitlines() if says in line]
-        if run.returncode == 0:
-            survived += 1
-            print(f"[  FAILED  ] {name}: not found", flush=True)
-        else:
-            what = output[0] if output else run.stderr.strip()[:160]
-            print(f"[       OK ] {name}: {what}", flush=True)
-    print(f"{len(mutants) - survived} passed, {survived} failed")
-    return int(survived > 0)
+        reason = output[0] if output else run.stderr.strip()[:160]
+        holds(f"{name}: {reason}", run.returncode != 0, "the mutant was not detected")
+    return finish()
 
 
 if __name__ == "__main__":

@@ -3,7 +3,7 @@ accessibility.py: checks the state that the voting page is in.  SCREENS=FOLDER a
 """
 import os
 
-from testlib import expect
+from testlib import expect, read_text, write_file
 from vote_election import HERE
 from phones import WIDTH
 
@@ -31,16 +31,14 @@ def save_pictures(phone, state):
             phone.display(width, scheme)
             phone.run("scrollTo(0, 0)")
             name = f"{width}-{scheme}-{state}.png"
-            with open(os.path.join(os.environ["SCREENS"], name), "wb") as f:
-                f.write(phone.picture())
+            write_file(os.path.join(os.environ["SCREENS"], name), phone.picture())
 
 
 def auditor(phone, stored=()):
     """Checks a state in every language at 320 pixels.  Each language uses dark mode in one browser
     and light mode in the other.  stored: the keys that the page may have in browser storage."""
     schemes = ("dark", "light") if phone.name == "chromium" else ("light", "dark")
-    with open(os.path.join(WEB, "node_modules/axe-core/axe.min.js"), encoding="utf-8") as f:
-        axe = f.read()
+    axe = read_text(WEB, "node_modules/axe-core/axe.min.js")
 
     def look(state):
         phone.inject(axe)

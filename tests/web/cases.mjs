@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import "../e2e/browser.mjs";
+import { report } from "../testlib/cases.mjs";
 
 export const BUILD = process.env.BUILD ?? "build";
 export const PROVER = new URL("../../voter-client/web/built/prover.wasm", import.meta.url);
@@ -25,15 +26,12 @@ export function below(n) {
 }
 
 export async function run(cases) {
-  let failed = 0;
   for (const [name, test] of Object.entries(cases)) {
     try {
       await test();
-      console.log(`[       OK ] ${name}`);
+      report(name);
     } catch (error) {
-      failed++;
-      console.log(`[  FAILED  ] ${name}\n${error.stack}`);
+      report(name, [error.stack]);
     }
   }
-  process.exitCode = Number(failed > 0);
 }

@@ -7,9 +7,9 @@ import os
 import struct
 import time
 
-from testlib import expect
+from testlib import expect, read
 from server_keys import ALL, ServerKeys
-from trustee_stage import BUILD, CAST, CHAIR, PATIENCE, Stage, read, write
+from trustee_stage import BUILD, CAST, CHAIR, PATIENCE, Stage, write
 
 HOSTS = [f"localhost:{8001 + i}" for i in ALL]
 PROVIDER = "login.example.edu"

@@ -7,7 +7,7 @@ import base64
 import hashlib
 import subprocess
 
-from testlib import wait_for
+from testlib import read_text, wait_for
 from browser import PREFS, Chromium, Firefox
 
 WIDTH, HEIGHT = 390, 844
@@ -200,8 +200,7 @@ class FirefoxPhone(Voter, WebDriverKeys, Firefox):
             self.trust(authority)
 
     def trust(self, authority):
-        with open(f"{authority}/root.crt", encoding="ascii") as f:
-            root = "".join(f.read().split("-----")[2].split())
+        root = "".join(read_text(f"{authority}/root.crt").split("-----")[2].split())
         self.in_chrome("Cc['@mozilla.org/security/x509certdb;1'].getService(Ci.nsIX509CertDB)"
                        f".addCertFromBase64('{root}', 'C,,')")
 

@@ -2,8 +2,8 @@
 import glob
 import os
 
-from testlib import expect
-from trustee_stage import BUILD, CHAIR, Stage, contest, read, write
+from testlib import expect, read
+from trustee_stage import BUILD, CHAIR, Stage, contest, write
 
 HOST = "vote.example.org"
 CODES = {"yes": 0, "wait": 75, "ask": 3, "never": 1}

@@ -10,11 +10,10 @@ import re
 import subprocess
 import urllib.request
 
-from testlib import expect
+from testlib import expect, read, write_file
 import ports
 from accessibility import AXE, WEB
 from api_cases import code_of, vote
-from gateway_cases import read
 from phones import ChromiumPhone
 from server_harness import PATIENCE_S, Server
 from sign_in_harness import (DOMAIN, SECRET, Key, close, files_with, script, spellings,
@@ -85,8 +84,7 @@ class Walk:
 
     def look(self, state):
         if "PICTURES" in os.environ:
-            with open(os.path.join(os.environ["PICTURES"], state + ".png"), "wb") as f:
-                f.write(self.browser.picture())
+            write_file(os.path.join(os.environ["PICTURES"], state + ".png"), self.browser.picture())
 
     def click(self, selector):
         self.browser.run(f"window.isOld = true; document.querySelector('{selector}').click()")

@@ -3,9 +3,8 @@ import base64
 import glob
 import json
 import os
-import time
 
-from testlib import wait_for
+from testlib import polling, wait_for, write_file
 from phones import SCREEN, ChromiumPhone, FirefoxPhone
 from trustee_stage import PATIENCE
 
@@ -15,17 +14,18 @@ class Trustee:
     key_file = words = None
 
     def until(self, screen):
-        end = time.monotonic() + PATIENCE
-        while (now := self.run(SCREEN)) != screen:
-            if now == "stop" or time.monotonic() > end:
-                shown = self.run("document.querySelector('main').textContent")
-                raise AssertionError(f"{self.name} waits for {screen}, and shows {shown}")
-            time.sleep(0.05)
+        def describe():
+            shown = self.run("document.querySelector('main').textContent")
+            return f"{screen}: {self.name} shows {shown}"
+
+        for _ in polling(describe, PATIENCE, 0.05):
+            if (now := self.run(SCREEN)) == screen:
+                return
+            assert now != "stop", f"stopped before {describe()}"
 
     def look(self, name):
         if folder := os.environ.get("PICTURES"):
-            with open(os.path.join(folder, f"{self.name}-{name}.png"), "wb") as f:
-                f.write(self.whole_picture())
+            write_file(os.path.join(folder, f"{self.name}-{name}.png"), self.whole_picture())
 
     def save_key(self, folder):
         self.save_downloads(folder)

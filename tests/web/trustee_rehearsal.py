@@ -5,8 +5,8 @@ import pty
 import re
 import subprocess
 import threading
-import time
 
+from testlib import polling
 from trustee_stage import BUILD, PATIENCE
 
 
@@ -30,12 +30,10 @@ class Rehearsal:
         self.process.wait(PATIENCE)
 
     def wait_for(self, what, find):
-        end = time.monotonic() + PATIENCE
-        while time.monotonic() < end and self.process.poll() is None:
+        for _ in polling(lambda: f"{what}:\n{self.printed.decode()}", PATIENCE, 0.2):
+            assert self.process.poll() is None, f"it ended before {what}:\n{self.printed.decode()}"
             if found := find():
                 return found
-            time.sleep(0.2)
-        raise AssertionError(f"no {what}; the terminal shows:\n{self.printed.decode()}")
 
     def says(self, pattern):
         return self.wait_for(pattern, lambda: re.search(

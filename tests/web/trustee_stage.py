@@ -14,7 +14,7 @@ import shutil
 import threading
 import time
 
-from testlib import BUILD
+from testlib import BUILD, read
 from election import Election
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -22,11 +22,6 @@ PAGE = os.path.join(HERE, "../../tally-server/trustee/web/built/trustee.html")
 CAST = os.path.join(BUILD, "tests/e2e/cast")
 NAMES = ("Ruth Okafor", "Jun Sato", "Léa Winter")
 PATIENCE = 300   # seconds
-
-
-def read(path):
-    with open(path, "rb") as f:
-        return f.read()
 
 
 def write(path, data):

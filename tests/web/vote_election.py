@@ -13,7 +13,7 @@ import os
 import subprocess
 import threading
 
-from testlib import BUILD, expect
+from testlib import BUILD, expect, read
 import count
 from election import Election
 from gateway import Gateway, prepare_remote_election, stop_remote_election
@@ -213,7 +213,6 @@ class Club:
             json.dump([{"name": "club", "file": archive, "fingerprint": e.fingerprint}], f)
         script = e.run("node", os.path.join(HERE, "..", "e2e", "verify.mjs"),
                        os.path.join(BUILD, "page"), e.folder, 1).stdout.splitlines()[0]
-        with open(archive, "rb") as f:
-            python = Audit(f.read(), bytes.fromhex(e.fingerprint)).run()
+        python = Audit(read(archive), bytes.fromhex(e.fingerprint)).run()
         expect((report["verdict"], python.verdict, json.loads(script)["verdict"]),
                ("yes",) * 3, "the three verifiers")
