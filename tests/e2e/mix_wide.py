@@ -51,7 +51,7 @@ def statement(chance, step, ballots):
     """The ballots, encrypted for the key that is left before this step."""
     public = {j: (total([(KEY + j * SLOPE, G)]), None) for j in range(1, 6)}
     s = mix.Statement(bytes(32), bytes(32), times(KEY), public, 0, 0, 0, 3, step, BOUND, [])
-    key = mix.Mixer(s).before
+    key = mix.Place(s).before
     return s._replace(inputs=[
         tuple(e for m in ballot for r in [chance.scalar()]
               for e in (times(r), group.encode(total([(r, key), (m, G)])))) for ballot in ballots])
