@@ -112,12 +112,12 @@ NEWER = []
 
 
 def mutant(name, blames):
-    def keep(spoil):
+    def keep(mutate):
         def build(f):
-            spoil(f)
+            mutate(f)
             return f.build()
         NEWER.append((name, blames, build))
-        return spoil
+        return mutate
     return keep
 
 

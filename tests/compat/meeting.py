@@ -1,6 +1,7 @@
 """
 meeting.py: a small meeting of five members, typed at `tally-officer here --plain` with the prompts
-of 188d444d. make-v3 starts it with that release and interrupts it; test_v3_meeting finishes it.
+of release 0.2.0. make-v3 starts it with that release and interrupts it; test_v3_meeting finishes
+it.
 """
 import os
 import re

@@ -53,7 +53,7 @@ class Probe:
             self.reports[process].append(set(reached))
 
     def runs(self, process, count=1):
-        """Waits for so many runs of the process, and returns the files that each one reached."""
+        """Waits for this many runs of the process, and returns the files that each one reached."""
         self.server.wait_for(f"a report of {process}", lambda: len(self.reports[process]) >= count)
         return list(self.reports[process])
 

@@ -12,7 +12,7 @@ import hall
 
 
 def mailed_links(server, origin, count):
-    """Waits until so many voting links of this election have been mailed."""
+    """Waits until this many voting links of this election have been mailed."""
     def find():
         links = re.findall(re.escape(origin) + r"/#[0-9A-Z-]+\.[0-9A-Z-]+",
                            "\n".join(server.mailbox.texts("")))

@@ -13,7 +13,7 @@ const { Maths, Mixer, noble, unhex, wasmEngine } = await import(resolve(process.
 const fast = new Maths(await wasmEngine("whole", readFileSync(process.argv[3])));
 const mixers = [fast, new Maths(noble)].map((maths) => new Mixer(maths));
 
-function said(mixer, of) {
+function answer(mixer, of) {
   const flat = unhex(of.inputs);
   const inputs = Array.from({ length: flat.length / 64 }, (_, i) => [
     flat.slice(64 * i, 64 * i + 32),
@@ -30,6 +30,6 @@ function said(mixer, of) {
 }
 
 for (const line of readFileSync(0, "utf8").trim().split("\n")) {
-  const [a, b] = mixers.map((mixer) => said(mixer, JSON.parse(line)));
+  const [a, b] = mixers.map((mixer) => answer(mixer, JSON.parse(line)));
   console.log(a === b ? a : `${a}, and with the second engine ${b}`);
 }

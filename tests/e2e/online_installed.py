@@ -15,7 +15,7 @@ from testlib import BUILD, expect
 from bare_debian import AUTHORITY, NAME, PATIENCE, isolate
 from gateway_cases import HERE
 
-story = importlib.machinery.SourceFileLoader("full_online", f"{HERE}/full_online").load_module()
+base_test = importlib.machinery.SourceFileLoader("full_online", f"{HERE}/full_online").load_module()
 
 HOME = "var/lib/kalpis-online"
 UNITS = "kalpis-online kalpis-online-gateway caddy"
@@ -41,7 +41,7 @@ class Systemd:
         return None
 
 
-class Installed(story.Site):
+class Installed(base_test.Site):
     def __init__(self, folder, debian):
         isolate(debian.path("etc/hosts"))
         super().__init__(folder)

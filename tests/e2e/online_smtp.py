@@ -133,7 +133,7 @@ class Site(Server):
         self.act(1, "approve")
         self.wait_state(phase="open")
 
-    def said(self, *words, **how):
+    def output_of(self, *words, **how):
         """What a command prints, without its line breaks."""
         p = self.online(*words, **how)
         return " ".join((p.stdout + p.stderr).split())

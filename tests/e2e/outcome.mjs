@@ -35,11 +35,11 @@ const wayOf = (way) => ({
 
 for (const line of readFileSync(0, "utf8").trim().split("\n")) {
   const c = JSON.parse(line);
-  const said = c.ways
+  const answer = c.ways
     ? reckon(ruleOf(c), c.ways.map(wayOf), BigInt(c.ballots), c.withdrawn)
     : fromPlaces(ruleOf(c), c.places);
-  const reasons = said.reasons.map((r) => (typeof r === "number" ? `cap ${r}` : r));
+  const reasons = answer.reasons.map((r) => (typeof r === "number" ? `cap ${r}` : r));
   console.log(
-    JSON.stringify({ ...said, reasons }, (_, v) => (typeof v === "bigint" ? Number(v) : v)),
+    JSON.stringify({ ...answer, reasons }, (_, v) => (typeof v === "bigint" ? Number(v) : v)),
   );
 }

@@ -9,7 +9,7 @@
  *
  * One process is one honest node in one view, for no rule of voting couples the votes of a node
  * in two views.  Two blocks in a view are enough: two chains that contradict each other have no
- * more, and votes for a third can be struck from the run.
+ * more, and votes for a third can be removed from the run.
  *
  * Invariant: block b was made in view b / 2 (block 0 in view 0); votes[] is sorted in each view.
  */
@@ -36,7 +36,7 @@
 #define A (2 * view)
 #define B (2 * view + 1)
 
-/* What an honest node signed in one view: a set.  Its disk keeps it (R0, R15). */
+/* The set of votes that an honest node signed in one view.  Its disk keeps it (R0, R15). */
 #define NOTARIZE(b) (1 << ((b) % 2))
 #define FINALIZE(b) (4 << ((b) % 2))
 #define NULLIFY 16
@@ -72,7 +72,7 @@ byte parent[2 * VIEWS + 2];     /* of a block that somebody notarized */
 #define MAY_FINALIZE(b) MODEL_MAY_FINALIZE(N(b), MINE & NOTARIZE(b), MINE & NULLIFY)
 #define MAY_NULLIFY MODEL_MAY_NULLIFY(MINE & (FINALIZE(0) | FINALIZE(1)))
 
-/* --- what must never be ---------------------------------------------------------------------- */
+/* --- safety properties ----------------------------------------------------------------------- */
 byte x, y, up, wrong;
 
 /* Two final blocks, neither an ancestor of the other. */
@@ -98,7 +98,7 @@ inline look_for_pair()
 	}
 }
 
-/* §2.2, §4: an honest node signed what convicts it. */
+/* §2.2, §4: an honest node signed conflicting votes. */
 inline look_for_framed()
 {
 	for (x : 0 .. VIEWS * HONEST - 1) {
@@ -106,7 +106,7 @@ inline look_for_framed()
 	}
 }
 
-/* Not wrong at all: a final block stands on another one, over a nullified view. */
+/* Reachability check: a final block extends another one across a nullified view. */
 inline look_for_skip()
 {
 	for (x : 2 .. 2 * VIEWS + 1) {
@@ -180,7 +180,7 @@ end:	do
 	od
 }
 
-/* --- the one who looks at every state -------------------------------------------------------- */
+/* --- the monitor, run in every state  -------------------------------------------------------- */
 active proctype monitor()
 {
 end:	do

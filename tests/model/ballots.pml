@@ -2,10 +2,10 @@
  * ballots.pml: does a voter's ballot count, and nobody else's in its place?
  * (docs/develop/model.md §5, docs/spec/protocol.md §7)
  *
- * One place on the roll.  Its voter votes at an honest kiosk that may be cut off, restarted, or
- * closed late.  A thief, who is registrar, officer and a kiosk at once, has a copy of the code, and
- * may give the place to a key of his own.  He has no slip.  The voter may lock, test, cast, and vote
- * again.  Proofs and signatures hold what they say: nobody signs with a key that he has not.
+ * It models one roll entry ("place").  Its voter uses an honest kiosk that may be disconnected,
+ * restarted or closed late, and may encrypt ("lock"), audit ("test"), cast and vote again.  A thief,
+ * who is registrar, officer and a kiosk at once, knows the voting code but has no slip, and may
+ * replace the entry's key.  Proofs and signatures are assumed to be unforgeable.
  *
  * Left out: other voters, choices, the nodes (agreement.pml), who has seen what.
  */
@@ -15,7 +15,7 @@
 #define VOTER 1
 #define THIEF 2
 byte by[BALLOTS + 1];
-/* Where it is: locked or waiting in its kiosk, a test that waits, void. */
+/* Its state in the kiosk: encrypted, waiting to be cast, audited, or void. */
 #define LOCKED 1
 #define WAITS 2
 #define OPENED 3
@@ -29,7 +29,7 @@ bool listed[BALLOTS + 1];       /* 7.10: in a closing on the chain */
 bool receipt[BALLOTS + 1];      /* the voter was shown that it is on the chain */
 bool kept[BALLOTS + 1];         /* the voter was told that the kiosk sends it */
 bool refused[BALLOTS + 1];      /* the voter was told that it does not count */
-bool at_midnight[BALLOTS + 1];  /* locked when no block was in time any more */
+bool at_midnight[BALLOTS + 1];  /* locked after the grace period */
 byte made;                      /* how many there are */
 
 #define OPEN 0
@@ -51,14 +51,14 @@ bool named[3];                  /* kiosks that `end` names */
 #define IN_TIME (phase < LATE)
 #define TAKES_BALLOT(b) \
 	(phase < ENDED && card[b] == key && MAY_REPLACE(b) && IS_NEW(b) && (IN_TIME || listed[b]))
-/* Whatever comes, it is refused for what it is. */
+/* The ballot can never become valid. */
 #define NEVER(b) (card[b] != key || !MAY_REPLACE(b))
 #define TAKES_TEST(b) (phase == CLOSED && IS_NEW(b))
 /* 7.6: a place that has voted keeps its key. */
 #define TAKES_CARD (phase == OPEN && live == 0 && key == 0)
-/* 7.10: a list in time, or one that trustees sign: they do it for kiosks whose staff they know. */
+/* 7.10: a late close-of-poll report needs the trustees, who sign only for the honest kiosk. */
 #define TAKES_CLOSING(who) (!closing[who] && (phase == CLOSED || (phase == LATE && who == VOTER)))
-/* 7.13: in a block that is in time every kiosk has closed, and all that it lists is there. */
+/* 7.13: an early `end` needs every kiosk's report, and all ballots that the reports list. */
 #define OWES(who) (!closing[who] || OWED(who, 1) || OWED(who, 2) || OWED(who, 3))
 #define OWED(who, b) (by[b] == who && listed[b] && !cast[b])
 #define TAKES_END (phase == LATE || (phase == CLOSED && !OWES(VOTER) && !OWES(THIEF)))
@@ -69,9 +69,9 @@ bool named[3];                  /* kiosks that `end` names */
 #define SAFE(b) (!receipt[b] || by[b] != VOTER || (live >= b && by[live] == VOTER))
 /* What a kiosk has kept is on the chain, or its voter was told no, or `end` names the kiosk. */
 #define NOT_LOST(b) (!kept[b] || cast[b] || refused[b] || named[VOTER])
-/* No test of a machine is a vote, and no vote is opened. */
+/* No ballot is both audited and cast. */
 #define ONE_FATE(b) (!(cast[b] && tested[b]))
-/* Nobody votes at midnight for who stayed at home. */
+/* No ballot that was made after the grace period is cast. */
 #define IN_HOURS(b) (!(cast[b] && at_midnight[b]))
 #define RIGHT(b) (SAFE(b) && NOT_LOST(b) && ONE_FATE(b) && IN_HOURS(b))
 
@@ -108,7 +108,7 @@ active [BALLOTS] proctype ballot()
 end:	do
 	:: d_step { made == _pid && !IN_BOOTH && MAY_VOTE -> lock(VOTER, HER_LAST, 0) }
 	:: d_step { made == _pid && !IN_BOOTH && phase < ENDED -> lock(THIEF, live, key) }
-	/* She tests the machine, casts, or the power goes.  A thief may do both. */
+	/* She audits or casts it, or the power fails.  A thief may audit and cast. */
 	:: d_step { at[self] == LOCKED -> go(OPENED) }
 	:: d_step { at[self] == LOCKED -> go(WAITS); kept[self] = by[self] == VOTER }
 	:: d_step { at[self] == LOCKED -> go(VOID) }
@@ -121,7 +121,7 @@ end:	do
 		cast[self] = true;
 		receipt[self] = true;
 		live = self }
-	/* n - f nodes refuse it for what it is: the voter hears it. */
+	/* n - f nodes refuse it permanently, and the voter is told. */
 	:: d_step { at[self] == WAITS && phase < ENDED && !cast[self] && !refused[self] && NEVER(self) ->
 		printf("ballot %d: refused for ever\n", self);
 		refused[self] = true }

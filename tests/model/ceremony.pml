@@ -1,17 +1,15 @@
 /*
- * ceremony.pml: can t honest trustees open what was voted under the key that they made?
+ * ceremony.pml: can t honest trustees decrypt the votes under the key that they made?
  * (docs/develop/model.md §5, docs/spec/protocol.md §6)
  *
- * The first t - 1 trustees lie.  They may be silent in any step, deal bad parts to whom they like,
- * and complain of good ones.  An honest trustee may be late in any step, and is heard before `open`.
- * Whoever is there ends a step as soon as the rules let them.  Within a step nobody's message
- * depends on another's, and complaints are judged together: so one choice for each trustee, in the
- * order of their numbers, stands for every order.  Where too few are there to go on, the step waits
- * and is played anew.
+ * The first t - 1 trustees are dishonest ("liars").  They may be silent in any step, send invalid
+ * shares ("bad parts"), and complain about valid ones.  An honest trustee may be late in any step,
+ * but responds before `open`.  A step ends as soon as the rules allow, and is repeated if too few
+ * take part.  Messages within a step are independent, so one fixed order covers all orders.
+ * A "list" is a trustee's complaints, or its confirmation of the key.
  *
- * Left out: shares and proofs themselves (every false one is noticed), cancel, more than one liar's
- * complaint of another liar.  tests/unit/common/test_ceremonies.c plays the same stories, and those,
- * with the rules of the product.
+ * Not modelled: the cryptography (every invalid value is detected), cancellation, and more than one
+ * complaint among liars.  tests/unit/common/test_ceremonies.c covers those with the real rules.
  */
 #ifndef TRUSTEES
 #define TRUSTEES 3
@@ -30,13 +28,13 @@
 #define LEFT ((BIT(TRUSTEES) - 1) & ~excluded)
 #define HONEST(set) ((set) & ~LIARS)
 
-/* 6.2: who is there signs `advance`; liars may sign it and say nothing else. */
+/* 6.2: those present sign `advance`; liars may sign it and say nothing else. */
 #define ENOUGH_SIGN(set) (SIZE((set) | (LEFT & LIARS)) >= THRESHOLD)
 /* 6.3: in the step complain there are t lists, or one that complains. */
 #define ENOUGH_SAID (SIZE(said) >= THRESHOLD || at_fault != 0)
 /* 6.7: whoever was excluded after the deals holds a part of this key. */
 #define ROUND_GIVES_A_KEY ((excluded & members) == 0)
-/* 6.9: a list may come until `open`, for which one waits. */
+/* 6.9: a list may come until `open`, and `open` waits for it. */
 #define LATE_LISTS true
 
 byte excluded, members, dealt, said, at_fault;
@@ -80,7 +78,7 @@ inline list()
 	fi
 }
 
-/* Nobody honest goes who spoke in each step. */
+/* An honest trustee who responded in each step is never excluded. */
 inline exclude(who, spoke)
 {
 	assert((HONEST(who) & (spoke)) == 0);
@@ -133,7 +131,7 @@ complaining:
 		:: else -> printf("trustee 0: the key stands\n")
 		fi
 	}
-	/* What a complaint shows is no part of a key that is used. */
+	/* No share that a complaint has revealed belongs to the final key. */
 	assert(published == 0);
 	atomic {
 		for (i : 0 .. TRUSTEES - 1) {
@@ -153,7 +151,7 @@ complaining:
 #ifdef SECOND_ROUND
 	assert(rounds < 2);
 #endif
-	/* Each honest trustee who is left opens its part. */
+	/* Each remaining honest trustee has only valid shares. */
 	for (i : 0 .. TRUSTEES - 1) { assert(!IN(HONEST(members), i) || bad[i] == 0) }
 failed:
 	skip

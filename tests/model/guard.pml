@@ -1,7 +1,7 @@
 /*
  * guard.pml: can a node that lost its disk contradict itself?  (docs/develop/model.md §4)
  *
- * Only what R15's guard rests on is here: a view is entered by a certificate of the one before
+ * It models only what recovery (R15) needs: a view is entered by a certificate of the one before
  * it or of a later one, a certificate is of q votes that were signed in its view, and a node
  * signs in no view beyond the one that it entered last.  In each view there are two votes that
  * contradict each other (NOTARIZE of two blocks, or FINALIZE and NULLIFY).  A node that lost its
@@ -9,8 +9,8 @@
  * others are, and signs above the highest view shown plus one.
  *
  * Messages may be lost or late, but for one: STATUS tells how far its sender is at a time after
- * the loss, for it comes over a connection that was made after it.  The cheats show what they
- * like.
+ * the loss, for it comes over a connection that was made after it.  Byzantine nodes ("cheats")
+ * may report anything.
  */
 #include "rules.h"
 
@@ -41,7 +41,7 @@ byte known[VIEWS * HONEST];     /* what the node's disk knows of that */
 byte cur[HONEST] = 1;
 bool guarded[HONEST];
 byte above[HONEST];             /* on the disk: sign only in views above */
-byte heard[HONEST];             /* who vouched, one bit for each honest node */
+byte heard[HONEST];             /* who reported its view, one bit for each honest node */
 byte losses;
 
 #define AT(v, i) (((v) - 1) * HONEST + (i))
@@ -55,7 +55,7 @@ byte losses;
 #define BIT(i, j) (heard[i] / (1 << j) & 1)
 #define HEARD(i) (BIT(i, 0) + BIT(i, 1) + BIT(i, 2) + BIT(i, 3) + BIT(i, 4) + CHEATS)
 #define ENOUGH(i) (HEARD(i) >= MODEL_ASKED(NODES))
-/* A node that may not sign in its own view does not vouch: it may have been further. */
+/* A node that may not sign in its own view does not report: it may have been further. */
 #define VOUCHES(j) MODEL_VOUCHES(guarded[j], cur[j], above[j])
 #define MAY_SIGN(v, i) (!guarded[i] && (v) > above[i] && (v) <= cur[i] && !known[AT(v, i)])
 
@@ -119,7 +119,7 @@ end:	do
 	/* Of two that contradict each other, the first is THIS. */
 	:: d_step { MAY_SIGN(view, self) && COUNT(view, THIS) > 0 -> sign(THAT) }
 	:: d_step { cur[self] <= view && CERT(view) -> enter() }
-	/* Nodes are alike: let it be the first ones. */
+	/* By symmetry, only the first nodes lose their disks. */
 	:: d_step { view == 1 && self < LOSSES && losses < LOSSES -> lose() }
 	:: HEAR(0)
 	:: HEAR(1)

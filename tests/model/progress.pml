@@ -10,7 +10,7 @@
  * likes.  So do the timers.
  *
  * Only in the last view, which an honest node leads, no timer runs out while something is on its
- * way. Where nothing is, its block must be final at every honest node.  Each step but a restart
+ * way. Once nothing is, its block must be final at every honest node.  Each step but a restart
  * adds a vote or a certificate, so every run comes to that point (ENDS leaves the restarts out:
  * then the graph of states has no cycle at all).
  */
@@ -154,7 +154,7 @@ inline come_back(i)
 		CAN_BE(view, kind) -> \
 			learn(view, self, kind) \
 	}
-/* The cheat's block; the first honest vote for it says on what it stands. */
+/* The cheat's block; the first honest vote for it fixes its parent. */
 #define TAKE(b, p) \
 	d_step { \
 		!over && CHEAT_LEADS(view) && p < view && \
@@ -180,7 +180,7 @@ end:	do
 #endif
 	:: d_step { !over && view <= CHAOS && MAY_NULLIFY(view, self) -> /* its timer ran out */
 		sign(view, self, NULLIFY) }
-	/* Before the healing, what a node must do it may do late or never. */
+	/* Before the healing, a node may delay or omit any required action. */
 	:: d_step { !healed && view <= CHAOS && MAY_PROPOSE(view, self) ->
 		propose(view, self) }
 	:: d_step { !healed && view <= CHAOS && !CHEAT_LEADS(view) && !NEW(A) &&
@@ -246,7 +246,7 @@ inline act()
 
 #define IN_LAST(i) (cur[i] >= VIEWS)
 
-/* Nothing is on its way any more. */
+/* No message is in flight any more. */
 inline be_quiet()
 {
 	if

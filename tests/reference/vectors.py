@@ -181,10 +181,10 @@ def shortest(data, fingerprint, answer):
 def copies(e, name):
     """The mutants of this election in corpus.py."""
     data = e.archive()
-    for sentence, of, verdict, check, spoil in mutants.MUTANTS:
+    for sentence, of, verdict, check, mutate in mutants.MUTANTS:
         if of == name:
             copy = copy_of(e)
-            spoil(copy)
+            mutate(copy)
             damaged = shortest(copy.build(), copy.fingerprint, (verdict, check))
             edits = changes(data, damaged)
             assert applied(data, edits) == damaged, sentence

@@ -42,7 +42,7 @@ class PartnerKeys(ServerKeys):
         self.definition["remote"] = {"gateways": self.origins, "help": {"en": "Ask Kim."}}
         self.definition = translated(self.definition, self.languages)
         self.gateways = list(ALL)   # the gateway whose keys each server publishes at /peer
-        self.said, self.ahead, self.holding, self.folder_asked = {}, -60, None, None
+        self.output, self.ahead, self.holding, self.folder_asked = {}, -60, None, None
         for i in ALL:
             os.makedirs(self.path("servers", str(i)))
             self.make_card(self.key(i), i, f"t{i}.card")

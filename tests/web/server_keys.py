@@ -22,7 +22,7 @@ class ServerKeys(Stage):
         super().__init__(folder, [MOTION, BOARD], publish_min=3, weights_reveal="accepted",
                          rehearsal=True)
         self.definition["remote"] = {"gateways": [self.origin], "help": {"en": "Ask Kim."}}
-        self.said, self.asked, self.other_tally = {}, None, None
+        self.output, self.asked, self.other_tally = {}, None, None
         for i in ALL:
             trustee = self.program("tally-trustee")
             self.run(trustee, "keygen", *self.key(i))
@@ -46,8 +46,8 @@ class ServerKeys(Stage):
         out = self.paper(task)
         done = self.run(*clock, self.program("tally-trustee"), "auto", *self.key(i), task, *more,
                         "--out", out, ok=(CODES[answer],))
-        self.said = dict(line.split("=", 1) for line in done.stdout.splitlines() if "=" in line)
-        expect((self.said["answer"], self.said.get("clause")), (answer, clause), "the verdict")
+        self.output = dict(line.split("=", 1) for line in done.stdout.splitlines() if "=" in line)
+        expect((self.output["answer"], self.output.get("clause")), (answer, clause), "the verdict")
         written = sorted(glob.glob(f"{out}*"))
         expect(bool(written), answer == "yes" and task != "erase", "output")
         return written
@@ -56,7 +56,7 @@ class ServerKeys(Stage):
         return read(os.path.join(self.keys_folder(), "question")).decode()
 
     def reply(self, word):
-        write(os.path.join(self.keys_folder(), f"reply-{self.said['question']}"),
+        write(os.path.join(self.keys_folder(), f"reply-{self.output['question']}"),
               f"{word}\n".encode())
 
     def sign(self, i, **verdict):

@@ -51,7 +51,7 @@ class Copy2(Copy):
     def __init__(self, election):
         super().__init__(election)
         # Ceremony messages, which must be signed again when their step's S changes.
-        self.said = [tx for d in self.drafts for tx in d.items]
+        self.messages = [tx for d in self.drafts for tx in d.items]
 
     def signer(self, tx):
         if tx[0] == REPORT:
@@ -69,7 +69,7 @@ class Copy2(Copy):
         e.is_before_y, e.step = True, self.place(kind, at)[0].step
         tx = e.from_trustee(kind, trustee, message)
         e.is_before_y, e.step = False, None
-        self.said.append(tx)
+        self.messages.append(tx)
         self.put(kind, at, tx)
 
     def resigned(self, tx, by=None, step=None):
@@ -117,7 +117,7 @@ class Copy2(Copy):
         new = self.renamed.get(tx[ANCHORED[kind]:][:32]) if kind in ANCHORED else None
         if new:
             tx = spliced(tx, ANCHORED[kind], new)
-        if kind in ROUND and tx in self.said and state.ceremony.stepped != draft.step:
+        if kind in ROUND and tx in self.messages and state.ceremony.stepped != draft.step:
             if kind == COMPLAIN and tx[6] == 0 and state.ceremony.confirmation:
                 tx = spliced(tx, 7, state.ceremony.confirmation)
             return self.resigned(tx, step=state.ceremony.stepped)

@@ -38,13 +38,13 @@ def corpus(seed, scenarios_wanted=None, only=None):
 
 def write(folder, cases):
     """Writes each archive, and cases.json with the expected answers."""
-    said = []
+    listing = []
     for i, (sentence, data, fingerprint, verdict, check) in enumerate(cases):
         name = f"{i:04}.kalpis"
         with open(os.path.join(folder, name), "wb") as f:
             f.write(data)
-        said.append({"name": sentence, "file": name, "verdict": verdict, "check": check,
-                     "fingerprint": fingerprint.hex() if fingerprint else ""})
+        listing.append({"name": sentence, "file": name, "verdict": verdict, "check": check,
+                        "fingerprint": fingerprint.hex() if fingerprint else ""})
     with open(os.path.join(folder, "cases.json"), "w", encoding="utf-8") as f:
-        json.dump(said, f, indent=1)
-    return said
+        json.dump(listing, f, indent=1)
+    return listing

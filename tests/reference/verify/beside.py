@@ -5,8 +5,8 @@ from .rules3 import ALL, P_CANCELLED
 NOTICES = ("", "correction", "withdrawal", "called off", "named")
 
 
-def _announcements(audit, said, kinds):
-    for number, s in enumerate(said, 1):
+def _announcements(audit, announced, kinds):
+    for number, s in enumerate(announced, 1):
         contest = None if s.contest == ALL else audit.m.contests[s.contest]
         place = [contest.id] if contest else []
         place += [contest.options[s.option][0]] if contest and s.option != ALL else []

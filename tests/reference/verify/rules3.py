@@ -23,7 +23,7 @@ ALL = 65_535                                   # stands for all options, or all 
 
 Change = namedtuple("Change", "place old new reason")
 Closing = namedtuple("Closing", "cast tested voided waiting is_approved")
-Announcement = namedtuple("Said", "kind contest option texts")          # a notice or a decision
+Announcement = namedtuple("Announcement", "kind contest option texts")  # a notice or a decision
 
 
 class State3(State):
@@ -337,11 +337,11 @@ class State3(State):
         return {language: read_text(r) for language in self.m.languages}
 
     # protocol.md 7.16
-    def _announce(self, r, said, kinds, may_be_all):
+    def _announce(self, r, announced, kinds, may_be_all):
         """What notices and decisions have in common (7.16)."""
         number, kind, contest, option = r.u16(), r.u8(), r.u16(), r.u16()
         texts = self._texts(r)
-        require(number == len(said) + 1, "a number is left out or comes twice")
+        require(number == len(announced) + 1, "a number is left out or comes twice")
         require(kind in kinds, "a notice or decision of an unknown kind")
         if contest == ALL and may_be_all:
             require(option == ALL, "an option of no contest")
@@ -349,8 +349,8 @@ class State3(State):
             require(contest < len(self.m.contests), "there is no such contest")
             require(option == ALL or option < len(self.m.contests[contest].options),
                     "there is no such option")
-        said.append(Announcement(kind, contest, option, texts))
-        return said[-1]
+        announced.append(Announcement(kind, contest, option, texts))
+        return announced[-1]
 
     def _notice(self, r):
         n = self._announce(r, self.notices, self.NOTICES, False)

@@ -155,8 +155,8 @@ def _signed_message(kind, trustee, step, message):
 def _message(kind, trustee, n, at=None):
     """The trustee's original message, optionally with a flipped bit."""
     def make(e):
-        said = [tx for d in e.drafts for tx in d.items if tx[0] == kind and tx[1] == trustee][n]
-        message = said[6:-64]
+        sent = [tx for d in e.drafts for tx in d.items if tx[0] == kind and tx[1] == trustee][n]
+        message = sent[6:-64]
         return message if at is None else flipped(message, at)
     return make
 

@@ -135,7 +135,7 @@ def a_confirmation_as_in_format_1(c):
 @mutant("borough", "ceremony")
 def a_bad_share_that_nobody_complains_about_in_rounds(c):
     """The first round then yields the key, so a second round is invalid."""
-    confirmed = next(tx for tx in c.said if tx[0] == COMPLAIN and tx[6] == 0)
+    confirmed = next(tx for tx in c.messages if tx[0] == COMPLAIN and tx[6] == 0)
     c.say(COMPLAIN, 3, FIRST, confirmed[6:-64])
 
 

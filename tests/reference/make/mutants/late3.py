@@ -39,8 +39,8 @@ mutants("hall", "ceremony", {
     "a_late_complaint_about_a_good_share": _replaced(
         3, 0, lambda e, _: u8(1) + e.false_complaint),
     "a_late_complaint_that_is_true_and_one_that_is_false": _replaced(
-        3, 0, lambda e, said: u8(2) + e.false_complaint + said[1:]),
-    "a_late_list_that_confirms_another_key": _replaced(2, -1, lambda e, said: flipped(said, 9)),
+        3, 0, lambda e, sent: u8(2) + e.false_complaint + sent[1:]),
+    "a_late_list_that_confirms_another_key": _replaced(2, -1, lambda e, sent: flipped(sent, 9)),
     "a_second_list_after_one_in_time": _sends(1, ROLL, 1),
     "a_second_late_list": _sends(2, ROLL_CHANGE),
     "a_list_when_the_polls_are_open": _sends(2, OPEN),
