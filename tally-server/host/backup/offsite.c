@@ -85,6 +85,11 @@ static enum status advise(const struct dir *dir, struct fault *fault)
 		return fault->st;
 	}
 	if (strstr(fault->what, "IDENTIFICATION HAS CHANGED") != NULL) {
+		const char *fingerprint = strstr(fault->what, "SHA256:");
+
+		if (fingerprint != NULL)
+			(void)fault_set(fault, ST_IO, "the backup server has the unknown host key %s",
+			                FORMAT("%.50s", fingerprint));
 		fault_next(fault, "The backup server's host key has changed. If you expected that, delete "
 		           "the file %s.", dir_path(dir, OFFSITE_KNOWN_HOSTS).text);
 		return ST_IO;
