@@ -83,11 +83,14 @@ static int misuse(const char *what)
 static enum status start_site(const struct dir *home, struct fault *fault)
 {
 	static struct settings s;
+	const bool is_in_container = getenv("KALPIS_IN_CONTAINER") != NULL;
 	enum status st = settings_read(&s, home->path, fault);
 
+	if (st == ST_OK && (opt->home == NULL || is_in_container))
+		st = site_check_certificate(&s, fault);
 	if (st == ST_OK)
 		st = opt->home == NULL ? site_install(&s, fault) : site_write(&s, fault);
-	if (st == ST_OK && getenv("KALPIS_IN_CONTAINER") != NULL) {
+	if (st == ST_OK && is_in_container) {
 		talk_say(TALK_PLAIN, "Start the container, or restart it if it is running.");
 	} else if (st == ST_OK && opt->home != NULL) {
 		talk_say(TALK_PLAIN, "Start these two programs:");
@@ -164,8 +167,8 @@ static enum status restore(const struct dir *home, struct fault *fault)
 	else
 		talk_say(TALK_PLAIN, "Never start the old server again.");
 	if ((st = start_site(home, fault)) != ST_OK)
-		fault_why(fault, "The restore itself is complete. Afterwards, run kalpis server setup and "
-		          "keep every answer.");
+		talk_say(TALK_NEXT, "The restore itself is complete. Correct the problem below, then run "
+		         "kalpis server setup and keep every answer.");
 	return st;
 }
 

@@ -265,6 +265,7 @@ static enum status ask_all(struct setup *u, const char *domain, struct fault *fa
 
 		if (is_tested)
 			st = step == DOMAIN ? test_domain(u, domain, fault) :
+			     step == CERTIFICATE && u->is_installed ? site_check_certificate(&u->s, fault) :
 			     step == CONTACT ? test_mail(u, fault) :
 			     step == BACKUP ? test_backup(u, fault) : ST_OK;
 		if (st == ST_DENIED && fault->st == ST_OK)

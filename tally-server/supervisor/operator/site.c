@@ -21,6 +21,8 @@
 /* The arguments of `header_up` that remove every other cookie. */
 #define ONLY_COOKIE(name) "Cookie \"^(?:(?:.*; )?(" name "=[^;]*))?.*$\" \"$1\""
 
+static const struct dir ROOT = { "/" };
+
 bool site_is_under_localhost(const struct settings *s)
 {
 	const char *last = strrchr(s->domain, '.');
@@ -115,7 +117,6 @@ enum status site_write(const struct settings *s, struct fault *fault)
 
 static enum status start_services(const char *sites, const char *ask, struct fault *fault)
 {
-	static const struct dir ROOT = { "/" };
 	enum status st = caddy_configure_server(sites, ask, fault);
 
 	if (st != ST_OK)
@@ -163,6 +164,25 @@ enum status site_check_dns(const struct settings *s, struct fault *fault)
 	}
 	(void)fault_set(fault, ST_CONFIG, "names under %s are not in the DNS", s->domain);
 	fault_next(fault, "Add a record for *.%s with this server's IP address.", s->domain);
+	return ST_CONFIG;
+}
+
+enum status site_check_certificate(const struct settings *s, struct fault *fault)
+{
+	enum status st;
+
+	if (s->is_local || is_on_demand(s))
+		return ST_OK;
+	home_as_root(true);
+	st = tool_run(&ROOT, fault, ARGV("runuser", "-u", "caddy", "--", "grep", "-q", "PRIVATE KEY",
+	                                 s->certificate));
+	home_as_root(false);
+	if (st != ST_IO)
+		return st;
+	(void)fault_set(fault, ST_CONFIG, "Caddy cannot read a certificate with its key from %s",
+	                s->certificate);
+	fault_next(fault, "Put both into that file, and let the user caddy read it. The server guide "
+	           "has a script for this.");
 	return ST_CONFIG;
 }
 

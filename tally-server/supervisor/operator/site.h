@@ -16,6 +16,8 @@ MUST_USE enum status site_write(const struct settings *s, struct fault *fault);
 /* Checks that host names under the server's domain resolve in DNS. A domain under localhost passes
  * without a lookup. */
 MUST_USE enum status site_check_dns(const struct settings *s, struct fault *fault);
+/* Checks that Caddy's user can read the key of the wildcard certificate, if any. Needs root. */
+MUST_USE enum status site_check_certificate(const struct settings *s, struct fault *fault);
 /* Requests /health at the console's public address. If is_patient, retries for about 90 seconds. */
 MUST_USE enum status site_check_health(const struct settings *s, bool is_patient,
                                        struct fault *fault);
