@@ -42,7 +42,7 @@ $(WORDS_POT): | $(BUILD)/.has-build
 		--keyword=words_in:2 --keyword=words_count:2,3 \
 		--keyword=talk_say:2 --keyword=talk_ask:2 --keyword=talk_choose:3 --keyword=talk_word \
 		--keyword=keyring_open:2 --keyword=usb_mount_wait:4 --keyword=answer_word:2 --keyword=answer_menu:3 \
-		--keyword=viewer_show:1 --keyword=meeting_note:2 --keyword=chair_say:2 --keyword=chair_refuse \
+		--keyword=viewer_show:1 --keyword=meeting_note:2 --keyword=chair_say:2 --keyword=chair_refuse:2 \
 		--keyword=in_words:2 --flag=words_in:2:pass-c-format \
 		--flag=words_count:2:pass-c-format --flag=words_count:3:pass-c-format
 	$(Q)xgettext --output=$@ --join-existing --from-code=UTF-8 --language=C --add-location=file \

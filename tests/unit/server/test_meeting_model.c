@@ -178,8 +178,9 @@ static unsigned int draw_quorum(struct meeting_question *q, unsigned int *reache
 	const char *amount = form == 0 ? FORMAT("%u", n) : form == 1 ? FORMAT("%u/7", n) :
 	                     FORMAT("%u.%u%%", tenth / 10, tenth % 10);
 
-	assert_true(meeting_parse_quorum(q, FORMAT("%s%s%s%s", is_strict ? "more than " : "", amount,
-	                                           is_shares ? " of shares" : "", WHO[who])));
+	amount = FORMAT("%s%s%s%s", is_strict ? "more than " : "", amount,
+	                is_shares ? " of shares" : "", WHO[who]);
+	assert_int_equal(meeting_parse_quorum(q, amount, &fault), ST_OK);
 	*reached = sum[is_shares][who == 1 ? PRESENT : VOTED];
 	return form == 0 ? smallest(is_shares ? 10 : 1, n, 1, is_strict) :
 	                   smallest(base, n, form == 1 ? 7 : 8, is_strict);
@@ -258,7 +259,7 @@ static void hold_vote(void)
 	s.question[h->questions] = true;
 	assert_int_equal(meeting_add_question(h, &draft, &fault), ST_OK);
 	assert_int_equal(meeting_load(h), ST_OK);   /* as after a restart */
-	assert_true(meeting_select(h, &s, true));
+	assert_int_equal(meeting_select(h, &s, true, &fault), ST_OK);
 	check_roll(excluded);
 	assert_int_equal(meeting_quorum_needed(h, q), quorum);
 	for (unsigned int way = 0; way < 2; way++)

@@ -65,7 +65,7 @@ enum status meeting_abandon(struct meeting *h, struct fault *fault)
 	enum status st;
 
 	if (h->progress == PROGRESS_SHOWN)
-		return chair_refuse("The result has been shown, so this vote cannot be abandoned.");
+		return chair_refuse(fault, "The result has been shown, so this vote cannot be abandoned.");
 	meeting_release_phones(h);
 	st = meeting_record_uncounted(h, how, fault);
 	meeting_kill_nodes(h);

@@ -214,7 +214,7 @@ static enum status leave_runoff(struct meeting *h, struct meeting_question *q, u
 	bool stands[MEETING_OPTIONS];
 	const struct meeting_question *rest;
 
-	if (!meeting_has_room(h))   /* meeting_add_follow_up drafts in the next free place */
+	if (meeting_check_room(h, fault) != ST_OK)   /* the follow-up needs a free place */
 		return ST_AGAIN;
 	for (unsigned int i = 0; i < MEETING_OPTIONS; i++)
 		stands[i] = i != who;
@@ -311,9 +311,10 @@ static enum status ask_acceptance(struct meeting *h, struct meeting_question *q,
 		if (answer == CHAIR_YES)
 			st = meeting_accept(h, q, meeting_seat_holders(q), fault);
 		else if (answer == CHAIR_NO)
-			st = (st = ask_who_declines(h, q, fault)) == ST_AGAIN ? ST_OK : st;
+			st = chair_explain(ask_who_declines(h, q, fault), fault);
 		else if (answer == CHAIR_NOT_PEOPLE)
 			st = mark_as_things(h, meeting_office(h, q), fault);
+		st = st == ST_AGAIN ? ST_OK : st;
 	}
 	return st;
 }

@@ -117,37 +117,23 @@ const char *meeting_skip_bullet(const char *line)
 	return line;
 }
 
-/* Names that differ only in case or accents count as duplicates. */
-static bool is_named(const struct meeting_question *q, const char *name)
-{
-	for (unsigned int i = 0; i < q->names; i++)
-		if (fold_is_same(q->name[i], name)) {
-			chair_say(TALK_WAIT, "%s is listed twice.", name);
-			return true;
-		}
-	return false;
-}
-
-bool meeting_add_name(struct meeting_question *q, const char *name)
+enum status meeting_add_name(struct meeting_question *q, const char *name, struct fault *fault)
 {
 	const size_t len = strlen(name);
 
 	if (len == 0)
-		return true;
-	if (text_flaw(name, len, NULL) != TEXT_FINE) {
-		chair_say(TALK_WAIT, "Name %u contains a character that cannot be shown. Type it again "
-		          "instead of pasting it.", q->names + 1);
-		return false;
-	}
-	if (q->names == MEETING_OPTIONS || len >= MEETING_NAME) {
-		chair_say(TALK_WAIT, "A question can have at most %d names, each of at most %d characters.",
-		          MEETING_OPTIONS, MEETING_NAME - 1);
-		return false;
-	}
-	if (is_named(q, name))
-		return false;
+		return ST_OK;
+	if (text_flaw(name, len, NULL) != TEXT_FINE)
+		return chair_refuse(fault, "Name %u contains a character that cannot be shown. Type it "
+		                    "again instead of pasting it.", q->names + 1);
+	if (q->names == MEETING_OPTIONS || len >= MEETING_NAME)
+		return chair_refuse(fault, "A question can have at most %d names, each of at most %d "
+		                    "characters.", MEETING_OPTIONS, MEETING_NAME - 1);
+	for (unsigned int i = 0; i < q->names; i++)
+		if (fold_is_same(q->name[i], name))   /* whatever their case or accents */
+			return chair_refuse(fault, "%s is listed twice.", name);
 	memcpy(q->name[q->names++], name, len + 1);
-	return true;
+	return ST_OK;
 }
 
 /* Appends the only candidate's name to the question, if it fits. */
@@ -286,30 +272,29 @@ struct meeting_question *meeting_find_question(struct meeting *h, const char *nu
 	       &h->question[at - 1] : NULL;
 }
 
-bool meeting_has_room(const struct meeting *h)
+enum status meeting_check_room(const struct meeting *h, struct fault *fault)
 {
 	if (h->questions == MEETING_QUESTIONS)
-		chair_say(TALK_WAIT, "A meeting can have at most %d questions.", MEETING_QUESTIONS);
-	return h->questions < MEETING_QUESTIONS;
+		return chair_refuse(fault, "A meeting can have at most %d questions.", MEETING_QUESTIONS);
+	return ST_OK;
 }
 
-bool meeting_check_question(const struct meeting *h, const struct meeting_question *q)
+enum status meeting_check_question(const struct meeting *h, const struct meeting_question *q,
+                                   struct fault *fault)
 {
 	if (q->text[0] == '\0' || text_check(q->text, strlen(q->text), MEETING_TEXT - 1) != ST_OK)
-		chair_say(TALK_WAIT, "Please type ordinary text of at most %zu characters.",
-		          (size_t)MEETING_TEXT - 1);
-	else if (q->names < 2 || q->seats == 0 ||
-	         q->seats + q->is_ranked > (q->is_motion ? 1 : q->names))
-		chair_say(TALK_WAIT, "\"%s\" has too few names for its number of seats.", q->text);
-	else if ((q->count_by != MEETING_HEADS && !meeting_has_shares(h)) ||
-	         (q->is_ranked && q->count_by != MEETING_HEADS) ||
-	         (q->needed == NEEDED_MOST && q->base != BASE_VOTES))
-		chair_say(TALK_WAIT, "The settings of \"%s\" cannot be used together or with this list of "
-		          "members.", q->text);
-	else
-		return meeting_check_quorum(h, q) && meeting_check_body_room(h, q) &&
-		       meeting_check_rules(h, q);
-	return false;
+		return chair_refuse(fault, "Please type ordinary text of at most %zu characters.",
+		                    (size_t)MEETING_TEXT - 1);
+	if (q->names < 2 || q->seats == 0 || q->seats + q->is_ranked > (q->is_motion ? 1 : q->names))
+		return chair_refuse(fault, "\"%s\" has too few names for its number of seats.", q->text);
+	if ((q->count_by != MEETING_HEADS && !meeting_has_shares(h)) ||
+	    (q->is_ranked && q->count_by != MEETING_HEADS) ||
+	    (q->needed == NEEDED_MOST && q->base != BASE_VOTES))
+		return chair_refuse(fault, "The settings of \"%s\" cannot be used together or with this "
+		                    "list of members.", q->text);
+	if (meeting_check_quorum(h, q, fault) != ST_OK || meeting_check_body_room(h, q, fault) != ST_OK)
+		return ST_AGAIN;
+	return meeting_check_rules(h, q, fault);
 }
 
 enum status meeting_add_question(struct meeting *h, const struct meeting_question *draft,
@@ -317,15 +302,15 @@ enum status meeting_add_question(struct meeting *h, const struct meeting_questio
 {
 	struct meeting_question *q = &h->question[h->questions];
 
-	if (!meeting_has_room(h) || !meeting_check_question(h, draft))
+	if (meeting_check_room(h, fault) != ST_OK || meeting_check_question(h, draft, fault) != ST_OK)
 		return ST_AGAIN;
 	*q = *draft;
 	h->questions++;
 	meeting_join_office(h, q);
-	if (meeting_fits_office(h, q))
+	if (meeting_check_office(h, q, fault) == ST_OK)
 		return meeting_save(h, fault);
 	h->questions--;
-	chair_say(TALK_PLAIN, "The agenda was not changed.");
+	fault_next(fault, "%s", talk_word("The agenda was not changed."));
 	return ST_AGAIN;
 }
 
@@ -338,16 +323,19 @@ enum status meeting_change_question(struct meeting *h, struct meeting_question *
 	*q = *changed;
 	if (q->amends != 0 && (!q->is_motion || strcmp(before.text, q->text) != 0 ||
 	                       strcmp(before.rules.body, q->rules.body) != 0)) {
-		chair_say(TALK_WAIT, "The wording of an amendment cannot be changed. Drop it, and add "
-		          "another.");
-	} else if (meeting_check_question(h, q) && meeting_fits_office(h, q)) {
+		*q = before;
+		return chair_refuse(fault, "The wording of an amendment cannot be changed. Drop it, and "
+		                    "add another.");
+	}
+	if (meeting_check_question(h, q, fault) == ST_OK &&
+	    meeting_check_office(h, q, fault) == ST_OK) {
 		meeting_record_rewording(h, q, before.text);
 		if (strcmp(before.rules.body, q->rules.body) != 0 && meeting_first_vote(h) != NULL)
 			meeting_note(h, "The chair edited the text of this question: %s", q->text);
 		return meeting_save(h, fault);
 	}
 	*q = before;
-	chair_say(TALK_PLAIN, "The agenda was not changed.");
+	fault_next(fault, "%s", talk_word("The agenda was not changed."));
 	return ST_AGAIN;
 }
 
@@ -378,7 +366,8 @@ enum status meeting_swap_questions(struct meeting *h, struct meeting_question *a
 
 	if (a->state != MEETING_READY || b->state != MEETING_READY || a->office != 0 ||
 	    b->office != 0)
-		return chair_refuse("Only questions that are waiting for their first vote can be moved.");
+		return chair_refuse(fault, "Only questions that are waiting for their first vote can be "
+		                    "moved.");
 	kept = *a;
 	*a = *b;
 	*b = kept;

@@ -23,9 +23,9 @@ bool meeting_asks_for_things(const char *text);
 bool meeting_asks_for_names(const char *text);
 /* Returns the text after a leading bullet, or the whole line if it has none. */
 const char *meeting_skip_bullet(const char *line);
-/* Validates an option's name and adds it to q. If it is invalid, tells the chair and returns
- * false. */
-bool meeting_add_name(struct meeting_question *q, const char *name);
+/* Validates an option's name and adds it to q. */
+MUST_USE enum status meeting_add_name(struct meeting_question *q, const char *name,
+                                      struct fault *fault);
 /* Turns a question with at most one name into a vote of yes or no. */
 void meeting_make_motion(struct meeting_question *q);
 /* Calls meeting_make_motion if q has at most one option, or if its options are one "yes", one "no"
@@ -43,18 +43,19 @@ void meeting_show_question(const struct meeting *h, const struct meeting_questio
 void meeting_warn_about(const struct meeting *h, const struct meeting_question *q);
 /* Returns the question with this typed number, or NULL if there is none. */
 struct meeting_question *meeting_find_question(struct meeting *h, const char *number);
-/* Can another question be added? If the agenda is full, tells the chair and returns false. */
-bool meeting_has_room(const struct meeting *h);
-/* Can the question be voted on?  If not, the chair has been told why. */
-bool meeting_check_question(const struct meeting *h, const struct meeting_question *q);
-/* Appends a copy of the draft.  ST_AGAIN: it was refused, and the chair has been told why. */
+/* Refuses if the agenda is full. */
+MUST_USE enum status meeting_check_room(const struct meeting *h, struct fault *fault);
+/* Refuses a question that cannot be voted on. */
+MUST_USE enum status meeting_check_question(const struct meeting *h,
+                                            const struct meeting_question *q, struct fault *fault);
+/* Appends a copy of the draft. */
 MUST_USE enum status meeting_add_question(struct meeting *h, const struct meeting_question *draft,
                                           struct fault *fault);
 /* Replaces a waiting question.  ST_AGAIN: the change is refused. */
 MUST_USE enum status meeting_change_question(struct meeting *h, struct meeting_question *q,
                                              const struct meeting_question *changed,
                                              struct fault *fault);
-/* Exchanges two questions' places.  ST_AGAIN: the chair has been told why not. */
+/* Exchanges two questions' places. */
 MUST_USE enum status meeting_swap_questions(struct meeting *h, struct meeting_question *a,
                                             struct meeting_question *b, struct fault *fault);
 /* Takes a waiting question off the agenda, together with its waiting amendments. */

@@ -171,7 +171,7 @@ static enum key find_key(const char *word)
 	return key;
 }
 
-static void list_values(enum key key, const char *value)
+static enum status refuse_value(enum key key, const char *value, struct fault *fault)
 {
 	char list[MEETING_NAME] = "";
 	size_t len = 0;
@@ -181,26 +181,24 @@ static void list_values(enum key key, const char *value)
 		                        (int)strcspn(SETTINGS[key].values[i], "|"),
 		                        SETTINGS[key].values[i]);
 	if (len == 0)
-		chair_say(TALK_WAIT, "Type a whole number from %u to %u, with digits only.", 0u,
-		          (unsigned int)MEETING_MEMBERS);
-	else
-		chair_say(TALK_WAIT, "The value \"%.60s\" is not known. Use one of these: %s.", value,
-		          list);
+		return chair_refuse(fault, "Type a whole number from %u to %u, with digits only.",
+		                    0u, (unsigned int)MEETING_MEMBERS);
+	return chair_refuse(fault, "The value \"%.60s\" is not known. Use one of these: %s.",
+	                    value, list);
 }
 
-static bool apply_setting(struct parser *p, enum key key, const char *value)
+static enum status apply_setting(struct parser *p, enum key key, const char *value,
+                                 struct fault *fault)
 {
 	static const enum outcome_base BASES[] = { BASE_VOTES, BASE_BALLOTS, BASE_CARDS, BASE_ROLL };
 	const int choice = find_value(key, value);
 	struct meeting_question *q = p->q;
 	unsigned long number = 0;
 
-	if (key == QUORUM)
-		return meeting_parse_quorum(q, value);
-	if (key == SEATS ? !talk_number(&number, value, "") || number > MEETING_MEMBERS : choice < 0) {
-		list_values(key, value);
-		return false;
-	}
+	if (key == QUORUM && value[0] != '\0')
+		return meeting_parse_quorum(q, value, fault);
+	if (key == SEATS ? !talk_number(&number, value, "") || number > MEETING_MEMBERS : choice < 0)
+		return refuse_value(key, value, fault);
 	p->has_majority = p->has_majority || key == NEEDED;
 	if (key == SEATS)
 		q->seats = (unsigned int)number;
@@ -216,7 +214,7 @@ static bool apply_setting(struct parser *p, enum key key, const char *value)
 		q->is_ranked = choice == 1;
 	else
 		q->has_things = choice == 1;
-	return true;
+	return ST_OK;
 }
 
 /* "Motion: buy a boat" is a question, but "winners: 2" is probably meant as a setting. */
@@ -234,40 +232,37 @@ static bool resembles_setting(const struct line *l, const char *key, const char 
 
 /* --- questions ------------------------------------------------------------------------------- */
 
-/* False: the question contradicts itself, and the chair has been told how. */
-static bool end_question(struct parser *p)
+/* Refuses a question that contradicts itself. */
+static enum status end_question(struct parser *p, struct fault *fault)
 {
 	struct meeting_question *q = p->q;
 
 	if (q == NULL)
-		return true;
+		return ST_OK;
 	meeting_detect_motion(q);
 	meeting_trim_body(q->rules.body);
-	if (q->is_ranked && p->has_majority) {
-		chair_say(TALK_WAIT, "The settings of \"%s\" cannot be used together or with this list of "
-		          "members.", q->text);
-		return false;
-	}
+	if (q->is_ranked && p->has_majority)
+		return chair_refuse(fault, "The settings of \"%s\" cannot be used together or with this "
+		                    "list of members.", q->text);
 	if (!p->has_majority)
 		q->needed = meeting_usual_majority(q->seats);
-	return meeting_check_question(p->h, q);
+	return meeting_check_question(p->h, q, fault);
 }
 
-static bool begin_question(struct parser *p, const struct line *l, unsigned int number)
+static enum status begin_question(struct parser *p, const struct line *l, unsigned int number,
+                                  struct fault *fault)
 {
 	struct meeting *h = p->h;
 
-	if (!meeting_has_room(h))
-		return false;
-	if (text_check(l->text, strlen(l->text), MEETING_TEXT - 1) != ST_OK) {
-		chair_say(TALK_WAIT, "Save the agenda as plain text (UTF-8), with at most %d characters in "
-		          "a line.", MEETING_TEXT - 1);
-		return false;
-	}
+	if (meeting_check_room(h, fault) != ST_OK)
+		return ST_AGAIN;
+	if (text_check(l->text, strlen(l->text), MEETING_TEXT - 1) != ST_OK)
+		return chair_refuse(fault, "Save the agenda as plain text (UTF-8), with at most %d "
+		                    "characters in a line.", MEETING_TEXT - 1);
 	*p = (struct parser){ h, &h->question[h->questions++], *l, number, false, 0 };
 	*p->q = (struct meeting_question){ .seats = 1, .has_things = meeting_asks_for_things(l->text) };
 	memcpy(p->q->text, l->text, strlen(l->text) + 1);
-	return true;
+	return ST_OK;
 }
 
 enum role { QUESTION, NAME, UNCLEAR };
@@ -293,9 +288,9 @@ static enum role find_role(const struct parser *p, const struct line *l)
 	return heading->number > 0 && !l->follows_gap ? NAME : UNCLEAR;
 }
 
-/* Reads a line as an option or setting of the current question. ST_AGAIN: the line begins a new
- * question instead. ST_FORMAT: it is invalid, and the chair has been told why. */
-static enum status read_detail(struct parser *p, const struct line *l)
+/* Reads a line as an option or setting of the current question. ST_NOT_FOUND: the line begins a
+ * new question instead. */
+static enum status read_detail(struct parser *p, const struct line *l, struct fault *fault)
 {
 	const char *name = meeting_skip_bullet(l->text), *value = "";
 	char word[KEY_BYTES] = "";
@@ -303,33 +298,31 @@ static enum status read_detail(struct parser *p, const struct line *l)
 	const enum key key = is_pair ? find_key(word) : KEYS;
 	enum role role;
 
-	if (p->q == NULL && (key < KEYS || name != l->text)) {
-		chair_say(TALK_WAIT, "\"%.60s\" does not follow a question. Write each question on a line "
-		          "of its own without a bullet, and its names and settings below it.", l->text);
-		return ST_FORMAT;
-	}
+	if (p->q == NULL && (key < KEYS || name != l->text))
+		return chair_refuse(fault, "\"%.60s\" does not follow a question. Write each question on a "
+		                    "line of its own without a bullet, and its names and settings below "
+		                    "it.", l->text);
 	if (key < KEYS)
-		return apply_setting(p, key, value) ? ST_OK : ST_FORMAT;
+		return apply_setting(p, key, value, fault);
 	if (name != l->text)
-		return meeting_add_name(p->q, name) ? ST_OK : ST_FORMAT;
+		return meeting_add_name(p->q, name, fault);
 	if ((role = find_role(p, l)) == NAME) {
 		p->name_style = l->marker.style;
-		return meeting_add_name(p->q, l->marker.rest) ? ST_OK : ST_FORMAT;
+		return meeting_add_name(p->q, l->marker.rest, fault);
 	}
 	if (p->q != NULL && is_pair && resembles_setting(l, word, value))
-		chair_say(TALK_WAIT, "\"%s\" is not a setting. The settings are: %s. If the line is a "
-		          "question, end it with a question mark.", trim(word),
-		          "seats, needed, of, quorum, tie, count, ballot, names");
-	else if (role == UNCLEAR)
-		chair_say(TALK_WAIT, "It is not clear whether \"%.60s\" is a name or a new question. Begin "
-		          "a name with a hyphen, and end a question with a question mark.", l->text);
-	else
-		return ST_AGAIN;
-	return ST_FORMAT;
+		return chair_refuse(fault, "\"%s\" is not a setting. The settings are: %s. If the line is "
+		                    "a question, end it with a question mark.",
+		                    trim(word), "seats, needed, of, quorum, tie, count, ballot, names");
+	if (role == UNCLEAR)
+		return chair_refuse(fault, "It is not clear whether \"%.60s\" is a name or a new question. "
+		                    "Begin a name with a hyphen, and end a question with a question mark.",
+		                    l->text);
+	return ST_NOT_FOUND;
 }
 
 /* Returns the number of the line that was refused, or 0. */
-static unsigned int read_lines(struct meeting *h, char *text)
+static unsigned int read_lines(struct meeting *h, char *text, struct fault *fault)
 {
 	struct parser p = { .h = h };
 	unsigned int number = 0;
@@ -345,17 +338,19 @@ static unsigned int read_lines(struct meeting *h, char *text)
 		if ((follows_gap = l.text[0] == '\0' || l.text[0] == '#'))
 			continue;
 		if (l.text[0] == '>' && p.q != NULL) {
-			if (!meeting_add_body_line(p.q->rules.body, l.text + 1 + (l.text[1] == ' ')))
+			if (meeting_add_body_line(p.q->rules.body, l.text + 1 + (l.text[1] == ' '), fault) !=
+			    ST_OK)
 				return number;
 			continue;
 		}
 		l.marker = read_marker(l.text, l.indent);
-		if ((st = read_detail(&p, &l)) == ST_AGAIN && !end_question(&p))
+		if ((st = read_detail(&p, &l, fault)) == ST_NOT_FOUND && end_question(&p, fault) != ST_OK)
 			return p.heading_number;
-		if (st == ST_FORMAT || (st == ST_AGAIN && !begin_question(&p, &l, number)))
+		if (st == ST_AGAIN ||
+		    (st == ST_NOT_FOUND && begin_question(&p, &l, number, fault) != ST_OK))
 			return number;
 	}
-	return end_question(&p) ? 0 : p.heading_number;
+	return end_question(&p, fault) == ST_OK ? 0 : p.heading_number;
 }
 
 /* The warnings come last, so that the questions do not push them off the screen. */
@@ -383,9 +378,10 @@ static enum status add_text(struct meeting *h, char *text, const struct encoding
 	unsigned int refused;
 
 	normalise(text);
-	if ((refused = read_lines(h, text)) > 0) {
+	if ((refused = read_lines(h, text, fault)) > 0) {
 		h->questions = before;
-		chair_say(TALK_PLAIN, "No question was added. Correct the agenda near line %u.", refused);
+		fault_next(fault, talk_word("No question was added. Correct the agenda near line %u."),
+		           refused);
 		return ST_AGAIN;
 	}
 	show_added(h, before, encoding);
@@ -409,9 +405,8 @@ enum status meeting_read_agenda(struct meeting *h, const char *path, struct faul
 	    encoding_read(&text, &len, &encoding, bytes, len, NULL) != ST_OK || strlen(text) != len) {
 		free(bytes);
 		free(text);
-		chair_say(TALK_WAIT, "The agenda \"%s\" cannot be read. It must be a plain text file "
-		          "(UTF-8).", path);
-		return ST_AGAIN;
+		return chair_refuse(fault, "The agenda \"%s\" cannot be read. It must be a plain text file "
+		                    "(UTF-8).", path);
 	}
 	st = add_text(h, text, &encoding, fault);
 	free(bytes);

@@ -25,13 +25,12 @@ static void quote(char out[static MEETING_TEXT], const char *motion)
 	(void)snprintf(out, MEETING_TEXT, "%.*s%s", (int)take, text, take < len ? "…" : "");
 }
 
-bool meeting_may_amend(const struct meeting_question *motion)
+enum status meeting_check_amendable(const struct meeting_question *motion, struct fault *fault)
 {
 	if (motion->state == MEETING_READY && motion->is_motion && motion->candidate[0] == '\0' &&
 	    motion->amends == 0)
-		return true;
-	chair_say(TALK_WAIT, "Only a motion that is waiting for its vote can be amended.");
-	return false;
+		return ST_OK;
+	return chair_refuse(fault, "Only a motion that is waiting for its vote can be amended.");
 }
 
 static bool edits_body(const struct meeting_question *a)
@@ -78,7 +77,7 @@ static void warn_about_numbers(const struct meeting_question *motion, const char
 }
 
 static enum status write_headline(struct meeting_question *a, const struct meeting_question *motion,
-                                  const char *wording)
+                                  const char *wording, struct fault *fault)
 {
 	int len;
 
@@ -90,7 +89,7 @@ static enum status write_headline(struct meeting_question *a, const struct meeti
 	len = snprintf(a->text, MEETING_TEXT, talk_word("Amendment: change the motion to \"%s\""),
 	               wording);
 	if (len >= MEETING_TEXT)
-		return chair_refuse("Please type ordinary text of at most %zu characters.",
+		return chair_refuse(fault, "Please type ordinary text of at most %zu characters.",
 		                    MEETING_TEXT - 1 - ((size_t)len - strlen(wording)));
 	memcpy(a->wording, wording, strlen(wording) + 1);
 	quote(a->rules.details[0].description, motion->text);
@@ -106,17 +105,18 @@ enum status meeting_add_amendment(struct meeting *h, const struct meeting_questi
 	q = (struct meeting_question){ .seats = 1, .needed = NEEDED_HALF, .quorum = motion->quorum,
 	                               .quorum_rule = motion->quorum_rule, .count_by = motion->count_by,
 	                               .amends = meeting_question_number(h, motion) };
-	if (!meeting_may_amend(motion) || !meeting_set_body(q.new_body, body))
+	if (meeting_check_amendable(motion, fault) != ST_OK ||
+	    meeting_set_body(q.new_body, body, fault) != ST_OK)
 		return ST_AGAIN;
 	memcpy(q.excluded, motion->excluded, sizeof(q.excluded));
 	memcpy(q.old_body, motion->rules.body, MEETING_BODY);
 	if (!edits_body(&q))
 		q.old_body[0] = q.new_body[0] = '\0';
 	if (wording[0] == '\0' || (strcmp(wording, motion->text) == 0 && !edits_body(&q)))
-		return chair_refuse("An amendment must change the motion's wording.");
+		return chair_refuse(fault, "An amendment must change the motion's wording.");
 	describe_changes(&q);
 	meeting_make_motion(&q);
-	if ((st = write_headline(&q, motion, wording)) != ST_OK ||
+	if ((st = write_headline(&q, motion, wording, fault)) != ST_OK ||
 	    (st = meeting_add_question(h, &q, fault)) != ST_OK)
 		return st;
 	meeting_show_body(q.rules.body);
@@ -126,15 +126,14 @@ enum status meeting_add_amendment(struct meeting *h, const struct meeting_questi
 	return ST_OK;
 }
 
-bool meeting_has_final_wording(const struct meeting *h, const struct meeting_question *q)
+enum status meeting_check_wording_final(const struct meeting *h, const struct meeting_question *q,
+                                        struct fault *fault)
 {
 	for (const struct meeting_question *a = h->question; a < h->question + h->questions; a++)
-		if (a->amends == meeting_question_number(h, q) && a->state <= MEETING_OPEN) {
-			chair_say(TALK_WAIT, "Question %u amends this motion. Vote on it first, or drop it.",
-			          meeting_question_number(h, a));
-			return false;
-		}
-	return true;
+		if (a->amends == meeting_question_number(h, q) && a->state <= MEETING_OPEN)
+			return chair_refuse(fault, "Question %u amends this motion. Vote on it first, or drop "
+			                    "it.", meeting_question_number(h, a));
+	return ST_OK;
 }
 
 /* Makes a waiting amendment apply to its motion's present text, so that it does not undo another
@@ -148,7 +147,7 @@ static void follow_motion(const struct meeting *h, struct meeting_question *a,
 	if (is_waiting && a->wording[0] != '\0')
 		quote(a->rules.details[0].description, motion->text);
 	else if (is_waiting)
-		(void)write_headline(a, motion, motion->text);   /* an unchanged one is never refused */
+		(void)write_headline(a, motion, motion->text, NULL); /* an unchanged one is never refused */
 	if (!edits_body(a) || strcmp(a->old_body, motion->rules.body) == 0)
 		return;
 	if (meeting_merge_changes(merged, a->old_body, a->new_body, motion->rules.body))

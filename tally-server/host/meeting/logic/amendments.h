@@ -8,15 +8,17 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-/* Returns true for a motion that awaits its vote, elects nobody, and is not itself an amendment.
- * Otherwise tells the chair and returns false. */
-bool meeting_may_amend(const struct meeting_question *motion);
+/* Accepts a motion that awaits its vote, elects nobody, and is not itself an amendment. */
+MUST_USE enum status meeting_check_amendable(const struct meeting_question *motion,
+                                             struct fault *fault);
 /* wording and body are the motion's whole new headline and text. */
 MUST_USE enum status meeting_add_amendment(struct meeting *h, const struct meeting_question *motion,
                                            const char *wording, const char *body,
                                            struct fault *fault);
-/* If an amendment to q is still undecided, tells the chair and returns false. */
-bool meeting_has_final_wording(const struct meeting *h, const struct meeting_question *q);
+/* Refuses while an amendment to q is undecided. */
+MUST_USE enum status meeting_check_wording_final(const struct meeting *h,
+                                                 const struct meeting_question *q,
+                                                 struct fault *fault);
 /* Records a change of q->text for the minutes, if it differs from `before`, the earlier text.
  * Adapts q's waiting amendments to its present headline and body. */
 void meeting_record_rewording(struct meeting *h, const struct meeting_question *q,

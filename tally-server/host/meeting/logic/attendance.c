@@ -40,14 +40,14 @@ unsigned int meeting_count_proxies(const struct meeting *h, struct meeting_holde
 
 /* Refuses if a member who is leaving holds the proxy of one who would stay represented. */
 static enum status check_leaving(const struct meeting *h,
-                                 const bool is_leaving[static MEETING_MEMBERS])
+                                 const bool is_leaving[static MEETING_MEMBERS], struct fault *fault)
 {
 	for (unsigned int i = 0; i < h->members; i++) {
 		const struct meeting_member *m = &h->member[i];
 
 		if (m->holder_card != 0 && is_leaving[m->holder_card - 1] && !is_leaving[i])
-			return chair_refuse("%s holds the proxy of %s. First end that proxy, or pass it on.",
-			                    m->holder, m->label);
+			return chair_refuse(fault, "%s holds the proxy of %s. First end that proxy, or pass it "
+			                    "on.", m->holder, m->label);
 	}
 	return ST_OK;
 }
@@ -102,7 +102,7 @@ static void warn_about_namesakes(const struct meeting *h,
 enum status meeting_set_absent(struct meeting *h, const bool is_named[static MEETING_MEMBERS],
                                bool is_absent, struct fault *fault)
 {
-	enum status st = is_absent ? check_leaving(h, is_named) : ST_OK;
+	enum status st = is_absent ? check_leaving(h, is_named, fault) : ST_OK;
 
 	if (st != ST_OK)
 		return st;
@@ -130,7 +130,7 @@ enum status meeting_set_absent(struct meeting *h, const bool is_named[static MEE
 enum status meeting_set_uncollected(struct meeting *h, unsigned int count, struct fault *fault)
 {
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
-		if (q->state == MEETING_OPEN && !meeting_knows_shares(q, count))
+		if (q->state == MEETING_OPEN && meeting_check_shares_known(q, count, fault) != ST_OK)
 			return ST_AGAIN;
 	h->uncollected = count < h->members ? count : h->members;
 	h->has_attendance = true;
@@ -139,28 +139,31 @@ enum status meeting_set_uncollected(struct meeting *h, unsigned int count, struc
 
 /* --- proxies ---------------------------------------------------------------------------------- */
 
-static enum status refuse_too_many(const char *name, unsigned int held, unsigned int most)
+static enum status refuse_too_many(const char *name, unsigned int held, unsigned int most,
+                                   struct fault *fault)
 {
-	return chair_refuse(words_count(words_here(), "%s already holds %u proxy, and the limit is %u.",
+	return chair_refuse(fault,
+	                    words_count(words_here(), "%s already holds %u proxy, and the limit is %u.",
 	                                "%s already holds %u proxies, and the limit is %u.", held),
 	                    name, held, most);
 }
 
 static enum status check_holder(const struct meeting *h, unsigned int card,
-                                struct meeting_holder holder)
+                                struct meeting_holder holder, struct fault *fault)
 {
 	const struct meeting_member *own = holder.card == 0 ? NULL : &h->member[holder.card - 1];
 	const unsigned int held = meeting_count_proxies(h, holder);
 	bool is_leaving[MEETING_MEMBERS] = { false };
 
 	if (holder.card == card + 1)
-		return chair_refuse("Members cannot hold their own proxy.");
+		return chair_refuse(fault, "Members cannot hold their own proxy.");
 	if (own != NULL && (own->is_absent || own->holder[0] != '\0'))
-		return chair_refuse("%s is not here in person, and so cannot hold a proxy.", holder.name);
+		return chair_refuse(fault, "%s is not here in person, and so cannot hold a proxy.",
+		                    holder.name);
 	if (h->proxies_max > 0 && held >= h->proxies_max && !meeting_holds(holder, &h->member[card]))
-		return refuse_too_many(holder.name, held, h->proxies_max);
+		return refuse_too_many(holder.name, held, h->proxies_max, fault);
 	is_leaving[card] = true;
-	return check_leaving(h, is_leaving);
+	return check_leaving(h, is_leaving, fault);
 }
 
 /* The card stays in the same hands if a guest turns out to be the member of that name. */
@@ -183,7 +186,7 @@ enum status meeting_set_proxy(struct meeting *h, unsigned int card, struct meeti
 	memcpy(name, given, text_fit(given, strlen(given), sizeof(name) - 1));
 	text_mask(name);
 	holder.name = name;
-	if ((is_held && (st = check_holder(h, card, holder)) != ST_OK) ||
+	if ((is_held && (st = check_holder(h, card, holder, fault)) != ST_OK) ||
 	    (changes_hands(m, holder) && (st = meeting_renew_card(h, card, fault)) != ST_OK))
 		return st;
 	if (is_held && m->holder[0] == '\0' && !m->is_absent && h->uncollected > 0)
@@ -209,7 +212,7 @@ enum status meeting_limit_proxies(struct meeting *h, unsigned int most, struct f
 {
 	for (const struct meeting_member *m = h->member; m < h->member + h->members && most > 0; m++)
 		if (m->holder[0] != '\0' && meeting_count_proxies(h, holder_of(m)) > most)
-			return refuse_too_many(m->holder, meeting_count_proxies(h, holder_of(m)), most);
+			return refuse_too_many(m->holder, meeting_count_proxies(h, holder_of(m)), most, fault);
 	h->proxies_max = most;
 	if (most == 0)
 		chair_say(TALK_OK, "One person may hold any number of proxies.");

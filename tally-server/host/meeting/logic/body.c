@@ -24,24 +24,23 @@ bool meeting_append_line(char body[static MEETING_BODY], const char *line)
 	return true;
 }
 
-static bool refuse_length(void)
+static enum status refuse_length(struct fault *fault)
 {
-	chair_say(TALK_WAIT, "This text is too long. There is room for %d bytes, which is about 3,000 "
-	          "words.", MEETING_BODY - 1);
-	return false;
+	return chair_refuse(fault, "This text is too long. There is room for %d bytes, which is about "
+	                    "3,000 words.", MEETING_BODY - 1);
 }
 
-bool meeting_add_body_line(char body[static MEETING_BODY], const char *line)
+enum status meeting_add_body_line(char body[static MEETING_BODY], const char *line,
+                                  struct fault *fault)
 {
 	char start[41] = "";
 
 	if (text_flaw(line, strlen(line), NULL) == TEXT_FINE)
-		return meeting_append_line(body, line) || refuse_length();
+		return meeting_append_line(body, line) ? ST_OK : refuse_length(fault);
 	memcpy(start, line, text_fit(line, strlen(line), sizeof(start) - 1));
 	text_mask(start);
-	chair_say(TALK_WAIT, "The line that begins with \"%s\" contains a character that cannot be "
-	          "shown. Type it again instead of pasting it.", start);
-	return false;
+	return chair_refuse(fault, "The line that begins with \"%s\" contains a character that cannot "
+	                    "be shown. Type it again instead of pasting it.", start);
 }
 
 void meeting_trim_body(char body[static MEETING_BODY])
@@ -50,36 +49,38 @@ void meeting_trim_body(char body[static MEETING_BODY])
 		body[len - 1] = '\0';
 }
 
-bool meeting_set_body(char body[static MEETING_BODY], const char *text)
+enum status meeting_set_body(char body[static MEETING_BODY], const char *text, struct fault *fault)
 {
 	char given[MEETING_BODY], checked[MEETING_BODY] = "", *at = given;
 
 	if (snprintf(given, sizeof(given), "%s", text) >= MEETING_BODY)
-		return refuse_length();
+		return refuse_length(fault);
 	for (const char *line; (line = meeting_next_field(&at, '\n')) != NULL;)
-		if (!meeting_add_body_line(checked, line))
-			return false;
+		if (meeting_add_body_line(checked, line, fault) != ST_OK)
+			return ST_AGAIN;
 	meeting_trim_body(memcpy(body, checked, MEETING_BODY));
-	return true;
+	return ST_OK;
 }
 
-bool meeting_replace_passage(char body[static MEETING_BODY], const char *old, const char *new)
+enum status meeting_replace_passage(char body[static MEETING_BODY], const char *old,
+                                    const char *new, struct fault *fault)
 {
 	const char *at = strstr(body, old);
 	char text[MEETING_BODY];
 
 	if (at == NULL)
-		chair_say(TALK_WAIT, "The text does not contain these words.");
-	else if (strstr(at + 1, old) != NULL)
-		chair_say(TALK_WAIT, "These words occur more than once. Add some of those around them.");
-	else
-		return snprintf(text, sizeof(text), "%.*s%s%s", (int)(at - body), body, new,
-		                at + strlen(old)) < MEETING_BODY ? meeting_set_body(body, text) :
-		                                                   refuse_length();
-	return false;
+		return chair_refuse(fault, "The text does not contain these words.");
+	if (strstr(at + 1, old) != NULL)
+		return chair_refuse(fault, "These words occur more than once. Add some of those around "
+		                    "them.");
+	if (snprintf(text, sizeof(text), "%.*s%s%s", (int)(at - body), body, new, at + strlen(old)) >=
+	    MEETING_BODY)
+		return refuse_length(fault);
+	return meeting_set_body(body, text, fault);
 }
 
-bool meeting_check_body_room(const struct meeting *h, const struct meeting_question *q)
+enum status meeting_check_body_room(const struct meeting *h, const struct meeting_question *q,
+                                    struct fault *fault)
 {
 	size_t len = strlen(q->rules.body) + strlen(q->new_body);
 
@@ -87,9 +88,9 @@ bool meeting_check_body_room(const struct meeting *h, const struct meeting_quest
 		if (v != q && v->state <= MEETING_OPEN)
 			len += strlen(v->rules.body) + strlen(v->new_body);
 	if (len > ALL_BODIES_BYTES)
-		chair_say(TALK_WAIT, "The texts of the waiting questions are too long together. Shorten "
-		          "one, or add this one after the next vote.");
-	return len <= ALL_BODIES_BYTES;
+		return chair_refuse(fault, "The texts of the waiting questions are too long together. "
+		                    "Shorten one, or add this one after the next vote.");
+	return ST_OK;
 }
 
 void meeting_show_body(const char *body)

@@ -332,7 +332,7 @@ static enum status take_reserve(struct meeting *h, struct fault *fault)
 	enum status st = ST_OK;
 
 	if (h->reserves + MEETING_RESERVES > MEETING_MEMBERS)
-		return chair_refuse("There is no reserve card left.");
+		return chair_refuse(fault, "There is no reserve card left.");
 	if (h->reserves >= count && (st = make_reserves(h, count, fault)) != ST_OK)
 		return st;
 	h->is_committed = true;
@@ -383,16 +383,17 @@ enum status meeting_replace_card(struct meeting *h, unsigned int card, struct fa
 		return st;
 	st = give_reserve(h, card, false, fault);
 	if (st == ST_DUPLICATE) {
-		if (h->is_hosted)
-			chair_say(TALK_WAIT, "Card %u has voted in this vote already. If its owner voted, "
-			          "replace it after the count. If not, somebody else knows the code: stop the "
-			          "vote without counting, and then replace the card.", at);
-		else
-			chair_say(TALK_WAIT, "Card %u has voted in this vote already. If its owner has not, "
-			          "somebody else knows the code: cancel the vote with stop, then type lost %u "
-			          "again.", at, at);
 		h->reserves--;
-		return (st = meeting_save(h, fault)) == ST_OK ? ST_AGAIN : st;
+		if ((st = meeting_save(h, fault)) != ST_OK)
+			return st;
+		if (h->is_hosted)
+			return chair_refuse(fault, "Card %u has voted in this vote already. If its owner "
+			                    "voted, replace it after the count. If not, somebody else knows "
+			                    "the code: stop the vote without counting, and then replace the "
+			                    "card.", at);
+		return chair_refuse(fault, "Card %u has voted in this vote already. If its owner has not, "
+		                    "somebody else knows the code: cancel the vote with stop, then type "
+		                    "lost %u again.", at, at);
 	}
 	return st == ST_OK ? record_replacement(h, card, fault) : st;
 }
@@ -413,7 +414,7 @@ enum status meeting_admit_member(struct meeting *h, const char *typed, uint32_t 
 	copy_name(name, typed);
 	meeting_check_font(name);
 	if (h->members == MEETING_MEMBERS)
-		return chair_refuse("A meeting can have at most %d members.", MEETING_MEMBERS);
+		return chair_refuse(fault, "A meeting can have at most %d members.", MEETING_MEMBERS);
 	if (name[0] == '\0')
 		return ST_AGAIN;
 	if ((st = take_reserve(h, fault)) != ST_OK)

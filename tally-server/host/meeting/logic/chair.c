@@ -24,32 +24,40 @@ const struct chair_view *chair_view(void)
 	return current;
 }
 
-__attribute__((format(printf, 2, 0)))
-static void say(enum talk_sign sign, const char *format, va_list args)
+void chair_say(enum talk_sign sign, const char *format, ...)
 {
 	char text[4 * LIMIT_TEXT_BYTES];
+	va_list args;
 
+	va_start(args, format);
 	(void)vsnprintf(text, sizeof(text), talk_word(format), args);
+	va_end(args);
 	chair_view()->say(sign, text);
 }
 
-void chair_say(enum talk_sign sign, const char *format, ...)
+enum status chair_refuse(struct fault *fault, const char *format, ...)
 {
+	char text[4 * LIMIT_TEXT_BYTES];
 	va_list args;
 
 	va_start(args, format);
-	say(sign, format, args);
+	(void)vsnprintf(text, sizeof(text), talk_word(format), args);
 	va_end(args);
+	return fault_set(fault, ST_AGAIN, "%s", text);
 }
 
-enum status chair_refuse(const char *format, ...)
+static void warn(enum talk_sign sign, const char *text)
 {
-	va_list args;
+	chair_view()->say(sign == TALK_STOP ? TALK_WAIT : sign, text);
+}
 
-	va_start(args, format);
-	say(TALK_WAIT, format, args);
-	va_end(args);
-	return ST_AGAIN;
+enum status chair_explain(enum status st, struct fault *fault)
+{
+	if (st == ST_AGAIN && fault->what[0] != '\0') {
+		talk_fault_to(warn, fault);
+		fault->what[0] = '\0';
+	}
+	return st;
 }
 
 void chair_gap(void)
@@ -74,6 +82,7 @@ enum status chair_ask(unsigned int *answer, enum chair_question id,
 {
 	enum status st;
 
+	fault->what[0] = '\0';   /* an earlier fault is not the reason for a "no" */
 	do
 		st = chair_view()->ask(answer, id, choices, fault);
 	while (st == ST_OK &&

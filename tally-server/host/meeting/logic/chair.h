@@ -6,8 +6,8 @@
  * complete value to the logic.  The logic validates it, refuses with chair_refuse, and uses
  * chair_ask for decisions that arise during an operation.  A process has one view.
  *
- * An operation that is refused, or that the chair does not confirm, returns ST_AGAIN. The chair
- * has then been told why, and the meeting continues.
+ * An operation that is refused, or that the chair does not confirm, returns ST_AGAIN, and the
+ * meeting continues. A refusal's reason is in the fault, which the view passes to chair_explain.
  */
 #ifndef KALPIS_HOST_MEETING_LOGIC_CHAIR_H
 #define KALPIS_HOST_MEETING_LOGIC_CHAIR_H
@@ -89,9 +89,11 @@ const struct chair_view *chair_view(void);
 /* Shows the chair a message, after translating the format. */
 __attribute__((format(printf, 2, 3)))
 void chair_say(enum talk_sign sign, const char *format, ...);
-/* Tells the chair why an operation is refused, and returns ST_AGAIN. */
-__attribute__((format(printf, 1, 2)))
-MUST_USE enum status chair_refuse(const char *format, ...);
+/* Puts the translated reason for a refusal into *fault, and returns ST_AGAIN. It shows nothing. */
+__attribute__((format(printf, 2, 3)))
+MUST_USE enum status chair_refuse(struct fault *fault, const char *format, ...);
+/* If st is ST_AGAIN, shows the reason in *fault, if any, and clears it. Returns st. */
+enum status chair_explain(enum status st, struct fault *fault);
 void chair_gap(void);
 /* Announces a step that takes a while.  The text is already translated. */
 void chair_wait(const char *text);

@@ -16,8 +16,8 @@
 
 #include <string.h>
 
-static bool is_possible(const struct meeting *h, const struct meeting_question *q,
-                        const struct meeting_figures *f)
+static enum status check_heads(const struct meeting *h, const struct meeting_question *q,
+                               const struct meeting_figures *f, struct fault *fault)
 {
 	const uint64_t voters = f->all < f->blank ? 0 : f->all - f->blank;
 	uint64_t sum = 0, largest = 0;
@@ -27,15 +27,13 @@ static bool is_possible(const struct meeting *h, const struct meeting_question *
 		largest = f->votes[i] > largest ? f->votes[i] : largest;
 	}
 	if (f->all > meeting_present_count(h))
-		chair_say(TALK_WAIT, "These figures need %u voters, but only %u can vote.",
-		          (unsigned int)f->all, meeting_present_count(h));
-	else if (f->blank > f->all || largest > voters || sum > voters * q->seats || sum < voters)
-		chair_say(TALK_WAIT, "These figures do not add up. Each of the %u who took part either "
-		          "abstains or votes for 1 to %u different names.", (unsigned int)f->all, q->seats);
-	else
-		return true;
-	chair_say(TALK_PLAIN, "Nothing was recorded. Count again, or correct the attendance.");
-	return false;
+		return chair_refuse(fault, "These figures need %u voters, but only %u can vote.",
+		                    (unsigned int)f->all, meeting_present_count(h));
+	if (f->blank > f->all || largest > voters || sum > voters * q->seats || sum < voters)
+		return chair_refuse(fault, "These figures do not add up. Each of the %u who took part "
+		                    "either abstains or votes for 1 to %u different names.",
+		                    (unsigned int)f->all, q->seats);
+	return ST_OK;
 }
 
 bool meeting_needs_ballot(const struct meeting_question *q)
@@ -44,25 +42,23 @@ bool meeting_needs_ballot(const struct meeting_question *q)
 	       (q->count_by != MEETING_HEADS && q->seats > 1);
 }
 
-bool meeting_allows_hands(const struct meeting_question *q)
+enum status meeting_check_hands_allowed(const struct meeting_question *q, struct fault *fault)
 {
 	if (!meeting_needs_ballot(q))
-		return true;
+		return ST_OK;
 	if (q->is_ranked)
-		chair_say(TALK_PLAIN, "A ranking needs a secret ballot. For a show of hands, change line 4 "
-		          "of the question.");
-	else if (meeting_rules_decide(&q->rules))
-		chair_say(TALK_PLAIN, "These rules need a secret ballot. For a show of hands, remove them "
-		                      "in line 8.");
-	else
-		chair_say(TALK_PLAIN, "Counting by shares needs a secret ballot. For a show of hands, "
-		          "change line 7 of the question.");
-	return false;
+		return chair_refuse(fault, "A ranking needs a secret ballot. For a show of hands, change "
+		                    "line 4 of the question.");
+	if (meeting_rules_decide(&q->rules))
+		return chair_refuse(fault, "These rules need a secret ballot. For a show of hands, remove "
+		                    "them in line 8.");
+	return chair_refuse(fault, "Counting by shares needs a secret ballot. For a show of hands, "
+	                    "change line 7 of the question.");
 }
 
-static bool are_shares_possible(const struct meeting *h, const struct meeting_question *q,
+static enum status check_shares(const struct meeting *h, const struct meeting_question *q,
                                 const struct meeting_figures *heads,
-                                const struct meeting_figures *shares)
+                                const struct meeting_figures *shares, struct fault *fault)
 {
 	const uint64_t present = meeting_present_shares(h);
 	bool fits = shares->all <= present && (heads->blank == 0) == (shares->blank == 0) &&
@@ -71,10 +67,10 @@ static bool are_shares_possible(const struct meeting *h, const struct meeting_qu
 	for (unsigned int i = 0; i < q->names; i++)
 		fits = fits && (heads->votes[i] == 0) == (shares->votes[i] == 0);
 	if (!fits)
-		chair_say(TALK_WAIT, "These shares do not fit the hands that were raised. Those who can "
-		          "vote have %s shares. Nothing was recorded.",
-		          digits_text(FORMAT_BUFFER, words_spoken_here(), present, h->decimals));
-	return fits;
+		return chair_refuse(fault, "These shares do not fit the hands that were raised. Those who "
+		                    "can vote have %s shares. Nothing was recorded.",
+		                    digits_text(FORMAT_BUFFER, words_spoken_here(), present, h->decimals));
+	return ST_OK;
 }
 
 static void show_figure(const struct meeting *h, const char *name, uint64_t heads, uint64_t shares)
@@ -92,9 +88,15 @@ enum status meeting_enter_hands(struct meeting *h, struct meeting_question *q,
 {
 	enum status st;
 
-	if (!meeting_allows_hands(q) || !is_possible(h, q, heads) ||
-	    !meeting_knows_shares(q, h->uncollected) ||
-	    (q->count_by != MEETING_HEADS && !are_shares_possible(h, q, heads, shares)))
+	if (meeting_check_hands_allowed(q, fault) != ST_OK)
+		return ST_AGAIN;
+	if (check_heads(h, q, heads, fault) != ST_OK) {
+		fault_next(fault, "%s", talk_word("Nothing was recorded. Count again, or correct the "
+		                                  "attendance."));
+		return ST_AGAIN;
+	}
+	if (meeting_check_shares_known(q, h->uncollected, fault) != ST_OK ||
+	    (q->count_by != MEETING_HEADS && check_shares(h, q, heads, shares, fault) != ST_OK))
 		return ST_AGAIN;
 	for (unsigned int i = 0; i < q->names; i++)
 		show_figure(h, q->name[i], heads->votes[i], shares->votes[i]);

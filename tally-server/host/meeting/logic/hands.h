@@ -7,8 +7,9 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 
 bool meeting_needs_ballot(const struct meeting_question *q);
-/* False: the question needs a secret ballot, and the chair has been told why. */
-bool meeting_allows_hands(const struct meeting_question *q);
+/* Refuses a question that needs a secret ballot. */
+MUST_USE enum status meeting_check_hands_allowed(const struct meeting_question *q,
+                                                 struct fault *fault);
 /* Records or corrects a show of hands, if the figures are possible and the chair confirms them.
  * `shares` has the same figures in shares, and is ignored if q is counted only by heads. */
 MUST_USE enum status meeting_enter_hands(struct meeting *h, struct meeting_question *q,

@@ -98,7 +98,8 @@ void meeting_ignore_shares(struct meeting *h)
 		h->member[i].weight = 1;
 }
 
-bool meeting_parse_shares(uint32_t *shares, const struct meeting *h, const char *text)
+enum status meeting_parse_shares(uint32_t *shares, const struct meeting *h, const char *text,
+                                 struct fault *fault)
 {
 	unsigned int decimals;
 
@@ -106,10 +107,9 @@ bool meeting_parse_shares(uint32_t *shares, const struct meeting *h, const char 
 		for (; decimals < h->decimals && *shares <= LIMIT_WEIGHT; decimals++)
 			*shares *= 10;
 		if (*shares <= LIMIT_WEIGHT)
-			return true;
+			return ST_OK;
 	}
-	chair_say(TALK_PLAIN, "Type the number in the same form as in the list of members.");
-	return false;
+	return chair_refuse(fault, "Type the number in the same form as in the list of members.");
 }
 
 static enum meeting_match match_form(const char *name, const char *typed, enum search_form form)

@@ -28,9 +28,9 @@ void meeting_number_members(struct meeting *h, unsigned int count);
 void meeting_remove_member(struct meeting *h, unsigned int card);
 /* Gives every member one vote. */
 void meeting_ignore_shares(struct meeting *h);
-/* Parses a number of shares, scaled to the member list's decimal places. If it is invalid, tells
- * the chair and returns false. */
-bool meeting_parse_shares(uint32_t *shares, const struct meeting *h, const char *text);
+/* Parses a number of shares, scaled to the member list's decimal places. */
+MUST_USE enum status meeting_parse_shares(uint32_t *shares, const struct meeting *h,
+                                          const char *text, struct fault *fault);
 enum meeting_match meeting_match_name(const char *name, const char *typed);
 /* Marks the members whose names match best, and returns how many they are. */
 unsigned int meeting_match_members(bool is_match[static MEETING_MEMBERS], const struct meeting *h,

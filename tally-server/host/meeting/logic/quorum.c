@@ -32,12 +32,12 @@ static bool read_decimal(uint64_t *out, const char *text, size_t len, unsigned i
 	return true;
 }
 
-bool meeting_parse_sum(uint64_t *out, const struct meeting *h, const char *text)
+enum status meeting_parse_sum(uint64_t *out, const struct meeting *h, const char *text,
+                              struct fault *fault)
 {
 	if (read_decimal(out, text, strlen(text), h->decimals))
-		return true;
-	chair_say(TALK_WAIT, "Type the number in the same form as in the list of members.");
-	return false;
+		return ST_OK;
+	return chair_refuse(fault, "Type the number in the same form as in the list of members.");
 }
 
 static bool is_fraction(const struct meeting_quorum *rule)
@@ -89,14 +89,14 @@ static bool read_word(struct meeting_quorum *rule, const char *word)
 	return true;
 }
 
-bool meeting_parse_quorum(struct meeting_question *q, const char *text)
+enum status meeting_parse_quorum(struct meeting_question *q, const char *text, struct fault *fault)
 {
 	struct meeting_quorum rule = { .amount = "" };
 	char line[MEETING_NAME], *at = line;
 	unsigned long number = 0;
 	bool is_valid = snprintf(line, sizeof(line), "%s", text) < MEETING_NAME;
 
-	if (talk_number(&number, text, "")) {
+	if (text[0] == '\0' || talk_number(&number, text, "")) {
 		is_valid = number <= MEETING_MEMBERS;
 	} else {
 		for (const char *word; is_valid && (word = meeting_next_field(&at, ' ')) != NULL;)
@@ -104,14 +104,12 @@ bool meeting_parse_quorum(struct meeting_question *q, const char *text)
 		is_valid = is_valid && rule.amount[0] != '\0';
 		number = 0;
 	}
-	if (is_valid) {
-		q->quorum = (unsigned int)number;
-		q->quorum_rule = rule;
-	} else {
-		chair_say(TALK_WAIT, "Write the quorum like one of these: %s",
-		          "20; 2/3; 50% present; 500 shares; more than 50% of shares present");
-	}
-	return is_valid;
+	if (!is_valid)
+		return chair_refuse(fault, "Write the quorum like one of these: %s",
+		                    "20; 2/3; 50% present; 500 shares; more than 50% of shares present");
+	q->quorum = (unsigned int)number;
+	q->quorum_rule = rule;
+	return ST_OK;
 }
 
 bool meeting_has_quorum_rule(const struct meeting_question *q)
@@ -119,23 +117,23 @@ bool meeting_has_quorum_rule(const struct meeting_question *q)
 	return q->quorum_rule.amount[0] != '\0';
 }
 
-bool meeting_check_quorum(const struct meeting *h, const struct meeting_question *q)
+enum status meeting_check_quorum(const struct meeting *h, const struct meeting_question *q,
+                                 struct fault *fault)
 {
 	const struct meeting_quorum *rule = &q->quorum_rule;
 	uint64_t needed;
 
 	if (!meeting_has_quorum_rule(q))
-		return true;
+		return ST_OK;
 	if (rule->is_shares && !meeting_has_shares(h))
-		chair_say(TALK_WAIT, "A quorum of shares needs a member list with a column of shares.");
-	else if (!compute(&needed, h, rule, 0))
-		chair_say(TALK_WAIT, "Write the quorum like one of these: %s", "20; 50%; 2/3");
-	else if (rule->is_shares && rule->of != QUORUM_PRESENT && q->count_by == MEETING_HEADS)
-		chair_say(TALK_WAIT, "A vote by heads does not show how many shares took part. Let the "
-		          "quorum count the shares that are present.");
-	else
-		return true;
-	return false;
+		return chair_refuse(fault, "A quorum of shares needs a member list with a column of "
+		                    "shares.");
+	if (!compute(&needed, h, rule, 0))
+		return chair_refuse(fault, "Write the quorum like one of these: %s", "20; 50%; 2/3");
+	if (rule->is_shares && rule->of != QUORUM_PRESENT && q->count_by == MEETING_HEADS)
+		return chair_refuse(fault, "A vote by heads does not show how many shares took part. Let "
+		                    "the quorum count the shares that are present.");
+	return ST_OK;
 }
 
 /* --- words and figures ------------------------------------------------------------------------ */
@@ -208,11 +206,11 @@ static bool needs_present_shares(const struct meeting_question *q)
 	       (q->quorum_rule.is_shares && q->quorum_rule.of != QUORUM_VOTED);
 }
 
-bool meeting_knows_shares(const struct meeting_question *q, unsigned int uncollected)
+enum status meeting_check_shares_known(const struct meeting_question *q, unsigned int uncollected,
+                                       struct fault *fault)
 {
 	if (uncollected == 0 || !needs_present_shares(q))
-		return true;
-	chair_say(TALK_WAIT, "This question depends on the shares that are present. Type table 0, and "
-	          "name the missing members with absent.");
-	return false;
+		return ST_OK;
+	return chair_refuse(fault, "This question depends on the shares that are present. Type table "
+	                    "0, and name the missing members with absent.");
 }

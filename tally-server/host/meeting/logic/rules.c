@@ -199,11 +199,11 @@ bool meeting_rules_read(struct meeting_rules *r, const char *word, const char *t
 /* --- validation ------------------------------------------------------------------------------ */
 
 /* Compiles a manifest with this question alone, which need not be on the agenda.  NULL: the rules
- * are refused, and the chair has been told why. */
-static struct manifest *compile(const struct meeting *h, const struct meeting_question *q)
+ * are refused. */
+static struct manifest *compile(const struct meeting *h, const struct meeting_question *q,
+                                struct fault *fault)
 {
 	struct meeting *alone = alloc_zero(1, sizeof(*alone));
-	struct fault fault = { 0 };
 	struct manifest *m = NULL;
 	char *text = NULL;
 	size_t len = 0;
@@ -219,23 +219,22 @@ static struct manifest *compile(const struct meeting *h, const struct meeting_qu
 		meeting_write_definition(f, alone, alone->question);
 	}
 	if (f == NULL || fclose(f) != 0)
-		st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
+		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if (st == ST_OK)
-		st = form_compile_text(&m, text, len, &fault);
+		st = form_compile_text(&m, text, len, fault);
 	free(text);
 	free(alone);
-	if (st != ST_OK)
-		chair_report(&fault);
-	return m;
+	return st == ST_OK ? m : NULL;
 }
 
-bool meeting_check_rules(const struct meeting *h, const struct meeting_question *q)
+enum status meeting_check_rules(const struct meeting *h, const struct meeting_question *q,
+                                struct fault *fault)
 {
 	struct manifest *m = NULL;
-	const bool is_valid = !meeting_rules_are_set(&q->rules) || (m = compile(h, q)) != NULL;
+	const bool is_valid = !meeting_rules_are_set(&q->rules) || (m = compile(h, q, fault)) != NULL;
 
 	manifest_free(m);
-	return is_valid;
+	return is_valid ? ST_OK : ST_AGAIN;
 }
 
 static void show_details(const char *name, const char *facts, const struct meeting_details *d)
@@ -251,11 +250,14 @@ bool meeting_show_rules(const struct meeting *h, const struct meeting_question *
 	const char *tag = words_spoken_here();
 	char text[RULE_SENTENCE_TEXT];
 	struct manifest *m;
+	struct fault fault;
 
 	if (!meeting_rules_are_set(&q->rules))
 		return true;
-	if ((m = compile(h, q)) == NULL)
+	if ((m = compile(h, q, &fault)) == NULL) {
+		chair_report(&fault);
 		return false;
+	}
 	if (manifest_has_closed_lists(&m->contests[0]) || m->contests[0].lists != NULL)
 		chair_say(TALK_LIST, "    %s", rule_words(text, &m->contests[0], tag));
 	for (unsigned int i = 0; rule_sentence(text, &m->contests[0], i, 0, tag); i++)

@@ -11,6 +11,7 @@
 
 #include <stdio.h>
 
+struct fault;
 struct meeting;
 struct meeting_question;
 
@@ -65,8 +66,9 @@ void meeting_rules_define_option(FILE *f, const struct meeting_rules *r, unsigne
 void meeting_rules_write(FILE *f, const struct meeting_rules *r);
 bool meeting_rules_read(struct meeting_rules *r, const char *word, const char *text);
 
-/* Can the question's rules be met together?  If not, the chair has been told why. */
-bool meeting_check_rules(const struct meeting *h, const struct meeting_question *q);
+/* Refuses rules that cannot be met together. */
+MUST_USE enum status meeting_check_rules(const struct meeting *h, const struct meeting_question *q,
+                                         struct fault *fault);
 /* Shows the chair a sentence for each rule. If the rules cannot be met, shows why and returns
  * false. */
 bool meeting_show_rules(const struct meeting *h, const struct meeting_question *q);

@@ -100,25 +100,23 @@ void meeting_drop_waiting(struct meeting *h, const struct meeting_question *q)
 	chair_say(TALK_PLAIN, "Question %u was taken off the agenda.", waiting);
 }
 
-bool meeting_fits_office(const struct meeting *h, const struct meeting_question *q)
+enum status meeting_check_office(const struct meeting *h, const struct meeting_question *q,
+                                 struct fault *fault)
 {
 	const struct meeting_question *office = meeting_office(h, q);
 	const unsigned int other = meeting_waiting(h, office, q), open = meeting_open_seats(h, office);
 
 	if (office == q)
-		return true;
+		return ST_OK;
 	for (unsigned int i = 0; i < q->names; i++)
-		if (count_seats(h, office, MEETING_ELECTED, meeting_person(q, i)) > 0) {
-			chair_say(TALK_WAIT, "%s already holds one of these seats.", meeting_person(q, i));
-			return false;
-		}
+		if (count_seats(h, office, MEETING_ELECTED, meeting_person(q, i)) > 0)
+			return chair_refuse(fault, "%s already holds one of these seats.",
+			                    meeting_person(q, i));
 	if (other > 0)
-		chair_say(TALK_WAIT, "Question %u fills the same seats. Drop one of the two.", other);
-	else if (meeting_rules_seats(&q->rules, q->seats, q->names) > open)
-		chair_say(TALK_WAIT, "This question has more seats than are open (%u).", open);
-	else
-		return true;
-	return false;
+		return chair_refuse(fault, "Question %u fills the same seats. Drop one of the two.", other);
+	if (meeting_rules_seats(&q->rules, q->seats, q->names) > open)
+		return chair_refuse(fault, "This question has more seats than are open (%u).", open);
+	return ST_OK;
 }
 
 void meeting_join_office(struct meeting *h, struct meeting_question *q)

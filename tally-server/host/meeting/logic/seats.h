@@ -29,8 +29,9 @@ unsigned int meeting_waiting(const struct meeting *h, const struct meeting_quest
                              const struct meeting_question *except);
 /* Drops the undecided question of q's office from the agenda, unless that is q itself. */
 void meeting_drop_waiting(struct meeting *h, const struct meeting_question *q);
-/* If voting on q could fill a seat twice, tells the chair and returns false. */
-bool meeting_fits_office(const struct meeting *h, const struct meeting_question *q);
+/* Refuses if voting on q could fill a seat twice. */
+MUST_USE enum status meeting_check_office(const struct meeting *h, const struct meeting_question *q,
+                                          struct fault *fault);
 /* Links q to the office of a decided election with the same subject, so that q fills its open
  * seats. A waiting question is linked only if that office has open seats. */
 void meeting_join_office(struct meeting *h, struct meeting_question *q);

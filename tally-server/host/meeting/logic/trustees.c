@@ -96,17 +96,15 @@ bool meeting_is_trustee(const struct meeting *h, const char *name)
 	return false;
 }
 
-bool meeting_may_name_trustee(const char *const names[], unsigned int index)
+enum status meeting_check_trustee_name(const char *const names[], unsigned int index,
+                                       struct fault *fault)
 {
 	for (unsigned int i = 0; i < index; i++)
-		if (fold_is_same(names[i], names[index])) {
-			chair_say(TALK_WAIT, "You have named %s already.", names[index]);
-			return false;
-		}
+		if (fold_is_same(names[i], names[index]))
+			return chair_refuse(fault, "You have named %s already.", names[index]);
 	if (strncmp(names[index], KEY_HOLDERS_PREFIX, strlen(KEY_HOLDERS_PREFIX)) != 0)
-		return true;
-	chair_say(TALK_WAIT, "A person's name cannot begin with \"%s\".", KEY_HOLDERS_PREFIX);
-	return false;
+		return ST_OK;
+	return chair_refuse(fault, "A person's name cannot begin with \"%s\".", KEY_HOLDERS_PREFIX);
 }
 
 enum status meeting_seal_key(struct meeting *h, unsigned int trustee, struct fault *fault)

@@ -20,9 +20,9 @@ void meeting_show_warning(const struct meeting *h);
 struct chair_choices meeting_offer_trustees(const struct meeting *h, uint32_t also);
 /* Is this the name of a trustee, ignoring case and accents? */
 bool meeting_is_trustee(const struct meeting *h, const char *name);
-/* Is names[index] acceptable as a trustee, given the names before it? If not, tells the chair
- * why. */
-bool meeting_may_name_trustee(const char *const names[], unsigned int index);
+/* Checks names[index] as a trustee's name, given the names before it. */
+MUST_USE enum status meeting_check_trustee_name(const char *const names[], unsigned int index,
+                                                struct fault *fault);
 /* Generates a trustee's meeting key, the passphrase of their key files, and seals it with
  * h->words[trustee]. The caller saves the meeting. */
 MUST_USE enum status meeting_seal_key(struct meeting *h, unsigned int trustee, struct fault *fault);

@@ -62,11 +62,9 @@ enum status meeting_restore(struct meeting *h, char *before, struct fault *fault
 
 enum status meeting_undo(struct meeting *h, struct fault *fault)
 {
-	if (steps == 0) {
-		chair_say(TALK_PLAIN, "There is nothing to undo. Secret ballots and changes of cards or "
-		          "trustees are final.");
-		return ST_AGAIN;
-	}
+	if (steps == 0)
+		return chair_refuse(fault, "There is nothing to undo. Secret ballots and changes of cards "
+		                    "or trustees are final.");
 	chair_say(TALK_OK, "The last change was taken back.");
 	h->is_committed = false;
 	return meeting_restore(h, earlier[--steps], fault);

@@ -32,7 +32,8 @@ void meeting_reset_roll(struct meeting *h)
 	}
 }
 
-bool meeting_select(struct meeting *h, const struct meeting_selection *s, bool is_by_hand)
+enum status meeting_select(struct meeting *h, const struct meeting_selection *s, bool is_by_hand,
+                           struct fault *fault)
 {
 	const bool *barred = NULL;
 
@@ -42,20 +43,17 @@ bool meeting_select(struct meeting *h, const struct meeting_selection *s, bool i
 
 		q->is_selected = s->question[i];
 		if (q->is_selected && q->state == MEETING_READY &&
-		    (!meeting_fits_office(h, q) || !meeting_has_final_wording(h, q)))
-			return false;
+		    (meeting_check_office(h, q, fault) != ST_OK ||
+		     meeting_check_wording_final(h, q, fault) != ST_OK))
+			return ST_AGAIN;
 		if (q->is_selected && q->state != MEETING_READY &&
-		    !(is_by_hand && meeting_may_correct(h, q))) {
-			chair_say(TALK_PLAIN, "No question with the number \"%s\" is waiting for a vote.",
-			          FORMAT("%u", i + 1));
-			return false;
-		}
+		    !(is_by_hand && meeting_may_correct(h, q)))
+			return chair_refuse(fault, "No question with the number \"%s\" is waiting for a vote.",
+			                    FORMAT("%u", i + 1));
 		if (q->is_selected && barred != NULL &&
-		    memcmp(barred, q->excluded, sizeof(q->excluded)) != 0) {
-			chair_say(TALK_WAIT, "These questions exclude different members. Vote on them one "
-			          "after the other.");
-			return false;
-		}
+		    memcmp(barred, q->excluded, sizeof(q->excluded)) != 0)
+			return chair_refuse(fault, "These questions exclude different members. Vote on them "
+			                    "one after the other.");
 		barred = q->is_selected ? q->excluded : barred;
 	}
 	for (unsigned int i = 0; i < h->members; i++)
@@ -63,9 +61,8 @@ bool meeting_select(struct meeting *h, const struct meeting_selection *s, bool i
 			chair_say(TALK_PLAIN, "Card %u does not vote this time: %s.", i + 1,
 			          h->member[i].label);
 	if (is_by_hand || meeting_count_unblocked(h) >= MEETING_VOTES_MIN)
-		return true;
-	chair_say(TALK_WAIT, "At least %d members must vote.", MEETING_VOTES_MIN);
-	return false;
+		return ST_OK;
+	return chair_refuse(fault, "At least %d members must vote.", MEETING_VOTES_MIN);
 }
 
 /* --- attendance and opening ------------------------------------------------------------------- */
@@ -101,7 +98,7 @@ static enum status check_quorum(struct meeting *h, struct fault *fault)
 		const uint64_t most = meeting_quorum_reached(h, q, meeting_present_count(h),
 		                                             meeting_present_shares(h));
 
-		if (q->is_selected && !meeting_knows_shares(q, h->uncollected))
+		if (q->is_selected && meeting_check_shares_known(q, h->uncollected, fault) != ST_OK)
 			return ST_AGAIN;
 		if (!q->is_selected || needed <= most)
 			continue;
@@ -140,13 +137,13 @@ enum status meeting_begin_vote(struct meeting *h, struct fault *fault)
 	chair_wait(talk_word("Preparing the vote. This takes a few seconds."));
 	if ((st = meeting_open_round(h, fault)) != ST_AGAIN || !h->has_phone_trustees)
 		return st;
+	if ((st = meeting_serve_placeholder(h, fault)) != ST_OK)
+		return st;
 	if (h->is_hosted)
-		chair_say(TALK_WAIT, "The vote did not begin, because it needs the phones of all three "
-		          "trustees. Open it again, or change who holds the key.");
-	else
-		chair_say(TALK_WAIT, "The vote did not begin, because it needs the phones of all three "
-		          "trustees. To try again, type vote. If a phone is lost, type three.");
-	return (st = meeting_serve_placeholder(h, fault)) == ST_OK ? ST_AGAIN : st;
+		return chair_refuse(fault, "The vote did not begin, because it needs the phones of all "
+		                    "three trustees. Open it again, or change who holds the key.");
+	return chair_refuse(fault, "The vote did not begin, because it needs the phones of all three "
+	                    "trustees. To try again, type vote. If a phone is lost, type three.");
 }
 
 /* --- turnout --------------------------------------------------------------------------------- */
@@ -226,16 +223,14 @@ void meeting_follow_turnout(char out[static MEETING_TEXT], const struct meeting 
 		meeting_show_phones_the_ballots(h, count);
 }
 
-bool meeting_has_too_many(const struct meeting *h, unsigned long count)
+enum status meeting_check_turnout(const struct meeting *h, unsigned long count, struct fault *fault)
 {
 	if (count <= meeting_present_count(h) || h->is_single)
-		return false;
-	chair_say(TALK_STOP,
-	          "There are more votes than the %u cards that were handed out. If members "
-	          "arrived late, correct the number of cards on the table. Otherwise somebody has "
-	          "voted with a card that is not theirs: cancel the vote with stop.",
-	          meeting_present_count(h));
-	return true;
+		return ST_OK;
+	return chair_refuse(fault, "There are more votes than the %u cards that were handed out. If "
+	                    "members arrived late, correct the number of cards on the table. Otherwise "
+	                    "somebody has voted with a card that is not theirs: cancel the vote with "
+	                    "stop.", meeting_present_count(h));
 }
 
 /* --- closing --------------------------------------------------------------------------------- */
@@ -245,16 +240,15 @@ enum status meeting_may_close(const struct meeting *h, struct fault *fault)
 	const unsigned long count = meeting_ballot_count(h);
 	char turnout[MEETING_TEXT];
 
-	if (count < MEETING_VOTES_MIN) {
-		chair_say(TALK_WAIT, h->is_hosted ?
-		          WORDS("With fewer than %d votes there is no result, because it would show how "
-		                "people voted. Wait for more members, or stop without counting.") :
-		          WORDS("With fewer than %d votes there is no result, because it would show how "
-		                "people voted. Wait for more members, or cancel the vote with stop."),
-		          MEETING_VOTES_MIN);
-		return ST_AGAIN;
-	}
-	if (meeting_has_too_many(h, count))
+	if (count < MEETING_VOTES_MIN && h->is_hosted)
+		return chair_refuse(fault, "With fewer than %d votes there is no result, because it would "
+		                    "show how people voted. Wait for more members, or stop without "
+		                    "counting.", MEETING_VOTES_MIN);
+	if (count < MEETING_VOTES_MIN)
+		return chair_refuse(fault, "With fewer than %d votes there is no result, because it would "
+		                    "show how people voted. Wait for more members, or cancel the vote with "
+		                    "stop.", MEETING_VOTES_MIN);
+	if (meeting_check_turnout(h, count, fault) != ST_OK)
 		return ST_AGAIN;
 	if (count == meeting_present_count(h))
 		return ST_OK;

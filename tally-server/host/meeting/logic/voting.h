@@ -21,8 +21,9 @@ enum meeting_stage {
  * blocked. */
 void meeting_reset_roll(struct meeting *h);
 /* Marks the selected questions for the next vote, and excludes the members that s or those
- * questions name. Returns false if that vote cannot be held, after telling the chair why. */
-bool meeting_select(struct meeting *h, const struct meeting_selection *s, bool is_by_hand);
+ * questions name. Refuses a vote that cannot be held. */
+MUST_USE enum status meeting_select(struct meeting *h, const struct meeting_selection *s,
+                                    bool is_by_hand, struct fault *fault);
 /* How many cards are valid in the selected vote. */
 unsigned int meeting_count_unblocked(const struct meeting *h);
 /* Must the chair be asked about attendance? True if a selected question's majority is based on
@@ -41,9 +42,9 @@ void meeting_project_turnout(const struct meeting *h, unsigned long count);
 /* Writes the present turnout to `out`, and shows it on the projector if it has changed. Call it
  * about once a second. */
 void meeting_follow_turnout(char out[static MEETING_TEXT], const struct meeting *h);
-/* Are there more ballots than cards in use? If so, the chair has been warned. Always false if
- * h->is_single, because the number of cards is then unknown. */
-bool meeting_has_too_many(const struct meeting *h, unsigned long count);
+/* Refuses more ballots than cards in use. With h->is_single, the number of cards is unknown. */
+MUST_USE enum status meeting_check_turnout(const struct meeting *h, unsigned long count,
+                                           struct fault *fault);
 /* May the vote be closed now? ST_AGAIN: it must stay open, or the chair chose to keep it open. */
 MUST_USE enum status meeting_may_close(const struct meeting *h, struct fault *fault);
 /* May the chair cancel the vote without asking the trustees? True if nobody has voted, enough

@@ -314,12 +314,12 @@ static enum status add_question(struct meeting *h, struct fault *fault)
 	return st == ST_OK && votes_now ? meeting_hold_vote(h, number, fault) : st;
 }
 
-static enum status show_question(struct meeting *h, const char *number)
+static enum status show_question(struct meeting *h, const char *number, struct fault *fault)
 {
 	const struct meeting_question *q = meeting_find_question(h, number);
 
 	if (q == NULL || q->state == MEETING_DROPPED)
-		return chair_refuse("Add the number of a question on the agenda.");
+		return chair_refuse(fault, "Add the number of a question on the agenda.");
 	meeting_project_item(h, q,
 	                     h->debated == meeting_question_number(h, q) ? h->debated_page + 1 : 1);
 	talk_say(TALK_OK, "Question %u is on the projector.", meeting_question_number(h, q));
@@ -354,7 +354,7 @@ static enum status dispatch(struct meeting *h, enum meeting_command command, con
 	if (command == COMMAND_ACCEPTED || command == COMMAND_DECLINED)
 		return answer_election(h, command, rest, fault);
 	if (command == COMMAND_SHOW)
-		return show_question(h, rest);
+		return show_question(h, rest, fault);
 	if (command == COMMAND_THREE)
 		return meeting_replace_trustee(h, fault);
 	if (command == COMMAND_LAPTOPS)
@@ -368,8 +368,10 @@ static enum status run_command(struct meeting *h, enum meeting_command command, 
 {
 	const unsigned int events = h->events;
 	char *before = meeting_snapshot(h);
-	enum status st = dispatch(h, command, rest, is_over, fault);
+	enum status st;
 
+	fault->what[0] = '\0';
+	st = chair_explain(dispatch(h, command, rest, is_over, fault), fault);
 	if ((st == ST_OK || st == ST_AGAIN) && !*is_over)
 		st = meeting_ask_acceptance(h, events, fault);
 	if (st != ST_OK && meeting_went_back() != BACK_NOT) {
@@ -403,7 +405,7 @@ static enum status run_prompt(struct meeting *h, bool *is_over, struct fault *fa
 	if ((back = meeting_went_back()) == BACK_NOT)
 		return talk_interrupted(fault);
 	if (back == BACK_UNDO)
-		return meeting_undo(h, fault);
+		return chair_explain(meeting_undo(h, fault), fault);
 	talk_say(TALK_PLAIN, "To take back the last change, type undo.");
 	return ST_OK;
 }

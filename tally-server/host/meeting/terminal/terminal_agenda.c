@@ -31,14 +31,16 @@ enum { ORDER_ASKED_MAX = 5 };   /* with more names, ranking is offered only unde
 static bool read_names(struct meeting_question *q, char *line, char mark)
 {
 	const unsigned int before = q->names;
+	struct fault fault;
 
 	for (char *name = meeting_next_field(&line, mark); name != NULL;
 	     name = meeting_next_field(&line, mark)) {
 		name += strspn(name, " ");
 		for (size_t len = strlen(name); len > 0 && name[len - 1] == ' '; len--)
 			name[len - 1] = '\0';
-		if (!meeting_add_name(q, name[0] == '-' && name[1] != ' ' ? name :
-		                                                            meeting_skip_bullet(name))) {
+		if (name[0] != '-' || name[1] == ' ')
+			name += meeting_skip_bullet(name) - name;
+		if (chair_explain(meeting_add_name(q, name, &fault), &fault) != ST_OK) {
 			q->names = before;
 			return false;
 		}
@@ -168,11 +170,12 @@ static enum status ask_quorum(struct meeting_question *q)
 {
 	char line[TALK_LINE];
 	enum status st;
+	struct fault fault;
 
 	do
 		st = talk_ask(line, "How many members must take part for the vote to be valid? For no "
 		                    "quorum, press Enter");
-	while (st == ST_OK && !meeting_parse_quorum(q, line[0] == '\0' ? "0" : line));
+	while (st == ST_OK && chair_explain(meeting_parse_quorum(q, line, &fault), &fault) != ST_OK);
 	return st;
 }
 
@@ -290,12 +293,14 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 	unsigned int line = 0;
 	bool is_consistent, has_lost_base = false;
 	enum status st;
+	struct fault fault;
 
 	do {
 		meeting_show_question(h, q);
 		talk_say(TALK_LIST, "8 %s%s", talk_word("More rules"),
 		         meeting_rules_are_set(&q->rules) ? ":" : "");
-		is_consistent = meeting_show_rules(h, q) && meeting_check_quorum(h, q);
+		is_consistent = meeting_show_rules(h, q) &&
+		                chair_explain(meeting_check_quorum(h, q, &fault), &fault) == ST_OK;
 		if (q->has_things || (meeting_elects(q) && !host_opt.plain))
 			talk_say(TALK_LIST, "9 %s: %s", talk_word("The names are"),
 			         talk_word(KINDS[q->has_things]));
@@ -362,8 +367,8 @@ enum status meeting_ask_new_question(struct meeting *h, bool *votes_now, struct 
 	static struct meeting_question q;
 	enum status st;
 
-	if (!meeting_has_room(h))
-		return ST_OK;
+	if ((st = meeting_check_room(h, fault)) != ST_OK)
+		return st;
 	q = (struct meeting_question){ .state = MEETING_READY };
 	if ((st = ask_question(h, &q, votes_now)) == ST_AGAIN)
 		return q.text[0] == '\0' ? ST_OK : meeting_load_agenda(h, q.text, fault);
@@ -388,12 +393,13 @@ static enum status ask_replacements(char body[static MEETING_BODY])
 {
 	char old[TALK_LINE], new[TALK_LINE];
 	enum status st;
+	struct fault fault;
 
 	while ((st = talk_ask(old, "Which words of the text are to be replaced? If there are no more, "
 	                           "press Enter")) == ST_OK &&
 	       old[0] != '\0' &&
 	       (st = talk_ask(new, "What takes their place? To delete them, press Enter")) == ST_OK)
-		if (meeting_replace_passage(body, old, new))
+		if (chair_explain(meeting_replace_passage(body, old, new, &fault), &fault) == ST_OK)
 			talk_say(TALK_OK, "The words were replaced.");
 	return st;
 }
@@ -409,8 +415,8 @@ enum status meeting_ask_amendment(struct meeting *h, const char *typed, struct f
 	enum status st;
 
 	if (motion == NULL || (typed[len] != '\0' && !edits_body))
-		return chair_refuse("Add the number of a question that has not been voted on yet.");
-	if (!meeting_may_amend(motion))
+		return chair_refuse(fault, "Add the number of a question that has not been voted on yet.");
+	if (meeting_check_amendable(motion, fault) != ST_OK)
 		return ST_AGAIN;
 	talk_say(TALK_LIST, "%s", motion->text);
 	meeting_show_body(memcpy(body, motion->rules.body, MEETING_BODY));

@@ -161,7 +161,9 @@ static enum status hand_over(struct meeting *h, bool is_leaving[static MEETING_M
 			             h->member[i].label) != ST_OK)
 				return talk_interrupted(fault);
 			is_leaving[i] = line[0] == '\0';
-			if (!is_leaving[i] && (st = give_proxy(h, i, line, fault)) != ST_OK && st != ST_AGAIN)
+			if (!is_leaving[i] &&
+			    (st = chair_explain(give_proxy(h, i, line, fault), fault)) != ST_OK &&
+			    st != ST_AGAIN)
 				return st;
 		}
 	return ST_OK;
@@ -190,7 +192,8 @@ static enum status limit_proxies(struct meeting *h, const char *typed, struct fa
 	uint64_t most;
 
 	if (number_decode(&most, typed, strlen(typed), MEETING_MEMBERS) != ST_OK)
-		return chair_refuse("Add how many proxies one person may hold, or 0 for any number.");
+		return chair_refuse(fault, "Add how many proxies one person may hold, or 0 for any "
+		                    "number.");
 	return meeting_limit_proxies(h, (unsigned int)most, fault);
 }
 

@@ -10,6 +10,7 @@
 #include "common/text/text.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
+#include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/fonts.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
@@ -29,13 +30,15 @@ enum status meeting_ask_shares(const struct meeting *h, const char *name, uint32
 {
 	char line[TALK_LINE];
 	enum status st;
+	struct fault fault;
 
 	*shares = 1;
 	if (!meeting_has_shares(h))
 		return ST_OK;
 	do
 		st = talk_ask(line, "How many shares does %s have?", name);
-	while (st == ST_OK && !meeting_parse_shares(shares, h, line));
+	while (st == ST_OK &&
+	       chair_explain(meeting_parse_shares(shares, h, line, &fault), &fault) != ST_OK);
 	return st;
 }
 

@@ -9,6 +9,7 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/state.h"
@@ -25,10 +26,12 @@ static enum status ask_trustee(struct meeting *h, unsigned int i, const char *qu
 	char name[MEETING_NAME];
 	const char *const names[] = { h->trustee[0], h->trustee[1], h->trustee[2], name };
 	enum status st;
+	struct fault fault;
 
 	do
 		st = meeting_ask_name(name, sizeof(name), false, question);
-	while (st == ST_OK && !meeting_may_name_trustee(names, MEETING_TRUSTEES));
+	while (st == ST_OK && chair_explain(meeting_check_trustee_name(names, MEETING_TRUSTEES, &fault),
+	                                    &fault) != ST_OK);
 	if (st == ST_OK)
 		memcpy(h->trustee[i], name, sizeof(name));
 	return st;

@@ -83,13 +83,15 @@ static enum status ask_command(enum meeting_command *out, char rest[static TALK_
 	char turnout[MEETING_TEXT];
 	unsigned int which;
 	enum status st;
+	struct fault fault;
 
 	meeting_project_turnout(h, count);
 	meeting_describe_turnout(turnout, h, count);
 	talk_gap();
 	if (host_opt.plain || !meeting_edits_lines())
 		talk_say(TALK_PLAIN, "%s", turnout);
-	(void)meeting_has_too_many(h, count);
+	if (meeting_check_turnout(h, count, &fault) != ST_OK)
+		chair_report(&fault);
 	if (!host_opt.plain)
 		return meeting_ask_command(out, rest, prompt,
 		                           talk_word("To let members vote on this computer, press Enter. "
@@ -115,6 +117,7 @@ static enum status ask(struct meeting *h, enum meeting_vote_end *ending, struct 
 	if (command == COMMAND_STOP)
 		return ST_OK;
 	before = meeting_set_prompt((struct meeting_prompt){ .may_go_back = true });
+	fault->what[0] = '\0';
 	if (command == COMMAND_END)
 		st = meeting_may_close(h, fault);
 	else if (command == COMMAND_NONE)
@@ -127,7 +130,7 @@ static enum status ask(struct meeting *h, enum meeting_vote_end *ending, struct 
 	else
 		st = meeting_card_command(h, command, rest, fault);
 	(void)meeting_set_prompt(before);
-	if (st != ST_OK)
+	if (chair_explain(st, fault) != ST_OK)
 		return meeting_went_back() == BACK_NOT ? st : ST_AGAIN;
 	return command == COMMAND_END ? ST_OK : ST_AGAIN;
 }
@@ -208,7 +211,7 @@ static enum status offer_to_abandon(struct meeting *h, enum status st, struct fa
 		chair_report(fault);
 	if (h->progress != PROGRESS_SHOWN && (st = chair_confirm(ASK_ABANDON, fault)) != ST_OK)
 		return st;
-	if ((st = meeting_abandon(h, fault)) == ST_OK)
+	if ((st = chair_explain(meeting_abandon(h, fault), fault)) == ST_OK)
 		talk_say(TALK_OK, "The vote was abandoned. Its questions are back on the agenda.");
 	return st;
 }
@@ -342,7 +345,7 @@ static enum status begin_vote(struct meeting *h, struct fault *fault)
 	(void)meeting_allow_abandon(!h->is_rehearsal);
 	st = meeting_begin_vote(h, fault);
 	if (meeting_allow_abandon(false) && st != ST_OK)
-		return chair_refuse("The vote was not opened.");
+		return chair_refuse(fault, "The vote was not opened.");
 	return st;
 }
 
@@ -360,14 +363,14 @@ enum status meeting_hold_vote(struct meeting *h, const char *on, struct fault *f
 		return ST_OK;
 	if (count_selected(&last, &s) == 0 && ask_selection(&s, h) != ST_OK)
 		return talk_interrupted(fault);
-	if (!meeting_select(h, &s, false))
+	if (chair_explain(meeting_select(h, &s, false, fault), fault) != ST_OK)
 		return ST_OK;
 	st = meeting_unlock_all(h, fault);
 	if (st == ST_OK && !h->is_rehearsal && (host_opt.plain || meeting_needs_attendance(h)))
 		st = ask_attendance(h, fault);
 	if (st == ST_OK && (st = begin_vote(h, fault)) == ST_OK)
 		return meeting_continue_vote(h, fault);
-	return st == ST_AGAIN ? ST_OK : st;
+	return chair_explain(st, fault) == ST_AGAIN ? ST_OK : st;
 }
 
 /* --- a show of hands ------------------------------------------------------------------------- */
@@ -409,6 +412,7 @@ static enum status ask_shares(struct meeting_figures *shares, const struct meeti
 {
 	char line[TALK_LINE];
 	enum status st = ST_OK;
+	struct fault fault;
 
 	for (unsigned int i = 0; i <= q->names && q->count_by != MEETING_HEADS && st == ST_OK; i++) {
 		uint64_t *sum = i < q->names ? &shares->votes[i] : &shares->blank;
@@ -418,7 +422,8 @@ static enum status ask_shares(struct meeting_figures *shares, const struct meeti
 		do
 			st = i < q->names ? talk_ask(line, "How many shares voted \"%s\"?", q->name[i]) :
 			                    talk_ask(line, "How many shares abstained?");
-		while (st == ST_OK && !meeting_parse_sum(sum, h, line));
+		while (st == ST_OK &&
+		       chair_explain(meeting_parse_sum(sum, h, line, &fault), &fault) != ST_OK);
 		shares->all += *sum;
 	}
 	return st;
@@ -432,16 +437,17 @@ enum status meeting_count_hands(struct meeting *h, const char *on, struct fault 
 	unsigned int index = 0;
 	enum status st;
 
-	if (!read_selection(&s, h, on) || !meeting_select(h, &s, true))
+	if (!read_selection(&s, h, on) ||
+	    chair_explain(meeting_select(h, &s, true, fault), fault) != ST_OK)
 		return ST_OK;
 	if (count_selected(&index, &s) != 1) {
 		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
 		return ST_OK;
 	}
-	if (!meeting_allows_hands(q = &h->question[index]))
-		return ST_OK;
+	if ((st = meeting_check_hands_allowed(q = &h->question[index], fault)) != ST_OK)
+		return st;
 	if (host_opt.plain && q->count_by != MEETING_HEADS)
-		return chair_refuse("Counting by shares needs a secret ballot. For a show of hands, "
+		return chair_refuse(fault, "Counting by shares needs a secret ballot. For a show of hands, "
 		                    "change line 7 of the question.");
 	if (q->state == MEETING_DONE)
 		talk_say(TALK_PLAIN, "You are correcting this result: %s", q->outcome);

@@ -67,7 +67,7 @@ enum status web_abandon_carry_out(struct web_chair *c, struct fault *fault)
 	web_chair_begin(c, NULL);
 	if (h->is_open && h->round == dir_number(home, WEB_ABANDON)) {
 		web_chair_offer_undo(c, NULL, NULL);
-		if ((st = meeting_abandon(h, fault)) == ST_OK)
+		if ((st = chair_explain(meeting_abandon(h, fault), fault)) == ST_OK)
 			chair_say(TALK_OK, "The vote was abandoned. Its questions are back on the agenda.");
 	} else {
 		chair_say(TALK_WAIT, "The step that was under way has been stopped. A result that was "

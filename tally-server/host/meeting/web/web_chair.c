@@ -273,7 +273,7 @@ void web_chair_begin(struct web_chair *c, json_t *order)
 {
 	(void)json_array_clear(c->messages);
 	c->order = order;
-	c->has_warned = c->needs_confirmation = false;
+	c->needs_confirmation = false;
 }
 
 void web_chair_end(struct web_chair *c, struct envelope *response, enum status st)
@@ -337,7 +337,6 @@ static void say(enum talk_sign sign, const char *text)
 	(void)json_array_append_new(c->messages, json_pack(
 		"{s:s, s:s}", "tone", sign == TALK_OK ? "ok" : sign == TALK_WAIT ? "wait" :
 		sign == TALK_STOP ? "stop" : "plain", "text", text));
-	c->has_warned = c->has_warned || sign == TALK_WAIT || sign == TALK_STOP;
 	if (c->is_busy && sign == TALK_WAIT)
 		web_chair_publish(c);
 }

@@ -20,7 +20,6 @@ struct web_chair {
 	json_t *order;                     /* borrowed; NULL: none is being carried out */
 	json_t *messages, *prompt;
 	bool is_busy;                      /* the order has had its reply, but is still running */
-	bool has_warned;                   /* one of the messages reports a problem */
 	bool needs_confirmation;
 	char *undo_state;                  /* the meeting before the last change; NULL: that is final */
 	json_t *undo_text;                 /* describes that change */

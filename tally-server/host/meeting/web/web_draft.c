@@ -91,16 +91,14 @@ static void take_members(struct web_draft *d, struct meeting *h)
 /* The language and the member list may have changed since a question was added. */
 static void review_agenda(struct web_draft *d, struct meeting *h)
 {
-	json_t *messages = d->chair.messages;
+	struct fault fault;
 
 	for (struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
 		if (q->is_motion)
 			meeting_make_motion(q);
 		if ((q->count_by != MEETING_HEADS || q->quorum_rule.is_shares) &&
-		    !meeting_check_question(h, q))
-			add_problem(d, "invalid", "/agenda", json_text(json_array_get(messages, 0),
-			                                               "text"));
-		(void)json_array_clear(messages);
+		    meeting_check_question(h, q, &fault) != ST_OK)
+			add_problem(d, "invalid", "/agenda", fault.what);
 	}
 }
 

@@ -51,18 +51,16 @@ static int find_word(const char *const words[static WORDS_MAX], const char *word
 	return -1;
 }
 
-static bool copy_text(char out[static MEETING_TEXT], const char *text)
+static enum status copy_text(char out[static MEETING_TEXT], const char *text, struct fault *fault)
 {
-	if (text_check(text, strlen(text), MEETING_TEXT - 1) != ST_OK) {
-		chair_say(TALK_WAIT, "Please type ordinary text of at most %zu characters.",
-		          (size_t)MEETING_TEXT - 1);
-		return false;
-	}
+	if (text_check(text, strlen(text), MEETING_TEXT - 1) != ST_OK)
+		return chair_refuse(fault, "Please type ordinary text of at most %zu characters.",
+		                    (size_t)MEETING_TEXT - 1);
 	memcpy(out, text, strlen(text) + 1);
-	return true;
+	return ST_OK;
 }
 
-static enum status read_names(struct meeting_question *q, const json_t *names)
+static enum status read_names(struct meeting_question *q, const json_t *names, struct fault *fault)
 {
 	q->names = 0;
 	q->is_motion = false;
@@ -72,7 +70,7 @@ static enum status read_names(struct meeting_question *q, const json_t *names)
 
 		if (name == NULL)
 			return ST_FORMAT;
-		if (!meeting_add_name(q, name))
+		if (meeting_add_name(q, name, fault) != ST_OK)
 			return ST_AGAIN;
 	}
 	meeting_detect_motion(q);
@@ -96,7 +94,7 @@ static bool read_quorum_rule(struct meeting_quorum *rule, json_t *given)
 	return snprintf(rule->amount, MEETING_AMOUNT, "%s", amount) < MEETING_AMOUNT;
 }
 
-enum status web_item_read(struct meeting_question *q, json_t *item)
+enum status web_item_read(struct meeting_question *q, json_t *item, struct fault *fault)
 {
 	const char *text, *description = "", *needed = NULL, *base = "votes", *tie = "run-off";
 	const char *by = "heads";
@@ -119,8 +117,8 @@ enum status web_item_read(struct meeting_question *q, json_t *item)
 	    quorum < 0 || quorum > MEETING_MEMBERS || find_word(NEEDED, needed) < 0 ||
 	    find_word(BASES, base) < 0 || find_word(TIES, tie) < 0 || find_word(COUNTS, by) < 0)
 		return ST_FORMAT;
-	if (!copy_text(q->text, text) ||
-	    (q->amends == 0 && !meeting_set_body(q->rules.body, description)))
+	if (copy_text(q->text, text, fault) != ST_OK ||
+	    (q->amends == 0 && meeting_set_body(q->rules.body, description, fault) != ST_OK))
 		return ST_AGAIN;
 	q->seats = (unsigned int)seats;
 	q->quorum = (unsigned int)quorum;
@@ -131,7 +129,7 @@ enum status web_item_read(struct meeting_question *q, json_t *item)
 	q->draws_lots = find_word(TIES, tie) == 1;
 	q->is_ranked = is_ranked != 0;
 	q->has_things = has_things < 0 ? meeting_asks_for_things(text) : has_things != 0;
-	return read_names(q, names);
+	return read_names(q, names, fault);
 }
 
 /* --- writing --------------------------------------------------------------------------------- */

@@ -11,9 +11,9 @@
 /*
  * Replaces the text, names and rules of q with those of `item`. q keeps its state and its links to
  * other questions. The caller still has to validate q. ST_FORMAT: the item does not fit the schema.
- * ST_AGAIN: the chair has been told what is wrong.
+ * ST_AGAIN: the item is refused.
  */
-MUST_USE enum status web_item_read(struct meeting_question *q, json_t *item);
+MUST_USE enum status web_item_read(struct meeting_question *q, json_t *item, struct fault *fault);
 /* Returns q as an AgendaItem that web_item_read accepts, with its rule described in words. */
 json_t *web_item_describe(const struct meeting_question *q);
 /* Like web_item_describe, but adds the question's state and result. q must be on the agenda. */

@@ -3,7 +3,7 @@
  * checking their JSON keys and that the meeting's current stage allows them.
  *
  * Each handler returns ST_FORMAT without a message if a value is missing or out of range, and
- * ST_AGAIN if the chair has been told why the order is refused.
+ * ST_AGAIN if it refuses the order.
  */
 #include "tally-server/host/meeting/web/web_orders.h"
 
@@ -81,18 +81,17 @@ static bool read_card(unsigned int *card, const struct web_chair *c)
 	return is_valid;
 }
 
-static enum status refuse_outdated(void)
+static enum status refuse_outdated(struct fault *fault)
 {
-	return chair_refuse("This has already been done, or is no longer possible.");
+	return chair_refuse(fault, "This has already been done, or is no longer possible.");
 }
 
-static bool is_name(const char *name)
+static enum status check_name(const char *name, struct fault *fault)
 {
 	if (name[0] != '\0' && text_check(name, strlen(name), MEETING_NAME - 1) == ST_OK)
-		return true;
-	chair_say(TALK_WAIT, "Please type ordinary text of at most %zu characters.",
-	          (size_t)MEETING_NAME - 1);
-	return false;
+		return ST_OK;
+	return chair_refuse(fault, "Please type ordinary text of at most %zu characters.",
+	                    (size_t)MEETING_NAME - 1);
 }
 
 /* --- the agenda ------------------------------------------------------------------------------ */
@@ -103,7 +102,7 @@ static enum status add(struct web_chair *c, struct fault *fault)
 	enum status st;
 
 	q = (struct meeting_question){ .state = MEETING_READY };
-	if ((st = web_item_read(&q, json_object_get(c->order, "item"))) == ST_OK &&
+	if ((st = web_item_read(&q, json_object_get(c->order, "item"), fault)) == ST_OK &&
 	    (st = meeting_add_question(c->h, &q, fault)) == ST_OK)
 		meeting_warn_about(c->h, &q);
 	return st;
@@ -126,9 +125,9 @@ static enum status change(struct web_chair *c, struct fault *fault)
 	enum status st;
 
 	if (q == NULL || q->state != MEETING_READY)
-		return q == NULL ? ST_FORMAT : refuse_outdated();
+		return q == NULL ? ST_FORMAT : refuse_outdated(fault);
 	changed = *q;
-	st = web_item_read(&changed, json_object_get(c->order, "item"));
+	st = web_item_read(&changed, json_object_get(c->order, "item"), fault);
 	return st == ST_OK ? meeting_change_question(c->h, q, &changed, fault) : st;
 }
 
@@ -136,7 +135,7 @@ static enum status drop(struct web_chair *c, struct fault *fault)
 {
 	struct meeting_question *q = find_question(c, "question");
 
-	return q == NULL ? ST_FORMAT : q->state != MEETING_READY ? refuse_outdated() :
+	return q == NULL ? ST_FORMAT : q->state != MEETING_READY ? refuse_outdated(fault) :
 	       meeting_drop_question(c->h, q, fault);
 }
 
@@ -166,7 +165,7 @@ static enum status exclude(struct web_chair *c, struct fault *fault)
 	if (q == NULL || !read_set(is_named, get(c, "members"), c->h->members))
 		return ST_FORMAT;
 	if (q->state != MEETING_READY)
-		return refuse_outdated();
+		return refuse_outdated(fault);
 	memcpy(q->excluded, is_named, sizeof(is_named));
 	return meeting_save(c->h, fault);
 }
@@ -176,7 +175,6 @@ static enum status show(struct web_chair *c, struct fault *fault)
 	const struct meeting_question *q = find_question(c, "question");
 	unsigned int page = 1;
 
-	(void)fault;
 	if (q == NULL || (get(c, "page") != NULL &&
 	                  !read_number(&page, get(c, "page"), 1, meeting_count_pages(q))))
 		return ST_FORMAT;
@@ -185,7 +183,7 @@ static enum status show(struct web_chair *c, struct fault *fault)
 	else if (q->state == MEETING_OPEN)
 		c->h->debated_page = page;   /* it is shown with the turnout */
 	else
-		return chair_refuse("During a vote, the projector shows only that vote.");
+		return chair_refuse(fault, "During a vote, the projector shows only that vote.");
 	return ST_OK;
 }
 
@@ -228,7 +226,7 @@ static enum status set_proxy(struct web_chair *c, struct fault *fault)
 	    (holder.name != NULL ? get(c, "holder") != NULL :
 	                           !read_number(&holder.card, get(c, "holder"), 1, c->h->members)))
 		return ST_FORMAT;
-	if (holder.name != NULL && holder.name[0] != '\0' && !is_name(holder.name))
+	if (holder.name != NULL && holder.name[0] != '\0' && check_name(holder.name, fault) != ST_OK)
 		return ST_AGAIN;
 	st = meeting_set_proxy(c->h, card, holder, fault);
 	return st == ST_OK && c->h->reserves != reserves ? mail_new_card(c, card, fault) : st;
@@ -255,8 +253,9 @@ static enum status admit(struct web_chair *c, struct fault *fault)
 	const char *name = json_text(c->order, "text");
 	uint32_t shares = 1;
 
-	if (!is_name(name) || (meeting_has_shares(c->h) &&
-	                       !meeting_parse_shares(&shares, c->h, json_text(c->order, "shares"))))
+	if (check_name(name, fault) != ST_OK ||
+	    (meeting_has_shares(c->h) &&
+	     meeting_parse_shares(&shares, c->h, json_text(c->order, "shares"), fault) != ST_OK))
 		return ST_AGAIN;
 	return meeting_admit_member(c->h, name, shares, fault);
 }
@@ -266,22 +265,21 @@ static enum status mail(struct web_chair *c, struct fault *fault)
 	unsigned int card;
 	const enum status st = read_card(&card, c) ? web_mail_again(c, card, fault) : ST_FORMAT;
 
-	return st == ST_NOT_FOUND ? chair_refuse("This member gets no link by email.") : st;
+	return st == ST_NOT_FOUND ? chair_refuse(fault, "This member gets no link by email.") : st;
 }
 
 /* --- votes ----------------------------------------------------------------------------------- */
 
-static bool has_keys(const struct meeting *h)
+static enum status check_keys(const struct meeting *h, struct fault *fault)
 {
 	if (!h->has_phone_trustees || meeting_has_phone_keys(h))
-		return true;
-	chair_say(TALK_WAIT, "First set up the phones of the three trustees.");
-	return false;
+		return ST_OK;
+	return chair_refuse(fault, "First set up the phones of the three trustees.");
 }
 
 static enum status begin(struct web_chair *c, struct fault *fault)
 {
-	if (!has_keys(c->h))
+	if (check_keys(c->h, fault) != ST_OK)
 		return ST_AGAIN;
 	c->h->begun_min = clock_unix_min();
 	for (unsigned int i = 0; i < c->h->questions && c->h->debated == 0; i++)
@@ -297,7 +295,7 @@ static enum status open_vote(struct web_chair *c, struct fault *fault)
 	    !read_set(s.question, get(c, "questions"), c->h->questions) ||
 	    !read_set(s.excluded, get(c, "without"), c->h->members))
 		return ST_FORMAT;
-	if (!has_keys(c->h) || !meeting_select(c->h, &s, false))
+	if (check_keys(c->h, fault) != ST_OK || meeting_select(c->h, &s, false, fault) != ST_OK)
 		return ST_AGAIN;
 	c->ballots = 0;
 	c->is_closed = false;
@@ -319,9 +317,10 @@ static enum status end_vote(struct web_chair *c, struct fault *fault)
 	if (!read_number(&round, get(c, "round"), 1, MEETING_ROUNDS))
 		return ST_FORMAT;
 	if (round != h->round || (cancels && !meeting_may_cancel(h, stage)))
-		return refuse_outdated();
+		return refuse_outdated(fault);
 	if (stage == STAGE_UNKNOWN)
-		return chair_refuse("The ballot box does not answer. Try again, or abandon this vote.");
+		return chair_refuse(fault, "The ballot box does not answer. Try again, or abandon this "
+		                    "vote.");
 	if (!cancels && stage == STAGE_OPEN && (st = meeting_may_close(h, fault)) != ST_OK)
 		return st;
 	if (cancels)
@@ -340,20 +339,20 @@ static enum status end_vote(struct web_chair *c, struct fault *fault)
 
 /* Reads the shares that voted for each option, and then those that abstained. */
 static enum status read_shares(struct meeting_figures *f, const struct web_chair *c,
-                               const struct meeting_question *q)
+                               const struct meeting_question *q, struct fault *fault)
 {
 	const json_t *given = get(c, "weights");
 
 	if (q->count_by == MEETING_HEADS)
 		return given == NULL ? ST_OK : ST_FORMAT;
 	if (json_array_size(given) != q->names + 1)
-		return chair_refuse("This question is counted by shares, so a show of hands needs them "
-		                    "too.");
+		return chair_refuse(fault, "This question is counted by shares, so a show of hands needs "
+		                    "them too.");
 	for (unsigned int i = 0; i <= q->names; i++) {
 		const char *text = json_string_value(json_array_get(given, i));
 		uint64_t *sum = i < q->names ? &f->votes[i] : &f->blank;
 
-		if (text == NULL || !meeting_parse_sum(sum, c->h, text))
+		if (text == NULL || meeting_parse_sum(sum, c->h, text, fault) != ST_OK)
 			return text == NULL ? ST_FORMAT : ST_AGAIN;
 		f->all += *sum;
 	}
@@ -387,9 +386,10 @@ static enum status count_hands(struct web_chair *c, struct fault *fault)
 		return ST_AGAIN;
 	}
 	s.question[q - c->h->question] = true;
-	if (!meeting_select(c->h, &s, true) || !meeting_allows_hands(q))
+	if (meeting_select(c->h, &s, true, fault) != ST_OK ||
+	    meeting_check_hands_allowed(q, fault) != ST_OK)
 		return ST_AGAIN;
-	st = read_shares(&shares, c, q);
+	st = read_shares(&shares, c, q, fault);
 	return st == ST_OK ? meeting_enter_hands(c->h, q, &f, &shares, fault) : st;
 }
 
@@ -402,7 +402,7 @@ static enum status answer_election(struct web_chair *c, struct fault *fault)
 	if (q == NULL || !read_number(&name, get(c, "name"), 0, q->names - 1))
 		return ST_FORMAT;
 	if (((accepts ? meeting_seat_holders(q) : meeting_may_decline(q)) >> name & 1) == 0)
-		return refuse_outdated();
+		return refuse_outdated(fault);
 	return accepts ? meeting_accept(c->h, q, 1u << name, fault) :
 	                 meeting_decline(c->h, q, name, fault);
 }
@@ -412,7 +412,7 @@ static enum status undo(struct web_chair *c, struct fault *fault)
 	char *before = c->undo_state;
 
 	if (before == NULL)
-		return refuse_outdated();
+		return refuse_outdated(fault);
 	c->undo_state = NULL;
 	chair_say(TALK_OK, "The last change was taken back.");
 	return meeting_restore(c->h, before, fault);
@@ -425,7 +425,7 @@ static enum status use_server_key(struct meeting *h, struct fault *fault)
 	enum status st;
 
 	if (!h->has_phone_trustees)
-		return refuse_outdated();
+		return refuse_outdated(fault);
 	chair_wait(talk_word("Please wait a moment."));
 	if ((st = meeting_forget_trustees(h, true, fault)) == ST_OK &&
 	    (st = meeting_request_approval(h, fault)) == ST_OK)
@@ -446,7 +446,8 @@ static enum status name_trustees(struct web_chair *c, struct fault *fault)
 		if ((name[i] = json_string_value(json_array_get(names, i))) == NULL ||
 		    json_array_size(names) != MEETING_TRUSTEES)
 			return ST_FORMAT;
-		if (!is_name(name[i]) || !meeting_may_name_trustee(name, i))
+		if (check_name(name[i], fault) != ST_OK ||
+		    meeting_check_trustee_name(name, i, fault) != ST_OK)
 			return ST_AGAIN;
 	}
 	chair_wait(talk_word("Please wait a moment."));
@@ -537,13 +538,13 @@ static enum status run(struct web_chair *c, const struct order *order, struct fa
 	                        h->is_open ? VOTING : BETWEEN;
 
 	if ((order->moments & now) == 0 && now < BETWEEN && (order->moments & ~(now * 2 - 1)) != 0)
-		return chair_refuse("The meeting has not begun yet.");
+		return chair_refuse(fault, "The meeting has not begun yet.");
 	if ((order->moments & now) == 0)
 		return now == VOTING && order->run != open_vote && (order->moments & BETWEEN) != 0 ?
-		       chair_refuse("Close or stop the open vote first.") : refuse_outdated();
+		       chair_refuse(fault, "Close or stop the open vote first.") : refuse_outdated(fault);
 	if (meeting_record_is_full(h) && order->run != finish && order->run != end_vote)
-		return chair_refuse("The record of this meeting is full. Finish it, and start another "
-		                    "meeting.");
+		return chair_refuse(fault, "The record of this meeting is full. Finish it, and start "
+		                    "another meeting.");
 	return order->run(c, fault);
 }
 
@@ -578,7 +579,7 @@ enum status web_orders_run(struct web_chair *c, struct envelope *response, json_
 	} else if (!is_same || c->h->is_committed) {
 		web_chair_offer_undo(c, NULL, NULL);
 	}
-	if (st != ST_OK && fault.what[0] != '\0' && (st != ST_AGAIN || !c->has_warned))
+	if (chair_explain(st, &fault) != ST_OK && fault.what[0] != '\0')
 		chair_report(&fault);
 	free(before);
 	free(after);
