@@ -522,8 +522,8 @@ static void put_offices(FILE *f, const struct meeting *h)
 	}
 }
 
-static void put_unvoted(FILE *f, const struct meeting *h, enum meeting_question_state state,
-                        const char *heading)
+static void put_undecided(FILE *f, const struct meeting *h, enum meeting_question_state state,
+                          bool had_ballot, const char *heading)
 {
 	unsigned int count = 0;
 
@@ -531,6 +531,8 @@ static void put_unvoted(FILE *f, const struct meeting *h, enum meeting_question_
 		/* A run-off that a refusal made needless was never a matter for the members. */
 		if (q->state != state || (state == MEETING_DROPPED && q->office != 0 && q->round == 0 &&
 		                          meeting_open_seats(h, meeting_office(h, q)) == 0))
+			continue;
+		if (state == MEETING_READY && (q->round > 0) != had_ballot)
 			continue;
 		if (count++ == 0)
 			put(f, HEADING, "%s", heading);
@@ -593,8 +595,9 @@ static void put_outline(struct outline *o, uint64_t now_min)
 			put_unrecorded(o, q);
 	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
 		put_event(o, e);
-	put_unvoted(f, h, MEETING_READY, talk_word("On the agenda, but not voted on"));
-	put_unvoted(f, h, MEETING_DROPPED, talk_word("Taken off the agenda"));
+	put_undecided(f, h, MEETING_READY, true, talk_word("Put to the vote, but not decided"));
+	put_undecided(f, h, MEETING_READY, false, talk_word("On the agenda, but not voted on"));
+	put_undecided(f, h, MEETING_DROPPED, false, talk_word("Taken off the agenda"));
 	put_offices(f, h);
 	(void)fprintf(f, "%c\n", SIGNATURES);
 }

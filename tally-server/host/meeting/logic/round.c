@@ -397,18 +397,13 @@ enum status meeting_define_round(struct meeting *h, struct fault *fault)
 	return begin(h, true, fault);
 }
 
-/* Changes the state of the selected questions, or of those in the current round. */
+/* Changes the state of the selected questions. */
 static void mark(struct meeting *h, enum meeting_question_state from,
                  enum meeting_question_state to)
 {
-	for (unsigned int i = 0; i < h->questions; i++) {
-		struct meeting_question *q = &h->question[i];
-
-		if (q->state == from && (from == MEETING_READY ? q->is_selected : q->round == h->round)) {
+	for (struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+		if (q->state == from && q->is_selected)
 			q->state = to;
-			q->round = h->round;
-		}
-	}
 }
 
 /* Creates the next round's folder. Folders of interrupted attempts are kept and skipped. */
@@ -431,6 +426,8 @@ enum status meeting_open_round(struct meeting *h, struct fault *fault)
 	if (st == ST_OK) {
 		mark(h, MEETING_READY, MEETING_OPEN);
 		if ((st = begin(h, false, fault)) == ST_OK) {
+			for (struct meeting_question *q = h->question; q < h->question + h->questions; q++)
+				q->round = q->state == MEETING_OPEN ? h->round : q->round;
 			h->is_open = true;
 			h->progress = PROGRESS_VOTING;
 			meeting_record(h, EVENT_OPENED, NULL, h->round, 0, 0);
