@@ -47,6 +47,9 @@ static uint64_t votes_needed(const struct outcome_rule *rule, const struct outco
 	case NEEDED_THREE_QUARTERS:
 		votes = base - base / 4;
 		break;
+	case NEEDED_OTHER:
+		votes = outcome_quorum(0, rule->needed_share, base);
+		break;
 	}
 	for (unsigned int i = 0; i < c->decimals; i++)
 		min_votes *= 10;

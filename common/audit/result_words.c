@@ -230,12 +230,11 @@ static uint16_t find_most(const struct result_contest *c, unsigned int way,
 	return most;
 }
 
-/* Does the contest need two thirds or three quarters? The lead over the runner-up then says nothing
+/* Does the contest need a fraction other than half? The lead over the runner-up then says nothing
  * about the outcome. */
 static bool needs_supermajority(const struct result_contest *c)
 {
-	return c->contest->outcome.needed == NEEDED_TWO_THIRDS ||
-	       c->contest->outcome.needed == NEEDED_THREE_QUARTERS;
+	return c->contest->outcome.needed > NEEDED_HALF;
 }
 
 static void say_lead(const struct draft *t)

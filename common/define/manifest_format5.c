@@ -43,6 +43,8 @@ static const char *find_contest_addition(const json_t *contest)
 
 	if (json_object_get(contest, "quorum_weight") != NULL)
 		return "quorum_weight";
+	if (json_is_object(json_object_get(contest, "needed")))
+		return "needed";
 	if (json_is_object(quorum) || (quorum != NULL && has_word(contest, "type", "ranked")))
 		return "quorum";
 	return has_word(contest, "order", "shuffled") ? "order" : NULL;

@@ -53,14 +53,11 @@ static enum status load_base(struct manifest_contest *c, const struct jnode *at)
 }
 
 /* protocol-format5.md 7.1. */
-static enum status load_quorum(uint32_t *number, struct quorum_share *share, const struct jnode *at,
-                               uint32_t max)
+static enum status load_fraction(struct quorum_share *share, const struct jnode *at)
 {
 	struct jnode pair, numerator, denominator;
 	enum status st;
 
-	if (!json_is_object(at->json))
-		return at->json == NULL ? ST_OK : jnode_uint(at, number, 1, max);
 	share->is_more_than = json_object_get(at->json, "more_than") != NULL;
 	pair = jnode_child(at, share->is_more_than ? "more_than" : "at_least");
 	if (json_object_size(at->json) != 1 || json_array_size(pair.json) != 2)
@@ -72,6 +69,14 @@ static enum status load_quorum(uint32_t *number, struct quorum_share *share, con
 	                     QUORUM_DENOMINATOR_MAX)) != ST_OK)
 		return st;
 	return jnode_uint(&numerator, &share->numerator, 1, share->denominator - share->is_more_than);
+}
+
+static enum status load_quorum(uint32_t *number, struct quorum_share *share, const struct jnode *at,
+                               uint32_t max)
+{
+	if (json_is_object(at->json))
+		return load_fraction(share, at);
+	return at->json == NULL ? ST_OK : jnode_uint(at, number, 1, max);
 }
 
 static enum status load_quorums(const struct manifest *m, struct outcome_rule *o,
@@ -92,10 +97,10 @@ enum status load_outcome(const struct manifest *m, struct manifest_contest *c,
                          const struct jnode *at)
 {
 	static const char *const ties[] = { "again", "lot", NULL };
-	struct jnode seats = jnode_child(at, "seats");
+	struct jnode seats = jnode_child(at, "seats"), needed = jnode_child(at, "needed");
 	const bool has_lists = jnode_child(at, "apportion").json != NULL;
 	struct outcome_rule *o = &c->outcome;
-	unsigned int order, part, tie;
+	unsigned int order, part = NEEDED_OTHER, tie;
 	enum status st;
 
 	if (m->format < MANIFEST_FORMAT_3)
@@ -105,9 +110,11 @@ enum status load_outcome(const struct manifest *m, struct manifest_contest *c,
 	c->order = (enum contest_order)order;
 	if (manifest_is_ranked(c))
 		return load_quorums(m, o, at);
-	if (jnode_child(at, "needed").json == NULL)
+	if (needed.json == NULL)
 		return refuse_alone(at);
-	if ((st = load_choice(&part, at, "needed", RULE_NEEDED)) != ST_OK)
+	st = json_is_object(needed.json) ? load_fraction(&o->needed_share, &needed) :
+	                                   load_choice(&part, at, "needed", RULE_NEEDED);
+	if (st != ST_OK)
 		return st;
 	o->needed = (enum outcome_needed)part;
 	if ((st = load_base(c, at)) != ST_OK ||

@@ -25,7 +25,9 @@ enum {
 #define OUTCOME_AMOUNT_MAX UINT32_C(4000000000)   /* largest budget or cost */
 
 /* The share of the votes that an option needs. */
-enum outcome_needed { NEEDED_MOST, NEEDED_HALF, NEEDED_TWO_THIRDS, NEEDED_THREE_QUARTERS };
+enum outcome_needed {
+	NEEDED_MOST, NEEDED_HALF, NEEDED_TWO_THIRDS, NEEDED_THREE_QUARTERS, NEEDED_OTHER
+};
 
 /* The total of which the share in enum outcome_needed is a fraction. */
 enum outcome_base {
@@ -62,7 +64,7 @@ struct outcome_apportion {
 	const uint8_t *list_of;       /* each candidate's list; NULL if the options are the lists */
 };
 
-/* A quorum as a fraction of the voters (protocol-format5.md 7.1); all zero if there is none. */
+/* A quorum or majority as a fraction (protocol-format5.md 7.1); all zero if there is none. */
 enum { QUORUM_DENOMINATOR_MAX = 10000 };
 struct quorum_share {
 	uint32_t numerator, denominator;
@@ -71,6 +73,7 @@ struct quorum_share {
 
 struct outcome_rule {
 	enum outcome_needed needed;
+	struct quorum_share needed_share;   /* for NEEDED_OTHER */
 	enum outcome_base base;
 	uint32_t seats;
 	uint32_t quorum;              /* minimum number of ballots */

@@ -13,6 +13,7 @@
 const char *const RULE_NEEDED_WORDS[] = {
 	[NEEDED_MOST] = WORDS("most votes"), [NEEDED_HALF] = WORDS("more than half"),
 	[NEEDED_TWO_THIRDS] = WORDS("two thirds"), [NEEDED_THREE_QUARTERS] = WORDS("three quarters"),
+	[NEEDED_OTHER] = WORDS("another fraction or number"),
 };
 
 __attribute__((format(printf, 2, 3)))
@@ -38,8 +39,13 @@ static void say_needed(char out[static RULE_WORDS_TEXT], const struct outcome_ru
 		[BASE_ROLL] = WORDS("of all eligible voters"),
 	};
 	bool is_most = rule->needed == NEEDED_MOST;
+	const struct quorum_share s = rule->needed_share;
+	char fraction[RULE_WORDS_TEXT];
 
-	say(out, words_in(l, "The rule: %s%s%s."), words_in(l, RULE_NEEDED_WORDS[rule->needed]),
+	(void)snprintf(fraction, sizeof(fraction), s.is_more_than ? words_in(l, "more than %u/%u") :
+	               words_in(l, "at least %u/%u"), s.numerator, s.denominator);
+	say(out, words_in(l, "The rule: %s%s%s."),
+	    rule->needed == NEEDED_OTHER ? fraction : words_in(l, RULE_NEEDED_WORDS[rule->needed]),
 	    is_most ? "" : " ", is_most ? "" : words_in(l, OF[rule->base]));
 }
 

@@ -130,6 +130,7 @@ static json_t *outcome(const struct result_contest *c)
 
 	return json_pack("{s:s, s:s, s:s, s:o, s:o, s:o}", "contest", def->id, "rule",
 	                 manifest_is_ranked(def) ? RULE_METHOD[def->rule] :
+	                 def->outcome.needed == NEEDED_OTHER ? "fraction" :
 	                 RULE_NEEDED[def->outcome.needed],
 	                 "kind", c->is_annulled ? "annulled" : KIND[c->outcome.kind],
 	                 "seats", number(def->outcome.seats), "elected", ids_with(c, RESULT_ELECTED),

@@ -28,14 +28,18 @@ class Manifest5(Manifest4):
         return rest
 
     def _contest(self, value: Any) -> Any:
-        """Reads the additions (2.2, 7.1, 8.1); the rest must be a contest of format 4."""
+        """Reads the additions (2.2, 7.1, 7.4, 8.1); the rest must be a contest of format 4."""
         rest = self._check_description(value)
         if isinstance(rest.get("options"), list):
             rest["options"] = [self._check_description(option) for option in rest["options"]]
         if rest.get("order") == "shuffled":
             rest["order"] = "fixed"
         quorums = {key: quorum.read(key, rest.pop(key)) for key in quorum.MAXIMUM if key in value}
-        contest = super()._contest(rest)
+        if isinstance(rest.get("needed"), dict):
+            contest = super()._contest({**rest, "needed": "half"})
+            contest.needed = quorum.read("needed", rest["needed"])
+        else:
+            contest = super()._contest(rest)
         require(not quorums or contest.is_ranked or contest.needed,
                 "a contest without an outcome has a quorum")
         require("quorum_weight" not in quorums or self.weights_accepted,

@@ -8,12 +8,16 @@ from fractions import Fraction
 from math import ceil
 from typing import Any
 
+from . import quorum
+
 Case = dict[str, Any]
 SHARES = {"two-thirds": Fraction(2, 3), "three-quarters": Fraction(3, 4)}
 
 
-def needed(word: str, base: int) -> int:
-    """The number of votes needed to win (protocol.md 8.7)."""
+def needed(word: Any, base: int) -> int:
+    """The number of votes needed to win (protocol.md 8.7, protocol-format5.md 7.4)."""
+    if not isinstance(word, str):
+        return quorum.required(word, base)
     if word == "most":
         return 1
     return max(1, base // 2 + 1 if word == "half" else ceil(SHARES[word] * base))

@@ -45,11 +45,18 @@ export function categoryRules({ contest }: Question): string[] {
  * already does, as at a meeting. */
 export function majority({ contest: { outcome, title } }: Question): string[] {
   if (outcome === null || outcome.needed === "most") return [];
-  const share = {
+  const { needed: n } = outcome;
+  const names = {
     half: say("more than half"),
     "two-thirds": say("two thirds"),
     "three-quarters": say("three quarters"),
-  }[outcome.needed];
+  };
+  const share =
+    typeof n === "string"
+      ? names[n]
+      : n.isMoreThan
+        ? say("more than %u/%u", n.numerator, n.denominator)
+        : say("at least %u/%u", n.numerator, n.denominator);
   const base = {
     votes: say("of the votes cast"),
     ballots: say("of all ballots, including blank ones"),

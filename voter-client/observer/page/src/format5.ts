@@ -44,15 +44,16 @@ export function readMembersClose(f: Fields, opens: number, closes: number): numb
   return f.int("members_close", opens + 1, closes);
 }
 
+export type Fraction = Readonly<{ numerator: number; denominator: number; isMoreThan: boolean }>;
 /** A number, which is 0 if there is no quorum, or a fraction of the voters. */
-export type Quorum =
-  | number
-  | { readonly numerator: number; readonly denominator: number; readonly isMoreThan: boolean };
+export type Quorum = number | Fraction;
 
 function readQuorum(f: Fields, key: string, max: number): Quorum {
   if (!f.has(key)) return 0;
-  if (!(f.get(key) instanceof Map)) return f.int(key, 1, max);
-  const share = f.inner(key);
+  return f.get(key) instanceof Map ? readFraction(f.inner(key)) : f.int(key, 1, max);
+}
+
+export function readFraction(share: Fields): Fraction {
   const isMoreThan = share.has("more_than");
   const [numerator = 0, denominator = 0] = share
     .list(isMoreThan ? "more_than" : "at_least", 2, 2)

@@ -1,6 +1,8 @@
 /** Determines who is elected, by the rule in the manifest (docs/spec/outcomes.md). */
 import { allocate, costOf, exceeded } from "./allocation.ts";
 import type { Claim, Limits } from "./allocation.ts";
+import { requiredBy } from "./format5.ts";
+import type { Fraction } from "./format5.ts";
 
 export type Needed = "most" | "half" | "two-thirds" | "three-quarters";
 export type Base = "votes" | "ballots" | "cards" | "roll";
@@ -28,7 +30,7 @@ export interface Apportion {
 }
 
 export interface Rule extends Limits {
-  readonly needed: Needed;
+  readonly needed: Needed | Fraction;
   readonly of: Base;
   readonly quorum: bigint;
   readonly minVotes?: number;
@@ -80,6 +82,9 @@ const LEAST: Record<Needed, (base: bigint) => bigint> = {
   "two-thirds": (base) => (2n * base + 2n) / 3n,
   "three-quarters": (base) => (3n * base + 3n) / 4n,
 };
+
+const leastOf = (needed: Rule["needed"], base: bigint): bigint =>
+  typeof needed === "string" ? LEAST[needed](base) : BigInt(requiredBy(needed, () => base));
 
 const BASES: Record<Base, (way: Way) => readonly [bigint, bigint]> = {
   votes: (way) => [way.valid, way.valid],
@@ -194,7 +199,7 @@ export function reckon(
   const neededAt = (end: 0 | 1): bigint[] =>
     ways.map((way) => {
       const minVotes = BigInt(rule.minVotes ?? 0) * 10n ** BigInt(way.decimals ?? 0);
-      return larger(larger(1n, minVotes), LEAST[rule.needed](BASES[rule.of](way)[end]));
+      return larger(larger(1n, minVotes), leastOf(rule.needed, BASES[rule.of](way)[end]));
     });
   const [least, most] = [neededAt(0), neededAt(1)];
   const seatBy = (needed: readonly bigint[]): Reason[] =>

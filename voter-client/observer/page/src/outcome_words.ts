@@ -210,7 +210,7 @@ function firstText(r: Result, heads: Count): string {
 
 function motionText(r: Result, c: Count, approval: number): string {
   if (r.outcome?.kind === "no-quorum") return say("too few people voted");
-  const isSupermajority = ["two-thirds", "three-quarters"].includes(r.rule?.needed ?? "");
+  const isSupermajority = r.rule && r.rule.needed !== "most" && r.rule.needed !== "half";
   if (isSupermajority && r.status[approval] === "elected")
     return say("the required majority was reached");
   const isLeading = mostOf(r, c).join() === String(approval);
