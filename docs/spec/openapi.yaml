@@ -1256,7 +1256,8 @@ components:
             of: {type: string, enum: [voted, present, voted-of-present]}
         names: {type: array, maxItems: 24, items: {$ref: "#/components/schemas/Text"}}
         seats: {type: integer, minimum: 1, maximum: 24}
-        needed: {type: string, enum: [most, half, two-thirds, three-quarters]}
+        needed: {type: string, enum: [most, half, two-thirds, three-quarters, other]}
+        majority: {type: string, description: "For `other`, such as 30, 3/5 or more than 60%."}
         of: {type: string, enum: [votes, ballots, present, members]}
         quorum: {type: integer, minimum: 0, maximum: 2000}
         tie: {type: string, enum: [run-off, lot]}

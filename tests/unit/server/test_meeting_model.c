@@ -38,6 +38,8 @@ static struct {
 	unsigned int weight[MEMBERS], limit;
 	char withdrawn[STEPS][CREDENTIAL_CODE_TEXT]; /* the codes that former holders know */
 	unsigned int withdrawals;
+	unsigned int n, d;                           /* the majority: n/d or, if d is 0, n votes */
+	bool is_strict;
 } model;
 static struct {
 	unsigned int refusals, withdrawals, carried, lost, without_quorum;
@@ -186,13 +188,36 @@ static unsigned int draw_quorum(struct meeting_question *q, unsigned int *reache
 	                   smallest(base, n, form == 1 ? 7 : 8, is_strict);
 }
 
+static void draw_majority(struct meeting_question *q)
+{
+	static const struct { const char *text; unsigned int n, d; } RULES[] = {
+		{ "more than half", 1, 2 }, { "two thirds", 2, 3 }, { "three quarters", 3, 4 },
+		{ "3/5", 3, 5 }, { "more than 2/3", 2, 3 }, { "62,5 %", 5, 8 }, { "100%", 1, 1 },
+		{ "at least 1/4", 1, 4 }, { "more than 60%", 3, 5 }, { "4", 4, 0 },
+	};
+	static const char *const INVALID[] = { "", "0", "5/4", "1/0", "0.6", "more than 100%", "-3/5",
+	                                       "1/10001", "3/5 present", "more than 30" };
+	const unsigned int i = pick(10);
+
+	assert_int_equal(meeting_parse_majority(q, INVALID[i], &fault), ST_AGAIN);
+	assert_non_null(strstr(fault.what, "Write the majority"));
+	model.n = RULES[i].n;
+	model.d = RULES[i].d;
+	model.is_strict = strstr(RULES[i].text, "more") != NULL;
+	q->base = model.d == 0 ? BASE_VOTES : pick(4);
+	if (i < 3)
+		q->needed = NEEDED_HALF + i;
+	else
+		assert_int_equal(meeting_parse_majority(q, RULES[i].text, &fault), ST_OK);
+}
+
 static unsigned int votes_needed(const struct meeting_question *q, const unsigned int *sum,
                                  unsigned int unit)
 {
 	const unsigned int bases[] = { [BASE_VOTES] = sum[YES] + sum[NO], [BASE_BALLOTS] = sum[VOTED],
 	                               [BASE_CARDS] = sum[PRESENT], [BASE_ROLL] = sum[ALL] };
-	const unsigned int n = q->needed == NEEDED_HALF ? 1 : q->needed == NEEDED_TWO_THIRDS ? 2 : 3;
-	const unsigned int needed = smallest(bases[q->base], n, n + 1, n == 1);
+	const unsigned int needed = model.d == 0 ? model.n * unit :
+	                            smallest(bases[q->base], model.n, model.d, model.is_strict);
 	const unsigned int least = q->rules.min_votes > 0 ? q->rules.min_votes * unit : 1;
 
 	return needed > least ? needed : least;
@@ -229,7 +254,7 @@ static void check_outcome(const struct meeting_question *q, unsigned int sum[2][
 			assert_true(++e < h->event + h->events);
 		if (sum[way][YES] + sum[way][NO] > 0)
 			assert_int_equal(e->n[2], needed);
-		is_carried = is_carried && sum[way][YES] >= needed;
+		is_carried = is_carried && sum[way][YES] >= needed && sum[way][YES] > sum[way][NO];
 	}
 	assert_int_equal(strstr(q->outcome, "No quorum") == NULL, has_quorum);
 	assert_int_equal(strstr(q->outcome, "Carried") != NULL, is_carried);
@@ -247,8 +272,7 @@ static void hold_vote(void)
 	bool excluded[MEMBERS];
 
 	draft = (struct meeting_question){ .text = "Motion?", .seats = 1 };
-	draft.needed = NEEDED_HALF + pick(3);
-	draft.base = pick(4);
+	draw_majority(&draft);
 	draft.count_by = pick(3);
 	draft.rules.min_votes = pick(6) == 0 ? 1 + pick(5) : 0;
 	meeting_make_motion(&draft);

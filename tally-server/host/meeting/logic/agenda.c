@@ -46,17 +46,24 @@ const char *meeting_majority_text(const struct meeting_question *q)
 	};
 	static char text[FORMAT_BYTES];
 	const char *const *bases = q->count_by == MEETING_SHARES ? SHARES : MEETING_BASE_WORDS;
-	const char *rule = FORMAT("%s %s", talk_word(RULE_NEEDED_WORDS[q->needed]),
+	const struct outcome_rule r = meeting_majority_rule(q);
+	const struct quorum_share s = r.needed_share;
+	const char *bound = s.is_more_than ? talk_word("more than %s") : talk_word("at least %s");
+	const char *rule = FORMAT("%s %s",
+	                          r.needed == NEEDED_OTHER ? FORMAT(bound, q->majority.amount) :
+	                                                     talk_word(RULE_NEEDED_WORDS[r.needed]),
 	                          talk_word(bases[q->base]));
 
 	if (q->is_ranked)
 		return talk_word("by first and next choices");
 	if (q->rules.method != METHOD_NONE)
 		return talk_word("seats in proportion to votes");
-	if (q->needed == NEEDED_MOST)
-		return talk_word(RULE_NEEDED_WORDS[NEEDED_MOST]);
-	if (q->is_motion && q->rules.min_votes > 0)
-		return format_into(text, talk_word("%s, and at least %u"), rule, q->rules.min_votes);
+	if (r.needed == NEEDED_MOST)
+		rule = talk_word(RULE_NEEDED_WORDS[NEEDED_MOST]);
+	if (r.min_votes > 0 && (q->is_motion || q->needed == NEEDED_OTHER))
+		return format_into(text, talk_word("%s, and at least %u"), rule, r.min_votes);
+	if (r.needed == NEEDED_OTHER && 2 * s.numerator + s.is_more_than <= s.denominator)
+		return format_into(text, talk_word("most votes, and %s"), rule);   /* half or less */
 	return format_into(text, "%s", rule);
 }
 
@@ -289,7 +296,7 @@ enum status meeting_check_question(const struct meeting *h, const struct meeting
 		return chair_refuse(fault, "\"%s\" has too few names for its number of seats.", q->text);
 	if ((q->count_by != MEETING_HEADS && !meeting_has_shares(h)) ||
 	    (q->is_ranked && q->count_by != MEETING_HEADS) ||
-	    (q->needed == NEEDED_MOST && q->base != BASE_VOTES))
+	    (meeting_majority_rule(q).needed == NEEDED_MOST && q->base != BASE_VOTES))
 		return chair_refuse(fault, "The settings of \"%s\" cannot be used together or with this "
 		                    "list of members.", q->text);
 	if (meeting_check_quorum(h, q, fault) != ST_OK || meeting_check_body_room(h, q, fault) != ST_OK)

@@ -195,11 +195,13 @@ static enum status apply_setting(struct parser *p, enum key key, const char *val
 	struct meeting_question *q = p->q;
 	unsigned long number = 0;
 
+	p->has_majority = p->has_majority || key == NEEDED;
+	if (key == NEEDED && choice < 0 && strpbrk(value, "0123456789") != NULL)
+		return meeting_parse_majority(q, value, fault);
 	if (key == QUORUM && value[0] != '\0')
 		return meeting_parse_quorum(q, value, fault);
 	if (key == SEATS ? !talk_number(&number, value, "") || number > MEETING_MEMBERS : choice < 0)
 		return refuse_value(key, value, fault);
-	p->has_majority = p->has_majority || key == NEEDED;
 	if (key == SEATS)
 		q->seats = (unsigned int)number;
 	else if (key == NEEDED)

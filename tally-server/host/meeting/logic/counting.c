@@ -17,13 +17,11 @@ static void count_quorum(struct counted *c, const struct meeting *h,
 static void compute_outcome(struct counted *c, const struct meeting *h,
                             const struct meeting_question *q)
 {
-	/* A quorum of any kind that was missed is expressed as one ballot too few. */
-	const struct outcome_rule rule = {
-		.needed = q->needed, .base = q->base, .seats = q->seats, .min_votes = q->rules.min_votes,
-		.quorum = c->reached < c->quorum ? (uint32_t)c->ballots + 1 : 0,
-	};
+	struct outcome_rule rule = meeting_majority_rule(q);
 	struct outcome_count counts[WAYS];
 
+	/* A quorum of any kind that was missed is expressed as one ballot too few. */
+	rule.quorum = c->reached < c->quorum ? (uint32_t)c->ballots + 1 : 0;
 	for (unsigned int w = 0; w < c->ways; w++) {
 		const struct meeting_figures *way = &c->way[w];
 		const uint64_t present = way->is_shares ? meeting_present_shares(h) :
@@ -65,7 +63,8 @@ uint64_t meeting_votes_needed(const struct meeting_question *q, const struct cou
 	const struct meeting_figures *w = &c->way[way];
 	const bool has_no_base = q->base == BASE_VOTES && w->all == w->blank;
 
-	if (q->is_ranked || (q->rules.min_votes == 0 && (q->needed == NEEDED_MOST || has_no_base)))
+	if (q->is_ranked ||
+	    (meeting_majority_rule(q).min_votes == 0 && (q->needed == NEEDED_MOST || has_no_base)))
 		return 0;
 	return c->outcome.least[way];
 }

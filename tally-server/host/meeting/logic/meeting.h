@@ -91,6 +91,7 @@ struct meeting_question {
 	bool is_ranked;                              /* members put the names in order */
 	unsigned int seats;
 	enum outcome_needed needed;
+	struct meeting_quorum majority;              /* for NEEDED_OTHER: its amount and is_strict */
 	enum outcome_base base;
 	unsigned int quorum;                         /* the minimum number of ballots; 0: no quorum */
 	struct meeting_quorum quorum_rule;           /* any other quorum; `quorum` is then 0 */

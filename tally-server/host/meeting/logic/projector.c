@@ -339,7 +339,8 @@ void meeting_put_question(FILE *f, const struct meeting *h, const struct meeting
 	for (unsigned int i = 0; i < q->names && !q->is_motion; i++)
 		(void)fprintf(f, "%s%s", i == 0 ? "\n" : " · ", bidi_isolate(q->name[i]).text);
 	(void)fprintf(f, "\n%s: %s", talk_word("Needed"), meeting_majority_text(q));
-	if (meeting_has_shares(h) && (q->count_by != MEETING_SHARES || q->needed == NEEDED_MOST))
+	if (meeting_has_shares(h) &&
+	    (q->count_by != MEETING_SHARES || meeting_majority_rule(q).needed == NEEDED_MOST))
 		(void)fprintf(f, " (%s)", talk_word(MEETING_COUNT_WORDS[q->count_by]));
 	if (quorum[0] != '\0')
 		(void)fprintf(f, " · %s", FORMAT(talk_word("valid only if %s"), quorum));

@@ -1,5 +1,5 @@
 /*
- * quorum.c: parses, words and computes quorums, in whole numbers only.
+ * quorum.c: parses, words and computes quorums and majorities, in whole numbers only.
  */
 #include "tally-server/host/meeting/logic/quorum.h"
 
@@ -45,23 +45,33 @@ static bool is_fraction(const struct meeting_quorum *rule)
 	return strpbrk(rule->amount, "%/") != NULL;
 }
 
+/* Reads the amount as *n / *whole. False: it is not a fraction that can be reached. */
+static bool read_fraction(uint64_t *n, uint64_t *whole, const struct meeting_quorum *rule,
+                          unsigned int most)
+{
+	const size_t len = strcspn(rule->amount, "%/");
+	const char *rest = rule->amount + len;
+
+	*whole = DENOMINATOR_MAX;   /* 100 per cent, with three decimal places */
+	if (*rest == '\0' || !read_decimal(n, rule->amount, len, *rest == '%' ? 3 : 0) ||
+	    (*rest == '%' ? rest[1] != '\0' : !read_decimal(whole, rest + 1, strlen(rest + 1), 0)))
+		return false;
+	for (; *rest == '%' && *whole > 100 && *n % 10 == 0; *n /= 10)
+		*whole /= 10;
+	return *n > 0 && *n + rule->is_strict <= *whole && *whole <= most;
+}
+
 /* Computes what the rule requires of `base`. False: its amount is invalid. */
 static bool compute(uint64_t *out, const struct meeting *h, const struct meeting_quorum *rule,
                     uint64_t base)
 {
-	const size_t len = strcspn(rule->amount, "%/");
-	const char *rest = rule->amount + len;
-	uint64_t n, whole = DENOMINATOR_MAX;   /* 100 per cent, with three decimal places */
+	uint64_t n, whole;
 
-	if (!is_fraction(rule)) {
-		if (!read_decimal(&n, rule->amount, len, rule->is_shares ? h->decimals : 0))
-			return false;
+	if (read_decimal(&n, rule->amount, strlen(rule->amount), rule->is_shares ? h->decimals : 0)) {
 		*out = n + rule->is_strict;
 		return n > 0 && (rule->is_shares || n <= MEETING_MEMBERS);
 	}
-	if (!read_decimal(&n, rule->amount, len, *rest == '%' ? 3 : 0) ||
-	    (*rest == '%' ? rest[1] != '\0' : !read_decimal(&whole, rest + 1, strlen(rest + 1), 0)) ||
-	    n == 0 || n + rule->is_strict > whole || whole > DENOMINATOR_MAX)
+	if (!read_fraction(&n, &whole, rule, DENOMINATOR_MAX))
 		return false;
 	*out = base * n / whole + (rule->is_strict || base * n % whole != 0);
 	return true;
@@ -109,6 +119,45 @@ enum status meeting_parse_quorum(struct meeting_question *q, const char *text, s
 		                    "20; 2/3; 50% present; 500 shares; more than 50% of shares present");
 	q->quorum = (unsigned int)number;
 	q->quorum_rule = rule;
+	return ST_OK;
+}
+
+struct outcome_rule meeting_majority_rule(const struct meeting_question *q)
+{
+	const struct meeting_quorum *m = &q->majority;
+	struct outcome_rule r = { .needed = q->needed, .base = q->base, .seats = q->seats,
+	                          .min_votes = q->rules.min_votes };
+	uint64_t n, whole;
+
+	if (q->needed != NEEDED_OTHER || q->is_ranked)
+		return r;
+	if (read_fraction(&n, &whole, m, QUORUM_DENOMINATOR_MAX)) {
+		r.needed_share = (struct quorum_share){ (uint32_t)n, (uint32_t)whole, m->is_strict };
+	} else if (read_decimal(&n, m->amount, strlen(m->amount), 0) && n > 0 && n <= LIMIT_VOTERS &&
+	           !m->is_strict) {
+		r.needed = NEEDED_MOST;
+		r.min_votes = n > r.min_votes ? (uint32_t)n : r.min_votes;
+	}
+	return r;
+}
+
+enum status meeting_parse_majority(struct meeting_question *q, const char *text,
+                                   struct fault *fault)
+{
+	const size_t words = strcspn(text, DIGITS);
+	const char *bound = FORMAT("%.*s", (int)words, text);
+	struct outcome_rule r;
+	size_t len = 0;
+
+	q->needed = NEEDED_OTHER;
+	q->majority = (struct meeting_quorum){ .is_strict = strcasecmp(bound, "more than ") == 0 };
+	for (text += words; *text != '\0' && len < MEETING_AMOUNT - 1; text++)
+		if (strcmp(text, " %") != 0)
+			q->majority.amount[len++] = *text;
+	r = meeting_majority_rule(q);
+	if (*text != '\0' || (r.needed == NEEDED_OTHER && r.needed_share.denominator == 0) ||
+	    (words > 0 && !q->majority.is_strict && strcasecmp(bound, "at least ") != 0))
+		return chair_refuse(fault, "Write the majority like one of these: %s", "3/5; 60%; 30");
 	return ST_OK;
 }
 

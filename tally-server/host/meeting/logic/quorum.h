@@ -1,5 +1,5 @@
 /*
- * quorum.h: quorums of members or of shares, as a number or a fraction.
+ * quorum.h: quorums and majorities of members or of shares, as a number or a fraction.
  *
  * Figures refer to the roll of the selected or open vote, so excluded members count nowhere. Shares
  * are in units of the member list's last decimal place.
@@ -35,5 +35,11 @@ unsigned int meeting_quorum_ballots(const struct meeting *h, const struct meetin
  * uncollected. */
 MUST_USE enum status meeting_check_shares_known(const struct meeting_question *q,
                                                 unsigned int uncollected, struct fault *fault);
+
+/* Sets q's majority from a text such as "30", "3/5" or "more than 60%". */
+MUST_USE enum status meeting_parse_majority(struct meeting_question *q, const char *text,
+                                            struct fault *fault);
+/* q's majority, base and minimum of votes, as a manifest states them. */
+struct outcome_rule meeting_majority_rule(const struct meeting_question *q);
 
 #endif

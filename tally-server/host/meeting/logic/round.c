@@ -56,7 +56,7 @@ static bool has_checkable_quorum(const struct meeting *h, const struct meeting_q
 
 static bool needs_format_5(const struct meeting *h, const struct meeting_question *q)
 {
-	return meeting_has_long_text(q) ||
+	return meeting_has_long_text(q) || q->needed == NEEDED_OTHER ||
 	       (has_checkable_quorum(h, q) && (q->is_ranked || q->quorum_rule.is_shares));
 }
 
@@ -78,17 +78,27 @@ static const char *const COUNTS[] = { "heads", "weight", "both" };
 
 static void put_rule(FILE *f, const struct meeting *h, const struct meeting_question *q)
 {
+	const struct outcome_rule r = meeting_majority_rule(q);
+
+	if (r.min_votes > 0)
+		(void)fprintf(f, "\"min_votes\": %u, ", r.min_votes);
 	if (q->is_ranked) {
 		(void)fprintf(f, "\"type\": \"ranked\", \"rule\": \"stv\", \"seats\": %u, ", q->seats);
 		return;
 	}
 	(void)fprintf(f,
 	              "\"type\": \"choose\", \"min\": 1, \"max\": %u, \"blank\": true, "
-	              "\"count\": \"%s\", \"needed\": \"%s\", \"seats\": %u, \"tie\": \"%s\", ",
-	              q->seats, COUNTS[q->count_by], RULE_NEEDED[q->needed],
+	              "\"count\": \"%s\", \"seats\": %u, \"tie\": \"%s\", ",
+	              q->seats, COUNTS[q->count_by],
 	              meeting_rules_seats(&q->rules, q->seats, q->names),
 	              q->draws_lots ? "lot" : "again");
-	if (q->needed != NEEDED_MOST)
+	if (r.needed == NEEDED_OTHER)
+		(void)fprintf(f, "\"needed\": {\"%s\": [%u, %u]}, ",
+		              r.needed_share.is_more_than ? "more_than" : "at_least",
+		              r.needed_share.numerator, r.needed_share.denominator);
+	else
+		(void)fprintf(f, "\"needed\": \"%s\", ", RULE_NEEDED[r.needed]);
+	if (r.needed != NEEDED_MOST)
 		(void)fprintf(f, "\"needed_of\": \"%s\", ", RULE_NEEDED_OF[q->base]);
 	if (q->count_by != MEETING_HEADS)
 		(void)fprintf(f, "\"weight_decimals\": %u, ", h->decimals);

@@ -94,8 +94,6 @@ static void put_groups(FILE *f, const char *key, const struct meeting_rules *r)
 void meeting_rules_define(FILE *f, const struct meeting_rules *r)
 {
 	put_link(f, &r->details[0]);
-	if (r->min_votes > 0)
-		(void)fprintf(f, "\"min_votes\": %u, ", r->min_votes);
 	if (r->budget > 0) {
 		(void)fprintf(f, "\"budget\": {\"amount\": %u, \"overrun\": \"%s\", \"unit\": ", r->budget,
 		              RULE_OVERRUN[r->stops_at_overrun]);

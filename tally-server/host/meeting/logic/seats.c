@@ -179,6 +179,7 @@ struct meeting_question *meeting_add_follow_up(struct meeting *h,
 		                               .is_runoff = is_runoff,
 		                               .has_things = from->has_things,
 		                               .state = MEETING_READY };
+	next->majority = from->majority;
 	next->quorum_rule = from->quorum_rule;
 	memcpy(next->excluded, from->excluded, sizeof(next->excluded));
 	memcpy(next->rules.body, from->rules.body, MEETING_BODY);

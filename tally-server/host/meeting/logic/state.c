@@ -77,6 +77,8 @@ static void put_question(FILE *f, const struct meeting_question *q)
 		(void)fprintf(f, "amends %u %s\n", q->amends, q->wording);
 	if (q->has_things)
 		(void)fputs("things\n", f);
+	if (q->needed == NEEDED_OTHER)
+		(void)fprintf(f, "majority %u 0 0 %s\n", q->majority.is_strict, q->majority.amount);
 	if (q->quorum_rule.amount[0] != '\0')
 		(void)fprintf(f, "quorum %u %u %u %s\n", q->quorum_rule.is_strict, q->quorum_rule.is_shares,
 		              q->quorum_rule.of, q->quorum_rule.amount);
@@ -173,7 +175,7 @@ static bool copy(char *out, size_t size, const char *text)
 static bool read_settings(struct meeting_question *q, const char *text)
 {
 	static const unsigned int most[] = { MEETING_DROPPED, MEETING_ROUNDS,
-		                                 MEETING_OPTIONS, NEEDED_THREE_QUARTERS,
+		                                 MEETING_OPTIONS, NEEDED_OTHER,
 		                                 BASE_ROLL,       2,
 		                                 MEETING_QUORUM,  1,
 		                                 MEETING_BOTH,    MEETING_MEMBERS };
@@ -264,6 +266,8 @@ static bool read_question(struct meeting *h, const char *word, const char *text)
 		return copy(q->outcome, sizeof(q->outcome), text);
 	if (q != NULL && strcmp(word, "quorum") == 0)
 		return read_quorum(&q->quorum_rule, text);
+	if (q != NULL && strcmp(word, "majority") == 0)
+		return read_quorum(&q->majority, text);
 	if (q != NULL && strcmp(word, "without") == 0 && read_one(&card, MEETING_MEMBERS - 1, text))
 		return q->excluded[card] = true;
 	if (q != NULL && strcmp(word, "body") == 0)

@@ -155,13 +155,20 @@ static enum status choose(unsigned int *out, const char *const *names, unsigned 
 static enum status ask_rule(struct meeting_question *q)
 {
 	unsigned int needed = q->needed, base = q->base;
-	enum status st = choose(&needed, RULE_NEEDED_WORDS, MEETING_MAJORITIES,
+	enum status st = choose(&needed, RULE_NEEDED_WORDS, MEETING_MAJORITIES + !host_opt.plain,
 	                        WORDS("Which majority is needed?"));
+	char line[TALK_LINE];
+	struct fault fault;
 
+	q->needed = (enum outcome_needed)needed;
+	while (st == ST_OK && needed == NEEDED_OTHER &&
+	       (st = talk_ask(line, "Which one? For example: %s", "3/5; 60%; 30")) == ST_OK)
+		if (chair_explain(meeting_parse_majority(q, line, &fault), &fault) == ST_OK)
+			break;
+	needed = meeting_majority_rule(q).needed;
 	if (st == ST_OK && needed != NEEDED_MOST)
 		st = choose(&base, MEETING_BASE_WORDS, MEETING_BASES,
 		            WORDS("What is this majority calculated from?"));
-	q->needed = (enum outcome_needed)needed;
 	q->base = needed == NEEDED_MOST ? BASE_VOTES : (enum outcome_base)base;
 	return st;
 }

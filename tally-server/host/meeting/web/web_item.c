@@ -17,11 +17,11 @@
 
 #include <string.h>
 
-enum { WORDS_MAX = 4 };
+enum { WORDS_MAX = 5 };
 
 static const char *const NEEDED[WORDS_MAX] = {
 	[NEEDED_MOST] = "most", [NEEDED_HALF] = "half", [NEEDED_TWO_THIRDS] = "two-thirds",
-	[NEEDED_THREE_QUARTERS] = "three-quarters",
+	[NEEDED_THREE_QUARTERS] = "three-quarters", [NEEDED_OTHER] = "other",
 };
 static const char *const BASES[WORDS_MAX] = {
 	[BASE_VOTES] = "votes", [BASE_BALLOTS] = "ballots", [BASE_CARDS] = "present",
@@ -97,7 +97,7 @@ static bool read_quorum_rule(struct meeting_quorum *rule, json_t *given)
 enum status web_item_read(struct meeting_question *q, json_t *item, struct fault *fault)
 {
 	const char *text, *description = "", *needed = NULL, *base = "votes", *tie = "run-off";
-	const char *by = "heads";
+	const char *by = "heads", *majority = "";
 	json_int_t seats = 1, quorum = 0, min_votes = 0;
 	int is_ranked = 0, has_things = -1;
 	json_t *names = NULL;
@@ -106,13 +106,15 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 	                "description", &description, "names", &names, "seats", &seats, "needed",
 	                &needed, "of", &base, "quorum", &quorum, "tie", &tie, "count", &by, "is_ranked",
 	                &is_ranked, "has_things", &has_things) != 0 ||
-	    json_unpack(item, "{s?I}", "min_votes", &min_votes) != 0 || min_votes < 0 ||
-	    min_votes > LIMIT_VOTERS || (min_votes > 0 && json_array_size(names) > 0) ||
+	    json_unpack(item, "{s?I, s?s}", "min_votes", &min_votes, "majority", &majority) != 0 ||
+	    min_votes < 0 || min_votes > LIMIT_VOTERS ||
+	    (min_votes > 0 && json_array_size(names) > 0) ||
 	    !read_quorum_rule(&q->quorum_rule, json_object_get(item, "quorum_rule")) ||
 	    (quorum != 0 && meeting_has_quorum_rule(q)))
 		return ST_FORMAT;
 	if (needed == NULL)
-		needed = NEEDED[meeting_usual_majority((unsigned int)seats)];
+		needed = NEEDED[majority[0] != '\0' ? NEEDED_OTHER :
+		                                      meeting_usual_majority((unsigned int)seats)];
 	if ((names != NULL && !json_is_array(names)) || seats < 1 || seats > MEETING_OPTIONS ||
 	    quorum < 0 || quorum > MEETING_MEMBERS || find_word(NEEDED, needed) < 0 ||
 	    find_word(BASES, base) < 0 || find_word(TIES, tie) < 0 || find_word(COUNTS, by) < 0)
@@ -129,6 +131,8 @@ enum status web_item_read(struct meeting_question *q, json_t *item, struct fault
 	q->draws_lots = find_word(TIES, tie) == 1;
 	q->is_ranked = is_ranked != 0;
 	q->has_things = has_things < 0 ? meeting_asks_for_things(text) : has_things != 0;
+	if (q->needed == NEEDED_OTHER && meeting_parse_majority(q, majority, fault) != ST_OK)
+		return ST_AGAIN;
 	return read_names(q, names, fault);
 }
 
@@ -138,6 +142,8 @@ json_t *web_item_describe(const struct meeting_question *q)
 {
 	const struct meeting_quorum *rule = &q->quorum_rule;
 	json_t *names = json_array(), *quorum_rule = NULL;
+	const char *majority =
+		FORMAT(q->majority.is_strict ? "more than %s" : "%s", q->majority.amount);
 
 	for (unsigned int i = 0; i < q->names; i++)
 		if (meeting_person(q, i)[0] != '\0')
@@ -147,13 +153,15 @@ json_t *web_item_describe(const struct meeting_question *q)
 		                        rule->is_strict, "is_shares", rule->is_shares, "of",
 		                        QUORUMS[rule->of]);
 	return json_pack(
-		"{s:s, s:s, s:o, s:i, s:s, s:s, s:i, s:i, s:o*, s:s, s:s, s:s, s:b, s:b, s:b, s:s}", "text",
-		q->text, "description", q->amends != 0 ? q->rules.details[0].description : q->rules.body,
-		"names", names, "seats", (int)q->seats, "needed", NEEDED[q->needed], "of", BASES[q->base],
-		"min_votes", (int)q->rules.min_votes, "quorum", (int)q->quorum, "quorum_rule", quorum_rule,
+		"{s:s, s:s, s:o, s:i, s:s, s:s, s:i, s:i, s:o*, s:s, s:s, s:s, s:b, s:b, s:b, s:s, s:s*}",
+		"text", q->text, "description",
+		q->amends != 0 ? q->rules.details[0].description : q->rules.body, "names", names, "seats",
+		(int)q->seats, "needed", NEEDED[q->needed], "of", BASES[q->base], "min_votes",
+		(int)q->rules.min_votes, "quorum", (int)q->quorum, "quorum_rule", quorum_rule,
 		"quorum_text", meeting_quorum_text(FORMAT_BUFFER, q), "tie", TIES[q->draws_lots], "count",
 		COUNTS[q->count_by], "is_ranked", q->is_ranked, "has_things", q->has_things, "is_motion",
-		q->is_motion, "rule", meeting_majority_text(q));
+		q->is_motion, "rule", meeting_majority_text(q), "majority",
+		q->needed == NEEDED_OTHER ? majority : NULL);
 }
 
 json_t *web_item_figure(uint64_t n, uint64_t decimals)

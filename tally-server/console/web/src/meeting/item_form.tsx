@@ -17,6 +17,8 @@ type Kind = "motion" | "people" | "things";
 type Kept = "text" | "description" | "needed" | "of" | "min_votes" | "tie" | "count" | "is_ranked";
 interface Typed extends Omit<Item, Exclude<keyof Item, Kept>> {
   readonly quorum: QuorumRule;
+  readonly amount: string;
+  readonly isStrict: boolean;
   readonly kind: Kind;
   readonly names: string;
   readonly seats: number | null;
@@ -34,6 +36,8 @@ const EMPTY: Typed = {
   names: "",
   seats: 1,
   needed: "half",
+  amount: "",
+  isStrict: false,
   of: "votes",
   min_votes: 0,
   quorum: { amount: "", is_strict: false, is_shares: false, of: "voted" },
@@ -42,10 +46,15 @@ const EMPTY: Typed = {
   is_ranked: false,
 };
 
+const STRICT = "more than ";
+const hasBase = (t: Typed) => (t.needed === "other" ? /[%/]/.test(t.amount) : t.needed !== "most");
+
 const typedOf = (q: Item): Typed => ({
   ...q,
   kind: q.names.length === 0 ? "motion" : q.has_things ? "things" : "people",
   names: q.names.join("\n"),
+  amount: q.majority?.replace(STRICT, "") ?? "",
+  isStrict: q.majority?.startsWith(STRICT) === true,
   quorum: { ...EMPTY.quorum, amount: String(q.quorum || ""), ...q.quorum_rule },
 });
 
@@ -59,7 +68,10 @@ function itemOf(t: Typed): object {
   if (t.kind !== "motion" && !t.seats) throw mistake("/seats", say("At least one must win."));
   const rules = {
     needed: t.needed,
-    of: t.needed === "most" ? "votes" : t.of,
+    ...(t.needed === "other" && {
+      majority: (t.isStrict && hasBase(t) ? STRICT : "") + tidy(t.amount).replace(/ ?\/ ?/, "/"),
+    }),
+    of: hasBase(t) ? t.of : "votes",
     min_votes: t.kind === "motion" && t.count !== "both" ? t.min_votes : 0,
     tie: t.tie,
     count: t.count,
@@ -111,11 +123,31 @@ function Candidates({ typed: t, edit }: Fields) {
   );
 }
 
+const OtherMajority = ({ typed: t, edit }: Fields) => (
+  <>
+    <Text
+      at="/majority"
+      label={say("Which one? For example: %s", "3/5; 60%; 30")}
+      value={t.amount}
+      set={(amount) => edit({ amount })}
+    />
+    {hasBase(t) && (
+      <Tick
+        at="/majority-strict"
+        label={say("It must be more than %s", t.amount)}
+        isOn={t.isStrict}
+        set={(isStrict) => edit({ isStrict })}
+      />
+    )}
+  </>
+);
+
 function Majority({ typed: t, edit }: Fields) {
   const majorities = [
     ["half", say("More than half")],
     ["two-thirds", say("Two thirds")],
     ["three-quarters", say("Three quarters")],
+    ["other", say("Another majority")],
   ] as const;
   const most = t.kind !== "motion" || t.needed === "most";
   const bases = [
@@ -137,7 +169,8 @@ function Majority({ typed: t, edit }: Fields) {
         choices={most ? [["most", say("Most votes")] as const, ...majorities] : majorities}
         set={(needed) => edit({ needed })}
       />
-      {t.needed !== "most" && (
+      {t.needed === "other" && <OtherMajority typed={t} edit={edit} />}
+      {hasBase(t) && (
         <Select
           at="/of"
           label={say("Calculated from")}
