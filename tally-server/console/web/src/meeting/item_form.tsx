@@ -88,6 +88,12 @@ function itemOf(t: Typed): object {
   };
 }
 
+/** Can q be counted by shares as it is? A ranking cannot, and a number would change its meaning. */
+export const suitsShares = (q: Item): boolean =>
+  !q.is_ranked && q.min_votes === 0 && !Number(q.majority);
+
+export const byShares = (q: Item): object => itemOf({ ...typedOf(q), count: "shares" });
+
 function Candidates({ typed: t, edit }: Fields) {
   const setSeats = (seats: number | null): void => {
     const isUsual = t.needed === "most" || t.needed === "half";

@@ -9,6 +9,7 @@ import { Members } from "../setup/members.tsx";
 import { Button, Card, Failure, Inset, Note } from "../ui.tsx";
 import { count, languageName, LANGUAGES, OWN_ZONE, say, zoneName } from "../words.ts";
 import { AgendaEditor } from "./agenda.tsx";
+import { byShares, suitsShares } from "./item_form.tsx";
 import { give } from "./orders.ts";
 import type { DialogOf, ShowDialog } from "./orders.ts";
 import type { MeetingDraft, MeetingElection } from "./types.ts";
@@ -120,30 +121,37 @@ function CardsAndKey({ editor }: { editor: MeetingEditor }) {
 
 function StartDialog(p: DialogOf) {
   const { draft, members = 0, origin, meeting } = p.store.election;
-  const byHeads = meeting.agenda.filter((q) => meeting.has_shares && q.count === "heads");
+  const [usesShares, setUsesShares] = useState(false);
+  const unweighted = meeting.agenda.filter((q) => meeting.has_shares && q.count === "heads");
+  const switched = unweighted.filter((q) => usesShares && suitsShares(q));
+  const send = async (revision: number): Promise<void> => {
+    const edits = switched.map((q) => ({ order: "change", question: q.number, item: byShares(q) }));
+    for (const [i, order] of [...edits, { order: "start" }].entries())
+      await give(p.store, order, i === 0 ? revision : undefined);
+  };
   return (
     <ChangeDialog
       {...p}
       title={say("Make the voting cards now?")}
       action={say("Make the cards")}
-      send={(revision) => give(p.store, { order: "start" }, revision)}>
+      send={send}>
       <p>
         {count("%u member gets a card.", "%u members get a card.", members)}{" "}
         {draft.sends_links
           ? say("Members who have an email address in the list get their link now.")
           : say("Nobody is emailed.")}
       </p>
-      {byHeads.length > 0 && (
+      {unweighted.length > 0 && (
         <Inset icon="warning" isWarning>
-          <b>
-            {say(
-              "The members have different shares, but these questions give each member one " +
-                "vote. Edit them if shares should count.",
-            )}
-          </b>
-          {byHeads.map((q) => (
-            <p key={q.number}>{q.text}</p>
+          <b>{say("The members have different shares. Check how these questions count.")}</b>
+          {unweighted.map((q) => (
+            <p key={q.number}>
+              {q.text} · {switched.includes(q) ? say("By shares") : say("One vote for each member")}
+            </p>
           ))}
+          {unweighted.some(suitsShares) && (
+            <Tick at="/all" label={say("Count by shares")} isOn={usesShares} set={setUsesShares} />
+          )}
         </Inset>
       )}
       {meeting.approval && (
