@@ -43,11 +43,13 @@ POSTAL = {
 OWNERS = {
     **PARISH, "format": "kalpis/v5/manifest", "title": {"en": "Owners"}, "closes": CLOSES - 10,
     "weights_reveal": "accepted", "card_changes": {**LIMITS, "removed": 1},
-    "contests": [_motion("roof", "weight", weight_decimals=1, needed="most",
+    "contests": [_motion("roof", "weight", weight_decimals=1,
+                         needed={"more_than": [3, 5]}, needed_of="roll",
                          quorum={"at_least": [1, 3]}, quorum_weight={"at_least": [2, 3]}),
                  _motion("lift", needed="most", quorum=2, quorum_weight={"more_than": [4, 5]}),
-                 {**_ranked("board", "stv", 1), "quorum_weight": 9}],
-    "styles": [{"id": "all", "unit": "all", "contests": ["roof", "lift", "board"]},
+                 {**_ranked("board", "stv", 1), "quorum_weight": 9},
+                 _motion("gate", needed={"at_least": [67, 100]}, needed_of="roll")],
+    "styles": [{"id": "all", "unit": "all", "contests": ["roof", "lift", "board", "gate"]},
                {"id": "shop", "unit": "all", "contests": ["roof"]}],
 }
 
@@ -102,9 +104,9 @@ def owners(seed):
                                ("dot", 2, "all"), ("eva", 2, "shop")])
     e.block(e.changes(REMOVED, "dot"))
     e.block(e.extend(CLOSES, (1, 2)),
-            *(e.vote(name, YES + YES + ADA)[0] for name in ("ann", "bob")))
+            *(e.vote(name, YES + YES + ADA + YES)[0] for name in ("ann", "bob")))
     e.reported = {
         "voters": 4, "removed": 1, "received": 0, "entered": 0, "orders": [],
         "contests": [_outcome([0], (2, 2), (8, 8), changed=True), _outcome([], (2, 2), (9, 8)),
-                     _outcome([], weight=(9, 8))]}
+                     _outcome([], weight=(9, 8)), {**_outcome([]), "kind": "decided"}]}
     return _count(e, 2)

@@ -46,6 +46,8 @@ ADDITIONS = {
     "a_description_of_513_bytes": _contest(0, description={"en": "a" * 513}),
     "a_statement_of_two_lines": _statement("a\nb"),
     "a_fraction_as_quorum": _contest(0, **RULE, quorum={"at_least": [1, 2]}),
+    "a_fraction_as_majority": _contest(0, **{**RULE, "needed": {"at_least": [3, 5]}},
+                                       needed_of="ballots"),
     "a_quorum_by_weight": _manifest(weights_reveal="accepted", contests=lambda v: [
         {**v["contests"][0], **RULE, "quorum_weight": 1}]),
     "a_ranked_quorum": _manifest(contests=[{**POSTAL["contests"][2], "id": "board"}]),
@@ -107,6 +109,8 @@ mutants("postal", "blocks", {
 })
 mutants("owners", "manifest", {
     "a_quorum_by_weight_of_33_bits": _contest(0, quorum_weight=2**32),
+    "a_majority_of_more_than_all": _contest(0, needed={"more_than": [5, 5]}),
+    "a_number_as_majority": _contest(0, needed=3),
     "a_quorum_by_weight_of_0": _contest(0, quorum_weight=0),
 })
 mutants("owners", "blocks", {"a_quorum_by_weight_of_32_bits": _contest(0, quorum_weight=2**32 - 1)})

@@ -99,6 +99,7 @@ static const struct {
 	{ "How many abstained", { "0", "0", "1", "3" } },
 	{ "How many took part", { "3", "3", "4", "5", "0" } },
 	{ "Which majority is needed", { "", "1", "2", "3", "4", "5" } },
+	{ "Which one? For example", { "3/5", "more than 60%", "2", "x" } },
 	{ "majority calculated from", { "", "1", "2", "3", "4" } },
 	{ "All others look away", { "" } },
 	{ "come to it and press Enter", { "" } },
