@@ -21,9 +21,22 @@ LONGEST := $(call test_bin,$(TEST_NET))
 # Long tests, for make test-full.
 TEST_FULL := $(wildcard tests/*/full_*)
 
-# These repeat another test with a different release, group or ballot, so make test-full runs them.
-VARIANTS := tests/compat/test_v1_belenios tests/compat/test_v2_scripts \
-            tests/e2e/test_election_forty_options tests/e2e/test_election_score
+# Further cases of a kind that make test already has, so make test-full runs them.
+# The same steps with another release, engine or ballot:
+VARIANTS := $(addprefix tests/compat/test_,v1_belenios v1_scripts v2_scripts) \
+            $(addprefix tests/e2e/test_election_,all_blank forty_options one_option run_off score weights) \
+            $(addprefix tests/e2e/test_,adversary_on_cometbft desk_belenios desk_council) \
+            tests/belenios/test_belenios_newer
+# Each of these resembles the test that its comment names:
+VARIANTS += tests/belenios/test_belenios_made_here   # test_belenios_export
+VARIANTS += tests/e2e/test_council                   # test_election_council
+VARIANTS += tests/e2e/test_election_cheating_dealer  # test_late_trustee
+VARIANTS += tests/e2e/test_kills                     # test_crash
+VARIANTS += tests/e2e/test_page_shown                # test_page_facts
+VARIANTS += tests/web/test_sign_in_browser           # test_sign_in
+VARIANTS += tests/web/test_vote_walk                 # test_vote_meeting
+# This tests `make release`, which is run after make test-full:
+VARIANTS += tests/binaries/test_release
 TEST_FULL += $(VARIANTS)
 
 # Helper programs for the test scripts.
