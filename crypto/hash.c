@@ -107,7 +107,7 @@ void hash256(uint8_t out[static HASH256_BYTES], const void *p, size_t len)
 
 enum { LONG_BLOCK = HASH512_BLOCK_BYTES, LONG_LENGTH = 16, STRIDE = 5 };
 
-static hash_long_blocks *long_blocks_of;   /* NULL: the library's */
+static hash512_blocks *long_blocks_of;   /* NULL: the library's */
 
 static void update512(crypto_hash_sha512_state *s, const uint8_t *p, size_t len)
 {
@@ -175,8 +175,8 @@ bool hash_by_processor(bool wanted)
 {
 	uint8_t message[2 * LONG_BLOCK + 5], ours[HASH512_BYTES], right[HASH512_BYTES];
 
-	blocks_of = wanted ? hash_blocks_here() : NULL;
-	long_blocks_of = wanted ? hash_long_blocks_here() : NULL;
+	blocks_of = wanted ? hash_blocks_for_cpu() : NULL;
+	long_blocks_of = wanted ? hash512_blocks_for_cpu() : NULL;
 	for (size_t len = 0; long_blocks_of != NULL && len <= sizeof(message); len += STRIDE) {
 		memset(message, (int)len + 1, sizeof(message));
 		hash512(ours, message, len);

@@ -53,7 +53,7 @@ static SHA_INLINE __m128i load(const uint8_t *p)
 	return _mm_shuffle_epi8(_mm_loadu_si128((const __m128i *)(const void *)p), big_endian);
 }
 
-static SHA_INLINE void take(struct words *s, const uint8_t *p)
+static SHA_INLINE void compress(struct words *s, const uint8_t *p)
 {
 	const struct words before = *s;
 	__m128i w0 = load(p), w1 = load(p + 16), w2 = load(p + 32), w3 = load(p + 48);
@@ -76,7 +76,7 @@ static SHA_INLINE void take(struct words *s, const uint8_t *p)
 	s->cdgh = _mm_add_epi32(s->cdgh, before.cdgh);
 }
 
-static SHA void take_all(uint32_t state[static 8], const uint8_t *p, size_t blocks)
+static SHA void compress_all(uint32_t state[static 8], const uint8_t *p, size_t blocks)
 {
 	__m128i *out = (__m128i *)(void *)state;
 	__m128i cdab = _mm_shuffle_epi32(_mm_loadu_si128(out), 0xb1);
@@ -84,26 +84,26 @@ static SHA void take_all(uint32_t state[static 8], const uint8_t *p, size_t bloc
 	struct words s = { _mm_alignr_epi8(cdab, efgh, 8), _mm_blend_epi16(efgh, cdab, 0xf0) };
 
 	for (; blocks > 0; blocks--, p += 64)
-		take(&s, p);
+		compress(&s, p);
 	cdab = _mm_shuffle_epi32(s.abef, 0x1b);        /* f e b a, lowest first */
 	efgh = _mm_shuffle_epi32(s.cdgh, 0xb1);
 	_mm_storeu_si128(out, _mm_blend_epi16(cdab, efgh, 0xf0));
 	_mm_storeu_si128(out + 1, _mm_alignr_epi8(efgh, cdab, 8));
 }
 
-hash_blocks *hash_blocks_here(void)
+hash_blocks *hash_blocks_for_cpu(void)
 {
 	unsigned int a, b, c, d;
 	bool has_sse = __builtin_cpu_supports("ssse3") && __builtin_cpu_supports("sse4.1");
 
 	if (!has_sse || __get_cpuid_count(7, 0, &a, &b, &c, &d) == 0)
 		return NULL;
-	return (b & bit_SHA) != 0 ? take_all : NULL;
+	return (b & bit_SHA) != 0 ? compress_all : NULL;
 }
 
 #else
 
-hash_blocks *hash_blocks_here(void)
+hash_blocks *hash_blocks_for_cpu(void)
 {
 	return NULL;
 }

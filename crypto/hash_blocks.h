@@ -13,9 +13,9 @@
 /* Processes `blocks` blocks of 64 bytes (FIPS 180-4, 6.2.2). */
 typedef void hash_blocks(uint32_t state[static 8], const uint8_t *p, size_t blocks);
 /* NULL if the processor or the compiler lacks the instructions. */
-hash_blocks *hash_blocks_here(void);
+hash_blocks *hash_blocks_for_cpu(void);
 /* The same for SHA-512, with blocks of 128 bytes (6.4.2). */
-typedef void hash_long_blocks(uint64_t state[static 8], const uint8_t *p, size_t blocks);
-hash_long_blocks *hash_long_blocks_here(void);
+typedef void hash512_blocks(uint64_t state[static 8], const uint8_t *p, size_t blocks);
+hash512_blocks *hash512_blocks_for_cpu(void);
 
 #endif

@@ -38,19 +38,19 @@ static const _Alignas(16) uint64_t K[80] = {
 
 /* --- message schedule ------------------------------------------------------------------------ */
 
-static LONG_INLINE __m128i turned(__m128i v, int right)
+static LONG_INLINE __m128i rotr(__m128i v, int right)
 {
 	return _mm_or_si128(_mm_srli_epi64(v, right), _mm_slli_epi64(v, 64 - right));
 }
 
-static LONG_INLINE __m128i small0(__m128i v)
+static LONG_INLINE __m128i sigma0(__m128i v)
 {
-	return _mm_xor_si128(_mm_xor_si128(turned(v, 1), turned(v, 8)), _mm_srli_epi64(v, 7));
+	return _mm_xor_si128(_mm_xor_si128(rotr(v, 1), rotr(v, 8)), _mm_srli_epi64(v, 7));
 }
 
-static LONG_INLINE __m128i small1(__m128i v)
+static LONG_INLINE __m128i sigma1(__m128i v)
 {
-	return _mm_xor_si128(_mm_xor_si128(turned(v, 19), turned(v, 61)), _mm_srli_epi64(v, 6));
+	return _mm_xor_si128(_mm_xor_si128(rotr(v, 19), rotr(v, 61)), _mm_srli_epi64(v, 6));
 }
 
 /* Replaces w[i] with the corresponding two words of the next sixteen. */
@@ -59,8 +59,8 @@ static LONG_INLINE void next(__m128i w[8], size_t i)
 	__m128i second = _mm_alignr_epi8(w[(i + 1) % 8], w[i], 8);
 	__m128i tenth = _mm_alignr_epi8(w[(i + 5) % 8], w[(i + 4) % 8], 8);
 
-	w[i] = _mm_add_epi64(_mm_add_epi64(w[i], small0(second)),
-	                     _mm_add_epi64(tenth, small1(w[(i + 7) % 8])));
+	w[i] = _mm_add_epi64(_mm_add_epi64(w[i], sigma0(second)),
+	                     _mm_add_epi64(tenth, sigma1(w[(i + 7) % 8])));
 }
 
 static LONG_INLINE __m128i load(const uint8_t *p)
@@ -71,7 +71,7 @@ static LONG_INLINE __m128i load(const uint8_t *p)
 }
 
 /* Stores two message words plus their round constants, for the rounds. */
-static LONG_INLINE void give(uint64_t sums[16], size_t i, __m128i w, const uint64_t *k)
+static LONG_INLINE void store_words(uint64_t sums[16], size_t i, __m128i w, const uint64_t *k)
 {
 	__m128i sum = _mm_add_epi64(w, _mm_load_si128((const __m128i *)(const void *)(k + 2 * i)));
 
@@ -80,7 +80,7 @@ static LONG_INLINE void give(uint64_t sums[16], size_t i, __m128i w, const uint6
 
 /* --- the rounds ------------------------------------------------------------------------------ */
 
-static LONG_INLINE uint64_t right(uint64_t v, int bits)
+static LONG_INLINE uint64_t rotr64(uint64_t v, int bits)
 {
 	return v >> bits | v << (64 - bits);
 }
@@ -92,9 +92,9 @@ static LONG_INLINE void one_round(uint64_t s[8], size_t i, uint64_t sum)
 	const uint64_t e = s[(12 - i) % 8], f = s[(13 - i) % 8], g = s[(14 - i) % 8];
 	uint64_t *d = &s[(11 - i) % 8], *h = &s[(15 - i) % 8];
 
-	*h += sum + (g ^ (e & (f ^ g))) + (right(e, 14) ^ right(e, 18) ^ right(e, 41));
+	*h += sum + (g ^ (e & (f ^ g))) + (rotr64(e, 14) ^ rotr64(e, 18) ^ rotr64(e, 41));
 	*d += *h;
-	*h += (((a ^ b) & (b ^ c)) ^ b) + (right(a, 28) ^ right(a, 34) ^ right(a, 39));
+	*h += (((a ^ b) & (b ^ c)) ^ b) + (rotr64(a, 28) ^ rotr64(a, 34) ^ rotr64(a, 39));
 }
 
 static LONG_INLINE void two_rounds(uint64_t s[8], size_t i, const uint64_t sums[16])
@@ -103,7 +103,7 @@ static LONG_INLINE void two_rounds(uint64_t s[8], size_t i, const uint64_t sums[
 	one_round(s, (2 * i + 1) % 8, sums[2 * i + 1]);
 }
 
-static LONG_INLINE void take(uint64_t state[static 8], const uint8_t *p, uint64_t sums[16])
+static LONG_INLINE void compress(uint64_t state[static 8], const uint8_t *p, uint64_t sums[16])
 {
 	uint64_t s[8];
 	__m128i w[8];
@@ -111,14 +111,14 @@ static LONG_INLINE void take(uint64_t state[static 8], const uint8_t *p, uint64_
 	for (size_t i = 0; i < 8; i++) {
 		s[i] = state[i];
 		w[i] = load(p + 16 * i);
-		give(sums, i, w[i], K);
+		store_words(sums, i, w[i], K);
 	}
 	for (const uint64_t *k = K + 16; k < K + 80; k += 16) {
 #pragma GCC unroll 8
 		for (size_t i = 0; i < 8; i++) {
 			two_rounds(s, i, sums);
 			next(w, i);
-			give(sums, i, w[i], k);
+			store_words(sums, i, w[i], k);
 		}
 	}
 #pragma GCC unroll 8
@@ -128,23 +128,23 @@ static LONG_INLINE void take(uint64_t state[static 8], const uint8_t *p, uint64_
 		state[i] += s[i];
 }
 
-static LONG void take_all(uint64_t state[static 8], const uint8_t *p, size_t blocks)
+static LONG void compress_all(uint64_t state[static 8], const uint8_t *p, size_t blocks)
 {
 	_Alignas(16) uint64_t sums[16];
 
 	for (; blocks > 0; blocks--, p += 128)
-		take(state, p, sums);
+		compress(state, p, sums);
 	mem_wipe(sums, sizeof(sums));   /* the message may be a secret key */
 }
 
-hash_long_blocks *hash_long_blocks_here(void)
+hash512_blocks *hash512_blocks_for_cpu(void)
 {
-	return __builtin_cpu_supports("avx2") && __builtin_cpu_supports("bmi2") ? take_all : NULL;
+	return __builtin_cpu_supports("avx2") && __builtin_cpu_supports("bmi2") ? compress_all : NULL;
 }
 
 #else
 
-hash_long_blocks *hash_long_blocks_here(void)
+hash512_blocks *hash512_blocks_for_cpu(void)
 {
 	return NULL;
 }

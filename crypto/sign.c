@@ -58,7 +58,8 @@ enum status sign_key_check(const uint8_t key[static SIGN_KEY_BYTES])
 {
 	struct fast_point point;
 
-	return fast_edwards_decode(&point, key) && fast_edwards_is_prime(&point) ? ST_OK : ST_KEY;
+	return fast_edwards_decode(&point, key) && fast_edwards_has_prime_order(&point) ? ST_OK :
+	                                                                                  ST_KEY;
 }
 
 static void make(const struct sign_secret *secret, uint8_t sig[static SIGN_BYTES], const void *p,
@@ -120,7 +121,7 @@ static bool holds(const uint8_t key[static SIGN_KEY_BYTES], const uint8_t sig[st
 	if (!sign_scalars(s, h, key, sig, p, len) || !fast_edwards_decode(&point, key) ||
 	    fast_edwards_is_small(&point))
 		return false;
-	fast_edwards_less(&sum, s, h, &point);
+	fast_edwards_mul_sub(&sum, s, h, &point);
 	if (fast_edwards_is_small(&sum))
 		return false;
 	fast_edwards_write(r, &sum, 1);
@@ -130,7 +131,7 @@ static bool holds(const uint8_t key[static SIGN_KEY_BYTES], const uint8_t sig[st
 enum status sign_verify_bytes(const uint8_t key[static SIGN_KEY_BYTES],
                               const uint8_t sig[static SIGN_BYTES], const void *p, size_t len)
 {
-	if (sign_fast_hold(&key, &sig, 1, p, len))
+	if (sign_fast_verify(&key, &sig, 1, p, len))
 		return ST_OK;
 	if (!holds(key, sig, p, len))
 		return ST_SIGNATURE;
@@ -172,7 +173,7 @@ enum status sign_verify_all(const uint8_t *const keys[], const uint8_t *const si
 	enum status st = ST_OK;
 
 	sign_digest(d, m);
-	if (sign_fast_hold(keys, sigs, count, d, sizeof(d)))
+	if (sign_fast_verify(keys, sigs, count, d, sizeof(d)))
 		return ST_OK;
 	for (size_t i = 0; i < count && st == ST_OK; i++)
 		st = sign_verify_bytes(keys[i], sigs[i], d, sizeof(d));

@@ -15,9 +15,9 @@
 #include <stdatomic.h>
 #include <string.h>
 
-enum { PLACES = 32, WRITTEN = -1, KEY = 32 };
+enum { SLOTS = 32, WRITTEN = -1, KEY = 32 };
 
-struct place {
+struct slot {
 	atomic_int readers;            /* number of readers, or WRITTEN */
 	atomic_uint_least64_t name;    /* the key's first bytes, for lookups; 0: empty */
 	atomic_bool is_used;           /* used since eviction last looked at it */
@@ -26,10 +26,10 @@ struct place {
 	struct fast_edwards table;
 };
 
-static struct place places[PLACES];
+static struct slot slots[SLOTS];
 static atomic_uint next;
 
-static bool enter(struct place *p)
+static bool enter(struct slot *p)
 {
 	int readers = atomic_load(&p->readers);
 
@@ -39,19 +39,19 @@ static bool enter(struct place *p)
 	return false;
 }
 
-static void leave(struct place *p)
+static void leave(struct slot *p)
 {
 	(void)atomic_fetch_sub(&p->readers, 1);
 }
 
-static bool enter_alone(struct place *p)
+static bool enter_alone(struct slot *p)
 {
 	int nobody = 0;
 
 	return atomic_compare_exchange_strong(&p->readers, &nobody, WRITTEN);
 }
 
-static void leave_alone(struct place *p)
+static void leave_alone(struct slot *p)
 {
 	atomic_store(&p->readers, 0);
 }
@@ -65,12 +65,12 @@ static uint64_t name_of(const uint8_t key[static KEY])
 }
 
 /* Finds the key's entry and enters it as a reader; NULL if that fails. */
-static struct place *find(const uint8_t key[static KEY])
+static struct slot *find(const uint8_t key[static KEY])
 {
 	const uint64_t name = name_of(key);
 
-	for (size_t i = 0; i < PLACES; i++) {
-		struct place *p = &places[i];
+	for (size_t i = 0; i < SLOTS; i++) {
+		struct slot *p = &slots[i];
 
 		if (atomic_load_explicit(&p->name, memory_order_relaxed) != name || !enter(p))
 			continue;
@@ -84,7 +84,7 @@ static struct place *find(const uint8_t key[static KEY])
 bool sign_fast_sum(struct fast_point *out, const uint8_t key[static KEY],
                    const uint64_t s[static 4], const uint64_t h[static 4])
 {
-	struct place *p = find(key);
+	struct slot *p = find(key);
 	bool is_found;
 
 	if (p == NULL)
@@ -105,8 +105,8 @@ static bool find_r(struct fast_point *out, const uint8_t key[static KEY],
 	return sign_scalars(s, h, key, sig, message, len) && sign_fast_sum(out, key, s, h);
 }
 
-bool sign_fast_hold(const uint8_t *const keys[], const uint8_t *const sigs[], size_t count,
-                    const void *message, size_t len)
+bool sign_fast_verify(const uint8_t *const keys[], const uint8_t *const sigs[], size_t count,
+                      const void *message, size_t len)
 {
 	struct fast_point sums[SIGN_FAST_MAX];
 	uint8_t r[SIGN_FAST_MAX][KEY];
@@ -125,10 +125,10 @@ bool sign_fast_hold(const uint8_t *const keys[], const uint8_t *const sigs[], si
 
 /* Second-chance eviction: returns an entry that was not used recently, locked for writing; or
  * NULL. */
-static struct place *find_room(void)
+static struct slot *find_room(void)
 {
-	for (size_t tries = 0; tries < (size_t)2 * PLACES; tries++) {
-		struct place *p = &places[atomic_fetch_add(&next, 1) % PLACES];
+	for (size_t tries = 0; tries < (size_t)2 * SLOTS; tries++) {
+		struct slot *p = &slots[atomic_fetch_add(&next, 1) % SLOTS];
 
 		if (!atomic_exchange(&p->is_used, false) && enter_alone(p))
 			return p;
@@ -137,7 +137,7 @@ static struct place *find_room(void)
 }
 
 /* A key gets its table only when it is seen again, because most keys sign once. */
-static void make_table(struct place *p, const uint8_t key[static KEY])
+static void make_table(struct slot *p, const uint8_t key[static KEY])
 {
 	if (!enter_alone(p))
 		return;
@@ -150,7 +150,7 @@ static void make_table(struct place *p, const uint8_t key[static KEY])
 
 void sign_fast_note(const uint8_t key[static KEY])
 {
-	struct place *p;
+	struct slot *p;
 
 	if (fast_base() == NULL)
 		return;

@@ -21,8 +21,8 @@ enum { SIGN_FAST_MAX = 16 };
  * says nothing, and the caller must verify them individually.  The result is false if a key has no
  * table, or if count exceeds SIGN_FAST_MAX.
  */
-bool sign_fast_hold(const uint8_t *const keys[], const uint8_t *const sigs[], size_t count,
-                    const void *p, size_t len);
+bool sign_fast_verify(const uint8_t *const keys[], const uint8_t *const sigs[], size_t count,
+                      const void *p, size_t len);
 /* Computes s * B - h * key, where B is the generator.  False if no table is available for the key,
  * or the result has small order. */
 bool sign_fast_sum(struct fast_point *out, const uint8_t key[static 32], const uint64_t s[static 4],

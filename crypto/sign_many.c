@@ -117,7 +117,7 @@ static bool is_same(const struct fast_point *a, const struct fast_point *b)
 	return fast_is_equal(&x[0], &x[1]) && fast_is_equal(&y[0], &y[1]);
 }
 
-bool sign_many_hold(struct sign_many *m)
+bool sign_many_verify(struct sign_many *m)
 {
 	const uint8_t (*const r)[SIGN_BYTES / 2] = (const uint8_t (*)[SIGN_BYTES / 2])m->r;
 	const uint8_t (*const weight)[FAST_WEIGHT_BYTES] =

@@ -39,6 +39,6 @@ MUST_USE bool sign_many_add(struct sign_many *m, const uint8_t *const keys[],
                             const uint8_t *const sigs[], size_t count, const struct signable *s);
 /* Are all added signatures valid?  Also false if the batch method cannot be used, for example with
  * fewer than SIGN_MANY_MIN signatures or without AVX2. */
-MUST_USE bool sign_many_hold(struct sign_many *m);
+MUST_USE bool sign_many_verify(struct sign_many *m);
 
 #endif

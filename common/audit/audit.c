@@ -246,7 +246,7 @@ static enum status count_items(struct reading *r, const struct archive_record *r
 	reader_init(&in, rec->body, rec->body_len);
 	while (block_item_next(&in, &item, &len) == ST_OK && tx_decode(&tx, item, len) == ST_OK) {
 		held(r->a, check_of(tx.type), 1);
-		figures_hear(r, &tx);
+		figures_add(r, &tx);
 		if (tx_is_report(tx.type) &&
 		    (st = audit_keep_report(r->a, &tx, rec->header.height)) != ST_OK)
 			return st;
@@ -330,7 +330,7 @@ static enum status read_block(struct reading *r, const struct archive_record *re
 	held(a, AUDIT_LOG, 1);
 	if ((st = remember_block(r, a->head_id, rec->header.view)) != ST_OK)
 		return st;
-	return a->blocks == 1 ? audit_recall(r) : ST_OK;
+	return a->blocks == 1 ? audit_cache_load(r) : ST_OK;
 }
 
 /* Records behind the blocks do not change what these came to. */
@@ -339,7 +339,7 @@ static void end_blocks(struct reading *r)
 	if (r->is_past_blocks || r->a->manifest == NULL)
 		return;
 	r->is_past_blocks = true;
-	audit_remember(r);
+	audit_cache_save(r);
 }
 
 /* --- proofs ---------------------------------------------------------------------------------- */
@@ -563,7 +563,7 @@ static enum status read_all(struct reading *r)
 			break;
 		case ARCHIVE_REPORT_TEXT:
 		case ARCHIVE_ATTACHMENT:
-			if ((st = behind_take(&r->behind, r->a, &rec)) != ST_OK)
+			if ((st = attachments_take(&r->behind, r->a, &rec)) != ST_OK)
 				st = refuse(r, AUDIT_COMPLETE, st, r->a->head.height, CHAIN_NO_ITEM);
 			break;
 		case ARCHIVE_END:
@@ -710,7 +710,7 @@ enum status audit_run(struct audit *out, FILE *file, const struct audit_options 
 		return ST_NO_MEMORY;
 	}
 	st = read_all(&r);
-	audit_remember_end(&r);
+	audit_cache_end(&r);
 	st = judge(&r, st);
 	readahead_free(r.in);
 	quorums_free(r.quorums);

@@ -23,7 +23,8 @@ static enum status check_order(bool *has, uint8_t last[static 32], const uint8_t
 	return ST_OK;
 }
 
-static enum status take_text(struct behind *b, struct audit *a, const struct archive_record *rec)
+static enum status take_text(struct attachment_order *b, struct audit *a,
+                             const struct archive_record *rec)
 {
 	const uint8_t *id, *random, *text;
 	uint8_t hash[HASH256_BYTES];
@@ -74,7 +75,7 @@ static bool is_proof(const struct audit *a, struct audit_report *r, const uint8_
 	return holds;
 }
 
-static enum status take_attachment(struct behind *b, struct audit *a,
+static enum status take_attachment(struct attachment_order *b, struct audit *a,
                                    const struct archive_record *rec)
 {
 	uint8_t hash[HASH256_BYTES];
@@ -97,7 +98,8 @@ static enum status take_attachment(struct behind *b, struct audit *a,
 	return is_named ? ST_OK : ST_HASH;
 }
 
-enum status behind_take(struct behind *b, struct audit *a, const struct archive_record *rec)
+enum status attachments_take(struct attachment_order *b, struct audit *a,
+                             const struct archive_record *rec)
 {
 	if (a->manifest == NULL || a->election == NULL ||
 	    !tx_is_of_format(TX_REPORT, a->manifest->format))

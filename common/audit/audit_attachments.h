@@ -9,7 +9,7 @@
 #include "common/ledger/archive.h"
 
 /* The sort keys of the last text and attachment read, to check that records are in order. */
-struct behind {
+struct attachment_order {
 	bool has_text, has_attachment;
 	uint8_t text[32];           /* id of the last text's report */
 	uint8_t attachment[32];     /* SHA-256 of the last attachment */
@@ -17,7 +17,7 @@ struct behind {
 
 /* Processes a report text or attachment (record kind 6 or 7).  Returns ST_ORDER if it is out of
  * order, ST_HASH if no report contains its hash, and ST_FORMAT or ST_LIMIT if it is malformed. */
-MUST_USE enum status behind_take(struct behind *b, struct audit *a,
-                                 const struct archive_record *rec);
+MUST_USE enum status attachments_take(struct attachment_order *b, struct audit *a,
+                                      const struct archive_record *rec);
 
 #endif

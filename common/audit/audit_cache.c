@@ -131,7 +131,7 @@ static void replay_block(void *ctx, const struct archive_record *rec)
 		r->o->each(r->o->ctx, r->a, &tx, rec->header.height);
 }
 
-enum status audit_recall(struct reading *r)
+enum status audit_cache_load(struct reading *r)
 {
 	struct cached p = { .blocks = 0 };
 	struct quorums *q = r->quorums;
@@ -154,7 +154,7 @@ enum status audit_recall(struct reading *r)
 	return st == ST_NOT_FOUND ? ST_OK : st;
 }
 
-void audit_remember(struct reading *r)
+void audit_cache_save(struct reading *r)
 {
 	const struct audit *a = r->a;
 	struct cached p = {
@@ -178,7 +178,7 @@ void audit_remember(struct reading *r)
 		cache_close(m);
 }
 
-void audit_remember_end(struct reading *r)
+void audit_cache_end(struct reading *r)
 {
 	struct quorums *q = r->quorums;
 

@@ -33,7 +33,7 @@ struct reading {
 	struct checkpoint head[COSIGNED_HEADS];   /* log heads that nodes cosign; size is 0 until the
 	                                           * chain reaches them */
 	uint32_t last_cosigned;                   /* head << 8 | node of the previous cosignature */
-	struct behind behind;
+	struct attachment_order behind;
 	struct closing *closings;         /* each kiosk's close-of-poll counts (LIMIT_KIOSKS entries) */
 	struct block_header refused;      /* header of the rejected block; used if is_whole */
 	bool is_whole;                    /* the rejected block matches its body and its parent */
@@ -48,13 +48,13 @@ struct reading {
  * certificate batches that were valid. A missing cache entry is not an error. Implemented in
  * audit_cache.c.
  */
-MUST_USE enum status audit_recall(struct reading *r);
+MUST_USE enum status audit_cache_load(struct reading *r);
 /* Called when all blocks have verified. Starts to write the cache file for the next run, unless
  * this audit cannot be cached or the newly verified blocks have fewer than r->o->memory_least
  * bytes. */
-void audit_remember(struct reading *r);
-/* Called when the audit ends, even after a failure. If audit_remember started a cache file, appends
- * the hashes of the valid certificate batches and saves the file. */
-void audit_remember_end(struct reading *r);
+void audit_cache_save(struct reading *r);
+/* Called when the audit ends, even after a failure. If audit_cache_save started a cache file,
+ * appends the hashes of the valid certificate batches and saves the file. */
+void audit_cache_end(struct reading *r);
 
 #endif

@@ -14,12 +14,12 @@
 #include <stdlib.h>
 
 enum {
-	PIECE_MIN = 64,      /* lowest cap on the ballots in one batch */
-	PIECE_MAX = 512,     /* highest cap; each ballot needs about 5 KiB while it is verified */
-	PIECES_ALL = 1024    /* divided by the number of threads to get the cap */
+	CAP_MIN = 64,        /* lowest cap on the ballots in one batch */
+	CAP_MAX = 512,       /* highest cap; each ballot needs about 5 KiB while it is verified */
+	CAP_TOTAL = 1024     /* divided by the number of threads to get the cap */
 };
 
-struct bundle_crew {
+struct bundle_pool {
 	pthread_mutex_t lock;
 	pthread_cond_t has_work, is_done;
 	struct bundle *first;               /* head of the queue */
@@ -30,18 +30,18 @@ struct bundle_crew {
 };
 
 struct slice {
-	struct bundle *of;
+	struct bundle *owner;
 	size_t first, len;
 };
 
 /* --- functions that require the lock ---------------------------------------------------------- */
 
 /* Takes the next batch.  The queue must not be empty. */
-static struct slice take_batch(struct bundle_crew *c)
+static struct slice take_batch(struct bundle_pool *c)
 {
 	struct bundle *s = c->first;
 	size_t rest = s->ballots - s->taken;
-	const struct slice p = { s, s->taken, rest < s->piece ? rest : s->piece };
+	const struct slice p = { s, s->taken, rest < s->batch_len ? rest : s->batch_len };
 
 	s->taken += p.len;
 	if (s->taken == s->ballots)
@@ -49,7 +49,7 @@ static struct slice take_batch(struct bundle_crew *c)
 	return p;
 }
 
-static void dequeue(struct bundle_crew *c, const struct bundle *s)
+static void dequeue(struct bundle_pool *c, const struct bundle *s)
 {
 	struct bundle **at = &c->first;
 
@@ -60,9 +60,9 @@ static void dequeue(struct bundle_crew *c, const struct bundle *s)
 }
 
 /* Verifies one batch.  The lock is released during the verification. */
-static void check_batch(struct bundle_crew *c, size_t worker, const struct slice *p)
+static void check_batch(struct bundle_pool *c, size_t worker, const struct slice *p)
 {
-	struct bundle *s = p->of;
+	struct bundle *s = p->owner;
 	struct checker **checker = &c->checker[worker];
 
 	(void)pthread_mutex_unlock(&c->lock);
@@ -80,14 +80,14 @@ static void check_batch(struct bundle_crew *c, size_t worker, const struct slice
 /* --- threads ---------------------------------------------------------------------------------- */
 
 struct worker {
-	struct bundle_crew *crew;
+	struct bundle_pool *pool;
 	size_t number;
 };
 
 static void *work(void *arg)
 {
 	struct worker w = *(struct worker *)arg;
-	struct bundle_crew *c = w.crew;
+	struct bundle_pool *c = w.pool;
 
 	free(arg);
 	(void)pthread_mutex_lock(&c->lock);
@@ -104,7 +104,7 @@ static void *work(void *arg)
 	return NULL;
 }
 
-static void start_threads(struct bundle_crew *c)
+static void start_threads(struct bundle_pool *c)
 {
 	for (; c->started < c->threads; c->started++) {
 		struct worker *w = malloc(sizeof(*w));
@@ -119,9 +119,9 @@ static void start_threads(struct bundle_crew *c)
 	}
 }
 
-enum status bundle_crew_new(struct bundle_crew **out, size_t threads)
+enum status bundle_pool_new(struct bundle_pool **out, size_t threads)
 {
-	struct bundle_crew *c = alloc_zero(1, sizeof(*c));
+	struct bundle_pool *c = alloc_zero(1, sizeof(*c));
 
 	*out = c;
 	if (c == NULL)
@@ -134,7 +134,7 @@ enum status bundle_crew_new(struct bundle_crew **out, size_t threads)
 	return ST_OK;
 }
 
-void bundle_crew_free(struct bundle_crew *c)
+void bundle_pool_free(struct bundle_pool *c)
 {
 	if (c == NULL)
 		return;
@@ -156,18 +156,18 @@ void bundle_crew_free(struct bundle_crew *c)
 
 /* Returns the batch size.  Larger batches cost less per ballot.  A roll chunk is large enough to be
  * a batch of its own. */
-static size_t batch_size(const struct bundle_crew *c, size_t ballots, bool is_roll)
+static size_t batch_size(const struct bundle_pool *c, size_t ballots, bool is_roll)
 {
-	size_t most = PIECES_ALL / c->threads, pieces;
+	size_t most = CAP_TOTAL / c->threads, pieces;
 
 	if (is_roll || ballots == 0)
 		return 1;
-	most = most < PIECE_MIN ? PIECE_MIN : most > PIECE_MAX ? PIECE_MAX : most;
+	most = most < CAP_MIN ? CAP_MIN : most > CAP_MAX ? CAP_MAX : most;
 	pieces = (ballots + most - 1) / most;
 	return (ballots + pieces - 1) / pieces;
 }
 
-void bundle_begin(struct bundle_crew *c, struct bundle *s)
+void bundle_begin(struct bundle_pool *c, struct bundle *s)
 {
 	struct bundle **at = &c->first;
 
@@ -175,7 +175,7 @@ void bundle_begin(struct bundle_crew *c, struct bundle *s)
 		s->result[i] = ST_AGAIN;
 		s->read[i] = NULL;
 	}
-	s->piece = batch_size(c, s->ballots, s->tx[0].type == TX_ROLL);
+	s->batch_len = batch_size(c, s->ballots, s->tx[0].type == TX_ROLL);
 	s->taken = 0;
 	s->left = s->ballots;
 	s->after = NULL;
@@ -189,7 +189,7 @@ void bundle_begin(struct bundle_crew *c, struct bundle *s)
 	(void)pthread_mutex_unlock(&c->lock);
 }
 
-void bundle_await(struct bundle_crew *c, struct bundle *s)
+void bundle_await(struct bundle_pool *c, struct bundle *s)
 {
 	(void)pthread_mutex_lock(&c->lock);
 	while (s->left > 0) {
@@ -204,7 +204,7 @@ void bundle_await(struct bundle_crew *c, struct bundle *s)
 	(void)pthread_mutex_unlock(&c->lock);
 }
 
-void bundle_drop(struct bundle_crew *c, struct bundle *s)
+void bundle_drop(struct bundle_pool *c, struct bundle *s)
 {
 	(void)pthread_mutex_lock(&c->lock);
 	dequeue(c, s);

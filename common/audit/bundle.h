@@ -1,5 +1,5 @@
 /*
- * bundle.h: verifies an archive's ballots and roll chunks on a thread pool (struct bundle_crew).
+ * bundle.h: verifies an archive's ballots and roll chunks on a thread pool (struct bundle_pool).
  * Transactions are submitted in bundles, and each bundle is split into batches.  The caller's
  * thread also verifies batches while it waits.
  *
@@ -29,21 +29,21 @@ struct bundle {
 	size_t ballots;
 	const struct election_params *params;    /* borrowed until bundle_await or bundle_drop */
 	/* Private to the thread pool. */
-	size_t piece, taken, left;
+	size_t batch_len, taken, left;
 	struct bundle *after;
 };
 
-struct bundle_crew;
+struct bundle_pool;
 
 /* Can fail with ST_NO_MEMORY.  If some threads cannot be started, the others do their work. */
-MUST_USE enum status bundle_crew_new(struct bundle_crew **out, size_t threads);
-void bundle_crew_free(struct bundle_crew *c);
+MUST_USE enum status bundle_pool_new(struct bundle_pool **out, size_t threads);
+void bundle_pool_free(struct bundle_pool *c);
 
 /* Starts to verify the transactions of s against s->params.  s must not be empty. */
-void bundle_begin(struct bundle_crew *c, struct bundle *s);
+void bundle_begin(struct bundle_pool *c, struct bundle *s);
 /* Blocks until every batch of s has been processed. */
-void bundle_await(struct bundle_crew *c, struct bundle *s);
+void bundle_await(struct bundle_pool *c, struct bundle *s);
 /* Cancels the batches of s that have not started, and waits for those that are running. */
-void bundle_drop(struct bundle_crew *c, struct bundle *s);
+void bundle_drop(struct bundle_pool *c, struct bundle *s);
 
 #endif

@@ -18,10 +18,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { KEY_BYTES = 32, PIECE = 1 << 16, NAMES_MAX = 1000 };
+enum { KEY_BYTES = 32, CHUNK = 1 << 16, NAMES_MAX = 1000 };
 
 #define KEY_NAME "key"
-#define MEMORY_END ".memory"
+#define CACHE_SUFFIX ".memory"
 
 /* --- the folder ------------------------------------------------------------------------------ */
 
@@ -130,7 +130,7 @@ static int find_end(struct dl_phdr_info *program, size_t size, void *ctx)
 static enum status hash_program(struct hash *h)
 {
 	FILE *f = fopen("/proc/self/exe", "rbe");
-	uint8_t *piece = malloc(PIECE), hash[HASH256_BYTES];
+	uint8_t *piece = malloc(CHUNK), hash[HASH256_BYTES];
 	struct hash program;
 	size_t left = 0;
 	enum status st;
@@ -139,7 +139,7 @@ static enum status hash_program(struct hash *h)
 	st = f == NULL || piece == NULL || left == 0 ? ST_NOT_FOUND : ST_OK;
 	hash256_init(&program);
 	while (st == ST_OK && left > 0) {
-		size_t len = fread(piece, 1, left < PIECE ? left : PIECE, f);
+		size_t len = fread(piece, 1, left < CHUNK ? left : CHUNK, f);
 
 		hash_update(&program, piece, len);
 		left -= len;
@@ -156,7 +156,7 @@ static enum status hash_program(struct hash *h)
 static enum status set_name(struct cache *m, const char *folder, enum cache_use use,
                             const uint8_t election_id[static 32], bool make)
 {
-	char file[32 + sizeof(MEMORY_END)];
+	char file[32 + sizeof(CACHE_SUFFIX)];
 	uint8_t key[KEY_BYTES];
 	struct hash h;
 	enum status st;
@@ -180,7 +180,7 @@ static enum status set_name(struct cache *m, const char *folder, enum cache_use 
 	hash_field(&h, m->name, sizeof(m->name));
 	hash256_final(&h, key);
 	hex_encode(file, key, 16);
-	memcpy(file + 32, MEMORY_END, sizeof(MEMORY_END));
+	memcpy(file + 32, CACHE_SUFFIX, sizeof(CACHE_SUFFIX));
 	return file_join(m->path, sizeof(m->path), folder, file);
 }
 
@@ -200,7 +200,7 @@ static void make_tag(const struct cache *m, uint8_t out[static HASH256_BYTES],
 static enum status check_tag(struct cache *m)
 {
 	uint8_t have[HASH256_BYTES], content[HASH256_BYTES], want[HASH256_BYTES];
-	uint8_t *piece = malloc(PIECE);
+	uint8_t *piece = malloc(CHUNK);
 	struct hash h;
 	size_t len;
 
@@ -211,7 +211,7 @@ static enum status check_tag(struct cache *m)
 		return ST_INCOMPLETE;
 	}
 	hash256_init(&h);
-	while ((len = fread(piece, 1, PIECE, m->file)) > 0)
+	while ((len = fread(piece, 1, CHUNK, m->file)) > 0)
 		hash_update(&h, piece, len);
 	hash256_final(&h, content);
 	free(piece);

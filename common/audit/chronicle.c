@@ -34,7 +34,7 @@ const char *chronicle_decision_name(const char *language, uint8_t kind)
 	return words_in(language, "Decision");
 }
 
-void chronicle_hear(struct chronicle *day, const struct audit *a, const struct tx *tx)
+void chronicle_add(struct chronicle *day, const struct audit *a, const struct tx *tx)
 {
 	const struct manifest *m = a->manifest;
 	struct tx_closing closing;

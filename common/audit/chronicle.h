@@ -17,7 +17,7 @@ struct chronicle {
 };
 
 /* Adds an accepted transaction to the chronicle.  Call it from audit_options.each. */
-void chronicle_hear(struct chronicle *day, const struct audit *a, const struct tx *tx);
+void chronicle_add(struct chronicle *day, const struct audit *a, const struct tx *tx);
 /* Returns the translated label for an enum decision_kind, such as "Tie settled". */
 const char *chronicle_decision_name(const char *language, uint8_t kind);
 /* Returns the translated label for an enum notice_kind, such as "Withdrawn"; "" for

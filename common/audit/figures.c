@@ -10,7 +10,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-void figures_hear(struct reading *r, const struct tx *tx)
+void figures_add(struct reading *r, const struct tx *tx)
 {
 	struct tx_closing c;
 

@@ -8,7 +8,7 @@
 #include "common/audit/audit_impl.h"
 
 /* Stores the counts of a close-of-poll report in r.  Ignores other transactions. */
-void figures_hear(struct reading *r, const struct tx *tx);
+void figures_add(struct reading *r, const struct tx *tx);
 /* Records each mismatch as an incident in r->a, starting with the total number of ballots. Does
  * nothing unless the election is in PHASE_FINAL. */
 void figures_compare(const struct reading *r);

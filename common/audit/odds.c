@@ -32,7 +32,7 @@ static bool is_used(const struct odds_machine *m, double honest)
  * is equal on all machines used, so each has the same number (`honest`) of unaltered ballots per
  * audit.  The loop finds that number by dropping the machines that are too well audited to use.
  */
-unsigned int odds_caught(const struct odds_machine *machines, size_t len, uint64_t changed)
+unsigned int odds_detection(const struct odds_machine *machines, size_t len, uint64_t changed)
 {
 	double left = (double)changed, honest = 0, missed = 1;
 	bool is_settled = false;
@@ -61,7 +61,7 @@ unsigned int odds_caught(const struct odds_machine *machines, size_t len, uint64
 	return (unsigned int)((1 - missed) * 100 + 1e-9);
 }
 
-uint64_t odds_tests(uint64_t ballots, uint64_t changed)
+uint64_t odds_audits_needed(uint64_t ballots, uint64_t changed)
 {
 	const double missed = 1 - ODDS_ENOUGH / 100.0;
 	uint64_t least = 1, most = ballots;

@@ -19,13 +19,13 @@ struct odds_machine {
 };
 
 /* Returns the probability, in percent, of detecting a fraud that alters `changed` ballots. */
-unsigned int odds_caught(const struct odds_machine *machines, size_t len, uint64_t changed);
+unsigned int odds_detection(const struct odds_machine *machines, size_t len, uint64_t changed);
 
 enum { ODDS_ENOUGH = 95 };
 
 /* Returns how many audits, spread over the machines in proportion to their ballots, give a 95%
  * probability of detecting that `changed` of the ballots were altered. Returns 0 if even one audit
  * per ballot would not be enough. */
-uint64_t odds_tests(uint64_t ballots, uint64_t changed);
+uint64_t odds_audits_needed(uint64_t ballots, uint64_t changed);
 
 #endif

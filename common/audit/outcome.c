@@ -246,9 +246,9 @@ static bool are_winners_same(const struct outcome *a, const struct outcome *b, u
 	return true;
 }
 
-void outcome_reckon(struct outcome *out, const struct outcome_rule *rule,
-                    const struct outcome_count *counts, unsigned int counts_len, uint64_t ballots,
-                    const bool *withdrawn, uint16_t options)
+void outcome_compute(struct outcome *out, const struct outcome_rule *rule,
+                     const struct outcome_count *counts, unsigned int counts_len, uint64_t ballots,
+                     const bool *withdrawn, uint16_t options)
 {
 	static const bool none[LIMIT_OPTIONS];
 	struct outcome by_roll = { .kind = OUTCOME_DECIDED };

@@ -74,9 +74,9 @@ struct outcome {
  * which case an option must win in both; party lists use only the first entry. ballots is compared
  * with the quorum. withdrawn has one flag per option, or is NULL if none is withdrawn.
  */
-void outcome_reckon(struct outcome *out, const struct outcome_rule *rule,
-                    const struct outcome_count *counts, unsigned int counts_len, uint64_t ballots,
-                    const bool *withdrawn, uint16_t options);
+void outcome_compute(struct outcome *out, const struct outcome_rule *rule,
+                     const struct outcome_count *counts, unsigned int counts_len, uint64_t ballots,
+                     const bool *withdrawn, uint16_t options);
 
 /* Computes the outcome from Schulze or Borda places.  Places start at 1; 0 means withdrawn. */
 void outcome_from_places(struct outcome *out, const struct outcome_rule *rule, const uint8_t *place,

@@ -14,21 +14,21 @@ static bool is_running(const struct pairs *p, unsigned int i)
 
 /* Computes the strength of the strongest path between each pair of options (Floyd-Warshall).  A
  * path is as strong as its weakest link. */
-static void find_paths(uint32_t way[PAIRS_OPTIONS_MAX][PAIRS_OPTIONS_MAX], const struct pairs *p)
+static void find_paths(uint32_t path[PAIRS_OPTIONS_MAX][PAIRS_OPTIONS_MAX], const struct pairs *p)
 {
 	unsigned int n = p->options;
 
 	for (unsigned int i = 0; i < n; i++)
 		for (unsigned int j = 0; j < n; j++)
-			way[i][j] = is_running(p, i) && is_running(p, j) && p->before[i][j] > p->before[j][i] ?
-			            p->before[i][j] : 0;
+			path[i][j] = is_running(p, i) && is_running(p, j) && p->before[i][j] > p->before[j][i] ?
+			             p->before[i][j] : 0;
 	for (unsigned int k = 0; k < n; k++) {
 		for (unsigned int i = 0; i < n; i++) {
 			for (unsigned int j = 0; i != k && j < n; j++) {
-				uint32_t weakest = way[i][k] < way[k][j] ? way[i][k] : way[k][j];
+				uint32_t weakest = path[i][k] < path[k][j] ? path[i][k] : path[k][j];
 
-				if (i != j && way[i][j] < weakest)
-					way[i][j] = weakest;
+				if (i != j && path[i][j] < weakest)
+					path[i][j] = weakest;
 			}
 		}
 	}
@@ -36,10 +36,10 @@ static void find_paths(uint32_t way[PAIRS_OPTIONS_MAX][PAIRS_OPTIONS_MAX], const
 
 void pairs_schulze(uint8_t place[static PAIRS_OPTIONS_MAX], const struct pairs *p)
 {
-	uint32_t way[PAIRS_OPTIONS_MAX][PAIRS_OPTIONS_MAX];
+	uint32_t path[PAIRS_OPTIONS_MAX][PAIRS_OPTIONS_MAX];
 
 	assert(p->options <= PAIRS_OPTIONS_MAX);
-	find_paths(way, p);
+	find_paths(path, p);
 	memset(place, 0, PAIRS_OPTIONS_MAX);
 	for (unsigned int placed = 0, now = 1; now > 0; placed += now) {
 		bool is_next[PAIRS_OPTIONS_MAX] = { false };
@@ -48,7 +48,7 @@ void pairs_schulze(uint8_t place[static PAIRS_OPTIONS_MAX], const struct pairs *
 		for (unsigned int i = 0; i < p->options; i++) {
 			is_next[i] = is_running(p, i) && place[i] == 0;
 			for (unsigned int j = 0; j < p->options && is_next[i]; j++)
-				is_next[i] = place[j] != 0 || way[j][i] <= way[i][j];
+				is_next[i] = place[j] != 0 || path[j][i] <= path[i][j];
 			now += is_next[i];
 		}
 		for (unsigned int i = 0; i < p->options; i++)

@@ -43,7 +43,7 @@ static size_t check_some(struct quorum *list, size_t len, const struct committee
 		while (taken < len && certificate_collect(many, &list[taken].certificate, c))
 			taken++;
 	}
-	hold = taken > 0 && sign_many_hold(many);
+	hold = taken > 0 && sign_many_verify(many);
 	if (taken == 0)
 		taken = 1;
 	for (size_t i = 0; i < taken; i++)
@@ -51,7 +51,7 @@ static size_t check_some(struct quorum *list, size_t len, const struct committee
 	return taken;
 }
 
-static enum status check_piece(void *ctx, size_t worker, size_t index, struct crew_note *note)
+static enum status check_batch(void *ctx, size_t worker, size_t index, struct crew_note *note)
 {
 	const struct work *w = ctx;
 	size_t first = index * w->piece;
@@ -87,7 +87,7 @@ void quorums_check(struct quorums *q, const struct committee *c, size_t threads)
 		for (size_t i = 0; i < q->len; i++)
 			q->batch[i].st = ST_OK;
 	else
-		st = crew_run(threads, pieces, check_piece, &w, &note);
+		st = crew_run(threads, pieces, check_batch, &w, &note);
 	assert(st == ST_OK);   /* failures are reported in each certificate's st */
 	(void)st;
 }

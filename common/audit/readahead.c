@@ -37,7 +37,7 @@ struct buffer {
 
 struct readahead {
 	struct archive_reader in;
-	struct bundle_crew *crew;
+	struct bundle_pool *pool;
 	struct buffer *part[PARTS];        /* a ring of buffers */
 	size_t first, parts;             /* index of the current buffer; number of filled buffers */
 	enum status end;                 /* the status that ended reading, or ST_OK */
@@ -85,7 +85,7 @@ static void begin_checks(struct readahead *a, struct buffer *p, const struct ele
 	if (p->bundle.ballots == 0)
 		return;
 	p->bundle.params = election_params(e);
-	bundle_begin(a->crew, &p->bundle);
+	bundle_begin(a->pool, &p->bundle);
 }
 
 /* Waits for the buffer's verification to finish, or cancels it if the results are not needed. */
@@ -94,9 +94,9 @@ static void end_checks(struct readahead *a, struct buffer *p, bool are_needed)
 	if (p->bundle.params == NULL)
 		return;
 	if (are_needed)
-		bundle_await(a->crew, &p->bundle);
+		bundle_await(a->pool, &p->bundle);
 	else
-		bundle_drop(a->crew, &p->bundle);
+		bundle_drop(a->pool, &p->bundle);
 	params_unref(p->bundle.params);
 	p->bundle.params = NULL;
 }
@@ -341,7 +341,7 @@ enum status readahead_new(struct readahead **out, FILE *file, unsigned int jobs)
 		a->part[i] = alloc_zero(1, sizeof(*a->part[i]));
 		is_whole = is_whole && a->part[i] != NULL;
 	}
-	if (is_whole && bundle_crew_new(&a->crew, crew_threads(jobs)) == ST_OK)
+	if (is_whole && bundle_pool_new(&a->pool, crew_threads(jobs)) == ST_OK)
 		return ST_OK;
 	readahead_free(a);
 	*out = NULL;
@@ -359,7 +359,7 @@ void readahead_free(struct readahead *a)
 		clear_buffer(a->part[i]);
 		free(a->part[i]);
 	}
-	bundle_crew_free(a->crew);
+	bundle_pool_free(a->pool);
 	archive_read_end(&a->in);
 	free(a);
 }

@@ -25,7 +25,8 @@ static void read_groups(struct result *r)
 		g->index = i;
 		g->tally = &t->groups[i];
 		g->ways = view_make(g->view, r->election, r->sum.live, i);
-		g->may_tell = g->ways > 0 ? g->view[0].is_told : view_may_tell(r->election, r->sum.live, i);
+		g->may_tell = g->ways > 0 ? g->view[0].is_told :
+		                            view_shows_size(r->election, r->sum.live, i);
 		g->state = g->tally->called_off ? RESULT_CALLED_OFF :
 		           g->tally->withheld ? RESULT_WITHHELD : RESULT_COMPLETE;
 		if (c->groups_len++ == 0)   /* a contest's groups are consecutive in the tally */
@@ -120,8 +121,8 @@ static void allocate_by_votes(const struct result_contest *c, struct outcome *ou
 			.roll = needs_roll ? count_roll(c, v->is_weighted, with_removed) : 0,
 		};
 	}
-	outcome_reckon(out, &def->outcome, counts, c->ways, c->view[0].ballots,
-	               c->is_passed_over, def->options_len);
+	outcome_compute(out, &def->outcome, counts, c->ways, c->view[0].ballots,
+	                c->is_passed_over, def->options_len);
 }
 
 /* Allocates the seats by single transferable vote (ranked.md §2). */

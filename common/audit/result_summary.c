@@ -119,7 +119,7 @@ const char *result_turnout(char out[static RESULT_TEXT], const struct result *r,
 
 	(void)snprintf(out, RESULT_TEXT, words_in(tag, "Turnout: %s of %s eligible voters, %s %%"),
 	               digits_text(live, tag, r->sum.live, 0), digits_text(roll, tag, r->sum.voters, 0),
-	               digits_text(share, tag, view_part(r->sum.live, r->sum.voters), 1));
+	               digits_text(share, tag, view_permille(r->sum.live, r->sum.voters), 1));
 	return out;
 }
 
@@ -129,7 +129,7 @@ static void say_turnout(const struct result_sentences *to, const struct result *
 
 	(void)snprintf(text, sizeof(text), words_in(tag, "%s of %s have voted: %s %%"),
 	               digits_text(live, tag, r->sum.live, 0), digits_text(roll, tag, r->sum.voters, 0),
-	               digits_text(share, tag, view_part(r->sum.live, r->sum.voters), 1));
+	               digits_text(share, tag, view_permille(r->sum.live, r->sum.voters), 1));
 	to->sentence(to->ctx, "turnout", text);
 	to->end_paragraph(to->ctx);
 }

@@ -93,18 +93,18 @@ const char *risk_tests(char out[static RESULT_TEXT], const struct risk *r, const
 	return out;
 }
 
-void risk_look(struct risk_contest *out, const struct risk *r, const struct result_contest *c)
+void risk_assess(struct risk_contest *out, const struct risk *r, const struct result_contest *c)
 {
 	*out = (struct risk_contest){ .kind = RISK_UNKNOWN, .changed = result_narrowest(c) };
 	if (out->changed == 0)
 		return;
-	out->caught = odds_caught(r->machine, r->machines, out->changed);
-	out->wanted = odds_tests(r->ballots, out->changed);
+	out->caught = odds_detection(r->machine, r->machines, out->changed);
+	out->wanted = odds_audits_needed(r->ballots, out->changed);
 	out->kind = out->caught < ODDS_ENOUGH ? RISK_CLOSE : RISK_TESTED;
 }
 
 /* The conditions below are the cases in which result_narrowest returns 0. */
-const char *risk_why(const struct result_contest *c)
+const char *risk_why_unknown(const struct result_contest *c)
 {
 	if (c->state == RESULT_CALLED_OFF)
 		return WORDS("This contest was called off.");

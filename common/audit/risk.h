@@ -37,7 +37,7 @@ const char *risk_summary(char out[static RESULT_TEXT], const struct risk *r, con
 const char *risk_tests(char out[static RESULT_TEXT], const struct risk *r, const char *tag);
 
 enum risk_kind {
-	RISK_UNKNOWN,                /* no estimate; risk_why gives the reason */
+	RISK_UNKNOWN,                /* no estimate; risk_why_unknown gives the reason */
 	RISK_CLOSE,                  /* the probability of detecting a decisive fraud is below 95% */
 	RISK_TESTED
 };
@@ -48,9 +48,9 @@ struct risk_contest {
 	unsigned int caught;         /* probability of detecting such a fraud, in percent */
 	uint64_t wanted;             /* audits needed for 95% detection; 0 if that is unreachable */
 };
-void risk_look(struct risk_contest *out, const struct risk *r, const struct result_contest *c);
+void risk_assess(struct risk_contest *out, const struct risk *r, const struct result_contest *c);
 /* Returns why there is no estimate, as a static English string for words_in to translate. */
-const char *risk_why(const struct result_contest *c);
+const char *risk_why_unknown(const struct result_contest *c);
 
 /* In an online election, explains why the reported number of ballots may differ from the chain's.
  * Returns "" for any other incident or election. The string is static. */

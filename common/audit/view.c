@@ -45,17 +45,17 @@ static bool is_within(const struct election *e, uint16_t a, uint16_t b)
 
 /* Does one group contain the other, plus at least one but fewer than publish_min ballots? Showing
  * both sizes would reveal that small difference. */
-static bool is_few_apart(const struct election *e, uint16_t a, uint16_t b)
+static bool differ_by_few(const struct election *e, uint16_t a, uint16_t b)
 {
 	const struct tally_group *groups = election_tally(e)->groups;
 	uint32_t less = groups[a].ballots, more = groups[b].ballots;
 
 	if (less > more)
-		return is_few_apart(e, b, a);
+		return differ_by_few(e, b, a);
 	return more > less && more - less < election_manifest(e)->publish_min && is_within(e, a, b);
 }
 
-bool view_may_tell(const struct election *e, uint32_t live, uint16_t group)
+bool view_shows_size(const struct election *e, uint32_t live, uint16_t group)
 {
 	const struct tally *t = election_tally(e);
 	uint32_t ballots = t->groups[group].ballots, min = election_manifest(e)->publish_min;
@@ -63,7 +63,7 @@ bool view_may_tell(const struct election *e, uint32_t live, uint16_t group)
 	if (ballots < min || (ballots != live && live - ballots < min))
 		return false;
 	for (uint16_t g = 0; g < t->groups_len; g++)
-		if (is_few_apart(e, group, g))
+		if (differ_by_few(e, group, g))
 			return false;
 	return true;
 }
@@ -75,7 +75,7 @@ uint16_t view_first(const struct manifest_contest *c)
 
 /* Returns the base of the percentages, or 0 if it must be hidden.  With points, or one choice per
  * ballot, the base is the sum of the published counts and reveals nothing new. */
-static uint64_t whole_of(const struct view *v)
+static uint64_t percent_base(const struct view *v)
 {
 	const struct manifest_contest *c = v->contest;
 	uint64_t sum = 0;
@@ -106,12 +106,12 @@ unsigned int view_make(struct view out[static 2], const struct election *e, uint
 		out[i] = (struct view){
 			.group = group, .contest = c, .is_weighted = is_weighted,
 			.counts = counts + g->first + (size_t)i * c->ciphertexts_len,
-			.is_told = view_may_tell(e, live, group),
+			.is_told = view_shows_size(e, live, group),
 			.decimals = is_weighted ? c->weight_decimals : 0,
 			.ballots = g->ballots, .weight = g->weight,
 			.power = is_weighted ? g->weight : g->ballots,
 		};
-		out[i].whole = whole_of(&out[i]);
+		out[i].whole = percent_base(&out[i]);
 	}
 	return len;
 }
@@ -132,7 +132,7 @@ void view_add(struct view *total, uint64_t *counts, const struct view *v)
 	total->ballots += v->ballots;
 	total->weight += v->weight;
 	total->power += v->power;
-	total->whole = whole_of(total);
+	total->whole = percent_base(total);
 }
 
 bool view_voted_weight(const struct election *e, uint64_t *weight)
@@ -192,14 +192,14 @@ bool view_unused(const struct view *v, uint64_t *left, uint64_t *of)
 	return v->is_told && c->min < c->max && !manifest_is_ranked(c) && *of >= given;
 }
 
-unsigned int view_part(uint64_t count, uint64_t whole)
+unsigned int view_permille(uint64_t count, uint64_t whole)
 {
 	return whole == 0 ? 0 : (unsigned int)((double)count * 1000.0 / (double)whole + 0.5);
 }
 
 unsigned int view_share(const struct view *v, uint64_t count)
 {
-	return view_part(count, v->whole);
+	return view_permille(count, v->whole);
 }
 
 bool view_is_unpublished(const struct audit *of, const struct ballot_record *ballot)

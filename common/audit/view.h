@@ -28,7 +28,7 @@ struct view {
 };
 
 /* May the group's number of ballots be shown?  live is the total number of counted ballots. */
-bool view_may_tell(const struct election *e, uint32_t live, uint16_t group);
+bool view_shows_size(const struct election *e, uint32_t live, uint16_t group);
 /* Fills in a group's tables and returns how many there are: 1 or 2, or 0 if the group was not
  * decrypted.  live is the total number of counted ballots (struct state_summary). */
 unsigned int view_make(struct view out[static 2], const struct election *e, uint32_t live,
@@ -56,7 +56,7 @@ bool view_unused(const struct view *v, uint64_t *left, uint64_t *of);
 uint16_t view_first(const struct manifest_contest *c);
 /* These return count / whole (or v->whole) in tenths of a percent, rounding halves up. They return
  * 0 if the divisor is 0. */
-unsigned int view_part(uint64_t count, uint64_t whole);
+unsigned int view_permille(uint64_t count, uint64_t whole);
 unsigned int view_share(const struct view *v, uint64_t count);
 
 #endif

@@ -35,7 +35,7 @@ void notify_open(void)
 	}
 }
 
-static void say(const char *what)
+static void send_state(const char *what)
 {
 	if (manager >= 0)
 		(void)send(manager, what, strlen(what), MSG_NOSIGNAL);
@@ -43,7 +43,7 @@ static void say(const char *what)
 
 void notify_ready(void)
 {
-	say("READY=1");
+	send_state("READY=1");
 }
 
 void notify_alive(uint64_t now_ms)
@@ -51,5 +51,5 @@ void notify_alive(uint64_t now_ms)
 	if (now_ms < next_ms)
 		return;
 	next_ms = now_ms + EVERY_MS;
-	say("WATCHDOG=1");
+	send_state("WATCHDOG=1");
 }

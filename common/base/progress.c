@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-enum { QUIET_MS = 2000, EACH_MS = 200, LOOK_EVERY = 64 };
+enum { QUIET_MS = 2000, EACH_MS = 200, POLL_EVERY = 64 };
 
 void progress_begin(struct progress *p, const char *what, size_t of)
 {
@@ -34,7 +34,7 @@ static bool is_due(struct progress *p)
 
 void progress_step(struct progress *p, size_t done)
 {
-	if (!p->is_seen || done == 0 || done % LOOK_EVERY != 0 || !is_due(p))
+	if (!p->is_seen || done == 0 || done % POLL_EVERY != 0 || !is_due(p))
 		return;
 	if (p->of > done)
 		(void)fprintf(stderr, "\r%zu of %zu %s, %u s to go \x1b[K", done, p->of, p->what,

@@ -178,7 +178,7 @@ static unsigned int count_words(const struct passphrase *p)
 	return count;
 }
 
-bool secret_mend(struct passphrase *typed, unsigned int unknown, const struct passphrase *word)
+bool secret_correct(struct passphrase *typed, unsigned int unknown, const struct passphrase *word)
 {
 	size_t at = 0, len = 0, rest;
 

@@ -35,7 +35,7 @@ struct secret_line {
 bool secret_read(struct passphrase *out, struct secret_line *line, const struct passphrase *typed);
 /* Replaces word number `unknown` (from 1) of *typed with `word`.  If `word` holds five words, it
  * replaces the whole line.  Returns false if the replacement is not possible. */
-bool secret_mend(struct passphrase *typed, unsigned int unknown, const struct passphrase *word);
+bool secret_correct(struct passphrase *typed, unsigned int unknown, const struct passphrase *word);
 
 /* A passphrase_echo callback. Shows the position of each recognised word, and "?" for each unknown
  * word that is already followed by a separator. */

@@ -297,7 +297,7 @@ static uint32_t front_of(const struct roll *r, const uint8_t *key)
 
 /* Where keys that begin alike stand, a few each: whoever looks for one need not look at others all
  * over the roll. */
-enum status roll_note_fronts(struct roll *r)
+enum status roll_index_prefixes(struct roll *r)
 {
 	uint32_t place = 0, fronts;
 
@@ -329,7 +329,7 @@ enum status roll_assemble(struct roll **out, struct refusal *why, const struct m
 	    (st = walk(r, why)) != ST_OK ||
 	    (st = roll_weights_check(m, why, r->weight_sum, r->is_weighted)) != ST_OK ||
 	    (st = check_fingerprints(r, why)) != ST_OK ||
-	    (st = roll_note_fronts(r)) != ST_OK)
+	    (st = roll_index_prefixes(r)) != ST_OK)
 		goto out;
 	*out = r;
 	r = NULL;

@@ -17,6 +17,6 @@ MUST_USE enum status roll_take_cards(struct roll *r, const struct roll *old,
                                      const struct roll_card *newest);
 /* Builds the index of public-key prefixes that roll_find uses.  Call it once all entries are
  * present.  Can fail with ST_NO_MEMORY. */
-MUST_USE enum status roll_note_fronts(struct roll *r);
+MUST_USE enum status roll_index_prefixes(struct roll *r);
 
 #endif

@@ -64,7 +64,7 @@ void roll_pass(struct roll **r, const struct manifest *m, struct marshal *t)
 	else
 		write_cards(x, t);
 	if (t->is_reading && t->st == ST_OK)
-		t->st = roll_note_fronts(x);
+		t->st = roll_index_prefixes(x);
 	if (t->is_reading && t->st != ST_OK)
 		roll_free(x);
 	else

@@ -15,16 +15,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { QUESTION = 1024, WORD = 64 };
+enum { PROMPT_BYTES = 1024, WORD_BYTES = 64 };
 
 /* --- one keyword ----------------------------------------------------------------------------- */
 
 /* Copies the contents of the last pair of brackets in text. */
-static void find_word(char out[static WORD], const char *text)
+static void find_word(char out[static WORD_BYTES], const char *text)
 {
 	const char *from = strrchr(text, '[');
 
-	(void)snprintf(out, WORD, "%.*s", from == NULL ? 0 : (int)strcspn(from + 1, "]"),
+	(void)snprintf(out, WORD_BYTES, "%.*s", from == NULL ? 0 : (int)strcspn(from + 1, "]"),
 	               from == NULL ? "" : from + 1);
 }
 
@@ -66,7 +66,7 @@ static bool is_secret(char line[static TALK_LINE])
 __attribute__((format(printf, 2, 0)))
 static enum status ask(bool *is_typed, const char *question, va_list args)
 {
-	char text[QUESTION], line[TALK_LINE], word[WORD], english[WORD];
+	char text[PROMPT_BYTES], line[TALK_LINE], word[WORD_BYTES], english[WORD_BYTES];
 	enum status st;
 
 	*is_typed = false;
@@ -139,13 +139,13 @@ enum status answer_compared(bool *is_compared, unsigned int names)
 enum { WORDS_MAX = 12 };
 
 /* Copies the contents of each pair of brackets in text.  Returns how many there are. */
-static unsigned int find_words(char out[static WORDS_MAX][WORD], const char *text)
+static unsigned int find_words(char out[static WORDS_MAX][WORD_BYTES], const char *text)
 {
 	unsigned int len = 0;
 
 	for (const char *at = strchr(text, '['); at != NULL && len < WORDS_MAX; at = strchr(at, '[')) {
 		at++;
-		(void)snprintf(out[len++], WORD, "%.*s", (int)strcspn(at, "]"), at);
+		(void)snprintf(out[len++], WORD_BYTES, "%.*s", (int)strcspn(at, "]"), at);
 	}
 	return len;
 }
@@ -153,7 +153,7 @@ static unsigned int find_words(char out[static WORDS_MAX][WORD], const char *tex
 /* Does the line begin with this keyword?  Sets *rest to the text after it. */
 static bool begins(const char *line, const char *word, const char **rest)
 {
-	char first[WORD];
+	char first[WORD_BYTES];
 	size_t words = 1, len = 0;
 
 	for (const char *at = word; *at != '\0'; at++)
@@ -169,7 +169,8 @@ static bool begins(const char *line, const char *word, const char **rest)
 
 enum status answer_menu(unsigned int *which, char rest[static TALK_LINE], const char *question, ...)
 {
-	char text[QUESTION], line[TALK_LINE], word[WORDS_MAX][WORD], english[WORDS_MAX][WORD];
+	char text[PROMPT_BYTES], line[TALK_LINE], word[WORDS_MAX][WORD_BYTES],
+		english[WORDS_MAX][WORD_BYTES];
 	unsigned int len = find_words(english, question);
 	const char *behind;
 	va_list args;

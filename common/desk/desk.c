@@ -1,6 +1,6 @@
 /*
  * desk.c: loads an election from the USB drive and the laptop's copy, verifies its chain, and
- * discards the workflow files ("dockets") that the chain has made obsolete.
+ * discards the workflow files that the chain has made obsolete.
  */
 #include "common/desk/desk.h"
 
@@ -107,17 +107,17 @@ static bool is_needed(const struct desk *d, const struct usb_file *s)
 		return !d->has_chain;
 	case USB_FILE_SIGNATURE:
 		return is_current_signature(d, s);
-	case USB_FILE_RUNS:
+	case USB_FILE_STARTED:
 		return !d->has_chain || d->chain.height == 0;
 	case USB_FILE_MACHINE:
 		return !d->has_chain || d->params->phase <= PHASE_ENROL || desk_takes_machines(d);
 	case USB_FILE_TX:
-		return !d->has_chain || (desk_is_layer(s, &tx) && !mixing_is_done(d->params)) ||
+		return !d->has_chain || (desk_is_mix_step(s, &tx) && !mixing_is_done(d->params)) ||
 		       is_current_tx(d, s);
 	case USB_FILE_APPROVAL:
 		return d->has_chain && is_current_approval(d, s);
 	case USB_FILE_PROPOSAL:
-		return motion_is_welcome(d, s);
+		return motion_is_current(d, s);
 	case USB_FILE_MEMO:
 		return !d->has_chain || d->due.act < DUE_NOTHING;
 	}
@@ -128,11 +128,11 @@ static void drop_obsolete(struct desk *d)
 {
 	unsigned int blocks;
 
-	if (desk_lay(d, &blocks) == ST_OK)
-		desk_lift(d, blocks);
+	if (desk_apply_mixes(d, &blocks) == ST_OK)
+		desk_undo_mixes(d, blocks);
 	for (size_t i = 0; i < d->stick.count; i++)
-		if (!d->stick.dockets[i].is_gone && !is_needed(d, &d->stick.dockets[i].is))
-			d->stick.dockets[i].is_gone = true;
+		if (!d->stick.items[i].is_gone && !is_needed(d, &d->stick.items[i].is))
+			d->stick.items[i].is_gone = true;
 }
 
 /* --- the chain ------------------------------------------------------------------------------- */
@@ -150,7 +150,7 @@ static void forget_chain(struct desk *d)
 static void record_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
 {
 	(void)height;
-	chronicle_hear(ctx, a, tx);
+	chronicle_add(ctx, a, tx);
 }
 
 /* Verifies archive c and, on success, makes it the current chain.  Sets *is_evidence if it is
@@ -287,9 +287,9 @@ static void drop_manifest(struct desk *d)
 	manifest_free(d->manifest);
 	d->manifest = NULL;
 	for (size_t i = 0; i < d->stick.count; i++)
-		if (d->stick.dockets[i].is.kind == USB_FILE_MANIFEST ||
-		    d->stick.dockets[i].is.kind == USB_FILE_SIGNATURE)
-			d->stick.dockets[i].is_gone = true;
+		if (d->stick.items[i].is.kind == USB_FILE_MANIFEST ||
+		    d->stick.items[i].is.kind == USB_FILE_SIGNATURE)
+			d->stick.items[i].is_gone = true;
 }
 
 /* The officer can correct names until the chain exists.  A public-key file ("card") with an old
@@ -300,11 +300,11 @@ static void drop_renamed_cards(struct desk *d)
 	struct card card;
 
 	for (size_t i = 0; i < d->stick.count; i++) {
-		const struct usb_file *is = &d->stick.dockets[i].is;
+		const struct usb_file *is = &d->stick.items[i].is;
 
 		if (is->kind == USB_FILE_CARD && card_read(&card, NULL, is->bytes, is->len) == ST_OK &&
 		    is_renamed(d, is->role, is->number, &card))
-			d->stick.dockets[i].is_gone = true;
+			d->stick.items[i].is_gone = true;
 	}
 }
 
@@ -394,7 +394,7 @@ size_t desk_list(uint8_t desks[static STICK_DESKS_MAX][USB_FILE_DESK_BYTES], con
 	       0;
 }
 
-enum status desk_look(struct desk *d, const char *root, const char *home,
+enum status desk_peek(struct desk *d, const char *root, const char *home,
                       const uint8_t which[static USB_FILE_DESK_BYTES], struct fault *fault)
 {
 	enum status st;
@@ -407,7 +407,7 @@ enum status desk_look(struct desk *d, const char *root, const char *home,
 enum status desk_open(struct desk *d, const char *root, const char *home,
                       const uint8_t which[static USB_FILE_DESK_BYTES], struct fault *fault)
 {
-	enum status st = desk_look(d, root, home, which, fault);
+	enum status st = desk_peek(d, root, home, which, fault);
 
 	if (st == ST_OK && (st = read_election(d, fault)) == ST_OK && !d->has_chain)
 		drop_renamed_cards(d);

@@ -1,7 +1,7 @@
 /*
  * desk.h: the state of a guided workflow (struct desk): an election as stored on the USB drive that
- * officials pass around.  It loads and verifies the list of people, the workflow files ("dockets",
- * see usb_file.h) and the chain, and determines who must act next.
+ * officials pass around.  It loads and verifies the list of people, the workflow files
+ * (see usb_file.h) and the chain, and determines who must act next.
  *
  * Invariant: if people act whenever desk_awaits says so, in any order, the election completes.
  */
@@ -43,7 +43,7 @@ MUST_USE enum status desk_open(struct desk *d, const char *root, const char *hom
                                const uint8_t which[static USB_FILE_DESK_BYTES],
                                struct fault *fault);
 /* Like desk_open, but loads only the list of people, not the manifest or the chain. */
-MUST_USE enum status desk_look(struct desk *d, const char *root, const char *home,
+MUST_USE enum status desk_peek(struct desk *d, const char *root, const char *home,
                                const uint8_t which[static USB_FILE_DESK_BYTES],
                                struct fault *fault);
 /* Switches to the drive at root, after the previous one was lost or unplugged.  "" means no
@@ -70,18 +70,18 @@ void desk_close(struct desk *d);
 MUST_USE enum status desk_key_path(const struct desk *d, enum desk_role role, unsigned int number,
                                    char out[static LIMIT_PATH_BYTES]);
 
-/* --- mixing (layers.c) ----------------------------------------------------------------------- */
+/* --- mixing (mix_steps.c) -------------------------------------------------------------------- */
 
 /* Does the file hold a trustee's mix transaction?  If so, decodes it into *tx. */
-bool desk_is_layer(const struct usb_file *s, struct tx *tx);
+bool desk_is_mix_step(const struct usb_file *s, struct tx *tx);
 /*
- * Each trustee mixes the previous trustee's output.  So that the drive need not visit a server in
- * between, desk_lay verifies the mix steps that are waiting on the drive and applies them to the
- * election's state in tentative blocks, whose number it stores in *blocks.  Unusable steps are
- * marked for deletion.  desk_lift undoes that many blocks.
+ * Each trustee mixes the previous trustee's output. So that the drive need not visit a server in
+ * between, desk_apply_mixes verifies the mix steps that are waiting on the drive and applies them
+ * to the election's state in tentative blocks, whose number it stores in *blocks. Unusable steps
+ * are marked for deletion. desk_undo_mixes undoes that many blocks.
  */
-MUST_USE enum status desk_lay(struct desk *d, unsigned int *blocks);
-void desk_lift(struct desk *d, unsigned int blocks);
+MUST_USE enum status desk_apply_mixes(struct desk *d, unsigned int *blocks);
+void desk_undo_mixes(struct desk *d, unsigned int blocks);
 
 /* --- who must do what (turn.c) --------------------------------------------------------------- */
 
@@ -91,10 +91,10 @@ bool desk_awaits(const struct desk *d, const struct person *p);
 bool desk_awaits_step(const struct desk *d, const struct person *p);
 /* Returns how many trustees other than the current user, who must be a trustee, can still take part
  * in decryption. */
-unsigned int desk_others(const struct desk *d);
+unsigned int desk_other_trustees(const struct desk *d);
 /* Returns how many more trustees must take the current step, if a threshold of them is enough for
  * it (such as opening the polls or decrypting).  Otherwise returns 0. */
-unsigned int desk_lacks(const struct desk *d);
+unsigned int desk_trustees_needed(const struct desk *d);
 /* Can the other trustees complete the current step without the current user?  False if the user is
  * not a trustee, or if the step is not one for which a threshold of trustees is enough. */
 bool desk_goes_on_without_me(const struct desk *d);
@@ -103,7 +103,7 @@ bool desk_awaits_list(const struct desk *d, const struct person *p);
 /* Returns the trustee whose mix step comes next, after those already on the drive; 0 if none. */
 unsigned int desk_mixer(const struct desk *d);
 /* Has a trustee approved restarting the mix without the trustee whose turn it is? */
-bool desk_remixes(const struct desk *d);
+bool desk_has_remix(const struct desk *d);
 /* Returns the person who should get the drive next.  Returns NULL if nobody has anything to do, or
  * if the election is over and the drive stays with the officer. */
 const struct person *desk_next(const struct desk *d);
@@ -118,14 +118,14 @@ bool desk_lacks_roll(const struct desk *d);
  * the manifest was made? */
 bool desk_has_moved(const struct desk *d, unsigned int trustee);
 /* Is there a transaction on the USB drive that the chain does not have yet? */
-bool desk_has_papers(const struct desk *d);
+bool desk_has_pending_tx(const struct desk *d);
 /* Can a voting machine still be admitted to the election? */
 bool desk_takes_machines(const struct desk *d);
 /* Does this file hold the public keys of a voting machine that is not admitted yet? */
-bool desk_is_new_machine(const struct desk *d, const struct stick_docket *s);
+bool desk_is_new_machine(const struct desk *d, const struct stick_item *s);
 /* Has a trustee approved continuing the key ceremony without the trustees who have not
  * responded? */
-bool desk_advances(const struct desk *d);
+bool desk_has_advance(const struct desk *d);
 /* Counts the trustees who have a transaction of this type, or an approval of one, on the drive. */
 unsigned int desk_count(const struct desk *d, enum tx_type type);
 

@@ -54,9 +54,9 @@ enum status keyring_begin(struct keyring *s, const struct workflow_options *o, s
 	return workflow_begin(&s->flow, o, fault);
 }
 
-enum status keyring_who(struct keyring *s, const enum desk_role *roles, struct fault *fault)
+enum status keyring_identify(struct keyring *s, const enum desk_role *roles, struct fault *fault)
 {
-	enum status st = workflow_who(&s->flow, roles, fault);
+	enum status st = workflow_identify(&s->flow, roles, fault);
 
 	return st == ST_OK ? keyring_take(s, fault) : st;
 }
@@ -72,18 +72,18 @@ int keyring_end(struct keyring *s, enum status st, struct fault *fault)
 	return code;
 }
 
-enum status keyring_again(struct keyring *s, const struct workflow_options *o, struct fault *fault)
+enum status keyring_reload(struct keyring *s, const struct workflow_options *o, struct fault *fault)
 {
 	enum status st = ST_TIMEOUT;
 
 	if (s->is_open)
-		st = workflow_again(&s->flow, o, s->opened_ms + OPEN_MS, fault);
+		st = workflow_reload(&s->flow, o, s->opened_ms + OPEN_MS, fault);
 	if (st != ST_TIMEOUT)
 		return st;
 	mem_wipe(s->key, sizeof(*s->key));
 	mem_wipe(s->words, sizeof(*s->words));
 	s->is_open = false;
-	return workflow_again(&s->flow, o, UINT64_MAX, fault);
+	return workflow_reload(&s->flow, o, UINT64_MAX, fault);
 }
 
 static void open_now(struct keyring *s)

@@ -25,18 +25,18 @@ struct keyring {
 /* Finds and reads the USB drive, like workflow_begin.  Call keyring_end even after a failure. */
 MUST_USE enum status keyring_begin(struct keyring *s, const struct workflow_options *o,
                                    struct fault *fault);
-/* Identifies the user among these roles, like workflow_who, and sets the path of their key. */
-MUST_USE enum status keyring_who(struct keyring *s, const enum desk_role *roles,
-                                 struct fault *fault);
+/* Identifies the user among these roles, like workflow_identify, and sets the path of their key. */
+MUST_USE enum status keyring_identify(struct keyring *s, const enum desk_role *roles,
+                                      struct fault *fault);
 /* Sets the path of the key for s->desk->me, who is already identified. */
 MUST_USE enum status keyring_take(struct keyring *s, struct fault *fault);
 /* Like workflow_end.  Also wipes the key and the secret words from memory, unless the program goes
  * on waiting for the drive to return (s->flow.stays). */
 int keyring_end(struct keyring *s, enum status st, struct fault *fault);
-/* Like workflow_again.  An unlocked key stays unlocked for four hours, for steps that need no
+/* Like workflow_reload.  An unlocked key stays unlocked for four hours, for steps that need no
  * consent. */
-MUST_USE enum status keyring_again(struct keyring *s, const struct workflow_options *o,
-                                   struct fault *fault);
+MUST_USE enum status keyring_reload(struct keyring *s, const struct workflow_options *o,
+                                    struct fault *fault);
 
 bool keyring_has_key(const struct keyring *s);
 /* Generates five secret words and a key encrypted with them, and offers to make the spare copy,

@@ -7,17 +7,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { SUM = 32 };
+enum { CHECKSUM = 32 };
 
-static const uint8_t *sum_of(const struct stick_docket *s)
+static const uint8_t *checksum_of(const struct stick_item *s)
 {
-	return s->bytes + s->len - SUM;
+	return s->bytes + s->len - CHECKSUM;
 }
 
-static bool names(const struct usb_file *memo, const struct stick_docket *s)
+static bool lists_proposal(const struct usb_file *memo, const struct stick_item *s)
 {
-	for (size_t at = 1; at + SUM <= memo->len; at += SUM)
-		if (memcmp(memo->bytes + at, sum_of(s), SUM) == 0)
+	for (size_t at = 1; at + CHECKSUM <= memo->len; at += CHECKSUM)
+		if (memcmp(memo->bytes + at, checksum_of(s), CHECKSUM) == 0)
 			return true;
 	return false;
 }
@@ -30,13 +30,13 @@ void memo_apply(struct desk *d)
 		const struct usb_file *memo = stick_find(&d->stick, USB_FILE_MEMO, BY[r], 1);
 
 		for (size_t i = 0; i < d->stick.count && memo != NULL; i++)
-			if (d->stick.dockets[i].is.kind > USB_FILE_TX && names(memo, &d->stick.dockets[i]))
-				d->stick.dockets[i].is_gone = true;
+			if (d->stick.items[i].is.kind > USB_FILE_TX && lists_proposal(memo, &d->stick.items[i]))
+				d->stick.items[i].is_gone = true;
 	}
 }
 
 /* Is the file one of the current user's proposals, or an approval of one? */
-static bool is_mine(const struct desk *d, const struct stick_docket *s)
+static bool is_mine(const struct desk *d, const struct stick_item *s)
 {
 	struct desk_approval a;
 	struct proposal p;
@@ -46,9 +46,9 @@ static bool is_mine(const struct desk *d, const struct stick_docket *s)
 	if (desk_approval_read(&a, &s->is) != ST_OK)
 		return false;
 	for (size_t i = 0; i < d->stick.count; i++)
-		if (d->stick.dockets[i].is.kind == USB_FILE_PROPOSAL &&
-		    d->stick.dockets[i].is.role == d->me.role &&
-		    proposal_decode(&p, d->stick.dockets[i].is.bytes, d->stick.dockets[i].is.len) ==
+		if (d->stick.items[i].is.kind == USB_FILE_PROPOSAL &&
+		    d->stick.items[i].is.role == d->me.role &&
+		    proposal_decode(&p, d->stick.items[i].is.bytes, d->stick.items[i].is.len) ==
 		    ST_OK && p.tx_len == a.proposal.tx_len && memcmp(p.tx, a.proposal.tx, p.tx_len) == 0)
 			return true;
 	return false;
@@ -58,7 +58,7 @@ static enum status write_memo(struct desk *d, bool has_cards, bool takes_back, s
 {
 	const struct usb_file *old = stick_find(&d->stick, USB_FILE_MEMO, d->me.role, 1);
 	size_t len = old == NULL ? 1 : old->len;
-	uint8_t *bytes = malloc(len + d->stick.count * SUM);
+	uint8_t *bytes = malloc(len + d->stick.count * CHECKSUM);
 	enum status st;
 
 	if (bytes == NULL)
@@ -67,9 +67,9 @@ static enum status write_memo(struct desk *d, bool has_cards, bool takes_back, s
 		memcpy(bytes, old->bytes, len);
 	bytes[0] = has_cards;
 	for (size_t i = 0; i < d->stick.count && takes_back; i++)
-		if (!d->stick.dockets[i].is_gone && is_mine(d, &d->stick.dockets[i])) {
-			memcpy(bytes + len, sum_of(&d->stick.dockets[i]), SUM);
-			len += SUM;
+		if (!d->stick.items[i].is_gone && is_mine(d, &d->stick.items[i])) {
+			memcpy(bytes + len, checksum_of(&d->stick.items[i]), CHECKSUM);
+			len += CHECKSUM;
 		}
 	st = desk_add(d, USB_FILE_MEMO, bytes, len, fault);
 	free(bytes);
@@ -77,7 +77,7 @@ static enum status write_memo(struct desk *d, bool has_cards, bool takes_back, s
 	return st;
 }
 
-enum status memo_take_back(struct desk *d, struct fault *fault)
+enum status memo_withdraw(struct desk *d, struct fault *fault)
 {
 	return write_memo(d, false, true, fault);
 }

@@ -13,7 +13,7 @@
 /* Marks all withdrawn files for deletion.  Called when the drive is read. */
 void memo_apply(struct desk *d);
 /* Withdraws the current user's pending proposals, and the trustees' approvals of them. */
-MUST_USE enum status memo_take_back(struct desk *d, struct fault *fault);
+MUST_USE enum status memo_withdraw(struct desk *d, struct fault *fault);
 
 /* Are new voting cards waiting to be printed?  If so, the registrar needs the drive once the
  * corrected roll is on the chain. */

@@ -31,7 +31,7 @@ static bool decode(struct proposal *out, const struct desk *d, const struct usb_
 /* Extracts the transaction from a transaction file or a proposal file.  Returns false if there is
  * none.  The caller frees *wire. */
 static bool extract_tx(struct tx *tx, uint8_t **wire, const struct desk *d,
-                       const struct stick_docket *s)
+                       const struct stick_item *s)
 {
 	struct proposal p;
 
@@ -53,7 +53,7 @@ static bool makes_roll(const struct desk *d, const uint8_t root[static 32])
 		uint8_t *wire;
 		struct tx tx;
 
-		is_so = extract_tx(&tx, &wire, d, &d->stick.dockets[i]) && tx.type == TX_ROLL_CHANGE &&
+		is_so = extract_tx(&tx, &wire, d, &d->stick.items[i]) && tx.type == TX_ROLL_CHANGE &&
 		        amend_roll_decode(&before, &tx) == ST_OK && memcmp(before.new_root, root, 32) == 0;
 		free(wire);
 	}
@@ -76,7 +76,7 @@ static bool has_base(const struct desk *d, const struct proposal *p)
 	return is_so;
 }
 
-bool motion_is_welcome(const struct desk *d, const struct usb_file *s)
+bool motion_is_current(const struct desk *d, const struct usb_file *s)
 {
 	struct proposal p;
 
@@ -88,7 +88,7 @@ bool motion_is_welcome(const struct desk *d, const struct usb_file *s)
 static bool is_combined(const struct desk *d, const struct proposal *p)
 {
 	for (size_t i = 0; i < d->stick.count; i++) {
-		const struct stick_docket *s = &d->stick.dockets[i];
+		const struct stick_item *s = &d->stick.items[i];
 
 		if (!s->is_gone && s->is.kind == USB_FILE_TX && s->is.len > p->tx_len &&
 		    memcmp(s->is.bytes, p->tx, p->tx_len) == 0)
@@ -115,7 +115,7 @@ static bool is_valid(const struct desk *d, const struct proposal *p)
 	       (!needs.registrar || has_signed(p, ACT_REGISTRAR, ACT_REGISTRAR_DEPUTY));
 }
 
-bool motion_read(struct proposal *out, const struct desk *d, const struct stick_docket *s)
+bool motion_read(struct proposal *out, const struct desk *d, const struct stick_item *s)
 {
 	return !s->is_gone && decode(out, d, &s->is) && !is_combined(d, out) &&
 	       is_valid(d, out);
@@ -131,7 +131,7 @@ static size_t approvals(struct approval *out, size_t most, const struct desk *d,
 	size_t count = 0;
 
 	for (size_t i = 0; i < d->stick.count && count < most; i++) {
-		const struct stick_docket *s = &d->stick.dockets[i];
+		const struct stick_item *s = &d->stick.items[i];
 
 		if (!s->is_gone && desk_approval_read(&a, &s->is) == ST_OK &&
 		    a.proposal.tx_len == p->tx_len && memcmp(a.proposal.tx, p->tx, p->tx_len) == 0)
@@ -140,7 +140,7 @@ static size_t approvals(struct approval *out, size_t most, const struct desk *d,
 	return count;
 }
 
-unsigned int motion_lacks(const struct desk *d, const struct proposal *p)
+unsigned int motion_approvals_needed(const struct desk *d, const struct proposal *p)
 {
 	struct approval by[LIMIT_TRUSTEES];
 	unsigned int have = (unsigned int)approvals(by, LIMIT_TRUSTEES, d, p);
@@ -158,7 +158,7 @@ static bool awaits_trustee(const struct desk *d, const struct proposal *p, unsig
 	for (size_t i = 0; i < have; i++)
 		if (by[i].signer == number)
 			return false;
-	return motion_lacks(d, p) > 0 && !trustee_in(d->params->excluded, number);
+	return motion_approvals_needed(d, p) > 0 && !trustee_in(d->params->excluded, number);
 }
 
 /* --- all roles ------------------------------------------------------------------------------- */
@@ -174,7 +174,8 @@ static bool awaits(const struct desk *d, const struct proposal *p, const struct 
 	case DESK_TRUSTEE:
 		return !lacks_officer && awaits_trustee(d, p, who->number);
 	case DESK_SERVER:
-		return who->number == 1 && !lacks_officer && needs.trustees && motion_lacks(d, p) == 0;
+		return who->number == 1 && !lacks_officer && needs.trustees &&
+		       motion_approvals_needed(d, p) == 0;
 	case DESK_REGISTRAR:
 	case DESK_MACHINE:
 		break;
@@ -185,7 +186,7 @@ static bool awaits(const struct desk *d, const struct proposal *p, const struct 
 bool motion_next(struct proposal *out, const struct desk *d, const struct person *p, size_t *at)
 {
 	while (*at < d->stick.count)
-		if (motion_read(out, d, &d->stick.dockets[(*at)++]) && awaits(d, out, p))
+		if (motion_read(out, d, &d->stick.items[(*at)++]) && awaits(d, out, p))
 			return true;
 	return false;
 }
@@ -200,7 +201,7 @@ bool motion_for(struct proposal *out, const struct desk *d, const struct person 
 bool motion_of(struct proposal *out, const struct desk *d, enum desk_role role)
 {
 	for (size_t i = 0; i < d->stick.count; i++)
-		if (d->stick.dockets[i].is.role == role && motion_read(out, d, &d->stick.dockets[i]))
+		if (d->stick.items[i].is.role == role && motion_read(out, d, &d->stick.items[i]))
 			return true;
 	return false;
 }
@@ -213,7 +214,7 @@ bool motion_waits(const struct desk *d, enum tx_type type)
 		uint8_t *wire;
 		struct tx tx;
 
-		waits = extract_tx(&tx, &wire, d, &d->stick.dockets[i]) && tx.type == type;
+		waits = extract_tx(&tx, &wire, d, &d->stick.items[i]) && tx.type == type;
 		free(wire);
 	}
 	return waits;
@@ -231,7 +232,7 @@ bool motion_clashes(const struct desk *d, const struct proposal *p)
 		return false;
 	}
 	for (size_t i = 0; i < d->stick.count && !is_so; i++) {
-		is_so = extract_tx(&tx, &wire, d, &d->stick.dockets[i]) && tx.type == TX_CARD_CHANGE &&
+		is_so = extract_tx(&tx, &wire, d, &d->stick.items[i]) && tx.type == TX_CARD_CHANGE &&
 		        amend_card_decode(&b, &tx) == ST_OK &&
 		        (a.place == b.place || memcmp(a.new_key, b.new_key, a.new_len) == 0);
 		free(wire);

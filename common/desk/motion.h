@@ -16,7 +16,7 @@
 /* Decodes the proposal in this file.  Returns true if the chain would accept it, the officials'
  * signatures on it are valid and include the registrar's where that is required, and it has not yet
  * been combined into a signed transaction. */
-bool motion_read(struct proposal *out, const struct desk *d, const struct stick_docket *s);
+bool motion_read(struct proposal *out, const struct desk *d, const struct stick_item *s);
 /* Finds the first proposal that p must sign or, if p is a server, submit.  False if there is
  * none. */
 bool motion_for(struct proposal *out, const struct desk *d, const struct person *p);
@@ -32,7 +32,7 @@ bool motion_waits(const struct desk *d, enum tx_type type);
  * the same card?  The chain would reject the second one, leaving a voter with a useless card. */
 bool motion_clashes(const struct desk *d, const struct proposal *p);
 /* Returns how many more trustees must approve the proposal. */
-unsigned int motion_lacks(const struct desk *d, const struct proposal *p);
+unsigned int motion_approvals_needed(const struct desk *d, const struct proposal *p);
 /* Combines the proposal and its approvals into the transaction tx.  Returns ST_THRESHOLD if
  * approvals are still missing. */
 MUST_USE enum status motion_combine(const struct desk *d, const struct proposal *p, uint8_t *tx,
@@ -41,6 +41,6 @@ MUST_USE enum status motion_combine(const struct desk *d, const struct proposal 
 MUST_USE enum status motion_add(struct desk *d, const struct proposal *p, struct fault *fault);
 
 /* Is this proposal still applicable, so that its file should be kept? */
-bool motion_is_welcome(const struct desk *d, const struct usb_file *s);
+bool motion_is_current(const struct desk *d, const struct usb_file *s);
 
 #endif

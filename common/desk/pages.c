@@ -57,7 +57,7 @@ static void show_consent(enum consent_kind kind, const char *label, const char *
 
 static struct consent consent_of(const struct manifest *m, uint16_t names)
 {
-	return (struct consent){ show_consent, m, words_spoken_here(), names };
+	return (struct consent){ show_consent, m, words_user_language(), names };
 }
 
 static void show_rules(const struct manifest *m)
@@ -208,7 +208,7 @@ enum status pages_groups(const struct manifest *m, const struct tally *t)
 	bool refuses = false;
 	enum status st = ST_OK;
 
-	if (consent_is_small(consent_groups(&consent, t)) && talk_is_there())
+	if (consent_is_small(consent_groups(&consent, t)) && talk_is_terminal())
 		st = answer_word(&refuses, "Do you accept that votes may be revealed? To go on, press "
 		                 "Enter. If you do not accept it, type [no]");
 	if (st != ST_OK || !refuses)
@@ -233,11 +233,11 @@ static void show_count(const char *name, uint64_t count, unsigned int decimals)
 
 	talk_say(TALK_LIST, "    %s%*s %8s", name,
 	         width < NAME_COLUMNS ? (int)(NAME_COLUMNS - width) : 0, "",
-	         digits_text(text, words_here(), count, decimals));
+	         digits_text(text, words_locale(), count, decimals));
 }
 
 /* The heading's suffix in a contest that has both an unweighted and a weighted count. */
-static const char *way_name(const struct manifest_contest *c, bool is_weighted)
+static const char *weighting_name(const struct manifest_contest *c, bool is_weighted)
 {
 	if (c->count != COUNT_BOTH)
 		return "";
@@ -258,7 +258,7 @@ static void show_counts(const struct election *e, const uint64_t *counts, uint32
 		if (a->slot % c->ciphertexts_len == 0)
 			talk_say(TALK_LIST, "%s%s%s%s", c->title.in[0], m->units_len > 1 ? ", " : "",
 			         m->units_len > 1 ? m->units[t->groups[a->group].unit].name.in[0] : "",
-			         way_name(c, is_weighted));
+			         weighting_name(c, is_weighted));
 		show_count(o == NULL ? talk_word("Blank") : o->name.in[0], counts[i],
 		           is_weighted ? c->weight_decimals : 0);
 	}
@@ -295,7 +295,7 @@ static void show_view(const struct result_contest *c, const struct view *v, stru
 
 void pages_result(const struct election *e)
 {
-	const struct result_locale l = { 0, words_spoken_here() };
+	const struct result_locale l = { 0, words_user_language() };
 	const struct result_lines lines = { show_line, NULL };
 	char text[RESULT_TEXT];
 	struct result *r;

@@ -46,7 +46,7 @@ static bool has_namesake(const struct list *l, const struct desk *d, const char 
 
 		if (memcmp(l->desk[i], d->stick.desk, USB_FILE_DESK_BYTES) == 0)
 			continue;
-		is_found = desk_look(&other, root, home, l->desk[i], &none) == ST_OK &&
+		is_found = desk_peek(&other, root, home, l->desk[i], &none) == ST_OK &&
 		           strcmp(other.people.title, d->people.title) == 0;
 		desk_close(&other);
 	}

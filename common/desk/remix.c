@@ -10,8 +10,8 @@
 
 static bool read_approval(struct desk_approval *out, const struct desk *d, size_t index)
 {
-	return d->has_chain && d->due.act == DUE_MIX && !d->stick.dockets[index].is_gone &&
-	       desk_approval_read(out, &d->stick.dockets[index].is) == ST_OK &&
+	return d->has_chain && d->due.act == DUE_MIX && !d->stick.items[index].is_gone &&
+	       desk_approval_read(out, &d->stick.items[index].is) == ST_OK &&
 	       out->proposal.tx[0] == TX_MIXERS;
 }
 
@@ -42,7 +42,7 @@ static trustee_set collect(struct approval by[static LIMIT_TRUSTEES], const stru
 	return found;
 }
 
-unsigned int remix_lacks(const struct desk *d, const struct proposal *p)
+unsigned int remix_approvals_needed(const struct desk *d, const struct proposal *p)
 {
 	struct approval by[LIMIT_TRUSTEES];
 	const unsigned int have = trustee_count(collect(by, d, p));
@@ -53,7 +53,7 @@ unsigned int remix_lacks(const struct desk *d, const struct proposal *p)
 static bool find_ready(struct desk_approval *out, const struct desk *d)
 {
 	for (size_t i = 0; i < d->stick.count; i++)
-		if (read_approval(out, d, i) && remix_lacks(d, &out->proposal) == 0)
+		if (read_approval(out, d, i) && remix_approvals_needed(d, &out->proposal) == 0)
 			return true;
 	return false;
 }

@@ -18,7 +18,7 @@ bool remix_next_for(struct proposal *out, const struct desk *d, unsigned int tru
  * approvals that it needs. */
 bool remix_awaits(const struct desk *d, unsigned int trustee);
 /* Returns how many more approvals this proposal needs. */
-unsigned int remix_lacks(const struct desk *d, const struct proposal *p);
+unsigned int remix_approvals_needed(const struct desk *d, const struct proposal *p);
 /* Does a proposal have all its approvals? */
 bool remix_is_ready(const struct desk *d);
 /* Builds the transaction for a fully approved proposal.  Returns ST_THRESHOLD if there is none. */

@@ -19,10 +19,10 @@
 
 enum { KEYFILE_MAX = 1 << 16 };
 
-static const char *const WHITE[] = { "kalpis", NULL };
+static const char *const MAIN_FOLDERS[] = { "kalpis", NULL };
 
 /* Finds the red drive, asking the user to plug it in.  Returns ST_AGAIN if they have none. */
-static enum status find_red(const struct keyring *s, char out[static LIMIT_PATH_BYTES])
+static enum status find_spare_drive(const struct keyring *s, char out[static LIMIT_PATH_BYTES])
 {
 	bool is_missing;
 	enum status st;
@@ -38,7 +38,7 @@ static enum status find_red(const struct keyring *s, char out[static LIMIT_PATH_
 		                 "have one, type [later]");
 		if (st != ST_OK || is_missing)
 			return st == ST_OK ? ST_AGAIN : st;
-		if (usb_mount_look(out, FOLDER, WHITE) == ST_OK)
+		if (usb_mount_look(out, FOLDER, MAIN_FOLDERS) == ST_OK)
 			return ST_OK;
 		talk_say(TALK_WAIT, "The red USB drive has not been found yet. If there is no free USB "
 		         "port, unplug the white drive first.");
@@ -97,7 +97,7 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 
 	talk_gap();
 	talk_say(TALK_PLAIN, "Next, a spare copy of your key is saved on the red USB drive.");
-	st = find_red(s, red);
+	st = find_spare_drive(s, red);
 	if (st == ST_AGAIN) {
 		talk_say(TALK_WAIT, "You do not have a spare key yet. If you lose this laptop, you lose "
 		         "your key.");
@@ -120,7 +120,7 @@ enum status spare_test(const struct keyring *s, struct fault *fault)
 
 	talk_gap();
 	talk_say(TALK_PLAIN, "Next, your spare key is tested.");
-	st = find_red(s, red);
+	st = find_spare_drive(s, red);
 	if (st != ST_OK && st != ST_AGAIN)
 		return fault_set(fault, st, "your spare key has not been tested");
 	if (st == ST_AGAIN || path_on(s->desk, red, true, path) != ST_OK) {
@@ -162,7 +162,7 @@ enum status spare_put(const struct keyring *s, const void *bytes, size_t len, st
 	talk_gap();
 	talk_say(TALK_PLAIN, "Your lists of cards will be backed up on the red USB drive, in case this "
 	         "laptop is lost.");
-	st = sealed == NULL ? ST_NO_MEMORY : find_red(s, red);
+	st = sealed == NULL ? ST_NO_MEMORY : find_spare_drive(s, red);
 	if (st == ST_OK && (st = lists_on(s->desk, red, path)) == ST_OK &&
 	    (st = seal_close(sealed, bytes, len, PURPOSE, s->words->text, s->words->len)) == ST_OK)
 		st = file_write(path, sealed, seal_len(len), FILE_REPLACE, FILE_PRIVATE);
@@ -183,8 +183,8 @@ enum status spare_get(struct keyring *s, uint8_t **out, size_t *len, struct faul
 	char red[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
 	uint8_t *sealed = NULL;
 	size_t sealed_len;
-	enum status st = s->spare != NULL || usb_mount_look(red, FOLDER, WHITE) != ST_OK ?
-	                 find_red(s, red) : ST_OK;
+	enum status st = s->spare != NULL || usb_mount_look(red, FOLDER, MAIN_FOLDERS) != ST_OK ?
+	                 find_spare_drive(s, red) : ST_OK;
 
 	*out = NULL;
 	if (st == ST_OK && (st = lists_on(s->desk, red, path)) == ST_OK)
@@ -226,12 +226,14 @@ static enum status say_lost(const struct desk *d, struct fault *fault)
 {
 	(void)fault_set(fault, ST_NOT_FOUND, "your key is lost and cannot be recovered");
 	if (d->manifest != NULL && d->me.role == DESK_TRUSTEE) {
-		if (desk_others(d) >= d->manifest->threshold)
+		if (desk_other_trustees(d) >= d->manifest->threshold)
 			fault_why(fault, "The election can continue: any %u of the other trustees can count "
 			          "the votes.", d->manifest->threshold);
 		else
-			fault_why(fault, "There may be NO result: the count needs %u trustees, and the number "
-			          "still able to take part is %u.", d->manifest->threshold, desk_others(d));
+			fault_why(fault,
+			          "There may be NO result: the count needs %u trustees, and the number "
+			          "still able to take part is %u.",
+			          d->manifest->threshold, desk_other_trustees(d));
 	}
 	fault_next(fault, "Call the election officer today, and mention it if anything was stolen.");
 	return ST_NOT_FOUND;
@@ -269,7 +271,7 @@ static enum status find_spare(const struct keyring *s, char path[static LIMIT_PA
 			return say_other(s, fault);
 		if (s->spare != NULL)
 			(void)snprintf(red, sizeof(red), "%s", s->spare);
-		if ((s->spare != NULL || usb_mount_look(red, FOLDER, WHITE) == ST_OK) &&
+		if ((s->spare != NULL || usb_mount_look(red, FOLDER, MAIN_FOLDERS) == ST_OK) &&
 		    path_on(s->desk, red, false, path) == ST_OK && file_is_there(path))
 			return ST_OK;
 		talk_say(TALK_WAIT, "The spare key has not been found yet.");

@@ -1,6 +1,6 @@
 /*
  * stick.c: reads and merges the election's files from the USB drive ("stick") and from the laptop's
- * copy.  The files are archives and workflow files ("dockets", see usb_file.h).
+ * copy.  The files are archives and workflow files (see usb_file.h).
  */
 #include "common/desk/stick.h"
 
@@ -14,7 +14,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-enum { HEAD = 16, FOLDERS_MAX = 16 };
+enum { HEAD_BYTES = 16, FOLDERS_MAX = 16 };
 
 static const size_t FAT_MAX = UINT32_MAX;   /* FAT32's maximum file size */
 
@@ -95,7 +95,7 @@ enum status stick_has_block(const char *path, uint64_t height, const uint8_t id[
 
 static bool is_same_slot(const struct usb_file *a, const struct usb_file *b)
 {
-	return usb_file_is_single(a->kind) && a->kind == b->kind && a->role == b->role &&
+	return usb_file_is_one_per_author(a->kind) && a->kind == b->kind && a->role == b->role &&
 	       a->number == b->number;
 }
 
@@ -115,37 +115,37 @@ static bool is_own(const struct stick *s, const struct usb_file *is)
 static enum status intern(struct stick *s, size_t *at, const struct usb_file *is, uint8_t *bytes,
                           size_t len, bool on_stick)
 {
-	bool is_ahead = stick_is_ahead(s, bytes, len) ||
-	                (!on_stick && usb_file_is_single(is->kind) && is_own(s, is));
-	struct stick_docket *more;
+	bool is_ahead = stick_is_unsynced(s, bytes, len) ||
+	                (!on_stick && usb_file_is_one_per_author(is->kind) && is_own(s, is));
+	struct stick_item *more;
 
 	for (*at = 0; *at < s->count; (*at)++)
-		if (s->dockets[*at].len == len && memcmp(s->dockets[*at].bytes, bytes, len) == 0) {
+		if (s->items[*at].len == len && memcmp(s->items[*at].bytes, bytes, len) == 0) {
 			free(bytes);
 			return ST_OK;
 		}
 	for (size_t i = 0; i < s->count; i++) {
-		if (s->dockets[i].is_gone || !is_same_slot(&s->dockets[i].is, is))
+		if (s->items[i].is_gone || !is_same_slot(&s->items[i].is, is))
 			continue;
 		if (!is_ahead) {
 			free(bytes);
 			*at = STICK_NONE;
 			return ST_OK;
 		}
-		s->dockets[i].is_gone = true;
+		s->items[i].is_gone = true;
 	}
-	more = realloc(s->dockets, (s->count + 1) * sizeof(*more));
+	more = realloc(s->items, (s->count + 1) * sizeof(*more));
 	if (more == NULL) {
 		free(bytes);
 		return ST_NO_MEMORY;
 	}
-	s->dockets = more;
-	more[s->count++] = (struct stick_docket){ .is = *is, .bytes = bytes, .len = len,
-	                                          .is_ahead = is_ahead };
+	s->items = more;
+	more[s->count++] = (struct stick_item){ .is = *is, .bytes = bytes, .len = len,
+	                                        .is_ahead = is_ahead };
 	return ST_OK;
 }
 
-static enum status take_docket(struct stick *s, struct stick_file *f)
+static enum status take_item(struct stick *s, struct stick_file *f)
 {
 	struct usb_file is;
 	uint8_t *bytes;
@@ -155,7 +155,7 @@ static enum status take_docket(struct stick *s, struct stick_file *f)
 	if (st == ST_OK && (st = usb_file_decode(&is, bytes, len)) == ST_OK &&
 	    memcmp(is.desk, s->desk, sizeof(is.desk)) == 0) {
 		f->is_ours = true;
-		return intern(s, &f->docket, &is, bytes, len, f->on_stick);
+		return intern(s, &f->item, &is, bytes, len, f->on_stick);
 	}
 	s->broken += st != ST_OK;
 	s->foreign += st == ST_OK;
@@ -180,8 +180,8 @@ enum status stick_take_chain(struct stick *s, const char *path)
 /* Reads a workflow file, an archive or a piece of an archive.  Other files are ignored. */
 static enum status take_file(struct stick *s, const char *path, bool on_stick)
 {
-	struct stick_file f = { .on_stick = on_stick, .docket = STICK_NONE };
-	uint8_t head[HEAD];
+	struct stick_file f = { .on_stick = on_stick, .item = STICK_NONE };
+	uint8_t head[HEAD_BYTES];
 	struct stick_file *more;
 	FILE *file = fopen(path, "rbe");
 	size_t len = file == NULL ? 0 : fread(head, 1, sizeof(head), file);
@@ -195,7 +195,7 @@ static enum status take_file(struct stick *s, const char *path, bool on_stick)
 		return ST_OK;
 	if ((f.path = strdup(path)) == NULL)
 		return ST_NO_MEMORY;
-	st = usb_file_is(head, len) ? take_docket(s, &f) : stick_take_chain(s, path);
+	st = usb_file_is(head, len) ? take_item(s, &f) : stick_take_chain(s, path);
 	more = st == ST_OK ? realloc(s->files, (s->files_len + 1) * sizeof(*more)) : NULL;
 	if (more == NULL) {
 		free(f.path);
@@ -255,7 +255,7 @@ enum status stick_read(struct stick *s, const char *folder, const char *store,
 		return fault_set(fault, ST_LIMIT, "the folder name is too long");
 	memcpy(s->folder, folder, strlen(folder) + 1);
 	memcpy(s->store, store, strlen(store) + 1);
-	if ((st = stick_ahead_read(s)) == ST_OK && (st = read_place(s, folder, true)) == ST_OK)
+	if ((st = stick_unsynced_read(s)) == ST_OK && (st = read_place(s, folder, true)) == ST_OK)
 		st = read_place(s, store, false);
 	if (st == ST_OK)
 		st = stick_parts_join(s);
@@ -270,11 +270,11 @@ enum status stick_read(struct stick *s, const char *folder, const char *store,
 void stick_free(struct stick *s)
 {
 	for (size_t i = 0; i < s->count; i++)
-		free(s->dockets[i].bytes);
+		free(s->items[i].bytes);
 	for (size_t i = 0; i < s->files_len; i++)
 		free(s->files[i].path);
 	stick_parts_free(s);
-	free(s->dockets);
+	free(s->items);
 	free(s->chains);
 	free(s->files);
 	*s = (struct stick){ .count = 0 };
@@ -337,9 +337,9 @@ const struct usb_file *stick_find(const struct stick *s, enum usb_file_kind kind
                                unsigned int number)
 {
 	for (size_t i = 0; i < s->count; i++) {
-		const struct usb_file *is = &s->dockets[i].is;
+		const struct usb_file *is = &s->items[i].is;
 
-		if (!s->dockets[i].is_gone && is->kind == kind && is->role == role && is->number == number)
+		if (!s->items[i].is_gone && is->kind == kind && is->role == role && is->number == number)
 			return is;
 	}
 	return NULL;
@@ -363,12 +363,12 @@ enum status stick_add(struct stick *s, enum usb_file_kind kind, enum desk_role r
 		return st;
 	}
 	for (size_t i = 0; i < s->count; i++)
-		if (is_same_slot(&s->dockets[i].is, &is) &&
-		    (s->dockets[i].len != file_len || memcmp(s->dockets[i].bytes, file, file_len) != 0))
-			s->dockets[i].is_gone = true;
+		if (is_same_slot(&s->items[i].is, &is) &&
+		    (s->items[i].len != file_len || memcmp(s->items[i].bytes, file, file_len) != 0))
+			s->items[i].is_gone = true;
 	if ((st = intern(s, &at, &is, file, file_len, true)) != ST_OK)
 		return st;
-	s->dockets[at].is_gone = false;
-	s->dockets[at].is_ahead = true;
+	s->items[at].is_gone = false;
+	s->items[at].is_ahead = true;
 	return ST_OK;
 }

@@ -1,6 +1,6 @@
 /*
  * stick.h: synchronises the folder `kalpis` on the USB drive ("stick") with the laptop's copy.  It
- * holds archives and workflow files ("dockets", see usb_file.h).
+ * holds archives and workflow files (see usb_file.h).
  *
  * Both copies are read and merged, so any drive with enough space can replace a lost one, and an
  * outdated drive does no harm.  Files are identified by content, not by name.  USB file systems
@@ -16,7 +16,7 @@
 #include "common/desk/people.h"
 
 /* A workflow file that was read or newly created. */
-struct stick_docket {
+struct stick_item {
 	struct usb_file is;
 	uint8_t *bytes;              /* owned: the encoded file */
 	size_t len;
@@ -40,7 +40,7 @@ struct stick {
 	char folder[LIMIT_PATH_BYTES];   /* the folder `kalpis` on the drive */
 	char store[LIMIT_PATH_BYTES];    /* the laptop's copy */
 	uint8_t desk[USB_FILE_DESK_BYTES];
-	struct stick_docket *dockets;      /* owned */
+	struct stick_item *items;          /* owned */
 	size_t count;
 	struct stick_chain *chains;      /* owned; sorted by stick_read, highest first */
 	size_t chains_len;
@@ -75,7 +75,7 @@ void stick_free(struct stick *s);
 const struct usb_file *stick_find(const struct stick *s, enum usb_file_kind kind,
                                   enum desk_role role,
                                unsigned int number);
-/* Adds a workflow file.  If usb_file_is_single(kind), it replaces the author's older one. */
+/* Adds a workflow file. If usb_file_is_one_per_author(kind), it replaces the author's older one. */
 MUST_USE enum status stick_add(struct stick *s, enum usb_file_kind kind, enum desk_role role,
                                unsigned int number, const void *bytes, size_t len);
 

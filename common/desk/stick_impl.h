@@ -10,12 +10,12 @@
 
 #define STICK_NONE SIZE_MAX
 
-/* A file found on disk: a workflow file ("docket") or an archive, possibly of another election. */
+/* A file found on disk: a workflow file or an archive, possibly of another election. */
 struct stick_file {
 	char *path;                  /* owned */
 	bool on_stick;               /* on the USB drive, rather than the laptop */
 	bool is_ours;                /* a workflow file of this election */
-	size_t docket;                /* index into dockets; STICK_NONE if superseded or not ours */
+	size_t item;                  /* index into items; STICK_NONE if superseded or not ours */
 };
 
 /* Adds the archive at path to s->chains, or counts it as broken if it cannot be read. */
@@ -26,15 +26,15 @@ MUST_USE enum status stick_take_chain(struct stick *s, const char *path);
 MUST_USE enum status stick_read_back(const char *path, size_t skip,
                                      const struct usb_copy_source *from);
 
-/* --- files not yet on the drive (stick_ahead.c) ---------------------------------------------- */
+/* --- files not yet on the drive (stick_unsynced.c) ------------------------------------------- */
 
-MUST_USE enum status stick_ahead_read(struct stick *s);
+MUST_USE enum status stick_unsynced_read(struct stick *s);
 /* Is this complete, encoded workflow file on the list of files not yet written to the drive? */
-bool stick_is_ahead(const struct stick *s, const uint8_t *docket, size_t len);
+bool stick_is_unsynced(const struct stick *s, const uint8_t *item, size_t len);
 /* Saves the list in the laptop's copy. */
-MUST_USE enum status stick_ahead_write(const struct stick *s);
+MUST_USE enum status stick_unsynced_write(const struct stick *s);
 /* Clears the list, once all files have been written to the drive. */
-void stick_ahead_end(struct stick *s);
+void stick_unsynced_end(struct stick *s);
 
 /* --- archives split into pieces (stick_parts.c) ---------------------------------------------- */
 

@@ -20,7 +20,7 @@
 
 static const char MAGIC[16] = "kalpis-part---1\n";
 
-enum { HEAD = 16 + 32 + 32 + 8 + 8 + 4 + 4, PIECE = 1 << 22, PARTS_MAX = 4096 };
+enum { HEAD_BYTES = 16 + 32 + 32 + 8 + 8 + 4 + 4, CHUNK_BYTES = 1 << 22, PARTS_MAX = 4096 };
 
 /* The header at the start of each piece. */
 struct head {
@@ -34,7 +34,7 @@ struct head {
 
 struct stick_part {
 	char *path;                  /* owned */
-	struct head of;
+	struct head header;
 };
 
 bool stick_part_is(const void *bytes, size_t len)
@@ -42,11 +42,11 @@ bool stick_part_is(const void *bytes, size_t len)
 	return len >= sizeof(MAGIC) && memcmp(bytes, MAGIC, sizeof(MAGIC)) == 0;
 }
 
-static void write_head(uint8_t out[static HEAD], const struct head *h)
+static void write_head(uint8_t out[static HEAD_BYTES], const struct head *h)
 {
 	struct writer w;
 
-	writer_init(&w, out, HEAD);
+	writer_init(&w, out, HEAD_BYTES);
 	writer_bytes(&w, MAGIC, sizeof(MAGIC));
 	writer_bytes(&w, h->election_id, sizeof(h->election_id));
 	writer_bytes(&w, h->tip, sizeof(h->tip));
@@ -58,7 +58,7 @@ static void write_head(uint8_t out[static HEAD], const struct head *h)
 
 static enum status read_head(struct head *h, const char *path)
 {
-	uint8_t bytes[HEAD], magic[sizeof(MAGIC)];
+	uint8_t bytes[HEAD_BYTES], magic[sizeof(MAGIC)];
 	struct reader r;
 	FILE *f = fopen(path, "rbe");
 	size_t len = f == NULL ? 0 : fread(bytes, 1, sizeof(bytes), f);
@@ -84,7 +84,7 @@ enum status stick_part_take(struct stick *s, const char *path)
 	if (more == NULL)
 		return ST_NO_MEMORY;
 	s->parts = more;
-	if (read_head(&new.of, path) != ST_OK) {
+	if (read_head(&new.header, path) != ST_OK) {
 		s->broken++;
 		return ST_OK;
 	}
@@ -109,7 +109,7 @@ static const struct stick_part *find(const struct stick *s, const struct head *l
                                      uint32_t number)
 {
 	for (size_t i = 0; i < s->parts_len; i++) {
-		const struct head *h = &s->parts[i].of;
+		const struct head *h = &s->parts[i].header;
 
 		if (h->number == number && h->count == like->count && h->size == like->size &&
 		    memcmp(h->tip, like->tip, sizeof(h->tip)) == 0)
@@ -130,9 +130,9 @@ static enum status append(FILE *to, const char *path, uint8_t *room)
 {
 	FILE *from = fopen(path, "rbe");
 	size_t len;
-	bool is_whole = from != NULL && fseek(from, HEAD, SEEK_SET) == 0;
+	bool is_whole = from != NULL && fseek(from, HEAD_BYTES, SEEK_SET) == 0;
 
-	while (is_whole && (len = fread(room, 1, PIECE, from)) > 0)
+	while (is_whole && (len = fread(room, 1, CHUNK_BYTES, from)) > 0)
 		is_whole = fwrite(room, 1, len, to) == len;
 	is_whole = is_whole && ferror(from) == 0;
 	if (from != NULL)
@@ -143,7 +143,7 @@ static enum status append(FILE *to, const char *path, uint8_t *room)
 static enum status join(struct stick *s, const struct head *h)
 {
 	char path[LIMIT_PATH_BYTES], name[64];
-	uint8_t *room = malloc(PIECE);
+	uint8_t *room = malloc(CHUNK_BYTES);
 	FILE *to = NULL;
 	enum status st = ST_NO_MEMORY;
 
@@ -165,7 +165,7 @@ static enum status join(struct stick *s, const struct head *h)
 enum status stick_parts_join(struct stick *s)
 {
 	for (size_t i = 0; i < s->parts_len; i++) {
-		const struct head *h = &s->parts[i].of;
+		const struct head *h = &s->parts[i].header;
 		uint32_t have = 0;
 		enum status st;
 
@@ -188,7 +188,7 @@ static enum status write_part(const char *path, const struct head *h,
                               const struct usb_copy_source *part)
 {
 	char half[LIMIT_PATH_BYTES + 8];
-	uint8_t head[HEAD];
+	uint8_t head[HEAD_BYTES];
 	enum status st;
 	int fd;
 
@@ -196,7 +196,8 @@ static enum status write_part(const char *path, const struct head *h,
 	if ((fd = open(half, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644)) < 0)
 		return file_status(errno);
 	write_head(head, h);
-	if ((st = usb_copy_write(fd, &(struct usb_copy_source){ .bytes = head, .len = HEAD })) == ST_OK)
+	if ((st = usb_copy_write(fd, &(struct usb_copy_source){ .bytes = head, .len = HEAD_BYTES })) ==
+	    ST_OK)
 		st = usb_copy_write(fd, part);
 	if (fsync(fd) != 0)
 		st = ST_IO;
@@ -204,14 +205,14 @@ static enum status write_part(const char *path, const struct head *h,
 		st = ST_IO;
 	if (st != ST_OK)
 		(void)unlink(half);
-	return st == ST_OK ? stick_read_back(path, HEAD, part) : st;
+	return st == ST_OK ? stick_read_back(path, HEAD_BYTES, part) : st;
 }
 
 enum status stick_parts_write(const struct stick *s, const char *folder,
                               const struct stick_chain *chain,
                               const struct usb_copy_source *archive)
 {
-	const uint64_t each = s->part_max - HEAD, len = archive->len;
+	const uint64_t each = s->part_max - HEAD_BYTES, len = archive->len;
 	struct head h = { .height = chain->height, .size = len,
 	                  .count = (uint32_t)((len + each - 1) / each) };
 	char path[LIMIT_PATH_BYTES], name[96];
@@ -238,7 +239,7 @@ enum status stick_parts_write(const struct stick *s, const char *folder,
 void stick_parts_remove(const struct stick *s, const struct stick_chain *chain)
 {
 	for (size_t i = 0; i < s->parts_len; i++) {
-		const struct head *h = &s->parts[i].of;
+		const struct head *h = &s->parts[i].header;
 
 		if (h->height <= chain->height && memcmp(h->election_id, chain->election_id, 32) == 0 &&
 		    (h->size != chain->size || memcmp(h->tip, chain->tip, 32) != 0))

@@ -1,5 +1,5 @@
 /*
- * stick_write.c: writes the election's workflow files ("dockets") and newest archive to the
+ * stick_write.c: writes the election's workflow files and newest archive to the
  * laptop's copy and to the USB drive, and deletes obsolete files.
  *
  * Invariant: obsolete files are deleted from a medium only after all new files have been written to
@@ -52,8 +52,8 @@ static enum status put(char path[static LIMIT_PATH_BYTES], const char *folder, c
 
 /* --- workflow files --------------------------------------------------------------------------- */
 
-static void name_docket(char out[static NAME], const struct usb_file *s,
-                        const struct people *people)
+static void name_item(char out[static NAME], const struct usb_file *s,
+                      const struct people *people)
 {
 	const struct person *who = people_find(people, s->role, s->number);
 	char slug[PEOPLE_SLUG] = "";
@@ -66,16 +66,16 @@ static void name_docket(char out[static NAME], const struct usb_file *s,
 		(void)snprintf(out + len, NAME - (size_t)len, "-%s", slug);
 }
 
-static bool is_there(const struct stick *s, size_t docket, bool on_stick)
+static bool has_copy(const struct stick *s, size_t item, bool on_stick)
 {
 	for (size_t i = 0; i < s->files_len; i++)
-		if (s->files[i].docket == docket && s->files[i].on_stick == on_stick)
+		if (s->files[i].item == item && s->files[i].on_stick == on_stick)
 			return true;
 	return false;
 }
 
-static enum status write_dockets(const struct stick *s, const struct people *people,
-                                const char *folder, bool on_stick)
+static enum status write_items(const struct stick *s, const struct people *people,
+                              const char *folder, bool on_stick)
 {
 	char waiting[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES], name[NAME], last[NAME] = "";
 	unsigned int nth = 1;
@@ -84,15 +84,15 @@ static enum status write_dockets(const struct stick *s, const struct people *peo
 	if (st == ST_OK && (st = file_make_folder(waiting, FILE_PUBLIC)) == ST_EXISTS)
 		st = ST_OK;
 	for (size_t i = 0; i < s->count && st == ST_OK; i++) {
-		const struct stick_docket *docket = &s->dockets[i];
-		const struct usb_copy_source from = { .bytes = docket->bytes, .len = docket->len };
+		const struct stick_item *item = &s->items[i];
+		const struct usb_copy_source from = { .bytes = item->bytes, .len = item->len };
 
-		if (docket->is_gone || is_there(s, i, on_stick))
+		if (item->is_gone || has_copy(s, i, on_stick))
 			continue;
-		name_docket(name, &docket->is, people);
+		name_item(name, &item->is, people);
 		nth = strcmp(name, last) == 0 ? nth : 1;
 		memcpy(last, name, sizeof(last));
-		st = docket->is.kind == USB_FILE_PEOPLE ?
+		st = item->is.kind == USB_FILE_PEOPLE ?
 		     put(path, folder, "people", &nth, &from) :
 		     put(path, waiting, name, &nth, &from);
 	}
@@ -168,7 +168,7 @@ bool stick_is_older(const struct stick *s, const struct stick_chain *chain)
 	if (s->folder[0] == '\0')
 		return false;
 	for (size_t i = 0; i < s->count; i++)
-		if (!s->dockets[i].is_gone && !s->dockets[i].is_ahead && !is_there(s, i, true))
+		if (!s->items[i].is_gone && !s->items[i].is_ahead && !has_copy(s, i, true))
 			return true;
 	for (size_t i = 0; i < s->chains_len && chain != NULL; i++) {
 		has_chain = has_chain || is_below(s->chains[i].path, s->folder);
@@ -187,7 +187,7 @@ static void remove_old(const struct stick *s, const char *folder, bool on_stick,
 		const struct stick_file *f = &s->files[i];
 
 		if (f->on_stick == on_stick && f->is_ours &&
-		    (f->docket == STICK_NONE || s->dockets[f->docket].is_gone))
+		    (f->item == STICK_NONE || s->items[f->item].is_gone))
 			(void)unlink(f->path);   /* failure is harmless */
 	}
 	if (on_stick && chain != NULL)
@@ -210,9 +210,9 @@ static enum status write_place(struct stick *s, const struct people *people, con
 	if (st == ST_EXISTS)
 		st = ST_OK;
 	if (st == ST_OK && !on_stick)
-		st = stick_ahead_write(s);
+		st = stick_unsynced_write(s);
 	if (st == ST_OK)
-		st = write_dockets(s, people, folder, on_stick);
+		st = write_items(s, people, folder, on_stick);
 	if (st == ST_OK && chain != NULL)
 		st = write_chain(s, folder, on_stick, chain);
 	if (st == ST_OK) {
@@ -220,7 +220,7 @@ static enum status write_place(struct stick *s, const struct people *people, con
 		st = file_sync_folder(folder);
 	}
 	if (st == ST_OK && on_stick)
-		stick_ahead_end(s);
+		stick_unsynced_end(s);
 	return st;
 }
 
@@ -232,7 +232,7 @@ static uint64_t lacking(const struct stick *s, const struct stick_chain *chain)
 	struct statvfs disk;
 
 	for (size_t i = 0; i < s->count; i++)
-		needed += s->dockets[i].is_gone || is_there(s, i, true) ? 0 : s->dockets[i].len;
+		needed += s->items[i].is_gone || has_copy(s, i, true) ? 0 : s->items[i].len;
 	for (size_t i = 0; i < s->chains_len && chain != NULL; i++)
 		if (is_below(s->chains[i].path, s->folder) && is_as_good(&s->chains[i], chain))
 			chain = NULL;

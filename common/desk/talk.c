@@ -22,19 +22,19 @@
 enum { COLUMNS = 80, TRIES = 3, TEXT = 4 * LIMIT_TEXT_BYTES };   /* three ballot texts plus a
                                                                   * sentence */
 
-bool talk_is_there(void)
+bool talk_is_terminal(void)
 {
 	return isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1;
 }
 
 void talk_begin(void)
 {
-	words_speak();
+	words_use_locale();
 }
 
 const char *talk_word(const char *text)
 {
-	return words_in(words_here(), text);
+	return words_in(words_locale(), text);
 }
 
 /* --- output ---------------------------------------------------------------------------------- */
@@ -350,7 +350,7 @@ static enum status interpret_hidden(const struct passphrase *typed)
 }
 
 /* Ask again for only the word that was not recognised. */
-static enum status mend(struct passphrase *typed, unsigned int unknown)
+static enum status correct_word(struct passphrase *typed, unsigned int unknown)
 {
 	char prompt[64];
 	struct passphrase *word = mem_secret_alloc(sizeof(*word));
@@ -365,7 +365,7 @@ static enum status mend(struct passphrase *typed, unsigned int unknown)
 	(void)fflush(stdout);
 	st = passphrase_ask_echo(word, STDIN_FILENO, prompt, NULL);
 	if (st != ST_DENIED)
-		st = st == ST_OK && secret_mend(typed, unknown, word) ? ST_OK : ST_AGAIN;
+		st = st == ST_OK && secret_correct(typed, unknown, word) ? ST_OK : ST_AGAIN;
 	mem_secret_free(word);
 	return st;
 }
@@ -377,7 +377,7 @@ static void say_count(unsigned int words)
 		         "Type your own five secret words.");
 	else
 		talk_say(TALK_PLAIN,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "      You typed %u word; there should be 5.",
 		                     "      You typed %u words; there should be 5.", words),
 		         words);
@@ -396,7 +396,7 @@ static enum status ask_words(struct passphrase *out, struct passphrase *typed)
 	if (st != ST_OK)
 		return st;
 	while (!secret_read(out, &line, typed) && line.words == SECRET_WORDS)
-		if ((st = mend(typed, line.unknown)) != ST_OK)
+		if ((st = correct_word(typed, line.unknown)) != ST_OK)
 			return st;
 	if (line.words == SECRET_WORDS)
 		return ST_OK;
@@ -468,7 +468,7 @@ enum status talk_new_secret(struct passphrase *out, const char *name)
 
 	if (typed == NULL)
 		return ST_NO_MEMORY;
-	secret_make_in(out, words_spoken_here());
+	secret_make_in(out, words_user_language());
 	while (st == ST_AGAIN || st == ST_FORMAT) {
 		if (!is_shown && (st = show_secret(out, name)) != ST_OK)
 			break;

@@ -31,7 +31,7 @@ enum talk_sign {
 enum { TALK_LINE = LIMIT_TEXT_BYTES + 64 };
 
 /* Whether both standard input and output are a terminal. */
-bool talk_is_there(void);
+bool talk_is_terminal(void);
 
 /* Call first. Selects the user's language for messages and errors, or English without a
  * catalogue. */

@@ -56,9 +56,9 @@ static bool desk_waits(const struct desk *d, enum tx_type type, enum desk_role r
                        unsigned int number)
 {
 	for (size_t i = 0; i < d->stick.count; i++) {
-		const struct usb_file *s = &d->stick.dockets[i].is;
+		const struct usb_file *s = &d->stick.items[i].is;
 
-		if (!d->stick.dockets[i].is_gone && s->role == role && s->number == number &&
+		if (!d->stick.items[i].is_gone && s->role == role && s->number == number &&
 		    s->kind >= USB_FILE_TX && type_of(s) == type)
 			return true;
 	}
@@ -74,12 +74,12 @@ unsigned int desk_count(const struct desk *d, enum tx_type type)
 	return count;
 }
 
-bool desk_advances(const struct desk *d)
+bool desk_has_advance(const struct desk *d)
 {
 	return d->has_chain && d->due.act <= DUE_CONFIRM && desk_count(d, TX_ADVANCE) > 0;
 }
 
-bool desk_remixes(const struct desk *d)
+bool desk_has_remix(const struct desk *d)
 {
 	return d->has_chain && d->due.act == DUE_MIX && desk_count(d, TX_MIXERS) > 0;
 }
@@ -87,18 +87,18 @@ bool desk_remixes(const struct desk *d)
 /* Have enough trustees approved advancing the key ceremony or restarting the mix? */
 static bool can_step(const struct desk *d)
 {
-	return (desk_advances(d) && desk_count(d, TX_ADVANCE) >= d->manifest->threshold) ||
+	return (desk_has_advance(d) && desk_count(d, TX_ADVANCE) >= d->manifest->threshold) ||
 	       remix_is_ready(d);
 }
 
 /* --- by role --------------------------------------------------------------------------------- */
 
-static bool has_docket(const struct desk *d, enum usb_file_kind kind, const struct person *p)
+static bool has_item(const struct desk *d, enum usb_file_kind kind, const struct person *p)
 {
 	return stick_find(&d->stick, kind, p->role, p->number) != NULL;
 }
 
-unsigned int desk_others(const struct desk *d)
+unsigned int desk_other_trustees(const struct desk *d)
 {
 	const trustee_set me = (trustee_set)(1u << (d->me.number - 1u));
 
@@ -119,7 +119,7 @@ static enum tx_type step_of_some(const struct desk *d)
 	                                                          due_step(d->due.act);
 }
 
-unsigned int desk_lacks(const struct desk *d)
+unsigned int desk_trustees_needed(const struct desk *d)
 {
 	enum tx_type type = step_of_some(d);
 	unsigned int have = type == TX_GENESIS ? 0 : desk_count(d, type);
@@ -137,7 +137,7 @@ bool desk_goes_on_without_me(const struct desk *d)
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
 		others += i != d->me.number && trustee_in(d->due.by, i) &&
 		          !desk_waits(d, type, DESK_TRUSTEE, i);
-	return others >= desk_lacks(d);
+	return others >= desk_trustees_needed(d);
 }
 
 /* An absent trustee must not block the election: once enough trustees have approved opening the
@@ -163,7 +163,7 @@ static bool is_same_node(const struct card *card, const char *address, const str
 bool desk_has_moved(const struct desk *d, unsigned int trustee)
 {
 	const struct usb_file *server = stick_find(&d->stick, USB_FILE_SERVER, DESK_SERVER, trustee);
-	const struct usb_file *docket = stick_find(&d->stick, USB_FILE_CARD, DESK_TRUSTEE, trustee);
+	const struct usb_file *item = stick_find(&d->stick, USB_FILE_CARD, DESK_TRUSTEE, trustee);
 	const char *end = server == NULL ? NULL : memchr(server->bytes, '\n', server->len);
 	char address[ADDRESS_TEXT_MAX + 1];
 	struct pubfile keys;
@@ -177,7 +177,7 @@ bool desk_has_moved(const struct desk *d, unsigned int trustee)
 	if (d->manifest != NULL)
 		return trustee <= d->manifest->trustees_len &&
 		       !is_same_node(&d->manifest->trustees[trustee - 1], address, &keys);
-	return docket != NULL && card_read(&card, NULL, docket->bytes, docket->len) == ST_OK &&
+	return item != NULL && card_read(&card, NULL, item->bytes, item->len) == ST_OK &&
 	       !is_same_node(&card, address, &keys);
 }
 
@@ -194,17 +194,17 @@ static bool awaits_trustee(const struct desk *d, const struct person *p)
 	enum tx_type type;
 
 	if (d->manifest == NULL)
-		return !has_docket(d, USB_FILE_CARD, p) || desk_has_moved(d, p->number);
+		return !has_item(d, USB_FILE_CARD, p) || desk_has_moved(d, p->number);
 	if (!d->has_chain)
-		return !has_docket(d, USB_FILE_SIGNATURE, p);
+		return !has_item(d, USB_FILE_SIGNATURE, p);
 	if (desk_awaits_list(d, p))
 		return true;
-	if (desk_remixes(d))
+	if (desk_has_remix(d))
 		return remix_awaits(d, p->number);
 	if (d->due.act == DUE_MIX)
 		return p->number == desk_mixer(d);
 	type = desk_trustee_tx(d->due.act);
-	if (desk_advances(d) && !trustee_in(d->due.by, p->number))
+	if (desk_has_advance(d) && !trustee_in(d->due.by, p->number))
 		return !trustee_in(d->params->excluded, p->number) &&
 		       !desk_waits(d, TX_ADVANCE, DESK_TRUSTEE, p->number) && !can_step(d);
 	if (type == TX_GENESIS)
@@ -222,7 +222,7 @@ bool desk_lacks_roll(const struct desk *d)
 static bool awaits_registrar(const struct desk *d, const struct person *p)
 {
 	if (!d->has_chain)
-		return d->manifest == NULL && !has_docket(d, USB_FILE_CARD, p);
+		return d->manifest == NULL && !has_item(d, USB_FILE_CARD, p);
 	return desk_lacks_roll(d) || (memo_has_cards(d) && !motion_waits(d, TX_ROLL_CHANGE));
 }
 
@@ -232,14 +232,14 @@ static bool has_all_cards(const struct desk *d)
 		const struct person *p = &d->people.list[i];
 
 		if ((p->role == DESK_TRUSTEE || p->role == DESK_REGISTRAR) &&
-		    (!has_docket(d, USB_FILE_CARD, p) ||
+		    (!has_item(d, USB_FILE_CARD, p) ||
 		     (p->role == DESK_TRUSTEE && desk_has_moved(d, p->number))))
 			return false;
 	}
 	return true;
 }
 
-bool desk_is_new_machine(const struct desk *d, const struct stick_docket *s)
+bool desk_is_new_machine(const struct desk *d, const struct stick_item *s)
 {
 	struct params_device known;
 
@@ -251,7 +251,7 @@ bool desk_is_new_machine(const struct desk *d, const struct stick_docket *s)
 static bool has_new_machine(const struct desk *d)
 {
 	for (size_t i = 0; i < d->stick.count; i++)
-		if (desk_is_new_machine(d, &d->stick.dockets[i]))
+		if (desk_is_new_machine(d, &d->stick.items[i]))
 			return true;
 	return false;
 }
@@ -273,7 +273,7 @@ static bool lacks_gateway(const struct desk *d)
 static bool awaits_officer(const struct desk *d, const struct person *p)
 {
 	if (d->manifest == NULL)
-		return !has_docket(d, USB_FILE_CARD, p) || has_all_cards(d);
+		return !has_item(d, USB_FILE_CARD, p) || has_all_cards(d);
 	if (!d->has_chain)
 		return false;
 	return (desk_takes_machines(d) && (has_new_machine(d) || lacks_gateway(d)) &&
@@ -289,14 +289,14 @@ static bool awaits_machine(const struct desk *d, const struct person *p)
 {
 	struct params_device known;
 
-	return d->has_chain && d->params->phase == PHASE_ENROL && !has_docket(d, USB_FILE_MACHINE, p) &&
+	return d->has_chain && d->params->phase == PHASE_ENROL && !has_item(d, USB_FILE_MACHINE, p) &&
 	       election_device(d->audit.election, p->number - 1u, &known) != ST_OK;
 }
 
-bool desk_has_papers(const struct desk *d)
+bool desk_has_pending_tx(const struct desk *d)
 {
 	for (size_t i = 0; i < d->stick.count; i++)
-		if (!d->stick.dockets[i].is_gone && d->stick.dockets[i].is.kind == USB_FILE_TX)
+		if (!d->stick.items[i].is_gone && d->stick.items[i].is.kind == USB_FILE_TX)
 			return true;
 	return false;
 }
@@ -306,7 +306,7 @@ static bool has_submission(const struct desk *d)
 {
 	enum tx_type step = due_step(d->due.act);
 
-	if (desk_has_papers(d))
+	if (desk_has_pending_tx(d))
 		return true;
 	return can_step(d) ||
 	       (step != TX_GENESIS && d->due.need > 0 && desk_count(d, step) >= d->due.need);
@@ -316,9 +316,9 @@ static bool has_submission(const struct desk *d)
 static bool awaits_server(const struct desk *d, const struct person *p)
 {
 	if (!d->has_chain)
-		return d->manifest == NULL && !has_docket(d, USB_FILE_SERVER, p);
+		return d->manifest == NULL && !has_item(d, USB_FILE_SERVER, p);
 	if (d->chain.height == 0)
-		return !has_docket(d, USB_FILE_RUNS, p);
+		return !has_item(d, USB_FILE_STARTED, p);
 	return p->number == 1 && (has_submission(d) || d->due.is_automatic ||
 	                          (d->due.act == DUE_RESULT && d->due.need == 0));
 }
@@ -350,7 +350,7 @@ bool desk_awaits(const struct desk *d, const struct person *p)
 /* Is this a trustee whom the others are about to exclude?  The drive is not sent to them. */
 static bool is_skipped(const struct desk *d, const struct person *p)
 {
-	return p->role == DESK_TRUSTEE && desk_advances(d) && trustee_in(d->due.by, p->number);
+	return p->role == DESK_TRUSTEE && desk_has_advance(d) && trustee_in(d->due.by, p->number);
 }
 
 /* Searches the list of people in order, starting after the current user.  Once there is a manifest,
@@ -364,7 +364,7 @@ const struct person *desk_next(const struct desk *d)
 	const struct person *carrier = people_find(all, DESK_SERVER, 1);
 	struct proposal motion;
 	bool is_urgent = d->has_chain && (d->due.act == DUE_OPEN || d->due.act == DUE_CLOSE) &&
-	                 (desk_has_papers(d) || motion_for(&motion, d, carrier));
+	                 (desk_has_pending_tx(d) || motion_for(&motion, d, carrier));
 	/* A trustee who still has a proposal to sign at this point has declined it.  The next person is
 	 * then chosen without regard to pending proposals. */
 	bool has_declined = d->me.role == DESK_TRUSTEE && motion_for(&motion, d, &d->me);

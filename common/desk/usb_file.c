@@ -83,7 +83,7 @@ static enum tx_type type_of(const struct usb_file *s)
 	return s->len > at && tx_is_known(s->bytes[at]) ? (enum tx_type)s->bytes[at] : TX_GENESIS;
 }
 
-bool usb_file_is_single(enum usb_file_kind kind)
+bool usb_file_is_one_per_author(enum usb_file_kind kind)
 {
 	return kind < USB_FILE_TX || kind == USB_FILE_MEMO;
 }
@@ -91,8 +91,9 @@ bool usb_file_is_single(enum usb_file_kind kind)
 const char *usb_file_word(const struct usb_file *s)
 {
 	static const char *const word[] = {
-		[USB_FILE_PEOPLE] = "people", [USB_FILE_SERVER] = "server", [USB_FILE_CARD] = "card",
-		[USB_FILE_MANIFEST] = "ballot", [USB_FILE_SIGNATURE] = "signed", [USB_FILE_RUNS] = "runs",
+		[USB_FILE_PEOPLE] = "people",    [USB_FILE_SERVER] = "server",
+		[USB_FILE_CARD] = "card",        [USB_FILE_MANIFEST] = "ballot",
+		[USB_FILE_SIGNATURE] = "signed", [USB_FILE_STARTED] = "runs",
 		[USB_FILE_MACHINE] = "machine",
 	};
 

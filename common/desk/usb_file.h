@@ -1,5 +1,5 @@
 /*
- * usb_file.h: the format of a workflow file ("docket") on the election's USB drive, which records
+ * usb_file.h: the format of a workflow file on the election's USB drive, which records
  * its election, kind and author (formats-files.md, "the stick").
  *
  *     magic (16 bytes) | random workflow id (16) | kind (1) | author's role (1) |
@@ -27,7 +27,7 @@ enum usb_file_kind {
 	USB_FILE_CARD = 3,        /* public-key file of a trustee, registrar or officer */
 	USB_FILE_MANIFEST = 4,
 	USB_FILE_SIGNATURE = 5,   /* a trustee's signature on the manifest */
-	USB_FILE_RUNS = 6,        /* marks that a server has started; no content */
+	USB_FILE_STARTED = 6,     /* marks that a server has started; no content */
 	USB_FILE_MACHINE = 7,     /* a voting machine's public keys */
 	USB_FILE_TX = 8,          /* a signed transaction */
 	USB_FILE_APPROVAL = 9,    /* a proposal, and a trustee's approval of it */
@@ -71,7 +71,7 @@ MUST_USE enum status usb_file_encode(const struct usb_file *s, uint8_t *out, siz
 MUST_USE enum status usb_file_decode(struct usb_file *out, const void *bytes, size_t len);
 
 /* Does an author have at most one file of this kind, so that a newer one replaces it? */
-bool usb_file_is_single(enum usb_file_kind kind);
+bool usb_file_is_one_per_author(enum usb_file_kind kind);
 /* Returns the static word used in the file's name, such as "signed" or a transaction's type. */
 const char *usb_file_word(const struct usb_file *s);
 /* Returns the number of the election step, from 1, with which the file's name begins. */

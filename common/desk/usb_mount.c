@@ -13,7 +13,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { LOOK_EVERY_MS = 500 };
+enum { POLL_EVERY_MS = 500 };
 
 /* --- the laptop's data folder ---------------------------------------------------------------- */
 
@@ -158,7 +158,7 @@ enum status usb_mount_wait(char out[static LIMIT_PATH_BYTES], const char *folder
 			(void)fflush(stdout);
 		}
 		said = st;
-		if (usleep(LOOK_EVERY_MS * 1000) != 0)
+		if (usleep(POLL_EVERY_MS * 1000) != 0)
 			return ST_DENIED;
 	}
 	return ST_OK;
@@ -209,7 +209,7 @@ enum status usb_mount_return(const char *medium, const char *folder, const char 
 		least = media < least ? media : least;
 		if (clock_mono_ms() >= until_ms)
 			return ST_TIMEOUT;
-		if (usleep(LOOK_EVERY_MS * 1000) != 0)
+		if (usleep(POLL_EVERY_MS * 1000) != 0)
 			return ST_DENIED;
 	}
 }

@@ -15,7 +15,7 @@
 
 extern char **environ;
 
-enum { NAMES = 1024, LINE = 64 };
+enum { NAMES_MAX = 1024, LINE = 64 };
 
 /* Reads the first line of sys/name/file, or "" if that fails. */
 static void read_line(char out[static LINE], const char *sys, const char *name, const char *file)
@@ -60,7 +60,7 @@ enum status usb_mount_closed(char out[static USB_MOUNT_DEVICE], const char *moun
 	struct file_names names;
 	enum status st = ST_NOT_FOUND;
 
-	if (file_list(&names, sys, NAMES) != ST_OK)
+	if (file_list(&names, sys, NAMES_MAX) != ST_OK)
 		return ST_NOT_FOUND;
 	for (size_t i = 0; i < names.count && st != ST_OK; i++) {
 		char part[LINE], removable[LINE], numbers[LINE];

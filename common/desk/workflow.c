@@ -20,7 +20,7 @@
 
 enum { NAMES_MAX = 8, WHERE_BYTES = 1 << 24 };
 
-static const char *const RED[] = { "kalpis-spare", NULL };
+static const char *const SPARE_FOLDERS[] = { "kalpis-spare", NULL };
 
 static void greet(const struct desk *d);
 
@@ -87,7 +87,7 @@ static void say_status(const struct workflow *m)
 		const struct person *me, *next = NULL;
 		struct fault none = { 0 };
 		struct desk d;
-		bool is_soon = desk_look(&d, "", m->home, desks[i], &none) == ST_OK &&
+		bool is_soon = desk_peek(&d, "", m->home, desks[i], &none) == ST_OK &&
 		               (d.stick.chains_len == 0 || d.stick.chains[0].size < WHERE_BYTES);
 
 		desk_close(&d);
@@ -112,7 +112,7 @@ static void say_status(const struct workflow *m)
 static enum status find_root(struct workflow *m, const struct workflow_options *o,
                              struct fault *fault)
 {
-	bool is_in = o->stick == NULL ? usb_mount_look(m->root, "kalpis", RED) == ST_OK :
+	bool is_in = o->stick == NULL ? usb_mount_look(m->root, "kalpis", SPARE_FOLDERS) == ST_OK :
 	                                file_is_folder(o->stick);
 	enum status st;
 
@@ -123,15 +123,15 @@ static enum status find_root(struct workflow *m, const struct workflow_options *
 	say_status(m);
 	if (o->stick != NULL)
 		return fault_set(fault, ST_NOT_FOUND, "there is no folder %s", o->stick);
-	st = usb_mount_wait(m->root, "kalpis", RED, "Please plug in the white USB drive.");
+	st = usb_mount_wait(m->root, "kalpis", SPARE_FOLDERS, "Please plug in the white USB drive.");
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "no USB drive was found");
 }
 
-static enum status refuse_red(const struct workflow *m, struct fault *fault)
+static enum status refuse_spare_drive(const struct workflow *m, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
 
-	if (m->root[0] == '\0' || file_join(path, sizeof(path), m->root, RED[0]) != ST_OK ||
+	if (m->root[0] == '\0' || file_join(path, sizeof(path), m->root, SPARE_FOLDERS[0]) != ST_OK ||
 	    !file_is_folder(path))
 		return ST_OK;
 	(void)fault_set(fault, ST_DENIED, "this is a red USB drive, which holds a spare key: never "
@@ -165,7 +165,7 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 	m->desk = (struct desk){ .has_chain = false };
 	m->can_stay = o->stay;
 	m->stays = false;
-	if (!talk_is_there()) {
+	if (!talk_is_terminal()) {
 		(void)fault_set(fault, ST_USAGE, "this command needs a terminal");
 		fault_next(fault, "Run it in a terminal window. In scripts, use the other commands.");
 		return ST_USAGE;
@@ -177,7 +177,7 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 		return st;
 	m->medium = medium_of(m->root);
 	m->is_found = o->stick == NULL;
-	if ((st = refuse_red(m, fault)) != ST_OK)
+	if ((st = refuse_spare_drive(m, fault)) != ST_OK)
 		return st;
 	st = m->root[0] == '\0' ? pick_election_at_home(which, m->home) : pick_election_on(which,
 	    m->root, m->home);
@@ -186,7 +186,7 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 	if (st != ST_OK)
 		return fault_set(fault, st, "no election was chosen");
 	if (o->only_people)
-		return desk_look(&m->desk, m->root, m->home, which, fault);
+		return desk_peek(&m->desk, m->root, m->home, which, fault);
 	st = desk_open(&m->desk, m->root, m->home, which, fault);
 	m->is_older = st == ST_OK &&
 	              stick_is_older(&m->desk.stick, m->desk.has_chain ? &m->desk.chain : NULL);
@@ -195,7 +195,7 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 
 /* --- identifying the user -------------------------------------------------------------------- */
 
-static bool is_of(const enum desk_role *roles, enum desk_role role)
+static bool has_role(const enum desk_role *roles, enum desk_role role)
 {
 	while (*roles != 0 && *roles != role)
 		roles++;
@@ -221,7 +221,7 @@ const struct person *workflow_known(const struct desk *d, const enum desk_role *
 	for (size_t i = 0; i < d->people.count; i++) {
 		const struct person *p = &d->people.list[i];
 
-		if (is_of(roles, p->role) && has_key(d, p) && (found == NULL || !desk_awaits(d, found)))
+		if (has_role(roles, p->role) && has_key(d, p) && (found == NULL || !desk_awaits(d, found)))
 			found = p;
 	}
 	return found;
@@ -255,23 +255,23 @@ static enum status pick(struct desk *d, const enum desk_role *roles)
 	unsigned int count = 0;
 
 	talk_gap();
-	if (is_of(roles, DESK_MACHINE))
+	if (has_role(roles, DESK_MACHINE))
 		talk_say(TALK_PLAIN, "This voting machine has not been set up yet. Where is it?");
-	else if (is_of(roles, DESK_SERVER))
+	else if (has_role(roles, DESK_SERVER))
 		talk_say(TALK_PLAIN, "This server has not been set up yet. Whose is it?");
 	else
 		talk_say(TALK_PLAIN, "This laptop has not been used for this election yet. Who are you?");
 	for (size_t i = 0; i < d->people.count; i++) {
 		const struct person *p = &d->people.list[i];
 
-		if (!is_of(roles, p->role))
+		if (!has_role(roles, p->role))
 			continue;
 		of[count++] = p;
 		talk_say(TALK_LIST, "%u  %s%s", count, p->name, p->role == DESK_OFFICER ?
 		         talk_word(", election officer") : p->role == DESK_REGISTRAR ?
 		         talk_word(", registrar") : "");
 	}
-	if (!d->has_chain && !is_of(roles, DESK_MACHINE))
+	if (!d->has_chain && !has_role(roles, DESK_MACHINE))
 		talk_say(TALK_PLAIN, "If your name is misspelled, choose it anyway and tell the election "
 		         "officer. Names can be corrected until all trustees have signed.");
 	return pick_one(d, of, count);
@@ -344,7 +344,7 @@ static enum status check_other(const struct workflow *m, const enum desk_role *r
 	       fault_set(fault, ST_DENIED, "this USB drive belongs to another election");
 }
 
-enum status workflow_who(struct workflow *m, const enum desk_role *roles, struct fault *fault)
+enum status workflow_identify(struct workflow *m, const enum desk_role *roles, struct fault *fault)
 {
 	const struct person *me = workflow_known(&m->desk, roles);
 	const struct person *officer = people_find(&m->desk.people, DESK_OFFICER, 1);
@@ -402,20 +402,20 @@ static void write_readme(const struct desk *d, const struct person *next)
 
 /* Should the drive be passed on after this status?  Errors that affect only this person, such as
  * wrong secret words or a lost key, must not block the others. */
-static bool goes_on(enum status st)
+static bool passes_drive_on(enum status st)
 {
 	return st == ST_OK || st == ST_SEAL || st == ST_ONCE || st == ST_NOT_FOUND;
 }
 
 void workflow_awaited(const struct desk *d)
 {
-	unsigned int trustees = 0, need = desk_lacks(d), said = 0;
+	unsigned int trustees = 0, need = desk_trustees_needed(d), said = 0;
 
 	for (size_t i = 0; i < d->people.count; i++)
 		trustees += d->people.list[i].role == DESK_TRUSTEE && desk_awaits(d, &d->people.list[i]);
 	if (need > 0 && need < trustees)
 		talk_say(TALK_LIST,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "    Any %u of these trustees is enough.",
 		                     "    Any %u of these trustees are enough.", need), need);
 	for (size_t i = 0; i < d->people.count && said < NAMES_MAX; i++)
@@ -514,7 +514,7 @@ enum status workflow_save(struct workflow *m, struct fault *fault)
 			return ST_NOT_FOUND;
 		}
 		talk_say(TALK_STOP, "The USB drive was unplugged too early. Nothing is lost.");
-		if (usb_mount_wait(m->root, "kalpis", RED,
+		if (usb_mount_wait(m->root, "kalpis", SPARE_FOLDERS,
 		                   "Please plug it in again.") != ST_OK ||
 		    desk_move(&m->desk, m->root, fault) != ST_OK)
 			return fault_set(fault, ST_NOT_FOUND, "the USB drive is not plugged in");
@@ -546,17 +546,17 @@ int workflow_end(struct workflow *m, enum status st, struct fault *fault)
 				talk_say(TALK_WAIT, "This USB drive was out of date and has now been updated. If "
 				         "there is a second white USB drive, put that one away and use only this "
 				         "one.");
-			say_next(m, goes_on(st));
+			say_next(m, passes_drive_on(st));
 		}
 	}
 	desk_close(&m->desk);
 	return cli_done(code);
 }
 
-enum status workflow_again(struct workflow *m, const struct workflow_options *o, uint64_t until_ms,
-                           struct fault *fault)
+enum status workflow_reload(struct workflow *m, const struct workflow_options *o, uint64_t until_ms,
+                            struct fault *fault)
 {
-	enum status st = usb_mount_return(o->stick, "kalpis", RED, until_ms);
+	enum status st = usb_mount_return(o->stick, "kalpis", SPARE_FOLDERS, until_ms);
 
 	if (st == ST_TIMEOUT)
 		return st;

@@ -14,7 +14,7 @@ struct workflow_options {
 	const char *spare;       /* the drive for the spare key */
 	bool can_be_without;     /* without a drive, use the laptop's own copy */
 	bool only_people;        /* load only the list of people, not the manifest or chain */
-	bool stay;               /* continue when the drive returns; see workflow_again */
+	bool stay;               /* continue when the drive returns; see workflow_reload */
 };
 
 struct workflow {
@@ -37,8 +37,8 @@ MUST_USE enum status workflow_begin(struct workflow *m, const struct workflow_op
  * whose key is on this laptop, or else the one that the user picks.  Returns ST_DENIED if they pick
  * nobody.
  */
-MUST_USE enum status workflow_who(struct workflow *m, const enum desk_role *roles,
-                                  struct fault *fault);
+MUST_USE enum status workflow_identify(struct workflow *m, const enum desk_role *roles,
+                                       struct fault *fault);
 /* Returns the person with one of these roles whose key is on this laptop, or NULL. */
 const struct person *workflow_known(const struct desk *d, const enum desk_role *roles);
 /* workflow_name strips the affiliation: "Ruth Okafor, County Court" becomes "Ruth Okafor". */
@@ -67,7 +67,7 @@ int workflow_end(struct workflow *m, enum status st, struct fault *fault);
  * Call this if m->stays.  Waits until the drive has been unplugged and plugged in again, then calls
  * workflow_begin.  Returns ST_TIMEOUT, with m unchanged, at until_ms (by clock_mono_ms).
  */
-MUST_USE enum status workflow_again(struct workflow *m, const struct workflow_options *o,
-                                    uint64_t until_ms, struct fault *fault);
+MUST_USE enum status workflow_reload(struct workflow *m, const struct workflow_options *o,
+                                     uint64_t until_ms, struct fault *fault);
 
 #endif

@@ -377,7 +377,7 @@ static bool misses_cosigner(const struct auto_facts *f)
 
 static bool has_few_online(const struct auto_facts *f)
 {
-	return counts(f) && consent_is_small(f->beside_papers);
+	return counts(f) && consent_is_small(f->fewest_online);
 }
 
 static bool is_interrupted(const struct auto_facts *f)

@@ -69,7 +69,7 @@ struct auto_facts {
 	unsigned int confirmed;       /* trustees who have checked their secret share */
 	unsigned int cosigners;       /* nodes that have cosigned `end` */
 	uint32_t rare_weights;        /* voters whose weight too few others share */
-	uint32_t beside_papers;       /* tally_fewest_beside_papers */
+	uint32_t fewest_online;       /* tally_fewest_beside_papers */
 	enum tx_type proposal;        /* for AUTO_APPROVE */
 	bool is_proposal_valid;
 

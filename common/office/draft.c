@@ -41,27 +41,27 @@ static enum status find_kind(uint8_t *out, enum tx_type type, const char *name, 
 }
 
 /* The text after "LANGUAGE=".  NULL if no argument, or more than one, has that prefix. */
-static const char *text_in(const struct draft_wish *wish, const char *language)
+static const char *text_in(const struct draft_request *request, const char *language)
 {
 	size_t len = strlen(language);
 	const char *found = NULL;
 
-	for (size_t i = 0; i < wish->texts_len; i++) {
-		if (strncmp(wish->texts[i], language, len) != 0 || wish->texts[i][len] != '=')
+	for (size_t i = 0; i < request->texts_len; i++) {
+		if (strncmp(request->texts[i], language, len) != 0 || request->texts[i][len] != '=')
 			continue;
 		if (found != NULL)
 			return NULL;
-		found = wish->texts[i] + len + 1;
+		found = request->texts[i] + len + 1;
 	}
 	return found;
 }
 
-static enum status read_texts(struct amend_texts *out, const struct draft_wish *wish,
+static enum status read_texts(struct amend_texts *out, const struct draft_request *request,
                               const struct manifest *m, struct fault *fault)
 {
 	out->count = m->languages_len;
 	for (unsigned int i = 0; i < m->languages_len; i++) {
-		const char *text = text_in(wish, m->languages[i]);
+		const char *text = text_in(request, m->languages[i]);
 		size_t at = 0, len = text == NULL ? 0 : strlen(text);
 		enum text_flaw flaw = text == NULL ? TEXT_FINE : text_flaw(text, len, &at);
 
@@ -82,10 +82,10 @@ static enum status read_texts(struct amend_texts *out, const struct draft_wish *
 		out->text[i] = (const uint8_t *)text;
 		out->len[i] = len;
 	}
-	if (wish->texts_len == m->languages_len)
+	if (request->texts_len == m->languages_len)
 		return ST_OK;
 	(void)fault_set(fault, ST_USAGE, "the number of texts (%zu) does not match the number of "
-	                "languages (%u)", wish->texts_len,
+	                "languages (%u)", request->texts_len,
 	                m->languages_len);
 	fault_next(fault, "Put each text in quotes: \"%s=...\"", m->languages[0]);
 	return ST_USAGE;
@@ -93,7 +93,7 @@ static enum status read_texts(struct amend_texts *out, const struct draft_wish *
 
 /* --- extensions, notices and cancellation ----------------------------------------------------- */
 
-static enum status draft_extend(struct writer *w, const struct draft_wish *wish,
+static enum status draft_extend(struct writer *w, const struct draft_request *request,
                                 const struct election *e, const uint8_t anchor[static 32],
                                 struct fault *fault)
 {
@@ -103,14 +103,15 @@ static enum status draft_extend(struct writer *w, const struct draft_wish *wish,
 	election_day(e, &day);
 	x.closes = day.closes;
 	x.members_close = day.members_close;
-	if (wish->members_close != NULL && day.members_close == 0)
+	if (request->members_close != NULL && day.members_close == 0)
 		return fault_set(fault, ST_USAGE, "members have a deadline of their own only in an "
 		                 "election with paper ballots");
-	if (wish->members_close != NULL && moment_read(&x.members_close, wish->members_close) != ST_OK)
+	if (request->members_close != NULL &&
+	    moment_read(&x.members_close, request->members_close) != ST_OK)
 		return fault_set(fault, ST_USAGE, "write the members' deadline like "
 		                 "2026-11-03T21:00+01:00");
-	if (wish->closes == NULL ? wish->members_close == NULL :
-	                           moment_read(&x.closes, wish->closes) != ST_OK) {
+	if (request->closes == NULL ? request->members_close == NULL :
+	                              moment_read(&x.closes, request->closes) != ST_OK) {
 		(void)fault_set(fault, ST_USAGE, "the new closing time is missing");
 		fault_next(fault, "Give --closes with the date, time and time zone, for example "
 		           "2026-11-03T21:00+01:00");
@@ -120,21 +121,21 @@ static enum status draft_extend(struct writer *w, const struct draft_wish *wish,
 	return ST_OK;
 }
 
-static enum status find_place(struct amend_notice *n, const struct draft_wish *wish,
+static enum status find_place(struct amend_notice *n, const struct draft_request *request,
                               const struct manifest *m, struct fault *fault)
 {
 	n->contest = AMEND_WHOLE;
 	n->option = AMEND_WHOLE;
-	if (wish->contest == NULL)
-		return wish->option == NULL ? ST_OK :
+	if (request->contest == NULL)
+		return request->option == NULL ? ST_OK :
 		       fault_set(fault, ST_USAGE, "--option needs --contest");
-	if ((n->contest = manifest_find_contest(m, wish->contest)) == MANIFEST_NONE)
-		return fault_set(fault, ST_USAGE, "there is no contest \"%s\"", wish->contest);
-	if (wish->option != NULL &&
+	if ((n->contest = manifest_find_contest(m, request->contest)) == MANIFEST_NONE)
+		return fault_set(fault, ST_USAGE, "there is no contest \"%s\"", request->contest);
+	if (request->option != NULL &&
 	    (n->option = manifest_find_option(&m->contests[n->contest],
-	                                      wish->option)) == MANIFEST_NONE)
-		return fault_set(fault, ST_USAGE, "\"%s\" has no option \"%s\"", wish->contest,
-		                 wish->option);
+	                                      request->option)) == MANIFEST_NONE)
+		return fault_set(fault, ST_USAGE, "\"%s\" has no option \"%s\"", request->contest,
+		                 request->option);
 	return ST_OK;
 }
 
@@ -156,8 +157,9 @@ static enum status find_free(struct amend_notice *n, const struct election *e, s
 	return ST_NOT_FOUND;
 }
 
-static enum status draft_notice(struct writer *w, enum tx_type type, const struct draft_wish *wish,
-                                const struct election *e, struct fault *fault)
+static enum status draft_notice(struct writer *w, enum tx_type type,
+                                const struct draft_request *request, const struct election *e,
+                                struct fault *fault)
 {
 	const struct manifest *m = election_manifest(e);
 	struct amend_notice n = { 0 };
@@ -166,9 +168,9 @@ static enum status draft_notice(struct writer *w, enum tx_type type, const struc
 
 	election_day(e, &day);
 	n.number = (uint16_t)((type == TX_DECISION ? day.decisions : day.notices) + 1);
-	if ((st = find_kind(&n.kind, type, wish->kind, fault)) != ST_OK ||
-	    (st = find_place(&n, wish, m, fault)) != ST_OK ||
-	    (st = read_texts(&n.texts, wish, m, fault)) != ST_OK)
+	if ((st = find_kind(&n.kind, type, request->kind, fault)) != ST_OK ||
+	    (st = find_place(&n, request, m, fault)) != ST_OK ||
+	    (st = read_texts(&n.texts, request, m, fault)) != ST_OK)
 		return st;
 	if (type == TX_NOTICE && n.kind == NOTICE_NAMED &&
 	    (st = find_free(&n, e, fault)) != ST_OK)
@@ -182,21 +184,21 @@ static enum status draft_notice(struct writer *w, enum tx_type type, const struc
 	return ST_OK;
 }
 
-static enum status draft_cancel(struct writer *w, const struct draft_wish *wish,
+static enum status draft_cancel(struct writer *w, const struct draft_request *request,
                                 const struct election_params *p, struct fault *fault)
 {
 	struct amend_cancel c = { .anchor = p->anchor };
 	uint8_t successor[32];
 	enum status st;
 
-	if (wish->successor != NULL) {
-		if (hex_decode_typed(successor, sizeof(successor), wish->successor,
-		                     strlen(wish->successor)) != ST_OK)
+	if (request->successor != NULL) {
+		if (hex_decode_typed(successor, sizeof(successor), request->successor,
+		                     strlen(request->successor)) != ST_OK)
 			return fault_set(fault, ST_USAGE, "--successor must be the 64-digit fingerprint of "
 			                 "another election");
 		c.successor = successor;
 	}
-	if ((st = read_texts(&c.texts, wish, p->manifest, fault)) == ST_OK)
+	if ((st = read_texts(&c.texts, request, p->manifest, fault)) == ST_OK)
 		amend_cancel_body(w, &c);
 	return st;
 }
@@ -350,7 +352,7 @@ static enum status refuse(struct fault *fault, const struct election *e, enum tx
 }
 
 enum status draft_make(struct proposal *p, uint8_t *tx, size_t cap, enum tx_type type,
-                       const struct draft_wish *wish, struct election *e, struct fault *fault)
+                       const struct draft_request *request, struct election *e, struct fault *fault)
 {
 	const struct election_params *params = election_params(e);
 	struct writer w;
@@ -358,11 +360,11 @@ enum status draft_make(struct proposal *p, uint8_t *tx, size_t cap, enum tx_type
 
 	begin(p, &w, tx, cap, type, params->manifest);
 	if (type == TX_EXTEND)
-		st = draft_extend(&w, wish, e, params->anchor, fault);
+		st = draft_extend(&w, request, e, params->anchor, fault);
 	else if (type == TX_CANCEL)
-		st = draft_cancel(&w, wish, params, fault);
+		st = draft_cancel(&w, request, params, fault);
 	else
-		st = draft_notice(&w, type, wish, e, fault);
+		st = draft_notice(&w, type, request, e, fault);
 	params_unref(params);
 	if (st != ST_OK)
 		return st;

@@ -12,7 +12,7 @@
 #include "common/office/act.h"
 
 /* The officer's arguments, as typed; NULL if one was not given. */
-struct draft_wish {
+struct draft_request {
 	const char *kind;            /* such as "withdrawal" (a notice) or "lot" (a decision) */
 	const char *contest;         /* ids, as the manifest has them */
 	const char *option;
@@ -26,7 +26,7 @@ struct draft_wish {
 /* Drafts a transaction of `type`, which is extend, notice, decision or cancel, into the buffer tx.
  * Afterwards p->tx points into tx. */
 MUST_USE enum status draft_make(struct proposal *p, uint8_t *tx, size_t cap, enum tx_type type,
-                                const struct draft_wish *wish, struct election *e,
+                                const struct draft_request *request, struct election *e,
                                 struct fault *fault);
 
 /* The credentials to remove and the roll entries to add, each concatenated in ascending order. */

@@ -16,7 +16,7 @@ struct search {
 	void *ctx;
 };
 
-static void look_at(const struct search *s, const struct manifest_text *t)
+static void check_text(const struct search *s, const struct manifest_text *t)
 {
 	for (uint16_t i = 0; i < s->m->languages_len; i++) {
 		uint32_t code = 0;
@@ -36,13 +36,13 @@ bool legible_check(struct legible_gap *gap, const struct manifest *m,
 	const struct search s = { .gap = gap, .m = m, .shows = shows, .ctx = ctx };
 
 	*gap = (struct legible_gap){ .texts = 0 };
-	look_at(&s, &m->title);
+	check_text(&s, &m->title);
 	for (uint16_t i = 0; i < m->units_len; i++)
-		look_at(&s, &m->units[i].name);
+		check_text(&s, &m->units[i].name);
 	for (uint16_t i = 0; i < m->contests_len; i++) {
-		look_at(&s, &m->contests[i].title);
+		check_text(&s, &m->contests[i].title);
 		for (uint16_t k = 0; k < m->contests[i].options_len; k++)
-			look_at(&s, &m->contests[i].options[k].name);
+			check_text(&s, &m->contests[i].options[k].name);
 	}
 	return gap->texts == 0;
 }

@@ -39,7 +39,7 @@ static void in_words(struct ready *r, const char *format, ...)
 	if (r->st != ST_OK)
 		return;
 	va_start(args, format);
-	ready_lines_write(r, words_in(words_here(), format), args, &r->lines[r->count - 1].plain);
+	ready_lines_write(r, words_in(words_locale(), format), args, &r->lines[r->count - 1].plain);
 	va_end(args);
 }
 
@@ -63,14 +63,14 @@ static void say_styles(struct ready *r, const struct expected *x)
 		    x->by_style[s]);
 		if (x->m->styles_len == x->m->units_len)
 			in_words(r,
-			         words_count(words_here(),
+			         words_count(words_locale(),
 			                     "%s: %u voter is on the list.",
 			                     "%s: %u voters are on the list.",
 			                     x->by_style[s]),
 			         unit->name.in[0], x->by_style[s]);
 		else
 			in_words(r,
-			         words_count(words_here(),
+			         words_count(words_locale(),
 			                     "%s, ballot \"%s\": %u voter is on the list.",
 			                     "%s, ballot \"%s\": %u voters are on the list.",
 			                     x->by_style[s]),
@@ -154,7 +154,7 @@ static void say_joined(struct ready *r, const struct expected *x, const struct t
 	    "counted with \"%s\"", m->contests[contest].id, count, count == 1 ? " is" : "s are",
 	    m->units[first->unit].id, m->units[t->groups[first->group].unit].id);
 	in_words(r,
-	         words_count(words_here(),
+	         words_count(words_locale(),
 	                     "\"%s\": %u district is too small to be counted on its own. %s will be "
 	                     "counted together with %s.",
 	                     "\"%s\": %u districts are too small to be counted on their own. For "
@@ -180,7 +180,7 @@ static enum status say_few(struct ready *r, const struct expected *x, const stru
 		say(r, READY_NOTE, "contest \"%s\" adds up weights, and %u voters have one that fewer than "
 		    "%u share: the totals may reveal how they voted", contest->id, few[c], enough);
 		in_words(r,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "\"%s\": the result may reveal how %u person voted, because few other "
 		                     "voters have the same weight.",
 		                     "\"%s\": the result may reveal how %u people voted, because few other "
@@ -267,7 +267,7 @@ static void say_long_rankings(struct ready *r, const struct manifest_contest *c)
 
 /* Warns about ranked contests in which a vote buyer could demand a rare ranking, and then look for
  * it in the result. */
-static void say_orders(struct ready *r, const struct expected *x)
+static void say_ranking_risks(struct ready *r, const struct expected *x)
 {
 	for (uint16_t i = 0; i < x->m->contests_len; i++) {
 		const struct manifest_contest *c = &x->m->contests[i];
@@ -293,7 +293,7 @@ static void say_orders(struct ready *r, const struct expected *x)
 }
 
 /* Reports placeholder candidates without a name, who can be named only before the polls open. */
-static void say_free(struct ready *r, const struct election *e)
+static void say_placeholders(struct ready *r, const struct election *e)
 {
 	const struct manifest *m = election_manifest(e);
 
@@ -305,7 +305,7 @@ static void say_free(struct ready *r, const struct election *e)
 		say(r, READY_NOTE, "contest \"%s\" has free places (%u), which can only be filled before "
 		    "`open`", m->contests[i].id, left);
 		in_words(r,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "\"%s\" has %u free place on the ballot. It can only be filled before "
 		                     "the polls open.",
 		                     "\"%s\" has %u free places on the ballot. They can only be filled "
@@ -341,7 +341,7 @@ static void say_vacant(struct ready *r, const struct election *e)
 		say(r, READY_RED, "the polls cannot open: the roll lacks %u of the %u vacant places for "
 		    "late voters", missing, places);
 		in_words(r,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "The polls cannot open: the voter list is missing %u place for a late "
 		                     "voter. The registrar must add it.",
 		                     "The polls cannot open: the voter list is missing %u places for late "
@@ -350,7 +350,7 @@ static void say_vacant(struct ready *r, const struct election *e)
 		say(r, READY_NOTE, "vacant places for late voters: %u; the officer and the registrar "
 		    "together could vote with them", places);
 		in_words(r,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "%u place is reserved for a late voter. If the election officer and "
 		                     "the registrar cheated together, they could cast that vote "
 		                     "themselves.",
@@ -370,7 +370,7 @@ static void say_late_voters(struct ready *r, const struct election *e)
 	say(r, READY_NOTE, "late voters: %u added, of whom %u voted; ask the registrar for their names",
 	    late.given, late.voted);
 	in_words(r,
-	         words_count(words_here(),
+	         words_count(words_locale(),
 	                     "%u late voter was added (%u voted). Ask the registrar for the name.",
 	                     "%u late voters were added, of whom %u voted. Ask the registrar for their "
 	                     "names.", late.given),
@@ -401,7 +401,7 @@ static char *list_names(struct ready *r, const struct manifest *m, trustee_set s
 /* Warns that only t trustees (the decryption threshold) are left, so one of them can block the
  * tally without being identified. Before format 3 the warning is only a note, because a READY_RED
  * line stops `propose` and scripts written for those formats expect it to continue. */
-static void say_exactly(struct ready *r, const struct manifest *m, trustee_set sure)
+static void say_no_spare_trustee(struct ready *r, const struct manifest *m, trustee_set sure)
 {
 	const enum ready_colour colour = manifest_has_late_lists(m) ? READY_RED : READY_NOTE;
 	char *names = list_names(r, m, sure);
@@ -417,7 +417,7 @@ static void say_exactly(struct ready *r, const struct manifest *m, trustee_set s
 	free(names);
 }
 
-static void say_some(struct ready *r, const struct manifest *m, trustee_set sure)
+static void say_threshold(struct ready *r, const struct manifest *m, trustee_set sure)
 {
 	char *names = list_names(r, m, sure);
 
@@ -432,7 +432,7 @@ static void say_some(struct ready *r, const struct manifest *m, trustee_set sure
 }
 
 /* Reports the trustees in `unheard`, who have not confirmed that their secret share is valid. */
-static void say_unheard(struct ready *r, const struct election *e, trustee_set unheard)
+static void say_unconfirmed(struct ready *r, const struct election *e, trustee_set unheard)
 {
 	char *names = list_names(r, election_manifest(e), unheard);
 
@@ -479,7 +479,7 @@ static void say_trustees(struct ready *r, const struct election *e)
 	const trustee_set sure = election_awaits_lists(e) ? left : said;
 
 	if (left != said)
-		say_unheard(r, e, left & (trustee_set)~said);
+		say_unconfirmed(r, e, left & (trustee_set)~said);
 	if (m->threshold == m->trustees_len) {
 		say(r, READY_NOTE, "decryption needs the keys of ALL %u trustees: if one key is lost, "
 		    "there is no result", m->trustees_len);
@@ -487,9 +487,9 @@ static void say_trustees(struct ready *r, const struct election *e)
 		         "be no result.",
 		         m->trustees_len);
 	} else if (trustee_count(sure) <= m->threshold) {
-		say_exactly(r, m, sure);
+		say_no_spare_trustee(r, m, sure);
 	} else if (trustee_count(said) < m->trustees_len) {
-		say_some(r, m, said);
+		say_threshold(r, m, said);
 	} else {
 		say(r, READY_GOOD, "any %u of %u trustees can decrypt the totals",
 		    m->threshold, m->trustees_len);
@@ -524,13 +524,13 @@ static void say_admitted(struct ready *r, const struct election *e)
 		say(r, READY_NOTE, "%u kiosks are admitted, between %u and %u, and some numbers are "
 		    "missing", count, first, last);
 	in_words(r,
-	         words_count(words_here(),
+	         words_count(words_locale(),
 	                     "%u voting machine is ready.",
 	                     "%u voting machines are ready.", count), count);
 }
 
 /* Reports the ballots that `end` would lose (protocol.md 7.13). */
-static void say_owing(struct ready *r, const struct election *e)
+static void say_unsent(struct ready *r, const struct election *e)
 {
 	struct params_device device;
 	unsigned int closed = 0;
@@ -550,7 +550,7 @@ static void say_owing(struct ready *r, const struct election *e)
 			say(r, READY_RED, "kiosk %u has closed, but ballots that it lists are not on the "
 			    "chain, and will be LOST: %u", i, waiting);
 			in_words(r,
-			         words_count(words_here(),
+			         words_count(words_locale(),
 			                     "This voting machine has closed, but %u of its votes has not "
 			                     "arrived and would be LOST.",
 			                     "This voting machine has closed, but %u of its votes have not "
@@ -566,7 +566,7 @@ static void say_owing(struct ready *r, const struct election *e)
 	say(r, READY_GOOD, "%u kiosk%s closed, and owe%s nothing", closed,
 	    closed == 1 ? " has" : "s have", closed == 1 ? "s" : "");
 	in_words(r,
-	         words_count(words_here(),
+	         words_count(words_locale(),
 	                     "%u voting machine has closed, and all its votes have arrived.",
 	                     "%u voting machines have closed, and all their votes have arrived.",
 	                     closed), closed);
@@ -578,10 +578,10 @@ static void say_owing(struct ready *r, const struct election *e)
  * changes to points / 2 percent of the ballots. */
 static unsigned long long tests_for(uint32_t ballots, unsigned int points)
 {
-	return odds_tests(ballots, ((uint64_t)ballots * points + 199) / 200);
+	return odds_audits_needed(ballots, ((uint64_t)ballots * points + 199) / 200);
 }
 
-static void say_tests_wanted(struct ready *r, uint32_t voters)
+static void say_audits_wanted(struct ready *r, uint32_t voters)
 {
 	unsigned long long wide = tests_for(voters, 20), middle = tests_for(voters, 10);
 	unsigned long long narrow = tests_for(voters, 5);
@@ -601,7 +601,7 @@ static void say_tests_wanted(struct ready *r, uint32_t voters)
 }
 
 /* Reports the ballot audits made, and kiosks without any, since one such kiosk can hide fraud. */
-static void say_tests_made(struct ready *r, const struct election *e)
+static void say_audits_made(struct ready *r, const struct election *e)
 {
 	unsigned int untested = 0, first = 0;
 	struct state_summary sum;
@@ -620,7 +620,7 @@ static void say_tests_made(struct ready *r, const struct election *e)
 	if (untested == 0) {
 		say(r, READY_GOOD, "every kiosk was tested; tests in all: %u", sum.tests);
 		in_words(r,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "Every voting machine has been tested, with %u test in total.",
 		                     "Every voting machine has been tested, with %u tests in total.",
 		                     sum.tests), sum.tests);
@@ -629,7 +629,7 @@ static void say_tests_made(struct ready *r, const struct election *e)
 	say(r, READY_NOTE, "untested kiosks: %u, starting with kiosk %u; a single one could hide "
 	    "fraud", untested, first);
 	in_words(r,
-	         words_count(words_here(),
+	         words_count(words_locale(),
 	                     "%u voting machine has not been tested. Test it before the polls close: a "
 	                     "single untested machine could hide fraud.",
 	                     "%u voting machines have not been tested. Test them before the polls "
@@ -702,7 +702,7 @@ static void say_roll(struct ready *r, const struct roll *roll, uint64_t called_o
 	say_styles(r, &x);
 	say_weights(r, roll);
 	say_contests(r, &x, called_off);
-	say_orders(r, &x);
+	say_ranking_risks(r, &x);
 }
 
 /* Reports contests without ballots.  They have no tally group, so say_contests misses them. */
@@ -773,20 +773,20 @@ enum status ready_make(struct ready *r, const struct election *e, enum tx_type s
 		say_hours(r, e, day.closes);
 		say_roll(r, election_roll(e), day.called_off);
 		say_points(r, m);
-		say_free(r, e);
+		say_placeholders(r, e);
 		say_known_lot(r, m);
 		say_vacant(r, e);
-		say_tests_wanted(r, roll_voters(election_roll(e)));
+		say_audits_wanted(r, roll_voters(election_roll(e)));
 		say_trustees(r, e);
 		say_spare_keys(r, e);
 	} else {
 		say_cast(r, e, step, day.called_off);
 		say_late_voters(r, e);
 		if (step == TX_CLOSE)
-			say_tests_made(r, e);
+			say_audits_made(r, e);
 	}
 	if (step == TX_END)
-		say_owing(r, e);
+		say_unsent(r, e);
 	else
 		say_admitted(r, e);
 	return r->st;

@@ -72,8 +72,8 @@ static enum status keep_match(void *ctx, const uint8_t *item, size_t len)
 	return ST_OK;
 }
 
-enum status office_again(uint8_t **out, size_t *len, const char *archive, enum tx_type type,
-                         unsigned int by, struct fault *fault)
+enum status office_find_tx(uint8_t **out, size_t *len, const char *archive, enum tx_type type,
+                           unsigned int by, struct fault *fault)
 {
 	struct search s = { .type = type, .by = by };
 	enum status st = visit_archive(archive, keep_match, &s, fault);
@@ -114,8 +114,8 @@ static enum status follow_change(void *ctx, const uint8_t *item, size_t len)
 	return ST_OK;
 }
 
-enum status office_card_now(uint64_t *print, const struct manifest *m, const char *archive,
-                            struct fault *fault)
+enum status office_current_card(uint64_t *print, const struct manifest *m, const char *archive,
+                                struct fault *fault)
 {
 	struct current_card card = { m, *print };
 	enum status st = visit_archive(archive, follow_change, &card, fault);
@@ -124,10 +124,10 @@ enum status office_card_now(uint64_t *print, const struct manifest *m, const cha
 	return st;
 }
 
-enum status office_result_again(uint8_t **out, size_t *len, const struct election *e,
-                                const char *archive, struct fault *fault)
+enum status office_result_tx(uint8_t **out, size_t *len, const struct election *e,
+                             const char *archive, struct fault *fault)
 {
 	*out = NULL;
 	return !manifest_signs_result(election_manifest(e)) && election_phase(e) == PHASE_FINAL ?
-	       office_again(out, len, archive, TX_RESULT, 0, fault) : ST_PHASE;
+	       office_find_tx(out, len, archive, TX_RESULT, 0, fault) : ST_PHASE;
 }

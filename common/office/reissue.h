@@ -16,21 +16,21 @@
  * The newest transaction of this type in a verified archive; the caller frees *out.  `by` is the
  * number of the trustee who sent it, or 0 for any sender.  ST_NOT_FOUND if there is none.
  */
-MUST_USE enum status office_again(uint8_t **out, size_t *len, const char *archive,
-                                  enum tx_type type, unsigned int by, struct fault *fault);
+MUST_USE enum status office_find_tx(uint8_t **out, size_t *len, const char *archive,
+                                    enum tx_type type, unsigned int by, struct fault *fault);
 
 /*
  * Follows the replacements of a voting card: *print is its fingerprint, and becomes that of the
  * voter's current card.  It is unchanged if the card was never replaced.
  */
-MUST_USE enum status office_card_now(uint64_t *print, const struct manifest *m, const char *archive,
-                                     struct fault *fault);
+MUST_USE enum status office_current_card(uint64_t *print, const struct manifest *m,
+                                         const char *archive, struct fault *fault);
 
 /*
  * The result transaction, in formats in which nodes submit it without approval (protocol.md 8.6).
  * ST_PHASE if there is no result yet, or if trustees must approve it.
  */
-MUST_USE enum status office_result_again(uint8_t **out, size_t *len, const struct election *e,
-                                         const char *archive, struct fault *fault);
+MUST_USE enum status office_result_tx(uint8_t **out, size_t *len, const struct election *e,
+                                      const char *archive, struct fault *fault);
 
 #endif

@@ -68,18 +68,18 @@ enum status report_words_decode(struct report_words *out, const void *bytes, siz
 /* The state of a merge.  An archive has texts sorted by report id, then attachments by hash. */
 struct attaching {
 	struct archive_writer out;
-	struct report_words *papers;         /* sorted by report id */
+	struct report_words *reports;        /* sorted by report id */
 	size_t count;
 	bool *is_named;                      /* per file: its hashes match a report on the chain */
 	struct attachment {
 		uint8_t hash[32];
-		size_t paper;
+		size_t words_file;
 	} *attachments;                      /* sorted by hash */
 	size_t attachments_len;
 	size_t text_at, attachment_at;       /* indices of the next text and attachment to write */
 };
 
-static int compare_papers(const void *a, const void *b)
+static int compare_reports(const void *a, const void *b)
 {
 	return memcmp(((const struct report_words *)a)->report,
 	              ((const struct report_words *)b)->report, TX_ID_BYTES);
@@ -90,21 +90,21 @@ static int compare_attachments(const void *a, const void *b)
 	return memcmp(((const struct attachment *)a)->hash, ((const struct attachment *)b)->hash, 32);
 }
 
-static enum status prepare(struct attaching *at, struct report_words *papers, size_t count)
+static enum status prepare(struct attaching *at, struct report_words *reports, size_t count)
 {
-	*at = (struct attaching){ .papers = papers, .count = count };
+	*at = (struct attaching){ .reports = reports, .count = count };
 	at->is_named = alloc_zero(count + 1, sizeof(*at->is_named));
 	at->attachments = alloc_zero(count + 1, sizeof(*at->attachments));
 	if (at->is_named == NULL || at->attachments == NULL)
 		return ST_NO_MEMORY;
-	qsort(papers, count, sizeof(*papers), compare_papers);
+	qsort(reports, count, sizeof(*reports), compare_reports);
 	for (size_t i = 0; i < count; i++) {
 		struct attachment *a = &at->attachments[at->attachments_len];
 
-		if (papers[i].attachment_len == 0)
+		if (reports[i].attachment_len == 0)
 			continue;
-		hash256(a->hash, papers[i].attachment, papers[i].attachment_len);
-		a->paper = i;
+		hash256(a->hash, reports[i].attachment, reports[i].attachment_len);
+		a->words_file = i;
 		at->attachments_len++;
 	}
 	qsort(at->attachments, at->attachments_len, sizeof(*at->attachments), compare_attachments);
@@ -123,7 +123,7 @@ static bool names(const struct amend_report *r, const struct report_words *w)
 	       mem_is_equal(r->attachment, attachment, sizeof(attachment));
 }
 
-static void look_at_block(struct attaching *at, const struct archive_record *block)
+static void scan_block(struct attaching *at, const struct archive_record *block)
 {
 	const uint8_t *item;
 	struct reader r;
@@ -140,7 +140,7 @@ static void look_at_block(struct attaching *at, const struct archive_record *blo
 			continue;
 		tx_plain_id(id, &tx);
 		for (size_t i = 0; i < at->count; i++) {   /* a file may be given twice */
-			const struct report_words *w = &at->papers[i];
+			const struct report_words *w = &at->reports[i];
 
 			if (memcmp(w->report, id, sizeof(id)) == 0 && names(&report, w) &&
 			    mem_is_equal(block->header.election_id, w->election_id, 32))
@@ -154,12 +154,12 @@ static void look_at_block(struct attaching *at, const struct archive_record *blo
 static void put_texts(struct attaching *at, const uint8_t *before)
 {
 	for (; at->text_at < at->count; at->text_at++) {
-		const struct report_words *w = &at->papers[at->text_at];
+		const struct report_words *w = &at->reports[at->text_at];
 		int order = before == NULL ? -1 : memcmp(w->report, before, TX_ID_BYTES);
 
 		if (order > 0)
 			return;
-		if (order < 0 && (at->text_at == 0 || compare_papers(w, w - 1) != 0))
+		if (order < 0 && (at->text_at == 0 || compare_reports(w, w - 1) != 0))
 			archive_write_text(&at->out, w->report, w->random, w->text);
 	}
 }
@@ -168,7 +168,7 @@ static void put_attachments(struct attaching *at, const uint8_t *before)
 {
 	for (; at->attachment_at < at->attachments_len; at->attachment_at++) {
 		const struct attachment *a = &at->attachments[at->attachment_at];
-		const struct report_words *w = &at->papers[a->paper];
+		const struct report_words *w = &at->reports[a->words_file];
 		int order = before == NULL ? -1 : memcmp(a->hash, before, sizeof(a->hash));
 
 		if (order > 0)
@@ -184,7 +184,7 @@ static enum status copy(struct attaching *at, const struct archive_record *r)
 	uint8_t hash[32];
 
 	if (r->kind == ARCHIVE_BLOCK)
-		look_at_block(at, r);
+		scan_block(at, r);
 	if (r->kind == ARCHIVE_REPORT_TEXT) {
 		if (r->len < TX_ID_BYTES)
 			return ST_FORMAT;
@@ -198,13 +198,13 @@ static enum status copy(struct attaching *at, const struct archive_record *r)
 	return at->out.st;
 }
 
-enum status report_attach(FILE *in, FILE *out, struct report_words *papers, size_t count,
+enum status report_attach(FILE *in, FILE *out, struct report_words *reports, size_t count,
                           size_t *bad)
 {
 	struct archive_reader reader = { .buf = NULL };
 	struct archive_record record;
 	struct attaching at;
-	enum status st = prepare(&at, papers, count);
+	enum status st = prepare(&at, reports, count);
 
 	if (st != ST_OK || (st = archive_read_begin(&reader, in)) != ST_OK)
 		goto out;

@@ -17,7 +17,7 @@ enum {
 	REPORT_RANDOM_BYTES = 32,
 	REPORT_WORDS_HEAD = 16 + 32 + TX_ID_BYTES + REPORT_RANDOM_BYTES + 2 + 4,
 	REPORT_WORDS_MAX = REPORT_WORDS_HEAD + LIMIT_REPORT_TEXT + AMEND_ATTACHMENT_BYTES,
-	REPORT_PAPERS_MAX = 1024         /* files appended in one call */
+	REPORT_FILES_MAX = 1024          /* files appended in one call */
 };
 
 struct report_words {
@@ -39,10 +39,10 @@ MUST_USE enum status report_words_decode(struct report_words *out, const void *b
 
 /*
  * Copies an archive, and appends these texts and attachments unless it has them already.  The chain
- * is not verified.  `papers` is sorted in place.  ST_NOT_FOUND: no report on the chain matches
+ * is not verified.  `reports` is sorted in place.  ST_NOT_FOUND: no report on the chain matches
  * papers[*bad].
  */
-MUST_USE enum status report_attach(FILE *in, FILE *out, struct report_words *papers, size_t count,
+MUST_USE enum status report_attach(FILE *in, FILE *out, struct report_words *reports, size_t count,
                                    size_t *bad);
 
 #endif

@@ -32,7 +32,7 @@ static const char *language_label(char out[static LABEL_BYTES], const char *lang
 
 /* Prints a translated text, indented to the column after the labels. */
 __attribute__((format(printf, 1, 2)))
-static void below(const char *format, ...)
+static void show_indented(const char *format, ...)
 {
 	char text[TEXT_BYTES];
 	va_list args;
@@ -79,7 +79,7 @@ static enum status show_result(const struct election *e, const struct tx *tx)
 		          c->count != COUNT_BOTH ? "" : is_weighted ? fault_word(", weighted") :
 		          fault_word(", one vote per voter"),
 		                     o == NULL ? fault_word("blank") : o->name.in[0],
-		          digits_text(text, words_here(), tx_result_count(&r, i),
+		          digits_text(text, words_locale(), tx_result_count(&r, i),
 		                      is_weighted ? c->weight_decimals : 0));
 	}
 	return ST_OK;
@@ -91,12 +91,14 @@ static void show_advance(const struct election *e, const struct state_summary *n
 	enum election_phase last = manifest_has_rounds(m) ? PHASE_COMPLAIN : PHASE_CONFIRM;
 
 	if (manifest_is_belenios(m))
-		below("END THE KEY CEREMONY: a Belenios election cannot exclude a trustee, so the\n"
-		      "ceremony fails, and a new manifest is needed without these missing trustees:");
+		show_indented(
+			"END THE KEY CEREMONY: a Belenios election cannot exclude a trustee, so the\n"
+			"ceremony fails, and a new manifest is needed without these missing trustees:");
 	else if (now->phase == last)
-		below("end the last step without waiting for these trustees, who are not excluded:");
+		show_indented(
+			"end the last step without waiting for these trustees, who are not excluded:");
 	else
-		below("continue, and permanently EXCLUDE these missing trustees:");
+		show_indented("continue, and permanently EXCLUDE these missing trustees:");
 	for (unsigned int i = 1; i <= m->trustees_len; i++)
 		if (!trustee_in(now->acted, i) && !trustee_in(now->excluded, i))
 			cli_words(MARGIN, "%u %s", i, m->trustees[i - 1].name);
@@ -110,11 +112,11 @@ static void show_step(const struct election *e, enum tx_type type)
 	if (type == TX_ADVANCE)
 		show_advance(e, &now);
 	else if (type == TX_OPEN)
-		below("open the polls for %u voters; the roll is frozen", now.voters);
+		show_indented("open the polls for %u voters; the roll is frozen", now.voters);
 	else if (type == TX_CLOSE)
-		below("close the polls; ballots so far: %u", now.live);
+		show_indented("close the polls; ballots so far: %u", now.live);
 	else if (type == TX_END)
-		below("no further ballots will be counted; ballots so far: %u", now.live);
+		show_indented("no further ballots will be counted; ballots so far: %u", now.live);
 }
 
 /* Shows a proposal to restart the mixing: the trustee who is stalling it, those who stalled it
@@ -139,7 +141,8 @@ static enum status show_mixers(const struct election *e, const struct tx *tx)
 		cli_words(MARGIN, fault_word("the votes are mixed again by: %s"),
 		          trustee_list_format(names, m, msg.members));
 	else
-		below("the votes are mixed again by the first %u trustees who sign this", m->threshold);
+		show_indented("the votes are mixed again by the first %u trustees who sign this",
+		              m->threshold);
 	return ST_OK;
 }
 
@@ -150,9 +153,9 @@ static enum status show_closing(const struct manifest *m, const struct tx *tx)
 	enum status st = tx_closing_decode(&c, tx, m->format);
 
 	if (st == ST_OK)
-		below("kiosk %u was offline, or somebody was voting there when the polls closed;\n"
-		      "%zu of its %u ballots have not arrived yet, and count if they arrive\n"
-		      "before the end", c.kiosk, c.waiting_len, c.cast);
+		show_indented("kiosk %u was offline, or somebody was voting there when the polls closed;\n"
+		              "%zu of its %u ballots have not arrived yet, and count if they arrive\n"
+		              "before the end", c.kiosk, c.waiting_len, c.cast);
 	return st;
 }
 
@@ -175,16 +178,16 @@ static enum status show_notice(const struct election *e, const struct tx *tx)
 
 	if (st != ST_OK)
 		return st;
-	below("%s number %u: %s", tx_type_name(tx->type), n.number,
-	      draft_kind_name(tx->type, n.kind));
+	show_indented("%s number %u: %s", tx_type_name(tx->type), n.number,
+	              draft_kind_name(tx->type, n.kind));
 	if (n.contest == AMEND_WHOLE)
-		below("about the election as a whole");
+		show_indented("about the election as a whole");
 	else
 		show_text(fault_word("contest      "), m, &m->contests[n.contest].title);
 	if (n.option != AMEND_WHOLE)
 		show_text(fault_word("option       "), m, &m->contests[n.contest].options[n.option].name);
 	if (tx->type == TX_NOTICE && n.kind == NOTICE_CALLED_OFF)
-		below("this contest will NEVER be counted");
+		show_indented("this contest will NEVER be counted");
 	cli_say("public text");
 	show_words(m, &n.texts);
 	return ST_OK;
@@ -198,7 +201,7 @@ static enum status show_cancel(const struct election *e, const struct tx *tx)
 
 	if (st != ST_OK)
 		return st;
-	below("CANCEL the election permanently: no votes are counted, and there is no result");
+	show_indented("CANCEL the election permanently: no votes are counted, and there is no result");
 	if (c.successor != NULL) {
 		printf(MARGIN "the election that follows it has the fingerprint\n" MARGIN);
 		for (size_t i = 0; i < 32; i++)
@@ -223,11 +226,11 @@ static enum status show_extend(const struct election *e, const struct tx *tx)
 	clock_format_here(then, x.closes);
 	clock_format_here(now, day.closes);
 	if (x.closes != day.closes)
-		below("keep the polls open until %s, instead of %s", then, now);
+		show_indented("keep the polls open until %s, instead of %s", then, now);
 	clock_format_here(then, x.members_close);
 	clock_format_here(now, day.members_close);
 	if (x.members_close != day.members_close)
-		below("let members vote until %s, instead of %s", then, now);
+		show_indented("let members vote until %s, instead of %s", then, now);
 	return ST_OK;
 }
 
@@ -262,14 +265,14 @@ static enum status show_card(const struct election *e, const struct tx *tx)
 	for (size_t i = 0; i < c.count; i++) {
 		c = amend_card_at(&c, i);
 		roll_at(election_roll(e), c.place, &entry);
-		below("replace the card for entry %u of the roll: %s",
-		      c.place, fault_word(reasons[c.reason - 1]));
+		show_indented("replace the card for entry %u of the roll: %s",
+		              c.place, fault_word(reasons[c.reason - 1]));
 		if (c.reason != CARD_ADDED)
 			show_fingerprint(m, fault_word("old card     "), c.old_key);
 		show_fingerprint(m, fault_word("new card     "), c.new_key);
-		below("ballot style %s, weight %u; %u of %u allowed replacements have been used",
-		      m->styles[entry.style].id, entry.weight, day.card_changes[c.reason - 1],
-		      m->day.card_changes[c.reason - 1]);
+		show_indented("ballot style %s, weight %u; %u of %u allowed replacements have been used",
+		              m->styles[entry.style].id, entry.weight, day.card_changes[c.reason - 1],
+		              m->day.card_changes[c.reason - 1]);
 	}
 	return ST_OK;
 }
@@ -309,11 +312,11 @@ static enum status show_roll(const struct election *e, const struct tx *tx)
 		return st;
 	for (unsigned int i = 0; i < m->styles_len; i++)
 		if (n.struck[i] + n.added[i] > 0)
-			below("unit %s, style %s: %u removed, %u added",
-			      m->units[m->styles[i].unit].id, m->styles[i].id, n.struck[i], n.added[i]);
-	below("the roll will have %u voters with a total weight of %llu; it had %u and %llu",
-	      c.count - roll->vacant, (unsigned long long)(c.weight_sum - roll->vacant_weight),
-	      roll_voters(roll), (unsigned long long)roll_voters_weight(roll));
+			show_indented("unit %s, style %s: %u removed, %u added",
+			              m->units[m->styles[i].unit].id, m->styles[i].id, n.struck[i], n.added[i]);
+	show_indented("the roll will have %u voters with a total weight of %llu; it had %u and %llu",
+	              c.count - roll->vacant, (unsigned long long)(c.weight_sum - roll->vacant_weight),
+	              roll_voters(roll), (unsigned long long)roll_voters_weight(roll));
 	return ST_OK;
 }
 

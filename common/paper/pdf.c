@@ -58,12 +58,12 @@ void pdf_need(struct pdf *p, double high)
 		pdf_new_page(p);
 }
 
-double pdf_page_wide(const struct pdf *p)
+double pdf_page_width(const struct pdf *p)
 {
 	return p->wide;
 }
 
-double pdf_page_high(const struct pdf *p)
+double pdf_page_height(const struct pdf *p)
 {
 	return p->high;
 }
@@ -120,7 +120,7 @@ bool pdf_is_mirrored(const char *language)
 	return false;
 }
 
-void pdf_speak(struct pdf *p, const char *language)
+void pdf_set_language(struct pdf *p, const char *language)
 {
 	PangoContext *context = pango_layout_get_context(p->layout);
 
@@ -160,7 +160,7 @@ static void begin(struct pdf *p, const struct pdf_about *about, FILE *into)
 	pango_cairo_context_set_resolution(pango_layout_get_context(p->layout), 72);
 	/* Rounding glyph positions to pixels would make the letter spacing uneven. */
 	pango_context_set_round_glyph_positions(pango_layout_get_context(p->layout), FALSE);
-	pdf_speak(p, about->language);
+	pdf_set_language(p, about->language);
 	cairo_tag_begin(p->cr, "Document", NULL);
 }
 
@@ -217,7 +217,7 @@ enum status pdf_make(uint8_t **out, size_t *len, const struct pdf_about *about,
 			*out = (uint8_t *)bytes;
 	}
 	if (p.st == ST_OK && about->kind == PDF_PAGES &&
-	    (p.st = pdf_say_more(out, len, about->language, about->minutes)) != ST_OK) {
+	    (p.st = pdf_add_metadata(out, len, about->language, about->minutes)) != ST_OK) {
 		free(*out);
 		*out = NULL;
 	}
@@ -297,7 +297,7 @@ static void mask_modules(cairo_t *cr, const struct qr *code)
 void pdf_qr(struct pdf *p, double x, double y, double side, const char *text)
 {
 	struct qr code;
-	enum status st = qr_text(&code, text, QR_SPARES_15);
+	enum status st = qr_text(&code, text, QR_RECOVERS_15);
 	double module;
 
 	if (st != ST_OK) {

@@ -75,7 +75,7 @@ void pdf_new_page(struct pdf *p);
 /* Is this language written from right to left? */
 bool pdf_is_mirrored(const char *language);
 /* Switches the language, and so the direction, of what follows.  Call it at the top of a page. */
-void pdf_speak(struct pdf *p, const char *language);
+void pdf_set_language(struct pdf *p, const char *language);
 /* Starts a new page if fewer than `high` millimetres are left on this one, unless it is still
  * empty. */
 void pdf_need(struct pdf *p, double high);
@@ -90,7 +90,7 @@ void pdf_format(struct pdf *p, const struct pdf_type *type, const char *format, 
  * names or two per row would not fit on the page. */
 void pdf_signatures(struct pdf *p, const char *const *names, size_t len);
 /* Returns the height of those signature lines, assuming that they fit on one page. */
-double pdf_signatures_high(struct pdf *p, const char *const *names, size_t len);
+double pdf_signatures_height(struct pdf *p, const char *const *names, size_t len);
 
 enum { PDF_COLUMNS = 8 };
 
@@ -102,15 +102,15 @@ struct pdf_column {
 /* Starts a table.  The columns are borrowed until the next call of pdf_table. */
 void pdf_table(struct pdf *p, const struct pdf_column *columns, size_t len);
 /* Sets the title shown above the table when it continues on a new page; NULL for none. */
-void pdf_go_on(struct pdf *p, const char *title);
+void pdf_repeat_title(struct pdf *p, const char *title);
 /* Writes a row, with one text per column.  A row is never split across pages. */
 void pdf_row(struct pdf *p, const struct pdf_type *type, const char *const *cells);
 
 /* --- absolute positioning -------------------------------------------------------------------- */
 
 /* The size of the whole page. */
-double pdf_page_wide(const struct pdf *p);
-double pdf_page_high(const struct pdf *p);
+double pdf_page_width(const struct pdf *p);
+double pdf_page_height(const struct pdf *p);
 /* The area inside the margins. */
 double pdf_left(const struct pdf *p);
 double pdf_wide(const struct pdf *p);

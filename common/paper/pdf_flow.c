@@ -96,8 +96,8 @@ static struct signing signing_across(const struct pdf *p, size_t across)
 }
 
 /* Returns the height of the row of signature lines that starts with names[from]. */
-static double signing_high(struct pdf *p, const struct signing *s, const char *const *names,
-                           size_t len, size_t from)
+static double signing_height(struct pdf *p, const struct signing *s, const char *const *names,
+                             size_t len, size_t from)
 {
 	double high = 0;
 
@@ -109,13 +109,13 @@ static double signing_high(struct pdf *p, const struct signing *s, const char *c
 	return SIGN_ROOM + high + 1;
 }
 
-static double signings_high(struct pdf *p, const struct signing *s, const char *const *names,
-                            size_t len)
+static double signings_height(struct pdf *p, const struct signing *s, const char *const *names,
+                              size_t len)
 {
 	double high = 0;
 
 	for (size_t i = 0; i < len; i += s->across)
-		high += signing_high(p, s, names, len, i);
+		high += signing_height(p, s, names, len, i);
 	return high;
 }
 
@@ -125,15 +125,15 @@ static struct signing signing_of(struct pdf *p, const char *const *names, size_t
 {
 	struct signing s = signing_across(p, 2);
 
-	return len > 6 || p->y + signings_high(p, &s, names, len) > pdf_bottom(p) ?
+	return len > 6 || p->y + signings_height(p, &s, names, len) > pdf_bottom(p) ?
 	       signing_across(p, 3) : s;
 }
 
-double pdf_signatures_high(struct pdf *p, const char *const *names, size_t len)
+double pdf_signatures_height(struct pdf *p, const char *const *names, size_t len)
 {
 	struct signing s = signing_across(p, len > 6 ? 3 : 2);
 
-	return signings_high(p, &s, names, len);
+	return signings_height(p, &s, names, len);
 }
 
 void pdf_signatures(struct pdf *p, const char *const *names, size_t len)
@@ -141,7 +141,7 @@ void pdf_signatures(struct pdf *p, const char *const *names, size_t len)
 	struct signing s = signing_of(p, names, len);
 
 	for (size_t i = 0; i < len; i += s.across) {
-		double high = signing_high(p, &s, names, len, i);
+		double high = signing_height(p, &s, names, len, i);
 
 		pdf_need(p, high);
 		for (size_t k = i; k < i + s.across && k < len; k++) {
@@ -158,8 +158,8 @@ void pdf_signatures(struct pdf *p, const char *const *names, size_t len)
 
 /* Returns a row's height, and sets *baseline to the common baseline of its cells, which may be in
  * different scripts. */
-static double row_high(struct pdf *p, const struct pdf_type *type, const char *const *cells,
-                       double *baseline)
+static double row_height(struct pdf *p, const struct pdf_type *type, const char *const *cells,
+                         double *baseline)
 {
 	double below = 0;
 
@@ -176,7 +176,7 @@ static double row_high(struct pdf *p, const struct pdf_type *type, const char *c
 static void write_row(struct pdf *p, const struct pdf_type *type, const char *const *cells,
                       const char *tag)
 {
-	double x = PDF_MARGIN, baseline, high = row_high(p, type, cells, &baseline);
+	double x = PDF_MARGIN, baseline, high = row_height(p, type, cells, &baseline);
 
 	if (!p->in_table)
 		cairo_tag_begin(p->cr, "Table", NULL);
@@ -230,7 +230,7 @@ void pdf_table(struct pdf *p, const struct pdf_column *columns, size_t len)
 	write_head(p);
 }
 
-void pdf_go_on(struct pdf *p, const char *title)
+void pdf_repeat_title(struct pdf *p, const char *title)
 {
 	p->go_on = title;
 }
@@ -239,7 +239,7 @@ void pdf_row(struct pdf *p, const struct pdf_type *type, const char *const *cell
 {
 	double baseline;
 
-	if (p->y + row_high(p, type, cells, &baseline) + 2 > pdf_bottom(p)) {
+	if (p->y + row_height(p, type, cells, &baseline) + 2 > pdf_bottom(p)) {
 		pdf_new_page(p);
 		if (p->go_on != NULL)
 			p->y += pdf_write(p, PDF_MARGIN, p->y, pdf_wide(p), &PDF_STRONG, p->go_on) + 1;

@@ -50,7 +50,7 @@ void pdf_tag(struct pdf *p, const char *tag);
 void pdf_end_table(struct pdf *p);
 /* Adds the document's language and creation date (none if minutes is 0) to a finished PDF.
  * Reallocates *bytes. */
-MUST_USE enum status pdf_say_more(uint8_t **bytes, size_t *len, const char *language,
-                                  uint32_t minutes);
+MUST_USE enum status pdf_add_metadata(uint8_t **bytes, size_t *len, const char *language,
+                                      uint32_t minutes);
 
 #endif

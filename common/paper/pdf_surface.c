@@ -19,11 +19,11 @@ static cairo_surface_t *make_pages(const struct pdf_about *about, double wide, d
 {
 	cairo_surface_t *s = cairo_pdf_surface_create_for_stream(take, into, wide, high);
 
-	/* PDF 1.4 has no object streams, which pdf_say_more could not parse. */
+	/* PDF 1.4 has no object streams, which pdf_add_metadata could not parse. */
 	cairo_pdf_surface_restrict_to_version(s, CAIRO_PDF_VERSION_1_4);
 	cairo_pdf_surface_set_metadata(s, CAIRO_PDF_METADATA_TITLE, about->title);
 	cairo_pdf_surface_set_metadata(s, CAIRO_PDF_METADATA_CREATOR, "Kalpis");
-	/* An empty date keeps cairo from reading the clock.  pdf_say_more adds the date later. */
+	/* An empty date keeps cairo from reading the clock.  pdf_add_metadata adds the date later. */
 	cairo_pdf_surface_set_metadata(s, CAIRO_PDF_METADATA_CREATE_DATE, "");
 	return s;
 }

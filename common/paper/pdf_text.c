@@ -15,7 +15,7 @@ const struct pdf_type PDF_STRONG = { .points = 10, .is_bold = true };
 const struct pdf_type PDF_SOFT = { .points = 9, .is_soft = true };
 const struct pdf_type PDF_CODE = { .points = 11, .is_code = true };
 
-enum { SMALLEST = 5 };
+enum { POINTS_MIN = 5 };
 
 /* Pango swaps left and right alignment for a paragraph whose direction differs from the page's.
  * This compensates for that. */
@@ -103,11 +103,11 @@ double pdf_fit(struct pdf *p, double x, double y, double wide, double high,
 {
 	struct pdf_type fitting = *type;
 
-	while (fitting.points >= SMALLEST && pdf_measure(p, wide, &fitting, text) > high)
+	while (fitting.points >= POINTS_MIN && pdf_measure(p, wide, &fitting, text) > high)
 		fitting.points *= 0.93;
-	if (fitting.points >= SMALLEST)
+	if (fitting.points >= POINTS_MIN)
 		return pdf_write(p, x, y, wide, &fitting, text);
-	fitting.points = SMALLEST;
+	fitting.points = POINTS_MIN;
 	pango_layout_set_height(p->layout, (int)(high * PDF_MM * PANGO_SCALE));
 	pango_layout_set_ellipsize(p->layout, PANGO_ELLIPSIZE_END);
 	high = pdf_write(p, x, y, wide, &fitting, text);

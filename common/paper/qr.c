@@ -14,13 +14,13 @@ enum { QR_BYTES_MAX = 7089 };
 static QRecLevel level_of(enum qr_level level)
 {
 	switch (level) {
-	case QR_SPARES_7:
+	case QR_RECOVERS_7:
 		return QR_ECLEVEL_L;
-	case QR_SPARES_15:
+	case QR_RECOVERS_15:
 		return QR_ECLEVEL_M;
-	case QR_SPARES_25:
+	case QR_RECOVERS_25:
 		return QR_ECLEVEL_Q;
-	case QR_SPARES_30:
+	case QR_RECOVERS_30:
 		return QR_ECLEVEL_H;
 	}
 	return QR_ECLEVEL_H;

@@ -20,10 +20,10 @@ enum {
 /* The error correction level: the percentage of the code that can be damaged.  A higher level makes
  * a larger code. */
 enum qr_level {
-	QR_SPARES_7,
-	QR_SPARES_15,
-	QR_SPARES_25,
-	QR_SPARES_30
+	QR_RECOVERS_7,
+	QR_RECOVERS_15,
+	QR_RECOVERS_25,
+	QR_RECOVERS_30
 };
 
 struct qr {

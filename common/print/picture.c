@@ -12,9 +12,9 @@
 
 #include <stdio.h>
 
-enum { BARS = 4, LEAD = 0x174f86, REST = 0x6390b8, TRACK = 0xeef1f3 };
+enum { BARS = 4, LEAD_RGB = 0x174f86, OTHER_RGB = 0x6390b8, TRACK_RGB = 0xeef1f3 };
 
-static const double LEFT = 11, WIDE = 181, NAME = 50, SHARE = 30;
+static const double LEFT = 11, WIDTH = 181, NAME_WIDTH = 50, SHARE_WIDTH = 30;
 
 struct picture {
 	const struct result_contest *c;
@@ -28,40 +28,41 @@ static void draw_head(struct pdf *p, const struct result_contest *c, struct resu
 	static const struct pdf_type DAY = { .points = 10, .is_soft = true };
 	char text[2 * RESULT_TEXT], caption[RESULT_TEXT] = "", day[WORDS_DATE];
 
-	(void)pdf_fit(p, LEFT, 6, WIDE, 6, &TITLE, result_title(c, l).text);
+	(void)pdf_fit(p, LEFT, 6, WIDTH, 6, &TITLE, result_title(c, l).text);
 	if (c->ways > 0)
 		(void)result_caption(caption, c, &c->view[0], l);
 	(void)snprintf(text, sizeof(text), "%s, %s%s%s",
 	               bidi_isolate(c->result->manifest->title.in[l.names]).text,
-	               words_date_here(day, l.tag, c->result->end_time), caption[0] == '\0' ? "" : ". ",
-	               caption);
-	(void)pdf_fit(p, LEFT, 12.5, WIDE, 5, &DAY, text);
-	(void)pdf_fit(p, LEFT, 18, WIDE, 27, &SAID, result_headline(text, c, l));
+	               words_local_date(day, l.tag, c->result->end_time),
+	               caption[0] == '\0' ? "" : ". ", caption);
+	(void)pdf_fit(p, LEFT, 12.5, WIDTH, 5, &DAY, text);
+	(void)pdf_fit(p, LEFT, 18, WIDTH, 27, &SAID, result_headline(text, c, l));
 }
 
 static void draw_bar(struct pdf *p, const struct picture *of, uint16_t option, double y)
 {
 	const struct pdf_type name = { .points = 15, .is_bold = result_is_leading(of->c, 0, option) };
 	static const struct pdf_type FIGURE = { .points = 18, .is_bold = true, .side = PDF_END };
-	const double bars = WIDE - NAME - SHARE - 4;
+	const double bars = WIDTH - NAME_WIDTH - SHARE_WIDTH - 4;
 	const struct view *v = &of->c->view[0];
 	const uint64_t votes = result_votes(of->c, 0, option);
 	const unsigned int share = view_share(v, votes);
 	char text[RESULT_TEXT], digits[DIGITS_TEXT];
 
-	(void)pdf_fit(p, LEFT, y + 0.5, NAME - 2, 9.5, &name,
+	(void)pdf_fit(p, LEFT, y + 0.5, NAME_WIDTH - 2, 9.5, &name,
 	              of->c->option[option].status == RESULT_ELECTED ?
 	              result_name(of->c, option, of->l).text :
 	              result_labelled_name(text, of->c, option, of->l));
 	if (v->whole == 0) {
-		(void)pdf_write(p, LEFT + WIDE - SHARE, y, SHARE, &FIGURE,
+		(void)pdf_write(p, LEFT + WIDTH - SHARE_WIDTH, y, SHARE_WIDTH, &FIGURE,
 		                digits_text(digits, of->l.tag, votes, v->decimals));
 		return;
 	}
-	pdf_colour_bar(p, LEFT + NAME, y, bars, 8, TRACK);
-	pdf_colour_bar(p, LEFT + NAME, y, bars * share / 1000, 8, name.is_bold ? LEAD : REST);
+	pdf_colour_bar(p, LEFT + NAME_WIDTH, y, bars, 8, TRACK_RGB);
+	pdf_colour_bar(p, LEFT + NAME_WIDTH, y, bars * share / 1000, 8,
+	               name.is_bold ? LEAD_RGB : OTHER_RGB);
 	(void)snprintf(text, sizeof(text), "%s %%", digits_text(digits, of->l.tag, share, 1));
-	(void)pdf_write(p, LEFT + WIDE - SHARE, y, SHARE, &FIGURE, text);
+	(void)pdf_write(p, LEFT + WIDTH - SHARE_WIDTH, y, SHARE_WIDTH, &FIGURE, text);
 }
 
 static void draw(struct pdf *p, void *ctx)
@@ -81,7 +82,7 @@ static void draw(struct pdf *p, void *ctx)
 	              words_in(of->l.tag, "REHEARSAL: this is not an election.") :
 	              words_in(of->l.tag, "The publisher has checked this count."));
 	wordlist_text(words, m->election_id);
-	(void)pdf_fit(p, LEFT + 120, 95, WIDE - 120, 5, &WORDS_TYPE, words);
+	(void)pdf_fit(p, LEFT + 120, 95, WIDTH - 120, 5, &WORDS_TYPE, words);
 }
 
 enum status print_picture(uint8_t **out, size_t *len, const struct result_contest *c,

@@ -13,7 +13,7 @@
 #include "common/audit/result.h"
 #include "common/paper/pdf.h"
 
-struct print_wish {
+struct print_options {
 	enum pdf_kind kind;
 	enum pdf_size size;
 	uint16_t language;           /* index into the manifest's languages */
@@ -28,7 +28,7 @@ struct print_wish {
  * after a failure.  ST_INCOMPLETE: the archive has no verified result.
  */
 MUST_USE enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
-                                 const struct chronicle *day, const struct print_wish *wish,
+                                 const struct chronicle *day, const struct print_options *options,
                                  struct fault *fault);
 
 /* Renders one contest of a verified result as a PNG image for sharing, with the headline and a bar

@@ -28,7 +28,7 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 
 	piece_digits(digits, s->m->election_id);
 	pdf_qr(p, x + wide + 3, y - 3, code, s->link != NULL ? s->link : digits);
-	(void)words_date_here(day, s->tag, s->result->end_time);
+	(void)words_local_date(day, s->tag, s->result->end_time);
 	piece_rehearsal(p, s->m, s->tag);
 	y = pdf_y(p);
 	y += pdf_fit(p, x, y, wide, 17, &PDF_TITLE, s->m->title.in[s->language]);
@@ -49,7 +49,7 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 
 /* --- reconciliation of ballots --------------------------------------------------------------- */
 
-struct fall {
+struct waterfall {
 	struct pdf *p;
 	const struct result_sheet *s;
 	uint64_t whole, left;
@@ -57,13 +57,13 @@ struct fall {
 
 enum step { STEP_FIRST, STEP_MINUS, STEP_SUM };
 
-static double part(const struct fall *f, double wide, uint64_t n)
+static double bar_width(const struct waterfall *f, double wide, uint64_t n)
 {
 	return f->whole == 0 ? 0 : wide * (double)n / (double)f->whole;
 }
 
 /* Draws one row of a waterfall chart: a subtracted bar starts at the remaining total. */
-static void fall_row(struct fall *f, const char *name, enum step step, uint64_t count)
+static void waterfall_row(struct waterfall *f, const char *name, enum step step, uint64_t count)
 {
 	static const char *const SIGN[] = { [STEP_FIRST] = "", [STEP_MINUS] = "−", [STEP_SUM] = "=" };
 	const struct pdf_type type = { .points = 9, .is_bold = step != STEP_MINUS };
@@ -75,8 +75,8 @@ static void fall_row(struct fall *f, const char *name, enum step step, uint64_t 
 	f->left = step == STEP_MINUS ? f->left - count : count;
 	high = pdf_write(f->p, x, y, name_wide - 2, &type, words_in(f->s->tag, name));
 	if (count > 0)
-		pdf_bar(f->p, x + name_wide + (step == STEP_MINUS ? part(f, bars, f->left) : 0), y + 0.9,
-		        part(f, bars, count), 2.8, step == STEP_MINUS ? 0.7 : 0.3);
+		pdf_bar(f->p, x + name_wide + (step == STEP_MINUS ? bar_width(f, bars, f->left) : 0),
+		        y + 0.9, bar_width(f, bars, count), 2.8, step == STEP_MINUS ? 0.7 : 0.3);
 	(void)pdf_write(f->p, x + name_wide + bars + 2, y, 4, &type, SIGN[step]);
 	(void)pdf_write(f->p, x + name_wide + bars + 6, y, end - 6, &number,
 	                digits_text(text, f->s->tag, count, 0));
@@ -92,45 +92,46 @@ static bool shows_kiosks(const struct result_sheet *s)
 
 /* Draws the rows down to "In the public record".  The kiosks' counts are included only if all
  * kiosks have sent their close-of-poll report, because a missing report must not count as 0. */
-static void fall_stated(struct fall *f)
+static void stated_rows(struct waterfall *f)
 {
 	const struct state_summary *sum = &f->s->result->sum;
 	const struct chronicle *t = f->s->day;
 
 	if (!shows_kiosks(f->s)) {
-		fall_row(f, WORDS("In the public record"), STEP_FIRST, sum->ballots);
+		waterfall_row(f, WORDS("In the public record"), STEP_FIRST, sum->ballots);
 		return;
 	}
 	if (sum->closings < sum->kiosks || sum->kiosks == 0) {
 		pdf_set_y(f->p, pdf_y(f->p) + result_say(f->p, pdf_left(f->p), pdf_y(f->p), pdf_wide(f->p),
 		          &PDF_SOFT, words_in(f->s->tag, "No closing report was received from %u of the %u "
 		          "kiosks."), sum->kiosks - sum->closings, sum->kiosks) + 0.5);
-		fall_row(f, WORDS("In the public record"), STEP_FIRST, sum->ballots);
+		waterfall_row(f, WORDS("In the public record"), STEP_FIRST, sum->ballots);
 		return;
 	}
-	fall_row(f, WORDS("Encrypted at the kiosks"), STEP_FIRST, t->cast + t->tested + t->voided);
-	fall_row(f, WORDS("Used for audits"), STEP_MINUS, t->tested);
-	fall_row(f, WORDS("Void"), STEP_MINUS, t->voided);
-	fall_row(f, WORDS("Cast as votes"), STEP_SUM, t->cast);
+	waterfall_row(f, WORDS("Encrypted at the kiosks"), STEP_FIRST, t->cast + t->tested + t->voided);
+	waterfall_row(f, WORDS("Used for audits"), STEP_MINUS, t->tested);
+	waterfall_row(f, WORDS("Void"), STEP_MINUS, t->voided);
+	waterfall_row(f, WORDS("Cast as votes"), STEP_SUM, t->cast);
 	if (t->cast > sum->ballots)
-		fall_row(f, WORDS("Cast, but not in the public record"), STEP_MINUS,
-		         t->cast - sum->ballots);
-	fall_row(f, WORDS("In the public record"), t->cast >= sum->ballots ? STEP_SUM : STEP_FIRST,
-	         sum->ballots);
+		waterfall_row(f, WORDS("Cast, but not in the public record"), STEP_MINUS,
+		              t->cast - sum->ballots);
+	waterfall_row(f, WORDS("In the public record"), t->cast >= sum->ballots ? STEP_SUM : STEP_FIRST,
+	              sum->ballots);
 }
 
-static void say_adding(struct pdf *p, const struct result_sheet *s)
+static void say_reconciliation(struct pdf *p, const struct result_sheet *s)
 {
 	const struct state_summary *sum = &s->result->sum;
 	uint64_t locked = shows_kiosks(s) ? s->day->cast + s->day->tested + s->day->voided : 0;
-	struct fall f = { .p = p, .s = s, .whole = locked > sum->ballots ? locked : sum->ballots };
+	struct waterfall f = { .p = p, .s = s, .whole = locked > sum->ballots ? locked : sum->ballots };
 	char turnout[RESULT_TEXT];
 
 	pdf_heading(p, words_in(s->tag, "Accounting for every ballot"));
-	fall_stated(&f);
+	stated_rows(&f);
 	if (sum->ballots > sum->live)
-		fall_row(&f, WORDS("Replaced by a later ballot"), STEP_MINUS, sum->ballots - sum->live);
-	fall_row(&f, WORDS("Counted"), STEP_SUM, sum->live);
+		waterfall_row(&f, WORDS("Replaced by a later ballot"), STEP_MINUS,
+		              sum->ballots - sum->live);
+	waterfall_row(&f, WORDS("Counted"), STEP_SUM, sum->live);
 	pdf_set_y(p, pdf_y(p) + result_say(p, pdf_left(p), pdf_y(p) + 0.5, pdf_wide(p), &PDF_SOFT,
 	          "%s", result_turnout(turnout, s->result, s->tag)) + 1);
 }
@@ -169,7 +170,7 @@ static void say_odds(struct pdf *p, const struct result_sheet *s)
 	for (uint16_t i = 0; i < s->result->contests_len; i++) {
 		struct risk_contest odds;
 
-		risk_look(&odds, &s->risk, &s->result->contests[i]);
+		risk_assess(&odds, &s->risk, &s->result->contests[i]);
 		if (odds.kind != RISK_UNKNOWN && s->risk.tests > 0)
 			pdf_format(p, &PDF_SOFT, words_in(s->tag, "%s: the audits had a %u %% chance of "
 			           "catching a fraud large enough to change the outcome."),
@@ -252,25 +253,25 @@ static void say_signed(struct pdf *p, const struct result_sheet *s)
 	pdf_set_y(p, y);
 }
 
-static double signed_high(struct pdf *p, const struct result_sheet *s)
+static double signed_height(struct pdf *p, const struct result_sheet *s)
 {
 	const char *names[LIMIT_TRUSTEES + 3];
 
-	return pdf_signatures_high(p, names, signers(s, names)) + (s->link != NULL ? 20 : 16);
+	return pdf_signatures_height(p, names, signers(s, names)) + (s->link != NULL ? 20 : 16);
 }
 
 /* Signatures that need a new page get the title and the outcomes above them, so that nobody signs
  * an empty sheet. */
 static void make_room_to_sign(struct pdf *p, const struct result_sheet *s)
 {
-	if (!s->is_picture && pdf_y(p) + signed_high(p, s) > pdf_bottom(p)) {
+	if (!s->is_picture && pdf_y(p) + signed_height(p, s) > pdf_bottom(p)) {
 		pdf_new_page(p);
 		say_verdict(p, s);
 		pdf_space(p, 4);
 		if (s->has_summary)
-			result_outcomes(p, s, signed_high(p, s));
+			result_outcomes(p, s, signed_height(p, s));
 	}
-	pdf_need(p, signed_high(p, s));
+	pdf_need(p, signed_height(p, s));
 }
 
 /* --- the page -------------------------------------------------------------------------------- */
@@ -285,7 +286,7 @@ static void say_soft(void *ctx, const char *text)
 	pdf_paragraph(ctx, &PDF_SOFT, text);
 }
 
-enum { REST_HIGH = 110 };          /* height of reconciliation and risks, in millimetres */
+enum { REST_HEIGHT = 110 };        /* height of reconciliation and risks, in millimetres */
 
 static void draw(struct pdf *p, void *ctx)
 {
@@ -294,13 +295,13 @@ static void draw(struct pdf *p, void *ctx)
 	const struct result_lines soft = { say_soft, p };
 	struct result_paragraph paragraph;
 	const struct result_sentences remarks = result_paragraphs(&paragraph, &soft);
-	double below = signed_high(p, s) + (s->is_picture ? 0 : REST_HIGH);
+	double below = signed_height(p, s) + (s->is_picture ? 0 : REST_HEIGHT);
 
 	say_verdict(p, s);
 	pdf_heading(p, words_in(s->tag, "Results"));
 	if (s->has_summary) {
 		result_minutes(p, s);
-		pdf_need(p, REST_HIGH / 1.5);
+		pdf_need(p, REST_HEIGHT / 1.5);
 		pdf_heading(p, words_in(s->tag, "The count"));
 		result_explain_remote(&remarks, s->result, l);
 	} else {
@@ -309,8 +310,8 @@ static void draw(struct pdf *p, void *ctx)
 	}
 	result_contests(p, s, pdf_bottom(p) - (s->has_summary ? 0 : below));
 	if (!s->is_picture) {
-		pdf_need(p, REST_HIGH / 2.0);
-		say_adding(p, s);
+		pdf_need(p, REST_HEIGHT / 2.0);
+		say_reconciliation(p, s);
 		say_risks(p, s);
 	}
 	make_room_to_sign(p, s);
@@ -320,12 +321,12 @@ static void draw(struct pdf *p, void *ctx)
 }
 
 enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
-                         const struct chronicle *day, const struct print_wish *wish,
+                         const struct chronicle *day, const struct print_options *options,
                          struct fault *fault)
 {
-	struct result_sheet s = { .a = a, .m = a->manifest, .day = day, .language = wish->language,
-		.tag = a->manifest->languages[wish->language], .link = wish->link,
-		.is_picture = wish->kind != PDF_PAGES };
+	struct result_sheet s = { .a = a, .m = a->manifest, .day = day, .language = options->language,
+		.tag = a->manifest->languages[options->language], .link = options->link,
+		.is_picture = options->kind != PDF_PAGES };
 	char foot[PIECE_FOOT];
 	enum status st;
 
@@ -335,13 +336,13 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 		                            "passed");
 	if (result_new(&s.result, a->election, false) != ST_OK)
 		return fault_set(fault, ST_NO_MEMORY, "there is not enough memory");
-	s.result->stated = wish->stated;
+	s.result->stated = options->stated;
 	s.has_summary = !s.is_picture &&
 	                result_has_summary(s.result, (struct result_locale){ s.language, s.tag });
-	risk_make(&s.risk, a->election, day, wish->is_meeting);
+	risk_make(&s.risk, a->election, day, options->is_meeting);
 	piece_foot(foot, s.m);
 	st = pdf_make(out, len, &(struct pdf_about){
-		.kind = wish->kind, .size = wish->size, .title = s.m->title.in[s.language],
+		.kind = options->kind, .size = options->size, .title = s.m->title.in[s.language],
 		.language = s.tag, .foot = foot, .minutes = (uint32_t)election_time(a->election) },
 		draw, &s, fault);
 	result_free(s.result);

@@ -13,7 +13,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-enum { GAP = 8, SAY_BYTES = 512, UNITS_NAMED = 4, ROUND_WIDE = 19 };
+enum { GAP = 8, SAY_BYTES = 512, UNITS_NAMED = 4, ROUND_WIDTH = 19 };
 
 struct layout {
 	struct pdf *p;
@@ -127,7 +127,7 @@ static void row(struct layout *l, const char *name, uint64_t count, const struct
 	const double name_wide = wide * (l->columns == 1 ? 0.42 : 0.5);
 	const double bars = wide - name_wide - count_wide - share_wide - 2;
 	double high = pdf_measure(l->p, name_wide, &NAME, name), x, down = pdf_baseline(l->p);
-	const unsigned int share = view_part(count, whole);
+	const unsigned int share = view_permille(count, whole);
 	char text[DIGITS_TEXT], percent[DIGITS_TEXT + 4];
 
 	need(l, high);
@@ -202,7 +202,7 @@ static void caption(struct layout *l, const struct view *v, uint16_t group)
 /* --- tables of votes ------------------------------------------------------------------------- */
 
 /* The height to reserve for a table: all of it, or only its start if it exceeds half a page. */
-static double table_high(struct layout *l, const struct manifest_contest *c)
+static double table_height(struct layout *l, const struct manifest_contest *c)
 {
 	double high = 10;
 
@@ -219,7 +219,7 @@ static void total(struct layout *l, unsigned int way)
 	uint16_t rows[LIMIT_OPTIONS], len = result_rows(c, way, rows);
 	char text[RESULT_TEXT];
 
-	need(l, table_high(l, c->contest));
+	need(l, table_height(l, c->contest));
 	caption(l, v, v->group);
 	for (uint16_t i = 0; i < len; i++)
 		row(l, result_labelled_name(text, c, rows[i], l->locale), result_votes(c, way, rows[i]), v,
@@ -247,7 +247,7 @@ static void district(struct layout *l, const struct view *v)
 	uint16_t slots[LIMIT_OPTIONS + 1], len = view_order(v, slots);
 	char text[RESULT_TEXT];
 
-	need(l, table_high(l, v->contest));
+	need(l, table_height(l, v->contest));
 	caption(l, v, v->group);
 	for (uint16_t i = 0; i < len; i++)
 		row(l, result_slot_name(text, l->c, slots[i], l->locale), v->counts[slots[i]], v, v->whole,
@@ -279,7 +279,7 @@ static void grid_row(struct layout *l, const struct grid *g, unsigned int row, u
 	for (unsigned int i = 0; i < len && first + i < g->columns; i++) {
 		g->cell(text, l, row, first + i);
 		if (text[0] != '\0')
-			put(l, column_left(l) + name_wide + i * ROUND_WIDE, ROUND_WIDE,
+			put(l, column_left(l) + name_wide + i * ROUND_WIDTH, ROUND_WIDTH,
 			    row == 0 ? &HEADING : &SMALL, text);
 	}
 	go_down(l, high + 0.3);
@@ -287,7 +287,7 @@ static void grid_row(struct layout *l, const struct grid *g, unsigned int row, u
 
 static void grid(struct layout *l, const struct grid *g)
 {
-	const unsigned int fit = (unsigned int)(column_wide(l) * 0.7 / ROUND_WIDE);
+	const unsigned int fit = (unsigned int)(column_wide(l) * 0.7 / ROUND_WIDTH);
 
 	for (unsigned int first = 1; first < g->columns; first += fit) {
 		go_down(l, 1);
@@ -369,7 +369,7 @@ static void contest(struct layout *l, const struct result_contest *c)
 
 	l->c = c;
 	l->contest = NULL;
-	need(l, high + table_high(l, c->contest) + 1);     /* keeps the title with its table */
+	need(l, high + table_height(l, c->contest) + 1);   /* keeps the title with its table */
 	put(l, column_left(l), column_wide(l), &TITLE, title);
 	go_down(l, high + 0.3);
 	l->contest = title;

@@ -15,14 +15,14 @@
 #include <string.h>
 
 /* The transaction being checked.  A draft has zeros in place of its signatures. */
-struct look {
+struct amendment {
 	const struct election_params *p;
 	const struct tx *tx;
 	bool is_draft;
 };
 
 /* Verifies the signature of an official or of that official's deputy (protocol.md 5.5). */
-static enum status official_signed(const struct look *l, const uint8_t *body, size_t len,
+static enum status official_signed(const struct amendment *l, const uint8_t *body, size_t len,
                                    const struct amend_official *by, const struct card *official,
                                    const struct card *deputy)
 {
@@ -35,7 +35,7 @@ static enum status official_signed(const struct look *l, const uint8_t *body, si
 	return sign_verify(by->is_deputy ? deputy->sign_key : official->sign_key, by->sig, &m);
 }
 
-static enum status both_signed(const struct look *l, const struct amend_both *by)
+static enum status both_signed(const struct amendment *l, const struct amend_both *by)
 {
 	const struct manifest *m = l->p->manifest;
 	enum status st;
@@ -47,7 +47,7 @@ static enum status both_signed(const struct look *l, const struct amend_both *by
 	                       m->day.officer_deputy);
 }
 
-static enum status cosigned(const struct look *l, const struct tx_cosigned *by)
+static enum status cosigned(const struct amendment *l, const struct tx_cosigned *by)
 {
 	return l->is_draft ? ST_OK : check_cosigned(l->p, l->tx, by);
 }
@@ -90,7 +90,7 @@ const uint8_t *check_reporter(const struct manifest *m, const struct report_part
 /* --- the roll -------------------------------------------------------------------------------- */
 
 /* protocol.md 7.4. */
-static enum status check_roll_change(const struct look *l)
+static enum status check_roll_change(const struct amendment *l)
 {
 	size_t key_len = group_element_len(l->p->manifest->suite);
 	struct amend_roll msg;
@@ -114,7 +114,7 @@ static enum status check_roll_change(const struct look *l)
 }
 
 /* protocol.md 7.6, protocol-format5.md 4.1. */
-static enum status check_card_change(const struct look *l)
+static enum status check_card_change(const struct amendment *l)
 {
 	const struct manifest *m = l->p->manifest;
 	const bool has_lists = manifest_has_change_lists(m);
@@ -145,7 +145,7 @@ static enum status check_card_change(const struct look *l)
 /* --- closing time, notices and cancellation -------------------------------------------------- */
 
 /* protocol.md 7.13. */
-static enum status check_extend(const struct look *l)
+static enum status check_extend(const struct amendment *l)
 {
 	struct amend_extend msg;
 	enum status st = amend_extend_decode(&msg, l->tx);
@@ -177,7 +177,7 @@ static int last_notice(const struct manifest *m)
 }
 
 /* protocol.md 7.16. */
-static enum status check_notice(const struct look *l)
+static enum status check_notice(const struct amendment *l)
 {
 	const struct manifest *m = l->p->manifest;
 	bool is_decision = l->tx->type == TX_DECISION;
@@ -202,7 +202,7 @@ static enum status check_notice(const struct look *l)
 }
 
 /* protocol.md 7.17. */
-static enum status check_cancel(const struct look *l)
+static enum status check_cancel(const struct amendment *l)
 {
 	struct amend_cancel msg;
 	enum status st;
@@ -233,7 +233,7 @@ static enum status check_counted_report(const struct election_params *p, const s
 	return sign_verify(key, msg.sig.sig, &m);
 }
 
-static enum status look_at(const struct look *l)
+static enum status check_by_type(const struct amendment *l)
 {
 	const struct election_params *p = l->p;
 	const struct tx *tx = l->tx;
@@ -280,14 +280,14 @@ static enum status look_at(const struct look *l)
 
 enum status check_amend(const struct election_params *p, const struct tx *tx)
 {
-	const struct look l = { .p = p, .tx = tx };
+	const struct amendment l = { .p = p, .tx = tx };
 
-	return look_at(&l);
+	return check_by_type(&l);
 }
 
 enum status check_amend_draft(const struct election_params *p, const struct tx *tx)
 {
-	const struct look l = { .p = p, .tx = tx, .is_draft = true };
+	const struct amendment l = { .p = p, .tx = tx, .is_draft = true };
 
-	return look_at(&l);
+	return check_by_type(&l);
 }

@@ -1,15 +1,15 @@
 /*
  * rules_ceremony.c: the key ceremony as rules of the chain (protocol.md §6).
  *
- * Each step ends when every trustee that is not excluded has acted, or at `advance`, which
- * excludes the silent ones (in the last step it needs t confirmations and excludes nobody).  What
- * follows a step is in rules_rounds.c, and in rules_single.c for Belenios elections and format 1.
+ * Each step ends when every trustee that is not excluded has acted, or at `advance`, which excludes
+ * the silent ones (in the last step it needs t confirmations and excludes nobody). What follows a
+ * step is in rules_rounds.c, and in rules_single_round.c for Belenios elections and format 1.
  *
  * Belenios numbers trustees without gaps and wants a confirmation of each: with its suites whoever
  * is excluded, or silent in the last step, ends the ceremony (protocol-ceremony.md §14).
  *
- * Invariant: `acted` names those whose message of the present step is on the chain; the
- * transcript folds every ceremony transaction in chain order.
+ * Invariant: `acted` names those whose message of the present step is on the chain; the transcript
+ * folds every ceremony transaction in chain order.
  */
 #include "common/rules/state.h"
 

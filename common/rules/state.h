@@ -264,7 +264,7 @@ MUST_USE enum status rule_make_keys(struct election *e);
 /* Can the trustees who are left not end it? */
 bool rule_is_lost(const struct election *e);
 
-/* rules_single.c: Belenios elections, and format 1 */
+/* rules_single_round.c: Belenios elections, and format 1 */
 MUST_USE enum status rule_confirm(struct election *e, const struct tx *tx);
 MUST_USE enum status single_end_step(struct election *e);
 
@@ -300,7 +300,7 @@ MUST_USE enum status rule_mixed(struct election *e);
 MUST_USE enum status rule_tally(struct election *e);
 MUST_USE enum status rule_begin_mixing(struct election *e, uint8_t turn, trustee_set members);
 
-/* rules_day.c: format 2 */
+/* rules_format2.c: format 2 */
 MUST_USE enum status rule_roll_change(struct election *e, const struct tx *tx);
 MUST_USE enum status rule_card_change(struct election *e, const struct tx *tx);
 MUST_USE enum status rule_extend(struct election *e, const struct tx *tx);

@@ -28,7 +28,8 @@ bool election_is_lasting(const struct election *e)
 /* --- fields ---------------------------------------------------------------------------------- */
 
 /* When reading, makes the state the owner of a newly allocated object. */
-static void own(struct election *e, struct marshal *t, void *object, void (*drop)(void *object))
+static void take_ownership(struct election *e, struct marshal *t, void *object,
+                           void (*drop)(void *object))
 {
 	if (t->is_reading && object != NULL) {
 		enum status st = state_own(e, object, drop);
@@ -37,15 +38,15 @@ static void own(struct election *e, struct marshal *t, void *object, void (*drop
 	}
 }
 
-static void pass_blob(struct election *e, struct marshal *t, struct params_blob *b)
+static void marshal_blob(struct election *e, struct marshal *t, struct params_blob *b)
 {
 	void *bytes = marshal_array(t, (void *)(uintptr_t)b->bytes, &b->len, 1, BYTES_MAX);
 
-	own(e, t, bytes, free);
+	take_ownership(e, t, bytes, free);
 	b->bytes = t->st == ST_OK ? bytes : NULL;
 }
 
-static void pass_element(const struct group *g, struct marshal *t, struct element *x)
+static void marshal_element(const struct group *g, struct marshal *t, struct element *x)
 {
 	uint8_t bytes[GROUP_ELEMENT_BYTES_MAX] = { 0 };
 
@@ -56,7 +57,7 @@ static void pass_element(const struct group *g, struct marshal *t, struct elemen
 		t->st = group_decode_var(g, x, bytes);
 }
 
-static void pass_keys(struct election *e, struct marshal *t)
+static void marshal_keys(struct election *e, struct marshal *t)
 {
 	struct dkg_result *keys = e->now.keys;
 
@@ -67,13 +68,13 @@ static void pass_keys(struct election *e, struct marshal *t)
 			t->st = ST_NO_MEMORY;
 			return;
 		}
-		own(e, t, keys, free);
+		take_ownership(e, t, keys, free);
 	}
 	marshal_value(t, keys->included, sizeof(keys->included));
-	pass_element(e->m->suite, t, &keys->y);
+	marshal_element(e->m->suite, t, &keys->y);
 	for (unsigned int i = 0; i < DKG_MAX; i++)
 		if (keys->included[i])
-			pass_element(e->m->suite, t, &keys->share[i]);
+			marshal_element(e->m->suite, t, &keys->share[i]);
 		else if (t->is_reading)
 			group_identity(e->m->suite, &keys->share[i]);
 }
@@ -83,30 +84,30 @@ static void drop_roll(void *object)
 	roll_free(object);
 }
 
-static void pass_notices(struct election *e, struct marshal *t, struct state_notice **list,
-                         size_t len)
+static void marshal_notices(struct election *e, struct marshal *t, struct state_notice **list,
+                            size_t len)
 {
 	size_t room = state_notice_room(len);
 
 	*list = marshal_array(t, *list, &room, sizeof(**list), state_notice_room(UINT16_MAX));
-	own(e, t, *list, free);
+	take_ownership(e, t, *list, free);
 	for (size_t i = 0; t->st == ST_OK && *list != NULL && i < len && i < room; i++)
-		pass_blob(e, t, &(*list)[i].texts);
+		marshal_blob(e, t, &(*list)[i].texts);
 }
 
-static void pass_devices(struct election *e, struct marshal *t)
+static void marshal_devices(struct election *e, struct marshal *t)
 {
 	marshal_value(t, e->devices, LIMIT_KIOSKS * sizeof(*e->devices));
 	for (unsigned int i = 0; t->st == ST_OK && i < LIMIT_KIOSKS; i++)
 		if (e->devices[i].waiting.bytes != NULL)
-			pass_blob(e, t, &e->devices[i].waiting);
+			marshal_blob(e, t, &e->devices[i].waiting);
 }
 
 /* --- votes ----------------------------------------------------------------------------------- */
 
 /* Writes or reads the stored bytes of each voter's ballot.  When reading, they all go into one
  * allocation. */
-static void pass_kept(struct election *e, struct marshal *t)
+static void marshal_kept(struct election *e, struct marshal *t)
 {
 	size_t len = 0, at = 0;
 	uint8_t *all = NULL;
@@ -120,7 +121,7 @@ static void pass_kept(struct election *e, struct marshal *t)
 			t->st = t->st == ST_OK ? ST_NO_MEMORY : t->st;
 			return;
 		}
-		own(e, t, all, free);
+		take_ownership(e, t, all, free);
 	}
 	for (uint32_t i = 0; t->st == ST_OK && i < e->now.roll->count; i++) {
 		struct params_blob *kept = &e->votes[i].kept;
@@ -134,7 +135,7 @@ static void pass_kept(struct election *e, struct marshal *t)
 	}
 }
 
-static void pass_votes(struct election *e, struct marshal *t)
+static void marshal_votes(struct election *e, struct marshal *t)
 {
 	size_t count = e->now.roll->count, nodes = merkle_tree_nodes(count);
 
@@ -145,38 +146,38 @@ static void pass_votes(struct election *e, struct marshal *t)
 	if (t->st != ST_OK)
 		return;
 	e->tree = (struct merkle_tree){ .node = e->tree_nodes, .count = count };
-	pass_kept(e, t);
+	marshal_kept(e, t);
 }
 
-static void pass_sums(struct election *e, struct marshal *t)
+static void marshal_sums(struct election *e, struct marshal *t)
 {
 	marshal_value(t, e->cells.cells, e->cells.cells_len * sizeof(*e->cells.cells));
 	for (size_t i = 0; t->st == ST_OK && i < e->cells.sums_len; i++) {
-		pass_element(e->m->suite, t, &e->cells.sums[i].a);
-		pass_element(e->m->suite, t, &e->cells.sums[i].b);
+		marshal_element(e->m->suite, t, &e->cells.sums[i].a);
+		marshal_element(e->m->suite, t, &e->cells.sums[i].b);
 	}
 }
 
 /* Writes or reads the output of one mix step, as one blob per list of ballots. */
-static struct params_blob *pass_layer(struct election *e, struct marshal *t,
-                                      struct params_blob *made)
+static struct params_blob *marshal_layer(struct election *e, struct marshal *t,
+                                         struct params_blob *made)
 {
 	size_t len = made == NULL ? 0 : e->now.tally->lists_len;
 
 	made = marshal_array(t, made, &len, sizeof(*made), LIMIT_VOTERS);
-	own(e, t, made, free);
+	take_ownership(e, t, made, free);
 	for (size_t i = 0; t->st == ST_OK && i < len; i++)
 		if (made[i].bytes != NULL)
-			pass_blob(e, t, &made[i]);
+			marshal_blob(e, t, &made[i]);
 	return made;
 }
 
-static void pass_mixing(struct election *e, struct marshal *t)
+static void marshal_mixing(struct election *e, struct marshal *t)
 {
 	struct state_mixing *x = &e->now.mixing;
 
-	x->is.made = pass_layer(e, t, (struct params_blob *)(uintptr_t)x->is.made);
-	x->next = pass_layer(e, t, x->next);
+	x->is.made = marshal_layer(e, t, (struct params_blob *)(uintptr_t)x->is.made);
+	x->next = marshal_layer(e, t, x->next);
 }
 
 /* --- recomputed parts ------------------------------------------------------------------------ */
@@ -207,12 +208,12 @@ static enum status make_rest(struct election *e)
 	return st == ST_OK ? state_snapshot(e) : st;
 }
 
-static void pass_result(struct election *e, struct marshal *t)
+static void marshal_result(struct election *e, struct marshal *t)
 {
 	size_t len = e->now.phase != PHASE_FINAL ? 0 : e->now.tally->told_len;
 
 	e->now.result = marshal_array(t, e->now.result, &len, sizeof(*e->now.result), BYTES_MAX);
-	own(e, t, e->now.result, free);
+	take_ownership(e, t, e->now.result, free);
 	if (t->st == ST_OK && e->now.phase == PHASE_FINAL && len != e->now.tally->told_len)
 		t->st = ST_FORMAT;
 }
@@ -221,7 +222,7 @@ static void pass_result(struct election *e, struct marshal *t)
 
 /* Writes or reads struct state_now as raw memory.  Pointers that were read from the cache are
  * meaningless, so each is cleared here or replaced when its data is read. */
-static void pass_now(struct election *e, struct marshal *t)
+static void marshal_now(struct election *e, struct marshal *t)
 {
 	struct state_now *now = &e->now;
 
@@ -241,20 +242,20 @@ static void pass_now(struct election *e, struct marshal *t)
 	now->mixing.next = NULL;
 }
 
-static void pass_ceremony(struct election *e, struct marshal *t)
+static void marshal_ceremony(struct election *e, struct marshal *t)
 {
 	for (unsigned int i = 0; t->st == ST_OK && i < LIMIT_TRUSTEES; i++) {
-		pass_blob(e, t, &e->now.commit[i]);
-		pass_blob(e, t, &e->now.deal[i]);
-		pass_blob(e, t, &e->now.complaint[i]);
-		pass_blob(e, t, &e->now.key_proof[i]);
-		pass_blob(e, t, &e->now.share[i]);
+		marshal_blob(e, t, &e->now.commit[i]);
+		marshal_blob(e, t, &e->now.deal[i]);
+		marshal_blob(e, t, &e->now.complaint[i]);
+		marshal_blob(e, t, &e->now.key_proof[i]);
+		marshal_blob(e, t, &e->now.share[i]);
 	}
 	if (t->st == ST_OK)
-		pass_keys(e, t);
+		marshal_keys(e, t);
 }
 
-static void pass_sets(struct election *e, struct marshal *t)
+static void marshal_sets(struct election *e, struct marshal *t)
 {
 	struct index *const sets[] = { &e->keys_used, &e->trackers, &e->alphas, &e->ephemerals,
 		                       &e->reported, &e->listed, &e->former };
@@ -266,26 +267,26 @@ static void pass_sets(struct election *e, struct marshal *t)
 	}
 }
 
-static void pass_all(struct election *e, struct marshal *t)
+static void marshal_all(struct election *e, struct marshal *t)
 {
-	pass_now(e, t);
-	pass_ceremony(e, t);
+	marshal_now(e, t);
+	marshal_ceremony(e, t);
 	if (t->st == ST_OK)
 		roll_pass(&e->now.roll, e->m, t);
 	if (t->st == ST_OK)
-		own(e, t, e->now.roll, drop_roll);
-	pass_notices(e, t, &e->now.notice, e->now.notices);
-	pass_notices(e, t, &e->now.decision, e->now.decisions);
-	pass_devices(e, t);
-	pass_sets(e, t);
+		take_ownership(e, t, e->now.roll, drop_roll);
+	marshal_notices(e, t, &e->now.notice, e->now.notices);
+	marshal_notices(e, t, &e->now.decision, e->now.decisions);
+	marshal_devices(e, t);
+	marshal_sets(e, t);
 	marshal_value(t, e->reports, sizeof(*e->reports));
 	marshal_value(t, e->units, sizeof(e->units));
 	marshal_value(t, &e->digest, sizeof(e->digest));
 	if (t->st == ST_OK)
-		pass_votes(e, t);
-	pass_sums(e, t);
+		marshal_votes(e, t);
+	marshal_sums(e, t);
 	if (t->st == ST_OK)
-		pass_mixing(e, t);
+		marshal_mixing(e, t);
 }
 
 enum status election_write(const struct election *e, struct marshal *t)
@@ -294,10 +295,10 @@ enum status election_write(const struct election *e, struct marshal *t)
 	uint8_t params[32];
 
 	assert(election_is_lasting(e));
-	pass_all(mine, t);
+	marshal_all(mine, t);
 	memcpy(params, e->now.params->hash, sizeof(params));
 	marshal_value(t, params, sizeof(params));
-	pass_result(mine, t);
+	marshal_result(mine, t);
 	return t->st;
 }
 
@@ -323,12 +324,12 @@ enum status election_read(struct election **out, const struct manifest *m, struc
 	*out = NULL;
 	if (st != ST_OK)
 		return st;
-	pass_all(e, t);
+	marshal_all(e, t);
 	if (t->st == ST_OK)
 		t->st = make_rest(e);
 	marshal_value(t, params, sizeof(params));
 	if (t->st == ST_OK)
-		pass_result(e, t);
+		marshal_result(e, t);
 	if (t->st == ST_OK)
 		t->st = compare(e, params);
 	if (t->st != ST_OK) {

@@ -14,7 +14,7 @@
 
 /* --- the text of a cell ---------------------------------------------------------------------- */
 
-enum status gather_add(struct gather *g, const char *text, size_t len)
+enum status cell_text_add(struct cell_text *g, const char *text, size_t len)
 {
 	if (len > TABLE_CELL_BYTES - g->len)
 		return ST_LIMIT;
@@ -23,13 +23,13 @@ enum status gather_add(struct gather *g, const char *text, size_t len)
 	return ST_OK;
 }
 
-const char *gather_text(struct gather *g)
+const char *cell_text_text(struct cell_text *g)
 {
 	g->text[g->len] = '\0';
 	return g->text;
 }
 
-bool gather_is_visible(const char *text, size_t len)
+bool cell_text_is_visible(const char *text, size_t len)
 {
 	for (size_t i = 0; i < len; i++)
 		if ((unsigned char)text[i] > ' ')
@@ -57,7 +57,7 @@ static uint32_t escaped(const char *text, size_t len)
 	return code >= 0xd800 && code < 0xe000 ? 0 : code;
 }
 
-void gather_unescape(struct gather *g)
+void cell_text_unescape(struct cell_text *g)
 {
 	size_t to = 0;
 

@@ -9,21 +9,21 @@
 #include "common/table/zip.h"
 
 /* A buffer that accumulates the text of one cell. */
-struct gather {
+struct cell_text {
 	char *text;        /* TABLE_CELL_BYTES + 1 bytes */
 	size_t len;
 };
 
 /* Appends text.  Returns ST_LIMIT if the cell becomes too long. */
-MUST_USE enum status gather_add(struct gather *g, const char *text, size_t len);
+MUST_USE enum status cell_text_add(struct cell_text *g, const char *text, size_t len);
 /* Returns the accumulated text, NUL-terminated. */
-const char *gather_text(struct gather *g);
+const char *cell_text_text(struct cell_text *g);
 
 /* Does the text contain anything other than spaces and control characters? */
-bool gather_is_visible(const char *text, size_t len);
+bool cell_text_is_visible(const char *text, size_t len);
 
 /* Decodes escapes such as "_x000D_", which Excel uses for characters that XML cannot hold. */
-void gather_unescape(struct gather *g);
+void cell_text_unescape(struct cell_text *g);
 
 /* Parses the zip member `name` as XML, calling the reader's callbacks. */
 MUST_USE enum status book_walk(struct zipped *z, const char *name, const struct xml_reader *reader);

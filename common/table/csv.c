@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const char SIGNS[] = ";\t,|";
-enum { LOOK_ROWS = 64, SIGNS_LEN = sizeof(SIGNS) - 1 };
+static const char DELIMITERS[] = ";\t,|";
+enum { SNIFF_ROWS = 64, DELIMITERS_LEN = sizeof(DELIMITERS) - 1 };
 
 struct csv {
 	const char *at;
@@ -135,7 +135,7 @@ static unsigned int agreeing(struct csv c, unsigned int *columns)
 {
 	unsigned int seen[TABLE_COLUMNS_MAX + 1] = { 0 }, best = 0;
 
-	for (unsigned int row = 0; row < LOOK_ROWS && c.at < c.end; row++) {
+	for (unsigned int row = 0; row < SNIFF_ROWS && c.at < c.end; row++) {
 		unsigned int count = 0;
 		const char *text;
 		size_t len, filled = 0;
@@ -166,16 +166,16 @@ static char detect_delimiter(struct csv *c)
 	unsigned int best = 0, best_columns = 0, columns = 0;
 	char sign = '\0';
 
-	for (size_t i = 0; i < SIGNS_LEN; i++) {
+	for (size_t i = 0; i < DELIMITERS_LEN; i++) {
 		struct csv try = *c;
 		unsigned int rows;
 
-		try.sign = SIGNS[i];
+		try.sign = DELIMITERS[i];
 		rows = agreeing(try, &columns);
 		if (rows > best || (rows == best && rows > 0 && columns > best_columns)) {
 			best = rows;
 			best_columns = columns;
-			sign = SIGNS[i];
+			sign = DELIMITERS[i];
 		}
 	}
 	c->columns = best_columns;

@@ -18,7 +18,7 @@ enum { REPEAT_MAX = 1 << 21 };
 struct reading {
 	struct book *book;
 	struct table *t;             /* NULL outside a sheet */
-	struct gather text;
+	struct cell_text text;
 	uint32_t row;                /* number of the current row, from 1 */
 	uint32_t row_repeat;
 	bool is_hidden;
@@ -113,7 +113,7 @@ static void take_value(struct reading *r, xml_attributes attributes)
 	else if (time != NULL && value_time(r->value, time) == ST_OK)
 		r->kind = CELL_TIME;
 	else if (value != NULL && value_number(r->value, &r->kind, value,
-	                                       (struct value_look){ .zeros = 0 }, false) != ST_OK)
+	                                       (struct value_display){ .zeros = 0 }, false) != ST_OK)
 		r->kind = CELL_FLAW;
 }
 
@@ -144,7 +144,7 @@ static bool is_shown_with_zeros(const struct reading *r)
 
 	return r->kind == CELL_NUMBER && len > value && r->text.text[0] == '0' &&
 	       strspn(r->value, "0123456789") == value &&
-	       strspn(gather_text((struct gather *)&r->text), "0123456789") == len &&
+	       strspn(cell_text_text((struct cell_text *)&r->text), "0123456789") == len &&
 	       memcmp(r->text.text + len - value, r->value, value) == 0;
 }
 
@@ -194,7 +194,7 @@ static enum status begin_text(struct reading *r, const char *name, xml_attribute
 
 	if (xml_is(name, "p")) {
 		r->paragraph++;
-		return r->paragraphs++ == 0 ? ST_OK : gather_add(&r->text, "\n", 1);
+		return r->paragraphs++ == 0 ? ST_OK : cell_text_add(&r->text, "\n", 1);
 	}
 	if (xml_is(name, "span")) {
 		const uint8_t own = strike_of(r, attributes, "style-name");
@@ -203,10 +203,10 @@ static enum status begin_text(struct reading *r, const char *name, xml_attribute
 		r->spans++;
 	}
 	if (xml_is(name, "tab") || xml_is(name, "line-break"))
-		return gather_add(&r->text, " ", 1);
+		return cell_text_add(&r->text, " ", 1);
 	for (uint32_t i = xml_is(name, "s") ? xml_number(attributes, "c", 1, 256) : 0;
 	     i > 0 && st == ST_OK; i--)
-		st = gather_add(&r->text, " ", 1);
+		st = cell_text_add(&r->text, " ", 1);
 	return st;
 }
 
@@ -281,9 +281,9 @@ static enum status text(void *ctx, const char *bytes, size_t len)
 
 	if (!r->in_cell || r->paragraph == 0 || r->aside > 0 || r->inner > 0)
 		return ST_OK;
-	if (gather_is_visible(bytes, len))
+	if (cell_text_is_visible(bytes, len))
 		r->seen |= r->strike[r->spans];
-	return gather_add(&r->text, bytes, len);
+	return cell_text_add(&r->text, bytes, len);
 }
 
 /* Reads the named styles in styles.xml, from which other styles can inherit. */

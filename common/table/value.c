@@ -137,7 +137,7 @@ static int minutes_of(const struct decimal *d)
 }
 
 static enum status write_moment(char out[static VALUE_BYTES], enum cell_kind *kind,
-                                const struct decimal *d, struct value_look look, bool is_1904)
+                                const struct decimal *d, struct value_display look, bool is_1904)
 {
 	/* The epochs 1904-01-01 and 1899-12-30, in days since 1970. */
 	int64_t days = is_1904 ? -24107 : -25569, whole = 0;
@@ -162,7 +162,7 @@ static enum status write_moment(char out[static VALUE_BYTES], enum cell_kind *ki
 }
 
 enum status value_number(char out[static VALUE_BYTES], enum cell_kind *kind, const char *text,
-                         struct value_look look, bool is_1904)
+                         struct value_display look, bool is_1904)
 {
 	struct decimal d;
 
@@ -220,9 +220,9 @@ static size_t literal(const char *code)
 	return close == NULL ? strlen(code) : (size_t)(close - code) + 1;
 }
 
-struct value_look value_look(const char *code)
+struct value_display value_display(const char *code)
 {
-	struct value_look look = { .has_day = false };
+	struct value_display look = { .has_day = false };
 	size_t zeros = strspn(code, "0"), step;
 	const char *whole = code;
 	bool has_month = false;
@@ -246,13 +246,13 @@ struct value_look value_look(const char *code)
 	return look;
 }
 
-struct value_look value_look_known(uint32_t id)
+struct value_display value_display_known(uint32_t id)
 {
 	static const char *const CODES[] = {
 		[1] = "0", [2] = "0.00", [3] = "#,##0", [4] = "#,##0.00", [9] = "0%", [10] = "0.00%"
 	};
 
-	return (struct value_look){
+	return (struct value_display){
 		.code = id < sizeof(CODES) / sizeof(CODES[0]) ? CODES[id] : NULL,
 		.has_day = (id >= 14 && id <= 17) || id == 22 || (id >= 27 && id <= 31) || id == 36 ||
 		           (id >= 50 && id <= 58),

@@ -13,7 +13,7 @@
 enum { VALUE_BYTES = 64, VALUE_ZEROS_MAX = 20 };
 
 /* How a numeric cell is displayed. */
-struct value_look {
+struct value_display {
 	bool has_day;
 	bool has_time;
 	uint8_t zeros;      /* pad with leading zeros to this many digits; 0 for no padding */
@@ -22,9 +22,9 @@ struct value_look {
 };
 
 /* Classifies a number format by its code, such as "dd/mm/yyyy" or "0000". */
-struct value_look value_look(const char *code);
+struct value_display value_display(const char *code);
 /* Classifies a built-in number format by its id. */
-struct value_look value_look_known(uint32_t id);
+struct value_display value_display_known(uint32_t id);
 
 /*
  * Converts a stored number, such as "1.25E+2", to a decimal, a date or a time, as `look` says.
@@ -32,7 +32,7 @@ struct value_look value_look_known(uint32_t id);
  * a date is out of range.
  */
 MUST_USE enum status value_number(char out[static VALUE_BYTES], enum cell_kind *kind,
-                                  const char *text, struct value_look look, bool is_1904);
+                                  const char *text, struct value_display look, bool is_1904);
 /* These convert an ISO 8601 date ("2027-05-03T08:00:00") or duration ("PT08H30M00S"), as
  * OpenDocument and some Excel files store them. */
 MUST_USE enum status value_day(char out[static VALUE_BYTES], const char *text);

@@ -12,12 +12,12 @@ enum cell_type { TYPE_NUMBER, TYPE_SHARED, TYPE_TEXT, TYPE_BOOLEAN, TYPE_ERROR, 
 struct reading {
 	const struct xlsx *x;
 	struct table *t;
-	struct gather text;
+	struct cell_text text;
 	uint32_t row;                /* number of the latest row, from 1 */
 	unsigned int column;         /* the current cell's column, from 0 */
 	unsigned int next_column;
 	enum cell_type type;
-	struct value_look look;
+	struct value_display display;
 	struct xlsx_runs runs;
 	bool has_formula;
 	bool is_text;                /* inside <v> or <t> */
@@ -58,13 +58,13 @@ static enum cell_type type_of(const char *name)
 static void begin_cell(struct reading *r, xml_attributes attributes)
 {
 	const char *place = xml_find(attributes, "r");
-	uint32_t style = xml_number(attributes, "s", 0, XLSX_LOOKS_MAX), row;
+	uint32_t style = xml_number(attributes, "s", 0, XLSX_DISPLAYS_MAX), row;
 
 	if (place == NULL || !read_ref(&r->column, &row, place))
 		r->column = r->next_column;
 	r->next_column = r->column + 1;
 	r->type = type_of(xml_find(attributes, "t"));
-	r->look = style < r->x->looks ? r->x->look[style] : (struct value_look){ .zeros = 0 };
+	r->display = style < r->x->looks ? r->x->display[style] : (struct value_display){ .zeros = 0 };
 	r->has_formula = false;
 	r->text.len = 0;
 }
@@ -115,13 +115,13 @@ static enum status put(struct reading *r, enum cell_kind kind, const char *text,
 {
 	enum status st = table_put(r->t, r->column, kind, text, len);
 
-	table_strike(r->t, r->column, xlsx_runs_strike(r->runs.seen, r->look.is_struck));
+	table_strike(r->t, r->column, xlsx_runs_strike(r->runs.seen, r->display.is_struck));
 	return st;
 }
 
 static enum status put_number(struct reading *r)
 {
-	const char *text = gather_text(&r->text);
+	const char *text = cell_text_text(&r->text);
 	enum cell_kind kind = CELL_NUMBER;
 	char value[VALUE_BYTES], shown[FORMAT_SHOWN_BYTES];
 	enum status st;
@@ -129,10 +129,10 @@ static enum status put_number(struct reading *r)
 	if (r->type == TYPE_DAY)
 		return value_day(value, text) == ST_OK ? put(r, CELL_DAY, value, strlen(value)) :
 		       put(r, CELL_TEXT, text, r->text.len);
-	if (value_number(value, &kind, text, r->look, r->x->is_1904) != ST_OK)
+	if (value_number(value, &kind, text, r->display, r->x->is_1904) != ST_OK)
 		return put(r, CELL_FLAW, text, r->text.len);
 	if ((st = put(r, kind, value, strlen(value))) != ST_OK || kind != CELL_NUMBER ||
-	    r->look.code == NULL || !format_show(shown, value, r->look.code))
+	    r->display.code == NULL || !format_show(shown, value, r->display.code))
 		return st;
 	return table_put_shown(r->t, r->column, shown, strlen(shown));
 }
@@ -146,7 +146,7 @@ static enum status end_cell(struct reading *r)
 	enum status st;
 
 	if (r->type == TYPE_TEXT)
-		gather_unescape(&r->text);
+		cell_text_unescape(&r->text);
 	len = r->text.len;
 	if (r->t->rows == 0 || r->row == 0)
 		return ST_FORMAT;   /* a cell outside a row */
@@ -156,7 +156,7 @@ static enum status end_cell(struct reading *r)
 	switch (r->type) {
 	case TYPE_SHARED:
 		if ((st = xlsx_strings_at(&r->x->shared, &text, &len, &r->runs.seen,
-		                          gather_text(&r->text))) != ST_OK)
+		                          cell_text_text(&r->text))) != ST_OK)
 			return st;
 		return put(r, CELL_TEXT, text, len);
 	case TYPE_TEXT:
@@ -189,7 +189,7 @@ static enum status text(void *ctx, const char *bytes, size_t len)
 	if (!r->is_text)
 		return ST_OK;
 	xlsx_runs_text(&r->runs, bytes, len);
-	return gather_add(&r->text, bytes, len);
+	return cell_text_add(&r->text, bytes, len);
 }
 
 static enum status read_sheet(struct table *t, const struct xlsx *x, const struct xlsx_sheet *s,

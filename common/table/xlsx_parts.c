@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static enum status nothing(void *ctx, const char *name)
+static enum status ignore_end(void *ctx, const char *name)
 {
 	(void)ctx, (void)name;
 	return ST_OK;
@@ -91,12 +91,12 @@ static enum status workbook(void *ctx, const char *name, xml_attributes attribut
 
 /* --- cell styles ----------------------------------------------------------------------------- */
 
-static struct value_look look_of(const struct xlsx *x, uint32_t id)
+static struct value_display display_of(const struct xlsx *x, uint32_t id)
 {
 	for (size_t i = 0; i < x->formats; i++)
 		if (x->format[i].id == id)
-			return x->format[i].look;
-	return value_look_known(id);
+			return x->format[i].display;
+	return value_display_known(id);
 }
 
 static enum status font(struct xlsx *x, const char *name, xml_attributes attributes)
@@ -122,7 +122,7 @@ static enum status number_format(struct xlsx *x, xml_attributes attributes)
 	f = &x->format[x->formats++];
 	f->id = xml_number(attributes, "numFmtId", 0, UINT32_MAX);
 	(void)snprintf(f->code, sizeof(f->code), "%s", code);
-	f->look = value_look(f->code);
+	f->display = value_display(f->code);
 	return ST_OK;
 }
 
@@ -138,11 +138,11 @@ static enum status style(void *ctx, const char *name, xml_attributes attributes)
 		return number_format(x, attributes);
 	if (!x->in_looks || !xml_is(name, "xf"))
 		return ST_OK;
-	if (x->looks == XLSX_LOOKS_MAX)
+	if (x->looks == XLSX_DISPLAYS_MAX)
 		return table_limit_exceeded(x->usage, TABLE_LIMIT_STYLES);
-	x->look[x->looks] = look_of(x, xml_number(attributes, "numFmtId", 0, UINT32_MAX));
-	x->look[x->looks++].is_struck = x->is_struck[xml_number(attributes, "fontId", 0,
-	                                                        XLSX_FONTS_MAX - 1)];
+	x->display[x->looks] = display_of(x, xml_number(attributes, "numFmtId", 0, UINT32_MAX));
+	x->display[x->looks++].is_struck = x->is_struck[xml_number(attributes, "fontId", 0,
+	                                                           XLSX_FONTS_MAX - 1)];
 	return ST_OK;
 }
 
@@ -171,9 +171,9 @@ static void relations_of(char out[static XLSX_NAME_BYTES], const char *name)
 
 enum status xlsx_parts_read(struct xlsx *x, struct zipped *z)
 {
-	const struct xml_reader root = { root_relation, nothing, NULL, x };
-	const struct xml_reader book = { workbook, nothing, NULL, x };
-	const struct xml_reader relations = { relation, nothing, NULL, x };
+	const struct xml_reader root = { root_relation, ignore_end, NULL, x };
+	const struct xml_reader book = { workbook, ignore_end, NULL, x };
+	const struct xml_reader relations = { relation, ignore_end, NULL, x };
 	const struct xml_reader styles = { style, style_end, NULL, x };
 	char name[XLSX_NAME_BYTES];
 	enum status st;

@@ -11,7 +11,7 @@
 #include "common/table/xml.h"
 
 enum {
-	XLSX_LOOKS_MAX = TABLE_STYLES_MAX,
+	XLSX_DISPLAYS_MAX = TABLE_STYLES_MAX,
 	XLSX_FORMATS_MAX = TABLE_FORMATS_MAX,
 	XLSX_FONTS_MAX = TABLE_STYLES_MAX,
 	XLSX_NAME_BYTES = 256
@@ -46,7 +46,7 @@ struct xlsx_strings {
 
 struct xlsx_format {
 	uint32_t id;
-	struct value_look look;
+	struct value_display display;
 	char code[FORMAT_CODE_BYTES];
 };
 
@@ -61,7 +61,7 @@ struct xlsx {
 	struct xlsx_strings shared;
 	struct xlsx_format format[XLSX_FORMATS_MAX];
 	size_t formats;
-	struct value_look look[XLSX_LOOKS_MAX];   /* indexed by cell style */
+	struct value_display display[XLSX_DISPLAYS_MAX];   /* indexed by cell style */
 	size_t looks;
 	bool in_looks;                       /* the parser is inside <cellXfs> */
 	bool in_fonts;                       /* the parser is inside <fonts> */

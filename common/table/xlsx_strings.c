@@ -25,7 +25,7 @@ void xlsx_runs_begin(struct xlsx_runs *r, const char *name, xml_attributes attri
 
 void xlsx_runs_text(struct xlsx_runs *r, const char *text, size_t len)
 {
-	if (gather_is_visible(text, len))
+	if (cell_text_is_visible(text, len))
 		r->seen |= r->now;
 }
 
@@ -39,7 +39,7 @@ enum cell_strike xlsx_runs_strike(unsigned int seen, bool is_cell_struck)
 struct reading {
 	struct xlsx_strings *s;
 	struct table_usage *usage;
-	struct gather text;
+	struct cell_text text;
 	bool is_text;                        /* inside <t> */
 	unsigned int phonetic;               /* inside <rPh>, a pronunciation hint that is ignored */
 	struct xlsx_runs runs;
@@ -96,7 +96,7 @@ static enum status end(void *ctx, const char *name)
 	r->phonetic -= xml_is(name, "rPh");
 	if (!xml_is(name, "si"))
 		return ST_OK;
-	gather_unescape(&r->text);
+	cell_text_unescape(&r->text);
 	if ((st = grow(s, r->usage, r->text.len)) != ST_OK)
 		return st;
 	memcpy(s->text + s->len, r->text.text, r->text.len);
@@ -113,7 +113,7 @@ static enum status text(void *ctx, const char *bytes, size_t len)
 	if (!r->is_text)
 		return ST_OK;
 	xlsx_runs_text(&r->runs, bytes, len);
-	return gather_add(&r->text, bytes, len);
+	return cell_text_add(&r->text, bytes, len);
 }
 
 enum status xlsx_strings_read(struct xlsx_strings *s, struct zipped *z, const char *name)

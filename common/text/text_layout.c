@@ -18,7 +18,7 @@
 #include <uninorm.h>
 #include <uniwidth.h>
 
-enum { WRAP_LOOK_BYTES = 1024 };   /* how far ahead text_wrap looks for a break */
+enum { LOOKAHEAD_BYTES = 1024 };   /* how far ahead text_wrap looks for a break */
 
 size_t text_width(const char *text, size_t len)
 {
@@ -96,7 +96,7 @@ static bool is_digit_after_slash(const char *text, size_t at)
 /* Returns the last position at or before `end` where Unicode allows a line break, or 0 if none. */
 static size_t break_before(const char *text, size_t len, size_t end)
 {
-	char breaks[WRAP_LOOK_BYTES];
+	char breaks[LOOKAHEAD_BYTES];
 	size_t look = text_fit(text, len, sizeof(breaks));
 
 	if (end >= look || !text_is_utf8(text, look))

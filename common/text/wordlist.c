@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { KNOWN_BY = 4, BITS = 11 };   /* letters that identify a word; bits per word */
+enum { PREFIX_LEN = 4, BITS = 11 };   /* letters that identify a word; bits per word */
 
 /* The base letters of U+00C0 to U+00FF.  A space marks a character that no listed word contains. */
 static const char BARE[] = "aaaaaa ceeeeiiii nooooo ouuuuy  aaaaaa ceeeeiiii nooooo ouuuuy y";
@@ -51,9 +51,9 @@ unsigned int wordlist_find(const char *const list[static WORDLIST_WORDS], const 
 		int order;
 
 		(void)wordlist_plain(word, list[middle], strlen(list[middle]));
-		order = strncmp(plain, word, KNOWN_BY);
+		order = strncmp(plain, word, PREFIX_LEN);
 		if (order == 0)
-			return strncmp(plain, word, len) == 0 && (len == KNOWN_BY || word[len] == '\0') ?
+			return strncmp(plain, word, len) == 0 && (len == PREFIX_LEN || word[len] == '\0') ?
 			       middle : WORDLIST_NONE;
 		if (order < 0)
 			to = middle;

@@ -33,7 +33,7 @@ const char *words_date(char out[static WORDS_DATE], const char *language, uint32
 	return out;
 }
 
-const char *words_date_here(char out[static WORDS_DATE], const char *language, uint32_t minutes)
+const char *words_local_date(char out[static WORDS_DATE], const char *language, uint32_t minutes)
 {
 	int64_t here = (int64_t)minutes + clock_ahead_here(minutes);
 

@@ -106,7 +106,7 @@ enum status words_start(void)
 
 /* Returns the language with this tag, or its parent ("de" for "de-CH"), or NULL if neither is
  * loaded. */
-static const struct language *spoken(const char *language)
+static const struct language *find_language(const char *language)
 {
 	size_t len = strlen(language);
 
@@ -124,7 +124,7 @@ static const struct language *spoken(const char *language)
 
 bool words_has(const char *language)
 {
-	return spoken(language) != NULL;
+	return find_language(language) != NULL;
 }
 
 const char *words_language(size_t index)
@@ -135,11 +135,11 @@ const char *words_language(size_t index)
 const char *words_name(const char *language)
 {
 	/* Translators: the name of your own language, as those who speak it write it. */
-	return spoken(language) == NULL ? language : words_in(language, WORDS("English"));
+	return find_language(language) == NULL ? language : words_in(language, WORDS("English"));
 }
 
 /* Converts the locale name to a language tag: "de_CH.UTF-8" becomes "de-CH". */
-const char *words_here(void)
+const char *words_locale(void)
 {
 	static const char *const names[] = { "LC_ALL", "LC_MESSAGES", "LANG" };
 	static char tag[TAG_BYTES] = "en";
@@ -157,9 +157,9 @@ const char *words_here(void)
 	return tag;
 }
 
-const char *words_spoken_here(void)
+const char *words_user_language(void)
 {
-	const struct language *own = spoken(words_here());
+	const struct language *own = find_language(words_locale());
 
 	return (own == NULL ? loaded : own)->tag;
 }
@@ -168,7 +168,7 @@ const char *words_spoken_here(void)
 
 const char *words_in(const char *language, const char *text)
 {
-	const struct language *own = spoken(language);
+	const struct language *own = find_language(language);
 	const char *found = NULL;
 
 	/* The translation of "" is the catalogue's header. */
@@ -177,18 +177,18 @@ const char *words_in(const char *language, const char *text)
 	return found == NULL ? text : found;
 }
 
-static const char *in_words_here(const char *text)
+static const char *in_user_language(const char *text)
 {
-	return words_in(words_here(), text);
+	return words_in(words_locale(), text);
 }
 
-void words_speak(void)
+void words_use_locale(void)
 {
 	if (words_start() == ST_OK)
-		fault_speak(in_words_here);
+		fault_speak(in_user_language);
 }
 
-bool words_are_new(const char *const languages[], size_t at, const char *text)
+bool words_are_distinct(const char *const languages[], size_t at, const char *text)
 {
 	for (size_t i = 0; i < at; i++)
 		if (strcmp(words_in(languages[i], text), words_in(languages[at], text)) == 0)
@@ -198,7 +198,7 @@ bool words_are_new(const char *const languages[], size_t at, const char *text)
 
 const char *words_count(const char *language, const char *one, const char *many, unsigned long n)
 {
-	const struct language *own = spoken(language);
+	const struct language *own = find_language(language);
 	const char *found = own == NULL ? NULL : catalogue_find_plural(&own->catalogue, one, n);
 
 	if (found != NULL)

@@ -33,20 +33,20 @@ const char *words_language(size_t index);
 const char *words_name(const char *language);
 
 /* Returns the user's language from LC_ALL, LC_MESSAGES or LANG, or "en" if none is set. */
-const char *words_here(void);
+const char *words_locale(void);
 
 /* Returns the available language closest to the user's: "fr" for "fr-BE", or else "en". */
-const char *words_spoken_here(void);
+const char *words_user_language(void);
 
 /* Calls words_start, and has error messages translated into the user's language from now on. */
-void words_speak(void);
+void words_use_locale(void);
 
 /* Translates text.  So that xgettext finds it, pass a literal, or mark the literal with WORDS(). */
 __attribute__((format_arg(2)))
 const char *words_in(const char *language, const char *text);
 /* Does the translation into languages[at] differ from those into all earlier languages?  Languages
  * without a catalogue all give the English text. */
-bool words_are_new(const char *const languages[], size_t at, const char *text);
+bool words_are_distinct(const char *const languages[], size_t at, const char *text);
 /* Returns the translated plural form for n: words_count(l, "%u name", "%u names", n). */
 __attribute__((format_arg(2), format_arg(3)))
 const char *words_count(const char *language, const char *one, const char *many, unsigned long n);

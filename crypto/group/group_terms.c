@@ -21,7 +21,7 @@ static struct scalar *scalars(const struct group_terms *t)
 	return (struct scalar *)(void *)(elements(t) + t->room);
 }
 
-static void *own(const struct group_terms *t, size_t at)
+static void *term_at(const struct group_terms *t, size_t at)
 {
 	return (unsigned char *)t->mem + at * t->each;
 }
@@ -51,7 +51,7 @@ void group_terms_put_var(const struct group_terms *t, size_t at, const struct sc
 {
 	assert(at + len <= t->room);
 	if (t->each > 0) {
-		t->g->put_terms(t->g, own(t, at), k, a, len);
+		t->g->put_terms(t->g, term_at(t, at), k, a, len);
 		return;
 	}
 	memcpy(elements(t) + at, a, len * sizeof(*a));
@@ -63,7 +63,7 @@ void group_terms_sum_var(const struct group_terms *t, struct element *out, size_
 {
 	assert(at + len <= t->room);
 	if (t->each > 0)
-		t->g->sum_terms(t->g, out, own(t, at), len, work, work_len);
+		t->g->sum_terms(t->g, out, term_at(t, at), len, work, work_len);
 	else
 		group_msm_var(t->g, out, scalars(t) + at, elements(t) + at, len, work, work_len);
 }

@@ -212,8 +212,8 @@ static void jobs_make(const struct group *g, struct room *r, const struct power_
 
 /* Sets is_member for each base.  `jobs` holds base^q, where q is the subgroup's order, for each
  * base for which is_chained is true.  That power is 1 exactly for members of the subgroup. */
-static void members_tell(struct quad *q, const struct group *g, struct power_base *bases,
-                         size_t bases_len, struct job *jobs)
+static void set_membership(struct quad *q, const struct group *g, struct power_base *bases,
+                           size_t bases_len, struct job *jobs)
 {
 	struct element order[POWER_BASES_MAX], *out[POWER_BASES_MAX];
 	struct part parts[POWER_BASES_MAX];
@@ -265,5 +265,5 @@ void power_quad_sums(const struct quad_prime *prime, const struct group *g,
 		job++;
 	}
 	write_all(&q, out, parts, sums_len);
-	members_tell(&q, g, bases, bases_len, job);
+	set_membership(&q, g, bases, bases_len, job);
 }

@@ -165,7 +165,7 @@ void quad_write(struct quad *q, struct element *const out[], struct quad_number 
 
 /* --- primes ---------------------------------------------------------------------------------- */
 
-static void same_of(struct quad_same *out, const mp_limb_t a[MODP_LIMBS])
+static void splat_of(struct quad_splat *out, const mp_limb_t a[MODP_LIMBS])
 {
 	double limb[QUAD_LIMBS];
 
@@ -176,7 +176,7 @@ static void same_of(struct quad_same *out, const mp_limb_t a[MODP_LIMBS])
 }
 
 /* Computes (k p + 1) / 2^(50 cleared), with k chosen limb by limb so that the division is exact. */
-static void make_above(struct quad_same *out, const struct modp *m, int cleared)
+static void make_above(struct quad_splat *out, const struct modp *m, int cleared)
 {
 	mp_limb_t x[WORDS] = {1};
 
@@ -185,7 +185,7 @@ static void make_above(struct quad_same *out, const struct modp *m, int cleared)
 		(void)mpn_rshift(x, x, WORDS, QUAD_BITS);
 	}
 	assert(x[WORDS - 1] == 0);
-	same_of(out, x);
+	splat_of(out, x);
 }
 
 /* Precomputes the constants for a prime.  group_modp.h uses the Montgomery radix 2^2048.  Here the
@@ -199,7 +199,7 @@ static void make_prime(struct quad_prime *prime, const struct modp *m)
 	memset(prime, 0, sizeof(*prime));
 	prime->modp = m;
 	quad_constants(&prime->constants);
-	same_of(&prime->p, m->p);
+	splat_of(&prime->p, m->p);
 	prime->p_inv = (double)(p_inv >= half ? p_inv - 2 * half : p_inv);
 	make_above(&prime->above_four, m, QUAD_LANES);
 	make_above(&prime->above_one, m, 1);
@@ -245,7 +245,7 @@ void quad_init(void)
 {
 	const struct group *const groups[] = {group_belenios2048(), group_rfc3526_2048()};
 
-	is_offered = quad_is_here();
+	is_offered = quad_is_supported();
 	for (size_t i = 0; is_offered && i < sizeof(groups) / sizeof(groups[0]); i++) {
 		make_prime(&primes[i], groups[i]->modp);
 		is_offered = agrees(&primes[i], groups[i]);
@@ -254,7 +254,7 @@ void quad_init(void)
 
 const struct quad_prime *quad_prime_of(const struct group *g)
 {
-	const struct fast_way *way = fast_chosen();
+	const struct fast_backend *way = fast_chosen();
 
 	if (!is_offered || way == NULL || way == &fast_portable)
 		return NULL;

@@ -32,7 +32,7 @@ struct quad_constants {
 };
 
 /* One number, broadcast to every lane. */
-struct quad_same {
+struct quad_splat {
 	_Alignas(32) double limb[QUAD_LIMBS][QUAD_LANES];
 };
 
@@ -40,13 +40,13 @@ struct quad_same {
 struct quad_prime {
 	const struct modp *modp;
 	struct quad_constants constants;
-	struct quad_same p;
+	struct quad_splat p;
 	double p_inv;               /* -1/p mod 2^50 */
 	/* (k p + 1) / 2^200, for the k that makes it an integer.  Adding q times this value at limb 4
 	 * replaces four low limbs that hold q, without waiting for a multiplication by p_inv.
 	 * above_one does the same for one limb. */
-	struct quad_same above_four;
-	struct quad_same above_one;
+	struct quad_splat above_four;
+	struct quad_splat above_one;
 	struct quad_number one;     /* R mod p */
 	struct quad_number into;    /* the factors of quad_read and quad_write */
 	struct quad_number out_of;
@@ -86,8 +86,8 @@ void quad_read(struct quad *q, struct quad_number *out, const struct element *a)
 void quad_write(struct quad *q, struct element *const out[], struct quad_number *const a[],
                 size_t len);
 
-/* Implemented in quad_avx2.c, and usable only if quad_is_here.  out[i] = a[i] * b[i] / R. */
-bool quad_is_here(void);
+/* Implemented in quad_avx2.c, and usable only if quad_is_supported.  out[i] = a[i] * b[i] / R. */
+bool quad_is_supported(void);
 void quad_constants(struct quad_constants *c);
 void quad_products(const struct quad_prime *prime, struct quad_number *const out[QUAD_LANES],
                    const struct quad_number *const a[QUAD_LANES],

@@ -35,7 +35,7 @@ enum {
 #define LIMB_HALF ((uint64_t)1 << (QUAD_BITS - 1))
 #define OFFSET ((uint64_t)1 << 62)   /* makes a value positive before a shift */
 
-static INLINE __m256i all(uint64_t v)
+static INLINE __m256i splat(uint64_t v)
 {
 	return _mm256_set1_epi64x((long long)v);
 }
@@ -56,7 +56,7 @@ static INLINE struct halves first(__m256d a, __m256d b)
 	return h;
 }
 
-static INLINE struct halves more(struct halves h, __m256d a, __m256d b)
+static INLINE struct halves madd(struct halves h, __m256d a, __m256d b)
 {
 	__m256d high = _mm256_fmadd_pd(a, b, h.high);
 
@@ -81,7 +81,7 @@ static INLINE void next(struct rows *r, struct halves h)
 static INLINE struct halves four(const __m256d by[ROWS], __m256d x3, __m256d x2, __m256d x1,
                                  __m256d x0)
 {
-	return more(more(more(first(x3, by[3]), x2, by[2]), x1, by[1]), x0, by[0]);
+	return madd(madd(madd(first(x3, by[3]), x2, by[2]), x1, by[1]), x0, by[0]);
 }
 
 /* columns += x * (by[0] + by[1] 2^50 + ...); len is 1 more than a multiple of 4, and not 1. */
@@ -92,8 +92,8 @@ static INLINE void add_rows(__m256i *columns, const __m256d *x, size_t len,
 	__m256d a = x[0], b = x[1], c = x[2], d = x[3];
 
 	next(&r, first(a, by[0]));
-	next(&r, more(first(a, by[1]), b, by[0]));
-	next(&r, more(more(first(a, by[2]), b, by[1]), c, by[0]));
+	next(&r, madd(first(a, by[1]), b, by[0]));
+	next(&r, madd(madd(first(a, by[2]), b, by[1]), c, by[0]));
 	next(&r, four(by, a, b, c, d));
 	for (size_t i = 4; i + 1 < len; i += 4) {
 		a = x[i];
@@ -107,8 +107,8 @@ static INLINE void add_rows(__m256i *columns, const __m256d *x, size_t len,
 	}
 	a = x[len - 1];
 	next(&r, four(by, b, c, d, a));
-	next(&r, more(more(first(c, by[3]), d, by[2]), a, by[1]));
-	next(&r, more(first(d, by[3]), a, by[2]));
+	next(&r, madd(madd(first(c, by[3]), d, by[2]), a, by[1]));
+	next(&r, madd(first(d, by[3]), a, by[2]));
 	next(&r, first(a, by[3]));
 	r.column[0] = r.sum;
 }
@@ -131,7 +131,7 @@ static INLINE void add_pairs(__m256i *columns, const __m256d *x)
 
 		next(&r, first(by[0], by[1]));
 		next(&r, first(by[0], by[2]));
-		next(&r, more(first(by[0], by[3]), by[1], by[2]));
+		next(&r, madd(first(by[0], by[3]), by[1], by[2]));
 		next(&r, first(by[1], by[3]));
 		next(&r, first(by[2], by[3]));
 		r.column[0] = r.sum;
@@ -158,24 +158,24 @@ static INLINE void add_squares(__m256i *columns, const __m256d *x)
 /* floor(v / 2^50), for a signed v. */
 static INLINE __m256i carry_of(__m256i v)
 {
-	__m256i positive = _mm256_add_epi64(v, all(OFFSET));
+	__m256i positive = _mm256_add_epi64(v, splat(OFFSET));
 
-	return _mm256_sub_epi64(_mm256_srli_epi64(positive, QUAD_BITS), all(OFFSET >> QUAD_BITS));
+	return _mm256_sub_epi64(_mm256_srli_epi64(positive, QUAD_BITS), splat(OFFSET >> QUAD_BITS));
 }
 
 /* Splits v into a limb centred on 0, which is returned, and a carry. */
 static INLINE __m256i limb_of(__m256i v, __m256i *carry)
 {
-	__m256i up = _mm256_add_epi64(v, all(LIMB_HALF));
+	__m256i up = _mm256_add_epi64(v, splat(LIMB_HALF));
 
 	*carry = carry_of(up);
-	return _mm256_sub_epi64(_mm256_and_si256(up, all(LIMB_MASK)), all(LIMB_HALF));
+	return _mm256_sub_epi64(_mm256_and_si256(up, splat(LIMB_MASK)), splat(LIMB_HALF));
 }
 
 /* Converts an integer below 2^51 in magnitude to a double. */
-static INLINE __m256d whole(__m256i v)
+static INLINE __m256d to_double(__m256i v)
 {
-	__m256i bits = _mm256_add_epi64(v, all(WHOLE_BITS));
+	__m256i bits = _mm256_add_epi64(v, splat(WHOLE_BITS));
 
 	return _mm256_sub_pd(_mm256_castsi256_pd(bits), _mm256_set1_pd(WHOLE));
 }
@@ -183,7 +183,7 @@ static INLINE __m256d whole(__m256i v)
 /* The limb of column + *carry.  *carry becomes the carry into the next column. */
 static INLINE __m256d digit_of(__m256i column, __m256i *carry)
 {
-	return whole(limb_of(_mm256_add_epi64(column, *carry), carry));
+	return to_double(limb_of(_mm256_add_epi64(column, *carry), carry));
 }
 
 /* The multiple of p that must be added to clear the lowest limb of v. */
@@ -191,13 +191,13 @@ static INLINE __m256d times_p(__m256i v, double p_inv)
 {
 	const __m256d split = _mm256_set1_pd(SPLIT), by = _mm256_set1_pd(p_inv);
 	__m256i ignored;
-	__m256d limb = whole(limb_of(v, &ignored));
+	__m256d limb = to_double(limb_of(v, &ignored));
 	__m256d high = _mm256_fmadd_pd(limb, by, split);
 
 	return _mm256_fmadd_pd(limb, by, _mm256_sub_pd(split, high));
 }
 
-static INLINE const __m256d *limbs_of(const struct quad_same *a)
+static INLINE const __m256d *limbs_of(const struct quad_splat *a)
 {
 	return (const __m256d *)(const void *)a->limb;
 }
@@ -225,7 +225,7 @@ static INLINE void clear(const struct quad_prime *prime, __m256i *columns)
 		columns[i] = _mm256_add_epi64(columns[i], carry);
 		add_row(columns + i, limbs_of(&prime->p), QUAD_LIMBS,
 		        times_p(columns[i], prime->p_inv));
-		carry = carry_of(_mm256_sub_epi64(columns[i], all(WHOLE_BITS)));
+		carry = carry_of(_mm256_sub_epi64(columns[i], splat(WHOLE_BITS)));
 	}
 	columns[i] = _mm256_add_epi64(columns[i], carry);
 }
@@ -289,7 +289,7 @@ void quad_constants(struct quad_constants *c)
 /* --- four numbers ---------------------------------------------------------------------------- */
 
 /* Transposes a 4 x 4 matrix. */
-static INLINE void turn(__m256d *a, __m256d *b, __m256d *c, __m256d *d)
+static INLINE void transpose(__m256d *a, __m256d *b, __m256d *c, __m256d *d)
 {
 	__m256d ab0 = _mm256_unpacklo_pd(*a, *b), ab1 = _mm256_unpackhi_pd(*a, *b);
 	__m256d cd0 = _mm256_unpacklo_pd(*c, *d), cd1 = _mm256_unpackhi_pd(*c, *d);
@@ -306,7 +306,7 @@ static INLINE void load(__m256d out[QUAD_ROOM], const struct quad_number *const 
 		__m256d w = _mm256_loadu_pd(&a[0]->limb[i]), x = _mm256_loadu_pd(&a[1]->limb[i]);
 		__m256d y = _mm256_loadu_pd(&a[2]->limb[i]), z = _mm256_loadu_pd(&a[3]->limb[i]);
 
-		turn(&w, &x, &y, &z);
+		transpose(&w, &x, &y, &z);
 		out[i] = w;
 		out[i + 1] = x;
 		out[i + 2] = y;
@@ -318,7 +318,7 @@ static INLINE void load(__m256d out[QUAD_ROOM], const struct quad_number *const 
 static INLINE __m256d limb_out(__m256i column, __m256i *carry)
 {
 	__m256i above, low = limb_of(column, &above);
-	__m256d limb = whole(_mm256_add_epi64(low, *carry));
+	__m256d limb = to_double(_mm256_add_epi64(low, *carry));
 
 	*carry = above;
 	return limb;
@@ -337,10 +337,10 @@ static INLINE void store(struct quad_number *const out[QUAD_LANES], const __m256
 			y = limb_out(columns[i + 2], &carry);
 			z = limb_out(columns[i + 3], &carry);
 		} else {
-			w = whole(_mm256_add_epi64(columns[i], carry));
+			w = to_double(_mm256_add_epi64(columns[i], carry));
 			x = y = z = _mm256_setzero_pd();
 		}
-		turn(&w, &x, &y, &z);
+		transpose(&w, &x, &y, &z);
 		_mm256_storeu_pd(&out[0]->limb[i], w);
 		_mm256_storeu_pd(&out[1]->limb[i], x);
 		_mm256_storeu_pd(&out[2]->limb[i], y);
@@ -353,7 +353,7 @@ static INLINE void store(struct quad_number *const out[QUAD_LANES], const __m256
 static INLINE void begin(__m256i columns[QUAD_COLUMNS], const uint64_t constant[QUAD_COLUMNS])
 {
 	for (size_t i = 0; i < QUAD_COLUMNS; i++)
-		columns[i] = all(constant[i]);
+		columns[i] = splat(constant[i]);
 }
 
 CODE void quad_products(const struct quad_prime *prime, struct quad_number *const out[QUAD_LANES],
@@ -388,7 +388,7 @@ CODE void quad_squares(const struct quad_prime *prime, struct quad_number *const
 	store(out, columns + QUAD_LIMBS);
 }
 
-bool quad_is_here(void)
+bool quad_is_supported(void)
 {
 	return __builtin_cpu_supports("avx2") && __builtin_cpu_supports("fma");
 }
@@ -422,7 +422,7 @@ void quad_squares(const struct quad_prime *prime, struct quad_number *const out[
 	abort();
 }
 
-bool quad_is_here(void)
+bool quad_is_supported(void)
 {
 	return false;
 }

@@ -14,7 +14,7 @@
 
 _Static_assert((int)ENGINE_KINDS > (int)WIRE_SYNC_RESP, "the node has kinds of its own");
 
-void engine_end_loans(const struct kalpis *e)
+void engine_release_borrowed(const struct kalpis *e)
 {
 	if (e->cfg.app.end_loans != NULL)
 		e->cfg.app.end_loans(e->cfg.app.ctx);
@@ -152,11 +152,11 @@ static void send_messages(struct kalpis *e, const struct consensus_update *up)
 	for (size_t i = 0; i < up->message_count; i++) {
 		const struct consensus_message *m = &up->messages[i];
 
-		engine_end_loans(e);
+		engine_release_borrowed(e);
 		if (consensus_message_encode(e->core, e->frame, LIMIT_FRAME_BULK, &len, m) == ST_OK)
 			e->cfg.node.send(e->cfg.node.ctx, m->to, m->bulk, e->frame, len);
 	}
-	engine_end_loans(e);
+	engine_release_borrowed(e);
 	if (up->message_count > 0)
 		crash_point("sent");
 }
@@ -220,7 +220,7 @@ static enum status carry_out(struct kalpis *e, const struct consensus_update *up
 static enum status step(struct kalpis *e, struct consensus_update *up,
                         const struct consensus_event *ev)
 {
-	engine_end_loans(e);
+	engine_release_borrowed(e);
 	return consensus_step(e->core, up, e->cfg.node.now_ms(e->cfg.node.ctx), ev);
 }
 
@@ -253,7 +253,7 @@ static enum status kalpis_start(struct engine *base)
 	struct kalpis *e = kalpis_of(base);
 	struct consensus_update up;
 
-	engine_end_loans(e);
+	engine_release_borrowed(e);
 	consensus_start(e->core, &up, e->cfg.node.now_ms(e->cfg.node.ctx));
 	return drive(e, &up);
 }

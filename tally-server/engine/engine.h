@@ -80,7 +80,7 @@ struct engine_node {
 /* --- the engine ------------------------------------------------------------------------------- */
 
 /* Extra settings for an external engine. All zero for the embedded one. */
-struct engine_outside {
+struct engine_external {
 	const struct manifest *manifest;  /* keys and addresses of the nodes */
 	const char *program;              /* NULL if it is managed externally */
 	const char *bind;                 /* the local interface to listen on */
@@ -102,7 +102,7 @@ struct engine_config {
 	struct consensus_app app;
 	struct engine_signer signer;
 	struct engine_node node;
-	struct engine_outside outside;
+	struct engine_external outside;
 };
 
 struct engine;

@@ -42,7 +42,7 @@ void kalpis_close(struct engine *e);
 enum status kalpis_tidy(struct engine *e, bool anew);
 
 /* Release the pointers that the application returned. Called before each step and each encoding. */
-void engine_end_loans(const struct kalpis *e);
+void engine_release_borrowed(const struct kalpis *e);
 
 /* Log that this node does not vote until its peers have shown it the current view (R15). */
 void engine_say_guarded(struct kalpis *e);
@@ -51,7 +51,7 @@ void engine_say_guarded(struct kalpis *e);
 struct engine_recovery {
 	struct kalpis *e;
 	enum status st;               /* ST_OK while the log is consistent */
-	bool stranger;                /* a certificate has a vote that the signer lacks */
+	bool has_unknown_vote;        /* a certificate has a vote that the signer lacks */
 	bool gap;                     /* blocks are missing between the store and the log */
 	uint64_t final_view;          /* highest view with a finality certificate */
 	uint8_t final[BLOCK_ID_BYTES];

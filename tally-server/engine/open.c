@@ -284,7 +284,7 @@ static enum status next_live(void *ctx, uint8_t *type, const uint8_t **payload, 
 	struct kalpis *e = live->e;
 	struct consensus_record rec;
 
-	engine_end_loans(e);
+	engine_release_borrowed(e);
 	while (consensus_live(e->core, &rec, &live->cursor)) {
 		if (consensus_record_encode(e->core, e->frame, LIMIT_FRAME_BULK, len, &rec) != ST_OK)
 			continue;   /* its block is gone: it does not matter any more */

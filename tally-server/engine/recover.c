@@ -83,14 +83,14 @@ static enum status recover_certificate(struct engine_recovery *rec, struct reade
 		rec->final_view = c.view;
 		memcpy(rec->final, c.block, sizeof(rec->final));
 	}
-	if ((c.signers >> own.signer & 1) == 0 || rec->stranger)
+	if ((c.signers >> own.signer & 1) == 0 || rec->has_unknown_vote)
 		return ST_OK;
 	own.type = c.type;
 	own.view = c.view;
 	memcpy(own.block, c.block, sizeof(own.block));
 	if ((st = e->cfg.signer.has(e->cfg.signer.ctx, &has, &own)) != ST_OK)
 		return fault_set(rec->fault, st, "the signer does not answer");
-	rec->stranger = !has;
+	rec->has_unknown_vote = !has;
 	return ST_OK;
 }
 
@@ -143,7 +143,7 @@ static bool lacks_final(const struct engine_recovery *rec)
 }
 
 /* Whether the error comes from the store or from memory, and not from the log's content. */
-static bool is_of_the_moment(enum status st)
+static bool is_transient(enum status st)
 {
 	return st == ST_IO || st == ST_NO_MEMORY || st == ST_AGAIN || st == ST_DENIED;
 }
@@ -156,9 +156,9 @@ enum status engine_recover(struct engine_recovery *rec)
 		return fault_set(rec->fault, st, "the log of consensus cannot be read");
 	if (rec->st == ST_VERSION)
 		return file_version_refuse(rec->fault, rec->e->cfg.folder);
-	if (is_of_the_moment(rec->st))
+	if (is_transient(rec->st))
 		return rec->st;
-	if (rec->st == ST_OK && rec->stranger)
+	if (rec->st == ST_OK && rec->has_unknown_vote)
 		rec->st = ST_AMNESIA;
 	rec->gap = rec->gap || lacks_final(rec);
 	say_recovered(rec);

@@ -137,7 +137,7 @@ int run_api(void)
 
 		broker_attach();
 		(void)setenv("LC_ALL", words_has(language) ? language : "en", 1);   /* errors use it */
-		a.language = words_spoken_here();
+		a.language = words_user_language();
 		if ((st = handle(&a, &fault)) != ST_OK)
 			refuse(&a, st, &fault);
 		st = envelope_write(&a.response, STDOUT_FILENO, 0);

@@ -138,15 +138,15 @@ enum status nodes_export(const struct dir *work, struct fault *fault)
 enum status nodes_submit_all(const struct dir *work, const char *const *txs, size_t count,
                              struct fault *fault)
 {
-	enum { FIXED = 6 };
+	enum { FIXED_ARGS = 6 };
 	const struct layout_name settings = layout_name(NODE_SETTINGS, 0);
-	const char *argv[FIXED + LIMIT_TRUSTEES + 1] = {
+	const char *argv[FIXED_ARGS + LIMIT_TRUSTEES + 1] = {
 		"tally-server", "submit", "--config", settings.text, "--wait", "60"
 	};
 
 	assert(count <= LIMIT_TRUSTEES);
 	for (size_t i = 0; i < count; i++)
-		argv[FIXED + i] = txs[i];
+		argv[FIXED_ARGS + i] = txs[i];
 	return program_run(work, NULL, argv, fault);
 }
 

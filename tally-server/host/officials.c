@@ -107,11 +107,11 @@ static enum status make_roll(const struct conductor *c, struct fault *fault)
 		.out = out.text, .list_name = list.text,
 		.codes = file_is_there(codes.text) ? codes.text : NULL, .is_one_file = !c->is_meeting,
 	};
-	const struct voters_wish wish = { .sheet = NULL };
+	const struct voters_config request = { .sheet = NULL };
 	struct voters voters = { 0 };
-	enum status st = voters_read(&voters, c->chain.manifest, list.text, &wish, fault);
+	enum status st = voters_read(&voters, c->chain.manifest, list.text, &request, fault);
 
-	if (st == ST_OK && (st = voters_check_notes(&voters, list.text, &wish, fault)) == ST_OK)
+	if (st == ST_OK && (st = voters_check_notes(&voters, list.text, &request, fault)) == ST_OK)
 		st = make_cards(c, &r, &voters, fault);
 	voters_free(&voters);
 	return st;
@@ -218,7 +218,7 @@ enum status officials_change_card(const struct conductor *c, struct card_change 
 	return st == ST_OK ? officials_finish(c, &p, tx, fault) : st;
 }
 
-enum status officials_report(struct conductor *c, const struct report_wish *wish, const char *tx,
+enum status officials_report(struct conductor *c, const struct report_wish *request, const char *tx,
                              struct fault *fault)
 {
 	const struct report_party by = { .role = PARTY_OFFICER };
@@ -226,7 +226,7 @@ enum status officials_report(struct conductor *c, const struct report_wish *wish
 	struct official o;
 	enum status st = open_official(&o, c, false, fault);
 
-	if (st == ST_OK && (st = report_draft(&made, &by, wish, &c->chain, fault)) == ST_OK)
+	if (st == ST_OK && (st = report_draft(&made, &by, request, &c->chain, fault)) == ST_OK)
 		st = report_finish(&made, &o.secret, &c->chain, IN_WORK(c, tx), fault);
 	official_forget(&o);
 	report_free(&made);

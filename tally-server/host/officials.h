@@ -43,7 +43,7 @@ MUST_USE enum status officials_change_card(const struct conductor *c, struct car
                                            const char *tx, struct fault *fault);
 /* Writes the officer's report to the file `tx`, and the report's text to TX.words. The report is
  * not submitted. */
-MUST_USE enum status officials_report(struct conductor *c, const struct report_wish *wish,
+MUST_USE enum status officials_report(struct conductor *c, const struct report_wish *request,
                                       const char *tx, struct fault *fault);
 
 #endif

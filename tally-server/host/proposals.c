@@ -99,16 +99,16 @@ static enum status draft_with_text(struct proposal *p, uint8_t *tx, const struct
 	const struct manifest *m = c->chain.manifest;
 	char text[LIMIT_LANGUAGES][DIR_TEXT];
 	const char *texts[LIMIT_LANGUAGES];
-	struct draft_wish wish = r->wish;
+	struct draft_request details = r->details;
 	enum status st;
 
-	wish.texts = texts;
-	wish.texts_len = r->text == NULL ? 0 : m->languages_len;
-	for (size_t i = 0; i < wish.texts_len; i++) {
+	details.texts = texts;
+	details.texts_len = r->text == NULL ? 0 : m->languages_len;
+	for (size_t i = 0; i < details.texts_len; i++) {
 		(void)snprintf(text[i], sizeof(text[i]), "%s=%s", m->languages[i], r->text);
 		texts[i] = text[i];
 	}
-	st = draft_make(p, tx, LIMIT_TX_BYTES, r->type, &wish, c->chain.election, fault);
+	st = draft_make(p, tx, LIMIT_TX_BYTES, r->type, &details, c->chain.election, fault);
 	return st == ST_OK ? officials_sign(c, p, fault) : st;
 }
 

@@ -13,7 +13,7 @@
 
 struct proposal_request {
 	enum tx_type type;
-	struct draft_wish wish;   /* the details for extend, cancel, notice and decision */
+	struct draft_request details; /* the details for extend, cancel, notice and decision */
 	const char *text;         /* the text for cancel, notice and decision, in every language */
 	trustee_set mixers;       /* the trustees for `mixers`; 0: those that the rules suggest */
 };

@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LOOK_EVERY_MS = 30000 };
+enum { POLL_EVERY_MS = 30000 };
 
 /* Sign the evidence as this node, and queue it for validation like any other transaction. */
 static enum status submit(struct node *n, const uint8_t *bytes, size_t len)
@@ -49,7 +49,7 @@ static enum status submit(struct node *n, const uint8_t *bytes, size_t len)
 }
 
 /* Submit one evidence file. Returns true if it is not on the chain yet but still can be. */
-static bool look_at(void *ctx, const char *name)
+static bool submit_file(void *ctx, const char *name)
 {
 	struct node *n = ctx;
 	const struct election_params *p = NULL;
@@ -94,6 +94,6 @@ void accusations_first_look(struct node *n, uint64_t now_ms)
 	if (!tx_is_of_format(TX_EVIDENCE, n->manifest->format) || !n->evidence_open ||
 	    now_ms < n->evidence_ms || n->failed != ST_OK)
 		return;
-	n->evidence_ms = now_ms + LOOK_EVERY_MS;
-	n->evidence_open = accusations_each(n->set, look_at, n) > 0;
+	n->evidence_ms = now_ms + POLL_EVERY_MS;
+	n->evidence_open = accusations_each(n->set, submit_file, n) > 0;
 }

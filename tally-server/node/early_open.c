@@ -17,7 +17,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { LOOK_EVERY_MS = 2000 };
+enum { POLL_EVERY_MS = 2000 };
 
 static void say(const char *what, const struct node *n)
 {
@@ -127,7 +127,7 @@ void hours_look(struct node *n, uint64_t now_ms)
 	load(n);
 	if (now_ms < n->open.look_ms || n->open.len == 0)
 		return;
-	n->open.look_ms = now_ms + LOOK_EVERY_MS;
+	n->open.look_ms = now_ms + POLL_EVERY_MS;
 	if (phase == PHASE_ENROL)
 		n->open.had_key = true;
 	if (phase >= PHASE_OPEN && phase <= PHASE_FINAL) {

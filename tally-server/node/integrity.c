@@ -23,24 +23,24 @@ struct integrity {
 };
 
 /* Keep waiting for a locked store unless asked to stop. The main thread logs the wait. */
-static bool wait_on(void *ctx)
+static bool keep_waiting(void *ctx)
 {
 	const struct integrity *s = ctx;
 
 	return !*s->stop;
 }
 
-static void *look(void *arg)
+static void *check_store(void *arg)
 {
 	struct integrity *s = arg;
 	struct store *store = NULL;
 
 	do
 		s->st = store_open(&store, s->path, STORE_READ, NULL);
-	while (s->st == ST_AGAIN && wait_on(s));
+	while (s->st == ST_AGAIN && keep_waiting(s));
 	if (s->st != ST_OK)
 		return NULL;
-	store_patience(store, wait_on, s);
+	store_patience(store, keep_waiting, s);
 	store_hold(store);
 	if ((s->st = store_integrity(store)) == ST_OK)
 		s->st = store_check(store, &s->height, 0);
@@ -66,7 +66,7 @@ enum status integrity_begin(struct integrity **out, const char *path, const vola
 	/* Block signals in the new thread, so that the main loop receives them. */
 	(void)sigfillset(&all);
 	(void)pthread_sigmask(SIG_SETMASK, &all, &before);
-	s->has_thread = pthread_create(&s->thread, NULL, look, s) == 0;
+	s->has_thread = pthread_create(&s->thread, NULL, check_store, s) == 0;
 	(void)pthread_sigmask(SIG_SETMASK, &before, NULL);
 	return ST_OK;
 }
@@ -78,7 +78,7 @@ enum status integrity_end(struct integrity *s, uint64_t *height)
 	if (s->has_thread)
 		(void)pthread_join(s->thread, NULL);
 	else
-		(void)look(s);
+		(void)check_store(s);
 	st = s->st;
 	*height = s->height;
 	free(s);

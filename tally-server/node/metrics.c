@@ -13,9 +13,9 @@
 #include <stdlib.h>
 #include <sys/statvfs.h>
 
-enum { EVERY_MS = 15000, TEXT_BYTES = 4096, FIGURES = 14 };
+enum { EVERY_MS = 15000, TEXT_BYTES = 4096, METRICS = 14 };
 
-struct figure {
+struct metric {
 	const char *name, *help;
 	uint64_t value;
 };
@@ -37,7 +37,7 @@ static uint64_t signers(struct node *n)
 }
 
 /* This clock's offset, and the number of nodes whose clock is wrong. */
-static void look_at_clocks(const struct node *n, struct figure f[static 2])
+static void collect_clocks(const struct node *n, struct metric f[static 2])
 {
 	int32_t ahead_s[LIMIT_TRUSTEES];
 	uint64_t off = 0;
@@ -45,39 +45,39 @@ static void look_at_clocks(const struct node *n, struct figure f[static 2])
 	clocks_compare(n, ahead_s);
 	for (uint32_t i = 0; i < n->committee.n; i++)
 		off += clocks_is_off(ahead_s[i]);
-	f[0] = (struct figure){ "clock_off_seconds", "between this clock and those of most nodes",
+	f[0] = (struct metric){ "clock_off_seconds", "between this clock and those of most nodes",
 	                        (uint64_t)llabs(ahead_s[n->self]) };
-	f[1] = (struct figure){ "clocks_off", "nodes whose clock is off by more than a minute", off };
+	f[1] = (struct metric){ "clocks_off", "nodes whose clock is off by more than a minute", off };
 }
 
-static void look(struct node *n, struct figure f[static FIGURES])
+static void collect(struct node *n, struct metric f[static METRICS])
 {
 	struct engine_info info;
 
 	engine_info(n->engine, &info);
-	f[0] = (struct figure){ "height", "newest final block", branch_tip(n->branch)->height };
-	f[1] = (struct figure){ "view", "attempt to agree that is under way", info.view };
-	f[2] = (struct figure){ "lag_seconds", "work waits, and nothing became final for so long",
+	f[0] = (struct metric){ "height", "newest final block", branch_tip(n->branch)->height };
+	f[1] = (struct metric){ "view", "attempt to agree that is under way", info.view };
+	f[2] = (struct metric){ "lag_seconds", "work waits, and nothing became final for so long",
 	                        info.waiting_ms / 1000 };
-	f[3] = (struct figure){ "signers", "nodes that signed the newest block", signers(n) };
-	f[4] = (struct figure){ "connected", "nodes that are heard, with this one",
+	f[3] = (struct metric){ "signers", "nodes that signed the newest block", signers(n) };
+	f[4] = (struct metric){ "connected", "nodes that are heard, with this one",
 	                        gossip_up(n) + UINT64_C(1) };
-	f[5] = (struct figure){ "nodes", "nodes of the election", n->committee.n };
-	f[6] = (struct figure){ "quorum", "nodes that it takes to go on", n->committee.q };
-	f[7] = (struct figure){ "pending", "transactions that wait for a block",
+	f[5] = (struct metric){ "nodes", "nodes of the election", n->committee.n };
+	f[6] = (struct metric){ "quorum", "nodes that it takes to go on", n->committee.q };
+	f[7] = (struct metric){ "pending", "transactions that wait for a block",
 	                        pool_count(n->pool) };
-	f[8] = (struct figure){ "guarded", "1: it may have forgotten votes, and counts as down",
+	f[8] = (struct metric){ "guarded", "1: it may have forgotten votes, and counts as down",
 	                        info.is_closed };
-	f[9] = (struct figure){ "phase", "of the election, as its number", branch_phase(n->branch) };
-	f[10] = (struct figure){ "disk_free_bytes", "room for the chain", free_bytes(n->set->data) };
-	f[11] = (struct figure){ "evidence", "files that show that another node cheats, or was copied",
+	f[9] = (struct metric){ "phase", "of the election, as its number", branch_phase(n->branch) };
+	f[10] = (struct metric){ "disk_free_bytes", "room for the chain", free_bytes(n->set->data) };
+	f[11] = (struct metric){ "evidence", "files that show that another node cheats, or was copied",
 	                         accusations_each(n->set, NULL, NULL) };
-	look_at_clocks(n, f + 12);
+	collect_clocks(n, f + 12);
 }
 
 void metrics_look(struct node *n, uint64_t now_ms)
 {
-	struct figure figures[FIGURES];
+	struct metric figures[METRICS];
 	char text[TEXT_BYTES];
 	struct log_line line;
 	size_t len = 0;
@@ -86,9 +86,9 @@ void metrics_look(struct node *n, uint64_t now_ms)
 	if (n->set->metrics == NULL || now_ms < n->metrics_ms)
 		return;
 	n->metrics_ms = now_ms + EVERY_MS;
-	look(n, figures);
-	for (size_t i = 0; i < FIGURES; i++) {
-		const struct figure *f = &figures[i];
+	collect(n, figures);
+	for (size_t i = 0; i < METRICS; i++) {
+		const struct metric *f = &figures[i];
 
 		len += (size_t)snprintf(text + len, sizeof(text) - len, "# HELP kalpis_%s %s\n"
 		                        "# TYPE kalpis_%s gauge\nkalpis_%s %" PRIu64 "\n", f->name,

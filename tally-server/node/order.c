@@ -107,7 +107,7 @@ static bool host(void *ctx, char out[static ADDRESS_HOST_MAX + 1], uint8_t peer)
 	return hosts_find(ctx, out, peer);
 }
 
-static unsigned int heard(void *ctx)
+static unsigned int reachable_nodes(void *ctx)
 {
 	return gossip_up(ctx) + 1;
 }
@@ -117,13 +117,13 @@ struct engine_node order_calls(struct node *n)
 	return (struct engine_node){
 		.ctx = n, .now_ms = now_ms, .wall_s = wall_s, .send = send, .deliver = deliver, .tip = tip,
 		.restore = restore, .accuse = accuse, .blame = blame,
-		.host = host, .heard = heard,
+		.host = host, .heard = reachable_nodes,
 	};
 }
 
 /* --- events for the engine -------------------------------------------------------------------- */
 
-static void go_on(struct node *n, enum status st)
+static void fail_on_error(struct node *n, enum status st)
 {
 	if (st == ST_OK)
 		return;
@@ -134,19 +134,19 @@ static void go_on(struct node *n, enum status st)
 
 void order_start(struct node *n)
 {
-	go_on(n, engine_start(n->engine));
+	fail_on_error(n, engine_start(n->engine));
 }
 
 void order_tick(struct node *n)
 {
 	if (n->failed == ST_OK)
-		go_on(n, engine_tick(n->engine));
+		fail_on_error(n, engine_tick(n->engine));
 }
 
 void order_peer_up(struct node *n, uint32_t peer)
 {
 	if (n->failed == ST_OK)
-		go_on(n, engine_peer_up(n->engine, (uint8_t)peer));
+		fail_on_error(n, engine_peer_up(n->engine, (uint8_t)peer));
 }
 
 void order_hear(struct node *n, uint32_t peer, const uint8_t *bytes, size_t len)
@@ -156,7 +156,7 @@ void order_hear(struct node *n, uint32_t peer, const uint8_t *bytes, size_t len)
 
 	if (n->failed != ST_OK)
 		return;
-	go_on(n, engine_message(n->engine, &use, (uint8_t)peer, bytes, len));
+	fail_on_error(n, engine_message(n->engine, &use, (uint8_t)peer, bytes, len));
 	if (use == ST_OK || use == ST_DUPLICATE)
 		return;
 	log_begin(&line, LOG_LEVEL_DEBUG, "message-unused");

@@ -11,7 +11,7 @@
 #include "common/office/act.h"
 #include "common/office/due.h"
 
-enum { LOOK_EVERY_MS = 2000 };
+enum { POLL_EVERY_MS = 2000 };
 
 /* An unsigned result is due once voting has ended, any mixing is complete, and either a threshold
  * of decryption shares has arrived or there is nothing to decrypt. */
@@ -63,7 +63,7 @@ void result_look(struct node *n, uint64_t now_ms)
 
 	if (now_ms < n->result_ms || n->failed != ST_OK || (step = step_due(n)) == TX_GENESIS)
 		return;
-	n->result_ms = now_ms + LOOK_EVERY_MS;
+	n->result_ms = now_ms + POLL_EVERY_MS;
 	if ((st = make_step(n, step, &len)) == ST_OK &&
 	    (st = facts_of(&f, n->manifest, n->frame, len)) == ST_OK &&
 	    pool_find(n->pool, f.id) == NULL)

@@ -16,10 +16,10 @@ enum {
 	JOB_BYTES_MAX = 4 << 20,
 	GATHER_FROM = 4,              /* ballots in the mempool, or in the newest block */
 	GATHER_MS = 25,
-	CROWD_FROM = 32,              /* ballots in the mempool */
-	CROWD_GATHER_MS = 60,         /* a ballot then takes about 200 ms in all */
-	THRONG_FROM = 192,
-	THRONG_GATHER_MS = 100,
+	BUSY_FROM = 32,               /* ballots in the mempool */
+	BUSY_GATHER_MS = 60,          /* a ballot then takes about 200 ms in all */
+	PEAK_FROM = 192,
+	PEAK_GATHER_MS = 100,
 	GATHER_ENOUGH = 256           /* larger batches save little more */
 };
 
@@ -62,10 +62,10 @@ static uint64_t gathering_ms(const struct node *n)
 {
 	size_t on_their_way = pool_count(n->pool);
 
-	if (on_their_way >= THRONG_FROM)
-		return THRONG_GATHER_MS;
-	if (on_their_way >= CROWD_FROM)
-		return CROWD_GATHER_MS;
+	if (on_their_way >= PEAK_FROM)
+		return PEAK_GATHER_MS;
+	if (on_their_way >= BUSY_FROM)
+		return BUSY_GATHER_MS;
 	return on_their_way >= GATHER_FROM || branch_tip(n->branch)->n_items >= GATHER_FROM ?
 	       GATHER_MS : 0;
 }

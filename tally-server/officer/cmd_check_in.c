@@ -16,12 +16,12 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { SHOWN = 8, ROW = 512, SCANNER_MS = 2000, SCANNER_LINES = 6 };
+enum { SHOWN_MAX = 8, ROW_BYTES = 512, SCANNER_MS = 2000, SCANNER_LINES = 6 };
 
 /* Show the whole row, because a date of birth or an address distinguishes voters with one name. */
 static void say_voter(enum talk_sign sign, const struct voters *v, const struct voter *who)
 {
-	char row[ROW] = "";
+	char row[ROW_BYTES] = "";
 	size_t at = 0;
 
 	for (unsigned int k = 0; v->table != NULL && k < v->table->row[who->row].count; k++) {
@@ -38,13 +38,13 @@ static void say_found(const struct voters *v, const size_t *found, size_t count)
 	if (count == 0)
 		talk_say(TALK_WAIT, "Nobody on the list matches. Try a shorter part of the name, or call "
 		         "the registrar.");
-	else if (count > SHOWN)
+	else if (count > SHOWN_MAX)
 		talk_say(TALK_WAIT,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "%zu voter matches. Type more of the name, or the voter's number.",
 		                     "%zu voters match. Type more of the name, or the voter's number.",
 		                     count), count);
-	for (size_t i = 0; i < count && count <= SHOWN; i++)
+	for (size_t i = 0; i < count && count <= SHOWN_MAX; i++)
 		say_voter(count == 1 ? TALK_OK : TALK_LIST, v, &v->list[found[i]]);
 }
 
@@ -63,16 +63,16 @@ static bool read_next_line(char line[static TALK_LINE])
 static void answer(const struct voters *v, char line[static TALK_LINE])
 {
 	struct mrz document = { .lines = 0 };
-	size_t found[SHOWN], count, namesakes;
+	size_t found[SHOWN_MAX], count, namesakes;
 
 	if (!mrz_read(&document, line)) {
-		say_found(v, found, find_voters(found, SHOWN, v, line));
+		say_found(v, found, find_voters(found, SHOWN_MAX, v, line));
 		return;
 	}
 	/* A scanner that ends its lines with CR LF produces empty lines in between. */
 	for (int i = 0; i < SCANNER_LINES && !document.is_complete && read_next_line(line); i++)
 		(void)mrz_read(&document, line);
-	count = find_by_document(found, SHOWN, &namesakes, v, &document);
+	count = find_by_document(found, SHOWN_MAX, &namesakes, v, &document);
 	if (document.family[0] == '\0')
 		talk_say(TALK_WAIT, "The scan has no name. Scan again, or type the name.");
 	else if (count == 0 && namesakes > 0)

@@ -23,7 +23,7 @@ int run_form(void)
 	if (opt.out == NULL)
 		opt.out = "election.xlsx";
 	(void)words_start();   /* if this fails, the form is in English */
-	st = form_empty(&bytes, &len, words_spoken_here());
+	st = form_empty(&bytes, &len, words_user_language());
 
 	if (st != ST_OK)
 		(void)fault_set(&fault, st, "the form cannot be made");
@@ -63,7 +63,7 @@ static enum status gather(struct form *f, struct fault *fault)
 	if (opt.form != NULL && ((st = form_read(f, opt.form, fault)) != ST_OK ||
 	                         (st = findings_judge(&f->found, opt.form, fault)) != ST_OK))
 		return st;
-	if (!talk_is_there())
+	if (!talk_is_terminal())
 		st = check_whole(f, fault);
 	else if ((st = form_ask_name(f, fault)) == ST_OK && (st = form_ask_rest(f, false)) == ST_OK) {
 		form_complete(f);
@@ -111,7 +111,7 @@ int run_new(void)
 	struct form *f = form_new();
 	enum status st;
 
-	if (talk_is_there())
+	if (talk_is_terminal())
 		talk_begin();
 	st = f == NULL ? fault_set(&fault, ST_NO_MEMORY, "not enough memory") : gather(f, &fault);
 	while (st == ST_AGAIN && form_restart(&f) == ST_OK)

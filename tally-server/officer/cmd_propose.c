@@ -118,7 +118,7 @@ static enum status propose_again(struct proposal *p, uint8_t *tx, const struct a
                                  struct fault *fault)
 {
 	uint8_t *result;
-	enum status st = office_result_again(&result, &p->tx_len, a->election, opt.archive, fault);
+	enum status st = office_result_tx(&result, &p->tx_len, a->election, opt.archive, fault);
 
 	if (st != ST_OK)
 		return st;

@@ -52,7 +52,7 @@ size_t differencing_find(struct differencing out[static DIFFERENCING_SHOWN],
 	return len;
 }
 
-static const char *where(const struct manifest *m, const struct differencing *a)
+static const char *district_name(const struct manifest *m, const struct differencing *a)
 {
 	return a->unit == MANIFEST_NONE ? fault_word("several districts") :
 	       m->units[a->unit].name.in[0];
@@ -66,7 +66,7 @@ void differencing_print(const struct manifest *m)
 	for (size_t i = 0; i < len && i < DIFFERENCING_SHOWN; i++)
 		printf("note: voters in %s vote on \"%s\" but not on \"%s\", so comparing the numbers of "
 		       "ballots reveals how many of them voted. If they are few, let them vote on both; "
-		       "tally-officer check-voters counts them\n", where(m, &found[i]),
+		       "tally-officer check-voters counts them\n", district_name(m, &found[i]),
 		       m->contests[found[i].more].title.in[0], m->contests[found[i].less].title.in[0]);
 	if (len > DIFFERENCING_SHOWN)
 		printf("note: %zu more pairs of contests are like that\n", len - DIFFERENCING_SHOWN);
@@ -81,6 +81,6 @@ void differencing_note(struct findings *to, const struct manifest *m, const size
 		findings_note(to, "only %zu voters (%s) vote on \"%s\" but not on \"%s\": comparing the "
 		              "numbers of ballots would reveal how many of them voted, and perhaps that "
 		              "all did", found[i].voters,
-		              where(m, &found[i]), m->contests[found[i].more].title.in[0],
+		              district_name(m, &found[i]), m->contests[found[i].more].title.in[0],
 		              m->contests[found[i].less].title.in[0]);
 }

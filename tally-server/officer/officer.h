@@ -47,7 +47,7 @@ struct officer_options {
 	const char *authority;
 	uint64_t threshold;      /* 0: not said */
 	const char *voters;
-	struct voters_wish register_is;
+	struct voters_config register_is;
 	bool same_notes;
 	const char *kiosk_keys;
 	const char *label;
@@ -69,7 +69,7 @@ struct officer_options {
 	const char *codes;       /* for a print shop */
 	const char *addresses;
 	bool is_letter;          /* paper as in North America */
-	struct draft_wish wish;
+	struct draft_request wish;
 	struct report_wish report;
 	struct workflow_options flow;
 	bool rehearse;

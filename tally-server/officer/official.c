@@ -8,7 +8,7 @@
 #include <assert.h>
 #include <string.h>
 
-static const char *who(bool is_registrar)
+static const char *role_name(bool is_registrar)
 {
 	return fault_word(keyfile_kind_name(is_registrar ? KEYFILE_REGISTRAR : KEYFILE_OFFICER));
 }
@@ -25,7 +25,7 @@ enum status official_take(struct official *o, const struct manifest *m, const st
 	            o->signer == ACT_OFFICER || o->signer == ACT_OFFICER_DEPUTY;
 	return is_theirs ? ST_OK :
 	       fault_set(fault, ST_ROLE, "this is not the key of this election's %s or of a deputy",
-	                 who(is_registrar));
+	                 role_name(is_registrar));
 }
 
 enum status official_open(struct official *o, const struct manifest *m,
@@ -36,7 +36,7 @@ enum status official_open(struct official *o, const struct manifest *m,
 
 	*o = (struct official){ .signer = 0 };
 	if (key->path == NULL) {
-		(void)fault_set(fault, ST_USAGE, "the %s has not signed", who(is_registrar));
+		(void)fault_set(fault, ST_USAGE, "the %s has not signed", role_name(is_registrar));
 		fault_next(fault, "Give the key file with --key.");
 		return ST_USAGE;
 	}
@@ -45,7 +45,7 @@ enum status official_open(struct official *o, const struct manifest *m,
 		return st;
 	if ((st = official_take(o, m, k, is_registrar, fault)) != ST_OK)
 		(void)fault_set(fault, st, "%s is not the key of this election's %s or of a deputy",
-		                key->path, who(is_registrar));
+		                key->path, role_name(is_registrar));
 	office_forget(k);
 	return st;
 }

@@ -16,7 +16,7 @@
 
 extern char **environ;
 
-enum { LOOKS = 30, LOOK_EVERY_MS = 100 };
+enum { POLLS = 30, POLL_EVERY_MS = 100 };
 
 static bool has_desktop(void)
 {
@@ -32,10 +32,10 @@ static bool has_failed(pid_t pid)
 {
 	int how = 0;
 
-	for (unsigned int i = 0; i < LOOKS; i++) {
+	for (unsigned int i = 0; i < POLLS; i++) {
 		if (waitpid(pid, &how, WNOHANG) != 0)
 			return !WIFEXITED(how) || WEXITSTATUS(how) != 0;
-		(void)usleep(LOOK_EVERY_MS * 1000);
+		(void)usleep(POLL_EVERY_MS * 1000);
 	}
 	return false;
 }

@@ -65,9 +65,9 @@ static const struct command *find_forwarded(const char *name)
 
 int commands_help(void)
 {
-	const char *language = words_here();
+	const char *language = words_locale();
 
-	words_speak();
+	words_use_locale();
 	printf("kalpis: %s\n\nUsage: kalpis [COMMAND] [OPTION...]\n",
 	       words_in(language, "Secret elections with a result that anybody can verify."));
 	for (size_t i = 0; i < COMMANDS_LEN; i++) {
@@ -120,9 +120,11 @@ int commands_forward(char **argv)
 	argv[0] = path;
 	if (sibling_path(path, c->program) == ST_OK)
 		(void)execv(path, argv);
-	words_speak();
-	(void)fprintf(stderr, words_in(words_here(), "kalpis: this command needs the program %s, which "
-	              "could not be started.\nInstall the package %s, or run make install.\n"),
+	words_use_locale();
+	(void)fprintf(stderr,
+	              words_in(words_locale(),
+	                       "kalpis: this command needs the program %s, which "
+	                       "could not be started.\nInstall the package %s, or run make install.\n"),
 	              c->program, c->package);
 	return CLI_NO_INPUT;
 }

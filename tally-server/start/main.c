@@ -56,7 +56,7 @@ static const struct part *choose_without(struct workflow *m)
 	struct fault none = { 0 };
 
 	if (pick_election_at_home(which, m->home) == ST_OK &&
-	    desk_look(&m->desk, "", m->home, which, &none) == ST_OK)
+	    desk_peek(&m->desk, "", m->home, which, &none) == ST_OK)
 		part = find_known(&m->desk);
 	return part == NULL ? &PARTS[0] : part;
 }
@@ -144,9 +144,9 @@ static int check(void)
 	char *args[] = { path, verify, end, file, NULL, NULL };
 
 	(void)snprintf(file, sizeof(file), "%s", archive);
-	if (talk_is_there() && talk_ask(line, "What is the fingerprint on the poster? Type its "
-	                                "six words, or the 64 digits. If you have none, press "
-	                                "Enter") != ST_OK)
+	if (talk_is_terminal() && talk_ask(line, "What is the fingerprint on the poster? Type its "
+	                                   "six words, or the 64 digits. If you have none, press "
+	                                   "Enter") != ST_OK)
 		return CLI_DENIED;
 	if (line[0] != '\0') {
 		(void)snprintf(print, sizeof(print), "--fingerprint=%s", line);
@@ -157,7 +157,7 @@ static int check(void)
 	return run("voter-observer", args);
 }
 
-static int meet(void)
+static int run_workflow(void)
 {
 	const struct part *part = NULL;
 	struct fault fault = { 0 };
@@ -183,7 +183,7 @@ static int run_start(void)
 	int code;
 
 	talk_begin();
-	code = archive != NULL ? check() : meet();
+	code = archive != NULL ? check() : run_workflow();
 	if (in_window && talk_ask(line, "To close this window, press Enter") != ST_OK)
 		return code;
 	return code;

@@ -297,7 +297,7 @@ static void mail_election(const struct monitor *m, struct watched *w, const stru
 	                              json_text(w->row, "name"), w->id, false };
 
 	alerts_send(&w->to_organisers, m->s, &to, list, m->now);
-	to = (struct alerts_audience){ m->s->contact, words_here(), to.election, w->id, true };
+	to = (struct alerts_audience){ m->s->contact, words_locale(), to.election, w->id, true };
 	alerts_send(&w->to_operator, m->s, &to, list, m->now);
 }
 
@@ -320,8 +320,11 @@ static void pass(struct monitor *m, const struct dir *home, bool has_clock_jumpe
 	problems_update(&m->server, &found, m->now);
 	all = problems_lasting(&m->server, m->now);
 	mail_until_ms = clock_mono_ms() + PASS_MS;
-	alerts_send(&m->to_operator, m->s, &(struct alerts_audience){
-		.addresses = m->s->contact, .language = words_here(), .is_operator = true }, &all, m->now);
+	alerts_send(&m->to_operator, m->s,
+	            &(struct alerts_audience){ .addresses = m->s->contact,
+	                                       .language = words_locale(),
+	                                       .is_operator = true },
+	            &all, m->now);
 	for (struct watched *w = m->election; w < m->election + m->count; w++)
 		if (w->row != NULL) {
 			found = check_election(m, w);

@@ -71,7 +71,8 @@ static enum status write_notice(const struct dir *home, const json_t *row, struc
 	put_element(d.f, "title", title);
 	(void)fputs("<main>\n", d.f);
 	put_element(d.f, "h1", title);
-	put_element(d.f, "p", words_date_here(day, tag, (uint32_t)(store_number_of(row, "time") / 60)));
+	put_element(d.f, "p",
+	            words_local_date(day, tag, (uint32_t)(store_number_of(row, "time") / 60)));
 	put_element(d.f, "p", words_in(tag, takedown_sentence(state)));
 	put_element(d.f, "blockquote", json_text(row, "reason"));
 	put_element(d.f, "p", words_in(tag, "If you have questions, ask the election's organiser."));

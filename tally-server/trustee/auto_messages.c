@@ -36,7 +36,7 @@ void auto_question_id(char out[static AUTO_ID_TEXT], const struct auto_run *run,
 	if (clause == AUTO_SMALL_GROUPS)
 		writer_u32(&w, terms_smallest_group(m));
 	if (clause == AUTO_FEW_ONLINE)
-		writer_u32(&w, run->facts.beside_papers);
+		writer_u32(&w, run->facts.fewest_online);
 	if (clause == AUTO_INTERRUPTION) {
 		writer_u64(&w, run->clock.gap_to);
 		writer_bytes(&w, run->clock.end_block, sizeof(run->clock.end_block));
@@ -60,7 +60,7 @@ static void describe_groups(char *out, size_t cap, const struct auto_run *run)
 {
 	const uint32_t fewest = terms_smallest_group(run->facts.m);
 
-	(void)snprintf(out, cap, words_count(words_here(),
+	(void)snprintf(out, cap, words_count(words_locale(),
 	               "These rules allow a result for only %u ballot. Without your approval, this "
 	               "server requires %u.",
 	               "These rules allow a result for only %u ballots. Without your approval, this "
@@ -73,10 +73,10 @@ static void describe_weights(char *out, size_t cap, const struct auto_run *run)
 	const uint32_t voters = run->facts.rare_weights;
 
 	if (run->facts.task == AUTO_SIGN)
-		(void)snprintf(out, cap, "%s", words_in(words_here(), "The members of this meeting have "
+		(void)snprintf(out, cap, "%s", words_in(words_locale(), "The members of this meeting have "
 		               "different voting weights. Your answer applies to all of its votes."));
 	else
-		(void)snprintf(out, cap, words_count(words_here(),
+		(void)snprintf(out, cap, words_count(words_locale(),
 		               "%u voter has a voting weight that fewer than %u voters share.",
 		               "%u voters have a voting weight that fewer than %u voters share.", voters),
 		               voters, run->rare_below);
@@ -90,26 +90,26 @@ static void describe_interruption(char *out, size_t cap, const struct auto_clock
 	clock_format_here(to, c->gap_to);
 	clock_format_here(finish, c->finish);
 	if (c->gap_from == 0)
-		(void)snprintf(out, cap, words_in(words_here(), "This server has no record of running "
+		(void)snprintf(out, cap, words_in(words_locale(), "This server has no record of running "
 		               "before %s. Voting ended at %s."), to, finish);
 	else if (c->gaps > 1)
-		(void)snprintf(out, cap, words_in(words_here(), "This server has no record of running "
+		(void)snprintf(out, cap, words_in(words_locale(), "This server has no record of running "
 		               "during %u separate periods. The first began at %s, and the last ended at "
 		               "%s. Voting ended at %s. You must be able to explain every period."),
 		               (unsigned int)c->gaps, from, to, finish);
 	else
-		(void)snprintf(out, cap, words_in(words_here(), "This server has no record of running "
+		(void)snprintf(out, cap, words_in(words_locale(), "This server has no record of running "
 		               "between %s and %s. Voting ended at %s."), from, to, finish);
 }
 
 static const char *advise_on_interruption(const struct auto_run *run)
 {
 	if (run->facts.offer != NULL)
-		return words_in(words_here(), "If it was restored from a snapshot, ballots may have been "
+		return words_in(words_locale(), "If it was restored from a snapshot, ballots may have been "
 			"dropped, or the votes may already have been counted once. Two different counts can "
 			"show how individual members voted. Approve only if you know that nothing was "
 			"restored. Ask your hosting provider, and do not rely on the organiser.");
-	return words_in(words_here(), "If it was restored from a backup or a snapshot, the votes "
+	return words_in(words_locale(), "If it was restored from a backup or a snapshot, the votes "
 		"may already have been counted once. Two different counts can show how individual "
 		"members voted. Approve only if nothing was restored, or if you and the organiser are "
 		"sure that no result was published or mailed.");
@@ -118,7 +118,9 @@ static const char *advise_on_interruption(const struct auto_run *run)
 enum status auto_question_make(struct auto_question *out, const struct auto_run *run,
                                enum auto_clause clause, struct fault *fault)
 {
-	const char *advice = words_in(words_here(), "The result could then show how individual members "
+	const char *advice = words_in(
+		words_locale(),
+		"The result could then show how individual members "
 		"voted. Approve only if the organiser confirms that the members know and accept this.");
 	char facts[FACTS_TEXT];
 
@@ -128,10 +130,10 @@ enum status auto_question_make(struct auto_question *out, const struct auto_run 
 	} else if (clause == AUTO_WEIGHTS) {
 		describe_weights(facts, sizeof(facts), run);
 	} else if (clause == AUTO_FEW_ONLINE) {
-		(void)snprintf(facts, sizeof(facts), words_count(words_here(),
+		(void)snprintf(facts, sizeof(facts), words_count(words_locale(),
 		               "Only %u member voted online, and the tellers know the paper ballots.",
 		               "Only %u members voted online, and the tellers know the paper ballots.",
-		               run->facts.beside_papers), run->facts.beside_papers);
+		               run->facts.fewest_online), run->facts.fewest_online);
 	} else if (clause == AUTO_INTERRUPTION) {
 		describe_interruption(facts, sizeof(facts), &run->clock);
 		advice = advise_on_interruption(run);

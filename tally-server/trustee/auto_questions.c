@@ -44,7 +44,7 @@ static void paragraph(FILE *out, const char *format, ...)
 
 static void quote(FILE *out, const struct manifest *m, const struct amend_texts *t)
 {
-	paragraph(out, "%s", words_in(words_here(), "The organiser wrote this text, which nobody has "
+	paragraph(out, "%s", words_in(words_locale(), "The organiser wrote this text, which nobody has "
 	          "checked:"));
 	for (unsigned int i = 0; i < t->count; i++)
 		(void)fprintf(out, "> [%s] %.*s\n", m->languages[i], (int)t->len[i],
@@ -56,7 +56,7 @@ static void turnout(FILE *out, const struct auto_run *run)
 	struct state_summary now;
 
 	election_summary(run->visit.audit.election, &now);
-	paragraph(out, words_in(words_here(), "Ballots recorded so far: %u of %u."), now.live,
+	paragraph(out, words_in(words_locale(), "Ballots recorded so far: %u of %u."), now.live,
 	          now.voters);
 }
 
@@ -65,21 +65,29 @@ static void districts(FILE *out, const struct auto_run *run)
 	const struct manifest *m = run->facts.m;
 
 	if (m->units_len > 1 || m->styles_len > 1)
-		paragraph(out, words_in(words_here(), "The election divides its %u members into %u groups. "
-		          "By filling a group with invented members, the organiser's server could read one "
-		          "real vote in each."), run->offer.members,
-		          m->units_len > m->styles_len ? m->units_len : m->styles_len);
+		paragraph(
+			out,
+			words_in(
+				words_locale(),
+				"The election divides its %u members into %u groups. "
+				"By filling a group with invented members, the organiser's server could read one "
+				"real vote in each."),
+			run->offer.members, m->units_len > m->styles_len ? m->units_len : m->styles_len);
 	if (m->weights_reveal)
-		paragraph(out, "%s", words_in(words_here(), "Members can have different voting weights. By "
-		          "choosing the weights, the organiser's server could read about twenty votes from "
-		          "each total."));
-	paragraph(out, "%s", words_in(words_here(), "Approve only if you know that this organisation "
+		paragraph(
+			out, "%s",
+			words_in(
+				words_locale(),
+				"Members can have different voting weights. By "
+				"choosing the weights, the organiser's server could read about twenty votes from "
+				"each total."));
+	paragraph(out, "%s", words_in(words_locale(), "Approve only if you know that this organisation "
 	          "really votes in this way."));
 }
 
 static void duration(FILE *out, const struct auto_run *run)
 {
-	paragraph(out, words_in(words_here(), "Voting closes at %s, in more than 60 days. Approve if "
+	paragraph(out, words_in(words_locale(), "Voting closes at %s, in more than 60 days. Approve if "
 	          "you will keep this server running until then."),
 	          moment(run->facts.m->day.closes).text);
 }
@@ -89,12 +97,12 @@ static void duration(FILE *out, const struct auto_run *run)
 static void warn_of_later_use(FILE *out, const struct auto_run *run)
 {
 	if (!run->facts.partners.is_requested)
-		paragraph(out, words_in(words_here(), "The server %s has not signed this request. If it "
+		paragraph(out, words_in(words_locale(), "The server %s has not signed this request. If it "
 		          "still has its key, it could keep your approval and use it later. Approve only "
 		          "if its operator confirms that it was restored from a backup."),
 		          run->offer.servers[0].host);
 	else if (run->facts.m->threshold == run->facts.m->trustees_len)
-		paragraph(out, "%s", words_in(words_here(), "You cannot take an approval back. The "
+		paragraph(out, "%s", words_in(words_locale(), "You cannot take an approval back. The "
 		          "organiser's server could delay its effect, and decide later whether to use "
 		          "it."));
 }
@@ -103,13 +111,15 @@ static void extension(FILE *out, const struct auto_run *run)
 {
 	const struct auto_partner_facts *p = &run->facts.partners;
 
-	paragraph(out, words_in(words_here(), "The organiser wants to move the closing time from %s to "
-	          "%s."), moment(p->closes).text, moment(p->new_closes).text);
+	paragraph(out,
+	          words_in(words_locale(), "The organiser wants to move the closing time from %s to "
+	                                   "%s."),
+	          moment(p->closes).text, moment(p->new_closes).text);
 	if (p->closes != run->facts.m->day.closes)
-		paragraph(out, words_in(words_here(), "Voting was already extended. At first it was to "
+		paragraph(out, words_in(words_locale(), "Voting was already extended. At first it was to "
 		          "close at %s."), moment(run->facts.m->day.closes).text);
 	turnout(out, run);
-	paragraph(out, "%s", words_in(words_here(), "The organiser can see who has voted, and could "
+	paragraph(out, "%s", words_in(words_locale(), "The organiser can see who has voted, and could "
 	          "use more time to favour one side. Approve only if you know a good reason, such as "
 	          "an outage."));
 	warn_of_later_use(out, run);
@@ -121,13 +131,16 @@ static bool cancellation(FILE *out, const struct auto_run *run)
 
 	if (amend_cancel_decode(&c, &run->tx, run->facts.m->languages_len) != ST_OK)
 		return false;
-	paragraph(out, words_in(words_here(), "The organiser wants to cancel the election, which "
+	paragraph(out, words_in(words_locale(), "The organiser wants to cancel the election, which "
 	          "closes at %s. No vote would ever be counted."),
 	          moment(run->facts.partners.closes).text);
 	turnout(out, run);
-	paragraph(out, "%s", words_in(words_here(), "The organiser can see who has voted, and could be "
-	          "trying to avoid a defeat. Approve only if somebody else in that organisation "
-	          "confirms the request."));
+	paragraph(
+		out, "%s",
+		words_in(words_locale(),
+	             "The organiser can see who has voted, and could be "
+	             "trying to avoid a defeat. Approve only if somebody else in that organisation "
+	             "confirms the request."));
 	warn_of_later_use(out, run);
 	quote(out, run->facts.m, &c.texts);
 	return true;
@@ -157,16 +170,16 @@ static bool announcement(FILE *out, const struct auto_run *run)
 	if (amend_notice_decode(&n, &run->tx, m->languages_len) != ST_OK)
 		return false;
 	paragraph(out, "%s",
-	          words_in(words_here(), (run->tx.type == TX_NOTICE ? NOTICES : DECISIONS)[n.kind]));
+	          words_in(words_locale(), (run->tx.type == TX_NOTICE ? NOTICES : DECISIONS)[n.kind]));
 	if (n.contest == AMEND_WHOLE)
-		paragraph(out, "%s", words_in(words_here(), "This concerns the whole election."));
+		paragraph(out, "%s", words_in(words_locale(), "This concerns the whole election."));
 	else
-		paragraph(out, words_in(words_here(), "This concerns the question “%s”."),
+		paragraph(out, words_in(words_locale(), "This concerns the question “%s”."),
 		          bidi_isolate(m->contests[n.contest].title.in[0]).text);
 	if (n.option != AMEND_WHOLE)
-		paragraph(out, words_in(words_here(), "This concerns the option “%s”."),
+		paragraph(out, words_in(words_locale(), "This concerns the option “%s”."),
 		          bidi_isolate(m->contests[n.contest].options[n.option].name.in[0]).text);
-	paragraph(out, "%s", words_in(words_here(), "This can change who is elected. Approve only if "
+	paragraph(out, "%s", words_in(words_locale(), "This can change who is elected. Approve only if "
 	          "those affected, or somebody else in that organisation, confirm it."));
 	warn_of_later_use(out, run);
 	quote(out, m, &n.texts);
@@ -180,13 +193,13 @@ static bool late_list(FILE *out, const struct auto_run *run)
 
 	if (tx_closing_decode(&c, &run->tx, run->facts.m->format) != ST_OK)
 		return false;
-	paragraph(out, words_count(words_here(),
+	paragraph(out, words_count(words_locale(),
 	          "The server %s says that it took %u ballot in time, but could not deliver it by %s.",
 	          "The server %s says that it took %u ballots in time, but could not deliver them by "
 	          "%s.", c.waiting_len), run->offer.servers[p->reporter - 1].host,
 	          (unsigned int)c.waiting_len, moment(p->finish).text);
 	turnout(out, run);
-	paragraph(out, "%s", words_in(words_here(), "Late ballots count only if enough operators "
+	paragraph(out, "%s", words_in(words_locale(), "Late ballots count only if enough operators "
 	          "approve. Somebody with unused voting codes could have made them after the close. "
 	          "Approve if you know that there was an outage, and the number is plausible."));
 	return true;
@@ -196,11 +209,11 @@ static void dropped_ballots(FILE *out, const struct auto_run *run)
 {
 	char hosts[KEY_HOLDERS_LIST];
 
-	paragraph(out, words_in(words_here(), "Voting ended at %s, but ballots may still be waiting "
+	paragraph(out, words_in(words_locale(), "Voting ended at %s, but ballots may still be waiting "
 	          "at: %s."), moment(run->facts.partners.finish).text,
 	          key_holders_hosts(hosts, run->facts.m, auto_policy_dropped(&run->facts)));
 	turnout(out, run);
-	paragraph(out, "%s", words_in(words_here(), "If you approve, the votes are counted without "
+	paragraph(out, "%s", words_in(words_locale(), "If you approve, the votes are counted without "
 	          "those ballots. Their voters have no receipt. Approve only if the operator concerned "
 	          "confirms that they cannot be delivered, or if you know that the server is lost."));
 }
@@ -218,16 +231,18 @@ static void missing_cosigner(FILE *out, const struct auto_run *run)
 	label = label == NULL ? "" : label + 1;
 	(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(label, "."), label);
 	office_fingerprint_format(digest, run->clock.end_block);
-	paragraph(out, words_in(words_here(), "The server %s has not confirmed how voting ended. On "
+	paragraph(out, words_in(words_locale(), "The server %s has not confirmed how voting ended. On "
 	          "this server the end of voting has the fingerprint %s."),
 	          key_holders_hosts(host, run->facts.m, auto_policy_silent(&run->facts)), digest);
 	turnout(out, run);
-	paragraph(out, "%s", words_in(words_here(), "Two dishonest servers could show that server a "
+	paragraph(out, "%s", words_in(words_locale(), "Two dishonest servers could show that server a "
 	          "different ending, and two different counts can show how individual members voted. "
 	          "Contact its operator yourself. Approve only if that server is lost, or if its "
 	          "operator has the same fingerprint or none, and will approve no other."));
-	paragraph(out, words_in(words_here(), "That operator finds the fingerprint under the election "
-	          "%s with: sudo kalpis server status"), name);
+	paragraph(out,
+	          words_in(words_locale(), "That operator finds the fingerprint under the election "
+	                                   "%s with: sudo kalpis server status"),
+	          name);
 }
 
 static bool describe(FILE *out, const struct auto_run *run, enum auto_clause clause)

@@ -35,8 +35,8 @@ static bool is_result_again(const struct visit *s, const struct proposal *p)
 	uint8_t *tx = NULL;
 	size_t len = 0;
 	bool is_same = p->tx[0] == TX_RESULT &&
-	               office_result_again(&tx, &len, s->audit.election, opt.archive,
-	                                   &ignored) == ST_OK &&
+	               office_result_tx(&tx, &len, s->audit.election, opt.archive,
+	                                &ignored) == ST_OK &&
 	               len == p->tx_len && memcmp(tx, p->tx, len) == 0;
 
 	free(tx);

@@ -118,7 +118,7 @@ static enum status gather_chain(struct auto_run *run, struct fault *fault)
 	f->cosigners = view.cosigners;
 	f->is_early = decrypt_policy_check(&view) == ST_EARLY;
 	if (election_tally(view.election) != NULL)
-		f->beside_papers = tally_fewest_beside_papers(election_tally(view.election));
+		f->fewest_online = tally_fewest_beside_papers(election_tally(view.election));
 	f->has_other_tally = v->params->phase == PHASE_ENDED && share_has_other_tally(v);
 	if (!f->is_meeting) {
 		if ((st = auto_record_tick(run->folder, view.election, view.minutes, fault)) != ST_OK)

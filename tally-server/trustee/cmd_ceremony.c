@@ -356,7 +356,7 @@ static enum status give_again(const struct visit *s, struct fault *fault)
 	enum status st;
 
 	if (s->params->phase != PHASE_ENROL || !s->params->dkg.rounds ||
-	    office_again(&tx, &len, opt.archive, TX_DKG_COMPLAIN, s->index, &none) != ST_OK)
+	    office_find_tx(&tx, &len, opt.archive, TX_DKG_COMPLAIN, s->index, &none) != ST_OK)
 		return ST_PHASE;
 	*fault = none;
 	cli_say("This step is no longer needed: you confirmed the key in the previous step.");

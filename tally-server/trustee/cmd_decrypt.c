@@ -276,13 +276,13 @@ static void print_roll_changes(const struct election *e)
 
 	election_late_voters(e, &late);
 	if (late.given > 0)
-		cli_say(words_count(words_here(),
+		cli_say(words_count(words_locale(),
 		                    "%u late voter was added (%u voted). Ask the registrar for the name.",
 		                    "%u late voters were added, of whom %u voted. Ask the registrar for "
 		                    "their names.", late.given),
 		        late.given, late.voted);
 	if (removed > 0)
-		cli_say(words_count(words_here(),
+		cli_say(words_count(words_locale(),
 		        "%u member was removed during the vote. You may ask the organiser who.",
 		        "%u members were removed during the vote. You may ask the organiser who.",
 		        removed), removed);

@@ -33,7 +33,7 @@ static enum status act(struct keyring *s, struct fault *fault)
 	if (d->due.act == DUE_MIX)
 		return stick_remix(s, fault);
 	return trustee_in(d->due.by, d->me.number) ? stick_ceremony(s, fault) :
-	       stick_without(s, fault);
+	       stick_offer_to_skip(s, fault);
 }
 
 static void say_nothing_due(const struct desk *d)
@@ -93,8 +93,8 @@ static enum status serve(struct keyring *s, struct fault *fault)
 	} else if (st == ST_OK && !was_due) {
 		say_nothing_due(d);
 		/* Missing trustees are known only once the chain has all transactions from the drive. */
-		if (d->has_chain && d->due.act <= DUE_CONFIRM && !desk_has_papers(d))
-			st = stick_without(s, fault);
+		if (d->has_chain && d->due.act <= DUE_CONFIRM && !desk_has_pending_tx(d))
+			st = stick_offer_to_skip(s, fault);
 		else if (d->has_chain && d->due.act == DUE_MIX)
 			st = desk_mixer(d) == d->me.number ? stick_share(s, fault) : stick_remix(s, fault);
 	}
@@ -111,10 +111,10 @@ int run_stick(void)
 	talk_begin();
 	opt.flow.stay = opt.flow.stay || opt.flow.stick == NULL;
 	for (st = keyring_begin(&s, &opt.flow, &fault);;
-	     st = keyring_again(&s, &opt.flow, &fault)) {
+	     st = keyring_reload(&s, &opt.flow, &fault)) {
 		int code;
 
-		if (st == ST_OK && (st = keyring_who(&s, roles, &fault)) == ST_OK) {
+		if (st == ST_OK && (st = keyring_identify(&s, roles, &fault)) == ST_OK) {
 			opt.key = s.path;
 			opt.yes = true;   /* typing the passphrase is the confirmation */
 			st = serve(&s, &fault);

@@ -147,6 +147,6 @@ int main(int argc, char **argv)
 
 	if (sandbox_start() != ST_OK || crypto_init() != ST_OK)
 		return CLI_OS;
-	words_speak();
+	words_use_locale();
 	return cli_main(&program, argc, argv);
 }

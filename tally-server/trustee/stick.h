@@ -51,7 +51,7 @@ MUST_USE enum status stick_remix(struct keyring *s, struct fault *fault);
 /* When another trustee has missed a step of the key ceremony, asks whether to wait or to approve
  * going on without them.  Does nothing before the step's waiting time is over, or in a Belenios
  * election. */
-MUST_USE enum status stick_without(struct keyring *s, struct fault *fault);
+MUST_USE enum status stick_offer_to_skip(struct keyring *s, struct fault *fault);
 
 /* Says how many more trustees (`missing`) must do this step.  `need` is how many it takes in
  * all. */

@@ -113,8 +113,8 @@ static enum status propose(const struct desk *d, enum tx_type type, struct propo
 	*p = (struct proposal){ .tx = tx };
 	memcpy(p->election_id, d->manifest->election_id, sizeof(p->election_id));
 	for (size_t i = 0; i < d->stick.count; i++)
-		if (!d->stick.dockets[i].is_gone &&
-		    desk_approval_read(&a, &d->stick.dockets[i].is) == ST_OK &&
+		if (!d->stick.items[i].is_gone &&
+		    desk_approval_read(&a, &d->stick.items[i].is) == ST_OK &&
 		    (enum tx_type)a.proposal.tx[0] == type && a.proposal.tx_len <= LIMIT_TX_BYTES) {
 			memcpy(tx, a.proposal.tx, a.proposal.tx_len);
 			p->tx_len = a.proposal.tx_len;
@@ -149,7 +149,7 @@ enum status stick_approve(const struct keyring *s, const struct proposal *p, str
 	return st;
 }
 
-static const char *about_to(enum tx_type type)
+static const char *consent_text(enum tx_type type)
 {
 	if (type == TX_OPEN)
 		return talk_word("You are about to open the polls for these voters. Check the numbers "
@@ -190,7 +190,7 @@ enum status stick_agree(struct keyring *s, enum tx_type type, struct fault *faul
 	if (is_red)
 		talk_say(TALK_PLAIN, "One of the lines above says STOP. Ask the election officer before "
 		         "you agree.");
-	talk_say(TALK_PLAIN, "%s", about_to(type));
+	talk_say(TALK_PLAIN, "%s", consent_text(type));
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
 	    (st = stick_approve(s, &p, fault)) == ST_OK) {
 		talk_say(TALK_OK, "You have agreed.");
@@ -211,7 +211,7 @@ static void say_silent(const struct desk *d)
 		if (trustee_in(d->due.by, i))
 			talk_say(TALK_WAIT, "%s has not done this step yet, but the others have. It is safe to "
 			         "wait.", m->trustees[i - 1].name);
-	if (desk_advances(d))
+	if (desk_has_advance(d))
 		talk_say(TALK_PLAIN, "Other trustees want to continue without waiting.");
 	if (stay)
 		talk_say(TALK_PLAIN, "You can also continue without waiting. Anybody who has missed this "
@@ -222,7 +222,7 @@ static void say_silent(const struct desk *d)
 		         "of them.", m->threshold);
 }
 
-enum status stick_without(struct keyring *s, struct fault *fault)
+enum status stick_offer_to_skip(struct keyring *s, struct fault *fault)
 {
 	struct desk *d = s->desk;
 	uint8_t tx[ADVANCE_BYTES];
@@ -317,7 +317,7 @@ static enum status mix(struct desk *d, const struct visit *v, struct fault *faul
 {
 	struct visit mine;
 	unsigned int blocks;
-	enum status st = desk_lay(d, &blocks);
+	enum status st = desk_apply_mixes(d, &blocks);
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "the votes cannot be mixed: %s", fault_reason(st));
@@ -330,13 +330,13 @@ static enum status mix(struct desk *d, const struct visit *v, struct fault *faul
 		               "this USB drive");
 	sign_secret_wipe(&mine.secret);
 	params_unref(mine.params);
-	desk_lift(d, blocks);
+	desk_undo_mixes(d, blocks);
 	return st;
 }
 
 /* Makes whichever are due: the decryption share and the mix steps.  The trustee's key is then tied
  * to this tally. */
-static enum status open_all(struct desk *d, const struct visit *v, struct fault *fault)
+static enum status decrypt_all(struct desk *d, const struct visit *v, struct fault *fault)
 {
 	uint8_t *tx = NULL;
 	size_t len;
@@ -361,7 +361,7 @@ enum status stick_share(struct keyring *s, struct fault *fault)
 		return st;
 	election_summary(d->audit.election, &now);
 	talk_say(TALK_OK,
-	         words_count(words_here(),
+	         words_count(words_locale(),
 	                     "Your laptop has checked %u vote. It comes from a voter on the list.",
 	                     "Your laptop has checked all %u votes. Each comes from a voter on the "
 	                     "list.", now.live),
@@ -369,14 +369,14 @@ enum status stick_share(struct keyring *s, struct fault *fault)
 	election_late_voters(d->audit.election, &late);
 	if (late.given > 0)
 		talk_say(TALK_WAIT,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "%u late voter was added (%u voted). Ask the registrar for the "
 		                     "name.",
 		                     "%u late voters were added, of whom %u voted. Ask the registrar for "
 		                     "their names.", late.given), late.given, late.voted);
 	removed = election_roll(d->audit.election)->removed;
 	if (removed > 0)
-		talk_say(TALK_WAIT, words_count(words_here(),
+		talk_say(TALK_WAIT, words_count(words_locale(),
 		         "%u member was removed during the vote. You may ask the organiser who.",
 		         "%u members were removed during the vote. You may ask the organiser who.",
 		         removed), removed);
@@ -395,11 +395,11 @@ enum status stick_share(struct keyring *s, struct fault *fault)
 		return st;
 	if ((st = visit_of(s, &v, fault)) == ST_OK &&
 	    (d->due.act == DUE_MIX || (st = share_due(&v, fault)) == ST_OK))
-		st = open_all(d, &v, fault);
+		st = decrypt_all(d, &v, fault);
 	sign_secret_wipe(&v.secret);
 	if (st == ST_OK) {
 		talk_say(TALK_OK, "You have done your part.");
-		stick_say_missing(d, d->manifest->threshold, desk_lacks(d));
+		stick_say_missing(d, d->manifest->threshold, desk_trustees_needed(d));
 	}
 	return st;
 }

@@ -25,7 +25,7 @@ static enum status decide(struct keyring *s, const struct proposal *p, struct fa
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
 	    (st = stick_approve(s, p, fault)) == ST_OK) {
 		talk_say(TALK_OK, "You have agreed.");
-		stick_say_missing(d, d->manifest->threshold, motion_lacks(d, p));
+		stick_say_missing(d, d->manifest->threshold, motion_approvals_needed(d, p));
 	}
 	return st;
 }

@@ -36,7 +36,7 @@ static enum status approve(struct keyring *s, const struct proposal *p, struct f
 	    (st = stick_approve(s, p, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "You have agreed to continue without waiting.");
-	stick_say_missing(d, d->manifest->threshold, remix_lacks(d, p));
+	stick_say_missing(d, d->manifest->threshold, remix_approvals_needed(d, p));
 	if (!manifest_names_mixers(d->manifest))
 		talk_say(TALK_PLAIN, "Do not give the USB drive to %s, and have that trustee's server "
 		         "switched off until the new mixing has begun. Otherwise that trustee could use "

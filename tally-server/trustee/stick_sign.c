@@ -14,10 +14,10 @@
 /* --- the public-key file ---------------------------------------------------------------------- */
 
 /* The server's file has a line with its address, followed by its public keys. */
-static enum status read_server(const struct usb_file *docket, struct pubfile *node,
+static enum status read_server(const struct usb_file *entry, struct pubfile *node,
                                char address[static ADDRESS_TEXT_MAX + 1])
 {
-	const char *text = (const char *)docket->bytes, *end = memchr(text, '\n', docket->len);
+	const char *text = (const char *)entry->bytes, *end = memchr(text, '\n', entry->len);
 	size_t len = end == NULL ? 0 : (size_t)(end - text);
 	enum status st;
 
@@ -25,7 +25,7 @@ static enum status read_server(const struct usb_file *docket, struct pubfile *no
 		return ST_FORMAT;
 	memcpy(address, text, len);
 	address[len] = '\0';
-	st = pubfile_parse(node, end + 1, docket->len - len - 1);
+	st = pubfile_parse(node, end + 1, entry->len - len - 1);
 	return st == ST_OK && node->is_kiosk ? ST_KEY : st;
 }
 
@@ -107,12 +107,12 @@ static enum status collect(const struct desk *d, uint8_t (*sigs)[TX_SIG_BYTES], 
 	enum status st;
 
 	for (unsigned int i = 0; i < d->manifest->trustees_len; i++) {
-		const struct usb_file *docket = stick_find(&d->stick, USB_FILE_SIGNATURE, DESK_TRUSTEE,
-		                                           i + 1);
+		const struct usb_file *entry = stick_find(&d->stick, USB_FILE_SIGNATURE, DESK_TRUSTEE,
+		                                          i + 1);
 
-		if (docket == NULL || docket->len != TX_SIG_BYTES)
+		if (entry == NULL || entry->len != TX_SIG_BYTES)
 			return ST_AGAIN;
-		memcpy(sigs[i], docket->bytes, TX_SIG_BYTES);
+		memcpy(sigs[i], entry->bytes, TX_SIG_BYTES);
 	}
 	st = genesis_check(d->manifest, (const uint8_t (*)[TX_SIG_BYTES])sigs,
 	                   d->manifest->trustees_len, &trustee);
@@ -125,7 +125,7 @@ static enum status collect(const struct desk *d, uint8_t (*sigs)[TX_SIG_BYTES], 
 }
 
 /* Creates block 0 once all trustees have signed. */
-static enum status constitute(struct desk *d, struct fault *fault)
+static enum status make_genesis(struct desk *d, struct fault *fault)
 {
 	uint8_t sigs[LIMIT_TRUSTEES][TX_SIG_BYTES];
 	char path[LIMIT_PATH_BYTES], *bytes = NULL;
@@ -164,7 +164,7 @@ static enum status check_changed(const struct desk *d, struct fault *fault)
 	return st == ST_OK ? bind_ask(d->manifest->election_id, fault) : st;
 }
 
-static enum status look(const struct desk *d, struct fault *fault)
+static enum status review_ballot(const struct desk *d, struct fault *fault)
 {
 	enum status st;
 
@@ -193,7 +193,7 @@ enum status stick_sign(struct keyring *s, struct fault *fault)
 	unsigned int missing = 0;
 	enum status st;
 
-	if ((st = check_changed(d, fault)) != ST_OK || (st = look(d, fault)) != ST_OK)
+	if ((st = check_changed(d, fault)) != ST_OK || (st = review_ballot(d, fault)) != ST_OK)
 		return st;
 	talk_gap();
 	talk_say(TALK_PLAIN, "You are about to sign this ballot and these rules.");
@@ -210,5 +210,5 @@ enum status stick_sign(struct keyring *s, struct fault *fault)
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
 		missing += stick_find(&d->stick, USB_FILE_SIGNATURE, DESK_TRUSTEE, i) == NULL;
 	stick_say_missing(d, d->people.trustees, missing);
-	return constitute(d, fault);
+	return make_genesis(d, fault);
 }

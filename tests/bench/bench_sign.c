@@ -60,7 +60,7 @@ static void check_many(void *ctx)
 		if (!sign_many_add(&many, keys, sigs, QUORUM, &m))
 			abort();
 	}
-	if (!sign_many_hold(&many))
+	if (!sign_many_verify(&many))
 		abort();
 }
 

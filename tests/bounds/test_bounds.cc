@@ -148,7 +148,7 @@ static void lanes_forms()
 	is_factor(out[0], 51, 8);
 	lanes_load(&a, out);
 	is_size_1(a);
-	lanes_same(&a, &EDWARDS_D);
+	lanes_splat(&a, &EDWARDS_D);
 	is_size_1(a);
 }
 
@@ -261,7 +261,7 @@ static void field_points()
 	is_factor(n, 51, 18);
 	(void)find_x(&n, &p.y.n);
 	is_factor(n, 51, 18);
-	fast_edwards_less(&sum, s, h, &p);
+	fast_edwards_mul_sub(&sum, s, h, &p);
 	is_point(sum);
 	(void)fast_edwards_is_small(&sum);
 	fast_point_tags(&tag, &p, 1);
@@ -361,7 +361,7 @@ static struct eight eight_any()
 	const struct fast_number n = product_any();
 	struct eight a;
 
-	eight_same(&a, &n);
+	eight_splat(&a, &n);
 	return a;
 }
 
@@ -421,7 +421,7 @@ static bounded_double quad_limb(size_t i)
 	                        bounded_double(0);
 }
 
-static void quad_any(struct quad_same *out)
+static void quad_any(struct quad_splat *out)
 {
 	for (size_t i = 0; i < QUAD_LIMBS; i++) {
 		out->limb[i][0] = quad_limb(i);

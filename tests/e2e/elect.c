@@ -83,7 +83,7 @@ static void end_step(enum tx_type type)
 static void draw(const char *option)
 {
 	const unsigned int by[] = { 1, 2, 3, ACT_OFFICER, 0 };
-	const struct draft_wish wish = {
+	const struct draft_request wish = {
 		.kind = "lot", .contest = town.m->contests[0].id, .option = option,
 		.texts = (const char *[]){ "en=Drawn in public." }, .texts_len = 1 };
 	struct fault fault = { 0 };

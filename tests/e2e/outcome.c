@@ -159,8 +159,8 @@ static json_t *answer(const json_t *of)
 	if (len == 0)
 		outcome_from_places(&o, &rule, places, (uint16_t)options);
 	else
-		outcome_reckon(&o, &rule, counts, (unsigned int)len, number(of, "ballots"), withdrawn,
-		               (uint16_t)options);
+		outcome_compute(&o, &rule, counts, (unsigned int)len, number(of, "ballots"), withdrawn,
+		                (uint16_t)options);
 	return write_outcome(&o, &rule, options, len);
 }
 

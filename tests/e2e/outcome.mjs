@@ -7,7 +7,7 @@ import "./browser.mjs";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 
-const { fromPlaces, reckon } = await import(resolve(process.argv[2]));
+const { fromPlaces, computeOutcome } = await import(resolve(process.argv[2]));
 
 const ruleOf = ({ of, needed, seats, quorum, categories, budget, apportion, ...more }) => ({
   needed,
@@ -36,7 +36,7 @@ const wayOf = (way) => ({
 for (const line of readFileSync(0, "utf8").trim().split("\n")) {
   const c = JSON.parse(line);
   const answer = c.ways
-    ? reckon(ruleOf(c), c.ways.map(wayOf), BigInt(c.ballots), c.withdrawn)
+    ? computeOutcome(ruleOf(c), c.ways.map(wayOf), BigInt(c.ballots), c.withdrawn)
     : fromPlaces(ruleOf(c), c.places);
   const reasons = answer.reasons.map((r) => (typeof r === "number" ? `cap ${r}` : r));
   console.log(

@@ -51,7 +51,7 @@ static void announce(enum tx_type type, const json_t *list)
 	for (size_t i = 0; i < json_array_size(list); i++) {
 		const json_t *one = json_array_get(list, i);
 		const char *text = json_string_value(json_array_get(one, 3));
-		const struct draft_wish wish = {
+		const struct draft_request wish = {
 			.kind = json_string_value(json_array_get(one, 0)),
 			.contest = json_string_value(json_array_get(one, 1)),
 			.option = json_string_value(json_array_get(one, 2)), .texts = &text, .texts_len = 1,

@@ -25,9 +25,9 @@ for (const [i, { name, file, fingerprint }] of cases.entries()) {
     await audit.run();
     const check = audit.verdict === "yes" ? null : audit.check;
     const { verdict, cause } = audit;
-    const reports = verdict === "yes" ? page.sayingsOf(maths, audit) : null;
+    const reports = verdict === "yes" ? page.accusationsOf(maths, audit) : null;
     const figures = verdict === "yes" ? page.figuresOf(audit.chain.state) : null;
-    const beside = verdict === "yes" ? page.besideOf(audit.manifest, audit.chain.state) : null;
+    const beside = verdict === "yes" ? page.anomaliesOf(audit.manifest, audit.chain.state) : null;
     console.log(JSON.stringify({
       file, name, engine: engine.name, verdict, check, cause, reports, figures, beside,
       counts: Object.fromEntries(audit.counts),

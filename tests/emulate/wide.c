@@ -102,7 +102,7 @@ static bool is_same_element(const struct fast_point *a, const struct fast_point 
 
 /* Numbers below 2^255 and even: some of them are points, which are kept.  How many were read the
  * same. */
-static size_t read_points(const struct fast_way *way, size_t *kept)
+static size_t read_points(const struct fast_backend *way, size_t *kept)
 {
 	struct fast_point ours[FAST_LANES], theirs[FAST_LANES], *to[FAST_LANES], *at[FAST_LANES];
 	uint64_t bytes[FAST_LANES][4];
@@ -132,7 +132,7 @@ static size_t read_points(const struct fast_way *way, size_t *kept)
 	return same;
 }
 
-static bool sums_are_the_same(const struct fast_way *way, size_t len)
+static bool sums_are_the_same(const struct fast_backend *way, size_t len)
 {
 	struct fast_point ours, theirs;
 
@@ -160,7 +160,7 @@ static void say_figure(const char *key, size_t n)
 	say("\n");
 }
 
-static void try_all(const struct fast_way *way)
+static void try_all(const struct fast_backend *way)
 {
 	size_t same = 0, kept = 0, sums = 0, tried = 0;
 
@@ -177,7 +177,7 @@ static void try_all(const struct fast_way *way)
 
 static __attribute__((noinline)) void run(void)
 {
-	const struct fast_way *way;
+	const struct fast_backend *way;
 
 	put(SERIAL + 3, 3);   /* eight bits a letter */
 	__builtin_cpu_init();

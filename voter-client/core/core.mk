@@ -3,8 +3,8 @@
 CORE_SRC := $(wildcard voter-client/core/*.c)
 CORE_SRC += $(patsubst %,common/rules/%.c, \
             accuse chain check check_amend check_ballot election election_view genesis index \
-            journal judge judge_state mixing rules_ceremony rules_day rules_format1 rules_mixing \
-            rules_result rules_rounds rules_single rules_voting state tally)
+            journal judge judge_state mixing rules_ceremony rules_format1 rules_format2 \
+            rules_mixing rules_result rules_rounds rules_single_round rules_voting state tally)
 CORE_SRC += $(patsubst %,common/wire/%.c, \
             address promise)
 CORE_SRC += $(patsubst %,common/audit/%.c, \

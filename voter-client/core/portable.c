@@ -16,12 +16,12 @@
 
 /* --- hashes: use libsodium's implementation --------------------------------------------------- */
 
-hash_blocks *hash_blocks_here(void)
+hash_blocks *hash_blocks_for_cpu(void)
 {
 	return NULL;
 }
 
-hash_long_blocks *hash_long_blocks_here(void)
+hash512_blocks *hash512_blocks_for_cpu(void)
 {
 	return NULL;
 }
@@ -32,7 +32,7 @@ void fast_init(void)
 {
 }
 
-const struct fast_way *fast_chosen(void)
+const struct fast_backend *fast_chosen(void)
 {
 	return NULL;
 }
@@ -48,31 +48,32 @@ const void *fast_base(void)
 }
 
 /* The next four functions are never called, because fast_chosen returns NULL. */
-size_t fast_sum_bytes(const struct fast_way *way, size_t len)
+size_t fast_sum_bytes(const struct fast_backend *backend, size_t len)
 {
-	(void)way, (void)len;
+	(void)backend, (void)len;
 	assert(!"no way was chosen");
 	return 0;
 }
 
-bool fast_sum(const struct fast_way *way, struct fast_point *out, const uint64_t *k, size_t stride,
-              const struct fast_point *a, size_t len, void *work, size_t work_bytes)
+bool fast_sum(const struct fast_backend *backend, struct fast_point *out, const uint64_t *k,
+              size_t stride, const struct fast_point *a, size_t len, void *work, size_t work_bytes)
 {
-	(void)way, (void)out, (void)k, (void)stride, (void)a, (void)len, (void)work, (void)work_bytes;
+	(void)backend, (void)out, (void)k, (void)stride, (void)a, (void)len, (void)work,
+		(void)work_bytes;
 	return false;
 }
 
-void fast_put_terms(const struct fast_way *way, struct fast_term *terms, const uint64_t *k,
+void fast_put_terms(const struct fast_backend *backend, struct fast_term *terms, const uint64_t *k,
                     size_t stride, const struct fast_point *a, size_t len)
 {
-	(void)way, (void)terms, (void)k, (void)stride, (void)a, (void)len;
+	(void)backend, (void)terms, (void)k, (void)stride, (void)a, (void)len;
 	assert(!"no way was chosen");
 }
 
-bool fast_sum_terms(const struct fast_way *way, struct fast_point *out,
+bool fast_sum_terms(const struct fast_backend *backend, struct fast_point *out,
                     const struct fast_term *terms, size_t len, void *work, size_t work_bytes)
 {
-	(void)way, (void)out, (void)terms, (void)len, (void)work, (void)work_bytes;
+	(void)backend, (void)out, (void)terms, (void)len, (void)work, (void)work_bytes;
 	return false;
 }
 
@@ -168,8 +169,8 @@ void batch_wipe(struct batch *b)
 
 /* --- signatures: no batching, so sign.c verifies each separately ------------------------------ */
 
-bool sign_fast_hold(const uint8_t *const keys[], const uint8_t *const sigs[], size_t count,
-                    const void *p, size_t len)
+bool sign_fast_verify(const uint8_t *const keys[], const uint8_t *const sigs[], size_t count,
+                      const void *p, size_t len)
 {
 	(void)keys, (void)sigs, (void)count, (void)p, (void)len;
 	return false;
@@ -192,7 +193,7 @@ bool sign_many_add(struct sign_many *m, const uint8_t *const keys[], const uint8
 	return false;
 }
 
-bool sign_many_hold(struct sign_many *m)
+bool sign_many_verify(struct sign_many *m)
 {
 	(void)m;
 	return false;
@@ -220,18 +221,18 @@ enum status crew_run(size_t threads, size_t count, crew_work *work, void *ctx,
 
 /* --- no cache of earlier verifications -------------------------------------------------------- */
 
-enum status audit_recall(struct reading *r)
+enum status audit_cache_load(struct reading *r)
 {
 	(void)r;
 	return ST_OK;
 }
 
-void audit_remember(struct reading *r)
+void audit_cache_save(struct reading *r)
 {
 	(void)r;
 }
 
-void audit_remember_end(struct reading *r)
+void audit_cache_end(struct reading *r)
 {
 	(void)r;
 }

@@ -85,7 +85,7 @@ const struct filetype *filetype_of(const void *bytes, size_t len)
 	return NULL;
 }
 
-void figures_hear(struct reading *r, const struct tx *tx)
+void figures_add(struct reading *r, const struct tx *tx)
 {
 	(void)r, (void)tx;
 }

@@ -14,7 +14,7 @@
 #include <string.h>
 
 enum { ID_LEN = 2 * HASH256_BYTES, NUMBER_MAX = 99999999, FILES_MAX = 4096 };
-enum { PAPER_BYTES_MAX = 1 << 20, INVITATION_BYTES_MAX = 16 << 10 };
+enum { UPLOAD_BYTES_MAX = 1 << 20, INVITATION_BYTES_MAX = 16 << 10 };
 
 static const char TRUSTEE_CHAIN[] = "/trustee-chain";
 /* How the file of a valid token begins. Tellers must not get the chain of a held result. */
@@ -44,7 +44,7 @@ bool inbox_is_public(const struct inbox *in, const char *path)
 
 size_t inbox_body_max(enum inbox_endpoint endpoint)
 {
-	return INBOX_TOKEN_BYTES + (endpoint == INBOX_PAPER ? (size_t)PAPER_BYTES_MAX :
+	return INBOX_TOKEN_BYTES + (endpoint == INBOX_PAPER ? (size_t)UPLOAD_BYTES_MAX :
 	                            endpoint == INBOX_CARD ? (size_t)CARD_BYTES_MAX : 0);
 }
 
@@ -69,7 +69,8 @@ static enum status store(const char *folder, const char *name, const uint8_t *by
 	return st == ST_OK ? file_write(path, bytes, len, FILE_SAME, FILE_PUBLIC) : st;
 }
 
-static enum status store_paper(const char *folder, const char *id, const uint8_t *bytes, size_t len)
+static enum status store_upload(const char *folder, const char *id, const uint8_t *bytes,
+                                size_t len)
 {
 	char name[ID_LEN + 16];
 	struct file_names names;
@@ -149,7 +150,7 @@ struct api_reply inbox_answer(const struct inbox *in, enum inbox_endpoint endpoi
 	body += INBOX_TOKEN_BYTES;
 	len -= INBOX_TOKEN_BYTES;
 	if (endpoint == INBOX_PAPER)
-		return reply_to(store_paper(in->folder, id, body, len));
+		return reply_to(store_upload(in->folder, id, body, len));
 	if (endpoint == INBOX_CARD) {
 		(void)snprintf(name, sizeof(name), "%s.card", id);
 		return reply_to(store(in->folder, name, body, len));

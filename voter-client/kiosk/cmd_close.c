@@ -65,7 +65,7 @@ static enum status write_list(const struct kiosk *k, struct booth *b, struct fau
 static int tell_lost(const struct kiosk *k, uint32_t lost, struct fault *fault)
 {
 	printf("closing=lost\n");
-	(void)fault_set(fault, ST_INCOMPLETE, words_count(words_here(),
+	(void)fault_set(fault, ST_INCOMPLETE, words_count(words_locale(),
 	                "%u ballot cast here is not in the public record and will not count",
 	                "%u ballots cast here are not in the public record and will not count",
 	                lost), lost);

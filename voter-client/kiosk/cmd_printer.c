@@ -96,7 +96,7 @@ static enum status ask_network(const struct printer_config *c,
 		int n = i == 0 ? snprintf(device, DISCOVER_DEVICE_BYTES, "tcp:%s%s", line, port) :
 		                 snprintf(device, DISCOVER_DEVICE_BYTES, "ipp://%s/ipp/print", line);
 
-		if (n > 0 && n < DISCOVER_DEVICE_BYTES && print_job_look(c) != PRINTER_OFFLINE)
+		if (n > 0 && n < DISCOVER_DEVICE_BYTES && print_job_status(c) != PRINTER_OFFLINE)
 			return ST_OK;
 	}
 	talk_say(TALK_STOP, "No printer answers at this address: %s", line);
@@ -117,13 +117,13 @@ static enum status choose(struct printer_config *c, char device[static DISCOVER_
 		return fault_set(fault, st, "voter-printer is not in the folder of voter-client");
 	if (s.answer == 0) {
 		say_none(&s);
-		return talk_is_there() ? ask_network(c, device) : ST_NOT_FOUND;
+		return talk_is_terminal() ? ask_network(c, device) : ST_NOT_FOUND;
 	}
 	for (unsigned int i = 0; i < s.answer && s.answer > 1; i++) {
 		describe(text, s.found[i].device);
 		talk_say(TALK_LIST, "%u  %s", i + 1, text);
 	}
-	if (s.answer > 1 && talk_is_there() &&
+	if (s.answer > 1 && talk_is_terminal() &&
 	    (st = talk_choose(&number, (unsigned int)s.answer, "Which printer should print the voters' "
 	                      "slips? Type its number, or press Enter for the first")) != ST_OK)
 		return st;
@@ -138,7 +138,7 @@ static enum status choose(struct printer_config *c, char device[static DISCOVER_
 static void write_slip(struct sheet *s)
 {
 	*s = (struct sheet){ .len = 0 };
-	sheet_add(s, "language", "%s", words_here());
+	sheet_add(s, "language", "%s", words_locale());
 	sheet_add(s, "title", "%s", talk_word("This is a test"));
 	sheet_add(s, "text", "%s", talk_word("Voters get a slip like this one. The number below should "
 	                                     "fill the width of the paper."));
@@ -170,7 +170,7 @@ static enum status print_slip(const struct printer_config *c, struct fault *faul
 	enum status st = ST_IO;
 
 	for (int i = 0; i < TRIES && st == ST_IO && !gives_up; i++) {
-		enum printer_paper paper = print_job_look(c);
+		enum printer_paper paper = print_job_status(c);
 
 		if (printer_can_print(paper)) {
 			write_slip(&slip);
@@ -178,10 +178,10 @@ static enum status print_slip(const struct printer_config *c, struct fault *faul
 			(void)fflush(stdout);
 			if ((st = print_job_print(c, &slip, fault)) != ST_IO)
 				break;
-			paper = print_job_look(c);
+			paper = print_job_status(c);
 		}
 		say_trouble(paper);
-		if (!talk_is_there() ||
+		if (!talk_is_terminal() ||
 		    answer_word(&gives_up, "Then press Enter. To give up, type [stop]") != ST_OK)
 			gives_up = true;
 	}
@@ -195,7 +195,8 @@ static enum status fit(struct printer_config *c, struct fault *fault)
 	bool is_cut = false;
 	enum status st = print_slip(c, fault);
 
-	if (st != ST_OK || !talk_is_there() || begins(c->device, "cups:") || begins(c->device, "ipp"))
+	if (st != ST_OK || !talk_is_terminal() || begins(c->device, "cups:") ||
+	    begins(c->device, "ipp"))
 		return st;
 	if ((st = answer_word(&is_cut, "Look at the slip. If the whole number was printed, just press "
 	                      "Enter. If its right side is missing, type [cut]")) != ST_OK || !is_cut)
@@ -216,9 +217,9 @@ static enum status remember(const struct printer_confs *confs, const struct prin
 	if (st != ST_OK)
 		return st;
 	talk_say(TALK_OK, "This voting machine will now print slips.");
-	for (size_t i = 0; i < confs->len && !talk_is_there(); i++)
+	for (size_t i = 0; i < confs->len && !talk_is_terminal(); i++)
 		printf("config=%s\n", confs->path[i]);
-	if (!talk_is_there())
+	if (!talk_is_terminal())
 		printf("printer=%s\n", c->device);
 	talk_say(TALK_NEXT, "If the voting machine is running, stop it and start it again.");
 	return ST_OK;

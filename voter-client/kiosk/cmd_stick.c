@@ -87,7 +87,7 @@ static void say_printer(const struct desk *d)
 
 	if (path_of(path, d, "ini") == ST_OK &&
 	    usb_mount_home(home, kiosk_opt.flow.home, &fault) == ST_OK &&
-	    printer_conf_known(&c, device, path, home) && print_job_look(&c) != PRINTER_OFFLINE &&
+	    printer_conf_known(&c, device, path, home) && print_job_status(&c) != PRINTER_OFFLINE &&
 	    printer_conf_write(path, &c, &fault) == ST_OK)
 		talk_say(TALK_OK, "A printer for the voters' slips is already set up. To test it or choose "
 		         "another, run the same command again.");
@@ -158,7 +158,7 @@ int run_stick(void)
 	kiosk_opt.flow.can_be_without = true;
 	st = keyring_begin(&s, &kiosk_opt.flow, &fault);
 
-	if (st == ST_OK && (st = keyring_who(&s, roles, &fault)) == ST_OK &&
+	if (st == ST_OK && (st = keyring_identify(&s, roles, &fault)) == ST_OK &&
 	    (st = find_number(&s, &fault)) == ST_OK && (st = path_of(config, s.desk, "ini")) == ST_OK)
 		st = is_new(&s) ? set_up(&s, &fault) : ask_day(s.desk, &what);
 	code = keyring_end(&s, st, &fault);

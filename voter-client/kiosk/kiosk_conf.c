@@ -201,7 +201,8 @@ enum status kiosk_load(struct kiosk *k, const char *path, struct fault *fault)
 		if (st != ST_SEAL || !is_typed)
 			break;
 		if (i < TRIES)
-			(void)fprintf(stderr, "%s\n", words_in(words_here(), "That passphrase is wrong. Check "
+			(void)fprintf(stderr, "%s\n",
+			              words_in(words_locale(), "That passphrase is wrong. Check "
 			                                       "the paper, and type it once more."));
 	}
 	return st;

@@ -133,7 +133,7 @@ int main(int argc, char **argv)
 
 	if (sandbox_start() != ST_OK || crypto_init() != ST_OK)
 		return CLI_OS;
-	words_speak();            /* without catalogues it speaks English */
+	words_use_locale();       /* without catalogues it speaks English */
 	/* No time stamps: a log that says when somebody voted says too much. */
 	log_setup("voter-client", LOG_LEVEL_INFO, LOG_STAMP_NONE);
 	return cli_main(&program, argc, argv);

@@ -23,7 +23,7 @@ static enum status open_staff(struct peripherals *a, const struct kiosk *k, stru
 	config.pin = a->pin;
 	if ((st = staff_new(&a->staff, &config)) != ST_OK)
 		return fault_set(fault, st, "cannot reserve protected memory for secrets");
-	c->session.staff = staff_door(a->staff);
+	c->session.staff = staff_callbacks(a->staff);
 	return ST_OK;
 }
 

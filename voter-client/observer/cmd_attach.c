@@ -14,13 +14,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-struct papers {
+struct reports {
 	struct report_words *words;
 	uint8_t **files;              /* file contents, which `words` points into */
 	size_t count;
 };
 
-static void papers_free(struct papers *p)
+static void reports_free(struct reports *p)
 {
 	for (size_t i = 0; i < p->count; i++)
 		free(p->files[i]);
@@ -28,7 +28,7 @@ static void papers_free(struct papers *p)
 	free(p->words);
 }
 
-static enum status read_papers(struct papers *p, struct fault *fault)
+static enum status read_reports(struct reports *p, struct fault *fault)
 {
 	size_t len;
 	enum status st;
@@ -53,7 +53,7 @@ static enum status read_papers(struct papers *p, struct fault *fault)
 	return ST_OK;
 }
 
-static enum status explain(struct fault *fault, enum status st, const struct papers *p, size_t bad)
+static enum status explain(struct fault *fault, enum status st, const struct reports *p, size_t bad)
 {
 	char typed[CLI_TYPED_BYTES];
 
@@ -69,7 +69,7 @@ static enum status explain(struct fault *fault, enum status st, const struct pap
 	return st;
 }
 
-static enum status attach(const struct papers *p, struct fault *fault)
+static enum status attach(const struct reports *p, struct fault *fault)
 {
 	struct part part = { .file = NULL };
 	size_t bad = 0;
@@ -93,13 +93,13 @@ int run_attach(void)
 {
 	char typed[CLI_TYPED_BYTES];
 	struct fault fault = { 0 };
-	struct papers papers = { .count = 0 };
+	struct reports reports = { .count = 0 };
 	enum status st;
 
 	observer_speak();
-	if ((st = read_papers(&papers, &fault)) == ST_OK)
-		st = attach(&papers, &fault);
-	papers_free(&papers);
+	if ((st = read_reports(&reports, &fault)) == ST_OK)
+		st = attach(&reports, &fault);
+	reports_free(&reports);
 	if (st != ST_OK)
 		return cli_fault(&fault);
 	printf("archive=%s\n", opt.out);

@@ -75,7 +75,7 @@ static int tell_card(const struct audit *a, const struct credential_code *code)
 
 /* Verify one archive and print the card's status in it. This command takes no election fingerprint,
  * so the user must check the election's identity with `verify`. */
-static int look(const struct credential_code *code, struct fault *fault)
+static int check_cards(const struct credential_code *code, struct fault *fault)
 {
 	struct audit a;
 	int found;
@@ -110,7 +110,7 @@ int run_card(void)
 		int found;
 
 		opt.archive = opt.files.word[i];
-		found = look(code, &fault);
+		found = check_cards(code, &fault);
 		worst = found == CLI_YES || worst == CLI_NO ? worst : found;
 	}
 	mem_secret_free(code);

@@ -23,7 +23,7 @@ struct side {
 };
 
 /* The outcome of comparing the two chains. */
-struct way {
+struct comparison {
 	uint64_t same;               /* length of the common prefix, in blocks */
 	bool is_parted;
 	int longer;                  /* index of the longer archive, or -1 */
@@ -65,11 +65,11 @@ static enum status begin(struct side *s, struct fault *fault)
 	return st;
 }
 
-static void walk(struct way *w, struct side side[static 2])
+static void walk(struct comparison *w, struct side side[static 2])
 {
 	bool is_there[2];
 
-	*w = (struct way){ .longer = -1 };
+	*w = (struct comparison){ .longer = -1 };
 	for (;;) {
 		for (int i = 0; i < 2; i++)
 			is_there[i] = next_block(&side[i]);
@@ -88,7 +88,7 @@ static void walk(struct way *w, struct side side[static 2])
 				w->blocks++;
 }
 
-static int tell_parted(const struct way *w, const struct side side[static 2])
+static int tell_fork(const struct comparison *w, const struct side side[static 2])
 {
 	for (int i = 0; i < 2; i++)
 		if (side[i].certified <= w->same) {
@@ -106,12 +106,12 @@ static int tell_parted(const struct way *w, const struct side side[static 2])
 	return CLI_NO;
 }
 
-static int tell_way(const struct way *w, const struct side side[static 2])
+static int tell_comparison(const struct comparison *w, const struct side side[static 2])
 {
 	unsigned long long last = w->same - 1;
 
 	if (w->is_parted)
-		return tell_parted(w, side);
+		return tell_fork(w, side);
 	if (w->longer < 0)
 		tell(words_in(tongue, "YES: both have the same blocks, 0 to %llu."), last);
 	else
@@ -123,7 +123,7 @@ static int tell_way(const struct way *w, const struct side side[static 2])
 
 static enum status compare(int *code, struct side side[static 2], struct fault *fault)
 {
-	struct way way;
+	struct comparison outcome;
 	enum status st = ST_OK;
 
 	for (int i = 0; i < 2 && st == ST_OK; i++)
@@ -141,11 +141,11 @@ static enum status compare(int *code, struct side side[static 2], struct fault *
 	for (int i = 0; i < 2 && st == ST_OK; i++)
 		st = begin(&side[i], fault);
 	if (st == ST_OK) {
-		walk(&way, side);
-		if (way.same == 0 && !way.is_parted)   /* one archive ends inside its first block */
+		walk(&outcome, side);
+		if (outcome.same == 0 && !outcome.is_parted)   /* one archive ends inside its first block */
 			return fault_set(fault, ST_INCOMPLETE, "%s could not be read: %s",
-			                 side[way.longer == 0].path, fault_reason(ST_INCOMPLETE));
-		*code = tell_way(&way, side);
+			                 side[outcome.longer == 0].path, fault_reason(ST_INCOMPLETE));
+		*code = tell_comparison(&outcome, side);
 	}
 	return st;
 }

@@ -81,7 +81,7 @@ static void quote(const struct history *h, const struct amend_texts *t)
 
 /* --- events ---------------------------------------------------------------------------------- */
 
-static void hear_step(const struct history *h, const struct tx *tx)
+static void on_step(const struct history *h, const struct tx *tx)
 {
 	const char *text = tx->type == TX_CLOSE ? words_in(tongue, "The polls closed.") :
 	                   words_in(tongue, "Voting ended. Ballots that arrive later do not count.");
@@ -103,7 +103,7 @@ static void hear_step(const struct history *h, const struct tx *tx)
 		say_signed(h, &end.by);
 }
 
-static void hear_enrol(const struct history *h, const struct tx *tx)
+static void on_enrol(const struct history *h, const struct tx *tx)
 {
 	struct tx_roll roll;
 
@@ -112,7 +112,7 @@ static void hear_enrol(const struct history *h, const struct tx *tx)
 		              roll.index + 1u, roll.total);
 }
 
-static void hear_roll(const struct history *h, const struct tx *tx)
+static void on_roll(const struct history *h, const struct tx *tx)
 {
 	const struct group *suite = h->a->manifest->suite;
 	struct amend_roll c;
@@ -124,7 +124,7 @@ static void hear_roll(const struct history *h, const struct tx *tx)
 		              voters_among(h, c.count));
 }
 
-static void hear_card(const struct history *h, const struct tx *tx)
+static void on_card(const struct history *h, const struct tx *tx)
 {
 	static const char *const WHY[] = {
 		[CARD_LOST] = WORDS("A voter's lost card was replaced."),
@@ -149,7 +149,7 @@ static void hear_card(const struct history *h, const struct tx *tx)
 		(void)fprintf(h->lines, "%s", words_in(tongue, WHY[c.reason]));
 }
 
-static void hear_words(const struct history *h, const struct tx *tx)
+static void on_words(const struct history *h, const struct tx *tx)
 {
 	static const char *const NOTICE[] = {
 		[NOTICE_CORRECTION] = WORDS("A notice corrects the ballot."),
@@ -173,7 +173,7 @@ static void hear_words(const struct history *h, const struct tx *tx)
 	quote(h, &n.texts);
 }
 
-static void hear_cancel(const struct history *h, const struct tx *tx)
+static void on_cancel(const struct history *h, const struct tx *tx)
 {
 	struct amend_cancel c;
 
@@ -184,7 +184,7 @@ static void hear_cancel(const struct history *h, const struct tx *tx)
 	quote(h, &c.texts);
 }
 
-static void hear_extend(const struct history *h, const struct tx *tx)
+static void on_extend(const struct history *h, const struct tx *tx)
 {
 	char until[MOMENT_TEXT];
 	struct amend_extend x;
@@ -201,7 +201,7 @@ static void hear_extend(const struct history *h, const struct tx *tx)
 	say_signed(h, &x.by);
 }
 
-static void hear_kiosk(const struct history *h, const struct tx *tx)
+static void on_kiosk(const struct history *h, const struct tx *tx)
 {
 	struct tx_closing c;
 	struct tx_device d;
@@ -220,7 +220,7 @@ static void hear_kiosk(const struct history *h, const struct tx *tx)
 
 /* Describe a trustee's decryption share or mix step, the trustees' decision to continue the key
  * ceremony without those who did not respond, or a restart of the mixing. */
-static void hear_trustee(const struct history *h, const struct tx *tx)
+static void on_trustee(const struct history *h, const struct tx *tx)
 {
 	struct tx_trustee_message share;
 	struct tx_advance advance;
@@ -286,39 +286,39 @@ static bool is_told(enum tx_type type)
 	return true;
 }
 
-static void hear_event(const struct history *h, const struct tx *tx)
+static void on_event(const struct history *h, const struct tx *tx)
 {
 	if (tx->type == TX_OPEN || tx->type == TX_CLOSE || tx->type == TX_END)
-		hear_step(h, tx);
+		on_step(h, tx);
 	else if (tx->type == TX_ROLL)
-		hear_enrol(h, tx);
+		on_enrol(h, tx);
 	else if (tx->type == TX_ROLL_CHANGE)
-		hear_roll(h, tx);
+		on_roll(h, tx);
 	else if (tx->type == TX_CARD_CHANGE)
-		hear_card(h, tx);
+		on_card(h, tx);
 	else if (tx->type == TX_DEVICE || tx->type == TX_KIOSK_CLOSING)
-		hear_kiosk(h, tx);
+		on_kiosk(h, tx);
 	else if (tx->type == TX_EXTEND)
-		hear_extend(h, tx);
+		on_extend(h, tx);
 	else if (tx->type == TX_NOTICE || tx->type == TX_DECISION)
-		hear_words(h, tx);
+		on_words(h, tx);
 	else if (tx->type == TX_CANCEL)
-		hear_cancel(h, tx);
+		on_cancel(h, tx);
 	else if (tx->type == TX_ADVANCE || tx->type == TX_SHARE || tx->type == TX_MIX ||
 	         tx->type == TX_MIXERS)
-		hear_trustee(h, tx);
+		on_trustee(h, tx);
 	else if (tx->type == TX_RESULT)
 		(void)fprintf(h->lines, "%s", words_in(tongue, "The result was put on record."));
 	else if (tx_is_report(tx->type))   /* printed later, when its verdict is known */
 		(void)fprintf(h->lines, "%c%zu", REPORT, h->a->reports_len - 1);
 }
 
-static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
+static void on_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
 {
 	struct history *h = ctx;
 
 	h->a = a;
-	site_hear(&h->day, a, tx);
+	site_add_tx(&h->day, a, tx);
 	if (!h->has_key && election_phase(a->election) == PHASE_ENROL) {
 		h->has_key = true;
 		begin(h, height);
@@ -328,7 +328,7 @@ static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t
 	if (!is_told(tx->type))
 		return;
 	begin(h, height);
-	hear_event(h, tx);
+	on_event(h, tx);
 	(void)fprintf(h->lines, "\n");
 }
 
@@ -388,7 +388,7 @@ static void print_hours(const struct history *h)
 
 static enum status tell_history(struct history *h, struct audit *a, struct fault *fault)
 {
-	const struct observe_hook hook = { .each = hear, .ctx = h };
+	const struct observe_hook hook = { .each = on_tx, .ctx = h };
 	char *lines = NULL;
 	size_t len;
 	enum status st;

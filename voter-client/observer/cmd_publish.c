@@ -42,12 +42,12 @@ struct publication {
 	struct stated stated;
 };
 
-static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
+static void on_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
 {
 	struct publication *p = ctx;
 
 	(void)height;
-	site_hear(&p->day, a, tx);
+	site_add_tx(&p->day, a, tx);
 }
 
 static enum status refuse(struct fault *fault, enum status st, const char *path)
@@ -131,7 +131,7 @@ static enum status copy(struct publication *p, struct fault *fault)
 
 static enum status check(struct publication *p, struct fault *fault)
 {
-	const struct observe_hook hook = { .each = hear, .ctx = p, .hears_again = true };
+	const struct observe_hook hook = { .each = on_tx, .ctx = p, .hears_again = true };
 	const char *given = opt.archive;
 	enum status st;
 
@@ -216,7 +216,7 @@ static enum status clear(const struct publication *p, struct fault *fault)
 
 /* --- the files beside the page ---------------------------------------------------------------- */
 
-static enum status put_beside(const char *name, uint8_t *bytes, size_t len, struct fault *fault)
+static enum status write_output(const char *name, uint8_t *bytes, size_t len, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
 	enum status st = file_join(path, sizeof(path), opt.out, name);
@@ -232,15 +232,15 @@ static enum status put_named(struct publication *p, uint16_t language, const cha
 {
 	char name[SITE_NAME];
 
-	return put_beside(site_name(name, p->a.manifest, language, stem, end), bytes, len, fault);
+	return write_output(site_name(name, p->a.manifest, language, stem, end), bytes, len, fault);
 }
 
 /* Write one language's downloads: CSV, workbook and PDF. */
 static enum status put_tables(struct publication *p, uint16_t language, struct fault *fault)
 {
-	const struct print_wish wish = { .size = PDF_A4, .language = language,
-	                                 .link = opt.link, .is_meeting = opt.is_meeting,
-	                                 .stated = p->stated };
+	const struct print_options options = { .size = PDF_A4, .language = language,
+	                                       .link = opt.link, .is_meeting = opt.is_meeting,
+	                                       .stated = p->stated };
 	uint8_t *bytes;
 	size_t len;
 	enum status st;
@@ -253,7 +253,7 @@ static enum status put_tables(struct publication *p, uint16_t language, struct f
 		return fault_set(fault, st, "not enough memory");
 	if ((st = put_named(p, language, "results", "xlsx", bytes, len, fault)) != ST_OK ||
 	    opt.omits_documents ||
-	    (st = print_sheet(&bytes, &len, &p->a, &p->day.chronicle, &wish, fault)) != ST_OK)
+	    (st = print_sheet(&bytes, &len, &p->a, &p->day.chronicle, &options, fault)) != ST_OK)
 		return st;
 	return put_named(p, language, "result", "pdf", bytes, len, fault);
 }
@@ -342,7 +342,7 @@ static enum status publish(struct publication *p, struct fault *fault)
 		return st;
 	if ((st = table_nist(&report, &len, p->result, &p->day.chronicle)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
-	return put_beside("results.json", report, len, fault);
+	return write_output("results.json", report, len, fault);
 }
 
 int run_publish(void)

@@ -220,7 +220,7 @@ static enum pdf_kind kind_of(const char *name)
 static enum status write_sheet(const struct audit *a, const struct chronicle *day,
                                struct fault *fault)
 {
-	struct print_wish wish = {
+	struct print_options options = {
 		.kind = kind_of(opt.out), .size = opt.is_letter ? PDF_LETTER : PDF_A4, .link = opt.link,
 		.is_meeting = opt.is_meeting,
 	};
@@ -228,9 +228,9 @@ static enum status write_sheet(const struct audit *a, const struct chronicle *da
 	size_t len;
 	enum status st;
 
-	if ((st = choose_language(&wish.language, a->manifest, fault)) != ST_OK ||
-	    (opt.stated != NULL && (st = stated_parse(&wish.stated, opt.stated, fault)) != ST_OK) ||
-	    (st = print_sheet(&bytes, &len, a, day, &wish, fault)) != ST_OK)
+	if ((st = choose_language(&options.language, a->manifest, fault)) != ST_OK ||
+	    (opt.stated != NULL && (st = stated_parse(&options.stated, opt.stated, fault)) != ST_OK) ||
+	    (st = print_sheet(&bytes, &len, a, day, &options, fault)) != ST_OK)
 		return st;
 	st = office_write(opt.out, bytes, len, fault);
 	free(bytes);
@@ -239,17 +239,17 @@ static enum status write_sheet(const struct audit *a, const struct chronicle *da
 	return st;
 }
 
-static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
+static void on_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
 {
 	(void)height;
-	chronicle_hear(ctx, a, tx);
+	chronicle_add(ctx, a, tx);
 }
 
 /* Verify the archive, then write the sheet or the table. */
 static int show(bool is_sheet)
 {
 	struct chronicle day = { .cast = 0 };
-	const struct observe_hook hook = { .each = hear, .ctx = &day, .hears_again = true };
+	const struct observe_hook hook = { .each = on_tx, .ctx = &day, .hears_again = true };
 	struct fault fault = { 0 };
 	struct result *r = NULL;
 	struct audit a;

@@ -174,7 +174,7 @@ static enum status check_time(const struct audit *a, struct fault *fault)
 	       fault_set(fault, ST_PHASE, "cards cannot be looked up in this archive");
 }
 
-static int look(const struct audit *a, struct fault *fault)
+static int check_cards(const struct audit *a, struct fault *fault)
 {
 	struct cards c = { .a = a, .typed = mem_secret_alloc(sizeof(*c.typed)),
 	                   .code = mem_secret_alloc(sizeof(*c.code)) };
@@ -205,7 +205,7 @@ int run_unused(void)
 
 	observer_speak();
 	st = open_archive(&a, &(struct observe_hook){ .each = NULL }, &fault);
-	found = st == ST_OK ? cli_done(look(&a, &fault)) : cli_fault(&fault);
+	found = st == ST_OK ? cli_done(check_cards(&a, &fault)) : cli_fault(&fault);
 	audit_free(&a);
 	return st == ST_INCOMPLETE ? CLI_UNSURE : found;
 }

@@ -166,7 +166,7 @@ static const struct cli_operand BOTH[] = {
 
 static const struct cli_operand PAPERS[] = {
 	{ "FILE", CLI_TEXT, &opt.archive, 0, 0, false },
-	{ "WORDS", CLI_LIST, &opt.files, 1, REPORT_PAPERS_MAX, false },
+	{ "WORDS", CLI_LIST, &opt.files, 1, REPORT_FILES_MAX, false },
 	{ NULL, CLI_TEXT, NULL, 0, 0, false }
 };
 
@@ -280,6 +280,6 @@ int main(int argc, char **argv)
 
 	if (sandbox_start() != ST_OK || crypto_init() != ST_OK)
 		return CLI_OS;
-	words_speak();
+	words_use_locale();
 	return cli_main(&program, argc, argv);
 }

@@ -54,7 +54,7 @@ extern struct observer_options opt;
 /* Where archives come from. */
 extern const char FETCH[];
 
-/* --- speak.c --------------------------------------------------------------------------------- */
+/* --- messages.c ------------------------------------------------------------------------------ */
 
 /* The language for words_in and words_count; observer_speak: from now on that of this computer, for
  * faults as well, unless a program reads what is printed. */

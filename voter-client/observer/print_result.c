@@ -215,7 +215,7 @@ static void print_contest(const struct result_contest *c, struct result_locale l
 static void print_turnout(const struct result *r)
 {
 	const struct state_summary *s = &r->sum;
-	unsigned int share = view_part(s->live, s->voters);
+	unsigned int share = view_permille(s->live, s->voters);
 
 	printf(words_count(tongue, "turnout: %u of %u (%u.%u %%), %u ballot audited\n",
 	                   "turnout: %u of %u (%u.%u %%), %u ballots audited\n", s->tests),
@@ -226,7 +226,7 @@ static void print_turnout(const struct result *r)
 		                   s->ballots - s->live), s->ballots - s->live);
 	if (!r->is_weighted || !r->may_tell_weight)
 		return;
-	share = view_part(r->voted_weight, s->voters_weight);
+	share = view_permille(r->voted_weight, s->voters_weight);
 	printf(words_in(tongue, "turnout by weight: %llu of %llu (%llu.%llu %%)\n"),
 	       (unsigned long long)r->voted_weight, (unsigned long long)s->voters_weight,
 	       (unsigned long long)(share / 10), (unsigned long long)(share % 10));
@@ -251,7 +251,7 @@ void print_result(const struct audit *a, const struct result *r)
 		return;
 	print_title(a);
 	if (phase == PHASE_FINAL)
-		printf(words_in(tongue, "date: %s\n"), words_date_here(day, tongue, r->end_time));
+		printf(words_in(tongue, "date: %s\n"), words_local_date(day, tongue, r->end_time));
 	else
 		printf(words_in(tongue, "phase: %s\n"), words_in(tongue, election_phase_name(phase)));
 	if (phase >= PHASE_OPEN)

@@ -6,7 +6,7 @@
  * five limbs of 51 bits, so points pass freely between both implementations.  fast_trial.c tests
  * this at start-up, and falls back to libdecaf if it does not hold.
  *
- * A "way" is a backend: portable C, AVX2 or AVX-512 IFMA.  A "sum" is a multi-scalar
+ * A backend uses portable C, AVX2 or AVX-512 IFMA.  A "sum" is a multi-scalar
  * multiplication, by Pippenger's bucket method or, with few terms, by Straus's method.  A "term" is
  * one of its point-scalar pairs.  A "window" is a run of a scalar's bits that forms one digit.
  *
@@ -65,7 +65,7 @@ struct fast_windows {
 };
 
 /* A backend: portable, or using instructions that only some processors have. */
-struct fast_way {
+struct fast_backend {
 	const char *name;
 	size_t lanes;      /* windows processed in parallel: at most FAST_WINDOWS */
 	size_t terms_min;  /* with fewer terms, group_msm.c is faster without this backend */
@@ -89,10 +89,10 @@ struct fast_way {
 	void (*comb_mul)(struct fast_point *out, const void *table, const uint64_t k[4]);
 };
 
-extern const struct fast_way fast_portable;
+extern const struct fast_backend fast_portable;
 /* NULL if the processor or the compiler lacks the instructions. */
-const struct fast_way *fast_avx2(void);
-const struct fast_way *fast_ifma(void);
+const struct fast_backend *fast_avx2(void);
+const struct fast_backend *fast_ifma(void);
 
 /* The backends' functions. */
 uint32_t fast_read_portable(struct fast_point *const out[], const uint8_t *const bytes[],
@@ -115,23 +115,24 @@ struct fast_secret {
 	             const struct fast_point *b, const uint8_t *bits, size_t len);
 };
 /* The backend's constant-time batch operations; NULL if it has none, so that libdecaf is used. */
-const struct fast_secret *fast_secret_of(const struct fast_way *way);
+const struct fast_secret *fast_secret_of(const struct fast_backend *backend);
 void fast_sum_by_bit_avx2(struct fast_point sums[4], const struct fast_point *a,
                     const struct fast_point *b, const uint8_t *bits, size_t len);
 
 /* The backend that crypto_init or group_arithmetic_choose selected; NULL: libdecaf does
  * everything. */
-const struct fast_way *fast_chosen(void);
+const struct fast_backend *fast_chosen(void);
 const struct fast_secret *fast_secret(void);
 /* The selected backend's comb_mul table for the generator; NULL if it has none. */
 const void *fast_base(void);
 /* Records the selected backend, its batch operations and its table for the generator; each may be
  * NULL.  Only fast_trial.c should call it. */
-void fast_choose(const struct fast_way *way, const struct fast_secret *by, const void *table);
-/* fast_init selects the fastest backend whose results agree with libdecaf's.  fast_take selects the
- * given one if its results agree. */
+void fast_choose(const struct fast_backend *backend, const struct fast_secret *by,
+                 const void *table);
+/* fast_init selects the fastest backend whose results agree with libdecaf's. fast_try_backend
+ * selects the given one if its results agree. */
 void fast_init(void);
-bool fast_take(const struct fast_way *way);
+bool fast_try_backend(const struct fast_backend *backend);
 
 /*
  * An addition chain for a^((p - 5) / 8).  The exponent is 2^252 - 3: 250 one bits, then 01.  Each
@@ -198,7 +199,7 @@ static inline uint64_t fast_digits(const struct fast_term *t, size_t first, size
 
 /* Converts the points to the backend's form and stores them in the terms, whose scalars stay
  * untouched.  With are_public, it saves work on points that already have z = 1. */
-void fast_put_points(const struct fast_way *way, struct fast_term *terms,
+void fast_put_points(const struct fast_backend *backend, struct fast_term *terms,
                      const struct fast_point *a, size_t len, bool are_public);
 /* Arithmetic modulo the group order, for reduced a and b.  Constant-time, except for the _var
  * function, which is faster if a has at most 128 bits. */
@@ -215,17 +216,17 @@ void fast_scalar_wide(uint64_t out[4], const uint8_t bytes[64]);
 void fast_scalar_center(uint64_t out[5], const uint64_t k[4]);
 
 /* fast_sum in two steps: prepare the terms k[i] * a[i], then add them up. */
-void fast_put_terms(const struct fast_way *way, struct fast_term *terms, const uint64_t *k,
+void fast_put_terms(const struct fast_backend *backend, struct fast_term *terms, const uint64_t *k,
                     size_t stride, const struct fast_point *a, size_t len);
-bool fast_sum_terms(const struct fast_way *way, struct fast_point *out,
+bool fast_sum_terms(const struct fast_backend *backend, struct fast_point *out,
                     const struct fast_term *terms, size_t len, void *work, size_t work_bytes);
 /*
  * *out = the sum of k[i] * a[i].  Scalar i is the four words that begin at k[i * stride].  work is
  * aligned to 64 bytes.  Returns false, and does nothing, if work is too small; fast_sum_bytes gives
  * a sufficient size.
  */
-size_t fast_sum_bytes(const struct fast_way *way, size_t len);
-bool fast_sum(const struct fast_way *way, struct fast_point *out, const uint64_t *k, size_t stride,
-              const struct fast_point *a, size_t len, void *work, size_t work_bytes);
+size_t fast_sum_bytes(const struct fast_backend *backend, size_t len);
+bool fast_sum(const struct fast_backend *backend, struct fast_point *out, const uint64_t *k,
+              size_t stride, const struct fast_point *a, size_t len, void *work, size_t work_bytes);
 
 #endif

@@ -5,18 +5,19 @@
 
 #include "crypto/group/group.h"
 
-static const struct fast_way *chosen;
+static const struct fast_backend *chosen;
 static const struct fast_secret *secret;
 static const void *base;
 
-void fast_choose(const struct fast_way *way, const struct fast_secret *by, const void *table)
+void fast_choose(const struct fast_backend *backend, const struct fast_secret *by,
+                 const void *table)
 {
-	chosen = way;
+	chosen = backend;
 	secret = by;
 	base = table;
 }
 
-const struct fast_way *fast_chosen(void)
+const struct fast_backend *fast_chosen(void)
 {
 	return chosen;
 }

@@ -173,8 +173,8 @@ static void add_digit(struct fast_point *p, const struct fast_point multiple[MUL
 		add_or_sub(p, &multiple[d < 0 ? -d : d], (d < 0) != is_minus);
 }
 
-void fast_edwards_less(struct fast_point *out, const uint64_t s[4], const uint64_t h[4],
-                       const struct fast_point *a)
+void fast_edwards_mul_sub(struct fast_point *out, const uint64_t s[4], const uint64_t h[4],
+                          const struct fast_point *a)
 {
 	const struct fast_term plus = fast_edwards_digits(s), minus = fast_edwards_digits(h);
 	struct fast_point base = { .x.n = BASE_X, .y.n = BASE_Y, .z.n = FAST_ONE };
@@ -192,11 +192,11 @@ void fast_edwards_less(struct fast_point *out, const uint64_t s[4], const uint64
 	}
 }
 
-bool fast_edwards_is_prime(const struct fast_point *p)
+bool fast_edwards_has_prime_order(const struct fast_point *p)
 {
 	static const uint64_t zero[4];
 	struct fast_point all;
 
-	fast_edwards_less(&all, zero, ORDER, p);
+	fast_edwards_mul_sub(&all, zero, ORDER, p);
 	return fast_is_zero(&all.x.n) && fast_is_equal(&all.y.n, &all.z.n) && !fast_edwards_is_small(p);
 }

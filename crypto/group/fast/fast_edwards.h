@@ -36,11 +36,11 @@ void fast_edwards_add(struct fast_point *p, const struct fast_point *q);
 /* Is 8 * p the identity? */
 bool fast_edwards_is_small(const struct fast_point *p);
 /* Is p in the prime-order subgroup, and not the identity? */
-bool fast_edwards_is_prime(const struct fast_point *p);
+bool fast_edwards_has_prime_order(const struct fast_point *p);
 /* *out = s * generator - h * a, for s and h below 2^253.  The scalars are not reduced, so the
  * result is exact for a point of any order. */
-void fast_edwards_less(struct fast_point *out, const uint64_t s[4], const uint64_t h[4],
-                       const struct fast_point *a);
+void fast_edwards_mul_sub(struct fast_point *out, const uint64_t s[4], const uint64_t h[4],
+                          const struct fast_point *a);
 
 /* Stores a scalar below 2^253 in the form that fast_digits reads. */
 static inline struct fast_term fast_edwards_digits(const uint64_t k[4])
@@ -67,7 +67,7 @@ struct fast_edwards {
 bool fast_edwards_init(void);
 /* Builds the table for an encoded public key.  False if fast_edwards_decode rejects the bytes. */
 bool fast_edwards_make(struct fast_edwards *out, const uint8_t bytes[static 32]);
-/* As fast_edwards_less, for the table's point.  False if the result has small order. */
+/* As fast_edwards_mul_sub, for the table's point.  False if the result has small order. */
 bool fast_edwards_sum(struct fast_point *out, const uint64_t s[4], const uint64_t h[4],
                       struct fast_edwards *table);
 

@@ -117,7 +117,7 @@ LANES_CODE bool fast_edwards_sum(struct fast_point *out, const uint64_t s[4],
 		add_digits(&sum, &generator, &plus, first, false);
 		add_digits(&sum, table, &minus, first, true);
 	}
-	four_give(part, &sum);
+	four_export(part, &sum);
 	*out = part[0];
 	for (size_t k = 1; k < LANES; k++)
 		fast_edwards_add(out, &part[k]);

@@ -28,7 +28,7 @@ static LANES_INLINE void edwards_row(struct four_points *row, const struct four_
 {
 	struct lanes twice_d;
 
-	lanes_same(&twice_d, &EDWARDS_TWICE_D);
+	lanes_splat(&twice_d, &EDWARDS_TWICE_D);
 	lanes_sub(&row->x, &p->y, &p->x);
 	lanes_tighten(&row->x);
 	lanes_add(&row->y, &p->y, &p->x);

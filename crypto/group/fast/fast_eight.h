@@ -36,14 +36,14 @@ struct columns {
 
 /* --- carries ---------------------------------------------------------------------------------- */
 
-static WORDS_INLINE struct words eight_rest(struct words column)
+static WORDS_INLINE struct words eight_low51(struct words column)
 {
-	return words_and(column, words_same(FAST_MASK));
+	return words_and(column, words_splat(FAST_MASK));
 }
 
-static WORDS_INLINE struct words eight_over(struct words column)
+static WORDS_INLINE struct words eight_excess(struct words column)
 {
-	return words_right(column, 51);
+	return words_shr(column, 51);
 }
 
 /* Moves each carry up one limb, all independently.  The top carry wraps around, as 2^255 = 19. */
@@ -51,11 +51,11 @@ static WORDS_INLINE void eight_carry(struct eight *out, const struct columns *c)
 {
 	struct words v0 = c->at[0], v1 = c->at[1], v2 = c->at[2], v3 = c->at[3], v4 = c->at[4];
 
-	out->limb[0] = words_low(eight_rest(v0), eight_over(v4), words_same(19));
-	out->limb[1] = words_add(eight_rest(v1), eight_over(v0));
-	out->limb[2] = words_add(eight_rest(v2), eight_over(v1));
-	out->limb[3] = words_add(eight_rest(v3), eight_over(v2));
-	out->limb[4] = words_add(eight_rest(v4), eight_over(v3));
+	out->limb[0] = words_low(eight_low51(v0), eight_excess(v4), words_splat(19));
+	out->limb[1] = words_add(eight_low51(v1), eight_excess(v0));
+	out->limb[2] = words_add(eight_low51(v2), eight_excess(v1));
+	out->limb[3] = words_add(eight_low51(v3), eight_excess(v2));
+	out->limb[4] = words_add(eight_low51(v4), eight_excess(v3));
 }
 
 /* --- products --------------------------------------------------------------------------------- */
@@ -66,7 +66,7 @@ static WORDS_INLINE struct words eight_twice(struct words a)
 }
 
 /* 2a + b */
-static WORDS_INLINE struct words eight_twice_and(struct words a, struct words b)
+static WORDS_INLINE struct words eight_twice_plus(struct words a, struct words b)
 {
 	return words_add(eight_twice(a), b);
 }
@@ -75,9 +75,9 @@ static WORDS_INLINE struct words eight_twice_and(struct words a, struct words b)
  * 19. */
 static WORDS_INLINE struct words eight_fold(struct words a, struct words above)
 {
-	struct words nine = words_add(words_left(above, 3), above);
+	struct words nine = words_add(words_shl(above, 3), above);
 
-	return eight_twice_and(words_add(a, nine), above);
+	return eight_twice_plus(words_add(a, nine), above);
 }
 
 /* Adds to sum the lower halves of the products a[i] * b[place - i], for i >= from. */
@@ -104,7 +104,7 @@ static WORDS_INLINE struct words eight_highs(const struct eight *x, const struct
 {
 	const struct words *a = x->limb, *b = y->limb;
 	const size_t to = place < 5 ? place : 4;
-	struct words sum = words_high(words_same(0), a[from], b[place - from]);
+	struct words sum = words_high(words_splat(0), a[from], b[place - from]);
 
 	if (from + 1 <= to)
 		sum = words_high(sum, a[from + 1], b[place - from - 1]);
@@ -128,7 +128,7 @@ static WORDS_INLINE void eight_times(struct columns *out, const struct eight *a,
 	struct words c8 = eight_lows(eight_twice(eight_highs(a, b, 3, 7)), a, b, 4, 8);
 	struct words c9 = eight_twice(eight_highs(a, b, 4, 8));
 
-	out->at[0] = eight_lows(eight_fold(words_same(0), c5), a, b, 0, 0);
+	out->at[0] = eight_lows(eight_fold(words_splat(0), c5), a, b, 0, 0);
 	out->at[1] = eight_lows(eight_fold(eight_highs(a, b, 0, 0), c6), a, b, 0, 1);
 	out->at[2] = eight_lows(eight_fold(eight_highs(a, b, 0, 1), c7), a, b, 0, 2);
 	out->at[3] = eight_lows(eight_fold(eight_highs(a, b, 0, 2), c8), a, b, 0, 3);
@@ -137,19 +137,19 @@ static WORDS_INLINE void eight_times(struct columns *out, const struct eight *a,
 
 static WORDS_INLINE struct words eight_low(struct words a, struct words b)
 {
-	return words_low(words_same(0), a, b);
+	return words_low(words_splat(0), a, b);
 }
 
 static WORDS_INLINE struct words eight_high(struct words a, struct words b)
 {
-	return words_high(words_same(0), a, b);
+	return words_high(words_splat(0), a, b);
 }
 
 /* Returns 2 * four + 9 * above: the initial value of the part of a column that is doubled later.
  * The column then has 4 * four + 18 * above. */
 static WORDS_INLINE struct words eight_two(struct words four, struct words above)
 {
-	return eight_twice_and(words_add(four, words_left(above, 2)), above);
+	return eight_twice_plus(words_add(four, words_shl(above, 2)), above);
 }
 
 /*
@@ -169,7 +169,7 @@ static WORDS_INLINE void eight_square(struct columns *out, const struct eight *x
 	struct words c5 = eight_twice(words_high(two5, a[2], a[2]));
 	struct words c6 = words_low(eight_twice(two6), a[3], a[3]);
 	struct words c7 = eight_twice(words_high(two7, a[3], a[3]));
-	struct words c8 = words_low(words_left(eight_high(a[3], a[4]), 2), a[4], a[4]);
+	struct words c8 = words_low(words_shl(eight_high(a[3], a[4]), 2), a[4], a[4]);
 	struct words c9 = eight_twice(eight_high(a[4], a[4]));
 	struct words two1 = words_low(eight_high(a[0], a[0]), a[0], a[1]);
 	struct words two2 = words_low(eight_two(eight_high(a[0], a[1]), c7), a[0], a[2]);
@@ -178,11 +178,11 @@ static WORDS_INLINE void eight_square(struct columns *out, const struct eight *x
 
 	two3 = words_high(words_low(two3, a[1], a[2]), a[1], a[1]);
 	two4 = words_low(two4, a[1], a[3]);
-	out->at[0] = words_low(eight_fold(words_same(0), c5), a[0], a[0]);
+	out->at[0] = words_low(eight_fold(words_splat(0), c5), a[0], a[0]);
 	out->at[1] = eight_fold(two1, c6);
-	out->at[2] = words_low(eight_twice_and(two2, c7), a[1], a[1]);
-	out->at[3] = eight_twice_and(two3, c8);
-	out->at[4] = words_low(eight_twice_and(two4, c9), a[2], a[2]);
+	out->at[2] = words_low(eight_twice_plus(two2, c7), a[1], a[1]);
+	out->at[3] = eight_twice_plus(two3, c8);
+	out->at[4] = words_low(eight_twice_plus(two4, c9), a[2], a[2]);
 }
 
 static WORDS_INLINE void eight_mul(struct eight *out, const struct eight *a, const struct eight *b)
@@ -217,7 +217,8 @@ static WORDS_INLINE void eight_sum(struct columns *out, const struct columns *a,
 static WORDS_INLINE void eight_difference(struct columns *out, const struct columns *a,
                                           const struct columns *b)
 {
-	const struct words low = words_same((FAST_MASK - 18) << 10), high = words_same(FAST_MASK << 10);
+	const struct words low = words_splat((FAST_MASK - 18) << 10),
+					   high = words_splat(FAST_MASK << 10);
 
 	out->at[0] = words_add(a->at[0], words_sub(low, b->at[0]));
 	out->at[1] = words_add(a->at[1], words_sub(high, b->at[1]));
@@ -227,14 +228,14 @@ static WORDS_INLINE void eight_difference(struct columns *out, const struct colu
 }
 
 /* Converts a number to columns, without changing its limbs. */
-static WORDS_INLINE struct columns eight_open(const struct eight *a)
+static WORDS_INLINE struct columns eight_columns(const struct eight *a)
 {
 	return (struct columns){ { a->limb[0], a->limb[1], a->limb[2], a->limb[3], a->limb[4] } };
 }
 
 static WORDS_INLINE void eight_add(struct eight *out, const struct eight *a, const struct eight *b)
 {
-	struct columns x = eight_open(a), y = eight_open(b);
+	struct columns x = eight_columns(a), y = eight_columns(b);
 
 	eight_sum(&x, &x, &y);
 	eight_carry(out, &x);
@@ -242,7 +243,7 @@ static WORDS_INLINE void eight_add(struct eight *out, const struct eight *a, con
 
 static WORDS_INLINE void eight_sub(struct eight *out, const struct eight *a, const struct eight *b)
 {
-	struct columns x = eight_open(a), y = eight_open(b);
+	struct columns x = eight_columns(a), y = eight_columns(b);
 
 	eight_difference(&x, &x, &y);
 	eight_carry(out, &x);
@@ -278,15 +279,15 @@ static WORDS_INLINE void eight_pick(struct eight *out, const struct eight *a, co
 /* Reduces a number below 2p.  It is at least p exactly if adding 19 reaches 2^255. */
 static WORDS_CODE inline void eight_reduce(struct eight *a)
 {
-	struct words carry = words_same(19);
+	struct words carry = words_splat(19);
 
 	for (size_t i = 0; i < 5; i++)
-		carry = eight_over(words_add(a->limb[i], carry));
-	carry = words_low(words_same(0), carry, words_same(19));
+		carry = eight_excess(words_add(a->limb[i], carry));
+	carry = words_low(words_splat(0), carry, words_splat(19));
 	for (size_t i = 0; i < 5; i++) {
 		carry = words_add(carry, a->limb[i]);
-		a->limb[i] = eight_rest(carry);
-		carry = eight_over(carry);
+		a->limb[i] = eight_low51(carry);
+		carry = eight_excess(carry);
 	}
 }
 
@@ -323,13 +324,13 @@ static WORDS_CODE inline void eight_load(struct eight *out, const struct fast_nu
 	eight_carry(out, &c);
 }
 
-static WORDS_INLINE void eight_same(struct eight *out, const struct fast_number *a)
+static WORDS_INLINE void eight_splat(struct eight *out, const struct fast_number *a)
 {
-	out->limb[0] = words_same(a->limb[0]);
-	out->limb[1] = words_same(a->limb[1]);
-	out->limb[2] = words_same(a->limb[2]);
-	out->limb[3] = words_same(a->limb[3]);
-	out->limb[4] = words_same(a->limb[4]);
+	out->limb[0] = words_splat(a->limb[0]);
+	out->limb[1] = words_splat(a->limb[1]);
+	out->limb[2] = words_splat(a->limb[2]);
+	out->limb[3] = words_splat(a->limb[3]);
+	out->limb[4] = words_splat(a->limb[4]);
 }
 
 static WORDS_CODE inline void eight_store(struct fast_number out[EIGHT], const struct eight *a)

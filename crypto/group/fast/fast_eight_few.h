@@ -38,7 +38,7 @@ static WORDS_CODE inline void eight_make_tables(struct eight_row *tables,
 	eight_load(&one.minus, minus);
 	eight_load(&one.plus, plus);
 	eight_load(&one.t, t);
-	eight_same(&constant, &factor);
+	eight_splat(&constant, &factor);
 	eight_identities(&p);
 	for (size_t m = 0; m < EIGHT_TABLE; m++) {
 		struct eight_row *to[EIGHT];
@@ -99,7 +99,7 @@ static WORDS_CODE void eight_few(struct fast_point *out, const struct fast_term 
 		for (size_t i = 0; i < len; i++)
 			eight_add_digits(&sum, &tables[i * EIGHT_TABLE], &terms[i], at);
 	}
-	eight_give(parts, &sum);
+	eight_export(parts, &sum);
 	*out = parts[EIGHT - 1];
 	for (size_t k = EIGHT - 1; k-- > 0;) {
 		eight_double_one(out, (size_t)EIGHT_BITS * EIGHT_DIGITS);

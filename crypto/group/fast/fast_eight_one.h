@@ -9,16 +9,16 @@
 #include "crypto/group/fast/fast_eight.h"
 
 /* Lane k of out is lane from[k] of a if mask bit k is set, and 0 otherwise. */
-static WORDS_INLINE void eight_order(struct columns *out, const struct columns *a,
-                                     const uint64_t from[EIGHT], uint8_t mask)
+static WORDS_INLINE void eight_permute(struct columns *out, const struct columns *a,
+                                       const uint64_t from[EIGHT], uint8_t mask)
 {
-	const struct words zero = words_same(0);
+	const struct words zero = words_splat(0);
 
-	out->at[0] = words_pick(zero, words_order(a->at[0], from), mask);
-	out->at[1] = words_pick(zero, words_order(a->at[1], from), mask);
-	out->at[2] = words_pick(zero, words_order(a->at[2], from), mask);
-	out->at[3] = words_pick(zero, words_order(a->at[3], from), mask);
-	out->at[4] = words_pick(zero, words_order(a->at[4], from), mask);
+	out->at[0] = words_pick(zero, words_permute(a->at[0], from), mask);
+	out->at[1] = words_pick(zero, words_permute(a->at[1], from), mask);
+	out->at[2] = words_pick(zero, words_permute(a->at[2], from), mask);
+	out->at[3] = words_pick(zero, words_permute(a->at[3], from), mask);
+	out->at[4] = words_pick(zero, words_permute(a->at[4], from), mask);
 }
 
 /* Turns the lanes (x, y, z, t) into (x, y, z, x + y). */
@@ -27,8 +27,8 @@ static WORDS_INLINE void eight_one_begin(struct eight *out, const struct columns
 	static const uint64_t XYZX[EIGHT] = { 0, 1, 2, 0 }, Y[EIGHT] = { 1, 1, 1, 1 };
 	struct columns sum, y;
 
-	eight_order(&sum, p, XYZX, 0x0f);
-	eight_order(&y, p, Y, 0x08);
+	eight_permute(&sum, p, XYZX, 0x0f);
+	eight_permute(&y, p, Y, 0x08);
 	eight_sum(&sum, &sum, &y);
 	eight_carry(out, &sum);
 }
@@ -41,13 +41,13 @@ static WORDS_INLINE void eight_one_middle(struct eight *out, const struct column
 	static const uint64_t X[EIGHT] = { 0 }, Y[EIGHT] = { 1, 1, 1, 1 };
 	struct columns sum, less, part;
 
-	eight_order(&sum, squares, FIRST, 0x0f);
-	eight_order(&part, squares, Z, 0x04);
+	eight_permute(&sum, squares, FIRST, 0x0f);
+	eight_permute(&part, squares, Z, 0x04);
 	eight_sum(&sum, &sum, &part);
-	eight_order(&part, squares, X, 0x0c);
+	eight_permute(&part, squares, X, 0x0c);
 	eight_sum(&sum, &sum, &part);
-	eight_order(&less, squares, X, 0x03);
-	eight_order(&part, squares, Y, 0x05);
+	eight_permute(&less, squares, X, 0x03);
+	eight_permute(&part, squares, Y, 0x05);
 	eight_sum(&less, &less, &part);
 	eight_difference(&sum, &sum, &less);
 	eight_carry(out, &sum);
@@ -62,13 +62,13 @@ static WORDS_CODE inline void eight_double_one(struct fast_point *p, size_t time
 	struct columns c, d;
 
 	eight_load(&one, number);
-	c = eight_open(&one);
+	c = eight_columns(&one);
 	for (size_t i = 0; i < times; i++) {
 		eight_one_begin(&one, &c);
 		eight_square(&c, &one);
 		eight_one_middle(&one, &c);
-		d = eight_open(&one);
-		eight_order(&d, &d, FHGE, 0x0f);
+		d = eight_columns(&one);
+		eight_permute(&d, &d, FHGE, 0x0f);
 		other = (struct eight){ { d.at[0], d.at[1], d.at[2], d.at[3], d.at[4] } };
 		eight_times(&c, &one, &other);
 	}

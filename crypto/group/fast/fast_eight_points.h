@@ -26,8 +26,8 @@ static WORDS_CODE inline void eight_identities(struct eight_points *p)
 {
 	const struct fast_number zero = { { 0 } };
 
-	eight_same(&p->minus, &FAST_ONE);
-	eight_same(&p->t, &zero);
+	eight_splat(&p->minus, &FAST_ONE);
+	eight_splat(&p->t, &zero);
 	p->plus = p->z = p->minus;
 }
 
@@ -71,7 +71,7 @@ static WORDS_INLINE void eight_join(struct eight_points *p, const struct columns
 static WORDS_INLINE void eight_add_niels(struct eight_points *p, const struct eight_niels *q,
                                          uint8_t is_negative)
 {
-	struct columns a, b, c, d = eight_open(&p->z);
+	struct columns a, b, c, d = eight_columns(&p->z);
 
 	eight_times(&a, &p->minus, &q->minus);
 	eight_times(&b, &p->plus, &q->plus);
@@ -88,7 +88,7 @@ static WORDS_CODE inline void eight_add_points(struct eight_points *p, const str
 	struct columns a, b, c, d;
 	struct eight t;
 
-	eight_same(&t, &factor);
+	eight_splat(&t, &factor);
 	eight_mul(&t, &t, &p->t);
 	eight_times(&a, &p->minus, &q->minus);
 	eight_times(&b, &p->plus, &q->plus);
@@ -180,7 +180,8 @@ static WORDS_INLINE void eight_store_points(struct eight_row *const to[EIGHT],
 
 /* Converts to libdecaf's layout.  The coordinates come out as 2x, 2y, 2z, 2t, which is the same
  * projective point. */
-static WORDS_CODE inline void eight_give(struct fast_point out[EIGHT], const struct eight_points *p)
+static WORDS_CODE inline void eight_export(struct fast_point out[EIGHT],
+                                           const struct eight_points *p)
 {
 	struct fast_number x[EIGHT], y[EIGHT], z[EIGHT], t[EIGHT];
 	struct eight twice;

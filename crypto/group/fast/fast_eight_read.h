@@ -46,11 +46,11 @@ static WORDS_CODE inline void eight_read_begin(struct eight_reading *r)
 	const struct fast_number factor = { { (uint64_t)4 * FAST_D } };
 	struct eight t, constant;
 
-	eight_same(&constant, &FAST_ONE);
+	eight_splat(&constant, &FAST_ONE);
 	eight_sqr(&r->u, &r->s);
 	eight_add(&r->den, &constant, &r->u);
 	eight_sqr(&t, &r->den);
-	eight_same(&constant, &factor);
+	eight_splat(&constant, &factor);
 	eight_mul(&r->num, &r->u, &constant);
 	eight_add(&r->num, &r->num, &t);
 	eight_mul(&r->w, &r->num, &t);
@@ -65,12 +65,12 @@ static WORDS_CODE inline uint8_t eight_find_roots(struct eight *root, const stru
 
 	eight_sqr(&check, root);
 	eight_mul(&check, &check, &r->w);
-	eight_same(&constant, &FAST_ROOT);
+	eight_splat(&constant, &FAST_ROOT);
 	eight_mul(&other, &constant, root);
-	eight_same(&constant, &FAST_ONE);
+	eight_splat(&constant, &FAST_ONE);
 	eight_add(&constant, &check, &constant);
 	is_other = eight_are_zero(&constant);
-	eight_same(&constant, &FAST_ONE);
+	eight_splat(&constant, &FAST_ONE);
 	eight_sub(&constant, &check, &constant);
 	is_root = eight_are_zero(&constant);
 	eight_pick(root, root, &other, is_other);
@@ -78,23 +78,23 @@ static WORDS_CODE inline uint8_t eight_find_roots(struct eight *root, const stru
 }
 
 /* Negates the lanes whose mask bit is set. */
-static WORDS_CODE inline void eight_turn(struct eight *a, uint8_t mask)
+static WORDS_CODE inline void eight_negate_if(struct eight *a, uint8_t mask)
 {
 	const struct fast_number zero = { { 0 } };
 	struct eight minus;
 
-	eight_same(&minus, &zero);
+	eight_splat(&minus, &zero);
 	eight_sub(&minus, &minus, a);
 	eight_pick(a, a, &minus, mask);
 }
 
 /* Eight affine points. */
-struct eight_flat {
+struct eight_affine {
 	struct eight x, y, t;
 };
 
 /* Completes the decoding.  Bit k of the result is set if lane k is a valid point. */
-static WORDS_CODE inline uint32_t eight_read_end(struct eight_flat *out,
+static WORDS_CODE inline uint32_t eight_read_end(struct eight_affine *out,
                                                  const struct eight_reading *r, struct eight *root)
 {
 	struct eight inverse, x, y, sign, factor, constant;
@@ -103,17 +103,17 @@ static WORDS_CODE inline uint32_t eight_read_end(struct eight_flat *out,
 	eight_mul(&factor, root, &r->den);         /* 1 / sqrt(num) */
 	eight_mul(&inverse, root, &factor);
 	eight_mul(&inverse, &inverse, &r->num);    /* 1 / den */
-	eight_same(&constant, &FAST_ONE);
+	eight_splat(&constant, &FAST_ONE);
 	eight_sub(&y, &constant, &r->u);
 	eight_add(&x, &r->s, &r->s);
 	eight_mul(&sign, &x, &factor);
-	eight_same(&constant, &FAST_MAGIC);
+	eight_splat(&constant, &FAST_MAGIC);
 	eight_mul(&sign, &sign, &constant);
-	eight_same(&constant, &FAST_ROOT);
+	eight_splat(&constant, &FAST_ROOT);
 	eight_mul(&x, &x, &constant);
 	odd = eight_are_odd(&sign);
-	eight_turn(&x, odd);
-	eight_turn(&sign, odd);
+	eight_negate_if(&x, odd);
+	eight_negate_if(&sign, odd);
 	eight_mul(&out->x, &x, &inverse);
 	eight_mul(&out->y, &y, &factor);
 	eight_mul(&out->t, &out->x, &out->y);
@@ -141,7 +141,7 @@ static WORDS_CODE uint32_t eight_read(struct fast_point *const out[], const uint
 {
 	struct fast_number x[EIGHT], y[EIGHT], t[EIGHT];
 	struct eight_reading reading;
-	struct eight_flat points;
+	struct eight_affine points;
 	struct eight root;
 	uint32_t good = eight_read_numbers(&reading.s, bytes, len);
 

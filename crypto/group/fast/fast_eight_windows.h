@@ -29,7 +29,7 @@ static inline size_t eight_room(const struct fast_windows *w)
 /* Broadcasts `one`, or `other` in the lanes whose mask bit is set. */
 static WORDS_INLINE struct words eight_limb(uint64_t one, uint64_t other, uint8_t mask)
 {
-	return words_pick(words_same(one), words_same(other), mask);
+	return words_pick(words_splat(one), words_splat(other), mask);
 }
 
 static WORDS_INLINE void eight_spread(struct eight *out, const struct fast_number *one,
@@ -52,7 +52,7 @@ static WORDS_CODE inline void eight_add_term(const struct eight_picks *to,
 	/* Negating a point swaps y - x and y + x. */
 	eight_spread(&niels.minus, &n[0], &n[1], to->is_negative);
 	eight_spread(&niels.plus, &n[1], &n[0], to->is_negative);
-	eight_same(&niels.t, &n[2]);
+	eight_splat(&niels.t, &n[2]);
 	eight_load_points(&p, to->bucket);
 	eight_add_niels(&p, &niels, to->is_negative);
 	eight_store_points(to->bucket, &p);
@@ -135,7 +135,7 @@ static WORDS_CODE void eight_windows(struct fast_point sums[FAST_WINDOWS],
 		eight_add_points(&running, &next);
 		eight_add_points(&sum, &running);
 	}
-	eight_give(sums, &sum);
+	eight_export(sums, &sum);
 }
 
 /* Stores a term's point.  Multiplying each coordinate by 1 propagates its carries. */

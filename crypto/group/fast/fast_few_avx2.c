@@ -165,7 +165,7 @@ LANES_CODE void fast_few_avx2(struct fast_point *out, const struct fast_term *te
 		for (size_t i = 0; i < len; i++)
 			add_digits(&sum, &tables[i * TABLE], &terms[i], at);
 	}
-	four_give(quarters, &sum);
+	four_export(quarters, &sum);
 	*out = quarters[LANES - 1];
 	for (size_t k = LANES - 1; k-- > 0;) {
 		double_one(out, (size_t)BITS * DIGITS);

@@ -13,7 +13,7 @@ struct four_row {
 };
 
 /* Transposes a 4 x 4 matrix. */
-static LANES_INLINE void four_turn(__m256d *a, __m256d *b, __m256d *c, __m256d *d)
+static LANES_INLINE void four_transpose(__m256d *a, __m256d *b, __m256d *c, __m256d *d)
 {
 	__m256d ab0 = _mm256_unpacklo_pd(*a, *b), ab1 = _mm256_unpackhi_pd(*a, *b);
 	__m256d cd0 = _mm256_unpacklo_pd(*c, *d), cd1 = _mm256_unpackhi_pd(*c, *d);
@@ -31,7 +31,7 @@ static LANES_INLINE void four_load_limb(struct four_points *p, struct four_row *
 	p->y.limb[i] = _mm256_loadu_pd(from[1]->limb[i]);
 	p->z.limb[i] = _mm256_loadu_pd(from[2]->limb[i]);
 	p->t.limb[i] = _mm256_loadu_pd(from[3]->limb[i]);
-	four_turn(&p->x.limb[i], &p->y.limb[i], &p->z.limb[i], &p->t.limb[i]);
+	four_transpose(&p->x.limb[i], &p->y.limb[i], &p->z.limb[i], &p->t.limb[i]);
 }
 
 static LANES_INLINE void four_store_limb(struct four_row *const to[LANES],
@@ -39,7 +39,7 @@ static LANES_INLINE void four_store_limb(struct four_row *const to[LANES],
 {
 	__m256d a = p->x.limb[i], b = p->y.limb[i], c = p->z.limb[i], d = p->t.limb[i];
 
-	four_turn(&a, &b, &c, &d);
+	four_transpose(&a, &b, &c, &d);
 	_mm256_storeu_pd(to[0]->limb[i], a);
 	_mm256_storeu_pd(to[1]->limb[i], b);
 	_mm256_storeu_pd(to[2]->limb[i], c);
@@ -65,7 +65,7 @@ static LANES_INLINE void four_store(struct four_row *const to[LANES], const stru
 }
 
 /* Converts to libdecaf's layout. */
-static LANES_CODE inline void four_give(struct fast_point out[LANES], const struct four_points *p)
+static LANES_CODE inline void four_export(struct fast_point out[LANES], const struct four_points *p)
 {
 	struct fast_number x[LANES], y[LANES], z[LANES], t[LANES];
 

@@ -6,17 +6,17 @@
 
 #if defined(__x86_64__)
 
-#include "crypto/group/fast/fast_eight_way.h"
+#include "crypto/group/fast/fast_eight_backend.h"
 
-static const struct fast_way ifma = {
+static const struct fast_backend ifma = {
 	.name = "ifma",
-	EIGHT_WAY,
+	EIGHT_BACKEND,
 	.comb_make = fast_comb_make_avx2,
 	.comb_mul = fast_comb_mul_avx2,
 };
 
 /* __builtin_cpu_supports also checks that the operating system saves the AVX-512 registers. */
-const struct fast_way *fast_ifma(void)
+const struct fast_backend *fast_ifma(void)
 {
 	return __builtin_cpu_supports("avx512f") && __builtin_cpu_supports("avx512dq") &&
 	       __builtin_cpu_supports("avx512vl") && __builtin_cpu_supports("avx512ifma") &&
@@ -25,7 +25,7 @@ const struct fast_way *fast_ifma(void)
 
 #else
 
-const struct fast_way *fast_ifma(void)
+const struct fast_backend *fast_ifma(void)
 {
 	return NULL;
 }

@@ -58,7 +58,7 @@ static LANES_INLINE void lanes_halves(__m256i *low, __m256i *high, __m256d a, __
 
 /* An optimisation barrier.  Without it, compilers start many products at once and spill
  * registers. */
-static LANES_INLINE void lanes_pin(struct lanes_columns *c, size_t k)
+static LANES_INLINE void lanes_barrier(struct lanes_columns *c, size_t k)
 {
 	__asm__("" : "+x"(c->c[k]), "+x"(c->c[k + 1]));
 }
@@ -70,17 +70,17 @@ static LANES_INLINE void lanes_begin(struct lanes_columns *c, size_t k, __m256d 
 
 	lanes_halves(&low, &c->c[k + 1], a, b);
 	c->c[k] = k == 0 ? low : _mm256_add_epi64(c->c[k], low);
-	lanes_pin(c, k);
+	lanes_barrier(c, k);
 }
 
-static LANES_INLINE void lanes_more(struct lanes_columns *c, size_t k, __m256d a, __m256d b)
+static LANES_INLINE void lanes_madd(struct lanes_columns *c, size_t k, __m256d a, __m256d b)
 {
 	__m256i low, high;
 
 	lanes_halves(&low, &high, a, b);
 	c->c[k] = _mm256_add_epi64(c->c[k], low);
 	c->c[k + 1] = _mm256_add_epi64(c->c[k + 1], high);
-	lanes_pin(c, k);
+	lanes_barrier(c, k);
 }
 
 /* The bits above the lowest 51.  For a result of lanes_take, which adds 2^61 to keep it positive,
@@ -134,28 +134,28 @@ static LANES_INLINE void lanes_mul(struct lanes *out, const struct lanes *x, con
 
 	lanes_begin(&c, 0, a[0], b[0]);
 	lanes_begin(&c, 1, a[0], b[1]);
-	lanes_more(&c, 1, a[1], b[0]);
+	lanes_madd(&c, 1, a[1], b[0]);
 	lanes_begin(&c, 2, a[0], b[2]);
-	lanes_more(&c, 2, a[1], b[1]);
-	lanes_more(&c, 2, a[2], b[0]);
+	lanes_madd(&c, 2, a[1], b[1]);
+	lanes_madd(&c, 2, a[2], b[0]);
 	lanes_begin(&c, 3, a[0], b[3]);
-	lanes_more(&c, 3, a[1], b[2]);
-	lanes_more(&c, 3, a[2], b[1]);
-	lanes_more(&c, 3, a[3], b[0]);
+	lanes_madd(&c, 3, a[1], b[2]);
+	lanes_madd(&c, 3, a[2], b[1]);
+	lanes_madd(&c, 3, a[3], b[0]);
 	lanes_begin(&c, 4, a[0], b[4]);
-	lanes_more(&c, 4, a[1], b[3]);
-	lanes_more(&c, 4, a[2], b[2]);
-	lanes_more(&c, 4, a[3], b[1]);
-	lanes_more(&c, 4, a[4], b[0]);
+	lanes_madd(&c, 4, a[1], b[3]);
+	lanes_madd(&c, 4, a[2], b[2]);
+	lanes_madd(&c, 4, a[3], b[1]);
+	lanes_madd(&c, 4, a[4], b[0]);
 	lanes_begin(&c, 5, a[1], b[4]);
-	lanes_more(&c, 5, a[2], b[3]);
-	lanes_more(&c, 5, a[3], b[2]);
-	lanes_more(&c, 5, a[4], b[1]);
+	lanes_madd(&c, 5, a[2], b[3]);
+	lanes_madd(&c, 5, a[3], b[2]);
+	lanes_madd(&c, 5, a[4], b[1]);
 	lanes_begin(&c, 6, a[2], b[4]);
-	lanes_more(&c, 6, a[3], b[3]);
-	lanes_more(&c, 6, a[4], b[2]);
+	lanes_madd(&c, 6, a[3], b[3]);
+	lanes_madd(&c, 6, a[4], b[2]);
 	lanes_begin(&c, 7, a[3], b[4]);
-	lanes_more(&c, 7, a[4], b[3]);
+	lanes_madd(&c, 7, a[4], b[3]);
 	lanes_begin(&c, 8, a[4], b[4]);
 	lanes_finish(out, lanes_take(&c, 0, 1, 0, 4, 5), lanes_take(&c, 1, 2, 1, 3, 4),
 	             lanes_take(&c, 2, 3, 2, 2, 3), lanes_take(&c, 3, 4, 3, 1, 2),
@@ -172,16 +172,16 @@ static LANES_INLINE void lanes_sqr(struct lanes *out, const struct lanes *x)
 	lanes_begin(&c, 0, a[0], a[0]);
 	lanes_begin(&c, 1, d0, a[1]);
 	lanes_begin(&c, 2, d0, a[2]);
-	lanes_more(&c, 2, a[1], a[1]);
+	lanes_madd(&c, 2, a[1], a[1]);
 	lanes_begin(&c, 3, d0, a[3]);
-	lanes_more(&c, 3, d1, a[2]);
+	lanes_madd(&c, 3, d1, a[2]);
 	lanes_begin(&c, 4, d0, a[4]);
-	lanes_more(&c, 4, d1, a[3]);
-	lanes_more(&c, 4, a[2], a[2]);
+	lanes_madd(&c, 4, d1, a[3]);
+	lanes_madd(&c, 4, a[2], a[2]);
 	lanes_begin(&c, 5, d1, a[4]);
-	lanes_more(&c, 5, d2, a[3]);
+	lanes_madd(&c, 5, d2, a[3]);
 	lanes_begin(&c, 6, d2, a[4]);
-	lanes_more(&c, 6, a[3], a[3]);
+	lanes_madd(&c, 6, a[3], a[3]);
 	lanes_begin(&c, 7, d3, a[4]);
 	lanes_begin(&c, 8, a[4], a[4]);
 	lanes_finish(out, lanes_take(&c, 0, 1, 0, 2, 3), lanes_take(&c, 1, 1, 1, 2, 2),
@@ -375,7 +375,7 @@ static LANES_CODE inline void lanes_load(struct lanes *out, const struct fast_nu
 	lanes_of_integers(out, v);
 }
 
-static LANES_CODE inline void lanes_same(struct lanes *out, const struct fast_number *a)
+static LANES_CODE inline void lanes_splat(struct lanes *out, const struct fast_number *a)
 {
 	__m256i v[5];
 

@@ -27,7 +27,7 @@ struct pair {
 	__m128i limb[PAIR_LIMBS];
 };
 
-static PAIR_INLINE __m128i pair_same(uint64_t v)
+static PAIR_INLINE __m128i pair_splat(uint64_t v)
 {
 	return _mm_set1_epi64x((long long)v);
 }
@@ -51,7 +51,7 @@ static PAIR_INLINE void pair_copy(__m128i *out, const __m128i *a)
 
 /* *column += a * b.  The barrier keeps compilers from starting many products at once and spilling
  * registers. */
-static PAIR_INLINE void pair_more(__m128i *column, __m128i a, __m128i b)
+static PAIR_INLINE void pair_madd(__m128i *column, __m128i a, __m128i b)
 {
 	*column = _mm_add_epi64(*column, _mm_mul_epu32(a, b));
 	__asm__("" : "+x"(*column));
@@ -63,7 +63,7 @@ static PAIR_INLINE void pair_carry(__m128i c[PAIR_LIMBS], size_t i)
 	const int bits = i % 2 == 0 ? 26 : 25;
 
 	c[i + 1] = _mm_add_epi64(c[i + 1], _mm_srli_epi64(c[i], bits));
-	c[i] = _mm_and_si128(c[i], pair_same(((uint64_t)1 << bits) - 1));
+	c[i] = _mm_and_si128(c[i], pair_splat(((uint64_t)1 << bits) - 1));
 }
 
 /* Carries all limbs.  Three chains of carries are interleaved, to hide their latency. */
@@ -75,7 +75,7 @@ static PAIR_INLINE void pair_finish(struct pair *out, __m128i c[PAIR_LIMBS])
 	pair_carry(c, 2);
 	pair_carry(c, 5);
 	above = _mm_srli_epi64(c[9], 25);
-	c[9] = _mm_and_si128(c[9], pair_same(((uint64_t)1 << 25) - 1));
+	c[9] = _mm_and_si128(c[9], pair_splat(((uint64_t)1 << 25) - 1));
 	times19 = _mm_add_epi64(_mm_add_epi64(above, above), _mm_slli_epi64(above, 4));
 	c[0] = _mm_add_epi64(c[0], _mm_add_epi64(above, times19));   /* 2^255 = 19 */
 	pair_carry(c, 3);
@@ -92,17 +92,17 @@ static PAIR_INLINE void pair_finish(struct pair *out, __m128i c[PAIR_LIMBS])
 
 static PAIR_INLINE __m128i pair_times19(__m128i a)
 {
-	return _mm_mul_epu32(a, pair_same(19));
+	return _mm_mul_epu32(a, pair_splat(19));
 }
 
 /* c[k] += a * b[k], for k = 0..4. */
 static PAIR_INLINE void pair_row(__m128i c[5], __m128i a, const __m128i *b)
 {
-	pair_more(&c[0], a, b[0]);
-	pair_more(&c[1], a, b[1]);
-	pair_more(&c[2], a, b[2]);
-	pair_more(&c[3], a, b[3]);
-	pair_more(&c[4], a, b[4]);
+	pair_madd(&c[0], a, b[0]);
+	pair_madd(&c[1], a, b[1]);
+	pair_madd(&c[2], a, b[2]);
+	pair_madd(&c[3], a, b[3]);
+	pair_madd(&c[4], a, b[4]);
 }
 
 /* The even or the odd limbs of a number.  Neighbours differ in weight by 2^51. */
@@ -183,7 +183,7 @@ static PAIR_INLINE void pair_join_halves(struct pair *out, const __m128i even[5]
 
 /* An optimisation barrier between two half products, which compilers would otherwise interleave
  * until they run out of registers. */
-static PAIR_INLINE void pair_pause(void)
+static PAIR_INLINE void pair_barrier(void)
 {
 	__asm__("" : : : "memory");
 }
@@ -195,11 +195,11 @@ static PAIR_INLINE void pair_mul(struct pair *out, const struct pair *a, const s
 	struct pair_half x = pair_even(a), y = pair_even(b);
 
 	pair_mul_half(even, &x, &y);
-	pair_pause();
+	pair_barrier();
 	x = pair_odd(a);
 	y = pair_odd(b);
 	pair_mul_half(odd, &x, &y);
-	pair_pause();
+	pair_barrier();
 	x = pair_even_and_odd(a);
 	y = pair_even_and_odd(b);
 	pair_mul_half(all, &x, &y);
@@ -214,21 +214,21 @@ static PAIR_INLINE void pair_sqr_half(__m128i c[5], const struct pair_half *half
 	__m128i d3 = pair_twice(a[3]), r3 = pair_times19(a[3]), r4 = pair_times19(a[4]);
 
 	c[0] = c[1] = c[2] = c[3] = c[4] = _mm_setzero_si128();
-	pair_more(&c[0], a[0], a[0]);
-	pair_more(&c[1], d0, a[1]);
-	pair_more(&c[2], d0, a[2]);
-	pair_more(&c[3], d0, a[3]);
-	pair_more(&c[4], d0, a[4]);
-	pair_more(&c[2], a[1], a[1]);
-	pair_more(&c[3], d1, a[2]);
-	pair_more(&c[4], d1, a[3]);
-	pair_more(&c[0], d1, r4);
-	pair_more(&c[4], a[2], a[2]);
-	pair_more(&c[0], d2, r3);
-	pair_more(&c[1], d2, r4);
-	pair_more(&c[1], a[3], r3);
-	pair_more(&c[2], d3, r4);
-	pair_more(&c[3], a[4], r4);
+	pair_madd(&c[0], a[0], a[0]);
+	pair_madd(&c[1], d0, a[1]);
+	pair_madd(&c[2], d0, a[2]);
+	pair_madd(&c[3], d0, a[3]);
+	pair_madd(&c[4], d0, a[4]);
+	pair_madd(&c[2], a[1], a[1]);
+	pair_madd(&c[3], d1, a[2]);
+	pair_madd(&c[4], d1, a[3]);
+	pair_madd(&c[0], d1, r4);
+	pair_madd(&c[4], a[2], a[2]);
+	pair_madd(&c[0], d2, r3);
+	pair_madd(&c[1], d2, r4);
+	pair_madd(&c[1], a[3], r3);
+	pair_madd(&c[2], d3, r4);
+	pair_madd(&c[3], a[4], r4);
 }
 
 static PAIR_INLINE void pair_sqr(struct pair *out, const struct pair *a)
@@ -247,19 +247,19 @@ static PAIR_INLINE void pair_sqr(struct pair *out, const struct pair *a)
 /* Multiplies by k < 2^20. */
 static PAIR_INLINE void pair_mul_small(struct pair *out, const struct pair *x, uint64_t k)
 {
-	const __m128i *a = x->limb, b = pair_same(k);
+	const __m128i *a = x->limb, b = pair_splat(k);
 	__m128i c[PAIR_LIMBS] = { 0 };
 
-	pair_more(&c[0], a[0], b);
-	pair_more(&c[1], a[1], b);
-	pair_more(&c[2], a[2], b);
-	pair_more(&c[3], a[3], b);
-	pair_more(&c[4], a[4], b);
-	pair_more(&c[5], a[5], b);
-	pair_more(&c[6], a[6], b);
-	pair_more(&c[7], a[7], b);
-	pair_more(&c[8], a[8], b);
-	pair_more(&c[9], a[9], b);
+	pair_madd(&c[0], a[0], b);
+	pair_madd(&c[1], a[1], b);
+	pair_madd(&c[2], a[2], b);
+	pair_madd(&c[3], a[3], b);
+	pair_madd(&c[4], a[4], b);
+	pair_madd(&c[5], a[5], b);
+	pair_madd(&c[6], a[6], b);
+	pair_madd(&c[7], a[7], b);
+	pair_madd(&c[8], a[8], b);
+	pair_madd(&c[9], a[9], b);
 	pair_finish(out, c);
 }
 
@@ -280,30 +280,30 @@ static PAIR_INLINE void pair_add(struct pair *out, const struct pair *a, const s
 }
 
 /* Returns a - b for limb i.  Limb i of 2p is added, so that the result does not fall below 0. */
-static PAIR_INLINE __m128i pair_less(__m128i a, __m128i b, size_t i)
+static PAIR_INLINE __m128i pair_diff(__m128i a, __m128i b, size_t i)
 {
 	const uint64_t all = (uint64_t)1 << (i % 2 == 0 ? 26 : 25);
 
-	return _mm_sub_epi64(_mm_add_epi64(a, pair_same(2 * (all - (i == 0 ? 19 : 1)))), b);
+	return _mm_sub_epi64(_mm_add_epi64(a, pair_splat(2 * (all - (i == 0 ? 19 : 1)))), b);
 }
 
 static PAIR_INLINE void pair_sub(struct pair *out, const struct pair *a, const struct pair *b)
 {
-	out->limb[0] = pair_less(a->limb[0], b->limb[0], 0);
-	out->limb[1] = pair_less(a->limb[1], b->limb[1], 1);
-	out->limb[2] = pair_less(a->limb[2], b->limb[2], 2);
-	out->limb[3] = pair_less(a->limb[3], b->limb[3], 3);
-	out->limb[4] = pair_less(a->limb[4], b->limb[4], 4);
-	out->limb[5] = pair_less(a->limb[5], b->limb[5], 5);
-	out->limb[6] = pair_less(a->limb[6], b->limb[6], 6);
-	out->limb[7] = pair_less(a->limb[7], b->limb[7], 7);
-	out->limb[8] = pair_less(a->limb[8], b->limb[8], 8);
-	out->limb[9] = pair_less(a->limb[9], b->limb[9], 9);
+	out->limb[0] = pair_diff(a->limb[0], b->limb[0], 0);
+	out->limb[1] = pair_diff(a->limb[1], b->limb[1], 1);
+	out->limb[2] = pair_diff(a->limb[2], b->limb[2], 2);
+	out->limb[3] = pair_diff(a->limb[3], b->limb[3], 3);
+	out->limb[4] = pair_diff(a->limb[4], b->limb[4], 4);
+	out->limb[5] = pair_diff(a->limb[5], b->limb[5], 5);
+	out->limb[6] = pair_diff(a->limb[6], b->limb[6], 6);
+	out->limb[7] = pair_diff(a->limb[7], b->limb[7], 7);
+	out->limb[8] = pair_diff(a->limb[8], b->limb[8], 8);
+	out->limb[9] = pair_diff(a->limb[9], b->limb[9], 9);
 }
 
 static PAIR_INLINE __m128i pair_rest(__m128i a, __m128i above, int bits)
 {
-	return _mm_add_epi64(_mm_and_si128(a, pair_same(((uint64_t)1 << bits) - 1)), above);
+	return _mm_add_epi64(_mm_and_si128(a, pair_splat(((uint64_t)1 << bits) - 1)), above);
 }
 
 /* One carry pass, which leaves size 1 apart from a small excess. */
@@ -331,7 +331,7 @@ struct pair_whole {
 	__m128i limb[5];
 };
 
-static PAIR_INLINE __m128i pair_beside(uint64_t a, uint64_t b)
+static PAIR_INLINE __m128i pair_pack(uint64_t a, uint64_t b)
 {
 	return _mm_set_epi64x((long long)b, (long long)a);
 }
@@ -339,11 +339,11 @@ static PAIR_INLINE __m128i pair_beside(uint64_t a, uint64_t b)
 static PAIR_INLINE void pair_take(struct pair_whole *out, const struct fast_number *a,
                                   const struct fast_number *b)
 {
-	out->limb[0] = pair_beside(a->limb[0], b->limb[0]);
-	out->limb[1] = pair_beside(a->limb[1], b->limb[1]);
-	out->limb[2] = pair_beside(a->limb[2], b->limb[2]);
-	out->limb[3] = pair_beside(a->limb[3], b->limb[3]);
-	out->limb[4] = pair_beside(a->limb[4], b->limb[4]);
+	out->limb[0] = pair_pack(a->limb[0], b->limb[0]);
+	out->limb[1] = pair_pack(a->limb[1], b->limb[1]);
+	out->limb[2] = pair_pack(a->limb[2], b->limb[2]);
+	out->limb[3] = pair_pack(a->limb[3], b->limb[3]);
+	out->limb[4] = pair_pack(a->limb[4], b->limb[4]);
 }
 
 static PAIR_INLINE void pair_whole_add(struct pair_whole *out, const struct pair_whole *a,
@@ -357,40 +357,40 @@ static PAIR_INLINE void pair_whole_add(struct pair_whole *out, const struct pair
 }
 
 /* Returns twice_p - a where the mask is set, using ~a = -a - 1. */
-static PAIR_INLINE __m128i pair_turned(__m128i a, __m128i mask, uint64_t twice_p)
+static PAIR_INLINE __m128i pair_neg_if(__m128i a, __m128i mask, uint64_t twice_p)
 {
 	return _mm_add_epi64(_mm_xor_si128(a, mask),
-	                     _mm_and_si128(mask, pair_same(twice_p + 1)));
+	                     _mm_and_si128(mask, pair_splat(twice_p + 1)));
 }
 
-static PAIR_INLINE void pair_whole_turn(struct pair_whole *a, __m128i mask)
+static PAIR_INLINE void pair_whole_neg_if(struct pair_whole *a, __m128i mask)
 {
-	a->limb[0] = pair_turned(a->limb[0], mask, 2 * (FAST_MASK - 18));
-	a->limb[1] = pair_turned(a->limb[1], mask, 2 * FAST_MASK);
-	a->limb[2] = pair_turned(a->limb[2], mask, 2 * FAST_MASK);
-	a->limb[3] = pair_turned(a->limb[3], mask, 2 * FAST_MASK);
-	a->limb[4] = pair_turned(a->limb[4], mask, 2 * FAST_MASK);
+	a->limb[0] = pair_neg_if(a->limb[0], mask, 2 * (FAST_MASK - 18));
+	a->limb[1] = pair_neg_if(a->limb[1], mask, 2 * FAST_MASK);
+	a->limb[2] = pair_neg_if(a->limb[2], mask, 2 * FAST_MASK);
+	a->limb[3] = pair_neg_if(a->limb[3], mask, 2 * FAST_MASK);
+	a->limb[4] = pair_neg_if(a->limb[4], mask, 2 * FAST_MASK);
 }
 
-static PAIR_INLINE __m128i pair_whole_less(__m128i a, __m128i b, uint64_t twice_p)
+static PAIR_INLINE __m128i pair_whole_diff(__m128i a, __m128i b, uint64_t twice_p)
 {
-	return _mm_sub_epi64(_mm_add_epi64(a, pair_same(twice_p)), b);
+	return _mm_sub_epi64(_mm_add_epi64(a, pair_splat(twice_p)), b);
 }
 
 static PAIR_INLINE void pair_whole_sub(struct pair_whole *out, const struct pair_whole *a,
                                        const struct pair_whole *b)
 {
-	out->limb[0] = pair_whole_less(a->limb[0], b->limb[0], 2 * (FAST_MASK - 18));
-	out->limb[1] = pair_whole_less(a->limb[1], b->limb[1], 2 * FAST_MASK);
-	out->limb[2] = pair_whole_less(a->limb[2], b->limb[2], 2 * FAST_MASK);
-	out->limb[3] = pair_whole_less(a->limb[3], b->limb[3], 2 * FAST_MASK);
-	out->limb[4] = pair_whole_less(a->limb[4], b->limb[4], 2 * FAST_MASK);
+	out->limb[0] = pair_whole_diff(a->limb[0], b->limb[0], 2 * (FAST_MASK - 18));
+	out->limb[1] = pair_whole_diff(a->limb[1], b->limb[1], 2 * FAST_MASK);
+	out->limb[2] = pair_whole_diff(a->limb[2], b->limb[2], 2 * FAST_MASK);
+	out->limb[3] = pair_whole_diff(a->limb[3], b->limb[3], 2 * FAST_MASK);
+	out->limb[4] = pair_whole_diff(a->limb[4], b->limb[4], 2 * FAST_MASK);
 }
 
 /* Splits 51-bit limbs into two each.  A product then has size 1, a sum 2 and a difference 3. */
 static PAIR_INLINE void pair_split(struct pair *out, const struct pair_whole *a)
 {
-	const __m128i lower = pair_same(((uint64_t)1 << 26) - 1);
+	const __m128i lower = pair_splat(((uint64_t)1 << 26) - 1);
 
 	out->limb[0] = _mm_and_si128(a->limb[0], lower);
 	out->limb[1] = _mm_srli_epi64(a->limb[0], 26);

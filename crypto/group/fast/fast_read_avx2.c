@@ -17,7 +17,7 @@ static LANES_CODE void begin(struct reading *r)
 {
 	struct lanes t, one;
 
-	lanes_same(&one, &FAST_ONE);
+	lanes_splat(&one, &FAST_ONE);
 	lanes_sqr(&r->u, &r->s);
 	lanes_add(&r->den, &one, &r->u);
 	lanes_sqr(&t, &r->den);
@@ -33,14 +33,14 @@ static LANES_CODE __m256d find_roots(struct lanes *root, const struct reading *r
 	struct lanes one, check, other;
 	__m256d is_root, is_other;
 
-	lanes_same(&one, &FAST_ONE);
-	lanes_same(&other, &FAST_ROOT);
+	lanes_splat(&one, &FAST_ONE);
+	lanes_splat(&other, &FAST_ROOT);
 	lanes_sqr(&check, root);
 	lanes_mul(&check, &check, &r->w);
 	lanes_mul(&other, &other, root);
 	lanes_add(&one, &check, &one);
 	is_other = lanes_are_zero(&one);
-	lanes_same(&one, &FAST_ONE);
+	lanes_splat(&one, &FAST_ONE);
 	lanes_sub(&one, &check, &one);
 	is_root = lanes_are_zero(&one);
 	lanes_pick(root, root, &other, is_other);
@@ -48,7 +48,7 @@ static LANES_CODE __m256d find_roots(struct lanes *root, const struct reading *r
 }
 
 /* Negates the lanes whose mask is set. */
-static LANES_CODE void turn(struct lanes *a, __m256d mask)
+static LANES_CODE void negate_if(struct lanes *a, __m256d mask)
 {
 	const struct lanes zero = { 0 };
 	struct lanes minus;
@@ -70,17 +70,17 @@ static LANES_CODE uint32_t end(struct affine *out, const struct reading *r, stru
 	lanes_mul(&factor, root, &r->den);        /* 1 / sqrt(num) */
 	lanes_mul(&inverse, root, &factor);
 	lanes_mul(&inverse, &inverse, &r->num);    /* 1 / den */
-	lanes_same(&constant, &FAST_ONE);
+	lanes_splat(&constant, &FAST_ONE);
 	lanes_sub(&y, &constant, &r->u);
 	lanes_add(&x, &r->s, &r->s);
 	lanes_mul(&sign, &x, &factor);
-	lanes_same(&constant, &FAST_MAGIC);
+	lanes_splat(&constant, &FAST_MAGIC);
 	lanes_mul(&sign, &sign, &constant);
-	lanes_same(&constant, &FAST_ROOT);
+	lanes_splat(&constant, &FAST_ROOT);
 	lanes_mul(&x, &x, &constant);
 	odd = lanes_are_odd(&sign);
-	turn(&x, odd);
-	turn(&sign, odd);
+	negate_if(&x, odd);
+	negate_if(&sign, odd);
 	lanes_mul(&out->x, &x, &inverse);
 	lanes_mul(&out->y, &y, &factor);
 	lanes_mul(&out->t, &out->x, &out->y);

@@ -49,8 +49,8 @@ static LANES_CODE bool begin(struct reading *r, struct lanes *power, const uint8
 	}
 	r->is_odd = _mm256_castsi256_pd(_mm256_loadu_si256((const __m256i *)(const void *)odd));
 	lanes_load(&r->y, y);
-	lanes_same(&one, &FAST_ONE);
-	lanes_same(&d, &EDWARDS_D);
+	lanes_splat(&one, &FAST_ONE);
+	lanes_splat(&d, &EDWARDS_D);
 	lanes_sqr(&t, &r->y);
 	lanes_sub(&r->u, &t, &one);
 	lanes_tighten(&r->u);
@@ -81,7 +81,7 @@ static LANES_CODE bool find_x(struct lanes *x, const struct reading *r, const st
 	is_root = lanes_are_zero(&other);
 	lanes_add(&other, &check, &r->u);
 	is_other = lanes_are_zero(&other);
-	lanes_same(&other, &FAST_ROOT);
+	lanes_splat(&other, &FAST_ROOT);
 	lanes_mul(&other, &other, x);
 	lanes_pick(x, x, &other, is_other);
 	lanes_sub(&minus, &zero, x);
@@ -100,7 +100,7 @@ static LANES_CODE void store(struct fast_edwards_niels *out, const struct lanes 
 	lanes_tighten(&niels[0]);
 	lanes_add(&niels[1], y, x);
 	lanes_tighten(&niels[1]);
-	lanes_same(&twice_d, &EDWARDS_TWICE_D);
+	lanes_splat(&twice_d, &EDWARDS_TWICE_D);
 	lanes_mul(&niels[2], x, y);
 	lanes_mul(&niels[2], &niels[2], &twice_d);
 	for (size_t i = 0; i < 15; i++) {
@@ -239,7 +239,7 @@ LANES_CODE bool fast_edwards_sum_many(struct fast_point *out,
 			four_double(&sum);
 			edwards_add_row(&sum, &row);
 		}
-		four_give(part, &sum);
+		four_export(part, &sum);
 		for (size_t k = LANES; k-- > 0;) {
 			for (size_t i = 0; i < BITS; i++)
 				fast_point_dbl(out, out);

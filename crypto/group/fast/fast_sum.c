@@ -50,34 +50,34 @@ static size_t steps(size_t scalar_bits, size_t bits, size_t lanes)
 	return (scalar_bits + bits * lanes) / (bits * lanes);
 }
 
-static size_t buckets_bytes(const struct fast_way *way, size_t bits)
+static size_t buckets_bytes(const struct fast_backend *backend, size_t bits)
 {
-	return way->lanes * (((size_t)1 << (bits - 1)) + 1) * BUCKET_BYTES;
+	return backend->lanes * (((size_t)1 << (bits - 1)) + 1) * BUCKET_BYTES;
 }
 
-static size_t cost(const struct fast_way *way, const struct shape *s, size_t bits)
+static size_t cost(const struct fast_backend *backend, const struct shape *s, size_t bits)
 {
 	size_t total = 0, most = 0;
 
 	for (size_t i = 0; i < SIZES; i++) {
 		if (s->len[i] == 0)
 			continue;
-		most = steps(s->bits[i], bits, way->lanes);
+		most = steps(s->bits[i], bits, backend->lanes);
 		total += s->len[i] * most * TERM_COST;
 	}
 	return total + most * BUCKET_COST * ((size_t)1 << (bits - 1));
 }
 
 /* The cheapest window width whose buckets fit into `room` bytes; 0 if none fits. */
-static size_t best_bits(const struct fast_way *way, const struct shape *s, size_t room)
+static size_t best_bits(const struct fast_backend *backend, const struct shape *s, size_t room)
 {
 	size_t best = 0, least = SIZE_MAX;
 
 	for (size_t bits = BITS_MIN; bits <= FAST_BITS_MAX; bits++) {
-		if (buckets_bytes(way, bits) > room)
+		if (buckets_bytes(backend, bits) > room)
 			break;
-		if (cost(way, s, bits) < least) {
-			least = cost(way, s, bits);
+		if (cost(backend, s, bits) < least) {
+			least = cost(backend, s, bits);
 			best = bits;
 		}
 	}
@@ -96,7 +96,7 @@ static void put_scalar(struct fast_term *t, const uint64_t k[4])
 		t->twice[i] = near[i] << 1 | near[i - 1] >> 63;
 }
 
-static void put_point(const struct fast_way *way, struct fast_term *out,
+static void put_point(const struct fast_backend *backend, struct fast_term *out,
                       const struct fast_number *x, const struct fast_number *y,
                       const struct fast_number *t)
 {
@@ -105,10 +105,10 @@ static void put_point(const struct fast_way *way, struct fast_term *out,
 	fast_sub(&niels[0], y, x);
 	fast_add(&niels[1], y, x);
 	fast_mul_small(&niels[2], t, (uint64_t)2 * FAST_D);
-	way->prepare(out, niels);
+	backend->prepare(out, niels);
 }
 
-static bool is_flat(const struct fast_point *p)
+static bool is_affine(const struct fast_point *p)
 {
 	return fast_has_limbs(&p->z.n, &FAST_ONE);
 }
@@ -117,13 +117,13 @@ static bool is_flat(const struct fast_point *p)
  * Converts the points to z = 1.  Freshly decoded points already have that.  The others share one
  * inversion (Montgomery's trick): the first loop stores in each term the product of all earlier z.
  */
-void fast_put_points(const struct fast_way *way, struct fast_term *terms,
+void fast_put_points(const struct fast_backend *backend, struct fast_term *terms,
                      const struct fast_point *a, size_t len, bool are_public)
 {
 	struct fast_number all = FAST_ONE, inverse, x, y, t;
 
 	for (size_t i = 0; i < len; i++) {
-		if (are_public && is_flat(&a[i]))
+		if (are_public && is_affine(&a[i]))
 			continue;
 		terms[i].point.number[0] = all;
 		fast_mul(&all, &all, &a[i].z.n);
@@ -131,8 +131,8 @@ void fast_put_points(const struct fast_way *way, struct fast_term *terms,
 	if (!are_public || !fast_has_limbs(&all, &FAST_ONE))
 		fast_invert(&all);
 	for (size_t i = len; i-- > 0;) {
-		if (are_public && is_flat(&a[i])) {
-			put_point(way, &terms[i], &a[i].x.n, &a[i].y.n, &a[i].t.n);
+		if (are_public && is_affine(&a[i])) {
+			put_point(backend, &terms[i], &a[i].x.n, &a[i].y.n, &a[i].t.n);
 			continue;
 		}
 		fast_mul(&inverse, &all, &terms[i].point.number[0]);
@@ -140,23 +140,23 @@ void fast_put_points(const struct fast_way *way, struct fast_term *terms,
 		fast_mul(&x, &a[i].x.n, &inverse);
 		fast_mul(&y, &a[i].y.n, &inverse);
 		fast_mul(&t, &x, &y);
-		put_point(way, &terms[i], &x, &y, &t);
+		put_point(backend, &terms[i], &x, &y, &t);
 	}
 }
 
 /* --- sums ------------------------------------------------------------------------------------- */
 
 /* Horner's rule, from the top window down: *out = 2^bits * *out + the window's sum. */
-static void add_windows(const struct fast_way *way, struct fast_point *out,
+static void add_windows(const struct fast_backend *backend, struct fast_point *out,
                         const struct fast_windows *w, size_t windows)
 {
 	struct fast_point sums[FAST_WINDOWS];
 
 	fast_point_identity(out);
 	for (size_t first = windows; first > 0;) {
-		first -= way->lanes;
-		way->windows(sums, w, first);
-		for (size_t k = way->lanes; k-- > 0;) {
+		first -= backend->lanes;
+		backend->windows(sums, w, first);
+		for (size_t k = backend->lanes; k-- > 0;) {
 			for (size_t i = 0; i < w->bits; i++)
 				fast_point_dbl(out, out);
 			fast_point_add(out, out, &sums[k]);
@@ -170,32 +170,32 @@ static size_t few_bytes(size_t len)
 	return (len + 3) * (size_t)FAST_FEW_BYTES;
 }
 
-size_t fast_sum_bytes(const struct fast_way *way, size_t len)
+size_t fast_sum_bytes(const struct fast_backend *backend, size_t len)
 {
 	const struct shape s = { .len = { len }, .bits = { 252 } };
-	size_t buckets = buckets_bytes(way, best_bits(way, &s, SIZE_MAX));
-	size_t tables = len <= way->few_max ? few_bytes(len) : 0;
+	size_t buckets = buckets_bytes(backend, best_bits(backend, &s, SIZE_MAX));
+	size_t tables = len <= backend->few_max ? few_bytes(len) : 0;
 
 	return len * sizeof(struct fast_term) + (tables > buckets ? tables : buckets);
 }
 
-void fast_put_terms(const struct fast_way *way, struct fast_term *terms, const uint64_t *k,
+void fast_put_terms(const struct fast_backend *backend, struct fast_term *terms, const uint64_t *k,
                     size_t stride, const struct fast_point *a, size_t len)
 {
 	for (size_t i = 0; i < len; i++)
 		put_scalar(&terms[i], &k[i * stride]);
-	fast_put_points(way, terms, a, len, true);
+	fast_put_points(backend, terms, a, len, true);
 }
 
-bool fast_sum_terms(const struct fast_way *way, struct fast_point *out,
+bool fast_sum_terms(const struct fast_backend *backend, struct fast_point *out,
                     const struct fast_term *terms, size_t len, void *work, size_t work_bytes)
 {
 	struct fast_windows w = { .terms = terms, .len = len, .buckets = work };
 	struct shape s = { 0 };
 	size_t most = 0;
 
-	if (len <= way->few_max && work_bytes >= few_bytes(len)) {
-		way->few(out, terms, len, work);
+	if (len <= backend->few_max && work_bytes >= few_bytes(len)) {
+		backend->few(out, terms, len, work);
 		return true;
 	}
 	for (size_t i = 0; i < len; i++) {
@@ -206,21 +206,21 @@ bool fast_sum_terms(const struct fast_way *way, struct fast_point *out,
 		s.bits[size] = bits > s.bits[size] ? bits : s.bits[size];
 		most = bits > most ? bits : most;
 	}
-	w.bits = best_bits(way, &s, work_bytes);
+	w.bits = best_bits(backend, &s, work_bytes);
 	if (w.bits == 0)
 		return false;
-	add_windows(way, out, &w, steps(most, w.bits, way->lanes) * way->lanes);
+	add_windows(backend, out, &w, steps(most, w.bits, backend->lanes) * backend->lanes);
 	return true;
 }
 
-bool fast_sum(const struct fast_way *way, struct fast_point *out, const uint64_t *k, size_t stride,
-              const struct fast_point *a, size_t len, void *work, size_t work_bytes)
+bool fast_sum(const struct fast_backend *backend, struct fast_point *out, const uint64_t *k,
+              size_t stride, const struct fast_point *a, size_t len, void *work, size_t work_bytes)
 {
 	struct fast_term *terms = work;
 
 	if (work_bytes / sizeof(*terms) < len ||
-	    work_bytes - len * sizeof(*terms) < buckets_bytes(way, BITS_MIN))
+	    work_bytes - len * sizeof(*terms) < buckets_bytes(backend, BITS_MIN))
 		return false;
-	fast_put_terms(way, terms, k, stride, a, len);
-	return fast_sum_terms(way, out, terms, len, terms + len, work_bytes - len * sizeof(*terms));
+	fast_put_terms(backend, terms, k, stride, a, len);
+	return fast_sum_terms(backend, out, terms, len, terms + len, work_bytes - len * sizeof(*terms));
 }

@@ -32,11 +32,11 @@ struct trial {
 	                                    * 7 = 21 */
 };
 
-static bool reads(struct trial *t, const struct group *g)
+static bool test_decode(struct trial *t, const struct group *g)
 {
 	struct element *out[POINTS];
 	const uint8_t *in[POINTS];
-	uint8_t spoilt[BYTES];
+	uint8_t corrupt[BYTES];
 
 	for (size_t i = 0; i < POINTS; i++) {
 		out[i] = &t->read[i];
@@ -47,15 +47,15 @@ static bool reads(struct trial *t, const struct group *g)
 	for (size_t i = 0; i < POINTS; i++) {
 		if (!g->is_equal(g, &t->read[i], &t->right[i]))
 			return false;
-		memcpy(spoilt, t->bytes[i], BYTES);
-		spoilt[0] ^= 1;                /* an odd value is never a valid encoding */
-		if (g->decode(g, &t->read[0], spoilt))
+		memcpy(corrupt, t->bytes[i], BYTES);
+		corrupt[0] ^= 1;               /* an odd value is never a valid encoding */
+		if (g->decode(g, &t->read[0], corrupt))
 			return false;
 	}
 	return g->decode(g, &t->read[0], t->bytes[0]);
 }
 
-static bool adds(const struct trial *t, const struct group *g)
+static bool test_add(const struct trial *t, const struct group *g)
 {
 	struct element ours = t->read[0], theirs = t->right[0];
 
@@ -74,7 +74,8 @@ static bool adds(const struct trial *t, const struct group *g)
 
 /* Tests multi-scalar multiplication with a large workspace, which allows Straus's method, and with
  * a small one, which forces buckets. */
-static bool sums(const struct trial *t, const struct group *g, const struct fast_way *way)
+static bool test_sum(const struct trial *t, const struct group *g,
+                     const struct fast_backend *backend)
 {
 	static const size_t ROOMS[] = { 24576, 8192 };
 	_Alignas(64) unsigned char work[24576];
@@ -92,7 +93,7 @@ static bool sums(const struct trial *t, const struct group *g, const struct fast
 	}
 	g->mul_base(g, &theirs, &all);
 	for (size_t i = 0; i < sizeof(ROOMS) / sizeof(ROOMS[0]); i++)
-		if (!fast_sum(way, (struct fast_point *)(void *)&ours,
+		if (!fast_sum(backend, (struct fast_point *)(void *)&ours,
 		              (const uint64_t *)(const void *)k, sizeof(k[0]) / sizeof(uint64_t),
 		              (const struct fast_point *)(const void *)t->read, POINTS, work,
 		              ROOMS[i]) ||
@@ -102,8 +103,8 @@ static bool sums(const struct trial *t, const struct group *g, const struct fast
 }
 
 /* Tests the constant-time batch operations.  t->right has points with z other than 1. */
-static bool does_secrets(const struct trial *t, const struct group *g,
-                         const struct fast_secret *way)
+static bool test_secret_ops(const struct trial *t, const struct group *g,
+                            const struct fast_secret *backend)
 {
 	static const uint8_t BITS[POINTS] = { 1, 1, 0, 1, 0, 0, 0, 1 };
 	const struct fast_point *right = (const struct fast_point *)(const void *)t->right;
@@ -111,17 +112,17 @@ static bool does_secrets(const struct trial *t, const struct group *g,
 	uint8_t bytes[POINTS][BYTES];
 	struct element sums[4];
 
-	if (way == NULL)
+	if (backend == NULL)
 		return true;
-	way->write_all(bytes[0], right, POINTS);
-	way->sum_by_bit((struct fast_point *)(void *)sums, right, read, BITS, POINTS);
+	backend->write_all(bytes[0], right, POINTS);
+	backend->sum_by_bit((struct fast_point *)(void *)sums, right, read, BITS, POINTS);
 	for (size_t i = 0; i < 4; i++)
 		if (!g->is_equal(g, &sums[i], &t->sorted[i]))
 			return false;
 	return mem_is_equal(bytes, t->bytes, sizeof(bytes));
 }
 
-static bool agrees(const struct fast_way *way)
+static bool agrees(const struct fast_backend *backend)
 {
 	const struct group *g = group_ristretto255();
 	struct trial t;
@@ -137,27 +138,27 @@ static bool agrees(const struct fast_way *way)
 	g->add(g, &t.sorted[1], &t.sorted[0], &t.right[5]);
 	t.sorted[2] = t.sorted[0];
 	t.sorted[3] = t.sorted[1];
-	fast_choose(way, NULL, NULL);
-	is_good = reads(&t, g) && adds(&t, g) && sums(&t, g, way) &&
-	          does_secrets(&t, g, fast_secret_of(way));
+	fast_choose(backend, NULL, NULL);
+	is_good = test_decode(&t, g) && test_add(&t, g) && test_sum(&t, g, backend) &&
+	          test_secret_ops(&t, g, fast_secret_of(backend));
 	fast_choose(NULL, NULL, NULL);
 	return is_good;
 }
 
 /* Builds the generator's table, and tests it with powers of 2^64 - 1 as scalars. */
-static bool makes_base(const struct fast_way *way)
+static bool makes_base(const struct fast_backend *backend)
 {
 	const struct group *g = group_ristretto255();
 	struct element ours, theirs;
 	struct scalar k, factor;
 
 	g->generator(g, &theirs);
-	way->comb_make(base, (const struct fast_point *)(const void *)&theirs);
+	backend->comb_make(base, (const struct fast_point *)(const void *)&theirs);
 	g->scalar_u64(g, &factor, UINT64_MAX);
 	g->scalar_u64(g, &k, 1);
 	for (size_t i = 0; i < POINTS; i++) {
-		way->comb_mul((struct fast_point *)(void *)&ours, base,
-		              (const uint64_t *)(const void *)&k);
+		backend->comb_mul((struct fast_point *)(void *)&ours, base,
+		                  (const uint64_t *)(const void *)&k);
 		g->mul_base(g, &theirs, &k);
 		if (!g->is_equal(g, &ours, &theirs))
 			return false;
@@ -168,34 +169,35 @@ static bool makes_base(const struct fast_way *way)
 
 /* --- choosing --------------------------------------------------------------------------------- */
 
-bool fast_take(const struct fast_way *way)
+bool fast_try_backend(const struct fast_backend *backend)
 {
-	if (way == NULL)
+	if (backend == NULL)
 		return false;
 	fast_choose(NULL, NULL, NULL);
-	if (!agrees(way) || (way->comb_make != NULL && !(makes_base(way) && fast_edwards_init()))) {
+	if (!agrees(backend) ||
+	    (backend->comb_make != NULL && !(makes_base(backend) && fast_edwards_init()))) {
 		is_sound = false;
 		return false;
 	}
-	fast_choose(way, fast_secret_of(way), way->comb_make != NULL ? base : NULL);
+	fast_choose(backend, fast_secret_of(backend), backend->comb_make != NULL ? base : NULL);
 	return true;
 }
 
 void fast_init(void)
 {
-	if (!fast_take(fast_ifma()) && !fast_take(fast_avx2()))
-		(void)fast_take(&fast_portable);
+	if (!fast_try_backend(fast_ifma()) && !fast_try_backend(fast_avx2()))
+		(void)fast_try_backend(&fast_portable);
 }
 
 enum status group_arithmetic_choose(const char *name)
 {
-	const struct fast_way *const ways[] = { fast_ifma(), fast_avx2(), &fast_portable };
+	const struct fast_backend *const backends[] = { fast_ifma(), fast_avx2(), &fast_portable };
 
 	fast_choose(NULL, NULL, NULL);
 	if (strcmp(name, "library") == 0)
 		return ST_OK;
-	for (size_t i = 0; i < sizeof(ways) / sizeof(ways[0]); i++)
-		if (ways[i] != NULL && strcmp(name, ways[i]->name) == 0)
-			return fast_take(ways[i]) ? ST_OK : ST_NOT_FOUND;
+	for (size_t i = 0; i < sizeof(backends) / sizeof(backends[0]); i++)
+		if (backends[i] != NULL && strcmp(name, backends[i]->name) == 0)
+			return fast_try_backend(backends[i]) ? ST_OK : ST_NOT_FOUND;
 	return ST_NOT_FOUND;
 }

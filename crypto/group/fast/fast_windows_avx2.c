@@ -168,7 +168,7 @@ static LANES_CODE void windows(struct fast_point sums[FAST_WINDOWS], const struc
 
 	fill(w, first, w->buckets);
 	add_up(&sum, w, w->buckets);
-	four_give(sums, &sum);
+	four_export(sums, &sum);
 }
 
 /* Converts to signed limbs of size 1 (fast_lanes.h). */
@@ -187,7 +187,7 @@ static LANES_CODE void prepare(struct fast_term *out, const struct fast_number n
 	}
 }
 
-static const struct fast_way avx2 = {
+static const struct fast_backend avx2 = {
 	.name = "avx2",
 	.lanes = LANES,
 	.terms_min = 6,
@@ -200,14 +200,14 @@ static const struct fast_way avx2 = {
 	.comb_mul = fast_comb_mul_avx2,
 };
 
-const struct fast_way *fast_avx2(void)
+const struct fast_backend *fast_avx2(void)
 {
 	return __builtin_cpu_supports("avx2") && __builtin_cpu_supports("fma") ? &avx2 : NULL;
 }
 
 #else
 
-const struct fast_way *fast_avx2(void)
+const struct fast_backend *fast_avx2(void)
 {
 	return NULL;
 }

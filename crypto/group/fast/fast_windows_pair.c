@@ -107,7 +107,7 @@ static void add_term(const struct picks *to, const struct fast_term *term)
 	pair_split(&b, &both);
 	multiply(&b, &p.plus, &b);
 	pair_take(&both, &niels[2], &niels[2]);
-	pair_whole_turn(&both, _mm_set_epi64x(-(long long)negative[1], -(long long)negative[0]));
+	pair_whole_neg_if(&both, _mm_set_epi64x(-(long long)negative[1], -(long long)negative[0]));
 	pair_split(&c, &both);
 	multiply(&c, &p.t, &c);
 	take_parts(&parts, &a, &b, &c, &p.z);
@@ -192,7 +192,7 @@ static void add_up(struct point *sum, const struct fast_windows *w)
 	struct point running;
 
 	memset(&running, 0, sizeof(running));
-	running.y.limb[0] = running.z.limb[0] = pair_same(1);
+	running.y.limb[0] = running.z.limb[0] = pair_splat(1);
 	*sum = running;
 	for (size_t b = count; b > 0; b--) {
 		struct bucket *const from[PAIR] = { &buckets[b], &buckets[count + 1 + b] };
@@ -231,7 +231,7 @@ static void prepare(struct fast_term *out, const struct fast_number niels[3])
 	fast_mul(&out->point.number[2], &niels[2], &HALF);
 }
 
-const struct fast_way fast_portable = {
+const struct fast_backend fast_portable = {
 	.name = "portable",
 	.lanes = PAIR,
 	.terms_min = 100,
@@ -242,7 +242,7 @@ const struct fast_way fast_portable = {
 
 #else
 
-const struct fast_way fast_portable = {
+const struct fast_backend fast_portable = {
 	.name = "portable",
 	.lanes = 1,
 	.terms_min = 100,

@@ -18,7 +18,7 @@ struct words {
 	__m512i all;
 };
 
-static WORDS_INLINE struct words words_same(uint64_t v)
+static WORDS_INLINE struct words words_splat(uint64_t v)
 {
 	return (struct words){ _mm512_set1_epi64((long long)v) };
 }
@@ -53,12 +53,12 @@ static WORDS_INLINE struct words words_or(struct words a, struct words b)
 	return (struct words){ _mm512_or_si512(a.all, b.all) };
 }
 
-static WORDS_INLINE struct words words_left(struct words a, unsigned int bits)
+static WORDS_INLINE struct words words_shl(struct words a, unsigned int bits)
 {
 	return (struct words){ _mm512_slli_epi64(a.all, bits) };
 }
 
-static WORDS_INLINE struct words words_right(struct words a, unsigned int bits)
+static WORDS_INLINE struct words words_shr(struct words a, unsigned int bits)
 {
 	return (struct words){ _mm512_srli_epi64(a.all, bits) };
 }
@@ -94,7 +94,7 @@ static WORDS_INLINE uint8_t words_are_odd(struct words a)
 }
 
 /* Word k is word from[k] of a. */
-static WORDS_INLINE struct words words_order(struct words a, const uint64_t from[8])
+static WORDS_INLINE struct words words_permute(struct words a, const uint64_t from[8])
 {
 	return (struct words){ _mm512_permutexvar_epi64(_mm512_loadu_si512(from), a.all) };
 }

@@ -19,7 +19,7 @@ struct words {
 	uint64_t all[WORDS];
 };
 
-static inline struct words words_same(uint64_t v)
+static inline struct words words_splat(uint64_t v)
 {
 	return (struct words){ { v, v, v, v, v, v, v, v } };
 }
@@ -65,14 +65,14 @@ static inline struct words words_or(struct words a, struct words b)
 	return a;
 }
 
-static inline struct words words_left(struct words a, unsigned int bits)
+static inline struct words words_shl(struct words a, unsigned int bits)
 {
 	for (size_t k = 0; k < WORDS; k++)
 		a.all[k] <<= bits;
 	return a;
 }
 
-static inline struct words words_right(struct words a, unsigned int bits)
+static inline struct words words_shr(struct words a, unsigned int bits)
 {
 	for (size_t k = 0; k < WORDS; k++)
 		a.all[k] >>= bits;
@@ -129,7 +129,7 @@ static inline uint8_t words_are_odd(struct words a)
 	return (uint8_t)mask;
 }
 
-static inline struct words words_order(struct words a, const uint64_t from[WORDS])
+static inline struct words words_permute(struct words a, const uint64_t from[WORDS])
 {
 	struct words out;
 

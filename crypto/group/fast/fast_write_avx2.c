@@ -15,7 +15,7 @@
 enum { BYTES = 32 };
 
 /* Negates the lanes whose mask is set. */
-static LANES_CODE void turn(struct lanes *a, __m256d mask)
+static LANES_CODE void negate_if(struct lanes *a, __m256d mask)
 {
 	const struct lanes zero = { 0 };
 	struct lanes minus;
@@ -34,9 +34,9 @@ static LANES_CODE void find_root(struct lanes *root, const struct lanes *w)
 	*root = power.at[0];
 	lanes_sqr(&check, root);
 	lanes_mul(&check, &check, w);
-	lanes_same(&other, &FAST_ROOT);
+	lanes_splat(&other, &FAST_ROOT);
 	lanes_mul(&other, &other, root);
-	lanes_same(&one, &FAST_ONE);
+	lanes_splat(&one, &FAST_ONE);
 	lanes_add(&check, &check, &one);
 	lanes_pick(root, root, &other, lanes_are_zero(&check));
 }
@@ -75,15 +75,15 @@ static LANES_CODE void encode(struct lanes *s, const struct points *p)
 	__m256d is_turned, is_negative;
 
 	begin(&num, &den, &root, p);
-	lanes_same(&magic, &FAST_MAGIC);
+	lanes_splat(&magic, &FAST_MAGIC);
 	lanes_mul(&a, &num, &root);
 	lanes_mul(&b, &den, &root);
 	lanes_mul(&b, &b, &magic);
-	lanes_same(&other, &FAST_ROOT);
+	lanes_splat(&other, &FAST_ROOT);
 	lanes_mul(&magic, &magic, &other);
 	lanes_mul(&other, &other, &p->x);          /* sqrt(-1) * x */
 	lanes_mul(&t, &a, &b);
-	lanes_same(&one, &FAST_ROOT);
+	lanes_splat(&one, &FAST_ROOT);
 	lanes_mul(&t, &t, &one);
 	lanes_mul(&t, &t, &p->t);
 	lanes_mul(&t, &t, &p->t);
@@ -95,14 +95,14 @@ static LANES_CODE void encode(struct lanes *s, const struct points *p)
 	lanes_mul(&a, &t, &magic);
 	lanes_mul(&a, &a, &p->t);
 	is_negative = lanes_are_odd(&a);
-	turn(&t, _mm256_xor_pd(is_turned, is_negative));
+	negate_if(&t, _mm256_xor_pd(is_turned, is_negative));
 	lanes_mul(&t, &t, &p->z);
-	lanes_same(&one, &FAST_ONE);
+	lanes_splat(&one, &FAST_ONE);
 	lanes_add(&t, &t, &one);
 	lanes_mul(&t, &t, &other);
 	lanes_mul(&b, &b, &magic);
 	lanes_mul(s, &t, &b);
-	turn(s, lanes_are_odd(s));
+	negate_if(s, lanes_are_odd(s));
 }
 
 static void put_number(uint8_t out[static BYTES], const uint64_t v[5])
@@ -164,19 +164,19 @@ static void write_points(uint8_t *bytes, const struct fast_point *a, size_t len)
 		write_four(bytes + i * BYTES, a + i, len - i < LANES ? len - i : LANES);
 }
 
-const struct fast_secret *fast_secret_of(const struct fast_way *way)
+const struct fast_secret *fast_secret_of(const struct fast_backend *backend)
 {
 	static const struct fast_secret avx2 = { .write_all = write_points,
 		                                 .sum_by_bit = fast_sum_by_bit_avx2 };
 
-	return way->comb_mul != NULL ? &avx2 : NULL;
+	return backend->comb_mul != NULL ? &avx2 : NULL;
 }
 
 #else
 
-const struct fast_secret *fast_secret_of(const struct fast_way *way)
+const struct fast_secret *fast_secret_of(const struct fast_backend *backend)
 {
-	(void)way;
+	(void)backend;
 	return NULL;
 }
 

@@ -98,7 +98,7 @@ static size_t build(struct comet *c, const struct abci_request *r)
 	uint64_t at;
 
 	if (!comet_is_due(c, &at)) {
-		if (c->decided_len == 0 || !comet_wants_any(c, comet_now(c)))
+		if (c->decided_len == 0 || !comet_needs_block(c, comet_now(c)))
 			return 0;
 		limits.items = limits.body_bytes = 0;   /* empty; its certificate will finalise its
 		                                         * ancestors */
@@ -187,7 +187,7 @@ static void process(struct comet *c, const struct socket_call *call)
 	} else if (!r.accept) {
 		if ((st = keep(c, call, &b)) == ST_OK &&
 		    b.header.time_min == time_of(comet_top(c, id), &call->request))
-			return;   /* answered by look_at_held */
+			return;   /* answered by check_held */
 		c->held.is_open = false;
 		say_refused(&b, st == ST_OK ? ST_TIME : st);
 	}
@@ -240,7 +240,7 @@ static void finalize(struct comet *c, const struct socket_call *call)
 
 	c->has_next = false;
 	c->next_height = (uint64_t)r->height;
-	if ((c->is_guarded || c->is_stranger) && is_fresh(c, r->time_s))
+	if ((c->is_guarded || c->has_random_key) && is_fresh(c, r->time_s))
 		c->is_fresh = true;
 	if (r->txs == 0) {
 		finalized(c, call->from, 0);
@@ -260,7 +260,7 @@ static void finalize(struct comet *c, const struct socket_call *call)
  * clock: validators that are locked on an old block propose it again, and rejecting it would halt
  * the chain.
  */
-static void look_at_held(struct comet *c)
+static void check_held(struct comet *c)
 {
 	struct comet_held *h = &c->held;
 	struct abci_response r = { .kind = ABCI_PROCESS_PROPOSAL };
@@ -337,14 +337,14 @@ static void info(struct comet *c, uint64_t from)
 	answer(c, from, &r);
 }
 
-/* Our wake-up transaction (child_ring) stays in CometBFT's mempool while a block is needed. */
-static void check_bell(struct comet *c, const struct socket_call *call)
+/* Our wake-up transaction (child_wake) stays in CometBFT's mempool while a block is needed. */
+static void check_wakeup(struct comet *c, const struct socket_call *call)
 {
 	struct abci_response r = { .kind = ABCI_CHECK_TX };
 	uint64_t at;
 
 	if (!comet_is_due(c, &at) &&
-	    (call->request.is_recheck || !comet_wants_any(c, comet_now(c))))
+	    (call->request.is_recheck || !comet_needs_block(c, comet_now(c))))
 		r.code = 1;
 	answer(c, call->from, &r);
 }
@@ -384,7 +384,7 @@ static void answer_call(struct comet *c, const struct socket_call *call)
 		query(c, call);
 		break;
 	case ABCI_CHECK_TX:
-		check_bell(c, call);
+		check_wakeup(c, call);
 		break;
 	case ABCI_COMMIT:
 		commit(c, call->from);
@@ -415,9 +415,9 @@ void calls_answer(struct comet *c)
 {
 	struct socket_call call;
 
-	look_at_held(c);
+	check_held(c);
 	while (c->failed == ST_OK && socket_next(c->socket, &call) == ST_OK) {
 		answer_call(c, &call);
-		look_at_held(c);
+		check_held(c);
 	}
 }

@@ -43,9 +43,9 @@ static const char LOG_NAME[] = "cometbft.log";
 
 static void hang_up(struct comet *c)
 {
-	if (c->child.bell >= 0)
-		(void)close(c->child.bell);
-	c->child.bell = -1;
+	if (c->child.rpc_fd >= 0)
+		(void)close(c->child.rpc_fd);
+	c->child.rpc_fd = -1;
 }
 
 /* Connect through /proc/self/fd, because the real path may be too long for sun_path. */
@@ -68,27 +68,27 @@ static void drain(struct comet *c)
 	char answer[4096];
 	ssize_t len = 1;
 
-	while (c->child.bell >= 0 && len > 0)
-		len = recv(c->child.bell, answer, sizeof(answer), MSG_DONTWAIT);
+	while (c->child.rpc_fd >= 0 && len > 0)
+		len = recv(c->child.rpc_fd, answer, sizeof(answer), MSG_DONTWAIT);
 	if (len == 0 || (len < 0 && errno != EAGAIN && errno != EINTR))
 		hang_up(c);
 }
 
 /* Submit a unique 8-byte dummy transaction, which makes CometBFT propose a block. */
-void child_ring(struct comet *c)
+void child_wake(struct comet *c)
 {
 	char request[256];
 	int len;
 
 	drain(c);
-	if (c->child.bell < 0)
-		c->child.bell = connect_rpc(c);
-	if (c->child.bell < 0)
+	if (c->child.rpc_fd < 0)
+		c->child.rpc_fd = connect_rpc(c);
+	if (c->child.rpc_fd < 0)
 		return;   /* not running yet; the caller tries again later */
 	len = snprintf(request, sizeof(request),
 	               "GET /broadcast_tx_async?tx=0x%08" PRIx32 "%08" PRIx32 " HTTP/1.1\r\n"
-	               "Host: kalpis\r\n\r\n", (uint32_t)c->began_s, (uint32_t)++c->child.bells);
-	if (send(c->child.bell, request, (size_t)len, MSG_DONTWAIT | MSG_NOSIGNAL) != len)
+	               "Host: kalpis\r\n\r\n", (uint32_t)c->began_s, (uint32_t)++c->child.wakeups);
+	if (send(c->child.rpc_fd, request, (size_t)len, MSG_DONTWAIT | MSG_NOSIGNAL) != len)
 		hang_up(c);
 }
 
@@ -97,7 +97,7 @@ void child_ring(struct comet *c)
 /*
  * Runs in the forked child. CometBFT must die with its parent, or it would keep its folder locked.
  */
-_Noreturn static void become(const struct comet *c, pid_t parent)
+_Noreturn static void exec_child(const struct comet *c, pid_t parent)
 {
 	/* A fixed environment, so that no CMT_... variable overrides our settings. */
 	static const char *const environment[] = { "HOME=.", "PATH=/usr/bin:/bin", NULL };
@@ -122,7 +122,7 @@ static enum status spawn(struct comet *c)
 	pid_t parent = getpid(), pid = fork();
 
 	if (pid == 0)
-		become(c, parent);
+		exec_child(c, parent);
 	c->child.pid = pid > 0 ? pid : 0;
 	return pid > 0 ? ST_OK : ST_NO_MEMORY;
 }
@@ -131,7 +131,7 @@ static void watch_process(struct comet *c)
 {
 	struct epoll_event ev = { .events = EPOLLIN };
 
-	/* Without a pidfd, the exit is noticed at the next child_look. */
+	/* Without a pidfd, the exit is noticed at the next child_poll. */
 	c->child.pidfd = (int)syscall(SYS_pidfd_open, c->child.pid, 0);
 	if (c->child.pidfd >= 0)
 		(void)epoll_ctl(c->events, EPOLL_CTL_ADD, c->child.pidfd, &ev);
@@ -202,7 +202,7 @@ void child_tidy(const struct comet *c)
 	(void)close(fd);
 }
 
-void child_look(struct comet *c, uint64_t now_ms)
+void child_poll(struct comet *c, uint64_t now_ms)
 {
 	enum status st;
 	int how;

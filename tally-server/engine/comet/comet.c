@@ -13,8 +13,8 @@
 #include <unistd.h>
 
 enum {
-	RING_AGAIN_MS = 1000,             /* interval of wake-ups while a block is due */
-	RING_ANY_MS = 5000,               /* the same when only an empty block is needed */
+	WAKE_AGAIN_MS = 1000,             /* interval of wake-ups while a block is due */
+	WAKE_ANY_MS = 5000,               /* the same when only an empty block is needed */
 	STUCK_MS = 10000                  /* a decided block without a certificate is stuck */
 };
 
@@ -51,10 +51,10 @@ bool comet_is_due(const struct comet *c, uint64_t *at)
 	return *at <= comet_now(c);
 }
 
-bool comet_wants_any(const struct comet *c, uint64_t now_ms)
+bool comet_needs_block(const struct comet *c, uint64_t now_ms)
 {
 	bool is_stuck = c->decided_len > 0 && c->decided[0].decided_ms + STUCK_MS < now_ms;
-	bool waits = c->is_guarded || c->is_stranger;
+	bool waits = c->is_guarded || c->has_random_key;
 
 	for (unsigned int i = 0; i < c->cfg.committee.n; i++)
 		waits = waits || now_ms < c->peer[i].waits_ms;
@@ -76,20 +76,20 @@ void comet_fail(struct comet *c, const char *where, enum status st)
 
 /* --- events ----------------------------------------------------------------------------------- */
 
-static void ring_if_due(struct comet *c, uint64_t now_ms)
+static void wake_if_due(struct comet *c, uint64_t now_ms)
 {
 	uint64_t at;
 	bool is_due = comet_is_due(c, &at);
 
-	if ((is_due || comet_wants_any(c, now_ms)) && now_ms >= c->ring_ms) {
-		child_ring(c);
-		c->ring_ms = now_ms + (is_due ? RING_AGAIN_MS : RING_ANY_MS);
+	if ((is_due || comet_needs_block(c, now_ms)) && now_ms >= c->ring_ms) {
+		child_wake(c);
+		c->ring_ms = now_ms + (is_due ? WAKE_AGAIN_MS : WAKE_ANY_MS);
 	}
 	if (at == CONSENSUS_NEVER && c->decided_len == 0)
 		c->work_ms = 0;
 	else if (c->work_ms == 0)
 		c->work_ms = now_ms;
-	if (at != CONSENSUS_NEVER || comet_wants_any(c, now_ms))
+	if (at != CONSENSUS_NEVER || comet_needs_block(c, now_ms))
 		c->deadline_ms = at > c->ring_ms ? at : c->ring_ms;
 }
 
@@ -100,7 +100,7 @@ static uint64_t sooner(uint64_t a, uint64_t b)
 
 /* Resume voting after a loss of state, once a block was decided since start-up. Any forgotten vote
  * was for that block or an earlier one, so later votes cannot contradict it. */
-static void look_at_fresh(struct comet *c)
+static void check_fresh(struct comet *c)
 {
 	uint8_t id[BLOCK_ID_BYTES];
 	struct log_line line;
@@ -111,7 +111,7 @@ static void look_at_fresh(struct comet *c)
 	c->is_fresh = false;
 	if (c->is_guarded)
 		st = votes_guard(c);
-	if (c->is_stranger && st == ST_OK) {
+	if (c->has_random_key && st == ST_OK) {
 		child_end(c);
 		st = home_own_key(c, c->engine_height);
 	}
@@ -132,15 +132,15 @@ static enum status comet_tick(struct engine *base)
 
 	if (c->cfg.app.end_loans != NULL)
 		c->cfg.app.end_loans(c->cfg.app.ctx);
-	reach_look(c, now_ms);
-	child_look(c, now_ms);
+	reach_poll(c, now_ms);
+	child_poll(c, now_ms);
 	calls_answer(c);
-	look_at_fresh(c);
-	if (c->failed == ST_OK && (st = votes_look(c)) != ST_OK)
+	check_fresh(c);
+	if (c->failed == ST_OK && (st = votes_poll(c)) != ST_OK)
 		comet_fail(c, "votes", st);
 	calls_answer(c);   /* a full list of decided blocks may have room now */
 	c->deadline_ms = CONSENSUS_NEVER;
-	ring_if_due(c, now_ms);
+	wake_if_due(c, now_ms);
 	c->deadline_ms = sooner(c->deadline_ms, sooner(c->say_ms, c->status_ms));
 	c->deadline_ms = sooner(c->deadline_ms, sooner(child_deadline(c), reach_deadline(c)));
 	return c->failed;
@@ -158,7 +158,7 @@ static enum status comet_peer_up(struct engine *base, uint8_t peer)
 static enum status comet_message(struct engine *base, enum status *use, uint8_t peer,
                                  const uint8_t *bytes, size_t len)
 {
-	*use = votes_hear(comet_of(base), peer, bytes, len);
+	*use = votes_receive(comet_of(base), peer, bytes, len);
 	return comet_tick(base);
 }
 
@@ -178,7 +178,7 @@ static enum status comet_tidy(struct engine *base, bool anew)
 	struct comet *c = comet_of(base);
 
 	(void)anew;
-	home_note(c);
+	home_save_height(c);
 	child_tidy(c);
 	return c->cfg.signer.tidy(c->cfg.signer.ctx, c->cfg.node.tip(c->cfg.node.ctx)->view);
 }
@@ -188,7 +188,7 @@ static void comet_info(const struct engine *e, struct engine_info *out)
 	const struct comet *c = (const struct comet *)e;
 	uint8_t id[BLOCK_ID_BYTES];
 	uint64_t now_ms = comet_now(c);
-	bool is_closed = c->is_guarded || c->is_stranger;
+	bool is_closed = c->is_guarded || c->has_random_key;
 
 	*out = (struct engine_info){
 		.view = comet_top(c, id)->view + 1, .guarded = is_closed, .is_closed = is_closed,
@@ -223,7 +223,7 @@ static enum status open_signer(struct comet *c, struct fault *fault)
 	if ((st = s->open(s->ctx, create, openings, fault)) != ST_OK)
 		return st;
 	c->is_guarded = s->has_amnesia(s->ctx);
-	if ((!c->is_guarded && !c->is_stranger) || c->cfg.committee.n > 1)
+	if ((!c->is_guarded && !c->has_random_key) || c->cfg.committee.n > 1)
 		return ST_OK;
 	(void)fault_set(fault, ST_INCOMPLETE, "the logs in %s are not whole", c->cfg.folder);
 	fault_why(fault, "This election has one node, and nobody can tell it what it forgot.");
@@ -240,9 +240,9 @@ static enum status watch(const struct comet *c, int fd)
 }
 
 /* Check the keys and the program before any file is written. */
-static enum status look_for_program(const struct comet *c, struct fault *fault)
+static enum status find_program(const struct comet *c, struct fault *fault)
 {
-	const struct engine_outside *o = &c->cfg.outside;
+	const struct engine_external *o = &c->cfg.outside;
 
 	for (uint16_t i = 0; i < o->manifest->trustees_len; i++)
 		if (!o->manifest->trustees[i].has_engine_keys)
@@ -271,14 +271,14 @@ static enum status open_comet(struct comet *c, struct fault *fault)
 	    c->events < 0)
 		return fault_set(fault, ST_NO_MEMORY, "no memory to start with");
 	memcpy(c->seed, c->cfg.outside.secret, 2 * (size_t)COMET_SEED_BYTES);
-	if ((st = look_for_program(c, fault)) != ST_OK ||
+	if ((st = find_program(c, fault)) != ST_OK ||
 	    (st = open_signer(c, fault)) != ST_OK ||
 	    (st = socket_open(&c->socket, c->home, "app.sock", fault)) != ST_OK)
 		return st;
 	if ((st = watch(c, socket_fd(c->socket))) != ST_OK)
 		return fault_set(fault, st, "the engine cannot be waited for");
-	c->engine_height = home_noted(c);
-	if (!c->is_guarded && !c->is_stranger)
+	c->engine_height = home_saved_height(c);
+	if (!c->is_guarded && !c->has_random_key)
 		return ST_OK;
 	log_begin(&line, LOG_LEVEL_WARN, "guard-waits");
 	log_text(&line, "for", "a-new-block");
@@ -292,7 +292,7 @@ static void comet_close(struct engine *base)
 
 	child_end(c);
 	if (c->home >= 0 && c->failed == ST_OK)
-		home_note(c);
+		home_save_height(c);
 	socket_close(c->socket);
 	if (c->events >= 0)
 		(void)close(c->events);
@@ -315,7 +315,7 @@ static enum status comet_open(struct engine **out, const struct engine_config *c
 		return fault_set(fault, ST_NO_MEMORY, "no memory to start with");
 	c->base.kind = &engine_cometbft;
 	c->cfg = *cfg;
-	c->home = c->events = c->child.bell = c->child.pidfd = -1;
+	c->home = c->events = c->child.rpc_fd = c->child.pidfd = -1;
 	c->began_s = cfg->node.wall_s(cfg->node.ctx);
 	c->began_ms = cfg->node.now_ms(cfg->node.ctx);
 	st = open_comet(c, fault);

@@ -67,8 +67,8 @@ struct comet_peer {
 struct comet_child {
 	pid_t pid;                        /* 0: not running */
 	int pidfd;
-	int bell;                         /* a connection to its RPC socket, or -1 */
-	uint64_t bells;                   /* number of wake-ups sent */
+	int rpc_fd;                       /* a connection to its RPC socket, or -1 */
+	uint64_t wakeups;                 /* number of wake-ups sent */
 	uint64_t start_ms;                /* earliest time for the next start */
 	uint64_t started_ms;
 	uint32_t failures;                /* consecutive exits soon after a start */
@@ -96,7 +96,7 @@ struct comet {
 	struct comet_reach reach;
 
 	uint64_t engine_height;           /* the last CometBFT height committed with us */
-	uint64_t noted_height;            /* the last height that home_note wrote */
+	uint64_t noted_height;            /* the last height that home_save_height wrote */
 	uint64_t next_height;             /* finalised by CometBFT, but not yet committed */
 	bool has_next;
 	struct comet_block next;
@@ -112,7 +112,7 @@ struct comet {
 	uint64_t began_ms;                /* start time by the monotonic clock */
 	uint8_t *seed;                    /* seeds of our two CometBFT keys; guarded memory */
 	bool is_guarded;                  /* our votes may be lost: sign none until is_fresh */
-	bool is_stranger;                 /* CometBFT's votes may be lost: it has a random key */
+	bool has_random_key;              /* CometBFT's votes may be lost: it has a random key */
 	bool is_fresh;                    /* a block was decided since start-up */
 	uint64_t work_ms;                 /* since when work has been waiting, or 0 */
 	uint64_t say_ms;                  /* when to resend votes and certificate requests */
@@ -139,7 +139,7 @@ const struct block_header *comet_top(const struct comet *c, uint8_t id[static BL
 bool comet_is_due(const struct comet *c, uint64_t *at);
 /* Whether even an empty block is needed: a node waits for one to resume voting, or a decided block
  * is stuck without a certificate. */
-bool comet_wants_any(const struct comet *c, uint64_t now_ms);
+bool comet_needs_block(const struct comet *c, uint64_t now_ms);
 /* Record a fatal error. Only the first is kept. */
 void comet_fail(struct comet *c, const char *where, enum status st);
 
@@ -153,8 +153,8 @@ void calls_answer(struct comet *c);
 /* Add a block that CometBFT has committed to the list of decided blocks. */
 void votes_decided(struct comet *c, const struct comet_block *b);
 /* Sign decided blocks, send the messages that are due, and deliver certified blocks. */
-MUST_USE enum status votes_look(struct comet *c);
-MUST_USE enum status votes_hear(struct comet *c, uint8_t peer, const uint8_t *bytes, size_t len);
+MUST_USE enum status votes_poll(struct comet *c);
+MUST_USE enum status votes_receive(struct comet *c, uint8_t peer, const uint8_t *bytes, size_t len);
 /* Let the signer vote again above the newest view. Call only when a block has certainly been
  * decided since start-up. */
 MUST_USE enum status votes_guard(struct comet *c);
@@ -170,8 +170,8 @@ MUST_USE enum status home_open(struct comet *c, const struct engine_past *past, 
 /* Write config.toml, with the addresses in c->reach.host. Called before each start. */
 MUST_USE enum status home_settings(const struct comet *c);
 /* Save, and read back, the height up to which CometBFT need not replay its blocks. */
-void home_note(struct comet *c);
-uint64_t home_noted(struct comet *c);
+void home_save_height(struct comet *c);
+uint64_t home_saved_height(struct comet *c);
 /* Restore CometBFT's real validator key, for votes above this CometBFT height. */
 MUST_USE enum status home_own_key(struct comet *c, uint64_t above);
 /* The chain id: "kalpis-" and a prefix of the election's id. */
@@ -185,9 +185,9 @@ void home_id(char out[static HOME_ID_CHARS], const struct card *trustee);
 
 /* Reap the CometBFT process if it has exited, and start it when a start is due. Does nothing if
  * CometBFT is managed externally. */
-void child_look(struct comet *c, uint64_t now_ms);
-void child_ring(struct comet *c);
-/* Stop the child cleanly. The next child_look starts it again. */
+void child_poll(struct comet *c, uint64_t now_ms);
+void child_wake(struct comet *c);
+/* Stop the child cleanly. The next child_poll starts it again. */
 void child_end(struct comet *c);
 /* Kill the child so that it is restarted. CometBFT recovers from being killed at any point. */
 void child_replace(struct comet *c, const char *why);
@@ -201,7 +201,7 @@ void child_tidy(const struct comet *c);
  * the initial wait for name lookups has not run out. */
 bool reach_prepare(struct comet *c, uint64_t now_ms);
 /* Restart CometBFT if a peer's address has changed, or if it has stalled. */
-void reach_look(struct comet *c, uint64_t now_ms);
+void reach_poll(struct comet *c, uint64_t now_ms);
 /* Note that CometBFT has committed a block. */
 void reach_moved(struct comet *c);
 uint64_t reach_deadline(const struct comet *c);

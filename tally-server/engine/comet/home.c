@@ -35,9 +35,9 @@
 enum { TEXT_BYTES = 16384, NOTE_BYTES = 256 };
 
 static const char STATE[] = "data/priv_validator_state.json";
-static const char STRANGER[] = "stranger";
-static const char NOTED[] = "noted";
-static const char OPENINGS[] = "openings";
+static const char RANDOM_KEY_FILE[] = "stranger";
+static const char SAVED_HEIGHT_FILE[] = "noted";
+static const char START_COUNT_FILE[] = "openings";
 
 /* --- text buffers ----------------------------------------------------------------------------- */
 
@@ -69,7 +69,7 @@ static enum status write_text(const struct comet *c, const char *name, const str
 	return st == ST_OK ? file_write(path, t->at, t->len, FILE_REPLACE, FILE_PRIVATE) : st;
 }
 
-static bool is_there(const struct comet *c, const char *name)
+static bool file_exists(const struct comet *c, const char *name)
 {
 	return faccessat(c->home, name, F_OK, 0) == 0;
 }
@@ -249,7 +249,7 @@ static enum status write_vote_key(const struct comet *c, const uint8_t *seed)
 	uint8_t strange[COMET_SEED_BYTES];
 	enum status st;
 
-	if (!c->is_stranger)
+	if (!c->has_random_key)
 		return write_key(c, NAME, true, seed);
 	rng_bytes(strange, sizeof(strange));
 	st = write_key(c, NAME, true, strange);
@@ -261,10 +261,10 @@ enum status home_own_key(struct comet *c, uint64_t above)
 {
 	enum status st;
 
-	c->is_stranger = false;
+	c->has_random_key = false;
 	if ((st = write_state(c, above)) != ST_OK || (st = write_vote_key(c, c->seed)) != ST_OK)
 		return st;
-	return unlinkat(c->home, STRANGER, 0) == 0 ? ST_OK : ST_IO;
+	return unlinkat(c->home, RANDOM_KEY_FILE, 0) == 0 ? ST_OK : ST_IO;
 }
 
 /* --- the folder ------------------------------------------------------------------------------- */
@@ -314,7 +314,7 @@ static uint64_t read_openings(const struct comet *c)
 	const char *at = text;
 	uint64_t openings;
 
-	read_small(c, OPENINGS, text);
+	read_small(c, START_COUNT_FILE, text);
 	return take_number(&at, &openings) ? openings : 0;
 }
 
@@ -323,7 +323,7 @@ static enum status write_openings(const struct comet *c, uint64_t openings)
 	struct text t = { .len = 0 };
 
 	put(&t, "%" PRIu64 "\n", openings);
-	return write_text(c, OPENINGS, &t);
+	return write_text(c, START_COUNT_FILE, &t);
 }
 
 /*
@@ -336,14 +336,14 @@ static enum status write_all(struct comet *c, const struct engine_past *past, ui
 	static const struct text mark = { .at = "\n", .len = 1 };
 	/* A chain that was copied from elsewhere also means that earlier votes are unknown. */
 	bool was_used = past->known || c->cfg.node.tip(c->cfg.node.ctx)->height > 0;
-	bool has_state = is_there(c, STATE), is_older;
+	bool has_state = file_exists(c, STATE), is_older;
 	enum status st;
 
 	*openings = read_openings(c);
 	is_older = past->known && *openings < past->log_instance;
 	*openings = (is_older ? past->log_instance + WAL_OPENINGS_APART : *openings) + 1;
-	c->is_stranger = is_there(c, STRANGER) || is_older || (was_used && !has_state);
-	if (c->is_stranger && (st = write_text(c, STRANGER, &mark)) != ST_OK)
+	c->has_random_key = file_exists(c, RANDOM_KEY_FILE) || is_older || (was_used && !has_state);
+	if (c->has_random_key && (st = write_text(c, RANDOM_KEY_FILE, &mark)) != ST_OK)
 		return st;
 	if ((st = write_openings(c, *openings)) != ST_OK)
 		return st;
@@ -376,7 +376,7 @@ enum status home_open(struct comet *c, const struct engine_past *past, uint64_t 
  * OURS and this id. A lost or mismatched file only causes a replay, so it is not synced and write
  * errors are ignored.
  */
-void home_note(struct comet *c)
+void home_save_height(struct comet *c)
 {
 	const struct block_header *tip = c->cfg.node.tip(c->cfg.node.ctx);
 	uint8_t id[BLOCK_ID_BYTES];
@@ -394,18 +394,18 @@ void home_note(struct comet *c)
 	if (fd < 0)
 		return;
 	done = write(fd, text, (size_t)len) == len;
-	if (close(fd) == 0 && done && renameat(c->home, "noted.new", c->home, NOTED) == 0)
+	if (close(fd) == 0 && done && renameat(c->home, "noted.new", c->home, SAVED_HEIGHT_FILE) == 0)
 		c->noted_height = c->engine_height;
 }
 
-uint64_t home_noted(struct comet *c)
+uint64_t home_saved_height(struct comet *c)
 {
 	char text[NOTE_BYTES];
 	const char *at = text;
 	uint8_t noted[BLOCK_ID_BYTES], id[BLOCK_ID_BYTES];
 	uint64_t height, ours;
 
-	read_small(c, NOTED, text);
+	read_small(c, SAVED_HEIGHT_FILE, text);
 	if (!take_number(&at, &height) || !take_number(&at, &ours) ||
 	    strlen(at) != (size_t)2 * BLOCK_ID_BYTES + 1 ||
 	    hex_decode(noted, sizeof(noted), at, 2 * sizeof(noted)) != ST_OK ||

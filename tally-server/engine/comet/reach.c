@@ -17,11 +17,11 @@
 #include <string.h>
 
 enum {
-	LOOK_MS = 1000,
+	POLL_MS = 1000,
 	NAMES_MS = 3000,                  /* wait for name lookups before the first start */
 	AGAIN_MS = 10000,                 /* minimum run time before a restart for an address */
 	PATIENCE_MS = 60000,              /* first stall timeout; doubles with each restart */
-	PATIENCE_MAX_MS = 960000
+	STALL_MAX_MS = 960000
 };
 
 /* The peer's current address. If it is unknown, returns false and gives the previous one. */
@@ -52,7 +52,7 @@ bool reach_prepare(struct comet *c, uint64_t now_ms)
 	return is_whole || now_ms >= c->reach.began_ms + NAMES_MS;
 }
 
-static bool has_moved_house(const struct comet *c)
+static bool has_address_changed(const struct comet *c)
 {
 	char host[ADDRESS_HOST_MAX + 1];
 
@@ -80,23 +80,23 @@ static bool is_stuck(struct comet *c, uint64_t now_ms)
 	}
 	if (r->quorum_ms == 0)
 		r->quorum_ms = now_ms;
-	if (c->held.is_open || (c->work_ms == 0 && !comet_wants_any(c, now_ms)))
+	if (c->held.is_open || (c->work_ms == 0 && !comet_needs_block(c, now_ms)))
 		return false;
 	since = later(later(r->quorum_ms, r->moved_ms), later(c->child.started_ms, c->work_ms));
 	return now_ms >= since + later(r->patience_ms, PATIENCE_MS);
 }
 
-void reach_look(struct comet *c, uint64_t now_ms)
+void reach_poll(struct comet *c, uint64_t now_ms)
 {
 	if (c->child.pid == 0 || c->child.is_replaced || now_ms < c->reach.look_ms)
 		return;
-	c->reach.look_ms = now_ms + LOOK_MS;
+	c->reach.look_ms = now_ms + POLL_MS;
 	if (is_stuck(c, now_ms)) {
 		c->reach.patience_ms = later(c->reach.patience_ms, PATIENCE_MS) * 2;
-		if (c->reach.patience_ms > PATIENCE_MAX_MS)
-			c->reach.patience_ms = PATIENCE_MAX_MS;
+		if (c->reach.patience_ms > STALL_MAX_MS)
+			c->reach.patience_ms = STALL_MAX_MS;
 		child_replace(c, "nothing-moves");
-	} else if (now_ms >= c->child.started_ms + AGAIN_MS && has_moved_house(c)) {
+	} else if (now_ms >= c->child.started_ms + AGAIN_MS && has_address_changed(c)) {
 		child_replace(c, "address");
 	}
 }

@@ -111,7 +111,7 @@ static bool make_room(struct buffer *b, size_t cap)
 	return true;
 }
 
-static void take_in(struct socket_server *s)
+static void accept_connection(struct socket_server *s)
 {
 	int fd = accept4(s->listener, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
 
@@ -215,7 +215,8 @@ static enum status find_request(struct connection *c, struct abci_request *out, 
 }
 
 /* Return the connection's next request for the application, or ST_NOT_FOUND. */
-static enum status look_at(struct socket_server *s, struct connection *c, struct socket_call *out)
+static enum status next_request(struct socket_server *s, struct connection *c,
+                                struct socket_call *out)
 {
 	size_t bytes = 0;
 
@@ -240,12 +241,12 @@ static enum status look_at(struct socket_server *s, struct connection *c, struct
 	return ST_NOT_FOUND;
 }
 
-static void say_more(const struct socket_server *s)
+static void signal_pending(const struct socket_server *s)
 {
 	(void)eventfd_write(s->more, 1);   /* can fail only if it is already readable */
 }
 
-static void look_around(struct socket_server *s)
+static void poll_events(struct socket_server *s)
 {
 	struct epoll_event events[CONNECTIONS_MAX + 2];
 	int n = epoll_wait(s->epoll, events, CONNECTIONS_MAX + 2, 0);
@@ -271,19 +272,19 @@ static void look_around(struct socket_server *s)
 	}
 	/* Accept last, because closed connections have freed their slots. */
 	if (has_caller)
-		take_in(s);
+		accept_connection(s);
 }
 
 enum status socket_next(struct socket_server *s, struct socket_call *out)
 {
-	look_around(s);
+	poll_events(s);
 	for (size_t i = 0; i < CONNECTIONS_MAX; i++) {
 		size_t at = (s->turn + i) % CONNECTIONS_MAX;
 
-		if (look_at(s, &s->connection[at], out) != ST_OK)
+		if (next_request(s, &s->connection[at], out) != ST_OK)
 			continue;
 		s->turn = at + 1;
-		say_more(s);
+		signal_pending(s);
 		return ST_OK;
 	}
 	return ST_NOT_FOUND;
@@ -299,7 +300,7 @@ enum status socket_answer(struct socket_server *s, uint64_t from,
 			continue;
 		assert(response->error != NULL || response->kind == c->open_kind);
 		answer(s, c, response, c->open_bytes);
-		say_more(s);
+		signal_pending(s);
 		return ST_OK;
 	}
 	return ST_NOT_FOUND;

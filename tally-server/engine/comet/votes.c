@@ -144,7 +144,7 @@ enum status votes_guard(struct comet *c)
 
 /* --- sending ---------------------------------------------------------------------------------- */
 
-static void say_votes(struct comet *c)
+static void send_votes(struct comet *c)
 {
 	struct writer w;
 	size_t at;
@@ -176,26 +176,26 @@ static void ask_certificate(struct comet *c)
 }
 
 /* A status with view 0 means that this node needs a new block before it can vote again. */
-static void say_status(struct comet *c)
+static void send_status(struct comet *c)
 {
 	uint8_t id[BLOCK_ID_BYTES];
 	struct writer w;
 	size_t at;
 
 	writer_init(&w, c->frame, COMET_BLOCK_BYTES);
-	wire_status_write(&w, c->is_guarded || c->is_stranger ? 0 : comet_top(c, id)->view + 1,
+	wire_status_write(&w, c->is_guarded || c->has_random_key ? 0 : comet_top(c, id)->view + 1,
 	                  tip_of(c)->height);
 	at = wire_count_begin(&w, 1);
 	wire_count_set(&w, at, 1, 0);
 	send_frame(c, CONSENSUS_ALL, &w);
 }
 
-static void say_due(struct comet *c, uint64_t now_ms)
+static void send_due(struct comet *c, uint64_t now_ms)
 {
 	bool is_late;
 
 	if (now_ms >= c->status_ms) {
-		say_status(c);
+		send_status(c);
 		c->status_ms = now_ms + STATUS_MS;
 	}
 	if (c->decided_len == 0) {
@@ -204,7 +204,7 @@ static void say_due(struct comet *c, uint64_t now_ms)
 	}
 	if (now_ms < c->say_ms)
 		return;
-	say_votes(c);
+	send_votes(c);
 	/* If the oldest decided block is still unsigned, this node is catching up. */
 	is_late = !c->decided[0].is_signed;
 	if (is_late || c->say_ms != 0)
@@ -266,14 +266,14 @@ static enum status deliver_signed(struct comet *c)
 	return ST_OK;
 }
 
-enum status votes_look(struct comet *c)
+enum status votes_poll(struct comet *c)
 {
 	uint64_t now_ms = comet_now(c);
 	enum status st;
 
 	if ((st = sign_due(c, now_ms)) != ST_OK)
 		return st;
-	say_due(c, now_ms);   /* before delivery, because others may need our vote too */
+	send_due(c, now_ms);   /* before delivery, because others may need our vote too */
 	return deliver_signed(c);
 }
 
@@ -299,7 +299,7 @@ static void accuse(struct comet *c, const struct comet_tally *t, const struct vo
 	c->cfg.node.accuse(c->cfg.node.ctx, &e);
 }
 
-static enum status hear_vote(struct comet *c, uint8_t peer, const struct vote *v)
+static enum status on_vote(struct comet *c, uint8_t peer, const struct vote *v)
 {
 	struct comet_tally *t;
 	enum status st;
@@ -320,20 +320,20 @@ static enum status hear_vote(struct comet *c, uint8_t peer, const struct vote *v
 	return st;
 }
 
-static enum status hear_votes(struct comet *c, uint8_t peer, struct reader *r)
+static enum status on_votes(struct comet *c, uint8_t peer, struct reader *r)
 {
 	struct wire_votes votes;
 	struct vote v;
 	enum status st = wire_votes_read(r, &votes), first = st;
 
 	while (st != ST_SIGNATURE && first == ST_OK && wire_next_vote(&votes.votes, &v))
-		st = hear_vote(c, peer, &v);
+		st = on_vote(c, peer, &v);
 	return first != ST_OK ? first : st;
 }
 
 /* If a certificate has a vote of ours that the signer does not know, the signer's log is an older
  * copy. Stop signing. */
-static enum status look_for_own(struct comet *c, const struct certificate *cert)
+static enum status find_own(struct comet *c, const struct certificate *cert)
 {
 	const struct engine_signer *s = &c->cfg.signer;
 	struct vote v = { .type = cert->type, .view = cert->view, .signer = c->cfg.self };
@@ -349,7 +349,7 @@ static enum status look_for_own(struct comet *c, const struct certificate *cert)
 	return s->set_amnesia(s->ctx);
 }
 
-static enum status hear_certificate(struct comet *c, uint8_t peer, const struct certificate *cert)
+static enum status on_certificate(struct comet *c, uint8_t peer, const struct certificate *cert)
 {
 	uint64_t first = c->decided_len == 0 ? 0 : c->decided[0].header.view;
 	size_t at = (size_t)(cert->view - first);
@@ -364,25 +364,25 @@ static enum status hear_certificate(struct comet *c, uint8_t peer, const struct 
 	}
 	if (memcmp(cert->block, c->decided[at].id, sizeof(cert->block)) != 0)
 		st = ST_FORK;
-	else if ((st = look_for_own(c, cert)) == ST_OK)
+	else if ((st = find_own(c, cert)) == ST_OK)
 		st = deliver(c, at + 1, cert);
 	if (st != ST_OK)
 		comet_fail(c, "certificate", st);
 	return st;
 }
 
-static enum status hear_certificates(struct comet *c, uint8_t peer, struct reader *r)
+static enum status on_certificates(struct comet *c, uint8_t peer, struct reader *r)
 {
 	struct wire_certs certs;
 	struct certificate cert;
 	enum status st = wire_certs_read(r, &certs);
 
-	return st == ST_OK && wire_next_cert(&certs.certs, &cert) ? hear_certificate(c, peer, &cert)
+	return st == ST_OK && wire_next_cert(&certs.certs, &cert) ? on_certificate(c, peer, &cert)
 	                                                          : st;
 }
 
 /* The requested views are used as heights, because the two are equal (comet.h). */
-static enum status hear_request(struct comet *c, uint8_t peer, struct reader *r)
+static enum status on_request(struct comet *c, uint8_t peer, struct reader *r)
 {
 	const struct consensus_app *app = &c->cfg.app;
 	struct wire_cert_req req;
@@ -406,7 +406,7 @@ static enum status hear_request(struct comet *c, uint8_t peer, struct reader *r)
 	return ST_OK;
 }
 
-static enum status hear_status(struct comet *c, uint8_t peer, struct reader *r)
+static enum status on_status(struct comet *c, uint8_t peer, struct reader *r)
 {
 	struct wire_status status;
 	enum status st = wire_status_read(r, &status);
@@ -416,7 +416,7 @@ static enum status hear_status(struct comet *c, uint8_t peer, struct reader *r)
 	return st;
 }
 
-enum status votes_hear(struct comet *c, uint8_t peer, const uint8_t *bytes, size_t len)
+enum status votes_receive(struct comet *c, uint8_t peer, const uint8_t *bytes, size_t len)
 {
 	enum wire_kind kind;
 	struct reader r;
@@ -429,13 +429,13 @@ enum status votes_hear(struct comet *c, uint8_t peer, const uint8_t *bytes, size
 		return st;
 	switch (kind) {
 	case WIRE_VOTE:
-		return hear_votes(c, peer, &r);
+		return on_votes(c, peer, &r);
 	case WIRE_CERT:
-		return hear_certificates(c, peer, &r);
+		return on_certificates(c, peer, &r);
 	case WIRE_STATUS:
-		return hear_status(c, peer, &r);
+		return on_status(c, peer, &r);
 	case WIRE_CERT_REQ:
-		return hear_request(c, peer, &r);
+		return on_request(c, peer, &r);
 	case WIRE_PROPOSAL:
 	case WIRE_BLOCK_REQ:
 	case WIRE_BLOCK_RESP:

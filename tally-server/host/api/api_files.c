@@ -36,7 +36,7 @@ static struct dir result_folder(const struct election_dir *dir)
 	return embargo_holds_result(dir) ? embargo_folder(dir) : dir->result;
 }
 
-static bool is_there(const struct api *a, enum file file)
+static bool is_available(const struct api *a, enum file file)
 {
 	const struct dir result = result_folder(&a->o->dir);
 
@@ -52,7 +52,7 @@ json_t *api_files_list(const struct api *a)
 	json_t *names = json_array();
 
 	for (enum file file = 0; file < FILES; file++)
-		if (is_there(a, file))
+		if (is_available(a, file))
 			api_append(names, json_string(FILE_OF[file].name));
 	return names;
 }
@@ -146,7 +146,7 @@ enum status api_files_get(struct api *a, struct fault *fault)
 
 	while (file < FILES && strcmp(FILE_OF[file].name, name) != 0)
 		file++;
-	if (file == FILES || !is_there(a, file))
+	if (file == FILES || !is_available(a, file))
 		return fault_set(fault, ST_NOT_FOUND, "this election has no such file");
 	st = file == BLANK ? api_paper_print(a, fault) : fetch(a, file);
 	if (st != ST_OK && file == BLANK)

@@ -51,14 +51,14 @@ static const struct {
 
 struct row {
 	uint32_t id;
-	uint8_t choice;     /* an enum wish_row */
+	uint8_t choice;     /* an enum row_decision */
 	uint8_t topics;     /* bit t: a doubt of topic t lists it */
 	bool wants_link;    /* the member does not sign in, whatever the row says */
 };
 
 struct sorting {
 	const struct api_rows_input *in;
-	struct voters_wish wish;
+	struct voters_config config;
 	char heading[16];
 	struct voters v;          /* the output of the latest pass */
 	enum status st;
@@ -69,7 +69,7 @@ struct sorting {
 	json_t *doubts;           /* a JSON object, in the order of discovery */
 	size_t rows;              /* 0 until the table is known */
 	struct row *row;
-	uint8_t *wanted;          /* the array that wish.row points to */
+	uint8_t *wanted;          /* the array that config.row points to */
 	const char **address;
 	uint32_t identifier_column;   /* COLUMNS_NONE: no sign-in, or not chosen yet */
 	char **identifier;        /* for each row; NULL unless that member signs in */
@@ -96,7 +96,7 @@ static void take_decision(struct sorting *s, const json_t *decision)
 
 		if (row == NULL)
 			continue;
-		row->choice = api_is(decision, "choice", "leave-out") ? WISH_LEAVE_OUT : WISH_KEEP;
+		row->choice = api_is(decision, "choice", "leave-out") ? ROW_LEAVE_OUT : ROW_KEEP;
 		row->wants_link = api_is(decision, "choice", "link");
 		s->address[row - s->row] = api_is(decision, "choice", "address") ?
 		                           json_text(decision, "address") : NULL;
@@ -128,40 +128,41 @@ static bool number_rows(struct sorting *s)
 
 /* Sets the parser's instruction for each row. A row that might not be a voter is left out until the
  * organiser decides, so that the other rows can be checked. */
-static void wish_for_rows(struct sorting *s)
+static void configure_rows(struct sorting *s)
 {
 	for (size_t i = 0; i < s->rows; i++) {
 		const bool is_doubtful = (s->row[i].topics >> VOTERS_ROWS & 1) != 0;
 
-		s->wanted[i] = is_doubtful && s->row[i].choice == WISH_UNSAID ? WISH_LEAVE_OUT :
-		               is_doubtful || s->is_final ? s->row[i].choice : WISH_UNSAID;
+		s->wanted[i] = is_doubtful && s->row[i].choice == ROW_UNDECIDED ? ROW_LEAVE_OUT :
+		               is_doubtful || s->is_final ? s->row[i].choice : ROW_UNDECIDED;
 	}
-	s->wish.row = s->wanted;
-	s->wish.rows = s->rows;
-	s->wish.address = s->is_final ? s->address : NULL;
+	s->config.row = s->wanted;
+	s->config.rows = s->rows;
+	s->config.address = s->is_final ? s->address : NULL;
 }
 
-static void wish_for_columns(struct sorting *s, const json_t *columns)
+static void configure_columns(struct sorting *s, const json_t *columns)
 {
 	for (enum column c = 0; c < COLUMN_COUNT; c++) {
 		const json_t *chosen = json_object_get(columns, COLUMNS[c].key);
 
-		s->wish.columns.is_chosen[c] = chosen != NULL;
-		s->wish.columns.chosen[c] = json_is_integer(chosen) ? (uint32_t)json_integer_value(chosen) :
-		                            COLUMNS_NONE;
+		s->config.columns.is_chosen[c] = chosen != NULL;
+		s->config.columns.chosen[c] = json_is_integer(chosen) ?
+		                                  (uint32_t)json_integer_value(chosen) :
+		                                  COLUMNS_NONE;
 	}
 }
 
-static void wish_for_names(struct sorting *s, const json_t *parts)
+static void configure_names(struct sorting *s, const json_t *parts)
 {
-	struct columns_wish *wish = &s->wish.columns;
+	struct columns_config *config = &s->config.columns;
 	const json_t *part;
 	size_t i;
 
 	json_array_foreach(parts, i, part) {
-		*(i == 0 ? &wish->chosen[COLUMN_NAME] : &wish->more_name[wish->more_names++]) =
+		*(i == 0 ? &config->chosen[COLUMN_NAME] : &config->more_name[config->more_names++]) =
 			(uint32_t)json_integer_value(part);
-		wish->is_chosen[COLUMN_NAME] = true;
+		config->is_chosen[COLUMN_NAME] = true;
 	}
 }
 
@@ -240,7 +241,7 @@ static void ask_about_weights(struct sorting *s)
 	json_t *doubt;
 
 	if (s->v.ignored_weights == 0 &&
-	    (!s->wish.columns.is_chosen[COLUMN_WEIGHT] ||
+	    (!s->config.columns.is_chosen[COLUMN_WEIGHT] ||
 	     (s->in->manifest->contests_len > 0 && s->in->manifest->weights_reveal)))
 		return;
 	doubt = find_doubt(s, VOTERS_WEIGHTS, "", fault_word("Do some members have more votes than "
@@ -286,7 +287,7 @@ static void note_row_doubts(struct sorting *s)
 		if (s->v.question_of[row] == 0)
 			continue;
 		list_row(s, doubt = doubt_about(s, q, row), q->topic, row);
-		if (s->row[row].choice == WISH_KEEP && s->address[row] == NULL)
+		if (s->row[row].choice == ROW_KEEP && s->address[row] == NULL)
 			s->v.fate[row] = FATE_VOTER;
 		else
 			open_doubt(s, doubt);
@@ -354,7 +355,7 @@ static void reopen_undecided(struct sorting *s)
 			const uint32_t id = (uint32_t)json_integer_value(number);
 			const struct row *row = bsearch(&id, s->row, s->rows, sizeof(*row), compare_ids);
 
-			if (!api_is(doubt, "topic", TOPICS[VOTERS_ROWS]) || row->choice != WISH_UNSAID)
+			if (!api_is(doubt, "topic", TOPICS[VOTERS_ROWS]) || row->choice != ROW_UNDECIDED)
 				continue;
 			open_doubt(s, doubt);
 			if (s->v.rows == s->rows)
@@ -435,8 +436,8 @@ static void ask_for_identifiers(struct sorting *s)
 	s->is_open = !json_is_integer(chosen);
 	if (json_is_integer(chosen))
 		s->identifier_column = (uint32_t)json_integer_value(chosen);
-	s->wish.signs_in = signs_in;
-	s->wish.context = s;
+	s->config.signs_in = signs_in;
+	s->config.context = s;
 }
 
 /* --- passes ----------------------------------------------------------------------------------- */
@@ -445,13 +446,13 @@ static void parse(struct sorting *s)
 {
 	voters_free(&s->v);
 	s->st = voters_parse(&s->v, s->in->manifest, s->in->name[0] != '\0' ? s->in->name :
-	                     fault_word("Your list"), s->in->bytes, s->in->len, &s->wish, &s->fault);
+	                     fault_word("Your list"), s->in->bytes, s->in->len, &s->config, &s->fault);
 	note_table_doubts(s);
 }
 
 static void parse_rows(struct sorting *s)
 {
-	wish_for_rows(s);
+	configure_rows(s);
 	parse(s);
 	note_row_doubts(s);
 	note_errors(s);
@@ -461,18 +462,18 @@ static void find_table(struct sorting *s)
 {
 	const json_t *d = s->in->decisions, *columns = json_object_get(d, "columns");
 
-	s->wish.encoding = api_is(d, "encoding", "") ? NULL : json_text(d, "encoding");
+	s->config.encoding = api_is(d, "encoding", "") ? NULL : json_text(d, "encoding");
 	if (!api_is(d, "sheet", "")) {
 		parse(s);
-		s->wish.sheet = json_text(d, "sheet");
+		s->config.sheet = json_text(d, "sheet");
 	}
 	(void)snprintf(s->heading, sizeof(s->heading), "%u", api_number(d, "heading_row"));
 	if (json_object_get(d, "heading_row") != NULL)
-		s->wish.columns.heading = api_number(d, "heading_row") == 0 ? "none" : s->heading;
+		s->config.columns.heading = api_number(d, "heading_row") == 0 ? "none" : s->heading;
 	if (json_object_size(columns) > 0)
 		parse(s);
-	wish_for_columns(s, columns);
-	wish_for_names(s, json_object_get(d, "name_columns"));
+	configure_columns(s, columns);
+	configure_names(s, json_object_get(d, "name_columns"));
 	parse(s);
 }
 
@@ -496,8 +497,8 @@ static void sort_rows(struct sorting *s)
 		parse_rows(s);
 	for (int pass = 1; pass < FINAL_PASSES && s->st == ST_AGAIN && !s->is_open; pass++) {
 		for (unsigned int i = 0; i < s->v.questions; i++)
-			*(s->v.question[i].topic == VOTERS_NO_ADDRESS ? &s->wish.without_address :
-			                                                &s->wish.shared_address) = WISH_KEEP;
+			*(s->v.question[i].topic == VOTERS_NO_ADDRESS ? &s->config.without_address :
+			                                                &s->config.shared_address) = ROW_KEEP;
 		parse_rows(s);
 	}
 	reopen_undecided(s);
@@ -524,7 +525,7 @@ static const char *access_of(const struct sorting *s, size_t row)
 	char address[MAIL_ADDRESS_BYTES];
 
 	if (fate_of(s, row) != FATE_VOTER ||
-	    (s->wish.signs_in != NULL && s->identifier_column == COLUMNS_NONE))
+	    (s->config.signs_in != NULL && s->identifier_column == COLUMNS_NONE))
 		return "none";
 	return s->identifier[row] != NULL ? "sign-in" :
 	       emails_get(address, &s->v, row) ? "link" : "letter";
@@ -570,7 +571,7 @@ static void put_table(json_t *findings, const struct sorting *s)
 	for (enum column i = 0; i < COLUMN_COUNT; i++)
 		api_put(columns, COLUMNS[i].key, c->at[i] == COLUMNS_NONE ? json_null() :
 		                                 api_integer(c->at[i]));
-	if (s->wish.signs_in != NULL)
+	if (s->config.signs_in != NULL)
 		api_put(columns, "identifier", s->identifier_column == COLUMNS_NONE ? json_null() :
 		                               api_integer(s->identifier_column));
 	for (unsigned int i = 0; i < c->names; i++)
@@ -686,9 +687,12 @@ json_t *api_rows_read(struct api *a, const void *argument)
 
 	s.in = argument;
 	s.doubts = json_object();
-	s.wish = (struct voters_wish){ .source = WISH_DIALOGUE, .may_ask = true, .has_names = true,
-	                               .needs_emails = !a->is_meeting, .may_lack_email = a->is_meeting,
-	                               .may_correct = true };
+	s.config = (struct voters_config){ .source = FROM_DIALOGUE,
+		                               .may_ask = true,
+		                               .has_names = true,
+		                               .needs_emails = !a->is_meeting,
+		                               .may_lack_email = a->is_meeting,
+		                               .may_correct = true };
 	s.identifier_column = COLUMNS_NONE;
 	if (s.in->rule.provider != NULL)
 		ask_for_identifiers(&s);

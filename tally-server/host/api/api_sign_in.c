@@ -81,7 +81,7 @@ enum status api_sign_in_read_cell(char out[static IDENTIFIER_BYTES],
 	enum status st;
 
 	out[0] = '\0';
-	if (register_is_spoilt(t, row, column))
+	if (register_is_mangled(t, row, column))
 		return fault_set(fault, ST_FORMAT, "the spreadsheet has shortened this identifier, or "
 		                 "turned it into a date: %s. Format the column as text", text);
 	if (text[0] != '\0' && (table_is_struck(t, row, column) ||

@@ -30,7 +30,7 @@ static bool get_address(char out[static FOLD_BYTES], const struct voters *v, siz
 {
 	char address[MAIL_ADDRESS_BYTES];
 
-	if (fates_is_aside(v->fate[row]) || !emails_get(address, v, row))
+	if (fates_is_skipped(v->fate[row]) || !emails_get(address, v, row))
 		return false;
 	fold(out, address);
 	return strchr(out, '@') != NULL;
@@ -76,7 +76,7 @@ static void find_statuses(const struct search *s, uint32_t column)
 	for (size_t row = 0; row < v->rows; row++) {
 		const char *text = table_text(v->table, row, column);
 
-		if (fates_is_aside(v->fate[row]) || strcmp(text, all.of[usual].text) == 0 ||
+		if (fates_is_skipped(v->fate[row]) || strcmp(text, all.of[usual].text) == 0 ||
 		    fold_is_same(text, all.of[usual].text))
 			continue;
 		(void)snprintf(what, sizeof(what), fault_word("the column \"%s\" says \"%.*s\", unlike in "
@@ -104,7 +104,7 @@ static void find_payers(const struct search *s, uint32_t column)
 
 /* Returns true if a and b differ by one typing error: a wrong, missing or added character, or two
  * swapped neighbours. */
-static bool is_one_slip(const char *a, const char *b)
+static bool is_one_typo(const char *a, const char *b)
 {
 	while (*a != '\0' && *a == *b)
 		a++, b++;
@@ -136,7 +136,7 @@ static const char *provider_meant(const char *domain)
 	for (size_t i = sizeof(KNOWN) / sizeof(KNOWN[0]); i > 0; i--) {
 		if (strcmp(domain, KNOWN[i - 1]) == 0)
 			return NULL;
-		if (is_one_slip(domain, KNOWN[i - 1]))
+		if (is_one_typo(domain, KNOWN[i - 1]))
 			meant = KNOWN[i - 1];
 	}
 	return meant;
@@ -162,7 +162,7 @@ static void find_domains(const struct search *s)
 			continue;
 		domain = strchr(address, '@') + 1;
 		json_object_foreach(common, other, count)
-			if (is_one_slip(domain, other) &&
+			if (is_one_typo(domain, other) &&
 			    api_number(rows, other) >= COMMON_ROWS * api_number(rows, domain))
 				suggest_domain(s, row, domain, other);
 		if (api_number(rows, domain) < COMMON_ROWS && (other = provider_meant(domain)) != NULL)

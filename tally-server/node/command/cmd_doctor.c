@@ -24,10 +24,10 @@
 #include <unistd.h>
 
 enum finding { GOOD, NOTE, RED };   /* the same levels as in ready.h */
-enum { MIB_LEAST = 400, MIB_EASY = 2000 };   /* node.md 2.1 */
+enum { MIB_MIN = 400, MIB_RECOMMENDED = 2000 };   /* node.md 2.1 */
 enum { CLOCKS_TIMEOUT_MS = 3000 };
 
-static unsigned int reds;
+static unsigned int failures;
 
 __attribute__((format(printf, 2, 3)))
 static void say(enum finding f, const char *format, ...)
@@ -35,7 +35,7 @@ static void say(enum finding f, const char *format, ...)
 	static const char *const word[] = { [GOOD] = "ok", [NOTE] = "note", [RED] = "RED" };
 	va_list args;
 
-	reds += f == RED;
+	failures += f == RED;
 	printf("%-5s ", word[f]);
 	va_start(args, format);
 	(void)vprintf(format, args);
@@ -45,7 +45,7 @@ static void say(enum finding f, const char *format, ...)
 
 /* --- the machine ----------------------------------------------------------------------------- */
 
-static void see_secret(const char *what, const char *path)
+static void check_secret(const char *what, const char *path)
 {
 	char typed[CLI_TYPED_BYTES];
 	struct stat s;
@@ -59,7 +59,7 @@ static void see_secret(const char *what, const char *path)
 		say(GOOD, "%s is there, for its owner alone", what);
 }
 
-static void see_memory(const struct settings *s)
+static void check_memory(const struct settings *s)
 {
 	char votes[LIMIT_PATH_BYTES];
 
@@ -72,7 +72,7 @@ static void see_memory(const struct settings *s)
 		    "node.md 2.6 says", s->memory);
 }
 
-static void see_disk(const char *data)
+static void check_disk(const char *data)
 {
 	char parent[LIMIT_PATH_BYTES];
 	struct statvfs v;
@@ -88,14 +88,14 @@ static void see_disk(const char *data)
 		return;
 	}
 	mib = (uint64_t)v.f_bavail * v.f_frsize >> 20;
-	if (mib < MIB_LEAST)
+	if (mib < MIB_MIN)
 		say(RED, "the disk has room for %" PRIu64 " MiB more.  Next: make room before it is full",
 		    mib);
 	else
-		say(mib < MIB_EASY ? NOTE : GOOD, "the disk has room for %" PRIu64 " MiB more", mib);
+		say(mib < MIB_RECOMMENDED ? NOTE : GOOD, "the disk has room for %" PRIu64 " MiB more", mib);
 }
 
-static void see_bind(const char *host)
+static void check_bind(const char *host)
 {
 	const char *reason = gate_listen_problem(host);
 
@@ -104,7 +104,7 @@ static void see_bind(const char *host)
 		    reason);
 }
 
-static void see_clock(void)
+static void check_clock(void)
 {
 	struct timex t = { .modes = 0 };
 
@@ -115,7 +115,7 @@ static void see_clock(void)
 }
 
 /* Compare the connection limit with the number of registered kiosks, which the node has saved. */
-static void see_places(const struct settings *s)
+static void check_kiosk_slots(const struct settings *s)
 {
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *text = NULL;
@@ -136,7 +136,7 @@ static void see_places(const struct settings *s)
 }
 
 /* Only elections with an external consensus engine need its program. */
-static void see_engine(const struct settings *s, const struct manifest *m)
+static void check_engine(const struct settings *s, const struct manifest *m)
 {
 	if (manifest_is_usual_engine(m))
 		return;
@@ -149,7 +149,7 @@ static void see_engine(const struct settings *s, const struct manifest *m)
 
 /* --- the node -------------------------------------------------------------------------------- */
 
-static void see_node(const struct node_status *s, const struct committee *c)
+static void check_node(const struct node_status *s, const struct committee *c)
 {
 	unsigned int heard = s->peers + 1u;
 
@@ -169,7 +169,7 @@ static void see_node(const struct node_status *s, const struct committee *c)
 }
 
 /* Ask the node for the clock differences. A node of an earlier release does not answer this. */
-static void see_clocks(struct own *o)
+static void check_clocks(struct own *o)
 {
 	const struct message_request req = { .kind = MESSAGE_CLOCKS };
 	struct fault ignored = { 0 };
@@ -201,7 +201,7 @@ static void see_clocks(struct own *o)
 }
 
 /* Even if all clocks agree now, they may have been ahead when the last block was made. */
-static void see_last_block(struct own *o)
+static void check_last_block(struct own *o)
 {
 	const struct own_ahead ahead = own_ask_ahead(o);
 	char until[CLOCK_TEXT_BYTES];
@@ -213,7 +213,7 @@ static void see_last_block(struct own *o)
 	    "is right, nothing can become final until %s.  Next: node.md 2.5", ahead.minutes, until);
 }
 
-static void see_evidence(const struct settings *s)
+static void check_evidence(const struct settings *s)
 {
 	size_t files = accusations_each(s, NULL, NULL);
 
@@ -232,23 +232,23 @@ int run_doctor(void)
 
 	if (st == ST_OK) {
 		say(GOOD, "the configuration is sound, and names an election");
-		see_secret("the node's key", o.set.key);
+		check_secret("the node's key", o.set.key);
 		if (o.set.passphrase_file != NULL)
-			see_secret("its passphrase", o.set.passphrase_file);
+			check_secret("its passphrase", o.set.passphrase_file);
 		else
 			say(NOTE, "somebody must type the passphrase at every start");
-		see_memory(&o.set);
-		see_disk(o.set.data);
-		see_bind(o.set.bind);
-		see_clock();
-		see_places(&o.set);
-		see_engine(&o.set, o.manifest);
-		see_evidence(&o.set);
+		check_memory(&o.set);
+		check_disk(o.set.data);
+		check_bind(o.set.bind);
+		check_clock();
+		check_kiosk_slots(&o.set);
+		check_engine(&o.set, o.manifest);
+		check_evidence(&o.set);
 		if (status_ask(&node, NULL) == ST_OK) {
-			see_node(&node, &o.committee);
+			check_node(&node, &o.committee);
 			if (own_connect(&o, NULL, &fault) == ST_OK) {
-				see_clocks(&o);
-				see_last_block(&o);
+				check_clocks(&o);
+				check_last_block(&o);
 			}
 		} else {
 			say(NOTE, "the node does not run.  Next: tally-server --config %s",
@@ -256,5 +256,5 @@ int run_doctor(void)
 		}
 	}
 	own_close(&o);
-	return st != ST_OK ? cli_fault(&fault) : cli_done(reds == 0 ? CLI_YES : CLI_NO);
+	return st != ST_OK ? cli_fault(&fault) : cli_done(failures == 0 ? CLI_YES : CLI_NO);
 }

@@ -115,7 +115,7 @@ int run_export(void)
 	struct fault fault = { 0 };
 	enum status st;
 
-	words_speak();
+	words_use_locale();
 	if (opt.out == NULL && opt.tlog == NULL) {
 		(void)fault_set(&fault, ST_USAGE, "no output was given");
 		fault_next(&fault, "Give --out FILE, --tlog FOLDER, or both.");

@@ -37,7 +37,7 @@ int run_keygen(void)
 	struct keyfile *k;
 	enum status st = file_make_folder(opt.out, FILE_PRIVATE);
 
-	words_speak();
+	words_use_locale();
 	if (st != ST_OK && st != ST_EXISTS) {
 		(void)fault_set(&fault, st, "the folder %s cannot be made", opt.out);
 		fault_next(&fault, "Choose a folder whose parent folder exists.");

@@ -95,7 +95,7 @@ int run_status(void)
 	char head[65];
 	enum status st = ask(&o, &node, &fault);
 
-	words_speak();
+	words_use_locale();
 	if (st == ST_OK) {
 		const struct own_ahead ahead = own_ask_ahead(&o);
 

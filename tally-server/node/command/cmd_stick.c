@@ -19,7 +19,7 @@ static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk 
 	return len < 0 || len >= LIMIT_PATH_BYTES ? ST_LIMIT : ST_OK;
 }
 
-static enum status move_in(struct house *h, struct desk *d, struct fault *fault)
+static enum status set_paths(struct node_files *h, struct desk *d, struct fault *fault)
 {
 	h->desk = d;
 	if (path_of(h->key, d, "key") != ST_OK || path_of(h->pass, d, "pass") != ST_OK ||
@@ -35,7 +35,7 @@ static enum status move_in(struct house *h, struct desk *d, struct fault *fault)
 static bool is_last(const struct desk *d)
 {
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
-		if (stick_find(&d->stick, USB_FILE_RUNS, DESK_SERVER, i) == NULL)
+		if (stick_find(&d->stick, USB_FILE_STARTED, DESK_SERVER, i) == NULL)
 			return false;
 	return true;
 }
@@ -49,7 +49,7 @@ static void say_turnout(const struct desk *d)
 
 	election_summary(d->audit.election, &now);
 	talk_say(TALK_OK, "The polls are open.");
-	talk_say(TALK_PLAIN, words_count(words_here(), "%u vote has been cast so far.",
+	talk_say(TALK_PLAIN, words_count(words_locale(), "%u vote has been cast so far.",
 	                                 "%u votes have been cast so far.", now.live), now.live);
 	if (now.live < minimum && minimum > 1)
 		talk_say(TALK_PLAIN, "With fewer than %u votes, no result is published.", minimum);
@@ -57,27 +57,27 @@ static void say_turnout(const struct desk *d)
 	         "see the latest turnout.");
 }
 
-static enum status serve(const struct house *h, struct fault *fault)
+static enum status serve(const struct node_files *h, struct fault *fault)
 {
 	struct desk *d = h->desk;
 	enum status st;
 
 	/* Until the genesis is signed, only the key and the address can be set or corrected. */
 	if (!d->has_chain)
-		return house_key(h, fault);
+		return server_make_key(h, fault);
 	if (!file_is_there(h->key)) {
 		(void)fault_set(fault, ST_NOT_FOUND, "this server's key is not on this computer");
 		fault_next(fault, "Run the command on the computer where the key was made.");
 		return ST_NOT_FOUND;
 	}
-	if ((st = house_start(h, fault)) != ST_OK)
+	if ((st = server_start(h, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "The server is running.");
-	if (d->chain.height == 0 && (st = desk_add(d, USB_FILE_RUNS, "", 0, fault)) != ST_OK)
+	if (d->chain.height == 0 && (st = desk_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK)
 		return st;
-	if ((d->chain.height == 0 && !is_last(d)) || !house_hears(h))
+	if ((d->chain.height == 0 && !is_last(d)) || !server_is_in_sync(h))
 		return ST_OK;
-	if ((st = house_submit(h, fault)) != ST_OK)
+	if ((st = server_submit(h, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "The USB drive is up to date.");
 	if (d->due.act == DUE_CLOSE)
@@ -95,7 +95,7 @@ int run_stick(void)
 {
 	static const enum desk_role roles[] = { DESK_SERVER, 0 };
 	struct fault fault = { 0 };
-	struct house h;
+	struct node_files h;
 	struct workflow m;
 	enum status st;
 
@@ -103,11 +103,11 @@ int run_stick(void)
 	opt.flow.can_be_without = true;   /* start the server after a reboot, even without a drive */
 	opt.flow.stay = opt.flow.stay || opt.flow.stick == NULL;
 	for (st = workflow_begin(&m, &opt.flow, &fault);;
-	     st = workflow_again(&m, &opt.flow, UINT64_MAX, &fault)) {
+	     st = workflow_reload(&m, &opt.flow, UINT64_MAX, &fault)) {
 		int code;
 
-		if (st == ST_OK && (st = workflow_who(&m, roles, &fault)) == ST_OK &&
-		    (st = move_in(&h, &m.desk, &fault)) == ST_OK)
+		if (st == ST_OK && (st = workflow_identify(&m, roles, &fault)) == ST_OK &&
+		    (st = set_paths(&h, &m.desk, &fault)) == ST_OK)
 			st = serve(&h, &fault);
 		code = workflow_end(&m, st, &fault);
 		if (!m.stays)

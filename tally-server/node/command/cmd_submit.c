@@ -362,7 +362,7 @@ int run_submit(void)
 	enum status st;
 	int code;
 
-	words_speak();
+	words_use_locale();
 	j.items = alloc_zero(j.len, sizeof(*j.items));
 	if (j.items == NULL) {
 		(void)fault_set(&fault, ST_NO_MEMORY, "no memory");

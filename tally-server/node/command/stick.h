@@ -11,7 +11,7 @@
 #include "tally-server/node/command/commands.h"
 
 /* The paths of one server's files, which are named server-N.* in the election's home folder. */
-struct house {
+struct node_files {
 	struct desk *desk;
 	char key[LIMIT_PATH_BYTES];
 	char pass[LIMIT_PATH_BYTES];
@@ -24,27 +24,27 @@ struct house {
 
 /* Create the server's key pair unless it exists, and put the public keys and the server's address
  * on the USB drive (stick_start.c). */
-MUST_USE enum status house_key(const struct house *h, struct fault *fault);
+MUST_USE enum status server_make_key(const struct node_files *h, struct fault *fault);
 /* Ask for the server's public address, with the previous answer as default (stick_address.c). */
-MUST_USE enum status house_address(const struct house *h,
-                                   char address[static ADDRESS_TEXT_MAX + 1], struct fault *fault);
+MUST_USE enum status server_address(const struct node_files *h,
+                                    char address[static ADDRESS_TEXT_MAX + 1], struct fault *fault);
 /* Servers on one computer use ports that are this far apart (stick_ports.c). */
-enum { HOUSE_PORT_STEP = 32 };
+enum { SERVER_PORT_STEP = 32 };
 /* A free base port that no other election on this computer has chosen. */
-unsigned int house_find_port(const struct house *h);
+unsigned int server_find_port(const struct node_files *h);
 /*
  * Checks that a server can listen on the ports from base on.  If the server of a finished election
  * holds them, offers to stop it.  ST_EXISTS: another election's server still holds them, and the
  * user was told which.  ST_AGAIN: some other program holds them.
  */
-MUST_USE enum status house_clear_ports(const struct house *h, unsigned int base);
+MUST_USE enum status server_clear_ports(const struct node_files *h, unsigned int base);
 /* Whether the server has peers and has reached the chain height on the USB drive. If not, tell the
  * user. Also true if no other server should be running yet. */
-bool house_hears(const struct house *h);
+bool server_is_in_sync(const struct node_files *h);
 /* Start the server for this election, unless it is already running. */
-MUST_USE enum status house_start(const struct house *h, struct fault *fault);
+MUST_USE enum status server_start(const struct node_files *h, struct fault *fault);
 
 /* Submit the drive's pending transactions, and copy the newest chain to it (stick_submit.c). */
-MUST_USE enum status house_submit(const struct house *h, struct fault *fault);
+MUST_USE enum status server_submit(const struct node_files *h, struct fault *fault);
 
 #endif

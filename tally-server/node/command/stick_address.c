@@ -44,7 +44,7 @@ static void with_port(char address[static ADDRESS_TEXT_MAX + 1], const char *hos
 /* --- the dialogue ---------------------------------------------------------------------------- */
 
 /* The default: the previous answer, or else this host with a free port. */
-static void offer(const struct house *h, char address[static ADDRESS_TEXT_MAX + 1],
+static void offer(const struct node_files *h, char address[static ADDRESS_TEXT_MAX + 1],
                   unsigned int *port)
 {
 	char host[HOST] = "";
@@ -58,7 +58,7 @@ static void offer(const struct house *h, char address[static ADDRESS_TEXT_MAX + 
 		return;
 	}
 	find_host(host);
-	*port = house_find_port(h);
+	*port = server_find_port(h);
 	with_port(address, host, *port);
 }
 
@@ -80,8 +80,8 @@ static const struct person *find_neighbour(const struct desk *d, const struct ad
 	return NULL;
 }
 
-enum status house_address(const struct house *h, char address[static ADDRESS_TEXT_MAX + 1],
-                          struct fault *fault)
+enum status server_address(const struct node_files *h, char address[static ADDRESS_TEXT_MAX + 1],
+                           struct fault *fault)
 {
 	char line[TALK_LINE], typed[ADDRESS_TEXT_MAX + 1];
 	const struct person *neighbour;
@@ -108,12 +108,12 @@ enum status house_address(const struct house *h, char address[static ADDRESS_TEX
 			talk_say(TALK_WAIT, "That address is already used by the server that %s runs. If both "
 			         "servers are on this computer, use a different port, such as %s:%u.",
 			         neighbour->name, parsed.host,
-			         parsed.base + HOUSE_PORT_STEP);
-		else if (parsed.base == busy || house_clear_ports(h, parsed.base) == ST_OK)
+			         parsed.base + SERVER_PORT_STEP);
+		else if (parsed.base == busy || server_clear_ports(h, parsed.base) == ST_OK)
 			break;
 		else {
 			busy = parsed.base;
-			port = house_find_port(h);
+			port = server_find_port(h);
 			with_port(address, parsed.host, port);
 			talk_say(TALK_WAIT, "Port %u is in use on this computer, so port %u is suggested "
 			         "instead. To keep your address anyway, type it again.", busy, port);

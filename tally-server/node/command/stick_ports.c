@@ -23,7 +23,7 @@
 #include <unistd.h>
 
 enum { USUAL_PORT = 4000, HOMES_MAX = 1024, PROCESSES_MAX = 1 << 20 };
-enum { STOP_MS = 15000, LOOK_EVERY_MS = 50 };
+enum { STOP_MS = 15000, POLL_EVERY_MS = 50 };
 
 static bool are_free(unsigned int base)
 {
@@ -81,7 +81,8 @@ static bool is_running(struct server *s, unsigned int number)
 }
 
 /* Find a server of any election on this computer whose port range overlaps the one at base. */
-static bool find_server(struct server *out, const struct house *h, unsigned int base, bool running)
+static bool find_server(struct server *out, const struct node_files *h, unsigned int base,
+                        bool running)
 {
 	char home[LIMIT_PATH_BYTES];
 	struct file_names names;
@@ -98,14 +99,14 @@ static bool find_server(struct server *out, const struct house *h, unsigned int 
 	return is_found;
 }
 
-unsigned int house_find_port(const struct house *h)
+unsigned int server_find_port(const struct node_files *h)
 {
 	unsigned int base = USUAL_PORT;
 	struct server other;
 
-	while (base + HOUSE_PORT_STEP <= ADDRESS_BASE_MAX &&
+	while (base + SERVER_PORT_STEP <= ADDRESS_BASE_MAX &&
 	       (find_server(&other, h, base, false) || !are_free(base)))
-		base += HOUSE_PORT_STEP;
+		base += SERVER_PORT_STEP;
 	return base;
 }
 
@@ -120,14 +121,14 @@ static void name_election(char out[static PICK_ELECTION_TITLE], const struct ser
 	(void)snprintf(out, PICK_ELECTION_TITLE, "%.64s", id);
 	if (hex_decode(which, sizeof(which), id, strlen(id)) == ST_OK &&
 	    file_join(home, sizeof(home), s->folder, "..") == ST_OK &&
-	    desk_look(&d, "", home, which, &none) == ST_OK)
+	    desk_peek(&d, "", home, which, &none) == ST_OK)
 		pick_election_label(out, &d);
 	desk_close(&d);
 }
 
 /* --- stopping -------------------------------------------------------------------------------- */
 
-/* Whether house_start started this process with this configuration file. Servers of earlier
+/* Whether server_start started this process with this configuration file. Servers of earlier
  * releases leave no process id, so we compare the command line. */
 static bool runs_with(const char *pid, const struct stat *config)
 {
@@ -168,11 +169,11 @@ static bool stop(const struct server *s, unsigned int base)
 	}
 	file_names_free(&names);
 	while (is_signalled && !are_free(base) && clock_mono_ms() - begun < STOP_MS)
-		(void)usleep(LOOK_EVERY_MS * 1000);
+		(void)usleep(POLL_EVERY_MS * 1000);
 	return are_free(base);
 }
 
-enum status house_clear_ports(const struct house *h, unsigned int base)
+enum status server_clear_ports(const struct node_files *h, unsigned int base)
 {
 	char label[PICK_ELECTION_TITLE];
 	struct server other;

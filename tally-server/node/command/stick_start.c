@@ -21,11 +21,11 @@
 
 extern char **environ;
 
-enum { START_MS = 30000, HEAR_MS = 10000, LOOK_EVERY_MS = 20 };
+enum { START_MS = 30000, SYNC_MS = 10000, POLL_EVERY_MS = 20 };
 
 /* --- the key --------------------------------------------------------------------------------- */
 
-static enum status new_key(const struct house *h, struct keyfile *k, struct passphrase *p,
+static enum status new_key(const struct node_files *h, struct keyfile *k, struct passphrase *p,
                            struct fault *fault)
 {
 	enum status st = ST_OK;
@@ -57,9 +57,9 @@ static enum status public_keys(char text[static PUBFILE_TEXT_MAX], const struct 
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the public keys cannot be written");
 }
 
-enum status house_key(const struct house *h, struct fault *fault)
+enum status server_make_key(const struct node_files *h, struct fault *fault)
 {
-	char address[ADDRESS_TEXT_MAX + 1], text[PUBFILE_TEXT_MAX], docket[PUBFILE_TEXT_MAX + 300];
+	char address[ADDRESS_TEXT_MAX + 1], text[PUBFILE_TEXT_MAX], entry[PUBFILE_TEXT_MAX + 300];
 	struct keyfile *k = mem_secret_alloc(sizeof(*k));
 	struct passphrase *p = mem_secret_alloc(sizeof(*p));
 	size_t len;
@@ -67,7 +67,7 @@ enum status house_key(const struct house *h, struct fault *fault)
 
 	if (k == NULL || p == NULL)
 		st = fault_set(fault, ST_NO_MEMORY, "cannot reserve protected memory for secrets");
-	else if ((st = house_address(h, address, fault)) == ST_OK)
+	else if ((st = server_address(h, address, fault)) == ST_OK)
 		st = new_key(h, k, p, fault);
 	if (st == ST_OK)
 		st = public_keys(text, k, h->desk->people.is.needs_engine_keys, fault);
@@ -75,15 +75,15 @@ enum status house_key(const struct house *h, struct fault *fault)
 	mem_secret_free(p);
 	if (st != ST_OK)
 		return st;
-	len = (size_t)snprintf(docket, sizeof(docket), "%s\n%s", address, text);
-	if ((st = desk_add(h->desk, USB_FILE_SERVER, docket, len, fault)) == ST_OK)
+	len = (size_t)snprintf(entry, sizeof(entry), "%s\n%s", address, text);
+	if ((st = desk_add(h->desk, USB_FILE_SERVER, entry, len, fault)) == ST_OK)
 		talk_say(TALK_OK, "The key for this server has been made.");
 	return st;
 }
 
 /* --- running --------------------------------------------------------------------------------- */
 
-static enum status write_files(const struct house *h, struct fault *fault)
+static enum status write_files(const struct node_files *h, struct fault *fault)
 {
 	char text[2 * LIMIT_PATH_BYTES];
 	uint8_t *genesis;
@@ -107,7 +107,7 @@ static enum status write_files(const struct house *h, struct fault *fault)
 }
 
 /* Start the server in its own session, so that it keeps running when this window is closed. */
-static enum status spawn(const struct house *h)
+static enum status spawn(const struct node_files *h)
 {
 	char program[] = "tally-server", run[] = "run", config[] = "--config", path[LIMIT_PATH_BYTES];
 	char *args[] = { program, run, config, path, NULL };
@@ -138,7 +138,7 @@ static enum status spawn(const struct house *h)
 	return wrong == 0 ? ST_OK : ST_IO;
 }
 
-static bool answers(void)
+static bool is_responding(void)
 {
 	struct fault none = { 0 };
 	struct node_status now;
@@ -150,12 +150,12 @@ static bool answers(void)
 static bool has_others(const struct desk *d)
 {
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
-		if (i != d->me.number && stick_find(&d->stick, USB_FILE_RUNS, DESK_SERVER, i) != NULL)
+		if (i != d->me.number && stick_find(&d->stick, USB_FILE_STARTED, DESK_SERVER, i) != NULL)
 			return true;
 	return d->chain.height > 0 && d->people.trustees > 1;
 }
 
-bool house_hears(const struct house *h)
+bool server_is_in_sync(const struct node_files *h)
 {
 	const struct desk *d = h->desk;
 	char address[ADDRESS_TEXT_MAX + 1];
@@ -166,8 +166,8 @@ bool house_hears(const struct house *h)
 	if (!has_others(d))
 		return true;
 	while (status_ask(&now, &none) == ST_OK &&
-	       (now.peers == 0 || now.height < d->chain.height) && clock_mono_ms() - begun < HEAR_MS)
-		(void)usleep(LOOK_EVERY_MS * 1000);
+	       (now.peers == 0 || now.height < d->chain.height) && clock_mono_ms() - begun < SYNC_MS)
+		(void)usleep(POLL_EVERY_MS * 1000);
 	if (now.peers > 0 && now.height >= d->chain.height)
 		return true;
 	address_format(address, &d->manifest->trustees[d->me.number - 1].address);
@@ -181,15 +181,15 @@ bool house_hears(const struct house *h)
 	return false;
 }
 
-enum status house_start(const struct house *h, struct fault *fault)
+enum status server_start(const struct node_files *h, struct fault *fault)
 {
 	const unsigned int base = h->desk->manifest->trustees[h->desk->me.number - 1].address.base;
 	uint64_t begun;
 	enum status st = write_files(h, fault);
 
-	if (st != ST_OK || answers())
+	if (st != ST_OK || is_responding())
 		return st;
-	if (house_clear_ports(h, base) == ST_EXISTS) {
+	if (server_clear_ports(h, base) == ST_EXISTS) {
 		(void)fault_set(fault, ST_TIMEOUT, "the server cannot start, because port %u is in use",
 		                base);
 		fault_next(fault, "Stop the other server first, then run the same command again.");
@@ -199,8 +199,8 @@ enum status house_start(const struct house *h, struct fault *fault)
 	if ((st = spawn(h)) != ST_OK)
 		return fault_set(fault, st, "the server cannot be started");
 	while (clock_mono_ms() - begun < START_MS) {
-		(void)usleep(LOOK_EVERY_MS * 1000);
-		if (answers())
+		(void)usleep(POLL_EVERY_MS * 1000);
+		if (is_responding())
 			return ST_OK;
 	}
 	(void)fault_set(fault, ST_TIMEOUT, "the server did not start");

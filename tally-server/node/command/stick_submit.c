@@ -19,12 +19,12 @@
 #include <unistd.h>
 
 enum { ROUNDS = 3 + LIMIT_TRUSTEES };   /* each mix step needs its own round */
-enum { MACHINES_MIN = 1, WAIT_S = 60, RESULT_MS = 60000, LOOK_EVERY_MS = 50, NAME = 32 };
+enum { MACHINES_MIN = 1, WAIT_S = 60, RESULT_MS = 60000, POLL_EVERY_MS = 50, NAME = 32 };
 enum { COSIGNATURES_MS = 20000, EXPORT_EVERY_MS = 250 };
 
 /* A batch of transaction files to submit. */
-struct cargo {
-	const struct house *house;
+struct submission {
+	const struct node_files *node;
 	char (*path)[LIMIT_PATH_BYTES];
 	const struct person **by;    /* each file's author; NULL for several trustees */
 	size_t count;
@@ -34,21 +34,21 @@ struct cargo {
 };
 
 /* Add a transaction to the batch. s is its file on the drive, or NULL if it combines several. */
-static enum status pack(struct cargo *c, const void *tx, size_t len, const struct usb_file *s)
+static enum status pack(struct submission *c, const void *tx, size_t len, const struct usb_file *s)
 {
 	char name[NAME];
 	enum status st;
 
 	if (c->count == c->cap)
 		return ST_LIMIT;
-	(void)snprintf(name, sizeof(name), "server-%u-%zu.tx", c->house->desk->me.number, c->count);
-	st = file_join(c->path[c->count], LIMIT_PATH_BYTES, c->house->desk->home, name);
+	(void)snprintf(name, sizeof(name), "server-%u-%zu.tx", c->node->desk->me.number, c->count);
+	st = file_join(c->path[c->count], LIMIT_PATH_BYTES, c->node->desk->home, name);
 	if (st == ST_OK)
 		st = file_write(c->path[c->count], tx, len, FILE_REPLACE, FILE_PUBLIC);
 	if (st == ST_OK) {
 		opt.files.word[c->count] = c->path[c->count];
 		c->by[c->count] = s == NULL ? NULL :
-		                  people_find(&c->house->desk->people, s->role, s->number);
+		                  people_find(&c->node->desk->people, s->role, s->number);
 	}
 	c->count += st == ST_OK;
 	return st;
@@ -65,8 +65,8 @@ static enum status combine(const struct desk *d, enum tx_type type, unsigned int
 	size_t count = 0, bad;
 
 	for (size_t i = 0; i < d->stick.count && count < need; i++) {
-		if (d->stick.dockets[i].is_gone ||
-		    desk_approval_read(&next, &d->stick.dockets[i].is) != ST_OK ||
+		if (d->stick.items[i].is_gone ||
+		    desk_approval_read(&next, &d->stick.items[i].is) != ST_OK ||
 		    (enum tx_type)next.proposal.tx[0] != type)
 			continue;
 		if (first.proposal.tx == NULL)
@@ -83,9 +83,9 @@ static enum status combine(const struct desk *d, enum tx_type type, unsigned int
  * counts as the operator's consent. But if the command has stayed running and the election has no
  * opening time, the operator is asked first.
  */
-static bool may_open(struct cargo *c)
+static bool may_open(struct submission *c)
 {
-	const struct desk *d = c->house->desk;
+	const struct desk *d = c->node->desk;
 	bool is_now = !c->has_opened;
 
 	if (is_now && d->due.not_before == 0 && opt.flow.stay) {
@@ -103,11 +103,11 @@ static bool may_open(struct cargo *c)
 	return is_now;
 }
 
-static enum status pack_step(struct cargo *c)
+static enum status pack_step(struct submission *c)
 {
-	const struct desk *d = c->house->desk;
-	bool advances = desk_advances(d);
-	bool remixes = desk_remixes(d);
+	const struct desk *d = c->node->desk;
+	bool advances = desk_has_advance(d);
+	bool remixes = desk_has_remix(d);
 	enum tx_type type = advances ? TX_ADVANCE : remixes ? TX_MIXERS : due_step(d->due.act);
 	unsigned int need = advances || remixes ? d->manifest->threshold : d->due.need;
 	char when[CLOCK_TEXT_BYTES];
@@ -136,18 +136,18 @@ static enum status pack_step(struct cargo *c)
 }
 
 /* Add the officials' proposals that enough trustees have approved. */
-static enum status pack_motions(struct cargo *c)
+static enum status pack_motions(struct submission *c)
 {
-	const struct desk *d = c->house->desk;
+	const struct desk *d = c->node->desk;
 	uint8_t *tx = malloc(LIMIT_TX_BYTES);
 	struct proposal p;
 	size_t len;
 	enum status st = tx == NULL ? ST_NO_MEMORY : ST_OK;
 
 	for (size_t i = 0; i < d->stick.count && st == ST_OK; i++)
-		if (motion_read(&p, d, &d->stick.dockets[i]) && motion_lacks(d, &p) == 0 &&
+		if (motion_read(&p, d, &d->stick.items[i]) && motion_approvals_needed(d, &p) == 0 &&
 		    motion_combine(d, &p, tx, LIMIT_TX_BYTES, &len) == ST_OK)
-			st = pack(c, tx, len, &d->stick.dockets[i].is);
+			st = pack(c, tx, len, &d->stick.items[i].is);
 	free(tx);
 	return st;
 }
@@ -158,19 +158,19 @@ static bool is_later(const struct desk *d, const struct usb_file *s)
 	struct tx_mix mix;
 	struct tx tx;
 
-	return desk_is_layer(s, &tx) && tx_mix_decode(&mix, &tx) == ST_OK &&
+	return desk_is_mix_step(s, &tx) && tx_mix_decode(&mix, &tx) == ST_OK &&
 	       mix.layer != d->params->mixing.layers;
 }
 
-static enum status pack_all(struct cargo *c)
+static enum status pack_all(struct submission *c)
 {
-	const struct stick *s = &c->house->desk->stick;
-	enum status st = c->house->desk->has_chain ? pack_motions(c) : ST_OK;
+	const struct stick *s = &c->node->desk->stick;
+	enum status st = c->node->desk->has_chain ? pack_motions(c) : ST_OK;
 
 	for (size_t i = 0; i < s->count && st == ST_OK; i++)
-		if (!s->dockets[i].is_gone && s->dockets[i].is.kind == USB_FILE_TX &&
-		    !is_later(c->house->desk, &s->dockets[i].is))
-			st = pack(c, s->dockets[i].is.bytes, s->dockets[i].is.len, &s->dockets[i].is);
+		if (!s->items[i].is_gone && s->items[i].is.kind == USB_FILE_TX &&
+		    !is_later(c->node->desk, &s->items[i].is))
+			st = pack(c, s->items[i].is.bytes, s->items[i].is.len, &s->items[i].is);
 	/* Submit individual contributions first, because the transaction that ends the current step
 	 * would leave them out. */
 	return st == ST_OK && c->count == 0 ? pack_step(c) : st;
@@ -190,7 +190,7 @@ static void say_refused(const struct person *by, enum status why)
 		         by->name, fault_reason(why));
 }
 
-static void say_outcome(const struct cargo *c, const struct submit_said *said)
+static void say_outcome(const struct submission *c, const struct submit_said *said)
 {
 	const size_t count = c->count;
 	const uint64_t opens = c->opens;
@@ -205,7 +205,7 @@ static void say_outcome(const struct cargo *c, const struct submit_said *said)
 	}
 	if (final > 0)
 		talk_say(TALK_OK,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "%zu file from the USB drive was accepted.",
 		                     "%zu files from the USB drive were accepted.", final), final);
 	if (waiting > 0 && opens > 0) {
@@ -216,7 +216,7 @@ static void say_outcome(const struct cargo *c, const struct submit_said *said)
 		talk_say(TALK_WAIT, "Once the polls are open, run the same command again.");
 	} else if (waiting > 0)
 		talk_say(TALK_WAIT,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "%zu file is waiting for other servers, which have not responded "
 		                     "yet.",
 		                     "%zu files are waiting for other servers, which have not responded "
@@ -224,7 +224,7 @@ static void say_outcome(const struct cargo *c, const struct submit_said *said)
 		         waiting);
 }
 
-static enum status deliver(struct cargo *c, struct fault *fault)
+static enum status deliver(struct submission *c, struct fault *fault)
 {
 	struct submit_said *said = alloc_zero(c->count + 1, sizeof(*said));
 	enum status st = ST_OK;
@@ -241,7 +241,7 @@ static enum status deliver(struct cargo *c, struct fault *fault)
 	return st;
 }
 
-static enum status take_chain(const struct house *h, struct fault *fault)
+static enum status take_chain(const struct node_files *h, struct fault *fault)
 {
 	const enum status st = export_file(h->chain, fault);
 
@@ -257,7 +257,7 @@ static void await_result(void)
 
 	while (clock_mono_ms() - begun < RESULT_MS && status_ask(&now, &none) == ST_OK &&
 	       now.phase == PHASE_ENDED)
-		(void)usleep(LOOK_EVERY_MS * 1000);
+		(void)usleep(POLL_EVERY_MS * 1000);
 }
 
 /* Count the voting machines that have not closed. With `says`, also list their names. */
@@ -278,7 +278,7 @@ static unsigned int not_closed(const struct desk *d, bool says)
 }
 
 /* Wait for the voting machines to close. Each first lets its current voter finish. */
-static enum status await_machines(const struct house *h, struct fault *fault)
+static enum status await_machines(const struct node_files *h, struct fault *fault)
 {
 	struct desk *d = h->desk;
 	struct fault none = { 0 };
@@ -288,14 +288,14 @@ static enum status await_machines(const struct house *h, struct fault *fault)
 
 	if (left > 0) {
 		talk_say(TALK_WAIT,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "Waiting for %u voting machine to close:",
 		                     "Waiting for %u voting machines to close:", left), left);
 		(void)not_closed(d, true);   /* lists their names */
 	}
 	while (left > 0 && st == ST_OK && clock_unix_min() <= d->due.not_before + MACHINES_MIN) {
 		(void)fflush(stdout);
-		(void)usleep(LOOK_EVERY_MS * 1000);
+		(void)usleep(POLL_EVERY_MS * 1000);
 		if (status_ask(&now, &none) != ST_OK || now.height <= d->chain.height)
 			continue;
 		st = take_chain(h, fault);
@@ -303,7 +303,7 @@ static enum status await_machines(const struct house *h, struct fault *fault)
 	}
 	if (st == ST_OK && left > 0) {
 		talk_say(TALK_WAIT,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "%u voting machine has not closed. Votes that it has not sent would "
 		                     "be lost. Call the poll workers there, then run the same command "
 		                     "again.",
@@ -316,7 +316,7 @@ static enum status await_machines(const struct house *h, struct fault *fault)
 	return st;
 }
 
-static enum status fetch(const struct house *h, struct fault *fault)
+static enum status fetch(const struct node_files *h, struct fault *fault)
 {
 	enum status st = take_chain(h, fault);
 
@@ -330,7 +330,7 @@ static enum status fetch(const struct house *h, struct fault *fault)
 /* Nodes cosign the end of voting and the result only after the block is final (protocol.md 9.4), so
  * the first export lacks cosignatures. Wait for those of all connected nodes: without them,
  * trustees must compare digests, and a spare key cannot decrypt. */
-static enum status await_cosignatures(const struct house *h, struct fault *fault)
+static enum status await_cosignatures(const struct node_files *h, struct fault *fault)
 {
 	const struct audit *a = &h->desk->audit;
 	const enum election_phase phase = election_phase(a->election);
@@ -350,10 +350,10 @@ static enum status await_cosignatures(const struct house *h, struct fault *fault
 	return st;
 }
 
-enum status house_submit(const struct house *h, struct fault *fault)
+enum status server_submit(const struct node_files *h, struct fault *fault)
 {
 	const enum election_phase before = election_phase(h->desk->audit.election);
-	struct cargo c = { .house = h, .cap = h->desk->stick.count + 1 };
+	struct submission c = { .node = h, .cap = h->desk->stick.count + 1 };
 	enum status st = ST_OK;
 
 	if (c.cap > SUBMIT_FILES_MAX)

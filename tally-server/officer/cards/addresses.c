@@ -167,8 +167,9 @@ static enum status write_addresses(struct addresses *out, const struct reading *
 
 /* Detects the register's sheet, heading row and column of voter numbers, with the same detection
  * that is used when the cards are made. */
-static enum status understand(struct reading *r, struct book *b, const struct manifest *m,
-                              const char *path, const struct voters_wish *wish, struct fault *fault)
+static enum status parse_layout(struct reading *r, struct book *b, const struct manifest *m,
+                                const char *path, const struct voters_config *config,
+                                struct fault *fault)
 {
 	struct findings *ignored = alloc_zero(1, sizeof(*ignored));
 	struct districts districts;
@@ -179,7 +180,7 @@ static enum status understand(struct reading *r, struct book *b, const struct ma
 		free(ignored);
 		return fault_set(fault, st, "not enough memory");
 	}
-	st = detect_make(&sense, b, path, wish, &districts, true, ignored, fault);
+	st = detect_make(&sense, b, path, config, &districts, true, ignored, fault);
 	districts_free(&districts);
 	free(ignored);
 	if (st == ST_NOT_FOUND ||
@@ -196,7 +197,7 @@ static enum status understand(struct reading *r, struct book *b, const struct ma
 }
 
 static enum status read_addresses(struct addresses *out, const struct manifest *m, const char *path,
-                                  const struct voters_wish *wish, const struct cli_list *lines,
+                                  const struct voters_config *config, const struct cli_list *lines,
                                   const struct card_files *cards, bool may_be_missing,
                                   struct fault *fault)
 {
@@ -210,8 +211,8 @@ static enum status read_addresses(struct addresses *out, const struct manifest *
 	if (b == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if ((st = office_read(&bytes, &len, path, BOOK_FILE_BYTES, fault)) == ST_OK &&
-	    (st = book_read(b, path, bytes, len, wish->encoding, fault)) == ST_OK)
-		st = understand(&r, b, m, path, wish, fault);
+	    (st = book_read(b, path, bytes, len, config->encoding, fault)) == ST_OK)
+		st = parse_layout(&r, b, m, path, config, fault);
 	for (size_t i = 0; st == ST_OK && i < lines->count; i++)
 		st = find_line(&r, lines->word[i], fault);
 	if (st == ST_OK && (st = list_people(&r, fault)) == ST_OK)
@@ -224,17 +225,17 @@ static enum status read_addresses(struct addresses *out, const struct manifest *
 }
 
 enum status addresses_read(struct addresses *out, const struct manifest *m, const char *path,
-                           const struct voters_wish *wish, const struct cli_list *lines,
+                           const struct voters_config *config, const struct cli_list *lines,
                            const struct card_files *cards, struct fault *fault)
 {
-	return read_addresses(out, m, path, wish, lines, cards, false, fault);
+	return read_addresses(out, m, path, config, lines, cards, false, fault);
 }
 
 enum status addresses_read_listed(struct addresses *out, const struct manifest *m, const char *path,
-                                  const struct voters_wish *wish, const struct cli_list *lines,
+                                  const struct voters_config *config, const struct cli_list *lines,
                                   const struct card_files *cards, struct fault *fault)
 {
-	return read_addresses(out, m, path, wish, lines, cards, true, fault);
+	return read_addresses(out, m, path, config, lines, cards, true, fault);
 }
 
 void addresses_free(struct addresses *a)

@@ -26,12 +26,12 @@ struct addresses {
  * twice. Call addresses_free even after a failure.
  */
 MUST_USE enum status addresses_read(struct addresses *out, const struct manifest *m,
-                                    const char *path, const struct voters_wish *wish,
+                                    const char *path, const struct voters_config *config,
                                     const struct cli_list *lines,
                                     const struct card_files *cards, struct fault *fault);
 /* Like addresses_read, but a card whose number is not in the register gets an empty address. */
 MUST_USE enum status addresses_read_listed(struct addresses *out, const struct manifest *m,
-                                           const char *path, const struct voters_wish *wish,
+                                           const char *path, const struct voters_config *config,
                                            const struct cli_list *lines,
                                            const struct card_files *cards, struct fault *fault);
 void addresses_free(struct addresses *a);

@@ -85,7 +85,7 @@ static char *make_advice(const struct manifest *m)
 		return NULL;
 	(void)words_start();   /* falls back to English */
 	for (unsigned int i = 0; i < m->languages_len; i++)
-		if (words_are_new(m->languages, i, text)) {
+		if (words_are_distinct(m->languages, i, text)) {
 			(void)fputs(i > 0 ? "\n" : "", f);
 			write_lines(f, words_in(m->languages[i], text));
 		}

@@ -166,7 +166,7 @@ static bool read_answer(struct form_reading *r, const char *question, const char
 	    form_read_remote(r, question))
 		return true;
 	if (form_asks(question, "name of the election") && language < LIMIT_LANGUAGES)
-		p->title.in[language] = form_keep(r, form_seen(r));
+		p->title.in[language] = form_keep(r, form_cell_text(r));
 	else if (form_asks(question, "introduction for voters") && language < LIMIT_LANGUAGES)
 		p->description.in[language] = form_keep_long(r);
 	else if (form_asks(question, "languages"))
@@ -332,7 +332,7 @@ static void read_people(struct form_reading *r)
 		if (table_text(r->t, r->row, name)[0] == '\0')
 			continue;   /* unused row */
 		form_check_not_struck(r);
-		who = (struct form_person){ form_keep(r, form_seen(r)),
+		who = (struct form_person){ form_keep(r, form_cell_text(r)),
 		                            form_keep(r, table_text(r->t, r->row, phone)),
 		                            form_keep(r, table_text(r->t, r->row, server)) };
 		r->column = part;

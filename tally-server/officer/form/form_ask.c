@@ -16,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { FINISH = 15, FINISH_MAX = 120, MINIMUM_MAX = 1000000 };
+enum { FINISH_DEFAULT = 15, FINISH_MAX = 120, MINIMUM_MAX = 1000000 };
 
 #define KEEP_LIST WORDS(". To keep the list, or to correct single names, press Enter")
 
@@ -271,7 +271,7 @@ static enum status ask_contest_again(struct form *f, uint16_t index)
 
 /* Warns if a trustee is also a candidate. This is allowed, but the officer should be aware of
  * it. */
-static void look_at_ballot(const struct plan *p, const char *trustee)
+static void review_ballot(const struct plan *p, const char *trustee)
 {
 	for (uint16_t i = 0; i < p->contests; i++)
 		for (uint16_t k = 0; k < p->contest[i].options; k++)
@@ -350,7 +350,7 @@ static enum status ask_trustees(struct form *f)
 	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
 		f->trustee[i] = (struct form_person){ .name = i < count ? f->trustee[i].name : NULL };
 	for (unsigned int i = 0; i < count; i++)
-		look_at_ballot(&f->plan, f->trustee[i].name);
+		review_ballot(&f->plan, f->trustee[i].name);
 	if (count == 2)
 		talk_say(TALK_WAIT, "Both trustees are needed for the count: if either loses their key, "
 		         "there will be no result. With three trustees, any two are enough.");
@@ -402,14 +402,14 @@ static enum status ask_machines(struct form *f)
 static enum status ask_finish(struct form *f)
 {
 	char line[TALK_LINE];
-	unsigned long minutes = FINISH;
+	unsigned long minutes = FINISH_DEFAULT;
 	enum status st;
 
 	while ((st = talk_ask(line, "After the polls close, how many minutes do voters get to finish "
-	                      "voting? For %d minutes, press Enter", FINISH)) == ST_OK &&
+	                      "voting? For %d minutes, press Enter", FINISH_DEFAULT)) == ST_OK &&
 	       line[0] != '\0' && (!talk_number(&minutes, line, "m") || minutes > FINISH_MAX)) {
 		talk_say(TALK_PLAIN, "Please type a number from 0 to %d.", FINISH_MAX);
-		minutes = FINISH;
+		minutes = FINISH_DEFAULT;
 	}
 	if (st != ST_OK)
 		return st;
@@ -458,7 +458,7 @@ static void make_form(void)
 	char path[TALK_LINE] = "~/election.xlsx";
 	uint8_t *bytes;
 	size_t len;
-	enum status st = form_empty(&bytes, &len, words_spoken_here());
+	enum status st = form_empty(&bytes, &len, words_user_language());
 
 	answer_file(path, NULL);
 	if (st == ST_OK)
@@ -518,7 +518,7 @@ enum status form_ask_name(struct form *f, struct fault *fault)
 		} else if (line[0] != '\0' && text_check(line, strlen(line), LIMIT_TEXT_BYTES) == ST_OK) {
 			f->plan.title.in[0] = arena_text(&f->plan.arena, line);
 			if (f->plan.languages == 0)
-				f->plan.language[f->plan.languages++] = words_spoken_here();
+				f->plan.language[f->plan.languages++] = words_user_language();
 		} else {
 			talk_say(TALK_PLAIN, "Please type a name.");
 		}

@@ -68,11 +68,11 @@ static void read_ballot_cell(struct form_reading *r, const char *head, const cha
 	if (language == LIMIT_LANGUAGES)
 		form_mistake(r, "this is not one of the election's languages: %s", head);
 	else if (form_asks(head, "name on the ballot"))
-		o->name.in[language] = form_keep(r, form_seen(r));
+		o->name.in[language] = form_keep(r, form_cell_text(r));
 	else if (!is_first)
 		return;
 	else if (form_asks(head, "question"))
-		c->title.in[language] = form_keep(r, form_seen(r));
+		c->title.in[language] = form_keep(r, form_cell_text(r));
 	else if (form_asks(head, "choose"))
 		read_choice(r, text, c);
 	else if (form_asks(head, "blank vote")) {

@@ -39,7 +39,7 @@ void form_check_not_struck(const struct form_reading *r)
 		             table_text(r->t, r->row, r->column));
 }
 
-const char *form_seen(const struct form_reading *r)
+const char *form_cell_text(const struct form_reading *r)
 {
 	const char *text = table_text(r->t, r->row, r->column);
 	const char *shown = table_shown(r->t, r->row, r->column);
@@ -85,7 +85,7 @@ const char *form_keep_long(const struct form_reading *r)
 
 	/* An election for Belenios cannot have format 5. */
 	if (r->f->for_belenios || table_kind(r->t, r->row, r->column) != CELL_TEXT)
-		return form_keep(r, form_seen(r));
+		return form_keep(r, form_cell_text(r));
 	if (strlen(text) > MANIFEST_LONG_TEXT_BYTES)
 		form_mistake(r, "this text is too long: the limit is %d bytes", MANIFEST_LONG_TEXT_BYTES);
 	else if (flaw != TEXT_FINE)

@@ -59,7 +59,7 @@ static void say_contest(struct lines *l, const struct plan *p, uint16_t index)
 		talk_say(TALK_LIST, "      %s", c->option[i].name.in[0]);
 	if (c->spares > 0)
 		talk_say(TALK_LIST,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "      [%u free place for a candidate who is named before the polls "
 		                     "open]",
 		                     "      [%u free places for candidates who are named before the polls "
@@ -101,7 +101,7 @@ static void say_people(struct lines *l, const struct form *f)
 	               f->registrar.name);
 	say_line(l, FORM_PART_REGISTRAR, 0, text);
 	(void)snprintf(text, sizeof(text),
-	               words_count(words_here(),
+	               words_count(words_locale(),
 	                           "%u trustee (%u needed to count the votes)",
 	                           "%u trustees (any %u of them can count the votes)",
 	                           f->trustees),
@@ -128,7 +128,7 @@ static void say_day(struct lines *l, const struct form *f)
 	if (!f->plan.has_finish)
 		return;
 	(void)snprintf(text, sizeof(text),
-	               words_count(words_here(),
+	               words_count(words_locale(),
 	                           "Voters get %u minute to finish after the polls close.",
 	                           "Voters get %u minutes to finish after the polls close.",
 	                           f->plan.finish_minutes),
@@ -142,7 +142,7 @@ static void say_minimum(struct lines *l, const struct plan *p)
 	char text[TALK_LINE];
 
 	(void)snprintf(text, sizeof(text),
-	               words_count(words_here(), "A result is published only with at least %u vote.",
+	               words_count(words_locale(), "A result is published only with at least %u vote.",
 	                           "A result is published only with at least %u votes.", votes), votes);
 	say_line(l, FORM_PART_MINIMUM, 0, text);
 }
@@ -173,7 +173,7 @@ static bool say_rules(const struct form *f, struct fault *fault)
 {
 	struct manifest *m = NULL;
 	const bool is_sound = form_compile(&m, f, fault) == ST_OK;
-	const char *tag = words_spoken_here();
+	const char *tag = words_user_language();
 	char text[RULE_SENTENCE_TEXT];
 
 	for (uint16_t i = 0; is_sound && i < m->contests_len; i++) {

@@ -63,7 +63,7 @@ void form_check_not_struck(const struct form_reading *r);
 /* Returns the current cell's text as the spreadsheet displays it, with numbers formatted. If the
  * cell holds an error value, or a date whose displayed form is unknown, records an error and
  * returns "". */
-const char *form_seen(const struct form_reading *r);
+const char *form_cell_text(const struct form_reading *r);
 /* Copies text into the plan's arena. If it is too long or has forbidden characters, records an
  * error and returns "". */
 const char *form_keep(const struct form_reading *r, const char *text);

@@ -166,7 +166,7 @@ enum status form_set_rule(struct form *f, uint16_t contest, const char *key, con
 
 void form_say_rules(const struct form *f, uint16_t contest)
 {
-	const char *tag = words_spoken_here();
+	const char *tag = words_user_language();
 	char text[RULE_SENTENCE_TEXT];
 	struct manifest *m = NULL;
 	struct fault fault;

@@ -52,7 +52,7 @@ bool form_read_remote(struct form_reading *r, const char *question)
 	bool is_yes;
 
 	if (form_asks(question, "help for voters") && language < LIMIT_LANGUAGES)
-		p->remote.help.in[language] = form_keep(r, form_seen(r));
+		p->remote.help.in[language] = form_keep(r, form_cell_text(r));
 	else if (!form_asks(question, "website for voting"))
 		return false;
 	else if (form_yes(&is_yes, table_text(r->t, r->row, r->answer)) != ST_OK)

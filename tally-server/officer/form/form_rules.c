@@ -96,7 +96,7 @@ bool form_tenths(uint32_t *out, const char *text, uint32_t min, uint32_t max)
  * "5%" stores 0.05. */
 static uint32_t read_tenths(const struct form_reading *r, uint32_t min, uint32_t max)
 {
-	const char *shown = form_seen(r);
+	const char *shown = form_cell_text(r);
 	const char *text = strchr(shown, '%') != NULL ? shown : table_text(r->t, r->row, r->column);
 	uint32_t value;
 
@@ -120,7 +120,7 @@ static bool read_details(const struct form_reading *r, const char *word,
 		out->description.in[language] = form_keep_long(r);
 	else if (strcmp(word, "link") != 0)
 		return false;
-	else if (!manifest_is_link(out->link = form_keep(r, form_seen(r))))
+	else if (!manifest_is_link(out->link = form_keep(r, form_cell_text(r))))
 		form_mistake(r, "write the link like \"https://example.org/page\": with the host in lower "
 		             "case, no port, and spaces, brackets and accents percent-encoded");
 	return true;
@@ -172,7 +172,7 @@ void form_read_option_rules(struct form_reading *r, size_t heading, struct plan_
 			o->cost = read_number(r, 1, OUTCOME_AMOUNT_MAX);
 			remember(r, c, "options[%u].cost", index);
 		} else if (strcmp(head, "list") == 0) {
-			join(r, &c->rules.lists, form_seen(r), index);
+			join(r, &c->rules.lists, form_cell_text(r), index);
 			remember(r, c, "apportion.lists");
 		}
 		/* Semicolons separate categories, because a name such as "Acme, Inc." has a comma. */
@@ -197,7 +197,7 @@ static void read_method(const struct form_reading *r, struct plan_rules *rules)
 {
 	char word[FOLD_BYTES];
 
-	fold_words(word, form_seen(r));
+	fold_words(word, form_cell_text(r));
 	if (strstr(word, "hondt") != NULL)
 		rules->method = METHOD_DHONDT;
 	else if (strstr(word, "lague") != NULL)
@@ -283,12 +283,12 @@ static const char *read_question_rule(const struct form_reading *r, const char *
 		return "apportion";
 	}
 	if (strcmp(word, "currency") == 0) {
-		rules->unit.in[0] = form_keep(r, form_seen(r));
+		rules->unit.in[0] = form_keep(r, form_cell_text(r));
 		return "budget.unit";
 	}
 	if (strcmp(word, "stop when a project does not fit") != 0)
 		return NULL;
-	form_keep_yes(r, &rules->stops_at_overrun, form_seen(r));
+	form_keep_yes(r, &rules->stops_at_overrun, form_cell_text(r));
 	return "budget.overrun";
 }
 
@@ -308,8 +308,8 @@ static const char *read_word_rule(const struct form_reading *r, const char *word
 	for (size_t i = 0; i < sizeof(RULES) / sizeof(RULES[0]); i++) {
 		if (strcmp(word, RULES[i].word) != 0)
 			continue;
-		if (form_set_rule(r->f, (uint16_t)(c - r->f->plan.contest), RULES[i].rule, form_seen(r),
-		                  &fault) != ST_OK)
+		if (form_set_rule(r->f, (uint16_t)(c - r->f->plan.contest), RULES[i].rule,
+		                  form_cell_text(r), &fault) != ST_OK)
 			form_mistake(r, "%s", fault.what);
 		return RULES[i].key;
 	}
@@ -400,7 +400,7 @@ static void read_rule(struct form_reading *r, const struct columns *at)
 	} else if (strcmp(word, "shuffle the names") == 0) {
 		bool is_shuffled = false;
 
-		form_keep_yes(r, &is_shuffled, form_seen(r));
+		form_keep_yes(r, &is_shuffled, form_cell_text(r));
 		c->order = is_shuffled ? ORDER_SHUFFLED : ORDER_FIXED;
 		remember(r, c, "order");
 	} else if ((key = read_question_rule(r, word, &c->rules)) != NULL ||

@@ -145,7 +145,7 @@ static struct known {
 } known[KNOWN_MAX];
 static size_t known_len;
 
-static void learn(const char *term)
+static void add_term(const char *term)
 {
 	char folded[FOLD_BYTES];
 	const char *language;
@@ -163,21 +163,21 @@ static void learn(const char *term)
 	}
 }
 
-static void learn_all(void)
+static void add_terms(void)
 {
 	(void)words_start();   /* without translation catalogues, only English is recognised */
-	learn(WORDS("in order"));
-	learn(WORDS("compared"));
-	learn(WORDS("equal"));
-	learn(WORDS("free place"));
+	add_term(WORDS("in order"));
+	add_term(WORDS("compared"));
+	add_term(WORDS("equal"));
+	add_term(WORDS("free place"));
 	for (unsigned int s = 0; s < FORM_SHEETS; s++) {
-		learn(FORM_SHEET[s].name);
+		add_term(FORM_SHEET[s].name);
 		for (size_t r = 0; r < FORM_SHEET[s].rows; r++)
 			for (unsigned int c = 0; c < FORM_COLUMNS; c++) {
 				const char *cell = FORM_SHEET[s].row[r][c];
 
 				if (cell != NULL && *cell != '~')
-					learn(cell + (*cell == '*'));
+					add_term(cell + (*cell == '*'));
 			}
 	}
 }
@@ -202,7 +202,7 @@ void form_word(char out[static FOLD_BYTES], const char *text)
 	const char *language = NULL;
 
 	if (known_len == 0)
-		learn_all();
+		add_terms();
 	fold_words(folded, text);
 	for (size_t i = 0; i < known_len; i++) {
 		const struct known *k = &known[i];

@@ -216,7 +216,7 @@ static void put_encoded_words(struct writer *w, const char *text, size_t len)
 	put(w, "?=\n");
 }
 
-static bool is_said(const char *text)
+static bool is_set(const char *text)
 {
 	return text != NULL && text[0] != '\0';
 }
@@ -232,7 +232,7 @@ static void put_from(struct writer *w, const char *cell, const char *name, const
 		cell++;
 		len -= 2;
 	}
-	if (is_said(name)) {
+	if (is_set(name)) {
 		cell = name;
 		len = strlen(name);
 	}
@@ -390,11 +390,11 @@ static void put_greeting(const struct body *b, const struct mail_message *messag
 {
 	const char *tag = message->m->languages[language];
 
-	if (language == 0 && is_said(message->note)) {
+	if (language == 0 && is_set(message->note)) {
 		put_lines(b, message->note);
 		put(b->w, "\n");
 	}
-	if (is_said(message->organisation))
+	if (is_set(message->organisation))
 		line(b, words_in(tag, "%s invites you to vote."), message->organisation);
 	else
 		line(b, "%s", words_in(tag, "You are invited to vote."));
@@ -416,7 +416,7 @@ static void put_language(const struct body *b, const struct mail_message *messag
 		line(b, "%s", words_in(tag, "REHEARSAL: this is not an election."));
 	line(b, "%s", m->title.in[language]);
 	put_hours(b, message, tag);
-	if (is_said(message->holder))
+	if (is_set(message->holder))
 		line(b, words_in(tag, "This code is for %s."), message->holder);
 	if (message->is_replacement)
 		line(b, "%s", words_in(tag, "This is a new code. Your earlier code no longer works."));
@@ -430,7 +430,7 @@ static void put_language(const struct body *b, const struct mail_message *messag
 		put_lines(b, mail_trust_text(trust, m, &message->roll, tag));
 		put(b->w, "\n");
 	}
-	if (is_said(terms_disclosure(disclosure, m, tag)))
+	if (is_set(terms_disclosure(disclosure, m, tag)))
 		line(b, "%s", disclosure);
 	if (message->is_online)
 		line(b, words_in(tag, "If you lose this link, ask for a new one at %s/lost"),
@@ -442,7 +442,7 @@ static void put_body(const struct body *b, const struct mail_message *message)
 {
 	if (message->kind == MAIL_NOTICE) {
 		put_lines(b, message->text);
-		if (is_said(message->organisation)) {
+		if (is_set(message->organisation)) {
 			put(b->w, "\n");
 			line(b, "%s", message->organisation);
 		}

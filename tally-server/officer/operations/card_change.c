@@ -69,7 +69,7 @@ static enum status find_old(const uint8_t **key, const struct roll *roll,
 		                 "--envelope NOTE and --issued FILE");
 	if (r->envelope != NULL) {   /* the original card may have been replaced already */
 		if ((st = find_envelope(&print, m, r, fault)) == ST_OK)
-			st = office_card_now(&print, m, r->archive, fault);
+			st = office_current_card(&print, m, r->archive, fault);
 	} else if (credential_fingerprint_parse(&print, r->old_card) != ST_OK)
 		st = fault_set(fault, ST_USAGE, "\"%s\" is not a card fingerprint, which has the form "
 		               "XXXX-XXXX-XXXX", r->old_card);

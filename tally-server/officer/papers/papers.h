@@ -76,7 +76,7 @@ struct print_answer {
 	const char *question;
 	const char *answer;
 };
-struct print_evening {
+struct print_meeting {
 	const char *title, *day, *tag;         /* tag is the language tag */
 	const struct print_person *people;     /* in the order of their cards */
 	size_t people_len;
@@ -87,10 +87,10 @@ struct print_evening {
 	size_t prints_len;
 };
 /* The attendance sheet, which members sign when they receive their card. */
-MUST_USE enum status print_sign_in(uint8_t **out, size_t *len, struct print_evening *e,
+MUST_USE enum status print_sign_in(uint8_t **out, size_t *len, struct print_meeting *e,
                                    enum pdf_size size, struct fault *fault);
 /* The handout with the meeting's decisions, and how to verify them. */
-MUST_USE enum status print_take_home(uint8_t **out, size_t *len, struct print_evening *e,
+MUST_USE enum status print_take_home(uint8_t **out, size_t *len, struct print_meeting *e,
                                      enum pdf_size size, struct fault *fault);
 
 /* The record of the key ceremony. ST_PHASE: there is no election key yet. */

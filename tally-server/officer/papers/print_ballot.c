@@ -80,7 +80,7 @@ static void say_contest(struct pdf *p, const struct manifest_contest *c, uint16_
 	pdf_heading(p, c->title.in[language]);
 	print_ballot_rule(p, c, tag);
 	pdf_table(p, COLUMNS, 2);
-	pdf_go_on(p, c->title.in[language]);
+	pdf_repeat_title(p, c->title.in[language]);
 	say_option(p, "", "", NULL, &c->details, language);
 	for (uint16_t i = 0; i < manifest_named(c); i++)
 		say_option(p, box, c->options[i].name.in[language], rule_option(facts, c, i, language, tag),
@@ -95,7 +95,7 @@ static void say_ballot(struct pdf *p, const struct sample *s, uint16_t language)
 	const struct manifest_style *style = &s->m->styles[s->style];
 	const char *tag = s->m->languages[language];
 
-	pdf_speak(p, tag);
+	pdf_set_language(p, tag);
 	pdf_paragraph(p, &PDF_SOFT, words_in(tag, "Sample ballot. It cannot be used to vote."));
 	pdf_paragraph(p, &PDF_TITLE, s->m->title.in[language]);
 	piece_rehearsal(p, s->m, tag);
@@ -167,7 +167,7 @@ static void draw(struct pdf *p, void *ctx)
 		say_ballot(p, s, i);
 		pdf_new_page(p);
 	}
-	pdf_speak(p, piece_language(s->m));
+	pdf_set_language(p, piece_language(s->m));
 	say_rules(p, s, piece_language(s->m));
 	say_signed(p, s, piece_language(s->m));
 }

@@ -55,7 +55,7 @@ static void write_advice(struct pdf *p, const struct manifest *m, const char *te
 		const char *said = words_in(m->languages[i], text);
 		double high = pdf_measure(p, wide, &type, said);
 
-		if (i > 0 && (!words_are_new(m->languages, i, text) || y + high > bottom))
+		if (i > 0 && (!words_are_distinct(m->languages, i, text) || y + high > bottom))
 			continue;
 		type.side = pdf_is_mirrored(m->languages[i]) == pdf_is_mirrored(m->languages[0]) ?
 		            PDF_BEGIN : PDF_END;
@@ -220,7 +220,7 @@ static void write_address(struct pdf *p, const struct print_address *a, double x
 static void write_sheet(struct pdf *p, const struct print_pile *pile, size_t first, size_t sheets,
                         size_t sheet, bool is_back)
 {
-	const double wide = pdf_page_wide(p) / 2, high = pdf_page_high(p) / 2;
+	const double wide = pdf_page_width(p) / 2, high = pdf_page_height(p) / 2;
 
 	for (size_t i = 0; i < PILES; i++) {
 		size_t at = first + i * sheets + sheet;

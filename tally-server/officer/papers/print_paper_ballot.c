@@ -85,7 +85,7 @@ static void draw_contest(struct pdf *p, const struct sheet *s, const struct mani
 	if (c->blank)
 		pdf_paragraph(p, &PDF_SOFT, words_in(s->tag, "To abstain, mark nothing here."));
 	pdf_table(p, COLUMNS, 2);
-	pdf_go_on(p, c->title.in[s->language]);
+	pdf_repeat_title(p, c->title.in[s->language]);
 	for (uint16_t i = 0; i < options; i++) {
 		const char *more = rule_option(facts, c, i, s->language, s->tag);
 
@@ -131,7 +131,7 @@ static void draw_sheet(struct pdf *p, const struct sheet *s)
 {
 	const struct manifest_style *style = &s->m->styles[s->style];
 
-	pdf_speak(p, s->tag);
+	pdf_set_language(p, s->tag);
 	draw_instructions(p, s);
 	pdf_space(p, 5);
 	draw_details(p, &s->m->details, s->language);

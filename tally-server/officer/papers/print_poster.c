@@ -63,7 +63,7 @@ static uint16_t spoken(uint16_t out[static LIMIT_LANGUAGES], const struct manife
 	uint16_t len = 0;
 
 	for (uint16_t i = 0; i < m->languages_len; i++)
-		if (words_are_new(m->languages, i, EXPLANATION))
+		if (words_are_distinct(m->languages, i, EXPLANATION))
 			out[len++] = i;
 	return len;
 }
@@ -77,7 +77,7 @@ static void write_explanations(struct pdf *p, const struct manifest *m)
 	for (uint16_t i = 0; i < len; i++) {
 		const char *text = words_in(m->languages[said[i]], EXPLANATION);
 
-		pdf_speak(p, words_has(m->languages[said[i]]) ? m->languages[said[i]] : "en");
+		pdf_set_language(p, words_has(m->languages[said[i]]) ? m->languages[said[i]] : "en");
 		pdf_space(p, pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), room - 4, &SAY, text) + 4);
 	}
 }
@@ -102,7 +102,7 @@ static void write_titles(struct pdf *p, const struct manifest *m)
 
 		if (has_title_before(m, i))
 			continue;
-		pdf_speak(p, m->languages[i]);
+		pdf_set_language(p, m->languages[i]);
 		pdf_space(p, pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), room, i == 0 ? &TITLE : &OTHER,
 		                     m->title.in[i]) + 2);
 	}
@@ -142,7 +142,7 @@ static void write_remote(struct pdf *p, const struct manifest *m)
 
 	pdf_new_page(p);
 	write_titles(p, m);
-	pdf_speak(p, "en");
+	pdf_set_language(p, "en");
 	for (uint16_t i = 0; i < m->remote.gateways_len; i++)
 		pdf_space(p, pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), 12, &ADDRESS,
 		                     m->remote.gateways[i]) + 1);
@@ -152,13 +152,13 @@ static void write_remote(struct pdf *p, const struct manifest *m)
 	for (uint16_t i = 0; i < len; i++) {
 		const char *tag = m->languages[said[i]];
 
-		pdf_speak(p, words_has(tag) ? tag : "en");
+		pdf_set_language(p, words_has(tag) ? tag : "en");
 		pdf_paragraph(p, &say, words_in(tag, "You can vote on your own phone or computer. Scan "
 		              "your voting card, or open this page and type your code. Vote in private."));
 		pdf_format(p, &PDF_TEXT, words_in(tag, "Help: %s"), m->remote.help.in[said[i]]);
 		pdf_space(p, 4);
 	}
-	pdf_speak(p, words_has(m->languages[0]) ? m->languages[0] : "en");
+	pdf_set_language(p, words_has(m->languages[0]) ? m->languages[0] : "en");
 	write_page_hash(p, m->languages[0]);
 }
 
@@ -170,7 +170,7 @@ static void draw(struct pdf *p, void *ctx)
 	for (uint16_t i = 0; i < len; i++)
 		piece_rehearsal(p, m, m->languages[said[i]]);
 	write_titles(p, m);
-	pdf_speak(p, "en");                    /* words and digits always read left to right */
+	pdf_set_language(p, "en");             /* words and digits always read left to right */
 	write_words(p, m);
 	write_digits(p, m);
 	write_explanations(p, m);

@@ -40,7 +40,8 @@ static int compare_texts(const void *a, const void *b)
 	return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-void columns_look(struct columns_values *out, const struct table *t, size_t first, uint32_t column)
+void columns_sample(struct columns_values *out, const struct table *t, size_t first,
+                    uint32_t column)
 {
 	const char *seen[SAMPLE];
 
@@ -101,8 +102,8 @@ static unsigned int fit_of(const struct table *t, size_t first, uint32_t column,
 
 /* True if column i holds house numbers: it is headed just "No." and follows a street column, its
  * values start with 1 to 9, and they do not simply count the rows. */
-static bool is_of_house(const struct columns *c, const struct table *t, const struct words *w,
-                        unsigned int i)
+static bool is_house_number(const struct columns *c, const struct table *t, const struct words *w,
+                            unsigned int i)
 {
 	bool counts = true;
 
@@ -127,7 +128,7 @@ static bool holds_numbers(const struct table *t, size_t first, unsigned int colu
 {
 	struct columns_values v;
 
-	columns_look(&v, t, first, column);
+	columns_sample(&v, t, first, column);
 	return 2 * v.filled >= v.rows && (2 * v.distinct > v.filled || v.filled < 2) &&
 	       (rank > RANK_HINT || 2 * v.digits >= v.filled);
 }
@@ -140,7 +141,7 @@ static void choose_number(struct columns *out, const struct table *t, const stru
 
 	for (unsigned int rank = RANK_OWN; rank > 0; rank--)
 		for (unsigned int i = 0; i < w->count; i++) {
-			if (w->is[i] != HEADING_NUMBER || w->rank[i] != rank || is_of_house(out, t, w, i) ||
+			if (w->is[i] != HEADING_NUMBER || w->rank[i] != rank || is_house_number(out, t, w, i) ||
 			    is_unused(t, out->first, i))
 				continue;
 			if (holds_numbers(t, out->first, i, rank)) {
@@ -165,7 +166,7 @@ static void choose_names(struct columns *out, const struct table *t, const struc
 		if (w->is[i] != HEADING_UNKNOWN || emails_are_in(t, out->first, i) ||
 		    (out->heading != SIZE_MAX && heading_is_status(table_text(t, out->heading, i))))
 			continue;
-		columns_look(&v, t, out->first, i);
+		columns_sample(&v, t, out->first, i);
 		if (v.filled > 2 && 4 * v.filled >= 3 * v.rows && v.digits == 0 &&
 		    2 * v.distinct > v.filled)
 			out->name[out->names++] = i;
@@ -192,7 +193,7 @@ static bool is_same_column(const struct table *t, size_t first, uint32_t one, ui
 static void choose_district(struct columns *out, const struct table *t, const struct words *w,
                             const struct districts *d)
 {
-	enum { FEW = 50, MOST = 80 };
+	enum { WEAK_FIT = 50, STRONG_FIT = 80 };
 	unsigned int best = out->at[COLUMN_DISTRICT] == COLUMNS_NONE ? 0 :
 	                    fit_of(t, out->first, out->at[COLUMN_DISTRICT], d);
 
@@ -204,10 +205,10 @@ static void choose_district(struct columns *out, const struct table *t, const st
 		unsigned int fit;
 
 		if (i == out->at[COLUMN_DISTRICT] || w->is[i] == HEADING_NUMBER ||
-		    w->is[i] == HEADING_WEIGHT || (!is_called && best >= FEW))
+		    w->is[i] == HEADING_WEIGHT || (!is_called && best >= WEAK_FIT))
 			continue;
 		fit = fit_of(t, out->first, i, d);
-		if (fit > best && (is_called || fit >= MOST)) {
+		if (fit > best && (is_called || fit >= STRONG_FIT)) {
 			out->at[COLUMN_DISTRICT] = i;
 			out->rival = COLUMNS_NONE;
 			best = fit;
@@ -233,7 +234,7 @@ static void choose_weight(struct columns *out, const struct table *t, const stru
 
 			if (w->is[i] != HEADING_WEIGHT && (w->is[i] != HEADING_ENTITLED || rank > RANK_HINT))
 				continue;
-			columns_look(&v, t, out->first, i);
+			columns_sample(&v, t, out->first, i);
 			if ((w->rank[i] == rank || w->is[i] == HEADING_ENTITLED) && v.filled > 0 &&
 			    2 * v.numbers >= v.filled) {
 				out->at[COLUMN_WEIGHT] = i;
@@ -322,7 +323,7 @@ static size_t guess_heading(const struct table *t)
 	size_t heading = SIZE_MAX;
 	unsigned int best = 0;
 
-	for (size_t row = 0; row < t->rows && row < COLUMNS_LOOK_ROWS; row++) {
+	for (size_t row = 0; row < t->rows && row < COLUMNS_SAMPLE_ROWS; row++) {
 		const unsigned int found = weigh_heading(t, row);
 
 		if (found > best) {
@@ -336,7 +337,7 @@ static size_t guess_heading(const struct table *t)
 static void find_first(struct columns *out, const struct table *t)
 {
 	out->first = out->heading == SIZE_MAX ? 0 : out->heading + 1;
-	while (out->first > 0 && out->first < t->rows && heading_is_second(t, out->first))
+	while (out->first > 0 && out->first < t->rows && heading_is_continuation(t, out->first))
 		out->first++;
 }
 
@@ -410,15 +411,15 @@ uint32_t columns_named(const struct table *t, size_t heading, const char *name)
 
 /* Returns the first row that contains a heading named by the user, or SIZE_MAX. Column letters are
  * not searched for, because a voter's row may contain "B" or "F". */
-static size_t find_named(const struct table *t, const struct columns_wish *wish)
+static size_t find_named(const struct table *t, const struct columns_config *config)
 {
 	const unsigned int width = columns_width(t);
 
-	for (size_t row = 0; row < t->rows && row < COLUMNS_LOOK_ROWS; row++)
+	for (size_t row = 0; row < t->rows && row < COLUMNS_SAMPLE_ROWS; row++)
 		for (unsigned int c = 0; c < COLUMN_COUNT; c++)
-			if (wish->named[c] != NULL && by_letter(wish->named[c]) >= width &&
-			    strcasecmp(wish->named[c], "none") != 0 &&
-			    by_heading(t, row, wish->named[c]) != COLUMNS_NONE)
+			if (config->named[c] != NULL && by_letter(config->named[c]) >= width &&
+			    strcasecmp(config->named[c], "none") != 0 &&
+			    by_heading(t, row, config->named[c]) != COLUMNS_NONE)
 				return row;
 	return SIZE_MAX;
 }
@@ -450,11 +451,11 @@ static bool take_parts(struct columns *out, const struct table *t, const char *n
 	return *names == '\0' && out->at[COLUMN_NUMBER] != COLUMNS_NONE;
 }
 
-static enum status obey(struct columns *out, const struct table *t, const struct columns_wish *wish,
-                        struct fault *fault)
+static enum status apply_config(struct columns *out, const struct table *t,
+                                const struct columns_config *config, struct fault *fault)
 {
 	for (unsigned int c = 0; c < COLUMN_COUNT; c++) {
-		const char *name = wish->named[c];
+		const char *name = config->named[c];
 
 		if (name == NULL)
 			continue;
@@ -468,7 +469,7 @@ static enum status obey(struct columns *out, const struct table *t, const struct
 		fault_next(fault, "Give the column's heading or its letter.");
 		return ST_USAGE;
 	}
-	if (wish->named[COLUMN_NAME] != NULL) {
+	if (config->named[COLUMN_NAME] != NULL) {
 		out->name[0] = out->at[COLUMN_NAME];
 		out->names = out->name[0] != COLUMNS_NONE;
 	}
@@ -495,34 +496,34 @@ static enum status take_heading(struct columns *out, const struct table *t, cons
 }
 
 enum status columns_find(struct columns *out, const struct table *t,
-                         const struct columns_wish *wish, const struct districts *d,
+                         const struct columns_config *config, const struct districts *d,
                          struct fault *fault)
 {
-	bool has_wish = false;
+	bool is_configured = false;
 	struct words w;
 	enum status st;
 
 	*out = (struct columns){ .heading = SIZE_MAX, .rival = COLUMNS_NONE };
 	for (unsigned int c = 0; c < COLUMN_COUNT; c++) {
 		out->at[c] = COLUMNS_NONE;
-		has_wish = has_wish || wish->named[c] != NULL;
+		is_configured = is_configured || config->named[c] != NULL;
 	}
-	if (wish->heading != NULL) {
-		if ((st = take_heading(out, t, wish->heading, fault)) != ST_OK)
+	if (config->heading != NULL) {
+		if ((st = take_heading(out, t, config->heading, fault)) != ST_OK)
 			return st;
-	} else if ((out->heading = find_named(t, wish)) == SIZE_MAX) {
+	} else if ((out->heading = find_named(t, config)) == SIZE_MAX) {
 		out->heading = guess_heading(t);
 	}
 	find_first(out, t);
 	if (out->heading != SIZE_MAX) {
 		read_words(&w, t, out->heading);
 		choose(out, t, &w, d);
-	} else if (!has_wish) {
+	} else if (!is_configured) {
 		return ST_NOT_FOUND;
 	} else {
 		(void)columns_find_by_emails(out, t);   /* failure is fine: the user may name the columns */
 	}
-	return obey(out, t, wish, fault);
+	return apply_config(out, t, config, fault);
 }
 
 void columns_title(char out[static TABLE_PLACE_BYTES], const struct table *t,

@@ -23,11 +23,11 @@ enum column {
 };
 
 #define COLUMNS_NONE UINT32_MAX
-enum { COLUMNS_PARTS = 4, COLUMNS_LOOK_ROWS = 40 };   /* LOOK_ROWS: rows searched for a heading */
+enum { COLUMNS_PARTS = 4, COLUMNS_SAMPLE_ROWS = 40 }; /* SNIFF_ROWS: rows searched for a heading */
 
 /* The user's choice of columns. Each entry of `named` is a heading, a column letter, "none", or
  * NULL to detect the column. The voter number may span several columns: "Prefix+Number". */
-struct columns_wish {
+struct columns_config {
 	const char *named[COLUMN_COUNT];
 	const char *heading;               /* row number of the headings, "none", or NULL */
 	bool is_chosen[COLUMN_COUNT];      /* chosen at a prompt; overrides `named` */
@@ -51,7 +51,7 @@ struct columns {
  * ST_NOT_FOUND if no row looks like a heading and the user named no column, and ST_USAGE if a named
  * column or row does not exist. */
 MUST_USE enum status columns_find(struct columns *out, const struct table *t,
-                                  const struct columns_wish *wish, const struct districts *d,
+                                  const struct columns_config *config, const struct districts *d,
                                   struct fault *fault);
 /* Finds the email and name columns of a table without a heading. Returns false if the table has no
  * email addresses. */
@@ -74,6 +74,7 @@ struct columns_values {
 	unsigned int numbers;     /* numeric cells */
 	unsigned int distinct;
 };
-void columns_look(struct columns_values *out, const struct table *t, size_t first, uint32_t column);
+void columns_sample(struct columns_values *out, const struct table *t, size_t first,
+                    uint32_t column);
 
 #endif

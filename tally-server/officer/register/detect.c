@@ -18,7 +18,7 @@
 struct choosing {
 	struct detect *s;
 	const char *path;
-	struct voters_wish wish;
+	struct voters_config config;
 	const struct districts *d;
 	struct findings *found;
 	struct fault *fault;
@@ -30,20 +30,20 @@ struct choosing {
 
 /* True if the sheet is not empty and is the one that the user named or, if none was named, is
  * visible. */
-static bool is_wanted(const struct table *t, const struct voters_wish *wish)
+static bool is_wanted(const struct table *t, const struct voters_config *config)
 {
 	return t->rows > 0 &&
-	       (wish->sheet == NULL ? !t->is_hidden : fold_is_same(wish->sheet, t->name));
+	       (config->sheet == NULL ? !t->is_hidden : fold_is_same(config->sheet, t->name));
 }
 
 /* Scores a sheet by the needed columns that it has, so that the register outranks a summary. */
-static unsigned int worth_of(const struct choosing *c, const struct columns *columns)
+static unsigned int score_of(const struct choosing *c, const struct columns *columns)
 {
 	bool has_district = columns->at[COLUMN_DISTRICT] != COLUMNS_NONE ||
 	                    columns->at[COLUMN_STYLE] != COLUMNS_NONE;
 
 	return 1U + (columns->at[COLUMN_NUMBER] != COLUMNS_NONE ? 4U : 0) +
-	       (c->wish.needs_emails && columns->at[COLUMN_EMAIL] != COLUMNS_NONE ? 8U : 0) +
+	       (c->config.needs_emails && columns->at[COLUMN_EMAIL] != COLUMNS_NONE ? 8U : 0) +
 	       (columns->names > 0 ? 2U : 0) + (c->d->m->styles_len > 1 && has_district ? 3U : 0) +
 	       (c->d->m->weights_reveal && columns->at[COLUMN_WEIGHT] != COLUMNS_NONE ? 1U : 0);
 }
@@ -119,13 +119,13 @@ static enum status ask_sheet(struct choosing *c, size_t one, size_t other)
 
 	names[0] = c->s->book->sheet[one].name;
 	names[1] = c->s->book->sheet[other].name;
-	if (c->wish.may_ask)
+	if (c->config.may_ask)
 		return ST_AGAIN;
 	(void)fault_set(c->fault, ST_STYLE, "%s has two lists of people, on the sheets \"%s\" and "
 	                "\"%s\"", c->path, names[0], names[1]);
 	fault_why(c->fault, "It is not clear which one is the list of voters.");
 	fault_next(c->fault, "Delete one of the sheets.");
-	wish_advise(c->fault, &c->wish, "sheet", "NAME");
+	config_advise(c->fault, &c->config, "sheet", "NAME");
 	return ST_STYLE;
 }
 
@@ -167,7 +167,7 @@ static enum status add_sheet(struct choosing *c, size_t chosen, size_t other)
 
 /* Fails if `other` has no headings but looks like a continuation of the chosen sheet, since its
  * voters would be lost. */
-static enum status check_silent(const struct choosing *c, size_t chosen, size_t other)
+static enum status check_headless(const struct choosing *c, size_t chosen, size_t other)
 {
 	const struct table *sheet = c->s->book->sheet;
 	const struct columns *columns = &c->columns[chosen];
@@ -175,11 +175,11 @@ static enum status check_silent(const struct choosing *c, size_t chosen, size_t 
 	uint32_t at = columns->at[COLUMN_NUMBER] != COLUMNS_NONE ? columns->at[COLUMN_NUMBER] :
 	              columns->at[columns->names > 0 ? COLUMN_NAME : COLUMN_EMAIL];
 
-	if (at == COLUMNS_NONE || c->wish.sheet != NULL || !is_wanted(&sheet[other], &c->wish) ||
+	if (at == COLUMNS_NONE || c->config.sheet != NULL || !is_wanted(&sheet[other], &c->config) ||
 	    columns->first >= sheet[chosen].rows || sheet[other].row[0].count < 2)
 		return ST_OK;
-	columns_look(&one, &sheet[chosen], columns->first, at);
-	columns_look(&two, &sheet[other], 0, at);
+	columns_sample(&one, &sheet[chosen], columns->first, at);
+	columns_sample(&two, &sheet[other], 0, at);
 	if (two.rows < 2 || two.filled < two.rows || two.distinct < two.rows ||
 	    (one.digits == one.filled) != (two.digits == two.filled) ||
 	    sheet[other].row[0].count + 1 < sheet[chosen].row[columns->first].count)
@@ -188,7 +188,7 @@ static enum status check_silent(const struct choosing *c, size_t chosen, size_t 
 	                "continuation of \"%s\"", c->path, sheet[other].name, sheet[chosen].name);
 	fault_why(c->fault, "The people on it would not be able to vote.");
 	fault_next(c->fault, "Add the same headings to it, or delete it if it is a different list.");
-	wish_advise(c->fault, &c->wish, "sheet", sheet[chosen].name);
+	config_advise(c->fault, &c->config, "sheet", sheet[chosen].name);
 	return ST_STYLE;
 }
 
@@ -202,11 +202,11 @@ static enum status choose_sheet(struct choosing *c)
 
 	for (size_t i = 0; i < b->sheets; i++) {
 		c->worth[i] = 0;
-		if (!is_wanted(&b->sheet[i], &c->wish))
+		if (!is_wanted(&b->sheet[i], &c->config))
 			continue;
-		st = columns_find(&c->columns[i], &b->sheet[i], &c->wish.columns, c->d, c->fault);
+		st = columns_find(&c->columns[i], &b->sheet[i], &c->config.columns, c->d, c->fault);
 		refused = st == ST_USAGE ? st : refused;
-		c->worth[i] = st == ST_OK ? worth_of(c, &c->columns[i]) : 0;
+		c->worth[i] = st == ST_OK ? score_of(c, &c->columns[i]) : 0;
 		if (c->worth[i] > 0 && (chosen == SIZE_MAX || c->worth[i] > c->worth[chosen]))
 			chosen = i;
 	}
@@ -216,7 +216,7 @@ static enum status choose_sheet(struct choosing *c)
 	c->s->t = &b->sheet[chosen];
 	for (size_t i = 0; st == ST_OK && i < b->sheets; i++)
 		if (i != chosen)
-			st = c->worth[i] > 0 ? add_sheet(c, chosen, i) : check_silent(c, chosen, i);
+			st = c->worth[i] > 0 ? add_sheet(c, chosen, i) : check_headless(c, chosen, i);
 	c->s->columns = c->columns[chosen];
 	return st;
 }
@@ -226,18 +226,18 @@ static enum status choose_sheet(struct choosing *c)
 static void note_other_sheets(const struct choosing *c)
 {
 	const struct book *b = c->s->book;
-	char setting[WISH_TEXT_BYTES];
+	char setting[CONFIG_TEXT_BYTES];
 
-	for (size_t i = 0; c->wish.sheet == NULL && i < b->sheets; i++) {
+	for (size_t i = 0; c->config.sheet == NULL && i < b->sheets; i++) {
 		if (&b->sheet[i] == c->s->t || b->sheet[i].rows == 0)
 			continue;
-		if (c->wish.source == WISH_DIALOGUE)
+		if (c->config.source == FROM_DIALOGUE)
 			findings_note(c->found, "only the sheet \"%s\" was read, not \"%s\"", c->s->t->name,
 			              b->sheet[i].name);
 		else
 			findings_note(c->found, "only the sheet \"%s\" was read, not \"%s\"; to read that "
 			              "one, use %s", c->s->t->name, b->sheet[i].name,
-			              wish_setting(setting, &c->wish, "sheet", b->sheet[i].name));
+			              config_setting(setting, &c->config, "sheet", b->sheet[i].name));
 	}
 }
 
@@ -319,12 +319,12 @@ static bool has_columns(const struct table *t)
  * words, without digits or certain symbols. */
 static bool is_like_name(const char *text)
 {
-	enum { WORDS = 5, LONG = 60 };
+	enum { WORDS = 5, NAME_LEN_MAX = 60 };
 	unsigned int words = 1;
 
 	for (const char *at = text; *at != '\0'; at++)
 		words += *at == ' ';
-	return strlen(text) > 1 && strlen(text) <= LONG && words <= WORDS && text[0] != '#' &&
+	return strlen(text) > 1 && strlen(text) <= NAME_LEN_MAX && words <= WORDS && text[0] != '#' &&
 	       strpbrk(text, "0123456789@<>{}=") == NULL;
 }
 
@@ -398,14 +398,14 @@ static void find_heading(const struct choosing *of)
 	unsigned int widest = 0;
 	uint16_t style;
 
-	if (c->heading != SIZE_MAX || of->wish.columns.heading != NULL)
+	if (c->heading != SIZE_MAX || of->config.columns.heading != NULL)
 		return;
 	if (district == COLUMNS_NONE)
 		district = c->at[COLUMN_STYLE];
 	at = district == COLUMNS_NONE ? c->at[COLUMN_NUMBER] : district;
-	for (size_t i = 0; i < t->rows && i < COLUMNS_LOOK_ROWS; i++)
+	for (size_t i = 0; i < t->rows && i < COLUMNS_SAMPLE_ROWS; i++)
 		widest = t->row[i].count > widest ? t->row[i].count : widest;
-	for (size_t i = 0; i < t->rows && i < COLUMNS_LOOK_ROWS; i++) {
+	for (size_t i = 0; i < t->rows && i < COLUMNS_SAMPLE_ROWS; i++) {
 		const char *text = table_text(t, i, at);
 		bool is_voter = district == COLUMNS_NONE ? strpbrk(text, "0123456789") != NULL :
 		                districts_find(&style, d, text) != ST_NOT_FOUND;
@@ -423,16 +423,16 @@ static void find_heading(const struct choosing *of)
 
 static enum status refuse(const struct choosing *c)
 {
-	if (c->wish.sheet != NULL) {
+	if (c->config.sheet != NULL) {
 		(void)fault_set(c->fault, ST_USAGE, "%s has no sheet \"%s\" with voters", c->path,
-		                c->wish.sheet);
+		                c->config.sheet);
 		fault_next(c->fault, "Its first sheet is called \"%s\".", c->s->book->sheet[0].name);
 		return ST_USAGE;
 	}
 	(void)fault_set(c->fault, ST_STYLE, "the columns of %s could not be identified", c->path);
 	fault_why(c->fault, "It is not clear who votes in which district.");
 	fault_next(c->fault, "Give the columns headings (number, district, weight).");
-	wish_advise(c->fault, &c->wish, "number-column", "A");
+	config_advise(c->fault, &c->config, "number-column", "A");
 	return ST_STYLE;
 }
 
@@ -460,14 +460,14 @@ static enum status refuse_emails(const struct choosing *c)
 	                "email addresses: %s", c->path, all);
 	fault_why(c->fault, "Whoever gets a member's code can vote in that member's place.");
 	fault_next(c->fault, "Give only that column the heading \"Email\".");
-	wish_advise(c->fault, &c->wish, "email-column", "HEADING");
+	config_advise(c->fault, &c->config, "email-column", "HEADING");
 	return ST_STYLE;
 }
 
 static enum status refuse_column(const struct choosing *c, enum column column)
 {
 	const struct manifest *m = c->d->m;
-	char title[TABLE_PLACE_BYTES], rival[TABLE_PLACE_BYTES], setting[WISH_TEXT_BYTES];
+	char title[TABLE_PLACE_BYTES], rival[TABLE_PLACE_BYTES], setting[CONFIG_TEXT_BYTES];
 
 	if (column == COLUMN_WEIGHT) {
 		(void)fault_set(c->fault, ST_STYLE, "%s has no column for the weight of each vote",
@@ -475,10 +475,12 @@ static enum status refuse_column(const struct choosing *c, enum column column)
 		fault_why(c->fault, "Votes in this election are weighted, and every voter would get the "
 		          "weight 1.");
 		fault_next(c->fault, "Give that column the heading \"Weight\".");
-		wish_advise(c->fault, &c->wish, "weight-column", "C");
-		if (c->wish.source != WISH_DIALOGUE)
-			fault_why(c->fault, "Votes in this election are weighted. To give every voter the "
-			          "weight 1, use %s", wish_setting(setting, &c->wish, "weight-column", "none"));
+		config_advise(c->fault, &c->config, "weight-column", "C");
+		if (c->config.source != FROM_DIALOGUE)
+			fault_why(c->fault,
+			          "Votes in this election are weighted. To give every voter the "
+			          "weight 1, use %s",
+			          config_setting(setting, &c->config, "weight-column", "none"));
 		return ST_STYLE;
 	}
 	if (c->s->columns.rival != COLUMNS_NONE) {
@@ -488,7 +490,7 @@ static enum status refuse_column(const struct choosing *c, enum column column)
 		                "\"%s\"", c->path, title, rival);
 		fault_why(c->fault, "It is not clear who votes in which district.");
 		fault_next(c->fault, "Delete one of the columns.");
-		wish_advise(c->fault, &c->wish, "district-column", title);
+		config_advise(c->fault, &c->config, "district-column", title);
 		return ST_STYLE;
 	}
 	(void)fault_set(c->fault, ST_STYLE, "%s has no column for each voter's district", c->path);
@@ -496,16 +498,16 @@ static enum status refuse_column(const struct choosing *c, enum column column)
 	          "ballot.",
 	          m->units_len, m->units[m->styles[0].unit].name.in[0]);
 	fault_next(c->fault, "Give that column the heading \"District\".");
-	wish_advise(c->fault, &c->wish, "district-column", "C");
+	config_advise(c->fault, &c->config, "district-column", "C");
 	return ST_STYLE;
 }
 
-static bool is_said(const struct choosing *c, enum column column)
+static bool is_decided(const struct choosing *c, enum column column)
 {
 	bool may_be_none = column == COLUMN_WEIGHT || column == COLUMN_NUMBER;
 
-	return c->s->columns.at[column] != COLUMNS_NONE || c->wish.columns.is_chosen[column] ||
-	       (may_be_none && c->wish.columns.named[column] != NULL);
+	return c->s->columns.at[column] != COLUMNS_NONE || c->config.columns.is_chosen[column] ||
+	       (may_be_none && c->config.columns.named[column] != NULL);
 }
 
 /* True if every sheet of the list is named after a district or ballot style. */
@@ -527,23 +529,23 @@ static bool is_by_sheet(const struct choosing *c)
 /* Applies the columns that the organiser chose at a prompt. */
 static void take_chosen(struct choosing *c)
 {
-	const struct columns_wish *wish = &c->wish.columns;
+	const struct columns_config *config = &c->config.columns;
 	struct columns *of = &c->s->columns;
 	bool has_chosen = false;
 
 	for (unsigned int i = 0; i < COLUMN_COUNT; i++) {
-		of->at[i] = wish->is_chosen[i] ? wish->chosen[i] : of->at[i];
-		has_chosen = has_chosen || wish->is_chosen[i];
+		of->at[i] = config->is_chosen[i] ? config->chosen[i] : of->at[i];
+		has_chosen = has_chosen || config->is_chosen[i];
 	}
-	if (wish->is_chosen[COLUMN_DISTRICT])
+	if (config->is_chosen[COLUMN_DISTRICT])
 		of->rival = COLUMNS_NONE;
-	if (wish->is_chosen[COLUMN_NUMBER])
+	if (config->is_chosen[COLUMN_NUMBER])
 		of->parts = 0;
-	if (wish->is_chosen[COLUMN_NAME]) {
+	if (config->is_chosen[COLUMN_NAME]) {
 		of->name[0] = of->at[COLUMN_NAME];
 		of->names = of->name[0] != COLUMNS_NONE;
-		for (unsigned int i = 0; of->names > 0 && i < wish->more_names; i++)
-			of->name[of->names++] = wish->more_name[i];
+		for (unsigned int i = 0; of->names > 0 && i < config->more_names; i++)
+			of->name[of->names++] = config->more_name[i];
 	}
 	if (has_chosen)
 		find_heading(c);
@@ -554,28 +556,28 @@ static void take_chosen(struct choosing *c)
 static enum status complete(struct choosing *c)
 {
 	const struct manifest *m = c->d->m;
-	const struct voters_wish *wish = &c->wish;
+	const struct voters_config *config = &c->config;
 	const struct columns *of = &c->s->columns;
 	const bool has_emails = of->at[COLUMN_EMAIL] != COLUMNS_NONE;
 	bool *needs = c->s->needs, is_asked = false;
 
-	if (wish->needs_emails && of->first == c->s->t->rows)
+	if (config->needs_emails && of->first == c->s->t->rows)
 		return ST_OK;   /* there are no voters, which the caller reports */
-	needs[COLUMN_EMAIL] = wish->needs_emails && !is_said(c, COLUMN_EMAIL);
+	needs[COLUMN_EMAIL] = config->needs_emails && !is_decided(c, COLUMN_EMAIL);
 	if (needs[COLUMN_EMAIL] && refuse_emails(c) == ST_FORMAT) {
-		if (wish->signs_in == NULL)
+		if (config->signs_in == NULL)
 			return ST_FORMAT;
 		needs[COLUMN_EMAIL] = false;
 	}
 	if (!c->s->is_belenios) {
 		needs[COLUMN_DISTRICT] = m->styles_len > 1 && (of->rival != COLUMNS_NONE ||
-		                         (!is_said(c, COLUMN_DISTRICT) && !is_said(c, COLUMN_STYLE)));
-		needs[COLUMN_WEIGHT] = m->weights_reveal && (!wish->has_names || wish->needs_emails) &&
-		                       !is_said(c, COLUMN_WEIGHT);
-		needs[COLUMN_NUMBER] = !wish->has_names && !is_said(c, COLUMN_NUMBER) &&
+		                         (!is_decided(c, COLUMN_DISTRICT) && !is_decided(c, COLUMN_STYLE)));
+		needs[COLUMN_WEIGHT] = m->weights_reveal && (!config->has_names || config->needs_emails) &&
+		                       !is_decided(c, COLUMN_WEIGHT);
+		needs[COLUMN_NUMBER] = !config->has_names && !is_decided(c, COLUMN_NUMBER) &&
 		                       has_columns(c->s->t);
-		needs[COLUMN_NAME] = wish->has_names && !wish->needs_emails && !has_emails &&
-		                     !is_said(c, COLUMN_NAME) && !is_said(c, COLUMN_NUMBER);
+		needs[COLUMN_NAME] = config->has_names && !config->needs_emails && !has_emails &&
+		                     !is_decided(c, COLUMN_NAME) && !is_decided(c, COLUMN_NUMBER);
 	}
 	if (needs[COLUMN_DISTRICT] && of->rival == COLUMNS_NONE && is_by_sheet(c)) {
 		c->s->by_sheet = true;
@@ -583,15 +585,15 @@ static enum status complete(struct choosing *c)
 	}
 	for (unsigned int i = 0; i < COLUMN_COUNT; i++)
 		is_asked = is_asked || needs[i];
-	if (wish->may_ask && is_asked)
+	if (config->may_ask && is_asked)
 		return ST_AGAIN;
-	if (wish->needs_emails && !has_emails && wish->signs_in == NULL)
+	if (config->needs_emails && !has_emails && config->signs_in == NULL)
 		return refuse_emails(c);
 	if (of->at[COLUMN_NUMBER] == COLUMNS_NONE && of->names == 0 && !has_emails &&
-	    of->heading == SIZE_MAX && wish->signs_in == NULL)
+	    of->heading == SIZE_MAX && config->signs_in == NULL)
 		return refuse(c);
-	if (needs[COLUMN_DISTRICT] || (wish->columns.is_chosen[COLUMN_DISTRICT] && m->styles_len > 1 &&
-	                               of->at[COLUMN_DISTRICT] == COLUMNS_NONE))
+	if (needs[COLUMN_DISTRICT] || (config->columns.is_chosen[COLUMN_DISTRICT] &&
+	                               m->styles_len > 1 && of->at[COLUMN_DISTRICT] == COLUMNS_NONE))
 		return refuse_column(c, COLUMN_DISTRICT);
 	return needs[COLUMN_WEIGHT] ? refuse_column(c, COLUMN_WEIGHT) : ST_OK;
 }
@@ -607,14 +609,14 @@ static bool is_all_addresses(const struct table *t)
 }
 
 /* Detects the layout of a file in which no sheet has a recognised heading. */
-static enum status read_silent(struct choosing *c)
+static enum status read_headless(struct choosing *c)
 {
 	struct detect *s = c->s;
 	bool is_text = s->book->kind == BOOK_TEXT, are_names, are_whole;
 	struct table *t = NULL;
 
 	for (size_t i = s->book->sheets; i > 0; i--)
-		if (is_wanted(&s->book->sheet[i - 1], &c->wish))
+		if (is_wanted(&s->book->sheet[i - 1], &c->config))
 			t = &s->book->sheet[i - 1];
 	if (t == NULL)
 		return refuse(c);
@@ -623,7 +625,7 @@ static enum status read_silent(struct choosing *c)
 		s->is_belenios = true;
 		return ST_OK;
 	}
-	if (c->wish.needs_emails || (c->wish.has_names && !has_columns(t) && is_all_addresses(t))) {
+	if (c->config.needs_emails || (c->config.has_names && !has_columns(t) && is_all_addresses(t))) {
 		forget_columns(&s->columns);
 		(void)columns_find_by_emails(&s->columns, t);   /* complete() reports missing addresses */
 		return ST_OK;
@@ -633,21 +635,21 @@ static enum status read_silent(struct choosing *c)
 	if (is_text && has_styles(c->d, t))
 		return ST_NOT_FOUND;
 	/* Rows such as "Lee;Ann" may follow an unrecognised heading such as "Příjmení;Jméno", so only
-	 * full names are accepted without a heading. With wish.has_names, partial names or a single
+	 * full names are accepted without a heading. With config.has_names, partial names or a single
 	 * column of any values are accepted too. */
 	are_names = is_of_names(&s->columns, &are_whole, t);
-	if (c->d->m->styles_len == 1 && ((are_names && (are_whole || c->wish.has_names)) ||
-	                                 (c->wish.has_names && !has_columns(t))))
+	if (c->d->m->styles_len == 1 && ((are_names && (are_whole || c->config.has_names)) ||
+	                                 (c->config.has_names && !has_columns(t))))
 		return take_names(c, t, are_whole);
 	if (is_text && !has_columns(t))
 		return ST_NOT_FOUND;
 	forget_columns(&s->columns);
-	return c->wish.may_ask ? ST_OK : refuse(c);
+	return c->config.may_ask ? ST_OK : refuse(c);
 }
 
 enum status detect_make(struct detect *out, struct book *b, const char *path,
-                        const struct voters_wish *wish, const struct districts *d, bool for_post,
-                        struct findings *found, struct fault *fault)
+                        const struct voters_config *config, const struct districts *d,
+                        bool for_post, struct findings *found, struct fault *fault)
 {
 	struct choosing *c = alloc_zero(1, sizeof(*c));
 	enum status st;
@@ -655,10 +657,10 @@ enum status detect_make(struct detect *out, struct book *b, const char *path,
 	*out = (struct detect){ .book = b };
 	if (c == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	*c = (struct choosing){ .s = out, .path = path, .wish = *wish, .d = d, .found = found,
+	*c = (struct choosing){ .s = out, .path = path, .config = *config, .d = d, .found = found,
 	                        .fault = fault };
 	if ((st = choose_sheet(c)) == ST_NOT_FOUND)
-		st = read_silent(c);
+		st = read_headless(c);
 	else if (st == ST_OK)
 		find_heading(c);
 	if (st == ST_OK && !for_post) {
@@ -667,7 +669,7 @@ enum status detect_make(struct detect *out, struct book *b, const char *path,
 		st = complete(c);
 	}
 	if (st == ST_OK)
-		st = numbers_make(out->t, &out->columns, wish->may_repeat, found);
+		st = numbers_make(out->t, &out->columns, config->may_repeat, found);
 	if (st == ST_LIMIT || st == ST_NO_MEMORY)
 		st = book_refuse(b, fault, st, path);
 	if (st == ST_OK && out->is_belenios)

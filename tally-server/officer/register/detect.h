@@ -24,11 +24,11 @@ struct detect {
  *
  * Returns ST_NOT_FOUND for a text file that should be read as "STYLE WEIGHT NOTE" lines, ST_STYLE
  * if the sheet or columns are ambiguous, ST_USAGE if a named one does not exist, and ST_FORMAT if
- * needed email addresses are missing. Returns ST_AGAIN, only with wish->may_ask, if the user must
+ * needed email addresses are missing. Returns ST_AGAIN, only with config->may_ask, if the user must
  * choose a sheet or columns.
  */
 MUST_USE enum status detect_make(struct detect *out, struct book *b, const char *path,
-                                 const struct voters_wish *wish, const struct districts *d,
+                                 const struct voters_config *config, const struct districts *d,
                                  bool for_post, struct findings *found, struct fault *fault);
 
 #endif

@@ -105,7 +105,7 @@ static bool is_meant_as_address(const char *text)
 	       (strchr(text, ' ') == NULL && dot != NULL && dot > text && strlen(dot) > 2);
 }
 
-static void check_damaged(struct voters *v, const struct voters_wish *wish)
+static void check_damaged(struct voters *v, const struct voters_config *config)
 {
 	const uint32_t column = v->columns.at[COLUMN_EMAIL];
 	char address[MAIL_ADDRESS_BYTES], place[TABLE_PLACE_BYTES];
@@ -122,7 +122,7 @@ static void check_damaged(struct voters *v, const struct voters_wish *wish)
 			continue;
 		}
 		table_place(place, v->table, row, column);
-		if (wish->needs_emails) {
+		if (config->needs_emails) {
 			findings_mistake(&v->found, v->table->row[row].number, place, address[0] == '\0' ?
 			                 "\"%s\" is not an email address" :
 			                 FAULT_TEXT("\"%s\" is crossed out.  Delete it, or remove the line "
@@ -134,8 +134,8 @@ static void check_damaged(struct voters *v, const struct voters_wish *wish)
 	}
 	if (damaged > NOTES_MAX)
 		findings_note(&v->found, "in all, %zu email addresses are not valid", damaged);
-	if (wish->needs_emails && cleaned > 0)
-		findings_note(&v->found, words_count(words_here(),
+	if (config->needs_emails && cleaned > 0)
+		findings_note(&v->found, words_count(words_locale(),
 		              "stray characters, such as quotation marks, were removed from %zu address",
 		              "stray characters, such as quotation marks, were removed from %zu addresses",
 		              cleaned), cleaned);
@@ -152,27 +152,27 @@ static bool ask(struct voters *v, size_t row, enum voters_topic topic, bool may_
 	return may_ask;
 }
 
-static void check_missing(struct voters *v, const struct voters_wish *wish, bool may_ask)
+static void check_missing(struct voters *v, const struct voters_config *config, bool may_ask)
 {
 	char address[MAIL_ADDRESS_BYTES], text[REMARKS_BYTES];
-	char letter[WISH_TEXT_BYTES], leave_out[WISH_TEXT_BYTES];
+	char letter[CONFIG_TEXT_BYTES], leave_out[CONFIG_TEXT_BYTES];
 
-	(void)wish_setting(letter, wish, "without-address", "letter");
-	(void)wish_setting(leave_out, wish, "without-address", "leave-out");
+	(void)config_setting(letter, config, "without-address", "letter");
+	(void)config_setting(leave_out, config, "without-address", "leave-out");
 	for (size_t row = 0; row < v->rows; row++) {
 		if (v->fate[row] != FATE_VOTER || emails_get(address, v, row) ||
-		    wish_signs_in(wish, v->table, row))
+		    config_signs_in(config, v->table, row))
 			continue;
 		remarks_text(text, v->table, row);
-		if (wish->without_address == WISH_LEAVE_OUT) {
+		if (config->without_address == ROW_LEAVE_OUT) {
 			v->fate[row] = FATE_EXCLUDED;
-		} else if (wish->without_address == WISH_KEEP) {
+		} else if (config->without_address == ROW_KEEP) {
 			if (v->letters++ < NOTES_MAX)
 				voters_note_row(v, FAULT_TEXT("row %s has no email address and gets a printed "
 				                              "letter: %s"), row);
 		} else if (ask(v, row, VOTERS_NO_ADDRESS, may_ask)) {
 			continue;
-		} else if (wish->source == WISH_DIALOGUE) {
+		} else if (config->source == FROM_DIALOGUE) {
 			findings_mistake(&v->found, v->table->row[row].number, NULL, "%s: no email address",
 			                 text);
 		} else {
@@ -185,32 +185,33 @@ static void check_missing(struct voters *v, const struct voters_wish *wish, bool
 		findings_note(&v->found, "in all, %zu members get a printed letter", v->letters);
 }
 
-static void report_shared(struct voters *v, const struct voters_wish *wish, size_t first,
+static void report_shared(struct voters *v, const struct voters_config *config, size_t first,
                           size_t row, bool may_ask)
 {
 	char address[MAIL_ADDRESS_BYTES], one[TABLE_PLACE_BYTES], other[TABLE_PLACE_BYTES];
-	char setting[WISH_TEXT_BYTES];
+	char setting[CONFIG_TEXT_BYTES];
 	const uint32_t number = v->table->row[row].number;
 
 	(void)emails_get(address, v, first);
 	table_row_place(one, v->table, first);
 	table_row_place(other, v->table, row);
-	if (!wish->needs_emails || wish->shared_address == WISH_KEEP) {
+	if (!config->needs_emails || config->shared_address == ROW_KEEP) {
 		if (v->shared++ < NOTES_MAX)
 			findings_note(&v->found, "rows %s and %s have the same email address, %s; if they are "
 			              "one person, that person can vote twice", one, other, address);
-	} else if (ask(v, row, VOTERS_SHARED_ADDRESS, may_ask && wish->shared_address == WISH_UNSAID)) {
+	} else if (ask(v, row, VOTERS_SHARED_ADDRESS,
+	               may_ask && config->shared_address == ROW_UNDECIDED)) {
 		(void)ask(v, first, VOTERS_SHARED_ADDRESS, true);
-	} else if (wish->source == WISH_DIALOGUE) {
+	} else if (config->source == FROM_DIALOGUE) {
 		findings_mistake(&v->found, number, NULL, "%s is also the address in row %s", address, one);
 	} else {
 		findings_mistake(&v->found, number, NULL, "%s is also the address in row %s. If these are "
 		                 "two people, use %s", address, one,
-		                 wish_setting(setting, wish, "shared-address", "allow"));
+		                 config_setting(setting, config, "shared-address", "allow"));
 	}
 }
 
-static enum status check_shared(struct voters *v, const struct voters_wish *wish, bool may_ask)
+static enum status check_shared(struct voters *v, const struct voters_config *config, bool may_ask)
 {
 	struct numbers_key *keys = alloc_zero(v->rows + 1, sizeof(*keys));
 	char address[MAIL_ADDRESS_BYTES];
@@ -220,7 +221,7 @@ static enum status check_shared(struct voters *v, const struct voters_wish *wish
 		return ST_NO_MEMORY;
 	for (size_t row = 0; row < v->rows; row++) {
 		if (v->fate[row] != FATE_VOTER || !emails_get(address, v, row) ||
-		    wish_signs_in(wish, v->table, row))
+		    config_signs_in(config, v->table, row))
 			continue;
 		for (char *at = address; *at != '\0'; at++)
 			*at = (char)tolower((unsigned char)*at);
@@ -229,7 +230,7 @@ static enum status check_shared(struct voters *v, const struct voters_wish *wish
 	qsort(keys, len, sizeof(*keys), numbers_compare_keys);
 	for (size_t i = 1, first = 0; i < len; i++)
 		if (keys[i].hash == keys[first].hash)
-			report_shared(v, wish, keys[first].at, keys[i].at, may_ask);
+			report_shared(v, config, keys[first].at, keys[i].at, may_ask);
 		else
 			first = i;
 	free(keys);
@@ -239,16 +240,16 @@ static enum status check_shared(struct voters *v, const struct voters_wish *wish
 }
 
 /* Asks no questions if the list has errors that require a corrected file anyway, unless
- * wish->may_correct says that errors can be fixed in place. */
-enum status emails_check(struct voters *v, const struct voters_wish *wish)
+ * config->may_correct says that errors can be fixed in place. */
+enum status emails_check(struct voters *v, const struct voters_config *config)
 {
 	bool may_ask;
 
-	if (v->columns.at[COLUMN_EMAIL] == COLUMNS_NONE && wish->signs_in == NULL)
+	if (v->columns.at[COLUMN_EMAIL] == COLUMNS_NONE && config->signs_in == NULL)
 		return ST_OK;
-	check_damaged(v, wish);
-	may_ask = wish->may_ask && (v->found.mistakes == 0 || wish->may_correct);
-	if (wish->needs_emails)
-		check_missing(v, wish, may_ask && wish->without_address == WISH_UNSAID);
-	return check_shared(v, wish, may_ask);
+	check_damaged(v, config);
+	may_ask = config->may_ask && (v->found.mistakes == 0 || config->may_correct);
+	if (config->needs_emails)
+		check_missing(v, config, may_ask && config->without_address == ROW_UNDECIDED);
+	return check_shared(v, config, may_ask);
 }

@@ -11,7 +11,7 @@
 #include "tally-server/officer/register/columns.h"
 
 struct voters;
-struct voters_wish;
+struct voters_config;
 
 /* Is this cell one valid address? */
 bool emails_is_address(const char *text);
@@ -25,10 +25,10 @@ bool emails_get(char out[static MAIL_ADDRESS_BYTES], const struct voters *v, siz
 
 /*
  * Checks the addresses of the rows that are still classified as voters, and may reclassify them
- * (v->fate). With wish->needs_emails, a problem becomes an error or a question, unless the settings
- * already say how to treat missing or shared addresses. Without it, invalid and shared addresses
- * get a note, and missing ones are ignored. Fails only with ST_NO_MEMORY.
+ * (v->fate). With config->needs_emails, a problem becomes an error or a question, unless the
+ * settings already say how to treat missing or shared addresses. Without it, invalid and shared
+ * addresses get a note, and missing ones are ignored. Fails only with ST_NO_MEMORY.
  */
-MUST_USE enum status emails_check(struct voters *v, const struct voters_wish *wish);
+MUST_USE enum status emails_check(struct voters *v, const struct voters_config *config);
 
 #endif

@@ -12,7 +12,7 @@
 
 enum { QUOTED_MAX = 5 };   /* rows quoted in full for each reason */
 
-bool fates_is_aside(enum fate fate)
+bool fates_is_skipped(enum fate fate)
 {
 	return fate >= FATE_HEADING && fate <= FATE_NO_PERSON;
 }
@@ -55,7 +55,7 @@ static void note_fate(struct voters *v, enum fate fate, const char *format)
 		}
 	}
 	if (count > QUOTED_MAX)
-		findings_note(&v->found, words_count(words_here(),
+		findings_note(&v->found, words_count(words_locale(),
 		                                     "%zu more row was left out for the same reason: %s",
 		                                     "%zu more rows were left out for the same reason: %s",
 		                                     count - QUOTED_MAX), count - QUOTED_MAX, others);
@@ -64,7 +64,7 @@ static void note_fate(struct voters *v, enum fate fate, const char *format)
 static void note_totals(struct voters *v)
 {
 	size_t count[FATE_COUNT], left_out = 0, rows = 0;
-	const char *tag = words_here();
+	const char *tag = words_locale();
 	char part[5][64];
 
 	fates_count(count, v);

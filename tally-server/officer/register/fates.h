@@ -25,7 +25,7 @@ enum fate {
 };
 
 /* Is the row a heading, empty, or left out without a decision of the organiser? */
-bool fates_is_aside(enum fate fate);
+bool fates_is_skipped(enum fate fate);
 
 struct voters;
 

@@ -454,7 +454,7 @@ static enum strength weigh_cell(const char *text)
 	return weigh_words(inner) == NO_HEADING ? PERHAPS_HEADING : SURELY_HEADING;
 }
 
-bool heading_is_second(const struct table *t, size_t row)
+bool heading_is_continuation(const struct table *t, size_t row)
 {
 	bool is_sure = false;
 
@@ -496,7 +496,7 @@ static bool begins_gone(const char *folded)
 	return is_in("|left|dead|tot|baja|lid af|cessato|dod|", folded);
 }
 
-bool heading_is_gone(const char *text)
+bool heading_is_former_member(const char *text)
 {
 	char folded[FOLD_BYTES];
 
@@ -547,7 +547,7 @@ bool heading_asks_if_gone(const char *text)
 	       (strchr(rest, ' ') == NULL && strcmp(rest, "anciennete") != 0 && heading_is_ended(rest));
 }
 
-bool heading_is_of_others(const char *text)
+bool heading_is_of_non_voters(const char *text)
 {
 	static const char *const GUESTS[] = {
 		"guest", "visitor", "gaste", "invite", "invitad", "gasten", "ospiti", "goscie", "convidad",

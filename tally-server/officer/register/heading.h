@@ -51,7 +51,7 @@ bool heading_is_bare(const char *text);
  * the passport)". At least one cell must be a heading that cannot be a person's name, so that no
  * voter is mistaken for a heading.
  */
-bool heading_is_second(const struct table *t, size_t row);
+bool heading_is_continuation(const struct table *t, size_t row);
 
 /* True if text that was normalised by fold_words is in a list such as "|one|two words|". */
 bool heading_is_in(const char *list, const char *folded);
@@ -80,10 +80,11 @@ enum heading_answer heading_answer(const char *text);
 bool heading_asks_if_gone(const char *text);
 
 /* True if a cell says that the person has no vote: "resigned", "verstorben 2026". */
-bool heading_is_gone(const char *text);
-/* Like heading_is_gone, for a status column, where "Expired" and "Cancelled" also count. */
+bool heading_is_former_member(const char *text);
+/* Like heading_is_former_member, for a status column, where "Expired" and "Cancelled" also
+ * count. */
 bool heading_is_ended(const char *text);
 /* True for a subheading that introduces non-voters: "Former members", "Guests:". */
-bool heading_is_of_others(const char *text);
+bool heading_is_of_non_voters(const char *text);
 
 #endif

@@ -15,7 +15,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { GROUPS = VOTERS_QUESTIONS_MAX, TITLE = 3, PEOPLE_LEAST = 3, MANY = 20, KNOWN = 1024 };
+enum {
+	GROUPS = VOTERS_QUESTIONS_MAX,
+	TITLE_ROWS = 3,
+	PEOPLE_LEAST = 3,
+	MANY_ROWS = 20,
+	CACHE_SLOTS = 1024
+};
 
 /* Doubtful rows that share a reason, so that one answer decides them all. */
 struct group {
@@ -23,19 +29,19 @@ struct group {
 		UNLIKE,        /* looks different from the other rows */
 		BELOW,         /* below a subheading such as "Former members" */
 		ABOVE,         /* above the heading, but looks like a voter */
-		AHEAD,         /* has a number but no name */
-		SAYS,          /* a column marks the person as a non-voter */
+		UNUSED,        /* has a number but no name */
+		BY_STATUS,     /* a column marks the person as a non-voter */
 		STRUCK
 	} why;
-	uint32_t column;   /* for SAYS: that column */
-	const char *value; /* for SAYS: its value, or NULL for any value */
+	uint32_t column;   /* for BY_STATUS: that column */
+	const char *value; /* for BY_STATUS: its value, or NULL for any value */
 	size_t rows, first;
 };
 
-struct odd {
+struct search {
 	const struct table *t;
 	const struct columns *c;
-	const struct voters_wish *wish;
+	const struct voters_config *config;
 	struct voters *v;
 	uint8_t *row;                   /* the classification of each row: v->fate */
 	bool is_wide;                   /* at least two voters' rows have several cells */
@@ -44,11 +50,11 @@ struct odd {
 	unsigned int groups;
 };
 
-static void put_in(struct odd *o, size_t row, const struct group *g)
+static void put_in(struct search *o, size_t row, const struct group *g)
 {
 	unsigned int i = 0;
 
-	if (fates_is_aside(o->row[row]) || o->of[row] != 0)
+	if (fates_is_skipped(o->row[row]) || o->of[row] != 0)
 		return;
 	while (i < o->groups && (o->group[i].why != g->why || o->group[i].column != g->column ||
 	                         (g->value != NULL && !fold_is_same(o->group[i].value, g->value))))
@@ -74,7 +80,7 @@ struct shape {
 	size_t rows, filled, digits, wordy;
 };
 
-static struct shape shape_of(const struct odd *o, size_t row, uint32_t column)
+static struct shape shape_of(const struct search *o, size_t row, uint32_t column)
 {
 	const char *text = column == COLUMNS_NONE ? "" : table_text(o->t, row, column);
 
@@ -84,12 +90,12 @@ static struct shape shape_of(const struct odd *o, size_t row, uint32_t column)
 
 /* True if the row counts towards the statistics. In a table with several columns, rows with only
  * one filled cell do not. */
-static bool is_counted(const struct odd *o, size_t row)
+static bool is_counted(const struct search *o, size_t row)
 {
 	return o->row[row] == FATE_VOTER && (!o->is_wide || table_filled(o->t, row) > 1);
 }
 
-static struct shape look(const struct odd *o, uint32_t column)
+static struct shape column_shape(const struct search *o, uint32_t column)
 {
 	struct shape all = { .column = column };
 
@@ -113,7 +119,7 @@ static bool are_most(size_t some, size_t all)
 }
 
 /* True if this row's cell differs in form from nearly all other cells of the column. */
-static bool is_unlike(const struct odd *o, const struct shape *all, size_t row, bool are_names)
+static bool is_unlike(const struct search *o, const struct shape *all, size_t row, bool are_names)
 {
 	struct shape one = shape_of(o, row, all->column), others = *all;
 	const char *text = table_text(o->t, row, all->column);
@@ -135,12 +141,12 @@ static bool is_unlike(const struct odd *o, const struct shape *all, size_t row, 
 	       (one.wordy > 0 && are_most(others.filled - others.wordy, others.filled));
 }
 
-static const char *cell(const struct odd *o, size_t row, enum column column)
+static const char *cell(const struct search *o, size_t row, enum column column)
 {
 	return table_text(o->t, row, o->c->at[column]);
 }
 
-static bool has_email(const struct odd *o, size_t row)
+static bool has_email(const struct search *o, size_t row)
 {
 	return emails_is_address(cell(o, row, COLUMN_EMAIL));
 }
@@ -150,7 +156,7 @@ static bool has_email(const struct odd *o, size_t row)
  * the cards need a number. So is a full name in a list that has only names and addresses; emails.c
  * then handles the missing address.
  */
-static bool is_incomplete(const struct odd *o, size_t row, const struct shape *number,
+static bool is_incomplete(const struct search *o, size_t row, const struct shape *number,
                           const struct shape *name)
 {
 	const char *own = cell(o, row, COLUMN_NAME);
@@ -159,33 +165,34 @@ static bool is_incomplete(const struct odd *o, size_t row, const struct shape *n
 	    (cell(o, row, COLUMN_NUMBER)[0] != '\0' && is_unlike(o, number, row, false)))
 		return false;
 	if (has_email(o, row))
-		return o->wish->needs_emails || number->column == COLUMNS_NONE;
-	return (o->wish->needs_emails ||
-	        (o->wish->may_lack_email && o->c->at[COLUMN_EMAIL] != COLUMNS_NONE)) &&
-	       strchr(own, ' ') != NULL && !heading_is_of_others(own) &&
+		return o->config->needs_emails || number->column == COLUMNS_NONE;
+	return (o->config->needs_emails ||
+	        (o->config->may_lack_email && o->c->at[COLUMN_EMAIL] != COLUMNS_NONE)) &&
+	       strchr(own, ' ') != NULL && !heading_is_of_non_voters(own) &&
 	       o->c->heading != SIZE_MAX && table_filled(o->t, o->c->heading) == 2;
 }
 
 /* True if codes are sent by email and the row has no address, name or number, so that not even a
  * letter could be addressed. */
-static bool is_anonymous(const struct odd *o, size_t row)
+static bool is_anonymous(const struct search *o, size_t row)
 {
 	for (unsigned int i = 0; i < o->c->names; i++)
 		if (table_text(o->t, row, o->c->name[i])[0] != '\0')
 			return false;
-	return o->wish->needs_emails && strchr(cell(o, row, COLUMN_EMAIL), '@') == NULL &&
-	       cell(o, row, COLUMN_NUMBER)[0] == '\0' && !wish_signs_in(o->wish, o->t, row);
+	return o->config->needs_emails && strchr(cell(o, row, COLUMN_EMAIL), '@') == NULL &&
+	       cell(o, row, COLUMN_NUMBER)[0] == '\0' && !config_signs_in(o->config, o->t, row);
 }
 
 /*
  * Finds rows whose number or name is unlike the others, such as a page footer ("Printed 1.12.2026
  * by Ida;Page 1 of 1") or a subheading ("B", "Former members").
  */
-static void find_unlike(struct odd *o)
+static void find_unlike(struct search *o)
 {
 	static const struct group GROUP = { .why = UNLIKE };
-	struct shape number = look(o, o->c->at[COLUMN_NUMBER]), name = look(o, o->c->at[COLUMN_NAME]);
-	bool is_leading = o->wish->needs_emails && o->c->heading == SIZE_MAX;
+	struct shape number = column_shape(o, o->c->at[COLUMN_NUMBER]),
+				 name = column_shape(o, o->c->at[COLUMN_NAME]);
+	bool is_leading = o->config->needs_emails && o->c->heading == SIZE_MAX;
 
 	for (size_t i = o->c->first; i < o->t->rows; i++) {
 		bool is_lone = o->is_wide && table_filled(o->t, i) == 1;
@@ -195,10 +202,10 @@ static void find_unlike(struct odd *o)
 		              (is_lone || has_odd_name || table_filled(o->t, i) == 1);
 
 		/* Where many members lack a number, a footer is recognised by its text alone. */
-		is_odd = is_odd || (o->wish->needs_emails && is_lone && has_odd_name);
+		is_odd = is_odd || (o->config->needs_emails && is_lone && has_odd_name);
 		/* If no heading was recognised, the rows before the first address may be the heading. */
 		is_leading = is_leading && !has_email(o, i) &&
-		             (i == o->c->first || !wish_signs_in(o->wish, o->t, i));
+		             (i == o->c->first || !config_signs_in(o->config, o->t, i));
 		if ((is_odd && !is_incomplete(o, i, &number, &name)) || is_leading ||
 		    is_anonymous(o, i) || o->row[i] == FATE_UNDECIDED)
 			put_in(o, i, &GROUP);
@@ -221,7 +228,7 @@ static bool is_alike(const struct table *t, size_t row, size_t other)
  * Voters above the heading: the list was sorted with its heading, or the heading was guessed
  * wrongly.  A single row that only has a voter's shape is more likely a title.
  */
-static void find_above(struct odd *o)
+static void find_above(struct search *o)
 {
 	static const struct group GROUP = { .why = ABOVE };
 	const size_t first = o->c->first, above = o->c->heading == SIZE_MAX ? 0 : o->c->heading;
@@ -229,7 +236,7 @@ static void find_above(struct odd *o)
 
 	for (size_t i = 0; first < o->t->rows && i < above; i++)
 		alike += is_alike(o->t, i, first);
-	for (size_t i = 0; o->wish->columns.heading == NULL && i < above; i++) {
+	for (size_t i = 0; o->config->columns.heading == NULL && i < above; i++) {
 		const char *name = cell(o, i, COLUMN_NAME);
 
 		if ((has_email(o, i) && (name[0] == '\0' || name[strlen(name) - 1] != ':')) ||
@@ -244,7 +251,7 @@ static void find_above(struct odd *o)
  * Finds titles in a list of names without a heading: the first rows if an empty row follows them,
  * or a single word above full names, which may be a heading in an unsupported language.
  */
-static void find_title(struct odd *o)
+static void find_title(struct search *o)
 {
 	static const struct group GROUP = { .why = UNLIKE };
 	const struct table_row *row = o->t->row;
@@ -254,7 +261,7 @@ static void find_title(struct odd *o)
 		return;
 	for (size_t i = 1; i < rows; i++) {
 		whole += strchr(table_text(o->t, i, 0), ' ') != NULL;
-		if (i <= TITLE && 2 * i < rows && row[i].number > row[i - 1].number + 1)
+		if (i <= TITLE_ROWS && 2 * i < rows && row[i].number > row[i - 1].number + 1)
 			lines = i;
 	}
 	if (lines == 0 && are_most(whole, rows - 1) && strchr(table_text(o->t, 0, 0), ' ') == NULL)
@@ -264,7 +271,7 @@ static void find_title(struct odd *o)
 }
 
 /* True if the row describes a person and is not just a number. */
-static bool is_somebody(const struct odd *o, size_t row)
+static bool is_somebody(const struct search *o, size_t row)
 {
 	uint32_t name = o->c->at[COLUMN_NAME], district = o->c->at[COLUMN_DISTRICT];
 
@@ -275,12 +282,12 @@ static bool is_somebody(const struct odd *o, size_t row)
 }
 
 /* Finds unused numbered rows at the end of the list, each of which would otherwise get a card. */
-static void find_ahead(struct odd *o)
+static void find_unused_rows(struct search *o)
 {
-	static const struct group GROUP = { .why = AHEAD };
+	static const struct group GROUP = { .why = UNUSED };
 	size_t last = o->t->rows, first;
 
-	while (last > o->c->first && fates_is_aside(o->row[last - 1]))
+	while (last > o->c->first && fates_is_skipped(o->row[last - 1]))
 		last--;
 	for (first = last; first > o->c->first && !is_somebody(o, first - 1); first--)
 		if (!has_digit(table_text(o->t, first - 1, o->c->at[COLUMN_NUMBER])))
@@ -304,14 +311,14 @@ static const char *first_text(const struct table *t, size_t row)
 }
 
 /* Finds the rows from a subheading such as "Former members" to the next unusual row. */
-static void find_below(struct odd *o)
+static void find_below(struct search *o)
 {
 	static const struct group GROUP = { .why = BELOW };
 	bool is_below = false;
 
 	for (size_t i = o->c->first; i < o->t->rows; i++) {
 		if (o->of[i] != 0 && o->group[o->of[i] - 1].why == UNLIKE) {
-			is_below = heading_is_of_others(first_text(o->t, i));
+			is_below = heading_is_of_non_voters(first_text(o->t, i));
 			o->of[i] = is_below ? 0 : o->of[i];   /* the subheading joins their group */
 		}
 		if (is_below)
@@ -321,7 +328,7 @@ static void find_below(struct odd *o)
 
 /* In a column that mostly says yes or no, and yes at least once, finds the rows that do not give
  * the answer of a voter. */
-static void find_answers(struct odd *o, uint32_t column, enum heading_answer of_voter)
+static void find_answers(struct search *o, uint32_t column, enum heading_answer of_voter)
 {
 	size_t count[HEADING_ANSWER_OTHER + 1] = { 0 };
 
@@ -329,7 +336,7 @@ static void find_answers(struct odd *o, uint32_t column, enum heading_answer of_
 		const char *text = table_text(o->t, i, column);
 		const enum heading_answer answer = heading_answer(text);
 
-		if (fates_is_aside(o->row[i]) || o->of[i] != 0)
+		if (fates_is_skipped(o->row[i]) || o->of[i] != 0)
 			continue;
 		if (answer == HEADING_ANSWER_OTHER && column == o->c->at[COLUMN_WEIGHT])
 			return;   /* numbers of votes */
@@ -339,7 +346,7 @@ static void find_answers(struct odd *o, uint32_t column, enum heading_answer of_
 	    count[HEADING_ANSWER_OTHER] > count[HEADING_ANSWER_YES] + count[HEADING_ANSWER_NO])
 		return;
 	for (size_t i = o->c->first; i < o->t->rows; i++) {
-		const struct group group = { .why = SAYS, .column = column,
+		const struct group group = { .why = BY_STATUS, .column = column,
 		                             .value = table_text(o->t, i, column) };
 
 		if (heading_answer(group.value) != of_voter)
@@ -356,49 +363,50 @@ static bool has_left(const char *text)
 	       heading_read(&rank, text) != HEADING_ENTITLED;   /* "active" */
 }
 
-/* A cache entry for is_gone. Status columns repeat a few values many times. */
+/* A cache entry for is_former. Status columns repeat a few values many times. */
 struct known {
 	const char *text;
 	bool is_gone;
 };
 
-static bool is_gone(struct known known[static KNOWN], const char *text, bool is_status)
+static bool is_former(struct known known[static CACHE_SLOTS], const char *text, bool is_status)
 {
-	struct known *k = &known[numbers_hash(0, text) % KNOWN];
+	struct known *k = &known[numbers_hash(0, text) % CACHE_SLOTS];
 
 	if (k->text == NULL || strcmp(k->text, text) != 0)
-		*k = (struct known){ text, is_status ? heading_is_ended(text) : heading_is_gone(text) };
+		*k = (struct known){ text,
+			                 is_status ? heading_is_ended(text) : heading_is_former_member(text) };
 	return k->is_gone;
 }
 
 /* Finds rows with a value such as "deceased" in a column of statuses, comments or unknown
  * content. */
-static void find_gone(struct odd *o, uint32_t column)
+static void find_former(struct search *o, uint32_t column)
 {
-	struct known known[KNOWN] = { { .text = NULL } };
+	struct known known[CACHE_SLOTS] = { { .text = NULL } };
 	const bool is_status = heading_is_status(table_text(o->t, o->c->heading, column));
 	struct columns_values v;
 
-	columns_look(&v, o->t, o->c->first, column);
-	if (!is_status && v.rows > MANY && 2 * v.filled > v.rows && 2 * v.distinct > v.filled)
+	columns_sample(&v, o->t, o->c->first, column);
+	if (!is_status && v.rows > MANY_ROWS && 2 * v.filled > v.rows && 2 * v.distinct > v.filled)
 		return;   /* mostly distinct values, such as names or addresses */
 	for (size_t i = o->c->first; i < o->t->rows; i++) {
-		const struct group group = { .why = SAYS, .column = column,
+		const struct group group = { .why = BY_STATUS, .column = column,
 		                             .value = table_text(o->t, i, column) };
 
-		if (group.value[0] != '\0' && is_gone(known, group.value, is_status))
+		if (group.value[0] != '\0' && is_former(known, group.value, is_status))
 			put_in(o, i, &group);
 	}
 }
 
-static void find_said(struct odd *o)
+static void find_by_status(struct search *o)
 {
 	size_t heading = o->c->heading;
 	unsigned int width = heading == SIZE_MAX ? 0 : o->t->row[heading].count, rank;
 
 	for (unsigned int i = 0; i < width; i++) {
 		enum heading is = heading_read(&rank, table_text(o->t, heading, i));
-		const struct group group = { .why = SAYS, .column = i };
+		const struct group group = { .why = BY_STATUS, .column = i };
 
 		if (i == o->c->at[COLUMN_NUMBER] || i == o->c->at[COLUMN_DISTRICT] ||
 		    i == o->c->at[COLUMN_EMAIL])
@@ -411,11 +419,11 @@ static void find_said(struct odd *o)
 			if (has_left(table_text(o->t, k, i)))
 				put_in(o, k, &group);
 		if (is == HEADING_UNKNOWN || is == HEADING_OTHER)
-			find_gone(o, i);
+			find_former(o, i);
 	}
 }
 
-static void find_struck(struct odd *o)
+static void find_struck(struct search *o)
 {
 	static const struct group GROUP = { .why = STRUCK };
 
@@ -464,7 +472,7 @@ struct word {
 
 /* Parses an argument such as "Status=resigned", or "Left" for any value in that column. A letter
  * alone, such as "B", is not taken as a column, because it may be a subheading. */
-static struct word read_word(const struct odd *o, const char *text)
+static struct word read_word(const struct search *o, const char *text)
 {
 	struct word w = { .text = text, .column = COLUMNS_NONE };
 	size_t len = strcspn(text, "="), heading = o->c->heading;
@@ -485,27 +493,28 @@ static struct word read_word(const struct odd *o, const char *text)
 /*
  * True if this argument of --keep or --leave-out selects the row.  "struck" and "unlike" select all
  * rows of their kind.  A single number selects that row, unless it is a heading.  A range selects
- * only the doubtful rows in it, except in online.ini (WISH_KEYS), where it also selects the
+ * only the doubtful rows in it, except in online.ini (FROM_INI_KEYS), where it also selects the
  * ordinary voters' rows.
  */
-static bool is_meant(const struct odd *o, const struct word *w, size_t row)
+static bool is_meant(const struct search *o, const struct word *w, size_t row)
 {
 	const struct group *g = o->of[row] == 0 ? NULL : &o->group[o->of[row] - 1];
 	const char *text = table_text(o->t, row, w->column);
-	const bool is_aside = fates_is_aside(o->row[row]);
+	const bool is_aside = fates_is_skipped(o->row[row]);
 
 	if (w->column != COLUMNS_NONE)
 		return !is_aside && (w->value != NULL ? fold_is_same(text, w->value) :
 		                     w->is_of_leavers ? has_left(text) : text[0] != '\0');
 	if (g != NULL && ((g->why == STRUCK && strcmp(w->text, "struck") == 0) ||
-	                  (g->why <= AHEAD && strcmp(w->text, "unlike") == 0)))
+	                  (g->why <= UNUSED && strcmp(w->text, "unlike") == 0)))
 		return true;
 	return o->row[row] != FATE_HEADING &&
-	       is_row(o->t, row, w->text, g != NULL || (o->wish->source == WISH_KEYS && !is_aside));
+	       is_row(o->t, row, w->text,
+	              g != NULL || (o->config->source == FROM_INI_KEYS && !is_aside));
 }
 
 /* A script's row number may point at somebody else once the list has changed. */
-static void note_ordinary_voter(struct odd *o, size_t row)
+static void note_ordinary_voter(struct search *o, size_t row)
 {
 	char text[REMARKS_BYTES], place[TABLE_PLACE_BYTES];
 
@@ -517,9 +526,10 @@ static void note_ordinary_voter(struct odd *o, size_t row)
 
 /* Applies the arguments of --keep or --leave-out to the rows that are not yet decided. An argument
  * that matches nothing is reported, because a typing error could give codes to former members. */
-static void obey(struct odd *o, uint8_t *decided, const struct cli_list *words, enum wish_row what)
+static void apply_selectors(struct search *o, uint8_t *decided, const struct cli_list *words,
+                            enum row_decision what)
 {
-	char setting[WISH_TEXT_BYTES];
+	char setting[CONFIG_TEXT_BYTES];
 
 	for (size_t i = 0; i < words->count; i++) {
 		const struct word w = read_word(o, words->word[i]);
@@ -529,14 +539,14 @@ static void obey(struct odd *o, uint8_t *decided, const struct cli_list *words, 
 			if (!is_meant(o, &w, row))
 				continue;
 			meant++;
-			if (what == WISH_LEAVE_OUT && o->wish->source != WISH_KEYS &&
-			    w.column == COLUMNS_NONE && decided[row] == WISH_UNSAID && o->of[row] == 0 &&
+			if (what == ROW_LEAVE_OUT && o->config->source != FROM_INI_KEYS &&
+			    w.column == COLUMNS_NONE && decided[row] == ROW_UNDECIDED && o->of[row] == 0 &&
 			    o->row[row] == FATE_VOTER)
 				note_ordinary_voter(o, row);
-			decided[row] = decided[row] == WISH_UNSAID ? (uint8_t)what : decided[row];
+			decided[row] = decided[row] == ROW_UNDECIDED ? (uint8_t)what : decided[row];
 		}
-		(void)wish_setting(setting, o->wish, what == WISH_KEEP ? "keep" : "leave-out", w.text);
-		if (meant == 0 && o->wish->source == WISH_KEYS && w.column == COLUMNS_NONE &&
+		(void)config_setting(setting, o->config, what == ROW_KEEP ? "keep" : "leave-out", w.text);
+		if (meant == 0 && o->config->source == FROM_INI_KEYS && w.column == COLUMNS_NONE &&
 		    w.value != NULL)
 			findings_mistake(&o->v->found, 1, NULL, "%s names no column of this list", setting);
 		else if (meant == 0)
@@ -546,18 +556,18 @@ static void obey(struct odd *o, uint8_t *decided, const struct cli_list *words, 
 
 /* --- undecided ------------------------------------------------------------------------------- */
 
-static void describe(char out[static FINDING_BYTES], const struct odd *o, const struct group *g)
+static void describe(char out[static FINDING_BYTES], const struct search *o, const struct group *g)
 {
 	static const char *const WHY[] = {
 		[UNLIKE] = FAULT_TEXT("different from the other rows"),
 		[BELOW] = FAULT_TEXT("under a separate heading"),
 		[ABOVE] = FAULT_TEXT("above the heading"),
-		[AHEAD] = FAULT_TEXT("a number without a name"),
+		[UNUSED] = FAULT_TEXT("a number without a name"),
 		[STRUCK] = FAULT_TEXT("crossed out")
 	};
 	char title[TABLE_PLACE_BYTES];
 
-	if (g->why != SAYS) {
+	if (g->why != BY_STATUS) {
 		(void)snprintf(out, FINDING_BYTES, "%s", fault_word(WHY[g->why]));
 		return;
 	}
@@ -567,12 +577,12 @@ static void describe(char out[static FINDING_BYTES], const struct odd *o, const 
 }
 
 /* The value for --keep and --leave-out that selects this row or its group. */
-static void name_group(char out[static FINDING_BYTES], const struct odd *o, const struct group *g,
-                       size_t row)
+static void name_group(char out[static FINDING_BYTES], const struct search *o,
+                       const struct group *g, size_t row)
 {
 	char title[TABLE_PLACE_BYTES];
 
-	if (g->why != SAYS) {
+	if (g->why != BY_STATUS) {
 		table_row_place(out, o->t, row);
 		return;
 	}
@@ -583,36 +593,36 @@ static void name_group(char out[static FINDING_BYTES], const struct odd *o, cons
 
 /* Records an error for each row of the group, or only for the first if a column's value defines the
  * group. Where options are available, the error says which to use. */
-static void refuse(struct odd *o, unsigned int group)
+static void refuse(struct search *o, unsigned int group)
 {
 	const struct group *g = &o->group[group];
 	char why[FINDING_BYTES], name[FINDING_BYTES], text[REMARKS_BYTES];
-	char keep[WISH_TEXT_BYTES], leave_out[WISH_TEXT_BYTES];
+	char keep[CONFIG_TEXT_BYTES], leave_out[CONFIG_TEXT_BYTES];
 	struct findings *found = &o->v->found;
 
 	describe(why, o, g);
-	if (g->why == UNLIKE && o->wish->source != WISH_DIALOGUE)
+	if (g->why == UNLIKE && o->config->source != FROM_DIALOGUE)
 		(void)snprintf(found->advice, sizeof(found->advice), fault_word("Correct the list. If none "
 		               "of the unusual rows is a voter, use %s"),
-		               wish_setting(leave_out, o->wish, "leave-out", "unlike"));
+		               config_setting(leave_out, o->config, "leave-out", "unlike"));
 	for (size_t i = g->first; i < o->t->rows; i++) {
-		if (o->of[i] != group + 1 || (g->why == SAYS && i > g->first))
+		if (o->of[i] != group + 1 || (g->why == BY_STATUS && i > g->first))
 			continue;
 		name_group(name, o, g, i);
 		remarks_text(text, o->t, i);
-		if (g->why == SAYS && g->rows > 1)
+		if (g->why == BY_STATUS && g->rows > 1)
 			(void)snprintf(text, sizeof(text), fault_word("%zu rows"), g->rows);
-		if (o->wish->may_ask || o->wish->source == WISH_DIALOGUE)
+		if (o->config->may_ask || o->config->source == FROM_DIALOGUE)
 			findings_mistake(found, o->t->row[i].number, NULL, "%s: %s", text, why);
 		else
 			findings_mistake(found, o->t->row[i].number, NULL, "%s: %s. If this is a voter, use "
 			                 "%s; if not, use %s", text, why,
-			                 wish_setting(keep, o->wish, "keep", name),
-			                 wish_setting(leave_out, o->wish, "leave-out", name));
+			                 config_setting(keep, o->config, "keep", name),
+			                 config_setting(leave_out, o->config, "leave-out", name));
 	}
 }
 
-static void ask(struct odd *o, unsigned int group)
+static void ask(struct search *o, unsigned int group)
 {
 	struct voters_question *q = voters_new_question(o->v, VOTERS_ROWS);
 
@@ -622,7 +632,7 @@ static void ask(struct odd *o, unsigned int group)
 			voters_ask_about(o->v, i, q);
 }
 
-static void find_all(struct odd *o)
+static void find_all(struct search *o)
 {
 	for (size_t i = o->c->first, wide = 0; i < o->t->rows && !o->is_wide; i++) {
 		wide += o->row[i] == FATE_VOTER && table_filled(o->t, i) > 1;
@@ -633,17 +643,17 @@ static void find_all(struct odd *o)
 	find_unlike(o);
 	find_below(o);
 	if (o->c->at[COLUMN_NUMBER] != COLUMNS_NONE)
-		find_ahead(o);
-	find_said(o);
+		find_unused_rows(o);
+	find_by_status(o);
 	find_struck(o);
 }
 
 /* Writes the decisions to v->fate, and leaves only the undecided rows in their groups. */
-static void apply(struct odd *o, const uint8_t *decided)
+static void apply(struct search *o, const uint8_t *decided)
 {
 	for (size_t i = o->t->rows; i-- > 0;) {
-		if (decided[i] == WISH_KEEP || decided[i] == WISH_LEAVE_OUT) {
-			o->row[i] = decided[i] == WISH_KEEP ? FATE_VOTER : FATE_EXCLUDED;
+		if (decided[i] == ROW_KEEP || decided[i] == ROW_LEAVE_OUT) {
+			o->row[i] = decided[i] == ROW_KEEP ? FATE_VOTER : FATE_EXCLUDED;
 			o->of[i] = 0;
 		} else if (o->of[i] != 0) {
 			o->row[i] = FATE_UNDECIDED;
@@ -653,10 +663,10 @@ static void apply(struct odd *o, const uint8_t *decided)
 	}
 }
 
-enum status outliers_decide(struct voters *v, const struct voters_wish *wish, bool is_uniform)
+enum status outliers_decide(struct voters *v, const struct voters_config *config, bool is_uniform)
 {
-	struct odd o = { .t = v->table, .c = &v->columns, .wish = wish, .v = v, .row = v->fate,
-	                 .of = alloc_zero(v->rows + 1, 2) };
+	struct search o = { .t = v->table, .c = &v->columns, .config = config, .v = v, .row = v->fate,
+	                    .of = alloc_zero(v->rows + 1, 2) };
 	uint8_t *decided;
 
 	if (o.of == NULL)
@@ -664,15 +674,15 @@ enum status outliers_decide(struct voters *v, const struct voters_wish *wish, bo
 	decided = o.of + v->rows + 1;
 	if (!is_uniform)
 		find_all(&o);
-	if (wish->row != NULL && wish->rows == v->rows)
-		memcpy(decided, wish->row, v->rows);
-	obey(&o, decided, &wish->keep, WISH_KEEP);
-	obey(&o, decided, &wish->leave_out, WISH_LEAVE_OUT);
+	if (config->row != NULL && config->rows == v->rows)
+		memcpy(decided, config->row, v->rows);
+	apply_selectors(&o, decided, &config->keep, ROW_KEEP);
+	apply_selectors(&o, decided, &config->leave_out, ROW_LEAVE_OUT);
 	apply(&o, decided);
 	for (unsigned int i = 0; i < o.groups; i++) {
 		if (o.group[i].rows == 0)
 			continue;
-		if (wish->may_ask && decided[o.group[i].first] != WISH_CORRECT)
+		if (config->may_ask && decided[o.group[i].first] != ROW_CORRECT)
 			ask(&o, i);
 		else
 			refuse(&o, i);

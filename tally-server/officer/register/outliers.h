@@ -15,7 +15,7 @@
  * organiser's decisions. Set is_uniform to skip the search, for a format that has only voters'
  * rows. Fails only with ST_NO_MEMORY.
  */
-MUST_USE enum status outliers_decide(struct voters *v, const struct voters_wish *wish,
+MUST_USE enum status outliers_decide(struct voters *v, const struct voters_config *config,
                                      bool is_uniform);
 
 #endif

@@ -135,7 +135,7 @@ static enum status plain_of_short(char out[static QUANTITY_BYTES], const char *t
 		return ST_RANGE;
 	if (point[1] == ',')
 		point[1] = '.';
-	if (value_number(value, &kind, point, (struct value_look){ .zeros = 0 }, false) != ST_OK ||
+	if (value_number(value, &kind, point, (struct value_display){ .zeros = 0 }, false) != ST_OK ||
 	    strlen(value) >= QUANTITY_BYTES)
 		return ST_RANGE;
 	memcpy(out, value, strlen(value) + 1);

@@ -31,7 +31,7 @@ enum { SPREADSHEET_DIGITS = 15 };
 
 struct reading {
 	struct voters *out;
-	const struct voters_wish *wish;
+	const struct voters_config *config;
 	struct detect sense;
 	const struct table *t;       /* the table chosen in `sense` */
 	struct columns columns;      /* a working copy of sense.columns */
@@ -135,7 +135,7 @@ static bool read_weight(struct reading *r, struct voter *v)
 		return false;
 	if (text[0] == '\0') {
 		if (!r->districts.m->weights_reveal || r->sense.is_belenios ||
-		    (r->wish->has_names && !r->wish->needs_emails))
+		    (r->config->has_names && !r->config->needs_emails))
 			return true;
 		mistake(r, COLUMN_WEIGHT, "the weight is missing");
 		return false;
@@ -155,7 +155,7 @@ static bool read_weight(struct reading *r, struct voter *v)
 	return false;
 }
 
-bool register_is_spoilt(const struct table *t, size_t row, uint32_t column)
+bool register_is_mangled(const struct table *t, size_t row, uint32_t column)
 {
 	const enum cell_kind kind = table_kind(t, row, column);
 	const char *text = table_text(t, row, column);
@@ -166,7 +166,7 @@ bool register_is_spoilt(const struct table *t, size_t row, uint32_t column)
 
 /* Records an error and returns true if the spreadsheet has corrupted a voter number, by turning
  * "3-12" into a date or by dropping digits, as it does beyond the fifteenth. */
-static bool is_spoilt(struct reading *r, const char *text)
+static bool is_mangled(struct reading *r, const char *text)
 {
 	enum cell_kind kind = table_kind(r->t, r->row, r->columns.at[COLUMN_NUMBER]);
 
@@ -175,7 +175,7 @@ static bool is_spoilt(struct reading *r, const char *text)
 		        "the column as text and type the number again", text);
 		return true;
 	}
-	if (!register_is_spoilt(r->t, r->row, r->columns.at[COLUMN_NUMBER]))
+	if (!register_is_mangled(r->t, r->row, r->columns.at[COLUMN_NUMBER]))
 		return false;
 	mistake(r, COLUMN_NUMBER, "the spreadsheet has dropped the last digits of this number: %s.  "
 	        "Format the column as text and save the file again", text);
@@ -193,7 +193,7 @@ static bool read_number(struct reading *r, struct voter *v)
 		return true;
 	if (is_flawed(r, COLUMN_NUMBER))
 		return false;
-	if (text[0] == '\0' && r->wish->needs_emails) {
+	if (text[0] == '\0' && r->config->needs_emails) {
 		r->unnumbered++;
 		return true;
 	}
@@ -202,7 +202,7 @@ static bool read_number(struct reading *r, struct voter *v)
 		        "voter");
 		return false;
 	}
-	if (is_spoilt(r, text))
+	if (is_mangled(r, text))
 		return false;
 	if ((st = voters_check_note(text)) != ST_OK) {
 		mistake(r, COLUMN_NUMBER, st == ST_LIMIT ? "the number is too long for a card" :
@@ -343,10 +343,10 @@ static bool is_empty(const struct reading *r)
 {
 	const char *email = text_of(r, COLUMN_EMAIL);
 
-	if (wish_signs_in(r->wish, r->t, r->row))
+	if (config_signs_in(r->config, r->t, r->row))
 		return false;
 	/* Unless codes are sent by email, ignore text without '@' in the email column. */
-	if (r->wish->needs_emails ? email[0] != '\0' : strchr(email, '@') != NULL)
+	if (r->config->needs_emails ? email[0] != '\0' : strchr(email, '@') != NULL)
 		return false;
 	for (unsigned int c = 0; c < COLUMN_COUNT; c++)
 		if (c != COLUMN_EMAIL && text_of(r, (enum column)c)[0] != '\0')
@@ -395,7 +395,7 @@ static enum status read_row(struct reading *r, struct fault *fault)
 
 /* Reports an error if the headings repeat across the row, as in "No;Name;;No;Name". The list is
  * then laid out side by side, and only the voters on the left would be read. */
-static void look_beside(struct reading *r)
+static void check_side_by_side(struct reading *r)
 {
 	size_t heading = r->columns.heading;
 	unsigned int count = heading == SIZE_MAX ? 0 : r->t->row[heading].count;
@@ -422,7 +422,7 @@ static void look_beside(struct reading *r)
 }
 
 /* Reports duplicate rows. Used when there are no voter numbers, so whole rows are compared. */
-static enum status look_for_twins(struct reading *r)
+static enum status check_duplicates(struct reading *r)
 {
 	struct numbers_key *people = alloc_zero(r->t->rows + 1, sizeof(*people));
 	char folded[FOLD_BYTES], place[TABLE_PLACE_BYTES];
@@ -433,7 +433,7 @@ static enum status look_for_twins(struct reading *r)
 	for (size_t i = 0; i < r->t->rows; i++) {
 		if (r->out->fate[i] != FATE_VOTER ||
 		    (table_text(r->t, i, r->columns.at[COLUMN_NAME])[0] == '\0' &&
-		     !(r->wish->needs_emails && r->wish->shared_address == WISH_KEEP)))
+		     !(r->config->needs_emails && r->config->shared_address == ROW_KEEP)))
 			continue;
 		people[len].at = i;
 		for (unsigned int k = 0; k < r->t->row[i].count; k++) {
@@ -457,7 +457,7 @@ static enum status look_for_twins(struct reading *r)
 }
 
 /* Infers the decimal separator from the whole column of weights. */
-static void look_at_weights(struct reading *r)
+static void check_weights(struct reading *r)
 {
 	uint32_t weight = r->columns.at[COLUMN_WEIGHT];
 
@@ -488,7 +488,7 @@ static bool are_unequal_weights(const struct reading *r, uint32_t column)
 
 /*
  * Handles a weight column in an election without weights. It may mean something else, such as body
- * weight, or the definition may lack weights by mistake. The column is ignored if wish->has_names
+ * weight, or the definition may lack weights by mistake. The column is ignored if config->has_names
  * is set; otherwise the user is asked, if possible.
  */
 static enum status drop_weights(struct reading *r)
@@ -498,7 +498,8 @@ static enum status drop_weights(struct reading *r)
 	bool says_more = false;
 
 	if (weight == COLUMNS_NONE || r->districts.m->weights_reveal || r->sense.is_belenios ||
-	    r->wish->columns.named[COLUMN_WEIGHT] != NULL || r->wish->columns.is_chosen[COLUMN_WEIGHT])
+	    r->config->columns.named[COLUMN_WEIGHT] != NULL ||
+	    r->config->columns.is_chosen[COLUMN_WEIGHT])
 		return ST_OK;
 	for (size_t i = r->columns.first; i < r->t->rows; i++) {
 		const char *text = table_text(r->t, i, weight);
@@ -506,9 +507,9 @@ static enum status drop_weights(struct reading *r)
 		says_more = says_more || (text[0] != '\0' && strcmp(text, "1") != 0);
 	}
 	columns_title(title, r->t, &r->columns, weight);
-	if (!says_more || (!r->wish->has_names && !r->wish->may_ask))
+	if (!says_more || (!r->config->has_names && !r->config->may_ask))
 		return ST_OK;   /* weights other than 1 are rejected later */
-	if (!r->wish->has_names) {
+	if (!r->config->has_names) {
 		voters_new_question(r->out, VOTERS_WEIGHTS)->column = COLUMN_WEIGHT;
 		return ST_AGAIN;
 	}
@@ -557,32 +558,32 @@ static void say_columns(struct reading *r)
 	};
 	const struct encoding *encoding = &r->sense.book->encoding;
 	struct findings *found = &r->out->found;
-	char title[TABLE_PLACE_BYTES], setting[WISH_TEXT_BYTES];
+	char title[TABLE_PLACE_BYTES], setting[CONFIG_TEXT_BYTES];
 
 	if (encoding->is_guess)
 		findings_note(found, "the file's character encoding is unknown, so it was read as "
 		              "Windows-1252.  Does \"%s\" look right?  If not, save it as a spreadsheet",
 		              encoding->sample);
-	if (encoding->is_guess && r->wish->source != WISH_DIALOGUE)
+	if (encoding->is_guess && r->config->source != FROM_DIALOGUE)
 		findings_note(found, "to read it in another encoding, use for example %s",
-		              wish_setting(setting, r->wish, "encoding", "windows-1250"));
-	if (r->sense.is_belenios && !r->wish->needs_emails) {
+		              config_setting(setting, r->config, "encoding", "windows-1250"));
+	if (r->sense.is_belenios && !r->config->needs_emails) {
 		findings_note(found, "this is a Belenios voter list; the cards show logins and addresses, "
 		              "which identify people");
 		return;
 	}
-	if (r->columns.at[COLUMN_NUMBER] == COLUMNS_NONE && !r->wish->has_names)
+	if (r->columns.at[COLUMN_NUMBER] == COLUMNS_NONE && !r->config->has_names)
 		findings_note(found, "no column has a number for each voter, so the cards show no voter "
 		              "numbers");
 	for (size_t i = 0; i < sizeof(SAID) / sizeof(SAID[0]); i++) {
 		const enum column column = SAID[i].column;
 
 		if (r->columns.at[column] == COLUMNS_NONE ||
-		    (column == COLUMN_NUMBER && r->wish->has_names) ||
-		    (column == COLUMN_EMAIL && r->wish->signs_in != NULL) ||
+		    (column == COLUMN_NUMBER && r->config->has_names) ||
+		    (column == COLUMN_EMAIL && r->config->signs_in != NULL) ||
 		    (column == COLUMN_NAME && r->columns.names > 1) ||   /* several name columns are never
 		                                                          * guessed */
-		    ((column == COLUMN_EMAIL || column == COLUMN_NAME) && !r->wish->needs_emails))
+		    ((column == COLUMN_EMAIL || column == COLUMN_NAME) && !r->config->needs_emails))
 			continue;
 		columns_title(title, r->t, &r->columns, r->columns.at[column]);
 		findings_note(found, SAID[i].text, title);
@@ -593,19 +594,19 @@ static void say_rows(struct reading *r)
 {
 	if (r->unnumbered > 0)
 		findings_note(&r->out->found,
-		              words_count(words_here(), "%zu voter has no member number",
+		              words_count(words_locale(), "%zu voter has no member number",
 		                          "%zu voters have no member number", r->unnumbered),
 		              r->unnumbered);
 	if (r->hidden > 0)
 		findings_note(&r->out->found,
-		              words_count(words_here(),
+		              words_count(words_locale(),
 		                          "%zu of these voters is in a hidden row of the spreadsheet",
 		                          "%zu of these voters are in hidden rows of the spreadsheet",
 		                          r->hidden),
 		              r->hidden);
 	if (r->merged > 0)
 		findings_note(&r->out->found,
-		              words_count(words_here(),
+		              words_count(words_locale(),
 		                          "%zu voter takes the district from a merged cell",
 		                          "%zu voters take their district from merged cells", r->merged),
 		              r->merged);
@@ -624,11 +625,11 @@ static enum status decide_rows(struct reading *r)
 	v->rows = r->t->rows;
 	for (r->row = 0; r->row < v->rows; r->row++)
 		v->fate[r->row] = (uint8_t)fate_of(r);
-	if ((st = outliers_decide(v, r->wish, r->sense.is_belenios)) == ST_OK && v->questions == 0 &&
+	if ((st = outliers_decide(v, r->config, r->sense.is_belenios)) == ST_OK && v->questions == 0 &&
 	    r->columns.at[COLUMN_NUMBER] == COLUMNS_NONE)
-		st = look_for_twins(r);
+		st = check_duplicates(r);
 	if (st == ST_OK && v->questions == 0)
-		st = emails_check(v, r->wish);
+		st = emails_check(v, r->config);
 	return st == ST_OK && v->questions > 0 ? ST_AGAIN : st;
 }
 
@@ -639,13 +640,13 @@ static enum status read_sheet(struct reading *r, struct fault *fault)
 
 	v->heading = r->columns.heading == SIZE_MAX ? 0 : r->t->row[r->columns.heading].number;
 	note_heading(r);
-	look_beside(r);
+	check_side_by_side(r);
 	drop_districts(r);
 	if ((st = drop_weights(r)) != ST_OK)
 		return st;
 	v->columns = r->columns;
 	say_columns(r);
-	look_at_weights(r);
+	check_weights(r);
 	if ((st = decide_rows(r)) != ST_OK)
 		return st == ST_AGAIN ? st : fault_set(fault, st, "not enough memory");
 	for (r->row = 0; st == ST_OK && r->row < v->rows; r->row++) {
@@ -654,7 +655,7 @@ static enum status read_sheet(struct reading *r, struct fault *fault)
 			st = read_row(r, fault);
 	}
 	say_rows(r);
-	values_note(v, r->wish);
+	values_note(v, r->config);
 	if (st == ST_OK && v->found.mistakes == 0 && (st = namesakes_note(v)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
 	fates_note(v);
@@ -681,15 +682,15 @@ static void ask_for_columns(struct voters *v, const struct detect *sense)
 
 static enum status correct_addresses(struct reading *r)
 {
-	const struct voters_wish *wish = r->wish;
+	const struct voters_config *config = r->config;
 	const uint32_t column = r->columns.at[COLUMN_EMAIL];
 	enum status st = ST_OK;
 
-	if (wish->address == NULL || wish->rows != r->t->rows || column == COLUMNS_NONE)
+	if (config->address == NULL || config->rows != r->t->rows || column == COLUMNS_NONE)
 		return ST_OK;
-	for (size_t row = 0; st == ST_OK && row < wish->rows; row++)
-		if (wish->address[row] != NULL)
-			st = table_replace(r->sense.t, row, column, wish->address[row]);
+	for (size_t row = 0; st == ST_OK && row < config->rows; row++)
+		if (config->address[row] != NULL)
+			st = table_replace(r->sense.t, row, column, config->address[row]);
 	return st;
 }
 
@@ -698,16 +699,16 @@ static enum status open_book(struct reading *r, const char *path, const void *by
 {
 	char *csv = NULL;
 	size_t csv_len = 0;
-	enum status st = r->wish->has_names ? recipients_to_csv(&csv, &csv_len, bytes, len) :
+	enum status st = r->config->has_names ? recipients_to_csv(&csv, &csv_len, bytes, len) :
 	                 ST_NOT_FOUND;
 
 	if (st == ST_NOT_FOUND)
-		return book_read(r->out->book, path, bytes, len, r->wish->encoding, fault);
+		return book_read(r->out->book, path, bytes, len, r->config->encoding, fault);
 	if (st != ST_OK)
 		return fault_set(fault, st, "not enough memory");
 	findings_note(&r->out->found, "some lines contain several email addresses; each address was "
 	              "treated as one person, in a row of its own");
-	st = book_read(r->out->book, path, csv, csv_len, r->wish->encoding, fault);
+	st = book_read(r->out->book, path, csv, csv_len, r->config->encoding, fault);
 	free(csv);
 	return st;
 }
@@ -720,10 +721,10 @@ static enum status read_book(struct reading *r, const char *path, const void *by
 
 	if (st != ST_OK) {
 		if (v->book->needs_encoding)
-			wish_advise(fault, r->wish, "encoding", "windows-1251");
+			config_advise(fault, r->config, "encoding", "windows-1251");
 		return st;
 	}
-	st = detect_make(&r->sense, v->book, path, r->wish, &r->districts, false, &v->found, fault);
+	st = detect_make(&r->sense, v->book, path, r->config, &r->districts, false, &v->found, fault);
 	if (st != ST_OK && st != ST_AGAIN)
 		return st;
 	r->t = v->table = r->sense.t;
@@ -736,10 +737,10 @@ static enum status read_book(struct reading *r, const char *path, const void *by
 }
 
 enum status register_read(struct voters *out, const struct manifest *m, const char *path,
-                          const struct voters_wish *wish, const void *bytes, size_t len,
+                          const struct voters_config *config, const void *bytes, size_t len,
                           struct fault *fault)
 {
-	struct reading r = { .out = out, .wish = wish };
+	struct reading r = { .out = out, .config = config };
 	enum status st;
 
 	out->book = alloc_zero(1, sizeof(*out->book));

@@ -18,9 +18,9 @@
  * ST_FORMAT, ST_USAGE, ST_LIMIT and ST_NO_MEMORY.
  */
 MUST_USE enum status register_read(struct voters *out, const struct manifest *m, const char *path,
-                                   const struct voters_wish *wish, const void *bytes, size_t len,
-                                   struct fault *fault);
+                                   const struct voters_config *config, const void *bytes,
+                                   size_t len, struct fault *fault);
 /* True if a spreadsheet has turned this cell into a date or time, or has dropped digits of it. */
-bool register_is_spoilt(const struct table *t, size_t row, uint32_t column);
+bool register_is_mangled(const struct table *t, size_t row, uint32_t column);
 
 #endif

@@ -33,7 +33,7 @@ void values_count(struct values *out, const struct voters *v, uint32_t column)
 		const char *text = table_text(v->table, row, column);
 		unsigned int i;
 
-		if (fates_is_aside(v->fate[row]))
+		if (fates_is_skipped(v->fate[row]))
 			continue;
 		if ((i = find_value(out, text)) == VALUES_MAX) {
 			out->rest++;
@@ -76,7 +76,7 @@ static bool holds_groups(const struct voters *v, uint32_t column)
 {
 	struct columns_values sample;
 
-	columns_look(&sample, v->table, v->columns.first, column);
+	columns_sample(&sample, v->table, v->columns.first, column);
 	return sample.digits == 0 && sample.distinct > 1 && sample.distinct <= GROUPS_MAX &&
 	       2 * sample.distinct <= sample.filled;
 }
@@ -107,11 +107,11 @@ static bool note_column(struct voters *v, uint32_t column)
 	return kinds > 1;
 }
 
-void values_note(struct voters *v, const struct voters_wish *wish)
+void values_note(struct voters *v, const struct voters_config *config)
 {
 	const size_t heading = v->columns.heading;
 	const unsigned int width = heading == SIZE_MAX ? 0 : v->table->row[heading].count;
-	char example[WISH_TEXT_BYTES] = "", setting[WISH_TEXT_BYTES], title[TABLE_PLACE_BYTES];
+	char example[CONFIG_TEXT_BYTES] = "", setting[CONFIG_TEXT_BYTES], title[TABLE_PLACE_BYTES];
 	unsigned int others = 0, rank;
 
 	for (uint32_t i = 0; i < width; i++) {
@@ -126,7 +126,7 @@ void values_note(struct voters *v, const struct voters_wish *wish)
 		if (note_column(v, i) && (example[0] == '\0' || heading_is_status(words)))
 			(void)snprintf(example, sizeof(example), "%s=VALUE", title);
 	}
-	if (example[0] != '\0' && wish->source != WISH_DIALOGUE)
+	if (example[0] != '\0' && config->source != FROM_DIALOGUE)
 		findings_note(&v->found, "to leave out everybody with one of these values, use %s",
-		              wish_setting(setting, wish, "leave-out", example));
+		              config_setting(setting, config, "leave-out", example));
 }

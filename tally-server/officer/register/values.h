@@ -19,13 +19,13 @@ struct values {
 };
 
 /* Counts the column's values, ignoring case and accents. Skips headings, totals and other rows for
- * which fates_is_aside is true. */
+ * which fates_is_skipped is true. */
 void values_count(struct values *out, const struct voters *v, uint32_t column);
 /* Formats a value with its count, as in: "Expired" (3, left out: 2). Returns out. */
 const char *values_text(char out[static FINDING_BYTES], const struct values *all,
                         unsigned int index);
 /* Adds notes that list the values of each status column, and of up to three other columns that sort
  * people into a few groups. Columns that are already used for a purpose are skipped. */
-void values_note(struct voters *v, const struct voters_wish *wish);
+void values_note(struct voters *v, const struct voters_config *config);
 
 #endif

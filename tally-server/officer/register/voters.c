@@ -293,10 +293,10 @@ static void scale(struct voters *v, const struct manifest *m)
  * election has no weights, or if nothing else in the list identifies the voters.
  */
 static enum status check_weights(const struct voters *v, const struct manifest *m, const char *path,
-                                 const struct voters_wish *wish, struct fault *fault)
+                                 const struct voters_config *config, struct fault *fault)
 {
 	const struct voter *odd = NULL;
-	bool has_notes = v->table != NULL && (v->columns.names > 0 || wish->needs_emails);
+	bool has_notes = v->table != NULL && (v->columns.names > 0 || config->needs_emails);
 
 	for (size_t i = 0; i < v->count; i++) {
 		has_notes = has_notes || v->list[i].note[0] != '\0';
@@ -313,20 +313,20 @@ static enum status check_weights(const struct voters *v, const struct manifest *
 	if (v->table == NULL) {
 		fault_next(fault, "If this is a voter number, put the weight in front of it: STYLE 1 %u",
 		           odd->weight);
-	} else if (wish->needs_emails) {
+	} else if (config->needs_emails) {
 		fault_next(fault, "For weighted votes, answer \"Votes have a weight\" with yes in the "
 		           "election form. Otherwise do not use this column.");
-		wish_advise(fault, wish, "weight-column", "none");
+		config_advise(fault, config, "weight-column", "none");
 	} else {
 		fault_next(fault, "If the column does not contain weights, delete it.");
-		wish_advise(fault, wish, "weight-column", "none");
+		config_advise(fault, config, "weight-column", "none");
 	}
 	return ST_FORMAT;
 }
 
 /* Reads a line-based list in the encoding that the user named, or else as UTF-8. */
 static enum status read_plain_lines(struct voters *out, const struct manifest *m, const char *path,
-                                    const struct voters_wish *wish, const uint8_t *bytes,
+                                    const struct voters_config *config, const uint8_t *bytes,
                                     size_t len, struct fault *fault)
 {
 	struct encoding found;
@@ -334,11 +334,11 @@ static enum status read_plain_lines(struct voters *out, const struct manifest *m
 	size_t text_len;
 	enum status st;
 
-	if (wish->encoding == NULL ||
-	    encoding_read(&text, &text_len, &found, bytes, len, wish->encoding) != ST_OK) {
+	if (config->encoding == NULL ||
+	    encoding_read(&text, &text_len, &found, bytes, len, config->encoding) != ST_OK) {
 		st = read_lines(out, m, path, bytes, len, parse, fault);
 		if (st == ST_FORMAT && filetype_of(bytes, len) == NULL)
-			wish_advise(fault, wish, "encoding", "windows-1250");
+			config_advise(fault, config, "encoding", "windows-1250");
 		return st;
 	}
 	st = read_lines(out, m, path, (const uint8_t *)text, text_len, parse, fault);
@@ -357,21 +357,21 @@ static void note_apart(struct voters *v, const struct manifest *m)
 
 /* Reads the file as a table, and falls back to "STYLE WEIGHT NOTE" lines if it is not one. */
 static enum status read_any(struct voters *out, const struct manifest *m, const char *path,
-                            const struct voters_wish *wish, const uint8_t *bytes, size_t len,
+                            const struct voters_config *config, const uint8_t *bytes, size_t len,
                             struct fault *fault)
 {
-	bool has_wish = wish->sheet != NULL || wish->encoding != NULL || wish->needs_emails;
-	enum status st = register_read(out, m, path, wish, bytes, len, fault);
+	bool is_configured = config->sheet != NULL || config->encoding != NULL || config->needs_emails;
+	enum status st = register_read(out, m, path, config, bytes, len, fault);
 	const struct fault of_table = *fault;
 	enum status of_lines;
 
 	for (unsigned int c = 0; c < COLUMN_COUNT; c++)
-		has_wish = has_wish || wish->columns.named[c] != NULL;
+		is_configured = is_configured || config->columns.named[c] != NULL;
 	if (st != ST_NOT_FOUND &&
-	    (st != ST_FORMAT || has_wish || (len > 0 && filetype_of(bytes, len) != NULL)))
+	    (st != ST_FORMAT || is_configured || (len > 0 && filetype_of(bytes, len) != NULL)))
 		return st;
 	voters_free(out);
-	of_lines = read_plain_lines(out, m, path, wish, bytes, len, fault);
+	of_lines = read_plain_lines(out, m, path, config, bytes, len, fault);
 	if (st != ST_FORMAT || of_lines != ST_OK || out->count > 0 || len == 0)
 		return of_lines;
 	voters_free(out);   /* not a line-based list either: report the first error */
@@ -380,19 +380,19 @@ static enum status read_any(struct voters *out, const struct manifest *m, const 
 }
 
 enum status voters_parse(struct voters *out, const struct manifest *m, const char *path,
-                         const void *bytes, size_t len, const struct voters_wish *wish,
+                         const void *bytes, size_t len, const struct voters_config *config,
                          struct fault *fault)
 {
 	enum status st;
 
 	*out = (struct voters){ 0 };
-	if ((st = read_any(out, m, path, wish, bytes, len, fault)) != ST_OK)
+	if ((st = read_any(out, m, path, config, bytes, len, fault)) != ST_OK)
 		return st;
 	scale(out, m);
 	if (out->table == NULL)
 		fates_note(out);
 	if ((st = judge(out, path, fault)) == ST_OK &&
-	    (st = check_weights(out, m, path, wish, fault)) == ST_OK)
+	    (st = check_weights(out, m, path, config, fault)) == ST_OK)
 		note_apart(out, m);
 	return st;
 }
@@ -481,8 +481,8 @@ static void name_row(char out[static TABLE_PLACE_BYTES], const struct voters *v,
 		(void)snprintf(out, TABLE_PLACE_BYTES, "%u", v->list[at].line);
 }
 
-enum status voters_check_notes(struct voters *v, const char *path, const struct voters_wish *wish,
-                               struct fault *fault)
+enum status voters_check_notes(struct voters *v, const char *path,
+                               const struct voters_config *config, struct fault *fault)
 {
 	struct numbers_key *noted = alloc_zero(v->count + 1, sizeof(*noted));
 	char one[TABLE_PLACE_BYTES], other[TABLE_PLACE_BYTES], folded[FOLD_BYTES];
@@ -514,7 +514,7 @@ enum status voters_check_notes(struct voters *v, const char *path, const struct 
 	if (twice == 0)
 		return ST_OK;
 	fault_why(fault, "A person who is listed twice would get two cards and could vote twice.");
-	if (wish->source != WISH_OPTIONS)
+	if (config->source != FROM_OPTIONS)
 		fault_next(fault, "Remove one of them, or give each voter a different number.");
 	else if (v->table == NULL)
 		fault_next(fault, "Remove one of them. To make a card for each line anyway, use "

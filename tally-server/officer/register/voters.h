@@ -5,7 +5,7 @@
  *
  * voters_parse neither prints nor prompts. It returns the chosen columns, a classification of each
  * row, notes and errors. It may instead return questions; the caller then stores the answers in the
- * settings (struct voters_wish) and parses again. voters_ask.c does that at a terminal.
+ * settings (struct voters_config) and parses again. voters_ask.c does that at a terminal.
  *
  * Invariant: a list is read and checked completely before anything is made from it.
  */
@@ -15,7 +15,7 @@
 #include "common/define/manifest.h"
 #include "tally-server/officer/findings.h"
 #include "tally-server/officer/register/fates.h"
-#include "tally-server/officer/register/wish.h"
+#include "tally-server/officer/register/config.h"
 
 enum { VOTERS_NOTE_MAX = 200 };   /* bytes; the most that fits on a card */
 
@@ -31,7 +31,7 @@ struct voter {
 
 enum { VOTERS_QUESTIONS_MAX = 60 };
 
-/* The subject of a question, and the field of struct voters_wish that takes the answer. */
+/* The subject of a question, and the field of struct voters_config that takes the answer. */
 enum voters_topic {
 	VOTERS_SHEET,            /* which of two sheets is the list: sheet */
 	VOTERS_COLUMN,           /* where a column is: columns.chosen */
@@ -77,23 +77,23 @@ struct voters {
  * Parses a list of voters from memory; path is used only in messages. Call voters_free afterwards,
  * even after a failure.
  *
- * Returns ST_AGAIN, only with wish->may_ask, if out has questions. Returns ST_FORMAT if the file is
- * not a list, is empty, or has errors (see out->found), and ST_STYLE if its columns are ambiguous.
- * Other failures are ST_USAGE, ST_LIMIT and ST_NO_MEMORY.
+ * Returns ST_AGAIN, only with config->may_ask, if out has questions. Returns ST_FORMAT if the file
+ * is not a list, is empty, or has errors (see out->found), and ST_STYLE if its columns are
+ * ambiguous. Other failures are ST_USAGE, ST_LIMIT and ST_NO_MEMORY.
  */
 MUST_USE enum status voters_parse(struct voters *out, const struct manifest *m, const char *path,
-                                  const void *bytes, size_t len, const struct voters_wish *wish,
+                                  const void *bytes, size_t len, const struct voters_config *config,
                                   struct fault *fault);
 /*
  * Like voters_parse, but asks the questions at the terminal. With is_review, the organiser can then
  * change the columns and include or exclude any row. Returns ST_DENIED if the user aborts.
  */
 MUST_USE enum status voters_ask(struct voters *out, const struct manifest *m, const char *path,
-                                const void *bytes, size_t len, const struct voters_wish *wish,
+                                const void *bytes, size_t len, const struct voters_config *config,
                                 bool is_review, struct fault *fault);
-/* Reads the file at path and passes it to voters_ask. wish may be NULL. */
+/* Reads the file at path and passes it to voters_ask. config may be NULL. */
 MUST_USE enum status voters_read(struct voters *out, const struct manifest *m, const char *path,
-                                 const struct voters_wish *wish, struct fault *fault);
+                                 const struct voters_config *config, struct fault *fault);
 /* Reads the members of a meeting interactively, before there is a manifest. All get the same ballot
  * style, weights may differ, and names can replace numbers. */
 MUST_USE enum status voters_read_members(struct voters *out, const char *path, struct fault *fault);
@@ -104,7 +104,7 @@ void voters_name(char out[static VOTERS_NAME_BYTES], const struct voters *v,
 /* Returns ST_DUPLICATE, naming both lines, if two voters have the same non-empty note. Notes are
  * compared as voter numbers are (numbers_fold). */
 MUST_USE enum status voters_check_notes(struct voters *v, const char *path,
-                                        const struct voters_wish *wish, struct fault *fault);
+                                        const struct voters_config *config, struct fault *fault);
 /* Reads a list of issued cards (issued.txt). */
 MUST_USE enum status voters_read_issued(struct voters *out, const struct manifest *m,
                                         const char *path, struct fault *fault);

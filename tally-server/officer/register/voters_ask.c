@@ -1,7 +1,7 @@
 /*
  * voters_ask.c: asks the organiser the questions from voters_parse at the terminal, and offers a
- * menu that changes how a list is read. Each answer is stored in the settings (struct voters_wish),
- * and the list is parsed again.
+ * menu that changes how a list is read. Each answer is stored in the settings (struct
+ * voters_config), and the list is parsed again.
  */
 #include "tally-server/officer/register/voters.h"
 
@@ -23,7 +23,7 @@ enum { ROWS_SHOWN = 12 };
 
 struct dialogue {
 	struct voters *v;
-	struct voters_wish wish;        /* points to the members below */
+	struct voters_config config;    /* points to the members below */
 	char sheet[TABLE_NAME_BYTES];
 	char heading[TABLE_PLACE_BYTES];
 	uint8_t *row;                   /* owned */
@@ -50,12 +50,12 @@ static enum status choose_answer(unsigned int *out, const char *const *answers, 
 	return choose(out, answers, count, WORDS("Type the number of the correct answer"));
 }
 
-static enum status decide_row(struct dialogue *d, size_t row, enum wish_row what)
+static enum status decide_row(struct dialogue *d, size_t row, enum row_decision what)
 {
 	if (d->row == NULL && (d->row = alloc_zero(d->v->rows + 1, 1)) == NULL)
 		return ST_NO_MEMORY;
-	d->wish.row = d->row;
-	d->wish.rows = d->v->rows;
+	d->config.row = d->row;
+	d->config.rows = d->v->rows;
 	d->row[row] = (uint8_t)what;
 	return ST_OK;
 }
@@ -64,7 +64,7 @@ static enum status decide_row(struct dialogue *d, size_t row, enum wish_row what
 static void forget_rows(struct dialogue *d)
 {
 	free(d->row);
-	d->wish.row = d->row = NULL;
+	d->config.row = d->row = NULL;
 }
 
 static void say_row(const struct voters *v, size_t row)
@@ -120,8 +120,8 @@ static enum status ask_column(struct dialogue *d, enum column column)
 	while ((st = talk_choose(&chosen, columns_width(d->v->table), QUESTIONS[column])) == ST_OK &&
 	       column == COLUMN_EMAIL && (chosen == 0 || !emails_are_in(d->v->table, 0, chosen - 1)))
 		talk_say(TALK_PLAIN, "Choose a column that contains email addresses.");
-	d->wish.columns.is_chosen[column] = true;
-	d->wish.columns.chosen[column] = st != ST_OK || chosen == 0 ? COLUMNS_NONE : chosen - 1;
+	d->config.columns.is_chosen[column] = true;
+	d->config.columns.chosen[column] = st != ST_OK || chosen == 0 ? COLUMNS_NONE : chosen - 1;
 	return st;
 }
 
@@ -140,8 +140,8 @@ static enum status ask_weights(struct dialogue *d)
 	talk_say(TALK_WAIT, "In this election every vote counts once. What does the column \"%s\" "
 	         "mean?", title);
 	st = choose_answer(&chosen, answers, 2);
-	d->wish.columns.is_chosen[COLUMN_WEIGHT] = true;
-	d->wish.columns.chosen[COLUMN_WEIGHT] = chosen == 0 ? COLUMNS_NONE : column;
+	d->config.columns.is_chosen[COLUMN_WEIGHT] = true;
+	d->config.columns.chosen[COLUMN_WEIGHT] = chosen == 0 ? COLUMNS_NONE : column;
 	return st;
 }
 
@@ -153,7 +153,7 @@ static enum status ask_sheet(struct dialogue *d, const struct voters_question *q
 
 	if (st == ST_OK) {
 		(void)snprintf(d->sheet, sizeof(d->sheet), "%s", q->sheet[chosen]);
-		d->wish.sheet = d->sheet;
+		d->config.sheet = d->sheet;
 	}
 	return st;
 }
@@ -179,20 +179,21 @@ static void show_rows(const struct voters *v, const struct voters_question *q)
 }
 
 /* In the order in which the answers are offered. */
-static const enum wish_row DECISIONS[] = { WISH_KEEP, WISH_LEAVE_OUT, WISH_CORRECT };
+static const enum row_decision DECISIONS[] = { ROW_KEEP, ROW_LEAVE_OUT, ROW_CORRECT };
 
 static enum status ask_rows(struct dialogue *d, const struct voters_question *q)
 {
 	const char *const answers[] = {
-		d->wish.needs_emails ? talk_word("They are voters and get a code") :
+		d->config.needs_emails ? talk_word("They are voters and get a code") :
 		talk_word("They are voters and get a card"), talk_word("They are not voters"),
 		talk_word("Only some of them are voters: I will correct the list")
 	};
 	unsigned int chosen;
 	enum status st;
 
-	talk_say(TALK_WAIT, words_count(words_here(), "%zu row may not be a voter (%s). Please decide:",
-	                                "%zu rows may not be voters (%s). Please decide:", q->rows),
+	talk_say(TALK_WAIT,
+	         words_count(words_locale(), "%zu row may not be a voter (%s). Please decide:",
+	                     "%zu rows may not be voters (%s). Please decide:", q->rows),
 	         q->rows, q->reason);
 	show_rows(d->v, q);
 	st = choose_answer(&chosen, answers, 3);
@@ -211,12 +212,12 @@ static enum status ask_no_address(struct dialogue *d, const struct voters_questi
 	unsigned int chosen;
 	enum status st;
 
-	talk_say(TALK_WAIT, words_count(words_here(), "%zu row has no email address. Please decide:",
+	talk_say(TALK_WAIT, words_count(words_locale(), "%zu row has no email address. Please decide:",
 	                                "%zu rows have no email address. Please decide:", q->rows),
 	         q->rows);
 	show_rows(d->v, q);
 	if ((st = choose_answer(&chosen, answers, 3)) == ST_OK)
-		d->wish.without_address = DECISIONS[chosen];
+		d->config.without_address = DECISIONS[chosen];
 	return st;
 }
 
@@ -233,7 +234,7 @@ static enum status ask_shared_address(struct dialogue *d, const struct voters_qu
 	         "mailbox could vote for all of them. Please decide:", q->rows);
 	show_rows(d->v, q);
 	if ((st = choose_answer(&chosen, answers, 2)) == ST_OK)
-		d->wish.shared_address = chosen == 0 ? WISH_KEEP : WISH_CORRECT;
+		d->config.shared_address = chosen == 0 ? ROW_KEEP : ROW_CORRECT;
 	return st;
 }
 
@@ -266,7 +267,7 @@ static enum status ask(struct dialogue *d, const struct voters_question *q)
  * time. */
 static void forget_addresses(struct dialogue *d)
 {
-	d->wish.without_address = d->wish.shared_address = WISH_UNSAID;
+	d->config.without_address = d->config.shared_address = ROW_UNDECIDED;
 }
 
 static enum status change_column(struct dialogue *d)
@@ -321,9 +322,9 @@ static enum status change_by_value(struct dialogue *d)
 	if ((is_kept = all.of[chosen].voters == 0))
 		forget_addresses(d);
 	for (size_t row = 0; st == ST_OK && row < v->rows; row++)
-		if (!fates_is_aside(v->fate[row]) &&
+		if (!fates_is_skipped(v->fate[row]) &&
 		    fold_is_same(table_text(v->table, row, column), all.of[chosen].text))
-			st = decide_row(d, row, is_kept ? WISH_KEEP : WISH_LEAVE_OUT);
+			st = decide_row(d, row, is_kept ? ROW_KEEP : ROW_LEAVE_OUT);
 	return st;
 }
 
@@ -356,9 +357,9 @@ static enum status change_row(struct dialogue *d)
 		return st;
 	say_row(d->v, row);
 	if (d->v->fate[row] == FATE_VOTER || d->v->fate[row] == FATE_ERROR)
-		return decide_row(d, row, WISH_LEAVE_OUT);
+		return decide_row(d, row, ROW_LEAVE_OUT);
 	forget_addresses(d);
-	return decide_row(d, row, WISH_KEEP);
+	return decide_row(d, row, ROW_KEEP);
 }
 
 static enum status change_heading(struct dialogue *d)
@@ -371,7 +372,7 @@ static enum status change_heading(struct dialogue *d)
 		(void)snprintf(d->heading, sizeof(d->heading), "none");
 	else
 		(void)snprintf(d->heading, sizeof(d->heading), "%u", d->v->table->row[row].number);
-	d->wish.columns.heading = d->heading;
+	d->config.columns.heading = d->heading;
 	forget_rows(d);
 	forget_addresses(d);
 	return st;
@@ -420,15 +421,15 @@ static enum status ask_all(struct dialogue *d)
 }
 
 enum status voters_ask(struct voters *out, const struct manifest *m, const char *path,
-                       const void *bytes, size_t len, const struct voters_wish *wish,
+                       const void *bytes, size_t len, const struct voters_config *config,
                        bool is_review, struct fault *fault)
 {
-	struct dialogue d = { .v = out, .wish = *wish };
+	struct dialogue d = { .v = out, .config = *config };
 	enum status st, asked;
 
 	do {
 		asked = ST_OK;
-		if ((st = voters_parse(out, m, path, bytes, len, &d.wish, fault)) == ST_AGAIN)
+		if ((st = voters_parse(out, m, path, bytes, len, &d.config, fault)) == ST_AGAIN)
 			asked = ask_all(&d);
 		else if (is_review && out->table != NULL && out->rows > 0)
 			asked = review(&d, path, st == ST_OK ? NULL : fault);
@@ -443,9 +444,9 @@ enum status voters_ask(struct voters *out, const struct manifest *m, const char 
 }
 
 enum status voters_read(struct voters *out, const struct manifest *m, const char *path,
-                        const struct voters_wish *wish, struct fault *fault)
+                        const struct voters_config *config, struct fault *fault)
 {
-	static const struct voters_wish NOTHING;
+	static const struct voters_config NOTHING;
 	uint8_t *bytes;
 	size_t len;
 	enum status st;
@@ -453,7 +454,7 @@ enum status voters_read(struct voters *out, const struct manifest *m, const char
 	*out = (struct voters){ 0 };
 	if ((st = office_read(&bytes, &len, path, BOOK_FILE_BYTES, fault)) != ST_OK)
 		return st;
-	st = voters_ask(out, m, path, bytes, len, wish == NULL ? &NOTHING : wish, false, fault);
+	st = voters_ask(out, m, path, bytes, len, config == NULL ? &NOTHING : config, false, fault);
 	free(bytes);
 	return st;
 }
@@ -464,11 +465,11 @@ enum status voters_read_members(struct voters *out, const char *path, struct fau
 	static const struct manifest_unit unit = { .id = "=", .name = { { "=" } },
 	                                           .parent = MANIFEST_NONE };
 	static const struct manifest_style style = { .id = "=" };
-	static const struct voters_wish WISH = { .source = WISH_DIALOGUE, .may_ask = true,
-	                                         .has_names = true };
+	static const struct voters_config CONFIG = { .source = FROM_DIALOGUE, .may_ask = true,
+	                                             .has_names = true };
 	const struct manifest m = { .format = MANIFEST_FORMAT_2, .languages = { "en" },
 	                            .languages_len = 1, .units = &unit, .units_len = 1,
 	                            .styles = &style, .styles_len = 1, .weights_reveal = true };
 
-	return voters_read(out, &m, path, &WISH, fault);
+	return voters_read(out, &m, path, &CONFIG, fault);
 }

@@ -67,7 +67,7 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		st = stick_take_lists(s, fault);
 	if (st == ST_OK && d->me.role == DESK_OFFICER && d->manifest != NULL &&
 	    (!d->has_chain || d->due.act <= DUE_CLOSE))
-		st = stick_papers(d, fault);
+		st = stick_reprint(d, fault);
 	if (st == ST_OK && d->me.role == DESK_OFFICER && d->manifest != NULL && !d->has_chain) {
 		was_due = true;
 		talk_say(TALK_OK, "There is nothing for you to do now. The trustees are signing the "
@@ -103,8 +103,8 @@ static enum status serve(struct keyring *s, struct fault *fault)
 	if (d->me.role == DESK_OFFICER && d->manifest == NULL)
 		return stick_change(s, &changes, fault);
 	if (d->me.role == DESK_OFFICER)
-		return stick_say(s, fault);
-	return (st = stick_cards(s, fault)) == ST_OK ? stick_mend_roll(s, fault) : st;
+		return stick_propose(s, fault);
+	return (st = stick_cards(s, fault)) == ST_OK ? stick_correct_roll(s, fault) : st;
 }
 
 /* Start a new election on an empty drive. */
@@ -152,7 +152,7 @@ int run_stick(void)
 	if (st == ST_NOT_FOUND && s.flow.root[0] != '\0')
 		st = begin(&s, &fault);
 	else if (st == ST_OK)
-		st = keyring_who(&s, OFFICIALS, &fault);
+		st = keyring_identify(&s, OFFICIALS, &fault);
 	if (st == ST_OK) {
 		opt.key = s.path;
 		st = serve(&s, &fault);

@@ -31,7 +31,7 @@ MUST_USE enum status stick_change(struct keyring *s, bool *changes, struct fault
 MUST_USE enum status stick_define(struct keyring *s, struct fault *fault);
 /* Write the poster, the schedule and the sample ballots again if this drive lacks the poster, as a
  * replacement drive does. */
-MUST_USE enum status stick_papers(const struct desk *d, struct fault *fault);
+MUST_USE enum status stick_reprint(const struct desk *d, struct fault *fault);
 /* Make the roll and the voting cards from the registrar's list. */
 MUST_USE enum status stick_enrol(struct keyring *s, struct fault *fault);
 /* Offer to print the voting cards that are still on the registrar's computer, and delete them once
@@ -61,12 +61,12 @@ MUST_USE enum status stick_take_lists(struct keyring *s, struct fault *fault);
 /* Copy the nth folder's correction proposals to the drive, for the officer to sign. */
 MUST_USE enum status stick_take_changes(struct desk *d, unsigned int nth, struct fault *fault);
 /* Offer to correct the roll or replace a lost card. The officer must sign either change too. */
-MUST_USE enum status stick_mend_roll(struct keyring *s, struct fault *fault);
+MUST_USE enum status stick_correct_roll(struct keyring *s, struct fault *fault);
 
-/* --- stick_say.c ----------------------------------------------------------------------------- */
+/* --- stick_propose.c ------------------------------------------------------------------------- */
 
 /* Offer to propose a notice, an extension, a cancellation or a decision to the trustees. */
-MUST_USE enum status stick_say(struct keyring *s, struct fault *fault);
+MUST_USE enum status stick_propose(struct keyring *s, struct fault *fault);
 /* Show the registrar's proposals, and ask the officer to sign them. */
 MUST_USE enum status stick_countersign(struct keyring *s, bool *was_due, struct fault *fault);
 

@@ -200,9 +200,9 @@ enum status stick_ask_election(char **people, size_t *len, const struct people *
 static bool have_others_keys(const struct desk *d)
 {
 	for (size_t i = 0; i < d->stick.count; i++) {
-		const struct usb_file *is = &d->stick.dockets[i].is;
+		const struct usb_file *is = &d->stick.items[i].is;
 
-		if (!d->stick.dockets[i].is_gone && is->role != DESK_OFFICER &&
+		if (!d->stick.items[i].is_gone && is->role != DESK_OFFICER &&
 		    (is->kind == USB_FILE_CARD || is->kind == USB_FILE_SERVER))
 			return true;
 	}

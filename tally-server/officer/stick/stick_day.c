@@ -64,7 +64,7 @@ static enum status print_papers(const struct desk *d, const struct manifest *m, 
 	return st;
 }
 
-enum status stick_papers(const struct desk *d, struct fault *fault)
+enum status stick_reprint(const struct desk *d, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES];
 	enum status st = file_join(path, sizeof(path), d->stick.folder, "1-to-print/poster.pdf");
@@ -173,16 +173,16 @@ static enum status admit_machines(struct keyring *s, struct fault *fault)
 
 	talk_say(TALK_PLAIN, "These voting machines have been set up:");
 	for (size_t i = 0; i < d->stick.count; i++)
-		if (desk_is_new_machine(d, &d->stick.dockets[i])) {
-			name_machine(name, &d->people, d->stick.dockets[i].is.number);
+		if (desk_is_new_machine(d, &d->stick.items[i])) {
+			name_machine(name, &d->people, d->stick.items[i].is.number);
 			talk_say(TALK_LIST, "    %s", name);
 		}
 	talk_gap();
 	talk_say(TALK_PLAIN, "You are about to approve these machines for voting.");
 	st = keyring_open(s, KEYRING_AGREE, fault);
 	for (size_t i = 0; i < d->stick.count && st == ST_OK; i++)
-		if (desk_is_new_machine(d, &d->stick.dockets[i]))
-			st = admit(s, &d->stick.dockets[i].is, fault);
+		if (desk_is_new_machine(d, &d->stick.items[i]))
+			st = admit(s, &d->stick.items[i].is, fault);
 	if (st == ST_OK)
 		talk_say(TALK_OK, "The voting machines are approved.");
 	return st;
@@ -201,7 +201,7 @@ enum status stick_admit(struct keyring *s, struct fault *fault)
 		         "\"1-to-print\".");
 	}
 	for (size_t i = 0; i < d->stick.count; i++)
-		has_machines = has_machines || desk_is_new_machine(d, &d->stick.dockets[i]);
+		has_machines = has_machines || desk_is_new_machine(d, &d->stick.items[i]);
 	if ((has_machines && (st = admit_machines(s, fault)) != ST_OK) ||
 	    (st = stick_admit_gateways(s, &has_gateways, fault)) != ST_OK)
 		return st;
@@ -240,10 +240,10 @@ static enum status print_record_of(const struct desk *d, struct fault *fault)
 
 static enum status print_result(const struct desk *d, struct fault *fault)
 {
-	const struct print_wish wish = { .size = PDF_A4 };
+	const struct print_options options = { .size = PDF_A4 };
 	uint8_t *bytes;
 	size_t len;
-	enum status st = print_sheet(&bytes, &len, &d->audit, &d->chronicle, &wish, fault);
+	enum status st = print_sheet(&bytes, &len, &d->audit, &d->chronicle, &options, fault);
 
 	if (st == ST_OK)
 		st = stick_print(&d->stick, "result.pdf", bytes, len, fault);

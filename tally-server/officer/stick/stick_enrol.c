@@ -36,7 +36,7 @@ uint64_t stick_weights(const struct voters *v)
 static void say_voters(const struct voters *v, const struct manifest *m)
 {
 	talk_say(TALK_OK,
-	         words_count(words_here(),
+	         words_count(words_locale(),
 	                     "The list has %zu voter.",
 	                     "The list has %zu voters.", v->count), v->count);
 	for (uint16_t i = 0; i < m->styles_len; i++) {
@@ -63,7 +63,7 @@ static enum status ask_left_out(const struct findings *f)
 		talk_say(TALK_LIST, "%s", f->note[i]);
 	if (f->left_out > 0) {
 		talk_say(TALK_WAIT,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "%zu row does not look like a voter and was left out.",
 		                     "%zu rows do not look like voters and were left out.", f->left_out),
 		         f->left_out);
@@ -81,7 +81,7 @@ static enum status ask_left_out(const struct findings *f)
 enum status stick_ask_list(struct voters *v, const struct manifest *m, char path[static TALK_LINE],
                            struct fault *fault)
 {
-	static const struct voters_wish WISH = { .source = WISH_DIALOGUE, .may_ask = true };
+	static const struct voters_config CONFIG = { .source = FROM_DIALOGUE, .may_ask = true };
 	enum status st;
 
 	for (;;) {
@@ -95,11 +95,11 @@ enum status stick_ask_list(struct voters *v, const struct manifest *m, char path
 			talk_say(TALK_PLAIN, "That file was not found.");
 			continue;
 		}
-		if ((st = voters_read(v, m, path, &WISH, fault)) == ST_DENIED) {
+		if ((st = voters_read(v, m, path, &CONFIG, fault)) == ST_DENIED) {
 			voters_free(v);
 			return fault_set(fault, st, "no cards were made");
 		}
-		if (st != ST_OK || voters_check_notes(v, path, &WISH, fault) != ST_OK)
+		if (st != ST_OK || voters_check_notes(v, path, &CONFIG, fault) != ST_OK)
 			findings_say(&v->found, fault);
 		else if ((st = ask_left_out(&v->found)) != ST_AGAIN)
 			return st == ST_OK ? ST_OK : fault_set(fault, st, "no cards were made");

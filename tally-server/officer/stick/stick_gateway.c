@@ -21,7 +21,7 @@ static bool find_device(struct params_device *out, const struct desk *d, unsigne
 	if (election_device(d->audit.election, number, out) == ST_OK)
 		return true;
 	for (size_t i = 0; number >= FIRST_GATEWAY && i < d->stick.count; i++) {
-		const struct stick_docket *s = &d->stick.dockets[i];
+		const struct stick_item *s = &d->stick.items[i];
 
 		if (s->is_gone || s->is.kind != USB_FILE_TX ||
 		    tx_decode(&tx, s->is.bytes, s->is.len) != ST_OK || tx.type != TX_DEVICE ||

@@ -15,7 +15,7 @@
 #include <stdlib.h>
 
 static const char *const FILES[] = { FOLDER_ISSUED, FOLDER_RESERVE };
-enum { FILES_LEN = sizeof(FILES) / sizeof(FILES[0]), HEAD = 6, FILE_MAX = 64 << 20 };
+enum { FILES_LEN = sizeof(FILES) / sizeof(FILES[0]), HEAD_BYTES = 6, FILE_MAX = 64 << 20 };
 
 static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk *d,
                            unsigned int nth, size_t which)
@@ -39,12 +39,12 @@ static enum status append(uint8_t **all, size_t *len, const struct desk *d, unsi
 		return st;
 	if ((st = file_read(path, &bytes, &file_len, FILE_MAX)) != ST_OK)
 		return st;
-	if ((more = realloc(*all, *len + HEAD + file_len)) == NULL) {
+	if ((more = realloc(*all, *len + HEAD_BYTES + file_len)) == NULL) {
 		free(bytes);
 		return ST_NO_MEMORY;
 	}
 	*all = more;
-	writer_init(&w, more + *len, HEAD + file_len);
+	writer_init(&w, more + *len, HEAD_BYTES + file_len);
 	writer_u8(&w, (uint8_t)nth);
 	writer_u8(&w, (uint8_t)which);
 	writer_vec32(&w, bytes, file_len);

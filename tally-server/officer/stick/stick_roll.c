@@ -93,7 +93,7 @@ struct correcting {
 	const struct voters *voters;
 };
 
-static enum status agree(void *ctx, const struct correction *what, struct fault *fault)
+static enum status confirm_changes(void *ctx, const struct correction *what, struct fault *fault)
 {
 	const struct correcting *c = ctx;
 	const struct desk *d = c->seat->desk;
@@ -130,7 +130,7 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 {
 	char out[LIMIT_PATH_BYTES], issued[LIMIT_PATH_BYTES];
 	struct correcting correcting = { .seat = s, .voters = v };
-	const struct correct_ask ask = { .agree = agree, .ctx = &correcting, .key = s->key };
+	const struct correct_ask ask = { .agree = confirm_changes, .ctx = &correcting, .key = s->key };
 	struct desk *d = s->desk;
 	unsigned int count = stick_folders(d);
 	enum status st = stick_folder(out, d, count + 1);
@@ -153,7 +153,7 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 }
 
 /* Offer to withdraw a correction that the officer has not signed yet. */
-static enum status take_back(struct desk *d, bool *is_back, struct fault *fault)
+static enum status withdraw(struct desk *d, bool *is_back, struct fault *fault)
 {
 	enum status st;
 
@@ -162,7 +162,7 @@ static enum status take_back(struct desk *d, bool *is_back, struct fault *fault)
 	                 "press Enter");
 	if (st != ST_OK || !*is_back)
 		return st;
-	if ((st = memo_take_back(d, fault)) == ST_OK)
+	if ((st = memo_withdraw(d, fault)) == ST_OK)
 		st = stick_drop_cards(d, stick_folders(d), fault);
 	return st;
 }
@@ -176,7 +176,7 @@ static enum status correct_list(struct keyring *s, struct fault *fault)
 	enum status st = ST_OK;
 
 	if (motion_of(&p, s->desk, DESK_REGISTRAR))
-		st = take_back(s->desk, &is_back, fault);
+		st = withdraw(s->desk, &is_back, fault);
 	else if (motion_waits(s->desk, TX_ROLL_CHANGE) || motion_waits(s->desk, TX_ROLL))
 		talk_say(TALK_WAIT, "Your last list has not reached a server yet. You can correct it again "
 		         "once it has.");
@@ -274,7 +274,7 @@ static enum status replace_cards(struct keyring *s, struct fault *fault)
 
 /* --- choosing by the election's phase -------------------------------------------------------- */
 
-enum status stick_mend_roll(struct keyring *s, struct fault *fault)
+enum status stick_correct_roll(struct keyring *s, struct fault *fault)
 {
 	const struct desk *d = s->desk;
 	bool is_so;

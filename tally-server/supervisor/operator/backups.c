@@ -17,7 +17,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { EVERY_MS = 60000, LOOK_US = 500000, CONFIRM_MIN = 60 };
+enum { EVERY_MS = 60000, POLL_US = 500000, CONFIRM_MIN = 60 };
 
 /* This file in the work folder names the server's part that was last uploaded. */
 static const char SENT[] = "sent";
@@ -227,7 +227,7 @@ _Noreturn void backups_watch(const char *home)
 		}
 		next_ms = clock_mono_ms() + EVERY_MS;
 		do
-			(void)usleep(LOOK_US);
+			(void)usleep(POLL_US);
 		while (clock_mono_ms() < next_ms && !(may_hurry && do_codes_wait(&s.home)));
 		settings_release(&s);
 	}

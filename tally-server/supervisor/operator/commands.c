@@ -109,7 +109,7 @@ int commands_setup(void)
 	struct dir home;
 	enum status st = open_home(&home, true, &fault);
 
-	if (st == ST_OK && opt->config == NULL && !talk_is_there())
+	if (st == ST_OK && opt->config == NULL && !talk_is_terminal())
 		return misuse(FAULT_TEXT("run the setup in a terminal, or give --config FILE"));
 	if (st != ST_OK || (st = child_check(&home, &fault)) != ST_OK ||
 	    (st = questions_answer(&home, opt->home == NULL, opt->config, &fault)) != ST_OK)
@@ -122,8 +122,8 @@ static enum status read_recovery_key(char line[static TALK_LINE], struct fault *
 {
 	const char *question = talk_word("Paste the recovery key from where you keep it");
 
-	if (talk_is_there() ? prompts_ask_hidden(line, question) != ST_OK :
-	                      fgets(line, TALK_LINE, stdin) == NULL)
+	if (talk_is_terminal() ? prompts_ask_hidden(line, question) != ST_OK :
+	                         fgets(line, TALK_LINE, stdin) == NULL)
 		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
 	line[strcspn(line, "\r\n")] = '\0';
 	return ST_OK;
@@ -339,7 +339,7 @@ static enum status approve(const struct settings *s, struct fault *fault)
 int commands_approve(void)
 {
 	if ((opt->yes && opt->no) || ((opt->yes || opt->no) && opt->operand == NULL) ||
-	    (opt->operand != NULL && !opt->yes && !opt->no && !talk_is_there()))
+	    (opt->operand != NULL && !opt->yes && !opt->no && !talk_is_terminal()))
 		return misuse(FAULT_TEXT("give the question's ID, and either --yes or --no"));
 	return with_settings(approve);
 }

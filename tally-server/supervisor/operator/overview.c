@@ -84,7 +84,7 @@ static bool show_problems(const struct problems *list, bool is_server_wide)
 	bool is_well = true;
 
 	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++) {
-		struct fault f = problem_explain(list, k, true, words_here());
+		struct fault f = problem_explain(list, k, true, words_locale());
 		const bool is_failure = problem_has(k, PROBLEM_IS_FAILURE);
 
 		if (list->of[k].since == 0 || problem_has(k, PROBLEM_IS_SERVER_WIDE) != is_server_wide ||

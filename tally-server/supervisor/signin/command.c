@@ -115,7 +115,7 @@ static enum status read_options(json_t *out, struct fault *fault)
 static enum status ask_secret(json_t *p, struct fault *fault)
 {
 	char line[TALK_LINE] = "";
-	bool is_given = talk_is_there() ?
+	bool is_given = talk_is_terminal() ?
 	                prompts_ask_hidden(line, talk_word("The client secret")) == ST_OK :
 	                fgets(line, sizeof(line), stdin) != NULL;
 
@@ -135,7 +135,7 @@ static enum status ask_credentials(json_t *p, struct fault *fault)
 	enum status st = ST_OK;
 
 	if (json_text(p, "client-id")[0] == '\0') {
-		if (!talk_is_there() || talk_ask(line, "The client ID that the provider gave you") !=
+		if (!talk_is_terminal() || talk_ask(line, "The client ID that the provider gave you") !=
 		    ST_OK || line[0] == '\0') {
 			(void)fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
 			fault_next(fault, "Repeat the command with --client-id.");
@@ -226,7 +226,7 @@ static enum status open_test(const struct dir *folder, const json_t *p, const st
 {
 	json_t *election = json_pack("{ss ss ss ss ss}", "title", talk_word("Test of the sign-in"),
 	                             "organisation", s->operator_name, "contact", s->contact,
-	                             "language", words_spoken_here(), "phase", "test");
+	                             "language", words_user_language(), "phase", "test");
 	enum status st;
 
 	if ((st = save(folder, PROVIDERS_CANDIDATE, p, fault)) == ST_OK &&

@@ -234,13 +234,13 @@ static enum status take_endpoints(json_t *p, const json_t *document, const struc
 {
 	static const char *const ENDPOINTS[] = { "authorization_endpoint", "token_endpoint", "jwks_uri",
 	                                         "userinfo_endpoint" };
-	enum { OPTIONAL = 3, COUNT };
+	enum { OPTIONAL_INDEX = 3, COUNT };
 
 	put(p, "hosts", "");
 	for (size_t i = 0; i < COUNT; i++) {
 		const char *url = json_text(document, ENDPOINTS[i]);
 
-		if (!is_secure(url, s) && (i != OPTIONAL || url[0] != '\0'))
+		if (!is_secure(url, s) && (i != OPTIONAL_INDEX || url[0] != '\0'))
 			return fault_set(fault, ST_CONFIG, "the provider gives no HTTPS address as %s",
 			                 ENDPOINTS[i]);
 		put(p, ENDPOINTS[i], url);

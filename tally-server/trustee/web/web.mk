@@ -31,7 +31,7 @@ MODULE_EXPORTS := $(addprefix module_,explain make_key unlock card read_manifest
                   follow_chain describe ceremony try_key judge approve may_decrypt decrypt)
 # The page supplies the first seven.  The others are never reached, and it supplies a trap for each.
 MODULE_IMPORTS := $(addprefix page_,size read write random minutes progress translate) \
-                  belenios_cert_make belenios_proof_encode dkg_signatures_make office_result_again \
+                  belenios_cert_make belenios_proof_encode dkg_signatures_make office_result_tx \
                   passphrase_ask_echo x25519_keygen
 
 SODIUM := $(TRUSTEE_OUT)/libsodium/src/libsodium

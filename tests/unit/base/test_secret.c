@@ -69,10 +69,10 @@ static void one_word_is_typed_again_alone(void **state)
 	struct passphrase typed = *line("anchor velvet pinao harvest tunnel"), out;
 	struct secret_line found;
 
-	assert_true(secret_mend(&typed, 3, line("piano")));
+	assert_true(secret_correct(&typed, 3, line("piano")));
 	assert_true(secret_read(&out, &found, &typed));
-	assert_false(secret_mend(&typed, 3, line("")));
-	assert_false(secret_mend(&typed, 6, line("piano")));
+	assert_false(secret_correct(&typed, 3, line("")));
+	assert_false(secret_correct(&typed, 6, line("piano")));
 }
 
 static void whoever_types_all_five_again_is_understood(void **state)
@@ -80,7 +80,7 @@ static void whoever_types_all_five_again_is_understood(void **state)
 	struct passphrase typed = *line("anchor velvet pinao harvest tunnel"), out;
 	struct secret_line found;
 
-	assert_true(secret_mend(&typed, 3, line("anchor velvet piano harvest tunnel")));
+	assert_true(secret_correct(&typed, 3, line("anchor velvet piano harvest tunnel")));
 	assert_true(secret_read(&out, &found, &typed));
 	assert_int_equal(out.len, strlen("anchor velvet piano harvest tunnel"));
 }

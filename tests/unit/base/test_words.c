@@ -82,9 +82,9 @@ static void a_day_is_that_of_the_place(void **state)
 
 	assert_int_equal(setenv("TZ", "EST5", 1), 0);
 	clock_find_zone();
-	assert_string_equal(words_date_here(text, "en", FIRST + 60), "31 May 2026");
+	assert_string_equal(words_local_date(text, "en", FIRST + 60), "31 May 2026");
 	assert_string_equal(words_date(text, "en", FIRST + 60), "1 June 2026");
-	assert_string_equal(words_date_here(text, "en", 0), "1 January 1970");
+	assert_string_equal(words_local_date(text, "en", 0), "1 January 1970");
 	assert_int_equal(unsetenv("TZ"), 0);
 	clock_find_zone();
 }

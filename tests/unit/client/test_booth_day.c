@@ -25,7 +25,7 @@ static void assert_service(enum session_service service)
 }
 
 /* What trustees decide alone: a later closing time, or the end of it all. */
-static void decide(enum tx_type type, struct draft_wish wish)
+static void decide(enum tx_type type, struct draft_request wish)
 {
 	static uint8_t body[1 << 16];
 	struct fault fault = { 0 };
@@ -41,8 +41,8 @@ static void notice(const char *kind, const char *contest, const char *option, co
 {
 	static const unsigned int signers[] = { 1, 2, 3, ACT_OFFICER, 0 };
 	static uint8_t body[1 << 16];
-	const struct draft_wish wish = { .kind = kind, .contest = contest, .option = option,
-	                                 .texts = &text, .texts_len = 1 };
+	const struct draft_request wish = { .kind = kind, .contest = contest, .option = option,
+	                                    .texts = &text, .texts_len = 1 };
 	struct fault fault = { 0 };
 	struct proposal p;
 
@@ -55,7 +55,7 @@ static void cancel(void)
 {
 	static const char *const text[] = { "en=The lists were wrong." };
 
-	decide(TX_CANCEL, (struct draft_wish){ .texts = text, .texts_len = 1 });
+	decide(TX_CANCEL, (struct draft_request){ .texts = text, .texts_len = 1 });
 }
 
 static void vote_to_the_end(void)
@@ -109,7 +109,7 @@ static void after_the_closing_time_nobody_begins(void **state)
 	booths_command(&b, CMD_DONE);
 	booths_run(&b, 1000);
 	assert_service(SERVICE_CLOSED);
-	decide(TX_EXTEND, (struct draft_wish){ .closes = "2025-02-20T00:00Z" });   /* 29000160 */
+	decide(TX_EXTEND, (struct draft_request){ .closes = "2025-02-20T00:00Z" });   /* 29000160 */
 	booths_run(&b, 10000);
 	assert_service(SERVICE_READY);
 	booths_minutes = 29000160;
@@ -129,7 +129,7 @@ static void who_may_come_back_hears_the_later_closing_time(void **state)
 	town_open(&b.town);
 	booths_minutes = OPENS;
 	booths_up(&b);
-	decide(TX_EXTEND, (struct draft_wish){ .closes = "2025-02-20T00:00Z" });
+	decide(TX_EXTEND, (struct draft_request){ .closes = "2025-02-20T00:00Z" });
 	booths_run(&b, 10000);
 	booths_enter(&b, 0);
 	booths_run(&b, 1000);

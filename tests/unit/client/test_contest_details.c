@@ -202,7 +202,7 @@ static void hear(void *ctx, const char *language, const char *text)
 }
 
 static const struct plain_out PLAIN = { .put = collect };
-static const struct spoken_ear EAR = { .hear = hear };
+static const struct spoken_sink EAR = { .emit = hear };
 
 static size_t count_marks(const char *text)
 {
@@ -226,7 +226,7 @@ static void expect_words(size_t count)
 	assert_int_equal(count_marks(output), count);
 	assert_non_null(strstr(output, "\n\n  ! %s\n  - end\n"));
 	output[0] = '\0';
-	spoken_say(&EAR, HANDS_KEYS, p.s, NULL, &p.h->screen);
+	spoken_say(&EAR, INPUT_KEYS, p.s, NULL, &p.h->screen);
 	assert_int_equal(count_marks(output), count);
 	do {
 		char row[GRID_ROW_BYTES];
@@ -281,7 +281,7 @@ static void choosing_a_withdrawn_option_gives_a_warning(void **state)
 	plain_answer(&PLAIN, p.s, &before, screen());
 	assert_non_null(strstr(output, "a withdrawn option"));
 	output[0] = '\0';
-	spoken_say(&EAR, HANDS_KEYS, p.s, &before, &p.h->screen);
+	spoken_say(&EAR, INPUT_KEYS, p.s, &before, &p.h->screen);
 	assert_non_null(strstr(output, "a withdrawn option"));
 	go(CMD_NEXT);
 	assert_non_null(strstr(screen()->item[0].detail, "a withdrawn option"));

@@ -240,8 +240,8 @@ static struct town_tx add_notice(void)
 	static const unsigned int SIGNERS[] = { ACT_OFFICER, 1, 2, 3, 0 };
 	static const char *texts[] = { "en=It is spelt Adah." };
 	static uint8_t bytes[4096];
-	const struct draft_wish wish = { .kind = "correction", .contest = "chair", .option = "ada",
-	                                 .texts = texts, .texts_len = 1 };
+	const struct draft_request wish = { .kind = "correction", .contest = "chair", .option = "ada",
+	                                    .texts = texts, .texts_len = 1 };
 	struct proposal p;
 	struct town_tx tx;
 

@@ -173,11 +173,11 @@ static void hear(void *ctx, const char *language, const char *text)
 /* Whatever keys brought about can be said. */
 static void listen(bool is_first)
 {
-	const struct spoken_ear ear = { .hear = hear };
+	const struct spoken_sink ear = { .emit = hear };
 
 	if (!listens)
 		return;
-	spoken_say(&ear, (enum spoken_hands)prng_below(&r, 3), p.s, is_first ? NULL : heard, room);
+	spoken_say(&ear, (enum spoken_input)prng_below(&r, 3), p.s, is_first ? NULL : heard, room);
 	*heard = *p.s;
 }
 

@@ -144,10 +144,10 @@ static void read_screen(struct texts *t)
 
 static void listen(struct texts *t)
 {
-	const struct spoken_ear ear = { .hear = hear, .ctx = t };
+	const struct spoken_sink ear = { .emit = hear, .ctx = t };
 
 	t->len = t->said_len = 0;
-	spoken_say(&ear, HANDS_KEYS, s, NULL, screen);
+	spoken_say(&ear, INPUT_KEYS, s, NULL, screen);
 }
 
 static bool holds(const char *text, const char *name)

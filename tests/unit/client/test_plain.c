@@ -65,8 +65,8 @@ static void words_are_commands_in_any_case_and_alone(void **state)
 	assert_command("  LOCK \r", CMD_LOCK);
 	assert_command("Next", CMD_NEXT);
 	assert_command("stop", CMD_STOP);
-	assert_int_equal(means("lock now").kind, EV_STRANGE);
-	assert_int_equal(means("locked").kind, EV_STRANGE);
+	assert_int_equal(means("lock now").kind, EV_BAD_INPUT);
+	assert_int_equal(means("locked").kind, EV_BAD_INPUT);
 	assert_wish("", PLAIN_AGAIN);
 	assert_wish("   ", PLAIN_AGAIN);
 	assert_wish("again", PLAIN_AGAIN);
@@ -126,13 +126,13 @@ static void yes_and_no_answer_the_question_that_stands(void **state)
 	assert_command("no", CMD_STAY);
 	s->over = OVER_STILL;
 	assert_command("yes", CMD_STILL);
-	assert_int_equal(means("no").kind, EV_STRANGE);
+	assert_int_equal(means("no").kind, EV_BAD_INPUT);
 	at(AT_DECIDE, 0);
 	s->over = OVER_TEST;
 	assert_command("yes", CMD_OPEN);
 	assert_command("no", CMD_STAY);
 	s->over = OVER_NONE;
-	assert_int_equal(means("yes").kind, EV_STRANGE);
+	assert_int_equal(means("yes").kind, EV_BAD_INPUT);
 }
 
 static void who_called_somebody_goes_back_and_four_letters_are_a_code(void **state)
@@ -166,20 +166,20 @@ static void a_programs_numbers_are_the_whole_answer_of_a_contest(void **state)
 	assert_answer("2", two, 4);
 	assert_answer("blank", blank, 4);
 	assert_answer("none", none, 4);
-	assert_int_equal(means("0").kind, EV_STRANGE);
-	assert_int_equal(means("4").kind, EV_STRANGE);
-	assert_int_equal(means("02").kind, EV_STRANGE);
-	assert_int_equal(means("-1").kind, EV_STRANGE);
-	assert_int_equal(means("2 2").kind, EV_STRANGE);
-	assert_int_equal(means("2 x").kind, EV_STRANGE);
-	assert_int_equal(means("2=1").kind, EV_STRANGE);
-	assert_int_equal(means("99999999999999999999").kind, EV_STRANGE);
+	assert_int_equal(means("0").kind, EV_BAD_INPUT);
+	assert_int_equal(means("4").kind, EV_BAD_INPUT);
+	assert_int_equal(means("02").kind, EV_BAD_INPUT);
+	assert_int_equal(means("-1").kind, EV_BAD_INPUT);
+	assert_int_equal(means("2 2").kind, EV_BAD_INPUT);
+	assert_int_equal(means("2 x").kind, EV_BAD_INPUT);
+	assert_int_equal(means("2=1").kind, EV_BAD_INPUT);
+	assert_int_equal(means("99999999999999999999").kind, EV_BAD_INPUT);
 	assert_wish("more", PLAIN_MORE);
 	assert_wish("names", PLAIN_MORE);
 	at(AT_CONTEST, PRECINCT_COUNCIL);
 	assert_answer("1 3, 5", three, 5);
 	assert_answer("5,3,1", three, 5);
-	assert_int_equal(means("blank").kind, EV_STRANGE);   /* not allowed here */
+	assert_int_equal(means("blank").kind, EV_BAD_INPUT);   /* not allowed here */
 }
 
 static void points_stand_behind_an_equals_sign(void **state)
@@ -190,12 +190,12 @@ static void points_stand_behind_an_equals_sign(void **state)
 	at(AT_CONTEST, PRECINCT_PARKS);
 	assert_answer("1=3 3=5", points, 3);
 	assert_answer("3=5 2=0 1=3", points, 3);
-	assert_int_equal(means("1").kind, EV_STRANGE);
-	assert_int_equal(means("1=").kind, EV_STRANGE);
-	assert_int_equal(means("=3").kind, EV_STRANGE);
-	assert_int_equal(means("1=3=3").kind, EV_STRANGE);
-	assert_int_equal(means("1=99999999").kind, EV_STRANGE);
-	assert_int_equal(means("1=3 1=2").kind, EV_STRANGE);
+	assert_int_equal(means("1").kind, EV_BAD_INPUT);
+	assert_int_equal(means("1=").kind, EV_BAD_INPUT);
+	assert_int_equal(means("=3").kind, EV_BAD_INPUT);
+	assert_int_equal(means("1=3=3").kind, EV_BAD_INPUT);
+	assert_int_equal(means("1=99999999").kind, EV_BAD_INPUT);
+	assert_int_equal(means("1=3 1=2").kind, EV_BAD_INPUT);
 }
 
 static void assert_act(const char *line, enum session_event_kind kind, uint32_t number,
@@ -222,8 +222,8 @@ static void a_persons_line_adds_one_thing_or_takes_it_away(void **state)
 	assert_answer("2 3", both, 5);
 	assert_act("minus 3", EV_OPTION, 2, 0);
 	assert_act("-3", EV_OPTION, 2, 0);
-	assert_int_equal(means("-2").kind, EV_STRANGE);
-	assert_int_equal(means("minus").kind, EV_STRANGE);
+	assert_int_equal(means("-2").kind, EV_BAD_INPUT);
+	assert_int_equal(means("minus").kind, EV_BAD_INPUT);
 	at(AT_CONTEST, PRECINCT_PARKS);
 	assert_act("2", EV_OPTION, 1, 0);
 	assert_act("2 4", EV_POINTS, 1, 4);
@@ -231,7 +231,7 @@ static void a_persons_line_adds_one_thing_or_takes_it_away(void **state)
 	assert_act("2 0", EV_POINTS, 1, 0);
 	s->value[votes_blank_slot(s, PRECINCT_PARKS) + 1] = 3;
 	assert_act("minus 2", EV_POINTS, 1, 0);
-	assert_int_equal(means("2 4 1").kind, EV_STRANGE);
+	assert_int_equal(means("2 4 1").kind, EV_BAD_INPUT);
 }
 
 static void a_name_or_a_part_of_it_is_as_good_as_its_number(void **state)
@@ -244,7 +244,7 @@ static void a_name_or_a_part_of_it_is_as_good_as_its_number(void **state)
 	assert_act("emmy", EV_OPTION, 0, 0);
 	assert_act("Galois", EV_OPTION, 3, 0);
 	assert_act("evariste gal", EV_OPTION, 3, 0);
-	assert_int_equal(means("Nobody").kind, EV_STRANGE);
+	assert_int_equal(means("Nobody").kind, EV_BAD_INPUT);
 	assert_wish("S", PLAIN_NAMES);
 }
 
@@ -256,7 +256,7 @@ static void at_the_review_a_number_edits_and_at_the_start_a_line_is_a_code(void 
 	ev = means("3");
 	assert_int_equal(ev.kind, EV_EDIT);
 	assert_int_equal(ev.number, 2);
-	assert_int_equal(means("0").kind, EV_STRANGE);
+	assert_int_equal(means("0").kind, EV_BAD_INPUT);
 	at(AT_CREDENTIAL, 0);
 	ev = means("0123-4567-89ab cdef GHJK-MN0J");
 	assert_int_equal(ev.kind, EV_LINE);

@@ -475,7 +475,7 @@ static void a_window_that_is_too_small_takes_no_key(void **state)
 	assert_int_equal(votes_total(p.s, 0), 0);
 }
 
-/* A voice names these steps, and knows nothing of pages (spoken_ways.c). */
+/* A voice names these steps, and knows nothing of pages (spoken_hints.c). */
 static void help_that_is_heard_is_as_near_as_it_says(void **state)
 {
 	static const uint16_t size[][2] = { { 40, 12 }, { 80, 24 }, { 150, 40 } };

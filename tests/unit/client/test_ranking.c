@@ -253,14 +253,14 @@ static void hear(void *ctx, const char *language, const char *text)
 
 static void hears(struct session_event ev)
 {
-	static const struct spoken_ear ear = { .hear = hear };
+	static const struct spoken_sink ear = { .emit = hear };
 	struct session *before = mem_secret_alloc(sizeof(*before));
 
 	assert_non_null(before);
 	*before = *p.s;
 	said[0] = '\0';
 	sitter_step(&p, ev);
-	spoken_say(&ear, HANDS_KEYS, p.s, before, &p.h->screen);
+	spoken_say(&ear, INPUT_KEYS, p.s, before, &p.h->screen);
 	mem_secret_free(before);
 }
 

@@ -33,8 +33,8 @@ static void hear(void *ctx, const char *language, const char *text)
 	(void)snprintf(said + len, sizeof(said) - len, "%s\n", text);
 }
 
-static const struct spoken_ear ear = { .hear = hear };
-static enum spoken_hands hands;
+static const struct spoken_sink ear = { .emit = hear };
+static enum spoken_input hands;
 
 static unsigned int step(struct session_event ev)
 {
@@ -555,22 +555,22 @@ static void vote_by_ear(void)
 
 static void who_only_hears_votes_checks_and_casts(void **state)
 {
-	hands = HANDS_KEYS;
+	hands = INPUT_KEYS;
 	vote_by_ear();
 }
 
 static void so_does_who_has_two_switches(void **state)
 {
-	hands = HANDS_SWITCHES;
+	hands = INPUT_SWITCHES;
 	vote_by_ear();
-	hands = HANDS_KEYS;
+	hands = INPUT_KEYS;
 }
 
 static void and_who_has_one_while_the_focus_moves_by_itself(void **state)
 {
-	hands = HANDS_ONE_SWITCH;
+	hands = INPUT_ONE_SWITCH;
 	vote_by_ear();
-	hands = HANDS_KEYS;
+	hands = INPUT_KEYS;
 }
 
 static void said_again_the_check_begins_where_the_voter_is(void **state)

@@ -47,7 +47,7 @@ static void make(const char *name)
 	c.pin = pin;
 	c.key = b.key;
 	assert_int_equal(staff_new(&staff, &c), ST_OK);
-	b.staff = staff_door(staff);
+	b.staff = staff_callbacks(staff);
 	b.printer = has_printer ? printout_begin() : NULL;
 	booths_up(&b);
 	staff_serve(staff, b.booth);
@@ -383,10 +383,10 @@ static void hear(void *ctx, const char *language, const char *text)
 
 static void listen(void)
 {
-	static const struct spoken_ear ear = { .hear = hear };
+	static const struct spoken_sink ear = { .emit = hear };
 
 	said[0] = '\0';
-	spoken_say(&ear, HANDS_KEYS, booths_session(&b), heard, screen);
+	spoken_say(&ear, INPUT_KEYS, booths_session(&b), heard, screen);
 	*heard = *booths_session(&b);
 }
 

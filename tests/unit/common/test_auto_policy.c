@@ -223,9 +223,9 @@ static void rare_weights_are_asked_about_as_soon_as_they_are_known(void **state)
 static void a_few_online_ballots_among_papers_are_asked_about(void **state)
 {
 	begin(AUTO_DECRYPT, TX_GENESIS);
-	f.beside_papers = 5;
+	f.fewest_online = 5;
 	expect_yes();
-	f.beside_papers = 4;
+	f.fewest_online = 4;
 	expect_question(AUTO_FEW_ONLINE);
 }
 

@@ -483,7 +483,7 @@ static void numbers_are_plain_decimals(void **state)
 	enum cell_kind kind;
 
 	for (size_t i = 0; i < sizeof(SAME) / sizeof(SAME[0]); i++) {
-		enum status st = value_number(out, &kind, SAME[i][0], value_look("General"), false);
+		enum status st = value_number(out, &kind, SAME[i][0], value_display("General"), false);
 
 		if (SAME[i][1] == NULL)
 			continue;
@@ -494,7 +494,7 @@ static void numbers_are_plain_decimals(void **state)
 
 static void days_are_days_in_both_calendars_of_excel(void **state)
 {
-	static const struct value_look DAY = { .has_day = true };
+	static const struct value_display DAY = { .has_day = true };
 	char out[VALUE_BYTES];
 	enum cell_kind kind;
 
@@ -504,13 +504,13 @@ static void days_are_days_in_both_calendars_of_excel(void **state)
 	assert_string_equal(out, "2027-05-03");
 	assert_int_equal(value_number(out, &kind, "-1", DAY, false), ST_RANGE);
 	assert_int_equal(value_number(out, &kind, "1E9", DAY, false), ST_RANGE);
-	assert_true(value_look("[$-407]d. mmmm yyyy").has_day);
-	assert_true(value_look("[h]:mm").has_time);
-	assert_true(value_look("mmm").has_day);
-	assert_false(value_look("#,##0.00 \"days\"").has_day);
-	assert_false(value_look("[Red]0.0").has_day);
-	assert_int_equal(value_look("00000").zeros, 5);
-	assert_int_equal(value_look("0.00").zeros, 0);
+	assert_true(value_display("[$-407]d. mmmm yyyy").has_day);
+	assert_true(value_display("[h]:mm").has_time);
+	assert_true(value_display("mmm").has_day);
+	assert_false(value_display("#,##0.00 \"days\"").has_day);
+	assert_false(value_display("[Red]0.0").has_day);
+	assert_int_equal(value_display("00000").zeros, 5);
+	assert_int_equal(value_display("0.00").zeros, 0);
 }
 
 int main(void)

@@ -118,7 +118,7 @@ static void only_what_officials_bring_forward_is_asked_for(void **state)
 	static uint8_t tx[4096];
 	char text[LIMIT_LANGUAGES][32];
 	const char *texts[LIMIT_LANGUAGES];
-	struct draft_wish wish = { .texts = texts, .texts_len = town->m->languages_len };
+	struct draft_request wish = { .texts = texts, .texts_len = town->m->languages_len };
 	struct proposal p = { .tx = tx }, found;
 	const struct person *trustee, *server;
 
@@ -141,7 +141,7 @@ static void only_what_officials_bring_forward_is_asked_for(void **state)
 	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
 	assert_true(motion_for(&found, &d, trustee));
 	assert_int_equal(found.tx[0], TX_CANCEL);
-	assert_int_equal(motion_lacks(&d, &found), town->m->threshold);
+	assert_int_equal(motion_approvals_needed(&d, &found), town->m->threshold);
 	assert_false(motion_for(&found, &d, server));   /* nobody has agreed yet */
 	/* A trustee who has done the step and does not agree hands on to whoever must do the step. */
 	d.me = *trustee;

@@ -214,7 +214,7 @@ static enum tx_type taken_of(const struct town_tx waiting[static 2])
 
 static void a_waiting_ballot_beats_a_check_in_until_the_members_deadline(void **state)
 {
-	const struct draft_wish later = { .members_close = "2025-02-20T20:00+00:00" };
+	const struct draft_request later = { .members_close = "2025-02-20T20:00+00:00" };
 	struct town_tx ballots[5], change;
 	struct fault fault = { 0 };
 

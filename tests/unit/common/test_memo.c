@@ -105,7 +105,7 @@ static void what_was_taken_back_does_not_return_from_another_laptop(void **state
 	assert_true(motion_waits(&d, TX_CARD_CHANGE));
 	go();
 	sit_down("piet", DESK_REGISTRAR);
-	assert_int_equal(memo_take_back(&d, &fault), ST_OK);
+	assert_int_equal(memo_withdraw(&d, &fault), ST_OK);
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
 	go();
 	sit_down("anna", DESK_OFFICER);
@@ -138,7 +138,7 @@ static void a_reserve_card_can_be_lost_as_well(void **state)
 	assert_non_null(f);
 	town_archive(t, f, 3);
 	assert_int_equal(fclose(f), 0);
-	assert_int_equal(office_card_now(&print, t->m, scratch_path("chain"), &fault), ST_OK);
+	assert_int_equal(office_current_card(&print, t->m, scratch_path("chain"), &fault), ST_OK);
 	assert_true(print == credential_fingerprint(t->m->election_id, other.key_bytes, len));
 }
 

@@ -70,7 +70,7 @@ static void elections_that_are_played_agree(void **state)
 				m[i] = (struct odds_machine){ 400 + 20 * (i * 5 % MACHINES), TESTS[t][i] };
 			hide(changed, m, CHANGED[c]);
 			played = play(m, changed);
-			said = odds_caught(m, MACHINES, CHANGED[c]);
+			said = odds_detection(m, MACHINES, CHANGED[c]);
 			if (played < said - 1 || played > said + 2)
 				fail_msg("tests %zu, %llu changed: %.2f of 100 were found, not %.0f", t,
 				         (unsigned long long)CHANGED[c], played, said);
@@ -82,21 +82,21 @@ static void what_nobody_tested_hides_a_fraud(void **state)
 {
 	struct odds_machine m[] = { { 500, 96 }, { 500, 0 } };
 
-	assert_int_equal(odds_caught(m, 2, 500), 0);
-	assert_int_equal(odds_caught(m, 2, 501), 17);      /* one at the other: 1 - (499/500)^96 */
-	assert_int_equal(odds_caught(m, 2, 1001), 100);
-	assert_int_equal(odds_caught(m, 0, 1), 0);
-	assert_int_equal(odds_caught(&(struct odds_machine){ 6214, 96 }, 1, 206), 96);
-	assert_int_equal(odds_caught(&(struct odds_machine){ 6214, 96 }, 1, 37), 43);
+	assert_int_equal(odds_detection(m, 2, 500), 0);
+	assert_int_equal(odds_detection(m, 2, 501), 17);   /* one at the other: 1 - (499/500)^96 */
+	assert_int_equal(odds_detection(m, 2, 1001), 100);
+	assert_int_equal(odds_detection(m, 0, 1), 0);
+	assert_int_equal(odds_detection(&(struct odds_machine){ 6214, 96 }, 1, 206), 96);
+	assert_int_equal(odds_detection(&(struct odds_machine){ 6214, 96 }, 1, 37), 43);
 }
 
 static void a_narrow_lead_wants_many_tests(void **state)
 {
-	assert_int_equal(odds_tests(6214, 206), 89);
-	assert_int_equal(odds_tests(6214, 37), 502);
-	assert_int_equal(odds_tests(6214, 1), 0);          /* not even all */
-	assert_int_equal(odds_tests(100000, 10000), 29);
-	assert_int_equal(odds_tests(5, 5), 1);
+	assert_int_equal(odds_audits_needed(6214, 206), 89);
+	assert_int_equal(odds_audits_needed(6214, 37), 502);
+	assert_int_equal(odds_audits_needed(6214, 1), 0);  /* not even all */
+	assert_int_equal(odds_audits_needed(100000, 10000), 29);
+	assert_int_equal(odds_audits_needed(5, 5), 1);
 }
 
 int main(void)

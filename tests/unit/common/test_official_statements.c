@@ -19,13 +19,13 @@ static const unsigned int WITH_OFFICER[] = { 3, ACT_OFFICER, 1, 0 };
 static struct town *t;
 static uint8_t buf[1 << 16];
 
-static struct draft_wish words(const char *kind, const char *contest, const char *option)
+static struct draft_request words(const char *kind, const char *contest, const char *option)
 {
-	return (struct draft_wish){ .kind = kind, .contest = contest, .option = option,
-	                            .texts = TEXTS, .texts_len = 2 };
+	return (struct draft_request){ .kind = kind, .contest = contest, .option = option,
+	                               .texts = TEXTS, .texts_len = 2 };
 }
 
-static enum status draft(struct proposal *p, enum tx_type type, struct draft_wish wish)
+static enum status draft(struct proposal *p, enum tx_type type, struct draft_request wish)
 {
 	struct fault fault = { 0 };
 	enum status st = draft_make(p, buf, sizeof(buf), type, &wish, t->e, &fault);
@@ -34,7 +34,7 @@ static enum status draft(struct proposal *p, enum tx_type type, struct draft_wis
 	return st;
 }
 
-static void act(enum tx_type type, struct draft_wish wish, const unsigned int *signers)
+static void act(enum tx_type type, struct draft_request wish, const unsigned int *signers)
 {
 	struct proposal p;
 
@@ -75,7 +75,7 @@ static void each_act_with_words_is_taken_by_the_chain(void **state)
 	act(TX_NOTICE, words("correction", "mayor", "ada"), WITH_OFFICER);
 	act(TX_NOTICE, words("withdrawal", "mayor", "ada"), WITH_OFFICER);
 	act(TX_NOTICE, words("called-off", "parks", NULL), WITH_OFFICER);
-	act(TX_EXTEND, (struct draft_wish){ .closes = "2026-01-01T00:00Z" }, TWO);
+	act(TX_EXTEND, (struct draft_request){ .closes = "2026-01-01T00:00Z" }, TWO);
 	election_day(t->e, &day);
 	assert_int_equal(day.notices, 3);
 	assert_int_equal(election_notices(t->e, 1, kept), 3);
@@ -112,7 +112,7 @@ static void wishes_that_mean_nothing_are_refused(void **state)
 		{ "correction", NULL, "ada" }, { "withdrawal", "mayor", NULL },
 		{ "called-off", "mayor", "ada" }, { "named", NULL, NULL }, { "named", "mayor", "ada" },
 	};
-	struct draft_wish wish = words("correction", "mayor", NULL);
+	struct draft_request wish = words("correction", "mayor", NULL);
 	struct proposal p;
 
 	t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
@@ -135,12 +135,12 @@ static void wishes_that_mean_nothing_are_refused(void **state)
 	assert_int_equal(draft(&p, TX_NOTICE, wish), ST_USAGE);
 	wish.texts_len = 2;
 	assert_int_equal(draft(&p, TX_NOTICE, wish), ST_OK);
-	assert_int_equal(draft(&p, TX_EXTEND, (struct draft_wish){ 0 }), ST_USAGE);
-	assert_int_equal(draft(&p, TX_EXTEND, (struct draft_wish){ .closes = "tonight" }), ST_USAGE);
-	assert_int_equal(draft(&p, TX_EXTEND, (struct draft_wish){ .closes = "2025-02-20T14:00Z" }),
+	assert_int_equal(draft(&p, TX_EXTEND, (struct draft_request){ 0 }), ST_USAGE);
+	assert_int_equal(draft(&p, TX_EXTEND, (struct draft_request){ .closes = "tonight" }), ST_USAGE);
+	assert_int_equal(draft(&p, TX_EXTEND, (struct draft_request){ .closes = "2025-02-20T14:00Z" }),
 	                 ST_TIME);   /* the minute of ACTS_CLOSES */
 	assert_int_equal(draft(&p, TX_EXTEND,
-	                       (struct draft_wish){ .closes = "2025-02-20T15:01+01:00" }), ST_OK);
+	                       (struct draft_request){ .closes = "2025-02-20T15:01+01:00" }), ST_OK);
 	wish.successor = "1234";
 	assert_int_equal(draft(&p, TX_CANCEL, wish), ST_USAGE);
 	assert_int_equal(draft(&p, TX_DECISION, words("lot", "mayor", "ada")), ST_PHASE);
@@ -467,7 +467,7 @@ static void trustees_let_a_late_kiosk_close(void **state)
 static void format_1_has_none_of_this(void **state)
 {
 	static const char *const text[] = { "en=She withdraws." };
-	struct draft_wish wish = words("withdrawal", "mayor", "ada");
+	struct draft_request wish = words("withdrawal", "mayor", "ada");
 	struct proposal p;
 
 	wish.texts = text;

@@ -20,7 +20,7 @@ static void a_code_has_three_corners_and_nothing_outside(void **state)
 {
 	struct qr code;
 
-	assert_int_equal(qr_text(&code, "KALPIS", QR_SPARES_15), ST_OK);
+	assert_int_equal(qr_text(&code, "KALPIS", QR_RECOVERS_15), ST_OK);
 	assert_int_equal(code.side, 21);
 	is_corner(&code, 0, 0);
 	is_corner(&code, 14, 0);
@@ -35,9 +35,9 @@ static void capitals_take_less_room_and_safety_takes_more(void **state)
 {
 	struct qr large, small, safe;
 
-	assert_int_equal(qr_text(&large, "k7m4q-9x2tt-v1c8r-0hj5w", QR_SPARES_7), ST_OK);
-	assert_int_equal(qr_text(&small, "K7M4Q-9X2TT-V1C8R-0HJ5W", QR_SPARES_7), ST_OK);
-	assert_int_equal(qr_text(&safe, "K7M4Q-9X2TT-V1C8R-0HJ5W", QR_SPARES_30), ST_OK);
+	assert_int_equal(qr_text(&large, "k7m4q-9x2tt-v1c8r-0hj5w", QR_RECOVERS_7), ST_OK);
+	assert_int_equal(qr_text(&small, "K7M4Q-9X2TT-V1C8R-0HJ5W", QR_RECOVERS_7), ST_OK);
+	assert_int_equal(qr_text(&safe, "K7M4Q-9X2TT-V1C8R-0HJ5W", QR_RECOVERS_30), ST_OK);
 	assert_true(small.side < large.side);
 	assert_true(small.side < safe.side);
 }
@@ -48,11 +48,11 @@ static void a_code_holds_2953_bytes_and_not_one_more(void **state)
 	struct qr code, before;
 
 	memset(text, 'a', 2954);
-	assert_int_equal(qr_text(&code, text + 1, QR_SPARES_7), ST_OK);
+	assert_int_equal(qr_text(&code, text + 1, QR_RECOVERS_7), ST_OK);
 	assert_int_equal(code.side, QR_SIDE_MAX);
 	before = code;
-	assert_int_equal(qr_text(&code, text, QR_SPARES_7), ST_LIMIT);
-	assert_int_equal(qr_text(&code, "", QR_SPARES_7), ST_FORMAT);
+	assert_int_equal(qr_text(&code, text, QR_RECOVERS_7), ST_LIMIT);
+	assert_int_equal(qr_text(&code, "", QR_RECOVERS_7), ST_FORMAT);
 	assert_memory_equal(&code, &before, sizeof(code));
 }
 

@@ -25,7 +25,7 @@ static void a_missing_estimate_gives_its_reason(void **state)
 	};
 
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++)
-		assert_string_equal(risk_why(&CASES[i].c), CASES[i].why);
+		assert_string_equal(risk_why_unknown(&CASES[i].c), CASES[i].why);
 }
 
 static void a_single_vote_needs_no_note_on_percentages(void **state)
@@ -58,8 +58,8 @@ static void understating_the_ballots_cast_does_not_improve_the_odds(void **state
 	risk_make(&honest, t->e, &day, false);
 	day.cast_at[0] = 4;
 	risk_make(&understated, t->e, &day, false);
-	assert_int_equal(odds_caught(honest.machine, honest.machines, 3), 82);   /* 1 - 0.75^6 */
-	assert_int_equal(odds_caught(understated.machine, understated.machines, 3), 0);
+	assert_int_equal(odds_detection(honest.machine, honest.machines, 3), 82);   /* 1 - 0.75^6 */
+	assert_int_equal(odds_detection(understated.machine, understated.machines, 3), 0);
 	assert_string_equal(risk_tests(text, &understated, "en"),
 	                    "6 ballots were audited at a kiosk, and all were correct. 8 ballots are in "
 	                    "no kiosk’s closing report, so they count as unaudited.");

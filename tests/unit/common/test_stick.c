@@ -215,7 +215,7 @@ static void what_nobody_needs_any_more_goes(void **state)
 	assert_int_equal(stick_add(&s, USB_FILE_TX, DESK_TRUSTEE, 1, "a", 1), ST_OK);
 	again();
 	assert_int_equal(s.count, 1);
-	s.dockets[0].is_gone = true;
+	s.items[0].is_gone = true;
 	again();
 	assert_int_equal(s.count, 0);
 }

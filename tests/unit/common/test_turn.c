@@ -51,7 +51,7 @@ static void who_can_count_without_me_is_counted_on_the_chain(void **state)
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
 	struct desk mine = { .manifest = t->m, .me = { .role = DESK_TRUSTEE, .number = 1 } };
 
-	assert_int_equal(desk_others(&mine), 2);
+	assert_int_equal(desk_other_trustees(&mine), 2);
 	town_block_one(t, town_commit(t, 1));
 	town_block_one(t, town_commit(t, 2));
 	t->minutes += t->m->dkg_min_minutes;
@@ -59,7 +59,7 @@ static void who_can_count_without_me_is_counted_on_the_chain(void **state)
 	mine.has_chain = true;
 	mine.audit.election = t->e;
 	mine.params = election_params(t->e);
-	assert_int_equal(desk_others(&mine), 1);
+	assert_int_equal(desk_other_trustees(&mine), 1);
 	params_unref(mine.params);
 	acts_town_free(t);
 }
@@ -68,8 +68,8 @@ static void who_can_count_without_me_is_counted_on_the_chain(void **state)
 static void a_server_at_the_address_of_another_has_moved(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
-	struct stick_docket docket = { .is = { .kind = USB_FILE_SERVER, .role = DESK_SERVER } };
-	struct desk mine = { .manifest = t->m, .stick = { .dockets = &docket, .count = 1 } };
+	struct stick_item docket = { .is = { .kind = USB_FILE_SERVER, .role = DESK_SERVER } };
+	struct desk mine = { .manifest = t->m, .stick = { .items = &docket, .count = 1 } };
 	const struct card *card = &t->m->trustees[1];
 	struct pubfile keys = { .is_kiosk = false };
 	char text[ADDRESS_TEXT_MAX + 1 + PUBFILE_TEXT_MAX];
@@ -115,13 +115,13 @@ static void one_who_does_not_agree_sends_the_stick_to_the_others(void **state)
 
 	assert_int_equal(people_read(&mine.people, FOUR, sizeof(FOUR) - 1), ST_OK);
 	mine.me = *people_find(&mine.people, DESK_TRUSTEE, 1);
-	assert_int_equal(desk_lacks(&mine), 3);
+	assert_int_equal(desk_trustees_needed(&mine), 3);
 	assert_true(desk_goes_on_without_me(&mine));
 	mine.due.by = 0x7;                     /* Karl was excluded: all three are needed */
 	assert_false(desk_goes_on_without_me(&mine));
 	mine.due.act = DUE_DEAL;               /* everybody has a part in the key */
 	mine.due.by = 0xf;
-	assert_int_equal(desk_lacks(&mine), 0);
+	assert_int_equal(desk_trustees_needed(&mine), 0);
 	assert_false(desk_goes_on_without_me(&mine));
 	people_free(&mine.people);
 }

@@ -321,7 +321,7 @@ static int choose(void **state)
 
 static int choose_eight(void **state)
 {
-	return !fast_take(&eight_plain);
+	return !fast_try_backend(&eight_plain);
 }
 
 static void the_fastest_is_chosen_and_sound(void **state)
@@ -363,16 +363,16 @@ static void fill_nothing(struct fast_point sums[FAST_WINDOWS], const struct fast
 /* Then the next is tried: a way that errs in any of its parts does not keep others out. */
 static void what_errs_is_not_taken(void **state)
 {
-	struct fast_way ways[3] = { eight_plain, eight_plain, eight_plain };
+	struct fast_backend ways[3] = { eight_plain, eight_plain, eight_plain };
 
 	ways[0].read = read_nothing;
 	ways[1].few = sum_nothing;
 	ways[2].windows = fill_nothing;
 	for (size_t i = 0; i < 3; i++) {
-		assert_false(fast_take(&ways[i]));
+		assert_false(fast_try_backend(&ways[i]));
 		assert_string_equal(group_arithmetic(), "library");
 		assert_false(group_arithmetic_is_sound());
-		assert_true(fast_take(&eight_plain));
+		assert_true(fast_try_backend(&eight_plain));
 		assert_string_equal(group_arithmetic(), eight_plain.name);
 	}
 }

@@ -136,7 +136,7 @@ static void sums_are_the_same(void **state)
 		pair_tighten(&c);
 		assert_same(&c, want);
 		/* -y of one, y of the other */
-		pair_whole_turn(&other, _mm_set_epi64x(0, -1));
+		pair_whole_neg_if(&other, _mm_set_epi64x(0, -1));
 		pair_split(&c, &other);
 		pair_tighten(&c);
 		fast_sub(&want[0], &(struct fast_number){ 0 }, &y[0]);
@@ -151,7 +151,7 @@ static void sums_are_the_same(void **state)
 
 static void sums_of_points_are_the_same(void **state)
 {
-	static const struct fast_way PLAIN = {
+	static const struct fast_backend PLAIN = {
 		.name = "plain", .lanes = 1, .prepare = fast_prepare_plain,
 		.windows = fast_windows_plain,
 	};

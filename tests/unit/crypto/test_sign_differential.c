@@ -52,7 +52,7 @@ static void give_table(const uint8_t key[static LEN])
 static bool is_found(const uint8_t key[static LEN], const uint8_t sig[static 2 * LEN],
                      const void *message, size_t len)
 {
-	return sign_fast_hold(&key, &sig, 1, message, len);
+	return sign_fast_verify(&key, &sig, 1, message, len);
 }
 
 static void assert_same(const uint8_t key[static LEN], const uint8_t sig[static 2 * LEN],

@@ -78,7 +78,7 @@ static bool hold_together(size_t len)
 		if (!sign_many_add(&many, &key, &sig, 1, &m))
 			return false;
 	}
-	return sign_many_hold(&many);
+	return sign_many_verify(&many);
 }
 
 static const uint8_t NOTHING[LEN] = { 1 };
@@ -244,7 +244,7 @@ static void there_is_room_for_so_many_and_so_many_keys(void **state)
 	for (size_t n = 0; n < SIGN_MANY_MAX; n++)
 		assert_true(sign_many_add(&many, &key, &sig, 1, &m));
 	assert_false(sign_many_add(&many, &key, &sig, 1, &m));
-	assert_true(sign_many_hold(&many));
+	assert_true(sign_many_verify(&many));
 	sign_many_begin(&many);
 	for (size_t k = 0; k <= SIGN_MANY_KEYS; k++) {
 		keys[k][0] = (uint8_t)k;

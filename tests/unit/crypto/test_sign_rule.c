@@ -100,7 +100,7 @@ static bool hold_together(const struct signable *m, uint8_t key[2][SIGN_KEY_BYTE
 		if (!sign_many_add(&many, &by, &says, 1, m))
 			return false;
 	}
-	return sign_many_hold(&many);
+	return sign_many_verify(&many);
 }
 
 /*

@@ -5,9 +5,9 @@
 
 #include "tests/unit/lib/eight.h"
 
-#include "crypto/group/fast/fast_eight_way.h"
+#include "crypto/group/fast/fast_eight_backend.h"
 
-const struct fast_way eight_plain = {
+const struct fast_backend eight_plain = {
 	.name = "eight lanes in plain C",
-	EIGHT_WAY,
+	EIGHT_BACKEND,
 };

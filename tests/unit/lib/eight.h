@@ -7,6 +7,6 @@
 
 #include "crypto/group/fast/fast.h"
 
-extern const struct fast_way eight_plain;
+extern const struct fast_backend eight_plain;
 
 #endif

@@ -93,7 +93,7 @@ void sitter_begin(struct sitter *p, struct manifest *m, uint16_t columns, uint16
 
 /* --- keys ------------------------------------------------------------------------------------ */
 
-static void take(struct sitter *p, enum controller_wish wish, const struct session_event *ev)
+static void take(struct sitter *p, enum controller_result wish, const struct session_event *ev)
 {
 	struct session_event next;
 

@@ -68,8 +68,8 @@ static void pass(uint64_t seconds)
 {
 	for (uint64_t i = 0; i < seconds; i++) {
 		clock_ms += SECOND;
-		reach_look(&c, clock_ms);
-		child_look(&c, clock_ms);
+		reach_poll(&c, clock_ms);
+		child_poll(&c, clock_ms);
 	}
 }
 
@@ -82,7 +82,7 @@ static char *told(void)
 	for (int i = 0; i < LOOKS && text == NULL; i++) {
 		if (file_read(scratch_path("told"), &text, &len, 65536) != ST_OK)
 			(void)poll(NULL, 0, 5);
-		child_look(&c, clock_ms);   /* who was ended is started again */
+		child_poll(&c, clock_ms);   /* who was ended is started again */
 	}
 	assert_non_null(text);
 	assert_int_equal(unlink(scratch_path("told")), 0);
@@ -111,7 +111,7 @@ static int begin(void **state)
 			.outside = { .manifest = manifest, .program = program, .bind = "*" },
 		},
 		.home = open(scratch_folder(), O_RDONLY | O_DIRECTORY | O_CLOEXEC),
-		.events = -1, .child = { .bell = -1, .pidfd = -1 },
+		.events = -1, .child = { .rpc_fd = -1, .pidfd = -1 },
 	};
 	must_ok(manifest_committee(&c.cfg.committee, manifest));
 	(void)snprintf(c.path, sizeof(c.path), "%s", scratch_folder());
@@ -129,7 +129,7 @@ static void it_is_told_figures_and_tries_on(void **state)
 {
 	char *text;
 
-	child_look(&c, clock_ms);
+	child_poll(&c, clock_ms);
 	text = told();
 	assert_non_null(strstr(text, "\nblock_time_tolerance = \"87600h\"\n"));
 	assert_non_null(strstr(text, "@10.0.0.2:"));
@@ -142,7 +142,7 @@ static void it_is_told_figures_and_tries_on(void **state)
 static void it_starts_without_a_name_that_is_not_found_and_anew_when_it_is(void **state)
 {
 	place[3] = NULL;
-	child_look(&c, clock_ms);
+	child_poll(&c, clock_ms);
 	assert_int_equal(c.child.pid, 0);   /* the first answers may take a moment */
 	pass(4);
 	assert_told("@10.0.0.4:", false);
@@ -153,7 +153,7 @@ static void it_starts_without_a_name_that_is_not_found_and_anew_when_it_is(void 
 
 static void it_starts_anew_when_a_node_has_moved(void **state)
 {
-	child_look(&c, clock_ms);
+	child_poll(&c, clock_ms);
 	assert_told("@10.0.0.2:", true);
 	place[1] = NULL;                    /* a lookup that fails changes nothing */
 	pass(20);
@@ -168,7 +168,7 @@ static void it_starts_anew_when_enough_are_there_and_nothing_moves(void **state)
 {
 	pid_t first;
 
-	child_look(&c, clock_ms);
+	child_poll(&c, clock_ms);
 	free(told());
 	first = c.child.pid;
 	c.work_ms = clock_ms;               /* a ballot waits */
@@ -194,7 +194,7 @@ static void it_is_left_alone_while_blocks_come_or_nothing_waits(void **state)
 {
 	pid_t first;
 
-	child_look(&c, clock_ms);
+	child_poll(&c, clock_ms);
 	free(told());
 	first = c.child.pid;
 	pass(600);

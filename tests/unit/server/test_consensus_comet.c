@@ -136,7 +136,7 @@ static void whatever_a_node_forgets_it_serves_again(void **state)
 	}
 }
 
-static bool is_stranger(size_t who)
+static bool has_random_key(size_t who)
 {
 	char path[COUNCIL_PATH + 32];
 
@@ -176,9 +176,9 @@ static void an_older_folder_is_noticed_though_the_first_start_with_it_is_cut_off
 		council->node[0].log_opened += 5;   /* as the signer remembers */
 		again = is_cut_off_in_start(0, files);
 		council_start(council, 0);
-		assert_true(is_stranger(0));
+		assert_true(has_random_key(0));
 		settle();
-		assert_false(is_stranger(0));
+		assert_false(has_random_key(0));
 		council_free(council);
 	}
 }
@@ -194,9 +194,9 @@ static void a_chain_without_any_memory_of_votes_is_no_first_start(void **state)
 	council->node[0].is_known = false;
 	council->node[0].log_opened = council->node[0].votes_opened = 0;
 	council_start(council, 0);
-	assert_true(is_stranger(0));
+	assert_true(has_random_key(0));
 	settle();
-	assert_false(is_stranger(0));
+	assert_false(has_random_key(0));
 	council_free(council);
 }
 

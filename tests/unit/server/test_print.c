@@ -193,7 +193,7 @@ static void fingerprints_stay_on_the_sheet(void **state)
 	enum { VOTES = 60 };
 	static uint8_t print[VOTES][32];
 	unsigned int round[VOTES];
-	struct print_evening e = { .title = "Sailing club", .day = "14 March 2027", .tag = "en",
+	struct print_meeting e = { .title = "Sailing club", .day = "14 March 2027", .tag = "en",
 	                           .print = print, .round = round, .prints_len = VOTES };
 	struct fault fault = { 0 };
 

@@ -16,7 +16,7 @@ static struct manifest weighted;   /* that of t, but weights are accepted */
 static struct voters v;
 
 static enum status read_wished(const struct manifest *m, const char *text,
-                               const struct voters_wish *wish)
+                               const struct voters_config *wish)
 {
 	struct fault fault = { 0 };
 
@@ -26,7 +26,7 @@ static enum status read_wished(const struct manifest *m, const char *text,
 
 static enum status read_text(const struct manifest *m, const char *text)
 {
-	return read_wished(m, text, &(struct voters_wish){ .sheet = NULL });
+	return read_wished(m, text, &(struct voters_config){ .sheet = NULL });
 }
 
 static void is_voter(size_t i, uint16_t style, uint32_t weight, const char *note)
@@ -111,7 +111,7 @@ static void who_has_too_many_names_hears_it(void **state)
 		memcpy(text + i * NAME, (i + 1) % TABLE_COLUMNS_MAX == 0 ? "A B\n" : "A B;", NAME + 1);
 	one.styles_len = 1;
 	v = (struct voters){ 0 };
-	assert_int_equal(register_read(&v, &one, "file", &(struct voters_wish){ .sheet = NULL }, text,
+	assert_int_equal(register_read(&v, &one, "file", &(struct voters_config){ .sheet = NULL }, text,
 	                               strlen(text), &fault), ST_LIMIT);
 	assert_non_null(strstr(fault.what, "file is too large"));
 	voters_free(&v);
@@ -136,7 +136,7 @@ static void where_all_have_one_ballot_departments_say_nothing(void **state)
 static void columns_are_said_by_name_or_letter(void **state)
 {
 	static const char TEXT[] = "Who;Where;Key\nLee;North;A-1\n";
-	struct voters_wish wish = { .sheet = NULL };
+	struct voters_config wish = { .sheet = NULL };
 
 	assert_int_equal(read_text(t->m, TEXT), ST_STYLE);   /* nobody says it */
 	voters_free(&v);
@@ -158,7 +158,7 @@ static void columns_are_said_by_name_or_letter(void **state)
 	wish.columns.named[COLUMN_WEIGHT] = "Floor";
 	assert_int_equal(read_wished(t->m, TEXT, &wish), ST_USAGE);
 	voters_free(&v);
-	wish = (struct voters_wish){ .sheet = NULL };
+	wish = (struct voters_config){ .sheet = NULL };
 	wish.columns.named[COLUMN_WEIGHT] = "none";
 	assert_int_equal(read_wished(t->m, "No;District;Votes\nA-1;north;7\n", &wish), ST_OK);
 	is_voter(0, ATTACK_STYLE_NORTH, 1, "A-1");
@@ -368,7 +368,7 @@ static void who_is_left_out_is_said(void **state)
 /* What a heading is in no known words, and whom it must not swallow. */
 static void columns_said_by_letter_lose_nobody(void **state)
 {
-	struct voters_wish wish = { .sheet = NULL };
+	struct voters_config wish = { .sheet = NULL };
 	struct manifest one = *t->m;
 
 	wish.columns.named[COLUMN_DISTRICT] = "B";
@@ -382,7 +382,7 @@ static void columns_said_by_letter_lose_nobody(void **state)
 	errs(0, 1, "B1", "\"South\" has several ballot styles");
 	voters_free(&v);
 	one.styles_len = 1;
-	wish = (struct voters_wish){ .sheet = NULL };
+	wish = (struct voters_config){ .sheet = NULL };
 	wish.columns.named[COLUMN_NUMBER] = "A";
 	assert_int_equal(read_wished(&one, "People 2027;\nKey;Who\nA-1;Lee\nA-2;Ray\n", &wish),
 	                 ST_OK);
@@ -450,7 +450,7 @@ static void columns_are_judged_by_what_they_hold(void **state)
 static void what_the_election_needs_is_never_taken_for_usual(void **state)
 {
 	struct manifest one = weighted;
-	struct voters_wish wish = { .sheet = NULL };
+	struct voters_config wish = { .sheet = NULL };
 
 	one.styles_len = 1;
 	assert_int_equal(read_text(&one, "No;Name\n1;Lee\n2;Ray\n"), ST_STYLE);
@@ -462,12 +462,12 @@ static void what_the_election_needs_is_never_taken_for_usual(void **state)
 	assert_int_equal(read_text(t->m, "No;Ward;District\n1;n;s\n2;s;n\n"),
 	                 ST_STYLE);
 	voters_free(&v);
-	wish = (struct voters_wish){ .columns.named[COLUMN_DISTRICT] = "District" };
+	wish = (struct voters_config){ .columns.named[COLUMN_DISTRICT] = "District" };
 	assert_int_equal(read_wished(t->m, "No;Ward;District\n1;n;s\n2;s;n\n", &wish),
 	                 ST_OK);
 	is_voter(1, ATTACK_STYLE_NORTH, 1, "2");
 	voters_free(&v);
-	wish = (struct voters_wish){ .columns.named[COLUMN_NUMBER] = "ward+No" };
+	wish = (struct voters_config){ .columns.named[COLUMN_NUMBER] = "ward+No" };
 	assert_int_equal(read_wished(t->m, "Ward;No\nn;7\ns;7\n", &wish), ST_OK);
 	is_voter(0, ATTACK_STYLE_NORTH, 1, "n 7");
 	voters_free(&v);
@@ -491,8 +491,8 @@ static void who_may_have_no_vote_is_decided_by_an_option(void **state)
 
 	one.styles_len = 1;
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
-		struct voters_wish wish = { .leave_out = { .word = (const char *[]){ CASES[i].word },
-		                                           .count = 1 } };
+		struct voters_config wish = { .leave_out = { .word = (const char *[]){ CASES[i].word },
+		                                             .count = 1 } };
 
 		assert_int_equal(read_text(&one, CASES[i].text), ST_OK);
 		assert_int_equal(v.found.mistakes, 1);
@@ -511,8 +511,8 @@ static void who_may_have_no_vote_is_decided_by_an_option(void **state)
 
 static void a_repeated_word_is_no_heading(void **state)
 {
-	const struct voters_wish club = { .has_names = true };
-	const struct voters_wish by_letter = { .columns.named[COLUMN_NUMBER] = "B" };
+	const struct voters_config club = { .has_names = true };
+	const struct voters_config by_letter = { .columns.named[COLUMN_NUMBER] = "B" };
 	struct manifest one = *t->m;
 
 	one.styles_len = 1;
@@ -544,7 +544,7 @@ static void email_addresses_count_in_a_register_too(void **state)
 static void the_fate_of_any_row_can_be_changed(void **state)
 {
 	static const char LIST[] = "Club\nNo;Name;Status\n1;Lee;paid\n\n2;Ray;dormant\nTotal;2\n";
-	struct voters_wish wish = { .sheet = NULL };
+	struct voters_config wish = { .sheet = NULL };
 	struct manifest one = *t->m;
 	size_t count[FATE_COUNT];
 
@@ -567,7 +567,7 @@ static void the_fate_of_any_row_can_be_changed(void **state)
 static void a_doubt_is_returned_as_a_question(void **state)
 {
 	static const char LIST[] = "No;Name;Status\n1;Lee;Current\n2;Ray;Expired\n";
-	struct voters_wish wish = { .may_ask = true };
+	struct voters_config wish = { .may_ask = true };
 	struct manifest one = *t->m;
 
 	one.styles_len = 1;
@@ -576,7 +576,7 @@ static void a_doubt_is_returned_as_a_question(void **state)
 	assert_int_equal(v.question[0].topic, VOTERS_ROWS);
 	assert_memory_equal(v.question_of, ((const uint8_t[]){ 0, 0, 1 }), 3);
 	voters_free(&v);
-	wish.row = (const uint8_t[]){ WISH_UNSAID, WISH_UNSAID, WISH_LEAVE_OUT };
+	wish.row = (const uint8_t[]){ ROW_UNDECIDED, ROW_UNDECIDED, ROW_LEAVE_OUT };
 	wish.rows = 3;
 	assert_int_equal(read_wished(&one, LIST, &wish), ST_OK);
 	assert_int_equal(v.count, 1);
@@ -672,7 +672,7 @@ static void what_a_spreadsheet_made_of_numbers_is_refused(void **state)
 		"<t:table-row><t:table-cell o:value-type='float' o:value='123456789012345'/></t:table-row>"
 		"<t:table-row><t:table-cell o:value-type='float' o:value='12'><x:p>00000000000000012</x:p>"
 		"</t:table-cell></t:table-row></t:table></d>" };
-	const struct voters_wish wish = { .sheet = NULL };
+	const struct voters_config wish = { .sheet = NULL };
 	struct manifest one = *t->m;
 	struct fault fault = { 0 };
 	uint8_t *file;

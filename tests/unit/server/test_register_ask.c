@@ -27,7 +27,7 @@ static void type(const char *text, const char *typed)
 static void read_for(const struct manifest *m, struct voters *v, const char *text,
                      const char *typed)
 {
-	const struct voters_wish wish = { .may_ask = true };
+	const struct voters_config wish = { .may_ask = true };
 	struct fault fault = { 0 };
 
 	type(text, typed);
@@ -110,7 +110,7 @@ static void who_may_have_no_vote_is_asked_for(void **state)
 /* Then the list is the place to say it. */
 static void where_only_some_are_voters_the_rows_are_named(void **state)
 {
-	const struct voters_wish wish = { .may_ask = true };
+	const struct voters_config wish = { .may_ask = true };
 	struct manifest one = *t->m;
 	struct fault fault = { 0 };
 	struct voters v;
@@ -125,7 +125,7 @@ static void where_only_some_are_voters_the_rows_are_named(void **state)
 
 static void who_gives_up_gets_no_list(void **state)
 {
-	const struct voters_wish wish = { .may_ask = true };
+	const struct voters_config wish = { .may_ask = true };
 	struct fault fault = { 0 };
 	struct voters v;
 

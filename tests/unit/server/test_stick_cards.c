@@ -158,7 +158,7 @@ static void type_list(const char *last)
 static void correct(const char *last)
 {
 	type_list(last);
-	assert_int_equal(stick_mend_roll(&s, &fault), ST_OK);
+	assert_int_equal(stick_correct_roll(&s, &fault), ST_OK);
 }
 
 /* The key stands, and nobody is on the roll yet. */

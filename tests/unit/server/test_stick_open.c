@@ -104,9 +104,9 @@ static void visit(char format, int opens)
 {
 	static char definition[8192], hour[64];
 	static uint8_t paper[AGREE][4096], body[1024];
-	struct stick_docket dockets[AGREE] = { 0 };
+	struct stick_item items[AGREE] = { 0 };
 	struct desk d = { .has_chain = true, .people = { .trustees = TRUSTEES } };
-	const struct house h = { .desk = &d };
+	const struct node_files h = { .desk = &d };
 	struct proposal p = { .tx = body };
 	struct fault fault = { 0 };
 	struct town *t;
@@ -127,17 +127,17 @@ static void visit(char format, int opens)
 	assert_int_equal(act_propose(t->e, TX_OPEN, body, sizeof(body), &p.tx_len), ST_OK);
 	for (unsigned int i = 0; i < AGREE; i++) {
 		struct approval a = acts_approve(t, &p, i + 1);
-		struct usb_file *is = &dockets[i].is;
+		struct usb_file *is = &items[i].is;
 
 		*is = (struct usb_file){ .kind = USB_FILE_APPROVAL, .role = DESK_TRUSTEE,
 		                       .number = (uint8_t)(i + 1), .bytes = paper[i] };
 		assert_int_equal(desk_approval_write(&p, &a, paper[i], sizeof(paper[i]), &is->len),
 		                 ST_OK);
 	}
-	d.stick.dockets = dockets;
+	d.stick.items = items;
 	d.stick.count = AGREE;
 	asked = handed = 0;
-	assert_int_equal(house_submit(&h, &fault), ST_OK);
+	assert_int_equal(server_submit(&h, &fault), ST_OK);
 	params_unref(d.params);
 	acts_town_free(t);
 	scratch_remove();
@@ -187,12 +187,12 @@ static void who_brought_a_paper_that_is_refused_is_named(void **state)
 		"registrar\tPiet\t\n\n{}";
 	static const uint8_t PAPER[] = { TX_CARD_CHANGE, 0 };
 	struct town *t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
-	struct stick_docket docket = { .is = { .kind = USB_FILE_TX, .role = DESK_OFFICER, .number = 1,
-	                                       .bytes = PAPER, .len = sizeof(PAPER) } };
+	struct stick_item item = { .is = { .kind = USB_FILE_TX, .role = DESK_OFFICER, .number = 1,
+	                                     .bytes = PAPER, .len = sizeof(PAPER) } };
 	struct desk d = { .has_chain = true, .manifest = t->m, .audit.election = t->e,
 	                  .params = election_params(t->e),
-	                  .stick = { .dockets = &docket, .count = 1 } };
-	const struct house h = { .desk = &d };
+	                  .stick = { .items = &item, .count = 1 } };
+	const struct node_files h = { .desk = &d };
 	struct fault fault = { 0 };
 	int terminal = dup(STDOUT_FILENO);
 	uint8_t *said;
@@ -204,7 +204,7 @@ static void who_brought_a_paper_that_is_refused_is_named(void **state)
 	refuses = true;
 	(void)fflush(stdout);
 	assert_non_null(freopen(scratch_path("said"), "we", stdout));
-	assert_int_equal(house_submit(&h, &fault), ST_OK);
+	assert_int_equal(server_submit(&h, &fault), ST_OK);
 	(void)fflush(stdout);
 	assert_true(dup2(terminal, STDOUT_FILENO) == STDOUT_FILENO);
 	assert_int_equal(close(terminal), 0);
@@ -224,13 +224,13 @@ static unsigned int visit_at_the_end(trustee_set nodes)
 	struct town *t = acts_town(ACTS_TOWN, PHASE_CLOSED, 4, 4);
 	struct desk d = { .has_chain = true, .manifest = t->m, .audit.election = t->e,
 	                  .due.act = DUE_SHARE };
-	const struct house h = { .desk = &d };
+	const struct node_files h = { .desk = &d };
 	struct fault fault = { 0 };
 
 	t->minutes += HOUR;
 	ending = t;
 	cosigning = nodes;
-	assert_int_equal(house_submit(&h, &fault), ST_OK);
+	assert_int_equal(server_submit(&h, &fault), ST_OK);
 	acts_town_free(t);
 	return audit_cosigners(&d.audit, COSIGNED_END);
 }

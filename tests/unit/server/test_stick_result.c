@@ -44,10 +44,10 @@ static void who_refuses_one_motion_sees_the_next(void **state)
 	static const char *const TEXTS[] = { "fr=Une erreur.", "en=A mistake." };
 	static uint8_t tx[2][4096], paper[2][8192];
 	struct town *t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
-	struct stick_docket dockets[2] = { 0 };
+	struct stick_item items[2] = { 0 };
 	struct desk d = { .has_chain = true, .manifest = t->m, .audit.election = t->e,
 	                  .params = election_params(t->e),
-	                  .stick = { .dockets = dockets, .count = 2 },
+	                  .stick = { .items = items, .count = 2 },
 	                  .me = { .role = DESK_TRUSTEE, .number = 1 } };
 	struct keyring s = { .desk = &d };
 	struct fault fault = { 0 };
@@ -55,9 +55,9 @@ static void who_refuses_one_motion_sees_the_next(void **state)
 
 	due_of(&d.due, t->e);
 	for (size_t i = 0; i < 2; i++) {
-		const struct draft_wish wish = { .kind = "correction", .texts = TEXTS, .texts_len = 2,
-		                                 .contest = i == 0 ? "mayor" : "parks" };
-		struct usb_file *is = &dockets[i].is;
+		const struct draft_request wish = { .kind = "correction", .texts = TEXTS, .texts_len = 2,
+		                                    .contest = i == 0 ? "mayor" : "parks" };
+		struct usb_file *is = &items[i].is;
 		struct proposal p;
 
 		assert_int_equal(draft_make(&p, tx[i], sizeof(tx[i]), TX_NOTICE, &wish, t->e, &fault),

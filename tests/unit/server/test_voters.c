@@ -11,7 +11,7 @@
 #include <string.h>
 
 static struct town *t;
-static const struct voters_wish NO_WISH;
+static const struct voters_config NO_WISH;
 static struct manifest weighted;   /* that of t, but weights are accepted */
 
 static enum status read_list(struct voters *v, const struct manifest *m, const void *text,
@@ -106,7 +106,7 @@ static void refuses(const struct manifest *m, const char *text, const char *said
 
 static void a_list_is_read_in_the_encoding_that_was_named(void **state)
 {
-	const struct voters_wish wish = { .encoding = "ISO-8859-1" };
+	const struct voters_config wish = { .encoding = "ISO-8859-1" };
 	struct fault fault = { 0 };
 	struct voters v;
 

@@ -18,7 +18,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { LINE_BYTES = 512, DETAIL_BYTES = 160, MINUTES = 60 };
+enum { LINE_BYTES = 512, DETAIL_BYTES = 160, HOUR_MIN = 60 };
 
 struct events {
 	int fd;
@@ -106,7 +106,7 @@ void events_tick(struct events *e)
 	size_t len = 0;
 	uint64_t hour;
 
-	if (e == NULL || (hour = e->minute() / MINUTES) == e->hour)
+	if (e == NULL || (hour = e->minute() / HOUR_MIN) == e->hour)
 		return;
 	e->hour = hour;
 	if (count_visits(e) < EVENTS_CROWD)
@@ -114,7 +114,7 @@ void events_tick(struct events *e)
 	for (size_t i = 0; i < VISIT_KINDS; i++)
 		len += (size_t)snprintf(detail + len, sizeof(detail) - len, "%s%s=%u", i == 0 ? "" : " ",
 		                        VISITS[i], e->visits[i]);
-	write_line(e, EVENT_VOTERS, ROLE_MACHINE, true, hour * MINUTES, detail);
+	write_line(e, EVENT_VOTERS, ROLE_MACHINE, true, hour * HOUR_MIN, detail);
 	memset(e->visits, 0, sizeof(e->visits));
 }
 
@@ -199,7 +199,7 @@ enum status events_open(struct events **out, const char *path, uint64_t (*minute
 		return fault_set(fault, ST_NO_MEMORY, "no memory");
 	e->fd = -1;
 	e->minute = minute;
-	e->hour = minute() / MINUTES;
+	e->hour = minute() / HOUR_MIN;
 	if ((st = open_file(e, path)) != ST_OK) {
 		(void)fault_set(fault, st, "the event log %s cannot be written: %s", path, status_text(st));
 		fault_next(fault, "Name another file, or move a log that is too large away.");

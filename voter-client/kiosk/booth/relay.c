@@ -14,7 +14,7 @@
 
 enum {
 	FLIGHT_MAX = 24,        /* leaves jobs for the booth, and requests for fetching blocks */
-	PATIENCE_S = 5,         /* after this, the booth takes over a ballot */
+	TIMEOUT_S = 5,          /* after this, the booth takes over a ballot */
 	BUSY_SYNC_MS = 25,      /* between requests for blocks while voters wait for receipts */
 	IDLE_SYNC_MS = 500
 };
@@ -32,7 +32,7 @@ struct relay {
 	uint32_t indexed;                    /* spool records already scanned for `waiting` */
 	uint32_t submitted;                  /* spool records already scanned for submission */
 	uint32_t flight[FLIGHT_MAX];         /* sequence numbers; 0: free */
-	uint32_t stored[PATIENCE_S];         /* the spool's size 1, 2, ... seconds ago */
+	uint32_t stored[TIMEOUT_S];          /* the spool's size 1, 2, ... seconds ago */
 	uint64_t next_second_ms;
 	bool may_evict;
 	struct spool_update arrived[LIMIT_WAITING];
@@ -209,8 +209,8 @@ static void each_second(struct relay *r)
 	forget_settled(r);
 	index_new_records(r);
 	r->may_evict = true;
-	r->b->overdue = r->stored[PATIENCE_S - 1];
-	memmove(r->stored + 1, r->stored, (PATIENCE_S - 1) * sizeof(r->stored[0]));
+	r->b->overdue = r->stored[TIMEOUT_S - 1];
+	memmove(r->stored + 1, r->stored, (TIMEOUT_S - 1) * sizeof(r->stored[0]));
 	r->stored[0] = (uint32_t)spool_count(r->b->spool);
 }
 

@@ -125,37 +125,38 @@ static bool chooses_row(struct controller *h, const struct session *s, const str
 
 /* True for a selection key just after the focus moved by itself, which was probably meant for the
  * previous item.  A touch is exempt, because it has a position. */
-static bool is_for_another(const struct controller *h, const struct session *s,
-                           const struct press *key)
+static bool is_for_previous_item(const struct controller *h, const struct session *s,
+                                 const struct press *key)
 {
 	return key->kind != PRESS_RELEASE && press_is_select(key, &h->fingers, s) &&
 	       !press_is_of_code(key, &h->fingers, s) && h->pressed_ms < h->moved_ms + PACE_MOVED_MS;
 }
 
 /* Acts on a key that pace.h has accepted. */
-static enum controller_wish mean(struct controller *h, const struct session *s,
-                                 const struct press *key,
-                                 uint64_t now_ms, struct session_event *event)
+static enum controller_result handle_key(struct controller *h, const struct session *s,
+                                         const struct press *key,
+                                         uint64_t now_ms, struct session_event *event)
 {
-	enum press_wish wish;
+	enum press_wish result;
 
 	h->scan_ms = now_ms;
-	if (is_for_another(h, s, key))
+	if (is_for_previous_item(h, s, key))
 		return CONTROLLER_NOTHING;
 	h->has_pressed = true;
 	if (chooses_row(h, s, key, event))
 		return CONTROLLER_EVENT;
-	wish = press_meaning(&h->fingers, event, &h->reading, key, s, &h->at);
-	if (wish == PRESS_READ || (wish == PRESS_EVENT && event->kind == EV_PAGE))
-		pace_turn(&h->pace, now_ms);
-	if (wish == PRESS_READ)
+	result = press_meaning(&h->fingers, event, &h->reading, key, s, &h->at);
+	if (result == PRESS_READ || (result == PRESS_EVENT && event->kind == EV_PAGE))
+		pace_new_page(&h->pace, now_ms);
+	if (result == PRESS_READ)
 		draw(h, s);
-	return wish == PRESS_NOTHING ? CONTROLLER_NOTHING : CONTROLLER_EVENT;
+	return result == PRESS_NOTHING ? CONTROLLER_NOTHING : CONTROLLER_EVENT;
 }
 
 /* Produces the next event that replays the buffered characters as part of a code.  First it erases
  * whatever they had entered while they were treated as switches. */
-static bool types_run(struct controller *h, const struct session *s, struct session_event *event)
+static bool replay_buffered(struct controller *h, const struct session *s,
+                            struct session_event *event)
 {
 	if (h->typed >= h->run_len)
 		return false;
@@ -172,8 +173,8 @@ static bool types_run(struct controller *h, const struct session *s, struct sess
  * which are also the switch keys, so these are buffered until another character follows quickly.
  * Returns true if `key` must wait until the buffer has been replayed.
  */
-static bool is_told_by(struct controller *h, const struct session *s, const struct press *key,
-                       uint64_t now_ms)
+static bool detects_scanner(struct controller *h, const struct session *s, const struct press *key,
+                            uint64_t now_ms)
 {
 	bool is_switch = key->c == '1' || key->c == '2';
 	uint64_t fast_ms = h->fingers.is_scanner ? SCANNER_GOES_ON_MS : SCANNER_MS;
@@ -196,9 +197,9 @@ static bool is_told_by(struct controller *h, const struct session *s, const stru
 	return h->typed < h->run_len;
 }
 
-static enum controller_wish take(struct controller *h, const struct session *s,
-                                 const struct press *key,
-                                 uint64_t now_ms, struct session_event *event)
+static enum controller_result take(struct controller *h, const struct session *s,
+                                   const struct press *key,
+                                   uint64_t now_ms, struct session_event *event)
 {
 	struct press waited = h->pace.waiting;
 	bool is_held = key->kind == waited.kind && key->c == waited.c &&
@@ -208,12 +209,12 @@ static enum controller_wish take(struct controller *h, const struct session *s,
 		h->next = *key;              /* the deferred key is handled first */
 		h->has_next = true;
 		h->pace.is_waiting = h->pace.is_stream = false;
-		return mean(h, s, &waited, now_ms, event);
+		return handle_key(h, s, &waited, now_ms, event);
 	}
 	h->pressed_ms = now_ms;
-	if (pace_takes(&h->pace, key, &h->fingers, s, now_ms) != PACE_YES)
+	if (pace_filter(&h->pace, key, &h->fingers, s, now_ms) != PACE_YES)
 		return CONTROLLER_NOTHING;
-	return mean(h, s, key, now_ms, event);
+	return handle_key(h, s, key, now_ms, event);
 }
 
 /* Single-switch scanning on the on-screen keyboard: the next letter within a selected row, and
@@ -236,8 +237,8 @@ static uint16_t next_letter(struct controller *h, const struct session *s)
 }
 
 /* Handles a character that was delayed in case it began a barcode scan. */
-static enum controller_wish take_held(struct controller *h, const struct session *s,
-                                      uint64_t now_ms, struct session_event *event)
+static enum controller_result take_held(struct controller *h, const struct session *s,
+                                        uint64_t now_ms, struct session_event *event)
 {
 	const struct press key = { .kind = PRESS_CHAR, .c = h->run[h->run_len - 1] };
 
@@ -261,9 +262,9 @@ static bool has_keys(const struct session *s)
 
 /* On the start screen, a barcode scan opens the code screen and is typed into it.  Elsewhere it is
  * ignored: a card or a slip is just lying in front of the scanner. */
-static enum controller_wish begin_scan(struct controller *h, const struct session *s,
-                                       const struct press *key,
-                                       uint64_t now_ms, struct session_event *event)
+static enum controller_result begin_scan(struct controller *h, const struct session *s,
+                                         const struct press *key,
+                                         uint64_t now_ms, struct session_event *event)
 {
 	h->fingers.is_scanner = true;
 	h->holds = false;
@@ -298,13 +299,13 @@ static bool is_of_stray_scan(struct controller *h, const struct session *s, cons
  * different characters within SCANNER_MS are a barcode scan.  A repeated character may also begin a
  * code, up to SAME_MAX times; beyond that it is a held key.
  */
-static enum controller_wish press_letter(struct controller *h, const struct session *s,
-                                         const struct press *key, uint64_t now_ms,
-                                         struct session_event *event)
+static enum controller_result press_letter(struct controller *h, const struct session *s,
+                                           const struct press *key, uint64_t now_ms,
+                                           struct session_event *event)
 {
 	bool is_fast = h->run_len > 0 && now_ms - h->letter_ms < SCANNER_MS, held = h->holds;
 	bool is_same = is_fast && key->c == h->run[h->run_len - 1];
-	enum controller_wish wish = CONTROLLER_NOTHING;
+	enum controller_result result = CONTROLLER_NOTHING;
 
 	h->letter_ms = now_ms;
 	if (is_fast && held && !is_same)
@@ -316,19 +317,19 @@ static enum controller_wish press_letter(struct controller *h, const struct sess
 	if (is_same && !held)
 		return take(h, s, key, now_ms, event);
 	if (held)
-		wish = take_held(h, s, now_ms, event);
+		result = take_held(h, s, now_ms, event);
 	if (!is_same) {
 		h->run_len = 0;
 		h->run[h->run_len++] = key->c;
 		h->holds = true;
 		h->held_ms = now_ms;
 	}
-	return wish;
+	return result;
 }
 
-enum controller_wish controller_press(struct controller *h, const struct session *s,
-                                      const struct press *key,
-                                      uint64_t now_ms, struct session_event *event)
+enum controller_result controller_press(struct controller *h, const struct session *s,
+                                        const struct press *key,
+                                        uint64_t now_ms, struct session_event *event)
 {
 	if (is_of_stray_scan(h, s, key, now_ms))
 		return CONTROLLER_NOTHING;
@@ -342,11 +343,11 @@ enum controller_wish controller_press(struct controller *h, const struct session
 		h->has_next = true;
 		return take_held(h, s, now_ms, event);
 	}
-	if (is_told_by(h, s, key, now_ms)) {
+	if (detects_scanner(h, s, key, now_ms)) {
 		h->next = *key;
 		h->has_next = true;
 		h->pace.is_waiting = false;
-		(void)types_run(h, s, event);
+		(void)replay_buffered(h, s, event);
 		return CONTROLLER_EVENT;
 	}
 	return take(h, s, key, now_ms, event);
@@ -371,16 +372,16 @@ static bool scans(struct controller *h, const struct session *s, uint64_t now_ms
 	return press_next(event, EV_SCAN, true, &h->at) == PRESS_EVENT;
 }
 
-enum controller_wish controller_wait(struct controller *h, const struct session *s, uint64_t now_ms,
-                                     struct session_event *event)
+enum controller_result controller_wait(struct controller *h, const struct session *s,
+                                       uint64_t now_ms, struct session_event *event)
 {
 	struct press key;
 
 	if (!h->holds && pace_due(&h->pace, &key, now_ms))
-		return mean(h, s, &key, now_ms, event);
+		return handle_key(h, s, &key, now_ms, event);
 	if (h->holds && now_ms - h->letter_ms >= SCANNER_MS)
 		return take_held(h, s, h->letter_ms, event);
-	if (h->fingers.is_scanner && session_is_typing(s) && types_run(h, s, event))
+	if (h->fingers.is_scanner && session_is_typing(s) && replay_buffered(h, s, event))
 		return CONTROLLER_EVENT;
 	if (h->has_next) {
 		h->has_next = false;

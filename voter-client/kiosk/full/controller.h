@@ -41,7 +41,7 @@ struct controller {
 };
 
 /* The result of a key press, or of time passing. */
-enum controller_wish {
+enum controller_result {
 	CONTROLLER_NOTHING,
 	CONTROLLER_EVENT,                  /* *event is for the session */
 	CONTROLLER_DRAWN                   /* only the grid has changed */
@@ -54,12 +54,12 @@ void controller_resize(struct controller *h, const struct session *s, uint16_t c
  * screen has appeared and no barcode scan is in progress. */
 bool controller_show(struct controller *h, const struct session *s, uint64_t now_ms);
 /* Handles a key.  Before the next one, call controller_wait until it returns CONTROLLER_NOTHING. */
-enum controller_wish controller_press(struct controller *h, const struct session *s,
-                                      const struct press *key,
-                                      uint64_t now_ms, struct session_event *event);
+enum controller_result controller_press(struct controller *h, const struct session *s,
+                                        const struct press *key,
+                                        uint64_t now_ms, struct session_event *event);
 /* Handles deferred keys and timers. */
-enum controller_wish controller_wait(struct controller *h, const struct session *s, uint64_t now_ms,
-                                     struct session_event *event);
+enum controller_result controller_wait(struct controller *h, const struct session *s,
+                                       uint64_t now_ms, struct session_event *event);
 /* Wipes everything about the voter who has left. */
 void controller_forget(struct controller *h);
 

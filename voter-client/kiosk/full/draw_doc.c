@@ -33,7 +33,7 @@ static void put(struct walk *w, uint16_t column, enum grid_attr attr, const char
 		               w->d->width, attr, text, len);
 }
 
-static void turn(struct walk *w)
+static void next_page(struct walk *w)
 {
 	w->page++;
 	w->row = 0;
@@ -54,7 +54,7 @@ static void end_row(struct walk *w)
 static void begin_row(struct walk *w)
 {
 	if (w->row >= w->rows)
-		turn(w);
+		next_page(w);
 }
 
 static void flow(struct walk *w, uint16_t column, enum grid_attr attr, const char *text)
@@ -184,7 +184,7 @@ static void all_lines(struct walk *w)
 			part(w, &s->line[i - 1], line);
 		if (w->row > 0 && w->row + rows > w->rows && rows <= w->rows &&
 		    (w->title == NULL || line->role != LINE_FACT))
-			turn(w);
+			next_page(w);
 		if (line->role == LINE_FACT)
 			fact(w, line);
 		else if (line->role == LINE_NUMBER)
@@ -211,7 +211,7 @@ static bool tall_items(struct walk *w, uint16_t tallest)
 		    draw_item_rows(w->d, item, false, 0) <= tallest)
 			continue;
 		if (w->row > 0)
-			turn(w);
+			next_page(w);
 		flow(w, 0, GRID_STRONG, item->text);
 		if (item->detail != NULL)
 			flow(w, 0, GRID_NORMAL, item->detail);
@@ -220,7 +220,7 @@ static bool tall_items(struct walk *w, uint16_t tallest)
 	return has_one;
 }
 
-static bool has_room_for_air(struct drawing *d, uint16_t rows, uint16_t tail)
+static bool has_room_for_spacing(struct drawing *d, uint16_t rows, uint16_t tail)
 {
 	struct walk w = { .d = d, .rows = rows, .wanted = DRAW_NOWHERE, .is_airy = true };
 
@@ -233,7 +233,7 @@ uint16_t draw_doc(struct drawing *d, uint16_t page, const struct doc *doc, uint1
 	struct walk w = { .d = d, .rows = (uint16_t)(d->bottom - d->top + 1), .wanted = page };
 	bool ends;
 
-	w.is_airy = !doc->has_title && has_room_for_air(d, w.rows, doc->tail);
+	w.is_airy = !doc->has_title && has_room_for_spacing(d, w.rows, doc->tail);
 	if (doc->has_title)
 		flow(&w, 0, GRID_STRONG, d->s->title);
 	all_lines(&w);

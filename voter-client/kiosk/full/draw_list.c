@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-enum { BESIDE_MAX = 28, BESIDE_AIR = 4, PAGE_BUTTONS = 3 };
+enum { DETAIL_COLUMN_MAX = 28, DETAIL_GAP = 4, PAGE_BUTTONS = 3 };
 
 /* The body's items come first in a screen.  Returns their number. */
 static uint16_t body_len(const struct screen *s)
@@ -24,7 +24,7 @@ static uint16_t body_len(const struct screen *s)
 }
 
 /* The column in which the items' details are aligned. */
-static uint16_t beside(const struct drawing *d)
+static uint16_t detail_column(const struct drawing *d)
 {
 	uint16_t most = 0, column = d->l.text;
 
@@ -33,15 +33,15 @@ static uint16_t beside(const struct drawing *d)
 		size_t width = text_width(item->text, strlen(item->text));
 
 		column = draw_item_column(d, item) > column ? draw_item_column(d, item) : column;
-		if (width < BESIDE_MAX && width > most && item->detail != NULL)
+		if (width < DETAIL_COLUMN_MAX && width > most && item->detail != NULL)
 			most = (uint16_t)width;
 	}
-	return (uint16_t)(column + most + BESIDE_AIR);
+	return (uint16_t)(column + most + DETAIL_GAP);
 }
 
 static uint32_t rows_of_all(const struct drawing *d, bool is_tall)
 {
-	uint16_t len = body_len(d->s), at = beside(d);
+	uint16_t len = body_len(d->s), at = detail_column(d);
 	uint32_t rows = 0;
 
 	for (uint16_t i = 0; i < len; i++)
@@ -82,7 +82,7 @@ static uint16_t page_rows(const struct drawing *d, uint16_t item, uint16_t at)
 
 static void make_pages(const struct drawing *d, struct pages *p)
 {
-	uint16_t len = body_len(d->s), at = beside(d), used = 0;
+	uint16_t len = body_len(d->s), at = detail_column(d), used = 0;
 
 	*p = (struct pages){ .len = 0 };
 	for (uint16_t i = 0; i < len; i++) {
@@ -108,7 +108,7 @@ static uint16_t page_of(const struct pages *p, uint16_t item)
 
 /* --- the page buttons ------------------------------------------------------------------------- */
 
-static struct span third(const struct drawing *d, uint16_t k)
+static struct span button_span(const struct drawing *d, uint16_t k)
 {
 	uint16_t space = d->l.gap == 0 ? 1 : 3;
 	uint16_t total = (uint16_t)(d->l.right - d->l.left + 1 - space * (PAGE_BUTTONS - 1));
@@ -121,7 +121,7 @@ static void page_button(struct drawing *d, uint16_t item, const struct pages *p,
 {
 	const struct screen_item *it = &d->s->item[item];
 	bool is_before = it->command == CMD_BEFORE, is_find = it->command == CMD_FIND;
-	struct span span = third(d, is_before ? 0 : is_find ? 2 : 1);
+	struct span span = button_span(d, is_before ? 0 : is_find ? 2 : 1);
 	uint16_t columns = (uint16_t)(span.to - span.from - 4);
 	struct draw_target t = { .item = item, .row = d->bottom, .rows = 1, .column = span.from,
 	                         .columns = (uint16_t)(span.to - span.from + 1) };
@@ -196,7 +196,7 @@ static bool is_at_foot(const struct drawing *d)
 }
 
 /* The number of blank rows between items. The small layout has one only if all items still fit. */
-static uint16_t air_of(const struct drawing *d, uint16_t items, uint32_t rows, uint32_t room)
+static uint16_t spacing_of(const struct drawing *d, uint16_t items, uint32_t rows, uint32_t room)
 {
 	return d->l.gap == 0 && rows + items - 1u <= room ? 1 : d->l.gap;
 }
@@ -204,15 +204,15 @@ static uint16_t air_of(const struct drawing *d, uint16_t items, uint32_t rows, u
 /* Draws the items from `first` up to, but not including, `last`, each cut to `most` rows. A taller
  * item has been shown in full on an earlier page. */
 static void draw_items(struct drawing *d, uint16_t first, uint16_t last, bool is_tall,
-                       uint16_t most, uint16_t air)
+                       uint16_t most, uint16_t spacing)
 {
-	struct item_box box = { .row = d->top, .beside = beside(d), .is_tall = is_tall };
+	struct item_box box = { .row = d->top, .beside = detail_column(d), .is_tall = is_tall };
 
 	for (uint16_t i = first; i < last; i++) {
 		box.rows = draw_item_rows(d, &d->s->item[i], is_tall, box.beside);
 		box.rows = box.rows < most ? box.rows : most;
 		draw_item(d, &box, i);
-		box.row = (uint16_t)(box.row + box.rows + air);
+		box.row = (uint16_t)(box.row + box.rows + spacing);
 	}
 }
 
@@ -229,10 +229,10 @@ static void draw_pages(struct drawing *d)
 		d->after = (struct hint_range){ .from = p.first[page + 1] + 1u, .to = p.first[page + 2] };
 	say_where(d, &p, page);
 	for (uint16_t i = p.first[page]; i < p.first[page + 1]; i++)
-		rows = (uint16_t)(rows + page_rows(d, i, beside(d)));
+		rows = (uint16_t)(rows + page_rows(d, i, detail_column(d)));
 	draw_items(d, p.first[page], p.first[page + 1], false, draw_list_tallest(d),
-	           air_of(d, (uint16_t)(p.first[page + 1] - p.first[page]), rows,
-	                  draw_list_tallest(d)));
+	           spacing_of(d, (uint16_t)(p.first[page + 1] - p.first[page]), rows,
+	                      draw_list_tallest(d)));
 	for (uint16_t i = 0; i < d->s->items_len; i++)
 		if (d->s->item[i].place == PLACE_PAGES)
 			page_button(d, i, &p, page);
@@ -248,7 +248,7 @@ static bool have_details(const struct drawing *d)
 
 void draw_list(struct drawing *d)
 {
-	uint16_t len = body_len(d->s), air;
+	uint16_t len = body_len(d->s), spacing;
 	bool is_tall;
 	uint32_t rows;
 
@@ -261,11 +261,11 @@ void draw_list(struct drawing *d)
 	is_tall = (d->l.kind == LAYOUT_BIG || (d->l.gap != 0 && is_at_foot(d) && have_details(d))) &&
 	          rows_of_all(d, true) <= free_rows(d);
 	rows = rows_of_all(d, is_tall);
-	air = air_of(d, len, rows, free_rows(d));
-	rows += (uint32_t)(air - d->l.gap) * (len - 1u);
+	spacing = spacing_of(d, len, rows, free_rows(d));
+	rows += (uint32_t)(spacing - d->l.gap) * (len - 1u);
 	if (is_at_foot(d))
 		d->top = (uint16_t)(d->bottom + 1 - rows);
 	else if (d->l.gap == 0 && rows < free_rows(d))
 		d->top++;
-	draw_items(d, 0, len, is_tall, UINT16_MAX, air);
+	draw_items(d, 0, len, is_tall, UINT16_MAX, spacing);
 }

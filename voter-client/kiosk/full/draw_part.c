@@ -149,7 +149,7 @@ void draw_button(struct drawing *d, uint16_t row, struct span span, const char *
 
 /* --- large symbols, visible from a distance --------------------------------------------------- */
 
-enum { SIGN_ROWS = 8, SIGN_COLUMNS = 20, SIGN_AIR = 4 };
+enum { SIGN_ROWS = 8, SIGN_COLUMNS = 20, SIGN_MARGIN = 4 };
 
 static const char *const VOTED[SIGN_ROWS] = {
 	"                ▄▄▄▄",
@@ -171,7 +171,7 @@ static const char *const NOT_VOTED[SIGN_ROWS] = {
 	"██           ██     ",
 	"███████████████     ",
 };
-static const char *const LOOK[SIGN_ROWS] = {
+static const char *const ATTENTION[SIGN_ROWS] = {
 	"        ████        ",
 	"        ████        ",
 	"        ████        ",
@@ -185,7 +185,7 @@ static const char *const LOOK[SIGN_ROWS] = {
 void draw_sign(struct drawing *d)
 {
 	const char *const *sign = d->s->sign == SIGN_VOTED ? VOTED :
-	                          d->s->sign == SIGN_NOT_VOTED ? NOT_VOTED : LOOK;
+	                          d->s->sign == SIGN_NOT_VOTED ? NOT_VOTED : ATTENTION;
 
 	if (d->s->sign == SIGN_NONE || d->has_code || d->l.kind == LAYOUT_SMALL ||
 	    d->top + SIGN_ROWS > d->bottom)
@@ -193,5 +193,5 @@ void draw_sign(struct drawing *d)
 	for (uint16_t r = 0; r < SIGN_ROWS; r++)
 		draw_text(d, (uint16_t)(d->top + r), (uint16_t)(d->l.right - SIGN_COLUMNS), GRID_SIGN,
 		          sign[r]);
-	d->width = (uint16_t)(d->width - SIGN_COLUMNS - SIGN_AIR);
+	d->width = (uint16_t)(d->width - SIGN_COLUMNS - SIGN_MARGIN);
 }

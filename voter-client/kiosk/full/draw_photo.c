@@ -8,7 +8,7 @@
 
 #include "common/paper/qr.h"
 
-enum { QUIET = 2, AIR = 2 };   /* the QR code's quiet zone, and its distance from the text */
+enum { QUIET_ZONE = 2, MARGIN = 2 }; /* the QR code's quiet zone, and its distance from the text */
 
 /* The rows available, from just above the title down to the status line or the first item. */
 static uint16_t free_rows(struct drawing *d)
@@ -22,17 +22,17 @@ static uint16_t free_rows(struct drawing *d)
 static void draw(struct drawing *d, const struct qr *code)
 {
 	static const char *const half[] = { " ", "▄", "▀", "█" };
-	uint16_t side = (uint16_t)(code->side + 2 * QUIET);
+	uint16_t side = (uint16_t)(code->side + 2 * QUIET_ZONE);
 	uint16_t left = (uint16_t)(d->l.right - side + 1), top = (uint16_t)(d->l.title - 1);
 
 	for (uint16_t row = 0; 2 * row < side; row++)
 		for (uint16_t column = 0; column < side; column++) {
-			int x = column - QUIET, y = 2 * row - QUIET;
+			int x = column - QUIET_ZONE, y = 2 * row - QUIET_ZONE;
 			unsigned int dark = 2u * qr_is_dark(code, x, y) + qr_is_dark(code, x, y + 1);
 
 			draw_text(d, (uint16_t)(top + row), (uint16_t)(left + column), GRID_CODE, half[dark]);
 		}
-	d->l.width = (uint16_t)(d->l.width - side - AIR);
+	d->l.width = (uint16_t)(d->l.width - side - MARGIN);
 	d->has_code = true;
 }
 
@@ -46,7 +46,8 @@ void draw_photo(struct drawing *d)
 		return;
 	room = (uint16_t)(2 * free_rows(d));
 	for (size_t i = 0; i < 2 && !d->has_code; i++)
-		if (qr_text(&code, texts[i], QR_SPARES_7) == ST_OK && code.side + 2 * QUIET <= room &&
-		    2 * (code.side + 2 * QUIET + AIR) <= d->l.width)
+		if (qr_text(&code, texts[i], QR_RECOVERS_7) == ST_OK &&
+		    code.side + 2 * QUIET_ZONE <= room &&
+		    2 * (code.side + 2 * QUIET_ZONE + MARGIN) <= d->l.width)
 			draw(d, &code);
 }

@@ -79,7 +79,7 @@ static enum status full_next(void *ctx, const struct session *s, struct session_
 {
 	struct full *f = ctx;
 	struct controller *h = &f->hand;
-	enum controller_wish wish;
+	enum controller_result wish;
 	uint64_t looked_ms;
 	struct press p;
 	enum status st;

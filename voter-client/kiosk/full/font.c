@@ -21,12 +21,12 @@ enum { ANSWER_MS = 300, ANSWER_BYTES = 512, SIZE_MAX_POINTS = 999 };
 static const char ASK_FONT[] = "\033]50;?\007";                /* xterm: report the font */
 static const char ASK_LETTER[] = "\r\303\251\033[6n";      /* "é", then report the cursor */
 
-static enum { OTHER, XTERM, CONSOLE } way;
+static enum { OTHER, XTERM, CONSOLE } terminal_kind;
 /* xterm's font name, split around its size: "DejaVu Sans Mono:pixelsize=", 24, and the rest. */
 static char name[ANSWER_BYTES], after[ANSWER_BYTES];
 static unsigned long usual;
 
-static void say(const char *text)
+static void write_terminal(const char *text)
 {
 	if (write(STDOUT_FILENO, text, strlen(text)) < 0)
 		return;   /* the terminal is gone, which the input loop will notice */
@@ -46,7 +46,7 @@ static unsigned long column_in(const char *answer)
 }
 
 /* Reads the terminal's replies.  Returns the cursor's column, or 0 after a time-out. */
-static unsigned long hear(char answer[static ANSWER_BYTES])
+static unsigned long read_reply(char answer[static ANSWER_BYTES])
 {
 	struct pollfd pfd = { .fd = STDIN_FILENO, .events = POLLIN };
 	uint64_t until = clock_mono_ms() + ANSWER_MS, now;
@@ -107,24 +107,24 @@ bool font_start(void)
 	char answer[ANSWER_BYTES] = "";
 	unsigned long column;
 
-	way = OTHER;
+	terminal_kind = OTHER;
 	if (term != NULL && strncmp(term, "xterm", 5) == 0)
-		say(ASK_FONT);
-	say(ASK_LETTER);
-	column = hear(answer);
+		write_terminal(ASK_FONT);
+	write_terminal(ASK_LETTER);
+	column = read_reply(answer);
 	if (read_name(answer))
-		way = XTERM;
+		terminal_kind = XTERM;
 	else if (font_console_start())
-		way = CONSOLE;
+		terminal_kind = CONSOLE;
 	/* The console's default font is too small for voting. */
-	if (way == CONSOLE)
+	if (terminal_kind == CONSOLE)
 		font_console_set_size(FONT_USUAL);
 	return column == 0 ? environment_has_unicode() : column == 2;
 }
 
 bool font_has_sizes(void)
 {
-	return way == XTERM || (way == CONSOLE && font_console_has_sizes());
+	return terminal_kind == XTERM || (terminal_kind == CONSOLE && font_console_has_sizes());
 }
 
 void font_set_size(uint8_t size)
@@ -136,21 +136,21 @@ void font_set_size(uint8_t size)
 
 	if (size >= FONT_SIZES)
 		return;
-	if (way == CONSOLE)
+	if (terminal_kind == CONSOLE)
 		font_console_set_size(size);
-	if (way != XTERM)
+	if (terminal_kind != XTERM)
 		return;
 	(void)snprintf(text, sizeof(text), "\033]50;%s%lu%s\007", name,
 	               (usual * share[size] + 50) / 100, after);
-	say(text);
+	write_terminal(text);
 }
 
 void font_stop(void)
 {
 	font_set_size(FONT_USUAL);
-	if (way == CONSOLE)
+	if (terminal_kind == CONSOLE)
 		font_console_stop();
-	way = OTHER;
+	terminal_kind = OTHER;
 }
 
 /* --- character coverage ----------------------------------------------------------------------- */
@@ -161,7 +161,7 @@ uint32_t font_instead(uint32_t code)
 	static const uint32_t like[][2] = { { 0x25ba, 0x25b6 }, { 0x25c4, 0x25c0 },
 	                                    { 0x2580, 0x2501 }, { 0x2584, 0x2501 } };
 
-	if (way != CONSOLE || font_console_has(code))
+	if (terminal_kind != CONSOLE || font_console_has(code))
 		return code;
 	for (size_t i = 0; i < sizeof(like) / sizeof(like[0]); i++)
 		if (like[i][0] == code && font_console_has(like[i][1]))
@@ -173,7 +173,7 @@ bool font_has(uint32_t code)
 {
 	const char *x = getenv("DISPLAY"), *wayland = getenv("WAYLAND_DISPLAY");
 
-	if (way == CONSOLE)
+	if (terminal_kind == CONSOLE)
 		return font_console_has(code);
 	if ((x == NULL || x[0] == '\0') && (wayland == NULL || wayland[0] == '\0'))
 		return true;

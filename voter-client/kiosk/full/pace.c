@@ -10,7 +10,7 @@ void pace_init(struct pace *p)
 	*p = (struct pace){ .at = AT_COUNT, .turn = { .kind = PRESS_OTHER } };
 }
 
-void pace_turn(struct pace *p, uint64_t now_ms)
+void pace_new_page(struct pace *p, uint64_t now_ms)
 {
 	p->is_new = true;
 	p->is_waiting = false;
@@ -27,7 +27,7 @@ bool pace_show(struct pace *p, const struct session *s, uint64_t now_ms)
 	p->place = s->place;
 	p->from_review = s->from_review;
 	p->in_order = s->in_order;
-	pace_turn(p, now_ms);
+	pace_new_page(p, now_ms);
 	return true;
 }
 
@@ -76,9 +76,9 @@ void pace_quiet(struct pace *p, uint64_t now_ms)
 	p->was_quiet = true;
 }
 
-enum pace_verdict pace_takes(struct pace *p, const struct press *key,
-                             const struct press_hand *hand, const struct session *s,
-                             uint64_t now_ms)
+enum pace_verdict pace_filter(struct pace *p, const struct press *key,
+                              const struct press_hand *hand, const struct session *s,
+                              uint64_t now_ms)
 {
 	uint64_t rested_ms = p->quiet_ms > p->since_ms ? p->quiet_ms - p->since_ms : 0;
 	bool is_select = press_is_select(key, hand, s), is_again = is_select && p->was_select;

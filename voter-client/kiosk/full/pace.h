@@ -51,14 +51,14 @@ void pace_init(struct pace *p);
 /* Call it whenever the session is drawn.  Returns whether this is a new screen. */
 bool pace_show(struct pace *p, const struct session *s, uint64_t now_ms);
 /* Treats a new page of a long text or list as a new screen. */
-void pace_turn(struct pace *p, uint64_t now_ms);
+void pace_new_page(struct pace *p, uint64_t now_ms);
 /* Records that the input queue was empty.  Only such observations count as a pause, because a
  * stalled machine reads the queued repeats of a held key late. */
 void pace_quiet(struct pace *p, uint64_t now_ms);
 /* Decides whether a key is accepted, ignored or deferred. */
-enum pace_verdict pace_takes(struct pace *p, const struct press *key,
-                             const struct press_hand *hand, const struct session *s,
-                             uint64_t now_ms);
+enum pace_verdict pace_filter(struct pace *p, const struct press *key,
+                              const struct press_hand *hand, const struct session *s,
+                              uint64_t now_ms);
 /* Returns true, and the key, once a deferred key has turned out not to be held. */
 bool pace_due(struct pace *p, struct press *key, uint64_t now_ms);
 

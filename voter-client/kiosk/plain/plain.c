@@ -340,7 +340,7 @@ static enum status next_act(struct plain *p, const struct session *s, struct ses
 	while ((st = next_line(p, &len)) == ST_OK) {
 		if (p->skips) {
 			p->skips = false;
-			*event = (struct session_event){ .kind = EV_STRANGE };
+			*event = (struct session_event){ .kind = EV_BAD_INPUT };
 			return ST_OK;
 		}
 		if (!is_yes(p->buf, len) && shows_life(p, s, event))

@@ -85,7 +85,7 @@ static enum plain_wish event_of(const struct reading *r, enum session_event_kind
 
 static enum plain_wish strange(const struct reading *r)
 {
-	return event_of(r, EV_STRANGE, 0, 0);
+	return event_of(r, EV_BAD_INPUT, 0, 0);
 }
 
 /* --- numbers of options ---------------------------------------------------------------------- */
@@ -160,7 +160,7 @@ static enum plain_wish choose(const struct reading *r, uint32_t option)
 
 	if (!votes_in_points(votes_contest(s, s->place)) &&
 	    votes_of(s, s->place, (uint16_t)option) != 0) {
-		(void)event_of(r, EV_STRANGE, option, 0);
+		(void)event_of(r, EV_BAD_INPUT, option, 0);
 		return PLAIN_HAS;
 	}
 	return event_of(r, EV_OPTION, option, 0);
@@ -279,7 +279,7 @@ static bool is_doubtful(const struct reading *r, const struct word *w, enum plai
 		*wish = choose(r, named);
 		return true;
 	}
-	(void)event_of(r, EV_STRANGE, number - 1, named);
+	(void)event_of(r, EV_BAD_INPUT, number - 1, named);
 	*wish = PLAIN_DOUBT;
 	return number - 1 != named;
 }
@@ -373,7 +373,7 @@ static bool parse_yes_no(const struct reading *r, const struct word *w)
 		command = is_yes ? CMD_OPEN : CMD_STAY;
 	else if (s->at == AT_BALLOT)
 		command = is_yes ? CMD_YES : CMD_NO;
-	(void)event_of(r, command == CMD_NONE ? EV_STRANGE : EV_COMMAND, command, 0);
+	(void)event_of(r, command == CMD_NONE ? EV_BAD_INPUT : EV_COMMAND, command, 0);
 	return true;
 }
 
@@ -384,7 +384,7 @@ static bool parse_language(const struct reading *r, const struct word *w)
 
 	for (uint16_t i = 0; m->languages_len > 1 && i < m->languages_len; i++)
 		if (is_text(w, m->languages[i]) || is_text(w, words_name(m->languages[i]))) {
-			(void)event_of(r, EV_STRANGE, i, 0);
+			(void)event_of(r, EV_BAD_INPUT, i, 0);
 			return true;
 		}
 	return false;

@@ -128,7 +128,7 @@ static void label(struct talk *t, const char *text)
 }
 
 /* "To cast your ballot, type cast." */
-static void way(struct talk *t, enum session_command command)
+static void say_hint(struct talk *t, enum session_command command)
 {
 	const char *purpose = spoken_purpose(t->s, command), *word = plain_word(t->language, command);
 	char type[64];
@@ -143,14 +143,14 @@ static void way(struct talk *t, enum session_command command)
 }
 
 /* Says how to give each command, starting with the one that continues. */
-static void ways(struct talk *t)
+static void say_hints(struct talk *t)
 {
 	for (int is_rest = 0; is_rest <= 1; is_rest++)
 		for (uint16_t i = 0; i < t->screen->items_len; i++) {
 			const struct screen_item *item = &t->screen->item[i];
 
 			if (item->kind == MENU_COMMAND && (item->place != PLACE_NEXT) == (is_rest == 1))
-				way(t, item->command);
+				say_hint(t, item->command);
 		}
 }
 
@@ -271,8 +271,8 @@ static void ask_contest(struct talk *t, uint16_t first)
 		say(t, words_in(t->language, "To leave it blank, type blank."));
 	for (uint16_t i = 0; i < t->screen->items_len; i++)
 		if (t->screen->item[i].command == CMD_DETAILS)
-			way(t, CMD_DETAILS);
-	way(t, t->s->from_review ? CMD_REVIEW : CMD_NEXT);
+			say_hint(t, CMD_DETAILS);
+	say_hint(t, t->s->from_review ? CMD_REVIEW : CMD_NEXT);
 	end_line(t);
 }
 
@@ -289,7 +289,7 @@ static void ask_review(struct talk *t)
 		say(t, item->detail);
 		end_line(t);
 	}
-	way(t, CMD_LOCK);
+	say_hint(t, CMD_LOCK);
 	say(t, words_in(t->language, "To change a line, type its number."));
 	end_line(t);
 }
@@ -341,7 +341,7 @@ static void ask_ballot(struct talk *t)
 			say(t, t->screen->line[i].text);
 		else if (t->screen->line[i].role == LINE_PLAIN)
 			describe(t, t->screen->line[i].text);
-	ways(t);
+	say_hints(t);
 	end_line(t);
 }
 
@@ -349,7 +349,7 @@ static void ask_decide(struct talk *t)
 {
 	say(t, t->screen->title);
 	say(t, t->screen->status);
-	ways(t);
+	say_hints(t);
 	if (!t->s->is_over)
 		say(t, words_in(t->language, "A test makes the choices on this ballot public."));
 	print(t, t->s->c.prints_nothing ?
@@ -368,7 +368,7 @@ static void ask_any(struct talk *t)
 	if (!t->screen->is_message && t->screen->field == NULL)
 		say(t, t->screen->status);
 	if (t->screen->field == NULL)
-		ways(t);
+		say_hints(t);
 	end_line(t);
 }
 
@@ -443,7 +443,7 @@ static void say_left(struct talk *t)
 
 	if (manifest_is_ranked(votes_contest(s, s->place))) {
 		say(t, t->screen->status);
-		way(t, s->from_review ? CMD_REVIEW : CMD_NEXT);
+		say_hint(t, s->from_review ? CMD_REVIEW : CMD_NEXT);
 		return;
 	}
 	say(t, t->screen->warning);
@@ -455,7 +455,7 @@ static void say_left(struct talk *t)
 	} else {
 		say(t, words_in(t->language, "None left."));
 	}
-	way(t, s->from_review ? CMD_REVIEW : CMD_NEXT);
+	say_hint(t, s->from_review ? CMD_REVIEW : CMD_NEXT);
 }
 
 /* Explains a refusal.  If no choices are left, it also says how to remove one. */
@@ -520,9 +520,9 @@ static void on_letter(void *ctx, const char *language, const char *text)
 void plain_spell(const struct plain_out *out, const struct session *s, struct screen *room)
 {
 	struct talk t = talk_of(out, s, room);
-	const struct spoken_ear ear = { .hear = on_letter, .ctx = &t };
+	const struct spoken_sink sink = { .emit = on_letter, .ctx = &t };
 
-	spoken_spelt(&ear, s, room);
+	spoken_spelt(&sink, s, room);
 	end_line(&t);
 }
 

@@ -44,7 +44,7 @@ static void take_line(struct discover *out, char *line)
 }
 
 /* Reads the program's output until it ends or the search times out. */
-static void hear(struct discover *out, int fd)
+static void read_answers(struct discover *out, int fd)
 {
 	uint64_t until = clock_mono_ms() + SEARCH_MS;
 	struct pollfd in = { .fd = fd, .events = POLLIN };
@@ -74,7 +74,7 @@ enum status discover_printers(struct discover *out, const char *devices)
 	*out = (struct discover){ .len = 0 };
 	if (st != ST_OK)
 		return st;
-	hear(out, program.fd);
+	read_answers(out, program.fd);
 	sibling_end(&program);
 	return ST_OK;
 }

@@ -30,7 +30,7 @@ static enum printer_paper await(const struct printer *p, bool is_patient)
 	return paper == PRINTER_STARTING ? PRINTER_OFFLINE : paper;
 }
 
-enum printer_paper print_job_look(const struct printer_config *c)
+enum printer_paper print_job_status(const struct printer_config *c)
 {
 	struct fault unsaid = { 0 };
 	enum printer_paper paper;

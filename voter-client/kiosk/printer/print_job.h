@@ -8,7 +8,7 @@
 #include "voter-client/kiosk/printer/printer.h"
 
 /* The printer's status.  PRINTER_OFFLINE if it does not answer. */
-enum printer_paper print_job_look(const struct printer_config *c);
+enum printer_paper print_job_status(const struct printer_config *c);
 /* ST_IO if printing failed; fault is then not set.  Any other error means that voter-printer could
  * not be started. */
 MUST_USE enum status print_job_print(const struct printer_config *c, const struct sheet *s,

@@ -83,7 +83,7 @@ static void take_answer(struct remote *r, const char *line)
 }
 
 /* Reads and handles replies.  Returns false if the child has ended or sent an overlong line. */
-static bool hear(struct remote *r)
+static bool read_answers(struct remote *r)
 {
 	ssize_t n = read(r->program.fd, r->in + r->have, sizeof(r->in) - r->have);
 	char *end;
@@ -102,7 +102,7 @@ static bool hear(struct remote *r)
 	return r->have < sizeof(r->in);
 }
 
-static bool tell(struct remote *r)
+static bool send_request(struct remote *r)
 {
 	ssize_t n;
 
@@ -131,7 +131,7 @@ static void tick(void *ctx, uint64_t now_ms)
 			drop(r);
 		return;
 	}
-	if (!tell(r) || !hear(r) || (r->job == PRINTER_BUSY && now_ms >= r->job_ms))
+	if (!send_request(r) || !read_answers(r) || (r->job == PRINTER_BUSY && now_ms >= r->job_ms))
 		drop(r);
 }
 
@@ -159,7 +159,7 @@ static void print(void *ctx, const struct sheet *s, bool is_whole)
 	r->sent = 0;
 	r->job = PRINTER_BUSY;
 	r->job_ms = r->now_ms + JOB_MS;
-	(void)tell(r);   /* the next tick sends the rest, and handles errors */
+	(void)send_request(r);   /* the next tick sends the rest, and handles errors */
 }
 
 static enum printer_job job(void *ctx)

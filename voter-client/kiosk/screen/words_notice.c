@@ -18,7 +18,7 @@ struct message {
 /* --- codes ----------------------------------------------------------------------------------- */
 
 /* Explains a character that never occurs in codes.  A U is probably a misread V. */
-static struct message code_strange(const struct session *s, struct screen *out)
+static struct message code_bad_character(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 	unsigned int at = s->notice_number;
@@ -209,7 +209,7 @@ static struct message message_of(const struct session *s, struct screen *out)
 	case NOTICE_CODE_SHORT:
 		return code_short(s, out);
 	case NOTICE_CODE_STRANGE:
-		return code_strange(s, out);
+		return code_bad_character(s, out);
 	case NOTICE_CODE_WRONG:
 		return code_wrong(s, out);
 	case NOTICE_UNKNOWN:

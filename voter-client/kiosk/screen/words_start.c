@@ -19,7 +19,7 @@ static void say_opening(const struct session *s, struct screen *out)
 		return;
 	clock_format_here(text, opens);
 	screen_say(out, LINE_STRONG, screen_print(out, words_in(l, "The polls open on %s at %s."),
-	                                          words_date_here(day, l, opens), text + 11));
+	                                          words_local_date(day, l, opens), text + 11));
 }
 
 void words_out(const struct session *s, struct screen *out)
@@ -154,7 +154,7 @@ static void say_introduction(const struct session *s, struct screen *out)
 		screen_say(out, LINE_PLAIN,
 		           screen_print(out, words_in(l, "The organisers see the result first. It will be "
 		                                         "published by %s at %s."),
-		                        words_date_here(day, l, m->claims.announce_by), time + 11));
+		                        words_local_date(day, l, m->claims.announce_by), time + 11));
 	}
 	if (description != NULL)
 		screen_say(out, LINE_PLAIN, description);

@@ -45,7 +45,7 @@ bool session_has_voter(const struct session *s)
 	       (s->at != AT_CREDENTIAL || s->typed_len > 0 || s->c.has_start);
 }
 
-void session_cover(struct session *s, enum session_over over)
+void session_overlay(struct session *s, enum session_over over)
 {
 	struct menu m;
 
@@ -61,10 +61,10 @@ void session_cover(struct session *s, enum session_over over)
 		s->over_focus = session_first_focus(s);
 }
 
-void session_leave_desk(struct session *s)
+void session_leave_staff(struct session *s)
 {
 	s->called_ms = s->now_ms;
-	session_cover(s, s->at == AT_DECIDE ? OVER_CALL : OVER_NONE);
+	session_overlay(s, s->at == AT_DECIDE ? OVER_CALL : OVER_NONE);
 }
 
 void session_enter(struct session *s, enum session_at at)
@@ -446,7 +446,7 @@ static unsigned int wait(struct session *s, uint64_t idle)
 		return s->now_ms - s->called_ms >= s->c.idle_ms ? expire(s) : 0;
 	if (s->at == AT_DECIDE && idle >= quiet_ms(s) + s->c.warn_ms) {
 		s->called_ms = s->now_ms;
-		session_cover(s, OVER_CALL);
+		session_overlay(s, OVER_CALL);
 		return EFFECT_CALL;
 	}
 	if (idle >= (uint64_t)s->c.idle_ms + s->c.warn_ms)
@@ -454,7 +454,7 @@ static unsigned int wait(struct session *s, uint64_t idle)
 	if (idle >= quiet_ms(s) && s->over != OVER_STILL) {
 		s->under = s->over;
 		s->under_focus = s->over_focus;
-		session_cover(s, OVER_STILL);
+		session_overlay(s, OVER_STILL);
 	}
 	return 0;
 }
@@ -485,7 +485,7 @@ static unsigned int tick(struct session *s)
 		if (idle < s->c.idle_ms)
 			return 0;
 		s->touched_ms = s->now_ms;
-		session_leave_desk(s);
+		session_leave_staff(s);
 		return 0;
 	}
 	if (s->at == AT_CASTING)
@@ -578,7 +578,7 @@ static unsigned int step(struct session *s, const struct session_event *ev)
 	case EV_ANSWER:
 	case EV_EDIT:
 	case EV_CARET:
-	case EV_STRANGE:
+	case EV_BAD_INPUT:
 		return session_act(s, ev);
 	case EV_COUNT:
 		break;

@@ -29,8 +29,8 @@ static void filled(struct session *s)
 		focus_on_next(s);
 }
 
-static unsigned int did(struct session *s, enum session_notice n, uint32_t number,
-                        enum session_deed deed, uint16_t option)
+static unsigned int record_action(struct session *s, enum session_notice n, uint32_t number,
+                                  enum session_deed deed, uint16_t option)
 {
 	if (n == NOTICE_NONE) {
 		s->deed = deed;
@@ -47,7 +47,7 @@ static unsigned int toggle(struct session *s, uint16_t option)
 
 	if (n == NOTICE_NONE && !was_chosen && votes_state(s, s->place) == VOTES_FULL)
 		filled(s);
-	return did(s, n, number, was_chosen ? DEED_TAKEN_AWAY : DEED_CHOSEN, option);
+	return record_action(s, n, number, was_chosen ? DEED_TAKEN_AWAY : DEED_CHOSEN, option);
 }
 
 static unsigned int choose_option(struct session *s, uint16_t option, bool on_minus)
@@ -56,12 +56,12 @@ static unsigned int choose_option(struct session *s, uint16_t option, bool on_mi
 	enum session_notice n;
 
 	if (s->in_order && votes_of(s, s->place, option) != 0)
-		return did(s, votes_move(s, s->place, option, on_minus), 0, DEED_MOVED, option);
+		return record_action(s, votes_move(s, s->place, option, on_minus), 0, DEED_MOVED, option);
 	if (!votes_in_points(votes_contest(s, s->place)))
 		return toggle(s, option);
 	n = on_minus ? votes_lower(s, s->place, option) :
 	               votes_raise(s, s->place, option, &number);
-	return did(s, n, number, on_minus ? DEED_TAKEN_BACK : DEED_GIVEN, option);
+	return record_action(s, n, number, on_minus ? DEED_TAKEN_BACK : DEED_GIVEN, option);
 }
 
 static unsigned int choose_blank(struct session *s)
@@ -82,7 +82,8 @@ static unsigned int set_points(struct session *s, uint32_t option, uint32_t poin
 		return session_say(s, NOTICE_NOT_UNDERSTOOD, 0);
 	before = votes_of(s, s->place, (uint16_t)option);
 	n = votes_set(s, s->place, (uint16_t)option, points, &number);
-	return did(s, n, number, points < before ? DEED_TAKEN_BACK : DEED_GIVEN, (uint16_t)option);
+	return record_action(s, n, number, points < before ? DEED_TAKEN_BACK : DEED_GIVEN,
+	                     (uint16_t)option);
 }
 
 static unsigned int answer(struct session *s, const struct session_event *ev)
@@ -155,7 +156,7 @@ static unsigned int select_item(struct session *s)
 		return choose_blank(s);
 	case MENU_COMMAND:
 	case MENU_FIELD:
-		return session_obey(s, item->command);
+		return session_run_command(s, item->command);
 	case MENU_CONTEST:
 		edit(s, item->slot);
 		return 0;
@@ -194,7 +195,7 @@ static void turn_page(struct session *s, uint32_t top)
 
 /* --- the staff screen ------------------------------------------------------------------------ */
 
-static void at_desk(struct session *s, const struct session_event *ev)
+static void staff_event(struct session *s, const struct session_event *ev)
 {
 	const struct session_staff *staff = s->c.staff;
 	bool was_typing = staff->is_typing(staff->ctx), goes_on = true;
@@ -211,12 +212,12 @@ static void at_desk(struct session *s, const struct session_event *ev)
 		goes_on = staff->act(staff->ctx, ev, NULL);
 	}
 	if (!goes_on) {
-		session_leave_desk(s);
+		session_leave_staff(s);
 		return;
 	}
 	session_menu(s, &m);
 	if (was_typing != staff->is_typing(staff->ctx))   /* the screen has changed */
-		session_cover(s, OVER_STAFF);
+		session_overlay(s, OVER_STAFF);
 	else if (ev->kind == EV_TYPE || s->over_focus >= m.len)
 		s->over_focus = 0;
 }
@@ -280,7 +281,7 @@ static unsigned int act(struct session *s, const struct session_event *ev)
 	case EV_LINE:
 		return session_type_line(s, ev->text, ev->text_len);
 	case EV_COMMAND:
-		return session_obey(s, ev->number);
+		return session_run_command(s, ev->number);
 	case EV_OPTION:
 	case EV_POINTS:
 	case EV_ANSWER:
@@ -288,7 +289,7 @@ static unsigned int act(struct session *s, const struct session_event *ev)
 	case EV_EDIT:
 		edit(s, ev->number);
 		return 0;
-	case EV_STRANGE:
+	case EV_BAD_INPUT:
 		return s->over == OVER_NONE ? session_say(s, NOTICE_NOT_UNDERSTOOD, 0) : 0;
 	case EV_TICK:   /* events from the clock and the booth are handled in session.c */
 	case EV_SCAN:
@@ -329,6 +330,6 @@ unsigned int session_act(struct session *s, const struct session_event *ev)
 		s->set.is_paused = false;
 	if (s->over != OVER_STAFF || is_move(ev->kind))
 		return act(s, ev);
-	at_desk(s, ev);
+	staff_event(s, ev);
 	return 0;
 }

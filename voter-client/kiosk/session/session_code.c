@@ -119,7 +119,7 @@ void session_erase_char(struct session *s)
 }
 
 /* The position, from 1, of the first character outside the alphabet; 0 if there is none. */
-static size_t strange_at(const struct session *s)
+static size_t bad_character_at(const struct session *s)
 {
 	for (size_t i = 0; i < s->typed_len; i++)
 		if (strchr(session_alphabet(s), s->typed[i]) == NULL)
@@ -148,7 +148,7 @@ enum status session_parse_code(struct session *s, const char *text, size_t len, 
 
 bool session_read_code(struct session *s)
 {
-	size_t strange = strange_at(s), wrong_at = 0;
+	size_t strange = bad_character_at(s), wrong_at = 0;
 	enum status st = ST_FORMAT;
 
 	if (strange == 0 && s->typed_len == session_code_len(s))

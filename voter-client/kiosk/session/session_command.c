@@ -9,7 +9,7 @@
 #include "voter-client/kiosk/session/votes.h"
 
 /* A command's handler.  Returns a mask of enum session_effect. */
-typedef unsigned int obey(struct session *s);
+typedef unsigned int handler(struct session *s);
 
 /* --- code entry and "Is this your ballot?" ---------------------------------------------------- */
 
@@ -31,7 +31,7 @@ static unsigned int submit(struct session *s)
 		return session_submit_code(s);
 	if (session_read_proof(s)) {
 		s->touched_ms = s->now_ms;   /* the voter is back */
-		session_cover(s, OVER_NONE);
+		session_overlay(s, OVER_NONE);
 	} else {
 		session_set_focus(s, 0, false);
 	}
@@ -86,7 +86,7 @@ static unsigned int go_review(struct session *s)
 
 static unsigned int find(struct session *s)
 {
-	session_cover(s, OVER_FIND);
+	session_overlay(s, OVER_FIND);
 	session_set_focus(s, 0, false);
 	return 0;
 }
@@ -98,7 +98,7 @@ static unsigned int toggle_details(struct session *s)
 	struct menu m;
 
 	s->shows_details = !s->shows_details;
-	session_cover(s, OVER_NONE);
+	session_overlay(s, OVER_NONE);
 	session_menu(s, &m);
 	s->top = 0;
 	session_set_focus(s, session_find_place(&m, PLACE_ASK), false);
@@ -138,7 +138,7 @@ static unsigned int change(struct session *s)
 	return EFFECT_VOID;
 }
 
-static unsigned int open_it(struct session *s)
+static unsigned int start_audit(struct session *s)
 {
 	session_enter(s, AT_TESTING);
 	return EFFECT_TEST;
@@ -150,8 +150,8 @@ static unsigned int open_it(struct session *s)
 static unsigned int test(struct session *s)
 {
 	if (!s->c.can.confirms_test && !session_is_belenios(s))
-		return open_it(s);
-	session_cover(s, OVER_TEST);
+		return start_audit(s);
+	session_overlay(s, OVER_TEST);
 	return 0;
 }
 
@@ -175,7 +175,7 @@ static unsigned int vote_after_test(struct session *s)
 static unsigned int ask_stop(struct session *s)
 {
 	if (s->at != AT_CREDENTIAL) {
-		session_cover(s, OVER_STOP);
+		session_overlay(s, OVER_STOP);
 		return 0;
 	}
 	/* Returns to the start screen, but keeps the settings, so that audio continues.  They are reset
@@ -214,45 +214,45 @@ static unsigned int vote_now(struct session *s)
 
 static unsigned int help(struct session *s)
 {
-	session_cover(s, OVER_HELP);
+	session_overlay(s, OVER_HELP);
 	return 0;
 }
 
 static unsigned int stay(struct session *s)
 {
-	session_cover(s, OVER_NONE);
+	session_overlay(s, OVER_NONE);
 	return 0;
 }
 
-static unsigned int go_out(struct session *s)
+static unsigned int close_overlay(struct session *s)
 {
-	session_cover(s, s->over == OVER_PROOF ? OVER_CALL : OVER_NONE);
+	session_overlay(s, s->over == OVER_PROOF ? OVER_CALL : OVER_NONE);
 	return 0;
 }
 
 static unsigned int is_still_here(struct session *s)
 {
-	session_cover(s, s->under);
+	session_overlay(s, s->under);
 	session_set_focus(s, s->under == OVER_NONE ? s->focus : s->under_focus, false);
 	return 0;
 }
 
 static unsigned int call(struct session *s)
 {
-	session_cover(s, OVER_CALLED);
+	session_overlay(s, OVER_CALLED);
 	return EFFECT_CALL;
 }
 
-static unsigned int open_desk(struct session *s)
+static unsigned int open_staff(struct session *s)
 {
-	session_cover(s, OVER_STAFF);
+	session_overlay(s, OVER_STAFF);
 	return 0;
 }
 
-static unsigned int prove(struct session *s)
+static unsigned int ask_card_check(struct session *s)
 {
 	session_forget_typed(s);
-	session_cover(s, OVER_PROOF);
+	session_overlay(s, OVER_PROOF);
 	return 0;
 }
 
@@ -260,7 +260,7 @@ static unsigned int prove(struct session *s)
 
 /* Commands without a handler do nothing here: they acknowledge a message, or the front end turns a
  * page. */
-static obey *const OBEY[CMD_COUNT] = {
+static handler *const HANDLERS[CMD_COUNT] = {
 	[CMD_START] = start,
 	[CMD_ERASE] = erase,
 	[CMD_SUBMIT] = submit,
@@ -278,7 +278,7 @@ static obey *const OBEY[CMD_COUNT] = {
 	[CMD_CAST] = cast,
 	[CMD_CHANGE] = change,
 	[CMD_TEST] = test,
-	[CMD_OPEN] = open_it,
+	[CMD_OPEN] = start_audit,
 	[CMD_ALL] = see_all,
 	[CMD_AGAIN] = vote_after_test,
 
@@ -289,11 +289,11 @@ static obey *const OBEY[CMD_COUNT] = {
 
 	[CMD_HELP] = help,
 	[CMD_STAY] = stay,
-	[CMD_CLOSE] = go_out,
+	[CMD_CLOSE] = close_overlay,
 	[CMD_STILL] = is_still_here,
 	[CMD_CALL] = call,
-	[CMD_STAFF] = open_desk,
-	[CMD_MINE] = prove,
+	[CMD_STAFF] = open_staff,
+	[CMD_MINE] = ask_card_check,
 };
 
 static bool is_offered(const struct session *s, enum session_command command)
@@ -312,13 +312,13 @@ static bool is_offered(const struct session *s, enum session_command command)
 	return session_find_command(&m, command) < m.len;
 }
 
-unsigned int session_obey(struct session *s, uint32_t number)
+unsigned int session_run_command(struct session *s, uint32_t number)
 {
 	enum session_command command = number < CMD_COUNT ? (enum session_command)number : CMD_NONE;
 
 	if (command != CMD_NONE && session_change_setting(s, command))
 		return 0;
 	if (command != CMD_NONE && is_offered(s, command))
-		return OBEY[command] == NULL ? 0 : OBEY[command](s);
+		return HANDLERS[command] == NULL ? 0 : HANDLERS[command](s);
 	return s->over == OVER_NONE ? session_say(s, NOTICE_NOT_UNDERSTOOD, 0) : 0;
 }

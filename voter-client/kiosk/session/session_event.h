@@ -83,7 +83,7 @@ enum session_event_kind {
 	EV_ANSWER,         /* values: one for each slot of the current contest */
 	EV_EDIT,           /* in the review; number: the contest to change */
 	EV_CARET,          /* number: the caret's new position in the code */
-	EV_STRANGE,        /* input that was not understood */
+	EV_BAD_INPUT,      /* input that was not understood */
 	/* from the clock */
 	EV_TICK,
 	EV_SCAN,           /* single-switch scanning: as EV_FOCUS, but not voter activity */

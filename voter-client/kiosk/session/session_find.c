@@ -79,7 +79,7 @@ size_t session_letters(const struct session *s, uint32_t out[static SESSION_LETT
 /* Options come first in the menu, so an option's position is its menu index. */
 void session_go_to_name(struct session *s, uint32_t option)
 {
-	session_cover(s, OVER_NONE);
+	session_overlay(s, OVER_NONE);
 	session_set_focus(s, votes_position(s, s->place, (uint16_t)option), false);
 }
 
@@ -95,7 +95,7 @@ void session_go_to_letter(struct session *s)
 	if (found == 1)
 		session_go_to_name(s, last);
 	else if (found > 1)
-		session_cover(s, OVER_FOUND);
+		session_overlay(s, OVER_FOUND);
 }
 
 void session_look_for_letter(struct session *s, uint32_t c)

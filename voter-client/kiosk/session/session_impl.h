@@ -14,10 +14,10 @@
 /* Switches to a screen, and sets its initial focus. */
 void session_enter(struct session *s, enum session_at at);
 /* Opens an overlay, or with OVER_NONE closes it. */
-void session_cover(struct session *s, enum session_over over);
+void session_overlay(struct session *s, enum session_over over);
 /* Closes the staff screen.  An abandoned locked ballot stays protected until its voter claims
  * it. */
-void session_leave_desk(struct session *s);
+void session_leave_staff(struct session *s);
 /* Shows a message.  Returns 0, so that a handler can return it as its effects. */
 unsigned int session_say(struct session *s, enum session_notice notice, uint32_t number);
 /* Resets for the next voter, or shows that the kiosk is out of service. */
@@ -49,7 +49,7 @@ unsigned int session_act(struct session *s, const struct session_event *ev);
 
 /* Carries out a command; `number` need not be a valid one.  Returns a mask of enum
  * session_effect. */
-unsigned int session_obey(struct session *s, uint32_t number);
+unsigned int session_run_command(struct session *s, uint32_t number);
 
 /* --- session_find.c --------------------------------------------------------------------------- */
 

@@ -8,7 +8,7 @@
 /* A setting's handler. */
 typedef void change(struct session *s);
 
-static void turn(uint8_t *setting, unsigned int count)
+static void cycle(uint8_t *setting, unsigned int count)
 {
 	*setting = (uint8_t)((*setting + 1u) % count);
 }
@@ -35,18 +35,18 @@ static void next_language(struct session *s)
 static void next_size(struct session *s)
 {
 	if (s->c.can.sizes)
-		turn(&s->set.size, SIZE_COUNT);
+		cycle(&s->set.size, SIZE_COUNT);
 }
 
 static void next_colours(struct session *s)
 {
 	if (s->c.can.colours)
-		turn(&s->set.colours, COLOURS_COUNT);
+		cycle(&s->set.colours, COLOURS_COUNT);
 }
 
 static void next_scan(struct session *s)
 {
-	turn(&s->set.scan, SETTING_SCANS);
+	cycle(&s->set.scan, SETTING_SCANS);
 }
 
 /* --- audio ------------------------------------------------------------------------------------ */
@@ -90,7 +90,7 @@ static void mute(struct session *s)
 	s->set.is_hidden = s->set.is_hidden && !s->set.is_muted;
 }
 
-static void hold(struct session *s)
+static void toggle_pause(struct session *s)
 {
 	s->set.is_paused = !s->set.is_paused;
 }
@@ -122,7 +122,7 @@ static change *const HEARD[CMD_COUNT] = {
 	[CMD_QUIETER] = quieter,
 	[CMD_LOUDER] = louder,
 	[CMD_MUTE] = mute,
-	[CMD_PAUSE] = hold,
+	[CMD_PAUSE] = toggle_pause,
 	[CMD_REPEAT] = repeat,
 	[CMD_SPELL] = spell,
 };

@@ -68,7 +68,7 @@ bool checks_is_good(const struct check *c)
 
 /* --- the checks ------------------------------------------------------------------------------- */
 
-static void look_at_paper(struct report *r)
+static void check_paper(struct report *r)
 {
 	static const struct { enum ready_colour colour; const char *text; } papers[] = {
 		[PRINTER_GOOD] = { READY_GOOD, WORDS("good") },
@@ -88,7 +88,7 @@ static void look_at_paper(struct report *r)
 		say(r, CHECK_PAPER, papers[paper].colour, "%s", word(r, papers[paper].text));
 }
 
-static void look_at_chain(struct report *r)
+static void check_chain(struct report *r)
 {
 	const struct booth_health *h = &r->out->health;
 	unsigned int quorum = h->nodes - (h->nodes - 1) / 3;
@@ -128,7 +128,7 @@ static void try_lock(struct report *r)
 		    word(r, WORDS("%u.%u seconds")), tenths / 10, tenths % 10);
 }
 
-static void look_at_disk(struct report *r)
+static void check_disk(struct report *r)
 {
 	struct statvfs disk;
 	uint64_t free_mb;
@@ -145,7 +145,7 @@ static void look_at_disk(struct report *r)
 		    word(r, WORDS("only %u MB are free")), (unsigned int)free_mb);
 }
 
-static void look_at_screen(struct report *r)
+static void check_screen(struct report *r)
 {
 	uint16_t columns = r->c->columns, rows = r->c->rows;
 
@@ -159,7 +159,7 @@ static void look_at_screen(struct report *r)
 		tell(r, CHECK_SCREEN, READY_GOOD, WORDS("good"));
 }
 
-static void look_at_keys(struct report *r)
+static void check_keys(struct report *r)
 {
 	unsigned int tried = (unsigned int)__builtin_popcount(*r->c->face->keys);
 
@@ -170,7 +170,7 @@ static void look_at_keys(struct report *r)
 		    FACE_KEYS);
 }
 
-static void look_at_sound(struct report *r)
+static void check_sound(struct report *r)
 {
 	const struct face_sound *lacks = &r->c->face->sound;
 
@@ -201,12 +201,12 @@ void checks_renew(struct checks *out, const struct checks_config *c)
 
 	booth_health(c->booth, &out->health);
 	out->good = 0;
-	look_at_paper(&r);
-	look_at_chain(&r);
-	look_at_disk(&r);
-	look_at_screen(&r);
-	look_at_keys(&r);
-	look_at_sound(&r);
+	check_paper(&r);
+	check_chain(&r);
+	check_disk(&r);
+	check_screen(&r);
+	check_keys(&r);
+	check_sound(&r);
 	out->red = 0;
 	for (size_t i = 0; i < CHECK_COUNT; i++) {
 		out->good += checks_is_good(&out->check[i]);

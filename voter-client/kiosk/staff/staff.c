@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LOOK_MS = 1000 };
+enum { POLL_MS = 1000 };
 
 /* --- state ------------------------------------------------------------------------------------ */
 
@@ -40,7 +40,7 @@ static struct checks_config config_of(const struct staff *d)
 	return c;
 }
 
-static void look(struct staff *d)
+static void run_checks(struct staff *d)
 {
 	const struct checks_config c = config_of(d);
 
@@ -50,13 +50,13 @@ static void look(struct staff *d)
 
 /* Refreshes the readiness report every second, so that it reacts when keypad buttons are tried or
  * paper is refilled. */
-static void look_again(struct staff *d)
+static void renew_checks(struct staff *d)
 {
 	const struct checks_config c = config_of(d);
 
 	if (d->at != STAFF_REPORT || d->now_ms < d->look_ms)
 		return;
-	d->look_ms = d->now_ms + LOOK_MS;
+	d->look_ms = d->now_ms + POLL_MS;
 	checks_renew(&d->checks, &c);
 	booth_refresh(d->booth);
 }
@@ -143,7 +143,7 @@ static void open_staff(struct staff *d)
 	events_add(d->c.events, EVENT_STAFF_IN, ROLE_POLL_WORKER, true, NULL);
 	d->at = has_ballot(d) ? STAFF_LEFT : STAFF_REPORT;
 	if (d->at == STAFF_REPORT)
-		look(d);
+		run_checks(d);
 }
 
 static void type(struct staff *d, uint32_t c)
@@ -205,7 +205,7 @@ static void begin_list(struct staff *d)
 }
 
 /* A long closing list is printed as several consecutive jobs. */
-static void go_on_printing(struct staff *d)
+static void continue_printing(struct staff *d)
 {
 	const struct session *s = booth_session(d->booth);
 
@@ -219,7 +219,7 @@ static void go_on_printing(struct staff *d)
 	d->list = NULL;
 }
 
-static bool obey(struct staff *d, enum staff_act act)
+static bool run_action(struct staff *d, enum staff_act act)
 {
 	const struct session *s = booth_session(d->booth);
 
@@ -257,7 +257,7 @@ static bool act(void *ctx, const struct session_event *ev, const struct menu_ite
 		return act_at_pin(d, ev, item);
 	if (item == NULL)
 		return true;
-	return item->command == CMD_STAFF_ACT ? obey(d, (enum staff_act)item->slot) : leave(d);
+	return item->command == CMD_STAFF_ACT ? run_action(d, (enum staff_act)item->slot) : leave(d);
 }
 
 /* --- setup and the periodic tick -------------------------------------------------------------- */
@@ -270,8 +270,11 @@ enum status staff_new(struct staff **out, const struct staff_config *c)
 	if (d == NULL)
 		return ST_NO_MEMORY;
 	d->c = *c;
-	d->door = (struct session_staff){ .ctx = d, .menu = menu, .act = act, .is_typing = is_typing,
-	                                 .screen = staff_screen };
+	d->callbacks = (struct session_staff){ .ctx = d,
+		                                   .menu = menu,
+		                                   .act = act,
+		                                   .is_typing = is_typing,
+		                                   .screen = staff_screen };
 	return ST_OK;
 }
 
@@ -284,9 +287,9 @@ void staff_free(struct staff *d)
 	mem_secret_free(d);
 }
 
-const struct session_staff *staff_door(const struct staff *d)
+const struct session_staff *staff_callbacks(const struct staff *d)
 {
-	return &d->door;
+	return &d->callbacks;
 }
 
 void staff_serve(struct staff *d, struct booth *b)
@@ -306,7 +309,7 @@ static void finish_closing(struct staff *d)
 	           st == ST_OK && booth_lost(d->booth) == 0, NULL);
 }
 
-static void go_on_closing(struct staff *d)
+static void continue_closing(struct staff *d)
 {
 	enum closing_state before = d->closing_state;
 
@@ -331,9 +334,9 @@ void staff_tick(struct staff *d, uint64_t now_ms)
 		(void)leave(d);   /* the session closed the screen after a time-out */
 	if (is_open && wait != pin_wait_s(d->c.pin, now_ms))
 		booth_refresh(d->booth);
-	go_on_closing(d);
-	go_on_printing(d);
-	look_again(d);
+	continue_closing(d);
+	continue_printing(d);
+	renew_checks(d);
 	if (!d->wants_void)
 		return;
 	d->wants_void = false;

@@ -30,7 +30,7 @@ struct staff_config {
 MUST_USE enum status staff_new(struct staff **out, const struct staff_config *c);
 void staff_free(struct staff *d);
 /* The callbacks for session_config.staff.  They are valid until staff_free. */
-const struct session_staff *staff_door(const struct staff *d);
+const struct session_staff *staff_callbacks(const struct staff *d);
 /* Attaches the booth.  The staff screen must not be opened before this. */
 void staff_serve(struct staff *d, struct booth *b);
 /* Advances closing, printing and other requested actions.  Call it after booth_tick. */

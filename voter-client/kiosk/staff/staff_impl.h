@@ -17,7 +17,7 @@ enum staff_message { SAYS_NOTHING, SAYS_WRONG, SAYS_PRINTING, SAYS_NO_SLIP };
 /* Kept in locked memory, because it holds the typed PIN. */
 struct staff {
 	struct staff_config c;
-	struct session_staff door;
+	struct session_staff callbacks;
 	struct booth *booth;
 	enum staff_at at;
 	uint64_t now_ms;

@@ -50,7 +50,7 @@ static void write_items(const struct staff *d, struct screen *out)
 {
 	struct menu m;
 
-	d->door.menu(d->door.ctx, &m);
+	d->callbacks.menu(d->callbacks.ctx, &m);
 	for (uint16_t i = 0; i < m.len; i++) {
 		struct screen_item *item = &out->item[out->items_len++];
 		struct button b;

@@ -176,7 +176,7 @@ struct missing {
 	size_t count;
 };
 
-static void look(void *ctx, const struct manifest_text *text)
+static void count_missing(void *ctx, const struct manifest_text *text)
 {
 	struct missing *search = ctx;
 	const struct manifest *m = search->c->m;
@@ -197,6 +197,6 @@ size_t clips_missing(const struct clips *c,
 {
 	struct missing search = { .c = c, .tell = tell, .ctx = ctx };
 
-	each_text(c->m, look, &search);
+	each_text(c->m, count_missing, &search);
 	return search.count;
 }

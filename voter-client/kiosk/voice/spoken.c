@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { LAST_CALL_S = 25 };    /* when the time-out warning is repeated */
+enum { LAST_WARNING_S = 25 }; /* when the time-out warning is repeated */
 
 /* --- sentences ------------------------------------------------------------------------------- */
 
@@ -26,13 +26,13 @@ static void one_line(struct spoken *t, const char *text, size_t len)
 	if (len == 0)
 		return;
 	if (text[len] == '\0') {
-		t->ear->hear(t->ear->ctx, t->language, text);
+		t->sink->emit(t->sink->ctx, t->language, text);
 		return;
 	}
 	len = len < sizeof(line) ? len : sizeof(line) - 1;
 	memcpy(line, text, len);
 	line[len] = '\0';
-	t->ear->hear(t->ear->ctx, t->language, line);
+	t->sink->emit(t->sink->ctx, t->language, line);
 	mem_wipe(line, len);
 }
 
@@ -183,7 +183,7 @@ void spoken_focus(struct spoken *t)
 		spoken_text(t, letter);
 		if (t->s->over == OVER_FIND)
 			found(t);
-		else if (t->hands == HANDS_KEYS)
+		else if (t->input == INPUT_KEYS)
 			spoken_print(t, words_in(t->language, "To choose, %s."), spoken_enter(t));
 		break;
 	case MENU_NAME:
@@ -208,7 +208,7 @@ void spoken_focus(struct spoken *t)
 /* --- what changed ---------------------------------------------------------------------------- */
 
 /* Announces how the last action changed the contest. */
-static void deed(struct spoken *t)
+static void say_action(struct spoken *t)
 {
 	const struct session *s = t->s;
 	const struct manifest_contest *c = votes_contest(s, s->place);
@@ -249,14 +249,14 @@ static void deed(struct spoken *t)
 }
 
 /* When a contest has just been completed, says how to continue. */
-static void way_on(struct spoken *t, const struct session *before)
+static void say_next_step(struct spoken *t, const struct session *before)
 {
 	const struct session *s = t->s;
 	bool is_blank = s->at == AT_CONTEST && s->over == OVER_NONE && votes_is_blank(s, s->place) &&
 	                !votes_is_blank(before, s->place);
 
 	if (is_blank || (s->deed == DEED_CHOSEN && votes_state(s, s->place) == VOTES_FULL))
-		spoken_onwards(t);
+		spoken_next_step(t);
 }
 
 /* Announces that "leave blank" was selected or deselected. */
@@ -332,12 +332,12 @@ static bool is_same_screen(const struct session *a, const struct session *b)
 	       a->set.speaks == b->set.speaks && a->shows_details == b->shows_details;
 }
 
-/* Repeats the time-out warning when LAST_CALL_S seconds are left. */
-static void last_call(struct spoken *t, const struct session *before)
+/* Repeats the time-out warning when LAST_WARNING_S seconds are left. */
+static void repeat_warning(struct spoken *t, const struct session *before)
 {
 	uint32_t now = session_seconds_left(t->s), then = session_seconds_left(before);
 
-	if (t->s->over != OVER_STILL || now > LAST_CALL_S || then <= LAST_CALL_S)
+	if (t->s->over != OVER_STILL || now > LAST_WARNING_S || then <= LAST_WARNING_S)
 		return;
 	if (t->s->at != AT_DECIDE)
 		spoken_print(t, words_count(t->language, "Your choices will be deleted in %u second.",
@@ -396,7 +396,7 @@ static void changes(struct spoken *t, const struct session *before)
 	}
 	settings(t, &before->set);
 	if (!has_acted(s, before)) {
-		last_call(t, before);
+		repeat_warning(t, before);
 		return;
 	}
 	if (t->screen->is_message) {
@@ -405,7 +405,7 @@ static void changes(struct spoken *t, const struct session *before)
 		typed(t, before);
 		return;
 	} else {
-		deed(t);
+		say_action(t);
 		blank(t, before);
 		if (s->caret != before->caret)
 			spoken_caret(t);
@@ -413,12 +413,12 @@ static void changes(struct spoken *t, const struct session *before)
 	if (has_moved(s, before))
 		spoken_focus(t);
 	else
-		way_on(t, before);
+		say_next_step(t, before);
 }
 
-void spoken_spelt(const struct spoken_ear *ear, const struct session *s, struct screen *screen)
+void spoken_spelt(const struct spoken_sink *sink, const struct session *s, struct screen *screen)
 {
-	struct spoken t = { .ear = ear, .s = s, .screen = screen,
+	struct spoken t = { .sink = sink, .s = s, .screen = screen,
 	                    .language = s->c.manifest->languages[s->set.language] };
 
 	session_screen(s, screen);
@@ -426,10 +426,10 @@ void spoken_spelt(const struct spoken_ear *ear, const struct session *s, struct 
 	mem_wipe(t.text, sizeof(t.text));
 }
 
-void spoken_say(const struct spoken_ear *ear, enum spoken_hands hands, const struct session *now,
+void spoken_say(const struct spoken_sink *sink, enum spoken_input input, const struct session *now,
                 const struct session *before, struct screen *screen)
 {
-	struct spoken t = { .ear = ear, .s = now, .screen = screen, .hands = hands,
+	struct spoken t = { .sink = sink, .s = now, .screen = screen, .input = input,
 	                    .language = now->c.manifest->languages[now->set.language] };
 
 	session_screen(now, screen);

@@ -13,22 +13,22 @@
 #include "voter-client/kiosk/screen/screen.h"
 
 /* Receives one sentence at a time.  `language` is one of the manifest's language tags. */
-struct spoken_ear {
-	void (*hear)(void *ctx, const char *language, const char *text);
+struct spoken_sink {
+	void (*emit)(void *ctx, const char *language, const char *text);
 	void *ctx;
 };
 
 /* The voter's input device: a keyboard; two switches, to move and to select; or a single switch
  * that selects while the focus moves by itself. */
-enum spoken_hands { HANDS_KEYS, HANDS_SWITCHES, HANDS_ONE_SWITCH };
+enum spoken_input { INPUT_KEYS, INPUT_SWITCHES, INPUT_ONE_SWITCH };
 
 /* Produces the prompts for the session `now`.  `before` is the session at the previous call, or
  * NULL to speak the whole screen.  `screen` is scratch space, and is secret. */
-void spoken_say(const struct spoken_ear *ear, enum spoken_hands hands, const struct session *now,
+void spoken_say(const struct spoken_sink *sink, enum spoken_input input, const struct session *now,
                 const struct session *before, struct screen *screen);
 
 /* Spells out the current number, name or code in the spelling alphabet. */
-void spoken_spelt(const struct spoken_ear *ear, const struct session *s, struct screen *screen);
+void spoken_spelt(const struct spoken_sink *sink, const struct session *s, struct screen *screen);
 
 /* The instruction for a command in the session's language, with %s for the key: "To cast your
  * ballot, %s." NULL if the command has none. */

@@ -10,11 +10,11 @@
 enum { SPOKEN_TEXT = 2 * LIMIT_TEXT_BYTES + 512 };
 
 struct spoken {
-	const struct spoken_ear *ear;
+	const struct spoken_sink *sink;
 	const struct session *s;
 	const struct screen *screen;
 	const char *language;
-	enum spoken_hands hands;
+	enum spoken_input input;
 	bool is_new;                 /* the whole screen is being spoken */
 	char text[SPOKEN_TEXT];      /* buffer for the current sentence */
 };
@@ -33,10 +33,10 @@ const char *spoken_enter(const struct spoken *t);
 /* Writes the instruction that leads from the focus to an item, such as "press the up arrow". */
 void spoken_key(struct spoken *t, char *out, size_t out_size, uint16_t item);
 /* Says how to reach or use a command's item. */
-void spoken_way(struct spoken *t, uint16_t item);
-/* Like spoken_way, for the focused item and then for the screen's other main commands, the nearest
+void spoken_hint(struct spoken *t, uint16_t item);
+/* Like spoken_hint, for the focused item and then for the screen's other main commands, the nearest
  * first. */
-void spoken_ways(struct spoken *t);
+void spoken_hints(struct spoken *t);
 /* The index of a command's item, or items_len if there is none. */
 uint16_t spoken_find(const struct spoken *t, enum session_command command);
 
@@ -53,7 +53,7 @@ void spoken_help(struct spoken *t);
 /* Says how many options there are, and how to reach the first. */
 void spoken_offer(struct spoken *t);
 /* Says how to continue from the current contest. */
-void spoken_onwards(struct spoken *t);
+void spoken_next_step(struct spoken *t);
 /* Spells out the current number, name or code. */
 void spoken_spell(struct spoken *t);
 

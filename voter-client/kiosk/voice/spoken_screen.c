@@ -12,7 +12,7 @@
 /* Without a printed slip the voter must note the ballot number, so this says how to hear it. */
 static void say_number(struct spoken *t)
 {
-	if (t->s->c.prints_nothing && t->hands == HANDS_KEYS && !session_is_waiting(t->s))
+	if (t->s->c.prints_nothing && t->input == INPUT_KEYS && !session_is_waiting(t->s))
 		spoken_print(t, words_in(t->language, "To hear the number of your ballot, press %s."),
 		             words_in(t->language, WORDS("S, as in sierra")));
 }
@@ -60,7 +60,7 @@ void spoken_language(struct spoken *t, uint16_t item)
 
 void spoken_help(struct spoken *t)
 {
-	if (t->hands == HANDS_KEYS)
+	if (t->input == INPUT_KEYS)
 		spoken_print(t, words_in(t->language, "For help, or a slower voice, %s."),
 		             words_in(t->language, "press F1"));
 }
@@ -76,7 +76,7 @@ static void start(struct spoken *t)
 				spoken_language(t, i);
 		return;
 	}
-	spoken_way(t, spoken_find(t, CMD_START));
+	spoken_hint(t, spoken_find(t, CMD_START));
 	spoken_help(t);
 }
 
@@ -97,7 +97,7 @@ static void ballot(struct spoken *t)
 	for (uint16_t i = 0; i < t->screen->lines_len; i++)
 		if (t->screen->line[i].role == LINE_PLAIN)
 			spoken_text(t, t->screen->line[i].text);
-	spoken_ways(t);
+	spoken_hints(t);
 }
 
 /* Says how to get back to the options from the buttons after them. */
@@ -109,7 +109,7 @@ static void say_change(struct spoken *t)
 	for (uint16_t i = 0; i < t->screen->items_len; i++)
 		if (t->screen->item[i].kind == MENU_OPTION || t->screen->item[i].kind == MENU_BLANK)
 			last = i;
-	spoken_key(t, key, sizeof(key), t->hands == HANDS_KEYS ? last : 0);
+	spoken_key(t, key, sizeof(key), t->input == INPUT_KEYS ? last : 0);
 	spoken_print(t, words_in(t->language, "To change it, %s."), key);
 }
 
@@ -123,7 +123,7 @@ void spoken_offer(struct spoken *t)
 	char key[2 * SPOKEN_LETTER_BYTES];
 
 	if (t->s->in_order) {
-		spoken_onwards(t);
+		spoken_next_step(t);
 		say_change(t);
 		return;
 	}
@@ -138,31 +138,31 @@ void spoken_offer(struct spoken *t)
 	}
 }
 
-void spoken_onwards(struct spoken *t)
+void spoken_next_step(struct spoken *t)
 {
 	uint16_t next = spoken_find(t, t->s->from_review ? CMD_REVIEW : CMD_NEXT);
 
-	if (t->hands == HANDS_KEYS)
+	if (t->input == INPUT_KEYS)
 		spoken_print(t, spoken_purpose(t->s, t->screen->item[next].command),
 		             words_in(t->language, "press the right arrow"));
 	else
-		spoken_way(t, next);
+		spoken_hint(t, next);
 }
 
 /* Lists the actions available from the question: the options, search, descriptions, and
  * continuing. */
-static void say_onwards(struct spoken *t)
+static void say_next_step(struct spoken *t)
 {
 	spoken_offer(t);
 	if (t->s->in_order)
 		return;
-	if (t->hands == HANDS_KEYS && spoken_find(t, CMD_FIND) < t->screen->items_len)
+	if (t->input == INPUT_KEYS && spoken_find(t, CMD_FIND) < t->screen->items_len)
 		spoken_print(t, spoken_purpose(t->s, CMD_FIND),
 		             words_in(t->language, "press F, as in foxtrot"));
-	if (t->hands == HANDS_KEYS && spoken_find(t, CMD_DETAILS) < t->screen->items_len)
+	if (t->input == INPUT_KEYS && spoken_find(t, CMD_DETAILS) < t->screen->items_len)
 		spoken_print(t, spoken_purpose(t->s, CMD_DETAILS),
 		             words_in(t->language, "press D, as in delta"));
-	spoken_onwards(t);
+	spoken_next_step(t);
 }
 
 static void contest(struct spoken *t)
@@ -180,10 +180,10 @@ static void contest(struct spoken *t)
 	if (item->place == PLACE_NEXT)
 		say_change(t);
 	else if (item->kind == MENU_ASK || item->kind == MENU_COMMAND)
-		say_onwards(t);
+		say_next_step(t);
 	else if (!votes_in_points(votes_contest(t->s, t->s->place)) &&
 	         (votes_state(t->s, t->s->place) == VOTES_FULL || votes_is_blank(t->s, t->s->place)))
-		spoken_onwards(t);
+		spoken_next_step(t);
 }
 
 static void review(struct spoken *t)
@@ -202,19 +202,19 @@ static void review(struct spoken *t)
 		}
 	if (t->screen->item[t->screen->focus].kind == MENU_CONTEST) {
 		spoken_focus(t);
-		spoken_way(t, spoken_find(t, CMD_LOCK));
+		spoken_hint(t, spoken_find(t, CMD_LOCK));
 		return;
 	}
-	spoken_way(t, t->screen->focus);
-	spoken_key(t, key, sizeof(key), t->hands == HANDS_KEYS ? last : 0);
+	spoken_hint(t, t->screen->focus);
+	spoken_key(t, key, sizeof(key), t->input == INPUT_KEYS ? last : 0);
 	spoken_print(t, words_in(t->language, "To change it, %s."), key);
 }
 
-static void decide(struct spoken *t)
+static void say_cast_or_audit(struct spoken *t)
 {
 	spoken_text(t, t->screen->title);
 	spoken_text(t, t->screen->status);
-	spoken_ways(t);
+	spoken_hints(t);
 	if (t->s->c.prints_nothing)
 		say_number(t);
 	else
@@ -222,7 +222,7 @@ static void decide(struct spoken *t)
 }
 
 /* The time-out warning, reduced to its essential instruction. */
-static void still(struct spoken *t)
+static void say_still_there(struct spoken *t)
 {
 	spoken_text(t, t->screen->title);
 	spoken_text(t, words_in(t->language, "Press any key."));
@@ -230,7 +230,7 @@ static void still(struct spoken *t)
 
 /* The abandoned-ballot screen.  Whoever wears the headphones is presumably the voter, and is told
  * how to continue. */
-static void call(struct spoken *t)
+static void say_call_staff(struct spoken *t)
 {
 	spoken_text(t, words_in(t->language, "Your ballot is not cast."));
 	spoken_print(t, words_in(t->language,
@@ -250,10 +250,10 @@ static void find(struct spoken *t)
 /* Explains the on-screen keyboard to switch users. */
 static void letters(struct spoken *t)
 {
-	if (t->hands == HANDS_SWITCHES)
+	if (t->input == INPUT_SWITCHES)
 		spoken_text(t, words_in(t->language, "Go through the letters with the move switch. Use the "
 		                                     "select switch to enter a letter."));
-	else if (t->hands == HANDS_ONE_SWITCH)
+	else if (t->input == INPUT_ONE_SWITCH)
 		spoken_text(t, words_in(t->language, "Press your switch at each letter of your code."));
 	if (t->s->typed_len > 0)
 		spoken_caret(t);
@@ -277,7 +277,7 @@ static void help(struct spoken *t)
 	char letter[SPOKEN_LETTER_BYTES];
 
 	spoken_text(t, t->screen->title);
-	for (size_t i = 0; t->hands == HANDS_KEYS && i < sizeof(keys) / sizeof(keys[0]); i++) {
+	for (size_t i = 0; t->input == INPUT_KEYS && i < sizeof(keys) / sizeof(keys[0]); i++) {
 		const char *key = keys[i].key;
 
 		if (key[0] == 'L' && t->s->c.manifest->languages_len == 1)
@@ -287,10 +287,10 @@ static void help(struct spoken *t)
 		spoken_print(t, words_in(t->language, keys[i].purpose),
 		             key[1] == '\0' ? letter : words_in(t->language, key));
 	}
-	spoken_ways(t);
+	spoken_hints(t);
 }
 
-static void any(struct spoken *t)
+static void say_generic(struct spoken *t)
 {
 	spoken_text(t, t->screen->title);
 	spoken_text(t, t->screen->ask);
@@ -300,12 +300,12 @@ static void any(struct spoken *t)
 	if (t->screen->items_len > 0 && t->screen->item[t->screen->focus].kind == MENU_NAME)
 		spoken_focus(t);
 	else if (t->screen->field == NULL)
-		spoken_ways(t);
+		spoken_hints(t);
 	else
 		letters(t);
 }
 
-static void base(struct spoken *t)
+static void say_main_screen(struct spoken *t)
 {
 	switch (t->s->at) {
 	case AT_START:
@@ -321,7 +321,7 @@ static void base(struct spoken *t)
 		review(t);
 		break;
 	case AT_DECIDE:
-		decide(t);
+		say_cast_or_audit(t);
 		break;
 	case AT_OUT:
 	case AT_CREDENTIAL:
@@ -334,7 +334,7 @@ static void base(struct spoken *t)
 	case AT_OPENED:
 	case AT_END:
 	case AT_COUNT:
-		any(t);
+		say_generic(t);
 		break;
 	}
 }
@@ -343,13 +343,13 @@ void spoken_screen(struct spoken *t)
 {
 	switch (t->s->over) {
 	case OVER_NONE:
-		base(t);
+		say_main_screen(t);
 		break;
 	case OVER_STILL:
-		still(t);
+		say_still_there(t);
 		break;
 	case OVER_CALL:
-		call(t);
+		say_call_staff(t);
 		break;
 	case OVER_FIND:
 		find(t);
@@ -363,7 +363,7 @@ void spoken_screen(struct spoken *t)
 	case OVER_PROOF:
 	case OVER_CALLED:
 	case OVER_STAFF:
-		any(t);
+		say_generic(t);
 		break;
 	}
 }

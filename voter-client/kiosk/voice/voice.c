@@ -104,7 +104,7 @@ static void take_answer(struct voice *v, const char *line)
 }
 
 /* Handles the child's pending replies.  Returns false if it has ended. */
-static bool listen_to(struct voice *v, int wait_ms)
+static bool read_answers(struct voice *v, int wait_ms)
 {
 	struct pollfd pfd = { .fd = v->speaker.fd, .events = POLLIN };
 	char *end;
@@ -134,7 +134,7 @@ static bool listen_to(struct voice *v, int wait_ms)
 
 /* Sends as much as the socket accepts without blocking, since a long ballot exceeds its buffer.  A
  * child that accepts nothing for STUCK_MS is ended, and restarted later. */
-static void hand_over(struct voice *v)
+static void flush_requests(struct voice *v)
 {
 	uint64_t now = clock_mono_ms();
 	ssize_t n;
@@ -152,14 +152,14 @@ static void hand_over(struct voice *v)
 	}
 }
 
-static void tell(struct voice *v, size_t len)
+static void queue_request(struct voice *v, size_t len)
 {
 	if (v->speaker.pid != 0 && v->out_len + len <= sizeof(v->out)) {
 		if (v->out_len == 0)
 			v->read_ms = clock_mono_ms();
 		memcpy(v->out + v->out_len, v->request, len);
 		v->out_len += len;
-		hand_over(v);
+		flush_requests(v);
 	}
 	mem_wipe(v->request, len);
 }
@@ -174,7 +174,7 @@ static void ask(struct voice *v, const char *format, ...)
 	len = vsnprintf(v->request, sizeof(v->request), format, ap);
 	va_end(ap);
 	if (len > 0 && (size_t)len < sizeof(v->request))
-		tell(v, (size_t)len);
+		queue_request(v, (size_t)len);
 }
 
 /* Interrupts speech, and drops the sentences that are not sent yet.  The first request is kept,
@@ -235,7 +235,7 @@ static size_t cut(const char *text, size_t len)
 	return at == 0 ? text_fit(text, len, most) : at;
 }
 
-static void write_down(const struct voice *v, const char *language, const char *text)
+static void log_sentence(const struct voice *v, const char *language, const char *text)
 {
 	if (v->written >= 0)
 		(void)dprintf(v->written, "%s\t%s\n", language, text);   /* only tests use this */
@@ -249,7 +249,7 @@ static void on_sentence(void *ctx, const char *language, const char *text)
 	if (!v->has_begun)
 		hush(v);
 	v->has_begun = true;
-	write_down(v, language, text);
+	log_sentence(v, language, text);
 	while (*text != '\0') {
 		struct clips_piece piece = clips_next(v->clips, index, text);
 
@@ -261,7 +261,7 @@ static void on_sentence(void *ctx, const char *language, const char *text)
 
 /* --- settings -------------------------------------------------------------------------------- */
 
-static void tell_settings(struct voice *v, const struct session_settings *set)
+static void send_settings(struct voice *v, const struct session_settings *set)
 {
 	static const unsigned int speed[SETTING_SPEEDS] = { 60, 75, 90, 100, 125, 160, 200 };
 	static const unsigned int volume[SETTING_VOLUMES] = { 15, 25, 40, 60, 85, 110, 140 };
@@ -286,7 +286,7 @@ static void call(struct voice *v, const struct session *s)
 
 	if (!is_called || was_called || (v->speaker.pid == 0 && begin_process(v) != ST_OK))
 		return;
-	tell_settings(v, &s->set);
+	send_settings(v, &s->set);
 	hush(v);
 	ask(v, "volume\t%u\nchime\n", CALL_VOLUME);
 	v->told.speed = UINT8_MAX;
@@ -296,11 +296,11 @@ static void call(struct voice *v, const struct session *s)
 
 /* --- the front end with speech ---------------------------------------------------------------- */
 
-static enum spoken_hands hands_of(const struct voice *v, const struct session *s)
+static enum spoken_input input_of(const struct voice *v, const struct session *s)
 {
 	if (s->set.scan != 0)
-		return HANDS_ONE_SWITCH;
-	return v->face.has_switches != NULL && *v->face.has_switches ? HANDS_SWITCHES : HANDS_KEYS;
+		return INPUT_ONE_SWITCH;
+	return v->face.has_switches != NULL && *v->face.has_switches ? INPUT_SWITCHES : INPUT_KEYS;
 }
 
 /* Whether only the voter can hear.  A machine without jack detection is assumed to have only
@@ -334,13 +334,13 @@ static void fall_silent(struct voice *v, const struct session *s)
 		return;
 	v->has_begun = true;
 	on_sentence(v, l, words_in(l, "The voice is off."));
-	if (hands_of(v, s) == HANDS_KEYS)
+	if (input_of(v, s) == INPUT_KEYS)
 		on_sentence(v, l, words_in(l, "To hear it again, press M, as in mike."));
 }
 
 static void speak(struct voice *v, const struct session *s)
 {
-	const struct spoken_ear ear = { .hear = on_sentence, .ctx = v };
+	const struct spoken_sink sink = { .emit = on_sentence, .ctx = v };
 	bool is_heard = s->set.speaks && !s->set.is_muted && is_private(v);
 
 	/* The next voter may use the headphones that the last one left plugged in. */
@@ -354,11 +354,11 @@ static void speak(struct voice *v, const struct session *s)
 	} else {
 		if (v->speaker.pid == 0 && begin_process(v) != ST_OK)
 			return;
-		tell_settings(v, &s->set);
+		send_settings(v, &s->set);
 		v->has_begun = false;
-		spoken_say(&ear, hands_of(v, s), s, v->was_heard ? &v->before : NULL, &v->screen);
+		spoken_say(&sink, input_of(v, s), s, v->was_heard ? &v->before : NULL, &v->screen);
 		if (v->has_begun)
-			write_down(v, "", "");
+			log_sentence(v, "", "");
 		screen_wipe(&v->screen);
 	}
 	v->before = *s;
@@ -380,8 +380,8 @@ static bool turns(struct voice *v, const struct session *s, struct session_event
 {
 	bool has_changed;
 
-	hand_over(v);
-	if (!listen_to(v, 0))
+	flush_requests(v);
+	if (!read_answers(v, 0))
 		end_process(v);
 	has_changed = v->has_jack && v->is_plugged != v->was_plugged;
 	v->was_plugged = v->is_plugged;
@@ -468,7 +468,7 @@ static enum status first_word(struct voice *v, struct fault *fault)
 	for (uint16_t i = 0; i < v->c.manifest->languages_len; i++)
 		ask(v, "speaks\t%s\n", v->c.manifest->languages[i]);
 	while (v->languages < v->c.manifest->languages_len && clock_mono_ms() < until &&
-	       listen_to(v, ANSWER_MS))
+	       read_answers(v, ANSWER_MS))
 		continue;
 	if (!v->has_card)
 		return fault_set(fault, ST_NOT_FOUND, "there is no sound card, or it cannot be used");
@@ -519,8 +519,8 @@ void voice_try(struct voice *v, const char *language, const char *text)
 	v->is_quiet = false;
 	v->has_begun = true;   /* do not interrupt the current sentence */
 	on_sentence(v, language, text);
-	while (!v->is_quiet && clock_mono_ms() < until && listen_to(v, ANSWER_MS))
-		hand_over(v);
+	while (!v->is_quiet && clock_mono_ms() < until && read_answers(v, ANSWER_MS))
+		flush_requests(v);
 }
 
 void voice_free(struct voice *v)

@@ -217,7 +217,7 @@ static int follow_calmly(const struct copy_source *from)
 
 static const char *in_tongue(const char *text)
 {
-	return words_in(words_spoken_here(), text);
+	return words_in(words_user_language(), text);
 }
 
 int run_watch(void)

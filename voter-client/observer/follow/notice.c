@@ -33,7 +33,7 @@ static void note(struct notice *n, enum status st)
 
 /* --- while people vote ----------------------------------------------------------------------- */
 
-static enum site_stand stand_of(enum lookout_stand s)
+static enum site_node_state node_state_of(enum lookout_stand s)
 {
 	switch (s) {
 	case STAND_AGREES:
@@ -60,8 +60,8 @@ static void keep_step(struct notice *n, const struct site_live *live)
 	n->step[n->steps++] = (struct site_step){ live->turnout_at, live->turnout };
 }
 
-static void look(struct site_live *out, struct notice *n, const struct copy *c,
-                 const struct lookout_view *v, struct presence *p)
+static void describe_state(struct site_live *out, struct notice *n, const struct copy *c,
+                           const struct lookout_view *v, struct presence *p)
 {
 	struct state_summary s;
 	struct election_day day;
@@ -78,7 +78,7 @@ static void look(struct site_live *out, struct notice *n, const struct copy *c,
 	memcpy(out->step, n->step, sizeof(out->step));
 	out->steps = n->steps;
 	for (uint32_t i = 0; i < v->nodes; i++) {
-		out->node[i].stand = stand_of(v->stand[i]);
+		out->node[i].state = node_state_of(v->stand[i]);
 		out->node[i].height = v->shown[i];
 		out->node[i].heard = presence_share(&p->node[i]);
 		out->node[i].longest_s = p->node[i].longest_ms / 1000;
@@ -129,7 +129,7 @@ void notice_tick(struct notice *n, struct copy *c, const struct lookout_view *v,
 	    !notice_is_due(n, v, r->said.reports_len, now_ms))
 		return;
 	said.manifest = c->m;
-	look(&live, n, c, v, p);
+	describe_state(&live, n, c, v, p);
 	for (uint16_t i = 0; st == ST_OK && i < 2 * c->m->languages_len; i++)
 		st = put(n, c, &live, &said, i / 2, i % 2 == 1);
 	n->shown = *v;

@@ -24,8 +24,8 @@ struct server {
 	struct MHD_Daemon *daemon;
 };
 
-static enum MHD_Result give(struct MHD_Connection *c, unsigned int code, struct MHD_Response *r,
-                            const char *type, const char *policy)
+static enum MHD_Result respond(struct MHD_Connection *c, unsigned int code, struct MHD_Response *r,
+                               const char *type, const char *policy)
 {
 	enum MHD_Result sent = MHD_NO;
 
@@ -43,8 +43,8 @@ static enum MHD_Result give(struct MHD_Connection *c, unsigned int code, struct 
 
 static enum MHD_Result refuse(struct MHD_Connection *c, unsigned int code, const char *why)
 {
-	return give(c, code, MHD_create_response_from_buffer(strlen(why), (void *)(uintptr_t)why,
-	            MHD_RESPMEM_PERSISTENT), "text/plain; charset=utf-8", static_file_strict_policy);
+	return respond(c, code, MHD_create_response_from_buffer(strlen(why), (void *)(uintptr_t)why,
+	               MHD_RESPMEM_PERSISTENT), "text/plain; charset=utf-8", static_file_strict_policy);
 }
 
 static enum MHD_Result answer(void *ctx, struct MHD_Connection *c, const char *url,
@@ -62,8 +62,8 @@ static enum MHD_Result answer(void *ctx, struct MHD_Connection *c, const char *u
 		return refuse(c, MHD_HTTP_METHOD_NOT_ALLOWED, "This place only shows files.\n");
 	if (!static_file_open(&file, s->folder, url))
 		return refuse(c, MHD_HTTP_NOT_FOUND, "There is no such file here.\n");
-	return give(c, MHD_HTTP_OK, MHD_create_response_from_fd64(file.size, file.fd), file.type,
-	            file.policy);
+	return respond(c, MHD_HTTP_OK, MHD_create_response_from_fd64(file.size, file.fd), file.type,
+	               file.policy);
 }
 
 /* --- starting and stopping ------------------------------------------------------------------- */

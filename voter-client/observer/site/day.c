@@ -37,7 +37,7 @@ static void count_hour(struct site_day *day, uint64_t hour)
 
 /* Record a kiosk's admission or closing report. Gateways are left out, because two gateways may
  * have relayed the same ballot. */
-static void hear_kiosk(struct site_day *day, const struct audit *a, const struct tx *tx)
+static void on_kiosk(struct site_day *day, const struct audit *a, const struct tx *tx)
 {
 	struct tx_device d;
 	struct tx_closing c;
@@ -60,13 +60,13 @@ static void hear_kiosk(struct site_day *day, const struct audit *a, const struct
 	}
 }
 
-void site_hear(struct site_day *day, const struct audit *a, const struct tx *tx)
+void site_add_tx(struct site_day *day, const struct audit *a, const struct tx *tx)
 {
 	struct ballot b;
 	struct ballot_test t;
 
-	chronicle_hear(&day->chronicle, a, tx);
-	hear_kiosk(day, a, tx);
+	chronicle_add(&day->chronicle, a, tx);
+	on_kiosk(day, a, tx);
 	if (tx->type == TX_BALLOT && ballot_decode(&b, a->manifest, tx) == ST_OK) {
 		keep_slip(day, b.body.tracker);
 		count_hour(day, a->head.time_min / 60);

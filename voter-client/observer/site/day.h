@@ -1,6 +1,6 @@
 /*
  * day.h: statistics for the result page that the chain's state lacks: kiosks' reports, ballots per
- * hour, and ballot numbers. The caller passes every transaction to site_hear before it makes the
+ * hour, and ballot numbers. The caller passes every transaction to site_add_tx before it makes the
  * page.
  */
 #ifndef KALPIS_OBSERVER_SITE_DAY_H
@@ -43,7 +43,7 @@ size_t site_hours(struct site_hours out[static SITE_HOURS], const struct site_da
                   uint32_t publish_min);
 
 /* Called for each transaction, from an observe_hook. *day must start zeroed. */
-void site_hear(struct site_day *day, const struct audit *a, const struct tx *tx);
+void site_add_tx(struct site_day *day, const struct audit *a, const struct tx *tx);
 void site_day_free(struct site_day *day);
 
 #endif

@@ -74,7 +74,7 @@ static void turnout(const struct site *s)
 	static const char *const COLUMNS[] = { WORDS("Turnout"), WORDS("Voters"), NULL };
 	const struct site_live *l = s->live;
 	char text[HTML_NUMBER], of[HTML_NUMBER], moment[CLOCK_TEXT];
-	unsigned int share = view_part(l->turnout, l->roll);
+	unsigned int share = view_permille(l->turnout, l->roll);
 
 	html_section(s, "turnout");
 	if (l->turnout == 0)
@@ -103,9 +103,9 @@ static void turnout(const struct site *s)
 
 /* --- nodes ----------------------------------------------------------------------------------- */
 
-static const char *stand(const struct site *s, enum site_stand stand)
+static const char *state(const struct site *s, enum site_node_state state)
 {
-	switch (stand) {
+	switch (state) {
 	case SITE_AGREES:
 		return words_in(s->tag, "agrees");
 	case SITE_SILENT:
@@ -127,10 +127,10 @@ static void node_row(const struct site *s, unsigned int i)
 
 	html(s, "<tr><th scope=\"row\"><div class=\"row\"><span>");
 	html_text(s, s->m->trustees[i].name);
-	html(s, l->node[i].stand == SITE_AGREES ? "</span><span class=\"soft\">" :
+	html(s, l->node[i].state == SITE_AGREES ? "</span><span class=\"soft\">" :
 	     "</span><strong>");
-	html_text(s, stand(s, l->node[i].stand));
-	html(s, l->node[i].stand == SITE_AGREES ? "</span>" : "</strong>");
+	html_text(s, state(s, l->node[i].state));
+	html(s, l->node[i].state == SITE_AGREES ? "</span>" : "</strong>");
 	html_format(s, "</div></th><td class=\"num share\">%s</td>",
 	            l->node[i].height == 0 ? "–" : html_number(text, s, l->node[i].height, 0));
 	html_format(s, "<td class=\"num share\">%s %%</td><td class=\"num share\">",
@@ -152,7 +152,7 @@ static void nodes(const struct site *s)
 	unsigned int agree = 0;
 
 	for (unsigned int i = 0; i < l->nodes; i++)
-		agree += l->node[i].stand == SITE_AGREES;
+		agree += l->node[i].state == SITE_AGREES;
 	html_section(s, "nodes");
 	html_say(s, words_count(s->tag, "%u of %u node shows the same record.",
 	                        "%u of %u nodes show the same record.", l->nodes), agree, l->nodes);

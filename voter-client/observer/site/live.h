@@ -10,7 +10,7 @@
 
 #include "common/audit/audit.h"
 
-enum site_stand {
+enum site_node_state {
 	SITE_AGREES,
 	SITE_SILENT,         /* it does not answer */
 	SITE_BEHIND,
@@ -35,7 +35,7 @@ struct site_live {
 	uint32_t roll;
 	uint32_t nodes;
 	struct {
-		enum site_stand stand;
+		enum site_node_state state;
 		uint64_t height;             /* the height that it reports, or 0 */
 		unsigned int heard;          /* availability in thousandths */
 		uint64_t longest_s;          /* longest outage, or 0 */

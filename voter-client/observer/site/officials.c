@@ -23,7 +23,7 @@ static unsigned int size_of(trustee_set set)
 /* Write one cell of a trustee's row. `all` is how many trustees took the step. Only a threshold of
  * trustees is needed, so a trustee who did not take it is shown neutrally, as "others did", unless
  * nobody took it. */
-static void did(const struct site *s, const char *fact, bool yes, unsigned int all)
+static void step_cell(const struct site *s, const char *fact, bool yes, unsigned int all)
 {
 	html_format(s, "<td data-fact=\"%s\">", fact);
 	html(s, yes ? "<svg class=\"tick\" role=\"img\" aria-label=\"" : "");
@@ -33,7 +33,7 @@ static void did(const struct site *s, const char *fact, bool yes, unsigned int a
 }
 
 /* Whether this archive shows that all trustees signed the manifest. */
-static bool has_constitution(const struct site *s)
+static bool is_manifest_signed(const struct site *s)
 {
 	return s->a->lines[AUDIT_CONSTITUTION].outcome == AUDIT_HELD;
 }
@@ -47,15 +47,15 @@ static void trustee_row(const struct site *s, unsigned int i)
 	html(s, "<tr><th scope=\"row\" data-fact=\"trustee\">");
 	html_text(s, s->m->trustees[i].name);
 	html(s, "</th>");
-	did(s, "signed-rules", has_constitution(s), 0);
+	step_cell(s, "signed-rules", is_manifest_signed(s), 0);
 	if (steps == 0 || steps == all) {
-		did(s, "signed-phases", steps == all, 1);
+		step_cell(s, "signed-phases", steps == all, 1);
 	} else {
 		html(s, "<td data-fact=\"signed-phases\">");
 		html_say(s, words_in(s->tag, "%d of 3"), steps);
 		html(s, "</td>");
 	}
-	did(s, "decrypted", has(s->sum.shared, i), size_of(s->sum.shared));
+	step_cell(s, "decrypted", has(s->sum.shared, i), size_of(s->sum.shared));
 	html(s, "</tr>\n");
 }
 
@@ -93,7 +93,7 @@ static void in_all(const struct site *s)
 	html_text(s, words_in(s->tag, "Total"));
 	html_format(s, "</th><td data-fact=\"all-signed\">%u</td><td></td><td "
 	            "data-fact=\"all-decrypted\">%u</td></tr></tfoot>\n</table>\n<p class=\"after\" "
-	            "data-fact=\"officials\">", has_constitution(s) ? s->m->trustees_len : 0,
+	            "data-fact=\"officials\">", is_manifest_signed(s) ? s->m->trustees_len : 0,
 	            size_of(s->sum.shared));
 	html_say(s, words_count(s->tag, "%s person could vote. The list of voters was kept by %s.",
 	                        "%s people could vote. The list of voters was kept by %s.",
@@ -107,7 +107,7 @@ static void in_all(const struct site *s)
 	html(s, "</div></section>\n");
 }
 
-void site_who(const struct site *s)
+void site_officials(const struct site *s)
 {
 	static const char *const COLUMNS[] = {
 		WORDS("Trustee"), WORDS("Signed the rules"), WORDS("Signed each phase"),

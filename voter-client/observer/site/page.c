@@ -117,9 +117,9 @@ static void details(const struct site *s)
 	site_slip(s);
 	html_fold_end(s);
 	html_fold(s, words_in(s->tag, "Ballots, officials and changes to the list"));
-	site_adding(s);
-	site_where(s);
-	site_who(s);
+	site_reconciliation(s);
+	site_turnout(s);
+	site_officials(s);
 	if (!has_problem)
 		site_reports(s);
 	html_fold_end(s);

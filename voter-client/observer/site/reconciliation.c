@@ -9,7 +9,7 @@
 #include "common/audit/view.h"
 #include "common/words/words.h"
 
-struct fall {
+struct waterfall {
 	const struct site *s;
 	uint64_t whole;          /* the count that fills the chart's width */
 	uint64_t left;           /* running total after the rows so far */
@@ -26,12 +26,12 @@ static bool shows_kiosks(const struct site *s)
 }
 
 /* n as a share of the chart's width, in hundredths of a percent. */
-static unsigned int place(const struct fall *f, uint64_t n)
+static unsigned int place(const struct waterfall *f, uint64_t n)
 {
 	return f->whole == 0 ? 0 : (unsigned int)((n * 10000 + f->whole / 2) / f->whole);
 }
 
-static void bar(const struct fall *f, enum step step, uint64_t count)
+static void bar(const struct waterfall *f, enum step step, uint64_t count)
 {
 	unsigned int from = step == STEP_MINUS ? place(f, f->left) : 0;
 	unsigned int wide = place(f, count), to = place(f, f->left);
@@ -47,7 +47,8 @@ static void bar(const struct fall *f, enum step step, uint64_t count)
 	html(f->s, "</svg>");
 }
 
-static void row(struct fall *f, const char *fact, const char *name, enum step step, uint64_t count)
+static void row(struct waterfall *f, const char *fact, const char *name, enum step step,
+                uint64_t count)
 {
 	static const char *const SIGN[] = { [STEP_FIRST] = "", [STEP_MINUS] = "−", [STEP_SUM] = "=",
 	                                    [STEP_LAST] = "=" };
@@ -63,7 +64,7 @@ static void row(struct fall *f, const char *fact, const char *name, enum step st
 	            html_number(text, f->s, count, 0));
 }
 
-static void row_unknown(const struct fall *f, const char *name)
+static void row_unknown(const struct waterfall *f, const char *name)
 {
 	const struct state_summary *sum = &f->s->sum;
 
@@ -79,7 +80,7 @@ static void row_unknown(const struct fall *f, const char *name)
 }
 
 /* The rows that come from the kiosks' closing reports. */
-static void rows_stated(struct fall *f)
+static void rows_stated(struct waterfall *f)
 {
 	static const char *const NAME[] = { WORDS("Encrypted at the kiosks"),
 	                                    WORDS("Used for audits"), WORDS("Void"),
@@ -104,7 +105,7 @@ static void rows_stated(struct fall *f)
 
 /* Whether all kiosks have reported and their reports match the chain. Each kiosk is checked
  * separately, because in the total an excess and a shortfall could cancel out. */
-static bool is_accounted(const struct fall *f)
+static bool is_accounted(const struct waterfall *f)
 {
 	const struct audit *a = f->s->a;
 
@@ -114,7 +115,7 @@ static bool is_accounted(const struct fall *f)
 	return f->is_known && a->incidents_len == 0;
 }
 
-static void sentence(const struct fall *f, uint64_t locked)
+static void sentence(const struct waterfall *f, uint64_t locked)
 {
 	const struct site *s = f->s;
 	uint32_t silent = s->sum.kiosks - s->sum.closings;
@@ -148,7 +149,7 @@ static void sentence(const struct fall *f, uint64_t locked)
 
 static void turnout(const struct site *s)
 {
-	unsigned int share = view_part(s->sum.live, s->sum.voters);
+	unsigned int share = view_permille(s->sum.live, s->sum.voters);
 	char live[HTML_NUMBER], roll[HTML_NUMBER], text[HTML_NUMBER];
 
 	html(s, "</tbody>\n<tfoot><tr data-fact=\"turnout\"><th scope=\"row\">");
@@ -159,20 +160,21 @@ static void turnout(const struct site *s)
 		html(s, "<tr data-fact=\"weighted-turnout\"><th scope=\"row\">");
 		html_text(s, words_in(s->tag, "Turnout by weight"));
 		html_format(s, "</th><td class=\"num\">%s %%</td></tr>",
-		            html_number(text, s, view_part(s->result->voted_weight, s->sum.voters_weight),
-		                        1));
+		            html_number(text, s,
+		                        view_permille(s->result->voted_weight, s->sum.voters_weight), 1));
 	}
 	html(s, "</tfoot>\n</table></div></section>\n");
 }
 
-void site_adding(const struct site *s)
+void site_reconciliation(const struct site *s)
 {
 	static const char *const COLUMNS[] = { WORDS("Step"), WORDS("Ballots"), NULL };
 	const struct chronicle *d = &s->day->chronicle;
 	const bool has_replaced = s->sum.ballots > s->sum.live;
 	uint64_t locked = d->cast + d->tested + d->voided;
-	struct fall f = { .s = s, .is_known = s->sum.closings == s->sum.kiosks && s->sum.kiosks > 0 &&
-	                                      shows_kiosks(s) };
+	struct waterfall f = { .s = s,
+		                   .is_known = s->sum.closings == s->sum.kiosks && s->sum.kiosks > 0 &&
+		                               shows_kiosks(s) };
 
 	f.whole = f.is_known && locked > s->sum.ballots ? locked : s->sum.ballots;
 	html_section(s, "adding-up");

@@ -39,7 +39,7 @@ static const char *party(char out[static NAME_BYTES], const struct site *s,
 }
 
 /* The offence that this kind of evidence proves. */
-static const char *deed(const struct site *s, enum evidence_kind kind)
+static const char *offence_text(const struct site *s, enum evidence_kind kind)
 {
 	switch (kind) {
 	case EVIDENCE_DOUBLE_VOTE:
@@ -89,7 +89,7 @@ static void one(const struct site *s, const struct audit_report *r)
 
 	if (is_proof(r)) {
 		html_say(s, words_in(s->tag, "%s %s. Reported by: %s."), party(about, s, &r->about),
-		         deed(s, r->kind), who);
+		         offence_text(s, r->kind), who);
 		return;
 	}
 	if (r->type == TX_INCIDENT)
@@ -238,7 +238,7 @@ static void kiosk_by_hand(const struct site *s, unsigned int kiosk)
 }
 
 /* List the corrections to the roll, late and missing ballots, and closing reports that trustees
- * approved. These break no rule but matter in a dispute. page/src/beside.ts recomputes them. */
+ * approved. These break no rule but matter in a dispute. page/src/anomalies.ts recomputes them. */
 static void by_hand(const struct site *s)
 {
 	struct election_day day;

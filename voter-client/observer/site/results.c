@@ -142,7 +142,7 @@ static void draw_foot(const struct site *s, const struct view *v)
 	html(s, "</span></p>\n");
 }
 
-static void draw_way(const struct site *s, const struct result_contest *c, unsigned int way)
+static void draw_counts(const struct site *s, const struct result_contest *c, unsigned int way)
 {
 	uint16_t rows[LIMIT_OPTIONS], len = result_rows(c, way, rows);
 	char text[RESULT_TEXT];
@@ -171,7 +171,7 @@ static void draw_way(const struct site *s, const struct result_contest *c, unsig
  * For a close race between two options, draw a magnified bar of the range around 50 %. Shares are
  * computed in thousandths of a percent, because tenths are too coarse.
  */
-static void draw_lens(const struct site *s, const struct result_contest *c)
+static void draw_close_race(const struct site *s, const struct result_contest *c)
 {
 	uint16_t order[LIMIT_OPTIONS], len = c->ways == 1 ? result_order(c, 0, order) : 0;
 	unsigned int per_mille, reach;
@@ -258,8 +258,8 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	html_paragraph(s, "margin", result_margin(text, c, l));
 	draw_lists(s, c);
 	for (unsigned int way = 0; way < c->ways; way++)
-		draw_way(s, c, way);
-	draw_lens(s, c);
+		draw_counts(s, c, way);
+	draw_close_race(s, c);
 	if (c->has_pairs)
 		site_pairs(s, c);
 	if (c->has_rounds)
@@ -289,7 +289,7 @@ static void draw_turnout(const struct site *s)
 	html(s, "</small><b>");
 	html_fact(s, "turnout", words_in(s->tag, "%s of %s have voted: %s %%"),
 	          html_number(live, s, s->sum.live, 0), html_number(roll, s, s->sum.voters, 0),
-	          html_number(share, s, view_part(s->sum.live, s->sum.voters), 1));
+	          html_number(share, s, view_permille(s->sum.live, s->sum.voters), 1));
 	html(s, "</b></a></li>\n");
 }
 

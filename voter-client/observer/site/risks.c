@@ -41,7 +41,7 @@ static void draw_row(const struct site *s, const struct result_contest *c)
 	struct risk_contest d;
 	char text[HTML_NUMBER];
 
-	risk_look(&d, &s->risk, c);
+	risk_assess(&d, &s->risk, c);
 	html_format(s, "<tr%s data-of=\"c%u\"><th scope=\"row\"><b data-fact=\"risk-title\">",
 	            d.kind == RISK_TESTED ? " class=\"enough\"" : "", c->index);
 	html_in(s, &c->contest->title);
@@ -52,7 +52,7 @@ static void draw_row(const struct site *s, const struct result_contest *c)
 		                      "Changing %s ballots could change the outcome.", d.changed),
 		          html_number(text, s, d.changed, 0));
 	else
-		html_text(s, words_in(s->tag, risk_why(c)));
+		html_text(s, words_in(s->tag, risk_why_unknown(c)));
 	html(s, "</small></th>");
 	draw_chance(s, &d);
 	html(s, "</tr>\n");

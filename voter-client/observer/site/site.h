@@ -164,7 +164,7 @@ void site_headline(const struct site *s);
 /* The live page's headline and explanation, which replace the verdict. */
 const char *site_phase(const struct site *s, enum election_phase phase);
 void site_live_why(const struct site *s);
-void site_adding(const struct site *s);
+void site_reconciliation(const struct site *s);
 void site_results(const struct site *s);
 /* The sections of result_summarise. */
 void site_summary(const struct site *s);
@@ -179,7 +179,7 @@ void site_decisions(const struct site *s);
 /* The sentence that introduces the six words of the fingerprint. */
 void site_words_label(const struct site *s);
 void site_slip(const struct site *s);
-void site_where(const struct site *s);
+void site_turnout(const struct site *s);
 /* A contest's results by district. */
 void site_districts(const struct site *s, const struct result_contest *c);
 /* The section on what the checks cannot show, such as whether the kiosks were honest. */
@@ -187,7 +187,7 @@ void site_risks(const struct site *s);
 /* The section on how the operator of an online election could have cheated. Nothing is written
  * unless people could vote online. */
 void site_trust(const struct site *s);
-void site_who(const struct site *s);
+void site_officials(const struct site *s);
 /* How many different hosts the nodes' addresses name. */
 unsigned int site_hosts(const struct manifest *m);
 /* The warning that cosignatures from a single host are not independent. A static string. */

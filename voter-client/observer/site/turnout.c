@@ -241,7 +241,7 @@ static void polls(const struct site *s)
 	html(s, "</p>\n");
 }
 
-void site_where(const struct site *s)
+void site_turnout(const struct site *s)
 {
 	const bool has_kiosks = s->risk.has_stations;
 	char text[HTML_NUMBER];

@@ -27,7 +27,7 @@ static bool is_running(const struct site *s)
 
 /* Whether the failure implicates the election itself, and not just this copy, which anybody could
  * have damaged. Only then is the banner red. */
-static bool speaks_against_election(const struct audit *a)
+static bool implicates_election(const struct audit *a)
 {
 	return a->verdict == AUDIT_PROBLEM && (a->cause == CAUSE_NONE || a->cause == CAUSE_DEFINITION ||
 	                                       a->cause == CAUSE_CONTRADICTION);
@@ -177,7 +177,7 @@ static void why(const struct site *s)
 		html_text(s, words_in(s->tag, "No ballot was decrypted, and none will be."));
 	else if (s->a->verdict == AUDIT_GOOD)
 		why_checked(s);
-	else if (speaks_against_election(s->a))
+	else if (implicates_election(s->a))
 		html_text(s, words_in(s->tag, "Do not rely on a result until this is explained."));
 	else if (s->a->cause != CAUSE_STRANGER)
 		html_text(s, words_in(s->tag, "That says nothing about the election: only this file is "
@@ -256,7 +256,7 @@ static void answer_cancelled(const struct site *s)
 
 	ask(s, words_in(s->tag, "Who decided?"));
 	html_say(s, words_in(s->tag, "These trustees signed the decision on %s:"),
-	         words_date_here(day, s->tag, (uint32_t)said->cancel_time));
+	         words_local_date(day, s->tag, (uint32_t)said->cancel_time));
 	for (uint16_t i = 0; i < s->m->trustees_len; i++) {
 		if ((said->cancelled >> i & 1) == 0)
 			continue;
@@ -284,7 +284,7 @@ static const char *shape(const struct site *s)
 		return "out";
 	if (s->a->verdict == AUDIT_GOOD)
 		return "yes";
-	return s->a->verdict == AUDIT_UNDECIDED ? "unsure" : speaks_against_election(s->a) ? "no" :
+	return s->a->verdict == AUDIT_UNDECIDED ? "unsure" : implicates_election(s->a) ? "no" :
 	       "torn";
 }
 
@@ -307,7 +307,7 @@ static void draw_band(const struct site *s)
 		html(s, "<dl class=\"asked\">");
 		if (is_cancelled(s))
 			answer_cancelled(s);
-		else if (speaks_against_election(s->a))
+		else if (implicates_election(s->a))
 			answer_contradiction(s);
 		else
 			answer_copy(s);
@@ -353,7 +353,7 @@ static void masthead(const struct site *s)
 	html(s, "</span>");
 	if (s->has_result) {
 		html(s, " <small data-fact=\"date\">");
-		html_text(s, words_date_here(day, s->tag, s->result->end_time));
+		html_text(s, words_local_date(day, s->tag, s->result->end_time));
 		html(s, "</small>");
 	}
 	if (s->m != NULL && s->m->rehearsal) {

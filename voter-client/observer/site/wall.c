@@ -87,7 +87,7 @@ static void draw_turnout(const struct site *s)
 	html(s, "<section>");
 	if (l->turnout > 0) {
 		html_format(s, "<p class=\"huge\">%s %%</p>\n<p class=\"t\">",
-		            html_number(share, s, view_part(l->turnout, l->roll), 1));
+		            html_number(share, s, view_permille(l->turnout, l->roll), 1));
 		html_say(s, words_count(s->tag, "%s of the %s eligible voters has voted.",
 		                        "%s of the %s eligible voters have voted.", l->turnout),
 		         html_number(voted, s, l->turnout, 0), html_number(roll, s, l->roll, 0));

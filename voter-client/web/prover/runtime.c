@@ -89,7 +89,7 @@ void rng_bytes(void *out, size_t len)
 }
 
 /* No CPU-specific arithmetic: libdecaf computes everything, as in voter-client/core/portable.c. */
-const struct fast_way *fast_chosen(void)
+const struct fast_backend *fast_chosen(void)
 {
 	return NULL;
 }

@@ -13,13 +13,13 @@ import { count, dateOf, DAY, language, momentOf, now, percent, say } from "./wor
 const POLL_MS = 15_000;
 const WARNING_DAYS = 90;
 
-/** Creates a draft election and opens it. `wish` follows the API's NewElection schema. */
-export async function create(wish: {
+/** Creates a draft election and opens it. `request` follows the API's NewElection schema. */
+export async function create(request: {
   kind: string;
   copy_of?: number;
   run_off?: number;
 }): Promise<void> {
-  go(linkTo((await call<Summary>("POST", "/elections", wish)).id));
+  go(linkTo((await call<Summary>("POST", "/elections", request)).id));
 }
 
 function when({ phase, opens, closes, changed, deletes, zone }: Summary): string {

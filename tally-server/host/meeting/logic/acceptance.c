@@ -186,7 +186,7 @@ static enum status give_up_seat(struct meeting *h, struct meeting_question *q, u
 	if ((st = chair_ask(&answer, ASK_SUCCESSOR, &choices, fault)) != ST_OK)
 		return st;
 	(void)snprintf(text, sizeof(text), answer == CHAIR_YES ?
-	               words_count(words_here(), "The seat goes to %s.", "The open seats go to %s.",
+	               words_count(words_locale(), "The seat goes to %s.", "The open seats go to %s.",
 	                           seats) : answer == CHAIR_VOTE ?
 	               talk_word("There is another vote.") : talk_word("The seat stays empty."), names);
 	if (answer == CHAIR_YES && meeting_office(h, q)->seats > 1)

@@ -402,7 +402,7 @@ unsigned int meeting_ready_count(const struct meeting *h)
 
 void meeting_show_agenda(const struct meeting *h)
 {
-	const char *tag = words_spoken_here();
+	const char *tag = words_user_language();
 
 	chair_gap();
 	chair_say(TALK_PLAIN, "%s: %u of %u cards are in use.", h->title, meeting_present_count(h),

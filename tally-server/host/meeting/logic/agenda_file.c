@@ -369,7 +369,7 @@ static void show_added(struct meeting *h, unsigned int first, const struct encod
 		chair_say(TALK_WAIT, "The agenda was read as Western European text. If \"%s\" is spelled "
 		          "wrongly, type undo, and save the file as UTF-8.", encoding->sample);
 	chair_say(h->questions > first ? TALK_OK : TALK_WAIT,
-	          words_count(words_here(), "%u question was added.", "%u questions were added.",
+	          words_count(words_locale(), "%u question was added.", "%u questions were added.",
 	                      h->questions - first), h->questions - first);
 }
 

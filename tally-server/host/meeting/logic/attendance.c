@@ -143,7 +143,8 @@ static enum status refuse_too_many(const char *name, unsigned int held, unsigned
                                    struct fault *fault)
 {
 	return chair_refuse(fault,
-	                    words_count(words_here(), "%s already holds %u proxy, and the limit is %u.",
+	                    words_count(words_locale(),
+	                                "%s already holds %u proxy, and the limit is %u.",
 	                                "%s already holds %u proxies, and the limit is %u.", held),
 	                    name, held, most);
 }
@@ -217,7 +218,7 @@ enum status meeting_limit_proxies(struct meeting *h, unsigned int most, struct f
 	if (most == 0)
 		chair_say(TALK_OK, "One person may hold any number of proxies.");
 	else
-		chair_say(TALK_OK, words_count(words_here(), "One person may hold at most %u proxy.",
+		chair_say(TALK_OK, words_count(words_locale(), "One person may hold at most %u proxy.",
 		                               "One person may hold at most %u proxies.", most), most);
 	return meeting_save(h, fault);
 }

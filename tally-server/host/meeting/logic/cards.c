@@ -118,7 +118,7 @@ static enum status write_pdf(struct meeting *h, const struct print_card *cards, 
                              struct fault *fault)
 {
 	char title[MEETING_NAME];
-	struct manifest m = { .title = { .in = { title } }, .languages = { words_spoken_here() },
+	struct manifest m = { .title = { .in = { title } }, .languages = { words_user_language() },
 	                      .languages_len = 1, .rehearsal = meeting_is_practice(h) };
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *bytes;

@@ -34,7 +34,7 @@ static void compute_outcome(struct counted *c, const struct meeting *h,
 		if (q->base == BASE_CARDS)
 			counts[w].ballots = counts[w].roll = present > way->all ? present : way->all;
 	}
-	outcome_reckon(&c->outcome, &rule, counts, c->ways, c->ballots, NULL, (uint16_t)q->names);
+	outcome_compute(&c->outcome, &rule, counts, c->ways, c->ballots, NULL, (uint16_t)q->names);
 }
 
 void meeting_count_contest(struct counted *out, const struct meeting *h,

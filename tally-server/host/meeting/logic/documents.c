@@ -122,8 +122,8 @@ enum status meeting_sign_in(struct meeting *h, struct fault *fault)
 	struct print_person *people = alloc_zero(h->members, sizeof(*people));
 	char (*names)[MEETING_LABEL] = alloc_zero((size_t)2 * h->members, sizeof(*names));
 	char title[MEETING_NAME];
-	struct print_evening e = { .title = printable(title, sizeof(title), h->title), .people = people,
-	                           .tag = words_spoken_here(), .people_len = h->members };
+	struct print_meeting e = { .title = printable(title, sizeof(title), h->title), .people = people,
+	                           .tag = words_user_language(), .people_len = h->members };
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *bytes = NULL;
 	size_t len;
@@ -317,7 +317,7 @@ static enum status write_front_page(const struct meeting *h, const char *folder)
 	              "max-width:42em;margin:2em auto;padding:0 1em}"
 	              "h2{font-size:1.15em;margin:1.4em 0 0}h3{font-size:1em}"
 	              "h3,p,ul{margin:.4em 0}blockquote{white-space:pre-wrap}</style>\n",
-	              words_spoken_here());
+	              words_user_language());
 	meeting_put_html(f, "title", h->title);
 	meeting_put_html(f, "h1", h->title);
 	meeting_put_html(f, "p", today(FORMAT_BUFFER));
@@ -359,9 +359,9 @@ static enum status write_take_home(const struct meeting *h, const char *folder,
 	static char text[MEETING_QUESTIONS][MEETING_TEXT],
 		answer[MEETING_QUESTIONS][MEETING_OUTCOME_BYTES];
 	char title[MEETING_NAME];
-	struct print_evening e = { .title = printable(title, sizeof(title), h->title),
+	struct print_meeting e = { .title = printable(title, sizeof(title), h->title),
 		                       .day = today(FORMAT_BUFFER),
-		                       .tag = words_spoken_here(),
+		                       .tag = words_user_language(),
 		                       .said = said,
 		                       .print = print,
 		                       .round = round,
@@ -474,7 +474,7 @@ enum status meeting_finish(struct meeting *h, bool *is_over, struct fault *fault
 		return st;
 	if (meeting_ready_count(h) > 0)
 		chair_say(TALK_WAIT,
-		          words_count(words_here(), "%u question has not been voted on.",
+		          words_count(words_locale(), "%u question has not been voted on.",
 		                      "%u questions have not been voted on.", meeting_ready_count(h)),
 		          meeting_ready_count(h));
 	if (!h->is_rehearsal && (st = chair_confirm(ASK_END_MEETING, fault)) != ST_OK)

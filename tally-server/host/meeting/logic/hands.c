@@ -69,7 +69,7 @@ static enum status check_shares(const struct meeting *h, const struct meeting_qu
 	if (!fits)
 		return chair_refuse(fault, "These shares do not fit the hands that were raised. Those who "
 		                    "can vote have %s shares. Nothing was recorded.",
-		                    digits_text(FORMAT_BUFFER, words_spoken_here(), present, h->decimals));
+		                    digits_text(FORMAT_BUFFER, words_user_language(), present, h->decimals));
 	return ST_OK;
 }
 
@@ -79,7 +79,7 @@ static void show_figure(const struct meeting *h, const char *name, uint64_t head
 		chair_say(TALK_LIST, "%s: %u", name, (unsigned int)heads);
 	else
 		chair_say(TALK_LIST, "%s: %u (shares: %s)", name, (unsigned int)heads,
-		          digits_text(FORMAT_BUFFER, words_spoken_here(), shares, h->decimals));
+		          digits_text(FORMAT_BUFFER, words_user_language(), shares, h->decimals));
 }
 
 enum status meeting_enter_hands(struct meeting *h, struct meeting_question *q,

@@ -63,7 +63,7 @@ static void put_number(FILE *f, const char *label, uint64_t n, unsigned int deci
 {
 	char text[DIGITS_TEXT];
 
-	put_row(f, label, digits_text(text, words_spoken_here(), n, decimals));
+	put_row(f, label, digits_text(text, words_user_language(), n, decimals));
 }
 
 /* --- one vote -------------------------------------------------------------------------------- */
@@ -291,7 +291,7 @@ static void put_uncounted(const struct outline *o, const struct meeting_event *e
 	else
 		put_timed(o, e, WORDS("Secret ballot %u has no result. %s"), (unsigned int)e->n[0],
 		          meeting_uncounted_text((enum meeting_uncounted)e->n[2]));
-	put(o->f, TEXT, words_count(words_here(), "%u ballot had been cast.",
+	put(o->f, TEXT, words_count(words_locale(), "%u ballot had been cast.",
 	                            "%u ballots had been cast.", e->n[1]), (unsigned int)e->n[1]);
 }
 
@@ -505,7 +505,7 @@ static void put_office(FILE *f, const struct meeting *h, const struct meeting_qu
 				        meeting_has_accepted(h, q, i) ? talk_word("accepted") :
 				                                        talk_word("acceptance not recorded"));
 	if (open > 0)
-		put(f, TEXT, words_count(words_here(), "%u seat remains open.", "%u seats remain open.",
+		put(f, TEXT, words_count(words_locale(), "%u seat remains open.", "%u seats remain open.",
 		                         open), open);
 }
 
@@ -757,7 +757,7 @@ enum status meeting_minutes_pdf(uint8_t **out, size_t *len, const struct meeting
 	memcpy(title, h->title, sizeof(title));
 	meeting_make_printable(title);
 	st = pdf_make(out, len, &(struct pdf_about){ .size = PDF_A4, .title = title, .foot = title,
-	                                             .language = words_spoken_here() },
+	                                             .language = words_user_language() },
 	              draw, outline, fault);
 	free(outline);
 	return st;

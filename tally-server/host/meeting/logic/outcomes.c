@@ -118,7 +118,7 @@ const char *meeting_outcome(const struct meeting *h, const struct meeting_questi
 	append(text, sizeof(text), " ", talk_word("Declined: %s."), names);
 	meeting_join_names(names, q, meeting_successors(h, q));
 	append(text, sizeof(text), " ", talk_word("Moved up after the count: %s."), names);
-	(void)snprintf(names, sizeof(names), words_count(words_here(), "%u seat remains open.",
+	(void)snprintf(names, sizeof(names), words_count(words_locale(), "%u seat remains open.",
 	                                                 "%u seats remain open.", open), open);
 	append(text, sizeof(text), " ", "%s", open > 0 ? names : "");
 	return text;

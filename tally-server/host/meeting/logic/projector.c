@@ -149,7 +149,7 @@ static void put_html(FILE *f, const struct meeting *h, const uint8_t *print, con
 	for (const char *c = text; *c != '\0'; c++)
 		lines += *c == '\n' ? 1u : *c == MEETING_NEW_PAGE ? 2u : 0u;
 	columns = lines > 70 ? 3 : lines > 28 ? 2 : 1;
-	(void)fprintf(f, "<!doctype html>\n<html lang=%s><meta charset=utf-8>", words_spoken_here());
+	(void)fprintf(f, "<!doctype html>\n<html lang=%s><meta charset=utf-8>", words_user_language());
 	if (h->is_hosted) {
 		rng_bytes(random, sizeof(random));
 		hex_encode(nonce, random, sizeof(random));
@@ -199,7 +199,7 @@ struct qr meeting_make_qr(const char *digits)
 {
 	struct qr q = { .side = 0 };
 
-	return qr_text(&q, digits, QR_SPARES_7) == ST_OK ? q : (struct qr){ .side = 0 };
+	return qr_text(&q, digits, QR_RECOVERS_7) == ST_OK ? q : (struct qr){ .side = 0 };
 }
 
 /* Closes the memory stream f, and saves its text. If the file cannot be written, it is removed, so

@@ -215,7 +215,7 @@ const char *meeting_quorum_text(char out[static FORMAT_BYTES], const struct meet
 const char *meeting_quorum_figure(char out[static FORMAT_BYTES], const struct meeting *h,
                                   const struct meeting_question *q, uint64_t n)
 {
-	return digits_text(out, words_spoken_here(), n, q->quorum_rule.is_shares ? h->decimals : 0);
+	return digits_text(out, words_user_language(), n, q->quorum_rule.is_shares ? h->decimals : 0);
 }
 
 static uint64_t count_present(const struct meeting *h, bool is_shares)

@@ -103,7 +103,7 @@ static uint32_t tied_in_contest(const struct meeting_question *q, const struct r
 static const char *explain_round(char out[static RESULT_TEXT], const struct meeting_question *q,
                                  const struct result_contest *c, unsigned int stage)
 {
-	const struct result_locale l = { 0, words_spoken_here() };
+	const struct result_locale l = { 0, words_user_language() };
 
 	return q->has_things ? result_transfer(out, c, stage, l) : result_round(out, c, stage, l);
 }
@@ -123,7 +123,7 @@ static void record_rounds(struct meeting *h, const struct meeting_question *q,
 
 		meeting_record_detail(h, q,
 		                      result_transfer(transfer, c, s,
-		                                      (struct result_locale){ 0, words_spoken_here() }));
+		                                      (struct result_locale){ 0, words_user_language() }));
 		winners += strlen(transfer);
 		if (s > 0)
 			votes = meeting_record(h, EVENT_ROUND, q, s + 1, r->decimals, rounds_exhausted(r, s))
@@ -154,7 +154,7 @@ static void record_rules(struct meeting *h, const struct meeting_question *q,
 	struct recorder to = { h, q };
 
 	result_explain(&(struct result_lines){ record_line, &to }, c,
-	               (struct result_locale){ 0, words_spoken_here() });
+	               (struct result_locale){ 0, words_user_language() });
 }
 
 /* Records the result of a ranked vote or of one with further rules, taking the winners from
@@ -184,7 +184,7 @@ static const char *figure(char out[static FORMAT_BYTES], const struct meeting_fi
 {
 	char text[DIGITS_TEXT];
 
-	return format_into(out, "%s", digits_text(text, words_spoken_here(), n, w->decimals));
+	return format_into(out, "%s", digits_text(text, words_user_language(), n, w->decimals));
 }
 
 static const char *name_way(const struct meeting_figures *w)
@@ -213,7 +213,7 @@ static void word_motion(char *out, const struct meeting_question *q, const struc
 		if (needed > 0)
 			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
 			                        w->is_shares ? talk_word(" %s shares were needed.") :
-			                        words_count(words_here(), " %s vote was needed.",
+			                        words_count(words_locale(), " %s vote was needed.",
 			                                    " %s votes were needed.", needed),
 			                        figure(FORMAT_BUFFER, w, needed));
 	}
@@ -251,7 +251,7 @@ static void word_elected(char *out, const struct meeting_question *q, const stru
 	                        verdict_words(q, len == 0 ? 0 : c->outcome.elected));
 	if (c->outcome.elected < q->seats && q->seats > 1)
 		(void)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
-		               words_count(words_here(), ". %u seat is still open.",
+		               words_count(words_locale(), ". %u seat is still open.",
 		                           ". %u seats are still open.", q->seats - c->outcome.elected),
 		               q->seats - c->outcome.elected);
 }
@@ -400,7 +400,7 @@ static enum status conclude_order(struct meeting *h, struct meeting_question *q,
                                   const struct result_contest *c, FILE *projector,
                                   struct fault *fault)
 {
-	const struct result_locale l = { 0, words_spoken_here() };
+	const struct result_locale l = { 0, words_user_language() };
 	char names[RESULT_TEXT] = "";
 	size_t len = 0;
 
@@ -430,14 +430,14 @@ static void show_votes(FILE *projector, const struct result_contest *c, const ch
 	char text[RESULT_TEXT + DIGITS_TEXT + 8], number[DIGITS_TEXT];
 
 	(void)snprintf(text, sizeof(text), "  %s: %s", name,
-	               digits_text(number, words_spoken_here(), votes, c->view[0].decimals));
+	               digits_text(number, words_user_language(), votes, c->view[0].decimals));
 	show_line(projector, text);
 }
 
 static void show_by_rules(const struct meeting_question *q, const struct result_contest *c,
                           FILE *projector)
 {
-	const struct result_locale l = { 0, words_spoken_here() };
+	const struct result_locale l = { 0, words_user_language() };
 	uint16_t order[LIMIT_OPTIONS], len = c->contest->lists == NULL ? 0 : result_lists(c, order);
 	char text[RESULT_TEXT];
 
@@ -499,7 +499,7 @@ static enum status conclude_by_rules(struct meeting *h, struct meeting_question 
 
 	if (tied != 0 && q->draws_lots && !h->is_rehearsal)
 		return draw_one(h, q, tied, fault);
-	(void)result_headline(text, c, (struct result_locale){ 0, words_spoken_here() });
+	(void)result_headline(text, c, (struct result_locale){ 0, words_user_language() });
 	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%.*s",
 	               (int)text_fit(text, strlen(text), MEETING_OUTCOME_BYTES / 2), text);
 	show_by_rules(q, c, projector);

@@ -152,10 +152,10 @@ void meeting_write_definition(FILE *f, const struct meeting *h, const struct mee
 	              "  \"publish_min\": %d, \"finish_minutes\": 0,%s\n"
 	              "  \"units\": [{\"id\": \"all\", \"name\": {\"%s\": \"%s\"}}],\n"
 	              "  \"styles\": [{\"id\": \"all\", \"unit\": \"all\", \"contests\": [",
-	              words_spoken_here(), MEETING_THRESHOLD,
+	              words_user_language(), MEETING_THRESHOLD,
 	              meeting_is_practice(h) ? " \"rehearsal\": true," : "", MEETING_VOTES_MIN,
 	              meeting_has_shares(h) ? " \"weights_reveal\": \"accepted\"," : "",
-	              words_spoken_here(), talk_word("Members"));
+	              words_user_language(), talk_word("Members"));
 	for (unsigned int i = 0; i < h->questions; i++)
 		if (is_on_ballot(&h->question[i], only)) {
 			(void)fprintf(f, "%s\"r%u-%u\"", mark, h->round, i + 1);
@@ -258,7 +258,7 @@ void meeting_attach_conductor(struct meeting *h)
 		.registrar = talk_word("Keeper of the minutes"),
 		.minutes_reason = "Meeting",
 		.manifest_name = h->has_phone_trustees ? LAYOUT_PROPOSAL : NULL, /* online.md 7.2 */
-		.invitation = { "meeting", h->title, "", words_spoken_here() },
+		.invitation = { "meeting", h->title, "", words_user_language() },
 	};
 	for (unsigned int i = 0; i < c->trustees; i++) {
 		struct conductor_trustee *t = &c->trustee[i];
@@ -580,8 +580,8 @@ enum status meeting_publish_decision(const struct meeting *h, const char *kind,
 	char contest[32], option[16];
 	const struct proposal_request r = {
 		.type = TX_DECISION, .text = text,
-		.wish = { .kind = kind, .contest = contest,
-		          .option = name < MEETING_OPTIONS ? option : NULL },
+		.details = { .kind = kind, .contest = contest,
+		             .option = name < MEETING_OPTIONS ? option : NULL },
 	};
 	bool by[MEETING_TRUSTEES];
 	enum status st;

@@ -49,7 +49,7 @@ static void put_escaped(FILE *f, const char *text)
 
 void meeting_json_text(FILE *f, const char *text, const char *beside)
 {
-	(void)fprintf(f, "{\"%s\": \"", words_spoken_here());
+	(void)fprintf(f, "{\"%s\": \"", words_user_language());
 	put_escaped(f, text);
 	if (beside != NULL)
 		(void)fprintf(f, " (%s)", beside);
@@ -245,7 +245,7 @@ static void show_details(const char *name, const char *facts, const struct meeti
 
 bool meeting_show_rules(const struct meeting *h, const struct meeting_question *q)
 {
-	const char *tag = words_spoken_here();
+	const char *tag = words_user_language();
 	char text[RULE_SENTENCE_TEXT];
 	struct manifest *m;
 	struct fault fault;

@@ -40,7 +40,7 @@ const char *meeting_trust_sentence(const struct meeting *h, unsigned int index)
 		talk_word("Three trustees keep the keys on their own phones, and two of them are needed to "
 		          "count. Their page comes from the server, so its operator could change the page "
 		          "to get the keys.") :
-		key_holders_server_sentence(server, meeting_host(FORMAT_BUFFER, h), words_spoken_here()),
+		key_holders_server_sentence(server, meeting_host(FORMAT_BUFFER, h), words_user_language()),
 		talk_word("The operator also supplies the page on which we vote, and could use it to read "
 		          "or change votes. The operator and the chair could vote with unused cards. We "
 		          "must trust them."),

@@ -174,8 +174,8 @@ void meeting_describe_turnout(char out[static MEETING_TEXT], const struct meetin
 			quorum = meeting_quorum_ballots(h, q);
 	if (h->is_single)   /* the number of cards was not stored */
 		(void)snprintf(out, MEETING_TEXT,
-		               words_count(words_here(), "%lu member has voted.", "%lu members have voted.",
-		                           count),
+		               words_count(words_locale(), "%lu member has voted.",
+		                           "%lu members have voted.", count),
 		               count);
 	else
 		(void)snprintf(out, MEETING_TEXT, talk_word("%lu of %u have voted."), count,

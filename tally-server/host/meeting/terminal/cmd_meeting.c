@@ -472,7 +472,7 @@ int run_meeting(void)
 		(void)meeting_refuse_phone_trustees(&fault);
 		return cli_misuse(&fault);
 	}
-	if (!host_opt.rehearse && !talk_is_there()) {
+	if (!host_opt.rehearse && !talk_is_terminal()) {
 		free(h);
 		(void)fault_set(&fault, ST_USAGE, "a meeting needs a terminal");
 		fault_next(&fault, "Run this command in a terminal window, or try it with --rehearse.");

@@ -110,7 +110,7 @@ static const char *describe(char out[static LABEL_BYTES], const struct meeting *
 
 	if (has_shares)
 		(void)snprintf(shares, sizeof(shares), " (%s)",
-		               digits_text(figure, words_spoken_here(), m->weight, h->decimals));
+		               digits_text(figure, words_user_language(), m->weight, h->decimals));
 	(void)snprintf(out, LABEL_BYTES, "%s%s%s%s", m->label, shares,
 	               m->is_absent ? ": " : m->holder[0] != '\0' ? " → " : "",
 	               m->is_absent ? talk_word("absent") : m->holder);

@@ -92,7 +92,7 @@ static enum status show_and_check(struct meeting *h, unsigned int i)
 	enum status st = typed == NULL || shown == NULL ? ST_NO_MEMORY : ST_AGAIN;
 
 	if (st == ST_AGAIN) {
-		secret_make_in(&h->words[i], words_spoken_here());
+		secret_make_in(&h->words[i], words_user_language());
 		secret_show(shown, &h->words[i]);
 		talk_say(TALK_PLAIN, "%s, these are your five secret words:", h->trustee[i]);
 		(void)fflush(stdout);

@@ -407,7 +407,7 @@ static void run(struct envelope *response, const struct envelope *request, const
 	struct fault fault;
 
 	if (c.settings == NULL)
-		c.settings = web_draft_settings(none, words_spoken_here());
+		c.settings = web_draft_settings(none, words_user_language());
 	web_folder_speak(c.settings);
 	if (c.h != NULL && (c.view != NULL || web_api_is_draft(home))) {
 		handle(&c);

@@ -74,7 +74,7 @@ static enum status give(struct web_mail *m, const struct meeting *h, const char 
 	if (m->card < MEETING_MEMBERS) {
 		message.sender_name = message.organisation = h->title;
 		message.origin = h->origin;
-		message.language = words_spoken_here();
+		message.language = words_user_language();
 		message.button = talk_word("Open my voting card");
 	}
 	settings.account.origin = h->origin;

@@ -40,7 +40,8 @@ void mail_settings_estimate(const struct online *o)
 	const size_t count = dir_number(&o->dir.work, STATE_LISTED);
 	char text[ONLINE_TEXT];
 
-	mail_status_estimate(text, o, words_here(), count, closes > from ? closes - from : UINT64_MAX);
+	mail_status_estimate(text, o, words_locale(), count,
+	                     closes > from ? closes - from : UINT64_MAX);
 	talk_say(TALK_PLAIN, "The codes are mailed when voting opens. %s", text);
 	if (limits.per_hour == 0 && limits.per_day == 0)
 		talk_say(TALK_PLAIN, "No hourly or daily limit is set. If your provider has one, set it "

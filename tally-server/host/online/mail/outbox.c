@@ -32,8 +32,8 @@ enum { REPORT_BYTES = QUEUE_TEXT_BYTES / 2 };
 
 /* --- one message ------------------------------------------------------------------------------ */
 
-static enum status give(struct sender *sender, const struct online *o, const char *name,
-                        struct mail_message *message, struct fault *fault)
+static enum status submit_mail(struct sender *sender, const struct online *o, const char *name,
+                               struct mail_message *message, struct fault *fault)
 {
 	const struct sender_settings settings = {
 		.account = { .server = o->answer[ANSWER_MAIL_SERVER], .user = o->answer[ANSWER_MAIL_USER],
@@ -63,8 +63,8 @@ static enum status give(struct sender *sender, const struct online *o, const cha
 static enum status give_notice(struct sender *sender, const struct online *o, const char *name,
                                const char *to, const char *text, struct fault *fault)
 {
-	return give(sender, o, name, &(struct mail_message){ .kind = MAIL_NOTICE, .to = to,
-	                                                     .text = text }, fault);
+	return submit_mail(sender, o, name, &(struct mail_message){ .kind = MAIL_NOTICE, .to = to,
+	                                                            .text = text }, fault);
 }
 
 enum status outbox_test(const struct online *o, const char *text, struct fault *fault)
@@ -275,7 +275,7 @@ static enum status begin(struct online *o, struct throttle *t, const struct queu
 	if ((st = throttle_save(t, &o->dir.work, fault)) != ST_OK ||
 	    (e->kind == QUEUE_CODE &&
 	     (st = queue_code_set_unseen(&o->dir, e->member, false, fault)) != ST_OK) ||
-	    give(&o->outbox.sender, o, e->name, &message, &cause) == ST_OK)
+	    submit_mail(&o->outbox.sender, o, e->name, &message, &cause) == ST_OK)
 		return st;
 	if (cause.st == ST_FORMAT || cause.st == ST_LIMIT)
 		failure.verdict = SMTP_BAD_ADDRESS;

@@ -112,7 +112,7 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 	const char *tag = m->languages[language];
 	char when[WORDS_MOMENT], trust[MAIL_TRUST_TEXT], help[ONLINE_TEXT];
 
-	pdf_speak(p, tag);
+	pdf_set_language(p, tag);
 	draw_head(p, o, who);
 	if (language == 0 && o->message[0] != '\0') {
 		pdf_paragraph(p, &BODY, o->message);

@@ -49,7 +49,7 @@ struct selectors {
 };
 
 struct settings {
-	struct voters_wish wish;   /* points into the conf and the selectors */
+	struct voters_config config;   /* points into the conf and the selectors */
 	struct selectors keep, leave_out;
 };
 
@@ -82,7 +82,7 @@ static enum status read_selectors(struct cli_list *out, struct selectors *s, con
 
 /* Parses a setting that decides whether rows are kept or left out. keep and leave_out are the words
  * for the two choices; leave_out is NULL if the setting does not offer that choice. */
-static enum status read_decision(enum wish_row *out, const struct conf *c, const char *key,
+static enum status read_decision(enum row_decision *out, const struct conf *c, const char *key,
                                  const char *keep, const char *leave_out, struct fault *fault)
 {
 	const char *text = setting(c, key);
@@ -93,7 +93,7 @@ static enum status read_decision(enum wish_row *out, const struct conf *c, const
 		return fault_set(fault, ST_CONFIG, "%s: the value of %s must be %s%s%s",
 		                 conf_origin(c, "members", key), key, keep, leave_out == NULL ? "" : " | ",
 		                 leave_out == NULL ? "" : leave_out);
-	*out = strcasecmp(text, keep) == 0 ? WISH_KEEP : WISH_LEAVE_OUT;
+	*out = strcasecmp(text, keep) == 0 ? ROW_KEEP : ROW_LEAVE_OUT;
 	return ST_OK;
 }
 
@@ -104,10 +104,10 @@ static enum status read_settings(struct settings *s, const struct conf *c, struc
 		[COLUMN_WEIGHT] = "weight_column", [COLUMN_NUMBER] = "number_column",
 		[COLUMN_NAME] = "name_column", [COLUMN_EMAIL] = "email_column"
 	};
-	struct voters_wish *w = &s->wish;
+	struct voters_config *w = &s->config;
 	enum status st;
 
-	w->source = WISH_KEYS;
+	w->source = FROM_INI_KEYS;
 	w->sheet = setting(c, "sheet");
 	w->encoding = setting(c, "encoding");
 	w->columns.heading = setting(c, "heading_row");
@@ -210,15 +210,15 @@ static enum status store_summary(const struct dir *dir, const struct voters *v,
 enum status members_import_list(const struct election_dir *dir, const struct form *form,
                                 const struct members_source *source, struct fault *fault)
 {
-	struct settings s = { .wish = { .source = WISH_DIALOGUE, .may_ask = source->is_asking,
-	                                .has_names = true, .needs_emails = true } };
+	struct settings s = { .config = { .source = FROM_DIALOGUE, .may_ask = source->is_asking,
+	                                  .has_names = true, .needs_emails = true } };
 	struct manifest *m = NULL;
 	struct voters v = { 0 };
 	struct postal postal = { .count = 0 };
 	enum status st = source->settings == NULL ? ST_OK : read_settings(&s, source->settings, fault);
 
 	if (st == ST_OK && (st = form_compile(&m, form, fault)) == ST_OK)
-		st = voters_ask(&v, m, source->name, source->bytes, source->len, &s.wish,
+		st = voters_ask(&v, m, source->name, source->bytes, source->len, &s.config,
 		                source->is_review, fault);
 	if (st == ST_OK)
 		st = find_postal(&postal, &v, source->settings, fault);

@@ -144,9 +144,9 @@ static enum status propose(struct online *o, const struct amendment *a, struct f
 	const struct manifest_contest *c = &o->conductor.chain.manifest->contests[a->contest];
 	const struct proposal_request r = {
 		.type = a->type, .text = a->text,
-		.wish = { .kind = a->is_correction ? "correction" :
-		                  a->type == TX_NOTICE ? "withdrawal" : "lot", .contest = c->id,
-		          .option = a->option == AMEND_WHOLE ? NULL : c->options[a->option].id }
+		.details = { .kind = a->is_correction ? "correction" :
+		                     a->type == TX_NOTICE ? "withdrawal" : "lot", .contest = c->id,
+		             .option = a->option == AMEND_WHOLE ? NULL : c->options[a->option].id }
 	};
 
 	return proposal_request(&o->conductor, &r, fault);

@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MIXER_PATIENCE_MIN = 2 * DAY_MIN };
+enum { MIXER_TIMEOUT_MIN = 2 * DAY_MIN };
 
 enum status propose_tell_lapse(const struct online *o, const char *command, const char *id,
                                struct fault *fault)
@@ -59,12 +59,12 @@ static enum status propose_request(struct online *o, struct fault *fault)
 	if (strcmp(strsep(&value, "\n"), "cancel") == 0)
 		r = (struct proposal_request){ .type = TX_CANCEL, .text = value };
 	else
-		r.wish.closes = value;
+		r.details.closes = value;
 	if (r.type == TX_EXTEND && strcmp(request, ACTION_EXTEND_TYPING) != 0 &&
 	    manifest_has_paper(o->conductor.chain.manifest)) {
 		clock_format(typing_ends, 60 * (dir_number(&o->dir.work, STATE_EXTEND_UNTIL) +
 		                                chain_closes(o) - online_closes(o)), 1);
-		r.wish = (struct draft_wish){ .closes = typing_ends, .members_close = value };
+		r.details = (struct draft_request){ .closes = typing_ends, .members_close = value };
 	}
 	if ((st = proposal_request(&o->conductor, &r, fault)) != ST_OK &&
 	    online_phase(o) != ONLINE_OPEN &&
@@ -113,8 +113,8 @@ static enum tx_type due_proposal(const struct online *o)
 	if (due.act == DUE_END && !due.is_automatic && now >= due.not_before &&
 	    (!election_is_owing(e, ONLINE_GATEWAY) || now >= election_time(e) + HOUR_MIN))
 		return TX_END;
-	return due.act == DUE_MIX && now >= election_time(e) + MIXER_PATIENCE_MIN ? TX_MIXERS :
-	                                                                            TX_GENESIS;
+	return due.act == DUE_MIX && now >= election_time(e) + MIXER_TIMEOUT_MIN ? TX_MIXERS :
+	                                                                           TX_GENESIS;
 }
 
 static enum status drop_if_stale(const struct online *o, bool has_late_list, struct fault *fault)

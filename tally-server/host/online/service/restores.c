@@ -91,13 +91,13 @@ static enum status record(struct restore *r, const struct online *o, struct faul
 static enum status file_report(struct online *o, const char *key, const char *text,
                                struct fault *fault)
 {
-	const struct report_wish wish = { .category = "equipment", .text = text };
+	const struct report_wish request = { .category = "equipment", .text = text };
 	char tx[KEY_BYTES + 4];
 	enum status st = ST_OK;
 
 	(void)snprintf(tx, sizeof(tx), "%s.tx", key);
 	if (!dir_has(&o->dir.work, tx))
-		st = officials_report(&o->conductor, &wish, tx, fault);
+		st = officials_report(&o->conductor, &request, tx, fault);
 	return st == ST_OK ? nodes_submit(&o->dir.work, tx, fault) : st;
 }
 

@@ -608,7 +608,7 @@ void answers_load(struct online *o)
 	text_mask(o->title);
 	if (!dir_get(&o->dir.work, language, sizeof(o->language), STATE_LANGUAGE) ||
 	    language[strspn(language, TAG_CHARACTERS)] != '\0')
-		(void)snprintf(language, sizeof(o->language), "%s", words_spoken_here());
+		(void)snprintf(language, sizeof(o->language), "%s", words_user_language());
 }
 
 enum status step_answers(struct online *o, struct fault *fault)

@@ -258,7 +258,7 @@ int run_online(void)
 	if (o == NULL)
 		return CLI_OS;
 	o->is_system = host_opt.home == NULL && !host_opt.rehearse;
-	o->is_asking = talk_is_there() && !host_opt.yes;
+	o->is_asking = talk_is_terminal() && !host_opt.yes;
 	o->plays_everybody = host_opt.rehearse && host_opt.yes;
 	talk_begin();
 	st = run_in_home(o, &fault);

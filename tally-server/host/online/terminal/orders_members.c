@@ -74,7 +74,7 @@ static void put_members(const struct online *o, const struct delivery *d, const 
 		put_member(o, d, i, is_json);
 	}
 	if (!is_json) {
-		mail_status_totals(stdout, d, words_here());
+		mail_status_totals(stdout, d, words_locale());
 		return;
 	}
 	printf("], \"totals\": ");
@@ -130,7 +130,7 @@ enum status order_confirm(const struct online *o, const char *word, struct fault
 
 static void say_left(const struct reissue *r)
 {
-	talk_say(TALK_PLAIN, words_count(words_here(), "%u more code can be replaced.",
+	talk_say(TALK_PLAIN, words_count(words_locale(), "%u more code can be replaced.",
 	                                 "%u more codes can be replaced.", r->left), r->left);
 }
 
@@ -371,9 +371,9 @@ enum status order_replace(struct online *o, const struct order_call *call, struc
 	    (st = reissue_begin(&r, o, fault)) == ST_OK &&
 	    (st = choose(&c, &r, list, fault)) == ST_OK &&
 	    (st = check_choice(&chosen, &c, &r, fault)) == ST_OK) {
-		mail_status_estimate(text, o, words_here(), chosen, r.closes > clock_unix_min() ?
+		mail_status_estimate(text, o, words_locale(), chosen, r.closes > clock_unix_min() ?
 		                     r.closes - clock_unix_min() : UINT64_MAX);
-		talk_say(TALK_PLAIN, words_count(words_here(), "%zu member who has not voted gets a new "
+		talk_say(TALK_PLAIN, words_count(words_locale(), "%zu member who has not voted gets a new "
 		         "code. %s", "%zu members who have not voted get a new code. %s", chosen), chosen,
 		         text);
 		if ((st = order_confirm(o, "replace", fault)) == ST_OK &&
@@ -407,7 +407,7 @@ static enum status print_letters(struct reissue *r, int fd, const struct order_c
 		st = write(fd, l.pdf, l.len) == (ssize_t)l.len && fsync(fd) == 0 ?
 		     letters_confirm(&l, r, fault) : cannot_write(call->argument[0], fault);
 	if (st == ST_OK) {
-		talk_say(TALK_OK, words_count(words_here(), "%zu letter is in %s.",
+		talk_say(TALK_OK, words_count(words_locale(), "%zu letter is in %s.",
 		                              "%zu letters are in %s.", l.count),
 		         l.count, call->argument[0]);
 		talk_say(TALK_NEXT, "Print the file, post the letters in sealed envelopes, and then delete "

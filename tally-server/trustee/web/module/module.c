@@ -47,7 +47,7 @@ static enum status read_text(const char *name, char *out, size_t size)
 	return st;
 }
 
-static void send_paper(const void *p, size_t len)
+static void send_document(const void *p, size_t len)
 {
 	page_write("papers", p, len);
 }
@@ -117,7 +117,7 @@ enum status module_card(void)
 	    (st = read_text("node", text, sizeof(text))) == ST_OK &&
 	    (st = pubfile_parse(&node, text, strlen(text))) == ST_OK &&
 	    (st = trustee_card(&key, &node, name, address, card, &len, &fault)) == ST_OK)
-		send_paper(card, len);
+		send_document(card, len);
 	return st;
 }
 
@@ -200,7 +200,7 @@ enum status module_sign(void)
 
 	if (st != ST_OK)
 		return st;
-	send_paper(sig, sizeof(sig));
+	send_document(sig, sizeof(sig));
 	return module_ceremony();
 }
 
@@ -265,7 +265,7 @@ static void send_line(char kind, const char *label, const char *text)
 	char line[2 * RULE_SENTENCE_TEXT + 4];
 
 	(void)snprintf(line, sizeof(line), "%c%s\t%s", kind, label, text);
-	send_paper(line, strlen(line));
+	send_document(line, strlen(line));
 }
 
 static void send_consent(enum consent_kind kind, const char *label, const char *text)
@@ -305,7 +305,7 @@ enum status module_ceremony(void)
 	                 ceremony_make(&visit, &tx, &len, &found, &fault);
 
 	if (st == ST_OK)
-		send_paper(tx, len);
+		send_document(tx, len);
 	free(tx);
 	return st;
 }
@@ -414,7 +414,7 @@ enum status module_approve(void)
 	if (st == ST_OK) {
 		act_approve(visit.params, &p, visit.index, &visit.secret, &a);
 		if ((st = approval_encode(&a, bytes, sizeof(bytes), &len)) == ST_OK)
-			send_paper(bytes, len);
+			send_document(bytes, len);
 	}
 	free(file);
 	return st;
@@ -437,7 +437,7 @@ static enum status send_layer(void *ctx, const uint8_t *tx, size_t len, size_t i
                               struct fault *unused)
 {
 	(void)ctx, (void)i, (void)of, (void)unused;
-	send_paper(tx, len);
+	send_document(tx, len);
 	return ST_OK;
 }
 
@@ -450,7 +450,7 @@ enum status module_decrypt(void)
 	if (st != ST_OK)
 		return st;
 	if (share_is_due(&visit) && (st = share_make(&visit, &tx, &len, &fault)) == ST_OK)
-		send_paper(tx, len);
+		send_document(tx, len);
 	free(tx);
 	if (st != ST_OK || mixing_is_done(visit.params))
 		return st;

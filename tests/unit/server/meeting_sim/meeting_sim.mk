@@ -6,7 +6,7 @@ MEETING_SIM_WRAPPED := conductor_step conductor_refresh conductor_is_in conducto
 	office_archive audit_free result_new result_free print_cards \
 	print_sign_in \
 	print_take_home pdf_make fgets \
-	passphrase_ask_echo passphrase_show talk_is_there usleep file_write fsync rng_bytes
+	passphrase_ask_echo passphrase_show talk_is_terminal usleep file_write fsync rng_bytes
 $(BUILD)/tests/unit/server/test_meeting_walk: $(MEETING_SIM)
 $(BUILD)/tests/unit/server/test_meeting_walk: TEST_AR := $(MEETING_SIM_WRAPPED:%=-Wl,--wrap=%) $(MEETING_SIM) $(LIBTEST) \
 	$(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)

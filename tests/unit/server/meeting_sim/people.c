@@ -384,8 +384,8 @@ void __wrap_passphrase_show(const char *text)
 	(void)fclose(f);
 }
 
-bool __wrap_talk_is_there(void);
-bool __wrap_talk_is_there(void)
+bool __wrap_talk_is_terminal(void);
+bool __wrap_talk_is_terminal(void)
 {
 	return true;
 }

@@ -477,7 +477,7 @@ static void fill(const char *text, uint16_t names, const struct sim_chain *now)
 	if (strncmp(text, "\"type\": \"ranked\"", 16) == 0)
 		count_rounds(c);
 	else
-		outcome_reckon(&c->outcome, &def->outcome, &count, 1, now->ballots, NULL, names);
+		outcome_compute(&c->outcome, &def->outcome, &count, 1, now->ballots, NULL, names);
 }
 
 enum status __wrap_office_archive(struct audit *a, const char *path, const uint8_t *fingerprint,
@@ -569,18 +569,18 @@ enum status __wrap_pdf_make(uint8_t **out, size_t *len, const struct pdf_about *
 	return paper(out, len);
 }
 
-enum status __wrap_print_sign_in(uint8_t **out, size_t *len, struct print_evening *e,
+enum status __wrap_print_sign_in(uint8_t **out, size_t *len, struct print_meeting *e,
                                  enum pdf_size size, struct fault *fault);
-enum status __wrap_print_sign_in(uint8_t **out, size_t *len, struct print_evening *e,
+enum status __wrap_print_sign_in(uint8_t **out, size_t *len, struct print_meeting *e,
                                  enum pdf_size size, struct fault *fault)
 {
 	(void)e, (void)size, (void)fault;
 	return paper(out, len);
 }
 
-enum status __wrap_print_take_home(uint8_t **out, size_t *len, struct print_evening *e,
+enum status __wrap_print_take_home(uint8_t **out, size_t *len, struct print_meeting *e,
                                    enum pdf_size size, struct fault *fault);
-enum status __wrap_print_take_home(uint8_t **out, size_t *len, struct print_evening *e,
+enum status __wrap_print_take_home(uint8_t **out, size_t *len, struct print_meeting *e,
                                    enum pdf_size size, struct fault *fault)
 {
 	(void)e, (void)size, (void)fault;

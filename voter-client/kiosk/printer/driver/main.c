@@ -30,7 +30,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { REQUEST_BYTES = 8192, LOOK_MS = 1000 };
+enum { REQUEST_BYTES = 8192, POLL_MS = 1000 };
 
 static struct {
 	const char *device;
@@ -61,7 +61,7 @@ static void answer(const char *what, const char *which)
 		exit(CLI_IO);   /* the kiosk is gone */
 }
 
-static void look(struct driver *d)
+static void report_paper(struct driver *d)
 {
 	enum driver_paper paper = d->printer.paper(d->printer.ctx);
 
@@ -94,11 +94,11 @@ static void print(struct driver *d, const char *id, bool is_whole)
 	mem_wipe(&d->strip, sizeof(d->strip));   /* it may hold a secret code */
 	d->is_broken = false;
 	if (st != ST_OK)
-		look(d);   /* report the cause before the failure */
+		report_paper(d);   /* report the cause before the failure */
 	answer(st == ST_OK ? "done" : "failed", id);
 }
 
-static void obey(struct driver *d, char *line)
+static void handle_request(struct driver *d, char *line)
 {
 	char *tab = strchr(line, '\t');
 	const char *text = tab == NULL ? "" : tab + 1;
@@ -115,7 +115,7 @@ static void obey(struct driver *d, char *line)
 		print(d, text, line[0] == 'p');
 }
 
-static void obey_all(struct driver *d)
+static void handle_requests(struct driver *d)
 {
 	char *end;
 
@@ -123,7 +123,7 @@ static void obey_all(struct driver *d)
 		size_t len = (size_t)(end - d->in) + 1;
 
 		*end = '\0';
-		obey(d, d->in);
+		handle_request(d, d->in);
 		d->have -= len;
 		memmove(d->in, end + 1, d->have);
 		mem_wipe(d->in + d->have, len);
@@ -143,14 +143,14 @@ static void serve(struct driver *d)
 	for (;;) {
 		ssize_t n;
 
-		look(d);
-		if (poll(&in, 1, LOOK_MS) == 0)
+		report_paper(d);
+		if (poll(&in, 1, POLL_MS) == 0)
 			continue;
 		n = read(STDIN_FILENO, d->in + d->have, sizeof(d->in) - d->have);
 		if (n <= 0)
 			return;
 		d->have += (size_t)n;
-		obey_all(d);
+		handle_requests(d);
 	}
 }
 

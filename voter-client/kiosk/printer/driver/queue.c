@@ -26,7 +26,7 @@ enum {
 	CONNECT_MS = 3000,
 	REACH_MS = 10000,         /* how long CUPS may try to reach the printer */
 	JOB_MS = 60000,
-	LOOK_US = 250000,
+	POLL_US = 250000,
 	HOST_MAX = 256,
 	URI_MAX = 512
 };
@@ -274,7 +274,7 @@ static enum driver_paper wait_for(struct queue *q, int job, bool *is_out)
 			return PAPER_GOOD;
 		if (cause == PAPER_OFFLINE ? waited >= REACH_MS : paper > PAPER_LOW || waited >= JOB_MS)
 			return cause;
-		(void)usleep(LOOK_US);
+		(void)usleep(POLL_US);
 		paper = look(q);
 	}
 }

@@ -43,7 +43,7 @@ static void hang_up(struct receipt *r)
 	r->retry_ms = clock_mono_ms() + RETRY_MS;
 }
 
-static bool is_there(struct receipt *r)
+static bool ensure_open(struct receipt *r)
 {
 	if (r->line == NULL && clock_mono_ms() >= r->retry_ms &&
 	    line_open(&r->line, &r->c) != ST_OK)
@@ -70,7 +70,7 @@ static int ask(struct receipt *r, uint8_t what)
 	return byte >= 0 && (byte & FIXED_MASK) == FIXED ? byte : -1;
 }
 
-static bool pay(struct receipt *r)
+static bool send_padding(struct receipt *r)
 {
 	static const uint8_t white[256];
 
@@ -98,7 +98,7 @@ static enum driver_paper read_paper(struct receipt *r)
 {
 	int stop, error, paper;
 
-	if (!pay(r))
+	if (!send_padding(r))
 		return PAPER_JAM;
 	if ((stop = ask(r, ASK_STOP)) < 0 || (error = ask(r, ASK_ERROR)) < 0 ||
 	    (paper = ask(r, ASK_PAPER)) < 0)
@@ -119,7 +119,7 @@ static enum driver_paper paper_now(void *ctx)
 	struct receipt *r = ctx;
 	enum driver_paper paper;
 
-	if (!is_there(r))
+	if (!ensure_open(r))
 		return PAPER_OFFLINE;
 	paper = read_paper(r);
 	if (paper == PAPER_OFFLINE)
@@ -131,7 +131,7 @@ static enum driver_paper paper_now(void *ctx)
 
 /* The printer executes DLE EOT, DLE ENQ and DLE DC4 even inside a bitmap.  Setting one more dot
  * breaks up such a sequence. */
-static void defuse(uint8_t *bytes, size_t len)
+static void escape_commands(uint8_t *bytes, size_t len)
 {
 	for (size_t i = 0; i + 1 < len; i++)
 		if (bytes[i] == 0x10 && (bytes[i + 1] == 0x04 || bytes[i + 1] == 0x05 ||
@@ -152,7 +152,7 @@ static enum status send_band(struct receipt *r, uint8_t *bits, size_t stride, si
 
 	if (send(r, head, sizeof(head)) != ST_OK)
 		return ST_IO;
-	defuse(bits, len);
+	escape_commands(bits, len);
 	r->owed = len - line_write(r->line, bits, len, STUCK_MS);
 	return r->owed == 0 ? ST_OK : ST_IO;
 }

@@ -84,7 +84,7 @@ static double draw_code(cairo_t *cr, const struct strip_item *item, double y, do
 	int module, side;
 	double left;
 
-	if (qr_text(&code, item->text, QR_SPARES_15) != ST_OK)
+	if (qr_text(&code, item->text, QR_RECOVERS_15) != ST_OK)
 		return 0;
 	side = code.side + 2 * QR_QUIET;
 	module = (int)(width + 2 * EDGE) / side;
@@ -147,7 +147,7 @@ static double height_of(PangoContext *pango, const struct strip *s, double width
 }
 
 /* Converts 8-bit coverage to one bit per dot. */
-static void press(struct dots *d, const uint8_t *ink, size_t ink_stride, unsigned int width)
+static void to_one_bit(struct dots *d, const uint8_t *ink, size_t ink_stride, unsigned int width)
 {
 	for (size_t row = 0; row < d->rows; row++)
 		for (size_t column = 0; column < width; column++)
@@ -164,8 +164,8 @@ static enum status take_dots(struct dots *out, cairo_surface_t *paper, unsigned 
 	out->bits = alloc_zero(rows, out->stride);
 	if (out->bits == NULL)
 		return ST_NO_MEMORY;
-	press(out, cairo_image_surface_get_data(paper),
-	      (size_t)cairo_image_surface_get_stride(paper), width);
+	to_one_bit(out, cairo_image_surface_get_data(paper),
+	           (size_t)cairo_image_surface_get_stride(paper), width);
 	return ST_OK;
 }
 

@@ -8,24 +8,24 @@
 enum { TONE_SAMPLES = SPEAKER_RATE / 2 };
 
 /* swing: 2 * cos(2 * pi * frequency / SPEAKER_RATE); first: sin of the same angle. */
-static bool ring(const struct speaker_ear *ear, double swing, double first)
+static bool ring(const struct speaker_sink *sink, double swing, double first)
 {
-	static const double STAYS = 0.9996;
+	static const double DECAY = 0.9996;
 	int16_t samples[TONE_SAMPLES];
 	double before = 0, now = first * 12000;
 
 	for (size_t i = 0; i < TONE_SAMPLES; i++) {
-		double next = STAYS * swing * now - STAYS * STAYS * before;
+		double next = DECAY * swing * now - DECAY * DECAY * before;
 
 		samples[i] = (int16_t)now;
 		before = now;
 		now = next;
 	}
-	return ear->hear(ear->ctx, samples, TONE_SAMPLES);
+	return sink->emit(sink->ctx, samples, TONE_SAMPLES);
 }
 
-void chime_ring(const struct speaker_ear *ear)
+void chime_ring(const struct speaker_sink *sink)
 {
-	if (ring(ear, 1.937460, 0.248176))       /* 880 Hz */
-		(void)ring(ear, 1.964740, 0.186963); /* 660 Hz */
+	if (ring(sink, 1.937460, 0.248176))      /* 880 Hz */
+		(void)ring(sink, 1.964740, 0.186963); /* 660 Hz */
 }

@@ -15,7 +15,7 @@ enum { CLIP_CHUNK = 1024, CLIP_SECONDS_MAX = 120, CLIP_CHANNELS_MAX = 8, CLIP_RA
  * off. */
 static const double SILENCE = 0.005;
 
-static bool is_sound(SNDFILE *file, const SF_INFO *info)
+static bool is_supported(SNDFILE *file, const SF_INFO *info)
 {
 	double loudest = 0;
 
@@ -42,19 +42,19 @@ static void mix(int16_t *out, const float *in, size_t frames, int channels)
 }
 
 /* Plays the samples that Sonic has ready.  Returns false if playback was stopped. */
-static bool pass_on(sonicStream stretch, const struct speaker_ear *ear)
+static bool pass_on(sonicStream stretch, const struct speaker_sink *sink)
 {
 	int16_t samples[CLIP_CHUNK];
 	int count;
 
 	while ((count = sonicReadShortFromStream(stretch, samples, CLIP_CHUNK)) > 0)
-		if (!ear->hear(ear->ctx, samples, (size_t)count))
+		if (!sink->emit(sink->ctx, samples, (size_t)count))
 			return false;
 	return true;
 }
 
 static void play(SNDFILE *file, const SF_INFO *info, sonicStream stretch,
-                 const struct speaker_ear *ear)
+                 const struct speaker_sink *sink)
 {
 	float in[CLIP_CHUNK * CLIP_CHANNELS_MAX];
 	int16_t mono[CLIP_CHUNK];
@@ -62,14 +62,14 @@ static void play(SNDFILE *file, const SF_INFO *info, sonicStream stretch,
 
 	while ((frames = sf_readf_float(file, in, CLIP_CHUNK)) > 0) {
 		mix(mono, in, (size_t)frames, info->channels);
-		if (sonicWriteShortToStream(stretch, mono, (int)frames) == 0 || !pass_on(stretch, ear))
+		if (sonicWriteShortToStream(stretch, mono, (int)frames) == 0 || !pass_on(stretch, sink))
 			return;
 	}
 	if (sonicFlushStream(stretch) != 0)
-		(void)pass_on(stretch, ear);   /* the remaining samples */
+		(void)pass_on(stretch, sink);   /* the remaining samples */
 }
 
-enum status clip_play(const struct speaker_ear *ear, const struct speaker_tone *tone,
+enum status clip_play(const struct speaker_sink *sink, const struct speaker_tone *tone,
                       const char *path)
 {
 	SF_INFO info;
@@ -80,7 +80,7 @@ enum status clip_play(const struct speaker_ear *ear, const struct speaker_tone *
 	memset(&info, 0, sizeof(info));
 	if ((file = sf_open(path, SFM_READ, &info)) == NULL)
 		return ST_NOT_FOUND;
-	if (!is_sound(file, &info)) {
+	if (!is_supported(file, &info)) {
 		(void)sf_close(file);
 		return ST_FORMAT;
 	}
@@ -94,7 +94,7 @@ enum status clip_play(const struct speaker_ear *ear, const struct speaker_tone *
 	sonicSetRate(stretch, rate);
 	sonicSetSpeed(stretch, (float)tone->speed / 100);
 	sonicSetVolume(stretch, (float)tone->volume / 100);
-	play(file, &info, stretch, ear);
+	play(file, &info, stretch, sink);
 	sonicDestroyStream(stretch);
 	(void)sf_close(file);
 	return ST_OK;

@@ -116,7 +116,7 @@ static void set_percent(unsigned int *out, const char *text)
 		*out = (unsigned int)n;
 }
 
-static void obey(struct speaker *s, char *word[static WORDS_MAX])
+static void handle_request(struct speaker *s, char *word[static WORDS_MAX])
 {
 	if (strcmp(word[0], "stop") == 0) {
 		empty_queue(s);
@@ -143,7 +143,7 @@ static void obey(struct speaker *s, char *word[static WORDS_MAX])
 	}
 }
 
-static void obey_line(struct speaker *s, char *line)
+static void handle_line(struct speaker *s, char *line)
 {
 	char *word[WORDS_MAX] = { line };
 
@@ -155,10 +155,10 @@ static void obey_line(struct speaker *s, char *line)
 		*tab = '\0';
 		word[i] = tab + 1;
 	}
-	obey(s, word);
+	handle_request(s, word);
 }
 
-static void obey_all(struct speaker *s)
+static void handle_requests(struct speaker *s)
 {
 	char *end;
 	size_t len;
@@ -166,7 +166,7 @@ static void obey_all(struct speaker *s)
 	while ((end = memchr(s->in, '\n', s->have)) != NULL) {
 		*end = '\0';
 		len = (size_t)(end - s->in) + 1;
-		obey_line(s, s->in);
+		handle_line(s, s->in);
 		s->have -= len;
 		memmove(s->in, end + 1, s->have);
 	}
@@ -212,7 +212,7 @@ static void listen(struct speaker *s, bool wait)
 		return;
 	}
 	s->have += (size_t)n;
-	obey_all(s);
+	handle_requests(s);
 }
 
 /* --- speaking -------------------------------------------------------------------------------- */
@@ -229,7 +229,7 @@ static bool on_sound(void *ctx, const int16_t *samples, size_t count)
 
 static void say_next(struct speaker *s)
 {
-	const struct speaker_ear ear = { .hear = on_sound, .ctx = s };
+	const struct speaker_sink sink = { .emit = on_sound, .ctx = s };
 	struct sentence now = s->queue[s->queue_at++];
 	enum status st = ST_NOT_FOUND;
 
@@ -237,12 +237,13 @@ static void say_next(struct speaker *s)
 		s->queue_at = s->queue_len = 0;
 	s->is_stopped = false;
 	if (now.text[0] == '\0') {
-		chime_ring(&ear);
+		chime_ring(&sink);
 		st = ST_OK;
 	} else if (now.file != NULL) {
-		st = clip_play(&ear, &s->tone, now.file);
+		st = clip_play(&sink, &s->tone, now.file);
 	}
-	if (st != ST_OK && s->has_voices && speech_say(&ear, &s->tone, now.language, now.text) != ST_OK)
+	if (st != ST_OK && s->has_voices &&
+	    speech_say(&sink, &s->tone, now.language, now.text) != ST_OK)
 		answer("mute", now.language, "");
 	free(now.language);
 	if (s->is_stopped)

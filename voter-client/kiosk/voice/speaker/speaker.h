@@ -19,9 +19,9 @@ enum {
 	SPEAKER_CHUNK_MS = 50
 };
 
-/* A consumer of samples.  `hear` returns false to stop the source. */
-struct speaker_ear {
-	bool (*hear)(void *ctx, const int16_t *samples, size_t count);
+/* A consumer of samples.  `emit` returns false to stop the source. */
+struct speaker_sink {
+	bool (*emit)(void *ctx, const int16_t *samples, size_t count);
 	void *ctx;
 };
 
@@ -37,7 +37,7 @@ MUST_USE enum status speech_start(void);
 /* Is there a voice for this language ("fr", "de-CH")? */
 bool speech_speaks(const char *language);
 /* ST_NOT_FOUND if there is no voice for the language. */
-MUST_USE enum status speech_say(const struct speaker_ear *ear, const struct speaker_tone *tone,
+MUST_USE enum status speech_say(const struct speaker_sink *sink, const struct speaker_tone *tone,
                                 const char *language, const char *text);
 void speech_end(void);
 
@@ -52,13 +52,13 @@ size_t script_run(char voice[static SCRIPT_VOICE_BYTES], const char *language, c
 
 /* ST_NOT_FOUND if the file cannot be opened as audio.  ST_FORMAT if it is silent, longer than
  * CLIP_SECONDS_MAX, or has an unusable rate or number of channels. */
-MUST_USE enum status clip_play(const struct speaker_ear *ear, const struct speaker_tone *tone,
+MUST_USE enum status clip_play(const struct speaker_sink *sink, const struct speaker_tone *tone,
                                const char *path);
 
 /* --- chime.c ---------------------------------------------------------------------------------- */
 
 /* Plays two tones of half a second each. */
-void chime_ring(const struct speaker_ear *ear);
+void chime_ring(const struct speaker_sink *sink);
 
 /* --- card.c: the sound card ------------------------------------------------------------------ */
 

@@ -12,14 +12,14 @@
 enum { USUAL_RATE = 150 };
 
 /* Global, because the library's callback has no context argument. */
-static const struct speaker_ear *listener;
+static const struct speaker_sink *listener;
 
 static int on_samples(short *samples, int count, espeak_EVENT *events)
 {
 	(void)events;
 	if (samples == NULL || count <= 0 || listener == NULL)
 		return 0;
-	return listener->hear(listener->ctx, samples, (size_t)count) ? 0 : 1;
+	return listener->emit(listener->ctx, samples, (size_t)count) ? 0 : 1;
 }
 
 enum status speech_start(void)
@@ -86,14 +86,14 @@ static enum status say_run(const char *voice, const struct speaker_tone *tone, c
 	return e == EE_OK ? ST_OK : ST_INTERNAL;
 }
 
-enum status speech_say(const struct speaker_ear *ear, const struct speaker_tone *tone,
+enum status speech_say(const struct speaker_sink *sink, const struct speaker_tone *tone,
                        const char *language, const char *text)
 {
 	char voice[SCRIPT_VOICE_BYTES];
 	enum status st = ST_OK;
 	size_t len;
 
-	listener = ear;
+	listener = sink;
 	for (; *text != '\0' && st == ST_OK; text += len) {
 		len = script_run(voice, language, text);
 		st = say_run(voice, tone, text, len);

@@ -6,7 +6,7 @@ import { hex } from "./bytes.ts";
 import { Refused } from "./fault.ts";
 import { judge, KINDS } from "./judge.ts";
 import type { Maths } from "./maths.ts";
-import type { Told } from "./reports.ts";
+import type { FiledReport } from "./reports.ts";
 import type { Report } from "./notices.ts";
 import { Role } from "./signers.ts";
 import type { Party } from "./signers.ts";
@@ -14,7 +14,7 @@ import type { State } from "./state.ts";
 import { Kind } from "./tx.ts";
 
 /** One report, in the form that `voter-observer verify --json` prints. */
-export interface Saying {
+export interface Accusation {
   readonly height: number;
   readonly type: "evidence" | "complaint" | "incident" | "report";
   readonly weight: "proof" | "claim";
@@ -36,7 +36,7 @@ function name({ role, index }: Party): string {
   return `${role === Role.kiosk ? "kiosk" : "trustee"} ${index}`;
 }
 
-function first(t: Told): Saying {
+function first(t: FiledReport): Accusation {
   const about = t.about === null ? {} : { about: name(t.about) };
   const common = { height: t.height, by: name(t.by), ...about };
   if (t.kind === Kind.evidence) {
@@ -65,11 +65,11 @@ function proof(maths: Maths, s: State, r: Report, attachment: Uint8Array): strin
   }
 }
 
-export function sayingsOf(maths: Maths, audit: Audit): Saying[] {
+export function accusationsOf(maths: Maths, audit: Audit): Accusation[] {
   const { chain, behind } = audit;
   if (chain === null || behind === null) return [];
   const s = chain.state;
-  const second = s.reports.map((r): Saying => {
+  const second = s.reports.map((r): Accusation => {
     const attachment = behind.attachments.get(hex(r.attachment));
     const kind = attachment === undefined ? null : proof(maths, s, r, attachment);
     const text = behind.texts.get(hex(r.id));

@@ -32,9 +32,9 @@ export interface Record {
 }
 
 const MAGIC = text("KALPIS1\n");
-const HEAD = 5;
+const HEAD_BYTES = 5;
 const MAX_RECORD = limits.BLOCK_BYTES + 211;
-const PIECE = 4 << 20;
+const CHUNK = 4 << 20;
 
 export class Records {
   private piece: Uint8Array = new Uint8Array(0);
@@ -47,7 +47,7 @@ export class Records {
     if (at < this.pieceAt || at + len > this.pieceAt + this.piece.length) {
       this.piece = await this.source.read(
         at,
-        Math.min(Math.max(len, PIECE), this.source.size - at),
+        Math.min(Math.max(len, CHUNK), this.source.size - at),
       );
       this.pieceAt = at;
     }
@@ -67,13 +67,13 @@ export class Records {
   /** The next record, or null if the file ends before that record is complete. */
   async next(): Promise<Record | null> {
     const at = this.at;
-    if (at + HEAD > this.source.size) return null;
-    const head = await this.take(at, HEAD);
+    if (at + HEAD_BYTES > this.source.size) return null;
+    const head = await this.take(at, HEAD_BYTES);
     const len = new DataView(head.buffer, head.byteOffset).getUint32(1);
     demand(len <= MAX_RECORD, wording("a part of the file is too long"));
-    if (at + HEAD + len > this.source.size) return null;
-    const bytes = await this.take(at + HEAD, len);
-    this.at = at + HEAD + len;
+    if (at + HEAD_BYTES + len > this.source.size) return null;
+    const bytes = await this.take(at + HEAD_BYTES, len);
+    this.at = at + HEAD_BYTES + len;
     return { kind: head[0] as number, at, bytes };
   }
 }

@@ -26,7 +26,7 @@ export class Contradiction extends Error {
 const base64 = (bytes: Uint8Array): string => btoa(String.fromCharCode(...bytes));
 const quorum = (m: Manifest): number => m.trustees.length - Math.floor((m.trustees.length - 1) / 3);
 
-export class Behind {
+export class Trailer {
   isFinal = false;
   /** The highest view for which a finalisation certificate has been read. */
   finalView = 0n;

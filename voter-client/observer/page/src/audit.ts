@@ -1,7 +1,7 @@
 /** Verifies a whole election from its archive and its fingerprint alone (protocol.md 10). */
 import { Records, RecordKind } from "./archive.ts";
 import type { Record, Source } from "./archive.ts";
-import { Behind, Contradiction } from "./attachments.ts";
+import { Trailer, Contradiction } from "./attachments.ts";
 import { hex, Reader, same } from "./bytes.ts";
 import { Chain } from "./chain.ts";
 import { CHECKS, demand, Refused, Unknown } from "./fault.ts";
@@ -14,7 +14,7 @@ import { wording } from "./say.ts";
 import { Phase } from "./state.ts";
 import { checkOf, Kind } from "./tx.ts";
 import type { Tx } from "./tx.ts";
-import { isEnd, isSignedBehind } from "./evidence.ts";
+import { isEnd, isCertifiedLater } from "./evidence.ts";
 import { Fault } from "./verdict.ts";
 import type { Asked, Cause, Failure, Prover, Verdict } from "./verdict.ts";
 
@@ -26,7 +26,7 @@ export class Audit {
   readonly counts = new Map<Check, number>();
   manifest: Manifest | null = null;
   chain: Chain | null = null;
-  behind: Behind | null = null;
+  behind: Trailer | null = null;
   private manifestBytes: Uint8Array = new Uint8Array(0);
   private waits: Promise<void> | null = null;
   /** The position of each ballot and audited ballot that was passed to the proof checker. */
@@ -109,7 +109,7 @@ export class Audit {
       return check === "complete" && !this.isOver ? "changed" : "foreign-record";
     }
     const tip = height > Number(this.chain.tip.height) ? this.chain.tip : null;
-    const isSigned = await isSignedBehind(this.maths, this.source, at, tip, this.behind);
+    const isSigned = await isCertifiedLater(this.maths, this.source, at, tip, this.behind);
     return isSigned ? "contradiction" : "changed";
   }
 
@@ -249,20 +249,20 @@ export class Audit {
       "blocks",
       () => new Chain(this.maths, manifest, this.manifestBytes, block),
     );
-    this.behind = new Behind(this.maths, manifest, this.chain);
+    this.behind = new Trailer(this.maths, manifest, this.chain);
   }
 
   private block(chain: Chain, bytes: Uint8Array): void {
     this.height = Number(chain.tip.height) + 1;
     const wasOpen = chain.state.votes !== null;
     chain.add(bytes, this.under, (tx, height) => {
-      this.hear(tx, height);
+      this.onTx(tx, height);
     });
     if (!wasOpen && chain.state.votes !== null)
       this.prover.begin(this.manifestBytes, chain.state.signers.y);
   }
 
-  private hear(tx: Tx, height: number): void {
+  private onTx(tx: Tx, height: number): void {
     const check = checkOf(tx.kind);
     this.count(check);
     if (tx.ballot === null && tx.test === null) return;

@@ -3,7 +3,7 @@ import { Batches } from "./batch.ts";
 import { compare, concat, same, u16, u32, u64, u8, ZERO32 } from "./bytes.ts";
 import { demand } from "./fault.ts";
 import type { Check } from "./fault.ts";
-import { FirstState } from "./format1.ts";
+import { Format1State } from "./format1.ts";
 import { HEADER, leaderOf, readHeader, readItems } from "./header.ts";
 import type { Header } from "./header.ts";
 import { Reader } from "./bytes.ts";
@@ -12,7 +12,7 @@ import type { Maths } from "./maths.ts";
 import { apply, endBlock } from "./rules.ts";
 import type { Place } from "./rules.ts";
 import { wording } from "./say.ts";
-import { SecondState } from "./format2.ts";
+import { Format2State } from "./format2.ts";
 import { State } from "./state.ts";
 import { Log } from "./store.ts";
 import { checkOf, isAlone, isKnown, isPhaseChange, Kind, leafOf, readTx } from "./tx.ts";
@@ -27,10 +27,10 @@ export interface Tip {
 }
 
 /** A callback that receives each transaction after it has been applied. */
-export type Hear = (tx: Tx, height: number) => void;
+export type OnTx = (tx: Tx, height: number) => void;
 
 /** Runs `act`, and attributes any rule violation in it to the named check. */
-export type Under = <T>(check: Check, act: () => T, kind?: number) => T;
+export type InCheck = <T>(check: Check, act: () => T, kind?: number) => T;
 
 const isVote = (tx: Tx): boolean => tx.kind === Kind.ballot || tx.kind === Kind.test;
 const tracker = (tx: Tx): Uint8Array => (tx.ballot ?? tx.test)?.tracker ?? ZERO32;
@@ -59,7 +59,7 @@ export class Chain {
     manifest: Uint8Array,
     block: Uint8Array,
   ) {
-    const states = { 1: FirstState, 2: SecondState, 3: State, 4: State, 5: State };
+    const states = { 1: Format1State, 2: Format2State, 3: State, 4: State, 5: State };
     this.state = new states[m.format](maths, m);
     this.log = new Log(maths);
     const bytes = concat(u8(Kind.genesis), manifest);
@@ -113,7 +113,7 @@ export class Chain {
     );
   }
 
-  add(block: Uint8Array, under: Under, hear: Hear): void {
+  add(block: Uint8Array, under: InCheck, onTx: OnTx): void {
     const h = under("complete", () => {
       const header = readHeader(new Reader(block));
       demand(header.version === 1, "the block header has an unsupported version");
@@ -138,12 +138,12 @@ export class Chain {
       proves: (tx) => new Batches(this.maths, this.m, this.state.signers.y).firstFalse([tx]) < 0,
     };
     let before: Tx | null = null;
-    for (const bytes of items) before = this.item(bytes, before, place, under, hear);
+    for (const bytes of items) before = this.item(bytes, before, place, under, onTx);
     if (!items.some((tx) => isAlone(tx[0] as number))) this.state.hold(height, h.time);
     this.end(h, before, under);
   }
 
-  private item(bytes: Uint8Array, before: Tx | null, place: Place, under: Under, hear: Hear): Tx {
+  private item(bytes: Uint8Array, before: Tx | null, place: Place, under: InCheck, onTx: OnTx): Tx {
     const kind = bytes[0] as number;
     return under(
       checkOf(kind),
@@ -156,14 +156,14 @@ export class Chain {
         demand(!isBeside, "a transaction that needs its own block shares one with others");
         apply(this.state, tx, place);
         this.log.add(leafOf(tx));
-        hear(tx, place.height);
+        onTx(tx, place.height);
         return tx;
       },
       kind,
     );
   }
 
-  private end(h: Header, last: Tx | null, under: Under): void {
+  private end(h: Header, last: Tx | null, under: InCheck): void {
     const id = this.maths.h("block", h.bytes);
     endBlock(this.state, id, h.time);
     under("log", () => {

@@ -18,7 +18,7 @@ export interface Booth {
   readonly said: { readonly cast: number; readonly tested: number; readonly voided: number } | null;
 }
 
-export interface Helper {
+export interface TrusteeRecord {
   readonly name: string;
   /** How many phase changes (open, close, end) this trustee signed. */
   readonly steps: number;
@@ -37,7 +37,7 @@ export interface Day {
   readonly booths: readonly Booth[];
   /** Pairs of an hour (counted from 1970) and the number of ballots received in it. */
   readonly hours: readonly (readonly [number, number])[];
-  readonly trustees: readonly Helper[];
+  readonly trustees: readonly TrusteeRecord[];
   readonly threshold: number;
   /** How many different hosts the nodes' addresses name. */
   readonly hosts: number;

@@ -2,7 +2,7 @@
  * altered in this copy of the archive (protocol.md 10.2). */
 import { Records, RecordKind } from "./archive.ts";
 import type { Record, Source } from "./archive.ts";
-import type { Behind } from "./attachments.ts";
+import type { Trailer } from "./attachments.ts";
 import { hex, Reader, same } from "./bytes.ts";
 import type { Tip } from "./chain.ts";
 import { Refused } from "./fault.ts";
@@ -29,12 +29,12 @@ function isNext(maths: Maths, bytes: Uint8Array, tip: Tip): boolean {
  * Whether a quorum signed the rejected block at byte offset `at`, or one of its descendants. `tip`
  * is the last valid block, or null if the rejected block is already known to extend the chain.
  */
-export async function isSignedBehind(
+export async function isCertifiedLater(
   maths: Maths,
   source: Source,
   at: number,
   tip: Tip | null,
-  behind: Behind,
+  behind: Trailer,
 ): Promise<boolean> {
   const records = new Records(source);
   /** Maps the ids of the rejected block and its descendants to their views. */

@@ -7,7 +7,7 @@ import { finishResult, readCounts } from "./decryption.ts";
 import { device } from "./enrol.ts";
 import { demand, refuse } from "./fault.ts";
 import type { Trial } from "./judge.ts";
-import { FAILED, Making } from "./keygen.ts";
+import { FAILED, KeyGeneration } from "./keygen.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Maths } from "./maths.ts";
 import { complaint, evidence, incident } from "./reports.ts";
@@ -19,7 +19,7 @@ import type { Cosigned, Tx } from "./tx.ts";
 import { addUp, kioskOf } from "./voting.ts";
 
 /** The format 1 key ceremony: commit, deal, complain and confirm (protocol.md B4 to B8). */
-class Steps extends Making {
+class Steps extends KeyGeneration {
   private readonly used = new Set<string>();
   private dealt: Uint8Array = ZERO32;
   private confirmation: Uint8Array = ZERO32;
@@ -162,7 +162,7 @@ const RULES = new Map<number, Accepted>([
 ]);
 
 /** The election state under the rules of format 1 (protocol.md B2, B3). */
-export class FirstState extends State {
+export class Format1State extends State {
   override readonly old = RULES;
 
   constructor(maths: Maths, m: Manifest) {

@@ -7,7 +7,7 @@ import type { Accepted } from "./rules.ts";
 import { Phase, State } from "./state.ts";
 import { Kind } from "./tx.ts";
 
-export class SecondState extends State {
+export class Format2State extends State {
   /** Ceremony complaints are accepted only in phase 3, the complaint step (protocol.md A2). */
   override readonly old = new Map<number, Accepted>([[Kind.complain, [[3], trustee]]]);
 

@@ -42,7 +42,7 @@ export interface Offence {
 /** Verifies the proofs of a single ballot transaction (see batch.ts). */
 export type Proves = (tx: Uint8Array) => boolean;
 
-interface Court {
+interface JudgeContext {
   readonly maths: Maths;
   readonly s: State;
   readonly proves: Proves;
@@ -58,7 +58,7 @@ const isRefused = (act: () => void): boolean => {
   }
 };
 
-function readVote({ s }: Court, r: Reader) {
+function readVote({ s }: JudgeContext, r: Reader) {
   const voted = readVoted(r);
   const signer = r.u8();
   const key = s.m.trustees[signer]?.node ?? refuse("there is no such node");
@@ -66,8 +66,8 @@ function readVote({ s }: Court, r: Reader) {
   return { ...voted, signer };
 }
 
-function doubleVote(court: Court, r: Reader): Offence {
-  const [a, b] = [readVote(court, r), readVote(court, r)];
+function doubleVote(context: JudgeContext, r: Reader): Offence {
+  const [a, b] = [readVote(context, r), readVote(context, r)];
   demand(a.signer === b.signer && a.view === b.view,
     "the two votes are not from the same node and round",
   );
@@ -85,7 +85,7 @@ function doubleVote(court: Court, r: Reader): Offence {
   return { kind: 1, accused: { role: Role.node, index: a.signer }, act: String(a.view) };
 }
 
-function isHeaderUnsound({ maths, s }: Court, h: Header, view: bigint): boolean {
+function isHeaderUnsound({ maths, s }: JudgeContext, h: Header, view: bigint): boolean {
   return (
     !same(h.election, s.m.id) ||
     h.view !== view ||
@@ -97,7 +97,7 @@ function isHeaderUnsound({ maths, s }: Court, h: Header, view: bigint): boolean 
   );
 }
 
-function isBodyUnsound({ s }: Court, h: Header, body: Uint8Array): boolean {
+function isBodyUnsound({ s }: JudgeContext, h: Header, body: Uint8Array): boolean {
   return (
     body.length !== h.bodyLen ||
     isRefused(() => {
@@ -114,34 +114,34 @@ function isBodyUnsound({ s }: Court, h: Header, body: Uint8Array): boolean {
   );
 }
 
-function unsoundBlock(court: Court, r: Reader): Offence {
-  const a = readVote(court, r);
+function unsoundBlock(context: JudgeContext, r: Reader): Offence {
+  const a = readVote(context, r);
   const header = readHeader(r);
   const body = r.flag() ? r.opaque(4, 0, limits.TX_BYTES + 4) : null;
   demand(
-    a.type === Notarize && a.signer === leaderOf(court.maths, court.s.m, a.view),
+    a.type === Notarize && a.signer === leaderOf(context.maths, context.s.m, a.view),
     "the block was not signed by the node that leads its round",
   );
-  demand(same(a.block, court.maths.h("block", header.bytes)),
+  demand(same(a.block, context.maths.h("block", header.bytes)),
     "the signature is for a different block",
   );
   if (body === null) {
-    demand(isHeaderUnsound(court, header, a.view), "the block header breaks no rule");
+    demand(isHeaderUnsound(context, header, a.view), "the block header breaks no rule");
   } else {
-    demand(!isHeaderUnsound(court, header, a.view),
+    demand(!isHeaderUnsound(context, header, a.view),
       "the evidence includes block contents that are not needed",
     );
-    demand(same(header.bodyHash, court.maths.h("body", body)),
+    demand(same(header.bodyHash, context.maths.h("body", body)),
       "the block contents in the evidence do not match the header",
     );
-    demand(isBodyUnsound(court, header, body), "the block contents break no rule");
+    demand(isBodyUnsound(context, header, body), "the block contents break no rule");
   }
   return { kind: 2, accused: { role: Role.node, index: a.signer }, act: String(a.view) };
 }
 
 /** Evidence that a trustee signed an invalid ceremony message or decryption share. The signature
  * must cover all the context that determines the message's validity. */
-function falseMessage({ maths, s }: Court, r: Reader): Offence {
+function falseMessage({ maths, s }: JudgeContext, r: Reader): Offence {
   const tx = new Reader(r.opaque(4, 1, limits.TX_BYTES));
   const kind = tx.u8();
   const start = tx.at;
@@ -186,11 +186,11 @@ function shareOnTrial(maths: Maths, s: State, trustee: number, message: Uint8Arr
   };
 }
 
-const PATIENCE = 10n;
+const GRACE_MINUTES = 10n;
 
 /** Evidence that a node broke its promise to include a ballot (formats-evidence.md 2.5). */
-function breach(court: Court, r: Reader): Offence {
-  const { maths, s } = court;
+function breach(context: JudgeContext, r: Reader): Offence {
+  const { maths, s } = context;
   const promised = r.bytes.subarray(r.at, r.at + 41);
   const [id, node, time] = [r.hash(), r.u8(), r.u64()];
   const key = s.m.trustees[node]?.node ?? refuse("there is no such node");
@@ -203,16 +203,16 @@ function breach(court: Court, r: Reader): Offence {
   demand(tx.ballot !== null && same(tx.id, id), "the promise is for a different ballot");
   const votes = s.votes;
   demand(votes !== null && s.endTime > 0, "the election has not ended");
-  demand(time + PATIENCE <= BigInt(s.endTime), "the promise was made too late to be kept");
-  demand(s.couldHold(tx.ballot.tracker, time + PATIENCE),
+  demand(time + GRACE_MINUTES <= BigInt(s.endTime), "the promise was made too late to be kept");
+  demand(s.couldHold(tx.ballot.tracker, time + GRACE_MINUTES),
     "no block could have included the ballot",
   );
   demand(votes.couldTake(tx.ballot, s.removed), "the ballot was left out for a valid reason");
-  demand(court.proves(bytes), "the promised ballot is invalid");
+  demand(context.proves(bytes), "the promised ballot is invalid");
   return { kind: 4, accused: { role: Role.node, index: node }, act: hex(id) };
 }
 
-function twoFates({ s }: Court, r: Reader): Offence {
+function twoFates({ s }: JudgeContext, r: Reader): Offence {
   const [kiosk, key, tracker] = [r.u16(), r.hash(), r.hash()];
   const fates = [0, 1].map(() => ({ fate: r.u8(), signature: r.take(64) }));
   const [a, b] = fates.map((f) => f.fate) as [number, number];
@@ -227,12 +227,12 @@ function twoFates({ s }: Court, r: Reader): Offence {
 /** Returns the offence that the evidence proves. Throws Refused if it proves none, or is of a kind
  * that cannot be submitted to the chain. */
 export function judge(maths: Maths, s: State, evidence: Uint8Array, proves: Proves): Offence {
-  const court = { maths, s, proves };
+  const context = { maths, s, proves };
   const r = new Reader(evidence);
   const of =
     [null, doubleVote, unsoundBlock, falseMessage, breach, twoFates][r.u8()] ??
     refuse("this type of evidence cannot be submitted to the public record");
-  const offence = of(court, r);
+  const offence = of(context, r);
   r.end();
   return offence;
 }

@@ -12,12 +12,12 @@ import { Kind } from "./tx.ts";
 export const FAILED = 10;
 export const ENROLMENT = 5;
 
-export interface Said {
+export interface FiledComplaint {
   readonly by: number;
   readonly complaint: Complaint;
 }
 
-export abstract class Making {
+export abstract class KeyGeneration {
   phase = 1;
   excluded = 0;
   /** Bit mask of the trustees whose message for the current step is on the chain. */
@@ -28,7 +28,7 @@ export abstract class Making {
   transcript: Uint8Array = ZERO32;
   stepTime = 0;
   protected deals = new Map<number, Deal>();
-  protected said: Said[] = [];
+  protected said: FiledComplaint[] = [];
   protected advanced = false;
   private readonly commits = new Map<number, Uint8Array>();
 
@@ -96,7 +96,7 @@ export abstract class Making {
     this.said.push(...this.readList(trustee, message));
   }
 
-  protected readList(trustee: number, message: Uint8Array): Said[] {
+  protected readList(trustee: number, message: Uint8Array): FiledComplaint[] {
     const list = this.ceremony.readComplaints(message.slice());
     for (const complaint of list) {
       const deal = this.deals.get(complaint.dealer);
@@ -111,7 +111,7 @@ export abstract class Making {
 
   /** Parses a list of complaints, and rejects a list that an honest trustee could not have
    * signed. */
-  protected readHonest(trustee: number, message: Uint8Array): Said[] {
+  protected readHonest(trustee: number, message: Uint8Array): FiledComplaint[] {
     return this.readList(trustee, message);
   }
 
@@ -153,7 +153,7 @@ export abstract class Making {
   }
 
   /** Hashes a transaction of the first three steps into `transcript` (protocol.md 6.6). */
-  hear(id: Uint8Array): void {
+  onTx(id: Uint8Array): void {
     this.transcript = this.maths.h("ceremony", this.transcript, id);
   }
 

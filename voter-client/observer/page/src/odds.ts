@@ -5,7 +5,7 @@ export interface Machine {
   readonly tests: number;
 }
 
-export const ENOUGH = 95;
+export const TARGET_PERCENT = 95;
 
 function power(base: number, times: number): number {
   let out = 1;
@@ -40,7 +40,7 @@ export function caught(machines: readonly Machine[], changed: number): number {
 /** The fewest audits that detect `changed` altered ballots with a chance of 95%. Returns 0 if even
  * as many audits as ballots are too few. */
 export function wanted(ballots: number, changed: number): number {
-  const missed = 1 - ENOUGH / 100;
+  const missed = 1 - TARGET_PERCENT / 100;
   if (changed >= ballots) return 1;
   const isFew = (tests: number): boolean => power(1 - changed / ballots, tests) > missed;
   if (isFew(ballots)) return 0;

@@ -8,7 +8,7 @@ export type Needed = "most" | "half" | "two-thirds" | "three-quarters";
 export type Base = "votes" | "ballots" | "cards" | "roll";
 
 /** The totals of a contest, unweighted or weighted. */
-export interface Way {
+export interface Totals {
   readonly votes: readonly bigint[];
   readonly valid: bigint;
   readonly ballots: bigint;
@@ -86,7 +86,7 @@ const LEAST: Record<Needed, (base: bigint) => bigint> = {
 const leastOf = (needed: Rule["needed"], base: bigint): bigint =>
   typeof needed === "string" ? LEAST[needed](base) : BigInt(requiredBy(needed, () => base));
 
-const BASES: Record<Base, (way: Way) => readonly [bigint, bigint]> = {
+const BASES: Record<Base, (way: Totals) => readonly [bigint, bigint]> = {
   votes: (way) => [way.valid, way.valid],
   ballots: (way) => [way.ballots, way.ballots],
   cards: (way) => [way.ballots, way.roll],
@@ -190,9 +190,9 @@ export const undecided = (outcome: Outcome, kind: Outcome["kind"]): Outcome => (
 
 /** Computes a contest's outcome. `ways` holds one count, or the unweighted and the weighted count,
  * in which case an option must win in both (outcomes.md 1.3). */
-export function reckon(
+export function computeOutcome(
   rule: Rule,
-  ways: readonly Way[],
+  ways: readonly Totals[],
   ballots: bigint,
   withdrawn: readonly boolean[],
 ): Outcome {

@@ -8,7 +8,7 @@ import { WHOLE } from "./notices.ts";
 import type { ListResult, Reason } from "./outcome.ts";
 import { orderOf, partOf, votes, withStatus } from "./result_query.ts";
 import type { Rules } from "./result_rules.ts";
-import type { Count, Result, Said } from "./results.ts";
+import type { Count, Result, NoticeText } from "./results.ts";
 import { counted, number, say } from "./say.ts";
 
 const NAMES_MAX = 5;
@@ -269,7 +269,7 @@ function outcomeText(r: Result): string {
 export const headlineOf = (r: Result, isSure: boolean): string =>
   isSure || r.counts.length === 0 ? outcomeText(r) : say("Provisional: %s", outcomeText(r));
 
-const announcement = (kind: string, r: Result | undefined, { option, text }: Said): string =>
+const announcement = (kind: string, r: Result | undefined, { option, text }: NoticeText): string =>
   option === WHOLE
     ? say("%s: %s", kind, text)
     : say("%s (%s): %s", kind, r?.options[option] ?? "", text);
@@ -282,7 +282,7 @@ export function noticesOf(r: Result): string[] {
 /** `afterQuestion` follows a title that ends in a question mark. Up to 0.4.0 it was a full stop. */
 export function decisionsOf(
   results: readonly Result[],
-  decisions: readonly Said[],
+  decisions: readonly NoticeText[],
   afterQuestion = "",
 ): string[] {
   const kinds = ["", say("Tie settled"), say("Declined"), say("Annulled"), say("Decision")];

@@ -1,8 +1,8 @@
 /** The findings of a verification, as plain data that a worker can post to the page. */
 import type { Source } from "./archive.ts";
 import type { Audit } from "./audit.ts";
-import { besideOf } from "./beside.ts";
-import type { Beside } from "./beside.ts";
+import { anomaliesOf } from "./anomalies.ts";
+import type { Anomalies } from "./anomalies.ts";
 import { hex, u32 } from "./bytes.ts";
 import { dayOf } from "./day.ts";
 import type { Day } from "./day.ts";
@@ -15,13 +15,13 @@ import type { Manifest } from "./manifest.ts";
 import type { Maths } from "./maths.ts";
 import { posterWords } from "./poster.ts";
 import { nameIn, plainIn, resultsOf, textIn } from "./results.ts";
-import type { Lot, Result, Said } from "./results.ts";
+import type { Lot, Result, NoticeText } from "./results.ts";
 import { riskOf } from "./risk.ts";
 import type { Risk } from "./risk.ts";
 import { Phase } from "./state.ts";
 import type { State } from "./state.ts";
-import { sayingsOf } from "./accusations.ts";
-import type { Saying } from "./accusations.ts";
+import { accusationsOf } from "./accusations.ts";
+import type { Accusation } from "./accusations.ts";
 import type { Cause, Failure, Verdict } from "./verdict.ts";
 
 export type Outcome = "passed" | "FAILED" | "missing" | "not reached";
@@ -42,7 +42,7 @@ export interface Report {
   /** How many nodes cosigned the end of voting, and how many the result. */
   readonly vouch: readonly [number, number];
   readonly results: readonly Result[];
-  readonly decisions: readonly Said[];
+  readonly decisions: readonly NoticeText[];
   readonly isAnnulled: boolean;
   /** The web origins at which people could vote online. */
   readonly gateways: readonly string[];
@@ -60,8 +60,8 @@ export interface Report {
   /** The counts in kiosks' close-of-poll reports that disagree with the chain. */
   readonly figures: readonly Figure[];
   /** Roll corrections and late or lost ballots, with districts given by display name. */
-  readonly beside: Beside | null;
-  readonly sayings: readonly Saying[];
+  readonly beside: Anomalies | null;
+  readonly sayings: readonly Accusation[];
   /** Turnout, kiosks, officials and times; null if there is no result. */
   readonly day: Day | null;
   readonly copy: Copy;
@@ -99,7 +99,7 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
   const counted = m.vacantKeys.size === 0 ? [] : [...(state.votes?.counted() ?? [])];
   return {
     results: isOver ? resultsOf(m, state, language, lot) : [],
-    decisions: state.decisions.map((d): Said => ({ ...d, text: textIn(m, language, d) })),
+    decisions: state.decisions.map((d): NoticeText => ({ ...d, text: textIn(m, language, d) })),
     isAnnulled: state.decisions.some(annulsAll),
     gateways: m.remote?.gateways ?? [],
     late: {
@@ -120,7 +120,7 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
     words: posterWords(m.id),
     risk: riskOf(m, state),
     figures: figuresOf(state),
-    beside: named(m, besideOf(m, state), language),
+    beside: named(m, anomaliesOf(m, state), language),
   };
 }
 
@@ -142,7 +142,7 @@ const NO_FIGURES: ReturnType<typeof figuresFor> = {
   beside: null,
 };
 
-function named(m: Manifest, beside: Beside | null, language: string): Beside | null {
+function named(m: Manifest, beside: Anomalies | null, language: string): Anomalies | null {
   const name = (id: string): string =>
     nameIn(language, m.units.find((u) => u.id === id)?.name ?? new Map());
   if (beside === null) return null;
@@ -181,7 +181,7 @@ export function reportOf(
     nodes: manifest?.trustees.length ?? 0,
     vouch: [behind?.vouched[0].size ?? 0, behind?.vouched[1].size ?? 0],
     ...(isSound ? figuresFor(maths, manifest, state, language) : NO_FIGURES),
-    sayings: audit.verdict === "no" ? [] : sayingsOf(maths, audit),
+    sayings: audit.verdict === "no" ? [] : accusationsOf(maths, audit),
     day: isSound && state.phase === Phase.final ? dayOf(manifest, state, audit) : null,
     copy,
     engine: maths.engine.name,

@@ -21,7 +21,7 @@ const MAX_BY: Record<number, number> = {
   [Kind.incident]: limits.INCIDENTS,
 };
 
-export interface Told {
+export interface FiledReport {
   readonly kind: number;
   readonly by: Party;
   readonly about: Party | null;

@@ -10,18 +10,18 @@ import type { Group, Tally } from "./tally.ts";
 
 /** Whether one group contains the other's districts and has only a few more ballots, so that
  * publishing both totals would reveal figures about those few voters. */
-function areFewApart(m: Manifest, a: Group, b: Group): boolean {
+function differByFew(m: Manifest, a: Group, b: Group): boolean {
   const [less, more] = a.ballots < b.ballots ? [a, b] : [b, a];
   const apart = more.ballots - less.ballots;
   return apart > 0 && apart < m.publishMin && less.units.every((u) => more.units.includes(u));
 }
 
-function mayTell(m: Manifest, tally: Tally, live: number, g: Group): boolean {
+function showsSize(m: Manifest, tally: Tally, live: number, g: Group): boolean {
   const others = live - g.ballots;
   return (
     g.ballots >= m.publishMin &&
     (others === 0 || others >= m.publishMin) &&
-    !tally.groups.some((other) => areFewApart(m, g, other))
+    !tally.groups.some((other) => differByFew(m, g, other))
   );
 }
 
@@ -48,7 +48,7 @@ export function countsOf(m: Manifest, state: State, tally: Tally, at: number): C
   const g = tally.groups[at] as Group;
   const c = m.contests[g.contest] as Contest;
   if (g.fate !== PUBLISHED) return [];
-  const isTold = mayTell(m, tally, state.votes?.liveCount ?? 0, g);
+  const isTold = showsSize(m, tally, state.votes?.liveCount ?? 0, g);
   const all = tally.aggregates.flatMap((a, i) => (a.group === at ? [state.counts[i] ?? 0] : []));
   return ways(c).map((way, i): Count => {
     const sums = all.slice(i * slotsOf(c), (i + 1) * slotsOf(c));

@@ -1,7 +1,7 @@
 /** The parts of an outcome that depend on who may vote: majorities, quorums and removals. */
 import type { Contest } from "./contests.ts";
 import { requiredBy } from "./format5.ts";
-import { reckon, undecided } from "./outcome.ts";
+import { computeOutcome, undecided } from "./outcome.ts";
 import type { Outcome } from "./outcome.ts";
 import type { Count } from "./results.ts";
 import type { Entry } from "./roll.ts";
@@ -51,7 +51,7 @@ function outcomeAmong(voters: readonly Entry[], { m, tally }: State, counted: Co
   const outcome =
     c.outcome === null || counts.length === 0
       ? ranked
-      : reckon(c.outcome, counts.map(wayOf), BigInt(ballots), isWithdrawn);
+      : computeOutcome(c.outcome, counts.map(wayOf), BigInt(ballots), isWithdrawn);
   const none = { needed: 0, reached: 0 };
   if (outcome === null) return { outcome, quorum: none, quorumWeight: none };
   const groups = tally?.groups.filter((g) => g.contest === contest) ?? [];

@@ -35,7 +35,7 @@ export interface Count {
 }
 
 /** A notice, or a decision on the result, with its text in the page's language. */
-export interface Said {
+export interface NoticeText {
   readonly contest: number;
   readonly kind: number;
   readonly option: number;
@@ -64,7 +64,7 @@ export interface Result extends Settled, ContestOutcome {
   readonly hasBoth: boolean;
   readonly isByWeight: boolean;
   readonly weightName: string | null;
-  readonly notices: readonly Said[];
+  readonly notices: readonly NoticeText[];
   readonly isWithdrawn: readonly boolean[];
   readonly isCalledOff: boolean;
   readonly isWithheld: boolean;

@@ -4,7 +4,7 @@ import { exactly, inSentence } from "./fact.ts";
 import type { Fact } from "./fact.ts";
 import { isGateway } from "./format4.ts";
 import type { Manifest } from "./manifest.ts";
-import { caught, ENOUGH, wanted } from "./odds.ts";
+import { caught, TARGET_PERCENT, wanted } from "./odds.ts";
 import type { Machine } from "./odds.ts";
 import { narrowestOf } from "./result_query.ts";
 import type { Result } from "./results.ts";
@@ -64,6 +64,6 @@ export function riskFacts({ machines }: Risk, r: Result): Fact[] {
     title,
     inSentence("narrowest", number(changed)),
     exactly("chance", `${caught(machines, changed)} %`),
-    inSentence("audits-wanted", number(wanted(ballotsOf(machines), changed)), ENOUGH),
+    inSentence("audits-wanted", number(wanted(ballotsOf(machines), changed)), TARGET_PERCENT),
   ];
 }

@@ -4,12 +4,12 @@ import { hex, same, u32, u8, ZERO32 } from "./bytes.ts";
 import { Ceremony, count, members } from "./ceremony.ts";
 import type { Deal, Keys } from "./ceremony.ts";
 import { demand } from "./fault.ts";
-import { ENROLMENT, FAILED, Making } from "./keygen.ts";
-import type { Said } from "./keygen.ts";
+import { ENROLMENT, FAILED, KeyGeneration } from "./keygen.ts";
+import type { FiledComplaint } from "./keygen.ts";
 import { Kind } from "./tx.ts";
 
 /** A ceremony whose rounds have three steps: commit, deal and complain (protocol.md 6.1). */
-export class Rounds extends Making {
+export class Rounds extends KeyGeneration {
   round = 1;
   /** The transcript hash at the start of the round (R) and of the current step (S). */
   roundBegan: Uint8Array = ZERO32;
@@ -49,7 +49,7 @@ export class Rounds extends Making {
 
   /** An empty list of complaints must carry a hash that confirms the election's public keys
    * (protocol.md 6.5). */
-  protected override readList(trustee: number, message: Uint8Array): Said[] {
+  protected override readList(trustee: number, message: Uint8Array): FiledComplaint[] {
     if (message[0] !== 0) return super.readList(trustee, message);
     const keys = this.ceremony.confirmation(this.complaining as Uint8Array, this.offered as Keys);
     demand(same(message.subarray(1), keys), "a trustee confirmed different keys");
@@ -119,9 +119,9 @@ export class LateLists extends Rounds {
   }
 
   /** Rejects a complaint about a valid share (protocol.md 6.9; formats-evidence.md 2.4). */
-  protected override readHonest(trustee: number, message: Uint8Array): Said[] {
+  protected override readHonest(trustee: number, message: Uint8Array): FiledComplaint[] {
     const list = this.readList(trustee, message);
-    const isFalse = ({ by, complaint }: Said): boolean =>
+    const isFalse = ({ by, complaint }: FiledComplaint): boolean =>
       this.ceremony.isGood(by, complaint, this.deals.get(complaint.dealer) as Deal);
     demand(!list.some(isFalse), "a trustee complained about a valid key share");
     return list;

@@ -101,7 +101,7 @@ export function trustee(s: State, tx: Tx, r: Reader): void {
     s.making.behind(tx.kind),
   );
   s.making.message(tx.kind, by, message);
-  s.making.hear(tx.id);
+  s.making.onTx(tx.id);
 }
 
 /** Applies `advance`, with which trustees end a ceremony step without waiting for the others
@@ -122,7 +122,7 @@ export function advance(s: State, tx: Tx, r: Reader, at: Place): void {
     new Uint8Array(0),
     s.making.behind(tx.kind),
   );
-  if (s.phase < 4) s.making.hear(tx.id);
+  if (s.phase < 4) s.making.onTx(tx.id);
   s.making.advance();
 }
 

@@ -1,10 +1,10 @@
 /** The state of the election after each block, and its hash (protocol.md 7.12). */
 import { hex, u32, u64, u8, ZERO32 } from "./bytes.ts";
-import type { Making } from "./keygen.ts";
+import type { KeyGeneration } from "./keygen.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Mixing } from "./mixing.ts";
 import type { Maths } from "./maths.ts";
-import type { Told } from "./reports.ts";
+import type { FiledReport } from "./reports.ts";
 import type { Report } from "./notices.ts";
 import { Roll } from "./roll.ts";
 import type { Entry } from "./roll.ts";
@@ -98,7 +98,7 @@ export class State {
   readonly notices: Notice[] = [];
   readonly decisions: Notice[] = [];
   readonly reports: Report[] = [];
-  readonly told: Told[] = [];
+  readonly told: FiledReport[] = [];
   /** Counters that enforce format 1's limits on reports (see reports.ts). */
   readonly quotas = new Map<string, number>();
   readonly cardChanges = [0, 0, 0, 0, 0, 0];
@@ -111,7 +111,7 @@ export class State {
   constructor(
     private readonly maths: Maths,
     readonly m: Manifest,
-    readonly making: Making = new LateLists(maths, m),
+    readonly making: KeyGeneration = new LateLists(maths, m),
   ) {
     this.signers = new Signers(maths, m);
     this.roll = new Roll(maths, m);

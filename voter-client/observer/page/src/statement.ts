@@ -152,7 +152,7 @@ function slipKey(body: Body): Equation[] {
   return [{ bases: [], elements: [[0n, body.slipKey]] }];
 }
 
-export function statesBallot(maths: Maths, m: Manifest, y: Uint8Array, b: Ballot): Equation[] {
+export function ballotEquations(maths: Maths, m: Manifest, y: Uint8Array, b: Ballot): Equation[] {
   return [
     ...slipKey(b),
     signed(maths, m, y, "ballot", b.credential, b.tracker),
@@ -163,7 +163,7 @@ export function statesBallot(maths: Maths, m: Manifest, y: Uint8Array, b: Ballot
 
 /** The equations of an audited ballot: its proof, and that each ciphertext is (g^r, y^r·g^m) for
  * the revealed r and m (protocol.md 3.1). */
-export function statesTest(maths: Maths, m: Manifest, y: Uint8Array, t: Test): Equation[] {
+export function auditEquations(maths: Maths, m: Manifest, y: Uint8Array, t: Test): Equation[] {
   const points = slices(t.ciphertexts);
   const opened = slices(t.randomness).flatMap((bytes, i): Equation[] => {
     const r = number(bytes);
@@ -189,6 +189,6 @@ export const TEST = 11;
  * transaction is malformed. */
 export function states(maths: Maths, m: Manifest, y: Uint8Array, tx: Uint8Array): Equation[] {
   const payload = tx.subarray(1);
-  if (tx[0] === BALLOT) return statesBallot(maths, m, y, readBallot(maths, m, payload));
-  return statesTest(maths, m, y, readTest(maths, m, payload));
+  if (tx[0] === BALLOT) return ballotEquations(maths, m, y, readBallot(maths, m, payload));
+  return auditEquations(maths, m, y, readTest(maths, m, payload));
 }

@@ -71,14 +71,14 @@ const KINDS: readonly (readonly [Check, string] | undefined)[] = [
   ["shares", "mix"],
 ];
 
-const FIRST_OF_2 = Kind.rollChange;
-const ONLY_OF_1: readonly number[] = [Kind.evidence, Kind.complaint, Kind.incident];
+const FIRST_OF_FORMAT_2 = Kind.rollChange;
+const FORMAT_1_ONLY: readonly number[] = [Kind.evidence, Kind.complaint, Kind.incident];
 
 /** Whether this kind of transaction may follow block 0 in this election (protocol.md 1.4, B2). */
 export const isKnown = (m: Manifest, kind: number): boolean =>
   kind > Kind.genesis &&
   kind < (m.contests.some((c) => c.rankings > 0) ? KINDS.length : Kind.mixers) &&
-  (m.format === 1 ? kind < FIRST_OF_2 : !ONLY_OF_1.includes(kind));
+  (m.format === 1 ? kind < FIRST_OF_FORMAT_2 : !FORMAT_1_ONLY.includes(kind));
 export const checkOf = (kind: number): Check => KINDS[kind]?.[0] ?? "blocks";
 export const purposeOf = (kind: number): string => KINDS[kind]?.[1] ?? "";
 

@@ -8,7 +8,7 @@ export interface Typed {
 }
 
 const WORDS = 6;
-const KNOWN_BY = 4;
+const PREFIX_LEN = 4;
 
 /** Parses typed input; empty input gives two nulls. If the input is neither 64 hex digits nor six
  * words, returns the number of letters and digits typed. */
@@ -18,6 +18,6 @@ export function typedOf(text: string): Typed | number {
   if (digits === "") return { fingerprint: null, words: null };
   if (/^[0-9a-f]{64}$/.test(digits)) return { fingerprint: unhex(digits), words: null };
   const areWords = parts.length === WORDS && parts.every((part) => /^[a-z]{3,}$/.test(part));
-  if (areWords) return { fingerprint: null, words: parts.map((part) => part.slice(0, KNOWN_BY)) };
+  if (areWords) return { fingerprint: null, words: parts.map((part) => part.slice(0, PREFIX_LEN)) };
   return digits.length;
 }

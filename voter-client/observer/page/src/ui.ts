@@ -12,9 +12,9 @@ import type { Comparison, Shown } from "./shown.ts";
 import { typedOf } from "./typed.ts";
 import type { Typed } from "./typed.ts";
 import { comparisonOf } from "./comparison_words.ts";
-import { askedOfForged, besidePage, unfinished, unreachable } from "./words.ts";
+import { askedOfForged, answerWithPage, unfinished, unreachable } from "./words.ts";
 import type { Answer, Asked } from "./words.ts";
-import type { Said, Task } from "./worker.ts";
+import type { WorkerMessage, Task } from "./worker.ts";
 import { workerUrl } from "./workers.ts";
 
 const fold = (summary: string, ...children: Child[]): HTMLElement =>
@@ -194,7 +194,7 @@ export class Checker {
     });
     this.workers = workers;
     this.status.replaceChildren();
-    reader.onmessage = ({ data }: MessageEvent<Said>) => this.hear(data, began);
+    reader.onmessage = ({ data }: MessageEvent<WorkerMessage>) => this.onTx(data, began);
     for (const worker of this.workers) worker.onerror = (event) => this.fail(event.message);
     const task = { files, typed, provers: ports };
     this.typed = typed.fingerprint === null ? "" : hex(typed.fingerprint);
@@ -204,7 +204,7 @@ export class Checker {
     reader.postMessage({ ...task, language } satisfies Task, ports);
   }
 
-  private hear(said: Said, began: number): void {
+  private onTx(said: WorkerMessage, began: number): void {
     if (said.kind === "progress" && this.isUnasked) return; // screen readers would announce it
     this.status.querySelector(".working")?.remove();
     if (said.kind === "progress") {
@@ -223,7 +223,7 @@ export class Checker {
       );
     } else if (said.kind === "report") {
       const compared = this.page.compare(said.report);
-      const answer = besidePage(said.report, compared, this.typed);
+      const answer = answerWithPage(said.report, compared, this.typed);
       showVerdict(said.report, answer, compared, this.isUnasked);
       const seconds = number(Math.round((Date.now() - began) / 100), 1);
       const { engine } = said.report;

@@ -169,7 +169,7 @@ export function answerOf(r: Report, typed = ""): Answer {
 export type Asked = readonly (readonly [string, string])[];
 
 /** The answer that combines the archive's verdict with the comparison of page and archive. */
-export function besidePage(
+export function answerWithPage(
   r: Report,
   { page, hasResult, isCopy, unconfirmed }: Comparison,
   typed: string,

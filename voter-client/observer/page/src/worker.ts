@@ -34,7 +34,7 @@ export interface Task {
   readonly provers: readonly MessagePort[];
 }
 
-export type Said =
+export type WorkerMessage =
   | {
       readonly kind: "progress";
       readonly read: number;
@@ -52,7 +52,7 @@ type ToProver =
   | { readonly manifest: Uint8Array; readonly y: Uint8Array }
   | { readonly txs: readonly Uint8Array[] };
 
-const engineHere = (): Promise<Engine> =>
+const localEngine = (): Promise<Engine> =>
   bestEngine([
     ["fused", () => unpack(PACKED[0])],
     ["whole", () => unpack(PACKED[1])],
@@ -124,7 +124,7 @@ function prove(port: MessagePort, maths: Maths): void {
 const FEW = 100;
 const TELL_MS = 100;
 
-type Say = (said: Said) => void;
+type Post = (said: WorkerMessage) => void;
 
 async function askedOf(maths: Maths, { typed }: Task, source: Source): Promise<Asked> {
   const { fingerprint, words } = typed;
@@ -134,7 +134,7 @@ async function askedOf(maths: Maths, { typed }: Task, source: Source): Promise<A
   };
 }
 
-async function readOne(task: Task, file: File, maths: Maths, say: Say): Promise<[Report, Side]> {
+async function readOne(task: Task, file: File, maths: Maths, say: Post): Promise<[Report, Side]> {
   const source = sourceOfFile(file);
   const asked = await askedOf(maths, task, source);
   let last = 0;
@@ -152,7 +152,7 @@ async function readOne(task: Task, file: File, maths: Maths, say: Say): Promise<
 }
 
 /** Rechecks small archives with the slow second engine, after the results have been posted. */
-async function readAgain(task: Task, reports: readonly Report[], say: Say): Promise<void> {
+async function readAgain(task: Task, reports: readonly Report[], say: Post): Promise<void> {
   const maths = new Maths(noble);
   for (const [archive, { ballots, blocks, verdict }] of reports.entries()) {
     const file = task.files[archive] as File;
@@ -164,7 +164,7 @@ async function readAgain(task: Task, reports: readonly Report[], say: Say): Prom
   }
 }
 
-async function read(task: Task, engine: Engine, say: Say): Promise<void> {
+async function read(task: Task, engine: Engine, say: Post): Promise<void> {
   const maths = new Maths(engine);
   const reports: Report[] = [];
   const sides: Side[] = [];
@@ -180,8 +180,8 @@ async function read(task: Task, engine: Engine, say: Say): Promise<void> {
   say({ kind: "done" });
 }
 
-const say: Say = (said) => postMessage(said);
-const engine = engineHere();
+const say: Post = (said) => postMessage(said);
+const engine = localEngine();
 
 /** The message selects this worker's role: check a slip's signature, verify proofs that arrive on a
  * port (the message is null), or read the archives of a Task. */

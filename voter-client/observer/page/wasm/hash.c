@@ -21,12 +21,12 @@ static void store(uint8_t *bytes, uint64_t x, size_t len)
 		bytes[i] = (uint8_t)x;
 }
 
-static inline uint32_t turn32(uint32_t x, int n)
+static inline uint32_t rotr32(uint32_t x, int n)
 {
 	return x >> n | x << (32 - n);
 }
 
-static inline uint64_t turn64(uint64_t x, int n)
+static inline uint64_t rotr64(uint64_t x, int n)
 {
 	return x >> n | x << (64 - n);
 }
@@ -41,13 +41,13 @@ static void block256(uint32_t state[static 8], const uint8_t *block)
 	for (size_t i = 16; i < 64; i++) {
 		uint32_t x = w[i - 15], y = w[i - 2];
 
-		w[i] = w[i - 16] + (turn32(x, 7) ^ turn32(x, 18) ^ x >> 3) + w[i - 7] +
-		       (turn32(y, 17) ^ turn32(y, 19) ^ y >> 10);
+		w[i] = w[i - 16] + (rotr32(x, 7) ^ rotr32(x, 18) ^ x >> 3) + w[i - 7] +
+		       (rotr32(y, 17) ^ rotr32(y, 19) ^ y >> 10);
 	}
 	for (size_t i = 0; i < 64; i++) {
-		uint32_t t1 = h + (turn32(e, 6) ^ turn32(e, 11) ^ turn32(e, 25)) + (g ^ (e & (f ^ g))) +
+		uint32_t t1 = h + (rotr32(e, 6) ^ rotr32(e, 11) ^ rotr32(e, 25)) + (g ^ (e & (f ^ g))) +
 		              (uint32_t)(k[i] >> 32) + w[i];
-		uint32_t t2 = (turn32(a, 2) ^ turn32(a, 13) ^ turn32(a, 22)) + ((a & b) | (c & (a | b)));
+		uint32_t t2 = (rotr32(a, 2) ^ rotr32(a, 13) ^ rotr32(a, 22)) + ((a & b) | (c & (a | b)));
 
 		h = g, g = f, f = e, e = d + t1;
 		d = c, c = b, b = a, a = t1 + t2;
@@ -66,13 +66,13 @@ static void block512(uint64_t state[static 8], const uint8_t *block)
 	for (size_t i = 16; i < 80; i++) {
 		uint64_t x = w[i - 15], y = w[i - 2];
 
-		w[i] = w[i - 16] + (turn64(x, 1) ^ turn64(x, 8) ^ x >> 7) + w[i - 7] +
-		       (turn64(y, 19) ^ turn64(y, 61) ^ y >> 6);
+		w[i] = w[i - 16] + (rotr64(x, 1) ^ rotr64(x, 8) ^ x >> 7) + w[i - 7] +
+		       (rotr64(y, 19) ^ rotr64(y, 61) ^ y >> 6);
 	}
 	for (size_t i = 0; i < 80; i++) {
-		uint64_t t1 = h + (turn64(e, 14) ^ turn64(e, 18) ^ turn64(e, 41)) + (g ^ (e & (f ^ g))) +
+		uint64_t t1 = h + (rotr64(e, 14) ^ rotr64(e, 18) ^ rotr64(e, 41)) + (g ^ (e & (f ^ g))) +
 		              k[i] + w[i];
-		uint64_t t2 = (turn64(a, 28) ^ turn64(a, 34) ^ turn64(a, 39)) + ((a & b) | (c & (a | b)));
+		uint64_t t2 = (rotr64(a, 28) ^ rotr64(a, 34) ^ rotr64(a, 39)) + ((a & b) | (c & (a | b)));
 
 		h = g, g = f, f = e, e = d + t1;
 		d = c, c = b, b = a, a = t1 + t2;

@@ -3,9 +3,9 @@
  */
 #include "voter-client/observer/page/wasm/point.h"
 
-const struct spot IDENTITY = { { { 0 } }, { { 1 } }, { { 1 } }, { { 0 } } };
+const struct stored_point IDENTITY = { { { 0 } }, { { 1 } }, { { 1 } }, { { 0 } } };
 
-struct point gather(const struct spot *const from[static LANES])
+struct point gather(const struct stored_point *const from[static LANES])
 {
 	const struct number *x[LANES], *y[LANES], *z[LANES], *t[LANES];
 
@@ -18,7 +18,7 @@ struct point gather(const struct spot *const from[static LANES])
 	return (struct point){ fe_gather(x), fe_gather(y), fe_gather(z), fe_gather(t) };
 }
 
-void scatter(struct spot *const to[static LANES], const struct point *p)
+void scatter(struct stored_point *const to[static LANES], const struct point *p)
 {
 	struct number *x[LANES], *y[LANES], *z[LANES], *t[LANES];
 
@@ -34,9 +34,9 @@ void scatter(struct spot *const to[static LANES], const struct point *p)
 	fe_scatter(t, &p->t);
 }
 
-struct point everywhere(const struct spot *p)
+struct point broadcast(const struct stored_point *p)
 {
-	const struct spot *from[LANES];
+	const struct stored_point *from[LANES];
 
 	for (int i = 0; i < LANES; i++)
 		from[i] = p;
@@ -72,11 +72,11 @@ static struct point point_of(const struct fe *e, const struct fe *f, const struc
 	return (struct point){ fe_mul(&e1, f), fe_mul(&g1, h), fe_mul(f, &g1), fe_mul(&e1, h) };
 }
 
-void add(struct spot *const to[static LANES], const struct summand *const s[static LANES],
+void add(struct stored_point *const to[static LANES], const struct summand *const s[static LANES],
                 unsigned is_minus)
 {
 	const struct number *with[3][LANES];
-	struct point p = gather((const struct spot *const *)to);
+	struct point p = gather((const struct stored_point *const *)to);
 	struct fe sum = fe_add(&p.y, &p.x), difference = fe_sub(&p.y, &p.x);
 	struct fe a, b, c, minus_c, e, f, g, h;
 

@@ -12,7 +12,7 @@ struct point {
 };
 
 /* A single point, as stored in memory. */
-struct spot {
+struct stored_point {
 	struct number x, y, z, t;
 };
 
@@ -21,19 +21,19 @@ struct summand {
 	struct number sum, difference, product;
 };
 
-extern const struct spot IDENTITY;
+extern const struct stored_point IDENTITY;
 
-struct point gather(const struct spot *const from[static LANES]);
-void scatter(struct spot *const to[static LANES], const struct point *p);
+struct point gather(const struct stored_point *const from[static LANES]);
+void scatter(struct stored_point *const to[static LANES], const struct point *p);
 /* Copies one point into all lanes. */
-struct point everywhere(const struct spot *p);
+struct point broadcast(const struct stored_point *p);
 
 void store_summands(struct summand *const to[static LANES], const struct fe *x, const struct fe *y,
                     const struct fe *xy);
 
 /* Adds s to `to` in each lane, or subtracts it in the lanes whose bit is set in `is_minus`. The
  * formula is complete: it works for all points. */
-void add(struct spot *const to[static LANES], const struct summand *const s[static LANES],
+void add(struct stored_point *const to[static LANES], const struct summand *const s[static LANES],
          unsigned is_minus);
 void add_point(struct point *p, const struct point *q);
 void twice(struct point *p);

@@ -53,8 +53,8 @@ void write_digits(struct work *w, size_t i, const uint8_t scalar[static 32])
 /* Computes the sums of LANES consecutive windows, starting at `at`, one in each lane. */
 static struct point add_windows(struct work *w, int at)
 {
-	struct point above = everywhere(&IDENTITY), all = above;
-	struct spot *to[LANES];
+	struct point above = broadcast(&IDENTITY), all = above;
+	struct stored_point *to[LANES];
 	int top = 0;
 
 	for (size_t i = 0; i < w->count; i++) {
@@ -78,7 +78,7 @@ static struct point add_windows(struct work *w, int at)
 			add(to, s, is_minus);
 	}
 	while (--top > 0) {                     /* running sums weight bucket k by k */
-		const struct spot *from[LANES];
+		const struct stored_point *from[LANES];
 		struct point bucket;
 
 		for (int lane = 0; lane < LANES; lane++)
@@ -104,15 +104,15 @@ static int used(const struct work *w)
 /* Combines the lanes into one point, weighting lane i by 2^(i * window). */
 static struct point add_lanes(const struct point *p, int window)
 {
-	struct spot spots[LANES], *to[LANES];
+	struct stored_point spots[LANES], *to[LANES];
 	struct point sum;
 
 	for (int i = 0; i < LANES; i++)
 		to[i] = &spots[i];
 	scatter(to, p);
-	sum = everywhere(to[LANES - 1]);
+	sum = broadcast(to[LANES - 1]);
 	for (int i = LANES - 1; i-- > 0;) {
-		struct point lane = everywhere(to[i]);
+		struct point lane = broadcast(to[i]);
 
 		for (int k = 0; k < window; k++)
 			twice(&sum);
@@ -123,7 +123,7 @@ static struct point add_lanes(const struct point *p, int window)
 
 struct point add_up(struct work *w)
 {
-	struct point sum = everywhere(&IDENTITY);
+	struct point sum = broadcast(&IDENTITY);
 
 	for (int at = used(w); (at -= LANES) >= 0;) {
 		struct point more = add_windows(w, at);
@@ -139,7 +139,7 @@ struct point add_up(struct work *w)
 struct work *begin(void *room, size_t count)
 {
 	struct work *w = room;
-	struct spot *buckets = (struct spot *)(w + 1);
+	struct stored_point *buckets = (struct stored_point *)(w + 1);
 
 	w->count = count;
 	w->window = best_window(count);
@@ -155,6 +155,6 @@ size_t room_for(size_t count)
 {
 	int window = best_window(count);
 
-	return sizeof(struct work) + LANES * buckets_of(window) * sizeof(struct spot) +
+	return sizeof(struct work) + LANES * buckets_of(window) * sizeof(struct stored_point) +
 	       count * (sizeof(struct summand) + sizeof(int16_t) * (size_t)windows_of(window));
 }

@@ -9,7 +9,7 @@
 struct work {
 	size_t count;
 	int window, windows;
-	struct spot *buckets[LANES];            /* bucket 0 takes zero digits and is ignored */
+	struct stored_point *buckets[LANES];    /* bucket 0 takes zero digits and is ignored */
 	struct summand *summands;
 	int16_t *digits;                        /* signed digits, ordered by window, then term */
 };

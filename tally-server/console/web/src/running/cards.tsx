@@ -2,7 +2,7 @@
 import { Address, CopyButton } from "../address.tsx";
 import { useServer } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
-import { catchOf } from "../setup/sentences.ts";
+import { caveatOf } from "../setup/sentences.ts";
 import type { Store } from "../store.ts";
 import type { Delivery, Election } from "../types.ts";
 import { Button, Card, Chip, Failure, Inset, isBeforeVoting, Note } from "../ui.tsx";
@@ -94,7 +94,7 @@ export function KeyHolders({ store }: { store: Store }) {
   if (key?.holder === "server")
     return (
       <Card title={say("This server holds the key.")}>
-        <Note>{catchOf(key)}</Note>
+        <Note>{caveatOf(key)}</Note>
       </Card>
     );
   return (

@@ -177,16 +177,16 @@ function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
   );
 }
 
-export type Wish =
+export type MemberAction =
   | { kind: "add"; member?: Member }
   | { kind: "resend" | "rename" | "remove" | "letter"; member: Member };
 
 /** The dialog that changes a member's voting link. It asks the server whether this member has
  * voted, because a long member list omits that. */
 function LinkDialog({
-  wish: { kind, member },
+  task: { kind, member },
   ...p
-}: Ordering & { wish: Wish & { member: Member } }) {
+}: Ordering & { task: MemberAction & { member: Member } }) {
   const words = member.identifier ?? `${member.address} ${member.name}`;
   const query = encodeURIComponent(Array.from(words).slice(0, MAX_SEARCH).join(""));
   const { value } = useLoaded(() => p.store.get<Members>(`/members?q=${query}`), []);
@@ -203,9 +203,9 @@ function LinkDialog({
   );
 }
 
-export function MemberDialog({ wish, ...p }: Ordering & { wish: Wish }) {
-  if (wish.kind === "add") return <AddDialog {...p} like={wish.member} />;
-  if (wish.kind === "rename") return <RenameDialog {...p} member={wish.member} />;
-  if (wish.kind === "letter") return <LettersDialog {...p} member={wish.member.member} />;
-  return <LinkDialog {...p} wish={wish} />;
+export function MemberDialog({ task, ...p }: Ordering & { task: MemberAction }) {
+  if (task.kind === "add") return <AddDialog {...p} like={task.member} />;
+  if (task.kind === "rename") return <RenameDialog {...p} member={task.member} />;
+  if (task.kind === "letter") return <LettersDialog {...p} member={task.member.member} />;
+  return <LinkDialog {...p} task={task} />;
 }

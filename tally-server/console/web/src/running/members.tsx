@@ -9,7 +9,7 @@ import { Button, Card, Chip, Failure, Note } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { count, say } from "../words.ts";
 import { MemberDialog, nameOf } from "./member_orders.tsx";
-import type { Wish } from "./member_orders.tsx";
+import type { MemberAction } from "./member_orders.tsx";
 import { isLeftToTellers } from "./paper.tsx";
 
 const SEARCH_AFTER_MS = 250;
@@ -31,10 +31,10 @@ function MemberRow({
   hasStyles,
 }: {
   member: Member;
-  ask: ((wish: Wish) => void) | null;
+  ask: ((task: MemberAction) => void) | null;
   hasStyles: boolean;
 }) {
-  const action = (kind: Wish["kind"], text: string) => (
+  const action = (kind: MemberAction["kind"], text: string) => (
     <Button
       id={`${kind}-${m.member}`}
       look="word"
@@ -126,11 +126,11 @@ export function Members({
   setFilter: (filter: Filter) => void;
 }) {
   const [text, setText] = useState("");
-  const [wish, setWish] = useState<Wish | null>(null);
+  const [task, setTask] = useState<MemberAction | null>(null);
   const { phase, form } = store.election;
   const { value, error, offset, setOffset } = useSearch(store, text, filter);
   const isClosed = phase === "closed" || phase === "counting" || isLeftToTellers(store.election);
-  const ask = isClosed ? null : setWish;
+  const ask = isClosed ? null : setTask;
   const states = Object.entries(deliverySigns())
     .filter(([name]) => name !== "sign-in" || store.election.sign_in)
     .map(([name, sign]) => [name as Filter, sign[2]] as const);
@@ -181,7 +181,7 @@ export function Members({
           set={setOffset}
         />
       )}
-      {wish && <MemberDialog store={store} wish={wish} close={() => setWish(null)} />}
+      {task && <MemberDialog store={store} task={task} close={() => setTask(null)} />}
     </Card>
   );
 }

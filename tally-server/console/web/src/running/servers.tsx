@@ -4,7 +4,7 @@ import { OrderDialog } from "../dialog.tsx";
 import { Select } from "../fields.tsx";
 import { useServer } from "../frame.tsx";
 import { mistake } from "../refusal.ts";
-import { catchOf, keySentence } from "../setup/sentences.ts";
+import { caveatOf, keySentence } from "../setup/sentences.ts";
 import type { Store } from "../store.ts";
 import { Button, Card, Chip, isBeforeVoting, Note } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
@@ -90,7 +90,7 @@ export function Servers({ store }: { store: Store }) {
         ))}
       </ul>
       <Note>
-        {keySentence(draft.key)} {catchOf(draft.key)}
+        {keySentence(draft.key)} {caveatOf(draft.key)}
       </Note>
       {partner && <ReplaceDialog store={store} partner={partner} close={() => setPartner(null)} />}
     </Card>

@@ -5,7 +5,7 @@ import { useServer } from "../frame.tsx";
 import type { Provider } from "../types.ts";
 import { Card, Inset, Note, Tradeoff } from "../ui.tsx";
 import { listOf, say } from "../words.ts";
-import { signInCatch } from "./sentences.ts";
+import { signInCaveat } from "./sentences.ts";
 
 function needs({ label, matches, domains = "*", example }: Provider): string {
   if (matches !== "email")
@@ -52,7 +52,7 @@ export function Access({ editor }: { editor: Editor }) {
               set={choose(provider.name)}>
               <Tradeoff
                 gain={say("You announce one address, and no email has to arrive.")}
-                risk={signInCatch(provider.label)}
+                risk={signInCaveat(provider.label)}
               />
             </Choice>
           ))}

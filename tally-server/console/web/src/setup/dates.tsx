@@ -15,7 +15,7 @@ import {
   say,
   zoneName,
 } from "../words.ts";
-import { soonOf } from "./sentences.ts";
+import { defaultOpeningOf } from "./sentences.ts";
 
 const ZONES = Intl.supportedValuesOf("timeZone");
 const REHEARSAL_MINUTES = 30;
@@ -57,7 +57,7 @@ export function Dates({ editor }: { editor: Editor }) {
     editor.edit({ opens: isOn ? `${localTime(now() + DAY, zone).slice(0, 10)}T12:00` : null });
   };
   const zones = [...new Set(["UTC", LAST_ZONE, ...[zone, ...ZONES].sort()])];
-  const soon = soonOf(key) ?? say("As soon as I press Start");
+  const soon = defaultOpeningOf(key) ?? say("As soon as I press Start");
   return (
     <Card title={say("When is voting open?")}>
       <div class="three apart">

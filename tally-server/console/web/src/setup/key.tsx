@@ -12,7 +12,7 @@ import { Dates } from "./dates.tsx";
 import { Disclosure } from "./disclosure.tsx";
 import { PaperChoice } from "./paper.tsx";
 import { Partners } from "./partners.tsx";
-import { catchOf, MAX_PARTNERS, thresholdOf } from "./sentences.ts";
+import { caveatOf, MAX_PARTNERS, thresholdOf } from "./sentences.ts";
 import { withItem } from "./steps.ts";
 
 const MIN_PEOPLE = 3;
@@ -101,7 +101,7 @@ function Holder({ value, edit }: Keying) {
               </span>
               <Chip sign={["", "clock", wait]} />
             </span>
-            <Tradeoff gain={gain} risk={catchOf({ holder, partners })} />
+            <Tradeoff gain={gain} risk={caveatOf({ holder, partners })} />
           </Choice>
         ))}
       </div>

@@ -13,7 +13,7 @@ import { AddressIsPublic, HostDialog } from "./host_dialog.tsx";
 import { Mail } from "./mail.tsx";
 import { paperLines } from "./paper.tsx";
 import { quorumSentences } from "./quorum.tsx";
-import { catchOf, keySentence, signInCatch, soonOf } from "./sentences.ts";
+import { caveatOf, keySentence, signInCaveat, defaultOpeningOf } from "./sentences.ts";
 import type { Step } from "./steps.ts";
 import { QuestionDetails, Reading } from "./texts.tsx";
 import { WeightNote } from "./weights.tsx";
@@ -96,7 +96,7 @@ const KeyDetails = ({ draft: { key } }: { draft: Draft }) => (
   <>
     {key?.holder === "people" &&
       key.people?.map((p, i) => <Labelled key={i} parts={[p.name, p.address]} />)}
-    <p>{catchOf(key)}</p>
+    <p>{caveatOf(key)}</p>
   </>
 );
 
@@ -159,7 +159,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
         </Fact>
         {signIn && (
           <Fact label={say("Sign-in")} value={signIn.label} change={to("members")}>
-            <p>{signInCatch(signIn.label)}</p>
+            <p>{signInCaveat(signIn.label)}</p>
             <Note>{say("After the start, announce this address: %s", signIn.url)}</Note>
           </Fact>
         )}
@@ -198,7 +198,7 @@ function timeline(
   const duration = plan.mail_minutes
     ? count("That takes about %u minute.", "That takes about %u minutes.", plan.mail_minutes)
     : "";
-  const opening = opens ? localMomentOf(opens) : (soonOf(key) ?? say("Now"));
+  const opening = opens ? localMomentOf(opens) : (defaultOpeningOf(key) ?? say("Now"));
   const reminders = plan.reminders?.map((time) => dayOf(time, zone)) ?? [];
   return [
     byPeople
@@ -247,9 +247,9 @@ export function StartDialog({
         <b class="block">{when}</b> {what}
       </p>
       <p>
-        {keySentence(draft.key)} {catchOf(draft.key)}
+        {keySentence(draft.key)} {caveatOf(draft.key)}
       </p>
-      {store.election.sign_in && <p>{signInCatch(store.election.sign_in.label)}</p>}
+      {store.election.sign_in && <p>{signInCaveat(store.election.sign_in.label)}</p>}
       {warnings.map(({ what, next }) => (
         <Inset key={what} icon="warning">
           {what} {next}

@@ -145,10 +145,10 @@ const wayNames = () => ({
   link: say("With a link by email"),
   letter: say("By letter"),
 });
-type Way = keyof ReturnType<typeof wayNames>;
+type AccessKind = keyof ReturnType<typeof wayNames>;
 
 /** Which rows of the list a dialog shows. */
-type Selection = Fate | Way | "all";
+type Selection = Fate | AccessKind | "all";
 
 const queryOf = (rows: Selection): string =>
   rows === "all" ? "" : `${rows in wayNames() ? "access" : "fate"}=${rows}`;
@@ -159,7 +159,7 @@ function Ways({ findings, show }: Reading & { show: (rows: Selection) => void })
   const totals = { "sign-in": signing, link: voters - signing - letters, letter: letters };
   return (
     <ul class="rows sum plain inset" id="ways">
-      {(Object.keys(totals) as Way[]).map((way) => (
+      {(Object.keys(totals) as AccessKind[]).map((way) => (
         <li key={way}>
           <Button id={`rows-${way}`} look="link" act={() => show(way)}>
             {wayNames()[way]}

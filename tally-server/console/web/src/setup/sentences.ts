@@ -137,7 +137,7 @@ export function keySentence(key: Key | undefined): string {
   return say("Not chosen yet");
 }
 
-export function catchOf({ holder, partners = [] }: Key = {}): string {
+export function caveatOf({ holder, partners = [] }: Key = {}): string {
   if (holder === "server")
     return say(
       "Whoever runs this server, or gets a copy of its disk, could read how each member voted.",
@@ -158,7 +158,7 @@ export function catchOf({ holder, partners = [] }: Key = {}): string {
       );
 }
 
-export const signInCatch = (label: string): string =>
+export const signInCaveat = (label: string): string =>
   say(
     "Whoever runs %s could vote in the place of members who do not vote, can keep members out, " +
       "and sees who signs in and when. They cannot read votes.",
@@ -166,7 +166,7 @@ export const signInCatch = (label: string): string =>
   );
 
 /** When voting opens, if no day is set. */
-export const soonOf = (key: Key | undefined): string | undefined =>
+export const defaultOpeningOf = (key: Key | undefined): string | undefined =>
   ({
     people: say("As soon as the trustees are ready"),
     partners: say("As soon as the partners are ready"),

@@ -1,5 +1,6 @@
 /*
- * speak.c: selects the language of voter-observer's messages, and prints them with line wrapping.
+ * messages.c: selects the language of voter-observer's messages, and prints them with line
+ * wrapping.
  *
  * Invariant: messages are in English until observer_speak is called. They stay in English with
  * --json, and when the user's locale is C, which scripts rely on.
@@ -18,7 +19,7 @@ enum { COLUMNS = 80, TOLD_BYTES = 2048 };
 const char *tongue = "en";
 const char FETCH[] = WORDS("Download the archive from the election's page or from a node.");
 
-static const char *in_tongue(const char *text)
+static const char *translate(const char *text)
 {
 	return words_in(tongue, text);
 }
@@ -29,8 +30,8 @@ void observer_speak(void)
 		fault_speak(NULL);   /* JSON is always in English */
 	if (opt.json || words_start() != ST_OK)
 		return;
-	tongue = words_spoken_here();
-	fault_speak(in_tongue);
+	tongue = words_user_language();
+	fault_speak(translate);
 }
 
 uint16_t observer_names(const struct manifest *m)

@@ -1,8 +1,8 @@
 /*
- * layers.c: applies the mix steps ("layers") that are waiting on the USB drive to the election's
+ * mix_steps.c: applies the mix steps ("layers") that are waiting on the USB drive to the election's
  * state, as the nodes will do later.
  *
- * Invariant: only verified steps are applied, and desk_lift undoes all of them.
+ * Invariant: only verified steps are applied, and desk_undo_mixes undoes all of them.
  */
 #include "common/desk/desk.h"
 
@@ -13,13 +13,13 @@
 #include <string.h>
 
 struct waiting {
-	struct stick_docket *docket;
+	struct stick_item *item;
 	struct tx tx;
 	struct verdict verdict;
 	bool is_taken;
 };
 
-bool desk_is_layer(const struct usb_file *s, struct tx *tx)
+bool desk_is_mix_step(const struct usb_file *s, struct tx *tx)
 {
 	return s->kind == USB_FILE_TX && tx_decode(tx, s->bytes, s->len) == ST_OK && tx->type == TX_MIX;
 }
@@ -29,10 +29,10 @@ static size_t list_waiting(const struct desk *d, struct waiting *out)
 	size_t len = 0;
 
 	for (size_t i = 0; i < d->stick.count; i++) {
-		struct stick_docket *s = &d->stick.dockets[i];
+		struct stick_item *s = &d->stick.items[i];
 
-		if (!s->is_gone && desk_is_layer(&s->is, &out[len].tx))
-			out[len++].docket = s;
+		if (!s->is_gone && desk_is_mix_step(&s->is, &out[len].tx))
+			out[len++].item = s;
 	}
 	return len;
 }
@@ -74,7 +74,7 @@ static enum status apply_step(struct election *e, struct waiting *w, size_t len,
 	return ST_OK;
 }
 
-enum status desk_lay(struct desk *d, unsigned int *blocks)
+enum status desk_apply_mixes(struct desk *d, unsigned int *blocks)
 {
 	bool has_more = d->has_chain && d->params->phase == PHASE_ENDED && !mixing_is_done(d->params);
 	struct waiting *w;
@@ -91,16 +91,16 @@ enum status desk_lay(struct desk *d, unsigned int *blocks)
 		if ((st = apply_step(d->audit.election, w, len, &has_more)) == ST_OK)
 			++*blocks;
 	for (size_t i = 0; i < len && st == ST_OK; i++)
-		w[i].docket->is_gone = !w[i].is_taken;
+		w[i].item->is_gone = !w[i].is_taken;
 	free(w);
 	if (st != ST_OK) {
-		desk_lift(d, *blocks);
+		desk_undo_mixes(d, *blocks);
 		*blocks = 0;
 	}
 	return st;
 }
 
-void desk_lift(struct desk *d, unsigned int blocks)
+void desk_undo_mixes(struct desk *d, unsigned int blocks)
 {
 	while (blocks > 0 && election_pop(d->audit.election) == ST_OK)
 		blocks--;

@@ -1,6 +1,6 @@
 /*
- * stick_ahead.c: keeps a list of the workflow files that were created on this laptop but have not
- * reached the USB drive, because it was full, write-protected or unplugged.  When the laptop and
+ * stick_unsynced.c: keeps a list of the workflow files that were created on this laptop but have
+ * not reached the USB drive, because it was full, write-protected or unplugged. When the laptop and
  * the drive hold different versions of a file, the laptop's version wins if it is on this list.
  *
  * Invariant: a file is added to the list before it is written to the laptop's copy.
@@ -22,7 +22,7 @@ static enum status list_path(const struct stick *s, char out[static LIMIT_PATH_B
 	return s->store[0] == '\0' ? ST_NOT_FOUND : file_join(out, LIMIT_PATH_BYTES, s->store, LIST);
 }
 
-enum status stick_ahead_read(struct stick *s)
+enum status stick_unsynced_read(struct stick *s)
 {
 	char path[LIMIT_PATH_BYTES];
 	enum status st = list_path(s, path);
@@ -32,15 +32,15 @@ enum status stick_ahead_read(struct stick *s)
 	return st == ST_NO_MEMORY ? st : ST_OK;   /* the list is usually absent */
 }
 
-bool stick_is_ahead(const struct stick *s, const uint8_t *docket, size_t len)
+bool stick_is_unsynced(const struct stick *s, const uint8_t *item, size_t len)
 {
 	for (size_t at = 0; at + SUM <= s->ahead_len; at += SUM)
-		if (memcmp(s->ahead + at, docket + len - SUM, SUM) == 0)
+		if (memcmp(s->ahead + at, item + len - SUM, SUM) == 0)
 			return true;
 	return false;
 }
 
-enum status stick_ahead_write(const struct stick *s)
+enum status stick_unsynced_write(const struct stick *s)
 {
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *list = malloc((s->count + 1) * SUM);
@@ -48,7 +48,7 @@ enum status stick_ahead_write(const struct stick *s)
 	enum status st = list == NULL ? ST_NO_MEMORY : list_path(s, path);
 
 	for (size_t i = 0; i < s->count && st == ST_OK; i++) {
-		const struct stick_docket *d = &s->dockets[i];
+		const struct stick_item *d = &s->items[i];
 
 		if (!d->is_ahead || d->is_gone)
 			continue;
@@ -61,12 +61,12 @@ enum status stick_ahead_write(const struct stick *s)
 	return st;
 }
 
-void stick_ahead_end(struct stick *s)
+void stick_unsynced_end(struct stick *s)
 {
 	char path[LIMIT_PATH_BYTES];
 
 	for (size_t i = 0; i < s->count; i++)
-		s->dockets[i].is_ahead = false;
+		s->items[i].is_ahead = false;
 	if (list_path(s, path) == ST_OK)
 		(void)unlink(path);   /* all listed files are now on the drive */
 }

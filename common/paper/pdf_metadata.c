@@ -1,5 +1,5 @@
 /*
- * pdf_more.c: adds the document's language (for screen readers) and creation date to a PDF.
+ * pdf_metadata.c: adds the document's language (for screen readers) and creation date to a PDF.
  *
  * cairo cannot set the language, and by default takes the date from the clock.  So this appends new
  * versions of the catalog and info objects as an incremental update (ISO 32000-1, 7.5.6).
@@ -98,7 +98,7 @@ static enum status append(uint8_t **bytes, size_t *len, const char *more, size_t
 	return ST_OK;
 }
 
-enum status pdf_say_more(uint8_t **bytes, size_t *len, const char *language, uint32_t minutes)
+enum status pdf_add_metadata(uint8_t **bytes, size_t *len, const char *language, uint32_t minutes)
 {
 	char catalogue[128], created[64] = "", when[MOMENT_TEXT], *text = NULL;
 	const char *old = (const char *)*bytes;

@@ -1,5 +1,5 @@
 /*
- * spoken_ways.c: spoken instructions, with the action before its key: "To cast your ballot, press
+ * spoken_hints.c: spoken instructions, with the action before its key: "To cast your ballot, press
  * Enter."
  */
 #include "voter-client/kiosk/voice/spoken_impl.h"
@@ -94,12 +94,12 @@ const char *spoken_purpose(const struct session *s, enum session_command command
 
 const char *spoken_enter(const struct spoken *t)
 {
-	switch (t->hands) {
-	case HANDS_KEYS:
+	switch (t->input) {
+	case INPUT_KEYS:
 		break;
-	case HANDS_SWITCHES:
+	case INPUT_SWITCHES:
 		return words_in(t->language, "press the select switch");
-	case HANDS_ONE_SWITCH:
+	case INPUT_ONE_SWITCH:
 		return words_in(t->language, "press your switch");
 	}
 	return words_in(t->language, "press Enter");
@@ -107,12 +107,12 @@ const char *spoken_enter(const struct spoken *t)
 
 static const char *next(const struct spoken *t)
 {
-	switch (t->hands) {
-	case HANDS_KEYS:
+	switch (t->input) {
+	case INPUT_KEYS:
 		break;
-	case HANDS_SWITCHES:
+	case INPUT_SWITCHES:
 		return words_in(t->language, "press the move switch");
-	case HANDS_ONE_SWITCH:
+	case INPUT_ONE_SWITCH:
 		return words_in(t->language, "wait");
 	}
 	return words_in(t->language, "press the down arrow");
@@ -130,9 +130,9 @@ static const char *down(const struct spoken *t, unsigned int steps)
 	if (steps == 1)
 		return next(t);
 	/* The number of steps depends on the page size, so switch users are not given one. */
-	if (t->hands == HANDS_SWITCHES)
+	if (t->input == INPUT_SWITCHES)
 		return words_in(t->language, "press the move switch until you hear it");
-	if (t->hands == HANDS_ONE_SWITCH)
+	if (t->input == INPUT_ONE_SWITCH)
 		return words_in(t->language, "wait until you hear it");
 	return words_count(t->language, "press the down arrow %u time", "press the down arrow %u times",
 	                   steps);
@@ -157,7 +157,7 @@ static unsigned int distance(const struct spoken *t, uint16_t item)
 	unsigned int forward = steps(t->screen, t->screen->focus, item, false);
 	unsigned int back = steps(t->screen, t->screen->focus, item, true);
 
-	return back < forward && t->hands == HANDS_KEYS ? back : forward;
+	return back < forward && t->input == INPUT_KEYS ? back : forward;
 }
 
 void spoken_key(struct spoken *t, char *out, size_t out_size, uint16_t item)
@@ -166,7 +166,7 @@ void spoken_key(struct spoken *t, char *out, size_t out_size, uint16_t item)
 	unsigned int back = steps(t->screen, t->screen->focus, item, true);
 	/* Switches move only forward.  In the list of languages, a later item is always reached
 	 * downwards. */
-	bool is_forward = back > forward || t->hands != HANDS_KEYS ||
+	bool is_forward = back > forward || t->input != INPUT_KEYS ||
 	                  (t->screen->item[item].kind == MENU_LANGUAGE && item > t->screen->focus);
 
 	if (forward == 0)
@@ -186,7 +186,7 @@ uint16_t spoken_find(const struct spoken *t, enum session_command command)
 	return i;
 }
 
-void spoken_way(struct spoken *t, uint16_t item)
+void spoken_hint(struct spoken *t, uint16_t item)
 {
 	const char *purpose = spoken_purpose(t->s, t->screen->item[item].command);
 	char key[SPOKEN_LETTER_BYTES * 2];
@@ -197,7 +197,7 @@ void spoken_way(struct spoken *t, uint16_t item)
 	spoken_print(t, purpose, key);
 }
 
-void spoken_ways(struct spoken *t)
+void spoken_hints(struct spoken *t)
 {
 	const struct screen *screen = t->screen;
 
@@ -207,11 +207,11 @@ void spoken_ways(struct spoken *t)
 	if (spoken_purpose(t->s, screen->item[screen->focus].command) == NULL)
 		spoken_focus(t);
 	else
-		spoken_way(t, screen->focus);
+		spoken_hint(t, screen->focus);
 	/* The nearest items first, in the order in which the voter would reach them. */
 	for (unsigned int away = 1; away < screen->items_len; away++)
 		for (uint16_t i = 0; i < screen->items_len; i++)
 			if (screen->item[i].kind == MENU_COMMAND && distance(t, i) == away &&
 			    (screen->item[i].place == PLACE_BODY || screen->item[i].place == PLACE_NEXT))
-				spoken_way(t, i);
+				spoken_hint(t, i);
 }

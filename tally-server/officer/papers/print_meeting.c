@@ -1,5 +1,5 @@
 /*
- * print_evening.c: a meeting's attendance sheet, and its handout with the results.
+ * print_meeting.c: a meeting's attendance sheet, and its handout with the results.
  */
 #include "tally-server/officer/papers/papers.h"
 
@@ -11,13 +11,13 @@
 #include <stdio.h>
 
 enum { QR_PRINTS = 30,       /* most fingerprints that fit a readable QR code */
-       PRINT_HIGH = 14 };    /* height in mm of one vote's three lines */
+       PRINT_HEIGHT = 14 };  /* height in mm of one vote's three lines */
 
 /* --- the attendance sheet -------------------------------------------------------------------- */
 
 static void draw_people(struct pdf *p, void *ctx)
 {
-	const struct print_evening *e = ctx;
+	const struct print_meeting *e = ctx;
 	const struct pdf_column columns[] = {
 		{ 12, PDF_BEGIN, words_in(e->tag, "Card") }, { 0, PDF_BEGIN, words_in(e->tag, "Name") },
 		{ 44, PDF_BEGIN, words_in(e->tag, "Proxy for") },
@@ -38,7 +38,7 @@ static void draw_people(struct pdf *p, void *ctx)
 	}
 }
 
-enum status print_sign_in(uint8_t **out, size_t *len, struct print_evening *e, enum pdf_size size,
+enum status print_sign_in(uint8_t **out, size_t *len, struct print_meeting *e, enum pdf_size size,
                           struct fault *fault)
 {
 	return pdf_make(out, len, &(struct pdf_about){
@@ -49,7 +49,7 @@ enum status print_sign_in(uint8_t **out, size_t *len, struct print_evening *e, e
 /* --- the handout ----------------------------------------------------------------------------- */
 
 /* Print each vote's fingerprint, and a QR code that has them one per line. */
-static void draw_prints(struct pdf *p, const struct print_evening *e)
+static void draw_prints(struct pdf *p, const struct print_meeting *e)
 {
 	static const struct pdf_type CODE = { .points = 7.4, .is_code = true };
 	const double side = 42, x = pdf_left(p), wide = pdf_wide(p) - side - 4;
@@ -68,7 +68,7 @@ static void draw_prints(struct pdf *p, const struct print_evening *e)
 	below = y + side;
 	pdf_qr(p, x + pdf_wide(p) - side, y, side, all);
 	for (size_t i = 0; i < e->prints_len; i++) {
-		if (y + PRINT_HIGH > pdf_bottom(p)) {
+		if (y + PRINT_HEIGHT > pdf_bottom(p)) {
 			pdf_new_page(p);
 			below = y = pdf_y(p);
 		}
@@ -84,7 +84,7 @@ static void draw_prints(struct pdf *p, const struct print_evening *e)
 
 static void draw_home(struct pdf *p, void *ctx)
 {
-	const struct print_evening *e = ctx;
+	const struct print_meeting *e = ctx;
 
 	pdf_paragraph(p, &PDF_TITLE, e->title);
 	pdf_paragraph(p, &PDF_SOFT, e->day);
@@ -109,7 +109,7 @@ static void draw_home(struct pdf *p, void *ctx)
 	pdf_paragraph(p, &PDF_CODE, "voter-observer card vote-*.kalpis");
 }
 
-enum status print_take_home(uint8_t **out, size_t *len, struct print_evening *e, enum pdf_size size,
+enum status print_take_home(uint8_t **out, size_t *len, struct print_meeting *e, enum pdf_size size,
                             struct fault *fault)
 {
 	return pdf_make(out, len, &(struct pdf_about){

@@ -6,7 +6,7 @@ import type { Manifest } from "./manifest.ts";
 import type { State } from "./state.ts";
 
 /** The irregularities, in the form that `voter-observer verify --json` prints. */
-export interface Beside {
+export interface Anomalies {
   readonly late: number;
   readonly corrections: readonly Correction[];
   readonly kiosks: readonly ListedBy[];
@@ -28,7 +28,7 @@ interface ListedBy {
   readonly approved: boolean;
 }
 
-export function besideOf(m: Manifest, s: State): Beside | null {
+export function anomaliesOf(m: Manifest, s: State): Anomalies | null {
   const { votes } = s;
   if (m.format === 1) return null;
   const corrections = [...s.byUnit]

@@ -1,5 +1,5 @@
 /*
- * rules_day.c: state transitions that format 2 added: roll corrections, late ballots, notices,
+ * rules_format2.c: state transitions that format 2 added: roll corrections, late ballots, notices,
  * cancellation, decisions and reports (protocol.md §7).
  *
  * Invariant: a voter's credential (a "key") that has left the roll never returns.  Each notice

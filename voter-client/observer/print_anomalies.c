@@ -1,5 +1,6 @@
 /*
- * print_beside.c: prints the corrections to the roll, and the numbers of late and missing ballots.
+ * print_anomalies.c: prints the corrections to the roll, and the numbers of late and missing
+ * ballots.
  */
 #include "voter-client/observer/observer.h"
 

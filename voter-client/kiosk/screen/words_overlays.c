@@ -1,5 +1,6 @@
 /*
- * words_over.c: the overlays that cover the voter's current screen, such as help and confirmations.
+ * words_overlays.c: the overlays that cover the voter's current screen, such as help and
+ * confirmations.
  */
 #include "voter-client/kiosk/screen/screen_impl.h"
 
@@ -8,7 +9,7 @@
 
 /* --- time-outs and calls for help ------------------------------------------------------------- */
 
-static void still(const struct session *s, struct screen *out)
+static void still_there_screen(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 
@@ -27,7 +28,7 @@ static void still(const struct session *s, struct screen *out)
 	out->is_calm = true;
 }
 
-static void call(const struct session *s, struct screen *out)
+static void call_staff_screen(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 	unsigned int minutes = session_seconds_left(s) < 120 ? 1 : session_seconds_left(s) / 60;
@@ -48,7 +49,7 @@ static void call(const struct session *s, struct screen *out)
 	out->is_calm = true;
 }
 
-static void proof(const struct session *s, struct screen *out)
+static void card_check_screen(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 
@@ -58,7 +59,7 @@ static void proof(const struct session *s, struct screen *out)
 	out->is_calm = true;
 }
 
-static void called(const struct session *s, struct screen *out)
+static void staff_called_screen(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 
@@ -70,7 +71,7 @@ static void called(const struct session *s, struct screen *out)
 
 /* --- confirmations ---------------------------------------------------------------------------- */
 
-static void stop(const struct session *s, struct screen *out)
+static void stop_screen(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 
@@ -84,7 +85,7 @@ static void stop(const struct session *s, struct screen *out)
 	out->is_calm = true;
 }
 
-static void before_test(const struct session *s, struct screen *out)
+static void audit_intro_screen(const struct session *s, struct screen *out)
 {
 	const char *l = screen_language(s);
 
@@ -150,13 +151,13 @@ void words_over(const struct session *s, struct screen *out)
 	case OVER_STAFF:
 		break;
 	case OVER_STOP:
-		stop(s, out);
+		stop_screen(s, out);
 		break;
 	case OVER_STILL:
-		still(s, out);
+		still_there_screen(s, out);
 		break;
 	case OVER_TEST:
-		before_test(s, out);
+		audit_intro_screen(s, out);
 		break;
 	case OVER_HELP:
 		help(s, out);
@@ -166,13 +167,13 @@ void words_over(const struct session *s, struct screen *out)
 		find(s, out);
 		break;
 	case OVER_CALL:
-		call(s, out);
+		call_staff_screen(s, out);
 		break;
 	case OVER_PROOF:
-		proof(s, out);
+		card_check_screen(s, out);
 		break;
 	case OVER_CALLED:
-		called(s, out);
+		staff_called_screen(s, out);
 		break;
 	}
 }

@@ -1,5 +1,5 @@
 /*
- * stick_say.c: the officer proposes notices, extensions, cancellations and decisions to the
+ * stick_propose.c: the officer proposes notices, extensions, cancellations and decisions to the
  * trustees, and countersigns the registrar's proposals (stick.h).
  */
 #include "tally-server/officer/official.h"
@@ -109,7 +109,7 @@ static enum status choose_contest(const struct manifest_contest **out, const str
 	return st;
 }
 
-static enum status choose_option(struct draft_wish *wish, const struct manifest_contest *c,
+static enum status choose_option(struct draft_request *request, const struct manifest_contest *c,
                                  bool is_needed)
 {
 	unsigned int chosen;
@@ -121,11 +121,11 @@ static enum status choose_option(struct draft_wish *wish, const struct manifest_
 	                 WORDS("Which candidate? Type the number") :
 	                 WORDS("Which name is affected? Type its number. If none is, press Enter"));
 	if (st == ST_OK && chosen > 0)
-		wish->option = c->options[chosen - 1].id;
+		request->option = c->options[chosen - 1].id;
 	return st == ST_OK && chosen == 0 && is_needed ? ST_AGAIN : st;
 }
 
-static enum status ask_place(struct draft_wish *wish, const struct topic *t,
+static enum status ask_place(struct draft_request *request, const struct topic *t,
                              const struct manifest *m)
 {
 	const struct manifest_contest *c = NULL;
@@ -135,8 +135,8 @@ static enum status ask_place(struct draft_wish *wish, const struct topic *t,
 		return st;
 	if (c == NULL)
 		return ST_AGAIN;
-	wish->contest = c->id;
-	return t->has_option ? choose_option(wish, c, t->needs_option) : ST_OK;
+	request->contest = c->id;
+	return t->has_option ? choose_option(request, c, t->needs_option) : ST_OK;
 }
 
 /* Ask for an extension in minutes, and format the new closing time like "2026-11-03T21:00Z". */
@@ -187,8 +187,8 @@ static enum status ask_texts(struct texts *t, const struct manifest *m, bool is_
 
 /* --- making the proposal --------------------------------------------------------------------- */
 
-static enum status bring(struct keyring *s, const struct topic *t, struct proposal *p,
-                         struct fault *fault)
+static enum status confirm_and_save(struct keyring *s, const struct topic *t, struct proposal *p,
+                                    struct fault *fault)
 {
 	struct desk *d = s->desk;
 	struct official o = { .signer = 0 };
@@ -206,7 +206,7 @@ static enum status bring(struct keyring *s, const struct topic *t, struct propos
 	official_forget(&o);
 	if (st == ST_OK && (st = motion_add(d, p, fault)) == ST_OK)
 		talk_say(TALK_OK,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "You have signed the request. Once %u trustee has agreed, a server "
 		                     "will publish it.",
 		                     "You have signed the request. Once %u trustees have agreed, a server "
@@ -219,28 +219,28 @@ static enum status draft(struct keyring *s, const struct topic *t, struct fault 
 	struct desk *d = s->desk;
 	char closes[MOMENT_TEXT];
 	struct texts texts;
-	struct draft_wish wish = { .kind = t->kind, .texts = texts.word,
-	                           .texts_len = d->manifest->languages_len };
+	struct draft_request request = { .kind = t->kind, .texts = texts.word,
+	                                 .texts_len = d->manifest->languages_len };
 	uint8_t *tx = malloc(LIMIT_TX_BYTES);
 	struct proposal p;
-	enum status st = tx == NULL ? ST_NO_MEMORY : ask_place(&wish, t, d->manifest);
+	enum status st = tx == NULL ? ST_NO_MEMORY : ask_place(&request, t, d->manifest);
 
 	if (st == ST_OK && t->type == TX_EXTEND) {
-		wish.closes = closes;
+		request.closes = closes;
 		st = ask_closes(closes, d);
 	} else if (st == ST_OK) {
 		st = ask_texts(&texts, d->manifest, is_naming(t));
 	}
 	if (st != ST_OK)
 		(void)fault_set(fault, st, "nothing was sent");
-	else if ((st = draft_make(&p, tx, LIMIT_TX_BYTES, t->type, &wish, d->audit.election,
+	else if ((st = draft_make(&p, tx, LIMIT_TX_BYTES, t->type, &request, d->audit.election,
 	                          fault)) == ST_OK)
-		st = bring(s, t, &p, fault);
+		st = confirm_and_save(s, t, &p, fault);
 	free(tx);
 	return st;
 }
 
-enum status stick_say(struct keyring *s, struct fault *fault)
+enum status stick_propose(struct keyring *s, struct fault *fault)
 {
 	const struct topic *t;
 	struct proposal p;
@@ -251,16 +251,16 @@ enum status stick_say(struct keyring *s, struct fault *fault)
 		return ST_OK;
 	if (motion_of(&p, s->desk, DESK_OFFICER)) {
 		talk_say(TALK_WAIT,
-		         words_count(words_here(),
+		         words_count(words_locale(),
 		                     "Your request is still open: %u more trustee must agree.",
 		                     "Your request is still open: %u more trustees must agree.",
-		                     motion_lacks(s->desk, &p)),
-		         motion_lacks(s->desk, &p));
+		                     motion_approvals_needed(s->desk, &p)),
+		         motion_approvals_needed(s->desk, &p));
 		if ((st = pages_motion(s->desk->audit.election, &p)) == ST_OK)
 			st = answer_word(&is_back, "To withdraw it, type [back]. To wait, press Enter");
 		if (st != ST_OK || !is_back)
 			return st;
-		if ((st = memo_take_back(s->desk, fault)) != ST_OK)
+		if ((st = memo_withdraw(s->desk, fault)) != ST_OK)
 			return st;
 		talk_say(TALK_OK, "Your request has been withdrawn.");
 	}

@@ -1,6 +1,6 @@
 /*
- * rules_single.c: the single-round key ceremony of format 1 and of Belenios elections, in which
- * each trustee confirms the resulting public keys in a last step (protocol.md B4 to B8).
+ * rules_single_round.c: the single-round key ceremony of format 1 and of Belenios elections, in
+ * which each trustee confirms the resulting public keys in a last step (protocol.md B4 to B8).
  */
 #include "common/rules/state.h"
 
