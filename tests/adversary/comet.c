@@ -1,12 +1,11 @@
 /*
- * comet.c: the adversary's deeds where CometBFT orders: see adversary.h.
+ * comet.c: the Byzantine node's attacks ("deeds", see adversary.h) with the CometBFT engine.
  *
- * It stands between its node and its CometBFT, and changes what the node proposes.  Its CometBFT
- * is honest: two votes of that program for one height are that program's affair.  What it signs for
- * our own layer is of the view that is being decided, and of one to come, so that nobody is too
- * late to hear it.
+ * It intercepts the ABCI calls between the node and an unmodified CometBFT, and alters the node's
+ * proposals. It signs conflicting votes for the current view and a future one, so that they reach
+ * every node in time.
  *
- * Invariant: what it proposes under a false header or body is never valid.
+ * Invariant: a proposal with a forged header or body is never valid.
  */
 #include "tests/adversary/adversary.h"
 
@@ -16,7 +15,7 @@
 
 enum { AHEAD = 8, KINDS = 4 };
 
-static struct block_header proposed;  /* the last that anybody did; height 0: none */
+static struct block_header proposed;  /* the last proposal seen; height 0 if none */
 static uint8_t tx[BLOCK_HEADER_BYTES + BLOCK_BODY_BYTES_MAX];
 
 bool is_on_cometbft(void)
@@ -26,7 +25,7 @@ bool is_on_cometbft(void)
 
 /* --- votes ------------------------------------------------------------------------------------ */
 
-/* FINALIZE for a block and for another one. */
+/* Signs FINALIZE votes for two different blocks of one view. */
 static void sign_two(uint64_t view, const uint8_t id[static BLOCK_ID_BYTES])
 {
 	uint8_t twin[BLOCK_ID_BYTES];
@@ -71,7 +70,7 @@ static void vote_on(const struct block_header *h)
 
 /* --- proposals -------------------------------------------------------------------------------- */
 
-/* One after the other: a false state, a false log, a height left out, ballots that are none. */
+/* Cycles through a wrong state hash, a wrong log root, a skipped height and invalid ballots. */
 static void distort(struct abci_bytes *block)
 {
 	static unsigned int turn;
@@ -97,7 +96,7 @@ static void distort(struct abci_bytes *block)
 	adversary.done++;
 }
 
-/* False: it is answered later. */
+/* Returns false if the response is delayed. */
 static bool propose(struct abci_response *r, uint64_t from)
 {
 	switch (adversary.deed) {
@@ -105,7 +104,7 @@ static bool propose(struct abci_response *r, uint64_t from)
 		distort(&r->tx);
 		break;
 	case DEED_WITHHOLD:
-	case DEED_SILENT:   /* ballots wait, and it proposes none */
+	case DEED_SILENT:   /* leaves out the pending ballots */
 		r->tx = (struct abci_bytes){ .at = NULL };
 		adversary.done++;
 		break;
@@ -160,7 +159,7 @@ enum status __wrap_socket_answer(struct socket_server *s, uint64_t from,
 	adversary.late_socket = s;
 	if (r.error == NULL && r.kind == ABCI_PREPARE_PROPOSAL && r.tx.len > 0 && !propose(&r, from))
 		return ST_OK;
-	/* It stands by what it proposed. */
+	/* Accept the forged proposal, too. */
 	if (r.kind == ABCI_PROCESS_PROPOSAL && adversary.deed == DEED_FORK_PROPOSE)
 		r.accept = true;
 	return __real_socket_answer(s, from, &r);

@@ -1,11 +1,8 @@
 /*
- * bench_mix.c: what mixing costs for each ballot and layer: making a layer, checking it, and
- * finding the numbers at the end, for ten candidates and for as many rankings as there may be.
- *
- * The keys "wide_" are for ballots that rank all of 40 candidates, in elections of 500 and of 5,000
- * ballots: equal costs for a ballot mean that the work grows linearly.
- *
- * Prints key=value lines for one ballot in units of D (unit.h, bench.md).
+ * bench_mix.c: the cost per ballot of proving a mix step ("layer"), verifying it, and recovering
+ * the plaintexts, for ten candidates and for the largest number of rankings. The keys "wide_" are
+ * for full rankings of 40 candidates, with 500 and with 5,000 ballots; equal costs show that the
+ * work is linear. Prints key=value lines in the machine-independent unit D (unit.h, bench.md).
  */
 #include "tests/bench/unit.h"
 
@@ -52,7 +49,7 @@ static void find(void *ctx)
 	must_ok(mix_find_numbers_var(layer, &f.s, &d));
 }
 
-/* What the last layer gets, where no key but one is left. */
+/* Makes the input of the last mix step, which is encrypted under one remaining key. */
 static void encrypt(uint32_t bound)
 {
 	struct mix_place p;
@@ -79,7 +76,7 @@ static void bench(uint32_t bound, const char *table, const char *number)
 	verify(NULL);
 }
 
-/* An election is cut into lists of equal length; ctx: how many. */
+/* Ballots are mixed in lists of equal length. ctx points to the number of lists. */
 static void make_lists(void *ctx)
 {
 	for (f.s.list = 0; f.s.list < *(const uint32_t *)ctx; f.s.list++)

@@ -1,4 +1,6 @@
-/* bench_sign.c: what a signature by Ed25519 costs to make and to check (docs/develop/bench.md). */
+/*
+ * bench_sign.c: the cost of Ed25519 signing and verification (docs/develop/bench.md).
+ */
 #include "tests/bench/unit.h"
 
 #include "crypto/group/group.h"
@@ -7,7 +9,7 @@
 
 #include <stdlib.h>
 
-/* Messages differ, so that no part of a table is at hand because it was just used. */
+/* Messages differ, so that table entries are not already in the CPU's cache. */
 enum { MESSAGES = SIGN_MANY_MAX / 3, ROUNDS = 15, QUORUM = 3 };
 
 struct bench {

@@ -1,8 +1,8 @@
 /*
- * bench_waits.c: what people wait for, by the archive of an election (docs/develop/bench.md): the
- * first start of a kiosk, a node that starts again, and voting cards on paper.
+ * bench_waits.c: times a kiosk's first start, a node's restart and the printing of voting cards,
+ * for a given election (docs/develop/bench.md).
  *
- *	bench_waits ARCHIVE
+ * Usage: bench_waits ARCHIVE
  */
 #include "tests/bench/unit.h"
 
@@ -54,7 +54,7 @@ static void read_archive(struct bench *b, const char *path)
 	(void)fclose(f);
 }
 
-/* A kiosk that has never seen the election. */
+/* Replays the whole chain, as a new kiosk does. */
 static void follow(void *ctx)
 {
 	const struct bench *b = ctx;
@@ -74,7 +74,7 @@ static void follow(void *ctx)
 	replay_free(r);
 }
 
-/* A node that has this chain: as far as its network. */
+/* Starts a node with this chain, up to the point where it would open its network. */
 static void start_node(void *ctx)
 {
 	const struct bench *b = ctx;
@@ -127,7 +127,7 @@ int main(int argc, char **argv)
 	}
 	unit_prefix("waits_");
 	unit_print("kiosk_start_per_ballot", unit_cost(follow, &b, b.ballots, ROUNDS));
-	start_node(&b);   /* takes the archive */
+	start_node(&b);   /* the first start imports the archive */
 	unit_print("node_start_per_ballot", unit_cost(start_node, &b, b.ballots, ROUNDS));
 	scratch_remove();
 	unit_print("card_on_paper", unit_cost(print, &b, CARDS, ROUNDS));

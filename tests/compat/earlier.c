@@ -1,8 +1,8 @@
 /*
- * earlier.c: puts the calendar of a program back by EARLIER_S seconds, when it is preloaded.
+ * earlier.c: an LD_PRELOAD library that sets the wall clock back by EARLIER_S seconds.
  *
- * make-v1 makes an election of the past with it: the blocks of an election that is to go on must
- * not lie ahead of any clock that ever goes on with it.  Clocks that only measure stay as they are.
+ * make-v1 uses it to date a stored election in the past, so that its blocks are never ahead of the
+ * clock of a test that continues it. Monotonic clocks are unchanged.
  */
 #include <stdlib.h>
 #include <sys/syscall.h>

@@ -1,12 +1,11 @@
 /*
- * ct_mix.c: does a trustee who mixes take branches or addresses from its share of the key, or from
- * anything that is drawn?
+ * ct_mix.c: checks under valgrind that no branch or address in a mix step depends on the key share
+ * or on random values, as ct_ceremony.c does.
  *
- * As ct_ceremony.c.  The order of the list is the one exception (crypto/mix/mix_draw.c): a wrapper
- * marks it as defined, and nothing else that is secret.  Two more do so with what is published,
- * where it is hashed.
+ * The only secret that a wrapper declassifies is the permutation (crypto/mix/mix_draw.c). Two more
+ * wrappers declassify public outputs where they are hashed.
  *
- * Exit: 0 all as expected, 1 not so, 2 not under valgrind.
+ * Exits with 0 on success, 1 on failure, and 2 if not run under valgrind.
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/mixforge.h"
@@ -16,7 +15,7 @@
 #include <stdlib.h>
 #include <valgrind/memcheck.h>
 
-enum { KEY_FITS = 1 };   /* the one verdict: whether the share is this trustee's */
+enum { KEY_FITS = 1 };   /* one allowed branch: is the share this trustee's? */
 
 static struct mixforge f;
 
@@ -87,7 +86,7 @@ int main(void)
 		enum status st;
 
 		mixforge_inputs(&f, layer, numbers, 4);
-		f.s.width = layer == 1 ? 2 : 1;   /* one of the layers has long rankings */
+		f.s.width = layer == 1 ? 2 : 1;   /* one mix step has long rankings */
 		f.s.len /= f.s.width;
 		x = f.x[mix_trustee(f.s.members, layer) - 1];
 		VALGRIND_MAKE_MEM_UNDEFINED(&x, sizeof(x));

@@ -1,12 +1,12 @@
 /*
- * cometbft.c: stands in for the program of that name in whole elections (orderer.h).
+ * cometbft.c: a fake `cometbft` program for end-to-end tests (orderer.h).
  *
- *	cometbft start --home .       as a node starts it: says where it is, and waits for its end
- *	cometbft serve GENESIS        plays CometBFT for all of them; GENESIS: any node's genesis.json,
+ *	cometbft start --home .       run by a node: registers, and waits to be stopped
+ *	cometbft serve GENESIS        serves all nodes; GENESIS: any node's genesis.json,
  *	                              which may yet have to be written
  *
- * One election is one chain, and by its name the two find each other.  SILENT, BLIND and UNDECIDED
- * say how many rounds in a hundred fail, and how.
+ * The two commands find each other by the chain's name.  SILENT, BLIND and UNDECIDED
+ * give the percentages of rounds that fail in these ways.
  */
 #include "common/base/clock.h"
 #include "tests/unit/lib/must.h"
@@ -46,7 +46,7 @@ static void on_signal(int number)
 	stop = 1;
 }
 
-/* Files that tally-server wrote (engine/comet/home.c): their form is known, so nobody parses. */
+/* Reads a file that engine/comet/home.c wrote. Its layout is known, so no parser is needed. */
 static bool load(char text[static TEXT_BYTES], int folder, const char *name)
 {
 	int fd = openat(folder, name, O_RDONLY | O_CLOEXEC);
@@ -58,7 +58,7 @@ static bool load(char text[static TEXT_BYTES], int folder, const char *name)
 	return len > 0;
 }
 
-/* What "name" has, in a static buffer; *at moves behind it.  NULL: it is not there again. */
+/* Returns the next value of `name` in a static buffer, or NULL, and advances *at. */
 static const char *next_value(const char **at, const char *name)
 {
 	static char value[VALUE_BYTES];
@@ -84,7 +84,7 @@ static const char *value_of(const char *text, const char *name)
 	return value;
 }
 
-/* An abstract name, which needs no folder that both may see. */
+/* An abstract socket address, so that the processes need no shared folder. */
 static socklen_t name_of(struct sockaddr_un *un, const char *chain)
 {
 	int len = snprintf(un->sun_path + 1, sizeof(un->sun_path) - 1, "orderer-%s", chain);
@@ -94,7 +94,7 @@ static socklen_t name_of(struct sockaddr_un *un, const char *chain)
 	return (socklen_t)(offsetof(struct sockaddr_un, sun_path) + 1 + (size_t)len);
 }
 
-/* --- as a node starts it ---------------------------------------------------------------------- */
+/* --- cometbft start --------------------------------------------------------------------------- */
 
 static int wait_for_end(void)
 {
@@ -115,7 +115,7 @@ static int wait_for_end(void)
 	return 1;
 }
 
-/* --- for all of them -------------------------------------------------------------------------- */
+/* --- cometbft serve --------------------------------------------------------------------------- */
 
 static void decode_key(uint8_t key[static ABCI_KEY_BYTES], const char *base64)
 {
@@ -161,7 +161,7 @@ static unsigned int from_env(const char *name)
 	return text == NULL ? 0 : (unsigned int)strtoul(text, NULL, 10);
 }
 
-/* Its settings say which node it is. */
+/* Reads the node's index from its configuration. */
 static size_t index_of(int home)
 {
 	static const char NAME[] = "moniker = \"node-";
@@ -180,7 +180,7 @@ static bool is_validator(int home, size_t i)
 	char text[TEXT_BYTES];
 
 	must(load(text, home, "config/priv_validator_key.json"));
-	decode_key(key, value_of(text, "value"));   /* the first is public */
+	decode_key(key, value_of(text, "value"));   /* the public key comes first */
 	return memcmp(key, orderer.genesis.validator[i].key, sizeof(key)) == 0;
 }
 
@@ -209,7 +209,7 @@ static void take_process(int fd)
 	must(i < orderer.n);
 	if (process[i].fd != 0)
 		end_process(i);
-	/* What it had is remembered here, and is gone with a mark in its folder. */
+	/* The simulated state is kept in memory, and is reset if this marker file has been deleted. */
 	mark = openat(folder, "data/orderer", O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (mark >= 0) {
 		orderer_forget(&orderer, i);

@@ -1,10 +1,10 @@
 /*
- * council.c: an election in memory in which voters put nine names in order, and its archive on a
- * file; prints the fingerprint.  Trustees 1, 3 and 4 mix; one makes a layer and disappears, and 1,
- * 2 and 5 begin anew.  ORDER: the number of a ranking (docs/spec/ranked.md 1), a ballot each.  One
- * voter more has another ballot, without these names.
+ * council.c: runs a ranked election with nine candidates in memory, writes its archive and prints
+ * its fingerprint. Trustees 1, 3 and 4 start the mix; it stalls after one step, and 1, 2 and 5
+ * restart it. Each ORDER is one ballot's ranking number (docs/spec/ranked.md 1). One further voter
+ * has a ballot style without this contest.
  *
- *	council FILE ORDER...
+ * Usage: council FILE ORDER...
  */
 #include "tests/unit/lib/acts.h"
 
@@ -36,7 +36,7 @@ enum { MOST = 200, TRUSTEES = 5, SECOND = 1 | 2 | 16 };
 
 static struct town town;
 
-/* Signed by those who begin to mix. */
+/* Submits a phase change, signed by the trustees who start the mix. */
 static void step(enum tx_type type)
 {
 	const unsigned int by[LIMIT_TRUSTEES + 1] = { 1, 3, 4 };

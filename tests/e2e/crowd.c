@@ -1,9 +1,9 @@
 /*
- * crowd.c: an election of so many voters in memory, each of whom chooses one of five, and its
- * archive on a file, with the certificates that nodes would write; prints the fingerprint.
- * ONES: the same ballots in another archive, with one ballot a block.
+ * crowd.c: runs a large choose-one-of-five election in memory, writes its archive with quorum
+ * certificates, and prints its fingerprint. ONES is a second archive with the same ballots, one per
+ * block.
  *
- *	crowd FILE VOTERS [ONES]
+ * Usage: crowd FILE VOTERS [ONES]
  */
 #include "tests/unit/lib/town.h"
 
@@ -45,7 +45,7 @@ struct crowd {
 	struct credential *voter;
 };
 
-/* What was written, for the certificates. */
+/* The blocks written so far, from which the certificates are made. */
 struct written {
 	struct archive_writer w;
 	struct {
@@ -78,7 +78,7 @@ static struct town_tx chunk(uint16_t index, uint16_t total, const uint8_t *entri
 	return tx;
 }
 
-/* The town's own roll is one transaction, and not of so many. */
+/* Enrols the voters in chunks, because town.h supports only a roll of one transaction. */
 static void enrol(const struct crowd *c)
 {
 	const struct group *g = town.m->suite;
@@ -130,8 +130,8 @@ static void write_block(struct written *out, const struct town_block *b)
 	block_id(out->block[out->blocks++].id, &b->header);
 }
 
-/* The newest block goes to the file, and leaves its place to the next one.  The header of the one
- * before it stays: the next names its view. */
+/* Writes the newest block to the file and frees its slot. The previous header is kept, because the
+ * next block refers to its view. */
 static void write_newest(struct written *out)
 {
 	struct town_block *b = &town.block[town.blocks - 1];
@@ -172,7 +172,7 @@ static void write_signed(struct written *out)
 		write_certificate(out, i);
 }
 
-/* in_a_block ballots at a time. */
+/* Writes an archive with in_a_block ballots per block. */
 static void write_archive(const char *path, struct town_tx *txs, size_t len, size_t in_a_block)
 {
 	static struct written out;
@@ -198,7 +198,7 @@ static void write_archive(const char *path, struct town_tx *txs, size_t len, siz
 	assert_int_equal(fclose(file), 0);
 }
 
-/* In a process of its own: a town has one chain. */
+/* Writes the archive ONES in a child process, because a struct town holds only one chain. */
 static void write_ones(const struct crowd *c, struct town_tx *txs)
 {
 	pid_t child = fork();

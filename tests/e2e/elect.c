@@ -25,7 +25,7 @@ enum { TRUSTEES = 4, BALLOTS_MAX = 200 };
 static struct town town;
 static char *line;
 
-/* The length of the next line without its end; 0 after the last. */
+/* Reads a line. Returns its length without the newline, or 0 at the end of the input. */
 static size_t next_line(void)
 {
 	static size_t room;

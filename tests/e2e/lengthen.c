@@ -1,10 +1,11 @@
 /*
- * lengthen.c: an election in which the polls are open goes on, as its nodes would have gone on: one
- * ballot a block, each block signed as final by a quorum.
+ * lengthen.c: extends the chain of an open election with one block per ballot, each with a quorum
+ * certificate.
  *
- *	lengthen ARCHIVE STORE BALLOTS PASS KEY...   STORE: chain.db of such a node; BALLOTS: a
- *	                                             folder; KEY: those of q nodes, in the order of
- *	                                             their numbers
+ * Usage: lengthen ARCHIVE STORE BALLOTS PASS KEY...
+ *
+ * STORE is a node's chain.db, BALLOTS is a folder, and the KEYs are the key files of a quorum of
+ * nodes, in the order of their numbers.
  */
 #include "common/audit/audit.h"
 #include "common/base/file.h"
@@ -47,7 +48,7 @@ static void read_keys(const char *pass, char **path, int count)
 	}
 }
 
-/* The next block, with this ballot alone. */
+/* Appends a block that contains only this ballot. */
 static void append(struct archive_writer *out, const struct committee *committee,
                    const struct tx *tx, const struct verdict *v)
 {
@@ -87,7 +88,7 @@ static void certify(struct archive_writer *out, const uint8_t id[static 32], uin
 	archive_write_certificate(out, &c);
 }
 
-/* The ballots of so many files, checked together. */
+/* Verifies the ballots in these files as one batch, and appends them. */
 static void vote_some(struct archive_writer *out, struct checker *checker, const char *folder,
                       uint8_t (*ids)[32], char **names, size_t count)
 {

@@ -1,8 +1,8 @@
 /*
- * mix.c: layers of mixing for other verifiers to judge, and what the C says of them.
+ * mix.c: makes and verifies mix steps ("layers"), to compare C with the other verifiers.
  *
- *   mix make    layers as JSON, one a line: for each place of a turn an honest one and each lie of
- *               mixforge.h, and some with another byte or statement
+ *   mix make    layers as JSON, one a line: for each position a valid one and each forgery of
+ *               mixforge.h, and some with an altered byte or statement
  *   mix long    an honest layer of 1,000 ballots
  *   mix check   "ok" or the reason, for each line on standard input
  */
@@ -62,7 +62,7 @@ static void say(const char *what, const uint8_t *layer)
 	json_decref(out);
 }
 
-/* Of the layer at hand. */
+/* Prints corrupted variants of the current mix step. */
 static void say_spoilt(void)
 {
 	size_t len = mix_len(&f.s), at = rng_below((uint32_t)len);
@@ -103,7 +103,7 @@ static void make(void)
 	say("no ranking", f.layer);
 }
 
-/* The same ballot again and again. */
+/* Makes a long mix step from copies of one ballot. */
 static void make_long(void)
 {
 	static const uint32_t numbers[] = { 1 };

@@ -1,9 +1,9 @@
 /*
- * order.c: an election in memory in which voters put four names in order, and its archive on a
- * file; prints the fingerprint.  ORDER: the number of a ranking (docs/spec/ranked.md §1), a ballot
- * each.  Voters are of two districts in turn.
+ * order.c: runs a ranked election with four candidates in memory, writes its archive and prints its
+ * fingerprint. Each ORDER is one ballot's ranking number (docs/spec/ranked.md §1). Voters alternate
+ * between two districts.
  *
- *	order FILE RULE SEATS ORDER...
+ * Usage: order FILE RULE SEATS ORDER...
  */
 #include "tests/unit/lib/acts.h"
 
@@ -45,7 +45,7 @@ static int number(const char *text, uint32_t below)
 	return (int)n;
 }
 
-/* Who is named stands before all that come later, and before those that are not named. */
+/* A ranked option is preferred to all later ones and to all unranked ones. */
 static void compare(uint32_t *selections, uint32_t order)
 {
 	const struct manifest_contest *c = &town.m->contests[0];

@@ -16,7 +16,7 @@ static const char *const BASES[] = { "votes", "ballots", "cards", "roll" };
 static const char *const METHODS[] = { "", "dhondt", "sainte-lague", "hare" };
 static const char *const KINDS[] = { "decided", "no-quorum", "depends" };
 
-/* What a rule points to. */
+/* Storage for the arrays that an outcome rule points to. */
 struct parts {
 	struct outcome_category categories[OUTCOME_CATEGORIES_MAX];
 	uint32_t costs[LIMIT_OPTIONS], sizes[LIMIT_OPTIONS];

@@ -22,7 +22,7 @@
 enum { PAUSE_MS = 100, PAUSE_MS_MAX = 1000, GIVE_UP_MS = 300000, ANSWER_BYTES = 4096 };
 
 struct phone {
-	const char *file;          /* NULL: it has finished */
+	const char *file;          /* NULL when this phone has finished */
 	uint8_t *ballot;
 	size_t len;
 	uint8_t tracker[32];
@@ -95,7 +95,7 @@ static void verify(const struct phone *p, const char *bytes, size_t len)
 	memcpy(verified, id, sizeof(id));
 }
 
-/* True: it has its receipt. */
+/* Reads the gateway's response. Returns true once the phone has its receipt. */
 static bool hear(struct phone *p, struct pollfd *fd)
 {
 	ssize_t n = read(fd->fd, p->answer + p->answer_len, ANSWER_BYTES - 1 - p->answer_len);

@@ -1,6 +1,6 @@
 /*
- * ranked.c: how the product counts the elections that stand on standard input as JSON, one a line;
- * one answer a line.  ranked_count.py writes the lines and says what is in them.
+ * ranked.c: counts ranked elections with the product's code. It reads one JSON case per line from
+ * standard input, and prints one answer per line. ranked_count.py defines the format.
  */
 #include "common/audit/pairs.h"
 #include "common/audit/stv.h"
@@ -44,7 +44,7 @@ static json_t *stage_of(const struct stv *s, unsigned int at, size_t options)
 	                 "surplus", stage->is_surplus, "lot", stage->by_lot, "elected", elected);
 }
 
-/* Papers are numbers of rankings where there are "ranks", else the rankings themselves. */
+/* If the case has "ranks", ballots are given as ranking numbers, otherwise as lists. */
 static void read_pile(struct stv_pile *out, const json_t *from, size_t options, unsigned int ranks)
 {
 	*out = (struct stv_pile){ .papers = (uint32_t)json_integer_value(json_array_get(from, 0)) };

@@ -16,7 +16,7 @@
 
 #define NAMED(id) "{\"id\": \"" id "\", \"name\": {\"en\": \"" id "\"}}"
 #define FEW NAMED("ada") ", " NAMED("ben")
-/* Enough to be mixed. */
+/* Enough candidates to require the mixnet. */
 #define MANY FEW ", " NAMED("cleo") ", " NAMED("dan") ", " NAMED("eva") ", " NAMED("fay")
 
 static const char DEFINITION[] =
@@ -49,7 +49,7 @@ static void write_key(unsigned int i, const char *name, const char *words)
 	must_ok(keyfile_save(name, &key, &p));
 }
 
-/* Of the first so many blocks. */
+/* Writes an archive of the first `blocks` blocks. */
 static void write_archive(const char *name, size_t blocks)
 {
 	const size_t all = town.blocks;

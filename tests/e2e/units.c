@@ -1,8 +1,8 @@
 /*
- * units.c: an election of many districts that all vote on many questions, and its archive on a
- * file; prints the fingerprint.
+ * units.c: runs an election with many districts and questions, writes its archive and prints its
+ * fingerprint.
  *
- *	units FILE
+ * Usage: units FILE
  */
 #include "tests/unit/lib/town.h"
 

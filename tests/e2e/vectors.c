@@ -1,6 +1,6 @@
 /*
- * vectors.c: what the product says of tests/vectors/verify/, whose files are its arguments: a line
- * for each case, of the file, the case and the answer (test_vectors).
+ * vectors.c: runs the product on the given files from tests/vectors/verify/, and prints the file,
+ * the name and the result of each case, for test_vectors.
  */
 #include "common/audit/audit.h"
 #include "common/text/hex.h"
@@ -45,7 +45,7 @@ static void print_hex(const uint8_t *bytes, size_t len)
 
 /* --- hashes --- */
 
-/* Of a field: its digits, or where it stands in the archive.  Good until the next call. */
+/* A field's bytes, given in hex or as a range of the archive. Valid until the next call. */
 static const uint8_t *field(const json_t *f, size_t *len)
 {
 	static uint8_t written[ARCHIVE_MAX];
@@ -146,7 +146,7 @@ static const char *check_of(const struct audit *a)
 	return "";
 }
 
-/* "yes" and the counts, or the verdict and the check that decided. */
+/* Prints "yes" and the counts, or the verdict and the check that failed. */
 static void print_verdict(struct bytes *b, const char *fingerprint)
 {
 	uint8_t id[HASH256_BYTES];
@@ -175,7 +175,7 @@ static void print_verdict(struct bytes *b, const char *fingerprint)
 	(void)fclose(file);
 }
 
-/* [[where, how many bytes go, what comes], ...], the last first: then each place is still right. */
+/* Applies [[offset, bytes to remove, replacement], ...] backwards, so that offsets stay valid. */
 static void change(const json_t *changes)
 {
 	static uint8_t new[ARCHIVE_MAX];

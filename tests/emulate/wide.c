@@ -1,7 +1,7 @@
 /*
- * wide.c: a program without a system, for an emulated processor with AVX-512 IFMA (full_ifma):
- * points are read and summed up in eight lanes as they are one by one.  What it finds goes to the
- * serial port.
+ * wide.c: a bare-metal program for an emulated processor with AVX-512 IFMA (full_ifma). It checks
+ * that eight-lane point decoding and multi-scalar multiplication agree with the portable code, and
+ * reports to the serial port.
  */
 #include "crypto/group/fast/fast.h"
 
@@ -11,11 +11,11 @@ enum {
 	ROUNDS = 60,
 	TERMS = 200,
 	SERIAL = 0x3f8,
-	SHUTDOWN = 0x8900,       /* of the emulator */
+	SHUTDOWN = 0x8900,       /* the I/O port that stops the emulator */
 	WORK_BYTES = 1 << 20
 };
 
-/* Memory above what the program takes itself. */
+/* Workspace, placed above the program in memory. */
 struct room {
 	_Alignas(64) uint8_t work[WORK_BYTES];
 	struct fast_point points[TERMS];
@@ -25,7 +25,7 @@ struct room {
 static struct room *const room = (struct room *)(uintptr_t)0x800000;
 static uint64_t seed = 0x9e3779b97f4a7c15;
 
-/* --- what a system would have ----------------------------------------------------------------- */
+/* --- a minimal runtime ------------------------------------------------------------------------ */
 
 void *memcpy(void *restrict to, const void *restrict from, size_t len)
 {
@@ -67,7 +67,7 @@ static void say(const char *text)
 		;
 }
 
-/* --- what is tried ---------------------------------------------------------------------------- */
+/* --- tests ------------------------------------------------------------------------------------ */
 
 /* xorshift64 (Marsaglia 2003) */
 static uint64_t any(void)
@@ -90,7 +90,7 @@ static bool is_same(const struct fast_point *a, const struct fast_point *b)
 	return is_x && fast_is_equal(&left, &right);
 }
 
-/* Of flat points: (x, y) and (-x, -y) are one element (RFC 9496). */
+/* Compares affine points. (x, y) and (-x, -y) are the same element (RFC 9496). */
 static bool is_same_element(const struct fast_point *a, const struct fast_point *b)
 {
 	struct fast_number left, right;
@@ -100,8 +100,8 @@ static bool is_same_element(const struct fast_point *a, const struct fast_point 
 	return fast_is_equal(&left, &right);
 }
 
-/* Numbers below 2^255 and even: some of them are points, which are kept.  How many were read the
- * same. */
+/* Decodes random even numbers below 2^255 with both backends, and keeps the valid points. Returns
+ * how many results agreed. */
 static size_t read_points(const struct fast_backend *way, size_t *kept)
 {
 	struct fast_point ours[FAST_LANES], theirs[FAST_LANES], *to[FAST_LANES], *at[FAST_LANES];
@@ -179,7 +179,7 @@ static __attribute__((noinline)) void run(void)
 {
 	const struct fast_backend *way;
 
-	put(SERIAL + 3, 3);   /* eight bits a letter */
+	put(SERIAL + 3, 3);   /* eight data bits */
 	__builtin_cpu_init();
 	way = fast_ifma();
 	say_figure("ifma", way != NULL);

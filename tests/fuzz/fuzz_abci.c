@@ -1,8 +1,6 @@
 /*
- * fuzz_abci.c: bytes as a request of CometBFT.
- *
- * What is proved: what is read lies within the bytes, and its fields written again give the same
- * bytes; what is refused leaves nothing behind.
+ * fuzz_abci.c: fuzzes the decoder of CometBFT's requests. Decoded fields must lie within the input
+ * and encode to the same bytes. A rejected request must leave no output.
  */
 #include "tally-server/engine/comet/abci.h"
 #include "tally-server/engine/comet/abci_field.h"

@@ -1,6 +1,6 @@
 /*
- * fuzz_amend.c: payloads of format 2 from hostile bytes: what is decoded is written again to the
- * same bytes.  The first byte is the type, as in a transaction.
+ * fuzz_amend.c: fuzzes the transaction payloads that format 2 added. Whatever decodes must encode
+ * to the same bytes. The first byte is the transaction's type.
  */
 #include "common/ledger/amend.h"
 #include "tests/unit/lib/must.h"

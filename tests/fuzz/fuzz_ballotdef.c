@@ -1,6 +1,6 @@
 /*
- * fuzz_ballotdef.c: any bytes as a ballot definition of NIST SP 1500-20: refused with a reason, or
- * a plan whose definition can be written, with an id for everything and no two alike.
+ * fuzz_ballotdef.c: fuzzes the import of NIST SP 1500-20 ballot definitions. An input is either
+ * refused with a reason, or gives a plan that can be written and has unique ids.
  */
 #include "tally-server/officer/import/ballotdef.h"
 #include "tests/unit/lib/must.h"

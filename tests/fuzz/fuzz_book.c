@@ -1,9 +1,10 @@
 /*
- * fuzz_book.c: any bytes as a file with tables, and as the parts of workbooks that are otherwise
- * sound: refused with a message, or read into cells that hold what table.h promises.
+ * fuzz_book.c: fuzzes the spreadsheet readers. An input is either refused with a message, or gives
+ * cells that meet the contract of table.h.
  *
- * The first letter says what the rest is: a sheet of Excel (s), its texts (t), its styles (f), its
- * list of sheets (w), an OpenDocument (o); else the whole is a file.
+ * The first byte can place the rest in an otherwise valid workbook: as an Excel sheet (s), shared
+ * strings (t), styles (f), list of sheets (w), or OpenDocument content (o). Otherwise the input is
+ * the whole file.
  */
 #include "common/table/book.h"
 #include "common/table/zip.h"

@@ -1,8 +1,7 @@
 /*
- * fuzz_docket.c: bytes as a paper of the stick, and as its list of people.
- *
- * What is proved: what is read is written again to the byte; names are fit for a terminal and for
- * files.
+ * fuzz_docket.c: fuzzes the workflow files on the USB drive (their magic string calls them
+ * dockets), and the list of officials. Whatever decodes must encode to the same bytes, and names
+ * must be safe for terminals and file names.
  */
 #include "common/desk/people.h"
 #include "common/text/text.h"
@@ -33,7 +32,7 @@ static void read_people(const uint8_t *data, size_t len)
 	people_free(&p);
 }
 
-/* The sum at the end is made right, so that what stands before it is looked at. */
+/* Appends a valid checksum, so that the input reaches the parser. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
 	uint8_t *bytes = malloc(len + HASH256_BYTES), *again = malloc(len + HASH256_BYTES);

@@ -1,7 +1,7 @@
 /*
- * fuzz_meeting_state.c: what an evening on one laptop keeps of itself, from hostile bytes.
+ * fuzz_meeting_state.c: fuzzes a meeting's saved state.
  *
- * Shown: what is read can be shown and voted on, and is the same when it is written and read again.
+ * An accepted state can be shown and voted on, and survives being written and read again.
  */
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/members.h"
@@ -14,7 +14,7 @@ struct host_options host_opt;
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len);
 
-/* The caller frees it. */
+/* Serialises the meeting. The caller frees the result. */
 static char *written(const struct meeting *h)
 {
 	char *text = NULL;

@@ -1,9 +1,9 @@
 /*
- * fuzz_mix.c: layers of mixing (protocol-mix.md) from hostile bytes.
+ * fuzz_mix.c: fuzzes the verifier of mix steps ("layers", protocol-mix.md).
  *
- * The first byte chooses which of three layers it is, and whether the rest is one, or changes an
- * honest one: a u16 says where, and a byte what the byte there is xored with.  What is proved:
- * nothing crashes; every outcome is one that mix.h names; whatever was changed is refused.
+ * The first byte selects one of three steps, and whether the rest replaces the step or edits a
+ * valid one. An edit is a u16 offset and a byte to XOR. Every status must be one that mix.h
+ * documents, and every altered step must be refused.
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/mixforge.h"

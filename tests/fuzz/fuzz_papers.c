@@ -1,8 +1,6 @@
 /*
- * fuzz_papers.c: bytes as the papers that travel between officials: a proposal, an approval, the
- * words of a report.
- *
- * What is proved: what is read is written again to the same bytes, and within its limits.
+ * fuzz_papers.c: fuzzes the files that officials exchange: proposals, approvals and the texts of
+ * reports. Whatever decodes must be within its limits, and encode to the same bytes.
  */
 #include "common/office/act.h"
 #include "common/office/report_words.h"

@@ -1,6 +1,6 @@
 /*
- * fuzz_register.c: any bytes as the register of an election's voters: each voter has a style of the
- * election, a weight within its limit and a note that a card can bear; each mistake has its words.
+ * fuzz_register.c: fuzzes the reader of voter lists. Each voter must have a valid ballot style, a
+ * weight within the limit and a note that fits on a card. Each error must have a message.
  */
 #include "tally-server/officer/register/register.h"
 #include "tests/unit/lib/attack.h"

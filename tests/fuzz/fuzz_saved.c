@@ -1,7 +1,8 @@
 /*
- * fuzz_saved.c: any bytes as a text file, as a list of voters and as public keys.  What is taken
- * for a text is UTF-8 without a zero byte.  Every part of a line lies in that line.  Keys that are
- * taken are the same when they are written and read again.
+ * fuzz_saved.c: fuzzes the readers of text files, voter lines and public-key files.
+ *
+ * Accepted text is UTF-8 without NUL. A line's fields lie within the line. Accepted keys survive
+ * being written and read again.
  */
 #include "common/base/limits.h"
 #include "common/text/plain.h"

@@ -1,6 +1,6 @@
 /*
- * fuzz_slip_code.c: any text as that of a slip's QR code, or of its file.  What is accepted,
- * written again and read again, says the same.
+ * fuzz_slip_code.c: fuzzes the parser of a voter's slip, as QR code text or as a file. Accepted
+ * input must survive being written and read again.
  */
 #include "common/ballot/slip_code.h"
 #include "tests/unit/lib/must.h"

@@ -1,5 +1,5 @@
 /*
- * printable.h: what may stand in a message, whoever wrote the words in it.
+ * printable.h: asserts that a message is safe to print, even if it quotes untrusted input.
  */
 #ifndef KALPIS_TESTS_FUZZ_PRINTABLE_H
 #define KALPIS_TESTS_FUZZ_PRINTABLE_H
@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-/* Letters of any script, as they were typed; nothing that a terminal obeys. */
+/* Allows any script, but no terminal control characters. */
 static inline void must_be_printable(const char *s)
 {
 	enum text_flaw flaw = text_flaw(s, strlen(s), NULL);

@@ -1,7 +1,7 @@
 /*
- * council.c: runs nodes with the engine "cometbft" in one thread (council.h).
+ * council.c: simulates nodes with the CometBFT engine in one thread (council.h).
  *
- * Invariant: a process that was stopped leaves its files, and what it had sent.
+ * Invariant: a stopped node's files, and the messages that it has sent, remain.
  */
 #include "tests/sim/council.h"
 
@@ -43,7 +43,7 @@ static uint8_t index_of(const struct council_node *n)
 	return (uint8_t)(n - n->council->node);
 }
 
-/* --- what the engine asks of a node ----------------------------------------------------------- */
+/* --- the engine's callbacks ------------------------------------------------------------------- */
 
 static uint64_t now_ms(void *ctx)
 {
@@ -304,7 +304,7 @@ void council_lose(struct council *c, size_t node, unsigned int memories)
 		(void)unlink(path_of(n, "votes.log"));
 }
 
-/* --- turns ------------------------------------------------------------------------------------ */
+/* --- simulation steps ------------------------------------------------------------------------- */
 
 void council_submit(struct council *c)
 {
@@ -341,7 +341,7 @@ static bool hear_all(struct council *c)
 	return now > 0;
 }
 
-/* Its CometBFT runs whenever it does, and begins anew when it ended or its key was changed. */
+/* Keeps a node's CometBFT running, and restarts it after an exit or a change of key. */
 static bool tend_process(struct council *c, struct council_node *n)
 {
 	struct orderer_node *o = &c->orderer.node[index_of(n)];
@@ -411,7 +411,7 @@ bool council_is_done(const struct council *c)
 	return true;
 }
 
-/* --- birth and death -------------------------------------------------------------------------- */
+/* --- setup and teardown ----------------------------------------------------------------------- */
 
 static void make_committee(struct council *c)
 {

@@ -1,11 +1,10 @@
 /*
- * council.h: nodes that agree by the engine "cometbft", in one thread and by one seed.
+ * council.h: a deterministic, single-threaded simulation of a group of nodes (a "council") with the
+ * CometBFT engine. Engine, signer and their files are production code. tests/unit/lib/orderer.h
+ * simulates CometBFT, and sim.h provides the application and the block store.
  *
- * The engine, the signer and their files are the product's; tests/unit/lib/orderer.h plays CometBFT
- * over the engine's own sockets, the application and the chain store are those of sim.h.
- *
- * Invariant: what a key has signed is remembered here, whatever its node forgets, and no two blocks
- * of one view are among it; nor are there two chains.
+ * Invariant: no key signs two blocks of one view, even if its node loses data, and the chain never
+ * forks.
  */
 #ifndef KALPIS_TESTS_SIM_COUNCIL_H
 #define KALPIS_TESTS_SIM_COUNCIL_H
@@ -19,12 +18,12 @@ enum {
 	COUNCIL_WAITING = 4096
 };
 
-/* What a node has on its disk, and can lose alone. */
+/* The parts of a node's disk, each of which can be lost separately. */
 enum council_memory {
 	COUNCIL_ENGINE = 1,               /* CometBFT's folder */
 	COUNCIL_STORE = 2,                /* our chain */
 	COUNCIL_VOTES = 4,                /* the signer's log */
-	COUNCIL_MEMORIES = 8              /* as many ways to lose some, or none */
+	COUNCIL_MEMORIES = 8              /* the number of subsets */
 };
 
 struct council_message {
@@ -39,16 +38,16 @@ struct council_node {
 	struct engine *engine;            /* NULL: it is down */
 	struct signer *signer;
 	char folder[COUNCIL_PATH];
-	bool is_known;                    /* the signer's memory outside the folder */
+	bool is_known;                    /* the signer knows that its key was used */
 	uint64_t log_opened, votes_opened;
 	bool was_started;                 /* CometBFT's process */
-	uint64_t start_ms;                /* not before */
+	uint64_t start_ms;                /* earliest next start */
 	uint8_t signed_block[SIM_FACTS][BLOCK_ID_BYTES];   /* FINALIZE by view; zero: none */
 };
 
 struct council {
 	struct sim sim;
-	struct sim_result result;         /* failure: the first thing that may not be */
+	struct sim_result result;         /* records the first violation */
 	struct orderer orderer;
 	struct manifest manifest;
 	char chain[COUNCIL_CHAIN];        /* its name */
@@ -62,20 +61,20 @@ struct council {
 	uint8_t final[SIM_FACTS][BLOCK_ID_BYTES];          /* by height; zero: none yet */
 };
 
-/* game: one of several by one seed. */
+/* `game` numbers the runs that share a seed. */
 struct council *council_new(const char *what, size_t n, unsigned int game);
 void council_free(struct council *c);
 
 void council_start(struct council *c, size_t node);
-/* Killed: it and its CometBFT. */
+/* Kills the node and its CometBFT. */
 void council_stop(struct council *c, size_t node);
-/* It is down, and its disk has lost these (enum council_memory). */
+/* Erases these parts (enum council_memory) of a stopped node's disk. */
 void council_lose(struct council *c, size_t node, unsigned int memories);
 
-/* One more thing waits at all nodes that are up. */
+/* Submits one more transaction to all running nodes. */
 void council_submit(struct council *c);
 void council_turn(struct council *c);
-/* Do all that are up have everything on one chain, and vote? */
+/* Have all running nodes finalised every transaction, and are they voting? */
 bool council_is_done(const struct council *c);
 
 #endif

@@ -1,6 +1,6 @@
 /*
- * late.c: a clock that is an hour behind, for a process that is started with LD_PRELOAD.  Timers
- * go on as they were.
+ * late.c: an LD_PRELOAD library that sets the wall clock back by an hour. Monotonic clocks are
+ * unchanged.
  */
 #include <sys/syscall.h>
 #include <time.h>

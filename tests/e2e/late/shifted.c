@@ -1,8 +1,8 @@
 /*
- * shifted.c: a clock that a test can move, for processes that are started with LD_PRELOAD.  The
- * file $SHIFTED_CLOCK holds the seconds to add, as an int64_t.  Timers go on as they were.
- * That stands for time that passes.  An optional second number stands for a clock that was set
- * wrongly, which clock_boot_time_s can see.
+ * shifted.c: an LD_PRELOAD library that lets a test move the wall clock. The file $SHIFTED_CLOCK
+ * holds the seconds to add, as an int64_t, which simulates elapsed time. An optional second number
+ * simulates a wrongly set clock, which clock_boot_time_s can detect. Monotonic clocks are
+ * unchanged.
  */
 #include <fcntl.h>
 #include <stdint.h>

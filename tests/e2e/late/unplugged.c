@@ -1,6 +1,6 @@
 /*
- * unplugged.c: a sound card with a socket for headphones that is pulled out of the machine at once,
- * for a process that is started with LD_PRELOAD.  Its descriptor then answers poll with an error.
+ * unplugged.c: an LD_PRELOAD library that simulates a sound card with a headphone jack. The card is
+ * unplugged at once, so polling its descriptor reports an error.
  */
 #include <alsa/asoundlib.h>
 

@@ -1,7 +1,7 @@
 /*
- * test_file_plain.c: files are written whole, and none is overwritten, on file systems that can do
- * less than ours.  The linker leads link and renameat2 through this program: FAT, which most sticks
- * have, knows no hard links, and some shared folders know neither.
+ * test_file_plain.c: files are written atomically and never overwritten, even on limited file
+ * systems. The test wraps link and renameat2: FAT has no hard links, and some shared folders
+ * support neither call.
  */
 #include "common/base/file.h"
 #include "common/base/part.h"

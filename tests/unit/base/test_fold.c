@@ -1,5 +1,5 @@
 /*
- * test_fold.c: what people take for the same text is folded to the same bytes.
+ * test_fold.c: texts that people consider equal are normalised to the same bytes.
  */
 #include "common/text/fold.h"
 #include "tests/unit/lib/test.h"
@@ -26,7 +26,7 @@ static void a_long_text_is_cut_between_characters(void **state)
 		memcpy(text + 3 * i, "’", 4);
 	fold(out, text);
 	assert_true(strlen(out) > 0 && strspn(out, "'") == strlen(out));
-	text[0] = 'x';   /* the bytes behind it are no character now */
+	text[0] = 'x';   /* the following bytes are now invalid UTF-8 */
 	fold(out, text);
 	assert_true(strlen(out) < FOLD_BYTES);
 }

@@ -1,5 +1,5 @@
 /*
- * test_newer_files.c: the beginning of a file tells a later release's from a damaged one.
+ * test_newer_files.c: a file's header distinguishes a later release's file from a damaged one.
  */
 #include "common/base/file_version.h"
 #include "tests/unit/lib/test.h"

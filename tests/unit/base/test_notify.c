@@ -1,5 +1,5 @@
 /*
- * test_notify.c: what a service manager hears.  The test is the manager.
+ * test_notify.c: readiness and watchdog notifications. The test acts as systemd.
  */
 #include "common/base/notify.h"
 #include "tests/unit/lib/test.h"
@@ -54,7 +54,7 @@ static void a_manager_hears_ready_and_once_a_second_alive(void **state)
 	assert_string_equal(heard(fd), "");
 	notify_alive(6000);
 	assert_string_equal(heard(fd), "WATCHDOG=1");
-	/* A full mailbox holds nobody up. */
+	/* A full socket buffer does not block the sender. */
 	for (uint64_t i = 7; i < 5000; i++)
 		notify_alive(i * 1000);
 	assert_int_equal(close(fd), 0);

@@ -37,8 +37,8 @@ static void what_is_not_marked_is_refused(void **state)
 		size_t len;
 	} BAD[] = {
 		{ "Zo\xeb", 3 }, { "Z\0o\0", 4 }, { "a\0b", 3 },
-		{ "\xff\xfeZ\0o", 5 },                        /* half a letter */
-		{ "\xff\xfe\x3d\xd8Z\0", 6 },                 /* half a pair */
+		{ "\xff\xfeZ\0o", 5 },                        /* half a UTF-16 code unit */
+		{ "\xff\xfe\x3d\xd8Z\0", 6 },                 /* half a surrogate pair */
 		{ "\xff\xfe\0\0", 4 },
 	};
 

@@ -1,6 +1,6 @@
 /*
- * test_secret.c: five secret words are one passphrase however they are typed, and whoever mistypes
- * one is told which.
+ * test_secret.c: five secret words give the same passphrase however they are typed, and a mistyped
+ * word is identified.
  */
 #include "common/base/secret.h"
 #include "tests/unit/lib/test.h"
@@ -41,7 +41,7 @@ static void a_key_opens_with_them_however_they_are_typed(void **state)
 	assert_true(passphrase_form(&out, line("ANCH velv pian harv tunn"), PASSPHRASE_WORDS));
 	assert_int_equal(out.len, strlen("anchor velvet piano harvest tunnel"));
 	assert_false(passphrase_form(&out, line("anchor velvet piano harvest tunnel"),
-	                             PASSPHRASE_WORDS));   /* it is the first form already */
+	                             PASSPHRASE_WORDS));   /* already normalised */
 	assert_false(passphrase_form(&out, line("five words of my own"), PASSPHRASE_WORDS));
 }
 
@@ -54,7 +54,7 @@ static void whoever_mistypes_is_told_where(void **state)
 	assert_int_equal(found.words, 5);
 	assert_int_equal(found.unknown, 3);
 	assert_false(secret_read(&out, &found, line("anchor velvet piano harvest tunne")));
-	assert_int_equal(found.unknown, 5);   /* neither whole nor four letters */
+	assert_int_equal(found.unknown, 5);   /* neither a word nor its four-letter prefix */
 	assert_false(secret_read(&out, &found, line("anchor velvet piano harvest")));
 	assert_int_equal(found.words, 4);
 	assert_int_equal(found.unknown, 0);
@@ -116,7 +116,7 @@ static void made_words_are_read_back(void **state)
 		assert_true(secret_read(&out, &found, &made));
 		assert_int_equal(out.len, made.len);
 		assert_memory_equal(out.text, made.text, made.len);
-		assert_null(passphrase_flaw(&made));   /* a key is sealed with it */
+		assert_null(passphrase_flaw(&made));   /* strong enough for a key file */
 		secret_make(&other);
 		assert_true(other.len != made.len || memcmp(other.text, made.text, made.len) != 0);
 	}

@@ -1,6 +1,6 @@
 /*
- * test_sibling.c: a program that is started hears and answers, and ends when it is told to; one
- * that is not there is told at once.
+ * test_sibling.c: starting a helper program (a "sibling"), exchanging data with it and stopping it.
+ * A missing program is reported at once.
  */
 #include "common/base/sibling.h"
 #include "tests/unit/lib/test.h"
@@ -13,7 +13,7 @@
 
 enum { PATIENCE_MS = 10000 };
 
-/* This very program, when it is started as a sibling: it says what it hears. */
+/* The helper is this program itself, which then echoes its input. */
 static int repeat(void)
 {
 	char text[64];

@@ -1,4 +1,6 @@
-/* test_sink.c: lines for a reader who pauses.  test_log.c has more of it. */
+/*
+ * test_sink.c: non-blocking output to a reader that stalls. See also test_log.c.
+ */
 #include "common/base/sink.h"
 #include "tests/unit/lib/test.h"
 
@@ -10,7 +12,7 @@
 
 enum { LINES = 4000 };
 
-/* What voter-follow says while its terminal is paused. */
+/* This happens to voter-follow while its terminal is paused. */
 static void a_stream_to_nobody_drops_whole_lines_and_counts_them(void **state)
 {
 	static struct sink s;

@@ -1,7 +1,9 @@
 /*
- * test_unicode.c: the frozen tables and the normal form say what the installed libunistring says:
- * of every code, of every pair that is written as one, and of random texts.  A library of Unicode
- * 14 agrees on all codes; a later one on those that Unicode 14 has, which is Unicode's own promise.
+ * test_unicode.c: compares our frozen Unicode tables and NFC with the installed libunistring, for
+ * every code point, every composable pair and random texts.
+ *
+ * A library with Unicode 14 must agree everywhere. A later one must agree on the characters of
+ * Unicode 14, by Unicode's stability policy.
  */
 #include "common/text/unicode.h"
 #include "common/text/unicode_table.h"
@@ -39,7 +41,7 @@ static size_t encode(char *out, const uint32_t *code, size_t count)
 	return len;
 }
 
-/* Whether the library's normal form of text is text; and ours must say that its form is one. */
+/* Does the library leave the text unchanged under NFC? Also asserts that we accept its output. */
 static bool is_its_form(const char *text, size_t len)
 {
 	size_t norm_len = 0;
@@ -79,7 +81,7 @@ static void one_code_is_normal_when_the_library_leaves_it(void **state)
 	}
 }
 
-/* Every composite in parts, before, behind and between every class of marks. */
+/* Decomposes every composite, and puts marks of every class before, inside and after it. */
 static void parts_are_judged_as_the_library_does(void **state)
 {
 	static const uint32_t mark[] = { 0x334, 0x93c, 0x94d, 0x316, 0x323, 0x300, 0x345, 'a', 0x1161,
@@ -104,7 +106,7 @@ static void parts_are_judged_as_the_library_does(void **state)
 		}
 }
 
-/* A code from where normal forms are decided, or from anywhere. */
+/* A random code point, biased towards those that affect normalisation. */
 static uint32_t some_code(struct prng *r)
 {
 	const struct unicode_whole *whole = &unicode_wholes[prng_below(r, unicode_wholes_count)];
@@ -119,7 +121,7 @@ static uint32_t some_code(struct prng *r)
 	case 2:
 		return whole->second;
 	case 3:
-		return 0x1100 + (uint32_t)prng_below(r, 0x100);   /* Hangul in parts */
+		return 0x1100 + (uint32_t)prng_below(r, 0x100);   /* Hangul jamo */
 	case 4:
 		return 0xac00 + (uint32_t)prng_below(r, 11172);
 	case 5:
@@ -132,7 +134,8 @@ static uint32_t some_code(struct prng *r)
 	}
 }
 
-/* Is it the library's form, as far as normal form C has all its codes?  False where it has not. */
+/* Compares our composition with the library's. Returns false if a code point cannot occur in
+ * NFC. */
 static bool is_composed_alike(const char *text, size_t len)
 {
 	char mine[3 * TEXT_BYTES];
@@ -159,7 +162,7 @@ static void accents_are_joined_as_the_library_does(void **state)
 
 	assert_int_equal(unicode_compose(out, APART, strlen(APART)), strlen(WHOLE));
 	assert_memory_equal(out, WHOLE, strlen(WHOLE));
-	assert_int_equal(unicode_compose(out, "a\xff" "b", 3), 3);   /* what is no UTF-8 is left */
+	assert_int_equal(unicode_compose(out, "a\xff" "b", 3), 3);   /* invalid UTF-8 is kept */
 	assert_memory_equal(out, "a\xff" "b", 3);
 	prng_seed(&r, "compose");
 	for (int round = 0; round < 100000; round++) {
@@ -210,7 +213,7 @@ static void a_letter_may_have_as_many_marks_as_a_text_holds(void **state)
 	assert_true(unicode_is_nfc(text, 511));
 	assert_true(unicode_is_nfc(text, sizeof(text) - 2));    /* 512 codes */
 	assert_true(unicode_is_nfc(text, sizeof(text)));
-	memcpy(text + 509, "\u0323", 2);                        /* belongs before the others */
+	memcpy(text + 509, "\u0323", 2);                        /* out of canonical order */
 	assert_false(unicode_is_nfc(text, 511));
 }
 

@@ -1,7 +1,6 @@
 /*
- * test_unicode_newer.c: a text is judged alike whatever libunistring is installed.  Here it
- * answers as a later one does, which knows characters that Unicode 14 has not: the linker leads its
- * calls to this file.
+ * test_unicode_newer.c: text validation does not depend on the installed libunistring. The test
+ * wraps the library to imitate a version with characters beyond Unicode 14.
  */
 #include "common/text/text.h"
 #include "tests/unit/lib/test.h"
@@ -15,14 +14,14 @@ bool __wrap_uc_is_general_category_withtable(ucs4_t code, uint32_t mask);
 uint8_t *__wrap_u8_normalize(uninorm_t form, const uint8_t *text, size_t len, uint8_t *out,
                              size_t *out_len);
 
-/* Every code is a small letter to it. */
+/* Reports every code point as a lower-case letter. */
 bool __wrap_uc_is_general_category_withtable(ucs4_t code, uint32_t mask)
 {
 	(void)code;
 	return (mask & UC_CATEGORY_MASK_Ll) != 0;
 }
 
-/* Every text is in normal form to it. */
+/* Reports every text as already normalised. */
 uint8_t *__wrap_u8_normalize(uninorm_t form, const uint8_t *text, size_t len, uint8_t *out,
                              size_t *out_len)
 {

@@ -1,4 +1,6 @@
-/* test_wordlist.c: words that stand for numbers: every one is found as people type it. */
+/*
+ * test_wordlist.c: the lists of words that encode numbers, and looking up typed words.
+ */
 #include "common/text/wordlist.h"
 #include "tests/unit/lib/test.h"
 
@@ -49,7 +51,7 @@ static void a_word_is_found_whole_by_four_letters_and_in_capitals(void **state)
 		}
 }
 
-/* As a keyboard writes it, and as some systems do: the accent behind its letter. */
+/* Both precomposed and combining accents. */
 static void accents_do_not_matter(void **state)
 {
 	static const char *const ways[] = { "\xc3\xa9""cole", "\xc3\x89""COLE", "e\xcc\x81""cole",
@@ -85,7 +87,7 @@ static void a_poster_shows_the_first_66_bits(void **state)
 	wordlist_poster(word, print);
 	assert_ptr_equal(word[0], WORDLIST_ENGLISH[1]);
 	assert_ptr_equal(word[5], WORDLIST_ENGLISH[1]);
-	print[8] = 0x7f;   /* what stands behind it does not count */
+	print[8] = 0x7f;   /* later bits are ignored */
 	wordlist_poster(word, print);
 	assert_ptr_equal(word[5], WORDLIST_ENGLISH[1]);
 }

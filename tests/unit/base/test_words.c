@@ -1,4 +1,6 @@
-/* test_words.c: who is spoken to in which language, whatever the machine's own is. */
+/*
+ * test_words.c: the choice of translations, independent of the machine's locale.
+ */
 #include "common/base/sandbox.h"
 #include "common/base/clock.h"
 #include "common/words/date.h"
@@ -40,7 +42,7 @@ static void what_has_no_translation_is_english(void **state)
 	assert_string_equal(words_count("xx", "%u thing", "%u things", 0), "%u things");
 }
 
-/* As the kiosk counts what is missing in a code. */
+/* The kiosk's message for a code that lacks n letters. */
 static const char *missing(const char *language, unsigned int n)
 {
 	static char out[128];
@@ -100,7 +102,7 @@ static void every_language_is_in_the_list_once(void **state)
 	assert_true(n >= 4);
 }
 
-/* In a process of its own: a sanitizer wants to look around at the end. */
+/* Runs in a child process, because sanitizers need file access at exit. */
 static void a_confined_process_speaks_all_the_same(void **state)
 {
 	const char *const none[] = { NULL };
@@ -118,7 +120,7 @@ static void a_confined_process_speaks_all_the_same(void **state)
 	assert_int_equal(status, 0);
 }
 
-/* What a service, or a person of another country, has around it. */
+/* Initialises translations under a foreign locale and environment. */
 static int start_in(const char *locale)
 {
 	if (setenv("LANGUAGE", "es:pt", 1) != 0 || setlocale(LC_ALL, locale) == NULL)

@@ -1,6 +1,6 @@
 /*
- * test_aloud.c: what a voice is given to read: numbers of ballots, brackets, short forms, and names
- * in the voice of the election's first language.
+ * test_aloud.c: preparing text for speech synthesis: ballot numbers, brackets, abbreviations, and
+ * names, which use the voice of the election's first language.
  */
 #include "common/words/words.h"
 #include "crypto/mem.h"
@@ -60,7 +60,7 @@ static void what_has_no_room_ends_early(void **state)
 	assert_string_equal(out, "Ada");
 }
 
-/* "fr:Choisi : |en:Ada Lovelace." */
+/* Returns the text split by voice, such as "fr:Choisi : |en:Ada Lovelace." */
 static const char *voices(const struct manifest *m, const char *language, const char *text)
 {
 	static char out[1024];
@@ -88,7 +88,7 @@ static void names_are_read_as_people_here_say_them(void **state)
 	assert_string_equal(voices(m, "fr", "Ada Lovelace, Grace Hopper. Encore 1."),
 	                    "en:Ada Lovelace, Grace Hopper. |fr:Encore 1.");
 	assert_string_equal(voices(m, "fr", "Ada Lovelaces"), "fr:Ada Lovelaces");
-	/* An answer is no name. */
+	/* "No" is an answer, so it is not treated as a name. */
 	assert_string_equal(voices(m, "fr", "No. 2 sur 2."), "fr:No. 2 sur 2.");
 	manifest_free(m);
 }

@@ -1,6 +1,6 @@
 /*
- * test_booth_ahead.c: a kiosk prepares a ballot while its voter reads (protocol-ballotproof.md
- * 7.4).
+ * test_booth_ahead.c: a kiosk precomputes a ballot's proof while the voter reads
+ * (protocol-ballotproof.md 7.4).
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/booths.h"
@@ -22,7 +22,7 @@ static void a_ballot_is_prepared_while_its_voter_reads_and_serves_nobody_else(vo
 	booths_make(&b, "ahead", "never", 3);
 	booths_up(&b);
 	booths_run(&b, 200);
-	assert_true(has_nothing_ahead());            /* nobody is there */
+	assert_true(has_nothing_ahead());            /* no voter yet */
 	booths_enter(&b, 0);
 	booths_run(&b, 500);
 	assert_true(b.booth->room->is_begun);
@@ -51,7 +51,7 @@ static void what_was_prepared_makes_ballots_that_count(void **state)
 		assert_true(b.booth->room->is_begun);
 		booths_choose_and_lock(&b, 1);
 		booths_command(&b, v == 0 ? CMD_CAST : CMD_TEST);
-		if (v == 1) {              /* opened as a test, and another is prepared */
+		if (v == 1) {              /* audited, so a new one is precomputed */
 			booths_command(&b, CMD_AGAIN);
 			booths_run(&b, 100);
 			assert_int_equal(b.booth->begun, 3);

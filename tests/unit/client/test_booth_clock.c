@@ -1,6 +1,6 @@
 /*
- * test_booth_clock.c: the kiosk's clock is hours away from the nodes': voters are served as long as
- * the polls are open, and the poll worker hears of it.
+ * test_booth_clock.c: a kiosk whose clock is hours off serves voters exactly while the polls are
+ * open, and warns the poll worker.
  */
 #include "tests/unit/lib/booths.h"
 #include "tests/unit/lib/test.h"
@@ -9,7 +9,7 @@ enum { CLOSES = 29000100, A_MINUTE_MS = 60000 };
 
 static struct booths b;
 
-/* Somebody votes at another kiosk: a block comes as it is made. */
+/* Somebody votes at another kiosk, which produces a block with the current time. */
 static void another_votes(uint32_t voter)
 {
 	const uint32_t mayor[4] = { 0, 1, 0, 0 };
@@ -69,7 +69,7 @@ static void a_slow_clock_serves_nobody_too_late(void **state)
 	booths_free(&b);
 }
 
-/* What was reckoned before says nothing of the clock as it was set. */
+/* Setting the clock invalidates the offset that was measured before. */
 static void a_clock_that_was_set_right_is_believed(void **state)
 {
 	begin("set", 10, 120);

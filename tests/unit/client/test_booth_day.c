@@ -1,6 +1,6 @@
 /*
- * test_booth_day.c: a kiosk does what the chain says of the day: when the polls open and close, and
- * that the election was cancelled, and what officials say meanwhile (protocol.md 7.13, 7.16, 7.17).
+ * test_booth_day.c: a kiosk follows the opening and closing times, cancellation and notices on the
+ * chain (protocol.md 7.13, 7.16, 7.17).
  */
 #include "common/base/clock.h"
 #include "tests/unit/lib/acts.h"
@@ -24,7 +24,7 @@ static void assert_service(enum session_service service)
 	assert_int_equal(booths_session(&b)->at, service == SERVICE_READY ? AT_CREDENTIAL : AT_OUT);
 }
 
-/* What trustees decide alone: a later closing time, or the end of it all. */
+/* Submits an extension or a cancellation, which only trustees sign. */
 static void decide(enum tx_type type, struct draft_request wish)
 {
 	static uint8_t body[1 << 16];
@@ -36,7 +36,7 @@ static void decide(enum tx_type type, struct draft_request wish)
 	town_block_one(&b.town, town_cosign(&b.town, p.tx, p.tx_len, town_everyone(&b.town)));
 }
 
-/* Officer and trustees say it in the name of the election. */
+/* Publishes a notice, signed by the officer and the trustees. */
 static void notice(const char *kind, const char *contest, const char *option, const char *text)
 {
 	static const unsigned int signers[] = { 1, 2, 3, ACT_OFFICER, 0 };
@@ -104,7 +104,7 @@ static void after_the_closing_time_nobody_begins(void **state)
 	booths_enter(&b, 0);
 	booths_minutes = CLOSES;
 	booths_run(&b, 1000);
-	vote_to_the_end();          /* who has begun may finish */
+	vote_to_the_end();          /* a voter who has begun may finish */
 	assert_int_equal(booths_session(&b)->end, END_VOTED);
 	booths_command(&b, CMD_DONE);
 	booths_run(&b, 1000);
@@ -175,7 +175,7 @@ static void a_slow_clock_hears_the_time_from_the_chain(void **state)
 	booths_free(&b);
 }
 
-/* Blocks wait until the voter has left, and nothing is asked of the nodes meanwhile. */
+/* During a session the kiosk neither applies blocks nor polls the nodes. */
 static void nodes_are_not_away_while_a_voter_reads(void **state)
 {
 	booths_make_with(&b, "reads", HOURS, PHASE_ENROL);
@@ -195,7 +195,7 @@ static void look(void)
 	session_screen(booths_session(&b), &screen);
 }
 
-/* Options keep their lines and their numbers: what is said of them stands below. */
+/* Options keep their positions and numbers. Notices about them appear below. */
 static void notices_stand_where_they_belong(void **state)
 {
 	const uint32_t council[5] = { 1, 0, 0, 1, 0 };
@@ -224,15 +224,15 @@ static void notices_stand_where_they_belong(void **state)
 	assert_string_equal(screen.title, "Council");
 	assert_string_equal(screen.line[0].text, "This contest is cancelled and will NOT count: A list "
 	                                         "is missing.");
-	/* It is asked all the same. */
+	/* The contest is still put to the voter. */
 	booth_event(b.booth, &(struct session_event){ .kind = EV_ANSWER, .values = council,
 	                                              .values_len = 5, .now_ms = b.now });
 	assert_int_equal(votes_total(booths_session(&b), 1), 2);
 	booths_free(&b);
 }
 
-/* One ballot is on the chain without a receipt, another came nowhere. */
-/* Whoever did not ask for another card learns that somebody did. */
+/* One ballot is on the chain without a receipt, and another never reached a node. */
+/* This alerts a voter whose card somebody else had replaced. */
 static void a_card_that_was_replaced_is_told_from_a_wrong_code(void **state)
 {
 	static const unsigned int signers[] = { ACT_OFFICER, ACT_REGISTRAR, 0 };

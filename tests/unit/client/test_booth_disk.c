@@ -16,7 +16,7 @@ static struct booths b;
 static struct screen screen;
 static bool folder_fails;
 
-/* In place of libc's: a folder's fails, and the new file has its name already. */
+/* Overrides libc's fsync, to fail on a folder after the new file has been renamed. */
 int fsync(int fd)
 {
 	struct stat info;

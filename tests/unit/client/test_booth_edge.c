@@ -1,7 +1,7 @@
 /*
- * test_booth_edge.c: the polls close while somebody votes, and no vote is lost by it: whoever can
- * still make it is told how long, whoever cannot hears that before the lock, and what was locked in
- * time counts (protocol.md 7.13).  All on the test's clock.
+ * test_booth_edge.c: the polls close during a session. A voter is shown the time left, or is
+ * stopped before the ballot is locked (encrypted and committed). A ballot that was locked in time
+ * counts (protocol.md 7.13). The clock is simulated.
  */
 #include "tests/unit/lib/acts.h"
 #include "tests/unit/lib/booths.h"
@@ -64,7 +64,7 @@ static enum closing_state close_kiosk(struct closing **c)
 	return state;
 }
 
-/* What the kiosk holds late comes in with the trustees' signatures. */
+/* Asserts that the kiosk's late ballots count once the trustees have signed their list. */
 static void assert_counts_in_the_end(uint32_t late)
 {
 	static const unsigned int signers[] = { 1, 2, 3, 0 };
@@ -104,12 +104,12 @@ static void the_minutes_that_are_left_are_told(void **state)
 
 		at_minute(CLOSES - told[i].before);
 		assert_int_equal(booths_session(&b)->notice == NOTICE_NONE, told[i].text == NULL);
-		assert_true(booth_changes(b.booth) > changes);   /* it is drawn, and spoken */
+		assert_true(booth_changes(b.booth) > changes);   /* the screen is refreshed */
 		if (told[i].text != NULL)
 			assert_string_equal(status(), told[i].text);
 		booth_event(b.booth, &(struct session_event){ .kind = EV_FOCUS_NEXT, .now_ms = b.now });
 	}
-	/* Nobody has closed them yet: nodes take what comes. */
+	/* No `close` is on the chain yet, so nodes still accept ballots. */
 	booths_choose_and_lock(&b, 1);
 	booths_command(&b, CMD_CAST);
 	booths_run(&b, 2000);
@@ -120,7 +120,7 @@ static void the_minutes_that_are_left_are_told(void **state)
 static void who_cannot_make_it_hears_it_before_the_lock(void **state)
 {
 	begin("missed", "\"closes\":29000100,\"finish_minutes\":0,");
-	b.port.character[1] = NODE_REFUSER;   /* one alone sends nobody away */
+	b.port.character[1] = NODE_REFUSER;   /* one refusal is not enough */
 	at_minute(CLOSES - 1);
 	assert_int_equal(booths_session(&b)->at, AT_CONTEST);
 	close_polls();
@@ -153,7 +153,7 @@ static void who_was_granted_time_has_it(void **state)
 	booths_free(&b);
 }
 
-/* In format 3 nobody need hand in `close`: the hours say it (protocol.md 7.13). */
+/* From format 3 on, the closing time applies even without a `close` (protocol.md 7.13). */
 static void the_hours_end_by_themselves(void **state)
 {
 	begin("hours", "\"format\":3,\"closes\":29000100,\"finish_minutes\":8,");
@@ -180,7 +180,7 @@ static void what_was_locked_in_time_counts(void **state)
 	booths_free(&b);
 }
 
-/* Changed or tested it would be void, and no other could be locked. */
+/* Changing or auditing the ballot would void it, and it is too late to lock another. */
 static void what_was_locked_in_time_is_not_given_up_after_the_close(void **state)
 {
 	static const enum session_command gives_up[] = { CMD_CHANGE, CMD_TEST };
@@ -200,7 +200,7 @@ static void what_was_locked_in_time_is_not_given_up_after_the_close(void **state
 	booths_free(&b);
 }
 
-/* Nodes promised it before the close, and no block took it: they take that back. */
+/* Nodes promised to include the ballot, but the polls closed first, so they now refuse it. */
 static void what_was_promised_and_came_too_late_counts(void **state)
 {
 	begin("promised", "\"closes\":29000100,\"finish_minutes\":0,");
@@ -212,20 +212,20 @@ static void what_was_promised_and_came_too_late_counts(void **state)
 	assert_end(END_RECORDED, "Your vote is recorded");
 	booths_command(&b, CMD_DONE);
 	close_polls();
-	townport_mine(&b.port);   /* nothing: the rules refuse it now */
+	townport_mine(&b.port);   /* an empty block: it is too late */
 	b.port.is_mining = true;
 	assert_counts_in_the_end(1);
 	booths_free(&b);
 }
 
-/* More of them than a kiosk brings at one time.  The tests are published, too. */
+/* More ballots than a kiosk submits at once. Audited ballots are published too. */
 static void many_that_come_too_late_all_count(void **state)
 {
 	booths_make_with(&b, "many", "\"closes\":29000100,\"finish_minutes\":0,", PHASE_OPEN);
 	booths_up(&b);
 	at_minute(CLOSES - 10);
 	for (size_t i = 1; i < 4; i++)
-		b.port.character[i] = NODE_SILENT;   /* one node, which is cut off as well */
+		b.port.character[i] = NODE_SILENT;   /* leaves one isolated node */
 	b.port.is_mining = false;
 	for (uint32_t v = 0; v < LATE; v++) {
 		booths_enter(&b, v);
@@ -259,14 +259,14 @@ static void one_node_that_promises_falsely_keeps_no_ballot_out(void **state)
 	b.port.character[2] = NODE_FLATTERER;
 	booths_command(&b, CMD_CAST);
 	booths_run(&b, 2 * SESSION_PATIENCE_MS);
-	/* Who is asked first is left to chance: "recorded", or "kept here" already. */
+	/* The final screen depends on which node is asked first, which is random. */
 	assert_int_equal(booths_session(&b)->at, AT_END);
 	booths_command(&b, CMD_DONE);
 	assert_counts_in_the_end(1);
 	booths_free(&b);
 }
 
-/* The nodes were started anew, and forgot the test before a block took it. */
+/* The nodes restart, and lose an audited ballot that was not yet in a block. */
 static void what_was_tested_is_published_behind_the_closing(void **state)
 {
 	begin("tested", "\"closes\":29000100,\"finish_minutes\":0,");

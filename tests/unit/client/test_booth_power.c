@@ -1,6 +1,6 @@
 /*
- * test_booth_power.c: the power fails between "Cast my ballot" and the receipt: the voter's paper
- * is completed, once (kiosk.md).
+ * test_booth_power.c: the power fails between "Cast my ballot" and the receipt. The rest of the
+ * voter's slip is then printed exactly once (kiosk.md).
  */
 #include "tests/unit/lib/booths.h"
 #include "tests/unit/lib/printout.h"
@@ -21,7 +21,7 @@ static void who_cast_before_a_power_cut_gets_the_rest_of_the_slip(void **state)
 	assert_int_equal(printout.count, 1);
 	b.port.is_mining = false;
 	booths_command(&b, CMD_CAST);
-	booths_down(&b);   /* which writes nothing once a ballot is cast */
+	booths_down(&b);   /* like a power cut: writes nothing after a cast */
 	booths_up(&b);
 	booths_run(&b, 1000);
 	assert_int_equal(printout.count, 2);
@@ -29,7 +29,7 @@ static void who_cast_before_a_power_cut_gets_the_rest_of_the_slip(void **state)
 	booths_down(&b);
 	booths_up(&b);
 	booths_run(&b, 1000);
-	assert_int_equal(printout.count, 2);   /* nobody finds it a second time */
+	assert_int_equal(printout.count, 2);   /* it is not printed again */
 	b.port.is_mining = true;
 	booths_run(&b, 10000);
 	assert_int_equal(spool_count_in(booth_spool(b.booth), SPOOL_CAST), 1);

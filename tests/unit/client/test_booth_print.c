@@ -1,6 +1,6 @@
 /*
- * test_booth_print.c: a kiosk with a printer: no ballot is locked without a slip, every slip says
- * how it ended, and what is printed again says so (kiosk.md: K10).
+ * test_booth_print.c: a kiosk prints a slip's upper half when it locks (encrypts) a ballot, and the
+ * lower half with the ballot's status. Reprints are marked as copies (kiosk.md: K10).
  */
 #include "common/ballot/slip_code.h"
 #include "common/base/file.h"
@@ -25,14 +25,14 @@ static void make(const char *name, const char *revote)
 	booths_up(&b);
 }
 
-/* The last paper has this text. */
+/* Asserts that the last printout contains this text. */
 static void assert_last(const char *text)
 {
 	if (strstr(printout_last(), text) == NULL)
 		fail_msg("no \"%s\" in\n%s", text, printout_last());
 }
 
-/* The QR code of a paper is signed, and of the ballot with this sequence number. */
+/* Asserts that printout i has a signed QR code for the ballot with this sequence number. */
 static void assert_code(unsigned int i, uint32_t sequence, bool is_fate)
 {
 	const char *text = strstr(printout.text[i], "\ncode\t");
@@ -84,7 +84,7 @@ static void without_paper_nothing_is_locked_and_the_choices_stay(void **state)
 
 	make("empty", "never");
 	s = booths_session(&b);
-	/* The paper ends while a voter is at work: the lock is not offered any more. */
+	/* The paper runs out during a session, so locking is no longer offered. */
 	booths_enter(&b, 0);
 	printout.paper = PRINTER_EMPTY;
 	booths_run(&b, 100);
@@ -92,7 +92,7 @@ static void without_paper_nothing_is_locked_and_the_choices_stay(void **state)
 	assert_int_equal(s->at, AT_REVIEW);
 	chosen = votes_of(s, 0, 1);
 	assert_int_equal(spool_count(booth_spool(b.booth)), 0);
-	/* It ends in the middle of the slip: the ballot is void, and the voter is where they were. */
+	/* It runs out in the middle of the slip. The ballot is void, and the choices are kept. */
 	printout.paper = PRINTER_LOW;
 	printout.next = PRINTER_FAILED;
 	booths_run(&b, 100);
@@ -103,7 +103,7 @@ static void without_paper_nothing_is_locked_and_the_choices_stay(void **state)
 	assert_int_equal(votes_of(s, 0, 1), chosen);
 	assert_int_equal(chosen, 1);
 	assert_int_equal(spool_count_in(booth_spool(b.booth), SPOOL_VOID), 1);
-	/* And with new paper it goes on; the torn slip gets its end first. */
+	/* With new paper, the interrupted slip is completed first. */
 	printout.next = PRINTER_DONE;
 	booths_run(&b, 200);
 	assert_last("head\tVOID - NOT COUNTED");
@@ -114,7 +114,7 @@ static void without_paper_nothing_is_locked_and_the_choices_stay(void **state)
 	booths_free(&b);
 }
 
-/* The end of the ballot before took the last of it. */
+/* The previous ballot's slip used up the paper. */
 static void who_waits_for_a_slip_hears_that_there_is_no_paper(void **state)
 {
 	const struct session *s;
@@ -170,14 +170,14 @@ static void a_slip_that_did_not_come_out_comes_again_as_a_copy(void **state)
 	assert_last("head\tCOPY ");
 	assert_last("head\tTEST - NOT COUNTED");
 	assert_code(printout.count - 1, 1, true);
-	/* A poll worker can have the last one once more. */
+	/* A poll worker can reprint the last slip. */
 	assert_true(booth_reprint(b.booth));
 	booths_run(&b, 100);
 	assert_last("head\tTEST - NOT COUNTED");
 	booths_free(&b);
 }
 
-/* As if the power had gone: nothing is ended in an orderly way. */
+/* Stops the kiosk without any clean-up. */
 static void cut_the_power(void)
 {
 	ballot_locked_free(b.booth->locked);
@@ -199,14 +199,14 @@ static void after_a_power_cut_the_slip_gets_its_end(void **state)
 	assert_int_equal(printout.count, 2);
 	assert_last("head\tVOID - NOT COUNTED");
 	assert_code(1, 1, true);
-	/* Once, and not at every start. */
+	/* It is not printed again at the next start. */
 	booths_down(&b);
 	booths_up(&b);
 	assert_int_equal(printout.count, 2);
 	booths_free(&b);
 }
 
-/* However often a poll worker wants the last one again. */
+/* A poll worker requests many reprints. */
 static void copies_keep_nobody_from_locking(void **state)
 {
 	make("copies", "never");
@@ -228,7 +228,7 @@ static void copies_keep_nobody_from_locking(void **state)
 	booths_free(&b);
 }
 
-/* A queue whose filter is broken takes every job, and ends it. */
+/* A print queue with a broken filter accepts every job and then aborts it. */
 static void a_printer_that_fails_and_says_good_holds_nobody(void **state)
 {
 	make("broken", "never");
@@ -247,7 +247,6 @@ static void a_printer_that_fails_and_says_good_holds_nobody(void **state)
 	booths_free(&b);
 }
 
-/* What was coming out when the power went can be had once more. */
 static void after_a_power_cut_the_last_slip_can_be_printed_again(void **state)
 {
 	make("again", "never");
@@ -269,7 +268,7 @@ static void after_a_power_cut_the_last_slip_can_be_printed_again(void **state)
 	booths_free(&b);
 }
 
-/* What the screen of the booth's session says under its texts. */
+/* Asserts the status line of the current screen. */
 static void assert_status(const char *wanted)
 {
 	static struct screen screen;
@@ -280,7 +279,7 @@ static void assert_status(const char *wanted)
 		fail_msg("no \"%s\" in \"%s\"", wanted, screen.status);
 }
 
-/* A whole vote whose lower half does not come out, since `paper` is so. */
+/* Casts a ballot, but the printer's state `paper` keeps the lower half from being printed. */
 static void vote_without_end(uint32_t voter, enum printer_paper paper)
 {
 	booths_enter(&b, voter);
@@ -349,7 +348,7 @@ static void what_a_voter_did_not_take_is_printed_for_nobody_else(void **state)
 	printout.paper = PRINTER_GOOD;
 	printout.next = PRINTER_DONE;
 	booths_run(&b, 500);
-	/* The upper half that hung there is cut off. */
+	/* The upper half that was left in the printer is cut off. */
 	assert_int_equal(printout.count, count + 1);
 	assert_string_equal(printout.text[count], "");
 	assert_true(printout.is_whole[count]);
@@ -362,7 +361,6 @@ static void what_a_voter_did_not_take_is_printed_for_nobody_else(void **state)
 	booths_free(&b);
 }
 
-/* And whoever comes back for it asks a poll worker. */
 static void a_poll_worker_can_print_what_was_not_taken(void **state)
 {
 	make("fetch", "never");
@@ -427,7 +425,7 @@ static void under_last_the_secret_has_a_paper_of_its_own(void **state)
 	booths_free(&b);
 }
 
-/* Who votes again needs the secret of the slip before. */
+/* Voting again requires the secret from the previous slip. */
 static void staff_hear_that_an_election_needs_a_printer(void **state)
 {
 	static const struct { const char *revote; enum ready_colour colour; } cases[] = {
@@ -447,7 +445,7 @@ static void staff_hear_that_an_election_needs_a_printer(void **state)
 	}
 }
 
-/* Told while there is time to connect one, and not on the day to the first who votes again. */
+/* The error must come while there is still time to connect a printer. */
 static void what_needs_a_printer_is_refused_before_the_polls_open(void **state)
 {
 	static const enum election_phase phases[] = { PHASE_ENROL, PHASE_OPEN };

@@ -1,5 +1,5 @@
 /*
- * test_clips.c: recordings take the place of what they say, and of nothing else.
+ * test_clips.c: an audio recording replaces synthesised speech only for its own text.
  */
 #include "common/base/file.h"
 #include "crypto/mem.h"
@@ -22,7 +22,7 @@ static void record(const char *name)
 	assert_int_equal(file_write(path, "x", 1, FILE_NEW, FILE_PRIVATE), ST_OK);
 }
 
-/* "[Ada Lovelace] is here" for a name that is played. */
+/* Returns the text with recorded parts in brackets: "[Ada Lovelace] is here". */
 static const char *pieces(const struct clips *c, const char *text)
 {
 	static char out[1024];
@@ -61,7 +61,7 @@ static void a_recording_is_played_where_its_text_stands(void **state)
 	clips_free(c);
 }
 
-/* Of such a question the file's name has the beginning alone. */
+/* The file name of a long question holds only its beginning. */
 static void of_two_questions_that_begin_alike_none_is_played(void **state)
 {
 	static char question[2][300], name[CLIPS_NAME_BYTES + 2], line[400];
@@ -81,10 +81,10 @@ static void of_two_questions_that_begin_alike_none_is_played(void **state)
 	assert_null(clips_next(c, 0, question[1]).file);
 	contest[1].title.in[0] = before[1];
 	assert_non_null(clips_next(c, 0, question[0]).file);
-	/* What was chosen stands behind it. */
+	/* The question may be followed by the voter's choice. */
 	(void)snprintf(line, sizeof(line), "%s: Ada Lovelace", question[0]);
 	assert_int_equal(clips_next(c, 0, line).len, strlen(question[0]));
-	/* One may go on where the other ends. */
+	/* One title may be a prefix of the other. */
 	contest[1].title.in[0] = line;
 	assert_null(clips_next(c, 0, line).file);
 	contest[1].title.in[0] = before[1];
@@ -112,7 +112,7 @@ static void who_was_not_recorded_is_named(void **state)
 	clips_free(c);
 	assert_int_equal(clips_open(&c, "/nowhere", m), ST_NOT_FOUND);
 	assert_null(c);
-	/* Without recordings everything is said. */
+	/* Without recordings everything is synthesised. */
 	assert_string_equal(pieces(NULL, "Ada Lovelace"), "Ada Lovelace");
 }
 

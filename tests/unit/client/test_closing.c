@@ -1,6 +1,6 @@
 /*
- * test_closing.c: a closing says what became of every ballot: nothing that was lost is called done,
- * and nothing that nodes refuse keeps a kiosk open (protocol.md 7.10, 7.13).
+ * test_closing.c: a kiosk's close-of-poll report accounts for every ballot. Lost ballots are
+ * reported, and refused ones do not prevent closing (protocol.md 7.10, 7.13).
  */
 #include "common/base/file.h"
 #include "tests/unit/lib/booths.h"
@@ -104,7 +104,7 @@ static void a_ballot_is_not_lost_when_another_of_its_card_counts(void **state)
 	vote_at_two_kiosks("never", 0);
 }
 
-/* Nobody knows which of the two the voter gave last. */
+/* It is unknown which of the two ballots was cast last. */
 static void where_the_last_ballot_counts_a_missing_one_is_lost(void **state)
 {
 	vote_at_two_kiosks("last", 1);
@@ -119,7 +119,7 @@ static void a_ballot_that_nodes_call_false_keeps_no_kiosk_open(void **state)
 	b.port.character[3] = NODE_FORGETFUL;
 	cast(0);
 	phase(TX_CLOSE);
-	/* One node promises it, and may be right. */
+	/* One node promises to include the ballot, and may be the honest one. */
 	assert_int_equal(close_for(60000), CLOSING_TESTS);
 	booths_down(&b);
 	b.port.character[3] = NODE_SILENT;
@@ -129,7 +129,7 @@ static void a_ballot_that_nodes_call_false_keeps_no_kiosk_open(void **state)
 	booths_free(&b);
 }
 
-/* A node that is behind speaks of the phase, and will know better. */
+/* A lagging node refuses the ballot because of the phase, but will accept it later. */
 static void a_ballot_that_comes_early_for_the_nodes_is_not_given_up(void **state)
 {
 	booths_make(&b, "early", "never", 3);

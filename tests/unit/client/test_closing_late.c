@@ -37,10 +37,10 @@ static void polls_close(void)
 {
 	booths_minutes = b.town.minutes = CLOSES;
 	town_block_one(&b.town, town_phase(&b.town, TX_CLOSE, town_everyone(&b.town)));
-	townport_mine(&b.port);   /* nothing: it is too late */
+	townport_mine(&b.port);   /* an empty block: it is too late */
 }
 
-/* Until trustees have to sign, or all is done. */
+/* Runs the closing until it needs the trustees' signatures, or has finished. */
 static enum closing_state go_on(struct closing *c, uint32_t ms)
 {
 	enum closing_state state = CLOSING_WAITS;
@@ -52,7 +52,7 @@ static enum closing_state go_on(struct closing *c, uint32_t ms)
 	return state;
 }
 
-/* Three trustees sign the list of late ballots, and the kiosk reads of it. */
+/* Three trustees sign the list of late ballots, and the kiosk sees it on the chain. */
 static void put_on_chain(const struct closing *c)
 {
 	static const unsigned int signers[] = { 1, 2, 3, 0 };
@@ -75,7 +75,7 @@ static void assert_all_count(uint32_t cast)
 	assert_int_equal(booth_lost(b.booth), 0);
 }
 
-/* Two of four nodes promise each ballot, and can bring none. */
+/* Two of four nodes promise to include each ballot, but are too few to make a block. */
 static void more_ballots_than_the_link_brings_at_once_are_listed(void **state)
 {
 	struct closing *c;
@@ -98,7 +98,7 @@ static void more_ballots_than_the_link_brings_at_once_are_listed(void **state)
 	booths_free(&b);
 }
 
-/* What the nodes refused before says nothing of what they do behind it. */
+/* Nodes accept the same ballots once the list is on the chain. */
 static void the_list_comes_while_ballots_are_refused(void **state)
 {
 	struct closing *c;
@@ -117,7 +117,7 @@ static void the_list_comes_while_ballots_are_refused(void **state)
 	booths_free(&b);
 }
 
-/* Cut off until behind the close; then two of four nodes are there. */
+/* The kiosk is offline until after the close, and then reaches two of four nodes. */
 static void half_of_the_nodes_are_enough_for_the_list(void **state)
 {
 	struct closing *c;

@@ -1,15 +1,15 @@
 /*
- * test_day_end.c: small worlds of a polling day, at random: two kiosks and four nodes, votes,
- * tests, cut lines, nodes that do not hear each other, restarts, the close, the lists that trustees
- * sign, kiosks that go away with their list, and an end that does not wait.  However it went, each
- * kiosk closes, and whoever was told that their vote is safe has one on the chain: the last, where
- * that one counts.  What is missing, since trustees did not wait, its kiosk went away or the card
- * was used elsewhere, is named by its kiosk.  Where they waited, no honest node is convicted.
+ * test_day_end.c: random polling days with two kiosks and four nodes. They include votes, ballot
+ * audits, lost connections, partitions, restarts, lists of late ballots, kiosks that go offline
+ * after writing their list, and trustees who end the election early.
  *
- * The same days are then played with automatic closing, where nodes end the election as soon as the
- * rules let them, and no ballot or test may be lost by that.
+ * Each kiosk must close, and every voter who was told that the vote is safe must have a ballot on
+ * the chain (the last one, with revoting). A ballot may be missing only if the trustees did not
+ * wait, its kiosk went offline or the card was used elsewhere, and its kiosk must report it. If the
+ * trustees waited, there is no evidence against an honest node. The same days are then run with
+ * automatic closing, which must lose no ballot or audit.
  *
- * WORLDS=500 looks at so many (tests/e2e/full_day_end).
+ * WORLDS sets the number of days (tests/e2e/full_day_end).
  */
 #include "tests/unit/client/cluster/cluster.h"
 
@@ -30,31 +30,31 @@
 
 enum {
 	WORLDS_SHORT = 12, CLOSES = 29000100, A_MINUTE_MS = 60000, STEPS = 6, AN_END_MS = 900000,
-	CROWD = 33,                   /* one more than a kiosk brings at a time */
+	CROWD = 33,                   /* one more than a kiosk submits at once */
 	KIOSKS = CLUSTER_KIOSKS
 };
 
-/* One letter for each thing that happens, so that a failure can be read; behind it the kiosk. */
+/* The events of each phase, one letter each. A failure prints them with the kiosk's number. */
 static const char OPEN[] = "vvvvvaatchbpjrw", CLOSED[] = "chbpjrwl";
 
-/* Whoever was told that a ballot is safe. */
+/* A ballot whose voter was told that it is safe. */
 struct promised {
 	uint32_t voter;
 	unsigned int kiosk;
 	uint8_t tracker[32];
 };
 
-static struct booths b[KIOSKS];   /* the second has the first one's town */
+static struct booths b[KIOSKS];   /* both share one election */
 static struct cluster *nodes;
 static struct prng r;
-static char story[256];          /* what repeats it, and what happened */
+static char story[256];          /* the seed and the events, for failure messages */
 static struct promised safe[2 * BOOTHS_VOTERS];
 static uint32_t safe_len, voters;
-static uint32_t told_no[KIOSKS];  /* voters who heard that the nodes do not take their ballot */
+static uint32_t told_no[KIOSKS];  /* voters who were told of a refusal */
 static uint32_t tests_made[KIOSKS];
-static bool went_away[KIOSKS];    /* with its list written, until the end */
+static bool went_away[KIOSKS];    /* offline since writing its list */
 static bool is_automatic;        /* nodes submit `close` and `end` (protocol.md 7.18) */
-static uint64_t late_min;         /* by which the clocks were put forward */
+static uint64_t late_min;         /* minutes added to the clocks */
 
 /* --- time and voters -------------------------------------------------------------------------- */
 
@@ -75,7 +75,7 @@ static void run_until(uint64_t until, const char *what)
 	run(250);
 }
 
-/* The ballot whose number is on the last screen. */
+/* Records that the final screen called the ballot with this number safe. */
 static void is_safe(unsigned int k, uint32_t voter, const char *number)
 {
 	const struct spool *spool = booth_spool(b[k].booth);
@@ -90,11 +90,11 @@ static void is_safe(unsigned int k, uint32_t voter, const char *number)
 	assert_string_equal(text, number);
 	for (uint32_t i = 0; i < safe_len; i++)
 		if (memcmp(safe[i].tracker, p->tracker, sizeof(p->tracker)) == 0)
-			return;   /* said once more */
+			return;   /* already recorded */
 	safe_len++;
 }
 
-/* Whoever has voted before and is known for it leaves. */
+/* A voter leaves if the kiosk knows that the card has been used. */
 static void vote(unsigned int k, uint32_t voter, enum session_command what)
 {
 	const struct session *s = booths_session(&b[k]);
@@ -119,7 +119,7 @@ static void visit(unsigned int k, uint32_t voter, enum session_command what)
 	uint64_t until = b[0].now + AN_END_MS;
 
 	if (s->at != AT_CREDENTIAL)
-		return;   /* it serves nobody now, and says so */
+		return;   /* the kiosk is out of service */
 	b[k].told_len = 0;
 	vote(k, voter, what);
 	if (s->at == AT_END && (s->end <= END_KEPT || s->end == END_LATE))
@@ -131,7 +131,7 @@ static void visit(unsigned int k, uint32_t voter, enum session_command what)
 		run_until(until, "a voter never leaves");
 }
 
-/* --- what happens ----------------------------------------------------------------------------- */
+/* --- events ----------------------------------------------------------------------------------- */
 
 static void restart(unsigned int k)
 {
@@ -224,7 +224,7 @@ static void officials_end(void)
 	run(5000);
 }
 
-/* They name the machines that owe something, and wait no longer. */
+/* Sometimes ends the election without waiting for the kiosks that still have ballots. */
 static bool is_cut_short(void)
 {
 	if (prng_below(&r, 5) != 0 || election_phase(b[0].town.e) != PHASE_CLOSED)
@@ -236,7 +236,7 @@ static bool is_cut_short(void)
 	return true;
 }
 
-/* Trustees sign what a kiosk lists.  If it goes away, nodes alone bring what they have promised. */
+/* Trustees sign a kiosk's list. If the kiosk goes offline, only promised ballots can arrive. */
 static void sign(const struct closing *c, unsigned int k)
 {
 	uint64_t until = b[0].now + AN_END_MS;
@@ -277,7 +277,7 @@ static void closes(unsigned int k)
 	closing_free(c);
 }
 
-/* --- what is true ----------------------------------------------------------------------------- */
+/* --- invariants ------------------------------------------------------------------------------- */
 
 static bool counts(const struct promised *p)
 {
@@ -286,7 +286,7 @@ static bool counts(const struct promised *p)
 	return election_find(b[0].town.e, p->tracker, &found) == ST_OK && found.fate == FATE_LIVE;
 }
 
-/* Has this voter a ballot that counts, or is another one told of later? */
+/* Does this voter have a counted ballot, or a later one that was called safe? */
 static bool is_settled(uint32_t i)
 {
 	bool is_last = b[0].town.m->revote == REVOTE_LAST;
@@ -297,7 +297,7 @@ static bool is_settled(uint32_t i)
 	return false;
 }
 
-/* Promises that a kiosk keeps, since their ballots are not there: nobody broke one. */
+/* The inclusion promises that a kiosk kept for missing ballots must not prove a breach. */
 static void nobody_is_accused(unsigned int k)
 {
 	const uint8_t *manifest;
@@ -339,7 +339,7 @@ static void all_is_true(bool was_cut_short)
 			         story, k, absent[k], missing[k], named);
 		if (is_automatic && !was_cut_short && !went_away[k])
 			assert_int_equal(election_kiosk_tests(b[0].town.e, b[k].number), tests_made[k]);
-		if (!was_cut_short)   /* then nodes could not keep each word (formats-evidence.md 2.5) */
+		if (!was_cut_short)   /* an early end can break promises (formats-evidence.md 2.5) */
 			nobody_is_accused(k);
 	}
 }
@@ -368,7 +368,7 @@ static void second_kiosk(void)
 static void begin(void)
 {
 	static const uint16_t numbers[KIOSKS] = { BOOTHS_KIOSK, BOOTHS_KIOSK + 1 };
-	static unsigned long days;   /* so far: each has folders of its own */
+	static unsigned long days;   /* a counter, for unique folder names */
 	char name[32], members[96];
 
 	memset(story, 0, sizeof(story));
@@ -405,7 +405,7 @@ static void end(void)
 	booths_free(&b[0]);
 }
 
-/* What nobody hears of until the close. */
+/* Casts ballots that do not reach the chain before the close. */
 static void last_hour(void)
 {
 	unsigned int k = (unsigned int)prng_below(&r, KIOSKS);
@@ -420,7 +420,7 @@ static void last_hour(void)
 		tell('h', k);
 		tell(prng_below(&r, 2) == 0 ? 'm' : 'v', k);
 		break;
-	case 2:   /* a card at both kiosks, of which one has not heard of the other */
+	case 2:   /* one card at both kiosks, one of which is out of date */
 		tell('c', k);
 		tell('v', 1 - k);
 		tell('a', k);
@@ -485,7 +485,7 @@ static void automatic_closing_loses_no_vote_and_no_test(void **state)
 	is_automatic = false;
 }
 
-/* Its second ballot is promised and comes late; the first one's kiosk closes first. */
+/* The card's second ballot is promised but late. The first ballot's kiosk closes first. */
 static void a_card_at_two_kiosks_that_were_cut_off_keeps_neither_open(void **state)
 {
 	r.state = 15291955156759847033u;

@@ -1,7 +1,7 @@
 /*
  * test_endings.c: a kiosk session's final screens and overlays. A final screen says correctly
  * whether the voter has voted, and closing an overlay keeps the position and the choices (kiosk.md:
- * K5, K8, K10). A sitter is a simulated voter.
+ * K5, K8, K10).
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/precinct.h"
@@ -46,7 +46,7 @@ static void lock(void)
 	assert_int_equal(p.s->at, AT_DECIDE);
 }
 
-/* --- ends ------------------------------------------------------------------------------------ */
+/* --- final screens ---------------------------------------------------------------------------- */
 
 /* A voter who abandons a second session is told that the first vote counts. */
 static void an_earlier_vote_is_never_denied(void **state)
@@ -134,13 +134,13 @@ static void a_locked_ballot_can_be_changed(void **state)
 	assert_int_equal(p.voids, 1);
 }
 
-/* Whoever scanned the card to begin scans it again. */
+/* A voter who scanned the card at the start scans it again. */
 static void the_whole_card_leads_back_to_a_locked_ballot_too(void **state)
 {
 	char code[32];
 
 	lock();
-	sitter_code(&p, code);                    /* every card has another one */
+	sitter_code(&p, code);                    /* each card's code differs */
 	memcpy(code + strlen(code) - SESSION_PROOF_CHARS, p.s->proof, SESSION_PROOF_CHARS);
 	sitter_wait(&p, SESSION_CALL_MS + SESSION_WARN_MS);
 	assert_int_equal(p.s->over, OVER_CALL);
@@ -151,7 +151,7 @@ static void the_whole_card_leads_back_to_a_locked_ballot_too(void **state)
 	sitter_wait(&p, SITTER_REST_MS);
 	assert_int_equal(p.s->over, OVER_NONE);
 	assert_int_equal(p.s->at, AT_DECIDE);
-	/* Another card does not: its last letters are others. */
+	/* Another card is refused, because its last letters differ. */
 	sitter_wait(&p, SESSION_CALL_MS + SESSION_WARN_MS);
 	command(CMD_MINE);
 	code[strlen(code) - 1] = code[strlen(code) - 1] == '7' ? '8' : '7';
@@ -161,7 +161,7 @@ static void the_whole_card_leads_back_to_a_locked_ballot_too(void **state)
 	assert_int_equal(p.s->notice, NOTICE_PROOF_BAD);
 }
 
-/* Who copies the number, or hears it letter by letter, is not cut off. */
+/* A voter needs time to copy the ballot's number, or to hear it spelt. */
 static void the_last_screen_stays_while_somebody_uses_it(void **state)
 {
 	lock();
@@ -202,7 +202,7 @@ static void a_locked_ballot_left_alone_is_its_voters_only(void **state)
 	assert_int_equal(p.s->end, END_VOTED);
 }
 
-/* --- every page of a test says which contest it speaks of ------------------------------------ */
+/* --- ballot audits ---------------------------------------------------------------------------- */
 
 static bool shows(const char *text)
 {
@@ -216,7 +216,7 @@ static bool shows(const char *text)
 	return false;
 }
 
-/* The last page alone speaks of none: there the voter is told what to do. */
+/* Except for the last page, which has instructions. */
 static void each_page_of_a_test_names_its_contest(void **state)
 {
 	static const char *const title[] = { "Mayor", "Council", "Parks budget", "Shall the library",
@@ -274,7 +274,7 @@ static void help_leads_back_to_the_same_place(void **state)
 	assert_memory_equal(before, p.s->value, sizeof(before));
 }
 
-/* K17. */
+/* kiosk.md, K17. */
 static void whoever_waits_reads_for_what(void **state)
 {
 	static const enum session_at waits[] = { AT_LOOKUP, AT_OLD_CHECK, AT_LOCKING, AT_CASTING,

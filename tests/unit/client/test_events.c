@@ -1,6 +1,6 @@
 /*
- * test_events.c: the kiosk's event log: numbered without gaps, whole after a power cut, and silent
- * about when a single voter came.
+ * test_events.c: the kiosk's event log is numbered without gaps, survives a power cut, and does not
+ * reveal when a single voter came.
  */
 #include "common/base/file.h"
 #include "tests/unit/lib/scratch.h"
@@ -82,7 +82,7 @@ static void a_single_voter_leaves_no_line(void **state)
 	now_min += 60;
 	events_tick(e);
 	assert_log("few", NULL, "voters");
-	/* One more, in the next hour; and the line comes when that is over. */
+	/* One more visit, in the next hour. The line is written when that hour ends. */
 	events_visit(e, VISIT_TESTED);
 	now_min += 59;
 	events_tick(e);

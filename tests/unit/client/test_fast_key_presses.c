@@ -1,6 +1,5 @@
 /*
- * test_fast_key_presses.c: who presses keys faster than they read loses nothing, and locks nothing
- * unseen.
+ * test_fast_key_presses.c: hasty key presses never remove a choice, or lock an unseen ballot.
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/approved.h"
@@ -27,7 +26,7 @@ static void press(enum press_kind kind)
 	sitter_wait(&p, PACE_HELD_MS);
 }
 
-/* "Choose 2 to 3": the fourth name and the fifth get the sentence that says so. */
+/* In "Choose 2 to 3", the fourth and fifth choices are refused with a message. */
 static void a_steady_rhythm_of_down_and_enter_takes_nothing_away(void **state)
 {
 	sitter_begin(&p, m, 80, 24, false);
@@ -49,7 +48,7 @@ static void a_steady_rhythm_of_down_and_enter_takes_nothing_away(void **state)
 	assert_int_equal(votes_of(p.s, PRECINCT_MAYOR, 0), 1);
 }
 
-/* The same key goes through all pages of the check; on the last one it locks. */
+/* The same key pages through the review, and locks the ballot on its last page. */
 static void nothing_is_locked_before_every_contest_was_shown(void **state)
 {
 	uint16_t top = 0, pages = 1;
@@ -75,7 +74,7 @@ static void nothing_is_locked_before_every_contest_was_shown(void **state)
 	assert_int_equal(p.locks, 1);
 }
 
-/* The voice reads them all at once, and says that Enter locks. */
+/* Speech reads all contests at once, and says that Enter locks. */
 static void who_hears_the_whole_check_may_lock(void **state)
 {
 	sitter_begin(&p, m, 40, 12, false);
@@ -100,14 +99,14 @@ static const char *lock_button(void)
 	return "";
 }
 
-/* Right through everything, then Enter: the button says what that does. */
+/* The voter skips every contest with the Right key. */
 static void whoever_locks_empty_contests_is_told_how_many(void **state)
 {
 	sitter_begin(&p, m, 80, 24, false);
 	sitter_enter(&p);
 	while (p.s->at == AT_CONTEST)
 		go(CMD_NEXT);
-	/* The council must have two names: it cannot be locked so. */
+	/* The council contest needs two choices, so the ballot cannot be locked yet. */
 	assert_string_equal(lock_button(), "Next: Council");
 	sitter_step(&p, (struct session_event){ .kind = EV_EDIT, .number = PRECINCT_COUNCIL });
 	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
@@ -133,7 +132,7 @@ static void lock_a_ballot(void)
 	assert_int_equal(p.s->at, AT_DECIDE);
 }
 
-/* The focus moves by itself from "Change my ballot" to "Cast" while the finger is on its way. */
+/* Switch scanning moves the focus from "Change my ballot" to "Cast" just before the press. */
 static void one_switch_pressed_a_moment_late_casts_nothing(void **state)
 {
 	for (uint64_t late = 0; late <= 200; late += 50) {
@@ -149,14 +148,14 @@ static void one_switch_pressed_a_moment_late_casts_nothing(void **state)
 		sitter_wait(&p, PACE_HELD_MS);
 		assert_int_equal(p.s->at, AT_DECIDE);
 		assert_int_equal(p.casts, 0);
-		/* Now it is meant. */
+		/* A deliberate press does cast. */
 		sitter_press(&p, SECOND_MS, PRESS_CHAR, '2');
 		sitter_wait(&p, PACE_HELD_MS);
 		assert_int_equal(p.casts, 1);
 	}
 }
 
-/* When the time is over a locked ballot can only be cast: "Change" is gone, and had the focus. */
+/* At the closing time the focused button "Change" disappears, and only "Cast" remains. */
 static void a_menu_that_changes_under_the_finger_casts_nothing(void **state)
 {
 	lock_a_ballot();
@@ -221,7 +220,7 @@ static void a_steady_rhythm_goes_through_a_long_ranking(void **state)
 	manifest_free(council);
 }
 
-/* On the check, Down and Enter mean Back.  The same keys then remove no choice. */
+/* On the review screen, Down and Enter mean Back. The same keys then remove no choice. */
 static void a_steady_rhythm_past_the_check_removes_nothing(void **state)
 {
 	uint32_t before[SESSION_VALUES];
@@ -246,7 +245,7 @@ static void backspace_deletes_the_letter_in_question(void **state)
 	static const size_t places[] = { 1, 10, 24 };
 
 	for (size_t k = 0; k < sizeof(places) / sizeof(places[0]); k++) {
-		size_t at = places[k] - 1 + (places[k] - 1) / 4;      /* behind the hyphens */
+		size_t at = places[k] - 1 + (places[k] - 1) / 4;      /* skips the hyphens */
 		char code[32], right[2] = "";
 
 		sitter_begin(&p, m, 80, 24, false);

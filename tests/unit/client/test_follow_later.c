@@ -1,5 +1,5 @@
 /*
- * test_follow_later.c: among nodes of a later release a follower accuses nobody.
+ * test_follow_later.c: the monitor, voter-follow, does not accuse nodes of a later release.
  */
 #include "tests/unit/lib/stroll.h"
 #include "tests/unit/lib/test.h"
@@ -8,7 +8,7 @@ enum { LATER = 2 };
 
 static struct stroll s;
 
-/* Heads, blocks, signatures: it refuses whatever is asked. */
+/* The node refuses every request, for heads, blocks and signatures. */
 static void a_reason_of_a_later_release_is_no_false_answer(void **state)
 {
 	struct lookout_view v;

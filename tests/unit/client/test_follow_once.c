@@ -1,7 +1,6 @@
 /*
- * test_follow_once.c: who looks once waits as long as the copy catches up, and reads that it does.
- *
- * The loop is voter-follow's own.  Linked with --wrap: its clock moves when it waits.
+ * test_follow_once.c: `voter-follow --once` waits, and reports progress, while its copy of the
+ * chain catches up. The real loop runs on a simulated clock (--wrap).
  */
 #include "common/base/file.h"
 #include "tests/unit/lib/scratch.h"
@@ -35,7 +34,7 @@ static enum status slowly(void *ctx, struct client_event *event, int timeout_ms)
 	return inner(ctx, event, timeout_ms);
 }
 
-/* As `voter-follow --once` does it; what it says is then in *said, for the caller to free. */
+/* Runs the loop of `voter-follow --once`. The caller frees its output, *said. */
 static struct follow_run look_once(char **said)
 {
 	const volatile sig_atomic_t stop = 0;

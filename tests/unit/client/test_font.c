@@ -1,4 +1,6 @@
-/* test_font.c: letters and keys of a bare console, which this test is. */
+/*
+ * test_font.c: fonts and key repeat on the Linux console, which this test simulates.
+ */
 #include "common/define/manifest.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/full/font.h"
@@ -19,13 +21,13 @@ int __wrap_posix_spawn(pid_t *pid, const char *path, const posix_spawn_file_acti
 
 /* --- the console ----------------------------------------------------------------------------- */
 
-/* Letters of ASCII, an arrow, another triangle and a heavy line, as Debian's Uni2-Terminus. */
+/* Glyphs beyond ASCII, as in Debian's Uni2-Terminus: ë, an arrow, a triangle and a heavy line. */
 static const unsigned short EXTRA[] = { 0xeb, 0x2191, 0x25b6, 0x2501 };
 enum { EXTRA_LEN = sizeof(EXTRA) / sizeof(EXTRA[0]), FIRST = ' ', ASCII_LEN = 95 };
 
 static bool is_console, has_fonts;
 static char font[160];                      /* the last one that was loaded */
-static unsigned int font_height, map_len;   /* given back at the end */
+static unsigned int font_height, map_len;   /* as restored at the end */
 static struct kbd_repeat repeat = { .delay = 1000, .period = 100 };
 
 static int answer_map(struct unimapdesc *map)
@@ -39,7 +41,7 @@ static int answer_map(struct unimapdesc *map)
 	return 0;
 }
 
-/* As the kernel does: positive figures count, and the answer is what is there then. */
+/* Like the kernel, applies only positive values and returns the resulting settings. */
 static void answer_repeat(struct kbd_repeat *wanted)
 {
 	repeat.delay = wanted->delay > 0 ? wanted->delay : repeat.delay;
@@ -82,10 +84,10 @@ int __wrap_posix_spawn(pid_t *pid, const char *path, const posix_spawn_file_acti
 	(void)envp;
 	assert_string_equal(path, "/usr/bin/setfont");
 	(void)snprintf(font, sizeof(font), "%s", argv[1]);
-	return 1;   /* nothing was started, so that nobody waits */
+	return 1;   /* no process was started */
 }
 
-/* What it asks the terminal goes nowhere. */
+/* Calls font_start with the terminal redirected to /dev/null. */
 static void start(bool console, bool fonts)
 {
 	int kept_in = dup(STDIN_FILENO), kept_out = dup(STDOUT_FILENO);
@@ -102,7 +104,7 @@ static void start(bool console, bool fonts)
 	(void)close(kept_out);
 }
 
-/* --- what holds ------------------------------------------------------------------------------- */
+/* --- tests ------------------------------------------------------------------------------------ */
 
 static void a_console_shows_the_sign_that_it_has(void **state)
 {
@@ -111,7 +113,7 @@ static void a_console_shows_the_sign_that_it_has(void **state)
 	assert_int_equal(font_instead(0x2191), 0x2191);
 	assert_int_equal(font_instead(0x25ba), 0x25b6);
 	assert_int_equal(font_instead(0x2584), 0x2501);
-	assert_int_equal(font_instead(0x25c4), 0);      /* ASCII has one */
+	assert_int_equal(font_instead(0x25c4), 0);      /* falls back to ASCII */
 	start(false, true);
 	assert_int_equal(font_instead(0x25c4), 0x25c4);
 }

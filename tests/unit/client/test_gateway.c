@@ -368,7 +368,7 @@ static void of_two_ballots_through_two_gateways_one_counts(void **state)
 	gateways_free(&g);
 }
 
-/* More of them than there are jobs, and a restart in between. */
+/* More ballots than can be submitted at once, with a restart in between. */
 static void ballots_that_were_cut_off_count_once_trustees_sign(void **state)
 {
 	static const unsigned int SIGNERS[] = { 1, 2, 3, 0 };

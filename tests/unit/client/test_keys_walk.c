@@ -1,12 +1,13 @@
 /*
- * test_keys_walk.c: whatever keys come, held or hurried, on any screen of the elections of the
- * tests: no choice is made before a pause or a focus key, none is taken back unasked, and
- * every end says what is true on the chain (kiosk.md: K5).  The same of two keys that are pressed
- * in turn, without reading: then nothing is locked that was not shown, nothing cast that was not
- * locked, and from wherever that leads a voter still casts the ballot that they want.
+ * test_keys_walk.c: random walks of held and hurried key presses through all kiosk screens. No
+ * choice may be made before a pause or a navigation key, none may be removed by accident, and each
+ * final screen must agree with the chain (kiosk.md: K5).
  *
- * KEYS=1000000 walks so far, and takes three keys in turn; tests/e2e/full_keys does.  Then every
- * other voter listens, too.
+ * A second test alternates two keys blindly. Nothing unseen may be locked, nothing unlocked may be
+ * cast, and afterwards the voter must still be able to cast the intended ballot.
+ *
+ * KEYS=1000000 (tests/e2e/full_keys) sets the length, cycles through three keys, and turns speech
+ * on for every other voter.
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/parties.h"
@@ -20,13 +21,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* 750 ms, less the 50 by which the walk may see a change of the screen too late. */
+/* STILL_MS is the required pause of 750 ms, less 50 ms for the test's delay in seeing a change. */
 enum { KEYS_SHORT = 6000, KEYS_A_VOTER = 400, STILL_MS = 700 };
 
 static struct sitter p;
 static struct prng r;
 
-/* What the walk itself knows of the time, apart from pace.c. */
+/* The test's own record of timing, independent of pace.c. */
 struct watch {
 	enum session_at at;
 	enum session_over over;
@@ -39,7 +40,7 @@ static struct watch w;
 static uint32_t value[LIMIT_BALLOT_CIPHERTEXTS];
 static uint64_t keys, made, ends[2];
 
-/* --- what must hold -------------------------------------------------------------------------- */
+/* --- invariants ------------------------------------------------------------------------------- */
 
 static void see_screen(void)
 {
@@ -56,7 +57,7 @@ struct spot {
 	uint16_t focus;
 	uint32_t option;          /* on the last page of a ranked contest: whose name has the focus */
 	bool on_minus;
-	bool was_still;           /* when the last key came: what it means may wait for the next */
+	bool was_still;           /* at the last key, whose effect may be deferred */
 };
 
 static struct spot remember(void)
@@ -71,7 +72,7 @@ static struct spot remember(void)
 	                      .was_still = w.was_still };
 }
 
-/* The order in these places, without the option that had the focus. */
+/* Extracts the ranking from `place`, leaving out the option `without`. */
 static size_t others(uint16_t out[static LIMIT_OPTIONS], const uint32_t *place, uint16_t options,
                      uint32_t without)
 {
@@ -84,7 +85,7 @@ static size_t others(uint16_t out[static LIMIT_OPTIONS], const uint32_t *place, 
 	return len;
 }
 
-/* Where the order counts one name comes, goes or moves, and those behind it move up. */
+/* In a ranking, at most one option is added, removed or moved. The others keep their order. */
 static void check_order(const struct spot *was, const struct manifest_contest *c)
 {
 	const size_t first = votes_blank_slot(p.s, was->place);
@@ -104,7 +105,7 @@ static void check_order(const struct spot *was, const struct manifest_contest *c
 	assert_memory_equal(before, after, len * sizeof(*before));
 }
 
-/* One thing at most has changed, where the focus was, on a screen that had been still. */
+/* At most the focused choice has changed, and only after a pause or a navigation key. */
 static void check_choices(const struct spot *was)
 {
 	size_t slots = votes_blank_slot(p.s, was->place), changed = 0;
@@ -122,9 +123,9 @@ static void check_choices(const struct spot *was)
 			continue;
 		changed++;
 		assert_true(was->was_still);
-		/* The blank vote is an item behind the options, and a slot before them. */
+		/* The blank vote comes after the options on screen, but before them in the ballot. */
 		assert_int_equal(i - slots, !c->blank ? focus : focus == c->options_len ? 0 : focus + 1);
-		/* Points are given by one, or by a digit so many. */
+		/* Points change by one, or are set by a digit key. */
 		assert_in_range(p.s->value[i] > value[i] ? p.s->value[i] - value[i] :
 		                value[i] - p.s->value[i], 1, votes_each_max(c));
 		if (votes_in_points(c) && focus < c->options_len)
@@ -156,10 +157,10 @@ static void check_focus(void)
 	assert_true(at->column < p.h->grid.columns);
 }
 
-/* --- a voter who listens --------------------------------------------------------------------- */
+/* --- speech ----------------------------------------------------------------------------------- */
 
 static bool listens;
-static struct session *heard;     /* the session as it was when something was said last */
+static struct session *heard;     /* the session at the last audio prompt */
 static struct screen *room;
 static uint64_t sentences;
 
@@ -170,7 +171,7 @@ static void hear(void *ctx, const char *language, const char *text)
 	sentences++;
 }
 
-/* Whatever keys brought about can be said. */
+/* Produces the audio prompt, which must work in every state. */
 static void listen(bool is_first)
 {
 	const struct spoken_sink ear = { .emit = hear };
@@ -190,7 +191,7 @@ static struct press random_key(void)
 	                                         PRESS_DOWN, PRESS_DOWN, PRESS_UP, PRESS_RIGHT,
 	                                         PRESS_LEFT, PRESS_PAGE_DOWN, PRESS_CHAR, PRESS_CHAR,
 	                                         PRESS_CHAR, PRESS_DOWN, PRESS_DOWN, PRESS_ENTER };
-	/* These lead away from the ballot: rarely. */
+	/* These keys leave the ballot, so they are chosen rarely. */
 	static const enum press_kind rare[] = { PRESS_ESC, PRESS_HELP, PRESS_ERASE, PRESS_PAGE_UP };
 
 	if (prng_below(&r, 40) == 0)
@@ -209,7 +210,7 @@ static uint64_t random_wait(void)
 
 static void one_key(uint64_t wait, struct press key)
 {
-	/* What waited whether it is held counts in between, for the screen that it was pressed on. */
+	/* A deferred key takes effect during the wait, on the screen where it was pressed. */
 	struct spot was = remember();
 	uint64_t first = wait < PACE_HELD_MS + 50 ? wait : PACE_HELD_MS + 50;
 	uint64_t letter = wait < 50 ? wait : 50;   /* a letter may be a scanner's */
@@ -235,7 +236,7 @@ static void one_key(uint64_t wait, struct press key)
 	keys++;
 }
 
-/* A key that is held for some time, at the pace of some keyboard. */
+/* Holds a key down, with a random auto-repeat delay. */
 static void hold(struct press key)
 {
 	static const uint64_t delay[] = { 250, 500, 660, 1000 };
@@ -247,7 +248,7 @@ static void hold(struct press key)
 		one_key(33, key);
 }
 
-/* One voter, who enters as everybody does, and then presses anything. */
+/* One voter, who enters a valid code and then presses random keys. */
 static void one_voter(struct manifest *m, bool may_listen)
 {
 	static const uint16_t size[][2] = { { 40, 12 }, { 80, 24 }, { 120, 33 }, { 160, 45 } };
@@ -320,17 +321,17 @@ static void no_keys_at_all_choose_for_anybody(void **state)
 	print_message("%llu keys, %llu choices, %llu ends with a ballot on the chain, %llu without\n",
 	              (unsigned long long)keys, (unsigned long long)made, (unsigned long long)ends[1],
 	              (unsigned long long)ends[0]);
-	/* A walk that chooses nothing shows nothing. */
+	/* A walk that made no choices would prove nothing. */
 	assert_true(made > all / 500);
 	assert_true(wanted == NULL || sentences > 0);
 }
 
-/* --- a steady rhythm ------------------------------------------------------------------------- */
+/* --- repeating a sequence of keys ------------------------------------------------------------- */
 
 enum { BEATS = 24, HANDS = 8, STEPS_MAX = 400 };
 
 static uint64_t rhythm_locks;
-static uint64_t shown;           /* bit p: the check has shown the contest at place p */
+static uint64_t shown;           /* bit p: the review has shown contest p */
 
 static void see_check(void)
 {
@@ -366,7 +367,8 @@ static void command(enum session_command c)
 	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
 }
 
-/* Whoever reads goes on from here: each contest as few names as it takes, from its top. */
+/* Acts as an attentive voter: chooses the minimum number of options, from the top of each
+ * contest. */
 static void choose_as_wanted(void)
 {
 	for (uint16_t place = 0; place < votes_places(p.s); place++) {
@@ -383,7 +385,7 @@ static void choose_as_wanted(void)
 	}
 }
 
-/* The harmless answer to whatever lies over the ballot, then the way on. */
+/* Dismisses any overlay, and then advances to the next screen. */
 static void go_on(void)
 {
 	static const enum session_command way[AT_COUNT] = {
@@ -413,7 +415,7 @@ static void cast_what_is_wanted(void)
 	for (int i = 0; p.s->at != AT_REVIEW || p.s->over != OVER_NONE; i++) {
 		assert_true(i < STEPS_MAX);
 		if (p.is_live && p.s->c.manifest->revote == REVOTE_NEVER)
-			return;              /* they have */
+			return;              /* already cast */
 		go_on();
 	}
 	choose_as_wanted();
@@ -423,7 +425,7 @@ static void cast_what_is_wanted(void)
 	assert_int_equal(p.s->end, END_VOTED);
 }
 
-/* Every other walk begins before a check that could be locked. */
+/* Repeats the keys. Every other run starts with a ballot that is complete enough to lock. */
 static void rhythm(struct manifest *m, const struct press *hand, size_t len, uint64_t wait)
 {
 	static bool is_checked;

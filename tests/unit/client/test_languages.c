@@ -1,6 +1,6 @@
 /*
- * test_languages.c: every screen of a voter's way in every language of the kiosk: nothing is cut
- * that English has whole, nothing stays English, and all of it can be heard.
+ * test_languages.c: in every language, each voter screen is fully translated, can be spoken, and
+ * truncates nothing that fits in English.
  */
 #include "common/words/words.h"
 #include "crypto/mem.h"
@@ -14,7 +14,7 @@
 
 enum { TEXTS_MAX = 2048, SAID_BYTES = 1 << 16 };
 
-/* What a screen says, or what is heard of it, piece by piece. */
+/* The displayed or spoken texts of one screen. */
 struct texts {
 	size_t len;
 	const char *text[TEXTS_MAX];
@@ -34,9 +34,9 @@ static void play(const char *language, const struct scene *scene)
 	session_screen(s, screen);
 }
 
-/* --- cut ------------------------------------------------------------------------------------- */
+/* --- truncation ------------------------------------------------------------------------------- */
 
-/* Texts that end in "...". */
+/* Counts the texts that end in "...". */
 static unsigned int cuts(const char *language, const struct scene *scene, uint16_t columns,
                          uint16_t rows)
 {
@@ -64,7 +64,7 @@ static void nothing_is_cut_that_english_has_whole(void **state)
 		}
 }
 
-/* Is the text on the sheet, on however many rows? */
+/* Does the rendered screen contain the text, ignoring line breaks? */
 static bool shows(const char *sheet, const char *text)
 {
 	for (; *sheet != '\0'; sheet++) {
@@ -100,7 +100,7 @@ static void the_smallest_screen_explains_every_button(void **state)
 
 /* --- English --------------------------------------------------------------------------------- */
 
-/* A copy, since the screen is written anew. */
+/* Stores a copy, because the screen's buffer is reused. */
 static void add(struct texts *t, const char *text)
 {
 	size_t len = text == NULL ? 0 : strlen(text) + 1;
@@ -155,7 +155,7 @@ static bool holds(const char *text, const char *name)
 	return name != NULL && strstr(text, name) != NULL;
 }
 
-/* What speaks with the words of the election, and what has no word in it. */
+/* True for texts that come from the manifest, or have no words to translate. */
 static bool is_of_election(const char *text)
 {
 	bool is_own = strlen(text) < 3 || strpbrk(text, "abcdefghijklmnopqrstuvwxyz") == NULL ||

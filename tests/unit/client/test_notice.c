@@ -1,5 +1,5 @@
 /*
- * test_notice.c: when the public page of an election that goes on is written (notice.h).
+ * test_notice.c: when the monitor rewrites the public page of a running election (notice.h).
  */
 #include "common/base/file.h"
 #include "tests/unit/lib/attack.h"
@@ -17,12 +17,12 @@ static void the_first_page_waits_for_blocks_that_nodes_show(void **state)
 	struct lookout_view v = { .phase = PHASE_COMMIT, .rounds = 0, .is_level = true };
 	struct notice n = { .folder = "page" };
 
-	assert_false(notice_is_due(&n, &v, 0, NOW));          /* nobody was asked yet */
+	assert_false(notice_is_due(&n, &v, 0, NOW));          /* no node was asked yet */
 	v.rounds = 1;
 	v.is_level = false;
 	assert_false(notice_is_due(&n, &v, 0, NOW));
 	assert_false(notice_is_due(&n, &v, 0, NOW + NOTICE_STILL_MS - 1));
-	assert_true(notice_is_due(&n, &v, 0, NOW + NOTICE_STILL_MS));   /* they do not come */
+	assert_true(notice_is_due(&n, &v, 0, NOW + NOTICE_STILL_MS));   /* timed out */
 	v.is_level = true;
 	assert_true(notice_is_due(&n, &v, 0, NOW + 1));
 }
@@ -37,7 +37,7 @@ static void a_page_is_renewed_when_something_is_new(void **state)
 	v.height = 8;
 	assert_false(notice_is_due(&n, &v, 0, NOW + NOTICE_MS - 1));
 	assert_true(notice_is_due(&n, &v, 0, NOW + NOTICE_MS));
-	v.is_level = false;                                   /* more is on its way */
+	v.is_level = false;                                   /* the copy is behind the nodes */
 	assert_false(notice_is_due(&n, &v, 0, NOW + NOTICE_MS));
 	assert_true(notice_is_due(&n, &v, 0, NOW + 2 * NOTICE_MS));
 }

@@ -1,7 +1,6 @@
 /*
- * test_order.c: names that are rotated (formats-files.md 2.12): who stands first follows from the
- * card and the block with `open`, the others follow in the order of the ballot, and every vote goes
- * to the name that it was given to.
+ * test_order.c: rotated and shuffled options (formats-files.md 2.12). The order is derived from the
+ * voter's card and the block with `open`, and each vote goes to the option that was shown.
  */
 #include "crypto/hash.h"
 #include "tests/unit/lib/booths.h"
@@ -29,7 +28,7 @@ static const struct election *election(void)
 	return chainview_election(chainlink_view(booth_link(b.booth)));
 }
 
-/* H("order", block, key, contest) written out: each field behind its length. */
+/* Recomputes H("order", block, key, contest) independently, with length-prefixed fields. */
 static uint16_t first_of(const struct credential *c, uint32_t contest, uint16_t options)
 {
 	size_t key_len = group_element_len(b.town.m->suite), len = 0;
@@ -126,7 +125,7 @@ static void a_vote_goes_to_the_name_that_it_was_given_to(void **state)
 	rotate();
 	booths_up(&b);
 	s = booths_session(&b);
-	for (uint32_t voter = 0; options == 0; voter += 2) {   /* one whose first is not the first */
+	for (uint32_t voter = 0; options == 0; voter += 2) {   /* find a rotated order */
 		booths_enter(&b, voter);
 		first = s->shift[PRECINCT_MAYOR][0];
 		if (first != 0) {
@@ -146,7 +145,7 @@ static void a_vote_goes_to_the_name_that_it_was_given_to(void **state)
 	booth_event(b.booth, &(struct session_event){ .kind = EV_SELECT });
 	assert_int_equal(votes_of(s, PRECINCT_MAYOR, first), 1);
 	assert_int_equal(votes_total(s, PRECINCT_MAYOR), 1);
-	/* The refusal names who has the focus. */
+	/* The refusal names the focused option. */
 	booth_event(b.booth, &(struct session_event){ .kind = EV_FOCUS, .number = 1 });
 	booth_event(b.booth, &(struct session_event){ .kind = EV_SELECT });
 	assert_int_equal(s->notice, NOTICE_FULL);

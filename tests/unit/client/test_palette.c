@@ -1,4 +1,6 @@
-/* test_palette.c: how well each thing on the screen is seen, by the formula of WCAG 2. */
+/*
+ * test_palette.c: the contrast of the kiosk's colours, by the formula of WCAG 2.
+ */
 #include "voter-client/kiosk/full/palette.h"
 #include "tests/unit/lib/test.h"
 
@@ -67,7 +69,7 @@ static uint32_t colour(enum palette_contrast contrast, enum palette_depth depth,
 	return depth == PALETTE_OWN ? colour_own(contrast, n) : colour_256(n);
 }
 
-/* What each kind of cell looks like: its numbers for the terminal, and as an xterm shows them. */
+/* Lists each cell attribute's colour numbers, and their RGB values in an xterm. */
 static void every_colour_is_as_approved(void **state)
 {
 	static const char path[] = "tests/screens/colours.txt";
@@ -105,7 +107,7 @@ static bool informs(enum grid_attr attr)
 	return attr != GRID_LINE && attr != GRID_EDGE;
 }
 
-/* The lowest contrast of all that informs. */
+/* The lowest contrast among the attributes that carry information. */
 static double lowest(enum palette_contrast contrast, enum palette_depth depth,
                      const uint32_t *palette)
 {
@@ -133,7 +135,7 @@ static void what_informs_has_a_contrast_of_ten(void **state)
 		assert_true(lowest(c, PALETTE_16, CONSOLE) >= 10);
 		assert_true(lowest(c, PALETTE_8, XTERM) >= 10);
 	}
-	/* The formula itself: a console's grey is no white. */
+	/* Checks the formula on pairs with known low contrast. */
 	assert_true(ratio(CONSOLE[7], CONSOLE[0]) < 10);
 	assert_true(ratio(XTERM[1], XTERM[15]) < 6);
 }
@@ -177,7 +179,7 @@ static void only_the_focus_is_a_block(void **state)
 			for (enum grid_attr a = 0; a < GRID_ATTR_COUNT; a++)
 				assert_true(a == GRID_FOCUS || a == GRID_CODE ||
 				            palette_of(c, d, a).paper != focus.paper);
-			/* Its edge is of its own colour, on the paper. */
+			/* The focus's border has the focus's colour, on the normal background. */
 			assert_int_equal(edge.ink, focus.paper);
 			assert_int_equal(edge.paper, palette_of(c, d, GRID_NORMAL).paper);
 			assert_false(is_the_same(focus, palette_of(c, d, GRID_HOLE)));

@@ -1,5 +1,5 @@
 /*
- * test_pin.c: what opens the staff screen: tried slowly, and more slowly after each mistake.
+ * test_pin.c: the PIN of the staff screen, and the growing delay after each wrong attempt.
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/cheap_seal.h"
@@ -47,7 +47,7 @@ static void each_mistake_doubles_the_wait(void **state)
 
 		assert_int_equal(try(p, now, "730183"), PIN_WRONG);
 		assert_int_equal(pin_wait_s(p, now), wanted);
-		/* The right one does not help before its time. */
+		/* Even the right PIN is refused during the delay. */
 		assert_int_equal(try(p, now + 1000ull * wanted - 1, PIN), PIN_WAIT);
 		now += 1000ull * wanted;
 	}

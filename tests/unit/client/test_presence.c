@@ -1,5 +1,5 @@
 /*
- * test_presence.c: how long nodes were heard, and what is told of turnout while people vote.
+ * test_presence.c: the monitor's record of node availability, and the live turnout.
  */
 #include "voter-client/observer/follow/presence.h"
 #include "tests/unit/lib/test.h"
@@ -10,7 +10,7 @@
 
 enum { ROUND_MS = 10000, LIMIT_MS = 38000, NOON = 1770000000 };
 
-/* Rounds in which these nodes answer; the clock goes on. */
+/* Simulates polling rounds in which the nodes in the bit set `heard` answer. */
 static void watch(struct presence *p, uint64_t *ms, int rounds, uint32_t heard)
 {
 	for (int i = 0; i < rounds; i++) {
@@ -73,7 +73,7 @@ static void it_is_kept_over_restarts(void **state)
 	assert_int_equal(q.node[1].longest_ms, 40000);
 	assert_int_equal(q.turnout, 12);
 	assert_int_equal(q.asked_ms, 0);
-	/* What was saved for two nodes is not the file of three, nor is half of it. */
+	/* A file for another number of nodes is refused, and so is a truncated one. */
 	assert_int_equal(presence_load(&q, path, 3), ST_FORMAT);
 	assert_int_equal(presence_load(&q, path, 1), ST_FORMAT);
 	f = fopen(path, "we");
@@ -92,7 +92,7 @@ static void turnout_moves_in_steps_until_the_end(void **state)
 
 	assert_int_equal(presence_turnout(&p, PHASE_OPEN, 4, 5, now), 0);
 	assert_int_equal(presence_turnout(&p, PHASE_OPEN, 5, 5, now), 5);
-	/* Many more, but too soon; then late enough, but too few. */
+	/* An update needs both enough time and enough new ballots. */
 	assert_int_equal(presence_turnout(&p, PHASE_OPEN, 90, 5, now + PRESENCE_STEP_S - 1), 5);
 	assert_int_equal(presence_turnout(&p, PHASE_OPEN, 9, 5, now + PRESENCE_STEP_S), 5);
 	assert_int_equal(presence_turnout(&p, PHASE_CLOSED, 9, 5, now + PRESENCE_STEP_S), 5);

@@ -27,7 +27,7 @@ static const char *below(const char *name)
 	return out;
 }
 
-/* The machine's settings for one election more. */
+/* Creates the kiosk's configuration for another election. */
 static const char *set_up(const char *election)
 {
 	char name[64];
@@ -66,7 +66,7 @@ static void a_machine_knows_its_printer_in_the_next_election(void **state)
 	assert_int_equal(printer_conf_write(first, &narrow, &fault), ST_OK);
 	second = set_up("b2");
 	knows(second, "tcp:127.0.0.1:9100", 384);
-	/* One that was chosen for this election comes first. */
+	/* A printer that was chosen for this election takes precedence. */
 	assert_int_equal(printer_conf_write(second, &other, &fault), ST_OK);
 	knows(second, "cups:hall", 576);
 	knows(first, "tcp:127.0.0.1:9100", 384);

@@ -1,6 +1,6 @@
 /*
- * test_ranking.c: a contest in which the order counts: a first choice is changed without beginning
- * again, by keys, by touch, with one switch, by ear and in lines (docs/spec/ranked.md).
+ * test_ranking.c: a voter can change a ranking without starting again, by keyboard, touch, a single
+ * switch, audio or line mode (docs/spec/ranked.md).
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/approved.h"
@@ -36,7 +36,7 @@ static void choose(uint32_t option)
 	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = option });
 }
 
-/* Before the contest of the chair. */
+/* Starts a session and goes to the contest for the chair. */
 static void begin(void)
 {
 	sitter_begin(&p, m, 80, 24, false);
@@ -45,7 +45,7 @@ static void begin(void)
 	assert_int_equal(p.s->place, PRECINCT_CHAIR);
 }
 
-/* The order as it is encrypted: "sofia-id>emmy-id". */
+/* Asserts the ranking that would be encrypted, such as "sofia-id>emmy-id". */
 static void assert_order(const char *want)
 {
 	const struct manifest_contest *c = &m->contests[PRECINCT_CHAIR];
@@ -74,7 +74,7 @@ static void each_choice_gets_the_next_free_place(void **state)
 	assert_order("sofia-id>emmy-id>kurt-id");
 	choose(EVARISTE);
 	assert_int_equal(p.s->notice, NOTICE_FULL);
-	/* Those behind move up. */
+	/* Removing a choice moves the later ones up. */
 	choose(SOFIA);
 	assert_order("emmy-id>kurt-id");
 	choose(EVARISTE);
@@ -99,7 +99,7 @@ static void assert_pairs(const char *want)
 	assert_int_equal(value[0], want[0] == '\0');
 }
 
-/* Whoever is named stands before those that come later, and before those that are not named. */
+/* A ranked option is preferred to all later ones and to all unranked ones. */
 static void each_two_are_compared_where_the_rule_says_so(void **state)
 {
 	struct manifest *others = m;
@@ -130,7 +130,7 @@ static void who_ranks_nobody_is_blank_or_says_so(void **state)
 	assert_order("");
 }
 
-/* Three names, then the last one first: down, Enter. */
+/* Ranks three names, and then moves the last to the top with Down and Enter. */
 static void a_first_choice_is_changed_by_keys(void **state)
 {
 	begin();
@@ -199,7 +199,7 @@ static void a_first_choice_is_changed_with_one_switch(void **state)
 	assert_order("emmy-id>kurt-id");
 }
 
-/* From the check, too, and the order is seen before the check is. */
+/* After a change from the review screen, the ranking is shown before the review returns. */
 static void the_check_shows_the_order_and_leads_to_it(void **state)
 {
 	begin();
@@ -240,7 +240,7 @@ static void both_pages_are_as_approved(void **state)
 	is_as_approved("ranked-order");
 }
 
-/* --- by ear ---------------------------------------------------------------------------------- */
+/* --- audio ------------------------------------------------------------------------------------ */
 
 static void hear(void *ctx, const char *language, const char *text)
 {
@@ -283,7 +283,7 @@ static void a_first_choice_is_changed_by_ear(void **state)
 	assert_order("emmy-id>kurt-id");
 }
 
-/* --- in lines -------------------------------------------------------------------------------- */
+/* --- line mode -------------------------------------------------------------------------------- */
 
 static void type(const char *line)
 {
@@ -310,9 +310,9 @@ static void a_whole_order_is_typed_in_a_line(void **state)
 	assert_order("sofia-id>kurt-id");
 }
 
-/* --- names that are equally good, and places without a name ---------------------------------- */
+/* --- equal ranks and placeholder candidates --------------------------------------------------- */
 
-/* Where points say who stands before whom. */
+/* Starts a contest in which points express the ranking, so that ranks can be equal. */
 static void begin_with_points(void)
 {
 	m = precinct_ranked_manifest("schulze\",\"equal\":true,\"order\":\"fixed");
@@ -346,7 +346,7 @@ static void names_with_the_same_points_are_equal(void **state)
 	assert_pairs("kurt-id>emmy-id kurt-id>sofia-id sofia-id>emmy-id evariste-id>emmy-id "
 	             "evariste-id>sofia-id ");
 	go(CMD_NEXT);
-	assert_int_equal(p.s->place, PRECINCT_CHAIR + 1);     /* there is no other order to look at */
+	assert_int_equal(p.s->place, PRECINCT_CHAIR + 1);     /* no page for reordering */
 	manifest_free(m);
 	m = others;
 }
@@ -378,7 +378,7 @@ static void a_place_without_a_name_is_not_on_the_screen(void **state)
 
 	last->is_spare = true;
 	begin();
-	assert_int_equal(sitter_find(&p, CMD_NEXT), 5);       /* behind three names, blank and More */
+	assert_int_equal(sitter_find(&p, CMD_NEXT), 5);       /* after three names, blank and More */
 	choose(EVARISTE);
 	assert_int_equal(p.s->notice, NOTICE_NOT_UNDERSTOOD);
 	choose(EMMY);
@@ -403,7 +403,7 @@ static void nobody_hears_that_a_key_locks_what_is_not_complete(void **state)
 		hears((struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
 	assert_non_null(strstr(said, "To go to the contest that is not complete, press Enter."));
 	assert_null(strstr(said, "To lock"));
-	for (int i = 0; i < 12; i++) {       /* wherever the focus is, and when all is said again */
+	for (int i = 0; i < 12; i++) {       /* at every focus position, and on repeat */
 		hears((struct session_event){ .kind = EV_FOCUS_NEXT });
 		assert_null(strstr(said, "To lock"));
 		hears((struct session_event){ .kind = EV_COMMAND, .number = CMD_REPEAT });

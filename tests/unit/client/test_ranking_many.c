@@ -1,6 +1,6 @@
 /*
- * test_ranking_many.c: an order of up to nine among fourteen names, and of five among forty: what
- * is encrypted is the number of the order, and all that a voter does with few names works with many
+ * test_ranking_many.c: ranking up to nine of fourteen candidates, and five of forty. The ballot
+ * encrypts the ranking's number, and every interaction works as it does with few candidates
  * (docs/spec/ranked.md 6.1).
  */
 #include "tests/unit/lib/test.h"
@@ -44,7 +44,7 @@ static void begin(size_t size)
 	assert_int_equal(p.s->place, CHAIR);
 }
 
-/* The one number that is encrypted is that of this order; option: from 0, ended by UINT8_MAX. */
+/* Asserts that the ballot encodes this ranking: option indexes, terminated by UINT8_MAX. */
 static void assert_order(const uint8_t *option)
 {
 	const struct manifest_contest *c = &m->contests[CHAIR];
@@ -55,13 +55,13 @@ static void assert_order(const uint8_t *option)
 		r.option[r.len] = option[r.len];
 		r.len++;
 	}
-	value[1] = UINT32_MAX;              /* behind the last number of a ballot there is no room */
+	value[1] = UINT32_MAX;              /* a canary after the ballot's last number */
 	assert_int_equal(votes_encrypted(p.s, CHAIR, value), 1);
 	assert_int_equal(value[0], ranking_number(&r, c->options_len, c->max));
 	assert_int_equal(value[1], UINT32_MAX);
 }
 
-/* Down to a name, over the button for more of them, and Enter. */
+/* Moves down to an option, through the More button if needed, and presses Enter. */
 static void choose_by_keys(uint16_t option)
 {
 	for (int i = 0; i < 300; i++) {
@@ -86,7 +86,7 @@ static void the_last_name_becomes_the_first_by_keys(void **state)
 		choose_by_keys(last);
 		assert_order((const uint8_t[]){ 1, 6, last, UINT8_MAX });
 		for (int k = 0; k < 9 && !p.s->in_order; k++)
-			press(PRESS_RIGHT);              /* more names, then the order */
+			press(PRESS_RIGHT);              /* more names, then the ranking */
 		assert_true(p.s->in_order);
 		while (sitter_focus(&p).slot != last || sitter_focus(&p).kind != MENU_OPTION ||
 		       p.s->on_minus)
@@ -100,7 +100,7 @@ static void the_last_name_becomes_the_first_by_keys(void **state)
 	}
 }
 
-/* Two of forty have a word with N; the second of them gets the focus, and the next free place. */
+/* Two of the forty names have a word that starts with N. The second is chosen. */
 static void a_name_is_found_by_its_letter(void **state)
 {
 	begin(2);

@@ -1,6 +1,6 @@
 /*
- * test_scan.c: what a scanner types is the whole code, whatever was typed before and whichever
- * layout the scanner has; where no code is asked for it is no key (kiosk.md).
+ * test_scan.c: a scanned code replaces whatever was typed, in any keyboard layout. On screens that
+ * ask for no code, a scan is not mistaken for key presses (kiosk.md).
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/precinct.h"
@@ -25,7 +25,7 @@ static void key(char c)
 	sitter_wait(&p, PACE_HELD_MS);
 }
 
-/* A card comes before the scanner while nobody asks for a code, or the slip with its QR code. */
+/* Scans a card, or a slip's QR code, while no code is being asked for. */
 static void scan_astray(int round)
 {
 	char text[32];
@@ -86,14 +86,14 @@ static void a_scan_takes_the_place_of_what_was_typed(void **state)
 	}
 }
 
-/* They were pressed one by one, and came together: the program stood still meanwhile. */
+/* Keys that were typed while the program was stalled arrive together, like a scan. */
 static void letters_that_come_at_once_are_kept(void **state)
 {
 	sitter_begin(&p, m, 80, 24, false);
 	for (size_t i = 0; i < 10; i++)
 		sitter_press(&p, i < 6 ? 150 : 1, PRESS_CHAR, "7K3QM9WX2R"[i]);
 	assert_string_equal(p.s->typed, "7K3QM9WX2R");
-	/* So are letters that are drawn. */
+	/* The same holds for the on-screen keyboard. */
 	sitter_begin(&p, m, 80, 24, false);
 	for (uint16_t i = 1; i <= 8; i++) {
 		if (i == 3)
@@ -120,8 +120,8 @@ static void a_scanner_may_pause(void **state)
 	}
 }
 
-/* 9MVK-YF31-XT0C-ZDQW-JNA0-4AJP, as the layouts of X11 (us, de, fr) give it where machine and
- * scanner have different ones. */
+/* 9MVK-YF31-XT0C-ZDQW-JNA0-4AJP, as it arrives when the kiosk and the scanner use different X11
+ * layouts (us, de, fr). */
 static void a_scanner_with_another_layout_is_understood(void **state)
 {
 	static const char *const typed[] = {
@@ -137,7 +137,7 @@ static void a_scanner_with_another_layout_is_understood(void **state)
 		scan(typed[i]);
 		assert_int_equal(p.s->at, AT_BALLOT);
 		assert_string_equal(p.s->proof, "4AJP");
-		/* And again, by whoever left a locked ballot alone. */
+		/* The same scan resumes an abandoned locked ballot. */
 		p.s->at = AT_DECIDE;
 		p.s->over = OVER_PROOF;
 		scan(typed[i]);
@@ -146,7 +146,7 @@ static void a_scanner_with_another_layout_is_understood(void **state)
 	}
 }
 
-/* Where letters are keys, a code is told from them by its speed. */
+/* Where letters are shortcuts, a scan is recognised by its speed. */
 static void a_card_can_be_scanned_at_the_first_screen(void **state)
 {
 	static const char *const begins[] = { "1", "2", "R", "F", "H", "P", "0", "11", "22", "RR" };
@@ -162,7 +162,7 @@ static void a_card_can_be_scanned_at_the_first_screen(void **state)
 		sitter_press(&p, 1, PRESS_ENTER, 0);
 		assert_int_equal(p.s->at, AT_BALLOT);
 	}
-	/* Keys that are pressed there do what they do, also when they are held. */
+	/* Shortcuts still work there, even when held. */
 	sitter_begin(&p, m, 80, 24, true);
 	key('r');
 	assert_int_equal(p.s->over, OVER_HELP);

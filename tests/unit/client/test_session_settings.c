@@ -42,7 +42,7 @@ static void begin(void)
 	assert_int_equal(s->at, AT_START);
 }
 
-/* At the first contest, with a choice. */
+/* Goes to the first contest and makes a choice. */
 static void choose_somebody(void)
 {
 	const struct session_found found = { .style = 0, .fingerprint = 12345 };
@@ -123,7 +123,7 @@ static void the_next_voter_finds_what_the_kiosk_began_with(void **state)
 	assert_memory_equal(&s->set, &FIRST, sizeof(FIRST));
 }
 
-/* Back from the code to the languages: who listens must not be left in silence. */
+/* Going back from the code to the language screen must not turn speech off. */
 static void who_goes_back_to_the_start_keeps_the_settings(void **state)
 {
 	struct session_settings mine;
@@ -139,7 +139,7 @@ static void who_goes_back_to_the_start_keeps_the_settings(void **state)
 	command(CMD_STOP);
 	assert_int_equal(s->at, AT_START);
 	assert_memory_equal(&s->set, &mine, sizeof(mine));
-	/* Nobody is there any more. */
+	/* The session times out. */
 	(void)session_step(s, &(struct session_event){ .kind = EV_TICK,
 	                                               .now_ms = s->now_ms + s->c.idle_ms });
 	assert_memory_equal(&s->set, &FIRST, sizeof(FIRST));

@@ -1,6 +1,6 @@
 /*
- * test_spoken.c: the ballot by ear: what is said on every screen, and a voter who knows nothing but
- * what was said and the keys that it named (kiosk.md: K4).
+ * test_spoken.c: the audio prompts of every screen, and a simulated blind voter who relies only on
+ * the prompts and the keys that they name (kiosk.md: K4).
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/precinct.h"
@@ -16,9 +16,9 @@ static struct manifest *m;
 static struct session *s, *before;
 static struct screen *screen;
 static uint64_t now;
-static char said[1 << 16];       /* since the last act, a sentence a line */
+static char said[1 << 16];       /* since the last event, one sentence per line */
 
-/* --- hearing --------------------------------------------------------------------------------- */
+/* --- capturing speech ------------------------------------------------------------------------- */
 
 static void hear(void *ctx, const char *language, const char *text)
 {
@@ -64,7 +64,7 @@ static void assert_said(const char *text)
 		fail_msg("not \"%s\" but:\n%s", text, said);
 }
 
-/* --- the way --------------------------------------------------------------------------------- */
+/* --- navigation ------------------------------------------------------------------------------- */
 
 static void begin(bool has_start)
 {
@@ -104,7 +104,7 @@ static void lock_it(void)
 
 /* --- everything is spoken -------------------------------------------------------------------- */
 
-/* As if nobody had spoken before.  A key is named wherever one can be pressed. */
+/* Speaks the screen afresh, and asserts that it names a key if one can be pressed. */
 static void assert_speaks(const char *what, int which)
 {
 	struct menu menu;
@@ -120,7 +120,7 @@ static void assert_speaks(const char *what, int which)
 	assert_null(strstr(said, "%"));
 }
 
-/* In the last contest, whose names are many, with a ballot that was tested. */
+/* Prepares a session that can show any screen: in the long last contest, after an audit. */
 static void everywhere(void)
 {
 	begin(true);
@@ -295,7 +295,7 @@ static void letters_are_spelt(void **state)
 	assert_string_equal(said, "K, as in kilo.\nU, as in uniform.\n");
 }
 
-/* Whoever hears which letter is wrong hears what stands there, and puts it right with one key. */
+/* The wrong letter is read out, and can be corrected with one key. */
 static void a_wrong_letter_is_found_and_mended_by_ear(void **state)
 {
 	begin(false);
@@ -315,12 +315,12 @@ static void a_wrong_letter_is_found_and_mended_by_ear(void **state)
 	(void)command(CMD_SUBMIT);
 	assert_string_equal(said, "21 letters are missing. You typed 3 of 24.\n"
 	                    "To hear each letter, press the left arrow.\n");
-	/* The first drawn letter. */
+	/* The first key of the on-screen keyboard. */
 	(void)does(EV_FOCUS_NEXT, 0);
 	assert_string_equal(said, "0\nTo choose, press Enter.\n");
 }
 
-/* Help lay over a code that was begun, and over one that was complete. */
+/* Help is opened over a partial code, and over a complete one. */
 static void who_comes_back_to_a_code_hears_how_far_it_is(void **state)
 {
 	begin(false);
@@ -336,7 +336,7 @@ static void who_comes_back_to_a_code_hears_how_far_it_is(void **state)
 	assert_said("To check the code, press Enter.\n");
 }
 
-/* Back from help the focus is on a button that leads nowhere in the ballot. */
+/* After help closes, the focus is on a button outside the list of options. */
 static void from_every_button_of_a_contest_the_names_are_found(void **state)
 {
 	begin(false);
@@ -353,7 +353,7 @@ static void from_every_button_of_a_contest_the_names_are_found(void **state)
 	assert_said("For the first name, press the down arrow.\n");
 }
 
-/* Its number would be read out before the question. */
+/* The earlier ballot's number would delay the question. */
 static void who_voted_before_hears_it_without_a_number(void **state)
 {
 	static const uint8_t live[32] = { 1 };
@@ -371,7 +371,7 @@ static void who_voted_before_hears_it_without_a_number(void **state)
 	                          "To keep your earlier vote, press the up arrow 2 times.\n");
 }
 
-/* Who listens and comes back from the check to change a contest hears how. */
+/* The voter returns from the review screen to change a contest. */
 static void a_contest_that_is_changed_says_where_its_names_are(void **state)
 {
 	begin(false);
@@ -393,7 +393,7 @@ static void a_contest_that_is_changed_says_where_its_names_are(void **state)
 	assert_said("A, as in alfa.\nD, as in delta.\nA, as in alfa.\nBlank.\nL, as in lima.\n");
 }
 
-/* And the keys do it. */
+/* Also checks that the named keys work. */
 static void help_names_a_key_for_everything(void **state)
 {
 	begin(true);
@@ -402,7 +402,7 @@ static void help_names_a_key_for_everything(void **state)
 	assert_said("For a slower voice, press the comma key.\n");
 	assert_said("To go back, press Enter.\n");
 	assert_said("To call a poll worker, press the down arrow.\n");
-	assert_null(strstr(said, "language"));   /* this election has one */
+	assert_null(strstr(said, "language"));   /* this election has only one */
 	(void)command(CMD_SLOWER);
 	assert_string_equal(said, "Speed 3 of 7.\n");
 	(void)command(CMD_LOUDER);
@@ -428,9 +428,9 @@ static void who_is_silent_is_called_twice(void **state)
 	assert_string_equal(said, "Your choices will be deleted in 25 seconds.\nPress any key.\n");
 }
 
-/* --- somebody who only hears ----------------------------------------------------------------- */
+/* --- a blind voter ---------------------------------------------------------------------------- */
 
-/* Buttons that turn pages stand on no screen that has one page. */
+/* Moves the focus, skipping the page buttons, which a single page does not have. */
 static void press_arrow(bool forward)
 {
 	struct menu menu;
@@ -471,7 +471,7 @@ static void press(const char *key)
 static const char UNTIL[] = "press the move switch until you hear it",
                   WAIT[] = "wait until you hear it";
 
-/* Press the key that was said to do this. */
+/* Presses the key that the prompt named for this purpose. */
 static void obey(const char *purpose)
 {
 	char text[256];
@@ -491,7 +491,7 @@ static void obey(const char *purpose)
 		}
 }
 
-/* Switches lead to the button, and then press it. */
+/* With switches, moves to the button and then selects it. */
 static void leave_contest(const char *purpose)
 {
 	uint16_t place = s->place;
@@ -501,7 +501,7 @@ static void leave_contest(const char *purpose)
 		obey(purpose);
 }
 
-/* Down the list until it is heard. */
+/* Moves down the list until the name is spoken, and selects it. */
 static void choose(const char *name)
 {
 	for (int i = 0; strncmp(said, name, strlen(name)) != 0; i++) {

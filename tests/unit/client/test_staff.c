@@ -1,6 +1,6 @@
 /*
- * test_desk.c: the poll worker's own screens: behind a PIN, with a report that calls nothing good
- * that was not looked at, and without a way to cast somebody's ballot (kiosk.md: K13, K15).
+ * test_staff.c: the poll workers' screens need a PIN, report only checks that were really made, and
+ * cannot cast a voter's ballot (kiosk.md: K13, K15).
  */
 #include "common/base/file.h"
 #include "common/words/words.h"
@@ -23,7 +23,7 @@ static struct pin *pin;
 static struct screen *screen;
 static uint32_t keys;
 static const struct face face = { .keys = &keys };
-static const char *lacks;      /* a letter that the screen has not */
+static const char *lacks;      /* a character that the font lacks */
 
 static bool has_printer;
 
@@ -33,7 +33,7 @@ static void size(uint16_t *columns, uint16_t *rows)
 	*rows = 24;
 }
 
-/* --- hands ------------------------------------------------------------------------------------ */
+/* --- helpers ---------------------------------------------------------------------------------- */
 
 static void make(const char *name)
 {
@@ -126,14 +126,14 @@ static void nothing_is_seen_without_the_pin(void **state)
 	assert_true(shows("Wrong. Try again in 1 second."));
 	see();
 	assert_null(strstr(screen->field, "7"));
-	/* What is typed meanwhile is not looked at. */
+	/* Input during the delay is ignored. */
 	type("730182");
 	assert_int_equal(staff->at, STAFF_PIN);
 	run(1100);
 	type("730182");
 	assert_int_equal(staff->at, STAFF_REPORT);
 	assert_true(shows("The polls are open."));
-	/* Whoever comes back types it again. */
+	/* Returning needs the PIN again. */
 	press("Back to voters");
 	assert_int_equal(booths_session(&b)->over, OVER_NONE);
 	come();
@@ -145,7 +145,7 @@ static void nothing_is_seen_without_the_pin(void **state)
 	end();
 }
 
-/* A poll worker typed it, and was called away. */
+/* A poll worker typed the PIN, and was called away. */
 static void a_pin_that_was_left_there_opens_nothing(void **state)
 {
 	make("typed");
@@ -176,7 +176,7 @@ static void the_report_says_what_is_amiss(void **state)
 	assert_int_equal(staff->checks.check[CHECK_LOCK].colour, READY_GOOD);
 	assert_int_equal(staff->checks.check[CHECK_KEYS].colour, READY_NOTE);
 	assert_true(shows("0 of 9 tried"));
-	/* The trial left nothing. */
+	/* The self-test stored no ballot. */
 	assert_int_equal(spool_count(booth_spool(b.booth)), 0);
 	keys = (1u << FACE_KEYS) - 1;
 	booths_minutes -= 10;
@@ -231,7 +231,7 @@ static void a_ballot_that_was_left_alone_can_only_be_made_void(void **state)
 	end();
 }
 
-/* The way to the poll worker's screen is no way round the letters of the card. */
+/* Opening the staff screen must not bypass the check of the voter's card. */
 static void a_ballot_that_was_left_alone_stays_covered(void **state)
 {
 	make("covered");
@@ -253,7 +253,6 @@ static void a_ballot_that_was_left_alone_stays_covered(void **state)
 	end();
 }
 
-/* The screen asks for a poll worker, who then can bring the slip. */
 static void a_slip_that_is_stuck_comes_by_the_poll_workers_hand(void **state)
 {
 	static const enum session_command ends[] = { CMD_CAST, CMD_TEST };
@@ -315,7 +314,7 @@ static void after_the_close_the_kiosk_gives_its_account(void **state)
 	has_printer = false;
 }
 
-/* They are drawn in each language, at each size; English was approved. */
+/* Draws the screen in each language and size, and compares English with its snapshot. */
 static void approve(const char *name)
 {
 	static const uint16_t size[][2] = { { 40, 12 }, { 80, 24 }, { 120, 33 } };
@@ -367,9 +366,9 @@ static void its_screens_are_as_approved(void **state)
 	has_printer = false;
 }
 
-/* --- by ear ----------------------------------------------------------------------------------- */
+/* --- audio ------------------------------------------------------------------------------------ */
 
-static char said[1 << 13];   /* since the last act */
+static char said[1 << 13];   /* since the last event */
 static struct session *heard;
 
 static void hear(void *ctx, const char *language, const char *text)

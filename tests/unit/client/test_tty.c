@@ -1,8 +1,8 @@
 /*
- * test_tty.c: every kind of cell on a real terminal.
+ * test_tty.c: every cell attribute on a real terminal.
  *
- * With the argument "sheet" it draws one row for each kind, and one for each size of the letters.
- * "c" is the next contrast, "s" the next size, "q" the end.  tests/e2e/test_terminal looks at it.
+ * With the argument "sheet" it draws one row per attribute and per font size, for
+ * tests/e2e/test_terminal. Then "c" changes the contrast, "s" changes the size, and "q" quits.
  */
 #include "common/text/text.h"
 #include "tests/unit/lib/test.h"
@@ -19,7 +19,7 @@ static void put(uint16_t row, uint16_t column, enum grid_attr attr, const char *
 	(void)grid_put(&grid, row, column, GRID_COLUMNS_MAX, attr, text, strlen(text));
 }
 
-/* A row that has the focus, between its half rows. */
+/* Draws a focused row, with half-height borders above and below. */
 static void draw_focus(uint16_t row)
 {
 	for (uint16_t c = 2; c < 38; c++) {

@@ -1,8 +1,6 @@
 /*
- * test_unused_cards.c: cards that nobody fetched, after an election in which somebody voted with
- * some of them.
- *
- * Linked with --wrap: the test knows the codes that are drawn.
+ * test_unused_cards.c: `voter-observer unused` detects votes that were cast with uncollected cards.
+ * The generator of codes is wrapped, so that the test knows them.
  */
 #include "common/base/file.h"
 #include "common/text/hex.h"
@@ -31,7 +29,7 @@ void __wrap_credential_code_generate(struct credential_code *out)
 	drawn[count++] = *out;
 }
 
-/* Of the voters; ended by -1. */
+/* Writes these voters' codes to a file. The list ends with -1. */
 static void put_cards(struct town *t, const int *voters)
 {
 	char text[CREDENTIAL_CODE_TEXT];
@@ -54,7 +52,7 @@ static void put_cards(struct town *t, const int *voters)
 	assert_int_equal(fclose(f), 0);
 }
 
-/* What is said of these cards; the exit code. */
+/* Runs the command on these voters' cards. Returns its exit code, and its output in `said`. */
 static int ask(enum election_phase phase, const int *voters, char said[static 4096])
 {
 	static char archive[SCRATCH_PATH_BYTES], cards[SCRATCH_PATH_BYTES];
@@ -131,7 +129,7 @@ static void a_file_from_windows_is_read(void **state)
 	assert_non_null(strstr(said, "cards=3\n"));
 }
 
-/* Who has the codes could have made up this archive. */
+/* Anybody with the codes could have forged this archive. */
 static void without_the_fingerprint_nothing_is_said(void **state)
 {
 	char said[4096];

@@ -1,6 +1,6 @@
 /*
- * test_voice.c: a face that speaks, with the test in the place of voter-voice: who begins it, what
- * ends a sentence, and that nobody ever waits for it.
+ * test_voice.c: the kiosk's speech output, with a fake voter-voice process: what starts and
+ * interrupts speech, and that the kiosk never blocks on it. A "face" is a user interface.
  */
 #include "common/base/sibling.h"
 #include "common/words/words.h"
@@ -21,9 +21,9 @@ static struct voice *v;
 static struct face face;
 static uint64_t now;
 
-/* --- in the place of voter-voice ------------------------------------------------------------- */
+/* --- the fake voter-voice --------------------------------------------------------------------- */
 
-static int its_end;              /* of the socket */
+static int its_end;              /* its end of the socket */
 static unsigned int started;
 static bool is_there = true, has_small_socket;
 static const char *first_words = "card yes\nspeaks en yes\n";
@@ -63,7 +63,7 @@ void __wrap_sibling_end(struct sibling *sibling)
 	sibling->pid = 0;
 }
 
-/* What it was asked since the last call. */
+/* Returns the requests that it has received since the last call. */
 static const char *asked(void)
 {
 	static char text[1 << 16];
@@ -78,7 +78,7 @@ static void answers(const char *line)
 	assert_int_equal(write(its_end, line, strlen(line)), strlen(line));
 }
 
-/* --- a face that is seen --------------------------------------------------------------------- */
+/* --- a fake visual interface ------------------------------------------------------------------ */
 
 static struct session_event pressed;
 static bool has_pressed;
@@ -107,7 +107,7 @@ static void forget(void *ctx)
 	(void)ctx;
 }
 
-/* As run.c does it: all that the person did, each shown. */
+/* Processes and shows all pending events, as run.c does. */
 static void goes_on(void)
 {
 	struct session_event ev;
@@ -176,7 +176,7 @@ static void headphones_begin_it_and_end_it(void **state)
 	end();
 }
 
-/* Nobody came for a while, and the kiosk begins anew. */
+/* The session times out, and a new one starts. */
 static void headphones_that_stay_plugged_in_speak_to_the_next_voter(void **state)
 {
 	struct session_event tick = { .kind = EV_TICK };
@@ -203,7 +203,7 @@ static void so_does_a_key(void **state)
 	press(EV_COMMAND, CMD_MUTE);
 	assert_true(s->set.speaks);
 	assert_non_null(strstr(asked(), "say\ten\tTown council 2026\n"));
-	/* Whoever hides the screen and then the voice would have neither. */
+	/* Muting speech must unhide the screen, or the voter would have no output. */
 	press(EV_COMMAND, CMD_HIDE);
 	(void)asked();
 	press(EV_COMMAND, CMD_MUTE);
@@ -250,7 +250,7 @@ static void a_new_key_ends_the_old_sentence(void **state)
 	assert_string_equal(asked(), "pause\n");
 	press(EV_COMMAND, CMD_PAUSE);
 	assert_string_equal(asked(), "go\n");
-	/* So does a key in a pause, and the next pause needs one key. */
+	/* A key also ends a pause, so that one press pauses again. */
 	press(EV_COMMAND, CMD_PAUSE);
 	press(EV_COMMAND, CMD_REPEAT);
 	(void)asked();
@@ -259,7 +259,7 @@ static void a_new_key_ends_the_old_sentence(void **state)
 	end();
 }
 
-/* It hears nothing any more: its socket is full. */
+/* voter-voice has stopped reading, and its socket is full. */
 static void nobody_waits_for_a_voice_that_hangs(void **state)
 {
 	unsigned int before;
@@ -275,7 +275,7 @@ static void nobody_waits_for_a_voice_that_hangs(void **state)
 	end();
 }
 
-/* All names of a long ballot are more than its socket holds: they follow as it reads. */
+/* A long ballot exceeds the socket's buffer, so the rest is sent as the process reads. */
 static void a_voice_that_is_busy_says_all_the_same_to_the_end(void **state)
 {
 	static char heard[1 << 16];
@@ -289,7 +289,7 @@ static void a_voice_that_is_busy_says_all_the_same_to_the_end(void **state)
 		goes_on();
 	before = started;
 	s->at = AT_REVIEW;
-	for (uint16_t i = 0; i < 30; i++)   /* more than may be chosen: it is only read */
+	for (uint16_t i = 0; i < 30; i++)   /* too many choices, to get a long text */
 		s->value[votes_blank_slot(s, PRECINCT_LONG) + i] = 1;
 	press(EV_COMMAND, CMD_REPEAT);
 	for (const char *more = asked(); more[0] != '\0'; more = asked()) {

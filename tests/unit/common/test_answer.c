@@ -1,6 +1,6 @@
 /*
- * test_answer.c: a word that is asked for is known however people type it, and nothing else
- * decides; a file is found however its name comes into the window.
+ * test_answer.c: keyword answers are recognised however they are typed, and other input decides
+ * nothing. File names are recognised in the forms in which people paste or drop them.
  */
 #include "common/base/file.h"
 #include "common/base/secret.h"
@@ -17,7 +17,7 @@
 
 static char line[TALK_LINE];
 
-/* Who is asked types these lines. */
+/* Asks for a keyword, with `typed` as standard input. */
 static bool answers(const char *typed, enum status wanted)
 {
 	const char *path = scratch_path("typed");
@@ -29,7 +29,7 @@ static bool answers(const char *typed, enum status wanted)
 	return is_typed;
 }
 
-/* "Come to the laptop, and press Enter": some type their words at once. */
+/* At "Come to the laptop, and press Enter", some people type their secret words at once. */
 static void secret_words_answer_nothing_else(void **state)
 {
 	struct passphrase *words = mem_secret_alloc(sizeof(*words));
@@ -44,7 +44,7 @@ static void secret_words_answer_nothing_else(void **state)
 	mem_secret_free(words);
 }
 
-/* The place of the word that was typed, and what stood behind it. */
+/* Returns the index of the typed keyword, and asserts the text that follows it. */
 static unsigned int picks(const char *typed, const char *behind)
 {
 	const char *path = scratch_path("typed");

@@ -1,8 +1,6 @@
 /*
- * test_book.c: tables as spreadsheets save them.
- *
- * The sheets here are written out, as ECMA-376 and OpenDocument have them; whole files of office
- * programs are in tests/vectors/tables (test_voters_files).
+ * test_book.c: reading CSV, XLSX and ODS. The sheets here are written by hand, following ECMA-376
+ * and OpenDocument. Files from real programs are in tests/vectors/tables (test_voters_files).
  */
 #include "common/table/book.h"
 #include "common/table/format.h"
@@ -89,7 +87,7 @@ static void quotation_marks_hold_signs_and_ends_of_lines(void **state)
 	book_free(&book);
 }
 
-/* Rows between two marks that belong to names are voters, and no cell. */
+/* Stray quotation marks in two names must not turn the rows between them into one cell. */
 static void a_mark_that_is_not_closed_swallows_no_rows(void **state)
 {
 	static const char TEXT[] = "No;Name;Ward\n1;\"Ann;n\n2;Bob;n\n3;\"Cy\";n\n4;Di;n\n";
@@ -98,7 +96,7 @@ static void a_mark_that_is_not_closed_swallows_no_rows(void **state)
 	                 ST_FORMAT);
 }
 
-/* Each mark has its counterpart, and Cy would be gone. */
+/* The marks are balanced, so a naive parser would lose the row of Cy. */
 static void two_stray_marks_swallow_nobody(void **state)
 {
 	static const char TEXT[] = "No;Name;Ward\n1;Ann;n\n2;\"Bob;n\n3;Cy\";n\n4;Di;n\n";
@@ -113,7 +111,7 @@ static void two_stray_marks_swallow_nobody(void **state)
 	book_free(&book);
 }
 
-/* Each line of these rows has as many commas as a row has. */
+/* Each line of these two-line rows has as many commas as a whole row. */
 static void an_address_may_have_two_lines(void **state)
 {
 	static const char *const TEXT[] = {
@@ -166,7 +164,7 @@ static void what_is_no_table_is_refused_by_its_cause(void **state)
 static const char RELATION[] =
 	"http://schemas.openxmlformats.org/officeDocument/2006/relationships/";
 
-/* A workbook of Excel whose one sheet is this. */
+/* Reads an Excel workbook with this one sheet. */
 static enum status read_sheet(const char *sheet, const char *said)
 {
 	char root[512], relations[1024];
@@ -234,7 +232,7 @@ static void a_workbook_gives_what_its_cells_mean(void **state)
 	book_free(&book);
 }
 
-/* "A-"000 and "B-"000 make two people of one number. */
+/* The formats "A-"000 and "B-"000 distinguish two members with the same number. */
 static void a_cell_shows_its_number_as_its_format_says(void **state)
 {
 	static const char *const SHOWN[][3] = {
@@ -259,7 +257,7 @@ static void a_cell_shows_its_number_as_its_format_says(void **state)
 	}
 }
 
-/* So people leave a register that is kept for years. */
+/* Secretaries often cross out former members instead of deleting them. */
 static void rows_that_are_crossed_out_are_known(void **state)
 {
 	static const char TEXT[] =
@@ -283,7 +281,7 @@ static void rows_that_are_crossed_out_are_known(void **state)
 	assert_false(book.sheet[0].row[0].is_struck);
 	assert_true(book.sheet[0].row[1].is_struck);
 	book_free(&book);
-	/* The text alone, within its cell; and a text that was corrected. */
+	/* Strikethrough on the text instead of the cell, and on a corrected part of a text. */
 	assert_int_equal(read_sheet("<worksheet><row r='1'><c t='s'><v>2</v></c><c t='s'><v>0</v></c>"
 	                            "</row><row r='2'><c t='s'><v>3</v></c></row></worksheet>", NULL),
 	                 ST_OK);
@@ -339,7 +337,7 @@ static void text_that_is_partly_crossed_out_is_known(void **state)
 #undef ODS_CELL
 }
 
-/* OpenDocument keeps the names of its parts, and says beside them that they are unreadable. */
+/* An encrypted OpenDocument file keeps its parts' names, and marks them as encrypted. */
 static void a_workbook_with_a_password_is_not_damaged(void **state)
 {
 	const struct zip_member parts[] = {
@@ -357,7 +355,7 @@ static void a_workbook_with_a_password_is_not_damaged(void **state)
 static void a_workbook_that_is_none_is_refused(void **state)
 {
 	static const char *const BAD[] = {
-		"<worksheet><row r='1'><c t='s'><v>4</v></c></row></worksheet>",   /* there are four */
+		"<worksheet><row r='1'><c t='s'><v>4</v></c></row></worksheet>",   /* index out of range */
 		"<worksheet><row r='2'/><row r='2'/></worksheet>",
 		"<worksheet><c><v>1</v></c></worksheet>",
 		"<worksheet><row r='1'>",
@@ -383,7 +381,7 @@ static enum status swallow(void *ctx, const void *bytes, size_t len)
 	return ST_OK;
 }
 
-/* However small the file: what is unpacked from it in all is bounded. */
+/* The total unpacked size is bounded, however small the file is. */
 static void what_unpacks_without_end_is_refused(void **state)
 {
 	char *blanks = malloc(1 << 20);
@@ -448,7 +446,7 @@ static void an_open_document_gives_the_same(void **state)
 	book_free(&book);
 }
 
-/* Last election's register, perhaps. */
+/* A hidden sheet may hold an outdated list. */
 static void a_hidden_sheet_of_an_open_document_is_known(void **state)
 {
 	static const char TEXT[] =

@@ -1,14 +1,14 @@
 /*
- * test_ceremonies.c: every key ceremony that liars, silent and late trustees can make of the rules,
+ * test_ceremonies.c: explores every key ceremony with dishonest, silent and late trustees,
  * through to the count (protocol-ceremony.md, protocol.md §6).
  *
- * Trustees 1 to k lie, k < t.  A liar deals bad parts to whom it likes, is silent, confirms what it
- * did not look at, complains of good parts.  An honest one may be too late in any step.  Whoever is
- * there advances the step as soon as the rules let them.  What must hold:
- *   - who is said to hold a part of the key can open it;
- *   - if t honest trustees are left, they can open the result, once all of them were heard;
+ * Trustees 1 to k < t are dishonest ("liars"). They may deal bad shares, stay silent, confirm
+ * without checking, or complain about valid shares. An honest trustee may be late in any step.
+ * Those present advance each step as early as the rules allow.  What must hold:
+ *   - every confirmed trustee has a valid secret share;
+ *   - if t honest trustees are left, and all have sent their complaint lists, they can decrypt;
  *   - t - 1 trustees never know the key, whatever complaints have published;
- *   - no honest trustee goes that spoke in each step, and the ceremony ends while t are left.
+ *   - no punctual honest trustee is excluded, and the ceremony ends while t are left.
  *
  * In format 4 the election closes automatically, and its one contest is mixed.
  *
@@ -24,13 +24,13 @@
 #include <string.h>
 
 enum wrong {
-	WRONG_CANNOT_OPEN,     /* who is said to hold a part cannot open it */
-	WRONG_NO_RESULT,       /* t honest trustees are left, and cannot open the result */
+	WRONG_CANNOT_OPEN,     /* a confirmed trustee has no valid share */
+	WRONG_NO_RESULT,       /* t honest trustees are left, and cannot decrypt */
 	WRONG_PUBLIC,          /* t - 1 trustees know the key, with what complaints have published */
-	WRONG_HONEST_GOES,     /* excluded, though it spoke in time */
+	WRONG_HONEST_GOES,     /* a punctual honest trustee was excluded */
 	WRONG_NO_END,          /* honest trustees cannot end a step */
 	WRONG_FALSE_LATE,      /* a late list that accuses an honest dealer was accepted */
-	WRONG_TWICE,           /* so was a second list in one round */
+	WRONG_TWICE,           /* a second list in one round was accepted */
 	WRONGS
 };
 
@@ -41,17 +41,17 @@ static const char *const WRONG_NAMES[WRONGS] = {
 	"a trustee sent two lists",
 };
 
-/* What a trustee may send in the step complain, or later. */
+/* The complaint lists that a trustee may send, in time or late. */
 enum list { LIST_NONE, LIST_TRUE, LIST_CLEAN = LIST_TRUE, LIST_OF_ONE, LIST_OF_HONEST,
             LIST_OF_LIARS, LISTS };
 
 /* One round in which all members have dealt. */
 struct round {
 	struct ceremony c;                             /* what is on the chain */
-	struct rites_move list[LIMIT_TRUSTEES][LISTS]; /* signed when the step complain began */
+	struct rites_move list[LIMIT_TRUSTEES][LISTS]; /* signed when the complaint step began */
 	trustee_set members;
-	trustee_set opens;                             /* whose part opens, of the honest */
-	trustee_set opens_without;                     /* these being excluded; all bits: not known */
+	trustee_set opens;                             /* honest trustees with a valid share */
+	trustee_set opens_without;   /* the exclusions for `opens`; all bits: unknown */
 };
 
 static struct {
@@ -63,7 +63,7 @@ static struct {
 	unsigned long stories;           /* ceremonies that gave a key or failed */
 	unsigned long blocks;
 	unsigned long counts;            /* elections that were held to the end */
-	unsigned long undecided;         /* too few honest ones are left, and nobody can say who lies */
+	unsigned long undecided;         /* too few honest trustees, and no culprit is known */
 	unsigned long found[WRONGS];
 	bool rounds_seen[LIMIT_TRUSTEES + 1][LIMIT_TRUSTEES + 1];   /* honest ones left, liars left */
 	bool counted[1u << 5][1u << 5];
@@ -93,7 +93,7 @@ static trustee_set honest(trustee_set set)
 	return set & (trustee_set)~x.liars;
 }
 
-/* The set without its last honest and its last lying members: all who do the same are alike. */
+/* Removes the highest-numbered honest and dishonest members. Other choices are symmetric. */
 static trustee_set without(trustee_set set, unsigned int honest_less, unsigned int liars_less)
 {
 	for (unsigned int i = x.t->n; i >= 1; i--) {
@@ -114,7 +114,7 @@ static void found(enum wrong fault)
 		              x.liars, x.w.story);
 }
 
-/* --- what is said ---------------------------------------------------------------------------- */
+/* --- transactions ----------------------------------------------------------------------------- */
 
 typedef struct town_tx (*sayer)(unsigned int trustee, void *ctx);
 
@@ -152,7 +152,7 @@ static struct town_tx deal(unsigned int trustee, void *ctx)
 	return town_message(x.t, TX_DKG_DEAL, trustee, bytes, dkg_deal_len(&c->p));
 }
 
-/* Those who are there end the step, as early as they may. */
+/* The trustees in `by` end the step as early as they may. */
 static enum status advance(trustee_set by)
 {
 	enum status st;
@@ -177,9 +177,9 @@ static void load(struct ceremony *c)
 	ceremony_deal(c);
 }
 
-/* --- a key that stands ----------------------------------------------------------------------- */
+/* --- checking a finished key ------------------------------------------------------------------ */
 
-/* Who has a part that opens: as the trustee's own program finds out. */
+/* Finds the trustees whose secret share is valid, as their own program would. */
 static void try_parts(struct round *rd)
 {
 	const struct election_params *p = x.t->e->now.params;
@@ -199,8 +199,8 @@ static void try_parts(struct round *rd)
 			rd->opens |= one(i);
 }
 
-/* Each complaint that is on the chain shows one value of a dealer's polynomial to all.  Who has one
- * of each honest dealer's needs t - 1 trustees for the key: liars, or those who sell theirs. */
+/* A complaint publishes one value of a dealer's polynomial. If one trustee's values from all honest
+ * dealers are public, then t - 1 colluding trustees can compute the key. */
 static bool is_public(const struct round *rd)
 {
 	trustee_set shown = 0;
@@ -229,7 +229,7 @@ static struct town_tx step(enum tx_type type, const unsigned int *signers)
 	return acts_sign(x.t, &p, signers);
 }
 
-/* protocol.md 7.18: nodes alone get to the end.  Of turn 0 only trustees in `by` mix. */
+/* Nodes end voting unaided (protocol.md 7.18). In the first turn, only trustees in `by` mix. */
 static void close_automatically_and_mix(trustee_set by)
 {
 	static const unsigned int nobody[] = { 0 };
@@ -249,10 +249,10 @@ static void close_automatically_and_mix(trustee_set by)
 	}
 }
 
-/* One voter, one ballot; t trustees of these open it.  What a liar says of its part is refused. */
+/* Casts one ballot, which t trustees in `by` decrypt. A liar's false share must be refused. */
 static void count_with(trustee_set by)
 {
-	static const uint32_t ADA[] = { 1, 0 };   /* a cross for her, or the ranking with her alone */
+	static const uint32_t ADA[] = { 1, 0 };   /* a vote for Ada, or a ranking of Ada alone */
 	const bool is_mixed = manifest_has_mixed(x.t->m);
 	const struct rites_mark mark = rites_here(&x.w);
 	unsigned int signers[LIMIT_TRUSTEES + 1] = { 0 };
@@ -289,7 +289,7 @@ static void count_with(trustee_set by)
 	rites_back(&x.w, &mark);
 }
 
-/* is_heard: every honest trustee that is left has sent its list, or is not heard any more. */
+/* is_heard: every remaining honest trustee has sent its list, or can no longer send one. */
 static void check_key(struct round *rd, bool is_heard)
 {
 	trustee_set said = election_confirmed(x.t->e), here = honest(left() & rd->members);
@@ -316,7 +316,7 @@ static void check_key(struct round *rd, bool is_heard)
 
 static void explore_late(struct round *rd, trustee_set silent, unsigned int from);
 
-/* A step has ended, or a late list came: what has become of it? */
+/* Continues the search after a step has ended or a late list has arrived. */
 static void explore_outcome(struct round *rd, trustee_set silent, trustee_set spoke,
                             unsigned int from)
 {
@@ -349,7 +349,7 @@ static void play_late(struct round *rd, trustee_set silent, unsigned int i, enum
 	rites_back(&x.w, &mark);
 }
 
-/* Whoever has confirmed cannot take it back. */
+/* A trustee cannot replace a list that it has sent. */
 static void try_again(struct round *rd, trustee_set spoke)
 {
 	const struct rites_mark mark = rites_here(&x.w);
@@ -363,7 +363,7 @@ static void try_again(struct round *rd, trustee_set spoke)
 	}
 }
 
-/* The key stands.  Those who were silent may come, one after the other, or never. */
+/* The key exists. Silent trustees may now send their lists, one at a time, or never. */
 static void explore_late(struct round *rd, trustee_set silent, unsigned int from)
 {
 	bool is_heard = true;
@@ -385,7 +385,7 @@ static void explore_late(struct round *rd, trustee_set silent, unsigned int from
 			play_late(rd, silent, i, k);
 }
 
-/* --- the step complain ----------------------------------------------------------------------- */
+/* --- the complaint step ----------------------------------------------------------------------- */
 
 static struct town_tx complain_of(const struct round *rd, unsigned int i, trustee_set dealers)
 {
@@ -408,7 +408,7 @@ static struct town_tx confirm(unsigned int i)
 	return town_message(x.t, TX_DKG_COMPLAIN, i, bytes, sizeof(bytes));
 }
 
-/* Everything that members could say of these deals, signed now. */
+/* Signs every complaint list that members could send about these deals. */
 static void make_lists(struct round *rd)
 {
 	trustee_set good = honest(rd->members), liars = rd->members & x.liars;
@@ -436,7 +436,7 @@ static void free_lists(struct round *rd)
 			rites_move_free(&rd->list[i][k]);
 }
 
-/* These lists come in time; then whoever is there advances. */
+/* Submits these lists in time, and then advances the step. */
 static void play_lists(struct round *rd, const enum list which[LIMIT_TRUSTEES])
 {
 	const struct rites_mark mark = rites_here(&x.w);
@@ -481,7 +481,7 @@ static void explore_lists(struct round *rd, enum list which[LIMIT_TRUSTEES], uns
 
 /* --- deals ----------------------------------------------------------------------------------- */
 
-/* Each liar's deal as cheats says: bit l of cheats[j - 1]: liar l + 1 seals a bad part to j. */
+/* Submits the deals. If bit l of cheats[j - 1] is set, liar l + 1 gives trustee j a bad share. */
 static void play_deals(const struct ceremony *sound, const trustee_set cheats[LIMIT_TRUSTEES])
 {
 	const struct rites_mark mark = rites_here(&x.w);
@@ -508,7 +508,7 @@ static void play_deals(const struct ceremony *sound, const trustee_set cheats[LI
 	rites_back(&x.w, &mark);
 }
 
-/* Honest members in the order of what is done to them: others are the same under another name. */
+/* Enumerates `cheats` in sorted order only, because honest members are interchangeable. */
 static void explore_cheats(const struct ceremony *sound, trustee_set cheats[LIMIT_TRUSTEES],
                            unsigned int i, trustee_set least)
 {
@@ -553,7 +553,7 @@ static void explore_deals(void)
 		}
 	}
 	explore_cheats(sound, cheats, 1, 0);
-	if (size(liars) > 1) {   /* liars cheat each other, to complain of it when they like */
+	if (size(liars) > 1) {   /* liars cheat each other, to be able to complain later */
 		cheats[__builtin_ctz(liars)] = liars & (trustee_set)(liars - 1);
 		explore_cheats(sound, cheats, 1, 0);
 	}
@@ -562,7 +562,7 @@ static void explore_deals(void)
 
 /* --- rounds ---------------------------------------------------------------------------------- */
 
-/* A round depends on who is left, and on nothing that was said before. */
+/* A round depends only on which trustees are left, so each case is explored once. */
 static void explore_round(void)
 {
 	const trustee_set may = left(), liars = may & x.liars;
@@ -680,8 +680,8 @@ static void assert_nothing_found(void)
 		assert_int_equal(x.found[i], 0);
 }
 
-/* Format 2 keeps its rules.  A liar that deals a bad part to who is late for its list leaves t
- * honest trustees without a result: the list before `open` counts only those who were heard. */
+/* The known weakness of format 2: a bad share for a trustee whose list is late can leave t honest
+ * trustees unable to decrypt. The checklist before `open` counts only confirmed trustees. */
 static void format_2_has_one_fault(void **state)
 {
 	explore_all(2);

@@ -1,6 +1,6 @@
 /*
- * test_chain_copies.c: of several copies of a chain the newest that holds is taken; two that
- * contradict each other stop everybody.
+ * test_chain_copies.c: the USB workflow uses the newest valid copy of the chain, and stops if two
+ * copies fork.
  */
 #include "common/base/file.h"
 #include "common/desk/motion.h"
@@ -21,7 +21,7 @@ static struct town *town;
 static struct desk d;
 static struct fault fault;
 
-/* Somebody copies a file into the folder that travels. */
+/* Writes an archive to the USB drive. */
 static void put_chain(const char *name)
 {
 	char path[LIMIT_PATH_BYTES];
@@ -112,7 +112,7 @@ static void two_that_contradict_each_other_stop_everybody(void **state)
 	last->time_min--;
 }
 
-/* A stick that somebody changed asks nobody for a step of the day out of turn. */
+/* A proposal planted on the drive must not make anybody approve a phase change early. */
 static void only_what_officials_bring_forward_is_asked_for(void **state)
 {
 	static uint8_t tx[4096];
@@ -143,7 +143,7 @@ static void only_what_officials_bring_forward_is_asked_for(void **state)
 	assert_int_equal(found.tx[0], TX_CANCEL);
 	assert_int_equal(motion_approvals_needed(&d, &found), town->m->threshold);
 	assert_false(motion_for(&found, &d, server));   /* nobody has agreed yet */
-	/* A trustee who has done the step and does not agree hands on to whoever must do the step. */
+	/* A trustee who declines the proposal passes the drive to whoever has the next step. */
 	d.me = *trustee;
 	assert_int_equal(desk_next(&d)->role, DESK_TRUSTEE);
 	assert_int_equal(desk_next(&d)->number, 2);

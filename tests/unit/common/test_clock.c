@@ -1,5 +1,5 @@
 /*
- * test_clock.c: timers go on while the machine sleeps (clock.h).
+ * test_clock.c: timers keep running while the machine is suspended (clock.h).
  */
 #include "common/base/clock.h"
 #include "tests/unit/lib/test.h"
@@ -14,10 +14,10 @@
 #define CLONE_NEWTIME 0x80
 #endif
 
-/* As a kernel has it that slept for two hours: only the clock that counts sleep is ahead. */
+/* A time namespace's offsets, which simulate two hours of suspension. */
 static const char SLEPT[] = "boottime 7200 0\n";
 
-/* 0: time has passed; 1: it has not; 2: this system allows nobody to try. */
+/* Returns 0 if the clock advanced, 1 if not, and 2 if time namespaces are unavailable. */
 static int try_it(void)
 {
 	uint64_t before = clock_mono_ms();

@@ -1,5 +1,5 @@
 /*
- * test_desk.c: which copy of the chain an election at the desk goes on with, and when it does not.
+ * test_desk.c: which copy of the chain the USB workflow (struct desk) uses, and when it stops.
  */
 #include "common/desk/desk.h"
 #include "common/base/file.h"
@@ -39,7 +39,7 @@ static int teardown(void **state)
 	return 0;
 }
 
-/* The chain but for its last `without` blocks, signed by so many nodes, on the stick. */
+/* Writes the chain to the drive, less its last `without` blocks, signed by `nodes` nodes. */
 static const char *put(const char *name, size_t without, unsigned int nodes)
 {
 	const char *path = scratch_path(name);
@@ -90,7 +90,7 @@ static void a_lower_one_as_well(void **state)
 	assert_int_equal(open_again(), ST_FORK);
 }
 
-/* Nodes signed what cannot be: that is evidence, and no older copy hides it. */
+/* A signed invalid block is evidence, and an older valid copy must not hide it. */
 static void a_copy_that_nodes_signed_against_the_rules_ends_it(void **state)
 {
 	const char *path;
@@ -103,7 +103,7 @@ static void a_copy_that_nodes_signed_against_the_rules_ends_it(void **state)
 	assert_true(file_is_there(path));
 }
 
-/* It hears no other one, and what the others did since is on the stick. */
+/* The server is isolated, and the drive has a newer chain. */
 static void a_server_that_is_behind_takes_nothing_from_the_stick(void **state)
 {
 	const char *older;
@@ -115,7 +115,7 @@ static void a_server_that_is_behind_takes_nothing_from_the_stick(void **state)
 	assert_int_equal(d.chain.height, t->blocks - 1);
 }
 
-/* It was put away, and is in use again. */
+/* An outdated drive is used again. */
 static void an_older_stick_is_known_by_what_it_lacks(void **state)
 {
 	(void)put("kalpis/newer.kalpis", 0, 3);

@@ -1,5 +1,5 @@
 /*
- * test_due.c: what an election waits for follows from its chain, in each phase.
+ * test_due.c: in each phase, the chain determines the next step and who must take it.
  */
 #include "common/office/due.h"
 #include "tests/unit/lib/acts.h"
@@ -10,7 +10,7 @@
 
 static struct due due;
 
-/* What is due, who can do it (bits), and how many are needed. */
+/* Asserts the step that is due, the set of trustees who can take it, and how many must. */
 static void is_due(struct town *t, enum due_act act, trustee_set by, unsigned int need)
 {
 	due_of(&due, t->e);
@@ -89,7 +89,7 @@ static void vote_for_ada(struct town *t, uint32_t voters)
 		town_block_one(t, town_ballot(t, v, 0, choice, 3));
 }
 
-/* In format 2 nobody signs it. */
+/* The result transaction, which is unsigned in format 2. */
 static struct town_tx result_of(struct town *t)
 {
 	struct town_tx tx = { .wire = malloc(LIMIT_TX_BYTES) };

@@ -1,9 +1,9 @@
 /*
- * test_enum_tables.c: kinds of transactions and of contests, checks of the observer and their
- * causes stand wherever they are listed by hand.
+ * test_enum_tables.c: every transaction type, contest type, verifier check and failure cause
+ * appears in the lists that are maintained by hand.
  *
- * The compiler names the switches that a new kind forgets.  This names the pages, the second
- * verifier, and what else the compiler does not see.
+ * The compiler reports incomplete switches. This test covers the docs, the second verifier and
+ * other places that the compiler does not see.
  */
 #include "common/audit/audit.h"
 #include "common/base/file.h"
@@ -37,10 +37,10 @@ static char *part_of(const char *path, const char *from, const char *to)
 	return part;
 }
 
-/* How many names stand nowhere: one run tells all of them. */
+/* Counts missing names, so that one run reports them all. */
 static unsigned int missing;
 
-/* A name in a list that is kept by hand. */
+/* Reports `name` if it is missing from the list between `from` and `to` in the file. */
 static void look_for(const char *path, const char *from, const char *to, const char *format,
                      const char *name, unsigned int number)
 {
@@ -129,11 +129,11 @@ static void kinds_have_numbers_without_gaps(void **state)
 	for (unsigned int t = last + 1; t <= UINT8_MAX; t++)
 		if (tx_is_known(t))
 			fail_msg("type %u is there, and %u is not", t, last + 1);
-	/* Nodes keep types as bits of 32 (admit_review). */
+	/* Nodes store sets of types in 32 bits (admit_review). */
 	assert_true(last < 32);
 }
 
-/* Types that came after the first stores are added before the ELSE. */
+/* In the store's SQL view, newer types are added before the ELSE. */
 static void a_view_names_the_types_that_it_is_told(void **state)
 {
 	char first[STORE_VIEW_BYTES], more[STORE_VIEW_BYTES];

@@ -167,7 +167,7 @@ static void neighbours_on_the_roll_are_spread_over_the_lists(void **state)
 			memcpy(&place, sorted[k]->lists[0].pairs + i * MIX_CIPHERTEXT_BYTES, sizeof(place));
 			from_first_half += place < HALF;
 		}
-		assert_in_range(from_first_half, HALF / 2 - 200, HALF / 2 + 200);   /* 12 deviations */
+		assert_in_range(from_first_half, HALF / 2 - 200, HALF / 2 + 200);   /* 12 sigma */
 	}
 	assert_memory_not_equal(sorted[0]->digest, sorted[1]->digest, sizeof(sorted[0]->digest));
 	tally_free(sorted[0]);

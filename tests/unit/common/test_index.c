@@ -1,5 +1,5 @@
 /*
- * test_index.c: the sets of the election's state (common/rules/index.h), beside a plain list.
+ * test_index.c: compares the hash sets of common/rules/index.h with a plain list.
  */
 #include "common/base/marshal.h"
 #include "common/rules/index.h"
@@ -69,7 +69,7 @@ static void what_is_put_in_is_found_until_it_is_taken_back(void **state)
 	assert_holds(RECORDS);
 }
 
-/* Nine bytes are the same: another key.  Ten: the same key, whatever follows. */
+/* Keys are compared by their first ten bytes. */
 static void a_key_stands_once(void **state)
 {
 	uint8_t record[RECORD] = { 0 };
@@ -82,7 +82,7 @@ static void a_key_stands_once(void **state)
 	assert_int_equal(set.count, 2);
 }
 
-/* How many records share a place with others, at most. */
+/* The largest number of records in one bucket. */
 static unsigned int longest_chain(void)
 {
 	unsigned int longest = 0;
@@ -97,7 +97,7 @@ static unsigned int longest_chain(void)
 	return longest;
 }
 
-/* As what an earlier audit remembered is read (state_marshal.c). */
+/* This happens when the verification cache is loaded (state_marshal.c). */
 static void a_set_that_is_emptied_and_read_again_spreads_its_records(void **state)
 {
 	FILE *file = tmpfile();

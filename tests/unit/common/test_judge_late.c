@@ -1,10 +1,9 @@
 /*
- * test_judge_late.c: a promise of a ballot that came behind the close: a node is held to it only if
- * a later block could have held the ballot (formats-evidence.md 2.5).
+ * test_judge_late.c: a node's promise to include a late ballot is broken only if a later block
+ * could have included the ballot (formats-evidence.md 2.5).
  *
- * Programs of the second release gave up such a ballot although its kiosk listed it later.  What
- * they left on a chain of format 2 is judged as they judged it, and the sentence does not accuse
- * whoever ran them.
+ * Nodes of the second release dropped such a ballot even if its kiosk listed it later. Their format
+ * 2 chains get the same verdict as then, but its wording does not blame the operator.
  */
 #include "common/ballot/facts.h"
 #include "common/rules/judge.h"
@@ -50,7 +49,8 @@ static void promise_late(char format)
 	promise();
 }
 
-/* Without a quorum no block comes until the time to finish is over; then the kiosk closes. */
+/* No block is made until the grace period ends. Then the kiosk closes, and the promise is
+ * judged. */
 static enum status judged(bool is_listed, struct judgement *who)
 {
 	t->minutes += FINISH + JUDGE_BREACH_MINUTES;

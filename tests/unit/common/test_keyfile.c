@@ -1,6 +1,6 @@
 /*
- * test_keyfile.c: key files of machines that start alone open with 32 random bytes, at once; those
- * of people with what people chose, slowly.
+ * test_keyfile.c: unattended machines encrypt their key files with 32 random bytes and no key
+ * stretching. Passphrases that people choose are stretched.
  */
 #include "common/base/file.h"
 #include "common/wire/keyfile.h"
@@ -18,7 +18,7 @@ static struct passphrase said(const char *text)
 	return p;
 }
 
-/* The first eight bytes say how a file is sealed. */
+/* Asserts the eight-byte magic, which says how the file is encrypted. */
 static void has_seal(const char *path, const char *sign)
 {
 	uint8_t *bytes;
@@ -75,7 +75,7 @@ static void every_altered_byte_is_noticed(void **state)
 	free(bytes);
 }
 
-/* Also what only looks like such a key: a digit too few, or a large one. */
+/* This includes near misses of a machine key: one digit short, or with an upper-case digit. */
 static void what_a_person_typed_is_stretched(void **state)
 {
 	static const char *const typed[] = {

@@ -1,10 +1,9 @@
 /*
- * test_keyfile_kept.c: a release that seals at a higher cost opens every key file of earlier ones.
+ * test_keyfile_kept.c: old key files still open after the Argon2id cost is raised.
  *
- * This program is such a release: it brings a higher seal_cost, and the least that opening accepts
- * is that of the programs that people run.  tests/compat/keys/ has a trustee's key file of each
- * release, sealed at the cost that people paid then; their public keys are from the cards that the
- * same release made of them.
+ * This program defines a higher seal_cost, and keeps the production minimum. tests/compat/keys/ has
+ * a trustee's key file from each release, at that release's cost. The expected public keys come
+ * from the same releases.
  */
 #include "common/wire/keyfile.h"
 #include "crypto/seal.h"

@@ -1,4 +1,6 @@
-/* test_legible.c: letters that a screen cannot show are found, wherever they stand. */
+/*
+ * test_legible.c: finds characters that a kiosk cannot display, in any text of an election.
+ */
 #include "common/office/legible.h"
 #include "tests/unit/lib/test.h"
 

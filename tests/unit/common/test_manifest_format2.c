@@ -1,6 +1,6 @@
 /*
- * test_manifest_format2.c: what a definition of format 2 has more is completed with its usual
- * values, and what may not be is refused where it stands (formats-files.md §2).
+ * test_manifest_format2.c: the keys that format 2 adds get their defaults, and invalid values are
+ * refused with their path (formats-files.md §2).
  */
 #include "common/define/definition.h"
 #include "crypto/mem.h"
@@ -13,7 +13,7 @@
 
 static struct parties people;
 
-/* A copy of text without the first place of what; the caller's to free. */
+/* Returns a copy of text without the first occurrence of `what`. The caller frees it. */
 static char *without(const char *text, const char *what)
 {
 	const char *at = strstr(text, what);
@@ -26,8 +26,8 @@ static char *without(const char *text, const char *what)
 	return out;
 }
 
-/* PARTIES_DEFINITION with more members at its beginning, one text in place of another, and the
- * usual waiting time. */
+/* Compiles PARTIES_DEFINITION with extra JSON members, with `old` replaced by `new`, and with the
+ * default waiting time. */
 static enum status compile(struct manifest **m, struct refusal *why, const char *members,
                            const char *old, const char *new)
 {
@@ -73,7 +73,7 @@ static void usual_values_are_written_out(void **state)
 	manifest_free(m);
 }
 
-/* "is 2" is nowhere asked where "at least 2" is meant. */
+/* Guards against tests for format == 2 where format >= 2 is meant. */
 static void what_format_2_has_format_3_has_too(void **state)
 {
 	static const char FORMAT[] = "{ \"format\": 2, ";

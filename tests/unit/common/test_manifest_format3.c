@@ -1,7 +1,7 @@
 /*
- * test_manifest_format3.c: what a contest of format 3 has more is completed with its usual values,
- * and refused where it says nothing; a definition that does not say its format is of one that takes
- * it; no key is anybody else's (formats-files.md 2.11 to 2.13, 3.1).
+ * test_manifest_format3.c: the contest keys that format 3 adds get their defaults, and are refused
+ * where they have no effect. A definition without a format gets one that supports it. Officials'
+ * public keys must differ (formats-files.md 2.11 to 2.13, 3.1).
  */
 #include "common/define/definition.h"
 #include "common/ledger/transaction.h"
@@ -14,7 +14,7 @@
 #include <string.h>
 
 static struct parties people;
-static struct parties others;   /* whose registrar is the deputy of ours */
+static struct parties others;   /* its registrar serves as our deputy */
 
 static enum status read_card(void *ctx, const char *name, uint8_t *out, size_t cap, size_t *len)
 {
@@ -29,7 +29,7 @@ static enum status read_card(void *ctx, const char *name, uint8_t *out, size_t c
 	return ST_OK;
 }
 
-/* An election of two questions; `by` says what decided its format. */
+/* Compiles an election with two questions, and records what decided its format. */
 static enum status define(struct manifest **m, struct refusal *why, const char *members,
                           const char *choose, const char *score)
 {
@@ -142,7 +142,7 @@ static void what_says_nothing_or_cannot_be_told_is_refused(void **state)
 	}
 }
 
-/* One text in place of another of the same length, loaded. */
+/* Loads the manifest with `old` replaced by `new`, which has the same length. */
 static enum status load_changed(struct refusal *why, const struct manifest *m, const char *old,
                                 const char *new)
 {
@@ -178,7 +178,7 @@ static void readers_know_more_than_definitions_may_say(void **state)
 	assert_int_equal(rotated->contests[1].order, ORDER_FIXED);
 	manifest_free(rotated);
 	free(text);
-	/* What is not known comes first, whatever else is wrong. */
+	/* An unknown value is reported before any other error. */
 	assert_int_equal(load_changed(&why, m, "\"type\":\"choose\"", "\"type\":\"graded\""),
 	                 ST_VERSION);
 	assert_string_equal(why.path, "contests[0].type");
@@ -218,7 +218,7 @@ static void keys_and_values_say_the_format_where_nothing_else_does(void **state)
 	}
 }
 
-/* What no format takes is refused for the reason of the newest. */
+/* A definition that fits no format is refused with the newest format's reason. */
 static void a_mistake_makes_no_election_of_an_older_format(void **state)
 {
 	struct refusal why;

@@ -1,6 +1,6 @@
 /*
- * test_memo.c: papers that wait on the stick know of each other, and what was taken back stays so
- * on every laptop.
+ * test_memo.c: pending proposals on the USB drive may not conflict, and a withdrawn one stays
+ * withdrawn on every laptop. An envelope holds a reserve voting card.
  */
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
@@ -58,7 +58,7 @@ static int teardown(void **state)
 	return 0;
 }
 
-/* The voter at this place has lost the card; the reserve card has this key. */
+/* Proposes to replace the lost card at this place in the roll with a reserve card. */
 static struct proposal replace(uint32_t place, const struct credential *reserve)
 {
 	static uint8_t tx[2][1024];
@@ -115,7 +115,7 @@ static void what_was_taken_back_does_not_return_from_another_laptop(void **state
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
 }
 
-/* A voter loses the card, and then the one that took its place. */
+/* A voter loses the card, and then its replacement. */
 static void a_reserve_card_can_be_lost_as_well(void **state)
 {
 	static const unsigned int BOTH[] = { ACT_REGISTRAR, ACT_OFFICER, 0 };

@@ -1,7 +1,7 @@
 /*
- * test_memory.c: what a program remembers of an archive (common/audit/cache.h) saves work and
- * decides nothing: the same archive, a longer one and a changed one come to what they come to
- * without it; and a memory that anybody touched is as good as none.
+ * test_memory.c: the verification cache (common/audit/cache.h) saves work but never changes a
+ * verdict, for the same, a longer or an altered archive. A cache that was tampered with is ignored.
+ * struct audit_options calls the cache `memory`.
  */
 #include "common/audit/audit.h"
 #include "common/audit/cache.h"
@@ -71,7 +71,7 @@ static int setup(void **state)
 	return 0;
 }
 
-/* The name of what is remembered; "": nothing. */
+/* Finds the cache file's path, or "" if there is none. */
 static void find_memory(char out[static LIMIT_PATH_BYTES])
 {
 	struct file_names names;
@@ -149,7 +149,7 @@ static void assert_same(const struct audit *a, const struct audit *b)
 	assert_memory_equal(s.votes_root, t.votes_root, sizeof(s.votes_root));
 }
 
-/* Read with what is remembered, and without: the same.  Returns how many blocks were remembered. */
+/* Asserts equal results with and without the cache. Returns the number of cached blocks. */
 static uint64_t compare(const uint8_t *bytes, size_t len)
 {
 	struct audit with, without;
@@ -164,21 +164,21 @@ static uint64_t compare(const uint8_t *bytes, size_t len)
 	return remembered;
 }
 
-/* Whatever was remembered, whatever is read: older, the same, newer. */
+/* The archive may be older or newer than the cached one, or the same. */
 static void an_archive_comes_to_the_same_with_every_memory(void **state)
 {
 	for (size_t before = 0; before < STAGES; before++) {
 		for (size_t now = before == 0 ? 0 : before - 1; now < STAGES; now += 2) {
 			forget();
 			assert_int_equal(compare(stage[before].bytes, stage[before].len), 0);
-			/* What comes before `open` is not worth a memory. */
+			/* Nothing is cached before `open`. */
 			assert_int_equal(compare(stage[now].bytes, stage[now].len),
 			                 before == 0 || now < before ? 0 : stage[before].blocks);
 		}
 	}
 }
 
-/* Who can write the archive changes a byte of a block that was checked before. */
+/* An attacker changes a byte of a block that is already cached as valid. */
 static void a_changed_archive_fails_as_if_nothing_were_remembered(void **state)
 {
 	const size_t len = stage[4].len;
@@ -199,7 +199,7 @@ static void a_changed_archive_fails_as_if_nothing_were_remembered(void **state)
 		assert_same(&with, &without);
 		audit_free(&with);
 		audit_free(&without);
-		/* And the sound one is still known. */
+		/* The valid archive is still cached. */
 		assert_int_equal(compare(stage[4].bytes, len), town.blocks);
 	}
 	free(spoilt);
@@ -235,14 +235,14 @@ static void a_changed_or_cut_memory_is_none(void **state)
 	for (size_t at = 0; at < (size_t)s.st_size; at += (size_t)s.st_size / 5) {
 		assert_int_equal(recall(), town.blocks);
 		flip(path, at);
-		assert_int_equal(recall(), 0);   /* and it is written anew */
+		assert_int_equal(recall(), 0);   /* this also rewrites the cache */
 	}
 	assert_int_equal(truncate(path, s.st_size - 1), 0);
 	assert_int_equal(recall(), 0);
 	assert_int_equal(recall(), town.blocks);
 }
 
-/* The same file beside another key, as that of another user. */
+/* The same cache file, with another user's authentication key. */
 static void a_memory_of_somebody_else_is_none(void **state)
 {
 	char path[LIMIT_PATH_BYTES], key[LIMIT_PATH_BYTES];
@@ -283,14 +283,14 @@ static void what_others_may_write_is_none(void **state)
 	assert_int_equal(chmod(path, 0666), 0);
 	assert_int_equal(recall(), 0);
 	assert_int_equal(recall(), town.blocks);
-	/* Not even a link to the right file. */
+	/* A symbolic link is refused, even to the right file. */
 	(void)snprintf(away, sizeof(away), "%s.away", path);
 	assert_int_equal(rename(path, away), 0);
 	assert_int_equal(symlink(away, path), 0);
 	assert_int_equal(recall(), 0);
 }
 
-/* A fingerprint of another election is refused, whatever was found out before. */
+/* Another election's fingerprint is refused, whatever the cache holds. */
 static void whose_election_it_is_is_asked_each_time(void **state)
 {
 	const uint8_t other[32] = { 1 };
@@ -310,7 +310,7 @@ static void whose_election_it_is_is_asked_each_time(void **state)
 	assert_int_equal(recall(), town.blocks);
 }
 
-/* Where the records of an archive end, as its own length says. */
+/* The end of the record that starts at `at`, from its length field. */
 static size_t end_of_record(const uint8_t *bytes, size_t at)
 {
 	size_t len = (size_t)bytes[at + 1] << 24 | (size_t)bytes[at + 2] << 16 |
@@ -319,10 +319,8 @@ static size_t end_of_record(const uint8_t *bytes, size_t at)
 	return at + 5 + len;
 }
 
-/*
- * Elections with all that may happen on the day, of format 2: ballots replaced, cards changed, a
- * contest called off.  A copy breaks off, and later the whole file is read.
- */
+/* Format 2 elections with replaced ballots, changed cards and a cancelled contest. A truncated copy
+ * is verified first, and then the whole file. */
 static void what_goes_on_from_a_memory_comes_to_the_same(void **state)
 {
 	static const char *const FILES[] = { "tests/compat/v2/borough.kalpis",
@@ -347,7 +345,7 @@ static void what_goes_on_from_a_memory_comes_to_the_same(void **state)
 	assert_true(remembered >= CUTS / 2);
 }
 
-/* A hash of what was said: of each transaction, where and when. */
+/* Hashes each reported transaction with its height and time. */
 static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
 {
 	const uint64_t place[] = { height, a->head.height, a->head.time_min,
@@ -377,7 +375,7 @@ static uint64_t listen(uint8_t heard[static HASH256_BYTES])
 	return remembered;
 }
 
-/* Who makes a page of the archive misses nothing, and waits for no ballot a second time. */
+/* The result page needs every transaction, without verifying the ballots again. */
 static void who_wants_to_hear_it_hears_what_was_remembered(void **state)
 {
 	uint8_t first[HASH256_BYTES], again[HASH256_BYTES];

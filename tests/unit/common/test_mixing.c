@@ -1,6 +1,6 @@
 /*
- * test_mixing.c: elections in memory whose ballots hold an order as one number: they are mixed by t
- * trustees one after the other, and then counted (docs/spec/ranked.md 6).
+ * test_mixing.c: in-memory elections whose ballots encode a ranking as one number. t trustees in
+ * turn each make a mix step ("layer"), and the rankings are then counted (docs/spec/ranked.md 6).
  */
 #include "tests/unit/lib/test.h"
 #include "tests/unit/lib/acts.h"
@@ -19,7 +19,7 @@ enum { TRUSTEES = 5, OPTIONS = 9, RANKS = 5, SEATS = 3, VOTERS = 40, RANKINGS = 
 
 #define OPTION(id) "{\"id\": \"" id "\", \"name\": {\"en\": \"" id "\"}}"
 
-/* The mayor by a cross, the council in order. */
+/* A single-choice contest for mayor, and a ranked one for the council. */
 static const char DEFINITION[] =
 	"{\"title\": {\"en\": \"Test\"}, \"languages\": [\"en\"], \"threshold\": 3, %s"
 	"\"trustees\": [\"t1.card\", \"t2.card\", \"t3.card\", \"t4.card\", \"t5.card\"], "
@@ -46,7 +46,7 @@ static enum status try_once(struct town_tx tx)
 	return st;
 }
 
-/* Up to the open polls. */
+/* Sets up an election and opens the polls. */
 static void begin(const char *more, bool has_mayor, uint32_t voters)
 {
 	char text[sizeof(DEFINITION) + sizeof(MAYOR) + 256];
@@ -72,7 +72,7 @@ static void vote(uint32_t voter, bool has_mayor, uint32_t number)
 	                              town_ballot(t, voter, 0, &chosen[2], 1));
 }
 
-/* Some like the same few. */
+/* Some voters share the same few rankings. */
 static void vote_all(uint32_t voters, bool has_mayor)
 {
 	for (uint32_t i = 0; i < voters; i++)
@@ -80,7 +80,7 @@ static void vote_all(uint32_t voters, bool has_mayor)
 		     (uint32_t)prng_below(&seed, i % 2 == 0 ? RANKINGS : 2082));
 }
 
-/* Close, and end by these. */
+/* Closes the polls and ends voting, signed by the trustees in `by`. */
 static void end_by(trustee_set by)
 {
 	unsigned int signer[LIMIT_TRUSTEES + 1] = { 0 }, len = 0;
@@ -107,7 +107,7 @@ static void is_due(enum due_act act, trustee_set by)
 	assert_int_equal(due.by, by);
 }
 
-/* The count of what the chain opened is that of what was cast. */
+/* Asserts that the decrypted rankings give the same count as those that were cast. */
 static void is_counted(uint32_t voters)
 {
 	struct stv_pile pile[VOTERS];
@@ -139,7 +139,7 @@ static void is_counted(uint32_t voters)
 		assert_int_equal(counts[len + 1 + i] * STV_ONE, mine.stage[0].votes[i]);
 }
 
-/* --- the way of a council -------------------------------------------------------------------- */
+/* --- complete elections ----------------------------------------------------------------------- */
 
 /* Trustees 1, 3 and 4 signed `end`; 3 makes its layer and is never seen again. */
 static void a_council_is_mixed_and_one_trustee_disappears(void **state)
@@ -169,7 +169,7 @@ static void a_council_is_mixed_and_one_trustee_disappears(void **state)
 	town_tx_free(&late);
 	town_block_one(t, town_share(t, 2));
 	town_mix(t);
-	assert_int_equal(try_once(town_mixers(t, 2, 0x13)), ST_PHASE);   /* all is open */
+	assert_int_equal(try_once(town_mixers(t, 2, 0x13)), ST_PHASE);   /* already decrypted */
 	town_block_one(t, town_result(t, 0));
 	is_counted(VOTERS);
 	assert_int_equal(town_count(t, "mayor", 0, 0), 14);
@@ -203,7 +203,7 @@ static void a_result_waits_for_every_layer(void **state)
 	town_free(t);
 }
 
-/* --- what is refused ------------------------------------------------------------------------- */
+/* --- refusals --------------------------------------------------------------------------------- */
 
 static void a_layer_of_another_place_is_refused(void **state)
 {
@@ -253,7 +253,7 @@ static void a_ballot_holds_no_number_that_is_no_order(void **state)
 	town_free(t);
 }
 
-/* --- what has no lists ----------------------------------------------------------------------- */
+/* --- contests that are not mixed -------------------------------------------------------------- */
 
 static void what_is_never_opened_is_never_mixed(void **state)
 {
@@ -277,7 +277,7 @@ static void what_is_called_off_is_never_mixed(void **state)
 	town_free(t);
 }
 
-/* What trustees open is named by all of it: each bit of each ballot counts. */
+/* Every bit of every ballot affects the digest that trustees decrypt. */
 static void the_hash_of_what_is_opened_covers_every_ballot(void **state)
 {
 	const struct election_params *p;
@@ -306,7 +306,7 @@ static void the_hash_of_what_is_opened_covers_every_ballot(void **state)
 	town_free(t);
 }
 
-/* In the order of the roll, and none longer than a transaction can hold. */
+/* Lists follow the order of the roll, and each fits into one transaction. */
 static void many_ballots_are_mixed_in_several_lists(void **state)
 {
 	enum { ROLL = 9000, VOTED = 8193 };
@@ -322,7 +322,7 @@ static void many_ballots_are_mixed_in_several_lists(void **state)
 	cells.cells[0].ballots = VOTED;
 	for (uint32_t i = 0, voted = 0; i < ROLL && voted < VOTED; i++) {
 		if (i % 13 == 5)
-			continue;                        /* who did not vote */
+			continue;                        /* did not vote */
 		memcpy(ballot[i], &voted, sizeof(voted));
 		ballots[i].ciphertexts = ballot[i];
 		voted++;
@@ -341,7 +341,7 @@ static void many_ballots_are_mixed_in_several_lists(void **state)
 	town_free(t);
 }
 
-/* A program that stops between two layers goes on with what it has written down. */
+/* A program that stops between two mix steps resumes from its serialised state. */
 static void an_election_is_remembered_between_layers(void **state)
 {
 	struct election *copy;

@@ -58,7 +58,7 @@ static trustee_set present(void)
 	return town_everyone(x.t) & (trustee_set)~(x.liars | x.absent);
 }
 
-/* Those whom the claim of robustness counts on; worked out without the tools' policy. */
+/* The trustees who should be able to finish, computed independently of the tools' policy. */
 static trustee_set able(void)
 {
 	return x.is_cosigned ? present() : present() & (trustee_set)~x.spare;

@@ -1,5 +1,5 @@
 /*
- * test_odds.c: what tests of machines find, by the formula and in elections that are played.
+ * test_odds.c: the probability that ballot audits detect fraud, by formula and by simulation.
  */
 #include "common/audit/odds.h"
 #include "tests/unit/lib/prng.h"
@@ -9,14 +9,14 @@
 
 enum { MACHINES = 12, ELECTIONS = 20000 };
 
-static struct prng rng = { .state = 1 };      /* 20,000 elections differ by a point now and then */
+static struct prng rng = { .state = 1 };      /* fixed: some seeds are off by a percentage point */
 
 static double chance(void)
 {
 	return (double)prng_below(&rng, 1 << 30) / (1 << 30);
 }
 
-/* The cheapest place for each changed ballot, one after the other: no formula. */
+/* Greedily assigns k altered ballots to the machines where detection is least likely. */
 static void hide(uint64_t changed[static MACHINES], const struct odds_machine *m, uint64_t k)
 {
 	for (; k > 0; k--) {
@@ -34,7 +34,7 @@ static void hide(uint64_t changed[static MACHINES], const struct odds_machine *m
 	}
 }
 
-/* Of 100 elections with these changed ballots. */
+/* The percentage of simulated elections in which the fraud is detected. */
 static double play(const struct odds_machine *m, const uint64_t changed[static MACHINES])
 {
 	unsigned int found = 0;
@@ -77,7 +77,7 @@ static void elections_that_are_played_agree(void **state)
 		}
 }
 
-/* One machine without a test can hide everything. */
+/* One unaudited machine can hide the whole fraud. */
 static void what_nobody_tested_hides_a_fraud(void **state)
 {
 	struct odds_machine m[] = { { 500, 96 }, { 500, 0 } };
@@ -94,7 +94,7 @@ static void a_narrow_lead_wants_many_tests(void **state)
 {
 	assert_int_equal(odds_audits_needed(6214, 206), 89);
 	assert_int_equal(odds_audits_needed(6214, 37), 502);
-	assert_int_equal(odds_audits_needed(6214, 1), 0);  /* not even all */
+	assert_int_equal(odds_audits_needed(6214, 1), 0);  /* no number of audits is enough */
 	assert_int_equal(odds_audits_needed(100000, 10000), 29);
 	assert_int_equal(odds_audits_needed(5, 5), 1);
 }

@@ -1,6 +1,6 @@
 /*
- * test_official_statements.c: what officials say in an election of format 2: drafted, signed by
- * whoever must, and taken by the chain; what it would refuse is refused before anybody signs.
+ * test_official_statements.c: officials' proposals in format 2 are drafted, signed and accepted by
+ * the chain. Invalid ones are refused before anybody signs.
  */
 #include "tests/unit/lib/acts.h"
 #include "tests/unit/lib/attack.h"
@@ -40,7 +40,7 @@ static void act(enum tx_type type, struct draft_request wish, const unsigned int
 
 	assert_int_equal(draft(&p, type, wish), ST_OK);
 	town_block_one(t, acts_sign(t, &p, signers));
-	assert_int_not_equal(act_judge(t->e, &p), ST_OK);   /* once is enough */
+	assert_int_not_equal(act_judge(t->e, &p), ST_OK);   /* a replay is refused */
 }
 
 static void texts_of_notices_are_kept_up_to_a_limit(void **state)
@@ -164,7 +164,7 @@ static enum status combine(const struct proposal *p, const unsigned int *signers
 	return st;
 }
 
-/* In a file stand at most the registrar and the officer, or their deputies. */
+/* A proposal file holds at most the registrar's and officer's signatures, or their deputies'. */
 static void an_official_signs_a_paper_once(void **state)
 {
 	static const struct {
@@ -209,7 +209,7 @@ static void a_notice_needs_the_officer_and_t_trustees(void **state)
 	assert_int_equal(combine(&p, other), ST_ROLE);
 	params = election_params(t->e);
 	assert_int_equal(act_check_officials(params, &p), ST_ROLE);
-	p.by[p.by_len++] = acts_approve(t, &p, ACT_OFFICER_DEPUTY);   /* on the same paper */
+	p.by[p.by_len++] = acts_approve(t, &p, ACT_OFFICER_DEPUTY);   /* in the same file */
 	assert_int_equal(act_check_officials(params, &p), ST_OK);
 	assert_int_equal(proposal_encode(&p, paper, sizeof(paper), &len), ST_OK);
 	assert_int_equal(proposal_decode(&read, paper, len), ST_OK);
@@ -226,8 +226,8 @@ static void a_notice_needs_the_officer_and_t_trustees(void **state)
 	acts_town_free(t);
 }
 
-/* Every byte of what is signed decides: altered, it is refused, or says something else that is
- * valid too, which no signature of the first covers. */
+/* Altering any signed byte either makes the proposal invalid, or gives another valid proposal that
+ * the original signatures do not cover. */
 static void an_altered_body_has_no_signatures(void **state)
 {
 	struct proposal p, other;
@@ -301,7 +301,7 @@ static void the_roll_is_corrected_by_both_officials(void **state)
 	roll_free(next);
 	assert_int_equal(draft_roll(&p, buf, sizeof(buf), &next, election_roll(t->e),
 	                            &(struct draft_change){ .struck = first.key, .struck_count = 1 },
-	                            &fault), ST_ROLL);   /* it is gone */
+	                            &fault), ST_ROLL);   /* already removed */
 	town_block_one(t, acts_sign(t, &then, deputies));
 	assert_int_equal(election_roll(t->e)->count, 7);
 	roll_free(second);
@@ -317,7 +317,7 @@ static size_t count_kept(const struct election *e)
 	return count;
 }
 
-/* One of a million voters takes 46 MB. */
+/* Old rolls must be freed, because a roll of a million voters takes 46 MB. */
 static void a_roll_that_was_corrected_is_kept_until_the_correction_is_final(void **state)
 {
 	struct credential fresh;
@@ -379,7 +379,7 @@ static void a_card_is_changed_while_the_polls_are_open(void **state)
 	acts_town_free(t);
 }
 
-/* What stands first in the block that a node makes of these two, which came in this order. */
+/* Which of two transactions, submitted in this order, comes first in the next block? */
 static enum tx_type first_of(const struct town_tx *one, const struct town_tx *other)
 {
 	const struct town_tx *both[2] = { one, other };
@@ -400,7 +400,7 @@ static enum tx_type first_of(const struct town_tx *one, const struct town_tx *ot
 	}
 	params_unref(p);
 	assert_int_equal(chain_build(t->e, c, 2, &h, body), ST_OK);
-	assert_int_equal(h.n_items, 1);   /* a change of a card is alone */
+	assert_int_equal(h.n_items, 1);   /* a card change needs its own block */
 	assert_int_equal(election_pop(t->e), ST_OK);
 	free(body);
 	return c[0].taken == ST_OK ? c[0].tx.type : c[1].tx.type;
@@ -428,7 +428,7 @@ static void no_change_of_a_card_overtakes_its_ballot(void **state)
 	assert_int_equal(first_of(&change, &other), TX_CARD_CHANGE);   /* it is never starved */
 	t->minutes = ACTS_CLOSES;
 	close = town_phase(t, TX_CLOSE, 0x3);
-	assert_int_equal(first_of(&change, &close), TX_CARD_CHANGE);   /* of two, the one that came */
+	assert_int_equal(first_of(&change, &close), TX_CARD_CHANGE);   /* in order of arrival */
 	assert_int_equal(first_of(&close, &change), TX_CLOSE);
 	town_tx_free(&close);
 	town_tx_free(&change);
@@ -439,7 +439,7 @@ static void no_change_of_a_card_overtakes_its_ballot(void **state)
 
 /* --- kiosks --------------------------------------------------------------------------------- */
 
-/* A kiosk that comes when nodes take no more ballots by themselves (protocol.md 7.13). */
+/* A kiosk reconnects after nodes have stopped accepting ballots (protocol.md 7.13). */
 static void trustees_let_a_late_kiosk_close(void **state)
 {
 	const uint8_t trackers[1][32] = { { 7 } };

@@ -1,6 +1,6 @@
 /*
- * test_pages_weights.c: where votes have weights, whoever signs the ballot or a correction of the
- * list reads it.
+ * test_pages_weights.c: officials are shown the voters' weights before they sign the ballot or a
+ * correction of the roll.
  */
 #include "common/audit/audit.h"
 #include "common/base/file.h"
@@ -18,7 +18,7 @@
 static char said[1 << 14];
 static int terminal;
 
-/* From now on standard output goes to a file, and somebody presses Enter for each page. */
+/* Redirects standard output to a file, and supplies an Enter for each page. */
 static void listen(void)
 {
 	FILE *f = fopen(scratch_path("said"), "we");
@@ -33,7 +33,7 @@ static void listen(void)
 	assert_non_null(freopen(scratch_path("typed"), "r", stdin));
 }
 
-/* Lines are broken for the eye; here they are one. */
+/* Restores standard output, and stores the captured text in `said`, with its lines joined. */
 static void hear(void)
 {
 	uint8_t *text;
@@ -98,7 +98,7 @@ static void who_signs_the_ballot_reads_how_votes_are_counted(void **state)
 	acts_town_free(t);
 }
 
-/* The rule stands in what is signed, so it stands on the page before. */
+/* The rule is part of the signed manifest, so the review page must show it. */
 static void who_signs_the_ballot_reads_who_is_elected(void **state)
 {
 	static const char RULE[] = "\"needed\": \"two-thirds\", \"needed_of\": \"ballots\", "
@@ -148,7 +148,7 @@ static void where_all_votes_weigh_the_same_nobody_reads_of_weights(void **state)
 	acts_town_free(t);
 }
 
-/* A budget counted by heads and in tenths of a share. */
+/* A budget is counted both unweighted and by shares with one decimal. */
 static void both_ways_of_counting_stand_apart_with_their_decimals(void **state)
 {
 	const struct audit_options options = { .jobs = 1 };

@@ -1,6 +1,6 @@
 /*
- * test_parallel_checks.c: ballots that are checked ahead, together and on several threads, come to
- * the end that they come to alone: the same verdict, and the same place of what is wrong.
+ * test_parallel_checks.c: verifying ballots ahead, in batches and on several threads gives the same
+ * verdict and error position as verifying them one by one.
  */
 #include "common/audit/audit.h"
 #include "common/belenios/crew.h"
@@ -30,8 +30,8 @@ static struct town town;
 static uint8_t *archive;
 static size_t archive_len;
 
-/* One ballot a block, as a quiet day makes them.  What was checked ahead for the last ones is worth
- * nothing: they come after the polls closed. */
+/* One ballot per block. The last ballots follow the close, which invalidates their read-ahead
+ * checks. */
 static int setup(void **state)
 {
 	static uint16_t styles[VOTERS];
@@ -92,7 +92,7 @@ static void a_sound_archive_holds_on_any_number_of_threads(void **state)
 	}
 }
 
-/* Where the bytes of a block's body stand in the archive. */
+/* The offset of a block's body in the archive. */
 static size_t find_body(size_t block)
 {
 	const struct town_block *b = &town.block[block];
@@ -158,7 +158,6 @@ static void a_copy_that_broke_off_is_called_that(void **state)
 	}
 }
 
-/* Whatever machine it is, and whatever is asked for. */
 static void a_crew_is_never_larger_than_it_can_be(void **state)
 {
 	assert_int_equal(crew_threads(3), 3);

@@ -1,5 +1,6 @@
 /*
- * test_place.c: the stick is found among what is mounted; the red one is not taken for it.
+ * test_place.c: finding the election's USB drive ("stick") among the mounted media. The red drive
+ * with the spare key is not mistaken for it.
  */
 #include "common/base/file.h"
 #include "common/desk/usb_mount.h"
@@ -44,7 +45,7 @@ static void disks_are_no_sticks(void **state)
 	assert_int_equal(find("x\n\n36 35"), ST_NOT_FOUND);
 }
 
-/* A file below a made-up /sys/class/block. */
+/* Writes a file into a fake /sys/class/block. */
 static void device(const char *name, const char *text)
 {
 	assert_int_equal(file_write(scratch_path(name), text, strlen(text), FILE_REPLACE, FILE_PUBLIC),
@@ -87,7 +88,7 @@ static void a_stick_that_stays_in_has_not_come_back(void **state)
 	scratch_remove();
 }
 
-static const char *coming[4];     /* each time that the program has waited */
+static const char *coming[4];     /* the mounts after each wait */
 
 int __wrap_usleep(useconds_t us);
 int __wrap_usleep(useconds_t us)
@@ -97,13 +98,13 @@ int __wrap_usleep(useconds_t us)
 
 	(void)us;
 	if (what == NULL)
-		return -1;                 /* nothing more: the wait ends as if somebody gave up */
+		return -1;                 /* ends the wait, as if interrupted */
 	at++;
 	return what[0] == '-' ? rmdir(scratch_path(what + 1)) :
 	       file_make_folder(scratch_path(what), FILE_PUBLIC) == ST_OK ? 0 : -1;
 }
 
-/* The white stick is lost, and somebody puts in a new one. */
+/* The election's drive is lost, and somebody plugs in a new one. */
 static void an_empty_stick_is_noticed_as_well(void **state)
 {
 	assert_int_equal(file_make_folder(scratch_path("white"), FILE_PUBLIC), ST_OK);

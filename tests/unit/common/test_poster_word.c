@@ -1,6 +1,6 @@
 /*
- * test_poster_word.c: the word that a trustee reads from the poster: another one is refused, and a
- * slip of the hand accuses nobody.
+ * test_poster_word.c: a trustee types a missing word of the fingerprint on the poster. A wrong word
+ * is refused, but a typing error raises no alarm.
  */
 #include "common/base/file.h"
 #include "common/desk/pages.h"
@@ -15,7 +15,7 @@
 
 static struct town *t;
 
-/* %s: all six words, so that it does not matter which is missing. */
+/* Runs the dialogue. %s in `typed` stands for all six words, since any of them may be asked for. */
 static enum status looks(const char *typed)
 {
 	const char *word[WORDLIST_POSTER], *path = scratch_path("typed");
@@ -51,7 +51,7 @@ static void another_poster_is_refused(void **state)
 	for (unsigned int i = 0; i < WORDLIST_POSTER; i++)
 		if (strcmp(WORDLIST_ENGLISH[other], word[i]) == 0) {
 			other++;
-			i = UINT_MAX;   /* from the first on again */
+			i = UINT_MAX;   /* restart the loop */
 		}
 	(void)snprintf(typed, sizeof(typed), "%s\n%s\n%%s\n", WORDLIST_ENGLISH[other],
 	               WORDLIST_ENGLISH[other]);

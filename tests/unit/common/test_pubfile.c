@@ -1,6 +1,6 @@
 /*
- * test_pubfile.c: public keys of nodes and kiosks are read as mail and editors leave them, and not
- * otherwise.
+ * test_pubfile.c: public-key files of nodes and kiosks tolerate the white space that mail and
+ * editors add, but no other change.
  */
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
@@ -24,7 +24,7 @@ static int setup(void **state)
 	       pubfile_format(&kiosk, text, sizeof(text), &text_len) == ST_OK ? 0 : -1;
 }
 
-/* The text with each line feed written so, and more before and behind it. */
+/* Parses the file with these line endings, and with extra text before and after it. */
 static enum status reads(const char *before, const char *line_end, const char *behind)
 {
 	char out[2 * PUBFILE_TEXT_MAX];
@@ -64,7 +64,7 @@ static void everything_else_does(void **state)
 		assert_int_equal(pubfile_parse(&read, text, i), ST_FORMAT);
 }
 
-/* Earlier releases wrote a node's without its keys for CometBFT. */
+/* Earlier releases wrote a node's file without its CometBFT keys. */
 static void a_node_may_have_two_keys_more(void **state)
 {
 	struct keyfile k;

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* The three corners by which a reader finds a code: 7 by 7, a ring and a core. */
+/* Asserts a 7 by 7 finder pattern at this position. */
 static void is_corner(const struct qr *code, int left, int top)
 {
 	for (int y = 0; y < 7; y++)

@@ -1,7 +1,6 @@
 /*
- * test_quorums.c: certificates that are checked many at once and on several threads come to what
- * each comes to alone, also where their signatures are known from before; and one that is false is
- * found where it stands.
+ * test_quorums.c: verifying quorum certificates in batches, on several threads or from the cache
+ * gives the same result as verifying them one by one, and an invalid one is located.
  */
 #include "common/audit/audit.h"
 #include "common/audit/quorums.h"
@@ -36,7 +35,7 @@ static const char DEFINITION[] =
 static struct town town;
 static uint8_t *archive;
 static size_t archive_len;
-static size_t place[CERTIFICATES];      /* of each record in the archive */
+static size_t place[CERTIFICATES];      /* each record's offset in the archive */
 static char folder[] = "/tmp/kalpis-quorums-XXXXXX";
 
 static void certify(struct archive_writer *w, enum vote_type type, uint64_t view)
@@ -140,7 +139,7 @@ static void assert_fails(unsigned int jobs, const char *memory, enum status st, 
 	audit_free(&a);
 }
 
-/* A bit of its last signature is changed, and changed back. */
+/* Flips a bit of a certificate's last signature. A second call restores it. */
 static void spoil(size_t which)
 {
 	size_t end = which + 1 < CERTIFICATES ? place[which + 1] : archive_len;
@@ -155,7 +154,7 @@ static void the_first_false_one_is_found_where_it_is(void **state)
 	assert_all_hold(1, NULL, 0);
 	assert_all_hold(JOBS, NULL, 0);
 	for (size_t i = sizeof(which) / sizeof(which[0]); i-- > 0;) {
-		spoil(which[i]);   /* and those behind it stay so */
+		spoil(which[i]);   /* later ones stay corrupt */
 		assert_fails(1, NULL, ST_SIGNATURE, which[i]);
 		assert_fails(JOBS, NULL, ST_SIGNATURE, which[i]);
 	}
@@ -164,10 +163,10 @@ static void the_first_false_one_is_found_where_it_is(void **state)
 	assert_all_hold(JOBS, NULL, 0);
 }
 
-/* What comes first is told, though all that wait are looked at together. */
+/* The earliest error is reported, although pending certificates are verified together. */
 static void a_record_that_is_none_hides_nothing_before_it(void **state)
 {
-	const size_t kind_of_vote = 5;   /* behind kind and length of the record */
+	const size_t kind_of_vote = 5;   /* after the record's kind and length */
 
 	archive[place[20] + kind_of_vote] ^= 0x80;
 	assert_fails(JOBS, NULL, ST_FORMAT, 20);
@@ -190,7 +189,7 @@ static void what_is_remembered_hides_nothing(void **state)
 	assert_all_hold(JOBS, folder, town.blocks);
 }
 
-/* Somebody knows, wrongly, that a batch held whose signature is false: nobody looks again. */
+/* Marks a batch with an invalid signature as verified, to show that it is then skipped. */
 static void what_is_known_is_not_checked_again(void **state)
 {
 	static struct quorums before, now;

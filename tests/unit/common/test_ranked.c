@@ -1,6 +1,6 @@
 /*
- * test_ranked.c: contests in which voters put the options in order: their definition, the numbers
- * of rankings, and what a ballot holds of them (docs/spec/ranked.md).
+ * test_ranked.c: ranked contests: their definition, the numbering of rankings, and their encoding
+ * in a ballot (docs/spec/ranked.md).
  */
 #include "common/define/definition.h"
 #include "common/define/ranking.h"
@@ -13,7 +13,7 @@
 
 static struct parties people;
 
-/* One contest of these options, "a" to the last. */
+/* Compiles an election with one contest, whose options are named from "a" onwards. */
 static enum status define(struct manifest **m, struct refusal *why, const char *head,
                           const char *rule, unsigned int options)
 {
@@ -92,7 +92,7 @@ static bool warns(const struct manifest *m, enum manifest_warning w)
 	return false;
 }
 
-/* What a buyer of votes could check is said as it is: with few ranks, and with many. */
+/* Also checks the warning about vote buying, with few ranks and with many. */
 static void a_ballot_holds_the_number_of_one_among_many(void **state)
 {
 	static const char *const rules[] = {

@@ -73,7 +73,7 @@ static void a_contest_that_is_too_small_for_ever_is_red(void **state)
 	assert_int_equal(list.red, 1);
 	assert_int_equal(lines(READY_RED, "contest \"parks\" in unit \"south\" can NEVER be published: "
 	                       "2 may vote, and 3 ballots are needed"), 1);
-	/* the mayor is counted, but those of the south not alone */
+	/* The mayor is counted, but the south is merged with another unit. */
 	assert_int_equal(lines(READY_NOTE, "contest \"mayor\": 1 unit is too small to be counted "
 	                       "alone; \"south\" is counted with \"north\""), 1);
 	done();
@@ -118,7 +118,7 @@ static void a_long_question_hides_no_warning(void **state)
 	done();
 }
 
-/* --- who can open the sums ------------------------------------------------------------------- */
+/* --- who can decrypt -------------------------------------------------------------------------- */
 
 /*
  * Runs the key ceremony. The trustees in `deal` commit and deal, and those in `complain` send their

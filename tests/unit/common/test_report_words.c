@@ -1,6 +1,6 @@
 /*
- * test_report_words.c: reports of format 2: the chain has hashes, a paper has the words, and an
- * archive shows them once somebody has put them behind its chain.
+ * test_report_words.c: in format 2 the chain holds only a report's hashes. Its text ("words") is a
+ * separate file, which can be appended to the archive.
  */
 #include "common/office/report_make.h"
 #include "tests/unit/lib/acts.h"
@@ -17,7 +17,7 @@ static const struct report_party OFFICE = { .role = PARTY_OFFICER };
 
 static struct town *t;
 
-/* An archive in memory, or what was made of one. */
+/* An archive in memory. */
 struct copy {
 	char *bytes;
 	size_t len;
@@ -62,7 +62,7 @@ static struct audit look(const struct copy *c)
 	return a;
 }
 
-/* The officer reports; the transaction is put on the chain, the words are returned. */
+/* Puts the officer's report on the chain, and returns its text. */
 static struct report_words say(const char *name, struct report_wish wish, uint8_t **file)
 {
 	struct audit a = { .manifest = t->m, .election = t->e };
@@ -138,7 +138,7 @@ static void words_are_read_once_they_are_behind_the_chain(void **state)
 	acts_town_free(t);
 }
 
-/* NAME.words, and a copy of it that somebody has sent. */
+/* The file NAME.words, and a copy of it. */
 static void a_paper_that_is_given_twice_is_written_once(void **state)
 {
 	struct report_words papers[3];
@@ -194,7 +194,7 @@ static void evidence_is_attached_and_proven(void **state)
 	acts_town_free(t);
 }
 
-/* Sixteen reports about the same, and then no more. */
+/* At most sixteen reports may have the same subject. */
 static void the_next_free_number_is_taken(void **state)
 {
 	const struct report_wish wish = { .about = "registrar", .text = "No answer." };

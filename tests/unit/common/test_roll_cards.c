@@ -35,7 +35,7 @@ static struct roll *rolls[MOST + 1];
 static uint8_t keys[MOST + 1][KEY];       /* of the changes, from 1 */
 static uint32_t places[MOST + 1];
 
-/* Keys that count upwards: nobody decodes them here. */
+/* Makes ascending dummy keys, which are never decoded. */
 static void key_of(uint8_t key[static KEY], uint32_t number, uint8_t kind)
 {
 	memset(key, 0, KEY);
@@ -66,14 +66,14 @@ static void change(uint32_t i, uint32_t place)
 	must_ok(roll_change_card(&rolls[i], rolls[i - 1], place, keys[i], CARD_LOST));
 }
 
-/* Newest first, as a state does it. */
+/* Frees the rolls newest first, as the election's state does. */
 static void end(uint32_t changes)
 {
 	for (uint32_t i = changes + 1; i > 0; i--)
 		roll_free(rolls[i - 1]);
 }
 
-/* After so many changes, as who writes them down knows. */
+/* Compares the roll with a simple model after this many changes. */
 static void expect(const struct roll *r, uint32_t changes)
 {
 	uint32_t newest[VOTERS] = { 0 };

@@ -1,6 +1,6 @@
 /*
- * test_rounds.c: the key ceremony of format 2 on the chain (protocol.md §6): whoever is excluded
- * leaves no part of the key behind, and nothing of one round or step serves another.
+ * test_rounds.c: the key ceremony of format 2 on the chain (protocol.md §6). An excluded trustee
+ * keeps no share of the key, and no message can be replayed in another round or step.
  */
 #include "tests/unit/lib/ceremony.h"
 #include "tests/unit/lib/recover.h"
@@ -24,14 +24,14 @@ static const char DEFINITION[] =
 	"{\"id\": \"ada\", \"name\": {\"en\": \"Ada\"}}, "
 	"{\"id\": \"alan\", \"name\": {\"en\": \"Alan\"}}]}]}";
 
-enum { ALL = 0x1f, MINUTES = 60 };   /* MINUTES: how long a step lasts at least */
+enum { ALL = 0x1f, MINUTES = 60 };   /* MINUTES: a step's minimum duration */
 
 static struct town town, *const t = &town;
-static struct ceremony c;     /* what the trustees would say in this round, to be spoilt */
-static struct ceremony old;   /* in the round before */
+static struct ceremony c;     /* this round's messages, which tests may corrupt */
+static struct ceremony old;   /* the previous round's */
 static struct prng r;
 
-/* Take the present round over into c. */
+/* Makes the current round's messages in c. */
 static void load(void)
 {
 	old = c;
@@ -53,7 +53,7 @@ static void end(void)
 	town_free(t);
 }
 
-/* --- what c says ----------------------------------------------------------------------------- */
+/* --- transactions made from c ----------------------------------------------------------------- */
 
 static struct town_tx commit(unsigned int i)
 {
@@ -73,7 +73,7 @@ static struct town_tx content(unsigned int i)
 	return town_complain(t, i);
 }
 
-/* It opens what every other dealer gave it, good or not, and proves that. */
+/* Trustee i reveals, with proofs, the shares from all other dealers, valid or not. */
 static struct town_tx complain_of_all(unsigned int i)
 {
 	struct dkg_complaint list[DKG_MAX];
@@ -89,7 +89,7 @@ static struct town_tx complain_of_all(unsigned int i)
 
 typedef struct town_tx (*sayer)(unsigned int i);
 
-/* One block in which all of these say it. */
+/* Adds a block with this message from each trustee in `by`. */
 static void say(sayer what, trustee_set by)
 {
 	struct town_tx txs[LIMIT_TRUSTEES];
@@ -107,7 +107,7 @@ static void advance(trustee_set by)
 	town_block_one(t, town_phase(t, TX_ADVANCE, by));
 }
 
-/* What the rules say now, MINUTES later. */
+/* Returns the status that tx would get after MINUTES. */
 static enum status try_late(struct town_tx tx)
 {
 	struct verdict verdict;
@@ -137,7 +137,7 @@ static void assert_step(unsigned int round, enum election_phase phase, trustee_s
 	assert_int_equal(t->e->now.excluded, excluded);
 }
 
-/* Trustees 4 and 5 complain of everybody, and go; the second round has begun. */
+/* Trustees 4 and 5 complain about everybody and are excluded, which starts round 2. */
 static void lose_two(void)
 {
 	say(commit, ALL);
@@ -161,7 +161,7 @@ static void three_steps_give_the_key(void **state)
 	end();
 }
 
-/* The part of a sum of polynomials that belongs to trustee j: what its complaints published. */
+/* Computes trustee j's secret share from the values that its complaints published. */
 static void published_part(struct scalar *out, const struct ceremony *of, unsigned int j)
 {
 	struct scalar share;
@@ -174,10 +174,8 @@ static void published_part(struct scalar *out, const struct ceremony *of, unsign
 	}
 }
 
-/*
- * 3 of 5.  With what 4 and 5 published anybody needs one part more to have all that 1, 2 and 3
- * dealt in the first round.  Of the key that stands it gives nothing.
- */
+/* The threshold is 3 of 5. With the shares that 4 and 5 published, one more reveals the first
+ * round's key. They reveal nothing about the final key. */
 static void no_published_part_touches_the_key(void **state)
 {
 	static const uint8_t WHO[] = { 1, 4, 5 };
@@ -197,7 +195,7 @@ static void no_published_part_touches_the_key(void **state)
 	town_ceremony(t, 0x07);
 	assert_step(2, PHASE_ENROL, 0x18);
 	assert_false(group_is_equal(old.p.g, &key, &t->e->now.keys->y));
-	parts[0] = t->share[0];   /* a true part of the key that stands */
+	parts[0] = t->share[0];   /* a real share of the final key */
 	recover(old.p.g, &secret, WHO, parts, 3);
 	group_mul_base(old.p.g, &key, &secret);
 	assert_false(group_is_equal(old.p.g, &key, &t->e->now.keys->y));
@@ -222,7 +220,7 @@ static void a_silent_dealer_brings_another_round(void **state)
 	end();
 }
 
-/* Who never committed held nothing: that starts no other round. */
+/* A trustee who never committed holds no share, so no new round is needed. */
 static void who_does_not_commit_is_no_member(void **state)
 {
 	begin();
@@ -244,14 +242,14 @@ static void a_dealer_of_a_bad_share_goes(void **state)
 	cheat_bad_share(&c, &r, 2, 3);
 	say(commit, ALL);
 	say(deal, ALL);
-	say(content, ALL);   /* 3 finds it, and complains truly */
+	say(content, ALL);   /* trustee 3 finds the bad share and complains */
 	assert_step(2, PHASE_COMMIT, 0x02);
 	town_ceremony(t, 0x1d);
 	assert_step(2, PHASE_ENROL, 0x02);
 	end();
 }
 
-/* --- the step complain ----------------------------------------------------------------------- */
+/* --- the complaint step ----------------------------------------------------------------------- */
 
 static void t_lists_without_complaints_are_enough(void **state)
 {
@@ -270,7 +268,7 @@ static void t_lists_without_complaints_are_enough(void **state)
 	end();
 }
 
-/* One complaint is enough to judge, and those who were silent beside it stay. */
+/* One complaint is enough for a verdict, and silent trustees are not excluded. */
 static void a_complaint_is_judged_though_others_are_silent(void **state)
 {
 	begin();
@@ -316,7 +314,7 @@ static void a_complaint_about_no_member_is_refused(void **state)
 	end();
 }
 
-/* --- nothing serves twice -------------------------------------------------------------------- */
+/* --- replays ---------------------------------------------------------------------------------- */
 
 static void a_commit_serves_one_round(void **state)
 {
@@ -331,7 +329,7 @@ static void a_commit_serves_one_round(void **state)
 	end();
 }
 
-/* They were given when two were silent, who then spoke. */
+/* The approvals were signed while two trustees were silent, who then responded after all. */
 static void approvals_of_advance_serve_one_step(void **state)
 {
 	struct town_tx first;
@@ -345,12 +343,12 @@ static void approvals_of_advance_serve_one_step(void **state)
 	say(content, 0x0f);
 	say(complain_of_all, 0x10);
 	assert_step(2, PHASE_COMMIT, 0x10);
-	assert_int_equal(try_late(first), ST_SIGNATURE);   /* the anchor is the same: none was needed */
+	assert_int_equal(try_late(first), ST_SIGNATURE);   /* although the anchor is unchanged */
 	assert_int_equal(try_late(town_phase(t, TX_ADVANCE, 0x0e)), ST_OK);
 	end();
 }
 
-/* What the state says of it as a false message. */
+/* Judges tx as evidence of an invalid signed message. */
 static enum status judge(const struct town_tx *tx, struct judgement *out)
 {
 	const struct evidence e = { .kind = EVIDENCE_FALSE_MESSAGE, .tx = tx->wire,
@@ -360,7 +358,7 @@ static enum status judge(const struct town_tx *tx, struct judgement *out)
 	return judge_all(out == NULL ? &unused : out, &e, t->e);
 }
 
-/* As it was sent; signed again; and the polynomial alone, with all that is proved made anew. */
+/* Replays a deal unchanged, with a new signature, and with only its polynomial reused. */
 static void a_deal_serves_one_round(void **state)
 {
 	static uint8_t bytes[8192];
@@ -394,13 +392,13 @@ static void a_deal_serves_one_round(void **state)
 
 /* --- evidence -------------------------------------------------------------------------------- */
 
-/* What an honest trustee signed shows nothing, whenever it is looked at. */
+/* An honest trustee's messages are never evidence, in any later state. */
 static void what_is_true_convicts_nobody_in_any_round(void **state)
 {
 	struct town_tx dealt, list;
 
 	begin();
-	dealt = deal(1);   /* signed in the step commit: for no deals of this chain */
+	dealt = deal(1);   /* signed too early, during the commit step */
 	assert_int_equal(judge(&dealt, NULL), ST_INCOMPLETE);
 	say(commit, ALL);
 	assert_int_equal(judge(&dealt, NULL), ST_SIGNATURE);
@@ -431,7 +429,7 @@ static void assert_false_message(struct town_tx tx, unsigned int trustee, enum s
 	assert_int_equal(judge(&tx, &j), ST_OK);
 	assert_int_equal(j.index, trustee);
 	assert_int_equal(j.why, why);
-	assert_int_equal(judge_check(&j, &e, t->m, NULL), ST_INCOMPLETE);   /* not by the manifest */
+	assert_int_equal(judge_check(&j, &e, t->m, NULL), ST_INCOMPLETE);   /* needs the state */
 	town_tx_free(&tx);
 }
 
@@ -474,7 +472,7 @@ static void with_fewer_than_t_it_has_failed(void **state)
 	end();
 }
 
-/* Blocks that are taken back take their round with them. */
+/* Rolling back blocks also rolls back their round. */
 static void a_round_that_is_undone_leaves_no_trace(void **state)
 {
 	struct election_digest before, after;

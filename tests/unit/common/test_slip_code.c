@@ -1,6 +1,7 @@
 /*
- * test_slip_code.c: what stands in the QR codes of a slip is read as it was written, and holds for
- * the kiosk, the election and the ballot that it names alone.
+ * test_slip_code.c: the QR codes on a voter's slip round-trip, and verify only for their kiosk,
+ * election and ballot. The upper half commits to the ballot; the lower half has its status
+ * ("fate").
  */
 #include "common/ballot/ballot.h"
 #include "common/ballot/slip_code.h"
@@ -63,7 +64,7 @@ static void each_half_is_read_as_it_was_written(void **state)
 	assert_memory_equal(text, "BALLOT.", 7);
 	assert_memory_equal(text + 7, number, strlen(number));
 	assert_reads(text, &c);
-	/* Letters, digits, "." and "-": the small alphabet of QR codes. */
+	/* Only characters of the alphanumeric QR mode. */
 	assert_int_equal(strspn(text, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"), strlen(text));
 	for (size_t i = 0; i < 3; i++) {
 		c = make(true, fates[i]);

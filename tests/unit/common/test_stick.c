@@ -1,6 +1,6 @@
 /*
- * test_stick.c: the folder that travels and the laptop's copy become equal; what was cut, changed
- * or made for another election does no harm and is left alone.
+ * test_stick.c: synchronising the USB drive ("stick") with the laptop's copy. Truncated and altered
+ * files, and those of other elections, are harmless and are left alone.
  */
 #include "common/base/file.h"
 #include "common/desk/stick.h"
@@ -27,9 +27,9 @@ static struct people people;
 static struct stick s;
 static struct fault fault;
 
-static bool loses_files;    /* the drive does, once their size is known */
+static bool loses_files;    /* simulates a drive that fails after fstat */
 
-/* In place of the C library's. */
+/* Overrides libc's fstat. */
 int fstat(int fd, struct stat *out)
 {
 	char path[64];
@@ -151,10 +151,10 @@ static void a_newer_paper_of_the_same_person_takes_the_place(void **state)
 	has(USB_FILE_CARD, DESK_TRUSTEE, 1, "new");
 	assert_int_equal(stick_add(&s, USB_FILE_TX, DESK_TRUSTEE, 1, "a", 1), ST_OK);
 	assert_int_equal(stick_add(&s, USB_FILE_TX, DESK_TRUSTEE, 1, "b", 1), ST_OK);
-	assert_int_equal(s.count, 3);   /* of transactions there may be many */
+	assert_int_equal(s.count, 3);   /* transactions do not replace each other */
 }
 
-/* A transaction of the roll has 4096 voters, and all have one name. */
+/* Each roll transaction holds 4096 voters, and all of them share a base file name. */
 static void the_roll_of_a_large_town_fits(void **state)
 {
 	enum { PARTS = 100 };
@@ -220,7 +220,7 @@ static void what_nobody_needs_any_more_goes(void **state)
 	assert_int_equal(s.count, 0);
 }
 
-/* The stored election, as if a stick took files of this size alone. */
+/* Uses the stored election, with a small limit on the drive's file size. */
 static void an_archive_that_is_too_large_travels_in_parts(void **state)
 {
 	struct stick_chain chain;
@@ -241,7 +241,7 @@ static void an_archive_that_is_too_large_travels_in_parts(void **state)
 	assert_int_equal(s.chains_len, 1);
 	assert_int_equal(s.chains[0].size, chain.size);
 	assert_memory_equal(s.chains[0].tip, chain.tip, sizeof(chain.tip));
-	/* A part is missing: whoever still has the whole writes it again. */
+	/* A laptop with the whole archive rewrites a missing part. */
 	assert_int_equal(unlink(path_of(white, part[1])), 0);
 	stick_free(&s);
 	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
@@ -289,7 +289,7 @@ static void parts_with_more_signatures_take_the_place_of_older_ones(void **state
 	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
 	s.part_max = (size_t)chain.size / 2 + 200;
 	assert_int_equal(stick_write(&s, &people, &chain, &fault), ST_OK);
-	/* Another laptop has all of it, and of the newer alone. */
+	/* Another laptop gets the whole archive, and only the newer version. */
 	stick_free(&s);
 	(void)snprintf(store, sizeof(store), "%s/other", scratch_folder());
 	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
@@ -297,8 +297,7 @@ static void parts_with_more_signatures_take_the_place_of_older_ones(void **state
 	assert_int_equal(s.chains[0].size, chain.size);
 }
 
-/* The stick was full, or was taken out: the laptop has what its owner changed, and the stick what
- * that was before. */
+/* The drive was full or unplugged, so the laptop has a change that the drive lacks. */
 static void what_did_not_reach_the_stick_is_the_newer_one(void **state)
 {
 	static const char *const text[] = { "one", "two", "three", "four" };
@@ -324,7 +323,7 @@ static void what_did_not_reach_the_stick_is_the_newer_one(void **state)
 		assert_int_equal(s.count, 1);
 		has(USB_FILE_CARD, DESK_TRUSTEE, 1, text[i]);
 	}
-	/* It is on the stick now: what comes back from there is newer than what this laptop has. */
+	/* Once the change is on the drive, the drive's version takes precedence again. */
 	{
 		struct stick other;
 
@@ -338,7 +337,7 @@ static void what_did_not_reach_the_stick_is_the_newer_one(void **state)
 	has(USB_FILE_CARD, DESK_TRUSTEE, 1, "five");
 }
 
-/* Taken out before it was written, and put in again. */
+/* The drive is unplugged before the write, and plugged in again. */
 static void a_stick_that_comes_back_loses_what_is_older(void **state)
 {
 	static const char *const text[] = { "one", "two", "three" };

@@ -1,5 +1,5 @@
 /*
- * test_talk.c: what officials read is in their language, and they can type what they read.
+ * test_talk.c: terminal dialogues are translated, and words to be typed are shown intact.
  */
 #include "common/base/file.h"
 #include "common/base/limits.h"
@@ -80,7 +80,7 @@ static void a_pasted_accent_is_joined_to_its_letter(void **state)
 	assert_string_equal(path, "/tmp/Zoe\xcc\x88");
 }
 
-/* Each text is long enough for every place of the word in a line. */
+/* The texts' lengths put the word at every position of a line. */
 static void no_line_ends_within_what_people_type(void **state)
 {
 	static const char *const WORDS_TYPED[] = { "tally-officer", "court.example.org:4000" };

@@ -1,6 +1,6 @@
 /*
- * test_turn.c: who gets the stick next, from the first key to the first signature; after that the
- * chain says it (test_due.c).
+ * test_turn.c: who gets the USB drive ("stick") next, from the first key to the first signature.
+ * After that, the chain decides (test_due.c).
  */
 #include "common/desk/desk.h"
 #include "common/wire/pubfile.h"
@@ -17,7 +17,7 @@ static const char PEOPLE[] =
 static struct desk d;
 static struct fault fault;
 
-/* This person makes a paper; the stick goes to whom? */
+/* Adds this person's file, and returns the name of the next person. */
 static const char *after(enum desk_role role, unsigned int number, enum usb_file_kind kind)
 {
 	const struct person *next;
@@ -36,7 +36,7 @@ static void the_stick_goes_to_whoever_has_something_to_do(void **state)
 	assert_string_equal(after(DESK_OFFICER, 1, USB_FILE_CARD), "Ben");
 	assert_string_equal(after(DESK_SERVER, 1, USB_FILE_SERVER), "Nina");
 	assert_string_equal(after(DESK_SERVER, 2, USB_FILE_SERVER), "Ruth");
-	/* Any order works: the last comes first, and who was left out is named. */
+	/* People may act in any order, and anybody who was skipped is named next. */
 	assert_string_equal(after(DESK_REGISTRAR, 1, USB_FILE_CARD), "Ruth");
 	assert_string_equal(after(DESK_TRUSTEE, 2, USB_FILE_CARD), "Ruth");
 	assert_string_equal(after(DESK_TRUSTEE, 1, USB_FILE_CARD), "Anna");
@@ -45,7 +45,7 @@ static void the_stick_goes_to_whoever_has_something_to_do(void **state)
 	scratch_remove();
 }
 
-/* Whoever has lost the key hears whether the others are enough. */
+/* A trustee who has lost the key is told whether the others are enough. */
 static void who_can_count_without_me_is_counted_on_the_chain(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
@@ -64,7 +64,7 @@ static void who_can_count_without_me_is_counted_on_the_chain(void **state)
 	acts_town_free(t);
 }
 
-/* The ballot names where each trustee's server is, and whose key it has. */
+/* The manifest has the address and key of each trustee's server. */
 static void a_server_at_the_address_of_another_has_moved(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
@@ -119,7 +119,7 @@ static void one_who_does_not_agree_sends_the_stick_to_the_others(void **state)
 	assert_true(desk_goes_on_without_me(&mine));
 	mine.due.by = 0x7;                     /* Karl was excluded: all three are needed */
 	assert_false(desk_goes_on_without_me(&mine));
-	mine.due.act = DUE_DEAL;               /* everybody has a part in the key */
+	mine.due.act = DUE_DEAL;               /* every trustee must deal */
 	mine.due.by = 0xf;
 	assert_int_equal(desk_trustees_needed(&mine), 0);
 	assert_false(desk_goes_on_without_me(&mine));

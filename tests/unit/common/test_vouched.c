@@ -1,6 +1,6 @@
 /*
- * test_vouched.c: a chain that a quorum vouches for comes to the same state without its proofs, and
- * what cannot be read is refused all the same.
+ * test_vouched.c: replaying blocks that a quorum has certified ("vouched" for) without verifying
+ * their proofs gives the same state. Malformed data is still refused.
  */
 #include "common/rules/vouched.h"
 #include "crypto/mem.h"
@@ -12,7 +12,7 @@
 
 static struct vouched *vouched;
 
-/* The block on top of e, which was read; nobody is there to check a proof. */
+/* Applies a block to e without verifying its proofs. */
 static enum status take(struct election *e, const struct town_block *b)
 {
 	const struct election_params *p = election_params(e);

@@ -107,7 +107,7 @@ static void a_rare_weight_gets_a_warning(void **state)
 		struct town *t = with_weights(COUNTS[i], styles, weights, VOTERS);
 
 		assert_int_equal(warns(t, TX_OPEN, "mayor"), i > 0);
-		assert_int_equal(warns(t, TX_OPEN, "parks"), true);    /* weights count, as is usual */
+		assert_int_equal(warns(t, TX_OPEN, "parks"), true);    /* weighted by default */
 		acts_town_free(t);
 	}
 	for (unsigned int i = 0; i < VOTERS; i++)

@@ -1,7 +1,6 @@
 /*
- * test_ballotproof_prepared.c: what is prepared before the choice makes one ballot as good as any
- * other, and no second one; and whoever makes a ballot notices when the machine errs
- * (protocol-ballotproof.md §7).
+ * test_ballotproof_prepared.c: a precomputation gives exactly one valid ballot, and the prover
+ * detects hardware faults (protocol-ballotproof.md §7).
  */
 #include "crypto/mem.h"
 #include "crypto/proof/ballotproof_prepared.h"
@@ -71,9 +70,9 @@ static void a_preparation_serves_one_ballot(void **state)
 	const uint64_t legal[] = { 0, 1, 0 };
 	const uint64_t illegal[] = { 1, 1, 0 };
 
-	assert_int_equal(prove_prepared(c, legal), ST_PHASE);   /* there is none */
+	assert_int_equal(prove_prepared(c, legal), ST_PHASE);   /* not prepared */
 	ballotproof_prepare(c->secrets, &c->setup, NULL, 0, NULL, 0);
-	assert_int_equal(prove_prepared(c, legal), ST_PHASE);   /* nor is it ready */
+	assert_int_equal(prove_prepared(c, legal), ST_PHASE);   /* only partly prepared */
 	prepare(c);
 	assert_int_equal(prove_prepared(c, legal), ST_OK);
 	assert_int_equal(prove_prepared(c, legal), ST_PHASE);
@@ -106,7 +105,7 @@ static void a_preparation_serves_no_other_layout_or_key(void **state)
 	ballotcase_free(other);
 }
 
-/* A machine that errs. */
+/* Simulates a hardware fault. */
 static void what_was_prepared_wrongly_is_not_used(void **state)
 {
 	struct ballotcase *c = ballotcase_new(group_ristretto255(), &CHOOSE, 1);
@@ -139,7 +138,7 @@ static void flip_each(struct ballotcase *c, uint8_t *bytes, size_t len)
 	assert_true(ballotproof_prepared_agrees(p, &c->setup, c->ctx, c->ciphertexts, c->proof));
 }
 
-/* Of a ballot with numbers of one bit, and of one with larger numbers. */
+/* Covers ballots with one-bit values and with larger ones. */
 static void the_maker_notices_each_wrong_bit(void **state)
 {
 	static const uint64_t VALUES[][3] = { { 0, 1, 0 }, { 0, 4, 1 } };

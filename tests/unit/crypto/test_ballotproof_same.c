@@ -1,7 +1,7 @@
 /*
- * test_ballotproof_same.c: a batch, a ballot alone, and the equations one by one accept the same
- * ballots: honest ones, and copies in which something was changed.  MUTANTS=100000 goes on for
- * longer, and KALPIS_ARITHMETIC says which arithmetic is to do it.
+ * test_ballotproof_same.c: batch verification, single verification and the individual equations
+ * accept the same ballots, both valid and mutated. MUTANTS sets the number of cases, and
+ * KALPIS_ARITHMETIC selects the backend.
  */
 #include "crypto/mem.h"
 #include "crypto/proof/ballotproof_impl.h"
@@ -19,7 +19,7 @@ static const struct ballotlayout_rule RULE = { 0, OPTIONS, 1, 1, 1, false };
 static struct prng prng;
 static size_t mutants = 320;
 
-/* A part of the ballot: ciphertexts and proof are points and scalars of one length. */
+/* The i-th point or scalar of the ciphertexts and proof. All have the same length. */
 static uint8_t *part(struct ballotcase *c, size_t i)
 {
 	size_t first = c->bytes.ciphertexts_len / LEN;
@@ -27,8 +27,8 @@ static uint8_t *part(struct ballotcase *c, size_t i)
 	return i < first ? c->ciphertexts + i * LEN : c->proof + (i - first) * LEN;
 }
 
-/* One change, or none: a bit, another part of the ballot in its place, 0, 1, or the greatest scalar
- * there is. */
+/* Makes at most one change: flips a bit, or replaces a value with another one, 0, 1 or the largest
+ * scalar. */
 static void change(struct ballotcase *c)
 {
 	size_t parts = (c->bytes.ciphertexts_len + c->bytes.proof_len) / LEN;
@@ -54,11 +54,11 @@ static void change(struct ballotcase *c)
 		group_scalar_encode(c->g, at, &k);
 		break;
 	default:
-		break;   /* an honest one */
+		break;   /* unchanged */
 	}
 }
 
-/* protocol-ballotproof.md §5 as it stands there, equation by equation. */
+/* Checks the equations of protocol-ballotproof.md §5 one by one. */
 static bool holds(struct ballotcase *c)
 {
 	struct ballotproof_claim claim;

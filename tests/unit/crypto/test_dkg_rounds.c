@@ -213,7 +213,7 @@ static void a_polynomial_is_dealt_once(void **state)
 
 /* --- lists ----------------------------------------------------------------------------------- */
 
-/* Whoever has nothing to complain of says which keys it confirms. */
+/* An empty complaint list states the keys that it confirms. */
 static void an_empty_complaint_list_carries_a_confirmation(void **state)
 {
 	struct dkg_complaint list[DKG_MAX], one;

@@ -1,6 +1,6 @@
 /*
- * test_ed25519_differential.c: the points of prime order of edwards25519 over libdecaf against
- * libsodium's, which shares no code with it; and what is no such point is none.
+ * test_ed25519_differential.c: compares our prime-order edwards25519 group, built on libdecaf, with
+ * libsodium's independent implementation, including which points are rejected.
  */
 #include "crypto/belenios/spelling.h"
 #include "crypto/group/group.h"
@@ -13,7 +13,7 @@
 
 enum { LEN = crypto_core_ed25519_BYTES, ROUNDS = 300 };
 
-/* A scalar of theirs, and of ours: big-endian. */
+/* One random scalar in libsodium's encoding and in ours, which is big-endian. */
 static void random_scalar(uint8_t theirs[static LEN], struct scalar *ours)
 {
 	uint8_t big[LEN];
@@ -59,7 +59,7 @@ static void sums_and_multiples_are_theirs(void **state)
 	}
 }
 
-/* Every point of order 1, 2, 4 and 8.  libsodium adds whatever is on the curve to a member. */
+/* All points of order 1, 2, 4 and 8. libsodium can add them to a subgroup member. */
 static const uint8_t SMALL[][LEN] = {
 	{1},
 	{0xec, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff,
@@ -119,7 +119,7 @@ static void any_bytes_are_a_member_as_they_say(void **state)
 	assert_true(members > 0);   /* one in sixteen */
 }
 
-/* The identity once more, with the sign of a zero, and with y = p + 1. */
+/* Non-canonical encodings of the identity: with a negative zero, and with y = p + 1. */
 static void a_second_encoding_is_refused(void **state)
 {
 	static const uint8_t SIGN[LEN] = {1, [31] = 0x80};

@@ -1,7 +1,6 @@
 /*
- * test_fast_differential.c: arithmetic of our own for public points gives what the libraries give:
- * it reads the same encodings and no others, and adds up to the same sums.  ROUNDS=1000000 goes on
- * for longer.
+ * test_fast_differential.c: compares our ristretto255 backends with libdecaf and libsodium. They
+ * must accept the same encodings and compute the same sums. ROUNDS sets the number of cases.
  */
 #include "crypto/group/fast/fast.h"
 #include "crypto/group/group.h"
@@ -51,7 +50,7 @@ static void any_bytes(uint8_t out[static LEN])
 	case 1:
 		prng_bytes(&prng, out, LEN);
 		break;
-	case 2:   /* half of these are squares where they must be */
+	case 2:   /* half of these pass the square test */
 		prng_bytes(&prng, out, LEN);
 		out[0] &= 0xfe;
 		out[LEN - 1] &= 0x7f;
@@ -63,7 +62,7 @@ static void any_bytes(uint8_t out[static LEN])
 	}
 }
 
-/* libsodium overlooks the highest bit. */
+/* libsodium ignores the highest bit. */
 static bool is_point(const uint8_t *bytes)
 {
 	return sodium_is_zero(bytes, LEN) ||
@@ -103,7 +102,7 @@ static void same_encodings_are_read(void **state)
 	assert_true(points > rounds && others > rounds / 2);
 }
 
-/* Points as sums leave them; and 0. */
+/* Uses the unnormalised results of additions, and the identity. */
 static void same_encodings_are_written(void **state)
 {
 	const struct group *g = group_ristretto255();
@@ -132,7 +131,7 @@ static void same_encodings_are_written(void **state)
 	}
 }
 
-/* The plain way by the library, and those of the fastest. */
+/* Compares the backend's bit-selected sums with the library's plain ones. */
 static void sums_by_bits_are_the_same(void **state)
 {
 	enum { MANY = 40 };
@@ -158,7 +157,7 @@ static void sums_by_bits_are_the_same(void **state)
 	}
 }
 
-/* Also 0, 1 and the greatest there is. */
+/* Sometimes gives 0, 1 or the largest scalar. */
 static void random_scalar(const struct group *g, struct scalar *k)
 {
 	uint8_t wide[64];
@@ -201,7 +200,7 @@ static void sums_are_the_same(void **state)
 	}
 }
 
-/* Around 0, the order of the group, 2^252 and 2^256, or any. */
+/* A number near 0, the group's order, 2^252 or 2^256, or a random one. */
 static void scalar_bytes(const struct group *g, uint8_t out[static LEN])
 {
 	struct scalar k;
@@ -243,7 +242,7 @@ static void same_scalars_are_read(void **state)
 	assert_true(refused > rounds / 4 && refused < 3 * rounds);
 }
 
-/* a and b by all ways, against libsodium. */
+/* Compares every scalar operation with libsodium. */
 static void scalars_are_worked_the_same(void **state)
 {
 	const struct group *g = group_ristretto255();
@@ -273,7 +272,7 @@ static void scalars_are_worked_the_same(void **state)
 	}
 }
 
-/* Secret multiples, out of tables, of which the library has its own. */
+/* Constant-time multiplication with our tables and with the library's. */
 static void tables_give_the_same_multiples(void **state)
 {
 	static struct group_table table;
@@ -296,7 +295,7 @@ static void tables_give_the_same_multiples(void **state)
 	}
 }
 
-/* The library takes up where ours ends: a sum of ours is multiplied, encoded and compared by it. */
+/* The library multiplies, encodes and compares a point that our backend computed. */
 static void points_go_from_one_to_the_other(void **state)
 {
 	const struct group *g = group_ristretto255();
@@ -360,7 +359,7 @@ static void fill_nothing(struct fast_point sums[FAST_WINDOWS], const struct fast
 		fast_point_identity(&sums[i]);
 }
 
-/* Then the next is tried: a way that errs in any of its parts does not keep others out. */
+/* A backend that fails any part of its self-test is skipped in favour of the next. */
 static void what_errs_is_not_taken(void **state)
 {
 	struct fast_backend ways[3] = { eight_plain, eight_plain, eight_plain };
@@ -377,7 +376,7 @@ static void what_errs_is_not_taken(void **state)
 	}
 }
 
-/* cmocka takes what a test needs as void *. */
+/* Not const, because cmocka passes a test's argument as void *. */
 static char library[] = "library", portable[] = "portable", avx2[] = "avx2";
 static char ifma[] = "ifma";
 

@@ -1,6 +1,6 @@
 /*
- * test_fast_eight.c: numbers in eight lanes (fast_eight.h) are worked as single ones, also where
- * their limbs are as large as they may be.
+ * test_fast_eight.c: eight-lane field arithmetic (fast_eight.h) agrees with the scalar code, even
+ * with the largest allowed limbs.
  */
 #define FAST_WORDS_ARE_PLAIN
 
@@ -14,7 +14,7 @@ static const uint64_t MOST = ((uint64_t)1 << 51) + ((uint64_t)1 << 18) - 1;
 
 static struct prng prng;
 
-/* 0, 1, around 2^51, the most there may be, or any. */
+/* A limb that is 0, 1, near 2^51, the maximum, or random. */
 static uint64_t any_limb(void)
 {
 	const uint64_t edges[] = { 0, 1, FAST_MASK - 19, FAST_MASK - 18, FAST_MASK, FAST_MASK + 1,
@@ -38,7 +38,7 @@ static void any_eight(struct eight *out, struct fast_number single[EIGHT])
 	}
 }
 
-/* The same numbers, with limbs that may be factors again. */
+/* Asserts equal values, and limbs that are small enough for another multiplication. */
 static void is_same(const struct eight *have, const struct fast_number want[EIGHT])
 {
 	struct fast_number single[EIGHT], right;
@@ -79,7 +79,7 @@ static void products_sums_and_differences_are_the_same(void **state)
 	}
 }
 
-/* What waits for its carries may be as large as sums of points make it. */
+/* Uses the largest uncarried values that point addition can produce. */
 static void columns_have_room(void **state)
 {
 	struct fast_number a[EIGHT], b[EIGHT], want[EIGHT], other;

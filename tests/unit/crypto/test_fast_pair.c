@@ -1,6 +1,6 @@
 /*
- * test_fast_pair.c: two numbers at a time give what each gives alone, also with the largest limbs
- * that fast_pair.h allows; and so do sums of points with the way for processors without pairs.
+ * test_fast_pair.c: two-lane field arithmetic agrees with the scalar code, even with the largest
+ * limbs that fast_pair.h allows. So do sums of points.
  */
 #include "crypto/group/fast/fast.h"
 #include "crypto/group/group_impl.h"
@@ -19,7 +19,7 @@ enum { ROUNDS = 20000, FIRST = 10, SECOND = 2, TERMS = 300 };
 
 static struct prng prng;
 
-/* Limbs of that size: each any, or none, or the largest; at times all are the largest. */
+/* Each limb is random, zero or the maximum for `size`. Sometimes all are the maximum. */
 static void any_pair(struct pair *out, uint64_t size)
 {
 	size_t kinds = prng_below(&prng, 4) == 0 ? 1 : 4;
@@ -38,7 +38,7 @@ static void any_pair(struct pair *out, uint64_t size)
 	}
 }
 
-/* The two numbers, each in its one form. */
+/* Extracts both numbers, fully reduced. */
 static void numbers(struct fast_number out[PAIR], const struct pair *a)
 {
 	pair_store(&out[0], &out[1], a);
@@ -46,7 +46,7 @@ static void numbers(struct fast_number out[PAIR], const struct pair *a)
 	fast_reduce(&out[1]);
 }
 
-/* Its limbs are what the next product may take. */
+/* Asserts that the limbs are small enough for another multiplication. */
 static void assert_is_product(const struct pair *a)
 {
 	for (size_t i = 0; i < PAIR_LIMBS; i++) {
@@ -112,7 +112,7 @@ static void long_powers_are_the_same(void **state)
 	}
 }
 
-/* Sizes as sums and differences have them. */
+/* Uses the limb sizes that sums and differences produce. */
 static void sums_are_the_same(void **state)
 {
 	for (size_t round = 0; round < ROUNDS; round++) {
@@ -135,7 +135,7 @@ static void sums_are_the_same(void **state)
 		pair_split(&c, &both);
 		pair_tighten(&c);
 		assert_same(&c, want);
-		/* -y of one, y of the other */
+		/* Negate only one lane. */
 		pair_whole_neg_if(&other, _mm_set_epi64x(0, -1));
 		pair_split(&c, &other);
 		pair_tighten(&c);

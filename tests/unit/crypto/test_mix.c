@@ -1,6 +1,6 @@
 /*
- * test_mix.c: layers of mixing (protocol-mix.md): what is accepted, whose lies are refused, and
- * that no equation of the check is idle.
+ * test_mix.c: mix steps ("layers", protocol-mix.md): valid ones verify, forgeries are refused, and
+ * every verification equation is needed.
  */
 #include "crypto/group/shamir.h"
 #include "crypto/mem.h"
@@ -20,7 +20,7 @@ static enum status verify(void)
 	return mix_verify_var(&f.s, f.layer, mix_len(&f.s), room);
 }
 
-/* By the product, also the numbers. */
+/* Makes a mix step with the production code, including the decrypted numbers. */
 static enum status make(void)
 {
 	struct dlog_slot slots[DLOG_SLOTS_MIN];
@@ -44,7 +44,7 @@ static int by_size(const void *a, const void *b)
 	return (*x > *y) - (*x < *y);
 }
 
-/* Through three layers, each made of what the one before gave. */
+/* Runs three mix steps in sequence, and asserts that the same numbers come out. */
 static void assert_mixed(const uint32_t *numbers, size_t len)
 {
 	uint32_t want[MIXFORGE_MAX], have[MIXFORGE_MAX];
@@ -92,7 +92,7 @@ static void ciphertexts_of_nothing_are_mixed_too(void **state)
 	assert_int_equal(verify(), ST_OK);
 }
 
-/* A list that is summed in several parts. */
+/* The list is long enough to be verified in several chunks. */
 static void a_long_list_is_checked_to_its_end(void **state)
 {
 	enum { LONG = 1027 };
@@ -124,9 +124,10 @@ static void a_long_list_is_checked_to_its_end(void **state)
 	free(inputs);
 }
 
-/* --- lies ------------------------------------------------------------------------------------- */
+/* --- forgeries -------------------------------------------------------------------------------- */
 
-/* Which equation stops each; 0: several.  Without the right key no number comes out, either. */
+/* The equation that catches each forgery, or 0 if several do. A wrong key also breaks
+ * decryption. */
 static const unsigned int STOPS[MIXFORGE_LIES] = {
 	[MIXFORGE_UNCOUNTED] = 1, [MIXFORGE_BLENDED] = 2, [MIXFORGE_UNTIED] = 3,
 	[MIXFORGE_ALPHA] = 4, [MIXFORGE_BETA] = 5, [MIXFORGE_SWAPPED] = 5,
@@ -156,7 +157,7 @@ static void each_liar_is_refused_and_each_equation_is_needed(void **state)
 	}
 }
 
-/* Number i of the last layer, changed by so much. */
+/* Adds `by` to decrypted number i of the last step. */
 static void change_number(size_t i, int by)
 {
 	uint8_t *at = f.layer + f.s.len * MIX_ROW_BYTES + MIX_HEAD_BYTES + 4 * i + 3;
@@ -186,7 +187,7 @@ static void a_number_is_what_was_opened_and_a_ranking(void **state)
 	f.s.bound = 100;
 }
 
-/* --- places ----------------------------------------------------------------------------------- */
+/* --- binding to the statement ----------------------------------------------------------------- */
 
 static void a_layer_serves_one_place(void **state)
 {
@@ -208,7 +209,7 @@ static void a_layer_serves_one_place(void **state)
 	other[6].end = f.election_id;
 	group_generator(f.s.g, &generator);
 	other[7].y = &generator;
-	other[8].members = 1 | 4;                /* they have no whole key */
+	other[8].members = 1 | 4;                /* too few to hold the key */
 	other[9].members = 0;
 	other[10].members |= 1u << SHAMIR_MAX;
 	other[11].layer = MIXFORGE_LAYERS;
@@ -222,7 +223,7 @@ static void a_layer_serves_one_place(void **state)
 	assert_int_equal(mix_verify_var(&f.s, f.layer, mix_len(&f.s) + 12, room), ST_FORMAT);
 }
 
-/* Trustee 3's key makes the rest of the key 0 before the last layer. */
+/* Trustee 3's key share makes the remaining key 0 before the last step. */
 static void no_key_is_left_only_after_the_last_layer(void **state)
 {
 	static const uint32_t numbers[] = { 6, 2 };
@@ -278,7 +279,7 @@ static void hashed(struct scalar *x, const uint8_t *layer)
 	mix_challenge(&f.s, x, d, layer);
 }
 
-/* (s - s~) / (x - x~) for the answer at place i: what a mask that serves twice gives away. */
+/* Computes (s - s~) / (x - x~) for response i: the secret that a reused nonce would reveal. */
 static struct scalar told(const uint8_t *a, const struct scalar *x, const uint8_t *b,
                           const struct scalar *y, size_t i)
 {
@@ -302,7 +303,7 @@ static void two_turns_tell_nothing_of_the_key(void **state)
 	assert_int_equal(make(), ST_OK);
 	memcpy(first, f.layer, sizeof(first));
 	hashed(&x, first);
-	for (uint8_t i = 0; i < 3; i++) {   /* first the same layer once more, as after a fault */
+	for (uint8_t i = 0; i < 3; i++) {   /* first repeat the same step, as after a fault */
 		f.s.turn = i > 0;
 		f.s.members = members[i / 2];
 		assert_int_equal(make(), ST_OK);

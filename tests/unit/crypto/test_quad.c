@@ -1,6 +1,6 @@
 /*
- * test_quad.c: four products at once are those that the door of GMP gives, of any numbers below p,
- * and in whatever order they are asked for.
+ * test_quad.c: four-lane modular multiplication (quad.h) agrees with GMP, for any numbers below p
+ * and any order of queued operations.
  */
 #include "crypto/group/quad.h"
 #include "crypto/mem.h"
@@ -77,7 +77,7 @@ static void products_are_those_of_the_door(void **state)
 	}
 }
 
-/* Whoever needs a product that still waits gets it, and nobody's factors change under him. */
+/* A queued product is computed before its result is read or one of its factors is overwritten. */
 static void order_is_kept(void **state)
 {
 	for (size_t n = 0; n < GROUPS; n++) {

@@ -1,7 +1,8 @@
 /*
- * test_sign_differential.c: by tables of our own (sign_fast.h) exactly those signatures hold that
- * hold by libsodium, for every kind of key and point, and on many threads.  ROUNDS=100000 goes on
- * for longer.
+ * test_sign_differential.c: verification with precomputed tables (sign_fast.h) accepts exactly the
+ * signatures that libsodium accepts, for every kind of key and on many threads.
+ *
+ * ROUNDS sets the number of cases.
  */
 #include "crypto/group/fast/fast.h"
 #include "crypto/group/group.h"
@@ -64,7 +65,7 @@ static void assert_same(const uint8_t key[static LEN], const uint8_t sig[static 
 	assert_int_equal(sign_verify_bytes(key, sig, message, len), holds ? ST_OK : ST_SIGNATURE);
 }
 
-/* --- keys as they should be ------------------------------------------------------------------- */
+/* --- valid keys ------------------------------------------------------------------------------- */
 
 static void the_third_signature_of_a_key_is_found_by_its_table(void **state)
 {
@@ -72,7 +73,7 @@ static void the_third_signature_of_a_key_is_found_by_its_table(void **state)
 	struct signer s;
 
 	any_signer(&s);
-	sign_bytes(&s.secret, sig, &message, 1);   /* it is checked before it is given out */
+	sign_bytes(&s.secret, sig, &message, 1);   /* signing also verifies once */
 	for (int i = 1; i < TWICE; i++) {
 		assert_false(is_found(s.key, sig, &message, 1));
 		message = 2;
@@ -88,7 +89,7 @@ static void the_third_signature_of_a_key_is_found_by_its_table(void **state)
 	assert_true(is_found(s.key, sig, &message, 1));
 }
 
-/* All others are busy.  It has had no time yet. */
+/* All other keys are in frequent use, and the new table has not been used yet. */
 static void a_key_with_a_new_table_is_not_the_first_to_go(void **state)
 {
 	static const uint8_t message = 1;
@@ -142,7 +143,7 @@ static void signatures_and_their_mutants_are_judged_the_same(void **state)
 	}
 }
 
-/* Many more signatures that hold, and S with the order of the group added. */
+/* Valid signatures, and the same with the group's order added to S. */
 static void only_the_smallest_s_holds(void **state)
 {
 	static const uint8_t ORDER[LEN] = {
@@ -163,7 +164,7 @@ static void only_the_smallest_s_holds(void **state)
 	}
 }
 
-/* One that is false is found among those that hold, and so is a key without a table. */
+/* A batch fails if it has one invalid signature, or one key without a table. */
 static void many_hold_where_each_does(void **state)
 {
 	static const struct signable m = { .purpose = "test", .body = "m", .body_len = 1 };
@@ -192,7 +193,7 @@ static void many_hold_where_each_does(void **state)
 
 /* --- keys and points of other orders ---------------------------------------------------------- */
 
-/* Every encoding of a point of small order but those with a sign that x = 0 has not. */
+/* Every encoding of a small-order point, except those with a negative zero. */
 static const char *const SMALL[] = {
 	"0100000000000000000000000000000000000000000000000000000000000000",
 	"ecffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
@@ -208,7 +209,7 @@ static const char *const SMALL[] = {
 };
 enum { SMALL_LEN = sizeof(SMALL) / sizeof(SMALL[0]), SMALL_CANONICAL = 8 };
 
-/* S = r + h a, with h = SHA-512(R, key, message), whatever R says. */
+/* Sets S = r + h a, with h = SHA-512(R, key, message), even if R is not r B. */
 static void forge(uint8_t sig[static 2 * LEN], const uint8_t key[static LEN],
                   const uint8_t a[static LEN], const uint8_t r[static LEN], uint32_t message)
 {
@@ -225,10 +226,8 @@ static void forge(uint8_t sig[static 2 * LEN], const uint8_t key[static LEN],
 	crypto_core_ed25519_scalar_add(sig + LEN, h, r);
 }
 
-/*
- * A key a B + T with T of small order, R of small order or r B: half of the sums and more are right
- * but for a point of small order, and some are right altogether.
- */
+/* The key is a B + T, with T of small order, and R is r B or of small order. Most equations are
+ * then off by a small-order point, and some hold exactly. */
 static void keys_and_points_with_torsion_are_judged_the_same(void **state)
 {
 	uint8_t a[LEN], r[LEN], key[LEN], small[LEN], point[LEN], sig[SIGN_BYTES];
@@ -287,7 +286,7 @@ static void *judge(void *arg)
 	uintptr_t wrong = 0;
 
 	for (uint32_t i = 0; i < 40 * rounds; i++) {
-		/* Few keys at a time, and always others. */
+		/* A small working set of keys, which keeps changing. */
 		size_t k = (i / 200 * 7 + i % 9) % MORE_KEYS;
 
 		wrong += sign_verify_bytes(c->signers[k].key, c->sig[k], "m", 1) != ST_OK;

@@ -1,6 +1,6 @@
 /*
- * test_sign_fault.c: a signature that a fault changed never leaves (attacks.md N97).  The linker
- * puts what is below in the place of libsodium's maker of signatures.
+ * test_sign_fault.c: a signature that a hardware fault has corrupted is never returned (attacks.md
+ * N97). The test wraps libsodium's signing function to inject faults.
  */
 #include "crypto/mem.h"
 #include "crypto/sign.h"
@@ -13,7 +13,7 @@
 
 #include <sodium.h>
 
-/* Which of the calls gives a false one, bit by bit of their number; and how it is false. */
+/* The injected fault. `at` is a bit mask of the calls that it affects. */
 static struct {
 	unsigned int at;
 	bool is_nonce;      /* another nonce: each such signature verifies */
@@ -99,7 +99,7 @@ static void a_bit_that_a_fault_changed_does_not_leave(void **state)
 	fault.bit = 0;
 }
 
-/* It verifies, and beside a sound one it gives the secret away all the same. */
+/* Such a signature verifies, but together with a correct one it reveals the secret key. */
 static void a_nonce_that_a_fault_changed_does_not_leave(void **state)
 {
 	uint8_t sig[SIGN_BYTES];

@@ -1,7 +1,8 @@
 /*
- * test_sign_many_differential.c: signatures that are checked together (sign_many.h) hold exactly
- * where each holds by libsodium, also where R has a part of small order that a plain sum would not
- * see.  ROUNDS=1000 goes on for longer.
+ * test_sign_many_differential.c: batch verification (sign_many.h) succeeds exactly if libsodium
+ * accepts each signature, even if R has a small-order component that a plain sum would miss.
+ *
+ * ROUNDS sets the number of cases.
  */
 #include "crypto/group/fast/fast.h"
 #include "crypto/group/group.h"
@@ -34,7 +35,7 @@ static struct signable message(const size_t *i)
 	return (struct signable){ .purpose = "test", .body = i, .body_len = sizeof(*i) };
 }
 
-/* By signer i % KEYS: R = r B + more, and S that is right for r B. */
+/* Makes signature i by signer i % KEYS, with R = r B + more and the S that is correct for r B. */
 static void sign_with(size_t i, const uint8_t more[static LEN], const uint8_t r[static LEN])
 {
 	const struct signer *s = &signers[i % KEYS];
@@ -67,7 +68,7 @@ static bool library_says(size_t i)
 	return crypto_sign_verify_detached(sigs[i], digest, sizeof(digest), signers[i % KEYS].key) == 0;
 }
 
-/* The first `len`, some of them together as in a certificate. */
+/* Batch-verifies the first `len` signatures, some grouped as in a certificate. */
 static bool hold_together(size_t len)
 {
 	sign_many_begin(&many);
@@ -131,7 +132,7 @@ static void those_that_hold_do_and_one_false_is_noticed(void **state)
 		assert_false(library_says(which) || hold_together(ALL));
 		sigs[which][at] ^= change;
 	}
-	/* Two whose errors cancel where both have the same weight. */
+	/* Two errors that would cancel if both had the same weight. */
 	sodium_add(sigs[0] + LEN, NOTHING, LEN);
 	sodium_sub(sigs[KEYS] + LEN, NOTHING, LEN);
 	assert_false(hold_together(ALL));
@@ -140,7 +141,7 @@ static void those_that_hold_do_and_one_false_is_noticed(void **state)
 	assert_true(hold_together(ALL));
 }
 
-/* Every encoding of a point of small order, those with another one last. */
+/* Every encoding of a small-order point, with the non-canonical ones last. */
 static const char *const SMALL[POINTS] = {
 	"0100000000000000000000000000000000000000000000000000000000000000",
 	"ecffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
@@ -155,7 +156,7 @@ static const char *const SMALL[POINTS] = {
 	"eeffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
 };
 
-/* What a check of 8 times the sum would take. */
+/* Cofactored verification would accept these. */
 static void a_part_of_small_order_in_r_is_noticed(void **state)
 {
 	static const uint8_t zero[LEN];
@@ -163,13 +164,13 @@ static void a_part_of_small_order_in_r_is_noticed(void **state)
 
 	for (size_t t = 0; t < POINTS; t++) {
 		hex_exact(small, LEN, SMALL[t]);
-		sign_with(7, small, zero);         /* nothing else */
+		sign_with(7, small, zero);         /* R is only the small-order point */
 		assert_false(library_says(7) || hold_together(ALL));
 		if (t > 0 && t < 8) {
 			crypto_core_ed25519_scalar_random(r);
 			sign_with(7, small, r);
 			assert_false(library_says(7) || hold_together(ALL));
-			/* Two of them: their small parts cancel, where the order is 2. */
+			/* In two such signatures, components of order 2 cancel. */
 			sign_with(8, small, r);
 			assert_false(library_says(8) || hold_together(ALL));
 		}
@@ -194,7 +195,7 @@ static void another_form_of_s_or_r_is_noticed(void **state)
 	assert_true(hold_together(ALL));
 }
 
-/* The numbers below 19 fit into 255 bits once more, with p added. */
+/* Numbers below 19 have a second 255-bit encoding, with p added. */
 static void a_point_is_read_in_one_form(void **state)
 {
 	struct fast_edwards_niels out;
@@ -212,7 +213,7 @@ static void a_point_is_read_in_one_form(void **state)
 	assert_true(points > 3);
 }
 
-/* The library takes some signatures by such a key: here each has to be checked by itself. */
+/* libsodium accepts some signatures by such a key, so each must be verified singly. */
 static void a_key_outside_the_subgroup_is_left_to_the_library(void **state)
 {
 	const struct signer before = signers[1];
@@ -255,7 +256,7 @@ static void there_is_room_for_so_many_and_so_many_keys(void **state)
 
 /* --- the sum ---------------------------------------------------------------------------------- */
 
-/* By the library: each point so often as its weight says. */
+/* The library computes the same weighted sum. */
 static void a_sum_is_that_of_the_library(void **state)
 {
 	enum { FEW = 8 };
@@ -285,7 +286,7 @@ static void a_sum_is_that_of_the_library(void **state)
 	}
 }
 
-/* Each of the 128 sums is looked at. */
+/* Each of the 128 subset sums must be checked. */
 static void any_bit_of_a_weight_finds_a_point_outside_the_subgroup(void **state)
 {
 	static double work[FAST_SUBSETS_DOUBLES];

@@ -1,7 +1,7 @@
 /*
- * test_sign_rule.c: which keys and signatures hold is decided by protocol.md 5.2 and by no library.
- * The linker leads what libsodium says of them through this program, so that it can be any release,
- * or one that there is not.  The cases are those of tests/vectors/verify/signature.json.
+ * test_sign_rule.c: protocol.md 5.2, not the library, decides which keys and signatures are valid.
+ * The test wraps libsodium's verdicts to imitate any release of it. The cases are those of
+ * tests/vectors/verify/signature.json.
  */
 #include "crypto/group/fast/fast.h"
 #include "crypto/sign.h"
@@ -16,7 +16,7 @@ enum { TRIES = 12 };
 
 static json_t *cases;
 
-/* The secret of the first case, whose key is sound, and of one whose key has a part of order 2. */
+/* The seed of the first case's valid key, and the name of a case whose key has order-2 torsion. */
 static const char SEED[] = "4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb";
 static const char TWISTED[] = "the key and 4/8, where that is not seen";
 
@@ -70,7 +70,7 @@ static const char *verdict(const struct read_case *c)
 	return sign_verify_bytes(c->key, c->sig, c->message, c->len) == ST_OK ? "holds" : "signature";
 }
 
-/* The third time a key may have a table. */
+/* Repeats each case, because the third verification may use a precomputed table. */
 static void every_case_is_judged_by_the_rule_whatever_the_library_says(void **state)
 {
 	const size_t len = json_array_size(cases);
@@ -87,7 +87,7 @@ static void every_case_is_judged_by_the_rule_whatever_the_library_says(void **st
 	}
 }
 
-/* Many signatures by the first key, and in one place the second. */
+/* Batch-verifies many signatures by the first key, and one by the second at index `place`. */
 static bool hold_together(const struct signable *m, uint8_t key[2][SIGN_KEY_BYTES],
                           uint8_t sig[2][SIGN_BYTES], size_t place)
 {
@@ -103,10 +103,8 @@ static bool hold_together(const struct signable *m, uint8_t key[2][SIGN_KEY_BYTE
 	return sign_many_verify(&many);
 }
 
-/*
- * Whoever has a key's secret says that the key is that and a point of order 2.  Every other
- * signature is then wrong by that point, which random weights hide half of the time.
- */
+/* A signer adds a point of order 2 to their public key. Half of their signatures are then off by
+ * that point, which random weights hide half of the time. */
 static void a_key_outside_the_subgroup_holds_nothing_among_many(void **state)
 {
 	uint8_t key[2][SIGN_KEY_BYTES], sig[2][SIGN_BYTES], seed[SIGN_SEED_BYTES], body = 0;
@@ -129,7 +127,7 @@ static void a_key_outside_the_subgroup_holds_nothing_among_many(void **state)
 	memcpy(secret[1].bytes + SIGN_SEED_BYTES, key[1], sizeof(key[1]));
 	for (; body < TRIES; body++) {
 		sign_digest(digest, &m);
-		for (size_t i = 0; i < 2; i++)   /* sign_message would not let the second out */
+		for (size_t i = 0; i < 2; i++)   /* sign_message would refuse the second */
 			assert_int_equal(crypto_sign_detached(sig[i], NULL, digest, sizeof(digest),
 			                                      secret[i].bytes), 0);
 		assert_int_equal(hold_together(&m, key, sig, SIGN_MANY_MIN), fast_base() != NULL);

@@ -1,5 +1,5 @@
 /*
- * acts.c: drafts what a town's officials say, and signs it as they would (acts.h).
+ * acts.c: drafts and signs the officials' transactions of a test election (acts.h).
  */
 #include "tests/unit/lib/acts.h"
 #include "tests/unit/lib/test.h"

@@ -1,6 +1,6 @@
 /*
- * acts.h: a town of format 2 whose officials act: what they draft is signed by whoever must, and
- * put together, as with the offline programs.
+ * acts.h: a ready-made in-memory election of format 2 (struct town), and helpers that sign and
+ * combine its officials' proposals ("acts") as the offline tools do.
  */
 #ifndef KALPIS_TESTS_UNIT_LIB_ACTS_H
 #define KALPIS_TESTS_UNIT_LIB_ACTS_H
@@ -8,30 +8,29 @@
 #include "common/office/draft.h"
 #include "tests/unit/lib/town.h"
 
-/*
- * Three trustees, of whom two; English and French; deputies; the polls close at ACTS_CLOSES.  Units
- * north (style n) and south (style s), which small groups join; both vote on "mayor", ada, alan or
- * blank, and south alone on "parks", up to 20 points for oak and elm.  publish_min 3.
- */
+/* The definition: two of three trustees, English and French, deputies, closing at ACTS_CLOSES, and
+ * publish_min 3. Its units are north (style n) and south (style s), which merge if small. Both vote
+ * on "mayor" (ada, alan or blank). South also votes on "parks" (20 points for oak and elm). */
 extern const char ACTS_TOWN[];
 enum { ACTS_CLOSES = 29001000 };   /* a town's clock begins at 29000000 */
 
-/* A town in this phase, from PHASE_COMMIT to PHASE_CLOSED, with these voters of style n and s. */
+/* Creates an election in a phase from PHASE_COMMIT to PHASE_CLOSED, with these numbers of
+ * voters. */
 struct town *acts_town(const char *definition, enum election_phase phase, uint32_t north,
                        uint32_t south);
 void acts_town_free(struct town *t);
 
 /* The approval of a signer: 1..n or enum act_signer. */
 struct approval acts_approve(struct town *t, const struct proposal *p, unsigned int signer);
-/* Signed by these, ended by 0, and put together; fails the test when it is refused. */
+/* Combines the approvals of `signers`, a list that ends with 0. Fails the test on a refusal. */
 struct town_tx acts_sign(struct town *t, const struct proposal *p, const unsigned int *signers);
-/* The closing of kiosk 0, which lists these trackers, ascending. */
+/* Kiosk 0's close-of-poll report, which lists these trackers in ascending order. */
 struct town_tx acts_closing(struct town *t, const uint8_t (*trackers)[32], size_t count);
-/* The same behind the time to finish: trustees 1 and 3 sign it, too. */
+/* The same after the grace period, so trustees 1 and 3 sign it too. */
 struct town_tx acts_late_closing(struct town *t, const uint8_t (*trackers)[32], size_t count);
-/* The phase change of the present step, as act_propose says it, signed. */
+/* Proposes and signs the next phase change. */
 struct town_tx acts_next(struct town *t, enum tx_type type);
-/* The same, into a block. */
+/* Like acts_next, and adds it to the chain. */
 void acts_step(struct town *t, enum tx_type type);
 
 #endif

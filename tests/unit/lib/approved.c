@@ -1,5 +1,5 @@
 /*
- * approved.c: draws a screen as text, and compares it line by line with its file.
+ * approved.c: renders a screen as text, and compares it line by line with its snapshot.
  */
 #include "tests/unit/lib/approved.h"
 
@@ -37,7 +37,7 @@ static size_t sheet_attributes(size_t len)
 	return len;
 }
 
-/* The grid as a text file, after what is on the sheet. */
+/* Appends the grid to the rendered text. */
 static size_t sheet_grid(size_t len)
 {
 	char row[GRID_ROW_BYTES];
@@ -62,7 +62,7 @@ static bool lie_over_each_other(const struct draw_target *a, const struct draw_t
 	       a->column < b->column + b->columns && b->column < a->column + a->columns;
 }
 
-/* Else a finger presses what it does not see. */
+/* Touch targets must not overlap, or a touch could activate a hidden one. */
 static void targets_lie_apart(const struct screen *s)
 {
 	struct layout l;

@@ -1,17 +1,17 @@
 /*
- * approved.h: screens as they were looked at and approved: tests/screens/NAME-COLUMNSxROWS.txt.
+ * approved.h: snapshot tests of kiosk screens, against tests/screens/NAME-COLUMNSxROWS.txt.
  *
- * After a change that is meant: `make screens` writes the files anew; then look at the difference.
+ * After an intended change, run `make screens` and review the difference.
  */
 #ifndef KALPIS_TESTS_UNIT_LIB_APPROVED_H
 #define KALPIS_TESTS_UNIT_LIB_APPROVED_H
 
 #include "voter-client/kiosk/screen/screen.h"
 
-/* A screen drawn at this size: every page that is read first, with all attributes, as text.
- * Static; valid until the next call.  Nothing to press may lie under anything else. */
+/* Renders a screen as text with attributes, including its introductory pages. Asserts that touch
+ * targets do not overlap. The result is valid until the next call. */
 const char *approved_sheet(const struct screen *s, uint16_t columns, uint16_t rows);
-/* Is that sheet the one of tests/screens/NAME-COLUMNSxROWS.txt? */
+/* Asserts that the last rendering equals tests/screens/NAME-COLUMNSxROWS.txt. */
 void approved_compare(const char *name, uint16_t columns, uint16_t rows);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * bell.c: listens on a unix socket, and counts who rings (bell.h).
+ * bell.c: listens on a Unix socket for wake-up requests (bell.h).
  */
 #include "tests/unit/lib/bell.h"
 

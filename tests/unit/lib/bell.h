@@ -1,6 +1,5 @@
 /*
- * bell.h: the door where CometBFT is told that something waits, in tests: a unix socket on which
- * any request is a ring.
+ * bell.h: a fake of CometBFT's RPC socket. Any request on it means that the node wants a block.
  */
 #ifndef KALPIS_TESTS_UNIT_LIB_BELL_H
 #define KALPIS_TESTS_UNIT_LIB_BELL_H
@@ -12,10 +11,10 @@ struct bell {
 	int caller;                       /* -1: none */
 };
 
-/* What was at this path is replaced. */
+/* Listens at path, replacing any file there. */
 void bell_open(struct bell *b, const char *path);
 void bell_close(struct bell *b);
-/* Has it rung since? */
+/* Has a request arrived since the last call? */
 bool bell_heard(struct bell *b);
 
 #endif

@@ -16,7 +16,7 @@
 
 enum { ROOM = ABCI_REQUEST_BYTES_MAX + 64 };
 
-/* --- coming and going ------------------------------------------------------------------------- */
+/* --- connecting ------------------------------------------------------------------------------- */
 
 bool caller_open(struct caller *c, const char *path)
 {
@@ -44,7 +44,7 @@ void caller_close(struct caller *c)
 	*c = (struct caller){ .fd = -1 };
 }
 
-/* --- asking ----------------------------------------------------------------------------------- */
+/* --- requests --------------------------------------------------------------------------------- */
 
 static void put_time(struct writer *w, uint32_t number, int64_t time_s)
 {
@@ -66,7 +66,7 @@ static void put_validators(struct writer *w, const struct abci_request *r)
 	}
 }
 
-/* The three kinds that are about a block differ in where its transactions stand. */
+/* The three requests about a block have its transactions in different fields. */
 static void put_block(struct writer *w, const struct abci_request *r)
 {
 	uint32_t txs = r->kind == ABCI_PREPARE_PROPOSAL ? 2 : 1;
@@ -75,7 +75,7 @@ static void put_block(struct writer *w, const struct abci_request *r)
 		abci_put_u64(w, 1, (uint64_t)r->max_tx_bytes);
 	if (r->txs > 0)
 		abci_put_item(w, txs, r->tx.at, r->tx.len);
-	abci_put_item(w, txs + 1, NULL, 0);   /* the last commit, of which we need nothing */
+	abci_put_item(w, txs + 1, NULL, 0);   /* the last commit, which the node ignores */
 	abci_put_u64(w, 5, (uint64_t)r->height);
 	put_time(w, 6, r->time_s);
 	abci_put_bytes(w, 8, r->proposer.at, r->proposer.len);
@@ -120,7 +120,7 @@ void caller_ask(struct caller *c, const struct abci_request *request)
 	c->open = request->kind;
 }
 
-/* --- hearing ---------------------------------------------------------------------------------- */
+/* --- responses -------------------------------------------------------------------------------- */
 
 static bool read_field(struct abci_response *out, const struct abci_field *f)
 {
@@ -135,7 +135,7 @@ static bool read_field(struct abci_response *out, const struct abci_field *f)
 	else if ((out->kind == ABCI_CHECK_TX || out->kind == ABCI_QUERY) && f->number == 1)
 		out->code = (uint32_t)f->value;
 	else if (out->kind == ABCI_FINALIZE_BLOCK && f->number == 2)
-		out->txs += f->len == 0;   /* a result that says anything is none of ours */
+		out->txs += f->len == 0;   /* the node's results are always empty */
 	else if ((out->kind == ABCI_INIT_CHAIN && f->number == 3) ||
 	         (out->kind != ABCI_INIT_CHAIN && f->number == 5))
 		out->app_hash = bytes;
@@ -177,7 +177,7 @@ static bool move_bytes(struct caller *c)
 	return n > 0 || (n < 0 && errno == EAGAIN);
 }
 
-/* The answer, and behind it that to FLUSH, which is always the same. */
+/* Reads a response, and the constant response to FLUSH that follows it. */
 static enum status take_answer(struct caller *c, struct abci_response *answer)
 {
 	static const uint8_t flushed[] = { 0x02, 0x1a, 0x00 };

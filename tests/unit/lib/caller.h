@@ -1,10 +1,8 @@
 /*
- * caller.h: one connection of an engine to our socket, as CometBFT has four of them: the other
- * side of engine/comet/socket.h, for tests.
+ * caller.h: a non-blocking ABCI client that acts as one of CometBFT's four connections to
+ * engine/comet/socket.h. It has one request open at a time, followed by a FLUSH.
  *
- * Nothing blocks.  One call is open at a time, and a FLUSH follows it, as CometBFT does.
- *
- * Invariant: an answer that is not to the open call ends the connection.
+ * Invariant: a response that does not match the open request ends the connection.
  */
 #ifndef KALPIS_TESTS_UNIT_LIB_CALLER_H
 #define KALPIS_TESTS_UNIT_LIB_CALLER_H
@@ -22,12 +20,10 @@ struct caller {
 bool caller_open(struct caller *c, const char *path);
 void caller_close(struct caller *c);
 
-/* Asks with the fields of the request that its kind has; of txs there are 0 or 1. */
+/* Sends a request, which may hold at most one transaction. */
 void caller_ask(struct caller *c, const struct abci_request *request);
-/*
- * ST_OK: the answer to the open call, borrowed until the next.  ST_AGAIN: not yet.  ST_IO: the
- * application is gone, or says what it must not.
- */
+/* Returns ST_OK with the response, which is valid until the next call; ST_AGAIN if it has not
+ * arrived; or ST_IO if the application has gone or has broken the protocol. */
 enum status caller_hear(struct caller *c, struct abci_response *answer);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * eight.c: builds the arithmetic in eight lanes on plain words (eight.h).
+ * eight.c: compiles the eight-lane arithmetic with emulated vector operations (eight.h).
  */
 #define FAST_WORDS_ARE_PLAIN
 

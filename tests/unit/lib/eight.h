@@ -1,6 +1,6 @@
 /*
- * eight.h: the arithmetic in eight lanes (fast_eight.h) in plain C, for processors that have no
- * AVX-512 IFMA: the same sources, with other words below them.
+ * eight.h: the eight-lane backend (fast_eight.h) with its vector operations emulated in plain C, so
+ * that it can be tested without AVX-512 IFMA.
  */
 #ifndef KALPIS_TEST_EIGHT_H
 #define KALPIS_TEST_EIGHT_H

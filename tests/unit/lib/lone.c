@@ -15,8 +15,8 @@
 #include <string.h>
 
 const uint8_t LONE_OWNER[WAL_OWNER_BYTES] = { 1 };
-static struct town *town;        /* of the newest node */
-static unsigned int nodes;       /* so far: each has files of its own */
+static struct town *town;        /* the newest node's election */
+static unsigned int nodes;       /* a counter, for unique file names */
 
 static uint64_t minutes(void)
 {

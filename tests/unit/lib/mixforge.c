@@ -1,4 +1,7 @@
-/* mixforge.c: see mixforge.h. */
+/*
+ * mixforge.c: an independent prover and verifier of mix steps ("layers"), which can forge them. See
+ * mixforge.h. Symbols and equation numbers are those of protocol-mix.md.
+ */
 #include "tests/unit/lib/mixforge.h"
 
 #include "crypto/group/elgamal.h"
@@ -10,7 +13,7 @@
 
 enum { MEMBERS = 1 | 4 | 8, T = MIXFORGE_LAYERS, MAX = MIXFORGE_MAX };
 
-/* --- sums ------------------------------------------------------------------------------------- */
+/* --- arithmetic ------------------------------------------------------------------------------- */
 
 static const struct group *G(void)
 {
@@ -119,7 +122,7 @@ void mixforge_inputs(struct mixforge *f, uint8_t layer, const uint32_t *numbers,
 
 struct row {
 	struct element part[MIX_T + 1];
-	struct scalar r, c, chain, w, w_chain, u;   /* u: that of its input */
+	struct scalar r, c, chain, w, w_chain, u;   /* u is the weight of the row's input */
 };
 
 struct liar {
@@ -133,7 +136,7 @@ struct liar {
 	struct row row[MAX];
 	struct scalar u[MAX];
 	uint8_t d[HASH512_BYTES];
-	struct scalar end;                /* what the end of the chain has of g */
+	struct scalar end;                /* the multiple of g in the chain's last element */
 };
 
 static bool is_mixed_up(const struct liar *l)
@@ -168,7 +171,7 @@ static void encrypt(const struct liar *l, struct row *row, const struct cipherte
 	put(&row->part[MIX_BETA], &row->r, &l->p.after);
 }
 
-/* The rows of 0 and 1 become combinations: (a, b) is (a / 2, 2 b) or (a - b, 2 b). */
+/* Replaces the rows (a, b) of inputs 0 and 1 with (a / 2, 2 b) or (a - b, 2 b). */
 static void mix_up(struct liar *l)
 {
 	struct row *a = &l->row[l->at[0]], *b = &l->row[l->at[1]];
@@ -223,7 +226,7 @@ static void make_outputs(struct liar *l)
 		mix_up(l);
 }
 
-/* Input i is committed to as the F of its row; c has that row's number, here as there. */
+/* The commitment for input i uses the generator F and the randomness c of its output row. */
 static void make_commitments(struct liar *l)
 {
 	const struct element *F = l->f->bases + 1;
@@ -248,7 +251,7 @@ static void make_commitments(struct liar *l)
 	}
 }
 
-/* What u' must be for c, or for the outputs, to be opened. */
+/* Chooses the weights u' that make either the commitments or the outputs verify. */
 static void choose_u(struct liar *l)
 {
 	struct scalar *a = &l->row[l->at[0]].u, *b = &l->row[l->at[1]].u;
@@ -312,7 +315,7 @@ static void make_chain(struct liar *l)
 	}
 }
 
-/* --- the bytes -------------------------------------------------------------------------------- */
+/* --- encoding --------------------------------------------------------------------------------- */
 
 static void write_rows(struct liar *l, size_t parts)
 {
@@ -322,7 +325,7 @@ static void write_rows(struct liar *l, size_t parts)
 			             &l->row[i].part[k]);
 }
 
-/* mask[i] is that of s_(i + 1). */
+/* mask[i] is the nonce of the response s_(i + 1). */
 static void write_ts(struct liar *l, const struct scalar mask[MIX_ANSWERS], uint8_t *out)
 {
 	const struct scalar less = minus(&mask[3]), lambda = times(&mask[4], &l->p.lambda);
@@ -357,7 +360,7 @@ static void write_answer(uint8_t *out, const struct scalar *mask, const struct s
 	group_scalar_encode(G(), out, &s);
 }
 
-/* What the answers of the head are about. */
+/* Computes the secrets that the responses in the step's head prove knowledge of. */
 static void sum_known(const struct liar *l, struct scalar known[MIX_ANSWERS])
 {
 	const struct scalar one = number(1);
@@ -397,7 +400,7 @@ static void write_answers(struct liar *l, const struct scalar mask[MIX_ANSWERS],
 	}
 }
 
-/* A number that is none becomes 0. */
+/* Writes the decrypted numbers, and 0 for one that cannot be decoded. */
 static void write_numbers(const struct liar *l, uint8_t *out)
 {
 	for (size_t i = 0; i < l->f->s.len; i++) {
@@ -450,7 +453,7 @@ void mixforge_make(struct mixforge *f, enum mixforge_lie lie)
 
 /* --- each equation alone ---------------------------------------------------------------------- */
 
-/* A layer as it was read. */
+/* A decoded mix step. */
 struct seen {
 	struct ciphertext in[MAX];
 	struct element part[MAX][MIX_T + 1];

@@ -1,9 +1,9 @@
 /*
- * mixforge.h: a small election whose numbers are mixed, trustees who lie in a layer, and each
- * equation of protocol-mix.md 4 looked at alone.
+ * mixforge.h: forges mix steps ("layers") of a small election, and checks each equation of
+ * protocol-mix.md 4 separately.
  *
- * Invariant: a liar knows every key and how each ballot was encrypted, and proves all that can be
- * proved.  One whom a single equation stops is let in by a verifier without that equation.
+ * Invariant: the forger knows all keys and all randomness, and satisfies as many equations as it
+ * can. If only one equation catches a forgery, a verifier without it would accept the forgery.
  */
 #ifndef KALPIS_TESTS_UNIT_LIB_MIXFORGE_H
 #define KALPIS_TESTS_UNIT_LIB_MIXFORGE_H
@@ -36,16 +36,16 @@ struct mixforge {
 	uint8_t election_id[MIX_HASH_BYTES];
 	uint8_t end[MIX_HASH_BYTES];
 	uint8_t inputs[MIXFORGE_MAX * MIX_CIPHERTEXT_BYTES];
-	struct scalar opening[MIXFORGE_MAX];     /* of the inputs */
+	struct scalar opening[MIXFORGE_MAX];     /* the inputs' randomness */
 	struct scalar number[MIXFORGE_MAX];
 	uint8_t layer[MIXFORGE_MAX * (MIX_ROW_BYTES + 4) + MIX_HEAD_BYTES];
 };
 
-/* Keys of trustees 1 to 5, of whom 1, 3 and 4 mix; and f->s for a first layer of nothing. */
+/* Makes keys for trustees 1 to 5, of whom 1, 3 and 4 mix, and sets f->s to an empty first step. */
 void mixforge_init(struct mixforge *f);
-/* These numbers are what layer k gets, encrypted for the keys that are left then. */
+/* Sets the input of step `layer` to these numbers, encrypted under the key that remains then. */
 void mixforge_inputs(struct mixforge *f, uint8_t layer, const uint32_t *numbers, size_t len);
-/* A layer of f->s into f->layer, with the numbers that it opens to.  len >= 2 for a lie. */
+/* Makes the step for f->s in f->layer. A forgery needs at least two inputs. */
 void mixforge_make(struct mixforge *f, enum mixforge_lie lie);
 /* Bit i: equation (i) of the document does not hold. */
 unsigned int mixforge_fails(const struct mixforge *f);

@@ -1,8 +1,6 @@
 /*
- * must.h: what a test takes for granted where no assertion of cmocka's can be caught: in fuzzers,
- * benches and makers of cases.
- *
- * Invariant: what does not hold ends the program, and whoever runs it counts that as a failure.
+ * must.h: assertions for programs without cmocka: fuzzers, benchmarks and generators of test cases.
+ * A failed assertion ends the program.
  */
 #ifndef KALPIS_TESTS_UNIT_LIB_MUST_H
 #define KALPIS_TESTS_UNIT_LIB_MUST_H
@@ -19,7 +17,7 @@ static inline void must(bool what)
 		abort();
 }
 
-/* Says which status it was. */
+/* Prints the status if it is not ST_OK. */
 static inline void must_ok(enum status st)
 {
 	if (st != ST_OK)

@@ -1,5 +1,5 @@
 /*
- * orderer.c: plays the calls of CometBFT to applications, in all their orders (orderer.h).
+ * orderer.c: simulates the sequences of ABCI calls that CometBFT can make (orderer.h).
  */
 #include "tests/unit/lib/orderer.h"
 
@@ -99,7 +99,7 @@ static void end(struct orderer *o, struct orderer_node *p)
 	orderer_stop(o, (size_t)(p - o->node));
 }
 
-/* --- carrying out what is decided ------------------------------------------------------------- */
+/* --- executing decided blocks ----------------------------------------------------------------- */
 
 static struct abci_request about(const struct orderer *o, enum abci_kind kind, uint64_t height,
                                  const struct orderer_block *b)
@@ -119,7 +119,7 @@ static bool catch_up(struct orderer *o, struct orderer_node *p)
 	if (p->stage != ORDERER_READY || next > o->height)
 		return false;
 	if (next > p->stored)
-		p->stored = next;   /* on the disk before the application hears of it */
+		p->stored = next;   /* stored before the application is called */
 	r = about(o, ABCI_FINALIZE_BLOCK, next, &o->block[next]);
 	caller_ask(&p->consensus, &r);
 	p->stage = ORDERER_FINALIZES;
@@ -145,7 +145,7 @@ static void take_commit(struct orderer_node *p)
 	p->stage = ORDERER_READY;
 }
 
-/* Handshaker.ReplayBlocks: what the application has decides what it is told. */
+/* Like CometBFT's Handshaker.ReplayBlocks: the application's height decides what is replayed. */
 static void take_info(struct orderer *o, struct orderer_node *p, const struct abci_response *r)
 {
 	uint64_t height = (uint64_t)r->height;
@@ -157,7 +157,7 @@ static void take_info(struct orderer *o, struct orderer_node *p, const struct ab
 		return;
 	}
 	if (height == p->stored && p->stored == p->state + 1)
-		p->state++;   /* committed, and stopped before that was written down */
+		p->state++;   /* it stopped between the commit and saving its state */
 	p->replayed = p->stored == 0 ? 0 : height;
 	if (height == 0) {
 		caller_ask(&p->consensus, &o->genesis);
@@ -174,7 +174,7 @@ static bool is_majority(const struct orderer *o, unsigned int nodes)
 	return (size_t)3 * nodes > (size_t)2 * o->n;
 }
 
-/* In consensus about the next block. */
+/* Is this node up to date, and taking part in consensus? */
 static bool is_there(const struct orderer *o, const struct orderer_node *p)
 {
 	return p->stage == ORDERER_READY && p->replayed == o->height;
@@ -205,7 +205,7 @@ static void begin_round(struct orderer *o, uint64_t now_ms, uint32_t round)
 		o->node[i].is_asked = false;
 }
 
-/* Does anybody want a block?  The first comes unasked, and after a first round they go on. */
+/* Should a round start? The first block needs no request, nor do further rounds at one height. */
 static bool is_wanted(struct orderer *o)
 {
 	unsigned int awake = 0;
@@ -217,7 +217,7 @@ static bool is_wanted(struct orderer *o)
 	return is_majority(o, awake);
 }
 
-/* The time of a block is that of the votes for the one before it, so old after a rest. */
+/* A block has the time of the votes for its parent, which is old after an idle period. */
 static void propose(struct orderer *o, struct orderer_node *p)
 {
 	struct abci_request r;
@@ -254,7 +254,7 @@ static void take_vote(struct orderer *o, struct orderer_node *p, const struct ab
 	o->accepts += r->accept && p->is_asked && !p->is_strange;
 }
 
-/* Whoever has not been asked in this round.  *open: somebody has yet to answer. */
+/* Asks the nodes that have not been asked in this round. Sets *open if an answer is pending. */
 static bool ask_for_votes(struct orderer *o, bool *open)
 {
 	bool any = false;
@@ -277,7 +277,7 @@ static bool ask_for_votes(struct orderer *o, bool *open)
 	return any;
 }
 
-/* A decision, or another round: with this proposal, if enough have seen that it was accepted. */
+/* Decides the block, or starts another round, which may repeat an accepted proposal. */
 static void end_round(struct orderer *o, uint64_t now_ms)
 {
 	bool is_accepted = o->step == ORDERER_VOTING && is_majority(o, o->accepts);
@@ -353,7 +353,7 @@ static bool check_bell(struct orderer *o, struct orderer_node *p)
 	return true;
 }
 
-/* --- turns ------------------------------------------------------------------------------------ */
+/* --- simulation steps ------------------------------------------------------------------------- */
 
 static void take(struct orderer *o, struct orderer_node *p, const struct abci_response *r)
 {
@@ -371,7 +371,7 @@ static void take(struct orderer *o, struct orderer_node *p, const struct abci_re
 		p->stage = ORDERER_READY;
 }
 
-/* An application that ends takes its CometBFT with it. */
+/* Reads a node's responses. If its application has exited, its CometBFT stops too. */
 static bool listen_to(struct orderer *o, struct orderer_node *p)
 {
 	struct abci_response r;

@@ -1,5 +1,5 @@
 /*
- * printout.h: the printer of a test: it says what the test wants, and keeps what it was given.
+ * printout.h: a fake printer. Tests set its status, and read what it has printed.
  */
 #ifndef KALPIS_TESTS_UNIT_LIB_PRINTOUT_H
 #define KALPIS_TESTS_UNIT_LIB_PRINTOUT_H
@@ -10,16 +10,16 @@ enum { PRINTOUT_MAX = 16 };
 
 struct printout {
 	enum printer_paper paper;
-	enum printer_job job, next;         /* what becomes of a paper; BUSY: nothing yet */
+	enum printer_job job, next;         /* outcomes of the current and next job */
 	unsigned int count;
 	char text[PRINTOUT_MAX][SHEET_BYTES];   /* what was printed, whole or not */
 	bool is_whole[PRINTOUT_MAX];
 };
 extern struct printout printout;
 
-/* Each paper comes out, and none was printed yet. */
+/* Resets the printer, so that it is empty and every job succeeds. */
 const struct printer *printout_begin(void);
-/* The text of the last paper; "" when there is none. */
+/* The text of the last printout, or "". */
 const char *printout_last(void);
 
 #endif

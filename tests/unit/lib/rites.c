@@ -1,5 +1,5 @@
 /*
- * rites.c: tries the steps of the key ceremony, and takes them back (rites.h).
+ * rites.c: applies and undoes the blocks of a key ceremony (rites.h).
  */
 #include "tests/unit/lib/rites.h"
 
@@ -61,7 +61,7 @@ void rites_move_free(struct rites_move *m)
 	town_tx_free(&m->tx);
 }
 
-/* Once for each snapshot: the same list is judged beside many others. */
+/* Caches the verdict for each snapshot, because a transaction is tried in many combinations. */
 static enum status check(const struct election *e, struct rites_move *m, struct tx *out)
 {
 	enum status st = tx_decode(out, m->tx.wire, m->tx.len);

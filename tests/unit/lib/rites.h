@@ -1,6 +1,6 @@
 /*
- * rites.h: the key ceremony on the real rules, forwards and back: every block can be undone, so
- * that a test tries all that may follow one beginning.
+ * rites.h: runs the key ceremony (DKG) on the real rules with backtracking. Every block can be
+ * undone, so a test can explore all continuations of a state.
  *
  * Invariant: the chain holds only what election_check and chain_build accepted.
  */
@@ -12,7 +12,7 @@
 
 enum { RITES_STORY = 4096 };
 
-/* A transaction, and what the check said of it under the snapshot that it names. */
+/* A transaction with its cached verdict. */
 struct rites_move {
 	struct town_tx tx;
 	struct verdict verdict;
@@ -22,19 +22,19 @@ struct rites_move {
 struct rites {
 	struct town *town;
 	uint8_t *body;              /* of the block that is built */
-	char story[RITES_STORY];    /* what happened up to now, for who reads of a fault */
+	char story[RITES_STORY];    /* a trace of the moves, for failure messages */
 	size_t story_len;
 	unsigned long blocks;
 };
 
-/* A place to come back to. */
+/* A state to backtrack to. */
 struct rites_mark {
 	uint64_t height;
 	uint64_t minutes;
 	size_t story_len;
 };
 
-/* The town must outlive it, and builds no blocks itself. */
+/* `town` must outlive w, and must not build blocks itself. */
 void rites_new(struct rites *w, struct town *town);
 void rites_free(struct rites *w);
 
@@ -46,9 +46,9 @@ void rites_tell(struct rites *w, const char *format, ...);
 /* The move owns the transaction. */
 struct rites_move rites_move(struct town_tx tx);
 void rites_move_free(struct rites_move *m);
-/* One block of these.  When one is refused: why, and nothing has changed. */
+/* Applies these moves as one block. If one is refused, returns the reason and changes nothing. */
 MUST_USE enum status rites_play(struct rites *w, struct rites_move *const *moves, size_t len);
-/* The same of one transaction, which is freed. */
+/* The same for a single transaction, which is freed. */
 MUST_USE enum status rites_play_one(struct rites *w, struct town_tx tx);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * scenes.c: each scene begins with the one before it and takes a few steps more.
+ * scenes.c: each scene drives a kiosk session to one screen, usually by extending another scene.
  */
 #include "tests/unit/lib/scenes.h"
 
@@ -39,9 +39,10 @@ static void answer(const uint32_t *values, size_t len)
 bool scenes_print_nothing;
 
 static bool has_start;
-/* Of the election, where voters take a photograph in place of a slip. */
+/* The election's web address, shown where voters photograph the screen instead of getting a
+ * slip. */
 static const char *page;
-/* Of a Belenios election; what was laid out for another suite serves as well here. */
+/* Treats the election as a Belenios one. The screens do not depend on its real group. */
 static bool is_belenios;
 
 static void at_code(void)
@@ -318,7 +319,7 @@ static void open_with(uint32_t ada)
 
 	decide();
 	len = session_selections(s, values);
-	values[1] = ada;      /* whom nobody chose */
+	values[1] = ada;      /* an option that the voter did not choose */
 	command(CMD_TEST);
 	command(CMD_OPEN);
 	step((struct session_event){ .kind = EV_OPENED, .values = values, .values_len = len,
@@ -407,7 +408,7 @@ static void rejected(void)
 	assert_int_equal(s->end, END_REJECTED);
 }
 
-/* Who listens has more settings than a screen has rows. */
+/* With speech on, the help screen has more settings than rows. */
 static void help_to_hear(void)
 {
 	mayor();
@@ -454,7 +455,7 @@ static void stopped_closed(void)
 	command(CMD_LEAVE);
 }
 
-/* The same card once more, while its ballot waits. */
+/* The same card is used again while its ballot is pending. */
 static void kept(void)
 {
 	static const uint8_t waiting[32] = { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10 };
@@ -532,7 +533,7 @@ static void closed(void)
 	assert_int_equal(s->at, AT_OUT);
 }
 
-/* The paper ended while somebody was at work, and then for whoever comes. */
+/* The paper runs out during a session. */
 static void no_paper(void)
 {
 	review();

@@ -1,5 +1,5 @@
 /*
- * scenes.h: a voter's way through the kiosk, each screen of it as a scene that begins anew.
+ * scenes.h: named scenes, each of which drives a fresh kiosk session to one screen.
  */
 #ifndef KALPIS_TESTS_UNIT_LIB_SCENES_H
 #define KALPIS_TESTS_UNIT_LIB_SCENES_H
@@ -17,12 +17,12 @@ extern const size_t SCENES_LEN;
 /* Whether the kiosk of later scenes has no printer. */
 extern bool scenes_print_nothing;
 
-/* The precinct and the session that the scenes play in; -1 when they cannot be made. */
+/* Creates the election and the session for the scenes. Returns -1 on failure. */
 int scenes_setup(struct manifest **manifest, struct session **session);
 void scenes_free(void);
-/* The test fails where there is none of this name. */
+/* Plays a scene. Fails the test if the name is unknown. */
 void scenes_play(const char *name);
-/* One event more in the scene that was played. */
+/* Sends one more event to the current scene. */
 void scenes_does(enum session_event_kind kind, uint32_t number);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * scribe.c: counts items, and keeps whoever calls to the grammar (scribe.h).
+ * scribe.c: an ABCI application that counts items and checks the order of calls (scribe.h).
  */
 #include "tests/unit/lib/scribe.h"
 
@@ -98,7 +98,7 @@ static void answer(struct scribe *s, const struct socket_call *call)
 	if (r->kind == ABCI_INFO) {
 		out.height = (int64_t)s->height;
 		s->is_known = s->height > 0;
-		s->is_decided = false;   /* a new life of the caller's, which will say it again */
+		s->is_decided = false;   /* the engine restarted, and will repeat the block */
 	} else if (r->kind == ABCI_INIT_CHAIN) {
 		demand(s, s->height == 0 && !s->is_known, "a beginning of what has begun");
 		s->is_known = true;
@@ -116,7 +116,7 @@ static void answer(struct scribe *s, const struct socket_call *call)
 	} else if (r->kind == ABCI_COMMIT) {
 		commit(s);
 	}
-	(void)socket_answer(s->socket, call->from, &out);   /* who asked may be gone */
+	(void)socket_answer(s->socket, call->from, &out);   /* the client may have gone */
 }
 
 bool scribe_turn(struct scribe *s, int wait_ms)

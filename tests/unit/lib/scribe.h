@@ -1,11 +1,9 @@
 /*
- * scribe.h: the smallest application that an engine outside can order things for: it counts.
+ * scribe.h: a minimal ABCI application. Its items are consecutive numbers, at most one per block.
+ * It checks that calls follow CometBFT's spec/abci ("expected behavior"), and is run against both
+ * the real CometBFT and our fake one.
  *
- * Item k follows item k - 1, each block holds at most one, and whoever calls must keep to the
- * grammar of CometBFT (spec/abci, "expected behavior"): it is played to the real program and to
- * ours that stands in for it, so both are held to one rule.
- *
- * Invariant: what was committed at a height stays so, whatever was forgotten since.
+ * Invariant: the item that was committed at a height never changes, even after a loss of state.
  */
 #ifndef KALPIS_TESTS_UNIT_LIB_SCRIBE_H
 #define KALPIS_TESTS_UNIT_LIB_SCRIBE_H
@@ -19,27 +17,27 @@ struct scribe {
 	uint32_t wanted;                  /* items up to this one wait to be ordered */
 	bool is_slow;                     /* answers to PROCESS_PROPOSAL wait for scribe_release */
 
-	uint64_t height;                  /* what it remembers: of the newest block */
+	uint64_t height;                  /* height of the newest committed block */
 	uint32_t items;                   /* and how many were ordered */
 
 	bool is_decided;                  /* FINALIZE_BLOCK came, COMMIT did not */
 	uint32_t decided;                 /* with this item; 0: none */
 	bool is_held;
 	struct socket_call held;
-	bool is_known;                    /* where the chain stands, by INFO or INIT_CHAIN */
+	bool is_known;                    /* INFO or INIT_CHAIN has been called */
 
-	uint32_t at[SCRIBE_HEIGHTS];      /* item of each height, and 1; never forgotten */
+	uint32_t at[SCRIBE_HEIGHTS];      /* each height's item plus 1; never erased */
 	uint64_t seen[SCRIBE_SEEN];       /* how many calls of each kind */
-	const char *wrong;                /* the first thing that no caller may do; NULL: none */
+	const char *wrong;                /* the first protocol violation, or NULL */
 };
 
-/* It listens at `name` in the folder.  What it remembers is left as it is. */
+/* Starts listening at `name` in the folder, and keeps any earlier state. */
 void scribe_wake(struct scribe *s, int folder, const char *name);
 /* As if its process ended. */
 void scribe_sleep(struct scribe *s);
 void scribe_forget(struct scribe *s);
 
-/* Answer what has come.  Waits for it at most so long.  Was there anything? */
+/* Answers pending requests, waiting at most wait_ms. Returns whether there were any. */
 bool scribe_turn(struct scribe *s, int wait_ms);
 void scribe_release(struct scribe *s);
 

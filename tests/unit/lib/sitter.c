@@ -1,5 +1,5 @@
 /*
- * sitter.c: answers each wish of the session, and lets time pass between keys.
+ * sitter.c: simulates a voter's input, and carries out the session's effects (sitter.h).
  */
 #include "tests/unit/lib/sitter.h"
 
@@ -24,7 +24,7 @@ void sitter_free(struct sitter *p)
 	mem_secret_free(p->h);
 }
 
-/* --- the election behind it ------------------------------------------------------------------- */
+/* --- the fake election ------------------------------------------------------------------------ */
 
 static struct session_event answer(struct sitter *p, unsigned int effects)
 {
@@ -199,7 +199,7 @@ void sitter_touch(struct sitter *p, uint16_t item, bool on_minus)
 	feel(p, &key);
 }
 
-/* --- what there is --------------------------------------------------------------------------- */
+/* --- queries ---------------------------------------------------------------------------------- */
 
 struct menu_item sitter_focus(const struct sitter *p)
 {

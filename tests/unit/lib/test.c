@@ -1,4 +1,6 @@
-/* test.c: makes the libraries below crypto/ ready for tests. */
+/*
+ * test.c: initialises the cryptographic libraries for tests.
+ */
 #include "tests/unit/lib/test.h"
 
 #include "crypto/mem.h"

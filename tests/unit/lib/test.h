@@ -1,4 +1,6 @@
-/* test.h: what every test program begins with: cmocka, and the headers that it wants before it. */
+/*
+ * test.h: includes cmocka and the headers that it requires.
+ */
 #ifndef KALPIS_TESTS_UNIT_LIB_TEST_H
 #define KALPIS_TESTS_UNIT_LIB_TEST_H
 
@@ -9,7 +11,7 @@
 
 #include <cmocka.h>
 
-/* Before a test, or before all: groups, signatures and randomness are ready. */
+/* A cmocka setup function that initialises groups, signatures and randomness. */
 int test_start(void **state);
 
 #endif

@@ -1,6 +1,6 @@
 /*
- * test_resolve.c: a process that has confined itself finds names, also after a file in /etc was
- * replaced.  Its /etc is a folder of the test, in a mount namespace of its own.
+ * test_resolve.c: a sandboxed process can resolve host names, even after a file in /etc was
+ * replaced. The test mounts its own /etc in a mount namespace.
  */
 #include "common/base/file.h"
 #include "common/base/sandbox.h"
@@ -23,7 +23,7 @@ enum { LOOKS = 1000, LOOK_US = 10000 };
 
 static char etc[SCRATCH_PATH_BYTES];
 
-/* As other programs do it: a new file in the place of the old one. */
+/* Replaces the file with a new one, as system tools do. */
 static void replace(const char *name, const char *text)
 {
 	char path[SCRATCH_PATH_BYTES + 32];
@@ -38,7 +38,7 @@ static bool take_etc(void)
 	       mount(etc, "/etc", NULL, MS_BIND, NULL) == 0;
 }
 
-/* Until the name has this address. */
+/* Waits until the name resolves to this address. */
 static bool becomes(struct resolve *r, const char *address)
 {
 	struct lookup_result known[LOOKUP_MAX];
@@ -87,7 +87,7 @@ static void a_confined_process_sees_the_new_hosts(void **state)
 
 	memcpy(etc, scratch_path("etc"), sizeof(etc));
 	assert_int_equal(mkdir(etc, 0755), 0);
-	replace("nsswitch.conf", "hosts: files\n");   /* nobody outside is asked */
+	replace("nsswitch.conf", "hosts: files\n");   /* no DNS queries */
 	replace("hosts", "127.0.0.5 node.test\n");
 	assert_int_equal(pipe(down) | pipe(up), 0);
 	assert_true((pid = fork()) >= 0);

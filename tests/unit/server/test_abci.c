@@ -1,6 +1,6 @@
 /*
- * test_abci.c: what CometBFT says is understood, and what it hears is what it would write itself.
- * The messages are of its own encoder (tests/vectors/abci.go).
+ * test_abci.c: our ABCI decoder and encoder agree with messages from CometBFT's own encoder
+ * (tests/vectors/abci.go).
  */
 #include "tally-server/engine/comet/abci.h"
 #include "tally-server/engine/comet/abci_field.h"
@@ -142,7 +142,7 @@ static void what_no_encoder_of_cometbft_writes_is_refused(void **state)
 	static const char *const GOOD[] = {
 		"42060a0462656c6c",       /* CHECK_TX with a tx */
 		"42080a0462656c6c1001",   /* the same, RECHECK */
-		"42090a0462656c6c980601", /* a field of tomorrow, which is passed over */
+		"42090a0462656c6c980601", /* an unknown field, which is skipped */
 		"9a0100",                 /* VERIFY_VOTE_EXTENSION, a key of two bytes */
 	};
 	static const char *const BAD[] = {
@@ -150,17 +150,17 @@ static void what_no_encoder_of_cometbft_writes_is_refused(void **state)
 		"aa0100",                 /* nor 21 */
 		"0200",                   /* nor 0 */
 		"4001",                   /* CHECK_TX as a number */
-		"42070a840062656c6c",     /* a length longer than it need be */
-		"42090a0462656c6c108100", /* a number likewise */
+		"42070a840062656c6c",     /* an overlong length */
+		"42090a0462656c6c108100", /* an overlong number */
 		"42080a0462656c6c1000",   /* a zero, written out */
-		"42080a0462656c6c1002",   /* a type of check that there is not */
+		"42080a0462656c6c1002",   /* an unknown check type */
 		"42080a0462656c6c1200",   /* the type as bytes */
 		"42080a0462656c6c1a01",   /* bytes beyond the end */
 		"420810010a0462656c6c",   /* fields in falling order */
 		"420c0a0462656c6c0a0462656c6c",       /* a transaction twice */
 		"420a0a0462656c6c10011001",           /* a type twice */
 		"42070a0462656c6c0d",     /* a key without its field */
-		"420b0a0462656c6c1d00000001",         /* fixed length, which ABCI has not */
+		"420b0a0462656c6c1d00000001",         /* a fixed-width field, unused in ABCI */
 		"42020a00",               /* an empty text, written out */
 		"42060862656c6c00",       /* a transaction as a number */
 		"7a1028ffffffffffffffffffff01",       /* more than 64 bits */

@@ -1,5 +1,5 @@
 /*
- * test_cards.c: voting cards, a file each or all in one, are read again as they were made.
+ * test_cards.c: voting cards round-trip, both as separate files and as one file.
  */
 #include "tally-server/officer/cards/cards.h"
 #include "tests/unit/lib/attack.h"

@@ -1,7 +1,6 @@
 /*
- * test_clocks.c: whose clock is off, by what the nodes tell each other.
- *
- * Linked with --wrap: there is no network, and the time is the test's.
+ * test_clocks.c: nodes exchange their times to detect a wrong clock. The network and the clock are
+ * faked with --wrap.
  */
 #include "common/base/alloc.h"
 #include "tally-server/node/node.h"
@@ -13,7 +12,7 @@
 enum { NOW = 1800000000, HOUR = 3600, NODES = 4, SELF = 1 };
 
 static uint64_t here = NOW;
-static uint8_t said[16];              /* the last thing that went to all */
+static uint8_t said[16];              /* the last broadcast */
 static size_t said_len;
 static int32_t ahead[LIMIT_TRUSTEES];
 
@@ -35,7 +34,7 @@ uint32_t __wrap_link_broadcast(struct link *l, enum link_lane lane, const void *
 	return NODES - 1;
 }
 
-/* What a node with this clock says, as it says it. */
+/* Delivers the message that a peer with this time would send. */
 static void hear(struct node *n, uint32_t peer, uint64_t unix_s)
 {
 	struct node *other = alloc_zero(1, sizeof(*other));
@@ -71,7 +70,7 @@ static void one_clock_that_is_behind_is_known_to_all(void **state)
 	assert_in_range(-ahead[2], HOUR - 5, HOUR + 5);
 	for (int i = 0; i < NODES; i++)
 		assert_true(i == 2 || !clocks_is_off(ahead[i]));
-	free(node_among(NOW + HOUR, NOW + HOUR + 3, NOW + HOUR));   /* it is this one */
+	free(node_among(NOW + HOUR, NOW + HOUR + 3, NOW + HOUR));   /* this node is wrong */
 	assert_int_equal(ahead[SELF], -HOUR);
 	assert_false(clocks_is_off(ahead[0]) || clocks_is_off(ahead[2]) || clocks_is_off(ahead[3]));
 }
@@ -98,7 +97,7 @@ static void of_who_is_not_heard_nothing_is_known(void **state)
 	assert_int_equal(ahead[2], CLOCKS_UNKNOWN);
 	assert_false(clocks_is_off(ahead[2]));
 	n->peer[0].has_clock = false;
-	clocks_hear(n, 0, cut, sizeof(cut));   /* noise */
+	clocks_hear(n, 0, cut, sizeof(cut));   /* malformed */
 	assert_false(n->peer[0].has_clock);
 	free(n);
 }

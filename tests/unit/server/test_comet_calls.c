@@ -1,9 +1,8 @@
 /*
- * test_comet_calls.c: what the engine "cometbft" answers one by one: blocks that break a rule are
- * refused, strangers are, and the chain of another election is.
+ * test_comet_calls.c: the CometBFT engine's response to each ABCI call. It refuses invalid blocks,
+ * unknown peers and another election's chain.
  *
- * The chain is that of block 0, and one block may follow it; rulebook and signer say what the test
- * tells them to.
+ * The chain has only block 0. The application and the signer are stubs.
  */
 #include "crypto/mem.h"
 #include "tally-server/consensus/wire.h"
@@ -36,10 +35,10 @@ static struct engine *engine;
 static struct caller caller;
 static struct consensus_pending pending;
 static enum consensus_verdict verdict;
-static struct block_header next;              /* what may follow block 0 */
-static bool has_voted;                        /* the other nodes have heard a vote of this one */
+static struct block_header next;              /* a valid block 1 */
+static bool has_voted;                        /* this node has sent a vote */
 static uint64_t clock_s = NOW_MIN * 60ULL;    /* of this node */
-static bool has_forgotten;                    /* its signer has: nothing is signed before `guard` */
+static bool has_forgotten;                    /* the signer lost its log, and waits for `guard` */
 static bool has_guarded;
 
 /* --- the node --------------------------------------------------------------------------------- */
@@ -211,7 +210,7 @@ static bool accepts(const struct block_header *h, uint32_t minute)
 	return answer.accept;
 }
 
-/* --- what holds ------------------------------------------------------------------------------- */
+/* --- tests ------------------------------------------------------------------------------------ */
 
 static void a_proposal_ahead_of_the_clock_gets_no_vote(void **state)
 {
@@ -321,7 +320,7 @@ static void hear_vote_of(uint8_t node, const struct block_header *h)
 	assert_int_equal(use, ST_OK);
 }
 
-/* Others may lack the very vote that made the block final here. */
+/* Other nodes may need the vote that made the block final here. */
 static void whose_vote_makes_a_block_final_says_it_all_the_same(void **state)
 {
 	const struct block_header before = tip;
@@ -358,7 +357,7 @@ static void without_the_program_a_node_does_not_start(void **state)
 	assert_int_equal(engine_open(&none, &cfg, &fault), ST_VERSION);
 }
 
-/* --- before and after ------------------------------------------------------------------------- */
+/* --- setup and teardown ----------------------------------------------------------------------- */
 
 static int begin(void **state)
 {
@@ -378,10 +377,8 @@ static int end(void **state)
 	return 0;
 }
 
-/*
- * A node that forgot starts when its clock shows this, which is then set right.  Does a block that
- * was decided at this minute end its guard?
- */
+/* A node that lost its votes starts at start_min, and its clock is then corrected. Does a block
+ * that was decided at decided_min let it vote again? */
 static bool ends_the_guard(uint64_t start_min, uint32_t decided_min)
 {
 	uint8_t bytes[BLOCK_HEADER_BYTES];
@@ -414,7 +411,7 @@ static void a_clock_that_is_set_after_the_start_decides_nothing(void **state)
 
 	for (size_t i = 0; i < sizeof(starts) / sizeof(starts[0]); i++) {
 		assert_false(ends_the_guard(starts[i], NOW_MIN - 60));
-		assert_false(ends_the_guard(starts[i], NOW_MIN + 1));   /* clocks differ by as much */
+		assert_false(ends_the_guard(starts[i], NOW_MIN + 1));   /* within the clock tolerance */
 		assert_true(ends_the_guard(starts[i], NOW_MIN + 5));
 		assert_false(ends_the_guard(starts[i], NOW_MIN + 60));  /* the clock is wrong still */
 	}

@@ -1,8 +1,7 @@
 /*
- * test_comet_reach.c: where CometBFT is told that the others are, and when it is started anew.
+ * test_comet_reach.c: which peer addresses CometBFT is given, and when it is restarted.
  *
- * A script stands in for it: it keeps the settings that it was started with, and waits to be ended.
- * Time is the test's.
+ * A script replaces CometBFT: it saves its configuration and waits. The clock is simulated.
  */
 #include "common/base/file.h"
 #include "crypto/mem.h"
@@ -38,8 +37,8 @@ static const char SCRIPT[] = "#!/bin/sh\ncp config/config.toml told.new && mv to
 static struct parties people;
 static struct manifest *manifest;
 static uint64_t clock_ms;
-static const char *place[4];          /* of each node; NULL: its name is not found */
-static unsigned int links;            /* nodes that are heard */
+static const char *place[4];          /* each node's address, or NULL if unresolved */
+static unsigned int links;            /* number of reachable nodes */
 static char program[SCRATCH_PATH_BYTES];
 static struct comet c;
 
@@ -63,7 +62,7 @@ static unsigned int heard(void *ctx)
 	return links;
 }
 
-/* The clock moves on, and the engine looks as often as it does. */
+/* Advances the clock, and polls the engine every second. */
 static void pass(uint64_t seconds)
 {
 	for (uint64_t i = 0; i < seconds; i++) {
@@ -73,7 +72,7 @@ static void pass(uint64_t seconds)
 	}
 }
 
-/* What it was started with, once it has started: for the caller to free. */
+/* Waits for the script to start, and returns its configuration. The caller frees it. */
 static char *told(void)
 {
 	uint8_t *text = NULL;
@@ -82,7 +81,7 @@ static char *told(void)
 	for (int i = 0; i < LOOKS && text == NULL; i++) {
 		if (file_read(scratch_path("told"), &text, &len, 65536) != ST_OK)
 			(void)poll(NULL, 0, 5);
-		child_poll(&c, clock_ms);   /* who was ended is started again */
+		child_poll(&c, clock_ms);   /* restarts a stopped process */
 	}
 	assert_non_null(text);
 	assert_int_equal(unlink(scratch_path("told")), 0);
@@ -163,7 +162,7 @@ static void it_starts_anew_when_a_node_has_moved(void **state)
 	assert_told("@10.0.0.77:", true);
 }
 
-/* After a long cut it tries the others once an hour, and our own links are back at once. */
+/* After a long outage CometBFT redials only hourly, while our own links recover at once. */
 static void it_starts_anew_when_enough_are_there_and_nothing_moves(void **state)
 {
 	pid_t first;
@@ -182,7 +181,7 @@ static void it_starts_anew_when_enough_are_there_and_nothing_moves(void **state)
 	free(told());
 	assert_int_not_equal(c.child.pid, first);
 	first = c.child.pid;
-	pass(100);                          /* each time it is given longer */
+	pass(100);                          /* the timeout grows each time */
 	assert_int_equal(c.child.pid, first);
 	assert_false(c.child.is_replaced);
 	pass(30);

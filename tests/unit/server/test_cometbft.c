@@ -1,9 +1,8 @@
 /*
- * test_cometbft.c: the real CometBFT, one validator, calls an application on our socket.
+ * test_cometbft.c: the real CometBFT, with one validator, calls a test application on our socket.
  *
- * $COMETBFT is the program, else the one in PATH.  Without it all is skipped, and with CI=true that
- * is a failure.  It speaks to nobody but this test: its doors are unix sockets, and the port for
- * other nodes is on loopback.
+ * The program is $COMETBFT, or is found in PATH. Without it the tests are skipped, which is a
+ * failure with CI=true. It uses only Unix sockets and loopback.
  */
 #include "common/base/clock.h"
 #include "tests/unit/lib/must.h"
@@ -32,7 +31,7 @@ static const char *program;
 static char home[SCRATCH_PATH_BYTES], log_path[SCRATCH_PATH_BYTES];
 static int folder;
 static pid_t engine;
-static int bell = -1;               /* the last ring's connection */
+static int bell = -1;               /* the connection of the last wake-up */
 static uint64_t rung_ms;
 
 /* --- the program ------------------------------------------------------------------------------ */
@@ -70,7 +69,7 @@ static void start_engine(void)
 		"--consensus.create_empty_blocks=false", NULL,
 	};
 
-	/* Killed, it leaves its door, and then finds it taken. */
+	/* A killed CometBFT leaves its socket file behind, and then cannot bind it. */
 	assert_true(unlink(scratch_path("rpc.sock")) == 0 || errno == ENOENT);
 	(void)snprintf(app, sizeof(app), "unix://%s", scratch_path("abci.sock"));
 	(void)snprintf(rpc, sizeof(rpc), "unix://%s", scratch_path("rpc.sock"));
@@ -87,7 +86,7 @@ static void stop_engine(int signal)
 	engine = 0;
 }
 
-/* Every ring is another transaction, as CometBFT knows those that it has seen. */
+/* Each wake-up is a different transaction, because CometBFT ignores repeats. */
 static void ring(void)
 {
 	static unsigned int number;
@@ -100,13 +99,13 @@ static void ring(void)
 	bell = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 	(void)snprintf(un.sun_path, sizeof(un.sun_path), "%s", scratch_path("rpc.sock"));
 	if (connect(bell, (const struct sockaddr *)&un, sizeof(un)) != 0)
-		return;   /* it has not come so far */
+		return;   /* not listening yet */
 	len = snprintf(line, sizeof(line),
 	               "GET /broadcast_tx_async?tx=0x%016x HTTP/1.1\r\nHost: here\r\n\r\n", ++number);
 	(void)send(bell, line, (size_t)len, MSG_NOSIGNAL);
 }
 
-/* Until all that waits is ordered, and whatever else. */
+/* Runs until all pending items are ordered and this height is reached. */
 static void go_on(uint64_t height)
 {
 	uint64_t until_ms = clock_mono_ms() + SOON_MS;
@@ -125,7 +124,7 @@ static void go_on(uint64_t height)
 	}
 }
 
-/* --- what holds ------------------------------------------------------------------------------- */
+/* --- tests ------------------------------------------------------------------------------------ */
 
 static void what_waits_is_ordered_one_in_a_block(void **state)
 {
@@ -148,7 +147,7 @@ static void a_proposal_may_be_looked_at_for_longer_than_a_round(void **state)
 		(void)scribe_turn(&scribe, RING_MS);
 		assert_true(clock_mono_ms() < until_ms);
 	}
-	/* Its own timeouts come meanwhile, and the mempool is served. */
+	/* Meanwhile CometBFT's timeouts fire, and its mempool's requests are answered. */
 	for (until_ms = clock_mono_ms() + HELD_MS; clock_mono_ms() < until_ms;)
 		(void)scribe_turn(&scribe, 20);
 	assert_int_equal(scribe.seen[ABCI_COMMIT], commits);
@@ -183,7 +182,7 @@ static void it_ends_when_we_do_and_tells_all_again_to_who_forgot(void **state)
 	go_on(height + 1);
 }
 
-/* --- the beginning and the end ---------------------------------------------------------------- */
+/* --- setup and teardown ----------------------------------------------------------------------- */
 
 static int set_up(void **state)
 {

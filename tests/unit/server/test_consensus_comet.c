@@ -1,6 +1,6 @@
 /*
- * test_consensus_comet.c: nodes that CometBFT orders for: one chain, every item in it, no two votes
- * for one view, whatever a node forgets.
+ * test_consensus_comet.c: with the CometBFT engine, nodes agree on one chain that holds every item,
+ * and never vote twice in a view, whatever data they lose.
  */
 #include "common/base/crash.h"
 #include "tests/sim/council.h"
@@ -60,7 +60,7 @@ static void order(unsigned int items)
 	}
 }
 
-/* --- what holds ------------------------------------------------------------------------------- */
+/* --- tests ------------------------------------------------------------------------------------ */
 
 static void what_waits_becomes_final_everywhere_and_then_all_rest(void **state)
 {
@@ -107,10 +107,8 @@ static void rounds_that_fail_lose_nothing(void **state)
 	council_free(council);
 }
 
-/*
- * Killed in the middle of the traffic, and each of its three memories is there or not: it comes
- * back, and then it is needed, for another one is away.
- */
+/* A node is killed under load, and loses any subset of its three stores. After its restart, another
+ * node stops, so that the quorum depends on it. */
 static void whatever_a_node_forgets_it_serves_again(void **state)
 {
 	for (unsigned int lost = 0; lost < COUNCIL_MEMORIES; lost++) {
@@ -144,7 +142,8 @@ static bool has_random_key(size_t who)
 	return access(path, F_OK) == 0;
 }
 
-/* The power goes after so many files were written: true.  false: it had started by then. */
+/* Crashes the node's start after this many file writes. Returns false if it had finished by
+ * then. */
 static bool is_cut_off_in_start(size_t who, unsigned int files)
 {
 	pid_t child = fork();
@@ -163,7 +162,7 @@ static bool is_cut_off_in_start(size_t who, unsigned int files)
 	return WEXITSTATUS(how) != 0;
 }
 
-/* Its own key would contradict the votes that CometBFT's older memory does not have. */
+/* With its real key, CometBFT could contradict the votes that its outdated folder lacks. */
 static void an_older_folder_is_noticed_though_the_first_start_with_it_is_cut_off(void **state)
 {
 	bool again = true;
@@ -221,7 +220,7 @@ static void the_log_of_cometbft_stays_small_while_it_runs(void **state)
 	council_free(council);
 }
 
-/* The disk is full for a moment, while nobody votes.  The note is worth a replay, and no more. */
+/* The disk is briefly full while idle. Failing to save the height only costs a longer replay. */
 static void a_note_that_cannot_be_written_stops_no_node(void **state)
 {
 	char path[COUNCIL_PATH + 32];
@@ -240,7 +239,7 @@ static void a_note_that_cannot_be_written_stops_no_node(void **state)
 	council_free(council);
 }
 
-/* Is there one that has yet to find out where it is?  Then no other may lose anything. */
+/* Is a node still recovering from data loss? If so, no other node may lose data. */
 static bool is_one_guarded(void)
 {
 	struct engine_info info;
@@ -307,7 +306,7 @@ int main(void)
 		cmocka_unit_test(nodes_end_anywhere_again_and_again),
 	};
 
-	/* It is not the disk that is tried here. */
+	/* Use a RAM disk for speed. */
 	if (access("/dev/shm", W_OK) == 0)
 		assert_int_equal(setenv("TMPDIR", "/dev/shm", 1), 0);
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,9 +1,10 @@
 /*
- * test_consensus_slow.c: rules R10 and R11 over slow lines.
+ * test_consensus_slow.c: rules R10 and R11 of consensus.md over slow links.
  *
- * Catching up: one replica on a table was away.  Its peers have an uplink of so many bits a second
- * each, send one chunk after the other, and drop what is asked of them while eight wait.  A block
- * stands for 256 KiB.  Going on: whole committees of the simulator, whose uplinks are slow.
+ * In the first test, one replica catches up. Each peer has a limited uplink, sends chunks in order,
+ * and drops requests while eight are waiting. A block counts as 256 KiB.
+ *
+ * The second test simulates whole committees with slow uplinks.
  */
 #include "tests/sim/bench.h"
 
@@ -31,7 +32,7 @@ struct peers {
 	struct uplink uplink[LIMIT_TRUSTEES];
 	struct made chain[BLOCKS];
 	struct certificate newest;
-	uint64_t block_ms;                    /* that one block takes */
+	uint64_t block_ms;                    /* time to send one block */
 	uint16_t signers;
 };
 
@@ -67,7 +68,7 @@ static void uplinks_run(struct bench *b, struct peers *p)
 	}
 }
 
-/* A SYNC_REQ: the height that is there, and how many bytes are wanted. */
+/* Queues the answer to a SYNC_REQ, which has the replica's height and a limit in bytes. */
 static void request_take(const struct bench *b, struct peers *p, const struct sent *s)
 {
 	struct uplink *up = &p->uplink[s->to];

@@ -52,7 +52,7 @@ static enum status correct(struct correction *c, const char *old, const char *te
 	return st;
 }
 
-/* Is this voter of the town struck? */
+/* Is this voter removed from the roll? */
 static bool is_struck(const struct correction *c, uint32_t voter)
 {
 	return c->is_struck[roll_find(election_roll(t->e), t->voter[voter].key_bytes)];
@@ -67,7 +67,7 @@ static void only_who_is_gone_is_struck_and_only_who_is_new_gets_a_card(void **st
 
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 3, 3);
 	old = issued(LINES, VOTERS);
-	/* in another order; A-2 is gone, B-1 lives in the north now, A-4 was forgotten */
+	/* Reordered. A-2 has left, B-1 has moved to the north, and A-4 is new. */
 	assert_int_equal(correct(&c, old, "s 1 B-3\ns 1 B-2\nn 1 B-1\nn 1 A-3\nn 1 A-1\nn 1 A-4\n"),
 	                 ST_OK);
 	assert_int_equal(c.struck, 2);
@@ -118,19 +118,19 @@ static void a_list_of_other_cards_is_refused(void **state)
 	town_credential(t, &t->voter[2]);
 	old = issued(LINES, VOTERS);
 	t->voter[2] = kept;
-	assert_int_equal(correct(&c, old, LIST), ST_ROLL);   /* one is nobody's */
+	assert_int_equal(correct(&c, old, LIST), ST_ROLL);   /* one is not on the roll */
 	correction_free(&c);
 	t->voter[2] = t->voter[1];
 	old = issued(LINES, VOTERS);
 	t->voter[2] = kept;
-	assert_int_equal(correct(&c, old, LIST), ST_ROLL);   /* one stands there twice */
+	assert_int_equal(correct(&c, old, LIST), ST_ROLL);   /* one is duplicated */
 	correction_free(&c);
 	assert_int_equal(correct(&c, issued(LINES, VOTERS), LIST), ST_OK);
 	correction_free(&c);
 	acts_town_free(t);
 }
 
-/* Ann has left and Eve has come: the cards of both bear nothing. */
+/* Ann has left and Eve has joined, but their cards have no register numbers. */
 static void without_numbers_nobody_can_tell_who_has_left(void **state)
 {
 	static const char *const LINES[VOTERS] = { "n 1", "n 1", "n 1", "s 1", "s 1", "s 1" };
@@ -143,7 +143,7 @@ static void without_numbers_nobody_can_tell_who_has_left(void **state)
 	acts_town_free(t);
 }
 
-/* Cut into parts, each on top of the one before, it gives the same roll as at once. */
+/* Applying the parts in sequence gives the same roll as a single correction. */
 static void a_large_correction_is_cut_into_parts(void **state)
 {
 	const struct group *g;

@@ -1,5 +1,5 @@
 /*
- * test_crc.c: the checksum of the write-ahead log, whichever instruction makes it.
+ * test_crc.c: the write-ahead log's CRC-32C, with or without hardware support.
  */
 #include "tally-server/log/wal_impl.h"
 #include "tests/unit/lib/prng.h"
@@ -13,7 +13,7 @@ static void crc_32c_is_the_remainder(void **state)
 {
 	uint8_t bytes[64];
 
-	assert_int_equal(wal_crc32c(0, "123456789", 9), 0xe3069283);   /* RFC 3720, B.4 has others */
+	assert_int_equal(wal_crc32c(0, "123456789", 9), 0xe3069283);   /* the standard check value */
 	memset(bytes, 0, 32);
 	assert_int_equal(wal_crc32c(0, bytes, 32), 0x8a9136aa);
 	memset(bytes, 0xff, 32);

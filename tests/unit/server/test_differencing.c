@@ -1,6 +1,6 @@
 /*
- * test_differencing.c: who defines an election hears which results would tell of few by
- * subtraction.
+ * test_differencing.c: the organiser is warned if subtracting one result from another would reveal
+ * a small group's votes.
  */
 #include "tally-server/officer/differencing.h"
 #include "tests/unit/lib/test.h"
@@ -15,7 +15,7 @@ static const struct manifest_style_contest town[] = { ALL }, harbour[] = { { .co
 static const struct manifest_contest contests[CONTESTS];
 static const struct manifest_unit units[UNITS];
 
-/* The harbour has no say in the budget. */
+/* The district Harbour does not vote on the budget. */
 static const struct manifest_style styles[] = {
 	{ .unit = TOWN, .contests_len = 2, .contests = town },
 	{ .unit = HARBOUR, .contests_len = 1, .contests = harbour },

@@ -1,6 +1,6 @@
 /*
- * test_engine_socket.c: an engine outside calls this node on four connections, in its own time.
- * Here the test is the engine, in the same thread.
+ * test_engine_socket.c: the socket on which an external consensus engine calls the node, over four
+ * connections. The test acts as the engine, in the same thread.
  */
 #include "tally-server/engine/comet/abci_field.h"
 #include "tally-server/engine/comet/socket.h"
@@ -74,7 +74,7 @@ static void assert_ended(int fd)
 
 /* --- the node's side -------------------------------------------------------------------------- */
 
-/* Its descriptor says when to look, so nobody else need know when. */
+/* The server's descriptor becomes readable whenever it has work. */
 static bool is_ready(int wait_ms)
 {
 	struct pollfd p = { .fd = socket_fd(server), .events = POLLIN };
@@ -96,7 +96,7 @@ static struct socket_call next(enum abci_kind kind)
 	return call;
 }
 
-/* All that can be done is done, and then the descriptor is quiet. */
+/* Does all pending work, after which the descriptor must be quiet. */
 static void rest(void)
 {
 	struct socket_call call;
@@ -127,7 +127,7 @@ static int tear_down(void **state)
 	return close(folder);
 }
 
-/* --- what holds ------------------------------------------------------------------------------- */
+/* --- tests ------------------------------------------------------------------------------------ */
 
 static void answers_leave_in_the_order_of_their_requests(void **state)
 {
@@ -150,7 +150,7 @@ static void answers_leave_in_the_order_of_their_requests(void **state)
 	assert_silent(fd);
 	say(&call);
 	assert_heard(fd, SAY_COMMIT);
-	/* One answer, and no more. */
+	/* A second answer is refused. */
 	assert_int_equal(socket_answer(server, call.from, &(struct abci_response){ 0 }), ST_NOT_FOUND);
 	assert_int_equal(close(fd), 0);
 }
@@ -193,7 +193,7 @@ static void an_engine_that_dies_comes_back(void **state)
 		say(&call);
 		for (unsigned int i = 0; i < 4; i++)
 			assert_int_equal(close(fds[i]), 0);
-		if (life % 2 == 0)   /* at times it is back before its end was noticed */
+		if (life % 2 == 0)   /* sometimes it reconnects before the exit is noticed */
 			continue;
 		rest();
 		assert_int_equal(socket_answer(server, open.from, &r), ST_NOT_FOUND);
@@ -228,13 +228,13 @@ static void who_speaks_another_language_is_cut_off_alone(void **state)
 		int fd = call_up();
 
 		ask(fd, BAD[i]);
-		if (i == 0) {   /* a whole request, and nonsense behind it */
+		if (i == 0) {   /* a valid request, followed by garbage */
 			call = next(ABCI_CHECK_TX);
 			say(&call);
 			assert_heard(fd, "024a00");
 		}
 		rest();
-		if (i == 2) {   /* a length that may yet end well */
+		if (i == 2) {   /* an incomplete length prefix */
 			assert_silent(fd);
 			ask(fd, "8002");
 			rest();
@@ -304,7 +304,7 @@ static void a_long_answer_waits_for_a_slow_reader(void **state)
 		rest();
 	}
 	assert_memory_equal(heard + len - 3 - LONG, block, LONG);
-	/* What does not fit is no answer at all. */
+	/* An oversized response is refused. */
 	ask(fd, ASK_PREPARE);
 	call = next(ABCI_PREPARE_PROPOSAL);
 	r.tx.len++;

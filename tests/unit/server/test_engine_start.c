@@ -1,6 +1,6 @@
 /*
- * test_engine_start.c: the embedded engine comes up, its log ahead of the store, and the store
- * cannot be written now: that is trouble of the moment, and nothing was forgotten.
+ * test_engine_start.c: the embedded engine starts with its log ahead of the store. An unwritable
+ * store is a transient error, and must not be mistaken for lost data ("amnesia").
  */
 #include "tally-server/consensus/consensus.h"
 #include "tally-server/engine/engine_impl.h"
@@ -41,7 +41,7 @@ static bool has_amnesia(void *ctx)
 	return has_forgotten;
 }
 
-/* Where it is called in vain, starting ends here. */
+/* Records the call, and fails so that the start goes no further. */
 static enum status set_amnesia(void *ctx)
 {
 	(void)ctx;
@@ -71,7 +71,7 @@ static void owner_of(uint8_t owner[static WAL_OWNER_BYTES])
 	wal_owner_node(owner, "wal.log", committee.election_id, 0);
 }
 
-/* Block 1 is final, it says. */
+/* Writes a log in which block 1 is final. */
 static void write_log(void)
 {
 	uint8_t owner[WAL_OWNER_BYTES], commit[1 + 8 + 32 + 1] = { CONSENSUS_RECORD_COMMIT };
@@ -101,7 +101,7 @@ static bool log_has_amnesia(void)
 	return has;
 }
 
-/* --- what holds ------------------------------------------------------------------------------- */
+/* --- tests ------------------------------------------------------------------------------------ */
 
 static void a_store_that_cannot_be_written_now_is_no_amnesia(void **state)
 {
@@ -124,7 +124,7 @@ static void a_store_that_cannot_be_written_now_is_no_amnesia(void **state)
 		assert_false(has_forgotten);
 		assert_false(log_has_amnesia());
 	}
-	store_says = ST_PARENT;   /* what no trouble explains */
+	store_says = ST_PARENT;   /* not a transient error */
 	assert_int_equal(engine_open(&e, &cfg, &fault), ST_IO);
 	assert_true(has_forgotten);
 	assert_true(log_has_amnesia());
@@ -260,7 +260,7 @@ static void write_compacted(uint64_t view)
 	wal_close(log);
 }
 
-/* Its chain.db was damaged and set aside: nobody could tell it the chain again. */
+/* Its chain.db was damaged and moved aside, and it has no peer to fetch the chain from. */
 static void a_node_alone_whose_store_lost_what_was_final_does_not_start(void **state)
 {
 	static const uint8_t key[1][32] = { { 0 } };

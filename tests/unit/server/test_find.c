@@ -1,5 +1,5 @@
 /*
- * test_find.c: somebody stands at the door: whose envelope is it?
+ * test_find.c: looking up a voter at check-in, by number, name or identity document.
  */
 #include "common/base/file.h"
 #include "tally-server/officer/register/find.h"
@@ -24,7 +24,7 @@ static const char ABROAD[] =
 static struct town *t;
 static struct voters v, abroad;
 
-/* The notes of those who fit, with blanks between them. */
+/* The register numbers ("notes") of the matching voters, separated by spaces. */
 static const char *find(const char *typed)
 {
 	static char notes[128];
@@ -49,7 +49,8 @@ static void a_voter_is_found_by_number_or_name(void **state)
 	assert_string_equal(find(""), "");
 }
 
-/* The note of the one voter whom these lines find; "": nobody; "born": only a namesake. */
+/* Looks up a machine-readable zone. Returns the voter's note, "" for no match, or "born" if only
+ * the birth date differs. */
 static const char *scan(const struct voters *in, const char *one, const char *two,
                         const char *three)
 {

@@ -1,5 +1,6 @@
 /*
- * test_form.c: an officer's form says what people mean by it, or is refused with the cell.
+ * test_form.c: the spreadsheet form that defines an election is read as intended, or is refused
+ * with the cell's address.
  */
 #include "common/base/file.h"
 #include "common/table/zip.h"
@@ -24,7 +25,7 @@
 
 static struct form *f;
 
-/* The answers, and the rows of the sheet "Ballot" below its heading. */
+/* Reads a form with these answers, and these rows in the sheet "Ballot". */
 static void read_form(const char *answers, const char *ballot)
 {
 	char text[8192];
@@ -63,7 +64,7 @@ static void districts_are_those_that_people_mean(void **state)
 {
 	static const struct {
 		const char *answer, *ballot, *last;
-		uint16_t units;      /* 0: nobody knows */
+		uint16_t units;      /* 0: refused */
 	} CASES[] = {
 		{ "North, South, East End", "", "East End", 3 },
 		{ "North</x:p><x:p>South</x:p><x:p>East End", "", "East End", 3 },

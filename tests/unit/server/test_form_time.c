@@ -1,5 +1,5 @@
 /*
- * test_form_time.c: days and times as people write them into a form; what could be two is none.
+ * test_form_time.c: parsing dates and times as people write them. Ambiguous ones are refused.
  */
 #include "common/base/clock.h"
 #include "tally-server/officer/form/form.h"
@@ -70,8 +70,8 @@ static void without_a_zone_it_is_the_one_of_this_computer(void **state)
 	assert_string_equal(text, "2027-01-14T08:00+01:00");
 }
 
-/* Clocks change at night, and people vote on that day.  What UTC has at their hour is another
- * hour there, before or after the change. */
+/* On the day when daylight saving changes, the offset must be taken at the local time, not at the
+ * same hour in UTC. */
 static void on_the_day_when_clocks_change_it_is_that_of_the_hour(void **state)
 {
 	static const struct {

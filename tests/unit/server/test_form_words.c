@@ -1,6 +1,6 @@
 /*
- * test_form_words.c: each word of an officer's form is known again in every language, for what it
- * means and for nothing else.
+ * test_form_words.c: every keyword of the election form is recognised unambiguously in every
+ * language.
  */
 #include "common/words/words.h"
 #include "tally-server/officer/form/form_impl.h"

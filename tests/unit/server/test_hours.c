@@ -1,8 +1,8 @@
 /*
- * test_hours.c: an `open` that trustees signed days before waits for its hour, and is void when it
- * would open other polls (protocol.md 7.6).
+ * test_hours.c: a node holds an `open` that trustees signed early until the opening time, and
+ * discards it if the election has changed (protocol.md 7.6).
  *
- * Linked with --wrap: the clock is the test's, and there is no network or signer.
+ * The clock, the network and the signer are faked with --wrap.
  */
 #include "common/base/alloc.h"
 #include "common/base/file.h"
@@ -95,7 +95,7 @@ static void look(void)
 	hours_look(n, now_ms);
 }
 
-/* Has the node brought it to its own checks? */
+/* Has the node submitted tx to its own verification queue? */
 static bool is_brought(const struct town_tx *tx)
 {
 	struct facts f;
@@ -116,7 +116,7 @@ static void it_waits_for_its_hour_also_over_a_restart(void **state)
 	t->minutes = OPENS - 1;
 	look();
 	assert_int_equal(n->open.len, open.len);
-	hours_free(n);                       /* as if it had been started anew */
+	hours_free(n);                       /* simulates a restart */
 	memset(&n->open, 0, sizeof(n->open));
 	t->minutes = OPENS;
 	look();
@@ -145,7 +145,7 @@ static void it_opens_no_other_roll(void **state)
 	tx_open_body(&w, p->anchor, ROOT, 8, 8, p->y_bytes, p->y_len);
 	assert_int_equal(writer_end(&w, &len), ST_OK);
 	open = town_cosign(t, body, len, 0x3);
-	assert_int_equal(town_try(t, &open), ST_ROLL);   /* at once, and not when its hour comes */
+	assert_int_equal(town_try(t, &open), ST_ROLL);   /* refused at once, not at the opening time */
 	assert_true(keep(&open));
 	look();
 	assert_int_equal(n->open.len, 0);

@@ -1,8 +1,8 @@
 /*
- * test_kiosk_capacity.c: the log says before the day that there are more kiosks than places, and on
- * the day that kiosks were turned away; doctor reads how many there are (node.md 2.2).
+ * test_kiosk_capacity.c: a node logs when more kiosks are registered than it has connection slots
+ * ("places"), and when it refuses one. It saves their number for `doctor` (node.md 2.2).
  *
- * Linked with --wrap: there is no network.
+ * The network is faked with --wrap.
  */
 #include "common/base/alloc.h"
 #include "common/base/file.h"

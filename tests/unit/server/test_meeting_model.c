@@ -223,7 +223,7 @@ static unsigned int votes_needed(const struct meeting_question *q, const unsigne
 	return needed > least ? needed : least;
 }
 
-/* Fills sum[0] with heads, and sum[1] with shares. */
+/* Fills sum[0] with unweighted counts, and sum[1] with shares. */
 static void raise_hands(unsigned int sum[2][SUMS], const bool *excluded)
 {
 	for (unsigned int i = 0; i < MEMBERS; i++) {

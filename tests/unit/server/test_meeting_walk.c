@@ -1,9 +1,7 @@
 /*
- * test_meeting_walk.c: an evening on one laptop, whatever is typed and whenever somebody closes the
- * window or the power fails: no vote is lost, it always comes to an end, and nobody reads a word of
- * ours.
- *
- * The people and the programs are those of meeting_sim/.
+ * test_meeting_walk.c: meetings on one laptop, with random input and random crashes. No vote is
+ * lost, every meeting can be finished, and no technical jargon is shown. meeting_sim/ simulates the
+ * people and the child programs.
  */
 #include "common/base/alloc.h"
 #include "common/base/file.h"
@@ -39,7 +37,7 @@ enum { LONG_WALK = 500 };
 
 struct host_options host_opt;
 
-/* What no member of a club should have to read. */
+/* Jargon that must not appear on the screen. */
 static const char *const OURS[] = {
 	"STYLE", "manifest", "genesis", "ceremony", "enrolment", "phase", "proposal", "submit", ".tx",
 	".json", ".ini", "(null)", "decrypt", "archive", "did not work", "status", "round-",
@@ -53,7 +51,7 @@ static char *read_all(const char *name)
 	return file_read(scratch_path(name), &text, &len, TEXT_MAX) == ST_OK ? (char *)text : NULL;
 }
 
-/* One life of the program; its exit code. */
+/* Runs the program once, and returns its exit code. */
 static int live(uint64_t seed)
 {
 	pid_t pid;
@@ -74,7 +72,7 @@ static int live(uint64_t seed)
 	return WEXITSTATUS(how);
 }
 
-/* --- what must hold -------------------------------------------------------------------------- */
+/* --- invariants ------------------------------------------------------------------------------- */
 
 static void nobody_read_a_word_of_ours(void)
 {
@@ -94,7 +92,7 @@ static void nobody_read_a_word_of_ours(void)
 	free(text);
 }
 
-static unsigned int counted, at_home;     /* votes; and whole copies of them to take home */
+static unsigned int counted, at_home;     /* counted votes, and complete copies for members */
 
 static int look_at(const char *path, const struct stat *info, int kind, struct FTW *where)
 {
@@ -114,7 +112,7 @@ static int look_at(const char *path, const struct stat *info, int kind, struct F
 	return 0;
 }
 
-/* Each evening that was begun comes to its end, and every vote that was counted is taken home. */
+/* Finishes every meeting that was begun, and asserts that members get each counted vote's files. */
 static void it_comes_to_an_end(uint64_t seed)
 {
 	int code = 0;
@@ -123,7 +121,7 @@ static void it_comes_to_an_end(uint64_t seed)
 	for (int i = 0; i < LIVES_CALM && code == 0; i++)
 		code = live(seed + (uint64_t)i);
 	nobody_read_a_word_of_ours();
-	assert_int_equal(code, 77);       /* somebody objects to another one */
+	assert_int_equal(code, 77);       /* the user declines a new meeting */
 	counted = at_home = 0;
 	assert_int_equal(nftw(sim.folder, look_at, 16, FTW_DEPTH | FTW_PHYS), 0);
 	assert_true(at_home >= counted);
@@ -141,7 +139,7 @@ static void make_place(void)
 	                            FILE_PUBLIC), ST_OK);
 }
 
-/* Where the laptop goes off while votes are counted, the result appears all the same. */
+/* The result appears even if the power fails during the count. */
 static void at_any_step_of_the_count_the_power_may_fail(void **state)
 {
 	static const char *const STEPS[] = { "open.tx", "close.tx", "close", "end.tx", "decrypt",
@@ -165,7 +163,7 @@ static void at_any_step_of_the_count_the_power_may_fail(void **state)
 	}
 }
 
-/* What a long walk must have come across, as the screen says it. */
+/* Messages that a long random walk must have produced, as a check of its coverage. */
 static struct {
 	const char *part;
 	unsigned int meetings;
@@ -240,7 +238,7 @@ static void whatever_is_typed_and_whenever_it_ends_no_vote_is_lost(void **state)
 	assert_true(votes > 0);
 }
 
-/* Many come late to a large assembly. */
+/* Many members arrive late at a large meeting. */
 static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 {
 	enum { LATE = 2 * MEETING_RESERVES + 1 };
@@ -261,7 +259,7 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 		assert_int_equal(h->members, 1 + i);
 		assert_int_equal(h->reserves, i);
 	}
-	/* Nobody gets a card that is on no paper. */
+	/* No card is issued unless it has been printed. */
 	h->reserves = 3 * MEETING_RESERVES;
 	assert_int_equal(file_join(cards, sizeof(cards), h->documents, MEETING_CARDS), ST_OK);
 	assert_int_equal(unlink(cards), 0);
@@ -274,7 +272,7 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 	free(h);
 }
 
-/* By a list with "1.00" and "2.50". */
+/* The member list has shares with decimals, such as "1.00" and "2.50". */
 static void a_new_member_has_as_many_shares_as_are_said(void **state)
 {
 	struct meeting *h = alloc_zero(1, sizeof(*h));
@@ -697,7 +695,7 @@ static void at_most_twelve_prompts_come_before_the_first_vote(void **state)
 	assert_int_equal(prompts, 12);
 }
 
-/* It had one question, which was open when it was noted, and no folders. */
+/* That release stored one open question, and had no folders. */
 static void an_evening_of_an_earlier_release_goes_on(void **state)
 {
 	static const char NOTE[] = "Who shall chair?\nLea Winter\nPaul Novak\nAmy Stone\n";

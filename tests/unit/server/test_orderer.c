@@ -1,6 +1,6 @@
 /*
- * test_orderer.c: what stands in for CometBFT in tests keeps the rules that the real one keeps
- * (test_cometbft.c), whatever happens to it and to its applications.
+ * test_orderer.c: our fake CometBFT (orderer.h) obeys the same protocol as the real one
+ * (test_cometbft.c), even when it or its applications crash.
  */
 #include "tests/unit/lib/orderer.h"
 #include "tests/unit/lib/scratch.h"
@@ -18,7 +18,7 @@ static struct scribe scribe[NODES];
 static struct orderer orderer;
 static uint64_t now_ms;
 static int folder[NODES];
-static unsigned int games;          /* each another one, also of a SEED that was given */
+static unsigned int games;          /* varies the runs, even with a fixed SEED */
 
 static const char *home_of(size_t i)
 {
@@ -27,7 +27,7 @@ static const char *home_of(size_t i)
 	return scratch_path(NAMES[i]);
 }
 
-/* --- a game ----------------------------------------------------------------------------------- */
+/* --- one run ---------------------------------------------------------------------------------- */
 
 static void begin(const char *what, size_t n)
 {
@@ -53,7 +53,7 @@ static void finish(void)
 	orderer_close(&orderer);
 }
 
-/* Everybody once; when nobody has anything to do time goes on. */
+/* Steps every party once, and advances the clock if all were idle. */
 static void turn(void)
 {
 	bool any = false;
@@ -78,7 +78,7 @@ static void want(uint32_t items)
 	}
 }
 
-/* All who are there have all that is wanted, at one height, and what each saw is the same. */
+/* Do all nodes have all items, at the same height and in the same order? */
 static bool is_done(uint32_t items)
 {
 	for (size_t i = 0; i < orderer.n; i++)
@@ -100,7 +100,7 @@ static void go_on(uint32_t items)
 	}
 }
 
-/* --- what holds ------------------------------------------------------------------------------- */
+/* --- tests ------------------------------------------------------------------------------------ */
 
 static void all_nodes_hear_the_same_order_and_then_it_rests(void **state)
 {
@@ -152,7 +152,7 @@ static void fate_of(size_t i)
 	}
 }
 
-/* Ended anywhere, with or without what it remembers, and started again. */
+/* Nodes are killed at random, with or without data loss, and restarted. */
 static void nodes_end_anywhere_and_nothing_is_said_twice(void **state)
 {
 	uint64_t ended = 0;

@@ -1,5 +1,6 @@
 /*
- * test_pool_log.c: what a node has promised outlives a restart, and leaves its log in time.
+ * test_pool_log.c: transactions that a node has promised to include survive a restart, and are
+ * removed from its log promptly.
  */
 #include "tally-server/node/node.h"
 
@@ -25,7 +26,7 @@ static void promised(struct node *n, const struct town_tx *t)
 	assert_int_equal(pool_log_append(n, &e), ST_OK);
 }
 
-/* What the log of promises gives back. */
+/* Reloads the mempool from the log. */
 static void load(struct node *n)
 {
 	struct wal_report report;
@@ -71,7 +72,7 @@ static bool log_holds(const struct town_tx *t)
 	return holds;
 }
 
-/* The log holds ballots in the order in which voters came, with the minute; the chain does not. */
+/* Unlike the chain, the log reveals the order and minute in which voters came. */
 static void a_promise_leaves_its_log_when_the_ballot_is_on_the_chain(void **state)
 {
 	struct town_tx ballot[2];
@@ -138,7 +139,7 @@ static void what_is_early_after_a_restart_comes_in_its_time(void **state)
 	attack_town_free(town);
 }
 
-/* Block i of the town comes from other nodes. */
+/* Delivers block i of the test election, as if fetched from peers. */
 static void fetch(struct node *n, size_t i)
 {
 	const struct town_block *b = &town->block[i];
@@ -152,7 +153,7 @@ static void fetch(struct node *n, size_t i)
 	lone_check_all(n);
 }
 
-/* The polls are open again before the ballot is there that this one replaces. */
+/* While catching up, the node sees `open` before it sees the ballot that this one replaces. */
 static void so_it_keeps_a_ballot_that_replaces_another(void **state)
 {
 	struct election *again;
@@ -181,7 +182,7 @@ static void so_it_keeps_a_ballot_that_replaces_another(void **state)
 	attack_town_free(town);
 }
 
-/* The log holds what was dropped since, too. */
+/* The log also holds transactions that have since been dropped. */
 static void the_newest_promises_have_room_after_a_restart(void **state)
 {
 	struct town_tx t;
@@ -192,7 +193,7 @@ static void the_newest_promises_have_room_after_a_restart(void **state)
 	n = lone_new(town);
 	t = attack_test(town, 0);
 	for (uint32_t i = 0; i <= POOL_COUNT_MAX; i++) {
-		memcpy(t.wire + t.len / 2, &i, sizeof(i));   /* other transactions, true or not */
+		memcpy(t.wire + t.len / 2, &i, sizeof(i));   /* distinct, though invalid */
 		promised(n, &t);
 	}
 	load(n);
@@ -204,7 +205,7 @@ static void the_newest_promises_have_room_after_a_restart(void **state)
 	attack_town_free(town);
 }
 
-/* Reports have room of their own. */
+/* Reports have a separate quota. */
 static void ballots_make_no_room_for_reports_after_a_restart(void **state)
 {
 	const struct report_party by = { PARTY_TRUSTEE, 2 };

@@ -1,6 +1,6 @@
 /*
- * test_print.c: papers that cannot be made are refused, with the reason; what they say is in
- * tests/e2e/test_paper.
+ * test_print.c: PDF documents that cannot be made are refused with a reason. End-to-end tests check
+ * their contents.
  */
 #include "common/desk/people.h"
 #include "common/paper/pdf.h"
@@ -21,7 +21,7 @@ static void write_text(struct pdf *p, void *ctx)
 	pdf_paragraph(p, &PDF_TEXT, ctx);
 }
 
-/* One text into a square of a centimetre. */
+/* Fits a text into a square of one centimetre. */
 static void fit_text(struct pdf *p, void *ctx)
 {
 	double high = pdf_fit(p, pdf_left(p), pdf_y(p), 10, 10, &PDF_TITLE, ctx);
@@ -45,7 +45,7 @@ static void letters_that_no_font_has_are_no_boxes(void **state)
 {
 	struct fault fault = { 0 };
 
-	/* Between Greek letters, and none itself. */
+	/* U+0378 is an unassigned code point in the Greek block. */
 	assert_int_equal(make(write_text, "Ada \u0378", &fault), ST_NOT_FOUND);
 	assert_null(bytes);
 	assert_non_null(strstr(fault.what, "Ada"));
@@ -158,7 +158,7 @@ static void a_record_is_in_the_language_of_its_election(void **state)
 	acts_town_free(t);
 }
 
-/* Who signs the ballot is on the sheet, and so is who signed what on the chain. */
+/* The schedule names the ballot's signers, and the minutes name those of each step. */
 static void a_run_sheet_and_minutes_are_of_one_election(void **state)
 {
 	static const char PEOPLE[] =
@@ -187,7 +187,7 @@ static void a_run_sheet_and_minutes_are_of_one_election(void **state)
 	scratch_remove();
 }
 
-/* Sixty votes of one evening, each with its fingerprint, take four pages. */
+/* Sixty votes of one meeting, each with its fingerprint, take four pages. */
 static void fingerprints_stay_on_the_sheet(void **state)
 {
 	enum { VOTES = 60 };

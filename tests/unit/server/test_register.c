@@ -1,6 +1,6 @@
 /*
- * test_register.c: the register of voters as town halls and clubs have it: every row is a voter, a
- * mistake with its cell, or left out and said so.
+ * test_register.c: reading voter lists as town halls and clubs keep them. Each row becomes a voter,
+ * an error with its cell, or a reported omission.
  */
 #include "common/table/zip.h"
 #include "tally-server/officer/register/quantity.h"
@@ -12,7 +12,7 @@
 #include <string.h>
 
 static struct town *t;
-static struct manifest weighted;   /* that of t, but weights are accepted */
+static struct manifest weighted;   /* t's manifest, with weights allowed */
 static struct voters v;
 
 static enum status read_wished(const struct manifest *m, const char *text,
@@ -85,7 +85,7 @@ static void a_list_of_belenios_has_addresses_logins_and_weights(void **state)
 	static const char LIST[] = "ann@example.org\nbob@example.org,bob\ncy@example.org,,3\n";
 	struct manifest one = weighted;
 
-	assert_int_equal(read_text(&weighted, LIST), ST_STYLE);   /* which ballot is theirs? */
+	assert_int_equal(read_text(&weighted, LIST), ST_STYLE);   /* no ballot style is given */
 	voters_free(&v);
 	one.styles_len = 1;
 	assert_int_equal(read_text(&one, LIST), ST_OK);
@@ -138,7 +138,7 @@ static void columns_are_said_by_name_or_letter(void **state)
 	static const char TEXT[] = "Who;Where;Key\nLee;North;A-1\n";
 	struct voters_config wish = { .sheet = NULL };
 
-	assert_int_equal(read_text(t->m, TEXT), ST_STYLE);   /* nobody says it */
+	assert_int_equal(read_text(t->m, TEXT), ST_STYLE);   /* no column is named */
 	voters_free(&v);
 	wish.columns.named[COLUMN_DISTRICT] = "where";
 	wish.columns.named[COLUMN_NUMBER] = "C";
@@ -165,7 +165,7 @@ static void columns_are_said_by_name_or_letter(void **state)
 	voters_free(&v);
 }
 
-/* What German Excel writes below a table: a card with all votes together. */
+/* German Excel adds a row of totals, which would become a card with everybody's weight. */
 static void no_sum_is_a_voter(void **state)
 {
 	static const char *const SUMS[] = { "Ergebnis", "Gesamtergebnis", "Anzahl", "Total" };
@@ -196,7 +196,7 @@ static void no_sum_is_a_voter(void **state)
 	voters_free(&v);
 }
 
-/* As long lists are printed; a house has a number, too. */
+/* Long lists are printed in two blocks side by side. A house number is not such a repeat. */
 static void a_list_that_goes_on_beside_itself_is_refused(void **state)
 {
 	struct manifest one = *t->m;
@@ -268,7 +268,7 @@ static void numbers_that_nobody_has_are_no_voters(void **state)
 		assert_int_equal(v.found.mistakes, 2);
 		voters_free(&v);
 	}
-	/* Who has a remark, and who has none. */
+	/* A column of comments may be mostly empty. */
 	assert_int_equal(read_text(&one, "No;Note of ours\n1;\n2;ill\n3;\n4;\n5;\n"), ST_OK);
 	assert_int_equal(v.found.mistakes, 0);
 	assert_int_equal(v.count, 5);
@@ -297,7 +297,7 @@ static void a_remark_below_a_register_is_no_voter(void **state)
 	voters_free(&v);
 }
 
-/* Where no column has numbers. */
+/* In a list without numeric columns, "Sum" is a name. */
 static void people_may_be_called_sum(void **state)
 {
 	static const char *const TWO[] = {
@@ -319,7 +319,7 @@ static void people_may_be_called_sum(void **state)
 	voters_free(&v);
 }
 
-/* Nor are they gone whose login or flat begins like a sum or a remark. */
+/* A login or flat number may begin like a total or a comment. */
 static void a_guess_about_one_cell_strikes_nobody(void **state)
 {
 	struct manifest one = *t->m;
@@ -348,7 +348,7 @@ static void a_guess_about_one_cell_strikes_nobody(void **state)
 	voters_free(&v);
 }
 
-/* "Owner" is no word that we know, and what stands below it are names all the same. */
+/* "Owner" is not a known heading, but its column holds names. */
 static void who_is_left_out_is_said(void **state)
 {
 	struct manifest one = *t->m;
@@ -365,7 +365,7 @@ static void who_is_left_out_is_said(void **state)
 	voters_free(&v);
 }
 
-/* What a heading is in no known words, and whom it must not swallow. */
+/* An unrecognised heading is skipped, but a first voter is not. */
 static void columns_said_by_letter_lose_nobody(void **state)
 {
 	struct voters_config wish = { .sheet = NULL };
@@ -392,7 +392,7 @@ static void columns_said_by_letter_lose_nobody(void **state)
 	voters_free(&v);
 }
 
-/* Below the heading stand units, explanations, or what a merged cell has above it. */
+/* Further heading rows hold units, explanations, or the subheadings of a merged cell. */
 static void a_heading_may_have_further_rows(void **state)
 {
 	static const char *const SECOND[] = {
@@ -414,7 +414,7 @@ static void a_heading_may_have_further_rows(void **state)
 	}
 }
 
-/* The words above the columns mislead in each of these. */
+/* Each of these lists has misleading headings. */
 static void columns_are_judged_by_what_they_hold(void **state)
 {
 	static const struct {
@@ -446,7 +446,7 @@ static void columns_are_judged_by_what_they_hold(void **state)
 	voters_free(&v);
 }
 
-/* Everybody's weight would be 1, and somebody's district a guess. */
+/* Defaults would give everybody weight 1, or a guessed district. */
 static void what_the_election_needs_is_never_taken_for_usual(void **state)
 {
 	struct manifest one = weighted;
@@ -473,11 +473,11 @@ static void what_the_election_needs_is_never_taken_for_usual(void **state)
 	voters_free(&v);
 }
 
-/* Who left, died or is crossed out is in many registers; only the registrar knows. */
+/* Many lists include former, dead or crossed-out members. The registrar must decide. */
 static void who_may_have_no_vote_is_decided_by_an_option(void **state)
 {
 	static const struct {
-		const char *text, *word;        /* which leaves one of three out */
+		const char *text, *word;        /* `word` excludes one of three rows */
 	} CASES[] = {
 		{ "No;Name;Status\n1;Lee;\n2;Ray;Lapsed\n3;Kim;\n", "Status=lapsed" },
 		{ "No;Name;Austritt\n1;Lee;\n2;Ray;31.12.2024\n3;Kim;\n", "Austritt" },
@@ -485,7 +485,7 @@ static void who_may_have_no_vote_is_decided_by_an_option(void **state)
 		{ "No;Name\n1;Lee\nPrinted 1.5. by Ida;Page 1\n3;Kim\n", "3" },
 		{ "No;Name\n1;Lee\nB;\n3;Kim\n", "unlike" },
 		{ "Name\nLee Ann\nRay Bob\nGuests:\n", "2-4" },
-		{ "Jm\xc3\xa9no\nJan Dvorak\nEva Mala\n", "1" },   /* a heading that nobody here knows */
+		{ "Jm\xc3\xa9no\nJan Dvorak\nEva Mala\n", "1" },   /* an unrecognised heading */
 	};
 	struct manifest one = *t->m;
 
@@ -593,7 +593,7 @@ static void a_heading_alone_has_no_voters(void **state)
 	voters_free(&v);
 }
 
-/* People are called Ward, Ort and Street; some stand in brackets. */
+/* Ward, Ort and Street are surnames too, and some names are in brackets. */
 static void no_voter_is_taken_for_a_heading(void **state)
 {
 	static const char *const FIRST[] = {
@@ -613,7 +613,7 @@ static void no_voter_is_taken_for_a_heading(void **state)
 	}
 }
 
-/* "as in the register", or somebody who has no number yet? */
+/* The row could be a subheading ("as in the register"), or a voter without a number. */
 static void where_only_the_registrar_knows_the_registrar_is_asked(void **state)
 {
 	struct manifest one = *t->m;
@@ -623,7 +623,7 @@ static void where_only_the_registrar_knows_the_registrar_is_asked(void **state)
 	errs(0, 2, "", "new, Lee: different from the other rows");
 	assert_int_equal(v.found.mistakes, 1);
 	voters_free(&v);
-	/* The registrar does what the answer says; where no other has a digit, nothing is doubtful. */
+	/* Following the error's advice resolves it. So does a column in which no cell has a digit. */
 	assert_int_equal(read_text(&one, "No;Name\nnew 1;Lee\n2;Ray\n3;Kim\n4;Ann\n"), ST_OK);
 	assert_int_equal(v.found.mistakes, 0);
 	assert_int_equal(v.count, 4);
@@ -660,7 +660,7 @@ static void every_mistake_has_its_cell(void **state)
 	voters_free(&v);
 }
 
-/* Two people would have one number, or one that their register does not know. */
+/* Mangled numbers could collide, or differ from those in the register. */
 static void what_a_spreadsheet_made_of_numbers_is_refused(void **state)
 {
 	static const struct zip_member SHEET = { "content.xml",
@@ -708,7 +708,7 @@ static void only_the_first_mistakes_are_kept_and_all_are_counted(void **state)
 	voters_free(&v);
 }
 
-/* "1.200" is two numbers, until another cell of the column says what its mark means. */
+/* "1.200" is ambiguous until another cell of the column shows what the point means. */
 static void a_column_says_what_its_points_and_commas_mean(void **state)
 {
 	static const struct {

@@ -1,6 +1,5 @@
 /*
- * test_register_ask.c: whoever sits at the terminal is asked what a register does not say, and
- * nothing else.
+ * test_register_ask.c: the user is asked only about what a voter list leaves unclear.
  */
 #include "tally-server/officer/register/voters.h"
 #include "tests/unit/lib/attack.h"
@@ -14,7 +13,7 @@
 
 static struct town *t;
 
-/* What a person types is in a file that takes the place of standard input. */
+/* Writes the list to a file, and redirects standard input to the answers in `typed`. */
 static void type(const char *text, const char *typed)
 {
 	const char *path = scratch_path("register"), *answers = scratch_path("answers");
@@ -32,7 +31,7 @@ static void read_for(const struct manifest *m, struct voters *v, const char *tex
 
 	type(text, typed);
 	assert_int_equal(voters_read(v, m, scratch_path("register"), &wish, &fault), ST_OK);
-	assert_int_equal(fgetc(stdin), EOF);   /* everything was asked for */
+	assert_int_equal(fgetc(stdin), EOF);   /* all answers were consumed */
 }
 
 static void read_typed(struct voters *v, const char *text, const char *typed)
@@ -51,7 +50,7 @@ static void unknown_columns_are_asked_for(void **state)
 	voters_free(&v);
 }
 
-/* A card without a number belongs to nobody. */
+/* A card without a number could not be matched to its voter. */
 static void a_number_under_a_heading_of_its_own_is_asked_for(void **state)
 {
 	struct voters v;
@@ -107,7 +106,7 @@ static void who_may_have_no_vote_is_asked_for(void **state)
 	}
 }
 
-/* Then the list is the place to say it. */
+/* The user then has to correct the list itself. */
 static void where_only_some_are_voters_the_rows_are_named(void **state)
 {
 	const struct voters_config wish = { .may_ask = true };

@@ -1,8 +1,8 @@
 /*
- * test_stick_cards.c: the registrar corrects the list of voters.  Others can say no to it, so no
- * card is on paper before the correction is in the election; and it can be taken back.
+ * test_stick_cards.c: the registrar corrects the voter list in the USB workflow. A correction can
+ * be refused or withdrawn, so no card is printed until it is on the chain.
  *
- * Linked with --wrap: whoever sits here, the stick and the printer are the test's.
+ * The user, the USB drive ("stick") and the printer are faked with --wrap.
  */
 #include "common/base/file.h"
 #include "common/desk/memo.h"
@@ -25,7 +25,7 @@ static struct town *t;
 static struct desk d;
 static struct keyring s;
 static struct fault fault;
-static unsigned int printed, kept;   /* prints; copies of the lists on the red stick */
+static unsigned int printed, kept;   /* print runs; backups of the lists on the spare drive */
 
 enum status __wrap_keyring_open(struct keyring *seat, const char *what_for, struct fault *f);
 enum status __wrap_keyring_open(struct keyring *seat, const char *what_for, struct fault *f)
@@ -61,11 +61,11 @@ void __wrap_viewer_show(const char *what, const char *path)
 {
 	(void)what;
 	assert_true(file_is_there(path));
-	assert_true(kept > 0);       /* this laptop may die at any card */
+	assert_true(kept > 0);       /* the backup must precede any printing */
 	printed++;
 }
 
-/* Whatever can be done is done: correct, back, printed. */
+/* Types every keyword that is offered: "correct", "back" and "printed". */
 enum status __wrap_answer_word(bool *is_typed, const char *question, ...);
 enum status __wrap_answer_word(bool *is_typed, const char *question, ...)
 {
@@ -79,7 +79,7 @@ static void put(const char *path, const char *text)
 	                            FILE_PRIVATE), ST_OK);
 }
 
-/* The chain as it is now, on the stick. */
+/* Copies the current chain to the drive. */
 static void take_chain(void)
 {
 	const char *path = scratch_path("newest");
@@ -91,7 +91,7 @@ static void take_chain(void)
 	assert_int_equal(desk_take_chain(&d, path, &fault), ST_OK);
 }
 
-/* What was given out with the first roll: numbers 1 to 8. */
+/* Writes the list of the cards that were issued with the first roll, numbered 1 to 8. */
 static void put_issued(void)
 {
 	char folder[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES], print[CREDENTIAL_FINGERPRINT_TEXT];
@@ -161,7 +161,7 @@ static void correct(const char *last)
 	assert_int_equal(stick_correct_roll(&s, &fault), ST_OK);
 }
 
-/* The key stands, and nobody is on the roll yet. */
+/* Starts after the key ceremony, with an empty roll. */
 static int setup_first(void **state)
 {
 	assert_int_equal(setup(state), 0);
@@ -181,7 +181,7 @@ static int setup_first(void **state)
 
 static int teardown_first(void **state)
 {
-	d.manifest = NULL;               /* the town's */
+	d.manifest = NULL;               /* borrowed from the test election */
 	return teardown(state);
 }
 
@@ -215,7 +215,7 @@ static void new_cards_are_printed_when_the_correction_is_in_the_election(void **
 	assert_false(desk_awaits(&d, &d.me));
 }
 
-/* The election officer has said no: nothing is blocked, and no card of it is anywhere. */
+/* The officer has refused the correction. It blocks nothing, and has left no cards. */
 static void a_correction_that_nobody_wants_makes_room_for_another(void **state)
 {
 	struct proposal p, next;

@@ -1,8 +1,8 @@
 /*
- * test_stick_lists.c: the registrar's laptop is lost after the cards were made: the spare key
- * brings back whose card is which, for whoever knows the five words.
+ * test_stick_lists.c: after the registrar's laptop is lost, the spare USB drive and the five secret
+ * words restore the list of issued cards.
  *
- * Linked with --wrap: whoever sits here is the test's.
+ * The user is faked with --wrap.
  */
 #include "common/base/file.h"
 #include "crypto/mem.h"
@@ -67,7 +67,7 @@ static void a_lost_laptop_takes_no_list_with_it(void **state)
 	assert_int_equal(stick_keep_lists(&s, &fault), ST_OK);
 
 	(void)snprintf(d.home, sizeof(d.home), "%s", scratch_path("new"));
-	s.words->text[0] = 'b';             /* somebody else has found the red stick */
+	s.words->text[0] = 'b';             /* a finder of the spare drive lacks the words */
 	assert_int_equal(stick_take_lists(&s, &fault), ST_SEAL);
 	assert_int_equal(stick_folders(&d), 0);
 	s.words->text[0] = 'a';

@@ -1,9 +1,9 @@
 /*
- * test_stick_open.c: trustees have agreed to open the polls, and the stick is at a server: are they
- * opened at once, at their hour, or when somebody says so?  And once voting has ended, does the
- * stick get the nodes' cosignatures?
+ * test_stick_open.c: the USB drive ("stick") brings an approved `open` to a server. The polls open
+ * at once, at the planned time, or when the operator confirms. After voting has ended, the drive
+ * receives the nodes' cosignatures.
  *
- * Linked with --wrap: the node and whoever sits here are the test's.
+ * The node and the operator are faked with --wrap.
  */
 #include "common/base/clock.h"
 #include "common/base/file.h"
@@ -22,9 +22,9 @@ enum { TRUSTEES = 3, AGREE = 2, HOUR = 60 };
 static const char *word[SUBMIT_FILES_MAX];
 struct server_options opt = { .files = { .word = word, .max = SUBMIT_FILES_MAX } };
 
-static bool refuses;                /* the node: a paper that somebody brought */
-static bool says_open;              /* whoever sits here */
-static unsigned int asked, handed;  /* how often; what the node got */
+static bool refuses;                /* the node refuses a submitted proposal */
+static bool says_open;              /* the operator's answer */
+static unsigned int asked, handed;  /* questions asked; transactions submitted */
 static struct town *ending;         /* if set, the next export has `end` */
 static trustee_set cosigning;       /* the nodes that cosign it, one more in each later export */
 static uint64_t now_ms;
@@ -99,7 +99,7 @@ enum status __wrap_desk_take_chain(struct desk *d, const char *path, struct faul
 	return ST_OK;
 }
 
-/* The stick comes to a server.  opens: minutes from now; 0: no hour is planned. */
+/* Runs the server's workflow. `opens` is in minutes from now, or 0 if no time is planned. */
 static void visit(char format, int opens)
 {
 	static char definition[8192], hour[64];
@@ -114,7 +114,7 @@ static void visit(char format, int opens)
 	(void)snprintf(definition, sizeof(definition), "%s", ACTS_TOWN);
 	*strchr(definition, '2') = format;
 	(void)snprintf(hour, sizeof(hour), "\"opens\": %8d, ", (int)clock_unix_min() + opens);
-	if (opens != 0)      /* in the place of "closes": 29001000, */
+	if (opens != 0)      /* replaces "closes": 29001000, */
 		memcpy(strstr(definition, "\"closes\""), hour, strlen(hour));
 	t = acts_town(definition, PHASE_ENROL, 4, 4);
 	(void)snprintf(d.home, sizeof(d.home), "%s", scratch_folder());
@@ -154,13 +154,13 @@ static void without_an_hour_an_open_window_asks(void **state)
 	visit('2', 0);
 	assert_int_equal(asked, 1);
 	assert_int_equal(handed, 1);
-	opt.flow.stay = false;               /* somebody typed the command, and wants it */
+	opt.flow.stay = false;               /* running the command counts as consent */
 	visit('2', 0);
 	assert_int_equal(asked, 0);
 	assert_int_equal(handed, 1);
 }
 
-/* Nodes of format 3 keep it, and nobody has to come again for it. */
+/* Format 3 nodes hold the `open` until its time, so no second visit is needed. */
 static void before_its_hour_the_nodes_get_it_if_they_keep_it(void **state)
 {
 	visit('2', HOUR);
@@ -179,7 +179,7 @@ static void at_its_hour_nobody_is_asked(void **state)
 	assert_int_equal(asked, 0);
 }
 
-/* Two voters were promised one envelope: the registrar must hear of it, and does not sit here. */
+/* Two voters were assigned the same reserve card. The absent registrar must be told. */
 static void who_brought_a_paper_that_is_refused_is_named(void **state)
 {
 	static const char PEOPLE[] =

@@ -1,8 +1,8 @@
 /*
- * test_stick_result.c: what a trustee is asked for on the day: the counts of an election of format
- * 1 are shown before they are signed, and who refuses one thing is asked for the next.
+ * test_stick_result.c: in a trustee's USB workflow, format 1 counts are shown before they are
+ * signed, and refusing one proposal leads to the next.
  *
- * Linked with --wrap: whoever sits here is the test's.
+ * The trustee is faked with --wrap.
  */
 #include "common/base/file.h"
 #include "tally-server/trustee/stick.h"

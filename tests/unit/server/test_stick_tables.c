@@ -1,5 +1,5 @@
 /*
- * test_stick_tables.c: the tables that newspapers get say what was counted, as people read it.
+ * test_stick_tables.c: the result tables that the USB workflow exports for the press.
  */
 #include "tally-server/officer/stick/stick.h"
 #include "tests/unit/lib/acts.h"
@@ -26,7 +26,7 @@ static const char SHARES[] =
 
 #define OUTCOME ",\"Yes comes first in both the unweighted and the weighted count\"\r\n"
 
-/* Two owners with 12.50 and 0.05 shares are for it. */
+/* Two owners with 12.50 and 0.05 shares vote in favour. */
 static void shares_have_their_decimals(void **state)
 {
 	static const uint16_t STYLES[3] = { 0 };

@@ -1,7 +1,7 @@
 /*
- * test_unknown_requests.c: what a node answers to questions that it does not know, or cannot read.
+ * test_unknown_requests.c: a node's responses to unknown and malformed requests.
  *
- * Linked with --wrap: what is answered comes here.
+ * The responses are captured with --wrap.
  */
 #include "tally-server/node/node.h"
 
@@ -28,7 +28,7 @@ enum status __wrap_link_reply(struct link *l, const struct link_token *token, co
 	return ST_OK;
 }
 
-/* The reason for which these bytes are refused, under the number of the question. */
+/* Returns the reason for the refusal, and asserts that the response has the request's id. */
 static enum status refusal_of(const void *question, size_t len, uint8_t kind)
 {
 	struct node *n = alloc_zero(1, sizeof(*n));
@@ -44,7 +44,7 @@ static enum status refusal_of(const void *question, size_t len, uint8_t kind)
 	free(n);
 	assert_true(answer_len > 0);
 	assert_int_equal(answer[0], kind);
-	answer[0] = MESSAGE_STATUS;   /* our own decoder knows no more kinds than the node */
+	answer[0] = MESSAGE_STATUS;   /* our decoder would reject the unknown kind */
 	assert_int_equal(message_response_decode(&r, answer, answer_len), ST_OK);
 	assert_int_equal(r.answer, ANSWER_REFUSED);
 	return r.status;

@@ -1,5 +1,5 @@
 /*
- * test_voters.c: the registrar's list of voters: read whole or refused with the line.
+ * test_voters.c: a list of voters is read completely, or is refused with the line's number.
  */
 #include "tally-server/officer/register/voters.h"
 #include "tests/unit/lib/attack.h"
@@ -12,7 +12,7 @@
 
 static struct town *t;
 static const struct voters_config NO_WISH;
-static struct manifest weighted;   /* that of t, but weights are accepted */
+static struct manifest weighted;   /* t's manifest, with weights allowed */
 
 static enum status read_list(struct voters *v, const struct manifest *m, const void *text,
                              size_t len, struct fault *fault)
@@ -118,7 +118,7 @@ static void a_list_is_read_in_the_encoding_that_was_named(void **state)
 	voters_free(&v);
 }
 
-/* Twelve for everybody would be one ballot that counts twelve times. */
+/* A stray 12 would make one ballot count twelve times. */
 static void a_weight_is_refused_where_the_election_has_none(void **state)
 {
 	struct fault fault = { 0 };

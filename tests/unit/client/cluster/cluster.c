@@ -1,6 +1,6 @@
 /*
- * cluster.c: nodes without network, signer and consensus (cluster.h).  Linked with --wrap for what
- * they ask of those.
+ * cluster.c: nodes without network, signer and consensus (cluster.h). The linker's --wrap redirects
+ * their calls to this file.
  */
 #include "tests/unit/client/cluster/cluster.h"
 
@@ -16,7 +16,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* A question of a kiosk; its answer, once it is there. */
+/* A kiosk's request, and its response once that has arrived. */
 struct question {
 	bool is_used, is_answered;
 	uint64_t request, until_ms;
@@ -31,7 +31,7 @@ struct line {
 	unsigned int reach;
 	uint64_t requests;
 	struct question question[CLIENT_PENDING_MAX];
-	uint8_t *held;                /* what was given last */
+	uint8_t *held;                /* the last response returned */
 	struct port port;
 };
 
@@ -39,16 +39,16 @@ struct cluster {
 	struct town *t;
 	struct node *node[CLUSTER_NODES];
 	struct election *state[CLUSTER_NODES];
-	unsigned int side[CLUSTER_NODES];     /* whom each hears, itself too */
+	unsigned int side[CLUSTER_NODES];     /* bit set of reachable nodes, including itself */
 	struct line line[CLUSTER_KIOSKS];
 };
 
-static struct cluster *here;          /* of the functions that stand in place of others */
+static struct cluster *here;          /* for the wrapped functions */
 static uint64_t now_ms;
 
-/* --- what the nodes ask for ------------------------------------------------------------------- */
+/* --- wrapped functions ------------------------------------------------------------------------ */
 
-/* No power fails here, and disks are slow: also for SQLite. */
+/* Disables syncing for speed, also in SQLite. These tests simulate no power failures. */
 int fsync(int fd)
 {
 	(void)fd;
@@ -72,7 +72,7 @@ static uint64_t minutes(void)
 	return here->t->minutes;
 }
 
-/* A node is its own link and its own signer. */
+/* The link and signer handles are pointers to the node itself. */
 static unsigned int number_of(const void *link)
 {
 	return ((const struct node *)link)->self;
@@ -150,7 +150,7 @@ void __wrap_engine_info(const struct engine *e, struct engine_info *out)
 	*out = (struct engine_info){ .view = 0 };
 }
 
-/* --- a kiosk's questions ---------------------------------------------------------------------- */
+/* --- a kiosk's requests ----------------------------------------------------------------------- */
 
 static enum status line_ask(void *ctx, uint64_t *request, uint32_t node, const void *bytes,
                             size_t len, uint32_t timeout_ms)
@@ -226,7 +226,7 @@ static void check_all(struct node *n)
 	assert_int_equal(n->failed, ST_OK);
 }
 
-/* The town's block i, which a quorum signed. */
+/* Delivers block i of the test election to a node as final. */
 static void deliver(struct cluster *h, struct node *n, size_t i)
 {
 	const struct town_block *b = &h->t->block[i];
@@ -256,7 +256,7 @@ static void into(struct election *e, struct town *t, size_t i)
 	election_seal(e, b->header.height);
 }
 
-/* What this node would propose, if anything. */
+/* Builds the block that this node would propose, if any. */
 static void lead(struct cluster *h, struct node *n)
 {
 	const struct consensus_limits limits = { .items = LIMIT_BLOCK_ITEMS,
@@ -278,7 +278,7 @@ static void lead(struct cluster *h, struct node *n)
 	b->header.view = h->t->view;
 	b->header.proposer = n->self;
 	if (app.build(app.ctx, &b->header, &body, &len, &tip, b->header.parent, &limits) != ST_OK)
-		return;   /* nothing of it can enter now */
+		return;   /* no pending transaction applies yet */
 	assert_true(h->t->blocks + 1 < TOWN_BLOCKS);
 	b->body = malloc(len);
 	assert_non_null(b->body);
@@ -287,7 +287,7 @@ static void lead(struct cluster *h, struct node *n)
 	into(h->t->e, h->t, h->t->blocks++);
 }
 
-/* Where enough hear each other each leads in its turn. */
+/* Makes a block if the current leader can reach a quorum. */
 static void make_block(struct cluster *h)
 {
 	unsigned int leader = committee_leader(&h->node[0]->committee, h->t->view);
@@ -328,9 +328,9 @@ void cluster_tick(struct cluster *h, uint64_t now)
 	make_block(h);
 }
 
-/* --- beginning and end ------------------------------------------------------------------------ */
+/* --- setup and teardown ----------------------------------------------------------------------- */
 
-/* Sorted by key. */
+/* Adds a kiosk to the node's list, which is sorted by key. */
 static void know(struct node *n, const struct line *line)
 {
 	size_t at = n->kiosks++;
@@ -344,7 +344,7 @@ static void know(struct node *n, const struct line *line)
 static struct node *node_new(struct cluster *h, unsigned int self)
 {
 	static const uint8_t owner[WAL_OWNER_BYTES] = { 1 };
-	static unsigned int nodes;     /* so far: each has files of its own */
+	static unsigned int nodes;     /* a counter, for unique file names */
 	struct node *n = alloc_zero(1, sizeof(*n));
 	struct branch_config cfg = { .minutes = minutes, .manifest = h->t->m,
 	                             .tip = h->t->block[h->t->blocks - 1].header };

@@ -1,9 +1,9 @@
 /*
- * cluster.h: the four nodes of a town, as its kiosks meet them: the production code of their doors,
- * pools, promises, rules and stores.  In place of network and consensus stands the test, which says
- * who hears whom; where a quorum does, what waits in the leader's pool becomes the next block.
+ * cluster.h: four nodes for kiosk tests, with production request handlers, mempools, rules and
+ * stores. The test replaces network and consensus: it sets the partitions, and if the leader
+ * reaches a quorum, its mempool becomes the next block.
  *
- * Invariant: the nodes are honest, and the town's chain is the one that they made.
+ * Invariant: the nodes are honest, and build the chain of the test election (struct town).
  */
 #ifndef KALPIS_TESTS_CLUSTER_H
 #define KALPIS_TESTS_CLUSTER_H
@@ -15,19 +15,19 @@ enum { CLUSTER_NODES = 4, CLUSTER_KIOSKS = 2, CLUSTER_ALL = 0xf };
 
 struct cluster;
 
-/* Nodes that stand where the town stands.  number: of the kiosks, as registered. */
+/* Creates nodes that have t's chain. `number` holds the kiosks' registered numbers. */
 struct cluster *cluster_new(struct town *t, const uint16_t number[static CLUSTER_KIOSKS]);
 void cluster_free(struct cluster *h);
-/* What a kiosk asks them through. */
+/* The connection through which this kiosk sends requests. */
 const struct port *cluster_port(struct cluster *h, unsigned int kiosk);
 
 /* The nodes that this kiosk reaches, as a set. */
 void cluster_reach(struct cluster *h, unsigned int kiosk, unsigned int nodes);
-/* These nodes hear each other, and so do the others. */
+/* Partitions the network into this set of nodes and the rest. */
 void cluster_part(struct cluster *h, unsigned int nodes);
-/* Officials hand this in at every node.  Frees tx. */
+/* Submits an officials' transaction to every node. Frees tx. */
 void cluster_submit(struct cluster *h, struct town_tx tx);
-/* What waits is looked at, by a clock that goes on. */
+/* Advances the clock, and processes pending work. */
 void cluster_tick(struct cluster *h, uint64_t now_ms);
 
 #endif

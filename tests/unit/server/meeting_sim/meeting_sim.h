@@ -21,32 +21,32 @@ enum { SIM_KILLED = 42, SIM_LOST = 43 };
 
 struct meeting_sim {
 	struct prng r;
-	bool is_calm;             /* nothing is mistyped or interrupted, and all is brought to an end */
-	bool begins;              /* who is calm agrees to a new evening, too */
-	const char *folder;       /* where the command is typed, and papers lie */
+	bool is_calm;             /* no mistakes or interruptions; finish the meeting */
+	bool begins;              /* a calm user also agrees to start a new meeting */
+	const char *folder;       /* the working directory */
 	unsigned int asked;       /* questions so far */
-	const char *cut_at;       /* the window is closed at this call of a program; NULL: by chance */
+	const char *cut_at;       /* kill the program at this point; NULL: at random */
 	unsigned int cut_nth;
-	const char *types;        /* the answer to every question; NULL: what people say */
+	const char *types;        /* a fixed answer to every question, or NULL */
 	const char *script;       /* answers, each ending with "|", then Ctrl-D; NULL: none */
-	unsigned int voters;      /* with a script: so many vote in each round */
+	unsigned int voters;      /* with a script: the turnout of each round */
 	unsigned int refusals;    /* so many prompts for secret words get only Enter */
 };
 extern struct meeting_sim sim;
 
-/* What the screen shows is kept from here on. */
+/* Starts capturing the screen. */
 void sim_begin(void);
-/* The program ends: what was on the screen goes to the file "screen" of the folder. */
+/* Saves the captured screen to the file "screen", and exits. */
 _Noreturn void sim_end(int code);
-/* Perhaps somebody closes the window now.  where: what is being done. */
+/* A point, named `where`, at which the program may be killed. */
 void sim_moment(const char *where);
-/* A program did what none of the real ones would: the test fails, and says this. */
+/* Fails the test with this message. */
 void sim_wrong(const char *what, const char *more);
 
 /* Checks a saved meeting, and its minutes, against a replay of its events (replay.c). */
 void sim_replay(const char *saved);
 
-/* --- of the chain in this folder ------------------------------------------------------------- */
+/* --- the simulated chain ---------------------------------------------------------------------- */
 
 enum sim_phase { SIM_KEYS, SIM_ENROL, SIM_OPEN, SIM_CLOSED, SIM_ENDED, SIM_FINAL,
                   SIM_CANCELLED, SIM_PHASES };

@@ -1,5 +1,5 @@
 /*
- * people.c: who sits at the laptop, and what they type: see meeting_sim.h.
+ * people.c: simulates the people who type at the meeting's laptop (meeting_sim.h).
  */
 #include "tests/unit/server/meeting_sim/meeting_sim.h"
 
@@ -18,7 +18,7 @@ struct meeting_sim sim;
 static bool has_begun;
 static char *screen;
 static size_t screen_len, seen;      /* up to where the screen was read */
-static unsigned int done_at;         /* how often the moment of cut_at has come */
+static unsigned int done_at;         /* how often the point cut_at was reached */
 
 /* --- the window ------------------------------------------------------------------------------ */
 
@@ -57,7 +57,7 @@ void sim_wrong(const char *what, const char *more)
 
 void sim_moment(const char *where)
 {
-	if (!has_begun)          /* it is the test that calls */
+	if (!has_begun)          /* called by the test itself */
 		return;
 	if (sim.cut_at != NULL) {
 		if (strcmp(where, sim.cut_at) == 0 && ++done_at == sim.cut_nth)
@@ -69,7 +69,7 @@ void sim_moment(const char *where)
 
 /* --- what they answer ------------------------------------------------------------------------ */
 
-/* The first answer is what somebody types who knows what to do, and wants to come to an end. */
+/* Possible answers to each prompt. The first is the sensible one, which leads towards the end. */
 static const struct {
 	const char *part, *answer[ANSWERS];
 } ANSWER[] = {
@@ -150,14 +150,14 @@ static const struct {
 };
 
 #define LONG_LINE "a very long line, a very long line, a very long line, a very long line, a very l"
-/* What nobody asked for. */
+/* Irrelevant input. */
 static const char *const STRAY[] = {
 	"", "7", "0", "-1", "vote", "end", "yes", "help", "back", "undo",
 	"%s%n", "\xc3\xa9t\xc3\xa9", "\x1b[A",
 	LONG_LINE,
 };
 
-/* "Lea", whose name was called last. */
+/* The name of the trustee who was last called to the laptop. */
 static void sitting(char out[static MEETING_NAME])
 {
 	const char *end = screen, *from;
@@ -176,8 +176,8 @@ static void sitting(char out[static MEETING_NAME])
 	(void)snprintf(out, MEETING_NAME, "%.*s", (int)strcspn(from, " ,"), from);
 }
 
-/* Each evening has its own papers, which outlive the program.  They lie beside its folder, which is
- * the newest that goes on. */
+/* The file in which that trustee notes their secret words. It outlives the program, and is kept
+ * beside the folder of the newest unfinished meeting. */
 static void paper(char out[static LIMIT_PATH_BYTES])
 {
 	char home[LIMIT_PATH_BYTES], kept[LIMIT_PATH_BYTES], name[MEETING_NAME], *title = NULL;
@@ -210,7 +210,7 @@ static void read_paper(struct passphrase *out)
 		out->len = 0;
 }
 
-/* "the third of your five secret words" */
+/* Answers a prompt such as "the third of your five secret words". */
 static void one_word(char out[static TEXT])
 {
 	static const char *const PLACES[] = { "first", "second", "third", "fourth", "fifth" };
@@ -229,7 +229,7 @@ static void one_word(char out[static TEXT])
 	(void)snprintf(out, TEXT, "%.*s", (int)strcspn(at, " "), at);
 }
 
-/* Who is calm votes until three have, and lets all be counted. */
+/* A calm user's answer: votes until there are three ballots, and then has them counted. */
 static const char *wise(const char *part)
 {
 	const char *last = NULL;
@@ -251,7 +251,7 @@ static const char *wise(const char *part)
 	return strstr(screen + seen, "not voted on yet\n") != NULL ? "vote" : "finish";
 }
 
-/* Where this stands last in what is new on the screen, whatever its lines; NULL: nowhere. */
+/* The last occurrence of `part` in the new output, ignoring line breaks, or NULL. */
 static const char *asks(const char *part)
 {
 	const char *last = NULL;
@@ -300,7 +300,7 @@ static void choose(char out[static TEXT])
 		(void)snprintf(out, TEXT, "%s", wise(ANSWER[i].part));
 }
 
-/* Somebody who is asked too often has lost the way. */
+/* Counts a prompt, and gives up if there have been too many. */
 static void look(void)
 {
 	(void)fflush(stdout);
@@ -369,7 +369,7 @@ enum status __wrap_passphrase_ask_echo(struct passphrase *out, int tty, const ch
 	return out->len == 0 ? ST_FORMAT : ST_OK;
 }
 
-/* They write down what is shown. */
+/* The trustee writes down the secret words. */
 void __wrap_passphrase_show(const char *text);
 void __wrap_passphrase_show(const char *text)
 {
@@ -397,7 +397,7 @@ int __wrap_usleep(useconds_t us)
 	return 0;
 }
 
-/* The same seed gives the same evening. */
+/* The same seed gives the same meeting. */
 void __wrap_rng_bytes(void *out, size_t len);
 void __wrap_rng_bytes(void *out, size_t len)
 {
@@ -415,7 +415,7 @@ int __wrap_fsync(int fd)
 	return 0;
 }
 
-/* Files are whole, but the program may end between any two of them. */
+/* Files are written atomically, but the program may be killed between any two. */
 enum status __real_file_write(const char *path, const void *p, size_t len, enum file_mode mode,
                               enum file_access access);
 enum status __wrap_file_write(const char *path, const void *p, size_t len, enum file_mode mode,

@@ -25,7 +25,7 @@ enum { CONTESTS = 64, SLOTS = 32 };
 static const char *const PHASES[SIM_PHASES] = {
 	"ceremony: commit", "enrolment", "open", "closed", "ended", "final", "cancelled"
 };
-static bool serves;          /* the servers run, in this life of the program */
+static bool serves;          /* the nodes were started in this run */
 
 /* --- the chain ------------------------------------------------------------------------------- */
 
@@ -395,7 +395,7 @@ enum status __wrap_meeting_swap_card(const struct meeting *h, const char *old, c
 	return prng_below(&sim.r, 3) == 0 ? ST_DUPLICATE : ST_OK;
 }
 
-/* They are on, and in the network. */
+/* The other laptops are always reachable. */
 enum status __wrap_meeting_await_laptops(const struct meeting *h, struct fault *fault);
 enum status __wrap_meeting_await_laptops(const struct meeting *h, struct fault *fault)
 {
@@ -450,7 +450,7 @@ static unsigned int word_of(const char *text, const char *key, const char *const
 	return 0;
 }
 
-/* Ballot i of a contest is for one of the names, or blank: the same in each life. */
+/* Makes up a contest's ballots, each for one name or blank, identically in every run. */
 static void fill(const char *text, uint16_t names, const struct sim_chain *now)
 {
 	const uint16_t index = result.contests_len++;
@@ -536,7 +536,7 @@ void __wrap_result_free(struct result *r)
 	(void)r;
 }
 
-/* Letters take longer than all else together. */
+/* Stubbed out, because rendering text would dominate the test's time. */
 enum status __wrap_print_cards(uint8_t **out, size_t *len, const struct manifest *m,
                                const struct print_card *cards, size_t count, enum pdf_size size,
                                struct fault *fault);

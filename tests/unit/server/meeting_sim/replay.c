@@ -19,7 +19,7 @@ static void require(bool is_true, const char *what, const char *minutes)
 		sim_wrong(what, minutes);
 }
 
-/* Behind the next row with this label and value; NULL: there is none. */
+/* The position after the next row with this label and value, or NULL. */
 static const char *find_row(const char *from, const char *label, const char *value)
 {
 	const size_t len = strlen(label);
