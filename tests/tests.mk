@@ -93,7 +93,7 @@ $(BUILD)/tests/unit/crypto/test_sign_rule: TEST_AR := -Wl,--wrap=crypto_core_ed2
 $(BUILD)/tests/unit/base/test_file_plain: TEST_AR := -Wl,--wrap=link,--wrap=renameat2 \
 	$(LIBTEST) $(LIBCOMMON) $(LIBCRYPTO)
 # Adds and removes USB drives while the code waits.
-$(BUILD)/tests/unit/common/test_place: TEST_AR := -Wl,--wrap=usleep \
+$(BUILD)/tests/unit/common/test_usb_mount: TEST_AR := -Wl,--wrap=usleep \
 	$(LIBTEST) $(LIBCOMMON) $(LIBCRYPTO)
 # Controls which peer libzmq reports as a message's sender.
 $(BUILD)/tests/unit/net/test_link_names: TEST_AR := -Wl,--wrap=zmq_msg_gets \
@@ -111,7 +111,7 @@ $(BUILD)/tests/unit/server/test_admit: TEST_AR := -Wl,--wrap=link_reply,--wrap=l
 	-Wl,--wrap=remote_promise,--wrap=engine_certificate \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 # Controls the time of day.
-$(BUILD)/tests/unit/server/test_hours: TEST_AR := -Wl,--wrap=link_broadcast,--wrap=branch_minutes \
+$(BUILD)/tests/unit/server/test_early_open: TEST_AR := -Wl,--wrap=link_broadcast,--wrap=branch_minutes \
 	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 # Replaces the node and the operator's answers.
 $(BUILD)/tests/unit/server/test_stick_open: TEST_AR := -Wl,--wrap=submit_files,--wrap=export_file \

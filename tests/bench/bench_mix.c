@@ -15,7 +15,7 @@
 #include <stdlib.h>
 
 enum { WIDE_BOUND = 41 * 41 * 41 * 41 * 41 };
-enum { LEN = MIX_LIST_MAX, ROUNDS = 3, TEN_CANDIDATES = 9864101, MOST = 1431655766 };
+enum { LEN = MIX_LIST_MAX, ROUNDS = 3, TEN_CANDIDATES = 9864101, RANKINGS_MAX = 1431655766 };
 
 static struct mixforge f;
 static struct element bases[LEN + 1];
@@ -121,7 +121,7 @@ int main(void)
 	unit_print("make", unit_cost(make, NULL, LEN, ROUNDS));
 	unit_print("verify", unit_cost(verify, NULL, LEN, ROUNDS));
 	bench(TEN_CANDIDATES, "table_10_candidates", "number_10_candidates");
-	bench(MOST, "table_most", "number_most");
+	bench(RANKINGS_MAX, "table_most", "number_most");
 	bench_wide(5000, "wide_make_5000", "wide_verify_5000");
 	bench_wide(500, "wide_make_500", "wide_verify_500");
 	unit_print_size("wide_row_bytes", mix_row_bytes(&f.s));

@@ -19,7 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { CARDS = 400, ROUNDS = 3, ROOM = 1 << 28 };
+enum { CARDS = 400, ROUNDS = 3, BUFFER_BYTES = 1 << 28 };
 
 struct bench {
 	const char *path;
@@ -37,14 +37,14 @@ static void read_archive(struct bench *b, const char *path)
 	struct tx tx;
 	FILE *f = fopen(path, "rb");
 
-	b->blocks = malloc(ROOM);
+	b->blocks = malloc(BUFFER_BYTES);
 	if (f == NULL || b->blocks == NULL)
 		abort();
 	must_ok(archive_read_begin(&in, f));
 	must_ok(archive_read_next(&in, &rec));
 	must_ok(archive_genesis(&tx, &rec));
 	must_ok(manifest_load(&b->m, NULL, tx.payload, tx.payload_len));
-	writer_init(&w, b->blocks, ROOM);
+	writer_init(&w, b->blocks, BUFFER_BYTES);
 	while (archive_read_next(&in, &rec) == ST_OK && rec.kind == ARCHIVE_BLOCK) {
 		writer_vec32(&w, rec.bytes, rec.len);
 		b->ballots += rec.body_len > 4 && rec.body[4] == TX_BALLOT ? rec.header.n_items : 0;

@@ -216,15 +216,15 @@ static void take_process(int fd)
 		(void)close(mark);
 	}
 	process[i] = (struct process){ .fd = fd, .home = folder };
-	orderer.node[i].is_strange = !is_validator(folder, i);
+	orderer.node[i].has_random_key = !is_validator(folder, i);
 	(void)snprintf(home, sizeof(home), "/proc/self/fd/%d", folder);
 	if (!orderer_start(&orderer, i, home))
 		end_process(i);
 }
 
-static bool look_at_processes(int door)
+static bool poll_processes(int listener)
 {
-	int fd = accept4(door, NULL, NULL, SOCK_CLOEXEC);
+	int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
 	char byte;
 
 	if (fd >= 0)
@@ -239,7 +239,7 @@ static bool look_at_processes(int door)
 static int serve(const char *path)
 {
 	struct sockaddr_un un = { 0 };
-	int door = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	int listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	socklen_t len;
 
 	while (!load(genesis, AT_FDCWD, path)) {
@@ -248,13 +248,14 @@ static int serve(const char *path)
 		(void)usleep(STEP_MS * 1000);
 	}
 	len = name_of(&un, value_of(genesis, "chain_id"));
-	must(bind(door, (const struct sockaddr *)&un, len) == 0 && listen(door, ORDERER_NODES) == 0);
+	must(bind(listener, (const struct sockaddr *)&un, len) == 0 &&
+	     listen(listener, ORDERER_NODES) == 0);
 	open_orderer();
 	orderer.silent = from_env("SILENT");
 	orderer.blind = from_env("BLIND");
 	orderer.undecided = from_env("UNDECIDED");
 	while (!stop && orderer.wrong == NULL) {
-		bool any = look_at_processes(door);
+		bool any = poll_processes(listener);
 
 		if (!orderer_turn(&orderer, clock_mono_ms(), (int64_t)clock_unix_s()) && !any)
 			(void)usleep(REST_US);

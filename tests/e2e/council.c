@@ -32,7 +32,7 @@ static const char DEFINITION[] =
 	", " NAMED("d") ", " NAMED("e") ", " NAMED("f") ", " NAMED("g") ", " NAMED("h") ", "
 	NAMED("i") "]}]}";
 
-enum { MOST = 200, TRUSTEES = 5, SECOND = 1 | 2 | 16 };
+enum { VOTERS_MAX = 200, TRUSTEES = 5, SECOND = 1 | 2 | 16 };
 
 static struct town town;
 
@@ -51,12 +51,12 @@ static void step(enum tx_type type)
 
 int main(int argc, char **argv)
 {
-	uint32_t voters = (uint32_t)argc - 2, weights[MOST];
-	uint16_t styles[MOST] = { 0 };
+	uint32_t voters = (uint32_t)argc - 2, weights[VOTERS_MAX];
+	uint16_t styles[VOTERS_MAX] = { 0 };
 	char print[65];
 	FILE *f;
 
-	if (argc < 3 || voters >= MOST || (f = fopen(argv[1], "wb")) == NULL)
+	if (argc < 3 || voters >= VOTERS_MAX || (f = fopen(argv[1], "wb")) == NULL)
 		return 2;
 	town_new(&town, TRUSTEES, DEFINITION);
 	town_ceremony(&town, town_everyone(&town));

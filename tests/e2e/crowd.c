@@ -23,7 +23,13 @@
 
 #include <cmocka.h>
 
-enum { OPTIONS = 5, AT_ONCE = 4096, IN_A_BLOCK = 1000, MOST = 200000, ROOM = 1 << 20 };
+enum {
+	OPTIONS = 5,
+	AT_ONCE = 4096,
+	IN_A_BLOCK = 1000,
+	VOTERS_MAX = 200000,
+	BUFFER_BYTES = 1 << 20
+};
 
 #define NAMED(id) "{\"id\": \"" id "\", \"name\": {\"en\": \"" id "\"}}"
 
@@ -51,7 +57,7 @@ struct written {
 	struct {
 		uint64_t view;
 		uint8_t id[BLOCK_ID_BYTES];
-	} block[MOST + TOWN_BLOCKS];
+	} block[VOTERS_MAX + TOWN_BLOCKS];
 	size_t blocks;
 };
 
@@ -61,13 +67,13 @@ static struct town_tx chunk(uint16_t index, uint16_t total, const uint8_t *entri
                             const uint8_t root[static 32])
 {
 	const struct election_params *p = election_params(town.e);
-	struct town_tx tx = { .wire = malloc(ROOM) };
+	struct town_tx tx = { .wire = malloc(BUFFER_BYTES) };
 	struct signable m;
 	struct writer w;
 	uint8_t sig[64];
 
 	assert_non_null(tx.wire);
-	writer_init(&w, tx.wire, ROOM);
+	writer_init(&w, tx.wire, BUFFER_BYTES);
 	tx_begin(&w, TX_ROLL);
 	tx_roll_body(&w, index, total, entries, len, root);
 	m = check_message(p, TX_ROLL, tx.wire + 1, w.pos - 1);
@@ -213,7 +219,7 @@ static void write_ones(const struct crowd *c, struct town_tx *txs)
 	assert_int_equal(how, 0);
 }
 
-static void hold(void **state)
+static void run_election(void **state)
 {
 	struct crowd *c = *state;
 	char print[2 * 32 + 1];
@@ -241,9 +247,9 @@ int main(int argc, char **argv)
 	bool is_asked = argc == 3 || argc == 4;
 	struct crowd c = { .path = is_asked ? argv[1] : "", .ones = argc == 4 ? argv[3] : NULL,
 	                   .voters = is_asked ? (uint32_t)strtoul(argv[2], NULL, 10) : 0 };
-	const struct CMUnitTest tests[] = { cmocka_unit_test_prestate(hold, &c) };
+	const struct CMUnitTest tests[] = { cmocka_unit_test_prestate(run_election, &c) };
 
-	if (c.voters == 0 || c.voters > MOST) {
+	if (c.voters == 0 || c.voters > VOTERS_MAX) {
 		(void)fprintf(stderr, "usage: crowd FILE VOTERS [ONES]\n");
 		return 64;
 	}

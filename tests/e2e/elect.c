@@ -83,14 +83,14 @@ static void end_step(enum tx_type type)
 static void draw(const char *option)
 {
 	const unsigned int by[] = { 1, 2, 3, ACT_OFFICER, 0 };
-	const struct draft_request wish = {
+	const struct draft_request request = {
 		.kind = "lot", .contest = town.m->contests[0].id, .option = option,
 		.texts = (const char *[]){ "en=Drawn in public." }, .texts_len = 1 };
 	struct fault fault = { 0 };
 	struct proposal p;
 	uint8_t tx[4096];
 
-	must_ok(draft_make(&p, tx, sizeof(tx), TX_DECISION, &wish, town.e, &fault));
+	must_ok(draft_make(&p, tx, sizeof(tx), TX_DECISION, &request, town.e, &fault));
 	town_block_one(&town, acts_sign(&town, &p, by));
 }
 

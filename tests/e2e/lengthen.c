@@ -20,7 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { BALLOTS_MAX = 200000, TOGETHER = 1024 };
+enum { BALLOTS_MAX = 200000, BATCH = 1024 };
 
 static struct audit audit;
 static struct sign_secret keys[LIMIT_TRUSTEES];
@@ -92,10 +92,10 @@ static void certify(struct archive_writer *out, const uint8_t id[static 32], uin
 static void vote_some(struct archive_writer *out, struct checker *checker, const char *folder,
                       uint8_t (*ids)[32], char **names, size_t count)
 {
-	static uint8_t *wire[TOGETHER];
-	static struct tx txs[TOGETHER];
-	static enum status results[TOGETHER];
-	static struct verdict verdicts[TOGETHER];
+	static uint8_t *wire[BATCH];
+	static struct tx txs[BATCH];
+	static enum status results[BATCH];
+	static struct verdict verdicts[BATCH];
 	const struct election_params *p = election_params(audit.election);
 	struct committee committee;
 	char path[LIMIT_PATH_BYTES];
@@ -123,11 +123,11 @@ static void vote(struct archive_writer *out, const char *folder, uint8_t (*ids)[
 	struct checker *checker;
 
 	need(checker_new(&checker), "checker");
-	for (size_t i = 0; i < names->count; i += TOGETHER) {
+	for (size_t i = 0; i < names->count; i += BATCH) {
 		size_t left = names->count - i;
 
 		vote_some(out, checker, folder, ids + i, names->name + i,
-		          left < TOGETHER ? left : TOGETHER);
+		          left < BATCH ? left : BATCH);
 	}
 	checker_free(checker);
 }

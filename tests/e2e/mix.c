@@ -45,7 +45,7 @@ static json_t *element(const struct element *e)
 	return bytes(encoded, sizeof(encoded));
 }
 
-static void say(const char *what, const uint8_t *layer)
+static void print_case(const char *what, const uint8_t *layer)
 {
 	json_t *keys = json_array(), *out;
 
@@ -63,18 +63,18 @@ static void say(const char *what, const uint8_t *layer)
 }
 
 /* Prints corrupted variants of the current mix step. */
-static void say_spoilt(void)
+static void print_corrupted(void)
 {
 	size_t len = mix_len(&f.s), at = rng_below((uint32_t)len);
 	struct mix_statement was = f.s;
 
 	f.layer[at] ^= 1;
-	say("another bit", f.layer);
+	print_case("another bit", f.layer);
 	f.layer[at] ^= 1;
 	f.inputs[(size_t)MIX_PART_BYTES * rng_below(2)] ^= 2;
-	say("another input", f.layer);
+	print_case("another input", f.layer);
 	f.s.turn++;
-	say("another turn", f.layer);
+	print_case("another turn", f.layer);
 	f.s = was;
 }
 
@@ -92,15 +92,15 @@ static void make(void)
 		for (int lie = MIXFORGE_LIES - 1; lie >= MIXFORGE_HONEST; lie--) {
 			mixforge_inputs(&f, layer, numbers, 3);
 			mixforge_make(&f, (enum mixforge_lie)lie);
-			say(lies[lie], f.layer);
+			print_case(lies[lie], f.layer);
 		}
-		say_spoilt();
+		print_corrupted();
 		mixforge_inputs(&f, layer, numbers, 1);
 		mixforge_make(&f, MIXFORGE_HONEST);
-		say("a list of one", f.layer);
+		print_case("a list of one", f.layer);
 	}
 	f.s.bound = 6;
-	say("no ranking", f.layer);
+	print_case("no ranking", f.layer);
 }
 
 /* Makes a long mix step from copies of one ballot. */
@@ -120,7 +120,7 @@ static void make_long(void)
 	f.s.bases = bases;
 	must_ok(mix_bases(bases, f.s.g, LONG));
 	must_ok(mix_prove(layer, &f.s, &f.x[0], secrets, room));
-	say("long", layer);
+	print_case("long", layer);
 	mem_secret_free(secrets);
 }
 

@@ -32,7 +32,7 @@ static const char DEFINITION[] =
 	NAMED("alan", "Alan Turing") ", " NAMED("emmy", "Emmy Noether") ", "
 	NAMED("kurt", "Kurt G\xc3\xb6" "del") "]}]}";
 
-enum { OPTIONS = 4, RANKS = 3, MOST = 200 };
+enum { OPTIONS = 4, RANKS = 3, VOTERS_MAX = 200 };
 
 static struct town town;
 
@@ -77,12 +77,12 @@ static void cast(uint32_t voter, const char *text)
 
 int main(int argc, char **argv)
 {
-	uint32_t voters = (uint32_t)argc - 4, weights[MOST];
-	uint16_t styles[MOST];
+	uint32_t voters = (uint32_t)argc - 4, weights[VOTERS_MAX];
+	uint16_t styles[VOTERS_MAX];
 	char definition[sizeof(DEFINITION) + 64], print[65];
 	FILE *f;
 
-	if (argc < 5 || voters > MOST || (f = fopen(argv[1], "wb")) == NULL)
+	if (argc < 5 || voters > VOTERS_MAX || (f = fopen(argv[1], "wb")) == NULL)
 		return 2;
 	(void)snprintf(definition, sizeof(definition), DEFINITION, argv[2],
 	               (unsigned int)number(argv[3], OPTIONS + 1));

@@ -96,7 +96,7 @@ static void verify(const struct phone *p, const char *bytes, size_t len)
 }
 
 /* Reads the gateway's response. Returns true once the phone has its receipt. */
-static bool hear(struct phone *p, struct pollfd *fd)
+static bool read_response(struct phone *p, struct pollfd *fd)
 {
 	ssize_t n = read(fd->fd, p->answer + p->answer_len, ANSWER_BYTES - 1 - p->answer_len);
 	const char *body, *length;
@@ -142,7 +142,7 @@ static void run(struct phone *phones, struct pollfd *fds, size_t count, size_t l
 		(void)usleep(5000);   /* leaves the processors to gateway and nodes */
 		must(poll(fds, count, 0) >= 0);
 		for (size_t i = 0; i < count; i++)
-			if (fds[i].revents != 0 && hear(&phones[i], &fds[i])) {
+			if (fds[i].revents != 0 && read_response(&phones[i], &fds[i])) {
 				left--;
 				take_next_ballot(&phones[i]);
 			}

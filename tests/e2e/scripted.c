@@ -51,7 +51,7 @@ static void announce(enum tx_type type, const json_t *list)
 	for (size_t i = 0; i < json_array_size(list); i++) {
 		const json_t *one = json_array_get(list, i);
 		const char *text = json_string_value(json_array_get(one, 3));
-		const struct draft_request wish = {
+		const struct draft_request request = {
 			.kind = json_string_value(json_array_get(one, 0)),
 			.contest = json_string_value(json_array_get(one, 1)),
 			.option = json_string_value(json_array_get(one, 2)), .texts = &text, .texts_len = 1,
@@ -59,8 +59,8 @@ static void announce(enum tx_type type, const json_t *list)
 		struct fault fault = { 0 };
 		struct proposal p;
 
-		if (draft_make(&p, tx, sizeof(tx), type, &wish, town.e, &fault) != ST_OK) {
-			(void)fprintf(stderr, "%s %zu: %s\n", wish.kind, i, fault.what);
+		if (draft_make(&p, tx, sizeof(tx), type, &request, town.e, &fault) != ST_OK) {
+			(void)fprintf(stderr, "%s %zu: %s\n", request.kind, i, fault.what);
 			exit(1);
 		}
 		town_block_one(&town, acts_sign(&town, &p, SIGNERS));

@@ -70,7 +70,7 @@ static void say(const char *text)
 /* --- tests ------------------------------------------------------------------------------------ */
 
 /* xorshift64 (Marsaglia 2003) */
-static uint64_t any(void)
+static uint64_t random_word(void)
 {
 	seed ^= seed << 13;
 	seed ^= seed >> 7;
@@ -102,7 +102,7 @@ static bool is_same_element(const struct fast_point *a, const struct fast_point 
 
 /* Decodes random even numbers below 2^255 with both backends, and keeps the valid points. Returns
  * how many results agreed. */
-static size_t read_points(const struct fast_backend *way, size_t *kept)
+static size_t read_points(const struct fast_backend *backend, size_t *kept)
 {
 	struct fast_point ours[FAST_LANES], theirs[FAST_LANES], *to[FAST_LANES], *at[FAST_LANES];
 	uint64_t bytes[FAST_LANES][4];
@@ -112,14 +112,14 @@ static size_t read_points(const struct fast_backend *way, size_t *kept)
 
 	for (size_t k = 0; k < FAST_LANES; k++) {
 		for (size_t i = 0; i < 4; i++)
-			bytes[k][i] = any();
+			bytes[k][i] = random_word();
 		bytes[k][0] &= ~(uint64_t)1;
 		bytes[k][3] &= INT64_MAX;
 		to[k] = &ours[k];
 		at[k] = &theirs[k];
 		from[k] = (const uint8_t *)bytes[k];
 	}
-	good = way->read(to, from, FAST_LANES);
+	good = backend->read(to, from, FAST_LANES);
 	right = fast_portable.read(at, from, FAST_LANES);
 	for (size_t k = 0; k < FAST_LANES; k++) {
 		bool is_point = right >> k & 1;
@@ -132,14 +132,14 @@ static size_t read_points(const struct fast_backend *way, size_t *kept)
 	return same;
 }
 
-static bool sums_are_the_same(const struct fast_backend *way, size_t len)
+static bool sums_are_the_same(const struct fast_backend *backend, size_t len)
 {
 	struct fast_point ours, theirs;
 
 	for (size_t i = 0; i < len; i++)
 		for (size_t w = 0; w < 4; w++)
-			room->scalars[i][w] = i % 4 == 0 && w > 1 ? 0 : any() >> (w == 3 ? 4 : 0);
-	return fast_sum(way, &ours, room->scalars[0], 4, room->points, len, room->work,
+			room->scalars[i][w] = i % 4 == 0 && w > 1 ? 0 : random_word() >> (w == 3 ? 4 : 0);
+	return fast_sum(backend, &ours, room->scalars[0], 4, room->points, len, room->work,
 	                WORK_BYTES) &&
 	       fast_sum(&fast_portable, &theirs, room->scalars[0], 4, room->points, len, room->work,
 	                WORK_BYTES) &&
@@ -160,31 +160,31 @@ static void say_figure(const char *key, size_t n)
 	say("\n");
 }
 
-static void try_all(const struct fast_backend *way)
+static void try_all(const struct fast_backend *backend)
 {
 	size_t same = 0, kept = 0, sums = 0, tried = 0;
 
 	for (size_t i = 0; i < ROUNDS; i++)
-		same += read_points(way, &kept);
+		same += read_points(backend, &kept);
 	say_figure("numbers", (size_t)ROUNDS * FAST_LANES);
 	say_figure("read_the_same", same);
 	say_figure("points", kept);
 	for (size_t len = 1; len <= kept; len += 1 + len / 4, tried++)
-		sums += sums_are_the_same(way, len);
+		sums += sums_are_the_same(backend, len);
 	say_figure("sums", tried);
 	say_figure("sums_the_same", sums);
 }
 
 static __attribute__((noinline)) void run(void)
 {
-	const struct fast_backend *way;
+	const struct fast_backend *backend;
 
 	put(SERIAL + 3, 3);   /* eight data bits */
 	__builtin_cpu_init();
-	way = fast_ifma();
-	say_figure("ifma", way != NULL);
-	if (way != NULL)
-		try_all(way);
+	backend = fast_ifma();
+	say_figure("ifma", backend != NULL);
+	if (backend != NULL)
+		try_all(backend);
 	for (const char *word = "Shutdown"; *word != '\0'; word++)
 		put(SHUTDOWN, *word);
 }

@@ -12,7 +12,7 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len);
 const uint32_t fuzz_runs = 3000;
 
-static void look(const struct plan *p)
+static void check_contents(const struct plan *p)
 {
 	char *text;
 	size_t len;
@@ -38,7 +38,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	p.registrar = p.officer = "a.card";
 	if (ballotdef_read(&p, &facts, &why, data, len) == ST_OK) {
 		plan_complete(&p);
-		look(&p);
+		check_contents(&p);
 	} else {
 		must(why.reason[0] != '\0');
 	}

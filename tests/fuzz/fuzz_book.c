@@ -59,7 +59,7 @@ static size_t make(uint8_t **out, char which, const char *text)
 	return size;
 }
 
-static void look(const struct table *t)
+static void check_contents(const struct table *t)
 {
 	char place[TABLE_PLACE_BYTES];
 	uint32_t last = 0;
@@ -97,7 +97,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	if (book_read(&book, "file", data, len, NULL, &fault) != ST_OK)
 		must(fault.st != ST_INTERNAL && fault.what[0] != '\0' && fault.next[0] != '\0');
 	for (size_t i = 0; i < book.sheets; i++)
-		look(&book.sheet[i]);
+		check_contents(&book.sheet[i]);
 	book_free(&book);
 	free(file);
 	free(text);

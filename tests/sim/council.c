@@ -33,7 +33,7 @@ static const char *path_of(const struct council_node *n, const char *name)
 	return out;
 }
 
-static bool is_there(const struct council_node *n, const char *name)
+static bool file_exists(const struct council_node *n, const char *name)
 {
 	return access(path_of(n, name), F_OK) == 0;
 }
@@ -321,7 +321,7 @@ void council_submit(struct council *c)
 	c->items++;
 }
 
-static bool hear_all(struct council *c)
+static bool deliver_messages(struct council *c)
 {
 	size_t now = c->count;
 
@@ -342,12 +342,12 @@ static bool hear_all(struct council *c)
 }
 
 /* Keeps a node's CometBFT running, and restarts it after an exit or a change of key. */
-static bool tend_process(struct council *c, struct council_node *n)
+static bool supervise(struct council *c, struct council_node *n)
 {
 	struct orderer_node *o = &c->orderer.node[index_of(n)];
-	bool is_strange = is_there(n, "cometbft/stranger");
+	bool has_random_key = file_exists(n, "cometbft/stranger");
 
-	if (o->stage != ORDERER_AWAY && o->is_strange == is_strange)
+	if (o->stage != ORDERER_AWAY && o->has_random_key == has_random_key)
 		return false;
 	if (n->was_started) {
 		orderer_stop(&c->orderer, index_of(n));
@@ -356,19 +356,19 @@ static bool tend_process(struct council *c, struct council_node *n)
 	}
 	if (c->sim.now < n->start_ms)
 		return false;
-	o->is_strange = is_strange;
+	o->has_random_key = has_random_key;
 	n->was_started = orderer_start(&c->orderer, index_of(n), path_of(n, "cometbft"));
 	return n->was_started;
 }
 
-static bool live(struct council *c, struct council_node *n)
+static bool step_node(struct council *c, struct council_node *n)
 {
 	struct pollfd p = { .fd = -1, .events = POLLIN };
 	bool any;
 
 	if (n->engine == NULL)
 		return false;
-	any = tend_process(c, n);
+	any = supervise(c, n);
 	p.fd = engine_fd(n->engine);
 	if (poll(&p, 1, 0) == 1)
 		any = true;
@@ -380,10 +380,10 @@ static bool live(struct council *c, struct council_node *n)
 
 void council_turn(struct council *c)
 {
-	bool any = hear_all(c);
+	bool any = deliver_messages(c);
 
 	for (size_t i = 0; i < c->n; i++)
-		any = live(c, &c->node[i]) || any;
+		any = step_node(c, &c->node[i]) || any;
 	any = orderer_turn(&c->orderer, c->sim.now, (int64_t)wall_s(&c->node[0])) || any;
 	if (c->orderer.wrong != NULL)
 		sim_fail(&c->sim, "%s", c->orderer.wrong);
@@ -460,7 +460,7 @@ static void make_node(struct council *c, size_t i)
 	must(mkdir(n->folder, 0700) == 0);
 }
 
-struct council *council_new(const char *what, size_t n, unsigned int game)
+struct council *council_new(const char *what, size_t n, unsigned int run)
 {
 	struct council *c = calloc(1, sizeof(*c));
 	struct abci_request genesis = { .time_s = 60 };
@@ -469,7 +469,7 @@ struct council *council_new(const char *what, size_t n, unsigned int game)
 	must(c != NULL && n <= COUNCIL_NODES);
 	must_ok(crypto_init());
 	prng_seed(&c->sim.rng, what);
-	c->sim.rng.state += game;
+	c->sim.rng.state += run;
 	log_to(getenv("V") != NULL ? STDERR_FILENO : -1);
 	c->n = n;
 	c->sim.result = &c->result;

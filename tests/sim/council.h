@@ -61,8 +61,8 @@ struct council {
 	uint8_t final[SIM_FACTS][BLOCK_ID_BYTES];          /* by height; zero: none yet */
 };
 
-/* `game` numbers the runs that share a seed. */
-struct council *council_new(const char *what, size_t n, unsigned int game);
+/* `run` numbers the runs that share a seed. */
+struct council *council_new(const char *what, size_t n, unsigned int run);
 void council_free(struct council *c);
 
 void council_start(struct council *c, size_t node);

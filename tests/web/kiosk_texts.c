@@ -4,7 +4,7 @@
  * Usage: kiosk_texts MANIFEST plain|full.  Of the full screen, it prints every page of every
  * option.
  */
-#include "tests/unit/lib/sitter.h"
+#include "tests/unit/lib/ui_sim.h"
 
 #include "common/base/file.h"
 #include "crypto/mem.h"
@@ -37,38 +37,38 @@ static void print_pages(const struct screen *screen)
 	} while (page <= at.reading_pages);
 }
 
-static void print_contest(struct sitter *p, uint16_t options, bool is_plain)
+static void print_contest(struct ui_sim *p, uint16_t options, bool is_plain)
 {
 	if (!p->s->shows_details)
-		sitter_step(p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_DETAILS });
+		ui_sim_step(p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_DETAILS });
 	for (uint16_t i = 0; i < options; i++) {
-		sitter_step(p, (struct session_event){ .kind = EV_FOCUS, .number = i });
+		ui_sim_step(p, (struct session_event){ .kind = EV_FOCUS, .number = i });
 		session_screen(p->s, &p->h->screen);
 		if (is_plain)
 			plain_ask(&(struct plain_out){ .put = put, .ctx = stdout }, p->s, &p->h->screen, 0);
 		else
 			print_pages(&p->h->screen);
 	}
-	sitter_step(p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-	sitter_step(p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+	ui_sim_step(p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
 }
 
 int main(int argc, char **argv)
 {
 	struct manifest *m;
 	struct refusal why;
-	struct sitter p;
+	struct ui_sim p;
 	uint8_t *bytes;
 	size_t len;
 
 	if (argc != 3 || crypto_init() != ST_OK || file_read(argv[1], &bytes, &len, 1 << 20) != ST_OK ||
-	    manifest_load(&m, &why, bytes, len) != ST_OK || !sitter_make(&p))
+	    manifest_load(&m, &why, bytes, len) != ST_OK || !ui_sim_make(&p))
 		return 1;
-	sitter_begin(&p, m, COLUMNS, ROWS, false);
-	sitter_enter(&p);
+	ui_sim_begin(&p, m, COLUMNS, ROWS, false);
+	ui_sim_enter(&p);
 	for (uint16_t i = 0; i < m->contests_len; i++)
 		print_contest(&p, m->contests[i].options_len, strcmp(argv[2], "plain") == 0);
-	sitter_free(&p);
+	ui_sim_free(&p);
 	manifest_free(m);
 	free(bytes);
 	return 0;

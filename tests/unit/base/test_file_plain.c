@@ -76,13 +76,13 @@ static void write_there(void)
 	file_names_free(&names);
 }
 
-static void a_stick_without_hard_links_takes_files(void **state)
+static void writing_works_without_hard_links(void **state)
 {
 	renames_flagged = true;
 	write_there();
 }
 
-static void so_does_a_folder_that_cannot_rename_without_replacing(void **state)
+static void writing_works_without_rename_noreplace(void **state)
 {
 	renames_flagged = false;
 	write_there();
@@ -91,8 +91,8 @@ static void so_does_a_folder_that_cannot_rename_without_replacing(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_teardown(a_stick_without_hard_links_takes_files, scratch_end),
-		cmocka_unit_test_teardown(so_does_a_folder_that_cannot_rename_without_replacing,
+		cmocka_unit_test_teardown(writing_works_without_hard_links, scratch_end),
+		cmocka_unit_test_teardown(writing_works_without_rename_noreplace,
 		                          scratch_end),
 	};
 

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-static void office_programs_change_no_word(void **state)
+static void typographic_variants_fold_alike(void **state)
 {
 	char one[FOLD_BYTES], other[FOLD_BYTES];
 
@@ -34,7 +34,7 @@ static void a_long_text_is_cut_between_characters(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(office_programs_change_no_word),
+		cmocka_unit_test(typographic_variants_fold_alike),
 		cmocka_unit_test(a_long_text_is_cut_between_characters),
 	};
 

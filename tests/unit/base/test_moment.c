@@ -26,7 +26,7 @@ static void known_moments_are_read(void **state)
 	}
 }
 
-static void what_is_no_moment_is_refused(void **state)
+static void invalid_times_are_refused(void **state)
 {
 	static const char *const wrong[] = {
 		"", "2026-11-03", "2026-11-03T08:00", "2026-13-03T08:00Z", "2026-02-29T08:00Z",
@@ -40,7 +40,7 @@ static void what_is_no_moment_is_refused(void **state)
 		assert_int_equal(moment_read(&minutes, wrong[i]), ST_FORMAT);
 }
 
-static void every_day_comes_back_as_it_was(void **state)
+static void every_day_round_trips(void **state)
 {
 	char text[MOMENT_TEXT];
 	uint32_t again;
@@ -59,8 +59,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(known_moments_are_read),
-		cmocka_unit_test(what_is_no_moment_is_refused),
-		cmocka_unit_test(every_day_comes_back_as_it_was),
+		cmocka_unit_test(invalid_times_are_refused),
+		cmocka_unit_test(every_day_round_trips),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

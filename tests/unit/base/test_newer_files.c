@@ -8,7 +8,7 @@
 
 static const char KNOWN[16] = "kalpis-log-v1\r\n\n";
 
-static void a_higher_number_is_of_a_later_release(void **state)
+static void a_higher_version_means_a_later_release(void **state)
 {
 	static const char *const LATER[] = { "kalpis-log-v2\r\n\n", "kalpis-log-v9\r\n\n",
 	                                     "kalpis-log-v10\r\n" };
@@ -35,7 +35,7 @@ static void the_message_names_the_file_and_what_to_do(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_higher_number_is_of_a_later_release),
+		cmocka_unit_test(a_higher_version_means_a_later_release),
 		cmocka_unit_test(the_message_names_the_file_and_what_to_do),
 	};
 

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 /* The next datagram, or "". */
-static const char *heard(int fd)
+static const char *received(int fd)
 {
 	static char text[64];
 	ssize_t len = recv(fd, text, sizeof(text) - 1, MSG_DONTWAIT);
@@ -32,7 +32,7 @@ static void without_a_manager_nothing_happens(void **state)
 	notify_ready();
 }
 
-static void a_manager_hears_ready_and_once_a_second_alive(void **state)
+static void ready_is_sent_and_then_one_watchdog_ping_a_second(void **state)
 {
 	struct sockaddr_un at = { .sun_family = AF_UNIX };
 	char name[64];
@@ -45,15 +45,15 @@ static void a_manager_hears_ready_and_once_a_second_alive(void **state)
 	                      (socklen_t)(offsetof(struct sockaddr_un, sun_path) + (size_t)len)), 0);
 	assert_int_equal(setenv("NOTIFY_SOCKET", name, 1), 0);
 	notify_open();
-	assert_string_equal(heard(fd), "");
+	assert_string_equal(received(fd), "");
 	notify_ready();
-	assert_string_equal(heard(fd), "READY=1");
+	assert_string_equal(received(fd), "READY=1");
 	notify_alive(5000);
-	assert_string_equal(heard(fd), "WATCHDOG=1");
+	assert_string_equal(received(fd), "WATCHDOG=1");
 	notify_alive(5999);
-	assert_string_equal(heard(fd), "");
+	assert_string_equal(received(fd), "");
 	notify_alive(6000);
-	assert_string_equal(heard(fd), "WATCHDOG=1");
+	assert_string_equal(received(fd), "WATCHDOG=1");
 	/* A full socket buffer does not block the sender. */
 	for (uint64_t i = 7; i < 5000; i++)
 		notify_alive(i * 1000);
@@ -65,7 +65,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(without_a_manager_nothing_happens),
-		cmocka_unit_test(a_manager_hears_ready_and_once_a_second_alive),
+		cmocka_unit_test(ready_is_sent_and_then_one_watchdog_ping_a_second),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -30,7 +30,7 @@ static void a_text_is_the_same_however_it_was_saved(void **state)
 	reads("Zoe\u0308", 5, PLAIN_AS_IT_IS, "Zoe\u0308");
 }
 
-static void what_is_not_marked_is_refused(void **state)
+static void unmarked_or_broken_encodings_are_refused(void **state)
 {
 	static const struct {
 		const char *bytes;
@@ -56,7 +56,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_text_is_the_same_however_it_was_saved),
-		cmocka_unit_test(what_is_not_marked_is_refused),
+		cmocka_unit_test(unmarked_or_broken_encodings_are_refused),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -45,7 +45,7 @@ static void a_key_opens_with_them_however_they_are_typed(void **state)
 	assert_false(passphrase_form(&out, line("five words of my own"), PASSPHRASE_WORDS));
 }
 
-static void whoever_mistypes_is_told_where(void **state)
+static void a_mistyped_word_is_identified(void **state)
 {
 	struct passphrase out;
 	struct secret_line found;
@@ -64,7 +64,7 @@ static void whoever_mistypes_is_told_where(void **state)
 	assert_int_equal(found.words, 0);
 }
 
-static void one_word_is_typed_again_alone(void **state)
+static void one_word_can_be_corrected(void **state)
 {
 	struct passphrase typed = *line("anchor velvet pinao harvest tunnel"), out;
 	struct secret_line found;
@@ -75,7 +75,7 @@ static void one_word_is_typed_again_alone(void **state)
 	assert_false(secret_correct(&typed, 6, line("piano")));
 }
 
-static void whoever_types_all_five_again_is_understood(void **state)
+static void a_correction_may_repeat_all_five_words(void **state)
 {
 	struct passphrase typed = *line("anchor velvet pinao harvest tunnel"), out;
 	struct secret_line found;
@@ -93,7 +93,7 @@ static void shown(const char *typed, const char *want)
 	assert_string_equal(out, want);
 }
 
-static void numbers_stand_for_known_words(void **state)
+static void known_words_are_echoed_as_numbers(void **state)
 {
 	shown("", "");
 	shown("anc", "");
@@ -106,7 +106,7 @@ static void numbers_stand_for_known_words(void **state)
 	shown("anchor xyzzy piano harvest tunnel", "1 ? 3 4 5 ");
 }
 
-static void made_words_are_read_back(void **state)
+static void generated_words_round_trip(void **state)
 {
 	struct passphrase made, other, out;
 	struct secret_line found;
@@ -175,11 +175,11 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(five_words_are_read_however_they_are_typed),
 		cmocka_unit_test(a_key_opens_with_them_however_they_are_typed),
-		cmocka_unit_test(whoever_mistypes_is_told_where),
-		cmocka_unit_test(one_word_is_typed_again_alone),
-		cmocka_unit_test(whoever_types_all_five_again_is_understood),
-		cmocka_unit_test(numbers_stand_for_known_words),
-		cmocka_unit_test(made_words_are_read_back),
+		cmocka_unit_test(a_mistyped_word_is_identified),
+		cmocka_unit_test(one_word_can_be_corrected),
+		cmocka_unit_test(a_correction_may_repeat_all_five_words),
+		cmocka_unit_test(known_words_are_echoed_as_numbers),
+		cmocka_unit_test(generated_words_round_trip),
 		cmocka_unit_test(passphrases_round_trip_in_every_language),
 		cmocka_unit_test(accented_french_words_are_not_read_as_english),
 	};

@@ -25,7 +25,7 @@ static int repeat(void)
 	return 0;
 }
 
-static void what_is_said_is_heard(void **state)
+static void the_helper_echoes_its_input(void **state)
 {
 	static const char *const argv[] = { "test_sibling", "repeat", NULL };
 	struct pollfd answer = { .events = POLLIN };
@@ -46,7 +46,7 @@ static void what_is_said_is_heard(void **state)
 	sibling_end(&s);
 }
 
-static void one_that_is_not_there_is_told(void **state)
+static void a_missing_program_is_reported(void **state)
 {
 	static const char *const argv[] = { "no-such-program", NULL };
 	struct sibling s;
@@ -59,8 +59,8 @@ static void one_that_is_not_there_is_told(void **state)
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_is_said_is_heard),
-		cmocka_unit_test(one_that_is_not_there_is_told),
+		cmocka_unit_test(the_helper_echoes_its_input),
+		cmocka_unit_test(a_missing_program_is_reported),
 	};
 
 	if (argc == 2 && strcmp(argv[1], "repeat") == 0)

@@ -13,7 +13,7 @@
 enum { LINES = 4000 };
 
 /* This happens to voter-follow while its terminal is paused. */
-static void a_stream_to_nobody_drops_whole_lines_and_counts_them(void **state)
+static void an_unread_stream_drops_whole_lines_and_counts_them(void **state)
 {
 	static struct sink s;
 	static char text[1 << 18];
@@ -72,7 +72,7 @@ static void a_stream_fails_when_its_reader_is_gone(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_stream_to_nobody_drops_whole_lines_and_counts_them),
+		cmocka_unit_test(an_unread_stream_drops_whole_lines_and_counts_them),
 		cmocka_unit_test(a_stream_fails_when_its_reader_is_gone),
 	};
 

@@ -55,7 +55,7 @@ static bool is_its_form(const char *text, size_t len)
 	return same;
 }
 
-static void what_is_a_character_is_what_the_library_says(void **state)
+static void assigned_characters_match_the_library(void **state)
 {
 	bool same_version = is_unicode_14();
 	size_t count = 0;
@@ -69,7 +69,7 @@ static void what_is_a_character_is_what_the_library_says(void **state)
 	assert_int_equal(count, 144697);   /* counted in formats-files.md 1.5 */
 }
 
-static void one_code_is_normal_when_the_library_leaves_it(void **state)
+static void nfc_of_single_code_points_matches_the_library(void **state)
 {
 	char text[4];
 
@@ -82,7 +82,7 @@ static void one_code_is_normal_when_the_library_leaves_it(void **state)
 }
 
 /* Decomposes every composite, and puts marks of every class before, inside and after it. */
-static void parts_are_judged_as_the_library_does(void **state)
+static void nfc_of_decomposed_characters_matches_the_library(void **state)
 {
 	static const uint32_t mark[] = { 0x334, 0x93c, 0x94d, 0x316, 0x323, 0x300, 0x345, 'a', 0x1161,
 	                                 0x11a8, 0x9be };
@@ -220,9 +220,9 @@ static void a_letter_may_have_as_many_marks_as_a_text_holds(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_is_a_character_is_what_the_library_says),
-		cmocka_unit_test(one_code_is_normal_when_the_library_leaves_it),
-		cmocka_unit_test(parts_are_judged_as_the_library_does),
+		cmocka_unit_test(assigned_characters_match_the_library),
+		cmocka_unit_test(nfc_of_single_code_points_matches_the_library),
+		cmocka_unit_test(nfc_of_decomposed_characters_matches_the_library),
 		cmocka_unit_test(random_texts_are_judged_as_the_library_does),
 		cmocka_unit_test(accents_are_joined_as_the_library_does),
 		cmocka_unit_test(a_letter_may_have_as_many_marks_as_a_text_holds),

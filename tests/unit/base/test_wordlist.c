@@ -34,7 +34,7 @@ static void words_are_sorted_and_differ_in_their_first_four_letters(void **state
 	}
 }
 
-static void a_word_is_found_whole_by_four_letters_and_in_capitals(void **state)
+static void words_match_in_full_by_prefix_and_in_capitals(void **state)
 {
 	for (size_t l = 0; l < LISTS_LEN; l++)
 		for (unsigned int i = 0; i < WORDLIST_WORDS; i++) {
@@ -63,7 +63,7 @@ static void accents_do_not_matter(void **state)
 		assert_int_equal(wordlist_find(WORDLIST_FRENCH, ways[i], strlen(ways[i])), school);
 }
 
-static void what_is_no_word_of_the_list_is_not_found(void **state)
+static void unlisted_words_are_not_found(void **state)
 {
 	static const char *const wrong[] = { "", "a", "xyzzy", "anchr", "anchors", "anch0r", "zzzz",
 	                                     "harves", "harvested", "aaaa", "\xc3\xa9t\xc3\xa9" };
@@ -96,9 +96,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(words_are_sorted_and_differ_in_their_first_four_letters),
-		cmocka_unit_test(a_word_is_found_whole_by_four_letters_and_in_capitals),
+		cmocka_unit_test(words_match_in_full_by_prefix_and_in_capitals),
 		cmocka_unit_test(accents_do_not_matter),
-		cmocka_unit_test(what_is_no_word_of_the_list_is_not_found),
+		cmocka_unit_test(unlisted_words_are_not_found),
 		cmocka_unit_test(a_poster_shows_the_first_66_bits),
 	};
 

@@ -23,7 +23,7 @@ static void a_language_calls_itself_by_its_own_name(void **state)
 	assert_string_equal(words_name("xx"), "xx");
 }
 
-static void a_kind_of_a_language_speaks_the_language(void **state)
+static void a_regional_variant_uses_its_base_language(void **state)
 {
 	assert_true(words_has("fr-CH"));
 	assert_string_equal(words_name("fr-CH"), "Français");
@@ -33,7 +33,7 @@ static void a_kind_of_a_language_speaks_the_language(void **state)
 	assert_false(words_has("../fr"));
 }
 
-static void what_has_no_translation_is_english(void **state)
+static void untranslated_text_falls_back_to_english(void **state)
 {
 	assert_string_equal(words_in("fr", "No catalogue has this."), "No catalogue has this.");
 	assert_string_equal(words_in("xx", WORDS("English")), "English");
@@ -63,7 +63,7 @@ static void each_language_has_its_plural(void **state)
 	assert_string_equal(missing("de-AT", 2), "2 Zeichen fehlen.");
 }
 
-static void a_day_is_written_as_the_language_does(void **state)
+static void dates_follow_the_language(void **state)
 {
 	enum { DAY = 24 * 60, FIRST = 20605 * DAY };    /* 1 June 2026 */
 	char text[WORDS_DATE];
@@ -77,7 +77,7 @@ static void a_day_is_written_as_the_language_does(void **state)
 }
 
 /* Polls in New York close at eight in the evening; in UTC that is the next day. */
-static void a_day_is_that_of_the_place(void **state)
+static void dates_follow_the_local_time_zone(void **state)
 {
 	enum { DAY = 24 * 60, FIRST = 20605 * DAY };
 	char text[WORDS_DATE];
@@ -103,7 +103,7 @@ static void every_language_is_in_the_list_once(void **state)
 }
 
 /* Runs in a child process, because sanitizers need file access at exit. */
-static void a_confined_process_speaks_all_the_same(void **state)
+static void a_sandboxed_process_can_translate(void **state)
 {
 	const char *const none[] = { NULL };
 	int status = 0;
@@ -132,13 +132,13 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_language_calls_itself_by_its_own_name),
-		cmocka_unit_test(a_kind_of_a_language_speaks_the_language),
-		cmocka_unit_test(what_has_no_translation_is_english),
+		cmocka_unit_test(a_regional_variant_uses_its_base_language),
+		cmocka_unit_test(untranslated_text_falls_back_to_english),
 		cmocka_unit_test(each_language_has_its_plural),
-		cmocka_unit_test(a_day_is_written_as_the_language_does),
-		cmocka_unit_test(a_day_is_that_of_the_place),
+		cmocka_unit_test(dates_follow_the_language),
+		cmocka_unit_test(dates_follow_the_local_time_zone),
 		cmocka_unit_test(every_language_is_in_the_list_once),
-		cmocka_unit_test(a_confined_process_speaks_all_the_same),
+		cmocka_unit_test(a_sandboxed_process_can_translate),
 	};
 
 	if (start_in("C") != 0)

@@ -15,7 +15,7 @@ static void is(const char *what, const char *bytes, size_t len)
 	assert_true(strlen(g->next) > 0);
 }
 
-static void what_a_file_is_instead_is_named(void **state)
+static void known_file_types_are_named(void **state)
 {
 	static const char PAGE[] = "\xef\xbb\xbf\r\n <!DOCTYPE html><html><body>404</body></html>";
 
@@ -28,7 +28,7 @@ static void what_a_file_is_instead_is_named(void **state)
 	is("it is a database, perhaps a node's", "SQLite format 3", 16);
 }
 
-static void what_is_like_nothing_known_has_no_name(void **state)
+static void unknown_file_types_have_no_name(void **state)
 {
 	assert_null(filetype_of("KALPIS1\n", 8));
 	assert_null(filetype_of("<", 1));
@@ -41,8 +41,8 @@ static void what_is_like_nothing_known_has_no_name(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_a_file_is_instead_is_named),
-		cmocka_unit_test(what_is_like_nothing_known_has_no_name),
+		cmocka_unit_test(known_file_types_are_named),
+		cmocka_unit_test(unknown_file_types_have_no_name),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -39,7 +39,7 @@ static void a_bracket_is_a_pause(void **state)
 	assert_read("en", "(none)", "none");
 }
 
-static void short_forms_are_words(void **state)
+static void abbreviations_are_expanded(void **state)
 {
 	assert_read("en", "Question No. 3: 2/3 of all?", "Question number 3: two thirds of all?");
 	assert_read("en", "12/3, 2/3/2026, 2/34", "12/3, 2/3/2026, 2/34");
@@ -50,7 +50,7 @@ static void short_forms_are_words(void **state)
 	assert_read("es", "n.\xc2\xba 3, 1 punto", "n\xc3\xbamero 3, un punto");
 }
 
-static void what_has_no_room_ends_early(void **state)
+static void output_is_truncated_to_its_buffer(void **state)
 {
 	char out[8];
 
@@ -76,7 +76,7 @@ static const char *voices(const struct manifest *m, const char *language, const 
 	return out;
 }
 
-static void names_are_read_as_people_here_say_them(void **state)
+static void names_use_the_voice_of_the_first_language(void **state)
 {
 	static const char *const more[] = { "fr" };
 	struct manifest *m = precinct_manifest("never");
@@ -104,9 +104,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_number_of_a_ballot_is_spelt),
 		cmocka_unit_test(a_bracket_is_a_pause),
-		cmocka_unit_test(short_forms_are_words),
-		cmocka_unit_test(what_has_no_room_ends_early),
-		cmocka_unit_test(names_are_read_as_people_here_say_them),
+		cmocka_unit_test(abbreviations_are_expanded),
+		cmocka_unit_test(output_is_truncated_to_its_buffer),
+		cmocka_unit_test(names_use_the_voice_of_the_first_language),
 	};
 
 	return cmocka_run_group_tests(tests, setup, NULL);

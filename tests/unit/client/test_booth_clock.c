@@ -70,7 +70,7 @@ static void a_slow_clock_serves_nobody_too_late(void **state)
 }
 
 /* Setting the clock invalidates the offset that was measured before. */
-static void a_clock_that_was_set_right_is_believed(void **state)
+static void a_corrected_clock_is_trusted(void **state)
 {
 	begin("set", 10, 120);
 	another_votes(1);
@@ -89,7 +89,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_fast_clock_sends_nobody_away),
 		cmocka_unit_test(a_slow_clock_serves_nobody_too_late),
-		cmocka_unit_test(a_clock_that_was_set_right_is_believed),
+		cmocka_unit_test(a_corrected_clock_is_trusted),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

@@ -25,13 +25,13 @@ static void assert_service(enum session_service service)
 }
 
 /* Submits an extension or a cancellation, which only trustees sign. */
-static void decide(enum tx_type type, struct draft_request wish)
+static void decide(enum tx_type type, struct draft_request request)
 {
 	static uint8_t body[1 << 16];
 	struct fault fault = { 0 };
 	struct proposal p;
 
-	if (draft_make(&p, body, sizeof(body), type, &wish, b.town.e, &fault) != ST_OK)
+	if (draft_make(&p, body, sizeof(body), type, &request, b.town.e, &fault) != ST_OK)
 		fail_msg("%s", fault.what);
 	town_block_one(&b.town, town_cosign(&b.town, p.tx, p.tx_len, town_everyone(&b.town)));
 }
@@ -41,12 +41,12 @@ static void notice(const char *kind, const char *contest, const char *option, co
 {
 	static const unsigned int signers[] = { 1, 2, 3, ACT_OFFICER, 0 };
 	static uint8_t body[1 << 16];
-	const struct draft_request wish = { .kind = kind, .contest = contest, .option = option,
-	                                    .texts = &text, .texts_len = 1 };
+	const struct draft_request request = { .kind = kind, .contest = contest, .option = option,
+	                                       .texts = &text, .texts_len = 1 };
 	struct fault fault = { 0 };
 	struct proposal p;
 
-	if (draft_make(&p, body, sizeof(body), TX_NOTICE, &wish, b.town.e, &fault) != ST_OK)
+	if (draft_make(&p, body, sizeof(body), TX_NOTICE, &request, b.town.e, &fault) != ST_OK)
 		fail_msg("%s", fault.what);
 	town_block_one(&b.town, acts_sign(&b.town, &p, signers));
 }
@@ -65,7 +65,7 @@ static void vote_to_the_end(void)
 	booths_run(&b, 2000);
 }
 
-static void before_the_polls_open_it_says_when_as_clocks_there_show_it(void **state)
+static void the_opening_time_is_shown_in_local_time(void **state)
 {
 	assert_int_equal(setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1), 0);
 	clock_find_zone();
@@ -81,7 +81,7 @@ static void before_the_polls_open_it_says_when_as_clocks_there_show_it(void **st
 	booths_free(&b);
 }
 
-static void a_wrong_number_is_told_before_the_polls_open(void **state)
+static void a_wrong_kiosk_number_is_reported_before_opening(void **state)
 {
 	struct fault fault;
 
@@ -118,7 +118,7 @@ static void after_the_closing_time_nobody_begins(void **state)
 	booths_free(&b);
 }
 
-static void who_may_come_back_hears_the_later_closing_time(void **state)
+static void an_extended_closing_time_is_shown(void **state)
 {
 	const char *last;
 
@@ -142,7 +142,7 @@ static void who_may_come_back_hears_the_later_closing_time(void **state)
 	booths_free(&b);
 }
 
-static void the_closing_time_holds_without_a_line(void **state)
+static void the_closing_time_applies_offline(void **state)
 {
 	booths_make_with(&b, "offline", HOURS, PHASE_ENROL);
 	b.town.minutes = OPENS;
@@ -158,7 +158,7 @@ static void the_closing_time_holds_without_a_line(void **state)
 	booths_free(&b);
 }
 
-static void a_slow_clock_hears_the_time_from_the_chain(void **state)
+static void a_slow_clock_is_corrected_from_the_chain(void **state)
 {
 	const uint32_t mayor[4] = { 0, 1, 0, 0 };
 
@@ -176,7 +176,7 @@ static void a_slow_clock_hears_the_time_from_the_chain(void **state)
 }
 
 /* During a session the kiosk neither applies blocks nor polls the nodes. */
-static void nodes_are_not_away_while_a_voter_reads(void **state)
+static void a_long_session_does_not_mark_nodes_unreachable(void **state)
 {
 	booths_make_with(&b, "reads", HOURS, PHASE_ENROL);
 	b.town.minutes = OPENS;
@@ -190,20 +190,20 @@ static void nodes_are_not_away_while_a_voter_reads(void **state)
 	booths_free(&b);
 }
 
-static void look(void)
+static void render(void)
 {
 	session_screen(booths_session(&b), &screen);
 }
 
 /* Options keep their positions and numbers. Notices about them appear below. */
-static void notices_stand_where_they_belong(void **state)
+static void notices_appear_on_their_screens(void **state)
 {
 	const uint32_t council[5] = { 1, 0, 0, 1, 0 };
 
 	booths_make_with(&b, "notices", "", PHASE_OPEN);
 	booths_up(&b);
 	booths_enter(&b, 0);
-	look();
+	render();
 	assert_int_equal(screen.lines_len, 0);
 	assert_null(screen.item[0].detail);
 	booths_command(&b, CMD_STOP);
@@ -214,13 +214,13 @@ static void notices_stand_where_they_belong(void **state)
 	notice("called-off", "council", NULL, "en=A list is missing.");
 	booths_run(&b, 10000);
 	booths_enter(&b, 2);
-	look();
+	render();
 	assert_string_equal(screen.item[0].detail, "! Correction: She is a countess.");
 	assert_string_equal(screen.item[1].detail, "! Withdrawn: He withdraws.");
 	assert_null(screen.item[2].detail);
 	assert_int_equal(screen.lines_len, 0);
 	booths_command(&b, CMD_NEXT);
-	look();
+	render();
 	assert_string_equal(screen.title, "Council");
 	assert_string_equal(screen.line[0].text, "This contest is cancelled and will NOT count: A list "
 	                                         "is missing.");
@@ -233,7 +233,7 @@ static void notices_stand_where_they_belong(void **state)
 
 /* One ballot is on the chain without a receipt, and another never reached a node. */
 /* This alerts a voter whose card somebody else had replaced. */
-static void a_card_that_was_replaced_is_told_from_a_wrong_code(void **state)
+static void a_replaced_card_has_its_own_message(void **state)
 {
 	static const unsigned int signers[] = { ACT_OFFICER, ACT_REGISTRAR, 0 };
 	static uint8_t body[1 << 16];
@@ -262,7 +262,7 @@ static void a_card_that_was_replaced_is_told_from_a_wrong_code(void **state)
 	booths_free(&b);
 }
 
-static void a_cancelled_election_serves_nobody_and_owes_nothing(void **state)
+static void cancellation_stops_service_and_drops_pending_ballots(void **state)
 {
 	enum closing_state at = CLOSING_WAITS;
 	struct closing *c;
@@ -301,16 +301,16 @@ static void a_cancelled_election_serves_nobody_and_owes_nothing(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(before_the_polls_open_it_says_when_as_clocks_there_show_it),
-		cmocka_unit_test(a_wrong_number_is_told_before_the_polls_open),
+		cmocka_unit_test(the_opening_time_is_shown_in_local_time),
+		cmocka_unit_test(a_wrong_kiosk_number_is_reported_before_opening),
 		cmocka_unit_test(after_the_closing_time_nobody_begins),
-		cmocka_unit_test(who_may_come_back_hears_the_later_closing_time),
-		cmocka_unit_test(the_closing_time_holds_without_a_line),
-		cmocka_unit_test(a_slow_clock_hears_the_time_from_the_chain),
-		cmocka_unit_test(nodes_are_not_away_while_a_voter_reads),
-		cmocka_unit_test(notices_stand_where_they_belong),
-		cmocka_unit_test(a_card_that_was_replaced_is_told_from_a_wrong_code),
-		cmocka_unit_test(a_cancelled_election_serves_nobody_and_owes_nothing),
+		cmocka_unit_test(an_extended_closing_time_is_shown),
+		cmocka_unit_test(the_closing_time_applies_offline),
+		cmocka_unit_test(a_slow_clock_is_corrected_from_the_chain),
+		cmocka_unit_test(a_long_session_does_not_mark_nodes_unreachable),
+		cmocka_unit_test(notices_appear_on_their_screens),
+		cmocka_unit_test(a_replaced_card_has_its_own_message),
+		cmocka_unit_test(cancellation_stops_service_and_drops_pending_ballots),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

@@ -38,7 +38,7 @@ static bool screen_says(const char *text)
 	       strstr(screen.status, text) != NULL;
 }
 
-static void a_ballot_that_may_count_is_not_denied(void **state)
+static void a_ballot_that_may_count_is_not_reported_as_uncast(void **state)
 {
 	booths_make(&b, "named", "never", 3);
 	booths_up(&b);
@@ -59,7 +59,7 @@ static void a_ballot_that_may_count_is_not_denied(void **state)
 }
 
 /* The disk failed once.  Nobody else votes here, but the kiosk can be closed in the evening. */
-static void what_was_cast_comes_in_without_a_new_start(void **state)
+static void the_cast_ballot_is_submitted_without_a_restart(void **state)
 {
 	enum closing_state at = CLOSING_WAITS;
 	struct closing *c;
@@ -92,8 +92,8 @@ static void what_was_cast_comes_in_without_a_new_start(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_ballot_that_may_count_is_not_denied),
-		cmocka_unit_test(what_was_cast_comes_in_without_a_new_start),
+		cmocka_unit_test(a_ballot_that_may_count_is_not_reported_as_uncast),
+		cmocka_unit_test(the_cast_ballot_is_submitted_without_a_restart),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

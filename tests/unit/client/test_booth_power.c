@@ -10,7 +10,7 @@
 
 static struct booths b;
 
-static void who_cast_before_a_power_cut_gets_the_rest_of_the_slip(void **state)
+static void the_slip_is_completed_after_a_power_cut(void **state)
 {
 	booths_make(&b, "power", "never", 3);
 	b.printer = printout_begin();
@@ -39,7 +39,7 @@ static void who_cast_before_a_power_cut_gets_the_rest_of_the_slip(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(who_cast_before_a_power_cut_gets_the_rest_of_the_slip),
+		cmocka_unit_test(the_slip_is_completed_after_a_power_cut),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

@@ -50,7 +50,7 @@ static void assert_code(unsigned int i, uint32_t sequence, bool is_fate)
 
 /* --- tests ------------------------------------------------------------------------------------ */
 
-static void a_ballot_is_locked_when_its_slip_is_out_and_not_before(void **state)
+static void locking_waits_for_the_slip(void **state)
 {
 	make("order", "never");
 	printout.next = PRINTER_BUSY;
@@ -115,7 +115,7 @@ static void without_paper_nothing_is_locked_and_the_choices_stay(void **state)
 }
 
 /* The previous ballot's slip used up the paper. */
-static void who_waits_for_a_slip_hears_that_there_is_no_paper(void **state)
+static void a_waiting_voter_is_told_that_the_paper_is_out(void **state)
 {
 	const struct session *s;
 
@@ -155,7 +155,7 @@ static void nobody_begins_at_a_kiosk_without_paper(void **state)
 	booths_free(&b);
 }
 
-static void a_slip_that_did_not_come_out_comes_again_as_a_copy(void **state)
+static void a_failed_slip_is_reprinted_as_a_copy(void **state)
 {
 	make("copy", "never");
 	booths_enter(&b, 0);
@@ -187,7 +187,7 @@ static void cut_the_power(void)
 	printout.job = PRINTER_IDLE;
 }
 
-static void after_a_power_cut_the_slip_gets_its_end(void **state)
+static void the_slip_is_completed_after_a_power_cut(void **state)
 {
 	make("power", "never");
 	booths_enter(&b, 0);
@@ -207,7 +207,7 @@ static void after_a_power_cut_the_slip_gets_its_end(void **state)
 }
 
 /* A poll worker requests many reprints. */
-static void copies_keep_nobody_from_locking(void **state)
+static void reprints_do_not_block_locking(void **state)
 {
 	make("copies", "never");
 	booths_enter(&b, 0);
@@ -229,7 +229,7 @@ static void copies_keep_nobody_from_locking(void **state)
 }
 
 /* A print queue with a broken filter accepts every job and then aborts it. */
-static void a_printer_that_fails_and_says_good_holds_nobody(void **state)
+static void silently_failing_print_jobs_do_not_block_the_voter(void **state)
 {
 	make("broken", "never");
 	printout.next = PRINTER_FAILED;
@@ -294,7 +294,7 @@ static void vote_without_end(uint32_t voter, enum printer_paper paper)
 	assert_int_equal(booths_session(&b)->at, AT_END);
 }
 
-static void nobody_is_sent_away_before_the_slip_is_out(void **state)
+static void the_session_waits_until_the_slip_is_printed(void **state)
 {
 	static const enum printer_paper papers[] = { PRINTER_EMPTY, PRINTER_JAM, PRINTER_GOOD };
 	static const char *const names[] = { "wait", "wait-jam", "wait-good" };
@@ -335,7 +335,7 @@ static void while_a_slip_comes_out_its_voter_is_asked_to_wait(void **state)
 	booths_free(&b);
 }
 
-static void what_a_voter_did_not_take_is_printed_for_nobody_else(void **state)
+static void an_abandoned_slip_is_not_printed_for_the_next_voter(void **state)
 {
 	unsigned int count;
 
@@ -361,7 +361,7 @@ static void what_a_voter_did_not_take_is_printed_for_nobody_else(void **state)
 	booths_free(&b);
 }
 
-static void a_poll_worker_can_print_what_was_not_taken(void **state)
+static void a_poll_worker_can_print_an_abandoned_slip(void **state)
 {
 	make("fetch", "never");
 	vote_without_end(0, PRINTER_JAM);
@@ -401,7 +401,7 @@ static void a_slip_of_a_rehearsal_says_so(void **state)
 	booths_free(&b);
 }
 
-static void under_last_the_secret_has_a_paper_of_its_own(void **state)
+static void with_revoting_the_secret_is_printed_separately(void **state)
 {
 	char code[64], path[LIMIT_PATH_BYTES];
 	const char *secret;
@@ -426,7 +426,7 @@ static void under_last_the_secret_has_a_paper_of_its_own(void **state)
 }
 
 /* Voting again requires the secret from the previous slip. */
-static void staff_hear_that_an_election_needs_a_printer(void **state)
+static void staff_are_told_that_a_printer_is_needed(void **state)
 {
 	static const struct { const char *revote; enum ready_colour colour; } cases[] = {
 		{ "never", READY_NOTE }, { "last", READY_RED },
@@ -446,7 +446,7 @@ static void staff_hear_that_an_election_needs_a_printer(void **state)
 }
 
 /* The error must come while there is still time to connect a printer. */
-static void what_needs_a_printer_is_refused_before_the_polls_open(void **state)
+static void a_missing_printer_is_reported_before_opening(void **state)
 {
 	static const enum election_phase phases[] = { PHASE_ENROL, PHASE_OPEN };
 	static const char *const names[] = { "early", "on-the-day" };
@@ -465,23 +465,23 @@ static void what_needs_a_printer_is_refused_before_the_polls_open(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_ballot_is_locked_when_its_slip_is_out_and_not_before),
+		cmocka_unit_test(locking_waits_for_the_slip),
 		cmocka_unit_test(without_paper_nothing_is_locked_and_the_choices_stay),
-		cmocka_unit_test(who_waits_for_a_slip_hears_that_there_is_no_paper),
+		cmocka_unit_test(a_waiting_voter_is_told_that_the_paper_is_out),
 		cmocka_unit_test(nobody_begins_at_a_kiosk_without_paper),
-		cmocka_unit_test(a_slip_that_did_not_come_out_comes_again_as_a_copy),
-		cmocka_unit_test(after_a_power_cut_the_slip_gets_its_end),
-		cmocka_unit_test(a_printer_that_fails_and_says_good_holds_nobody),
-		cmocka_unit_test(copies_keep_nobody_from_locking),
+		cmocka_unit_test(a_failed_slip_is_reprinted_as_a_copy),
+		cmocka_unit_test(the_slip_is_completed_after_a_power_cut),
+		cmocka_unit_test(silently_failing_print_jobs_do_not_block_the_voter),
+		cmocka_unit_test(reprints_do_not_block_locking),
 		cmocka_unit_test(after_a_power_cut_the_last_slip_can_be_printed_again),
-		cmocka_unit_test(nobody_is_sent_away_before_the_slip_is_out),
+		cmocka_unit_test(the_session_waits_until_the_slip_is_printed),
 		cmocka_unit_test(while_a_slip_comes_out_its_voter_is_asked_to_wait),
-		cmocka_unit_test(what_a_voter_did_not_take_is_printed_for_nobody_else),
-		cmocka_unit_test(a_poll_worker_can_print_what_was_not_taken),
+		cmocka_unit_test(an_abandoned_slip_is_not_printed_for_the_next_voter),
+		cmocka_unit_test(a_poll_worker_can_print_an_abandoned_slip),
 		cmocka_unit_test(a_slip_of_a_rehearsal_says_so),
-		cmocka_unit_test(under_last_the_secret_has_a_paper_of_its_own),
-		cmocka_unit_test(what_needs_a_printer_is_refused_before_the_polls_open),
-		cmocka_unit_test(staff_hear_that_an_election_needs_a_printer),
+		cmocka_unit_test(with_revoting_the_secret_is_printed_separately),
+		cmocka_unit_test(a_missing_printer_is_reported_before_opening),
+		cmocka_unit_test(staff_are_told_that_a_printer_is_needed),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

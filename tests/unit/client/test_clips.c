@@ -40,7 +40,7 @@ static const char *pieces(const struct clips *c, const char *text)
 	return out;
 }
 
-static void a_recording_is_played_where_its_text_stands(void **state)
+static void a_recording_replaces_its_text(void **state)
 {
 	char path[LIMIT_PATH_BYTES];
 	struct clips *c;
@@ -62,7 +62,7 @@ static void a_recording_is_played_where_its_text_stands(void **state)
 }
 
 /* The file name of a long question holds only its beginning. */
-static void of_two_questions_that_begin_alike_none_is_played(void **state)
+static void an_ambiguous_prefix_plays_no_recording(void **state)
 {
 	static char question[2][300], name[CLIPS_NAME_BYTES + 2], line[400];
 	struct manifest_contest *contest = (struct manifest_contest *)m->contests;
@@ -99,7 +99,7 @@ static void names(void *ctx, const char *language, const char *text)
 	*(int *)ctx += strcmp(text, "Alan Turing") == 0;
 }
 
-static void who_was_not_recorded_is_named(void **state)
+static void missing_recordings_are_listed(void **state)
 {
 	struct clips *c;
 	int alan = 0;
@@ -139,9 +139,9 @@ static int teardown(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_recording_is_played_where_its_text_stands),
-		cmocka_unit_test(of_two_questions_that_begin_alike_none_is_played),
-		cmocka_unit_test(who_was_not_recorded_is_named),
+		cmocka_unit_test(a_recording_replaces_its_text),
+		cmocka_unit_test(an_ambiguous_prefix_plays_no_recording),
+		cmocka_unit_test(missing_recordings_are_listed),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);

@@ -53,7 +53,7 @@ static void assert_account(uint32_t voided, uint32_t lost)
 }
 
 /* The kiosk is cut off until the election has ended. */
-static void a_lost_ballot_is_called_so_for_ever(void **state)
+static void a_lost_ballot_stays_reported_as_lost(void **state)
 {
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *slip;
@@ -105,12 +105,12 @@ static void a_ballot_is_not_lost_when_another_of_its_card_counts(void **state)
 }
 
 /* It is unknown which of the two ballots was cast last. */
-static void where_the_last_ballot_counts_a_missing_one_is_lost(void **state)
+static void with_revoting_a_missing_ballot_is_lost(void **state)
 {
 	vote_at_two_kiosks("last", 1);
 }
 
-static void a_ballot_that_nodes_call_false_keeps_no_kiosk_open(void **state)
+static void a_refused_ballot_does_not_prevent_closing(void **state)
 {
 	booths_make(&b, "false", "never", 3);
 	booths_up(&b);
@@ -130,7 +130,7 @@ static void a_ballot_that_nodes_call_false_keeps_no_kiosk_open(void **state)
 }
 
 /* A lagging node refuses the ballot because of the phase, but will accept it later. */
-static void a_ballot_that_comes_early_for_the_nodes_is_not_given_up(void **state)
+static void a_ballot_refused_by_lagging_nodes_is_retried(void **state)
 {
 	booths_make(&b, "early", "never", 3);
 	booths_up(&b);
@@ -150,11 +150,11 @@ static void a_ballot_that_comes_early_for_the_nodes_is_not_given_up(void **state
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_lost_ballot_is_called_so_for_ever),
+		cmocka_unit_test(a_lost_ballot_stays_reported_as_lost),
 		cmocka_unit_test(a_ballot_is_not_lost_when_another_of_its_card_counts),
-		cmocka_unit_test(where_the_last_ballot_counts_a_missing_one_is_lost),
-		cmocka_unit_test(a_ballot_that_nodes_call_false_keeps_no_kiosk_open),
-		cmocka_unit_test(a_ballot_that_comes_early_for_the_nodes_is_not_given_up),
+		cmocka_unit_test(with_revoting_a_missing_ballot_is_lost),
+		cmocka_unit_test(a_refused_ballot_does_not_prevent_closing),
+		cmocka_unit_test(a_ballot_refused_by_lagging_nodes_is_retried),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

@@ -41,7 +41,7 @@ static void polls_close(void)
 }
 
 /* Runs the closing until it needs the trustees' signatures, or has finished. */
-static enum closing_state go_on(struct closing *c, uint32_t ms)
+static enum closing_state run_until_done(struct closing *c, uint32_t ms)
 {
 	enum closing_state state = CLOSING_WAITS;
 
@@ -57,13 +57,13 @@ static void put_on_chain(const struct closing *c)
 {
 	static const unsigned int signers[] = { 1, 2, 3, 0 };
 	struct proposal p;
-	uint8_t *paper;
+	uint8_t *encoded;
 	size_t len;
 
-	assert_int_equal(closing_paper(c, &paper, &len), ST_OK);
-	assert_int_equal(proposal_decode(&p, paper, len), ST_OK);
+	assert_int_equal(closing_paper(c, &encoded, &len), ST_OK);
+	assert_int_equal(proposal_decode(&p, encoded, len), ST_OK);
 	town_block_one(&b.town, acts_sign(&b.town, &p, signers));
-	free(paper);
+	free(encoded);
 	while (!chainview_has_closing(chainlink_view(booth_link(b.booth)), BOOTHS_KIOSK))
 		booths_run(&b, 50);
 }
@@ -76,7 +76,7 @@ static void assert_all_count(uint32_t cast)
 }
 
 /* Two of four nodes promise to include each ballot, but are too few to make a block. */
-static void more_ballots_than_the_link_brings_at_once_are_listed(void **state)
+static void more_late_ballots_than_one_batch_are_listed(void **state)
 {
 	struct closing *c;
 
@@ -89,17 +89,17 @@ static void more_ballots_than_the_link_brings_at_once_are_listed(void **state)
 	b.port.character[2] = b.port.character[3] = NODE_HONEST;
 	b.port.is_mining = true;
 	assert_int_equal(closing_new(&c, b.booth, b.key), ST_OK);
-	assert_int_equal(go_on(c, 2 * A_MINUTE_MS), CLOSING_PAPER);
+	assert_int_equal(run_until_done(c, 2 * A_MINUTE_MS), CLOSING_PAPER);
 	assert_int_equal(booth_late(b.booth), CHAINLINK_JOBS_MAX + 1);
 	put_on_chain(c);
-	assert_int_equal(go_on(c, 2 * A_MINUTE_MS), CLOSING_DONE);
+	assert_int_equal(run_until_done(c, 2 * A_MINUTE_MS), CLOSING_DONE);
 	assert_all_count(CHAINLINK_JOBS_MAX + 1);
 	closing_free(c);
 	booths_free(&b);
 }
 
 /* Nodes accept the same ballots once the list is on the chain. */
-static void the_list_comes_while_ballots_are_refused(void **state)
+static void refused_ballots_are_retried_after_the_list(void **state)
 {
 	struct closing *c;
 
@@ -109,9 +109,9 @@ static void the_list_comes_while_ballots_are_refused(void **state)
 	polls_close();
 	b.port.is_away = false;
 	assert_int_equal(closing_new(&c, b.booth, b.key), ST_OK);
-	assert_int_equal(go_on(c, A_MINUTE_MS), CLOSING_PAPER);
+	assert_int_equal(run_until_done(c, A_MINUTE_MS), CLOSING_PAPER);
 	put_on_chain(c);
-	assert_int_equal(go_on(c, A_MINUTE_MS), CLOSING_DONE);
+	assert_int_equal(run_until_done(c, A_MINUTE_MS), CLOSING_DONE);
 	assert_all_count(1);
 	closing_free(c);
 	booths_free(&b);
@@ -129,9 +129,9 @@ static void half_of_the_nodes_are_enough_for_the_list(void **state)
 	b.port.character[2] = b.port.character[3] = NODE_SILENT;
 	b.port.is_away = false;
 	assert_int_equal(closing_new(&c, b.booth, b.key), ST_OK);
-	assert_int_equal(go_on(c, A_MINUTE_MS), CLOSING_PAPER);
+	assert_int_equal(run_until_done(c, A_MINUTE_MS), CLOSING_PAPER);
 	put_on_chain(c);
-	assert_int_equal(go_on(c, A_MINUTE_MS), CLOSING_DONE);
+	assert_int_equal(run_until_done(c, A_MINUTE_MS), CLOSING_DONE);
 	assert_all_count(1);
 	closing_free(c);
 	booths_free(&b);
@@ -140,8 +140,8 @@ static void half_of_the_nodes_are_enough_for_the_list(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(more_ballots_than_the_link_brings_at_once_are_listed),
-		cmocka_unit_test(the_list_comes_while_ballots_are_refused),
+		cmocka_unit_test(more_late_ballots_than_one_batch_are_listed),
+		cmocka_unit_test(refused_ballots_are_retried_after_the_list),
 		cmocka_unit_test(half_of_the_nodes_are_enough_for_the_list),
 	};
 

@@ -3,9 +3,9 @@
  * full ranking of forty candidates (docs/spec/outcomes.md, docs/spec/ranked.md 1.2).
  */
 #include "tests/unit/lib/test.h"
-#include "tests/unit/lib/approved.h"
+#include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/parties.h"
-#include "tests/unit/lib/sitter.h"
+#include "tests/unit/lib/ui_sim.h"
 
 #include "common/define/ranking.h"
 #include "common/ledger/amend.h"
@@ -42,7 +42,7 @@ static const char CAPPED[] =
 	NAMED("ada", "Ada Lovelace") "}," NAMED("alan", "Alan Turing") "},"
 	NAMED("emmy", "Emmy Noether") "}]";
 
-static struct sitter p;
+static struct ui_sim p;
 static struct manifest *m;
 
 static void begin_with(const char *keys, const char *contest, uint16_t columns, uint16_t rows)
@@ -59,8 +59,8 @@ static void begin_with(const char *keys, const char *contest, uint16_t columns, 
 	               "\"contests\":[{\"id\":\"one\",%s}]}", keys, contest);
 	parties_make(&parties, 4, 9);
 	m = parties_manifest(&parties, definition);
-	sitter_begin(&p, m, columns, rows, false);
-	sitter_enter(&p);
+	ui_sim_begin(&p, m, columns, rows, false);
+	ui_sim_enter(&p);
 }
 
 static void begin(const char *contest, uint16_t columns, uint16_t rows)
@@ -70,7 +70,7 @@ static void begin(const char *contest, uint16_t columns, uint16_t rows)
 
 static void go(enum session_command c)
 {
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
 }
 
 static const struct screen *screen(void)
@@ -81,8 +81,8 @@ static const struct screen *screen(void)
 
 static void compare(const char *name, uint16_t columns, uint16_t rows)
 {
-	(void)approved_sheet(screen(), columns, rows);
-	approved_compare(name, columns, rows);
+	(void)snapshot_render(screen(), columns, rows);
+	snapshot_compare(name, columns, rows);
 }
 
 static void costs_are_always_shown_and_descriptions_on_request(void **state)
@@ -94,13 +94,13 @@ static void costs_are_always_shown_and_descriptions_on_request(void **state)
 	assert_string_equal(screen()->ask, "Choose up to 3. Budget: 100,000 EUR.");
 	assert_string_equal(screen()->item[2].detail, "12,500 EUR");
 	assert_int_equal(screen()->lines_len, 0);
-	sitter_press(&p, 1000, PRESS_CHAR, 'd');
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_press(&p, 1000, PRESS_CHAR, 'd');
+	ui_sim_wait(&p, PACE_HELD_MS);
 	assert_string_equal(screen()->item[2].detail, "12,500 EUR\nTwenty limes.");
 	assert_non_null(strstr(screen()->item[0].detail, "\nhttps://example.org/park"));
 	assert_non_null(strstr(screen()->line[0].text, "next year"));
 	assert_int_equal(plain_parse(&typed, values, p.s, false, "details", 7), PLAIN_EVENT);
-	sitter_step(&p, typed);
+	ui_sim_step(&p, typed);
 	assert_string_equal(screen()->item[2].detail, "12,500 EUR");
 	go(CMD_HELP);
 	go(CMD_DETAILS);
@@ -134,13 +134,13 @@ static void a_cap_and_the_category_of_each_candidate_are_shown(void **state)
 	manifest_free(m);
 }
 
-static void the_budget_screens_are_as_approved(void **state)
+static void the_budget_screens_match_their_snapshots(void **state)
 {
 	static const uint16_t SIZES[][2] = { { 80, 24 }, { 40, 12 } };
 
 	for (size_t i = 0; i < 2; i++) {
 		begin(BUDGET, SIZES[i][0], SIZES[i][1]);
-		sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
 		compare("budget", SIZES[i][0], SIZES[i][1]);
 		go(CMD_DETAILS);
 		compare("budget-details", SIZES[i][0], SIZES[i][1]);
@@ -160,13 +160,13 @@ static void forty_candidates_are_all_ranked(void **state)
 		               i < 40 ? "," : "]");
 	begin(contest, 80, 24);
 	for (uint32_t option = 39; option > 0; option--)
-		sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = option });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = option });
 	assert_int_equal(votes_encrypted(p.s, 0, value), 8);
 	assert_int_equal(value[0], 40 + 41 * (39 + 41 * (38 + 41 * (37 + 41 * 36))));
 	assert_int_equal(value[7], 5 + 41 * (4 + 41 * (3 + 41 * 2)));
 	assert_true(ranking_decode(&r, value, 40, 39) && r.len == 39 && r.option[38] == 1);
 	compare("ranked-all", 80, 24);
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
 	assert_string_equal(screen()->status, "The one that is left over comes last.");
 	go(CMD_NEXT);
 	compare("ranked-all-order", 80, 24);
@@ -180,8 +180,8 @@ static void names_with_a_comma_are_separated_by_semicolons(void **state)
 	begin(EN("title", "Board") ",\"type\":\"choose\",\"max\":2,\"options\":["
 	      NAMED("bell", "Bell, Nora") "}," NAMED("ivan", "Ivan") "}," NAMED("amy", "Amy") "}]",
 	      80, 24);
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
 	go(CMD_NEXT);
 	assert_string_equal(screen()->item[0].detail, "Bell, Nora; Ivan");
 	manifest_free(m);
@@ -196,13 +196,13 @@ static void collect(void *ctx, const char *text, size_t len)
 	(void)snprintf(output + at, sizeof(output) - at, "%.*s", (int)len, text);
 }
 
-static void hear(void *ctx, const char *language, const char *text)
+static void on_sentence(void *ctx, const char *language, const char *text)
 {
 	collect(ctx, text, strlen(text));
 }
 
 static const struct plain_out PLAIN = { .put = collect };
-static const struct spoken_sink EAR = { .emit = hear };
+static const struct spoken_sink SINK = { .emit = on_sentence };
 
 static size_t count_marks(const char *text)
 {
@@ -226,7 +226,7 @@ static void expect_words(size_t count)
 	assert_int_equal(count_marks(output), count);
 	assert_non_null(strstr(output, "\n\n  ! %s\n  - end\n"));
 	output[0] = '\0';
-	spoken_say(&EAR, INPUT_KEYS, p.s, NULL, &p.h->screen);
+	spoken_say(&SINK, INPUT_KEYS, p.s, NULL, &p.h->screen);
 	assert_int_equal(count_marks(output), count);
 	do {
 		char row[GRID_ROW_BYTES];
@@ -256,7 +256,7 @@ static void texts_at_the_limit_reach_every_interface(void **state)
 	begin_with(keys, one, 160, 50);
 	assert_int_equal(strlen(m->details.description.in[0]), MANIFEST_LONG_TEXT_BYTES);
 	go(CMD_DETAILS);
-	sitter_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = 0 });
 	expect_words((size_t)2 * WORD_COUNT);
 	p.s->at = AT_BALLOT;   /* no command leads back to the introduction */
 	expect_words(WORD_COUNT);
@@ -272,16 +272,16 @@ static void choosing_a_withdrawn_option_gives_a_warning(void **state)
 	begin(CAPPED, 80, 24);
 	p.s->notices = &NOTICE;
 	p.s->notices_len = 1;
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
 	assert_null(screen()->warning);
 	before = *p.s;
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
-	assert_non_null(strstr(approved_sheet(screen(), 40, 12), "a withdrawn option"));
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+	assert_non_null(strstr(snapshot_render(screen(), 40, 12), "a withdrawn option"));
 	output[0] = '\0';
 	plain_answer(&PLAIN, p.s, &before, screen());
 	assert_non_null(strstr(output, "a withdrawn option"));
 	output[0] = '\0';
-	spoken_say(&EAR, INPUT_KEYS, p.s, &before, &p.h->screen);
+	spoken_say(&SINK, INPUT_KEYS, p.s, &before, &p.h->screen);
 	assert_non_null(strstr(output, "a withdrawn option"));
 	go(CMD_NEXT);
 	assert_non_null(strstr(screen()->item[0].detail, "a withdrawn option"));
@@ -290,12 +290,12 @@ static void choosing_a_withdrawn_option_gives_a_warning(void **state)
 
 static int setup(void **state)
 {
-	return test_start(state) == 0 && sitter_make(&p) ? 0 : -1;
+	return test_start(state) == 0 && ui_sim_make(&p) ? 0 : -1;
 }
 
 static int teardown(void **state)
 {
-	sitter_free(&p);
+	ui_sim_free(&p);
 	return 0;
 }
 
@@ -307,7 +307,7 @@ int main(void)
 		cmocka_unit_test(costs_are_always_shown_and_descriptions_on_request),
 		cmocka_unit_test(a_contest_without_descriptions_offers_none),
 		cmocka_unit_test(a_cap_and_the_category_of_each_candidate_are_shown),
-		cmocka_unit_test(the_budget_screens_are_as_approved),
+		cmocka_unit_test(the_budget_screens_match_their_snapshots),
 		cmocka_unit_test(forty_candidates_are_all_ranked),
 		cmocka_unit_test(names_with_a_comma_are_separated_by_semicolons),
 	};

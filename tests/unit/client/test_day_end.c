@@ -47,7 +47,7 @@ struct promised {
 static struct booths b[KIOSKS];   /* both share one election */
 static struct cluster *nodes;
 static struct prng r;
-static char story[256];          /* the seed and the events, for failure messages */
+static char trace[256];          /* the seed and the events, for failure messages */
 static struct promised safe[2 * BOOTHS_VOTERS];
 static uint32_t safe_len, voters;
 static uint32_t told_no[KIOSKS];  /* voters who were told of a refusal */
@@ -71,12 +71,12 @@ static void run(uint32_t ms)
 static void run_until(uint64_t until, const char *what)
 {
 	if (b[0].now > until)
-		fail_msg("%s: %s", story, what);
+		fail_msg("%s: %s", trace, what);
 	run(250);
 }
 
 /* Records that the final screen called the ballot with this number safe. */
-static void is_safe(unsigned int k, uint32_t voter, const char *number)
+static void record_safe(unsigned int k, uint32_t voter, const char *number)
 {
 	const struct spool *spool = booth_spool(b[k].booth);
 	struct promised *p = &safe[safe_len];
@@ -123,7 +123,7 @@ static void visit(unsigned int k, uint32_t voter, enum session_command what)
 	b[k].told_len = 0;
 	vote(k, voter, what);
 	if (s->at == AT_END && (s->end <= END_KEPT || s->end == END_LATE))
-		is_safe(k, voter, s->tracker);
+		record_safe(k, voter, s->tracker);
 	told_no[k] += s->at == AT_END && s->end == END_REJECTED;
 	if (s->at == AT_END)
 		booths_command(&b[k], CMD_DONE);
@@ -139,11 +139,11 @@ static void restart(unsigned int k)
 
 	booths_down(&b[k]);
 	if (booths_start(&b[k], &fault) != ST_OK)
-		fail_msg("%s: the kiosk does not start: %s", story, fault.what);
+		fail_msg("%s: the kiosk does not start: %s", trace, fault.what);
 	run(5000);
 }
 
-static void happen(char what, unsigned int k)
+static void apply_event(char what, unsigned int k)
 {
 	switch (what) {
 	case 'v':
@@ -170,10 +170,10 @@ static void happen(char what, unsigned int k)
 		cluster_reach(nodes, k, CLUSTER_ALL);
 		break;
 	case 'p':
-		cluster_part(nodes, 3);
+		cluster_partition(nodes, 3);
 		break;
 	case 'j':
-		cluster_part(nodes, CLUSTER_ALL);
+		cluster_partition(nodes, CLUSTER_ALL);
 		break;
 	case 'r':
 		restart(k);
@@ -187,19 +187,19 @@ static void happen(char what, unsigned int k)
 	}
 }
 
-static void tell(char what, unsigned int k)
+static void log_event(char what, unsigned int k)
 {
-	size_t len = strlen(story);
+	size_t len = strlen(trace);
 
-	story[len] = what;
-	story[len + 1] = (char)('0' + k);
-	happen(what, k);
+	trace[len] = what;
+	trace[len + 1] = (char)('0' + k);
+	apply_event(what, k);
 }
 
 static void go_through(const char *things, size_t most)
 {
 	for (size_t n = prng_below(&r, most + 1); n > 0; n--)
-		tell(things[prng_below(&r, strlen(things))], (unsigned int)prng_below(&r, KIOSKS));
+		log_event(things[prng_below(&r, strlen(things))], (unsigned int)prng_below(&r, KIOSKS));
 }
 
 /* --- officials -------------------------------------------------------------------------------- */
@@ -229,7 +229,7 @@ static bool is_cut_short(void)
 {
 	if (prng_below(&r, 5) != 0 || election_phase(b[0].town.e) != PHASE_CLOSED)
 		return false;
-	story[strlen(story)] = 'E';
+	trace[strlen(trace)] = 'E';
 	late_min += 60;
 	run(250);
 	officials_end();
@@ -241,16 +241,16 @@ static void sign(const struct closing *c, unsigned int k)
 {
 	uint64_t until = b[0].now + AN_END_MS;
 	struct proposal p;
-	uint8_t *paper;
+	uint8_t *encoded;
 	size_t len;
 
-	assert_int_equal(closing_paper(c, &paper, &len), ST_OK);
-	assert_int_equal(proposal_decode(&p, paper, len), ST_OK);
+	assert_int_equal(closing_paper(c, &encoded, &len), ST_OK);
+	assert_int_equal(proposal_decode(&p, encoded, len), ST_OK);
 	went_away[k] = prng_below(&r, 3) == 0;
 	if (went_away[k])
-		tell('c', k);
+		log_event('c', k);
 	cluster_submit(nodes, acts_sign(&b[0].town, &p, SIGNERS));
-	free(paper);
+	free(encoded);
 	if (went_away[k]) {
 		run(A_MINUTE_MS);
 		return;
@@ -315,13 +315,13 @@ static void nobody_is_accused(unsigned int k)
 		assert_int_equal(file_read(g.gl_pathv[i], &bytes, &len, EVIDENCE_FILE_MAX), ST_OK);
 		assert_int_equal(evidence_file_decode(&e, &manifest, &len, bytes, len), ST_OK);
 		if (judge_all(&unused, &e, b[0].town.e) == ST_OK)
-			fail_msg("%s: an honest node is convicted: %s", story, g.gl_pathv[i]);
+			fail_msg("%s: an honest node is convicted: %s", trace, g.gl_pathv[i]);
 		free(bytes);
 	}
 	globfree(&g);
 }
 
-static void all_is_true(bool was_cut_short)
+static void check_invariants(bool was_cut_short)
 {
 	uint32_t missing[KIOSKS] = { 0 }, absent[KIOSKS] = { 0 };
 
@@ -336,7 +336,7 @@ static void all_is_true(bool was_cut_short)
 		    (missing[k] > 0 && !was_cut_short && !went_away[k] &&
 		     b[0].town.m->revote == REVOTE_NEVER))
 			fail_msg("%s: kiosk %u: of %u ballots that are not there %u were to count; it names %u",
-			         story, k, absent[k], missing[k], named);
+			         trace, k, absent[k], missing[k], named);
 		if (is_automatic && !was_cut_short && !went_away[k])
 			assert_int_equal(election_kiosk_tests(b[0].town.e, b[k].number), tests_made[k]);
 		if (!was_cut_short)   /* an early end can break promises (formats-evidence.md 2.5) */
@@ -371,8 +371,8 @@ static void begin(void)
 	static unsigned long days;   /* a counter, for unique folder names */
 	char name[32], members[96];
 
-	memset(story, 0, sizeof(story));
-	(void)snprintf(story, sizeof(story), "SEED=%" PRIu64 " WORLDS=1: ", r.state);
+	memset(trace, 0, sizeof(trace));
+	(void)snprintf(trace, sizeof(trace), "SEED=%" PRIu64 " WORLDS=1: ", r.state);
 	safe_len = voters = 0;
 	memset(told_no, 0, sizeof(told_no));
 	memset(tests_made, 0, sizeof(tests_made));
@@ -412,25 +412,25 @@ static void last_hour(void)
 
 	switch (prng_below(&r, 4)) {
 	case 0:
-		tell('c', k);
-		tell('v', k);
+		log_event('c', k);
+		log_event('v', k);
 		break;
 	case 1:
-		tell('p', 0);
-		tell('h', k);
-		tell(prng_below(&r, 2) == 0 ? 'm' : 'v', k);
+		log_event('p', 0);
+		log_event('h', k);
+		log_event(prng_below(&r, 2) == 0 ? 'm' : 'v', k);
 		break;
 	case 2:   /* one card at both kiosks, one of which is out of date */
-		tell('c', k);
-		tell('v', 1 - k);
-		tell('a', k);
+		log_event('c', k);
+		log_event('v', 1 - k);
+		log_event('a', k);
 		break;
 	default:
 		break;
 	}
 }
 
-static void a_day(void)
+static void run_day(void)
 {
 	bool was_cut_short;
 
@@ -443,28 +443,28 @@ static void a_day(void)
 	}
 	if (!is_automatic)
 		cluster_submit(nodes, town_phase(&b[0].town, TX_CLOSE, town_everyone(&b[0].town)));
-	story[strlen(story)] = '|';
+	trace[strlen(trace)] = '|';
 	go_through(CLOSED, 4);
-	tell('j', 0);
+	log_event('j', 0);
 	run(5000);
 	was_cut_short = is_cut_short();
 	for (unsigned int k = 0; k < KIOSKS; k++)
-		tell("hbb"[prng_below(&r, 3)], k);
+		log_event("hbb"[prng_below(&r, 3)], k);
 	for (unsigned int k = 0; k < KIOSKS; k++)
 		closes(k);
 	if (!was_cut_short)
 		officials_end();
 	for (unsigned int k = 0; k < KIOSKS; k++)
 		if (went_away[k]) {
-			tell('b', k);
+			log_event('b', k);
 			closes(k);
 		}
 	run(A_MINUTE_MS);
-	all_is_true(was_cut_short);
+	check_invariants(was_cut_short);
 	end();
 }
 
-static void whatever_a_day_brings_each_safe_vote_counts(void **state)
+static void every_vote_that_was_called_safe_counts(void **state)
 {
 	const char *many = getenv("WORLDS");
 	unsigned long worlds = many == NULL ? WORLDS_SHORT : strtoul(many, NULL, 10);
@@ -472,34 +472,34 @@ static void whatever_a_day_brings_each_safe_vote_counts(void **state)
 
 	prng_seed(&r, "the end of a day");
 	for (unsigned long i = 0; i < worlds; i++) {
-		a_day();
+		run_day();
 		ballots += safe_len;
 	}
 	assert_true(ballots >= worlds);
 }
 
-static void automatic_closing_loses_no_vote_and_no_test(void **state)
+static void automatic_closing_loses_no_vote_or_audit(void **state)
 {
 	is_automatic = true;
-	whatever_a_day_brings_each_safe_vote_counts(state);
+	every_vote_that_was_called_safe_counts(state);
 	is_automatic = false;
 }
 
 /* The card's second ballot is promised but late. The first ballot's kiosk closes first. */
-static void a_card_at_two_kiosks_that_were_cut_off_keeps_neither_open(void **state)
+static void one_card_at_two_offline_kiosks_lets_both_close(void **state)
 {
 	r.state = 15291955156759847033u;
-	a_day();
-	assert_non_null(strstr(story, ": c0c1v0a1|b1p0w0j0h0h1"));
+	run_day();
+	assert_non_null(strstr(trace, ": c0c1v0a1|b1p0w0j0h0h1"));
 	assert_int_equal(safe_len, 2);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(whatever_a_day_brings_each_safe_vote_counts),
-		cmocka_unit_test(a_card_at_two_kiosks_that_were_cut_off_keeps_neither_open),
-		cmocka_unit_test(automatic_closing_loses_no_vote_and_no_test),
+		cmocka_unit_test(every_vote_that_was_called_safe_counts),
+		cmocka_unit_test(one_card_at_two_offline_kiosks_lets_both_close),
+		cmocka_unit_test(automatic_closing_loses_no_vote_or_audit),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

@@ -5,7 +5,7 @@
  * After a change that is meant: `make screens` writes the files anew; then look at the difference.
  */
 #include "crypto/mem.h"
-#include "tests/unit/lib/approved.h"
+#include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/scenes.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/full/draw.h"
@@ -30,7 +30,7 @@ static void draw(uint16_t columns, uint16_t rows, uint16_t reading)
 static void sheet_of(uint16_t columns, uint16_t rows)
 {
 	session_screen(s, screen);
-	sheet = approved_sheet(screen, columns, rows);
+	sheet = snapshot_render(screen, columns, rows);
 }
 
 static void every_screen_is_as_approved(uint16_t columns, uint16_t rows)
@@ -38,7 +38,7 @@ static void every_screen_is_as_approved(uint16_t columns, uint16_t rows)
 	for (size_t i = 0; i < SCENES_LEN; i++) {
 		SCENES[i].play();
 		sheet_of(columns, rows);
-		approved_compare(SCENES[i].name, columns, rows);
+		snapshot_compare(SCENES[i].name, columns, rows);
 	}
 }
 
@@ -97,7 +97,7 @@ static void who_votes_when_the_polls_close_is_told(void **state)
 		scenes_play(scene[i]);
 		sheet_of(80, 24);
 		assert_null(strstr(sheet, "The polls have closed"));
-		scenes_does(EV_SERVICE, SERVICE_CLOSED);
+		scenes_send(EV_SERVICE, SERVICE_CLOSED);
 		sheet_of(80, 24);
 		assert_non_null(strstr(sheet, "The polls have closed. You have not voted yet: vote"));
 		sheet_of(40, 12);
@@ -122,7 +122,7 @@ static void nobody_is_told_that_they_have_not_voted_who_may_have(void **state)
 		assert_null(strstr(sheet, "not voted"));
 	}
 	scenes_play("ballot");
-	scenes_does(EV_COMMAND, CMD_NO);
+	scenes_send(EV_COMMAND, CMD_NO);
 	sheet_of(80, 24);
 	assert_non_null(strstr(sheet, "Please wait for a poll worker"));
 	assert_null(strstr(sheet, "not voted"));

@@ -5,35 +5,35 @@
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/precinct.h"
-#include "tests/unit/lib/sitter.h"
+#include "tests/unit/lib/ui_sim.h"
 #include "tests/unit/lib/test.h"
 
 #include <string.h>
 
 static struct manifest *m;
-static struct sitter p;
+static struct ui_sim p;
 static struct screen *screen;
 
-static void does(enum session_event_kind kind, uint32_t number)
+static void send_event(enum session_event_kind kind, uint32_t number)
 {
-	sitter_step(&p, (struct session_event){ .kind = kind, .number = number });
+	ui_sim_step(&p, (struct session_event){ .kind = kind, .number = number });
 	session_screen(p.s, screen);
 }
 
 static void command(enum session_command c)
 {
-	does(EV_COMMAND, c);
+	send_event(EV_COMMAND, c);
 }
 
 /* Chooses a mayor and two councillors, and goes to the review screen. */
 static void review(void)
 {
-	sitter_begin(&p, m, 80, 24, false);
-	sitter_enter(&p);
-	does(EV_OPTION, 1);
+	ui_sim_begin(&p, m, 80, 24, false);
+	ui_sim_enter(&p);
+	send_event(EV_OPTION, 1);
 	command(CMD_NEXT);
-	does(EV_OPTION, 0);
-	does(EV_OPTION, 2);
+	send_event(EV_OPTION, 0);
+	send_event(EV_OPTION, 2);
 	for (int i = 0; i < 4; i++)
 		command(CMD_NEXT);
 	assert_int_equal(p.s->at, AT_REVIEW);
@@ -60,30 +60,30 @@ static void an_earlier_vote_is_never_denied(void **state)
 		command(CMD_CAST);
 		assert_string_equal(screen->title, "You have voted");
 		command(CMD_DONE);
-		sitter_code(&p, code);
-		sitter_step(&p, (struct session_event){ .kind = EV_LINE, .text = code,
+		ui_sim_code(&p, code);
+		ui_sim_step(&p, (struct session_event){ .kind = EV_LINE, .text = code,
 		                                        .text_len = strlen(code) });
 		assert_int_equal(p.s->at, AT_BALLOT);
 		if (idle == 0) {
 			command(CMD_LEAVE);
 		} else {
 			command(CMD_YES);
-			sitter_step(&p, (struct session_event){ .kind = EV_LINE, .text = code,
+			ui_sim_step(&p, (struct session_event){ .kind = EV_LINE, .text = code,
 			                                        .text_len = strlen(code) });
 			assert_int_equal(p.s->at, AT_CONTEST);
 			for (size_t i = 0; idle == 1 && i < 2; i++)
 				command(leaves[i]);
 			if (idle == 2)
-				sitter_wait(&p, SESSION_IDLE_MS + SESSION_WARN_MS);
+				ui_sim_wait(&p, SESSION_IDLE_MS + SESSION_WARN_MS);
 		}
 		session_screen(p.s, screen);
 		assert_string_equal(screen->title, "Your earlier vote counts");
 		assert_int_equal(screen->sign, SIGN_VOTED);
-		assert_int_equal(sitter_focus(&p).command, CMD_DONE);
+		assert_int_equal(ui_sim_focus(&p).command, CMD_DONE);
 	}
 }
 
-static void who_has_not_voted_is_told_and_asked_to(void **state)
+static void a_voter_who_has_not_voted_is_invited_to(void **state)
 {
 	review();
 	p.s->set.colours = COLOURS_WHITE_ON_BLACK;
@@ -92,8 +92,8 @@ static void who_has_not_voted_is_told_and_asked_to(void **state)
 	assert_string_equal(screen->title, "You have not voted");
 	assert_int_equal(screen->sign, SIGN_NOT_VOTED);
 	/* One key starts again with the voter's settings, and asks for the code. */
-	assert_int_equal(sitter_focus(&p).command, CMD_VOTE_NOW);
-	does(EV_SELECT, 0);
+	assert_int_equal(ui_sim_focus(&p).command, CMD_VOTE_NOW);
+	send_event(EV_SELECT, 0);
 	assert_int_equal(p.s->at, AT_CREDENTIAL);
 	assert_int_equal(p.s->set.colours, COLOURS_WHITE_ON_BLACK);
 	assert_true(mem_is_zero(p.s->value, sizeof(p.s->value)));
@@ -103,9 +103,9 @@ static void the_last_screen_stays_a_minute(void **state)
 {
 	lock();
 	command(CMD_CAST);
-	sitter_wait(&p, 59000);
+	ui_sim_wait(&p, 59000);
 	assert_int_equal(p.s->at, AT_END);
-	sitter_wait(&p, 1000);
+	ui_sim_wait(&p, 1000);
 	assert_int_equal(p.s->at, AT_CREDENTIAL);
 }
 
@@ -122,9 +122,9 @@ static void a_locked_ballot_can_be_changed(void **state)
 	assert_int_equal(p.s->at, AT_REVIEW);
 	assert_memory_equal(before, p.s->value, sizeof(before));
 	assert_string_equal(p.s->tracker, "");
-	does(EV_EDIT, 0);
-	does(EV_OPTION, 1);
-	does(EV_OPTION, 2);
+	send_event(EV_EDIT, 0);
+	send_event(EV_OPTION, 1);
+	send_event(EV_OPTION, 2);
 	command(CMD_REVIEW);
 	command(CMD_LOCK);
 	command(CMD_CAST);
@@ -135,27 +135,27 @@ static void a_locked_ballot_can_be_changed(void **state)
 }
 
 /* A voter who scanned the card at the start scans it again. */
-static void the_whole_card_leads_back_to_a_locked_ballot_too(void **state)
+static void scanning_the_card_resumes_a_locked_ballot(void **state)
 {
 	char code[32];
 
 	lock();
-	sitter_code(&p, code);                    /* each card's code differs */
+	ui_sim_code(&p, code);                    /* each card's code differs */
 	memcpy(code + strlen(code) - SESSION_PROOF_CHARS, p.s->proof, SESSION_PROOF_CHARS);
-	sitter_wait(&p, SESSION_CALL_MS + SESSION_WARN_MS);
+	ui_sim_wait(&p, SESSION_CALL_MS + SESSION_WARN_MS);
 	assert_int_equal(p.s->over, OVER_CALL);
 	command(CMD_MINE);
-	sitter_wait(&p, SITTER_REST_MS);
-	sitter_type(&p, code);                    /* as fast as a scanner */
-	sitter_press(&p, 1, PRESS_ENTER, 0);
-	sitter_wait(&p, SITTER_REST_MS);
+	ui_sim_wait(&p, UI_SIM_REST_MS);
+	ui_sim_type(&p, code);                    /* as fast as a scanner */
+	ui_sim_press(&p, 1, PRESS_ENTER, 0);
+	ui_sim_wait(&p, UI_SIM_REST_MS);
 	assert_int_equal(p.s->over, OVER_NONE);
 	assert_int_equal(p.s->at, AT_DECIDE);
 	/* Another card is refused, because its last letters differ. */
-	sitter_wait(&p, SESSION_CALL_MS + SESSION_WARN_MS);
+	ui_sim_wait(&p, SESSION_CALL_MS + SESSION_WARN_MS);
 	command(CMD_MINE);
 	code[strlen(code) - 1] = code[strlen(code) - 1] == '7' ? '8' : '7';
-	sitter_step(&p, (struct session_event){ .kind = EV_LINE, .text = code,
+	ui_sim_step(&p, (struct session_event){ .kind = EV_LINE, .text = code,
 	                                        .text_len = strlen(code) });
 	assert_int_equal(p.s->over, OVER_PROOF);
 	assert_int_equal(p.s->notice, NOTICE_PROOF_BAD);
@@ -168,35 +168,35 @@ static void the_last_screen_stays_while_somebody_uses_it(void **state)
 	command(CMD_CAST);
 	assert_int_equal(p.s->at, AT_END);
 	for (int i = 0; i < 3; i++) {
-		sitter_wait(&p, SESSION_END_MS - 1000);
+		ui_sim_wait(&p, SESSION_END_MS - 1000);
 		assert_int_equal(p.s->at, AT_END);
 		command(CMD_SPELL);
 	}
 	command(CMD_VOICE);
-	sitter_wait(&p, (uint64_t)2 * SESSION_END_MS);
+	ui_sim_wait(&p, (uint64_t)2 * SESSION_END_MS);
 	assert_int_equal(p.s->at, AT_END);
-	sitter_wait(&p, SESSION_END_MS);
+	ui_sim_wait(&p, SESSION_END_MS);
 	assert_int_not_equal(p.s->at, AT_END);
 }
 
 /* An idle kiosk calls a poll worker. Resuming needs the end of the card's code (`proof`). */
-static void a_locked_ballot_left_alone_is_its_voters_only(void **state)
+static void only_its_voter_can_resume_a_locked_ballot(void **state)
 {
 	char proof[SESSION_PROOF_CHARS + 1];
 
 	lock();
 	memcpy(proof, p.s->proof, sizeof(proof));
-	sitter_wait(&p, SESSION_CALL_MS + SESSION_WARN_MS);
+	ui_sim_wait(&p, SESSION_CALL_MS + SESSION_WARN_MS);
 	session_screen(p.s, screen);
 	assert_string_equal(screen->title, "Please call a poll worker");
 	assert_string_equal(screen->status, "This ballot will be cancelled in 3 minutes.");
 	command(CMD_MINE);
-	sitter_step(&p, (struct session_event){ .kind = EV_LINE, .text = "0000", .text_len = 4 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_LINE, .text = "0000", .text_len = 4 });
 	assert_int_equal(p.s->notice, NOTICE_PROOF_BAD);
 	assert_int_equal(p.s->over, OVER_PROOF);
-	sitter_step(&p, (struct session_event){ .kind = EV_LINE, .text = proof, .text_len = 4 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_LINE, .text = proof, .text_len = 4 });
 	assert_int_equal(p.s->over, OVER_NONE);
-	sitter_wait(&p, SESSION_CALL_MS - 1000);
+	ui_sim_wait(&p, SESSION_CALL_MS - 1000);
 	assert_int_equal(p.s->over, OVER_NONE);   /* there is time to read, and to press a key */
 	command(CMD_CAST);
 	assert_int_equal(p.s->end, END_VOTED);
@@ -217,16 +217,16 @@ static bool shows(const char *text)
 }
 
 /* Except for the last page, which has instructions. */
-static void each_page_of_a_test_names_its_contest(void **state)
+static void each_page_of_an_audit_names_its_contest(void **state)
 {
 	static const char *const title[] = { "Mayor", "Council", "Parks budget", "Shall the library",
 	                                     "School board" };
 	unsigned int pages = 0;
 
 	review();
-	does(EV_EDIT, 4);
+	send_event(EV_EDIT, 4);
 	for (uint32_t i = 0; i < 4; i++)
-		does(EV_OPTION, 3 + 7 * i);
+		send_event(EV_OPTION, 3 + 7 * i);
 	command(CMD_REVIEW);
 	command(CMD_LOCK);
 	command(CMD_TEST);
@@ -242,7 +242,7 @@ static void each_page_of_a_test_names_its_contest(void **state)
 			names = names || shows(title[i]);
 		assert_true(names);
 		pages++;
-		sitter_press(&p, SITTER_REST_MS, PRESS_RIGHT, 0);
+		ui_sim_press(&p, UI_SIM_REST_MS, PRESS_RIGHT, 0);
 	}
 	assert_true(pages > 2 && pages < 20);
 }
@@ -255,32 +255,32 @@ static void help_leads_back_to_the_same_place(void **state)
 	struct menu_item focus;
 
 	review();
-	does(EV_EDIT, 1);
-	does(EV_FOCUS, 3);
-	focus = sitter_focus(&p);
+	send_event(EV_EDIT, 1);
+	send_event(EV_FOCUS, 3);
+	focus = ui_sim_focus(&p);
 	memcpy(before, p.s->value, sizeof(before));
 	command(CMD_HELP);
 	for (uint32_t i = 0; i < 12; i++) {
-		does(EV_FOCUS, i);
-		if (sitter_focus(&p).command != CMD_STOP && sitter_focus(&p).command != CMD_CALL &&
-		    sitter_focus(&p).command != CMD_CLOSE)
-			does(EV_SELECT, 0);
+		send_event(EV_FOCUS, i);
+		if (ui_sim_focus(&p).command != CMD_STOP && ui_sim_focus(&p).command != CMD_CALL &&
+		    ui_sim_focus(&p).command != CMD_CLOSE)
+			send_event(EV_SELECT, 0);
 	}
 	assert_int_equal(p.s->over, OVER_HELP);
 	command(CMD_CLOSE);
 	assert_int_equal(p.s->over, OVER_NONE);
-	assert_int_equal(sitter_focus(&p).kind, focus.kind);
-	assert_int_equal(sitter_focus(&p).slot, focus.slot);
+	assert_int_equal(ui_sim_focus(&p).kind, focus.kind);
+	assert_int_equal(ui_sim_focus(&p).slot, focus.slot);
 	assert_memory_equal(before, p.s->value, sizeof(before));
 }
 
 /* kiosk.md, K17. */
-static void whoever_waits_reads_for_what(void **state)
+static void waiting_screens_give_their_reason(void **state)
 {
 	static const enum session_at waits[] = { AT_LOOKUP, AT_OLD_CHECK, AT_LOCKING, AT_CASTING,
 	                                         AT_TESTING };
 
-	sitter_begin(&p, m, 80, 24, false);
+	ui_sim_begin(&p, m, 80, 24, false);
 	for (size_t i = 0; i < sizeof(waits) / sizeof(waits[0]); i++) {
 		p.s->at = waits[i];
 		assert_true(session_is_waiting(p.s));
@@ -348,12 +348,12 @@ static int setup(void **state)
 		return -1;
 	m = precinct_manifest("last");
 	screen = mem_secret_alloc(sizeof(*screen));
-	return m != NULL && screen != NULL && sitter_make(&p) ? 0 : -1;
+	return m != NULL && screen != NULL && ui_sim_make(&p) ? 0 : -1;
 }
 
 static int teardown(void **state)
 {
-	sitter_free(&p);
+	ui_sim_free(&p);
 	mem_secret_free(screen);
 	manifest_free(m);
 	return 0;
@@ -363,14 +363,14 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_earlier_vote_is_never_denied),
-		cmocka_unit_test(who_has_not_voted_is_told_and_asked_to),
-		cmocka_unit_test(the_whole_card_leads_back_to_a_locked_ballot_too),
+		cmocka_unit_test(a_voter_who_has_not_voted_is_invited_to),
+		cmocka_unit_test(scanning_the_card_resumes_a_locked_ballot),
 		cmocka_unit_test(the_last_screen_stays_a_minute),
 		cmocka_unit_test(a_locked_ballot_can_be_changed),
-		cmocka_unit_test(a_locked_ballot_left_alone_is_its_voters_only),
+		cmocka_unit_test(only_its_voter_can_resume_a_locked_ballot),
 		cmocka_unit_test(the_last_screen_stays_while_somebody_uses_it),
-		cmocka_unit_test(each_page_of_a_test_names_its_contest),
-		cmocka_unit_test(whoever_waits_reads_for_what),
+		cmocka_unit_test(each_page_of_an_audit_names_its_contest),
+		cmocka_unit_test(waiting_screens_give_their_reason),
 		cmocka_unit_test(help_leads_back_to_the_same_place),
 		cmocka_unit_test(a_meeting_has_no_poll_worker_and_promises_no_secrecy),
 	};

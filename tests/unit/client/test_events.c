@@ -54,7 +54,7 @@ static void assert_log(const char *name, const char *has, const char *has_not)
 	free(text);
 }
 
-static void an_event_has_all_that_the_standard_asks(void **state)
+static void an_event_has_all_required_fields(void **state)
 {
 	struct events *e;
 
@@ -94,7 +94,7 @@ static void a_single_voter_leaves_no_line(void **state)
 	events_close(e);
 }
 
-static void a_line_that_was_cut_goes_and_the_numbers_go_on(void **state)
+static void a_truncated_line_is_dropped_and_numbering_continues(void **state)
 {
 	struct events *e = open_log("cut");
 	char *text;
@@ -116,7 +116,7 @@ static void a_line_that_was_cut_goes_and_the_numbers_go_on(void **state)
 	free(text);
 }
 
-static void a_file_that_is_no_log_is_left_alone(void **state)
+static void a_foreign_file_is_left_alone(void **state)
 {
 	struct fault fault = { 0 };
 	struct events *e;
@@ -128,7 +128,7 @@ static void a_file_that_is_no_log_is_left_alone(void **state)
 	assert_log("key", "a sealed key", NULL);
 }
 
-static void a_full_disk_costs_no_later_line(void **state)
+static void logging_resumes_after_a_full_disk(void **state)
 {
 	struct events *e = open_log("full");
 	struct rlimit before, tight;
@@ -157,11 +157,11 @@ static void a_full_disk_costs_no_later_line(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(an_event_has_all_that_the_standard_asks),
+		cmocka_unit_test(an_event_has_all_required_fields),
 		cmocka_unit_test(a_single_voter_leaves_no_line),
-		cmocka_unit_test(a_line_that_was_cut_goes_and_the_numbers_go_on),
-		cmocka_unit_test(a_file_that_is_no_log_is_left_alone),
-		cmocka_unit_test(a_full_disk_costs_no_later_line),
+		cmocka_unit_test(a_truncated_line_is_dropped_and_numbering_continues),
+		cmocka_unit_test(a_foreign_file_is_left_alone),
+		cmocka_unit_test(logging_resumes_after_a_full_disk),
 	};
 
 	return cmocka_run_group_tests(tests, test_start, scratch_end);

@@ -2,9 +2,9 @@
  * test_fast_key_presses.c: hasty key presses never remove a choice, or lock an unseen ballot.
  */
 #include "crypto/mem.h"
-#include "tests/unit/lib/approved.h"
+#include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/precinct.h"
-#include "tests/unit/lib/sitter.h"
+#include "tests/unit/lib/ui_sim.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/session/votes.h"
 
@@ -13,24 +13,24 @@
 enum { SECOND_MS = 1000 };
 
 static struct manifest *m;
-static struct sitter p;
+static struct ui_sim p;
 
 static void go(enum session_command c)
 {
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
 }
 
 static void press(enum press_kind kind)
 {
-	sitter_press(&p, SECOND_MS, kind, 0);
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_press(&p, SECOND_MS, kind, 0);
+	ui_sim_wait(&p, PACE_HELD_MS);
 }
 
 /* In "Choose 2 to 3", the fourth and fifth choices are refused with a message. */
-static void a_steady_rhythm_of_down_and_enter_takes_nothing_away(void **state)
+static void repeating_down_and_enter_removes_no_choice(void **state)
 {
-	sitter_begin(&p, m, 80, 24, false);
-	sitter_enter(&p);
+	ui_sim_begin(&p, m, 80, 24, false);
+	ui_sim_enter(&p);
 	press(PRESS_DOWN);
 	press(PRESS_ENTER);
 	assert_int_equal(votes_of(p.s, PRECINCT_MAYOR, 0), 1);
@@ -39,8 +39,8 @@ static void a_steady_rhythm_of_down_and_enter_takes_nothing_away(void **state)
 		press(PRESS_DOWN);
 		press(PRESS_ENTER);
 		assert_int_equal(p.s->place, PRECINCT_COUNCIL);
-		assert_int_equal(sitter_focus(&p).kind, MENU_OPTION);
-		assert_int_equal(sitter_focus(&p).slot, i);
+		assert_int_equal(ui_sim_focus(&p).kind, MENU_OPTION);
+		assert_int_equal(ui_sim_focus(&p).slot, i);
 		assert_int_equal(p.s->notice, i < 3 ? NOTICE_NONE : NOTICE_FULL);
 		assert_int_equal(votes_of(p.s, PRECINCT_COUNCIL, i), i < 3);
 	}
@@ -53,12 +53,12 @@ static void nothing_is_locked_before_every_contest_was_shown(void **state)
 {
 	uint16_t top = 0, pages = 1;
 
-	sitter_begin(&p, m, 40, 12, false);
-	sitter_enter(&p);
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_begin(&p, m, 40, 12, false);
+	ui_sim_enter(&p);
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
 	go(CMD_NEXT);
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
 	while (p.s->at == AT_CONTEST)
 		go(CMD_NEXT);
 	while (p.h->at.page_after != DRAW_NOWHERE) {
@@ -75,13 +75,13 @@ static void nothing_is_locked_before_every_contest_was_shown(void **state)
 }
 
 /* Speech reads all contests at once, and says that Enter locks. */
-static void who_hears_the_whole_check_may_lock(void **state)
+static void a_spoken_review_allows_locking(void **state)
 {
-	sitter_begin(&p, m, 40, 12, false);
-	sitter_enter(&p);
+	ui_sim_begin(&p, m, 40, 12, false);
+	ui_sim_enter(&p);
 	go(CMD_NEXT);
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
 	go(CMD_VOICE);
 	while (p.s->at == AT_CONTEST)
 		go(CMD_NEXT);
@@ -100,32 +100,32 @@ static const char *lock_button(void)
 }
 
 /* The voter skips every contest with the Right key. */
-static void whoever_locks_empty_contests_is_told_how_many(void **state)
+static void the_lock_button_counts_empty_contests(void **state)
 {
-	sitter_begin(&p, m, 80, 24, false);
-	sitter_enter(&p);
+	ui_sim_begin(&p, m, 80, 24, false);
+	ui_sim_enter(&p);
 	while (p.s->at == AT_CONTEST)
 		go(CMD_NEXT);
 	/* The council contest needs two choices, so the ballot cannot be locked yet. */
 	assert_string_equal(lock_button(), "Next: Council");
-	sitter_step(&p, (struct session_event){ .kind = EV_EDIT, .number = PRECINCT_COUNCIL });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_EDIT, .number = PRECINCT_COUNCIL });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
 	go(CMD_REVIEW);
 	assert_string_equal(lock_button(), "Lock with 4 empty contests");
-	sitter_step(&p, (struct session_event){ .kind = EV_EDIT, .number = PRECINCT_MAYOR });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_EDIT, .number = PRECINCT_MAYOR });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
 	go(CMD_REVIEW);
 	assert_string_equal(lock_button(), "Lock with 3 empty contests");
 }
 
 static void lock_a_ballot(void)
 {
-	sitter_begin(&p, m, 80, 24, false);
-	sitter_enter(&p);
+	ui_sim_begin(&p, m, 80, 24, false);
+	ui_sim_enter(&p);
 	go(CMD_NEXT);
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
 	while (p.s->at == AT_CONTEST)
 		go(CMD_NEXT);
 	go(CMD_LOCK);
@@ -138,34 +138,34 @@ static void one_switch_pressed_a_moment_late_casts_nothing(void **state)
 	for (uint64_t late = 0; late <= 200; late += 50) {
 		lock_a_ballot();
 		p.s->set.scan = 2;
-		sitter_wait(&p, SECOND_MS);
-		while (sitter_focus(&p).command != CMD_CHANGE)
-			sitter_wait(&p, 50);
-		while (sitter_focus(&p).command == CMD_CHANGE)
-			sitter_wait(&p, 50);
-		assert_int_equal(sitter_focus(&p).command, CMD_CAST);
-		sitter_press(&p, late, PRESS_CHAR, '2');
-		sitter_wait(&p, PACE_HELD_MS);
+		ui_sim_wait(&p, SECOND_MS);
+		while (ui_sim_focus(&p).command != CMD_CHANGE)
+			ui_sim_wait(&p, 50);
+		while (ui_sim_focus(&p).command == CMD_CHANGE)
+			ui_sim_wait(&p, 50);
+		assert_int_equal(ui_sim_focus(&p).command, CMD_CAST);
+		ui_sim_press(&p, late, PRESS_CHAR, '2');
+		ui_sim_wait(&p, PACE_HELD_MS);
 		assert_int_equal(p.s->at, AT_DECIDE);
 		assert_int_equal(p.casts, 0);
 		/* A deliberate press does cast. */
-		sitter_press(&p, SECOND_MS, PRESS_CHAR, '2');
-		sitter_wait(&p, PACE_HELD_MS);
+		ui_sim_press(&p, SECOND_MS, PRESS_CHAR, '2');
+		ui_sim_wait(&p, PACE_HELD_MS);
 		assert_int_equal(p.casts, 1);
 	}
 }
 
 /* At the closing time the focused button "Change" disappears, and only "Cast" remains. */
-static void a_menu_that_changes_under_the_finger_casts_nothing(void **state)
+static void a_menu_change_just_before_a_press_casts_nothing(void **state)
 {
 	lock_a_ballot();
-	while (sitter_focus(&p).command != CMD_CHANGE)
+	while (ui_sim_focus(&p).command != CMD_CHANGE)
 		press(PRESS_DOWN);
-	sitter_wait(&p, SECOND_MS);
-	sitter_step(&p, (struct session_event){ .kind = EV_LEFT, .value = 1 });
-	assert_int_equal(sitter_focus(&p).command, CMD_CAST);
-	sitter_press(&p, 100, PRESS_ENTER, 0);
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_wait(&p, SECOND_MS);
+	ui_sim_step(&p, (struct session_event){ .kind = EV_LEFT, .value = 1 });
+	assert_int_equal(ui_sim_focus(&p).command, CMD_CAST);
+	ui_sim_press(&p, 100, PRESS_ENTER, 0);
+	ui_sim_wait(&p, PACE_HELD_MS);
 	assert_int_equal(p.casts, 0);
 	press(PRESS_ENTER);
 	assert_int_equal(p.casts, 1);
@@ -174,27 +174,27 @@ static void a_menu_that_changes_under_the_finger_casts_nothing(void **state)
 static bool shows(const char *text)
 {
 	session_screen(p.s, &p.h->screen);
-	return strstr(approved_sheet(&p.h->screen, p.h->columns, p.h->rows), text) != NULL;
+	return strstr(snapshot_render(&p.h->screen, p.h->columns, p.h->rows), text) != NULL;
 }
 
-static void a_test_is_confirmed_after_its_warning(void **state)
+static void an_audit_is_confirmed_after_its_warning(void **state)
 {
 	lock_a_ballot();
 	controller_resize(p.h, p.s, 40, 12);
 	assert_true(shows("Makes your choices public."));
-	sitter_touch(&p, sitter_find(&p, CMD_TEST), false);
+	ui_sim_touch(&p, ui_sim_find(&p, CMD_TEST), false);
 	assert_int_equal(p.tests, 0);
 	assert_true(shows("Everyone will be able to see"));
 	press(PRESS_ENTER);       /* the harmless answer has the focus */
 	assert_int_equal(p.tests, 0);
 	assert_int_equal(p.s->over, OVER_NONE);
-	sitter_touch(&p, sitter_find(&p, CMD_TEST), false);
-	sitter_touch(&p, sitter_find(&p, CMD_OPEN), false);
+	ui_sim_touch(&p, ui_sim_find(&p, CMD_TEST), false);
+	ui_sim_touch(&p, ui_sim_find(&p, CMD_OPEN), false);
 	assert_int_equal(p.tests, 1);
 }
 
 /* Down and Enter, again and again: every name is met once, and the ranking survives its review. */
-static void a_steady_rhythm_goes_through_a_long_ranking(void **state)
+static void repeated_keys_go_through_a_long_ranking(void **state)
 {
 	static const uint16_t size[][2] = { { 40, 12 }, { 80, 24 }, { 120, 33 } };
 	struct manifest *council = precinct_council_manifest(24, 6);
@@ -202,14 +202,14 @@ static void a_steady_rhythm_goes_through_a_long_ranking(void **state)
 	for (size_t k = 0; k < sizeof(size) / sizeof(size[0]); k++) {
 		uint32_t names = 0;
 
-		sitter_begin(&p, council, size[k][0], size[k][1], false);
-		sitter_enter(&p);
+		ui_sim_begin(&p, council, size[k][0], size[k][1], false);
+		ui_sim_enter(&p);
 		go(CMD_NEXT);
 		assert_true(shows(k == 0 ? "Page 1/5" : " of 24"));
 		for (int i = 0; i < 60 && p.s->place == PRECINCT_CHAIR; i++) {
 			press(PRESS_DOWN);
-			if (sitter_focus(&p).kind == MENU_OPTION)
-				assert_int_equal(sitter_focus(&p).slot, names++);
+			if (ui_sim_focus(&p).kind == MENU_OPTION)
+				assert_int_equal(ui_sim_focus(&p).slot, names++);
 			press(PRESS_ENTER);
 		}
 		assert_int_equal(names, 24);
@@ -221,14 +221,14 @@ static void a_steady_rhythm_goes_through_a_long_ranking(void **state)
 }
 
 /* On the review screen, Down and Enter mean Back. The same keys then remove no choice. */
-static void a_steady_rhythm_past_the_check_removes_nothing(void **state)
+static void repeated_keys_past_the_review_remove_nothing(void **state)
 {
 	uint32_t before[SESSION_VALUES];
 
-	sitter_begin(&p, m, 120, 33, false);
-	sitter_enter(&p);
+	ui_sim_begin(&p, m, 120, 33, false);
+	ui_sim_enter(&p);
 	while (p.s->at == AT_CONTEST) {
-		sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
 		go(CMD_NEXT);
 	}
 	memcpy(before, p.s->value, sizeof(before));
@@ -248,16 +248,16 @@ static void backspace_deletes_the_letter_in_question(void **state)
 		size_t at = places[k] - 1 + (places[k] - 1) / 4;      /* skips the hyphens */
 		char code[32], right[2] = "";
 
-		sitter_begin(&p, m, 80, 24, false);
-		sitter_code(&p, code);
+		ui_sim_begin(&p, m, 80, 24, false);
+		ui_sim_code(&p, code);
 		right[0] = code[at];
 		code[at] = 'U';
-		sitter_type(&p, code);
+		ui_sim_type(&p, code);
 		press(PRESS_ENTER);
 		assert_int_equal(p.s->wrong_at, places[k]);
 		press(PRESS_ERASE);
 		assert_null(strchr(p.s->typed, 'U'));
-		sitter_press(&p, SECOND_MS, PRESS_CHAR, right[0]);
+		ui_sim_press(&p, SECOND_MS, PRESS_CHAR, right[0]);
 		press(PRESS_ENTER);
 		assert_int_equal(p.s->at, AT_BALLOT);
 	}
@@ -268,12 +268,12 @@ static int setup(void **state)
 	if (crypto_init() != ST_OK)
 		return -1;
 	m = precinct_manifest("never");
-	return m != NULL && sitter_make(&p) ? 0 : -1;
+	return m != NULL && ui_sim_make(&p) ? 0 : -1;
 }
 
 static int teardown(void **state)
 {
-	sitter_free(&p);
+	ui_sim_free(&p);
 	manifest_free(m);
 	return 0;
 }
@@ -281,15 +281,15 @@ static int teardown(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_steady_rhythm_of_down_and_enter_takes_nothing_away),
+		cmocka_unit_test(repeating_down_and_enter_removes_no_choice),
 		cmocka_unit_test(nothing_is_locked_before_every_contest_was_shown),
-		cmocka_unit_test(who_hears_the_whole_check_may_lock),
-		cmocka_unit_test(whoever_locks_empty_contests_is_told_how_many),
+		cmocka_unit_test(a_spoken_review_allows_locking),
+		cmocka_unit_test(the_lock_button_counts_empty_contests),
 		cmocka_unit_test(one_switch_pressed_a_moment_late_casts_nothing),
-		cmocka_unit_test(a_menu_that_changes_under_the_finger_casts_nothing),
-		cmocka_unit_test(a_test_is_confirmed_after_its_warning),
-		cmocka_unit_test(a_steady_rhythm_goes_through_a_long_ranking),
-		cmocka_unit_test(a_steady_rhythm_past_the_check_removes_nothing),
+		cmocka_unit_test(a_menu_change_just_before_a_press_casts_nothing),
+		cmocka_unit_test(an_audit_is_confirmed_after_its_warning),
+		cmocka_unit_test(repeated_keys_go_through_a_long_ranking),
+		cmocka_unit_test(repeated_keys_past_the_review_remove_nothing),
 		cmocka_unit_test(backspace_deletes_the_letter_in_question),
 	};
 

@@ -9,7 +9,7 @@ enum { LATER = 2 };
 static struct stroll s;
 
 /* The node refuses every request, for heads, blocks and signatures. */
-static void a_reason_of_a_later_release_is_no_false_answer(void **state)
+static void an_unknown_refusal_is_not_misbehaviour(void **state)
 {
 	struct lookout_view v;
 
@@ -31,7 +31,7 @@ static void a_reason_of_a_later_release_is_no_false_answer(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_reason_of_a_later_release_is_no_false_answer),
+		cmocka_unit_test(an_unknown_refusal_is_not_misbehaviour),
 	};
 
 	return cmocka_run_group_tests(tests, stroll_begin, stroll_end);

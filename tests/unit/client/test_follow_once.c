@@ -72,7 +72,7 @@ static void make(const char *name)
 	stroll_up(&s);
 }
 
-static void who_catches_up_is_not_given_up(void **state)
+static void catching_up_does_not_time_out(void **state)
 {
 	uint64_t begun = clock_ms;
 	struct follow_run r;
@@ -91,7 +91,7 @@ static void who_catches_up_is_not_given_up(void **state)
 	stroll_free(&s);
 }
 
-static void who_hears_too_few_is(void **state)
+static void too_few_answering_nodes_time_out(void **state)
 {
 	uint64_t begun = clock_ms;
 	struct follow_run r;
@@ -120,8 +120,8 @@ static int set_up(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(who_catches_up_is_not_given_up),
-		cmocka_unit_test(who_hears_too_few_is),
+		cmocka_unit_test(catching_up_does_not_time_out),
+		cmocka_unit_test(too_few_answering_nodes_time_out),
 	};
 
 	return cmocka_run_group_tests(tests, set_up, stroll_end);

@@ -106,7 +106,7 @@ static void start(bool console, bool fonts)
 
 /* --- tests ------------------------------------------------------------------------------------ */
 
-static void a_console_shows_the_sign_that_it_has(void **state)
+static void missing_symbols_get_a_substitute(void **state)
 {
 	start(true, true);
 	assert_int_equal(font_instead('a'), 'a');
@@ -118,7 +118,7 @@ static void a_console_shows_the_sign_that_it_has(void **state)
 	assert_int_equal(font_instead(0x25c4), 0x25c4);
 }
 
-static void its_letters_grow_and_come_back(void **state)
+static void the_font_is_enlarged_and_restored(void **state)
 {
 	start(true, false);
 	assert_false(font_has_sizes());
@@ -149,7 +149,7 @@ static void a_held_key_repeats_soon(void **state)
 	assert_int_equal(repeat.period, 100);
 }
 
-static void a_name_without_letters_is_told_before_the_polls_open(void **state)
+static void missing_glyphs_are_reported_before_opening(void **state)
 {
 	struct manifest m = { .title = { { "Council", "Zoë" } }, .languages_len = 2 };
 	struct legible_gap gap;
@@ -166,10 +166,10 @@ static void a_name_without_letters_is_told_before_the_polls_open(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_console_shows_the_sign_that_it_has),
-		cmocka_unit_test(its_letters_grow_and_come_back),
+		cmocka_unit_test(missing_symbols_get_a_substitute),
+		cmocka_unit_test(the_font_is_enlarged_and_restored),
 		cmocka_unit_test(a_held_key_repeats_soon),
-		cmocka_unit_test(a_name_without_letters_is_told_before_the_polls_open),
+		cmocka_unit_test(missing_glyphs_are_reported_before_opening),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

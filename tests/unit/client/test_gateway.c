@@ -240,12 +240,16 @@ static struct town_tx add_notice(void)
 	static const unsigned int SIGNERS[] = { ACT_OFFICER, 1, 2, 3, 0 };
 	static const char *texts[] = { "en=It is spelt Adah." };
 	static uint8_t bytes[4096];
-	const struct draft_request wish = { .kind = "correction", .contest = "chair", .option = "ada",
-	                                    .texts = texts, .texts_len = 1 };
+	const struct draft_request request = { .kind = "correction",
+		                                   .contest = "chair",
+		                                   .option = "ada",
+		                                   .texts = texts,
+		                                   .texts_len = 1 };
 	struct proposal p;
 	struct town_tx tx;
 
-	assert_int_equal(draft_make(&p, bytes, sizeof(bytes), TX_NOTICE, &wish, g.town.e, NULL), ST_OK);
+	assert_int_equal(draft_make(&p, bytes, sizeof(bytes), TX_NOTICE, &request, g.town.e, NULL),
+	                 ST_OK);
 	tx = acts_sign(&g.town, &p, SIGNERS);
 	town_block_one(&g.town, town_tx_copy(&tx));
 	return tx;

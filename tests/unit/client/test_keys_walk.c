@@ -13,7 +13,7 @@
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/precinct.h"
 #include "tests/unit/lib/prng.h"
-#include "tests/unit/lib/sitter.h"
+#include "tests/unit/lib/ui_sim.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/voice/spoken.h"
 #include "voter-client/kiosk/session/votes.h"
@@ -24,7 +24,7 @@
 /* STILL_MS is the required pause of 750 ms, less 50 ms for the test's delay in seeing a change. */
 enum { KEYS_SHORT = 6000, KEYS_A_VOTER = 400, STILL_MS = 700 };
 
-static struct sitter p;
+static struct ui_sim p;
 static struct prng r;
 
 /* The test's own record of timing, independent of pace.c. */
@@ -164,7 +164,7 @@ static struct session *heard;     /* the session at the last audio prompt */
 static struct screen *room;
 static uint64_t sentences;
 
-static void hear(void *ctx, const char *language, const char *text)
+static void on_sentence(void *ctx, const char *language, const char *text)
 {
 	(void)ctx;
 	assert_true(language[0] != '\0' && text[0] != '\0');
@@ -172,13 +172,13 @@ static void hear(void *ctx, const char *language, const char *text)
 }
 
 /* Produces the audio prompt, which must work in every state. */
-static void listen(bool is_first)
+static void capture_speech(bool is_first)
 {
-	const struct spoken_sink ear = { .emit = hear };
+	const struct spoken_sink sink = { .emit = on_sentence };
 
 	if (!listens)
 		return;
-	spoken_say(&ear, (enum spoken_input)prng_below(&r, 3), p.s, is_first ? NULL : heard, room);
+	spoken_say(&sink, (enum spoken_input)prng_below(&r, 3), p.s, is_first ? NULL : heard, room);
 	*heard = *p.s;
 }
 
@@ -215,24 +215,24 @@ static void one_key(uint64_t wait, struct press key)
 	uint64_t first = wait < PACE_HELD_MS + 50 ? wait : PACE_HELD_MS + 50;
 	uint64_t letter = wait < 50 ? wait : 50;   /* a letter may be a scanner's */
 
-	sitter_wait(&p, letter);
+	ui_sim_wait(&p, letter);
 	see_screen();
-	sitter_wait(&p, first - letter);
+	ui_sim_wait(&p, first - letter);
 	see_screen();
-	sitter_wait(&p, wait - first);
+	ui_sim_wait(&p, wait - first);
 	check_choices(&was);
 	see_screen();
 	if (p.now - w.last_ms >= STILL_MS)
 		w.was_still = true;
 	w.last_ms = p.now;
 	was = remember();
-	sitter_press(&p, 0, key.kind, key.c);
+	ui_sim_press(&p, 0, key.kind, key.c);
 	check_choices(&was);
 	see_screen();
 	if (key.kind == PRESS_UP || key.kind == PRESS_DOWN || (key.kind == PRESS_CHAR && key.c == '1'))
 		w.was_still = true;
 	check_focus();
-	listen(false);
+	capture_speech(false);
 	keys++;
 }
 
@@ -255,11 +255,11 @@ static void one_voter(struct manifest *m, bool may_listen)
 	size_t k = prng_below(&r, 4);
 	uint64_t until = keys + KEYS_A_VOTER;
 
-	sitter_begin(&p, m, size[k][0], size[k][1], false);
-	sitter_enter(&p);
+	ui_sim_begin(&p, m, size[k][0], size[k][1], false);
+	ui_sim_enter(&p);
 	listens = may_listen && k < 2;
 	p.s->c.can.voice = p.s->set.speaks = listens;
-	listen(true);
+	capture_speech(true);
 	w = (struct watch){ .at = AT_COUNT };
 	see_screen();
 	while (keys < until && p.s->at != AT_CREDENTIAL) {
@@ -310,7 +310,7 @@ static void the_focus_stays_on_the_screen_when_speech_is_turned_off(void **state
 	keys = made = ends[0] = ends[1] = sentences = 0;
 }
 
-static void no_keys_at_all_choose_for_anybody(void **state)
+static void random_keys_make_no_accidental_choice(void **state)
 {
 	const char *wanted = getenv("KEYS");
 	uint64_t all = wanted == NULL ? KEYS_SHORT : strtoull(wanted, NULL, 10);
@@ -328,12 +328,12 @@ static void no_keys_at_all_choose_for_anybody(void **state)
 
 /* --- repeating a sequence of keys ------------------------------------------------------------- */
 
-enum { BEATS = 24, HANDS = 8, STEPS_MAX = 400 };
+enum { PRESSES = 24, KEY_KINDS = 8, STEPS_MAX = 400 };
 
 static uint64_t rhythm_locks;
 static uint64_t shown;           /* bit p: the review has shown contest p */
 
-static void see_check(void)
+static void note_review(void)
 {
 	struct menu m;
 
@@ -348,23 +348,23 @@ static void see_check(void)
 	}
 }
 
-static void beat(uint64_t wait, struct press key)
+static void press_and_check(uint64_t wait, struct press key)
 {
 	uint32_t locks = p.locks;
 
 	one_key(wait, key);
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_wait(&p, PACE_HELD_MS);
 	if (p.locks != locks)
 		for (uint16_t i = 0; i < votes_places(p.s); i++)
 			assert_true((shown >> i & 1) != 0);
 	assert_true(p.casts + p.tests + p.voids <= p.locks);
-	see_check();
+	note_review();
 	check_end();
 }
 
 static void command(enum session_command c)
 {
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
 }
 
 /* Acts as an attentive voter: chooses the minimum number of options, from the top of each
@@ -377,8 +377,8 @@ static void choose_as_wanted(void)
 
 		for (uint32_t i = 0; i < (c->min == 0 ? 1 : c->min); i++)
 			values[(c->blank ? 1 : 0) + i % c->options_len]++;
-		sitter_step(&p, (struct session_event){ .kind = EV_EDIT, .number = place });
-		sitter_step(&p, (struct session_event){ .kind = EV_ANSWER, .values = values,
+		ui_sim_step(&p, (struct session_event){ .kind = EV_EDIT, .number = place });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_ANSWER, .values = values,
 		                                        .values_len = c->ciphertexts_len });
 		command(CMD_REVIEW);
 		assert_int_equal(votes_of(p.s, place, 0), values[c->blank ? 1 : 0]);
@@ -386,7 +386,7 @@ static void choose_as_wanted(void)
 }
 
 /* Dismisses any overlay, and then advances to the next screen. */
-static void go_on(void)
+static void advance(void)
 {
 	static const enum session_command way[AT_COUNT] = {
 		[AT_START] = CMD_START, [AT_BALLOT] = CMD_YES, [AT_CONTEST] = CMD_NEXT,
@@ -402,7 +402,7 @@ static void go_on(void)
 		if (p.s->at == AT_END)
 			command(CMD_DONE);
 	} else if (p.s->at == AT_CREDENTIAL || p.s->at == AT_OLD_SLIP) {
-		sitter_enter(&p);
+		ui_sim_enter(&p);
 	} else {
 		command(way[p.s->at]);
 	}
@@ -416,7 +416,7 @@ static void cast_what_is_wanted(void)
 		assert_true(i < STEPS_MAX);
 		if (p.is_live && p.s->c.manifest->revote == REVOTE_NEVER)
 			return;              /* already cast */
-		go_on();
+		advance();
 	}
 	choose_as_wanted();
 	command(CMD_LOCK);
@@ -426,12 +426,12 @@ static void cast_what_is_wanted(void)
 }
 
 /* Repeats the keys. Every other run starts with a ballot that is complete enough to lock. */
-static void rhythm(struct manifest *m, const struct press *hand, size_t len, uint64_t wait)
+static void repeat_keys(struct manifest *m, const struct press *sequence, size_t len, uint64_t wait)
 {
 	static bool is_checked;
 
-	sitter_begin(&p, m, wait == 250 ? 80 : 40, wait == 250 ? 24 : 12, false);
-	sitter_enter(&p);
+	ui_sim_begin(&p, m, wait == 250 ? 80 : 40, wait == 250 ? 24 : 12, false);
+	ui_sim_enter(&p);
 	is_checked = !is_checked;
 	while (is_checked && p.s->at == AT_CONTEST)
 		command(CMD_NEXT);
@@ -440,38 +440,38 @@ static void rhythm(struct manifest *m, const struct press *hand, size_t len, uin
 	w = (struct watch){ .at = AT_COUNT };
 	see_screen();
 	shown = 0;
-	see_check();
-	for (size_t i = 0; i < BEATS && p.s->at != AT_CREDENTIAL; i++)
-		beat(wait, hand[i % len]);
+	note_review();
+	for (size_t i = 0; i < PRESSES && p.s->at != AT_CREDENTIAL; i++)
+		press_and_check(wait, sequence[i % len]);
 	rhythm_locks += p.locks;
 	cast_what_is_wanted();
 }
 
-static void a_steady_rhythm_loses_nothing(void **state)
+static void repeated_keys_lose_nothing(void **state)
 {
-	static const struct press key[HANDS] = {
+	static const struct press key[KEY_KINDS] = {
 		{ .kind = PRESS_ENTER }, { .kind = PRESS_DOWN }, { .kind = PRESS_RIGHT },
 		{ .kind = PRESS_CHAR, .c = '2' }, { .kind = PRESS_CHAR, .c = '1' }, { .kind = PRESS_UP },
 		{ .kind = PRESS_LEFT }, { .kind = PRESS_PAGE_DOWN },
 	};
 	static const uint64_t wait[] = { 250, 1000, 3000 };
-	size_t len = getenv("KEYS") == NULL ? 2 : 3, all = len == 2 ? HANDS * HANDS :
-	                                                              HANDS * HANDS * HANDS;
+	size_t len = getenv("KEYS") == NULL ? 2 : 3, all = len == 2 ? KEY_KINDS * KEY_KINDS :
+	                                                              KEY_KINDS * KEY_KINDS * KEY_KINDS;
 
 	listens = false;
 	for (size_t i = 0; i < all; i++)
 		for (size_t k = 0; k < 3; k++) {
-			const struct press hand[] = { key[i % HANDS], key[i / HANDS % HANDS],
-			                              key[i / HANDS / HANDS] };
+			const struct press sequence[] = { key[i % KEY_KINDS], key[i / KEY_KINDS % KEY_KINDS],
+			                                  key[i / KEY_KINDS / KEY_KINDS] };
 
-			rhythm(elections[(i + k) % elections_len], hand, len, wait[k]);
+			repeat_keys(elections[(i + k) % elections_len], sequence, len, wait[k]);
 		}
 	assert_true(rhythm_locks > 0);
 }
 
 static int setup(void **state)
 {
-	if (crypto_init() != ST_OK || !sitter_make(&p) ||
+	if (crypto_init() != ST_OK || !ui_sim_make(&p) ||
 	    (heard = mem_secret_alloc(sizeof(*heard))) == NULL ||
 	    (room = mem_secret_alloc(sizeof(*room))) == NULL)
 		return -1;
@@ -481,7 +481,7 @@ static int setup(void **state)
 
 static int teardown(void **state)
 {
-	sitter_free(&p);
+	ui_sim_free(&p);
 	mem_secret_free(heard);
 	mem_secret_free(room);
 	for (size_t i = 0; i < elections_len; i++)
@@ -494,8 +494,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_focus_stays_on_the_screen),
 		cmocka_unit_test(the_focus_stays_on_the_screen_when_speech_is_turned_off),
-		cmocka_unit_test(no_keys_at_all_choose_for_anybody),
-		cmocka_unit_test(a_steady_rhythm_loses_nothing),
+		cmocka_unit_test(random_keys_make_no_accidental_choice),
+		cmocka_unit_test(repeated_keys_lose_nothing),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);

@@ -4,7 +4,7 @@
  */
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tests/unit/lib/approved.h"
+#include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/scenes.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/voice/spoken.h"
@@ -43,13 +43,13 @@ static unsigned int cuts(const char *language, const struct scene *scene, uint16
 	unsigned int n = 0;
 
 	play(language, scene);
-	for (const char *at = approved_sheet(screen, columns, rows); (at = strstr(at, "...")) != NULL;
+	for (const char *at = snapshot_render(screen, columns, rows); (at = strstr(at, "...")) != NULL;
 	     at += 3)
 		n++;
 	return n;
 }
 
-static void nothing_is_cut_that_english_has_whole(void **state)
+static void nothing_is_truncated_that_fits_in_english(void **state)
 {
 	static const uint16_t size[][2] = { { 40, 12 }, { 80, 24 }, { 120, 33 } };
 
@@ -60,7 +60,7 @@ static void nothing_is_cut_that_english_has_whole(void **state)
 			for (size_t l = 1; words_language(l) != NULL; l++)
 				if (cuts(words_language(l), &SCENES[i], size[k][0], size[k][1]) > usual)
 					fail_msg("%s, %s:\n%s", words_language(l), SCENES[i].name,
-					         approved_sheet(screen, size[k][0], size[k][1]));
+					         snapshot_render(screen, size[k][0], size[k][1]));
 		}
 }
 
@@ -86,7 +86,7 @@ static void the_smallest_screen_explains_every_button(void **state)
 			const char *sheet;
 
 			play(words_language(l), &SCENES[i]);
-			sheet = approved_sheet(screen, 40, 12);
+			sheet = snapshot_render(screen, 40, 12);
 			for (uint16_t k = 0; screen->over != OVER_HELP && k < screen->items_len; k++) {
 				const struct screen_item *item = &screen->item[k];
 				const char *says = item->detail_brief != NULL ? item->detail_brief : item->detail;
@@ -112,7 +112,7 @@ static void add(struct texts *t, const char *text)
 	t->said_len += len;
 }
 
-static void hear(void *ctx, const char *language, const char *text)
+static void on_sentence(void *ctx, const char *language, const char *text)
 {
 	(void)language;
 	add(ctx, text);
@@ -142,12 +142,12 @@ static void read_screen(struct texts *t)
 	}
 }
 
-static void listen(struct texts *t)
+static void capture_speech(struct texts *t)
 {
-	const struct spoken_sink ear = { .emit = hear, .ctx = t };
+	const struct spoken_sink sink = { .emit = on_sentence, .ctx = t };
 
 	t->len = t->said_len = 0;
-	spoken_say(&ear, INPUT_KEYS, s, NULL, screen);
+	spoken_say(&sink, INPUT_KEYS, s, NULL, screen);
 }
 
 static bool holds(const char *text, const char *name)
@@ -209,7 +209,7 @@ static void nothing_stays_english_or_silent(void **state)
 	for (size_t l = 1; words_language(l) != NULL; l++)
 		for (size_t i = 0; i < SCENES_LEN; i++) {
 			compare(words_language(l), &SCENES[i], read_screen);
-			compare(words_language(l), &SCENES[i], listen);
+			compare(words_language(l), &SCENES[i], capture_speech);
 		}
 }
 
@@ -235,7 +235,7 @@ static int teardown(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(nothing_is_cut_that_english_has_whole),
+		cmocka_unit_test(nothing_is_truncated_that_fits_in_english),
 		cmocka_unit_test(the_smallest_screen_explains_every_button),
 		cmocka_unit_test(nothing_stays_english_or_silent),
 	};

@@ -12,7 +12,7 @@
 
 enum { NOW = 1000 };
 
-static void the_first_page_waits_for_blocks_that_nodes_show(void **state)
+static void the_first_page_waits_for_announced_blocks(void **state)
 {
 	struct lookout_view v = { .phase = PHASE_COMMIT, .rounds = 0, .is_level = true };
 	struct notice n = { .folder = "page" };
@@ -72,7 +72,7 @@ static void a_page_that_could_not_be_written_is_written_later(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_first_page_waits_for_blocks_that_nodes_show),
+		cmocka_unit_test(the_first_page_waits_for_announced_blocks),
 		cmocka_unit_test(a_page_is_renewed_when_something_is_new),
 		cmocka_unit_test(a_page_that_could_not_be_written_is_written_later),
 	};

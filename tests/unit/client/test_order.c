@@ -62,7 +62,7 @@ static void enter(uint32_t voter)
 		                          votes_contest(booths_session(&b), p)->options_len));
 }
 
-static void who_stands_first_follows_from_card_and_opening(void **state)
+static void the_first_option_depends_on_card_and_open_block(void **state)
 {
 	unsigned int seen = 0;
 
@@ -159,7 +159,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(shuffled_names_are_listed_in_the_order_of_the_card),
-		cmocka_unit_test(who_stands_first_follows_from_card_and_opening),
+		cmocka_unit_test(the_first_option_depends_on_card_and_open_block),
 		cmocka_unit_test(a_vote_goes_to_the_name_that_it_was_given_to),
 	};
 

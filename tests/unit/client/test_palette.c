@@ -70,7 +70,7 @@ static uint32_t colour(enum palette_contrast contrast, enum palette_depth depth,
 }
 
 /* Lists each cell attribute's colour numbers, and their RGB values in an xterm. */
-static void every_colour_is_as_approved(void **state)
+static void colours_match_their_snapshot(void **state)
 {
 	static const char path[] = "tests/screens/colours.txt";
 	static const char *const contrast[] = { "dark on light", "light on dark", "black on white",
@@ -102,7 +102,7 @@ static void every_colour_is_as_approved(void **state)
 	assert_string_equal(writes ? sheet : approved, sheet);
 }
 
-static bool informs(enum grid_attr attr)
+static bool is_informative(enum grid_attr attr)
 {
 	return attr != GRID_LINE && attr != GRID_EDGE;
 }
@@ -120,13 +120,13 @@ static double lowest(enum palette_contrast contrast, enum palette_depth depth,
 		           palette == NULL ? ratio(colour_256(i.ink), colour_256(i.paper)) :
 		           ratio(palette[i.ink], palette[i.paper]);
 
-		if (informs(a) && r < least)
+		if (is_informative(a) && r < least)
 			least = r;
 	}
 	return least;
 }
 
-static void what_informs_has_a_contrast_of_ten(void **state)
+static void information_has_a_contrast_of_ten(void **state)
 {
 	for (enum palette_contrast c = 0; c < PALETTE_CONTRAST_COUNT; c++) {
 		assert_true(lowest(c, PALETTE_256, NULL) >= 10);
@@ -140,7 +140,7 @@ static void what_informs_has_a_contrast_of_ten(void **state)
 	assert_true(ratio(XTERM[1], XTERM[15]) < 6);
 }
 
-static void black_and_white_are_nothing_else(void **state)
+static void monochrome_uses_only_black_and_white(void **state)
 {
 	for (enum palette_contrast c = PALETTE_BLACK_ON_WHITE; c <= PALETTE_WHITE_ON_BLACK; c++)
 		for (enum grid_attr a = 0; a < GRID_ATTR_COUNT; a++) {
@@ -170,7 +170,7 @@ static bool is_the_same(struct palette a, struct palette b)
 	return a.ink == b.ink && a.paper == b.paper;
 }
 
-static void only_the_focus_is_a_block(void **state)
+static void only_the_focus_has_a_filled_background(void **state)
 {
 	for (enum palette_contrast c = 0; c < PALETTE_CONTRAST_COUNT; c++)
 		for (enum palette_depth d = 0; d < PALETTE_DEPTH_COUNT; d++) {
@@ -189,11 +189,11 @@ static void only_the_focus_is_a_block(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_informs_has_a_contrast_of_ten),
-		cmocka_unit_test(black_and_white_are_nothing_else),
-		cmocka_unit_test(every_colour_is_as_approved),
+		cmocka_unit_test(information_has_a_contrast_of_ten),
+		cmocka_unit_test(monochrome_uses_only_black_and_white),
+		cmocka_unit_test(colours_match_their_snapshot),
 		cmocka_unit_test(bold_changes_no_colour),
-		cmocka_unit_test(only_the_focus_is_a_block),
+		cmocka_unit_test(only_the_focus_has_a_filled_background),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

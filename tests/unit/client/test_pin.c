@@ -26,7 +26,7 @@ static enum pin_answer try(struct pin *p, uint64_t now_ms, const char *text)
 	return pin_try(p, now_ms, text, strlen(text));
 }
 
-static void what_everybody_tries_first_is_refused(void **state)
+static void obvious_pins_are_refused(void **state)
 {
 	static const char *const weak[] = { "", "12345", "123456", "987654", "000000", "7-7-7-7-7-7",
 	                                    "123456789012345678901234567890123" };
@@ -56,7 +56,7 @@ static void each_mistake_doubles_the_wait(void **state)
 	pin_close(p);
 }
 
-static void switching_it_off_is_no_way_round(void **state)
+static void the_delay_survives_a_restart(void **state)
 {
 	struct pin *p = open_pin(0);
 
@@ -74,7 +74,7 @@ static void switching_it_off_is_no_way_round(void **state)
 	pin_close(p);
 }
 
-static void another_file_is_no_pin(void **state)
+static void a_foreign_file_is_refused(void **state)
 {
 	struct fault fault = { 0 };
 	struct pin *p;
@@ -95,10 +95,10 @@ static int begin(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_everybody_tries_first_is_refused),
+		cmocka_unit_test(obvious_pins_are_refused),
 		cmocka_unit_test(each_mistake_doubles_the_wait),
-		cmocka_unit_test(switching_it_off_is_no_way_round),
-		cmocka_unit_test(another_file_is_no_pin),
+		cmocka_unit_test(the_delay_survives_a_restart),
+		cmocka_unit_test(a_foreign_file_is_refused),
 	};
 
 	return cmocka_run_group_tests(tests, begin, scratch_end);

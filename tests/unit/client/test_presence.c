@@ -19,7 +19,7 @@ static void watch(struct presence *p, uint64_t *ms, int rounds, uint32_t heard)
 	}
 }
 
-static void a_silence_has_its_length_and_beginning(void **state)
+static void an_outage_has_a_start_and_a_length(void **state)
 {
 	struct presence p = { .nodes = 2 };
 	uint64_t ms = 0;
@@ -40,7 +40,7 @@ static void a_silence_has_its_length_and_beginning(void **state)
 	assert_int_equal(presence_share(&p.node[1]), 750);
 }
 
-static void time_in_which_nobody_watched_counts_for_nothing(void **state)
+static void unmonitored_time_is_ignored(void **state)
 {
 	struct presence p = { .nodes = 1 };
 	uint64_t ms = 0;
@@ -52,7 +52,7 @@ static void time_in_which_nobody_watched_counts_for_nothing(void **state)
 	assert_int_equal(p.node[0].silent_ms, 10000);
 }
 
-static void it_is_kept_over_restarts(void **state)
+static void the_record_survives_a_restart(void **state)
 {
 	struct presence p = { .nodes = 2 }, q;
 	char path[] = "/tmp/kalpis-presence-XXXXXX";
@@ -114,9 +114,9 @@ static void turnout_moves_again_after_a_clock_was_set_right(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_silence_has_its_length_and_beginning),
-		cmocka_unit_test(time_in_which_nobody_watched_counts_for_nothing),
-		cmocka_unit_test(it_is_kept_over_restarts),
+		cmocka_unit_test(an_outage_has_a_start_and_a_length),
+		cmocka_unit_test(unmonitored_time_is_ignored),
+		cmocka_unit_test(the_record_survives_a_restart),
 		cmocka_unit_test(turnout_moves_in_steps_until_the_end),
 		cmocka_unit_test(turnout_moves_again_after_a_clock_was_set_right),
 	};

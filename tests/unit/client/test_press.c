@@ -4,30 +4,30 @@
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/precinct.h"
-#include "tests/unit/lib/sitter.h"
+#include "tests/unit/lib/ui_sim.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/session/votes.h"
 
 #include <string.h>
 
 static struct manifest *m;
-static struct sitter p;
+static struct ui_sim p;
 
 static void begin(uint16_t columns, uint16_t rows)
 {
-	sitter_begin(&p, m, columns, rows, false);
+	ui_sim_begin(&p, m, columns, rows, false);
 }
 
 static void press(enum press_kind kind)
 {
-	sitter_press(&p, SITTER_REST_MS, kind, 0);
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_press(&p, UI_SIM_REST_MS, kind, 0);
+	ui_sim_wait(&p, PACE_HELD_MS);
 }
 
 static void key(char c)
 {
-	sitter_press(&p, SITTER_REST_MS, PRESS_CHAR, c);
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_press(&p, UI_SIM_REST_MS, PRESS_CHAR, c);
+	ui_sim_wait(&p, PACE_HELD_MS);
 }
 
 /* --- whole ballots --------------------------------------------------------------------------- */
@@ -37,17 +37,17 @@ static void choose(enum press_kind down, char down_c, enum press_kind enter, cha
                    enum menu_kind kind, uint32_t what)
 {
 	for (int i = 0; i < 150; i++) {
-		struct menu_item item = sitter_focus(&p);
+		struct menu_item item = ui_sim_focus(&p);
 
 		if (item.kind == kind && (kind == MENU_COMMAND ? item.command == what : item.slot == what))
 			break;
 		/* Drawn letters stand in rows. */
-		sitter_press(&p, 50, down == PRESS_DOWN && item.kind == MENU_KEY ? PRESS_RIGHT : down,
+		ui_sim_press(&p, 50, down == PRESS_DOWN && item.kind == MENU_KEY ? PRESS_RIGHT : down,
 		             down_c);
-		sitter_wait(&p, 50);   /* a letter may be a scanner's */
+		ui_sim_wait(&p, 50);   /* a letter may be a scanner's */
 	}
-	sitter_press(&p, SITTER_REST_MS, enter, enter_c);
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_press(&p, UI_SIM_REST_MS, enter, enter_c);
+	ui_sim_wait(&p, PACE_HELD_MS);
 }
 
 /* down moves, enter chooses: whatever the two keys are.  The code, too, on the drawn letters. */
@@ -55,7 +55,7 @@ static void vote_with(enum press_kind down, char down_c, enum press_kind enter, 
 {
 	char code[32];
 
-	sitter_code(&p, code);
+	ui_sim_code(&p, code);
 	for (const char *c = code; *c != '\0'; c++)
 		if (*c != '-')
 			choose(down, down_c, enter, enter_c, MENU_KEY, (uint8_t)*c);
@@ -88,7 +88,7 @@ static void arrows_and_enter_are_enough(void **state)
 /* From the first screen on, the code included. */
 static void two_switches_are_enough(void **state)
 {
-	sitter_begin(&p, m, 40, 12, true);
+	ui_sim_begin(&p, m, 40, 12, true);
 	choose(PRESS_CHAR, '1', PRESS_CHAR, '2', MENU_COMMAND, CMD_START);
 	assert_int_equal(p.s->at, AT_CREDENTIAL);
 	vote_with(PRESS_CHAR, '1', PRESS_CHAR, '2');
@@ -99,22 +99,22 @@ static void press_switch(void)
 {
 	uint64_t ago = p.now - p.h->moved_ms;
 
-	sitter_press(&p, ago < PACE_MOVED_MS ? PACE_MOVED_MS - ago : 0, PRESS_CHAR, '2');
+	ui_sim_press(&p, ago < PACE_MOVED_MS ? PACE_MOVED_MS - ago : 0, PRESS_CHAR, '2');
 }
 
 /* Wait till the focus comes to it, and press the one switch there is. */
 static void scan_to(enum menu_kind kind, uint32_t what)
 {
-	sitter_wait(&p, SITTER_REST_MS);
+	ui_sim_wait(&p, UI_SIM_REST_MS);
 	for (int i = 0; i < 4000; i++) {
-		struct menu_item item = sitter_focus(&p);
+		struct menu_item item = ui_sim_focus(&p);
 
 		if (item.kind == kind && (kind == MENU_COMMAND ? item.command == what : item.slot == what))
 			break;
-		sitter_wait(&p, 50);
+		ui_sim_wait(&p, 50);
 	}
 	press_switch();
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_wait(&p, PACE_HELD_MS);
 }
 
 /* First the row, then the letter. */
@@ -125,12 +125,12 @@ static void scan_to_letter(char c)
 	for (uint16_t i = 0; i < p.h->at.targets_len; i++)
 		if (p.h->at.target[i].item == item)
 			row = p.h->at.target[i].row;
-	sitter_wait(&p, SITTER_REST_MS);
-	for (int i = 0; i < 1000 && (sitter_focus(&p).kind != MENU_KEY ||
+	ui_sim_wait(&p, UI_SIM_REST_MS);
+	for (int i = 0; i < 1000 && (ui_sim_focus(&p).kind != MENU_KEY ||
 	                             p.h->at.target[p.h->at.focus].row != row); i++)
-		sitter_wait(&p, 50);
+		ui_sim_wait(&p, 50);
 	press_switch();
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_wait(&p, PACE_HELD_MS);
 	scan_to(MENU_KEY, (uint8_t)c);
 }
 
@@ -141,7 +141,7 @@ static void one_switch_is_enough(void **state)
 
 	begin(80, 24);
 	p.s->set.scan = 1;
-	sitter_code(&p, code);
+	ui_sim_code(&p, code);
 	for (const char *c = code; *c != '\0'; c++)
 		if (*c != '-')
 			scan_to_letter(*c);
@@ -160,13 +160,13 @@ static void one_switch_is_enough(void **state)
 	scan_to(MENU_COMMAND, CMD_CAST);
 	assert_int_equal(p.s->end, END_VOTED);
 	/* The next voter has no moving focus. */
-	sitter_wait(&p, SESSION_END_MS);
+	ui_sim_wait(&p, SESSION_END_MS);
 	assert_int_equal(p.s->set.scan, 0);
 }
 
 static void touch_command(enum session_command c)
 {
-	sitter_touch(&p, sitter_find(&p, c), false);
+	ui_sim_touch(&p, ui_sim_find(&p, c), false);
 }
 
 static void a_finger_is_enough(void **state)
@@ -174,24 +174,24 @@ static void a_finger_is_enough(void **state)
 	char code[32];
 
 	begin(80, 24);
-	sitter_code(&p, code);
+	ui_sim_code(&p, code);
 	for (const char *c = code; *c != '\0'; c++)
 		if (*c != '-')
-			sitter_touch(&p, (uint16_t)(1 + strcspn(session_alphabet(p.s), (char[]){ *c, 0 })),
+			ui_sim_touch(&p, (uint16_t)(1 + strcspn(session_alphabet(p.s), (char[]){ *c, 0 })),
 			             false);
 	touch_command(CMD_SUBMIT);
-	sitter_touch(&p, sitter_find(&p, CMD_SUBMIT), false);
+	ui_sim_touch(&p, ui_sim_find(&p, CMD_SUBMIT), false);
 	if (p.s->at == AT_CREDENTIAL)
 		press(PRESS_ENTER);
 	assert_int_equal(p.s->at, AT_BALLOT);
 	touch_command(CMD_YES);
-	sitter_touch(&p, 1, false);
+	ui_sim_touch(&p, 1, false);
 	assert_int_equal(votes_of(p.s, PRECINCT_MAYOR, 1), 1);
 	touch_command(CMD_NEXT);
 	touch_command(CMD_NEXT);
-	sitter_touch(&p, 0, false);
-	sitter_touch(&p, 0, false);
-	sitter_touch(&p, 0, true);
+	ui_sim_touch(&p, 0, false);
+	ui_sim_touch(&p, 0, false);
+	ui_sim_touch(&p, 0, true);
 	assert_int_equal(votes_of(p.s, PRECINCT_PARKS, 0), 1);
 }
 
@@ -203,18 +203,18 @@ static void press_and_release_must_meet_the_same_thing(void **state)
 	struct draw_target a, b;
 
 	begin(80, 24);
-	sitter_enter(&p);
+	ui_sim_enter(&p);
 	a = p.h->at.target[1];
 	b = p.h->at.target[2];
 	down.row = a.row;
 	down.column = up.column = 20;
 	up.row = b.row;
-	sitter_wait(&p, SITTER_REST_MS);
+	ui_sim_wait(&p, UI_SIM_REST_MS);
 	if (controller_press(p.h, p.s, &down, p.now, &ev) == CONTROLLER_EVENT)
-		sitter_step(&p, ev);
+		ui_sim_step(&p, ev);
 	assert_int_equal(controller_press(p.h, p.s, &up, p.now, &ev), CONTROLLER_NOTHING);
 	assert_int_equal(votes_total(p.s, 0), 0);
-	sitter_touch(&p, 0, false);
+	ui_sim_touch(&p, 0, false);
 	assert_int_equal(votes_total(p.s, 0), 1);
 }
 
@@ -225,22 +225,22 @@ static void a_finger_that_rests_chooses_nobody_else(void **state)
 	struct session_event ev;
 
 	begin(80, 24);
-	sitter_enter(&p);
+	ui_sim_enter(&p);
 	p.s->set.scan = 1;
-	sitter_wait(&p, SITTER_REST_MS);
+	ui_sim_wait(&p, UI_SIM_REST_MS);
 	key.row = p.h->at.target[0].row;
 	assert_int_equal(controller_press(p.h, p.s, &key, p.now, &ev), CONTROLLER_EVENT);
-	sitter_step(&p, ev);
-	assert_int_equal(sitter_focus(&p).slot, 0);
-	sitter_wait(&p, 1500);
-	assert_int_equal(sitter_focus(&p).slot, 1);
+	ui_sim_step(&p, ev);
+	assert_int_equal(ui_sim_focus(&p).slot, 0);
+	ui_sim_wait(&p, 1500);
+	assert_int_equal(ui_sim_focus(&p).slot, 1);
 	key.kind = PRESS_RELEASE;
 	if (controller_press(p.h, p.s, &key, p.now, &ev) == CONTROLLER_EVENT)
-		sitter_step(&p, ev);
+		ui_sim_step(&p, ev);
 	assert_int_equal(votes_of(p.s, PRECINCT_MAYOR, 1), 0);
-	assert_int_equal(sitter_focus(&p).slot, 0);
+	assert_int_equal(ui_sim_focus(&p).slot, 0);
 	p.s->set.scan = 0;
-	sitter_touch(&p, 0, false);
+	ui_sim_touch(&p, 0, false);
 	assert_int_equal(votes_of(p.s, PRECINCT_MAYOR, 0), 1);
 }
 
@@ -249,7 +249,7 @@ static void a_finger_that_rests_chooses_nobody_else(void **state)
 static void left_and_right_go_by_page_then_by_contest(void **state)
 {
 	begin(40, 12);
-	sitter_enter(&p);
+	ui_sim_enter(&p);
 	press(PRESS_LEFT);
 	assert_int_equal(p.s->place, 0);       /* there is none before */
 	for (int i = 0; i < 9 && p.s->place != PRECINCT_LONG; i++)
@@ -272,16 +272,16 @@ static void left_and_right_go_by_page_then_by_contest(void **state)
 static void left_and_right_decide_nothing(void **state)
 {
 	begin(80, 24);
-	sitter_enter(&p);
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+	ui_sim_enter(&p);
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
 	for (int i = 0; i < 60; i++)
 		press(PRESS_RIGHT);
 	assert_int_equal(p.s->at, AT_REVIEW);
 	assert_int_equal(p.locks, 0);
-	sitter_step(&p, (struct session_event){ .kind = EV_FOCUS,
-	                                        .number = sitter_find(&p, CMD_LOCK) });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_FOCUS,
+	                                        .number = ui_sim_find(&p, CMD_LOCK) });
 	press(PRESS_ENTER);
 	assert_int_equal(p.s->at, AT_DECIDE);
 	for (int i = 0; i < 5; i++) {
@@ -297,7 +297,7 @@ static void left_and_right_decide_nothing(void **state)
 static void page_keys_never_leave_a_contest(void **state)
 {
 	begin(40, 12);
-	sitter_enter(&p);
+	ui_sim_enter(&p);
 	for (int i = 0; i < 3; i++)
 		press(PRESS_PAGE_UP);
 	assert_int_equal(p.s->place, 0);
@@ -311,7 +311,7 @@ static void page_keys_never_leave_a_contest(void **state)
 static void keys_of_voting_controllers_do_what_they_say(void **state)
 {
 	begin(80, 24);
-	sitter_enter(&p);
+	ui_sim_enter(&p);
 	press(PRESS_RIGHT);
 	press(PRESS_RIGHT);
 	assert_int_equal(p.s->place, PRECINCT_PARKS);
@@ -342,7 +342,7 @@ static void many_points_are_given_by_one_key(void **state)
 	};
 
 	begin(80, 24);
-	sitter_enter(&p);
+	ui_sim_enter(&p);
 	press(PRESS_RIGHT);
 	press(PRESS_RIGHT);
 	key('5');                      /* the focus is on the question */
@@ -356,10 +356,10 @@ static void many_points_are_given_by_one_key(void **state)
 	assert_true(p.s->on_minus);    /* since "1" */
 	/* A held key gives once. */
 	press(PRESS_UP);
-	sitter_wait(&p, SITTER_REST_MS);
+	ui_sim_wait(&p, UI_SIM_REST_MS);
 	for (int i = 0; i < 20; i++)
-		sitter_press(&p, 30, PRESS_CHAR, '3');
-	sitter_wait(&p, SITTER_REST_MS);
+		ui_sim_press(&p, 30, PRESS_CHAR, '3');
+	ui_sim_wait(&p, UI_SIM_REST_MS);
 	assert_int_equal(votes_of(p.s, PRECINCT_PARKS, 0), 3);
 }
 
@@ -367,7 +367,7 @@ static void many_points_are_given_by_one_key(void **state)
 static void a_long_list_is_found_by_letter(void **state)
 {
 	begin(80, 24);
-	sitter_enter(&p);
+	ui_sim_enter(&p);
 	for (int i = 0; i < 9 && p.s->place != PRECINCT_LONG; i++)
 		press(PRESS_RIGHT);
 	key('f');
@@ -377,18 +377,18 @@ static void a_long_list_is_found_by_letter(void **state)
 	press(PRESS_DOWN);
 	press(PRESS_ENTER);
 	assert_int_equal(p.s->over, OVER_NONE);
-	assert_int_equal(sitter_focus(&p).slot, 1);
+	assert_int_equal(ui_sim_focus(&p).slot, 1);
 	assert_int_equal(votes_total(p.s, PRECINCT_LONG), 0);
 }
 
 static void a_code_is_typed_and_corrected(void **state)
 {
 	begin(80, 24);
-	sitter_type(&p, "ab 12");
+	ui_sim_type(&p, "ab 12");
 	press(PRESS_ERASE);
 	assert_string_equal(p.s->typed, "AB1");
 	press(PRESS_LEFT);
-	sitter_type(&p, "7");
+	ui_sim_type(&p, "7");
 	assert_string_equal(p.s->typed, "AB7");
 	press(PRESS_ESC);
 	assert_string_equal(p.s->typed, "");
@@ -397,7 +397,7 @@ static void a_code_is_typed_and_corrected(void **state)
 static void escape_asks_and_is_harmless_on_questions(void **state)
 {
 	begin(80, 24);
-	sitter_enter(&p);
+	ui_sim_enter(&p);
 	press(PRESS_DOWN);
 	press(PRESS_ENTER);
 	press(PRESS_ESC);
@@ -406,7 +406,7 @@ static void escape_asks_and_is_harmless_on_questions(void **state)
 	assert_int_equal(p.s->over, OVER_NONE);
 	assert_int_equal(p.s->at, AT_CONTEST);
 	assert_int_equal(votes_of(p.s, 0, 0), 1);
-	sitter_wait(&p, SESSION_IDLE_MS);
+	ui_sim_wait(&p, SESSION_IDLE_MS);
 	assert_int_equal(p.s->over, OVER_STILL);
 	key('x');
 	assert_int_equal(p.s->over, OVER_NONE);
@@ -416,15 +416,15 @@ static void escape_asks_and_is_harmless_on_questions(void **state)
 static void reading_goes_on_and_back_and_counts_as_being_there(void **state)
 {
 	begin(40, 12);
-	sitter_enter(&p);
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+	ui_sim_enter(&p);
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
 	for (int i = 0; i < 4; i++)
-		sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_LOCK });
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_TEST });
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_OPEN });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_LOCK });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_TEST });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_OPEN });
 	assert_int_equal(p.s->at, AT_OPENED);
 	assert_true(p.h->at.is_reading);
 	assert_int_equal(p.h->at.reading, 0);
@@ -445,20 +445,20 @@ static void reading_goes_on_and_back_and_counts_as_being_there(void **state)
 static void whoever_listens_turns_no_pages(void **state)
 {
 	begin(40, 12);
-	sitter_enter(&p);
+	ui_sim_enter(&p);
 	p.s->set.speaks = true;
 	for (uint16_t i = 0; i < votes_places(p.s); i++) {
 		assert_int_equal(p.s->place, i);
 		press(PRESS_RIGHT);
 	}
 	assert_int_equal(p.s->at, AT_REVIEW);
-	sitter_step(&p, (struct session_event){ .kind = EV_EDIT, .number = 1 });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_REVIEW });
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_LOCK });
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_TEST });
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_OPEN });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_EDIT, .number = 1 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_REVIEW });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_LOCK });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_TEST });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_OPEN });
 	assert_int_equal(p.s->at, AT_OPENED);
 	assert_false(p.h->at.is_reading);          /* what is read first was said */
 }
@@ -466,7 +466,7 @@ static void whoever_listens_turns_no_pages(void **state)
 static void a_window_that_is_too_small_takes_no_key(void **state)
 {
 	begin(80, 24);
-	sitter_enter(&p);
+	ui_sim_enter(&p);
 	controller_resize(p.h, p.s, 30, 24);
 	press(PRESS_DOWN);
 	press(PRESS_ENTER);
@@ -482,14 +482,14 @@ static void help_that_is_heard_is_as_near_as_it_says(void **state)
 
 	for (size_t i = 0; i < 3; i++) {
 		begin(size[i][0], size[i][1]);
-		sitter_enter(&p);
+		ui_sim_enter(&p);
 		p.s->c.can.voice = p.s->set.speaks = true;
 		press(PRESS_HELP);
-		assert_int_equal(sitter_focus(&p).command, CMD_CLOSE);
+		assert_int_equal(ui_sim_focus(&p).command, CMD_CLOSE);
 		press(PRESS_DOWN);
-		assert_int_equal(sitter_focus(&p).command, CMD_CALL);
+		assert_int_equal(ui_sim_focus(&p).command, CMD_CALL);
 		press(PRESS_DOWN);
-		assert_int_equal(sitter_focus(&p).command, CMD_STOP);
+		assert_int_equal(ui_sim_focus(&p).command, CMD_STOP);
 	}
 }
 
@@ -497,8 +497,8 @@ static void help_that_is_heard_is_as_near_as_it_says(void **state)
 static void enter_on_the_question_says_how_to_choose(void **state)
 {
 	begin(80, 24);
-	sitter_enter(&p);
-	sitter_wait(&p, SITTER_REST_MS);
+	ui_sim_enter(&p);
+	ui_sim_wait(&p, UI_SIM_REST_MS);
 	press(PRESS_ENTER);
 	assert_int_equal(votes_total(p.s, 0), 0);
 	assert_int_equal(p.s->notice, NOTICE_QUESTION);
@@ -516,11 +516,11 @@ static void hold(char c, uint64_t delay_ms, uint64_t repeat_ms)
 	enum press_kind kind = c == 0 ? PRESS_ENTER : PRESS_CHAR;
 	uint64_t until = p.now + HOLD_MS;
 
-	sitter_press(&p, SITTER_REST_MS, kind, c);
-	sitter_press(&p, delay_ms, kind, c);
+	ui_sim_press(&p, UI_SIM_REST_MS, kind, c);
+	ui_sim_press(&p, delay_ms, kind, c);
 	while (p.now < until)
-		sitter_press(&p, repeat_ms, kind, c);
-	sitter_wait(&p, SITTER_REST_MS);
+		ui_sim_press(&p, repeat_ms, kind, c);
+	ui_sim_wait(&p, UI_SIM_REST_MS);
 }
 
 static uint32_t choices(void)
@@ -542,22 +542,22 @@ static void a_held_key_does_one_thing(void **state)
 		uint64_t d = delay[i % 4], r = repeat[i / 4 % 2];
 
 		begin(80, 24);
-		sitter_enter(&p);
+		ui_sim_enter(&p);
 		hold(c, d, r);                             /* on the question: nobody */
 		assert_int_equal(choices(), 0);
 		press(PRESS_DOWN);
 		hold(c, d, r);                             /* Ada; not Next */
 		assert_int_equal(p.s->place, PRECINCT_MAYOR);
 		assert_int_equal(votes_of(p.s, PRECINCT_MAYOR, 0), 1);
-		while (sitter_focus(&p).command != CMD_NEXT)
+		while (ui_sim_focus(&p).command != CMD_NEXT)
 			press(PRESS_DOWN);
 		hold(c, d, r);                             /* Next, and nobody there */
 		assert_int_equal(p.s->place, PRECINCT_COUNCIL);
 		assert_int_equal(choices(), 1);
-		sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-		sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
 		while (p.s->at == AT_CONTEST)
-			sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+			ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
 		hold(c, d, r);                             /* Lock my ballot; not Cast */
 		assert_int_equal(p.s->at, AT_DECIDE);
 		assert_int_equal(p.locks, 1);
@@ -581,12 +581,12 @@ static void a_held_arrow_turns_one_page(void **state)
 		enum press_kind kind = kinds[i / 8];
 
 		begin(80, 24);
-		sitter_enter(&p);
-		sitter_press(&p, SITTER_REST_MS, kind, 0);
-		sitter_press(&p, delay[i % 4], kind, 0);
+		ui_sim_enter(&p);
+		ui_sim_press(&p, UI_SIM_REST_MS, kind, 0);
+		ui_sim_press(&p, delay[i % 4], kind, 0);
 		for (int k = 0; k < 100; k++)
-			sitter_press(&p, repeat[i / 4 % 2], kind, 0);
-		sitter_wait(&p, SITTER_REST_MS);
+			ui_sim_press(&p, repeat[i / 4 % 2], kind, 0);
+		ui_sim_wait(&p, UI_SIM_REST_MS);
 		assert_int_equal(p.s->place, kind == PRESS_RIGHT ? PRECINCT_COUNCIL : PRECINCT_MAYOR);
 		assert_int_equal(p.s->over, kind == PRESS_HELP ? OVER_HELP :
 		                            kind == PRESS_ESC ? OVER_STOP : OVER_NONE);
@@ -594,10 +594,10 @@ static void a_held_arrow_turns_one_page(void **state)
 	/* Who presses it again and again gets on, at any speed. */
 	for (uint64_t gap = 80; gap <= 480; gap += 40) {
 		begin(80, 24);
-		sitter_enter(&p);
+		ui_sim_enter(&p);
 		for (int k = 0; k < 3; k++)
-			sitter_press(&p, gap, PRESS_RIGHT, 0);
-		sitter_wait(&p, SITTER_REST_MS);
+			ui_sim_press(&p, gap, PRESS_RIGHT, 0);
+		ui_sim_wait(&p, UI_SIM_REST_MS);
 		assert_int_equal(p.s->place, 3);
 	}
 }
@@ -609,7 +609,7 @@ static void a_held_plus_gives_one_point(void **state)
 
 	for (size_t i = 0; i < 4; i++) {
 		begin(80, 24);
-		sitter_enter(&p);
+		ui_sim_enter(&p);
 		press(PRESS_RIGHT);
 		press(PRESS_RIGHT);
 		press(PRESS_DOWN);
@@ -621,13 +621,13 @@ static void a_held_plus_gives_one_point(void **state)
 static void keys_that_rested_choose_and_those_before_do_not(void **state)
 {
 	begin(80, 24);
-	sitter_enter(&p);
-	sitter_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = 0 });
-	sitter_press(&p, PACE_REST_MS - 1, PRESS_ENTER, 0);
-	sitter_press(&p, PACE_REST_MS - 1, PRESS_CHAR, '2');
-	sitter_press(&p, PACE_REST_MS - 1, PRESS_CHAR, ' ');
+	ui_sim_enter(&p);
+	ui_sim_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = 0 });
+	ui_sim_press(&p, PACE_REST_MS - 1, PRESS_ENTER, 0);
+	ui_sim_press(&p, PACE_REST_MS - 1, PRESS_CHAR, '2');
+	ui_sim_press(&p, PACE_REST_MS - 1, PRESS_CHAR, ' ');
 	assert_int_equal(choices(), 0);
-	sitter_press(&p, PACE_DELAY_MS, PRESS_ENTER, 0);
+	ui_sim_press(&p, PACE_DELAY_MS, PRESS_ENTER, 0);
 	assert_int_equal(votes_of(p.s, 0, 0), 1);
 }
 
@@ -640,10 +640,10 @@ static void a_voter_who_moves_the_focus_can_select_without_a_pause(void **state)
 
 	for (size_t i = 0; i < 2; i++) {
 		begin(80, 24);
-		sitter_enter(&p);
-		sitter_press(&p, 300, keys[i][0].kind, keys[i][0].c);
-		sitter_press(&p, 300, keys[i][1].kind, keys[i][1].c);
-		sitter_wait(&p, SITTER_REST_MS);
+		ui_sim_enter(&p);
+		ui_sim_press(&p, 300, keys[i][0].kind, keys[i][0].c);
+		ui_sim_press(&p, 300, keys[i][1].kind, keys[i][1].c);
+		ui_sim_wait(&p, UI_SIM_REST_MS);
 		assert_int_equal(votes_of(p.s, PRECINCT_MAYOR, 0), 1);
 	}
 }
@@ -653,12 +653,12 @@ static void another_contest_does_not_inherit_the_focus(void **state)
 {
 	for (uint32_t item = 0; item < 12; item++) {
 		begin(80, 24);
-		sitter_enter(&p);
-		sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-		sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
-		sitter_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = item });
-		sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_BACK });
-		assert_int_equal(sitter_focus(&p).command, CMD_NEXT);
+		ui_sim_enter(&p);
+		ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = item });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_BACK });
+		assert_int_equal(ui_sim_focus(&p).command, CMD_NEXT);
 	}
 }
 
@@ -666,33 +666,33 @@ static void another_contest_does_not_inherit_the_focus(void **state)
 static void on_a_screen_that_was_seen_keys_are_quick(void **state)
 {
 	begin(80, 24);
-	sitter_enter(&p);
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
-	sitter_press(&p, PACE_REST_MS, PRESS_DOWN, 0);
-	sitter_press(&p, TICK_MS, PRESS_ENTER, 0);
-	sitter_press(&p, TICK_MS, PRESS_DOWN, 0);
-	sitter_press(&p, TICK_MS, PRESS_ENTER, 0);
+	ui_sim_enter(&p);
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+	ui_sim_press(&p, PACE_REST_MS, PRESS_DOWN, 0);
+	ui_sim_press(&p, TICK_MS, PRESS_ENTER, 0);
+	ui_sim_press(&p, TICK_MS, PRESS_DOWN, 0);
+	ui_sim_press(&p, TICK_MS, PRESS_ENTER, 0);
 	assert_int_equal(votes_total(p.s, PRECINCT_COUNCIL), 2);
-	sitter_press(&p, TICK_MS, PRESS_RIGHT, 0);
+	ui_sim_press(&p, TICK_MS, PRESS_RIGHT, 0);
 	assert_int_equal(p.s->place, PRECINCT_PARKS);
-	sitter_press(&p, PACE_REST_MS, PRESS_DOWN, 0);
+	ui_sim_press(&p, PACE_REST_MS, PRESS_DOWN, 0);
 	for (int i = 0; i < 4; i++)
-		sitter_press(&p, PACE_AGAIN_MS, PRESS_ENTER, 0);
-	sitter_wait(&p, PACE_HELD_MS);
+		ui_sim_press(&p, PACE_AGAIN_MS, PRESS_ENTER, 0);
+	ui_sim_wait(&p, PACE_HELD_MS);
 	assert_int_equal(votes_total(p.s, PRECINCT_PARKS), 4);
 }
 
 /* A switch that is held moves on, and types nothing. */
 static void a_held_switch_is_no_scanner(void **state)
 {
-	sitter_begin(&p, m, 80, 24, true);
+	ui_sim_begin(&p, m, 80, 24, true);
 	key('2');
 	assert_int_equal(p.s->at, AT_CREDENTIAL);
-	sitter_press(&p, SITTER_REST_MS, PRESS_CHAR, '1');
+	ui_sim_press(&p, UI_SIM_REST_MS, PRESS_CHAR, '1');
 	for (int i = 0; i < 20; i++)
-		sitter_press(&p, 33, PRESS_CHAR, '1');
+		ui_sim_press(&p, 33, PRESS_CHAR, '1');
 	assert_string_equal(p.s->typed, "");
-	assert_int_equal(sitter_focus(&p).kind, MENU_KEY);
+	assert_int_equal(ui_sim_focus(&p).kind, MENU_KEY);
 }
 
 /* On a machine that hangs a held Enter's keys lie there and are read late: none has rested. */
@@ -700,16 +700,16 @@ static void a_key_that_was_read_late_has_not_rested(void **state)
 {
 	char text[32];
 
-	sitter_begin(&p, m, 80, 24, false);
-	sitter_code(&p, text);
-	sitter_type(&p, text);
-	sitter_press(&p, 1, PRESS_ENTER, 0);
+	ui_sim_begin(&p, m, 80, 24, false);
+	ui_sim_code(&p, text);
+	ui_sim_type(&p, text);
+	ui_sim_press(&p, 1, PRESS_ENTER, 0);
 	assert_int_equal(p.s->at, AT_BALLOT);
 	p.now += 2 * PACE_DELAY_MS;
-	sitter_press(&p, 0, PRESS_ENTER, 0);
+	ui_sim_press(&p, 0, PRESS_ENTER, 0);
 	assert_int_equal(p.s->at, AT_BALLOT);
-	sitter_press(&p, SITTER_REST_MS, PRESS_ENTER, 0);
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_press(&p, UI_SIM_REST_MS, PRESS_ENTER, 0);
+	ui_sim_wait(&p, PACE_HELD_MS);
 	assert_int_equal(p.s->at, AT_CONTEST);
 }
 
@@ -720,18 +720,18 @@ static void a_code_is_taken_at_any_speed(void **state)
 
 	/* Also for a voter with two switches, and one with one: "1" and "2" are letters of it. */
 	for (int i = 0; i < 60; i++) {
-		sitter_begin(&p, m, 80, 24, true);
+		ui_sim_begin(&p, m, 80, 24, true);
 		key('2');
 		p.s->set.scan = i % 3 == 0 ? 5 : 0;
 		assert_int_equal(p.s->at, AT_CREDENTIAL);
-		sitter_wait(&p, SITTER_REST_MS);
+		ui_sim_wait(&p, UI_SIM_REST_MS);
 		do
-			sitter_code(&p, text);
+			ui_sim_code(&p, text);
 		while (i < 20 && (text[0] != '1' + i % 2 || (i < 4 && text[1] != '1' && text[1] != '2')));
-		sitter_type(&p, text);
-		sitter_press(&p, 1, PRESS_ENTER, 0);
+		ui_sim_type(&p, text);
+		ui_sim_press(&p, 1, PRESS_ENTER, 0);
 		assert_int_equal(p.s->at, AT_BALLOT);
-		sitter_press(&p, 1, PRESS_ENTER, 0);                          /* some end in two */
+		ui_sim_press(&p, 1, PRESS_ENTER, 0);                          /* some end in two */
 		assert_int_equal(p.s->at, AT_BALLOT);
 	}
 }
@@ -741,12 +741,12 @@ static int setup(void **state)
 	if (crypto_init() != ST_OK)
 		return -1;
 	m = precinct_manifest("last");
-	return m != NULL && sitter_make(&p) ? 0 : -1;
+	return m != NULL && ui_sim_make(&p) ? 0 : -1;
 }
 
 static int teardown(void **state)
 {
-	sitter_free(&p);
+	ui_sim_free(&p);
 	manifest_free(m);
 	return 0;
 }

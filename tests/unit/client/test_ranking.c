@@ -3,9 +3,9 @@
  * switch, audio or line mode (docs/spec/ranked.md).
  */
 #include "crypto/mem.h"
-#include "tests/unit/lib/approved.h"
+#include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/precinct.h"
-#include "tests/unit/lib/sitter.h"
+#include "tests/unit/lib/ui_sim.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/plain/plain.h"
 #include "voter-client/kiosk/session/votes.h"
@@ -17,30 +17,30 @@
 enum { EMMY, KURT, SOFIA, EVARISTE, SECOND_MS = 1000 };
 
 static struct manifest *m;
-static struct sitter p;
+static struct ui_sim p;
 static char said[1 << 14];
 
 static void go(enum session_command c)
 {
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
 }
 
 static void press(enum press_kind kind)
 {
-	sitter_press(&p, SECOND_MS, kind, 0);
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_press(&p, SECOND_MS, kind, 0);
+	ui_sim_wait(&p, PACE_HELD_MS);
 }
 
 static void choose(uint32_t option)
 {
-	sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = option });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = option });
 }
 
 /* Starts a session and goes to the contest for the chair. */
 static void begin(void)
 {
-	sitter_begin(&p, m, 80, 24, false);
-	sitter_enter(&p);
+	ui_sim_begin(&p, m, 80, 24, false);
+	ui_sim_enter(&p);
 	go(CMD_NEXT);
 	assert_int_equal(p.s->place, PRECINCT_CHAIR);
 }
@@ -64,7 +64,7 @@ static void assert_order(const char *want)
 	assert_int_equal(chosen, 1);
 }
 
-static void each_choice_gets_the_next_free_place(void **state)
+static void each_choice_gets_the_next_rank(void **state)
 {
 	begin();
 	assert_order("");
@@ -79,7 +79,7 @@ static void each_choice_gets_the_next_free_place(void **state)
 	assert_order("emmy-id>kurt-id");
 	choose(EVARISTE);
 	assert_order("emmy-id>kurt-id>evariste-id");
-	sitter_step(&p, (struct session_event){ .kind = EV_POINTS, .number = EMMY, .value = 3 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_POINTS, .number = EMMY, .value = 3 });
 	assert_int_equal(p.s->notice, NOTICE_NOT_UNDERSTOOD);
 	assert_order("emmy-id>kurt-id>evariste-id");
 }
@@ -100,7 +100,7 @@ static void assert_pairs(const char *want)
 }
 
 /* A ranked option is preferred to all later ones and to all unranked ones. */
-static void each_two_are_compared_where_the_rule_says_so(void **state)
+static void pairwise_rules_encode_each_pair(void **state)
 {
 	struct manifest *others = m;
 
@@ -119,7 +119,7 @@ static void each_two_are_compared_where_the_rule_says_so(void **state)
 	m = others;
 }
 
-static void who_ranks_nobody_is_blank_or_says_so(void **state)
+static void an_empty_ranking_becomes_a_blank_vote(void **state)
 {
 	begin();
 	assert_int_equal(votes_state(p.s, PRECINCT_CHAIR), VOTES_TO_BLANK);
@@ -141,12 +141,12 @@ static void a_first_choice_is_changed_by_keys(void **state)
 	assert_order("emmy-id>kurt-id>sofia-id");
 	press(PRESS_RIGHT);
 	assert_true(p.s->in_order);
-	assert_int_equal(sitter_focus(&p).kind, MENU_ASK);
-	while (sitter_focus(&p).slot != SOFIA || sitter_focus(&p).kind != MENU_OPTION || p.s->on_minus)
+	assert_int_equal(ui_sim_focus(&p).kind, MENU_ASK);
+	while (ui_sim_focus(&p).slot != SOFIA || ui_sim_focus(&p).kind != MENU_OPTION || p.s->on_minus)
 		press(PRESS_UP);
 	press(PRESS_ENTER);
 	assert_order("emmy-id>sofia-id>kurt-id");
-	assert_int_equal(sitter_focus(&p).slot, SOFIA);   /* the focus moves with the name */
+	assert_int_equal(ui_sim_focus(&p).slot, SOFIA);   /* the focus moves with the name */
 	press(PRESS_ENTER);
 	assert_order("sofia-id>emmy-id>kurt-id");
 	press(PRESS_ENTER);
@@ -167,16 +167,16 @@ static void a_first_choice_is_changed_by_keys(void **state)
 static void a_first_choice_is_changed_by_touch(void **state)
 {
 	begin();
-	sitter_touch(&p, KURT, false);
-	sitter_touch(&p, EMMY, false);
+	ui_sim_touch(&p, KURT, false);
+	ui_sim_touch(&p, EMMY, false);
 	assert_order("kurt-id>emmy-id");
-	sitter_touch(&p, sitter_find(&p, CMD_NEXT), false);
+	ui_sim_touch(&p, ui_sim_find(&p, CMD_NEXT), false);
 	assert_true(p.s->in_order);
-	sitter_touch(&p, 1, false);
+	ui_sim_touch(&p, 1, false);
 	assert_order("emmy-id>kurt-id");
-	sitter_touch(&p, 0, true);
+	ui_sim_touch(&p, 0, true);
 	assert_order("kurt-id>emmy-id");
-	sitter_touch(&p, sitter_find(&p, CMD_BACK), false);
+	ui_sim_touch(&p, ui_sim_find(&p, CMD_BACK), false);
 	assert_false(p.s->in_order);
 	assert_int_equal(p.s->place, PRECINCT_CHAIR);
 }
@@ -190,17 +190,17 @@ static void a_first_choice_is_changed_with_one_switch(void **state)
 	go(CMD_NEXT);
 	assert_true(p.s->in_order);
 	p.s->set.scan = 2;
-	for (int i = 0; i < 40 && (sitter_focus(&p).kind != MENU_OPTION ||
-	                           sitter_focus(&p).slot != EMMY || p.s->on_minus); i++)
-		sitter_wait(&p, SECOND_MS);
-	assert_int_equal(sitter_focus(&p).slot, EMMY);
-	sitter_press(&p, PACE_REST_MS, PRESS_CHAR, '1');
-	sitter_wait(&p, PACE_HELD_MS);
+	for (int i = 0; i < 40 && (ui_sim_focus(&p).kind != MENU_OPTION ||
+	                           ui_sim_focus(&p).slot != EMMY || p.s->on_minus); i++)
+		ui_sim_wait(&p, SECOND_MS);
+	assert_int_equal(ui_sim_focus(&p).slot, EMMY);
+	ui_sim_press(&p, PACE_REST_MS, PRESS_CHAR, '1');
+	ui_sim_wait(&p, PACE_HELD_MS);
 	assert_order("emmy-id>kurt-id");
 }
 
 /* After a change from the review screen, the ranking is shown before the review returns. */
-static void the_check_shows_the_order_and_leads_to_it(void **state)
+static void the_review_shows_the_ranking_and_leads_to_it(void **state)
 {
 	begin();
 	choose(KURT);
@@ -210,10 +210,10 @@ static void the_check_shows_the_order_and_leads_to_it(void **state)
 	session_screen(p.s, &p.h->screen);
 	assert_string_equal(p.h->screen.item[PRECINCT_CHAIR].detail,
 	                    "1 Kurt G\xc3\xb6" "del, 2 Emmy Noether (1 more possible)");
-	sitter_step(&p, (struct session_event){ .kind = EV_EDIT, .number = PRECINCT_CHAIR });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_EDIT, .number = PRECINCT_CHAIR });
 	go(CMD_REVIEW);
 	assert_true(p.s->in_order);
-	sitter_touch(&p, 1, false);
+	ui_sim_touch(&p, 1, false);
 	assert_order("emmy-id>kurt-id");
 	go(CMD_REVIEW);
 	assert_int_equal(p.s->at, AT_REVIEW);
@@ -225,12 +225,12 @@ static void is_as_approved(const char *name)
 
 	session_screen(p.s, &p.h->screen);
 	for (size_t i = 0; i < 3; i++) {
-		(void)approved_sheet(&p.h->screen, SIZE[i][0], SIZE[i][1]);
-		approved_compare(name, SIZE[i][0], SIZE[i][1]);
+		(void)snapshot_render(&p.h->screen, SIZE[i][0], SIZE[i][1]);
+		snapshot_compare(name, SIZE[i][0], SIZE[i][1]);
 	}
 }
 
-static void both_pages_are_as_approved(void **state)
+static void both_pages_match_their_snapshots(void **state)
 {
 	begin();
 	choose(KURT);
@@ -242,7 +242,7 @@ static void both_pages_are_as_approved(void **state)
 
 /* --- audio ------------------------------------------------------------------------------------ */
 
-static void hear(void *ctx, const char *language, const char *text)
+static void on_sentence(void *ctx, const char *language, const char *text)
 {
 	size_t len = strlen(said);
 
@@ -253,18 +253,18 @@ static void hear(void *ctx, const char *language, const char *text)
 
 static void hears(struct session_event ev)
 {
-	static const struct spoken_sink ear = { .emit = hear };
+	static const struct spoken_sink sink = { .emit = on_sentence };
 	struct session *before = mem_secret_alloc(sizeof(*before));
 
 	assert_non_null(before);
 	*before = *p.s;
 	said[0] = '\0';
-	sitter_step(&p, ev);
-	spoken_say(&ear, INPUT_KEYS, p.s, before, &p.h->screen);
+	ui_sim_step(&p, ev);
+	spoken_say(&sink, INPUT_KEYS, p.s, before, &p.h->screen);
 	mem_secret_free(before);
 }
 
-static void a_first_choice_is_changed_by_ear(void **state)
+static void a_first_choice_is_changed_with_audio(void **state)
 {
 	begin();
 	hears((struct session_event){ .kind = EV_OPTION, .number = KURT });
@@ -291,10 +291,10 @@ static void type(const char *line)
 	struct session_event ev;
 
 	assert_int_equal(plain_parse(&ev, values, p.s, false, line, strlen(line)), PLAIN_EVENT);
-	sitter_step(&p, ev);
+	ui_sim_step(&p, ev);
 }
 
-static void a_whole_order_is_typed_in_a_line(void **state)
+static void a_whole_ranking_is_typed_in_one_line(void **state)
 {
 	begin();
 	type("3");
@@ -321,7 +321,7 @@ static void begin_with_points(void)
 
 static void give(uint32_t option, uint32_t points)
 {
-	sitter_step(&p, (struct session_event){ .kind = EV_POINTS, .number = option, .value = points });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_POINTS, .number = option, .value = points });
 	assert_int_equal(p.s->notice, NOTICE_NONE);
 }
 
@@ -351,7 +351,7 @@ static void names_with_the_same_points_are_equal(void **state)
 	m = others;
 }
 
-static void whoever_gives_all_the_same_is_told_that_it_is_blank(void **state)
+static void equal_points_for_all_are_reported_as_blank(void **state)
 {
 	struct manifest *others = m;
 
@@ -370,7 +370,7 @@ static void whoever_gives_all_the_same_is_told_that_it_is_blank(void **state)
 	m = others;
 }
 
-static void a_place_without_a_name_is_not_on_the_screen(void **state)
+static void an_unnamed_placeholder_is_hidden(void **state)
 {
 	static const struct manifest_text name = { .in = { "Hedy Lamarr" } };
 	struct manifest_option *last = &m->contests[PRECINCT_CHAIR].options[EVARISTE];
@@ -378,7 +378,7 @@ static void a_place_without_a_name_is_not_on_the_screen(void **state)
 
 	last->is_spare = true;
 	begin();
-	assert_int_equal(sitter_find(&p, CMD_NEXT), 5);       /* after three names, blank and More */
+	assert_int_equal(ui_sim_find(&p, CMD_NEXT), 5);       /* after three names, blank and More */
 	choose(EVARISTE);
 	assert_int_equal(p.s->notice, NOTICE_NOT_UNDERSTOOD);
 	choose(EMMY);
@@ -396,7 +396,7 @@ static void a_place_without_a_name_is_not_on_the_screen(void **state)
 	last->name = was;
 }
 
-static void nobody_hears_that_a_key_locks_what_is_not_complete(void **state)
+static void audio_does_not_offer_to_lock_an_incomplete_ballot(void **state)
 {
 	begin();
 	while (p.s->at == AT_CONTEST)
@@ -408,10 +408,10 @@ static void nobody_hears_that_a_key_locks_what_is_not_complete(void **state)
 		assert_null(strstr(said, "To lock"));
 		hears((struct session_event){ .kind = EV_COMMAND, .number = CMD_REPEAT });
 		assert_null(strstr(said, "To lock"));
-		if (sitter_focus(&p).command == CMD_HELP)
+		if (ui_sim_focus(&p).command == CMD_HELP)
 			assert_null(strstr(said, "not complete, press Enter"));
 	}
-	for (int i = 0; i < 20 && sitter_focus(&p).command != CMD_LOCK; i++)
+	for (int i = 0; i < 20 && ui_sim_focus(&p).command != CMD_LOCK; i++)
 		hears((struct session_event){ .kind = EV_FOCUS_NEXT });
 	assert_non_null(strstr(said, "To go to the contest that is not complete, press Enter."));
 	hears((struct session_event){ .kind = EV_SELECT });
@@ -423,12 +423,12 @@ static int setup(void **state)
 	if (crypto_init() != ST_OK)
 		return -1;
 	m = precinct_ranked_manifest("stv");
-	return sitter_make(&p) ? 0 : -1;
+	return ui_sim_make(&p) ? 0 : -1;
 }
 
 static int teardown(void **state)
 {
-	sitter_free(&p);
+	ui_sim_free(&p);
 	manifest_free(m);
 	return 0;
 }
@@ -436,20 +436,20 @@ static int teardown(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(each_choice_gets_the_next_free_place),
-		cmocka_unit_test(each_two_are_compared_where_the_rule_says_so),
-		cmocka_unit_test(who_ranks_nobody_is_blank_or_says_so),
+		cmocka_unit_test(each_choice_gets_the_next_rank),
+		cmocka_unit_test(pairwise_rules_encode_each_pair),
+		cmocka_unit_test(an_empty_ranking_becomes_a_blank_vote),
 		cmocka_unit_test(a_first_choice_is_changed_by_keys),
 		cmocka_unit_test(a_first_choice_is_changed_by_touch),
 		cmocka_unit_test(a_first_choice_is_changed_with_one_switch),
-		cmocka_unit_test(the_check_shows_the_order_and_leads_to_it),
-		cmocka_unit_test(both_pages_are_as_approved),
-		cmocka_unit_test(a_first_choice_is_changed_by_ear),
-		cmocka_unit_test(nobody_hears_that_a_key_locks_what_is_not_complete),
-		cmocka_unit_test(a_whole_order_is_typed_in_a_line),
+		cmocka_unit_test(the_review_shows_the_ranking_and_leads_to_it),
+		cmocka_unit_test(both_pages_match_their_snapshots),
+		cmocka_unit_test(a_first_choice_is_changed_with_audio),
+		cmocka_unit_test(audio_does_not_offer_to_lock_an_incomplete_ballot),
+		cmocka_unit_test(a_whole_ranking_is_typed_in_one_line),
 		cmocka_unit_test(names_with_the_same_points_are_equal),
-		cmocka_unit_test(whoever_gives_all_the_same_is_told_that_it_is_blank),
-		cmocka_unit_test(a_place_without_a_name_is_not_on_the_screen),
+		cmocka_unit_test(equal_points_for_all_are_reported_as_blank),
+		cmocka_unit_test(an_unnamed_placeholder_is_hidden),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);

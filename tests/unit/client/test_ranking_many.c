@@ -4,9 +4,9 @@
  * (docs/spec/ranked.md 6.1).
  */
 #include "tests/unit/lib/test.h"
-#include "tests/unit/lib/approved.h"
+#include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/precinct.h"
-#include "tests/unit/lib/sitter.h"
+#include "tests/unit/lib/ui_sim.h"
 
 #include "common/define/ranking.h"
 #include "voter-client/kiosk/plain/plain.h"
@@ -21,25 +21,25 @@ static const struct { unsigned int options, ranks; uint16_t columns, rows; } SIZ
 	{ 14, 9, 80, 24 }, { 14, 9, 40, 12 }, { 40, 5, 80, 24 }, { 40, 5, 120, 33 },
 };
 
-static struct sitter p;
+static struct ui_sim p;
 static struct manifest *m;
 
 static void go(enum session_command c)
 {
-	sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
 }
 
 static void press(enum press_kind kind)
 {
-	sitter_press(&p, SECOND_MS, kind, 0);
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_press(&p, SECOND_MS, kind, 0);
+	ui_sim_wait(&p, PACE_HELD_MS);
 }
 
 static void begin(size_t size)
 {
 	m = precinct_council_manifest(SIZES[size].options, SIZES[size].ranks);
-	sitter_begin(&p, m, SIZES[size].columns, SIZES[size].rows, false);
-	sitter_enter(&p);
+	ui_sim_begin(&p, m, SIZES[size].columns, SIZES[size].rows, false);
+	ui_sim_enter(&p);
 	go(CMD_NEXT);
 	assert_int_equal(p.s->place, CHAIR);
 }
@@ -65,13 +65,13 @@ static void assert_order(const uint8_t *option)
 static void choose_by_keys(uint16_t option)
 {
 	for (int i = 0; i < 300; i++) {
-		const struct menu_item at = sitter_focus(&p);
+		const struct menu_item at = ui_sim_focus(&p);
 
 		if (at.kind == MENU_OPTION && at.slot == option)
 			break;
 		press(at.kind == MENU_COMMAND && at.command == CMD_MORE ? PRESS_ENTER : PRESS_DOWN);
 	}
-	assert_int_equal(sitter_focus(&p).slot, option);
+	assert_int_equal(ui_sim_focus(&p).slot, option);
 	press(PRESS_ENTER);
 }
 
@@ -88,7 +88,7 @@ static void the_last_name_becomes_the_first_by_keys(void **state)
 		for (int k = 0; k < 9 && !p.s->in_order; k++)
 			press(PRESS_RIGHT);              /* more names, then the ranking */
 		assert_true(p.s->in_order);
-		while (sitter_focus(&p).slot != last || sitter_focus(&p).kind != MENU_OPTION ||
+		while (ui_sim_focus(&p).slot != last || ui_sim_focus(&p).kind != MENU_OPTION ||
 		       p.s->on_minus)
 			press(PRESS_UP);
 		press(PRESS_ENTER);
@@ -106,20 +106,20 @@ static void a_name_is_found_by_its_letter(void **state)
 	begin(2);
 	choose_by_keys(0);
 	go(CMD_FIND);
-	sitter_press(&p, SECOND_MS, PRESS_CHAR, 'n');
-	sitter_wait(&p, SECOND_MS);
+	ui_sim_press(&p, SECOND_MS, PRESS_CHAR, 'n');
+	ui_sim_wait(&p, SECOND_MS);
 	assert_int_equal(p.s->over, OVER_FOUND);
-	while (sitter_focus(&p).kind != MENU_NAME || sitter_focus(&p).slot != 39)
+	while (ui_sim_focus(&p).kind != MENU_NAME || ui_sim_focus(&p).slot != 39)
 		press(PRESS_DOWN);
 	press(PRESS_ENTER);
-	assert_int_equal(sitter_focus(&p).kind, MENU_OPTION);
-	assert_int_equal(sitter_focus(&p).slot, 39);
+	assert_int_equal(ui_sim_focus(&p).kind, MENU_OPTION);
+	assert_int_equal(ui_sim_focus(&p).slot, 39);
 	press(PRESS_ENTER);
 	assert_order((const uint8_t[]){ 0, 39, UINT8_MAX });
 	manifest_free(m);
 }
 
-static void all_places_are_given_and_taken_by_touch(void **state)
+static void all_ranks_are_set_and_cleared_by_touch(void **state)
 {
 	for (size_t i = 0; i < sizeof(SIZES) / sizeof(SIZES[0]); i++) {
 		uint8_t want[RANKING_RANKS_MAX + 1] = { 0 };
@@ -127,15 +127,15 @@ static void all_places_are_given_and_taken_by_touch(void **state)
 		begin(i);
 		for (uint8_t k = 0; k < SIZES[i].ranks; k++) {
 			want[k] = (uint8_t)(SIZES[i].options - 1 - k);
-			sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = want[k] });
+			ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = want[k] });
 		}
 		want[SIZES[i].ranks] = UINT8_MAX;
 		assert_order(want);
-		sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
 		assert_int_equal(p.s->notice, NOTICE_FULL);
 		go(CMD_NEXT);
 		assert_true(p.s->in_order);
-		sitter_touch(&p, 0, true);          /* the first two change places */
+		ui_sim_touch(&p, 0, true);          /* the first two change places */
 		want[0] = want[1];
 		want[1] = (uint8_t)(SIZES[i].options - 1);
 		assert_order(want);
@@ -149,10 +149,10 @@ static void type(const char *line)
 	struct session_event ev;
 
 	assert_int_equal(plain_parse(&ev, values, p.s, false, line, strlen(line)), PLAIN_EVENT);
-	sitter_step(&p, ev);
+	ui_sim_step(&p, ev);
 }
 
-static void an_order_is_typed_and_checked(void **state)
+static void a_ranking_is_typed_and_reviewed(void **state)
 {
 	begin(2);
 	type("40 1 17");
@@ -165,7 +165,7 @@ static void an_order_is_typed_and_checked(void **state)
 	manifest_free(m);
 }
 
-static void who_wants_nobody_is_blank(void **state)
+static void an_empty_ranking_is_blank(void **state)
 {
 	begin(0);
 	assert_order((const uint8_t[]){ UINT8_MAX });
@@ -178,7 +178,7 @@ static void who_wants_nobody_is_blank(void **state)
 	manifest_free(m);
 }
 
-static void the_pages_are_as_approved(void **state)
+static void the_pages_match_their_snapshots(void **state)
 {
 	static const char *const NAMES[] = { "ranked-14", "ranked-14", "ranked-40", "ranked-40" };
 
@@ -187,12 +187,12 @@ static void the_pages_are_as_approved(void **state)
 
 		begin(i);
 		for (uint8_t k = 0; k < SIZES[i].ranks - 1; k++)
-			sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = k });
+			ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = k });
 		for (int page = 0; page < 2; page++) {
 			session_screen(p.s, &p.h->screen);
 			(void)snprintf(name, sizeof(name), "%s%s", NAMES[i], page == 0 ? "" : "-order");
-			(void)approved_sheet(&p.h->screen, SIZES[i].columns, SIZES[i].rows);
-			approved_compare(name, SIZES[i].columns, SIZES[i].rows);
+			(void)snapshot_render(&p.h->screen, SIZES[i].columns, SIZES[i].rows);
+			snapshot_compare(name, SIZES[i].columns, SIZES[i].rows);
 			go(CMD_NEXT);
 		}
 		manifest_free(m);
@@ -201,12 +201,12 @@ static void the_pages_are_as_approved(void **state)
 
 static int setup(void **state)
 {
-	return test_start(state) == 0 && sitter_make(&p) ? 0 : -1;
+	return test_start(state) == 0 && ui_sim_make(&p) ? 0 : -1;
 }
 
 static int teardown(void **state)
 {
-	sitter_free(&p);
+	ui_sim_free(&p);
 	return 0;
 }
 
@@ -215,10 +215,10 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_last_name_becomes_the_first_by_keys),
 		cmocka_unit_test(a_name_is_found_by_its_letter),
-		cmocka_unit_test(all_places_are_given_and_taken_by_touch),
-		cmocka_unit_test(an_order_is_typed_and_checked),
-		cmocka_unit_test(who_wants_nobody_is_blank),
-		cmocka_unit_test(the_pages_are_as_approved),
+		cmocka_unit_test(all_ranks_are_set_and_cleared_by_touch),
+		cmocka_unit_test(a_ranking_is_typed_and_reviewed),
+		cmocka_unit_test(an_empty_ranking_is_blank),
+		cmocka_unit_test(the_pages_match_their_snapshots),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);

@@ -4,59 +4,59 @@
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/precinct.h"
-#include "tests/unit/lib/sitter.h"
+#include "tests/unit/lib/ui_sim.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/session/votes.h"
 
 #include <string.h>
 
 static struct manifest *m;
-static struct sitter p;
+static struct ui_sim p;
 
 static void press(enum press_kind kind)
 {
-	sitter_press(&p, SITTER_REST_MS, kind, 0);
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_press(&p, UI_SIM_REST_MS, kind, 0);
+	ui_sim_wait(&p, PACE_HELD_MS);
 }
 
 static void key(char c)
 {
-	sitter_press(&p, SITTER_REST_MS, PRESS_CHAR, c);
-	sitter_wait(&p, PACE_HELD_MS);
+	ui_sim_press(&p, UI_SIM_REST_MS, PRESS_CHAR, c);
+	ui_sim_wait(&p, PACE_HELD_MS);
 }
 
 /* Scans a card, or a slip's QR code, while no code is being asked for. */
-static void scan_astray(int round)
+static void stray_scan(int round)
 {
 	char text[32];
 
 	do
-		sitter_code(&p, text);
+		ui_sim_code(&p, text);
 	while (round < 10 && text[0] != '1' + round % 2);
-	sitter_wait(&p, SITTER_REST_MS);
-	sitter_type(&p, text);
-	sitter_press(&p, 1, PRESS_ENTER, 0);
-	sitter_wait(&p, SITTER_REST_MS);
+	ui_sim_wait(&p, UI_SIM_REST_MS);
+	ui_sim_type(&p, text);
+	ui_sim_press(&p, 1, PRESS_ENTER, 0);
+	ui_sim_wait(&p, UI_SIM_REST_MS);
 }
 
 static void a_stray_scan_chooses_locks_and_casts_nothing(void **state)
 {
 	for (int i = 0; i < 30; i++) {
-		sitter_begin(&p, m, 80, 24, false);
-		sitter_enter(&p);
-		scan_astray(i);
+		ui_sim_begin(&p, m, 80, 24, false);
+		ui_sim_enter(&p);
+		stray_scan(i);
 		assert_int_equal(p.s->place, PRECINCT_MAYOR);
 		assert_int_equal(votes_total(p.s, PRECINCT_MAYOR), 0);
-		sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
-		sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-		sitter_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 1 });
 		for (int k = 0; k < 4; k++)
-			sitter_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
-		scan_astray(i);
+			ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+		stray_scan(i);
 		assert_int_equal(p.s->at, AT_REVIEW);
 		press(PRESS_ENTER);
 		assert_int_equal(p.s->at, AT_DECIDE);
-		scan_astray(i);
+		stray_scan(i);
 		assert_int_equal(p.s->at, AT_DECIDE);
 		assert_int_equal(p.s->over, OVER_NONE);
 		press(PRESS_ENTER);
@@ -66,21 +66,21 @@ static void a_stray_scan_chooses_locks_and_casts_nothing(void **state)
 
 static void scan(const char *text)
 {
-	sitter_type(&p, text);
-	sitter_press(&p, 1, PRESS_ENTER, 0);
+	ui_sim_type(&p, text);
+	ui_sim_press(&p, 1, PRESS_ENTER, 0);
 }
 
-static void a_scan_takes_the_place_of_what_was_typed(void **state)
+static void a_scan_replaces_typed_input(void **state)
 {
 	char text[32];
 
 	for (size_t typed = 1; typed <= 24; typed++) {
-		sitter_begin(&p, m, 80, 24, false);
-		sitter_code(&p, text);
+		ui_sim_begin(&p, m, 80, 24, false);
+		ui_sim_code(&p, text);
 		for (size_t i = 0; i < typed; i++)
-			sitter_press(&p, 150, PRESS_CHAR, "7K3QM9WX2RTA5HJDV8NP4CZE"[i]);
+			ui_sim_press(&p, 150, PRESS_CHAR, "7K3QM9WX2RTA5HJDV8NP4CZE"[i]);
 		assert_int_equal(p.s->typed_len, typed);
-		sitter_wait(&p, SITTER_REST_MS);
+		ui_sim_wait(&p, UI_SIM_REST_MS);
 		scan(text);
 		assert_int_equal(p.s->at, AT_BALLOT);
 	}
@@ -89,17 +89,17 @@ static void a_scan_takes_the_place_of_what_was_typed(void **state)
 /* Keys that were typed while the program was stalled arrive together, like a scan. */
 static void letters_that_come_at_once_are_kept(void **state)
 {
-	sitter_begin(&p, m, 80, 24, false);
+	ui_sim_begin(&p, m, 80, 24, false);
 	for (size_t i = 0; i < 10; i++)
-		sitter_press(&p, i < 6 ? 150 : 1, PRESS_CHAR, "7K3QM9WX2R"[i]);
+		ui_sim_press(&p, i < 6 ? 150 : 1, PRESS_CHAR, "7K3QM9WX2R"[i]);
 	assert_string_equal(p.s->typed, "7K3QM9WX2R");
 	/* The same holds for the on-screen keyboard. */
-	sitter_begin(&p, m, 80, 24, false);
+	ui_sim_begin(&p, m, 80, 24, false);
 	for (uint16_t i = 1; i <= 8; i++) {
 		if (i == 3)
-			sitter_wait(&p, SITTER_REST_MS);
-		sitter_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = i });
-		sitter_step(&p, (struct session_event){ .kind = EV_SELECT });
+			ui_sim_wait(&p, UI_SIM_REST_MS);
+		ui_sim_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = i });
+		ui_sim_step(&p, (struct session_event){ .kind = EV_SELECT });
 	}
 	assert_int_equal(p.s->typed_len, 8);
 }
@@ -109,13 +109,13 @@ static void a_scanner_may_pause(void **state)
 	char text[32];
 
 	for (size_t typed = 0; typed <= 30; typed += 6) {
-		sitter_begin(&p, m, 80, 24, false);
-		sitter_code(&p, text);
+		ui_sim_begin(&p, m, 80, 24, false);
+		ui_sim_code(&p, text);
 		for (size_t i = 0; i < typed; i++)
-			sitter_press(&p, 150, PRESS_CHAR, '7');
+			ui_sim_press(&p, 150, PRESS_CHAR, '7');
 		for (size_t i = 0; text[i] != '\0'; i++)
-			sitter_press(&p, i == 3 ? 60 : 1, PRESS_CHAR, text[i]);
-		sitter_press(&p, 1, PRESS_ENTER, 0);
+			ui_sim_press(&p, i == 3 ? 60 : 1, PRESS_CHAR, text[i]);
+		ui_sim_press(&p, 1, PRESS_ENTER, 0);
 		assert_int_equal(p.s->at, AT_BALLOT);
 	}
 }
@@ -133,7 +133,7 @@ static void a_scanner_with_another_layout_is_understood(void **state)
 	};
 
 	for (size_t i = 0; i < sizeof(typed) / sizeof(typed[0]); i++) {
-		sitter_begin(&p, m, 80, 24, false);
+		ui_sim_begin(&p, m, 80, 24, false);
 		scan(typed[i]);
 		assert_int_equal(p.s->at, AT_BALLOT);
 		assert_string_equal(p.s->proof, "4AJP");
@@ -153,25 +153,25 @@ static void a_card_can_be_scanned_at_the_first_screen(void **state)
 	char text[32];
 
 	for (size_t i = 0; i < sizeof(begins) / sizeof(begins[0]); i++) {
-		sitter_begin(&p, m, 80, 24, true);
+		ui_sim_begin(&p, m, 80, 24, true);
 		do
-			sitter_code(&p, text);
+			ui_sim_code(&p, text);
 		while (strncmp(text, begins[i], strlen(begins[i])) != 0);
-		sitter_wait(&p, SITTER_REST_MS);
-		sitter_type(&p, text);
-		sitter_press(&p, 1, PRESS_ENTER, 0);
+		ui_sim_wait(&p, UI_SIM_REST_MS);
+		ui_sim_type(&p, text);
+		ui_sim_press(&p, 1, PRESS_ENTER, 0);
 		assert_int_equal(p.s->at, AT_BALLOT);
 	}
 	/* Shortcuts still work there, even when held. */
-	sitter_begin(&p, m, 80, 24, true);
+	ui_sim_begin(&p, m, 80, 24, true);
 	key('r');
 	assert_int_equal(p.s->over, OVER_HELP);
 	key('r');
 	for (int i = 0; i < 20; i++)
-		sitter_press(&p, 33, PRESS_CHAR, '1');
-	sitter_wait(&p, SITTER_REST_MS);
+		ui_sim_press(&p, 33, PRESS_CHAR, '1');
+	ui_sim_wait(&p, UI_SIM_REST_MS);
 	assert_int_equal(p.s->at, AT_START);
-	assert_int_not_equal(sitter_focus(&p).command, CMD_START);
+	assert_int_not_equal(ui_sim_focus(&p).command, CMD_START);
 }
 
 static int setup(void **state)
@@ -179,12 +179,12 @@ static int setup(void **state)
 	if (crypto_init() != ST_OK)
 		return -1;
 	m = precinct_manifest("last");
-	return m != NULL && sitter_make(&p) ? 0 : -1;
+	return m != NULL && ui_sim_make(&p) ? 0 : -1;
 }
 
 static int teardown(void **state)
 {
-	sitter_free(&p);
+	ui_sim_free(&p);
 	manifest_free(m);
 	return 0;
 }
@@ -192,7 +192,7 @@ static int teardown(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_scan_takes_the_place_of_what_was_typed),
+		cmocka_unit_test(a_scan_replaces_typed_input),
 		cmocka_unit_test(letters_that_come_at_once_are_kept),
 		cmocka_unit_test(a_scanner_may_pause),
 		cmocka_unit_test(a_scanner_with_another_layout_is_understood),

@@ -109,7 +109,7 @@ static void sizes_and_colours_touch_nothing_else(void **state)
 	}
 }
 
-static void the_next_voter_finds_what_the_kiosk_began_with(void **state)
+static void settings_are_reset_for_the_next_voter(void **state)
 {
 	choose_somebody();
 	command(CMD_LANGUAGE);
@@ -124,7 +124,7 @@ static void the_next_voter_finds_what_the_kiosk_began_with(void **state)
 }
 
 /* Going back from the code to the language screen must not turn speech off. */
-static void who_goes_back_to_the_start_keeps_the_settings(void **state)
+static void going_back_to_the_start_keeps_the_settings(void **state)
 {
 	struct session_settings mine;
 
@@ -174,8 +174,8 @@ int main(void)
 		cmocka_unit_test(each_language_is_offered_by_its_own_name),
 		cmocka_unit_test(a_language_changes_in_the_middle_and_choices_stay),
 		cmocka_unit_test(sizes_and_colours_touch_nothing_else),
-		cmocka_unit_test(who_goes_back_to_the_start_keeps_the_settings),
-		cmocka_unit_test(the_next_voter_finds_what_the_kiosk_began_with),
+		cmocka_unit_test(going_back_to_the_start_keeps_the_settings),
+		cmocka_unit_test(settings_are_reset_for_the_next_voter),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);

@@ -20,7 +20,7 @@ static char said[1 << 16];       /* since the last event, one sentence per line 
 
 /* --- capturing speech ------------------------------------------------------------------------- */
 
-static void hear(void *ctx, const char *language, const char *text)
+static void on_sentence(void *ctx, const char *language, const char *text)
 {
 	size_t len = strlen(said);
 
@@ -33,8 +33,8 @@ static void hear(void *ctx, const char *language, const char *text)
 	(void)snprintf(said + len, sizeof(said) - len, "%s\n", text);
 }
 
-static const struct spoken_sink ear = { .emit = hear };
-static enum spoken_input hands;
+static const struct spoken_sink sink = { .emit = on_sentence };
+static enum spoken_input input;
 
 static unsigned int step(struct session_event ev)
 {
@@ -43,19 +43,19 @@ static unsigned int step(struct session_event ev)
 	ev.now_ms = ++now;
 	effects = session_step(s, &ev);
 	said[0] = '\0';
-	spoken_say(&ear, hands, s, before, screen);
+	spoken_say(&sink, input, s, before, screen);
 	*before = *s;
 	return effects;
 }
 
-static unsigned int does(enum session_event_kind kind, uint32_t number)
+static unsigned int send_event(enum session_event_kind kind, uint32_t number)
 {
 	return step((struct session_event){ .kind = kind, .number = number });
 }
 
 static unsigned int command(enum session_command c)
 {
-	return does(EV_COMMAND, c);
+	return send_event(EV_COMMAND, c);
 }
 
 static void assert_said(const char *text)
@@ -78,7 +78,7 @@ static void begin(bool has_start)
 	session_init(s, &c);
 	s->now_ms = now;
 	*before = *s;
-	(void)does(EV_SERVICE, SERVICE_READY);
+	(void)send_event(EV_SERVICE, SERVICE_READY);
 }
 
 static void found(uint16_t style, const uint8_t *live)
@@ -112,7 +112,7 @@ static void assert_speaks(const char *what, int which)
 	session_menu(s, &menu);
 	s->focus = s->over_focus = 0;
 	said[0] = '\0';
-	spoken_say(&ear, hands, s, NULL, screen);
+	spoken_say(&sink, input, s, NULL, screen);
 	if (said[0] == '\0')
 		fail_msg("%s %d says nothing", what, which);
 	if (menu.len > 0 && strstr(said, "ress ") == NULL && !session_is_typing(s))
@@ -121,7 +121,7 @@ static void assert_speaks(const char *what, int which)
 }
 
 /* Prepares a session that can show any screen: in the long last contest, after an audit. */
-static void everywhere(void)
+static void prepare_any_screen(void)
 {
 	begin(true);
 	(void)command(CMD_START);
@@ -137,36 +137,36 @@ static void everywhere(void)
 static void every_screen_message_and_ending_is_spoken(void **state)
 {
 	for (int at = 0; at < AT_COUNT; at++) {
-		everywhere();
+		prepare_any_screen();
 		s->at = (enum session_at)at;
 		assert_speaks("screen", at);
 	}
 	for (int over = OVER_NONE + 1; over < OVER_STAFF; over++) {
-		everywhere();
+		prepare_any_screen();
 		s->over = (enum session_over)over;
 		assert_speaks("question", over);
 	}
 	for (int end = 0; end < END_COUNT; end++)
 		for (int before_it = 0; before_it <= 1; before_it++) {
-			everywhere();
+			prepare_any_screen();
 			s->at = AT_END;
 			s->end = (enum session_end)end;
 			s->has_voted_before = before_it == 1;
 			assert_speaks("ending", end);
 		}
 	for (int service = 0; service < SERVICE_COUNT; service++) {
-		everywhere();
+		prepare_any_screen();
 		s->at = AT_OUT;
 		s->service = (enum session_service)service;
 		assert_speaks("service", service);
 	}
 	for (int notice = NOTICE_NONE + 1; notice < NOTICE_COUNT; notice++) {
-		everywhere();
+		prepare_any_screen();
 		*before = *s;
 		s->touched_ms++;
 		s->notice = (enum session_notice)notice;
 		said[0] = '\0';
-		spoken_say(&ear, hands, s, before, screen);
+		spoken_say(&sink, input, s, before, screen);
 		if (said[0] == '\0')
 			fail_msg("message %d is silent", notice);
 	}
@@ -190,11 +190,11 @@ static void staff_screen(void *ctx, struct screen *out)
 	                                     .text = "Pause voting" };
 }
 
-static void a_poll_worker_hears_the_desk(void **state)
+static void the_staff_screen_is_spoken(void **state)
 {
 	const struct session_staff staff = { .menu = staff_menu, .screen = staff_screen };
 
-	everywhere();
+	prepare_any_screen();
 	s->c.staff = &staff;
 	s->over = OVER_STAFF;
 	assert_speaks("the desk", 0);
@@ -204,7 +204,7 @@ static void a_poll_worker_hears_the_desk(void **state)
 
 /* --- sentences ------------------------------------------------------------------------------- */
 
-static void a_choice_is_said_before_what_is_left(void **state)
+static void a_choice_is_announced_before_the_remaining_count(void **state)
 {
 	begin(false);
 	assert_said("Type the code from your voting card");
@@ -216,45 +216,45 @@ static void a_choice_is_said_before_what_is_left(void **state)
 	assert_string_equal(said, "Contest 2 of 5\nCouncil\nChoose 2 to 3.\nThere are 5 names.\n"
 	                    "For the first name, press the down arrow.\n"
 	                    "For the next contest, press the right arrow.\n");
-	(void)does(EV_FOCUS_NEXT, 0);
+	(void)send_event(EV_FOCUS_NEXT, 0);
 	assert_string_equal(said, "Emmy Noether. 1 of 5. Not chosen.\nTo choose, press Enter.\n");
-	(void)does(EV_FOCUS_NEXT, 0);
+	(void)send_event(EV_FOCUS_NEXT, 0);
 	assert_said(". 2 of 5. Not chosen.\n");
 	assert_null(strstr(said, "To choose"));
 	(void)command(CMD_REPEAT);
 	assert_said(". 2 of 5. Not chosen.\nTo choose, press Enter.\n");
-	(void)does(EV_FOCUS_BEFORE, 0);
-	(void)does(EV_SELECT, 0);
+	(void)send_event(EV_FOCUS_BEFORE, 0);
+	(void)send_event(EV_SELECT, 0);
 	assert_string_equal(said, "Chosen: Emmy Noether.\nYou can choose 2 more.\n");
-	(void)does(EV_SELECT, 0);
+	(void)send_event(EV_SELECT, 0);
 	assert_string_equal(said, "Removed: Emmy Noether.\nYou can choose 3 more.\n");
 	/* Nothing is said twice. */
-	(void)does(EV_TICK, 0);
+	(void)send_event(EV_TICK, 0);
 	assert_string_equal(said, "");
 	(void)command(CMD_REPEAT);
 	assert_said("Contest 2 of 5\nCouncil\n");
 }
 
 /* The last name of a long contest, and then a contest that has fewer. */
-static void what_was_chosen_before_is_not_looked_for_in_the_next_contest(void **state)
+static void the_last_choice_does_not_carry_into_the_next_contest(void **state)
 {
 	begin(false);
 	found(0, NULL);
 	(void)command(CMD_YES);
 	(void)command(CMD_NEXT);
-	(void)does(EV_OPTION, 4);
+	(void)send_event(EV_OPTION, 4);
 	assert_int_equal(s->deed_option, 4);
 	while (votes_contest(s, s->place)->options_len > 4)
 		(void)command(CMD_NEXT);
 	assert_int_equal(s->at, AT_CONTEST);
-	(void)does(EV_FOCUS_BEFORE, 0);
+	(void)send_event(EV_FOCUS_BEFORE, 0);
 	assert_string_equal(said, "Help and settings\nTo choose this, press Enter.\n");
 }
 
 /* Each paragraph is a sentence of its own, and none is lost. */
 static void a_text_of_several_lines_is_spoken_to_its_end(void **state)
 {
-	everywhere();
+	prepare_any_screen();
 	s->at = AT_END;
 	s->end = END_RECORDED;
 	assert_speaks("ending", END_RECORDED);
@@ -269,26 +269,26 @@ static void points_are_counted_aloud(void **state)
 	(void)command(CMD_YES);
 	(void)command(CMD_NEXT);
 	(void)command(CMD_NEXT);
-	(void)does(EV_FOCUS_NEXT, 0);
+	(void)send_event(EV_FOCUS_NEXT, 0);
 	assert_string_equal(said, "Oak park, no points.\nTo give 1 point, press Enter.\n");
-	(void)does(EV_SELECT, 0);
+	(void)send_event(EV_SELECT, 0);
 	assert_string_equal(said, "Oak park, 1 point.\n9 are left.\n");
-	(void)does(EV_FOCUS_NEXT, 0);
+	(void)send_event(EV_FOCUS_NEXT, 0);
 	assert_string_equal(said, "Oak park, 1 point.\nTo take 1 point back, press Enter.\n");
-	(void)does(EV_SELECT, 0);
+	(void)send_event(EV_SELECT, 0);
 	assert_said("Oak park, no points.\n10 are left.\n");
 }
 
 static void letters_are_spelt(void **state)
 {
 	begin(false);
-	(void)does(EV_TYPE, 'k');
+	(void)send_event(EV_TYPE, 'k');
 	assert_string_equal(said, "K, as in kilo\n");
-	(void)does(EV_TYPE, '7');
+	(void)send_event(EV_TYPE, '7');
 	assert_string_equal(said, "7\n");
-	(void)does(EV_ERASE, 0);
+	(void)send_event(EV_ERASE, 0);
 	assert_string_equal(said, "Deleted: 7.\n");
-	(void)does(EV_TYPE, 'U');
+	(void)send_event(EV_TYPE, 'U');
 	(void)command(CMD_SUBMIT);
 	assert_said("Codes never contain a U.");
 	(void)command(CMD_SPELL);
@@ -296,41 +296,41 @@ static void letters_are_spelt(void **state)
 }
 
 /* The wrong letter is read out, and can be corrected with one key. */
-static void a_wrong_letter_is_found_and_mended_by_ear(void **state)
+static void a_wrong_letter_can_be_corrected_with_audio(void **state)
 {
 	begin(false);
-	(void)does(EV_TYPE, 'K');
-	(void)does(EV_TYPE, 'U');
-	(void)does(EV_TYPE, '7');
+	(void)send_event(EV_TYPE, 'K');
+	(void)send_event(EV_TYPE, 'U');
+	(void)send_event(EV_TYPE, '7');
 	(void)command(CMD_SUBMIT);
 	assert_string_equal(said, "Check letter 2. Codes never contain a U. Is it a V?\nYou typed:\n"
 	                    "U, as in uniform\nType the right letter now.\n");
-	(void)does(EV_TYPE, 'V');
+	(void)send_event(EV_TYPE, 'V');
 	assert_string_equal(said, "V, as in victor\n");
 	assert_string_equal(s->typed, "KV7");
-	(void)does(EV_CARET, 0);
+	(void)send_event(EV_CARET, 0);
 	assert_string_equal(said, "K, as in kilo\n");
-	(void)does(EV_CARET, 3);
+	(void)send_event(EV_CARET, 3);
 	assert_string_equal(said, "Letter 4 of 24.\n");
 	(void)command(CMD_SUBMIT);
 	assert_string_equal(said, "21 letters are missing. You typed 3 of 24.\n"
 	                    "To hear each letter, press the left arrow.\n");
 	/* The first key of the on-screen keyboard. */
-	(void)does(EV_FOCUS_NEXT, 0);
+	(void)send_event(EV_FOCUS_NEXT, 0);
 	assert_string_equal(said, "0\nTo choose, press Enter.\n");
 }
 
 /* Help is opened over a partial code, and over a complete one. */
-static void who_comes_back_to_a_code_hears_how_far_it_is(void **state)
+static void returning_to_a_code_announces_its_progress(void **state)
 {
 	begin(false);
-	(void)does(EV_TYPE, 'K');
+	(void)send_event(EV_TYPE, 'K');
 	(void)command(CMD_HELP);
 	(void)command(CMD_CLOSE);
 	assert_string_equal(said, "Type the code from your voting card\n"
 	                    "It has 24 letters and numbers.\nLetter 2 of 24.\n");
 	while (s->typed_len < 24)
-		(void)does(EV_TYPE, 'K');
+		(void)send_event(EV_TYPE, 'K');
 	(void)command(CMD_HELP);
 	(void)command(CMD_CLOSE);
 	assert_said("To check the code, press Enter.\n");
@@ -342,19 +342,19 @@ static void from_every_button_of_a_contest_the_names_are_found(void **state)
 	begin(false);
 	found(0, NULL);
 	(void)command(CMD_YES);
-	(void)does(EV_FOCUS_BEFORE, 0);
+	(void)send_event(EV_FOCUS_BEFORE, 0);
 	assert_string_equal(said, "Help and settings\nTo choose this, press Enter.\n");
 	(void)command(CMD_REPEAT);
 	assert_said("To choose this, press Enter.\nThere are 3 names.\n"
 	            "For the first name, press the down arrow 2 times.\n"
 	            "For the next contest, press the right arrow.\n");
-	(void)does(EV_FOCUS_NEXT, 0);
+	(void)send_event(EV_FOCUS_NEXT, 0);
 	assert_said("Mayor\n");
 	assert_said("For the first name, press the down arrow.\n");
 }
 
 /* The earlier ballot's number would delay the question. */
-static void who_voted_before_hears_it_without_a_number(void **state)
+static void an_earlier_vote_is_announced_without_its_number(void **state)
 {
 	static const uint8_t live[32] = { 1 };
 
@@ -377,18 +377,18 @@ static void a_contest_that_is_changed_says_where_its_names_are(void **state)
 	begin(false);
 	found(0, NULL);
 	(void)command(CMD_YES);
-	(void)does(EV_OPTION, 0);
+	(void)send_event(EV_OPTION, 0);
 	while (s->at == AT_CONTEST)
 		(void)command(CMD_NEXT);
-	(void)does(EV_EDIT, 0);
+	(void)send_event(EV_EDIT, 0);
 	assert_string_equal(said, "Contest 1 of 5\nMayor\nChoose 1.\nYou chose 1: Ada Lovelace.\n"
 	                    "To go back to the review, press Enter.\n"
 	                    "To change it, press the up arrow.\n");
-	(void)does(EV_OPTION, 0);
-	(void)does(EV_FOCUS, 3);
-	(void)does(EV_SELECT, 0);
+	(void)send_event(EV_OPTION, 0);
+	(void)send_event(EV_FOCUS, 3);
+	(void)send_event(EV_SELECT, 0);
 	assert_said("You are leaving this contest blank.\n");
-	(void)does(EV_FOCUS, 0);
+	(void)send_event(EV_FOCUS, 0);
 	(void)command(CMD_SPELL);
 	assert_said("A, as in alfa.\nD, as in delta.\nA, as in alfa.\nBlank.\nL, as in lima.\n");
 }
@@ -414,17 +414,17 @@ static void help_names_a_key_for_everything(void **state)
 	assert_said("For help, or a slower voice, press F1.\n");
 }
 
-static void who_is_silent_is_called_twice(void **state)
+static void an_idle_voter_is_warned_twice(void **state)
 {
 	begin(false);
 	found(0, NULL);
 	now += SESSION_IDLE_MS;
-	(void)does(EV_TICK, 0);
+	(void)send_event(EV_TICK, 0);
 	assert_string_equal(said, "Are you still there?\nPress any key.\n");
-	(void)does(EV_TICK, 0);
+	(void)send_event(EV_TICK, 0);
 	assert_string_equal(said, "");
 	now += SESSION_WARN_MS - 25000;
-	(void)does(EV_TICK, 0);
+	(void)send_event(EV_TICK, 0);
 	assert_string_equal(said, "Your choices will be deleted in 25 seconds.\nPress any key.\n");
 }
 
@@ -441,7 +441,7 @@ static void press_arrow(bool forward)
 	do
 		item = (uint16_t)((item + (forward ? 1 : menu.len - 1)) % menu.len);
 	while (menu.item[item].place == PLACE_PAGES);
-	(void)does(EV_FOCUS, item);
+	(void)send_event(EV_FOCUS, item);
 }
 
 static void press(const char *key)
@@ -462,7 +462,7 @@ static void press(const char *key)
 		else if (strncmp(key, "press Enter", 11) == 0 ||
 		         strncmp(key, "press the select switch", 23) == 0 ||
 		         strncmp(key, "press your switch", 17) == 0)
-			(void)does(EV_SELECT, 0);
+			(void)send_event(EV_SELECT, 0);
 		else
 			fail_msg("which key is that? %s", key);
 	}
@@ -472,7 +472,7 @@ static const char UNTIL[] = "press the move switch until you hear it",
                   WAIT[] = "wait until you hear it";
 
 /* Presses the key that the prompt named for this purpose. */
-static void obey(const char *purpose)
+static void press_named_key(const char *purpose)
 {
 	char text[256];
 	const char *found;
@@ -496,9 +496,9 @@ static void leave_contest(const char *purpose)
 {
 	uint16_t place = s->place;
 
-	obey(purpose);
+	press_named_key(purpose);
 	if (s->at == AT_CONTEST && s->place == place)
-		obey(purpose);
+		press_named_key(purpose);
 }
 
 /* Moves down the list until the name is spoken, and selects it. */
@@ -508,80 +508,80 @@ static void choose(const char *name)
 		assert_true(i < 40);
 		press_arrow(true);
 	}
-	(void)does(EV_SELECT, 0);
+	(void)send_event(EV_SELECT, 0);
 }
 
-static void vote_by_ear(void)
+static void vote_by_audio(void)
 {
 	begin(true);
-	obey("To start");
+	press_named_key("To start");
 	found(0, NULL);
-	obey("If yes");
-	obey("For the first name");
+	press_named_key("If yes");
+	press_named_key("For the first name");
 	assert_said("To choose, press ");
 	choose("Grace Hopper");
 	assert_said("Chosen: Grace Hopper.");
 	(void)command(CMD_REPEAT);
 	assert_said("For the next contest, ");
 	leave_contest("For the next contest");
-	obey("For the first name");
+	press_named_key("For the first name");
 	choose("Kurt");
 	choose("Sofia");
 	assert_said("You can choose 1 more.");
 	(void)command(CMD_REPEAT);
 	assert_said("Sofia Kovalevskaya. 3 of 5. Chosen.");
 	(void)command(CMD_NEXT);
-	obey("For the first one");
+	press_named_key("For the first one");
 	choose("Elm park");
 	(void)command(CMD_NEXT);
-	obey("For the answers");
+	press_named_key("For the answers");
 	choose("No");
 	leave_contest("For the next contest");
 	leave_contest("To check your ballot");
 	assert_said("Mayor:\nGrace Hopper\nCouncil:\nKurt G\xc3\xb6" "del, Sofia Kovalevskaya");
-	obey("To lock your ballot");
+	press_named_key("To lock your ballot");
 	lock_it();
 	assert_said("Your ballot is locked\nYou have not voted yet.\nTo cast your ballot, press ");
-	obey("To cast your ballot");
+	press_named_key("To cast your ballot");
 	assert_int_equal(s->at, AT_CASTING);
 	assert_int_equal(votes_of(s, 0, 2), 1);
 	assert_int_equal(votes_of(s, 1, 1), 1);
 	assert_int_equal(votes_of(s, 1, 2), 1);
 	assert_int_equal(votes_of(s, 2, 1), 1);
 	assert_int_equal(votes_of(s, 3, 1), 1);
-	(void)does(EV_CAST, 0);
+	(void)send_event(EV_CAST, 0);
 	assert_said("You have voted");
 }
 
-static void who_only_hears_votes_checks_and_casts(void **state)
+static void a_blind_voter_votes_with_the_keyboard(void **state)
 {
-	hands = INPUT_KEYS;
-	vote_by_ear();
+	input = INPUT_KEYS;
+	vote_by_audio();
 }
 
-static void so_does_who_has_two_switches(void **state)
+static void a_blind_voter_votes_with_two_switches(void **state)
 {
-	hands = INPUT_SWITCHES;
-	vote_by_ear();
-	hands = INPUT_KEYS;
+	input = INPUT_SWITCHES;
+	vote_by_audio();
+	input = INPUT_KEYS;
 }
 
-static void and_who_has_one_while_the_focus_moves_by_itself(void **state)
+static void a_blind_voter_votes_with_one_switch(void **state)
 {
-	hands = INPUT_ONE_SWITCH;
-	vote_by_ear();
-	hands = INPUT_KEYS;
+	input = INPUT_ONE_SWITCH;
+	vote_by_audio();
+	input = INPUT_KEYS;
 }
 
-static void said_again_the_check_begins_where_the_voter_is(void **state)
+static void a_repeated_review_starts_at_the_focus(void **state)
 {
 	begin(false);
 	found(1, NULL);
 	(void)command(CMD_YES);
-	(void)does(EV_OPTION, 0);
+	(void)send_event(EV_OPTION, 0);
 	(void)command(CMD_NEXT);
 	assert_said("To lock your ballot, press Enter.\nTo change it, press the up arrow.\n");
-	(void)does(EV_FOCUS, 0);
+	(void)send_event(EV_FOCUS, 0);
 	assert_string_equal(said, "Mayor:\nAda Lovelace\nTo change it, press Enter.\n");
 	(void)command(CMD_REPEAT);
 	assert_said("To change it, press Enter.\nTo lock your ballot, press the down arrow.\n");
@@ -592,7 +592,7 @@ static void after_the_lock_one_key_casts(void **state)
 	begin(false);
 	found(1, NULL);
 	(void)command(CMD_YES);
-	(void)does(EV_OPTION, 0);
+	(void)send_event(EV_OPTION, 0);
 	(void)command(CMD_NEXT);
 	(void)command(CMD_LOCK);
 	lock_it();
@@ -627,23 +627,23 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_screen_message_and_ending_is_spoken),
-		cmocka_unit_test(a_poll_worker_hears_the_desk),
-		cmocka_unit_test(a_choice_is_said_before_what_is_left),
-		cmocka_unit_test(what_was_chosen_before_is_not_looked_for_in_the_next_contest),
+		cmocka_unit_test(the_staff_screen_is_spoken),
+		cmocka_unit_test(a_choice_is_announced_before_the_remaining_count),
+		cmocka_unit_test(the_last_choice_does_not_carry_into_the_next_contest),
 		cmocka_unit_test(a_text_of_several_lines_is_spoken_to_its_end),
 		cmocka_unit_test(points_are_counted_aloud),
 		cmocka_unit_test(letters_are_spelt),
-		cmocka_unit_test(a_wrong_letter_is_found_and_mended_by_ear),
-		cmocka_unit_test(who_comes_back_to_a_code_hears_how_far_it_is),
+		cmocka_unit_test(a_wrong_letter_can_be_corrected_with_audio),
+		cmocka_unit_test(returning_to_a_code_announces_its_progress),
 		cmocka_unit_test(from_every_button_of_a_contest_the_names_are_found),
-		cmocka_unit_test(who_voted_before_hears_it_without_a_number),
+		cmocka_unit_test(an_earlier_vote_is_announced_without_its_number),
 		cmocka_unit_test(a_contest_that_is_changed_says_where_its_names_are),
 		cmocka_unit_test(help_names_a_key_for_everything),
-		cmocka_unit_test(who_is_silent_is_called_twice),
-		cmocka_unit_test(who_only_hears_votes_checks_and_casts),
-		cmocka_unit_test(so_does_who_has_two_switches),
-		cmocka_unit_test(and_who_has_one_while_the_focus_moves_by_itself),
-		cmocka_unit_test(said_again_the_check_begins_where_the_voter_is),
+		cmocka_unit_test(an_idle_voter_is_warned_twice),
+		cmocka_unit_test(a_blind_voter_votes_with_the_keyboard),
+		cmocka_unit_test(a_blind_voter_votes_with_two_switches),
+		cmocka_unit_test(a_blind_voter_votes_with_one_switch),
+		cmocka_unit_test(a_repeated_review_starts_at_the_focus),
 		cmocka_unit_test(after_the_lock_one_key_casts),
 	};
 

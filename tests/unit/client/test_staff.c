@@ -4,7 +4,7 @@
  */
 #include "common/base/file.h"
 #include "common/words/words.h"
-#include "tests/unit/lib/approved.h"
+#include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/booths.h"
 #include "tests/unit/lib/cheap_seal.h"
 #include "tests/unit/lib/printout.h"
@@ -69,7 +69,7 @@ static void run(uint32_t ms)
 	}
 }
 
-static void see(void)
+static void render(void)
 {
 	session_screen(booths_session(&b), screen);
 }
@@ -77,7 +77,7 @@ static void see(void)
 /* The text is on the screen, as title, question, line or status. */
 static bool shows(const char *text)
 {
-	see();
+	render();
 	for (uint16_t i = 0; i < screen->lines_len; i++)
 		if (strstr(screen->line[i].text, text) != NULL ||
 		    (screen->line[i].value != NULL && strstr(screen->line[i].value, text) != NULL))
@@ -89,7 +89,7 @@ static bool shows(const char *text)
 
 static void press(const char *text)
 {
-	see();
+	render();
 	for (uint16_t i = 0; i < screen->items_len; i++)
 		if (strcmp(screen->item[i].text == NULL ? "" : screen->item[i].text, text) == 0) {
 			booth_event(b.booth, &(struct session_event){ .kind = EV_FOCUS, .number = i,
@@ -108,7 +108,7 @@ static void type(const char *text)
 	booth_event(b.booth, &(struct session_event){ .kind = EV_SELECT, .now_ms = b.now });
 }
 
-static void come(void)
+static void open_staff_screen(void)
 {
 	if (booths_session(&b)->at != AT_OUT)
 		booths_command(&b, CMD_HELP);
@@ -121,10 +121,10 @@ static void come(void)
 static void nothing_is_seen_without_the_pin(void **state)
 {
 	make("pin");
-	come();
+	open_staff_screen();
 	type("730183");
 	assert_true(shows("Wrong. Try again in 1 second."));
-	see();
+	render();
 	assert_null(strstr(screen->field, "7"));
 	/* Input during the delay is ignored. */
 	type("730182");
@@ -136,7 +136,7 @@ static void nothing_is_seen_without_the_pin(void **state)
 	/* Returning needs the PIN again. */
 	press("Back to voters");
 	assert_int_equal(booths_session(&b)->over, OVER_NONE);
-	come();
+	open_staff_screen();
 	assert_int_equal(staff->at, STAFF_PIN);
 	type("730182");
 	run(SESSION_IDLE_MS + 1000);
@@ -146,28 +146,28 @@ static void nothing_is_seen_without_the_pin(void **state)
 }
 
 /* A poll worker typed the PIN, and was called away. */
-static void a_pin_that_was_left_there_opens_nothing(void **state)
+static void an_abandoned_pin_is_cleared(void **state)
 {
 	make("typed");
-	come();
+	open_staff_screen();
 	for (const char *c = "730182"; *c != '\0'; c++)
 		booth_event(b.booth, &(struct session_event){ .kind = EV_TYPE, .now_ms = b.now,
 		                                              .number = (unsigned char)*c });
 	run(SESSION_IDLE_MS + 1000);
 	assert_int_equal(booths_session(&b)->over, OVER_NONE);
-	come();
-	see();
+	open_staff_screen();
+	render();
 	assert_string_equal(screen->field, "");
 	booth_event(b.booth, &(struct session_event){ .kind = EV_SELECT, .now_ms = b.now });
 	assert_int_equal(staff->at, STAFF_PIN);
 	end();
 }
 
-static void the_report_says_what_is_amiss(void **state)
+static void the_report_lists_failed_checks(void **state)
 {
 	make("report");
 	run(70000);
-	come();
+	open_staff_screen();
 	type("730182");
 	assert_int_equal(staff->checks.check[CHECK_LINE].colour, READY_GOOD);
 	assert_string_equal(staff->checks.check[CHECK_LINE].text, "4 of 4 servers");
@@ -190,7 +190,7 @@ static void the_report_says_what_is_amiss(void **state)
 static void while_voting_is_paused_nobody_begins(void **state)
 {
 	make("pause");
-	come();
+	open_staff_screen();
 	type("730182");
 	press("Pause voting");
 	run(200);
@@ -200,7 +200,7 @@ static void while_voting_is_paused_nobody_begins(void **state)
 	run(200);
 	assert_int_equal(booths_session(&b)->at, AT_OUT);
 	assert_int_equal(booths_session(&b)->service, SERVICE_PAUSED);
-	come();
+	open_staff_screen();
 	type("730182");
 	press("Resume voting");
 	press("Back to voters");
@@ -209,7 +209,7 @@ static void while_voting_is_paused_nobody_begins(void **state)
 	end();
 }
 
-static void a_ballot_that_was_left_alone_can_only_be_made_void(void **state)
+static void staff_can_only_void_an_abandoned_ballot(void **state)
 {
 	make("left");
 	booths_enter(&b, 0);
@@ -219,7 +219,7 @@ static void a_ballot_that_was_left_alone_can_only_be_made_void(void **state)
 	booths_command(&b, CMD_STAFF);
 	type("730182");
 	assert_int_equal(staff->at, STAFF_LEFT);
-	see();
+	render();
 	for (uint16_t i = 0; i < screen->items_len; i++)
 		assert_int_not_equal(screen->item[i].command, CMD_CAST);
 	press("Cancel this ballot");
@@ -232,7 +232,7 @@ static void a_ballot_that_was_left_alone_can_only_be_made_void(void **state)
 }
 
 /* Opening the staff screen must not bypass the check of the voter's card. */
-static void a_ballot_that_was_left_alone_stays_covered(void **state)
+static void an_abandoned_ballot_stays_hidden(void **state)
 {
 	make("covered");
 	booths_enter(&b, 0);
@@ -253,7 +253,7 @@ static void a_ballot_that_was_left_alone_stays_covered(void **state)
 	end();
 }
 
-static void a_slip_that_is_stuck_comes_by_the_poll_workers_hand(void **state)
+static void staff_can_reprint_a_stuck_slip(void **state)
 {
 	static const enum session_command ends[] = { CMD_CAST, CMD_TEST };
 	static const char *const names[] = { "stuck-cast", "stuck-test" };
@@ -268,7 +268,7 @@ static void a_slip_that_is_stuck_comes_by_the_poll_workers_hand(void **state)
 		booths_command(&b, ends[i]);
 		run(3000);
 		assert_true(shows("slip has not"));
-		come();
+		open_staff_screen();
 		type("730182");
 		printout.next = PRINTER_DONE;
 		press("Print the last slip again");
@@ -282,7 +282,7 @@ static void a_slip_that_is_stuck_comes_by_the_poll_workers_hand(void **state)
 	has_printer = false;
 }
 
-static void after_the_close_the_kiosk_gives_its_account(void **state)
+static void the_kiosk_reports_after_the_close(void **state)
 {
 	has_printer = true;
 	make("close");
@@ -293,12 +293,12 @@ static void after_the_close_the_kiosk_gives_its_account(void **state)
 	run(2000);
 	booths_command(&b, CMD_DONE);
 	run(5000);
-	come();
+	open_staff_screen();
 	type("730182");
 	press("Print this report");
 	run(200);
 	assert_non_null(strstr(printout_last(), "cast 1, tested 0, void 0, waiting 0"));
-	see();
+	render();
 	for (uint16_t i = 0; i < screen->items_len; i++)
 		assert_string_not_equal(screen->item[i].text, "Close this machine");
 	town_block_one(&b.town, town_phase(&b.town, TX_CLOSE, town_everyone(&b.town)));
@@ -315,7 +315,7 @@ static void after_the_close_the_kiosk_gives_its_account(void **state)
 }
 
 /* Draws the screen in each language and size, and compares English with its snapshot. */
-static void approve(const char *name)
+static void check_snapshot(const char *name)
 {
 	static const uint16_t size[][2] = { { 40, 12 }, { 80, 24 }, { 120, 33 } };
 	const char **tag = &b.town.m->languages[0];
@@ -323,11 +323,11 @@ static void approve(const char *name)
 	for (size_t l = 0; (*tag = words_language(l)) != NULL; l++) {
 		(void)snprintf(staff->checks.check[CHECK_PAPER].text, CHECK_TEXT, "%s",
 		               words_in(*tag, "nearly empty"));
-		see();
+		render();
 		for (size_t i = 0; i < sizeof(size) / sizeof(size[0]); i++) {
-			(void)approved_sheet(screen, size[i][0], size[i][1]);
+			(void)snapshot_render(screen, size[i][0], size[i][1]);
 			if (l == 0)
-				approved_compare(name, size[i][0], size[i][1]);
+				snapshot_compare(name, size[i][0], size[i][1]);
 		}
 	}
 	*tag = "en";
@@ -346,22 +346,22 @@ static void make_report(void)
 	staff->checks.health.waiting = 1;
 }
 
-static void its_screens_are_as_approved(void **state)
+static void the_screens_match_their_snapshots(void **state)
 {
 	has_printer = true;
 	make("looks");
-	come();
-	approve("staff-pin");
+	open_staff_screen();
+	check_snapshot("staff-pin");
 	type("730182");
 	make_report();
-	approve("staff");
+	check_snapshot("staff");
 	press("Back to voters");
 	booths_enter(&b, 0);
 	booths_choose_and_lock(&b, 1);
 	run(SESSION_CALL_MS + SESSION_WARN_MS + 200);
 	booths_command(&b, CMD_STAFF);
 	type("730182");
-	approve("staff-left");
+	check_snapshot("staff-left");
 	end();
 	has_printer = false;
 }
@@ -371,7 +371,7 @@ static void its_screens_are_as_approved(void **state)
 static char said[1 << 13];   /* since the last event */
 static struct session *heard;
 
-static void hear(void *ctx, const char *language, const char *text)
+static void on_sentence(void *ctx, const char *language, const char *text)
 {
 	size_t len = strlen(said);
 
@@ -380,37 +380,37 @@ static void hear(void *ctx, const char *language, const char *text)
 	(void)snprintf(said + len, sizeof(said) - len, "%s\n", text);
 }
 
-static void listen(void)
+static void capture_speech(void)
 {
-	static const struct spoken_sink ear = { .emit = hear };
+	static const struct spoken_sink sink = { .emit = on_sentence };
 
 	said[0] = '\0';
-	spoken_say(&ear, INPUT_KEYS, booths_session(&b), heard, screen);
+	spoken_say(&sink, INPUT_KEYS, booths_session(&b), heard, screen);
 	*heard = *booths_session(&b);
 }
 
 /* A voter may have the headphones on while the poll worker types. */
-static void it_can_be_heard_but_not_the_pin(void **state)
+static void everything_but_the_pin_is_spoken(void **state)
 {
 	heard = calloc(1, sizeof(*heard));
 	assert_non_null(heard);
 	make("heard");
 	*heard = *booths_session(&b);
-	come();
-	listen();
+	open_staff_screen();
+	capture_speech();
 	assert_non_null(strstr(said, "Poll worker: type the PIN"));
 	for (const char *at = "730182"; *at != '\0'; at++) {
 		press((char[]){ *at, '\0' });
-		listen();
+		capture_speech();
 		assert_string_equal(said, "");
 	}
 	booth_event(b.booth, &(struct session_event){ .kind = EV_FOCUS, .number = 0,
 	                                              .now_ms = b.now });
 	booth_event(b.booth, &(struct session_event){ .kind = EV_SELECT, .now_ms = b.now });
-	listen();
+	capture_speech();
 	assert_non_null(strstr(said, "The polls are open."));
 	press("Pause voting");
-	listen();
+	capture_speech();
 	assert_non_null(strstr(said, "Voting is paused."));
 	end();
 	free(heard);
@@ -436,12 +436,12 @@ static void a_letter_that_no_font_has_is_in_the_report(void **state)
 	lacks = "山";
 	make("letter");
 	lacks = NULL;
-	come();
+	open_staff_screen();
 	type("730182");
 	assert_true(shows("a name contains 山, which no font can show"));
 	end();
 	make("letters");
-	come();
+	open_staff_screen();
 	type("730182");
 	assert_false(shows("no font has"));
 	end();
@@ -452,15 +452,15 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(nothing_is_seen_without_the_pin),
 		cmocka_unit_test(a_letter_that_no_font_has_is_in_the_report),
-		cmocka_unit_test(a_pin_that_was_left_there_opens_nothing),
-		cmocka_unit_test(the_report_says_what_is_amiss),
+		cmocka_unit_test(an_abandoned_pin_is_cleared),
+		cmocka_unit_test(the_report_lists_failed_checks),
 		cmocka_unit_test(while_voting_is_paused_nobody_begins),
-		cmocka_unit_test(its_screens_are_as_approved),
-		cmocka_unit_test(it_can_be_heard_but_not_the_pin),
-		cmocka_unit_test(a_slip_that_is_stuck_comes_by_the_poll_workers_hand),
-		cmocka_unit_test(after_the_close_the_kiosk_gives_its_account),
-		cmocka_unit_test(a_ballot_that_was_left_alone_can_only_be_made_void),
-		cmocka_unit_test(a_ballot_that_was_left_alone_stays_covered),
+		cmocka_unit_test(the_screens_match_their_snapshots),
+		cmocka_unit_test(everything_but_the_pin_is_spoken),
+		cmocka_unit_test(staff_can_reprint_a_stuck_slip),
+		cmocka_unit_test(the_kiosk_reports_after_the_close),
+		cmocka_unit_test(staff_can_only_void_an_abandoned_ballot),
+		cmocka_unit_test(an_abandoned_ballot_stays_hidden),
 	};
 
 	return cmocka_run_group_tests(tests, begin, finish);

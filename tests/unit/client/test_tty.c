@@ -90,7 +90,7 @@ static int sheet(void)
 	return 0;
 }
 
-static void a_letter_has_a_likeness_in_ascii(void **state)
+static void letters_have_ascii_fallbacks(void **state)
 {
 	static const struct { const char *text; char plain; } same[] = {
 		{ "a", 'a' }, { "é", 'e' }, { "Ł", 'L' }, { "ß", 's' }, { "ṩ", 's' }, { "’", '\'' },
@@ -105,7 +105,7 @@ static void a_letter_has_a_likeness_in_ascii(void **state)
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_letter_has_a_likeness_in_ascii),
+		cmocka_unit_test(letters_have_ascii_fallbacks),
 	};
 
 	if (argc > 1 && strcmp(argv[1], "sheet") == 0)

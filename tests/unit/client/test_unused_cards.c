@@ -101,7 +101,7 @@ static void cards_with_which_somebody_voted_are_named(void **state)
 	assert_non_null(strstr(said, "SOMEBODY HAS VOTED"));
 }
 
-static void an_honest_evening_is_one_sentence(void **state)
+static void unused_cards_give_one_sentence(void **state)
 {
 	char said[4096];
 
@@ -111,7 +111,7 @@ static void an_honest_evening_is_one_sentence(void **state)
 	assert_non_null(strstr(said, "Nobody has voted with this card."));
 }
 
-static void copies_and_cards_of_nobody_are_found(void **state)
+static void duplicate_and_unknown_cards_are_reported(void **state)
 {
 	char said[4096];
 
@@ -130,7 +130,7 @@ static void a_file_from_windows_is_read(void **state)
 }
 
 /* Anybody with the codes could have forged this archive. */
-static void without_the_fingerprint_nothing_is_said(void **state)
+static void there_is_no_verdict_without_the_fingerprint(void **state)
 {
 	char said[4096];
 
@@ -152,10 +152,10 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(cards_with_which_somebody_voted_are_named),
-		cmocka_unit_test(an_honest_evening_is_one_sentence),
-		cmocka_unit_test(copies_and_cards_of_nobody_are_found),
+		cmocka_unit_test(unused_cards_give_one_sentence),
+		cmocka_unit_test(duplicate_and_unknown_cards_are_reported),
 		cmocka_unit_test(a_file_from_windows_is_read),
-		cmocka_unit_test(without_the_fingerprint_nothing_is_said),
+		cmocka_unit_test(there_is_no_verdict_without_the_fingerprint),
 		cmocka_unit_test(while_people_vote_no_card_is_read),
 	};
 

@@ -108,7 +108,7 @@ static void forget(void *ctx)
 }
 
 /* Processes and shows all pending events, as run.c does. */
-static void goes_on(void)
+static void process_events(void)
 {
 	struct session_event ev;
 
@@ -124,7 +124,7 @@ static void press(enum session_event_kind kind, uint32_t number)
 {
 	pressed = (struct session_event){ .kind = kind, .number = number };
 	has_pressed = true;
-	goes_on();
+	process_events();
 }
 
 static enum status begin(void)
@@ -157,19 +157,19 @@ static void end(void)
 
 /* --- tests ----------------------------------------------------------------------------------- */
 
-static void headphones_begin_it_and_end_it(void **state)
+static void headphones_start_and_stop_speech(void **state)
 {
 	assert_int_equal(begin(), ST_OK);
-	goes_on();
+	process_events();
 	assert_string_equal(asked(), "");
 	answers("jack in\n");
-	goes_on();
+	process_events();
 	assert_true(s->set.speaks);
 	assert_non_null(strstr(asked(), "say\ten\tTo start, press Enter.\n"));
 	press(EV_COMMAND, CMD_HIDE);
 	assert_true(s->set.is_hidden);
 	answers("jack out\n");
-	goes_on();
+	process_events();
 	assert_false(s->set.speaks);
 	assert_false(s->set.is_hidden);
 	assert_non_null(strstr(asked(), "stop\n"));
@@ -183,7 +183,7 @@ static void headphones_that_stay_plugged_in_speak_to_the_next_voter(void **state
 
 	assert_int_equal(begin(), ST_OK);
 	answers("jack in\n");
-	goes_on();
+	process_events();
 	assert_true(s->set.speaks);
 	now += SESSION_IDLE_MS + SESSION_WARN_MS;
 	tick.now_ms = now;
@@ -191,13 +191,13 @@ static void headphones_that_stay_plugged_in_speak_to_the_next_voter(void **state
 	assert_false(s->set.speaks);
 	face.show(face.ctx, s);
 	(void)asked();
-	goes_on();
+	process_events();
 	assert_true(s->set.speaks);
 	assert_non_null(strstr(asked(), "To start, press Enter."));
 	end();
 }
 
-static void so_does_a_key(void **state)
+static void a_key_starts_and_stops_speech(void **state)
 {
 	assert_int_equal(begin(), ST_OK);
 	press(EV_COMMAND, CMD_MUTE);
@@ -220,7 +220,7 @@ static void without_headphones_nobody_hears_a_choice(void **state)
 {
 	assert_int_equal(begin(), ST_OK);
 	answers("jack out\n");
-	goes_on();
+	process_events();
 	press(EV_COMMAND, CMD_MUTE);
 	assert_string_equal(asked(), "stop\nsay\ten\tPlease plug in headphones.\n");
 	press(EV_COMMAND, CMD_HIDE);
@@ -228,7 +228,7 @@ static void without_headphones_nobody_hears_a_choice(void **state)
 	press(EV_SELECT, 0);
 	assert_string_equal(asked(), "");
 	answers("jack in\n");
-	goes_on();
+	process_events();
 	assert_non_null(strstr(asked(), "Type the code from your voting card"));
 	end();
 }
@@ -260,7 +260,7 @@ static void a_new_key_ends_the_old_sentence(void **state)
 }
 
 /* voter-voice has stopped reading, and its socket is full. */
-static void nobody_waits_for_a_voice_that_hangs(void **state)
+static void a_hung_speech_process_does_not_block(void **state)
 {
 	unsigned int before;
 
@@ -276,7 +276,7 @@ static void nobody_waits_for_a_voice_that_hangs(void **state)
 }
 
 /* A long ballot exceeds the socket's buffer, so the rest is sent as the process reads. */
-static void a_voice_that_is_busy_says_all_the_same_to_the_end(void **state)
+static void a_slow_speech_process_gets_everything(void **state)
 {
 	static char heard[1 << 16];
 	unsigned int before;
@@ -286,7 +286,7 @@ static void a_voice_that_is_busy_says_all_the_same_to_the_end(void **state)
 	assert_int_equal(begin(), ST_OK);
 	press(EV_COMMAND, CMD_MUTE);
 	for (const char *more = asked(); more[0] != '\0'; more = asked())
-		goes_on();
+		process_events();
 	before = started;
 	s->at = AT_REVIEW;
 	for (uint16_t i = 0; i < 30; i++)   /* too many choices, to get a long text */
@@ -294,7 +294,7 @@ static void a_voice_that_is_busy_says_all_the_same_to_the_end(void **state)
 	press(EV_COMMAND, CMD_REPEAT);
 	for (const char *more = asked(); more[0] != '\0'; more = asked()) {
 		len += (size_t)snprintf(heard + len, sizeof(heard) - len, "%s", more);
-		goes_on();
+		process_events();
 	}
 	has_small_socket = false;
 	assert_int_equal(started, before);
@@ -305,20 +305,20 @@ static void a_voice_that_is_busy_says_all_the_same_to_the_end(void **state)
 	end();
 }
 
-static void what_one_voter_heard_is_gone_before_the_next(void **state)
+static void speech_is_wiped_between_voters(void **state)
 {
 	unsigned int before;
 
 	assert_int_equal(begin(), ST_OK);
 	answers("jack in\n");
-	goes_on();
+	process_events();
 	before = started;
 	face.forget(face.ctx);
 	assert_int_equal(started, before + 1);
 	end();
 }
 
-static void a_locked_ballot_that_is_left_calls_somebody(void **state)
+static void an_abandoned_locked_ballot_calls_staff(void **state)
 {
 	assert_int_equal(begin(), ST_OK);
 	s->over = OVER_CALL;
@@ -395,15 +395,15 @@ static int teardown(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(headphones_begin_it_and_end_it),
+		cmocka_unit_test(headphones_start_and_stop_speech),
 		cmocka_unit_test(headphones_that_stay_plugged_in_speak_to_the_next_voter),
-		cmocka_unit_test(so_does_a_key),
+		cmocka_unit_test(a_key_starts_and_stops_speech),
 		cmocka_unit_test(without_headphones_nobody_hears_a_choice),
 		cmocka_unit_test(a_new_key_ends_the_old_sentence),
-		cmocka_unit_test(nobody_waits_for_a_voice_that_hangs),
-		cmocka_unit_test(a_voice_that_is_busy_says_all_the_same_to_the_end),
-		cmocka_unit_test(what_one_voter_heard_is_gone_before_the_next),
-		cmocka_unit_test(a_locked_ballot_that_is_left_calls_somebody),
+		cmocka_unit_test(a_hung_speech_process_does_not_block),
+		cmocka_unit_test(a_slow_speech_process_gets_everything),
+		cmocka_unit_test(speech_is_wiped_between_voters),
+		cmocka_unit_test(an_abandoned_locked_ballot_calls_staff),
 		cmocka_unit_test(names_have_the_voice_of_the_first_language_where_there_is_one),
 		cmocka_unit_test(a_machine_without_sound_says_so),
 	};

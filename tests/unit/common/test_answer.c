@@ -30,7 +30,7 @@ static bool answers(const char *typed, enum status wanted)
 }
 
 /* At "Come to the laptop, and press Enter", some people type their secret words at once. */
-static void secret_words_answer_nothing_else(void **state)
+static void secret_words_are_not_taken_as_an_answer(void **state)
 {
 	struct passphrase *words = mem_secret_alloc(sizeof(*words));
 	char typed[TALK_LINE];
@@ -60,7 +60,7 @@ static unsigned int picks(const char *typed, const char *behind)
 	return which;
 }
 
-static void one_of_several_words_is_known_with_what_stands_behind_it(void **state)
+static void a_keyword_may_have_an_argument(void **state)
 {
 	assert_int_equal(picks("\n", ""), 0);
 	assert_int_equal(picks("Vote.\n", ""), 2);
@@ -69,7 +69,7 @@ static void one_of_several_words_is_known_with_what_stands_behind_it(void **stat
 	assert_int_equal(picks("take out Seán Lee\n", "Seán Lee"), 4);
 }
 
-static void what_is_no_word_of_the_question_is_asked_again(void **state)
+static void an_unknown_word_repeats_the_question(void **state)
 {
 	assert_int_equal(picks("votes\nto vote\n4\nvote\n", ""), 2);
 	assert_int_equal(picks("take\n\n", ""), 0);
@@ -96,7 +96,7 @@ static void whatever_else_is_typed_decides_nothing(void **state)
 }
 
 /* A key was held, or a whole page was pasted. */
-static void what_does_not_fit_answers_no_other_question(void **state)
+static void overlong_input_does_not_answer_the_next_question(void **state)
 {
 	char typed[1024];
 
@@ -105,7 +105,7 @@ static void what_does_not_fit_answers_no_other_question(void **state)
 	assert_false(answers(typed, ST_OK));
 }
 
-static void a_number_is_known_with_what_people_put_behind_it(void **state)
+static void a_number_may_have_trailing_characters(void **state)
 {
 	static const char *const NONE[] = { "", "two", "2 3", "1h", "1 hour", "-1", "9999999999" };
 	unsigned long number;
@@ -152,11 +152,11 @@ int main(void)
 		cmocka_unit_test(a_word_is_known_however_it_is_typed),
 		cmocka_unit_test(enter_alone_is_not_the_word),
 		cmocka_unit_test(whatever_else_is_typed_decides_nothing),
-		cmocka_unit_test(secret_words_answer_nothing_else),
-		cmocka_unit_test(one_of_several_words_is_known_with_what_stands_behind_it),
-		cmocka_unit_test(what_is_no_word_of_the_question_is_asked_again),
-		cmocka_unit_test(what_does_not_fit_answers_no_other_question),
-		cmocka_unit_test(a_number_is_known_with_what_people_put_behind_it),
+		cmocka_unit_test(secret_words_are_not_taken_as_an_answer),
+		cmocka_unit_test(a_keyword_may_have_an_argument),
+		cmocka_unit_test(an_unknown_word_repeats_the_question),
+		cmocka_unit_test(overlong_input_does_not_answer_the_next_question),
+		cmocka_unit_test(a_number_may_have_trailing_characters),
 		cmocka_unit_test(a_file_is_found_as_file_managers_name_it),
 	};
 

@@ -35,7 +35,7 @@ static void holds(size_t row, unsigned int column, enum cell_kind kind, const ch
 /* --- text files ------------------------------------------------------------------------------ */
 
 /* "Nr;Name;Bezirk", "1;Müller;Süd" as different countries and programs save it. */
-static void a_text_is_read_as_every_country_saves_it(void **state)
+static void regional_csv_variants_are_read(void **state)
 {
 	static const struct {
 		const char *text;
@@ -75,7 +75,7 @@ static void a_text_is_read_as_every_country_saves_it(void **state)
 	}
 }
 
-static void quotation_marks_hold_signs_and_ends_of_lines(void **state)
+static void quotes_protect_delimiters_and_newlines(void **state)
 {
 	static const char TEXT[] = "sep=,\na,\"b, \"\"c\"\"\r\nd\",5\" pipe\n1,2,\n";
 
@@ -88,7 +88,7 @@ static void quotation_marks_hold_signs_and_ends_of_lines(void **state)
 }
 
 /* Stray quotation marks in two names must not turn the rows between them into one cell. */
-static void a_mark_that_is_not_closed_swallows_no_rows(void **state)
+static void an_unclosed_quote_loses_no_rows(void **state)
 {
 	static const char TEXT[] = "No;Name;Ward\n1;\"Ann;n\n2;Bob;n\n3;\"Cy\";n\n4;Di;n\n";
 
@@ -97,7 +97,7 @@ static void a_mark_that_is_not_closed_swallows_no_rows(void **state)
 }
 
 /* The marks are balanced, so a naive parser would lose the row of Cy. */
-static void two_stray_marks_swallow_nobody(void **state)
+static void two_stray_quotes_lose_no_rows(void **state)
 {
 	static const char TEXT[] = "No;Name;Ward\n1;Ann;n\n2;\"Bob;n\n3;Cy\";n\n4;Di;n\n";
 	static const char LINES[] = "No;Name;Home\n1;Ann;\"High St 1\nTown; North\"\n2;Bob;x\n";
@@ -128,7 +128,7 @@ static void an_address_may_have_two_lines(void **state)
 	}
 }
 
-static void decimal_commas_are_no_columns(void **state)
+static void decimal_commas_are_not_delimiters(void **state)
 {
 	static const char TEXT[] = "Nr;Gewicht\n1;12,5\n2;13,5\n3;14,5\n";
 
@@ -137,7 +137,7 @@ static void decimal_commas_are_no_columns(void **state)
 	book_free(&book);
 }
 
-static void what_is_no_table_is_refused_by_its_cause(void **state)
+static void other_files_are_refused_with_a_reason(void **state)
 {
 	char wide[600];
 
@@ -200,7 +200,7 @@ static enum status read_sheet(const char *sheet, const char *said)
 	return st;
 }
 
-static void a_workbook_gives_what_its_cells_mean(void **state)
+static void xlsx_cells_are_read_by_type(void **state)
 {
 	assert_int_equal(read_sheet(
 		"<worksheet><sheetData><row r='2'><c r='A2' t='s'><v>1</v></c><c r='C2' s='1'><v>12</v></c>"
@@ -338,7 +338,7 @@ static void text_that_is_partly_crossed_out_is_known(void **state)
 }
 
 /* An encrypted OpenDocument file keeps its parts' names, and marks them as encrypted. */
-static void a_workbook_with_a_password_is_not_damaged(void **state)
+static void an_encrypted_workbook_is_not_called_damaged(void **state)
 {
 	const struct zip_member parts[] = {
 		{ "content.xml", "\x17\x03 nothing that anybody could read" },
@@ -352,7 +352,7 @@ static void a_workbook_with_a_password_is_not_damaged(void **state)
 	free(file);
 }
 
-static void a_workbook_that_is_none_is_refused(void **state)
+static void a_malformed_workbook_is_refused(void **state)
 {
 	static const char *const BAD[] = {
 		"<worksheet><row r='1'><c t='s'><v>4</v></c></row></worksheet>",   /* index out of range */
@@ -382,7 +382,7 @@ static enum status swallow(void *ctx, const void *bytes, size_t len)
 }
 
 /* The total unpacked size is bounded, however small the file is. */
-static void what_unpacks_without_end_is_refused(void **state)
+static void a_zip_bomb_is_refused(void **state)
 {
 	char *blanks = malloc(1 << 20);
 	struct zip_member bomb = { "a", blanks };
@@ -407,7 +407,7 @@ static void what_unpacks_without_end_is_refused(void **state)
 	free(file);
 }
 
-static void an_open_document_gives_the_same(void **state)
+static void ods_cells_are_read_like_xlsx(void **state)
 {
 	static const char TEXT[] =
 		"<d xmlns:t='t' xmlns:x='x' xmlns:o='o'><t:table t:name='Voters'>"
@@ -490,7 +490,7 @@ static void numbers_are_plain_decimals(void **state)
 	}
 }
 
-static void days_are_days_in_both_calendars_of_excel(void **state)
+static void both_excel_date_systems_are_read(void **state)
 {
 	static const struct value_display DAY = { .has_day = true };
 	char out[VALUE_BYTES];
@@ -514,24 +514,24 @@ static void days_are_days_in_both_calendars_of_excel(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_text_is_read_as_every_country_saves_it),
-		cmocka_unit_test(quotation_marks_hold_signs_and_ends_of_lines),
-		cmocka_unit_test(a_mark_that_is_not_closed_swallows_no_rows),
-		cmocka_unit_test(two_stray_marks_swallow_nobody),
+		cmocka_unit_test(regional_csv_variants_are_read),
+		cmocka_unit_test(quotes_protect_delimiters_and_newlines),
+		cmocka_unit_test(an_unclosed_quote_loses_no_rows),
+		cmocka_unit_test(two_stray_quotes_lose_no_rows),
 		cmocka_unit_test(an_address_may_have_two_lines),
 		cmocka_unit_test(text_that_is_partly_crossed_out_is_known),
-		cmocka_unit_test(decimal_commas_are_no_columns),
-		cmocka_unit_test(what_is_no_table_is_refused_by_its_cause),
-		cmocka_unit_test(a_workbook_gives_what_its_cells_mean),
+		cmocka_unit_test(decimal_commas_are_not_delimiters),
+		cmocka_unit_test(other_files_are_refused_with_a_reason),
+		cmocka_unit_test(xlsx_cells_are_read_by_type),
 		cmocka_unit_test(a_cell_shows_its_number_as_its_format_says),
 		cmocka_unit_test(rows_that_are_crossed_out_are_known),
-		cmocka_unit_test(a_workbook_with_a_password_is_not_damaged),
-		cmocka_unit_test(a_workbook_that_is_none_is_refused),
-		cmocka_unit_test(what_unpacks_without_end_is_refused),
-		cmocka_unit_test(an_open_document_gives_the_same),
+		cmocka_unit_test(an_encrypted_workbook_is_not_called_damaged),
+		cmocka_unit_test(a_malformed_workbook_is_refused),
+		cmocka_unit_test(a_zip_bomb_is_refused),
+		cmocka_unit_test(ods_cells_are_read_like_xlsx),
 		cmocka_unit_test(a_hidden_sheet_of_an_open_document_is_known),
 		cmocka_unit_test(numbers_are_plain_decimals),
-		cmocka_unit_test(days_are_days_in_both_calendars_of_excel),
+		cmocka_unit_test(both_excel_date_systems_are_read),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -17,7 +17,7 @@
 #include "common/rules/mixing.h"
 #include "common/rules/state.h"
 #include "tests/unit/lib/acts.h"
-#include "tests/unit/lib/rites.h"
+#include "tests/unit/lib/dkg_sim.h"
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>
@@ -27,7 +27,7 @@ enum wrong {
 	WRONG_CANNOT_OPEN,     /* a confirmed trustee has no valid share */
 	WRONG_NO_RESULT,       /* t honest trustees are left, and cannot decrypt */
 	WRONG_PUBLIC,          /* t - 1 trustees know the key, with what complaints have published */
-	WRONG_HONEST_GOES,     /* a punctual honest trustee was excluded */
+	WRONG_EXCLUDED,        /* a punctual honest trustee was excluded */
 	WRONG_NO_END,          /* honest trustees cannot end a step */
 	WRONG_FALSE_LATE,      /* a late list that accuses an honest dealer was accepted */
 	WRONG_TWICE,           /* a second list in one round was accepted */
@@ -48,19 +48,19 @@ enum list { LIST_NONE, LIST_TRUE, LIST_CLEAN = LIST_TRUE, LIST_OF_ONE, LIST_OF_H
 /* One round in which all members have dealt. */
 struct round {
 	struct ceremony c;                             /* what is on the chain */
-	struct rites_move list[LIMIT_TRUSTEES][LISTS]; /* signed when the complaint step began */
+	struct dkg_sim_move list[LIMIT_TRUSTEES][LISTS]; /* signed when the complaint step began */
 	trustee_set members;
 	trustee_set opens;                             /* honest trustees with a valid share */
 	trustee_set opens_without;   /* the exclusions for `opens`; all bits: unknown */
 };
 
 static struct {
-	struct rites w;
+	struct dkg_sim w;
 	struct town *t;
 	struct prng r;
 	trustee_set liars;
 	unsigned int threshold;
-	unsigned long stories;           /* ceremonies that gave a key or failed */
+	unsigned long ceremonies;        /* ceremonies that gave a key or failed */
 	unsigned long blocks;
 	unsigned long counts;            /* elections that were held to the end */
 	unsigned long undecided;         /* too few honest trustees, and no culprit is known */
@@ -111,29 +111,29 @@ static void found(enum wrong fault)
 {
 	if (x.found[fault]++ == 0)
 		print_message("%s: %u of %u, liars 0x%x:%s\n", WRONG_NAMES[fault], x.threshold, x.t->n,
-		              x.liars, x.w.story);
+		              x.liars, x.w.trace);
 }
 
 /* --- transactions ----------------------------------------------------------------------------- */
 
 typedef struct town_tx (*sayer)(unsigned int trustee, void *ctx);
 
-static void say_all(sayer say, void *ctx, trustee_set by, const char *what)
+static void submit_all(sayer say, void *ctx, trustee_set by, const char *what)
 {
-	struct rites_move moves[LIMIT_TRUSTEES], *list[LIMIT_TRUSTEES];
+	struct dkg_sim_move moves[LIMIT_TRUSTEES], *list[LIMIT_TRUSTEES];
 	size_t len = 0;
 
 	for (unsigned int i = 1; i <= x.t->n; i++) {
 		if (!trustee_in(by, i))
 			continue;
-		moves[len] = rites_move(say(i, ctx));
+		moves[len] = dkg_sim_move(say(i, ctx));
 		list[len] = &moves[len];
 		len++;
 	}
-	rites_tell(&x.w, " %s 0x%x;", what, by);
-	assert_int_equal(rites_play(&x.w, list, len), ST_OK);
+	dkg_sim_trace(&x.w, " %s 0x%x;", what, by);
+	assert_int_equal(dkg_sim_play(&x.w, list, len), ST_OK);
 	for (size_t i = 0; i < len; i++)
-		rites_move_free(&moves[i]);
+		dkg_sim_move_free(&moves[i]);
 }
 
 static struct town_tx commit(unsigned int trustee, void *ctx)
@@ -161,12 +161,12 @@ static enum status advance(trustee_set by)
 	x.t->minutes = x.t->e->now.step_time + x.t->m->dkg_min_minutes;
 	if (x.t->m->dkg_min_minutes > 0) {
 		x.t->minutes--;
-		assert_int_equal(rites_play_one(&x.w, town_phase(x.t, TX_ADVANCE, by)),
+		assert_int_equal(dkg_sim_play_one(&x.w, town_phase(x.t, TX_ADVANCE, by)),
 		                 size(by) < x.threshold ? ST_THRESHOLD : ST_EARLY);
 		x.t->minutes++;
 	}
-	st = rites_play_one(&x.w, town_phase(x.t, TX_ADVANCE, by));
-	rites_tell(&x.w, " advance 0x%x%s;", by, st == ST_OK ? "" : " refused");
+	st = dkg_sim_play_one(&x.w, town_phase(x.t, TX_ADVANCE, by));
+	dkg_sim_trace(&x.w, " advance 0x%x%s;", by, st == ST_OK ? "" : " refused");
 	return st;
 }
 
@@ -180,7 +180,7 @@ static void load(struct ceremony *c)
 /* --- checking a finished key ------------------------------------------------------------------ */
 
 /* Finds the trustees whose secret share is valid, as their own program would. */
-static void try_parts(struct round *rd)
+static void check_shares(struct round *rd)
 {
 	const struct election_params *p = x.t->e->now.params;
 	const struct dkg_deal *deals[DKG_MAX] = { NULL };
@@ -236,16 +236,16 @@ static void close_automatically_and_mix(trustee_set by)
 	const trustee_set members = mixing_first(x.t->m, by);
 
 	x.t->minutes = x.t->m->day.closes;
-	assert_int_equal(rites_play_one(&x.w, step(TX_CLOSE, nobody)), ST_OK);
-	assert_int_equal(rites_play_one(&x.w, acts_closing(x.t, NULL, 0)), ST_OK);
+	assert_int_equal(dkg_sim_play_one(&x.w, step(TX_CLOSE, nobody)), ST_OK);
+	assert_int_equal(dkg_sim_play_one(&x.w, acts_closing(x.t, NULL, 0)), ST_OK);
 	x.t->minutes += x.t->m->day.finish_minutes;
-	assert_int_equal(rites_play_one(&x.w, step(TX_END, nobody)), ST_OK);
+	assert_int_equal(dkg_sim_play_one(&x.w, step(TX_END, nobody)), ST_OK);
 	assert_int_equal(size(x.t->e->now.mixing.is.members & left()), x.threshold);
 	while (!election_is_mixed(x.t->e)) {
 		const bool is_here = trustee_in(by, mixing_next(x.t->e->now.params));
 
-		assert_int_equal(rites_play_one(&x.w, is_here ? town_layer(x.t, 0) :
-		                                town_named_mixers(x.t, 1, members, members)), ST_OK);
+		assert_int_equal(dkg_sim_play_one(&x.w, is_here ? town_layer(x.t, 0) :
+		                                  town_named_mixers(x.t, 1, members, members)), ST_OK);
 	}
 }
 
@@ -254,7 +254,7 @@ static void count_with(trustee_set by)
 {
 	static const uint32_t ADA[] = { 1, 0 };   /* a vote for Ada, or a ranking of Ada alone */
 	const bool is_mixed = manifest_has_mixed(x.t->m);
-	const struct rites_mark mark = rites_here(&x.w);
+	const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
 	unsigned int signers[LIMIT_TRUSTEES + 1] = { 0 };
 	unsigned int have = 0;
 	const uint64_t *counts;
@@ -263,21 +263,21 @@ static void count_with(trustee_set by)
 	for (unsigned int i = 1; i <= x.t->n && have < x.threshold; i++)
 		if (trustee_in(by, i))
 			signers[have++] = i;
-	assert_int_equal(rites_play_one(&x.w, town_roll(x.t, NULL, NULL, 1)), ST_OK);
-	assert_int_equal(rites_play_one(&x.w, town_device(x.t, 0)), ST_OK);
-	assert_int_equal(rites_play_one(&x.w, step(TX_OPEN, signers)), ST_OK);
+	assert_int_equal(dkg_sim_play_one(&x.w, town_roll(x.t, NULL, NULL, 1)), ST_OK);
+	assert_int_equal(dkg_sim_play_one(&x.w, town_device(x.t, 0)), ST_OK);
+	assert_int_equal(dkg_sim_play_one(&x.w, step(TX_OPEN, signers)), ST_OK);
 	assert_int_equal(ballot_setup_new(&x.t->setup, x.t->m, &x.t->e->now.keys->y, 4), ST_OK);
-	assert_int_equal(rites_play_one(&x.w, town_ballot(x.t, 0, 0, ADA, is_mixed ? 1 : 2)), ST_OK);
+	assert_int_equal(dkg_sim_play_one(&x.w, town_ballot(x.t, 0, 0, ADA, is_mixed ? 1 : 2)), ST_OK);
 	if (is_mixed) {
 		close_automatically_and_mix(by);
 	} else {
-		assert_int_equal(rites_play_one(&x.w, step(TX_CLOSE, signers)), ST_OK);
+		assert_int_equal(dkg_sim_play_one(&x.w, step(TX_CLOSE, signers)), ST_OK);
 		x.t->minutes += x.t->m->day.finish_minutes;
-		assert_int_equal(rites_play_one(&x.w, step(TX_END, signers)), ST_OK);
+		assert_int_equal(dkg_sim_play_one(&x.w, step(TX_END, signers)), ST_OK);
 	}
 	for (unsigned int i = 0; i < have; i++)
-		assert_int_equal(rites_play_one(&x.w, town_share(x.t, signers[i])), ST_OK);
-	assert_int_equal(rites_play_one(&x.w, step(TX_RESULT, signers)), ST_OK);
+		assert_int_equal(dkg_sim_play_one(&x.w, town_share(x.t, signers[i])), ST_OK);
+	assert_int_equal(dkg_sim_play_one(&x.w, step(TX_RESULT, signers)), ST_OK);
 	counts = election_result(x.t->e, &len);
 	assert_int_equal(len, is_mixed ? 0 : 2);
 	counts += is_mixed ? 1 : 0;   /* first choices follow the blank ballots */
@@ -286,7 +286,7 @@ static void count_with(trustee_set by)
 	ballot_setup_free(x.t->setup);
 	x.t->setup = NULL;
 	x.counts++;
-	rites_back(&x.w, &mark);
+	dkg_sim_undo(&x.w, &mark);
 }
 
 /* is_heard: every remaining honest trustee has sent its list, or can no longer send one. */
@@ -294,12 +294,12 @@ static void check_key(struct round *rd, bool is_heard)
 {
 	trustee_set said = election_confirmed(x.t->e), here = honest(left() & rd->members);
 
-	try_parts(rd);
+	check_shares(rd);
 	if ((honest(said) & (trustee_set)~rd->opens) != 0)
 		found(WRONG_CANNOT_OPEN);
 	if (is_public(rd))
 		found(WRONG_PUBLIC);
-	x.stories++;
+	x.ceremonies++;
 	if (!is_heard)
 		return;
 	if (size(here) < x.threshold)
@@ -323,12 +323,12 @@ static void explore_outcome(struct round *rd, trustee_set silent, trustee_set sp
 	const struct state_now *now = &x.t->e->now;
 
 	if ((honest(spoke) & now->excluded) != 0)
-		found(WRONG_HONEST_GOES);
+		found(WRONG_EXCLUDED);
 	if (now->phase == PHASE_ENROL && rd != NULL) {
 		explore_late(rd, silent, from);
 	} else if (now->phase == PHASE_FAILED) {
 		assert_true(size(left()) < x.threshold);
-		x.stories++;
+		x.ceremonies++;
 	} else {
 		assert_int_equal(now->phase, PHASE_COMMIT);
 		explore_round();
@@ -337,29 +337,29 @@ static void explore_outcome(struct round *rd, trustee_set silent, trustee_set sp
 
 static void play_late(struct round *rd, trustee_set silent, unsigned int i, enum list which)
 {
-	const struct rites_mark mark = rites_here(&x.w);
-	struct rites_move *move = &rd->list[i - 1][which];
+	const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
+	struct dkg_sim_move *move = &rd->list[i - 1][which];
 
-	if (move->tx.wire == NULL || rites_play(&x.w, &move, 1) != ST_OK)
+	if (move->tx.wire == NULL || dkg_sim_play(&x.w, &move, 1) != ST_OK)
 		return;
-	rites_tell(&x.w, " late %u:%u;", i, which);
+	dkg_sim_trace(&x.w, " late %u:%u;", i, which);
 	if (which == LIST_OF_ONE || which == LIST_OF_HONEST)
 		found(WRONG_FALSE_LATE);
 	explore_outcome(rd, silent & (trustee_set)~one(i), honest(rd->members), i + 1);
-	rites_back(&x.w, &mark);
+	dkg_sim_undo(&x.w, &mark);
 }
 
 /* A trustee cannot replace a list that it has sent. */
 static void try_again(struct round *rd, trustee_set spoke)
 {
-	const struct rites_mark mark = rites_here(&x.w);
+	const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
 
 	for (unsigned int i = 1; i <= x.t->n; i++) {
-		struct rites_move *move = &rd->list[i - 1][LIST_TRUE];
+		struct dkg_sim_move *move = &rd->list[i - 1][LIST_TRUE];
 
-		if (trustee_in(spoke, i) && rites_play(&x.w, &move, 1) == ST_OK)
+		if (trustee_in(spoke, i) && dkg_sim_play(&x.w, &move, 1) == ST_OK)
 			found(WRONG_TWICE);
-		rites_back(&x.w, &mark);
+		dkg_sim_undo(&x.w, &mark);
 	}
 }
 
@@ -369,13 +369,13 @@ static void explore_late(struct round *rd, trustee_set silent, unsigned int from
 	bool is_heard = true;
 
 	for (unsigned int i = 1; i <= x.t->n; i++) {
-		const struct rites_mark mark = rites_here(&x.w);
-		struct rites_move *move = &rd->list[i - 1][LIST_TRUE];
+		const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
+		struct dkg_sim_move *move = &rd->list[i - 1][LIST_TRUE];
 
-		if (!trustee_in(honest(silent), i) || rites_play(&x.w, &move, 1) != ST_OK)
+		if (!trustee_in(honest(silent), i) || dkg_sim_play(&x.w, &move, 1) != ST_OK)
 			continue;
 		is_heard = false;
-		rites_back(&x.w, &mark);
+		dkg_sim_undo(&x.w, &mark);
 	}
 	check_key(rd, is_heard);
 	if (is_heard)
@@ -414,18 +414,18 @@ static void make_lists(struct round *rd)
 	trustee_set good = honest(rd->members), liars = rd->members & x.liars;
 
 	for (unsigned int i = 1; i <= x.t->n; i++) {
-		struct rites_move *list = rd->list[i - 1];
+		struct dkg_sim_move *list = rd->list[i - 1];
 
 		if (trustee_in(good, i))
-			list[LIST_TRUE] = rites_move(town_complain(x.t, i));
+			list[LIST_TRUE] = dkg_sim_move(town_complain(x.t, i));
 		if (!trustee_in(liars, i))
 			continue;
-		list[LIST_CLEAN] = rites_move(confirm(i));
-		list[LIST_OF_ONE] = rites_move(complain_of(rd, i, without(good, size(good) - 1, 0)));
+		list[LIST_CLEAN] = dkg_sim_move(confirm(i));
+		list[LIST_OF_ONE] = dkg_sim_move(complain_of(rd, i, without(good, size(good) - 1, 0)));
 		if (size(good) > 1)
-			list[LIST_OF_HONEST] = rites_move(complain_of(rd, i, good));
+			list[LIST_OF_HONEST] = dkg_sim_move(complain_of(rd, i, good));
 		if (size(liars) > 1)
-			list[LIST_OF_LIARS] = rites_move(complain_of(rd, i, liars & (trustee_set)~one(i)));
+			list[LIST_OF_LIARS] = dkg_sim_move(complain_of(rd, i, liars & (trustee_set)~one(i)));
 	}
 }
 
@@ -433,36 +433,36 @@ static void free_lists(struct round *rd)
 {
 	for (unsigned int i = 0; i < x.t->n; i++)
 		for (enum list k = LIST_TRUE; k < LISTS; k++)
-			rites_move_free(&rd->list[i][k]);
+			dkg_sim_move_free(&rd->list[i][k]);
 }
 
 /* Submits these lists in time, and then advances the step. */
 static void play_lists(struct round *rd, const enum list which[LIMIT_TRUSTEES])
 {
-	const struct rites_mark mark = rites_here(&x.w);
-	struct rites_move *moves[LIMIT_TRUSTEES];
+	const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
+	struct dkg_sim_move *moves[LIMIT_TRUSTEES];
 	trustee_set spoke = 0, here;
 	size_t len = 0;
 	enum status st = ST_OK;
 
-	rites_tell(&x.w, " lists");
+	dkg_sim_trace(&x.w, " lists");
 	for (unsigned int i = 1; i <= x.t->n; i++) {
 		if (which[i - 1] == LIST_NONE)
 			continue;
 		spoke |= one(i);
-		rites_tell(&x.w, " %u:%u", i, which[i - 1]);
+		dkg_sim_trace(&x.w, " %u:%u", i, which[i - 1]);
 		moves[len++] = &rd->list[i - 1][which[i - 1]];
 	}
-	rites_tell(&x.w, ";");
+	dkg_sim_trace(&x.w, ";");
 	here = spoke | (x.liars & rd->members);
-	assert_int_equal(rites_play(&x.w, moves, len), ST_OK);
+	assert_int_equal(dkg_sim_play(&x.w, moves, len), ST_OK);
 	if (spoke != rd->members && size(here) >= x.threshold)
 		st = advance(here);
 	if (x.t->e->now.phase != PHASE_COMPLAIN)
 		explore_outcome(rd, rd->members & (trustee_set)~spoke, spoke, 1);
 	else if (size(honest(spoke)) >= x.threshold || (st != ST_OK && st != ST_THRESHOLD))
 		found(WRONG_NO_END);
-	rites_back(&x.w, &mark);
+	dkg_sim_undo(&x.w, &mark);
 }
 
 static void explore_lists(struct round *rd, enum list which[LIMIT_TRUSTEES], unsigned int i)
@@ -484,7 +484,7 @@ static void explore_lists(struct round *rd, enum list which[LIMIT_TRUSTEES], uns
 /* Submits the deals. If bit l of cheats[j - 1] is set, liar l + 1 gives trustee j a bad share. */
 static void play_deals(const struct ceremony *sound, const trustee_set cheats[LIMIT_TRUSTEES])
 {
-	const struct rites_mark mark = rites_here(&x.w);
+	const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
 	enum list which[LIMIT_TRUSTEES] = { LIST_NONE };
 	struct round *rd = calloc(1, sizeof(*rd));
 
@@ -492,20 +492,20 @@ static void play_deals(const struct ceremony *sound, const trustee_set cheats[LI
 	rd->c = *sound;
 	rd->members = x.t->e->now.members;
 	rd->opens_without = UINT16_MAX;
-	rites_tell(&x.w, " bad parts");
+	dkg_sim_trace(&x.w, " bad parts");
 	for (unsigned int j = 1; j <= x.t->n; j++) {
 		for (unsigned int i = 1; i <= x.t->n; i++)
 			if (trustee_in(cheats[j - 1], i))
 				cheat_bad_share(&rd->c, &x.r, (uint8_t)i, (uint8_t)j);
-		rites_tell(&x.w, " %x", cheats[j - 1]);
+		dkg_sim_trace(&x.w, " %x", cheats[j - 1]);
 	}
-	say_all(deal, &rd->c, rd->members, "; deals");
+	submit_all(deal, &rd->c, rd->members, "; deals");
 	assert_int_equal(x.t->e->now.phase, PHASE_COMPLAIN);
 	make_lists(rd);
 	explore_lists(rd, which, 1);
 	free_lists(rd);
 	free(rd);
-	rites_back(&x.w, &mark);
+	dkg_sim_undo(&x.w, &mark);
 }
 
 /* Enumerates `cheats` in sorted order only, because honest members are interchangeable. */
@@ -541,15 +541,15 @@ static void explore_deals(void)
 	load(sound);
 	for (unsigned int a = 0; a <= size(honest(members)); a++) {
 		for (unsigned int b = 0; b <= size(liars); b++) {
-			const struct rites_mark mark = rites_here(&x.w);
+			const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
 			trustee_set by = without(members, a, b);
 
 			if (by == members || size(by | liars) < x.threshold)
 				continue;
-			say_all(deal, sound, by, "deals");
+			submit_all(deal, sound, by, "deals");
 			assert_int_equal(advance(by | liars), ST_OK);
 			explore_outcome(NULL, 0, by, 1);
-			rites_back(&x.w, &mark);
+			dkg_sim_undo(&x.w, &mark);
 		}
 	}
 	explore_cheats(sound, cheats, 1, 0);
@@ -577,19 +577,19 @@ static void explore_round(void)
 	load(c);
 	for (unsigned int a = 0; a <= size(honest(may)); a++) {
 		for (unsigned int b = 0; b <= size(liars); b++) {
-			const struct rites_mark mark = rites_here(&x.w);
+			const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
 			trustee_set by = without(may, a, b);
 
 			if (size(by | liars) < x.threshold)
 				continue;
-			say_all(commit, c, by, "round: commits");
+			submit_all(commit, c, by, "round: commits");
 			if (by != may)
 				assert_int_equal(advance(by | liars), ST_OK);
 			if (x.t->e->now.phase == PHASE_DEAL)
 				explore_deals();
 			else
 				explore_outcome(NULL, 0, by, 1);
-			rites_back(&x.w, &mark);
+			dkg_sim_undo(&x.w, &mark);
 		}
 	}
 	free(c);
@@ -637,10 +637,10 @@ static void explore(unsigned int format, unsigned int n, unsigned int threshold,
 	memset(x.rounds_seen, 0, sizeof(x.rounds_seen));
 	memset(x.counted, 0, sizeof(x.counted));
 	town_new(x.t, n, definition(format, n, threshold));
-	rites_new(&x.w, x.t);
+	dkg_sim_new(&x.w, x.t);
 	explore_round();
 	x.blocks += x.w.blocks;
-	rites_free(&x.w);
+	dkg_sim_free(&x.w);
 	town_free(x.t);
 }
 
@@ -661,14 +661,14 @@ static void explore_all(unsigned int format)
 	for (unsigned int n = 3; n <= most; n++)
 		for (unsigned int t = 1; t <= n; t++)
 			for (unsigned int liars = 0; liars < t && (alone == 0 || alone == t); liars++) {
-				unsigned long before = x.stories;
+				unsigned long before = x.ceremonies;
 
 				explore(format, n, t, liars);
 				print_message("format %u, %u of %u, %u liars: %lu stories\n", format, t, n, liars,
-				              x.stories - before);
+				              x.ceremonies - before);
 			}
 	print_message("format %u: %lu stories, %lu blocks, %lu counts; in %lu too few honest trustees "
-	              "are left\n", format, x.stories, x.blocks, x.counts, x.undecided);
+	              "are left\n", format, x.ceremonies, x.blocks, x.counts, x.undecided);
 	for (unsigned int i = 0; i < WRONGS; i++)
 		if (x.found[i] > 0)
 			print_message("%lu times: %s\n", x.found[i], WRONG_NAMES[i]);
@@ -682,7 +682,7 @@ static void assert_nothing_found(void)
 
 /* The known weakness of format 2: a bad share for a trustee whose list is late can leave t honest
  * trustees unable to decrypt. The checklist before `open` counts only confirmed trustees. */
-static void format_2_has_one_fault(void **state)
+static void format_2_has_one_known_weakness(void **state)
 {
 	explore_all(2);
 	assert_true(x.found[WRONG_NO_RESULT] > 0 || wanted("THRESHOLD", 0) == 1);
@@ -690,13 +690,13 @@ static void format_2_has_one_fault(void **state)
 	assert_nothing_found();
 }
 
-static void format_3_has_none(void **state)
+static void format_3_has_no_violation(void **state)
 {
 	explore_all(3);
 	assert_nothing_found();
 }
 
-static void automatic_closing_adds_none(void **state)
+static void automatic_closing_has_no_violation(void **state)
 {
 	explore_all(4);
 	assert_nothing_found();
@@ -705,9 +705,9 @@ static void automatic_closing_adds_none(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(format_3_has_none),
-		cmocka_unit_test(automatic_closing_adds_none),
-		cmocka_unit_test(format_2_has_one_fault),
+		cmocka_unit_test(format_3_has_no_violation),
+		cmocka_unit_test(automatic_closing_has_no_violation),
+		cmocka_unit_test(format_2_has_one_known_weakness),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -63,7 +63,7 @@ static int teardown(void **state)
 	return 0;
 }
 
-static void the_newest_copy_is_taken_and_the_older_goes(void **state)
+static void the_newest_copy_replaces_the_older(void **state)
 {
 	put_chain("Copy of the election.kalpis");
 	town_block_one(town, town_commit(town, 1));
@@ -78,7 +78,7 @@ static void the_newest_copy_is_taken_and_the_older_goes(void **state)
 	assert_int_equal(d.stick.chains_len, 2);   /* one on the stick, one on the laptop */
 }
 
-static void a_newer_copy_that_was_cut_does_no_harm(void **state)
+static void a_truncated_newer_copy_is_harmless(void **state)
 {
 	char path[LIMIT_PATH_BYTES];
 	uint8_t *bytes;
@@ -97,7 +97,7 @@ static void a_newer_copy_that_was_cut_does_no_harm(void **state)
 	assert_int_equal(d.chain.height, town->blocks - 2);
 }
 
-static void two_that_contradict_each_other_stop_everybody(void **state)
+static void forked_copies_stop_the_workflow(void **state)
 {
 	struct block_header *last;
 
@@ -113,12 +113,12 @@ static void two_that_contradict_each_other_stop_everybody(void **state)
 }
 
 /* A proposal planted on the drive must not make anybody approve a phase change early. */
-static void only_what_officials_bring_forward_is_asked_for(void **state)
+static void only_officials_proposals_are_offered(void **state)
 {
 	static uint8_t tx[4096];
 	char text[LIMIT_LANGUAGES][32];
 	const char *texts[LIMIT_LANGUAGES];
-	struct draft_request wish = { .texts = texts, .texts_len = town->m->languages_len };
+	struct draft_request request = { .texts = texts, .texts_len = town->m->languages_len };
 	struct proposal p = { .tx = tx }, found;
 	const struct person *trustee, *server;
 
@@ -136,7 +136,7 @@ static void only_what_officials_bring_forward_is_asked_for(void **state)
 		(void)snprintf(text[i], sizeof(text[i]), "%s=No.", town->m->languages[i]);
 		texts[i] = text[i];
 	}
-	assert_int_equal(draft_make(&p, tx, sizeof(tx), TX_CANCEL, &wish, d.audit.election, &fault),
+	assert_int_equal(draft_make(&p, tx, sizeof(tx), TX_CANCEL, &request, d.audit.election, &fault),
 	                 ST_OK);
 	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
 	assert_true(motion_for(&found, &d, trustee));
@@ -152,12 +152,12 @@ static void only_what_officials_bring_forward_is_asked_for(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup_teardown(the_newest_copy_is_taken_and_the_older_goes, setup,
+		cmocka_unit_test_setup_teardown(the_newest_copy_replaces_the_older, setup,
 		                                teardown),
-		cmocka_unit_test_setup_teardown(a_newer_copy_that_was_cut_does_no_harm, setup, teardown),
-		cmocka_unit_test_setup_teardown(only_what_officials_bring_forward_is_asked_for, setup,
+		cmocka_unit_test_setup_teardown(a_truncated_newer_copy_is_harmless, setup, teardown),
+		cmocka_unit_test_setup_teardown(only_officials_proposals_are_offered, setup,
 		                                teardown),
-		cmocka_unit_test_setup_teardown(two_that_contradict_each_other_stop_everybody, setup,
+		cmocka_unit_test_setup_teardown(forked_copies_stop_the_workflow, setup,
 		                                teardown),
 	};
 

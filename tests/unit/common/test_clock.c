@@ -33,7 +33,7 @@ static int try_it(void)
 	return waitpid(child, &status, 0) == child && WIFEXITED(status) ? WEXITSTATUS(status) : 2;
 }
 
-static void after_a_sleep_what_was_to_happen_is_due(void **state)
+static void timers_include_suspended_time(void **state)
 {
 	int status = 0;
 	pid_t child = fork();
@@ -50,7 +50,7 @@ static void after_a_sleep_what_was_to_happen_is_due(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(after_a_sleep_what_was_to_happen_is_due),
+		cmocka_unit_test(timers_include_suspended_time),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -67,7 +67,7 @@ static void the_highest_copy_is_taken(void **state)
 	assert_int_equal(d.stick.broken, 0);
 }
 
-static void a_copy_that_nobody_signed_is_passed_over(void **state)
+static void an_unsigned_copy_is_ignored(void **state)
 {
 	(void)put("kalpis/good.kalpis", 1, 3);
 	t->block[t->blocks - 1].header.state_hash[0] ^= 1;
@@ -77,7 +77,7 @@ static void a_copy_that_nobody_signed_is_passed_over(void **state)
 	assert_int_equal(d.stick.broken, 1);
 }
 
-static void a_lower_one_as_well(void **state)
+static void an_unsigned_lower_copy_is_ignored(void **state)
 {
 	(void)put("kalpis/good.kalpis", 0, 3);
 	t->block[t->blocks - 2].header.state_hash[0] ^= 1;
@@ -91,7 +91,7 @@ static void a_lower_one_as_well(void **state)
 }
 
 /* A signed invalid block is evidence, and an older valid copy must not hide it. */
-static void a_copy_that_nodes_signed_against_the_rules_ends_it(void **state)
+static void a_signed_invalid_copy_stops_the_workflow(void **state)
 {
 	const char *path;
 
@@ -104,7 +104,7 @@ static void a_copy_that_nodes_signed_against_the_rules_ends_it(void **state)
 }
 
 /* The server is isolated, and the drive has a newer chain. */
-static void a_server_that_is_behind_takes_nothing_from_the_stick(void **state)
+static void a_lagging_server_keeps_the_newer_chain_on_the_drive(void **state)
 {
 	const char *older;
 
@@ -116,7 +116,7 @@ static void a_server_that_is_behind_takes_nothing_from_the_stick(void **state)
 }
 
 /* An outdated drive is used again. */
-static void an_older_stick_is_known_by_what_it_lacks(void **state)
+static void an_outdated_drive_is_detected(void **state)
 {
 	(void)put("kalpis/newer.kalpis", 0, 3);
 	assert_int_equal(open_again(), ST_OK);
@@ -141,11 +141,11 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 #define AT_DESK(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
 		AT_DESK(the_highest_copy_is_taken),
-		AT_DESK(a_copy_that_nobody_signed_is_passed_over),
-		AT_DESK(a_lower_one_as_well),
-		AT_DESK(a_copy_that_nodes_signed_against_the_rules_ends_it),
-		AT_DESK(a_server_that_is_behind_takes_nothing_from_the_stick),
-		AT_DESK(an_older_stick_is_known_by_what_it_lacks),
+		AT_DESK(an_unsigned_copy_is_ignored),
+		AT_DESK(an_unsigned_lower_copy_is_ignored),
+		AT_DESK(a_signed_invalid_copy_stops_the_workflow),
+		AT_DESK(a_lagging_server_keeps_the_newer_chain_on_the_drive),
+		AT_DESK(an_outdated_drive_is_detected),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -38,7 +38,7 @@ static void each_trustee_acts_in_each_step_of_the_ceremony(void **state)
 	acts_town_free(t);
 }
 
-static void who_is_excluded_is_not_waited_for(void **state)
+static void excluded_trustees_are_not_awaited(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 5, 4);
 
@@ -68,7 +68,7 @@ static void roll_and_machines_come_before_the_polls_open(void **state)
 	acts_town_free(t);
 }
 
-static void t_trustees_agree_to_each_step_of_the_day(void **state)
+static void t_trustees_approve_each_phase_change(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_OPEN, 5, 4);
 
@@ -99,7 +99,7 @@ static struct town_tx result_of(struct town *t)
 	return tx;
 }
 
-static void t_trustees_open_the_sums_and_the_nodes_write_the_result(void **state)
+static void t_trustees_decrypt_and_the_nodes_write_the_result(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 0);
 
@@ -118,7 +118,7 @@ static void t_trustees_open_the_sums_and_the_nodes_write_the_result(void **state
 	acts_town_free(t);
 }
 
-static void what_is_too_small_is_not_opened(void **state)
+static void small_groups_are_not_decrypted(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 0);
 
@@ -144,11 +144,11 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_trustee_acts_in_each_step_of_the_ceremony),
-		cmocka_unit_test(who_is_excluded_is_not_waited_for),
+		cmocka_unit_test(excluded_trustees_are_not_awaited),
 		cmocka_unit_test(roll_and_machines_come_before_the_polls_open),
-		cmocka_unit_test(t_trustees_agree_to_each_step_of_the_day),
-		cmocka_unit_test(t_trustees_open_the_sums_and_the_nodes_write_the_result),
-		cmocka_unit_test(what_is_too_small_is_not_opened),
+		cmocka_unit_test(t_trustees_approve_each_phase_change),
+		cmocka_unit_test(t_trustees_decrypt_and_the_nodes_write_the_result),
+		cmocka_unit_test(small_groups_are_not_decrypted),
 		cmocka_unit_test(steps_that_trustees_agree_to_have_a_transaction),
 	};
 

@@ -134,7 +134,7 @@ static void kinds_have_numbers_without_gaps(void **state)
 }
 
 /* In the store's SQL view, newer types are added before the ELSE. */
-static void a_view_names_the_types_that_it_is_told(void **state)
+static void the_sql_view_names_the_transaction_types(void **state)
 {
 	char first[STORE_VIEW_BYTES], more[STORE_VIEW_BYTES];
 	const char *end;
@@ -158,7 +158,7 @@ int main(void)
 		cmocka_unit_test(every_cause_of_a_verdict_is_listed),
 		cmocka_unit_test(every_type_of_contest_is_listed),
 		cmocka_unit_test(kinds_have_numbers_without_gaps),
-		cmocka_unit_test(a_view_names_the_types_that_it_is_told),
+		cmocka_unit_test(the_sql_view_names_the_transaction_types),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

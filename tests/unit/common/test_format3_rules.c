@@ -300,7 +300,7 @@ static enum status try_end(void)
 }
 
 /* finish_minutes lets voters finish. Format 3 skips it once all kiosks have closed. */
-static void the_end_waits_for_nobody_when_all_is_in(void **state)
+static void the_end_is_immediate_once_all_kiosks_have_closed(void **state)
 {
 	const char *definition[] = { format3_town(), ACTS_TOWN };
 	struct town *before = t;
@@ -328,7 +328,7 @@ int main(void)
 		cmocka_unit_test(open_is_void_after_a_new_round),
 		cmocka_unit_test(a_false_complaint_is_evidence),
 		cmocka_unit_test(ballots_are_refused_after_the_grace_period),
-		cmocka_unit_test(the_end_waits_for_nobody_when_all_is_in),
+		cmocka_unit_test(the_end_is_immediate_once_all_kiosks_have_closed),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

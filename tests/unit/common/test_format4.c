@@ -264,7 +264,7 @@ static void only_trustees_give_up_on_a_device_that_owes_ballots(void **state)
 	town_free(t);
 }
 
-static void without_the_key_steps_still_need_signatures(void **state)
+static void without_automatic_closing_steps_need_signatures(void **state)
 {
 	open_and_vote(4, "\"closes\": 29001000, ", 0x1f);
 	t->minutes = CLOSES + FINISH;
@@ -422,7 +422,7 @@ static void the_checklist_warns_about_stv_in_format_3_only(void **state)
 
 /* --- gateways -------------------------------------------------------------------------------- */
 
-static void a_gateway_is_named_in_the_manifest_and_has_no_tests(void **state)
+static void a_gateway_is_named_in_the_manifest_and_has_no_audits(void **state)
 {
 	const uint32_t ranking = ADA;
 	struct params_device device;
@@ -460,11 +460,11 @@ int main(void)
 		cmocka_unit_test(without_ballots_no_lot_is_decrypted),
 		cmocka_unit_test(nodes_close_and_end_at_the_signed_hours),
 		cmocka_unit_test(only_trustees_give_up_on_a_device_that_owes_ballots),
-		cmocka_unit_test(without_the_key_steps_still_need_signatures),
+		cmocka_unit_test(without_automatic_closing_steps_need_signatures),
 		cmocka_unit_test(a_late_voter_takes_a_vacant_place),
 		cmocka_unit_test(the_polls_open_only_with_every_vacant_place),
 		cmocka_unit_test(the_checklist_warns_about_stv_in_format_3_only),
-		cmocka_unit_test(a_gateway_is_named_in_the_manifest_and_has_no_tests),
+		cmocka_unit_test(a_gateway_is_named_in_the_manifest_and_has_no_audits),
 		cmocka_unit_test(a_web_address_is_an_ordinary_label_before_format_4),
 	};
 

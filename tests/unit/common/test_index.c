@@ -50,7 +50,7 @@ static void assert_holds(size_t len)
 	}
 }
 
-static void what_is_put_in_is_found_until_it_is_taken_back(void **state)
+static void a_record_is_found_until_it_is_rolled_back(void **state)
 {
 	uint64_t mark[4];
 	struct prng r;
@@ -70,7 +70,7 @@ static void what_is_put_in_is_found_until_it_is_taken_back(void **state)
 }
 
 /* Keys are compared by their first ten bytes. */
-static void a_key_stands_once(void **state)
+static void duplicate_keys_are_refused(void **state)
 {
 	uint8_t record[RECORD] = { 0 };
 
@@ -98,7 +98,7 @@ static unsigned int longest_chain(void)
 }
 
 /* This happens when the verification cache is loaded (state_marshal.c). */
-static void a_set_that_is_emptied_and_read_again_spreads_its_records(void **state)
+static void a_reloaded_set_spreads_its_records(void **state)
 {
 	FILE *file = tmpfile();
 	uint64_t secret[INDEX_WORDS + 1];
@@ -127,9 +127,9 @@ static void a_set_that_is_emptied_and_read_again_spreads_its_records(void **stat
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup_teardown(what_is_put_in_is_found_until_it_is_taken_back, begin, end),
-		cmocka_unit_test_setup_teardown(a_key_stands_once, begin, end),
-		cmocka_unit_test_setup_teardown(a_set_that_is_emptied_and_read_again_spreads_its_records,
+		cmocka_unit_test_setup_teardown(a_record_is_found_until_it_is_rolled_back, begin, end),
+		cmocka_unit_test_setup_teardown(duplicate_keys_are_refused, begin, end),
+		cmocka_unit_test_setup_teardown(a_reloaded_set_spreads_its_records,
 		                                begin, end),
 	};
 

@@ -66,7 +66,7 @@ static void end(void)
 	acts_town_free(t);
 }
 
-static void what_no_block_could_hold_breaks_no_promise(void **state)
+static void a_ballot_that_no_block_could_include_is_no_breach(void **state)
 {
 	struct judgement who;
 
@@ -78,7 +78,7 @@ static void what_no_block_could_hold_breaks_no_promise(void **state)
 	}
 }
 
-static void what_was_listed_could_come(void **state)
+static void a_listed_ballot_could_have_been_included(void **state)
 {
 	struct judgement who;
 	struct fault told;
@@ -127,8 +127,8 @@ static void a_ballot_of_a_removed_place_breaks_no_promise(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_no_block_could_hold_breaks_no_promise),
-		cmocka_unit_test(what_was_listed_could_come),
+		cmocka_unit_test(a_ballot_that_no_block_could_include_is_no_breach),
+		cmocka_unit_test(a_listed_ballot_could_have_been_included),
 		cmocka_unit_test(a_ballot_of_a_removed_place_breaks_no_promise),
 	};
 

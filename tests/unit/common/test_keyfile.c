@@ -29,7 +29,7 @@ static void has_seal(const char *path, const char *sign)
 	free(bytes);
 }
 
-static void a_machine_s_key_opens_what_it_sealed_and_nothing_else(void **state)
+static void a_machine_key_opens_only_its_own_file(void **state)
 {
 	const char *path = scratch_path("machine.key");
 	struct passphrase first, second, person = said("five words of my own");
@@ -76,7 +76,7 @@ static void every_altered_byte_is_noticed(void **state)
 }
 
 /* This includes near misses of a machine key: one digit short, or with an upper-case digit. */
-static void what_a_person_typed_is_stretched(void **state)
+static void a_typed_passphrase_is_stretched(void **state)
 {
 	static const char *const typed[] = {
 		"five words of my own",
@@ -101,9 +101,9 @@ static void what_a_person_typed_is_stretched(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_machine_s_key_opens_what_it_sealed_and_nothing_else),
+		cmocka_unit_test(a_machine_key_opens_only_its_own_file),
 		cmocka_unit_test(every_altered_byte_is_noticed),
-		cmocka_unit_test(what_a_person_typed_is_stretched),
+		cmocka_unit_test(a_typed_passphrase_is_stretched),
 	};
 
 	return cmocka_run_group_tests(tests, test_start, scratch_end);

@@ -39,7 +39,7 @@ static void key_files_of_each_release_open_when_sealing_costs_more(void **state)
 	}
 }
 
-static void what_is_sealed_now_costs_more(void **state)
+static void new_key_files_use_the_higher_cost(void **state)
 {
 	uint8_t sealed[SEAL_OVERHEAD_BYTES + 5];
 
@@ -51,7 +51,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(key_files_of_each_release_open_when_sealing_costs_more),
-		cmocka_unit_test(what_is_sealed_now_costs_more),
+		cmocka_unit_test(new_key_files_use_the_higher_cost),
 	};
 	return cmocka_run_group_tests(tests, test_start, NULL);
 }

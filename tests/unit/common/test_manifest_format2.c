@@ -51,7 +51,7 @@ static enum status compile(struct manifest **m, struct refusal *why, const char 
 	return st;
 }
 
-static void usual_values_are_written_out(void **state)
+static void defaults_are_written_out(void **state)
 {
 	struct refusal why = { .line = 0 };
 	struct manifest *m;
@@ -74,7 +74,7 @@ static void usual_values_are_written_out(void **state)
 }
 
 /* Guards against tests for format == 2 where format >= 2 is meant. */
-static void what_format_2_has_format_3_has_too(void **state)
+static void format_3_includes_format_2(void **state)
 {
 	static const char FORMAT[] = "{ \"format\": 2, ";
 	struct card_source cards = parties_source(&people);
@@ -100,7 +100,7 @@ static void what_format_2_has_format_3_has_too(void **state)
 	free(text);
 }
 
-static void what_is_said_is_kept(void **state)
+static void explicit_values_are_kept(void **state)
 {
 	struct refusal why = { .line = 0 };
 	struct manifest *m;
@@ -121,7 +121,7 @@ static void what_is_said_is_kept(void **state)
 	manifest_free(m);
 }
 
-static void what_may_not_be_is_refused(void **state)
+static void invalid_values_are_refused(void **state)
 {
 	static const struct {
 		const char *members, *old, *new, *path, *reason;
@@ -162,7 +162,7 @@ static void what_may_not_be_is_refused(void **state)
 	}
 }
 
-static void another_engine_takes_cards_with_keys_for_it(void **state)
+static void another_engine_needs_its_own_keys(void **state)
 {
 	static const char ENGINE[] = "\"engine\": \"cometbft\",";
 	struct refusal why = { .line = 0 };
@@ -199,11 +199,11 @@ static int make_people(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(usual_values_are_written_out),
-		cmocka_unit_test(what_format_2_has_format_3_has_too),
-		cmocka_unit_test(what_is_said_is_kept),
-		cmocka_unit_test(what_may_not_be_is_refused),
-		cmocka_unit_test(another_engine_takes_cards_with_keys_for_it),
+		cmocka_unit_test(defaults_are_written_out),
+		cmocka_unit_test(format_3_includes_format_2),
+		cmocka_unit_test(explicit_values_are_kept),
+		cmocka_unit_test(invalid_values_are_refused),
+		cmocka_unit_test(another_engine_needs_its_own_keys),
 	};
 
 	return cmocka_run_group_tests(tests, make_people, NULL);

@@ -59,7 +59,7 @@ static enum status define(struct manifest **m, struct refusal *why, const char *
 static const char THIRD[] = "\"format\": 3,", CHOOSE[] = "\"type\": \"choose\",",
                   SCORE[] = "\"each_max\": 5,";
 
-static void usual_values_are_written_out(void **state)
+static void defaults_are_written_out(void **state)
 {
 	struct refusal why;
 	struct manifest *m;
@@ -84,7 +84,7 @@ static void usual_values_are_written_out(void **state)
 	manifest_free(m);
 }
 
-static void what_is_said_of_the_outcome_is_kept(void **state)
+static void explicit_outcome_rules_are_kept(void **state)
 {
 	struct refusal why;
 	struct manifest *m;
@@ -100,7 +100,7 @@ static void what_is_said_of_the_outcome_is_kept(void **state)
 	manifest_free(m);
 }
 
-static void what_says_nothing_or_cannot_be_told_is_refused(void **state)
+static void useless_or_undecidable_rules_are_refused(void **state)
 {
 	static const struct {
 		const char *members, *choose, *score, *path, *reason;
@@ -161,7 +161,7 @@ static enum status load_changed(struct refusal *why, const struct manifest *m, c
 	return st;
 }
 
-static void readers_know_more_than_definitions_may_say(void **state)
+static void the_loader_accepts_more_than_the_compiler(void **state)
 {
 	struct refusal why;
 	struct manifest *m, *rotated;
@@ -188,7 +188,7 @@ static void readers_know_more_than_definitions_may_say(void **state)
 	manifest_free(m);
 }
 
-static void keys_and_values_say_the_format_where_nothing_else_does(void **state)
+static void the_format_is_inferred_from_keys_and_values(void **state)
 {
 	static const struct {
 		const char *members, *choose, *score, *by;
@@ -219,7 +219,7 @@ static void keys_and_values_say_the_format_where_nothing_else_does(void **state)
 }
 
 /* A definition that fits no format is refused with the newest format's reason. */
-static void a_mistake_makes_no_election_of_an_older_format(void **state)
+static void an_error_does_not_select_an_older_format(void **state)
 {
 	struct refusal why;
 	struct manifest *m;
@@ -231,7 +231,7 @@ static void a_mistake_makes_no_election_of_an_older_format(void **state)
 	assert_string_equal(why.path, "dkg_min_minutes");
 }
 
-static void no_key_of_a_deputy_is_anybody_elses(void **state)
+static void a_deputy_needs_a_distinct_key(void **state)
 {
 	static const char DEPUTY[] = "\"format\": 2, \"registrar_deputy\": \"deputy.card\",";
 	struct card *draft = &people.party[0].draft;
@@ -260,7 +260,7 @@ static void no_key_of_a_deputy_is_anybody_elses(void **state)
 	parties_remake(&people, 0);
 }
 
-static void types_27_and_28_are_of_mixed_contests(void **state)
+static void transaction_types_27_and_28_need_a_mixed_contest(void **state)
 {
 	static const uint8_t next[] = { 29, 0 };
 	struct tx tx;
@@ -284,14 +284,14 @@ static int make_people(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(usual_values_are_written_out),
-		cmocka_unit_test(what_is_said_of_the_outcome_is_kept),
-		cmocka_unit_test(what_says_nothing_or_cannot_be_told_is_refused),
-		cmocka_unit_test(readers_know_more_than_definitions_may_say),
-		cmocka_unit_test(keys_and_values_say_the_format_where_nothing_else_does),
-		cmocka_unit_test(a_mistake_makes_no_election_of_an_older_format),
-		cmocka_unit_test(no_key_of_a_deputy_is_anybody_elses),
-		cmocka_unit_test(types_27_and_28_are_of_mixed_contests),
+		cmocka_unit_test(defaults_are_written_out),
+		cmocka_unit_test(explicit_outcome_rules_are_kept),
+		cmocka_unit_test(useless_or_undecidable_rules_are_refused),
+		cmocka_unit_test(the_loader_accepts_more_than_the_compiler),
+		cmocka_unit_test(the_format_is_inferred_from_keys_and_values),
+		cmocka_unit_test(an_error_does_not_select_an_older_format),
+		cmocka_unit_test(a_deputy_needs_a_distinct_key),
+		cmocka_unit_test(transaction_types_27_and_28_need_a_mixed_contest),
 	};
 
 	return cmocka_run_group_tests(tests, make_people, NULL);

@@ -19,7 +19,7 @@ static struct desk d;
 static struct fault fault;
 static uint8_t which[USB_FILE_DESK_BYTES];
 
-static void sit_down(const char *laptop, enum desk_role role)
+static void act_as(const char *laptop, enum desk_role role)
 {
 	assert_int_equal(desk_open(&d, scratch_folder(), scratch_path(laptop), which, &fault), ST_OK);
 	assert_true(d.has_chain);
@@ -79,7 +79,7 @@ static void one_envelope_is_promised_to_one_voter(void **state)
 
 	town_credential(t, &one);
 	town_credential(t, &other);
-	sit_down("piet", DESK_REGISTRAR);
+	act_as("piet", DESK_REGISTRAR);
 	p = replace(1, &one);
 	assert_false(motion_clashes(&d, &p));
 	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
@@ -91,27 +91,27 @@ static void one_envelope_is_promised_to_one_voter(void **state)
 	assert_false(motion_clashes(&d, &p));
 }
 
-static void what_was_taken_back_does_not_return_from_another_laptop(void **state)
+static void a_withdrawn_proposal_does_not_return_from_another_laptop(void **state)
 {
 	struct credential one;
 	struct proposal p;
 
 	town_credential(t, &one);
-	sit_down("piet", DESK_REGISTRAR);
+	act_as("piet", DESK_REGISTRAR);
 	p = replace(1, &one);
 	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
 	go();
-	sit_down("anna", DESK_OFFICER);    /* she does not agree, and has a copy */
+	act_as("anna", DESK_OFFICER);      /* she does not agree, and has a copy */
 	assert_true(motion_waits(&d, TX_CARD_CHANGE));
 	go();
-	sit_down("piet", DESK_REGISTRAR);
+	act_as("piet", DESK_REGISTRAR);
 	assert_int_equal(memo_withdraw(&d, &fault), ST_OK);
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
 	go();
-	sit_down("anna", DESK_OFFICER);
+	act_as("anna", DESK_OFFICER);
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
 	go();
-	sit_down("piet", DESK_REGISTRAR);
+	act_as("piet", DESK_REGISTRAR);
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
 }
 
@@ -147,7 +147,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 #define AT_DESK(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
 		AT_DESK(one_envelope_is_promised_to_one_voter),
-		AT_DESK(what_was_taken_back_does_not_return_from_another_laptop),
+		AT_DESK(a_withdrawn_proposal_does_not_return_from_another_laptop),
 		AT_DESK(a_reserve_card_can_be_lost_as_well),
 	};
 

@@ -205,7 +205,7 @@ static void a_result_waits_for_every_layer(void **state)
 
 /* --- refusals --------------------------------------------------------------------------------- */
 
-static void a_layer_of_another_place_is_refused(void **state)
+static void a_layer_for_another_position_is_refused(void **state)
 {
 	struct town_tx good, bad;
 
@@ -234,7 +234,7 @@ static void a_layer_of_another_place_is_refused(void **state)
 	town_free(t);
 }
 
-static void a_ballot_holds_no_number_that_is_no_order(void **state)
+static void an_invalid_ranking_number_is_refused(void **state)
 {
 	const uint8_t bytes[32] = { 7 };
 	struct ballot_intent intent = { .blinding = bytes, .device = bytes };
@@ -255,7 +255,7 @@ static void a_ballot_holds_no_number_that_is_no_order(void **state)
 
 /* --- contests that are not mixed -------------------------------------------------------------- */
 
-static void what_is_never_opened_is_never_mixed(void **state)
+static void a_withheld_contest_is_not_mixed(void **state)
 {
 	begin("\"publish_min\": 10, ", true, 12);
 	for (uint32_t i = 0; i < 9; i++)
@@ -266,7 +266,7 @@ static void what_is_never_opened_is_never_mixed(void **state)
 	town_free(t);
 }
 
-static void what_is_called_off_is_never_mixed(void **state)
+static void a_cancelled_contest_is_not_mixed(void **state)
 {
 	begin("", true, 12);
 	vote_all(12, true);
@@ -278,7 +278,7 @@ static void what_is_called_off_is_never_mixed(void **state)
 }
 
 /* Every bit of every ballot affects the digest that trustees decrypt. */
-static void the_hash_of_what_is_opened_covers_every_ballot(void **state)
+static void the_tally_digest_covers_every_ballot(void **state)
 {
 	const struct election_params *p;
 	struct thdec_list *list;
@@ -342,7 +342,7 @@ static void many_ballots_are_mixed_in_several_lists(void **state)
 }
 
 /* A program that stops between two mix steps resumes from its serialised state. */
-static void an_election_is_remembered_between_layers(void **state)
+static void the_state_can_be_saved_between_layers(void **state)
 {
 	struct election *copy;
 	struct marshal stream;
@@ -403,13 +403,13 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_council_is_mixed_and_one_trustee_disappears),
 		cmocka_unit_test(a_result_waits_for_every_layer),
-		cmocka_unit_test(a_layer_of_another_place_is_refused),
-		cmocka_unit_test(a_ballot_holds_no_number_that_is_no_order),
-		cmocka_unit_test(what_is_never_opened_is_never_mixed),
-		cmocka_unit_test(what_is_called_off_is_never_mixed),
-		cmocka_unit_test(the_hash_of_what_is_opened_covers_every_ballot),
+		cmocka_unit_test(a_layer_for_another_position_is_refused),
+		cmocka_unit_test(an_invalid_ranking_number_is_refused),
+		cmocka_unit_test(a_withheld_contest_is_not_mixed),
+		cmocka_unit_test(a_cancelled_contest_is_not_mixed),
+		cmocka_unit_test(the_tally_digest_covers_every_ballot),
 		cmocka_unit_test(many_ballots_are_mixed_in_several_lists),
-		cmocka_unit_test(an_election_is_remembered_between_layers),
+		cmocka_unit_test(the_state_can_be_saved_between_layers),
 		cmocka_unit_test(a_contest_without_ballots_has_a_result),
 		cmocka_unit_test(one_ballot_and_only_blank_ones_are_mixed),
 	};

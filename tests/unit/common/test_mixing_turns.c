@@ -18,7 +18,7 @@
 #include "common/rules/mixing.h"
 #include "common/rules/state.h"
 #include "tests/unit/lib/acts.h"
-#include "tests/unit/lib/rites.h"
+#include "tests/unit/lib/dkg_sim.h"
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>
@@ -36,7 +36,7 @@ static const char *const WRONG_NAMES[WRONGS] = {
 };
 
 static struct {
-	struct rites w;
+	struct dkg_sim w;
 	struct town *t;
 	trustee_set liars, absent, spare;
 	bool is_cosigned;
@@ -48,7 +48,7 @@ static void found(enum wrong fault)
 	if (x.found[fault]++ == 0)
 		print_message("%s: %u of %u, liars 0x%x, absent 0x%x, spare key 0x%x, %scosigned:%s\n",
 		              WRONG_NAMES[fault], x.t->m->threshold, x.t->n, x.liars, x.absent, x.spare,
-		              x.is_cosigned ? "" : "not ", x.w.story);
+		              x.is_cosigned ? "" : "not ", x.w.trace);
 }
 
 /* --- honest trustees ------------------------------------------------------------------------- */
@@ -95,22 +95,22 @@ static trustee_set would_approve(void)
 /* The ballots are mixed; what is still to be decrypted needs t honest trustees. */
 static void finish(void)
 {
-	const struct rites_mark mark = rites_here(&x.w);
+	const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
 	unsigned int shares = 0;
 
 	for (unsigned int i = 1; x.t->e->now.params->sums != NULL && i <= x.t->n; i++) {
 		if (shares == x.t->m->threshold || !would_mix(i))
 			continue;
-		assert_int_equal(rites_play_one(&x.w, town_share(x.t, i)), ST_OK);
+		assert_int_equal(dkg_sim_play_one(&x.w, town_share(x.t, i)), ST_OK);
 		shares++;
 	}
 	if (x.t->e->now.params->sums != NULL && shares < x.t->m->threshold) {
 		found(WRONG_NO_RESULT);
 	} else {
-		assert_int_equal(rites_play_one(&x.w, town_result(x.t, 0)), ST_OK);
+		assert_int_equal(dkg_sim_play_one(&x.w, town_result(x.t, 0)), ST_OK);
 		x.results++;
 	}
-	rites_back(&x.w, &mark);
+	dkg_sim_undo(&x.w, &mark);
 }
 
 /* --- turns ----------------------------------------------------------------------------------- */
@@ -120,18 +120,18 @@ static void explore_turn(void);
 /* The same proposal with these signatures, if the chain takes it. */
 static void submit(const struct proposal *p, trustee_set chosen, trustee_set by)
 {
-	const struct rites_mark mark = rites_here(&x.w);
+	const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
 
-	if (rites_play_one(&x.w, town_cosign(x.t, p->tx, p->tx_len, by)) != ST_OK)
+	if (dkg_sim_play_one(&x.w, town_cosign(x.t, p->tx, p->tx_len, by)) != ST_OK)
 		return;
-	rites_tell(&x.w, " mixers 0x%x signed by 0x%x;", chosen, by);
+	dkg_sim_trace(&x.w, " mixers 0x%x signed by 0x%x;", chosen, by);
 	if (x.t->e->now.mixing.is.members != chosen)
 		found(WRONG_INTRUDER);
 	else if ((chosen & present() & (trustee_set)~able()) != 0)
 		found(WRONG_CANNOT_MIX);
 	else
 		explore_turn();
-	rites_back(&x.w, &mark);
+	dkg_sim_undo(&x.w, &mark);
 }
 
 /* The officer names members as the tool suggests, and replaces those who do not approve. */
@@ -162,7 +162,7 @@ static void explore_proposal(trustee_set unwilling)
 
 static void explore_turn(void)
 {
-	const struct rites_mark mark = rites_here(&x.w);
+	const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
 	const unsigned int next = mixing_next(x.t->e->now.params);
 
 	if (next == 0) {
@@ -172,19 +172,19 @@ static void explore_turn(void)
 	if (would_mix(next) && !trustee_in(able(), next))
 		found(WRONG_UNSAFE_SPARE);
 	if (would_mix(next) || trustee_in(x.liars, next)) {
-		assert_int_equal(rites_play_one(&x.w, town_layer(x.t, 0)), ST_OK);
-		rites_tell(&x.w, " %u mixes;", next);
+		assert_int_equal(dkg_sim_play_one(&x.w, town_layer(x.t, 0)), ST_OK);
+		dkg_sim_trace(&x.w, " %u mixes;", next);
 		explore_turn();
-		rites_back(&x.w, &mark);
+		dkg_sim_undo(&x.w, &mark);
 	}
 	if (would_mix(next))
 		return;
-	rites_tell(&x.w, " %u stalls;", next);
+	dkg_sim_trace(&x.w, " %u stalls;", next);
 	if (trustee_in(x.t->e->now.mixing.is.stalled, next))
 		found(WRONG_STALLS_TWICE);
 	else
 		explore_proposal(0);
-	rites_back(&x.w, &mark);
+	dkg_sim_undo(&x.w, &mark);
 }
 
 /* --- committees ------------------------------------------------------------------------------ */
@@ -251,18 +251,18 @@ static void explore(unsigned int format, unsigned int n, unsigned int threshold)
 	town_block_one(x.t, town_phase(x.t, TX_CLOSE, town_everyone(x.t)));
 	town_block_one(x.t, acts_closing(x.t, NULL, 0));
 	assert_int_equal(act_propose(x.t->e, TX_END, end, sizeof(end), &len), ST_OK);
-	rites_new(&x.w, x.t);
+	dkg_sim_new(&x.w, x.t);
 	for (trustee_set by = 0; by <= town_everyone(x.t); by++) {
-		const struct rites_mark mark = rites_here(&x.w);
+		const struct dkg_sim_mark mark = dkg_sim_save(&x.w);
 
 		if (trustee_count(by) != threshold)
 			continue;
-		assert_int_equal(rites_play_one(&x.w, town_cosign(x.t, end, len, by)), ST_OK);
-		rites_tell(&x.w, " end signed by 0x%x;", by);
+		assert_int_equal(dkg_sim_play_one(&x.w, town_cosign(x.t, end, len, by)), ST_OK);
+		dkg_sim_trace(&x.w, " end signed by 0x%x;", by);
 		explore_roles();
-		rites_back(&x.w, &mark);
+		dkg_sim_undo(&x.w, &mark);
 	}
-	rites_free(&x.w);
+	dkg_sim_free(&x.w);
 	town_free(x.t);
 }
 

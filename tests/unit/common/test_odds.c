@@ -50,7 +50,7 @@ static double play(const struct odds_machine *m, const uint64_t changed[static M
 	return found * 100.0 / ELECTIONS;
 }
 
-static void elections_that_are_played_agree(void **state)
+static void the_formula_agrees_with_simulation(void **state)
 {
 	static const uint64_t TESTS[][MACHINES] = {
 		{ 8, 8, 8, 8, 8, 8, 8, 8, 8, 8, 8, 8 },
@@ -78,7 +78,7 @@ static void elections_that_are_played_agree(void **state)
 }
 
 /* One unaudited machine can hide the whole fraud. */
-static void what_nobody_tested_hides_a_fraud(void **state)
+static void an_unaudited_machine_hides_a_fraud(void **state)
 {
 	struct odds_machine m[] = { { 500, 96 }, { 500, 0 } };
 
@@ -90,7 +90,7 @@ static void what_nobody_tested_hides_a_fraud(void **state)
 	assert_int_equal(odds_detection(&(struct odds_machine){ 6214, 96 }, 1, 37), 43);
 }
 
-static void a_narrow_lead_wants_many_tests(void **state)
+static void a_narrow_lead_needs_many_audits(void **state)
 {
 	assert_int_equal(odds_audits_needed(6214, 206), 89);
 	assert_int_equal(odds_audits_needed(6214, 37), 502);
@@ -102,9 +102,9 @@ static void a_narrow_lead_wants_many_tests(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(elections_that_are_played_agree),
-		cmocka_unit_test(what_nobody_tested_hides_a_fraud),
-		cmocka_unit_test(a_narrow_lead_wants_many_tests),
+		cmocka_unit_test(the_formula_agrees_with_simulation),
+		cmocka_unit_test(an_unaudited_machine_hides_a_fraud),
+		cmocka_unit_test(a_narrow_lead_needs_many_audits),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -25,20 +25,20 @@ static struct draft_request words(const char *kind, const char *contest, const c
 	                               .texts = TEXTS, .texts_len = 2 };
 }
 
-static enum status draft(struct proposal *p, enum tx_type type, struct draft_request wish)
+static enum status draft(struct proposal *p, enum tx_type type, struct draft_request request)
 {
 	struct fault fault = { 0 };
-	enum status st = draft_make(p, buf, sizeof(buf), type, &wish, t->e, &fault);
+	enum status st = draft_make(p, buf, sizeof(buf), type, &request, t->e, &fault);
 
 	assert_true((st == ST_OK) == (fault.what[0] == '\0'));
 	return st;
 }
 
-static void act(enum tx_type type, struct draft_request wish, const unsigned int *signers)
+static void act(enum tx_type type, struct draft_request request, const unsigned int *signers)
 {
 	struct proposal p;
 
-	assert_int_equal(draft(&p, type, wish), ST_OK);
+	assert_int_equal(draft(&p, type, request), ST_OK);
 	town_block_one(t, acts_sign(t, &p, signers));
 	assert_int_not_equal(act_judge(t->e, &p), ST_OK);   /* a replay is refused */
 }
@@ -66,7 +66,7 @@ static void texts_of_notices_are_kept_up_to_a_limit(void **state)
 	acts_town_free(t);
 }
 
-static void each_act_with_words_is_taken_by_the_chain(void **state)
+static void each_proposal_with_a_text_is_accepted(void **state)
 {
 	struct election_notice kept[LIMIT_NOTICES];
 	struct election_day day;
@@ -97,7 +97,7 @@ static void each_act_with_words_is_taken_by_the_chain(void **state)
 	acts_town_free(t);
 }
 
-static void wishes_that_mean_nothing_are_refused(void **state)
+static void invalid_requests_are_refused(void **state)
 {
 	static const char *const ONE[] = { "en=Only one." };
 	static const char *const TWICE[] = { "en=One.", "en=Two." };
@@ -112,7 +112,7 @@ static void wishes_that_mean_nothing_are_refused(void **state)
 		{ "correction", NULL, "ada" }, { "withdrawal", "mayor", NULL },
 		{ "called-off", "mayor", "ada" }, { "named", NULL, NULL }, { "named", "mayor", "ada" },
 	};
-	struct draft_request wish = words("correction", "mayor", NULL);
+	struct draft_request request = words("correction", "mayor", NULL);
 	struct proposal p;
 
 	t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
@@ -120,29 +120,29 @@ static void wishes_that_mean_nothing_are_refused(void **state)
 		assert_int_equal(draft(&p, TX_NOTICE, words(BAD[i].kind, BAD[i].contest, BAD[i].option)),
 		                 ST_USAGE);
 	assert_int_equal(draft(&p, TX_NOTICE, words("named", "mayor", NULL)), ST_NOT_FOUND);
-	wish.texts = ONE;
-	wish.texts_len = 1;
-	assert_int_equal(draft(&p, TX_NOTICE, wish), ST_USAGE);
-	wish.texts_len = 2;
-	wish.texts = TWICE;
-	assert_int_equal(draft(&p, TX_NOTICE, wish), ST_USAGE);
-	wish.texts = EMPTY;
-	assert_int_equal(draft(&p, TX_NOTICE, wish), ST_USAGE);
-	wish.texts = CONTROL;
-	assert_int_equal(draft(&p, TX_NOTICE, wish), ST_FORMAT);
-	wish.texts = MORE;
-	wish.texts_len = 3;
-	assert_int_equal(draft(&p, TX_NOTICE, wish), ST_USAGE);
-	wish.texts_len = 2;
-	assert_int_equal(draft(&p, TX_NOTICE, wish), ST_OK);
+	request.texts = ONE;
+	request.texts_len = 1;
+	assert_int_equal(draft(&p, TX_NOTICE, request), ST_USAGE);
+	request.texts_len = 2;
+	request.texts = TWICE;
+	assert_int_equal(draft(&p, TX_NOTICE, request), ST_USAGE);
+	request.texts = EMPTY;
+	assert_int_equal(draft(&p, TX_NOTICE, request), ST_USAGE);
+	request.texts = CONTROL;
+	assert_int_equal(draft(&p, TX_NOTICE, request), ST_FORMAT);
+	request.texts = MORE;
+	request.texts_len = 3;
+	assert_int_equal(draft(&p, TX_NOTICE, request), ST_USAGE);
+	request.texts_len = 2;
+	assert_int_equal(draft(&p, TX_NOTICE, request), ST_OK);
 	assert_int_equal(draft(&p, TX_EXTEND, (struct draft_request){ 0 }), ST_USAGE);
 	assert_int_equal(draft(&p, TX_EXTEND, (struct draft_request){ .closes = "tonight" }), ST_USAGE);
 	assert_int_equal(draft(&p, TX_EXTEND, (struct draft_request){ .closes = "2025-02-20T14:00Z" }),
 	                 ST_TIME);   /* the minute of ACTS_CLOSES */
 	assert_int_equal(draft(&p, TX_EXTEND,
 	                       (struct draft_request){ .closes = "2025-02-20T15:01+01:00" }), ST_OK);
-	wish.successor = "1234";
-	assert_int_equal(draft(&p, TX_CANCEL, wish), ST_USAGE);
+	request.successor = "1234";
+	assert_int_equal(draft(&p, TX_CANCEL, request), ST_USAGE);
 	assert_int_equal(draft(&p, TX_DECISION, words("lot", "mayor", "ada")), ST_PHASE);
 	acts_town_free(t);
 }
@@ -165,7 +165,7 @@ static enum status combine(const struct proposal *p, const unsigned int *signers
 }
 
 /* A proposal file holds at most the registrar's and officer's signatures, or their deputies'. */
-static void an_official_signs_a_paper_once(void **state)
+static void an_official_signs_a_proposal_once(void **state)
 {
 	static const struct {
 		unsigned int by[ACT_OFFICIALS];
@@ -175,7 +175,7 @@ static void an_official_signs_a_paper_once(void **state)
 		{ { ACT_OFFICER_DEPUTY, ACT_OFFICER }, ST_DUPLICATE }, { { 1, ACT_OFFICER }, ST_ROLE },
 		{ { ACT_REGISTRAR, 132 }, ST_ROLE }, { { ACT_REGISTRAR_DEPUTY, ACT_OFFICER }, ST_OK },
 	};
-	static uint8_t paper[1 << 16];
+	static uint8_t encoded[1 << 16];
 	struct proposal p, read;
 	size_t len;
 
@@ -184,8 +184,8 @@ static void an_official_signs_a_paper_once(void **state)
 	for (size_t i = 0; i < sizeof(papers) / sizeof(papers[0]); i++) {
 		for (p.by_len = 0; p.by_len < ACT_OFFICIALS; p.by_len++)
 			p.by[p.by_len] = (struct approval){ .signer = (uint8_t)papers[i].by[p.by_len] };
-		assert_int_equal(proposal_encode(&p, paper, sizeof(paper), &len), ST_OK);
-		assert_int_equal(proposal_decode(&read, paper, len), papers[i].st);
+		assert_int_equal(proposal_encode(&p, encoded, sizeof(encoded), &len), ST_OK);
+		assert_int_equal(proposal_decode(&read, encoded, len), papers[i].st);
 	}
 	acts_town_free(t);
 }
@@ -197,7 +197,7 @@ static void a_notice_needs_the_officer_and_t_trustees(void **state)
 	static const unsigned int other[] = { ACT_REGISTRAR, 1, 2, 0 };
 	static const unsigned int deputy[] = { ACT_OFFICER_DEPUTY, 1, 2, 0 };
 	const struct election_params *params;
-	static uint8_t paper[1 << 16];
+	static uint8_t encoded[1 << 16];
 	struct proposal p, read;
 	size_t len;
 
@@ -211,11 +211,11 @@ static void a_notice_needs_the_officer_and_t_trustees(void **state)
 	assert_int_equal(act_check_officials(params, &p), ST_ROLE);
 	p.by[p.by_len++] = acts_approve(t, &p, ACT_OFFICER_DEPUTY);   /* in the same file */
 	assert_int_equal(act_check_officials(params, &p), ST_OK);
-	assert_int_equal(proposal_encode(&p, paper, sizeof(paper), &len), ST_OK);
-	assert_int_equal(proposal_decode(&read, paper, len), ST_OK);
+	assert_int_equal(proposal_encode(&p, encoded, sizeof(encoded), &len), ST_OK);
+	assert_int_equal(proposal_decode(&read, encoded, len), ST_OK);
 	assert_int_equal(read.by_len, 1);
 	assert_int_equal(act_check_officials(params, &read), ST_OK);
-	assert_int_not_equal(proposal_decode(&read, paper, len - 1), ST_OK);
+	assert_int_not_equal(proposal_decode(&read, encoded, len - 1), ST_OK);
 	assert_int_equal(combine(&read, TWO), ST_OK);
 	assert_int_equal(combine(&read, deputy), ST_DUPLICATE);
 	read.by[0].sig[5] ^= 1;
@@ -464,17 +464,17 @@ static void trustees_let_a_late_kiosk_close(void **state)
 
 /* --- format 1 -------------------------------------------------------------------------------- */
 
-static void format_1_has_none_of_this(void **state)
+static void format_1_refuses_these_proposals(void **state)
 {
 	static const char *const text[] = { "en=She withdraws." };
-	struct draft_request wish = words("withdrawal", "mayor", "ada");
+	struct draft_request request = words("withdrawal", "mayor", "ada");
 	struct proposal p;
 
-	wish.texts = text;
-	wish.texts_len = 1;
+	request.texts = text;
+	request.texts_len = 1;
 	t = attack_town(ATTACK_NEVER, PHASE_OPEN);
-	assert_int_equal(draft(&p, TX_NOTICE, wish), ST_PHASE);
-	assert_int_equal(draft(&p, TX_CANCEL, wish), ST_PHASE);
+	assert_int_equal(draft(&p, TX_NOTICE, request), ST_PHASE);
+	assert_int_equal(draft(&p, TX_CANCEL, request), ST_PHASE);
 	attack_town_free(t);
 }
 
@@ -482,9 +482,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(texts_of_notices_are_kept_up_to_a_limit),
-		cmocka_unit_test(each_act_with_words_is_taken_by_the_chain),
-		cmocka_unit_test(wishes_that_mean_nothing_are_refused),
-		cmocka_unit_test(an_official_signs_a_paper_once),
+		cmocka_unit_test(each_proposal_with_a_text_is_accepted),
+		cmocka_unit_test(invalid_requests_are_refused),
+		cmocka_unit_test(an_official_signs_a_proposal_once),
 		cmocka_unit_test(a_notice_needs_the_officer_and_t_trustees),
 		cmocka_unit_test(an_altered_body_has_no_signatures),
 		cmocka_unit_test(the_roll_is_corrected_by_both_officials),
@@ -492,7 +492,7 @@ int main(void)
 		cmocka_unit_test(a_card_is_changed_while_the_polls_are_open),
 		cmocka_unit_test(no_change_of_a_card_overtakes_its_ballot),
 		cmocka_unit_test(trustees_let_a_late_kiosk_close),
-		cmocka_unit_test(format_1_has_none_of_this),
+		cmocka_unit_test(format_1_refuses_these_proposals),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

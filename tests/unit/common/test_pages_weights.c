@@ -19,7 +19,7 @@ static char said[1 << 14];
 static int terminal;
 
 /* Redirects standard output to a file, and supplies an Enter for each page. */
-static void listen(void)
+static void begin_capture(void)
 {
 	FILE *f = fopen(scratch_path("said"), "we");
 
@@ -34,7 +34,7 @@ static void listen(void)
 }
 
 /* Restores standard output, and stores the captured text in `said`, with its lines joined. */
-static void hear(void)
+static void end_capture(void)
 {
 	uint8_t *text;
 	size_t len, end = 0;
@@ -80,26 +80,26 @@ static void show_heavier(struct town *t, uint32_t weight)
 	                                                        .weight = weight });
 	assert_int_equal(draft_roll(&p, tx, sizeof(tx), &next, election_roll(t->e), &change, &fault),
 	                 ST_OK);
-	listen();
+	begin_capture();
 	assert_int_equal(pages_motion(t->e, &p), ST_OK);
-	hear();
+	end_capture();
 	roll_free(next);
 }
 
-static void who_signs_the_ballot_reads_how_votes_are_counted(void **state)
+static void signers_see_how_votes_are_counted(void **state)
 {
 	struct town *t = make("\"weights_reveal\": \"accepted\", ");
 
-	listen();
+	begin_capture();
 	assert_int_equal(pages_ballot(t->m), ST_OK);
-	hear();
+	end_capture();
 	assert_non_null(strstr(said, "some votes count more than others"));
 	assert_non_null(strstr(said, "Mayor [choose 1 of 2, or blank] votes are weighted"));
 	acts_town_free(t);
 }
 
 /* The rule is part of the signed manifest, so the review page must show it. */
-static void who_signs_the_ballot_reads_who_is_elected(void **state)
+static void signers_see_the_outcome_rule(void **state)
 {
 	static const char RULE[] = "\"needed\": \"two-thirds\", \"needed_of\": \"ballots\", "
 	                           "\"seats\": 1, \"tie\": \"lot\", \"quorum\": 4, \"order\": "
@@ -114,9 +114,9 @@ static void who_signs_the_ballot_reads_who_is_elected(void **state)
 	                sizeof(definition) - 1);
 	*strstr(definition, "2") = '3';   /* the format */
 	t = acts_town(definition, PHASE_ENROL, 4, 4);
-	listen();
+	begin_capture();
 	assert_int_equal(pages_ballot(t->m), ST_OK);
-	hear();
+	end_capture();
 	assert_non_null(strstr(said, "The rule: two thirds of all ballots, including blank ones. A "
 	                             "tie for the last seat is decided by lot. With fewer than 4 "
 	                             "ballots nobody is elected. The name that appears first on "
@@ -124,7 +124,7 @@ static void who_signs_the_ballot_reads_who_is_elected(void **state)
 	acts_town_free(t);
 }
 
-static void who_signs_a_correction_reads_what_all_votes_weigh_before_and_after(void **state)
+static void signers_see_the_total_weight_before_and_after_a_correction(void **state)
 {
 	struct town *t = make("\"weights_reveal\": \"accepted\", ");
 
@@ -133,13 +133,13 @@ static void who_signs_a_correction_reads_what_all_votes_weigh_before_and_after(v
 	acts_town_free(t);
 }
 
-static void where_all_votes_weigh_the_same_nobody_reads_of_weights(void **state)
+static void equal_weights_are_not_mentioned(void **state)
 {
 	struct town *t = make("");
 
-	listen();
+	begin_capture();
 	assert_int_equal(pages_ballot(t->m), ST_OK);
-	hear();
+	end_capture();
 	assert_non_null(strstr(said, "Mayor [choose 1 of 2, or blank]"));
 	assert_null(strstr(said, "eigh"));
 	show_heavier(t, 1);
@@ -149,7 +149,7 @@ static void where_all_votes_weigh_the_same_nobody_reads_of_weights(void **state)
 }
 
 /* A budget is counted both unweighted and by shares with one decimal. */
-static void both_ways_of_counting_stand_apart_with_their_decimals(void **state)
+static void both_counts_are_shown_with_their_decimals(void **state)
 {
 	const struct audit_options options = { .jobs = 1 };
 	FILE *f = fopen("tests/compat/v2/borough.kalpis", "re");
@@ -158,9 +158,9 @@ static void both_ways_of_counting_stand_apart_with_their_decimals(void **state)
 	assert_non_null(f);
 	assert_int_equal(audit_run(&a, f, &options), ST_OK);
 	assert_int_equal(fclose(f), 0);
-	listen();
+	begin_capture();
 	pages_result(a.election);
-	hear();
+	end_capture();
 	assert_non_null(strstr(said, "Unweighted: every ballot counts the same. Parks 5 Roads 4 "
 	                             "Budget In points. Weighted: some voters have more votes than "
 	                             "others. Votes are counted in share. Parks 0.6 Roads 0.7"));
@@ -170,11 +170,11 @@ static void both_ways_of_counting_stand_apart_with_their_decimals(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(who_signs_the_ballot_reads_how_votes_are_counted),
-		cmocka_unit_test(who_signs_the_ballot_reads_who_is_elected),
-		cmocka_unit_test(who_signs_a_correction_reads_what_all_votes_weigh_before_and_after),
-		cmocka_unit_test(where_all_votes_weigh_the_same_nobody_reads_of_weights),
-		cmocka_unit_test(both_ways_of_counting_stand_apart_with_their_decimals),
+		cmocka_unit_test(signers_see_how_votes_are_counted),
+		cmocka_unit_test(signers_see_the_outcome_rule),
+		cmocka_unit_test(signers_see_the_total_weight_before_and_after_a_correction),
+		cmocka_unit_test(equal_weights_are_not_mentioned),
+		cmocka_unit_test(both_counts_are_shown_with_their_decimals),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, scratch_end);

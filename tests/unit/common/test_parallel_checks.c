@@ -78,7 +78,7 @@ static void audit(struct audit *out, const uint8_t *bytes, size_t len, unsigned 
 	assert_int_equal(fclose(file), 0);
 }
 
-static void a_sound_archive_holds_on_any_number_of_threads(void **state)
+static void a_valid_archive_verifies_on_any_number_of_threads(void **state)
 {
 	struct audit a;
 
@@ -114,21 +114,21 @@ static size_t block_of(size_t v)
 	return 0;
 }
 
-static void what_is_wrong_is_found_where_it_is(void **state)
+static void an_error_is_reported_at_its_position(void **state)
 {
 	struct audit one, many;
 	size_t place;
-	uint8_t *spoilt = malloc(archive_len);
+	uint8_t *corrupted = malloc(archive_len);
 
-	assert_non_null(spoilt);
+	assert_non_null(corrupted);
 	for (size_t v = 0; v < VOTERS; v += 17) {
 		size_t block = block_of(v);
 
 		place = find_body(block) + town.block[block].header.body_len - 1;
-		memcpy(spoilt, archive, archive_len);
-		spoilt[place] ^= 1;
-		audit(&one, spoilt, archive_len, 1);
-		audit(&many, spoilt, archive_len, JOBS);
+		memcpy(corrupted, archive, archive_len);
+		corrupted[place] ^= 1;
+		audit(&one, corrupted, archive_len, 1);
+		audit(&many, corrupted, archive_len, JOBS);
 		assert_int_equal(one.verdict, AUDIT_PROBLEM);
 		assert_int_equal(one.failed_height, town.block[block].header.height);
 		assert_int_equal(many.verdict, one.verdict);
@@ -142,10 +142,10 @@ static void what_is_wrong_is_found_where_it_is(void **state)
 		audit_free(&one);
 		audit_free(&many);
 	}
-	free(spoilt);
+	free(corrupted);
 }
 
-static void a_copy_that_broke_off_is_called_that(void **state)
+static void a_truncated_archive_is_reported_as_truncated(void **state)
 {
 	struct audit a;
 
@@ -158,7 +158,7 @@ static void a_copy_that_broke_off_is_called_that(void **state)
 	}
 }
 
-static void a_crew_is_never_larger_than_it_can_be(void **state)
+static void the_number_of_threads_is_bounded(void **state)
 {
 	assert_int_equal(crew_threads(3), 3);
 	assert_int_equal(crew_threads(CREW_THREADS_MAX + 1), CREW_THREADS_MAX);
@@ -168,10 +168,10 @@ static void a_crew_is_never_larger_than_it_can_be(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_crew_is_never_larger_than_it_can_be),
-		cmocka_unit_test(a_sound_archive_holds_on_any_number_of_threads),
-		cmocka_unit_test(what_is_wrong_is_found_where_it_is),
-		cmocka_unit_test(a_copy_that_broke_off_is_called_that),
+		cmocka_unit_test(the_number_of_threads_is_bounded),
+		cmocka_unit_test(a_valid_archive_verifies_on_any_number_of_threads),
+		cmocka_unit_test(an_error_is_reported_at_its_position),
+		cmocka_unit_test(a_truncated_archive_is_reported_as_truncated),
 	};
 
 	if (crypto_init() != ST_OK)

@@ -16,7 +16,7 @@
 static struct town *t;
 
 /* Runs the dialogue. %s in `typed` stands for all six words, since any of them may be asked for. */
-static enum status looks(const char *typed)
+static enum status run_dialogue(const char *typed)
 {
 	const char *word[WORDLIST_POSTER], *path = scratch_path("typed");
 	char six[128] = "", text[512];
@@ -31,14 +31,14 @@ static enum status looks(const char *typed)
 	return pages_poster(t->m);
 }
 
-static void whoever_reads_all_six_words_has_the_poster(void **state)
+static void typing_all_six_words_is_accepted(void **state)
 {
-	assert_int_equal(looks("%s.\n"), ST_OK);
+	assert_int_equal(run_dialogue("%s.\n"), ST_OK);
 }
 
-static void a_slip_of_the_hand_accuses_nobody(void **state)
+static void a_typo_raises_no_alarm(void **state)
 {
-	assert_int_equal(looks("zzz\nqqq www\nzzz\n%s\n"), ST_OK);
+	assert_int_equal(run_dialogue("zzz\nqqq www\nzzz\n%s\n"), ST_OK);
 }
 
 static void another_poster_is_refused(void **state)
@@ -55,7 +55,7 @@ static void another_poster_is_refused(void **state)
 		}
 	(void)snprintf(typed, sizeof(typed), "%s\n%s\n%%s\n", WORDLIST_ENGLISH[other],
 	               WORDLIST_ENGLISH[other]);
-	assert_int_equal(looks(typed), ST_ELECTION);
+	assert_int_equal(run_dialogue(typed), ST_ELECTION);
 }
 
 static int start(void **state)
@@ -74,8 +74,8 @@ static int finish(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(whoever_reads_all_six_words_has_the_poster),
-		cmocka_unit_test(a_slip_of_the_hand_accuses_nobody),
+		cmocka_unit_test(typing_all_six_words_is_accepted),
+		cmocka_unit_test(a_typo_raises_no_alarm),
 		cmocka_unit_test(another_poster_is_refused),
 	};
 

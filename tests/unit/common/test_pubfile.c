@@ -52,7 +52,7 @@ static void white_space_does_not_count(void **state)
 	assert_int_equal(reads("  ", "\n\n", ""), ST_OK);
 }
 
-static void everything_else_does(void **state)
+static void other_changes_are_refused(void **state)
 {
 	struct pubfile read;
 
@@ -93,7 +93,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(white_space_does_not_count),
-		cmocka_unit_test(everything_else_does),
+		cmocka_unit_test(other_changes_are_refused),
 		cmocka_unit_test(a_node_may_have_two_keys_more),
 	};
 	return cmocka_run_group_tests(tests, setup, NULL);

@@ -31,7 +31,7 @@ static void a_code_has_three_corners_and_nothing_outside(void **state)
 	assert_false(qr_is_dark(&code, 0, 21));
 }
 
-static void capitals_take_less_room_and_safety_takes_more(void **state)
+static void size_depends_on_alphabet_and_error_correction(void **state)
 {
 	struct qr large, small, safe;
 
@@ -60,7 +60,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_code_has_three_corners_and_nothing_outside),
-		cmocka_unit_test(capitals_take_less_room_and_safety_takes_more),
+		cmocka_unit_test(size_depends_on_alphabet_and_error_correction),
 		cmocka_unit_test(a_code_holds_2953_bytes_and_not_one_more),
 	};
 

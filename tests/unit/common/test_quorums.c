@@ -140,57 +140,57 @@ static void assert_fails(unsigned int jobs, const char *memory, enum status st, 
 }
 
 /* Flips a bit of a certificate's last signature. A second call restores it. */
-static void spoil(size_t which)
+static void flip_bit(size_t which)
 {
 	size_t end = which + 1 < CERTIFICATES ? place[which + 1] : archive_len;
 
 	archive[end - 60] ^= 1;
 }
 
-static void the_first_false_one_is_found_where_it_is(void **state)
+static void the_first_invalid_certificate_is_located(void **state)
 {
 	static const size_t which[] = { 0, 1, QUORUMS_AT_ONCE - 1, QUORUMS_AT_ONCE, GIVEN_UP };
 
 	assert_all_hold(1, NULL, 0);
 	assert_all_hold(JOBS, NULL, 0);
 	for (size_t i = sizeof(which) / sizeof(which[0]); i-- > 0;) {
-		spoil(which[i]);   /* later ones stay corrupt */
+		flip_bit(which[i]);   /* later ones stay corrupt */
 		assert_fails(1, NULL, ST_SIGNATURE, which[i]);
 		assert_fails(JOBS, NULL, ST_SIGNATURE, which[i]);
 	}
 	for (size_t i = 0; i < sizeof(which) / sizeof(which[0]); i++)
-		spoil(which[i]);
+		flip_bit(which[i]);
 	assert_all_hold(JOBS, NULL, 0);
 }
 
 /* The earliest error is reported, although pending certificates are verified together. */
-static void a_record_that_is_none_hides_nothing_before_it(void **state)
+static void a_malformed_record_hides_no_earlier_error(void **state)
 {
 	const size_t kind_of_vote = 5;   /* after the record's kind and length */
 
 	archive[place[20] + kind_of_vote] ^= 0x80;
 	assert_fails(JOBS, NULL, ST_FORMAT, 20);
-	spoil(10);
+	flip_bit(10);
 	assert_fails(JOBS, NULL, ST_SIGNATURE, 10);
-	spoil(10);
+	flip_bit(10);
 	archive[place[20] + kind_of_vote] ^= 0x80;
 	assert_all_hold(JOBS, NULL, 0);
 }
 
-static void what_is_remembered_hides_nothing(void **state)
+static void the_cache_hides_no_error(void **state)
 {
 	assert_all_hold(JOBS, folder, 0);
 	assert_all_hold(JOBS, folder, town.blocks);
 	for (size_t i = 0; i < CERTIFICATES; i += QUORUMS_AT_ONCE / 2) {
-		spoil(i);
+		flip_bit(i);
 		assert_fails(JOBS, folder, ST_SIGNATURE, i);
-		spoil(i);
+		flip_bit(i);
 	}
 	assert_all_hold(JOBS, folder, town.blocks);
 }
 
 /* Marks a batch with an invalid signature as verified, to show that it is then skipped. */
-static void what_is_known_is_not_checked_again(void **state)
+static void a_cached_batch_is_not_verified_again(void **state)
 {
 	static struct quorums before, now;
 	const struct archive_record rec = {
@@ -200,7 +200,7 @@ static void what_is_known_is_not_checked_again(void **state)
 	struct committee committee;
 
 	assert_int_equal(manifest_committee(&committee, town.m), ST_OK);
-	spoil(1);
+	flip_bit(1);
 	assert_int_equal(quorums_add(&before, &rec, 0), ST_OK);
 	quorums_check(&before, &committee, 1);
 	assert_int_equal(before.batch[0].st, ST_SIGNATURE);
@@ -211,16 +211,16 @@ static void what_is_known_is_not_checked_again(void **state)
 	quorums_check(&now, &committee, 1);
 	assert_int_equal(now.batch[0].st, ST_OK);
 	quorums_free(&now);
-	spoil(1);
+	flip_bit(1);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_first_false_one_is_found_where_it_is),
-		cmocka_unit_test(a_record_that_is_none_hides_nothing_before_it),
-		cmocka_unit_test(what_is_remembered_hides_nothing),
-		cmocka_unit_test(what_is_known_is_not_checked_again),
+		cmocka_unit_test(the_first_invalid_certificate_is_located),
+		cmocka_unit_test(a_malformed_record_hides_no_earlier_error),
+		cmocka_unit_test(the_cache_hides_no_error),
+		cmocka_unit_test(a_cached_batch_is_not_verified_again),
 	};
 
 	if (crypto_init() != ST_OK)

@@ -93,7 +93,7 @@ static bool warns(const struct manifest *m, enum manifest_warning w)
 }
 
 /* Also checks the warning about vote buying, with few ranks and with many. */
-static void a_ballot_holds_the_number_of_one_among_many(void **state)
+static void a_mixed_ballot_holds_a_ranking_number(void **state)
 {
 	static const char *const rules[] = {
 		"\"rule\": \"stv\",", "\"rule\": \"stv\", \"ranks\": 9,"
@@ -113,7 +113,7 @@ static void a_ballot_holds_the_number_of_one_among_many(void **state)
 	}
 }
 
-static void a_ballot_compares_each_two(void **state)
+static void a_pairwise_ballot_compares_each_pair(void **state)
 {
 	const struct manifest_contest *c;
 	struct refusal why;
@@ -133,7 +133,7 @@ static void a_ballot_compares_each_two(void **state)
 	manifest_free(m);
 }
 
-static void what_cannot_be_counted_is_refused(void **state)
+static void unsupported_rules_are_refused(void **state)
 {
 	static const struct {
 		const char *head, *rule;
@@ -191,9 +191,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_ranking_has_a_number_of_its_own),
 		cmocka_unit_test(a_ballot_holds_one_ranking_or_is_blank),
-		cmocka_unit_test(a_ballot_holds_the_number_of_one_among_many),
-		cmocka_unit_test(a_ballot_compares_each_two),
-		cmocka_unit_test(what_cannot_be_counted_is_refused),
+		cmocka_unit_test(a_mixed_ballot_holds_a_ranking_number),
+		cmocka_unit_test(a_pairwise_ballot_compares_each_pair),
+		cmocka_unit_test(unsupported_rules_are_refused),
 	};
 
 	return cmocka_run_group_tests(tests, make_people, NULL);

@@ -14,7 +14,7 @@
 static struct town *t;
 static struct ready list;
 
-static void look(enum tx_type step)
+static void make_checklist(enum tx_type step)
 {
 	ready_free(&list);
 	assert_int_equal(ready_make(&list, t->e, step), ST_OK);
@@ -49,10 +49,10 @@ static void done(void)
 	acts_town_free(t);
 }
 
-static void entries_are_told_by_unit_and_style(void **state)
+static void voters_are_listed_by_unit_and_style(void **state)
 {
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 5, 4);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_GOOD, "unit \"north\", ballot style \"n\": 5 voters"), 1);
 	assert_int_equal(lines(READY_GOOD, "unit \"south\", ballot style \"s\": 4 voters"), 1);
 	assert_int_equal(lines(READY_GOOD, "has the weight 1"), 1);
@@ -61,15 +61,15 @@ static void entries_are_told_by_unit_and_style(void **state)
 	assert_int_equal(list.red, 0);
 	done();
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 5, 0);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_NOTE, "ballot style \"s\": 0 voters"), 1);
 	done();
 }
 
-static void a_contest_that_is_too_small_for_ever_is_red(void **state)
+static void a_contest_with_too_few_voters_is_red(void **state)
 {
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 5, 2);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(list.red, 1);
 	assert_int_equal(lines(READY_RED, "contest \"parks\" in unit \"south\" can NEVER be published: "
 	                       "2 may vote, and 3 ballots are needed"), 1);
@@ -79,11 +79,11 @@ static void a_contest_that_is_too_small_for_ever_is_red(void **state)
 	done();
 	t = acts_town(with("\"type\": \"score\"", "\"type\": \"score\", \"too_small\": \"publish\""),
 	              PHASE_ENROL, 5, 2);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(list.red, 0);
 	done();
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 5, 3);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(list.red, 0);
 	assert_int_equal(lines(READY_NOTE, "too small"), 0);
 	done();
@@ -109,7 +109,7 @@ static void a_long_question_hides_no_warning(void **state)
 	question[sizeof(question) - 1] = '\0';
 	(void)snprintf(title, sizeof(title), "\"title\": {\"en\": \"%s\"", question);
 	t = acts_town(with("\"title\": {\"en\": \"Parks\"", title), PHASE_ENROL, 5, 2);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	plain = plain_red("contest \"parks\"");
 	assert_non_null(plain);
 	assert_memory_equal(plain, WARNING, strlen(WARNING));
@@ -154,7 +154,7 @@ static void having_no_spare_trustee_is_red(void **state)
 	*strchr(format3, '2') = '3';
 	t = acts_town(format3, PHASE_COMMIT, 0, 0);
 	hold_ceremony(0x3, 0x3);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_RED, "there may be NO result: only the minimum of 2 trustees"), 1);
 	assert_int_equal(lines(READY_RED, "Trustee 1, Trustee 2"), 1);
 	assert_int_equal(lines(READY_GOOD, "can decrypt the totals"), 0);
@@ -170,23 +170,23 @@ static void an_unconfirmed_secret_share_is_red(void **state)
 	*strchr(format3, '2') = '3';
 	t = acts_town(format3, PHASE_COMMIT, 0, 0);
 	hold_ceremony(0x7, 0x5);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_RED, "have not checked theirs with tally-trustee ceremony: "
 	                       "Trustee 2"), 1);
 	assert_int_equal(lines(READY_RED, "only the minimum"), 0);   /* it is not lost yet */
 	town_block_one(t, town_complain(t, 2));
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_RED, "trustee"), 0);
 	assert_int_equal(lines(READY_GOOD, "any 2 of 3 trustees can decrypt the totals"), 1);
 	done();
 }
 
 /* In format 2, a trustee who missed the complaint phase may be left with a bad secret share. */
-static void who_was_silent_is_not_counted_on(void **state)
+static void a_silent_trustee_is_not_relied_on(void **state)
 {
 	t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
 	hold_ceremony(0x7, 0x5);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_NOTE, "do not rely on these"), 1);
 	assert_int_equal(lines(READY_NOTE, "in time: Trustee 2"), 1);
 	assert_int_equal(lines(READY_NOTE, "Remaining: Trustee 1, Trustee 3"), 1);
@@ -196,7 +196,7 @@ static void who_was_silent_is_not_counted_on(void **state)
 	assert_non_null(t);
 	town_new(t, 4, with("\"t3.card\"", "\"t3.card\", \"t4.card\""));
 	hold_ceremony(0xf, 0xe);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_NOTE, "in time: Trustee 1"), 1);
 	assert_int_equal(lines(READY_GOOD, "any 2 of these 3 trustees can decrypt the totals: "
 	                       "Trustee 2, Trustee 3, Trustee 4"), 1);
@@ -204,7 +204,7 @@ static void who_was_silent_is_not_counted_on(void **state)
 }
 
 /* Format 1 never merges top-level units, so one with too few ballots is not published. */
-static void two_roots_of_format_1_are_judged_apart(void **state)
+static void format_1_checks_top_level_units_separately(void **state)
 {
 	static const char FORMAT1[] =
 		"{\"format\": 1, \"title\": {\"en\": \"T\"}, \"languages\": [\"en\"], \"threshold\": 2, "
@@ -218,14 +218,14 @@ static void two_roots_of_format_1_are_judged_apart(void **state)
 		"\"title\": {\"en\": \"M\"}, \"options\": [{\"id\": \"a\", \"name\": {\"en\": \"A\"}}]}]}";
 
 	t = acts_town(FORMAT1, PHASE_ENROL, 5, 3);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_RED, "contest \"mayor\" in unit \"v\" can NEVER be published: 3 "
 	                       "may vote"), 1);
 	assert_int_equal(list.red, 1);
 	done();
 }
 
-static void weights_points_and_keys_are_told(void **state)
+static void weights_points_and_keys_are_listed(void **state)
 {
 	static const uint32_t WEIGHTS[] = { 2, 7, 2, 2, 2, 2 };
 	static const uint16_t STYLES[] = { 0, 0, 0, 1, 1, 1 };
@@ -234,7 +234,7 @@ static void weights_points_and_keys_are_told(void **state)
 	              PHASE_COMMIT, 0, 0);
 	town_ceremony(t, 7);
 	town_enrol(t, STYLES, WEIGHTS, 6);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_NOTE, "from 2 to 7; the total weight is 17"), 1);
 	assert_int_equal(lines(READY_NOTE, "the keys of ALL 3 trustees"), 1);
 	/* 1 + 2 + 4 + 8 + 16: five voters */
@@ -242,7 +242,7 @@ static void weights_points_and_keys_are_told(void **state)
 	assert_int_equal(lines(READY_NOTE, "check-key"), 1);
 	done();
 	t = acts_town(with("\"each_max\": 20", "\"each_max\": 10"), PHASE_ENROL, 3, 3);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_NOTE, "points"), 0);
 	done();
 }
@@ -256,7 +256,7 @@ static void a_small_pairwise_contest_gets_a_privacy_note(void **state)
 	                    "\"ranked\", \"rule\": \"borda\""));
 	*strchr(format3, '2') = '3';
 	t = acts_town(format3, PHASE_ENROL, 5, 4);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_NOTE, "contest \"parks\" compares names for only 4 voters"), 1);
 	assert_int_equal(lines(READY_NOTE, "compares names"), 1);
 	done();
@@ -268,42 +268,42 @@ static void without_a_kiosk_nobody_can_vote(void **state)
 	town_ceremony(t, 7);
 	assert_int_equal(ready_make(&list, t->e, TX_OPEN), ST_PHASE);   /* there is no roll */
 	town_block_one(t, town_roll(t, NULL, NULL, 6));
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_RED, "no kiosk is admitted"), 1);
 	town_block_one(t, town_device(t, 3));
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_GOOD, "1 kiosk is admitted, 3 to 3"), 1);
 	done();
 }
 
-static void the_hours_of_the_polls_are_told(void **state)
+static void polling_hours_are_listed(void **state)
 {
 	t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
-	look(TX_CLOSE);
+	make_checklist(TX_CLOSE);
 	assert_int_equal(lines(READY_NOTE, "nodes refuse it before 2025-02-20 14:00 UTC"), 1);
 	t->minutes = ACTS_CLOSES;
 	town_block(t, NULL, 0);
-	look(TX_CLOSE);
+	make_checklist(TX_CLOSE);
 	assert_int_equal(lines(READY_NOTE, "nodes refuse"), 0);
 	acts_step(t, TX_CLOSE);
-	look(TX_END);
+	make_checklist(TX_END);
 	assert_int_equal(lines(READY_NOTE, "nodes refuse it before 2025-02-20 14:10 UTC"), 1);
 	done();
 }
 
-static void whoever_opens_hears_until_when_people_can_vote(void **state)
+static void the_closing_time_is_shown_before_opening(void **state)
 {
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 4, 4);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_GOOD, "people can begin to vote until 2025-02-20 14:00 UTC"), 1);
 	t->minutes = ACTS_CLOSES;
 	town_block(t, NULL, 0);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_RED, "closing time was 2025-02-20 14:00 UTC: NOBODY can vote"), 1);
 	done();
 }
 
-static void what_was_cast_decides_what_is_published(void **state)
+static void cast_ballots_decide_what_is_published(void **state)
 {
 	static const uint32_t ADA[3] = { 0, 1, 0 }, OAK[5] = { 0, 1, 0, 20, 0 };
 
@@ -311,7 +311,7 @@ static void what_was_cast_decides_what_is_published(void **state)
 	for (uint32_t i = 0; i < 3; i++)
 		town_block_one(t, town_ballot(t, i, 0, ADA, 3));
 	town_block_one(t, town_ballot(t, 4, 1, OAK, 5));
-	look(TX_CLOSE);
+	make_checklist(TX_CLOSE);
 	assert_int_equal(lines(READY_GOOD, "4 of 8 voters have voted"), 1);
 	assert_int_equal(lines(READY_RED, "\"parks\" in unit \"south\" would NEVER be published: 1 "
 	                       "voted, and 3 ballots are needed"), 1);
@@ -319,7 +319,7 @@ static void what_was_cast_decides_what_is_published(void **state)
 	done();
 }
 
-static void a_kiosk_that_owes_something_is_red(void **state)
+static void a_kiosk_with_unsent_ballots_is_red(void **state)
 {
 	static const uint32_t ADA[3] = { 0, 1, 0 };
 	uint8_t tracker[1][32];
@@ -327,18 +327,18 @@ static void a_kiosk_that_owes_something_is_red(void **state)
 	struct town_tx ballot;
 
 	t = acts_town(ACTS_TOWN, PHASE_CLOSED, 4, 4);
-	look(TX_END);
+	make_checklist(TX_END);
 	assert_int_equal(lines(READY_RED, "kiosk 0 has not closed"), 1);
 	assert_int_equal(list.lines[list.count - 1].not_closed, 0);
 	ballot = town_ballot(t, 0, 0, ADA, 3);
 	memcpy(tracker[0], attack_decode(t, &ballot).body.tracker, sizeof(tracker[0]));
 	town_block_one(t, acts_closing(t, (const uint8_t (*)[32])tracker, 1));
-	look(TX_END);
+	make_checklist(TX_END);
 	assert_int_equal(lines(READY_RED, "not closed"), 0);
 	assert_int_equal(lines(READY_RED, "are not on the chain, and will be LOST: 1"), 1);
 	town_block_one(t, ballot);
 	assert_int_equal(election_find(t->e, tracker[0], &found), ST_OK);
-	look(TX_END);
+	make_checklist(TX_END);
 	assert_int_equal(lines(READY_RED, "kiosk"), 0);
 	assert_int_equal(lines(READY_GOOD, "1 kiosk has closed, and owes nothing"), 1);
 	done();
@@ -348,16 +348,16 @@ static void a_kiosk_that_owes_something_is_red(void **state)
 static void kiosk_audits_are_recommended(void **state)
 {
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 600, 500);
-	look(TX_OPEN);
+	make_checklist(TX_OPEN);
 	assert_int_equal(lines(READY_NOTE, "29 for a lead of 20 points, 59 for 10, 117 for 5"), 1);
 	done();
 	t = acts_town(ACTS_TOWN, PHASE_OPEN, 5, 4);
-	look(TX_CLOSE);
+	make_checklist(TX_CLOSE);
 	assert_int_equal(lines(READY_NOTE, "untested kiosks: 1, starting with kiosk 0"), 1);
 	done();
 }
 
-static void nobody_is_asked_to_test_a_gateway(void **state)
+static void no_audits_are_recommended_for_a_gateway(void **state)
 {
 	static const char REMOTE[] =
 		"{\"format\":4,\"title\":{\"en\":\"Club\"},\"languages\":[\"en\"],\"threshold\":3,"
@@ -376,11 +376,11 @@ static void nobody_is_asked_to_test_a_gateway(void **state)
 	town_ceremony(t, town_everyone(t));
 	town_block_one(t, town_roll(t, (const uint16_t[3]){ 0 }, (const uint32_t[]){ 1, 1, 1 }, 3));
 	town_block_one(t, town_labelled_device(t, 7, "https://vote.example.org"));
-	look(TX_CLOSE);
+	make_checklist(TX_CLOSE);
 	assert_int_equal(lines(READY_NOTE, "untested") + lines(READY_GOOD, "was tested"), 0);
 	sign_keygen(&t->kiosk, t->kiosk_key);   /* each device needs its own key */
 	town_block_one(t, town_labelled_device(t, 8, "Town hall"));
-	look(TX_CLOSE);
+	make_checklist(TX_CLOSE);
 	assert_int_equal(lines(READY_NOTE, "untested kiosks: 1, starting with kiosk 8"), 1);
 	ready_free(&list);
 	town_free(t);
@@ -389,22 +389,22 @@ static void nobody_is_asked_to_test_a_gateway(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(entries_are_told_by_unit_and_style),
-		cmocka_unit_test(a_contest_that_is_too_small_for_ever_is_red),
+		cmocka_unit_test(voters_are_listed_by_unit_and_style),
+		cmocka_unit_test(a_contest_with_too_few_voters_is_red),
 		cmocka_unit_test(a_long_question_hides_no_warning),
 		cmocka_unit_test(having_no_spare_trustee_is_red),
 		cmocka_unit_test(an_unconfirmed_secret_share_is_red),
-		cmocka_unit_test(who_was_silent_is_not_counted_on),
-		cmocka_unit_test(two_roots_of_format_1_are_judged_apart),
-		cmocka_unit_test(weights_points_and_keys_are_told),
+		cmocka_unit_test(a_silent_trustee_is_not_relied_on),
+		cmocka_unit_test(format_1_checks_top_level_units_separately),
+		cmocka_unit_test(weights_points_and_keys_are_listed),
 		cmocka_unit_test(a_small_pairwise_contest_gets_a_privacy_note),
 		cmocka_unit_test(without_a_kiosk_nobody_can_vote),
-		cmocka_unit_test(the_hours_of_the_polls_are_told),
-		cmocka_unit_test(whoever_opens_hears_until_when_people_can_vote),
-		cmocka_unit_test(what_was_cast_decides_what_is_published),
-		cmocka_unit_test(a_kiosk_that_owes_something_is_red),
+		cmocka_unit_test(polling_hours_are_listed),
+		cmocka_unit_test(the_closing_time_is_shown_before_opening),
+		cmocka_unit_test(cast_ballots_decide_what_is_published),
+		cmocka_unit_test(a_kiosk_with_unsent_ballots_is_red),
 		cmocka_unit_test(kiosk_audits_are_recommended),
-		cmocka_unit_test(nobody_is_asked_to_test_a_gateway),
+		cmocka_unit_test(no_audits_are_recommended_for_a_gateway),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

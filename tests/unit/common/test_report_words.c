@@ -34,7 +34,7 @@ static struct copy archive(void)
 	return c;
 }
 
-static enum status attach(struct copy *out, const struct copy *in, struct report_words *papers,
+static enum status attach(struct copy *out, const struct copy *in, struct report_words *texts,
                           size_t count, size_t *bad)
 {
 	FILE *from = fmemopen(in->bytes, in->len, "rb");
@@ -43,13 +43,13 @@ static enum status attach(struct copy *out, const struct copy *in, struct report
 
 	assert_non_null(from);
 	assert_non_null(to);
-	st = report_attach(from, to, papers, count, bad);
+	st = report_attach(from, to, texts, count, bad);
 	assert_int_equal(fclose(to), 0);
 	(void)fclose(from);
 	return st;
 }
 
-static struct audit look(const struct copy *c)
+static struct audit verify(const struct copy *c)
 {
 	const struct audit_options o = { .fingerprint = t->m->election_id };
 	FILE *f = fmemopen(c->bytes, c->len, "rb");
@@ -63,7 +63,7 @@ static struct audit look(const struct copy *c)
 }
 
 /* Puts the officer's report on the chain, and returns its text. */
-static struct report_words say(const char *name, struct report_wish wish, uint8_t **file)
+static struct report_words file_report(const char *name, struct report_wish request, uint8_t **file)
 {
 	struct audit a = { .manifest = t->m, .election = t->e };
 	const char *path = scratch_path(name);
@@ -71,58 +71,58 @@ static struct report_words say(const char *name, struct report_wish wish, uint8_
 	struct fault fault = { 0 };
 	struct report_words words;
 	struct town_tx tx;
-	char beside[SCRATCH_PATH_BYTES + 8];
+	char words_path[SCRATCH_PATH_BYTES + 8];
 	size_t len;
 
-	if (report_draft(&made, &OFFICE, &wish, &a, &fault) != ST_OK ||
+	if (report_draft(&made, &OFFICE, &request, &a, &fault) != ST_OK ||
 	    report_finish(&made, &t->officer, &a, path, &fault) != ST_OK)
 		fail_msg("%s", fault.what);
 	report_free(&made);
 	assert_int_equal(file_read(path, &tx.wire, &tx.len, LIMIT_TX_BYTES), ST_OK);
 	town_block_one(t, tx);
-	(void)snprintf(beside, sizeof(beside), "%s.words", path);
-	assert_int_equal(file_read(beside, file, &len, REPORT_WORDS_MAX), ST_OK);
+	(void)snprintf(words_path, sizeof(words_path), "%s.words", path);
+	assert_int_equal(file_read(words_path, file, &len, REPORT_WORDS_MAX), ST_OK);
 	assert_int_not_equal(report_words_decode(&words, *file, len - 1), ST_OK);
 	assert_int_equal(report_words_decode(&words, *file, len), ST_OK);
 	return words;
 }
 
-static void words_are_read_once_they_are_behind_the_chain(void **state)
+static void appended_texts_are_read(void **state)
 {
 	const char *photo = scratch_path("photo");
 	struct copy bare, one, both, again;
-	struct report_words papers[2], other;
+	struct report_words texts[2], other;
 	uint8_t *files[2];
 	struct audit a;
 	size_t bad;
 
 	t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
 	assert_int_equal(file_write(photo, "a picture", 9, FILE_REPLACE, FILE_PUBLIC), ST_OK);
-	papers[0] = say("1", (struct report_wish){ .category = "access", .kiosk = "0",
-	                .text = "The door was locked.", .attach = photo }, &files[0]);
-	papers[1] = say("2", (struct report_wish){ .about = "node:2", .text = "It was slow." },
-	                &files[1]);
-	assert_string_equal(papers[0].text, "access: The door was locked.");
+	texts[0] = file_report("1", (struct report_wish){ .category = "access", .kiosk = "0",
+	                       .text = "The door was locked.", .attach = photo }, &files[0]);
+	texts[1] = file_report("2", (struct report_wish){ .about = "node:2", .text = "It was slow." },
+	                       &files[1]);
+	assert_string_equal(texts[0].text, "access: The door was locked.");
 	bare = archive();
-	a = look(&bare);
+	a = verify(&bare);
 	assert_int_equal(a.reports_len, 2);
 	assert_string_equal(a.reports[0].text, "");
 	audit_free(&a);
-	other = papers[0];
+	other = texts[0];
 	other.text[0] = 'A';   /* words that nobody signed */
 	assert_int_equal(attach(&one, &bare, &other, 1, &bad), ST_NOT_FOUND);
 	free(one.bytes);
-	other = papers[0];
+	other = texts[0];
 	other.attachment_len--;
 	assert_int_equal(attach(&one, &bare, &other, 1, &bad), ST_NOT_FOUND);
 	free(one.bytes);
-	other = papers[1];     /* papers[] is sorted below */
+	other = texts[1];      /* papers[] is sorted below */
 	assert_int_equal(attach(&one, &bare, &other, 1, &bad), ST_OK);
-	assert_int_equal(attach(&both, &one, papers, 2, &bad), ST_OK);
-	assert_int_equal(attach(&again, &both, papers, 2, &bad), ST_OK);
+	assert_int_equal(attach(&both, &one, texts, 2, &bad), ST_OK);
+	assert_int_equal(attach(&again, &both, texts, 2, &bad), ST_OK);
 	assert_int_equal(again.len, both.len);
 	assert_memory_equal(again.bytes, both.bytes, both.len);
-	a = look(&both);
+	a = verify(&both);
 	assert_int_equal(a.reports_len, 2);
 	assert_string_equal(a.reports[0].text, "access: The door was locked.");
 	assert_true(a.reports[0].has_attachment && !a.reports[0].is_proven);
@@ -139,25 +139,26 @@ static void words_are_read_once_they_are_behind_the_chain(void **state)
 }
 
 /* The file NAME.words, and a copy of it. */
-static void a_paper_that_is_given_twice_is_written_once(void **state)
+static void a_duplicate_text_is_appended_once(void **state)
 {
-	struct report_words papers[3];
+	struct report_words texts[3];
 	struct copy bare, one, twice;
 	uint8_t *file;
 	size_t bad;
 
 	t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
-	papers[0] = say("4", (struct report_wish){ .about = "node:2", .text = "It was slow." }, &file);
-	papers[1] = papers[2] = papers[0];
+	texts[0] = file_report("4", (struct report_wish){ .about = "node:2", .text = "It was slow." },
+	                       &file);
+	texts[1] = texts[2] = texts[0];
 	bare = archive();
-	assert_int_equal(attach(&one, &bare, papers, 1, &bad), ST_OK);
-	assert_int_equal(attach(&twice, &bare, papers, 3, &bad), ST_OK);
+	assert_int_equal(attach(&one, &bare, texts, 1, &bad), ST_OK);
+	assert_int_equal(attach(&twice, &bare, texts, 3, &bad), ST_OK);
 	assert_int_equal(twice.len, one.len);
 	assert_memory_equal(twice.bytes, one.bytes, one.len);
 	free(twice.bytes);
-	papers[2].text[0] = 'i';   /* words that nobody signed */
-	assert_int_equal(attach(&twice, &bare, papers, 3, &bad), ST_NOT_FOUND);
-	assert_int_equal(papers[bad].text[0], 'i');
+	texts[2].text[0] = 'i';   /* words that nobody signed */
+	assert_int_equal(attach(&twice, &bare, texts, 3, &bad), ST_NOT_FOUND);
+	assert_int_equal(texts[bad].text[0], 'i');
 	free(bare.bytes);
 	free(one.bytes);
 	free(twice.bytes);
@@ -170,8 +171,8 @@ static void evidence_is_attached_and_proven(void **state)
 	static uint8_t file[1 << 17];
 	const char *path = scratch_path("double.evidence");
 	struct copy bare, shown;
-	struct report_words paper;
-	uint8_t bytes[1024], *beside;
+	struct report_words encoded;
+	uint8_t bytes[1024], *words_path;
 	struct audit a;
 	size_t len, bad;
 
@@ -180,24 +181,24 @@ static void evidence_is_attached_and_proven(void **state)
 	assert_int_equal(evidence_file_encode(file, sizeof(file), &len, t->m->bytes, t->m->len, bytes,
 	                                      len), ST_OK);
 	assert_int_equal(file_write(path, file, len, FILE_REPLACE, FILE_PUBLIC), ST_OK);
-	paper = say("3", (struct report_wish){ .evidence = path }, &beside);
+	encoded = file_report("3", (struct report_wish){ .evidence = path }, &words_path);
 	bare = archive();
-	assert_int_equal(attach(&shown, &bare, &paper, 1, &bad), ST_OK);
-	a = look(&shown);
+	assert_int_equal(attach(&shown, &bare, &encoded, 1, &bad), ST_OK);
+	a = verify(&shown);
 	assert_true(a.reports[0].is_proven);
 	assert_int_equal(a.reports[0].kind, EVIDENCE_DOUBLE_VOTE);
 	assert_int_equal(a.reports[0].about.index, 1);
 	audit_free(&a);
 	free(bare.bytes);
 	free(shown.bytes);
-	free(beside);
+	free(words_path);
 	acts_town_free(t);
 }
 
 /* At most sixteen reports may have the same subject. */
 static void the_next_free_number_is_taken(void **state)
 {
-	const struct report_wish wish = { .about = "registrar", .text = "No answer." };
+	const struct report_wish request = { .about = "registrar", .text = "No answer." };
 	struct audit a;
 	struct report_made made;
 	struct fault fault = { 0 };
@@ -208,11 +209,11 @@ static void the_next_free_number_is_taken(void **state)
 		uint8_t *file;
 
 		(void)snprintf(name, sizeof(name), "n%u", i);
-		(void)say(name, wish, &file);
+		(void)file_report(name, request, &file);
 		free(file);
 	}
 	a = (struct audit){ .manifest = t->m, .election = t->e };
-	assert_int_equal(report_draft(&made, &OFFICE, &wish, &a, &fault), ST_QUOTA);
+	assert_int_equal(report_draft(&made, &OFFICE, &request, &a, &fault), ST_QUOTA);
 	report_free(&made);
 	acts_town_free(t);
 }
@@ -220,8 +221,8 @@ static void the_next_free_number_is_taken(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(words_are_read_once_they_are_behind_the_chain),
-		cmocka_unit_test(a_paper_that_is_given_twice_is_written_once),
+		cmocka_unit_test(appended_texts_are_read),
+		cmocka_unit_test(a_duplicate_text_is_appended_once),
 		cmocka_unit_test(evidence_is_attached_and_proven),
 		cmocka_unit_test(the_next_free_number_is_taken),
 	};

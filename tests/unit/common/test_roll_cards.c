@@ -105,7 +105,7 @@ static void each_place_has_its_newest_key_and_older_rolls_stay_as_they_were(void
 	end(CHANGES);
 }
 
-static void a_roll_that_is_remembered_needs_no_older_one(void **state)
+static void a_serialised_roll_needs_no_older_one(void **state)
 {
 	FILE *file = tmpfile();
 	struct roll *again;
@@ -153,7 +153,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_place_has_its_newest_key_and_older_rolls_stay_as_they_were),
-		cmocka_unit_test(a_roll_that_is_remembered_needs_no_older_one),
+		cmocka_unit_test(a_serialised_roll_needs_no_older_one),
 		cmocka_unit_test(as_many_cards_as_a_manifest_allows_fit_into_memory),
 	};
 	int failed;

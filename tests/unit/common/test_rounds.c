@@ -68,7 +68,7 @@ static struct town_tx deal(unsigned int i)
 	return town_message(t, TX_DKG_DEAL, i, bytes, dkg_deal_len(&c.p));
 }
 
-static struct town_tx content(unsigned int i)
+static struct town_tx honest_list(unsigned int i)
 {
 	return town_complain(t, i);
 }
@@ -87,10 +87,10 @@ static struct town_tx complain_of_all(unsigned int i)
 	return town_message(t, TX_DKG_COMPLAIN, i, bytes, dkg_complaints_len(&c.p, count));
 }
 
-typedef struct town_tx (*sayer)(unsigned int i);
+typedef struct town_tx (*tx_maker)(unsigned int i);
 
 /* Adds a block with this message from each trustee in `by`. */
-static void say(sayer what, trustee_set by)
+static void submit(tx_maker what, trustee_set by)
 {
 	struct town_tx txs[LIMIT_TRUSTEES];
 	size_t len = 0;
@@ -140,11 +140,11 @@ static void assert_step(unsigned int round, enum election_phase phase, trustee_s
 /* Trustees 4 and 5 complain about everybody and are excluded, which starts round 2. */
 static void lose_two(void)
 {
-	say(commit, ALL);
-	say(deal, ALL);
-	say(content, 0x07);
+	submit(commit, ALL);
+	submit(deal, ALL);
+	submit(honest_list, 0x07);
 	assert_step(1, PHASE_COMPLAIN, 0);
-	say(complain_of_all, 0x18);
+	submit(complain_of_all, 0x18);
 	assert_step(2, PHASE_COMMIT, 0x18);
 	load();
 }
@@ -176,7 +176,7 @@ static void published_part(struct scalar *out, const struct ceremony *of, unsign
 
 /* The threshold is 3 of 5. With the shares that 4 and 5 published, one more reveals the first
  * round's key. They reveal nothing about the final key. */
-static void no_published_part_touches_the_key(void **state)
+static void published_shares_do_not_affect_the_key(void **state)
 {
 	static const uint8_t WHO[] = { 1, 4, 5 };
 	struct scalar parts[3], secret;
@@ -206,8 +206,8 @@ static void no_published_part_touches_the_key(void **state)
 static void a_silent_dealer_brings_another_round(void **state)
 {
 	begin();
-	say(commit, ALL);
-	say(deal, 0x1d);
+	submit(commit, ALL);
+	submit(deal, 0x1d);
 	assert_step(1, PHASE_DEAL, 0);
 	assert_int_equal(try_now(town_phase(t, TX_ADVANCE, 0x1d)), ST_EARLY);
 	advance(0x1d);
@@ -221,28 +221,28 @@ static void a_silent_dealer_brings_another_round(void **state)
 }
 
 /* A trustee who never committed holds no share, so no new round is needed. */
-static void who_does_not_commit_is_no_member(void **state)
+static void a_trustee_who_does_not_commit_is_excluded(void **state)
 {
 	begin();
-	say(commit, 0x1d);
+	submit(commit, 0x1d);
 	advance(0x1d);
 	assert_step(1, PHASE_DEAL, 0x02);
 	assert_int_equal(t->e->now.members, 0x1d);
 	load();
 	assert_int_equal(c.p.members, 0x1d);
-	say(deal, 0x1d);
-	say(content, 0x1d);
+	submit(deal, 0x1d);
+	submit(honest_list, 0x1d);
 	assert_step(1, PHASE_ENROL, 0x02);
 	end();
 }
 
-static void a_dealer_of_a_bad_share_goes(void **state)
+static void the_dealer_of_a_bad_share_is_excluded(void **state)
 {
 	begin();
 	cheat_bad_share(&c, &r, 2, 3);
-	say(commit, ALL);
-	say(deal, ALL);
-	say(content, ALL);   /* trustee 3 finds the bad share and complains */
+	submit(commit, ALL);
+	submit(deal, ALL);
+	submit(honest_list, ALL);   /* trustee 3 finds the bad share and complains */
 	assert_step(2, PHASE_COMMIT, 0x02);
 	town_ceremony(t, 0x1d);
 	assert_step(2, PHASE_ENROL, 0x02);
@@ -254,11 +254,11 @@ static void a_dealer_of_a_bad_share_goes(void **state)
 static void t_lists_without_complaints_are_enough(void **state)
 {
 	begin();
-	say(commit, ALL);
-	say(deal, ALL);
-	say(content, 0x03);
+	submit(commit, ALL);
+	submit(deal, ALL);
+	submit(honest_list, 0x03);
 	assert_int_equal(try_late(town_phase(t, TX_ADVANCE, 0x07)), ST_THRESHOLD);
-	say(content, 0x04);
+	submit(honest_list, 0x04);
 	assert_int_equal(try_now(town_phase(t, TX_ADVANCE, 0x07)), ST_EARLY);
 	assert_int_equal(try_late(town_phase(t, TX_ADVANCE, 0x07)), ST_OK);
 	advance(0x07);
@@ -272,9 +272,9 @@ static void t_lists_without_complaints_are_enough(void **state)
 static void a_complaint_is_judged_though_others_are_silent(void **state)
 {
 	begin();
-	say(commit, ALL);
-	say(deal, ALL);
-	say(complain_of_all, 0x10);
+	submit(commit, ALL);
+	submit(deal, ALL);
+	submit(complain_of_all, 0x10);
 	advance(0x07);
 	assert_step(2, PHASE_COMMIT, 0x10);
 	end();
@@ -285,8 +285,8 @@ static void a_list_that_confirms_other_keys_is_refused(void **state)
 	uint8_t bytes[33] = { 0 };
 
 	begin();
-	say(commit, ALL);
-	say(deal, ALL);
+	submit(commit, ALL);
+	submit(deal, ALL);
 	memcpy(bytes + 1, t->e->now.confirm_hash, 32);
 	bytes[32] ^= 1;
 	assert_int_equal(try_now(town_message(t, TX_DKG_COMPLAIN, 1, bytes, 33)), ST_HASH);
@@ -296,15 +296,15 @@ static void a_list_that_confirms_other_keys_is_refused(void **state)
 	end();
 }
 
-static void a_complaint_about_no_member_is_refused(void **state)
+static void a_complaint_about_a_non_member_is_refused(void **state)
 {
 	struct dkg_complaint about;
 	uint8_t bytes[256];
 
 	begin();
 	lose_two();
-	say(commit, 0x07);
-	say(deal, 0x07);
+	submit(commit, 0x07);
+	submit(deal, 0x07);
 	cheat_complaint(&old, &about, 1, 4);
 	dkg_complaints_encode(&c.p, bytes, &about, 1);
 	assert_int_equal(try_now(town_message(t, TX_DKG_COMPLAIN, 1, bytes,
@@ -335,13 +335,13 @@ static void approvals_of_advance_serve_one_step(void **state)
 	struct town_tx first;
 
 	begin();
-	say(commit, 0x1c);
+	submit(commit, 0x1c);
 	first = town_phase(t, TX_ADVANCE, 0x1c);
 	assert_int_equal(try_late(town_tx_copy(&first)), ST_OK);
-	say(commit, 0x03);
-	say(deal, ALL);
-	say(content, 0x0f);
-	say(complain_of_all, 0x10);
+	submit(commit, 0x03);
+	submit(deal, ALL);
+	submit(honest_list, 0x0f);
+	submit(complain_of_all, 0x10);
 	assert_step(2, PHASE_COMMIT, 0x10);
 	assert_int_equal(try_late(first), ST_SIGNATURE);   /* although the anchor is unchanged */
 	assert_int_equal(try_late(town_phase(t, TX_ADVANCE, 0x0e)), ST_OK);
@@ -366,18 +366,18 @@ static void a_deal_serves_one_round(void **state)
 	struct town_tx first;
 
 	begin();
-	say(commit, ALL);
+	submit(commit, ALL);
 	first = deal(1);
 	assert_int_equal(town_try(t, &first), ST_OK);
-	say(deal, ALL);
-	say(content, 0x0f);
-	say(complain_of_all, 0x10);
+	submit(deal, ALL);
+	submit(honest_list, 0x0f);
+	submit(complain_of_all, 0x10);
 	load();
 	cheat_coefficients(&old, coeffs, 1);
 	memcpy(c.deal[0].commit, old.deal[0].commit, sizeof(c.deal[0].commit));
 	cheat_proof(&c, 1, &coeffs[0]);
 	cheat_commit(&c, 1);
-	say(commit, 0x0f);
+	submit(commit, 0x0f);
 	assert_int_equal(try_now(first), ST_SIGNATURE);
 	dkg_deal_encode(&old.p, bytes, &old.deal[0]);
 	assert_int_equal(try_now(town_message(t, TX_DKG_DEAL, 1, bytes, dkg_deal_len(&old.p))),
@@ -393,24 +393,24 @@ static void a_deal_serves_one_round(void **state)
 /* --- evidence -------------------------------------------------------------------------------- */
 
 /* An honest trustee's messages are never evidence, in any later state. */
-static void what_is_true_convicts_nobody_in_any_round(void **state)
+static void valid_messages_are_never_evidence(void **state)
 {
 	struct town_tx dealt, list;
 
 	begin();
 	dealt = deal(1);   /* signed too early, during the commit step */
 	assert_int_equal(judge(&dealt, NULL), ST_INCOMPLETE);
-	say(commit, ALL);
+	submit(commit, ALL);
 	assert_int_equal(judge(&dealt, NULL), ST_SIGNATURE);
 	town_tx_free(&dealt);
 	dealt = deal(1);
 	assert_int_equal(judge(&dealt, NULL), ST_OPENING);
-	say(deal, ALL);
-	list = content(1);
+	submit(deal, ALL);
+	list = honest_list(1);
 	assert_int_equal(judge(&dealt, NULL), ST_OPENING);
 	assert_int_equal(judge(&list, NULL), ST_OPENING);
-	say(content, 0x0f);
-	say(complain_of_all, 0x10);
+	submit(honest_list, 0x0f);
+	submit(complain_of_all, 0x10);
 	assert_int_equal(judge(&dealt, NULL), ST_INCOMPLETE);
 	town_ceremony(t, 0x0f);
 	assert_int_equal(judge(&dealt, NULL), ST_INCOMPLETE);   /* of a round that is over */
@@ -433,29 +433,29 @@ static void assert_false_message(struct town_tx tx, unsigned int trustee, enum s
 	town_tx_free(&tx);
 }
 
-static void what_is_false_names_who_signed_it(void **state)
+static void an_invalid_message_identifies_its_signer(void **state)
 {
 	static const uint8_t zeros[33];
 
 	begin();
-	say(commit, ALL);
+	submit(commit, ALL);
 	c.deal[1].proof[0] ^= 1;
 	assert_false_message(deal(2), 2, ST_PROOF);
 	c.deal[1].proof[0] ^= 1;
 	assert_false_message(town_message(t, TX_DKG_DEAL, 3, zeros, 33), 3, ST_FORMAT);
-	say(deal, ALL);
+	submit(deal, ALL);
 	assert_false_message(town_message(t, TX_DKG_COMPLAIN, 4, zeros, 33), 4, ST_HASH);
 	end();
 }
 
 /* --- when it fails --------------------------------------------------------------------------- */
 
-static void with_fewer_than_t_it_has_failed(void **state)
+static void the_ceremony_fails_with_fewer_than_t(void **state)
 {
 	struct fault why;
 
 	begin();
-	say(commit, 0x03);
+	submit(commit, 0x03);
 	advance(0x07);
 	assert_int_equal(election_phase(t->e), PHASE_FAILED);
 	assert_int_equal(t->e->now.excluded, 0x1c);
@@ -463,8 +463,8 @@ static void with_fewer_than_t_it_has_failed(void **state)
 
 	begin();
 	lose_two();
-	say(commit, 0x07);
-	say(deal, 0x03);
+	submit(commit, 0x07);
+	submit(deal, 0x03);
 	advance(0x07);
 	assert_int_equal(election_phase(t->e), PHASE_FAILED);
 	assert_int_equal(election_failure(t->e, &why), ST_PHASE);
@@ -481,9 +481,9 @@ static void a_round_that_is_undone_leaves_no_trace(void **state)
 	struct tx tx;
 
 	begin();
-	say(commit, ALL);
-	say(deal, ALL);
-	say(content, 0x0f);
+	submit(commit, ALL);
+	submit(deal, ALL);
+	submit(honest_list, 0x0f);
 	election_digest(t->e, &before);
 	list = complain_of_all(5);
 	assert_int_equal(tx_decode(&tx, list.wire, list.len), ST_OK);
@@ -498,7 +498,7 @@ static void a_round_that_is_undone_leaves_no_trace(void **state)
 	election_digest(t->e, &after);
 	assert_memory_equal(before.state_hash, after.state_hash, 32);
 	town_tx_free(&list);
-	say(content, 0x10);
+	submit(honest_list, 0x10);
 	assert_step(1, PHASE_ENROL, 0);
 	end();
 }
@@ -507,20 +507,20 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(three_steps_give_the_key),
-		cmocka_unit_test(no_published_part_touches_the_key),
+		cmocka_unit_test(published_shares_do_not_affect_the_key),
 		cmocka_unit_test(a_silent_dealer_brings_another_round),
-		cmocka_unit_test(who_does_not_commit_is_no_member),
-		cmocka_unit_test(a_dealer_of_a_bad_share_goes),
+		cmocka_unit_test(a_trustee_who_does_not_commit_is_excluded),
+		cmocka_unit_test(the_dealer_of_a_bad_share_is_excluded),
 		cmocka_unit_test(t_lists_without_complaints_are_enough),
 		cmocka_unit_test(a_complaint_is_judged_though_others_are_silent),
 		cmocka_unit_test(a_list_that_confirms_other_keys_is_refused),
-		cmocka_unit_test(a_complaint_about_no_member_is_refused),
+		cmocka_unit_test(a_complaint_about_a_non_member_is_refused),
 		cmocka_unit_test(a_commit_serves_one_round),
 		cmocka_unit_test(approvals_of_advance_serve_one_step),
 		cmocka_unit_test(a_deal_serves_one_round),
-		cmocka_unit_test(what_is_true_convicts_nobody_in_any_round),
-		cmocka_unit_test(what_is_false_names_who_signed_it),
-		cmocka_unit_test(with_fewer_than_t_it_has_failed),
+		cmocka_unit_test(valid_messages_are_never_evidence),
+		cmocka_unit_test(an_invalid_message_identifies_its_signer),
+		cmocka_unit_test(the_ceremony_fails_with_fewer_than_t),
 		cmocka_unit_test(a_round_that_is_undone_leaves_no_trace),
 	};
 	return cmocka_run_group_tests(tests, NULL, NULL);

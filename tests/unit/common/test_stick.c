@@ -22,7 +22,7 @@ static const char PEOPLE[] =
 	"server\tBen Adler\t\nserver\tNina Falk\t\n\n{}";
 static const uint8_t DESK[USB_FILE_DESK_BYTES] = "one election..";
 
-static char white[LIMIT_PATH_BYTES], store[LIMIT_PATH_BYTES];
+static char drive[LIMIT_PATH_BYTES], store[LIMIT_PATH_BYTES];
 static struct people people;
 static struct stick s;
 static struct fault fault;
@@ -58,10 +58,10 @@ static int setup(void **state)
 {
 	const char *folder = scratch_folder();
 
-	(void)snprintf(white, sizeof(white), "%s/kalpis", folder);
+	(void)snprintf(drive, sizeof(drive), "%s/kalpis", folder);
 	(void)snprintf(store, sizeof(store), "%s/store", folder);
 	assert_int_equal(people_read(&people, PEOPLE, sizeof(PEOPLE) - 1), ST_OK);
-	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
+	assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
 	return 0;
 }
 
@@ -73,11 +73,11 @@ static int teardown(void **state)
 	return 0;
 }
 
-static void again(void)
+static void reload(void)
 {
 	assert_int_equal(stick_write(&s, &people, NULL, &fault), ST_OK);
 	stick_free(&s);
-	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
+	assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
 }
 
 static char *path_of(const char *folder, const char *name)
@@ -97,56 +97,56 @@ static void has(enum usb_file_kind kind, enum desk_role role, unsigned int numbe
 	assert_memory_equal(found->bytes, text, found->len);
 }
 
-static void papers_are_on_both_under_names_that_say_whose(void **state)
+static void files_are_in_both_places_and_named_by_author(void **state)
 {
 	assert_int_equal(stick_add(&s, USB_FILE_CARD, DESK_TRUSTEE, 1, "one", 3), ST_OK);
 	assert_int_equal(stick_add(&s, USB_FILE_SIGNATURE, DESK_TRUSTEE, 2, "two", 3), ST_OK);
-	again();
+	reload();
 	has(USB_FILE_CARD, DESK_TRUSTEE, 1, "one");
 	has(USB_FILE_SIGNATURE, DESK_TRUSTEE, 2, "two");
-	assert_true(file_is_there(path_of(white, "2-waiting/01-card--1-ruth-okafor.kalpis")));
+	assert_true(file_is_there(path_of(drive, "2-waiting/01-card--1-ruth-okafor.kalpis")));
 	assert_true(file_is_there(path_of(store, "2-waiting/01-card--1-ruth-okafor.kalpis")));
-	assert_true(file_is_there(path_of(white, "2-waiting/02-signed--2-jose-angstrom.kalpis")));
+	assert_true(file_is_there(path_of(drive, "2-waiting/02-signed--2-jose-angstrom.kalpis")));
 }
 
-static void any_stick_becomes_the_stick(void **state)
+static void any_stick_can_replace_a_lost_one(void **state)
 {
 	assert_int_equal(stick_add(&s, USB_FILE_CARD, DESK_TRUSTEE, 1, "one", 3), ST_OK);
-	again();
-	assert_int_equal(unlink(path_of(white, "2-waiting/01-card--1-ruth-okafor.kalpis")), 0);
-	assert_int_equal(rmdir(path_of(white, "2-waiting")), 0);
-	assert_int_equal(rmdir(white), 0);
+	reload();
+	assert_int_equal(unlink(path_of(drive, "2-waiting/01-card--1-ruth-okafor.kalpis")), 0);
+	assert_int_equal(rmdir(path_of(drive, "2-waiting")), 0);
+	assert_int_equal(rmdir(drive), 0);
 	stick_free(&s);
-	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
-	again();
-	assert_true(file_is_there(path_of(white, "2-waiting/01-card--1-ruth-okafor.kalpis")));
+	assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
+	reload();
+	assert_true(file_is_there(path_of(drive, "2-waiting/01-card--1-ruth-okafor.kalpis")));
 }
 
-static void a_renamed_copy_is_the_same_paper(void **state)
+static void a_renamed_copy_is_the_same_file(void **state)
 {
 	assert_int_equal(stick_add(&s, USB_FILE_CARD, DESK_TRUSTEE, 1, "one", 3), ST_OK);
-	again();
+	reload();
 	{
 		char from[LIMIT_PATH_BYTES + 64];
 
 		(void)snprintf(from, sizeof(from), "%s",
-		               path_of(white, "2-waiting/01-card--1-ruth-okafor.kalpis"));
-		assert_int_equal(rename(from, path_of(white, "Copy of CARD (1).kalpis")), 0);
+		               path_of(drive, "2-waiting/01-card--1-ruth-okafor.kalpis"));
+		assert_int_equal(rename(from, path_of(drive, "Copy of CARD (1).kalpis")), 0);
 	}
 	stick_free(&s);
-	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
+	assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
 	assert_int_equal(s.count, 1);
-	again();
-	assert_false(file_is_there(path_of(white, "2-waiting/01-card--1-ruth-okafor.kalpis")));
+	reload();
+	assert_false(file_is_there(path_of(drive, "2-waiting/01-card--1-ruth-okafor.kalpis")));
 }
 
-static void a_newer_paper_of_the_same_person_takes_the_place(void **state)
+static void a_newer_file_replaces_its_authors_older_one(void **state)
 {
 	assert_int_equal(stick_add(&s, USB_FILE_CARD, DESK_TRUSTEE, 1, "one", 3), ST_OK);
-	again();
+	reload();
 	assert_int_equal(stick_add(&s, USB_FILE_CARD, DESK_TRUSTEE, 1, "new", 3), ST_OK);
 	has(USB_FILE_CARD, DESK_TRUSTEE, 1, "new");
-	again();
+	reload();
 	assert_int_equal(s.count, 1);
 	has(USB_FILE_CARD, DESK_TRUSTEE, 1, "new");
 	assert_int_equal(stick_add(&s, USB_FILE_TX, DESK_TRUSTEE, 1, "a", 1), ST_OK);
@@ -162,61 +162,61 @@ static void the_roll_of_a_large_town_fits(void **state)
 	char name[64];
 
 	assert_int_equal(stick_add(&s, USB_FILE_TX, DESK_REGISTRAR, 1, ONE, 2), ST_OK);
-	again();
-	assert_true(file_is_there(path_of(white, "2-waiting/05-roll--1-piet-vos.kalpis")));
+	reload();
+	assert_true(file_is_there(path_of(drive, "2-waiting/05-roll--1-piet-vos.kalpis")));
 	for (int i = 2; i <= PARTS; i++) {
 		FILE *f;
 
 		(void)snprintf(name, sizeof(name), "2-waiting/05-roll--1-piet-vos-%d.kalpis", i);
-		assert_non_null(f = fopen(path_of(white, name), "we"));
+		assert_non_null(f = fopen(path_of(drive, name), "we"));
 		assert_int_equal(fclose(f), 0);
 	}
 	assert_int_equal(stick_add(&s, USB_FILE_TX, DESK_REGISTRAR, 1, OTHER, 2), ST_OK);
-	again();
+	reload();
 	assert_int_equal(s.count, 2);
-	assert_true(file_is_there(path_of(white, "2-waiting/05-roll--1-piet-vos-101.kalpis")));
+	assert_true(file_is_there(path_of(drive, "2-waiting/05-roll--1-piet-vos-101.kalpis")));
 }
 
-static void what_is_foreign_or_broken_stays_and_does_no_harm(void **state)
+static void foreign_and_broken_files_are_left_alone(void **state)
 {
 	struct stick other;
 	uint8_t *bytes;
 	size_t len;
 
 	assert_int_equal(stick_add(&s, USB_FILE_CARD, DESK_TRUSTEE, 1, "one", 3), ST_OK);
-	again();
-	assert_int_equal(stick_read(&other, white, "", (const uint8_t *)"another election", &fault),
+	reload();
+	assert_int_equal(stick_read(&other, drive, "", (const uint8_t *)"another election", &fault),
 	                 ST_OK);
 	assert_int_equal(other.count, 0);
 	assert_int_equal(other.foreign, 1);
 	assert_int_equal(stick_add(&other, USB_FILE_CARD, DESK_TRUSTEE, 1, "foreign", 7), ST_OK);
 	assert_int_equal(stick_write(&other, &people, NULL, &fault), ST_OK);
 	stick_free(&other);
-	assert_int_equal(file_read(path_of(white, "2-waiting/01-card--1-ruth-okafor.kalpis"), &bytes,
+	assert_int_equal(file_read(path_of(drive, "2-waiting/01-card--1-ruth-okafor.kalpis"), &bytes,
 	                           &len, USB_FILE_BYTES_MAX), ST_OK);
-	assert_int_equal(file_write(path_of(white, "cut.kalpis"), bytes, len - 1, FILE_NEW,
+	assert_int_equal(file_write(path_of(drive, "cut.kalpis"), bytes, len - 1, FILE_NEW,
 	                            FILE_PUBLIC), ST_OK);
 	free(bytes);
-	assert_int_equal(file_write(path_of(white, "letter.txt"), "Dear Anna", 9, FILE_NEW,
+	assert_int_equal(file_write(path_of(drive, "letter.txt"), "Dear Anna", 9, FILE_NEW,
 	                            FILE_PUBLIC), ST_OK);
 	stick_free(&s);
-	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
+	assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
 	assert_int_equal(s.foreign, 1);
 	assert_int_equal(s.broken, 1);
 	has(USB_FILE_CARD, DESK_TRUSTEE, 1, "one");
-	again();
-	assert_true(file_is_there(path_of(white, "cut.kalpis")));
-	assert_true(file_is_there(path_of(white, "letter.txt")));
-	assert_true(file_is_there(path_of(white, "2-waiting/01-card--1-ruth-okafor-2.kalpis")));
+	reload();
+	assert_true(file_is_there(path_of(drive, "cut.kalpis")));
+	assert_true(file_is_there(path_of(drive, "letter.txt")));
+	assert_true(file_is_there(path_of(drive, "2-waiting/01-card--1-ruth-okafor-2.kalpis")));
 }
 
-static void what_nobody_needs_any_more_goes(void **state)
+static void obsolete_files_are_deleted(void **state)
 {
 	assert_int_equal(stick_add(&s, USB_FILE_TX, DESK_TRUSTEE, 1, "a", 1), ST_OK);
-	again();
+	reload();
 	assert_int_equal(s.count, 1);
 	s.items[0].is_gone = true;
-	again();
+	reload();
 	assert_int_equal(s.count, 0);
 }
 
@@ -232,22 +232,22 @@ static void an_archive_that_is_too_large_travels_in_parts(void **state)
 		               (unsigned int)chain.height, (unsigned int)chain.size, i + 1);
 	s.part_max = 4000;
 	assert_int_equal(stick_write(&s, &people, &chain, &fault), ST_OK);
-	assert_true(file_is_there(path_of(white, part[0])));
-	assert_true(file_is_there(path_of(white, part[2])));
+	assert_true(file_is_there(path_of(drive, part[0])));
+	assert_true(file_is_there(path_of(drive, part[2])));
 	/* Another laptop, which has never seen it. */
 	stick_free(&s);
 	(void)snprintf(store, sizeof(store), "%s/other", scratch_folder());
-	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
+	assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
 	assert_int_equal(s.chains_len, 1);
 	assert_int_equal(s.chains[0].size, chain.size);
 	assert_memory_equal(s.chains[0].tip, chain.tip, sizeof(chain.tip));
 	/* A laptop with the whole archive rewrites a missing part. */
-	assert_int_equal(unlink(path_of(white, part[1])), 0);
+	assert_int_equal(unlink(path_of(drive, part[1])), 0);
 	stick_free(&s);
-	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
+	assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
 	s.part_max = 4000;
 	assert_int_equal(stick_write(&s, &people, &s.chains[0], &fault), ST_OK);
-	assert_true(file_is_there(path_of(white, part[1])));
+	assert_true(file_is_there(path_of(drive, part[1])));
 }
 
 /* A copy of an archive without the nodes' signatures: it has the same blocks. */
@@ -286,28 +286,28 @@ static void parts_with_more_signatures_take_the_place_of_older_ones(void **state
 	s.part_max = (size_t)chain.size / 2 + 200;   /* each is in two parts */
 	assert_int_equal(stick_write(&s, &people, &older, &fault), ST_OK);
 	stick_free(&s);
-	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
+	assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
 	s.part_max = (size_t)chain.size / 2 + 200;
 	assert_int_equal(stick_write(&s, &people, &chain, &fault), ST_OK);
 	/* Another laptop gets the whole archive, and only the newer version. */
 	stick_free(&s);
 	(void)snprintf(store, sizeof(store), "%s/other", scratch_folder());
-	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
+	assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
 	assert_int_equal(s.chains_len, 1);
 	assert_int_equal(s.chains[0].size, chain.size);
 }
 
 /* The drive was full or unplugged, so the laptop has a change that the drive lacks. */
-static void what_did_not_reach_the_stick_is_the_newer_one(void **state)
+static void an_unsynced_change_takes_precedence(void **state)
 {
 	static const char *const text[] = { "one", "two", "three", "four" };
 	char waiting[LIMIT_PATH_BYTES + 64], aside[LIMIT_PATH_BYTES + 64];
 
-	(void)snprintf(waiting, sizeof(waiting), "%s", path_of(white, "2-waiting"));
+	(void)snprintf(waiting, sizeof(waiting), "%s", path_of(drive, "2-waiting"));
 	(void)snprintf(aside, sizeof(aside), "%s/aside", scratch_folder());
 	assert_int_equal(stick_add(&s, USB_FILE_CARD, DESK_TRUSTEE, 1, text[0], strlen(text[0])),
 	                 ST_OK);
-	again();
+	reload();
 	for (size_t i = 1; i < sizeof(text) / sizeof(text[0]); i++) {
 		assert_int_equal(stick_add(&s, USB_FILE_CARD, DESK_TRUSTEE, 1, text[i], strlen(text[i])),
 		                 ST_OK);
@@ -317,9 +317,9 @@ static void what_did_not_reach_the_stick_is_the_newer_one(void **state)
 		assert_int_equal(unlink(waiting), 0);
 		assert_int_equal(rename(aside, waiting), 0);
 		stick_free(&s);
-		assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
+		assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
 		has(USB_FILE_CARD, DESK_TRUSTEE, 1, text[i]);
-		again();
+		reload();
 		assert_int_equal(s.count, 1);
 		has(USB_FILE_CARD, DESK_TRUSTEE, 1, text[i]);
 	}
@@ -327,31 +327,31 @@ static void what_did_not_reach_the_stick_is_the_newer_one(void **state)
 	{
 		struct stick other;
 
-		assert_int_equal(stick_read(&other, white, "", DESK, &fault), ST_OK);
+		assert_int_equal(stick_read(&other, drive, "", DESK, &fault), ST_OK);
 		assert_int_equal(stick_add(&other, USB_FILE_CARD, DESK_TRUSTEE, 1, "five", 4), ST_OK);
 		assert_int_equal(stick_write(&other, &people, NULL, &fault), ST_OK);
 		stick_free(&other);
 	}
 	stick_free(&s);
-	assert_int_equal(stick_read(&s, white, store, DESK, &fault), ST_OK);
+	assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
 	has(USB_FILE_CARD, DESK_TRUSTEE, 1, "five");
 }
 
 /* The drive is unplugged before the write, and plugged in again. */
-static void a_stick_that_comes_back_loses_what_is_older(void **state)
+static void a_returning_stick_is_updated(void **state)
 {
 	static const char *const text[] = { "one", "two", "three" };
 
 	assert_int_equal(stick_add(&s, USB_FILE_CARD, DESK_TRUSTEE, 1, text[0], strlen(text[0])),
 	                 ST_OK);
-	again();
+	reload();
 	for (size_t i = 1; i < sizeof(text) / sizeof(text[0]); i++) {
 		assert_int_equal(stick_add(&s, USB_FILE_CARD, DESK_TRUSTEE, 1, text[i], strlen(text[i])),
 		                 ST_OK);
 		assert_int_equal(stick_move(&s, ""), ST_OK);
 		assert_int_equal(stick_write(&s, &people, NULL, &fault), ST_OK);
-		assert_int_equal(stick_move(&s, white), ST_OK);
-		again();
+		assert_int_equal(stick_move(&s, drive), ST_OK);
+		reload();
 		assert_int_equal(s.count, 1);
 		has(USB_FILE_CARD, DESK_TRUSTEE, 1, text[i]);
 	}
@@ -406,17 +406,17 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_drive_that_fails_while_it_is_read_back_is_an_error, setup,
 		                                teardown),
 #define ON_STICKS(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
-		ON_STICKS(papers_are_on_both_under_names_that_say_whose),
-		ON_STICKS(any_stick_becomes_the_stick),
-		ON_STICKS(a_renamed_copy_is_the_same_paper),
-		ON_STICKS(a_newer_paper_of_the_same_person_takes_the_place),
+		ON_STICKS(files_are_in_both_places_and_named_by_author),
+		ON_STICKS(any_stick_can_replace_a_lost_one),
+		ON_STICKS(a_renamed_copy_is_the_same_file),
+		ON_STICKS(a_newer_file_replaces_its_authors_older_one),
 		ON_STICKS(the_roll_of_a_large_town_fits),
-		ON_STICKS(what_is_foreign_or_broken_stays_and_does_no_harm),
-		ON_STICKS(what_nobody_needs_any_more_goes),
+		ON_STICKS(foreign_and_broken_files_are_left_alone),
+		ON_STICKS(obsolete_files_are_deleted),
 		ON_STICKS(an_archive_that_is_too_large_travels_in_parts),
 		ON_STICKS(parts_with_more_signatures_take_the_place_of_older_ones),
-		ON_STICKS(what_did_not_reach_the_stick_is_the_newer_one),
-		ON_STICKS(a_stick_that_comes_back_loses_what_is_older),
+		ON_STICKS(an_unsynced_change_takes_precedence),
+		ON_STICKS(a_returning_stick_is_updated),
 		cmocka_unit_test(people_are_read_or_refused),
 		cmocka_unit_test(names_are_fit_for_any_file_system),
 	};

@@ -16,7 +16,7 @@ static char said[4096];
 static int terminal;
 
 /* From now on standard output goes to a file. */
-static void listen(void)
+static void begin_capture(void)
 {
 	FILE *f = fopen(scratch_path("said"), "we");
 
@@ -27,7 +27,7 @@ static void listen(void)
 	assert_int_equal(fclose(f), 0);
 }
 
-static void hear(void)
+static void end_capture(void)
 {
 	uint8_t *text;
 	size_t len;
@@ -40,27 +40,27 @@ static void hear(void)
 	free(text);
 }
 
-static void signs_and_reasons_are_in_the_official_s_language(void **state)
+static void labels_and_reasons_are_translated(void **state)
 {
 	struct fault fault;
 
 	assert_int_equal(setenv("LC_ALL", "de_DE.UTF-8", 1), 0);
 	talk_begin();
-	listen();
+	begin_capture();
 	talk_say(TALK_OK, "You have agreed.");
 	talk_say(TALK_WAIT, "That file was not found.");
 	(void)fault_set(&fault, ST_DENIED, "the document cannot be made: %s",
 	                fault_reason(ST_DENIED));
 	talk_fault(&fault);
-	hear();
+	end_capture();
 	assert_string_equal(said, "OK      Sie haben zugestimmt.\n"
 	                          "MOMENT  Ich finde diese Datei nicht.\n"
 	                          "STOP    Das Papier kann nicht gemacht werden: Der Zugriff ist nicht "
 	                          "erlaubt.\n");
 	assert_int_equal(setenv("LC_ALL", "en_GB.UTF-8", 1), 0);
-	listen();
+	begin_capture();
 	talk_say(TALK_NEXT, "Keep the white stick. You go on yourself.");
-	hear();
+	end_capture();
 	assert_string_equal(said, "NEXT  Keep the white stick. You go on yourself.\n");
 }
 
@@ -72,32 +72,32 @@ static void a_pasted_accent_is_joined_to_its_letter(void **state)
 	assert_int_equal(file_write(scratch_path("typed"), TYPED, sizeof(TYPED) - 1, FILE_REPLACE,
 	                            FILE_PRIVATE), ST_OK);
 	assert_non_null(freopen(scratch_path("typed"), "re", stdin));
-	listen();
+	begin_capture();
 	assert_int_equal(talk_ask(name, "Name"), ST_OK);
 	assert_int_equal(talk_ask(path, "File"), ST_OK);
-	hear();
+	end_capture();
 	assert_string_equal(name, "Zo\xc3\xab Ray");
 	assert_string_equal(path, "/tmp/Zoe\xcc\x88");
 }
 
 /* The texts' lengths put the word at every position of a line. */
-static void no_line_ends_within_what_people_type(void **state)
+static void text_to_be_typed_is_never_wrapped(void **state)
 {
 	static const char *const WORDS_TYPED[] = { "tally-officer", "court.example.org:4000" };
 
 	for (size_t w = 0; w < 2; w++)
 		for (int before = 1; before < 90; before++) {
-			listen();
+			begin_capture();
 			talk_say(TALK_PLAIN, "%.*s %s is typed", before,
 			         "a b c d e f g h i j k l m n o p q r s t u v w x y z a b c d e f g h i j k l "
 			         "m n o p q r s", WORDS_TYPED[w]);
-			hear();
+			end_capture();
 			assert_non_null(strstr(said, WORDS_TYPED[w]));
 		}
-	listen();
+	begin_capture();
 	talk_say(TALK_PLAIN, "/a/path/that/is/longer/than/a/line/and/has/no/blank/at/all/ends/"
 	         "nevertheless/somewhere/and/is/whole");
-	hear();
+	end_capture();
 	assert_non_null(strstr(said, "whole\n"));
 }
 
@@ -110,13 +110,13 @@ static size_t answered(size_t typed)
 	assert_int_equal(file_write(scratch_path("typed"), text, typed + 1, FILE_REPLACE, FILE_PUBLIC),
 	                 ST_OK);
 	assert_non_null(freopen(scratch_path("typed"), "re", stdin));
-	listen();
+	begin_capture();
 	assert_int_equal(talk_ask(answer, "What shall voters read, in %s?", "English"), ST_OK);
-	hear();
+	end_capture();
 	return strlen(answer);
 }
 
-static void a_text_that_a_ballot_carries_is_taken_whole(void **state)
+static void a_ballot_text_is_not_truncated(void **state)
 {
 	assert_int_equal(answered(LIMIT_TEXT_BYTES), LIMIT_TEXT_BYTES);
 	assert_true(answered(2 * LIMIT_TEXT_BYTES - 1) > LIMIT_TEXT_BYTES);   /* and is refused */
@@ -125,9 +125,9 @@ static void a_text_that_a_ballot_carries_is_taken_whole(void **state)
 static void an_ssh_key_stays_on_one_line(void **state)
 {
 #define KEY "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDx/NAl+ZPkOSNf+hQfDjyfBOzShDkCpNk6DTLwUN14j name"
-	listen();
+	begin_capture();
 	talk_say(TALK_PLAIN, "Allow this SSH key on the backup server: %s", KEY);
-	hear();
+	end_capture();
 	assert_string_equal(said, "Allow this SSH key on the backup server:\n" KEY "\n");
 }
 
@@ -135,10 +135,10 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_pasted_accent_is_joined_to_its_letter),
-		cmocka_unit_test(signs_and_reasons_are_in_the_official_s_language),
-		cmocka_unit_test(no_line_ends_within_what_people_type),
+		cmocka_unit_test(labels_and_reasons_are_translated),
+		cmocka_unit_test(text_to_be_typed_is_never_wrapped),
 		cmocka_unit_test(an_ssh_key_stays_on_one_line),
-		cmocka_unit_test(a_text_that_a_ballot_carries_is_taken_whole),
+		cmocka_unit_test(a_ballot_text_is_not_truncated),
 	};
 
 	int failed = cmocka_run_group_tests(tests, NULL, NULL);

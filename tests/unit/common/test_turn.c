@@ -46,7 +46,7 @@ static void the_stick_goes_to_whoever_has_something_to_do(void **state)
 }
 
 /* A trustee who has lost the key is told whether the others are enough. */
-static void who_can_count_without_me_is_counted_on_the_chain(void **state)
+static void remaining_trustees_are_counted_from_the_chain(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
 	struct desk mine = { .manifest = t->m, .me = { .role = DESK_TRUSTEE, .number = 1 } };
@@ -68,8 +68,8 @@ static void who_can_count_without_me_is_counted_on_the_chain(void **state)
 static void a_server_at_the_address_of_another_has_moved(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
-	struct stick_item docket = { .is = { .kind = USB_FILE_SERVER, .role = DESK_SERVER } };
-	struct desk mine = { .manifest = t->m, .stick = { .items = &docket, .count = 1 } };
+	struct stick_item item = { .is = { .kind = USB_FILE_SERVER, .role = DESK_SERVER } };
+	struct desk mine = { .manifest = t->m, .stick = { .items = &item, .count = 1 } };
 	const struct card *card = &t->m->trustees[1];
 	struct pubfile keys = { .is_kiosk = false };
 	char text[ADDRESS_TEXT_MAX + 1 + PUBFILE_TEXT_MAX];
@@ -82,16 +82,16 @@ static void a_server_at_the_address_of_another_has_moved(void **state)
 	len = strlen(text);
 	text[len++] = '\n';
 	assert_int_equal(pubfile_format(&keys, text + len, PUBFILE_TEXT_MAX, &len), ST_OK);
-	docket.is.bytes = (const uint8_t *)text;
-	docket.is.len = strlen(text);
-	docket.is.number = 2;
+	item.is.bytes = (const uint8_t *)text;
+	item.is.len = strlen(text);
+	item.is.number = 2;
 	assert_false(desk_has_moved(&mine, 2));
-	docket.is.number = 1;
+	item.is.number = 1;
 	assert_true(desk_has_moved(&mine, 1));
 	acts_town_free(t);
 }
 
-static void who_never_tries_its_part_is_not_waited_for_for_ever(void **state)
+static void an_unconfirmed_trustee_is_not_awaited_for_ever(void **state)
 {
 	const struct person late = { .role = DESK_TRUSTEE, .number = 3 };
 	const struct person other = { .role = DESK_TRUSTEE, .number = 1 };
@@ -129,9 +129,9 @@ static void one_who_does_not_agree_sends_the_stick_to_the_others(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(who_can_count_without_me_is_counted_on_the_chain),
+		cmocka_unit_test(remaining_trustees_are_counted_from_the_chain),
 		cmocka_unit_test(a_server_at_the_address_of_another_has_moved),
-		cmocka_unit_test(who_never_tries_its_part_is_not_waited_for_for_ever),
+		cmocka_unit_test(an_unconfirmed_trustee_is_not_awaited_for_ever),
 		cmocka_unit_test(one_who_does_not_agree_sends_the_stick_to_the_others),
 		cmocka_unit_test(the_stick_goes_to_whoever_has_something_to_do),
 	};

@@ -50,7 +50,7 @@ static void a_chain_comes_to_the_same_state_without_its_proofs(void **state)
 	}
 }
 
-static void a_point_that_is_none_is_refused(void **state)
+static void an_invalid_point_is_refused(void **state)
 {
 	struct town *t = attack_town(ATTACK_NEVER, PHASE_OPEN);
 	struct town_tx tx = attack_ballot(t, 0);
@@ -60,14 +60,14 @@ static void a_point_that_is_none_is_refused(void **state)
 	struct writer w;
 
 	assert_non_null(body);
-	for (unsigned int spoilt = 0; spoilt < 2; spoilt++) {
-		if (spoilt == 1)
+	for (unsigned int corrupted = 0; corrupted < 2; corrupted++) {
+		if (corrupted == 1)
 			memset(attack_part(&tx, b.body.ciphertexts + 32), 0xff, 32);
 		writer_init(&w, body, len);
 		block_item_write(&w, tx.wire, tx.len);
 		vouched_reset(vouched);
 		assert_int_equal(vouched_add(vouched, t->m, 1, body, len), ST_OK);
-		assert_int_equal(vouched_end(vouched, t->m), spoilt == 1 ? ST_ELEMENT : ST_OK);
+		assert_int_equal(vouched_end(vouched, t->m), corrupted == 1 ? ST_ELEMENT : ST_OK);
 	}
 	free(body);
 	town_tx_free(&tx);
@@ -78,7 +78,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_chain_comes_to_the_same_state_without_its_proofs),
-		cmocka_unit_test(a_point_that_is_none_is_refused),
+		cmocka_unit_test(an_invalid_point_is_refused),
 	};
 	int failed;
 

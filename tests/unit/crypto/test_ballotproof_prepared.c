@@ -43,7 +43,7 @@ static bool is_wiped(const struct ballotcase *c)
 	                   ballotproof_secrets_len(c->g, &c->layout) * sizeof(*c->secrets));
 }
 
-static void a_prepared_ballot_is_as_good_as_another(void **state)
+static void a_prepared_ballot_is_valid(void **state)
 {
 	static const struct ballotlayout_rule *const OF[] = { &CHOOSE, &APPROVE, &SCORE };
 
@@ -106,7 +106,7 @@ static void a_preparation_serves_no_other_layout_or_key(void **state)
 }
 
 /* Simulates a hardware fault. */
-static void what_was_prepared_wrongly_is_not_used(void **state)
+static void a_corrupt_preparation_is_refused(void **state)
 {
 	struct ballotcase *c = ballotcase_new(group_ristretto255(), &CHOOSE, 1);
 	struct ballotproof_prepared *p = (struct ballotproof_prepared *)(void *)c->secrets;
@@ -139,7 +139,7 @@ static void flip_each(struct ballotcase *c, uint8_t *bytes, size_t len)
 }
 
 /* Covers ballots with one-bit values and with larger ones. */
-static void the_maker_notices_each_wrong_bit(void **state)
+static void the_prover_detects_each_flipped_bit(void **state)
 {
 	static const uint64_t VALUES[][3] = { { 0, 1, 0 }, { 0, 4, 1 } };
 	static const struct ballotlayout_rule *const OF[] = { &CHOOSE, &SCORE };
@@ -161,11 +161,11 @@ static void the_maker_notices_each_wrong_bit(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_prepared_ballot_is_as_good_as_another),
+		cmocka_unit_test(a_prepared_ballot_is_valid),
 		cmocka_unit_test(a_preparation_serves_one_ballot),
 		cmocka_unit_test(a_preparation_serves_no_other_layout_or_key),
-		cmocka_unit_test(what_was_prepared_wrongly_is_not_used),
-		cmocka_unit_test(the_maker_notices_each_wrong_bit),
+		cmocka_unit_test(a_corrupt_preparation_is_refused),
+		cmocka_unit_test(the_prover_detects_each_flipped_bit),
 	};
 
 	return cmocka_run_group_tests(tests, test_start, NULL);

@@ -32,7 +32,7 @@ static void assert_point(const struct element *e, const uint8_t want[static LEN]
 	assert_memory_equal(bytes, want, LEN);
 }
 
-static void sums_and_multiples_are_theirs(void **state)
+static void sums_and_multiples_match_libsodium(void **state)
 {
 	const struct group *g = group_ed25519();
 
@@ -81,7 +81,7 @@ static const uint8_t SMALL[][LEN] = {
 	 0x92, 0xac, 0x03, 0xfa},
 };
 
-static void a_point_of_another_order_is_no_member(void **state)
+static void points_outside_the_subgroup_are_rejected(void **state)
 {
 	const struct group *g = group_ed25519();
 	const size_t count = sizeof(SMALL) / sizeof(SMALL[0]);
@@ -101,7 +101,7 @@ static void a_point_of_another_order_is_no_member(void **state)
 	}
 }
 
-static void any_bytes_are_a_member_as_they_say(void **state)
+static void membership_matches_libsodium(void **state)
 {
 	const struct group *g = group_ed25519();
 	int members = 0;
@@ -120,7 +120,7 @@ static void any_bytes_are_a_member_as_they_say(void **state)
 }
 
 /* Non-canonical encodings of the identity: with a negative zero, and with y = p + 1. */
-static void a_second_encoding_is_refused(void **state)
+static void non_canonical_encodings_are_refused(void **state)
 {
 	static const uint8_t SIGN[LEN] = {1, [31] = 0x80};
 	uint8_t large[LEN];
@@ -160,10 +160,10 @@ static void a_point_is_spelled_as_a_number_in_hexadecimal(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(sums_and_multiples_are_theirs),
-		cmocka_unit_test(a_point_of_another_order_is_no_member),
-		cmocka_unit_test(any_bytes_are_a_member_as_they_say),
-		cmocka_unit_test(a_second_encoding_is_refused),
+		cmocka_unit_test(sums_and_multiples_match_libsodium),
+		cmocka_unit_test(points_outside_the_subgroup_are_rejected),
+		cmocka_unit_test(membership_matches_libsodium),
+		cmocka_unit_test(non_canonical_encodings_are_refused),
 		cmocka_unit_test(a_point_is_spelled_as_a_number_in_hexadecimal),
 	};
 

@@ -243,7 +243,7 @@ static void same_scalars_are_read(void **state)
 }
 
 /* Compares every scalar operation with libsodium. */
-static void scalars_are_worked_the_same(void **state)
+static void scalar_arithmetic_is_the_same(void **state)
 {
 	const struct group *g = group_ristretto255();
 	uint8_t x[LEN], y[LEN], ours[LEN], theirs[LEN];
@@ -296,7 +296,7 @@ static void tables_give_the_same_multiples(void **state)
 }
 
 /* The library multiplies, encodes and compares a point that our backend computed. */
-static void points_go_from_one_to_the_other(void **state)
+static void points_pass_between_implementations(void **state)
 {
 	const struct group *g = group_ristretto255();
 	struct element a, twice, sum;
@@ -360,7 +360,7 @@ static void fill_nothing(struct fast_point sums[FAST_WINDOWS], const struct fast
 }
 
 /* A backend that fails any part of its self-test is skipped in favour of the next. */
-static void what_errs_is_not_taken(void **state)
+static void a_faulty_backend_is_not_selected(void **state)
 {
 	struct fast_backend ways[3] = { eight_plain, eight_plain, eight_plain };
 
@@ -384,40 +384,32 @@ int main(void)
 {
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_fastest_is_chosen_and_sound),
-		{ "same_encodings_are_read: library", same_encodings_are_read, choose,
-		  NULL, library },
-		{ "sums_are_the_same: library", sums_are_the_same, choose,
-		  NULL, library },
+		{ "same_encodings_are_read: library", same_encodings_are_read, choose, NULL, library },
+		{ "sums_are_the_same: library", sums_are_the_same, choose, NULL, library },
 		{ "same_scalars_are_read", same_scalars_are_read, choose, NULL, portable },
-		{ "scalars_are_worked_the_same", scalars_are_worked_the_same, choose, NULL, portable },
-		{ "points_go_from_one_to_the_other: library", points_go_from_one_to_the_other, choose,
+		{ "scalars_are_worked_the_same", scalar_arithmetic_is_the_same, choose, NULL, portable },
+		{ "points_go_from_one_to_the_other: library", points_pass_between_implementations, choose,
 		  NULL, library },
-		{ "same_encodings_are_read: portable", same_encodings_are_read, choose,
-		  NULL, portable },
-		{ "sums_are_the_same: portable", sums_are_the_same, choose,
-		  NULL, portable },
-		{ "points_go_from_one_to_the_other: portable", points_go_from_one_to_the_other, choose,
+		{ "same_encodings_are_read: portable", same_encodings_are_read, choose, NULL, portable },
+		{ "sums_are_the_same: portable", sums_are_the_same, choose, NULL, portable },
+		{ "points_go_from_one_to_the_other: portable", points_pass_between_implementations, choose,
 		  NULL, portable },
 		{ "same_encodings_are_read: eight", same_encodings_are_read, choose_eight, NULL, NULL },
 		{ "sums_are_the_same: eight", sums_are_the_same, choose_eight, NULL, NULL },
-		{ "points_go_from_one_to_the_other: eight", points_go_from_one_to_the_other, choose_eight,
-		  NULL, NULL },
-		cmocka_unit_test(what_errs_is_not_taken),
-		{ "tables_give_the_same_multiples: avx2", tables_give_the_same_multiples, choose,
-		  NULL, avx2 },
-		{ "sums_by_bits_are_the_same: avx2", sums_by_bits_are_the_same,
-		  choose, NULL, avx2 },
-		{ "same_encodings_are_written: avx2", same_encodings_are_written, choose,
-		  NULL, avx2 },
-		{ "same_encodings_are_read: avx2", same_encodings_are_read, choose,
-		  NULL, avx2 },
-		{ "sums_are_the_same: avx2", sums_are_the_same, choose,
-		  NULL, avx2 },
-		{ "points_go_from_one_to_the_other: avx2", points_go_from_one_to_the_other, choose,
+		{ "points_go_from_one_to_the_other: eight", points_pass_between_implementations,
+		  choose_eight, NULL, NULL },
+		cmocka_unit_test(a_faulty_backend_is_not_selected),
+		{ "tables_give_the_same_multiples: avx2", tables_give_the_same_multiples, choose, NULL,
+		  avx2 },
+		{ "sums_by_bits_are_the_same: avx2", sums_by_bits_are_the_same, choose, NULL, avx2 },
+		{ "same_encodings_are_written: avx2", same_encodings_are_written, choose, NULL, avx2 },
+		{ "same_encodings_are_read: avx2", same_encodings_are_read, choose, NULL, avx2 },
+		{ "sums_are_the_same: avx2", sums_are_the_same, choose, NULL, avx2 },
+		{ "points_go_from_one_to_the_other: avx2", points_pass_between_implementations, choose,
 		  NULL, avx2 },
 		{ "same_encodings_are_read: ifma", same_encodings_are_read, choose, NULL, ifma },
 		{ "sums_are_the_same: ifma", sums_are_the_same, choose, NULL, ifma },
-		{ "points_go_from_one_to_the_other: ifma", points_go_from_one_to_the_other, choose,
+		{ "points_go_from_one_to_the_other: ifma", points_pass_between_implementations, choose,
 		  NULL, ifma },
 	};
 	const char *more = getenv("ROUNDS");

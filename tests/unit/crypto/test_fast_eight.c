@@ -80,7 +80,7 @@ static void products_sums_and_differences_are_the_same(void **state)
 }
 
 /* Uses the largest uncarried values that point addition can produce. */
-static void columns_have_room(void **state)
+static void columns_do_not_overflow(void **state)
 {
 	struct fast_number a[EIGHT], b[EIGHT], want[EIGHT], other;
 	struct columns c, d;
@@ -137,7 +137,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(products_sums_and_differences_are_the_same),
-		cmocka_unit_test(columns_have_room),
+		cmocka_unit_test(columns_do_not_overflow),
 		cmocka_unit_test(zero_and_odd_are_seen),
 	};
 

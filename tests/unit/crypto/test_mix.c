@@ -65,7 +65,7 @@ static void assert_mixed(const uint32_t *numbers, size_t len)
 	assert_memory_equal(have, want, len * sizeof(*want));
 }
 
-static void the_numbers_come_out_and_nobody_is_left_out(void **state)
+static void every_number_comes_out(void **state)
 {
 	static const uint32_t one[] = { 7 }, two[] = { 0, 99 }, equal[] = { 5, 5, 5 }, none[9] = { 0 };
 	uint32_t many[MIXFORGE_MAX];
@@ -82,7 +82,7 @@ static void the_numbers_come_out_and_nobody_is_left_out(void **state)
 	assert_mixed(many, MIXFORGE_MAX);
 }
 
-static void ciphertexts_of_nothing_are_mixed_too(void **state)
+static void identity_ciphertexts_are_mixed_too(void **state)
 {
 	static const uint32_t numbers[] = { 0, 3, 0 };
 
@@ -128,14 +128,14 @@ static void a_long_list_is_checked_to_its_end(void **state)
 
 /* The equation that catches each forgery, or 0 if several do. A wrong key also breaks
  * decryption. */
-static const unsigned int STOPS[MIXFORGE_LIES] = {
+static const unsigned int CAUGHT_BY[MIXFORGE_LIES] = {
 	[MIXFORGE_UNCOUNTED] = 1, [MIXFORGE_BLENDED] = 2, [MIXFORGE_UNTIED] = 3,
 	[MIXFORGE_ALPHA] = 4, [MIXFORGE_BETA] = 5, [MIXFORGE_SWAPPED] = 5,
 	[MIXFORGE_WRONG_KEY] = 6,
 	[MIXFORGE_UNCHAINED] = 7,
 };
 
-static void each_liar_is_refused_and_each_equation_is_needed(void **state)
+static void each_forgery_is_refused_and_each_equation_is_needed(void **state)
 {
 	static const uint32_t numbers[] = { 6, 2, 9, 0 };
 
@@ -147,12 +147,12 @@ static void each_liar_is_refused_and_each_equation_is_needed(void **state)
 		for (int lie = MIXFORGE_HONEST + 1; lie < MIXFORGE_LIES; lie++) {
 			mixforge_make(&f, (enum mixforge_lie)lie);
 			assert_int_equal(verify(), ST_PROOF);
-			if (STOPS[lie] == 0)
+			if (CAUGHT_BY[lie] == 0)
 				assert_int_not_equal(mixforge_fails(&f), 0);
 			else if (lie == MIXFORGE_WRONG_KEY)
-				assert_int_equal(mixforge_fails(&f) & ~(1u << 8), 1u << STOPS[lie]);
+				assert_int_equal(mixforge_fails(&f) & ~(1u << 8), 1u << CAUGHT_BY[lie]);
 			else
-				assert_int_equal(mixforge_fails(&f), 1u << STOPS[lie]);
+				assert_int_equal(mixforge_fails(&f), 1u << CAUGHT_BY[lie]);
 		}
 	}
 }
@@ -165,7 +165,7 @@ static void change_number(size_t i, int by)
 	*at = (uint8_t)(*at + by);
 }
 
-static void a_number_is_what_was_opened_and_a_ranking(void **state)
+static void altered_or_out_of_range_numbers_are_refused(void **state)
 {
 	static const uint32_t numbers[] = { 6, 2, 9, 1 };
 
@@ -189,7 +189,7 @@ static void a_number_is_what_was_opened_and_a_ranking(void **state)
 
 /* --- binding to the statement ----------------------------------------------------------------- */
 
-static void a_layer_serves_one_place(void **state)
+static void a_layer_is_bound_to_its_statement(void **state)
 {
 	static const uint32_t numbers[] = { 6, 2, 9 };
 	enum { PROOFS = 7, CASES = 14 };
@@ -224,7 +224,7 @@ static void a_layer_serves_one_place(void **state)
 }
 
 /* Trustee 3's key share makes the remaining key 0 before the last step. */
-static void no_key_is_left_only_after_the_last_layer(void **state)
+static void the_remaining_key_is_zero_only_after_the_last_layer(void **state)
 {
 	static const uint32_t numbers[] = { 6, 2 };
 	struct mix_place p;
@@ -240,7 +240,7 @@ static void no_key_is_left_only_after_the_last_layer(void **state)
 	assert_int_equal(make(), ST_OK);
 }
 
-static void each_byte_of_a_layer_is_looked_at(void **state)
+static void each_byte_of_a_layer_is_verified(void **state)
 {
 	static const uint32_t numbers[] = { 6, 2 };
 	size_t len;
@@ -280,8 +280,8 @@ static void hashed(struct scalar *x, const uint8_t *layer)
 }
 
 /* Computes (s - s~) / (x - x~) for response i: the secret that a reused nonce would reveal. */
-static struct scalar told(const uint8_t *a, const struct scalar *x, const uint8_t *b,
-                          const struct scalar *y, size_t i)
+static struct scalar leaked_secret(const uint8_t *a, const struct scalar *x, const uint8_t *b,
+                                   const struct scalar *y, size_t i)
 {
 	struct scalar s = scalar_at(a, i), t = scalar_at(b, i), k;
 
@@ -292,7 +292,7 @@ static struct scalar told(const uint8_t *a, const struct scalar *x, const uint8_
 	return k;
 }
 
-static void two_turns_tell_nothing_of_the_key(void **state)
+static void two_turns_do_not_leak_the_key(void **state)
 {
 	enum { LEN = 3, S5 = LEN * 7 + MIX_ELEMENTS + 4 };
 	static const uint32_t numbers[LEN] = { 6, 2, 9 }, members[] = { 1 | 4 | 8, 1 | 4 | 16 };
@@ -308,7 +308,7 @@ static void two_turns_tell_nothing_of_the_key(void **state)
 		f.s.members = members[i / 2];
 		assert_int_equal(make(), ST_OK);
 		hashed(&y, f.layer);
-		k = told(first, &x, f.layer, &y, S5);
+		k = leaked_secret(first, &x, f.layer, &y, S5);
 		assert_false(group_scalar_is_equal(f.s.g, &k, &f.x[0]));
 		for (size_t at = 0; at < (size_t)LEN * MIX_ROW_BYTES; at += MIX_PART_BYTES)
 			assert_memory_not_equal(first + at, f.layer + at, MIX_PART_BYTES);
@@ -370,15 +370,15 @@ static void another_trustees_share_makes_no_layer(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_numbers_come_out_and_nobody_is_left_out),
-		cmocka_unit_test(ciphertexts_of_nothing_are_mixed_too),
+		cmocka_unit_test(every_number_comes_out),
+		cmocka_unit_test(identity_ciphertexts_are_mixed_too),
 		cmocka_unit_test(a_long_list_is_checked_to_its_end),
-		cmocka_unit_test(each_liar_is_refused_and_each_equation_is_needed),
-		cmocka_unit_test(a_number_is_what_was_opened_and_a_ranking),
-		cmocka_unit_test(a_layer_serves_one_place),
-		cmocka_unit_test(no_key_is_left_only_after_the_last_layer),
-		cmocka_unit_test(each_byte_of_a_layer_is_looked_at),
-		cmocka_unit_test(two_turns_tell_nothing_of_the_key),
+		cmocka_unit_test(each_forgery_is_refused_and_each_equation_is_needed),
+		cmocka_unit_test(altered_or_out_of_range_numbers_are_refused),
+		cmocka_unit_test(a_layer_is_bound_to_its_statement),
+		cmocka_unit_test(the_remaining_key_is_zero_only_after_the_last_layer),
+		cmocka_unit_test(each_byte_of_a_layer_is_verified),
+		cmocka_unit_test(two_turns_do_not_leak_the_key),
 		cmocka_unit_test(no_mask_meets_two_challenges),
 		cmocka_unit_test(progress_is_reported_for_every_ciphertext),
 		cmocka_unit_test(another_trustees_share_makes_no_layer),

@@ -48,7 +48,7 @@ static void draw(const struct group *g, struct element *out, unsigned int kind)
 	modp_element_set(g, out, x);
 }
 
-static void products_are_those_of_the_door(void **state)
+static void products_match_gmp(void **state)
 {
 	for (size_t n = 0; n < GROUPS; n++) {
 		const struct group *g = group_at(n);
@@ -117,7 +117,7 @@ static void order_is_kept(void **state)
 }
 
 /* KALPIS_ARITHMETIC and group_arithmetic_choose decide here, too. */
-static void it_is_offered_where_it_was_chosen(void **state)
+static void it_follows_the_selected_backend(void **state)
 {
 	if (quad_prime_of(group_belenios2048()) == NULL)
 		skip();
@@ -134,9 +134,9 @@ static void it_is_offered_where_it_was_chosen(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(products_are_those_of_the_door),
+		cmocka_unit_test(products_match_gmp),
 		cmocka_unit_test(order_is_kept),
-		cmocka_unit_test(it_is_offered_where_it_was_chosen),
+		cmocka_unit_test(it_follows_the_selected_backend),
 	};
 
 	return crypto_init() == ST_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;

@@ -67,7 +67,7 @@ static void assert_same(const uint8_t key[static LEN], const uint8_t sig[static 
 
 /* --- valid keys ------------------------------------------------------------------------------- */
 
-static void the_third_signature_of_a_key_is_found_by_its_table(void **state)
+static void the_third_verification_uses_a_table(void **state)
 {
 	uint8_t sig[SIGN_BYTES], message = 1;
 	struct signer s;
@@ -90,7 +90,7 @@ static void the_third_signature_of_a_key_is_found_by_its_table(void **state)
 }
 
 /* All other keys are in frequent use, and the new table has not been used yet. */
-static void a_key_with_a_new_table_is_not_the_first_to_go(void **state)
+static void a_new_table_is_not_evicted_first(void **state)
 {
 	static const uint8_t message = 1;
 	struct signer busy[PLACES - 1], late[2];
@@ -144,7 +144,7 @@ static void signatures_and_their_mutants_are_judged_the_same(void **state)
 }
 
 /* Valid signatures, and the same with the group's order added to S. */
-static void only_the_smallest_s_holds(void **state)
+static void only_a_reduced_s_is_valid(void **state)
 {
 	static const uint8_t ORDER[LEN] = {
 		0xed, 0xd3, 0xf5, 0x5c, 0x1a, 0x63, 0x12, 0x58, 0xd6, 0x9c, 0xf7, 0xa2, 0xde, 0xf9, 0xde,
@@ -165,7 +165,7 @@ static void only_the_smallest_s_holds(void **state)
 }
 
 /* A batch fails if it has one invalid signature, or one key without a table. */
-static void many_hold_where_each_does(void **state)
+static void a_batch_is_valid_if_each_signature_is(void **state)
 {
 	static const struct signable m = { .purpose = "test", .body = "m", .body_len = 1 };
 	const uint8_t *keys[KEYS], *sigs[KEYS];
@@ -276,7 +276,7 @@ static void edge_cases_are_judged_the_same_again_and_again(void **state)
 struct crowd {
 	struct signer signers[MORE_KEYS];
 	uint8_t sig[MORE_KEYS][SIGN_BYTES];
-	uint8_t spoilt[MORE_KEYS][SIGN_BYTES];
+	uint8_t corrupted[MORE_KEYS][SIGN_BYTES];
 };
 
 /* How many verdicts were wrong. */
@@ -291,7 +291,7 @@ static void *judge(void *arg)
 
 		wrong += sign_verify_bytes(c->signers[k].key, c->sig[k], "m", 1) != ST_OK;
 		if (i % 8 == 0)
-			wrong += sign_verify_bytes(c->signers[k].key, c->spoilt[k], "m", 1) == ST_OK;
+			wrong += sign_verify_bytes(c->signers[k].key, c->corrupted[k], "m", 1) == ST_OK;
 	}
 	return (void *)wrong;
 }
@@ -304,8 +304,8 @@ static void threads_get_the_right_answers_while_tables_change(void **state)
 	for (size_t k = 0; k < MORE_KEYS; k++) {
 		any_signer(&crowd.signers[k]);
 		sign_bytes(&crowd.signers[k].secret, crowd.sig[k], "m", 1);
-		memcpy(crowd.spoilt[k], crowd.sig[k], SIGN_BYTES);
-		crowd.spoilt[k][k] ^= 1;
+		memcpy(crowd.corrupted[k], crowd.sig[k], SIGN_BYTES);
+		crowd.corrupted[k][k] ^= 1;
 	}
 	for (size_t i = 0; i < THREADS; i++)
 		assert_int_equal(pthread_create(&threads[i], NULL, judge, &crowd), 0);
@@ -322,11 +322,11 @@ int main(void)
 	static const struct CMUnitTest tests[] = {
 		cmocka_unit_test(edge_cases_are_judged_the_same_again_and_again),
 		cmocka_unit_test(threads_get_the_right_answers_while_tables_change),
-		cmocka_unit_test(many_hold_where_each_does),
-		cmocka_unit_test(the_third_signature_of_a_key_is_found_by_its_table),
-		cmocka_unit_test(a_key_with_a_new_table_is_not_the_first_to_go),
+		cmocka_unit_test(a_batch_is_valid_if_each_signature_is),
+		cmocka_unit_test(the_third_verification_uses_a_table),
+		cmocka_unit_test(a_new_table_is_not_evicted_first),
 		cmocka_unit_test(signatures_and_their_mutants_are_judged_the_same),
-		cmocka_unit_test(only_the_smallest_s_holds),
+		cmocka_unit_test(only_a_reduced_s_is_valid),
 		cmocka_unit_test(keys_and_points_with_torsion_are_judged_the_same),
 	};
 	const char *more = getenv("ROUNDS");

@@ -85,7 +85,7 @@ static int setup(void **state)
 	return 0;
 }
 
-static void a_bit_that_a_fault_changed_does_not_leave(void **state)
+static void a_flipped_bit_is_detected(void **state)
 {
 	uint8_t sig[SIGN_BYTES];
 
@@ -100,7 +100,7 @@ static void a_bit_that_a_fault_changed_does_not_leave(void **state)
 }
 
 /* Such a signature verifies, but together with a correct one it reveals the secret key. */
-static void a_nonce_that_a_fault_changed_does_not_leave(void **state)
+static void a_faulty_nonce_is_detected(void **state)
 {
 	uint8_t sig[SIGN_BYTES];
 
@@ -115,7 +115,7 @@ static void a_nonce_that_a_fault_changed_does_not_leave(void **state)
 	fault.at = 0;
 }
 
-static void a_machine_that_signs_falsely_each_time_signs_nothing(void **state)
+static void a_permanent_fault_gives_no_signature(void **state)
 {
 	uint8_t sig[SIGN_BYTES];
 	int ended = 0;
@@ -136,9 +136,9 @@ static void a_machine_that_signs_falsely_each_time_signs_nothing(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_bit_that_a_fault_changed_does_not_leave),
-		cmocka_unit_test(a_nonce_that_a_fault_changed_does_not_leave),
-		cmocka_unit_test(a_machine_that_signs_falsely_each_time_signs_nothing),
+		cmocka_unit_test(a_flipped_bit_is_detected),
+		cmocka_unit_test(a_faulty_nonce_is_detected),
+		cmocka_unit_test(a_permanent_fault_gives_no_signature),
 	};
 	return cmocka_run_group_tests(tests, setup, NULL);
 }

@@ -69,7 +69,7 @@ static bool library_says(size_t i)
 }
 
 /* Batch-verifies the first `len` signatures, some grouped as in a certificate. */
-static bool hold_together(size_t len)
+static bool verify_batch(size_t len)
 {
 	sign_many_begin(&many);
 	for (size_t i = 0; i < len; i++) {
@@ -107,38 +107,38 @@ static int setup(void **state)
 
 /* --- signatures ------------------------------------------------------------------------------- */
 
-static void where_the_library_does_all_nothing_is_said(void **state)
+static void the_library_backend_declines_batches(void **state)
 {
 	bool is_fast;
 
 	assert_int_equal(group_arithmetic_choose("library"), ST_OK);
-	assert_false(hold_together(ALL));
+	assert_false(verify_batch(ALL));
 	is_fast = group_arithmetic_choose("avx2") == ST_OK;
-	assert_int_equal(hold_together(ALL), is_fast);
+	assert_int_equal(verify_batch(ALL), is_fast);
 }
 
-static void those_that_hold_do_and_one_false_is_noticed(void **state)
+static void one_invalid_signature_fails_the_batch(void **state)
 {
 	for (size_t i = 0; i < ALL; i++)
 		assert_true(library_says(i));
-	assert_true(hold_together(ALL));
-	assert_true(hold_together(SIGN_MANY_MIN));
-	assert_false(hold_together(SIGN_MANY_MIN - 1));   /* one by one is cheaper */
+	assert_true(verify_batch(ALL));
+	assert_true(verify_batch(SIGN_MANY_MIN));
+	assert_false(verify_batch(SIGN_MANY_MIN - 1));   /* one by one is cheaper */
 	for (size_t round = 0; round < rounds; round++) {
 		size_t which = prng_below(&prng, ALL), at = round * 5 % SIGN_BYTES;
 		uint8_t change = (uint8_t)(1 + prng_below(&prng, 255));
 
 		sigs[which][at] ^= change;
-		assert_false(library_says(which) || hold_together(ALL));
+		assert_false(library_says(which) || verify_batch(ALL));
 		sigs[which][at] ^= change;
 	}
 	/* Two errors that would cancel if both had the same weight. */
 	sodium_add(sigs[0] + LEN, NOTHING, LEN);
 	sodium_sub(sigs[KEYS] + LEN, NOTHING, LEN);
-	assert_false(hold_together(ALL));
+	assert_false(verify_batch(ALL));
 	sodium_sub(sigs[0] + LEN, NOTHING, LEN);
 	sodium_add(sigs[KEYS] + LEN, NOTHING, LEN);
-	assert_true(hold_together(ALL));
+	assert_true(verify_batch(ALL));
 }
 
 /* Every encoding of a small-order point, with the non-canonical ones last. */
@@ -157,7 +157,7 @@ static const char *const SMALL[POINTS] = {
 };
 
 /* Cofactored verification would accept these. */
-static void a_part_of_small_order_in_r_is_noticed(void **state)
+static void torsion_in_r_is_detected(void **state)
 {
 	static const uint8_t zero[LEN];
 	uint8_t small[LEN], r[LEN];
@@ -165,38 +165,38 @@ static void a_part_of_small_order_in_r_is_noticed(void **state)
 	for (size_t t = 0; t < POINTS; t++) {
 		hex_exact(small, LEN, SMALL[t]);
 		sign_with(7, small, zero);         /* R is only the small-order point */
-		assert_false(library_says(7) || hold_together(ALL));
+		assert_false(library_says(7) || verify_batch(ALL));
 		if (t > 0 && t < 8) {
 			crypto_core_ed25519_scalar_random(r);
 			sign_with(7, small, r);
-			assert_false(library_says(7) || hold_together(ALL));
+			assert_false(library_says(7) || verify_batch(ALL));
 			/* In two such signatures, components of order 2 cancel. */
 			sign_with(8, small, r);
-			assert_false(library_says(8) || hold_together(ALL));
+			assert_false(library_says(8) || verify_batch(ALL));
 		}
 		sign_soundly(7);
 		sign_soundly(8);
-		assert_true(hold_together(ALL));
+		assert_true(verify_batch(ALL));
 	}
 }
 
-static void another_form_of_s_or_r_is_noticed(void **state)
+static void non_canonical_s_or_r_is_detected(void **state)
 {
 	static const uint8_t ORDER[LEN] = {
 		0xed, 0xd3, 0xf5, 0x5c, 0x1a, 0x63, 0x12, 0x58, 0xd6, 0x9c, 0xf7, 0xa2, 0xde, 0xf9, 0xde,
 		0x14, [LEN - 1] = 0x10 };
 
 	sodium_add(sigs[3] + LEN, ORDER, LEN);
-	assert_false(library_says(3) || hold_together(ALL));
+	assert_false(library_says(3) || verify_batch(ALL));
 	sign_soundly(3);
 	memset(sigs[3], 0xff, LEN);            /* y above p */
-	assert_false(library_says(3) || hold_together(ALL));
+	assert_false(library_says(3) || verify_batch(ALL));
 	sign_soundly(3);
-	assert_true(hold_together(ALL));
+	assert_true(verify_batch(ALL));
 }
 
 /* Numbers below 19 have a second 255-bit encoding, with p added. */
-static void a_point_is_read_in_one_form(void **state)
+static void only_canonical_points_are_decoded(void **state)
 {
 	struct fast_edwards_niels out;
 	size_t points = 0;
@@ -227,14 +227,14 @@ static void a_key_outside_the_subgroup_is_left_to_the_library(void **state)
 		do
 			sign_soundly(i);
 		while (!library_says(i));
-	assert_false(hold_together(ALL));
+	assert_false(verify_batch(ALL));
 	signers[1] = before;
 	for (size_t i = 1; i < ALL; i += KEYS)
 		sign_soundly(i);
-	assert_true(hold_together(ALL));
+	assert_true(verify_batch(ALL));
 }
 
-static void there_is_room_for_so_many_and_so_many_keys(void **state)
+static void signatures_and_keys_are_bounded(void **state)
 {
 	static uint8_t keys[SIGN_MANY_KEYS + 1][LEN];
 	const size_t i = 0;
@@ -312,13 +312,13 @@ static void any_bit_of_a_weight_finds_a_point_outside_the_subgroup(void **state)
 int main(void)
 {
 	static const struct CMUnitTest tests[] = {
-		cmocka_unit_test(where_the_library_does_all_nothing_is_said),
-		cmocka_unit_test(those_that_hold_do_and_one_false_is_noticed),
-		cmocka_unit_test(a_part_of_small_order_in_r_is_noticed),
-		cmocka_unit_test(another_form_of_s_or_r_is_noticed),
-		cmocka_unit_test(a_point_is_read_in_one_form),
+		cmocka_unit_test(the_library_backend_declines_batches),
+		cmocka_unit_test(one_invalid_signature_fails_the_batch),
+		cmocka_unit_test(torsion_in_r_is_detected),
+		cmocka_unit_test(non_canonical_s_or_r_is_detected),
+		cmocka_unit_test(only_canonical_points_are_decoded),
 		cmocka_unit_test(a_key_outside_the_subgroup_is_left_to_the_library),
-		cmocka_unit_test(there_is_room_for_so_many_and_so_many_keys),
+		cmocka_unit_test(signatures_and_keys_are_bounded),
 		cmocka_unit_test(a_sum_is_that_of_the_library),
 		cmocka_unit_test(any_bit_of_a_weight_finds_a_point_outside_the_subgroup),
 	};

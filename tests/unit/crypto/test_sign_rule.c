@@ -88,8 +88,8 @@ static void every_case_is_judged_by_the_rule_whatever_the_library_says(void **st
 }
 
 /* Batch-verifies many signatures by the first key, and one by the second at index `place`. */
-static bool hold_together(const struct signable *m, uint8_t key[2][SIGN_KEY_BYTES],
-                          uint8_t sig[2][SIGN_BYTES], size_t place)
+static bool verify_batch(const struct signable *m, uint8_t key[2][SIGN_KEY_BYTES],
+                         uint8_t sig[2][SIGN_BYTES], size_t place)
 {
 	static struct sign_many many;
 
@@ -105,7 +105,7 @@ static bool hold_together(const struct signable *m, uint8_t key[2][SIGN_KEY_BYTE
 
 /* A signer adds a point of order 2 to their public key. Half of their signatures are then off by
  * that point, which random weights hide half of the time. */
-static void a_key_outside_the_subgroup_holds_nothing_among_many(void **state)
+static void a_key_outside_the_subgroup_fails_a_batch(void **state)
 {
 	uint8_t key[2][SIGN_KEY_BYTES], sig[2][SIGN_BYTES], seed[SIGN_SEED_BYTES], body = 0;
 	struct signable m = { .purpose = "test", .body = &body, .body_len = 1 };
@@ -130,8 +130,8 @@ static void a_key_outside_the_subgroup_holds_nothing_among_many(void **state)
 		for (size_t i = 0; i < 2; i++)   /* sign_message would refuse the second */
 			assert_int_equal(crypto_sign_detached(sig[i], NULL, digest, sizeof(digest),
 			                                      secret[i].bytes), 0);
-		assert_int_equal(hold_together(&m, key, sig, SIGN_MANY_MIN), fast_base() != NULL);
-		assert_false(hold_together(&m, key, sig, 7));
+		assert_int_equal(verify_batch(&m, key, sig, SIGN_MANY_MIN), fast_base() != NULL);
+		assert_false(verify_batch(&m, key, sig, 7));
 	}
 }
 
@@ -139,7 +139,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_case_is_judged_by_the_rule_whatever_the_library_says),
-		cmocka_unit_test(a_key_outside_the_subgroup_holds_nothing_among_many),
+		cmocka_unit_test(a_key_outside_the_subgroup_fails_a_batch),
 	};
 
 	int failed;

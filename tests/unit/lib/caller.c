@@ -197,7 +197,7 @@ static enum status take_answer(struct caller *c, struct abci_response *answer)
 	return ST_OK;
 }
 
-enum status caller_hear(struct caller *c, struct abci_response *answer)
+enum status caller_receive(struct caller *c, struct abci_response *answer)
 {
 	if (c->fd < 0 || !move_bytes(c))
 		return ST_IO;

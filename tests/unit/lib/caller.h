@@ -24,6 +24,6 @@ void caller_close(struct caller *c);
 void caller_ask(struct caller *c, const struct abci_request *request);
 /* Returns ST_OK with the response, which is valid until the next call; ST_AGAIN if it has not
  * arrived; or ST_IO if the application has gone or has broken the protocol. */
-enum status caller_hear(struct caller *c, struct abci_response *answer);
+enum status caller_receive(struct caller *c, struct abci_response *answer);
 
 #endif

@@ -125,7 +125,7 @@ struct row {
 	struct scalar r, c, chain, w, w_chain, u;   /* u is the weight of the row's input */
 };
 
-struct liar {
+struct forger {
 	struct mixforge *f;
 	enum mixforge_lie lie;
 	struct mix_place p;
@@ -139,13 +139,13 @@ struct liar {
 	struct scalar end;                /* the multiple of g in the chain's last element */
 };
 
-static bool is_mixed_up(const struct liar *l)
+static bool is_mixed_up(const struct forger *l)
 {
 	return l->lie == MIXFORGE_UNCOUNTED || l->lie == MIXFORGE_BLENDED ||
 	       l->lie == MIXFORGE_UNCHAINED;
 }
 
-static void shuffle(struct liar *l, size_t len)
+static void shuffle(struct forger *l, size_t len)
 {
 	for (size_t i = 0; i < len; i++)
 		l->order[i] = i;
@@ -160,7 +160,7 @@ static void shuffle(struct liar *l, size_t len)
 			l->at[l->order[i]] = i;
 }
 
-static void encrypt(const struct liar *l, struct row *row, const struct ciphertext *in)
+static void encrypt(const struct forger *l, struct row *row, const struct ciphertext *in)
 {
 	struct scalar strip = times(&l->p.lambda, &l->x), less = minus(&strip);
 
@@ -172,7 +172,7 @@ static void encrypt(const struct liar *l, struct row *row, const struct cipherte
 }
 
 /* Replaces the rows (a, b) of inputs 0 and 1 with (a / 2, 2 b) or (a - b, 2 b). */
-static void mix_up(struct liar *l)
+static void mix_up(struct forger *l)
 {
 	struct row *a = &l->row[l->at[0]], *b = &l->row[l->at[1]];
 	const struct scalar two = number(2), one = number(1), less = minus(&one);
@@ -193,7 +193,7 @@ static void mix_up(struct liar *l)
 	b->r = times(&b->r, &two);
 }
 
-static void make_outputs(struct liar *l)
+static void make_outputs(struct forger *l)
 {
 	const struct scalar one = number(1), other = number(5), none = number(0);
 	struct row *a = &l->row[l->at[0]], *b = &l->row[l->at[1]];
@@ -227,7 +227,7 @@ static void make_outputs(struct liar *l)
 }
 
 /* The commitment for input i uses the generator F and the randomness c of its output row. */
-static void make_commitments(struct liar *l)
+static void make_commitments(struct forger *l)
 {
 	const struct element *F = l->f->bases + 1;
 	const struct scalar one = number(1), two = number(2);
@@ -252,7 +252,7 @@ static void make_commitments(struct liar *l)
 }
 
 /* Chooses the weights u' that make either the commitments or the outputs verify. */
-static void choose_u(struct liar *l)
+static void choose_u(struct forger *l)
 {
 	struct scalar *a = &l->row[l->at[0]].u, *b = &l->row[l->at[1]].u;
 	const struct scalar one = number(1), two = number(2), other = number(5);
@@ -284,7 +284,7 @@ static void choose_u(struct liar *l)
 	}
 }
 
-static void make_chain(struct liar *l)
+static void make_chain(struct forger *l)
 {
 	const struct element *before = &l->f->bases[0];
 	struct scalar product = number(1);
@@ -317,7 +317,7 @@ static void make_chain(struct liar *l)
 
 /* --- encoding --------------------------------------------------------------------------------- */
 
-static void write_rows(struct liar *l, size_t parts)
+static void write_rows(struct forger *l, size_t parts)
 {
 	for (size_t i = 0; i < l->f->s.len; i++)
 		for (size_t k = 0; k < parts; k++)
@@ -326,7 +326,7 @@ static void write_rows(struct liar *l, size_t parts)
 }
 
 /* mask[i] is the nonce of the response s_(i + 1). */
-static void write_ts(struct liar *l, const struct scalar mask[MIX_ANSWERS], uint8_t *out)
+static void write_ts(struct forger *l, const struct scalar mask[MIX_ANSWERS], uint8_t *out)
 {
 	const struct scalar less = minus(&mask[3]), lambda = times(&mask[4], &l->p.lambda);
 	struct element t[MIX_ELEMENTS];
@@ -361,7 +361,7 @@ static void write_answer(uint8_t *out, const struct scalar *mask, const struct s
 }
 
 /* Computes the secrets that the responses in the step's head prove knowledge of. */
-static void sum_known(const struct liar *l, struct scalar known[MIX_ANSWERS])
+static void sum_known(const struct forger *l, struct scalar known[MIX_ANSWERS])
 {
 	const struct scalar one = number(1);
 
@@ -383,7 +383,7 @@ static void sum_known(const struct liar *l, struct scalar known[MIX_ANSWERS])
 	known[4] = l->x;
 }
 
-static void write_answers(struct liar *l, const struct scalar mask[MIX_ANSWERS], uint8_t *out)
+static void write_answers(struct forger *l, const struct scalar mask[MIX_ANSWERS], uint8_t *out)
 {
 	struct scalar known[MIX_ANSWERS], x;
 
@@ -401,7 +401,7 @@ static void write_answers(struct liar *l, const struct scalar mask[MIX_ANSWERS],
 }
 
 /* Writes the decrypted numbers, and 0 for one that cannot be decoded. */
-static void write_numbers(const struct liar *l, uint8_t *out)
+static void write_numbers(const struct forger *l, uint8_t *out)
 {
 	for (size_t i = 0; i < l->f->s.len; i++) {
 		struct element at;
@@ -425,7 +425,7 @@ void mixforge_make(struct mixforge *f, enum mixforge_lie lie)
 	uint8_t *head = f->layer + f->s.len * MIX_ROW_BYTES;
 	struct scalar mask[MIX_ANSWERS];
 	const struct scalar one = number(1);
-	struct liar l = { .f = f, .lie = lie };
+	struct forger l = { .f = f, .lie = lie };
 
 	must(f->s.len >= 2 || lie == MIXFORGE_HONEST);
 	must_ok(mix_place_of(&l.p, &f->s));
@@ -454,7 +454,7 @@ void mixforge_make(struct mixforge *f, enum mixforge_lie lie)
 /* --- each equation alone ---------------------------------------------------------------------- */
 
 /* A decoded mix step. */
-struct seen {
+struct decoded {
 	struct ciphertext in[MAX];
 	struct element part[MAX][MIX_T + 1];
 	struct scalar s_chain[MAX], s_u[MAX], u[MAX];
@@ -472,7 +472,7 @@ static void read_scalar(struct scalar *out, const uint8_t *bytes)
 	must_ok(group_scalar_decode(G(), out, bytes));
 }
 
-static void read_layer(struct seen *l, const struct mixforge *f, const struct mix_place *p)
+static void read_layer(struct decoded *l, const struct mixforge *f, const struct mix_place *p)
 {
 	const uint8_t *head = mix_head(&f->s, f->layer);
 	uint8_t d[HASH512_BYTES];
@@ -494,7 +494,7 @@ static void read_layer(struct seen *l, const struct mixforge *f, const struct mi
 }
 
 /* right[i] = the right side of equation (i + 1), for (1) to (6) */
-static void right_sides(struct element right[MIX_ELEMENTS], const struct seen *l,
+static void right_sides(struct element right[MIX_ELEMENTS], const struct decoded *l,
                         const struct mixforge *f, const struct mix_place *p)
 {
 	const struct scalar less_x = minus(&l->x), less_s4 = minus(&l->s[3]);
@@ -529,7 +529,7 @@ static void right_sides(struct element right[MIX_ELEMENTS], const struct seen *l
 }
 
 /* Equations (7) and (8) of row i. */
-static unsigned int row_fails(const struct seen *l, const struct mixforge *f,
+static unsigned int row_fails(const struct decoded *l, const struct mixforge *f,
                               const struct mix_place *p, size_t i)
 {
 	const struct scalar less_x = minus(&l->x);
@@ -555,7 +555,7 @@ unsigned int mixforge_fails(const struct mixforge *f)
 	struct element right[MIX_ELEMENTS];
 	unsigned int fails = 0;
 	struct mix_place p;
-	struct seen l;
+	struct decoded l;
 
 	must_ok(mix_place_of(&p, &f->s));
 	read_layer(&l, f, &p);

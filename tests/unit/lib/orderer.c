@@ -40,7 +40,7 @@ void orderer_open(struct orderer *o, struct prng seed, const struct abci_request
 		struct orderer_node *node = &o->node[i];
 
 		node->consensus.fd = node->mempool.fd = node->query.fd = node->snapshot.fd = -1;
-		node->bell = (struct bell){ -1, -1 };
+		node->wakeup = (struct wakeup){ -1, -1 };
 		hash256(hash, genesis->validator[i].key, ABCI_KEY_BYTES);
 		memcpy(o->address[i], hash, ABCI_ADDRESS_BYTES);
 	}
@@ -63,9 +63,9 @@ void orderer_stop(struct orderer *o, size_t node)
 	caller_close(&p->mempool);
 	caller_close(&p->query);
 	caller_close(&p->snapshot);
-	bell_close(&p->bell);
+	wakeup_close(&p->wakeup);
 	p->stage = ORDERER_AWAY;
-	p->has_bell = p->rings = false;
+	p->has_pending = p->is_woken = false;
 }
 
 void orderer_forget(struct orderer *o, size_t node)
@@ -87,7 +87,7 @@ bool orderer_start(struct orderer *o, size_t node, const char *home)
 		orderer_stop(o, node);
 		return false;
 	}
-	bell_open(&p->bell, rpc);
+	wakeup_open(&p->wakeup, rpc);
 	p->stage = ORDERER_INFO;
 	caller_ask(&p->query, &(struct abci_request){ .kind = ABCI_INFO });
 	return true;
@@ -141,7 +141,7 @@ static void take_commit(struct orderer_node *p)
 	p->replayed++;
 	if (p->replayed > p->state)
 		p->state = p->replayed;
-	p->rings = p->has_bell;
+	p->is_woken = p->has_pending;
 	p->stage = ORDERER_READY;
 }
 
@@ -175,7 +175,7 @@ static bool is_majority(const struct orderer *o, unsigned int nodes)
 }
 
 /* Is this node up to date, and taking part in consensus? */
-static bool is_there(const struct orderer *o, const struct orderer_node *p)
+static bool is_in_consensus(const struct orderer *o, const struct orderer_node *p)
 {
 	return p->stage == ORDERER_READY && p->replayed == o->height;
 }
@@ -210,10 +210,10 @@ static bool is_wanted(struct orderer *o)
 {
 	unsigned int awake = 0;
 
-	if (o->height == 0 || o->round > 0 || proposer(o)->has_bell)
+	if (o->height == 0 || o->round > 0 || proposer(o)->has_pending)
 		return true;
 	for (size_t i = 0; i < o->n; i++)
-		awake += o->node[i].has_bell;
+		awake += o->node[i].has_pending;
 	return is_majority(o, awake);
 }
 
@@ -251,7 +251,7 @@ static void take_vote(struct orderer *o, struct orderer_node *p, const struct ab
 {
 	p->stage = ORDERER_READY;
 	o->rejected += !r->accept;
-	o->accepts += r->accept && p->is_asked && !p->is_strange;
+	o->accepts += r->accept && p->is_asked && !p->has_random_key;
 }
 
 /* Asks the nodes that have not been asked in this round. Sets *open if an answer is pending. */
@@ -265,7 +265,7 @@ static bool ask_for_votes(struct orderer *o, bool *open)
 		struct abci_request r;
 
 		*open = *open || p->stage == ORDERER_PROCESSES;
-		if (!is_there(o, p) || p->is_asked)
+		if (!is_in_consensus(o, p) || p->is_asked)
 			continue;
 		p->is_asked = any = true;
 		if (happens(o, o->blind))
@@ -313,7 +313,7 @@ static bool play(struct orderer *o, uint64_t now_ms)
 		end_round(o, now_ms);
 		return true;
 	}
-	if (o->step == ORDERER_BEGIN && is_there(o, p) && !p->is_strange) {
+	if (o->step == ORDERER_BEGIN && is_in_consensus(o, p) && !p->has_random_key) {
 		o->again += o->is_valid;
 		if (o->is_valid)
 			o->step = ORDERER_VOTING;
@@ -333,22 +333,22 @@ static bool play(struct orderer *o, uint64_t now_ms)
 
 /* --- the mempool ------------------------------------------------------------------------------ */
 
-void orderer_ring(struct orderer *o, size_t node)
+void orderer_wake(struct orderer *o, size_t node)
 {
-	o->node[node].rings = true;
+	o->node[node].is_woken = true;
 }
 
-static bool check_bell(struct orderer *o, struct orderer_node *p)
+static bool check_wakeup(struct orderer *o, struct orderer_node *p)
 {
-	uint8_t bell[8];
+	uint8_t wakeup[8];
 
-	p->rings = bell_heard(&p->bell) || p->rings;
-	if (!p->rings || p->mempool.open != 0 || p->stage < ORDERER_READY)
+	p->is_woken = wakeup_arrived(&p->wakeup) || p->is_woken;
+	if (!p->is_woken || p->mempool.open != 0 || p->stage < ORDERER_READY)
 		return false;
-	p->rings = false;
-	prng_bytes(&o->prng, bell, sizeof(bell));
+	p->is_woken = false;
+	prng_bytes(&o->prng, wakeup, sizeof(wakeup));
 	caller_ask(&p->mempool, &(struct abci_request){
-		.kind = ABCI_CHECK_TX, .is_recheck = p->has_bell, .tx = { bell, sizeof(bell) },
+		.kind = ABCI_CHECK_TX, .is_recheck = p->has_pending, .tx = { wakeup, sizeof(wakeup) },
 	});
 	return true;
 }
@@ -372,22 +372,22 @@ static void take(struct orderer *o, struct orderer_node *p, const struct abci_re
 }
 
 /* Reads a node's responses. If its application has exited, its CometBFT stops too. */
-static bool listen_to(struct orderer *o, struct orderer_node *p)
+static bool read_responses(struct orderer *o, struct orderer_node *p)
 {
 	struct abci_response r;
 	enum status st[4];
 
 	if (p->stage == ORDERER_AWAY)
 		return false;
-	if ((st[0] = caller_hear(&p->query, &r)) == ST_OK)
+	if ((st[0] = caller_receive(&p->query, &r)) == ST_OK)
 		take_info(o, p, &r);
 	if (p->stage == ORDERER_AWAY)
 		return true;
-	if ((st[1] = caller_hear(&p->mempool, &r)) == ST_OK)
-		p->has_bell = r.code == 0;
-	if ((st[2] = caller_hear(&p->consensus, &r)) == ST_OK)
+	if ((st[1] = caller_receive(&p->mempool, &r)) == ST_OK)
+		p->has_pending = r.code == 0;
+	if ((st[2] = caller_receive(&p->consensus, &r)) == ST_OK)
 		take(o, p, &r);
-	st[3] = caller_hear(&p->snapshot, &r);
+	st[3] = caller_receive(&p->snapshot, &r);
 	for (size_t i = 0; i < 4; i++) {
 		if (st[i] == ST_IO) {
 			end(o, p);
@@ -405,9 +405,9 @@ bool orderer_turn(struct orderer *o, uint64_t now_ms, int64_t now_s)
 	for (size_t i = 0; i < o->n; i++) {
 		struct orderer_node *p = &o->node[i];
 
-		any = listen_to(o, p) || any;
+		any = read_responses(o, p) || any;
 		any = catch_up(o, p) || any;
-		any = check_bell(o, p) || any;
+		any = check_wakeup(o, p) || any;
 	}
 	return play(o, now_ms) || any;
 }

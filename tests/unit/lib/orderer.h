@@ -12,7 +12,7 @@
 #ifndef KALPIS_TESTS_UNIT_LIB_ORDERER_H
 #define KALPIS_TESTS_UNIT_LIB_ORDERER_H
 
-#include "tests/unit/lib/bell.h"
+#include "tests/unit/lib/wakeup.h"
 #include "tests/unit/lib/caller.h"
 #include "tests/unit/lib/prng.h"
 
@@ -42,16 +42,16 @@ struct orderer_block {
 struct orderer_node {
 	enum orderer_stage stage;
 	struct caller consensus, mempool, query, snapshot;
-	struct bell bell;
+	struct wakeup wakeup;
 
 	uint64_t stored;                  /* blocks in its store */
 	uint64_t state;                   /* blocks executed */
 
 	uint64_t replayed;                /* the application's height; at most `stored` */
-	bool has_bell;                    /* its mempool is not empty */
-	bool rings;                       /* a wake-up is waiting to be checked */
+	bool has_pending;                 /* its mempool is not empty */
+	bool is_woken;                    /* a wake-up is waiting to be checked */
 	bool is_asked;                    /* for a vote, in this round */
-	bool is_strange;                  /* it votes with a non-validator key */
+	bool has_random_key;              /* it votes with a non-validator key */
 	uint32_t ended;                   /* how often it refused to go on, or its application ended */
 };
 
@@ -92,7 +92,7 @@ void orderer_stop(struct orderer *o, size_t node);
 void orderer_forget(struct orderer *o, size_t node);
 
 /* Signals that the node's mempool has a transaction. */
-void orderer_ring(struct orderer *o, size_t node);
+void orderer_wake(struct orderer *o, size_t node);
 
 /* Does all pending work, and returns whether there was any. */
 bool orderer_turn(struct orderer *o, uint64_t now_ms, int64_t now_s);

@@ -21,14 +21,14 @@ static void step(struct session_event ev)
 	(void)session_step(s, &ev);
 }
 
-void scenes_does(enum session_event_kind kind, uint32_t number)
+void scenes_send(enum session_event_kind kind, uint32_t number)
 {
 	step((struct session_event){ .kind = kind, .number = number });
 }
 
 static void command(enum session_command c)
 {
-	scenes_does(EV_COMMAND, c);
+	scenes_send(EV_COMMAND, c);
 }
 
 static void answer(const uint32_t *values, size_t len)
@@ -61,13 +61,13 @@ static void at_code(void)
 	is_belenios = false;
 	session_init(s, &c);
 	s->now_ms = now;
-	scenes_does(EV_SERVICE, SERVICE_READY);
+	scenes_send(EV_SERVICE, SERVICE_READY);
 }
 
 static void type(const char *text)
 {
 	for (; *text != '\0'; text++)
-		scenes_does(EV_TYPE, (unsigned char)*text);
+		scenes_send(EV_TYPE, (unsigned char)*text);
 }
 
 static void typed_code(void)
@@ -80,14 +80,14 @@ static void mistyped_code(void)
 {
 	at_code();
 	type("K7M2-9QXR-4UTN-H3WD-8PZ5-C6JE");
-	scenes_does(EV_SELECT, 0);
+	scenes_send(EV_SELECT, 0);
 	assert_int_equal(s->notice, NOTICE_CODE_STRANGE);
 }
 
 static void short_code(void)
 {
 	typed_code();
-	scenes_does(EV_SELECT, 0);
+	scenes_send(EV_SELECT, 0);
 	assert_int_equal(s->notice, NOTICE_CODE_SHORT);
 }
 
@@ -139,15 +139,15 @@ static void mayor(void)
 static void mayor_chosen(void)
 {
 	mayor();
-	scenes_does(EV_FOCUS, 2);
-	scenes_does(EV_SELECT, 0);
+	scenes_send(EV_FOCUS, 2);
+	scenes_send(EV_SELECT, 0);
 }
 
 static void mayor_full(void)
 {
 	mayor_chosen();
-	scenes_does(EV_FOCUS, 0);
-	scenes_does(EV_SELECT, 0);
+	scenes_send(EV_FOCUS, 0);
+	scenes_send(EV_SELECT, 0);
 	assert_int_equal(s->notice, NOTICE_FULL);
 }
 
@@ -155,8 +155,8 @@ static void council(void)
 {
 	mayor_chosen();
 	command(CMD_NEXT);
-	scenes_does(EV_FOCUS, 1);
-	scenes_does(EV_SELECT, 0);
+	scenes_send(EV_FOCUS, 1);
+	scenes_send(EV_SELECT, 0);
 }
 
 static void parks(void)
@@ -167,7 +167,7 @@ static void parks(void)
 	command(CMD_NEXT);
 	command(CMD_NEXT);
 	answer(points, 3);
-	scenes_does(EV_FOCUS, 1);
+	scenes_send(EV_FOCUS, 1);
 }
 
 static void school(void)
@@ -204,10 +204,10 @@ static void parks_called_off(void)
 static void school_later_page(void)
 {
 	school();
-	scenes_does(EV_FOCUS, 1);
-	scenes_does(EV_SELECT, 0);
-	scenes_does(EV_FOCUS, 17);
-	scenes_does(EV_SELECT, 0);
+	scenes_send(EV_FOCUS, 1);
+	scenes_send(EV_SELECT, 0);
+	scenes_send(EV_FOCUS, 17);
+	scenes_send(EV_SELECT, 0);
 }
 
 static void find(void)
@@ -220,7 +220,7 @@ static void find(void)
 static void found_names(void)
 {
 	find();
-	scenes_does(EV_TYPE, 'c');
+	scenes_send(EV_TYPE, 'c');
 	assert_int_equal(s->over, OVER_FOUND);
 }
 
@@ -249,7 +249,7 @@ static void still_there(void)
 {
 	mayor_chosen();
 	now += SESSION_IDLE_MS;
-	scenes_does(EV_TICK, 0);
+	scenes_send(EV_TICK, 0);
 	assert_int_equal(s->over, OVER_STILL);
 }
 
@@ -282,7 +282,7 @@ static void still_copying(void)
 {
 	decide();
 	now += SESSION_CALL_MS;
-	scenes_does(EV_TICK, 0);
+	scenes_send(EV_TICK, 0);
 	assert_int_equal(s->over, OVER_STILL);
 }
 
@@ -290,7 +290,7 @@ static void left_alone(void)
 {
 	decide();
 	now += SESSION_CALL_MS + SESSION_WARN_MS;
-	scenes_does(EV_TICK, 0);
+	scenes_send(EV_TICK, 0);
 	assert_int_equal(s->over, OVER_CALL);
 }
 
@@ -361,7 +361,7 @@ static void earlier_counts(void)
 static void voted(void)
 {
 	casting();
-	scenes_does(EV_CAST, 0);
+	scenes_send(EV_CAST, 0);
 	assert_int_equal(s->end, END_VOTED);
 }
 
@@ -390,21 +390,21 @@ static void opened_to_copy(void)
 static void slip_stuck(void)
 {
 	voted();
-	scenes_does(EV_SLIP, SLIP_STUCK);
+	scenes_send(EV_SLIP, SLIP_STUCK);
 }
 
 static void recorded(void)
 {
 	casting();
 	now += SESSION_PATIENCE_MS;
-	scenes_does(EV_TICK, 0);
+	scenes_send(EV_TICK, 0);
 	assert_int_equal(s->end, END_RECORDED);
 }
 
 static void rejected(void)
 {
 	casting();
-	scenes_does(EV_REJECTED, 0);
+	scenes_send(EV_REJECTED, 0);
 	assert_int_equal(s->end, END_REJECTED);
 }
 
@@ -418,9 +418,9 @@ static void help_to_hear(void)
 
 static void closes(uint32_t minutes, bool is_over)
 {
-	scenes_does(EV_SERVICE, SERVICE_CLOSED);
+	scenes_send(EV_SERVICE, SERVICE_CLOSED);
 	step((struct session_event){ .kind = EV_LEFT, .number = minutes, .value = is_over });
-	scenes_does(EV_TICK, 0);
+	scenes_send(EV_TICK, 0);
 }
 
 static void hurry(void)
@@ -483,7 +483,7 @@ static void belenios_mistyped(void)
 {
 	belenios_code();
 	type("Y4D-FjS-Eui-6WV-824");
-	scenes_does(EV_SELECT, 0);
+	scenes_send(EV_SELECT, 0);
 	assert_int_equal(s->notice, NOTICE_CODE_WRONG);
 }
 
@@ -491,7 +491,7 @@ static void belenios_unknown(void)
 {
 	belenios_code();
 	s->at = AT_LOOKUP;
-	scenes_does(EV_UNKNOWN, 0);
+	scenes_send(EV_UNKNOWN, 0);
 	assert_int_equal(s->notice, NOTICE_UNKNOWN);
 }
 
@@ -529,7 +529,7 @@ static void belenios_recorded(void)
 static void closed(void)
 {
 	at_code();
-	scenes_does(EV_SERVICE, SERVICE_CLOSED);
+	scenes_send(EV_SERVICE, SERVICE_CLOSED);
 	assert_int_equal(s->at, AT_OUT);
 }
 
@@ -543,14 +543,14 @@ static void no_paper(void)
 static void no_slip(void)
 {
 	locking();
-	scenes_does(EV_UNPRINTED, 0);
+	scenes_send(EV_UNPRINTED, 0);
 	assert_int_equal(s->notice, NOTICE_NO_SLIP);
 }
 
 static void out_of_paper(void)
 {
 	at_code();
-	scenes_does(EV_SERVICE, SERVICE_NO_PAPER);
+	scenes_send(EV_SERVICE, SERVICE_NO_PAPER);
 }
 
 static void change(void)

@@ -23,6 +23,6 @@ void scenes_free(void);
 /* Plays a scene. Fails the test if the name is unknown. */
 void scenes_play(const char *name);
 /* Sends one more event to the current scene. */
-void scenes_does(enum session_event_kind kind, uint32_t number);
+void scenes_send(enum session_event_kind kind, uint32_t number);
 
 #endif

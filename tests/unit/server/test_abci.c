@@ -52,7 +52,7 @@ static void assert_bytes(const struct abci_bytes *b, const char *text)
 
 /* --- requests --------------------------------------------------------------------------------- */
 
-static void what_is_asked_about_a_block_is_read(void **state)
+static void block_requests_are_decoded(void **state)
 {
 	static const struct {
 		const char *hex, *tx;
@@ -79,7 +79,7 @@ static void what_is_asked_about_a_block_is_read(void **state)
 	}
 }
 
-static void the_beginning_of_a_chain_is_read_and_a_key_of_another_kind_is_none(void **state)
+static void init_chain_is_decoded_without_foreign_key_types(void **state)
 {
 	struct abci_request r = read_request(ASK_INIT_CHAIN);
 	uint8_t key[ABCI_KEY_BYTES];
@@ -97,7 +97,7 @@ static void the_beginning_of_a_chain_is_read_and_a_key_of_another_kind_is_none(v
 	assert_int_equal(r.validator[1].power, 300);
 }
 
-static void short_questions_are_read(void **state)
+static void short_requests_are_decoded(void **state)
 {
 	struct abci_request r = read_request(ASK_ECHO);
 
@@ -117,7 +117,7 @@ static void short_questions_are_read(void **state)
 	assert_int_equal(read_request(ASK_OFFER_SNAPSHOT).kind, ABCI_OFFER_SNAPSHOT);
 }
 
-static void a_request_that_is_cut_or_goes_on_is_refused(void **state)
+static void truncated_or_extended_requests_are_refused(void **state)
 {
 	static const struct abci_request nothing;
 	struct abci_request r;
@@ -137,7 +137,7 @@ static void a_request_that_is_cut_or_goes_on_is_refused(void **state)
 	}
 }
 
-static void what_no_encoder_of_cometbft_writes_is_refused(void **state)
+static void non_canonical_encodings_are_refused(void **state)
 {
 	static const char *const GOOD[] = {
 		"42060a0462656c6c",       /* CHECK_TX with a tx */
@@ -194,7 +194,7 @@ static void more_validators_than_there_is_room_for_are_counted(void **state)
 	assert_int_equal(r.validator[ABCI_VALIDATORS_MAX - 1].power, 5);
 }
 
-static void a_length_is_waited_for_and_has_its_limit(void **state)
+static void a_length_prefix_is_awaited_and_bounded(void **state)
 {
 	static const uint8_t bytes[] = { 0x80, 0x01, 0x80, 0x00 };
 	size_t used = 0, len = 0;
@@ -260,13 +260,13 @@ static void every_answer_is_what_cometbft_itself_would_write(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_is_asked_about_a_block_is_read),
-		cmocka_unit_test(the_beginning_of_a_chain_is_read_and_a_key_of_another_kind_is_none),
-		cmocka_unit_test(short_questions_are_read),
-		cmocka_unit_test(a_request_that_is_cut_or_goes_on_is_refused),
-		cmocka_unit_test(what_no_encoder_of_cometbft_writes_is_refused),
+		cmocka_unit_test(block_requests_are_decoded),
+		cmocka_unit_test(init_chain_is_decoded_without_foreign_key_types),
+		cmocka_unit_test(short_requests_are_decoded),
+		cmocka_unit_test(truncated_or_extended_requests_are_refused),
+		cmocka_unit_test(non_canonical_encodings_are_refused),
 		cmocka_unit_test(more_validators_than_there_is_room_for_are_counted),
-		cmocka_unit_test(a_length_is_waited_for_and_has_its_limit),
+		cmocka_unit_test(a_length_prefix_is_awaited_and_bounded),
 		cmocka_unit_test(every_answer_is_what_cometbft_itself_would_write),
 	};
 

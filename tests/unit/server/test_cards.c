@@ -70,7 +70,7 @@ static void one_file_has_them_all_in_their_order(void **state)
 	assert_false(file_is_there(scratch_path("0001.card")));
 }
 
-static void a_card_alone_is_a_file_of_one(void **state)
+static void each_card_can_have_its_own_file(void **state)
 {
 	static const char *const NAMES[] = { "0001.card", "0002.card", "reserve-0001.card" };
 
@@ -89,7 +89,7 @@ static void a_card_alone_is_a_file_of_one(void **state)
 	}
 }
 
-static void what_is_no_card_is_refused(void **state)
+static void other_text_is_refused(void **state)
 {
 	static const char *const BAD[] = {
 		"x", "    CODE\n", "Fingerprint   P\nBallot style  n\n", "    CODE\nFingerprint   P\n",
@@ -123,8 +123,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(one_file_has_them_all_in_their_order),
-		cmocka_unit_test(a_card_alone_is_a_file_of_one),
-		cmocka_unit_test(what_is_no_card_is_refused),
+		cmocka_unit_test(each_card_can_have_its_own_file),
+		cmocka_unit_test(other_text_is_refused),
 	};
 
 	return cmocka_run_group_tests(tests, start, finish);

@@ -9,7 +9,7 @@
 #include "common/base/log.h"
 #include "crypto/mem.h"
 #include "tally-server/consensus/wire.h"
-#include "tests/unit/lib/beside.h"
+#include "tests/unit/lib/signer_thread.h"
 #include "tests/unit/lib/chainlet.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
@@ -118,7 +118,7 @@ static void send_blocks(uint8_t from, uint64_t height)
 enum status link_public(uint8_t public_key[static LINK_KEY_BYTES],
                         const uint8_t secret[static LINK_KEY_BYTES])
 {
-	memcpy(public_key, secret, LINK_KEY_BYTES);   /* beside.h's secret is the public key */
+	memcpy(public_key, secret, LINK_KEY_BYTES);   /* signer_thread.h's secret is the public key */
 	return ST_OK;
 }
 
@@ -268,7 +268,7 @@ static void a_late_node_catches_up_without_idling(void **state)
 		.bind = "*", .delta_ms = 500, .read_rate = 50, .read_rate_all = 500,
 		.kiosk_connections = 4, .read_connections = 4,
 	};
-	struct beside signer = {
+	struct signer_thread signer = {
 		.town = &town, .node = SELF, .log = scratch_path("data/votes.log"),
 		.memory = set.memory,
 	};
@@ -279,7 +279,7 @@ static void a_late_node_catches_up_without_idling(void **state)
 	signer.checkpoint = &town.checkpoint[SELF];
 	write_genesis(set.genesis);
 	vote();
-	open_node(&set, beside_start(&signer));
+	open_node(&set, signer_thread_start(&signer));
 	for (uint8_t i = 0; i < NODES; i++)
 		if (i != SELF)
 			send_status(i);
@@ -291,7 +291,7 @@ static void a_late_node_catches_up_without_idling(void **state)
 	/* Small blocks are verified in one job, unless the snapshot changes between them. */
 	assert_in_range(jobs, 1, top() - BALLOTS + 1);
 	node_close(node);
-	beside_end(&signer);
+	signer_thread_join(&signer);
 	free(node);
 	town_free(&town);
 }

@@ -11,7 +11,7 @@
 
 enum { NOW = 1800000000, HOUR = 3600, NODES = 4, SELF = 1 };
 
-static uint64_t here = NOW;
+static uint64_t clock_now = NOW;
 static uint8_t said[16];              /* the last broadcast */
 static size_t said_len;
 static int32_t ahead[LIMIT_TRUSTEES];
@@ -19,7 +19,7 @@ static int32_t ahead[LIMIT_TRUSTEES];
 uint64_t __wrap_clock_unix_s(void);
 uint64_t __wrap_clock_unix_s(void)
 {
-	return here;
+	return clock_now;
 }
 
 uint32_t __wrap_link_broadcast(struct link *l, enum link_lane lane, const void *bytes,
@@ -35,15 +35,15 @@ uint32_t __wrap_link_broadcast(struct link *l, enum link_lane lane, const void *
 }
 
 /* Delivers the message that a peer with this time would send. */
-static void hear(struct node *n, uint32_t peer, uint64_t unix_s)
+static void receive_time(struct node *n, uint32_t peer, uint64_t unix_s)
 {
 	struct node *other = alloc_zero(1, sizeof(*other));
 
 	assert_non_null(other);
 	other->committee.n = NODES;
-	here = unix_s;
+	clock_now = unix_s;
 	clocks_look(other, 1000);
-	here = NOW;
+	clock_now = NOW;
 	free(other);
 	n->peer[peer].up = true;
 	clocks_hear(n, peer, said, said_len);
@@ -56,9 +56,9 @@ static struct node *node_among(uint64_t first, uint64_t third, uint64_t fourth)
 	assert_non_null(n);
 	n->committee.n = NODES;
 	n->self = SELF;
-	hear(n, 0, first);
-	hear(n, 2, third);
-	hear(n, 3, fourth);
+	receive_time(n, 0, first);
+	receive_time(n, 2, third);
+	receive_time(n, 3, fourth);
 	clocks_compare(n, ahead);
 	return n;
 }
@@ -75,7 +75,7 @@ static void one_clock_that_is_behind_is_known_to_all(void **state)
 	assert_false(clocks_is_off(ahead[0]) || clocks_is_off(ahead[2]) || clocks_is_off(ahead[3]));
 }
 
-static void a_liar_makes_no_other_clock_wrong(void **state)
+static void one_lying_peer_cannot_discredit_a_clock(void **state)
 {
 	static const uint64_t lies[] = { 0, NOW + 50 * HOUR, UINT64_MAX };
 
@@ -87,7 +87,7 @@ static void a_liar_makes_no_other_clock_wrong(void **state)
 	}
 }
 
-static void of_who_is_not_heard_nothing_is_known(void **state)
+static void a_silent_peer_has_no_known_offset(void **state)
 {
 	static const uint8_t cut[] = { GOSSIP_CLOCK, 1, 2 };
 	struct node *n = node_among(NOW, NOW - HOUR, NOW);
@@ -106,8 +106,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(one_clock_that_is_behind_is_known_to_all),
-		cmocka_unit_test(a_liar_makes_no_other_clock_wrong),
-		cmocka_unit_test(of_who_is_not_heard_nothing_is_known),
+		cmocka_unit_test(one_lying_peer_cannot_discredit_a_clock),
+		cmocka_unit_test(a_silent_peer_has_no_known_offset),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

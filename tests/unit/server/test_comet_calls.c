@@ -55,7 +55,7 @@ static uint64_t wall_s(void *ctx)
 	return clock_s;
 }
 
-static void hear(void *ctx, uint8_t to, bool bulk, const uint8_t *bytes, size_t len)
+static void on_send(void *ctx, uint8_t to, bool bulk, const uint8_t *bytes, size_t len)
 {
 	(void)ctx;
 	(void)to;
@@ -114,9 +114,9 @@ static enum status sign(void *ctx, struct vote *votes, enum status *each, size_t
 	return ST_OK;
 }
 
-static enum status believe(const struct committee *c, unsigned int signer,
-                           const uint8_t body[static VOTE_BODY_BYTES],
-                           const uint8_t sig[static VOTE_SIG_BYTES])
+static enum status accept_signature(const struct committee *c, unsigned int signer,
+                                    const uint8_t body[static VOTE_BODY_BYTES],
+                                    const uint8_t sig[static VOTE_SIG_BYTES])
 {
 	(void)c;
 	(void)signer;
@@ -172,12 +172,12 @@ static struct engine_config config(const char *program)
 
 	return (struct engine_config){
 		.kind = "cometbft", .folder = scratch_folder(), .committee = committee, .delta_ms = 100,
-		.batch_min = 1, .verify = believe,
+		.batch_min = 1, .verify = accept_signature,
 		.app = { .pending = what_waits, .check = check, .put = put, .committed = committed },
 		.signer = { .past = past, .open = open_votes, .has_amnesia = forgot, .sign = sign,
 		            .guard = guard },
 		.node = {
-			.now_ms = now_ms, .wall_s = wall_s, .send = hear, .deliver = deliver, .tip = newest,
+			.now_ms = now_ms, .wall_s = wall_s, .send = on_send, .deliver = deliver, .tip = newest,
 		},
 		.outside = { .manifest = manifest, .program = program, .bind = "*", .secret = seeds },
 	};
@@ -190,7 +190,7 @@ static enum status answered(struct abci_response *out, const struct abci_request
 	caller_ask(&caller, request);
 	for (int i = 0; i < TURNS && st == ST_AGAIN; i++) {
 		(void)!engine_tick(engine);
-		st = caller_hear(&caller, out);
+		st = caller_receive(&caller, out);
 	}
 	return st;
 }
@@ -222,7 +222,7 @@ static void a_proposal_ahead_of_the_clock_gets_no_vote(void **state)
 	clock_s += 60;
 }
 
-static void a_block_is_accepted_when_all_of_it_fits(void **state)
+static void only_a_valid_block_is_accepted(void **state)
 {
 	struct block_header h = next;
 
@@ -247,10 +247,10 @@ static void a_block_is_accepted_when_all_of_it_fits(void **state)
 	assert_true(accepts(&next, NOW_MIN));
 }
 
-static void a_bell_is_heard_while_something_waits(void **state)
+static void a_wakeup_is_accepted_while_work_is_pending(void **state)
 {
-	static const uint8_t bell[8];
-	const struct abci_request r = { .kind = ABCI_CHECK_TX, .tx = { bell, sizeof(bell) } };
+	static const uint8_t wakeup[8];
+	const struct abci_request r = { .kind = ABCI_CHECK_TX, .tx = { wakeup, sizeof(wakeup) } };
 	struct abci_response answer;
 
 	pending = (struct consensus_pending){ .count = 0 };
@@ -302,7 +302,7 @@ static void the_chain_of_another_election_ends_the_node(void **state)
 	assert_int_equal(engine_tick(engine), ST_ELECTION);
 }
 
-static void hear_vote_of(uint8_t node, const struct block_header *h)
+static void receive_vote(uint8_t node, const struct block_header *h)
 {
 	struct vote v = { .type = VOTE_FINALIZE, .view = h->view, .signer = node };
 	uint8_t bytes[2 + VOTE_BYTES];
@@ -321,7 +321,7 @@ static void hear_vote_of(uint8_t node, const struct block_header *h)
 }
 
 /* Other nodes may need the vote that made the block final here. */
-static void whose_vote_makes_a_block_final_says_it_all_the_same(void **state)
+static void the_deciding_vote_is_still_broadcast(void **state)
 {
 	const struct block_header before = tip;
 	uint8_t bytes[BLOCK_HEADER_BYTES];
@@ -333,8 +333,8 @@ static void whose_vote_makes_a_block_final_says_it_all_the_same(void **state)
 
 	verdict = CONSENSUS_VALID;
 	has_voted = false;
-	hear_vote_of(1, &next);
-	hear_vote_of(2, &next);
+	receive_vote(1, &next);
+	receive_vote(2, &next);
 	block_header_encode(bytes, &next);
 	assert_int_equal(answered(&answer, &r), ST_OK);
 	r.kind = ABCI_COMMIT;
@@ -443,14 +443,14 @@ static void make_chain(void)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup_teardown(a_block_is_accepted_when_all_of_it_fits, begin, end),
+		cmocka_unit_test_setup_teardown(only_a_valid_block_is_accepted, begin, end),
 		cmocka_unit_test_setup_teardown(a_proposal_ahead_of_the_clock_gets_no_vote, begin, end),
-		cmocka_unit_test_setup_teardown(a_bell_is_heard_while_something_waits, begin, end),
+		cmocka_unit_test_setup_teardown(a_wakeup_is_accepted_while_work_is_pending, begin, end),
 		cmocka_unit_test_setup_teardown(nodes_of_the_election_may_connect_and_nobody_else, begin,
 		                                end),
 		cmocka_unit_test_setup_teardown(the_chain_of_another_election_ends_the_node, begin, end),
 		cmocka_unit_test(a_clock_that_is_set_after_the_start_decides_nothing),
-		cmocka_unit_test_setup_teardown(whose_vote_makes_a_block_final_says_it_all_the_same, begin,
+		cmocka_unit_test_setup_teardown(the_deciding_vote_is_still_broadcast, begin,
 		                                end),
 		cmocka_unit_test(without_the_program_a_node_does_not_start),
 	};

@@ -21,7 +21,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { SECOND = 1000, LOOKS = 2000 };
+enum { SECOND = 1000, POLLS = 2000 };
 
 static const char DEFINITION[] =
 	"{\"format\": 2, \"title\": {\"en\": \"A\"}, \"languages\": [\"en\"], \"threshold\": 3,"
@@ -56,7 +56,7 @@ static bool host(void *ctx, char out[static ADDRESS_HOST_MAX + 1], uint8_t peer)
 	return place[peer] != NULL;
 }
 
-static unsigned int heard(void *ctx)
+static unsigned int online(void *ctx)
 {
 	(void)ctx;
 	return links;
@@ -73,12 +73,12 @@ static void pass(uint64_t seconds)
 }
 
 /* Waits for the script to start, and returns its configuration. The caller frees it. */
-static char *told(void)
+static char *child_config(void)
 {
 	uint8_t *text = NULL;
 	size_t len;
 
-	for (int i = 0; i < LOOKS && text == NULL; i++) {
+	for (int i = 0; i < POLLS && text == NULL; i++) {
 		if (file_read(scratch_path("told"), &text, &len, 65536) != ST_OK)
 			(void)poll(NULL, 0, 5);
 		child_poll(&c, clock_ms);   /* restarts a stopped process */
@@ -88,9 +88,9 @@ static char *told(void)
 	return (char *)text;
 }
 
-static void assert_told(const char *what, bool is_there)
+static void assert_config(const char *what, bool is_there)
 {
-	char *text = told();
+	char *text = child_config();
 
 	if ((strstr(text, what) != NULL) != is_there)
 		fail_msg("%s in: %s", what, text);
@@ -106,7 +106,7 @@ static int begin(void **state)
 	links = 4;
 	c = (struct comet){
 		.cfg = {
-			.self = 0, .delta_ms = 100, .node = { .now_ms = now_ms, .host = host, .heard = heard },
+			.self = 0, .delta_ms = 100, .node = { .now_ms = now_ms, .host = host, .heard = online },
 			.outside = { .manifest = manifest, .program = program, .bind = "*" },
 		},
 		.home = open(scratch_folder(), O_RDONLY | O_DIRECTORY | O_CLOEXEC),
@@ -124,12 +124,12 @@ static int end(void **state)
 	return close(c.home);
 }
 
-static void it_is_told_figures_and_tries_on(void **state)
+static void it_gets_numeric_addresses_and_keeps_dialling(void **state)
 {
 	char *text;
 
 	child_poll(&c, clock_ms);
-	text = told();
+	text = child_config();
 	assert_non_null(strstr(text, "\nblock_time_tolerance = \"87600h\"\n"));
 	assert_non_null(strstr(text, "@10.0.0.2:"));
 	assert_non_null(strstr(text, "@[fd00::3]:"));
@@ -138,37 +138,37 @@ static void it_is_told_figures_and_tries_on(void **state)
 	free(text);
 }
 
-static void it_starts_without_a_name_that_is_not_found_and_anew_when_it_is(void **state)
+static void it_restarts_when_a_missing_name_resolves(void **state)
 {
 	place[3] = NULL;
 	child_poll(&c, clock_ms);
 	assert_int_equal(c.child.pid, 0);   /* the first answers may take a moment */
 	pass(4);
-	assert_told("@10.0.0.4:", false);
+	assert_config("@10.0.0.4:", false);
 	place[3] = "10.0.0.4";
 	pass(20);
-	assert_told("@10.0.0.4:", true);
+	assert_config("@10.0.0.4:", true);
 }
 
-static void it_starts_anew_when_a_node_has_moved(void **state)
+static void it_restarts_when_a_node_has_moved(void **state)
 {
 	child_poll(&c, clock_ms);
-	assert_told("@10.0.0.2:", true);
+	assert_config("@10.0.0.2:", true);
 	place[1] = NULL;                    /* a lookup that fails changes nothing */
 	pass(20);
 	assert_false(c.child.is_replaced);
 	place[1] = "10.0.0.77";
 	pass(20);
-	assert_told("@10.0.0.77:", true);
+	assert_config("@10.0.0.77:", true);
 }
 
 /* After a long outage CometBFT redials only hourly, while our own links recover at once. */
-static void it_starts_anew_when_enough_are_there_and_nothing_moves(void **state)
+static void it_restarts_when_stalled_despite_a_quorum(void **state)
 {
 	pid_t first;
 
 	child_poll(&c, clock_ms);
-	free(told());
+	free(child_config());
 	first = c.child.pid;
 	c.work_ms = clock_ms;               /* a ballot waits */
 	links = 2;
@@ -178,14 +178,14 @@ static void it_starts_anew_when_enough_are_there_and_nothing_moves(void **state)
 	pass(50);
 	assert_int_equal(c.child.pid, first);
 	pass(15);
-	free(told());
+	free(child_config());
 	assert_int_not_equal(c.child.pid, first);
 	first = c.child.pid;
 	pass(100);                          /* the timeout grows each time */
 	assert_int_equal(c.child.pid, first);
 	assert_false(c.child.is_replaced);
 	pass(30);
-	free(told());
+	free(child_config());
 	assert_int_not_equal(c.child.pid, first);
 }
 
@@ -194,7 +194,7 @@ static void it_is_left_alone_while_blocks_come_or_nothing_waits(void **state)
 	pid_t first;
 
 	child_poll(&c, clock_ms);
-	free(told());
+	free(child_config());
 	first = c.child.pid;
 	pass(600);
 	assert_int_equal(c.child.pid, first);
@@ -220,11 +220,11 @@ static void make_program(void)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup_teardown(it_is_told_figures_and_tries_on, begin, end),
+		cmocka_unit_test_setup_teardown(it_gets_numeric_addresses_and_keeps_dialling, begin, end),
 		cmocka_unit_test_setup_teardown(
-			it_starts_without_a_name_that_is_not_found_and_anew_when_it_is, begin, end),
-		cmocka_unit_test_setup_teardown(it_starts_anew_when_a_node_has_moved, begin, end),
-		cmocka_unit_test_setup_teardown(it_starts_anew_when_enough_are_there_and_nothing_moves,
+			it_restarts_when_a_missing_name_resolves, begin, end),
+		cmocka_unit_test_setup_teardown(it_restarts_when_a_node_has_moved, begin, end),
+		cmocka_unit_test_setup_teardown(it_restarts_when_stalled_despite_a_quorum,
 		                                begin, end),
 		cmocka_unit_test_setup_teardown(it_is_left_alone_while_blocks_come_or_nothing_waits, begin,
 		                                end),

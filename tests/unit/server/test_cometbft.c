@@ -7,7 +7,7 @@
 #include "common/base/clock.h"
 #include "tests/unit/lib/must.h"
 #include "tests/unit/lib/scratch.h"
-#include "tests/unit/lib/scribe.h"
+#include "tests/unit/lib/toy_app.h"
 #include "tests/unit/lib/test.h"
 
 #include <errno.h>
@@ -26,12 +26,12 @@ extern char **environ;
 
 enum { SOON_MS = 120000, RING_MS = 300, HELD_MS = 1500, ITEMS = 5 };
 
-static struct scribe scribe;
+static struct toy_app toy;
 static const char *program;
 static char home[SCRATCH_PATH_BYTES], log_path[SCRATCH_PATH_BYTES];
 static int folder;
 static pid_t engine;
-static int bell = -1;               /* the connection of the last wake-up */
+static int wakeup = -1;             /* the connection of the last wake-up */
 static uint64_t rung_ms;
 
 /* --- the program ------------------------------------------------------------------------------ */
@@ -87,99 +87,99 @@ static void stop_engine(int signal)
 }
 
 /* Each wake-up is a different transaction, because CometBFT ignores repeats. */
-static void ring(void)
+static void wake(void)
 {
 	static unsigned int number;
 	struct sockaddr_un un = { .sun_family = AF_UNIX };
 	char line[200];
 	int len;
 
-	if (bell >= 0)
-		(void)close(bell);
-	bell = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+	if (wakeup >= 0)
+		(void)close(wakeup);
+	wakeup = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 	(void)snprintf(un.sun_path, sizeof(un.sun_path), "%s", scratch_path("rpc.sock"));
-	if (connect(bell, (const struct sockaddr *)&un, sizeof(un)) != 0)
+	if (connect(wakeup, (const struct sockaddr *)&un, sizeof(un)) != 0)
 		return;   /* not listening yet */
 	len = snprintf(line, sizeof(line),
 	               "GET /broadcast_tx_async?tx=0x%016x HTTP/1.1\r\nHost: here\r\n\r\n", ++number);
-	(void)send(bell, line, (size_t)len, MSG_NOSIGNAL);
+	(void)send(wakeup, line, (size_t)len, MSG_NOSIGNAL);
 }
 
 /* Runs until all pending items are ordered and this height is reached. */
-static void go_on(uint64_t height)
+static void run_until_done(uint64_t height)
 {
 	uint64_t until_ms = clock_mono_ms() + SOON_MS;
 
-	while (scribe.items < scribe.wanted || scribe.height < height) {
+	while (toy.items < toy.wanted || toy.height < height) {
 		uint64_t now = clock_mono_ms();
 
 		if (now - rung_ms > RING_MS) {
-			ring();
+			wake();
 			rung_ms = now;
 		}
-		(void)scribe_turn(&scribe, 20);
-		if (scribe.wrong != NULL)
-			fail_msg("%s", scribe.wrong);
+		(void)toy_app_turn(&toy, 20);
+		if (toy.wrong != NULL)
+			fail_msg("%s", toy.wrong);
 		assert_true(now < until_ms);
 	}
 }
 
 /* --- tests ------------------------------------------------------------------------------------ */
 
-static void what_waits_is_ordered_one_in_a_block(void **state)
+static void pending_items_are_ordered_one_per_block(void **state)
 {
 	for (uint32_t i = 1; i <= ITEMS; i++) {
-		scribe.wanted = i;
-		go_on(0);
+		toy.wanted = i;
+		run_until_done(0);
 	}
-	assert_int_equal(scribe.items, ITEMS);
-	assert_true(scribe.seen[ABCI_INIT_CHAIN] == 1 && scribe.seen[ABCI_CHECK_TX] > 0);
+	assert_int_equal(toy.items, ITEMS);
+	assert_true(toy.seen[ABCI_INIT_CHAIN] == 1 && toy.seen[ABCI_CHECK_TX] > 0);
 }
 
-static void a_proposal_may_be_looked_at_for_longer_than_a_round(void **state)
+static void validation_may_take_longer_than_a_round(void **state)
 {
-	uint64_t until_ms = clock_mono_ms() + SOON_MS, commits = scribe.seen[ABCI_COMMIT];
+	uint64_t until_ms = clock_mono_ms() + SOON_MS, commits = toy.seen[ABCI_COMMIT];
 
-	scribe.wanted++;
-	scribe.is_slow = true;
-	while (!scribe.is_held) {
-		ring();
-		(void)scribe_turn(&scribe, RING_MS);
+	toy.wanted++;
+	toy.is_slow = true;
+	while (!toy.is_held) {
+		wake();
+		(void)toy_app_turn(&toy, RING_MS);
 		assert_true(clock_mono_ms() < until_ms);
 	}
 	/* Meanwhile CometBFT's timeouts fire, and its mempool's requests are answered. */
 	for (until_ms = clock_mono_ms() + HELD_MS; clock_mono_ms() < until_ms;)
-		(void)scribe_turn(&scribe, 20);
-	assert_int_equal(scribe.seen[ABCI_COMMIT], commits);
-	scribe.is_slow = false;
-	scribe_release(&scribe);
-	go_on(0);
+		(void)toy_app_turn(&toy, 20);
+	assert_int_equal(toy.seen[ABCI_COMMIT], commits);
+	toy.is_slow = false;
+	toy_app_release(&toy);
+	run_until_done(0);
 }
 
-static void killed_it_goes_on_where_it_was(void **state)
+static void it_resumes_after_being_killed(void **state)
 {
 	for (unsigned int i = 0; i < 2; i++) {
 		stop_engine(SIGKILL);
 		start_engine();
-		scribe.wanted += 2;
-		go_on(0);
+		toy.wanted += 2;
+		run_until_done(0);
 	}
-	assert_int_equal(scribe.seen[ABCI_INIT_CHAIN], 1);
+	assert_int_equal(toy.seen[ABCI_INIT_CHAIN], 1);
 }
 
-static void it_ends_when_we_do_and_tells_all_again_to_who_forgot(void **state)
+static void it_exits_with_the_application_and_replays_lost_blocks(void **state)
 {
-	uint64_t height = scribe.height;
+	uint64_t height = toy.height;
 
-	scribe_sleep(&scribe);
+	toy_app_stop(&toy);
 	assert_int_equal(waitpid(engine, NULL, 0), engine);
-	scribe_forget(&scribe);
-	scribe_wake(&scribe, folder, "abci.sock");
+	toy_app_forget(&toy);
+	toy_app_start(&toy, folder, "abci.sock");
 	start_engine();
-	go_on(height);
-	assert_int_equal(scribe.seen[ABCI_INIT_CHAIN], 2);
-	scribe.wanted++;
-	go_on(height + 1);
+	run_until_done(height);
+	assert_int_equal(toy.seen[ABCI_INIT_CHAIN], 2);
+	toy.wanted++;
+	run_until_done(height + 1);
 }
 
 /* --- setup and teardown ----------------------------------------------------------------------- */
@@ -187,7 +187,7 @@ static void it_ends_when_we_do_and_tells_all_again_to_who_forgot(void **state)
 static int set_up(void **state)
 {
 	folder = open(scratch_folder(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	scribe_wake(&scribe, folder, "abci.sock");
+	toy_app_start(&toy, folder, "abci.sock");
 	start_engine();
 	return 0;
 }
@@ -195,13 +195,13 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
 	stop_engine(SIGKILL);
-	if (bell >= 0)
-		(void)close(bell);
-	scribe_sleep(&scribe);
+	if (wakeup >= 0)
+		(void)close(wakeup);
+	toy_app_stop(&toy);
 	return close(folder);
 }
 
-static void there_is_a_program_to_try(void **state)
+static void cometbft_is_installed(void **state)
 {
 	const char *ci = getenv("CI");
 
@@ -213,12 +213,12 @@ static void there_is_a_program_to_try(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_waits_is_ordered_one_in_a_block),
-		cmocka_unit_test(a_proposal_may_be_looked_at_for_longer_than_a_round),
-		cmocka_unit_test(killed_it_goes_on_where_it_was),
-		cmocka_unit_test(it_ends_when_we_do_and_tells_all_again_to_who_forgot),
+		cmocka_unit_test(pending_items_are_ordered_one_per_block),
+		cmocka_unit_test(validation_may_take_longer_than_a_round),
+		cmocka_unit_test(it_resumes_after_being_killed),
+		cmocka_unit_test(it_exits_with_the_application_and_replays_lost_blocks),
 	};
-	const struct CMUnitTest none[] = { cmocka_unit_test(there_is_a_program_to_try) };
+	const struct CMUnitTest none[] = { cmocka_unit_test(cometbft_is_installed) };
 	const char *named = getenv("COMETBFT");
 	int failed;
 

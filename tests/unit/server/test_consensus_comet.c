@@ -14,15 +14,15 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { TURNS_MAX = 100000, HOUR_MS = 3600000, GAMES = 3, GAME_TURNS = 3000 };
+enum { TURNS_MAX = 100000, HOUR_MS = 3600000, RUNS = 3, GAME_TURNS = 3000 };
 
 static struct council *council;
 
 static void begin(const char *what, size_t n)
 {
-	static unsigned int games;
+	static unsigned int runs;
 
-	council = council_new(what, n, games++);
+	council = council_new(what, n, runs++);
 	for (size_t i = 0; i < n; i++)
 		council_start(council, i);
 }
@@ -62,7 +62,7 @@ static void order(unsigned int items)
 
 /* --- tests ------------------------------------------------------------------------------------ */
 
-static void what_waits_becomes_final_everywhere_and_then_all_rest(void **state)
+static void pending_items_become_final_and_nodes_go_idle(void **state)
 {
 	static const size_t SIZES[] = { 1, 4, 7 };
 
@@ -81,7 +81,7 @@ static void what_waits_becomes_final_everywhere_and_then_all_rest(void **state)
 	}
 }
 
-static void after_an_idle_hour_the_next_block_is_of_now(void **state)
+static void a_block_after_an_idle_hour_has_the_current_time(void **state)
 {
 	const struct replica *r;
 
@@ -109,7 +109,7 @@ static void rounds_that_fail_lose_nothing(void **state)
 
 /* A node is killed under load, and loses any subset of its three stores. After its restart, another
  * node stops, so that the quorum depends on it. */
-static void whatever_a_node_forgets_it_serves_again(void **state)
+static void a_node_recovers_from_any_data_loss(void **state)
 {
 	for (unsigned int lost = 0; lost < COUNCIL_MEMORIES; lost++) {
 		size_t who, other;
@@ -163,7 +163,7 @@ static bool is_cut_off_in_start(size_t who, unsigned int files)
 }
 
 /* With its real key, CometBFT could contradict the votes that its outdated folder lacks. */
-static void an_older_folder_is_noticed_though_the_first_start_with_it_is_cut_off(void **state)
+static void an_outdated_folder_is_detected_despite_a_crash_at_start(void **state)
 {
 	bool again = true;
 
@@ -183,7 +183,7 @@ static void an_older_folder_is_noticed_though_the_first_start_with_it_is_cut_off
 }
 
 /* Somebody has put chain.db onto a new disk, and nothing else. */
-static void a_chain_without_any_memory_of_votes_is_no_first_start(void **state)
+static void a_chain_without_vote_logs_is_not_a_first_start(void **state)
 {
 	begin("chain", 4);
 	order(3);
@@ -201,7 +201,7 @@ static void a_chain_without_any_memory_of_votes_is_no_first_start(void **state)
 
 static void the_log_of_cometbft_stays_small_while_it_runs(void **state)
 {
-	enum { MUCH = 17 << 20 };
+	enum { LARGE_LOG_BYTES = 17 << 20 };
 	char path[COUNCIL_PATH + 32];
 	struct stat info;
 	FILE *log;
@@ -211,7 +211,7 @@ static void the_log_of_cometbft_stays_small_while_it_runs(void **state)
 	log = fopen(path, "ae");
 	assert_non_null(log);
 	for (unsigned int i = 0; i < 2; i++) {
-		assert_int_equal(ftruncate(fileno(log), MUCH), 0);
+		assert_int_equal(ftruncate(fileno(log), LARGE_LOG_BYTES), 0);
 		assert_int_equal(engine_tidy(council->node[0].engine, false), ST_OK);
 		assert_int_equal(stat(path, &info), 0);
 		assert_int_equal(info.st_size, 0);
@@ -221,7 +221,7 @@ static void the_log_of_cometbft_stays_small_while_it_runs(void **state)
 }
 
 /* The disk is briefly full while idle. Failing to save the height only costs a longer replay. */
-static void a_note_that_cannot_be_written_stops_no_node(void **state)
+static void an_unwritable_height_file_stops_no_node(void **state)
 {
 	char path[COUNCIL_PATH + 32];
 
@@ -254,7 +254,7 @@ static bool is_one_guarded(void)
 	return false;
 }
 
-static void fate_of(size_t i)
+static void random_failure(size_t i)
 {
 	struct prng *rng = &council->sim.rng;
 
@@ -272,16 +272,16 @@ static void fate_of(size_t i)
 	}
 }
 
-static void nodes_end_anywhere_again_and_again(void **state)
+static void nodes_survive_repeated_random_crashes(void **state)
 {
-	for (unsigned int game = 0; game < GAMES; game++) {
+	for (unsigned int run = 0; run < RUNS; run++) {
 		begin("ends", 4);
 		council->orderer.undecided = 20;
 		for (unsigned int i = 0; i < GAME_TURNS; i++) {
 			if (i % (GAME_TURNS / 100) == 0)
 				council_submit(council);
 			for (size_t k = 0; k < council->n; k++)
-				fate_of(k);
+				random_failure(k);
 			turn();
 		}
 		for (size_t k = 0; k < council->n; k++)
@@ -295,15 +295,15 @@ static void nodes_end_anywhere_again_and_again(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_waits_becomes_final_everywhere_and_then_all_rest),
-		cmocka_unit_test(after_an_idle_hour_the_next_block_is_of_now),
+		cmocka_unit_test(pending_items_become_final_and_nodes_go_idle),
+		cmocka_unit_test(a_block_after_an_idle_hour_has_the_current_time),
 		cmocka_unit_test(rounds_that_fail_lose_nothing),
-		cmocka_unit_test(whatever_a_node_forgets_it_serves_again),
-		cmocka_unit_test(an_older_folder_is_noticed_though_the_first_start_with_it_is_cut_off),
-		cmocka_unit_test(a_chain_without_any_memory_of_votes_is_no_first_start),
+		cmocka_unit_test(a_node_recovers_from_any_data_loss),
+		cmocka_unit_test(an_outdated_folder_is_detected_despite_a_crash_at_start),
+		cmocka_unit_test(a_chain_without_vote_logs_is_not_a_first_start),
 		cmocka_unit_test(the_log_of_cometbft_stays_small_while_it_runs),
-		cmocka_unit_test(a_note_that_cannot_be_written_stops_no_node),
-		cmocka_unit_test(nodes_end_anywhere_again_and_again),
+		cmocka_unit_test(an_unwritable_height_file_stops_no_node),
+		cmocka_unit_test(nodes_survive_repeated_random_crashes),
 	};
 
 	/* Use a RAM disk for speed. */

@@ -120,7 +120,7 @@ static uint64_t catch_up(unsigned int n, unsigned int mbit)
 	return least;
 }
 
-static void who_was_away_catches_up_as_fast_as_slow_lines_bear(void **state)
+static void catching_up_is_as_fast_as_the_links_allow(void **state)
 {
 	static const unsigned int MBIT[] = { 50, 15, 10, 5, 2 };
 
@@ -172,7 +172,7 @@ static void full_blocks_pass_slow_uplinks(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(who_was_away_catches_up_as_fast_as_slow_lines_bear),
+		cmocka_unit_test(catching_up_is_as_fast_as_the_links_allow),
 		cmocka_unit_test(full_blocks_pass_slow_uplinks),
 	};
 

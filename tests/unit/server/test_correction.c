@@ -58,7 +58,7 @@ static bool is_struck(const struct correction *c, uint32_t voter)
 	return c->is_struck[roll_find(election_roll(t->e), t->voter[voter].key_bytes)];
 }
 
-static void only_who_is_gone_is_struck_and_only_who_is_new_gets_a_card(void **state)
+static void only_leavers_are_struck_and_only_newcomers_get_a_card(void **state)
 {
 	static const char *const LINES[VOTERS] = { "n 1 A-1", "n 1 A-2", "n 1 A-3", "s 1 B-1",
 	                                           "s 1 B-2", "s 1 B-3" };
@@ -196,7 +196,7 @@ static void a_large_correction_is_cut_into_parts(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(only_who_is_gone_is_struck_and_only_who_is_new_gets_a_card),
+		cmocka_unit_test(only_leavers_are_struck_and_only_newcomers_get_a_card),
 		cmocka_unit_test(nobody_is_struck_by_a_guess),
 		cmocka_unit_test(a_list_of_other_cards_is_refused),
 		cmocka_unit_test(without_numbers_nobody_can_tell_who_has_left),

@@ -5,7 +5,7 @@
 #include "tally-server/node/node.h"
 
 #include "common/base/alloc.h"
-#include "tests/unit/lib/beside.h"
+#include "tests/unit/lib/signer_thread.h"
 #include "tests/unit/lib/chainlet.h"
 #include "tests/unit/lib/precinct.h"
 #include "tests/unit/lib/reports.h"
@@ -50,7 +50,7 @@ static void finish(void)
 		town_block_one(&town, reports_incident(&town, who, 1, -1, WORDS[i]));
 }
 
-static struct node *node_new(struct beside *signer)
+static struct node *node_new(struct signer_thread *signer)
 {
 	struct node *n = alloc_zero(1, sizeof(*n));
 	struct remote_keys keys;
@@ -71,7 +71,7 @@ static struct node *node_new(struct beside *signer)
 		town_certify(&town, &cert, i, 3);
 		assert_int_equal(town_put(&town, n->store, i, i == 0 ? NULL : &cert), ST_OK);
 	}
-	assert_int_equal(remote_over(&n->signer, &keys, beside_start(signer), &fault), ST_OK);
+	assert_int_equal(remote_over(&n->signer, &keys, signer_thread_start(signer), &fault), ST_OK);
 	assert_int_equal(remote_begin(n->signer, &past, &n->committee, 0), ST_OK);
 	assert_int_equal(remote_open(n->signer, &report, true, 1), ST_OK);
 	return n;
@@ -80,7 +80,7 @@ static struct node *node_new(struct beside *signer)
 static void reports_after_the_result_keep_nobody_from_vouching(void **state)
 {
 	struct cosignature end, result;
-	struct beside signer = {
+	struct signer_thread signer = {
 		.town = &town, .checkpoint = &town.checkpoint[0],
 		.log = scratch_path("votes.log"), .memory = scratch_path("memory"),
 	};
@@ -93,7 +93,7 @@ static void reports_after_the_result_keep_nobody_from_vouching(void **state)
 	assert_int_equal(store_cosignature(n->store, &result, COSIGNED_RESULT, 0), ST_OK);
 	assert_int_equal(result.size, town.block[town.blocks - 1 - REPORTS].header.log_size);
 	remote_close(n->signer);
-	beside_end(&signer);
+	signer_thread_join(&signer);
 	store_close(n->store);
 	free(n->frame);
 	free(n);

@@ -9,7 +9,7 @@
 
 static struct prng random_bytes;
 
-static void crc_32c_is_the_remainder(void **state)
+static void crc32c_matches_polynomial_division(void **state)
 {
 	uint8_t bytes[64];
 
@@ -38,7 +38,7 @@ static void crc_32c_is_the_remainder(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(crc_32c_is_the_remainder),
+		cmocka_unit_test(crc32c_matches_polynomial_division),
 	};
 
 	prng_seed(&random_bytes, "test_crc");

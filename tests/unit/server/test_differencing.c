@@ -24,7 +24,7 @@ static const struct manifest_style styles[] = {
 static const struct manifest m = { .styles = styles, .styles_len = 3, .contests = contests,
 	.contests_len = CONTESTS, .units = units, .units_len = UNITS, .publish_min = 3 };
 
-static void four_voters_of_the_harbour_are_told(void **state)
+static void a_difference_of_four_voters_is_reported(void **state)
 {
 	const size_t voters[] = { 12, 4, 9 };
 	struct differencing found[DIFFERENCING_SHOWN];
@@ -36,7 +36,7 @@ static void four_voters_of_the_harbour_are_told(void **state)
 	assert_int_equal(found[0].voters, 4);
 }
 
-static void many_or_nobody_there_are_not(void **state)
+static void a_large_or_empty_difference_is_not_reported(void **state)
 {
 	const size_t many[] = { 12, 6, 9 }, nobody[] = { 12, 0, 9 }, nobody_else[] = { 0, 4, 0 };
 	struct differencing found[DIFFERENCING_SHOWN];
@@ -46,7 +46,7 @@ static void many_or_nobody_there_are_not(void **state)
 	assert_int_equal(differencing_find(found, &m, nobody_else), 0);
 }
 
-static void without_a_register_a_single_district_is_told(void **state)
+static void without_a_register_a_single_district_is_reported(void **state)
 {
 	struct manifest_style three[3] = { styles[0], styles[1], styles[2] };
 	struct manifest two_apart = m;
@@ -60,7 +60,7 @@ static void without_a_register_a_single_district_is_told(void **state)
 	assert_int_equal(differencing_find(found, &two_apart, NULL), 0);
 }
 
-static void contests_of_different_people_tell_nothing(void **state)
+static void disjoint_contests_reveal_nothing(void **state)
 {
 	const size_t voters[] = { 12, 2, 9 };
 	struct manifest_style three[3] = { styles[0], styles[1], styles[2] };
@@ -76,10 +76,10 @@ static void contests_of_different_people_tell_nothing(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(four_voters_of_the_harbour_are_told),
-		cmocka_unit_test(many_or_nobody_there_are_not),
-		cmocka_unit_test(without_a_register_a_single_district_is_told),
-		cmocka_unit_test(contests_of_different_people_tell_nothing),
+		cmocka_unit_test(a_difference_of_four_voters_is_reported),
+		cmocka_unit_test(a_large_or_empty_difference_is_not_reported),
+		cmocka_unit_test(without_a_register_a_single_district_is_reported),
+		cmocka_unit_test(disjoint_contests_reveal_nothing),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

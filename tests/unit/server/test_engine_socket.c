@@ -28,7 +28,7 @@ static int folder;
 
 /* --- the engine's side ------------------------------------------------------------------------ */
 
-static int call_up(void)
+static int connect_engine(void)
 {
 	struct sockaddr_un un = { .sun_family = AF_UNIX };
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0);
@@ -46,7 +46,7 @@ static void ask(int fd, const char *hex)
 	assert_int_equal(send(fd, frame, len, 0), len);
 }
 
-static void assert_heard(int fd, const char *hex)
+static void assert_received(int fd, const char *hex)
 {
 	uint8_t right[FRAME], heard[FRAME];
 	size_t len = hex_bytes(right, sizeof(right), hex);
@@ -97,7 +97,7 @@ static struct socket_call next(enum abci_kind kind)
 }
 
 /* Does all pending work, after which the descriptor must be quiet. */
-static void rest(void)
+static void drain(void)
 {
 	struct socket_call call;
 
@@ -132,36 +132,36 @@ static int tear_down(void **state)
 static void answers_leave_in_the_order_of_their_requests(void **state)
 {
 	struct socket_call call;
-	int fd = call_up();
+	int fd = connect_engine();
 
 	ask(fd, ASK_ECHO);
 	ask(fd, ASK_PROCESS);
 	ask(fd, ASK_FLUSH);
 	ask(fd, ASK_COMMIT);
 	call = next(ABCI_PROCESS_PROPOSAL);
-	assert_heard(fd, SAY_ECHO);
-	rest();
+	assert_received(fd, SAY_ECHO);
+	drain();
 	assert_silent(fd);
 	assert_memory_equal(call.request.tx.at, "block", 5);
 	say(&call);
 	call = next(ABCI_COMMIT);
-	assert_heard(fd, SAY_ACCEPT);
-	assert_heard(fd, SAY_FLUSH);
+	assert_received(fd, SAY_ACCEPT);
+	assert_received(fd, SAY_FLUSH);
 	assert_silent(fd);
 	say(&call);
-	assert_heard(fd, SAY_COMMIT);
+	assert_received(fd, SAY_COMMIT);
 	/* A second answer is refused. */
 	assert_int_equal(socket_answer(server, call.from, &(struct abci_response){ 0 }), ST_NOT_FOUND);
 	assert_int_equal(close(fd), 0);
 }
 
-static void a_question_that_takes_long_holds_up_nobody_else(void **state)
+static void a_slow_request_blocks_no_other_connection(void **state)
 {
 	int fds[4];
 	struct socket_call held, call;
 
 	for (unsigned int i = 0; i < 4; i++)
-		fds[i] = call_up();
+		fds[i] = connect_engine();
 	ask(fds[3], ASK_PROCESS);
 	held = next(ABCI_PROCESS_PROPOSAL);
 	for (unsigned int i = 0; i < 100; i++) {
@@ -171,10 +171,10 @@ static void a_question_that_takes_long_holds_up_nobody_else(void **state)
 	}
 	assert_memory_equal(held.request.tx.at, "block", 5);
 	say(&held);
-	assert_heard(fds[3], SAY_ACCEPT);
+	assert_received(fds[3], SAY_ACCEPT);
 	for (unsigned int i = 0; i < 4; i++)
 		assert_int_equal(close(fds[i]), 0);
-	rest();
+	drain();
 }
 
 static void an_engine_that_dies_comes_back(void **state)
@@ -185,7 +185,7 @@ static void an_engine_that_dies_comes_back(void **state)
 
 	for (unsigned int life = 0; life < 20; life++) {
 		for (unsigned int i = 0; i < 4; i++)
-			fds[i] = call_up();
+			fds[i] = connect_engine();
 		ask(fds[0], ASK_PROCESS);
 		open = next(ABCI_PROCESS_PROPOSAL);
 		ask(fds[1], ASK_INFO);
@@ -195,51 +195,51 @@ static void an_engine_that_dies_comes_back(void **state)
 			assert_int_equal(close(fds[i]), 0);
 		if (life % 2 == 0)   /* sometimes it reconnects before the exit is noticed */
 			continue;
-		rest();
+		drain();
 		assert_int_equal(socket_answer(server, open.from, &r), ST_NOT_FOUND);
 	}
 }
 
-static void who_is_hung_up_on_may_call_again(void **state)
+static void a_disconnected_client_may_reconnect(void **state)
 {
 	struct socket_call call;
-	int fd = call_up();
+	int fd = connect_engine();
 
 	ask(fd, ASK_PROCESS);
 	call = next(ABCI_PROCESS_PROPOSAL);
 	socket_hang_up(server);
 	assert_ended(fd);
 	assert_int_equal(socket_answer(server, call.from, &(struct abci_response){ 0 }), ST_NOT_FOUND);
-	fd = call_up();
+	fd = connect_engine();
 	ask(fd, ASK_COMMIT);
 	call = next(ABCI_COMMIT);
 	say(&call);
-	assert_heard(fd, SAY_COMMIT);
+	assert_received(fd, SAY_COMMIT);
 	assert_int_equal(close(fd), 0);
 }
 
-static void who_speaks_another_language_is_cut_off_alone(void **state)
+static void garbage_closes_only_its_own_connection(void **state)
 {
 	static const char *const BAD[] = { "024200ff00", "03420800", "8080", "81808002", "8000" };
-	int good = call_up();
+	int good = connect_engine();
 	struct socket_call call;
 
 	for (size_t i = 0; i < sizeof(BAD) / sizeof(BAD[0]); i++) {
-		int fd = call_up();
+		int fd = connect_engine();
 
 		ask(fd, BAD[i]);
 		if (i == 0) {   /* a valid request, followed by garbage */
 			call = next(ABCI_CHECK_TX);
 			say(&call);
-			assert_heard(fd, "024a00");
+			assert_received(fd, "024a00");
 		}
-		rest();
+		drain();
 		if (i == 2) {   /* an incomplete length prefix */
 			assert_silent(fd);
 			ask(fd, "8002");
-			rest();
+			drain();
 			ask(fd, "00");
-			rest();
+			drain();
 			assert_silent(fd);
 			assert_int_equal(close(fd), 0);
 		} else {
@@ -252,13 +252,13 @@ static void who_speaks_another_language_is_cut_off_alone(void **state)
 	assert_int_equal(close(good), 0);
 }
 
-static void a_request_has_its_greatest_length(void **state)
+static void request_length_is_bounded(void **state)
 {
 	uint8_t *frame = calloc(1, ABCI_REQUEST_BYTES_MAX + 64);
 	struct socket_call call = { 0 };
 	struct writer w;
 	size_t done = 0, tx = ABCI_REQUEST_BYTES_MAX - 10;
-	int fd = call_up();
+	int fd = connect_engine();
 
 	assert_non_null(frame);
 	writer_init(&w, frame, ABCI_REQUEST_BYTES_MAX + 64);
@@ -277,9 +277,9 @@ static void a_request_has_its_greatest_length(void **state)
 	assert_int_equal(call.request.tx.len, tx);
 	free(frame);
 	say(&call);
-	assert_heard(fd, "024a00");
+	assert_received(fd, "024a00");
 	ask(fd, "81808002");   /* one byte more */
-	rest();
+	drain();
 	assert_ended(fd);
 }
 
@@ -290,7 +290,7 @@ static void a_long_answer_waits_for_a_slow_reader(void **state)
 	struct abci_response r = { .kind = ABCI_PREPARE_PROPOSAL, .tx = { block, LONG } };
 	struct socket_call call;
 	size_t len = 0;
-	int fd = call_up();
+	int fd = connect_engine();
 
 	memset(block, 0xab, LONG);
 	ask(fd, ASK_PREPARE);
@@ -301,7 +301,7 @@ static void a_long_answer_waits_for_a_slow_reader(void **state)
 		ssize_t n = recv(fd, heard + len, LONG + 64 - len, 0);
 
 		len += n > 0 ? (size_t)n : 0;
-		rest();
+		drain();
 	}
 	assert_memory_equal(heard + len - 3 - LONG, block, LONG);
 	/* An oversized response is refused. */
@@ -316,12 +316,12 @@ static void after_an_exception_the_connection_ends(void **state)
 {
 	const struct abci_response r = { .error = "why" };
 	struct socket_call call;
-	int fd = call_up();
+	int fd = connect_engine();
 
 	ask(fd, ASK_FINALIZE);
 	call = next(ABCI_FINALIZE_BLOCK);
 	assert_int_equal(socket_answer(server, call.from, &r), ST_OK);
-	assert_heard(fd, SAY_ERROR);
+	assert_received(fd, SAY_ERROR);
 	assert_ended(fd);
 }
 
@@ -330,20 +330,20 @@ static void more_connections_than_an_engine_has_are_turned_away(void **state)
 	int fds[9];
 
 	for (unsigned int i = 0; i < 8; i++) {
-		fds[i] = call_up();
-		rest();
+		fds[i] = connect_engine();
+		drain();
 	}
-	fds[8] = call_up();
-	rest();
+	fds[8] = connect_engine();
+	drain();
 	assert_ended(fds[8]);
 	for (unsigned int i = 0; i < 8; i++) {
 		assert_silent(fds[i]);
 		assert_int_equal(close(fds[i]), 0);
 	}
-	rest();
+	drain();
 }
 
-static void what_a_stopped_node_left_is_replaced_and_is_for_nobody_else(void **state)
+static void a_stale_socket_is_replaced_by_a_private_one(void **state)
 {
 	struct socket_server *first = server;
 	struct stat st;
@@ -352,8 +352,8 @@ static void what_a_stopped_node_left_is_replaced_and_is_for_nobody_else(void **s
 	assert_int_equal(socket_open(&server, folder, NAME, &fault), ST_OK);
 	assert_int_equal(stat(scratch_path(NAME), &st), 0);
 	assert_int_equal(st.st_mode & 07777, 0600);
-	assert_int_equal(close(call_up()), 0);
-	rest();
+	assert_int_equal(close(connect_engine()), 0);
+	drain();
 	socket_close(server);
 	server = first;
 	assert_int_equal(mkdir(scratch_path("taken"), 0700), 0);
@@ -366,15 +366,15 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(answers_leave_in_the_order_of_their_requests),
-		cmocka_unit_test(a_question_that_takes_long_holds_up_nobody_else),
+		cmocka_unit_test(a_slow_request_blocks_no_other_connection),
 		cmocka_unit_test(an_engine_that_dies_comes_back),
-		cmocka_unit_test(who_is_hung_up_on_may_call_again),
-		cmocka_unit_test(who_speaks_another_language_is_cut_off_alone),
-		cmocka_unit_test(a_request_has_its_greatest_length),
+		cmocka_unit_test(a_disconnected_client_may_reconnect),
+		cmocka_unit_test(garbage_closes_only_its_own_connection),
+		cmocka_unit_test(request_length_is_bounded),
 		cmocka_unit_test(a_long_answer_waits_for_a_slow_reader),
 		cmocka_unit_test(after_an_exception_the_connection_ends),
 		cmocka_unit_test(more_connections_than_an_engine_has_are_turned_away),
-		cmocka_unit_test(what_a_stopped_node_left_is_replaced_and_is_for_nobody_else),
+		cmocka_unit_test(a_stale_socket_is_replaced_by_a_private_one),
 	};
 	int failed = cmocka_run_group_tests(tests, set_up, tear_down);
 

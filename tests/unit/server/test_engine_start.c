@@ -103,7 +103,7 @@ static bool log_has_amnesia(void)
 
 /* --- tests ------------------------------------------------------------------------------------ */
 
-static void a_store_that_cannot_be_written_now_is_no_amnesia(void **state)
+static void an_unwritable_store_is_not_amnesia(void **state)
 {
 	static const enum status TROUBLE[] = { ST_IO, ST_NO_MEMORY, ST_AGAIN, ST_DENIED };
 	const struct engine_config cfg = {
@@ -229,9 +229,9 @@ static enum status no_certificate(void *ctx, uint64_t *height, struct certificat
 	return ST_NOT_FOUND;
 }
 
-static enum status believe(const struct committee *c, unsigned int signer,
-                           const uint8_t body[static VOTE_BODY_BYTES],
-                           const uint8_t sig[static VOTE_SIG_BYTES])
+static enum status accept_signature(const struct committee *c, unsigned int signer,
+                                    const uint8_t body[static VOTE_BODY_BYTES],
+                                    const uint8_t sig[static VOTE_SIG_BYTES])
 {
 	(void)c;
 	(void)signer;
@@ -261,12 +261,12 @@ static void write_compacted(uint64_t view)
 }
 
 /* Its chain.db was damaged and moved aside, and it has no peer to fetch the chain from. */
-static void a_node_alone_whose_store_lost_what_was_final_does_not_start(void **state)
+static void a_single_node_that_lost_final_blocks_does_not_start(void **state)
 {
 	static const uint8_t key[1][32] = { { 0 } };
 	struct engine_config cfg = {
 		.kind = "kalpis", .folder = scratch_folder(), .batch_min = 1, .views = CONSENSUS_VIEWS,
-		.verify = believe, .delta_ms = 100,
+		.verify = accept_signature, .delta_ms = 100,
 		.app = { .pending = nothing_waits, .build = build_none, .check = check_none,
 		         .put = put_none, .get = no_block, .committed = not_committed,
 		         .certified = no_certificate },
@@ -289,8 +289,8 @@ int main(void)
 {
 	static const uint8_t keys[4][32] = { { 0 } };
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_store_that_cannot_be_written_now_is_no_amnesia),
-		cmocka_unit_test(a_node_alone_whose_store_lost_what_was_final_does_not_start),
+		cmocka_unit_test(an_unwritable_store_is_not_amnesia),
+		cmocka_unit_test(a_single_node_that_lost_final_blocks_does_not_start),
 	};
 	int failed;
 

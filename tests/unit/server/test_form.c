@@ -51,7 +51,7 @@ static void read_form(const char *answers, const char *ballot)
 	assert_int_equal(form_read(f, scratch_path("form.ods"), &fault), ST_OK);
 }
 
-static void errs(const char *cell, const char *said)
+static void assert_error(const char *cell, const char *said)
 {
 	assert_true(f->found.mistakes > 0);
 	assert_string_equal(f->found.mistake[0].cell, cell);
@@ -82,7 +82,7 @@ static void districts_are_those_that_people_mean(void **state)
 		(void)snprintf(answer, sizeof(answer), ROW(CELL("Districts") CELL("%s")), CASES[i].answer);
 		read_form(answer, CASES[i].ballot);
 		if (CASES[i].units == 0) {
-			errs("B3", "one district or two?");
+			assert_error("B3", "one district or two?");
 			continue;
 		}
 		assert_int_equal(f->found.mistakes, 0);
@@ -107,16 +107,16 @@ static void websites_for_voting_become_origins(void **state)
 	assert_int_equal(f->found.mistakes + f->plan.remote.gateways_len, 0);
 	form_free(f);
 	read_form(WEBSITE("example.org/vote") HELP, "");
-	errs("B3", "only the website's name");
+	assert_error("B3", "only the website's name");
 	read_form(WEBSITE("a.org, b.org, c.org, d.org, e.org") HELP, "");
-	errs("B3", "at most four");
+	assert_error("B3", "at most four");
 	read_form(WEBSITE("http://example.org") HELP, "");
-	errs("B3", "only a rehearsal");
+	assert_error("B3", "only a rehearsal");
 	read_form(WEBSITE("example.org"), "");
-	errs("B3", "Help for voters");
+	assert_error("B3", "Help for voters");
 	read_form(WEBSITE("example.org") HELP ROW(CELL("Voters may change their vote") CELL("yes")),
 	          "");
-	errs("B3", "cannot change their vote");
+	assert_error("B3", "cannot change their vote");
 }
 
 static void polls_that_close_at_midnight_are_open_all_day(void **state)
@@ -126,7 +126,7 @@ static void polls_that_close_at_midnight_are_open_all_day(void **state)
 	assert_string_equal(f->plan.closes, "2027-05-04T00:00+02:00");
 	form_free(f);
 	read_form(DAY("2027-05-03") HOURS("8:00", "6:00"), "");
-	errs("B6", "close before they open");
+	assert_error("B6", "close before they open");
 	read_form(DAY("2020-05-03") HOURS("8:00", "18:00"), "");
 	assert_string_equal(f->found.note[0], "the day of voting is in the past: 2020-05-03");
 	form_free(f);
@@ -140,10 +140,10 @@ static void a_name_on_the_ballot_is_what_the_cell_shows(void **state)
 	assert_string_equal(f->plan.contest[0].option[1].name.in[0], "62.50 €");
 	form_free(f);
 	read_form("", ROW(CELL("Chair") CELL("Ann")) NAME("#REF!"));
-	errs("B3", "this cell does not contain text: #REF!");
+	assert_error("B3", "this cell does not contain text: #REF!");
 }
 
-static void who_has_withdrawn_is_crossed_out(void **state)
+static void a_crossed_out_candidate_is_omitted(void **state)
 {
 	read_form("", ROW(CELL("Chair") STRUCK("Ann")) NAME("Ben") NAME("Cy"));
 	assert_int_equal(f->found.mistakes, 0);
@@ -153,15 +153,15 @@ static void who_has_withdrawn_is_crossed_out(void **state)
 	form_free(f);
 }
 
-static void what_no_voter_could_tell_apart_is_refused(void **state)
+static void indistinguishable_names_are_refused(void **state)
 {
 	read_form("", ROW(CELL("Chair") CELL("Maria Garcia")) NAME("María García"));
-	errs("B3", "this name already appears above");
+	assert_error("B3", "this name already appears above");
 	read_form("", ROW(CELL("Board") CELL("Ann")) NAME("Ben") ROW(CELL("Board") CELL("Cy")));
-	errs("A4", "this question already appears above");
+	assert_error("A4", "this question already appears above");
 	read_form("", ROW(CELL("Board") CELL("Ann")) ROW(CELL("Fee") CELL("Yes"))
 	          ROW(CELL("Board") CELL("Cy")));
-	errs("A4", "this question already appears above");
+	assert_error("A4", "this question already appears above");
 	read_form("", ROW(CELL("Board") CELL("Ann")) ROW(CELL("Board") CELL("Ben")));
 	assert_int_equal(f->found.mistakes, 0);
 	assert_int_equal(f->plan.contests, 1);
@@ -184,12 +184,12 @@ static void names_can_be_put_in_order(void **state)
 	read_form("", ROW(CELL("Chair") CELL("A") NONE CELL("en orden, comparados")) NAME("B")
 	          NAME("C") NAME("D") NAME("E") NAME("F") NAME("G") NAME("H") NAME("I") NAME("J")
 	          NAME("K") NAME("L") NAME("M") NAME("N") NAME("O") NAME("P") NAME("Q"));
-	errs("B18", "at most 16 names can be compared");
+	assert_error("B18", "at most 16 names can be compared");
 	read_form("", ROW(CELL("Chair") CELL("Ann") NONE CELL("in order, all")));
-	errs("D2", "\"all\" is not a number");
+	assert_error("D2", "\"all\" is not a number");
 }
 
-static void names_can_be_equal_and_come_later(void **state)
+static void equal_ranks_and_placeholders_are_allowed(void **state)
 {
 	read_form("", ROW(CELL("Board") CELL("Ann") NONE CELL("in order, verglichen, equal"))
 	          NAME("Ben") NAME("Free place") NAME("freier Platz") NAME("Cy"));
@@ -200,7 +200,7 @@ static void names_can_be_equal_and_come_later(void **state)
 	form_free(f);
 }
 
-static void what_the_rules_forbid_is_told_by_its_question(void **state)
+static void a_rule_violation_names_its_question(void **state)
 {
 	struct fault fault = { 0 };
 
@@ -214,39 +214,39 @@ static void what_the_rules_forbid_is_told_by_its_question(void **state)
 	form_free(f);
 }
 
-static void what_is_partly_crossed_out_is_a_mistake(void **state)
+static void partly_crossed_out_text_is_an_error(void **state)
 {
 	read_form("", ROW(CELL("Chair") CELL("<x:span x:style-name='out'>Dr.</x:span> Ada"))
 	          NAME("Bo"));
-	errs("B2", "part of \"Dr. Ada\" is crossed out");
+	assert_error("B2", "part of \"Dr. Ada\" is crossed out");
 	read_form("", ROW(STRUCK("Chair") CELL("Ada")) NAME("Bo"));
-	errs("A2", "\"Chair\" is crossed out");
+	assert_error("A2", "\"Chair\" is crossed out");
 	read_form(ROW(CELL("Rehearsal") STRUCK("yes")), ROW(CELL("Chair") CELL("Ada")) NAME("Bo"));
-	errs("B3", "\"yes\" is crossed out");
+	assert_error("B3", "\"yes\" is crossed out");
 }
 
-static void a_question_that_cannot_be_right_is_told_by_its_cell(void **state)
+static void an_invalid_question_names_its_cell(void **state)
 {
 	read_form("", ROW(CELL("Chair") CELL("Ada")) NAME("Bo") ROW(CELL("Total") NONE NONE CELL("2")));
-	errs("A4", "\"Total\" has no names");
+	assert_error("A4", "\"Total\" has no names");
 	read_form("", ROW(CELL("Board") CELL("Ada") NONE CELL("3")) NAME("Bo"));
-	errs("D2", "cannot choose 3");
+	assert_error("D2", "cannot choose 3");
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_is_partly_crossed_out_is_a_mistake),
-		cmocka_unit_test(a_question_that_cannot_be_right_is_told_by_its_cell),
+		cmocka_unit_test(partly_crossed_out_text_is_an_error),
+		cmocka_unit_test(an_invalid_question_names_its_cell),
 		cmocka_unit_test(districts_are_those_that_people_mean),
 		cmocka_unit_test(websites_for_voting_become_origins),
 		cmocka_unit_test(polls_that_close_at_midnight_are_open_all_day),
 		cmocka_unit_test(a_name_on_the_ballot_is_what_the_cell_shows),
-		cmocka_unit_test(who_has_withdrawn_is_crossed_out),
-		cmocka_unit_test(what_no_voter_could_tell_apart_is_refused),
+		cmocka_unit_test(a_crossed_out_candidate_is_omitted),
+		cmocka_unit_test(indistinguishable_names_are_refused),
 		cmocka_unit_test(names_can_be_put_in_order),
-		cmocka_unit_test(names_can_be_equal_and_come_later),
-		cmocka_unit_test(what_the_rules_forbid_is_told_by_its_question),
+		cmocka_unit_test(equal_ranks_and_placeholders_are_allowed),
+		cmocka_unit_test(a_rule_violation_names_its_question),
 	};
 
 	if (crypto_init() != ST_OK)

@@ -9,7 +9,7 @@
 
 static char text[FORM_MOMENT];
 
-static void every_way_to_write_a_day_is_that_day(void **state)
+static void all_date_formats_are_read(void **state)
 {
 	static const char *const DAYS[] = {
 		"2027-05-14", "2027/05/14", "14.5.2027", "14/5/2027", "5/14/2027", "14/05/27",
@@ -27,7 +27,7 @@ static void every_way_to_write_a_day_is_that_day(void **state)
 	assert_string_equal(text, "2027-07-01T08:00+02:00");
 }
 
-static void what_could_be_two_days_is_none(void **state)
+static void ambiguous_dates_are_refused(void **state)
 {
 	static const char *const NONE[] = {
 		"3/5/2027", "May 2027", "14 5 2027", "31.2.2027", "soon", ""
@@ -38,7 +38,7 @@ static void what_could_be_two_days_is_none(void **state)
 	assert_int_equal(form_moment(text, "5/5/2027", "8:00", "2"), ST_OK);
 }
 
-static void every_way_to_write_a_time_is_that_time(void **state)
+static void all_time_formats_are_read(void **state)
 {
 	static const char *const TIMES[] = {
 		"19:30", "19.30", "19h30", "7:30 pm", "7.30 p.m.", "7:30PM", "19:30 Uhr", "19:30:00",
@@ -60,7 +60,7 @@ static void every_way_to_write_a_time_is_that_time(void **state)
 	assert_string_equal(text, "2028-01-01T00:00+01:00");
 }
 
-static void without_a_zone_it_is_the_one_of_this_computer(void **state)
+static void the_default_zone_is_the_local_one(void **state)
 {
 	assert_int_equal(setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1), 0);
 	clock_find_zone();
@@ -72,7 +72,7 @@ static void without_a_zone_it_is_the_one_of_this_computer(void **state)
 
 /* On the day when daylight saving changes, the offset must be taken at the local time, not at the
  * same hour in UTC. */
-static void on_the_day_when_clocks_change_it_is_that_of_the_hour(void **state)
+static void daylight_saving_applies_by_the_hour(void **state)
 {
 	static const struct {
 		const char *zone, *day, *time, *is;
@@ -95,11 +95,11 @@ static void on_the_day_when_clocks_change_it_is_that_of_the_hour(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(every_way_to_write_a_day_is_that_day),
-		cmocka_unit_test(what_could_be_two_days_is_none),
-		cmocka_unit_test(every_way_to_write_a_time_is_that_time),
-		cmocka_unit_test(without_a_zone_it_is_the_one_of_this_computer),
-		cmocka_unit_test(on_the_day_when_clocks_change_it_is_that_of_the_hour),
+		cmocka_unit_test(all_date_formats_are_read),
+		cmocka_unit_test(ambiguous_dates_are_refused),
+		cmocka_unit_test(all_time_formats_are_read),
+		cmocka_unit_test(the_default_zone_is_the_local_one),
+		cmocka_unit_test(daylight_saving_applies_by_the_hour),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

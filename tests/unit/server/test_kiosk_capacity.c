@@ -40,7 +40,7 @@ static bool says(const char *line)
 	return line[0] == '\0' ? text[0] == '\0' : strstr(text, line) != NULL;
 }
 
-static void more_kiosks_than_places_are_told_when_they_are_registered(void **state)
+static void too_many_registered_kiosks_are_logged(void **state)
 {
 	struct node *n = alloc_zero(1, sizeof(*n));
 	uint8_t *noted;
@@ -61,7 +61,7 @@ static void more_kiosks_than_places_are_told_when_they_are_registered(void **sta
 	scratch_remove();
 }
 
-static void who_was_turned_away_is_told_once(void **state)
+static void refused_connections_are_logged_once(void **state)
 {
 	struct node *n = alloc_zero(1, sizeof(*n));
 
@@ -81,8 +81,8 @@ static void who_was_turned_away_is_told_once(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(more_kiosks_than_places_are_told_when_they_are_registered),
-		cmocka_unit_test(who_was_turned_away_is_told_once),
+		cmocka_unit_test(too_many_registered_kiosks_are_logged),
+		cmocka_unit_test(refused_connections_are_logged_once),
 	};
 
 	if (pipe(ends) != 0)

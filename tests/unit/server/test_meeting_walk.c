@@ -28,7 +28,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { EVENINGS = 10, LIVES = 10, LIVES_CALM = 12, TEXT_MAX = 1 << 24, LAST = 2500 };
+enum { EVENINGS = 10, STARTS_MAX = 10, LIVES_CALM = 12, TEXT_MAX = 1 << 24, TAIL_BYTES = 2500 };
 enum { LONG_WALK = 500 };
 
 #define PLAIN_START(members) "agreed|Spring|" members "||Lea Winter|Paul Novak|Amy Stone|||||||"
@@ -38,7 +38,7 @@ enum { LONG_WALK = 500 };
 struct host_options host_opt;
 
 /* Jargon that must not appear on the screen. */
-static const char *const OURS[] = {
+static const char *const JARGON[] = {
 	"STYLE", "manifest", "genesis", "ceremony", "enrolment", "phase", "proposal", "submit", ".tx",
 	".json", ".ini", "(null)", "decrypt", "archive", "did not work", "status", "round-",
 };
@@ -52,7 +52,7 @@ static char *read_all(const char *name)
 }
 
 /* Runs the program once, and returns its exit code. */
-static int live(uint64_t seed)
+static int run_once(uint64_t seed)
 {
 	pid_t pid;
 	int how = 0;
@@ -74,27 +74,28 @@ static int live(uint64_t seed)
 
 /* --- invariants ------------------------------------------------------------------------------- */
 
-static void nobody_read_a_word_of_ours(void)
+static void assert_no_jargon(void)
 {
 	char *text = read_all("screen"), *wrong = read_all("wrong"), *at = text;
 
 	assert_non_null(text);
 	if (wrong != NULL)
-		fail_msg("%s\n… %s", wrong, text + (strlen(text) > LAST ? strlen(text) - LAST : 0));
+		fail_msg("%s\n… %s", wrong,
+		         text + (strlen(text) > TAIL_BYTES ? strlen(text) - TAIL_BYTES : 0));
 	for (char *line = meeting_next_field(&at, '\n'); line != NULL;
 	     line = meeting_next_field(&at, '\n')) {
 		if (strncmp(line, "voter-", 6) == 0 || line[0] == '/')
 			continue;                 /* a command to copy, the name of a file */
-		for (size_t i = 0; i < sizeof(OURS) / sizeof(OURS[0]); i++)
-			if (strstr(line, OURS[i]) != NULL)
-				fail_msg("\"%s\" stands on the screen: %s", OURS[i], line);
+		for (size_t i = 0; i < sizeof(JARGON) / sizeof(JARGON[0]); i++)
+			if (strstr(line, JARGON[i]) != NULL)
+				fail_msg("\"%s\" stands on the screen: %s", JARGON[i], line);
 	}
 	free(text);
 }
 
 static unsigned int counted, at_home;     /* counted votes, and complete copies for members */
 
-static int look_at(const char *path, const struct stat *info, int kind, struct FTW *where)
+static int inspect_file(const char *path, const struct stat *info, int kind, struct FTW *where)
 {
 	struct sim_chain c;
 	const char *name = path + where->base;
@@ -113,17 +114,17 @@ static int look_at(const char *path, const struct stat *info, int kind, struct F
 }
 
 /* Finishes every meeting that was begun, and asserts that members get each counted vote's files. */
-static void it_comes_to_an_end(uint64_t seed)
+static void assert_finishes(uint64_t seed)
 {
 	int code = 0;
 
 	sim.is_calm = true;
 	for (int i = 0; i < LIVES_CALM && code == 0; i++)
-		code = live(seed + (uint64_t)i);
-	nobody_read_a_word_of_ours();
+		code = run_once(seed + (uint64_t)i);
+	assert_no_jargon();
 	assert_int_equal(code, 77);       /* the user declines a new meeting */
 	counted = at_home = 0;
-	assert_int_equal(nftw(sim.folder, look_at, 16, FTW_DEPTH | FTW_PHYS), 0);
+	assert_int_equal(nftw(sim.folder, inspect_file, 16, FTW_DEPTH | FTW_PHYS), 0);
 	assert_true(at_home >= counted);
 }
 
@@ -152,10 +153,10 @@ static void at_any_step_of_the_count_the_power_may_fail(void **state)
 		sim.is_calm = sim.begins = true;
 		sim.cut_at = STEPS[i];
 		sim.cut_nth = 1;
-		assert_int_equal(live(i + 1), SIM_KILLED);
+		assert_int_equal(run_once(i + 1), SIM_KILLED);
 		sim.cut_at = NULL;
 		sim.begins = false;
-		it_comes_to_an_end(i + 1);
+		assert_finishes(i + 1);
 		text = read_all("screen");
 		if (strstr(text, "carried: ") == NULL && strstr(text, "Carried: ") == NULL)
 			fail_msg("after %s there is no result: %s", STEPS[i], text);
@@ -189,7 +190,7 @@ static void begin_with_a_tie(void)
 {
 	host_opt.plain = sim.is_calm = true;
 	sim.script = PLAIN_START("12") BOARD "hand 1|5|3|3|1|0|6||";
-	(void)live(1);
+	(void)run_once(1);
 	sim.script = NULL;
 	sim.is_calm = false;
 	assert_int_equal(unlink(scratch_path("screen")), 0);
@@ -204,11 +205,11 @@ static void hold_random_meeting(struct prng *r, unsigned long number)
 	if (number % 4 >= 2)
 		begin_with_a_tie();
 	host_opt.plain = number % 2 == 0;
-	for (size_t life = 1 + prng_below(r, LIVES); life > 0; life--)
-		(void)live(prng_u64(r));
+	for (size_t starts = 1 + prng_below(r, STARTS_MAX); starts > 0; starts--)
+		(void)run_once(prng_u64(r));
 	host_opt.plain = true;
 	printf("evening %lu: SEED=%llu\n", number, (unsigned long long)seed);
-	it_comes_to_an_end(prng_u64(r));
+	assert_finishes(prng_u64(r));
 }
 
 /* With this seed, the program is restarted between a count and the drawing of lots. */
@@ -217,7 +218,7 @@ static void a_lot_after_a_restart_is_published(void **state)
 	hold_random_meeting(&(struct prng){ .state = 17710350855895897541u }, 2);
 }
 
-static void whatever_is_typed_and_whenever_it_ends_no_vote_is_lost(void **state)
+static void random_input_and_crashes_lose_no_vote(void **state)
 {
 	const char *evenings = getenv("EVENINGS");
 	unsigned long most = evenings == NULL ? EVENINGS : strtoul(evenings, NULL, 10);
@@ -273,7 +274,7 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 }
 
 /* The member list has shares with decimals, such as "1.00" and "2.50". */
-static void a_new_member_has_as_many_shares_as_are_said(void **state)
+static void a_new_member_gets_the_typed_shares(void **state)
 {
 	struct meeting *h = alloc_zero(1, sizeof(*h));
 	uint32_t shares;
@@ -313,10 +314,10 @@ static void play_again(const char *script, unsigned int voters)
 	host_opt.home = scratch_path("home");
 	sim.script = script;
 	sim.voters = voters;
-	(void)live(1);
+	(void)run_once(1);
 	sim.script = NULL;
 	host_opt.plain = true;
-	nobody_read_a_word_of_ours();
+	assert_no_jargon();
 	shown[0] = '\0';
 	append(read_all("screen"));
 	if (glob(scratch_path("Spring*/minutes.txt"), 0, NULL, &found) == 0)
@@ -427,7 +428,7 @@ static void a_proxys_card_counts_as_handed_out(void **state)
 	never_shows("please come to the laptop, and");
 }
 
-static void the_dialogue_forgives(void **state)
+static void the_dialogue_tolerates_mistakes(void **state)
 {
 	play("Wrong|back|Spring|7|back|12|ja|Lea Winter|Paul Novak|Amy Stone|"
 	     "Chair|Müller, Jürgen|Oops|back|Lee, Kim|help|||y|drop 1|undo|lost 6|no|hand 1|7|back|"
@@ -696,7 +697,7 @@ static void at_most_twelve_prompts_come_before_the_first_vote(void **state)
 }
 
 /* That release stored one open question, and had no folders. */
-static void an_evening_of_an_earlier_release_goes_on(void **state)
+static void a_meeting_of_an_earlier_release_resumes(void **state)
 {
 	static const char NOTE[] = "Who shall chair?\nLea Winter\nPaul Novak\nAmy Stone\n";
 	struct meeting *h = alloc_zero(1, sizeof(*h));
@@ -722,7 +723,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(at_any_step_of_the_count_the_power_may_fail),
 		cmocka_unit_test(a_lot_after_a_restart_is_published),
-		cmocka_unit_test(a_new_member_has_as_many_shares_as_are_said),
+		cmocka_unit_test(a_new_member_gets_the_typed_shares),
 		cmocka_unit_test(a_refusal_during_a_runoff_leaves_one_question),
 		cmocka_unit_test(successors_are_next_by_votes_and_hold_no_seat),
 		cmocka_unit_test(a_runoff_is_among_the_tied_and_keeps_the_terms),
@@ -730,7 +731,7 @@ int main(void)
 		cmocka_unit_test(yes_no_abstain_is_a_motion_and_a_sole_candidate_can_decline),
 		cmocka_unit_test(the_minutes_tell_each_vote_as_it_was),
 		cmocka_unit_test(a_proxys_card_counts_as_handed_out),
-		cmocka_unit_test(the_dialogue_forgives),
+		cmocka_unit_test(the_dialogue_tolerates_mistakes),
 		cmocka_unit_test(a_result_stays_on_the_screen_with_its_names_in_full),
 		cmocka_unit_test(the_projector_follows_undo_and_refusals),
 		cmocka_unit_test(a_bare_vote_asks_which_questions_and_lists_the_runoff_first),
@@ -750,9 +751,9 @@ int main(void)
 		cmocka_unit_test(agendas_may_have_bullets_and_numbers),
 		cmocka_unit_test(unclear_agenda_lines_are_refused),
 		cmocka_unit_test(at_most_twelve_prompts_come_before_the_first_vote),
-		cmocka_unit_test(an_evening_of_an_earlier_release_goes_on),
+		cmocka_unit_test(a_meeting_of_an_earlier_release_resumes),
 		cmocka_unit_test(there_is_a_reserve_card_for_everybody_who_needs_one),
-		cmocka_unit_test(whatever_is_typed_and_whenever_it_ends_no_vote_is_lost),
+		cmocka_unit_test(random_input_and_crashes_lose_no_vote),
 	};
 	int failed;
 

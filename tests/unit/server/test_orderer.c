@@ -4,7 +4,7 @@
  */
 #include "tests/unit/lib/orderer.h"
 #include "tests/unit/lib/scratch.h"
-#include "tests/unit/lib/scribe.h"
+#include "tests/unit/lib/toy_app.h"
 #include "tests/unit/lib/test.h"
 
 #include <fcntl.h>
@@ -12,13 +12,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { NODES = 4, TURNS_MAX = 200000, GAMES = 10 };
+enum { NODES = 4, TURNS_MAX = 200000, RUNS = 10 };
 
-static struct scribe scribe[NODES];
+static struct toy_app toy[NODES];
 static struct orderer orderer;
 static uint64_t now_ms;
 static int folder[NODES];
-static unsigned int games;          /* varies the runs, even with a fixed SEED */
+static unsigned int runs;           /* varies the runs, even with a fixed SEED */
 
 static const char *home_of(size_t i)
 {
@@ -36,11 +36,11 @@ static void begin(const char *what, size_t n)
 
 	for (size_t i = 0; i < n; i++) {
 		genesis.validator[i] = (struct abci_validator){ .key = { (uint8_t)i }, .power = 1 };
-		memset(&scribe[i], 0, sizeof(scribe[i]));
-		scribe_wake(&scribe[i], folder[i], "app.sock");
+		memset(&toy[i], 0, sizeof(toy[i]));
+		toy_app_start(&toy[i], folder[i], "app.sock");
 	}
 	prng_seed(&seed, what);
-	seed.state += games++;
+	seed.state += runs++;
 	orderer_open(&orderer, seed, &genesis);
 	for (size_t i = 0; i < n; i++)
 		assert_true(orderer_start(&orderer, i, home_of(i)));
@@ -49,7 +49,7 @@ static void begin(const char *what, size_t n)
 static void finish(void)
 {
 	for (size_t i = 0; i < orderer.n; i++)
-		scribe_sleep(&scribe[i]);
+		toy_app_stop(&toy[i]);
 	orderer_close(&orderer);
 }
 
@@ -59,10 +59,10 @@ static void turn(void)
 	bool any = false;
 
 	for (size_t i = 0; i < orderer.n; i++) {
-		if (scribe[i].socket != NULL)
-			any = scribe_turn(&scribe[i], 0) || any;
-		if (scribe[i].wrong != NULL)
-			fail_msg("node %zu: %s", i, scribe[i].wrong);
+		if (toy[i].socket != NULL)
+			any = toy_app_turn(&toy[i], 0) || any;
+		if (toy[i].wrong != NULL)
+			fail_msg("node %zu: %s", i, toy[i].wrong);
 	}
 	any = orderer_turn(&orderer, now_ms, 1000 + (int64_t)now_ms / 1000) || any;
 	if (orderer.wrong != NULL)
@@ -73,8 +73,8 @@ static void turn(void)
 static void want(uint32_t items)
 {
 	for (size_t i = 0; i < orderer.n; i++) {
-		scribe[i].wanted = items;
-		orderer_ring(&orderer, i);
+		toy[i].wanted = items;
+		orderer_wake(&orderer, i);
 	}
 }
 
@@ -82,14 +82,14 @@ static void want(uint32_t items)
 static bool is_done(uint32_t items)
 {
 	for (size_t i = 0; i < orderer.n; i++)
-		if (scribe[i].items < items || scribe[i].height != orderer.height)
+		if (toy[i].items < items || toy[i].height != orderer.height)
 			return false;
 	for (size_t i = 1; i < orderer.n; i++)
-		assert_memory_equal(scribe[i].at, scribe[0].at, sizeof(scribe[0].at));
+		assert_memory_equal(toy[i].at, toy[0].at, sizeof(toy[0].at));
 	return true;
 }
 
-static void go_on(uint32_t items)
+static void run_until_done(uint32_t items)
 {
 	unsigned int turns = 0;
 
@@ -102,18 +102,18 @@ static void go_on(uint32_t items)
 
 /* --- tests ------------------------------------------------------------------------------------ */
 
-static void all_nodes_hear_the_same_order_and_then_it_rests(void **state)
+static void all_nodes_get_the_same_order_and_go_idle(void **state)
 {
 	uint64_t height;
 
 	begin("calm", NODES);
-	go_on(20);
+	run_until_done(20);
 	height = orderer.height;
 	assert_true(height <= 21 && orderer.rejected == 0);
 	for (unsigned int i = 0; i < 1000; i++)
 		turn();
 	assert_int_equal(orderer.height, height);
-	go_on(21);
+	run_until_done(21);
 	finish();
 }
 
@@ -123,63 +123,63 @@ static void rounds_fail_and_proposals_come_again(void **state)
 	orderer.silent = 20;
 	orderer.blind = 20;
 	orderer.undecided = 40;
-	go_on(100);
+	run_until_done(100);
 	assert_true(orderer.again > 0 && orderer.rounds > orderer.height + 10);
 	finish();
 }
 
-static void fate_of(size_t i)
+static void random_failure(size_t i)
 {
 	switch (prng_below(&orderer.prng, 1000)) {
 	case 0:
 		orderer_stop(&orderer, i);
 		break;
 	case 1:
-		scribe_sleep(&scribe[i]);
-		scribe_wake(&scribe[i], folder[i], "app.sock");
+		toy_app_stop(&toy[i]);
+		toy_app_start(&toy[i], folder[i], "app.sock");
 		break;
 	case 2:
-		scribe_sleep(&scribe[i]);
-		scribe_forget(&scribe[i]);
-		scribe_wake(&scribe[i], folder[i], "app.sock");
+		toy_app_stop(&toy[i]);
+		toy_app_forget(&toy[i]);
+		toy_app_start(&toy[i], folder[i], "app.sock");
 		break;
 	default:
 		break;
 	}
 	if (orderer.node[i].stage == ORDERER_AWAY && prng_below(&orderer.prng, 20) == 0) {
 		assert_true(orderer_start(&orderer, i, home_of(i)));
-		orderer_ring(&orderer, i);
+		orderer_wake(&orderer, i);
 	}
 }
 
 /* Nodes are killed at random, with or without data loss, and restarted. */
-static void nodes_end_anywhere_and_nothing_is_said_twice(void **state)
+static void random_crashes_duplicate_nothing(void **state)
 {
 	uint64_t ended = 0;
 
-	for (unsigned int game = 0; game < GAMES; game++) {
+	for (unsigned int run = 0; run < RUNS; run++) {
 		unsigned int turns = 0;
 
-		begin("ends", game % 2 == 0 ? NODES : 1);
+		begin("ends", run % 2 == 0 ? NODES : 1);
 		orderer.undecided = 20;
 		for (want(30); !is_done(30); turn()) {
 			for (size_t i = 0; i < orderer.n; i++)
-				fate_of(i);
+				random_failure(i);
 			assert_true(++turns < TURNS_MAX);
 		}
 		for (size_t i = 0; i < orderer.n; i++)
 			ended += orderer.node[i].ended;
 		finish();
 	}
-	assert_true(ended > GAMES);
+	assert_true(ended > RUNS);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(all_nodes_hear_the_same_order_and_then_it_rests),
+		cmocka_unit_test(all_nodes_get_the_same_order_and_go_idle),
 		cmocka_unit_test(rounds_fail_and_proposals_come_again),
-		cmocka_unit_test(nodes_end_anywhere_and_nothing_is_said_twice),
+		cmocka_unit_test(random_crashes_duplicate_nothing),
 	};
 	int failed;
 

@@ -115,7 +115,7 @@ static void a_promise_leaves_its_log_when_the_ballot_is_on_the_chain(void **stat
 }
 
 /* The machine's clock was behind when it started, and nobody sends anything else. */
-static void what_is_early_after_a_restart_comes_in_its_time(void **state)
+static void an_early_transaction_is_retried_after_a_restart(void **state)
 {
 	char definition[4096];
 	struct town_tx advance;
@@ -154,7 +154,7 @@ static void fetch(struct node *n, size_t i)
 }
 
 /* While catching up, the node sees `open` before it sees the ballot that this one replaces. */
-static void so_it_keeps_a_ballot_that_replaces_another(void **state)
+static void a_replacing_ballot_survives_catching_up(void **state)
 {
 	struct election *again;
 	struct scalar slip[2];
@@ -206,7 +206,7 @@ static void the_newest_promises_have_room_after_a_restart(void **state)
 }
 
 /* Reports have a separate quota. */
-static void ballots_make_no_room_for_reports_after_a_restart(void **state)
+static void reports_evict_no_ballots_after_a_restart(void **state)
 {
 	const struct report_party by = { PARTY_TRUSTEE, 2 };
 	struct town_tx ballot, report;
@@ -238,10 +238,10 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_node_that_fetches_its_chain_again_keeps_what_it_promised),
 		cmocka_unit_test(a_promise_leaves_its_log_when_the_ballot_is_on_the_chain),
-		cmocka_unit_test(what_is_early_after_a_restart_comes_in_its_time),
-		cmocka_unit_test(so_it_keeps_a_ballot_that_replaces_another),
+		cmocka_unit_test(an_early_transaction_is_retried_after_a_restart),
+		cmocka_unit_test(a_replacing_ballot_survives_catching_up),
 		cmocka_unit_test(the_newest_promises_have_room_after_a_restart),
-		cmocka_unit_test(ballots_make_no_room_for_reports_after_a_restart),
+		cmocka_unit_test(reports_evict_no_ballots_after_a_restart),
 	};
 	int failed;
 

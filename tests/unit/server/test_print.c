@@ -41,7 +41,7 @@ static enum status make(void (*draw)(struct pdf *p, void *ctx), const char *text
 	return pdf_make(&bytes, &len, &about, draw, copy, fault);
 }
 
-static void letters_that_no_font_has_are_no_boxes(void **state)
+static void missing_glyphs_are_an_error(void **state)
 {
 	struct fault fault = { 0 };
 
@@ -76,7 +76,7 @@ static void a_long_text_without_a_font_continues_on_further_pages(void **state)
 	assert_int_equal(pdf_make(&bytes, &len, &about, write_long_text, text, &fault), ST_OK);
 }
 
-static void a_text_stays_in_its_place(void **state)
+static void a_text_stays_in_its_box(void **state)
 {
 	struct fault fault = { 0 };
 	char text[100];
@@ -159,7 +159,7 @@ static void a_record_is_in_the_language_of_its_election(void **state)
 }
 
 /* The schedule names the ballot's signers, and the minutes name those of each step. */
-static void a_run_sheet_and_minutes_are_of_one_election(void **state)
+static void schedule_and_minutes_describe_their_election(void **state)
 {
 	static const char PEOPLE[] =
 		"title\tTown council\nofficer\tAnna\t555 0142\nserver\tBen\t\ntrustee\tRuth\t\n"
@@ -215,13 +215,13 @@ static int free_bytes(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(letters_that_no_font_has_are_no_boxes),
+		cmocka_unit_test(missing_glyphs_are_an_error),
 		cmocka_unit_test(a_long_text_without_a_font_continues_on_further_pages),
-		cmocka_unit_test(a_text_stays_in_its_place),
+		cmocka_unit_test(a_text_stays_in_its_box),
 		cmocka_unit_test(a_picture_has_one_page),
 		cmocka_unit_test(there_is_no_record_before_there_is_a_key),
 		cmocka_unit_test(a_record_is_in_the_language_of_its_election),
-		cmocka_unit_test(a_run_sheet_and_minutes_are_of_one_election),
+		cmocka_unit_test(schedule_and_minutes_describe_their_election),
 		cmocka_unit_test(fingerprints_stay_on_the_sheet),
 	};
 

@@ -15,18 +15,18 @@ static struct town *t;
 static struct manifest weighted;   /* t's manifest, with weights allowed */
 static struct voters v;
 
-static enum status read_wished(const struct manifest *m, const char *text,
-                               const struct voters_config *wish)
+static enum status read_with(const struct manifest *m, const char *text,
+                             const struct voters_config *config)
 {
 	struct fault fault = { 0 };
 
 	v = (struct voters){ 0 };
-	return register_read(&v, m, "file", wish, text, strlen(text), &fault);
+	return register_read(&v, m, "file", config, text, strlen(text), &fault);
 }
 
 static enum status read_text(const struct manifest *m, const char *text)
 {
-	return read_wished(m, text, &(struct voters_config){ .sheet = NULL });
+	return read_with(m, text, &(struct voters_config){ .sheet = NULL });
 }
 
 static void is_voter(size_t i, uint16_t style, uint32_t weight, const char *note)
@@ -45,7 +45,7 @@ static void says(const char *note)
 	fail_msg("nothing says \"%s\"", note);
 }
 
-static void errs(size_t i, uint32_t row, const char *cell, const char *text)
+static void assert_error(size_t i, uint32_t row, const char *cell, const char *text)
 {
 	assert_true(i < v.found.mistakes);
 	assert_int_equal(v.found.mistake[i].row, row);
@@ -99,7 +99,7 @@ static void a_list_of_belenios_has_addresses_logins_and_weights(void **state)
 }
 
 /* Each name gets a row, and there are too many. */
-static void who_has_too_many_names_hears_it(void **state)
+static void too_many_names_are_reported(void **state)
 {
 	enum { LINES = TABLE_ROWS_MAX / TABLE_COLUMNS_MAX + 1, NAME = 4 };
 	struct manifest one = *t->m;
@@ -119,7 +119,7 @@ static void who_has_too_many_names_hears_it(void **state)
 }
 
 /* A club has departments, and one ballot for all. */
-static void where_all_have_one_ballot_departments_say_nothing(void **state)
+static void departments_are_ignored_with_one_ballot_style(void **state)
 {
 	struct manifest one = *t->m;
 
@@ -129,44 +129,44 @@ static void where_all_have_one_ballot_departments_say_nothing(void **state)
 	says("the column \"Department\" was ignored");
 	voters_free(&v);
 	assert_int_equal(read_text(&one, "No;District\nA-1;North\nA-2;Elsewhere\n"), ST_OK);
-	errs(0, 3, "B3", "there is no district \"Elsewhere\"");
+	assert_error(0, 3, "B3", "there is no district \"Elsewhere\"");
 	voters_free(&v);
 }
 
-static void columns_are_said_by_name_or_letter(void **state)
+static void columns_are_selected_by_name_or_letter(void **state)
 {
 	static const char TEXT[] = "Who;Where;Key\nLee;North;A-1\n";
-	struct voters_config wish = { .sheet = NULL };
+	struct voters_config config = { .sheet = NULL };
 
 	assert_int_equal(read_text(t->m, TEXT), ST_STYLE);   /* no column is named */
 	voters_free(&v);
-	wish.columns.named[COLUMN_DISTRICT] = "where";
-	wish.columns.named[COLUMN_NUMBER] = "C";
-	assert_int_equal(read_wished(t->m, TEXT, &wish), ST_OK);
+	config.columns.named[COLUMN_DISTRICT] = "where";
+	config.columns.named[COLUMN_NUMBER] = "C";
+	assert_int_equal(read_with(t->m, TEXT, &config), ST_OK);
 	assert_int_equal(v.count, 1);
 	is_voter(0, ATTACK_STYLE_NORTH, 1, "A-1");
 	voters_free(&v);
-	wish.columns.named[COLUMN_DISTRICT] = "B";
-	assert_int_equal(read_wished(t->m, TEXT, &wish), ST_OK);   /* by letters alone */
+	config.columns.named[COLUMN_DISTRICT] = "B";
+	assert_int_equal(read_with(t->m, TEXT, &config), ST_OK);   /* by letters alone */
 	assert_int_equal(v.found.mistakes, 0);
 	assert_int_equal(v.count, 1);
 	is_voter(0, ATTACK_STYLE_NORTH, 1, "A-1");
 	voters_free(&v);
-	assert_int_equal(read_wished(t->m, "Lee;North;A-1\nRay;North;A-2\n", &wish), ST_OK);
+	assert_int_equal(read_with(t->m, "Lee;North;A-1\nRay;North;A-2\n", &config), ST_OK);
 	assert_int_equal(v.count, 2);
 	voters_free(&v);
-	wish.columns.named[COLUMN_WEIGHT] = "Floor";
-	assert_int_equal(read_wished(t->m, TEXT, &wish), ST_USAGE);
+	config.columns.named[COLUMN_WEIGHT] = "Floor";
+	assert_int_equal(read_with(t->m, TEXT, &config), ST_USAGE);
 	voters_free(&v);
-	wish = (struct voters_config){ .sheet = NULL };
-	wish.columns.named[COLUMN_WEIGHT] = "none";
-	assert_int_equal(read_wished(t->m, "No;District;Votes\nA-1;north;7\n", &wish), ST_OK);
+	config = (struct voters_config){ .sheet = NULL };
+	config.columns.named[COLUMN_WEIGHT] = "none";
+	assert_int_equal(read_with(t->m, "No;District;Votes\nA-1;north;7\n", &config), ST_OK);
 	is_voter(0, ATTACK_STYLE_NORTH, 1, "A-1");
 	voters_free(&v);
 }
 
 /* German Excel adds a row of totals, which would become a card with everybody's weight. */
-static void no_sum_is_a_voter(void **state)
+static void a_row_of_totals_is_not_a_voter(void **state)
 {
 	static const char *const SUMS[] = { "Ergebnis", "Gesamtergebnis", "Anzahl", "Total" };
 	struct manifest one = weighted;
@@ -197,13 +197,13 @@ static void no_sum_is_a_voter(void **state)
 }
 
 /* Long lists are printed in two blocks side by side. A house number is not such a repeat. */
-static void a_list_that_goes_on_beside_itself_is_refused(void **state)
+static void side_by_side_lists_are_refused(void **state)
 {
 	struct manifest one = *t->m;
 
 	one.styles_len = 1;
 	assert_int_equal(read_text(&one, "No;Name;;No;Name\n1;Lee;;3;Kim\n2;Ray;;4;Ann\n"), ST_OK);
-	errs(0, 1, "D1", "put all voters in one continuous list");
+	assert_error(0, 1, "D1", "put all voters in one continuous list");
 	voters_free(&v);
 	assert_int_equal(read_text(&one, "No;Name;Street;No;Town\n1;Lee;High;3;X\n"), ST_OK);
 	assert_int_equal(v.found.mistakes, 0);
@@ -211,18 +211,18 @@ static void a_list_that_goes_on_beside_itself_is_refused(void **state)
 	voters_free(&v);
 }
 
-static void who_is_there_twice_is_named_without_a_number(void **state)
+static void duplicates_without_numbers_are_reported(void **state)
 {
 	struct manifest one = *t->m;
 
 	one.styles_len = 1;
 	assert_int_equal(read_text(&one, "Name;Born\nLee;1950\nRay;1960\nLee;1980\nRay;1960\n"), ST_OK);
-	errs(0, 5, "", "this row is a duplicate of row 3");
+	assert_error(0, 5, "", "this row is a duplicate of row 3");
 	assert_int_equal(v.found.mistakes, 1);
 	voters_free(&v);
 }
 
-static void who_may_be_there_twice_is_noted(void **state)
+static void possible_duplicates_are_noted(void **state)
 {
 	static const char *const TWICE[] = {
 		"Name;Phone\nAnn Lee;555 0101\nBo Kim;\nLEE, Ann;\n",
@@ -253,7 +253,7 @@ static void two_files_may_be_joined(void **state)
 #undef BEGINNING
 }
 
-static void numbers_that_nobody_has_are_no_voters(void **state)
+static void unused_numbers_are_not_voters(void **state)
 {
 	static const char *const LISTS[] = {
 		"No;Name\n1;Lee\n2;Ray\n3;Kim\n4;\n5;\n",
@@ -264,7 +264,7 @@ static void numbers_that_nobody_has_are_no_voters(void **state)
 	one.styles_len = 1;
 	for (size_t i = 0; i < sizeof(LISTS) / sizeof(LISTS[0]); i++) {
 		assert_int_equal(read_text(&one, LISTS[i]), ST_OK);
-		errs(0, 5, "", "a number without a name. If this is a voter, use --keep 5");
+		assert_error(0, 5, "", "a number without a name. If this is a voter, use --keep 5");
 		assert_int_equal(v.found.mistakes, 2);
 		voters_free(&v);
 	}
@@ -275,7 +275,7 @@ static void numbers_that_nobody_has_are_no_voters(void **state)
 	voters_free(&v);
 }
 
-static void a_remark_below_a_register_is_no_voter(void **state)
+static void a_footnote_is_not_a_voter(void **state)
 {
 	static const char *const LISTS[] = {
 		"No;Name\n1;Lee\n2;Ray\nAs of 1 May 2027\n", "No\n1\n2\nAs of May\n",
@@ -286,7 +286,8 @@ static void a_remark_below_a_register_is_no_voter(void **state)
 	one.styles_len = 1;
 	for (size_t i = 0; i < sizeof(LISTS) / sizeof(LISTS[0]); i++) {
 		assert_int_equal(read_text(&one, LISTS[i]), ST_OK);
-		errs(0, 4, "", "other rows. If this is a voter, use --keep 4; if not, use --leave-out 4");
+		assert_error(0, 4, "",
+		             "other rows. If this is a voter, use --keep 4; if not, use --leave-out 4");
 		assert_int_equal(v.found.mistakes, 1);
 		assert_int_equal(v.count, 2);
 		voters_free(&v);
@@ -315,12 +316,12 @@ static void people_may_be_called_sum(void **state)
 		voters_free(&v);
 	}
 	assert_int_equal(read_text(&one, "Name;First name;No\nSum;Ann;\nRay;Bob;2\n"), ST_OK);
-	errs(0, 2, "C2", "the number is missing");
+	assert_error(0, 2, "C2", "the number is missing");
 	voters_free(&v);
 }
 
 /* A login or flat number may begin like a total or a comment. */
-static void a_guess_about_one_cell_strikes_nobody(void **state)
+static void one_suspicious_cell_excludes_nobody(void **state)
 {
 	struct manifest one = *t->m;
 
@@ -342,22 +343,22 @@ static void a_guess_about_one_cell_strikes_nobody(void **state)
 	says("row 6 is a comment and was left out: # seen by Ann");
 	voters_free(&v);
 	assert_int_equal(read_text(&one, "No;Name\n1;Lee\nSum;Ann\nTotal;2\n"), ST_OK);
-	errs(0, 3, "", "Sum, Ann: different from the other rows");
+	assert_error(0, 3, "", "Sum, Ann: different from the other rows");
 	assert_int_equal(v.found.mistakes, 1);
 	says("row 4 contains totals and was left out: Total, 2");
 	voters_free(&v);
 }
 
 /* "Owner" is not a known heading, but its column holds names. */
-static void who_is_left_out_is_said(void **state)
+static void omitted_rows_are_reported(void **state)
 {
 	struct manifest one = *t->m;
 
 	one.styles_len = 1;
 	assert_int_equal(read_text(&one, "No;Owner\n1;Lee\n;Ray\n;;\n3;Kim\n;As of May\n"), ST_OK);
 	assert_int_equal(v.count, 2);
-	errs(0, 3, "", "Ray: different from the other rows");
-	errs(1, 6, "", "As of May: different from the other rows");
+	assert_error(0, 3, "", "Ray: different from the other rows");
+	assert_error(1, 6, "", "As of May: different from the other rows");
 	voters_free(&v);
 	assert_int_equal(read_text(&one, "No;Fee\n1;5\n2;5\n;23\n"), ST_OK);
 	assert_int_equal(v.count, 2);
@@ -366,25 +367,25 @@ static void who_is_left_out_is_said(void **state)
 }
 
 /* An unrecognised heading is skipped, but a first voter is not. */
-static void columns_said_by_letter_lose_nobody(void **state)
+static void selecting_columns_by_letter_loses_nobody(void **state)
 {
-	struct voters_config wish = { .sheet = NULL };
+	struct voters_config config = { .sheet = NULL };
 	struct manifest one = *t->m;
 
-	wish.columns.named[COLUMN_DISTRICT] = "B";
-	wish.columns.named[COLUMN_NUMBER] = "C";
-	assert_int_equal(read_wished(t->m, "Town;;\nWho;Where;Key\nLee;Norht;A-1\nRay;North;A-2\n",
-	                             &wish), ST_OK);
-	errs(0, 3, "B3", "there is no district \"Norht\"");
+	config.columns.named[COLUMN_DISTRICT] = "B";
+	config.columns.named[COLUMN_NUMBER] = "C";
+	assert_int_equal(read_with(t->m, "Town;;\nWho;Where;Key\nLee;Norht;A-1\nRay;North;A-2\n",
+	                           &config), ST_OK);
+	assert_error(0, 3, "B3", "there is no district \"Norht\"");
 	assert_int_equal(v.count, 1);
 	voters_free(&v);
-	assert_int_equal(read_wished(t->m, "Lee;South;A-1\nRay;North;A-2\n", &wish), ST_OK);
-	errs(0, 1, "B1", "\"South\" has several ballot styles");
+	assert_int_equal(read_with(t->m, "Lee;South;A-1\nRay;North;A-2\n", &config), ST_OK);
+	assert_error(0, 1, "B1", "\"South\" has several ballot styles");
 	voters_free(&v);
 	one.styles_len = 1;
-	wish = (struct voters_config){ .sheet = NULL };
-	wish.columns.named[COLUMN_NUMBER] = "A";
-	assert_int_equal(read_wished(&one, "People 2027;\nKey;Who\nA-1;Lee\nA-2;Ray\n", &wish),
+	config = (struct voters_config){ .sheet = NULL };
+	config.columns.named[COLUMN_NUMBER] = "A";
+	assert_int_equal(read_with(&one, "People 2027;\nKey;Who\nA-1;Lee\nA-2;Ray\n", &config),
 	                 ST_OK);
 	assert_int_equal(v.found.mistakes, 0);
 	assert_int_equal(v.count, 2);
@@ -447,34 +448,34 @@ static void columns_are_judged_by_what_they_hold(void **state)
 }
 
 /* Defaults would give everybody weight 1, or a guessed district. */
-static void what_the_election_needs_is_never_taken_for_usual(void **state)
+static void required_columns_get_no_default(void **state)
 {
 	struct manifest one = weighted;
-	struct voters_config wish = { .sheet = NULL };
+	struct voters_config config = { .sheet = NULL };
 
 	one.styles_len = 1;
 	assert_int_equal(read_text(&one, "No;Name\n1;Lee\n2;Ray\n"), ST_STYLE);
 	voters_free(&v);
-	wish.columns.named[COLUMN_WEIGHT] = "none";
-	assert_int_equal(read_wished(&one, "No;Name\n1;Lee\n2;Ray\n", &wish), ST_OK);
+	config.columns.named[COLUMN_WEIGHT] = "none";
+	assert_int_equal(read_with(&one, "No;Name\n1;Lee\n2;Ray\n", &config), ST_OK);
 	assert_int_equal(v.count, 2);
 	voters_free(&v);
 	assert_int_equal(read_text(t->m, "No;Ward;District\n1;n;s\n2;s;n\n"),
 	                 ST_STYLE);
 	voters_free(&v);
-	wish = (struct voters_config){ .columns.named[COLUMN_DISTRICT] = "District" };
-	assert_int_equal(read_wished(t->m, "No;Ward;District\n1;n;s\n2;s;n\n", &wish),
+	config = (struct voters_config){ .columns.named[COLUMN_DISTRICT] = "District" };
+	assert_int_equal(read_with(t->m, "No;Ward;District\n1;n;s\n2;s;n\n", &config),
 	                 ST_OK);
 	is_voter(1, ATTACK_STYLE_NORTH, 1, "2");
 	voters_free(&v);
-	wish = (struct voters_config){ .columns.named[COLUMN_NUMBER] = "ward+No" };
-	assert_int_equal(read_wished(t->m, "Ward;No\nn;7\ns;7\n", &wish), ST_OK);
+	config = (struct voters_config){ .columns.named[COLUMN_NUMBER] = "ward+No" };
+	assert_int_equal(read_with(t->m, "Ward;No\nn;7\ns;7\n", &config), ST_OK);
 	is_voter(0, ATTACK_STYLE_NORTH, 1, "n 7");
 	voters_free(&v);
 }
 
 /* Many lists include former, dead or crossed-out members. The registrar must decide. */
-static void who_may_have_no_vote_is_decided_by_an_option(void **state)
+static void doubtful_rows_are_decided_by_an_option(void **state)
 {
 	static const struct {
 		const char *text, *word;        /* `word` excludes one of three rows */
@@ -491,19 +492,19 @@ static void who_may_have_no_vote_is_decided_by_an_option(void **state)
 
 	one.styles_len = 1;
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
-		struct voters_config wish = { .leave_out = { .word = (const char *[]){ CASES[i].word },
-		                                             .count = 1 } };
+		struct voters_config config = { .leave_out = { .word = (const char *[]){ CASES[i].word },
+		                                               .count = 1 } };
 
 		assert_int_equal(read_text(&one, CASES[i].text), ST_OK);
 		assert_int_equal(v.found.mistakes, 1);
 		assert_non_null(strstr(v.found.mistake[0].text, "a voter, use --keep "));
 		voters_free(&v);
-		assert_int_equal(read_wished(&one, CASES[i].text, &wish), ST_OK);
+		assert_int_equal(read_with(&one, CASES[i].text, &config), ST_OK);
 		assert_int_equal(v.found.mistakes, 0);
 		assert_int_equal(v.count, 2);
 		voters_free(&v);
-		wish.keep = wish.leave_out;
-		assert_int_equal(read_wished(&one, CASES[i].text, &wish), ST_OK);
+		config.keep = config.leave_out;
+		assert_int_equal(read_with(&one, CASES[i].text, &config), ST_OK);
 		assert_true(v.count == 3 || v.found.mistakes == 1);   /* "B" has no name, and is kept */
 		voters_free(&v);
 	}
@@ -516,11 +517,11 @@ static void a_repeated_word_is_no_heading(void **state)
 	struct manifest one = *t->m;
 
 	one.styles_len = 1;
-	assert_int_equal(read_wished(&one, "Lee;owner\nRay;member\nKim;member\nFox;member\n", &club),
+	assert_int_equal(read_with(&one, "Lee;owner\nRay;member\nKim;member\nFox;member\n", &club),
 	                 ST_OK);
 	assert_int_equal(v.count, 4);
 	voters_free(&v);
-	assert_int_equal(read_wished(&one, "Name;Key;Block\nLee;1;A\nRay;2;B\nKim;3;C\n", &by_letter),
+	assert_int_equal(read_with(&one, "Name;Key;Block\nLee;1;A\nRay;2;B\nKim;3;C\n", &by_letter),
 	                 ST_OK);
 	assert_int_equal(v.count, 3);
 	is_voter(0, 0, 1, "1");
@@ -541,24 +542,24 @@ static void email_addresses_count_in_a_register_too(void **state)
 	voters_free(&v);
 }
 
-static void the_fate_of_any_row_can_be_changed(void **state)
+static void any_row_can_be_reclassified(void **state)
 {
 	static const char LIST[] = "Club\nNo;Name;Status\n1;Lee;paid\n\n2;Ray;dormant\nTotal;2\n";
-	struct voters_config wish = { .sheet = NULL };
+	struct voters_config config = { .sheet = NULL };
 	struct manifest one = *t->m;
 	size_t count[FATE_COUNT];
 
 	one.styles_len = 1;
-	assert_int_equal(read_wished(&one, LIST, &wish), ST_OK);
+	assert_int_equal(read_with(&one, LIST, &config), ST_OK);
 	assert_memory_equal(v.fate, ((const uint8_t[]){ FATE_TITLE, FATE_HEADING, FATE_VOTER,
 	                                                FATE_VOTER, FATE_TOTALS }), 5);
 	fates_count(count, &v);
 	assert_int_equal(count[FATE_EMPTY], 1);
 	says("the column \"Status\" contains \"paid\" (1), \"dormant\" (1)");
 	voters_free(&v);
-	wish.leave_out = (struct cli_list){ .word = (const char *[]){ "5" }, .count = 1 };
-	wish.keep = (struct cli_list){ .word = (const char *[]){ "6" }, .count = 1 };
-	assert_int_equal(read_wished(&one, LIST, &wish), ST_OK);
+	config.leave_out = (struct cli_list){ .word = (const char *[]){ "5" }, .count = 1 };
+	config.keep = (struct cli_list){ .word = (const char *[]){ "6" }, .count = 1 };
+	assert_int_equal(read_with(&one, LIST, &config), ST_OK);
 	assert_memory_equal(v.fate + 3, ((const uint8_t[]){ FATE_EXCLUDED, FATE_VOTER }), 2);
 	says("leave out row 5, which looks like an ordinary voter: 2, ");
 	voters_free(&v);
@@ -567,18 +568,18 @@ static void the_fate_of_any_row_can_be_changed(void **state)
 static void a_doubt_is_returned_as_a_question(void **state)
 {
 	static const char LIST[] = "No;Name;Status\n1;Lee;Current\n2;Ray;Expired\n";
-	struct voters_config wish = { .may_ask = true };
+	struct voters_config config = { .may_ask = true };
 	struct manifest one = *t->m;
 
 	one.styles_len = 1;
-	assert_int_equal(read_wished(&one, LIST, &wish), ST_AGAIN);
+	assert_int_equal(read_with(&one, LIST, &config), ST_AGAIN);
 	assert_int_equal(v.questions, 1);
 	assert_int_equal(v.question[0].topic, VOTERS_ROWS);
 	assert_memory_equal(v.question_of, ((const uint8_t[]){ 0, 0, 1 }), 3);
 	voters_free(&v);
-	wish.row = (const uint8_t[]){ ROW_UNDECIDED, ROW_UNDECIDED, ROW_LEAVE_OUT };
-	wish.rows = 3;
-	assert_int_equal(read_wished(&one, LIST, &wish), ST_OK);
+	config.row = (const uint8_t[]){ ROW_UNDECIDED, ROW_UNDECIDED, ROW_LEAVE_OUT };
+	config.rows = 3;
+	assert_int_equal(read_with(&one, LIST, &config), ST_OK);
 	assert_int_equal(v.count, 1);
 	voters_free(&v);
 }
@@ -614,13 +615,13 @@ static void no_voter_is_taken_for_a_heading(void **state)
 }
 
 /* The row could be a subheading ("as in the register"), or a voter without a number. */
-static void where_only_the_registrar_knows_the_registrar_is_asked(void **state)
+static void ambiguous_rows_are_left_to_the_registrar(void **state)
 {
 	struct manifest one = *t->m;
 
 	one.styles_len = 1;
 	assert_int_equal(read_text(&one, "No;Name\nnew;Lee\n2;Ray\n3;Kim\n4;Ann\n"), ST_OK);
-	errs(0, 2, "", "new, Lee: different from the other rows");
+	assert_error(0, 2, "", "new, Lee: different from the other rows");
 	assert_int_equal(v.found.mistakes, 1);
 	voters_free(&v);
 	/* Following the error's advice resolves it. So does a column in which no cell has a digit. */
@@ -645,15 +646,15 @@ static void every_mistake_has_its_cell(void **state)
 {
 	assert_int_equal(read_text(&weighted, "No;District;Votes\nA-1;Nort;1\n;north;0\nA-3;South;x\n"
 	                           "A-4;;1.000\n'0012;n;\n1.2E+11;n;1\n'0013;n;1\n"), ST_OK);
-	errs(0, 2, "B2", "there is no district \"Nort\"; did you mean \"");
-	errs(1, 3, "C3", "\"0\" is not a weight");
-	errs(2, 3, "A3", "the number is missing");
-	errs(3, 4, "B4", "\"South\" has several ballot styles");
-	errs(4, 4, "C4", "\"x\" is not a weight");
-	errs(5, 5, "B5", "the district is missing");
-	errs(6, 5, "C5", "is ambiguous");
-	errs(7, 6, "C6", "the weight is missing");
-	errs(8, 7, "A7", "has dropped the last digits");
+	assert_error(0, 2, "B2", "there is no district \"Nort\"; did you mean \"");
+	assert_error(1, 3, "C3", "\"0\" is not a weight");
+	assert_error(2, 3, "A3", "the number is missing");
+	assert_error(3, 4, "B4", "\"South\" has several ballot styles");
+	assert_error(4, 4, "C4", "\"x\" is not a weight");
+	assert_error(5, 5, "B5", "the district is missing");
+	assert_error(6, 5, "C5", "is ambiguous");
+	assert_error(7, 6, "C6", "the weight is missing");
+	assert_error(8, 7, "A7", "has dropped the last digits");
 	assert_int_equal(v.found.mistakes, 9);
 	assert_int_equal(v.count, 1);
 	is_voter(0, ATTACK_STYLE_NORTH, 1, "0013");
@@ -661,7 +662,7 @@ static void every_mistake_has_its_cell(void **state)
 }
 
 /* Mangled numbers could collide, or differ from those in the register. */
-static void what_a_spreadsheet_made_of_numbers_is_refused(void **state)
+static void mangled_numbers_are_refused(void **state)
 {
 	static const struct zip_member SHEET = { "content.xml",
 		"<d xmlns:t='t' xmlns:x='x' xmlns:o='o'><t:table t:name='Voters'>"
@@ -672,7 +673,7 @@ static void what_a_spreadsheet_made_of_numbers_is_refused(void **state)
 		"<t:table-row><t:table-cell o:value-type='float' o:value='123456789012345'/></t:table-row>"
 		"<t:table-row><t:table-cell o:value-type='float' o:value='12'><x:p>00000000000000012</x:p>"
 		"</t:table-cell></t:table-row></t:table></d>" };
-	const struct voters_config wish = { .sheet = NULL };
+	const struct voters_config config = { .sheet = NULL };
 	struct manifest one = *t->m;
 	struct fault fault = { 0 };
 	uint8_t *file;
@@ -681,10 +682,10 @@ static void what_a_spreadsheet_made_of_numbers_is_refused(void **state)
 	one.styles_len = 1;
 	v = (struct voters){ 0 };
 	assert_int_equal(zip_make(&file, &len, &SHEET, 1), ST_OK);
-	assert_int_equal(register_read(&v, &one, "file", &wish, file, len, &fault), ST_OK);
+	assert_int_equal(register_read(&v, &one, "file", &config, file, len, &fault), ST_OK);
 	free(file);
-	errs(0, 2, "A2", "turned this number into a date: 2027-12-03");
-	errs(1, 3, "A3", "has dropped the last digits");
+	assert_error(0, 2, "A2", "turned this number into a date: 2027-12-03");
+	assert_error(1, 3, "A3", "has dropped the last digits");
 	assert_int_equal(v.found.mistakes, 2);
 	assert_int_equal(v.count, 2);
 	is_voter(0, 0, 1, "123456789012345");
@@ -701,7 +702,7 @@ static void only_the_first_mistakes_are_kept_and_all_are_counted(void **state)
 		memcpy(text + strlen(text), "A;west\n", 8);
 	assert_int_equal(read_text(t->m, text), ST_OK);
 	assert_int_equal(v.found.mistakes, 100);
-	errs(FINDINGS_KEPT - 1, FINDINGS_KEPT + 1, "B21", "west");
+	assert_error(FINDINGS_KEPT - 1, FINDINGS_KEPT + 1, "B21", "west");
 	assert_int_equal(findings_judge(&v.found, "file", &fault), ST_FORMAT);
 	assert_non_null(strstr(fault.what, "file:2: B2: there is no district"));
 	assert_non_null(strstr(fault.why, "100 errors"));
@@ -759,33 +760,33 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(columns_are_found_by_their_names_in_four_languages),
 		cmocka_unit_test(a_list_of_belenios_has_addresses_logins_and_weights),
-		cmocka_unit_test(who_has_too_many_names_hears_it),
-		cmocka_unit_test(where_all_have_one_ballot_departments_say_nothing),
-		cmocka_unit_test(columns_are_said_by_name_or_letter),
-		cmocka_unit_test(no_sum_is_a_voter),
-		cmocka_unit_test(a_list_that_goes_on_beside_itself_is_refused),
-		cmocka_unit_test(who_is_there_twice_is_named_without_a_number),
-		cmocka_unit_test(who_may_be_there_twice_is_noted),
+		cmocka_unit_test(too_many_names_are_reported),
+		cmocka_unit_test(departments_are_ignored_with_one_ballot_style),
+		cmocka_unit_test(columns_are_selected_by_name_or_letter),
+		cmocka_unit_test(a_row_of_totals_is_not_a_voter),
+		cmocka_unit_test(side_by_side_lists_are_refused),
+		cmocka_unit_test(duplicates_without_numbers_are_reported),
+		cmocka_unit_test(possible_duplicates_are_noted),
 		cmocka_unit_test(two_files_may_be_joined),
-		cmocka_unit_test(numbers_that_nobody_has_are_no_voters),
-		cmocka_unit_test(a_remark_below_a_register_is_no_voter),
+		cmocka_unit_test(unused_numbers_are_not_voters),
+		cmocka_unit_test(a_footnote_is_not_a_voter),
 		cmocka_unit_test(people_may_be_called_sum),
-		cmocka_unit_test(a_guess_about_one_cell_strikes_nobody),
-		cmocka_unit_test(who_is_left_out_is_said),
-		cmocka_unit_test(columns_said_by_letter_lose_nobody),
+		cmocka_unit_test(one_suspicious_cell_excludes_nobody),
+		cmocka_unit_test(omitted_rows_are_reported),
+		cmocka_unit_test(selecting_columns_by_letter_loses_nobody),
 		cmocka_unit_test(a_heading_may_have_further_rows),
 		cmocka_unit_test(columns_are_judged_by_what_they_hold),
-		cmocka_unit_test(what_the_election_needs_is_never_taken_for_usual),
-		cmocka_unit_test(who_may_have_no_vote_is_decided_by_an_option),
+		cmocka_unit_test(required_columns_get_no_default),
+		cmocka_unit_test(doubtful_rows_are_decided_by_an_option),
 		cmocka_unit_test(a_repeated_word_is_no_heading),
 		cmocka_unit_test(email_addresses_count_in_a_register_too),
-		cmocka_unit_test(the_fate_of_any_row_can_be_changed),
+		cmocka_unit_test(any_row_can_be_reclassified),
 		cmocka_unit_test(a_doubt_is_returned_as_a_question),
 		cmocka_unit_test(a_heading_alone_has_no_voters),
 		cmocka_unit_test(no_voter_is_taken_for_a_heading),
-		cmocka_unit_test(where_only_the_registrar_knows_the_registrar_is_asked),
+		cmocka_unit_test(ambiguous_rows_are_left_to_the_registrar),
 		cmocka_unit_test(every_mistake_has_its_cell),
-		cmocka_unit_test(what_a_spreadsheet_made_of_numbers_is_refused),
+		cmocka_unit_test(mangled_numbers_are_refused),
 		cmocka_unit_test(only_the_first_mistakes_are_kept_and_all_are_counted),
 		cmocka_unit_test(a_column_says_what_its_points_and_commas_mean),
 	};

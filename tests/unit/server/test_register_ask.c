@@ -26,11 +26,11 @@ static void type(const char *text, const char *typed)
 static void read_for(const struct manifest *m, struct voters *v, const char *text,
                      const char *typed)
 {
-	const struct voters_config wish = { .may_ask = true };
+	const struct voters_config config = { .may_ask = true };
 	struct fault fault = { 0 };
 
 	type(text, typed);
-	assert_int_equal(voters_read(v, m, scratch_path("register"), &wish, &fault), ST_OK);
+	assert_int_equal(voters_read(v, m, scratch_path("register"), &config, &fault), ST_OK);
 	assert_int_equal(fgetc(stdin), EOF);   /* all answers were consumed */
 }
 
@@ -51,7 +51,7 @@ static void unknown_columns_are_asked_for(void **state)
 }
 
 /* A card without a number could not be matched to its voter. */
-static void a_number_under_a_heading_of_its_own_is_asked_for(void **state)
+static void an_unrecognised_number_column_is_asked_for(void **state)
 {
 	struct voters v;
 
@@ -62,7 +62,7 @@ static void a_number_under_a_heading_of_its_own_is_asked_for(void **state)
 	voters_free(&v);
 }
 
-static void what_a_register_says_itself_is_not(void **state)
+static void a_clear_list_needs_no_question(void **state)
 {
 	static const char *const PLAIN[] = {
 		"No;District\nA-1;North\nA-2;North\n",
@@ -81,7 +81,7 @@ static void what_a_register_says_itself_is_not(void **state)
 }
 
 /* One answer decides rows of one kind. */
-static void who_may_have_no_vote_is_asked_for(void **state)
+static void doubtful_rows_are_asked_about(void **state)
 {
 	static const struct {
 		const char *text, *typed;
@@ -109,27 +109,27 @@ static void who_may_have_no_vote_is_asked_for(void **state)
 /* The user then has to correct the list itself. */
 static void where_only_some_are_voters_the_rows_are_named(void **state)
 {
-	const struct voters_config wish = { .may_ask = true };
+	const struct voters_config config = { .may_ask = true };
 	struct manifest one = *t->m;
 	struct fault fault = { 0 };
 	struct voters v;
 
 	one.styles_len = 1;
 	type("No;Name\n1;Lee\nB\n2;Ray\nVIP\n3;Kim\n", "3\n");
-	assert_int_equal(voters_read(&v, &one, scratch_path("register"), &wish, &fault), ST_FORMAT);
+	assert_int_equal(voters_read(&v, &one, scratch_path("register"), &config, &fault), ST_FORMAT);
 	assert_int_equal(v.found.mistakes, 2);
 	assert_int_equal(v.found.mistake[1].row, 5);
 	voters_free(&v);
 }
 
-static void who_gives_up_gets_no_list(void **state)
+static void aborting_gives_no_list(void **state)
 {
-	const struct voters_config wish = { .may_ask = true };
+	const struct voters_config config = { .may_ask = true };
 	struct fault fault = { 0 };
 	struct voters v;
 
 	type("Who;Key\nLee;A\n", "");
-	assert_int_equal(voters_read(&v, t->m, scratch_path("register"), &wish, &fault), ST_DENIED);
+	assert_int_equal(voters_read(&v, t->m, scratch_path("register"), &config, &fault), ST_DENIED);
 	voters_free(&v);
 }
 
@@ -150,11 +150,11 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(unknown_columns_are_asked_for),
-		cmocka_unit_test(a_number_under_a_heading_of_its_own_is_asked_for),
-		cmocka_unit_test(what_a_register_says_itself_is_not),
-		cmocka_unit_test(who_may_have_no_vote_is_asked_for),
+		cmocka_unit_test(an_unrecognised_number_column_is_asked_for),
+		cmocka_unit_test(a_clear_list_needs_no_question),
+		cmocka_unit_test(doubtful_rows_are_asked_about),
 		cmocka_unit_test(where_only_some_are_voters_the_rows_are_named),
-		cmocka_unit_test(who_gives_up_gets_no_list),
+		cmocka_unit_test(aborting_gives_no_list),
 	};
 
 	return cmocka_run_group_tests(tests, start, finish);

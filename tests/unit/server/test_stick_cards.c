@@ -216,7 +216,7 @@ static void new_cards_are_printed_when_the_correction_is_in_the_election(void **
 }
 
 /* The officer has refused the correction. It blocks nothing, and has left no cards. */
-static void a_correction_that_nobody_wants_makes_room_for_another(void **state)
+static void a_refused_correction_can_be_replaced(void **state)
 {
 	struct proposal p, next;
 
@@ -236,7 +236,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(
 			the_first_cards_are_printed_when_list_and_copy_are_safe, setup_first, teardown_first),
 		AT_DESK(new_cards_are_printed_when_the_correction_is_in_the_election),
-		AT_DESK(a_correction_that_nobody_wants_makes_room_for_another),
+		AT_DESK(a_refused_correction_can_be_replaced),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -43,7 +43,7 @@ static void is_there(const char *path, const char *text)
 	free(bytes);
 }
 
-static void a_lost_laptop_takes_no_list_with_it(void **state)
+static void the_lists_survive_a_lost_laptop(void **state)
 {
 	static const char *const FOLDERS[] = { "red", "old", "old/voters", "old/voters-2", "new" };
 	struct desk d = { .me = { .role = DESK_REGISTRAR, .number = 1, .name = "Piet Vos" } };
@@ -82,7 +82,7 @@ static void a_lost_laptop_takes_no_list_with_it(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_lost_laptop_takes_no_list_with_it),
+		cmocka_unit_test(the_lists_survive_a_lost_laptop),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

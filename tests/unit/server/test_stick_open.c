@@ -17,7 +17,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { TRUSTEES = 3, AGREE = 2, HOUR = 60 };
+enum { TRUSTEES = 3, APPROVALS = 2, HOUR = 60 };
 
 static const char *word[SUBMIT_FILES_MAX];
 struct server_options opt = { .files = { .word = word, .max = SUBMIT_FILES_MAX } };
@@ -103,8 +103,8 @@ enum status __wrap_desk_take_chain(struct desk *d, const char *path, struct faul
 static void visit(char format, int opens)
 {
 	static char definition[8192], hour[64];
-	static uint8_t paper[AGREE][4096], body[1024];
-	struct stick_item items[AGREE] = { 0 };
+	static uint8_t encoded[APPROVALS][4096], body[1024];
+	struct stick_item items[APPROVALS] = { 0 };
 	struct desk d = { .has_chain = true, .people = { .trustees = TRUSTEES } };
 	const struct node_files h = { .desk = &d };
 	struct proposal p = { .tx = body };
@@ -125,17 +125,17 @@ static void visit(char format, int opens)
 	assert_int_equal(d.due.act, DUE_OPEN);
 	memcpy(p.election_id, t->m->election_id, sizeof(p.election_id));
 	assert_int_equal(act_propose(t->e, TX_OPEN, body, sizeof(body), &p.tx_len), ST_OK);
-	for (unsigned int i = 0; i < AGREE; i++) {
+	for (unsigned int i = 0; i < APPROVALS; i++) {
 		struct approval a = acts_approve(t, &p, i + 1);
 		struct usb_file *is = &items[i].is;
 
 		*is = (struct usb_file){ .kind = USB_FILE_APPROVAL, .role = DESK_TRUSTEE,
-		                       .number = (uint8_t)(i + 1), .bytes = paper[i] };
-		assert_int_equal(desk_approval_write(&p, &a, paper[i], sizeof(paper[i]), &is->len),
+		                       .number = (uint8_t)(i + 1), .bytes = encoded[i] };
+		assert_int_equal(desk_approval_write(&p, &a, encoded[i], sizeof(encoded[i]), &is->len),
 		                 ST_OK);
 	}
 	d.stick.items = items;
-	d.stick.count = AGREE;
+	d.stick.count = APPROVALS;
 	asked = handed = 0;
 	assert_int_equal(server_submit(&h, &fault), ST_OK);
 	params_unref(d.params);
@@ -143,7 +143,7 @@ static void visit(char format, int opens)
 	scratch_remove();
 }
 
-static void without_an_hour_an_open_window_asks(void **state)
+static void without_an_opening_time_the_operator_is_asked(void **state)
 {
 	opt.flow.stay = true;
 	says_open = false;
@@ -161,7 +161,7 @@ static void without_an_hour_an_open_window_asks(void **state)
 }
 
 /* Format 3 nodes hold the `open` until its time, so no second visit is needed. */
-static void before_its_hour_the_nodes_get_it_if_they_keep_it(void **state)
+static void an_early_open_is_submitted_if_nodes_can_hold_it(void **state)
 {
 	visit('2', HOUR);
 	assert_int_equal(handed, 0);
@@ -171,7 +171,7 @@ static void before_its_hour_the_nodes_get_it_if_they_keep_it(void **state)
 	assert_int_equal(asked, 0);
 }
 
-static void at_its_hour_nobody_is_asked(void **state)
+static void at_the_opening_time_nobody_is_asked(void **state)
 {
 	visit('3', -1);
 	assert_int_equal(handed, 1);
@@ -180,7 +180,7 @@ static void at_its_hour_nobody_is_asked(void **state)
 }
 
 /* Two voters were assigned the same reserve card. The absent registrar must be told. */
-static void who_brought_a_paper_that_is_refused_is_named(void **state)
+static void the_author_of_a_refused_proposal_is_named(void **state)
 {
 	static const char PEOPLE[] =
 		"title\tTown council\nofficer\tAnna Lind\t\nserver\tBen\t\ntrustee\tRuth\t\n"
@@ -244,10 +244,10 @@ static void cosignatures_are_awaited_but_not_for_ever(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(without_an_hour_an_open_window_asks),
-		cmocka_unit_test(before_its_hour_the_nodes_get_it_if_they_keep_it),
-		cmocka_unit_test(at_its_hour_nobody_is_asked),
-		cmocka_unit_test(who_brought_a_paper_that_is_refused_is_named),
+		cmocka_unit_test(without_an_opening_time_the_operator_is_asked),
+		cmocka_unit_test(an_early_open_is_submitted_if_nodes_can_hold_it),
+		cmocka_unit_test(at_the_opening_time_nobody_is_asked),
+		cmocka_unit_test(the_author_of_a_refused_proposal_is_named),
 		cmocka_unit_test(cosignatures_are_awaited_but_not_for_ever),
 	};
 

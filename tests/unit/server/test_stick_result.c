@@ -39,10 +39,10 @@ enum status __wrap_answer_word(bool *is_typed, const char *question, ...)
 }
 
 /* The officer asks for two notices, and this trustee agrees to neither. */
-static void who_refuses_one_motion_sees_the_next(void **state)
+static void refusing_one_proposal_shows_the_next(void **state)
 {
 	static const char *const TEXTS[] = { "fr=Une erreur.", "en=A mistake." };
-	static uint8_t tx[2][4096], paper[2][8192];
+	static uint8_t tx[2][4096], encoded[2][8192];
 	struct town *t = acts_town(ACTS_TOWN, PHASE_OPEN, 4, 4);
 	struct stick_item items[2] = { 0 };
 	struct desk d = { .has_chain = true, .manifest = t->m, .audit.election = t->e,
@@ -55,18 +55,18 @@ static void who_refuses_one_motion_sees_the_next(void **state)
 
 	due_of(&d.due, t->e);
 	for (size_t i = 0; i < 2; i++) {
-		const struct draft_request wish = { .kind = "correction", .texts = TEXTS, .texts_len = 2,
-		                                    .contest = i == 0 ? "mayor" : "parks" };
+		const struct draft_request request = { .kind = "correction", .texts = TEXTS, .texts_len = 2,
+		                                       .contest = i == 0 ? "mayor" : "parks" };
 		struct usb_file *is = &items[i].is;
 		struct proposal p;
 
-		assert_int_equal(draft_make(&p, tx[i], sizeof(tx[i]), TX_NOTICE, &wish, t->e, &fault),
+		assert_int_equal(draft_make(&p, tx[i], sizeof(tx[i]), TX_NOTICE, &request, t->e, &fault),
 		                 ST_OK);
 		p.by[0] = acts_approve(t, &p, ACT_OFFICER);
 		p.by_len = 1;
 		*is = (struct usb_file){ .kind = USB_FILE_PROPOSAL, .role = DESK_OFFICER, .number = 1,
-		                       .bytes = paper[i] };
-		assert_int_equal(proposal_encode(&p, paper[i], sizeof(paper[i]), &is->len), ST_OK);
+		                       .bytes = encoded[i] };
+		assert_int_equal(proposal_encode(&p, encoded[i], sizeof(encoded[i]), &is->len), ST_OK);
 	}
 	asked = 0;
 	assert_int_equal(stick_motions(&s, &was_due, &is_all, &fault), ST_OK);
@@ -113,7 +113,7 @@ static void the_counts_are_shown_before_they_are_signed(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(who_refuses_one_motion_sees_the_next),
+		cmocka_unit_test(refusing_one_proposal_shows_the_next),
 		cmocka_unit_test(the_counts_are_shown_before_they_are_signed),
 	};
 

@@ -50,14 +50,14 @@ static enum status refusal_of(const void *question, size_t len, uint8_t kind)
 	return r.status;
 }
 
-static void a_question_of_a_later_release_is_refused_under_its_own_number(void **state)
+static void an_unknown_request_is_refused_under_its_own_id(void **state)
 {
 	static const uint8_t later[] = { MESSAGE_CLOCKS + 1, 1, 2, 3 };
 
 	assert_int_equal(refusal_of(later, sizeof(later), later[0]), ST_VERSION);
 }
 
-static void so_is_one_with_more_fields_than_are_known(void **state)
+static void a_request_with_extra_fields_is_refused(void **state)
 {
 	static const uint8_t longer[] = { MESSAGE_HEAD, 1 };
 
@@ -67,8 +67,8 @@ static void so_is_one_with_more_fields_than_are_known(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_question_of_a_later_release_is_refused_under_its_own_number),
-		cmocka_unit_test(so_is_one_with_more_fields_than_are_known),
+		cmocka_unit_test(an_unknown_request_is_refused_under_its_own_id),
+		cmocka_unit_test(a_request_with_extra_fields_is_refused),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

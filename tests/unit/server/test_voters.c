@@ -106,14 +106,14 @@ static void refuses(const struct manifest *m, const char *text, const char *said
 
 static void a_list_is_read_in_the_encoding_that_was_named(void **state)
 {
-	const struct voters_config wish = { .encoding = "ISO-8859-1" };
+	const struct voters_config config = { .encoding = "ISO-8859-1" };
 	struct fault fault = { 0 };
 	struct voters v;
 
 	assert_int_equal(read_list(&v, t->m, "n 1 Jos\xe9\n", 9, &fault), ST_FORMAT);
 	assert_non_null(strstr(fault.next, "--encoding"));
 	voters_free(&v);
-	assert_int_equal(voters_read(&v, t->m, scratch_path("voters"), &wish, &fault), ST_OK);
+	assert_int_equal(voters_read(&v, t->m, scratch_path("voters"), &config, &fault), ST_OK);
 	assert_string_equal(v.list[0].note, "Jos\xc3\xa9");
 	voters_free(&v);
 }
@@ -168,7 +168,7 @@ static void weights_with_decimals_are_read_as_they_are_shown(void **state)
 	refuses(&shown, "n;10001;A-1\nn;1,5;A-2\n", ":1: the weight is too large");
 }
 
-static void two_lines_of_one_note_are_named(void **state)
+static void duplicate_register_numbers_are_reported(void **state)
 {
 	static const char TWICE[] = "n 1 A-1\ns 1 A-2\nn 1 A-1\n", ONCE[] = "n 1 A-1\ns 1\nn 1\n";
 	struct fault fault = { 0 };
@@ -208,7 +208,7 @@ int main(void)
 		cmocka_unit_test(a_weight_is_refused_where_the_election_has_none),
 		cmocka_unit_test(register_numbers_are_no_weights),
 		cmocka_unit_test(weights_with_decimals_are_read_as_they_are_shown),
-		cmocka_unit_test(two_lines_of_one_note_are_named),
+		cmocka_unit_test(duplicate_register_numbers_are_reported),
 	};
 
 	return cmocka_run_group_tests(tests, start, finish);

@@ -43,7 +43,7 @@ struct cluster {
 	struct line line[CLUSTER_KIOSKS];
 };
 
-static struct cluster *here;          /* for the wrapped functions */
+static struct cluster *current;       /* for the wrapped functions */
 static uint64_t now_ms;
 
 /* --- wrapped functions ------------------------------------------------------------------------ */
@@ -69,7 +69,7 @@ uint64_t __wrap_clock_mono_ms(void)
 
 static uint64_t minutes(void)
 {
-	return here->t->minutes;
+	return current->t->minutes;
 }
 
 /* The link and signer handles are pointers to the node itself. */
@@ -82,14 +82,14 @@ enum status __wrap_remote_promise(struct remote *r, struct promise *p, size_t co
 enum status __wrap_remote_promise(struct remote *r, struct promise *p, size_t count)
 {
 	uint8_t body[PROMISE_BODY_BYTES];
-	const struct signable m = { .purpose = "promise", .group = here->t->m->suite,
-	                           .election_id = here->t->m->election_id,
+	const struct signable m = { .purpose = "promise", .group = current->t->m->suite,
+	                           .election_id = current->t->m->election_id,
 	                           .body = body, .body_len = sizeof(body) };
 
 	for (size_t i = 0; i < count; i++) {
 		p[i].node = (uint8_t)number_of(r);
 		promise_body(body, &p[i]);
-		sign_message(&here->t->node[p[i].node], p[i].sig, &m);
+		sign_message(&current->t->node[p[i].node], p[i].sig, &m);
 	}
 	return ST_OK;
 }
@@ -102,8 +102,8 @@ uint32_t __wrap_link_broadcast(struct link *l, enum link_lane lane, const void *
 
 	(void)lane;
 	for (unsigned int i = 0; i < CLUSTER_NODES; i++)
-		if (i != from && (here->side[from] >> i & 1) != 0)
-			gossip_hear(here->node[i], from, bytes, len);
+		if (i != from && (current->side[from] >> i & 1) != 0)
+			gossip_hear(current->node[i], from, bytes, len);
 	return CLUSTER_NODES;
 }
 
@@ -112,7 +112,7 @@ enum status __wrap_link_reply(struct link *l, const struct link_token *token, co
 enum status __wrap_link_reply(struct link *l, const struct link_token *token, const void *bytes,
                               size_t len)
 {
-	struct line *line = &here->line[token->bytes[0]];
+	struct line *line = &current->line[token->bytes[0]];
 	uint64_t request;
 
 	memcpy(&request, token->bytes + 1, sizeof(request));
@@ -169,9 +169,9 @@ static enum status line_ask(void *ctx, uint64_t *request, uint32_t node, const v
 	if ((line->reach >> node & 1) == 0)
 		return ST_OK;
 	memcpy(ev.key, line->key, sizeof(ev.key));
-	ev.token.bytes[0] = (uint8_t)(line - here->line);
+	ev.token.bytes[0] = (uint8_t)(line - current->line);
 	memcpy(ev.token.bytes + 1, request, sizeof(*request));
-	door_request(here->node[node], &ev);
+	door_request(current->node[node], &ev);
 	return ST_OK;
 }
 
@@ -207,7 +207,7 @@ void cluster_reach(struct cluster *h, unsigned int kiosk, unsigned int nodes)
 	h->line[kiosk].reach = nodes;
 }
 
-void cluster_part(struct cluster *h, unsigned int nodes)
+void cluster_partition(struct cluster *h, unsigned int nodes)
 {
 	for (unsigned int i = 0; i < CLUSTER_NODES; i++)
 		h->side[i] = (nodes >> i & 1) != 0 ? nodes : CLUSTER_ALL & ~nodes;
@@ -257,7 +257,7 @@ static void into(struct election *e, struct town *t, size_t i)
 }
 
 /* Builds the block that this node would propose, if any. */
-static void lead(struct cluster *h, struct node *n)
+static void propose(struct cluster *h, struct node *n)
 {
 	const struct consensus_limits limits = { .items = LIMIT_BLOCK_ITEMS,
 	                                         .body_bytes = LIMIT_BLOCK_BYTES };
@@ -295,7 +295,7 @@ static void make_block(struct cluster *h)
 
 	if (__builtin_popcount(h->side[leader]) >= h->t->m->quorum) {
 		catch_up(h, leader);
-		lead(h, h->node[leader]);
+		propose(h, h->node[leader]);
 		for (unsigned int i = 0; i < CLUSTER_NODES && h->t->blocks > before; i++)
 			if ((h->side[leader] >> i & 1) != 0)
 				catch_up(h, i);
@@ -331,7 +331,7 @@ void cluster_tick(struct cluster *h, uint64_t now)
 /* --- setup and teardown ----------------------------------------------------------------------- */
 
 /* Adds a kiosk to the node's list, which is sorted by key. */
-static void know(struct node *n, const struct line *line)
+static void register_kiosk(struct node *n, const struct line *line)
 {
 	size_t at = n->kiosks++;
 
@@ -382,7 +382,7 @@ static struct node *node_new(struct cluster *h, unsigned int self)
 	cfg.store = n->store;
 	assert_int_equal(branch_new(&n->branch, &cfg), ST_OK);
 	for (unsigned int i = 0; i < CLUSTER_KIOSKS; i++)
-		know(n, &h->line[i]);
+		register_kiosk(n, &h->line[i]);
 	return n;
 }
 
@@ -407,9 +407,9 @@ struct cluster *cluster_new(struct town *t, const uint16_t number[static CLUSTER
 
 	assert_non_null(h);
 	log_setup("town", LOG_LEVEL_ERROR, LOG_STAMP_NONE);
-	here = h;
+	current = h;
 	h->t = t;
-	cluster_part(h, CLUSTER_ALL);
+	cluster_partition(h, CLUSTER_ALL);
 	for (unsigned int i = 0; i < CLUSTER_KIOSKS; i++) {
 		struct line *line = &h->line[i];
 

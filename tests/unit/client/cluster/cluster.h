@@ -24,7 +24,7 @@ const struct port *cluster_port(struct cluster *h, unsigned int kiosk);
 /* The nodes that this kiosk reaches, as a set. */
 void cluster_reach(struct cluster *h, unsigned int kiosk, unsigned int nodes);
 /* Partitions the network into this set of nodes and the rest. */
-void cluster_part(struct cluster *h, unsigned int nodes);
+void cluster_partition(struct cluster *h, unsigned int nodes);
 /* Submits an officials' transaction to every node. Frees tx. */
 void cluster_submit(struct cluster *h, struct town_tx tx);
 /* Advances the clock, and processes pending work. */

@@ -39,7 +39,7 @@ void sim_begin(void);
 /* Saves the captured screen to the file "screen", and exits. */
 _Noreturn void sim_end(int code);
 /* A point, named `where`, at which the program may be killed. */
-void sim_moment(const char *where);
+void sim_crash_point(const char *where);
 /* Fails the test with this message. */
 void sim_wrong(const char *what, const char *more);
 

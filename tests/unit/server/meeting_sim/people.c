@@ -55,7 +55,7 @@ void sim_wrong(const char *what, const char *more)
 	(void)fclose(f);
 }
 
-void sim_moment(const char *where)
+void sim_crash_point(const char *where)
 {
 	if (!has_begun)          /* called by the test itself */
 		return;
@@ -158,7 +158,7 @@ static const char *const STRAY[] = {
 };
 
 /* The name of the trustee who was last called to the laptop. */
-static void sitting(char out[static MEETING_NAME])
+static void current_trustee(char out[static MEETING_NAME])
 {
 	const char *end = screen, *from;
 
@@ -178,7 +178,7 @@ static void sitting(char out[static MEETING_NAME])
 
 /* The file in which that trustee notes their secret words. It outlives the program, and is kept
  * beside the folder of the newest unfinished meeting. */
-static void paper(char out[static LIMIT_PATH_BYTES])
+static void words_path(char out[static LIMIT_PATH_BYTES])
 {
 	char home[LIMIT_PATH_BYTES], kept[LIMIT_PATH_BYTES], name[MEETING_NAME], *title = NULL;
 	struct file_names names;
@@ -196,16 +196,16 @@ static void paper(char out[static LIMIT_PATH_BYTES])
 		}
 	}
 	free(title);
-	sitting(name);
+	current_trustee(name);
 	(void)snprintf(out, LIMIT_PATH_BYTES, "%.300s.%.20s", kept, name);
 	file_names_free(&names);
 }
 
-static void read_paper(struct passphrase *out)
+static void read_words(struct passphrase *out)
 {
 	char path[LIMIT_PATH_BYTES];
 
-	paper(path);
+	words_path(path);
 	if (file_read_into(path, out->text, &out->len, sizeof(out->text)) != ST_OK)
 		out->len = 0;
 }
@@ -219,7 +219,7 @@ static void one_word(char out[static TEXT])
 	char *at;
 	size_t place = 0;
 
-	read_paper(&words);
+	read_words(&words);
 	words.text[words.len < sizeof(words.text) ? words.len : 0] = '\0';
 	while (asked != NULL && place < 4 && strncmp(asked + 9, PLACES[place], 3) != 0)
 		place++;
@@ -230,7 +230,7 @@ static void one_word(char out[static TEXT])
 }
 
 /* A calm user's answer: votes until there are three ballots, and then has them counted. */
-static const char *wise(const char *part)
+static const char *calm_answer(const char *part)
 {
 	const char *last = NULL;
 
@@ -297,11 +297,11 @@ static void choose(char out[static TEXT])
 	if (text != NULL)
 		(void)snprintf(out, TEXT, "%s", text);
 	else
-		(void)snprintf(out, TEXT, "%s", wise(ANSWER[i].part));
+		(void)snprintf(out, TEXT, "%s", calm_answer(ANSWER[i].part));
 }
 
 /* Counts a prompt, and gives up if there have been too many. */
-static void look(void)
+static void count_prompt(void)
 {
 	(void)fflush(stdout);
 	if (++sim.asked > ASKED_MAX) {
@@ -309,7 +309,7 @@ static void look(void)
 			sim_wrong("the questions never end", screen + seen);
 		sim_end(sim.is_calm ? SIM_LOST : SIM_KILLED);
 	}
-	sim_moment("question");
+	sim_crash_point("question");
 }
 
 /* --- the terminal ---------------------------------------------------------------------------- */
@@ -322,7 +322,7 @@ char *__wrap_fgets(char *line, int size, FILE *f)
 
 	if (f != stdin)
 		return __real_fgets(line, size, f);
-	look();
+	count_prompt();
 	if (!sim.is_calm && prng_below(&sim.r, 200) == 0)
 		return NULL;                                    /* Ctrl-D */
 	if (sim.script != NULL && sim.script[0] == '\0')
@@ -348,8 +348,8 @@ enum status __wrap_passphrase_ask_echo(struct passphrase *out, int tty, const ch
 {
 	(void)tty, (void)echo;
 	(void)fputs(prompt, stdout);
-	look();
-	read_paper(out);
+	count_prompt();
+	read_words(out);
 	if (strcmp(prompt, " > ") == 0) {
 		char word[TEXT];
 
@@ -377,7 +377,7 @@ void __wrap_passphrase_show(const char *text)
 	size_t from = strspn(text, " \n");
 	FILE *f;
 
-	paper(path);
+	words_path(path);
 	if ((f = fopen(path, "we")) == NULL)
 		sim_end(SIM_LOST);
 	(void)fprintf(f, "%.*s", (int)strcspn(text + from, "\n"), text + from);
@@ -427,8 +427,8 @@ enum status __wrap_file_write(const char *path, const void *p, size_t len, enum 
 
 	if (has_begun && strrchr(path, '/') != NULL && strcmp(strrchr(path, '/'), "/evening") == 0)
 		sim_replay(p);
-	sim_moment("write");
+	sim_crash_point("write");
 	st = __real_file_write(path, p, len, mode, access);
-	sim_moment("write");
+	sim_crash_point("write");
 	return st;
 }

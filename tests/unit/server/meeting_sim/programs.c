@@ -76,11 +76,11 @@ static struct sim_chain chain(const struct dir *work)
 /* The window may be closed just before or just after a transaction becomes final. */
 static void submit(const struct dir *work, const struct sim_chain *next, const char *tx)
 {
-	sim_moment("submit");
+	sim_crash_point("submit");
 	if (!serves)
 		sim_wrong("no server runs", tx);
 	keep(work, next);
-	sim_moment(tx);
+	sim_crash_point(tx);
 }
 
 /* --- the conductor ---------------------------------------------------------------------------- */
@@ -130,7 +130,7 @@ static unsigned int enrol(const struct dir *work)
 	put(work, LAYOUT_ROLL "/cards/0001.card", (const char *)text);
 	put(work, LAYOUT_ROLL "/issued.txt", "whose card is which\n");
 	free(text);
-	sim_moment("enrol");
+	sim_crash_point("enrol");
 	return codes;
 }
 
@@ -141,7 +141,7 @@ static enum status open_polls(struct conductor *c, struct fault *fault)
 	enum status st;
 
 	for (unsigned int i = 0; i < c->trustees; i++) {
-		sim_moment("keygen");
+		sim_crash_point("keygen");
 		use_key(c, i);
 	}
 	put(work, LAYOUT_MANIFEST, "manifest");
@@ -206,7 +206,7 @@ static void decrypt(const struct conductor *c)
 	for (unsigned int i = 0; i < c->trustees && now.phase == SIM_ENDED; i++) {
 		if ((willing & ~now.shares & 1U << i) == 0)
 			continue;
-		sim_moment("decrypt");
+		sim_crash_point("decrypt");
 		now.phase = now.shares != 0 ? SIM_FINAL : SIM_ENDED;
 		now.shares |= 1U << i;
 		(void)snprintf(tx, sizeof(tx), "share.%u", i);
@@ -221,7 +221,7 @@ enum status __wrap_conductor_refresh(struct conductor *c, struct fault *fault)
 	if (!serves)
 		sim_wrong("no server runs", "export");
 	if (chain(&c->dir.work).phase == SIM_FINAL)
-		sim_moment("export");
+		sim_crash_point("export");
 	put(&c->dir.work, LAYOUT_ARCHIVE, "archive");
 	return ST_OK;
 }
@@ -275,7 +275,7 @@ enum status __wrap_proposal_request(struct conductor *c, const struct proposal_r
 {
 	(void)fault;
 	put(&c->dir.work, LAYOUT_PROPOSAL, tx_type_name(r->type));
-	sim_moment("propose");
+	sim_crash_point("propose");
 	return ST_OK;
 }
 
@@ -331,7 +331,7 @@ enum status __wrap_program_run(const struct dir *dir, const struct passphrase *s
 	bool is_done;
 
 	(void)secret;
-	sim_moment(argv[1]);
+	sim_crash_point(argv[1]);
 	if (strcmp(argv[1], "close") == 0) {
 		now.is_kiosk_closed = true;
 		keep(dir, &now);
@@ -339,7 +339,7 @@ enum status __wrap_program_run(const struct dir *dir, const struct passphrase *s
 	} else {
 		is_done = write_out(dir, argv);
 	}
-	sim_moment(argv[1]);
+	sim_crash_point(argv[1]);
 	return is_done ? ST_OK : fault_set(fault, ST_IO, "%s did not work", argv[0]);
 }
 
@@ -351,7 +351,7 @@ int __wrap_program_show(const struct dir *dir, const char *input, const char *co
 	size_t archive = 1;
 
 	(void)input;
-	sim_moment(argv[1]);
+	sim_crash_point(argv[1]);
 	if (strcmp(argv[1], "publish") == 0) {
 		while (strcmp(argv[archive], LAYOUT_ARCHIVE) != 0)
 			archive++;
@@ -365,7 +365,7 @@ int __wrap_program_show(const struct dir *dir, const char *input, const char *co
 	    (sim.script != NULL ? now.ballots < sim.voters : prng_below(&sim.r, 4) != 0)) {
 		now.ballots++;
 		keep(dir, &now);
-		sim_moment("vote");
+		sim_crash_point("vote");
 		return CLI_TEMPORARY;
 	}
 	return 0;
@@ -391,7 +391,7 @@ enum status __wrap_meeting_swap_card(const struct meeting *h, const char *old, c
 	(void)fault;
 	if (!serves || phase != SIM_OPEN || strncmp(old, code, 4) == 0)
 		sim_wrong("a card cannot be replaced now", PHASES[phase]);
-	sim_moment("swap");
+	sim_crash_point("swap");
 	return prng_below(&sim.r, 3) == 0 ? ST_DUPLICATE : ST_OK;
 }
 
@@ -400,7 +400,7 @@ enum status __wrap_meeting_await_laptops(const struct meeting *h, struct fault *
 enum status __wrap_meeting_await_laptops(const struct meeting *h, struct fault *fault)
 {
 	(void)h, (void)fault;
-	sim_moment("laptops");
+	sim_crash_point("laptops");
 	return ST_OK;
 }
 

@@ -10,7 +10,7 @@
 #include "common/base/file.h"
 #include "common/base/log.h"
 #include "tally-server/signer/talk.h"
-#include "tests/unit/lib/beside.h"
+#include "tests/unit/lib/signer_thread.h"
 #include "tests/unit/lib/chainlet.h"
 #include "tests/unit/lib/scratch.h"
 
@@ -115,7 +115,7 @@ static void live(struct outpost *o, const struct outpost_cut *cut)
 	};
 	struct fault fault = { 0 };
 	struct engine_info info;
-	struct beside signer = {
+	struct signer_thread signer = {
 		.town = o->town, .node = SELF, .checkpoint = &o->town->node[SELF], .log = log,
 		.memory = memory, .answered = note_votes,
 	};
@@ -133,7 +133,7 @@ static void live(struct outpost *o, const struct outpost_cut *cut)
 		disk_arm_sync(o->folder, cut->how, cut->file, (unsigned int)cut->nth, cut->seed);
 	else
 		disk_arm(o->folder, cut->how, cut->nth, cut->seed);
-	o->world->why = open_node(n, &set, &fault, beside_start(&signer));
+	o->world->why = open_node(n, &set, &fault, signer_thread_start(&signer));
 	if (o->world->why == ST_OK) {
 		engine_info(n->engine, &info);
 		o->world->guarded = info.guarded;
@@ -142,7 +142,7 @@ static void live(struct outpost *o, const struct outpost_cut *cut)
 		o->world->lost = count_lost(n);
 	}
 	node_close(n);
-	beside_end(&signer);
+	signer_thread_join(&signer);
 	o->world->calls = disk_calls();
 	_exit(o->world->why == ST_OK ? EXIT_DONE : EXIT_REFUSED);
 }

@@ -1,32 +1,32 @@
 /*
- * beside.h: runs tally-signer's production code (serve.h) in a thread, connected by a socket to the
- * node under test. Its responses reach the node unchanged.
+ * signer_thread.h: runs tally-signer's production code (serve.h) in a thread, connected by a socket
+ * to the node under test. Its responses reach the node unchanged.
  */
-#ifndef KALPIS_TESTS_UNIT_LIB_BESIDE_H
-#define KALPIS_TESTS_UNIT_LIB_BESIDE_H
+#ifndef KALPIS_TESTS_UNIT_LIB_SIGNER_THREAD_H
+#define KALPIS_TESTS_UNIT_LIB_SIGNER_THREAD_H
 
 #include "tests/unit/lib/town.h"
 
 #include <pthread.h>
 
 /* Called with each request and its response, before the node receives the response. */
-typedef void beside_answered_fn(const uint8_t *request, size_t len, const uint8_t *answer,
+typedef void signer_thread_hook(const uint8_t *request, size_t len, const uint8_t *answer,
                                 size_t answer_len);
 
-struct beside {
+struct signer_thread {
 	const struct town *town;
 	unsigned int node;                    /* whose keys it holds */
 	const struct sign_secret *checkpoint;
 	const char *log;                      /* path of the vote log */
 	const char *memory;
-	beside_answered_fn *answered;         /* may be NULL */
+	signer_thread_hook *answered;         /* may be NULL */
 	pthread_t thread;
 	int fd;
 };
 
 /* Set the fields before `thread` first.  Returns the node's socket, for remote_over. */
-int beside_start(struct beside *b);
+int signer_thread_start(struct signer_thread *b);
 /* Waits for the signer to exit.  The node must have closed its socket. */
-void beside_end(struct beside *b);
+void signer_thread_join(struct signer_thread *b);
 
 #endif

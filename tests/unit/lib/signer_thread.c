@@ -1,8 +1,8 @@
 /*
- * beside.c: runs a signer in a thread, at the other end of a socket (beside.h).
+ * signer_thread.c: runs a signer in a thread, at the other end of a socket (signer_thread.h).
  */
 #include "common/wire/keyfile.h"
-#include "tests/unit/lib/beside.h"
+#include "tests/unit/lib/signer_thread.h"
 
 #include "tally-server/signer/serve.h"
 #include "tests/unit/lib/must.h"
@@ -11,7 +11,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-static void answer_all(const struct beside *b, struct serve *s)
+static void answer_all(const struct signer_thread *b, struct serve *s)
 {
 	uint8_t *in = malloc(TALK_BYTES_MAX), *out = malloc(TALK_BYTES_MAX);
 	size_t len, out_len;
@@ -31,7 +31,7 @@ static void answer_all(const struct beside *b, struct serve *s)
 
 static void *be_signer(void *arg)
 {
-	const struct beside *b = arg;
+	const struct signer_thread *b = arg;
 	const struct serve_config cfg = {
 		.secret = &b->town->node[b->node], .checkpoint = b->checkpoint,
 		.log = b->log, .memory = b->memory,
@@ -49,7 +49,7 @@ static void *be_signer(void *arg)
 	return NULL;
 }
 
-int beside_start(struct beside *b)
+int signer_thread_start(struct signer_thread *b)
 {
 	int ends[2];
 
@@ -59,7 +59,7 @@ int beside_start(struct beside *b)
 	return ends[0];
 }
 
-void beside_end(struct beside *b)
+void signer_thread_join(struct signer_thread *b)
 {
 	must(pthread_join(b->thread, NULL) == 0);
 }

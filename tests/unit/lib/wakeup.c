@@ -1,7 +1,7 @@
 /*
- * bell.c: listens on a Unix socket for wake-up requests (bell.h).
+ * wakeup.c: listens on a Unix socket for wake-up requests (wakeup.h).
  */
-#include "tests/unit/lib/bell.h"
+#include "tests/unit/lib/wakeup.h"
 
 #include "tests/unit/lib/must.h"
 
@@ -11,7 +11,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-void bell_open(struct bell *b, const char *path)
+void wakeup_open(struct wakeup *b, const char *path)
 {
 	struct sockaddr_un un = { .sun_family = AF_UNIX };
 
@@ -19,26 +19,27 @@ void bell_open(struct bell *b, const char *path)
 	must(strlen(path) < sizeof(un.sun_path));
 	memcpy(un.sun_path, path, strlen(path) + 1);
 	b->caller = -1;
-	b->door = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-	must(bind(b->door, (const struct sockaddr *)&un, sizeof(un)) == 0 && listen(b->door, 4) == 0);
+	b->listener = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+	must(bind(b->listener, (const struct sockaddr *)&un, sizeof(un)) == 0 &&
+	     listen(b->listener, 4) == 0);
 }
 
-void bell_close(struct bell *b)
+void wakeup_close(struct wakeup *b)
 {
-	if (b->door >= 0)
-		(void)close(b->door);
+	if (b->listener >= 0)
+		(void)close(b->listener);
 	if (b->caller >= 0)
 		(void)close(b->caller);
-	b->door = b->caller = -1;
+	b->listener = b->caller = -1;
 }
 
-bool bell_heard(struct bell *b)
+bool wakeup_arrived(struct wakeup *b)
 {
 	char request[1024];
 	ssize_t len;
 
-	if (b->door >= 0 && b->caller < 0)
-		b->caller = accept4(b->door, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+	if (b->listener >= 0 && b->caller < 0)
+		b->caller = accept4(b->listener, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
 	if (b->caller < 0)
 		return false;
 	len = recv(b->caller, request, sizeof(request), 0);

@@ -1,7 +1,7 @@
 /*
- * approved.c: renders a screen as text, and compares it line by line with its snapshot.
+ * snapshot.c: renders a screen as text, and compares it line by line with its snapshot.
  */
-#include "tests/unit/lib/approved.h"
+#include "tests/unit/lib/snapshot.h"
 
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/full/draw_impl.h"
@@ -56,14 +56,14 @@ static size_t sheet_grid(size_t len)
 	return len;
 }
 
-static bool lie_over_each_other(const struct draw_target *a, const struct draw_target *b)
+static bool overlap(const struct draw_target *a, const struct draw_target *b)
 {
 	return a->row < b->row + b->rows && b->row < a->row + a->rows &&
 	       a->column < b->column + b->columns && b->column < a->column + a->columns;
 }
 
 /* Touch targets must not overlap, or a touch could activate a hidden one. */
-static void targets_lie_apart(const struct screen *s)
+static void assert_no_overlap(const struct screen *s)
 {
 	struct layout l;
 
@@ -76,20 +76,20 @@ static void targets_lie_apart(const struct screen *s)
 			fail_msg("%ux%u: item %u lies under \"%s\"", grid.columns, grid.rows,
 			         at.target[i].item, s->status);
 		for (uint16_t k = 0; k < i; k++)
-			if (lie_over_each_other(&at.target[i], &at.target[k]))
+			if (overlap(&at.target[i], &at.target[k]))
 				fail_msg("%ux%u: items %u and %u lie over each other", grid.columns, grid.rows,
 				         at.target[i].item, at.target[k].item);
 	}
 }
 
-const char *approved_sheet(const struct screen *s, uint16_t columns, uint16_t rows)
+const char *snapshot_render(const struct screen *s, uint16_t columns, uint16_t rows)
 {
 	size_t len = 0;
 	uint16_t reading = 0;
 
 	do {
 		draw_screen(&grid, &at, s, columns, rows, reading);
-		targets_lie_apart(s);
+		assert_no_overlap(s);
 		len = sheet_grid(len);
 	} while (at.is_reading && ++reading > 0);
 	return sheet;
@@ -121,7 +121,7 @@ static void compare_sheet(const char *path)
 	assert_string_equal(approved, sheet);
 }
 
-void approved_compare(const char *name, uint16_t columns, uint16_t rows)
+void snapshot_compare(const char *name, uint16_t columns, uint16_t rows)
 {
 	char path[128];
 

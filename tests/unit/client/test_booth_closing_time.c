@@ -1,7 +1,7 @@
 /*
- * test_booth_edge.c: the polls close during a session. A voter is shown the time left, or is
- * stopped before the ballot is locked (encrypted and committed). A ballot that was locked in time
- * counts (protocol.md 7.13). The clock is simulated.
+ * test_booth_closing_time.c: the polls close during a session. A voter is shown the time left, or
+ * is stopped before the ballot is locked (encrypted and committed). A ballot that was locked in
+ * time counts (protocol.md 7.13). The clock is simulated.
  */
 #include "tests/unit/lib/acts.h"
 #include "tests/unit/lib/booths.h"
@@ -70,15 +70,15 @@ static void assert_counts_in_the_end(uint32_t late)
 	static const unsigned int signers[] = { 1, 2, 3, 0 };
 	struct closing *c;
 	struct proposal p;
-	uint8_t *paper;
+	uint8_t *encoded;
 	size_t len;
 
 	assert_int_equal(spool_count_in(booth_spool(b.booth), SPOOL_CAST_REQUESTED), late);
 	assert_int_equal(close_kiosk(&c), CLOSING_PAPER);
-	assert_int_equal(closing_paper(c, &paper, &len), ST_OK);
-	assert_int_equal(proposal_decode(&p, paper, len), ST_OK);
+	assert_int_equal(closing_paper(c, &encoded, &len), ST_OK);
+	assert_int_equal(proposal_decode(&p, encoded, len), ST_OK);
 	town_block_one(&b.town, acts_sign(&b.town, &p, signers));
-	free(paper);
+	free(encoded);
 	closing_free(c);
 	for (size_t i = 0; i < 4; i++)
 		b.port.character[i] = NODE_HONEST;
@@ -90,7 +90,7 @@ static void assert_counts_in_the_end(uint32_t late)
 	assert_int_equal(booth_lost(b.booth), 0);
 }
 
-static void the_minutes_that_are_left_are_told(void **state)
+static void the_remaining_minutes_are_shown(void **state)
 {
 	static const struct { uint32_t before; const char *text; } told[] = {
 		{ 6, NULL }, { 5, "You have 5 minutes left to vote." }, { 4, NULL }, { 3, NULL },
@@ -117,7 +117,7 @@ static void the_minutes_that_are_left_are_told(void **state)
 	booths_free(&b);
 }
 
-static void who_cannot_make_it_hears_it_before_the_lock(void **state)
+static void a_late_voter_is_stopped_before_locking(void **state)
 {
 	begin("missed", "\"closes\":29000100,\"finish_minutes\":0,");
 	b.port.character[1] = NODE_REFUSER;   /* one refusal is not enough */
@@ -133,7 +133,7 @@ static void who_cannot_make_it_hears_it_before_the_lock(void **state)
 	booths_free(&b);
 }
 
-static void who_was_granted_time_has_it(void **state)
+static void the_grace_period_is_honoured(void **state)
 {
 	begin("granted", "\"closes\":29000100,\"finish_minutes\":8,");
 	close_polls();
@@ -154,7 +154,7 @@ static void who_was_granted_time_has_it(void **state)
 }
 
 /* From format 3 on, the closing time applies even without a `close` (protocol.md 7.13). */
-static void the_hours_end_by_themselves(void **state)
+static void voting_ends_without_a_close_transaction(void **state)
 {
 	begin("hours", "\"format\":3,\"closes\":29000100,\"finish_minutes\":8,");
 	at_minute(CLOSES + 7);
@@ -164,7 +164,7 @@ static void the_hours_end_by_themselves(void **state)
 	booths_free(&b);
 }
 
-static void what_was_locked_in_time_counts(void **state)
+static void a_ballot_locked_in_time_counts(void **state)
 {
 	begin("locked", "\"closes\":29000100,\"finish_minutes\":0,");
 	at_minute(CLOSES - 1);
@@ -181,7 +181,7 @@ static void what_was_locked_in_time_counts(void **state)
 }
 
 /* Changing or auditing the ballot would void it, and it is too late to lock another. */
-static void what_was_locked_in_time_is_not_given_up_after_the_close(void **state)
+static void a_locked_ballot_cannot_be_voided_after_the_close(void **state)
 {
 	static const enum session_command gives_up[] = { CMD_CHANGE, CMD_TEST };
 
@@ -201,7 +201,7 @@ static void what_was_locked_in_time_is_not_given_up_after_the_close(void **state
 }
 
 /* Nodes promised to include the ballot, but the polls closed first, so they now refuse it. */
-static void what_was_promised_and_came_too_late_counts(void **state)
+static void a_promised_ballot_that_missed_the_close_counts(void **state)
 {
 	begin("promised", "\"closes\":29000100,\"finish_minutes\":0,");
 	at_minute(CLOSES - 1);
@@ -219,7 +219,7 @@ static void what_was_promised_and_came_too_late_counts(void **state)
 }
 
 /* More ballots than a kiosk submits at once. Audited ballots are published too. */
-static void many_that_come_too_late_all_count(void **state)
+static void many_late_ballots_all_count(void **state)
 {
 	booths_make_with(&b, "many", "\"closes\":29000100,\"finish_minutes\":0,", PHASE_OPEN);
 	booths_up(&b);
@@ -250,7 +250,7 @@ static void many_that_come_too_late_all_count(void **state)
 	booths_free(&b);
 }
 
-static void one_node_that_promises_falsely_keeps_no_ballot_out(void **state)
+static void one_false_promise_does_not_exclude_a_ballot(void **state)
 {
 	begin("flatterer", "\"closes\":29000100,\"finish_minutes\":0,");
 	at_minute(CLOSES - 1);
@@ -267,7 +267,7 @@ static void one_node_that_promises_falsely_keeps_no_ballot_out(void **state)
 }
 
 /* The nodes restart, and lose an audited ballot that was not yet in a block. */
-static void what_was_tested_is_published_behind_the_closing(void **state)
+static void an_audit_is_published_after_the_closing_report(void **state)
 {
 	begin("tested", "\"closes\":29000100,\"finish_minutes\":0,");
 	at_minute(CLOSES - 1);
@@ -289,16 +289,16 @@ static void what_was_tested_is_published_behind_the_closing(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_minutes_that_are_left_are_told),
-		cmocka_unit_test(who_cannot_make_it_hears_it_before_the_lock),
-		cmocka_unit_test(who_was_granted_time_has_it),
-		cmocka_unit_test(the_hours_end_by_themselves),
-		cmocka_unit_test(what_was_locked_in_time_counts),
-		cmocka_unit_test(what_was_locked_in_time_is_not_given_up_after_the_close),
-		cmocka_unit_test(what_was_promised_and_came_too_late_counts),
-		cmocka_unit_test(many_that_come_too_late_all_count),
-		cmocka_unit_test(one_node_that_promises_falsely_keeps_no_ballot_out),
-		cmocka_unit_test(what_was_tested_is_published_behind_the_closing),
+		cmocka_unit_test(the_remaining_minutes_are_shown),
+		cmocka_unit_test(a_late_voter_is_stopped_before_locking),
+		cmocka_unit_test(the_grace_period_is_honoured),
+		cmocka_unit_test(voting_ends_without_a_close_transaction),
+		cmocka_unit_test(a_ballot_locked_in_time_counts),
+		cmocka_unit_test(a_locked_ballot_cannot_be_voided_after_the_close),
+		cmocka_unit_test(a_promised_ballot_that_missed_the_close_counts),
+		cmocka_unit_test(many_late_ballots_all_count),
+		cmocka_unit_test(one_false_promise_does_not_exclude_a_ballot),
+		cmocka_unit_test(an_audit_is_published_after_the_closing_report),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

@@ -1,5 +1,5 @@
 /*
- * test_memory.c: the verification cache (common/audit/cache.h) saves work but never changes a
+ * test_audit_cache.c: the verification cache (common/audit/cache.h) saves work but never changes a
  * verdict, for the same, a longer or an altered archive. A cache that was tampered with is ignored.
  * struct audit_options calls the cache `memory`.
  */
@@ -72,7 +72,7 @@ static int setup(void **state)
 }
 
 /* Finds the cache file's path, or "" if there is none. */
-static void find_memory(char out[static LIMIT_PATH_BYTES])
+static void find_cache(char out[static LIMIT_PATH_BYTES])
 {
 	struct file_names names;
 
@@ -84,7 +84,7 @@ static void find_memory(char out[static LIMIT_PATH_BYTES])
 	file_names_free(&names);
 }
 
-static void forget(void)
+static void clear_cache(void)
 {
 	struct file_names names;
 	char path[LIMIT_PATH_BYTES];
@@ -100,7 +100,7 @@ static void forget(void)
 
 static int teardown(void **state)
 {
-	forget();
+	clear_cache();
 	assert_int_equal(rmdir(folder), 0);
 	for (size_t i = 0; i < STAGES; i++)
 		free(stage[i].bytes);
@@ -165,11 +165,11 @@ static uint64_t compare(const uint8_t *bytes, size_t len)
 }
 
 /* The archive may be older or newer than the cached one, or the same. */
-static void an_archive_comes_to_the_same_with_every_memory(void **state)
+static void the_cache_never_changes_the_result(void **state)
 {
 	for (size_t before = 0; before < STAGES; before++) {
 		for (size_t now = before == 0 ? 0 : before - 1; now < STAGES; now += 2) {
-			forget();
+			clear_cache();
 			assert_int_equal(compare(stage[before].bytes, stage[before].len), 0);
 			/* Nothing is cached before `open`. */
 			assert_int_equal(compare(stage[now].bytes, stage[now].len),
@@ -179,21 +179,21 @@ static void an_archive_comes_to_the_same_with_every_memory(void **state)
 }
 
 /* An attacker changes a byte of a block that is already cached as valid. */
-static void a_changed_archive_fails_as_if_nothing_were_remembered(void **state)
+static void an_altered_archive_fails_despite_the_cache(void **state)
 {
 	const size_t len = stage[4].len;
-	uint8_t *spoilt = malloc(len);
+	uint8_t *corrupted = malloc(len);
 
-	assert_non_null(spoilt);
-	forget();
+	assert_non_null(corrupted);
+	clear_cache();
 	assert_int_equal(compare(stage[4].bytes, len), 0);
 	for (size_t at = len / 8; at < len; at += len / 8) {
 		struct audit with, without;
 
-		memcpy(spoilt, stage[4].bytes, len);
-		spoilt[at] ^= 1;
-		run(&without, spoilt, len, NULL);
-		run(&with, spoilt, len, folder);
+		memcpy(corrupted, stage[4].bytes, len);
+		corrupted[at] ^= 1;
+		run(&without, corrupted, len, NULL);
+		run(&with, corrupted, len, folder);
 		assert_int_equal(with.verdict, AUDIT_PROBLEM);
 		assert_int_equal(without.verdict, AUDIT_PROBLEM);
 		assert_same(&with, &without);
@@ -202,7 +202,7 @@ static void a_changed_archive_fails_as_if_nothing_were_remembered(void **state)
 		/* The valid archive is still cached. */
 		assert_int_equal(compare(stage[4].bytes, len), town.blocks);
 	}
-	free(spoilt);
+	free(corrupted);
 }
 
 static void flip(const char *path, size_t at)
@@ -218,88 +218,88 @@ static void flip(const char *path, size_t at)
 	assert_int_equal(fclose(f), 0);
 }
 
-static uint64_t recall(void)
+static uint64_t cached_blocks(void)
 {
 	return compare(stage[4].bytes, stage[4].len);
 }
 
-static void a_changed_or_cut_memory_is_none(void **state)
+static void an_altered_or_truncated_cache_is_ignored(void **state)
 {
 	char path[LIMIT_PATH_BYTES];
 	struct stat s;
 
-	forget();
-	assert_int_equal(recall(), 0);
-	find_memory(path);
+	clear_cache();
+	assert_int_equal(cached_blocks(), 0);
+	find_cache(path);
 	assert_int_equal(stat(path, &s), 0);
 	for (size_t at = 0; at < (size_t)s.st_size; at += (size_t)s.st_size / 5) {
-		assert_int_equal(recall(), town.blocks);
+		assert_int_equal(cached_blocks(), town.blocks);
 		flip(path, at);
-		assert_int_equal(recall(), 0);   /* this also rewrites the cache */
+		assert_int_equal(cached_blocks(), 0);   /* this also rewrites the cache */
 	}
 	assert_int_equal(truncate(path, s.st_size - 1), 0);
-	assert_int_equal(recall(), 0);
-	assert_int_equal(recall(), town.blocks);
+	assert_int_equal(cached_blocks(), 0);
+	assert_int_equal(cached_blocks(), town.blocks);
 }
 
 /* The same cache file, with another user's authentication key. */
-static void a_memory_of_somebody_else_is_none(void **state)
+static void another_users_cache_is_ignored(void **state)
 {
 	char path[LIMIT_PATH_BYTES], key[LIMIT_PATH_BYTES];
 	uint8_t *bytes;
 	size_t len;
 
-	forget();
-	assert_int_equal(recall(), 0);
-	find_memory(path);
+	clear_cache();
+	assert_int_equal(cached_blocks(), 0);
+	find_cache(path);
 	assert_int_equal(file_read(path, &bytes, &len, 1 << 30), ST_OK);
-	forget();
-	assert_int_equal(recall(), 0);
-	find_memory(path);
-	assert_int_equal(recall(), town.blocks);
+	clear_cache();
+	assert_int_equal(cached_blocks(), 0);
+	find_cache(path);
+	assert_int_equal(cached_blocks(), town.blocks);
 	assert_int_equal(file_write(path, bytes, len, FILE_REPLACE, FILE_PRIVATE), ST_OK);
-	assert_int_equal(recall(), 0);
-	assert_int_equal(recall(), town.blocks);
+	assert_int_equal(cached_blocks(), 0);
+	assert_int_equal(cached_blocks(), town.blocks);
 	/* A key that others may read could have been used by them. */
 	assert_int_equal(file_join(key, sizeof(key), folder, "key"), ST_OK);
 	assert_int_equal(chmod(key, 0640), 0);
-	assert_int_equal(recall(), 0);
+	assert_int_equal(cached_blocks(), 0);
 	assert_int_equal(chmod(key, 0600), 0);
-	assert_int_equal(recall(), town.blocks);
+	assert_int_equal(cached_blocks(), town.blocks);
 	free(bytes);
 }
 
-static void what_others_may_write_is_none(void **state)
+static void a_cache_that_others_can_write_is_ignored(void **state)
 {
 	char path[LIMIT_PATH_BYTES], away[LIMIT_PATH_BYTES + 8];
 
-	forget();
-	assert_int_equal(recall(), 0);
+	clear_cache();
+	assert_int_equal(cached_blocks(), 0);
 	assert_int_equal(chmod(folder, 0770), 0);
-	assert_int_equal(recall(), 0);
+	assert_int_equal(cached_blocks(), 0);
 	assert_int_equal(chmod(folder, 0700), 0);
-	assert_int_equal(recall(), town.blocks);
-	find_memory(path);
+	assert_int_equal(cached_blocks(), town.blocks);
+	find_cache(path);
 	assert_int_equal(chmod(path, 0666), 0);
-	assert_int_equal(recall(), 0);
-	assert_int_equal(recall(), town.blocks);
+	assert_int_equal(cached_blocks(), 0);
+	assert_int_equal(cached_blocks(), town.blocks);
 	/* A symbolic link is refused, even to the right file. */
 	(void)snprintf(away, sizeof(away), "%s.away", path);
 	assert_int_equal(rename(path, away), 0);
 	assert_int_equal(symlink(away, path), 0);
-	assert_int_equal(recall(), 0);
+	assert_int_equal(cached_blocks(), 0);
 }
 
 /* Another election's fingerprint is refused, whatever the cache holds. */
-static void whose_election_it_is_is_asked_each_time(void **state)
+static void the_fingerprint_is_always_checked(void **state)
 {
 	const uint8_t other[32] = { 1 };
 	const struct audit_options o = { .fingerprint = other, .memory = folder };
 	struct audit a;
 	FILE *file;
 
-	forget();
-	assert_int_equal(recall(), 0);
+	clear_cache();
+	assert_int_equal(cached_blocks(), 0);
 	file = fmemopen(stage[4].bytes, stage[4].len, "rb");
 	assert_non_null(file);
 	assert_int_equal(audit_run(&a, file, &o), ST_OK);
@@ -307,7 +307,7 @@ static void whose_election_it_is_is_asked_each_time(void **state)
 	assert_int_equal(a.verdict, AUDIT_PROBLEM);
 	assert_int_equal(a.cause, CAUSE_STRANGER);
 	audit_free(&a);
-	assert_int_equal(recall(), town.blocks);
+	assert_int_equal(cached_blocks(), town.blocks);
 }
 
 /* The end of the record that starts at `at`, from its length field. */
@@ -321,7 +321,7 @@ static size_t end_of_record(const uint8_t *bytes, size_t at)
 
 /* Format 2 elections with replaced ballots, changed cards and a cancelled contest. A truncated copy
  * is verified first, and then the whole file. */
-static void what_goes_on_from_a_memory_comes_to_the_same(void **state)
+static void resuming_from_the_cache_gives_the_same_result(void **state)
 {
 	static const char *const FILES[] = { "tests/compat/v2/borough.kalpis",
 	                                     "tests/compat/v2/moot.kalpis" };
@@ -336,7 +336,7 @@ static void what_goes_on_from_a_memory_comes_to_the_same(void **state)
 			if (at < next)
 				continue;
 			next = at + len / CUTS;
-			forget();
+			clear_cache();
 			assert_int_equal(compare(bytes, at), 0);
 			remembered += compare(bytes, len) > 0;
 		}
@@ -346,7 +346,7 @@ static void what_goes_on_from_a_memory_comes_to_the_same(void **state)
 }
 
 /* Hashes each reported transaction with its height and time. */
-static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
+static void on_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
 {
 	const uint64_t place[] = { height, a->head.height, a->head.time_min,
 		                       a->manifest->trustees_len };
@@ -355,11 +355,11 @@ static void hear(void *ctx, const struct audit *a, const struct tx *tx, uint64_t
 	hash_field(ctx, tx->wire, tx->wire_len);
 }
 
-static uint64_t listen(uint8_t heard[static HASH256_BYTES])
+static uint64_t hash_transactions(uint8_t heard[static HASH256_BYTES])
 {
 	struct hash h;
 	const struct audit_options o = {
-		.jobs = JOBS, .memory = folder, .each = hear, .ctx = &h, .hears_again = true,
+		.jobs = JOBS, .memory = folder, .each = on_tx, .ctx = &h, .hears_again = true,
 	};
 	FILE *file = fmemopen(stage[4].bytes, stage[4].len, "rb");
 	uint64_t remembered;
@@ -376,27 +376,27 @@ static uint64_t listen(uint8_t heard[static HASH256_BYTES])
 }
 
 /* The result page needs every transaction, without verifying the ballots again. */
-static void who_wants_to_hear_it_hears_what_was_remembered(void **state)
+static void a_callback_also_gets_cached_transactions(void **state)
 {
 	uint8_t first[HASH256_BYTES], again[HASH256_BYTES];
 
-	forget();
-	assert_int_equal(listen(first), 0);
-	assert_int_equal(listen(again), town.blocks);
+	clear_cache();
+	assert_int_equal(hash_transactions(first), 0);
+	assert_int_equal(hash_transactions(again), town.blocks);
 	assert_memory_equal(first, again, sizeof(first));
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(an_archive_comes_to_the_same_with_every_memory),
-		cmocka_unit_test(a_changed_archive_fails_as_if_nothing_were_remembered),
-		cmocka_unit_test(a_changed_or_cut_memory_is_none),
-		cmocka_unit_test(a_memory_of_somebody_else_is_none),
-		cmocka_unit_test(what_others_may_write_is_none),
-		cmocka_unit_test(whose_election_it_is_is_asked_each_time),
-		cmocka_unit_test(what_goes_on_from_a_memory_comes_to_the_same),
-		cmocka_unit_test(who_wants_to_hear_it_hears_what_was_remembered),
+		cmocka_unit_test(the_cache_never_changes_the_result),
+		cmocka_unit_test(an_altered_archive_fails_despite_the_cache),
+		cmocka_unit_test(an_altered_or_truncated_cache_is_ignored),
+		cmocka_unit_test(another_users_cache_is_ignored),
+		cmocka_unit_test(a_cache_that_others_can_write_is_ignored),
+		cmocka_unit_test(the_fingerprint_is_always_checked),
+		cmocka_unit_test(resuming_from_the_cache_gives_the_same_result),
+		cmocka_unit_test(a_callback_also_gets_cached_transactions),
 	};
 
 	if (crypto_init() != ST_OK)

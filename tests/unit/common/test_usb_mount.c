@@ -1,6 +1,6 @@
 /*
- * test_place.c: finding the election's USB drive ("stick") among the mounted media. The red drive
- * with the spare key is not mistaken for it.
+ * test_usb_mount.c: finding the election's USB drive ("stick") among the mounted media. The red
+ * drive with the spare key is not mistaken for it.
  */
 #include "common/base/file.h"
 #include "common/desk/usb_mount.h"
@@ -32,13 +32,13 @@ static void the_only_medium_is_taken(void **state)
 	assert_string_equal(found, "/run/media/anna/My stick");
 }
 
-static void of_two_none_is_taken(void **state)
+static void two_media_are_ambiguous(void **state)
 {
 	assert_int_equal(find(LINE("/media/a/ONE") LINE("/media/a/TWO")), ST_CONFLICT);
 	assert_string_equal(found, "");
 }
 
-static void disks_are_no_sticks(void **state)
+static void fixed_disks_are_ignored(void **state)
 {
 	assert_int_equal(find(LINE("/") LINE("/mnt") LINE("/mediathek/x")), ST_NOT_FOUND);
 	assert_int_equal(find(""), ST_NOT_FOUND);
@@ -52,7 +52,7 @@ static void device(const char *name, const char *text)
 	                 ST_OK);
 }
 
-static void a_stick_that_nobody_has_opened_is_seen(void **state)
+static void an_unmounted_stick_is_found(void **state)
 {
 	static const char *const folders[] = { "sys", "usb", "usb/sdb", "usb/sdb/sdb1", "usb/sda",
 	                                       "usb/sda/sda1" };
@@ -80,7 +80,7 @@ static void a_stick_that_nobody_has_opened_is_seen(void **state)
 	scratch_remove();
 }
 
-static void a_stick_that_stays_in_has_not_come_back(void **state)
+static void a_stick_must_be_removed_before_it_returns(void **state)
 {
 	assert_int_equal(file_make_folder(scratch_path("kalpis"), FILE_PUBLIC), ST_OK);
 	assert_int_equal(usb_mount_return(scratch_path(""), "kalpis", NONE, 0), ST_TIMEOUT);
@@ -120,10 +120,10 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_only_medium_is_taken),
-		cmocka_unit_test(of_two_none_is_taken),
-		cmocka_unit_test(disks_are_no_sticks),
-		cmocka_unit_test(a_stick_that_nobody_has_opened_is_seen),
-		cmocka_unit_test(a_stick_that_stays_in_has_not_come_back),
+		cmocka_unit_test(two_media_are_ambiguous),
+		cmocka_unit_test(fixed_disks_are_ignored),
+		cmocka_unit_test(an_unmounted_stick_is_found),
+		cmocka_unit_test(a_stick_must_be_removed_before_it_returns),
 		cmocka_unit_test(an_empty_stick_is_noticed_as_well),
 	};
 

@@ -1,5 +1,5 @@
 /*
- * test_cleaner.c: no accidental key press freezes a kiosk's screen or suspends its machine.
+ * test_stray_keys.c: no accidental key press freezes a kiosk's screen or suspends its machine.
  */
 #include "common/base/file.h"
 #include "tests/unit/lib/test.h"

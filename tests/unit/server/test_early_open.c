@@ -1,5 +1,5 @@
 /*
- * test_hours.c: a node holds an `open` that trustees signed early until the opening time, and
+ * test_early_open.c: a node holds an `open` that trustees signed early until the opening time, and
  * discards it if the election has changed (protocol.md 7.6).
  *
  * The clock, the network and the signer are faked with --wrap.
@@ -89,14 +89,14 @@ static bool keep(const struct town_tx *tx)
 	return hours_keep(n, &f, true);
 }
 
-static void look(void)
+static void tick(void)
 {
 	now_ms += 10000;
 	hours_look(n, now_ms);
 }
 
 /* Has the node submitted tx to its own verification queue? */
-static bool is_brought(const struct town_tx *tx)
+static bool is_submitted(const struct town_tx *tx)
 {
 	struct facts f;
 
@@ -104,7 +104,7 @@ static bool is_brought(const struct town_tx *tx)
 	return intake_put(n->intake, INTAKE_OWN, &f) == ST_DUPLICATE;
 }
 
-static void it_waits_for_its_hour_also_over_a_restart(void **state)
+static void it_waits_for_the_opening_time_across_a_restart(void **state)
 {
 	struct town_tx open;
 
@@ -114,15 +114,15 @@ static void it_waits_for_its_hour_also_over_a_restart(void **state)
 	assert_true(keep(&open));
 	assert_true(is_file(HOURS_WAITS));
 	t->minutes = OPENS - 1;
-	look();
+	tick();
 	assert_int_equal(n->open.len, open.len);
 	hours_free(n);                       /* simulates a restart */
 	memset(&n->open, 0, sizeof(n->open));
 	t->minutes = OPENS;
-	look();
-	assert_true(is_brought(&open));
+	tick();
+	assert_true(is_submitted(&open));
 	town_block_one(t, open);
-	look();
+	tick();
 	assert_false(is_file(HOURS_WAITS));
 	assert_false(is_file(HOURS_VOID));
 	end();
@@ -147,7 +147,7 @@ static void it_opens_no_other_roll(void **state)
 	open = town_cosign(t, body, len, 0x3);
 	assert_int_equal(town_try(t, &open), ST_ROLL);   /* refused at once, not at the opening time */
 	assert_true(keep(&open));
-	look();
+	tick();
 	assert_int_equal(n->open.len, 0);
 	assert_false(is_file(HOURS_WAITS));
 	assert_true(is_file(HOURS_VOID));
@@ -175,7 +175,7 @@ static void in_format_2_it_is_refused(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(it_waits_for_its_hour_also_over_a_restart),
+		cmocka_unit_test(it_waits_for_the_opening_time_across_a_restart),
 		cmocka_unit_test(it_opens_no_other_roll),
 		cmocka_unit_test(in_format_2_it_is_refused),
 	};

@@ -1,5 +1,5 @@
 /*
- * test_booth_ahead.c: a kiosk precomputes a ballot's proof while the voter reads
+ * test_booth_precompute.c: a kiosk precomputes a ballot's proof while the voter reads
  * (protocol-ballotproof.md 7.4).
  */
 #include "crypto/mem.h"
@@ -17,7 +17,7 @@ static bool has_nothing_ahead(void)
 }
 
 /* protocol-ballotproof.md 7.4 */
-static void a_ballot_is_prepared_while_its_voter_reads_and_serves_nobody_else(void **state)
+static void precomputation_serves_only_one_ballot(void **state)
 {
 	booths_make(&b, "ahead", "never", 3);
 	booths_up(&b);
@@ -41,7 +41,7 @@ static void a_ballot_is_prepared_while_its_voter_reads_and_serves_nobody_else(vo
 	booths_free(&b);
 }
 
-static void what_was_prepared_makes_ballots_that_count(void **state)
+static void precomputed_ballots_are_counted(void **state)
 {
 	booths_make(&b, "ahead-cast", "last", 3);
 	booths_up(&b);
@@ -67,7 +67,7 @@ static void what_was_prepared_makes_ballots_that_count(void **state)
 	booths_free(&b);
 }
 
-static void who_leaves_the_kiosk_alone_leaves_nothing_ahead(void **state)
+static void an_abandoned_session_wipes_its_precomputation(void **state)
 {
 	booths_make(&b, "ahead-idle", "never", 3);
 	booths_up(&b);
@@ -83,9 +83,9 @@ static void who_leaves_the_kiosk_alone_leaves_nothing_ahead(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_ballot_is_prepared_while_its_voter_reads_and_serves_nobody_else),
-		cmocka_unit_test(what_was_prepared_makes_ballots_that_count),
-		cmocka_unit_test(who_leaves_the_kiosk_alone_leaves_nothing_ahead),
+		cmocka_unit_test(precomputation_serves_only_one_ballot),
+		cmocka_unit_test(precomputed_ballots_are_counted),
+		cmocka_unit_test(an_abandoned_session_wipes_its_precomputation),
 	};
 
 	return cmocka_run_group_tests(tests, booths_begin, booths_end);

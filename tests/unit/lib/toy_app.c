@@ -1,7 +1,7 @@
 /*
- * scribe.c: an ABCI application that counts items and checks the order of calls (scribe.h).
+ * toy_app.c: an ABCI application that counts items and checks the order of calls (toy_app.h).
  */
-#include "tests/unit/lib/scribe.h"
+#include "tests/unit/lib/toy_app.h"
 
 #include "common/base/reader.h"
 #include "common/base/writer.h"
@@ -12,7 +12,7 @@
 
 enum { ITEM_BYTES = 4 };
 
-void scribe_wake(struct scribe *s, int folder, const char *name)
+void toy_app_start(struct toy_app *s, int folder, const char *name)
 {
 	struct fault fault;
 
@@ -20,13 +20,13 @@ void scribe_wake(struct scribe *s, int folder, const char *name)
 	must_ok(socket_open(&s->socket, folder, name, &fault));
 }
 
-void scribe_sleep(struct scribe *s)
+void toy_app_stop(struct toy_app *s)
 {
 	socket_close(s->socket);
 	s->socket = NULL;
 }
 
-void scribe_forget(struct scribe *s)
+void toy_app_forget(struct toy_app *s)
 {
 	s->height = 0;
 	s->items = 0;
@@ -34,14 +34,14 @@ void scribe_forget(struct scribe *s)
 
 /* --- the rules -------------------------------------------------------------------------------- */
 
-static void demand(struct scribe *s, bool what, const char *otherwise)
+static void demand(struct toy_app *s, bool what, const char *otherwise)
 {
 	if (!what && s->wrong == NULL)
 		s->wrong = otherwise;
 }
 
 /* *item: 0 when there is none. */
-static bool read_item(const struct scribe *s, const struct abci_request *r, uint32_t *item)
+static bool read_item(const struct toy_app *s, const struct abci_request *r, uint32_t *item)
 {
 	struct reader in;
 
@@ -53,7 +53,7 @@ static bool read_item(const struct scribe *s, const struct abci_request *r, uint
 	       *item == s->items + 1;
 }
 
-static void finalize(struct scribe *s, const struct abci_request *r)
+static void finalize(struct toy_app *s, const struct abci_request *r)
 {
 	uint32_t item;
 
@@ -61,13 +61,13 @@ static void finalize(struct scribe *s, const struct abci_request *r)
 	demand(s, !s->is_decided, "a block before the last one was committed");
 	demand(s, (uint64_t)r->height == s->height + 1, "a block that does not follow");
 	demand(s, read_item(s, r, &item), "a block that was not accepted");
-	must(r->height > 0 && r->height < SCRIBE_HEIGHTS);
+	must(r->height > 0 && r->height < TOY_APP_HEIGHTS);
 	demand(s, s->at[r->height] == 0 || s->at[r->height] == item + 1, "two blocks of one height");
 	s->is_decided = true;
 	s->decided = item;
 }
 
-static void commit(struct scribe *s)
+static void commit(struct toy_app *s)
 {
 	demand(s, s->is_decided, "a commit of nothing");
 	s->is_decided = false;
@@ -77,7 +77,7 @@ static void commit(struct scribe *s)
 		s->items = s->decided;
 }
 
-static bool accepts(struct scribe *s, const struct abci_request *r)
+static bool accepts(struct toy_app *s, const struct abci_request *r)
 {
 	uint32_t item;
 
@@ -88,7 +88,7 @@ static bool accepts(struct scribe *s, const struct abci_request *r)
 
 /* --- answers ---------------------------------------------------------------------------------- */
 
-static void answer(struct scribe *s, const struct socket_call *call)
+static void answer(struct toy_app *s, const struct socket_call *call)
 {
 	const struct abci_request *r = &call->request;
 	struct abci_response out = { .kind = r->kind, .txs = r->txs };
@@ -119,7 +119,7 @@ static void answer(struct scribe *s, const struct socket_call *call)
 	(void)socket_answer(s->socket, call->from, &out);   /* the client may have gone */
 }
 
-bool scribe_turn(struct scribe *s, int wait_ms)
+bool toy_app_turn(struct toy_app *s, int wait_ms)
 {
 	struct pollfd p = { .fd = socket_fd(s->socket), .events = POLLIN };
 	struct socket_call call;
@@ -136,7 +136,7 @@ bool scribe_turn(struct scribe *s, int wait_ms)
 	return true;
 }
 
-void scribe_release(struct scribe *s)
+void toy_app_release(struct toy_app *s)
 {
 	if (s->is_held)
 		answer(s, &s->held);

@@ -1,7 +1,7 @@
 /*
- * sitter.c: simulates a voter's input, and carries out the session's effects (sitter.h).
+ * ui_sim.c: simulates a voter's input, and carries out the session's effects (ui_sim.h).
  */
-#include "tests/unit/lib/sitter.h"
+#include "tests/unit/lib/ui_sim.h"
 
 #include "crypto/mem.h"
 
@@ -10,15 +10,15 @@
 
 enum { BEAT_MS = 50 };
 
-bool sitter_make(struct sitter *p)
+bool ui_sim_make(struct ui_sim *p)
 {
-	*p = (struct sitter){ .now = 1000 };
+	*p = (struct ui_sim){ .now = 1000 };
 	p->s = mem_secret_alloc(sizeof(*p->s));
 	p->h = mem_secret_alloc(sizeof(*p->h));
 	return p->s != NULL && p->h != NULL;
 }
 
-void sitter_free(struct sitter *p)
+void ui_sim_free(struct ui_sim *p)
 {
 	mem_secret_free(p->s);
 	mem_secret_free(p->h);
@@ -26,7 +26,7 @@ void sitter_free(struct sitter *p)
 
 /* --- the fake election ------------------------------------------------------------------------ */
 
-static struct session_event answer(struct sitter *p, unsigned int effects)
+static struct session_event answer(struct ui_sim *p, unsigned int effects)
 {
 	static const uint8_t tracker[32] = { 31, 41, 59, 26, 53, 58, 97, 93, 23, 84 };
 	static struct session_found found;
@@ -47,7 +47,7 @@ static struct session_event answer(struct sitter *p, unsigned int effects)
 	return (struct session_event){ .kind = EV_CAST };
 }
 
-void sitter_step(struct sitter *p, struct session_event ev)
+void ui_sim_step(struct ui_sim *p, struct session_event ev)
 {
 	const unsigned int asks = EFFECT_LOOKUP | EFFECT_OLD | EFFECT_LOCK | EFFECT_CAST | EFFECT_TEST;
 	unsigned int effects;
@@ -69,7 +69,7 @@ void sitter_step(struct sitter *p, struct session_event ev)
 	(void)controller_show(p->h, p->s, p->now);
 }
 
-void sitter_begin(struct sitter *p, struct manifest *m, uint16_t columns, uint16_t rows,
+void ui_sim_begin(struct ui_sim *p, struct manifest *m, uint16_t columns, uint16_t rows,
                   bool has_start)
 {
 	const struct session_config c = {
@@ -88,24 +88,24 @@ void sitter_begin(struct sitter *p, struct manifest *m, uint16_t columns, uint16
 	p->h->rows = rows;
 	session_init(p->s, &c);
 	p->s->now_ms = p->now;
-	sitter_step(p, (struct session_event){ .kind = EV_SERVICE, .number = SERVICE_READY });
+	ui_sim_step(p, (struct session_event){ .kind = EV_SERVICE, .number = SERVICE_READY });
 }
 
 /* --- keys ------------------------------------------------------------------------------------ */
 
-static void take(struct sitter *p, enum controller_result wish, const struct session_event *ev)
+static void take(struct ui_sim *p, enum controller_result wish, const struct session_event *ev)
 {
 	struct session_event next;
 
 	while (wish != CONTROLLER_NOTHING) {
 		if (wish == CONTROLLER_EVENT)
-			sitter_step(p, *ev);
+			ui_sim_step(p, *ev);
 		wish = controller_wait(p->h, p->s, p->now, &next);
 		ev = &next;
 	}
 }
 
-void sitter_wait(struct sitter *p, uint64_t ms)
+void ui_sim_wait(struct ui_sim *p, uint64_t ms)
 {
 	uint64_t until = p->now + ms;
 	struct session_event ev;
@@ -125,7 +125,7 @@ void sitter_wait(struct sitter *p, uint64_t ms)
 	}
 }
 
-static void feel(struct sitter *p, const struct press *key)
+static void send_press(struct ui_sim *p, const struct press *key)
 {
 	struct session_event ev;
 
@@ -133,19 +133,19 @@ static void feel(struct sitter *p, const struct press *key)
 		take(p, controller_press(p->h, p->s, key, p->now, &ev), &ev);
 }
 
-void sitter_press(struct sitter *p, uint64_t wait_ms, enum press_kind kind, char c)
+void ui_sim_press(struct ui_sim *p, uint64_t wait_ms, enum press_kind kind, char c)
 {
-	sitter_wait(p, wait_ms);
-	feel(p, &(struct press){ .kind = kind, .c = c });
+	ui_sim_wait(p, wait_ms);
+	send_press(p, &(struct press){ .kind = kind, .c = c });
 }
 
-void sitter_type(struct sitter *p, const char *text)
+void ui_sim_type(struct ui_sim *p, const char *text)
 {
 	for (; *text != '\0'; text++)
-		sitter_press(p, 1, PRESS_CHAR, *text);
+		ui_sim_press(p, 1, PRESS_CHAR, *text);
 }
 
-void sitter_code(const struct sitter *p, char out[static 32])
+void ui_sim_code(const struct ui_sim *p, char out[static 32])
 {
 	struct credential_code code;
 
@@ -157,25 +157,25 @@ void sitter_code(const struct sitter *p, char out[static 32])
 	credential_code_format(out, &code);
 }
 
-void sitter_enter(struct sitter *p)
+void ui_sim_enter(struct ui_sim *p)
 {
 	char text[32];
 
 	if (p->s->at == AT_START)
-		sitter_step(p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_START });
-	sitter_code(p, text);
-	sitter_type(p, text);
-	sitter_press(p, 1, PRESS_ENTER, 0);
-	sitter_press(p, SITTER_REST_MS, PRESS_ENTER, 0);
-	sitter_wait(p, PACE_HELD_MS);
+		ui_sim_step(p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_START });
+	ui_sim_code(p, text);
+	ui_sim_type(p, text);
+	ui_sim_press(p, 1, PRESS_ENTER, 0);
+	ui_sim_press(p, UI_SIM_REST_MS, PRESS_ENTER, 0);
+	ui_sim_wait(p, PACE_HELD_MS);
 	/* A long introduction has several pages. */
 	for (unsigned int page = 0; p->s->at == AT_BALLOT && page < 100; page++)
-		sitter_press(p, 1000, PRESS_ENTER, 0);
+		ui_sim_press(p, 1000, PRESS_ENTER, 0);
 	if (p->s->at != AT_CONTEST)
 		abort();
 }
 
-static const struct draw_target *target_of(const struct sitter *p, uint16_t item, bool on_minus)
+static const struct draw_target *target_of(const struct ui_sim *p, uint16_t item, bool on_minus)
 {
 	for (uint16_t i = 0; i < p->h->at.targets_len; i++)
 		if (p->h->at.target[i].item == item && p->h->at.target[i].on_minus == on_minus)
@@ -183,7 +183,7 @@ static const struct draw_target *target_of(const struct sitter *p, uint16_t item
 	return NULL;
 }
 
-void sitter_touch(struct sitter *p, uint16_t item, bool on_minus)
+void ui_sim_touch(struct ui_sim *p, uint16_t item, bool on_minus)
 {
 	const struct draw_target *t = target_of(p, item, on_minus);
 	struct press key = { .kind = PRESS_TOUCH };
@@ -192,16 +192,16 @@ void sitter_touch(struct sitter *p, uint16_t item, bool on_minus)
 		return;
 	key.row = t->row;
 	key.column = (uint16_t)(t->column + 1);
-	sitter_wait(p, SITTER_REST_MS);
-	feel(p, &key);
-	sitter_wait(p, BEAT_MS);
+	ui_sim_wait(p, UI_SIM_REST_MS);
+	send_press(p, &key);
+	ui_sim_wait(p, BEAT_MS);
 	key.kind = PRESS_RELEASE;
-	feel(p, &key);
+	send_press(p, &key);
 }
 
 /* --- queries ---------------------------------------------------------------------------------- */
 
-struct menu_item sitter_focus(const struct sitter *p)
+struct menu_item ui_sim_focus(const struct ui_sim *p)
 {
 	struct menu m;
 
@@ -209,7 +209,7 @@ struct menu_item sitter_focus(const struct sitter *p)
 	return m.len == 0 ? (struct menu_item){ .kind = MENU_ASK } : m.item[session_focus(p->s)];
 }
 
-uint16_t sitter_find(const struct sitter *p, enum session_command c)
+uint16_t ui_sim_find(const struct ui_sim *p, enum session_command c)
 {
 	struct menu m;
 	uint16_t i = 0;

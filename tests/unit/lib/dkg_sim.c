@@ -1,7 +1,7 @@
 /*
- * rites.c: applies and undoes the blocks of a key ceremony (rites.h).
+ * dkg_sim.c: applies and undoes the blocks of a key ceremony (dkg_sim.h).
  */
-#include "tests/unit/lib/rites.h"
+#include "tests/unit/lib/dkg_sim.h"
 
 #include "common/rules/state.h"
 #include "tests/unit/lib/test.h"
@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-void rites_new(struct rites *w, struct town *town)
+void dkg_sim_new(struct dkg_sim *w, struct town *town)
 {
 	memset(w, 0, sizeof(*w));
 	w->town = town;
@@ -17,52 +17,52 @@ void rites_new(struct rites *w, struct town *town)
 	assert_non_null(w->body);
 }
 
-void rites_free(struct rites *w)
+void dkg_sim_free(struct dkg_sim *w)
 {
 	free(w->body);
 	w->body = NULL;
 }
 
-struct rites_mark rites_here(const struct rites *w)
+struct dkg_sim_mark dkg_sim_save(const struct dkg_sim *w)
 {
-	return (struct rites_mark){ .height = election_height(w->town->e),
-	                            .minutes = w->town->minutes, .story_len = w->story_len };
+	return (struct dkg_sim_mark){ .height = election_height(w->town->e),
+	                              .minutes = w->town->minutes, .trace_len = w->trace_len };
 }
 
-void rites_back(struct rites *w, const struct rites_mark *to)
+void dkg_sim_undo(struct dkg_sim *w, const struct dkg_sim_mark *to)
 {
 	while (election_height(w->town->e) > to->height)
 		assert_int_equal(election_pop(w->town->e), ST_OK);
 	w->town->minutes = to->minutes;
-	w->story_len = to->story_len;
-	w->story[w->story_len] = '\0';
+	w->trace_len = to->trace_len;
+	w->trace[w->trace_len] = '\0';
 }
 
-void rites_tell(struct rites *w, const char *format, ...)
+void dkg_sim_trace(struct dkg_sim *w, const char *format, ...)
 {
-	size_t room = sizeof(w->story) - w->story_len;
+	size_t room = sizeof(w->trace) - w->trace_len;
 	va_list args;
 	int len;
 
 	va_start(args, format);
-	len = vsnprintf(w->story + w->story_len, room, format, args);
+	len = vsnprintf(w->trace + w->trace_len, room, format, args);
 	va_end(args);
 	assert_true(len >= 0 && (size_t)len < room);
-	w->story_len += (size_t)len;
+	w->trace_len += (size_t)len;
 }
 
-struct rites_move rites_move(struct town_tx tx)
+struct dkg_sim_move dkg_sim_move(struct town_tx tx)
 {
-	return (struct rites_move){ .tx = tx };
+	return (struct dkg_sim_move){ .tx = tx };
 }
 
-void rites_move_free(struct rites_move *m)
+void dkg_sim_move_free(struct dkg_sim_move *m)
 {
 	town_tx_free(&m->tx);
 }
 
 /* Caches the verdict for each snapshot, because a transaction is tried in many combinations. */
-static enum status check(const struct election *e, struct rites_move *m, struct tx *out)
+static enum status check(const struct election *e, struct dkg_sim_move *m, struct tx *out)
 {
 	enum status st = tx_decode(out, m->tx.wire, m->tx.len);
 
@@ -73,7 +73,7 @@ static enum status check(const struct election *e, struct rites_move *m, struct 
 	return m->checked;
 }
 
-enum status rites_play(struct rites *w, struct rites_move *const *moves, size_t len)
+enum status dkg_sim_play(struct dkg_sim *w, struct dkg_sim_move *const *moves, size_t len)
 {
 	struct chain_candidate c[LIMIT_TRUSTEES];
 	struct election *e = w->town->e;
@@ -103,11 +103,11 @@ enum status rites_play(struct rites *w, struct rites_move *const *moves, size_t 
 	return ST_OK;
 }
 
-enum status rites_play_one(struct rites *w, struct town_tx tx)
+enum status dkg_sim_play_one(struct dkg_sim *w, struct town_tx tx)
 {
-	struct rites_move m = rites_move(tx), *moves[] = { &m };
-	enum status st = rites_play(w, moves, 1);
+	struct dkg_sim_move m = dkg_sim_move(tx), *moves[] = { &m };
+	enum status st = dkg_sim_play(w, moves, 1);
 
-	rites_move_free(&m);
+	dkg_sim_move_free(&m);
 	return st;
 }
