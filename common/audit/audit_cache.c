@@ -112,6 +112,7 @@ static void marshal_quorums(struct marshal *t, uint8_t (**hashes)[HASH256_BYTES]
  * needs the election's state as it was at each transaction. */
 static bool may_cache(const struct reading *r)
 {
+	/* hears_again: also report cached blocks. */
 	return r->o->memory != NULL && !manifest_is_belenios(r->a->manifest) &&
 	       (r->o->each == NULL || r->o->hears_belenios || r->o->hears_again);
 }
@@ -163,8 +164,9 @@ void audit_cache_save(struct reading *r)
 	};
 	struct cache *m = &r->memory;
 
+	/* memory: the verification cache. */
 	if (!may_cache(r) || readahead_fresh(r->in) < r->o->memory_least ||
-	    !election_is_lasting(a->election) ||
+	    !election_is_lasting(a->election) ||   /* lasting: may be cached */
 	    cache_begin(m, r->o->memory, CACHE_OF_ARCHIVE, a->manifest->election_id) != ST_OK)
 		return;
 	readahead_blocks(r->in, p.hash);

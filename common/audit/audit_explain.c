@@ -17,7 +17,7 @@ const char *audit_cause_name(enum audit_cause cause)
 		return "no-archive";
 	case CAUSE_UNKNOWN:
 		return "unknown-rules";
-	case CAUSE_STRANGER:
+	case CAUSE_STRANGER:   /* another election's archive */
 		return "another-election";
 	case CAUSE_DEFINITION:
 		return "definition";
@@ -38,7 +38,7 @@ static enum status no_archive(struct fault *fault, const struct audit *a, const 
 	(void)fault_set(fault, ST_FORMAT, "%s: this is not an election archive%s%s", path,
 	                a->guise == NULL ? "" : ": ", a->guise == NULL ? "" : fault_word(a->guise->is));
 	fault_why(fault, "Nothing was checked.");
-	if (a->guise != NULL)
+	if (a->guise != NULL)   /* guise: the file's actual type */
 		fault_next(fault, "%s", fault_word(a->guise->next));
 	else
 		fault_next(fault, "Give the file election.kalpis, from the election's page or from a "

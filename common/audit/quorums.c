@@ -2,7 +2,7 @@
  * signature verification. */
 #include "common/audit/quorums.h"
 
-#include "common/belenios/crew.h"
+#include "common/belenios/crew.h"   /* crew: worker threads */
 #include "crypto/mem.h"
 #include "crypto/sign_many.h"
 

@@ -8,7 +8,7 @@
 
 #include "common/audit/bundle.h"
 #include "common/base/alloc.h"
-#include "common/belenios/crew.h"
+#include "common/belenios/crew.h"   /* crew: worker threads */
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 

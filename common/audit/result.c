@@ -25,7 +25,7 @@ static void read_groups(struct result *r)
 		g->index = i;
 		g->tally = &t->groups[i];
 		g->ways = view_make(g->view, r->election, r->sum.live, i);
-		g->may_tell = g->ways > 0 ? g->view[0].is_told :
+		g->may_tell = g->ways > 0 ? g->view[0].is_told :   /* way: unweighted or weighted */
 		                            view_shows_size(r->election, r->sum.live, i);
 		g->state = g->tally->called_off ? RESULT_CALLED_OFF :
 		           g->tally->withheld ? RESULT_WITHHELD : RESULT_COMPLETE;
@@ -312,7 +312,7 @@ static enum status make_contest(struct result *r, uint16_t index)
 	c->result = r;
 	c->contest = &r->manifest->contests[index];
 	c->index = index;
-	election_passed_over(r->election, index, c->is_passed_over);
+	election_passed_over(r->election, index, c->is_passed_over);   /* withdrawn or unnamed */
 	add_up(r, c);
 	if ((st = allocate(c)) != ST_OK)
 		return st;

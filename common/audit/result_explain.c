@@ -198,7 +198,7 @@ static void explain_ballot_quorum(const struct result_sentences *to, const struc
 static void explain_weight_quorum(const struct result_sentences *to, const struct result_contest *c,
                                   const char *tag)
 {
-	const struct view *v = &c->view[c->ways - 1];
+	const struct view *v = &c->view[c->ways - 1];   /* way: unweighted or weighted */
 	char text[DIGITS_TEXT];
 
 	say(to, "quorum-weight", c->quorum_weight.reached < c->quorum_weight.needed ?

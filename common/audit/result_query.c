@@ -10,7 +10,7 @@
 
 uint64_t result_votes(const struct result_contest *c, unsigned int way, uint16_t option)
 {
-	return c->view[way].counts[view_first(c->contest) + option];
+	return c->view[way].counts[view_first(c->contest) + option];   /* way: unweighted or weighted */
 }
 
 uint16_t result_order(const struct result_contest *c, unsigned int way,

@@ -18,7 +18,7 @@ bool result_has_rules(const struct result_contest *c)
 
 bool result_rules_apply_lots(const struct result_contest *c)
 {
-	return result_has_rules(c) && c->ways < 2;
+	return result_has_rules(c) && c->ways < 2;   /* way: unweighted or weighted */
 }
 
 /* Runs the allocation again, breaking ties in favour of the options drawn by lot.  drawn[i] is the

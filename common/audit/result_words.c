@@ -222,7 +222,7 @@ const char *result_labelled_name(char out[static RESULT_TEXT], const struct resu
 static uint16_t find_most(const struct result_contest *c, unsigned int way,
                           uint16_t out[static LIMIT_OPTIONS])
 {
-	uint16_t len = result_order(c, way, out), most = 0;
+	uint16_t len = result_order(c, way, out), most = 0;   /* way: unweighted or weighted */
 
 	while (most < len && result_votes(c, way, out[most]) > 0 &&
 	       result_votes(c, way, out[most]) == result_votes(c, way, out[0]))

@@ -108,7 +108,7 @@ const char *risk_why_unknown(const struct result_contest *c)
 {
 	if (c->state == RESULT_CALLED_OFF)
 		return WORDS("This contest was called off.");
-	if (c->ways == 0)
+	if (c->ways == 0)   /* way: unweighted or weighted */
 		return WORDS("There is no overall result.");
 	if (manifest_is_ranked(c->contest))
 		return WORDS("A ranked vote has no single margin.");

@@ -158,7 +158,7 @@ bool rounds_make(struct rounds *out, const struct election *e, uint16_t contest)
 	if (piles == NULL)
 		return false;
 	*out = (struct rounds){ .contest = c };
-	election_passed_over(e, contest, withdrawn);
+	election_passed_over(e, contest, withdrawn);   /* withdrawn or unnamed */
 	seed = election_lot_seed(e, &seed_len);
 	rule.lot = (struct stv_lot){ m->election_id, seed, seed_len, contest };
 	stv_count(&out->count, &rule, piles, piles_len);

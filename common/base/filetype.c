@@ -52,7 +52,7 @@ static const struct filetype AS_TEXT = {
 static const struct {
 	const char *begins;
 	size_t len;
-	const struct filetype *guise;
+	const struct filetype *guise;   /* guise: the file's actual type */
 } BEGINNINGS[] = {
 	{ "\x1f\x8b", 2, &PACKED },               /* gzip */
 	{ "BZh", 3, &PACKED },

@@ -15,7 +15,7 @@
 enum { CREW_THREADS_MAX = 64, CREW_NOTE_BYTES = 160 };
 
 /* Describes a failure, for the caller to report. */
-struct crew_note {
+struct crew_note {   /* crew: worker threads */
 	size_t index;
 	int check;
 	enum status st;

@@ -68,6 +68,7 @@ static bool has_equal_certs(const struct bel_trustees *t, const struct group *g,
 	return false;
 }
 
+/* twins: duplicate trustees. */
 enum status bel_twins_check(const struct bel_trustees *t, const struct bel_election *e,
                             size_t *wrong)
 {

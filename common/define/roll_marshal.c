@@ -32,6 +32,7 @@ static void write_cards(const struct roll *r, struct marshal *t)
 	free(all.cards_at);
 }
 
+/* pass: serialise or load. */
 void roll_pass(struct roll **r, const struct manifest *m, struct marshal *t)
 {
 	struct roll *x = *r;

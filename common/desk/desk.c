@@ -2,7 +2,7 @@
  * desk.c: loads an election from the USB drive and the laptop's copy, verifies its chain, and
  * discards the workflow files that the chain has made obsolete.
  */
-#include "common/desk/desk.h"
+#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/file.h"
 #include "common/base/reader.h"
@@ -161,7 +161,7 @@ static enum status check_chain(struct desk *d, const struct stick_chain *c, bool
 	struct chronicle day = { .cast = 0 };
 	const struct audit_options o = {
 		.fingerprint = d->manifest->election_id, .each = record_tx, .ctx = &day,
-		.hears_again = true,
+		.hears_again = true,   /* hears_again: also report cached blocks */
 	};
 	struct audit a;
 	enum status st = office_archive_with(&a, c->path, &o, fault);

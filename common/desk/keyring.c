@@ -1,7 +1,7 @@
 /*
  * keyring.c: finds and unlocks an official's key on this laptop or on the spare USB drive.
  */
-#include "common/desk/keyring.h"
+#include "common/desk/keyring.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/clock.h"
 #include "common/base/file.h"

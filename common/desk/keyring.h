@@ -7,7 +7,7 @@
 #ifndef KALPIS_DESK_KEYRING_H
 #define KALPIS_DESK_KEYRING_H
 
-#include "common/desk/workflow.h"
+#include "common/desk/workflow.h"   /* struct desk: the USB workflow's state */
 #include "common/wire/keyfile.h"
 
 struct keyring {

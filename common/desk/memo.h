@@ -8,7 +8,7 @@
 #ifndef KALPIS_DESK_MEMO_H
 #define KALPIS_DESK_MEMO_H
 
-#include "common/desk/desk.h"
+#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
 
 /* Marks all withdrawn files for deletion.  Called when the drive is read. */
 void memo_apply(struct desk *d);

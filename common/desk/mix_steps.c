@@ -4,7 +4,7 @@
  *
  * Invariant: only verified steps are applied, and desk_undo_mixes undoes all of them.
  */
-#include "common/desk/desk.h"
+#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/alloc.h"
 #include "common/rules/mixing.h"

@@ -2,7 +2,7 @@
  * motion.c: reads officials' ad hoc proposals ("motions") from the USB drive, and determines whose
  * signatures they still need.
  */
-#include "common/desk/motion.h"
+#include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
 
 #include "common/ledger/amend.h"
 

@@ -11,7 +11,7 @@
 #ifndef KALPIS_DESK_MOTION_H
 #define KALPIS_DESK_MOTION_H
 
-#include "common/desk/desk.h"
+#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
 
 /* Decodes the proposal in this file.  Returns true if the chain would accept it, the officials'
  * signatures on it are valid and include the registrar's where that is required, and it has not yet

@@ -306,7 +306,7 @@ void pages_result(const struct election *e)
 	}
 	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
 		for (uint16_t g = 0; g < c->groups_len; g++)
-			for (unsigned int w = 0; w < c->groups[g].ways; w++)
+			for (unsigned int w = 0; w < c->groups[g].ways; w++)   /* way: unweighted or weighted */
 				show_view(c, c->groups_len == 1 ? &c->view[w] : &c->groups[g].view[w], l);
 		result_notices(&lines, c, l);
 		result_explain_rules(&lines, c, l);

@@ -5,7 +5,7 @@
 #ifndef KALPIS_DESK_PAGES_H
 #define KALPIS_DESK_PAGES_H
 
-#include "common/desk/desk.h"
+#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
 
 /* Shows the rules, and then the ballot in each language, one page at a time.  ST_DENIED: the user
  * gave up. */

@@ -3,7 +3,7 @@
  */
 #include "common/desk/pick_election.h"
 
-#include "common/desk/workflow.h"
+#include "common/desk/workflow.h"   /* struct desk: the USB workflow's state */
 #include "common/base/file.h"
 #include "common/desk/talk.h"
 

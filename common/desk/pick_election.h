@@ -4,7 +4,7 @@
 #ifndef KALPIS_DESK_PICK_ELECTION_H
 #define KALPIS_DESK_PICK_ELECTION_H
 
-#include "common/desk/desk.h"
+#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
 
 /* Picks an election on the drive at root.  If there are several and this laptop knows exactly one,
  * picks that; otherwise asks.  Returns ST_NOT_FOUND if there is none, ST_DENIED if the user

@@ -9,7 +9,7 @@
 #ifndef KALPIS_DESK_REMIX_H
 #define KALPIS_DESK_REMIX_H
 
-#include "common/desk/desk.h"
+#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
 
 /* Finds the next proposal, from file index *at on, that awaits this trustee's approval.  Finds none
  * once any proposal has all the approvals that it needs.  *out points into d. */

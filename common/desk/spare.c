@@ -3,7 +3,7 @@
  * made with the key, tested once the election key exists, and restored if the laptop is lost.  The
  * interface is in keyring.h.
  */
-#include "common/desk/keyring.h"
+#include "common/desk/keyring.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/file.h"
 #include "common/desk/answer.h"

@@ -2,7 +2,7 @@
  * turn.c: determines whose turn it is in the guided workflow, from the chain and the files on the
  * USB drive.  The interface is in desk.h.
  */
-#include "common/desk/desk.h"
+#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
 #include "common/desk/remix.h"

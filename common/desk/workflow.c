@@ -2,7 +2,7 @@
  * workflow.c: finds the USB drive, the chain and the user, and writes changes back at the end.  The
  * "white" drive is the one that officials pass around; a "red" drive holds a spare key.
  */
-#include "common/desk/workflow.h"
+#include "common/desk/workflow.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/cli.h"
 #include "common/base/file.h"
@@ -404,6 +404,7 @@ static void write_readme(const struct desk *d, const struct person *next)
  * wrong secret words or a lost key, must not block the others. */
 static bool passes_drive_on(enum status st)
 {
+	/* ONCE: another tally was decrypted. */
 	return st == ST_OK || st == ST_SEAL || st == ST_ONCE || st == ST_NOT_FOUND;
 }
 

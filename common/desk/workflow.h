@@ -5,7 +5,7 @@
 #ifndef KALPIS_DESK_WORKFLOW_H
 #define KALPIS_DESK_WORKFLOW_H
 
-#include "common/desk/desk.h"
+#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
 
 /* Options for a workflow.  A path that is NULL is found automatically. */
 struct workflow_options {

@@ -275,6 +275,7 @@ static void put_group(const struct consent *c, const struct tally_group *g)
 
 static uint32_t actual_groups(const struct consent *c, const struct tally *t)
 {
+	/* tally_fewest_beside_papers: fewest online ballots in a group with papers. */
 	const uint32_t own = tally_fewest_beside_papers(t);
 	uint32_t fewest = 0, single = 0;
 

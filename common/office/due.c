@@ -106,7 +106,7 @@ static void await_step(struct due *out, enum due_act act, uint64_t not_before,
 	out->not_before = not_before;
 	out->is_automatic = election_manifest(e)->day.closes_automatically;
 	for (unsigned int k = 0; act == DUE_END && out->is_automatic && k < LIMIT_KIOSKS; k++)
-		out->is_automatic = !election_is_owing(e, k);
+		out->is_automatic = !election_is_owing(e, k);   /* owing: report or ballots missing */
 	if (out->is_automatic)
 		out->need = 0;
 }

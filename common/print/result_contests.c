@@ -212,7 +212,7 @@ static double table_height(struct layout *l, const struct manifest_contest *c)
 	return high < pdf_bottom(l->p) / 2 ? high : 14;
 }
 
-static void total(struct layout *l, unsigned int way)
+static void total(struct layout *l, unsigned int way)   /* way: unweighted or weighted */
 {
 	const struct result_contest *c = l->c;
 	const struct view *v = &c->view[way];

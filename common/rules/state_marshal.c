@@ -19,7 +19,7 @@
 
 enum { BYTES_MAX = 1 << 30 };
 
-bool election_is_lasting(const struct election *e)
+bool election_is_lasting(const struct election *e)   /* lasting: may be cached */
 {
 	return e->now.phase >= PHASE_OPEN && e->now.phase <= PHASE_FINAL &&
 	       !manifest_is_belenios(e->m) && e->blocks_len == 0 && !e->begun;
@@ -263,7 +263,7 @@ static void marshal_sets(struct election *e, struct marshal *t)
 	for (size_t i = 0; t->st == ST_OK && i < sizeof(sets) / sizeof(sets[0]); i++) {
 		if (t->is_reading)
 			index_free(sets[i]);
-		index_pass(sets[i], t);
+		index_pass(sets[i], t);   /* pass: serialise or load */
 	}
 }
 

@@ -42,7 +42,7 @@ struct engine_signer {
 	 */
 	enum status (*open)(void *ctx, bool create, uint64_t log_instance, struct fault *fault);
 	/* Whether votes may have been lost. If so, nothing is signed until guard is called. */
-	bool (*has_amnesia)(void *ctx);
+	bool (*has_amnesia)(void *ctx);   /* amnesia: the vote log was lost */
 	enum status (*set_amnesia)(void *ctx);   /* persists across restarts */
 	enum status (*guard)(void *ctx, uint64_t above);
 	/* Vote i is signed and on disk if each[i] is ST_OK. On failure no signature is returned. */

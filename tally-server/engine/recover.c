@@ -159,7 +159,7 @@ enum status engine_recover(struct engine_recovery *rec)
 	if (is_transient(rec->st))
 		return rec->st;
 	if (rec->st == ST_OK && rec->has_unknown_vote)
-		rec->st = ST_AMNESIA;
+		rec->st = ST_AMNESIA;   /* amnesia: the vote log was lost */
 	rec->gap = rec->gap || lacks_final(rec);
 	say_recovered(rec);
 	return ST_OK;

@@ -218,6 +218,7 @@ enum status officials_change_card(const struct conductor *c, struct card_change 
 	return st == ST_OK ? officials_finish(c, &p, tx, fault) : st;
 }
 
+/* report_wish: a report's requested contents. */
 enum status officials_report(struct conductor *c, const struct report_wish *request, const char *tx,
                              struct fault *fault)
 {

@@ -8,7 +8,7 @@
 #ifndef KALPIS_HOST_OFFICIALS_H
 #define KALPIS_HOST_OFFICIALS_H
 
-#include "common/office/report_make.h"
+#include "common/office/report_make.h"   /* report_wish: a report's requested contents */
 #include "tally-server/host/conductor.h"
 #include "tally-server/officer/operations/card_change.h"
 

@@ -77,6 +77,7 @@ static bool submit_file(void *ctx, const char *name)
 	}
 	p = branch_params(n->branch);
 	head = EVIDENCE_HEAD_BYTES + manifest_len;
+	/* accuse_stand: does the state confirm it? */
 	if (accuse_check(&a, p, &e) == ST_OK && accuse_stand(&e, n->election) == ST_OK &&
 	    accuse_room(&a, n->election) == ST_OK) {
 		open = true;
@@ -89,7 +90,7 @@ static bool submit_file(void *ctx, const char *name)
 	return open;
 }
 
-void accusations_first_look(struct node *n, uint64_t now_ms)
+void accusations_first_look(struct node *n, uint64_t now_ms)   /* periodic check */
 {
 	if (!tx_is_of_format(TX_EVIDENCE, n->manifest->format) || !n->evidence_open ||
 	    now_ms < n->evidence_ms || n->failed != ST_OK)

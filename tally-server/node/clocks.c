@@ -30,6 +30,7 @@ static void say(struct node *n)
 		(void)link_broadcast(n->link, LINK_BULK, bytes, len);
 }
 
+/* clocks_hear: handles a peer's message. */
 void clocks_hear(struct node *n, uint32_t peer, const uint8_t *bytes, size_t len)
 {
 	int64_t here = (int64_t)clock_unix_s(), there;
@@ -78,7 +79,7 @@ bool clocks_is_off(int32_t ahead_s)
 	return ahead_s != CLOCKS_UNKNOWN && abs(ahead_s) > 60 * CONSENSUS_EARLY_MIN;
 }
 
-void clocks_look(struct node *n, uint64_t now_ms)
+void clocks_look(struct node *n, uint64_t now_ms)   /* periodic check */
 {
 	int32_t ahead_s[LIMIT_TRUSTEES];
 	struct log_line line;

@@ -60,7 +60,7 @@ static enum status store_tx(const struct node *n, const struct facts *f)
 	return st;
 }
 
-bool hours_keep(struct node *n, const struct facts *f, bool is_asked)
+bool hours_keep(struct node *n, const struct facts *f, bool is_asked)   /* holds an early `open` */
 {
 	struct pool_entry e = { .wire = f->tx.wire, .wire_len = f->tx.wire_len }, *entry = &e;
 	enum status st;
@@ -85,7 +85,7 @@ bool hours_keep(struct node *n, const struct facts *f, bool is_asked)
 	}
 	if (is_asked)
 		gossip_say(n, &entry, 1);
-	door_submitted(n, f->id, NULL, ST_OK);
+	door_submitted(n, f->id, NULL, ST_OK);   /* answers the waiting clients */
 	return true;
 }
 
@@ -119,7 +119,7 @@ static void end(struct node *n, bool is_opened)
 		(void)rename(path, old);
 }
 
-void hours_look(struct node *n, uint64_t now_ms)
+void hours_look(struct node *n, uint64_t now_ms)   /* periodic check */
 {
 	const enum election_phase phase = election_phase(n->election);
 	struct facts f;

@@ -14,7 +14,7 @@
 
 enum { EVERY_MS = 60000 };
 
-void places_note(struct node *n, size_t kiosks)
+void places_note(struct node *n, size_t kiosks)   /* places: connection slots */
 {
 	char path[LIMIT_PATH_BYTES], text[32];
 	int len = snprintf(text, sizeof(text), "%zu\n", kiosks);
@@ -36,7 +36,7 @@ void places_note(struct node *n, size_t kiosks)
 	log_end(&line);
 }
 
-void places_look(struct node *n, uint64_t now_ms)
+void places_look(struct node *n, uint64_t now_ms)   /* periodic check */
 {
 	struct link_stats stats;
 	struct log_line line;

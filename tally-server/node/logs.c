@@ -46,7 +46,7 @@ static enum status ask_first(const struct node *n, struct fault *fault)
 	          "would contradict itself.");
 	fault_next(fault, "If the key was never used in this election, say so once: tally-server run "
 	           "--config FILE --first-start.  Else correct the line (node.md 2.6).");
-	return ST_AMNESIA;
+	return ST_AMNESIA;   /* amnesia: the vote log was lost */
 }
 
 /* Tell the signer the election, and ask whether its key has been used in it. */
@@ -182,7 +182,7 @@ enum status logs_open(struct node *n, struct fault *fault)
 			.guard = signer_guard, .sign = signer_sign, .has = signer_has,
 			.replay = signer_replay, .tidy = signer_tidy,
 		},
-		.node = order_calls(n),
+		.node = order_calls(n),   /* the callbacks for the engine */
 		.outside = {
 			.manifest = n->manifest, .program = n->set->engine, .bind = n->set->bind,
 			.secret = n->keys->engine_seeds,

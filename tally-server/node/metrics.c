@@ -75,7 +75,7 @@ static void collect(struct node *n, struct metric f[static METRICS])
 	collect_clocks(n, f + 12);
 }
 
-void metrics_look(struct node *n, uint64_t now_ms)
+void metrics_look(struct node *n, uint64_t now_ms)   /* periodic check */
 {
 	struct metric figures[METRICS];
 	char text[TEXT_BYTES];

@@ -36,7 +36,7 @@ static void send(void *ctx, uint8_t to, bool bulk, const uint8_t *bytes, size_t 
 
 static enum status deliver(void *ctx, const struct consensus_delivery *blocks, size_t count)
 {
-	return finals_all(ctx, blocks, count);
+	return finals_all(ctx, blocks, count);   /* stores final blocks */
 }
 
 static const struct block_header *tip(void *ctx)
@@ -112,7 +112,7 @@ static unsigned int reachable_nodes(void *ctx)
 	return gossip_up(ctx) + 1;
 }
 
-struct engine_node order_calls(struct node *n)
+struct engine_node order_calls(struct node *n)   /* the callbacks for the engine */
 {
 	return (struct engine_node){
 		.ctx = n, .now_ms = now_ms, .wall_s = wall_s, .send = send, .deliver = deliver, .tip = tip,
@@ -149,6 +149,7 @@ void order_peer_up(struct node *n, uint32_t peer)
 		fail_on_error(n, engine_peer_up(n->engine, (uint8_t)peer));
 }
 
+/* order_hear: handles a peer's message. */
 void order_hear(struct node *n, uint32_t peer, const uint8_t *bytes, size_t len)
 {
 	struct log_line line;

@@ -53,7 +53,7 @@ static enum status make_step(struct node *n, enum tx_type step, size_t *len)
 	return st;
 }
 
-void result_look(struct node *n, uint64_t now_ms)
+void result_look(struct node *n, uint64_t now_ms)   /* periodic check */
 {
 	enum tx_type step;
 	struct log_line line;

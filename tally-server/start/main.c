@@ -7,7 +7,7 @@
 #include "common/base/cli.h"
 #include "common/base/sandbox.h"
 #include "common/base/sibling.h"
-#include "common/desk/workflow.h"
+#include "common/desk/workflow.h"   /* struct desk: the USB workflow's state */
 #include "common/desk/talk.h"
 #include "common/desk/pick_election.h"
 #include "common/words/words.h"

@@ -60,7 +60,7 @@ static void read_chain(struct auto_partner_facts *p, const struct auto_run *run)
 		if (server == 0)
 			continue;
 		p->admitted |= trustee_bit(server);
-		if (election_is_owing(e, k))
+		if (election_is_owing(e, k))   /* owing: report or ballots missing */
 			p->owing |= trustee_bit(server);
 		if (election_kiosk_waiting(e, k) > 0)
 			p->incomplete |= trustee_bit(server);

@@ -2,7 +2,7 @@
  * cmd_stick.c: the trustee's guided workflow, in which files travel on a USB drive ("stick").  It
  * finds the step that is due, asks for consent, and writes that step's output to the drive.
  */
-#include "tally-server/trustee/stick.h"
+#include "tally-server/trustee/stick.h"   /* struct desk: the USB workflow's state */
 
 
 void stick_say_missing(const struct desk *d, unsigned int need, unsigned int missing)

@@ -12,7 +12,7 @@
 
 #include "common/desk/answer.h"
 #include "common/desk/pages.h"
-#include "common/desk/keyring.h"
+#include "common/desk/keyring.h"   /* struct desk: the USB workflow's state */
 #include "common/desk/talk.h"
 #include "tally-server/trustee/trustee.h"
 

@@ -2,7 +2,7 @@
  * stick_day.c: the guided workflow once there is a chain: the key ceremony, approvals of phase
  * changes, and decryption.  See stick.h.
  */
-#include "tally-server/trustee/stick.h"
+#include "tally-server/trustee/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/clock.h"
 #include "common/rules/mixing.h"

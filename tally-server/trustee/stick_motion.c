@@ -4,7 +4,7 @@
  */
 #include "tally-server/trustee/stick.h"
 
-#include "common/desk/motion.h"
+#include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
 
 #include <string.h>
 

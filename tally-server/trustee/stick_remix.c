@@ -2,7 +2,7 @@
  * stick_remix.c: the step of the guided workflow in which a trustee proposes or approves restarting
  * the mixing (shuffling) of the ballots, because another trustee has stalled it.
  */
-#include "tally-server/trustee/stick.h"
+#include "tally-server/trustee/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/desk/remix.h"
 #include "common/office/trustee_list.h"

@@ -2,7 +2,7 @@
  * stick_sign.c: the guided workflow before there is a chain: the trustee's public-key file, and the
  * signature on the manifest.  See stick.h.
  */
-#include "tally-server/trustee/stick.h"
+#include "tally-server/trustee/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/file.h"
 #include "common/rules/genesis.h"

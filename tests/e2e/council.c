@@ -6,7 +6,7 @@
  *
  * Usage: council FILE ORDER...
  */
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 
 #include "common/text/hex.h"
 #include "tests/unit/lib/must.h"

@@ -5,7 +5,7 @@
  *
  * Usage: order FILE RULE SEATS ORDER...
  */
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 
 #include "common/define/ranking.h"
 #include "common/text/hex.h"

@@ -14,7 +14,7 @@
  * device has the "label", and claims in its closing report that "reported" ballots were cast.  With
  * "restore", the officer files a report with that text, which is attached to the archive.
  */
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 
 #include "common/define/ranking.h"
 #include "common/office/report_words.h"

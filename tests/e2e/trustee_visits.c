@@ -4,7 +4,7 @@
  *
  *	trustee_visits PASSPHRASE
  */
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/must.h"
 
 #include "common/base/file.h"

@@ -4,7 +4,7 @@
  *
  * Usage: units FILE
  */
-#include "tests/unit/lib/town.h"
+#include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 #include "common/text/hex.h"
 

@@ -14,7 +14,7 @@ const uint32_t fuzz_runs = 4000;
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
 	static const struct voters_config NOTHING;
-	static struct town *t;
+	static struct town *t;   /* town: an election in memory */
 	static struct manifest m;
 	struct voters v = { 0 };
 	struct fault fault = { 0 };

@@ -3,7 +3,7 @@
  *
  * Invariant: a stopped node's files, and the messages that it has sent, remain.
  */
-#include "tests/sim/council.h"
+#include "tests/sim/council.h"   /* council: a simulated group of nodes */
 
 #include "common/base/log.h"
 #include "common/text/hex.h"
@@ -166,7 +166,7 @@ static enum status open_votes(void *ctx, bool create, uint64_t log_instance, str
 	return ST_OK;
 }
 
-static bool has_amnesia(void *ctx)
+static bool has_amnesia(void *ctx)   /* amnesia: the vote log was lost */
 {
 	const struct council_node *n = ctx;
 

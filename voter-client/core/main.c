@@ -29,7 +29,7 @@ static const char HELP[] =
 
 static void print_counts(const struct result_contest *c, const struct result_group *g)
 {
-	for (unsigned int w = 0; w < g->ways; w++)
+	for (unsigned int w = 0; w < g->ways; w++)   /* way: unweighted or weighted */
 		for (uint16_t s = 0; s < c->contest->ciphertexts_len; s++) {
 			const struct manifest_option *o = manifest_slot_option(c->contest, s);
 

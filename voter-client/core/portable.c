@@ -4,7 +4,7 @@
  * its plain fallback.
  */
 #include "common/audit/audit_impl.h"
-#include "common/belenios/crew.h"
+#include "common/belenios/crew.h"   /* crew: worker threads */
 #include "crypto/group/fast/fast.h"
 #include "crypto/group/group.h"
 #include "crypto/hash_blocks.h"

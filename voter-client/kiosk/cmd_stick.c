@@ -7,7 +7,7 @@
 #include "common/base/file.h"
 #include "common/desk/answer.h"
 #include "common/desk/usb_mount.h"
-#include "common/desk/keyring.h"
+#include "common/desk/keyring.h"   /* struct desk: the USB workflow's state */
 #include "common/desk/talk.h"
 #include "common/text/hex.h"
 #include "common/wire/pubfile.h"

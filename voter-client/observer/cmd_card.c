@@ -4,7 +4,7 @@
  *
  * Invariant: the code is read without echo, or from a file, and is never printed or stored.
  */
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
 #include "common/ballot/ballot.h"
 #include "common/define/credential.h"

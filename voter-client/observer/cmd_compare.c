@@ -5,7 +5,7 @@
  * Invariant: a fork is reported only if a quorum of nodes signed both branches. Anybody who passes
  * on a copy could forge an unsigned branch.
  */
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
 #include "common/words/words.h"
 
@@ -38,6 +38,7 @@ static enum status check(struct side *s, const char *path, struct fault *fault)
 
 	s->path = opt.archive = path;
 	st = observe_each(&a, &(struct observe_hook){ .each = NULL }, fault);
+	/* CAUSE_STRANGER: another election's archive. */
 	if (st == ST_OK && (a.cause == CAUSE_NO_ARCHIVE || a.cause == CAUSE_STRANGER))
 		st = audit_explain(fault, &a, path);
 	if (st == ST_OK) {

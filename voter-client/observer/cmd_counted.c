@@ -4,7 +4,7 @@
  *
  * Invariant: "yes" is printed only for a proof that counted_check accepted.
  */
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
 #include "common/audit/counted.h"
 #include "common/ballot/ballot.h"

@@ -5,7 +5,7 @@
  * Invariant: a slip given as a QR code or a file is accepted only with the kiosk's valid signature,
  * whatever the chain holds.
  */
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
 #include "common/ballot/ballot.h"
 #include "common/ballot/slip_code.h"

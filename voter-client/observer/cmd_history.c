@@ -5,7 +5,7 @@
  * Invariant: nothing is printed until the whole archive has been verified, and no period is shown
  * with fewer ballots than publish_min.
  */
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 #include "voter-client/observer/site/site.h"
 
 #include "common/ledger/amend.h"

@@ -9,7 +9,7 @@
  * files.
  */
 #include "voter-client/observer/belenios/belenios.h"
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 #include "voter-client/observer/site/site.h"
 #include "voter-client/observer/table.h"
 
@@ -131,6 +131,7 @@ static enum status copy(struct publication *p, struct fault *fault)
 
 static enum status check(struct publication *p, struct fault *fault)
 {
+	/* hears_again: also report cached blocks. */
 	const struct observe_hook hook = { .each = on_tx, .ctx = p, .hears_again = true };
 	const char *given = opt.archive;
 	enum status st;

@@ -249,6 +249,7 @@ static void on_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_
 static int show(bool is_sheet)
 {
 	struct chronicle day = { .cast = 0 };
+	/* hears_again: also report cached blocks. */
 	const struct observe_hook hook = { .each = on_tx, .ctx = &day, .hears_again = true };
 	struct fault fault = { 0 };
 	struct result *r = NULL;

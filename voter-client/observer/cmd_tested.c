@@ -2,7 +2,7 @@
  * cmd_tested.c: `voter-observer tested`, which checks a ballot audit (Benaloh challenge): it shows
  * the choices that the kiosk had encrypted, and detects if that ballot was also cast.
  */
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
 #include "common/ballot/ballot_text.h"
 #include "common/define/ranking.h"

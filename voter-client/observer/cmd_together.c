@@ -9,7 +9,7 @@
  * Invariant: the verdict is that of the worst archive. It is YES only if a list of fingerprints was
  * given, and every election in it is present exactly once.
  */
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
 #include "common/audit/result_words.h"
 #include "common/base/alloc.h"
@@ -213,7 +213,7 @@ static bool add_contest(struct together *t, const struct result_contest *c)
 	s->is_incomplete |= c->state != RESULT_COMPLETE;
 	for (const struct result_group *g = c->groups; g < c->groups + c->groups_len; g++) {
 		s->ballots += g->tally->ballots;
-		if (g->ways > 0)
+		if (g->ways > 0)   /* way: unweighted or weighted */
 			add_group(s, c, counts + g->tally->first);
 	}
 	return true;

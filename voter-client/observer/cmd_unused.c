@@ -6,7 +6,7 @@
  * fingerprint is remembered. The election's fingerprint is required, because whoever has the codes
  * could forge an archive in which they are unused.
  */
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
 #include "common/ballot/ballot.h"
 #include "common/define/credential.h"

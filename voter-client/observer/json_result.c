@@ -36,7 +36,7 @@ static json_t *group_counts(const struct result_contest *c, const struct result_
 {
 	json_t *list = json_array();
 
-	for (unsigned int w = 0; w < g->ways; w++)
+	for (unsigned int w = 0; w < g->ways; w++)   /* way: unweighted or weighted */
 		for (uint16_t s = 0; s < c->contest->ciphertexts_len; s++) {
 			const struct manifest_option *o = manifest_slot_option(c->contest, s);
 			json_t *one = json_pack("{s:s, s:o}", "option", o == NULL ? "blank" : o->id,
@@ -58,7 +58,7 @@ static json_t *group(const struct result_contest *c, const struct result_group *
 		"unit", m->units[g->tally->unit].id, "ballots", number(g->tally->ballots),
 		"weight", number(g->tally->weight), "withheld", g->ways == 0, "counts", group_counts(c, g));
 
-	if (manifest_is_first(m))
+	if (manifest_is_first(m))   /* format 1 */
 		return out;
 	units = json_array();
 	for (size_t i = 0; i < t->members_len; i++)

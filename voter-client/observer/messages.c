@@ -5,7 +5,7 @@
  * Invariant: messages are in English until observer_speak is called. They stay in English with
  * --json, and when the user's locale is C, which scripts rely on.
  */
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
 #include "common/text/text.h"
 #include "common/words/words.h"

@@ -2,7 +2,7 @@
  * print_anomalies.c: prints the corrections to the roll, and the numbers of late and missing
  * ballots.
  */
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
 #include "common/text/bidi.h"
 #include "common/words/words.h"
@@ -23,11 +23,11 @@ static void print_corrections(const struct audit *a)
 	}
 }
 
-void print_beside(const struct audit *a)
+void print_beside(const struct audit *a)   /* roll corrections and late ballots */
 {
 	struct election_day day;
 
-	if (manifest_is_first(a->manifest))
+	if (manifest_is_first(a->manifest))   /* format 1 */
 		return;
 	election_day(a->election, &day);
 	print_corrections(a);

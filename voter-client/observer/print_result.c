@@ -1,7 +1,7 @@
 /*
  * print_result.c: the result on a terminal: turnout, the counts of each contest, and the outcomes.
  */
-#include "voter-client/observer/observer.h"
+#include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
 #include "common/audit/result_rules.h"
 #include "common/text/text.h"
@@ -178,7 +178,7 @@ static void print_group(const struct result_contest *c, const struct result_grou
 
 	print_heading(c, m->units[g->tally->unit].name.in[l.names], g->tally->ballots, g->tally->weight,
 	              l);
-	for (size_t i = 0; !manifest_is_first(m) && i < t->members_len; i++)
+	for (size_t i = 0; !manifest_is_first(m) && i < t->members_len; i++)   /* format 1 */
 		if (t->members[i].group == g->index && t->members[i].unit != g->tally->unit)
 			cli_words("  ", words_in(tongue, "Counted together with %s."),
 			          bidi_isolate(m->units[t->members[i].unit].name.in[l.names]).text);
@@ -186,7 +186,7 @@ static void print_group(const struct result_contest *c, const struct result_grou
 		cli_words("  ", "%s", words_in(tongue, "Called off: these ballots were not decrypted."));
 	else if (g->state == RESULT_WITHHELD)
 		cli_words("  ", words_in(tongue, "Not published: fewer than %u ballots."), m->publish_min);
-	for (unsigned int w = 0; w < g->ways; w++)
+	for (unsigned int w = 0; w < g->ways; w++)   /* way: unweighted or weighted */
 		print_counts(c, &g->view[w], l);
 }
 
@@ -257,7 +257,7 @@ void print_result(const struct audit *a, const struct result *r)
 	if (phase >= PHASE_OPEN)
 		print_turnout(r);
 	if (phase == PHASE_FINAL)
-		print_beside(a);
+		print_beside(a);   /* roll corrections and late ballots */
 	for (uint16_t c = 0; c < r->contests_len; c++)
 		print_contest(&r->contests[c], locale_of(r->manifest));
 }

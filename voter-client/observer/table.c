@@ -289,7 +289,7 @@ enum status table_write(struct sheet *s, const struct result *r, uint16_t langua
 		for (uint16_t g = 0; g < c->groups_len; g++)
 			put_counts(&t, c, &c->groups[g]);
 	for (const struct result_contest *c = r->contests; c < end; c++)
-		if (c->ways > 0 && c->groups_len > 1)
+		if (c->ways > 0 && c->groups_len > 1)   /* way: unweighted or weighted */
 			put_counts(&t, c, NULL);
 	for (const struct result_contest *c = r->contests; c < end; c++) {
 		if (c->has_rounds)

@@ -163,7 +163,7 @@ static json_t *count(const struct report *r, uint16_t group, const char *other, 
 }
 
 static void add_views(json_t *list, const struct report *r, const struct view *view,
-                      unsigned int ways, uint16_t slot)
+                      unsigned int ways, uint16_t slot)   /* way: unweighted or weighted */
 {
 	for (unsigned int w = 0; w < ways; w++)
 		(void)json_array_append_new(list, count(r, view[w].group, w == 1 ? "weight" : NULL,

@@ -222,7 +222,7 @@ static enum status open_signer(struct comet *c, struct fault *fault)
 	create = !past.known && c->cfg.node.tip(c->cfg.node.ctx)->height == 0;
 	if ((st = s->open(s->ctx, create, openings, fault)) != ST_OK)
 		return st;
-	c->is_guarded = s->has_amnesia(s->ctx);
+	c->is_guarded = s->has_amnesia(s->ctx);   /* amnesia: the vote log was lost */
 	if ((!c->is_guarded && !c->has_random_key) || c->cfg.committee.n > 1)
 		return ST_OK;
 	(void)fault_set(fault, ST_INCOMPLETE, "the logs in %s are not whole", c->cfg.folder);

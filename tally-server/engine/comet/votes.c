@@ -346,7 +346,7 @@ static enum status find_own(struct comet *c, const struct certificate *cert)
 	if (st != ST_OK || has)
 		return st;
 	c->is_guarded = true;
-	return s->set_amnesia(s->ctx);
+	return s->set_amnesia(s->ctx);   /* amnesia: the vote log was lost */
 }
 
 static enum status on_certificate(struct comet *c, uint8_t peer, const struct certificate *cert)

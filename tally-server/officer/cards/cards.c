@@ -3,7 +3,7 @@
  */
 #include "tally-server/officer/cards/cards.h"
 
-#include "common/belenios/crew.h"
+#include "common/belenios/crew.h"   /* crew: worker threads */
 #include "common/define/credential.h"
 #include "common/text/hex.h"
 #include "common/text/number.h"

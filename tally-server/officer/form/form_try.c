@@ -16,7 +16,7 @@
 #include <string.h>
 
 struct stand_in {
-	struct definition_glance is;
+	struct definition_glance is;   /* known before compiling */
 	struct keyfile *key;             /* scratch space for temporary secret keys */
 };
 

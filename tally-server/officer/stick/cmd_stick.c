@@ -2,7 +2,7 @@
  * cmd_stick.c: `tally-officer stick`, the guided USB workflow of the officer and the registrar. It
  * finds the step that is due, asks for consent, and saves the outcome on the drive (stick.h).
  */
-#include "tally-server/officer/stick/stick.h"
+#include "tally-server/officer/stick/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/file.h"
 

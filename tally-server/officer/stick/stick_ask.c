@@ -4,7 +4,7 @@
  * Invariant: `tally-officer check` accepts the resulting definition once the public-key files
  * exist.
  */
-#include "tally-server/officer/stick/stick.h"
+#include "tally-server/officer/stick/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "tally-server/officer/form/form_ask.h"
 

@@ -2,7 +2,7 @@
  * stick_day.c: the officer's steps in the USB workflow: preparing the ballot, registering voting
  * machines and printing the result (stick.h).
  */
-#include "tally-server/officer/stick/stick.h"
+#include "tally-server/officer/stick/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/file.h"
 #include "common/define/definition.h"

@@ -9,7 +9,7 @@
 
 #include "common/base/file.h"
 #include "common/desk/memo.h"
-#include "common/desk/motion.h"
+#include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/officer/papers/papers.h"

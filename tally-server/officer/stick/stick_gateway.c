@@ -4,7 +4,7 @@
  * A gateway runs on a server that the USB drive never visits.  Its operator sends gateway.pub, and
  * gets the gateway's number in return.
  */
-#include "tally-server/officer/stick/stick.h"
+#include "tally-server/officer/stick/stick.h"   /* struct desk: the USB workflow's state */
 
 #include <stdio.h>
 #include <stdlib.h>

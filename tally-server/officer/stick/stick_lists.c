@@ -6,7 +6,7 @@
  * Format, for each file: folder number (u8), index into FILES (u8), length (u32), content.
  */
 #include "tally-server/officer/cards/folder.h"
-#include "tally-server/officer/stick/stick.h"
+#include "tally-server/officer/stick/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/file.h"
 #include "common/base/reader.h"

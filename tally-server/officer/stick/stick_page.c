@@ -6,7 +6,7 @@
  * if it is missing.  Failing to make the page or the copy does not stop the workflow, because the
  * drive already holds the complete archive under a numbered file name.
  */
-#include "tally-server/officer/stick/stick.h"
+#include "tally-server/officer/stick/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/cli.h"
 #include "common/base/file.h"

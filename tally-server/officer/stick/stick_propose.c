@@ -7,7 +7,7 @@
 
 #include "common/base/clock.h"
 #include "common/desk/memo.h"
-#include "common/desk/motion.h"
+#include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
 #include "common/text/moment.h"
 #include "common/words/words.h"
 

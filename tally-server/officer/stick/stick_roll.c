@@ -13,7 +13,7 @@
 #include "common/base/file.h"
 #include "common/define/credential.h"
 #include "common/desk/memo.h"
-#include "common/desk/motion.h"
+#include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
 
 #include <stdio.h>
 #include <stdlib.h>

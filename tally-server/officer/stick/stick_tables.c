@@ -48,7 +48,7 @@ static void put_view(const struct rows *to, const struct result_contest *c,
                      const struct result_group *g, unsigned int way)
 {
 	const struct manifest *m = c->result->manifest;
-	const struct view *v = &g->view[way];
+	const struct view *v = &g->view[way];   /* way: unweighted or weighted */
 	struct figure f = {
 		.contest = c->contest->title.in[0], .district = m->units[g->tally->unit].name.in[0],
 		.is_weight = way == 1 || (v->is_weighted && m->weights_reveal),

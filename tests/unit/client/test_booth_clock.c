@@ -2,7 +2,7 @@
  * test_booth_clock.c: a kiosk whose clock is hours off serves voters exactly while the polls are
  * open, and warns the poll worker.
  */
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/test.h"
 
 enum { CLOSES = 29000100, A_MINUTE_MS = 60000 };

@@ -3,8 +3,8 @@
  * is stopped before the ballot is locked (encrypted and committed). A ballot that was locked in
  * time counts (protocol.md 7.13). The clock is simulated.
  */
-#include "tests/unit/lib/acts.h"
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/booth/closing.h"
 

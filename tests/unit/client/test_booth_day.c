@@ -3,8 +3,8 @@
  * chain (protocol.md 7.13, 7.16, 7.17).
  */
 #include "common/base/clock.h"
-#include "tests/unit/lib/acts.h"
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/booth/closing.h"
 #include "voter-client/kiosk/session/votes.h"

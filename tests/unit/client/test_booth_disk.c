@@ -2,7 +2,7 @@
  * test_booth_disk.c: the disk fails while a ballot is cast: nobody is told that they have not voted
  * when the ballot may count (kiosk.md, "The way through a session").
  */
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/booth/closing.h"
 

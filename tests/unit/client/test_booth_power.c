@@ -2,7 +2,7 @@
  * test_booth_power.c: the power fails between "Cast my ballot" and the receipt. The rest of the
  * voter's slip is then printed exactly once (kiosk.md).
  */
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/printout.h"
 #include "tests/unit/lib/test.h"
 

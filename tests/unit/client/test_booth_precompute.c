@@ -3,7 +3,7 @@
  * (protocol-ballotproof.md 7.4).
  */
 #include "crypto/mem.h"
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/booth/booth_impl.h"
 

@@ -4,7 +4,7 @@
  */
 #include "common/ballot/slip_code.h"
 #include "common/base/file.h"
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/printout.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"

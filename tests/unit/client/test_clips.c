@@ -3,7 +3,7 @@
  */
 #include "common/base/file.h"
 #include "crypto/mem.h"
-#include "tests/unit/lib/precinct.h"
+#include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/voice/clips.h"

@@ -3,7 +3,7 @@
  * reported, and refused ones do not prevent closing (protocol.md 7.10, 7.13).
  */
 #include "common/base/file.h"
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/booth/booth_impl.h"
 #include "voter-client/kiosk/booth/closing.h"

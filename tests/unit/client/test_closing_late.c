@@ -2,8 +2,8 @@
  * test_closing_late.c: ballots of a kiosk that reached too few nodes until the polls had closed:
  * all of them are listed for the trustees, however many there are (protocol.md 7.10).
  */
-#include "tests/unit/lib/acts.h"
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/booth/closing.h"
 

@@ -104,7 +104,7 @@ static void costs_are_always_shown_and_descriptions_on_request(void **state)
 	assert_string_equal(screen()->item[2].detail, "12,500 EUR");
 	go(CMD_HELP);
 	go(CMD_DETAILS);
-	assert_true(p.s->shows_details && p.s->over == OVER_NONE);
+	assert_true(p.s->shows_details && p.s->over == OVER_NONE);   /* over: the overlay */
 	go(CMD_STOP);
 	go(CMD_LEAVE);
 	go(CMD_DONE);

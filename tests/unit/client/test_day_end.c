@@ -16,8 +16,8 @@
 #include "common/base/file.h"
 #include "common/rules/judge.h"
 #include "crypto/mem.h"
-#include "tests/unit/lib/acts.h"
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/booth/closing.h"

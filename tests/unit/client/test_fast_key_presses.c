@@ -3,7 +3,7 @@
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/snapshot.h"
-#include "tests/unit/lib/precinct.h"
+#include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/ui_sim.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/session/votes.h"
@@ -187,7 +187,7 @@ static void an_audit_is_confirmed_after_its_warning(void **state)
 	assert_true(shows("Everyone will be able to see"));
 	press(PRESS_ENTER);       /* the harmless answer has the focus */
 	assert_int_equal(p.tests, 0);
-	assert_int_equal(p.s->over, OVER_NONE);
+	assert_int_equal(p.s->over, OVER_NONE);   /* over: the overlay */
 	ui_sim_touch(&p, ui_sim_find(&p, CMD_TEST), false);
 	ui_sim_touch(&p, ui_sim_find(&p, CMD_OPEN), false);
 	assert_int_equal(p.tests, 1);

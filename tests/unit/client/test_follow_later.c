@@ -1,7 +1,7 @@
 /*
  * test_follow_later.c: the monitor, voter-follow, does not accuse nodes of a later release.
  */
-#include "tests/unit/lib/stroll.h"
+#include "tests/unit/lib/stroll.h"   /* a monitor among simulated nodes (the "crowd") */
 #include "tests/unit/lib/test.h"
 
 enum { LATER = 2 };

@@ -4,7 +4,7 @@
  */
 #include "common/base/file.h"
 #include "tests/unit/lib/scratch.h"
-#include "tests/unit/lib/stroll.h"
+#include "tests/unit/lib/stroll.h"   /* a monitor among simulated nodes (the "crowd") */
 #include "tests/unit/lib/test.h"
 #include "voter-client/observer/follow/follow.h"
 

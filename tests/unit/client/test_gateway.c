@@ -4,8 +4,8 @@
  */
 #include "common/base/file.h"
 #include "common/office/draft.h"
-#include "tests/unit/lib/acts.h"
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/gateways.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/gateway/http.h"

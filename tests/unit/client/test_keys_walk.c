@@ -11,7 +11,7 @@
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/parties.h"
-#include "tests/unit/lib/precinct.h"
+#include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/ui_sim.h"
 #include "tests/unit/lib/test.h"

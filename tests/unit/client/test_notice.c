@@ -4,7 +4,7 @@
 #include "common/base/file.h"
 #include "tests/unit/lib/attack.h"
 #include "tests/unit/lib/scratch.h"
-#include "tests/unit/lib/stroll.h"
+#include "tests/unit/lib/stroll.h"   /* a monitor among simulated nodes (the "crowd") */
 #include "tests/unit/lib/test.h"
 #include "voter-client/observer/follow/notice.h"
 
@@ -19,7 +19,7 @@ static void the_first_page_waits_for_announced_blocks(void **state)
 
 	assert_false(notice_is_due(&n, &v, 0, NOW));          /* no node was asked yet */
 	v.rounds = 1;
-	v.is_level = false;
+	v.is_level = false;   /* level: caught up */
 	assert_false(notice_is_due(&n, &v, 0, NOW));
 	assert_false(notice_is_due(&n, &v, 0, NOW + NOTICE_STILL_MS - 1));
 	assert_true(notice_is_due(&n, &v, 0, NOW + NOTICE_STILL_MS));   /* timed out */
@@ -51,7 +51,7 @@ static void a_page_that_could_not_be_written_is_written_later(void **state)
 	struct notice n = { .folder = page };
 	struct lookout_view v;
 	static struct stroll s;
-	struct town *town;
+	struct town *town;   /* town: an election in memory */
 
 	(void)snprintf(page, sizeof(page), "%s", scratch_path("public"));
 	(void)snprintf(index, sizeof(index), "%s/index.html", page);

@@ -3,7 +3,7 @@
  * voter's card and the block with `open`, and each vote goes to the option that was shown.
  */
 #include "crypto/hash.h"
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/precinct.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/session/votes.h"

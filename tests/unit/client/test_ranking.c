@@ -4,7 +4,7 @@
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/snapshot.h"
-#include "tests/unit/lib/precinct.h"
+#include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/ui_sim.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/plain/plain.h"

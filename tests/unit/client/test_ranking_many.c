@@ -5,7 +5,7 @@
  */
 #include "tests/unit/lib/test.h"
 #include "tests/unit/lib/snapshot.h"
-#include "tests/unit/lib/precinct.h"
+#include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/ui_sim.h"
 
 #include "common/define/ranking.h"
@@ -108,7 +108,7 @@ static void a_name_is_found_by_its_letter(void **state)
 	go(CMD_FIND);
 	ui_sim_press(&p, SECOND_MS, PRESS_CHAR, 'n');
 	ui_sim_wait(&p, SECOND_MS);
-	assert_int_equal(p.s->over, OVER_FOUND);
+	assert_int_equal(p.s->over, OVER_FOUND);   /* over: the overlay */
 	while (ui_sim_focus(&p).kind != MENU_NAME || ui_sim_focus(&p).slot != 39)
 		press(PRESS_DOWN);
 	press(PRESS_ENTER);

@@ -3,7 +3,7 @@
  * ask for no code, a scan is not mistaken for key presses (kiosk.md).
  */
 #include "crypto/mem.h"
-#include "tests/unit/lib/precinct.h"
+#include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/ui_sim.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/session/votes.h"
@@ -58,7 +58,7 @@ static void a_stray_scan_chooses_locks_and_casts_nothing(void **state)
 		assert_int_equal(p.s->at, AT_DECIDE);
 		stray_scan(i);
 		assert_int_equal(p.s->at, AT_DECIDE);
-		assert_int_equal(p.s->over, OVER_NONE);
+		assert_int_equal(p.s->over, OVER_NONE);   /* over: the overlay */
 		press(PRESS_ENTER);
 		assert_int_equal(p.s->end, END_VOTED);
 	}

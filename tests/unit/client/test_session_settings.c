@@ -4,7 +4,7 @@
  */
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tests/unit/lib/precinct.h"
+#include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/screen/screen.h"
 

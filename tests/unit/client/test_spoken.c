@@ -3,7 +3,7 @@
  * the prompts and the keys that they name (kiosk.md: K4).
  */
 #include "crypto/mem.h"
-#include "tests/unit/lib/precinct.h"
+#include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/voice/spoken.h"
 #include "voter-client/kiosk/session/votes.h"
@@ -141,7 +141,7 @@ static void every_screen_message_and_ending_is_spoken(void **state)
 		s->at = (enum session_at)at;
 		assert_speaks("screen", at);
 	}
-	for (int over = OVER_NONE + 1; over < OVER_STAFF; over++) {
+	for (int over = OVER_NONE + 1; over < OVER_STAFF; over++) {   /* over: the overlay */
 		prepare_any_screen();
 		s->over = (enum session_over)over;
 		assert_speaks("question", over);

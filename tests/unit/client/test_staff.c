@@ -5,7 +5,7 @@
 #include "common/base/file.h"
 #include "common/words/words.h"
 #include "tests/unit/lib/snapshot.h"
-#include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
 #include "tests/unit/lib/cheap_seal.h"
 #include "tests/unit/lib/printout.h"
 #include "tests/unit/lib/scratch.h"
@@ -113,7 +113,7 @@ static void open_staff_screen(void)
 	if (booths_session(&b)->at != AT_OUT)
 		booths_command(&b, CMD_HELP);
 	booths_command(&b, CMD_STAFF);
-	assert_int_equal(booths_session(&b)->over, OVER_STAFF);
+	assert_int_equal(booths_session(&b)->over, OVER_STAFF);   /* over: the overlay */
 }
 
 /* --- tests ------------------------------------------------------------------------------------ */

@@ -30,7 +30,7 @@ void __wrap_credential_code_generate(struct credential_code *out)
 }
 
 /* Writes these voters' codes to a file. The list ends with -1. */
-static void put_cards(struct town *t, const int *voters)
+static void put_cards(struct town *t, const int *voters)   /* town: an election in memory */
 {
 	char text[CREDENTIAL_CODE_TEXT];
 	FILE *f = fopen(scratch_path("cards"), "wb");

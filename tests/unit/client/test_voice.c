@@ -5,7 +5,7 @@
 #include "common/base/sibling.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tests/unit/lib/precinct.h"
+#include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/voice/voice.h"
 #include "voter-client/kiosk/session/votes.h"
@@ -321,7 +321,7 @@ static void speech_is_wiped_between_voters(void **state)
 static void an_abandoned_locked_ballot_calls_staff(void **state)
 {
 	assert_int_equal(begin(), ST_OK);
-	s->over = OVER_CALL;
+	s->over = OVER_CALL;   /* over: the overlay */
 	face.show(face.ctx, s);
 	assert_non_null(strstr(asked(), "chime\nsay\ten\tPlease come to this voting machine.\n"));
 	face.show(face.ctx, s);

@@ -9,7 +9,7 @@
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "tests/unit/lib/test.h"
-#include "tests/unit/lib/town.h"
+#include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -305,7 +305,7 @@ static void the_fingerprint_is_always_checked(void **state)
 	assert_int_equal(audit_run(&a, file, &o), ST_OK);
 	assert_int_equal(fclose(file), 0);
 	assert_int_equal(a.verdict, AUDIT_PROBLEM);
-	assert_int_equal(a.cause, CAUSE_STRANGER);
+	assert_int_equal(a.cause, CAUSE_STRANGER);   /* another election's archive */
 	audit_free(&a);
 	assert_int_equal(cached_blocks(), town.blocks);
 }
@@ -358,6 +358,7 @@ static void on_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_
 static uint64_t hash_transactions(uint8_t heard[static HASH256_BYTES])
 {
 	struct hash h;
+	/* hears_again: also report cached blocks. */
 	const struct audit_options o = {
 		.jobs = JOBS, .memory = folder, .each = on_tx, .ctx = &h, .hears_again = true,
 	};

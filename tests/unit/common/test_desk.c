@@ -3,7 +3,7 @@
  */
 #include "common/desk/desk.h"
 #include "common/base/file.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

@@ -2,7 +2,7 @@
  * test_due.c: in each phase, the chain determines the next step and who must take it.
  */
 #include "common/office/due.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>

@@ -4,7 +4,7 @@
 #include "common/office/due.h"
 #include "common/rules/judge.h"
 #include "common/rules/state.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/ceremony.h"
 #include "tests/unit/lib/test.h"
 

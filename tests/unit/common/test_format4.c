@@ -3,7 +3,7 @@
  * (docs/spec/protocol.md 7.18 to 7.23; ranked.md 2.8, 6.2, 6.5).
  */
 #include "tests/unit/lib/test.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 
 #include "common/base/marshal.h"
 #include "common/define/derived.h"

@@ -3,7 +3,7 @@
  * tests/reference/make/mutants/format5.py has a refusal for each clause.
  */
 #include "tests/unit/lib/test.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 
 #include "common/audit/outcome.h"
 #include "common/define/plan.h"

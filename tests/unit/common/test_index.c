@@ -111,7 +111,7 @@ static void a_reloaded_set_spreads_its_records(void **state)
 	assert_in_range(longest_chain(), 1, 20);
 	memcpy(secret, set.secret, sizeof(secret));
 	marshal_write(&t, file);
-	index_pass(&set, &t);
+	index_pass(&set, &t);   /* pass: serialise or load */
 	rewind(file);
 	marshal_read(&t, file);
 	index_free(&set);

@@ -7,7 +7,7 @@
  */
 #include "common/ballot/facts.h"
 #include "common/rules/judge.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/test.h"
 
 #include <string.h>

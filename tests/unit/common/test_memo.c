@@ -3,9 +3,9 @@
  * withdrawn on every laptop. An envelope holds a reserve voting card.
  */
 #include "common/desk/memo.h"
-#include "common/desk/motion.h"
+#include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
 #include "common/office/reissue.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

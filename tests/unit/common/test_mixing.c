@@ -3,7 +3,7 @@
  * turn each make a mix step ("layer"), and the rankings are then counted (docs/spec/ranked.md 6).
  */
 #include "tests/unit/lib/test.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/prng.h"
 
 #include "common/audit/rounds.h"

@@ -17,7 +17,7 @@
 #include "common/office/due.h"
 #include "common/rules/mixing.h"
 #include "common/rules/state.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/dkg_sim.h"
 #include "tests/unit/lib/test.h"
 

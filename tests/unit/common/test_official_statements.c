@@ -2,7 +2,7 @@
  * test_official_statements.c: officials' proposals in format 2 are drafted, signed and accepted by
  * the chain. Invalid ones are refused before anybody signs.
  */
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/attack.h"
 
 #include "common/ledger/amend.h"

@@ -6,7 +6,7 @@
 #include "common/base/file.h"
 #include "common/base/writer.h"
 #include "common/desk/pages.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

@@ -3,10 +3,10 @@
  * verdict and error position as verifying them one by one.
  */
 #include "common/audit/audit.h"
-#include "common/belenios/crew.h"
+#include "common/belenios/crew.h"   /* crew: worker threads */
 #include "crypto/mem.h"
 #include "tests/unit/lib/test.h"
-#include "tests/unit/lib/town.h"
+#include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -86,7 +86,7 @@ static void a_valid_archive_verifies_on_any_number_of_threads(void **state)
 		audit(&a, archive, archive_len, jobs);
 		assert_int_equal(a.cause, CAUSE_NONE);
 		assert_int_equal(a.lines[AUDIT_BALLOTS].count, VOTERS);
-		assert_int_equal(a.lines[AUDIT_BALLOTS].outcome, AUDIT_HELD);
+		assert_int_equal(a.lines[AUDIT_BALLOTS].outcome, AUDIT_HELD);   /* HELD: passed */
 		assert_int_equal(election_phase(a.election), PHASE_FINAL);
 		audit_free(&a);
 	}

@@ -13,7 +13,7 @@
 #include <stdio.h>
 #include <string.h>
 
-static struct town *t;
+static struct town *t;   /* town: an election in memory */
 
 /* Runs the dialogue. %s in `typed` stands for all six words, since any of them may be asked for. */
 static enum status run_dialogue(const char *typed)

@@ -7,7 +7,7 @@
 #include "common/base/file.h"
 #include "crypto/mem.h"
 #include "tests/unit/lib/test.h"
-#include "tests/unit/lib/town.h"
+#include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -119,7 +119,7 @@ static void assert_all_hold(unsigned int jobs, const char *memory, uint64_t reme
 
 	run(&a, jobs, memory);
 	assert_int_equal(a.cause, CAUSE_NONE);
-	assert_int_equal(a.lines[AUDIT_CERTIFICATES].outcome, AUDIT_HELD);
+	assert_int_equal(a.lines[AUDIT_CERTIFICATES].outcome, AUDIT_HELD);   /* HELD: passed */
 	assert_int_equal(a.lines[AUDIT_CERTIFICATES].count, CERTIFICATES * town.m->quorum);
 	assert_int_equal(a.certified_height + 1, town.blocks);
 	assert_int_equal(a.remembered, remembered);

@@ -4,7 +4,7 @@
  */
 #include "common/office/ready.h"
 #include "common/rules/state.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/attack.h"
 #include "tests/unit/lib/test.h"
 

@@ -2,8 +2,8 @@
  * test_report_words.c: in format 2 the chain holds only a report's hashes. Its text ("words") is a
  * separate file, which can be appended to the archive.
  */
-#include "common/office/report_make.h"
-#include "tests/unit/lib/acts.h"
+#include "common/office/report_make.h"   /* report_wish: a report's requested contents */
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/reports.h"
 #include "tests/unit/lib/scratch.h"
 

@@ -116,7 +116,7 @@ static void a_serialised_roll_needs_no_older_one(void **state)
 	for (uint32_t i = 1; i <= CHANGES; i++)
 		change(i, i * 31 % VOTERS);
 	marshal_write(&t, file);
-	roll_pass(&rolls[CHANGES], manifest, &t);
+	roll_pass(&rolls[CHANGES], manifest, &t);   /* pass: serialise or load */
 	assert_int_equal(t.st, ST_OK);
 	rewind(file);
 	marshal_read(&t, file);

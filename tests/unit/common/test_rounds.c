@@ -5,7 +5,7 @@
 #include "tests/unit/lib/ceremony.h"
 #include "tests/unit/lib/recover.h"
 #include "tests/unit/lib/test.h"
-#include "tests/unit/lib/town.h"
+#include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 #include "common/rules/judge.h"
 #include "common/rules/state.h"

@@ -2,9 +2,9 @@
  * test_turn.c: who gets the USB drive ("stick") next, from the first key to the first signature.
  * After that, the chain decides (test_due.c).
  */
-#include "common/desk/desk.h"
+#include "common/desk/desk.h"   /* struct desk: the USB workflow's state */
 #include "common/wire/pubfile.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

@@ -4,7 +4,7 @@
  * one, the checklist before opening must warn.
  */
 #include "common/office/ready.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/test.h"
 

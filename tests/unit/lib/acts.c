@@ -1,7 +1,7 @@
 /*
  * acts.c: drafts and signs the officials' transactions of a test election (acts.h).
  */
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-void dkg_sim_new(struct dkg_sim *w, struct town *town)
+void dkg_sim_new(struct dkg_sim *w, struct town *town)   /* town: an election in memory */
 {
 	memset(w, 0, sizeof(*w));
 	w->town = town;

@@ -8,7 +8,7 @@
 #define KALPIS_TESTS_DKG_SIM_H
 
 #include "tests/unit/lib/ceremony.h"
-#include "tests/unit/lib/town.h"
+#include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 enum { DKG_SIM_TRACE = 4096 };
 

@@ -24,7 +24,7 @@ static const char DEFINITION[] =
 	"\"contests\": [{\"id\": \"chair\", \"type\": \"choose\", \"min\": 1, \"max\": 1, "
 	"\"title\": {\"en\": \"Chair\"}, \"options\": [" NAMED("ada") ", " NAMED("ben") "]}]}";
 
-static const struct town *clock_of;
+static const struct town *clock_of;   /* town: an election in memory */
 
 static uint64_t read_minute(void)
 {

@@ -12,7 +12,7 @@
 enum { GATEWAYS_VOTERS = 60, GATEWAYS_NUMBER = 7, GATEWAYS_CLOSES = 29000100 };
 
 struct gateways {
-	struct town town;
+	struct town town;   /* town: an election in memory */
 	struct townport port;
 	struct keyfile *key;
 	char folder[512];

@@ -6,7 +6,7 @@
 #define KALPIS_TESTS_LONE_H
 
 #include "tally-server/node/node.h"
-#include "tests/unit/lib/town.h"
+#include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 extern const uint8_t LONE_OWNER[WAL_OWNER_BYTES];   /* the owner id of its log */
 

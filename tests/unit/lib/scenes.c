@@ -6,7 +6,7 @@
 #include "common/ledger/amend.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tests/unit/lib/precinct.h"
+#include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/test.h"
 
 #include <string.h>
@@ -103,7 +103,7 @@ static void help(void)
 {
 	start();
 	command(CMD_HELP);
-	assert_int_equal(s->over, OVER_HELP);
+	assert_int_equal(s->over, OVER_HELP);   /* over: the overlay */
 }
 
 /* As if the code had been looked up. */

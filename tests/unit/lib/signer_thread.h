@@ -5,7 +5,7 @@
 #ifndef KALPIS_TESTS_UNIT_LIB_SIGNER_THREAD_H
 #define KALPIS_TESTS_UNIT_LIB_SIGNER_THREAD_H
 
-#include "tests/unit/lib/town.h"
+#include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 #include <pthread.h>
 

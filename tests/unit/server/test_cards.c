@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static struct town *t;
+static struct town *t;   /* town: an election in memory */
 
 static const struct voter VOTERS[] = {
 	{ .style = ATTACK_STYLE_NORTH, .weight = 1, .note = "A-1" },

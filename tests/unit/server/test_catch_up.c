@@ -39,7 +39,7 @@ struct frame {
 	size_t len;
 };
 
-static struct town town;
+static struct town town;   /* town: an election in memory */
 static struct node *node;
 static volatile bool stop;
 static struct frame queue[FRAMES];

@@ -42,11 +42,11 @@ static void receive_time(struct node *n, uint32_t peer, uint64_t unix_s)
 	assert_non_null(other);
 	other->committee.n = NODES;
 	clock_now = unix_s;
-	clocks_look(other, 1000);
+	clocks_look(other, 1000);   /* periodic check */
 	clock_now = NOW;
 	free(other);
 	n->peer[peer].up = true;
-	clocks_hear(n, peer, said, said_len);
+	clocks_hear(n, peer, said, said_len);   /* handles a peer's message */
 }
 
 static struct node *node_among(uint64_t first, uint64_t third, uint64_t fourth)

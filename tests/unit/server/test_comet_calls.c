@@ -171,6 +171,7 @@ static struct engine_config config(const char *program)
 	static const uint8_t seeds[2 * COMET_SEED_BYTES] = { 1 };
 
 	return (struct engine_config){
+		/* amnesia: the vote log was lost. */
 		.kind = "cometbft", .folder = scratch_folder(), .committee = committee, .delta_ms = 100,
 		.batch_min = 1, .verify = accept_signature,
 		.app = { .pending = what_waits, .check = check, .put = put, .committed = committed },

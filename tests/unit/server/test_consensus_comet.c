@@ -3,7 +3,7 @@
  * and never vote twice in a view, whatever data they lose.
  */
 #include "common/base/crash.h"
-#include "tests/sim/council.h"
+#include "tests/sim/council.h"   /* council: a simulated group of nodes */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

@@ -2,7 +2,7 @@
  * test_correction.c: what a changed list of voters means for the roll.
  */
 #include "tally-server/officer/register/correction.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 
 #include "common/base/file.h"

@@ -8,7 +8,7 @@
 #include "common/base/file.h"
 #include "common/rules/state.h"
 #include "tally-server/node/node.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 
@@ -86,13 +86,13 @@ static bool keep(const struct town_tx *tx)
 	struct facts f;
 
 	assert_int_equal(facts_of(&f, t->m, tx->wire, tx->len), ST_OK);
-	return hours_keep(n, &f, true);
+	return hours_keep(n, &f, true);   /* holds an early `open` */
 }
 
 static void tick(void)
 {
 	now_ms += 10000;
-	hours_look(n, now_ms);
+	hours_look(n, now_ms);   /* periodic check */
 }
 
 /* Has the node submitted tx to its own verification queue? */

@@ -21,7 +21,7 @@ static const char ABROAD[] =
 	"8,North,Peter Kunz,1950-02-02,Martin-Luther-Weg 3\n9,North,Hans Strauß,,Quay\n"
 	"10,North,Jean-Luc van der Berg,1970-01-01,Quay\n11,North,Юрий Жуков,1971-01-01,Quay\n";
 
-static struct town *t;
+static struct town *t;   /* town: an election in memory */
 static struct voters v, abroad;
 
 /* The register numbers ("notes") of the matching voters, separated by spaces. */

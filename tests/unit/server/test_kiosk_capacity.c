@@ -66,7 +66,7 @@ static void refused_connections_are_logged_once(void **state)
 	struct node *n = alloc_zero(1, sizeof(*n));
 
 	assert_non_null(n);
-	places_look(n, MINUTE_MS);
+	places_look(n, MINUTE_MS);   /* periodic check */
 	assert_true(says(""));
 	turned_away = 3;
 	places_look(n, UINT64_C(2) * MINUTE_MS - 1);

@@ -8,7 +8,7 @@
 #include "common/rules/chain.h"
 #include "crypto/mem.h"
 #include "tests/unit/lib/attack.h"
-#include "tests/unit/lib/lone.h"
+#include "tests/unit/lib/lone.h"   /* a single node without consensus */
 #include "tests/unit/lib/reports.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static struct town *town;
+static struct town *town;   /* town: an election in memory */
 
 static void promised(struct node *n, const struct town_tx *t)
 {

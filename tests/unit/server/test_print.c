@@ -6,7 +6,7 @@
 #include "common/paper/pdf.h"
 #include "common/words/words.h"
 #include "tally-server/officer/papers/papers.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

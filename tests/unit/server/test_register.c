@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static struct town *t;
+static struct town *t;   /* town: an election in memory */
 static struct manifest weighted;   /* t's manifest, with weights allowed */
 static struct voters v;
 

@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-static struct town *t;
+static struct town *t;   /* town: an election in memory */
 
 /* Writes the list to a file, and redirects standard input to the answers in `typed`. */
 static void type(const char *text, const char *typed)

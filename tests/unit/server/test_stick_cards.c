@@ -6,10 +6,10 @@
  */
 #include "common/base/file.h"
 #include "common/desk/memo.h"
-#include "common/desk/motion.h"
+#include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
 #include "crypto/mem.h"
 #include "tally-server/officer/stick/stick.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

@@ -6,7 +6,7 @@
  */
 #include "common/base/file.h"
 #include "crypto/mem.h"
-#include "tally-server/officer/stick/stick.h"
+#include "tally-server/officer/stick/stick.h"   /* struct desk: the USB workflow's state */
 #include "tests/unit/lib/cheap_seal.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"

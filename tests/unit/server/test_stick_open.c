@@ -8,8 +8,8 @@
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/wire/message.h"
-#include "tally-server/node/command/stick.h"
-#include "tests/unit/lib/acts.h"
+#include "tally-server/node/command/stick.h"   /* struct desk: the USB workflow's state */
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

@@ -5,8 +5,8 @@
  * The trustee is faked with --wrap.
  */
 #include "common/base/file.h"
-#include "tally-server/trustee/stick.h"
-#include "tests/unit/lib/acts.h"
+#include "tally-server/trustee/stick.h"   /* struct desk: the USB workflow's state */
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/attack.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"

@@ -2,7 +2,7 @@
  * test_stick_tables.c: the result tables that the USB workflow exports for the press.
  */
 #include "tally-server/officer/stick/stick.h"
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-static struct town *t;
+static struct town *t;   /* town: an election in memory */
 static const struct voters_config NO_WISH;
 static struct manifest weighted;   /* t's manifest, with weights allowed */
 

@@ -35,7 +35,7 @@ static void read_chain(const struct booth *b, struct booth_health *out)
 void booth_health(const struct booth *b, struct booth_health *out)
 {
 	*out = (struct booth_health){ .nodes = b->c.port->nodes };
-	out->heard = chainlink_heard(b->link, b->now_ms);
+	out->heard = chainlink_heard(b->link, b->now_ms);   /* nodes that answered recently */
 	out->cast = spool_count_in(b->spool, SPOOL_CAST);
 	out->tested = spool_count_in(b->spool, SPOOL_TESTED);
 	out->voided = spool_count_in(b->spool, SPOOL_VOID);

@@ -176,7 +176,7 @@ static void record_arrivals(struct relay *r)
 			r->arrived[len++] = (struct spool_update){ .sequence = w->sequence,
 			                                           .state = SPOOL_CAST };
 	}
-	if (len == 0 || (b->is_broken && !b->is_mended))
+	if (len == 0 || (b->is_broken && !b->is_mended))   /* mended: storage works again */
 		return;
 	crash_point("gateway-arrived");
 	if ((st = spool_write_group(b->spool, r->arrived, len)) != ST_OK)

@@ -17,7 +17,7 @@ enum {
 void controller_init(struct controller *h)
 {
 	pace_init(&h->pace);
-	h->fingers = (struct press_hand){ .is_down = false };
+	h->fingers = (struct press_hand){ .is_down = false };   /* input state between keys */
 	h->reading = 0;
 	h->has_next = false;
 	h->holds = false;
@@ -137,7 +137,7 @@ static enum controller_result handle_key(struct controller *h, const struct sess
                                          const struct press *key,
                                          uint64_t now_ms, struct session_event *event)
 {
-	enum press_wish result;
+	enum press_wish result;   /* what the key requests */
 
 	h->scan_ms = now_ms;
 	if (is_for_previous_item(h, s, key))
@@ -250,7 +250,7 @@ static enum controller_result take_held(struct controller *h, const struct sessi
 
 static bool is_at_start(const struct session *s)
 {
-	return s->at == AT_START && s->over == OVER_NONE;
+	return s->at == AT_START && s->over == OVER_NONE;   /* over: the overlay */
 }
 
 /* True if characters are commands here, so that a barcode scan must not be taken for key presses.

@@ -15,7 +15,7 @@ enum { CONTROLLER_RUN = 8 };
 /* Must be in locked memory. */
 struct controller {
 	struct pace pace;
-	struct press_hand fingers;
+	struct press_hand fingers;   /* input state between keys */
 	uint16_t columns, rows;      /* of the terminal */
 	uint16_t reading;            /* current page of a text that precedes the choices */
 	bool listens;                /* audio is on, so `reading` skips those pages */

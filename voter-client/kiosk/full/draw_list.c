@@ -130,7 +130,7 @@ static void page_button(struct drawing *d, uint16_t item, const struct pages *p,
 
 	if ((is_before && page == 0) || (!is_before && !is_find && page + 1 == p->len))
 		return;
-	if (it->command == CMD_MORE && draw_goes_through(d))
+	if (it->command == CMD_MORE && draw_goes_through(d))   /* must the voter page on first? */
 		return;
 	if (is_find) {
 		draw_button(d, d->bottom, span, draw_pick(it->text, it->brief, columns), GRID_NORMAL,
@@ -192,7 +192,7 @@ bool draw_goes_through(const struct drawing *d)
 static bool is_at_foot(const struct drawing *d)
 {
 	return d->s->item[0].kind == MENU_COMMAND && d->s->over != OVER_HELP &&
-	       !(d->s->at == AT_START && d->s->over == OVER_NONE);
+	       !(d->s->at == AT_START && d->s->over == OVER_NONE);   /* over: the overlay */
 }
 
 /* The number of blank rows between items. The small layout has one only if all items still fit. */

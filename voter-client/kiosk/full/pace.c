@@ -34,7 +34,7 @@ bool pace_show(struct pace *p, const struct session *s, uint64_t now_ms)
 /* The pause that is needed between two selections in a row. */
 static uint64_t again_ms(const struct session *s)
 {
-	bool gives_points = s->at == AT_CONTEST && s->over == OVER_NONE &&
+	bool gives_points = s->at == AT_CONTEST && s->over == OVER_NONE &&   /* over: the overlay */
 	                    (s->in_order || votes_in_points(votes_contest(s, s->place))) &&
 	                    s->focus < manifest_named(votes_contest(s, s->place));
 
@@ -76,6 +76,7 @@ void pace_quiet(struct pace *p, uint64_t now_ms)
 	p->was_quiet = true;
 }
 
+/* press_hand: input state between keys. */
 enum pace_verdict pace_filter(struct pace *p, const struct press *key,
                               const struct press_hand *hand, const struct session *s,
                               uint64_t now_ms)

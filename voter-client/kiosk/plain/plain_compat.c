@@ -129,9 +129,10 @@ static void put_opened(const struct plain_out *out, const struct session *s)
 	mem_wipe(chosen, sizeof(chosen));
 }
 
+/* plain_first: the first release's fixed lines. */
 void plain_first(const struct plain_out *out, const struct session *s)
 {
-	if (s->over != OVER_NONE)
+	if (s->over != OVER_NONE)   /* over: the overlay */
 		return;
 	if (s->at == AT_OUT)
 		put_line(out, out_of_service(s->service), "");

@@ -412,7 +412,7 @@ void plain_ask(const struct plain_out *out, const struct session *s, const struc
 {
 	struct talk t = talk_of(out, s, screen);
 
-	if (s->over == OVER_NONE)
+	if (s->over == OVER_NONE)   /* over: the overlay */
 		ask_base(&t, first);
 	else
 		ask_any(&t);

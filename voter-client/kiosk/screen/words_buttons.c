@@ -138,7 +138,7 @@ static const struct button *stop(const struct session *s)
 {
 	if (s->at == AT_CREDENTIAL && s->typed_len > 0)
 		return &TYPE_AGAIN;
-	if (s->over == OVER_HELP)
+	if (s->over == OVER_HELP)   /* over: the overlay */
 		return &STOP_ALL;
 	return &BUTTON[s->at == AT_CREDENTIAL ? CMD_BACK : CMD_STOP];
 }

@@ -25,7 +25,7 @@ static void still_there_screen(const struct session *s, struct screen *out)
 	out->status = words_not_yet(s);
 	out->seconds_left = session_seconds_left(s);
 	out->seconds = s->c.warn_ms / 1000;
-	out->is_calm = true;
+	out->is_calm = true;   /* calm: shows no choices */
 }
 
 static void call_staff_screen(const struct session *s, struct screen *out)

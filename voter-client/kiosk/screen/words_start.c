@@ -22,7 +22,7 @@ static void say_opening(const struct session *s, struct screen *out)
 	                                          words_local_date(day, l, opens), text + 11));
 }
 
-void words_out(const struct session *s, struct screen *out)
+void words_out(const struct session *s, struct screen *out)   /* out of service */
 {
 	static const struct {
 		const char *title;

@@ -29,6 +29,7 @@ static void filled(struct session *s)
 		focus_on_next(s);
 }
 
+/* deed: the voter's last action. */
 static unsigned int record_action(struct session *s, enum session_notice n, uint32_t number,
                                   enum session_deed deed, uint16_t option)
 {
@@ -99,7 +100,7 @@ static unsigned int answer(struct session *s, const struct session_event *ev)
 /* Handles events that name an option by number, regardless of the focus. */
 static unsigned int mark(struct session *s, const struct session_event *ev)
 {
-	if (s->over != OVER_NONE)
+	if (s->over != OVER_NONE)   /* over: the overlay */
 		return 0;
 	if (s->at != AT_CONTEST)
 		return session_say(s, NOTICE_NOT_UNDERSTOOD, 0);

@@ -40,7 +40,7 @@ size_t session_code_len(const struct session *s)
 
 bool session_is_typing(const struct session *s)
 {
-	if (s->over == OVER_STAFF)
+	if (s->over == OVER_STAFF)   /* over: the overlay */
 		return s->c.staff->is_typing(s->c.staff->ctx);
 	return s->over == OVER_PROOF ||
 	       (s->over == OVER_NONE && (s->at == AT_CREDENTIAL || s->at == AT_OLD_SLIP));

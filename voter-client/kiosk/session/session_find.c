@@ -79,7 +79,7 @@ size_t session_letters(const struct session *s, uint32_t out[static SESSION_LETT
 /* Options come first in the menu, so an option's position is its menu index. */
 void session_go_to_name(struct session *s, uint32_t option)
 {
-	session_overlay(s, OVER_NONE);
+	session_overlay(s, OVER_NONE);   /* over: the overlay */
 	session_set_focus(s, votes_position(s, s->place, (uint16_t)option), false);
 }
 

@@ -327,7 +327,7 @@ static void continue_closing(struct staff *d)
 void staff_tick(struct staff *d, uint64_t now_ms)
 {
 	uint32_t wait = pin_wait_s(d->c.pin, d->now_ms);
-	bool is_open = booth_session(d->booth)->over == OVER_STAFF;
+	bool is_open = booth_session(d->booth)->over == OVER_STAFF;   /* over: the overlay */
 
 	d->now_ms = now_ms;
 	if (!is_open && (d->at != STAFF_PIN || d->typed_len > 0))

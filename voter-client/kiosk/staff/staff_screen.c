@@ -202,7 +202,7 @@ void staff_screen(void *ctx, struct screen *out)
 	const struct staff *d = ctx;
 
 	out->step = STEP_NONE;
-	out->is_calm = true;
+	out->is_calm = true;   /* calm: shows no choices */
 	switch (d->at) {
 	case STAFF_PIN:
 		pin_screen(d, out);

@@ -177,7 +177,7 @@ void spoken_focus(struct spoken *t)
 		             spoken_enter(t));
 		break;
 	case MENU_KEY:
-		if (t->s->over == OVER_STAFF)
+		if (t->s->over == OVER_STAFF)   /* over: the overlay */
 			break;   /* PIN digits stay silent: a voter may have the headphones on */
 		spoken_letter(letter, t->language, item->text, strlen(item->text));
 		spoken_text(t, letter);
@@ -217,7 +217,7 @@ static void say_action(struct spoken *t)
 	uint32_t here = votes_of(s, s->place, s->deed_option);
 
 	switch (s->deed) {
-	case DEED_NONE:
+	case DEED_NONE:   /* deed: the voter's last action */
 	case DEED_MOVED:   /* the focus moved too, which announces the new rank */
 		return;
 	case DEED_CHOSEN:

@@ -342,7 +342,7 @@ static void say_main_screen(struct spoken *t)
 void spoken_screen(struct spoken *t)
 {
 	switch (t->s->over) {
-	case OVER_NONE:
+	case OVER_NONE:   /* over: the overlay */
 		say_main_screen(t);
 		break;
 	case OVER_STILL:

@@ -281,7 +281,7 @@ static void send_settings(struct voice *v, const struct session_settings *set)
 static void call(struct voice *v, const struct session *s)
 {
 	const char *l = v->c.manifest->languages[s->c.first.language];
-	bool is_called = s->over == OVER_CALL || s->over == OVER_CALLED;
+	bool is_called = s->over == OVER_CALL || s->over == OVER_CALLED;   /* over: the overlay */
 	bool was_called = v->has_before && v->before.over == s->over;
 
 	if (!is_called || was_called || (v->speaker.pid == 0 && begin_process(v) != ST_OK))

@@ -33,7 +33,7 @@ static void note(struct notice *n, enum status st)
 
 /* --- while people vote ----------------------------------------------------------------------- */
 
-static enum site_node_state node_state_of(enum lookout_stand s)
+static enum site_node_state node_state_of(enum lookout_stand s)   /* stand: a node's state */
 {
 	switch (s) {
 	case STAND_AGREES:
@@ -113,7 +113,7 @@ bool notice_is_due(struct notice *n, const struct lookout_view *v, size_t report
 	if (n->begun_ms == 0)
 		n->begun_ms = now_ms;
 	if (n->written_ms == 0)
-		return v->is_level || now_ms >= n->begun_ms + NOTICE_STILL_MS;
+		return v->is_level || now_ms >= n->begun_ms + NOTICE_STILL_MS;   /* level: caught up */
 	return now_ms >= n->written_ms + (is_new ? NOTICE_MS : NOTICE_STILL_MS) +
 	                 (v->is_level ? 0 : NOTICE_MS);
 }

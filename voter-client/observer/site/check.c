@@ -12,7 +12,7 @@
 static const char *outcome(const struct site *s, enum audit_outcome outcome)
 {
 	switch (outcome) {
-	case AUDIT_HELD:
+	case AUDIT_HELD:   /* HELD: passed */
 		return words_in(s->tag, "passed");
 	case AUDIT_FAILED:
 		return words_in(s->tag, "FAILED");
@@ -74,7 +74,7 @@ void site_fingerprint(const struct site *s)
  * having failed a check, because it may itself be valid. */
 static const char *archive_text(const struct site *s)
 {
-	if (s->a->cause == CAUSE_STRANGER)
+	if (s->a->cause == CAUSE_STRANGER)   /* another election's archive */
 		return words_in(s->tag, "[The archive that was checked], which belongs to a different "
 		                "election: %s kB.");
 	if (s->a->verdict == AUDIT_PROBLEM)

@@ -35,7 +35,7 @@ static void step_cell(const struct site *s, const char *fact, bool yes, unsigned
 /* Whether this archive shows that all trustees signed the manifest. */
 static bool is_manifest_signed(const struct site *s)
 {
-	return s->a->lines[AUDIT_CONSTITUTION].outcome == AUDIT_HELD;
+	return s->a->lines[AUDIT_CONSTITUTION].outcome == AUDIT_HELD;   /* HELD: passed */
 }
 
 static void trustee_row(const struct site *s, unsigned int i)

@@ -243,7 +243,7 @@ static void by_hand(const struct site *s)
 {
 	struct election_day day;
 
-	if (!s->has_result || manifest_is_first(s->m))
+	if (!s->has_result || manifest_is_first(s->m))   /* format 1 */
 		return;
 	election_day(s->a->election, &day);
 	html(s, "<div class=\"block\"><h3>");

@@ -53,7 +53,7 @@ static unsigned int gap_of(const struct result_contest *c, unsigned int way, con
                            uint16_t place)
 {
 	const uint16_t winners = c->has_outcome ? c->outcome.elected : 1;
-	const struct view *v = &c->view[way];
+	const struct view *v = &c->view[way];   /* way: unweighted or weighted */
 
 	if (place == 0 || place != winners || c->has_rounds || result_has_rules(c) ||
 	    c->is_passed_over[rows[place]])

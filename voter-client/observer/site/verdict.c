@@ -38,7 +38,7 @@ static bool implicates_election(const struct audit *a)
 static const char *problem(const struct site *s)
 {
 	switch (s->a->cause) {
-	case CAUSE_STRANGER:
+	case CAUSE_STRANGER:   /* another election's archive */
 		return words_in(s->tag, "This is not the election that was asked for.");
 	case CAUSE_CHANGED:
 	case CAUSE_FOREIGN:
@@ -62,7 +62,7 @@ static unsigned int count_missing(const struct audit *a)
 	unsigned int missing = 0;
 
 	for (int i = 0; i < AUDIT_CHECKS; i++)
-		missing += a->lines[i].outcome != AUDIT_HELD;
+		missing += a->lines[i].outcome != AUDIT_HELD;   /* HELD: passed */
 	return missing;
 }
 

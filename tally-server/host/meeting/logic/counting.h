@@ -10,7 +10,7 @@
 enum { WAYS = 2 };   /* by heads and by shares */
 
 struct counted {
-	struct meeting_figures way[WAYS];
+	struct meeting_figures way[WAYS];   /* way: unweighted or weighted */
 	unsigned int ways;
 	uint64_t ballots;
 	uint64_t quorum, reached;                /* members or shares, as the quorum counts */

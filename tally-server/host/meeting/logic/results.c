@@ -38,7 +38,7 @@ static void note_seats(struct meeting_question *q, const struct counted *c)
 		q->ahead[i] = 0;
 		for (unsigned int k = 0; k < q->names; k++)
 			q->ahead[i] += c->way[0].votes[k] > c->way[0].votes[i];
-		if (c->way[0].votes[i] == 0)
+		if (c->way[0].votes[i] == 0)   /* way: unweighted or weighted */
 			q->ahead[i] = MEETING_OPTIONS;
 	}
 }

@@ -71,7 +71,7 @@ static bool is_owing(const struct online *o, unsigned int i)
 	const enum online_phase phase = online_phase(o);
 
 	if (phase == ONLINE_CLOSED)
-		return election_is_owing(chain->election, i + 1);
+		return election_is_owing(chain->election, i + 1);   /* owing: report or ballots missing */
 	if (phase == ONLINE_COUNTING)
 		return !trustee_in(chain->cosigned[COSIGNED_END - 1], i + 1);
 	return i == 0 && phase == ONLINE_ENROLMENT && is_enrolment_owing(o);

@@ -338,7 +338,7 @@ static enum status withdraw(const struct online *o, const struct audit *chain, s
 	if ((st = action_check_open(o, fault)) != ST_OK ||
 	    (st = add(&list, chain->manifest, a, text, fault)) != ST_OK)
 		return st;
-	election_passed_over(chain->election, a.contest, is_out);
+	election_passed_over(chain->election, a.contest, is_out);   /* withdrawn or unnamed */
 	if (is_out[a.option])
 		return fault_set(fault, ST_DUPLICATE, "%s has already withdrawn",
 		                 chain->manifest->contests[a.contest].options[a.option].name.in[0]);

@@ -71,7 +71,7 @@ static void put_tie(json_t *question, const struct result_contest *c)
 static json_t *option_of(const struct result_contest *c, uint16_t i, struct result_locale l)
 {
 	const enum result_status status = c->option[i].status;
-	const bool has_votes = c->ways > 0 && !c->has_pairs;
+	const bool has_votes = c->ways > 0 && !c->has_pairs;   /* way: unweighted or weighted */
 
 	return json_pack("{ss so so* ss ss so* so*}", "name", c->contest->options[i].name.in[0],
 	                 "votes", has_votes ? api_integer(result_votes(c, 0, i)) : json_null(), "place",

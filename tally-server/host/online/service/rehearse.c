@@ -289,6 +289,7 @@ static enum status play_phase(struct online *o, enum online_phase phase,
 		return play_voter(o, mails, fault);
 	if (phase == ONLINE_OPEN && !dir_has(&o->dir.work, STATE_CLOSE_NOW) && has_pressed_enter(o))
 		return dir_mark(&o->dir.work, fault, STATE_CLOSE_NOW);
+	/* owing: report or ballots missing. */
 	if (phase == ONLINE_CLOSED && election_is_owing(o->conductor.chain.election, 0))
 		return program_run(&o->dir.work, NULL, ARGV("voter-client", "close", "--config",
 		                                            KIOSK_SETTINGS), fault);

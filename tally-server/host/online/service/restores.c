@@ -91,6 +91,7 @@ static enum status record(struct restore *r, const struct online *o, struct faul
 static enum status file_report(struct online *o, const char *key, const char *text,
                                struct fault *fault)
 {
+	/* report_wish: a report's requested contents. */
 	const struct report_wish request = { .category = "equipment", .text = text };
 	char tx[KEY_BYTES + 4];
 	enum status st = ST_OK;

@@ -220,6 +220,7 @@ enum status module_read_chain(void)
 	if (file_read_into("fingerprint", fingerprint, &len, sizeof(fingerprint)) == ST_OK)
 		o.fingerprint = fingerprint;
 	st = office_archive_with(&visit.audit, "archive", &o, &fault);
+	/* CAUSE_STRANGER: another election's archive. */
 	if (st != ST_OK)
 		return visit.audit.cause == CAUSE_STRANGER ? ST_ELECTION : st;
 	page_write("manifest", visit.audit.manifest->bytes, visit.audit.manifest->len);

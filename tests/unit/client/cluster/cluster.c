@@ -36,7 +36,7 @@ struct line {
 };
 
 struct cluster {
-	struct town *t;
+	struct town *t;   /* town: an election in memory */
 	struct node *node[CLUSTER_NODES];
 	struct election *state[CLUSTER_NODES];
 	unsigned int side[CLUSTER_NODES];     /* bit set of reachable nodes, including itself */
@@ -236,7 +236,7 @@ static void deliver(struct cluster *h, struct node *n, size_t i)
 	block_id(d.id, &b->header);
 	town_certify(h->t, &d.cert, i, h->t->m->quorum);
 	assert_int_equal(app.put(app.ctx, &b->header, d.id, b->body, b->header.body_len), ST_OK);
-	assert_int_equal(finals_all(n, &d, 1), ST_OK);
+	assert_int_equal(finals_all(n, &d, 1), ST_OK);   /* stores final blocks */
 	check_all(n);
 }
 
@@ -322,7 +322,7 @@ void cluster_tick(struct cluster *h, uint64_t now)
 	for (unsigned int i = 0; i < CLUSTER_NODES; i++) {
 		check_all(h->node[i]);
 		door_look(h->node[i], now);
-		result_look(h->node[i], now);
+		result_look(h->node[i], now);   /* periodic check */
 		gossip_again(h->node[i], now);
 	}
 	make_block(h);
