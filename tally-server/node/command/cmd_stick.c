@@ -1,7 +1,7 @@
 /*
  * cmd_stick.c: `tally-server stick`, the guided USB workflow for a server's operator (stick.h).
  */
-#include "tally-server/node/command/stick.h"
+#include "tally-server/node/command/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/file.h"
 #include "common/define/terms.h"
@@ -70,7 +70,7 @@ static enum status serve(const struct node_files *h, struct fault *fault)
 		fault_next(fault, "Run the command on the computer where the key was made.");
 		return ST_NOT_FOUND;
 	}
-	if ((st = server_start(h, fault)) != ST_OK)
+	if ((st = server_spawn(h, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "The server is running.");
 	if (d->chain.height == 0 && (st = desk_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK)

@@ -5,7 +5,7 @@
 #ifndef KALPIS_COMMAND_STICK_H
 #define KALPIS_COMMAND_STICK_H
 
-#include "common/desk/workflow.h"
+#include "common/desk/workflow.h"   /* struct desk: the USB workflow's state */
 #include "common/desk/talk.h"
 #include "common/wire/address.h"
 #include "tally-server/node/command/commands.h"
@@ -42,7 +42,7 @@ MUST_USE enum status server_clear_ports(const struct node_files *h, unsigned int
  * user. Also true if no other server should be running yet. */
 bool server_is_in_sync(const struct node_files *h);
 /* Start the server for this election, unless it is already running. */
-MUST_USE enum status server_start(const struct node_files *h, struct fault *fault);
+MUST_USE enum status server_spawn(const struct node_files *h, struct fault *fault);
 
 /* Submit the drive's pending transactions, and copy the newest chain to it (stick_submit.c). */
 MUST_USE enum status server_submit(const struct node_files *h, struct fault *fault);

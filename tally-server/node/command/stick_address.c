@@ -2,7 +2,7 @@
  * stick_address.c: proposes the address at which other servers reach this one, and lets the
  * operator correct it until the genesis is signed (stick.h).
  */
-#include "tally-server/node/command/stick.h"
+#include "tally-server/node/command/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/file.h"
 #include "common/desk/network.h"

@@ -4,7 +4,7 @@
  *
  * Invariant: a server is stopped only if it reports that its election is over, and the user agrees.
  */
-#include "tally-server/node/command/stick.h"
+#include "tally-server/node/command/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
@@ -128,7 +128,7 @@ static void name_election(char out[static PICK_ELECTION_TITLE], const struct ser
 
 /* --- stopping -------------------------------------------------------------------------------- */
 
-/* Whether server_start started this process with this configuration file. Servers of earlier
+/* Whether server_spawn started this process with this configuration file. Servers of earlier
  * releases leave no process id, so we compare the command line. */
 static bool runs_with(const char *pid, const struct stat *config)
 {

@@ -4,7 +4,7 @@
  * The key's random passphrase is stored beside it, readable only by the owner, so that the server
  * can restart unattended. This key cannot decrypt ballots.
  */
-#include "tally-server/node/command/stick.h"
+#include "tally-server/node/command/stick.h"   /* struct desk: the USB workflow's state */
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
@@ -181,7 +181,7 @@ bool server_is_in_sync(const struct node_files *h)
 	return false;
 }
 
-enum status server_start(const struct node_files *h, struct fault *fault)
+enum status server_spawn(const struct node_files *h, struct fault *fault)
 {
 	const unsigned int base = h->desk->manifest->trustees[h->desk->me.number - 1].address.base;
 	uint64_t begun;

@@ -8,7 +8,7 @@
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/desk/answer.h"
-#include "common/desk/motion.h"
+#include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
 #include "common/desk/remix.h"
 #include "common/wire/message.h"
 #include "common/words/words.h"

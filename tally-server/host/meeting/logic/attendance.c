@@ -168,7 +168,7 @@ static enum status check_holder(const struct meeting *h, unsigned int card,
 }
 
 /* The card stays in the same hands if a guest turns out to be the member of that name. */
-static bool changes_hands(const struct meeting_member *m, struct meeting_holder to)
+static bool is_new_holder(const struct meeting_member *m, struct meeting_holder to)
 {
 	return m->holder[0] != '\0' && !meeting_holds(to, m) &&
 	       (m->holder_card != 0 || to.card == 0 ||
@@ -188,7 +188,7 @@ enum status meeting_set_proxy(struct meeting *h, unsigned int card, struct meeti
 	text_mask(name);
 	holder.name = name;
 	if ((is_held && (st = check_holder(h, card, holder, fault)) != ST_OK) ||
-	    (changes_hands(m, holder) && (st = meeting_renew_card(h, card, fault)) != ST_OK))
+	    (is_new_holder(m, holder) && (st = meeting_renew_card(h, card, fault)) != ST_OK))
 		return st;
 	if (is_held && m->holder[0] == '\0' && !m->is_absent && h->uncollected > 0)
 		chair_say(TALK_PLAIN, "The card now counts as handed out. If it already was, type "

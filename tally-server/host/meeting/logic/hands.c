@@ -69,7 +69,8 @@ static enum status check_shares(const struct meeting *h, const struct meeting_qu
 	if (!fits)
 		return chair_refuse(fault, "These shares do not fit the hands that were raised. Those who "
 		                    "can vote have %s shares. Nothing was recorded.",
-		                    digits_text(FORMAT_BUFFER, words_user_language(), present, h->decimals));
+		                    digits_text(FORMAT_BUFFER, words_user_language(), present,
+		                                h->decimals));
 	return ST_OK;
 }
 

@@ -206,7 +206,7 @@ static enum status ask_command(enum meeting_command *out, char rest[static TALK_
 {
 	static const enum meeting_command MENU[] = {
 		COMMAND_NONE, COMMAND_VOTE, COMMAND_NEW, COMMAND_CHANGE, COMMAND_DROP, COMMAND_HAND,
-		COMMAND_CARDS, COMMAND_THREE, COMMAND_LAPTOPS, COMMAND_DECLINED, COMMAND_FINISH
+		COMMAND_CARDS, COMMAND_TRUSTEE, COMMAND_LAPTOPS, COMMAND_DECLINED, COMMAND_FINISH
 	};
 	const struct meeting_prompt prompt = { .may_go_back = true,
 	                                    .commands = ~(1u << COMMAND_END | 1u << COMMAND_STOP) };
@@ -355,7 +355,7 @@ static enum status dispatch(struct meeting *h, enum meeting_command command, con
 		return answer_election(h, command, rest, fault);
 	if (command == COMMAND_SHOW)
 		return show_question(h, rest, fault);
-	if (command == COMMAND_THREE)
+	if (command == COMMAND_TRUSTEE)
 		return meeting_replace_trustee(h, fault);
 	if (command == COMMAND_LAPTOPS)
 		return ask_laptops(h, fault);

@@ -218,7 +218,7 @@ static enum status name_proxy(struct meeting *h, const char *typed, struct fault
 	return give_proxy(h, card, name, fault);
 }
 
-static enum status count_table(struct meeting *h, const char *typed, struct fault *fault)
+static enum status add_unissued(struct meeting *h, const char *typed, struct fault *fault)
 {
 	uint64_t count;
 	enum status st;
@@ -246,8 +246,8 @@ enum status meeting_card_command(struct meeting *h, enum meeting_command command
 		return name_proxy(h, rest, fault);
 	if (command == COMMAND_LIMIT)
 		return limit_proxies(h, rest, fault);
-	if (command == COMMAND_TABLE)
-		return count_table(h, rest, fault);
+	if (command == COMMAND_UNISSUED)
+		return add_unissued(h, rest, fault);
 	if (command == COMMAND_PRINT)
 		return meeting_print_cards(h, fault);
 	if (command == COMMAND_CARDS && host_opt.plain)
@@ -260,7 +260,7 @@ enum status meeting_card_command(struct meeting *h, enum meeting_command command
 enum status meeting_change_cards(struct meeting *h, struct fault *fault)
 {
 	static const enum meeting_command MENU[] = { COMMAND_NONE, COMMAND_LOST, COMMAND_MEMBER,
-	                                          COMMAND_PROXY, COMMAND_TABLE, COMMAND_PRINT };
+	                                          COMMAND_PROXY, COMMAND_UNISSUED, COMMAND_PRINT };
 	unsigned int which;
 	char rest[TALK_LINE];
 	enum status st = answer_menu(&which, rest, "A card is lost: type [lost] and its number. To add "

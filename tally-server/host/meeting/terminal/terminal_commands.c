@@ -28,7 +28,7 @@ static const char *const HELP[COMMAND_KINDS] = {
 	[COMMAND_DECLINED] = WORDS("[declined] 4: somebody elected in question 4 declines"),
 	[COMMAND_ABSENT] = WORDS("[absent] 7 10-12: these members are not here; block their cards"),
 	[COMMAND_PRESENT] = WORDS("[present] 7: this member has arrived; unblock the card"),
-	[COMMAND_TABLE] = WORDS("[table] 5: five more cards have not been handed out"),
+	[COMMAND_UNISSUED] = WORDS("[table] 5: five more cards have not been handed out"),
 	[COMMAND_PROXY] = WORDS("[proxy] 7 NAME: this person votes with card 7"),
 	[COMMAND_LOST] = WORDS("[lost] 7: replace card 7 with a reserve card"),
 	[COMMAND_MEMBER] = WORDS("[member] NAME: give a new member a reserve card"),
@@ -36,7 +36,7 @@ static const char *const HELP[COMMAND_KINDS] = {
 	[COMMAND_SHOW] = WORDS("[show] 4: put question 4 on the projector; again: its next page"),
 	[COMMAND_PRINT] = WORDS("[print]: make the file with the cards again"),
 	[COMMAND_CARDS] = WORDS("[cards]: show who has which card"),
-	[COMMAND_THREE] = WORDS("[three]: replace one of the three trustees"),
+	[COMMAND_TRUSTEE] = WORDS("[three]: replace one of the three trustees"),
 	[COMMAND_LAPTOPS] = WORDS("[laptops]: vote on additional laptops"),
 	[COMMAND_FINISH] = WORDS("[finish]: write the minutes and end the meeting"),
 };

@@ -16,14 +16,14 @@
 #include <string.h>
 #include <sys/ioctl.h>
 
-enum { ROOM_MAX = 1 << 20, POLL_MS = 1000, QUIET = 2, TURN = 8, NARROWEST = 40 };
+enum { ROOM_MAX = 1 << 20, POLL_MS = 1000, QR_MARGIN = 2, PAGE_POLLS = 8, COLUMNS_MIN = 40 };
 enum { FIGURE_COLUMNS = 18 };
 
 static struct winsize window(void)
 {
 	struct winsize w;
 
-	if (ioctl(fileno(stdout), TIOCGWINSZ, &w) != 0 || w.ws_col < NARROWEST)
+	if (ioctl(fileno(stdout), TIOCGWINSZ, &w) != 0 || w.ws_col < COLUMNS_MIN)
 		w = (struct winsize){ .ws_col = 80, .ws_row = 24 };
 	return w;
 }
@@ -89,9 +89,9 @@ void meeting_put_bar(FILE *f, size_t columns, const char *name, unsigned int per
 static void put_qr(const struct qr *q, int line)
 {
 	static const char *const HALF[] = { "█", "▀", "▄", " " };
-	int side = (int)q->side, y = 2 * line - QUIET;
+	int side = (int)q->side, y = 2 * line - QR_MARGIN;
 
-	for (int x = -QUIET; side > 0 && y < side + QUIET && x < side + QUIET; x++)
+	for (int x = -QR_MARGIN; side > 0 && y < side + QR_MARGIN && x < side + QR_MARGIN; x++)
 		(void)fputs(HALF[2 * qr_is_dark(q, x, y) + qr_is_dark(q, x, y + 1)], stdout);
 }
 
@@ -99,7 +99,7 @@ void meeting_show_qr(const char *text)
 {
 	const struct qr q = meeting_make_qr(text);
 
-	for (int line = 0; 2 * line < q.side + 2 * QUIET; line++) {
+	for (int line = 0; 2 * line < q.side + 2 * QR_MARGIN; line++) {
 		(void)fputs("\033[97;40m", stdout);   /* white on black, whatever the terminal's colours */
 		put_qr(&q, line);
 		(void)fputs("\033[m\n", stdout);
@@ -129,8 +129,8 @@ static void lay_out(FILE *f, const struct meeting *h, char *page, size_t columns
 static void show_page(const struct meeting *h, char *page, const struct qr *q)
 {
 	const struct winsize w = window();
-	const size_t square = q->side == 0 ? 0 : q->side + (size_t)2 * QUIET + 2;
-	const size_t columns = w.ws_col < square + NARROWEST ? NARROWEST : w.ws_col - square - 2;
+	const size_t square = q->side == 0 ? 0 : q->side + (size_t)2 * QR_MARGIN + 2;
+	const size_t columns = w.ws_col < square + COLUMNS_MIN ? COLUMNS_MIN : w.ws_col - square - 2;
 	char *text = NULL, *at;
 	size_t len = 0, lines = 0;
 	FILE *f = open_memstream(&text, &len);
@@ -186,7 +186,7 @@ enum status meeting_watch_projector(struct meeting *h, struct fault *fault)
 	talk_say(TALK_PLAIN, "The meeting is running in another window. This window is for the "
 	                     "projector. To close it, press Enter.");
 	(void)fflush(stdout);
-	for (unsigned int look = 1; st == ST_OK && poll(&in, 1, POLL_MS) == 0; look++) {
+	for (unsigned int polls = 1; st == ST_OK && poll(&in, 1, POLL_MS) == 0; polls++) {
 		uint8_t *now = NULL;
 		size_t len;
 
@@ -194,12 +194,12 @@ enum status meeting_watch_projector(struct meeting *h, struct fault *fault)
 		    (shown == NULL || strcmp(shown, (const char *)now) != 0)) {
 			free(shown);
 			shown = (char *)now;
-			look = 0;
+			polls = 0;
 		} else {
 			free(now);
 		}
-		if (shown != NULL && look % TURN == 0)
-			show_turn(h, shown, look / TURN);
+		if (shown != NULL && polls % PAGE_POLLS == 0)
+			show_turn(h, shown, polls / PAGE_POLLS);
 		if (meeting_lock(h) == ST_OK)
 			break;
 	}

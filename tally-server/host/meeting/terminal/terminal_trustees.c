@@ -161,11 +161,11 @@ static enum status start_over(struct meeting *h, struct fault *fault)
 	return meeting_forget_trustees(h, uses_computer, fault);
 }
 
-enum status meeting_register_phones(struct meeting *h, bool is_anew, struct fault *fault)
+enum status meeting_register_phones(struct meeting *h, bool is_redo, struct fault *fault)
 {
 	const struct meeting_prompt before = meeting_set_prompt(
 		(struct meeting_prompt){ .may_go_back = true });
-	enum status st = is_anew ? start_over(h, fault) : ST_OK;
+	enum status st = is_redo ? start_over(h, fault) : ST_OK;
 
 	(void)meeting_set_prompt((struct meeting_prompt){ .may_go_back = false });
 	while (st == ST_OK && h->has_phone_trustees && !meeting_has_phone_keys(h))

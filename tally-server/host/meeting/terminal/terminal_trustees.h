@@ -14,9 +14,9 @@ MUST_USE enum status meeting_give_words(struct meeting *h, struct fault *fault);
 /* The dialogue without --plain: each trustee in turn types their name and gets their secret
  * words. */
 MUST_USE enum status meeting_register_trustees(struct meeting *h, struct fault *fault);
-/* Registers the trustees' phones unless that is done; is_anew starts again with new trustees.
+/* Registers the trustees' phones unless that is done; is_redo starts again with new trustees.
  * The chair may choose keys on this computer instead. */
-MUST_USE enum status meeting_register_phones(struct meeting *h, bool is_anew, struct fault *fault);
+MUST_USE enum status meeting_register_phones(struct meeting *h, bool is_redo, struct fault *fault);
 /* Replaces a trustee from the next round on. If the trustees use phones, all three are replaced. */
 MUST_USE enum status meeting_replace_trustee(struct meeting *h, struct fault *fault);
 /* Asks the trustees in turn until enough agree to count or cancel, and marks them in `by`. Nobody

@@ -153,7 +153,7 @@ static bool save_settings(struct call *c, json_t *given)
 		return false;
 	}
 	json_decref(c->settings);
-	web_folder_speak(c->settings = settings);
+	web_folder_set_language(c->settings = settings);
 	if (dir_make(c->home, &fault, WEB_FOLDER, FILE_PRIVATE) == ST_OK &&
 	    json_save(c->home, WEB_DRAFT, settings, &fault) == ST_OK)
 		return true;
@@ -356,7 +356,7 @@ static void get_file(struct call *c)
 			continue;
 		(void)envelope_reply(r, 200, NULL);
 		if (is_in(c->view, "final") || strcmp(name, "minutes.pdf") != 0)
-			st = dir_read(c->home, FORMAT(WEB_PAPERS "/%s", name), &r->body, &r->len,
+			st = dir_read(c->home, FORMAT(WEB_DOCUMENTS "/%s", name), &r->body, &r->len,
 			              ENVELOPE_BODY_BYTES);
 		else if ((st = web_folder_load(c->h, &fault)) == ST_OK)
 			st = meeting_minutes_pdf(&r->body, &r->len, c->h, clock_unix_min(), &fault);
@@ -408,7 +408,7 @@ static void run(struct envelope *response, const struct envelope *request, const
 
 	if (c.settings == NULL)
 		c.settings = web_draft_settings(none, words_user_language());
-	web_folder_speak(c.settings);
+	web_folder_set_language(c.settings);
 	if (c.h != NULL && (c.view != NULL || web_api_is_draft(home))) {
 		handle(&c);
 	} else {

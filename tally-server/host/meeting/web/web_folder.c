@@ -15,7 +15,7 @@
 
 enum { ENTRIES_MAX = 4 * MEETING_ROUNDS };
 
-void web_folder_speak(const json_t *draft)
+void web_folder_set_language(const json_t *draft)
 {
 	(void)setenv("LC_ALL", json_text(draft, "language"), 1);
 	(void)setenv("TZ", json_text(draft, "zone"), 1);
@@ -40,7 +40,7 @@ enum status web_folder_load(struct meeting *h, struct fault *fault)
 	const enum status st = meeting_load(h);
 
 	meeting_locate(&h->dir, h, h->round);
-	memcpy(h->documents, dir_path(&h->dir.home, WEB_PAPERS).text, sizeof(h->documents));
+	memcpy(h->documents, dir_path(&h->dir.home, WEB_DOCUMENTS).text, sizeof(h->documents));
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be read", h->folder);
 }
 

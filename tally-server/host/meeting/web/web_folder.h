@@ -26,7 +26,7 @@
 #define WEB_TOKEN     WEB_FOLDER "/token"       /* must accompany each command */
 #define WEB_ABANDON   WEB_FOLDER "/abandon"     /* from the API: the round to abandon, or 0 */
 #define WEB_SOCKET    "socket"                  /* in WEB_FOLDER: the service's command socket */
-#define WEB_PAPERS    "papers"                  /* cards, sign-in sheet and minutes */
+#define WEB_DOCUMENTS    "papers"                  /* cards, sign-in sheet and minutes */
 #define WEB_MISSING   "missing"                 /* a command: list who has not voted yet */
 
 enum { WEB_KEEP_DAYS = 90 };   /* members' names are deleted this long after the meeting */
@@ -36,7 +36,7 @@ enum { WEB_DAY_S = 86400 };
 enum { WEB_TOKEN_TEXT = 64 + 1 };
 
 /* From now on, this process uses the draft's language and time zone. */
-void web_folder_speak(const json_t *draft);
+void web_folder_set_language(const json_t *draft);
 /* Allocates an empty meeting for this folder; the caller frees it. NULL: out of memory. */
 struct meeting *web_folder_new(const struct dir *home);
 /* Loads the meeting with meeting_load, and sets h->dir. */

@@ -77,7 +77,7 @@ static enum status listen_for_orders(int *listener, const struct dir *home, stru
 static enum status make_folders(const struct dir *home, struct fault *fault)
 {
 	static const char *const SERVED[] = { "gateway", "public", "status", MEETING_PAGES };
-	enum status st = dir_make(home, fault, WEB_PAPERS, FILE_PRIVATE);
+	enum status st = dir_make(home, fault, WEB_DOCUMENTS, FILE_PRIVATE);
 
 	for (size_t i = 0; i < sizeof(SERVED) / sizeof(SERVED[0]) && st == ST_OK; i++)
 		st = dir_make(home, fault, SERVED[i], FILE_PUBLIC);
@@ -313,7 +313,7 @@ static enum status hold(struct meeting *h, const struct dir *home, struct fault 
 	int listener = -1;
 	enum status st;
 
-	web_folder_speak(draft);
+	web_folder_set_language(draft);
 	json_decref(draft);
 	if ((st = meeting_lock(h)) != ST_OK)
 		return dir_refuse(home, fault, st, MEETING_LOCK);
