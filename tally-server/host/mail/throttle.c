@@ -16,7 +16,7 @@
 #define LOCK_FILE "lock"   /* held while a process updates the shared counts */
 #define BACKLOG_FILE "backlog-"   /* before a mailing's name: a time, and its waiting messages */
 
-enum { HOUR_WINDOW = 61, RESERVE_MAX = 10, FILE_BYTES = 20 * THROTTLE_MINUTES };
+enum { HOUR_WINDOW = 61, HALF_DAY = 12 * 60, RESERVE_MAX = 10, FILE_BYTES = 20 * THROTTLE_MINUTES };
 enum { FAILURES_TO_PAUSE = 3, PAUSE_FIRST_MIN = 5, PAUSE_MAX_MIN = 60 };
 enum { SHARE_FACTOR = 3, FORECAST_MAX_MIN = 366 * 24 * 60 };
 enum { BACKLOG_STEP_MIN = 10, BACKLOG_STALE_MIN = 30, BACKLOG_FILES_MAX = 1 << 16 };
@@ -90,20 +90,48 @@ static bool has_room(const struct throttle *t, size_t window, uint64_t limit, bo
 	return limit == 0 || sent_in(t, window) < (is_for_members ? members_share(limit) : limit);
 }
 
-static bool is_fair(uint64_t own, uint64_t all, uint64_t limit, bool is_for_members)
+/* The messages that were sent in each window. */
+struct usage {
+	uint64_t hour, half_day, day;
+};
+
+static struct usage usage_of(const struct throttle *t)
+{
+	return (struct usage){ sent_in(t, HOUR_WINDOW), sent_in(t, HALF_DAY),
+	                       sent_in(t, THROTTLE_MINUTES) };
+}
+
+/* Returns what is left of a shared limit, without the reserve for logins. */
+static uint64_t room(uint64_t limit, uint64_t sent, bool is_for_members)
 {
 	const uint64_t usable = limit - limit / (is_for_members ? 10 : 20);
 
-	return limit == 0 || (all < usable && (!is_for_members || own < SHARE_FACTOR * (usable - all)));
+	return limit == 0 ? UINT32_MAX : sent < usable ? usable - sent : 0;
+}
+
+static bool is_fair(struct usage own, struct usage all, const struct throttle_limits *limits,
+                    struct throttle_demand demand)
+{
+	const uint64_t hour = room(limits->per_hour, all.hour, true);
+	const uint64_t day = room(limits->per_day, all.day, true);
+
+	if (demand.others > 0)
+		return own.hour < SHARE_FACTOR * hour && own.day < SHARE_FACTOR * day;
+	return hour > 0 && day > 0 && (demand.own <= day ||
+	       own.half_day < SHARE_FACTOR * room(limits->per_day, own.half_day, true));
 }
 
 bool throttle_is_fair(const struct throttle *own, const struct throttle *all,
-                      const struct throttle_limits *limits, bool is_for_members)
+                      const struct throttle_limits *limits, struct throttle_demand demand)
 {
-	return is_fair(sent_in(own, HOUR_WINDOW), sent_in(all, HOUR_WINDOW), limits->per_hour,
-	               is_for_members) &&
-	       is_fair(sent_in(own, THROTTLE_MINUTES), sent_in(all, THROTTLE_MINUTES), limits->per_day,
-	               is_for_members);
+	return is_fair(usage_of(own), usage_of(all), limits, demand);
+}
+
+bool throttle_spares_logins(const struct throttle *all, const struct throttle_limits *limits,
+                            bool is_for_members)
+{
+	return room(limits->per_hour, sent_in(all, HOUR_WINDOW), is_for_members) > 0 &&
+	       room(limits->per_day, sent_in(all, THROTTLE_MINUTES), is_for_members) > 0;
 }
 
 bool throttle_allows(const struct throttle *t, const struct throttle_limits *limits,
@@ -137,7 +165,8 @@ enum status throttle_take(const struct dir *shared, const struct throttle_limits
 		return st == ST_AGAIN ? ST_QUOTA : dir_refuse(shared, fault, st, LOCK_FILE);
 	throttle_load(&t, shared, clock_unix_min());
 	if (has_room(&t, 1, limits->per_minute, is_for_members) &&
-	    throttle_allows(&t, limits, is_for_members)) {
+	    (is_for_members ? throttle_spares_logins(&t, limits, true) :
+	                      throttle_allows(&t, limits, false))) {
 		t.sent[0]++;
 		st = throttle_save(&t, shared, fault);
 	} else {
@@ -247,33 +276,39 @@ uint64_t throttle_backlog(const struct dir *shared, const char *except)
 /* A simulated mailing.  `sent` is a ring, indexed by the minute. */
 struct flow {
 	uint32_t sent[THROTTLE_MINUTES];
-	uint64_t hour, day, left;
+	struct usage used;
+	uint64_t left;
 };
 
-static void flow_add(struct flow *f, size_t slot, uint32_t count, bool is_recent)
+static void flow_add(struct flow *f, size_t slot, uint32_t count, size_t age)
 {
 	f->sent[slot] += count;
-	f->hour += is_recent ? count : 0;
-	f->day += count;
+	f->used.hour += age < HOUR_WINDOW ? count : 0;
+	f->used.half_day += age < HALF_DAY ? count : 0;
+	f->used.day += count;
 }
 
 static bool flow_send(struct flow *f, const struct flow *other, size_t slot,
                       const struct throttle_limits *limits)
 {
-	if (f->left == 0 || !is_fair(f->hour, f->hour + other->hour, limits->per_hour, true) ||
-	    !is_fair(f->day, f->day + other->day, limits->per_day, true) ||
+	const struct usage all = { .hour = f->used.hour + other->used.hour,
+	                           .day = f->used.day + other->used.day };
+
+	if (f->left == 0 ||
+	    !is_fair(f->used, all, limits, (struct throttle_demand){ f->left, other->left }) ||
 	    (limits->per_minute != 0 &&
 	     f->sent[slot] + other->sent[slot] >= members_share(limits->per_minute)))
 		return false;
-	flow_add(f, slot, 1, true);
+	flow_add(f, slot, 1, 0);
 	f->left--;
 	return true;
 }
 
 static void flow_enter(struct flow *f, size_t slot)
 {
-	f->hour -= f->sent[(slot + THROTTLE_MINUTES - HOUR_WINDOW) % THROTTLE_MINUTES];
-	f->day -= f->sent[slot];
+	f->used.hour -= f->sent[(slot + THROTTLE_MINUTES - HOUR_WINDOW) % THROTTLE_MINUTES];
+	f->used.half_day -= f->sent[(slot + THROTTLE_MINUTES - HALF_DAY) % THROTTLE_MINUTES];
+	f->used.day -= f->sent[slot];
 	f->sent[slot] = 0;
 }
 
@@ -286,9 +321,9 @@ uint64_t throttle_forecast(const struct throttle *own, const struct throttle *al
 	for (size_t age = 0; age < THROTTLE_MINUTES; age++) {
 		const size_t slot = (THROTTLE_MINUTES - age) % THROTTLE_MINUTES;
 
-		flow_add(&ours, slot, own->sent[age], age < HOUR_WINDOW);
+		flow_add(&ours, slot, own->sent[age], age);
 		if (all->sent[age] > own->sent[age])
-			flow_add(&others, slot, all->sent[age] - own->sent[age], age < HOUR_WINDOW);
+			flow_add(&others, slot, all->sent[age] - own->sent[age], age);
 	}
 	while (ours.left > 0 && minutes < FORECAST_MAX_MIN) {
 		const size_t slot = minutes++ % THROTTLE_MINUTES;

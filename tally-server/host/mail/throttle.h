@@ -50,13 +50,22 @@ MUST_USE enum status throttle_give_back(const struct dir *shared, struct fault *
 /* About how many minutes it takes to send so many messages to members. */
 uint64_t throttle_estimate(const struct throttle_limits *limits, uint64_t count);
 
+/* The waiting messages of one election, and of all others. */
+struct throttle_demand {
+	uint64_t own, others;
+};
+
+/* Whether a message leaves the reserve for login links: a tenth of the shared hourly and daily
+ * limits if it is for a member, and otherwise a twentieth. */
+bool throttle_spares_logins(const struct throttle *all, const struct throttle_limits *limits,
+                            bool is_for_members);
 /*
- * Whether an election may take a message from shared hourly and daily limits. Members' mail leaves
- * a tenth of each, and other mail a twentieth, for login links. An election's members get no more
- * once it has sent three times what is still free, so a later mailing finds room.
+ * Whether an election may mail a member. While others wait, it stops once it has sent three times
+ * what is still free. Alone, it gets all but the reserve. A mailing that exceeds the daily limit
+ * anyway takes at most three quarters in twelve hours, so that a later one need not wait for a day.
  */
 bool throttle_is_fair(const struct throttle *own, const struct throttle *all,
-                      const struct throttle_limits *limits, bool is_for_members);
+                      const struct throttle_limits *limits, struct throttle_demand demand);
 /* Records how many messages the mailing `name` has yet to send.  This lapses in half an hour. */
 MUST_USE enum status throttle_note_backlog(const struct dir *shared, const char *name,
                                            uint64_t count, struct fault *fault);

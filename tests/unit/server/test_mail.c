@@ -123,7 +123,11 @@ static void a_large_mailing_leaves_room_for_others(void **state)
 	struct throttle large = { .now = START }, small = large, all = large;
 
 	(void)state;
-	while (all.sent[0] < 100 && throttle_is_fair(&large, &all, &limits, true))
+	assert_int_equal(throttle_forecast(&large, &all, &limits, 90, 0), 1);
+	assert_int_equal(throttle_forecast(&large, &all, &limits, 91, 0), DAY + 2);
+	assert_int_equal(throttle_forecast(&large, &all, &limits, 900, 0) / DAY, 9);
+	while (all.sent[0] < 100 &&
+	       throttle_is_fair(&large, &all, &limits, (struct throttle_demand){ .own = 600 }))
 		all.sent[0] = ++large.sent[0];
 	assert_int_equal(large.sent[0], 68);
 	assert_int_equal(throttle_forecast(&small, &all, &limits, 17, 532), 1);
@@ -131,10 +135,10 @@ static void a_large_mailing_leaves_room_for_others(void **state)
 	assert_int_equal(throttle_forecast(&small, &all, &limits, 80, 0), DAY + 2);
 	assert_int_equal(throttle_forecast(&small, &all, &limits, 80, 532), 2 * DAY + 3);
 	all.sent[0] = 90;
-	assert_false(throttle_is_fair(&small, &all, &limits, true));
-	assert_true(throttle_is_fair(&large, &all, &limits, false));
+	assert_false(throttle_is_fair(&small, &all, &limits, (struct throttle_demand){ .own = 1 }));
+	assert_true(throttle_spares_logins(&all, &limits, false));
 	all.sent[0] = 95;
-	assert_false(throttle_is_fair(&small, &all, &limits, false));
+	assert_false(throttle_spares_logins(&all, &limits, false));
 	assert_true(throttle_allows(&all, &limits, false));   /* a login link */
 }
 

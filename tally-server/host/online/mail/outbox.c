@@ -351,39 +351,45 @@ static enum status send_entry(struct online *o, struct throttle *t, const struct
 	return st == ST_OK ? finish(o, t, until_ms, fault) : st;
 }
 
-/* Counts the message against the limits that all hosted elections share. Returns ST_QUOTA if a
- * limit has been reached. */
-static enum status take_shared_turn(const struct online *o, const struct throttle *own,
-                                    const struct queue_entry *e, struct fault *fault)
-{
-	struct throttle all;
-	struct dir shared;
-
-	if (o->hosted == NULL)
-		return ST_OK;
-	shared = shared_folder(o);
-	throttle_load(&all, &shared, own->now);
-	return !throttle_is_fair(own, &all, &o->hosted->limits, is_for_member(e)) ? ST_QUOTA :
-	       throttle_take(&shared, &o->hosted->limits, is_for_member(e), fault);
-}
-
-bool outbox_is_limited(const struct online *o)
-{
-	const struct dir shared = shared_folder(o);
-	struct throttle own, all;
-
-	throttle_load(&own, &o->dir.work, clock_unix_min());
-	throttle_load(&all, &shared, own.now);
-	return !throttle_is_fair(&own, &all, &o->hosted->limits, true) &&
-	       outbox_count_in(&o->dir).fresh > 0;
-}
-
 /* Identifies a hosted election among those that share the mail account. */
 static const char *mailing_name(const struct online *o)
 {
 	const char *slash = strrchr(o->dir.home.path, '/');
 
 	return slash != NULL ? slash + 1 : o->dir.home.path;
+}
+
+static bool has_turn(const struct online *o, const struct throttle *own, bool is_for_members)
+{
+	const struct dir shared = shared_folder(o);
+	struct throttle all;
+
+	throttle_load(&all, &shared, own->now);
+	return !is_for_members ? throttle_spares_logins(&all, &o->hosted->limits, false) :
+	       throttle_is_fair(own, &all, &o->hosted->limits, (struct throttle_demand){
+	           o->outbox.listed.count, throttle_backlog(&shared, mailing_name(o)) });
+}
+
+/* Counts the message against the limits that all hosted elections share. Returns ST_QUOTA if a
+ * limit has been reached. */
+static enum status take_shared_turn(const struct online *o, const struct throttle *own,
+                                    const struct queue_entry *e, struct fault *fault)
+{
+	struct dir shared;
+
+	if (o->hosted == NULL)
+		return ST_OK;
+	shared = shared_folder(o);
+	return !has_turn(o, own, is_for_member(e)) ? ST_QUOTA :
+	       throttle_take(&shared, &o->hosted->limits, is_for_member(e), fault);
+}
+
+bool outbox_is_limited(const struct online *o)
+{
+	struct throttle own;
+
+	throttle_load(&own, &o->dir.work, clock_unix_min());
+	return !has_turn(o, &own, true) && outbox_count_in(&o->dir).fresh > 0;
 }
 
 uint64_t outbox_estimate(const struct online *o, uint64_t count)
