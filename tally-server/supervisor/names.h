@@ -23,7 +23,7 @@ bool names_take(struct store *store, struct record *r, const char *name);
 void names_derive(struct store *store, struct record *r, const char *title, size_t max);
 /* Records that a test ballot of draft r is served under `name`, for which Caddy would order a
  * certificate. ST_QUOTA: the draft has used NAMES_TESTED_MAX other names. There is no limit with a
- * wildcard certificate. */
+ * wildcard certificate, or on localhost. */
 MUST_USE enum status names_use_for_test(const struct settings *s, const struct record *r,
                                         const char *name);
 

@@ -20,7 +20,7 @@
 
 #include <string.h>
 
-enum { READ_MS = 30000, REQUESTS_EACH_MAX = 24 };
+enum { READ_MS = 30000, REQUESTS_EACH_MAX = 24, HEALTHY_FREE_MB = 200 };
 
 static unsigned int describe_server(struct call *c)
 {
@@ -40,10 +40,12 @@ static unsigned int describe_server(struct call *c)
 /* Reaching this handler shows that the HTTP front end, supervisor, settings and database work. */
 static unsigned int check_health(struct call *c)
 {
-	const struct problems list = monitor_summary(&c->settings.home);
+	struct problems list = monitor_summary(&c->settings.home);
 	const char *only = json_text(json_object_get(c->request.head, "query"), "only");
 	json_t *codes;
 
+	if (monitor_free_mb(&c->settings.home) >= HEALTHY_FREE_MB)
+		list.of[PROBLEM_DISK].since = 0;   /* an early warning: everything still works */
 	if (strcmp(only, "console") == 0 || problems_since(&list, PROBLEM_IS_FAILURE) == 0)
 		return envelope_reply(&c->response, HTTP_OK,
 		                      json_pack("{ss si}", "health", "ok", "format", MANIFEST_FORMAT_5));
