@@ -65,8 +65,9 @@ static const char *record(struct call *c, bool *is_new, const struct offer *offe
 		return "busy";
 	if (c->election.is_started)
 		return NULL;
-	if ((st = records_lease(&c->store, &c->election, &c->settings)) != ST_OK ||
-	    !tokens_allow(&c->store, "accepted", home, ACCEPTED_PER_HOME)) {
+	st = settings_has_room(&c->settings, 0) ?
+	     records_lease(&c->store, &c->election, &c->settings) : ST_AGAIN;
+	if (st != ST_OK || !tokens_allow(&c->store, "accepted", home, ACCEPTED_PER_HOME)) {
 		store_run(&c->store, "DELETE FROM elections WHERE id = ?", "n", id);
 		return st == ST_AGAIN ? "server-full" : "quota";
 	}

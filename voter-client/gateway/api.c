@@ -112,7 +112,7 @@ static enum polls polls_of(enum gateway_state state)
 static struct api_reply get_phase(const struct gateway *g)
 {
 	struct election_day day = { .closes = 0 };
-	enum polls polls = polls_of(g->state);
+	enum polls polls = g->is_cancelled ? POLLS_CANCELLED : polls_of(g->state);
 	uint8_t out[41];
 	struct writer w;
 

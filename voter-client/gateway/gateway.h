@@ -43,6 +43,7 @@ struct gateway {
 	struct booth *booth;
 	struct relay *relay;
 	enum gateway_state state;
+	bool is_cancelled;     /* by the settings, although the chain may still accept ballots */
 	uint64_t now_ms;
 	uint64_t next_second_ms;
 	uint64_t changed_ms;   /* when the state last changed */

@@ -93,7 +93,7 @@ static enum status check_state(const struct gateway *g)
 {
 	switch (g->state) {
 	case GATEWAY_OPEN:
-		return ST_OK;
+		return g->is_cancelled ? ST_PHASE : ST_OK;
 	case GATEWAY_NOT_OPEN:
 	case GATEWAY_CLOSED:
 	case GATEWAY_CANCELLED:

@@ -293,6 +293,7 @@ static void run_once(struct server *server)
 	}
 	if (clock_mono_ms() < server->alert_until_ms)
 		relay_hurry(in->gateway->relay, clock_mono_ms());
+	in->gateway->is_cancelled = server->settings->is_cancelled;
 	gateway_tick(in->gateway, clock_mono_ms());
 	http_run(server->http, &site, clock_mono_ms());
 	write_metrics(server, clock_mono_ms());

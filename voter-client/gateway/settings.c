@@ -25,6 +25,8 @@ static const struct conf_key KEYS[] = {
 	  "a folder for waiting ballots and closing reports" },
 	{ "gateway", "discard_waiting", CONF_NUMBER, "0", 0, 1,
 	  "1: move on to the next election even if ballots of this one are waiting" },
+	{ "gateway", "cancelled", CONF_NUMBER, "0", 0, 1,
+	  "1: refuse ballots, and tell voters that the election is cancelled" },
 	{ "http", "bind", CONF_TEXT, "127.0.0.1", 1, 64, "the IP address to listen on" },
 	{ "http", "port", CONF_NUMBER, "8440", 0, 65535, "the port to listen on; 0: any free one" },
 	{ "http", "socket", CONF_PATH, "", 0, LIMIT_PATH_BYTES,
@@ -101,6 +103,7 @@ enum status gateway_settings_load(struct gateway_settings *s, const char *path,
 		return st;
 	s->number = (uint16_t)conf_number(&s->conf, "gateway", "number");
 	s->may_discard = conf_number(&s->conf, "gateway", "discard_waiting") != 0;
+	s->is_cancelled = conf_number(&s->conf, "gateway", "cancelled") != 0;
 	s->address = conf_text(&s->conf, "http", "bind");
 	s->port = (uint16_t)conf_number(&s->conf, "http", "port");
 	s->socket = conf_path(&s->conf, "http", "socket");

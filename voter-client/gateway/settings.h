@@ -16,6 +16,7 @@ struct gateway_settings {
 	struct manifest *manifest;
 	struct keyfile *key;                 /* secret memory */
 	uint16_t number;
+	bool is_cancelled;
 	bool may_discard;                    /* a reload may abandon pending ballots */
 	char folder[LIMIT_PATH_BYTES];       /* this election's subfolder of `data`; it exists */
 	const char *address;                 /* this and the strings below point into conf */

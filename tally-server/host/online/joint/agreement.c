@@ -261,8 +261,8 @@ static void choose_request(struct choice *out, const struct online *o, const jso
 	                  json_incref(json_object_get(o->partners->peer[0].doc, "request"));
 
 	if (take(out, o, request, agreement_is_request) && is_kept((enum tx_type)out->p.tx[0]) &&
-	    (json_array_size(list) >= KEPT_MAX || partners_is_home_outdated(o)) &&
-	    !has_value(list, request))
+	    (json_array_size(list) >= KEPT_MAX || partners_is_home_outdated(o) ||
+	     partners_is_silent(o, 0)) && !has_value(list, request))
 		(void)discard(out);
 	json_decref(request);
 }

@@ -14,7 +14,8 @@ export interface Ordering {
 }
 
 /** Says who must approve a command. Shows nothing if this server alone holds the key. */
-export function Approval({ election: { state } }: { election: Election }) {
+export function Approval({ election: { state, problems } }: { election: Election }) {
+  if (problems.some(({ code }) => code === "keys-lost")) return null;
   if (state?.servers?.length)
     return (
       <Inset icon="server">
