@@ -23,6 +23,15 @@ json_t *api_integer(uint64_t number)
 	return json_integer((json_int_t)number);
 }
 
+json_t *api_problem(const struct problems *list, enum problem_kind kind, const char *language)
+{
+	const struct fault words = problem_explain(list, kind, false, language);
+
+	return json_pack("{ss ss ss sI ss}", "what", words.what, "next", words.next,
+	                 "code", problem_name(kind == PROBLEM_LAPSED ? PROBLEM_STEP : kind),
+	                 "since", 60 * (json_int_t)list->of[kind].since, "actor", problem_actor(kind));
+}
+
 json_t *api_time(uint64_t seconds)
 {
 	return seconds == 0 ? json_null() : api_integer(seconds);

@@ -5,6 +5,7 @@
 #define KALPIS_HOST_API_JSON_H
 
 #include "tally-server/host/json.h"
+#include "tally-server/host/problems.h"
 
 /* These two take over the reference to value. If memory runs out, they omit it. */
 void api_put(json_t *object, const char *key, json_t *value);
@@ -19,5 +20,7 @@ json_t *api_string(const char *text);
 json_t *api_sentence(const char *phrase);
 
 enum status api_no_memory(struct fault *fault);
+/* Returns the API's Problem object, which the caller releases. */
+json_t *api_problem(const struct problems *list, enum problem_kind kind, const char *language);
 
 #endif

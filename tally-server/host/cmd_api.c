@@ -52,7 +52,7 @@ static enum status handle_meeting(struct api *a, const struct route *r, struct f
 	if (r->use != ROUTE_LIST) {
 		if (r->handle == api_copy_create && (st = api_copy_create_list(a, fault)) != ST_OK)
 			return st;
-		web_api_answer(&a->response, &a->request, home);
+		web_api_answer(&a->response, &a->request, home, &a->o->hosted->folder);
 		return r->handle == api_copy_export ? api_copy_export_list(a, fault) : ST_OK;
 	}
 	if (!web_api_is_draft(home))

@@ -69,7 +69,7 @@
 
 /* In the home folder, written by the service unless noted. */
 #define STATE_STEP_LOCK    "step.lock"      /* held by whoever changes the working folder */
-#define STATE_SERVICE_LOCK "service.lock"   /* held while the service runs */
+#define STATE_SERVICE_LOCK "service.lock"   /* held by the service, and touched in each round */
 #define STATE_TURNOUT      "turnout"        /* the number of ballots over time */
 #define STATE_FINAL        "state.json"     /* the last LAYOUT_PUBLIC_STATE; survives deletion */
 #define STATE_RESULT_TITLE "result.title"   /* the title of the published result */

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { TELL_AFTER_MIN = 5, HOUR_MIN = 60, DAY_MIN = 24 * HOUR_MIN };
+enum { TELL_AFTER_MIN = 5, TELL_CLOCK_MIN = 2, HOUR_MIN = 60, DAY_MIN = 24 * HOUR_MIN };
 
 static bool concerns(const struct alerts_audience *to, enum problem_kind kind)
 {
@@ -25,7 +25,7 @@ static bool is_due(enum problem_kind kind, uint64_t since, uint64_t told, uint64
 		return false;
 	if (kind == PROBLEM_TIME_LOST)
 		return since > told;
-	return (kind == PROBLEM_CLOCK || now >= since + TELL_AFTER_MIN) &&
+	return now >= since + (kind == PROBLEM_CLOCK ? TELL_CLOCK_MIN : TELL_AFTER_MIN) &&
 	       now >= told + (since > told ? HOUR_MIN : DAY_MIN);
 }
 
@@ -60,7 +60,7 @@ void alerts_send(struct alerts *a, const struct settings *s, const struct alerts
 			                        f.why[0] == '\0' ? "" : "\n", f.next);
 			next.told[k] = now;
 		}
-	if (len == 0 || to->addresses[0] == '\0' || now < a->failed + TELL_AFTER_MIN)
+	if (len == 0 || to->addresses[0] == '\0' || now - a->failed < TELL_AFTER_MIN)
 		return;
 	if (to->is_operator)
 		(void)snprintf(text + len, sizeof(text) - len, "%s",

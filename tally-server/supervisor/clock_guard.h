@@ -1,15 +1,21 @@
 /*
  * clock_guard.h: keeps a clock that jumps ahead from closing elections, which cannot be undone.
  *
- * The time at a process's start is trusted. A later jump is accepted after ten minutes if the
- * kernel reports a synchronised clock, and otherwise after a day.
+ * A jump is accepted after ten minutes if the kernel reports a synchronised clock, and otherwise
+ * after a day or a restart.
  */
 #ifndef KALPIS_SUPERVISOR_CLOCK_GUARD_H
 #define KALPIS_SUPERVISOR_CLOCK_GUARD_H
 
-#include <stdbool.h>
-#include <stdint.h>
+#include "tally-server/host/dir.h"
 
+bool clock_guard_is_synchronised(void);
+/* At the start: distrusts an unsynchronised clock that is over a day ahead of the saved time.
+ * Without this call, the time at the start is trusted. */
+void clock_guard_resume(const struct dir *home);
+/* Saves the time if it is trusted. Otherwise it removes the saved one, so that the operator can
+ * confirm the clock with a restart. */
+void clock_guard_save(const struct dir *home);
 /* Returns the minutes by which the clock is ahead of the accepted time; 0 if it can be used. Call
  * it every few seconds. */
 uint64_t clock_guard_check(void);

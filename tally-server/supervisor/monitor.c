@@ -22,7 +22,9 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/statvfs.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #define LAST_PASS FOLDERS_HOSTED "/monitored"   /* when the monitor last ran */
@@ -31,6 +33,7 @@
 
 enum { PASS_MS = 5000, PAUSE_MS = 500, PROBE_MS = 20000, PROBE_EVERY_MIN = 4, STARTING_MIN = 2 };
 enum { BACKUP_LATE_MIN = 10, FREE_MB_MIN = 1024, LOST_MIN = 5, PAGE_BYTES = 1 << 20 };
+enum { HUNG_MIN = 3, HUNG_MS = 15000, VOTERS_PER_MIN = 1000, BEHIND_MIN = 10 };
 
 struct watched {
 	uint64_t id;                     /* 0: unused */
@@ -41,6 +44,8 @@ struct watched {
 	bool is_probing;
 	struct fault unreachable;        /* the outcome of the last probe */
 	uint64_t first_seen, probed;
+	uint64_t round_ns;               /* the file time that marks the service's last round */
+	uint64_t round_seen, round_seen_ms;
 	uint64_t fair_close, counted;    /* interruptions up to `counted` are in fair_close */
 };
 
@@ -52,6 +57,10 @@ struct monitor {
 	struct problems server;
 	struct alerts to_operator;
 	uint64_t now, down_since;        /* down_since is 0 except in the first pass after downtime */
+	uint64_t latest;                 /* the greatest value of `now` */
+	pid_t mail_probe;
+	uint64_t mail_probed;
+	struct fault mail, *mail_outcome;   /* the latter is shared with the probe's process */
 	size_t count;
 	struct watched election[SERVICES_MAX];
 };
@@ -108,6 +117,39 @@ void monitor_check_server(struct problems *found, const struct settings *s, uint
 	(void)fault_set(&cause, ST_IO, "%s", strsep(&rest, "\n"));
 	fault_next(&cause, "%s", rest == NULL ? "" : rest);
 	problems_add(found, PROBLEM_BACKUP, &cause);
+}
+
+static void check_clock(struct monitor *m, struct problems *found, bool has_jumped)
+{
+	if (m->now > m->latest || clock_guard_is_synchronised())
+		m->latest = m->now;
+	if (has_jumped)
+		problems_add(found, PROBLEM_CLOCK, NULL);
+	else if (m->now + BEHIND_MIN < m->latest)
+		problems_add(found, PROBLEM_CLOCK_BEHIND, NULL);
+	clock_guard_save(&m->s->home);
+}
+
+/* Logs in to the mail account from a child process, because that can take a minute. A first failure
+ * is checked again before it is listed. */
+static void check_mail(struct monitor *m, struct problems *found)
+{
+	const bool is_new = m->now <= m->server.of[PROBLEM_MAIL_SERVER].since + 1;
+
+	if (m->mail_probe > 0 && waitpid(m->mail_probe, NULL, WNOHANG) != 0) {
+		m->mail = *m->mail_outcome;
+		m->mail_probe = 0;
+	}
+	if (m->mail.st != ST_OK)
+		problems_add(found, PROBLEM_MAIL_SERVER, &m->mail);
+	if (m->mail_probe > 0 || m->now - m->mail_probed < (is_new ? 1 : PROBE_EVERY_MIN))
+		return;
+	m->mail_probed = m->now;
+	if ((m->mail_probe = fork()) == 0) {
+		(void)child_detach(-1);
+		m->mail_outcome->st = smtp_check(&m->s->mail, m->mail_outcome);
+		_exit(EXIT_SUCCESS);
+	}
 }
 
 /* The error is not kept, because it may quote the line with the mail password. */
@@ -242,18 +284,44 @@ static uint64_t later(uint64_t a, uint64_t b)
 	return a > b ? a : b;
 }
 
+static uint64_t state_number(const struct election_dir *dir, const char *key)
+{
+	json_t *state = json_read(&dir->public, LAYOUT_PUBLIC_STATE);
+	const uint64_t number = store_number_of(state, key);
+
+	json_decref(state);
+	return number;
+}
+
+/* A large election gets more time, because one round enrols or mixes for all its voters. */
+static bool is_hung(const struct monitor *m, struct watched *w, const struct election_dir *dir)
+{
+	const uint64_t round_ns = dir_changed_ns(&dir->home, STATE_SERVICE_LOCK);
+
+	if (round_ns != w->round_ns || round_ns == 0 ||
+	    !file_is_there(folders_of(&m->s->home, FOLDERS_RUNNING, w->id).path)) {
+		w->round_ns = round_ns;
+		w->round_seen = m->now;
+		w->round_seen_ms = clock_mono_ms();
+	}
+	return clock_mono_ms() >= w->round_seen_ms + HUNG_MS &&
+	       m->now >= w->round_seen + HUNG_MIN + state_number(dir, "voters") / VOTERS_PER_MIN;
+}
+
 /* Counts an interruption from `since` until now, unless since is 0. Returns the lost minutes that
  * no extension has made up for. */
 static uint64_t count_lost_time(struct watched *w, const struct election_dir *dir, uint64_t since,
                                 uint64_t now)
 {
-	const uint64_t opened = since == 0 && w->fair_close == 0 ? 0 :
-	                        dir_number(&dir->work, STATE_OPENED);
-	json_t *state = opened == 0 ? NULL : json_read(&dir->public, LAYOUT_PUBLIC_STATE);
-	const uint64_t closes = store_number_of(state, "closes") / 60;
-	const uint64_t from = later(later(since, opened), w->counted), to = now < closes ? now : closes;
+	uint64_t opens, closes, from, to;
 
-	json_decref(state);
+	if ((since == 0 && w->fair_close == 0) ||
+	    ((opens = state_number(dir, "opens") / 60) == 0 &&
+	     (opens = dir_number(&dir->work, STATE_OPENED)) == 0))
+		return 0;
+	closes = state_number(dir, "closes") / 60;
+	from = later(later(since, opens), w->counted);
+	to = now < closes ? now : closes;
 	if (since != 0 && from < to) {
 		w->fair_close = later(w->fair_close, closes) + to - from;
 		w->counted = to;
@@ -276,6 +344,13 @@ static struct problems check_election(const struct monitor *m, struct watched *w
 		problems_add(&found, PROBLEM_STOPPED, NULL);
 	if (w->unreachable.st != ST_OK && found.of[PROBLEM_CLOCK].since == 0)
 		problems_add(&found, PROBLEM_ADDRESS, &w->unreachable);
+	if (is_hung(m, w, &dir))
+		problems_add(&found, PROBLEM_HUNG, NULL);
+	if (found.of[PROBLEM_DISK].since != 0 && monitor_free_mb(&m->s->home) == 0) {
+		const struct fault full = problem_explain(&found, PROBLEM_DISK, true, words_here());
+
+		problems_add(&found, PROBLEM_CHAIN, &full);
+	}
 	problems_load(&list, &dir.work);
 	stopped = m->down_since != 0 ? m->down_since : problems_since(&list, PROBLEM_STOPS_VOTING);
 	lost = count_lost_time(w, &dir, stopped, m->now);
@@ -315,8 +390,8 @@ static void pass(struct monitor *m, const struct dir *home, bool has_clock_jumpe
 		return;
 	read_elections(m, &found);
 	monitor_check_server(&found, m->s, m->now);
-	if (has_clock_jumped)
-		problems_add(&found, PROBLEM_CLOCK, NULL);
+	check_clock(m, &found, has_clock_jumped);
+	check_mail(m, &found);
 	problems_update(&m->server, &found, m->now);
 	all = problems_lasting(&m->server, m->now);
 	mail_until_ms = clock_mono_ms() + PASS_MS;
@@ -352,8 +427,12 @@ pid_t monitor_start(const struct dir *home)
 	if (pid != 0)
 		return pid < 0 ? 0 : pid;
 	(void)child_detach(-1);
-	if (dir_number(home, LAST_PASS) + LOST_MIN <= clock_unix_min())
-		m.down_since = dir_number(home, LAST_PASS);
+	if ((m.mail_outcome = mmap(NULL, sizeof(m.mail), PROT_READ | PROT_WRITE,
+	                           MAP_SHARED | MAP_ANONYMOUS, -1, 0)) == MAP_FAILED)
+		_exit(EXIT_FAILURE);
+	m.mail_probed = clock_unix_min();
+	m.latest = dir_number(home, LAST_PASS);
+	m.down_since = m.latest + LOST_MIN <= clock_unix_min() ? m.latest : 0;
 	for (uint64_t next_ms = 0;;) {
 		const uint64_t ahead = clock_guard_check(), now = clock_unix_min() - ahead;
 

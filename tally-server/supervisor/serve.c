@@ -250,6 +250,7 @@ enum status serve_supervise(const struct dir *home, const struct dir *run, bool 
 	if ((s.watch = child_watch()) < 0 ||
 	    (st = unix_socket_listen(&s.listener, socket.text)) != ST_OK)
 		return fault_set(fault, ST_IO, "cannot listen on %s: %s", socket.text, fault_reason(st));
+	clock_guard_resume(home);
 	notify_open();
 	notify_ready();
 	loop(&s);

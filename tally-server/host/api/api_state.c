@@ -68,48 +68,43 @@ static void add_trustee_problems(struct api *a, const json_t *trustees, bool is_
 	}
 }
 
-/* Is this server's state one that needs somebody? */
-static bool is_stuck(const json_t *server)
-{
-	return !api_is(server, "state", "ready") && !api_is(server, "state", "working") &&
-	       !api_is(server, "state", "offered");
-}
-
-static void add_server_problems(struct api *a, const json_t *status)
+/* Adds a problem for each server that needs somebody. */
+static void add_server_problems(struct api *a, const json_t *status, const struct problems *list)
 {
 	const bool can_replace = !dir_has(&a->o->dir.work, STATE_OPENED);
+	const uint64_t since = list->of[PROBLEM_PARTNER].since;
 	const json_t *server;
 	size_t i;
 
+	if (api_is(status, "phase", "final") || api_is(status, "phase", "cancelled") ||
+	    api_is(status, "phase", "failed"))
+		return;
 	json_array_foreach(json_object_get(status, "servers"), i, server)
-		if (is_stuck(server) && !api_is(status, "phase", "final") &&
-		    !api_is(status, "phase", "cancelled") && !api_is(status, "phase", "failed"))
-			add_problem(a, "partner", json_text(server, "text"), !can_replace || i == 0 ?
-			            fault_word("If this lasts, tell the server's operator.") :
-			            api_is(server, "state", "withdrawn") || api_is(server, "state", "no-key") ?
-			            fault_word("Replace this partner, so that voting can open.") :
-			            fault_word("You can wait, or replace this partner."));
+		if (!api_is(server, "state", "ready") && !api_is(server, "state", "working") &&
+		    (!api_is(server, "state", "offered") || since != 0))
+			api_append(a->problems, json_pack(
+				"{ss ss so* ss ss}", "code", "partner", "actor", problem_actor(PROBLEM_PARTNER),
+				"since", since == 0 ? NULL : api_time(60 * since),
+				"what", json_text(server, "text"), "next",
+				!can_replace || i == 0 ? fault_word("If this lasts, tell the server's operator.") :
+				api_is(server, "state", "withdrawn") || api_is(server, "state", "no-key") ?
+				fault_word("Replace this partner, so that voting can open.") :
+				fault_word("You can wait, or replace this partner.")));
 }
 
 /* Partners and their questions are left to add_server_problems, which names each server. */
-static void add_saved_problems(struct api *a)
+static void add_saved_problems(struct api *a, const json_t *status)
 {
 	struct problems list = { 0 };
 
 	problems_load(&list, &a->o->dir.work);
 	if (hosted_need(&a->o->dir) == HOSTED_ALWAYS)
 		problems_load(&list, &a->o->hosted->folder);
-	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++) {
-		const struct fault words = problem_explain(&list, k, false, a->language);
-
-		if (list.of[k].since == 0 || k == PROBLEM_PARTNER ||
-		    (k == PROBLEM_QUESTION && online_has_partners(a->o)))
-			continue;
-		api_append(a->problems, json_pack(
-			"{ss ss ss so ss}", "what", words.what, "next", words.next,
-			"code", problem_name(k == PROBLEM_LAPSED ? PROBLEM_STEP : k),
-			"since", api_time(60 * list.of[k].since), "actor", problem_actor(k)));
-	}
+	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
+		if (list.of[k].since != 0 && k != PROBLEM_PARTNER &&
+		    (k != PROBLEM_QUESTION || !online_has_partners(a->o)))
+			api_append(a->problems, api_problem(&list, k, a->language));
+	add_server_problems(a, status, &list);
 }
 
 static void add_problems(struct api *a, const json_t *status, const json_t *state)
@@ -119,8 +114,7 @@ static void add_problems(struct api *a, const json_t *status, const json_t *stat
 	const bool is_open = api_is(status, "phase", "open");
 	char what[TALK_LINE];
 
-	add_saved_problems(a);
-	add_server_problems(a, status);
+	add_saved_problems(a, status);
 	add_trustee_problems(a, json_object_get(state, "trustees"), true);
 	(void)snprintf(what, sizeof(what), words_count(a->language, "%u member's email was refused",
 	               "%u members' emails were refused", refused), refused);

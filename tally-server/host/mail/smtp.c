@@ -104,7 +104,8 @@ static int on_connected(void *context, char *remote, char *local, int remote_por
 	const struct smtp *s = context;
 
 	(void)remote, (void)local, (void)remote_port, (void)local_port;
-	return s->has_utf8 || (punycode_is_ascii(s->e->from) && punycode_is_ascii(s->e->to)) ?
+	return s->has_utf8 || s->e == NULL ||
+	       (punycode_is_ascii(s->e->from) && punycode_is_ascii(s->e->to)) ?
 	       CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
 }
 
@@ -218,6 +219,29 @@ static CURLcode perform(struct smtp *s)
 	return code;
 }
 
+static const char *reason_of(const struct smtp *s, CURLcode code)
+{
+	return s->refusal[0] != '\0' ? s->refusal :
+	       s->error[0] != '\0' ? s->error : curl_easy_strerror(code);
+}
+
+enum status smtp_check(const struct smtp_account *account, struct fault *fault)
+{
+	struct smtp *s = smtp_new(account);
+	CURLcode code;
+
+	if (s == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if ((code = curl_easy_setopt(s->curl, CURLOPT_UPLOAD, 0L)) != CURLE_OK ||
+	    (code = curl_easy_setopt(s->curl, CURLOPT_NOBODY, 1L)) != CURLE_OK ||
+	    (code = curl_easy_setopt(s->curl, CURLOPT_CUSTOMREQUEST, "NOOP")) != CURLE_OK ||
+	    (code = curl_easy_setopt(s->curl, CURLOPT_TIMEOUT, (long)CONNECT_TIMEOUT_S)) != CURLE_OK ||
+	    (code = curl_easy_perform(s->curl)) != CURLE_OK)
+		(void)fault_set(fault, ST_AGAIN, "%s", reason_of(s, code));
+	smtp_free(s);
+	return code == CURLE_OK ? ST_OK : ST_AGAIN;
+}
+
 void smtp_send(struct smtp *s, struct smtp_result *out, const struct mail_envelope *e)
 {
 	const char *reason;
@@ -233,8 +257,7 @@ void smtp_send(struct smtp *s, struct smtp_result *out, const struct mail_envelo
 		return;
 	out->verdict = judge(s->stage, s->refusal);
 	out->may_have_arrived = s->sent_len > 0 && s->refusal[0] == '\0';
-	reason = s->refusal[0] != '\0' ? s->refusal :
-	         s->error[0] != '\0' ? s->error : curl_easy_strerror(code);
+	reason = reason_of(s, code);
 	if (code == CURLE_ABORTED_BY_CALLBACK) {
 		out->verdict = punycode_is_ascii(e->from) ? SMTP_BAD_ADDRESS : SMTP_UNAVAILABLE;
 		reason = fault_word("The mail server cannot handle an address with special letters before "

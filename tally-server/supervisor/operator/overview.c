@@ -11,6 +11,7 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/layout.h"
+#include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/operator/parts.h"
@@ -119,6 +120,10 @@ static bool show_server(const struct settings *s)
 		         "The last complete backup is from %s.", when);
 	talk_say(list.of[PROBLEM_DISK].since == 0 ? TALK_OK : TALK_STOP,
 	         "Free space on the disk: %llu MB", (unsigned long long)monitor_free_mb(&s->home));
+	if (!clock_guard_is_synchronised()) {
+		clock_format_here(when, clock_unix_min());
+		talk_say(TALK_WAIT, "The clock is not synchronised. Check that it is %s.", when);
+	}
 	return show_problems(&list, true);
 }
 

@@ -27,7 +27,7 @@ enum { PASSES = 3 };
 static const char *const NOT_OF_ELECTION[] = {
 	(LAYOUT_GATEWAY_DATA "/*"), (LAYOUT_INBOX "/*"), STATE_TEST, "*.log", "*/log", "*/*.log",
 	(WORK STATE_OPENING_BACKED_UP), (WORK STATE_BACKED_UP), (LAYOUT_PUBLIC "/" LAYOUT_TRUSTEE_PAGE),
-	NULL
+	STATE_SERVICE_LOCK, NULL
 };
 /* With partners, a restored server must be unable to decrypt or to sign from an old state
  * (docs/spec/partners.md 5.4). The other files are written again every minute. */

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
+#include <sys/timex.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -26,6 +27,13 @@ __attribute__((constructor)) static void map_shift(void)
 		shift = mapped;
 	if (fd >= 0)
 		(void)close(fd);
+}
+
+/* A clock that was set wrongly is not synchronised, whatever this machine's own is. */
+int adjtimex(struct timex *state)
+{
+	state->status = shift != NULL && shift[1] != 0 ? STA_UNSYNC : 0;
+	return state->status != 0 ? TIME_ERROR : TIME_OK;
 }
 
 int clock_gettime(clockid_t which, struct timespec *t)

@@ -13,6 +13,7 @@
 #include "common/text/number.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/api_json.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/minutes.h"
 #include "tally-server/host/meeting/web/web_abandon.h"
@@ -31,6 +32,7 @@ struct call {
 	const struct envelope *request;
 	struct envelope *response;
 	const struct dir *home;
+	const struct dir *hosted;   /* the settings folder; may be NULL in a draft */
 	json_t *body;        /* NULL: the body is missing or is not JSON */
 	json_t *settings;
 	json_t *view;        /* NULL in a draft */
@@ -96,6 +98,20 @@ static json_t *list_downloads(const json_t *view)
 	       json_pack("[s, s]", "minutes.pdf", "minutes.txt") : json_array();
 }
 
+static void add_server_problems(json_t *view, const struct call *c)
+{
+	const char *language = envelope_text(c->request, "language");
+	struct problems list = { 0 };
+	json_t *all = json_array();
+
+	problems_load(&list, c->hosted);
+	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
+		if (list.of[k].since != 0)
+			(void)json_array_append_new(all, api_problem(&list, k, language));
+	(void)json_object_update_new(view, json_pack("{s:O*, s:o}", "problem", json_array_get(all, 0),
+	                                             "problems", all));
+}
+
 /* Returns the API's Election object, or NULL if it cannot be read. Also adds "facts", the summary
  * that the supervisor stores, to the response's head. */
 static json_t *describe(const struct call *c)
@@ -108,6 +124,8 @@ static json_t *describe(const struct call *c)
 		return NULL;
 	(void)json_object_set(view, "title", json_object_get(c->settings, "title"));
 	(void)json_object_set(view, "zone", json_object_get(c->settings, "zone"));
+	if (is_active && c->hosted != NULL)
+		add_server_problems(view, c);
 	summary = json_copy(view);
 	(void)json_object_del(summary, "meeting");
 	(void)json_object_del(summary, "problems");
@@ -396,11 +414,12 @@ static void route(struct call *c)
 }
 
 static void run(struct envelope *response, const struct envelope *request, const struct dir *home,
-                void (*handle)(struct call *c))
+                const struct dir *hosted, void (*handle)(struct call *c))
 {
 	json_t *none = json_object();
 	struct call c = {
 		.request = request, .response = response, .home = home, .h = web_folder_new(home),
+		.hosted = hosted,
 		.body = json_loadb((const char *)request->body, request->len, JSON_REJECT_DUPLICATES, NULL),
 		.settings = json_read(home, WEB_DRAFT), .view = json_read(home, WEB_VIEW),
 	};
@@ -423,13 +442,13 @@ static void run(struct envelope *response, const struct envelope *request, const
 }
 
 void web_api_answer(struct envelope *response, const struct envelope *request,
-                    const struct dir *home)
+                    const struct dir *home, const struct dir *hosted)
 {
-	run(response, request, home, route);
+	run(response, request, home, hosted, route);
 }
 
 void web_api_add_facts(struct envelope *response, const struct envelope *request,
                        const struct dir *home)
 {
-	run(response, request, home, add_facts);
+	run(response, request, home, NULL, add_facts);
 }

@@ -144,6 +144,8 @@ static enum status send_next(struct web_mail *m, struct web_chair *c, struct fau
 	const uint64_t now_s = clock_unix_s();
 	enum status st = ask_operator(m, c->h, fault);
 
+	if (dir_has(&c->h->hosted->folder, HOSTED_UNREACHED))
+		return st;
 	for (unsigned int i = 1; i <= MEETING_MEMBERS && st == ST_NOT_FOUND; i++) {
 		const unsigned int card = m->card == MEETING_MEMBERS ? i - 1 :
 		                                                       (m->card + i) % MEETING_MEMBERS;

@@ -165,7 +165,8 @@ bool awaited_find_failure(const struct online *o, struct fault *out)
 	for (unsigned int i = 0; o->partners != NULL && i < o->offer.count; i++) {
 		const struct server s = describe(o, i);
 
-		if (s.state != READY && s.state != OFFERED && s.state != WORKING && s.state != ASKS) {
+		if (s.state == OFFERED ? partners_is_silent(o, i) :
+		    s.state != READY && s.state != WORKING && s.state != ASKS) {
 			(void)fault_set(out, ST_AGAIN, "%s", s.text);
 			return true;
 		}
@@ -275,7 +276,7 @@ static enum status follow(const struct online *o, unsigned int i, struct fault *
 	if (strcmp(name + (name[0] == ' '), STATES[s.state].name) != 0)
 		return dir_put(&o->dir.work, fault, file, "%llu %s", (unsigned long long)clock_unix_min(),
 		               STATES[s.state].name);
-	if (s.state == SILENT && clock_unix_min() >= since + TELL_SILENT_MIN)
+	if (partners_is_silent(o, i) && clock_unix_min() >= since + TELL_SILENT_MIN)
 		return tell(o, i, &s, since, fault);
 	if (!STATES[s.state].is_told_at_once &&
 	    (clock_unix_min() < since + TELL_AFTER_MIN ||

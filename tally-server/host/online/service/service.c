@@ -26,6 +26,7 @@
 
 #include <signal.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <sys/timex.h>
 #include <sys/wait.h>
@@ -309,6 +310,7 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 	while (st == ST_OK && must_stop == 0) {
 		const uint64_t inbox_ns = inbox_time_ns(o), began_min = clock_unix_min();
 
+		(void)futimens(lock, NULL);   /* the monitor reports a service whose rounds stop */
 		tick(o);
 		if (has_finished(o))
 			break;

@@ -8,7 +8,7 @@ import { OrganisersDialog } from "../organisers.tsx";
 import { Version } from "../setup/conflict.tsx";
 import { ballotsNeeded } from "../setup/quorum.tsx";
 import type { Delivery, Draft, Election } from "../types.ts";
-import { Alert, Button, Card, Chip, electionSign, Note } from "../ui.tsx";
+import { Alert, Button, Card, Chip, electionSign, Note, ProblemAlert } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { count, listOf, momentOf, now, number, percent, say, zoneName } from "../words.ts";
 import { Announcement, CorrectDialog, SignedBallot } from "./ballot.tsx";
@@ -127,19 +127,19 @@ function Alerts({
       <ProposalAlert election={election} />
       {election.problems
         .filter(({ code }) => code !== "letters")
-        .map(({ code, what, next }, i) => (
-          <Alert key={i} what={what} next={next}>
-            {code === "time-lost" && election.phase === "open" && (
+        .map((problem, i) => (
+          <ProblemAlert key={i} of={problem} zone={election.zone}>
+            {problem.code === "time-lost" && election.phase === "open" && (
               <Button id="make-up" look="btn go small" act={() => open("extend")}>
                 {say("Extend voting")}
               </Button>
             )}
-            {code === "mail-refused" && (
+            {problem.code === "mail-refused" && (
               <Button id="correct" look="btn go small" act={() => show("refused")}>
                 {say("Correct the addresses")}
               </Button>
             )}
-          </Alert>
+          </ProblemAlert>
         ))}
       {letters > 0 && election.phase === "open" && (
         <Alert
