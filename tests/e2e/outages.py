@@ -1,50 +1,60 @@
 """
 outages.py: breaks one thing on which a server depends, and checks every view of the problem.
 
-A breaker is a context manager that repairs the damage when it ends.
+A row of the table holds one election for each phase on the same server, so one outage serves all of
+its cells.  "starting" is started during the outage, "opening" is due to open and mail its codes a
+minute into it, and "counting" closes at that time.
 """
 import collections
 import contextlib
 import os
 import re
-import socket
 import struct
 import subprocess
+import threading
 import time
 
-from testlib import expect
+from testlib import expect, polling
 from gateway_cases import read
-from last_steps import mailed_links, skip_to_count, verify_result, vote_on_page
+from last_steps import mailed_links, verify_result, vote_on_page
 from server_elections import member_list, prepare
-from server_harness import Server
+from server_harness import Organiser, Server
 
-OPERATOR, ORGANISER = "operator@", "kim@"
+OPERATOR, ORGANISER = "operator", "organiser"
+BOTH = (OPERATOR, ORGANISER)
 BALLOTS = [[[i % 2]] for i in range(5)]
-# One test case. phase: "opening", "voting" or "counting". words: part of the expected message.
-Cell = collections.namedtuple("Cell", "breaker phase code words mailed")
+CAST_BEFORE = {"starting": 0, "opening": 0, "voting": 2, "counting": 5}
+ROUND_S = 22   # two rounds of an idle service, which sleeps by the real clock
+# For each code: a part of its sentence, and who is mailed.
+PROBLEMS = {
+    "backup": ("backups are failing", [OPERATOR]),
+    "chain-halted": ("Nobody can vote and", BOTH),
+    "clock": ("clock has jumped", BOTH),
+    "clock-behind": ("clock has gone back", BOTH),
+    "codes-held": ("wait for a backup", BOTH),
+    "database": ("cannot read its database", BOTH),
+    "disk": ("disk is almost full", BOTH),
+    "hung": ("does not respond", BOTH),
+    "mail-paused": ("Emails cannot be sent", []),
+    "mail-server": ("cannot use its mail account", []),
+    "partner": (" not answer", [ORGANISER]),
+    "unreachable": ("cannot be opened", BOTH),
+}
+STOPS_VOTING = ("chain-halted", "clock", "disk", "unreachable")
+# breaker(server, elections) is a context manager that repairs the damage when it ends.  `codes` has
+# each phase's problem, or None if the count must succeed in spite of the outage.
+Row = collections.namedtuple("Row", "site breaker codes")
 
 
 class Site(Server):
-    def operate(self, name, *words):
-        p = subprocess.run(self.command(name, *words), capture_output=True, text=True, timeout=300,
-                           env={**self.env, "LC_ALL": "C"}, check=False)
-        return p.returncode, " ".join((p.stdout + p.stderr).split())
+    def __init__(self):
+        super().__init__(has_caddy=True, leases=4)
 
-    def start(self):
-        os.makedirs(self.path("metrics"), exist_ok=True)
-        self.env["RUNTIME_DIRECTORY"] = self.path("metrics")
-        return super().start()
 
-    def metric(self, code):
-        text = read(self.path("metrics", "metrics.prom")).decode()
-        return int(re.search(rf'problem_since_seconds{{code="{code}".* (\d+)', text)[1])
-
-    def health(self):
-        return self.fetch(self.console + "/health")
-
-    def set_clock_wrong(self, seconds):
-        with open(self.path("bin", "clock"), "r+b") as f:
-            f.write(struct.pack("qq", self.shift, seconds))
+def operate(s, name, *words):
+    p = subprocess.run(s.command(name, *words), capture_output=True, text=True, timeout=300,
+                       env={**s.env, "LC_ALL": "C"}, check=False)
+    return p.returncode, " ".join((p.stdout + p.stderr).split())
 
 
 def has_mail(s, to, words):
@@ -55,98 +65,185 @@ def codes(e):
     return [problem["code"] for problem in e.get()["problems"]]
 
 
-def notice(clock, condition, seconds):
-    """Advances the clock by up to seven minutes, pausing after each because servers poll in real
-    time."""
-    for _ in range(7):
-        deadline = time.monotonic() + seconds
-        while time.monotonic() < deadline:
+def local_time(moment):
+    return time.strftime("%Y-%m-%dT%H:%M", time.gmtime(moment))
+
+
+def set_clock_wrong(s, seconds):
+    with open(s.path("bin", "clock"), "r+b") as f:
+        f.seek(8)
+        f.write(struct.pack("q", seconds))
+
+
+def stretched(seconds):
+    return seconds * max(1, os.getloadavg()[0] / os.cpu_count() / 6)
+
+
+@contextlib.contextmanager
+def clock_jumps(s, elections):
+    set_clock_wrong(s, 30 * 86400)
+    yield
+    set_clock_wrong(s, 0)
+
+
+class Outage:
+    """`site` is a server, or Partners with the elections at the first."""
+
+    def __init__(self, site, row):
+        self.site, self.row = site, row
+        self.servers = getattr(site, "servers", [site])
+        self.s, self.elections, self.origins = self.servers[0], {}, {}
+        self.begins = site.now() // 60 * 60 + 2 * 3600
+
+    def skip_to(self, moment):
+        self.site.pass_minutes(max(moment + 1 - self.s.now(), 0) / 60)
+
+    @contextlib.contextmanager
+    def holding(self, minute):
+        """Keeps the clock in this minute of the outage, however slow the machine is."""
+        def hold():
+            while not done.wait(20):
+                self.site.pass_minutes((moment + 2 - self.s.now()) / 60)
+
+        moment, done = self.begins + 60 * minute, threading.Event()
+        self.skip_to(moment)
+        (thread := threading.Thread(target=hold)).start()
+        try:
+            yield
+        finally:
+            done.set()
+            thread.join()
+
+    def vote(self, ranges):
+        """ranges: for each phase, the slice of the members who vote."""
+        pairs = [pair for phase, part in ranges.items() if BALLOTS[part] for pair in
+                 zip(mailed_links(self.s, self.origins[phase], 6)[part], BALLOTS[part])]
+        vote_on_page(*zip(*pairs), RUN=self.s.run)
+
+    def prepare(self):
+        partners = [other.host for other in self.servers[1:]]
+        for phase in self.row.codes:
+            address = f"{phase}@example.org"
+            token = operate(self.s, "token", address)[1].split("token=")[1]
+            draft = {"closes": local_time(self.begins + (60 if phase == "counting" else 3 * 86400))}
+            if phase == "opening":
+                draft["opens"] = local_time(self.begins + 60)
+            if partners:
+                draft["key"] = {"holder": "partners", "partners": partners}
+            e = prepare(Organiser(self.s, token, address), phase, member_list(f"{phase}-member", 6),
+                        minimum=5, **draft)
+            self.elections[phase], self.origins[phase] = e, e.get()["origin"]
+            if phase != "starting":
+                e.order("start")
+        self.vote({phase: slice(CAST_BEFORE[phase]) for phase in self.elections})
+        if "opening" in self.elections:
+            self.elections["opening"].wait_phase("ready")
+
+    def begin(self, damage):
+        self.s.wait_for("the monitor", lambda: 60 * int(
+            read(self.s.path("home", "hosted", "monitored"))) >= self.begins)
+        damage.enter_context(self.row.breaker(self.site, list(self.elections.values())))
+        if "starting" in self.elections:
+            self.elections["starting"].order("start")
+            if len(self.servers) == 1:
+                self.elections["starting"].wait_phase("open")
+        time.sleep(stretched(6))   # a pass of the monitor
+
+    def silent_views(self, phase, code):
+        """Yields the views that do not show this problem."""
+        s, (words, mailed) = self.s, PROBLEMS[code]
+        for to in mailed:
+            for server in self.servers[:2 if to == OPERATOR else 1]:
+                if not has_mail(server, f"{phase if to == ORGANISER else to}@", words):
+                    yield f"the mail to the {to}"
+        metrics = read(os.path.join(s.env.get("RUNTIME_DIRECTORY", s.home), "metrics.prom"))
+        if not re.search(rf'since_seconds{{code="{code}".* [1-9]', metrics.decode()):
+            yield "the metrics"
+        health, is_failure = s.fetch(s.console + "/health"), code != "partner"
+        if health.status != {"database": 500, "partner": 200}.get(code, 503) or (
+                health.status == 503 and code not in health["problems"]):
+            yield "/health"
+        if code != "database" and not any(
+                p["code"] == code and words in p["what"] and p["next"] and p.get("since") and
+                p["actor"] == (OPERATOR if is_failure else "partner")
+                for p in self.elections[phase].get()["problems"]):
+            yield "the console"
+        exit_code, output = operate(s, "status")
+        if words not in output or bool(exit_code) != is_failure:
+            yield f"status, which says: {output}"
+
+    def expect_told(self):
+        untold = {phase: code for phase, code in self.row.codes.items() if code}
+        for minute in 2, 4, 6, 8, 9:
+            until = time.monotonic() + stretched(ROUND_S) * (3 if minute == 9 else 1)
+            with self.holding(minute):
+                while untold and time.monotonic() < until:
+                    time.sleep(stretched(2))
+                    untold = {phase: code for phase, code in untold.items()
+                              if any(self.silent_views(phase, code))}
+        expect({phase: list(self.silent_views(phase, code)) for phase, code in untold.items()}, {},
+               "silent after ten minutes")
+
+    def wait_ticking(self, what, condition, may_approve=False):
+        """Lets time pass in steps that a trustee does not take for an interruption."""
+        for _ in polling(what):
             if condition():
                 return
-            time.sleep(0.5)
-        clock.pass_minutes(1)
+            for s in self.servers if may_approve else []:
+                for question in re.findall(r"server approve (\w+)", operate(s, "approve")[1]):
+                    operate(s, "approve", question, "--yes")
+            self.site.pass_minutes(2)
+            time.sleep(stretched(2 * len(self.servers)))
+
+    def count(self, phase, may_approve):
+        e = self.elections[phase]
+        self.skip_to(e.get()["closes"])
+        self.wait_ticking(f"the count of {phase}", lambda: e.get()["phase"] == "final", may_approve)
+        verify_result(e, BALLOTS)
+
+    def suffer(self):
+        """Returns how many members of "voting" have voted by the end of the outage."""
+        self.expect_told()
+        expect(self.s.mailbox.texts("starting-member"), [], "mail to members")
+        if None in self.row.codes.values():
+            self.count("counting", False)
+        if self.row.codes["voting"] not in (*STOPS_VOTING, "clock-behind"):
+            self.vote({"voting": slice(2, 3)})
+            return 3
+        self.skip_to(self.begins + 600)
+        return 2
+
+    def make_up_lost_time(self, phase):
+        e = self.elections[phase]
+        self.s.wait_for(f"the time lost in {phase}",
+                        lambda: has_mail(self.s, phase + "@", "interrupted for about"))
+        e.order("extend", closes=local_time(e.get()["closes"] + 4 * 3600))
+        self.s.wait_for("the extension", lambda: "time-lost" not in codes(e))
+
+    def recover(self, cast):
+        s, voting = self.s, [phase for phase in self.elections if phase != "counting"]
+        if "counting" in self.elections:
+            self.count("counting", True)
+        self.wait_ticking("the problems to clear", lambda: all(
+            set(codes(e)) <= {"time-lost"} for e in self.elections.values()) and
+            s.fetch(s.console + "/health").status == 200 and operate(s, "status")[0] == 0)
+        for phase in voting:
+            s.wait_for("the gateway", lambda: s.fetch(self.origins[phase] + "/open").status == 200)
+        self.vote({phase: slice(cast, 5) if phase == "voting" else slice(1) for phase in voting})
+        for phase in voting:
+            if self.row.codes[phase] in STOPS_VOTING:
+                self.make_up_lost_time(phase)
+        self.count("voting", True)
+        for phase in {"voting", "counting"} & set(self.elections):
+            s.wait_for("the result's mail", lambda: has_mail(s, phase + "-member", "/result/"))
 
 
-@contextlib.contextmanager
-def clock(s, e):
-    s.set_clock_wrong(30 * 86400)
-    yield
-    s.set_clock_wrong(0)
-
-
-@contextlib.contextmanager
-def port(s, e):
-    host, number = read(os.path.join(e.folder, "private", "address-0")).decode().split(":")
-    s.halt()
-    with socket.create_server((host, int(number))):
-        s.start()
-        yield
-
-
-def check_views(s, e, cell):
-    """Everybody must be told within ten minutes."""
-    broken = s.shift
-    if cell.code != "clock":   # a wrong clock is reported at once
-        notice(s, lambda: s.metric(cell.code), 12)
-        s.wait_for("the metric", lambda: s.metric(cell.code))
-    s.wait_for("/health", lambda: s.health().status == 500 if cell.code == "database" else
-               cell.code in s.health().json.get("problems", []))
-    s.pass_minutes(10 - (s.shift - broken) / 60)
-    s.wait_for("the metric", lambda: s.metric(cell.code))
-    for to in cell.mailed:
-        s.wait_for(f"the mail to {to}", lambda: has_mail(s, to, cell.words))
-    code, output = s.operate("status")
-    expect((code != 0, cell.words in output), (True, True), output)
-    if cell.code != "database":
-        problem, = (p for p in e.get()["problems"] if p["code"] == cell.code)
-        expect((problem["actor"], problem["since"] <= s.now() - 300), ("operator", True), problem)
-
-
-def make_up_lost_time(s, e):
-    s.wait_for("the mail about lost time", lambda: has_mail(s, ORGANISER, "interrupted for about"))
-    what, = (p["what"] for p in e.get()["problems"] if p["code"] == "time-lost")
-    expect(int(re.search(r"\d+", what)[0]) >= 5, True, what)
-    e.order("extend", closes=time.strftime("%Y-%m-%dT%H:%M", time.gmtime(e.get()["closes"] + 3600)))
-    s.wait_for("the extension", lambda: "time-lost" not in codes(e))
-
-
-def run_cell(s, cell):
-    kim = s.login()
-    kim.token = re.search(r"[\w-]{40,}", s.operate("token", kim.address)[1])[0]   # lasts a year
-    e = prepare(kim, "Board", member_list("member", 6), days=1, minimum=5)
-    origin = e.get()["origin"]
-    early = {"opening": 0, "voting": 2, "counting": 5}[cell.phase]
-    if early:
-        e.order("start")
-        vote_on_page(mailed_links(s, origin, 6)[:early], BALLOTS[:early], RUN=s.run)
-        s.wait_for("the monitor", lambda: read(s.path("home", "hosted", str(e.id), "problems")))
-    with cell.breaker(s, e):
-        if cell.phase == "opening":
-            e.order("start")
-            e.wait_phase("open")
-        if cell.phase == "counting":
-            s.pass_minutes((e.get()["closes"] - s.now()) / 60 + 1)
-        check_views(s, e, cell)
-        if cell.phase == "opening":
-            expect(s.mailbox.texts("member"), [], "mail to members")
-    s.wait_for("the problem to clear", lambda: s.health().status == 200 and
-               cell.code not in codes(e))
-    if cell.phase == "counting":
-        s.wait_for("the count", lambda: approve(s) or e.get()["phase"] == "final")
-    else:
-        s.wait_for("the gateway", lambda: s.fetch(origin + "/open").status == 200)
-        vote_on_page(mailed_links(s, origin, 6)[early:5], BALLOTS[early:], RUN=s.run)
-        if cell.code in ("clock", "chain-halted", "unreachable"):
-            make_up_lost_time(s, e)
-        skip_to_count(e)
-    verify_result(e, BALLOTS)
-
-
-def approve(s):
-    """A server that was down when voting ended asks its operator."""
-    for question in re.findall(r"server approve (\w+)", s.operate("approve")[1]):
-        s.operate("approve", question, "--yes")
-    s.pass_minutes(1)
-
-
-WRONG_CLOCK = Cell(clock, "voting", "clock", "clock has jumped", (OPERATOR, ORGANISER))
+def run_row(row):
+    with row.site() as site:
+        outage = Outage(site, row)
+        outage.prepare()
+        with contextlib.ExitStack() as damage:
+            with outage.holding(0):
+                outage.begin(damage)
+            cast = outage.suffer()
+        outage.recover(cast)

@@ -63,7 +63,7 @@ class Partner(Server):
         self.network, self.number = group.network, index + 1
         os.mkdir(folder := os.path.join(group.folder, "abcde"[index]))
         with self.inside():
-            super().__init__(folder, leases=2)
+            super().__init__(folder, leases=3)
         self.run, self.host = self.path("home", "run"), f"localhost:{self.port}"
         self.recovery_key = None
         self.configure({"server": {"operator": OPERATORS[index]},
