@@ -17,7 +17,7 @@ from testlib import ROOT, read_text
 
 # The packages that the README assumes to be installed.
 BARE = ("apt", "git", "make")
-BUILTIN = {"kill", "time", "GET", "POST"}   # the last two are HTTP methods here, not programs
+BUILTIN = {"kill", "time", "GET", "POST", "column"}   # the last three are data here, not programs
 # Fixed owners, because Node.js may have been installed without dpkg.
 FIXED_OWNERS = {"npm": "npm", "npx": "npm", "node": "nodejs"}
 RUNS = ("run", "Popen", "call", "check_call", "check_output", "execvp", "execlp", "said")

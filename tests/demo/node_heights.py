@@ -31,7 +31,7 @@ def wait_before_exports(town_class):
 
     def run_when_level(town, block, k):
         if "tally-server export" in block.text:
-            wait_for(f"equal heights at {block.where}", lambda: len(heights(town)) <= 1, PATIENCE_S)
+            wait_for("the nodes to reach one height", lambda: len(heights(town)) <= 1, PATIENCE_S)
         run(town, block, k)
     town_class.run = run_when_level
     return town_class
