@@ -347,7 +347,7 @@ static struct problems check_election(const struct monitor *m, struct watched *w
 	if (is_hung(m, w, &dir))
 		problems_add(&found, PROBLEM_HUNG, NULL);
 	if (found.of[PROBLEM_DISK].since != 0 && monitor_free_mb(&m->s->home) == 0) {
-		const struct fault full = problem_explain(&found, PROBLEM_DISK, true, words_here());
+		const struct fault full = problem_explain(&found, PROBLEM_DISK, true, words_locale());
 
 		problems_add(&found, PROBLEM_CHAIN, &full);
 	}
