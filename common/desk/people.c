@@ -82,7 +82,8 @@ enum status people_read(struct people *out, const void *bytes, size_t len)
 			st = ST_FORMAT;
 	out->definition = at;
 	out->definition_len = strlen(at);
-	definition_glance(&out->is, at, out->definition_len);   /* known before compiling */
+	/* Read the settings that officials need to make their keys, without validating the rest. */
+	definition_glance(&out->is, at, out->definition_len);
 	out->trustees = count_role(out, DESK_TRUSTEE);
 	if (st == ST_OK && (out->trustees == 0 || out->trustees > LIMIT_TRUSTEES ||
 	                    count_role(out, DESK_SERVER) != out->trustees ||

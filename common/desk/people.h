@@ -36,7 +36,7 @@ struct person {
 struct people {
 	char *text;                 /* owned; the other pointers point into it */
 	const char *title;
-	struct definition_glance is;   /* known before compiling */
+	struct definition_glance is;   /* the definition's key types and rehearsal flag */
 	const char *definition;
 	size_t definition_len;
 	struct person list[PEOPLE_MAX];

@@ -17,7 +17,7 @@
 
 /* A workflow file that was read or newly created. */
 struct stick_item {
-	struct usb_file is;
+	struct usb_file is;          /* the decoded file */
 	uint8_t *bytes;              /* owned: the encoded file */
 	size_t len;
 	bool is_gone;                /* obsolete, for example now on the chain; to be deleted */

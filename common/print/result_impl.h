@@ -6,7 +6,7 @@
 
 #include "common/audit/result_summary.h"
 #include "common/audit/risk.h"
-#include "common/print/piece.h"
+#include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/print/print.h"
 
 struct result_sheet {

@@ -22,6 +22,7 @@ enum {
 	ENCODED_MAX = AT_ONCE * PREPARED_ENCODINGS
 };
 
+/* The struct and the group elements are stored in an array of scalars. */
 _Static_assert(_Alignof(struct ballotproof_prepared) <= _Alignof(struct scalar), "aligned there");
 _Static_assert(sizeof(struct element) == sizeof(struct scalar), "one room for both");
 

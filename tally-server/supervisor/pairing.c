@@ -26,7 +26,8 @@ static const char *const PROBLEMS[PAIRING_PROBLEMS] = {
 	"none", "dns", "private", "tls", "unreachable", "not-kalpis", "unlisted", "busy", "ports"
 };
 
-/* The two ports that stand for a whole range: the spare port of its first and of its last lease. */
+/* The range first..last is divided into leases, each a block of ports for one election. Returns the
+ * last port, which no node uses, of the first lease (index 0) or the last lease (index 1). */
 static unsigned int test_port(unsigned int first, unsigned int last, unsigned int index)
 {
 	return first - 1 + SETTINGS_LEASE_PORTS * (index == 0 ? 1 :
@@ -132,6 +133,7 @@ static bool listens(const struct settings *s, unsigned int index)
 	       bind(fd, (const struct sockaddr *)&at, sizeof(at)) == 0 && listen(fd, BACKLOG) == 0;
 }
 
+/* records_lock_place takes one of TESTS_AT_ONCE locks, to limit concurrent tests. */
 unsigned int pairing_answer(struct call *c)
 {
 	const struct settings *s = &c->settings;

@@ -22,7 +22,7 @@
 enum {
 	SETTINGS_ORIGIN_BYTES = 64 + 1,   /* protocol.md 7.22 */
 	SETTINGS_NAME_BYTES = 40 + 1,     /* RUN/NAME/http must fit a socket's address */
-	SETTINGS_LEASE_PORTS = 7 * 32     /* for the nodes of one election */
+	SETTINGS_LEASE_PORTS = 7 * 32     /* a lease: the ports of one election's nodes */
 };
 
 extern const struct conf_key SETTINGS_KEYS[];

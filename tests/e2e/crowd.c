@@ -5,7 +5,7 @@
  *
  * Usage: crowd FILE VOTERS [ONES]
  */
-#include "tests/unit/lib/town.h"
+#include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 #include "common/define/roll.h"
 #include "common/ledger/archive.h"

@@ -16,7 +16,7 @@
 #include <string.h>
 
 struct stand_in {
-	struct definition_glance is;   /* known before compiling */
+	struct definition_glance needs;  /* the key types that the definition requires */
 	struct keyfile *key;             /* scratch space for temporary secret keys */
 };
 
@@ -34,12 +34,12 @@ static enum status add_server(struct card *draft, const struct stand_in *s, unsi
 	memcpy(draft->node_key, pub.signing, sizeof(draft->node_key));
 	memcpy(draft->checkpoint_key, pub.checkpoint, sizeof(draft->checkpoint_key));
 	memcpy(draft->curve_key, pub.transport, sizeof(draft->curve_key));
-	draft->has_engine_keys = s->is.needs_engine_keys;
+	draft->has_engine_keys = s->needs.needs_engine_keys;
 	if (draft->has_engine_keys) {
 		memcpy(draft->vote_key, pub.engine_vote, sizeof(draft->vote_key));
 		memcpy(draft->peer_key, pub.engine_peer, sizeof(draft->peer_key));
 	}
-	draft->suite = s->is.suite;
+	draft->suite = s->needs.suite;
 	return address_parse(&draft->address, address, strlen(address));
 }
 
@@ -68,7 +68,7 @@ static enum status make_card(void *ctx, const char *name, uint8_t *out, size_t c
 	if (draft.role == CARD_TRUSTEE && (st = add_server(&draft, s, number)) != ST_OK)
 		return st;
 	keyfile_generate(s->key, draft.role == CARD_TRUSTEE ? KEYFILE_TRUSTEE : KEYFILE_OFFICER,
-	                 draft.role == CARD_TRUSTEE ? s->is.suite : NULL);
+	                 draft.role == CARD_TRUSTEE ? s->needs.suite : NULL);
 	sign_from_seed(&secret, draft.sign_key, s->key->sign_seed);
 	st = card_make(out, cap, len, &why, &draft, &secret,
 	               draft.role == CARD_TRUSTEE ? &s->key->enc : NULL);
@@ -111,7 +111,7 @@ static enum status compile(struct manifest **out, struct refusal *why, const cha
 	struct manifest *m = NULL;
 	enum status st = ST_NO_MEMORY;
 
-	definition_glance(&s.is, definition, len);
+	definition_glance(&s.needs, definition, len);
 	if (s.key != NULL && (st = definition_compile(&m, why, definition, len, &cards)) == ST_OK)
 		st = names_check(why, definition, len);
 	if (out != NULL && st == ST_OK)

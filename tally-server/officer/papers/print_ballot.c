@@ -7,7 +7,7 @@
 
 #include "common/define/rule_words.h"
 #include "common/define/terms.h"
-#include "common/print/piece.h"
+#include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/words/words.h"
 
 #include <stdio.h>

@@ -3,7 +3,7 @@
  */
 #include "tally-server/officer/papers/papers.h"
 
-#include "common/print/piece.h"
+#include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/text/hex.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
@@ -48,7 +48,8 @@ enum status print_sign_in(uint8_t **out, size_t *len, struct print_meeting *e, e
 
 /* --- the handout ----------------------------------------------------------------------------- */
 
-/* Print each vote's fingerprint, and a QR code that has them one per line. */
+/* Print each vote's fingerprint, and a QR code that has them one per line. A line takes
+ * PIECE_DIGITS bytes: 64 hexadecimal digits and a newline. */
 static void draw_prints(struct pdf *p, const struct print_meeting *e)
 {
 	static const struct pdf_type CODE = { .points = 7.4, .is_code = true };

@@ -8,7 +8,7 @@
 #include "common/ledger/amend.h"
 #include "common/ledger/archive.h"
 #include "common/office/office.h"
-#include "common/print/piece.h"
+#include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/words/words.h"
 
 #include <stdio.h>

@@ -4,7 +4,7 @@
 #include "tally-server/officer/papers/papers.h"
 
 #include "common/base/version.h"
-#include "common/print/piece.h"
+#include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/text/hex.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"

@@ -6,7 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/office/ready.h"
-#include "common/print/piece.h"
+#include "common/print/piece.h"   /* elements shared by printed documents */
 
 struct readiness {
 	const struct election *e;

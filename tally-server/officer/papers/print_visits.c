@@ -6,7 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/desk/people.h"
-#include "common/print/piece.h"
+#include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/words/words.h"
 
 #include <stdio.h>

@@ -4,7 +4,7 @@
  */
 #include "crypto/hash.h"
 #include "tests/unit/lib/booths.h"   /* a kiosk with simulated voters and nodes */
-#include "tests/unit/lib/precinct.h"
+#include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/session/votes.h"
 

@@ -5,7 +5,7 @@
 #include "crypto/ceremony/dkg.h"
 #include "crypto/mem.h"
 #include "tests/unit/lib/ceremony.h"
-#include "tests/unit/lib/draw.h"
+#include "tests/unit/lib/draw.h"   /* repeatable random values */
 #include "tests/unit/lib/recover.h"
 #include "tests/unit/lib/suites.h"
 #include "tests/unit/lib/test.h"

@@ -6,7 +6,7 @@
 #define KALPIS_TESTS_UNIT_LIB_ACTS_H
 
 #include "common/office/draft.h"
-#include "tests/unit/lib/town.h"
+#include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 /* The definition: two of three trustees, English and French, deputies, closing at ACTS_CLOSES, and
  * publish_min 3. Its units are north (style n) and south (style s), which merge if small. Both vote

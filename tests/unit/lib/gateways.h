@@ -5,7 +5,7 @@
 #ifndef KALPIS_TESTS_UNIT_LIB_GATEWAYS_H
 #define KALPIS_TESTS_UNIT_LIB_GATEWAYS_H
 
-#include "tests/unit/lib/townport.h"
+#include "tests/unit/lib/townport.h"   /* simulated nodes that answer a kiosk */
 #include "voter-client/gateway/api.h"
 
 #define GATEWAYS_ORIGIN "https://vote.example.org"

@@ -5,7 +5,7 @@
 #include "tests/unit/lib/lone.h"
 
 #include "common/base/alloc.h"
-#include "tests/unit/lib/chainlet.h"
+#include "tests/unit/lib/chainlet.h"   /* block stores and certificates for tests */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 
@@ -132,7 +132,7 @@ void lone_finalize(struct node *n, const uint8_t id[static 32])
 	assert_int_equal(branch_deliver(n->branch, &final, NULL, NULL), ST_OK);
 	assert_int_equal(store_commit(n->store), ST_OK);
 	admit_review(n, NULL, 0, 0);
-	pool_unpark(n->pool);
+	pool_unpark(n->pool);   /* transactions that the rules refused may be valid now */
 }
 
 void lone_check_all(struct node *n)

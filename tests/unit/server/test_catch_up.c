@@ -10,7 +10,7 @@
 #include "crypto/mem.h"
 #include "tally-server/consensus/wire.h"
 #include "tests/unit/lib/signer_thread.h"
-#include "tests/unit/lib/chainlet.h"
+#include "tests/unit/lib/chainlet.h"   /* block stores and certificates for tests */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

@@ -28,7 +28,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { EVENINGS = 10, STARTS_MAX = 10, LIVES_CALM = 12, TEXT_MAX = 1 << 24, TAIL_BYTES = 2500 };
+enum { EVENINGS = 10, STARTS_MAX = 10, CALM_RUNS = 12, TEXT_MAX = 1 << 24, TAIL_BYTES = 2500 };
 enum { LONG_WALK = 500 };
 
 #define PLAIN_START(members) "agreed|Spring|" members "||Lea Winter|Paul Novak|Amy Stone|||||||"
@@ -119,7 +119,7 @@ static void assert_finishes(uint64_t seed)
 	int code = 0;
 
 	sim.is_calm = true;
-	for (int i = 0; i < LIVES_CALM && code == 0; i++)
+	for (int i = 0; i < CALM_RUNS && code == 0; i++)
 		code = run_once(seed + (uint64_t)i);
 	assert_no_jargon();
 	assert_int_equal(code, 77);       /* the user declines a new meeting */

@@ -13,7 +13,8 @@
 #include <string.h>
 
 enum {
-	FLIGHT_MAX = 24,        /* leaves jobs for the booth, and requests for fetching blocks */
+	FLIGHT_MAX = 24,        /* ballots submitted at once. The connection needs spare capacity for
+	                         * the booth's resubmissions and for fetching blocks */
 	TIMEOUT_S = 5,          /* after this, the booth takes over a ballot */
 	BUSY_SYNC_MS = 25,      /* between requests for blocks while voters wait for receipts */
 	IDLE_SYNC_MS = 500
@@ -93,7 +94,7 @@ static bool release(struct relay *r, uint32_t sequence)
 
 	if (chainlink_is_promised(b->link, tracker)) {
 		chainlink_drop(b->link, tracker);
-		b->turn[sequence] = TURN_TAKEN;
+		b->turn[sequence] = TURN_TAKEN;   /* records the nodes' answer: f + 1 promised it */
 	}
 	return !chainlink_is_sending(b->link, tracker) || sequence <= b->overdue;
 }
@@ -107,7 +108,7 @@ static bool evict_overdue(struct relay *r)
 }
 
 /* Submits the next pending ballot, and returns its sequence number. Returns 0 if there is no such
- * ballot, or no free submission job. */
+ * ballot, or no free submission job. TURN_NONE means that no answer of the nodes is recorded. */
 static uint32_t submit_next(struct relay *r)
 {
 	struct booth *b = r->b;

@@ -8,7 +8,7 @@
 #include "common/base/log.h"
 #include "common/wire/message.h"
 #include "tally-server/node/node.h"
-#include "tests/unit/lib/chainlet.h"
+#include "tests/unit/lib/chainlet.h"   /* block stores and certificates for tests */
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 

@@ -9,7 +9,7 @@
 #define KALPIS_TESTS_CLUSTER_H
 
 #include "common/net/port.h"
-#include "tests/unit/lib/town.h"
+#include "tests/unit/lib/town.h"   /* town: an election in memory */
 
 enum { CLUSTER_NODES = 4, CLUSTER_KIOSKS = 2, CLUSTER_ALL = 0xf };
 

@@ -36,6 +36,7 @@ export class Trailer {
   readonly attachments = new Map<string, Uint8Array>();
   private readonly signers: Signers;
   private last = { view: 0n, type: 0 };
+  /** The sort key of the previous cosignature: what it signs, then its node. */
   private lastWord = 0;
   private lastText: Uint8Array = NOTHING;
   private lastAttachment: Uint8Array = NOTHING;

@@ -28,6 +28,7 @@ export class Audit {
   chain: Chain | null = null;
   behind: Trailer | null = null;
   private manifestBytes: Uint8Array = new Uint8Array(0);
+  /** Set when reading must wait for the proof checker to catch up. */
   private waits: Promise<void> | null = null;
   /** The position of each ballot and audited ballot that was passed to the proof checker. */
   private readonly given: { check: Check; height: number; at: number }[] = [];

@@ -21,6 +21,7 @@ import { addUp, kioskOf } from "./voting.ts";
 /** The format 1 key ceremony: commit, deal, complain and confirm (protocol.md B4 to B8). */
 class Steps extends KeyGeneration {
   private readonly used = new Set<string>();
+  /** The transcript hash at the end of the deal step. */
   private dealt: Uint8Array = ZERO32;
   private confirmation: Uint8Array = ZERO32;
   private complaintsEnd: Uint8Array = ZERO32;

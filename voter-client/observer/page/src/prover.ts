@@ -11,6 +11,7 @@ export class LocalProver implements Prover {
   private batches: Batches | null = null;
   private waiting: Uint8Array[] = [];
   private done = 0;
+  /** The index of the first transaction with an invalid proof, or -1. */
   private bad = -1;
 
   constructor(private readonly maths: Maths) {}

@@ -27,6 +27,7 @@ export class Roll {
   weightSum = 0;
   isComplete = false;
   private chunks: Chunks | null = null;
+  /** The credentials that were removed from the roll, in hexadecimal. */
   private readonly struck = new Set<string>();
 
   constructor(

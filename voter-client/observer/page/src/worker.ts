@@ -66,7 +66,9 @@ const sourceOfFile = (file: File): Source => ({
 /** Sends batches to the proof workers in turn. Each has at most two batches outstanding. */
 class RemoteProver implements Prover {
   private waiting: Uint8Array[] = [];
+  /** The number of transactions sent to the workers so far. */
   private given = 0;
+  /** The lowest index of a transaction with an invalid proof, or Infinity. */
   private bad = Infinity;
   private next = 0;
   private readonly busy: Promise<void>[][];
