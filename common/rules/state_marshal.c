@@ -1,7 +1,7 @@
 /*
  * state_marshal.c: serialises an election's state for the verification cache.
  *
- * Each pass_* function both writes and reads, depending on t->is_reading.  Structs are copied as
+ * Each marshal_* function writes or reads, depending on t->is_reading.  Structs are copied as
  * raw memory, followed by the data that they point to.  The snapshot, the tally and the ballot
  * setup are recomputed instead.
  *
