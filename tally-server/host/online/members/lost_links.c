@@ -98,6 +98,7 @@ static void put_page(FILE *f, const struct online *o, const struct page *p)
 	const char *l = o->language;
 
 	html_put_head(f, l, o->title);
+	(void)fputs("<main>", f);
 	if (p == &PAGES[PAGES_LEN - 1])
 		sign_in_put_link(f, o);
 	(void)fprintf(f, "<h2>%s</h2>\n<p>%s</p>", words_in(l, p->heading), words_in(l, p->text));
@@ -112,7 +113,7 @@ static void put_page(FILE *f, const struct online *o, const struct page *p)
 	}
 	if (strcmp(p->name, "lost-expired.html") == 0)
 		(void)fprintf(f, "<p><a href=\"/lost\">%s</a></p>", words_in(l, "Get a new voting link"));
-	(void)fprintf(f, "<footer><p>%s ", words_in(l, "If you need help, write to:"));
+	(void)fprintf(f, "</main><footer><p>%s ", words_in(l, "If you need help, write to:"));
 	html_put_text(f, o->answer[ANSWER_ORGANISER]);
 	(void)fputs("</footer></html>\n", f);
 }

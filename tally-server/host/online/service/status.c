@@ -451,6 +451,7 @@ static void put_page(FILE *f, const struct online *o)
 	char holders[KEY_HOLDERS_TEXT];
 
 	html_put_head(f, language, o->title);
+	(void)fputs("<main>", f);
 	(void)fprintf(f, "<h2>%s</h2>\n<p>", describe_phase(o));
 	put_summary(f, o, html_put_text);
 	put_objections(f, o);
@@ -469,7 +470,7 @@ static void put_page(FILE *f, const struct online *o)
 		(void)fprintf(f, "<p><a class=\"go\" href=\"/result/\">%s</a>\n",
 		              words_in(language, "See and check the result"));
 	put_earlier_results(f, o);
-	(void)fputs("<footer><p>", f);
+	(void)fputs("</main><footer><p>", f);
 	put_trust(f, o);
 	if (m != NULL) {
 		(void)fputs("<p>", f);
