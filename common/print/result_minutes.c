@@ -46,7 +46,10 @@ static void draw_line(void *p, const char *text)
 
 static void draw_heading(void *minutes, const char *text)
 {
-	pdf_heading(((struct minutes *)minutes)->p, text);
+	struct pdf *p = ((struct minutes *)minutes)->p;
+
+	pdf_need(p, 1.5 * TITLE_ROOM);   /* a title may follow */
+	pdf_heading(p, text);
 }
 
 static void draw_contest(void *minutes, const struct result_contest *c, const char *fact)
