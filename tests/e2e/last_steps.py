@@ -44,6 +44,8 @@ def verify_votes(server, url, fingerprint, ballots):
         [os.path.join(BUILD, "cheap", "voter-observer"), "verify", "--json", "--fingerprint",
          fingerprint, f.name], stdout=subprocess.PIPE, timeout=600, check=True).stdout)
     for contest, choices in zip(report["contests"], zip(*ballots), strict=True):
+        if None in choices:   # the caller checks a contest that has no totals
+            continue
         votes = [option["votes"] for option in contest["options"]]
         expect(votes, [sum(i in chosen for chosen in choices) for i in range(len(votes))],
                f"the verified votes at {url}")

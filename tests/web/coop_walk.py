@@ -125,15 +125,17 @@ class Secretary(Organiser):
             ["zbarimg", "--nodbus", "-q", *Path(self.server.folder).glob("letter-*")], text=True,
             stdout=subprocess.PIPE, check=False).stdout)
 
-    def count(self, ballots, cast=0):
-        """The first `cast` members have voted.  Ends on the console's result screen."""
-        s = self.server
+    def count(self, cast=0, rankings=()):
+        """The first `cast` members have voted.  All give these rankings in any further questions.
+        Ends on the console's result screen."""
+        s, ballots = self.server, coop.BALLOTS[::-1]
         self.browser.leave()
-        last_steps.vote_on_page(self.links[cast:], ballots[cast:], RUN=s.run)
+        last_steps.vote_on_page(self.links[cast:], [[*b, *rankings] for b in ballots[cast:]],
+                                RUN=s.run)
         s.pass_minutes((self.e.get()["closes"] - s.now()) / 60)
         self.e = Election(s.login(), self.e.id)   # the logins have expired
         last_steps.skip_to_count(self.e)
-        last_steps.verify_result(self.e, ballots)
+        last_steps.verify_result(self.e, [b + [None] * len(rankings) for b in ballots])
         self.result_mails = [wait_mail(s, member.email, "/result/")
                              for member in coop.BY_EMAIL + coop.COUPLE]
         self.visit(self.page, DESK)

@@ -1,8 +1,7 @@
 /*
  * kiosk_texts.c: prints what the kiosk shows a voter who asks for the details of each contest.
  *
- * Usage: kiosk_texts MANIFEST plain|full.  Of the full screen, it prints every page of every
- * option.
+ * Usage: kiosk_texts MANIFEST plain|full.  Of the full screen, it prints every page.
  */
 #include "tests/unit/lib/ui_sim.h"
 
@@ -37,18 +36,15 @@ static void print_pages(const struct screen *screen)
 	} while (page <= at.reading_pages);
 }
 
-static void print_contest(struct ui_sim *p, uint16_t options, bool is_plain)
+static void print_contest(struct ui_sim *p, bool is_plain)
 {
 	if (!p->s->shows_details)
 		ui_sim_step(p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_DETAILS });
-	for (uint16_t i = 0; i < options; i++) {
-		ui_sim_step(p, (struct session_event){ .kind = EV_FOCUS, .number = i });
-		session_screen(p->s, &p->h->screen);
-		if (is_plain)
-			plain_ask(&(struct plain_out){ .put = put, .ctx = stdout }, p->s, &p->h->screen, 0);
-		else
-			print_pages(&p->h->screen);
-	}
+	session_screen(p->s, &p->h->screen);
+	if (is_plain)
+		plain_ask(&(struct plain_out){ .put = put, .ctx = stdout }, p->s, &p->h->screen, 0);
+	else
+		print_pages(&p->h->screen);
 	ui_sim_step(p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
 	ui_sim_step(p, (struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
 }
@@ -67,7 +63,7 @@ int main(int argc, char **argv)
 	ui_sim_begin(&p, m, COLUMNS, ROWS, false);
 	ui_sim_enter(&p);
 	for (uint16_t i = 0; i < m->contests_len; i++)
-		print_contest(&p, m->contests[i].options_len, strcmp(argv[2], "plain") == 0);
+		print_contest(&p, strcmp(argv[2], "plain") == 0);
 	ui_sim_free(&p);
 	manifest_free(m);
 	free(bytes);
