@@ -132,7 +132,7 @@ class Secretary(Organiser):
         self.browser.leave()
         last_steps.vote_on_page(self.links[cast:], [[*b, *rankings] for b in ballots[cast:]],
                                 RUN=s.run)
-        s.pass_minutes((self.e.get()["closes"] - s.now()) / 60)
+        s.pass_minutes((self.e.get()["closes"] - s.now()) / 60 - 60)
         self.e = Election(s.login(), self.e.id)   # the logins have expired
         last_steps.skip_to_count(self.e)
         last_steps.verify_result(self.e, [b + [None] * len(rankings) for b in ballots])
