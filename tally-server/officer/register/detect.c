@@ -10,6 +10,7 @@
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/numbers.h"
+#include "tally-server/officer/register/postal.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -551,6 +552,17 @@ static void take_chosen(struct choosing *c)
 		find_heading(c);
 }
 
+/* True if members sign in, or if the console can offer letters for everybody. */
+static bool may_lack_emails(const struct choosing *c)
+{
+	struct postal postal = { .count = 0 };
+
+	if (c->config.signs_in != NULL || !c->config.may_correct)
+		return c->config.signs_in != NULL;
+	postal_detect(&postal, c->s->t, &c->s->columns);
+	return postal.count > 0 || c->config.columns.is_chosen[COLUMN_EMAIL];
+}
+
 /* Checks that every column that the election needs has been identified. For a missing one, returns
  * ST_AGAIN if the user can be asked, and otherwise an error if the column is essential. */
 static enum status complete(struct choosing *c)
@@ -565,7 +577,7 @@ static enum status complete(struct choosing *c)
 		return ST_OK;   /* there are no voters, which the caller reports */
 	needs[COLUMN_EMAIL] = config->needs_emails && !is_decided(c, COLUMN_EMAIL);
 	if (needs[COLUMN_EMAIL] && refuse_emails(c) == ST_FORMAT) {
-		if (config->signs_in == NULL)
+		if (!may_lack_emails(c))
 			return ST_FORMAT;
 		needs[COLUMN_EMAIL] = false;
 	}
@@ -587,7 +599,7 @@ static enum status complete(struct choosing *c)
 		is_asked = is_asked || needs[i];
 	if (config->may_ask && is_asked)
 		return ST_AGAIN;
-	if (config->needs_emails && !has_emails && config->signs_in == NULL)
+	if (config->needs_emails && !has_emails && !may_lack_emails(c))
 		return refuse_emails(c);
 	if (of->at[COLUMN_NUMBER] == COLUMNS_NONE && of->names == 0 && !has_emails &&
 	    of->heading == SIZE_MAX && config->signs_in == NULL)

@@ -245,7 +245,8 @@ enum status emails_check(struct voters *v, const struct voters_config *config)
 {
 	bool may_ask;
 
-	if (v->columns.at[COLUMN_EMAIL] == COLUMNS_NONE && config->signs_in == NULL)
+	if (v->columns.at[COLUMN_EMAIL] == COLUMNS_NONE && !config->needs_emails &&
+	    config->signs_in == NULL)
 		return ST_OK;
 	check_damaged(v, config);
 	may_ask = config->may_ask && (v->found.mistakes == 0 || config->may_correct);
