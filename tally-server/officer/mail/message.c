@@ -430,6 +430,9 @@ static void put_language(const struct body *b, const struct mail_message *messag
 		put_lines(b, mail_trust_text(trust, m, &message->roll, tag));
 		put(b->w, "\n");
 	}
+	if (manifest_has_paper(m))
+		line(b, "%s", words_in(tag, "You can vote on paper instead. If you need a paper ballot, "
+		                       "ask the organiser."));
 	if (is_set(terms_disclosure(disclosure, m, tag)))
 		line(b, "%s", disclosure);
 	if (message->is_online)
