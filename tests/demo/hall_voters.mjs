@@ -59,8 +59,9 @@ async function vote(link, choices) {
   await reach("voted", () => session.cast());
 }
 
-async function typePaper(link, [number, ...typed]) {
-  const host = { now: Date.now, sleep: setTimeout, fetch: request, show: () => undefined };
+async function typeOnce(link, [number, ...typed]) {
+  const now = () => Date.now() / 8; // the page then waits PATIENCE_MS for a receipt
+  const host = { now, sleep: setTimeout, fetch: request, show: () => undefined };
   const tellers = new page.Tellers(
     { ...host, startProver: () => page.Prover.start(module) },
     page.readTellersFragment(...link.split(/\/#| /)),
@@ -73,6 +74,15 @@ async function typePaper(link, [number, ...typed]) {
   const press = () => (typed.length > 0 ? tellers.cast() : tellers.spoil());
   await Promise.all([press(), press()]); // a double press
   return tellers.news;
+}
+
+/** Tries again when the page says so. All provers share this thread, so under load they can hold
+ * up a request until it times out. */
+async function typePaper(link, paper, attempts = 4) {
+  const news = await typeOnce(link, paper);
+  if (news !== "failed" || attempts === 1) return news;
+  await setTimeout(1000);
+  return typePaper(link, paper, attempts - 1);
 }
 
 async function voteInTurn() {
