@@ -31,7 +31,7 @@ SERVER_AIDS = $(WORDS_MO) $(WEB_OUT)/core.mjs $(BUILD)/tests/e2e/shifted.so \
                 kalpis-signin voter-observer tally-server tally-signer tally-officer tally-trustee)
 
 .PHONY: bench-server
-bench-server:   ## the server's figures with their goals; PARTS="start idle search console meeting partners signin" selects
+bench-server:   ## the server's figures with their goals; PARTS="start idle search console meeting partners signin paper" selects
 	$(Q).ci/deps.sh install build demo web >&2
 	$(Q)+$(SUBMAKE) $(SERVER_AIDS) >&2
 	$(Q)BUILD=$(BUILD) tests/bench/server $(PARTS)
