@@ -8,9 +8,9 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tally-server/host/online/members/members.h"
 #include "tally-server/host/online/paper/envelopes.h"
 #include "tally-server/host/online/paper/pile.h"
+#include "tally-server/host/online/paper/senders.h"
 #include "tally-server/host/online/service/actions.h"
 #include "tally-server/officer/operations/define.h"
 #include "tally-server/officer/papers/papers.h"
@@ -148,6 +148,13 @@ void api_paper_describe(json_t *state, struct api *a)
 	fault_next(&fault, "Only typed papers are counted. Type them, or give the tellers more time.");
 	if (is_open(pile) && pile_is_urgent(pile))
 		api_add_problem(a, "untyped", "", false, &fault);
+	(void)fault_set(&fault, ST_FORMAT, "the server was restored from a backup, so paper ballots "
+	                "may be missing");
+	fault_next(&fault, "Check all accepted envelopes in again now, so that these members cannot "
+	           "also vote online. Reload the typing page, type the papers that it lists, and "
+	           "confirm the numbers.");
+	if (is_open(pile) && pile_is_restored(dir))
+		api_add_problem(a, "papers-restored", "", false, &fault);
 	json_decref(pile);
 }
 
@@ -181,16 +188,9 @@ static json_t *find_line(const struct members *m, const char *line)
 {
 	struct fault fault = { 0 };
 	size_t index;
-	const enum status st = names_is_blank(line) ? ST_NOT_FOUND :
-	                       members_identify(&index, m, line, &fault);
 
-	if (st == ST_OK)
-		return describe_member(m, index + 1);
-	if (st == ST_NOT_FOUND) {
-		(void)fault_set(&fault, st, "no member has this name, number or address");
-		fault_next(&fault, "Check the spelling, or search the members.");
-	}
-	return api_explain(&fault);
+	return senders_find(&index, m, line, &fault) == ST_OK ? describe_member(m, index + 1) :
+	                                                        api_explain(&fault);
 }
 
 enum status api_paper_find(struct api *a, struct fault *fault)

@@ -197,6 +197,24 @@ enum status step_paper(struct online *o, struct fault *fault)
 	return st;
 }
 
+/* Envelopes whose check-in was lost may be open already, so their senders must not vote again. */
+enum status paper_restored(const char **to_members, const struct online *o, const char *key,
+                           struct fault *fault)
+{
+	enum status st;
+
+	if (online_phase(o) != ONLINE_OPEN || !manifest_has_paper(o->conductor.chain.manifest))
+		return ST_OK;
+	*to_members = words_in(o->language, "If you voted on paper, do not vote again. The tellers "
+	                       "keep your paper.");
+	if ((st = pile_note_restore(&o->dir, fault)) != ST_OK)
+		return st;
+	return outbox_tell_organiser(o, FORMAT("papers-%s", key), words_in(o->language, "The server "
+	                             "was restored from a backup. Paper ballots that were checked in "
+	                             "or typed after that backup count only if this is repeated before "
+	                             "typing ends. Please open the console now."), fault);
+}
+
 uint64_t paper_typing_ends(const struct election_dir *dir)
 {
 	json_t *pile = pile_read(dir);

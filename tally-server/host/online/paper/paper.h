@@ -9,6 +9,10 @@
 
 /* Accepts or refuses the waiting envelopes, follows the typing, and warns if time runs short. */
 online_step step_paper;
+/* After the restore with this key: if papers can still be typed, warns the organisers, and sets
+ * *to_members to a text for the members' mail. */
+MUST_USE enum status paper_restored(const char **to_members, const struct online *o,
+                                    const char *key, struct fault *fault);
 /* Adds what the chain does not show about the papers. */
 void paper_state(struct stated *s, const struct election_dir *dir);
 /* In minutes since 1970; 0 without paper ballots, or before voting opens. */

@@ -20,7 +20,7 @@ static const char SECRET_FILE[] = "paper-secret";
 static const char PILE_FILE[] = "paper-pile.json";
 /* Its copy, which the gateway gives to whoever has the token with this hash. */
 #define PUBLIC_FILE "tellers-%s"
-/* {"counts": "RECEIVED ENTERED SPOILED", "by": [ADDRESS, ...]} */
+/* {"counts": "RECEIVED ENTERED SPOILED", "by": [ADDRESS, ...]}, or {"restored": true} */
 static const char CONFIRMED_FILE[] = "paper-confirmed.json";
 
 enum { UNTYPED = '.', ENTERED = 'e', SPOILED = 's' };
@@ -158,6 +158,20 @@ enum status pile_confirm(const struct election_dir *dir, struct pile_counts n,
 	st = json_save(&dir->work, CONFIRMED_FILE, stored, fault);
 	json_decref(stored);
 	return st;
+}
+
+enum status pile_note_restore(const struct election_dir *dir, struct fault *fault)
+{
+	return dir_put(&dir->work, fault, CONFIRMED_FILE, "%s", "{\"restored\": true}");
+}
+
+bool pile_is_restored(const struct election_dir *dir)
+{
+	json_t *stored = json_read(&dir->work, CONFIRMED_FILE);
+	const bool is_restored = json_is_true(json_object_get(stored, "restored"));
+
+	json_decref(stored);
+	return is_restored;
 }
 
 /* --- following the chain ---------------------------------------------------------------------- */

@@ -41,5 +41,8 @@ bool pile_is_urgent(const json_t *pile);
 json_t *pile_confirmers(const struct election_dir *dir, struct pile_counts counts);
 MUST_USE enum status pile_confirm(const struct election_dir *dir, struct pile_counts counts,
                                   const char *organiser, struct fault *fault);
+/* Withdraws all confirmations.  pile_is_restored is then true until the next one. */
+MUST_USE enum status pile_note_restore(const struct election_dir *dir, struct fault *fault);
+bool pile_is_restored(const struct election_dir *dir);
 
 #endif

@@ -11,6 +11,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/nodes.h"
 #include "tally-server/host/online/mail/notices.h"
+#include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/program.h"
 
 #include <stdlib.h>
@@ -121,6 +122,7 @@ enum status step_restored(struct online *o, struct fault *fault)
 	struct restore r = { .made = dir_number(work, STATE_RESTORED) };
 	const bool has_opened = dir_has(work, STATE_OPENED), is_over = online_phase(o) >= ONLINE_FINAL;
 	char fact[ONLINE_TEXT], text[2 * ONLINE_TEXT], key[KEY_BYTES];
+	const char *papers = "";
 	enum status st;
 
 	if (r.made == 0 || online_has_partners(o) ||   /* partners.c handles that restore */
@@ -135,7 +137,10 @@ enum status step_restored(struct online *o, struct fault *fault)
 	if ((st = outbox_tell_organiser(o, FORMAT("own-%s", key), text, fault)) != ST_OK ||
 	    (r.effect != EFFECT_NONE && !has_opened && !is_over && !online_has_lapsed(o)))
 		return st;
-	(void)snprintf(text, sizeof(text), "%s %s", fact, advice_to_members(o, &r));
+	if (r.effect != EFFECT_NONE && (st = paper_restored(&papers, o, key, fault)) != ST_OK)
+		return st;
+	(void)snprintf(text, sizeof(text), "%s %s%s%s", fact, advice_to_members(o, &r),
+	               papers[0] != '\0' ? "\n\n" : "", papers);
 	if (r.effect != EFFECT_NONE && (st = notices_tell_members(o, key, text, fault)) == ST_OK &&
 	    has_opened && !is_over)
 		st = file_report(o, key, fact, fault);
