@@ -9,9 +9,11 @@
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/heading.h"
 
+#include <stdio.h>
 #include <string.h>
 
-enum part { STREET, HOUSE, SECOND, THIRD, POSTCODE, TOWN, REGION, COUNTRY, UNKNOWN };
+enum part { STREET, HOUSE, SECOND, THIRD, POSTCODE, TOWN, REGION, COUNTRY, FLAT, UNKNOWN };
+enum { NEARBY_ROWS = 30 };
 
 static const struct {
 	unsigned int line;
@@ -33,6 +35,7 @@ static const struct {
 	              "|localidade|cidade|postort|" },
 	[REGION] = { 3, "|state|province|state province|county|provincia|" },
 	[COUNTRY] = { 4, "|country|country region|land|pays|pais|paese|kraj|" },
+	[FLAT] = { 5, "|flat|flat no|flat number|apartment|apt|unit|whg|wohnung|appartement|piso|" },
 	[UNKNOWN] = { 5, "" },
 };
 
@@ -58,7 +61,7 @@ bool postal_add(struct postal *p, const struct table *t, const struct columns *c
 
 	if (p->count == POSTAL_COLUMNS_MAX)
 		return false;
-	p->is_same_line[p->count] = p->count > 0 && part != UNKNOWN &&
+	p->is_same_line[p->count] = p->count > 0 && part < FLAT &&
 		PARTS[part].line == PARTS[part_of(t, c, p->column[p->count - 1])].line;
 	p->column[p->count++] = column;
 	return true;
@@ -89,6 +92,29 @@ void postal_detect(struct postal *p, const struct table *t, const struct columns
 		}
 	if (!has[STREET])
 		p->count = 0;
+	for (uint32_t i = 0; i < width && p->count > 0; i++)
+		if (part_of(t, c, i) == FLAT) {
+			p->flat_heading = table_text(t, c->heading, i);
+			p->flat_column = i;
+		}
+}
+
+/* An address needs the flat's number if several other flats share it. Otherwise it already has the
+ * number, or belongs to an owner who lives elsewhere. */
+static bool needs_flat(const struct postal *p, const struct table *t, size_t row)
+{
+	const char *flat = table_text(t, row, p->flat_column);
+	const size_t end = row + NEARBY_ROWS < t->rows ? row + NEARBY_ROWS : t->rows;
+	unsigned int others = 0;
+
+	for (size_t i = row > NEARBY_ROWS ? row - NEARBY_ROWS : 0; i < end; i++) {
+		bool is_neighbour = strcmp(table_text(t, i, p->flat_column), flat) != 0;
+
+		for (const uint32_t *k = p->column; is_neighbour && k < p->column + p->count; k++)
+			is_neighbour = strcmp(table_text(t, i, *k), table_text(t, row, *k)) == 0;
+		others += is_neighbour;
+	}
+	return others > 1 && flat[0] != '\0' && table_text(t, row, p->column[0])[0] != '\0';
 }
 
 void postal_get(char out[static POSTAL_BYTES], const struct postal *p, const struct table *t,
@@ -97,6 +123,13 @@ void postal_get(char out[static POSTAL_BYTES], const struct postal *p, const str
 	bool is_same_line = false;
 	size_t len = 0;
 
+	if (p->flat_heading != NULL && needs_flat(p, t, row)) {
+		const char *flat = table_shown(t, row, p->flat_column);
+
+		if (strcspn(flat, "0123456789") < 2)   /* "4" or "B4", but not "Flat 4" */
+			len = (size_t)snprintf(out, POSTAL_BYTES, "%.40s ", p->flat_heading);
+		len += (size_t)snprintf(out + len, POSTAL_BYTES - len, "%.80s", flat);
+	}
 	for (unsigned int i = 0; i < p->count && len + 2 < POSTAL_BYTES; i++) {
 		const char *text = table_shown(t, row, p->column[i]);   /* with a postcode's zeros */
 		const size_t fits = text_fit(text, strlen(text), POSTAL_BYTES - len - 2);

@@ -12,6 +12,8 @@ struct postal {
 	uint32_t column[POSTAL_COLUMNS_MAX];
 	bool is_same_line[POSTAL_COLUMNS_MAX];   /* as the column before, like a postcode's town */
 	unsigned int count;
+	const char *flat_heading;                /* NULL unless postal_detect found flat numbers */
+	uint32_t flat_column;
 	bool is_for_all;                         /* also keep it for members who get no letter */
 };
 
