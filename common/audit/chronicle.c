@@ -42,6 +42,7 @@ void chronicle_add(struct chronicle *day, const struct audit *a, const struct tx
 	struct tx_step step;
 	struct tx_end end;
 	struct amend_cancel cancel;
+	struct amend_notice notice;
 	const struct tx_cosigned *by = NULL;
 	trustee_set *into = NULL;
 
@@ -50,6 +51,13 @@ void chronicle_add(struct chronicle *day, const struct audit *a, const struct tx
 		day->cast_at[closing.kiosk <= LIMIT_KIOSKS ? closing.kiosk : LIMIT_KIOSKS] = closing.cast;
 		day->tested += closing.tested;
 		day->voided += closing.voided;
+	} else if (tx->type == TX_BALLOT) {
+		day->ballots++;
+	} else if (tx->type == TX_NOTICE &&
+	           amend_notice_decode(&notice, tx, m->languages_len) == ST_OK &&
+	           (notice.kind == NOTICE_CORRECTION || notice.kind == NOTICE_WITHDRAWAL)) {
+		day->notice_time = a->head.time_min;
+		day->ballots_before_notice = day->ballots;
 	} else if (tx->type == TX_OPEN && tx_open_decode(&open, tx) == ST_OK) {
 		by = &open.by;
 		into = &day->opened;

@@ -4,6 +4,7 @@
  */
 #include "common/print/result_impl.h"
 
+#include "common/words/date.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -90,6 +91,29 @@ void result_outcomes(struct pdf *p, const struct result_sheet *s, double room)
 		             i + 1 == s->result->contests_len ? room : 0);
 }
 
+/* Says when members could vote, and how many voted before the ballot was last amended. */
+static void draw_period(struct pdf *p, const struct result_sheet *s)
+{
+	const unsigned int earlier = (unsigned int)s->day->ballots_before_notice;
+	char from[WORDS_MOMENT], to[WORDS_MOMENT];
+	struct election_day day;
+	uint32_t closed;
+
+	election_day(s->a->election, &day);
+	closed = day.members_close != 0 ? day.members_close : day.closes;
+	if (closed == 0 || day.close_time < closed)
+		closed = (uint32_t)day.close_time;
+	pdf_heading(p, words_in(s->tag, "Voting period"));
+	pdf_format(p, &PDF_TEXT, words_in(s->tag, "Voting was open from %s to %s."),
+	           words_moment_here(from, s->tag, (uint32_t)s->day->open_time),
+	           words_moment_here(to, s->tag, closed));
+	if (s->day->notice_time != 0)
+		pdf_format(p, &PDF_TEXT, words_count(s->tag,
+		           "%u ballot was cast before the last correction or withdrawal, on %s.",
+		           "%u ballots were cast before the last correction or withdrawal, on %s.",
+		           earlier), earlier, words_moment_here(to, s->tag, (uint32_t)s->day->notice_time));
+}
+
 void result_minutes(struct pdf *p, const struct result_sheet *s)
 {
 	const struct result_lines lines = { draw_line, p };
@@ -100,6 +124,8 @@ void result_minutes(struct pdf *p, const struct result_sheet *s)
 	result_outcomes(p, s, 0);
 	result_decisions(&lines, s->result, m.l);
 	result_summarise(&summary, s->result, m.l);
+	if (s->risk.is_remote)
+		draw_period(p, s);
 }
 
 /* --- the appendix ---------------------------------------------------------------------------- */
