@@ -52,8 +52,9 @@ def the_preview_follows_the_ballot_and_keeps_text_as_text(o):
     o.fill("f-organisation", "Alder Reach Rowing Club")
     o.fill(f"{Q}-text", "Who shall join the committee?")
     o.fill(f"{Q}-options-0-name", CANDIDATES[0])
-    o.paste(f"{Q}-options-1-name", "\n".join(CANDIDATES[1:]))
+    o.paste(f"{Q}-options-1-name", "1.\t{}\n•\t{}\n{}".format(*CANDIDATES[1:]))
     o.sees(MARKUP, ".phone")
+    expect([o.value(f"{Q}-options-{i}-name") for i in range(4)], CANDIDATES, "the pasted names")
     o.press(f"{Q}-options-0-add")
     o.fill(f"{Q}-options-0-statement", "Junior coach for six years.")
     o.actions = actions   # typing the ballot does not count
@@ -126,6 +127,7 @@ def polling_shows_votes_and_does_not_disturb_typing(o):
     o.origin = f"http://committee-election-2027.localhost:{o.server.port}"
     o.fill("f-search", "Łukasz Wiś")
     o.sees("Not voted yet")
+    o.sees("If fewer than 10 members vote, there is no result.")
     for first, last in o.batches:
         vote(o.server, o.origin, {code_of(o.server, ADDRESSES[i]): CHOICES[i]
                                   for i in range(first, last)})
@@ -136,6 +138,7 @@ def polling_shows_votes_and_does_not_disturb_typing(o):
     o.browser.type("n")
     expect((o.focused(), o.value("f-search")), ("f-search", "Łukasz Wiśn"), "the search")
     o.sees("Quorum reached")
+    expect("there is no result" in o.browser.text(), False, "the warning after twelve votes")
     o.unreached = f"Maria Tan, {REFUSED}"
     o.look("running")
 

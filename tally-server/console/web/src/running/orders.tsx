@@ -218,7 +218,7 @@ export function LettersDialog({ member, ...p }: Ordering & { member?: number }) 
       title={say("Print the letters")}
       action={say("Download the letters")}
       send={send}>
-      <p>{say("You get a PDF to print. It can be downloaded again for one hour.")}</p>
+      <p>{say("You get a PDF to print. The latest one can be downloaded again for one hour.")}</p>
       <Inset icon="warning" isWarning>
         {say(
           "Whoever has the file or a letter can vote in these members' place. " +

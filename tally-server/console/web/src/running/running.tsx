@@ -8,7 +8,7 @@ import { OrganisersDialog } from "../organisers.tsx";
 import { Version } from "../setup/conflict.tsx";
 import { ballotsNeeded } from "../setup/quorum.tsx";
 import type { Delivery, Draft, Election } from "../types.ts";
-import { Alert, Button, Card, Chip, electionSign, Note, ProblemAlert } from "../ui.tsx";
+import { Alert, Button, Card, Chip, electionSign, Inset, Note, ProblemAlert } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { count, listOf, momentOf, now, number, percent, say, zoneName } from "../words.ts";
 import { Announcement, CorrectDialog, SignedBallot } from "./ballot.tsx";
@@ -54,6 +54,7 @@ function Turnout({ election }: { election: Election }) {
   const quorum = election.form ? 0 : ballotsNeeded(election.draft, members);
   const needsWeights = !election.form && election.draft.quorum_weight_share;
   const missing = quorum - ballots;
+  const minimum = election.plan?.minimum ?? 0;
   const mail = election.state?.mail ?? {};
   const offRoll = (election.plan?.format ?? 0) >= 5 ? (mail["removed"] ?? 0) : 0;
   const added = Object.values(mail).reduce((a, b) => a + b, -members - offRoll);
@@ -76,6 +77,11 @@ function Turnout({ election }: { election: Election }) {
         </h2>
         {quorum > 0 && (missing > 0 || !needsWeights) && <Chip sign={sign} />}
       </div>
+      {ballots < minimum && quorum < minimum && (
+        <Inset icon="warning" isWarning>
+          {say("If fewer than %u members vote, there is no result.", minimum)}
+        </Inset>
+      )}
       <Chart election={election} quorum={quorum} />
       {needsWeights && <Note>{say("The quorum by weight is checked at the count.")}</Note>}
       {added > 0 && (

@@ -161,10 +161,7 @@ function Quorum({ editor }: { editor: Editor }) {
             set={(n) => editor.edit({ minimum: n ?? 0 })}
           />
           <Note>
-            {say(
-              "With fewer votes, the figures stay secret, because they could show how " +
-                "somebody voted.",
-            )}
+            {say("With fewer votes there is no result, because it could show how somebody voted.")}
           </Note>
         </div>
       </div>

@@ -9,9 +9,10 @@ import { orderName } from "./sentences.ts";
 import { movedUp, withItem } from "./steps.ts";
 import { LinkField, LongField } from "./texts.tsx";
 
-/** One option for each line on the clipboard. */
+/** One option for each line on the clipboard, without a word processor's bullets or numbers. */
 function pastedOptions({ clipboardData }: ClipboardEvent): Option[] {
-  const lines = (clipboardData?.getData("text") ?? "").split(/[\r\n]+/);
+  const text = clipboardData?.getData("text") ?? "";
+  const lines = text.replace(/^(\d+[.)]\t|•)/gm, "").split(/[\r\n]+/);
   return lines.map((line) => ({ name: line.replace(/\s+/g, " ").trim() })).filter((o) => o.name);
 }
 

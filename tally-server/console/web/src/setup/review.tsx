@@ -120,7 +120,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const to = (step: Step) => () => go(linkTo(id, step));
   const quorum = quorumSentences(draft).join(". ");
   const secret = plan?.minimum ? (
-    <Note>{say("If fewer than %u members vote, the figures stay secret.", plan.minimum)}</Note>
+    <Note>{say("If fewer than %u members vote, there is no result.", plan.minimum)}</Note>
   ) : null;
   return (
     <Card title={say("You cannot change these after the start")}>
