@@ -77,7 +77,7 @@ def code_of(s, address, count=1):
     return re.search(r"voting code: (\S+)", wait_mail(s, address, "voting code:", count))[1]
 
 
-def vote(s, origin, choices):
+def make_ballots(s, origin, choices):
     """choices maps codes to n: that member chooses option n (wrapping around) in every question."""
     cast = os.path.join(BUILD, "tests", "e2e", "cast")
     with tempfile.TemporaryDirectory() as folder:
@@ -96,6 +96,10 @@ def vote(s, origin, choices):
         subprocess.run([cast, "keygen", key, key + ".pub"], check=True, capture_output=True)
         subprocess.run([cast, "make", chain, key, made, cards], check=True, capture_output=True)
         ballots = [read(os.path.join(made, name)) for name in sorted(os.listdir(made))]
-    for i in wanted:
+    return [ballots[i] for i in wanted]
+
+
+def vote(s, origin, choices):
+    for ballot in make_ballots(s, origin, choices):
         s.wait_for("the ballot's acceptance",
-                   lambda: s.fetch(origin + "/ballot", "POST", ballots[i]).status in (200, 202))
+                   lambda: s.fetch(origin + "/ballot", "POST", ballot).status in (200, 202))
