@@ -326,7 +326,8 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
 	enum status st;
 
 	(void)snprintf(link, ONLINE_TEXT, "%s/result/", o->answer[ANSWER_ADDRESS]);
-	if (dir_has(&o->dir.work, STATE_RESULT_CURRENT))
+	/* Lots that are entered together are published together. */
+	if (dir_has(&o->dir.work, STATE_RESULT_CURRENT) || amendments_expect_lot(o))
 		return ST_OK;
 	stated = statements_collect(o);
 	st = write_site(o, &stated, fault);

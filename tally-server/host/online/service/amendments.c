@@ -15,6 +15,7 @@
 
 /* A line begins with the transaction type, or with this number. */
 enum { STORED_CORRECTION = 256 };
+enum { LOT_EXPECTED_MIN = 2 };
 
 void amendments_read(struct amendments *out, const struct election_dir *dir)
 {
@@ -109,6 +110,18 @@ static bool has_lapsed(const struct online *o, const struct amendment *a)
 		is_possible = amendments_is_tied(r, a->contest, a->option) && !awaited_is_refused(o);
 	result_free(r);
 	return !is_possible || clock_unix_min() >= a->asked + PROPOSE_REQUEST_MIN;
+}
+
+bool amendments_expect_lot(const struct online *o)
+{
+	struct amendments list;
+	const struct amendment *last;
+
+	amendments_read(&list, &o->dir);
+	last = list.count == 0 ? NULL : &list.at[list.count - 1];
+	return last != NULL && last->type == TX_DECISION && o->conductor.chain.election != NULL &&
+	       clock_unix_min() < last->asked + LOT_EXPECTED_MIN &&
+	       amendments_find(o->conductor.chain.election, last) == 0 && !has_lapsed(o, last);
 }
 
 static enum status announce(const struct online *o, const struct amendment *a, struct fault *fault)

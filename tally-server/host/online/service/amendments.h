@@ -30,6 +30,8 @@ void amendments_read(struct amendments *out, const struct election_dir *dir);
 MUST_USE enum status amendments_write(const struct amendments *list, const struct election_dir *dir,
                                       struct fault *fault);
 bool amendments_are_pending(const struct election_dir *dir);
+/* Is a lot that was just entered still on its way to the chain? */
+bool amendments_expect_lot(const struct online *o);
 bool amendments_is_correction_next(const struct election_dir *dir);
 /* Returns the name of the order that requested it. */
 const char *amendments_order(const struct amendment *a);
