@@ -6,7 +6,7 @@
  * or after a verified receipt `votes`, a list of [contest, title, option, name, number].  A ranking
  * is reported as its first choice.  `receipt_ms` runs from sending the ballot to that receipt.
  * SEED chooses the votes, unless an item is [link, answers].  An answer is a ranking, or a number
- * for each option.
+ * for each option; an empty one is blank.
  */
 import { readFileSync } from "node:fs";
 import http from "node:http";
@@ -46,7 +46,8 @@ function preferences(count) {
 
 function answer(q, given) {
   const order = given ?? preferences(q.names.length);
-  if (given && q.kind !== "order") given.forEach((value, o) => q.set(o, value));
+  if (given?.length === 0) q.setBlank(true);
+  else if (given && q.kind !== "order") given.forEach((value, o) => q.set(o, value));
   else if (!given && q.contest.blank && below(20) === 0) q.setBlank(true);
   else if (q.kind === "order") q.rank(order.slice(0, q.max));
   else order.forEach((o, i) => q.set(o, Math.min(Math.max(q.eachMax - i, 1), q.max - q.total)));

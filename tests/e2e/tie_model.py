@@ -12,9 +12,18 @@ VOTERS = 6
 NAMES = ["Łukasz Wójcik", "Siobhán O'Neill", "Nguyễn Văn An", "Amara Okoye", "Björn Åkesson",
          "Zoë Brontë"]
 HOUSES = ["Ash", "Birch", "Cedar"]
-RULES = [("most", "caps"), ("motion", ""), ("stv", ""), ("most", ""), ("most", "reserved"),
-         ("most", "majority"), ("most", "min_votes"),
-         *itertools.product(("points", "schulze", "borda"), ("", "caps", "reserved"))]
+MEMBERS = VOTERS + 1
+EQUAL, UNEQUAL = [1] * MEMBERS, [3, 2, 1, 1, 2, 3, 2]   # the members' weights
+FRACTIONS = {"half": Fraction(1, 2), "two-thirds": Fraction(2, 3), "three-quarters": Fraction(3, 4)}
+# Each rule is a method and its further settings.
+RULES = [("most", "caps"), ("motion", "most"), ("stv",), ("stv", "seats"), ("motion", "half"),
+         ("most",), ("most", "reserved"), ("most", "caps", "half", "votes", "min_votes"),
+         *itertools.product(("most", "points"), ("min_votes", "choices")),
+         *itertools.product(["most"], FRACTIONS, ("votes", "ballots", "members")),
+         *itertools.product(("points", "schulze", "borda"), ("", "caps", "reserved")),
+         ("schulze", "equal"), ("borda", "equal")]
+WEIGHTED_RULES = [("most",), ("motion", "most"), ("most", "caps"), ("points", "reserved"),
+                  ("most", "half", "members"), ("points", "min_votes")]
 
 
 def draw_groups(rng, q, are_reserved):
@@ -28,42 +37,56 @@ def draw_groups(rng, q, are_reserved):
         group["max"] = min(group["max"], q["seats"])
 
 
-def draw(rng, method, extra):
-    """Returns a draft's question, and each voter's answer."""
+def draw_answer(rng, q):
+    size = len(q["options"])
+    if q.get("allows_equal"):
+        return rng.sample([0, 2] + rng.choices(range(3), k=size - 2), size)
+    if "choices" not in q:
+        return rng.sample(range(size), rng.randint(1, size - 1))
+    marks = list(range(size)) * q.get("points", 1)
+    chosen = rng.sample(marks, rng.randint(1, q["choices"] or len(marks)))
+    return [chosen.count(option) for option in range(size)]
+
+
+def draw(rng, method, *extras):
+    """Returns a draft's question, and each voter's answer.  An empty answer is blank."""
     if method == "motion":
-        return {"kind": "motion", "majority": "most"}, [[1, 0], [0, 1]] * (VOTERS // 2)
-    is_ranked = method in ("stv", "schulze", "borda")
-    size = 4 if is_ranked else 6
+        return {"kind": "motion", "majority": extras[0]}, [[1, 0], [0, 1]] * (VOTERS // 2)
+    has_groups = "caps" in extras or "reserved" in extras
+    size = 6 if has_groups and method in ("most", "points") else 4
     q = {"kind": rng.choice(("people", "options")), "method": method,
-         "seats": rng.randint(1 + (extra in ("caps", "reserved")), size - 2),
+         "seats": 1 + len(extras) if method == "stv" else rng.randint(1 + has_groups, size - 2),
          "options": [{"name": name} for name in NAMES[:size]]}
-    if extra in ("caps", "reserved"):
-        draw_groups(rng, q, extra == "reserved")
-    elif extra == "majority":
-        q.update(majority=rng.choice(("half", "two-thirds", "three-quarters")),
-                 majority_of=rng.choice(("votes", "ballots", "members")))
-    elif extra == "min_votes":
-        q["min_votes"] = rng.randint(2, 4)
-    if is_ranked:
-        return q, [rng.sample(range(size), rng.randint(1, size - 1)) for _ in range(VOTERS)]
-    top = 2 if method == "points" else 1
-    q.update({"points": top} if method == "points" else {"choices": size})
-    return q, [rng.sample([top] + [rng.randint(0, top) for _ in range(size - 1)], size)
-               for _ in range(VOTERS)]
+    q.update({"most": {"choices": size}, "points": {"points": 2, "choices": 0}}.get(method, {}))
+    if has_groups:
+        draw_groups(rng, q, "reserved" in extras)
+    for i, extra in enumerate(extras):
+        if extra in FRACTIONS:
+            q.update(majority=extra, majority_of=extras[i + 1])
+        elif extra in ("min_votes", "choices"):
+            q[extra] = rng.randint(2, 3)
+        elif extra == "equal":
+            q["allows_equal"] = True
+    blanks = int(q.get("majority_of") in ("votes", "ballots"))
+    return q, [draw_answer(rng, q) for _ in range(VOTERS - blanks)] + [[]] * blanks
 
 
-def scores(q, answers):
+def scores(q, answers, weights):
     """The strength of each option that can win."""
     if q.get("method") in ("schulze", "borda"):
         options = range(len(q["options"]))
-        before = [[sum(i in a and j not in a[:a.index(i) + 1] for a in answers) for j in options]
+        before = [[sum(a[i] > a[j] if q.get("allows_equal") else
+                       i in a and j not in a[:a.index(i) + 1] for a in answers) for j in options]
                   for i in options]
         places = place_plainly({"before": before, "withdrawn": [False for _ in options]})
         return {o: -place for o, place in enumerate(places[q["method"]])}
-    needed = {"half": VOTERS // 2 + 1, "two-thirds": math.ceil(VOTERS * Fraction(2, 3)),
-              "three-quarters": math.ceil(VOTERS * Fraction(3, 4))}.get(q.get("majority"), 1)
-    return {o: sum(votes) for o, votes in enumerate(zip(*answers))
-            if sum(votes) >= max(needed, q.get("min_votes", 1))}
+    valid = [(answer, weight) for answer, weight in zip(answers, weights) if answer]
+    base = {"votes": sum(weight for _, weight in valid), "ballots": sum(weights[:VOTERS]),
+            "members": sum(weights)}[q.get("majority_of", "votes")]
+    needed = base // 2 + 1 if q.get("majority") == "half" else \
+        math.ceil(base * FRACTIONS.get(q.get("majority"), 0))
+    totals = [sum(answer[o] * weight for answer, weight in valid) for o in range(len(answers[0]))]
+    return {o: n for o, n in enumerate(totals) if n >= max(needed, q.get("min_votes", 1))}
 
 
 def allowed(q, standing):
@@ -83,7 +106,8 @@ def outcomes(q, score):
         return sorted((score[o] for o in winners), reverse=True)
 
     sets = allowed(q, score)
-    return {winners for winners in sets if strength(winners) == max(map(strength, sets))}
+    best = max(map(strength, sets))
+    return {winners for winners in sets if strength(winners) == best}
 
 
 def next_tie(possible, score):
@@ -93,10 +117,17 @@ def next_tie(possible, score):
     return sorted(tied), {winners & tied for winners in possible}
 
 
-def draw_tied(rng, rule):
+def is_tied(q, answers, weights):
+    if q.get("method") == "stv":   # nobody has the quota, and two are last
+        firsts = sorted(sum(a[0] == o for a in answers) for o in range(len(q["options"])))
+        return firsts == [1, 1, 2, 2]
+    return q["kind"] == "motion" or len(outcomes(q, scores(q, answers, weights))) > 1
+
+
+def draw_tied(rng, rule, weights):
     for _ in range(10_000):
         q, answers = draw(rng, *rule)
-        if rule[0] == "stv" or len(outcomes(q, scores(q, answers))) > 1:
+        if is_tied(q, answers, weights):
             return q, answers
     raise AssertionError(f"no tie was drawn under {rule}")
 
