@@ -294,7 +294,8 @@ enum status meeting_check_question(const struct meeting *h, const struct meeting
 		                    (size_t)MEETING_TEXT - 1);
 	if (q->names < 2 || q->seats == 0 || q->seats + q->is_ranked > (q->is_motion ? 1 : q->names))
 		return chair_refuse(fault, "\"%s\" has too few names for its number of seats.", q->text);
-	if ((q->count_by != MEETING_HEADS && !meeting_has_shares(h)) ||
+	/* A draft is checked again once it has a member list. */
+	if ((q->count_by != MEETING_HEADS && h->members > 0 && !meeting_has_shares(h)) ||
 	    (q->is_ranked && q->count_by != MEETING_HEADS) ||
 	    (meeting_majority_rule(q).needed == NEEDED_MOST && q->base != BASE_VOTES))
 		return chair_refuse(fault, "The settings of \"%s\" cannot be used together or with this "

@@ -170,10 +170,12 @@ enum status meeting_check_quorum(const struct meeting *h, const struct meeting_q
                                  struct fault *fault)
 {
 	const struct meeting_quorum *rule = &q->quorum_rule;
+	const size_t len = strlen(rule->amount);
 	uint64_t needed;
 
-	if (!meeting_has_quorum_rule(q))
-		return ST_OK;
+	if (!meeting_has_quorum_rule(q) ||
+	    (rule->is_shares && h->members == 0 && strspn(rule->amount, DIGITS ".,/%") == len))
+		return ST_OK;   /* the decimal places of shares are not known yet */
 	if (rule->is_shares && !meeting_has_shares(h))
 		return chair_refuse(fault, "A quorum of shares needs a member list with a column of "
 		                    "shares.");

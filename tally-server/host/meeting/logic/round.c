@@ -154,7 +154,8 @@ void meeting_write_definition(FILE *f, const struct meeting *h, const struct mee
 	              "  \"styles\": [{\"id\": \"all\", \"unit\": \"all\", \"contests\": [",
 	              words_user_language(), MEETING_THRESHOLD,
 	              meeting_is_practice(h) ? " \"rehearsal\": true," : "", MEETING_VOTES_MIN,
-	              meeting_has_shares(h) ? " \"weights_reveal\": \"accepted\"," : "",
+	              meeting_has_shares(h) || h->members == 0 ?
+	              " \"weights_reveal\": \"accepted\"," : "",
 	              words_user_language(), talk_word("Members"));
 	for (unsigned int i = 0; i < h->questions; i++)
 		if (is_on_ballot(&h->question[i], only)) {

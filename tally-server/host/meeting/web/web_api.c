@@ -216,11 +216,12 @@ static void export(struct call *c)
 	json_decref(election);
 }
 
-/* Creates a draft, possibly from an export. A copied question that is counted by shares is refused
- * if there is no member list. */
+/* Creates a draft, possibly from an export. */
 static void create(struct call *c)
 {
 	json_t *copied = json_object_get(c->body, "settings"), *item;
+	struct web_draft d;
+	struct fault fault;
 	size_t i;
 
 	if (!save_settings(c, copied != NULL ? copied : c->settings))
@@ -228,12 +229,11 @@ static void create(struct call *c)
 	json_array_foreach(json_object_get(c->body, "agenda"), i, item) {
 		json_t *order = json_pack("{s:s, s:O}", "order", "add", "item", item);
 
-		order_in_draft(c, order);
-		if (envelope_number(c->response, "status") != 202) {
-			(void)json_object_del(item, "count");
-			(void)json_object_del(item, "quorum_rule");
-			order_in_draft(c, order);
+		if (web_draft_open(&d, c->h, c->settings, &fault) == ST_OK) {
+			c->h->members = 0;   /* keeps a rule that does not fit the list; the draft reports it */
+			web_draft_order(&d, c->response, order);
 		}
+		web_draft_close(&d);
 		json_decref(order);
 	}
 	get_meeting(c);
