@@ -66,3 +66,22 @@ booths_town() {   # nodes, threshold, voters, kiosk...
 	plug_kiosks
 	for i in "$@"; do serve "$i"; done
 }
+
+# Takes an enrolled election to its end: a voter chooses Alan at a kiosk, and an observer verifies it.
+vote_and_verify() {
+	town_export 1
+	make_kiosk 1
+	town_step open
+	serve 1
+	type_at 1 "$(code 1)" yes 2 next lock cast
+	holds "a voter gets a receipt at the kiosk" within 120 shows 1 "^You have voted.$"
+	switch_off 1
+	town_step close
+	must close_kiosk 1
+	town_step end
+	town_shares 1
+	town_step result
+	town_export 1
+	exits 0 "the result verifies" "$observer" verify "$town/election.kalpis" -f "$fingerprint"
+	holds "and has that vote" grep -qE "^    Alan +1$" "$town/answer"
+}

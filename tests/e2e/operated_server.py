@@ -49,6 +49,11 @@ def finish(e):
     last_steps.verify_result(e, coop.BALLOTS[:10])
 
 
+def hold_another_election(s):
+    """For a restore after which nothing is left to vote on."""
+    last_steps.hold_election(coop_draft(s, title="Next year"), coop.BALLOTS[:10])
+
+
 def restore(s, *words, **how):
     return s.operate("restore", *map(str, words), typed=s.recovery_key, **how)
 

@@ -34,6 +34,16 @@ def run_scenarios(scenarios, **servers):
     return finish()
 
 
+def hold_another_election(p):
+    """For a restore after which nothing is left to vote on."""
+    p[0].mailbox.messages.clear()
+    e = SharedElection(p, 5, title="Next year").start().wait_open()
+    e.vote(5)
+    e.close()
+    expect(e.count_attended(), True, "a result")
+    e.check_result()
+
+
 class SharedElection:
     """Members count from 1.  p[0] is home, and `partners` are by default all other servers."""
 
