@@ -24,6 +24,7 @@ OPERATOR, ORGANISER = "operator", "organiser"
 BOTH = (OPERATOR, ORGANISER)
 BALLOTS = [[[i % 2]] for i in range(5)]
 CAST_BEFORE = {"starting": 0, "opening": 0, "voting": 2, "counting": 5}
+CLOSES_AFTER_S = {"starting": 5 * 86400, "opening": 5 * 86400, "voting": 86400, "counting": 60}
 ROUND_S = 22   # two rounds of an idle service, which sleeps by the real clock
 # For each code: a part of its sentence, and who is mailed.
 PROBLEMS = {
@@ -76,7 +77,8 @@ def set_clock_wrong(s, seconds):
 
 
 def stretched(seconds):
-    return seconds * max(1, os.getloadavg()[0] / os.cpu_count() / 6)
+    """A pause that is longer on a busy machine."""
+    return seconds * min(max(1, os.getloadavg()[0] / os.cpu_count() / 6), 4)
 
 
 @contextlib.contextmanager
@@ -125,7 +127,7 @@ class Outage:
         for phase in self.row.codes:
             address = f"{phase}@example.org"
             token = operate(self.s, "token", address)[1].split("token=")[1]
-            draft = {"closes": local_time(self.begins + (60 if phase == "counting" else 3 * 86400))}
+            draft = {"closes": local_time(self.begins + CLOSES_AFTER_S[phase])}
             if phase == "opening":
                 draft["opens"] = local_time(self.begins + 60)
             if partners:
