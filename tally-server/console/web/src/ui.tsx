@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { Icon } from "./icons.tsx";
 import type { Shape } from "./icons.tsx";
 import type { Phase, Problem } from "./types.ts";
-import { momentOf, say } from "./words.ts";
+import { say } from "./words.ts";
 
 export interface Parent {
   readonly children?: ComponentChildren;
@@ -88,16 +88,6 @@ export const Alert = ({
     </p>
     {children}
   </div>
-);
-
-/** A problem of a running election or meeting, with its start in this time zone. */
-export const ProblemAlert = ({ of, zone, children }: Parent & { of: Problem; zone?: string | undefined }) => (
-  <Alert what={of.what} next={of.next}>
-    {of.since !== undefined && of.code !== "time-lost" && (
-      <span class="note">{say("Since %s", momentOf(of.since, zone))}</span>
-    )}
-    {children}
-  </Alert>
 );
 
 /** Why something failed, and the remedy. */

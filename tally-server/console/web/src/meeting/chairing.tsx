@@ -4,7 +4,7 @@ import { Notices, Page } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
 import { Icon } from "../icons.tsx";
 import { Refusal } from "../refusal.ts";
-import { Alert, Button, Chip, Failure, ProblemAlert } from "../ui.tsx";
+import { Alert, Button, Chip, Failure } from "../ui.tsx";
 import { say } from "../words.ts";
 import { abandonAction, finishAction } from "./actions.tsx";
 import { AgendaList } from "./agenda.tsx";
@@ -194,7 +194,7 @@ interface Props {
 }
 
 export function Chairing({ store, page, show: showNow }: Props) {
-  const { meeting, title, problem, zone } = store.election;
+  const { meeting, title, problem } = store.election;
   const { shown, select, show } = useProjector(store, useShown(store, page), showNow);
   const { run, isBusy, error } = useAction();
   const refusedIn = useRef("");
@@ -227,8 +227,8 @@ export function Chairing({ store, page, show: showNow }: Props) {
         aria-labelledby="stage-title"
         data-scene={scene.key}>
         <div role="alert">
-          {problem && <ProblemAlert of={problem} zone={zone} />}
-          {isStale && (
+          {problem && !age && <Alert what={problem.what} next={problem.next} />}
+          {isStale && (!problem || age > 0) && (
             <Alert
               what={
                 age

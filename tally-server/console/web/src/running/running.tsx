@@ -8,7 +8,7 @@ import { OrganisersDialog } from "../organisers.tsx";
 import { Version } from "../setup/conflict.tsx";
 import { ballotsNeeded } from "../setup/quorum.tsx";
 import type { Delivery, Draft, Election } from "../types.ts";
-import { Alert, Button, Card, Chip, electionSign, Inset, Note, ProblemAlert } from "../ui.tsx";
+import { Alert, Button, Card, Chip, electionSign, Inset, Note } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { count, listOf, momentOf, now, number, percent, say, zoneName } from "../words.ts";
 import { Announcement, CorrectDialog, SignedBallot } from "./ballot.tsx";
@@ -133,19 +133,22 @@ function Alerts({
       <ProposalAlert election={election} />
       {election.problems
         .filter(({ code }) => code !== "letters")
-        .map((problem, i) => (
-          <ProblemAlert key={i} of={problem} zone={election.zone}>
-            {problem.code === "time-lost" && election.phase === "open" && (
+        .map(({ code, what, next, since }, i) => (
+          <Alert key={i} what={what} next={next}>
+            {since !== undefined && code !== "time-lost" && (
+              <span class="note">{say("Since %s", momentOf(since, election.zone))}</span>
+            )}
+            {code === "time-lost" && election.phase === "open" && (
               <Button id="make-up" look="btn go small" act={() => open("extend")}>
                 {say("Extend voting")}
               </Button>
             )}
-            {problem.code === "mail-refused" && (
+            {code === "mail-refused" && (
               <Button id="correct" look="btn go small" act={() => show("refused")}>
                 {say("Correct the addresses")}
               </Button>
             )}
-          </ProblemAlert>
+          </Alert>
         ))}
       {letters > 0 && election.phase === "open" && (
         <Alert
