@@ -177,7 +177,9 @@ class Outage:
     def expect_told(self):
         untold = {phase: code for phase, code in self.row.codes.items() if code}
         for minute in 2, 4, 6, 8, 9:
-            until = time.monotonic() + stretched(ROUND_S) * (3 if minute == 9 else 1)
+            # A probe that is due in the fourth minute may wait for another, and then time out.
+            is_slow = minute == 9 or (minute == 4 and "unreachable" in untold.values())
+            until = time.monotonic() + stretched(ROUND_S) * (3 if is_slow else 1)
             with self.holding(minute):
                 while untold and time.monotonic() < until:
                     time.sleep(stretched(2))
