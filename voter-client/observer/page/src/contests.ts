@@ -10,7 +10,7 @@ import {
 } from "./contest_rules.ts";
 import type { ContestRules, Details, Option } from "./contest_rules.ts";
 import { demand } from "./fault.ts";
-import { readFraction, readQuorums } from "./format5.ts";
+import { nameOfNeeded, readNeeded, readQuorums } from "./format5.ts";
 import type { Quorums } from "./format5.ts";
 import { COMPARED, layoutOf } from "./layout.ts";
 import type { Layout } from "./layout.ts";
@@ -102,10 +102,7 @@ function readOutcome(
   { arePoints, min }: Pick<Contest, "arePoints" | "min">,
 ): Contest["outcome"] {
   if (!f.has("needed")) return null;
-  const needed =
-    format >= 5 && f.get("needed") instanceof Map
-      ? readFraction(f.inner("needed"))
-      : f.word("needed", "most", "half", "two-thirds", "three-quarters");
+  const needed = readNeeded(f, format);
   const rule = {
     needed,
     seats: f.int("seats", 1, mostSeats),
@@ -223,8 +220,7 @@ export function readContest(
     languages,
     options,
     seats: outcome?.seats ?? contest.seats,
-    decidedBy:
-      typeof outcome?.needed === "object" ? "fraction" : (outcome?.needed ?? ranked.comparedBy),
+    decidedBy: outcome ? nameOfNeeded(outcome.needed) : ranked.comparedBy,
     isOpenEnded: contest.count === "both" || sure < options.length,
   };
   const rules = format >= 4 ? readRules(f, context) : NO_RULES;

@@ -53,7 +53,7 @@ function readQuorum(f: Fields, key: string, max: number): Quorum {
   return f.get(key) instanceof Map ? readFraction(f.inner(key)) : f.int(key, 1, max);
 }
 
-export function readFraction(share: Fields): Fraction {
+function readFraction(share: Fields): Fraction {
   const isMoreThan = share.has("more_than");
   const [numerator = 0, denominator = 0] = share
     .list(isMoreThan ? "more_than" : "at_least", 2, 2)
@@ -63,6 +63,14 @@ export function readFraction(share: Fields): Fraction {
   demand(numerator >= 1 && isInRange, `${share.where} is not a valid fraction`);
   return { numerator, denominator, isMoreThan };
 }
+
+/** Parses a required majority (protocol-format5.md 7.4). */
+export const readNeeded = (f: Fields, format: number) =>
+  format >= 5 && f.get("needed") instanceof Map
+    ? readFraction(f.inner("needed"))
+    : f.word("needed", "most", "half", "two-thirds", "three-quarters");
+
+export const nameOfNeeded = (n: string | Fraction) => (typeof n === "string" ? n : "fraction");
 
 export interface Quorums {
   readonly quorum: Quorum;

@@ -66,11 +66,10 @@ function itemOf(t: Typed): object {
   if (t.kind !== "motion" && names.length === 0)
     throw mistake("/names", say("Type one name on each line."));
   if (t.kind !== "motion" && !t.seats) throw mistake("/seats", say("At least one must win."));
+  const majority = (t.isStrict && hasBase(t) ? STRICT : "") + tidy(t.amount).replace(/ ?\/ ?/, "/");
   const rules = {
     needed: t.needed,
-    ...(t.needed === "other" && {
-      majority: (t.isStrict && hasBase(t) ? STRICT : "") + tidy(t.amount).replace(/ ?\/ ?/, "/"),
-    }),
+    ...(t.needed === "other" && { majority }),
     of: hasBase(t) ? t.of : "votes",
     min_votes: t.kind === "motion" && t.count !== "both" ? t.min_votes : 0,
     tie: t.tie,
