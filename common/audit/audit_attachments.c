@@ -59,8 +59,8 @@ static enum status take_text(struct attachment_order *b, struct audit *a,
 
 /* Is the attachment valid evidence against the party that the report names, and does the chain
  * support it (protocol.md 7.15)? */
-static bool is_proof(const struct audit *a, struct audit_report *r, const uint8_t *bytes,
-                     size_t len)
+static bool is_evidence(const struct audit *a, struct audit_report *r, const uint8_t *bytes,
+                        size_t len)
 {
 	const struct election_params *p = election_params(a->election);
 	struct accusation found;
@@ -80,7 +80,7 @@ static enum status take_attachment(struct attachment_order *b, struct audit *a,
                                    const struct archive_record *rec)
 {
 	uint8_t hash[HASH256_BYTES];
-	bool is_named = false;
+	bool has_report = false;
 	enum status st;
 
 	hash256(hash, rec->bytes, rec->len);
@@ -92,11 +92,11 @@ static enum status take_attachment(struct attachment_order *b, struct audit *a,
 		if (r->attachment_len != rec->len || rec->len == 0 ||
 		    memcmp(r->attachment, hash, sizeof(hash)) != 0)
 			continue;
-		is_named = true;
+		has_report = true;
 		r->has_attachment = true;
-		r->is_proven = is_proof(a, r, rec->bytes, rec->len);
+		r->is_proven = is_evidence(a, r, rec->bytes, rec->len);
 	}
-	return is_named ? ST_OK : ST_HASH;
+	return has_report ? ST_OK : ST_HASH;
 }
 
 enum status attachments_take(struct attachment_order *b, struct audit *a,

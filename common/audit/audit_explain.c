@@ -50,14 +50,14 @@ static enum status no_archive(struct fault *fault, const struct audit *a, const 
  * so the message does not suggest fraud. */
 static enum status other_election(struct fault *fault, const struct audit *a, const char *path)
 {
-	char print[80] = "";
+	char fingerprint[80] = "";
 
 	if (a->manifest != NULL)
-		hex_groups(print, a->manifest->election_id, 32);
+		hex_groups(fingerprint, a->manifest->election_id, 32);
 	(void)fault_set(fault, ST_ELECTION, "%s does not belong to the election whose fingerprint you "
 	                                "gave",
 	                path);
-	fault_why(fault, "Its fingerprint is %s.", print);
+	fault_why(fault, "Its fingerprint is %s.", fingerprint);
 	fault_next(fault, "Compare it with the announced one, digit by digit. If you mistyped it, run "
 	           "this again. Otherwise this file belongs to a different election.");
 	return ST_ELECTION;

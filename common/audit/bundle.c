@@ -23,7 +23,7 @@ struct bundle_pool {
 	pthread_mutex_t lock;
 	pthread_cond_t has_work, is_done;
 	struct bundle *first;               /* head of the queue */
-	bool is_over;
+	bool is_stopping;
 	size_t threads, started;             /* both count the caller's thread, which is number 0 */
 	pthread_t thread[CREW_THREADS_MAX];
 	struct checker *checker[CREW_THREADS_MAX];
@@ -91,7 +91,7 @@ static void *work(void *arg)
 
 	free(arg);
 	(void)pthread_mutex_lock(&c->lock);
-	while (!c->is_over) {
+	while (!c->is_stopping) {
 		if (c->first != NULL) {
 			const struct slice p = take_batch(c);
 
@@ -139,7 +139,7 @@ void bundle_pool_free(struct bundle_pool *c)
 	if (c == NULL)
 		return;
 	(void)pthread_mutex_lock(&c->lock);
-	c->is_over = true;
+	c->is_stopping = true;
 	(void)pthread_cond_broadcast(&c->has_work);
 	(void)pthread_mutex_unlock(&c->lock);
 	for (size_t i = 1; i < c->started; i++)
@@ -158,13 +158,13 @@ void bundle_pool_free(struct bundle_pool *c)
  * a batch of its own. */
 static size_t batch_size(const struct bundle_pool *c, size_t ballots, bool is_roll)
 {
-	size_t most = CAP_TOTAL / c->threads, pieces;
+	size_t most = CAP_TOTAL / c->threads, batches;
 
 	if (is_roll || ballots == 0)
 		return 1;
 	most = most < CAP_MIN ? CAP_MIN : most > CAP_MAX ? CAP_MAX : most;
-	pieces = (ballots + most - 1) / most;
-	return (ballots + pieces - 1) / pieces;
+	batches = (ballots + most - 1) / most;
+	return (ballots + batches - 1) / batches;
 }
 
 void bundle_begin(struct bundle_pool *c, struct bundle *s)

@@ -269,7 +269,7 @@ static void evict_oldest(const char *folder)
 enum status cache_begin(struct cache *m, const char *folder, enum cache_use use,
                         const uint8_t election_id[static 32])
 {
-	static const uint8_t room[HASH256_BYTES];
+	static const uint8_t blank_tag[HASH256_BYTES];
 	enum status st = set_name(m, folder, use, election_id, true);
 
 	if (st != ST_OK)
@@ -279,7 +279,7 @@ enum status cache_begin(struct cache *m, const char *folder, enum cache_use use,
 	if ((st = part_open(&m->part, m->path)) != ST_OK)
 		return st;
 	(void)fchmod(fileno(m->part.file), 0600);
-	if (fwrite(room, 1, sizeof(room), m->part.file) < sizeof(room)) {
+	if (fwrite(blank_tag, 1, sizeof(blank_tag), m->part.file) < sizeof(blank_tag)) {
 		cache_close(m);
 		return ST_IO;
 	}

@@ -13,7 +13,7 @@
 struct work {
 	struct quorums *q;
 	const struct committee *committee;
-	size_t piece;              /* certificates that a thread takes at a time */
+	size_t per_thread;         /* certificates that a thread takes at a time */
 };
 
 enum status quorums_add(struct quorums *q, const struct archive_record *rec, uint64_t offset)
@@ -36,26 +36,26 @@ static size_t check_some(struct quorum *list, size_t len, const struct committee
                          struct sign_many *many)
 {
 	size_t taken = 0;
-	bool hold;
+	bool all_valid;
 
 	if (many != NULL) {
 		sign_many_begin(many);
 		while (taken < len && certificate_collect(many, &list[taken].certificate, c))
 			taken++;
 	}
-	hold = taken > 0 && sign_many_verify(many);
+	all_valid = taken > 0 && sign_many_verify(many);
 	if (taken == 0)
 		taken = 1;
 	for (size_t i = 0; i < taken; i++)
-		list[i].st = hold ? ST_OK : certificate_check(&list[i].certificate, c);
+		list[i].st = all_valid ? ST_OK : certificate_check(&list[i].certificate, c);
 	return taken;
 }
 
 static enum status check_batch(void *ctx, size_t worker, size_t index, struct crew_note *note)
 {
 	const struct work *w = ctx;
-	size_t first = index * w->piece;
-	size_t end = first + w->piece < w->q->len ? first + w->piece : w->q->len;
+	size_t first = index * w->per_thread;
+	size_t end = first + w->per_thread < w->q->len ? first + w->per_thread : w->q->len;
 	/* If this allocation fails, the certificates are verified one by one. */
 	struct sign_many *many = malloc(sizeof(*many));
 
@@ -78,8 +78,8 @@ static bool is_known(const struct quorums *q)
 
 void quorums_check(struct quorums *q, const struct committee *c, size_t threads)
 {
-	struct work w = { .q = q, .committee = c, .piece = (q->len + threads - 1) / threads };
-	size_t pieces = (q->len + w.piece - 1) / w.piece;
+	struct work w = { .q = q, .committee = c, .per_thread = (q->len + threads - 1) / threads };
+	size_t jobs = (q->len + w.per_thread - 1) / w.per_thread;
 	struct crew_note note;
 	enum status st = ST_OK;
 
@@ -87,7 +87,7 @@ void quorums_check(struct quorums *q, const struct committee *c, size_t threads)
 		for (size_t i = 0; i < q->len; i++)
 			q->batch[i].st = ST_OK;
 	else
-		st = crew_run(threads, pieces, check_batch, &w, &note);
+		st = crew_run(threads, jobs, check_batch, &w, &note);
 	assert(st == ST_OK);   /* failures are reported in each certificate's st */
 	(void)st;
 }

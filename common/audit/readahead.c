@@ -16,9 +16,9 @@
 #include <string.h>
 
 enum {
-	PARTS = 3,                       /* one being consumed, one being verified, one waiting */
-	PART_RECORDS = BUNDLE_ITEMS,
-	PART_BYTES = 1 << 20             /* a buffer accepts no more records after this many bytes */
+	BUFFERS = 3,                     /* one being consumed, one being verified, one waiting */
+	RECORDS_MAX = BUNDLE_ITEMS,
+	BUFFER_BYTES = 1 << 20           /* a buffer accepts no more records after this many bytes */
 };
 
 /* A record with its own copy of the bytes. */
@@ -30,7 +30,7 @@ struct stored {
 };
 
 struct buffer {
-	struct stored record[PART_RECORDS];
+	struct stored record[RECORDS_MAX];
 	size_t len, next;
 	struct bundle bundle;                  /* params is non-NULL while verification is pending */
 };
@@ -38,19 +38,19 @@ struct buffer {
 struct readahead {
 	struct archive_reader in;
 	struct bundle_pool *pool;
-	struct buffer *part[PARTS];        /* a ring of buffers */
-	size_t first, parts;             /* index of the current buffer; number of filled buffers */
+	struct buffer *ring[BUFFERS];      /* a ring of buffers */
+	size_t first, filled;            /* index of the current buffer; number of filled buffers */
 	enum status end;                 /* the status that ended reading, or ST_OK */
 	enum archive_kind kind;
 	uint64_t offset;
 	struct hash blocks;              /* running hash of the block headers, which commit to the
 	                                  * bodies */
-	uint64_t fresh;
+	uint64_t new_bytes;
 };
 
 static struct buffer *buffer_at(const struct readahead *a, size_t i)
 {
-	return a->part[(a->first + i) % PARTS];
+	return a->ring[(a->first + i) % BUFFERS];
 }
 
 /* --- checking ------------------------------------------------------------------------------- */
@@ -103,7 +103,7 @@ static void end_checks(struct readahead *a, struct buffer *p, bool are_needed)
 
 /* --- reading -------------------------------------------------------------------------------- */
 
-static void free_reads(struct buffer *p)
+static void free_decoded(struct buffer *p)
 {
 	for (size_t i = 0; i < p->bundle.ballots; i++)
 		free(p->bundle.read[i]);
@@ -114,7 +114,7 @@ static void clear_buffer(struct buffer *p)
 {
 	for (size_t i = 0; i < p->len; i++)
 		free(p->record[i].bytes);
-	free_reads(p);
+	free_decoded(p);
 	p->len = 0;
 	p->next = 0;
 }
@@ -134,7 +134,7 @@ static enum status store(struct stored *k, const struct archive_record *rec, uin
 
 /* Reading ahead pays off only from PHASE_ENROL to PHASE_CLOSED inclusive, when many transactions
  * are verified against the same snapshot of the election's parameters. */
-static bool is_worth_it(const struct election *e)
+static bool may_prefetch(const struct election *e)
 {
 	return e != NULL && election_phase(e) >= PHASE_ENROL && election_phase(e) <= PHASE_CLOSED;
 }
@@ -153,17 +153,17 @@ static enum status read_record(struct readahead *a, struct archive_record *rec)
 
 	if (st == ST_OK && rec->kind == ARCHIVE_BLOCK) {
 		hash_field(&a->blocks, rec->bytes, BLOCK_HEADER_BYTES);
-		a->fresh += rec->len;
+		a->new_bytes += rec->len;
 	}
 	return st;
 }
 
 static void fill(struct readahead *a, struct buffer *p, const struct election *e)
 {
-	size_t most = is_worth_it(e) ? PART_RECORDS : 1, bytes = 0, items = 0;
+	size_t most = may_prefetch(e) ? RECORDS_MAX : 1, bytes = 0, items = 0;
 	struct archive_record rec;
 
-	while (a->end == ST_OK && p->len < most && bytes < PART_BYTES && items < BUNDLE_ITEMS &&
+	while (a->end == ST_OK && p->len < most && bytes < BUFFER_BYTES && items < BUNDLE_ITEMS &&
 	       (p->len == 0 || !may_change_params(&p->record[p->len - 1].rec))) {
 		uint64_t begins = a->in.offset;
 
@@ -184,13 +184,13 @@ static void renew_checks(struct readahead *a, const struct election *e)
 {
 	const struct election_params *now = election_params(e);
 
-	for (size_t i = 0; i < a->parts; i++) {
+	for (size_t i = 0; i < a->filled; i++) {
 		struct buffer *p = buffer_at(a, i);
 
 		if (p->bundle.ballots == 0 || p->bundle.params == now)
 			continue;
 		end_checks(a, p, false);
-		free_reads(p);
+		free_decoded(p);
 		begin_checks(a, p, e);
 	}
 	params_unref(now);
@@ -199,18 +199,18 @@ static void renew_checks(struct readahead *a, const struct election *e)
 /* Discards the consumed buffer, refills the ring, and waits until the next buffer is verified. */
 static void advance(struct readahead *a, const struct election *e)
 {
-	if (a->parts > 0) {
+	if (a->filled > 0) {
 		clear_buffer(buffer_at(a, 0));
-		a->first = (a->first + 1) % PARTS;
-		a->parts--;
+		a->first = (a->first + 1) % BUFFERS;
+		a->filled--;
 	}
 	if (e != NULL)
 		renew_checks(a, e);
-	while (a->end == ST_OK && a->parts < PARTS && (a->parts == 0 || is_worth_it(e))) {
-		fill(a, buffer_at(a, a->parts), e);
-		a->parts += buffer_at(a, a->parts)->len > 0 ? 1 : 0;
+	while (a->end == ST_OK && a->filled < BUFFERS && (a->filled == 0 || may_prefetch(e))) {
+		fill(a, buffer_at(a, a->filled), e);
+		a->filled += buffer_at(a, a->filled)->len > 0 ? 1 : 0;
 	}
-	if (a->parts > 0)
+	if (a->filled > 0)
 		end_checks(a, buffer_at(a, 0), e != NULL);
 }
 
@@ -224,7 +224,7 @@ enum status readahead_next(struct readahead *a, const struct election *e,
 		advance(a, e);
 		p = buffer_at(a, 0);
 	}
-	if (a->parts == 0) {
+	if (a->filled == 0) {
 		a->offset = a->in.offset;
 		a->kind = a->in.last;
 		return a->end;
@@ -252,7 +252,7 @@ void readahead_blocks(const struct readahead *a, uint8_t hash[static 32])
 
 uint64_t readahead_fresh(const struct readahead *a)
 {
-	return a->fresh;
+	return a->new_bytes;
 }
 
 /* Reads blocks 1 to blocks - 1, and returns whether the running hash then equals `hash`. */
@@ -282,7 +282,7 @@ enum status readahead_skip(struct readahead *a, uint64_t blocks, const uint8_t h
 	bool is_known;
 
 	/* Skipping needs a seekable file, not a pipe, and no records may be buffered. */
-	if (place < 0 || a->parts > 1 || buffer_at(a, 0)->next != buffer_at(a, 0)->len)
+	if (place < 0 || a->filled > 1 || buffer_at(a, 0)->next != buffer_at(a, 0)->len)
 		return ST_NOT_FOUND;
 	is_known = skip_blocks(a, blocks, hash, NULL, NULL);
 	if (!is_known || each != NULL) {
@@ -293,7 +293,7 @@ enum status readahead_skip(struct readahead *a, uint64_t blocks, const uint8_t h
 	}
 	if (is_known && each != NULL && !skip_blocks(a, blocks, hash, each, ctx))
 		return ST_IO;
-	a->fresh = 0;
+	a->new_bytes = 0;
 	return is_known ? ST_OK : ST_NOT_FOUND;
 }
 
@@ -330,18 +330,18 @@ const uint8_t *readahead_beginning(const struct readahead *a, size_t *len)
 enum status readahead_new(struct readahead **out, FILE *file, unsigned int jobs)
 {
 	struct readahead *a = alloc_zero(1, sizeof(*a));
-	bool is_whole = true;
+	bool has_buffers = true;
 
 	*out = a;
 	if (a == NULL)
 		return ST_NO_MEMORY;
 	a->in.file = file;
 	hash256_init(&a->blocks);
-	for (size_t i = 0; i < PARTS; i++) {
-		a->part[i] = alloc_zero(1, sizeof(*a->part[i]));
-		is_whole = is_whole && a->part[i] != NULL;
+	for (size_t i = 0; i < BUFFERS; i++) {
+		a->ring[i] = alloc_zero(1, sizeof(*a->ring[i]));
+		has_buffers = has_buffers && a->ring[i] != NULL;
 	}
-	if (is_whole && bundle_pool_new(&a->pool, crew_threads(jobs)) == ST_OK)
+	if (has_buffers && bundle_pool_new(&a->pool, crew_threads(jobs)) == ST_OK)
 		return ST_OK;
 	readahead_free(a);
 	*out = NULL;
@@ -352,12 +352,12 @@ void readahead_free(struct readahead *a)
 {
 	if (a == NULL)
 		return;
-	for (size_t i = 0; i < PARTS; i++) {
-		if (a->part[i] == NULL)
+	for (size_t i = 0; i < BUFFERS; i++) {
+		if (a->ring[i] == NULL)
 			continue;
-		end_checks(a, a->part[i], false);
-		clear_buffer(a->part[i]);
-		free(a->part[i]);
+		end_checks(a, a->ring[i], false);
+		clear_buffer(a->ring[i]);
+		free(a->ring[i]);
 	}
 	bundle_pool_free(a->pool);
 	archive_read_end(&a->in);

@@ -139,7 +139,7 @@ static uint16_t find_answer(const struct result_contest *c, const char *const *n
  * reported as carried or not carried.  Returns the "yes" option, or MANIFEST_NONE if the contest is
  * not a motion.
  */
-static uint16_t find_approval(const struct result_contest *c, struct result_locale l)
+static uint16_t find_yes_option(const struct result_contest *c, struct result_locale l)
 {
 	static const char *const FOR[] = { "yes", "for", "in favour", "in favor", "approve", "ja",
 	                                   "dafür", "oui", "pour", "sí", "a favor", NULL };
@@ -159,12 +159,12 @@ static uint16_t find_approval(const struct result_contest *c, struct result_loca
 
 static bool is_motion(const struct result_contest *c, struct result_locale l)
 {
-	return find_approval(c, l) != MANIFEST_NONE;
+	return find_yes_option(c, l) != MANIFEST_NONE;
 }
 
 bool result_is_carried(const struct result_contest *c, struct result_locale l)
 {
-	return is_motion(c, l) && c->option[find_approval(c, l)].status == RESULT_ELECTED;
+	return is_motion(c, l) && c->option[find_yes_option(c, l)].status == RESULT_ELECTED;
 }
 
 bool result_has_things(const struct result_contest *c)
@@ -316,7 +316,7 @@ static void say_motion_figures(const struct draft *t, uint16_t approval)
 
 static void say_motion(const struct draft *t)
 {
-	const uint16_t approval = find_approval(t->c, t->l);
+	const uint16_t approval = find_yes_option(t->c, t->l);
 	char text[RESULT_TEXT];
 	const struct draft figures = begin(text, t->c, t->l);
 
@@ -362,7 +362,7 @@ static void say_tie(const struct draft *t)
 		say(t, words_count(t->tag, "%s is tied", "%s are tied", len), list(names, t, those, len));
 }
 
-static void say_certain(const struct draft *t)
+static void say_sure_winners(const struct draft *t)
 {
 	uint16_t those[LIMIT_OPTIONS], all = result_order(t->c, 0, those), len = 0;
 	char names[RESULT_TEXT];
@@ -393,7 +393,7 @@ static void say_seats(const struct draft *t)
 		    words_count(t->tag, "%s is elected", "%s are elected", len),
 		    list(names, t, those, len));
 	say_tie(&tie);
-	say_certain(&certain);
+	say_sure_winners(&certain);
 	if (won[0] != '\0')
 		say(t, "%s%s", won, tied[0] != '\0' || anyway[0] != '\0' ? "." : "");
 	if (tied[0] != '\0')

@@ -83,13 +83,13 @@ size_t rounds_orders(struct stv_pile **out, const struct election *e, uint16_t c
 	const struct manifest_contest *c = &election_manifest(e)->contests[contest];
 	const uint64_t *counts = !manifest_is_ranked(c) || manifest_is_compared(c) ? NULL :
 	                         find_counts(e, contest);
-	size_t room;
+	size_t capacity;
 
 	*out = NULL;
 	if (counts == NULL)
 		return 0;
-	room = manifest_is_mixed(c) ? count_mixed(election_tally(e), contest) : c->ciphertexts_len;
-	if ((*out = malloc((room + 1) * sizeof(**out))) == NULL)
+	capacity = manifest_is_mixed(c) ? count_mixed(election_tally(e), contest) : c->ciphertexts_len;
+	if ((*out = malloc((capacity + 1) * sizeof(**out))) == NULL)
 		return 0;
 	return manifest_is_mixed(c) ? pile_mixed(*out, e, contest) : pile_counts(*out, c, counts);
 }
@@ -119,7 +119,7 @@ static void count_withdrawn(struct rounds *r, const struct stv_pile *piles, size
 	}
 }
 
-static unsigned int stayed(const struct stv *count, unsigned int option)
+static unsigned int survival(const struct stv *count, unsigned int option)
 {
 	if (count->elected_in[option] > 0)
 		return 3 * STV_STAGES_MAX - count->elected_in[option];
@@ -136,7 +136,7 @@ static void sort_candidates(struct rounds *r, const bool *withdrawn)
 
 		if (withdrawn[i])
 			continue;
-		for (; at > 0 && stayed(&r->count, r->order[at - 1]) < stayed(&r->count, i); at--)
+		for (; at > 0 && survival(&r->count, r->order[at - 1]) < survival(&r->count, i); at--)
 			r->order[at] = r->order[at - 1];
 		r->order[at] = (uint8_t)i;
 		r->order_len++;
@@ -169,24 +169,24 @@ bool rounds_make(struct rounds *out, const struct election *e, uint16_t contest)
 	return true;
 }
 
-static uint64_t figure(const struct rounds *r, uint64_t votes)
+static uint64_t scale_votes(const struct rounds *r, uint64_t votes)
 {
 	return votes / (r->decimals == 0 ? STV_ONE : 1);
 }
 
 uint64_t rounds_votes(const struct rounds *r, unsigned int stage, unsigned int option)
 {
-	return figure(r, r->count.stage[stage].votes[option]);
+	return scale_votes(r, r->count.stage[stage].votes[option]);
 }
 
 uint64_t rounds_exhausted(const struct rounds *r, unsigned int stage)
 {
-	return figure(r, r->count.stage[stage].lost);
+	return scale_votes(r, r->count.stage[stage].lost);
 }
 
 uint64_t rounds_quota(const struct rounds *r)
 {
-	return figure(r, r->count.quota);
+	return scale_votes(r, r->count.quota);
 }
 
 bool rounds_has_exhausted(const struct rounds *r)

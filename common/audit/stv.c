@@ -16,8 +16,8 @@ struct counting {
 	struct stv_pile *piles;
 	size_t piles_len;
 	uint64_t votes[RANKING_OPTIONS_MAX];
-	bool is_going[RANKING_OPTIONS_MAX];      /* continuing: neither elected nor eliminated */
-	unsigned int going, seats;               /* numbers of continuing options and open seats */
+	bool is_continuing[RANKING_OPTIONS_MAX];   /* continuing: neither elected nor eliminated */
+	unsigned int continuing, seats;          /* numbers of continuing options and open seats */
 };
 
 /* --- transfers ------------------------------------------------------------------------------- */
@@ -27,7 +27,7 @@ static void move_pile(struct counting *c, struct stv_pile *p)
 {
 	p->at = STV_NOBODY;
 	for (unsigned int i = 0; i < p->ranking.len && p->at == STV_NOBODY; i++)
-		if (c->is_going[p->ranking.option[i]])
+		if (c->is_continuing[p->ranking.option[i]])
 			p->at = p->ranking.option[i];
 	if (p->at != STV_NOBODY)
 		c->votes[p->at] += (uint64_t)p->papers * p->value;
@@ -52,19 +52,19 @@ static void transfer(struct counting *c, unsigned int from, bool is_surplus)
 
 /* --- ties ------------------------------------------------------------------------------------ */
 
-/* Narrows the set `those` to the options with the most votes (is_most) or the fewest.  Returns how
+/* Narrows the set `set` to the options with the most votes (is_most) or the fewest.  Returns how
  * many remain. */
-static unsigned int narrow(bool *those, unsigned int options, const uint64_t *votes, bool is_most)
+static unsigned int narrow(bool *set, unsigned int options, const uint64_t *votes, bool is_most)
 {
 	uint64_t best = is_most ? 0 : UINT64_MAX;
 	unsigned int left = 0;
 
 	for (unsigned int i = 0; i < options; i++)
-		if (those[i] && (is_most ? votes[i] > best : votes[i] < best))
+		if (set[i] && (is_most ? votes[i] > best : votes[i] < best))
 			best = votes[i];
 	for (unsigned int i = 0; i < options; i++) {
-		those[i] = those[i] && votes[i] == best;
-		left += those[i];
+		set[i] = set[i] && votes[i] == best;
+		left += set[i];
 	}
 	return left;
 }
@@ -83,19 +83,19 @@ static void draw_lot(uint8_t out[static HASH256_BYTES], const struct counting *c
 	hash256_final(&h, out);
 }
 
-/* Picks the option with the most or fewest votes from the non-empty set `those`.  Ties are broken
+/* Picks the option with the most or fewest votes from the non-empty set `set`.  Ties are broken
  * by earlier stages, latest first, and then by lot (2.7). */
-static unsigned int pick(struct counting *c, bool *those, bool is_most, bool *by_lot)
+static unsigned int pick(struct counting *c, bool *set, bool is_most, bool *by_lot)
 {
 	unsigned int options = c->rule->options, first = options;
-	unsigned int left = narrow(those, options, c->votes, is_most);
+	unsigned int left = narrow(set, options, c->votes, is_most);
 	uint8_t least[HASH256_BYTES], lot[HASH256_BYTES];
 
 	for (unsigned int s = c->out->stages_len; left > 1 && s > 0; s--)
-		left = narrow(those, options, c->out->stage[s - 1].votes, is_most);
+		left = narrow(set, options, c->out->stage[s - 1].votes, is_most);
 	*by_lot = left > 1;
 	for (unsigned int i = 0; i < options; i++) {
-		if (!those[i])
+		if (!set[i])
 			continue;
 		draw_lot(lot, c, i);
 		if (first == options || memcmp(lot, least, sizeof(lot)) < 0) {
@@ -112,8 +112,8 @@ static unsigned int pick(struct counting *c, bool *those, bool is_most, bool *by
 static void elect(struct counting *c, unsigned int option)
 {
 	c->out->elected_in[option] = (uint8_t)c->out->stages_len;
-	c->is_going[option] = false;
-	c->going--;
+	c->is_continuing[option] = false;
+	c->continuing--;
 	c->seats--;
 }
 
@@ -130,29 +130,29 @@ static void close_stage(struct counting *c, struct stv_stage stage)
 		stage.lost -= c->votes[i];
 	out->stage[out->stages_len++] = stage;
 	for (unsigned int i = 0; i < c->rule->options; i++)
-		if (c->is_going[i] && c->votes[i] >= out->quota)
+		if (c->is_continuing[i] && c->votes[i] >= out->quota)
 			elect(c, i);
-	for (unsigned int i = 0; c->going <= c->seats && i < c->rule->options; i++)
-		if (c->is_going[i])
+	for (unsigned int i = 0; c->continuing <= c->seats && i < c->rule->options; i++)
+		if (c->is_continuing[i])
 			elect(c, i);
 }
 
 static void next_stage(struct counting *c)
 {
 	struct stv_stage stage = { .is_surplus = false };
-	bool those[RANKING_OPTIONS_MAX];
+	bool set[RANKING_OPTIONS_MAX];
 	unsigned int from;
 
 	for (unsigned int i = 0; i < c->rule->options; i++) {
-		those[i] = c->out->elected_in[i] > 0 && c->votes[i] > c->out->quota;
-		stage.is_surplus = stage.is_surplus || those[i];
+		set[i] = c->out->elected_in[i] > 0 && c->votes[i] > c->out->quota;
+		stage.is_surplus = stage.is_surplus || set[i];
 	}
 	if (!stage.is_surplus)
-		memcpy(those, c->is_going, sizeof(those));
-	from = pick(c, those, stage.is_surplus, &stage.by_lot);
+		memcpy(set, c->is_continuing, sizeof(set));
+	from = pick(c, set, stage.is_surplus, &stage.by_lot);
 	if (!stage.is_surplus) {
-		c->is_going[from] = false;
-		c->going--;
+		c->is_continuing[from] = false;
+		c->continuing--;
 	}
 	stage.from = (uint8_t)from;
 	transfer(c, from, stage.is_surplus);
@@ -168,8 +168,8 @@ void stv_count(struct stv *out, const struct stv_rule *rule, struct stv_pile *pi
 	assert(rule->options <= RANKING_OPTIONS_MAX);
 	*out = (struct stv){ 0 };
 	for (unsigned int i = 0; i < rule->options; i++) {
-		c.is_going[i] = rule->withdrawn == NULL || !rule->withdrawn[i];
-		c.going += c.is_going[i];
+		c.is_continuing[i] = rule->withdrawn == NULL || !rule->withdrawn[i];
+		c.continuing += c.is_continuing[i];
 	}
 	for (size_t i = 0; i < piles_len; i++) {
 		piles[i].value = STV_ONE;
@@ -180,6 +180,6 @@ void stv_count(struct stv *out, const struct stv_rule *rule, struct stv_pile *pi
 		return;
 	out->quota = (uint64_t)(out->papers / (rule->seats + 1) + 1) * STV_ONE;
 	close_stage(&c, (struct stv_stage){ .from = STV_NOBODY });
-	while (c.seats > 0 && c.going > 0)
+	while (c.seats > 0 && c.continuing > 0)
 		next_stage(&c);
 }

@@ -53,7 +53,7 @@ static bool trial_seat(struct trial *t, uint16_t option)
 	return t->seats[option] > 0;
 }
 
-static bool is_waiting(const struct result_contest *c, uint16_t option)
+static bool is_undecided(const struct result_contest *c, uint16_t option)
 {
 	return c->settled.reason[option] == REASON_TIED ||
 	       c->settled.reason[option] == REASON_UNDECIDED;
@@ -66,7 +66,7 @@ static bool wins_after(const struct result_contest *c, uint16_t option, uint64_t
 
 	trial_begin(&t, c);
 	for (uint16_t i = 0; i < t.items.len; i++)
-		if (i != option && is_waiting(c, i) && result_votes(c, 0, i) >= votes)
+		if (i != option && is_undecided(c, i) && result_votes(c, 0, i) >= votes)
 			(void)trial_seat(&t, i);
 	return trial_seat(&t, option);
 }

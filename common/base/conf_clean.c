@@ -34,14 +34,14 @@ static void trim(char *value)
 }
 
 /* Is the text empty or a comment, apart from leading spaces? */
-static bool is_rest(const char *text)
+static bool is_empty_or_comment(const char *text)
 {
 	text += strspn(text, " \t");
 	return *text == '\0' || *text == '#' || *text == ';';
 }
 
 /* Does the value begin with a typographic quotation mark, as word processors insert them? */
-static bool has_typeset_mark(const char *value)
+static bool has_typographic_quote(const char *value)
 {
 	static const char *const MARKS[] = {
 		"\u201c", "\u201d", "\u201e", "\u2018", "\u2019", "\u201a", "\u00ab", "\u00bb",
@@ -59,7 +59,7 @@ static const char *unquote(char *value)
 
 	if (end == NULL)
 		return "begins with a quotation mark that is not closed";
-	if (!is_rest(end + 1))
+	if (!is_empty_or_comment(end + 1))
 		return "goes on behind its closing quotation mark";
 	*end = '\0';
 	memmove(value, value + 1, (size_t)(end - value));
@@ -113,7 +113,7 @@ const char *conf_clean(char *value, bool *may_be_cut, enum conf_kind kind)
 		trim(value);
 		return unquote(value);
 	}
-	if (has_typeset_mark(first))
+	if (has_typographic_quote(first))
 		return "stands in quotation marks of a text program; use plain ones, or none";
 	if (comment != NULL && is_ambiguous(comment, kind))
 		return "contains a # that could begin a comment; put the value in quotation marks, or the "

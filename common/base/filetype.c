@@ -32,7 +32,7 @@ static const struct filetype OLD_OFFICE = {
 	FAULT_TEXT("it is an office document"),
 	FAULT_TEXT("Open it, and save it as text (CSV).")
 };
-static const struct filetype PRINTED = {
+static const struct filetype PDF = {
 	FAULT_TEXT("it is a PDF, which is made for printing"),
 	FAULT_TEXT("Ask for the file that it was made from.")
 };
@@ -40,7 +40,7 @@ static const struct filetype PICTURE = {
 	FAULT_TEXT("it is a picture"),
 	FAULT_TEXT("Ask for the file that it was made from.")
 };
-static const struct filetype STORE = {
+static const struct filetype DATABASE = {
 	FAULT_TEXT("it is a database, perhaps a node's"),
 	FAULT_TEXT("To get an archive from a node, run: tally-server export")
 };
@@ -50,10 +50,10 @@ static const struct filetype AS_TEXT = {
 };
 
 static const struct {
-	const char *begins;
+	const char *bytes;
 	size_t len;
-	const struct filetype *guise;   /* guise: the file's actual type */
-} BEGINNINGS[] = {
+	const struct filetype *type;   /* guise: the file's actual type */
+} MAGIC[] = {
 	{ "\x1f\x8b", 2, &PACKED },               /* gzip */
 	{ "BZh", 3, &PACKED },
 	{ "\xfd" "7zXZ", 5, &PACKED },
@@ -61,11 +61,11 @@ static const struct {
 	{ "7z\xbc\xaf", 4, &PACKED },
 	{ "PK\x03\x04", 4, &SHEET },              /* zip, including xlsx and ods */
 	{ "\xd0\xcf\x11\xe0", 4, &OLD_OFFICE },   /* xls, doc */
-	{ "%PDF", 4, &PRINTED },
+	{ "%PDF", 4, &PDF },
 	{ "\x89PNG", 4, &PICTURE },
 	{ "\xff\xd8\xff", 3, &PICTURE },         /* JPEG */
 	{ "GIF8", 4, &PICTURE },
-	{ "SQLite format 3", 15, &STORE },
+	{ "SQLite format 3", 15, &DATABASE },
 	{ "KALPIS1\r\n", 9, &AS_TEXT },
 };
 
@@ -88,10 +88,10 @@ const struct filetype *filetype_of(const void *bytes, size_t len)
 {
 	if (len == 0)
 		return &EMPTY;
-	for (size_t i = 0; i < sizeof(BEGINNINGS) / sizeof(BEGINNINGS[0]); i++)
-		if (len >= BEGINNINGS[i].len &&
-		    memcmp(bytes, BEGINNINGS[i].begins, BEGINNINGS[i].len) == 0)
-			return BEGINNINGS[i].guise;
+	for (size_t i = 0; i < sizeof(MAGIC) / sizeof(MAGIC[0]); i++)
+		if (len >= MAGIC[i].len &&
+		    memcmp(bytes, MAGIC[i].bytes, MAGIC[i].len) == 0)
+			return MAGIC[i].type;
 	return is_page(bytes, len) ? &PAGE : NULL;
 }
 

@@ -16,46 +16,46 @@
 
 #include <string.h>
 
-enum { MADE_BYTES = 10, MADE_GROUP = 4 };   /* 80 random bits, in groups of 4 characters */
-enum { MADE_TEXT = 19, CHARACTERS = 16, DIFFERENT = 8, FRESH = 12 };
+enum { RANDOM_BYTES = 10, GROUP_LEN = 4 };   /* 80 random bits, in groups of 4 characters */
+enum { GENERATED_LEN = 19, LENGTH_MIN = 16, DISTINCT_MIN = 8, UNPATTERNED_MIN = 12 };
 
-static void format_generated(struct passphrase *out, const uint8_t bytes[static MADE_BYTES])
+static void format_generated(struct passphrase *out, const uint8_t bytes[static RANDOM_BYTES])
 {
-	char text[MADE_TEXT + 1];
+	char text[GENERATED_LEN + 1];
 
-	base32_encode(text, MADE_GROUP, bytes, MADE_BYTES);
-	memcpy(out->text, text, MADE_TEXT);
-	out->len = MADE_TEXT;
+	base32_encode(text, GROUP_LEN, bytes, RANDOM_BYTES);
+	memcpy(out->text, text, GENERATED_LEN);
+	out->len = GENERATED_LEN;
 	mem_wipe(text, sizeof(text));
 }
 
 void passphrase_make(struct passphrase *out)
 {
-	uint8_t bytes[MADE_BYTES];
+	uint8_t bytes[RANDOM_BYTES];
 
 	rng_bytes(bytes, sizeof(bytes));
 	format_generated(out, bytes);
 	mem_wipe(bytes, sizeof(bytes));
 }
 
-static const char KEY_SIGN[] = "machine-key:";
-enum { KEY_SIGN_LEN = sizeof(KEY_SIGN) - 1, KEY_BYTES = 32 };
+static const char KEY_PREFIX[] = "machine-key:";
+enum { PREFIX_LEN = sizeof(KEY_PREFIX) - 1, KEY_BYTES = 32 };
 
 void passphrase_make_key(struct passphrase *out)
 {
 	uint8_t key[KEY_BYTES];
 
 	rng_bytes(key, sizeof(key));
-	memcpy(out->text, KEY_SIGN, KEY_SIGN_LEN);
-	hex_encode(out->text + KEY_SIGN_LEN, key, sizeof(key));
-	out->len = (size_t)KEY_SIGN_LEN + 2 * sizeof(key);
+	memcpy(out->text, KEY_PREFIX, PREFIX_LEN);
+	hex_encode(out->text + PREFIX_LEN, key, sizeof(key));
+	out->len = (size_t)PREFIX_LEN + 2 * sizeof(key);
 	mem_wipe(key, sizeof(key));
 }
 
 bool passphrase_is_key(uint8_t out[static 32], const struct passphrase *p)
 {
-	return p->len == KEY_SIGN_LEN + 2 * KEY_BYTES && memcmp(p->text, KEY_SIGN, KEY_SIGN_LEN) == 0 &&
-	       hex_decode(out, KEY_BYTES, p->text + KEY_SIGN_LEN, (size_t)2 * KEY_BYTES) == ST_OK;
+	return p->len == PREFIX_LEN + 2 * KEY_BYTES && memcmp(p->text, KEY_PREFIX, PREFIX_LEN) == 0 &&
+	       hex_decode(out, KEY_BYTES, p->text + PREFIX_LEN, (size_t)2 * KEY_BYTES) == ST_OK;
 }
 
 /* --- normalisation --------------------------------------------------------------------------- */
@@ -84,7 +84,7 @@ static bool is_same(const struct passphrase *a, const struct passphrase *b)
  * hyphens.  Returns false if `in` does not decode as one. */
 static bool parse_generated(struct passphrase *out, const struct passphrase *in)
 {
-	uint8_t bytes[MADE_BYTES];
+	uint8_t bytes[RANDOM_BYTES];
 	bool is_made = base32_decode(bytes, sizeof(bytes), in->text, in->len) == ST_OK;
 
 	if (is_made)
@@ -97,17 +97,17 @@ static bool parse_generated(struct passphrase *out, const struct passphrase *in)
  * base32 characters, so this also requires a digit, and either groups of four or no separators. */
 bool passphrase_is_made(const struct passphrase *p)
 {
-	bool is_grouped = p->len == MADE_TEXT, has_digit = false;
-	uint8_t bytes[MADE_BYTES];
+	bool is_grouped = p->len == GENERATED_LEN, has_digit = false;
+	uint8_t bytes[RANDOM_BYTES];
 	bool is_made = base32_decode(bytes, sizeof(bytes), p->text, p->len) == ST_OK;
 
 	for (size_t i = 0; i < p->len; i++) {
 		has_digit = has_digit || (p->text[i] >= '0' && p->text[i] <= '9');
-		if (i % (MADE_GROUP + 1) == MADE_GROUP)
+		if (i % (GROUP_LEN + 1) == GROUP_LEN)
 			is_grouped = is_grouped && (p->text[i] == '-' || p->text[i] == ' ');
 	}
 	mem_wipe(bytes, sizeof(bytes));
-	return is_made && has_digit && (is_grouped || p->len == MADE_TEXT - 3);
+	return is_made && has_digit && (is_grouped || p->len == GENERATED_LEN - 3);
 }
 
 bool passphrase_form(struct passphrase *out, const struct passphrase *given,
@@ -171,7 +171,7 @@ static int step(char one, char other)
 
 /* Counts the characters that do not merely continue a run along the alphabet, the digits or a
  * keyboard row. "abcdef" counts as 2. */
-static size_t count_fresh(const struct passphrase *p)
+static size_t count_unpatterned(const struct passphrase *p)
 {
 	size_t count = p->len < 2 ? p->len : 2;
 
@@ -191,11 +191,11 @@ const char *passphrase_flaw(const struct passphrase *p)
 		return WORDS("it is not UTF-8 text, so it cannot be typed on every machine");
 	for (size_t i = 0; i < p->len; i++)
 		characters += (p->text[i] & 0xc0) != 0x80;
-	if (characters < CHARACTERS)
+	if (characters < LENGTH_MIN)
 		return WORDS("it has fewer than 16 characters");
-	if (count_different(p) < DIFFERENT)
+	if (count_different(p) < DISTINCT_MIN)
 		return WORDS("it has fewer than 8 different characters");
-	if (count_fresh(p) < FRESH)
+	if (count_unpatterned(p) < UNPATTERNED_MIN)
 		return WORDS("it follows the alphabet, the digits or the keyboard");
 	return NULL;
 }

@@ -221,7 +221,7 @@ void secret_echo(char out[static PASSPHRASE_ECHO], const struct passphrase *type
 	size_t at = 0, len, used = 0;
 
 	out[0] = '\0';
-	for (unsigned int i = 1; i <= SECRET_ALL_MAX && (len = next_word(typed, &at)) > 0; i++) {
+	for (unsigned int i = 1; i <= SECRET_ECHO_WORDS_MAX && (len = next_word(typed, &at)) > 0; i++) {
 		bool is_whole = at + len < typed->len;
 
 		if (is_known(list, typed->text + at, len, is_whole))

@@ -13,7 +13,7 @@
 
 #include "common/base/passphrase.h"
 
-enum { SECRET_WORDS = 5, SECRET_ALL_MAX = 16 };
+enum { SECRET_WORDS = 5, SECRET_ECHO_WORDS_MAX = 16 };
 
 /* Generates five English words, in lower case and separated by single spaces. */
 void secret_make(struct passphrase *out);

@@ -65,20 +65,20 @@ enum status load_counting(struct manifest_box *box, struct manifest_contest *c,
                           const struct jnode *at)
 {
 	static const char *const counts[] = { "heads", "weight", "both", NULL };
-	static const char *const fates[] = { "withhold", "publish", NULL };
+	static const char *const actions[] = { "withhold", "publish", NULL };
 	struct jnode count = jnode_child(at, "count");
 	struct jnode each_max = jnode_child(at, "each_max");
-	unsigned int which, fate;
+	unsigned int which, too_small;
 	enum status st;
 
 	c->count = COUNT_WEIGHT;
 	if (manifest_is_first(&box->m))
 		return ST_OK;
 	if ((st = load_choice(&which, at, "count", counts)) != ST_OK ||
-	    (st = load_choice(&fate, at, "too_small", fates)) != ST_OK)
+	    (st = load_choice(&too_small, at, "too_small", actions)) != ST_OK)
 		return st;
 	c->count = which == 0 ? COUNT_HEADS : which == 1 ? COUNT_WEIGHT : COUNT_BOTH;
-	c->publish_small = fate == 1;
+	c->publish_small = too_small == 1;
 	if (c->count != COUNT_HEADS && !box->m.weights_reveal)
 		return jnode_refuse(&count, ST_DEFINITION,
 		                    "this election does not allow weights, so no contest can be weighted");

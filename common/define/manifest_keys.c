@@ -10,35 +10,35 @@ static const char *const ROOT[] = {
 	"registrar", "rehearsal", "revote", "styles", "suite", "tests_per_kiosk", "threshold", "title",
 	"trustees", "units", "weights_reveal", NULL
 };
-static const char *const ROOT_MORE[] = {
+static const char *const ROOT_OPTIONAL[] = {
 	"belenios", "closes", "officer_deputy", "opens", "registrar_deputy", FORMAT5_ELECTION_KEYS, NULL
 };
-static const char *const CONTEST_MORE[] = {
+static const char *const CONTEST_OPTIONAL[] = {
 	"count", "needed", "needed_of", "order", "quorum", "quorum_weight", "seats", "tie", "too_small",
 	"weight_decimals", "weight_name", NULL
 };
 
-static const char *const SECOND_CONTEST_MORE[] = {
+static const char *const FORMAT2_CONTEST_OPTIONAL[] = {
 	"count", "too_small", "weight_decimals", "weight_name", NULL
 };
-static const char *const FIRST_ROOT[] = {
+static const char *const FORMAT1_ROOT[] = {
 	"batch_min", "batch_wait_ms", "contests", "dkg_min_minutes", "format", "languages",
 	"officer", "publish_min", "registrar", "rehearsal", "revote", "styles", "suite",
 	"tests_per_kiosk", "threshold", "title", "trustees", "units", "weights_reveal", NULL
 };
-static const char *const FIRST_ROOT_MORE[] = { "belenios", NULL };
+static const char *const FORMAT1_ROOT_OPTIONAL[] = { "belenios", NULL };
 
 struct manifest_keys load_keys(enum manifest_format format)
 {
 	switch (format) {
 	case MANIFEST_FORMAT_1:
-		return (struct manifest_keys){ FIRST_ROOT, FIRST_ROOT_MORE, JNODE_NO_KEYS };
+		return (struct manifest_keys){ FORMAT1_ROOT, FORMAT1_ROOT_OPTIONAL, JNODE_NO_KEYS };
 	case MANIFEST_FORMAT_2:
-		return (struct manifest_keys){ ROOT, ROOT_MORE, SECOND_CONTEST_MORE };
+		return (struct manifest_keys){ ROOT, ROOT_OPTIONAL, FORMAT2_CONTEST_OPTIONAL };
 	case MANIFEST_FORMAT_3:
 	case MANIFEST_FORMAT_4:   /* its additional keys are in manifest_format4.c */
 	case MANIFEST_FORMAT_5:   /* load_format5_allowed refuses its keys in earlier formats */
 		break;
 	}
-	return (struct manifest_keys){ ROOT, ROOT_MORE, CONTEST_MORE };
+	return (struct manifest_keys){ ROOT, ROOT_OPTIONAL, CONTEST_OPTIONAL };
 }

@@ -12,12 +12,12 @@ const char *const RULE_NEEDED_OF[] = { "votes", "ballots", "cards", "roll", NULL
 const char *const RULE_ORDER[] = { "fixed", "rotated", "shuffled", NULL };
 
 /* Refuses the JSON keys that are allowed only together with "needed". */
-static enum status refuse_alone(const struct jnode *at)
+static enum status refuse_dependent_keys(const struct jnode *at)
 {
-	static const char *const beside[] = { "needed_of", "seats", "tie", "quorum", "quorum_weight" };
+	static const char *const keys[] = { "needed_of", "seats", "tie", "quorum", "quorum_weight" };
 
-	for (size_t i = 0; i < sizeof(beside) / sizeof(beside[0]); i++) {
-		struct jnode node = jnode_child(at, beside[i]);
+	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+		struct jnode node = jnode_child(at, keys[i]);
 
 		if (node.json != NULL)
 			return jnode_refuse(&node, ST_DEFINITION,
@@ -100,7 +100,7 @@ enum status load_outcome(const struct manifest *m, struct manifest_contest *c,
 	struct jnode seats = jnode_child(at, "seats"), needed = jnode_child(at, "needed");
 	const bool has_lists = jnode_child(at, "apportion").json != NULL;
 	struct outcome_rule *o = &c->outcome;
-	unsigned int order, part = NEEDED_OTHER, tie;
+	unsigned int order, majority = NEEDED_OTHER, tie;
 	enum status st;
 
 	if (m->format < MANIFEST_FORMAT_3)
@@ -111,12 +111,12 @@ enum status load_outcome(const struct manifest *m, struct manifest_contest *c,
 	if (manifest_is_ranked(c))
 		return load_quorums(m, o, at);
 	if (needed.json == NULL)
-		return refuse_alone(at);
+		return refuse_dependent_keys(at);
 	st = json_is_object(needed.json) ? load_fraction(&o->needed_share, &needed) :
-	                                   load_choice(&part, at, "needed", RULE_NEEDED);
+	                                   load_choice(&majority, at, "needed", RULE_NEEDED);
 	if (st != ST_OK)
 		return st;
-	o->needed = (enum outcome_needed)part;
+	o->needed = (enum outcome_needed)majority;
 	if ((st = load_base(c, at)) != ST_OK ||
 	    (st = jnode_uint(&seats, &o->seats, 1,
 	                     has_lists ? OUTCOME_SEATS_MAX : c->options_len)) != ST_OK ||

@@ -48,7 +48,7 @@ static bool is_taken(const char *first, size_t size, size_t count, const char *i
 	return false;
 }
 
-static void name_one(char *first, size_t size, size_t index, const char *text, char letter)
+static void make_id(char *first, size_t size, size_t index, const char *text, char letter)
 {
 	char *id = first + index * size, root[LIMIT_ID_BYTES + 1];
 
@@ -81,11 +81,11 @@ static void fill_contests(struct plan *p)
 		struct plan_contest *c = &p->contest[i];
 
 		fill(p, &c->title);
-		name_one(p->contest[0].id, sizeof(*c), i, c->title.in[0], 'q');
+		make_id(p->contest[0].id, sizeof(*c), i, c->title.in[0], 'q');
 		c->max = c->max == 0 ? 1 : c->max;
 		for (uint16_t k = 0; k < c->options; k++) {
 			fill(p, &c->option[k].name);
-			name_one(c->option[0].id, sizeof(c->option[0]), k, c->option[k].name.in[0], 'a');
+			make_id(c->option[0].id, sizeof(c->option[0]), k, c->option[k].name.in[0], 'a');
 		}
 	}
 }
@@ -102,13 +102,13 @@ void plan_complete(struct plan *p)
 		p->unit[p->units++] = (struct plan_unit){ .id = "all", .name = p->title };
 	for (uint16_t i = 0; i < p->units; i++) {
 		fill(p, &p->unit[i].name);
-		name_one(p->unit[0].id, sizeof(p->unit[0]), i, p->unit[i].name.in[0], 'u');
+		make_id(p->unit[0].id, sizeof(p->unit[0]), i, p->unit[i].name.in[0], 'u');
 	}
 	for (uint16_t i = 0; p->styles == 0 && i < p->units; i++)
 		p->style[i] = (struct plan_style){ .unit = i, .contests = UINT64_MAX };
 	p->styles = p->styles == 0 ? p->units : p->styles;
 	for (uint16_t i = 0; i < p->styles; i++)
-		name_one(p->style[0].id, sizeof(p->style[0]), i, p->unit[p->style[i].unit].id, 's');
+		make_id(p->style[0].id, sizeof(p->style[0]), i, p->unit[p->style[i].unit].id, 's');
 	if (p->threshold == 0)
 		p->threshold = p->trustees / 2U + 1;
 }

@@ -176,7 +176,7 @@ static int compare_u64(const void *a, const void *b)
 
 /* Is this credential fingerprint already in use?  A fingerprint must identify one roll entry, so
  * the fingerprints of original cards count even after those cards have been replaced. */
-static bool is_print_taken(const struct roll *r, uint64_t print)
+static bool is_fingerprint_taken(const struct roll *r, uint64_t print)
 {
 	for (const struct roll *x = r; x != NULL; x = x->older)
 		for (uint32_t i = 0; i < x->cards_len; i++)
@@ -220,15 +220,15 @@ static void copy_cards(struct roll *r, const struct roll *old, const struct roll
 enum status roll_take_cards(struct roll *r, const struct roll *old, const struct roll_card *newest)
 {
 	size_t key_len = group_element_len(old->manifest->suite);
-	uint32_t room = 1;
+	uint32_t capacity = 1;
 
 	for (r->older = old; r->older != NULL; r->older = r->older->older) {
-		if (newest != NULL && r->older->cards_len > room)
+		if (newest != NULL && r->older->cards_len > capacity)
 			break;
-		room += r->older->cards_len;
+		capacity += r->older->cards_len;
 	}
-	r->cards = alloc_zero(room, sizeof(*r->cards));
-	r->cards_at = alloc_zero(room, sizeof(*r->cards_at));
+	r->cards = alloc_zero(capacity, sizeof(*r->cards));
+	r->cards_at = alloc_zero(capacity, sizeof(*r->cards_at));
 	r->cards_len = 0;
 	if (r->cards == NULL || r->cards_at == NULL)
 		return ST_NO_MEMORY;
@@ -271,7 +271,7 @@ enum status roll_change_card(struct roll **out, const struct roll *old, uint32_t
 
 	assert(key_len == sizeof(newest.key));
 	*out = NULL;
-	if (roll_find(old, key) != ROLL_NONE || is_print_taken(old, newest.print))
+	if (roll_find(old, key) != ROLL_NONE || is_fingerprint_taken(old, newest.print))
 		return ST_DUPLICATE;
 	if ((r = alloc_zero(1, sizeof(*r))) == NULL)
 		return ST_NO_MEMORY;

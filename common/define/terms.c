@@ -58,14 +58,14 @@ static void say_hours(struct terms *t, const struct manifest *m)
 static void say_remote(struct terms *t, const struct manifest *m)
 {
 	const char *l = t->language;
-	const uint16_t spoken = manifest_find_language(m, l);
+	const uint16_t language_index = manifest_find_language(m, l);
 
 	if (!manifest_is_remote(m))
 		return;
 	for (uint16_t i = 0; i < m->remote.gateways_len; i++)   /* a row each, so none is wrapped */
 		say(t, words_in(l, "Online voting"), "%s", m->remote.gateways[i]);
 	say(t, words_in(l, "Help for voters"), "%s",
-	    m->remote.help.in[spoken == MANIFEST_NONE ? 0 : spoken]);
+	    m->remote.help.in[language_index == MANIFEST_NONE ? 0 : language_index]);
 }
 
 static void say_people(struct terms *t, const struct manifest *m)

@@ -98,14 +98,14 @@ enum status answer_word(bool *is_typed, const char *question, ...)
 
 /* --- ranked voting --------------------------------------------------------------------------- */
 
-enum { ORDER_LEAST = 3 };
+enum { RANKED_NAMES_MIN = 3 };
 
 enum status answer_order(bool *is_order, unsigned int names, unsigned int most)
 {
 	enum status st;
 
 	*is_order = false;
-	if (names < ORDER_LEAST || names > most)
+	if (names < RANKED_NAMES_MIN || names > most)
 		return ST_OK;
 	st = answer_word(is_order, "Voters can either choose names or put them in order. To let them "
 	                 "choose, press Enter. To let them rank, type [order]");
@@ -172,7 +172,7 @@ enum status answer_menu(unsigned int *which, char rest[static TALK_LINE], const 
 	char text[PROMPT_BYTES], line[TALK_LINE], word[WORDS_MAX][WORD_BYTES],
 		english[WORDS_MAX][WORD_BYTES];
 	unsigned int len = find_words(english, question);
-	const char *behind;
+	const char *after;
 	va_list args;
 	enum status st;
 
@@ -189,9 +189,9 @@ enum status answer_menu(unsigned int *which, char rest[static TALK_LINE], const 
 		if (is_secret(line))
 			continue;
 		for (unsigned int i = 0; i < len && *which == 0; i++)
-			if (begins(line, word[i], &behind) || begins(line, english[i], &behind)) {
+			if (begins(line, word[i], &after) || begins(line, english[i], &after)) {
 				*which = i + 1;
-				(void)snprintf(rest, TALK_LINE, "%s", behind);
+				(void)snprintf(rest, TALK_LINE, "%s", after);
 			}
 		if (*which != 0)
 			break;
@@ -220,7 +220,7 @@ static void drop_quotes(char *line)
 }
 
 /* Decodes a file URL, such as file:///home/ada/My%20list.ods, in place. */
-static void read_address(char *line)
+static void decode_file_url(char *line)
 {
 	char *to = line;
 
@@ -241,7 +241,7 @@ static void read_address(char *line)
 
 /* Expands "~/", or prefixes a relative name with folder.  Does nothing if the result is too
  * long. */
-static void put_into(char line[static TALK_LINE], const char *folder)
+static void resolve_path(char line[static TALK_LINE], const char *folder)
 {
 	char path[TALK_LINE];
 	const char *name = line;
@@ -260,11 +260,11 @@ void answer_file(char line[static TALK_LINE], const char *from)
 	char typed[TALK_LINE];
 
 	memcpy(typed, line, strlen(line) + 1);
-	put_into(line, from);
+	resolve_path(line, from);
 	if (file_is_there(line))
 		return;
 	memcpy(line, typed, strlen(typed) + 1);
 	drop_quotes(line);
-	read_address(line);
-	put_into(line, from);
+	decode_file_url(line);
+	resolve_path(line, from);
 }

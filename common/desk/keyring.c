@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-enum { TRIES = 3, OPEN_MS = 4 * 60 * 60 * 1000 };
+enum { TRIES = 3, UNLOCKED_MS = 4 * 60 * 60 * 1000 };
 
 static enum keyfile_kind kind_of(enum desk_role role)
 {
@@ -77,7 +77,7 @@ enum status keyring_reload(struct keyring *s, const struct workflow_options *o, 
 	enum status st = ST_TIMEOUT;
 
 	if (s->is_open)
-		st = workflow_reload(&s->flow, o, s->opened_ms + OPEN_MS, fault);
+		st = workflow_reload(&s->flow, o, s->opened_ms + UNLOCKED_MS, fault);
 	if (st != ST_TIMEOUT)
 		return st;
 	mem_wipe(s->key, sizeof(*s->key));
@@ -86,7 +86,7 @@ enum status keyring_reload(struct keyring *s, const struct workflow_options *o, 
 	return workflow_reload(&s->flow, o, UINT64_MAX, fault);
 }
 
-static void open_now(struct keyring *s)
+static void mark_unlocked(struct keyring *s)
 {
 	s->is_open = true;
 	s->opened_ms = clock_mono_ms();
@@ -111,7 +111,7 @@ enum status keyring_new_key(struct keyring *s, const struct group *suite, struct
 		memcpy(s->key->name, name, strlen(name));
 	if ((st = keyfile_save(s->path, s->key, s->words)) != ST_OK)
 		return fault_set(fault, st, "the key could not be written to %s", s->path);
-	open_now(s);
+	mark_unlocked(s);
 	return s->kind == KEYFILE_KIOSK ? ST_OK : spare_make(s, fault);
 }
 
@@ -150,6 +150,6 @@ enum status keyring_open(struct keyring *s, const char *what_for, struct fault *
 	s->is_open = false;
 	if (st != ST_OK)
 		return refuse(st, fault);
-	open_now(s);
+	mark_unlocked(s);
 	return ST_OK;
 }

@@ -54,7 +54,7 @@ static bool is_mine(const struct desk *d, const struct stick_item *s)
 	return false;
 }
 
-static enum status write_memo(struct desk *d, bool has_cards, bool takes_back, struct fault *fault)
+static enum status write_memo(struct desk *d, bool has_cards, bool withdraws, struct fault *fault)
 {
 	const struct usb_file *old = stick_find(&d->stick, USB_FILE_MEMO, d->me.role, 1);
 	size_t len = old == NULL ? 1 : old->len;
@@ -66,7 +66,7 @@ static enum status write_memo(struct desk *d, bool has_cards, bool takes_back, s
 	if (old != NULL)
 		memcpy(bytes, old->bytes, len);
 	bytes[0] = has_cards;
-	for (size_t i = 0; i < d->stick.count && takes_back; i++)
+	for (size_t i = 0; i < d->stick.count && withdraws; i++)
 		if (!d->stick.items[i].is_gone && is_mine(d, &d->stick.items[i])) {
 			memcpy(bytes + len, checksum_of(&d->stick.items[i]), CHECKSUM);
 			len += CHECKSUM;

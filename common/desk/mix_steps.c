@@ -51,7 +51,7 @@ static enum status apply_step(struct election *e, struct waiting *w, size_t len,
 {
 	const struct election_params *p = election_params(e);
 	const uint8_t layers = p->mixing.layers;
-	static const uint8_t nobody[32];
+	static const uint8_t zero_id[32];
 	struct election_digest digest;
 	enum status st;
 
@@ -64,7 +64,7 @@ static enum status apply_step(struct election *e, struct waiting *w, size_t len,
 		return st;
 	for (size_t i = 0; i < len; i++)
 		w[i].is_taken = w[i].is_taken || election_apply(e, &w[i].tx, &w[i].verdict) == ST_OK;
-	if ((st = election_finish(e, &digest)) != ST_OK || (st = election_push(e, nobody)) != ST_OK) {
+	if ((st = election_finish(e, &digest)) != ST_OK || (st = election_push(e, zero_id)) != ST_OK) {
 		election_drop(e);
 		return st;
 	}

@@ -46,18 +46,18 @@ static bool extract_tx(struct tx *tx, uint8_t **wire, const struct desk *d,
 /* Does a pending roll correction produce the roll with this root? */
 static bool makes_roll(const struct desk *d, const uint8_t root[static 32])
 {
-	bool is_so = false;
+	bool found = false;
 
-	for (size_t i = 0; i < d->stick.count && !is_so; i++) {
+	for (size_t i = 0; i < d->stick.count && !found; i++) {
 		struct amend_roll before;
 		uint8_t *wire;
 		struct tx tx;
 
-		is_so = extract_tx(&tx, &wire, d, &d->stick.items[i]) && tx.type == TX_ROLL_CHANGE &&
+		found = extract_tx(&tx, &wire, d, &d->stick.items[i]) && tx.type == TX_ROLL_CHANGE &&
 		        amend_roll_decode(&before, &tx) == ST_OK && memcmp(before.new_root, root, 32) == 0;
 		free(wire);
 	}
-	return is_so;
+	return found;
 }
 
 /* Does this roll correction apply to the current roll, or to the result of another pending
@@ -68,12 +68,12 @@ static bool has_base(const struct desk *d, const struct proposal *p)
 	struct amend_roll c;
 	uint8_t *wire;
 	struct tx tx;
-	bool is_so = act_unsigned(&tx, &wire, d->manifest, p) == ST_OK &&
+	bool found = act_unsigned(&tx, &wire, d->manifest, p) == ST_OK &&
 	             amend_roll_decode(&c, &tx) == ST_OK && roll != NULL &&
 	             (memcmp(c.root, roll->root, 32) == 0 || makes_roll(d, c.root));
 
 	free(wire);
-	return is_so;
+	return found;
 }
 
 bool motion_is_current(const struct desk *d, const struct usb_file *s)
@@ -225,20 +225,20 @@ bool motion_clashes(const struct desk *d, const struct proposal *p)
 	uint8_t *mine, *wire;
 	struct amend_card a, b;
 	struct tx tx;
-	bool is_so = false;
+	bool found = false;
 
 	if (act_unsigned(&tx, &mine, d->manifest, p) != ST_OK || amend_card_decode(&a, &tx) != ST_OK) {
 		free(mine);
 		return false;
 	}
-	for (size_t i = 0; i < d->stick.count && !is_so; i++) {
-		is_so = extract_tx(&tx, &wire, d, &d->stick.items[i]) && tx.type == TX_CARD_CHANGE &&
+	for (size_t i = 0; i < d->stick.count && !found; i++) {
+		found = extract_tx(&tx, &wire, d, &d->stick.items[i]) && tx.type == TX_CARD_CHANGE &&
 		        amend_card_decode(&b, &tx) == ST_OK &&
 		        (a.place == b.place || memcmp(a.new_key, b.new_key, a.new_len) == 0);
 		free(wire);
 	}
 	free(mine);
-	return is_so;
+	return found;
 }
 
 enum status motion_combine(const struct desk *d, const struct proposal *p, uint8_t *tx, size_t cap,

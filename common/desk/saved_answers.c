@@ -95,16 +95,16 @@ static const char *const REWORDED[][2] = {
 static void insert_saved(const char *question, const char *answer)
 {
 	const size_t len = strlen(question);
-	char today[2 * TALK_LINE];
+	char reworded[2 * TALK_LINE];
 
 	for (size_t i = 0; i < sizeof(REWORDED) / sizeof(REWORDED[0]); i++) {
 		const size_t old_len = strlen(REWORDED[i][0]);
 
 		if (len >= old_len && len < TALK_LINE &&
 		    strcmp(question + len - old_len, REWORDED[i][0]) == 0) {
-			(void)snprintf(today, sizeof(today), "%.*s%s", (int)(len - old_len), question,
+			(void)snprintf(reworded, sizeof(reworded), "%.*s%s", (int)(len - old_len), question,
 			               REWORDED[i][1]);
-			insert(today, answer);
+			insert(reworded, answer);
 			return;
 		}
 	}

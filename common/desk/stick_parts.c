@@ -126,14 +126,14 @@ static bool is_known(const struct stick *s, const struct head *h)
 	return false;
 }
 
-static enum status append(FILE *to, const char *path, uint8_t *room)
+static enum status append(FILE *to, const char *path, uint8_t *buffer)
 {
 	FILE *from = fopen(path, "rbe");
 	size_t len;
 	bool is_whole = from != NULL && fseek(from, HEAD_BYTES, SEEK_SET) == 0;
 
-	while (is_whole && (len = fread(room, 1, CHUNK_BYTES, from)) > 0)
-		is_whole = fwrite(room, 1, len, to) == len;
+	while (is_whole && (len = fread(buffer, 1, CHUNK_BYTES, from)) > 0)
+		is_whole = fwrite(buffer, 1, len, to) == len;
 	is_whole = is_whole && ferror(from) == 0;
 	if (from != NULL)
 		(void)fclose(from);
@@ -143,22 +143,22 @@ static enum status append(FILE *to, const char *path, uint8_t *room)
 static enum status join(struct stick *s, const struct head *h)
 {
 	char path[LIMIT_PATH_BYTES], name[64];
-	uint8_t *room = malloc(CHUNK_BYTES);
+	uint8_t *buffer = malloc(CHUNK_BYTES);
 	FILE *to = NULL;
 	enum status st = ST_NO_MEMORY;
 
 	(void)snprintf(name, sizeof(name), "of-parts-%" PRIu64 "-%" PRIu64 ".kalpis", h->height,
 	               h->size);
-	if (room != NULL)
+	if (buffer != NULL)
 		st = file_join(path, sizeof(path), s->store, name);
 
 	if (st == ST_OK && (to = fopen(path, "wbe")) == NULL)
 		st = ST_IO;
 	for (uint32_t i = 1; i <= h->count && st == ST_OK; i++)
-		st = append(to, find(s, h, i)->path, room);
+		st = append(to, find(s, h, i)->path, buffer);
 	if (to != NULL && fclose(to) != 0)
 		st = ST_IO;
-	free(room);
+	free(buffer);
 	return st == ST_OK ? stick_take_chain(s, path) : st;
 }
 
@@ -187,13 +187,13 @@ enum status stick_parts_join(struct stick *s)
 static enum status write_part(const char *path, const struct head *h,
                               const struct usb_copy_source *part)
 {
-	char half[LIMIT_PATH_BYTES + 8];
+	char temp[LIMIT_PATH_BYTES + 8];
 	uint8_t head[HEAD_BYTES];
 	enum status st;
 	int fd;
 
-	(void)snprintf(half, sizeof(half), "%s.new", path);
-	if ((fd = open(half, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644)) < 0)
+	(void)snprintf(temp, sizeof(temp), "%s.new", path);
+	if ((fd = open(temp, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644)) < 0)
 		return file_status(errno);
 	write_head(head, h);
 	if ((st = usb_copy_write(fd, &(struct usb_copy_source){ .bytes = head, .len = HEAD_BYTES })) ==
@@ -201,10 +201,10 @@ static enum status write_part(const char *path, const struct head *h,
 		st = usb_copy_write(fd, part);
 	if (fsync(fd) != 0)
 		st = ST_IO;
-	if (close(fd) != 0 || (st == ST_OK && rename(half, path) != 0))
+	if (close(fd) != 0 || (st == ST_OK && rename(temp, path) != 0))
 		st = ST_IO;
 	if (st != ST_OK)
-		(void)unlink(half);
+		(void)unlink(temp);
 	return st == ST_OK ? stick_read_back(path, HEAD_BYTES, part) : st;
 }
 

@@ -108,7 +108,7 @@ static bool is_below(const char *path, const char *folder)
 	return strncmp(path, folder, len) == 0 && path[len] == '/';
 }
 
-static bool is_as_good(const struct stick_chain *a, const struct stick_chain *b)
+static bool is_same_copy(const struct stick_chain *a, const struct stick_chain *b)
 {
 	return a->height == b->height && a->size == b->size && memcmp(a->tip, b->tip, 32) == 0;
 }
@@ -121,7 +121,7 @@ static enum status write_chain(const struct stick *s, const char *folder, bool o
 	enum status st;
 
 	for (size_t i = 0; i < s->chains_len; i++)
-		if (is_below(s->chains[i].path, folder) && is_as_good(&s->chains[i], chain))
+		if (is_below(s->chains[i].path, folder) && is_same_copy(&s->chains[i], chain))
 			return ST_OK;
 	(void)snprintf(name, sizeof(name), "election-%06" PRIu64, chain->height);
 	if ((st = usb_copy_open(&from, chain->path)) != ST_OK)
@@ -142,7 +142,7 @@ enum status stick_keep(struct stick *s, struct stick_chain *chain)
 	enum status st;
 
 	for (size_t i = 0; i < s->chains_len; i++)
-		if (is_below(s->chains[i].path, s->store) && is_as_good(&s->chains[i], chain)) {
+		if (is_below(s->chains[i].path, s->store) && is_same_copy(&s->chains[i], chain)) {
 			*chain = s->chains[i];
 			return ST_OK;
 		}
@@ -195,7 +195,7 @@ static void remove_old(const struct stick *s, const char *folder, bool on_stick,
 	for (size_t i = 0; i < s->chains_len && chain != NULL; i++) {
 		const struct stick_chain *c = &s->chains[i];
 
-		if (is_below(c->path, folder) && !is_as_good(c, chain) && c->height <= chain->height &&
+		if (is_below(c->path, folder) && !is_same_copy(c, chain) && c->height <= chain->height &&
 		    memcmp(c->election_id, chain->election_id, 32) == 0 &&
 		    strcmp(c->path, chain->path) != 0)
 			(void)unlink(c->path);
@@ -226,7 +226,7 @@ static enum status write_place(struct stick *s, const struct people *people, con
 
 /* Returns how many more megabytes the drive needs for everything to fit.  Returns 0 if everything
  * fits, or if the free space is unknown. */
-static uint64_t lacking(const struct stick *s, const struct stick_chain *chain)
+static uint64_t missing_megabytes(const struct stick *s, const struct stick_chain *chain)
 {
 	uint64_t needed = 0, room;
 	struct statvfs disk;
@@ -234,7 +234,7 @@ static uint64_t lacking(const struct stick *s, const struct stick_chain *chain)
 	for (size_t i = 0; i < s->count; i++)
 		needed += s->items[i].is_gone || has_copy(s, i, true) ? 0 : s->items[i].len;
 	for (size_t i = 0; i < s->chains_len && chain != NULL; i++)
-		if (is_below(s->chains[i].path, s->folder) && is_as_good(&s->chains[i], chain))
+		if (is_below(s->chains[i].path, s->folder) && is_same_copy(&s->chains[i], chain))
 			chain = NULL;
 	needed += chain == NULL ? 0 : chain->size;
 	if (statvfs(s->folder, &disk) != 0)
@@ -254,7 +254,7 @@ enum status stick_write(struct stick *s, const struct people *people,
 		return st;
 	}
 	if (s->folder[0] != '\0' && (st = write_place(s, people, s->folder, true, chain)) != ST_OK) {
-		uint64_t mb = lacking(s, chain);
+		uint64_t mb = missing_megabytes(s, chain);
 
 		(void)fault_set(fault, st, "cannot write to the USB drive");
 		if (mb > 0)

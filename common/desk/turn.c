@@ -52,7 +52,7 @@ static enum tx_type type_of(const struct usb_file *s)
 }
 
 /* Does the drive hold a transaction of this type by this person, or their approval of one? */
-static bool desk_waits(const struct desk *d, enum tx_type type, enum desk_role role,
+static bool has_queued(const struct desk *d, enum tx_type type, enum desk_role role,
                        unsigned int number)
 {
 	for (size_t i = 0; i < d->stick.count; i++) {
@@ -70,7 +70,7 @@ unsigned int desk_count(const struct desk *d, enum tx_type type)
 	unsigned int count = 0;
 
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
-		count += desk_waits(d, type, DESK_TRUSTEE, i);
+		count += has_queued(d, type, DESK_TRUSTEE, i);
 	return count;
 }
 
@@ -85,7 +85,7 @@ bool desk_has_remix(const struct desk *d)
 }
 
 /* Have enough trustees approved advancing the key ceremony or restarting the mix? */
-static bool can_step(const struct desk *d)
+static bool can_skip_trustee(const struct desk *d)
 {
 	return (desk_has_advance(d) && desk_count(d, TX_ADVANCE) >= d->manifest->threshold) ||
 	       remix_is_ready(d);
@@ -111,7 +111,7 @@ unsigned int desk_other_trustees(const struct desk *d)
 
 /* Returns the transaction type of the current step if a threshold of trustees is enough for it, and
  * otherwise TX_GENESIS. */
-static enum tx_type step_of_some(const struct desk *d)
+static enum tx_type threshold_step(const struct desk *d)
 {
 	if (!d->has_chain)
 		return TX_GENESIS;
@@ -121,7 +121,7 @@ static enum tx_type step_of_some(const struct desk *d)
 
 unsigned int desk_trustees_needed(const struct desk *d)
 {
-	enum tx_type type = step_of_some(d);
+	enum tx_type type = threshold_step(d);
 	unsigned int have = type == TX_GENESIS ? 0 : desk_count(d, type);
 
 	return type != TX_GENESIS && have < d->due.need ? d->due.need - have : 0;
@@ -129,14 +129,14 @@ unsigned int desk_trustees_needed(const struct desk *d)
 
 bool desk_goes_on_without_me(const struct desk *d)
 {
-	enum tx_type type = step_of_some(d);
+	enum tx_type type = threshold_step(d);
 	unsigned int others = 0;
 
 	if (type == TX_GENESIS || d->me.role != DESK_TRUSTEE)
 		return false;
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
 		others += i != d->me.number && trustee_in(d->due.by, i) &&
-		          !desk_waits(d, type, DESK_TRUSTEE, i);
+		          !has_queued(d, type, DESK_TRUSTEE, i);
 	return others >= desk_trustees_needed(d);
 }
 
@@ -147,7 +147,7 @@ bool desk_awaits_list(const struct desk *d, const struct person *p)
 	if (d->due.act == DUE_OPEN && desk_count(d, TX_OPEN) >= d->due.need)
 		return false;
 	return d->has_chain && p->role == DESK_TRUSTEE && trustee_in(d->due.lists, p->number) &&
-	       !desk_waits(d, TX_DKG_COMPLAIN, DESK_TRUSTEE, p->number);
+	       !has_queued(d, TX_DKG_COMPLAIN, DESK_TRUSTEE, p->number);
 }
 
 /* Do the address and node key in a trustee's public-key file match those of the server? */
@@ -184,7 +184,7 @@ bool desk_has_moved(const struct desk *d, unsigned int trustee)
 unsigned int desk_mixer(const struct desk *d)
 {
 	for (unsigned int i = 1; d->due.act == DUE_MIX && i <= d->people.trustees; i++)
-		if (trustee_in(d->due.by, i) && !desk_waits(d, TX_MIX, DESK_TRUSTEE, i))
+		if (trustee_in(d->due.by, i) && !has_queued(d, TX_MIX, DESK_TRUSTEE, i))
 			return i;
 	return 0;
 }
@@ -206,17 +206,17 @@ static bool awaits_trustee(const struct desk *d, const struct person *p)
 	type = desk_trustee_tx(d->due.act);
 	if (desk_has_advance(d) && !trustee_in(d->due.by, p->number))
 		return !trustee_in(d->params->excluded, p->number) &&
-		       !desk_waits(d, TX_ADVANCE, DESK_TRUSTEE, p->number) && !can_step(d);
+		       !has_queued(d, TX_ADVANCE, DESK_TRUSTEE, p->number) && !can_skip_trustee(d);
 	if (type == TX_GENESIS)
 		type = due_step(d->due.act);
 	return type != TX_GENESIS && trustee_in(d->due.by, p->number) &&
-	       !desk_waits(d, type, DESK_TRUSTEE, p->number) && desk_count(d, type) < d->due.need;
+	       !has_queued(d, type, DESK_TRUSTEE, p->number) && desk_count(d, type) < d->due.need;
 }
 
 bool desk_lacks_roll(const struct desk *d)
 {
 	return d->due.act == DUE_ENROL && d->due.lacks_roll &&
-	       !desk_waits(d, TX_ROLL, DESK_REGISTRAR, 1);
+	       !has_queued(d, TX_ROLL, DESK_REGISTRAR, 1);
 }
 
 static bool awaits_registrar(const struct desk *d, const struct person *p)
@@ -277,7 +277,7 @@ static bool awaits_officer(const struct desk *d, const struct person *p)
 	if (!d->has_chain)
 		return false;
 	return (desk_takes_machines(d) && (has_new_machine(d) || lacks_gateway(d)) &&
-	        !desk_waits(d, TX_DEVICE, DESK_OFFICER, 1)) || d->due.act == DUE_NOTHING;
+	        !has_queued(d, TX_DEVICE, DESK_OFFICER, 1)) || d->due.act == DUE_NOTHING;
 }
 
 bool desk_takes_machines(const struct desk *d)
@@ -308,7 +308,7 @@ static bool has_submission(const struct desk *d)
 
 	if (desk_has_pending_tx(d))
 		return true;
-	return can_step(d) ||
+	return can_skip_trustee(d) ||
 	       (step != TX_GENESIS && d->due.need > 0 && desk_count(d, step) >= d->due.need);
 }
 
@@ -361,10 +361,10 @@ const struct person *desk_next(const struct desk *d)
 	/* When the next step is to open or to close the polls, pending transactions go to server 1
 	 * first.  Otherwise a new voting machine would not be admitted until the polls close, and
 	 * trustees might approve opening the polls on an outdated roll. */
-	const struct person *carrier = people_find(all, DESK_SERVER, 1);
+	const struct person *server = people_find(all, DESK_SERVER, 1);
 	struct proposal motion;
 	bool is_urgent = d->has_chain && (d->due.act == DUE_OPEN || d->due.act == DUE_CLOSE) &&
-	                 (desk_has_pending_tx(d) || motion_for(&motion, d, carrier));
+	                 (desk_has_pending_tx(d) || motion_for(&motion, d, server));
 	/* A trustee who still has a proposal to sign at this point has declined it.  The next person is
 	 * then chosen without regard to pending proposals. */
 	bool has_declined = d->me.role == DESK_TRUSTEE && motion_for(&motion, d, &d->me);
@@ -379,7 +379,7 @@ const struct person *desk_next(const struct desk *d)
 		if (all->list[i].role == d->me.role && all->list[i].number == d->me.number)
 			from = i + 1;
 	if (is_urgent && d->me.role != DESK_SERVER)
-		return carrier;
+		return server;
 	/* New voting cards must be printed before the polls open. */
 	if (d->has_chain && d->due.act == DUE_OPEN && d->me.role != DESK_REGISTRAR &&
 	    memo_has_cards(d) && !motion_waits(d, TX_ROLL_CHANGE))

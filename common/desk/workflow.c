@@ -18,7 +18,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-enum { NAMES_MAX = 8, WHERE_BYTES = 1 << 24 };
+enum { NAMES_MAX = 8, STATUS_ARCHIVE_BYTES = 1 << 24 };
 
 static const char *const SPARE_FOLDERS[] = { "kalpis-spare", NULL };
 
@@ -87,11 +87,11 @@ static void say_status(const struct workflow *m)
 		const struct person *me, *next = NULL;
 		struct fault none = { 0 };
 		struct desk d;
-		bool is_soon = desk_peek(&d, "", m->home, desks[i], &none) == ST_OK &&
-		               (d.stick.chains_len == 0 || d.stick.chains[0].size < WHERE_BYTES);
+		bool is_small = desk_peek(&d, "", m->home, desks[i], &none) == ST_OK &&
+		               (d.stick.chains_len == 0 || d.stick.chains[0].size < STATUS_ARCHIVE_BYTES);
 
 		desk_close(&d);
-		if (is_soon && desk_open(&d, "", m->home, desks[i], &none) == ST_OK &&
+		if (is_small && desk_open(&d, "", m->home, desks[i], &none) == ST_OK &&
 		    (!d.has_chain || d.due.act < DUE_NOTHING) && (me = workflow_known(&d, ANY)) != NULL) {
 			d.me = *me;
 			next = desk_next(&d);
@@ -430,7 +430,7 @@ void workflow_awaited(const struct desk *d)
 
 /* Does this person have a second role, such as trustee and server operator?  Then the instruction
  * must say which one is meant. */
-static bool has_two_tasks(const struct desk *d, const struct person *p)
+static bool has_two_roles(const struct desk *d, const struct person *p)
 {
 	for (size_t i = 0; i < d->people.count; i++)
 		if (d->people.list[i].role != p->role && strcmp(d->people.list[i].name, p->name) == 0)
@@ -440,7 +440,7 @@ static bool has_two_tasks(const struct desk *d, const struct person *p)
 
 static void say_where_to(const struct desk *d, const struct person *next)
 {
-	if (next->role == DESK_SERVER && has_two_tasks(d, next))
+	if (next->role == DESK_SERVER && has_two_roles(d, next))
 		talk_say(TALK_NEXT, "Unplug the white USB drive. Give it to %s, who should run the command "
 		         "\"kalpis\" on the server.", next->name);
 	else if (next->role == DESK_MACHINE)

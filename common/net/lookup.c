@@ -73,10 +73,10 @@ static void *answer(void *arg)
  * malformed. */
 static bool take_request(struct request *q)
 {
-	union control beside = { .bytes = { 0 } };
+	union control control = { .bytes = { 0 } };
 	struct iovec bytes = { q, sizeof(*q) };
-	struct msghdr m = { .msg_iov = &bytes, .msg_iovlen = 1, .msg_control = beside.bytes,
-	                    .msg_controllen = sizeof(beside.bytes) };
+	struct msghdr m = { .msg_iov = &bytes, .msg_iovlen = 1, .msg_control = control.bytes,
+	                    .msg_controllen = sizeof(control.bytes) };
 	const struct cmsghdr *head;
 
 	if (recvmsg(HELPER_SOCKET, &m, MSG_CMSG_CLOEXEC) != sizeof(*q) ||
@@ -142,17 +142,17 @@ enum status lookup_start(void)
 /* Sends a request, passing the socket `to` for the reply. */
 static bool ask(const char *host, const char *port, int to)
 {
-	union control beside = { .bytes = { 0 } };
+	union control control = { .bytes = { 0 } };
 	struct request q = { .answer = -1 };
 	struct iovec bytes = { &q, sizeof(q) };
-	struct msghdr m = { .msg_iov = &bytes, .msg_iovlen = 1, .msg_control = beside.bytes,
-	                    .msg_controllen = sizeof(beside.bytes) };
+	struct msghdr m = { .msg_iov = &bytes, .msg_iovlen = 1, .msg_control = control.bytes,
+	                    .msg_controllen = sizeof(control.bytes) };
 
 	(void)snprintf(q.host, sizeof(q.host), "%s", host);
 	(void)snprintf(q.port, sizeof(q.port), "%s", port);
-	beside.head = (struct cmsghdr){ .cmsg_len = CMSG_LEN(sizeof(int)), .cmsg_level = SOL_SOCKET,
+	control.head = (struct cmsghdr){ .cmsg_len = CMSG_LEN(sizeof(int)), .cmsg_level = SOL_SOCKET,
 	                                .cmsg_type = SCM_RIGHTS };
-	memcpy(CMSG_DATA(&beside.head), &to, sizeof(int));
+	memcpy(CMSG_DATA(&control.head), &to, sizeof(int));
 	return sendmsg(helper, &m, MSG_NOSIGNAL) == sizeof(q);
 }
 

@@ -101,14 +101,14 @@ static void hide(unsigned int lines)
 	passphrase_show(text);
 }
 
-static bool is_made(const struct passphrase *typed, const struct passphrase *made,
-                    struct passphrase *room)
+static bool matches(const struct passphrase *typed, const struct passphrase *made,
+                    struct passphrase *work)
 {
 	bool same = false;
 
 	for (int f = 0; f < PASSPHRASE_FORMS && !same; f++)
-		same = passphrase_form(room, typed, (enum passphrase_form)f) && room->len == made->len &&
-		       mem_is_equal(room->text, made->text, made->len);
+		same = passphrase_form(work, typed, (enum passphrase_form)f) && work->len == made->len &&
+		       mem_is_equal(work->text, made->text, made->len);
 	return same;
 }
 
@@ -128,7 +128,7 @@ static enum status take_own(struct passphrase *out, const struct passphrase *typ
 struct asking {
 	struct passphrase made;
 	struct passphrase typed;
-	struct passphrase room;
+	struct passphrase work;
 	char prompt[TEXT];
 };
 
@@ -145,7 +145,7 @@ static enum status ask(struct passphrase *out, struct asking *a, const char **fl
 		if ((st = passphrase_ask(&a->typed, i == 0 ? a->prompt :
 		                         fault_word("New passphrase: "), false)) != ST_OK)
 			return st;
-		if (is_made(&a->typed, &a->made, &a->room)) {
+		if (matches(&a->typed, &a->made, &a->work)) {
 			*flaw = NULL;
 			*out = a->made;
 			hide(ABOVE + 2 * i);
@@ -153,10 +153,10 @@ static enum status ask(struct passphrase *out, struct asking *a, const char **fl
 		}
 		*flaw = passphrase_is_made(&a->typed) ?
 		        FAULT_TEXT("it does not match the one that was shown") :
-		        passphrase_form(&a->room, &a->typed, PASSPHRASE_CLEAN) ?
-		        passphrase_flaw(&a->room) : FAULT_TEXT("it is blank");
+		        passphrase_form(&a->work, &a->typed, PASSPHRASE_CLEAN) ?
+		        passphrase_flaw(&a->work) : FAULT_TEXT("it is blank");
 		if (*flaw == NULL)
-			return take_own(out, &a->typed, &a->room);
+			return take_own(out, &a->typed, &a->work);
 		passphrase_show(fault_word("That does not match the passphrase above, and is too weak to "
 		                           "use as your own.\n"));
 	}

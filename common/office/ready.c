@@ -166,7 +166,7 @@ static void say_joined(struct ready *r, const struct expected *x, const struct t
 
 /* Warns about voting weights so rare that they could reveal votes.  Before voting, twice
  * publish_min voters must share a weight, since only about half may vote. */
-static enum status say_few(struct ready *r, const struct expected *x, const struct tally *t)
+static enum status say_rare_weight(struct ready *r, const struct expected *x, const struct tally *t)
 {
 	const uint32_t enough = x->m->publish_min * (x->cast == NULL ? 2 : 1);
 	uint32_t few[LIMIT_CONTESTS];
@@ -201,7 +201,7 @@ static void say_contests(struct ready *r, const struct expected *x, uint64_t cal
 	for (uint16_t c = 0; st == ST_OK && c < x->m->contests_len; c++)
 		say_joined(r, x, t, c);
 	if (st == ST_OK)
-		st = say_few(r, x, t);
+		st = say_rare_weight(r, x, t);
 	r->st = r->st != ST_OK ? r->st : st;
 	tally_free(t);
 }
@@ -401,10 +401,10 @@ static char *list_names(struct ready *r, const struct manifest *m, trustee_set s
 /* Warns that only t trustees (the decryption threshold) are left, so one of them can block the
  * tally without being identified. Before format 3 the warning is only a note, because a READY_RED
  * line stops `propose` and scripts written for those formats expect it to continue. */
-static void say_no_spare_trustee(struct ready *r, const struct manifest *m, trustee_set sure)
+static void say_no_spare_trustee(struct ready *r, const struct manifest *m, trustee_set usable)
 {
 	const enum ready_colour colour = manifest_has_late_lists(m) ? READY_RED : READY_NOTE;
-	char *names = list_names(r, m, sure);
+	char *names = list_names(r, m, usable);
 
 	if (names == NULL)
 		return;
@@ -417,24 +417,24 @@ static void say_no_spare_trustee(struct ready *r, const struct manifest *m, trus
 	free(names);
 }
 
-static void say_threshold(struct ready *r, const struct manifest *m, trustee_set sure)
+static void say_threshold(struct ready *r, const struct manifest *m, trustee_set usable)
 {
-	char *names = list_names(r, m, sure);
+	char *names = list_names(r, m, usable);
 
 	if (names == NULL)
 		return;
 	say(r, READY_GOOD, "any %u of these %u trustees can decrypt the totals: %s", m->threshold,
-	    trustee_count(sure), names);
+	    trustee_count(usable), names);
 	in_words(r, "Any %u of these %u trustees can count the votes: %s.",
-	         m->threshold, trustee_count(sure),
+	         m->threshold, trustee_count(usable),
 	         names);
 	free(names);
 }
 
-/* Reports the trustees in `unheard`, who have not confirmed that their secret share is valid. */
-static void say_unconfirmed(struct ready *r, const struct election *e, trustee_set unheard)
+/* Reports the trustees in `silent`, who have not confirmed that their secret share is valid. */
+static void say_unconfirmed(struct ready *r, const struct election *e, trustee_set silent)
 {
-	char *names = list_names(r, election_manifest(e), unheard);
+	char *names = list_names(r, election_manifest(e), silent);
 
 	if (names == NULL)
 		return;
@@ -475,21 +475,21 @@ static void say_spare_keys(struct ready *r, const struct election *e)
 static void say_trustees(struct ready *r, const struct election *e)
 {
 	const struct manifest *m = election_manifest(e);
-	const trustee_set said = election_confirmed(e), left = election_left(e);
-	const trustee_set sure = election_awaits_lists(e) ? left : said;
+	const trustee_set confirmed = election_confirmed(e), left = election_left(e);
+	const trustee_set usable = election_awaits_lists(e) ? left : confirmed;
 
-	if (left != said)
-		say_unconfirmed(r, e, left & (trustee_set)~said);
+	if (left != confirmed)
+		say_unconfirmed(r, e, left & (trustee_set)~confirmed);
 	if (m->threshold == m->trustees_len) {
 		say(r, READY_NOTE, "decryption needs the keys of ALL %u trustees: if one key is lost, "
 		    "there is no result", m->trustees_len);
 		in_words(r, "ALL %u trustees are needed to count the votes. If one key is lost, there will "
 		         "be no result.",
 		         m->trustees_len);
-	} else if (trustee_count(sure) <= m->threshold) {
-		say_no_spare_trustee(r, m, sure);
-	} else if (trustee_count(said) < m->trustees_len) {
-		say_threshold(r, m, said);
+	} else if (trustee_count(usable) <= m->threshold) {
+		say_no_spare_trustee(r, m, usable);
+	} else if (trustee_count(confirmed) < m->trustees_len) {
+		say_threshold(r, m, confirmed);
 	} else {
 		say(r, READY_GOOD, "any %u of %u trustees can decrypt the totals",
 		    m->threshold, m->trustees_len);

@@ -70,7 +70,7 @@ struct attaching {
 	struct archive_writer out;
 	struct report_words *reports;        /* sorted by report id */
 	size_t count;
-	bool *is_named;                      /* per file: its hashes match a report on the chain */
+	bool *is_matched;                    /* per file: its hashes match a report on the chain */
 	struct attachment {
 		uint8_t hash[32];
 		size_t words_file;
@@ -93,9 +93,9 @@ static int compare_attachments(const void *a, const void *b)
 static enum status prepare(struct attaching *at, struct report_words *reports, size_t count)
 {
 	*at = (struct attaching){ .reports = reports, .count = count };
-	at->is_named = alloc_zero(count + 1, sizeof(*at->is_named));
+	at->is_matched = alloc_zero(count + 1, sizeof(*at->is_matched));
 	at->attachments = alloc_zero(count + 1, sizeof(*at->attachments));
-	if (at->is_named == NULL || at->attachments == NULL)
+	if (at->is_matched == NULL || at->attachments == NULL)
 		return ST_NO_MEMORY;
 	qsort(reports, count, sizeof(*reports), compare_reports);
 	for (size_t i = 0; i < count; i++) {
@@ -112,7 +112,7 @@ static enum status prepare(struct attaching *at, struct report_words *reports, s
 }
 
 /* Do the report's hashes match this text and attachment? */
-static bool names(const struct amend_report *r, const struct report_words *w)
+static bool matches(const struct amend_report *r, const struct report_words *w)
 {
 	uint8_t text[32], attachment[32] = { 0 };
 
@@ -142,9 +142,9 @@ static void scan_block(struct attaching *at, const struct archive_record *block)
 		for (size_t i = 0; i < at->count; i++) {   /* a file may be given twice */
 			const struct report_words *w = &at->reports[i];
 
-			if (memcmp(w->report, id, sizeof(id)) == 0 && names(&report, w) &&
+			if (memcmp(w->report, id, sizeof(id)) == 0 && matches(&report, w) &&
 			    mem_is_equal(block->header.election_id, w->election_id, 32))
-				at->is_named[i] = true;
+				at->is_matched[i] = true;
 		}
 	}
 }
@@ -218,13 +218,13 @@ enum status report_attach(FILE *in, FILE *out, struct report_words *reports, siz
 	put_attachments(&at, NULL);
 	st = archive_write_end(&at.out);
 	for (*bad = 0; st == ST_OK && *bad < count; (*bad)++)
-		if (!at.is_named[*bad]) {
+		if (!at.is_matched[*bad]) {
 			st = ST_NOT_FOUND;
 			break;
 		}
 out:
 	archive_read_end(&reader);
-	free(at.is_named);
+	free(at.is_matched);
 	free(at.attachments);
 	return st;
 }

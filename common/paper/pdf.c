@@ -329,7 +329,7 @@ static void draw_strokes(cairo_t *cr, const double (*from_to)[4], size_t len)
 static void draw_sign(cairo_t *cr, enum pdf_mark mark)
 {
 	static const double CROSS[][4] = { { 30, 30, 70, 70 }, { 70, 30, 30, 70 } };
-	static const double LEVEL[][4] = { { 28, 50, 72, 50 } };
+	static const double DASH[][4] = { { 28, 50, 72, 50 } };
 
 	switch (mark) {
 	case PDF_YES:
@@ -341,7 +341,7 @@ static void draw_sign(cairo_t *cr, enum pdf_mark mark)
 		draw_strokes(cr, CROSS, 2);
 		return;
 	case PDF_NEITHER:
-		draw_strokes(cr, LEVEL, 1);
+		draw_strokes(cr, DASH, 1);
 		return;
 	case PDF_UNSURE:
 		cairo_move_to(cr, 37, 42);

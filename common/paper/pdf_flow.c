@@ -218,7 +218,7 @@ void pdf_table(struct pdf *p, const struct pdf_column *columns, size_t len)
 	assert(len <= PDF_COLUMNS);
 	p->columns = columns;
 	p->columns_len = len;
-	p->go_on = NULL;
+	p->table_title = NULL;
 	for (size_t i = 0; i < len; i++) {
 		left -= columns[i].wide;
 		open += columns[i].wide <= 0;
@@ -232,7 +232,7 @@ void pdf_table(struct pdf *p, const struct pdf_column *columns, size_t len)
 
 void pdf_repeat_title(struct pdf *p, const char *title)
 {
-	p->go_on = title;
+	p->table_title = title;
 }
 
 void pdf_row(struct pdf *p, const struct pdf_type *type, const char *const *cells)
@@ -241,8 +241,8 @@ void pdf_row(struct pdf *p, const struct pdf_type *type, const char *const *cell
 
 	if (p->y + row_height(p, type, cells, &baseline) + 2 > pdf_bottom(p)) {
 		pdf_new_page(p);
-		if (p->go_on != NULL)
-			p->y += pdf_write(p, PDF_MARGIN, p->y, pdf_wide(p), &PDF_STRONG, p->go_on) + 1;
+		if (p->table_title != NULL)
+			p->y += pdf_write(p, PDF_MARGIN, p->y, pdf_wide(p), &PDF_STRONG, p->table_title) + 1;
 		write_head(p);
 	}
 	write_row(p, type, cells, "TD");

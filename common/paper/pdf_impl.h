@@ -26,7 +26,7 @@ struct pdf {
 	bool is_mirrored;
 	const struct pdf_column *columns;
 	size_t columns_len;
-	const char *go_on;
+	const char *table_title;
 	double column_wide[PDF_COLUMNS];
 	const char *tag;                     /* structure tag of the next text, for screen readers */
 	bool in_table;

@@ -24,7 +24,7 @@ struct picture {
 static void draw_head(struct pdf *p, const struct result_contest *c, struct result_locale l)
 {
 	static const struct pdf_type TITLE = { .points = 13, .is_bold = true };
-	static const struct pdf_type SAID = { .points = 36, .is_bold = true };
+	static const struct pdf_type HEADLINE = { .points = 36, .is_bold = true };
 	static const struct pdf_type DAY = { .points = 10, .is_soft = true };
 	char text[2 * RESULT_TEXT], caption[RESULT_TEXT] = "", day[WORDS_DATE];
 
@@ -36,7 +36,7 @@ static void draw_head(struct pdf *p, const struct result_contest *c, struct resu
 	               words_local_date(day, l.tag, c->result->end_time),
 	               caption[0] == '\0' ? "" : ". ", caption);
 	(void)pdf_fit(p, LEFT, 12.5, WIDTH, 5, &DAY, text);
-	(void)pdf_fit(p, LEFT, 18, WIDTH, 27, &SAID, result_headline(text, c, l));
+	(void)pdf_fit(p, LEFT, 18, WIDTH, 27, &HEADLINE, result_headline(text, c, l));
 }
 
 static void draw_bar(struct pdf *p, const struct picture *of, uint16_t option, double y)

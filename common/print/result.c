@@ -92,7 +92,7 @@ static bool shows_kiosks(const struct result_sheet *s)
 
 /* Draws the rows down to "In the public record".  The kiosks' counts are included only if all
  * kiosks have sent their close-of-poll report, because a missing report must not count as 0. */
-static void stated_rows(struct waterfall *f)
+static void kiosk_rows(struct waterfall *f)
 {
 	const struct state_summary *sum = &f->s->result->sum;
 	const struct chronicle *t = f->s->day;
@@ -127,7 +127,7 @@ static void say_reconciliation(struct pdf *p, const struct result_sheet *s)
 	char turnout[RESULT_TEXT];
 
 	pdf_heading(p, words_in(s->tag, "Accounting for every ballot"));
-	stated_rows(&f);
+	kiosk_rows(&f);
 	if (sum->ballots > sum->live)
 		waterfall_row(&f, WORDS("Replaced by a later ballot"), STEP_MINUS,
 		              sum->ballots - sum->live);

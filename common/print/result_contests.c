@@ -33,7 +33,7 @@ struct layout {
 
 static const struct pdf_type NAME = { .points = 9 }, COUNT = { .points = 9, .side = PDF_END };
 static const struct pdf_type TITLE = { .points = 10, .is_bold = true };
-static const struct pdf_type SAID = { .points = 9, .is_bold = true };
+static const struct pdf_type HEADLINE = { .points = 9, .is_bold = true };
 static const struct pdf_type SMALL = { .points = 8, .side = PDF_END };
 static const struct pdf_type HEADING = { .points = 8, .side = PDF_END, .is_soft = true };
 static const struct pdf_type CAPTION = { .points = 8, .is_soft = true };
@@ -373,7 +373,7 @@ static void contest(struct layout *l, const struct result_contest *c)
 	put(l, column_left(l), column_wide(l), &TITLE, title);
 	go_down(l, high + 0.3);
 	l->contest = title;
-	line(l, &SAID, result_headline(text, c, l->locale));
+	line(l, &HEADLINE, result_headline(text, c, l->locale));
 	line(l, &CAPTION, result_margin(text, c, l->locale));
 	if (l->has_details && !l->s->has_summary)
 		result_notices(&captions, c, l->locale);

@@ -161,7 +161,7 @@ static enum status check_extend(const struct amendment *l)
 
 /* Checks that the notice's contest and option exist.  Either may be AMEND_WHOLE, but if the contest
  * is, the option must be too. */
-static enum status check_place(const struct manifest *m, const struct amend_notice *n)
+static enum status check_subject(const struct manifest *m, const struct amend_notice *n)
 {
 	if (n->contest == AMEND_WHOLE)
 		return n->option == AMEND_WHOLE ? ST_OK : ST_RANGE;
@@ -171,7 +171,7 @@ static enum status check_place(const struct manifest *m, const struct amend_noti
 	                                                                                   : ST_RANGE;
 }
 
-static int last_notice(const struct manifest *m)
+static int max_notice_kind(const struct manifest *m)
 {
 	return manifest_has_late_names(m) ? NOTICE_NAMED : NOTICE_CALLED_OFF;
 }
@@ -185,10 +185,10 @@ static enum status check_notice(const struct amendment *l)
 	enum status st;
 
 	if ((st = amend_notice_decode(&msg, l->tx, m->languages_len)) != ST_OK ||
-	    (st = check_place(m, &msg)) != ST_OK ||
+	    (st = check_subject(m, &msg)) != ST_OK ||
 	    (st = check_texts(&msg.texts)) != ST_OK)
 		return st;
-	if (msg.kind < 1 || msg.kind > (is_decision ? (int)DECISION_OTHER : last_notice(m)))
+	if (msg.kind < 1 || msg.kind > (is_decision ? (int)DECISION_OTHER : max_notice_kind(m)))
 		return ST_FORMAT;
 	if (!is_decision && (msg.contest == AMEND_WHOLE ||
 	                     ((msg.kind == NOTICE_WITHDRAWAL || msg.kind == NOTICE_NAMED) &&
@@ -218,7 +218,7 @@ static enum status check_cancel(const struct amendment *l)
 /* --- reports --------------------------------------------------------------------------------- */
 
 /* protocol.md 7.15. */
-static enum status check_counted_report(const struct election_params *p, const struct tx *tx)
+static enum status check_signed_report(const struct election_params *p, const struct tx *tx)
 {
 	const uint8_t *key;
 	struct amend_report msg;
@@ -251,7 +251,7 @@ static enum status check_by_type(const struct amendment *l)
 	case TX_CANCEL:
 		return check_cancel(l);
 	case TX_REPORT:
-		return check_counted_report(p, tx);
+		return check_signed_report(p, tx);
 	case TX_GENESIS:
 	case TX_DKG_COMMIT:
 	case TX_DKG_DEAL:

@@ -18,7 +18,7 @@ _Static_assert((int)EVIDENCE_CAST_AND_TESTED < (int)STATE_OFFENCES, "a counter f
 
 /* --- checks against the snapshot ------------------------------------------------------------- */
 
-static enum status check_shown(const struct election_params *p, const struct tx *tx)
+static enum status check_evidence_tx(const struct election_params *p, const struct tx *tx)
 {
 	struct accusation a;
 	struct tx_evidence t;
@@ -31,7 +31,7 @@ static enum status check_shown(const struct election_params *p, const struct tx 
 	return accuse_check(&a, p, &e);
 }
 
-static enum status check_about(const struct election_params *p, const struct tx *tx)
+static enum status check_accused(const struct election_params *p, const struct tx *tx)
 {
 	struct tx_complaint t;
 	enum status st = tx_complaint_decode(&t, tx);
@@ -60,8 +60,8 @@ enum status check_first_report(const struct election_params *p, const struct tx 
 	/* The signature is verified first, so that unauthenticated senders cannot trigger the costly
 	 * check of the evidence. */
 	if (tx->type == TX_EVIDENCE)
-		return check_shown(p, tx);
-	return tx->type == TX_COMPLAINT ? check_about(p, tx) : ST_OK;
+		return check_evidence_tx(p, tx);
+	return tx->type == TX_COMPLAINT ? check_accused(p, tx) : ST_OK;
 }
 
 /* --- state transitions ----------------------------------------------------------------------- */

@@ -295,7 +295,7 @@ static enum status keep_notice(struct election *e, struct state_notice **list, s
                                const struct amend_notice *msg)
 {
 	char texts[LIMIT_LANGUAGES * (LIMIT_REPORT_TEXT + 1)];
-	struct state_notice *room = *list, kept = {
+	struct state_notice *entries = *list, kept = {
 		.kind = msg->kind, .contest = msg->contest, .option = msg->option,
 	};
 	size_t texts_len = 0;
@@ -307,17 +307,17 @@ static enum status keep_notice(struct election *e, struct state_notice **list, s
 		texts[texts_len++] = '\0';
 	}
 	if (len == state_notice_room(len)) {   /* the old list stays, for a rollback */
-		if ((room = alloc_zero(state_notice_room(len + 1), sizeof(*room))) == NULL ||
-		    state_own(e, room, free) != ST_OK)
+		if ((entries = alloc_zero(state_notice_room(len + 1), sizeof(*entries))) == NULL ||
+		    state_own(e, entries, free) != ST_OK)
 			return ST_NO_MEMORY;
 		if (len > 0)
-			memcpy(room, *list, len * sizeof(*room));
+			memcpy(entries, *list, len * sizeof(*entries));
 	}
 	if ((st = state_blob(e, &kept.texts, texts, texts_len)) != ST_OK)
 		return st;
 	/* Nothing reads beyond len, so a rollback need not restore this entry. */
-	room[len] = kept;
-	*list = room;
+	entries[len] = kept;
+	*list = entries;
 	return ST_OK;
 }
 

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { TOGETHER = 64 };   /* points per batch */
+enum { BATCH_POINTS = 64 };   /* points per batch */
 
 struct vouched {
 	struct tx tx[LIMIT_BLOCK_ITEMS];
@@ -20,8 +20,8 @@ struct vouched {
 	struct verdict verdict[LIMIT_BLOCK_ITEMS];
 	struct choices *read[LIMIT_BLOCK_ITEMS];
 	size_t len, taken;
-	struct element *point[TOGETHER];         /* where the batch's decoded points will go */
-	const uint8_t *bytes[TOGETHER];
+	struct element *point[BATCH_POINTS];     /* where the batch's decoded points will go */
+	const uint8_t *bytes[BATCH_POINTS];
 	size_t points;
 };
 
@@ -56,12 +56,12 @@ static enum status decode_points(struct vouched *v, const struct group *g)
 	return len == 0 ? ST_OK : group_decode_many_var(g, v->point, v->bytes, len);
 }
 
-static enum status want_point(struct vouched *v, const struct group *g, struct element *to,
-                              const uint8_t *bytes)
+static enum status queue_point(struct vouched *v, const struct group *g, struct element *to,
+                               const uint8_t *bytes)
 {
 	v->point[v->points] = to;
 	v->bytes[v->points++] = bytes;
-	return v->points == TOGETHER ? decode_points(v, g) : ST_OK;
+	return v->points == BATCH_POINTS ? decode_points(v, g) : ST_OK;
 }
 
 static enum status read_ballot(struct vouched *v, const struct manifest *m, size_t at)
@@ -88,8 +88,8 @@ static enum status read_ballot(struct vouched *v, const struct manifest *m, size
 	for (size_t i = 0; st == ST_OK && i < len; i++) {
 		const uint8_t *bytes = b.body.ciphertexts + 2 * i * one;
 
-		if ((st = want_point(v, g, &read->at[i].a, bytes)) == ST_OK)
-			st = want_point(v, g, &read->at[i].b, bytes + one);
+		if ((st = queue_point(v, g, &read->at[i].a, bytes)) == ST_OK)
+			st = queue_point(v, g, &read->at[i].b, bytes + one);
 	}
 	return st;
 }

@@ -215,7 +215,7 @@ static enum status read_text(struct book *out, const char *path, const void *byt
 static enum status read_any(struct book *out, const char *path, const void *bytes, size_t len,
                             const char *encoding, struct fault *fault)
 {
-	const struct filetype *looks = filetype_of(bytes, len);
+	const struct filetype *type = filetype_of(bytes, len);
 	const char *why;
 	enum status st;
 
@@ -225,8 +225,8 @@ static enum status read_any(struct book *out, const char *path, const void *byte
 			return book_refuse(out, fault, st, path);
 		return st == ST_OK ? ST_OK : refuse(fault, st, path, why);
 	}
-	if (looks != NULL)
-		return refuse(fault, ST_FORMAT, path, is_locked(bytes, len) ? LOCKED : looks->is);
+	if (type != NULL)
+		return refuse(fault, ST_FORMAT, path, is_locked(bytes, len) ? LOCKED : type->is);
 	return read_text(out, path, bytes, len, encoding, fault);
 }
 

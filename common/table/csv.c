@@ -13,7 +13,7 @@ enum { SNIFF_ROWS = 64, DELIMITERS_LEN = sizeof(DELIMITERS) - 1 };
 struct csv {
 	const char *at;
 	const char *end;
-	char sign;           /* the delimiter; '\0' if each row is one cell */
+	char sep;            /* the delimiter; '\0' if each row is one cell */
 	unsigned int columns;   /* the most common number of columns; 0 if unknown */
 	uint32_t suspects;   /* rows that may be several rows joined by stray quotes */
 	uint32_t first_suspect;
@@ -67,7 +67,7 @@ static bool has_rows(const struct csv *c, size_t len)
 
 	while (at < c->end && *at == ' ')
 		at++;
-	return at < c->end && !is_row_end(*at) && *at != c->sign &&
+	return at < c->end && !is_row_end(*at) && *at != c->sep &&
 	       (memchr(c->plain, '\n', len) != NULL || memchr(c->plain, '\r', len) != NULL);
 }
 
@@ -86,7 +86,7 @@ static enum status next_cell(struct csv *c, const char **text, size_t *len)
 	} else {
 		*text = c->at;
 	}
-	for (; c->at < c->end && !is_row_end(*c->at) && (*c->at != c->sign || c->sign == '\0');
+	for (; c->at < c->end && !is_row_end(*c->at) && (*c->at != c->sep || c->sep == '\0');
 	     c->at++)
 		if (from != NULL && *len < TABLE_CELL_BYTES)
 			c->plain[(*len)++] = *c->at;   /* text after the quotes, as in "Ann" Miller */
@@ -113,25 +113,25 @@ static bool end_row(struct csv *c)
 static char declared_delimiter(const char **at, const char *end)
 {
 	const char *line = *at;
-	char sign;
+	char sep;
 
 	if (end - line >= 1 && *line == '"')   /* some programs quote this line */
 		line++;
 	if (end - line < 5 || strncasecmp(line, "sep=", 4) != 0 || is_row_end(line[4]))
 		return '\0';
-	sign = line[4];
+	sep = line[4];
 	line += 5;
 	if (line < end && *line == '"')
 		line++;
 	if (line < end && !is_row_end(*line))
 		return '\0';
 	*at = line;
-	return sign;
+	return sep;
 }
 
 /* Finds the most common number of columns (at least 2) in the first rows.  Returns how many rows
  * have it. */
-static unsigned int agreeing(struct csv c, unsigned int *columns)
+static unsigned int count_equal_rows(struct csv c, unsigned int *columns)
 {
 	unsigned int seen[TABLE_COLUMNS_MAX + 1] = { 0 }, best = 0;
 
@@ -164,22 +164,22 @@ static unsigned int agreeing(struct csv c, unsigned int *columns)
 static char detect_delimiter(struct csv *c)
 {
 	unsigned int best = 0, best_columns = 0, columns = 0;
-	char sign = '\0';
+	char sep = '\0';
 
 	for (size_t i = 0; i < DELIMITERS_LEN; i++) {
 		struct csv try = *c;
 		unsigned int rows;
 
-		try.sign = DELIMITERS[i];
-		rows = agreeing(try, &columns);
+		try.sep = DELIMITERS[i];
+		rows = count_equal_rows(try, &columns);
 		if (rows > best || (rows == best && rows > 0 && columns > best_columns)) {
 			best = rows;
 			best_columns = columns;
-			sign = DELIMITERS[i];
+			sep = DELIMITERS[i];
 		}
 	}
 	c->columns = best_columns;
-	return sign;
+	return sep;
 }
 
 static enum status begin(struct csv *c, const char *text, size_t len)
@@ -187,8 +187,8 @@ static enum status begin(struct csv *c, const char *text, size_t len)
 	*c = (struct csv){ .at = text, .end = text + len, .plain = malloc(TABLE_CELL_BYTES + 1) };
 	if (c->plain == NULL)
 		return ST_NO_MEMORY;
-	if ((c->sign = declared_delimiter(&c->at, c->end)) == '\0')
-		c->sign = detect_delimiter(c);
+	if ((c->sep = declared_delimiter(&c->at, c->end)) == '\0')
+		c->sep = detect_delimiter(c);
 	return ST_OK;
 }
 
@@ -196,7 +196,7 @@ static enum status begin(struct csv *c, const char *text, size_t len)
 
 static bool first_cell_has_digit(const struct csv *c, const char *line)
 {
-	for (; line < c->end && *line != c->sign && !is_row_end(*line); line++)
+	for (; line < c->end && *line != c->sep && !is_row_end(*line); line++)
 		if (*line >= '0' && *line <= '9')
 			return true;
 	return false;
@@ -208,7 +208,7 @@ static bool first_cell_has_digit(const struct csv *c, const char *line)
  * followed by a space ("Springfield, IL") unless the first line has one too, and a digit in its
  * first cell if the first line has.
  */
-static bool is_several(const struct csv *c, const char *from)
+static bool is_joined_rows(const struct csv *c, const char *from)
 {
 	const bool is_numbered = first_cell_has_digit(c, from);
 	unsigned int lines = 0, first_spaced = 0;
@@ -219,8 +219,8 @@ static bool is_several(const struct csv *c, const char *from)
 		if (is_numbered && !first_cell_has_digit(c, from))
 			return false;
 		for (; from < c->at && !is_row_end(*from); from++) {
-			columns += *from == c->sign;
-			spaced += *from == c->sign && from[1] == ' ';
+			columns += *from == c->sep;
+			spaced += *from == c->sep && from[1] == ' ';
 		}
 		first_spaced = lines == 0 ? spaced : first_spaced;
 		if (columns != c->columns || (spaced > 0 && first_spaced == 0))
@@ -247,7 +247,7 @@ static enum status read_row(struct table *t, struct csv *c, uint32_t number)
 			break;
 		c->at++;   /* skip the delimiter */
 	}
-	if (st == ST_OK && c->columns > 1 && is_several(c, from) && c->suspects++ == 0)
+	if (st == ST_OK && c->columns > 1 && is_joined_rows(c, from) && c->suspects++ == 0)
 		c->first_suspect = number;
 	return st;
 }

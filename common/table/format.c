@@ -12,7 +12,7 @@ enum { DIGITS = 96 };
 
 /* One parsed section of a format code: a sequence of placeholders and literal characters. */
 struct form {
-	char sign[FORMAT_CODE_BYTES];
+	char symbol[FORMAT_CODE_BYTES];
 	bool is_literal[FORMAT_CODE_BYTES];
 	size_t len;
 	size_t point;             /* index of the decimal point; len if there is none */
@@ -31,11 +31,11 @@ struct digits {
 
 /* --- parsing the format code ----------------------------------------------------------------- */
 
-static void add(struct form *f, char sign, bool is_literal)
+static void add(struct form *f, char symbol, bool is_literal)
 {
 	if (f->len == FORMAT_CODE_BYTES)
 		return;
-	f->sign[f->len] = sign;
+	f->symbol[f->len] = symbol;
 	f->is_literal[f->len++] = is_literal;
 }
 
@@ -86,15 +86,15 @@ static bool read_section(struct form *f, const char *code)
 	}
 	f->point = f->len;
 	for (size_t i = f->len; i > 0; i--)
-		if (f->sign[i - 1] == '.' && !f->is_literal[i - 1])
+		if (f->symbol[i - 1] == '.' && !f->is_literal[i - 1])
 			f->point = i - 1;
 	for (size_t i = 0; i < f->len; i++) {
-		bool is_place = !f->is_literal[i] && strchr("0#", f->sign[i]) != NULL;
+		bool is_place = !f->is_literal[i] && strchr("0#", f->symbol[i]) != NULL;
 
 		f->places += is_place;
 		f->decimals += is_place && i > f->point;
-		f->percents += !f->is_literal[i] && f->sign[i] == '%';
-		f->is_grouped = f->is_grouped || (!f->is_literal[i] && f->sign[i] == ',');
+		f->percents += !f->is_literal[i] && f->symbol[i] == '%';
+		f->is_grouped = f->is_grouped || (!f->is_literal[i] && f->symbol[i] == ',');
 	}
 	return f->places > 0 && f->decimals < DIGITS / 2 && f->percents < 4;
 }
@@ -167,10 +167,10 @@ struct shown {
 	size_t end;
 };
 
-static void before(struct shown *s, char sign)
+static void prepend(struct shown *s, char symbol)
 {
 	if (s->at > 0)
-		s->text[--s->at] = sign;
+		s->text[--s->at] = symbol;
 }
 
 /* Writes the integer part from right to left.  The leftmost placeholder takes all remaining
@@ -181,41 +181,41 @@ static void show_whole(struct shown *s, const struct form *f, const struct digit
 	unsigned int places = f->places - f->decimals, shown = 0;
 
 	for (size_t i = f->point; i > 0; i--) {
-		char sign = f->sign[i - 1];
+		char symbol = f->symbol[i - 1];
 
-		if (f->is_literal[i - 1] || sign == '%')
-			before(s, sign);
-		if (f->is_literal[i - 1] || strchr("0#", sign) == NULL)
+		if (f->is_literal[i - 1] || symbol == '%')
+			prepend(s, symbol);
+		if (f->is_literal[i - 1] || strchr("0#", symbol) == NULL)
 			continue;
 		places--;
 		do {
-			if (left == 0 && sign == '#')
+			if (left == 0 && symbol == '#')
 				break;
 			if (f->is_grouped && shown > 0 && shown % 3 == 0)
-				before(s, ',');
-			before(s, left > 0 ? d->whole[--left] : '0');
+				prepend(s, ',');
+			prepend(s, left > 0 ? d->whole[--left] : '0');
 			shown++;
 		} while (places == 0 && left > 0);
 	}
 }
 
-static void show_part(struct shown *s, const struct form *f, const struct digits *d)
+static void show_fraction(struct shown *s, const struct form *f, const struct digits *d)
 {
 	size_t kept = d->part_len, next = 0;
 	unsigned int needed = 0, place = 0;
 
 	for (size_t i = f->point; i < f->len; i++) {
-		place += !f->is_literal[i] && strchr("0#", f->sign[i]) != NULL;
-		needed = !f->is_literal[i] && f->sign[i] == '0' ? place : needed;
+		place += !f->is_literal[i] && strchr("0#", f->symbol[i]) != NULL;
+		needed = !f->is_literal[i] && f->symbol[i] == '0' ? place : needed;
 	}
 	while (kept > needed && d->part[kept - 1] == '0')
 		kept--;
 	for (size_t i = f->point; i < f->len && s->end < sizeof(s->text) - 1; i++) {
-		char sign = f->sign[i];
+		char symbol = f->symbol[i];
 
-		if (f->is_literal[i] || sign == '%' || sign == '.')
-			s->text[s->end++] = sign;
-		else if (strchr("0#", sign) != NULL && next < kept)
+		if (f->is_literal[i] || symbol == '%' || symbol == '.')
+			s->text[s->end++] = symbol;
+		else if (strchr("0#", symbol) != NULL && next < kept)
 			s->text[s->end++] = d->part[next++];
 	}
 }
@@ -238,8 +238,8 @@ bool format_show(char out[static FORMAT_SHOWN_BYTES], const char *plain, const c
 	round_off(&d, f.decimals);
 	show_whole(&s, &f, &d);
 	if (is_negative && other == NULL)
-		before(&s, '-');
-	show_part(&s, &f, &d);
+		prepend(&s, '-');
+	show_fraction(&s, &f, &d);
 	memcpy(out, s.text + s.at, s.end - s.at);
 	out[s.end - s.at] = '\0';
 	return true;

@@ -27,7 +27,7 @@ struct reading {
 	enum cell_kind kind;
 	char value[VALUE_BYTES];     /* the value of a non-text cell */
 	unsigned int paragraphs;
-	unsigned int aside;          /* nesting depth in ignored elements, such as comments */
+	unsigned int ignored;        /* nesting depth in ignored elements, such as comments */
 	unsigned int paragraph;      /* non-zero inside a paragraph */
 	unsigned int inner;          /* nesting depth of tables inside the sheet */
 	bool in_cell;
@@ -212,7 +212,7 @@ static enum status begin_text(struct reading *r, const char *name, xml_attribute
 
 /* Should this element be ignored?  True for a comment, or a text box or picture anchored to a
  * cell. */
-static bool is_aside(const struct reading *r, const char *name)
+static bool is_ignored(const struct reading *r, const char *name)
 {
 	return xml_is(name, "annotation") ||
 	       (r->in_cell && r->paragraph == 0 && !xml_is(name, "p"));
@@ -222,8 +222,8 @@ static enum status begin(void *ctx, const char *name, xml_attributes attributes)
 {
 	struct reading *r = ctx;
 
-	if (r->aside > 0 || is_aside(r, name)) {
-		r->aside++;
+	if (r->ignored > 0 || is_ignored(r, name)) {
+		r->ignored++;
 		return ST_OK;
 	}
 	if (xml_is(name, "table")) {
@@ -249,8 +249,8 @@ static enum status end(void *ctx, const char *name)
 {
 	struct reading *r = ctx;
 
-	if (r->aside > 0) {
-		r->aside--;
+	if (r->ignored > 0) {
+		r->ignored--;
 		return ST_OK;
 	}
 	if (r->t == NULL)
@@ -279,7 +279,7 @@ static enum status text(void *ctx, const char *bytes, size_t len)
 {
 	struct reading *r = ctx;
 
-	if (!r->in_cell || r->paragraph == 0 || r->aside > 0 || r->inner > 0)
+	if (!r->in_cell || r->paragraph == 0 || r->ignored > 0 || r->inner > 0)
 		return ST_OK;
 	if (cell_text_is_visible(bytes, len))
 		r->seen |= r->strike[r->spans];

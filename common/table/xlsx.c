@@ -64,7 +64,7 @@ static void begin_cell(struct reading *r, xml_attributes attributes)
 		r->column = r->next_column;
 	r->next_column = r->column + 1;
 	r->type = type_of(xml_find(attributes, "t"));
-	r->display = style < r->x->looks ? r->x->display[style] : (struct value_display){ .zeros = 0 };
+	r->display = style < r->x->xfs_len ? r->x->display[style] : (struct value_display){ 0 };
 	r->has_formula = false;
 	r->text.len = 0;
 }

@@ -115,7 +115,7 @@ static enum status number_format(struct xlsx *x, xml_attributes attributes)
 	const char *code = xml_find(attributes, "formatCode");
 	struct xlsx_format *f;
 
-	if (code == NULL || x->looks > 0)
+	if (code == NULL || x->xfs_len > 0)
 		return ST_OK;
 	if (x->formats == XLSX_FORMATS_MAX)
 		return table_limit_exceeded(x->usage, TABLE_LIMIT_FORMATS);
@@ -131,18 +131,18 @@ static enum status style(void *ctx, const char *name, xml_attributes attributes)
 	struct xlsx *x = ctx;
 
 	x->in_fonts = x->in_fonts || xml_is(name, "fonts");
-	x->in_looks = x->in_looks || xml_is(name, "cellXfs");
+	x->in_cell_xfs = x->in_cell_xfs || xml_is(name, "cellXfs");
 	if (x->in_fonts)
 		return font(x, name, attributes);
 	if (xml_is(name, "numFmt"))
 		return number_format(x, attributes);
-	if (!x->in_looks || !xml_is(name, "xf"))
+	if (!x->in_cell_xfs || !xml_is(name, "xf"))
 		return ST_OK;
-	if (x->looks == XLSX_DISPLAYS_MAX)
+	if (x->xfs_len == XLSX_DISPLAYS_MAX)
 		return table_limit_exceeded(x->usage, TABLE_LIMIT_STYLES);
-	x->display[x->looks] = display_of(x, xml_number(attributes, "numFmtId", 0, UINT32_MAX));
-	x->display[x->looks++].is_struck = x->is_struck[xml_number(attributes, "fontId", 0,
-	                                                           XLSX_FONTS_MAX - 1)];
+	x->display[x->xfs_len] = display_of(x, xml_number(attributes, "numFmtId", 0, UINT32_MAX));
+	x->display[x->xfs_len++].is_struck = x->is_struck[xml_number(attributes, "fontId", 0,
+	                                                             XLSX_FONTS_MAX - 1)];
 	return ST_OK;
 }
 
@@ -151,7 +151,7 @@ static enum status style_end(void *ctx, const char *name)
 	struct xlsx *x = ctx;
 
 	if (xml_is(name, "cellXfs"))
-		x->in_looks = false;
+		x->in_cell_xfs = false;
 	if (xml_is(name, "fonts"))
 		x->in_fonts = false;
 	return ST_OK;

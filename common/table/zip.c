@@ -51,26 +51,26 @@ enum status zip_read(struct zipped *z, const char *name, zip_taker take, void *c
 	zip_int64_t at = zip_name_locate(z->archive, name, ZIP_FL_NOCASE), got = 0;
 	char *part;
 	zip_file_t *file;
-	zip_stat_t said;
+	zip_stat_t declared;
 	enum status st = ST_OK;
 
 	if (at < 0)
 		return ST_NOT_FOUND;
 	/* Reject a member by its declared size first.  The loop below catches a false declaration. */
-	if (zip_stat_index(z->archive, (zip_uint64_t)at, 0, &said) != 0)
+	if (zip_stat_index(z->archive, (zip_uint64_t)at, 0, &declared) != 0)
 		return ST_FORMAT;
-	if (said.size > z->left)
+	if (declared.size > z->left)
 		return table_limit_exceeded(z->usage, z->limit);
 	if ((file = zip_fopen_index(z->archive, (zip_uint64_t)at, 0)) == NULL)
 		return status_of(z);
 	if ((part = malloc(PART_BYTES)) == NULL)
 		st = ST_NO_MEMORY;
 	while (st == ST_OK && (got = zip_fread(file, part, PART_BYTES)) > 0) {
-		if ((uint64_t)got > said.size) {
+		if ((uint64_t)got > declared.size) {
 			st = ST_FORMAT;
 			break;
 		}
-		said.size -= (uint64_t)got;
+		declared.size -= (uint64_t)got;
 		z->left -= (uint64_t)got;
 		st = take(ctx, part, (size_t)got);
 	}
