@@ -9,7 +9,7 @@
 struct usage {
 	uint32_t seats;
 	uint64_t cost;
-	uint32_t held[OUTCOME_CATEGORIES_MAX];
+	uint32_t held[OUTCOME_CATEGORIES_MAX];   /* seats that each category has */
 	uint32_t owed[OUTCOME_CATEGORIES_MAX];   /* min(category minimum, eligible members) */
 };
 

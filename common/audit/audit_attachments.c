@@ -65,7 +65,7 @@ static bool is_evidence(const struct audit *a, struct audit_report *r, const uin
 	const struct election_params *p = election_params(a->election);
 	struct accusation found;
 	struct evidence e;
-	/* accuse_stand: does the state confirm it? */
+	/* accuse_stand checks the evidence against the election's state. */
 	bool holds = evidence_decode(&e, bytes, len) == ST_OK &&
 	             accuse_check(&found, p, &e) == ST_OK && accuse_stand(&e, a->election) == ST_OK &&
 	             r->has_about && party_slot(&found.accused) == party_slot(&r->about);

@@ -112,7 +112,7 @@ static void marshal_quorums(struct marshal *t, uint8_t (**hashes)[HASH256_BYTES]
  * needs the election's state as it was at each transaction. */
 static bool may_cache(const struct reading *r)
 {
-	/* hears_again: also report cached blocks. */
+	/* With hears_again, `each` needs no state; with hears_belenios, it ignores this election. */
 	return r->o->memory != NULL && !manifest_is_belenios(r->a->manifest) &&
 	       (r->o->each == NULL || r->o->hears_belenios || r->o->hears_again);
 }
@@ -164,9 +164,9 @@ void audit_cache_save(struct reading *r)
 	};
 	struct cache *m = &r->memory;
 
-	/* memory: the verification cache. */
+	/* "memory" in these field names means the verification cache. */
 	if (!may_cache(r) || readahead_fresh(r->in) < r->o->memory_least ||
-	    !election_is_lasting(a->election) ||   /* lasting: may be cached */
+	    !election_is_lasting(a->election) ||   /* cannot be serialised */
 	    cache_begin(m, r->o->memory, CACHE_OF_ARCHIVE, a->manifest->election_id) != ST_OK)
 		return;
 	readahead_blocks(r->in, p.hash);

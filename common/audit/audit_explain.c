@@ -23,7 +23,7 @@ const char *audit_cause_name(enum audit_cause cause)
 		return "definition";
 	case CAUSE_CHANGED:
 		return "changed";
-	case CAUSE_FOREIGN:
+	case CAUSE_FOREIGN:   /* a record after the blocks is invalid */
 		return "foreign-record";
 	case CAUSE_OLD:
 		return "older-copy";

@@ -11,7 +11,7 @@
 #include "common/audit/readahead.h"
 
 struct closing {
-	bool said;
+	bool said;   /* the kiosk has sent its close-of-poll report */
 	uint32_t cast;
 	uint32_t tested;
 };
@@ -25,7 +25,7 @@ struct reading {
 	uint8_t (*ids)[BLOCK_ID_BYTES];   /* each block's id, for matching certificates */
 	uint64_t *views;
 	size_t ids_cap;
-	bool constituted;
+	bool constituted;                 /* the trustees' signatures on the manifest were read */
 	uint64_t last_cert_view;
 	enum vote_type last_cert_type;
 	uint64_t certificates;
@@ -33,7 +33,7 @@ struct reading {
 	struct checkpoint head[COSIGNED_HEADS];   /* log heads that nodes cosign; size is 0 until the
 	                                           * chain reaches them */
 	uint32_t last_cosigned;                   /* head << 8 | node of the previous cosignature */
-	struct attachment_order behind;
+	struct attachment_order behind;           /* for the records after the blocks */
 	struct closing *closings;         /* each kiosk's close-of-poll counts (LIMIT_KIOSKS entries) */
 	struct block_header refused;      /* header of the rejected block; used if is_whole */
 	bool is_whole;                    /* the rejected block matches its body and its parent */

@@ -25,12 +25,12 @@ struct bundle {
 	struct tx tx[BUNDLE_BALLOTS];
 	enum status result[BUNDLE_BALLOTS];         /* ST_AGAIN if it was not verified */
 	struct verdict verdict[BUNDLE_BALLOTS];
-	struct choices *read[BUNDLE_BALLOTS];       /* see checker_run_reading in check.h */
-	size_t ballots;
+	struct choices *read[BUNDLE_BALLOTS];       /* decoded ballots (checker_run_reading) */
+	size_t ballots;                             /* the number of transactions, of any type */
 	const struct election_params *params;    /* borrowed until bundle_await or bundle_drop */
 	/* Private to the thread pool. */
 	size_t batch_len, taken, left;
-	struct bundle *after;
+	struct bundle *after;                       /* next in the queue */
 };
 
 struct bundle_pool;

@@ -45,7 +45,7 @@ struct readahead {
 	uint64_t offset;
 	struct hash blocks;              /* running hash of the block headers, which commit to the
 	                                  * bodies */
-	uint64_t new_bytes;
+	uint64_t new_bytes;              /* size of the blocks that were not skipped */
 };
 
 static struct buffer *buffer_at(const struct readahead *a, size_t i)

@@ -25,7 +25,7 @@ static void read_groups(struct result *r)
 		g->index = i;
 		g->tally = &t->groups[i];
 		g->ways = view_make(g->view, r->election, r->sum.live, i);
-		g->may_tell = g->ways > 0 ? g->view[0].is_told :   /* way: unweighted or weighted */
+		g->may_tell = g->ways > 0 ? g->view[0].is_told :   /* is_told: its size may be shown */
 		                            view_shows_size(r->election, r->sum.live, i);
 		g->state = g->tally->called_off ? RESULT_CALLED_OFF :
 		           g->tally->withheld ? RESULT_WITHHELD : RESULT_COMPLETE;

@@ -68,7 +68,7 @@ static bool has_one_quorum(const struct result *r, struct result_locale l)
 struct section {
 	const char *heading, *title_fact;
 	explainer *explain;
-	uint16_t contests;     /* it covers the first so many */
+	uint16_t contests;     /* how many contests it covers, from the first */
 };
 
 static void say_section(const struct result_summary *to, const struct result *r,

@@ -94,7 +94,6 @@ static const char *votes_text(char out[static DIGITS_TEXT], const struct draft *
 	return digits_text(out, t->tag, votes, t->c->view[0].decimals);
 }
 
-/* Joins the options' names: "Ada, Alan and Emmy".  len must be at least 1. */
 static const char *list(char out[static RESULT_TEXT], const struct draft *t,
                         const uint16_t *option, uint16_t len)
 {
@@ -341,8 +340,8 @@ static void say_no_winner(const struct draft *t)
 		say(t, "%s", words_in(t->tag, "Nobody is elected"));
 }
 
-/* A refusal frees a seat, which its decision may give to those who were tied, and a meeting may
- * hold a run-off. The tie is then stated only as a fact about the count. */
+/* A tie is stated in the past tense if it may have been settled outside the count: by a meeting's
+ * run-off, or with the seat of a winner who declined. */
 static void say_tie(const struct draft *t)
 {
 	uint16_t those[LIMIT_OPTIONS], len = 0;

@@ -119,12 +119,13 @@ static void count_withdrawn(struct rounds *r, const struct stv_pile *piles, size
 	}
 }
 
+/* A sort key: highest for the earliest winner, lowest for the first to be eliminated. */
 static unsigned int survival(const struct stv *count, unsigned int option)
 {
 	if (count->elected_in[option] > 0)
 		return 3 * STV_STAGES_MAX - count->elected_in[option];
 	for (unsigned int s = 0; s < count->stages_len; s++)
-		if (count->stage[s].from == option)
+		if (count->stage[s].from == option)   /* eliminated in stage s */
 			return s;
 	return count->stages_len;
 }

@@ -27,7 +27,7 @@ enum stated_count {
 
 struct stated {
 	uint32_t count[STATED_COUNTS];
-	uint64_t things;     /* bit i: the options of contest i are chosen, and not elected */
+	uint64_t things;     /* bit i: contest i is about things, so winners are called "chosen" */
 	bool is_meeting;     /* the meeting may have settled a tie outside this archive */
 	bool is_mailed;      /* codes went by mail, so STATED_UNREACHED is stated even if it is 0 */
 };

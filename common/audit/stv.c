@@ -16,7 +16,7 @@ struct counting {
 	struct stv_pile *piles;
 	size_t piles_len;
 	uint64_t votes[RANKING_OPTIONS_MAX];
-	bool is_continuing[RANKING_OPTIONS_MAX];   /* continuing: neither elected nor eliminated */
+	bool is_continuing[RANKING_OPTIONS_MAX];   /* neither elected nor eliminated */
 	unsigned int continuing, seats;          /* numbers of continuing options and open seats */
 };
 
@@ -52,7 +52,7 @@ static void transfer(struct counting *c, unsigned int from, bool is_surplus)
 
 /* --- ties ------------------------------------------------------------------------------------ */
 
-/* Narrows the set `set` to the options with the most votes (is_most) or the fewest.  Returns how
+/* Narrows `set` to the options with the most votes (is_most) or the fewest.  Returns how
  * many remain. */
 static unsigned int narrow(bool *set, unsigned int options, const uint64_t *votes, bool is_most)
 {
@@ -83,7 +83,7 @@ static void draw_lot(uint8_t out[static HASH256_BYTES], const struct counting *c
 	hash256_final(&h, out);
 }
 
-/* Picks the option with the most or fewest votes from the non-empty set `set`.  Ties are broken
+/* Picks the option with the most or fewest votes from the non-empty `set`.  Ties are broken
  * by earlier stages, latest first, and then by lot (2.7). */
 static unsigned int pick(struct counting *c, bool *set, bool is_most, bool *by_lot)
 {

@@ -32,7 +32,7 @@ struct stv_pile {
 /* The inputs to the hash that breaks a tie between options that are equal in every stage. */
 struct stv_lot {
 	const uint8_t *election_id;  /* 32 bytes */
-	const uint8_t *y;
+	const uint8_t *y;            /* the seed from election_lot_seed */
 	size_t y_len;
 	uint32_t contest;
 };

@@ -83,8 +83,8 @@ enum tie_prospect ties_prospect(const struct result_contest *c, uint16_t option)
 	return wins_after(c, option, result_votes(c, 0, option) + 1) ? TIE_OPEN : TIE_LOSES_ANYWAY;
 }
 
-/* Counts the seats that the tie's options take, of those with has[option] == wanted, if these come
- * first. has is NULL for all of them. */
+/* Returns the most seats that the tied options with has[option] == wanted can win together. If has
+ * is NULL, all tied options count. */
 static uint32_t most_seats(const struct tie *tie, const struct result_contest *c, const bool *has,
                            bool wanted)
 {

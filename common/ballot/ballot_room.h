@@ -19,9 +19,9 @@ struct ballot_intent;
 struct ballot_room {
 	size_t ciphertexts_max;
 	size_t openings_bytes;      /* size of the `openings` buffer */
-	uint8_t *openings;
+	uint8_t *openings;          /* each ciphertext's encryption randomness */
 	uint32_t *selections;
-	struct scalar *slip;
+	struct scalar *slip;        /* the secret key of the ballot's slip */
 	struct schnorr_ahead *signature;   /* precomputed part of the ballot's signature */
 	uint64_t *values;           /* the selections, widened for the prover */
 	struct scalar *secrets;     /* the prover's secret scalars */

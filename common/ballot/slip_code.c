@@ -16,9 +16,9 @@
 #include <string.h>
 
 enum {
-	NUMBER = BALLOT_PREFIX_BYTES,
-	FATE_REST = 32 - NUMBER + 2 + 4 + 32 + SIGN_BYTES,
-	TOP_REST = FATE_REST + 32 + 32,
+	NUMBER = BALLOT_PREFIX_BYTES,   /* the part of the tracker that voters see */
+	FATE_REST = 32 - NUMBER + 2 + 4 + 32 + SIGN_BYTES,   /* the lower half's other bytes */
+	TOP_REST = FATE_REST + 32 + 32,   /* the upper half's */
 	NUMBER_TEXT = BALLOT_TRACKER_TEXT - 1
 };
 

@@ -52,7 +52,7 @@ static const struct filetype AS_TEXT = {
 static const struct {
 	const char *bytes;
 	size_t len;
-	const struct filetype *type;   /* guise: the file's actual type */
+	const struct filetype *type;
 } MAGIC[] = {
 	{ "\x1f\x8b", 2, &PACKED },               /* gzip */
 	{ "BZh", 3, &PACKED },

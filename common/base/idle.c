@@ -7,7 +7,7 @@
 
 #include <stdlib.h>
 
-/* Every process that contacts a partner has the address filter. */
+/* A process that contacts partners can be recognised by its address filter. */
 int idle_interval_ms(int usual_ms, int long_ms)
 {
 	return getenv(IDLE_VARIABLE) != NULL && getenv(ADDRESS_FILTER_VARIABLE) == NULL ? long_ms :

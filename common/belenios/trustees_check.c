@@ -68,7 +68,7 @@ static bool has_equal_certs(const struct bel_trustees *t, const struct group *g,
 	return false;
 }
 
-/* twins: duplicate trustees. */
+/* Refuses two trustees with the same public key or certificate key. */
 enum status bel_twins_check(const struct bel_trustees *t, const struct bel_election *e,
                             size_t *wrong)
 {

@@ -1,5 +1,5 @@
 /*
- * format_number.h: what a format's number implies, where there is no manifest to ask.
+ * format_number.h: feature tests on a format number, for code that has no manifest.
  */
 #ifndef KALPIS_DEFINE_FORMAT_NUMBER_H
 #define KALPIS_DEFINE_FORMAT_NUMBER_H

@@ -15,7 +15,7 @@ enum { FINISH_MINUTES_MAX = 1440, ARCHIVE_DAYS_MAX = 36500, DECIMALS_MAX = 6, EA
 /* The supported consensus engines.  Format 1 always uses the first. */
 static const char *const ENGINES[] = { "kalpis", "cometbft", NULL };
 static const char *const CHANGE_KEYS[] = { "lost", "proxy_given", "proxy_withdrawn", NULL };
-/* The optional limits, in the order of their reasons (protocol-format5.md 4.1). */
+/* The optional limits, in the order of enum card_reason (protocol-format5.md 4.1). */
 static const char *const MORE_CHANGE_KEYS[] = { "added", "paper", "removed", NULL };
 
 enum status load_choice(unsigned int *out, const struct jnode *parent, const char *key,
@@ -72,7 +72,7 @@ enum status load_counting(struct manifest_box *box, struct manifest_contest *c,
 	enum status st;
 
 	c->count = COUNT_WEIGHT;
-	if (manifest_is_first(&box->m))
+	if (manifest_is_first(&box->m))   /* format 1 */
 		return ST_OK;
 	if ((st = load_choice(&which, at, "count", counts)) != ST_OK ||
 	    (st = load_choice(&too_small, at, "too_small", actions)) != ST_OK)
@@ -82,7 +82,7 @@ enum status load_counting(struct manifest_box *box, struct manifest_contest *c,
 	if (c->count != COUNT_HEADS && !box->m.weights_reveal)
 		return jnode_refuse(&count, ST_DEFINITION,
 		                    "this election does not allow weights, so no contest can be weighted");
-	if (c->each_max > EACH_MAX_2)
+	if (c->each_max > EACH_MAX_2)   /* the limit since format 2 */
 		return jnode_refuse(&each_max, ST_LIMIT, "at most %d points are allowed, because more "
 		                    "could reveal who gave them",
 		                    EACH_MAX_2);

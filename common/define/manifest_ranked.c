@@ -90,7 +90,7 @@ enum status name_choices(const struct manifest *m, const struct manifest_contest
 {
 	enum status st = ST_OK;
 
-	if (manifest_is_compared(c))
+	if (manifest_is_compared(c))   /* Schulze or Borda */
 		return name_pairs(m, c);
 	for (uint16_t i = 1; st == ST_OK && i < c->ciphertexts_len; i++) {
 		struct ranking r;

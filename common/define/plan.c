@@ -48,6 +48,7 @@ static bool is_taken(const char *first, size_t size, size_t count, const char *i
 	return false;
 }
 
+/* Gives element `index` of such an array a unique id, from text or else from `letter`. */
 static void make_id(char *first, size_t size, size_t index, const char *text, char letter)
 {
 	char *id = first + index * size, root[LIMIT_ID_BYTES + 1];

@@ -109,7 +109,7 @@ struct plan {
 	uint32_t publish_min;                  /* 0: the default */
 	uint32_t finish_minutes;
 	bool has_finish;                       /* false: finish_minutes has its default */
-	bool rehearsal, has_weights, may_change;
+	bool rehearsal, has_weights, may_change;   /* may_change: voters may vote again */
 	uint32_t weight_decimals;
 	bool closes_automatically;
 	uint32_t late_voters;                  /* places on the roll kept for late voters */

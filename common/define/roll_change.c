@@ -18,7 +18,7 @@
 
 struct merge {
 	const struct roll *old;
-	const uint8_t *struck, *added;
+	const uint8_t *struck, *added;   /* keys to remove; entries to add */
 	size_t struck_left, added_left, key_len;
 	uint8_t *out;
 	size_t out_len;          /* in bytes */

@@ -32,7 +32,7 @@ static void write_cards(const struct roll *r, struct marshal *t)
 	free(all.cards_at);
 }
 
-/* pass: serialise or load. */
+/* Writes the roll *r, or reads a new one into *r, depending on t->is_reading. */
 void roll_pass(struct roll **r, const struct manifest *m, struct marshal *t)
 {
 	struct roll *x = *r;

@@ -61,7 +61,7 @@ enum status desk_approval_write(const struct proposal *p, const struct approval 
 
 /* --- discarding obsolete files --------------------------------------------------------------- */
 
-/* Would the chain accept this transaction, now or once its time has come? */
+/* Would the chain accept this transaction, or refuse it only as too early? */
 static bool is_current_tx(const struct desk *d, const struct usb_file *s)
 {
 	struct verdict verdict;
@@ -161,7 +161,7 @@ static enum status check_chain(struct desk *d, const struct stick_chain *c, bool
 	struct chronicle day = { .cast = 0 };
 	const struct audit_options o = {
 		.fingerprint = d->manifest->election_id, .each = record_tx, .ctx = &day,
-		.hears_again = true,   /* hears_again: also report cached blocks */
+		.hears_again = true,   /* call record_tx for cached blocks too */
 	};
 	struct audit a;
 	enum status st = office_archive_with(&a, c->path, &o, fault);

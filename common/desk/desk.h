@@ -98,7 +98,7 @@ unsigned int desk_trustees_needed(const struct desk *d);
 /* Can the other trustees complete the current step without the current user?  False if the user is
  * not a trustee, or if the step is not one for which a threshold of trustees is enough. */
 bool desk_goes_on_without_me(const struct desk *d);
-/* Must this trustee still confirm their secret share before the polls open? */
+/* Must this trustee still confirm their secret share, or complain, before the polls open? */
 bool desk_awaits_list(const struct desk *d, const struct person *p);
 /* Returns the trustee whose mix step comes next, after those already on the drive; 0 if none. */
 unsigned int desk_mixer(const struct desk *d);

@@ -11,7 +11,7 @@
 #include <string.h>
 
 struct list {
-	uint8_t desk[STICK_DESKS_MAX][USB_FILE_DESK_BYTES];
+	uint8_t desk[STICK_DESKS_MAX][USB_FILE_DESK_BYTES];   /* each election's workflow id */
 	size_t count;
 };
 

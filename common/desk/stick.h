@@ -30,7 +30,7 @@ struct stick_chain {
 	uint8_t election_id[32];
 	uint64_t height;
 	uint64_t size;               /* at equal height, the larger file has more signatures */
-	uint8_t tip[32];
+	uint8_t tip[32];             /* id of the last block */
 };
 
 struct stick_file;
@@ -39,7 +39,7 @@ struct stick_part;
 struct stick {
 	char folder[LIMIT_PATH_BYTES];   /* the folder `kalpis` on the drive */
 	char store[LIMIT_PATH_BYTES];    /* the laptop's copy */
-	uint8_t desk[USB_FILE_DESK_BYTES];
+	uint8_t desk[USB_FILE_DESK_BYTES];   /* the election's workflow id */
 	struct stick_item *items;          /* owned */
 	size_t count;
 	struct stick_chain *chains;      /* owned; sorted by stick_read, highest first */

@@ -417,7 +417,6 @@ enum status talk_secret(struct passphrase *out)
 	return st == ST_AGAIN ? ST_SEAL : st == ST_FORMAT ? ST_AGAIN : st;
 }
 
-/* Clear the screen and the scrollback, which may show secret words. */
 void talk_clear(void)
 {
 	if (has_colours())

@@ -57,7 +57,7 @@ struct usb_file {
 	enum usb_file_kind kind;
 	enum desk_role role;
 	uint8_t number;                         /* the author's number within the role, from 1 */
-	uint8_t desk[USB_FILE_DESK_BYTES];
+	uint8_t desk[USB_FILE_DESK_BYTES];      /* the workflow id */
 	const uint8_t *bytes;                   /* borrowed */
 	size_t len;
 };

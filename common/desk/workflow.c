@@ -65,7 +65,6 @@ static uint64_t medium_of(const char *root)
 	return root[0] != '\0' && stat(root, &info) == 0 ? (uint64_t)info.st_dev : 0;
 }
 
-/* Does this laptop have a copy of any election? */
 static bool has_copy(const struct workflow *m)
 {
 	uint8_t desks[STICK_DESKS_MAX][USB_FILE_DESK_BYTES];
@@ -140,7 +139,6 @@ static enum status refuse_spare_drive(const struct workflow *m, struct fault *fa
 	return ST_DENIED;
 }
 
-/* Handles a drive that holds no election. */
 static enum status begin_without(struct workflow *m, const struct workflow_options *o,
                                  struct fault *fault)
 {
@@ -404,7 +402,7 @@ static void write_readme(const struct desk *d, const struct person *next)
  * wrong secret words or a lost key, must not block the others. */
 static bool passes_drive_on(enum status st)
 {
-	/* ONCE: another tally was decrypted. */
+	/* ST_SEAL: wrong secret words.  ST_ONCE: this key may have decrypted another tally. */
 	return st == ST_OK || st == ST_SEAL || st == ST_ONCE || st == ST_NOT_FOUND;
 }
 

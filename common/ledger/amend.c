@@ -9,7 +9,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* A signature with the byte that names its signer, and the two of registrar and officer. */
+/* The size of a signer's byte plus signature, and of the registrar's and officer's together. */
 enum { SIGNER_BYTES = 1 + TX_SIG_BYTES, BOTH_BYTES = 2 * SIGNER_BYTES };
 
 /* --- signatures ------------------------------------------------------------------------------ */

@@ -54,7 +54,7 @@ struct amend_card {
 };
 
 struct amend_extend {
-	const uint8_t *anchor;
+	const uint8_t *anchor;            /* id of the block of the last phase change */
 	uint32_t closes;                  /* new closing time, in minutes since 1970 */
 	uint32_t members_close;           /* new deadline for members; 0: the field is absent */
 	struct tx_cosigned by;

@@ -51,7 +51,7 @@ static bool approves_jointly(const struct auto_facts *f, enum tx_type type)
 	return f->offer != NULL && approves(f, type);
 }
 
-/* With partners, a trustee approves new mixers only if it could decrypt. */
+/* Is the task part of the count?  With partners, approving new mixers is treated as decrypting. */
 static bool counts(const struct auto_facts *f)
 {
 	return f->task == AUTO_DECRYPT || approves_jointly(f, TX_MIXERS);
@@ -228,6 +228,7 @@ static bool has_invalid_proposal(const struct auto_facts *f)
 	return f->task == AUTO_APPROVE && !f->is_proposal_valid;
 }
 
+/* A "list" is a close-of-poll report.  It is foreign if no server's gateway sent it. */
 static bool is_foreign_list(const struct auto_facts *f)
 {
 	return approves_jointly(f, TX_KIOSK_CLOSING) && f->partners.reporter == 0;
@@ -284,8 +285,8 @@ static bool lacks_cosignature(const struct auto_facts *f)
 	       p->now < p->finish + GRACE || p->now < p->end_seen + COSIGNING_TIME;
 }
 
-/* A copy of the disk that lacks the record of this `end` is then so much older than the first
- * decryption share that restoring it is noticed as an interruption. */
+/* If every server is needed, wait AUTO_GAP_MINUTES after seeing `end`. Any backup from before `end`
+ * is then old enough that restoring it is detected as an interruption. */
 static bool is_in_restore_window(const struct auto_facts *f)
 {
 	return f->offer != NULL && counts(f) && f->m->threshold == f->m->trustees_len &&
@@ -345,7 +346,7 @@ static bool is_unusual_extension(const struct auto_facts *f)
 }
 
 /* Voting began no earlier than `opens`, nor before this trustee signed the manifest.  If every
- * server is needed, home can keep an early cancellation off the chain until it is losing. */
+ * server is needed, home can keep an early cancellation off the chain until it expects to lose. */
 static bool is_late_cancellation(const struct auto_facts *f)
 {
 	const struct auto_partner_facts *p = &f->partners;

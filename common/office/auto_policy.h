@@ -27,7 +27,7 @@ enum auto_clause {
 	AUTO_CANCEL, AUTO_ANNOUNCEMENT, AUTO_LATE_LIST, AUTO_DROPS_BALLOTS, AUTO_MISSING_COSIGNER,
 	AUTO_FEW_ONLINE, AUTO_INTERRUPTION,
 	AUTO_CLAUSES,
-	AUTO_FIRST_QUESTION = AUTO_SMALL_GROUPS   /* this clause and the later ones ask */
+	AUTO_FIRST_QUESTION = AUTO_SMALL_GROUPS   /* from here on, clauses ask the operator */
 };
 
 enum { AUTO_GAP_MINUTES = 5 };    /* the longest pause that is not an interruption */
@@ -69,7 +69,7 @@ struct auto_facts {
 	unsigned int confirmed;       /* trustees who have checked their secret share */
 	unsigned int cosigners;       /* nodes that have cosigned `end` */
 	uint32_t rare_weights;        /* voters whose weight too few others share */
-	uint32_t fewest_online;       /* tally_fewest_beside_papers */
+	uint32_t fewest_online;       /* fewest online ballots in a group with paper ballots */
 	enum tx_type proposal;        /* for AUTO_APPROVE */
 	bool is_proposal_valid;
 
@@ -93,7 +93,7 @@ struct auto_verdict auto_policy_decide(const struct auto_facts *f);
  * that need no approval from the operator. Before there is a tally, the caller doubles it for
  * weights. */
 uint32_t auto_policy_group_min(bool is_meeting);
-/* With partners: the servers that still owe and may have ballots, which an `end` would lose. */
+/* With partners: the servers that may hold undelivered ballots, which an `end` would lose. */
 trustee_set auto_policy_dropped(const struct auto_facts *f);
 /* With partners: the servers whose node has not cosigned `end`. */
 trustee_set auto_policy_silent(const struct auto_facts *f);

@@ -46,7 +46,7 @@ void consent_ballot(const struct consent *c);
  * Returns the size of the smallest group of ballots that is decrypted. If t is NULL, this is the
  * smallest size that the manifest allows. Otherwise a line is emitted for every group of the tally
  * t, and 0 means that no ballot is decrypted. Emits a warning if consent_is_small holds for the
- * size. A few ballots among paper ballots count as a group of their own.
+ * size. The online ballots in a group with paper ballots also count as a group.
  */
 uint32_t consent_groups(const struct consent *c, const struct tally *t);
 

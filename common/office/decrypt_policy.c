@@ -42,7 +42,7 @@ bool decrypt_policy_must_compare(const struct decrypt_view *v)
 enum status decrypt_policy_check(const struct decrypt_view *v)
 {
 	if (v->is_spare_key && !is_cosigned(v))
-		return ST_ONCE;   /* ONCE: another tally was decrypted */
+		return ST_ONCE;   /* the lost key may have decrypted another tally */
 	if (election_manifest(v->election)->day.closes_automatically &&
 	    v->minutes + CLOCK_SLACK_MINUTES < election_finish_time(v->election))
 		return ST_EARLY;

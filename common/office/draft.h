@@ -17,7 +17,7 @@ struct draft_request {
 	const char *contest;         /* ids, as the manifest has them */
 	const char *option;
 	const char *closes;          /* "2026-11-03T21:00+01:00" */
-	const char *members_close;   /* with paper ballots; then a time that is NULL stays as it is */
+	const char *members_close;   /* only with paper ballots; a NULL time is not changed */
 	const char *successor;       /* fingerprint of the replacement election: 64 hex digits */
 	const char *const *texts;    /* "en=...", one for each language */
 	size_t texts_len;
@@ -50,12 +50,12 @@ MUST_USE enum status draft_card(struct proposal *p, uint8_t *tx, size_t cap, str
                                 const uint8_t *old_key, const uint8_t *new_key,
                                 enum card_reason reason, struct fault *fault);
 
-/* One change for draft_cards.  A removed place needs a new key too, although it can never vote. */
+/* One change for draft_cards.  `place` is a roll index.  Even a removal needs a new key. */
 struct draft_place {
 	uint32_t place;
 	uint8_t new_key[ROLL_CARD_BYTES];
 };
-enum { DRAFT_PLACE_BYTES = 9 + 2 * ROLL_CARD_BYTES };   /* tx needs one byte, and this for each */
+enum { DRAFT_PLACE_BYTES = 9 + 2 * ROLL_CARD_BYTES };   /* per change; tx needs one byte more */
 
 /*
  * Drafts 1 to AMEND_CHANGES_MAX changes as one transaction (protocol-format5.md 4.2), and sorts

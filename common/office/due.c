@@ -57,7 +57,7 @@ static void await_enrolment(struct due *out, const struct election *e,
 	out->lacks_machine = now->kiosks == 0;
 	out->act = out->lacks_roll || out->lacks_machine ? DUE_ENROL : DUE_OPEN;
 	out->not_before = election_manifest(e)->day.opens;
-	if (election_awaits_lists(e))
+	if (election_awaits_lists(e))   /* trustees may still confirm their shares, or complain */
 		out->lists = election_left(e) & (trustee_set)~election_confirmed(e);
 	if (out->act == DUE_ENROL)
 		out->need = 0;

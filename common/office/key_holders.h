@@ -29,7 +29,7 @@ bool key_holders_are_partners(const struct manifest *m);
  * out. */
 const char *key_holders_hosts(char out[static KEY_HOLDERS_LIST], const struct manifest *m,
                               unsigned int set);
-/* With partners: writes what home could do despite them.  Returns out. */
+/* With partners: writes how the home server could still cheat.  Returns out. */
 const char *key_holders_home_sentence(char out[static KEY_HOLDERS_TEXT], const struct manifest *m,
                                       const char *language);
 /* With partners: writes which servers cosigned the result.  Returns out. */

@@ -8,7 +8,6 @@
 
 #include <string.h>
 
-/* The arguments of legible_check. */
 struct search {
 	struct legible_gap *gap;
 	const struct manifest *m;

@@ -438,7 +438,7 @@ static void say_unconfirmed(struct ready *r, const struct election *e, trustee_s
 
 	if (names == NULL)
 		return;
-	if (election_awaits_lists(e)) {
+	if (election_awaits_lists(e)) {   /* they can still confirm or complain */
 		say(r, READY_RED, "an invalid key share can only be replaced before `open`, and some "
 		    "trustees have not checked theirs with tally-trustee ceremony: %s", names);
 		in_words(r, "A faulty share of the key can only be replaced before the polls open. These "

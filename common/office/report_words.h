@@ -40,7 +40,7 @@ MUST_USE enum status report_words_decode(struct report_words *out, const void *b
 /*
  * Copies an archive, and appends these texts and attachments unless it has them already.  The chain
  * is not verified.  `reports` is sorted in place.  ST_NOT_FOUND: no report on the chain matches
- * papers[*bad].
+ * reports[*bad].
  */
 MUST_USE enum status report_attach(FILE *in, FILE *out, struct report_words *reports, size_t count,
                                    size_t *bad);

@@ -82,10 +82,10 @@ void pdf_format(struct pdf *p, const struct pdf_type *type, const char *format, 
 	g_free(text);
 }
 
-enum { SIGN_ROOM = 11, SIGN_GAP = 8 };
+enum { SIGN_ROOM = 11, SIGN_GAP = 8 };   /* millimetres above and between signature lines */
 
 struct signing {
-	size_t across;
+	size_t across;   /* signature lines per row */
 	double wide;
 };
 

@@ -64,7 +64,7 @@ bool pdf_has_fonts(const char *text, size_t len)
 	char *copy;
 	enum status st;
 
-	/* Latin letters, quotation marks and dashes (U+2000 to U+203F) need no layout to tell. */
+	/* Latin letters, quotation marks and dashes (U+2000 to U+203F) are assumed to have a font. */
 	while (at < len && ((unsigned char)text[at] < BEYOND_LATIN ||
 	                    (at + 1 < len && memcmp(text + at, "\xe2\x80", 2) == 0)))
 		at++;

@@ -26,11 +26,11 @@ struct pdf {
 	bool is_mirrored;
 	const struct pdf_column *columns;
 	size_t columns_len;
-	const char *table_title;
+	const char *table_title;             /* see pdf_repeat_title */
 	double column_wide[PDF_COLUMNS];
 	const char *tag;                     /* structure tag of the next text, for screen readers */
 	bool in_table;
-	bool has_substitute;                 /* on this page */
+	bool has_substitute;                 /* a character on this page was replaced with "?" */
 	enum status st;
 	char quote[PDF_QUOTE];               /* the text that caused the error in st */
 };

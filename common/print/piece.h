@@ -13,12 +13,12 @@ const char *piece_language(const struct manifest *m);
 /* Draws the election's fingerprint as groups of digits, as six words and as a QR code. */
 void piece_fingerprint(struct pdf *p, const struct manifest *m, const char *language);
 /* piece_digits formats a fingerprint as the hexadecimal text for its QR code. */
-enum { PIECE_DIGITS = 65 };
+enum { PIECE_DIGITS = 65 };   /* buffer size: 64 hex digits and a NUL */
 void piece_digits(char out[static PIECE_DIGITS], const uint8_t fingerprint[static 32]);
 /* Prints "REHEARSAL: this is not an election." if the election is a rehearsal. */
 void piece_rehearsal(struct pdf *p, const struct manifest *m, const char *language);
 /* piece_foot writes the page footer, which identifies the election by its fingerprint. */
-enum { PIECE_FOOT = 160 };
+enum { PIECE_FOOT = 160 };   /* buffer size */
 void piece_foot(char out[static PIECE_FOOT], const struct manifest *m);
 
 #endif

@@ -23,7 +23,7 @@ static void say_verdict(struct pdf *p, const struct result_sheet *s)
 {
 	static const struct pdf_type VERDICT = { .points = 15, .is_bold = true };
 	const double mark = 13, code = 27, wide = pdf_wide(p) - code;
-	char day[WORDS_DATE], digits[PIECE_DIGITS];
+	char day[WORDS_DATE], digits[PIECE_DIGITS];   /* digits: the fingerprint in hex */
 	double x = pdf_left(p), y = pdf_y(p);
 
 	piece_digits(digits, s->m->election_id);

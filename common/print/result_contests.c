@@ -192,7 +192,7 @@ static void caption(struct layout *l, const struct view *v, uint16_t group)
 		(void)fputs(words_in(tag, "Not published: too few ballots to keep them secret."), f);
 	else if (result_caption(figures, l->c, v, l->locale)[0] != '\0')
 		(void)fprintf(f, "%s ", figures);
-	if (v != NULL && v->is_told)
+	if (v != NULL && v->is_told)   /* the number of ballots may be shown */
 		(void)fprintf(f, words_count(tag, "%s ballot", "%s ballots", v->ballots),
 		              digits_text(number, tag, v->ballots, 0));
 	(void)fclose(f);

@@ -1,5 +1,5 @@
 /*
- * result_impl.h: declarations that result.c and result_contests.c share.
+ * result_impl.h: declarations that the result sheet's source files share.
  */
 #ifndef KALPIS_PRINT_RESULT_IMPL_H
 #define KALPIS_PRINT_RESULT_IMPL_H

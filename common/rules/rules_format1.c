@@ -91,7 +91,7 @@ enum status rule_evidence(struct election *e, const struct tx *tx)
 	    (st = evidence_decode(&ev, t.evidence, t.evidence_len)) != ST_OK ||
 	    (st = accuse_name(&a, e->m, &ev)) != ST_OK ||
 	    (st = party_exists(e, &a.accused)) != ST_OK ||
-	    (st = accuse_stand(&ev, e)) != ST_OK ||   /* does the state confirm it? */
+	    (st = accuse_stand(&ev, e)) != ST_OK ||   /* checks the evidence against the state */
 	    (st = index_put(&e->reported, e->journal, a.offence)) != ST_OK)
 		return st;
 	if ((st = count_up(e, &e->reports->of[party_slot(&a.accused)][a.kind],
@@ -141,6 +141,7 @@ enum status rule_incident(struct election *e, const struct tx *tx)
 	return count_up(e, &e->reports->incidents[party_slot(&t.by)], LIMIT_INCIDENTS);
 }
 
+/* Checks that the accused exists, and that the accusation is new and within the quota. */
 enum status accuse_room(const struct accusation *a, const struct election *e)
 {
 	enum status st = party_exists(e, &a->accused);

@@ -89,7 +89,7 @@ enum status rule_roll_change(struct election *e, const struct tx *tx)
 			return st;
 	if ((st = count_units(e, e->now.roll, msg.struck, msg.struck_len, key_len, true)) != ST_OK ||
 	    (st = count_units(e, roll, msg.added, msg.added_len, entry_len, false)) != ST_OK ||
-	    (st = state_spend(e, e->now.roll)) != ST_OK)
+	    (st = state_spend(e, e->now.roll)) != ST_OK)   /* now needed only for a rollback */
 		return st;
 	e->now.roll = roll;
 	e->now.roll_changes++;
@@ -177,7 +177,7 @@ static bool is_in_time(const struct election *e)
 	return end == 0 || e->now.time < end;
 }
 
-/* protocol.md 7.7, 7.13. */
+/* After the finish time, a close-of-poll report must list the ballot (protocol.md 7.7, 7.13). */
 enum status rule_late(const struct election *e, const uint8_t tracker[static 32])
 {
 	if (!manifest_has_finish(e->m) || is_in_time(e))
@@ -192,6 +192,7 @@ bool election_is_closed_to_members(const struct election *e, uint64_t minutes)
 	       minutes >= (uint64_t)e->now.members_close + e->m->day.finish_minutes;
 }
 
+/* Records the block's time if it could have held a ballot, for election_could_hold. */
 void rule_room(struct election *e)
 {
 	if (election_is_closed_to_members(e, e->now.time))
@@ -200,7 +201,7 @@ void rule_room(struct election *e)
 		return;
 	e->now.listed_time = e->now.time;
 	if (is_in_time(e))
-		e->now.room_time = e->now.time;
+		e->now.room_time = e->now.time;   /* any ballot, not only a listed one */
 }
 
 bool election_could_hold(const struct election *e, const uint8_t tracker[static 32],
@@ -212,7 +213,7 @@ bool election_could_hold(const struct election *e, const uint8_t tracker[static 
 	                                                         : e->now.room_time);
 }
 
-/* protocol.md 7.10, 7.13. */
+/* Stores the undelivered ballots that a close-of-poll report lists (protocol.md 7.10, 7.13). */
 enum status rule_waiting(struct election *e, const struct tx_closing *msg,
                          struct state_device *device)
 {
@@ -266,7 +267,7 @@ uint64_t election_may_end(const struct election *e)
 	return 0;
 }
 
-/* protocol.md 7.13, A3. */
+/* `end` must name every kiosk whose report or ballots are missing (protocol.md 7.13, A3). */
 enum status rule_owing(const struct election *e, const struct tx_end *msg)
 {
 	size_t at = 0;
@@ -399,7 +400,7 @@ enum status election_report_number(const struct election *e, const struct report
 	return ST_QUOTA;
 }
 
-/* protocol.md 7.15. */
+/* Applies a report, whose number must be unused (protocol.md 7.15). */
 enum status rule_counted_report(struct election *e, const struct tx *tx)
 {
 	struct amend_report msg;

@@ -69,7 +69,7 @@ static enum status await_layer(struct election *e)
 
 enum status rule_begin_mixing(struct election *e, uint8_t turn, trustee_set members)
 {
-	struct params_mixing *is = &e->now.mixing.is;
+	struct params_mixing *is = &e->now.mixing.is;   /* the part that snapshots copy */
 
 	if (e->now.tally->lists_len == 0)
 		return ST_OK;
@@ -142,7 +142,7 @@ enum status rule_mixed(struct election *e)
 	if (e->now.phase != PHASE_ENDED || e->now.step_over || e->now.tally->lists_len == 0 ||
 	    x->next_len < e->now.tally->lists_len)
 		return ST_OK;
-	x->is.made = x->next;
+	x->is.made = x->next;   /* this step's output is the next one's input */
 	x->is.layers++;
 	e->now.step_over = true;
 	return await_layer(e);

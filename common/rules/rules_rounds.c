@@ -74,7 +74,7 @@ bool rounds_has_complaint(const struct election *e)
 /* protocol.md 6.3 */
 enum status rounds_end_step(struct election *e)
 {
-	bool is_whole = (e->now.members & e->now.excluded) == 0;
+	bool is_whole = (e->now.members & e->now.excluded) == 0;   /* no member was excluded */
 	enum status st = ST_OK;
 
 	if (e->now.phase == PHASE_COMMIT) {

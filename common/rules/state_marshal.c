@@ -19,7 +19,7 @@
 
 enum { BYTES_MAX = 1 << 30 };
 
-bool election_is_lasting(const struct election *e)   /* lasting: may be cached */
+bool election_is_lasting(const struct election *e)   /* can this state be serialised? */
 {
 	return e->now.phase >= PHASE_OPEN && e->now.phase <= PHASE_FINAL &&
 	       !manifest_is_belenios(e->m) && e->blocks_len == 0 && !e->begun;
@@ -210,7 +210,7 @@ static enum status make_rest(struct election *e)
 
 static void marshal_result(struct election *e, struct marshal *t)
 {
-	size_t len = e->now.phase != PHASE_FINAL ? 0 : e->now.tally->told_len;
+	size_t len = e->now.phase != PHASE_FINAL ? 0 : e->now.tally->told_len;   /* published counts */
 
 	e->now.result = marshal_array(t, e->now.result, &len, sizeof(*e->now.result), BYTES_MAX);
 	take_ownership(e, t, e->now.result, free);
@@ -263,7 +263,7 @@ static void marshal_sets(struct election *e, struct marshal *t)
 	for (size_t i = 0; t->st == ST_OK && i < sizeof(sets) / sizeof(sets[0]); i++) {
 		if (t->is_reading)
 			index_free(sets[i]);
-		index_pass(sets[i], t);   /* pass: serialise or load */
+		index_pass(sets[i], t);   /* writes or reads the index */
 	}
 }
 

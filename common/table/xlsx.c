@@ -21,7 +21,7 @@ struct reading {
 	struct xlsx_runs runs;
 	bool has_formula;
 	bool is_text;                /* inside <v> or <t> */
-	unsigned int phonetic;
+	unsigned int phonetic;       /* inside <rPh>, a pronunciation hint that is ignored */
 };
 
 /* Parses a cell reference such as "AB12" into a column (from 0) and a row number. */

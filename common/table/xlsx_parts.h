@@ -62,7 +62,7 @@ struct xlsx {
 	struct xlsx_format format[XLSX_FORMATS_MAX];
 	size_t formats;
 	struct value_display display[XLSX_DISPLAYS_MAX];   /* indexed by cell style */
-	size_t xfs_len;
+	size_t xfs_len;                                    /* the number of cell styles (<xf>) */
 	bool in_cell_xfs;                    /* the parser is inside <cellXfs> */
 	bool in_fonts;                       /* the parser is inside <fonts> */
 	bool is_struck[XLSX_FONTS_MAX];      /* which fonts have strikethrough */

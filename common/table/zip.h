@@ -35,7 +35,6 @@ MUST_USE enum status zip_read(struct zipped *z, const char *name, zip_taker take
 bool zip_has(const struct zipped *z, const char *name);
 void zip_end(struct zipped *z);
 
-/* A member for zip_make. */
 struct zip_member {
 	const char *name;
 	const char *text;

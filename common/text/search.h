@@ -9,7 +9,7 @@
 
 #include "common/text/fold.h"
 
-/* Two texts match if they do so in either form. */
+/* Two texts match if their search keys match in at least one of these forms. */
 enum search_form {
 	SEARCH_SHORT,   /* ü is u, and apostrophes are dropped */
 	SEARCH_LONG,    /* ü is ue, and apostrophes are kept */

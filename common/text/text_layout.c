@@ -71,7 +71,6 @@ static size_t fit(const char *text, size_t len, size_t columns)
 	return pos;
 }
 
-/* Returns the first position at or after `end` that is not a space. */
 static size_t past_spaces(const char *text, size_t len, size_t end)
 {
 	while (end < len && text[end] == ' ')
