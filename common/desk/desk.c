@@ -90,7 +90,8 @@ static bool is_current_signature(const struct desk *d, const struct usb_file *s)
 {
 	const struct signable m = genesis_message(d->manifest);
 
-	return !d->has_chain && s->number <= d->manifest->trustees_len && s->len == TX_SIG_BYTES &&
+	return !d->has_chain && s->number >= 1 && s->number <= d->manifest->trustees_len &&
+	       s->len == TX_SIG_BYTES &&
 	       sign_verify(d->manifest->trustees[s->number - 1].sign_key, s->bytes, &m) == ST_OK;
 }
 

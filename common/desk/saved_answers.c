@@ -74,8 +74,8 @@ static void save(void)
 static const char *const REWORDED[][2] = {
 	{ "Voters can choose names, or put them in order. To let them choose, press Enter. For an "
 	  "order, type order",
-	  "Voters can either choose names or rank them. To let them choose, press Enter. To let them "
-	  "rank, type order" },
+	  "Voters can either choose names or put them in order. To let them choose, press Enter. To "
+	  "let them rank, type order" },
 	{ "To count by next choices, which is usual, press Enter. To compare names, type compare",
 	  "To count by next choices (the usual method), press Enter. To compare candidates in pairs, "
 	  "type compare" },

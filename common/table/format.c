@@ -180,6 +180,8 @@ static void show_whole(struct shown *s, const struct form *f, const struct digit
 	size_t left = d->whole_len;
 	unsigned int places = f->places - f->decimals, shown = 0;
 
+	while (places == 0 && left > 0)   /* a format such as ".00" still shows the integer part */
+		prepend(s, d->whole[--left]);
 	for (size_t i = f->point; i > 0; i--) {
 		char symbol = f->symbol[i - 1];
 

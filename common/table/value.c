@@ -144,7 +144,7 @@ static enum status write_moment(char out[static VALUE_BYTES], enum cell_kind *ki
 	int minutes = minutes_of(d);
 	size_t at = 0;
 
-	for (int i = 0; i < d->point && d->len > 0; i++)
+	for (int i = 0; i < d->point && d->len > 0 && whole <= INT32_MAX; i++)
 		whole = whole * 10 + digit_at(d, i) - '0';
 	if (d->is_negative || whole > 2958465)   /* the last day of 9999 */
 		return ST_RANGE;

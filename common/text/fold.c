@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unicase.h>
 #include <uninorm.h>
@@ -58,6 +59,8 @@ void fold(char out[static FOLD_BYTES], const char *text)
 		len = drop_accents(out, (const char *)room, room_len);
 	else   /* invalid UTF-8, or the result is too long for the buffer */
 		memcpy(out, text, len);
+	if (folded != room)
+		free(folded);
 	out[len] = '\0';
 }
 

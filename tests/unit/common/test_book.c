@@ -236,6 +236,7 @@ static void xlsx_cells_are_read_by_type(void **state)
 static void a_cell_shows_its_number_as_its_format_says(void **state)
 {
 	static const char *const SHOWN[][3] = {
+		{ "12.5", ".00", "12.50" },
 		{ "15", "\"A-\"000", "A-015" }, { "50", "#,##0.00 \"€\"", "50.00 €" },
 		{ "0.05", "0%", "5%" }, { "0.125", "0.0%", "12.5%" },
 		{ "62.5", "[$€-407] 0.00", "€ 62.50" },
