@@ -15,11 +15,11 @@
 #include <stdatomic.h>
 #include <string.h>
 
-enum { SLOTS = 32, WRITTEN = -1, KEY = 32 };
+enum { SLOTS = 32, WRITE_LOCKED = -1, KEY = 32 };
 
 struct slot {
-	atomic_int readers;            /* number of readers, or WRITTEN */
-	atomic_uint_least64_t name;    /* the key's first bytes, for lookups; 0: empty */
+	atomic_int readers;            /* number of readers, or WRITE_LOCKED */
+	atomic_uint_least64_t prefix;  /* the key's first bytes, for lookups; 0: empty */
 	atomic_bool is_used;           /* used since eviction last looked at it */
 	uint8_t key[KEY];
 	bool has_table;
@@ -29,54 +29,54 @@ struct slot {
 static struct slot slots[SLOTS];
 static atomic_uint next;
 
-static bool enter(struct slot *p)
+static bool try_read_lock(struct slot *p)
 {
 	int readers = atomic_load(&p->readers);
 
-	while (readers != WRITTEN)
+	while (readers != WRITE_LOCKED)
 		if (atomic_compare_exchange_weak(&p->readers, &readers, readers + 1))
 			return true;
 	return false;
 }
 
-static void leave(struct slot *p)
+static void read_unlock(struct slot *p)
 {
 	(void)atomic_fetch_sub(&p->readers, 1);
 }
 
-static bool enter_alone(struct slot *p)
+static bool try_write_lock(struct slot *p)
 {
 	int nobody = 0;
 
-	return atomic_compare_exchange_strong(&p->readers, &nobody, WRITTEN);
+	return atomic_compare_exchange_strong(&p->readers, &nobody, WRITE_LOCKED);
 }
 
-static void leave_alone(struct slot *p)
+static void write_unlock(struct slot *p)
 {
 	atomic_store(&p->readers, 0);
 }
 
-static uint64_t name_of(const uint8_t key[static KEY])
+static uint64_t prefix_of(const uint8_t key[static KEY])
 {
-	uint64_t name;
+	uint64_t prefix;
 
-	memcpy(&name, key, sizeof(name));
-	return name;
+	memcpy(&prefix, key, sizeof(prefix));
+	return prefix;
 }
 
 /* Finds the key's entry and enters it as a reader; NULL if that fails. */
 static struct slot *find(const uint8_t key[static KEY])
 {
-	const uint64_t name = name_of(key);
+	const uint64_t prefix = prefix_of(key);
 
 	for (size_t i = 0; i < SLOTS; i++) {
 		struct slot *p = &slots[i];
 
-		if (atomic_load_explicit(&p->name, memory_order_relaxed) != name || !enter(p))
+		if (atomic_load_explicit(&p->prefix, memory_order_relaxed) != prefix || !try_read_lock(p))
 			continue;
 		if (mem_is_equal(p->key, key, KEY))
 			return p;
-		leave(p);
+		read_unlock(p);
 	}
 	return NULL;
 }
@@ -92,7 +92,7 @@ bool sign_fast_sum(struct fast_point *out, const uint8_t key[static KEY],
 	is_found = p->has_table && fast_edwards_sum(out, s, h, &p->table);
 	if (!atomic_load_explicit(&p->is_used, memory_order_relaxed))
 		atomic_store_explicit(&p->is_used, true, memory_order_relaxed);
-	leave(p);
+	read_unlock(p);
 	return is_found;
 }
 
@@ -125,12 +125,12 @@ bool sign_fast_verify(const uint8_t *const keys[], const uint8_t *const sigs[], 
 
 /* Second-chance eviction: returns an entry that was not used recently, locked for writing; or
  * NULL. */
-static struct slot *find_room(void)
+static struct slot *evict(void)
 {
 	for (size_t tries = 0; tries < (size_t)2 * SLOTS; tries++) {
 		struct slot *p = &slots[atomic_fetch_add(&next, 1) % SLOTS];
 
-		if (!atomic_exchange(&p->is_used, false) && enter_alone(p))
+		if (!atomic_exchange(&p->is_used, false) && try_write_lock(p))
 			return p;
 	}
 	return NULL;
@@ -139,13 +139,13 @@ static struct slot *find_room(void)
 /* A key gets its table only when it is seen again, because most keys sign once. */
 static void make_table(struct slot *p, const uint8_t key[static KEY])
 {
-	if (!enter_alone(p))
+	if (!try_write_lock(p))
 		return;
 	if (!p->has_table && mem_is_equal(p->key, key, KEY)) {
 		p->has_table = fast_edwards_make(&p->table, key);
 		atomic_store_explicit(&p->is_used, true, memory_order_relaxed);
 	}
-	leave_alone(p);
+	write_unlock(p);
 }
 
 void sign_fast_note(const uint8_t key[static KEY])
@@ -155,13 +155,13 @@ void sign_fast_note(const uint8_t key[static KEY])
 	if (fast_base() == NULL)
 		return;
 	if ((p = find(key)) != NULL) {
-		leave(p);
+		read_unlock(p);
 		make_table(p, key);
-	} else if ((p = find_room()) != NULL) {
+	} else if ((p = evict()) != NULL) {
 		memcpy(p->key, key, KEY);
 		p->has_table = false;
-		atomic_store_explicit(&p->name, name_of(key), memory_order_relaxed);
-		leave_alone(p);
+		atomic_store_explicit(&p->prefix, prefix_of(key), memory_order_relaxed);
+		write_unlock(p);
 	}
 }
 

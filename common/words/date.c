@@ -35,13 +35,13 @@ const char *words_date(char out[static WORDS_DATE], const char *language, uint32
 
 const char *words_local_date(char out[static WORDS_DATE], const char *language, uint32_t minutes)
 {
-	int64_t here = (int64_t)minutes + clock_ahead_here(minutes);
+	int64_t local = (int64_t)minutes + clock_ahead_here(minutes);
 
-	return words_date(out, language, here < 0 ? 0 : (uint32_t)here);
+	return words_date(out, language, local < 0 ? 0 : (uint32_t)local);
 }
 
 /* Returns the city of a zone such as "America/Sao_Paulo", or NULL if it names none. */
-static const char *city_of(char room[static WORDS_DATE], const char *language, const char *zone)
+static const char *city_of(char buffer[static WORDS_DATE], const char *language, const char *zone)
 {
 	/* Cities that have accents, or other names in other languages. */
 	static const char *const CITIES[] = {
@@ -54,21 +54,21 @@ static const char *city_of(char room[static WORDS_DATE], const char *language, c
 	if (strchr(zone, '/') == NULL || strpbrk(zone, ",:") != NULL || zone[0] == '/' ||
 	    strncmp(zone, "Etc/", 4) == 0)
 		return NULL;
-	(void)snprintf(room, WORDS_DATE, "%s", strrchr(zone, '/') + 1);
-	for (char *at = room; (at = strchr(at, '_')) != NULL;)
+	(void)snprintf(buffer, WORDS_DATE, "%s", strrchr(zone, '/') + 1);
+	for (char *at = buffer; (at = strchr(at, '_')) != NULL;)
 		*at = ' ';
 	for (const char *const *city = CITIES; *city != NULL; city++)
-		if (fold_is_same(*city, room))
+		if (fold_is_same(*city, buffer))
 			return words_in(language, *city);
-	return room;
+	return buffer;
 }
 
 static void name_zone(char out[static 2 * WORDS_DATE], const char *language, int ahead)
 {
-	enum { BYTES = 2 * WORDS_DATE, LAST_ON_EARTH = -12 * 60 };
-	char offset[32] = "UTC", room[WORDS_DATE];
+	enum { BYTES = 2 * WORDS_DATE, ANYWHERE_ON_EARTH = -12 * 60 };
+	char offset[32] = "UTC", buffer[WORDS_DATE];
 	const char *zone = getenv("TZ"), *sign = ahead < 0 ? "−" : "+";
-	const char *city = zone == NULL ? NULL : city_of(room, language, zone);
+	const char *city = zone == NULL ? NULL : city_of(buffer, language, zone);
 
 	if (ahead % 60 != 0)
 		(void)snprintf(offset, sizeof(offset), "UTC%s%d:%02d", sign, abs(ahead) / 60,
@@ -81,7 +81,7 @@ static void name_zone(char out[static 2 * WORDS_DATE], const char *language, int
 	else if (city != NULL)
 		/* Translators: a time zone, by its city and its offset: "Berlin time, UTC+1". */
 		(void)snprintf(out, BYTES, words_in(language, "%s time, %s"), city, offset);
-	else if (ahead == LAST_ON_EARTH)
+	else if (ahead == ANYWHERE_ON_EARTH)
 		(void)snprintf(out, BYTES, words_in(language, "anywhere on Earth, %s"), offset);
 	else
 		(void)snprintf(out, BYTES, "%s", offset);
@@ -94,13 +94,13 @@ const char *words_moment_here(char out[static WORDS_MOMENT], const char *languag
 		WORDS("Tuesday"), WORDS("Wednesday"),
 	};
 	const int ahead = clock_ahead_here(minutes);
-	const uint32_t here = (int64_t)minutes + ahead < 0 ? 0 : (uint32_t)((int64_t)minutes + ahead);
+	const uint32_t local = (int64_t)minutes + ahead < 0 ? 0 : (uint32_t)((int64_t)minutes + ahead);
 	char date[WORDS_DATE], zone[2 * WORDS_DATE];
 
 	name_zone(zone, language, ahead);
 	/* Translators: weekday, date, hour, minute, time zone. */
 	(void)snprintf(out, WORDS_MOMENT, words_in(language, "%s %s, %02u:%02u (%s)"),
-	               words_in(language, DAYS[here / (24 * 60) % 7]), words_date(date, language, here),
-	               here / 60 % 24, here % 60, zone);
+	               words_in(language, DAYS[local / (24 * 60) % 7]),
+	               words_date(date, language, local), local / 60 % 24, local % 60, zone);
 	return out;
 }

@@ -17,7 +17,7 @@
 
 enum { LANGUAGES_MAX = 64, TAG_BYTES = 16, FOLDERS_UP = 6, CATALOGUE_BYTES_MAX = 16 << 20 };
 
-static const char BELOW[] = "share/kalpis/C/LC_MESSAGES", SUFFIX[] = ".mo";
+static const char SUBFOLDER[] = "share/kalpis/C/LC_MESSAGES", SUFFIX[] = ".mo";
 
 /* English comes first and has no catalogue. */
 static struct language {
@@ -45,7 +45,7 @@ static enum status find_folder(char out[static LIMIT_PATH_BYTES])
 		if (slash == NULL)
 			break;
 		*slash = '\0';
-		if (snprintf(out, LIMIT_PATH_BYTES, "%s/%s", at, BELOW) >= LIMIT_PATH_BYTES)
+		if (snprintf(out, LIMIT_PATH_BYTES, "%s/%s", at, SUBFOLDER) >= LIMIT_PATH_BYTES)
 			return ST_LIMIT;
 		if (file_is_folder(out))
 			return ST_OK;

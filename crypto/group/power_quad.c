@@ -2,7 +2,7 @@
  * power_quad.c: the multi-exponentiations of power.h, with four multiplications in parallel
  * (quad.h).  Several results are computed in lockstep, to keep the four lanes busy.
  *
- * Invariant: the number in a struct part is read only if is_there is set.  Otherwise the part is an
+ * Invariant: the number in a struct part is read only if is_set is set.  Otherwise the part is an
  * empty product, which is 1.
  */
 #include "crypto/group/power_impl.h"
@@ -20,16 +20,16 @@ enum {
 /* A running product. */
 struct part {
 	struct quad_number *n;
-	bool is_there;
+	bool is_set;
 };
 
-static void times(struct quad *q, struct part *p, const struct quad_number *a)
+static void mul_by(struct quad *q, struct part *p, const struct quad_number *a)
 {
-	if (p->is_there)
+	if (p->is_set)
 		quad_mul(q, p->n, p->n, a);
 	else
 		quad_copy(q, p->n, a);
-	p->is_there = true;
+	p->is_set = true;
 }
 
 /* --- tables --------------------------------------------------------------------------------- */
@@ -72,7 +72,7 @@ struct job {
 	struct part running, sum;
 };
 
-struct room {
+struct scratch {
 	struct quad_number power[KEPT][POWER_BASES_MAX];
 	struct quad_number bucket[BUCKETS];
 	struct quad_number running[JOBS_MAX], sum[JOBS_MAX];
@@ -81,7 +81,7 @@ struct room {
 	size_t window;
 };
 
-static void job_add(struct room *r, const uint64_t *words, size_t base)
+static void job_add(struct scratch *r, const uint64_t *words, size_t base)
 {
 	size_t buckets = (size_t)1 << (r->window - 1);
 
@@ -94,7 +94,7 @@ static void job_add(struct room *r, const uint64_t *words, size_t base)
 }
 
 /* If an odd digit starts at bit pos, multiplies base^(2^pos) into that digit's bucket. */
-static void gather(struct quad *q, struct room *r, struct job *j, size_t bits, size_t pos)
+static void gather(struct quad *q, struct scratch *r, struct job *j, size_t bits, size_t pos)
 {
 	uint32_t digit = 0;
 	struct part p;
@@ -104,12 +104,12 @@ static void gather(struct quad *q, struct room *r, struct job *j, size_t bits, s
 	for (size_t i = 1; i < r->window; i++)
 		digit |= power_bit(j->words, bits, pos + i) << (i - 1);
 	p = (struct part){&j->bucket[digit], (j->used >> digit & 1) != 0};
-	times(q, &p, &r->power[pos % KEPT][j->base]);
+	mul_by(q, &p, &r->power[pos % KEPT][j->base]);
 	j->used |= (uint32_t)1 << digit;
 	j->next = pos + r->window;
 }
 
-static void chains_run(struct quad *q, struct room *r, size_t bases_len, size_t bits)
+static void chains_run(struct quad *q, struct scratch *r, size_t bases_len, size_t bits)
 {
 	for (size_t pos = 0; pos < bits; pos += KEPT) {
 		for (size_t i = pos == 0 ? 1 : 0; i < KEPT; i++) {
@@ -125,22 +125,22 @@ static void chains_run(struct quad *q, struct room *r, size_t bases_len, size_t 
 }
 
 /* Computes bucket[0] * bucket[1]^3 * bucket[2]^5 * ..., with two running products. */
-static void buckets_add(struct quad *q, struct room *r)
+static void buckets_add(struct quad *q, struct scratch *r)
 {
 	for (size_t i = (size_t)1 << (r->window - 1); i-- > 0;) {
 		for (struct job *j = r->job; j < r->job + r->jobs; j++)
 			if (j->used >> i & 1)
-				times(q, &j->running, &j->bucket[i]);
+				mul_by(q, &j->running, &j->bucket[i]);
 		for (struct job *j = r->job; i > 0 && j < r->job + r->jobs; j++)
-			if (j->running.is_there)
-				times(q, &j->sum, j->running.n);
+			if (j->running.is_set)
+				mul_by(q, &j->sum, j->running.n);
 	}
 	for (struct job *j = r->job; j < r->job + r->jobs; j++)
-		if (j->sum.is_there)
+		if (j->sum.is_set)
 			quad_mul(q, j->sum.n, j->sum.n, j->sum.n);
 	for (struct job *j = r->job; j < r->job + r->jobs; j++)
-		if (j->running.is_there)
-			times(q, &j->sum, j->running.n);
+		if (j->running.is_set)
+			mul_by(q, &j->sum, j->running.n);
 }
 
 /* --- results --------------------------------------------------------------------------------- */
@@ -160,7 +160,7 @@ static void column_add(struct quad *q, const struct group *g, struct part *parts
 		entry = power_comb_index(g, &c, &sums[i].by[t], b, r);
 		table = (const struct quad_number *)(const void *)sums[i].table[t]->storage;
 		if (entry > 0)
-			times(q, &parts[i], &table[b * POWER_BLOCK_LEN + entry - 1]);
+			mul_by(q, &parts[i], &table[b * POWER_BLOCK_LEN + entry - 1]);
 	}
 }
 
@@ -171,7 +171,7 @@ static void tables_add(struct quad *q, const struct group *g, struct part *parts
 
 	for (size_t r = c.block_len; r-- > 0;) {
 		for (size_t i = 0; i < len; i++)
-			if (parts[i].is_there)
+			if (parts[i].is_set)
 				quad_mul(q, parts[i].n, parts[i].n, parts[i].n);
 		for (size_t t = 0; t < POWER_TABLES_MAX; t++)
 			for (size_t b = 0; b < c.blocks; b++)
@@ -185,19 +185,19 @@ static void write_all(struct quad *q, struct element *const out[], struct part *
 	struct quad_number *from[JOBS_MAX];
 
 	for (size_t i = 0; i < len; i++) {
-		if (!parts[i].is_there)
-			times(q, &parts[i], &q->prime->one);
+		if (!parts[i].is_set)
+			mul_by(q, &parts[i], &q->prime->one);
 		from[i] = parts[i].n;
 	}
 	quad_write(q, out, from, len);
 }
 
-static bool is_chained(const struct group *g, const struct power_base *b)
+static bool needs_order_test(const struct group *g, const struct power_base *b)
 {
 	return b->ask_member && !g->modp->is_safe_prime;
 }
 
-static void jobs_make(const struct group *g, struct room *r, const struct power_base *bases,
+static void jobs_make(const struct group *g, struct scratch *r, const struct power_base *bases,
                       size_t bases_len, const struct power_sum *sums, size_t sums_len)
 {
 	r->jobs = 0;
@@ -206,12 +206,12 @@ static void jobs_make(const struct group *g, struct room *r, const struct power_
 		if (sums[i / 2].base[i % 2] != POWER_NO_BASE)
 			job_add(r, power_words(sums[i / 2].k), sums[i / 2].base[i % 2]);
 	for (size_t b = 0; b < bases_len; b++)
-		if (is_chained(g, &bases[b]))
+		if (needs_order_test(g, &bases[b]))
 			job_add(r, g->modp->q, b);
 }
 
 /* Sets is_member for each base.  `jobs` holds base^q, where q is the subgroup's order, for each
- * base for which is_chained is true.  That power is 1 exactly for members of the subgroup. */
+ * base for which needs_order_test is true.  That power is 1 exactly for members of the subgroup. */
 static void set_membership(struct quad *q, const struct group *g, struct power_base *bases,
                            size_t bases_len, struct job *jobs)
 {
@@ -220,14 +220,14 @@ static void set_membership(struct quad *q, const struct group *g, struct power_b
 	size_t len = 0;
 
 	for (size_t b = 0; b < bases_len; b++)
-		if (is_chained(g, &bases[b])) {
+		if (needs_order_test(g, &bases[b])) {
 			parts[len] = jobs[len].sum;
 			out[len] = &order[len];
 			len++;
 		}
 	write_all(q, out, parts, len);
 	for (size_t b = bases_len; b-- > 0;) {
-		if (is_chained(g, &bases[b]))
+		if (needs_order_test(g, &bases[b]))
 			bases[b].is_member = group_is_identity(g, &order[--len]);
 		else
 			bases[b].is_member = !bases[b].ask_member ||
@@ -242,7 +242,7 @@ void power_quad_sums(const struct quad_prime *prime, const struct group *g,
 	struct quad_number fixed[POWER_SUMS_MAX];
 	struct part parts[POWER_SUMS_MAX];
 	struct element *out[POWER_SUMS_MAX];
-	struct room r;
+	struct scratch r;
 	struct job *job = r.job;
 	struct quad q;
 
@@ -260,8 +260,8 @@ void power_quad_sums(const struct quad_prime *prime, const struct group *g,
 	for (size_t i = 0; i < 2 * sums_len; i++) {
 		if (sums[i / 2].base[i % 2] == POWER_NO_BASE)
 			continue;
-		if (job->sum.is_there)
-			times(&q, &parts[i / 2], job->sum.n);
+		if (job->sum.is_set)
+			mul_by(&q, &parts[i / 2], job->sum.n);
 		job++;
 	}
 	write_all(&q, out, parts, sums_len);

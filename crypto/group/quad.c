@@ -176,7 +176,7 @@ static void splat_of(struct quad_splat *out, const mp_limb_t a[MODP_LIMBS])
 }
 
 /* Computes (k p + 1) / 2^(50 cleared), with k chosen limb by limb so that the division is exact. */
-static void make_above(struct quad_splat *out, const struct modp *m, int cleared)
+static void make_quotient(struct quad_splat *out, const struct modp *m, int cleared)
 {
 	mp_limb_t x[WORDS] = {1};
 
@@ -201,8 +201,8 @@ static void make_prime(struct quad_prime *prime, const struct modp *m)
 	quad_constants(&prime->constants);
 	splat_of(&prime->p, m->p);
 	prime->p_inv = (double)(p_inv >= half ? p_inv - 2 * half : p_inv);
-	make_above(&prime->above_four, m, QUAD_LANES);
-	make_above(&prime->above_one, m, 1);
+	make_quotient(&prime->above_four, m, QUAD_LANES);
+	make_quotient(&prime->above_one, m, 1);
 	memcpy(x, m->one, sizeof(x));
 	limbs_of(prime->out_of.limb, x);
 	for (int i = 1; i <= 4; i++) {
@@ -239,24 +239,24 @@ static bool agrees(const struct quad_prime *prime, const struct group *g)
 }
 
 static struct quad_prime primes[2];
-static bool is_offered;
+static bool is_usable;
 
 void quad_init(void)
 {
 	const struct group *const groups[] = {group_belenios2048(), group_rfc3526_2048()};
 
-	is_offered = quad_is_supported();
-	for (size_t i = 0; is_offered && i < sizeof(groups) / sizeof(groups[0]); i++) {
+	is_usable = quad_is_supported();
+	for (size_t i = 0; is_usable && i < sizeof(groups) / sizeof(groups[0]); i++) {
 		make_prime(&primes[i], groups[i]->modp);
-		is_offered = agrees(&primes[i], groups[i]);
+		is_usable = agrees(&primes[i], groups[i]);
 	}
 }
 
 const struct quad_prime *quad_prime_of(const struct group *g)
 {
-	const struct fast_backend *way = fast_chosen();
+	const struct fast_backend *backend = fast_chosen();
 
-	if (!is_offered || way == NULL || way == &fast_portable)
+	if (!is_usable || backend == NULL || backend == &fast_portable)
 		return NULL;
 	for (size_t i = 0; i < sizeof(primes) / sizeof(primes[0]); i++)
 		if (g->modp == primes[i].modp)

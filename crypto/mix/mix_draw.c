@@ -42,7 +42,7 @@ void mix_draw(struct scalar *out, const struct mix_draw *from, const char *what,
 }
 
 /* k modulo n.  The bias is below 2^-240. */
-static size_t rest(const struct group *g, const struct scalar *k, size_t n)
+static size_t scalar_mod(const struct group *g, const struct scalar *k, size_t n)
 {
 	uint8_t bytes[MIX_PART_BYTES];
 	size_t v = 0;
@@ -66,7 +66,7 @@ void mix_order(const struct group *g, uint16_t *order, const struct mix_draw *fr
 		size_t at;
 
 		mix_draw(&k, from, "place", i);
-		at = rest(g, &k, i);
+		at = scalar_mod(g, &k, i);
 		order[i - 1] = order[at];
 		order[at] = last;
 	}

@@ -26,7 +26,7 @@ struct secrets {
 	struct mix_draw late;
 	struct scalar strip;                 /* lambda_j x_j */
 	struct scalar mask[MIX_ANSWERS];
-	struct scalar known[MIX_ANSWERS];    /* the witnesses of the head's responses */
+	struct scalar witness[MIX_ANSWERS];  /* the witnesses of the head's responses */
 	struct scalar chain_g, chain_h;      /* the last link is chain_g * g + chain_h * h */
 	struct scalar r, c, chain, w, w_chain, u, k;
 	struct element part;
@@ -68,8 +68,8 @@ size_t mix_room_bytes(const struct group *g)
 	return verify > prove ? verify : prove;
 }
 
-static void plus(const struct group *g, struct scalar *to, const struct scalar *a,
-                 const struct scalar *b)
+static void mul_add(const struct group *g, struct scalar *to, const struct scalar *a,
+                    const struct scalar *b)
 {
 	struct scalar product;
 
@@ -190,17 +190,17 @@ static void add_link(struct prover *v, size_t i, struct element out[2])
 	mix_draw(&own->w, &own->late, "w", i);
 	mix_draw(&own->w_chain, &own->late, "w^", i);
 	own->u = v->u[own->order[i]];
-	group_scalar_add(g, &own->known[0], &own->known[0], &own->c);
-	plus(g, &own->known[2], &own->c, &own->u);
+	group_scalar_add(g, &own->witness[0], &own->witness[0], &own->c);
+	mul_add(g, &own->witness[2], &own->c, &own->u);
 	for (size_t k = 0; k < v->s->width; k++) {
 		mix_draw(&own->r, &own->early, "r", i * v->s->width + k);
 		group_scalar_mul(g, &own->r, &own->r, &v->z[k]);
-		plus(g, &own->known[3], &own->r, &own->u);
+		mul_add(g, &own->witness[3], &own->r, &own->u);
 	}
-	plus(g, &own->w_chain, &own->w, &own->chain_g);
+	mul_add(g, &own->w_chain, &own->w, &own->chain_g);
 	group_scalar_mul(g, &own->k, &own->w, &own->chain_h);
 	combine(v, &out[1], &own->w_chain, &own->k);
-	plus(g, &own->chain, &own->u, &own->chain_g);
+	mul_add(g, &own->chain, &own->u, &own->chain_g);
 	own->chain_g = own->chain;
 	group_scalar_mul(g, &own->chain_h, &own->u, &own->chain_h);
 	combine(v, &out[0], &own->chain_g, &own->chain_h);
@@ -304,9 +304,9 @@ static enum status make_head(struct prover *v)
 /* --- responses -------------------------------------------------------------------------------- */
 
 static void answer(struct prover *v, uint8_t *out, struct scalar *mask, const struct scalar *x,
-                   const struct scalar *known)
+                   const struct scalar *witness)
 {
-	plus(v->g, mask, x, known);
+	mul_add(v->g, mask, x, witness);
 	group_scalar_encode(v->g, out, mask);
 }
 
@@ -318,7 +318,7 @@ static void make_answers(struct prover *v)
 
 	mix_challenge(v->s, &x, v->d, v->layer);
 	for (size_t i = 0; i < MIX_ANSWERS; i++)
-		answer(v, head + (MIX_ELEMENTS + i) * MIX_PART_BYTES, &own->mask[i], &x, &own->known[i]);
+		answer(v, head + (MIX_ELEMENTS + i) * MIX_PART_BYTES, &own->mask[i], &x, &own->witness[i]);
 	for (size_t i = 0; i < v->s->len; i++) {
 		mix_draw(&own->chain, &own->late, "chain", i);
 		mix_draw(&own->w, &own->late, "w", i);
@@ -362,13 +362,13 @@ static enum status begin(struct prover *v, const struct scalar *x)
 		mix_weight(v->g, &v->u[i], v->d, i + 1);
 	for (size_t i = 0; i < MIX_ANSWERS; i++) {
 		mix_draw(&own->mask[i], &own->late, "mask", i);
-		group_scalar_zero(v->g, &own->known[i]);
+		group_scalar_zero(v->g, &own->witness[i]);
 	}
 	for (size_t i = 0; i < MIX_ELEMENTS; i++)
 		group_identity(v->g, &own->t[i]);
 	group_scalar_zero(v->g, &own->chain_g);
 	group_scalar_u64(v->g, &own->chain_h, 1);
-	own->known[4] = *x;
+	own->witness[4] = *x;
 	return ST_OK;
 }
 
@@ -388,7 +388,7 @@ static enum status make(struct prover *v, const struct scalar *x)
 			return st;
 		report_steps(v->s, rows_from(v, i) * v->s->width);
 	}
-	v->own->known[1] = v->own->chain_g;
+	v->own->witness[1] = v->own->chain_g;
 	if ((st = make_head(v)) == ST_OK)
 		make_answers(v);
 	return st;

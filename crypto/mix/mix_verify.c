@@ -50,8 +50,8 @@ struct check {
 };
 
 /* to += a b, or to -= a b */
-static void plus(const struct group *g, struct scalar *to, const struct scalar *a,
-                 const struct scalar *b)
+static void mul_add(const struct group *g, struct scalar *to, const struct scalar *a,
+                    const struct scalar *b)
 {
 	struct scalar product;
 
@@ -59,8 +59,8 @@ static void plus(const struct group *g, struct scalar *to, const struct scalar *
 	group_scalar_add_var(g, to, to, &product);
 }
 
-static void minus(const struct group *g, struct scalar *to, const struct scalar *a,
-                  const struct scalar *b)
+static void mul_sub(const struct group *g, struct scalar *to, const struct scalar *a,
+                    const struct scalar *b)
 {
 	struct scalar product;
 
@@ -123,7 +123,7 @@ static enum status add_number(struct check *c, struct scalar *of_beta, size_t i,
 	if (number >= c->s->bound)
 		return ST_RANGE;
 	group_scalar_u64(g, &value, number);
-	minus(g, &c->of_g, weight, &value);
+	mul_sub(g, &c->of_g, weight, &value);
 	group_scalar_add_var(g, of_beta, of_beta, weight);
 	return ST_OK;
 }
@@ -138,9 +138,9 @@ static void fold_row(const struct check *c, struct scalar *k, const struct scala
 	group_scalar_mul_var(g, &k[IN_ALPHA], &c->for_alpha, u);
 	group_scalar_mul_var(g, &k[IN_BETA], &c->x_weight[4], u);
 	group_scalar_zero(g, &k[ALPHA]);
-	minus(g, &k[ALPHA], &c->weight[3], s_u);
+	mul_sub(g, &k[ALPHA], &c->weight[3], s_u);
 	group_scalar_zero(g, &k[BETA]);
-	minus(g, &k[BETA], &c->weight[4], s_u);
+	mul_sub(g, &k[BETA], &c->weight[4], s_u);
 	for (size_t at = CIPHERTEXT_TERMS; at < (size_t)CIPHERTEXT_TERMS * c->s->width; at++)
 		group_scalar_mul_var(g, &k[at], &k[at % CIPHERTEXT_TERMS], &c->z[at / CIPHERTEXT_TERMS]);
 }
@@ -161,15 +161,15 @@ static enum status add_row(struct check *c, size_t i, const struct element *row,
 	group_scalar_mul_var(g, &c->product, &c->product, &u);
 	fold_row(c, k + ROW_TERMS, &u, &s_u);
 	k[C] = c->x_weight[0];
-	plus(g, &k[C], &c->x_weight[2], &u);
+	mul_add(g, &k[C], &c->x_weight[2], &u);
 	group_scalar_neg_var(g, &k[F], &c->x_weight[0]);
-	minus(g, &k[F], &c->weight[2], &s_u);
+	mul_sub(g, &k[F], &c->weight[2], &s_u);
 	k[T] = weight[0];
 	k[CHAIN] = c->of_chain;
-	plus(g, &k[CHAIN], &weight[0], &c->x);
+	mul_add(g, &k[CHAIN], &weight[0], &c->x);
 	group_scalar_zero(g, &c->of_chain);
-	minus(g, &c->of_chain, &weight[0], &s_u);
-	minus(g, &c->of_g, &weight[0], &s_chain);
+	mul_sub(g, &c->of_chain, &weight[0], &s_u);
+	mul_sub(g, &c->of_g, &weight[0], &s_chain);
 	for (size_t j = 0; c->p->is_last && j < s->width; j++)
 		if ((st = add_number(c, &k[ROW_TERMS + CIPHERTEXT_TERMS * j + BETA], i * s->width + j,
 		                     &weight[1 + j])) != ST_OK)
@@ -234,7 +234,7 @@ static enum status begin(struct check *c, struct element t[MIX_ELEMENTS])
 		group_scalar_mul_var(g, &c->x_weight[i], &c->x, &c->weight[i]);
 	group_scalar_mul_var(g, &s5_lambda, &c->answer[4], &c->p->lambda);
 	c->for_alpha = c->x_weight[3];
-	minus(g, &c->for_alpha, &c->weight[4], &s5_lambda);
+	mul_sub(g, &c->for_alpha, &c->weight[4], &s5_lambda);
 	group_scalar_u64(g, &c->product, 1);
 	group_scalar_zero(g, &c->of_g);
 	c->of_chain = c->x_weight[1];       /* the last link's factor in equation (2) */
@@ -250,14 +250,14 @@ static void finish(struct check *c, const struct element t[MIX_ELEMENTS])
 	struct element points[HEAD_TERMS] = { c->s->bases[0] };
 	struct scalar k[HEAD_TERMS] = { c->of_chain };
 
-	minus(g, &k[0], &c->x_weight[1], &c->product);
+	mul_sub(g, &k[0], &c->x_weight[1], &c->product);
 	group_generator(g, &points[1]);
 	k[1] = c->of_g;
-	minus(g, &k[1], &w[0], &s[0]);
-	minus(g, &k[1], &w[1], &s[1]);
-	minus(g, &k[1], &w[2], &s[2]);
-	plus(g, &k[1], &w[3], &s[3]);
-	minus(g, &k[1], &w[5], &s[4]);
+	mul_sub(g, &k[1], &w[0], &s[0]);
+	mul_sub(g, &k[1], &w[1], &s[1]);
+	mul_sub(g, &k[1], &w[2], &s[2]);
+	mul_add(g, &k[1], &w[3], &s[3]);
+	mul_sub(g, &k[1], &w[5], &s[4]);
 	points[2] = c->p->after;
 	group_scalar_mul_var(g, &k[2], &w[4], &s[3]);
 	points[3] = *c->p->part;

@@ -123,7 +123,7 @@ static enum MHD_Result send_file(struct peer *c, int folder, const char *name,
 static enum MHD_Result send_site(const struct front *f, struct peer *c, const char *site,
                                  const char *path)
 {
-	static const struct peers_header SHARED = { "Access-Control-Allow-Origin", "*" };
+	static const struct peers_header ANY_ORIGIN = { "Access-Control-Allow-Origin", "*" };
 	const size_t len = strspn(path + 1, NAME_LETTERS);
 	const char *rest = path + 1 + len;
 	char location[NAME_BYTES];
@@ -131,9 +131,9 @@ static enum MHD_Result send_site(const struct front *f, struct peer *c, const ch
 
 	/* Trustees' pages, partners and a meeting's phones poll the next paths, from any origin. */
 	if (strcmp(path, "/state") == 0 || strcmp(path, "/peer") == 0)
-		return send_file(c, open_folder(f, site, ".", 1), path, SHARED);
+		return send_file(c, open_folder(f, site, ".", 1), path, ANY_ORIGIN);
 	if (strcmp(path, "/meeting") == 0)
-		return send_file(c, open_folder(f, site, "status", strlen("status")), path, SHARED);
+		return send_file(c, open_folder(f, site, "status", strlen("status")), path, ANY_ORIGIN);
 	if (len > 0 && len < NAME_BYTES - 2 && rest[0] == '\0') {
 		(void)snprintf(location, sizeof(location), "%s/", path);
 		return redirect(c, location);

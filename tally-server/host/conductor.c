@@ -23,7 +23,7 @@
 #include <sys/wait.h>
 
 /* Nodes cosign a block shortly after it is final, so the chain is exported again for a while. */
-enum { IDLE_AFTER_MS = 30000, IDLE_ASK_MIN = 3 };
+enum { IDLE_AFTER_MS = 30000, IDLE_POLL_MINUTES = 3 };
 enum { COSIGN_WAIT_MS = 20000, COSIGN_EXPORT_MS = 2000 };
 /* A hall waits for every program that a meeting starts, so a new export is not checked again. */
 enum { MEETING_FRESH_MS = 20 };
@@ -246,7 +246,7 @@ enum status conductor_read_chain(struct conductor *c, struct fault *fault)
 	    clock_mono_ms() < c->exported_ms + MEETING_FRESH_MS)
 		return ST_OK;
 	if (conductor_is_idle(c) && wal_ns == c->asked_wal_ns &&
-	    clock_unix_min() - c->asked_min < IDLE_ASK_MIN)
+	    clock_unix_min() - c->asked_min < IDLE_POLL_MINUTES)
 		return ST_OK;   /* asking starts a process */
 	nodes_status(&c->dir.work, "height", height);
 	if (height[0] == '\0' ||

@@ -127,7 +127,7 @@ const struct fast_secret *fast_secret(void);
 const void *fast_base(void);
 /* Records the selected backend, its batch operations and its table for the generator; each may be
  * NULL.  Only fast_trial.c should call it. */
-void fast_choose(const struct fast_backend *backend, const struct fast_secret *by,
+void fast_choose(const struct fast_backend *backend, const struct fast_secret *ops,
                  const void *table);
 /* fast_init selects the fastest backend whose results agree with libdecaf's. fast_try_backend
  * selects the given one if its results agree. */
@@ -136,12 +136,12 @@ bool fast_try_backend(const struct fast_backend *backend);
 
 /*
  * An addition chain for a^((p - 5) / 8).  The exponent is 2^252 - 3: 250 one bits, then 01.  Each
- * step squares the running value `squares` times, and then multiplies it by a or, with is_by_run,
+ * step squares the running value `squares` times, and then multiplies it by a or, with uses_kept,
  * by the last value that was kept.
  */
 struct fast_step {
 	uint8_t squares;
-	bool is_by_run;
+	bool uses_kept;
 	bool is_kept;          /* keep this step's result for later steps */
 };
 

@@ -9,11 +9,11 @@ static const struct fast_backend *chosen;
 static const struct fast_secret *secret;
 static const void *base;
 
-void fast_choose(const struct fast_backend *backend, const struct fast_secret *by,
+void fast_choose(const struct fast_backend *backend, const struct fast_secret *ops,
                  const void *table)
 {
 	chosen = backend;
-	secret = by;
+	secret = ops;
 	base = table;
 }
 

@@ -143,21 +143,21 @@ static LANES_CODE void add_digits(struct four_points *sum, const struct comb *co
 }
 
 /* Rotates the lanes: lane k gets lane k + 2 if by_two, and lane k + 1 otherwise. */
-static LANES_INLINE void move(struct lanes *out, const struct lanes *a, bool by_two)
+static LANES_INLINE void rotate(struct lanes *out, const struct lanes *a, bool by_two)
 {
 	for (size_t l = 0; l < 5; l++)
 		out->limb[l] = by_two ? _mm256_permute4x64_pd(a->limb[l], 0x4e) :
 		                        _mm256_permute4x64_pd(a->limb[l], 0x39);
 }
 
-static LANES_INLINE void add_moved(struct four_points *p, bool by_two)
+static LANES_INLINE void add_rotated(struct four_points *p, bool by_two)
 {
 	struct four_points q;
 
-	move(&q.x, &p->x, by_two);
-	move(&q.y, &p->y, by_two);
-	move(&q.z, &p->z, by_two);
-	move(&q.t, &p->t, by_two);
+	rotate(&q.x, &p->x, by_two);
+	rotate(&q.y, &p->y, by_two);
+	rotate(&q.z, &p->z, by_two);
+	rotate(&q.t, &p->t, by_two);
 	four_add(p, &q);
 }
 
@@ -173,8 +173,8 @@ LANES_CODE void fast_comb_mul_avx2(struct fast_point *out, const void *table, co
 	for (size_t i = 0; i < 4; i++)
 		four_double(&sum);
 	add_digits(&sum, table, digits, 0);
-	add_moved(&sum, true);
-	add_moved(&sum, false);
+	add_rotated(&sum, true);
+	add_rotated(&sum, false);
 	lanes_store(four, &sum.x);
 	out->x.n = four[0];
 	lanes_store(four, &sum.y);

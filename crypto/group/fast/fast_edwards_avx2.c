@@ -29,7 +29,7 @@ static struct fast_edwards generator;
 
 /* --- tables and multiplication ---------------------------------------------------------------- */
 
-static LANES_CODE void take(struct four_points *out, const struct fast_point a[LANES])
+static LANES_CODE void load_points(struct four_points *out, const struct fast_point a[LANES])
 {
 	const struct fast_number x[LANES] = { a[0].x.n, a[1].x.n, a[2].x.n, a[3].x.n };
 	const struct fast_number y[LANES] = { a[0].y.n, a[1].y.n, a[2].y.n, a[3].y.n };
@@ -60,7 +60,7 @@ LANES_CODE bool fast_edwards_make(struct fast_edwards *out, const uint8_t bytes[
 			for (size_t i = 0; i < BITS; i++)
 				fast_point_dbl(&at, &at);
 		}
-		take(&p, first);
+		load_points(&p, first);
 		edwards_row(&one, &p);
 		four_identities(&p);
 		for (size_t m = 0; m < MULTIPLES; m++) {
@@ -137,10 +137,10 @@ static const uint8_t KEY[BYTES] = {
 	0x3d, 0x40, 0x17, 0xc3, 0xe8, 0x43, 0x89, 0x5a, 0x92, 0xb7, 0x0a, 0xa7, 0x4d, 0x1b, 0x7e, 0xbc,
 	0x9c, 0x98, 0x2c, 0xcf, 0x2e, 0xc4, 0x96, 0x8c, 0xc0, 0xcd, 0x55, 0xf1, 0x2a, 0xf4, 0x66, 0x0c
 };
-static const uint64_t MORE[4] = { 0xea90b55d244dcb3f, 0xf48bff1cd733b9c7, 0xfa969a15decc702d,
-	                          0x0e4351211223aad9 };
-static const uint64_t LESS[4] = { 0x7a1722881d7c3178, 0x526cebab809420e2, 0x9c7a1796a36103af,
-	                          0x0d1500f261ff10b4 };
+static const uint64_t TEST_S[4] = { 0xea90b55d244dcb3f, 0xf48bff1cd733b9c7, 0xfa969a15decc702d,
+	                            0x0e4351211223aad9 };
+static const uint64_t TEST_H[4] = { 0x7a1722881d7c3178, 0x526cebab809420e2, 0x9c7a1796a36103af,
+	                            0x0d1500f261ff10b4 };
 
 bool fast_edwards_init(void)
 {
@@ -148,7 +148,7 @@ bool fast_edwards_init(void)
 	struct fast_point sum;
 
 	if (!fast_edwards_make(&generator, GENERATOR) ||
-	    !fast_edwards_sum(&sum, MORE, LESS, &generator))
+	    !fast_edwards_sum(&sum, TEST_S, TEST_H, &generator))
 		return false;
 	fast_edwards_write(key, &sum, 1);
 	return mem_is_equal(key[0], KEY, BYTES);

@@ -26,7 +26,7 @@ static WORDS_CODE inline void eight_power(struct eight *a)
 	struct eight run = *a, kept = *a;
 
 	for (size_t i = 0; i < FAST_STEPS_LEN; i++) {
-		eight_step(&run, FAST_STEPS[i].squares, FAST_STEPS[i].is_by_run ? &kept : a);
+		eight_step(&run, FAST_STEPS[i].squares, FAST_STEPS[i].uses_kept ? &kept : a);
 		if (FAST_STEPS[i].is_kept)
 			kept = run;
 	}

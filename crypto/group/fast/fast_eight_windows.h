@@ -19,7 +19,7 @@ struct eight_picks {
 
 /* The number of buckets per window, for the digits 0..2^(bits - 1).  Bucket 0 is written but never
  * read. */
-static inline size_t eight_room(const struct fast_windows *w)
+static inline size_t eight_bucket_count(const struct fast_windows *w)
 {
 	return ((size_t)1 << (w->bits - 1)) + 1;
 }
@@ -69,7 +69,7 @@ static inline void eight_pick_half(struct eight_picks *out, const struct fast_wi
 		size_t size = (size_t)(digit < 0 ? -digit : digit);
 
 		out->is_negative |= (uint8_t)((digit < 0) << k);
-		out->bucket[k] = &buckets[k * eight_room(w) + size];
+		out->bucket[k] = &buckets[k * eight_bucket_count(w) + size];
 		__builtin_prefetch(&out->bucket[k]->limb[0]);
 		__builtin_prefetch(&out->bucket[k]->limb[2]);
 		__builtin_prefetch(&out->bucket[k]->limb[4]);
@@ -100,7 +100,7 @@ static WORDS_CODE inline void eight_fill(const struct fast_windows *w, size_t fi
 	struct eight_row *const buckets = w->buckets;
 	struct eight_picks picks[EIGHT_AHEAD];
 
-	for (size_t b = 0; b < EIGHT * eight_room(w); b++)
+	for (size_t b = 0; b < EIGHT * eight_bucket_count(w); b++)
 		buckets[b] = zero;
 	for (size_t i = 0; i < EIGHT_AHEAD; i++)
 		eight_pick_buckets(&picks[i], w, first, i);
@@ -119,18 +119,18 @@ static WORDS_CODE inline void eight_fill(const struct fast_windows *w, size_t fi
 static WORDS_CODE void eight_windows(struct fast_point sums[FAST_WINDOWS],
                                      const struct fast_windows *w, size_t first)
 {
-	const size_t room = eight_room(w);
+	const size_t count = eight_bucket_count(w);
 	struct eight_row *const buckets = w->buckets;
 	struct eight_points running, next, sum;
 
 	eight_fill(w, first);
 	eight_identities(&running);
 	eight_identities(&sum);
-	for (size_t b = room - 1; b > 0; b--) {
+	for (size_t b = count - 1; b > 0; b--) {
 		struct eight_row *from[EIGHT];
 
 		for (size_t k = 0; k < EIGHT; k++)
-			from[k] = &buckets[k * room + b];
+			from[k] = &buckets[k * count + b];
 		eight_load_points(&next, from);
 		eight_add_points(&running, &next);
 		eight_add_points(&sum, &running);

@@ -35,7 +35,7 @@ LANES_CODE void fast_power_avx2(struct chains *a)
 	struct chains run = *a, kept = *a;
 
 	for (size_t i = 0; i < FAST_STEPS_LEN; i++) {
-		step(&run, FAST_STEPS[i].squares, FAST_STEPS[i].is_by_run ? &kept : a);
+		step(&run, FAST_STEPS[i].squares, FAST_STEPS[i].uses_kept ? &kept : a);
 		if (FAST_STEPS[i].is_kept)
 			kept = run;
 	}

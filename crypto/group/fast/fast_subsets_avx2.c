@@ -138,7 +138,7 @@ struct buckets {
 
 _Static_assert(sizeof(struct buckets) == sizeof(double[FAST_SUBSETS_DOUBLES]), "they have room");
 
-static LANES_INLINE void same_limbs(struct lanes *out, const double limb[5])
+static LANES_INLINE void broadcast(struct lanes *out, const double limb[5])
 {
 	out->limb[0] = _mm256_broadcast_sd(&limb[0]);
 	out->limb[1] = _mm256_broadcast_sd(&limb[1]);
@@ -162,9 +162,9 @@ static LANES_CODE void fill(struct buckets *b, const struct fast_edwards_niels *
 		struct four_niels niels;
 		struct four_points p;
 
-		same_limbs(&niels.minus, points[i].limb[0]);
-		same_limbs(&niels.plus, points[i].limb[1]);
-		same_limbs(&niels.t, points[i].limb[2]);
+		broadcast(&niels.minus, points[i].limb[0]);
+		broadcast(&niels.plus, points[i].limb[1]);
+		broadcast(&niels.t, points[i].limb[2]);
 		four_load(&p, to);
 		four_add_niels(&p, &niels);
 		four_store(to, &p);
@@ -199,7 +199,7 @@ static LANES_CODE void take_bit(struct four_points *sum, struct buckets *b, size
 /* --- sums ------------------------------------------------------------------------------------- */
 
 /* Are all four points in the prime-order subgroup?  It multiplies them by the group order. */
-static LANES_CODE bool are_prime(const struct four_points *p)
+static LANES_CODE bool are_in_subgroup(const struct four_points *p)
 {
 	static const uint64_t ORDER[4] = { 0x5812631a5cf5d3ed, 0x14def9dea2f79cd6, 0,
 		                               (uint64_t)1 << 60 };
@@ -233,7 +233,7 @@ LANES_CODE bool fast_edwards_sum_many(struct fast_point *out,
 		fill(b, points, weights, len, first - LANES);
 		for (size_t bit = BITS; bit-- > 0;) {
 			take_bit(&of_bit, b, bit);
-			if (!are_prime(&of_bit))
+			if (!are_in_subgroup(&of_bit))
 				return false;
 			edwards_row(&row, &of_bit);
 			four_double(&sum);

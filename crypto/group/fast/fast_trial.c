@@ -25,10 +25,10 @@ bool group_arithmetic_is_sound(void)
 enum { POINTS = FAST_LANES, BYTES = 32 };
 
 struct trial {
-	struct element right[POINTS];      /* 1..8 times the generator, computed by libdecaf */
+	struct element want[POINTS];       /* 1..8 times the generator, computed by libdecaf */
 	uint8_t bytes[POINTS][BYTES];
 	struct element read[POINTS];
-	struct element sorted[4];          /* expected sums by bit: 1 + 2 + 4 + 8 = 15, and 3 + 5 + 6 +
+	struct element by_bit[4];          /* expected sums by bit: 1 + 2 + 4 + 8 = 15, and 3 + 5 + 6 +
 	                                    * 7 = 21 */
 };
 
@@ -45,7 +45,7 @@ static bool test_decode(struct trial *t, const struct group *g)
 	if (group_decode_many_var(g, out, in, POINTS) != ST_OK)
 		return false;
 	for (size_t i = 0; i < POINTS; i++) {
-		if (!g->is_equal(g, &t->read[i], &t->right[i]))
+		if (!g->is_equal(g, &t->read[i], &t->want[i]))
 			return false;
 		memcpy(corrupt, t->bytes[i], BYTES);
 		corrupt[0] ^= 1;               /* an odd value is never a valid encoding */
@@ -57,15 +57,15 @@ static bool test_decode(struct trial *t, const struct group *g)
 
 static bool test_add(const struct trial *t, const struct group *g)
 {
-	struct element ours = t->read[0], theirs = t->right[0];
+	struct element ours = t->read[0], theirs = t->want[0];
 
 	for (size_t i = 0; i < POINTS; i++) {
 		g->add_var(g, &ours, &ours, &t->read[i]);
 		g->dbl_var(g, &ours, &ours);
-		g->sub_var(g, &ours, &ours, &t->right[POINTS - 1 - i]);
-		g->add(g, &theirs, &theirs, &t->right[i]);
+		g->sub_var(g, &ours, &ours, &t->want[POINTS - 1 - i]);
+		g->add(g, &theirs, &theirs, &t->want[i]);
 		g->add(g, &theirs, &theirs, &theirs);
-		g->sub(g, &theirs, &theirs, &t->right[POINTS - 1 - i]);
+		g->sub(g, &theirs, &theirs, &t->want[POINTS - 1 - i]);
 		if (!g->is_equal(g, &ours, &theirs))
 			return false;
 	}
@@ -77,7 +77,7 @@ static bool test_add(const struct trial *t, const struct group *g)
 static bool test_sum(const struct trial *t, const struct group *g,
                      const struct fast_backend *backend)
 {
-	static const size_t ROOMS[] = { 24576, 8192 };
+	static const size_t SIZES[] = { 24576, 8192 };
 	_Alignas(64) unsigned char work[24576];
 	struct scalar k[POINTS], all, place;
 	struct element ours, theirs;
@@ -92,11 +92,11 @@ static bool test_sum(const struct trial *t, const struct group *g,
 		g->scalar_add(g, &all, &all, &place);
 	}
 	g->mul_base(g, &theirs, &all);
-	for (size_t i = 0; i < sizeof(ROOMS) / sizeof(ROOMS[0]); i++)
+	for (size_t i = 0; i < sizeof(SIZES) / sizeof(SIZES[0]); i++)
 		if (!fast_sum(backend, (struct fast_point *)(void *)&ours,
 		              (const uint64_t *)(const void *)k, sizeof(k[0]) / sizeof(uint64_t),
 		              (const struct fast_point *)(const void *)t->read, POINTS, work,
-		              ROOMS[i]) ||
+		              SIZES[i]) ||
 		    !g->is_equal(g, &ours, &theirs))
 			return false;
 	return true;
@@ -107,17 +107,17 @@ static bool test_secret_ops(const struct trial *t, const struct group *g,
                             const struct fast_secret *backend)
 {
 	static const uint8_t BITS[POINTS] = { 1, 1, 0, 1, 0, 0, 0, 1 };
-	const struct fast_point *right = (const struct fast_point *)(const void *)t->right;
+	const struct fast_point *want = (const struct fast_point *)(const void *)t->want;
 	const struct fast_point *read = (const struct fast_point *)(const void *)t->read;
 	uint8_t bytes[POINTS][BYTES];
 	struct element sums[4];
 
 	if (backend == NULL)
 		return true;
-	backend->write_all(bytes[0], right, POINTS);
-	backend->sum_by_bit((struct fast_point *)(void *)sums, right, read, BITS, POINTS);
+	backend->write_all(bytes[0], want, POINTS);
+	backend->sum_by_bit((struct fast_point *)(void *)sums, want, read, BITS, POINTS);
 	for (size_t i = 0; i < 4; i++)
-		if (!g->is_equal(g, &sums[i], &t->sorted[i]))
+		if (!g->is_equal(g, &sums[i], &t->by_bit[i]))
 			return false;
 	return mem_is_equal(bytes, t->bytes, sizeof(bytes));
 }
@@ -128,16 +128,16 @@ static bool agrees(const struct fast_backend *backend)
 	struct trial t;
 	bool is_good;
 
-	g->generator(g, &t.right[0]);
+	g->generator(g, &t.want[0]);
 	for (size_t i = 0; i < POINTS; i++) {
 		if (i > 0)
-			g->add(g, &t.right[i], &t.right[i - 1], &t.right[0]);
-		g->encode(g, t.bytes[i], &t.right[i]);
+			g->add(g, &t.want[i], &t.want[i - 1], &t.want[0]);
+		g->encode(g, t.bytes[i], &t.want[i]);
 	}
-	g->add(g, &t.sorted[0], &t.right[7], &t.right[6]);
-	g->add(g, &t.sorted[1], &t.sorted[0], &t.right[5]);
-	t.sorted[2] = t.sorted[0];
-	t.sorted[3] = t.sorted[1];
+	g->add(g, &t.by_bit[0], &t.want[7], &t.want[6]);
+	g->add(g, &t.by_bit[1], &t.by_bit[0], &t.want[5]);
+	t.by_bit[2] = t.by_bit[0];
+	t.by_bit[3] = t.by_bit[1];
 	fast_choose(backend, NULL, NULL);
 	is_good = test_decode(&t, g) && test_add(&t, g) && test_sum(&t, g, backend) &&
 	          test_secret_ops(&t, g, fast_secret_of(backend));
@@ -146,7 +146,7 @@ static bool agrees(const struct fast_backend *backend)
 }
 
 /* Builds the generator's table, and tests it with powers of 2^64 - 1 as scalars. */
-static bool makes_base(const struct fast_backend *backend)
+static bool test_comb(const struct fast_backend *backend)
 {
 	const struct group *g = group_ristretto255();
 	struct element ours, theirs;
@@ -175,7 +175,7 @@ bool fast_try_backend(const struct fast_backend *backend)
 		return false;
 	fast_choose(NULL, NULL, NULL);
 	if (!agrees(backend) ||
-	    (backend->comb_make != NULL && !(makes_base(backend) && fast_edwards_init()))) {
+	    (backend->comb_make != NULL && !(test_comb(backend) && fast_edwards_init()))) {
 		is_sound = false;
 		return false;
 	}

@@ -78,19 +78,19 @@ struct cutter {
 	size_t first;
 	__m256i place;        /* the digit's bit offset */
 	__m256i mask;         /* covers a digit and the bit below it */
-	__m256i room;         /* index of the lane's first bucket */
+	__m256i stride;       /* index of the lane's first bucket */
 	__m128i bits;
 };
 
 static LANES_CODE struct cutter cutter_of(const struct fast_windows *w, size_t first)
 {
-	const long long bits = (long long)w->bits, room = (1LL << (bits - 1)) + 1;
+	const long long bits = (long long)w->bits, stride = (1LL << (bits - 1)) + 1;
 
 	return (struct cutter){
 		.w = w, .buckets = w->buckets, .first = first,
 		.place = _mm256_set_epi64x(3 * bits, 2 * bits, bits, 0),
 		.mask = lanes_all(((uint64_t)2 << bits) - 1),
-		.room = _mm256_set_epi64x(3 * room, 2 * room, room, 0),
+		.stride = _mm256_set_epi64x(3 * stride, 2 * stride, stride, 0),
 		.bits = _mm_cvtsi64_si128(bits),
 	};
 }
@@ -112,7 +112,7 @@ static LANES_INLINE void pick(struct picks *out, const struct cutter *c, size_t 
 	digit = _mm256_sub_epi64(_mm256_srli_epi64(_mm256_add_epi64(v, lanes_all(1)), 1), top);
 	negative = _mm256_cmpgt_epi64(_mm256_setzero_si256(), digit);
 	digit = _mm256_sub_epi64(_mm256_xor_si256(digit, negative), negative);
-	_mm256_storeu_si256((__m256i *)(void *)at, _mm256_add_epi64(digit, c->room));
+	_mm256_storeu_si256((__m256i *)(void *)at, _mm256_add_epi64(digit, c->stride));
 	out->is_negative = negative;
 	for (size_t k = 0; k < LANES; k++) {
 		out->bucket[k] = &c->buckets[at[k]];
@@ -124,12 +124,12 @@ static LANES_INLINE void pick(struct picks *out, const struct cutter *c, size_t 
 
 static LANES_CODE void fill(const struct fast_windows *w, size_t first, struct four_row *buckets)
 {
-	const size_t room = ((size_t)1 << (w->bits - 1)) + 1;
+	const size_t stride = ((size_t)1 << (w->bits - 1)) + 1;
 	const struct cutter cutter = cutter_of(w, first);
 	struct picks picks[AHEAD];
 
-	memset(buckets, 0, LANES * room * sizeof(*buckets));
-	for (size_t b = 0; b < LANES * room; b++)
+	memset(buckets, 0, LANES * stride * sizeof(*buckets));
+	for (size_t b = 0; b < LANES * stride; b++)
 		buckets[b].limb[0][1] = buckets[b].limb[0][2] = 1;   /* y = z = 1 */
 	for (size_t i = 0; i < AHEAD; i++)
 		pick(&picks[i], &cutter, i);

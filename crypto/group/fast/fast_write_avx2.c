@@ -72,7 +72,7 @@ static LANES_CODE void begin(struct lanes *num, struct lanes *den, struct lanes 
 static LANES_CODE void encode(struct lanes *s, const struct points *p)
 {
 	struct lanes num, den, root, a, b, t, magic, other, one;
-	__m256d is_turned, is_negative;
+	__m256d is_rotated, is_negative;
 
 	begin(&num, &den, &root, p);
 	lanes_splat(&magic, &FAST_MAGIC);
@@ -88,14 +88,14 @@ static LANES_CODE void encode(struct lanes *s, const struct points *p)
 	lanes_mul(&t, &t, &p->t);
 	lanes_mul(&t, &t, &p->t);
 	lanes_mul_small(&t, &t, FAST_D + 1);
-	is_turned = lanes_are_odd(&t);
-	lanes_pick(&t, &a, &b, is_turned);
-	lanes_pick(&b, &b, &a, is_turned);
-	lanes_pick(&other, &p->y, &other, is_turned);
+	is_rotated = lanes_are_odd(&t);
+	lanes_pick(&t, &a, &b, is_rotated);
+	lanes_pick(&b, &b, &a, is_rotated);
+	lanes_pick(&other, &p->y, &other, is_rotated);
 	lanes_mul(&a, &t, &magic);
 	lanes_mul(&a, &a, &p->t);
 	is_negative = lanes_are_odd(&a);
-	negate_if(&t, _mm256_xor_pd(is_turned, is_negative));
+	negate_if(&t, _mm256_xor_pd(is_rotated, is_negative));
 	lanes_mul(&t, &t, &p->z);
 	lanes_splat(&one, &FAST_ONE);
 	lanes_add(&t, &t, &one);

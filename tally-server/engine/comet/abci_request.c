@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-enum part { PART_TEXT, PART_HEIGHT, PART_TIME, PART_TX, PART_TXS, PART_PROPOSER, PART_ROOM,
+enum part { PART_TEXT, PART_HEIGHT, PART_TIME, PART_TX, PART_TXS, PART_PROPOSER, PART_MAX_BYTES,
             PART_RECHECK, PART_VALIDATOR };
 
 /* The fields that we read from each request, numbered as in proto/tendermint/abci/types.proto. */
@@ -24,7 +24,7 @@ static const struct known {
 	{ ABCI_QUERY, 2, PART_TEXT },
 	{ ABCI_CHECK_TX, 1, PART_TX },
 	{ ABCI_CHECK_TX, 2, PART_RECHECK },
-	{ ABCI_PREPARE_PROPOSAL, 1, PART_ROOM },
+	{ ABCI_PREPARE_PROPOSAL, 1, PART_MAX_BYTES },
 	{ ABCI_PREPARE_PROPOSAL, 2, PART_TXS },
 	{ ABCI_PREPARE_PROPOSAL, 5, PART_HEIGHT },
 	{ ABCI_PREPARE_PROPOSAL, 6, PART_TIME },
@@ -138,7 +138,7 @@ static enum status read_part(struct abci_request *out, enum part part, const str
 		return read_tx(out, f);
 	case PART_PROPOSER:
 		return read_text(f, &out->proposer);
-	case PART_ROOM:
+	case PART_MAX_BYTES:
 		return abci_field_i64(f, &out->max_tx_bytes);
 	case PART_RECHECK:
 		return read_recheck(f, &out->is_recheck);

@@ -136,7 +136,7 @@ static void prepare(struct comet *c, const struct socket_call *call)
 /* --- validating and finalising ---------------------------------------------------------------- */
 
 /* Store the block and hold the request open, because validation may finish later. */
-static enum status keep(struct comet *c, const struct socket_call *call, struct comet_block *b)
+static enum status hold(struct comet *c, const struct socket_call *call, struct comet_block *b)
 {
 	const uint8_t *body = NULL;
 	enum status st = read_block(c, b, &body, &call->request);
@@ -150,7 +150,7 @@ static enum status keep(struct comet *c, const struct socket_call *call, struct 
 	return st;
 }
 
-static void say_refused(const struct comet_block *b, enum status why)
+static void log_refused(const struct comet_block *b, enum status why)
 {
 	struct log_line line;
 
@@ -185,11 +185,11 @@ static void process(struct comet *c, const struct socket_call *call)
 	if (is_ahead(c, &call->request)) {
 		r.accept = false;
 	} else if (!r.accept) {
-		if ((st = keep(c, call, &b)) == ST_OK &&
+		if ((st = hold(c, call, &b)) == ST_OK &&
 		    b.header.time_min == time_of(comet_top(c, id), &call->request))
 			return;   /* answered by check_held */
 		c->held.is_open = false;
-		say_refused(&b, st == ST_OK ? ST_TIME : st);
+		log_refused(&b, st == ST_OK ? ST_TIME : st);
 	}
 	answer(c, call->from, &r);
 }
@@ -250,7 +250,7 @@ static void finalize(struct comet *c, const struct socket_call *call)
 		finalized(c, call->from, 1);
 		return;
 	}
-	if (st == ST_NOT_FOUND && (st = keep(c, call, &b)) == ST_OK)
+	if (st == ST_NOT_FOUND && (st = hold(c, call, &b)) == ST_OK)
 		return;
 	refuse(c, call->from, ABCI_FINALIZE_BLOCK, st);
 }
@@ -274,7 +274,7 @@ static void check_held(struct comet *c)
 		return;
 	h->is_open = false;
 	if (verdict == CONSENSUS_INVALID)
-		say_refused(&h->block, why);
+		log_refused(&h->block, why);
 	if (h->kind == ABCI_PROCESS_PROPOSAL) {
 		r.accept = verdict == CONSENSUS_VALID;
 		answer(c, h->from, &r);

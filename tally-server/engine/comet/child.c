@@ -29,11 +29,11 @@
 #include <unistd.h>
 
 enum {
-	AGAIN_MS = 500,                   /* first restart delay; doubles with each failure */
-	AGAIN_MAX_MS = 30000,
+	RESTART_MS = 500,                 /* first restart delay; doubles with each failure */
+	RESTART_MAX_MS = 30000,
 	STEADY_MS = 60000,                /* an exit after this long is no start-up failure */
 	END_MS = 10000,                   /* time allowed for a clean exit */
-	NAMES_AGAIN_MS = 100,             /* polling interval during name lookups */
+	LOOKUP_POLL_MS = 100,             /* polling interval during name lookups */
 	LOG_BYTES_MAX = 16 << 20
 };
 
@@ -152,7 +152,7 @@ static void start(struct comet *c, uint64_t now_ms)
 	if (st == ST_OK)
 		watch_process(c);
 	else
-		c->child.start_ms = now_ms + AGAIN_MAX_MS;
+		c->child.start_ms = now_ms + RESTART_MAX_MS;
 }
 
 static void forget(struct comet *c)
@@ -167,7 +167,7 @@ static void forget(struct comet *c)
 
 static void has_ended(struct comet *c, int how, uint64_t now_ms)
 {
-	uint64_t wait = AGAIN_MS;
+	uint64_t wait = RESTART_MS;
 	struct log_line line;
 
 	if (c->child.is_replaced) {
@@ -176,10 +176,10 @@ static void has_ended(struct comet *c, int how, uint64_t now_ms)
 		return;
 	}
 	c->child.failures = now_ms - c->child.started_ms > STEADY_MS ? 0 : c->child.failures + 1;
-	for (uint32_t i = 1; i < c->child.failures && wait < AGAIN_MAX_MS; i++)
+	for (uint32_t i = 1; i < c->child.failures && wait < RESTART_MAX_MS; i++)
 		wait *= 2;
 	forget(c);
-	c->child.start_ms = now_ms + (wait < AGAIN_MAX_MS ? wait : AGAIN_MAX_MS);
+	c->child.start_ms = now_ms + (wait < RESTART_MAX_MS ? wait : RESTART_MAX_MS);
 	/* CometBFT exits if it has fewer blocks than we report. Report none, so it replays them all. */
 	if (c->child.failures > 1)
 		c->engine_height = 0;
@@ -214,7 +214,7 @@ void child_poll(struct comet *c, uint64_t now_ms)
 	if (c->child.pid != 0 || now_ms < c->child.start_ms)
 		return;
 	if (!reach_prepare(c, now_ms)) {
-		c->child.start_ms = now_ms + NAMES_AGAIN_MS;
+		c->child.start_ms = now_ms + LOOKUP_POLL_MS;
 		return;
 	}
 	if ((st = home_settings(c)) != ST_OK) {

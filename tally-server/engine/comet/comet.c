@@ -81,16 +81,16 @@ static void wake_if_due(struct comet *c, uint64_t now_ms)
 	uint64_t at;
 	bool is_due = comet_is_due(c, &at);
 
-	if ((is_due || comet_needs_block(c, now_ms)) && now_ms >= c->ring_ms) {
+	if ((is_due || comet_needs_block(c, now_ms)) && now_ms >= c->wake_ms) {
 		child_wake(c);
-		c->ring_ms = now_ms + (is_due ? WAKE_AGAIN_MS : WAKE_ANY_MS);
+		c->wake_ms = now_ms + (is_due ? WAKE_AGAIN_MS : WAKE_ANY_MS);
 	}
 	if (at == CONSENSUS_NEVER && c->decided_len == 0)
 		c->work_ms = 0;
 	else if (c->work_ms == 0)
 		c->work_ms = now_ms;
 	if (at != CONSENSUS_NEVER || comet_needs_block(c, now_ms))
-		c->deadline_ms = at > c->ring_ms ? at : c->ring_ms;
+		c->deadline_ms = at > c->wake_ms ? at : c->wake_ms;
 }
 
 static uint64_t sooner(uint64_t a, uint64_t b)
@@ -141,7 +141,7 @@ static enum status comet_tick(struct engine *base)
 	calls_answer(c);   /* a full list of decided blocks may have room now */
 	c->deadline_ms = CONSENSUS_NEVER;
 	wake_if_due(c, now_ms);
-	c->deadline_ms = sooner(c->deadline_ms, sooner(c->say_ms, c->status_ms));
+	c->deadline_ms = sooner(c->deadline_ms, sooner(c->resend_ms, c->status_ms));
 	c->deadline_ms = sooner(c->deadline_ms, sooner(child_deadline(c), reach_deadline(c)));
 	return c->failed;
 }
@@ -151,7 +151,7 @@ static enum status comet_peer_up(struct engine *base, uint8_t peer)
 	struct comet *c = comet_of(base);
 
 	c->peer[peer] = (struct comet_peer){ .waits_ms = 0 };
-	c->say_ms = c->status_ms = 0;
+	c->resend_ms = c->status_ms = 0;
 	return comet_tick(base);
 }
 

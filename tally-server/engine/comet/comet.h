@@ -79,7 +79,7 @@ struct comet_child {
 struct comet_reach {
 	char host[LIMIT_TRUSTEES][ADDRESS_HOST_MAX + 1];   /* "" if left out */
 	uint64_t began_ms;                /* when the name lookups began */
-	uint64_t look_ms;                 /* time of the next check */
+	uint64_t check_ms;                /* time of the next check */
 	uint64_t quorum_ms;               /* since when our links have had a quorum, or 0 */
 	uint64_t moved_ms;                /* when CometBFT last committed a block */
 	uint64_t patience_ms;             /* restart it after this long without a block */
@@ -115,9 +115,9 @@ struct comet {
 	bool has_random_key;              /* CometBFT's votes may be lost: it has a random key */
 	bool is_fresh;                    /* a block was decided since start-up */
 	uint64_t work_ms;                 /* since when work has been waiting, or 0 */
-	uint64_t say_ms;                  /* when to resend votes and certificate requests */
+	uint64_t resend_ms;               /* when to resend votes and certificate requests */
 	uint64_t status_ms;
-	uint64_t ring_ms;
+	uint64_t wake_ms;
 	uint64_t deadline_ms;
 	enum status failed;
 };

@@ -246,14 +246,14 @@ static enum status write_state(const struct comet *c, uint64_t height)
 static enum status write_vote_key(const struct comet *c, const uint8_t *seed)
 {
 	static const char NAME[] = "config/priv_validator_key.json";
-	uint8_t strange[COMET_SEED_BYTES];
+	uint8_t random_seed[COMET_SEED_BYTES];
 	enum status st;
 
 	if (!c->has_random_key)
 		return write_key(c, NAME, true, seed);
-	rng_bytes(strange, sizeof(strange));
-	st = write_key(c, NAME, true, strange);
-	mem_wipe(strange, sizeof(strange));
+	rng_bytes(random_seed, sizeof(random_seed));
+	st = write_key(c, NAME, true, random_seed);
+	mem_wipe(random_seed, sizeof(random_seed));
 	return st;
 }
 

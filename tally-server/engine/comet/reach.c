@@ -18,8 +18,8 @@
 
 enum {
 	POLL_MS = 1000,
-	NAMES_MS = 3000,                  /* wait for name lookups before the first start */
-	AGAIN_MS = 10000,                 /* minimum run time before a restart for an address */
+	LOOKUP_MS = 3000,                 /* wait for name lookups before the first start */
+	MIN_RUN_MS = 10000,               /* minimum run time before a restart for an address */
 	PATIENCE_MS = 60000,              /* first stall timeout; doubles with each restart */
 	STALL_MAX_MS = 960000
 };
@@ -39,17 +39,17 @@ static bool find_host(const struct comet *c, char out[static ADDRESS_HOST_MAX + 
 
 bool reach_prepare(struct comet *c, uint64_t now_ms)
 {
-	bool is_whole = true;
+	bool has_all = true;
 
 	if (c->reach.began_ms == 0)
 		c->reach.began_ms = now_ms;
 	for (uint8_t i = 0; i < c->cfg.committee.n; i++) {
 		char host[ADDRESS_HOST_MAX + 1];
 
-		is_whole = (find_host(c, host, i) || i == c->cfg.self) && is_whole;
+		has_all = (find_host(c, host, i) || i == c->cfg.self) && has_all;
 		memcpy(c->reach.host[i], host, sizeof(host));
 	}
-	return is_whole || now_ms >= c->reach.began_ms + NAMES_MS;
+	return has_all || now_ms >= c->reach.began_ms + LOOKUP_MS;
 }
 
 static bool has_address_changed(const struct comet *c)
@@ -88,15 +88,15 @@ static bool is_stuck(struct comet *c, uint64_t now_ms)
 
 void reach_poll(struct comet *c, uint64_t now_ms)
 {
-	if (c->child.pid == 0 || c->child.is_replaced || now_ms < c->reach.look_ms)
+	if (c->child.pid == 0 || c->child.is_replaced || now_ms < c->reach.check_ms)
 		return;
-	c->reach.look_ms = now_ms + POLL_MS;
+	c->reach.check_ms = now_ms + POLL_MS;
 	if (is_stuck(c, now_ms)) {
 		c->reach.patience_ms = later(c->reach.patience_ms, PATIENCE_MS) * 2;
 		if (c->reach.patience_ms > STALL_MAX_MS)
 			c->reach.patience_ms = STALL_MAX_MS;
 		child_replace(c, "nothing-moves");
-	} else if (now_ms >= c->child.started_ms + AGAIN_MS && has_address_changed(c)) {
+	} else if (now_ms >= c->child.started_ms + MIN_RUN_MS && has_address_changed(c)) {
 		child_replace(c, "address");
 	}
 }
@@ -109,5 +109,5 @@ void reach_moved(struct comet *c)
 
 uint64_t reach_deadline(const struct comet *c)
 {
-	return c->child.pid == 0 ? CONSENSUS_NEVER : c->reach.look_ms;
+	return c->child.pid == 0 ? CONSENSUS_NEVER : c->reach.check_ms;
 }

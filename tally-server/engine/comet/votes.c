@@ -62,7 +62,7 @@ void votes_decided(struct comet *c, const struct comet_block *b)
 	*own = *b;
 	own->decided_ms = now_ms;
 	own->sign_ms = is_new ? now_ms : now_ms + LATE_SIGN_MS;
-	c->say_ms = 0;
+	c->resend_ms = 0;
 }
 
 /* The signer gives a FINALIZE vote only after a NOTARIZE vote, so ask for both. The NOTARIZE vote
@@ -119,7 +119,7 @@ static enum status sign_due(struct comet *c, uint64_t now_ms)
 		if (!b->is_signed)
 			continue;
 		store_vote(t, &b->vote);
-		c->say_ms = 0;
+		c->resend_ms = 0;
 	}
 	crash_point("comet-signed");
 	return st;
@@ -199,17 +199,17 @@ static void send_due(struct comet *c, uint64_t now_ms)
 		c->status_ms = now_ms + STATUS_MS;
 	}
 	if (c->decided_len == 0) {
-		c->say_ms = CONSENSUS_NEVER;
+		c->resend_ms = CONSENSUS_NEVER;
 		return;
 	}
-	if (now_ms < c->say_ms)
+	if (now_ms < c->resend_ms)
 		return;
 	send_votes(c);
 	/* If the oldest decided block is still unsigned, this node is catching up. */
 	is_late = !c->decided[0].is_signed;
-	if (is_late || c->say_ms != 0)
+	if (is_late || c->resend_ms != 0)
 		ask_certificate(c);
-	c->say_ms = now_ms + (is_late ? CATCH_UP_MS : 3 * (uint64_t)c->cfg.delta_ms);
+	c->resend_ms = now_ms + (is_late ? CATCH_UP_MS : 3 * (uint64_t)c->cfg.delta_ms);
 }
 
 /* --- finalising ------------------------------------------------------------------------------- */
@@ -251,8 +251,8 @@ static enum status deliver(struct comet *c, size_t count, const struct certifica
 	c->decided_len -= count;
 	memmove(c->decided, c->decided + count, c->decided_len * sizeof(*c->decided));
 	c->work_ms = 0;
-	c->ring_ms = 0;
-	c->say_ms = 0;
+	c->wake_ms = 0;
+	c->resend_ms = 0;
 	return ST_OK;
 }
 
@@ -333,7 +333,7 @@ static enum status on_votes(struct comet *c, uint8_t peer, struct reader *r)
 
 /* If a certificate has a vote of ours that the signer does not know, the signer's log is an older
  * copy. Stop signing. */
-static enum status find_own(struct comet *c, const struct certificate *cert)
+static enum status check_own_vote(struct comet *c, const struct certificate *cert)
 {
 	const struct engine_signer *s = &c->cfg.signer;
 	struct vote v = { .type = cert->type, .view = cert->view, .signer = c->cfg.self };
@@ -364,7 +364,7 @@ static enum status on_certificate(struct comet *c, uint8_t peer, const struct ce
 	}
 	if (memcmp(cert->block, c->decided[at].id, sizeof(cert->block)) != 0)
 		st = ST_FORK;
-	else if ((st = find_own(c, cert)) == ST_OK)
+	else if ((st = check_own_vote(c, cert)) == ST_OK)
 		st = deliver(c, at + 1, cert);
 	if (st != ST_OK)
 		comet_fail(c, "certificate", st);

@@ -20,9 +20,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { USUAL_POINTS = 5, REFUSALS_MAX = 6 };
+enum { DEFAULT_POINTS = 5, REFUSALS_MAX = 6 };
 
-static const char STAND_IN[] = "…";
+static const char PLACEHOLDER[] = "…";
 
 struct filling {
 	struct api *a;
@@ -149,7 +149,7 @@ static void fill_method(struct plan_contest *c, const json_t *q)
 	}
 	c->rules.seats = seats;
 	if (api_is(q, "method", "points")) {
-		c->rules.each_max = points > 0 ? points : USUAL_POINTS;
+		c->rules.each_max = points > 0 ? points : DEFAULT_POINTS;
 		c->max = c->options * c->rules.each_max;
 	}
 	c->max = choices > 0 ? choices : c->max;
@@ -206,7 +206,7 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	fill_weights(p, f->a);
-	p->title.in[0] = f->has_title ? api_text_line(p, f->a->draft, "title") : STAND_IN;
+	p->title.in[0] = f->has_title ? api_text_line(p, f->a->draft, "title") : PLACEHOLDER;
 	if (!f->has_bad_description)
 		p->description.in[0] = api_text_long(p, f->a->draft, "description");
 	json_array_foreach(json_object_get(f->a->draft, "questions"), i, q)
@@ -215,7 +215,7 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 			fill_contest(f->a, q);
 		}
 	if (p->contests == 0) {
-		p->contest[0].title.in[0] = p->contest[0].option[0].name.in[0] = STAND_IN;
+		p->contest[0].title.in[0] = p->contest[0].option[0].name.in[0] = PLACEHOLDER;
 		p->contests = p->contest[0].options = 1;
 	}
 	return ST_OK;

@@ -49,8 +49,8 @@ static enum status read_list(json_t **answer, struct api *a, struct api_rows_inp
 	return st;
 }
 
-static enum status judge(struct api *a, const json_t *answer, const struct api_rows_input *in,
-                         struct fault *fault)
+static enum status check_findings(struct api *a, const json_t *answer,
+                                  const struct api_rows_input *in, struct fault *fault)
 {
 	const json_t *refusal = json_object_get(answer, "refusal");
 	json_t *findings = json_object_get(answer, "findings");
@@ -129,7 +129,7 @@ static enum status take(struct api *a, struct api_rows_input *in, bool is_change
 	json_t *answer;
 	enum status st = read_list(&answer, a, in, fault);
 
-	if (st == ST_OK && (st = judge(a, answer, in, fault)) == ST_OK && is_change)
+	if (st == ST_OK && (st = check_findings(a, answer, in, fault)) == ST_OK && is_change)
 		st = store(a, answer, in, fault);
 	if (st == ST_OK)
 		st = api_reply(a, API_OK, json_incref(json_object_get(answer, "findings")), fault);

@@ -48,7 +48,7 @@ static enum status test(struct api *a, struct fault *fault)
 	                     "counted."), 0, fault);
 }
 
-static enum status keep_things(const struct api *a, struct fault *fault)
+static enum status save_kinds(const struct api *a, struct fault *fault)
 {
 	const json_t *question;
 	uint64_t things = 0;
@@ -61,7 +61,7 @@ static enum status keep_things(const struct api *a, struct fault *fault)
 
 static enum status start(struct api *a, struct fault *fault)
 {
-	const enum status kept = keep_things(a, fault);
+	const enum status kept = save_kinds(a, fault);
 	const enum status st = kept == ST_OK ? api_draft_start(a, fault) : kept;
 	const uint32_t opens = answer_time(a->o, ANSWER_OPENS);
 

@@ -218,7 +218,7 @@ static void put_trustees(json_t *state, const json_t *status)
 	json_decref(trustees);
 }
 
-static void put_words(json_t *state)
+static void put_fingerprint_words(json_t *state)
 {
 	const char *digits = json_text(state, "fingerprint");
 	char words[WORDLIST_TEXT];
@@ -241,7 +241,7 @@ static json_t *state_of(const struct api *a, const json_t *status)
 
 	copy_keys(state, status, ARGV("fingerprint", "threshold", "withdrawn", "servers"));
 	copy_keys(state, status, ARGV("corrections"));
-	put_words(state);
+	put_fingerprint_words(state);
 	api_put(state, "replacements_left", api_integer(api_number(status, "replacements_left")));
 	put_trustees(state, status);
 	if (!api_state_is_deleted(a))

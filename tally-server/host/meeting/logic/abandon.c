@@ -13,7 +13,7 @@
 
 #include <signal.h>
 
-enum { LAST_ANSWER_MS = 1500 };
+enum { TURNOUT_TIMEOUT_MS = 1500 };
 
 void meeting_kill_nodes(const struct meeting *h)
 {
@@ -35,7 +35,7 @@ const char *meeting_uncounted_text(enum meeting_uncounted how)
 
 static bool is_overdue(uint64_t waited_ms)
 {
-	return waited_ms > LAST_ANSWER_MS;
+	return waited_ms > TURNOUT_TIMEOUT_MS;
 }
 
 enum status meeting_record_uncounted(struct meeting *h, enum meeting_uncounted how,

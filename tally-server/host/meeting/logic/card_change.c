@@ -98,13 +98,13 @@ static enum status change(const struct meeting *h, const char *old, const char *
 enum status meeting_swap_card(const struct meeting *h, const char *old, const char *code,
                               struct fault *fault)
 {
-	char old_print[CREDENTIAL_FINGERPRINT_TEXT] = "";
+	char old_fingerprint[CREDENTIAL_FINGERPRINT_TEXT] = "";
 	enum status st = conductor_refresh(h->conductor, fault);
 
 	if (st != ST_OK)
 		return st;
-	if ((st = find_card(old_print, &h->conductor->chain, old, code)) == ST_OK)
-		return change(h, old_print, code, fault);
+	if ((st = find_card(old_fingerprint, &h->conductor->chain, old, code)) == ST_OK)
+		return change(h, old_fingerprint, code, fault);
 	return st == ST_EXISTS ? ST_OK :
 	       fault_set(fault, st, "this card cannot be replaced now: %s", fault_reason(st));
 }

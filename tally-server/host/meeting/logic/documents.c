@@ -33,7 +33,7 @@
 
 #define TEXT_MINUTES "txt"   /* the extension of the minutes as plain text */
 #define FINGERPRINTS "fingerprints.txt"
-enum { TRIES = 60, COPY_BYTES = 1 << 30, DAY = 10 };
+enum { TRIES = 60, COPY_BYTES = 1 << 30, DATE_CHARS = 10 };
 
 /* Creates a folder such as "Spring meeting 2026-03-14", with a number appended if the name is
  * taken. */
@@ -57,7 +57,7 @@ static const char *today(char out[static FORMAT_BYTES])
 	char now[CLOCK_TEXT_BYTES];
 
 	clock_format_here(now, clock_unix_min());
-	return format_into(out, "%.*s", DAY, now);
+	return format_into(out, "%.*s", DATE_CHARS, now);
 }
 
 /* Creates h->documents, unless it still exists. */

@@ -166,11 +166,11 @@ bool meeting_has_shares(const struct meeting *h)
 
 unsigned int meeting_entitled_count(const struct meeting *h)
 {
-	unsigned int apart = 0;
+	unsigned int excluded = 0;
 
 	for (unsigned int i = 0; i < h->members; i++)
-		apart += h->member[i].is_excluded;
-	return h->members - apart;
+		excluded += h->member[i].is_excluded;
+	return h->members - excluded;
 }
 
 unsigned int meeting_present_count(const struct meeting *h)

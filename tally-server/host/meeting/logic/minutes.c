@@ -540,7 +540,7 @@ static void put_undecided(FILE *f, const struct meeting *h, enum meeting_questio
 	}
 }
 
-static void put_occasion(const struct outline *o)
+static void put_place_and_time(const struct outline *o)
 {
 	const struct meeting *h = o->h;
 
@@ -571,7 +571,7 @@ static void put_outline(struct outline *o, uint64_t now_min)
 	o->day[DATE] = '\0';
 	put(f, TITLE, "%s", h->title);
 	put(f, TEXT, WORDS("Minutes of the votes, %s"), o->day);
-	put_occasion(o);
+	put_place_and_time(o);
 	if (has_start)
 		put(f, TEXT, WORDS("The first vote was at %s."),
 		    format_time(FORMAT_BUFFER, o, first->minute));

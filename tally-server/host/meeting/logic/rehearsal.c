@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { MADE_UP = 12, CODES_MAX = MEETING_MEMBERS * CREDENTIAL_CODE_TEXT, KEYS_MAX = 4096 };
+enum { MADE_UP = 12, CODES_MAX = MEETING_MEMBERS * CREDENTIAL_CODE_TEXT, INPUT_MAX = 4096 };
 
 void meeting_fill_rehearsal(struct meeting *h)
 {
@@ -38,9 +38,9 @@ void meeting_fill_rehearsal(struct meeting *h)
 }
 
 /* Writes the kiosk input of a made-up member: the voting code, then a choice for each question. */
-static enum status write_keys(const struct meeting *h, const char *code, unsigned int member)
+static enum status write_input(const struct meeting *h, const char *code, unsigned int member)
 {
-	char lines[KEYS_MAX];
+	char lines[INPUT_MAX];
 	size_t len = (size_t)snprintf(lines, sizeof(lines), "%.*s\n", CREDENTIAL_CODE_TEXT - 1, code);
 	enum status st;
 
@@ -66,7 +66,7 @@ enum status meeting_cast_rehearsal_ballots(struct meeting *h, struct fault *faul
 	for (unsigned int i = 0; i < h->members && st == ST_OK; i++) {
 		const char *code = (const char *)codes + (size_t)i * CREDENTIAL_CODE_TEXT;
 
-		if ((st = write_keys(h, code, i)) == ST_OK &&
+		if ((st = write_input(h, code, i)) == ST_OK &&
 		    program_show(&h->dir.work, MEETING_KIOSK_INPUT,
 		                 ARGV("voter-client", "serve", "--config", MEETING_KIOSK_SETTINGS, "--once",
 		                      "--plain")) != 0)

@@ -187,13 +187,13 @@ static const char *figure(char out[static FORMAT_BYTES], const struct meeting_fi
 	return format_into(out, "%s", digits_text(text, words_user_language(), n, w->decimals));
 }
 
-static const char *name_way(const struct meeting_figures *w)
+static const char *weighting_name(const struct meeting_figures *w)
 {
 	return w->is_shares ? talk_word("By shares") : talk_word("By heads");
 }
 
 /* "Carried: 18 yes, 9 no, 1 blank. 14 votes were needed." */
-static void word_motion(char *out, const struct meeting_question *q, const struct counted *c)
+static void format_motion(char *out, const struct meeting_question *q, const struct counted *c)
 {
 	const char *verdict = c->outcome.is_elected[0] ? talk_word("Carried") : talk_word("Not "
 	                                                                                  "carried");
@@ -206,7 +206,7 @@ static void word_motion(char *out, const struct meeting_question *q, const struc
 		len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s", i > 0 ? " " : "");
 		len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
 		                        talk_word("%s: %s yes, %s no, %s blank."),
-		                        c->ways == 1 ? verdict : name_way(w),
+		                        c->ways == 1 ? verdict : weighting_name(w),
 		                        figure(FORMAT_BUFFER, w, w->votes[0]),
 		                        figure(FORMAT_BUFFER, w, w->votes[1]),
 		                        figure(FORMAT_BUFFER, w, w->blank));
@@ -236,7 +236,7 @@ static const char *winner_mark(const struct meeting_question *q, bool has_won)
 	       talk_word("elected");
 }
 
-static void word_elected(char *out, const struct meeting_question *q, const struct counted *c)
+static void format_elected(char *out, const struct meeting_question *q, const struct counted *c)
 {
 	const struct meeting_figures *w = &c->way[0];
 	size_t len = 0;
@@ -256,8 +256,8 @@ static void word_elected(char *out, const struct meeting_question *q, const stru
 		               q->seats - c->outcome.elected);
 }
 
-static void word_outcome(const struct meeting *h, struct meeting_question *q,
-                         const struct counted *c, bool is_by_hand)
+static void format_outcome(const struct meeting *h, struct meeting_question *q,
+                           const struct counted *c, bool is_by_hand)
 {
 	char text[MEETING_OUTCOME_BYTES];
 
@@ -273,9 +273,9 @@ static void word_outcome(const struct meeting *h, struct meeting_question *q,
 		               talk_word("No quorum: %llu took part, and the quorum is %u."),
 		               (unsigned long long)c->ballots, q->quorum);
 	else if (q->is_motion)
-		word_motion(text, q, c);
+		format_motion(text, q, c);
 	else
-		word_elected(text, q, c);
+		format_elected(text, q, c);
 	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%s%.*s",
 	               is_by_hand ? talk_word("Show of hands. ") : "", MEETING_OUTCOME_BYTES - 40,
 	               text);
@@ -315,7 +315,7 @@ static void put_bars(FILE *projector, const struct meeting_question *q, const st
 		for (unsigned int k = 0; k < q->names; k++)
 			w.largest = w.votes[k] > w.largest ? w.votes[k] : w.largest;
 		if (c->ways > 1 || w.is_shares)
-			put_caption(projector, name_way(&w));
+			put_caption(projector, weighting_name(&w));
 		for (unsigned int k = 0; k < q->names; k++)
 			put_bar(projector, q->name[k], &w, w.votes[k],
 			        winner_mark(q, c->outcome.is_elected[k]));
@@ -396,9 +396,9 @@ static void show_rounds(const struct meeting_question *q, const struct result_co
 }
 
 /* STV breaks its own ties, so the meeting needs no run-off or lot. */
-static enum status conclude_order(struct meeting *h, struct meeting_question *q,
-                                  const struct result_contest *c, FILE *projector,
-                                  struct fault *fault)
+static enum status conclude_ranked(struct meeting *h, struct meeting_question *q,
+                                   const struct result_contest *c, FILE *projector,
+                                   struct fault *fault)
 {
 	const struct result_locale l = { 0, words_user_language() };
 	char names[RESULT_TEXT] = "";
@@ -584,12 +584,12 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 
 	c->tied = tied_in_outcome(q, &c->outcome);
 	if (q->draws_lots && c->tied != 0) {   /* the room sees the tie before lots are drawn */
-		word_outcome(h, q, c, q->round == 0);
+		format_outcome(h, q, c, q->round == 0);
 		post_page(h, q, c);
 	}
 	if (q->draws_lots && (st = draw_lot(h, q, c, fault)) != ST_OK)
 		return st;
-	word_outcome(h, q, c, q->round == 0);
+	format_outcome(h, q, c, q->round == 0);
 	show(q, c);
 	post_page(h, q, c);
 	note_seats(q, c);
@@ -598,7 +598,7 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 	if (wants_lot) {
 		if ((st = draw_lot(h, q, c, fault)) != ST_OK)
 			return st;
-		word_outcome(h, q, c, q->round == 0);
+		format_outcome(h, q, c, q->round == 0);
 		show(q, c);
 		post_page(h, q, c);
 	}
@@ -632,7 +632,7 @@ static enum status announce_contests(struct meeting *h, const struct result *r, 
 		} else if (q->state == MEETING_OPEN) {
 			meeting_count_contest(&c, h, q, &r->contests[contest]);
 			if (q->is_ranked && c.reached >= c.quorum)
-				st = conclude_order(h, q, &r->contests[contest], projector, fault);
+				st = conclude_ranked(h, q, &r->contests[contest], projector, fault);
 			else if (meeting_has_further_rules(q) && c.reached >= c.quorum)
 				st = conclude_by_rules(h, q, &r->contests[contest], projector, fault);
 			else

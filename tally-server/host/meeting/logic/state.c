@@ -446,12 +446,12 @@ bool meeting_parse_state(struct meeting *h, char *text)
 	for (char *line = meeting_next_field(&text, '\n'); line != NULL;
 	     line = meeting_next_field(&text, '\n')) {
 		size_t len = strcspn(line, " ");
-		const char *behind = line[len] == ' ' ? line + len + 1 : "";
+		const char *values = line[len] == ' ' ? line + len + 1 : "";
 
 		if (line[0] == '\0')
 			continue;
 		line[len] = '\0';
-		if (!read_line(h, &trustees, line, behind))
+		if (!read_line(h, &trustees, line, values))
 			return false;
 	}
 	if (trustees != MEETING_TRUSTEES || !is_consistent(h))
@@ -462,7 +462,7 @@ bool meeting_parse_state(struct meeting *h, char *text)
 }
 
 /* Reads the file SINGLE_STATE.  It was written only once the vote was open. */
-static bool read_note(struct meeting *h, char *text)
+static bool read_single(struct meeting *h, char *text)
 {
 	char *line[1 + MEETING_TRUSTEES];
 
@@ -504,7 +504,7 @@ enum status meeting_load(struct meeting *h)
 	bool is_over;
 	enum status st;
 
-	if (read_file(h, MEETING_STATE, meeting_parse_state) || read_file(h, SINGLE_STATE, read_note))
+	if (read_file(h, MEETING_STATE, meeting_parse_state) || read_file(h, SINGLE_STATE, read_single))
 		return ST_OK;
 	if ((st = file_join(path, sizeof(path), h->folder, MEETING_STATE)) != ST_OK ||
 	    (st = file_read(path, &text, &len, STATE_BYTES)) != ST_OK)
@@ -516,7 +516,7 @@ enum status meeting_load(struct meeting *h)
 	return is_over ? ST_NOT_FOUND : ST_FORMAT;
 }
 
-static bool is_going_on(struct meeting *h)
+static bool is_unfinished(struct meeting *h)
 {
 	const enum status st = meeting_load(h);
 
@@ -536,7 +536,7 @@ bool meeting_find(struct meeting *h, const char *home)
 	for (size_t i = names.count; i > 0 && !is_found; i--)   /* the newest sorts last */
 		is_found = strncmp(names.name[i - 1], "evening-", 8) == 0 &&
 		           file_join(h->folder, sizeof(h->folder), home, names.name[i - 1]) == ST_OK &&
-		           is_going_on(h);
+		           is_unfinished(h);
 	file_names_free(&names);
 	if (!is_found)
 		meeting_reset_state(h);

@@ -175,8 +175,8 @@ static enum status prepare(struct meeting *h, struct fault *fault)
 }
 
 /* Offers to resume an unfinished meeting. */
-static enum status ask_again(struct meeting *h, const char *home, bool *resumes,
-                             struct fault *fault)
+static enum status ask_resume(struct meeting *h, const char *home, bool *resumes,
+                              struct fault *fault)
 {
 	bool is_new;
 	enum status st = ST_OK;
@@ -445,7 +445,7 @@ static enum status hold(struct meeting *h, struct fault *fault)
 		return st;
 	if (realpath(named, home) == NULL)   /* child programs run in other folders */
 		return fault_set(fault, ST_IO, "the folder %s cannot be read", named);
-	if ((st = ask_again(h, home, &resumes, fault)) != ST_OK)
+	if ((st = ask_resume(h, home, &resumes, fault)) != ST_OK)
 		return st;
 	if (resumes && meeting_lock(h) == ST_AGAIN)
 		return meeting_watch_projector(h, fault);
