@@ -49,7 +49,7 @@ enum status crypto_init(void)
 		return ST_OK;
 	if (sodium_init() < 0)
 		return ST_INTERNAL;
-	(void)hash_by_processor(true);
+	(void)hash_by_processor(true);   /* use the CPU's SHA instructions, if it has them */
 	group_modp_init();
 	fast_init();
 	st = rng_self_test();

@@ -2,7 +2,7 @@
  * sign_fast.c: a lock-free cache of precomputed tables for Ed25519 public keys that are used
  * repeatedly.
  *
- * Invariant: a cache entry ("place") has either any number of readers or one writer.  A thread that
+ * Invariant: a cache entry (slot) has either any number of readers or one writer.  A thread that
  * cannot access an entry immediately does not wait, and sign.c verifies without a table.
  */
 #include "crypto/sign_fast.h"

@@ -63,6 +63,7 @@ static const char *city_of(char buffer[static WORDS_DATE], const char *language,
 	return buffer;
 }
 
+/* Names the time zone, which is `ahead` minutes ahead of UTC. */
 static void name_zone(char out[static 2 * WORDS_DATE], const char *language, int ahead)
 {
 	enum { BYTES = 2 * WORDS_DATE, ANYWHERE_ON_EARTH = -12 * 60 };

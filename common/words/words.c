@@ -185,7 +185,7 @@ static const char *in_user_language(const char *text)
 void words_use_locale(void)
 {
 	if (words_start() == ST_OK)
-		fault_speak(in_user_language);
+		fault_speak(in_user_language);   /* sets the translator of error messages */
 }
 
 bool words_are_distinct(const char *const languages[], size_t at, const char *text)

@@ -11,7 +11,7 @@
 #include "crypto/group/quad.h"
 
 enum {
-	POWER_TEETH = 8,
+	POWER_TEETH = 8,                           /* rows of the comb: scalar bits per lookup */
 	POWER_BLOCK_LEN = (1 << POWER_TEETH) - 1   /* entry 0, the identity, is not stored */
 };
 

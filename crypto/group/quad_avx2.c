@@ -288,7 +288,6 @@ void quad_constants(struct quad_constants *c)
 
 /* --- four numbers ---------------------------------------------------------------------------- */
 
-/* Transposes a 4 x 4 matrix. */
 static INLINE void transpose(__m256d *a, __m256d *b, __m256d *c, __m256d *d)
 {
 	__m256d ab0 = _mm256_unpacklo_pd(*a, *b), ab1 = _mm256_unpackhi_pd(*a, *b);

@@ -33,7 +33,7 @@ enum {
 };
 
 _Static_assert(MIX_WIDE_LIST_MAX * (MIX_ROW_BYTES + (MIX_CIPHERTEXT_BYTES + 4) * MIX_WIDTH_MAX) <=
-               MIX_BYTES_MAX, "the widest layer is no longer than the longest narrow one");
+               MIX_BYTES_MAX, "a step with wide ballots also fits MIX_BYTES_MAX");
 
 static inline size_t mix_list_max(unsigned int width)
 {

@@ -11,12 +11,13 @@
 #include "crypto/mix/mix.h"
 #include "crypto/transcript.h"
 
+/* The size of an encoded point or scalar; the head's points t1..t6 and its responses s1..s5. */
 enum { MIX_PART_BYTES = 32, MIX_ELEMENTS = 6, MIX_ANSWERS = 5 };
 
 /* The fields of a row, in their order.  An encoded mix step has one row for each ballot. */
 enum mix_part { MIX_ALPHA, MIX_BETA, MIX_C, MIX_CHAIN, MIX_T, MIX_S_CHAIN, MIX_S_U };
 
-/* Values that are derived from the statement. */
+/* The step's place in its turn: its trustee and keys, derived from the statement. */
 struct mix_place {
 	uint8_t trustee;
 	bool is_last;

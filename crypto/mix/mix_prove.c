@@ -23,8 +23,8 @@ enum {
 /* Kept in locked memory, and wiped at the end of mix_prove. */
 struct secrets {
 	struct mix_draw early;               /* for nonces that are needed before D is known */
-	struct mix_draw late;
-	struct scalar strip;                 /* lambda_j x_j */
+	struct mix_draw late;                /* for nonces that also depend on D */
+	struct scalar strip;                 /* lambda_j x_j: the key share to remove */
 	struct scalar mask[MIX_ANSWERS];
 	struct scalar witness[MIX_ANSWERS];  /* the witnesses of the head's responses */
 	struct scalar chain_g, chain_h;      /* the last link is chain_g * g + chain_h * h */

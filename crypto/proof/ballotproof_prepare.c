@@ -23,8 +23,8 @@ enum {
 };
 
 /* The struct and the group elements are stored in an array of scalars. */
-_Static_assert(_Alignof(struct ballotproof_prepared) <= _Alignof(struct scalar), "aligned there");
-_Static_assert(sizeof(struct element) == sizeof(struct scalar), "one room for both");
+_Static_assert(_Alignof(struct ballotproof_prepared) <= _Alignof(struct scalar), "fits alignment");
+_Static_assert(sizeof(struct element) == sizeof(struct scalar), "an element fills one scalar slot");
 
 /* --- memory layout ------------------------------------------------------------------------ */
 
@@ -102,6 +102,7 @@ static void solve_masks(struct ballotproof_prepared *p, const struct ballotproof
 	assert(l->bits[con->solve].factor == 1);
 	group_scalar_zero(g, &sum);
 	group_scalar_zero(g, &less);
+	/* A comparison of two ranks adds the bits at con->more, and subtracts those at con->less. */
 	for (size_t k = 0; k < con->place_bits; k++) {
 		ballotproof_prepared_weigh(g, &sum, &p->a[con->more + k], l->bits[con->more + k].factor);
 		ballotproof_prepared_weigh(g, &less, &p->a[con->less + k], l->bits[con->less + k].factor);

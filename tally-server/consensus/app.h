@@ -1,6 +1,6 @@
 /*
  * app.h: the interface between an ordering engine and the application that executes its blocks
- * (engine.h, consensus.h).
+ * (engine.h, consensus.h). R3 and R10 are rules in docs/spec/consensus.md.
  *
  * Invariant: nothing here depends on the consensus algorithm.
  */

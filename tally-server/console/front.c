@@ -190,8 +190,8 @@ static enum MHD_Result refuse_large(struct peer *c, size_t max)
 	                               "as CSV."));
 }
 
-/* A gateway may take over an election's socket at any moment. Connections for such a name are not
- * kept, because the proxy would go on using them in place of the gateway. */
+/* A gateway may take over an election's socket at any moment. Connections for an election's host
+ * name are closed, because the proxy would otherwise reuse them and bypass the gateway. */
 static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const char *method)
 {
 	const char *language = forward_language(c);

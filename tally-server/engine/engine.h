@@ -44,7 +44,7 @@ struct engine_signer {
 	/* Whether votes may have been lost. If so, nothing is signed until guard is called. */
 	bool (*has_amnesia)(void *ctx);   /* amnesia: the vote log was lost */
 	enum status (*set_amnesia)(void *ctx);   /* persists across restarts */
-	enum status (*guard)(void *ctx, uint64_t above);
+	enum status (*guard)(void *ctx, uint64_t above);   /* resume signing above this view */
 	/* Vote i is signed and on disk if each[i] is ST_OK. On failure no signature is returned. */
 	enum status (*sign)(void *ctx, struct vote *votes, enum status *each, size_t count);
 	enum status (*has)(void *ctx, bool *has, const struct vote *v);

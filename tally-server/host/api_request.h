@@ -1,6 +1,6 @@
 /*
  * api_request.h: what the supervisor and `kalpis-host api --home FOLDER --hosted SETTINGS` say to
- *each other.  SETTINGS (hosted.h) has the election's origin, and must exist for a draft too.
+ * each other.  SETTINGS (hosted.h) has the election's origin, and must exist for a draft too.
  *
  * The supervisor has checked the token, the ownership, the size of the body and If-Match.  It
  * writes one envelope (common/http/envelope.h) to standard input, and reads one from standard

@@ -25,7 +25,7 @@
 /* Nodes cosign a block shortly after it is final, so the chain is exported again for a while. */
 enum { IDLE_AFTER_MS = 30000, IDLE_POLL_MINUTES = 3 };
 enum { COSIGN_WAIT_MS = 20000, COSIGN_EXPORT_MS = 2000 };
-/* A hall waits for every program that a meeting starts, so a new export is not checked again. */
+/* At a meeting, an export this recent counts as current, which saves starting a process. */
 enum { MEETING_FRESH_MS = 20 };
 
 void conductor_note_change(struct conductor *c, enum conductor_change what)

@@ -71,7 +71,7 @@ struct conductor {
 	char fingerprint[FINGERPRINT_HEX];    /* "" until there is a manifest */
 	char height[HEIGHT_TEXT];             /* chain height at the last export; "" forces one */
 	pid_t node[LIMIT_TRUSTEES];           /* 0: not running */
-	uint64_t grown_ms, exported_ms;
+	uint64_t grown_ms, exported_ms;       /* when the chain last grew, and was last exported */
 	uint64_t asked_min, asked_wal_ns;     /* the last time that the node reported its height, and
 	                                       * when its store had changed before that */
 	struct conductor_verdict verdict;

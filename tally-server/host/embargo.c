@@ -7,7 +7,7 @@
 
 #define UNTIL         "embargo"         /* time: when it ends; written by the console */
 #define HELD_RESULT   "held-result"     /* a folder: the service's unpublished result page */
-#define BEFORE_COUNT  "ended.kalpis"    /* the service's first export that has `end` */
+#define BEFORE_COUNT  "ended.kalpis"    /* the first export after the end of voting */
 #define TRUSTEE_CHAIN "trustee-chain"   /* in the public folder; the gateway asks for a token */
 
 enum status embargo_set(const struct election_dir *dir, uint64_t until, struct fault *fault)
@@ -26,8 +26,8 @@ uint64_t embargo_until(const struct election_dir *dir)
 	return until == 0 && dir_has(&dir->work, UNTIL) ? UINT32_MAX : until;
 }
 
-/* Trustees learn of `end` only after this has succeeded, so the first such export has no part of
- * the count. It is kept in the working folder, because backups omit the public one. */
+/* Trustees see the end of voting only after this succeeds, so BEFORE_COUNT has no mix step or
+ * decryption share. It is kept in the working folder, because backups omit the public one. */
 enum status embargo_publish_chain(const struct election_dir *dir, const struct election *e,
                                   struct fault *fault)
 {

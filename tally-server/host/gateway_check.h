@@ -1,5 +1,6 @@
 /*
- * gateway_check.h: how an election's service asks the launcher to check its gateway.
+ * gateway_check.h: how an election's service asks the launcher, the process that started its
+ * gateway, to check that gateway.
  */
 #ifndef KALPIS_HOST_GATEWAY_CHECK_H
 #define KALPIS_HOST_GATEWAY_CHECK_H

@@ -31,7 +31,7 @@ struct hosted {
 	struct smtp_account mail;         /* mail.origin is ignored */
 	struct throttle_limits limits;
 	const char *throttle_folder;      /* shared by all elections: see throttle_take */
-	bool has_backup;                  /* codes wait for the server's backup (backup.h) */
+	bool has_backup;                  /* codes are sent only after a backup (backup.h) */
 	struct dir folder;                /* set by hosted_read; also has the list of partners */
 	char *storage;                    /* owns the strings after hosted_read */
 };

@@ -82,7 +82,7 @@ static enum status run_task(struct conductor *c, unsigned int trustee, enum task
 	const char *input = task == TASK_SIGN ? "--manifest=" LAYOUT_MANIFEST :
 	                                        "--archive=" LAYOUT_ARCHIVE;
 
-	/* At a meeting, a decision may concern an earlier round than the key's last. */
+	/* At a meeting, one key serves all rounds, so the round's fingerprint is passed too. */
 	if (c->automatic != NULL)
 		return run_as(c, trustee, "auto",
 		              ARGV(name, input, "--out", out,
@@ -281,7 +281,7 @@ static void *run_job(void *arg)
 	return NULL;
 }
 
-/* Lets a meeting's automatic trustees work at the same time, because a hall is waiting. */
+/* Runs a meeting's automatic trustees in parallel, to shorten the members' wait. */
 static enum status act_together(struct conductor *c, struct fault *fault)
 {
 	struct job job[LIMIT_TRUSTEES];

@@ -94,7 +94,6 @@ extern const struct fast_backend fast_portable;
 const struct fast_backend *fast_avx2(void);
 const struct fast_backend *fast_ifma(void);
 
-/* The backends' functions. */
 uint32_t fast_read_portable(struct fast_point *const out[], const uint8_t *const bytes[],
                             size_t len);
 void fast_prepare_plain(struct fast_term *out, const struct fast_number niels[3]);

@@ -29,7 +29,7 @@ struct comb {
 	struct row row[ROWS];
 };
 
-_Static_assert(sizeof(struct comb) <= FAST_COMB_BYTES, "there is room");
+_Static_assert(sizeof(struct comb) <= FAST_COMB_BYTES, "the table fits FAST_COMB_BYTES");
 
 /* --- the table -------------------------------------------------------------------------------- */
 

@@ -8,8 +8,7 @@
 
 enum { BITS = 5, DIGITS = FAST_EDWARDS_DIGITS, MULTIPLES = FAST_EDWARDS_MULTIPLES, BYTES = 32 };
 
-/* A table has one multiple for each magnitude of a signed digit, 0..2^(BITS - 1). */
-_Static_assert(MULTIPLES == (1 << (BITS - 1)) + 1, "a table has what digits say");
+_Static_assert(MULTIPLES == (1 << (BITS - 1)) + 1, "one multiple for each digit magnitude");
 _Static_assert(BITS * DIGITS >= 254, "a scalar below 2^253 fits, with its sign");
 
 /* The generator (RFC 8032, 5.1), with y = 4/5 and an even x, and its order. */

@@ -19,11 +19,10 @@
 
 enum { BITS = 5, DIGITS = FAST_EDWARDS_DIGITS, MULTIPLES = FAST_EDWARDS_MULTIPLES, BYTES = 32 };
 
-/* A table has one multiple for each magnitude of a signed digit, 0..2^(BITS - 1). */
-_Static_assert(MULTIPLES == (1 << (BITS - 1)) + 1, "a table has what digits say");
+_Static_assert(MULTIPLES == (1 << (BITS - 1)) + 1, "one multiple for each digit magnitude");
 _Static_assert(BITS * DIGITS >= 254, "a scalar below 2^253 fits, with its sign");
-_Static_assert(DIGITS % LANES == 0, "four at a time");
-_Static_assert(sizeof(struct four_row) == sizeof(double[5][4]), "a table is made of rows");
+_Static_assert(DIGITS % LANES == 0, "the digits fill all lanes");
+_Static_assert(sizeof(struct four_row) == sizeof(double[5][4]), "a table entry is a four_row");
 
 static struct fast_edwards generator;
 

@@ -15,8 +15,7 @@ enum {
 	EIGHT_TABLE = (1 << (EIGHT_BITS - 1)) + 1
 };
 
-/* The workspace holds one table of multiples for each term. */
-_Static_assert(sizeof(struct eight_row) * EIGHT_TABLE == FAST_FEW_BYTES, "what a term takes");
+_Static_assert(sizeof(struct eight_row) * EIGHT_TABLE == FAST_FEW_BYTES, "one table per term");
 
 /* Builds the tables 0, P, 2P, ... for len <= 8 points, as y - x, y + x, 2z and 2dt. */
 static WORDS_CODE inline void eight_make_tables(struct eight_row *tables,

@@ -77,7 +77,6 @@ static WORDS_CODE inline uint8_t eight_find_roots(struct eight *root, const stru
 	return is_root | is_other;
 }
 
-/* Negates the lanes whose mask bit is set. */
 static WORDS_CODE inline void eight_negate_if(struct eight *a, uint8_t mask)
 {
 	const struct fast_number zero = { { 0 } };
@@ -88,7 +87,6 @@ static WORDS_CODE inline void eight_negate_if(struct eight *a, uint8_t mask)
 	eight_pick(a, a, &minus, mask);
 }
 
-/* Eight affine points. */
 struct eight_affine {
 	struct eight x, y, t;
 };

@@ -15,8 +15,7 @@ enum {
 	TABLE = (1 << (BITS - 1)) + 1
 };
 
-/* The workspace holds one table of multiples for each term. */
-_Static_assert(sizeof(struct four_row) * TABLE == FAST_FEW_BYTES, "what a term takes");
+_Static_assert(sizeof(struct four_row) * TABLE == FAST_FEW_BYTES, "one table per term");
 _Static_assert(BITS * DIGITS * LANES >= 253, "a scalar with its sign fits");
 
 /* Builds the tables 0, P, 2P, ... for four points, as y - x, y + x, 2z and 2dt. */

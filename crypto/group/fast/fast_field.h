@@ -20,7 +20,7 @@ struct fast_number {
 #define FAST_MASK (((uint64_t)1 << 51) - 1)
 
 static const struct fast_number FAST_ONE = { { 1, 0, 0, 0, 0 } };
-/* The square roots of -1 and of -121666. */
+/* FAST_ROOT = sqrt(-1).  FAST_MAGIC = sqrt(-121666), which the ristretto255 encoding needs. */
 static const struct fast_number FAST_ROOT = { {
 	0x61b274a0ea0b0, 0x0d5a5fc8f189d, 0x7ef5e9cbd0c60, 0x78595a6804c9e, 0x2b8324804fc1d } };
 static const struct fast_number FAST_MAGIC = { {

@@ -12,7 +12,6 @@ struct four_row {
 	double limb[5][4];
 };
 
-/* Transposes a 4 x 4 matrix. */
 static LANES_INLINE void four_transpose(__m256d *a, __m256d *b, __m256d *c, __m256d *d)
 {
 	__m256d ab0 = _mm256_unpacklo_pd(*a, *b), ab1 = _mm256_unpackhi_pd(*a, *b);

@@ -47,7 +47,6 @@ static LANES_CODE __m256d find_roots(struct lanes *root, const struct reading *r
 	return _mm256_or_pd(is_root, is_other);
 }
 
-/* Negates the lanes whose mask is set. */
 static LANES_CODE void negate_if(struct lanes *a, __m256d mask)
 {
 	const struct lanes zero = { 0 };

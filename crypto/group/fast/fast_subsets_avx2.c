@@ -136,7 +136,7 @@ struct buckets {
 	struct four_row row[LANES][BUCKETS];
 };
 
-_Static_assert(sizeof(struct buckets) == sizeof(double[FAST_SUBSETS_DOUBLES]), "they have room");
+_Static_assert(sizeof(struct buckets) == sizeof(double[FAST_SUBSETS_DOUBLES]), "workspace size");
 
 static LANES_INLINE void broadcast(struct lanes *out, const double limb[5])
 {

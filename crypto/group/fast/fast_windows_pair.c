@@ -26,7 +26,7 @@ struct factors {
 	struct pair minus, plus, t, z;
 };
 
-_Static_assert(sizeof(struct bucket) <= sizeof(struct fast_point), "buckets have room");
+_Static_assert(sizeof(struct bucket) <= sizeof(struct fast_point), "fits fast_sum's bucket size");
 
 /* --- point addition, as in fast_points.c ------------------------------------------------------ */
 

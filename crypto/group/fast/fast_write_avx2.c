@@ -14,7 +14,6 @@
 
 enum { BYTES = 32 };
 
-/* Negates the lanes whose mask is set. */
 static LANES_CODE void negate_if(struct lanes *a, __m256d mask)
 {
 	const struct lanes zero = { 0 };

@@ -58,10 +58,10 @@ struct comet_held {
 };
 
 struct comet_peer {
-	uint64_t waits_ms;                /* until then, the peer needs a block to vote again */
+	uint64_t waits_ms;                /* when the peer's request for a new block expires */
 	uint64_t answer_ms;               /* earliest time to send it another certificate */
 	uint64_t ignored_ms;              /* ignored until then, after an invalid signature */
-	bool blamed;
+	bool blamed;                      /* its double vote has been reported */
 };
 
 struct comet_child {
@@ -116,8 +116,8 @@ struct comet {
 	bool is_fresh;                    /* a block was decided since start-up */
 	uint64_t work_ms;                 /* since when work has been waiting, or 0 */
 	uint64_t resend_ms;               /* when to resend votes and certificate requests */
-	uint64_t status_ms;
-	uint64_t wake_ms;
+	uint64_t status_ms;               /* when to broadcast our status again */
+	uint64_t wake_ms;                 /* earliest time for the next child_wake */
 	uint64_t deadline_ms;
 	enum status failed;
 };

@@ -307,7 +307,6 @@ static void read_small(const struct comet *c, const char *name, char out[static 
 	out[len < 0 ? 0 : len] = '\0';
 }
 
-/* How often the folder was opened before. */
 static uint64_t read_openings(const struct comet *c)
 {
 	char text[NOTE_BYTES];
@@ -341,6 +340,7 @@ static enum status write_all(struct comet *c, const struct engine_past *past, ui
 
 	*openings = read_openings(c);
 	is_older = past->known && *openings < past->log_instance;
+	/* After a rollback, jump far past any count that the lost folder may have reached. */
 	*openings = (is_older ? past->log_instance + WAL_OPENINGS_APART : *openings) + 1;
 	c->has_random_key = file_exists(c, RANDOM_KEY_FILE) || is_older || (was_used && !has_state);
 	if (c->has_random_key && (st = write_text(c, RANDOM_KEY_FILE, &mark)) != ST_OK)

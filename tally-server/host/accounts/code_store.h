@@ -19,7 +19,8 @@
 #define CODE_STORE_ELECTION "election"        /* JSON: what the sign-in pages show */
 #define CODE_STORE_WORKER   "worker"          /* the only folder that a worker can write */
 
-/* The files are arrays of these records. Numbers are big-endian, and members count from 1. */
+/* The files are arrays of these records. Numbers are big-endian, and members count from 1. `print`
+ * is the fingerprint of the code's credential. */
 struct stored_code {
 	uint8_t identifier[HASH256_BYTES];   /* hashed */
 	uint8_t member[8];

@@ -24,6 +24,7 @@ enum { DEFAULT_POINTS = 5, REFUSALS_MAX = 6 };
 
 static const char PLACEHOLDER[] = "…";
 
+/* The state of converting a draft to a struct plan, across attempts that omit faulty parts. */
 struct filling {
 	struct api *a;
 	uint64_t left_out;                     /* bit i: question i has a problem */
@@ -562,6 +563,7 @@ json_t *api_ballot_questions(const struct manifest *m)
 	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++) {
 		json_t *names = json_array();
 
+		/* sure_len counts the options without placeholder candidates. */
 		for (uint16_t i = 0; i < c->sure_len; i++)
 			api_append(names, json_string(c->options[i].name.in[0]));
 		api_append(questions, json_pack("{ss so}", "text", c->title.in[0], "options", names));

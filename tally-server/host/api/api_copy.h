@@ -1,9 +1,8 @@
 /*
- * api_copy.h: new drafts, and copies of an election (request.h: CREATE, EXPORT and IMPORT).
+ * api_copy.h: new drafts, and copies of an election (api_request.h: CREATE, EXPORT and IMPORT).
  *
  * A copy has the questions, the rules and, unless they have been deleted, the members. It has no
- * trustees or dates. It passes through the same checks as an organiser's own
- * input.
+ * trustees or dates. It passes through the same checks as an organiser's own input.
  */
 #ifndef KALPIS_HOST_API_API_COPY_H
 #define KALPIS_HOST_API_API_COPY_H

@@ -5,7 +5,7 @@
 
 #include "tally-server/host/embargo.h"
 
-/* The manifest's closing time, which with paper ballots is the end of typing; 0: it is unknown. */
+/* The manifest's closing time: with paper ballots, the deadline for entering them; 0: unknown. */
 static uint32_t count_begins(const struct api *a)
 {
 	return a->o->paper.until != 0 ? a->o->paper.until : answer_time(a->o, ANSWER_CLOSES);

@@ -11,7 +11,7 @@
 void api_disclosure_check(struct api *a);
 /* Copies the valid choices to a->o->form. A test ballot has no result to announce. */
 void api_disclosure_claim(struct api *a, bool is_test);
-/* If the result is held, marks it so and adds a reminder to the problems. `result` may be NULL. */
+/* Marks a result under embargo, and adds a reminder to the problems. `result` may be NULL. */
 void api_disclosure_describe(struct api *a, json_t *result);
 
 #endif

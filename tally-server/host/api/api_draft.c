@@ -237,6 +237,7 @@ static void warn_of_ballot(struct api *a, const struct manifest *m)
 		if (!answer_trustee(a->o, i, name, address))
 			continue;
 		for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++)
+			/* sure_len counts the options without placeholder candidates. */
 			for (uint16_t k = 0; k < c->sure_len; k++)
 				is_candidate = is_candidate || fold_is_same(c->options[k].name.in[0], name);
 		(void)fault_set(&fault, ST_FORMAT, "%s is a candidate and should not also hold the key",
@@ -262,7 +263,7 @@ static void warn_of_ballot(struct api *a, const struct manifest *m)
 		api_add_problem(a, "invalid", "/quorum", true, &fault);
 }
 
-/* Partners accept other elections only with their operators' approval (auto-trustee.md). */
+/* Districts, weights or a distant close need each partner operator's approval (auto-trustee.md). */
 static void warn_of_approval(struct api *a, const struct manifest *m)
 {
 	struct fault fault;
@@ -312,7 +313,7 @@ static json_t *plan_of(struct api *a)
 	return plan;
 }
 
-/* Checks the sum of the weights as the roll will. Spare places may have any member's weight.
+/* Checks the sum of the weights as the roll will. Members added later may have the largest one.
  * Automatic trustees accept rare weights only with the operator's approval (auto-trustee.md). */
 static void check_weights(struct api *a, const struct manifest *m, const json_t *plan)
 {
@@ -575,8 +576,8 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
 	return ST_OK;
 }
 
-/* The order is drawn after the draft has been checked, so that a refusal shows no draw. The
- * draft gets it too, because orders and results name options by their index. */
+/* Shuffles options only after validation, so that a refused start does not reveal their order. The
+ * draft is reordered too, because commands and results name options by their index. */
 static enum status draw_order(struct api_ballot *b, json_t *record, struct api *a,
                               struct fault *fault)
 {

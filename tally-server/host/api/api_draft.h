@@ -16,7 +16,6 @@ api_handler api_draft_start, api_draft_test;
 
 /* Loads a->draft and, if the election has started, a->record. */
 void api_draft_load(struct api *a);
-/* Stores a->draft. */
 MUST_USE enum status api_draft_save(struct api *a, struct fault *fault);
 /* Copies the draft's valid settings into a->o, and adds a problem to a->problems for each invalid
  * one. */

@@ -1,5 +1,6 @@
 /*
- * api_format5.c: signed names, quorums as fractions, and partners whose release lacks format 5.
+ * api_format5.c: the organisation's and operator's names in the manifest ("signed names"), quorums
+ * as fractions, and partners whose release lacks format 5.
  */
 #include "tally-server/host/api/api_format5.h"
 
@@ -120,7 +121,7 @@ void api_format5_complete(const struct api *a)
 		return;
 	p->claims.organisation = keep_name(p, a->draft, "organisation");
 	p->claims.operator = keep_name(p, a->request.head, "operator");
-	p->removals = p->lost_codes;
+	p->removals = p->lost_codes;   /* the same limit as for replaced codes */
 }
 
 /* --- quorums ---------------------------------------------------------------------------------- */

@@ -11,8 +11,8 @@
 
 /* True if the draft has "format": 5. */
 bool api_format5_is_asked(const struct api *a);
-/* If so, and no partner is too old, adds the signed names and the limit on removals to the
- * completed plan in a->o. */
+/* If the draft asks for format 5 and no partner is too old, adds the organisation's and operator's
+ * names and the limit on removed members to the plan in a->o. */
 void api_format5_complete(const struct api *a);
 void api_format5_fill_quorum(struct plan_contest *c, const struct api *a);
 /* Adds the problems of the draft's quorums. */

@@ -148,7 +148,7 @@ static enum status load_findings(json_t **out, const struct api *a, struct fault
 	       fault_set(fault, ST_NOT_FOUND, "there is no list of members yet");
 }
 
-/* Responds with findings that have no members, and the refusal as their only doubt. */
+/* For a stored list that no longer parses: responds with no members, and the error as a doubt. */
 static enum status keep_refusal(struct api *a, json_t *findings, bool is_change,
                                 struct fault *fault)
 {

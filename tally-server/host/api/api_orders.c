@@ -48,6 +48,7 @@ static enum status test(struct api *a, struct fault *fault)
 	                     "counted."), 0, fault);
 }
 
+/* Records, as a bit mask, the questions whose options are things and not people. */
 static enum status save_kinds(const struct api *a, struct fault *fault)
 {
 	const json_t *question;

@@ -1,6 +1,6 @@
 /*
  * api_paper.c: validates the settings for paper ballots, takes the tellers' orders, and describes
- * the envelopes and the typing.
+ * the returned envelopes and the "pile": the paper ballots that tellers type in.
  */
 #include "tally-server/host/api/api_paper.h"
 

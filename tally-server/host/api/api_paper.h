@@ -14,9 +14,9 @@ void api_paper_check_draft(struct api *a);
 /* Adds `paper` to the state of an election that has opened with paper ballots, and its problems. */
 void api_paper_describe(json_t *state, struct api *a);
 
-/* Orders. */
+/* The commands find-members, check-in and confirm-papers. */
 api_handler api_paper_find, api_paper_check_in, api_paper_confirm;
-/* Requests a later end of typing, and leaves the response to the caller. */
+/* Requests a later deadline for entering paper ballots. The caller sets the response. */
 api_handler api_paper_extend;
 
 bool api_paper_has_ballot(const struct api *a);

@@ -56,6 +56,7 @@ struct row {
 	bool wants_link;    /* the member does not sign in, whatever the row says */
 };
 
+/* The state of classifying the rows, across all passes. */
 struct sorting {
 	const struct api_rows_input *in;
 	struct voters_config config;
@@ -365,8 +366,8 @@ static void reopen_undecided(struct sorting *s)
 
 /* --- signing in ------------------------------------------------------------------------------- */
 
-/* An invalid identifier counts, because it gets a doubt of its own. So does any row while the
- * column is not chosen, so that nobody is asked about addresses that may not be needed. */
+/* Does this row's member sign in, and so need no email address? Also true for an invalid
+ * identifier, which gets its own doubt, and for every row until the column is chosen. */
 static bool signs_in(const void *context, const struct table *t, size_t row)
 {
 	const struct sorting *s = context;

@@ -2,7 +2,7 @@
  * api_sign_in.h: the API's part of sign-in (docs/spec/sign-in.md): a draft's provider, and the
  * cells of the member list by which the provider knows the members.
  *
- * Invariant: the stored list was read with the stored provider (online/sign_in.h), and the election
+ * Invariant: the stored list was read with the stored provider (sign_in.h), and the election
  * starts only if that is the draft's provider as the operator offers it now.
  */
 #ifndef KALPIS_HOST_API_API_SIGN_IN_H

@@ -68,7 +68,7 @@ static void add_trustee_problems(struct api *a, const json_t *trustees, bool is_
 	}
 }
 
-/* Adds a problem for each server that needs somebody. */
+/* Adds a problem for each of the election's servers that needs a person's attention. */
 static void add_server_problems(struct api *a, const json_t *status, const struct problems *list)
 {
 	const bool can_replace = !dir_has(&a->o->dir.work, STATE_OPENED);

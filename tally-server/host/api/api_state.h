@@ -13,7 +13,7 @@
 api_handler api_state_get;
 /* Adds the key "facts" to the response's head, and leaves the body alone. That key gives the
  * supervisor process a summary of the election to store, and says when the election's service must
- * run (request.h). */
+ * run (api_request.h). */
 api_handler api_state_add_facts;
 api_handler api_state_search;
 

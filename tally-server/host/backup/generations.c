@@ -49,7 +49,7 @@ static bool is_in_generation(uint64_t from_s, uint64_t until_s, uint64_t now_s, 
 	return false;
 }
 
-/* A part that is not older than the current one was made by a wrong clock, and would hide it. */
+/* Drops other parts not dated before the current one (a wrong clock): restore would pick them. */
 void generations_plan(bool *keep, char *const *names, size_t count, const char *current,
                       uint64_t now_s, bool is_daily_only)
 {

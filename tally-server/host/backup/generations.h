@@ -1,6 +1,7 @@
 /*
  * generations.h: decides which parts of a server's backup to keep, and which to restore
- * (docs/spec/server-backup.md). It looks only at their names, and reads no file and no clock.
+ * (docs/spec/server-backup.md). A part is one encrypted snapshot of a "subject": an election, or
+ * the server itself. Only the parts' names are used, and no file or clock is read.
  */
 #ifndef KALPIS_HOST_BACKUP_GENERATIONS_H
 #define KALPIS_HOST_BACKUP_GENERATIONS_H

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #define LOCK_FILE "lock"   /* held while a process updates the shared counts */
-#define BACKLOG_FILE "backlog-"   /* before a mailing's name: a time, and its waiting messages */
+#define BACKLOG_FILE "backlog-"   /* name prefix; holds a time and a count of unsent mail */
 
 enum { HOUR_WINDOW = 61, HALF_DAY = 12 * 60, RESERVE_MAX = 10, FILE_BYTES = 20 * THROTTLE_MINUTES };
 enum { FAILURES_TO_PAUSE = 3, PAUSE_FIRST_MIN = 5, PAUSE_MAX_MIN = 60 };
@@ -304,6 +304,7 @@ static bool flow_send(struct flow *f, const struct flow *other, size_t slot,
 	return true;
 }
 
+/* Advances to the minute `slot`, and drops the counts that leave each window. */
 static void flow_enter(struct flow *f, size_t slot)
 {
 	f->used.hour -= f->sent[(slot + THROTTLE_MINUTES - HOUR_WINDOW) % THROTTLE_MINUTES];

@@ -60,9 +60,10 @@ struct throttle_demand {
 bool throttle_spares_logins(const struct throttle *all, const struct throttle_limits *limits,
                             bool is_for_members);
 /*
- * Whether an election may mail a member. While others wait, it stops once it has sent three times
- * what is still free. Alone, it gets all but the reserve. A mailing that exceeds the daily limit
- * anyway takes at most three quarters in twelve hours, so that a later one need not wait for a day.
+ * Whether an election may mail a member. If other elections have mail queued, it stops once it has
+ * sent three times the remaining quota. Otherwise it may use all but the reserve. A mailing that
+ * cannot finish within the daily quota uses at most three quarters of it in twelve hours, so that a
+ * later one need not wait for a day.
  */
 bool throttle_is_fair(const struct throttle *own, const struct throttle *all,
                       const struct throttle_limits *limits, struct throttle_demand demand);

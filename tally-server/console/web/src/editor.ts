@@ -70,7 +70,6 @@ export class Editor<
     this.edit(merged);
   }
 
-  /** Drops the unsaved edits. */
   discard(): void {
     const { draft } = this.store.election;
     this.conflicts = [];

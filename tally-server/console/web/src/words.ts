@@ -48,6 +48,7 @@ export const percent = (part: number, whole: number): string =>
 export const now = (): number => Math.floor(Date.now() / 1000);
 export const DAY = 86400;
 export const OWN_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+/** "Anywhere on Earth": the zone in which a day ends last. */
 export const LAST_ZONE = "Etc/GMT+12";
 export const zoneName = (zone = OWN_ZONE): string =>
   zone === LAST_ZONE ? say("Anywhere on Earth, UTC−12") : zone.replaceAll("_", " ");

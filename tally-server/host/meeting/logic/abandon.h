@@ -9,7 +9,7 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-/* Kills the round's nodes, which also ends frozen ones. Their logs survive that. */
+/* Kills the round's nodes with SIGKILL, which also ends hung ones. Their logs are crash-safe. */
 void meeting_kill_nodes(const struct meeting *h);
 /* Records that the open round has no result, and puts its questions back on the agenda. */
 MUST_USE enum status meeting_record_uncounted(struct meeting *h, enum meeting_uncounted how,

@@ -153,7 +153,7 @@ static void seat_successors(struct meeting *h, struct meeting_question *q, uint3
 		chair_say(TALK_PLAIN, "%s", meeting_successor_remark());
 }
 
-/* Verifiers show the count and this text, so it also says who holds the seats, if that fits. */
+/* Appends the seat holders' names if they fit, as verifiers show only the count and this text. */
 static void add_holders(char text[static MEETING_TEXT], const struct meeting *h,
                         const struct meeting_question *q, unsigned int who, uint32_t next)
 {

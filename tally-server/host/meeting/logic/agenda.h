@@ -35,7 +35,7 @@ void meeting_detect_motion(struct meeting_question *q);
 enum outcome_needed meeting_usual_majority(unsigned int seats);
 /* True if q->seats means how many options a member may choose, as with party lists or a budget. */
 bool meeting_counts_choices(const struct meeting_question *q);
-/* Do rules of rules.h decide who wins? A motion's minimum of votes is part of its majority. */
+/* Do a budget, lists, categories or a minimum of votes (rules.h) apply? Never for a motion. */
 bool meeting_has_further_rules(const struct meeting_question *q);
 void meeting_show_question(const struct meeting *h, const struct meeting_question *q);
 /* Warns the chair about unprintable characters, candidates who are also trustees, and a question
@@ -55,7 +55,6 @@ MUST_USE enum status meeting_add_question(struct meeting *h, const struct meetin
 MUST_USE enum status meeting_change_question(struct meeting *h, struct meeting_question *q,
                                              const struct meeting_question *changed,
                                              struct fault *fault);
-/* Exchanges two questions' places. */
 MUST_USE enum status meeting_swap_questions(struct meeting *h, struct meeting_question *a,
                                             struct meeting_question *b, struct fault *fault);
 /* Takes a waiting question off the agenda, together with its waiting amendments. */

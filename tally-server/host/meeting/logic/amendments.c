@@ -147,7 +147,7 @@ static void follow_motion(const struct meeting *h, struct meeting_question *a,
 	if (is_waiting && a->wording[0] != '\0')
 		quote(a->rules.details[0].description, motion->text);
 	else if (is_waiting)
-		(void)write_headline(a, motion, motion->text, NULL); /* an unchanged one is never refused */
+		(void)write_headline(a, motion, motion->text, NULL); /* same wording: cannot fail */
 	if (!edits_body(a) || strcmp(a->old_body, motion->rules.body) == 0)
 		return;
 	if (meeting_merge_changes(merged, a->old_body, a->new_body, motion->rules.body))

@@ -202,7 +202,7 @@ enum status meeting_make_cards(struct meeting *h, struct fault *fault)
 	return meeting_save(h, fault);
 }
 
-/* Release 62f86bd deleted cards.pdf once the cards were handed out, so if the file still exists,
+/* Release 0.1.0 deleted cards.pdf once the cards were handed out, so if the file still exists,
  * that step is unfinished. */
 enum status meeting_resume_cards(const struct meeting *h, struct fault *fault)
 {

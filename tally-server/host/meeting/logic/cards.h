@@ -17,7 +17,7 @@ void meeting_card_link(char out[static CARD_LINK_BYTES], const struct meeting *h
 MUST_USE enum status meeting_print_cards(struct meeting *h, struct fault *fault);
 /* Generates the codes, the cards' file and the sign-in sheet, unless that is done already. */
 MUST_USE enum status meeting_make_cards(struct meeting *h, struct fault *fault);
-/* Resumes a meeting that release 62f86bd stopped before its cards were printed: offers the cards
+/* Resumes a meeting that release 0.1.0 stopped before its cards were printed: offers the cards
  * for printing, and deletes the codes once everybody has one. Does nothing for other meetings. */
 MUST_USE enum status meeting_resume_cards(const struct meeting *h, struct fault *fault);
 /* Writes the codes of this round's roll into its working folder. */

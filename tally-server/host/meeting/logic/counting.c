@@ -1,5 +1,5 @@
 /*
- * counting.c: computes an outcome. Where attendance plays no part, it is that of the verifiers.
+ * counting.c: computes an outcome. It equals the verifiers' unless it depends on attendance.
  */
 #include "tally-server/host/meeting/logic/counting.h"
 

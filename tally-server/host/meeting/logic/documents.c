@@ -179,7 +179,7 @@ static const char *page_folder(char out[static FORMAT_BYTES], const struct meeti
 	return format_into(out, h->is_hosted ? "../result-%u" : "vote-%u", round);
 }
 
-/* Writes the value of --stated that says which of a round's contests are about things. */
+/* Writes the value of --stated that says which of a round's contests choose things, not people. */
 static void list_things(char out[static STATED_TEXT], const struct meeting *h, unsigned int round)
 {
 	struct stated s = { .things = 0 };
@@ -191,8 +191,8 @@ static void list_things(char out[static STATED_TEXT], const struct meeting *h, u
 	(void)stated_format(out, &s);
 }
 
-/* Copies one round's archive, and makes its page and result sheet.  The archive has everything, so
- * a page or a sheet that cannot be made is only reported. */
+/* Copies one round's archive, makes its page and result sheet, and sets `print` to its fingerprint.
+ * The archive has everything, so a missing page or sheet is not an error. */
 static enum status publish(const struct meeting *h, const char *folder, unsigned int round,
                            uint8_t print[static 32], struct fault *fault)
 {

@@ -47,6 +47,7 @@ enum { MEETING_QUESTIONS = 60, MEETING_MEMBERS = 2000, MEETING_RESERVES = 5, MEE
 #define MEETING_KEYS "trustee"           /* on a server: the automatic trustees' folder */
 #define MEETING_RESULTS "results/result"   /* on a server: the public results page */
 enum { MEETING_EVENTS = 16384, MEETING_GATEWAY = 1000 };   /* the gateway's device number */
+/* Limits: the bytes of a member's label, the largest quorum, and the number of rounds. */
 enum { MEETING_LABEL = 164, MEETING_QUORUM = 1000000, MEETING_ROUNDS = 1000 };
 enum { MEETING_DECIMALS = 18 };
 enum { MEETING_SEALED = 2 * (96 + SEAL_OVERHEAD_BYTES) };
@@ -211,7 +212,7 @@ struct meeting {
 	unsigned int round;                          /* the latest round that began; 0: none */
 	bool is_open;                                /* that round has not been counted yet */
 	enum meeting_progress progress;              /* of that round, while it is open */
-	bool is_single;                              /* started by release 62f86bd: one round only */
+	bool is_single;                              /* started by release 0.1.0: one round only */
 	struct passphrase *key;                      /* each trustee's meeting key; len 0: locked */
 	struct passphrase *words;                    /* each trustee's words, once they are typed */
 	struct conductor *conductor;                 /* runs the current round's election */

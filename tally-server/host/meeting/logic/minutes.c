@@ -206,7 +206,7 @@ static bool is_corrected(const struct meeting *h, const struct meeting_event *re
 	return false;
 }
 
-/* The bold line is the outcome that stands, and not the count that a refusal has overtaken. */
+/* After a winner has declined: writes the counted outcome, then the current one in bold. */
 static void put_refusal(FILE *f, const struct meeting *h, const struct meeting_event *result)
 {
 	const struct meeting_question *q = &h->question[result->question - 1];
@@ -315,7 +315,8 @@ static void put_event(struct outline *o, const struct meeting_event *e)
 		put_timed(o, e, format, bidi_isolate(meeting_person(q, n)).text, e->question);
 }
 
-/* Does the event belong to no item? Release 0.4.0 did not record a cancelled vote's questions. */
+/* Is the event listed under "Changes during the meeting"? That includes votes cancelled in release
+ * 0.4.0, which did not record their questions. */
 static bool is_change(const struct meeting *h, const struct meeting_event *e, bool has_begun)
 {
 	if (e->kind == EVENT_CANCELLED)
@@ -528,7 +529,7 @@ static void put_undecided(FILE *f, const struct meeting *h, enum meeting_questio
 	unsigned int count = 0;
 
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++) {
-		/* A run-off that a refusal made needless was never a matter for the members. */
+		/* Omit a follow-up that was dropped before its vote because all seats were filled. */
 		if (q->state != state || (state == MEETING_DROPPED && q->office != 0 && q->round == 0 &&
 		                          meeting_open_seats(h, meeting_office(h, q)) == 0))
 			continue;

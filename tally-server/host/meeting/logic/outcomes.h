@@ -14,7 +14,7 @@ unsigned int meeting_list_decided(const struct meeting_question *out[static MEET
 /* The outcome of a decided question in words. After a refusal or a further vote, it says who holds
  * the seats, and otherwise it is q->outcome. The text is valid until the next call. */
 const char *meeting_outcome(const struct meeting *h, const struct meeting_question *q);
-/* Lists who holds the seats of q's office, and also the names `joining` of q, but not `leaving`. */
+/* Lists the seat holders of q's office, plus `joining`, minus `leaving` (masks of q's options). */
 void meeting_name_holders(char out[static MEETING_HOLDERS], const struct meeting *h,
                           const struct meeting_question *q, uint32_t joining, uint32_t leaving);
 /* Bit masks of q's names: those who declined a seat, and those who got one without a vote. */

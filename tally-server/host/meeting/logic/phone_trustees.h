@@ -8,7 +8,7 @@
 
 struct phone_wait {
 	uint64_t begun_ms;
-	trustee_set awaited, named, objectors;
+	trustee_set awaited, named, objectors;   /* named: the awaited set last shown to the chair */
 	bool has_advised;
 };
 

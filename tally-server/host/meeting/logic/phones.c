@@ -153,7 +153,7 @@ void meeting_alert_gateway(const struct meeting *h)
 	const struct dir *folder = h->is_hosted ? &h->dir.gateway : &h->dir.work;
 
 	(void)utimensat(AT_FDCWD, dir_path(folder, LAYOUT_GATEWAY_SETTINGS).text, NULL,
-	                0); /* only for speed */
+	                0); /* a failure only delays the gateway */
 }
 
 void meeting_stop_gateway(struct meeting *h)

@@ -21,8 +21,6 @@ static const char *const NAMES[EVENT_KINDS] = {
 	[EVENT_QUORUM] = "quorum",
 };
 
-/* A full record overwrites its last event.  The main prompt refuses commands long before that
- * (meeting_record_is_full). */
 struct meeting_event *meeting_record(struct meeting *h, enum meeting_event_kind kind,
                                      const struct meeting_question *q, uint64_t a, uint64_t b,
                                      uint64_t c)

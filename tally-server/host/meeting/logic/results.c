@@ -178,7 +178,6 @@ static enum status record_contest(struct meeting *h, struct meeting_question *q,
 
 /* --- announcing ------------------------------------------------------------------------------- */
 
-/* Formats a number of votes. */
 static const char *figure(char out[static FORMAT_BYTES], const struct meeting_figures *w,
                           uint64_t n)
 {

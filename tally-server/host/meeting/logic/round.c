@@ -366,7 +366,7 @@ static enum status advance(const struct meeting *h, bool (*is_reached)(const str
 static enum status agree(const struct meeting *h, const struct proposal_request *r,
                          struct fault *fault)
 {
-	/* On a server, `end` follows the export that showed the gateway's report. */
+	/* On a server, meeting_await_laptops has just exported the chain before TX_END. */
 	enum status st = r->type == TX_END && h->is_hosted ? ST_OK :
 	                                                     conductor_refresh(h->conductor, fault);
 

@@ -21,7 +21,7 @@
 
 #define CARDS_FOLDER "cards"   /* in a roll's folder: the registrar writes the codes here */
 
-/* The state file of release 62f86bd: its one question, then a line for each trustee. */
+/* The state file of release 0.1.0: its one question, then a line for each trustee. */
 #define SINGLE_STATE "not-over"
 /* The contents of the state file while a finished meeting's secrets are being deleted. */
 #define OVER "over\n"

@@ -121,7 +121,7 @@ enum status meeting_seal_key(struct meeting *h, unsigned int trustee, struct fau
 	return ST_OK;
 }
 
-/* Release 62f86bd had no sealed key: the words opened the trustee's key file directly. */
+/* Release 0.1.0 had no sealed key: the words opened the trustee's key file directly. */
 static enum status try_words(struct meeting *h, unsigned int trustee,
                              const struct passphrase *words)
 {
@@ -161,7 +161,7 @@ static bool needs_approval(const struct meeting *h)
 	return meeting_has_server_key(h) && meeting_has_shares(h);
 }
 
-/* The automatic trustee asks when it is to sign a manifest, so it is given a placeholder's. */
+/* An automatic trustee asks the operator on seeing a manifest, so a placeholder is defined. */
 enum status meeting_request_approval(struct meeting *h, struct fault *fault)
 {
 	struct auto_question q;

@@ -42,7 +42,7 @@ void meeting_project_turnout(const struct meeting *h, unsigned long count);
 /* Writes the present turnout to `out`, and shows it on the projector if it has changed. Call it
  * about once a second. */
 void meeting_follow_turnout(char out[static MEETING_TEXT], const struct meeting *h);
-/* Refuses more ballots than cards in use. With h->is_single, the number of cards is unknown. */
+/* Refuses more ballots than cards in use. Meetings of release 0.1.0 are not checked. */
 MUST_USE enum status meeting_check_turnout(const struct meeting *h, unsigned long count,
                                            struct fault *fault);
 /* May the vote be closed now? ST_AGAIN: it must stay open, or the chair chose to keep it open. */

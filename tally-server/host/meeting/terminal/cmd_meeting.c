@@ -454,7 +454,7 @@ static enum status hold(struct meeting *h, struct fault *fault)
 	if (h->is_rehearsal)
 		return (st = meeting_hold_vote(h, "", fault)) != ST_OK ? st :
 		                                                         meeting_finish(h, &is_over, fault);
-	while ((st == ST_OK || st == ST_AGAIN) && !is_over)   /* release 62f86bd had one question */
+	while ((st == ST_OK || st == ST_AGAIN) && !is_over)   /* release 0.1.0 had one question */
 		st = h->is_single ? meeting_finish(h, &is_over, fault) : run_prompt(h, &is_over, fault);
 	return st;
 }

@@ -34,7 +34,7 @@ static const char *yes_answer, *no_answer;
 static enum meeting_back went_back;
 static bool may_abandon, wants_to_abandon, has_offered_abandon;
 static char status[MEETING_TEXT];
-static const struct meeting *followed;
+static const struct meeting *followed;      /* the meeting whose turnout is shown, or NULL */
 static volatile sig_atomic_t was_resumed;   /* by the shell, after Ctrl-Z */
 
 /* --- words ----------------------------------------------------------------------------------- */

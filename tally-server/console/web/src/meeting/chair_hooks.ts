@@ -44,8 +44,8 @@ export function useShown(store: MeetingStore, page: string) {
   return { shown, select };
 }
 
-/** Makes the projector follow the questions that are selected on this device. A dialog waits for
- * that order, because it would otherwise take it for somebody else's change. */
+/** Makes the projector follow the questions that are selected on this device. A dialog opens only
+ * after that request, whose new revision would otherwise look like somebody else's change. */
 export function useProjector(
   store: MeetingStore,
   own: ReturnType<typeof useShown>,

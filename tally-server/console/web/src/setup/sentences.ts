@@ -9,6 +9,7 @@ export const majorityOf = (q: Question): Majority =>
   q.majority ?? (q.kind === "motion" ? "half" : "most");
 export const pointsOf = (q: Question): number => q.points || 5;
 export const isRanked = (q: Question): boolean => !["most", "points"].includes(methodOf(q));
+/** Whether the ranking is counted by Schulze or Borda, which allow equal ranks. */
 export const isCompared = (q: Question): boolean => isRanked(q) && q.method !== "stv";
 
 export const orderName = (order: Question["order"] = "fixed"): string =>
