@@ -14,7 +14,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { PASSING_MIN = 2, FILE_BYTES = PROBLEM_KINDS * (2 * FAULT_TEXT_BYTES + 64) };
+enum { TRANSIENT_MIN = 2, FILE_BYTES = PROBLEM_KINDS * (2 * FAULT_TEXT_BYTES + 64) };
 enum {
 	FAILURE = PROBLEM_IS_FAILURE, WIDE = PROBLEM_IS_SERVER_WIDE, MAY_PASS = PROBLEM_MAY_PASS,
 	MAILED = PROBLEM_MAILS_ORGANISER, OUTAGE = FAILURE | MAILED | PROBLEM_STOPS_VOTING
@@ -210,7 +210,7 @@ struct problems problems_lasting(const struct problems *list, uint64_t now)
 	struct problems out = *list;
 
 	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
-		if (problem_has(k, PROBLEM_MAY_PASS) && now < out.of[k].since + PASSING_MIN)
+		if (problem_has(k, PROBLEM_MAY_PASS) && now < out.of[k].since + TRANSIENT_MIN)
 			out.of[k].since = 0;
 	return out;
 }

@@ -59,7 +59,7 @@ static bool submit_file(void *ctx, const char *name)
 	struct accusation a;
 	struct evidence e;
 	size_t len, manifest_len, head;
-	bool open = false;
+	bool is_pending = false;
 	enum status st;
 
 	if (n->failed != ST_OK)
@@ -80,14 +80,14 @@ static bool submit_file(void *ctx, const char *name)
 	/* accuse_stand: does the state confirm it? */
 	if (accuse_check(&a, p, &e) == ST_OK && accuse_stand(&e, n->election) == ST_OK &&
 	    accuse_room(&a, n->election) == ST_OK) {
-		open = true;
+		is_pending = true;
 		st = submit(n, file + head, len - head);
 		if (st != ST_OK)
 			accusations_say(LOG_LEVEL_WARN, "evidence-waits", name, st);
 	}
 	params_unref(p);
 	free(file);
-	return open;
+	return is_pending;
 }
 
 void accusations_first_look(struct node *n, uint64_t now_ms)   /* periodic check */

@@ -15,11 +15,11 @@
 
 #include <stdlib.h>
 
-enum { SAY_EVERY_MS = 10000, SAY_EVERY_IDLE_MS = 23000, SAY_BYTES = 9, FAR_S = 1 << 28 };
+enum { SAY_EVERY_MS = 10000, SAY_EVERY_IDLE_MS = 23000, MESSAGE_BYTES = 9, SKEW_MAX_S = 1 << 28 };
 
-static void say(struct node *n)
+static void broadcast_time(struct node *n)
 {
-	uint8_t bytes[SAY_BYTES];
+	uint8_t bytes[MESSAGE_BYTES];
 	struct writer w;
 	size_t len;
 
@@ -43,8 +43,8 @@ void clocks_hear(struct node *n, uint32_t peer, const uint8_t *bytes, size_t len
 	    reader_end(&r) != ST_OK)
 		return;
 	there = unix_s < INT64_MAX ? (int64_t)unix_s : INT64_MAX;
-	n->peer[peer].clock_s = there > here + FAR_S ? FAR_S :
-	                        there < here - FAR_S ? -FAR_S : (int32_t)(there - here);
+	n->peer[peer].clock_s = there > here + SKEW_MAX_S ? SKEW_MAX_S :
+	                        there < here - SKEW_MAX_S ? -SKEW_MAX_S : (int32_t)(there - here);
 	n->peer[peer].has_clock = true;
 }
 
@@ -87,7 +87,7 @@ void clocks_look(struct node *n, uint64_t now_ms)   /* periodic check */
 	if (now_ms < n->clocks_ms)
 		return;
 	n->clocks_ms = now_ms + (uint64_t)idle_interval_ms(SAY_EVERY_MS, SAY_EVERY_IDLE_MS);
-	say(n);
+	broadcast_time(n);
 	clocks_compare(n, ahead_s);
 	for (uint32_t i = 0; i < n->committee.n; i++) {
 		bool is_off = clocks_is_off(ahead_s[i]);

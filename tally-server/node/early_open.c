@@ -19,7 +19,7 @@
 
 enum { POLL_EVERY_MS = 2000 };
 
-static void say(const char *what, const struct node *n)
+static void log_event(const char *what, const struct node *n)
 {
 	struct log_line line;
 
@@ -81,7 +81,7 @@ bool hours_keep(struct node *n, const struct facts *f, bool is_asked)   /* holds
 		memcpy(copy, f->tx.wire, f->tx.wire_len);
 		n->open.tx = copy;
 		n->open.len = f->tx.wire_len;
-		say("open-waits", n);
+		log_event("open-waits", n);
 	}
 	if (is_asked)
 		gossip_say(n, &entry, 1);
@@ -107,7 +107,7 @@ static void end(struct node *n, bool is_opened)
 {
 	char path[LIMIT_PATH_BYTES], old[LIMIT_PATH_BYTES];
 
-	say(is_opened ? "open-done" : "open-void", n);
+	log_event(is_opened ? "open-done" : "open-void", n);
 	forget(n);
 	if (settings_data(n->set, path, HOURS_WAITS) != ST_OK ||
 	    settings_data(n->set, old, HOURS_VOID) != ST_OK)

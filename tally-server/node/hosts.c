@@ -25,13 +25,13 @@ enum {
 static bool write_host(char out[static ADDRESS_HOST_MAX + 1], const struct lookup_result *r)
 {
 	char text[INET6_ADDRSTRLEN];
-	bool is_six = r->addr.ss_family == AF_INET6;
-	const void *bytes = is_six ? (const void *)&((const struct sockaddr_in6 *)&r->addr)->sin6_addr
+	bool is_v6 = r->addr.ss_family == AF_INET6;
+	const void *bytes = is_v6 ? (const void *)&((const struct sockaddr_in6 *)&r->addr)->sin6_addr
 	                           : (const void *)&((const struct sockaddr_in *)&r->addr)->sin_addr;
 
 	if (inet_ntop(r->addr.ss_family, bytes, text, sizeof(text)) == NULL)
 		return false;
-	(void)snprintf(out, ADDRESS_HOST_MAX + 1, is_six ? "[%s]" : "%s", text);
+	(void)snprintf(out, ADDRESS_HOST_MAX + 1, is_v6 ? "[%s]" : "%s", text);
 	return true;
 }
 

@@ -67,7 +67,7 @@ static enum status restore(void *ctx, const uint8_t id[static 32], const struct 
 	return st;
 }
 
-static void say_evidence(const struct consensus_evidence *e)
+static void log_evidence(const struct consensus_evidence *e)
 {
 	struct log_line line;
 
@@ -88,7 +88,7 @@ static void say_evidence(const struct consensus_evidence *e)
 
 static void accuse(void *ctx, const struct consensus_evidence *e)
 {
-	say_evidence(e);
+	log_evidence(e);
 	accusations_take(ctx, e);
 }
 

@@ -60,13 +60,13 @@ static bool is_known(struct node *n, struct intake_item *item)
 
 static uint64_t gathering_ms(const struct node *n)
 {
-	size_t on_their_way = pool_count(n->pool);
+	size_t pending = pool_count(n->pool);
 
-	if (on_their_way >= PEAK_FROM)
+	if (pending >= PEAK_FROM)
 		return PEAK_GATHER_MS;
-	if (on_their_way >= BUSY_FROM)
+	if (pending >= BUSY_FROM)
 		return BUSY_GATHER_MS;
-	return on_their_way >= GATHER_FROM || branch_tip(n->branch)->n_items >= GATHER_FROM ?
+	return pending >= GATHER_FROM || branch_tip(n->branch)->n_items >= GATHER_FROM ?
 	       GATHER_MS : 0;
 }
 

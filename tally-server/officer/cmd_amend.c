@@ -28,7 +28,7 @@ static enum status finish(struct proposal *p, const struct election_params *para
 
 /* --- notices and decisions ------------------------------------------------------------------- */
 
-static int say(enum tx_type type)
+static int propose_amendment(enum tx_type type)
 {
 	const struct election_params *params;
 	struct proposal p;
@@ -57,12 +57,12 @@ static int say(enum tx_type type)
 
 int run_notice(void)
 {
-	return say(TX_NOTICE);
+	return propose_amendment(TX_NOTICE);
 }
 
 int run_decide(void)
 {
-	return say(TX_DECISION);
+	return propose_amendment(TX_DECISION);
 }
 
 /* --- cards ----------------------------------------------------------------------------------- */

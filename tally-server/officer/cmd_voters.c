@@ -16,18 +16,18 @@ static void print_row(const char *style, const char *district, size_t voters, ui
 
 static void print_summary(const struct voters *v, const struct manifest *m, const char *path)
 {
-	size_t heads[LIMIT_STYLES] = { 0 };
+	size_t count[LIMIT_STYLES] = { 0 };
 	uint64_t weight[LIMIT_STYLES] = { 0 }, all = 0;
 
 	for (size_t i = 0; i < v->count; i++) {
-		heads[v->list[i].style]++;
+		count[v->list[i].style]++;
 		weight[v->list[i].style] += v->list[i].weight;
 		all += v->list[i].weight;
 	}
 	cli_say("Summary of %s:", path);
 	cli_say("  ballot style             district                    voters       weight");
 	for (uint16_t i = 0; i < m->styles_len; i++)
-		print_row(m->styles[i].id, m->units[m->styles[i].unit].name.in[0], heads[i], weight[i]);
+		print_row(m->styles[i].id, m->units[m->styles[i].unit].name.in[0], count[i], weight[i]);
 	print_row("all", "", v->count, all);
 	findings_print(&v->found, path);
 }

@@ -11,8 +11,8 @@ static bool has(const struct manifest *m, uint16_t style, uint16_t contest)
 }
 
 /* Whether the electorate of contest `less` is a non-empty proper subset of that of `more`. */
-static bool is_apart(struct differencing *out, const struct manifest *m, const size_t *voters,
-                     uint16_t more, uint16_t less)
+static bool is_subset(struct differencing *out, const struct manifest *m, const size_t *voters,
+                      uint16_t more, uint16_t less)
 {
 	bool is_any = false, is_both = false;
 
@@ -41,7 +41,7 @@ size_t differencing_find(struct differencing out[static DIFFERENCING_SHOWN],
 
 	for (uint16_t more = 0; more < m->contests_len; more++)
 		for (uint16_t less = 0; less < m->contests_len; less++) {
-			if (more == less || !is_apart(&one, m, voters, more, less) ||
+			if (more == less || !is_subset(&one, m, voters, more, less) ||
 			    (voters == NULL ? one.unit == MANIFEST_NONE :
 			     one.voters >= 2 * (size_t)m->publish_min))
 				continue;

@@ -135,7 +135,7 @@ static enum status refuse_data(const struct settings *s, struct fault *fault)
  * often its logs were opened, so write an impossibly high count there: the node then treats missing
  * logs, and any old copy of them, as incomplete.
  */
-static enum status remember(const struct settings *s, struct fault *fault)
+static enum status mark_key_used(const struct settings *s, struct fault *fault)
 {
 	static const struct memory more = { UINT64_C(1) << 32, UINT64_C(1) << 32 };
 	struct own o;
@@ -160,7 +160,7 @@ static enum status restore(const struct settings *s, struct fault *fault)
 	for (size_t i = 0; i < PARTS && st == ST_OK; i++) {
 		const struct part *p = &parts[i];
 
-		if (i == PARTS - 1 && (st = remember(s, fault)) != ST_OK)
+		if (i == PARTS - 1 && (st = mark_key_used(s, fault)) != ST_OK)
 			break;
 		if (p->at == NULL || (st = name_in(from, opt.from, p->name, fault)) != ST_OK)
 			continue;

@@ -32,7 +32,7 @@ static enum status set_paths(struct node_files *h, struct desk *d, struct fault 
 }
 
 /* Whether every server has recorded on the USB drive that it is running. */
-static bool is_last(const struct desk *d)
+static bool have_all_started(const struct desk *d)
 {
 	for (unsigned int i = 1; i <= d->people.trustees; i++)
 		if (stick_find(&d->stick, USB_FILE_STARTED, DESK_SERVER, i) == NULL)
@@ -75,7 +75,7 @@ static enum status serve(const struct node_files *h, struct fault *fault)
 	talk_say(TALK_OK, "The server is running.");
 	if (d->chain.height == 0 && (st = desk_add(d, USB_FILE_STARTED, "", 0, fault)) != ST_OK)
 		return st;
-	if ((d->chain.height == 0 && !is_last(d)) || !server_is_in_sync(h))
+	if ((d->chain.height == 0 && !have_all_started(d)) || !server_is_in_sync(h))
 		return ST_OK;
 	if ((st = server_submit(h, fault)) != ST_OK)
 		return st;

@@ -48,13 +48,13 @@ static void offer(const struct node_files *h, char address[static ADDRESS_TEXT_M
                   unsigned int *port)
 {
 	char host[HOST] = "";
-	struct address said;
+	struct address saved;
 	size_t len;
 
 	if (file_read_into(h->address, address, &len, ADDRESS_TEXT_MAX) == ST_OK &&
-	    address_parse(&said, address, len) == ST_OK) {
+	    address_parse(&saved, address, len) == ST_OK) {
 		address[len] = '\0';
-		*port = said.base;
+		*port = saved.base;
 		return;
 	}
 	find_host(host);

@@ -114,7 +114,7 @@ static enum status spawn(const struct node_files *h)
 	posix_spawn_file_actions_t files;
 	posix_spawnattr_t how;
 	pid_t pid;
-	int wrong;
+	int error;
 
 	memcpy(path, h->config, sizeof(path));
 	if (posix_spawn_file_actions_init(&files) != 0)
@@ -123,19 +123,19 @@ static enum status spawn(const struct node_files *h)
 		(void)posix_spawn_file_actions_destroy(&files);
 		return ST_NO_MEMORY;
 	}
-	wrong = posix_spawn_file_actions_addopen(&files, 0, "/dev/null", O_RDONLY, 0);
-	if (wrong == 0)
-		wrong = posix_spawn_file_actions_addopen(&files, 1, h->log, O_WRONLY | O_CREAT | O_APPEND,
+	error = posix_spawn_file_actions_addopen(&files, 0, "/dev/null", O_RDONLY, 0);
+	if (error == 0)
+		error = posix_spawn_file_actions_addopen(&files, 1, h->log, O_WRONLY | O_CREAT | O_APPEND,
 		                                         0600);
-	if (wrong == 0)
-		wrong = posix_spawn_file_actions_adddup2(&files, 1, 2);
-	if (wrong == 0)
-		wrong = posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSID);
-	if (wrong == 0)
-		wrong = posix_spawn(&pid, "/proc/self/exe", &files, &how, args, environ);
+	if (error == 0)
+		error = posix_spawn_file_actions_adddup2(&files, 1, 2);
+	if (error == 0)
+		error = posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSID);
+	if (error == 0)
+		error = posix_spawn(&pid, "/proc/self/exe", &files, &how, args, environ);
 	(void)posix_spawn_file_actions_destroy(&files);
 	(void)posix_spawnattr_destroy(&how);
-	return wrong == 0 ? ST_OK : ST_IO;
+	return error == 0 ? ST_OK : ST_IO;
 }
 
 static bool is_responding(void)

@@ -19,7 +19,7 @@
 #include <unistd.h>
 
 enum { ROUNDS = 3 + LIMIT_TRUSTEES };   /* each mix step needs its own round */
-enum { MACHINES_MIN = 1, WAIT_S = 60, RESULT_MS = 60000, POLL_EVERY_MS = 50, NAME = 32 };
+enum { CLOSE_GRACE_MIN = 1, WAIT_S = 60, RESULT_MS = 60000, POLL_EVERY_MS = 50, NAME = 32 };
 enum { COSIGNATURES_MS = 20000, EXPORT_EVERY_MS = 250 };
 
 /* A batch of transaction files to submit. */
@@ -293,7 +293,7 @@ static enum status await_machines(const struct node_files *h, struct fault *faul
 		                     "Waiting for %u voting machines to close:", left), left);
 		(void)not_closed(d, true);   /* lists their names */
 	}
-	while (left > 0 && st == ST_OK && clock_unix_min() <= d->due.not_before + MACHINES_MIN) {
+	while (left > 0 && st == ST_OK && clock_unix_min() <= d->due.not_before + CLOSE_GRACE_MIN) {
 		(void)fflush(stdout);
 		(void)usleep(POLL_EVERY_MS * 1000);
 		if (status_ask(&now, &none) != ST_OK || now.height <= d->chain.height)

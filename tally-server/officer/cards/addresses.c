@@ -173,26 +173,26 @@ static enum status parse_layout(struct reading *r, struct book *b, const struct 
 {
 	struct findings *ignored = alloc_zero(1, sizeof(*ignored));
 	struct districts districts;
-	struct detect sense;
+	struct detect layout;
 	enum status st = ignored == NULL ? ST_NO_MEMORY : districts_make(&districts, m);
 
 	if (st != ST_OK) {
 		free(ignored);
 		return fault_set(fault, st, "not enough memory");
 	}
-	st = detect_make(&sense, b, path, config, &districts, true, ignored, fault);
+	st = detect_make(&layout, b, path, config, &districts, true, ignored, fault);
 	districts_free(&districts);
 	free(ignored);
 	if (st == ST_NOT_FOUND ||
-	    (st == ST_OK && (sense.t == NULL || sense.columns.at[COLUMN_NUMBER] == COLUMNS_NONE))) {
+	    (st == ST_OK && (layout.t == NULL || layout.columns.at[COLUMN_NUMBER] == COLUMNS_NONE))) {
 		(void)fault_set(fault, ST_FORMAT, "it is not clear which column of %s has the voters' "
 		                "numbers",
 		                path);
 		fault_next(fault, "Give the column a heading such as \"Number\", or use --number-column.");
 		return ST_FORMAT;
 	}
-	r->t = sense.t;
-	r->columns = sense.columns;
+	r->t = layout.t;
+	r->columns = layout.columns;
 	return st;
 }
 

@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { ROOM_BYTES = 1 << 15 };
+enum { BUFFER_BYTES = 1 << 15 };
 
 static enum status write_all(int fd, const char *p, size_t len)
 {
@@ -59,14 +59,14 @@ enum status bulk_sync(const char *folder)
 
 enum status bulk_begin(struct bulk *b, const char *path)
 {
-	*b = (struct bulk){ .room = mem_secret_alloc(ROOM_BYTES), .fd = -1 };
+	*b = (struct bulk){ .room = mem_secret_alloc(BUFFER_BYTES), .fd = -1 };
 	if (b->room == NULL)
 		return ST_NO_MEMORY;
 	b->fd = create(path);
 	return b->fd < 0 ? file_status(errno) : ST_OK;
 }
 
-static enum status empty(struct bulk *b)
+static enum status flush(struct bulk *b)
 {
 	enum status st = write_all(b->fd, b->room, b->len);
 
@@ -76,9 +76,9 @@ static enum status empty(struct bulk *b)
 
 enum status bulk_add(struct bulk *b, const void *p, size_t len)
 {
-	enum status st = b->len + len > ROOM_BYTES ? empty(b) : ST_OK;
+	enum status st = b->len + len > BUFFER_BYTES ? flush(b) : ST_OK;
 
-	if (st != ST_OK || len > ROOM_BYTES)
+	if (st != ST_OK || len > BUFFER_BYTES)
 		return st != ST_OK ? st : ST_LIMIT;
 	memcpy(b->room + b->len, p, len);
 	b->len += len;
@@ -87,7 +87,7 @@ enum status bulk_add(struct bulk *b, const void *p, size_t len)
 
 enum status bulk_end(struct bulk *b)
 {
-	enum status st = empty(b);
+	enum status st = flush(b);
 
 	if (close(b->fd) != 0 && st == ST_OK)
 		st = file_status(errno);

@@ -17,16 +17,16 @@
 #include <string.h>
 
 /* A generated code, with its fingerprint and public key. */
-struct drawn {
+struct new_code {
 	char code[CREDENTIAL_CODE_TEXT];
 	char print[CREDENTIAL_FINGERPRINT_TEXT];
 	uint8_t key[GROUP_ELEMENT_BYTES_MAX];
 };
 
-enum { STOCK = 512 };
+enum { BATCH = 512 };
 
 struct cards_stock {
-	struct drawn card[STOCK];
+	struct new_code card[BATCH];
 	size_t wanted, count;       /* size of the batch, and how many are unused */
 };
 
@@ -201,8 +201,8 @@ static enum status choose_code(const struct cards *c, size_t index, struct crede
 }
 
 /* Choose a code in the election's format, and derive its credential. */
-static enum status draw(const struct cards *c, size_t index, struct credential *out,
-                        char text[static CREDENTIAL_CODE_TEXT])
+static enum status make_code(const struct cards *c, size_t index, struct credential *out,
+                             char text[static CREDENTIAL_CODE_TEXT])
 {
 	const struct manifest *m = c->m;
 	struct credential_code code;
@@ -222,13 +222,13 @@ static enum status draw(const struct cards *c, size_t index, struct credential *
 }
 
 /* A crew_work function: fill one slot of the batch. */
-static enum status draw_one(void *ctx, size_t worker, size_t index, struct crew_note *note)
+static enum status fill_slot(void *ctx, size_t worker, size_t index, struct crew_note *note)
 {
 	const struct cards *c = ctx;
-	struct drawn *d = &c->stock->card[index];
+	struct new_code *d = &c->stock->card[index];
 	size_t len = group_element_len(c->m->suite);
 	struct credential cred;
-	enum status st = draw(c, index, &cred, d->code);
+	enum status st = make_code(c, index, &cred, d->code);
 
 	(void)worker, (void)note;
 	if (st == ST_OK) {
@@ -241,15 +241,15 @@ static enum status draw_one(void *ctx, size_t worker, size_t index, struct crew_
 }
 
 /* Take the next code, generating a new batch if needed. The caller wipes *out. */
-static enum status take(struct cards *c, struct drawn *out)
+static enum status take(struct cards *c, struct new_code *out)
 {
-	size_t wanted = c->expected < 1 ? 1 : c->expected < STOCK ? c->expected : STOCK;
+	size_t wanted = c->expected < 1 ? 1 : c->expected < BATCH ? c->expected : BATCH;
 	struct crew_note note;
 	enum status st;
 
 	if (c->stock->count == 0) {
 		c->stock->wanted = wanted;
-		if ((st = crew_run(crew_threads(0), wanted, draw_one, c, &note)) != ST_OK)
+		if ((st = crew_run(crew_threads(0), wanted, fill_slot, c, &note)) != ST_OK)
 			return st;
 		c->stock->count = wanted;
 		c->given_at += wanted;
@@ -276,7 +276,7 @@ static void list_voter(struct cards *c, const struct voter *v, const char *print
 enum status cards_issue(struct cards *c, const struct voter *v)
 {
 	char name[32], lines[LIMIT_ID_BYTES + VOTERS_NOTE_MAX + 64];
-	struct drawn d;
+	struct new_code d;
 	enum status st;
 
 	if ((st = grow(c)) != ST_OK)
@@ -309,7 +309,7 @@ void cards_keep(struct cards *c, const struct voter *v)
 enum status cards_reserve(struct cards *c)
 {
 	char name[32], lines[32], key[2 * GROUP_ELEMENT_BYTES_MAX + 1];
-	struct drawn d;
+	struct new_code d;
 	enum status st;
 
 	(void)snprintf(name, sizeof(name), "reserve-%04u", c->reserved + 1);

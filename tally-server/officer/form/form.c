@@ -272,9 +272,9 @@ static void read_election(struct form_reading *r)
 
 /* Normalises a role to its English name. Up to three trailing characters are ignored, so that
  * "Treuhänderin", "Trustee 2" and "Depositarios" are all recognised. */
-static void read_part(char out[static FOLD_BYTES], const char *part)
+static void read_role(char out[static FOLD_BYTES], const char *part)
 {
-	static const char PARTS[] = "|officer|registrar|trustee|voting machine|";
+	static const char ROLES[] = "|officer|registrar|trustee|voting machine|";
 	char folded[FOLD_BYTES], wanted[FOLD_BYTES + 2];
 	size_t len;
 
@@ -284,7 +284,7 @@ static void read_part(char out[static FOLD_BYTES], const char *part)
 		folded[len - less] = '\0';
 		form_word(out, folded);
 		(void)snprintf(wanted, sizeof(wanted), "|%s|", out);
-		if (strstr(PARTS, wanted) != NULL)
+		if (strstr(ROLES, wanted) != NULL)
 			return;
 	}
 	form_word(out, part);
@@ -295,7 +295,7 @@ static void add_person(struct form_reading *r, const char *part, const struct fo
 	struct form *f = r->f;
 	char folded[FOLD_BYTES];
 
-	read_part(folded, part);
+	read_role(folded, part);
 	if ((strcmp(folded, "officer") == 0 && f->officer.name[0] != '\0') ||
 	    (strcmp(folded, "registrar") == 0 && f->registrar.name[0] != '\0'))
 		findings_note(&f->found, "\"%s\" appears more than once; the last row applies: %s", part,

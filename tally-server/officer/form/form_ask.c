@@ -77,7 +77,7 @@ static const char **text_at(const struct list *l, unsigned int index)
 }
 
 /* True if the name is the keyword "free place", which stands for a placeholder candidate. */
-static bool is_free(const char *name)
+static bool is_placeholder(const char *name)
 {
 	char word[FOLD_BYTES];
 
@@ -89,7 +89,7 @@ static bool is_free(const char *name)
  * candidates may repeat. */
 static bool is_named(const struct list *l, unsigned int count, const char *name)
 {
-	for (unsigned int i = 0; i < count && !is_free(name); i++)
+	for (unsigned int i = 0; i < count && !is_placeholder(name); i++)
 		if (fold_is_same(*text_at(l, i), name)) {
 			talk_say(TALK_WAIT, "You have named %s already.", name);
 			return true;
@@ -114,7 +114,7 @@ static enum status correct_list(struct form *f, unsigned int count, const struct
 		before = *text_at(l, chosen - 1);
 		*text_at(l, chosen - 1) = "";   /* a change of case must not count as a duplicate */
 		text = ask_text(f, false, WORDS("Type the correct name"));
-		*text_at(l, chosen - 1) = text == NULL || is_free(text) || is_named(l, count, text) ?
+		*text_at(l, chosen - 1) = text == NULL || is_placeholder(text) || is_named(l, count, text) ?
 		                          before : text;
 		if (text == NULL)
 			return ST_DENIED;
@@ -149,7 +149,7 @@ static enum status ask_list(struct form *f, unsigned int *count, const struct li
 
 /* --- the ballot ------------------------------------------------------------------------------ */
 
-static enum status ask_order(struct plan_contest *c, unsigned int names)
+static enum status ask_ranking(struct plan_contest *c, unsigned int names)
 {
 	unsigned int seats = 0;
 	enum status st = answer_order(&c->is_ranked, names, PLAN_RANKED_MAX);
@@ -161,11 +161,11 @@ static enum status ask_order(struct plan_contest *c, unsigned int names)
 	return st;
 }
 
-static void part_free(struct plan_contest *c, unsigned int count)
+static void split_placeholders(struct plan_contest *c, unsigned int count)
 {
 	c->options = 0;
 	for (unsigned int i = 0; i < count; i++)
-		if (!is_free(c->option[i].name.in[0]))
+		if (!is_placeholder(c->option[i].name.in[0]))
 			c->option[c->options++] = c->option[i];
 	c->spares = (uint16_t)(count - c->options);
 }
@@ -173,7 +173,7 @@ static void part_free(struct plan_contest *c, unsigned int count)
 /* Asks for names for placeholder candidates until the contest has one named candidate, or two if it
  * is ranked. Voters must be able to vote even if no placeholder is filled later (formats-files.md
  * 2.14). */
-static enum status fill_free(struct form *f, struct plan_contest *c, const struct list *names)
+static enum status require_names(struct form *f, struct plan_contest *c, const struct list *names)
 {
 	while (c->options < (c->is_ranked ? 2 : 1)) {
 		const char *name = ask_text(f, false, WORDS("There are too few candidates. Type a name for "
@@ -181,7 +181,7 @@ static enum status fill_free(struct form *f, struct plan_contest *c, const struc
 
 		if (name == NULL)
 			return ST_DENIED;
-		if (is_free(name)) {
+		if (is_placeholder(name)) {
 			talk_say(TALK_WAIT, "A name is needed here, so that voters have a choice even if "
 			         "nobody else stands.");
 		} else if (!is_named(names, c->options, name)) {
@@ -204,9 +204,9 @@ static enum status ask_contest(struct form *f, struct plan_contest *c)
 	if (st != ST_OK || count == 0)
 		return st == ST_OK ? correct_list(f, c->options, &names) : st;
 	c->is_compared = c->may_be_equal = false;
-	part_free(c, count);
-	if (st != ST_OK || (st = ask_order(c, count)) != ST_OK ||
-	    (st = fill_free(f, c, &names)) != ST_OK || c->is_ranked)
+	split_placeholders(c, count);
+	if (st != ST_OK || (st = ask_ranking(c, count)) != ST_OK ||
+	    (st = require_names(f, c, &names)) != ST_OK || c->is_ranked)
 		return st;
 	if (count > 2)
 		st = talk_choose(&max, count - 1, "How many of them may each voter choose? If it is one, "
@@ -271,7 +271,7 @@ static enum status ask_contest_again(struct form *f, uint16_t index)
 
 /* Warns if a trustee is also a candidate. This is allowed, but the officer should be aware of
  * it. */
-static void review_ballot(const struct plan *p, const char *trustee)
+static void warn_if_candidate(const struct plan *p, const char *trustee)
 {
 	for (uint16_t i = 0; i < p->contests; i++)
 		for (uint16_t k = 0; k < p->contest[i].options; k++)
@@ -350,7 +350,7 @@ static enum status ask_trustees(struct form *f)
 	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
 		f->trustee[i] = (struct form_person){ .name = i < count ? f->trustee[i].name : NULL };
 	for (unsigned int i = 0; i < count; i++)
-		review_ballot(&f->plan, f->trustee[i].name);
+		warn_if_candidate(&f->plan, f->trustee[i].name);
 	if (count == 2)
 		talk_say(TALK_WAIT, "Both trustees are needed for the count: if either loses their key, "
 		         "there will be no result. With three trustees, any two are enough.");
@@ -361,11 +361,11 @@ static enum status ask_trustees(struct form *f)
  * default, trustees run their own. */
 static enum status ask_servers(struct form *f)
 {
-	bool is_said = false;
+	bool is_known = false;
 
 	for (unsigned int i = 0; i < f->trustees; i++)
-		is_said = is_said || (f->trustee[i].server != NULL && f->trustee[i].server[0] != '\0');
-	if (!is_said)
+		is_known = is_known || (f->trustee[i].server != NULL && f->trustee[i].server[0] != '\0');
+	if (!is_known)
 		talk_say(TALK_PLAIN, "Each trustee has a server. Who runs it?");
 	for (unsigned int i = 0; i < f->trustees; i++) {
 		struct form_person *t = &f->trustee[i];
@@ -374,7 +374,7 @@ static enum status ask_servers(struct form *f)
 		(void)snprintf(question, sizeof(question),
 		               talk_word("For %s: type a name, or press Enter if they run it themselves"),
 		                         t->name);
-		if (!is_said && (t->server = ask_text(f, true, question)) == NULL)
+		if (!is_known && (t->server = ask_text(f, true, question)) == NULL)
 			return ST_DENIED;
 		if (t->server == NULL || t->server[0] == '\0')
 			t->server = t->name;

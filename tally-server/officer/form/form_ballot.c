@@ -83,8 +83,8 @@ static void read_ballot_cell(struct form_reading *r, const char *head, const cha
 
 /* True if this row starts a second contest with an earlier contest's title. is_last is set if the
  * row would continue the previous contest. */
-static bool is_there(const struct form_reading *r, const char *question, unsigned int column,
-                     bool is_last)
+static bool is_duplicate(const struct form_reading *r, const char *question, unsigned int column,
+                         bool is_last)
 {
 	const struct plan *p = &r->f->plan;
 
@@ -107,7 +107,7 @@ static struct plan_contest *contest_of(struct form_reading *r, const char *quest
 	bool is_named = question[0] != '\0' && last != NULL && last->title.in[0] != NULL;
 
 	*is_first = last == NULL || (is_named && strcmp(question, last->title.in[0]) != 0);
-	if (is_named && is_there(r, question, r->column, !*is_first)) {
+	if (is_named && is_duplicate(r, question, r->column, !*is_first)) {
 		form_mistake(r, "this question already appears above.  If it is a different question, "
 		             "rename it.  If it is the same, list all its names together and leave this "
 		             "cell empty");

@@ -151,32 +151,32 @@ static void say_minimum(struct lines *l, const struct plan *p)
 static bool say_all(struct lines *l, const struct form *f)
 {
 	const struct plan *p = &f->plan;
-	bool is_ahead;
+	bool is_future;
 
 	l->count = 0;
 	l->is_file = f->is_file;
 	talk_gap();
 	talk_say(TALK_PLAIN, "Please check the election:");
 	say_line(l, FORM_PART_NAME, 0, p->title.in[0]);
-	is_ahead = say_hours(p);
+	is_future = say_hours(p);
 	for (uint16_t i = 0; i < p->contests; i++)
 		say_contest(l, p, i);
 	say_day(l, f);
 	say_people(l, f);
 	if (!f->for_belenios)   /* Belenios publishes every count */
 		say_minimum(l, p);
-	return is_ahead;
+	return is_future;
 }
 
 /* Prints the rules of each contest that has any. Returns false if the election is not valid. */
 static bool say_rules(const struct form *f, struct fault *fault)
 {
 	struct manifest *m = NULL;
-	const bool is_sound = form_compile(&m, f, fault) == ST_OK;
+	const bool is_valid = form_compile(&m, f, fault) == ST_OK;
 	const char *tag = words_user_language();
 	char text[RULE_SENTENCE_TEXT];
 
-	for (uint16_t i = 0; is_sound && i < m->contests_len; i++) {
+	for (uint16_t i = 0; is_valid && i < m->contests_len; i++) {
 		const struct manifest_contest *c = &m->contests[i];
 
 		if (!manifest_is_ranked(c) && rule_words_signed(text, c, tag)[0] != '\0')
@@ -185,7 +185,7 @@ static bool say_rules(const struct form *f, struct fault *fault)
 			talk_say(TALK_LIST, "%s: %s", c->title.in[0], text);
 	}
 	manifest_free(m);
-	return is_sound;
+	return is_valid;
 }
 
 enum { CHANGE = 1, MORE = 2, AGAIN = 3 };
@@ -223,17 +223,17 @@ enum status form_confirm(struct form *f, bool *is_right)
 {
 	struct fault fault = { 0 };
 	struct lines l;
-	bool is_wrong = false, is_ahead, is_sound;
+	bool is_wrong = false, is_future, is_valid;
 	enum status st = ST_AGAIN;
 
 	while (st == ST_AGAIN) {
-		is_ahead = say_all(&l, f);
-		is_sound = say_rules(f, &fault);
-		if (!is_ahead)
+		is_future = say_all(&l, f);
+		is_valid = say_rules(f, &fault);
+		if (!is_future)
 			talk_say(TALK_STOP, "That date is in the past.");
-		if (!is_sound)
+		if (!is_valid)
 			talk_fault(&fault);
-		if (f->is_file && (!is_ahead || !is_sound)) {
+		if (f->is_file && (!is_future || !is_valid)) {
 			talk_say(TALK_PLAIN, "Correct the form, save it, and enter its file name again.");
 			is_wrong = true;
 			f->file[0] = '\0';
@@ -247,7 +247,7 @@ enum status form_confirm(struct form *f, bool *is_right)
 			st = ask_change(f, &l, &is_wrong);
 		if (st == ST_OK && is_wrong)
 			saved_answers_forget();
-		else if (st == ST_OK && !is_sound)
+		else if (st == ST_OK && !is_valid)
 			st = ST_AGAIN;
 	}
 	*is_right = !is_wrong;

@@ -20,8 +20,8 @@
 
 /* Records the current cell as the source of this key of the contest's definition. */
 __attribute__((format(printf, 3, 4)))
-static void remember(const struct form_reading *r, const struct plan_contest *c, const char *key,
-                     ...)
+static void note_cell(const struct form_reading *r, const struct plan_contest *c, const char *key,
+                      ...)
 {
 	struct form_origin *o = arena_alloc(&r->f->plan.arena, 1, sizeof(*o));
 	va_list args;
@@ -161,7 +161,7 @@ void form_read_option_rules(struct form_reading *r, size_t heading, struct plan_
 	struct plan_option *o = &c->option[index];
 	char head[FOLD_BYTES], name[FOLD_BYTES];
 
-	remember(r, c, "options[%u]", index);
+	note_cell(r, c, "options[%u]", index);
 	for (r->column = 0; r->column < r->t->row[heading].count; r->column++) {
 		const char *text = table_text(r->t, r->row, r->column);
 
@@ -170,10 +170,10 @@ void form_read_option_rules(struct form_reading *r, size_t heading, struct plan_
 			continue;
 		if (strcmp(head, "cost") == 0) {
 			o->cost = read_number(r, 1, OUTCOME_AMOUNT_MAX);
-			remember(r, c, "options[%u].cost", index);
+			note_cell(r, c, "options[%u].cost", index);
 		} else if (strcmp(head, "list") == 0) {
 			join(r, &c->rules.lists, form_cell_text(r), index);
-			remember(r, c, "apportion.lists");
+			note_cell(r, c, "apportion.lists");
 		}
 		/* Semicolons separate categories, because a name such as "Acme, Inc." has a comma. */
 		while (strcmp(head, "category") == 0 && *(text += strspn(text, "; ")) != '\0') {
@@ -185,7 +185,7 @@ void form_read_option_rules(struct form_reading *r, size_t heading, struct plan_
 			(void)snprintf(name, sizeof(name), "%.*s", (int)len, text);
 			join(r, &c->rules.categories, name, index);
 			if (c->rules.categories.len > known)
-				remember(r, c, "categories[%u].name", known);
+				note_cell(r, c, "categories[%u].name", known);
 			text += len;
 		}
 	}
@@ -331,7 +331,7 @@ static void read_bound(const struct form_reading *r, struct plan_contest *c, con
 		return;
 	}
 	bound = read_number(r, is_max ? 0 : 1, LIMIT_OPTIONS);
-	remember(r, c, "categories");
+	note_cell(r, c, "categories");
 	for (unsigned int i = 0; i < all->len; i++) {
 		struct plan_subset *s = &all->at[i];
 
@@ -339,8 +339,8 @@ static void read_bound(const struct form_reading *r, struct plan_contest *c, con
 			continue;
 		s->has_max |= is_max;
 		*(is_max ? &s->max : &s->min) = bound;
-		remember(r, c, "categories[%u]", i);
-		remember(r, c, "categories[%u].%s", i, is_max ? "max" : "min");
+		note_cell(r, c, "categories[%u]", i);
+		note_cell(r, c, "categories[%u].%s", i, is_max ? "max" : "min");
 	}
 }
 
@@ -354,7 +354,7 @@ static void read_size(const struct form_reading *r, struct plan_contest *c, cons
 	for (uint16_t i = 0; c->rules.lists.len == 0 && i < c->options; i++)
 		if (fold_is_same(c->option[i].name.in[0], name)) {
 			size = &c->option[i].size;
-			remember(r, c, "options[%u].size", i);
+			note_cell(r, c, "options[%u].size", i);
 		}
 	if (size == NULL)
 		form_mistake(r, "this question has no list \"%s\"", name);
@@ -402,10 +402,10 @@ static void read_rule(struct form_reading *r, const struct columns *at)
 
 		form_keep_yes(r, &is_shuffled, form_cell_text(r));
 		c->order = is_shuffled ? ORDER_SHUFFLED : ORDER_FIXED;
-		remember(r, c, "order");
+		note_cell(r, c, "order");
 	} else if ((key = read_question_rule(r, word, &c->rules)) != NULL ||
 	           (key = read_word_rule(r, word, c)) != NULL) {
-		remember(r, c, "%s", key);
+		note_cell(r, c, "%s", key);
 	} else if (!read_details(r, word, &c->details)) {
 		r->column = at->rule;
 		form_mistake(r, "there is no such rule: an empty form lists them all");

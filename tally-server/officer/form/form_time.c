@@ -68,7 +68,7 @@ static bool read_words(struct day *d, const char *text)
  * Parses a numeric date such as "2027-05-03", "3.5.2027" or "13/5/27". With slashes the month may
  * come first, so an ambiguous date such as "3/5/27" is rejected.
  */
-static bool read_figures(struct day *d, const char *text)
+static bool read_numeric(struct day *d, const char *text)
 {
 	char *end, mark;
 	long first = strtol(text, &end, 10), second, third;
@@ -98,7 +98,7 @@ static enum status read_day(char out[static 12], const char *text)
 {
 	struct day d = { 0 };
 
-	if (!read_figures(&d, text)) {
+	if (!read_numeric(&d, text)) {
 		d = (struct day){ 0 };
 		if (!read_words(&d, text))
 			return ST_FORMAT;
@@ -121,12 +121,12 @@ static enum status read_time(int *minutes, const char *text)
 {
 	char *end, rest[FOLD_BYTES];
 	long hour = strtol(text, &end, 10), minute = 0;
-	bool is_late, is_early, is_apart = strncasecmp(end, " h ", 3) == 0;   /* "18 h 30" */
+	bool is_pm, is_am, is_spaced = strncasecmp(end, " h ", 3) == 0;   /* "18 h 30" */
 
 	if (end == text)
 		return ST_FORMAT;
-	end += is_apart && is_digit(end[3]) ? 2 : 0;
-	if (*end != '\0' && strchr(is_apart ? " " : ":.,h", *end) != NULL && is_digit(end[1])) {
+	end += is_spaced && is_digit(end[3]) ? 2 : 0;
+	if (*end != '\0' && strchr(is_spaced ? " " : ":.,h", *end) != NULL && is_digit(end[1])) {
 		bool is_short = !is_digit(end[2]) && (*end == '.' || *end == ',');
 
 		minute = strtol(end + 1, &end, 10);
@@ -138,14 +138,14 @@ static enum status read_time(int *minutes, const char *text)
 	if (strncmp(end, ":00", 3) == 0)
 		end += 3;
 	fold_words(rest, end);
-	is_late = strcmp(rest, "pm") == 0 || strcmp(rest, "p m") == 0;
-	is_early = strcmp(rest, "am") == 0 || strcmp(rest, "a m") == 0;
-	if (!is_late && !is_early && strstr("|| h| uhr| heures| horas| hours| o clock|", rest) == NULL)
+	is_pm = strcmp(rest, "pm") == 0 || strcmp(rest, "p m") == 0;
+	is_am = strcmp(rest, "am") == 0 || strcmp(rest, "a m") == 0;
+	if (!is_pm && !is_am && strstr("|| h| uhr| heures| horas| hours| o clock|", rest) == NULL)
 		return ST_FORMAT;
-	if ((is_late || is_early) && (hour < 1 || hour > 12))
+	if ((is_pm || is_am) && (hour < 1 || hour > 12))
 		return ST_FORMAT;
-	if (is_late || is_early)
-		hour = hour % 12 + (is_late ? 12 : 0);
+	if (is_pm || is_am)
+		hour = hour % 12 + (is_pm ? 12 : 0);
 	if (hour < 0 || hour > 24 || minute < 0 || minute > (hour == 24 ? 0 : 59))
 		return ST_FORMAT;
 	*minutes = (int)(60 * hour + minute);
@@ -160,7 +160,7 @@ bool form_is_midnight(const char *time)
 }
 
 /* Parses a UTC offset such as "2", "-5", "5.5", "+05:30" or "UTC+2" into minutes. */
-static enum status read_ahead(int *minutes, const char *text)
+static enum status read_offset(int *minutes, const char *text)
 {
 	bool is_behind;
 	char *end;
@@ -207,7 +207,7 @@ enum status form_moment(char out[static FORM_MOMENT], const char *day, const cha
 	uint32_t moment;
 
 	if (read_day(date, day) != ST_OK || read_time(&minutes, time) != ST_OK ||
-	    (ahead[0] != '\0' && read_ahead(&offset, ahead) != ST_OK))
+	    (ahead[0] != '\0' && read_offset(&offset, ahead) != ST_OK))
 		return ST_FORMAT;
 	if (minutes == DAY_MINUTES && next_day(date) != ST_OK)
 		return ST_FORMAT;

@@ -15,13 +15,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct stand_in {
+struct dummy_keys {
 	struct definition_glance needs;  /* the key types that the definition requires */
 	struct keyfile *key;             /* scratch space for temporary secret keys */
 };
 
 /* Adds temporary node keys and a dummy address, which a trustee's public-key file must contain. */
-static enum status add_server(struct card *draft, const struct stand_in *s, unsigned int number)
+static enum status add_server(struct card *draft, const struct dummy_keys *s, unsigned int number)
 {
 	char address[64];
 	struct pubfile pub;
@@ -45,7 +45,7 @@ static enum status add_server(struct card *draft, const struct stand_in *s, unsi
 
 static enum status make_card(void *ctx, const char *name, uint8_t *out, size_t cap, size_t *len)
 {
-	const struct stand_in *s = ctx;
+	const struct dummy_keys *s = ctx;
 	struct card draft = { .role = CARD_TRUSTEE };
 	struct sign_secret secret;
 	struct refusal why;
@@ -106,7 +106,7 @@ static void say_why(struct fault *fault, enum status st, const struct refusal *w
 static enum status compile(struct manifest **out, struct refusal *why, const char *definition,
                            size_t len)
 {
-	struct stand_in s = { .key = mem_secret_alloc(sizeof(*s.key)) };
+	struct dummy_keys s = { .key = mem_secret_alloc(sizeof(*s.key)) };
 	const struct card_source cards = { .read = make_card, .ctx = &s };
 	struct manifest *m = NULL;
 	enum status st = ST_NO_MEMORY;

@@ -228,7 +228,7 @@ static enum status add_party(struct reading *r, struct manifest_text *name,
 }
 
 static enum status read_option(struct reading *r, struct plan_contest *c, const struct jnode *at,
-                               bool *is_written)
+                               bool *has_write_in)
 {
 	struct jnode selection = jnode_child(at, "Selection"), who = jnode_child(at, "CandidateIds");
 	struct plan_option *o = &c->option[c->options];
@@ -236,7 +236,7 @@ static enum status read_option(struct reading *r, struct plan_contest *c, const 
 	enum status st;
 
 	if (json_is_true(json_object_get(at->json, "IsWriteIn"))) {
-		*is_written = true;
+		*has_write_in = true;
 		return ST_OK;
 	}
 	if (selection.json != NULL) {
@@ -286,7 +286,7 @@ static enum status read_contest(struct reading *r, struct plan_contest *c, const
 {
 	/* Drafts of the standard name this list ContestSelection. */
 	struct jnode options = jnode_child(at, "ContestOption"), most = jnode_child(at, "VotesAllowed");
-	bool is_written = false;
+	bool has_write_in = false;
 	size_t count;
 	enum status st;
 
@@ -299,7 +299,7 @@ static enum status read_contest(struct reading *r, struct plan_contest *c, const
 	for (size_t i = 0; st == ST_OK && i < count; i++) {
 		struct jnode item = jnode_item(&options, i);
 
-		st = read_option(r, c, &item, &is_written);
+		st = read_option(r, c, &item, &has_write_in);
 	}
 	c->max = 1;
 	if (st == ST_OK && most.json != NULL)
@@ -307,7 +307,7 @@ static enum status read_contest(struct reading *r, struct plan_contest *c, const
 	if (st == ST_OK && c->options == 0)
 		return jnode_refuse(&options, ST_DEFINITION, "this contest has no candidates");
 	c->max = c->max > c->options ? c->options : c->max;
-	r->facts->write_ins += is_written;
+	r->facts->write_ins += has_write_in;
 	return st;
 }
 
@@ -432,16 +432,16 @@ static enum status read_all(struct reading *r)
 {
 	struct jnode version = jnode_child(&r->root, "Version"), name;
 	struct jnode list = jnode_child(&r->root, "Election");
-	const char *said;
+	const char *number;
 	size_t count;
 	enum status st;
 
 	if (!is_a(&r->root, "BallotDefinition"))
 		return jnode_refuse(&r->root, ST_FORMAT, "this is not a NIST SP 1500-20 ballot "
 		                    "definition");
-	if ((st = jnode_string(&version, &said, 32)) != ST_OK)
+	if ((st = jnode_string(&version, &number, 32)) != ST_OK)
 		return st;
-	if (strcmp(said, "1.0.0") != 0)
+	if (strcmp(number, "1.0.0") != 0)
 		return jnode_refuse(&version, ST_VERSION, "only version 1.0.0 is supported");
 	if ((st = jnode_list(&list, &count, LIST_MAX)) != ST_OK)
 		return st;

@@ -15,9 +15,9 @@
 #include <string.h>
 
 /* Counts the issued cards whose note equals `envelope`, and sets *print to the fingerprint of the
- * last match. With as_typed, case, accents and punctuation are ignored. */
+ * last match. With is_loose, case, accents and punctuation are ignored. */
 static unsigned int count_notes(uint64_t *print, const struct voters *issued, const char *envelope,
-                                bool as_typed)
+                                bool is_loose)
 {
 	char wanted[FOLD_BYTES], note[FOLD_BYTES];
 	unsigned int found = 0;
@@ -25,7 +25,7 @@ static unsigned int count_notes(uint64_t *print, const struct voters *issued, co
 	fold_words(wanted, envelope);
 	for (size_t i = 0; i < issued->count; i++) {
 		fold_words(note, issued->list[i].note);
-		if (as_typed ? wanted[0] == '\0' || strcmp(note, wanted) != 0 :
+		if (is_loose ? wanted[0] == '\0' || strcmp(note, wanted) != 0 :
 		               strcmp(issued->list[i].note, envelope) != 0)
 			continue;
 		*print = issued->list[i].print;

@@ -65,7 +65,7 @@ enum status define_read(struct manifest **out, char by[static REFUSAL_PATH_BYTES
 	const char *slash = strrchr(path, '/');
 	struct card_source files;
 	const struct card_source cards = { .read = read_card, .ctx = &files };
-	const struct filetype *looks;
+	const struct filetype *type;
 	uint8_t *text;
 	size_t len;
 	enum status st;
@@ -77,11 +77,11 @@ enum status define_read(struct manifest **out, char by[static REFUSAL_PATH_BYTES
 	if ((st = office_read(&text, &len, path, LIMIT_MANIFEST_BYTES, fault)) != ST_OK)
 		return st;
 	files = card_source_folder(folder);
-	looks = filetype_of(text, len);
-	if (looks != NULL) {
+	type = filetype_of(text, len);
+	if (type != NULL) {
 		free(text);
-		(void)fault_set(fault, ST_FORMAT, "%s is not an election definition: %s", path, looks->is);
-		fault_next(fault, "%s", looks->next);
+		(void)fault_set(fault, ST_FORMAT, "%s is not an election definition: %s", path, type->is);
+		fault_next(fault, "%s", type->next);
 		return ST_FORMAT;
 	}
 	st = define_compile(out, by, text, len, &cards, path, fault);

@@ -71,17 +71,17 @@ static enum status begin_cards(struct enrolment *en, const struct voters *voters
 
 static enum status make_cards(struct enrolment *en, const struct voters *voters)
 {
-	struct progress seen = { .is_seen = false };
+	struct progress meter = { .is_seen = false };
 	enum status st = ST_OK;
 
 	if (en->request->shows_progress)
-		progress_begin(&seen, "voting cards", voters->count);
+		progress_begin(&meter, "voting cards", voters->count);
 	for (size_t i = 0; st == ST_OK && i < voters->count; i++) {
 		st = cards_issue(&en->cards, &voters->list[i]);
-		progress_step(&seen, i);
+		progress_step(&meter, i);
 		crash_point("enrol-card");
 	}
-	progress_end(&seen);
+	progress_end(&meter);
 	for (uint64_t i = 0; st == ST_OK && i < en->request->reserves; i++)
 		st = cards_reserve(&en->cards);
 	return st != ST_OK ? st : cards_close(&en->cards);

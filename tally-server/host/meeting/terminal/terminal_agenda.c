@@ -25,7 +25,7 @@
 #include <string.h>
 
 enum { RULES_LINE = 8, LINES = 9 };
-enum { ORDER_ASKED_MAX = 5 };   /* with more names, ranking is offered only under "More rules" */
+enum { RANK_OFFERED_MAX = 5 };   /* with more names, ranking is offered only under "More rules" */
 
 /* Adds the names in a line, all or none. */
 static bool read_names(struct meeting_question *q, char *line, char mark)
@@ -108,10 +108,10 @@ static enum status ask_names(struct meeting_question *q)
 		meeting_detect_motion(q);
 	if (q->is_motion || !host_opt.plain)
 		return ST_OK;
-	if (q->names > ORDER_ASKED_MAX)
+	if (q->names > RANK_OFFERED_MAX)
 		talk_say(TALK_PLAIN, "Members choose names. To let them put the names in order, change "
 		         "line 8 afterwards.");
-	return answer_order(&q->is_ranked, q->names, ORDER_ASKED_MAX);
+	return answer_order(&q->is_ranked, q->names, RANK_OFFERED_MAX);
 }
 
 static enum status ask_seats(struct meeting_question *q)
@@ -211,7 +211,7 @@ static enum status ask_kind(struct meeting_question *q)
 	return st;
 }
 
-static enum status ask_way(const struct meeting *h, struct meeting_question *q)
+static enum status ask_count_by(const struct meeting *h, struct meeting_question *q)
 {
 	unsigned int by = q->count_by;
 	enum status st = !meeting_has_shares(h) ? ST_OK :
@@ -224,7 +224,7 @@ static enum status ask_way(const struct meeting *h, struct meeting_question *q)
 
 /* Resets the settings that a change has made meaningless.  True: the majority's base changed,
  * because --plain only counts the uncollected cards, whose shares are not known. */
-static bool settle(struct meeting_question *q)
+static bool reset_unused(struct meeting_question *q)
 {
 	if (q->is_ranked) {
 		q->count_by = MEETING_HEADS;
@@ -263,7 +263,7 @@ static enum status ask_line(const struct meeting *h, struct meeting_question *q,
 	case 6:
 		return ask_tie(q);
 	default:
-		return ask_way(h, q);
+		return ask_count_by(h, q);
 	}
 }
 
@@ -324,7 +324,7 @@ static enum status confirm(const struct meeting *h, struct meeting_question *q, 
 			*q = before;
 			st = ST_OK;
 		}
-		has_lost_base = settle(q);
+		has_lost_base = reset_unused(q);
 	} while (st == ST_OK && (line > 0 || !is_consistent));
 	return st;
 }

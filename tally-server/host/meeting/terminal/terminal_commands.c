@@ -80,15 +80,15 @@ enum status meeting_ask_command(enum meeting_command *out, char rest[static TALK
 	*out = COMMAND_NONE;
 	while (*out == COMMAND_NONE && (st = talk_ask(line, "%s", question)) == ST_OK &&
 	       line[0] != '\0') {
-		char *behind = line, *word;
+		char *after = line, *word;
 
 		if (talk_is_secret(line)) {
 			mem_wipe(line, sizeof(line));
 			talk_clear();
 			continue;
 		}
-		word = meeting_next_field(&behind, ' ');
-		(void)snprintf(rest, TALK_LINE, "%s", behind == NULL ? "" : behind + strspn(behind, " "));
+		word = meeting_next_field(&after, ' ');
+		(void)snprintf(rest, TALK_LINE, "%s", after == NULL ? "" : after + strspn(after, " "));
 		for (unsigned int i = COMMAND_VOTE; i < COMMAND_KINDS; i++)
 			if ((prompt.commands >> i & 1) != 0 &&
 			    meeting_is_command(word, (enum meeting_command)i))

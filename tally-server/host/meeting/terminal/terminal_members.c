@@ -149,7 +149,7 @@ void meeting_list_members(const struct meeting *h)
 }
 
 /* Waits if the next `lines` would push the lines shown so far off the screen. */
-static enum status make_room(size_t *shown, size_t lines)
+static enum status paginate(size_t *shown, size_t lines)
 {
 	char line[TALK_LINE];
 	const bool is_full = *shown > 0 && *shown + lines > meeting_screen_rows() && !host_opt.plain;
@@ -169,15 +169,15 @@ static enum status show_notes(const struct meeting *h, const struct findings *no
 	if (notes->notes > 0)
 		talk_say(TALK_PLAIN, "Please check these notes on the list:");
 	for (size_t i = 0; i < notes->notes && st == ST_OK; i++)
-		if ((st = make_room(&shown, strlen(notes->note[i]) / WIDTH + 1)) == ST_OK)
+		if ((st = paginate(&shown, strlen(notes->note[i]) / WIDTH + 1)) == ST_OK)
 			talk_say(TALK_LIST, "%s", notes->note[i]);
 	for (unsigned int i = 0; i < h->members && st == ST_OK; i++)
-		if (!meeting_has_font(h->member[i].label) && (st = make_room(&shown, FONT_LINES)) == ST_OK)
+		if (!meeting_has_font(h->member[i].label) && (st = paginate(&shown, FONT_LINES)) == ST_OK)
 			meeting_check_font(h->member[i].label);
 	if (st != ST_OK)
 		return st;
-	return make_room(&shown, CONSENT_LINES + (size_t)PHONES_LINES * (h->origin[0] != '\0') +
-	                         (size_t)PHONES_LINES * h->has_phone_trustees);
+	return paginate(&shown, CONSENT_LINES + (size_t)PHONES_LINES * (h->origin[0] != '\0') +
+	                        (size_t)PHONES_LINES * h->has_phone_trustees);
 }
 
 static void remove_member(struct meeting *h, const char *typed)

@@ -16,7 +16,7 @@
 #include <string.h>
 #include <sys/ioctl.h>
 
-enum { ROOM_MAX = 1 << 20, POLL_MS = 1000, QR_MARGIN = 2, PAGE_POLLS = 8, COLUMNS_MIN = 40 };
+enum { POSTED_MAX = 1 << 20, POLL_MS = 1000, QR_MARGIN = 2, PAGE_POLLS = 8, COLUMNS_MIN = 40 };
 enum { FIGURE_COLUMNS = 18 };
 
 static struct winsize window(void)
@@ -190,7 +190,7 @@ enum status meeting_watch_projector(struct meeting *h, struct fault *fault)
 		uint8_t *now = NULL;
 		size_t len;
 
-		if (file_read(path, &now, &len, ROOM_MAX) == ST_OK &&
+		if (file_read(path, &now, &len, POSTED_MAX) == ST_OK &&
 		    (shown == NULL || strcmp(shown, (const char *)now) != 0)) {
 			free(shown);
 			shown = (char *)now;

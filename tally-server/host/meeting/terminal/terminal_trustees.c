@@ -57,7 +57,7 @@ enum status meeting_ask_trustees(struct meeting *h, struct fault *fault)
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the meeting was not started");
 }
 
-static enum status give(struct meeting *h, unsigned int i, struct fault *fault)
+static enum status give_words(struct meeting *h, unsigned int i, struct fault *fault)
 {
 	char line[TALK_LINE];
 	enum status st;
@@ -78,7 +78,7 @@ enum status meeting_give_words(struct meeting *h, struct fault *fault)
 	for (unsigned int i = 0; i < MEETING_TRUSTEES && st == ST_OK; i++) {
 		if (h->is_rehearsal)
 			passphrase_make_key(&h->key[i]);
-		else if (h->sealed[i][0] == '\0' && (st = give(h, i, fault)) == ST_OK)
+		else if (h->sealed[i][0] == '\0' && (st = give_words(h, i, fault)) == ST_OK)
 			st = meeting_save(h, fault);
 	}
 	return st;
@@ -195,7 +195,7 @@ enum status meeting_replace_trustee(struct meeting *h, struct fault *fault)
 		return st == ST_OK ? ST_OK : fault_set(fault, st, "the meeting is not finished");
 	memcpy(before, h->trustee[which - 1], sizeof(before));
 	st = ask_trustee(h, which - 1, WORDS("Who is the new trustee from the next vote on?"));
-	if (st != ST_OK || (st = give(h, which - 1, fault)) != ST_OK) {
+	if (st != ST_OK || (st = give_words(h, which - 1, fault)) != ST_OK) {
 		memcpy(h->trustee[which - 1], before, sizeof(before));
 		return fault_set(fault, st, "the meeting is not finished");
 	}

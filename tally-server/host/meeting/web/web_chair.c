@@ -56,7 +56,7 @@ json_t *web_chair_qr(const char *text)
 
 /* Returns the projector's first page as JSON. It shows a result that is not recorded yet, while the
  * chair decides how to go on. */
-static json_t *describe_room(const struct meeting *h)
+static json_t *projector_lines(const struct meeting *h)
 {
 	json_t *lines = json_array();
 	uint8_t *posted = NULL;
@@ -135,7 +135,7 @@ static json_t *describe_meeting(const struct web_chair *c)
 		c->order == NULL ? "restart" :
 						   json_text(c->order, "order"),
 		"messages", c->messages, "prompt", c->prompt, "room",
-		c->prompt != NULL ? describe_room(h) : NULL, "projector", projector, "undo", c->undo_text,
+		c->prompt != NULL ? projector_lines(h) : NULL, "projector", projector, "undo", c->undo_text,
 		"finishes", (json_int_t)c->finishes_s);
 }
 

@@ -60,8 +60,8 @@ enum status web_mail_again(struct web_chair *c, unsigned int card, struct fault 
 	return save(c, fault);
 }
 
-static enum status give(struct web_mail *m, const struct meeting *h, const char *to,
-                        const char *subject, const char *text, struct fault *fault)
+static enum status submit(struct web_mail *m, const struct meeting *h, const char *to,
+                          const char *subject, const char *text, struct fault *fault)
 {
 	struct sender_settings settings = { .account = h->hosted->mail, .sendmail = "",
 	                                    .dir = &h->dir.home };
@@ -109,7 +109,7 @@ static enum status send_link(struct web_mail *m, const struct meeting *h, struct
 	                         "link or code can vote in your place, so do not forward this message "
 	                         "or reply to it. If you need help, ask the chair.\n\n%s\n"),
 	               h->title, h->member[m->card].label, link, code, meeting_trust_sentence(h, 0));
-	st = give(m, h, address_of(m, m->card), subject, text, fault);
+	st = submit(m, h, address_of(m, m->card), subject, text, fault);
 	mem_wipe(code, sizeof(code));
 	mem_wipe(link, sizeof(link));
 	mem_wipe(text, sizeof(text));
@@ -130,8 +130,8 @@ static enum status ask_operator(struct web_mail *m, const struct meeting *h, str
 	m->card = MEETING_MEMBERS;
 	(void)snprintf(text, sizeof(text), "%s\n%s\n\n%s\n\n    kalpis server approve %s\n", h->title,
 	               h->origin, q.text, q.id);
-	st = give(m, h, h->hosted->operator_address, talk_word("A meeting waits for your approval"),
-	          text, fault);
+	st = submit(m, h, h->hosted->operator_address, talk_word("A meeting waits for your approval"),
+	            text, fault);
 	if (st == ST_OK)
 		(void)snprintf(m->asked, sizeof(m->asked), "%s", q.id);
 	return st;

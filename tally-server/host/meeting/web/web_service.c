@@ -306,7 +306,7 @@ static enum status conclude(const struct dir *home, struct fault *fault)
 	return st;
 }
 
-static enum status hold(struct meeting *h, const struct dir *home, struct fault *fault)
+static enum status lock_and_serve(struct meeting *h, const struct dir *home, struct fault *fault)
 {
 	json_t *draft = json_read(home, WEB_DRAFT);
 	struct web_chair c;
@@ -347,7 +347,7 @@ int run_chair(void)
 			h->key = keys;
 			h->conductor = &conductor;
 			h->hosted = &hosted;
-			st = hold(h, &home, &fault);
+			st = lock_and_serve(h, &home, &fault);
 		} else {
 			st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
 		}

@@ -140,7 +140,7 @@ static enum status restore(struct online *o, struct fault *fault)
 
 /* --- the beginning of a round ----------------------------------------------------------------- */
 
-static void read_surroundings(struct online *o)
+static void refresh_peers(struct online *o)
 {
 	struct partners *p = o->partners;
 	const uint64_t now = clock_unix_min();
@@ -182,7 +182,7 @@ enum status partners_prepare(struct online *o, struct fault *fault)
 		partners_free(o);
 		return st;
 	}
-	read_surroundings(o);
+	refresh_peers(o);
 	return dir_publish(&o->dir.public, fault, OFFER_FILE, work, OFFER_FILE);
 }
 

@@ -62,7 +62,7 @@ enum status notices_invite(const struct online *o, unsigned int trustee, const c
  * needs only one signature besides that of the last trustee to confirm the key ceremony. The
  * trustee who dealt shares last could confirm in the same visit, and so has made one visit fewer;
  * that trustee is asked first. */
-static bool is_spared(const struct online *o, unsigned int i, uint64_t since)
+static bool is_mail_deferred(const struct online *o, unsigned int i, uint64_t since)
 {
 	const unsigned int dealer = (unsigned int)dir_number(&o->dir.work, LAST_DEALER);
 	const uint64_t now = clock_unix_min(), opens = answer_time(o, ANSWER_OPENS);
@@ -145,7 +145,7 @@ static enum status summon(const struct online *o, unsigned int i, struct fault *
 		return st == ST_OK ? dir_mark(&o->dir.work, fault, file) : st;
 	since = dir_number(&o->dir.work, file);
 	if (clock_unix_min() < since + (task == TASK_CARD ? DAY_MIN : SUMMON_AFTER_MIN) ||
-	    is_spared(o, i, since))
+	    is_mail_deferred(o, i, since))
 		return ST_OK;
 	days = (clock_unix_min() - since) / DAY_MIN;
 	describe_turn(text, o, task);

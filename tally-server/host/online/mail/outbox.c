@@ -27,7 +27,7 @@
 
 enum { START_WITHIN_MS = 1500, ROUND_MS = 2000, TEST_POLL_MS = 1000 };
 enum { RETRY_FIRST_MIN = 5, RETRY_MAX_MIN = 6 * HOUR_MIN, REJECTIONS_MAX = 3 };
-enum { MESSAGES_PER_MS = 2, LISTED_MAX_MS = 10000, SENDER_IDLE_MS = 20000 };
+enum { LISTED_PER_REUSE_MS = 2, LISTED_MAX_MS = 10000, SENDER_IDLE_MS = 20000 };
 enum { REPORT_BYTES = QUEUE_TEXT_BYTES / 2 };
 
 /* --- one message ------------------------------------------------------------------------------ */
@@ -620,7 +620,7 @@ bool outbox_continue(struct online *o)
 	struct throttle t;
 	struct fault fault;
 
-	if (age_ms >= o->outbox.listed.count / MESSAGES_PER_MS || age_ms >= LISTED_MAX_MS ||
+	if (age_ms >= o->outbox.listed.count / LISTED_PER_REUSE_MS || age_ms >= LISTED_MAX_MS ||
 	    o->problem_since != 0 || dir_has(&o->dir.work, STATE_ORDERED) ||
 	    (online_phase(o) == ONLINE_OPEN &&
 	     (!outbox_may_call_to_vote(o) || clock_unix_min() >= online_closes(o))))

@@ -187,7 +187,7 @@ static enum status send_due_lines(const struct online *o, size_t mail_count, str
 
 /* Gives the simulated trustees their key files. The user is the first trustee. The second trustee
  * does not decrypt, so that the count needs the user. */
-static void cast_trustees(struct online *o)
+static void simulate_trustees(struct online *o)
 {
 	struct conductor_trustee *trustee = o->conductor.trustee;
 
@@ -309,7 +309,7 @@ static enum status play(struct online *o, struct fault *fault)
 	    (st = send_due_lines(o, mails.count, fault)) == ST_OK)
 		st = play_phase(o, phase, &mails, fault);
 	file_names_free(&mails);
-	cast_trustees(o);
+	simulate_trustees(o);
 	return st;
 }
 
