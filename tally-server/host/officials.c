@@ -22,6 +22,7 @@ enum { CARD_CHANGE_BYTES = 1024, CHUNK_NAME_BYTES = 32 };
 #define KEY_OF(c, name) \
 	(&(const struct key_source){ IN_WORK(c, name), IN_WORK(c, LAYOUT_PASSPHRASE) })
 
+/* Returns st. Tests can inject a crash here, just after a file was written. */
 static enum status written(enum status st)
 {
 	crash_point("host-signed");

@@ -57,7 +57,7 @@ void problems_update(struct problems *list, const struct problems *found, uint64
 void problems_merge(struct problems *list, const struct problems *more);
 /* Returns the start of the oldest problem with this trait, or 0. */
 uint64_t problems_since(const struct problems *list, enum problem_trait trait);
-/* Returns the list without the problems that may still pass by themselves. */
+/* Returns the list without the transient problems (PROBLEM_MAY_PASS) that have only just begun. */
 struct problems problems_lasting(const struct problems *list, uint64_t now);
 
 /* Once the file exists, this also works on a full disk. */

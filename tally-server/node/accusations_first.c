@@ -77,7 +77,7 @@ static bool submit_file(void *ctx, const char *name)
 	}
 	p = branch_params(n->branch);
 	head = EVIDENCE_HEAD_BYTES + manifest_len;
-	/* accuse_stand: does the state confirm it? */
+	/* The evidence must be valid, agree with the chain's state, and be new and within the limit. */
 	if (accuse_check(&a, p, &e) == ST_OK && accuse_stand(&e, n->election) == ST_OK &&
 	    accuse_room(&a, n->election) == ST_OK) {
 		is_pending = true;

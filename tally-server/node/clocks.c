@@ -30,7 +30,7 @@ static void broadcast_time(struct node *n)
 		(void)link_broadcast(n->link, LINK_BULK, bytes, len);
 }
 
-/* clocks_hear: handles a peer's message. */
+/* Records the time that a peer has broadcast. */
 void clocks_hear(struct node *n, uint32_t peer, const uint8_t *bytes, size_t len)
 {
 	int64_t here = (int64_t)clock_unix_s(), there;

@@ -83,7 +83,7 @@ bool hours_keep(struct node *n, const struct facts *f, bool is_asked)   /* holds
 		n->open.len = f->tx.wire_len;
 		log_event("open-waits", n);
 	}
-	if (is_asked)
+	if (is_asked)   /* a client submitted it here, so relay it to the peers */
 		gossip_say(n, &entry, 1);
 	door_submitted(n, f->id, NULL, ST_OK);   /* answers the waiting clients */
 	return true;

@@ -40,8 +40,8 @@ static void *check_store(void *arg)
 	while (s->st == ST_AGAIN && keep_waiting(s));
 	if (s->st != ST_OK)
 		return NULL;
-	store_patience(store, keep_waiting, s);   /* a busy handler */
-	store_hold(store);
+	store_patience(store, keep_waiting, s);   /* called while the database is locked */
+	store_hold(store);   /* one read transaction for both checks */
 	if ((s->st = store_integrity(store)) == ST_OK)
 		s->st = store_check(store, &s->height, 0);
 	store_release(store);

@@ -46,7 +46,7 @@ static enum status ask_first(const struct node *n, struct fault *fault)
 	          "would contradict itself.");
 	fault_next(fault, "If the key was never used in this election, say so once: tally-server run "
 	           "--config FILE --first-start.  Else correct the line (node.md 2.6).");
-	return ST_AMNESIA;   /* amnesia: the vote log was lost */
+	return ST_AMNESIA;   /* the vote log may have been lost */
 }
 
 /* Tell the signer the election, and ask whether its key has been used in it. */

@@ -149,7 +149,7 @@ void order_peer_up(struct node *n, uint32_t peer)
 		fail_on_error(n, engine_peer_up(n->engine, (uint8_t)peer));
 }
 
-/* order_hear: handles a peer's message. */
+/* Passes a peer's message to the consensus engine. */
 void order_hear(struct node *n, uint32_t peer, const uint8_t *bytes, size_t len)
 {
 	struct log_line line;

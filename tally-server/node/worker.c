@@ -36,7 +36,7 @@ static void take_job(struct node *n, struct work_job *job, const uint8_t *params
 		struct intake_item *item = job->owner[i];
 
 		if (job->results[i] == ST_OK) {
-			branch_learn(n->branch, &job->verdicts[i], job->read[i]);
+			branch_learn(n->branch, &job->verdicts[i], job->read[i]);   /* caches the verdict */
 			job->read[i] = NULL;
 		}
 		admit_outcome(n, item, job->results[i], &job->verdicts[i], params);

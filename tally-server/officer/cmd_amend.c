@@ -39,7 +39,7 @@ static int propose_amendment(enum tx_type type)
 
 	if (st == ST_OK && tx == NULL)
 		st = fault_set(&fault, ST_NO_MEMORY, "not enough memory");
-	opt.wish.texts = opt.files.word;
+	opt.wish.texts = opt.files.word;   /* wish: the requested notice or decision */
 	opt.wish.texts_len = opt.files.count;
 	if (st == ST_OK)
 		st = draft_make(&p, tx, LIMIT_TX_BYTES, type, &opt.wish, a.election, &fault);

@@ -114,7 +114,7 @@ static enum status propose_all(struct correcting *c, uint8_t *tx, struct fault *
 	if (st == ST_OK && c->ask == NULL) {
 		printf("struck=%zu\nadded=%zu\nvoters=%u\nweight_sum=%llu\n", c->what.struck,
 		       c->cards.count, roll_voters(roll), (unsigned long long)roll_voters_weight(roll));
-		st = tell_roll(roll, fault);
+		st = tell_roll(roll, fault);   /* prints the roll's checklist */
 	}
 	roll_free(mine);
 	return st;

@@ -1,5 +1,5 @@
 /*
- * cmd_here.c: `tally-officer here`, the released name of `kalpis-host meeting`.
+ * cmd_here.c: `tally-officer here`, an older name for `kalpis-host meeting`.
  */
 #include "tally-server/officer/officer.h"
 

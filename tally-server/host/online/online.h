@@ -99,7 +99,7 @@ struct online {
 	struct conductor conductor;
 
 	/* Only in a rehearsal. */
-	bool plays_everybody;
+	bool plays_everybody;                /* the user's own part is simulated too */
 	/* Unless NULL: admits a kiosk together with the gateway. */
 	enum status (*admit_kiosk)(struct online *o, struct fault *fault);
 
@@ -110,7 +110,7 @@ struct online {
 	struct fault backup_fault;           /* the error of the last backup attempt */
 	struct outbox outbox;
 	struct problems problems;            /* see watch.h */
-	uint64_t node_asked;                 /* the minute in which its health was last checked */
+	uint64_t node_asked;                 /* Unix minute of the node's last health check */
 	struct fault problem;                /* of the first step that failed in the last round */
 	uint64_t problem_since;              /* in minutes since 1970; 0: there is no problem */
 };

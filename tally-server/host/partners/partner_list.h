@@ -12,8 +12,8 @@
 #include "tally-server/host/https.h"
 
 #define PARTNER_LIST_FILE "partners"
-/* Written by the supervisor beside that list: a JSON object with the newest format of each partner
- * that the election's draft has named, or 0 if it has not answered. */
+/* Written by the supervisor beside that list: a JSON object that maps each of the draft's partners
+ * to the newest election format that it supports, or to 0 if it has not answered. */
 #define PARTNER_LIST_FORMATS "partner-formats"
 
 enum {

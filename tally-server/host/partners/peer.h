@@ -21,7 +21,7 @@ struct peer_state {
 	bool has_node;
 	uint64_t time;             /* minutes since 1970 */
 	uint64_t height;
-	uint64_t refused;          /* the set of servers whose late list its trustee has refused */
+	uint64_t refused;          /* bit i: its trustee refused server i's close-of-poll report */
 	char phase[PEER_WORD], trustee[PEER_WORD], clause[PEER_WORD];   /* [a-z-] only */
 };
 

@@ -59,7 +59,6 @@ static enum status copy(const char *to, const char *from, bool is_secret, struct
 	return st;
 }
 
-/* "folder/name" */
 static enum status name_in(char out[static LIMIT_PATH_BYTES], const char *folder, const char *name,
                            struct fault *fault)
 {

@@ -221,7 +221,7 @@ static enum status make_code(const struct cards *c, size_t index, struct credent
 	return st;
 }
 
-/* A crew_work function: fill one slot of the batch. */
+/* Runs on a worker thread, and fills one slot of the batch. */
 static enum status fill_slot(void *ctx, size_t worker, size_t index, struct crew_note *note)
 {
 	const struct cards *c = ctx;

@@ -83,7 +83,7 @@ const char *form_keep_long(const struct form_reading *r)
 	const char *text = table_shown(r->t, r->row, r->column), *copy = "";
 	enum text_flaw flaw = text_long_flaw(text, strlen(text), NULL);
 
-	/* An election for Belenios cannot have format 5. */
+	/* Long texts need election format 5, which an election for Belenios cannot use. */
 	if (r->f->for_belenios || table_kind(r->t, r->row, r->column) != CELL_TEXT)
 		return form_keep(r, form_cell_text(r));
 	if (strlen(text) > MANIFEST_LONG_TEXT_BYTES)

@@ -20,8 +20,7 @@ struct form_reading {
 	unsigned int question, answer;               /* column indices in the sheet "Election" */
 	struct form_hours *hours;
 	uint64_t everywhere;                         /* bit mask of the contests open to all voters */
-	size_t contest_row[LIMIT_CONTESTS];          /* each contest's first row in the sheet
-	                                              * "Ballot" */
+	size_t contest_row[LIMIT_CONTESTS];          /* each contest's first row in "Ballot" */
 	const struct table *ballot;                  /* the sheet "Ballot" */
 	const struct table *rules;                   /* the sheet "Rules"; NULL if it is absent */
 };

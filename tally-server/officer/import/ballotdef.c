@@ -176,8 +176,7 @@ static enum status add_candidate(struct reading *r, struct manifest_text *name,
 	if ((st = read_text(r, &one, &words, false)) != ST_OK)
 		return st;
 	for (uint16_t i = 0; i < r->p->languages; i++) {
-		const char *text = one.in[i] == NULL ? one.in[0] : one.in[i];   /* names are rarely
-		                                                                 * translated */
+		const char *text = one.in[i] == NULL ? one.in[0] : one.in[i];   /* rarely translated */
 		char both[2 * LIMIT_TEXT_BYTES + 8];
 
 		if (name->in[i] != NULL && text != NULL) {

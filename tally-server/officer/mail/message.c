@@ -204,7 +204,7 @@ static void put_encoded_words(struct writer *w, const char *text, size_t len)
 	for (const char *p = text; p < text + len; p++) {
 		unsigned char c = (unsigned char)*p;
 
-		/* Some readers show a space between two words, so a real one is the best place. */
+		/* Some mail clients add a space between encoded words, so split at a real space. */
 		if ((column >= SUBJECT_COLUMNS && (c & 0xc0) != 0x80) ||
 		    (column >= SUBJECT_COLUMNS - 12 && p[-1] == ' ')) {
 			put(w, "?=\n =?UTF-8?Q?");
@@ -462,7 +462,7 @@ static void put_html(struct writer *w, const struct mail_message *message, uint1
 {
 	const bool is_notice = message->kind == MAIL_NOTICE;
 	const char *tag = is_notice ? message->language : message->m->languages[language];
-	/* If either is too small, its full contents also overflow the message. */
+	/* Overflow needs no check here: a full buffer also overflows w, which the caller checks. */
 	char text[MAIL_MESSAGE_BYTES] = "", html[MAIL_MESSAGE_BYTES] = "";
 	struct writer part;
 

@@ -46,8 +46,7 @@ struct mail_message {
 	bool is_test;                       /* the code is for the organiser's test ballot */
 	bool is_online;                     /* the election has no voting cards on paper */
 	bool is_code_apart;                 /* the voting code is left out of the link */
-	uint64_t closes;                    /* extended closing time in minutes; 0: as in the
-	                                     * manifest */
+	uint64_t closes;                    /* extended close in Unix minutes; 0: the manifest's */
 	uint64_t unix_s;
 };
 

@@ -222,8 +222,8 @@ static enum status ask_count_by(const struct meeting *h, struct meeting_question
 	return st;
 }
 
-/* Resets the settings that a change has made meaningless.  True: the majority's base changed,
- * because --plain only counts the uncollected cards, whose shares are not known. */
+/* Resets the settings that a change has made meaningless. Returns true if "of those present" became
+ * "of all ballots": --plain knows how many members are absent, but not their shares. */
 static bool reset_unused(struct meeting_question *q)
 {
 	if (q->is_ranked) {

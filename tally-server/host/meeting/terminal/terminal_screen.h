@@ -14,7 +14,6 @@ size_t meeting_screen_columns(void);
 void meeting_put_label(FILE *f, const char *text, size_t columns);
 void meeting_put_bar(FILE *f, size_t columns, const char *name, unsigned int permille,
                      const char *figure);
-/* Prints a QR code. */
 void meeting_show_qr(const char *text);
 /* Shows the projector's pages while another process runs the meeting. */
 MUST_USE enum status meeting_watch_projector(struct meeting *h, struct fault *fault);

@@ -131,8 +131,7 @@ enum status meeting_register_trustees(struct meeting *h, struct fault *fault)
 		         "They should not be candidates.");
 	while (i < MEETING_TRUSTEES && st == ST_OK) {
 		h->trustee[i][0] = h->sealed[i][0] = '\0';
-		if ((st = meeting_save(h, fault)) != ST_OK)   /* after `back`, the old words must stop
-		                                            * working */
+		if ((st = meeting_save(h, fault)) != ST_OK)   /* revokes the old words after `back` */
 			return st;
 		if ((st = ask_trustee(h, i, ASK[i])) != ST_OK && i > 0 &&
 		    meeting_went_back() != BACK_NOT) {

@@ -122,7 +122,7 @@ static enum status ask(struct meeting *h, enum meeting_vote_end *ending, struct 
 		st = meeting_may_close(h, fault);
 	else if (command == COMMAND_NONE)
 		st = serve(h, fault);
-	else if (h->is_single)
+	else if (h->is_single)   /* an old meeting with only one round */
 		talk_say(TALK_WAIT, "This meeting was started with an older version of Kalpis, so its "
 		         "cards and questions cannot be changed.");
 	else if (command == COMMAND_NEW)
@@ -282,7 +282,7 @@ static unsigned int count_selected(unsigned int *last, const struct meeting_sele
 	return count;
 }
 
-/* Run-offs are listed first, because they continue an earlier item of the agenda. */
+/* Run-offs (office != 0) are listed first, because they continue an earlier item of the agenda. */
 static void list_waiting(const struct meeting *h)
 {
 	const struct meeting_question *end = h->question + h->questions, *first = NULL;

@@ -27,7 +27,7 @@ enum status web_abandon_request(const struct dir *home, unsigned int round, stru
 	return st;
 }
 
-/* The API process cannot do this, because its sandbox lets it signal only its own children. */
+/* The API process cannot kill the service: its sandbox lets it signal only its own children. */
 void web_abandon_start_watchdog(const struct dir *home)
 {
 	const pid_t service = getpid();

@@ -44,7 +44,7 @@ enum status web_folder_load(struct meeting *h, struct fault *fault)
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be read", h->folder);
 }
 
-/* The findings quote cells. api_list_members needs only their number of decimals. */
+/* The import report (API_FINDINGS) quotes the list, so only the weights' decimals are kept. */
 enum status web_folder_forget_upload(const struct meeting *h, struct fault *fault)
 {
 	struct election_dir dir;

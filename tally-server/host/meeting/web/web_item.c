@@ -42,7 +42,6 @@ static const char *const STATES[WORDS_MAX] = {
 
 /* --- reading --------------------------------------------------------------------------------- */
 
-/* Returns the index of `word` in `words`, or -1. */
 static int find_word(const char *const words[static WORDS_MAX], const char *word)
 {
 	for (int i = 0; i < WORDS_MAX; i++)
@@ -173,6 +172,7 @@ json_t *web_item_figure(uint64_t n, uint64_t decimals)
 	return decimals == 0 ? json_integer((json_int_t)n) : json_real(value);
 }
 
+/* e->n[1] is the number of decimals, and e->n[2] the exhausted votes. */
 static json_t *report_round(const struct meeting_question *q, const struct meeting_event *e)
 {
 	json_t *votes = json_array();

@@ -13,8 +13,7 @@
 struct web_mail {
 	json_t *addresses;
 	struct sender sender;
-	unsigned int card;               /* the card last tried; MEETING_MEMBERS: mail to the
-	                                     * operator */
+	unsigned int card;               /* the card last tried; MEETING_MEMBERS: the operator */
 	uint64_t paused_until_s;
 	unsigned int failures;              /* of the mail server, in a row */
 	struct web_mail_retry {

@@ -548,7 +548,7 @@ static enum status run(struct web_chair *c, const struct order *order, struct fa
 	return order->run(c, fault);
 }
 
-/* The chair can reverse the other orders by hand, unless they changed a card or a chain. */
+/* Only these orders need an undo. It is not offered after a change to a card or a chain. */
 static bool may_undo(const struct web_chair *c, const struct order *order)
 {
 	return !c->h->is_committed &&

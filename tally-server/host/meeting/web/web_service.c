@@ -124,7 +124,6 @@ static enum status prepare(struct meeting *h, struct fault *fault)
 
 /* --- the open vote --------------------------------------------------------------------------- */
 
-/* Updates the published turnout. */
 static void follow_vote(struct web_chair *c)
 {
 	struct fault ignored;   /* the next tick tries again */

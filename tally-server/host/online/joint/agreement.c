@@ -18,8 +18,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define KEPT_FILE "approved.json"   /* the members `approved` and `approvals` of /peer */
-#define REFUSED_FILE "late-refused"   /* its member `refused` */
+#define KEPT_FILE "approved.json"   /* /peer's JSON keys `approved` and `approvals` */
+#define REFUSED_FILE "late-refused"   /* /peer's JSON key `refused` */
 
 enum { KEPT_MAX = 8, APPROVALS_MAX = 2 * KEPT_MAX + 1 };
 
@@ -32,11 +32,13 @@ struct choice {
 
 typedef bool type_test(enum tx_type type);
 
+/* The organiser's requests that a partner keeps publishing once it has approved them. */
 static bool is_kept(enum tx_type type)
 {
 	return type == TX_EXTEND || type == TX_CANCEL || type == TX_NOTICE || type == TX_DECISION;
 }
 
+/* A "late list" is a gateway's close-of-poll report that came late, so trustees must approve it. */
 static bool is_late_list(enum tx_type type)
 {
 	return type == TX_KIOSK_CLOSING;
@@ -47,7 +49,6 @@ bool agreement_is_request(enum tx_type type)
 	return type == TX_OPEN || is_kept(type);
 }
 
-/* Empties a choice, and returns false. */
 static bool discard(struct choice *c)
 {
 	free(c->bytes);
@@ -294,8 +295,8 @@ static bool is_pending(const struct online *o, const struct choice *c)
 
 /* --- keeping ---------------------------------------------------------------------------------- */
 
-/* Copies this trustee's and home's approval of a proposal to the new record, if the former exists
- * and the proposal is still valid. */
+/* Adds a proposal to `next`, the new KEPT_FILE, with this trustee's and home's approvals. Does
+ * nothing unless this trustee has approved it and it is still valid. */
 static void keep_one(json_t *next, const struct online *o, json_t *proposal, const json_t *kept,
                      const json_t *fresh)
 {

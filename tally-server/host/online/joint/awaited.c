@@ -15,7 +15,7 @@ enum { TELL_AFTER_MIN = 10, TELL_SILENT_MIN = 3, TELL_AGAIN_MIN = 3 * DAY_MIN };
 
 enum state { READY, OFFERED, DECLINED, WITHDRAWN, WORKING, SILENT, ASKS, REFUSES, NO_KEY };
 
-/* Each text takes the host, and may take the clause. */
+/* Format arguments: the host and, in some texts, the policy clause that is not met. */
 static const struct {
 	const char *name, *text;
 	bool is_told_at_once;
@@ -55,7 +55,7 @@ static const char *trustee_of(const struct online *o, unsigned int i)
 	return i == o->own ? awaited_own_trustee(o) : o->partners->peer[i].trustee;
 }
 
-/* A trustee that waits before `open` lacks something from home, such as the right roll. */
+/* Is home holding up the opening? It has not proposed `open`, or a trustee awaits its input. */
 static bool is_enrolment_owing(const struct online *o)
 {
 	for (unsigned int i = 0; i < o->offer.count; i++)
@@ -71,7 +71,7 @@ static bool is_owing(const struct online *o, unsigned int i)
 	const enum online_phase phase = online_phase(o);
 
 	if (phase == ONLINE_CLOSED)
-		return election_is_owing(chain->election, i + 1);   /* owing: report or ballots missing */
+		return election_is_owing(chain->election, i + 1);   /* its report or ballots are missing */
 	if (phase == ONLINE_COUNTING)
 		return !trustee_in(chain->cosigned[COSIGNED_END - 1], i + 1);
 	return i == 0 && phase == ONLINE_ENROLMENT && is_enrolment_owing(o);

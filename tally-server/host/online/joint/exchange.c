@@ -88,8 +88,8 @@ static bool describe_offer(struct auto_offer *out, const struct online *o)
 	return true;
 }
 
-/* Writes what the trustee compares the election with.  Only has_ballots changes afterwards: a
- * gateway may hold ballots unless its server is silent and had reported none. */
+/* Writes the offer against which the automatic trustee checks the election. Only has_ballots
+ * changes later: a gateway may hold ballots unless its server is silent and had reported none. */
 static enum status inform_trustee(const struct online *o, struct fault *fault)
 {
 	const struct path path = dir_path(&o->dir.work, LAYOUT_AUTOMATIC_OFFER);

@@ -94,9 +94,9 @@ static enum status discard_offer(struct online *o, struct fault *fault)
 
 /* --- restoring -------------------------------------------------------------------------------- */
 
-/* A node without its data signs only under the guard, which its memory file activates, and only
- * with four nodes can the guard be lifted (consensus.md R15).  After the finish time, the node may
- * already have cosigned an `end`. */
+/* A node that lost its data must not contradict its earlier votes. NODE_ELECTIONS makes it wait
+ * until its peers show that signing is safe, which needs four nodes (consensus.md R15). After the
+ * finish time it stays out, because it may already have cosigned an `end`. */
 static enum status restore_node(const struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
@@ -249,7 +249,7 @@ bool partners_need_node(const struct online *o)
 
 /* --- giving up -------------------------------------------------------------------------------- */
 
-/* This node may be behind, so the other partners' word counts too. */
+/* This node may be behind, so the phases that the other partners report count too. */
 static bool may_have_opened(const struct online *o)
 {
 	for (unsigned int i = 1; i < o->offer.count; i++)
@@ -360,7 +360,7 @@ enum status partners_finish(const struct online *o, const char *link, struct fau
 
 /* --- the step --------------------------------------------------------------------------------- */
 
-/* A partner that stopped by itself would give home a veto, so it only tells its operator. */
+/* Warns of an oversized chain. Stopping instead would let home end the election by flooding it. */
 static enum status watch_size(const struct online *o, struct fault *fault)
 {
 	const uint64_t budget = BUDGET_BYTES + (uint64_t)o->offer.members * BUDGET_MEMBER_BYTES;

@@ -21,7 +21,7 @@ struct partners {
 	struct peer_state peer[OFFER_SERVERS_MAX];   /* this server's own entry stays empty */
 	struct partner_name node_host;
 	char address_filter[PARTNER_LIST_EXCEPTIONS_BYTES + PARTNER_LIST_HOST_BYTES + 1];
-	uint64_t awake_since, last_round;   /* minutes since 1970: it has run without a gap */
+	uint64_t awake_since, last_round;   /* start and end of the uptime so far, in Unix minutes */
 	bool has_woken;                     /* this is the first round after a gap */
 	struct {
 		uint64_t next, pause;           /* minutes; the pause doubles with each bad archive */

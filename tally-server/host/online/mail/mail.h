@@ -41,7 +41,7 @@ struct mail_roll mail_roll_of(const struct election *e);
  * the address for questions, or with `organiser`, which may be "". */
 bool mail_trustee_is_alias(struct fault *warning, const struct online *o, unsigned int trustee,
                            const char *organiser);
-/* Prints the sample, and those warnings. */
+/* Prints the sample mail, and the warnings of mail_trustee_is_alias. */
 MUST_USE enum status mail_preview(const struct online *o, const struct manifest *m,
                                   struct fault *fault);
 

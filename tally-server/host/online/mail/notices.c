@@ -23,7 +23,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LAST_DEALER "last-dealer"   /* the number of the last trustee awaited as a dealer */
+#define LAST_DEALER "last-dealer"   /* which trustee was last to deal secret shares */
 
 /* A trustee is mailed about a task only after SUMMON_AFTER_MIN, because one who has the trustee
  * page open acts sooner. */
@@ -300,8 +300,8 @@ static enum status run_publish(const struct online *o, const struct stated *stat
 	return st;
 }
 
-/* The result does not wait for the report or the pictures.  They are given up only if they fail
- * again after the rest has succeeded, which rules out a passing cause such as a full disk. */
+/* Publishes the result even if the report or the pictures cannot be made. They are left out only if
+ * they fail again after the rest has succeeded, which rules out a cause such as a full disk. */
 static enum status write_site(const struct online *o, const struct stated *stated,
                               struct fault *fault)
 {

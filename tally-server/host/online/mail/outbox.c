@@ -133,8 +133,8 @@ static bool is_for_non_voter(const struct queue_entry *e)
 	return strstr(e->name, "member-" PERSONAL_NON_VOTERS_KEY) == e->name;
 }
 
-/* Returns true if a failure is not reported. The organiser often acts on a code because its address
- * is invalid, and must not learn who has not voted. */
+/* True if a failure to deliver is not reported. A notice of an intervention often goes to an
+ * address known to be invalid, and a bounced reminder would reveal who has not voted. */
 static bool is_optional(const struct queue_entry *e)
 {
 	return interventions_is_notice(e->name) || is_for_non_voter(e);
@@ -359,6 +359,7 @@ static const char *mailing_name(const struct online *o)
 	return slash != NULL ? slash + 1 : o->dir.home.path;
 }
 
+/* Do the limits that all hosted elections share allow this election another mail now? */
 static bool has_turn(const struct online *o, const struct throttle *own, bool is_for_members)
 {
 	const struct dir shared = shared_folder(o);
@@ -450,7 +451,7 @@ static enum status send_due(struct online *o, struct throttle *t, struct fault *
 				return ST_OK;
 			if (st == ST_OK)
 				st = send_entry(o, t, e, begun_ms + ROUND_MS, fault);
-			e->stage = QUEUE_REFUSED;   /* only in the list */
+			e->stage = QUEUE_REFUSED;   /* in memory only, so this listing skips it */
 		}
 	return st;
 }
@@ -613,7 +614,7 @@ enum status step_send(struct online *o, struct fault *fault)
 	return st == ST_OK && throttle_is_paused(&t) ? report_pause(o, fault) : st;
 }
 
-/* A failure is left to the whole round, which meets it again and reports it. */
+/* After a failure the caller runs all steps, and step_send then reports it. */
 bool outbox_continue(struct online *o)
 {
 	const uint64_t age_ms = clock_mono_ms() - o->outbox.listed_ms;

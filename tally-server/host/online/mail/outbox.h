@@ -59,7 +59,7 @@ MUST_USE enum status outbox_test(const struct online *o, const char *text, struc
 MUST_USE enum status outbox_resume(const struct online *o, struct fault *fault);
 
 struct throttle_limits outbox_limits(const struct online *o);
-/* About how many minutes so many mails to members take, beside the mail of other elections. */
+/* Estimates the minutes needed to mail `count` members, allowing for other elections' mail. */
 uint64_t outbox_estimate(const struct online *o, uint64_t count);
 /* For a hosted election: is mail waiting because the server's hourly or daily limit is reached? */
 bool outbox_is_limited(const struct online *o);

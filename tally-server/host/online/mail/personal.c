@@ -123,7 +123,7 @@ static void describe_ballot(char out[static ONLINE_TEXT], const struct reissue *
 	               who->name[0] != '\0' ? who->name : who->address, r->o->answer[ANSWER_ORGANISER]);
 }
 
-/* The first listed address gets a copy, because the organiser may have chosen the present one. */
+/* A member's original address gets a copy, because the organiser may have redirected the mail. */
 enum status personal_tell_result(const struct online *o, char own[static ONLINE_TEXT],
                                  const char *text, struct fault *fault)
 {

@@ -24,8 +24,8 @@
 #define SEEN_FILE         "queued/seen-%zu"          /* somebody may have seen this member's code */
 
 enum { FILES_MAX = 1 << 22, CODE_FILE_BYTES = 1024, STAGES = QUEUE_REFUSED + 1 };
-/* Syncing the whole file system also waits for other programs' files, so a small mailing does
- * without it. */
+/* A mailing syncs this many files one by one. The rest share one sync of the file system, which
+ * also waits for other programs' files. */
 enum { SYNCED_SINGLY = 50 };
 
 static const char *const SUFFIXES[STAGES] = { "", ".later", ".refused" };

@@ -38,7 +38,6 @@ void delivery_free(struct delivery *d);
 
 /* "waiting", "sent" and so on, as commands and JSON spell them. */
 const char *delivery_state_name(enum delivery_state state);
-/* Returns true for DELIVERY_WAITING and DELIVERY_REFUSED. */
 bool delivery_is_unsent(enum delivery_state state);
 
 /*

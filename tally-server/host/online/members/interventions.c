@@ -87,7 +87,7 @@ enum status interventions_order_block(const struct online *o, size_t member, str
 	return queue_key_mark(&o->dir, card_key(FORMAT_BUFFER, o, "blocking", member), fault);
 }
 
-/* The notice of a redirection, and a new invitation to sign in, already say this. */
+/* No mail is needed if an address change or a new sign-in invitation has told the member. */
 enum status interventions_block(const struct online *o, size_t member, const struct member *who,
                                 struct fault *fault)
 {

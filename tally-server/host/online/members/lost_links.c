@@ -345,7 +345,7 @@ static size_t find_owner(bool *is_reminder, const struct reissue *r, const char 
 	       strcmp(at + (*at == ' '), digest_of(m->at[index].address).text) == 0 ? index : SIZE_MAX;
 }
 
-/* After a reminder, the new code is the only further mail, so it cannot wait for a daily batch. */
+/* A request from a reminder's link gets no acknowledgement, so it skips the daily batch. */
 static enum status confirm(struct reissue *r, const char *token, struct fault *fault)
 {
 	const struct dir *work = &r->o->dir.work;

@@ -7,9 +7,9 @@
 #include "common/office/draft.h"
 #include "tally-server/host/online/online.h"
 
-/* Allocates the place of each of `count` members, or ROLL_NONE for one who has none.  A late member
- * is found by the current voting card, so no longer after places_change.  The caller frees *out,
- * also after a failure. */
+/* Allocates an array with each member's index on the roll, or ROLL_NONE. A member added late is
+ * looked up by their stored card, which fails once places_change has replaced its key. The caller
+ * frees *out, also after a failure. */
 MUST_USE enum status places_find(uint32_t **out, const struct online *o, size_t count,
                                  struct fault *fault);
 /* Offers the changes as one transaction, and reads the chain again.  ST_OK does not mean that they

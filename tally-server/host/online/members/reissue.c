@@ -258,6 +258,7 @@ static enum status count_listed(const struct reissue *r, size_t removed, struct 
 
 /* --- changes ---------------------------------------------------------------------------------- */
 
+/* Finds the member whose style and weight a new member gets (see reissue_add_member). */
 static enum status find_model(size_t *model, const struct members *m, const char *like,
                               struct fault *fault)
 {

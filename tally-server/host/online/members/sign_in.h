@@ -20,7 +20,7 @@ struct json_t;
 MUST_USE enum status sign_in_choose(const struct election_dir *dir, const struct json_t *provider,
                                     struct fault *fault);
 bool sign_in_is_used(const struct election_dir *dir);
-/* Writes the provider's name for people. Returns false if the election has no sign-in. */
+/* Writes the provider's display name. Returns false if the election has no sign-in. */
 bool sign_in_label(char out[static TALK_LINE], const struct election_dir *dir);
 /* Returns the address to announce, https://signin.DOMAIN/NAME. Only for a hosted election. */
 struct path sign_in_url(const struct online *o);

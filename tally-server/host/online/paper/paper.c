@@ -120,7 +120,7 @@ static enum status offer_waiting(struct online *o, const struct envelopes *list,
 	return st;
 }
 
-/* The first `settle` saves the places, because a late member's cannot be found afterwards. */
+/* The first `settle` saves the roll indices: places_find misses late members after check-in. */
 static enum status check_in(struct online *o, struct envelopes *list, struct fault *fault)
 {
 	uint32_t *places = NULL;

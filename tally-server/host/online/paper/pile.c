@@ -16,7 +16,7 @@
 
 /* The tellers' secret, in hexadecimal. */
 static const char SECRET_FILE[] = "paper-secret";
-/* The object of paper.md 4.  Nothing else records which papers are spoiled. */
+/* Each paper's state, as JSON (paper.md 4). Nothing else records which papers are spoiled. */
 static const char PILE_FILE[] = "paper-pile.json";
 /* Its copy, which the gateway gives to whoever has the token with this hash. */
 #define PUBLIC_FILE "tellers-%s"

@@ -22,13 +22,13 @@ MUST_USE enum status pile_secret(char out[static PILE_SECRET_TEXT], const struct
 /* Derives the public key of a paper.  Numbers count from 1. */
 void pile_key(uint8_t out[static ROLL_CARD_BYTES], const struct manifest *m, const char *secret,
               uint16_t style, uint32_t number);
-/* Allocates the number of papers of each style.  NULL: not enough memory. */
+/* Allocates an array with the number of papers of each style. NULL: not enough memory. */
 uint32_t *pile_sizes(const struct roll *roll);
 
 /* Brings the piles up to date with the chain and the tellers' uploads, and publishes them for the
  * tellers.  The first call makes the secret. */
 online_step pile_follow;
-/* Returns the object of paper.md 4, which the caller releases, or NULL if there is none. */
+/* Returns the papers' states (paper.md 4), which the caller releases, or NULL if none are saved. */
 json_t *pile_read(const struct election_dir *dir);
 struct pile_counts pile_count(const json_t *pile);
 /* The end of typing, in minutes since 1970. */

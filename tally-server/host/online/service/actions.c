@@ -405,8 +405,8 @@ enum status action_correct(const struct online *o, uint16_t contest, uint16_t op
 	return st;
 }
 
-/* Tries the pending settlements of the contest, and removes those from `first` on whose option the
- * earlier ones already elect. */
+/* Applies the pending tie decisions to c. Of the new ones, from index `first`, it drops those whose
+ * option is already elected, and fails if an option can no longer win. */
 static enum status try_winners(struct amendments *list, size_t first, struct result_contest *c,
                                struct fault *fault)
 {

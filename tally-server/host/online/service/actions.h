@@ -19,7 +19,7 @@ MUST_USE enum status action_invite(const struct online *o, unsigned int trustee,
 MUST_USE enum status action_remind(const struct online *o, const char *message,
                                    bool only_non_voters, struct fault *fault);
 MUST_USE enum status action_delete(const struct online *o, struct fault *fault);
-/* Has a held result published now (embargo.h). */
+/* Lifts the embargo on the result, so that the service publishes it now (embargo.h). */
 MUST_USE enum status action_announce(const struct online *o, struct fault *fault);
 
 /*

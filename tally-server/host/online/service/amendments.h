@@ -15,7 +15,7 @@ enum { AMENDMENTS_MAX = 64 };
 
 struct amendment {
 	enum tx_type type;             /* TX_NOTICE: a withdrawal.  TX_DECISION: the winner of a tie. */
-	bool is_correction;            /* that TX_NOTICE instead; its option may be AMEND_WHOLE */
+	bool is_correction;            /* a TX_NOTICE that corrects; option may be AMEND_WHOLE */
 	uint16_t contest, option;      /* indices into the manifest */
 	uint64_t asked;                /* in minutes since 1970 */
 	char text[LIMIT_REPORT_TEXT + 1];

@@ -71,7 +71,7 @@ static void put_tie(json_t *question, const struct result_contest *c)
 static json_t *option_of(const struct result_contest *c, uint16_t i, struct result_locale l)
 {
 	const enum result_status status = c->option[i].status;
-	const bool has_votes = c->ways > 0 && !c->has_pairs;   /* way: unweighted or weighted */
+	const bool has_votes = c->ways > 0 && !c->has_pairs;   /* ways: how many tallies it has */
 
 	return json_pack("{ss so so* ss ss so* so*}", "name", c->contest->options[i].name.in[0],
 	                 "votes", has_votes ? api_integer(result_votes(c, 0, i)) : json_null(), "place",
@@ -112,6 +112,7 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 		api_put(out, "adopted", json_string(result_adopted_text(c, l)));
 	if (c->contest->blank && !manifest_is_ranked(c->contest))
 		api_put(out, "blank", api_integer(c->total[0].counts[0]));
+	/* is_told: the number of ballots may be published. */
 	if (rule->needed != NEEDED_MOST && c->outcome.kind == OUTCOME_DECIDED && c->view[0].is_told)
 		api_put(out, "needed", api_integer(c->outcome.least[0]));
 	return out;

@@ -164,8 +164,7 @@ bool backup_holds_codes(const struct online *o)
 
 enum status step_backup(struct online *o, struct fault *fault)
 {
-	enum status st = backup_take_recovery_key(o, fault);   /* earlier releases saved the whole
-	                                                        * recovery key */
+	enum status st = backup_take_recovery_key(o, fault);   /* old releases saved its secret */
 
 	if (backup_holds_codes(o) && o->backup_fault.st == ST_OK)
 		o->next_backup_ms = 0;

@@ -12,7 +12,7 @@
 
 enum { IDLE_MIN = 60 * DAY_MIN, OPEN_MAX_MIN = 365 * DAY_MIN, REMINDER_MIN = 30 * DAY_MIN };
 
-/* time: a release that knows of expiry first ran this election. No period begins earlier. */
+/* Holds the time at which step_expire first saw this election. No period begins earlier. */
 static const char WATCHED[] = "expiry-watched";
 
 /* Each wait runs from the warning before it, so neither downtime nor a wrong clock skips one. */

@@ -110,7 +110,7 @@ static enum tx_type due_proposal(const struct online *o)
 	due_of(&due, e);
 	if (due.act == DUE_CLOSE && !due.is_automatic && dir_has(&o->dir.work, STATE_CLOSE_NOW))
 		return TX_CLOSE;
-	/* owing: report or ballots missing. */
+	/* A gateway whose close-of-poll report or ballots are missing gets another hour. */
 	if (due.act == DUE_END && !due.is_automatic && now >= due.not_before &&
 	    (!election_is_owing(e, ONLINE_GATEWAY) || now >= election_time(e) + HOUR_MIN))
 		return TX_END;

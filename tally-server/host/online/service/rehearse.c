@@ -178,7 +178,7 @@ static enum status send_due_lines(const struct online *o, size_t mail_count, str
 	if (online_phase(o) != ONLINE_COUNTING)
 		return send_lines(o, mail_count, "election", fingerprint, fault);
 	params = election_params(o->conductor.chain.election);
-	st = send_lines(o, mail_count, "totals", params->opened, fault);
+	st = send_lines(o, mail_count, "totals", params->opened, fault);   /* hash of the tally */
 	params_unref(params);
 	return st;
 }
@@ -289,7 +289,7 @@ static enum status play_phase(struct online *o, enum online_phase phase,
 		return play_voter(o, mails, fault);
 	if (phase == ONLINE_OPEN && !dir_has(&o->dir.work, STATE_CLOSE_NOW) && has_pressed_enter(o))
 		return dir_mark(&o->dir.work, fault, STATE_CLOSE_NOW);
-	/* owing: report or ballots missing. */
+	/* Close the kiosk if its close-of-poll report or ballots are not on the chain yet. */
 	if (phase == ONLINE_CLOSED && election_is_owing(o->conductor.chain.election, 0))
 		return program_run(&o->dir.work, NULL, ARGV("voter-client", "close", "--config",
 		                                            KIOSK_SETTINGS), fault);

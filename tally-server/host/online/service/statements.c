@@ -10,7 +10,7 @@
 
 #include <stdlib.h>
 
-/* The questions that are about things, as a hexadecimal bit mask. */
+/* A hexadecimal bit mask of the questions whose options are not people. */
 static const char THINGS_FILE[] = "things";
 
 enum status statements_keep_things(const struct online *o, uint64_t things, struct fault *fault)

@@ -180,7 +180,7 @@ static enum status parse_typed(struct online *o, char *text, struct fault *fault
 	       fault_set(fault, ST_FORMAT, "%s cannot be read: %s", TYPED, fault_reason(ST_FORMAT));
 }
 
-/* The ballot is rebuilt from its text, so that its ids follow corrected names. */
+/* The ballot is rebuilt from its text, so that ids are derived from the corrected names. */
 enum status setup_keep_ballot(struct online *o, struct fault *fault)
 {
 	const struct plan *p = &o->form->plan;

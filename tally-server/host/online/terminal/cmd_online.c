@@ -182,8 +182,7 @@ static enum status run_action(struct online *o, const char *const *words, struct
 	if (is_action(words, "change") || is_action(words, "restore") || host_opt.config != NULL ||
 	    !dir_has(&o->dir.work, STATE_STARTED))
 		return run_setup(o, words, fault);
-	if (!is_action(words, "replace") && !is_action(words, "letters"))   /* these need root to open a
-	                                                                     * file */
+	if (!is_action(words, "replace") && !is_action(words, "letters"))   /* they need root */
 		home_drop_root();
 	return words[0] == NULL || is_action(words, "status") ? show_status(o, fault) :
 	       order_give(o, words, host_opt.now, host_opt.json, fault);
