@@ -25,8 +25,8 @@ enum status vote_log_read(struct vote_log *out, const char *memory,
  * Record this opening in the memory file. If the vote log or the node's own log is an older copy,
  * first set the signer's amnesia flag, because it may have signed votes that it no longer knows.
  */
-static enum status note(struct signer *s, const struct vote_log *past,
-                        const struct vote_log_log *log, bool older)
+static enum status record_opening(struct signer *s, const struct vote_log *past,
+                                  const struct vote_log_log *log, bool older)
 {
 	const uint8_t *election = log->committee->election_id;
 	const struct memory now = { .votes = signer_instance(s), .node = log->node_instance };
@@ -55,7 +55,7 @@ enum status vote_log_open(struct signer **out, struct wal_report *report, bool *
 		return st;
 	*older = past->known && (report->found == WAL_OLDER ||
 	                         log->node_instance <= past->openings.node);
-	if ((st = note(*out, past, log, *older)) == ST_OK)
+	if ((st = record_opening(*out, past, log, *older)) == ST_OK)
 		return ST_OK;
 	signer_close(*out);
 	*out = NULL;

@@ -49,7 +49,7 @@ static const struct part *find_known(const struct desk *d)
 
 /* The drive is empty. If this computer knows an election, the drive may replace a lost one, so
  * continue in the known role. Otherwise start a new election as its officer. */
-static const struct part *choose_without(struct workflow *m)
+static const struct part *choose_for_empty_drive(struct workflow *m)
 {
 	uint8_t which[USB_FILE_DESK_BYTES];
 	const struct part *part = NULL;
@@ -72,7 +72,7 @@ static bool has_role(const struct desk *d, const struct person *me, const struct
 }
 
 /* Whether the same person has a second role, such as a trustee who also runs the server. */
-static bool has_two_tasks(const struct desk *d, const struct person *me, const struct part *known)
+static bool has_two_roles(const struct desk *d, const struct person *me, const struct part *known)
 {
 	for (size_t i = 0; i < PARTS_LEN; i++)
 		if (&PARTS[i] != known && has_role(d, me, &PARTS[i]))
@@ -87,7 +87,7 @@ static const struct part *choose(const struct desk *d)
 	const struct person *me = known == NULL ? NULL : workflow_known(d, known->roles);
 	unsigned int chosen = 0;
 
-	if (me != NULL && !has_two_tasks(d, me, known))
+	if (me != NULL && !has_two_roles(d, me, known))
 		return known;
 	talk_say(TALK_PLAIN, known == NULL ?
 	         WORDS("%s. This computer does not know you yet. What is your role?") :
@@ -168,7 +168,7 @@ static int run_workflow(void)
 	if (st == ST_OK)
 		part = choose(&m.desk);
 	else if (st == ST_NOT_FOUND && m.root[0] != '\0')
-		part = choose_without(&m);
+		part = choose_for_empty_drive(&m);
 	desk_close(&m.desk);
 	if (st == ST_USAGE)
 		return cli_misuse(&fault);

@@ -17,7 +17,7 @@
 #define AUDIT_CACHE ".local/state/kalpis"   /* verifiers record here what they have checked */
 
 enum { PAGE_BYTES = SETTINGS_ORIGIN_BYTES + 48 };
-enum { DRAFTS_AT_ONCE = 2, TURN_MS = 120000, TURN_PAUSE_US = 50000 };
+enum { DRAFTS_AT_ONCE = 2, SLOT_WAIT_MS = 120000, SLOT_PAUSE_US = 50000 };
 
 struct place {
 	struct dir home, work, hosted, throttle;
@@ -99,7 +99,7 @@ static unsigned int ask(struct call *c, const struct record *r, struct delegate_
  * is no 4xx, because the caller may already have made a change. */
 unsigned int delegate_ask(struct call *c, const struct record *r, struct delegate_request request)
 {
-	const uint64_t deadline = clock_mono_ms() + TURN_MS;
+	const uint64_t deadline = clock_mono_ms() + SLOT_WAIT_MS;
 	char subject[sizeof("drafts of ") + sizeof(r->creator)];
 	unsigned int status;
 	int place;
@@ -108,12 +108,12 @@ unsigned int delegate_ask(struct call *c, const struct record *r, struct delegat
 	if (r->is_started || c->caller[0] == '\0')
 		return ask(c, r, request);
 	(void)snprintf(subject, sizeof(subject), "drafts of %s", r->creator);
-	while ((place = records_lock_place(&c->settings.home, subject, DRAFTS_AT_ONCE)) < 0) {
+	while ((place = records_lock_slot(&c->settings.home, subject, DRAFTS_AT_ONCE)) < 0) {
 		if (clock_mono_ms() >= deadline)
 			return call_refuse(c, HTTP_UNAVAILABLE, "busy",
 			                   WORDS("Earlier requests are still being handled."),
 			                   WORDS("Try again in a minute."), NULL);
-		(void)usleep(TURN_PAUSE_US);
+		(void)usleep(SLOT_PAUSE_US);
 	}
 	status = ask(c, r, request);
 	(void)close(place);

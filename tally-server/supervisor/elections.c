@@ -59,17 +59,17 @@ static unsigned int complete(struct call *c, unsigned int status)
 
 /* An organiser can add any number of addresses, so concurrent requests are also limited by the
  * election's creator. Returns a lock, or -1. */
-static int take_place(const struct call *c, const struct record *r)
+static int take_slot(const struct call *c, const struct record *r)
 {
 	char mailbox[MAIL_ADDRESS_BYTES];
 
-	return records_lock_place(&c->settings.home,
-	                          FORMAT("elections of %s", tokens_mailbox(mailbox, r->creator)),
-	                          REQUESTS_PER_CREATOR);
+	return records_lock_slot(&c->settings.home,
+	                         FORMAT("elections of %s", tokens_mailbox(mailbox, r->creator)),
+	                         REQUESTS_PER_CREATOR);
 }
 
 /* These return 0, or the HTTP status of an error response. */
-static unsigned int check_room(struct call *c)
+static unsigned int check_disk_space(struct call *c)
 {
 	return settings_has_room(&c->settings, (uint64_t)UPLOAD_COPIES * c->request.len) ? 0 :
 	       call_refuse(c, HTTP_FORBIDDEN, "server-full", WORDS("The server is short of disk space, "
@@ -384,7 +384,7 @@ static unsigned int change(struct call *c, const char *method)
 	    (!r->is_started && (r->is_stale || r->is_changing) && (status = refresh(c)) != 0))
 		return status;
 	envelope_free(&c->response);
-	if (!r->is_started && strcmp(method, "DELETE") != 0 && (status = check_room(c)) != 0)
+	if (!r->is_started && strcmp(method, "DELETE") != 0 && (status = check_disk_space(c)) != 0)
 		return status;
 	if (!r->is_started && strcmp(method, "DELETE") == 0 && c->path[0] == '\0')
 		return complete(c, discard(c));   /* on a full disk, this must precede any write */
@@ -415,7 +415,7 @@ unsigned int elections_route(struct call *c)
 	    !records_load(&c->store, &c->election, id))
 		return call_refuse_missing(c);
 	c->path += len;
-	if (take_place(c, &c->election) < 0)   /* held until this process ends */
+	if (take_slot(c, &c->election) < 0)   /* held until this process ends */
 		return call_refuse_busy(c);
 	if ((status = check_not_stopped(c)) != 0)
 		return status;
@@ -431,13 +431,13 @@ unsigned int elections_route(struct call *c)
 
 static void refresh_summary(struct call *c, const struct record *r)
 {
-	const int place = takedown_state(&c->store, r->id) < TAKEDOWN_STOPPED ? take_place(c, r) : -1;
+	const int slot = takedown_state(&c->store, r->id) < TAKEDOWN_STOPPED ? take_slot(c, r) : -1;
 
-	if (place < 0)
+	if (slot < 0)
 		return;
 	if (is_success(ask_state(c, r)))
 		cache_summary(c, r);
-	(void)close(place);
+	(void)close(slot);
 }
 
 static json_t *summary_of(struct call *c, const struct record *r)
@@ -503,7 +503,7 @@ static unsigned int insert(struct call *c, const struct records_kind *kind)
 static unsigned int create(struct call *c, const struct records_kind *kind,
                            const struct envelope *copy)
 {
-	unsigned int status = check_room(c);
+	unsigned int status = check_disk_space(c);
 
 	if (status != 0 || (status = insert(c, kind)) != 0)
 		return status;

@@ -97,7 +97,7 @@ static const char *send_link(struct call *c, const char *address)
 	if ((!is_known && !settings_lists(s, address)) || tokens_is_blocked(&c->store, address))
 		return "not-listed";
 	if ((!is_known && !tokens_allow(&c->store, "newcomers", "", TO_NEWCOMERS)) ||
-	    records_lock_place(&s->home, "login mail", SENDERS_MAX) < 0 || !take_quota(s, is_known))
+	    records_lock_slot(&s->home, "login mail", SENDERS_MAX) < 0 || !take_quota(s, is_known))
 		return "over-limit";
 	if (tokens_issue(&c->store, secret, TOKENS_LINK, address, TOKENS_LINK_S) != 0) {
 		(void)snprintf(link, sizeof(link), "%s/#login=%s", s->console, secret);

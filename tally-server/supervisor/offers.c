@@ -142,7 +142,7 @@ unsigned int offers_receive(struct call *c)
 		return reply(c, HTTP_INVALID, "invalid");
 	if (!tokens_allow(&c->store, "offer", envelope_text(&c->request, "client"),
 	                  FETCHES_PER_CLIENT) ||
-	    records_lock_place(&c->settings.home, home, FETCHES_AT_ONCE) < 0)
+	    records_lock_slot(&c->settings.home, home, FETCHES_AT_ONCE) < 0)
 		return reply(c, HTTP_TOO_MANY, "busy");
 	(void)snprintf(url, sizeof(url), "%s/offer", origin.text);
 	status = fetcher_ask(&c->settings, &r, NULL) == ST_OK && r.status == HTTP_OK ?

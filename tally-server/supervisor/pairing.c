@@ -39,7 +39,7 @@ static unsigned int test_port(unsigned int first, unsigned int last, unsigned in
 static bool connects(const struct settings *s, const char *host, unsigned int port)
 {
 	const struct partner_name name = partner_list_node_host(host);
-	const struct timeval patience = { .tv_sec = CONNECT_S };
+	const struct timeval timeout = { .tv_sec = CONNECT_S };
 	struct addrinfo *found;
 	unsigned int tries = 0;
 	bool is_open = false;
@@ -55,7 +55,7 @@ static bool connects(const struct settings *s, const char *host, unsigned int po
 		               socket(a->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
 		is_open = fd >= 0 &&
-		          setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof(patience)) == 0 &&
+		          setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof(timeout)) == 0 &&
 		          connect(fd, a->ai_addr, a->ai_addrlen) == 0;
 		if (fd >= 0)
 			(void)close(fd);
@@ -133,7 +133,7 @@ static bool listens(const struct settings *s, unsigned int index)
 	       bind(fd, (const struct sockaddr *)&at, sizeof(at)) == 0 && listen(fd, BACKLOG) == 0;
 }
 
-/* records_lock_place takes one of TESTS_AT_ONCE locks, to limit concurrent tests. */
+/* records_lock_slot takes one of TESTS_AT_ONCE locks, to limit concurrent tests. */
 unsigned int pairing_answer(struct call *c)
 {
 	const struct settings *s = &c->settings;
@@ -151,7 +151,7 @@ unsigned int pairing_answer(struct call *c)
 		back.outward = PAIRING_UNLISTED;
 	} else if (!tokens_allow(&c->store, "pairing", envelope_text(&c->request, "client"),
 	                         TESTS_PER_CLIENT) ||
-	           records_lock_place(&s->home, "pairing", TESTS_AT_ONCE) < 0) {
+	           records_lock_slot(&s->home, "pairing", TESTS_AT_ONCE) < 0) {
 		back.outward = PAIRING_BUSY;
 	} else {
 		if (is_both)

@@ -220,7 +220,7 @@ int records_lock(const struct dir *home, uint64_t id, uint64_t wait_ms)
 	return lock;
 }
 
-int records_lock_place(const struct dir *home, const char *subject, unsigned int places)
+int records_lock_slot(const struct dir *home, const char *subject, unsigned int slots)
 {
 	uint8_t hash[HASH256_BYTES];
 	uint64_t offset = 1;   /* becomes greater than any election's number */
@@ -229,7 +229,7 @@ int records_lock_place(const struct dir *home, const char *subject, unsigned int
 	hash256(hash, subject, strlen(subject));
 	for (size_t i = 0; i < 7; i++)
 		offset = offset << 8 | hash[i];
-	for (unsigned int i = 0; lock < 0 && i < places; i++)
+	for (unsigned int i = 0; lock < 0 && i < slots; i++)
 		lock = lock_byte(home, offset + i);
 	return lock;
 }

@@ -70,10 +70,10 @@ MUST_USE enum status records_lease(struct store *store, struct record *r,
 
 /*
  * These take a lock and return its descriptor, or -1 if it is not available. Closing the descriptor
- * releases the lock. records_lock locks an election, as every change to it must. records_lock_place
- * takes one of `places` locks named by `subject`, to limit concurrency.
+ * releases the lock. records_lock locks an election, as every change to it must. records_lock_slot
+ * takes one of `slots` locks named by `subject`, to limit concurrency.
  */
 int records_lock(const struct dir *home, uint64_t id, uint64_t wait_ms);
-int records_lock_place(const struct dir *home, const char *subject, unsigned int places);
+int records_lock_slot(const struct dir *home, const char *subject, unsigned int slots);
 
 #endif

@@ -83,8 +83,8 @@ static unsigned int follow(struct call *c, const struct route *route)
 	if ((status = login_check(c)) != 0)
 		return status;
 	/* Limit each organiser's concurrent requests, so that processes remain for other users. */
-	return records_lock_place(home, c->caller, REQUESTS_EACH_MAX) < 0 ? call_refuse_busy(c) :
-	                                                                    route->handler(c);
+	return records_lock_slot(home, c->caller, REQUESTS_EACH_MAX) < 0 ? call_refuse_busy(c) :
+	                                                                   route->handler(c);
 }
 
 static unsigned int dispatch(struct call *c)

@@ -70,7 +70,7 @@ static bool had_key(const struct desk *d)
 static enum status serve(struct keyring *s, struct fault *fault)
 {
 	struct desk *d = s->desk;
-	bool was_due = !keyring_has_key(s), is_all = false;
+	bool was_due = !keyring_has_key(s), is_done = false;
 	enum status st = ST_OK;
 
 	if (d->has_chain)
@@ -79,10 +79,10 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		st = had_key(d) ? spare_take(s, fault) :
 		                  keyring_new_key(s, d->people.is.suite, fault);
 	if (st == ST_OK && d->has_chain)
-		st = stick_motions(s, &was_due, &is_all, fault);
+		st = stick_motions(s, &was_due, &is_done, fault);
 	/* One step may make the next one possible, so continue while files are being added. */
 	for (size_t before = SIZE_MAX;
-	     st == ST_OK && !is_all && can_act(d) && before != d->stick.count;) {
+	     st == ST_OK && !is_done && can_act(d) && before != d->stick.count;) {
 		was_due = true;
 		before = d->stick.count;
 		st = act(s, fault);

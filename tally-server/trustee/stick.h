@@ -32,9 +32,9 @@ MUST_USE enum status stick_share(struct keyring *s, struct fault *fault);
 /*
  * Shows the officials' proposals other than phase changes, such as notices and extensions, and
  * approves those that the trustee agrees to (stick_motion.c).  *was_due is set if there was such a
- * proposal, and *is_all if the trustee then declines to go on to closing the polls.
+ * proposal, and *is_done if the trustee then declines to go on to closing the polls.
  */
-MUST_USE enum status stick_motions(struct keyring *s, bool *was_due, bool *is_all,
+MUST_USE enum status stick_motions(struct keyring *s, bool *was_due, bool *is_done,
                                    struct fault *fault);
 /* Signs the proposal, and writes the approval to the drive. */
 MUST_USE enum status stick_approve(const struct keyring *s, const struct proposal *p,

@@ -202,7 +202,7 @@ enum status stick_agree(struct keyring *s, enum tx_type type, struct fault *faul
 
 /* --- going on without missing trustees -------------------------------------------------------- */
 
-static void say_silent(const struct desk *d)
+static void say_absent(const struct desk *d)
 {
 	const struct manifest *m = d->manifest;
 	bool stay = manifest_has_rounds(m) && d->due.act == DUE_COMPLAIN;
@@ -232,7 +232,7 @@ enum status stick_offer_to_skip(struct keyring *s, struct fault *fault)
 
 	if (clock_unix_min() < d->due.not_before || manifest_is_belenios(d->manifest))
 		return ST_OK;
-	say_silent(d);
+	say_absent(d);
 	st = answer_word(&goes_on, "To wait, press Enter. To continue without waiting, type "
 	                 "[without]");
 	if (st != ST_OK || !goes_on)

@@ -30,7 +30,7 @@ static enum status decide(struct keyring *s, const struct proposal *p, struct fa
 	return st;
 }
 
-enum status stick_motions(struct keyring *s, bool *was_due, bool *is_all, struct fault *fault)
+enum status stick_motions(struct keyring *s, bool *was_due, bool *is_done, struct fault *fault)
 {
 	const struct desk *d = s->desk;
 	struct proposal p;
@@ -52,6 +52,6 @@ enum status stick_motions(struct keyring *s, bool *was_due, bool *is_all, struct
 	talk_gap();
 	st = answer_word(&closes, "The polls are still open. If they are to close now, type [close]. "
 	                 "Otherwise press Enter");
-	*is_all = st == ST_OK && !closes;
+	*is_done = st == ST_OK && !closes;
 	return st;
 }

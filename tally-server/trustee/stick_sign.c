@@ -148,7 +148,7 @@ static enum status check_changed(const struct desk *d, struct fault *fault)
 {
 	struct fault none = { 0 };
 	uint8_t bound[32];
-	bool looks;
+	bool reviews;
 	enum status st;
 
 	if (bound_election(bound, &none) != ST_OK ||
@@ -158,8 +158,8 @@ static enum status check_changed(const struct desk *d, struct fault *fault)
 	         "an older copy, or the ballot has been changed.");
 	talk_say(TALK_PLAIN, "Your earlier signature does not apply to this ballot. Ask the election "
 	         "officer before you sign again. The officer's laptop can update an older drive.");
-	st = answer_word(&looks, "To stop here, press Enter. To look at the new ballot, type [new]");
-	if (st == ST_OK && !looks)
+	st = answer_word(&reviews, "To stop here, press Enter. To look at the new ballot, type [new]");
+	if (st == ST_OK && !reviews)
 		st = ST_AGAIN;
 	return st == ST_OK ? bind_ask(d->manifest->election_id, fault) : st;
 }

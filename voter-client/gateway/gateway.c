@@ -148,9 +148,9 @@ void gateway_free(struct gateway *g)
 	if (g == NULL)
 		return;
 	closing_free(g->closing);
-	for (size_t i = 0; i < g->false_proofs_len; i++)
-		free(g->false_proofs[i]);
-	free(g->false_proofs);
+	for (size_t i = 0; i < g->bad_ballots_len; i++)
+		free(g->bad_ballots[i]);
+	free(g->bad_ballots);
 	checker_free(g->checker);
 	openings_free(&g->openings);
 	relay_free(g->relay);

@@ -34,7 +34,7 @@ enum gateway_state {
 	GATEWAY_CANNOT_WRITE
 };
 
-struct false_proofs;
+struct bad_ballots;
 
 struct gateway {
 	struct gateway_config c;
@@ -55,8 +55,8 @@ struct gateway {
 	struct openings openings;
 
 	struct checker *checker;
-	struct false_proofs **false_proofs;  /* invalid ballots, by roll index; NULL at first */
-	size_t false_proofs_len;
+	struct bad_ballots **bad_ballots;  /* invalid ballots, by roll index; NULL at first */
+	size_t bad_ballots_len;
 	uint64_t refused;                    /* ballots rejected since gateway_new */
 
 	struct closing *closing;             /* NULL until the polls close */

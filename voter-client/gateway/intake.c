@@ -11,7 +11,7 @@
 #include <string.h>
 
 /* The invalid ballots that one credential has signed, so that none is verified twice. */
-struct false_proofs {
+struct bad_ballots {
 	uint8_t credential[32];              /* the list is reset when a card is replaced */
 	size_t len;
 	uint8_t tracker[INTAKE_FALSE_PROOFS_MAX][32];
@@ -31,7 +31,7 @@ struct batch_of_ballots {
 
 static enum status earlier_refusal(const struct gateway *g, uint32_t voter, const struct ballot *b)
 {
-	const struct false_proofs *f = voter < g->false_proofs_len ? g->false_proofs[voter] : NULL;
+	const struct bad_ballots *f = voter < g->bad_ballots_len ? g->bad_ballots[voter] : NULL;
 
 	if (f == NULL || memcmp(f->credential, b->credential, sizeof(f->credential)) != 0)
 		return ST_OK;
@@ -45,16 +45,16 @@ static void remember_refusal(struct gateway *g, uint32_t voter, const struct bal
                              enum status reason)
 {
 	size_t voters = election_roll(gateway_election(g))->count;
-	struct false_proofs *f;
+	struct bad_ballots *f;
 
-	if (g->false_proofs == NULL) {
-		if ((g->false_proofs = alloc_zero(voters, sizeof(struct false_proofs *))) == NULL)
+	if (g->bad_ballots == NULL) {
+		if ((g->bad_ballots = alloc_zero(voters, sizeof(struct bad_ballots *))) == NULL)
 			return;
-		g->false_proofs_len = voters;
+		g->bad_ballots_len = voters;
 	}
-	if (g->false_proofs[voter] == NULL)
-		g->false_proofs[voter] = alloc_zero(1, sizeof(*f));
-	if ((f = g->false_proofs[voter]) == NULL)
+	if (g->bad_ballots[voter] == NULL)
+		g->bad_ballots[voter] = alloc_zero(1, sizeof(*f));
+	if ((f = g->bad_ballots[voter]) == NULL)
 		return;
 	if (memcmp(f->credential, b->credential, sizeof(f->credential)) != 0)
 		f->len = 0;

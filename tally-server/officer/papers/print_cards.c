@@ -20,7 +20,7 @@ enum {
 	PILES = 4,
 	SHEETS = 100,              /* sheets that a guillotine cuts at once */
 	STACK = PILES * SHEETS,
-	INNER = 9                  /* millimetres around a card's text */
+	INSET = 9                  /* millimetres around a card's text */
 };
 
 struct print_pile {
@@ -38,9 +38,9 @@ static const char FOR_ONE[] = WORDS("Anybody who has this card can vote with it,
                                     "QR code. Then check that the screen shows the same "
                                     "fingerprint as this card.");
 /* A meeting's card has no fingerprint, because the fingerprint differs for each vote. */
-static const char FOR_ALL_VOTES[] = WORDS("Anybody who has this card can vote with it, so do not "
-                                          "show it to others. Use it for every vote at this "
-                                          "meeting. Type the code, or scan the QR code.");
+static const char FOR_MEETING[] = WORDS("Anybody who has this card can vote with it, so do not "
+                                        "show it to others. Use it for every vote at this "
+                                        "meeting. Type the code, or scan the QR code.");
 
 static const char FOR_PHONES[] = WORDS("Anybody with this card, or a photo of it, can vote with "
                                        "it. Keep it hidden, and vote in private.");
@@ -52,14 +52,14 @@ static void write_advice(struct pdf *p, const struct manifest *m, const char *te
 	struct pdf_type type = { .points = 9 };
 
 	for (uint16_t i = 0; i < m->languages_len; i++) {
-		const char *said = words_in(m->languages[i], text);
-		double high = pdf_measure(p, wide, &type, said);
+		const char *translated = words_in(m->languages[i], text);
+		double high = pdf_measure(p, wide, &type, translated);
 
 		if (i > 0 && (!words_are_distinct(m->languages, i, text) || y + high > bottom))
 			continue;
 		type.side = pdf_is_mirrored(m->languages[i]) == pdf_is_mirrored(m->languages[0]) ?
 		            PDF_BEGIN : PDF_END;
-		y += pdf_write(p, x, y, wide, &type, said) + 1.5;
+		y += pdf_write(p, x, y, wide, &type, translated) + 1.5;
 	}
 }
 
@@ -110,7 +110,7 @@ static void write_for_kiosk(struct pdf *p, const struct print_pile *pile,
 	y += side - quiet + 2;
 	y += pdf_write(p, x, y, wide, &SMALL, words_in(m->languages[0], "Your voting code"));
 	y = write_code(p, x, y, wide, c->code) + 3;
-	write_advice(p, m, c->print[0] == '\0' ? FOR_ALL_VOTES : FOR_ONE, x, y, wide, bottom);
+	write_advice(p, m, c->print[0] == '\0' ? FOR_MEETING : FOR_ONE, x, y, wide, bottom);
 }
 
 /* Print a QR code with a label above it. side includes the quiet zone. */
@@ -176,13 +176,13 @@ static void write_card(struct pdf *p, const struct print_pile *pile, const struc
 	static const struct pdf_type TITLE = { .points = 13, .is_bold = true };
 	static const struct pdf_type NUMBER = { .points = 7, .side = PDF_END };
 	const struct manifest *m = pile->m;
-	const double bottom = y + high - INNER;
+	const double bottom = y + high - INSET;
 	bool is_remote = manifest_is_remote(m);
 	char text[24];
 
-	x += INNER;
-	wide -= 2 * INNER;
-	y += INNER;
+	x += INSET;
+	wide -= 2 * INSET;
+	y += INSET;
 	y += pdf_fit(p, x, y, wide, is_remote ? 11 : 17, &TITLE, m->title.in[0]) + 2;
 	(is_remote ? write_for_phone : write_for_kiosk)(p, pile, c, x, y, wide, bottom - 4);
 	(void)snprintf(text, sizeof(text), "%u", c->number);
@@ -201,8 +201,8 @@ static void write_back(struct pdf *p, const struct manifest *m, unsigned int num
 
 	(void)snprintf(text, sizeof(text), "%u", number);
 	y += high / 2 - 12;
-	y += pdf_fit(p, x + INNER, y, wide - 2 * INNER, 12, &TITLE, m->title.in[0]) + 1;
-	(void)pdf_write(p, x + INNER, y, wide - 2 * INNER, &NUMBER, text);
+	y += pdf_fit(p, x + INSET, y, wide - 2 * INSET, 12, &TITLE, m->title.in[0]) + 1;
+	(void)pdf_write(p, x + INSET, y, wide - 2 * INSET, &NUMBER, text);
 }
 
 static void write_address(struct pdf *p, const struct print_address *a, double x, double y,
@@ -213,8 +213,8 @@ static void write_address(struct pdf *p, const struct print_address *a, double x
 	char text[24];
 
 	(void)snprintf(text, sizeof(text), "%u", a->number);
-	(void)pdf_write(p, x + INNER, y + INNER, wide - 2 * INNER, &NUMBER, text);
-	(void)pdf_fit(p, x + 2 * INNER, y + high / 3, wide - 3 * INNER, high / 2, &LINES, a->lines);
+	(void)pdf_write(p, x + INSET, y + INSET, wide - 2 * INSET, &NUMBER, text);
+	(void)pdf_fit(p, x + 2 * INSET, y + high / 3, wide - 3 * INSET, high / 2, &LINES, a->lines);
 }
 
 static void write_sheet(struct pdf *p, const struct print_pile *pile, size_t first, size_t sheets,
@@ -242,15 +242,15 @@ static void write_sheet(struct pdf *p, const struct print_pile *pile, size_t fir
 static void draw(struct pdf *p, void *ctx)
 {
 	const struct print_pile *pile = ctx;
-	struct progress seen;
+	struct progress meter;
 
-	progress_begin(&seen, pile->addresses != NULL ? "addresses" : "cards on paper", pile->count);
+	progress_begin(&meter, pile->addresses != NULL ? "addresses" : "cards on paper", pile->count);
 	for (size_t first = 0; first < pile->count; first += STACK) {
 		size_t left = pile->count - first;
 		size_t sheets = left >= STACK ? SHEETS : (left + PILES - 1) / PILES;
 
 		for (size_t sheet = 0; sheet < sheets; sheet++) {
-			progress_step(&seen, first + PILES * sheet);
+			progress_step(&meter, first + PILES * sheet);
 			if (first + sheet > 0)
 				pdf_new_page(p);
 			write_sheet(p, pile, first, sheets, sheet, false);
@@ -260,7 +260,7 @@ static void draw(struct pdf *p, void *ctx)
 			write_sheet(p, pile, first, sheets, sheet, true);
 		}
 	}
-	progress_end(&seen);
+	progress_end(&meter);
 }
 
 static enum status make(uint8_t **out, size_t *len, struct print_pile *pile, enum pdf_size size,

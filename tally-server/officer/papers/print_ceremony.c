@@ -22,7 +22,7 @@ struct ceremony {
 };
 
 /* A trustee is listed as holding a share only after confirming it on the chain. */
-static const char *part_of(const struct ceremony *c, unsigned int trustee)
+static const char *has_share(const struct ceremony *c, unsigned int trustee)
 {
 	if (trustee_in(election_confirmed(c->a->election), trustee))
 		return words_in(c->language, "Yes");
@@ -35,7 +35,7 @@ static void say_key(struct pdf *p, const struct ceremony *c)
 	static const struct pdf_column COLUMNS[] = { { 32, PDF_BEGIN, NULL }, { 0, PDF_BEGIN, NULL } };
 	static const struct pdf_type DIGITS = { .points = 8.5 };
 	char key[OFFICE_FINGERPRINT_TEXT], head[OFFICE_FINGERPRINT_TEXT];
-	const unsigned int sure = trustee_count(election_confirmed(c->a->election));
+	const unsigned int shares = trustee_count(election_confirmed(c->a->election));
 	char when[CLOCK_TEXT_BYTES], text[128];
 	const struct manifest *m = c->a->manifest;
 	const char *l = c->language;
@@ -50,9 +50,9 @@ static void say_key(struct pdf *p, const struct ceremony *c)
 	(void)snprintf(text, sizeof(text),
 	               words_in(l, "any %u of the %u trustees together; no trustee alone"),
 	                        m->threshold,
-	               sure);
+	               shares);
 	if (m->threshold == 1)
-		(void)snprintf(text, sizeof(text), words_in(l, "any one of the %u trustees alone"), sure);
+		(void)snprintf(text, sizeof(text), words_in(l, "any one of the %u trustees alone"), shares);
 	pdf_row(p, &PDF_TEXT, (const char *[]){ words_in(l, "Who can count the votes"), text });
 	pdf_row(p, &DIGITS, (const char *[]){ words_in(l, "SHA-256 of the key"), key });
 	pdf_row(p, &DIGITS, (const char *[]){ words_in(l, "Last block"), head });
@@ -72,7 +72,7 @@ static void say_trustees(struct pdf *p, const struct ceremony *c)
 		office_fingerprint_format(key, m->trustees[i].sign_key);
 		key[39] = '\0';                       /* keep the first eight groups of digits */
 		pdf_row(p, &PDF_TEXT, (const char *[]){
-			m->trustees[i].name, part_of(c, i + 1), key });
+			m->trustees[i].name, has_share(c, i + 1), key });
 	}
 }
 

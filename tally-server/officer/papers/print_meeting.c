@@ -50,7 +50,7 @@ enum status print_sign_in(uint8_t **out, size_t *len, struct print_meeting *e, e
 
 /* Print each vote's fingerprint, and a QR code that has them one per line. A line takes
  * PIECE_DIGITS bytes: 64 hexadecimal digits and a newline. */
-static void draw_prints(struct pdf *p, const struct print_meeting *e)
+static void draw_fingerprints(struct pdf *p, const struct print_meeting *e)
 {
 	static const struct pdf_type CODE = { .points = 7.4, .is_code = true };
 	const double side = 42, x = pdf_left(p), wide = pdf_wide(p) - side - 4;
@@ -83,7 +83,7 @@ static void draw_prints(struct pdf *p, const struct print_meeting *e)
 	pdf_set_y(p, y > below ? y : below);
 }
 
-static void draw_home(struct pdf *p, void *ctx)
+static void draw_handout(struct pdf *p, void *ctx)
 {
 	const struct print_meeting *e = ctx;
 
@@ -98,7 +98,7 @@ static void draw_home(struct pdf *p, void *ctx)
 	}
 	if (e->prints_len == 0)
 		return;
-	draw_prints(p, e);
+	draw_fingerprints(p, e);
 	pdf_heading(p, words_in(e->tag, "Check it at home"));
 	pdf_paragraph(p, &PDF_TEXT, words_in(e->tag, "Ask for the folder of this meeting. Open a "
 	                                     "vote's index.html in any browser, follow the link to "
@@ -114,6 +114,6 @@ enum status print_take_home(uint8_t **out, size_t *len, struct print_meeting *e,
                             struct fault *fault)
 {
 	return pdf_make(out, len, &(struct pdf_about){
-		.size = size, .title = e->title, .language = e->tag, .foot = e->title }, draw_home, e,
+		.size = size, .title = e->title, .language = e->tag, .foot = e->title }, draw_handout, e,
 		fault);
 }

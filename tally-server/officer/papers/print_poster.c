@@ -58,7 +58,7 @@ static const char EXPLANATION[] = WORDS("This fingerprint identifies the electio
                                         "it to check the result at home.");
 
 /* List the ballot's languages that have a distinct translation of the explanation. */
-static uint16_t spoken(uint16_t out[static LIMIT_LANGUAGES], const struct manifest *m)
+static uint16_t list_languages(uint16_t out[static LIMIT_LANGUAGES], const struct manifest *m)
 {
 	uint16_t len = 0;
 
@@ -70,15 +70,15 @@ static uint16_t spoken(uint16_t out[static LIMIT_LANGUAGES], const struct manife
 
 static void write_explanations(struct pdf *p, const struct manifest *m)
 {
-	static const struct pdf_type SAY = { .points = 22 };
-	uint16_t said[LIMIT_LANGUAGES], len = spoken(said, m);
+	static const struct pdf_type BODY = { .points = 22 };
+	uint16_t shown[LIMIT_LANGUAGES], len = list_languages(shown, m);
 	double room = (pdf_bottom(p) - pdf_y(p)) / len;
 
 	for (uint16_t i = 0; i < len; i++) {
-		const char *text = words_in(m->languages[said[i]], EXPLANATION);
+		const char *text = words_in(m->languages[shown[i]], EXPLANATION);
 
-		pdf_set_language(p, words_has(m->languages[said[i]]) ? m->languages[said[i]] : "en");
-		pdf_space(p, pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), room - 4, &SAY, text) + 4);
+		pdf_set_language(p, words_has(m->languages[shown[i]]) ? m->languages[shown[i]] : "en");
+		pdf_space(p, pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), room - 4, &BODY, text) + 4);
 	}
 }
 
@@ -135,7 +135,7 @@ static void write_page_hash(struct pdf *p, const char *tag)
 static void write_remote(struct pdf *p, const struct manifest *m)
 {
 	static const struct pdf_type ADDRESS = { .points = 24, .is_bold = true };
-	uint16_t said[LIMIT_LANGUAGES], len = spoken(said, m);
+	uint16_t shown[LIMIT_LANGUAGES], len = list_languages(shown, m);
 	const struct pdf_type say = { .points = len > 2 ? 12 : 16 };
 	const double side = len > 2 ? 50 : 66, quiet = 4;
 	char link[CARD_LINK_BYTES];
@@ -150,12 +150,12 @@ static void write_remote(struct pdf *p, const struct manifest *m)
 	pdf_qr(p, pdf_left(p) - quiet, pdf_y(p), side, link);
 	pdf_space(p, side + 2);
 	for (uint16_t i = 0; i < len; i++) {
-		const char *tag = m->languages[said[i]];
+		const char *tag = m->languages[shown[i]];
 
 		pdf_set_language(p, words_has(tag) ? tag : "en");
 		pdf_paragraph(p, &say, words_in(tag, "You can vote on your own phone or computer. Scan "
 		              "your voting card, or open this page and type your code. Vote in private."));
-		pdf_format(p, &PDF_TEXT, words_in(tag, "Help: %s"), m->remote.help.in[said[i]]);
+		pdf_format(p, &PDF_TEXT, words_in(tag, "Help: %s"), m->remote.help.in[shown[i]]);
 		pdf_space(p, 4);
 	}
 	pdf_set_language(p, words_has(m->languages[0]) ? m->languages[0] : "en");
@@ -165,10 +165,10 @@ static void write_remote(struct pdf *p, const struct manifest *m)
 static void draw(struct pdf *p, void *ctx)
 {
 	const struct manifest *m = ctx;
-	uint16_t said[LIMIT_LANGUAGES], len = spoken(said, m);
+	uint16_t shown[LIMIT_LANGUAGES], len = list_languages(shown, m);
 
 	for (uint16_t i = 0; i < len; i++)
-		piece_rehearsal(p, m, m->languages[said[i]]);
+		piece_rehearsal(p, m, m->languages[shown[i]]);
 	write_titles(p, m);
 	pdf_set_language(p, "en");             /* words and digits always read left to right */
 	write_words(p, m);

@@ -83,8 +83,8 @@ static bool is_unused(const struct table *t, size_t first, uint32_t column)
 }
 
 /* Returns the percentage of sampled non-empty cells that name a district or ballot style. */
-static unsigned int fit_of(const struct table *t, size_t first, uint32_t column,
-                           const struct districts *d)
+static unsigned int district_match(const struct table *t, size_t first, uint32_t column,
+                                   const struct districts *d)
 {
 	unsigned int filled = 0, known = 0;
 
@@ -195,24 +195,24 @@ static void choose_district(struct columns *out, const struct table *t, const st
 {
 	enum { WEAK_FIT = 50, STRONG_FIT = 80 };
 	unsigned int best = out->at[COLUMN_DISTRICT] == COLUMNS_NONE ? 0 :
-	                    fit_of(t, out->first, out->at[COLUMN_DISTRICT], d);
+	                    district_match(t, out->first, out->at[COLUMN_DISTRICT], d);
 
 	if (out->at[COLUMN_STYLE] != COLUMNS_NONE &&
-	    fit_of(t, out->first, out->at[COLUMN_STYLE], d) > 0)
+	    district_match(t, out->first, out->at[COLUMN_STYLE], d) > 0)
 		return;   /* the column of ballot styles is enough */
 	for (unsigned int i = 0; i < w->count; i++) {
-		bool is_called = w->is[i] == HEADING_DISTRICT;
+		bool has_heading = w->is[i] == HEADING_DISTRICT;
 		unsigned int fit;
 
 		if (i == out->at[COLUMN_DISTRICT] || w->is[i] == HEADING_NUMBER ||
-		    w->is[i] == HEADING_WEIGHT || (!is_called && best >= WEAK_FIT))
+		    w->is[i] == HEADING_WEIGHT || (!has_heading && best >= WEAK_FIT))
 			continue;
-		fit = fit_of(t, out->first, i, d);
-		if (fit > best && (is_called || fit >= STRONG_FIT)) {
+		fit = district_match(t, out->first, i, d);
+		if (fit > best && (has_heading || fit >= STRONG_FIT)) {
 			out->at[COLUMN_DISTRICT] = i;
 			out->rival = COLUMNS_NONE;
 			best = fit;
-		} else if (fit == best && fit > 0 && is_called &&
+		} else if (fit == best && fit > 0 && has_heading &&
 		           !is_same_column(t, out->first, i, out->at[COLUMN_DISTRICT])) {
 			out->rival = i;
 		}
@@ -290,9 +290,9 @@ static void read_words(struct words *w, const struct table *t, size_t row)
 
 /* Scores a row as a heading: returns how many kinds of columns it names, or 0 if it is not a
  * heading. */
-static unsigned int weigh_heading(const struct table *t, size_t row)
+static unsigned int score_heading(const struct table *t, size_t row)
 {
-	bool seen[COLUMN_COUNT] = { false }, has_own_word = false;
+	bool seen[COLUMN_COUNT] = { false }, has_real_heading = false;
 	unsigned int found = 0;
 	struct words w;
 
@@ -307,7 +307,7 @@ static unsigned int weigh_heading(const struct table *t, size_t row)
 				continue;
 			is = COLUMN_EMAIL;
 		}
-		has_own_word = has_own_word || !is_value(t, row, i);
+		has_real_heading = has_real_heading || !is_value(t, row, i);
 		found += !seen[is];
 		seen[is] = true;
 	}
@@ -315,7 +315,7 @@ static unsigned int weigh_heading(const struct table *t, size_t row)
 	if (row > 0 && found == 1 && !seen[COLUMN_NAME] && !seen[COLUMN_NUMBER] &&
 	    !seen[COLUMN_EMAIL] && (table_filled(t, row) == 1 || t->row[row - 1].count >= w.count))
 		return 0;
-	return has_own_word ? found : 0;
+	return has_real_heading ? found : 0;
 }
 
 static size_t guess_heading(const struct table *t)
@@ -324,7 +324,7 @@ static size_t guess_heading(const struct table *t)
 	unsigned int best = 0;
 
 	for (size_t row = 0; row < t->rows && row < COLUMNS_SAMPLE_ROWS; row++) {
-		const unsigned int found = weigh_heading(t, row);
+		const unsigned int found = score_heading(t, row);
 
 		if (found > best) {
 			best = found;

@@ -45,8 +45,8 @@ static const struct voter **sorted(const struct voters *v)
 }
 
 /* Counts the consecutive entries, starting at `from`, that are equal to `like`. */
-static size_t run_of(const struct voter *const *list, size_t from, size_t count,
-                     const struct voter *like)
+static size_t run_length(const struct voter *const *list, size_t from, size_t count,
+                         const struct voter *like)
 {
 	size_t at = from;
 
@@ -102,8 +102,8 @@ static enum status match(struct correction *c, const struct lists *l, struct fau
 
 		if (i < l->issued->count && compare(l->old[i], like) < 0)
 			like = l->old[i];
-		had = run_of(l->old, i, l->issued->count, like);
-		has = run_of(l->new, k, l->voters->count, like);
+		had = run_length(l->old, i, l->issued->count, like);
+		has = run_length(l->new, k, l->voters->count, like);
 		if (has > 0 && has < had)
 			return refuse_fewer(l, like, had, has, fault);
 		for (size_t j = 0; j < had; j++)
@@ -119,45 +119,45 @@ static enum status match(struct correction *c, const struct lists *l, struct fau
 
 /* --- the roll -------------------------------------------------------------------------------- */
 
-struct place {
+struct card_slot {
 	uint64_t print;
 	uint32_t at;
 	bool is_issued;
 };
 
-static int compare_places(const void *a, const void *b)
+static int compare_cards(const void *a, const void *b)
 {
-	const struct place *x = a, *y = b;
+	const struct card_slot *x = a, *y = b;
 
 	return (x->print > y->print) - (x->print < y->print);
 }
 
-static struct place *list_places(const struct roll *roll)
+static struct card_slot *list_cards(const struct roll *roll)
 {
-	struct place *list = alloc_zero((size_t)roll->count + 1, sizeof(*list));
+	struct card_slot *list = alloc_zero((size_t)roll->count + 1, sizeof(*list));
 	const struct manifest *m = roll->manifest;
 	struct roll_entry entry;
 
 	for (uint32_t i = 0; list != NULL && i < roll->count; i++) {
 		roll_at(roll, i, &entry);
-		list[i] = (struct place){ .at = i, .print = credential_fingerprint(
+		list[i] = (struct card_slot){ .at = i, .print = credential_fingerprint(
 			m->election_id, entry.key, group_element_len(m->suite)) };
 	}
 	if (list != NULL)
-		qsort(list, roll->count, sizeof(*list), compare_places);
+		qsort(list, roll->count, sizeof(*list), compare_cards);
 	return list;
 }
 
 static enum status strike(struct correction *c, const struct roll *roll,
                           const struct voters *issued, struct fault *fault)
 {
-	struct place *places = list_places(roll);
-	enum status st = places == NULL ? ST_NO_MEMORY : ST_OK;
+	struct card_slot *cards = list_cards(roll);
+	enum status st = cards == NULL ? ST_NO_MEMORY : ST_OK;
 
 	for (size_t i = 0; st == ST_OK && i < issued->count; i++) {
-		const struct place wanted = { .print = issued->list[i].print };
-		struct place *found = bsearch(&wanted, places, roll->count, sizeof(*places),
-		                              compare_places);
+		const struct card_slot wanted = { .print = issued->list[i].print };
+		struct card_slot *found = bsearch(&wanted, cards, roll->count, sizeof(*cards),
+		                                  compare_cards);
 
 		if (found == NULL || found->is_issued) {
 			st = ST_ROLL;
@@ -167,7 +167,7 @@ static enum status strike(struct correction *c, const struct roll *roll,
 		c->is_struck[found->at] = !c->is_kept[i];
 		c->struck += c->is_kept[i] ? 0 : 1;
 	}
-	free(places);
+	free(cards);
 	if (st == ST_OK && issued->count == roll_voters(roll))
 		return ST_OK;
 	if (st == ST_NO_MEMORY)

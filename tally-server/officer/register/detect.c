@@ -24,7 +24,7 @@ struct choosing {
 	struct findings *found;
 	struct fault *fault;
 	struct columns columns[BOOK_SHEETS_MAX];
-	unsigned int worth[BOOK_SHEETS_MAX];     /* each sheet's score; 0 if it is not a register */
+	unsigned int score[BOOK_SHEETS_MAX];     /* each sheet's score; 0 if it is not a register */
 };
 
 /* --- sheets ---------------------------------------------------------------------------------- */
@@ -75,7 +75,7 @@ static bool match_headings(uint16_t column[static TABLE_COLUMNS_MAX], const stru
 
 /* Hashes a row's voter number and names, ignoring the order of the name columns. The names are
  * included because numbering may restart on each sheet. */
-static uint64_t person_of(const struct table *t, size_t row, const struct columns *c)
+static uint64_t person_hash(const struct table *t, size_t row, const struct columns *c)
 {
 	char folded[FOLD_BYTES];
 	uint64_t hash = 0;
@@ -102,10 +102,10 @@ static enum status share_people(bool *out, const struct choosing *c, size_t one,
 	if (people == NULL)
 		return ST_NO_MEMORY;
 	for (size_t i = c->columns[one].first; i < t->rows; i++)
-		people[count++] = person_of(t, i, &c->columns[one]);
+		people[count++] = person_hash(t, i, &c->columns[one]);
 	qsort(people, count, sizeof(*people), numbers_compare);
 	for (size_t i = c->columns[other].first; i < o->rows; i++) {
-		uint64_t person = person_of(o, i, &c->columns[other]);
+		uint64_t person = person_hash(o, i, &c->columns[other]);
 
 		same += bsearch(&person, people, count, sizeof(*people), numbers_compare) != NULL;
 	}
@@ -152,7 +152,7 @@ static enum status add_sheet(struct choosing *c, size_t chosen, size_t other)
 	if (c->columns[chosen].heading == SIZE_MAX || c->columns[other].heading == SIZE_MAX ||
 	    !match_headings(column, t, c->columns[chosen].heading, &sheet[other],
 	                    c->columns[other].heading)) {
-		return c->worth[other] >= c->worth[chosen] ? ask_sheet(c, chosen, other) : ST_OK;
+		return c->score[other] >= c->score[chosen] ? ask_sheet(c, chosen, other) : ST_OK;
 	}
 	if ((st = share_people(&is_same, c, chosen, other)) != ST_OK)
 		return st;
@@ -202,13 +202,13 @@ static enum status choose_sheet(struct choosing *c)
 	enum status st = ST_OK, refused = ST_NOT_FOUND;
 
 	for (size_t i = 0; i < b->sheets; i++) {
-		c->worth[i] = 0;
+		c->score[i] = 0;
 		if (!is_wanted(&b->sheet[i], &c->config))
 			continue;
 		st = columns_find(&c->columns[i], &b->sheet[i], &c->config.columns, c->d, c->fault);
 		refused = st == ST_USAGE ? st : refused;
-		c->worth[i] = st == ST_OK ? score_of(c, &c->columns[i]) : 0;
-		if (c->worth[i] > 0 && (chosen == SIZE_MAX || c->worth[i] > c->worth[chosen]))
+		c->score[i] = st == ST_OK ? score_of(c, &c->columns[i]) : 0;
+		if (c->score[i] > 0 && (chosen == SIZE_MAX || c->score[i] > c->score[chosen]))
 			chosen = i;
 	}
 	if (chosen == SIZE_MAX)
@@ -217,7 +217,7 @@ static enum status choose_sheet(struct choosing *c)
 	c->s->t = &b->sheet[chosen];
 	for (size_t i = 0; st == ST_OK && i < b->sheets; i++)
 		if (i != chosen)
-			st = c->worth[i] > 0 ? add_sheet(c, chosen, i) : check_headless(c, chosen, i);
+			st = c->score[i] > 0 ? add_sheet(c, chosen, i) : check_headless(c, chosen, i);
 	c->s->columns = c->columns[chosen];
 	return st;
 }
@@ -253,7 +253,7 @@ static void forget_columns(struct columns *c)
 
 /* Recognises a table without headings whose columns are STYLE, WEIGHT and NOTE, and sets c
  * accordingly. */
-static bool is_bare(struct columns *c, const struct districts *d, const struct table *t)
+static bool is_three_field_list(struct columns *c, const struct districts *d, const struct table *t)
 {
 	uint16_t style;
 
@@ -271,7 +271,7 @@ static bool is_bare(struct columns *c, const struct districts *d, const struct t
  * Recognises a Belenios voter list, in which each line has an email address and optionally a login
  * and a weight, and sets c accordingly. The election must have a single ballot style.
  */
-static bool is_of_belenios(struct columns *c, const struct manifest *m, const struct table *t)
+static bool is_belenios_list(struct columns *c, const struct manifest *m, const struct table *t)
 {
 	for (size_t i = 0; i < t->rows; i++) {
 		const char *address = table_text(t, i, 0), *at = strchr(address, '@');
@@ -330,8 +330,8 @@ static bool is_like_name(const char *text)
 }
 
 /* True if at least 70% of the non-empty cells look like names. Sets c to read them as names, and
- * sets *are_whole if most of them are full names of several words. */
-static bool is_of_names(struct columns *c, bool *are_whole, const struct table *t)
+ * sets *are_full if most of them are full names of several words. */
+static bool is_name_list(struct columns *c, bool *are_full, const struct table *t)
 {
 	size_t cells = 0, names = 0, whole = 0;
 
@@ -343,7 +343,7 @@ static bool is_of_names(struct columns *c, bool *are_whole, const struct table *
 			names += is_like_name(text);
 			whole += is_like_name(text) && strchr(text, ' ') != NULL;
 		}
-	*are_whole = 2 * whole > names;
+	*are_full = 2 * whole > names;
 	forget_columns(c);
 	for (unsigned int k = 0; k < COLUMNS_PARTS; k++)
 		c->name[k] = k;
@@ -354,7 +354,7 @@ static bool is_of_names(struct columns *c, bool *are_whole, const struct table *
 }
 
 /* Rebuilds the table with one row for each non-empty cell. */
-static enum status put_below(struct table *t)
+static enum status one_cell_per_row(struct table *t)
 {
 	struct table flat = { .joined = NULL };
 	enum status st = ST_OK;
@@ -374,15 +374,15 @@ static enum status put_below(struct table *t)
 	return st;
 }
 
-static enum status take_names(struct choosing *c, struct table *t, bool are_whole)
+static enum status take_names(struct choosing *c, struct table *t, bool are_full)
 {
 	c->s->t = t;
-	if (c->s->columns.names == 1 || !are_whole)
+	if (c->s->columns.names == 1 || !are_full)
 		return ST_OK;
 	findings_note(c->found, "some lines contain several names; each name was treated as one "
 	              "person");
 	c->s->columns.names = 1;
-	return put_below(t);
+	return one_cell_per_row(t);
 }
 
 /*
@@ -624,7 +624,7 @@ static bool is_all_addresses(const struct table *t)
 static enum status read_headless(struct choosing *c)
 {
 	struct detect *s = c->s;
-	bool is_text = s->book->kind == BOOK_TEXT, are_names, are_whole;
+	bool is_text = s->book->kind == BOOK_TEXT, are_names, are_full;
 	struct table *t = NULL;
 
 	for (size_t i = s->book->sheets; i > 0; i--)
@@ -633,7 +633,7 @@ static enum status read_headless(struct choosing *c)
 	if (t == NULL)
 		return refuse(c);
 	s->t = t;
-	if (is_text && is_of_belenios(&s->columns, c->d->m, t)) {
+	if (is_text && is_belenios_list(&s->columns, c->d->m, t)) {
 		s->is_belenios = true;
 		return ST_OK;
 	}
@@ -642,17 +642,17 @@ static enum status read_headless(struct choosing *c)
 		(void)columns_find_by_emails(&s->columns, t);   /* complete() reports missing addresses */
 		return ST_OK;
 	}
-	if (!is_text && is_bare(&s->columns, c->d, t))
+	if (!is_text && is_three_field_list(&s->columns, c->d, t))
 		return ST_OK;
 	if (is_text && has_styles(c->d, t))
 		return ST_NOT_FOUND;
 	/* Rows such as "Lee;Ann" may follow an unrecognised heading such as "Příjmení;Jméno", so only
 	 * full names are accepted without a heading. With config.has_names, partial names or a single
 	 * column of any values are accepted too. */
-	are_names = is_of_names(&s->columns, &are_whole, t);
-	if (c->d->m->styles_len == 1 && ((are_names && (are_whole || c->config.has_names)) ||
+	are_names = is_name_list(&s->columns, &are_full, t);
+	if (c->d->m->styles_len == 1 && ((are_names && (are_full || c->config.has_names)) ||
 	                                 (c->config.has_names && !has_columns(t))))
-		return take_names(c, t, are_whole);
+		return take_names(c, t, are_full);
 	if (is_text && !has_columns(t))
 		return ST_NOT_FOUND;
 	forget_columns(&s->columns);

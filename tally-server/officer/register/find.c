@@ -12,16 +12,16 @@
 #include <string.h>
 
 /* Normalises text for searching, so that "Müller", "MUELLER" and "Muller" are equal. */
-static void plain(char out[static FOLD_BYTES], const char *text, enum search_form form)
+static void normalise(char out[static FOLD_BYTES], const char *text, enum search_form form)
 {
 	char spelt[FOLD_BYTES];
 	size_t at = 0;
 
 	search_words(spelt, text, form);
 	for (const char *c = spelt; *c != '\0'; c++) {
-		bool is_long = *c == 'e' && at > 0 && strchr("aou", out[at - 1]) != NULL;
+		bool is_umlaut_e = *c == 'e' && at > 0 && strchr("aou", out[at - 1]) != NULL;
 
-		if (!is_long)
+		if (!is_umlaut_e)
 			out[at++] = *c;
 	}
 	out[at] = '\0';
@@ -51,11 +51,11 @@ static bool fits(const struct voters *v, const struct voter *who, const char *wa
 	for (const char *word = wanted; *word != '\0' && has_all; word += strspn(word, " ")) {
 		size_t len = strcspn(word, " ");
 
-		plain(cell, who->note, form);
+		normalise(cell, who->note, form);
 		has_all = has_word(cell, word, len);
 		for (unsigned int k = 0; v->table != NULL && k < v->table->row[who->row].count && !has_all;
 		     k++) {
-			plain(cell, table_text(v->table, who->row, k), form);
+			normalise(cell, table_text(v->table, who->row, k), form);
 			has_all = has_word(cell, word, len);
 		}
 		word += len;
@@ -68,10 +68,10 @@ size_t find_voters(size_t *out, size_t most, const struct voters *v, const char 
 	char wanted[FOLD_BYTES], longer[FOLD_BYTES], note[FOLD_BYTES];
 	size_t count = 0;
 
-	plain(wanted, typed, SEARCH_SHORT);
-	plain(longer, typed, SEARCH_LONG);
+	normalise(wanted, typed, SEARCH_SHORT);
+	normalise(longer, typed, SEARCH_LONG);
 	for (size_t i = 0; i < v->count && wanted[0] != '\0'; i++) {
-		plain(note, v->list[i].note, SEARCH_SHORT);
+		normalise(note, v->list[i].note, SEARCH_SHORT);
 		if (strcmp(note, wanted) == 0) {
 			out[0] = i;
 			return 1;

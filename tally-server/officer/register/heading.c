@@ -262,7 +262,7 @@ static unsigned int rank_of_number(const char *folded)
 
 /* True if the heading suggests voting weights, like "Vote weight", "Shares held" or "Anzahl
  * Stimmrechte". */
-static bool is_of_weights(const char *folded)
+static bool suggests_weights(const char *folded)
 {
 	static const char *const STEMS[] = {
 		"weight", "shares", "voting right", "vote right", "votes", "stimmrecht", "stimmen",
@@ -311,7 +311,7 @@ enum heading heading_read(unsigned int *rank, const char *text)
 	if ((*rank = rank_of_number(folded)) > 0)
 		return HEADING_NUMBER;
 	*rank = RANK_HINT;
-	return folded[0] != '\0' && is_of_weights(folded) ? HEADING_WEIGHT : HEADING_UNKNOWN;
+	return folded[0] != '\0' && suggests_weights(folded) ? HEADING_WEIGHT : HEADING_UNKNOWN;
 }
 
 uint32_t heading_birth_date(const struct table *t, size_t row)
@@ -397,7 +397,7 @@ bool heading_is_status(const char *text)
 /* --- headings that span several rows --------------------------------------------------------- */
 
 /* Headings that cannot be a person's name, unlike "Ward" or "Ort". */
-static const char NO_NAMES[] =
+static const char SURE_HEADINGS[] =
 	"|surname|last name|first name|family name|given name|full name|voter name|date of birth"
 	"|postcode"
 	"|nachname|vorname|familienname|vor und nachname|geburtsdatum|postleitzahl|plz"
@@ -406,12 +406,12 @@ static const char NO_NAMES[] =
 	"|achternaam|voornaam|cognome|cognome e nome|nazwisko|imie i nazwisko|sobrenome|efternamn"
 	"|fornamn|";
 
-static bool is_no_name(const char *text)
+static bool is_sure_heading(const char *text)
 {
 	char folded[FOLD_BYTES];
 
 	fold_words(folded, text);
-	return is_in(NO_NAMES, folded);
+	return is_in(SURE_HEADINGS, folded);
 }
 
 enum strength {
@@ -422,7 +422,7 @@ enum strength {
 
 /* Rates how surely the text is a heading. It may have several parts, as in "Surname, first name",
  * all of which must be known headings. */
-static enum strength weigh_words(const char *text)
+static enum strength rate_words(const char *text)
 {
 	enum strength all = SURELY_HEADING;
 
@@ -436,22 +436,22 @@ static enum strength weigh_words(const char *text)
 		is = heading_read(&rank, part);
 		if (is == HEADING_UNKNOWN || (is == HEADING_WEIGHT && rank == RANK_HINT))
 			return NO_HEADING;
-		if (!is_no_name(part))
+		if (!is_sure_heading(part))
 			all = PERHAPS_HEADING;
 		text += len + (text[len] != '\0');
 	}
 	return all;
 }
 
-static enum strength weigh_cell(const char *text)
+static enum strength rate_cell(const char *text)
 {
 	size_t len = strlen(text);
 	char inner[FOLD_BYTES];
 
 	if (len < 3 || (text[0] != '(' && text[0] != '[') || strchr(")]", text[len - 1]) == NULL)
-		return weigh_words(text);
+		return rate_words(text);
 	(void)snprintf(inner, sizeof(inner), "%.*s", (int)len - 2, text + 1);
-	return weigh_words(inner) == NO_HEADING ? PERHAPS_HEADING : SURELY_HEADING;
+	return rate_words(inner) == NO_HEADING ? PERHAPS_HEADING : SURELY_HEADING;
 }
 
 bool heading_is_continuation(const struct table *t, size_t row)
@@ -460,7 +460,7 @@ bool heading_is_continuation(const struct table *t, size_t row)
 
 	for (unsigned int i = 0; i < t->row[row].count; i++) {
 		const char *text = table_text(t, row, i);
-		enum strength how = text[0] == '\0' ? PERHAPS_HEADING : weigh_cell(text);
+		enum strength how = text[0] == '\0' ? PERHAPS_HEADING : rate_cell(text);
 
 		if (how == NO_HEADING)
 			return false;

@@ -88,7 +88,7 @@ static bool is_label(const char *shown)
 	return shown[strspn(shown, "0123456789.,' ")] != '\0' && strchr(shown, '%') == NULL;
 }
 
-static enum status take_shown(struct table *t, const struct columns *c)
+static enum status use_displayed(struct table *t, const struct columns *c)
 {
 	uint32_t column = c->at[COLUMN_NUMBER];
 	enum status st = ST_OK;
@@ -114,7 +114,7 @@ static const char *part_of(const struct table *t, size_t row, uint32_t column)
 /* Statistics on duplicates among the values of one column or a combination of columns. */
 struct counts {
 	size_t all;
-	size_t again;     /* rows that repeat an earlier value */
+	size_t repeats;   /* rows that repeat an earlier value */
 	size_t largest;   /* size of the largest set of equal values */
 	size_t ones;      /* rows whose voter number is 1 */
 };
@@ -140,32 +140,32 @@ static enum status count(struct counts *out, const struct table *t, const struct
 	}
 	qsort(seen, out->all, sizeof(*seen), numbers_compare);
 	for (size_t i = 0; i < out->all; i++) {
-		bool is_again = i > 0 && seen[i] == seen[i - 1];
+		bool is_repeat = i > 0 && seen[i] == seen[i - 1];
 
-		out->again += is_again;
-		run = is_again ? run + 1 : 1;
+		out->repeats += is_repeat;
+		run = is_repeat ? run + 1 : 1;
 		out->largest = run > out->largest ? run : out->largest;
 	}
 	free(seen);
 	return ST_OK;
 }
 
-/* Sets *is_so if numbering restarts in each district named in this column: most districts have a
+/* Sets *restarts if numbering restarts in each district named in this column: most districts have a
  * number 1, no number repeats within a district, and many repeat across districts. A few repeats
  * more likely mean that somebody is listed twice. */
-static enum status begin_anew(bool *is_so, const struct table *t, const struct columns *c,
-                              const struct counts *numbers, uint32_t column)
+static enum status find_restart(bool *restarts, const struct table *t, const struct columns *c,
+                                const struct counts *numbers, uint32_t column)
 {
 	const uint32_t both[] = { column, c->at[COLUMN_NUMBER] };
 	struct counts districts, together;
 	enum status st = count(&districts, t, c, both, 1);
 
-	*is_so = false;
+	*restarts = false;
 	if (st != ST_OK || (st = count(&together, t, c, both, 2)) != ST_OK)
 		return st;
-	*is_so = together.again == 0 && numbers->ones > 1 &&
-	         2 * numbers->ones > districts.all - districts.again &&
-	         2 * numbers->again >= districts.all - districts.largest;
+	*restarts = together.repeats == 0 && numbers->ones > 1 &&
+	            2 * numbers->ones > districts.all - districts.repeats &&
+	            2 * numbers->repeats >= districts.all - districts.largest;
 	return ST_OK;
 }
 
@@ -178,25 +178,25 @@ static enum status find_parts(const struct table *t, struct columns *c)
 	struct counts alone, together;
 	enum status st = count(&alone, t, c, &number, 1);
 
-	if (st != ST_OK || alone.again == 0)
+	if (st != ST_OK || alone.repeats == 0)
 		return st;
 	for (unsigned int i = 0; i < width && c->parts < COLUMNS_PARTS; i++)
 		if (i == number || heading_read(&rank, table_text(t, c->heading, i)) == HEADING_PART)
 			c->part[c->parts++] = i;
 	if (c->parts > 1 && ((st = count(&together, t, c, c->part, c->parts)) != ST_OK ||
-	                     together.again == 0))
+	                     together.repeats == 0))
 		return st;
 	c->parts = 0;
 	for (unsigned int i = 0; i <= width; i++) {
-		bool is_so, is_sheet = i == width;
+		bool restarts, is_sheet = i == width;
 
 		if (is_sheet ? t->joined == NULL :
 		    heading_read(&rank, table_text(t, c->heading, i)) != HEADING_DISTRICT &&
 		    i != c->at[COLUMN_DISTRICT])
 			continue;
-		if ((st = begin_anew(&is_so, t, c, &alone, is_sheet ? OF_SHEET : i)) != ST_OK)
+		if ((st = find_restart(&restarts, t, c, &alone, is_sheet ? OF_SHEET : i)) != ST_OK)
 			return st;
-		if (!is_so)
+		if (!restarts)
 			continue;
 		c->part[0] = is_sheet ? OF_SHEET : i;
 		c->part[1] = number;
@@ -239,7 +239,7 @@ enum status numbers_make(struct table *t, struct columns *c, bool may_repeat,
 	if (c->at[COLUMN_NUMBER] == COLUMNS_NONE)
 		return ST_OK;
 	numbers_clean(t, c->first, c->at[COLUMN_NUMBER]);
-	if ((st = take_shown(t, c)) == ST_OK && c->parts == 0 && !may_repeat)
+	if ((st = use_displayed(t, c)) == ST_OK && c->parts == 0 && !may_repeat)
 		st = find_parts(t, c);
 	return st == ST_OK && c->parts > 1 ? join_parts(t, c, found) : st;
 }

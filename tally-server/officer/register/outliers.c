@@ -18,7 +18,7 @@
 enum {
 	GROUPS = VOTERS_QUESTIONS_MAX,
 	TITLE_ROWS = 3,
-	PEOPLE_LEAST = 3,
+	PEOPLE_MIN = 3,
 	MANY_ROWS = 20,
 	CACHE_SLOTS = 1024
 };
@@ -77,7 +77,7 @@ static bool has_digit(const char *text)
  * several words. */
 struct shape {
 	uint32_t column;
-	size_t rows, filled, digits, wordy;
+	size_t rows, filled, digits, multiword;
 };
 
 static struct shape shape_of(const struct search *o, size_t row, uint32_t column)
@@ -107,7 +107,7 @@ static struct shape column_shape(const struct search *o, uint32_t column)
 		all.rows++;
 		all.filled += one.filled;
 		all.digits += one.digits;
-		all.wordy += one.wordy;
+		all.multiword += one.multiword;
 	}
 	return all;
 }
@@ -128,7 +128,7 @@ static bool is_unlike(const struct search *o, const struct shape *all, size_t ro
 		others.rows--;
 		others.filled -= one.filled;
 		others.digits -= one.digits;
-		others.wordy -= one.wordy;
+		others.multiword -= one.multiword;
 	}
 	if (one.filled == 0)
 		return are_most(others.filled, others.rows);
@@ -138,7 +138,7 @@ static bool is_unlike(const struct search *o, const struct shape *all, size_t ro
 	/* In a single column of logins, "ann" next to "bob7" is not unusual. */
 	return (one.digits == 0 && (o->is_wide || strchr(text, ' ') != NULL) &&
 	        are_most(others.digits, others.filled)) ||
-	       (one.wordy > 0 && are_most(others.filled - others.wordy, others.filled));
+	       (one.multiword > 0 && are_most(others.filled - others.multiword, others.filled));
 }
 
 static const char *cell(const struct search *o, size_t row, enum column column)
@@ -295,7 +295,7 @@ static void find_unused_rows(struct search *o)
 	for (size_t i = o->c->first; i < first; i++)
 		if (o->row[i] == FATE_VOTER && !is_somebody(o, i))
 			return;
-	for (size_t i = first; first >= o->c->first + PEOPLE_LEAST && i < last; i++)
+	for (size_t i = first; first >= o->c->first + PEOPLE_MIN && i < last; i++)
 		put_in(o, i, &GROUP);
 }
 
@@ -472,7 +472,7 @@ struct word {
 
 /* Parses an argument such as "Status=resigned", or "Left" for any value in that column. A letter
  * alone, such as "B", is not taken as a column, because it may be a subheading. */
-static struct word read_word(const struct search *o, const char *text)
+static struct word parse_selector(const struct search *o, const char *text)
 {
 	struct word w = { .text = text, .column = COLUMNS_NONE };
 	size_t len = strcspn(text, "="), heading = o->c->heading;
@@ -496,21 +496,21 @@ static struct word read_word(const struct search *o, const char *text)
  * only the doubtful rows in it, except in online.ini (FROM_INI_KEYS), where it also selects the
  * ordinary voters' rows.
  */
-static bool is_meant(const struct search *o, const struct word *w, size_t row)
+static bool is_selected(const struct search *o, const struct word *w, size_t row)
 {
 	const struct group *g = o->of[row] == 0 ? NULL : &o->group[o->of[row] - 1];
 	const char *text = table_text(o->t, row, w->column);
-	const bool is_aside = fates_is_skipped(o->row[row]);
+	const bool is_skipped = fates_is_skipped(o->row[row]);
 
 	if (w->column != COLUMNS_NONE)
-		return !is_aside && (w->value != NULL ? fold_is_same(text, w->value) :
-		                     w->is_of_leavers ? has_left(text) : text[0] != '\0');
+		return !is_skipped && (w->value != NULL ? fold_is_same(text, w->value) :
+		                       w->is_of_leavers ? has_left(text) : text[0] != '\0');
 	if (g != NULL && ((g->why == STRUCK && strcmp(w->text, "struck") == 0) ||
 	                  (g->why <= UNUSED && strcmp(w->text, "unlike") == 0)))
 		return true;
 	return o->row[row] != FATE_HEADING &&
 	       is_row(o->t, row, w->text,
-	              g != NULL || (o->config->source == FROM_INI_KEYS && !is_aside));
+	              g != NULL || (o->config->source == FROM_INI_KEYS && !is_skipped));
 }
 
 /* A script's row number may point at somebody else once the list has changed. */
@@ -532,13 +532,13 @@ static void apply_selectors(struct search *o, uint8_t *decided, const struct cli
 	char setting[CONFIG_TEXT_BYTES];
 
 	for (size_t i = 0; i < words->count; i++) {
-		const struct word w = read_word(o, words->word[i]);
-		size_t meant = 0;
+		const struct word w = parse_selector(o, words->word[i]);
+		size_t selected = 0;
 
 		for (size_t row = 0; row < o->t->rows; row++) {
-			if (!is_meant(o, &w, row))
+			if (!is_selected(o, &w, row))
 				continue;
-			meant++;
+			selected++;
 			if (what == ROW_LEAVE_OUT && o->config->source != FROM_INI_KEYS &&
 			    w.column == COLUMNS_NONE && decided[row] == ROW_UNDECIDED && o->of[row] == 0 &&
 			    o->row[row] == FATE_VOTER)
@@ -546,10 +546,10 @@ static void apply_selectors(struct search *o, uint8_t *decided, const struct cli
 			decided[row] = decided[row] == ROW_UNDECIDED ? (uint8_t)what : decided[row];
 		}
 		(void)config_setting(setting, o->config, what == ROW_KEEP ? "keep" : "leave-out", w.text);
-		if (meant == 0 && o->config->source == FROM_INI_KEYS && w.column == COLUMNS_NONE &&
+		if (selected == 0 && o->config->source == FROM_INI_KEYS && w.column == COLUMNS_NONE &&
 		    w.value != NULL)
 			findings_mistake(&o->v->found, 1, NULL, "%s names no column of this list", setting);
-		else if (meant == 0)
+		else if (selected == 0)
 			findings_note(&o->v->found, "%s applies to no row", setting);
 	}
 }

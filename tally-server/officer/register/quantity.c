@@ -69,11 +69,11 @@ static enum status read_shape(struct shape *s, const char *text)
  * if it is ambiguous, like "1,200". */
 static char mark_of(const struct shape *s)
 {
-	size_t behind = s->len - s->last - 1;
+	size_t digits_after = s->len - s->last - 1;
 
 	if (s->points + s->commas == 0 || s->points > 1 || s->commas > 1)
 		return s->points == 1 ? '.' : s->commas == 1 ? ',' : '\0';
-	if (s->points + s->commas == 2 || behind != 3 || s->last > 3 || s->text[0] == '0')
+	if (s->points + s->commas == 2 || digits_after != 3 || s->last > 3 || s->text[0] == '0')
 		return s->text[s->last];
 	return '?';
 }
@@ -109,7 +109,7 @@ static bool is_grouped(const struct shape *s, char decimal)
 	return !has_group || digits == 3;
 }
 
-bool quantity_is_short(const char *text)
+bool quantity_is_scientific(const char *text)
 {
 	size_t len = strspn(text, "0123456789"), more;
 
@@ -125,7 +125,7 @@ bool quantity_is_short(const char *text)
 
 /* Converts scientific notation to a plain decimal. The mantissa has one integer digit, so a comma
  * is always a decimal separator. */
-static enum status plain_of_short(char out[static QUANTITY_BYTES], const char *text)
+static enum status from_scientific(char out[static QUANTITY_BYTES], const char *text)
 {
 	char value[VALUE_BYTES], point[VALUE_BYTES];
 	enum cell_kind kind;
@@ -150,8 +150,8 @@ enum status quantity_plain(char out[static QUANTITY_BYTES], const char *text,
 	size_t to = 0;
 	char mark;
 
-	if (quantity_is_short(text))
-		return plain_of_short(out, text);
+	if (quantity_is_scientific(text))
+		return from_scientific(out, text);
 	if (read_shape(&s, text) != ST_OK)
 		return ST_RANGE;
 	mark = mark_of(&s);

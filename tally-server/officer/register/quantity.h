@@ -15,7 +15,7 @@
 enum { QUANTITY_BYTES = 32 };
 
 /* True for scientific notation such as "1,25E+03", which spreadsheets use in narrow columns. */
-bool quantity_is_short(const char *text);
+bool quantity_is_scientific(const char *text);
 
 /* The evidence about the decimal separator that quantity_look has collected. */
 struct quantity_marks {

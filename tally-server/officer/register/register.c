@@ -26,14 +26,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { DOUBT_LEAST = 3 };        /* numbered rows that is_doubtful needs as evidence */
+enum { NUMBERED_MIN = 3 };       /* numbered rows that is_doubtful needs as evidence */
 enum { SPREADSHEET_DIGITS = 15 };
 
 struct reading {
 	struct voters *out;
 	const struct voters_config *config;
-	struct detect sense;
-	const struct table *t;       /* the table chosen in `sense` */
+	struct detect layout;
+	const struct table *t;       /* the table chosen in `layout` */
 	struct columns columns;      /* a working copy of sense.columns */
 	struct districts districts;
 	struct quantity_marks marks;
@@ -97,7 +97,7 @@ static bool read_style(struct reading *r, struct voter *v)
 		text = table_text_merged(r->t, r->row, r->columns.at[c]);
 		r->merged += text[0] != '\0';
 	}
-	if (r->sense.by_sheet)
+	if (r->layout.by_sheet)
 		text = r->t->joined == NULL ? r->t->name : r->t->joined[r->t->row[r->row].sheet].name;
 	if (text[0] == '\0' && r->districts.m->styles_len == 1 && r->columns.at[c] == COLUMNS_NONE) {
 		v->style = 0;
@@ -134,7 +134,7 @@ static bool read_weight(struct reading *r, struct voter *v)
 	if (is_flawed(r, COLUMN_WEIGHT))
 		return false;
 	if (text[0] == '\0') {
-		if (!r->districts.m->weights_reveal || r->sense.is_belenios ||
+		if (!r->districts.m->weights_reveal || r->layout.is_belenios ||
 		    (r->config->has_names && !r->config->needs_emails))
 			return true;
 		mistake(r, COLUMN_WEIGHT, "the weight is missing");
@@ -160,7 +160,7 @@ bool register_is_mangled(const struct table *t, size_t row, uint32_t column)
 	const enum cell_kind kind = table_kind(t, row, column);
 	const char *text = table_text(t, row, column);
 
-	return kind == CELL_DAY || kind == CELL_TIME || quantity_is_short(text) ||
+	return kind == CELL_DAY || kind == CELL_TIME || quantity_is_scientific(text) ||
 	       (kind == CELL_NUMBER && strlen(text + strspn(text, "0")) > SPREADSHEET_DIGITS);
 }
 
@@ -187,7 +187,7 @@ static bool read_number(struct reading *r, struct voter *v)
 	const char *text = text_of(r, COLUMN_NUMBER);
 	enum status st;
 
-	if (r->sense.is_belenios && table_text(r->t, r->row, 1)[0] != '\0')
+	if (r->layout.is_belenios && table_text(r->t, r->row, 1)[0] != '\0')
 		text = table_text(r->t, r->row, 1);   /* Belenios identifies voters by login */
 	if (r->columns.at[COLUMN_NUMBER] == COLUMNS_NONE)
 		return true;
@@ -335,7 +335,7 @@ static bool is_doubtful(const struct reading *r)
 			return false;
 		others += text[0] != '\0';
 	}
-	return others >= DOUBT_LEAST;
+	return others >= NUMBERED_MIN;
 }
 
 /* True if the row is empty in every column that describes a voter. */
@@ -369,10 +369,10 @@ static enum fate fate_of(const struct reading *r)
 		return FATE_HEADING;
 	if (r->t->row[r->row].count == 1 && remarks_is_comment(table_text(r->t, r->row, 0)))
 		return FATE_COMMENT;
-	if (!r->sense.is_belenios && (is_sum_or_person(r) || is_doubtful(r)))
+	if (!r->layout.is_belenios && (is_sum_or_person(r) || is_doubtful(r)))
 		return FATE_UNDECIDED;
 	if (is_row_of_sums(r))
-		return has_email && !r->sense.is_belenios ? FATE_UNDECIDED : FATE_TOTALS;
+		return has_email && !r->layout.is_belenios ? FATE_UNDECIDED : FATE_TOTALS;
 	if (!is_empty(r))
 		return FATE_VOTER;
 	return table_filled(r->t, r->row) > 1 ? FATE_UNDECIDED : FATE_NO_PERSON;
@@ -495,19 +495,19 @@ static enum status drop_weights(struct reading *r)
 {
 	uint32_t weight = r->columns.at[COLUMN_WEIGHT];
 	char title[TABLE_PLACE_BYTES];
-	bool says_more = false;
+	bool has_weights = false;
 
-	if (weight == COLUMNS_NONE || r->districts.m->weights_reveal || r->sense.is_belenios ||
+	if (weight == COLUMNS_NONE || r->districts.m->weights_reveal || r->layout.is_belenios ||
 	    r->config->columns.named[COLUMN_WEIGHT] != NULL ||
 	    r->config->columns.is_chosen[COLUMN_WEIGHT])
 		return ST_OK;
 	for (size_t i = r->columns.first; i < r->t->rows; i++) {
 		const char *text = table_text(r->t, i, weight);
 
-		says_more = says_more || (text[0] != '\0' && strcmp(text, "1") != 0);
+		has_weights = has_weights || (text[0] != '\0' && strcmp(text, "1") != 0);
 	}
 	columns_title(title, r->t, &r->columns, weight);
-	if (!says_more || (!r->config->has_names && !r->config->may_ask))
+	if (!has_weights || (!r->config->has_names && !r->config->may_ask))
 		return ST_OK;   /* weights other than 1 are rejected later */
 	if (!r->config->has_names) {
 		voters_new_question(r->out, VOTERS_WEIGHTS)->column = COLUMN_WEIGHT;
@@ -549,14 +549,14 @@ static void say_columns(struct reading *r)
 	static const struct {
 		enum column column;
 		const char *text;
-	} SAID[] = {
+	} NOTES[] = {
 		{ COLUMN_EMAIL, FAULT_TEXT("voting codes go to the addresses in the column \"%s\"") },
 		{ COLUMN_NAME, FAULT_TEXT("the names were read from the column \"%s\"") },
 		{ COLUMN_NUMBER, FAULT_TEXT("the cards show the numbers from the column \"%s\"") },
 		{ COLUMN_DISTRICT, FAULT_TEXT("the districts were read from the column \"%s\"") },
 		{ COLUMN_WEIGHT, FAULT_TEXT("the weights were read from the column \"%s\"") },
 	};
-	const struct encoding *encoding = &r->sense.book->encoding;
+	const struct encoding *encoding = &r->layout.book->encoding;
 	struct findings *found = &r->out->found;
 	char title[TABLE_PLACE_BYTES], setting[CONFIG_TEXT_BYTES];
 
@@ -567,7 +567,7 @@ static void say_columns(struct reading *r)
 	if (encoding->is_guess && r->config->source != FROM_DIALOGUE)
 		findings_note(found, "to read it in another encoding, use for example %s",
 		              config_setting(setting, r->config, "encoding", "windows-1250"));
-	if (r->sense.is_belenios && !r->config->needs_emails) {
+	if (r->layout.is_belenios && !r->config->needs_emails) {
 		findings_note(found, "this is a Belenios voter list; the cards show logins and addresses, "
 		              "which identify people");
 		return;
@@ -575,8 +575,8 @@ static void say_columns(struct reading *r)
 	if (r->columns.at[COLUMN_NUMBER] == COLUMNS_NONE && !r->config->has_names)
 		findings_note(found, "no column has a number for each voter, so the cards show no voter "
 		              "numbers");
-	for (size_t i = 0; i < sizeof(SAID) / sizeof(SAID[0]); i++) {
-		const enum column column = SAID[i].column;
+	for (size_t i = 0; i < sizeof(NOTES) / sizeof(NOTES[0]); i++) {
+		const enum column column = NOTES[i].column;
 
 		if (r->columns.at[column] == COLUMNS_NONE ||
 		    (column == COLUMN_NUMBER && r->config->has_names) ||
@@ -586,7 +586,7 @@ static void say_columns(struct reading *r)
 		    ((column == COLUMN_EMAIL || column == COLUMN_NAME) && !r->config->needs_emails))
 			continue;
 		columns_title(title, r->t, &r->columns, r->columns.at[column]);
-		findings_note(found, SAID[i].text, title);
+		findings_note(found, NOTES[i].text, title);
 	}
 }
 
@@ -625,7 +625,7 @@ static enum status decide_rows(struct reading *r)
 	v->rows = r->t->rows;
 	for (r->row = 0; r->row < v->rows; r->row++)
 		v->fate[r->row] = (uint8_t)fate_of(r);
-	if ((st = outliers_decide(v, r->config, r->sense.is_belenios)) == ST_OK && v->questions == 0 &&
+	if ((st = outliers_decide(v, r->config, r->layout.is_belenios)) == ST_OK && v->questions == 0 &&
 	    r->columns.at[COLUMN_NUMBER] == COLUMNS_NONE)
 		st = check_duplicates(r);
 	if (st == ST_OK && v->questions == 0)
@@ -664,19 +664,19 @@ static enum status read_sheet(struct reading *r, struct fault *fault)
 
 /* Adds the questions about the sheet or columns. Scripts that answer the prompts depend on this
  * order. */
-static void ask_for_columns(struct voters *v, const struct detect *sense)
+static void ask_for_columns(struct voters *v, const struct detect *layout)
 {
 	static const enum column ORDER[] = {
 		COLUMN_NAME, COLUMN_NUMBER, COLUMN_DISTRICT, COLUMN_WEIGHT, COLUMN_EMAIL
 	};
 
-	if (sense->rival_sheet[0] != NULL) {
-		memcpy(voters_new_question(v, VOTERS_SHEET)->sheet, sense->rival_sheet,
-		       sizeof(sense->rival_sheet));
+	if (layout->rival_sheet[0] != NULL) {
+		memcpy(voters_new_question(v, VOTERS_SHEET)->sheet, layout->rival_sheet,
+		       sizeof(layout->rival_sheet));
 		return;
 	}
 	for (size_t i = 0; i < sizeof(ORDER) / sizeof(ORDER[0]); i++)
-		if (sense->needs[ORDER[i]])
+		if (layout->needs[ORDER[i]])
 			voters_new_question(v, VOTERS_COLUMN)->column = ORDER[i];
 }
 
@@ -690,7 +690,7 @@ static enum status correct_addresses(struct reading *r)
 		return ST_OK;
 	for (size_t row = 0; st == ST_OK && row < config->rows; row++)
 		if (config->address[row] != NULL)
-			st = table_replace(r->sense.t, row, column, config->address[row]);
+			st = table_replace(r->layout.t, row, column, config->address[row]);
 	return st;
 }
 
@@ -724,15 +724,15 @@ static enum status read_book(struct reading *r, const char *path, const void *by
 			config_advise(fault, r->config, "encoding", "windows-1251");
 		return st;
 	}
-	st = detect_make(&r->sense, v->book, path, r->config, &r->districts, false, &v->found, fault);
+	st = detect_make(&r->layout, v->book, path, r->config, &r->districts, false, &v->found, fault);
 	if (st != ST_OK && st != ST_AGAIN)
 		return st;
-	r->t = v->table = r->sense.t;
-	r->columns = v->columns = r->sense.columns;
+	r->t = v->table = r->layout.t;
+	r->columns = v->columns = r->layout.columns;
 	if (st == ST_OK)
 		return (st = correct_addresses(r)) == ST_OK ? read_sheet(r, fault) :
 		       book_refuse(v->book, fault, st, path);
-	ask_for_columns(v, &r->sense);
+	ask_for_columns(v, &r->layout);
 	return st;
 }
 

@@ -64,7 +64,7 @@ static enum status parse_issued(struct voter *out, const struct manifest *m, cha
 }
 
 /* Returns the message for an error from parse or parse_issued. */
-static const char *flaw_of_line(enum status st)
+static const char *line_error(enum status st)
 {
 	if (st == ST_CODE)
 		return FAULT_TEXT("it does not begin with the fingerprint of a card");
@@ -82,20 +82,20 @@ static const char *flaw_of_line(enum status st)
 static enum status read_text(struct voters *out, const char *path, const uint8_t *bytes, size_t len,
                              struct fault *fault)
 {
-	const struct filetype *looks;
+	const struct filetype *type;
 	size_t text_len;
 	enum status st;
 
 	if ((st = plain_copy(&out->text, &text_len, bytes, len, PLAIN_AS_IT_IS)) != ST_OK) {
-		looks = filetype_of(bytes, len);
-		if (looks != NULL)
+		type = filetype_of(bytes, len);
+		if (type != NULL)
 			(void)fault_set(fault, st, "%s is not a list of voters: %s", path,
-			                fault_word(looks->is));
+			                fault_word(type->is));
 		else
 			(void)fault_set(fault, st, "%s:%u: this is not plain text in UTF-8", path,
 			                plain_flaw_line(bytes, len));
-		if (looks != NULL)
-			fault_next(fault, "%s", fault_word(looks->next));
+		if (type != NULL)
+			fault_next(fault, "%s", fault_word(type->next));
 		else
 			fault_next(fault, "Save it as UTF-8 text.");
 	}
@@ -179,7 +179,7 @@ static enum status take_lines(struct voters *v, const struct manifest *m, line_p
 			v->heading = v->count == 0 ? voter.line : v->heading;
 		} else if (st != ST_OK) {
 			*fate = FATE_ERROR;
-			findings_mistake(&v->found, voter.line, NULL, "%s", fault_word(flaw_of_line(st)));
+			findings_mistake(&v->found, voter.line, NULL, "%s", fault_word(line_error(st)));
 		} else if ((st = voters_add(v, &voter, fault)) != ST_OK) {
 			return st;
 		}
@@ -197,7 +197,7 @@ static enum status read_lines(struct voters *out, const struct manifest *m, cons
 }
 
 /* Fails if the list has errors or no voters. */
-static enum status judge(const struct voters *v, const char *path, struct fault *fault)
+static enum status check_list(const struct voters *v, const char *path, struct fault *fault)
 {
 	enum status st = findings_judge(&v->found, path, fault);
 
@@ -346,13 +346,13 @@ static enum status read_plain_lines(struct voters *out, const struct manifest *m
 	return st;
 }
 
-static void note_apart(struct voters *v, const struct manifest *m)
+static void note_differencing(struct voters *v, const struct manifest *m)
 {
-	size_t heads[LIMIT_STYLES] = { 0 };
+	size_t per_style[LIMIT_STYLES] = { 0 };
 
 	for (size_t i = 0; i < v->count; i++)
-		heads[v->list[i].style]++;
-	differencing_note(&v->found, m, heads);
+		per_style[v->list[i].style]++;
+	differencing_note(&v->found, m, per_style);
 }
 
 /* Reads the file as a table, and falls back to "STYLE WEIGHT NOTE" lines if it is not one. */
@@ -391,9 +391,9 @@ enum status voters_parse(struct voters *out, const struct manifest *m, const cha
 	scale(out, m);
 	if (out->table == NULL)
 		fates_note(out);
-	if ((st = judge(out, path, fault)) == ST_OK &&
+	if ((st = check_list(out, path, fault)) == ST_OK &&
 	    (st = check_weights(out, m, path, config, fault)) == ST_OK)
-		note_apart(out, m);
+		note_differencing(out, m);
 	return st;
 }
 
@@ -538,7 +538,7 @@ enum status voters_read_issued(struct voters *out, const struct manifest *m, con
 		return st;
 	st = read_lines(out, m, path, bytes, len, parse_issued, fault);
 	free(bytes);
-	return st == ST_OK ? judge(out, path, fault) : st;
+	return st == ST_OK ? check_list(out, path, fault) : st;
 }
 
 void voters_free(struct voters *v)

@@ -52,7 +52,7 @@ static char *cut_cell(char **text, const char *ends)
 }
 
 /* Returns the delimiter after the first field: ';', ',', or otherwise ' '. */
-static char sign_of(const char *line)
+static char delimiter_of(const char *line)
 {
 	const char *at = line + strspn(line, BLANKS);
 
@@ -69,18 +69,18 @@ static char sign_of(const char *line)
 
 enum status voters_line_cut(struct voters_line *out, char *line)
 {
-	char sign = sign_of(line), ends[2] = { sign, '\0' };
+	char delim = delimiter_of(line), ends[2] = { delim, '\0' };
 	char *rest = line;
 
 	*out = (struct voters_line){ "", "", "" };
 	if (line[strspn(line, " \t;,")] == '\0')
 		return ST_NOT_FOUND;
-	out->style = cut_cell(&rest, sign == ' ' ? BLANKS : ends);
+	out->style = cut_cell(&rest, delim == ' ' ? BLANKS : ends);
 	if (rest != NULL)
-		out->weight = cut_cell(&rest, sign == ' ' ? BLANKS : ends);
+		out->weight = cut_cell(&rest, delim == ' ' ? BLANKS : ends);
 	if (rest != NULL)
-		out->note = sign == ' ' ? trim(rest) : cut_cell(&rest, ends);
-	return sign == ' ' || rest == NULL || rest[strspn(rest, " \t;,")] == '\0' ? ST_OK : ST_LIMIT;
+		out->note = delim == ' ' ? trim(rest) : cut_cell(&rest, ends);
+	return delim == ' ' || rest == NULL || rest[strspn(rest, " \t;,")] == '\0' ? ST_OK : ST_LIMIT;
 }
 
 enum status voters_line_number(uint32_t *digits, unsigned int *decimals, const char *text)

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { ACTS_MAX = 4 };
+enum { STEPS_MAX = 4 };
 
 static const enum desk_role OFFICIALS[] = { DESK_OFFICER, DESK_REGISTRAR, 0 };
 
@@ -78,7 +78,7 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		had_result = d->has_chain && stick_has_result(d);
 		st = stick_countersign(s, &was_due, fault);
 	}
-	for (unsigned int i = 0; i < ACTS_MAX && st == ST_OK && desk_awaits_step(d, &d->me); i++) {
+	for (unsigned int i = 0; i < STEPS_MAX && st == ST_OK && desk_awaits_step(d, &d->me); i++) {
 		was_due = true;
 		st = act(s, fault);
 		if (d->due.act == DUE_NOTHING && d->has_chain)

@@ -212,7 +212,7 @@ static bool have_others_keys(const struct desk *d)
 enum status stick_change(struct keyring *s, bool *changes, struct fault *fault)
 {
 	const struct people *known = &s->desk->people;
-	bool stay = have_others_keys(s->desk);
+	bool keeps_people = have_others_keys(s->desk);
 	char *people = NULL, kept[LIMIT_PATH_BYTES];
 	size_t len = 0;
 	enum status st;
@@ -221,7 +221,7 @@ enum status stick_change(struct keyring *s, bool *changes, struct fault *fault)
 	                 "misspelled, type [change]. If not, press Enter");
 	if (st != ST_OK || !*changes)
 		return st == ST_OK ? ST_OK : fault_set(fault, st, "nothing was changed");
-	if (stay)
+	if (keeps_people)
 		talk_say(TALK_PLAIN, "Everybody keeps their key. There will be a new poster, and trustees "
 		         "who have already signed must sign again.");
 	opt.rehearse = known->is.is_rehearsal;
@@ -229,7 +229,7 @@ enum status stick_change(struct keyring *s, bool *changes, struct fault *fault)
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
 		return st;
 	if ((st = file_join(kept, sizeof(kept), s->desk->home, STICK_ANSWERS)) == ST_OK &&
-	    (st = stick_ask_election(&people, &len, stay ? known : NULL, kept, fault)) == ST_OK)
+	    (st = stick_ask_election(&people, &len, keeps_people ? known : NULL, kept, fault)) == ST_OK)
 		st = desk_change(s->desk, people, len, fault);
 	free(people);
 	return st;

@@ -24,13 +24,13 @@ static enum status read_card(void *ctx, const char *name, uint8_t *out, size_t c
 	for (size_t i = 0; i < d->people.count; i++) {
 		const struct person *p = &d->people.list[i];
 		const struct usb_file *card = stick_find(&d->stick, USB_FILE_CARD, p->role, p->number);
-		char called[32];
+		char file_name[32];
 
 		if (p->role == DESK_TRUSTEE)
-			(void)snprintf(called, sizeof(called), "trustee-%u.card", p->number);
+			(void)snprintf(file_name, sizeof(file_name), "trustee-%u.card", p->number);
 		else
-			(void)snprintf(called, sizeof(called), "%s.card", people_role_name(p->role));
-		if (card == NULL || strcmp(called, name) != 0)
+			(void)snprintf(file_name, sizeof(file_name), "%s.card", people_role_name(p->role));
+		if (card == NULL || strcmp(file_name, name) != 0)
 			continue;
 		if (card->len > cap)
 			return ST_LIMIT;
@@ -118,7 +118,7 @@ enum status stick_define(struct keyring *s, struct fault *fault)
 
 /* --- voting machines ------------------------------------------------------------------------- */
 
-enum { MACHINE_NTH = 4 };   /* length of the longest suffix, ", 16" */
+enum { SUFFIX_BYTES = 4 };   /* length of the longest suffix, ", 16" */
 
 /* A machine's label: its location, cut to fit the transaction. A replacement machine gets a suffix
  * such as ", 2". */
@@ -127,7 +127,7 @@ static void name_machine(char out[static TX_LABEL_BYTES + 1], const struct peopl
 {
 	const char *name = people_machine(people, number)->name;
 	unsigned int nth = (number - 1) / PEOPLE_MACHINES + 1;
-	size_t len = text_fit(name, strlen(name), TX_LABEL_BYTES - MACHINE_NTH);
+	size_t len = text_fit(name, strlen(name), TX_LABEL_BYTES - SUFFIX_BYTES);
 
 	(void)snprintf(out, TX_LABEL_BYTES + 1, nth == 1 ? "%.*s" : "%.*s, %u", (int)len, name, nth);
 }
@@ -153,7 +153,7 @@ static enum status admit(struct keyring *s, const struct usb_file *keys, struct 
 }
 
 /* The record of the key ceremony, for everybody to sign. */
-static enum status print_record(const struct desk *d, struct fault *fault)
+static enum status save_ceremony_record(const struct desk *d, struct fault *fault)
 {
 	uint8_t *bytes;
 	size_t len;
@@ -195,7 +195,7 @@ enum status stick_admit(struct keyring *s, struct fault *fault)
 	enum status st;
 
 	if (d->params->phase == PHASE_ENROL) {
-		if ((st = print_record(d, fault)) != ST_OK)
+		if ((st = save_ceremony_record(d, fault)) != ST_OK)
 			return st;
 		talk_say(TALK_OK, "The record of the key ceremony is on the white USB drive, in the folder "
 		         "\"1-to-print\".");
@@ -226,7 +226,7 @@ static enum status print_tables(const struct desk *d, struct fault *fault)
 	return st == ST_NO_MEMORY ? fault_set(fault, st, "not enough memory") : st;
 }
 
-static enum status print_record_of(const struct desk *d, struct fault *fault)
+static enum status save_minutes(const struct desk *d, struct fault *fault)
 {
 	uint8_t *bytes;
 	size_t len;
@@ -272,7 +272,7 @@ enum status stick_result(struct keyring *s, struct fault *fault)
 		         "yet.");
 	pages_result(d->audit.election);
 	if ((st = print_tables(d, fault)) == ST_OK && (st = print_result(d, fault)) == ST_OK &&
-	    (st = print_record_of(d, fault)) == ST_OK)
+	    (st = save_minutes(d, fault)) == ST_OK)
 		talk_say(TALK_OK, "The result is on the white USB drive, in the folder \"1-to-print\": a "
 		         "sheet for the notice board, a spreadsheet for the press, and the minutes.");
 	if (st == ST_OK)

@@ -22,7 +22,7 @@
 
 enum { ROLLS_MAX = 512, RESERVE_MIN = 2 };
 
-static const char PRINT[] = "cards.pdf";
+static const char CARDS_PDF[] = "cards.pdf";
 
 uint64_t stick_weights(const struct voters *v)
 {
@@ -146,9 +146,9 @@ static bool delete_all(const char *folder, const char *begin)
 }
 
 /* Deletes the PDF of the cards, and any temporary file left by an interrupted write. */
-static bool delete_print(const struct desk *d)
+static bool delete_pdf(const struct desk *d)
 {
-	return delete_all(d->home, PRINT);
+	return delete_all(d->home, CARDS_PDF);
 }
 
 /* Deletes the PDF and the card files, and returns true on success. The PDF goes first, because a
@@ -157,7 +157,7 @@ static bool delete_cards(const struct desk *d, const char *folder)
 {
 	char cards[LIMIT_PATH_BYTES];
 
-	return delete_print(d) && file_join(cards, sizeof(cards), folder, "cards") == ST_OK &&
+	return delete_pdf(d) && file_join(cards, sizeof(cards), folder, "cards") == ST_OK &&
 	       delete_all(cards, "");
 }
 
@@ -168,13 +168,13 @@ static bool has_reserve(const char *folder)
 	return file_join(path, sizeof(path), folder, FOLDER_RESERVE) == ST_OK && file_is_there(path);
 }
 
-static enum status hand_over(const struct desk *d, const char *folder, struct fault *fault)
+static enum status print_and_delete(const struct desk *d, const char *folder, struct fault *fault)
 {
 	char pdf[LIMIT_PATH_BYTES];
 	bool is_printed;
-	enum status st = file_join(pdf, sizeof(pdf), d->home, PRINT);
+	enum status st = file_join(pdf, sizeof(pdf), d->home, CARDS_PDF);
 
-	if (!delete_print(d))
+	if (!delete_pdf(d))
 		return fault_set(fault, ST_IO, "%s cannot be written", pdf);
 	if (st != ST_OK || (st = print_all_cards(d, folder, pdf, fault)) != ST_OK)
 		return st;
@@ -260,7 +260,7 @@ enum status stick_cards(struct keyring *s, struct fault *fault)
 			waits = true;
 			st = offer_again(d, i, fault);
 		} else if ((st = workflow_save(&s->flow, fault)) == ST_OK) {
-			st = hand_over(d, folder, fault);
+			st = print_and_delete(d, folder, fault);
 		}
 	}
 	return st == ST_OK && d->has_chain ? memo_set_cards(d, waits, fault) : st;

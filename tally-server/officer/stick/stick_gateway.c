@@ -59,10 +59,10 @@ static bool is_in_use(const struct desk *d, const struct pubfile *keys)
 
 static bool read_keys(struct pubfile *out, const char *path)
 {
-	struct fault unsaid = { 0 };
+	struct fault ignored = { 0 };
 	uint8_t *text = NULL;
 	size_t len;
-	bool is_read = office_read(&text, &len, path, PUBFILE_TEXT_MAX, &unsaid) == ST_OK &&
+	bool is_read = office_read(&text, &len, path, PUBFILE_TEXT_MAX, &ignored) == ST_OK &&
 	               pubfile_parse(out, (const char *)text, len) == ST_OK && out->is_kiosk;
 
 	free(text);

@@ -52,22 +52,22 @@ static bool is_naming(const struct topic *t)
 }
 
 /* Whether the contest has a placeholder candidate, who can be named before the polls open. */
-static bool has_free(const struct manifest_contest *c)
+static bool has_placeholder(const struct manifest_contest *c)
 {
 	return manifest_named(c) < c->options_len;
 }
 
-static bool is_its_time(const struct desk *d, const struct topic *t)
+static bool is_possible_now(const struct desk *d, const struct topic *t)
 {
 	struct election_day day;
-	bool is_free = false;
+	bool can_name = false;
 
 	for (uint16_t i = 0; i < d->manifest->contests_len; i++)
-		is_free |= has_free(&d->manifest->contests[i]);
+		can_name |= has_placeholder(&d->manifest->contests[i]);
 	election_day(d->audit.election, &day);
 	return check_is_of_phase(d->manifest, t->type, d->params->phase) &&
 	       (t->type != TX_EXTEND || day.closes != 0) &&
-	       (!is_naming(t) || (is_free && d->params->phase < PHASE_OPEN));
+	       (!is_naming(t) || (can_name && d->params->phase < PHASE_OPEN));
 }
 
 /* Lets the officer choose among the topics that are possible now. *out is NULL if there are none,
@@ -80,7 +80,7 @@ static enum status choose_topic(const struct topic **out, const struct desk *d)
 
 	*out = NULL;
 	for (size_t i = 0; i < TOPICS_LEN; i++)
-		if (is_its_time(d, &TOPICS[i]))
+		if (is_possible_now(d, &TOPICS[i]))
 			of[count++] = &TOPICS[i];
 	if (count == 0)
 		return ST_OK;
@@ -125,8 +125,8 @@ static enum status choose_option(struct draft_request *request, const struct man
 	return st == ST_OK && chosen == 0 && is_needed ? ST_AGAIN : st;
 }
 
-static enum status ask_place(struct draft_request *request, const struct topic *t,
-                             const struct manifest *m)
+static enum status ask_subject(struct draft_request *request, const struct topic *t,
+                               const struct manifest *m)
 {
 	const struct manifest_contest *c = NULL;
 	enum status st = t->has_contest ? choose_contest(&c, m) : ST_OK;
@@ -223,7 +223,7 @@ static enum status draft(struct keyring *s, const struct topic *t, struct fault 
 	                                 .texts_len = d->manifest->languages_len };
 	uint8_t *tx = malloc(LIMIT_TX_BYTES);
 	struct proposal p;
-	enum status st = tx == NULL ? ST_NO_MEMORY : ask_place(&request, t, d->manifest);
+	enum status st = tx == NULL ? ST_NO_MEMORY : ask_subject(&request, t, d->manifest);
 
 	if (st == ST_OK && t->type == TX_EXTEND) {
 		request.closes = closes;
@@ -244,7 +244,7 @@ enum status stick_propose(struct keyring *s, struct fault *fault)
 {
 	const struct topic *t;
 	struct proposal p;
-	bool is_back;
+	bool withdraws;
 	enum status st;
 
 	if (!s->desk->has_chain)
@@ -257,8 +257,8 @@ enum status stick_propose(struct keyring *s, struct fault *fault)
 		                     motion_approvals_needed(s->desk, &p)),
 		         motion_approvals_needed(s->desk, &p));
 		if ((st = pages_motion(s->desk->audit.election, &p)) == ST_OK)
-			st = answer_word(&is_back, "To withdraw it, type [back]. To wait, press Enter");
-		if (st != ST_OK || !is_back)
+			st = answer_word(&withdraws, "To withdraw it, type [back]. To wait, press Enter");
+		if (st != ST_OK || !withdraws)
 			return st;
 		if ((st = memo_withdraw(s->desk, fault)) != ST_OK)
 			return st;

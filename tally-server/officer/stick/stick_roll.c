@@ -66,37 +66,37 @@ bool stick_is_issued(const struct desk *d, unsigned int nth)
 	struct fault none = { 0 };
 	struct roll_entry entry;
 	uint64_t *prints = NULL, print;
-	bool is_it = roll != NULL && name_file(path, d, nth, FOLDER_ISSUED) == ST_OK &&
-	             voters_read_issued(&issued, d->manifest, path, &none) == ST_OK &&
-	             issued.count == roll_voters(roll) &&
-	             (prints = alloc_zero(issued.count + 1, sizeof(*prints))) != NULL;
+	bool matches = roll != NULL && name_file(path, d, nth, FOLDER_ISSUED) == ST_OK &&
+	               voters_read_issued(&issued, d->manifest, path, &none) == ST_OK &&
+	               issued.count == roll_voters(roll) &&
+	               (prints = alloc_zero(issued.count + 1, sizeof(*prints))) != NULL;
 
-	for (size_t i = 0; i < issued.count && is_it; i++)
+	for (size_t i = 0; i < issued.count && matches; i++)
 		prints[i] = issued.list[i].print;
-	if (is_it)
+	if (matches)
 		qsort(prints, issued.count, sizeof(*prints), compare_prints);
-	for (uint32_t i = 0; is_it && i < roll->count; i++) {
+	for (uint32_t i = 0; matches && i < roll->count; i++) {
 		roll_at(roll, i, &entry);
 		print = credential_fingerprint(d->manifest->election_id, entry.key, len);
-		is_it = roll_is_vacant(roll, i) ||
-		        bsearch(&print, prints, issued.count, sizeof(*prints), compare_prints) != NULL;
+		matches = roll_is_vacant(roll, i) ||
+		          bsearch(&print, prints, issued.count, sizeof(*prints), compare_prints) != NULL;
 	}
 	free(prints);
 	voters_free(&issued);
-	return is_it;
+	return matches;
 }
 
 /* --- correcting the list --------------------------------------------------------------------- */
 
 struct correcting {
-	struct keyring *seat;
+	struct keyring *keyring;
 	const struct voters *voters;
 };
 
 static enum status confirm_changes(void *ctx, const struct correction *what, struct fault *fault)
 {
 	const struct correcting *c = ctx;
-	const struct desk *d = c->seat->desk;
+	const struct desk *d = c->keyring->desk;
 
 	talk_say(TALK_PLAIN, "The list has changed since you made the cards:");
 	talk_say(TALK_LIST, "removed    %zu", what->struck);
@@ -105,7 +105,7 @@ static enum status confirm_changes(void *ctx, const struct correction *what, str
 	              stick_weights(c->voters));
 	talk_say(TALK_PLAIN, "All other cards remain valid.");
 	talk_gap();
-	return keyring_open(c->seat, KEYRING_AGREE, fault);
+	return keyring_open(c->keyring, KEYRING_AGREE, fault);
 }
 
 enum status stick_take_changes(struct desk *d, unsigned int nth, struct fault *fault)
@@ -129,7 +129,7 @@ enum status stick_take_changes(struct desk *d, unsigned int nth, struct fault *f
 static enum status correct(struct keyring *s, const struct voters *v, struct fault *fault)
 {
 	char out[LIMIT_PATH_BYTES], issued[LIMIT_PATH_BYTES];
-	struct correcting correcting = { .seat = s, .voters = v };
+	struct correcting correcting = { .keyring = s, .voters = v };
 	const struct correct_ask ask = { .agree = confirm_changes, .ctx = &correcting, .key = s->key };
 	struct desk *d = s->desk;
 	unsigned int count = stick_folders(d);
@@ -153,14 +153,14 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 }
 
 /* Offer to withdraw a correction that the officer has not signed yet. */
-static enum status withdraw(struct desk *d, bool *is_back, struct fault *fault)
+static enum status withdraw(struct desk *d, bool *proceeds, struct fault *fault)
 {
 	enum status st;
 
 	talk_say(TALK_WAIT, "The election officer has not agreed to your last correction yet.");
-	st = answer_word(is_back, "To withdraw it and correct the list again, type [back]. To wait, "
+	st = answer_word(proceeds, "To withdraw it and correct the list again, type [back]. To wait, "
 	                 "press Enter");
-	if (st != ST_OK || !*is_back)
+	if (st != ST_OK || !*proceeds)
 		return st;
 	if ((st = memo_withdraw(d, fault)) == ST_OK)
 		st = stick_drop_cards(d, stick_folders(d), fault);
@@ -172,17 +172,17 @@ static enum status correct_list(struct keyring *s, struct fault *fault)
 	char path[TALK_LINE];
 	struct voters v = { .count = 0 };
 	struct proposal p;
-	bool is_back = false;
+	bool proceeds = false;
 	enum status st = ST_OK;
 
 	if (motion_of(&p, s->desk, DESK_REGISTRAR))
-		st = withdraw(s->desk, &is_back, fault);
+		st = withdraw(s->desk, &proceeds, fault);
 	else if (motion_waits(s->desk, TX_ROLL_CHANGE) || motion_waits(s->desk, TX_ROLL))
 		talk_say(TALK_WAIT, "Your last list has not reached a server yet. You can correct it again "
 		         "once it has.");
 	else
-		is_back = true;
-	if (st != ST_OK || !is_back)
+		proceeds = true;
+	if (st != ST_OK || !proceeds)
 		return st;
 	if ((st = stick_ask_list(&v, s->desk->manifest, path, fault)) == ST_OK) {
 		opt.voters = path;
@@ -277,19 +277,19 @@ static enum status replace_cards(struct keyring *s, struct fault *fault)
 enum status stick_correct_roll(struct keyring *s, struct fault *fault)
 {
 	const struct desk *d = s->desk;
-	bool is_so;
+	bool wants;
 	enum status st = ST_OK;
 
 	if (!d->has_chain || election_roll(d->audit.election) == NULL || stick_folders(d) == 0)
 		return ST_OK;
 	if (check_is_of_phase(d->manifest, TX_ROLL_CHANGE, d->params->phase)) {
-		st = answer_word(&is_so, "If the list of voters was wrong, type [correct]. Otherwise press "
+		st = answer_word(&wants, "If the list of voters was wrong, type [correct]. Otherwise press "
 		                 "Enter");
-		if (st == ST_OK && is_so)
+		if (st == ST_OK && wants)
 			return correct_list(s, fault);
 	} else if (check_is_of_phase(d->manifest, TX_CARD_CHANGE, d->params->phase)) {
-		st = answer_word(&is_so, "If a voter has lost a card, type [lost]. Otherwise press Enter");
-		if (st == ST_OK && is_so)
+		st = answer_word(&wants, "If a voter has lost a card, type [lost]. Otherwise press Enter");
+		if (st == ST_OK && wants)
 			st = replace_cards(s, fault);
 	}
 	return st == ST_OK || fault->what[0] != '\0' ? st : fault_set(fault, st, "nothing was changed");

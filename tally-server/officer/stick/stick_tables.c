@@ -15,7 +15,7 @@
 #include <stdio.h>
 #include <string.h>
 
-struct figure {
+struct count_row {
 	const char *contest, *district;
 	const char *choice;              /* NULL for blank ballots */
 	bool is_weight;
@@ -26,12 +26,12 @@ struct figure {
 };
 
 struct rows {
-	void (*put)(void *ctx, const struct figure *f);
+	void (*put)(void *ctx, const struct count_row *f);
 	void *ctx;
 };
 
 /* The latest notice about this option or its contest: "Withdrawn: Ada has withdrawn." */
-static void name_notice(struct figure *f, const struct result_contest *c, uint16_t option)
+static void name_notice(struct count_row *f, const struct result_contest *c, uint16_t option)
 {
 	struct election_notice n;
 
@@ -49,7 +49,7 @@ static void put_view(const struct rows *to, const struct result_contest *c,
 {
 	const struct manifest *m = c->result->manifest;
 	const struct view *v = &g->view[way];   /* way: unweighted or weighted */
-	struct figure f = {
+	struct count_row f = {
 		.contest = c->contest->title.in[0], .district = m->units[g->tally->unit].name.in[0],
 		.is_weight = way == 1 || (v->is_weighted && m->weights_reveal),
 	};
@@ -80,7 +80,7 @@ static enum status put_rows(const struct rows *to, const struct election *e)
 	return st;
 }
 
-static void put_line(void *ctx, const struct figure *f)
+static void put_line(void *ctx, const struct count_row *f)
 {
 	csv_cell_put(ctx, f->contest, ",");
 	csv_cell_put(ctx, f->district, ",");
@@ -109,7 +109,7 @@ struct workbook {
 	const char *language;
 };
 
-static void put_cells(void *ctx, const struct figure *f)
+static void put_cells(void *ctx, const struct count_row *f)
 {
 	struct workbook *b = ctx;
 

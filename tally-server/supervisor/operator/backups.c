@@ -181,7 +181,7 @@ enum status backups_make(const struct settings *s, struct fault *fault)
 
 /* --- automatic backups ------------------------------------------------------------------------ */
 
-static bool do_codes_wait(const struct dir *home)
+static bool codes_await_backup(const struct dir *home)
 {
 	struct file_names running;
 	bool is_waiting = false;
@@ -218,7 +218,7 @@ _Noreturn void backups_watch(const char *home)
 		bool may_hurry = false;
 
 		if (settings_read(&s, home, &fault) == ST_OK && s.backup[0] != '\0') {
-			const bool was_waiting = do_codes_wait(&s.home), was_failing = is_failing;
+			const bool was_waiting = codes_await_backup(&s.home), was_failing = is_failing;
 
 			is_failing = make(&s, true, &fault) != ST_OK;
 			if (is_failing && !was_failing)
@@ -228,7 +228,7 @@ _Noreturn void backups_watch(const char *home)
 		next_ms = clock_mono_ms() + EVERY_MS;
 		do
 			(void)usleep(POLL_US);
-		while (clock_mono_ms() < next_ms && !(may_hurry && do_codes_wait(&s.home)));
+		while (clock_mono_ms() < next_ms && !(may_hurry && codes_await_backup(&s.home)));
 		settings_release(&s);
 	}
 }

@@ -24,18 +24,18 @@ enum { PASSES = 3 };
 
 /* The files that are not backed up: logs, files that are recreated at each start, and anything that
  * the web processes can write, so that they cannot make a backup fail. */
-static const char *const NOT_OF_ELECTION[] = {
+static const char *const ELECTION_EXCLUDES[] = {
 	(LAYOUT_GATEWAY_DATA "/*"), (LAYOUT_INBOX "/*"), STATE_TEST, "*.log", "*/log", "*/*.log",
 	(WORK STATE_OPENING_BACKED_UP), (WORK STATE_BACKED_UP), (LAYOUT_PUBLIC "/" LAYOUT_TRUSTEE_PAGE),
 	STATE_SERVICE_LOCK, NULL
 };
 /* With partners, a restored server must be unable to decrypt or to sign from an old state
  * (docs/spec/partners.md 5.4). The other files are written again every minute. */
-static const char *const NOT_WITH_PARTNERS[] = {
+static const char *const PARTNER_EXCLUDES[] = {
 	(LAYOUT_WORK "/" LAYOUT_AUTOMATIC), (LAYOUT_WORK "/server-*/data"), WANTED_FOLDER,
 	(LAYOUT_PUBLIC "/" PEER_FILE), (LAYOUT_WORK "/awaited-*"), NULL
 };
-static const char *const NOT_OF_SERVER[] = {
+static const char *const SERVER_EXCLUDES[] = {
 	FOLDERS_ELECTIONS, FOLDERS_RUNNING, FOLDERS_HOSTED, FOLDERS_SITES, FOLDERS_MAIL, FOLDERS_FRONT,
 	("*" FOLDERS_METRICS "*"), PARTS_WORK, PROVIDERS_TESTS, "run", "*.log", STORE_FILE,
 	(STORE_JOURNAL), NULL
@@ -75,11 +75,11 @@ bool packing_stage(enum generations_stage *out, const struct dir *home, const st
 {
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);
 	const bool has_work = dir_has(&folder, WORK STATE_STARTED);
-	const bool has_met = r->is_started && dir_has(&folder, STATE_MEETING_VIEW);
+	const bool is_meeting = r->is_started && dir_has(&folder, STATE_MEETING_VIEW);
 	const bool is_election = dir_has(&folder, API_RECORD) || dir_has(&folder, STATE_FINAL) ||
 	                         r->kind == &RECORDS_PARTNER;
 
-	if (has_met)
+	if (is_meeting)
 		*out = meeting_stage(&folder);
 	else if (r->is_started && is_election && is_deleted(&folder))
 		*out = GENERATIONS_NO_MEMBERS;
@@ -88,7 +88,7 @@ bool packing_stage(enum generations_stage *out, const struct dir *home, const st
 		*out = GENERATIONS_NO_KEY;
 	else
 		*out = r->is_started || has_work ? GENERATIONS_STARTED : GENERATIONS_DRAFT;
-	return r->is_started ? has_work || has_met || *out == GENERATIONS_NO_MEMBERS :
+	return r->is_started ? has_work || is_meeting || *out == GENERATIONS_NO_MEMBERS :
 	                       dir_has(&folder, LAYOUT_WORK);
 }
 
@@ -97,9 +97,9 @@ static enum status pack_election(struct packing_election *e, const struct parts 
                                  struct fault *fault)
 {
 	const struct snapshot snapshot = {
-		.folder = folders_of(home, FOLDERS_ELECTIONS, r->id), .left_out = NOT_OF_ELECTION,
+		.folder = folders_of(home, FOLDERS_ELECTIONS, r->id), .left_out = ELECTION_EXCLUDES,
 		.group = (pid_t)dir_number(home, folders_of(home, FOLDERS_RUNNING, r->id).path),
-		.left_out_if_marked = NOT_WITH_PARTNERS, .marker = WORK OFFER_FILE, .secrets = SECRETS
+		.left_out_if_marked = PARTNER_EXCLUDES, .marker = WORK OFFER_FILE, .secrets = SECRETS
 	};
 	const bool has_opened = dir_has(&snapshot.folder, WORK STATE_OPENED);
 	const unsigned long long id = r->id;
@@ -183,7 +183,7 @@ static const char *current_of(const struct packing *k, const struct dir *home, c
 static enum status prune(const struct packing *k, const struct parts *p, const struct settings *s,
                          struct fault *fault)
 {
-	const bool is_short = !settings_has_room(s, 0);
+	const bool lacks_space = !settings_has_room(s, 0);
 	struct file_names names;
 	enum status st = parts_list(p, &names, fault);
 	bool *keep = alloc_zero(names.count + 1, sizeof(bool));
@@ -193,7 +193,7 @@ static enum status prune(const struct packing *k, const struct parts *p, const s
 
 		span = generations_span(names.name + i, names.count - i);
 		if ((current = current_of(k, &s->home, names.name[i + span - 1])) != NULL)
-			generations_plan(keep + i, names.name + i, span, current, clock_unix_s(), is_short);
+			generations_plan(keep + i, names.name + i, span, current, clock_unix_s(), lacks_space);
 	}
 	for (size_t i = 0; st == ST_OK && i < names.count; i++)
 		if (keep == NULL || (!keep[i] && !dir_remove(&p->folder, names.name[i])))
@@ -208,7 +208,7 @@ static enum status prune(const struct packing *k, const struct parts *p, const s
 enum status packing_run(struct packing *out, const struct parts *p, const struct settings *s,
                         struct fault *fault)
 {
-	const struct snapshot server = { .folder = s->home, .left_out = NOT_OF_SERVER,
+	const struct snapshot server = { .folder = s->home, .left_out = SERVER_EXCLUDES,
 		.tar_option = "--transform=s,^" DATABASE_COPY "$," STORE_FILE "," };
 	json_t *before = NULL, *after;
 	enum status st = read_database(&after, &s->home, fault);

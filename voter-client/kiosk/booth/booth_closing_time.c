@@ -13,15 +13,15 @@
 
 /* True if the deadline for ballots follows from the scheduled closing time, regardless of when the
  * `close` transaction is recorded (protocol.md 7.13). */
-static bool has_hours(const struct booth *b, const struct election_day *day)
+static bool has_fixed_end(const struct booth *b, const struct election_day *day)
 {
 	return manifest_keeps_hours(b->m) && day->closes != 0;
 }
 
 /* The first minute in which a ballot may be too late, or UINT64_MAX if there is no deadline. */
-static uint64_t end_of(const struct booth *b, const struct election_day *day)
+static uint64_t deadline_of(const struct booth *b, const struct election_day *day)
 {
-	uint64_t closes = b->closed_min != 0 && !has_hours(b, day) ? b->closed_min : day->closes;
+	uint64_t closes = b->closed_min != 0 && !has_fixed_end(b, day) ? b->closed_min : day->closes;
 
 	if (!manifest_has_finish(b->m) || closes == 0)
 		return UINT64_MAX;
@@ -51,11 +51,11 @@ void booth_watch_end(struct booth *b)
 	if (b->closed_min == 0 && chainlink_is_at(b->link, PHASE_CLOSED))
 		b->closed_min = now;
 	ev.closes = day.closes;
-	end = end_of(b, &day);
+	end = deadline_of(b, &day);
 	end = end <= now ? 0 : end - now;   /* now the minutes that are left */
 	ev.number = end < SESSION_NO_END ? (uint32_t)end : SESSION_NO_END;
 	ev.value = chainlink_is_at(b->link, PHASE_ENDED) ||
-	           ((b->closed_min != 0 || has_hours(b, &day)) && end == 0);
+	           ((b->closed_min != 0 || has_fixed_end(b, &day)) && end == 0);
 	if (ev.value != 0 || ev.number != b->session->minutes_left)
 		booth_step(b, &ev);
 }

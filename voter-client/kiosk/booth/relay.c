@@ -138,9 +138,9 @@ static void submit(struct relay *r)
 size_t relay_room(const struct relay *r)
 {
 	size_t in_spool = SPOOL_RECORDS_MAX - spool_count(r->b->spool);
-	size_t in_closing = LIMIT_WAITING - r->waiting_len;
+	size_t in_report = LIMIT_WAITING - r->waiting_len;
 
-	return in_spool < in_closing ? in_spool : in_closing;
+	return in_spool < in_report ? in_spool : in_report;
 }
 
 enum status relay_store(struct relay *r, const struct spool_update *ballots, size_t len)

@@ -8,14 +8,14 @@
 
 #include <fribidi/fribidi.h>
 
-enum { FIRST_FROM_THE_RIGHT = 0x590 };      /* Hebrew, the first right-to-left block */
+enum { FIRST_RTL_CODE = 0x590 };            /* Hebrew, the first right-to-left block */
 
 /* Returns the number of code points, or 0 if the line needs no reordering, is not valid UTF-8, or
  * is too long. */
 static FriBidiStrIndex decode(FriBidiChar out[static BIDI_CODES], const char *text, size_t len)
 {
 	FriBidiStrIndex n = 0;
-	bool has_right = false;
+	bool has_rtl = false;
 
 	for (size_t at = 0, step; at < len; at += step) {
 		uint32_t code = 0;
@@ -23,11 +23,11 @@ static FriBidiStrIndex decode(FriBidiChar out[static BIDI_CODES], const char *te
 		step = unicode_next(&code, text + at, len - at);
 		if (step == 0 || n == BIDI_CODES)
 			return 0;
-		has_right = has_right || (code >= FIRST_FROM_THE_RIGHT &&
-		                          FRIBIDI_IS_RTL(fribidi_get_bidi_type(code)));
+		has_rtl = has_rtl || (code >= FIRST_RTL_CODE &&
+		                      FRIBIDI_IS_RTL(fribidi_get_bidi_type(code)));
 		out[n++] = code;
 	}
-	return has_right ? n : 0;
+	return has_rtl ? n : 0;
 }
 
 size_t bidi_line(char out[static 4 * BIDI_CODES], const char *text, size_t len)

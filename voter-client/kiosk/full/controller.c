@@ -9,7 +9,7 @@
 
 enum {
 	SCANNER_MS = 40,      /* longest gap between a barcode scanner's characters */
-	SCANNER_GOES_ON_MS = 250,   /* the same once a scan has begun, allowing for load */
+	SCANNER_BUSY_MS = 250,   /* the same once a scan has begun, allowing for load */
 	SAME_MAX = 4,         /* identical characters at the start of a code, at most */
 	ROUNDS = 3            /* passes of single-switch scanning over a row of letters */
 };
@@ -48,7 +48,7 @@ void controller_resize(struct controller *h, const struct session *s, uint16_t c
 
 /* Records when the focus moves without a key press: by single-switch scanning, or because the
  * focused item has left the menu. */
-static void watch_focus(struct controller *h, const struct session *s, bool is_other,
+static void watch_focus(struct controller *h, const struct session *s, bool is_new,
                         uint64_t now_ms)
 {
 	struct menu_item now = { .kind = MENU_ASK };
@@ -57,7 +57,7 @@ static void watch_focus(struct controller *h, const struct session *s, bool is_o
 	session_menu(s, &m);
 	if (m.len > 0)
 		now = m.item[session_focus(s)];
-	if (!is_other && !h->has_pressed &&
+	if (!is_new && !h->has_pressed &&
 	    (now.kind != h->focus.kind || now.slot != h->focus.slot || now.command != h->focus.command))
 		h->moved_ms = now_ms;
 	h->focus = now;
@@ -66,20 +66,20 @@ static void watch_focus(struct controller *h, const struct session *s, bool is_o
 
 bool controller_show(struct controller *h, const struct session *s, uint64_t now_ms)
 {
-	bool is_other = pace_show(&h->pace, s, now_ms);
+	bool is_new = pace_show(&h->pace, s, now_ms);
 
-	if (is_other || h->listens != s->set.speaks) {
+	if (is_new || h->listens != s->set.speaks) {
 		h->listens = s->set.speaks;
 		h->reading = h->listens ? UINT16_MAX : 0;
 	}
-	if (is_other) {
+	if (is_new) {
 		h->has_next = h->has_next && h->fingers.is_scanner;
 		h->holds = false;
 		h->scan_ms = now_ms;
 	}
-	watch_focus(h, s, is_other, now_ms);
+	watch_focus(h, s, is_new, now_ms);
 	draw(h, s);
-	return is_other && !h->fingers.is_scanner;
+	return is_new && !h->fingers.is_scanner;
 }
 
 static const struct draw_target *focused(const struct controller *h)
@@ -177,7 +177,7 @@ static bool detects_scanner(struct controller *h, const struct session *s, const
                             uint64_t now_ms)
 {
 	bool is_switch = key->c == '1' || key->c == '2';
-	uint64_t fast_ms = h->fingers.is_scanner ? SCANNER_GOES_ON_MS : SCANNER_MS;
+	uint64_t fast_ms = h->fingers.is_scanner ? SCANNER_BUSY_MS : SCANNER_MS;
 	bool is_fast = now_ms - h->letter_ms < fast_ms;
 
 	if (key->kind != PRESS_CHAR || !session_is_typing(s) || !is_fast) {
@@ -255,7 +255,7 @@ static bool is_at_start(const struct session *s)
 
 /* True if characters are commands here, so that a barcode scan must not be taken for key presses.
  * The last screen is exempt, because the next voter may already be scanning a card. */
-static bool has_keys(const struct session *s)
+static bool has_shortcuts(const struct session *s)
 {
 	return !session_is_typing(s) && s->at != AT_END;
 }
@@ -285,10 +285,10 @@ static enum controller_result begin_scan(struct controller *h, const struct sess
 static bool is_of_stray_scan(struct controller *h, const struct session *s, const struct press *key,
                              uint64_t now_ms)
 {
-	if (!h->fingers.is_scanner || !has_keys(s) || key->kind == PRESS_TOUCH ||
+	if (!h->fingers.is_scanner || !has_shortcuts(s) || key->kind == PRESS_TOUCH ||
 	    key->kind == PRESS_RELEASE)
 		return false;
-	h->fingers.is_scanner = now_ms - h->letter_ms < SCANNER_GOES_ON_MS;
+	h->fingers.is_scanner = now_ms - h->letter_ms < SCANNER_BUSY_MS;
 	if (h->fingers.is_scanner)
 		h->letter_ms = h->pace.since_ms = now_ms;
 	return h->fingers.is_scanner;
@@ -333,7 +333,7 @@ enum controller_result controller_press(struct controller *h, const struct sessi
 {
 	if (is_of_stray_scan(h, s, key, now_ms))
 		return CONTROLLER_NOTHING;
-	if (key->kind == PRESS_CHAR && has_keys(s))
+	if (key->kind == PRESS_CHAR && has_shortcuts(s))
 		return press_letter(h, s, key, now_ms, event);
 	if (h->holds && !is_at_start(s) && key->kind != PRESS_TOUCH &&
 	    now_ms - h->letter_ms < SCANNER_MS)

@@ -23,7 +23,7 @@ struct walk {
 	uint16_t row;             /* on the page */
 	uint16_t used;            /* rows of the wanted page */
 	const char *title;        /* repeated at the top of a continuation page; or NULL */
-	bool is_airy;             /* there is room for a blank row between facts */
+	bool is_spaced;           /* there is room for a blank row between facts */
 };
 
 static void put(struct walk *w, uint16_t column, enum grid_attr attr, const char *text, size_t len)
@@ -112,7 +112,7 @@ static enum grid_attr attr_of(enum line_role role)
  * N". */
 static void number(struct walk *w, const char *text)
 {
-	char apart[2 * BALLOT_TRACKER_TEXT] = "";
+	char spaced[2 * BALLOT_TRACKER_TEXT] = "";
 	size_t len = 0;
 
 	if (w->d->s->code == NULL || w->d->l.kind == LAYOUT_SMALL ||
@@ -121,12 +121,12 @@ static void number(struct walk *w, const char *text)
 		return;
 	}
 	for (; *text != '\0'; text++) {
-		apart[len++] = *text == '-' ? ' ' : *text;
+		spaced[len++] = *text == '-' ? ' ' : *text;
 		if (*text != '-' && text[1] != '\0')
-			apart[len++] = ' ';
+			spaced[len++] = ' ';
 	}
-	apart[len] = '\0';
-	flow(w, 0, GRID_STRONG, apart);
+	spaced[len] = '\0';
+	flow(w, 0, GRID_STRONG, spaced);
 }
 
 static void fact(struct walk *w, const struct screen_line *line)
@@ -160,11 +160,11 @@ static uint16_t group_rows(const struct walk *w, uint16_t i)
 
 /* Leaves a blank row before a paragraph if there is room, but not between the facts of a
  * contest. */
-static void part(struct walk *w, const struct screen_line *before, const struct screen_line *line)
+static void space(struct walk *w, const struct screen_line *before, const struct screen_line *line)
 {
 	bool is_list = line->role == LINE_FACT &&
 	               (before->role == LINE_FACT || before->role == LINE_CONTEST);
-	bool is_apart = is_list ? w->is_airy && w->title == NULL : w->d->l.kind != LAYOUT_SMALL;
+	bool is_apart = is_list ? w->is_spaced && w->title == NULL : w->d->l.kind != LAYOUT_SMALL;
 
 	if (is_apart && w->row > 0 && w->row < w->rows)
 		end_row(w);
@@ -181,7 +181,7 @@ static void all_lines(struct walk *w)
 		if (line->role != LINE_FACT)
 			w->title = NULL;
 		if (i > 0)
-			part(w, &s->line[i - 1], line);
+			space(w, &s->line[i - 1], line);
 		if (w->row > 0 && w->row + rows > w->rows && rows <= w->rows &&
 		    (w->title == NULL || line->role != LINE_FACT))
 			next_page(w);
@@ -222,7 +222,7 @@ static bool tall_items(struct walk *w, uint16_t tallest)
 
 static bool has_room_for_spacing(struct drawing *d, uint16_t rows, uint16_t tail)
 {
-	struct walk w = { .d = d, .rows = rows, .wanted = DRAW_NOWHERE, .is_airy = true };
+	struct walk w = { .d = d, .rows = rows, .wanted = DRAW_NOWHERE, .is_spaced = true };
 
 	all_lines(&w);
 	return w.page == 0 && w.row + tail <= rows;
@@ -233,7 +233,7 @@ uint16_t draw_doc(struct drawing *d, uint16_t page, const struct doc *doc, uint1
 	struct walk w = { .d = d, .rows = (uint16_t)(d->bottom - d->top + 1), .wanted = page };
 	bool ends;
 
-	w.is_airy = !doc->has_title && has_room_for_spacing(d, w.rows, doc->tail);
+	w.is_spaced = !doc->has_title && has_room_for_spacing(d, w.rows, doc->tail);
 	if (doc->has_title)
 		flow(&w, 0, GRID_STRONG, d->s->title);
 	all_lines(&w);

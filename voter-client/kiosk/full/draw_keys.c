@@ -26,7 +26,7 @@ static uint16_t letter_rows(const struct screen *s)
 }
 
 /* The distance in rows from the field to the keyboard, which is less on a small screen. */
-static uint16_t letters_below(const struct drawing *d)
+static uint16_t keyboard_offset(const struct drawing *d)
 {
 	if (d->l.gap != 0)
 		return 4;
@@ -79,14 +79,14 @@ static uint16_t places(const struct drawing *d)
 	return all;
 }
 
-static void draw_wrong(struct drawing *d, uint16_t row, bool has_focus)
+static void mark_typo(struct drawing *d, uint16_t row, bool has_focus)
 {
 	uint16_t at = (uint16_t)(d->s->wrong_at - 1), column = column_of(d, at);
 	char text[DRAW_LABEL_BYTES];
 
 	if (d->l.kind == LAYOUT_SMALL) {
 		draw_place(d, row, at, GRID_HOLE);
-		if (letters_below(d) > 1)
+		if (keyboard_offset(d) > 1)
 			draw_text(d, (uint16_t)(row + 1), column, GRID_WARN, "^");
 		return;
 	}
@@ -110,7 +110,7 @@ static void draw_code(struct drawing *d, uint16_t row)
 	for (uint16_t i = 0; i < places(d); i++)
 		draw_place(d, row, i, has_focus ? GRID_FOCUS : GRID_STRONG);
 	if (d->s->wrong_at != 0 && d->s->wrong_at <= places(d))
-		draw_wrong(d, row, has_focus);
+		mark_typo(d, row, has_focus);
 	if (has_focus)
 		d->at->column = column_of(d, caret < places(d) ? caret : places(d));
 }
@@ -118,14 +118,14 @@ static void draw_code(struct drawing *d, uint16_t row)
 /* --- the on-screen keyboard ------------------------------------------------------------------- */
 
 /* The keyboard's grid: keys per row, columns per key, and the distance between rows. */
-struct raster { uint16_t per_row, columns, step; };
+struct key_grid { uint16_t per_row, columns, step; };
 
-static struct raster raster_of(const struct drawing *d, uint16_t top)
+static struct key_grid key_grid_of(const struct drawing *d, uint16_t top)
 {
-	struct raster r = { .per_row = CELLS, .columns = 6, .step = 2 };
+	struct key_grid r = { .per_row = CELLS, .columns = 6, .step = 2 };
 
 	if (d->l.kind == LAYOUT_SMALL)
-		return (struct raster){ .per_row = CELLS, .columns = 3, .step = 1 };
+		return (struct key_grid){ .per_row = CELLS, .columns = 3, .step = 1 };
 	if (top + 2 * letter_rows(d->s) - 2 > d->bottom)
 		r.step = 1;
 	return r;
@@ -165,7 +165,7 @@ static void draw_letter(struct drawing *d, uint16_t item, uint16_t row, uint16_t
 /* Returns the first row below the keyboard. */
 static uint16_t draw_letters(struct drawing *d, uint16_t top)
 {
-	struct raster r = raster_of(d, top);
+	struct key_grid r = key_grid_of(d, top);
 	uint16_t at = 0;
 
 	for (uint16_t i = 0; i < d->s->items_len; i++) {
@@ -190,5 +190,5 @@ void draw_keypad(struct drawing *d)
 		return;
 	}
 	draw_code(d, d->top);
-	d->top = draw_letters(d, (uint16_t)(d->top + letters_below(d)));
+	d->top = draw_letters(d, (uint16_t)(d->top + keyboard_offset(d)));
 }

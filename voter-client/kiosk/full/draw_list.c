@@ -147,7 +147,7 @@ static void page_button(struct drawing *d, uint16_t item, const struct pages *p,
 
 /* Draws "Names 6 to 10 of 40" at the end of the instruction's row.  If it does not fit, the row of
  * key hints shows the page count instead. */
-static void say_where(struct drawing *d, const struct pages *p, uint16_t page)
+static void draw_range(struct drawing *d, const struct pages *p, uint16_t page)
 {
 	uint16_t all = p->first[p->len];
 	struct hint_range range = { .from = p->first[page] + 1u, .to = p->first[page + 1] };
@@ -227,7 +227,7 @@ static void draw_pages(struct drawing *d)
 	d->at->page_after = page + 1 == p.len ? DRAW_NOWHERE : p.first[page + 1];
 	if (page + 1 < p.len)
 		d->after = (struct hint_range){ .from = p.first[page + 1] + 1u, .to = p.first[page + 2] };
-	say_where(d, &p, page);
+	draw_range(d, &p, page);
 	for (uint16_t i = p.first[page]; i < p.first[page + 1]; i++)
 		rows = (uint16_t)(rows + page_rows(d, i, detail_column(d)));
 	draw_items(d, p.first[page], p.first[page + 1], false, draw_list_tallest(d),

@@ -94,13 +94,13 @@ bool draw_is_free(const struct drawing *d, uint16_t row, uint16_t column)
 
 void draw_focus(struct drawing *d, uint16_t row, uint16_t rows, struct span span)
 {
-	uint16_t in = d->l.gap;
+	uint16_t inset = d->l.gap;
 
-	draw_text(d, row, (uint16_t)(span.from + in), GRID_FOCUS, "►");
-	draw_text(d, row, (uint16_t)(span.to - in), GRID_FOCUS, "◄");
+	draw_text(d, row, (uint16_t)(span.from + inset), GRID_FOCUS, "►");
+	draw_text(d, row, (uint16_t)(span.to - inset), GRID_FOCUS, "◄");
 	d->at->row = row;
-	d->at->column = (uint16_t)(span.from + in);
-	if (in == 0)
+	d->at->column = (uint16_t)(span.from + inset);
+	if (inset == 0)
 		return;
 	d->has_edges = true;
 	d->edge_top = (uint16_t)(row - 1);
@@ -132,8 +132,8 @@ void draw_frame(struct drawing *d, uint16_t row, uint16_t rows, struct span span
 void draw_button(struct drawing *d, uint16_t row, struct span span, const char *text,
                  enum grid_attr attr, bool has_focus)
 {
-	uint16_t in = d->l.gap == 0 ? 1 : 3;
-	uint16_t columns = (uint16_t)(span.to - span.from + 1 - 2 * in + (d->l.gap == 0 ? 0 : 1));
+	uint16_t inset = d->l.gap == 0 ? 1 : 3;
+	uint16_t columns = (uint16_t)(span.to - span.from + 1 - 2 * inset + (d->l.gap == 0 ? 0 : 1));
 
 	if (has_focus) {
 		draw_block(d, row, 1, span);
@@ -143,7 +143,7 @@ void draw_button(struct drawing *d, uint16_t row, struct span span, const char *
 		draw_text(d, row, span.from, GRID_NORMAL, "[");
 		draw_text(d, row, span.to, GRID_NORMAL, "]");
 	}
-	(void)draw_cut(d, row, (uint16_t)(span.from + in), columns, has_focus ? GRID_FOCUS : attr,
+	(void)draw_cut(d, row, (uint16_t)(span.from + inset), columns, has_focus ? GRID_FOCUS : attr,
 	               text);
 }
 

@@ -24,7 +24,7 @@ static const char ASK_LETTER[] = "\r\303\251\033[6n";      /* "é", then report 
 static enum { OTHER, XTERM, CONSOLE } terminal_kind;
 /* xterm's font name, split around its size: "DejaVu Sans Mono:pixelsize=", 24, and the rest. */
 static char name[ANSWER_BYTES], after[ANSWER_BYTES];
-static unsigned long usual;
+static unsigned long base_size;
 
 static void write_terminal(const char *text)
 {
@@ -92,9 +92,9 @@ static bool read_name(const char *answer)
 		return false;
 	from += sizeof(begin) - 1;
 	at += sizeof(size) - 1;
-	usual = strtoul(at, &end, 10);
+	base_size = strtoul(at, &end, 10);
 	len = strcspn(end, "\007\033");
-	if (usual == 0 || usual > SIZE_MAX_POINTS)
+	if (base_size == 0 || base_size > SIZE_MAX_POINTS)
 		return false;
 	(void)snprintf(name, sizeof(name), "%.*s", (int)(at - from), from);
 	(void)snprintf(after, sizeof(after), "%.*s", (int)len, end);
@@ -131,7 +131,7 @@ void font_set_size(uint8_t size)
 {
 	/* Percentages of the usual size, spaced like the four text sizes of the voting system
 	 * guidelines. */
-	static const unsigned int share[FONT_SIZES] = { 75, 100, 133, 177 };
+	static const unsigned int percent[FONT_SIZES] = { 75, 100, 133, 177 };
 	char text[3 * ANSWER_BYTES];
 
 	if (size >= FONT_SIZES)
@@ -141,7 +141,7 @@ void font_set_size(uint8_t size)
 	if (terminal_kind != XTERM)
 		return;
 	(void)snprintf(text, sizeof(text), "\033]50;%s%lu%s\007", name,
-	               (usual * share[size] + 50) / 100, after);
+	               (base_size * percent[size] + 50) / 100, after);
 	write_terminal(text);
 }
 

@@ -27,7 +27,7 @@ static const char SETFONT[] = "/usr/bin/setfont";
 static const char *const FONT[FONT_SIZES] = { "24x12", "28x14", "32x16", "32x16" };
 
 static unsigned char glyphs[GLYPHS * GLYPH_BYTES];
-static struct console_font_op found;      /* the original font; `map` has its characters */
+static struct console_font_op saved;      /* the original font; `map` has its characters */
 static struct unipair pairs[PAIRS];
 static struct unimapdesc map;
 static unsigned char known[CODES / 8];    /* bitmap of the current font's characters */
@@ -54,9 +54,9 @@ static bool find_sizes(void)
 {
 	char name[NAME_BYTES];
 
-	found = (struct console_font_op){ .op = KD_FONT_OP_GET, .width = SIDE, .height = SIDE,
+	saved = (struct console_font_op){ .op = KD_FONT_OP_GET, .width = SIDE, .height = SIDE,
 	                                  .charcount = GLYPHS, .data = glyphs };
-	if (ioctl(STDOUT_FILENO, KDFONTOP, &found) != 0 || access(SETFONT, X_OK) != 0)
+	if (ioctl(STDOUT_FILENO, KDFONTOP, &saved) != 0 || access(SETFONT, X_OK) != 0)
 		return false;
 	for (uint8_t i = 0; i < FONT_SIZES; i++) {
 		name_of(name, i);
@@ -82,7 +82,7 @@ bool font_console_has_sizes(void)
 void font_console_set_size(uint8_t size)
 {
 	static struct unipair now[PAIRS];
-	struct unimapdesc its;
+	struct unimapdesc new_map;
 	char program[] = "setfont", name[NAME_BYTES];
 	char *const argv[] = { program, name, NULL };
 	pid_t child;
@@ -94,7 +94,7 @@ void font_console_set_size(uint8_t size)
 	if (posix_spawn(&child, SETFONT, NULL, NULL, argv, environ) == 0)
 		while (waitpid(child, NULL, 0) < 0 && errno == EINTR)
 			;                       /* the resize raises SIGWINCH before setfont has finished */
-	(void)read_map(&its, now);
+	(void)read_map(&new_map, now);
 }
 
 void font_console_stop(void)
@@ -103,8 +103,8 @@ void font_console_stop(void)
 
 	if (!has_sizes)
 		return;
-	found.op = KD_FONT_OP_SET;
-	if (ioctl(STDOUT_FILENO, KDFONTOP, &found) == 0 &&
+	saved.op = KD_FONT_OP_SET;
+	if (ioctl(STDOUT_FILENO, KDFONTOP, &saved) == 0 &&
 	    ioctl(STDOUT_FILENO, PIO_UNIMAPCLR, &clear) == 0)
 		(void)ioctl(STDOUT_FILENO, PIO_UNIMAP, &map);
 }

@@ -32,7 +32,7 @@ bool pace_show(struct pace *p, const struct session *s, uint64_t now_ms)
 }
 
 /* The pause that is needed between two selections in a row. */
-static uint64_t again_ms(const struct session *s)
+static uint64_t min_pause_ms(const struct session *s)
 {
 	bool gives_points = s->at == AT_CONTEST && s->over == OVER_NONE &&   /* over: the overlay */
 	                    (s->in_order || votes_in_points(votes_contest(s, s->place))) &&
@@ -46,18 +46,18 @@ static uint64_t again_ms(const struct session *s)
  * repeat it at any steady speed.  Auto-repeat is recognised by a long first gap followed by very
  * short ones.
  */
-static enum pace_verdict takes_turn(struct pace *p, const struct press *key, uint64_t now_ms)
+static enum pace_verdict filter_paging(struct pace *p, const struct press *key, uint64_t now_ms)
 {
-	uint64_t rested_ms = p->was_quiet ? now_ms - p->turn_ms : 0;
-	bool is_again = p->turn.kind == key->kind && p->turn.c == key->c && rested_ms < PACE_DELAY_MS;
+	uint64_t pause_ms = p->was_quiet ? now_ms - p->turn_ms : 0;
+	bool is_again = p->turn.kind == key->kind && p->turn.c == key->c && pause_ms < PACE_DELAY_MS;
 
-	p->is_stream = is_again && (p->is_stream || rested_ms == 0 || rested_ms >= PACE_SOON_MS);
+	p->is_stream = is_again && (p->is_stream || pause_ms == 0 || pause_ms >= PACE_SOON_MS);
 	p->turn = *key;
 	p->turn_ms = now_ms;
 	p->was_quiet = false;
 	if (!p->is_stream)
 		return PACE_YES;
-	if (rested_ms < PACE_TURN_MS)
+	if (pause_ms < PACE_TURN_MS)
 		return PACE_NO;
 	p->is_waiting = true;
 	p->waiting = *key;
@@ -81,7 +81,7 @@ enum pace_verdict pace_filter(struct pace *p, const struct press *key,
                               const struct press_hand *hand, const struct session *s,
                               uint64_t now_ms)
 {
-	uint64_t rested_ms = p->quiet_ms > p->since_ms ? p->quiet_ms - p->since_ms : 0;
+	uint64_t pause_ms = p->quiet_ms > p->since_ms ? p->quiet_ms - p->since_ms : 0;
 	bool is_select = press_is_select(key, hand, s), is_again = is_select && p->was_select;
 
 	if (key->kind == PRESS_TOUCH)   /* a touch selects only on release */
@@ -91,19 +91,19 @@ enum pace_verdict pace_filter(struct pace *p, const struct press *key,
 	p->is_waiting = false;
 	if (press_is_of_code(key, hand, s))
 		return PACE_YES;
-	if (rested_ms >= PACE_REST_MS)
+	if (pause_ms >= PACE_REST_MS)
 		p->is_new = false;
 	if (press_is_turn(key, s))
-		return takes_turn(p, key, now_ms);
+		return filter_paging(p, key, now_ms);
 	p->turn.kind = PRESS_OTHER;
 	/* A keyboard repeats only the latest key, so no selection key is held from the last screen. */
 	if (moves_focus(key, s))
 		p->is_new = false;
 	if (!is_select)
 		return PACE_YES;
-	if (p->is_new || (is_again && rested_ms < again_ms(s)))
+	if (p->is_new || (is_again && pause_ms < min_pause_ms(s)))
 		return PACE_NO;
-	if (!is_again || key->kind == PRESS_RELEASE || rested_ms >= PACE_DELAY_MS)
+	if (!is_again || key->kind == PRESS_RELEASE || pause_ms >= PACE_DELAY_MS)
 		return PACE_YES;
 	p->is_waiting = true;
 	p->waiting = *key;

@@ -137,7 +137,7 @@ export class Meeting extends MeetingKey {
       if (task === "done") return;
       if (task === "wait") this.answers.clear();
       if (step !== last.step || (task !== "wait" && this.host.now() - last.at > REPEAT_MS)) {
-        await this.perform(module, state).catch((error: unknown) => this.excuse(error, state));
+        await this.perform(module, state).catch((error: unknown) => this.ignoreRace(error, state));
         last = { step, at: this.host.now() };
       }
       this.showRound(state);
@@ -146,7 +146,7 @@ export class Meeting extends MeetingKey {
   }
 
   /** Rethrows an error unless it may stem from the meeting moving on between two downloads. */
-  private async excuse(error: unknown, state: MeetingState): Promise<void> {
+  private async ignoreRace(error: unknown, state: MeetingState): Promise<void> {
     if (error instanceof Outdated) return;
     if (!(error instanceof Refusal)) throw error;
     if (["again", "phase"].includes(error.status)) return;
@@ -184,8 +184,8 @@ export class Meeting extends MeetingKey {
 
   /** Checks the trustees against those stored in the browser. If none are stored, asks the user. */
   private async checkTrustees(election: Election, state: MeetingState): Promise<void> {
-    const [place, group] = [`trustees ${this.publicKey}`, groupOf(election)];
-    if ((await this.host.store.get(place)) === null) {
+    const [entry, group] = [`trustees ${this.publicKey}`, groupOf(election)];
+    if ((await this.host.store.get(entry)) === null) {
       const screen = (answer: (isSame: boolean) => void): Screen => ({
         name: "same trustees",
         group,
@@ -194,7 +194,7 @@ export class Meeting extends MeetingKey {
       if (!(await this.askWhileDue(state, screen))) throw new Stop("other trustees");
       await this.storeKey();
     }
-    if ((await this.host.store.setOnce(place, group.digits)) !== group.digits)
+    if ((await this.host.store.setOnce(entry, group.digits)) !== group.digits)
       throw new Stop("other trustees");
     this.group ??= group;
   }
@@ -261,9 +261,9 @@ export class Meeting extends MeetingKey {
   ): Promise<void> {
     const { store } = this.host;
     const { fingerprint, end, digest, phase } = election.facts;
-    const [place, marker] = [`decrypted ${this.publicKey} ${fingerprint}`, `${end} ${digest}`];
+    const [entry, marker] = [`decrypted ${this.publicKey} ${fingerprint}`, `${end} ${digest}`];
     if (phase !== Phase.ended) return;
-    if ((await store.get(place)) === null) {
+    if ((await store.get(entry)) === null) {
       const second = await this.host.secondOpinion(archive);
       if (hex(second.manifest.id) !== fingerprint || `${second.end} ${second.digest}` !== marker)
         throw new Stop("invalid", "the two verifiers disagree");
@@ -272,13 +272,13 @@ export class Meeting extends MeetingKey {
       const ask = (name: "small group" | "same totals"): Promise<boolean> =>
         this.askWhileDue(state, (answer) => ({ name, election: shown, answer }));
       if (hasSmallGroup(shown.description ?? {})) {
-        const isAccepted = this.answers.get(place) ?? (await ask("small group"));
-        this.answers.set(place, isAccepted);
+        const isAccepted = this.answers.get(entry) ?? (await ask("small group"));
+        this.answers.set(entry, isAccepted);
         if (!isAccepted) return this.server.object("count");
       }
       if (!(await ask("same totals"))) throw new Stop("different totals");
     }
-    if ((await store.setOnce(place, marker)) !== marker) throw new Stop("second decryption");
+    if ((await store.setOnce(entry, marker)) !== marker) throw new Stop("second decryption");
     this.showRound(state);
     await this.send(await module.decrypt());
   }

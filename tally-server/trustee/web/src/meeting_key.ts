@@ -15,13 +15,13 @@ export class MeetingKey extends Unlocking {
     if (this.file === null) super.busy(work, done);
   }
 
-  private get place(): string {
+  private get entry(): string {
     return `key ${this.link.server} ${this.link.token}`;
   }
 
   protected async storeKey(): Promise<void> {
     const file = hex(this.file ?? new Uint8Array());
-    if ((await this.host.store.setOnce(this.place, file)) !== file)
+    if ((await this.host.store.setOnce(this.entry, file)) !== file)
       throw new Stop("other key here");
   }
 
@@ -75,7 +75,7 @@ export class MeetingKey extends Unlocking {
   /** Unlocks the key that the browser stores, or else makes one or asks for the saved key file. A
    * key from a file is stored later, when a manifest has shown that it is the right one. */
   protected async unlockStoredKey({ name }: Invitation): Promise<AsyncModule> {
-    const stored = await this.host.store.get(this.place);
+    const stored = await this.host.store.get(this.entry);
     if (stored !== null)
       return this.unlockWith(async (problem, typed) => ({
         file: unhex(stored),

@@ -240,8 +240,8 @@ export class Session extends Unlocking {
       if (!(await this.ask<boolean>((answer) => ({ name: "ballot", ...shown, answer }))))
         throw new Declined("ballot");
       await this.confirmSmallGroup(election, "ballot");
-      const place = `signed ${this.publicKey} ${versions}`;
-      if ((await store.setOnce(place, facts.fingerprint)) !== facts.fingerprint)
+      const entry = `signed ${this.publicKey} ${versions}`;
+      if ((await store.setOnce(entry, facts.fingerprint)) !== facts.fingerprint)
         throw new Stop("other election");
     }
     await this.send(await module.sign());

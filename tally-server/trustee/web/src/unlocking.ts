@@ -141,7 +141,7 @@ export class Unlocking {
     for (;;) {
       let problem: UnlockProblem | null = null;
       if (choice === "new") await this.makeKey(name);
-      else if (choice === "files") await this.carryFiles();
+      else if (choice === "files") await this.uploadFiles();
       else if (choice === "lost") await this.object("lost-key");
       else if (choice !== "existing") {
         this.busy("unlocking");
@@ -173,7 +173,7 @@ export class Unlocking {
   }
 
   /** Uploads the files that tally-trustee wrote, except those that mayUpload refuses. */
-  private async carryFiles(): Promise<never> {
+  private async uploadFiles(): Promise<never> {
     let statuses: number[] = [];
     await this.server.state();
     const chain = this.server.holdsResult ? () => this.server.get("/chain") : null;
