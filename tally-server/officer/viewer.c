@@ -40,7 +40,6 @@ static bool has_failed(pid_t pid)
 	return false;
 }
 
-/* Open the file in the desktop's default application. */
 static bool is_opened(const char *path)
 {
 	char program[] = "xdg-open", name[LIMIT_PATH_BYTES];

@@ -17,7 +17,7 @@
 struct vote_log {
 	const char *memory;               /* path of the memory file; borrowed */
 	bool known;                       /* the key has been used, so the logs must exist */
-	struct memory openings;
+	struct memory openings;           /* instance numbers of both logs when last opened */
 	struct wal_reach votes;           /* the vote log's last recorded position */
 };
 
@@ -26,7 +26,7 @@ struct vote_log {
 MUST_USE enum status vote_log_read(struct vote_log *out, const char *memory,
                                    const uint8_t election_id[static 32]);
 
-struct vote_log_log {
+struct vote_log_log {   /* the arguments of vote_log_open */
 	const char *path;                 /* path of the vote log */
 	const struct sign_secret *secret; /* copied */
 	const struct committee *committee;/* copied */

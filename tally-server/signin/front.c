@@ -22,8 +22,8 @@ enum { ACTIVE_MAX = 48, ACTIVE_EACH_MAX = 12 };
 enum { QUEUE_MAX = PEERS_MAX * 3 / 4, QUEUE_PROVIDER_MAX = 1200, QUEUE_REPEAT_MAX = 1000 };
 enum { QUEUE_CLIENT_MAX = 500 };
 enum { QUEUE_MS = 180000, ANSWER_MS = WORKER_TOTAL_MS + 10000, TRANSFER_MS = 5000, IDLE_MS = 1000 };
-/* TARA's codes last 30 seconds. If a long queue were served in order, every code would expire in
- * it, so requests up to this age go first. */
+/* The authorisation codes of TARA, Estonia's login service, last 30 seconds. If a long queue were
+ * served in order, every code would expire in it, so requests up to this age go first. */
 enum { FRESH_MS = 25000 };
 enum { DAY_S = 24 * 3600 };
 
@@ -120,7 +120,7 @@ static bool has_room(const struct front *f, const struct visit *v, bool may_repe
 	return f->active_count < ACTIVE_MAX && alike < ACTIVE_EACH_MAX;
 }
 
-/* The last places are kept for clients that have no request in the queue. */
+/* Beyond QUEUE_REPEAT_MAX requests, only clients with none in the queue may join it. */
 static bool may_wait(const struct front *f, const struct visit *v)
 {
 	size_t provider = 0, client = 0;

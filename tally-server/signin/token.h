@@ -20,7 +20,7 @@ enum outcome token_verify(json_t **claims, const char *token, const json_t *keys
 /* Checks the issuer and the audience. */
 enum outcome token_check_parties(const json_t *claims, const json_t *provider);
 /* Checks an ID token's parties, times, nonce and subject, and the values that the operator
- * requires. If the request had max_age, the login must not be older than that was at began_s. */
+ * requires. If the request had max_age, the login must have been that recent at began_s. */
 enum outcome token_check_claims(const json_t *claims, const json_t *provider, const char *nonce,
                                 uint64_t began_s, uint64_t now_s);
 /* Returns a new string with the assertion for private_key_jwt, or NULL if the key is unusable. */

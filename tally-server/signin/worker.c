@@ -212,8 +212,7 @@ static enum outcome add_user_info(struct worker *w)
 
 /* --- the member ------------------------------------------------------------------------------- */
 
-/* Names the account for its owner. An identifier that only machines know is of little help, so the
- * user name is added. */
+/* Sets the account name that the member sees, adding the user name to an opaque identifier. */
 static void name_account(const struct worker *w, const char *identifier)
 {
 	const char *user = json_text(w->claims, "preferred_username");
@@ -306,7 +305,7 @@ static bool is_from_provider(const struct worker *w)
 	return strcmp(json_text(w->callback, "iss"), setting(w, "issuer")) == 0;
 }
 
-/* TARA reports a cancellation as user_cancel. */
+/* TARA, Estonia's login service, reports a cancellation as user_cancel. */
 static enum outcome read_error(struct worker *w)
 {
 	const char *error = json_text(w->callback, "error");

@@ -12,8 +12,8 @@
 
 /* What one audience has been told. Times are minutes since 1970. All zeros at first. */
 struct alerts {
-	uint64_t told[PROBLEM_KINDS];
-	uint64_t failed;
+	uint64_t told[PROBLEM_KINDS];   /* when each problem was last mailed */
+	uint64_t failed;                /* when sending last failed */
 };
 
 struct alerts_audience {

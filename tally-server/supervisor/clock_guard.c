@@ -1,5 +1,5 @@
 /*
- * clock_guard.c: detects that the clock was set, by watching the time of the boot that it implies.
+ * clock_guard.c: detects that the clock was set, by watching wall-clock time minus uptime.
  */
 #include "tally-server/supervisor/clock_guard.h"
 

@@ -2,7 +2,7 @@
  * counts.h: the supervisor's record of the tallies that this server's keys have decrypted.
  *
  * It is a copy of the trustees' markers (docs/spec/auto-trustee.md 4.1) outside the election's
- * folder. A restore puts them back, so an older generation cannot decrypt a different tally.
+ * folder. A restore puts them back, so an older backup cannot decrypt a different tally.
  */
 #ifndef KALPIS_SUPERVISOR_COUNTS_H
 #define KALPIS_SUPERVISOR_COUNTS_H

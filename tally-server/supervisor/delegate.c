@@ -94,9 +94,9 @@ static unsigned int ask(struct call *c, const struct record *r, struct delegate_
 	return call_fail(c, "api-failed", st == ST_OK ? ST_FORMAT : st);
 }
 
-/* Any request about a draft may parse an upload, which can take 1 GiB (docs/spec/api.md 2.1).  The
- * places are the creator's, because an organiser can add any number of others.  Running out of time
- * is no 4xx, because the caller may already have made a change. */
+/* Any request about a draft may parse an upload, which can take 1 GiB (docs/spec/api.md 2.1). The
+ * limit on concurrent requests is per creator, because an organiser can add any number of others. A
+ * timeout gives 503 and not 4xx, because the caller may already have made a change. */
 unsigned int delegate_ask(struct call *c, const struct record *r, struct delegate_request request)
 {
 	const uint64_t deadline = clock_mono_ms() + SLOT_WAIT_MS;

@@ -164,8 +164,8 @@ static void finish(struct fetcher *f, unsigned int server, enum wanted_kind kind
 	release(f, server, kind);
 }
 
-/* Reads the list, into which the client's policy points, and the offer. Starts afresh if home has
- * made a new offer, so that no answer to the old one is kept. */
+/* Reloads the partner list, which the HTTPS client borrows, and the offer. Starts afresh if the
+ * home server has made a new offer, so that no answer to the old one is kept. */
 static void follow_offer(struct fetcher *f)
 {
 	struct https_policy policy;

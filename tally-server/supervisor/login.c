@@ -23,7 +23,7 @@ enum { PER_ADDRESS = 5, PER_CLIENT = 60, TO_NEWCOMERS = 50, SENDERS_MAX = 16 };
 /* Anybody can ask for links, so they get only a part of the mail account's hourly and daily limits:
  * a quarter for organisers, and a twentieth for other addresses. */
 enum { ORGANISERS_DIVISOR = 4, NEWCOMERS_DIVISOR = 20 };
-/* Together longer than the minute that a mailing may have used up. */
+/* Retry for 70 seconds, because bulk mail may have used up this minute's limit. */
 enum { QUOTA_TRIES = 140, QUOTA_PAUSE_US = 500000 };
 
 static const char *token_of(const struct call *c)

@@ -44,7 +44,7 @@ struct watched {
 	bool is_probing;
 	struct fault unreachable;        /* the outcome of the last probe */
 	uint64_t first_seen, probed;
-	uint64_t round_ns;               /* the file time that marks the service's last round */
+	uint64_t round_ns;               /* file time of the service's last heartbeat */
 	uint64_t round_seen, round_seen_ms;
 	uint64_t fair_close, counted;    /* interruptions up to `counted` are in fair_close */
 };
@@ -293,7 +293,7 @@ static uint64_t state_number(const struct election_dir *dir, const char *key)
 	return number;
 }
 
-/* A large election gets more time, because one round enrols or mixes for all its voters. */
+/* A large election gets more time, because one pass of its service may enrol or mix all voters. */
 static bool is_hung(const struct monitor *m, struct watched *w, const struct election_dir *dir)
 {
 	const uint64_t round_ns = dir_changed_ns(&dir->home, STATE_SERVICE_LOCK);
@@ -378,7 +378,7 @@ static void mail_election(const struct monitor *m, struct watched *w, const stru
 
 /* --- the loop --------------------------------------------------------------------------------- */
 
-/* A slow mail server must not hold up the list, so mail that does not fit in a pass has to wait. */
+/* A slow mail server must not delay the checks, so mail stops after PASS_MS until the next pass. */
 static void pass(struct monitor *m, const struct dir *home, bool has_clock_jumped)
 {
 	const struct dir running = dir_child(home, FOLDERS_RUNNING);

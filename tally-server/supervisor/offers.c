@@ -1,6 +1,6 @@
 /*
  * offers.c: fetches and checks an offer, records it as an election, and tells the operator. A
- * response has only a code, which home explains to its organiser.
+ * response has only a code, which the election's home server explains to its organiser.
  */
 #include "tally-server/supervisor/offers.h"
 
@@ -17,7 +17,7 @@
 
 #include <string.h>
 
-/* The first two constants count within TOKENS_LINK_S seconds. */
+/* The first two constants are rate limits, per TOKENS_LINK_S seconds. */
 enum { FETCHES_PER_CLIENT = 600, ACCEPTED_PER_HOME = 20, FETCHES_AT_ONCE = 8 };
 enum { FETCH_MS = 10000, LOCK_MS = 10000 };
 

@@ -133,7 +133,6 @@ static bool listens(const struct settings *s, unsigned int index)
 	       bind(fd, (const struct sockaddr *)&at, sizeof(at)) == 0 && listen(fd, BACKLOG) == 0;
 }
 
-/* records_lock_slot takes one of TESTS_AT_ONCE locks, to limit concurrent tests. */
 unsigned int pairing_answer(struct call *c)
 {
 	const struct settings *s = &c->settings;

@@ -30,10 +30,10 @@ MUST_USE enum status auto_partners_gather(struct auto_run *run, struct fault *fa
 bool auto_partners_describe(char out[static AUTO_QUESTION_TEXT], const struct auto_run *run,
                             enum auto_clause clause);
 
-/* Computes the ID of the question for a clause that asks. */
+/* Computes the ID of the question for a policy clause that needs the operator's approval. */
 void auto_question_id(char out[static AUTO_ID_TEXT], const struct auto_run *run,
                       enum auto_clause clause);
-/* Makes the question for a clause that asks and gave the verdict.  ST_LIMIT: it is too long. */
+/* Makes the question for such a clause, if it decided the verdict. ST_LIMIT: it is too long. */
 MUST_USE enum status auto_question_make(struct auto_question *out, const struct auto_run *run,
                                         enum auto_clause clause, struct fault *fault);
 /* Explains in *fault why the policy's answer is not AUTO_YES.  For an invalid proposal, *fault

@@ -2,8 +2,8 @@
  * auto_partners.c: collects the facts that an automatic trustee needs when partner servers share
  * the key (docs/spec/auto-trustee.md §6).
  *
- * Invariant: a device is a server's gateway only if it has that server's number, under which alone
- * the gateway runs, and both of its keys are those of that server's /peer.
+ * Invariant: a device is a server's gateway only if it has that server's number as its device
+ * number, and both of the keys that the server publishes at /peer.
  */
 #include "tally-server/trustee/auto.h"
 

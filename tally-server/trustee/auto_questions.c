@@ -73,7 +73,7 @@ static void districts(FILE *out, const struct auto_run *run)
 				"By filling a group with invented members, the organiser's server could read one "
 				"real vote in each."),
 			run->offer.members, m->units_len > m->styles_len ? m->units_len : m->styles_len);
-	if (m->weights_reveal)
+	if (m->weights_reveal)   /* the election has weighted votes */
 		paragraph(
 			out, "%s",
 			words_in(
@@ -92,8 +92,8 @@ static void duration(FILE *out, const struct auto_run *run)
 	          moment(run->facts.m->day.closes).text);
 }
 
-/* An approved request stays valid.  Home can keep it off the chain if every server is needed, or
- * withhold its own signature if it has not yet given it. */
+/* An approved request stays valid. The home server can keep it off the chain if every server is
+ * needed, or withhold its own signature if it has not yet given it. */
 static void warn_of_later_use(FILE *out, const struct auto_run *run)
 {
 	if (!run->facts.partners.is_requested)

@@ -86,7 +86,7 @@ static enum status gather_proposal(struct auto_run *run, struct fault *fault)
 	f->proposal = (enum tx_type)run->proposal.tx[0];
 	st = approval_judge(&run->visit, &run->proposal, fault);
 	f->is_proposal_valid = st == ST_OK || (st == ST_EARLY && f->proposal == TX_MIXERS);
-	return status_is_trouble(st) ? st : ST_OK;
+	return status_is_trouble(st) ? st : ST_OK;   /* trouble: a local failure, such as no memory */
 }
 
 static bool is_due(enum auto_task task, const struct visit *v)

@@ -104,7 +104,7 @@ enum status layers_make(const struct visit *v, layers_take take, void *ctx, stru
 	uint8_t *tx = malloc(LIMIT_TX_BYTES);
 	const size_t lists = v->params->tally->lists_len;
 	size_t len;
-	enum status st = share_intend(v, fault);
+	enum status st = share_intend(v, fault);   /* ties the key to this tally */
 
 	if (st != ST_OK)
 		goto out;

@@ -51,7 +51,7 @@ static void say_findings(const struct manifest *m, const struct ceremony_finding
 		if (trustee_in(found->bad, i))
 			talk_say(TALK_WAIT, "The key share that %s sent you is invalid. Your laptop has "
 			         "recorded a complaint, with proof.", m->trustees[i - 1].name);
-	if (found->key_opens)
+	if (found->key_opens)   /* this trustee's secret share is valid */
 		talk_say(TALK_OK, "All the key shares that the other trustees sent you are valid. Your "
 		         "laptop is ready for the count.");
 	else if (found->bad == 0)
@@ -268,7 +268,7 @@ void stick_say_digits(const uint8_t hash[static 32])
 
 void stick_say_digest(const struct desk *d)
 {
-	if (mem_is_zero(d->params->opened, sizeof(d->params->opened)))
+	if (mem_is_zero(d->params->opened, sizeof(d->params->opened)))   /* the tally's digest */
 		return;
 	talk_say(TALK_PLAIN, "Another trustee may ask you for the check digits of the votes. Read out "
 	         "every digit. If that trustee's digits differ, tell every trustee to stop.");

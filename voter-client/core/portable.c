@@ -47,7 +47,7 @@ const void *fast_base(void)
 	return NULL;
 }
 
-/* The next four functions are never called, because fast_chosen returns NULL. */
+/* The next four functions are never called, because fast_chosen returns no backend ("way"). */
 size_t fast_sum_bytes(const struct fast_backend *backend, size_t len)
 {
 	(void)backend, (void)len;

@@ -72,6 +72,7 @@ struct api_reply api_refusal(enum status reason)
 	for (size_t i = 0; i < sizeof(CODES) / sizeof(CODES[0]); i++)
 		if (CODES[i].reason == reason)
 			return refusal_with(CODES[i].code, reason);
+	/* "Trouble" is a local failure, such as a lack of memory, so the client should retry. */
 	return status_is_trouble(reason) ? refusal_with(503, ST_AGAIN) : refusal_with(409, reason);
 }
 

@@ -17,7 +17,8 @@ enum { ID_LEN = 2 * HASH256_BYTES, NUMBER_MAX = 99999999, FILES_MAX = 4096 };
 enum { UPLOAD_BYTES_MAX = 1 << 20, INVITATION_BYTES_MAX = 16 << 10 };
 
 static const char TRUSTEE_CHAIN[] = "/trustee-chain";
-/* How the file of a valid token begins. Tellers must not get the chain of a held result. */
+/* A token is valid if a public file is named after one of these and the token's hash. Tellers must
+ * not get the chain while the result is unannounced. */
 static const char TRUSTEE[] = "invitation", TELLERS[] = "tellers";
 
 enum inbox_endpoint inbox_find(const struct inbox *in, const char *path)

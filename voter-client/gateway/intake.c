@@ -188,7 +188,7 @@ static void verify(struct gateway *g, const struct election_params *p,
 		                 chainview_would_apply(view, relay_minute(g->relay), &batch->tx[i],
 		                                       &verdicts[i]);
 
-		if (status_is_trouble(st))
+		if (status_is_trouble(st))   /* a local failure, which says nothing about the ballot */
 			st = ST_AGAIN;
 		else if (st != ST_OK && st != ST_PHASE)
 			remember_refusal(g, batch->voter[i], &batch->ballot[i], st);

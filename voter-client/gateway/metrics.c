@@ -29,7 +29,7 @@ enum status gateway_metrics_write(const char *path, const struct gateway *g,
 		{ "open", "1 if it accepts ballots", g->state == GATEWAY_OPEN },
 		{ "height", "newest block applied", chainview_height(chainlink_view(link)) },
 		{ "nodes_heard", "nodes that answered in the last minute",
-		  chainlink_heard(link, g->now_ms) },   /* nodes that answered recently */
+		  chainlink_heard(link, g->now_ms) },
 		{ "ballots_cast", "accepted ballots on the chain", spool_count_in(spool, SPOOL_CAST) },
 		{ "ballots_waiting", "accepted ballots not yet on the chain", booth_pending(g->booth) },
 		{ "ballots_void", "accepted ballots that the chain can never take",

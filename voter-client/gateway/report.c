@@ -51,11 +51,11 @@ void report_step(struct gateway *g)
 		g->closing_pending = pending;
 	}
 	state = closing_step(g->closing, g->now_ms);
-	/* CLOSING_WAITS only means that a block is being read. */
+	/* CLOSING_WAITS: a block is being read. CLOSING_PAPER: trustees must sign the report. */
 	if (state == g->closing_state || state == CLOSING_WAITS)
 		return;
 	g->closing_state = state;
-	if (state == CLOSING_TESTS || state == CLOSING_SIGNS)
+	if (state == CLOSING_TESTS || state == CLOSING_SIGNS)   /* audits or report still being sent */
 		return;
 	crash_point("gateway-closed");
 	st = state == CLOSING_PAPER ? closing_write_paper(path, g->closing, g->report_folder) :

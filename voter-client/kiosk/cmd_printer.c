@@ -115,7 +115,7 @@ static enum status choose(struct printer_config *c, char device[static DISCOVER_
 	(void)fflush(stdout);
 	if ((st = discover_printers(&s, kiosk_opt.devices)) != ST_OK)
 		return fault_set(fault, st, "voter-printer is not in the folder of voter-client");
-	if (s.answer == 0) {
+	if (s.answer == 0) {   /* no printer responds */
 		say_none(&s);
 		return talk_is_terminal() ? ask_network(c, device) : ST_NOT_FOUND;
 	}
@@ -236,7 +236,7 @@ int run_printer(void)
 	talk_begin();
 	if ((st = usb_mount_home(home, kiosk_opt.flow.home, &fault)) == ST_OK &&
 	    (st = printer_confs_find(&confs, kiosk_opt.config, home, &fault)) == ST_OK) {
-		if (kiosk_opt.card != NULL)
+		if (kiosk_opt.card != NULL)   /* the printer named on the command line */
 			(void)snprintf(device, sizeof(device), "%s", kiosk_opt.card);
 		else
 			st = choose(&c, device, &fault);

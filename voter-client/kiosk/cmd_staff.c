@@ -92,7 +92,7 @@ static enum status make_pin(struct passphrase *pin, struct fault *fault)
 {
 	enum status st;
 
-	if (kiosk_opt.card == NULL) {
+	if (kiosk_opt.card == NULL) {   /* no printer was named for a PIN card */
 		st = ask_pin(pin, fault);
 	} else {
 		passphrase_make(pin);

@@ -24,7 +24,7 @@ static int try_voice(const struct kiosk *k, struct voice *v)
 
 		voice_try(v, l, words_in(l, "This kiosk speaks your language."));
 	}
-	if (lacks.mute != NULL)
+	if (lacks.mute != NULL)   /* a language that has no voice */
 		printf("mute=%s\n", lacks.mute);
 	voice_unrecorded(v, tell_unrecorded, NULL);
 	if (lacks.mute == NULL && lacks.unrecorded == 0)

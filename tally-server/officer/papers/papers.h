@@ -38,7 +38,7 @@ MUST_USE enum status print_poster(uint8_t **out, size_t *len, const struct manif
 
 struct print_card {
 	char code[CREDENTIAL_CODE_TEXT];             /* secret */
-	char print[CREDENTIAL_FINGERPRINT_TEXT];
+	char print[CREDENTIAL_FINGERPRINT_TEXT];     /* the card's fingerprint, or "" */
 	char note[PRINT_NOTE_BYTES];                 /* the envelope's label, or "" */
 	uint16_t style;                              /* MANIFEST_NONE: a reserve card */
 	unsigned int number;                         /* its place in the list, from 1 */
@@ -80,7 +80,7 @@ struct print_meeting {
 	const char *title, *day, *tag;         /* tag is the language tag */
 	const struct print_person *people;     /* in the order of their cards */
 	size_t people_len;
-	const struct print_answer *said;
+	const struct print_answer *said;   /* each question with its outcome */
 	size_t said_len;
 	uint8_t (*print)[32];                  /* each voting round's election fingerprint */
 	const unsigned int *round;             /* the number of each voting round */

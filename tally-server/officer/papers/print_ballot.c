@@ -178,7 +178,7 @@ enum status print_ballot(uint8_t **out, size_t *len, const struct manifest *m, u
 	struct sample s = { .m = m, .style = style };
 	char foot[PIECE_FOOT];
 
-	piece_foot(foot, m);
+	piece_foot(foot, m);   /* the page footer */
 	return pdf_make(out, len, &(struct pdf_about){
 		.needs_all_fonts = true,   /* voters must be able to read every name */
 		.size = size, .title = m->title.in[0], .language = m->languages[0], .foot = foot,

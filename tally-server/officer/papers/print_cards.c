@@ -33,6 +33,7 @@ struct print_pile {
 
 /* --- one card -------------------------------------------------------------------------------- */
 
+/* The instructions on a card that is valid for one election. */
 static const char FOR_ONE[] = WORDS("Anybody who has this card can vote with it, so do not show it "
                                     "to others. At the voting machine, type the code or scan the "
                                     "QR code. Then check that the screen shows the same "

@@ -41,7 +41,7 @@ static void say_key(struct pdf *p, const struct ceremony *c)
 	const char *l = c->language;
 	uint8_t hash[HASH256_BYTES];
 
-	hash256(hash, c->params->y_bytes, c->params->y_len);
+	hash256(hash, c->params->y_bytes, c->params->y_len);   /* y: the election public key */
 	office_fingerprint_format(key, hash);
 	office_fingerprint_format(head, c->a->head_id);
 	clock_format_here(when, election_time(c->a->election));
@@ -119,7 +119,7 @@ enum status print_ceremony(uint8_t **out, size_t *len, const struct audit *a, en
 	enum status st;
 
 	*out = NULL;
-	piece_foot(foot, a->manifest);
+	piece_foot(foot, a->manifest);   /* the page footer */
 	if (!c.params->has_key) {
 		st = fault_set(fault, ST_PHASE, "the election key has not been made yet");
 		fault_next(fault, "Print the record after the key ceremony.");

@@ -148,7 +148,7 @@ enum status print_minutes(uint8_t **out, size_t *len, const struct manifest *m, 
 	*out = NULL;
 	if (st != ST_OK)
 		return st;
-	piece_foot(foot, m);
+	piece_foot(foot, m);   /* the page footer */
 	st = pdf_make(out, len, &(struct pdf_about){
 		.size = size, .title = words_in(l, TITLE), .language = l, .foot = foot,
 		.minutes = m->day.opens }, draw, &s, fault);

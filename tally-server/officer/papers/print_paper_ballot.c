@@ -164,7 +164,7 @@ enum status print_paper_ballot(uint8_t **out, size_t *len, const struct manifest
 	struct sheet s = { .m = m, .address = address, .deadline = deadline };
 	char foot[PIECE_FOOT];
 
-	piece_foot(foot, m);
+	piece_foot(foot, m);   /* the page footer */
 	return pdf_make(out, len, &(struct pdf_about){
 		.size = PDF_A4, .title = m->title.in[0], .language = m->languages[0], .foot = foot },
 		draw, &s, fault);

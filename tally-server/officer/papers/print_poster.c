@@ -42,7 +42,7 @@ static void write_digits(struct pdf *p, const struct manifest *m)
 	char print[OFFICE_FINGERPRINT_TEXT], digits[PIECE_DIGITS];
 
 	office_fingerprint_format(print, m->election_id);
-	piece_digits(digits, m->election_id);
+	piece_digits(digits, m->election_id);   /* unspaced hexadecimal, for the QR code */
 	for (int i = 0; i < 4; i++) {
 		char line[20];
 

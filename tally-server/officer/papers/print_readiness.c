@@ -69,7 +69,7 @@ enum status print_readiness(uint8_t **out, size_t *len, const struct election *e
 		fault_next(fault, "The election's current phase is \"%s\".",
 		           election_phase_name(election_phase(e)));
 	} else {
-		piece_foot(foot, election_manifest(e));
+		piece_foot(foot, election_manifest(e));   /* the page footer */
 		st = pdf_make(out, len, &(struct pdf_about){
 			.size = size, .title = question(step), .language = "en", .foot = foot,
 			.minutes = (uint32_t)election_time(e) }, draw, &r, fault);

@@ -110,7 +110,7 @@ enum status print_visits(uint8_t **out, size_t *len, const struct manifest *m,
 	};
 	char foot[PIECE_FOOT];
 
-	piece_foot(foot, m);
+	piece_foot(foot, m);   /* the page footer */
 	return pdf_make(out, len, &(struct pdf_about){
 		.size = size, .title = words_in(l, TITLE), .language = l, .foot = foot,
 		.minutes = m->day.opens }, draw, &s, fault);

@@ -341,7 +341,6 @@ static void find_first(struct columns *out, const struct table *t)
 		out->first++;
 }
 
-/* Chooses a column for each purpose, given the classified headings in w. */
 static void choose(struct columns *out, const struct table *t, const struct words *w,
                    const struct districts *d)
 {
@@ -391,7 +390,6 @@ static uint32_t by_letter(const char *name)
 	return at - 1;
 }
 
-/* Returns the column whose cell in this row equals name, or COLUMNS_NONE. */
 static uint32_t by_heading(const struct table *t, size_t row, const char *name)
 {
 	for (unsigned int i = 0; i < t->row[row].count; i++)

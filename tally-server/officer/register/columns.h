@@ -23,7 +23,7 @@ enum column {
 };
 
 #define COLUMNS_NONE UINT32_MAX
-enum { COLUMNS_PARTS = 4, COLUMNS_SAMPLE_ROWS = 40 }; /* SNIFF_ROWS: rows searched for a heading */
+enum { COLUMNS_PARTS = 4, COLUMNS_SAMPLE_ROWS = 40 }; /* the rows searched for a heading */
 
 /* The user's choice of columns. Each entry of `named` is a heading, a column letter, "none", or
  * NULL to detect the column. The voter number may span several columns: "Prefix+Number". */

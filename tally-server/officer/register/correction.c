@@ -120,8 +120,8 @@ static enum status match(struct correction *c, const struct lists *l, struct fau
 /* --- the roll -------------------------------------------------------------------------------- */
 
 struct card_slot {
-	uint64_t print;
-	uint32_t at;
+	uint64_t print;   /* the card's fingerprint */
+	uint32_t at;      /* its position on the roll */
 	bool is_issued;
 };
 

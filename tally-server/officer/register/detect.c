@@ -37,7 +37,8 @@ static bool is_wanted(const struct table *t, const struct voters_config *config)
 	       (config->sheet == NULL ? !t->is_hidden : fold_is_same(config->sheet, t->name));
 }
 
-/* Scores a sheet by the needed columns that it has, so that the register outranks a summary. */
+/* Scores a sheet by the needed columns that it has, so that the register outranks a summary.
+ * weights_reveal means that the election has weighted votes. */
 static unsigned int score_of(const struct choosing *c, const struct columns *columns)
 {
 	bool has_district = columns->at[COLUMN_DISTRICT] != COLUMNS_NONE ||
@@ -353,7 +354,6 @@ static bool is_name_list(struct columns *c, bool *are_full, const struct table *
 	return names > 1 && 10 * names >= 7 * cells;
 }
 
-/* Rebuilds the table with one row for each non-empty cell. */
 static enum status one_cell_per_row(struct table *t)
 {
 	struct table flat = { .joined = NULL };

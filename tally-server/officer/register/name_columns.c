@@ -71,7 +71,8 @@ static size_t find_candidates(struct candidate out[static CANDIDATES_MAX], const
 	return count;
 }
 
-/* If `whole` has full names, drops the other columns, or drops it if a part names more people. */
+/* If the column `whole` includes the names of another column, keeps only `whole`. Drops it instead
+ * if that column is filled in more rows, or is a copy of it. */
 static void drop_repeats(struct candidate *all, size_t count, struct candidate *whole,
                          const struct table *t, size_t first)
 {

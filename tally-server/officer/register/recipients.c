@@ -69,7 +69,7 @@ static const char *end_of_entry(const char *at, bool has_semicolons)
 	return at;
 }
 
-/* Mail programs repeat the address if they know no name. Returns the entry's start without that. */
+/* Mail programs repeat the address if they know no name. Skips such a repetition. */
 static const char *skip_repetition(const char *at, const char *end)
 {
 	const char *bracket = memchr(at, '<', (size_t)(end - at)), *name = at + strspn(at, "\"'");

@@ -278,7 +278,6 @@ static bool is_row_of_sums(const struct reading *r)
 	return filled == 1 && r->row + 1 == r->t->rows && at == r->columns.at[COLUMN_WEIGHT];
 }
 
-/* True if the current row has exactly the same cells as `row`. */
 static bool is_same(const struct reading *r, size_t row)
 {
 	if (row == SIZE_MAX || r->t->row[row].count != r->t->row[r->row].count)
@@ -487,9 +486,9 @@ static bool are_unequal_weights(const struct reading *r, uint32_t column)
 }
 
 /*
- * Handles a weight column in an election without weights. It may mean something else, such as body
- * weight, or the definition may lack weights by mistake. The column is ignored if config->has_names
- * is set; otherwise the user is asked, if possible.
+ * Handles a weight column in an election without weights (weights_reveal is false). It may mean
+ * something else, such as body weight, or the definition may lack weights by mistake. The column is
+ * ignored if config->has_names is set; otherwise the user is asked, if possible.
  */
 static enum status drop_weights(struct reading *r)
 {

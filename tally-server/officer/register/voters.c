@@ -63,7 +63,6 @@ static enum status parse_issued(struct voter *out, const struct manifest *m, cha
 	return credential_fingerprint_parse(&out->print, line) != ST_OK ? ST_CODE : parse(out, m, rest);
 }
 
-/* Returns the message for an error from parse or parse_issued. */
 static const char *line_error(enum status st)
 {
 	if (st == ST_CODE)
@@ -290,7 +289,8 @@ static void scale(struct voters *v, const struct manifest *m)
 
 /*
  * Guards against voter numbers being read as weights. A weight other than 1 is rejected if the
- * election has no weights, or if nothing else in the list identifies the voters.
+ * election has no weights (weights_reveal is false), or if nothing else in the list identifies the
+ * voters.
  */
 static enum status check_weights(const struct voters *v, const struct manifest *m, const char *path,
                                  const struct voters_config *config, struct fault *fault)
@@ -346,6 +346,7 @@ static enum status read_plain_lines(struct voters *out, const struct manifest *m
 	return st;
 }
 
+/* Warns if comparing two results would reveal how many of a few voters took part. */
 static void note_differencing(struct voters *v, const struct manifest *m)
 {
 	size_t per_style[LIMIT_STYLES] = { 0 };

@@ -116,7 +116,7 @@ MUST_USE enum status voters_check_note(const char *note);
 MUST_USE enum status voters_add(struct voters *v, const struct voter *voter, struct fault *fault);
 /* Adds a note that quotes a row. format is static, and takes the row's number and its text. */
 void voters_note_row(struct voters *v, const char *format, size_t row);
-/* Writes note number `index` for storing: of a quoted row, only the name remains. */
+/* Writes note number `index` for storage, with any quoted row reduced to the person's name. */
 void voters_brief_note(char out[static FINDING_BYTES], const struct voters *v, size_t index);
 /* Appends a question. There must be fewer than VOTERS_QUESTIONS_MAX so far. */
 struct voters_question *voters_new_question(struct voters *v, enum voters_topic topic);

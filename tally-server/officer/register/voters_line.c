@@ -14,7 +14,6 @@
 
 static const char BLANKS[] = " \t";
 
-/* Removes leading and trailing spaces and tabs, in place. */
 static char *trim(char *text)
 {
 	size_t len;

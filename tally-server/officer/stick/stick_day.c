@@ -152,7 +152,6 @@ static enum status admit(struct keyring *s, const struct usb_file *keys, struct 
 	return st;
 }
 
-/* The record of the key ceremony, for everybody to sign. */
 static enum status save_ceremony_record(const struct desk *d, struct fault *fault)
 {
 	uint8_t *bytes;

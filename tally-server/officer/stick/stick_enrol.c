@@ -46,7 +46,7 @@ static void say_voters(const struct voters *v, const struct manifest *m)
 			count += v->list[k].style == i;
 		talk_say(TALK_LIST, "    %-24s %8zu", m->units[m->styles[i].unit].name.in[0], count);
 	}
-	if (m->weights_reveal)
+	if (m->weights_reveal)   /* the election has weighted votes */
 		talk_say(TALK_LIST, "The total weight of all votes is %llu.",
 		         (unsigned long long)stick_weights(v));
 }
@@ -76,8 +76,6 @@ static enum status ask_left_out(const struct findings *f)
 	return is_voter ? ST_AGAIN : st;
 }
 
-/* Prompts for the list of voters until one is read without errors. Returns ST_AGAIN if the answer
- * is empty. */
 enum status stick_ask_list(struct voters *v, const struct manifest *m, char path[static TALK_LINE],
                            struct fault *fault)
 {

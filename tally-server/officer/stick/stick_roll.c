@@ -40,7 +40,6 @@ unsigned int stick_folders(const struct desk *d)
 	return count;
 }
 
-/* The path of a file in the nth folder. */
 static enum status name_file(char out[static LIMIT_PATH_BYTES], const struct desk *d,
                              unsigned int nth, const char *name)
 {

@@ -197,7 +197,7 @@ static bool codes_await_backup(const struct dir *home)
 	return is_waiting;
 }
 
-/* The list of problems tells people, from the file PARTS_PROBLEM. */
+/* This only logs. The monitor reads PARTS_PROBLEM and alerts the operator. */
 static void log_failure(const struct fault *fault)
 {
 	struct log_line line;

@@ -138,7 +138,8 @@ static bool show_election_problems(const struct settings *s, const json_t *row)
 	return false;
 }
 
-/* Partners' operators compare this before they approve a count without one server. */
+/* Prints the id of the block that ended voting. Operators compare it if a cosignature is
+ * missing. */
 static void show_end(const struct dir *trustee)
 {
 	char digest[OFFICE_FINGERPRINT_TEXT];

@@ -47,9 +47,9 @@ static const char *const SECRETS[] = {
 	(WORK STATE_UPLOADED_LIST), (WORK STATE_LETTERS), NULL
 };
 
-/* Tells the deletion of the personal data from a lost working folder: it also removes the public
- * state and the gateway's key. An election that was cancelled while its nodes did not run has no
- * STATE_FINAL. */
+/* True if the personal data was deleted on purpose. Unlike the loss of the working folder, that
+ * also removes the public state and the gateway's key. An election that was cancelled while its
+ * nodes did not run has no STATE_FINAL. */
 static bool is_deleted(const struct dir *folder)
 {
 	return !dir_has(folder, WORK STATE_STARTED) &&
@@ -70,7 +70,7 @@ static enum generations_stage meeting_stage(const struct dir *folder)
 	return stage;
 }
 
-/* The later stages need proof in the folder, because a loss also lowers the record's `service`. */
+/* Files decide the later stages, because r->service also drops when the folder is lost. */
 bool packing_stage(enum generations_stage *out, const struct dir *home, const struct record *r)
 {
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);

@@ -86,8 +86,9 @@ static enum status unpack(const struct job *j, const char *name, const struct di
 	return parts_unpack(&j->parts, name, to, j->request->recovery_key, fault);
 }
 
-/* The newest server part is used even for an older generation, because it has the record of counts
- * and the blocks. With a time, a damaged one gives way to the one before it. */
+/* The newest server part is used even for an older generation, because it lists the decrypted
+ * tallies (counts.h) and the blocked organisers. With --at, a damaged part is skipped for an older
+ * one. */
 static enum status unpack_server(struct job *j, struct fault *fault)
 {
 	struct file_names older = j->names;
@@ -121,8 +122,8 @@ static const char *choose_part(const struct job *j, uint64_t id, bool *is_later)
 	return NULL;
 }
 
-/* Unpacks one election, and adds the counts that are recorded in `home`. The election's service
- * announces the restore when it finds STATE_RESTORED (restores.h). */
+/* Unpacks one election, and adds the markers of decrypted tallies from `home`. The election's
+ * service announces the restore when it finds STATE_RESTORED (restores.h). */
 static enum status unpack_election(const struct job *j, const struct dir *to, const char *name,
                                    const struct dir *home, struct fault *fault)
 {
@@ -147,8 +148,8 @@ static void say_restored(const char *name)
 	         (unsigned long long)generations_parse(name).election, when);
 }
 
-/* For a restore without a complete record of counts. Returns true, and asks the operator, if this
- * is a meeting with an open vote. An election's trustees ask by themselves (`interruption`). */
+/* For a restore without a complete record of decrypted tallies. Warns the operator and returns true
+ * if this is a meeting with an open vote. In an election, the automatic trustees do the asking. */
 static bool ask_about_vote(const struct dir *home, uint64_t id)
 {
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);

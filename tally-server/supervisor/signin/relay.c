@@ -61,7 +61,7 @@ static bool find_election(struct target *t, struct call *c)
 	return true;
 }
 
-/* Unless the operator's parameters say otherwise, the first accepted level is requested. */
+/* Unless the operator's parameters say otherwise, the first assurance level is requested. */
 static json_t *describe(const json_t *p)
 {
 	const char *acr = json_text(p, "acr");

@@ -16,7 +16,7 @@ enum {
 
 void booth_watch_clock(struct booth *b)
 {
-	int64_t since = (int64_t)(b->c.minute() * 60000) - (int64_t)b->now_ms;
+	int64_t since = (int64_t)(b->c.minute() * 60000) - (int64_t)b->now_ms;   /* time of boot */
 	int64_t step = since - b->clock_since;
 
 	if (step > -STEP_MS && step < STEP_MS)

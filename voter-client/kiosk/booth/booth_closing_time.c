@@ -37,11 +37,11 @@ void booth_watch_end(struct booth *b)
 {
 	const struct election *e = chainview_election(chainlink_view(b->link));
 	uint64_t now = booth_minute(b), end;
-	struct session_event ev = { .kind = EV_LEFT };
+	struct session_event ev = { .kind = EV_LEFT };   /* tells the session how much time is left */
 	struct election_day day;
 
 	if (e == NULL || !is_voting(b)) {
-		chainlink_heed_phase(b->link, false);
+		chainlink_heed_phase(b->link, false);   /* stop asking the nodes for the phase */
 		b->closed_min = 0;
 		return;
 	}
@@ -60,6 +60,7 @@ void booth_watch_end(struct booth *b)
 		booth_step(b, &ev);
 }
 
+/* A "barred" ballot was refused for a reason other than the phase. */
 bool booth_is_late(const struct booth *b, const struct chainlink_outcome *o)
 {
 	return manifest_has_finish(b->m) && o->news == CHAINLINK_REFUSED && o->status == ST_PHASE &&

@@ -69,7 +69,7 @@ static uint16_t largest_style(const struct manifest *m)
 /* Makes the fewest choices that each contest allows, starting with the first option. */
 static void fill(struct session *s)
 {
-	for (uint16_t p = 0; p < votes_places(s); p++)
+	for (uint16_t p = 0; p < votes_places(s); p++)   /* each contest on the ballot */
 		for (uint16_t o = 0; o < manifest_named(votes_contest(s, p)); o++) {
 			uint32_t number;
 

@@ -41,6 +41,7 @@ static size_t write_name(struct booth *b, uint8_t out[static NAME_BYTES])
 	return w.pos;
 }
 
+/* b->room is the protected memory that holds the precomputed values. */
 void booth_work_ahead(struct booth *b)
 {
 	uint8_t name[NAME_BYTES];

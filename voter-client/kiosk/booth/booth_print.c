@@ -39,7 +39,7 @@ bool booth_is_printing(const struct booth *b)
 
 /* --- the queue -------------------------------------------------------------------------------- */
 
-/* The state of the present voter's slip. */
+/* The state of the present voter's slip. PRINT_END: a lower half. is_left: its voter has gone. */
 static enum session_slip slip_now(const struct booth *b)
 {
 	for (size_t i = 0; i < b->prints.len; i++) {

@@ -94,7 +94,7 @@ static bool release(struct relay *r, uint32_t sequence)
 
 	if (chainlink_is_promised(b->link, tracker)) {
 		chainlink_drop(b->link, tracker);
-		b->turn[sequence] = TURN_TAKEN;   /* records the nodes' answer: f + 1 promised it */
+		b->turn[sequence] = TURN_TAKEN;   /* mark it as promised by f + 1 nodes */
 	}
 	return !chainlink_is_sending(b->link, tracker) || sequence <= b->overdue;
 }
@@ -108,7 +108,7 @@ static bool evict_overdue(struct relay *r)
 }
 
 /* Submits the next pending ballot, and returns its sequence number. Returns 0 if there is no such
- * ballot, or no free submission job. TURN_NONE means that no answer of the nodes is recorded. */
+ * ballot, or no free submission job. b->turn has the nodes' answer to each ballot, or TURN_NONE. */
 static uint32_t submit_next(struct relay *r)
 {
 	struct booth *b = r->b;
@@ -149,7 +149,7 @@ enum status relay_store(struct relay *r, const struct spool_update *ballots, siz
 
 	crash_point("gateway-verified");
 	if ((st = spool_write_group(r->b->spool, ballots, len)) != ST_OK) {
-		booth_break(r->b, "spool", st);
+		booth_break(r->b, "spool", st);   /* takes the booth out of service */
 		return st;
 	}
 	crash_point("gateway-stored");
@@ -210,7 +210,7 @@ static void each_second(struct relay *r)
 	forget_settled(r);
 	index_new_records(r);
 	r->may_evict = true;
-	r->b->overdue = r->stored[TIMEOUT_S - 1];
+	r->b->overdue = r->stored[TIMEOUT_S - 1];   /* the booth takes over ballots up to this one */
 	memmove(r->stored + 1, r->stored, (TIMEOUT_S - 1) * sizeof(r->stored[0]));
 	r->stored[0] = (uint32_t)spool_count(r->b->spool);
 }

@@ -16,7 +16,6 @@ static const char *language_of(const struct slip_print *p)
 	return p->m->languages[p->language];
 }
 
-/* Translates a text into the slip's language. */
 static const char *say(const struct slip_print *p, const char *text)
 {
 	return words_in(language_of(p), text);
@@ -109,7 +108,7 @@ void slip_paper_end(struct sheet *out, const struct slip *slip, const struct sli
 	sheet_add(out, "text", "%s", say(p, e.text));
 	sheet_add(out, "text", "%s", say(p, e.next));
 	add_card(out, slip, p);
-	if (slip->smart[0] != '\0')
+	if (slip->smart[0] != '\0')   /* Belenios's "smart ballot tracker" */
 		sheet_add(out, "small", say(p, WORDS("Belenios tracking number: %s")), slip->smart);
 	if (slip->half == SLIP_DECIDED)
 		add_end_code(out, slip, p);

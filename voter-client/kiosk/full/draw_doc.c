@@ -18,7 +18,7 @@ enum { VALUE_COLUMN = 17, VALUE_COLUMN_SMALL = 13 };
 struct walk {
 	struct drawing *d;
 	uint16_t rows;            /* of a page */
-	uint16_t wanted;
+	uint16_t wanted;          /* the page to draw */
 	uint16_t page;
 	uint16_t row;             /* on the page */
 	uint16_t used;            /* rows of the wanted page */
@@ -43,7 +43,6 @@ static void next_page(struct walk *w)
 	w->row++;
 }
 
-/* Advances to the next row. */
 static void end_row(struct walk *w)
 {
 	w->row++;
@@ -76,7 +75,7 @@ static uint16_t value_column(const struct walk *w)
 	return w->d->l.kind == LAYOUT_SMALL ? VALUE_COLUMN_SMALL : VALUE_COLUMN;
 }
 
-/* Does the name leave room for its value beside it? */
+/* A "fact" is a line with a name and a value. Does this name leave room for the value beside it? */
 static bool is_beside(const struct walk *w, const char *name)
 {
 	return text_width(name, strlen(name)) + 2 <= value_column(w);

@@ -28,7 +28,7 @@ static uint16_t letter_rows(const struct screen *s)
 /* The distance in rows from the field to the keyboard, which is less on a small screen. */
 static uint16_t keyboard_offset(const struct drawing *d)
 {
-	if (d->l.gap != 0)
+	if (d->l.gap != 0)   /* the layout has blank rows between items */
 		return 4;
 	return d->top + 2 + letter_rows(d->s) > d->l.status ? 1 : 2;
 }
@@ -85,7 +85,7 @@ static void mark_typo(struct drawing *d, uint16_t row, bool has_focus)
 	char text[DRAW_LABEL_BYTES];
 
 	if (d->l.kind == LAYOUT_SMALL) {
-		draw_place(d, row, at, GRID_HOLE);
+		draw_place(d, row, at, GRID_HOLE);   /* stands out from the focus highlight */
 		if (keyboard_offset(d) > 1)
 			draw_text(d, (uint16_t)(row + 1), column, GRID_WARN, "^");
 		return;

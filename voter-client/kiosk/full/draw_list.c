@@ -130,7 +130,7 @@ static void page_button(struct drawing *d, uint16_t item, const struct pages *p,
 
 	if ((is_before && page == 0) || (!is_before && !is_find && page + 1 == p->len))
 		return;
-	if (it->command == CMD_MORE && draw_goes_through(d))   /* must the voter page on first? */
+	if (it->command == CMD_MORE && draw_goes_through(d))   /* it replaces the lock button */
 		return;
 	if (is_find) {
 		draw_button(d, d->bottom, span, draw_pick(it->text, it->brief, columns), GRID_NORMAL,
@@ -176,6 +176,7 @@ static void draw_range(struct drawing *d, const struct pages *p, uint16_t page)
 	d->page = d->pages = 0;
 }
 
+/* True if the voter must see more review pages before locking. is_heard: all is read aloud. */
 bool draw_goes_through(const struct drawing *d)
 {
 	if (d->at->page_after == DRAW_NOWHERE || d->s->is_heard)

@@ -46,7 +46,7 @@ bool draw_target(struct drawing *d, struct draw_target t)
 	else if (d->at->is_reading && command != CMD_HELP && d->s->item[t.item].place != PLACE_BACK)
 		has_focus = false;
 	/* Once speech is turned off, this button replaces More, which may have had the focus. */
-	else if (command == CMD_LOCK && draw_goes_through(d))   /* must the voter page on first? */
+	else if (command == CMD_LOCK && draw_goes_through(d))   /* review pages remain */
 		has_focus = has_focus || d->s->item[d->s->focus].command == CMD_MORE;
 	if (command != CMD_BEFORE && command != CMD_MORE && command != CMD_LOCK)
 		t.page = DRAW_NOWHERE;
