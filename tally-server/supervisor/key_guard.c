@@ -38,7 +38,7 @@ static const char *const GUARDED[] = {
  * trustees' keys. */
 static const char *const READ_ONLY[] = { "/status/", "/result/", "/results/", NULL };
 /* See crypto/seal.h and common/base/passphrase.h. */
-static const char *const KEY_BEGINNINGS[] = { "KALPSEK1", "machine-key:", NULL };
+static const char *const KEY_BEGINNINGS[] = { "KALPSEK1", "KALPSEAL", "machine-key:", NULL };
 
 static bool begins_with(const char *text, const char *const *beginnings)
 {

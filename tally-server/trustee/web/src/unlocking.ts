@@ -22,7 +22,7 @@ export interface Host extends Network {
 
 export const POLL_MS = 2000;
 const BEFORE_VOTING = ["keys", "signing", "ceremony", "enrolment", "ready"];
-const KEY_FILE_MAGIC = text("KALPSEAL");
+const KEY_FILE_MAGIC = text("KALPSE"); // both kinds of sealed file (crypto/seal.h)
 
 const isKeyFile = (file: Uint8Array): boolean =>
   same(file.subarray(0, KEY_FILE_MAGIC.length), KEY_FILE_MAGIC);
