@@ -25,7 +25,7 @@ struct side {
 /* The outcome of comparing the two chains. */
 struct comparison {
 	uint64_t same;               /* length of the common prefix, in blocks */
-	bool is_parted;
+	bool is_forked;
 	int longer;                  /* index of the longer archive, or -1 */
 	uint64_t blocks;             /* length of the longer archive */
 };
@@ -77,7 +77,7 @@ static void walk(struct comparison *w, struct side side[static 2])
 		if (!is_there[0] || !is_there[1])
 			break;
 		if (memcmp(side[0].rec.bytes, side[1].rec.bytes, BLOCK_HEADER_BYTES) != 0) {
-			w->is_parted = true;
+			w->is_forked = true;
 			return;
 		}
 		w->same++;
@@ -111,7 +111,7 @@ static int tell_comparison(const struct comparison *w, const struct side side[st
 {
 	unsigned long long last = w->same - 1;
 
-	if (w->is_parted)
+	if (w->is_forked)
 		return tell_fork(w, side);
 	if (w->longer < 0)
 		tell(words_in(tongue, "YES: both have the same blocks, 0 to %llu."), last);
@@ -143,7 +143,7 @@ static enum status compare(int *code, struct side side[static 2], struct fault *
 		st = begin(&side[i], fault);
 	if (st == ST_OK) {
 		walk(&outcome, side);
-		if (outcome.same == 0 && !outcome.is_parted)   /* one archive ends inside its first block */
+		if (outcome.same == 0 && !outcome.is_forked)   /* one archive ends inside its first block */
 			return fault_set(fault, ST_INCOMPLETE, "%s could not be read: %s",
 			                 side[outcome.longer == 0].path, fault_reason(ST_INCOMPLETE));
 		*code = tell_comparison(&outcome, side);

@@ -18,8 +18,8 @@
 #include <string.h>
 
 enum { NAMES_BYTES = 64 };
-enum { OURS = 'o', THEIRS = 't', REPORT = '\1' };   /* markers in `lines`: our text, quoted text, a
-                                                     * report's index */
+/* Markers in `lines`: our text, quoted text, and a report's index. */
+enum { OWN_TEXT = 'o', QUOTED = 't', REPORT = '\1' };
 
 struct history {
 	FILE *lines;                 /* buffers the output until verification ends */
@@ -35,7 +35,7 @@ static void begin(const struct history *h, uint64_t height)
 	char time[MOMENT_TEXT];
 
 	moment_print(time, (uint32_t)election_time(h->a->election));
-	(void)fprintf(h->lines, "%c%s  ", OURS, time);
+	(void)fprintf(h->lines, "%c%s  ", OWN_TEXT, time);
 	(void)fprintf(h->lines, words_in(tongue, "block %llu"), (unsigned long long)height);
 	(void)fprintf(h->lines, ": ");
 }
@@ -76,7 +76,7 @@ static void quote(const struct history *h, const struct amend_texts *t)
 {
 	uint16_t i = observer_names(h->a->manifest);
 
-	(void)fprintf(h->lines, "\n%c%.*s", THEIRS, (int)t->len[i], (const char *)t->text[i]);
+	(void)fprintf(h->lines, "\n%c%.*s", QUOTED, (int)t->len[i], (const char *)t->text[i]);
 }
 
 /* --- events ---------------------------------------------------------------------------------- */
@@ -149,7 +149,7 @@ static void on_card(const struct history *h, const struct tx *tx)
 		(void)fprintf(h->lines, "%s", words_in(tongue, WHY[c.reason]));
 }
 
-static void on_words(const struct history *h, const struct tx *tx)
+static void on_notice_or_decision(const struct history *h, const struct tx *tx)
 {
 	static const char *const NOTICE[] = {
 		[NOTICE_CORRECTION] = WORDS("A notice corrects the ballot."),
@@ -249,7 +249,7 @@ static void on_trustee(const struct history *h, const struct tx *tx)
 /* Whether a transaction gets its own line. The genesis and ballot audits get none. Cast ballots are
  * summed by hour instead, and the key ceremony's messages are covered by one line when the election
  * key is complete. */
-static bool is_told(enum tx_type type)
+static bool has_own_line(enum tx_type type)
 {
 	switch (type) {
 	case TX_GENESIS:
@@ -301,7 +301,7 @@ static void on_event(const struct history *h, const struct tx *tx)
 	else if (tx->type == TX_EXTEND)
 		on_extend(h, tx);
 	else if (tx->type == TX_NOTICE || tx->type == TX_DECISION)
-		on_words(h, tx);
+		on_notice_or_decision(h, tx);
 	else if (tx->type == TX_CANCEL)
 		on_cancel(h, tx);
 	else if (tx->type == TX_ADVANCE || tx->type == TX_SHARE || tx->type == TX_MIX ||
@@ -325,7 +325,7 @@ static void on_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_
 		(void)fprintf(h->lines, "%s\n", words_in(tongue, "The trustees finished making the "
 		                                         "election key."));
 	}
-	if (!is_told(tx->type))
+	if (!has_own_line(tx->type))
 		return;
 	begin(h, height);
 	on_event(h, tx);
@@ -355,7 +355,7 @@ static void print_lines(const struct audit *a, char *lines)
 			*number++ = '\0';
 		if (number != NULL)
 			print_report(at + 1, &a->reports[strtoul(number, NULL, 10)]);
-		else if (at[0] == THEIRS)
+		else if (at[0] == QUOTED)
 			cli_words(CLI_MARK, "%s", at + 1);
 		else
 			tell("%s", at + 1);

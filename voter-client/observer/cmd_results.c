@@ -16,7 +16,7 @@
 #include <string.h>
 #include <strings.h>
 
-static void refuse_record(struct fault *fault)
+static void refuse_belenios(struct fault *fault)
 {
 	char typed[CLI_TYPED_BYTES];
 
@@ -124,7 +124,7 @@ static enum status choose_format(enum format *out, struct fault *fault)
 
 /* Whether the contest's result consists of whole rankings, as under STV. Contests counted by
  * pairwise comparison have only a total for each pair. */
-static bool has_orders(const struct manifest_contest *c)
+static bool has_rankings(const struct manifest_contest *c)
 {
 	return manifest_is_ranked(c) && !manifest_is_compared(c);
 }
@@ -137,13 +137,13 @@ static enum status choose_contest(uint16_t *out, const struct manifest *m, struc
 
 	*out = opt.contest == NULL ? MANIFEST_NONE : manifest_find_contest(m, opt.contest);
 	for (uint16_t i = 0; i < m->contests_len; i++) {
-		if (!has_orders(&m->contests[i]))
+		if (!has_rankings(&m->contests[i]))
 			continue;
 		ranked++;
 		if (opt.contest == NULL)
 			*out = i;
 	}
-	if (*out != MANIFEST_NONE && has_orders(&m->contests[*out]) &&
+	if (*out != MANIFEST_NONE && has_rankings(&m->contests[*out]) &&
 	    (ranked == 1 || opt.contest != NULL))
 		return ST_OK;
 	if (ranked == 0) {
@@ -259,7 +259,7 @@ static int show(bool is_sheet)
 
 	observer_speak();
 	if (belenios_is_archive(opt.archive)) {
-		refuse_record(&fault);
+		refuse_belenios(&fault);
 		return cli_fault(&fault);
 	}
 	if (opt.format == NULL && refuse_name(&fault, is_sheet) != ST_OK)

@@ -139,7 +139,7 @@ static enum status write_evidence(const struct audit *a, const uint8_t *wire, si
 
 /* Report that the given file is not the record of a ballot audit; it may be a slip or a receipt,
  * for example. Such a file is no evidence against a kiosk. */
-static int refuse_paper(void)
+static int refuse_file(void)
 {
 	struct fault fault;
 
@@ -261,7 +261,7 @@ int run_tested(void)
 		    write_evidence(&a, bytes, len, &fault) != ST_OK)
 			code = cli_fault(&fault);
 	} else if (st == ST_FORMAT) {
-		code = refuse_paper();
+		code = refuse_file();
 	} else if (st == ST_PHASE && election_phase(a.election) == PHASE_CANCELLED) {
 		tell(words_in(tongue, "The election was cancelled, so no ballots are counted."));
 		code = CLI_UNSURE;   /* the election key needed for the check is gone */

@@ -24,7 +24,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { CHAINS_MAX = 10000, LIST_BYTES_MAX = CHAINS_MAX * 100, PRINT_BYTES = 32 };
+enum { CHAINS_MAX = 10000, LIST_BYTES_MAX = CHAINS_MAX * 100, ID_BYTES = 32 };
 
 /* One contest's totals over all archives. The names come from the first archive that has it. */
 struct sum {
@@ -39,11 +39,11 @@ struct sum {
 	bool is_rehearsal, is_mixed;
 	uint64_t ballots;
 	unsigned int chains, annulled;
-	bool is_incomplete, is_open;   /* some counts are withheld; some are published */
+	bool is_incomplete, has_counts;   /* some counts are withheld; some are published */
 };
 
 struct together {
-	uint8_t (*print)[PRINT_BYTES];   /* the listed fingerprints, or else those seen */
+	uint8_t (*print)[ID_BYTES];   /* the listed fingerprints, or else those seen */
 	bool *is_here;
 	size_t prints;
 	struct sum *sum;
@@ -55,20 +55,20 @@ struct together {
 /* --- the list of fingerprints ----------------------------------------------------------------- */
 
 /* The fingerprint's index in the list, or t->prints if it is not there. */
-static size_t find(const struct together *t, const uint8_t id[static PRINT_BYTES])
+static size_t find(const struct together *t, const uint8_t id[static ID_BYTES])
 {
 	size_t i = 0;
 
-	while (i < t->prints && memcmp(t->print[i], id, PRINT_BYTES) != 0)
+	while (i < t->prints && memcmp(t->print[i], id, ID_BYTES) != 0)
 		i++;
 	return i;
 }
 
 /* Add a fingerprint to the list, ignoring duplicates. */
-static enum status add_print(struct together *t, const char *line, unsigned int number,
+static enum status add_entry(struct together *t, const char *line, unsigned int number,
                              struct fault *fault)
 {
-	uint8_t print[PRINT_BYTES];
+	uint8_t print[ID_BYTES];
 	struct fault why = { 0 };
 	enum status st;
 
@@ -80,7 +80,7 @@ static enum status add_print(struct together *t, const char *line, unsigned int 
 		return st;
 	}
 	if (find(t, print) == t->prints)
-		memcpy(t->print[t->prints++], print, PRINT_BYTES);
+		memcpy(t->print[t->prints++], print, ID_BYTES);
 	return ST_OK;
 }
 
@@ -111,7 +111,7 @@ static enum status read_list(struct together *t, struct fault *fault)
 		*end = '\0';
 		line[strcspn(line, "#")] = '\0';
 		if (line[strspn(line, " \t")] != '\0')
-			st = add_print(t, line, number, fault);
+			st = add_entry(t, line, number, fault);
 	}
 	free(text);
 	if (st == ST_OK && t->prints == 0)
@@ -188,7 +188,7 @@ static void add_group(struct sum *s, const struct result_contest *c, const uint6
 	const bool is_by_ranking = manifest_is_ranked(c->contest) && !s->is_mixed &&
 	                           !manifest_is_compared(c->contest);
 
-	s->is_open = true;
+	s->has_counts = true;
 	for (uint16_t i = 0; i < s->slots; i++) {
 		const uint16_t option = result_slot_option(c, i);
 
@@ -259,10 +259,10 @@ void tell_archive(const char *path, const struct audit *a, int code)
  * *fault says why the archive could not be processed. */
 static enum status take(struct together *t, struct fault *fault)
 {
-	uint8_t id[PRINT_BYTES];
-	char text[2 * PRINT_BYTES + 1];
-	bool is_one = poster_read_id(opt.archive, id);
-	size_t at = is_one ? find(t, id) : t->prints;
+	uint8_t id[ID_BYTES];
+	char text[2 * ID_BYTES + 1];
+	bool has_id = poster_read_id(opt.archive, id);
+	size_t at = has_id ? find(t, id) : t->prints;
 	struct audit a;
 	enum status st;
 	int code;
@@ -276,10 +276,10 @@ static enum status take(struct together *t, struct fault *fault)
 		return ST_DUPLICATE;
 	}
 	assert(t->print != NULL);
-	if (opt.list == NULL && at == t->prints && at < CHAINS_MAX && is_one)   /* no list */
+	if (opt.list == NULL && at == t->prints && at < CHAINS_MAX && has_id)   /* no list */
 		memcpy(t->print[t->prints++], id, sizeof(id));
 	if (opt.list != NULL)
-		hex_encode(text, at < t->prints ? t->print[at] : t->print[0], PRINT_BYTES);
+		hex_encode(text, at < t->prints ? t->print[at] : t->print[0], ID_BYTES);
 	opt.fingerprint = opt.list == NULL ? NULL : text;
 	st = observe_each(&a, &(struct observe_hook){ .each = NULL }, fault);
 	if (st == ST_OK && a.cause == CAUSE_NO_ARCHIVE)
@@ -308,13 +308,13 @@ static enum status take(struct together *t, struct fault *fault)
  * "". */
 static const char *state_of(const struct sum *s)
 {
-	if (!s->is_open)
+	if (!s->has_counts)
 		return words_in(tongue, "; none is published");
 	return s->is_incomplete ? words_in(tongue, "; incomplete, since some are not published") : "";
 }
 
 /* Whether all archives that have a result share a contest. */
-static bool is_one_vote(const struct together *t)
+static bool share_a_contest(const struct together *t)
 {
 	for (size_t i = 0; i < t->sums; i++)
 		if (t->sum[i].chains == t->final)
@@ -330,7 +330,7 @@ static void tell_counts(const struct sum *s)
 		tell_more(words_count(tongue, "Annulled in %u archive, whose votes are included below.",
 		                      "Annulled in %u archives, whose votes are included below.",
 		                      s->annulled), s->annulled);
-	if (s->is_mixed && s->is_open)
+	if (s->is_mixed && s->has_counts)
 		tell_more("%s", words_in(tongue, "First choices, as cast."));
 	for (uint16_t o = 0; o < s->slots; o++) {
 		(void)snprintf(name, sizeof(name), s->is_withdrawn[o] ? "%s (%s)" : "%s",
@@ -343,7 +343,7 @@ static void tell_counts(const struct sum *s)
 static void tell_sums(const struct together *t)
 {
 	printf("\n");
-	if (is_one_vote(t))
+	if (share_a_contest(t))
 		printf(words_count(tongue, "turnout: %llu of %llu, %llu ballot audited\n",
 		                   "turnout: %llu of %llu, %llu ballots audited\n", t->tests),
 		       (unsigned long long)t->live, (unsigned long long)t->roll,
@@ -424,7 +424,7 @@ int run_together(void)
 {
 	struct fault fault = { 0 };
 	struct together t = { .sums = 0 };
-	uint8_t print[PRINT_BYTES];
+	uint8_t print[ID_BYTES];
 	enum status st;
 	int code;
 

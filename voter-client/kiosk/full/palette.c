@@ -68,10 +68,10 @@ struct palette palette_of(enum palette_contrast contrast, enum palette_depth dep
 	/* With few colours, terminals draw bold text in another colour, such as grey for black. */
 	struct palette out = { .is_bold = role[attr].is_bold && depth == PALETTE_256 };
 
-	bool is_turned = attr == GRID_CODE &&
-	                 (contrast == PALETTE_LIGHT_ON_DARK || contrast == PALETTE_WHITE_ON_BLACK);
-	enum use ink = is_turned ? role[attr].paper : role[attr].ink;
-	enum use paper = is_turned ? role[attr].ink : role[attr].paper;
+	bool is_inverted = attr == GRID_CODE &&
+	                   (contrast == PALETTE_LIGHT_ON_DARK || contrast == PALETTE_WHITE_ON_BLACK);
+	enum use ink = is_inverted ? role[attr].paper : role[attr].ink;
+	enum use paper = is_inverted ? role[attr].ink : role[attr].paper;
 
 	assert(contrast < PALETTE_CONTRAST_COUNT);
 	assert(depth < PALETTE_DEPTH_COUNT);

@@ -11,7 +11,7 @@
 enum { DELAY_MS = 250, PERIOD_MS = 33 };
 
 static struct kbd_repeat before;
-static bool is_ours;
+static bool has_changed_rate;
 
 void repeat_start(void)
 {
@@ -19,13 +19,13 @@ void repeat_start(void)
 
 	/* With zeros, the ioctl only reports the current values. */
 	before = (struct kbd_repeat){ 0, 0 };
-	is_ours = ioctl(STDIN_FILENO, KDKBDREP, &before) == 0 &&
-	          ioctl(STDIN_FILENO, KDKBDREP, &wanted) == 0;
+	has_changed_rate = ioctl(STDIN_FILENO, KDKBDREP, &before) == 0 &&
+	                   ioctl(STDIN_FILENO, KDKBDREP, &wanted) == 0;
 }
 
 void repeat_stop(void)
 {
-	if (is_ours)
+	if (has_changed_rate)
 		(void)ioctl(STDIN_FILENO, KDKBDREP, &before);
-	is_ours = false;
+	has_changed_rate = false;
 }

@@ -49,7 +49,7 @@ static void end_line(struct talk *t)
 }
 
 /* Whether the text ends with punctuation. */
-static bool ends(const char *text)
+static bool has_end_mark(const char *text)
 {
 	size_t len = strlen(text);
 
@@ -72,7 +72,7 @@ static void say(struct talk *t, const char *text)
 		put(t, " ", 1);
 	}
 	put(t, text, len);
-	if (!ends(text))
+	if (!has_end_mark(text))
 		put(t, ".", 1);
 }
 
@@ -124,7 +124,7 @@ static void print(struct talk *t, const char *format, ...)
 /* Appends a label, such as "Mayor:". */
 static void label(struct talk *t, const char *text)
 {
-	print(t, "%s%s", text, ends(text) ? "" : ":");
+	print(t, "%s%s", text, has_end_mark(text) ? "" : ":");
 }
 
 /* "To cast your ballot, type cast." */
@@ -285,7 +285,7 @@ static void ask_review(struct talk *t)
 
 		if (item->kind != MENU_CONTEST)
 			continue;
-		print(t, "%u %s%s", i + 1u, item->text, ends(item->text) ? "" : ":");
+		print(t, "%u %s%s", i + 1u, item->text, has_end_mark(item->text) ? "" : ":");
 		say(t, item->detail);
 		end_line(t);
 	}
@@ -372,7 +372,7 @@ static void ask_any(struct talk *t)
 	end_line(t);
 }
 
-static void ask_base(struct talk *t, uint16_t first)
+static void ask_main_screen(struct talk *t, uint16_t first)
 {
 	switch (t->s->at) {
 	case AT_LOOKUP:       /* too brief to announce */
@@ -413,7 +413,7 @@ void plain_ask(const struct plain_out *out, const struct session *s, const struc
 	struct talk t = talk_of(out, s, screen);
 
 	if (s->over == OVER_NONE)   /* over: the overlay */
-		ask_base(&t, first);
+		ask_main_screen(&t, first);
 	else
 		ask_any(&t);
 }

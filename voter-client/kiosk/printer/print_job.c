@@ -32,11 +32,11 @@ static enum printer_paper await(const struct printer *p, bool is_patient)
 
 enum printer_paper print_job_status(const struct printer_config *c)
 {
-	struct fault unsaid = { 0 };
+	struct fault ignored = { 0 };
 	enum printer_paper paper;
 	struct printer p;
 
-	if (printer_start(&p, c, &unsaid) != ST_OK)
+	if (printer_start(&p, c, &ignored) != ST_OK)
 		return PRINTER_OFFLINE;
 	paper = await(&p, false);
 	p.free(p.ctx);

@@ -39,7 +39,7 @@ bool printer_can_print(enum printer_paper paper)
 
 /* --- the process ------------------------------------------------------------------------------ */
 
-static enum status begin(struct remote *r)
+static enum status start_child(struct remote *r)
 {
 	char width[16], speed[16];
 	const char *const argv[] = { "voter-printer", "--device", r->c.device, "--width", width,
@@ -52,7 +52,7 @@ static enum status begin(struct remote *r)
 	return sibling_start(&r->program, argv);
 }
 
-static void drop(struct remote *r)
+static void end_child(struct remote *r)
 {
 	sibling_end(&r->program);
 	r->retry_ms = r->now_ms + RESTART_MS;
@@ -126,13 +126,13 @@ static void tick(void *ctx, uint64_t now_ms)
 	struct remote *r = ctx;
 
 	r->now_ms = now_ms;
-	if (r->program.pid == 0 && (now_ms < r->retry_ms || begin(r) != ST_OK)) {
+	if (r->program.pid == 0 && (now_ms < r->retry_ms || start_child(r) != ST_OK)) {
 		if (now_ms >= r->retry_ms)
-			drop(r);
+			end_child(r);
 		return;
 	}
 	if (!send_request(r) || !read_answers(r) || (r->job == PRINTER_BUSY && now_ms >= r->job_ms))
-		drop(r);
+		end_child(r);
 }
 
 static enum printer_paper paper_now(void *ctx)
@@ -189,7 +189,7 @@ enum status printer_start(struct printer *out, const struct printer_config *c, s
 	if (r == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "cannot reserve protected memory for secrets");
 	r->c = *c;
-	if ((st = begin(r)) != ST_OK) {
+	if ((st = start_child(r)) != ST_OK) {
 		mem_secret_free(r);
 		(void)fault_set(fault, st, "voter-printer cannot be started: %s", status_text(st));
 		fault_next(fault, "Install it in the same folder as voter-client.");

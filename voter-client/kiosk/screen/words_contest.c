@@ -73,7 +73,7 @@ static void points_status(const struct session *s, struct screen *out, uint32_t 
 
 /* For a ranking with ties: shows the order that the points give.  Unused points do not matter
  * there. */
-static void equals_status(const struct session *s, struct screen *out, uint32_t total)
+static void ties_status(const struct session *s, struct screen *out, uint32_t total)
 {
 	const char *l = screen_language(s);
 
@@ -122,7 +122,7 @@ static void status(const struct session *s, struct screen *out)
 	else if (manifest_has_points(c))
 		points_status(s, out, total, votes_max(c) - total);
 	else if (c->may_be_equal)
-		equals_status(s, out, total);
+		ties_status(s, out, total);
 	else
 		choices_status(s, out, total, votes_max(c) - total);
 }
@@ -174,7 +174,7 @@ static const char *notice_kind(const char *l, uint8_t kind)
 	return words_in(l, "Notice");
 }
 
-static const char *words_official(const struct session *s, struct screen *out, uint16_t option)
+static const char *notices_text(const struct session *s, struct screen *out, uint16_t option)
 {
 	uint16_t contest = s->c.manifest->styles[s->style].contests[s->place].contest;
 	/* A contest's notice starts a line, and in line mode a leading "! " means a refusal
@@ -211,9 +211,9 @@ static const char *withdrawal_warning(const struct session *s, uint16_t place)
 }
 
 /* Notices about the whole contest go above the options, so that the voter sees them first. */
-static void say_officials(const struct session *s, struct screen *out)
+static void say_contest_notices(const struct session *s, struct screen *out)
 {
-	const char *text = words_official(s, out, AMEND_WHOLE);
+	const char *text = notices_text(s, out, AMEND_WHOLE);
 
 	if (text != NULL)
 		screen_say(out, LINE_WARN, text);
@@ -248,7 +248,7 @@ static const char *add_details(const struct session *s, struct screen *out, cons
 const char *words_option(const struct session *s, struct screen *out, uint16_t option)
 {
 	const struct manifest_contest *c = votes_contest(s, s->place);
-	const char *notices = words_official(s, out, option);
+	const char *notices = notices_text(s, out, option);
 	char facts[RULE_SENTENCE_TEXT];
 
 	(void)rule_option(facts, c, option, s->set.language, screen_language(s));
@@ -316,7 +316,7 @@ void words_contest(const struct session *s, struct screen *out)
 		out->ask_brief = words_in(screen_language(s), "Your order: + up, - down.");
 		out->asks_below = true;
 	}
-	say_officials(s, out);
+	say_contest_notices(s, out);
 	say_details(s, out);
 	say_categories(s, out);
 	say_so_far(s, out);

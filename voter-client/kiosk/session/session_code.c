@@ -13,8 +13,8 @@
 
 #include <string.h>
 
-static const char OURS[] = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-static const char THEIRS[] = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
+static const char KALPIS_CHARS[] = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+static const char BELENIOS_CHARS[] = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 
 enum { BELENIOS_CODE_CHARS = 15 };
 
@@ -25,7 +25,7 @@ static bool asks_belenios(const struct session *s)
 
 const char *session_alphabet(const struct session *s)
 {
-	return asks_belenios(s) ? THEIRS : OURS;
+	return asks_belenios(s) ? BELENIOS_CHARS : KALPIS_CHARS;
 }
 
 size_t session_whole_len(const struct session *s)
@@ -148,15 +148,15 @@ enum status session_parse_code(struct session *s, const char *text, size_t len, 
 
 bool session_read_code(struct session *s)
 {
-	size_t strange = bad_character_at(s), wrong_at = 0;
+	size_t bad_at = bad_character_at(s), wrong_at = 0;
 	enum status st = ST_FORMAT;
 
-	if (strange == 0 && s->typed_len == session_code_len(s))
+	if (bad_at == 0 && s->typed_len == session_code_len(s))
 		st = session_parse_code(s, s->typed, s->typed_len, &wrong_at);
 	if (st != ST_OK && session_try_layouts(s))
 		st = ST_OK;
-	if (st != ST_OK && strange != 0)
-		return refuse(s, NOTICE_CODE_STRANGE, strange, strange);
+	if (st != ST_OK && bad_at != 0)
+		return refuse(s, NOTICE_CODE_STRANGE, bad_at, bad_at);
 	if (st != ST_OK && s->typed_len != session_code_len(s))
 		return refuse(s, NOTICE_CODE_SHORT, 0, s->typed_len);
 	if (st != ST_OK)

@@ -107,14 +107,14 @@ static void spell(struct session *s)
 
 /* --- dispatch --------------------------------------------------------------------------------- */
 
-static change *const SEEN[CMD_COUNT] = {
+static change *const DISPLAY[CMD_COUNT] = {
 	[CMD_LANGUAGE] = next_language,
 	[CMD_SIZE] = next_size,
 	[CMD_COLOURS] = next_colours,
 	[CMD_SCAN] = next_scan,
 };
 
-static change *const HEARD[CMD_COUNT] = {
+static change *const AUDIO[CMD_COUNT] = {
 	[CMD_VOICE] = speak,
 	[CMD_HIDE] = hide,
 	[CMD_SLOWER] = slower,
@@ -129,7 +129,7 @@ static change *const HEARD[CMD_COUNT] = {
 
 bool session_change_setting(struct session *s, enum session_command command)
 {
-	change *it = SEEN[command] == NULL && s->c.can.voice ? HEARD[command] : SEEN[command];
+	change *it = DISPLAY[command] == NULL && s->c.can.voice ? AUDIO[command] : DISPLAY[command];
 
 	if (it != NULL)
 		it(s);

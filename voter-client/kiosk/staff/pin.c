@@ -19,9 +19,9 @@
 
 static const char PURPOSE[] = "staff-pin";
 /* The file's plaintext.  Only successful decryption matters. */
-static const char INSIDE[] = "kalpis-staff-1";
+static const char PLAINTEXT[] = "kalpis-staff-1";
 
-enum { FILE_BYTES = sizeof(INSIDE) + SEAL_OVERHEAD_BYTES, TRIES_MAX = 30, TRIES_TEXT = 8 };
+enum { FILE_BYTES = sizeof(PLAINTEXT) + SEAL_OVERHEAD_BYTES, TRIES_MAX = 30, TRIES_TEXT = 8 };
 
 struct pin {
 	uint8_t sealed[FILE_BYTES];
@@ -72,7 +72,7 @@ enum status pin_write(const char *path, const char *text, size_t len, struct fau
 	char c[PIN_CHARS_MAX], tries[LIMIT_PATH_BYTES];
 	uint8_t sealed[FILE_BYTES];
 	size_t n = clean(c, text, len);
-	enum status st = seal_close(sealed, INSIDE, sizeof(INSIDE), PURPOSE, c, n);
+	enum status st = seal_close(sealed, PLAINTEXT, sizeof(PLAINTEXT), PURPOSE, c, n);
 
 	mem_wipe(c, sizeof(c));
 	if (st == ST_OK)
@@ -153,7 +153,7 @@ uint32_t pin_wait_s(const struct pin *p, uint64_t now_ms)
 
 enum pin_answer pin_try(struct pin *p, uint64_t now_ms, const char *text, size_t len)
 {
-	uint8_t plain[sizeof(INSIDE)];
+	uint8_t plain[sizeof(PLAINTEXT)];
 	char c[PIN_CHARS_MAX];
 	size_t n, plain_len;
 	enum status st;

@@ -54,9 +54,9 @@ static void renew_checks(struct staff *d)
 {
 	const struct checks_config c = config_of(d);
 
-	if (d->at != STAFF_REPORT || d->now_ms < d->look_ms)
+	if (d->at != STAFF_REPORT || d->now_ms < d->refresh_ms)
 		return;
-	d->look_ms = d->now_ms + POLL_MS;
+	d->refresh_ms = d->now_ms + POLL_MS;
 	checks_renew(&d->checks, &c);
 	booth_refresh(d->booth);
 }

@@ -21,7 +21,7 @@ struct staff {
 	struct booth *booth;
 	enum staff_at at;
 	uint64_t now_ms;
-	uint64_t look_ms;                 /* when to refresh the report */
+	uint64_t refresh_ms;              /* when to refresh the report */
 	char typed[PIN_CHARS_MAX + 1];
 	size_t typed_len;
 	enum staff_message message;

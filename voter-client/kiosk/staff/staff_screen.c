@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-enum { PIN_PLACES = 6 };
+enum { PIN_FIELD_LEN = 6 };
 
 /* --- buttons ---------------------------------------------------------------------------------- */
 
@@ -79,7 +79,7 @@ static void pin_screen(const struct staff *d, struct screen *out)
 	out->title = words_in(l, "Poll worker: type the PIN");
 	out->ask = words_in(l, "Or scan your card.");
 	out->field = screen_print(out, "%.*s", (int)d->typed_len, "********************************");
-	out->field_len = PIN_PLACES;
+	out->field_len = PIN_FIELD_LEN;
 	out->field_group = PIN_CHARS_MAX;
 	out->caret = (uint16_t)d->typed_len;
 	if (wait > 0)
@@ -90,7 +90,7 @@ static void pin_screen(const struct staff *d, struct screen *out)
 	out->is_message = out->status != NULL;
 }
 
-static void left_screen(struct screen *out)
+static void abandoned_ballot_screen(struct screen *out)
 {
 	const char *l = out->language;
 
@@ -208,7 +208,7 @@ void staff_screen(void *ctx, struct screen *out)
 		pin_screen(d, out);
 		break;
 	case STAFF_LEFT:
-		left_screen(out);
+		abandoned_ballot_screen(out);
 		break;
 	case STAFF_REPORT:
 		report_screen(d, out);

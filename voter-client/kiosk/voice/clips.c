@@ -92,7 +92,7 @@ static void compare(void *ctx, const struct manifest_text *text)
  * it belongs to several, it is ambiguous, and the result is 0.  If to none, it covers all of
  * `text`.
  */
-static size_t said_by_beginning(const struct clips *c, uint16_t language, const char *text,
+static size_t covered_by_prefix(const struct clips *c, uint16_t language, const char *text,
                                 size_t len)
 {
 	struct beginning b = { .text = text, .len = len, .language = language };
@@ -107,7 +107,7 @@ static size_t said_by_beginning(const struct clips *c, uint16_t language, const 
 /* --- matching --------------------------------------------------------------------------------- */
 
 /* How many bytes at the start of text this file covers; 0 if it does not match. */
-static size_t said_by(const struct clips *c, uint16_t language, const char *file, const char *text)
+static size_t covered(const struct clips *c, uint16_t language, const char *file, const char *text)
 {
 	size_t len = strlen(file), i = 0;
 
@@ -120,7 +120,7 @@ static size_t said_by(const struct clips *c, uint16_t language, const char *file
 		return 0;
 	/* The name of a long text's file is truncated at a character boundary. */
 	if (len > CLIPS_NAME_BYTES - 4)
-		return said_by_beginning(c, language, text, len);
+		return covered_by_prefix(c, language, text, len);
 	return aloud_is_letter(text[i]) ? 0 : i;
 }
 
@@ -132,7 +132,7 @@ static size_t best(const struct clips *c, uint16_t language, const char *text, c
 	size_t most = 0;
 
 	for (size_t i = 0; i < names->count; i++) {
-		size_t len = said_by(c, language, names->name[i], text);
+		size_t len = covered(c, language, names->name[i], text);
 
 		if (len > most) {
 			most = len;

@@ -15,7 +15,7 @@ static bool has_names(const struct manifest_contest *c)
 	return manifest_named(c) > 2;
 }
 
-static bool is_own(const struct manifest *m, const struct manifest_text *name)
+static bool is_untranslated(const struct manifest *m, const struct manifest_text *name)
 {
 	for (uint16_t i = 1; i < m->languages_len; i++)
 		if (strcmp(name->in[i], name->in[0]) != 0)
@@ -37,7 +37,7 @@ static size_t name_at(const struct manifest *m, const char *text, size_t len)
 			size_t n = strlen(name->in[0]);
 
 			if (n > most && n <= len && memcmp(text, name->in[0], n) == 0 &&
-			    (n == len || !aloud_is_letter(text[n])) && is_own(m, name))
+			    (n == len || !aloud_is_letter(text[n])) && is_untranslated(m, name))
 				most = n;
 		}
 	}

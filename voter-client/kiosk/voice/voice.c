@@ -26,7 +26,7 @@
 #include <unistd.h>
 
 enum {
-	FIRST_WORD_MS = 5000,       /* time-out of the first reply, allowing for a slow boot */
+	FIRST_REPLY_MS = 5000,      /* time-out of the first reply, allowing for a slow boot */
 	ANSWER_MS = 100,
 	CALL_VOLUME = 140,          /* percent */
 	TRIAL_MS = 20000,
@@ -179,7 +179,7 @@ static void ask(struct voice *v, const char *format, ...)
 
 /* Interrupts speech, and drops the sentences that are not sent yet.  The first request is kept,
  * because it may be partly sent, and so are settings. */
-static void hush(struct voice *v)
+static void stop_speech(struct voice *v)
 {
 	size_t keep = 0, at = 0, len;
 
@@ -247,7 +247,7 @@ static void on_sentence(void *ctx, const char *language, const char *text)
 	uint16_t index = manifest_find_language(v->c.manifest, language);
 
 	if (!v->has_begun)
-		hush(v);
+		stop_speech(v);
 	v->has_begun = true;
 	log_sentence(v, language, text);
 	while (*text != '\0') {
@@ -287,7 +287,7 @@ static void call(struct voice *v, const struct session *s)
 	if (!is_called || was_called || (v->speaker.pid == 0 && begin_process(v) != ST_OK))
 		return;
 	send_settings(v, &s->set);
-	hush(v);
+	stop_speech(v);
 	ask(v, "volume\t%u\nchime\n", CALL_VOLUME);
 	v->told.speed = UINT8_MAX;
 	v->has_begun = true;
@@ -329,7 +329,7 @@ static void fall_silent(struct voice *v, const struct session *s)
 {
 	const char *l = v->c.manifest->languages[s->set.language];
 
-	hush(v);
+	stop_speech(v);
 	if (!is_private(v) || v->before.since_ms != s->since_ms)
 		return;
 	v->has_begun = true;
@@ -376,7 +376,7 @@ static void voice_show(void *ctx, const struct session *s)
 
 /* Plugging headphones in turns speech on, and unplugging them turns it off, so that nobody else
  * hears the choices.  Returns true if *event must be passed to the session. */
-static bool turns(struct voice *v, const struct session *s, struct session_event *event)
+static bool poll_headphones(struct voice *v, const struct session *s, struct session_event *event)
 {
 	bool has_changed;
 
@@ -399,7 +399,7 @@ static enum status voice_next(void *ctx, const struct session *s, struct session
 {
 	struct voice *v = ctx;
 
-	return turns(v, s, event) ? ST_OK : v->face.next(v->face.ctx, s, event);
+	return poll_headphones(v, s, event) ? ST_OK : v->face.next(v->face.ctx, s, event);
 }
 
 static void voice_tell(void *ctx, const char *key, const char *value)
@@ -459,9 +459,9 @@ static enum status open_files(struct voice *v, struct fault *fault)
 
 /* Starts the child and waits for its first replies: whether there is a sound card, and whether each
  * language has a voice. */
-static enum status first_word(struct voice *v, struct fault *fault)
+static enum status probe_child(struct voice *v, struct fault *fault)
 {
-	uint64_t until = clock_mono_ms() + FIRST_WORD_MS;
+	uint64_t until = clock_mono_ms() + FIRST_REPLY_MS;
 
 	if (begin_process(v) != ST_OK)
 		return fault_set(fault, ST_NOT_FOUND, "%s cannot be started", PROGRAM);
@@ -485,7 +485,7 @@ enum status voice_start(struct voice **out, const struct voice_config *c, struct
 		return ST_NO_MEMORY;
 	v->c = *c;
 	v->written = -1;
-	if ((st = open_files(v, fault)) != ST_OK || (st = first_word(v, fault)) != ST_OK) {
+	if ((st = open_files(v, fault)) != ST_OK || (st = probe_child(v, fault)) != ST_OK) {
 		voice_free(v);
 		return st;
 	}

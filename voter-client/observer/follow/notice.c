@@ -52,7 +52,7 @@ static enum site_node_state node_state_of(enum lookout_stand s)   /* stand: a no
 	return SITE_SUSPECT;
 }
 
-static void keep_step(struct notice *n, const struct site_live *live)
+static void record_turnout(struct notice *n, const struct site_live *live)
 {
 	if (live->turnout == 0 || n->steps == SITE_STEPS ||
 	    (n->steps > 0 && n->step[n->steps - 1].turnout == live->turnout))
@@ -74,7 +74,7 @@ static void describe_state(struct site_live *out, struct notice *n, const struct
 		out->turnout = presence_turnout(p, v->phase, v->ballots, c->m->publish_min, out->now);
 	out->turnout_at = p->turnout_at;
 	out->closes = day.closes;
-	keep_step(n, out);
+	record_turnout(n, out);
 	memcpy(out->step, n->step, sizeof(out->step));
 	out->steps = n->steps;
 	for (uint32_t i = 0; i < v->nodes; i++) {

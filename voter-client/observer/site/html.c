@@ -109,14 +109,14 @@ void html_link(const struct site *s, const char *href, const char *text, ...)
 }
 
 /* The language of the page's own sentences: English if the ballot's language has no catalogue. */
-static const char *spoken(const struct site *s)
+static const char *page_language(const struct site *s)
 {
 	return words_has(s->tag) ? s->tag : "en";
 }
 
 void html_in(const struct site *s, const struct manifest_text *text)
 {
-	bool is_marked = strcmp(spoken(s), s->m->languages[s->language]) != 0;
+	bool is_marked = strcmp(page_language(s), s->m->languages[s->language]) != 0;
 
 	if (is_marked) {
 		html(s, "<span lang=\"");

@@ -85,7 +85,7 @@ static void cosignatures(const struct site *s)
 	html(s, "</p>");
 }
 
-static void in_all(const struct site *s)
+static void totals(const struct site *s)
 {
 	char text[HTML_NUMBER];
 
@@ -145,5 +145,5 @@ void site_officials(const struct site *s)
 	html(s, "</tr></thead>\n<tbody>\n");
 	for (unsigned int i = 0; i < s->m->trustees_len; i++)
 		trustee_row(s, i);
-	in_all(s);
+	totals(s);
 }

@@ -220,7 +220,7 @@ static void correction(const struct site *s, uint16_t unit)
 	html(s, "</li>\n");
 }
 
-static void kiosk_by_hand(const struct site *s, unsigned int kiosk)
+static void kiosk_anomalies(const struct site *s, unsigned int kiosk)
 {
 	uint32_t waiting = election_kiosk_waiting(s->a->election, kiosk);
 
@@ -239,7 +239,7 @@ static void kiosk_by_hand(const struct site *s, unsigned int kiosk)
 
 /* List the corrections to the roll, late and missing ballots, and closing reports that trustees
  * approved. These break no rule but matter in a dispute. page/src/anomalies.ts recomputes them. */
-static void by_hand(const struct site *s)
+static void anomalies(const struct site *s)
 {
 	struct election_day day;
 
@@ -256,7 +256,7 @@ static void by_hand(const struct site *s)
 	         day.late);
 	html(s, "</li>\n");
 	for (unsigned int k = 0; k < LIMIT_KIOSKS; k++)
-		kiosk_by_hand(s, k);
+		kiosk_anomalies(s, k);
 	html(s, "</ul>");
 	html(s, "</div>\n");
 }
@@ -307,6 +307,6 @@ void site_reports(const struct site *s)
 	incidents(s);
 	block(s, true, proofs);
 	block(s, false, claims);
-	by_hand(s);
+	anomalies(s);
 	html(s, "</div></section>\n");
 }

@@ -174,30 +174,30 @@ static void draw_counts(const struct site *s, const struct result_contest *c, un
 static void draw_close_race(const struct site *s, const struct result_contest *c)
 {
 	uint16_t order[LIMIT_OPTIONS], len = c->ways == 1 ? result_order(c, 0, order) : 0;
-	unsigned int per_mille, reach;
+	unsigned int over_half, reach;
 	uint64_t part;
 
 	if (len != 2 || c->contest->options_len != 2 || c->contest->max != 1 ||
 	    manifest_is_ranked(c->contest) || c->view[0].whole == 0)
 		return;
 	part = result_votes(c, 0, order[0]) * 100000 / c->view[0].whole;   /* the winner's */
-	per_mille = (unsigned int)(part - 50000);
-	reach = per_mille < 900 ? 1000 : 5000;
-	if (per_mille == 0 || per_mille > 4500)
+	over_half = (unsigned int)(part - 50000);
+	reach = over_half < 900 ? 1000 : 5000;
+	if (over_half == 0 || over_half > 4500)
 		return;
 	html_format(s, "<div class=\"lens\" aria-hidden=\"true\"><svg viewBox=\"0 0 100 10\" "
 	            "preserveAspectRatio=\"none\"><path d=\"M%u 0H%uL100 10H0z\"/></svg><svg><rect "
 	            "width=\"100%%\"/><rect class=\"y\" width=\"%u.%u%%\"/><line x1=\"50%%\" "
 	            "x2=\"50%%\" y1=\"0\" y2=\"100%%\"/></svg><p data-fact=\"scale\"><span>%u %%</span>"
 	            "<span>50 %%</span><span>%u %%</span></p></div>\n", 50 - reach / 1000,
-	            50 + reach / 1000, 50 + per_mille * 50 / reach, per_mille * 500 / reach % 10,
+	            50 + reach / 1000, 50 + over_half * 50 / reach, over_half * 500 / reach % 10,
 	            50 - reach / 1000, 50 + reach / 1000);
 }
 
 /* --- a contest ------------------------------------------------------------------------------- */
 
 /* The chain names a successor only in the text of a decision, so the headline cannot. */
-static void draw_refusal(const struct site *s, const struct result_contest *c)
+static void draw_declined_seat(const struct site *s, const struct result_contest *c)
 {
 	uint16_t declined[LIMIT_OPTIONS];
 
@@ -254,7 +254,7 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	            len > 60 ? " class=\"long\"" : "");
 	html_text(s, text);
 	html_format(s, "</%s>\n", level);
-	draw_refusal(s, c);
+	draw_declined_seat(s, c);
 	html_paragraph(s, "margin", result_margin(text, c, l));
 	draw_lists(s, c);
 	for (unsigned int way = 0; way < c->ways; way++)

@@ -175,7 +175,7 @@ static void servers(const struct site *s)
 	end_item(s, words_in(s->tag, "This safeguard was not used. The operator ran all the servers."));
 }
 
-static void shared_box(const struct site *s)
+static void partner_servers(const struct site *s)
 {
 	const trustee_set cosigners = s->a->cosigned[COSIGNED_RESULT - 1];
 	char text[KEY_HOLDERS_TEXT];
@@ -230,7 +230,7 @@ void site_trust(const struct site *s)
 		named_risk(s, words_in(s->tag, "Signing in"), "sign-in", text);
 	website(s);
 	if (has_partners)
-		shared_box(s);
+		partner_servers(s);
 	else
 		servers(s);
 	html(s, "</ol></section>\n");

@@ -217,20 +217,20 @@ static void hours(const struct site *s)
 	html(s, "</tbody></table>\n");
 }
 
-enum { MOMENT_HERE = WORDS_DATE + 8 };
+enum { MOMENT_SIZE = WORDS_DATE + 8 };
 
-static const char *moment_text(char out[static MOMENT_HERE], const struct site *s, uint64_t minutes)
+static const char *moment_text(char out[static MOMENT_SIZE], const struct site *s, uint64_t minutes)
 {
 	char day[WORDS_DATE];
 
-	(void)snprintf(out, MOMENT_HERE, "%s, %02u:%02u", words_date(day, s->tag, (uint32_t)minutes),
+	(void)snprintf(out, MOMENT_SIZE, "%s, %02u:%02u", words_date(day, s->tag, (uint32_t)minutes),
 	               (unsigned int)(minutes / 60 % 24), (unsigned int)(minutes % 60));
 	return out;
 }
 
 static void polls(const struct site *s)
 {
-	char opened[MOMENT_HERE], closed[MOMENT_HERE];
+	char opened[MOMENT_SIZE], closed[MOMENT_SIZE];
 	struct election_day day;
 
 	election_day(s->a->election, &day);

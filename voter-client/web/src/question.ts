@@ -80,7 +80,7 @@ export class Question {
   }
 
   /** Takes the notices that were published meanwhile, and returns those that are new. */
-  hear(notices: readonly Notice[]): Notice[] {
+  updateNotices(notices: readonly Notice[]): Notice[] {
     const fresh = notices.slice(this.notices.length);
     if (fresh.length === 0) return [];
     this.notices = notices;

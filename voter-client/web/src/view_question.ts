@@ -37,8 +37,8 @@ class QuestionView {
   /** `message` confirms the last action; `problem` explains why it was refused. */
   update(message = "", problem = ""): void {
     for (const update of this.updates) update();
-    const isLevel = this.q.contest.mayBeEqual && this.q.state !== "full" && this.q.total > 0;
-    const state = isLevel
+    const areAllTied = this.q.contest.mayBeEqual && this.q.state !== "full" && this.q.total > 0;
+    const state = areAllTied
       ? say("All have the same points: it counts as left blank.")
       : progress(this.q);
     // One line is shown. A screen reader hears both.

@@ -77,7 +77,7 @@ export class Voter {
     if (opened === null) return false;
     const { contests } = m.styles[this.style] as Style;
     const fresh = questionsOf(m, opened, this.card.credential, contests).flatMap(
-      ({ notices }, i) => this.questions[i]?.hear(notices) ?? [],
+      ({ notices }, i) => this.questions[i]?.updateNotices(notices) ?? [],
     );
     for (const notice of fresh) this.news.add(notice);
     return fresh.length > 0;

@@ -11,7 +11,7 @@ interface Catalogue {
 /** The translations by language, which build.js inserts. */
 declare const CATALOGUES: Readonly<Record<string, Catalogue | undefined>>;
 
-const SPOKEN = ["en", ...Object.keys(CATALOGUES)];
+const UI_TAGS = ["en", ...Object.keys(CATALOGUES)];
 
 /** The best of `offered` for someone who prefers the languages in `wanted`. */
 function match(offered: readonly string[], wanted: readonly string[]): string | undefined {
@@ -28,7 +28,7 @@ class Language {
 
   /** Every language in which either the ballot or the page can be read. */
   get offered(): string[] {
-    return [...this.ballot, ...SPOKEN.filter((tag) => match(this.ballot, [tag]) === undefined)];
+    return [...this.ballot, ...UI_TAGS.filter((tag) => match(this.ballot, [tag]) === undefined)];
   }
 
   get current(): string {
@@ -37,7 +37,7 @@ class Language {
 
   /** The language of the page's own texts. */
   get page(): string {
-    return match(SPOKEN, [this.current, ...navigator.languages]) ?? "en";
+    return match(UI_TAGS, [this.current, ...navigator.languages]) ?? "en";
   }
 
   /** The language of the manifest's titles and names. */

@@ -46,7 +46,7 @@ static const char *const PAPERS[PAPER_COUNT] = {
 
 struct driver {
 	struct driver_printer printer;
-	enum driver_paper told;            /* last status reported; PAPER_COUNT: none yet */
+	enum driver_paper last_sent;       /* last status reported; PAPER_COUNT: none yet */
 	char language[16];
 	struct strip strip;
 	bool is_broken;                    /* the strip has too many items, or one is too long */
@@ -65,9 +65,9 @@ static void report_paper(struct driver *d)
 {
 	enum driver_paper paper = d->printer.paper(d->printer.ctx);
 
-	if (paper != d->told)
+	if (paper != d->last_sent)
 		answer("paper", PAPERS[paper]);
-	d->told = paper;
+	d->last_sent = paper;
 }
 
 /* --- requests --------------------------------------------------------------------------------- */
@@ -168,7 +168,7 @@ static int run(void)
 
 	if (d == NULL)
 		return CLI_OS;
-	d->told = PAPER_COUNT;
+	d->last_sent = PAPER_COUNT;
 	st = is_queue(c.device) ? queue_open(&d->printer, c.device) : receipt_open(&d->printer, &c);
 	if (st == ST_OK) {
 		serve(d);

@@ -126,7 +126,7 @@ static bool takes_pdf(ipp_t *answer)
 }
 
 /* True if the status is stale: for an idle printer, CUPS reports the status at its last job. */
-static bool is_old(const struct queue *q, ipp_t *answer)
+static bool is_stale(const struct queue *q, ipp_t *answer)
 {
 	return q->is_cups &&
 	       ippGetInteger(ippFindAttribute(answer, "printer-state", IPP_TAG_ENUM), 0) ==
@@ -142,7 +142,7 @@ static enum driver_paper worst_paper(struct queue *q, ipp_t *answer)
 	const bool is_stopped = ippGetInteger(state, 0) == IPP_PSTATE_STOPPED;
 	enum driver_paper worst = PAPER_GOOD;
 
-	for (int i = 0; !is_old(q, answer) && i < ippGetCount(reasons); i++) {
+	for (int i = 0; !is_stale(q, answer) && i < ippGetCount(reasons); i++) {
 		const char *reason = ippGetString(reasons, i, NULL);
 		enum driver_paper paper = paper_of(reason);
 
@@ -167,7 +167,7 @@ static void read_size(struct queue *q, ipp_t *answer)
 }
 
 /* Queries the printer's status.  PAPER_OFFLINE if it does not answer. */
-static enum driver_paper look(struct queue *q)
+static enum driver_paper query_status(struct queue *q)
 {
 	static const char *const wanted[] = { "printer-state", "printer-state-reasons",
 	                                      "printer-is-accepting-jobs", "media-default",
@@ -223,14 +223,14 @@ static ipp_jstate_t job_state(struct queue *q, int job)
 		state = (ipp_jstate_t)ippGetInteger(ippFindAttribute(answer, "job-state",
 		                                                     IPP_TAG_ENUM), 0);
 	else if (q->refusal == IPP_STATUS_ERROR_NOT_FOUND || q->refusal == IPP_STATUS_ERROR_GONE)
-		state = look(q) <= PAPER_LOW ? IPP_JSTATE_COMPLETED : IPP_JSTATE_ABORTED;
+		state = query_status(q) <= PAPER_LOW ? IPP_JSTATE_COMPLETED : IPP_JSTATE_ABORTED;
 	ippDelete(answer);
 	return state;
 }
 
 /* Cancels and purges a job.  An unfinished one might print later, unexpectedly; and CUPS would keep
  * a finished one's contents for a day. */
-static void forget(struct queue *q, int job)
+static void purge_job(struct queue *q, int job)
 {
 	ipp_t *request = request_of(q, IPP_OP_CANCEL_JOB);
 
@@ -252,14 +252,14 @@ static void sweep(struct queue *q)
 	answer = ask(q, request);
 	for (job = ippFindAttribute(answer, "job-id", IPP_TAG_INTEGER); job != NULL;
 	     job = ippFindNextAttribute(answer, "job-id", IPP_TAG_INTEGER))
-		forget(q, ippGetInteger(job, 0));
+		purge_job(q, ippGetInteger(job, 0));
 	ippDelete(answer);
 	q->is_swept = true;
 }
 
 /* Waits until the job ends or the printer reports an error.  If the job times out, a warning is
  * returned as the likely cause. */
-static enum driver_paper wait_for(struct queue *q, int job, bool *is_out)
+static enum driver_paper wait_for(struct queue *q, int job, bool *is_done)
 {
 	const uint64_t begun = clock_mono_ms();
 	enum driver_paper paper = PAPER_GOOD;
@@ -269,13 +269,13 @@ static enum driver_paper wait_for(struct queue *q, int job, bool *is_out)
 		const enum driver_paper cause = paper > PAPER_LOW ? paper : q->warned_of;
 		const uint64_t waited = clock_mono_ms() - begun;
 
-		*is_out = state == IPP_JSTATE_COMPLETED;
-		if (*is_out || state == IPP_JSTATE_CANCELED || state == IPP_JSTATE_ABORTED)
+		*is_done = state == IPP_JSTATE_COMPLETED;
+		if (*is_done || state == IPP_JSTATE_CANCELED || state == IPP_JSTATE_ABORTED)
 			return PAPER_GOOD;
 		if (cause == PAPER_OFFLINE ? waited >= REACH_MS : paper > PAPER_LOW || waited >= JOB_MS)
 			return cause;
 		(void)usleep(POLL_US);
-		paper = look(q);
+		paper = query_status(q);
 	}
 }
 
@@ -309,7 +309,7 @@ static enum driver_paper probe(struct queue *q, enum driver_paper paper)
 	state = job_state(q, q->probe);
 	if (state < IPP_JSTATE_CANCELED)   /* CUPS may still be connecting to the printer */
 		return paper > PAPER_LOW && paper != PAPER_OFFLINE ? paper : q->stopped_by;
-	forget(q, q->probe);
+	purge_job(q, q->probe);
 	q->probe = 0;
 	if (state == IPP_JSTATE_COMPLETED)
 		q->stopped_by = PAPER_GOOD;
@@ -319,7 +319,7 @@ static enum driver_paper probe(struct queue *q, enum driver_paper paper)
 static enum driver_paper paper_now(void *ctx)
 {
 	struct queue *q = ctx;
-	enum driver_paper paper = look(q);
+	enum driver_paper paper = query_status(q);
 
 	if (paper != PAPER_OFFLINE && !q->is_swept)
 		sweep(q);
@@ -330,16 +330,16 @@ static enum status print(void *ctx, const struct strip *s, bool is_whole)
 {
 	struct queue *q = ctx;
 	enum driver_paper paper;
-	bool is_out;
+	bool is_done;
 	int job;
 
 	(void)is_whole;   /* each half is a sheet of its own */
 	if (paper_now(q) > PAPER_LOW || (job = send_strip(q, s)) == 0)
 		return ST_IO;
-	paper = wait_for(q, job, &is_out);
+	paper = wait_for(q, job, &is_done);
 	q->stopped_by = q->is_cups && paper > PAPER_LOW ? paper : PAPER_GOOD;
-	forget(q, job);
-	return is_out ? ST_OK : ST_IO;
+	purge_job(q, job);
+	return is_done ? ST_OK : ST_IO;
 }
 
 /* --- opening ---------------------------------------------------------------------------------- */
@@ -405,7 +405,7 @@ static void tell_queue(const char *name, find_fn *tell, void *ctx)
 	(void)snprintf(device, sizeof(device), "%s%s", LOCAL, name);
 	if (queue_open(&printer, device) != ST_OK)
 		return;
-	found.paper = look(printer.ctx);
+	found.paper = query_status(printer.ctx);
 	if (found.paper != PAPER_OFFLINE)
 		found.why = ST_OK;
 	printer.free(printer.ctx);

@@ -26,7 +26,7 @@ enum {
 };
 
 /* Real-time status requests: DLE EOT n.  A reply is recognised by its fixed bits. */
-enum { ASK_PRINTER = 1, ASK_STOP = 2, ASK_ERROR = 3, ASK_PAPER = 4 };
+enum { ASK_PRINTER = 1, ASK_OFFLINE = 2, ASK_ERROR = 3, ASK_PAPER = 4 };
 enum { FIXED_MASK = 0x93, FIXED = 0x12 };
 
 struct receipt {
@@ -100,7 +100,7 @@ static enum driver_paper read_paper(struct receipt *r)
 
 	if (!send_padding(r))
 		return PAPER_JAM;
-	if ((stop = ask(r, ASK_STOP)) < 0 || (error = ask(r, ASK_ERROR)) < 0 ||
+	if ((stop = ask(r, ASK_OFFLINE)) < 0 || (error = ask(r, ASK_ERROR)) < 0 ||
 	    (paper = ask(r, ASK_PAPER)) < 0)
 		return PAPER_OFFLINE;
 	if (stop & 0x04)
@@ -165,7 +165,7 @@ static enum status send_rows(struct receipt *r, const struct dots *d)
 
 		if (send_band(r, d->bits + row * d->stride, d->stride, rows) != ST_OK)
 			return ST_IO;
-		stop = ask(r, ASK_STOP);
+		stop = ask(r, ASK_OFFLINE);
 		if (stop < 0 || (stop & 0x64) != 0)
 			return ST_IO;
 	}
@@ -186,7 +186,7 @@ static enum status finish(struct receipt *r)
 
 		if (byte >= 0 && (byte & 0x90) == 0)
 			return ST_OK;
-		if (byte < 0 && ((stop = ask(r, ASK_STOP)) < 0 || (stop & 0x64) != 0))
+		if (byte < 0 && ((stop = ask(r, ASK_OFFLINE)) < 0 || (stop & 0x64) != 0))
 			return ST_IO;
 	}
 	return ST_IO;

@@ -208,7 +208,7 @@ struct sink {
 	size_t len, cap;
 };
 
-static cairo_status_t keep(void *ctx, const unsigned char *data, unsigned int len)
+static cairo_status_t append_bytes(void *ctx, const unsigned char *data, unsigned int len)
 {
 	struct sink *k = ctx;
 
@@ -253,7 +253,7 @@ enum status strip_pdf(uint8_t **out, size_t *len, const struct strip *s, double 
                       double height)
 {
 	struct sink sink = { .bytes = NULL };
-	cairo_surface_t *pdf = cairo_pdf_surface_create_for_stream(keep, &sink, width, height);
+	cairo_surface_t *pdf = cairo_pdf_surface_create_for_stream(append_bytes, &sink, width, height);
 	cairo_t *cr = cairo_create(pdf);
 	PangoContext *pango = pango_font_map_create_context(pango_cairo_font_map_get_default());
 	cairo_status_t failed;

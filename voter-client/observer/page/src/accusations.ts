@@ -36,7 +36,7 @@ function name({ role, index }: Party): string {
   return `${role === Role.kiosk ? "kiosk" : "trustee"} ${index}`;
 }
 
-function first(t: FiledReport): Accusation {
+function fromFormat1(t: FiledReport): Accusation {
   const about = t.about === null ? {} : { about: name(t.about) };
   const common = { height: t.height, by: name(t.by), ...about };
   if (t.kind === Kind.evidence) {
@@ -66,13 +66,13 @@ function proof(maths: Maths, s: State, r: Report, attachment: Uint8Array): strin
 }
 
 export function accusationsOf(maths: Maths, audit: Audit): Accusation[] {
-  const { chain, behind } = audit;
-  if (chain === null || behind === null) return [];
+  const { chain, trailer } = audit;
+  if (chain === null || trailer === null) return [];
   const s = chain.state;
-  const second = s.reports.map((r): Accusation => {
-    const attachment = behind.attachments.get(hex(r.attachment));
+  const fromLaterFormats = s.reports.map((r): Accusation => {
+    const attachment = trailer.attachments.get(hex(r.attachment));
     const kind = attachment === undefined ? null : proof(maths, s, r, attachment);
-    const text = behind.texts.get(hex(r.id));
+    const text = trailer.texts.get(hex(r.id));
     return {
       height: r.height,
       type: "report",
@@ -83,5 +83,5 @@ export function accusationsOf(maths: Maths, audit: Audit): Accusation[] {
       ...(kind === null ? {} : { kind }),
     };
   });
-  return [...s.told.map(first), ...second];
+  return [...s.oldReports.map(fromFormat1), ...fromLaterFormats];
 }

@@ -31,13 +31,13 @@ export class Trailer {
   /** The highest view for which a finalisation certificate has been read. */
   finalView = 0n;
   /** The nodes that cosigned the end of voting (index 0) and the result (index 1). */
-  readonly vouched: readonly [Set<number>, Set<number>] = [new Set(), new Set()];
+  readonly cosigners: readonly [Set<number>, Set<number>] = [new Set(), new Set()];
   readonly texts = new Map<string, string>();
   readonly attachments = new Map<string, Uint8Array>();
   private readonly signers: Signers;
   private last = { view: 0n, type: 0 };
   /** The sort key of the previous cosignature: what it signs, then its node. */
-  private lastWord = 0;
+  private lastCosigned = 0;
   private lastText: Uint8Array = NOTHING;
   private lastAttachment: Uint8Array = NOTHING;
   private nullified = 0n;
@@ -140,8 +140,8 @@ export class Trailer {
       "a cosignature is for neither the end of voting nor the result",
     );
     const key = this.m.trustees[node]?.checkpoint ?? refuse("there is no such node");
-    demand(256 * head + node > this.lastWord, "the nodes' signed votes are out of order");
-    this.lastWord = 256 * head + node;
+    demand(256 * head + node > this.lastCosigned, "the nodes' signed votes are out of order");
+    this.lastCosigned = 256 * head + node;
     const log = `kalpis/${hex(this.m.id)}\n${size}\n${base64(root)}\n`;
     const said = text(`cosignature/v1\ntime ${time}\n${log}`);
     demand(this.maths.signed(key, said, signature), wording("a signature is invalid"));
@@ -152,7 +152,7 @@ export class Trailer {
     if (here.size !== size || !same(here.root, root)) {
       throw new Contradiction("a node cosigned a different record");
     }
-    this.vouched[head - 1]?.add(node);
+    this.cosigners[head - 1]?.add(node);
   }
 
   /** Checks a report's text against the hash in its transaction, and stores the text. */

@@ -26,12 +26,12 @@ export class Audit {
   readonly counts = new Map<Check, number>();
   manifest: Manifest | null = null;
   chain: Chain | null = null;
-  behind: Trailer | null = null;
+  trailer: Trailer | null = null;
   private manifestBytes: Uint8Array = new Uint8Array(0);
   /** Set when reading must wait for the proof checker to catch up. */
-  private waits: Promise<void> | null = null;
+  private backlog: Promise<void> | null = null;
   /** The position of each ballot and audited ballot that was passed to the proof checker. */
-  private readonly given: { check: Check; height: number; at: number }[] = [];
+  private readonly queued: { check: Check; height: number; at: number }[] = [];
   private record: Record | null = null;
   private height: number | null = null;
 
@@ -52,7 +52,7 @@ export class Audit {
     this.counts.set(check, (this.counts.get(check) ?? 0) + more);
   }
 
-  private readonly under = <T>(check: Check, act: () => T): T => {
+  private readonly inCheck = <T>(check: Check, act: () => T): T => {
     try {
       return act();
     } catch (e) {
@@ -70,7 +70,7 @@ export class Audit {
     }
     try {
       await this.read(records);
-      await this.proved();
+      await this.awaitProofs();
       this.conclude();
     } catch (e) {
       if (e instanceof Unknown) {
@@ -89,35 +89,35 @@ export class Audit {
   private async fail(fault: Fault): Promise<void> {
     const at = this.record?.at ?? 0;
     this.failure = { check: fault.check, why: fault.message, height: this.height, at };
-    await this.proved().catch((e: unknown) => {
+    await this.awaitProofs().catch((e: unknown) => {
       if (!(e instanceof Fault)) throw e;
     });
     this.verdict = "no";
     const found = fault.cause_ instanceof Contradiction ? fault.cause_.says : null;
-    this.cause = found ?? (await this.weigh(this.failure));
+    this.cause = found ?? (await this.causeOf(this.failure));
   }
 
-  private async weigh({ check, height, at }: Failure): Promise<Cause> {
+  private async causeOf({ check, height, at }: Failure): Promise<Cause> {
     if (check === "fingerprint") return "another-election";
-    if (this.behind === null || this.chain === null) {
+    if (this.trailer === null || this.chain === null) {
       if (height === null) return "foreign-record";
       const wanted = this.asked.fingerprint;
-      const isIt = wanted !== null && same(this.maths.sha256(this.manifestBytes), wanted);
-      return isIt && check === "manifest" ? "definition" : "changed";
+      const isWanted = wanted !== null && same(this.maths.sha256(this.manifestBytes), wanted);
+      return isWanted && check === "manifest" ? "definition" : "changed";
     }
     if (height === null) {
       // In an unfinished election, this may be a block whose record type was altered.
       return check === "complete" && !this.isOver ? "changed" : "foreign-record";
     }
     const tip = height > Number(this.chain.tip.height) ? this.chain.tip : null;
-    const isSigned = await isCertifiedLater(this.maths, this.source, at, tip, this.behind);
+    const isSigned = await isCertifiedLater(this.maths, this.source, at, tip, this.trailer);
     return isSigned ? "contradiction" : "changed";
   }
 
   /** Waits for the pending proof checks, and throws if any proof is invalid. */
-  private async proved(): Promise<void> {
-    const bad = this.given.length === 0 ? -1 : await this.prover.end();
-    const place = this.given[bad];
+  private async awaitProofs(): Promise<void> {
+    const bad = this.queued.length === 0 ? -1 : await this.prover.end();
+    const place = this.queued[bad];
     if (place === undefined) return;
     const why = wording("a proof in the transaction is invalid");
     this.failure = { ...place, why };
@@ -127,7 +127,7 @@ export class Audit {
   private async read(records: Records): Promise<void> {
     let kind: number = RecordKind.block;
     for (let n = 0; ; n++) {
-      const record = await this.underLater("complete", () => records.next());
+      const record = await this.inCheckAsync("complete", () => records.next());
       if (record === null) {
         this.missing.add("complete");
         this.cause = "older-copy";
@@ -136,7 +136,7 @@ export class Audit {
       this.record = record;
       this.height = null;
       if (record.kind === RecordKind.end) {
-        this.under("complete", () => {
+        this.inCheck("complete", () => {
           this.end(record, n, records.isAtEnd);
         });
         return;
@@ -144,15 +144,15 @@ export class Audit {
       this.order(kind, record.kind);
       kind = record.kind;
       // The tally needs valid group elements, so finish checking the ballots first.
-      if (isEnd(record)) await this.proved();
+      if (isEnd(record)) await this.awaitProofs();
       this.take(record);
-      if (this.waits !== null) await this.waits;
-      this.waits = null;
+      if (this.backlog !== null) await this.backlog;
+      this.backlog = null;
       this.tell(records.at);
     }
   }
 
-  private async underLater<T>(check: Check, act: () => Promise<T>): Promise<T> {
+  private async inCheckAsync<T>(check: Check, act: () => Promise<T>): Promise<T> {
     try {
       return await act();
     } catch (e) {
@@ -163,11 +163,11 @@ export class Audit {
 
   /** Checks the order of record kinds. Format 1 has no text or attachment records. */
   private order(before: number, now: number): void {
-    const isFirst = (this.manifest?.format ?? 1) === 1;
-    const later = isFirst ? RecordKind.cosignature : RecordKind.attachment;
-    this.under("complete", () => {
+    const isFormat1 = (this.manifest?.format ?? 1) === 1;
+    const lastKind = isFormat1 ? RecordKind.cosignature : RecordKind.attachment;
+    this.inCheck("complete", () => {
       demand(
-        now >= RecordKind.block && now <= later,
+        now >= RecordKind.block && now <= lastKind,
         wording("part of the file is of an unknown type"),
       );
       demand(now >= before, wording("part of the file is out of order"));
@@ -203,12 +203,12 @@ export class Audit {
           ["complete", "attachment"],
         ] as const
       )[kind - RecordKind.constitution] ?? (["complete", "text"] as const);
-    const signatures = this.under(check, () => {
-      demand(this.behind !== null, "signatures appear before the first block");
+    const signatures = this.inCheck(check, () => {
+      demand(this.trailer !== null, "signatures appear before the first block");
       demand(check !== "constitution" || !this.counts.has(check),
         "the trustees' signatures appear twice",
       );
-      return this.behind[act](bytes);
+      return this.trailer[act](bytes);
     });
     const isAll = kind === RecordKind.constitution;
     const several = isAll ? this.manifest?.trustees.length : signatures;
@@ -218,27 +218,27 @@ export class Audit {
   /** Verifies block 0 and its manifest, in the order that protocol.md 10.1 prescribes. */
   private first(block: Uint8Array): void {
     this.height = 0;
-    const header = this.under("complete", () => {
+    const header = this.inCheck("complete", () => {
       const h = readHeader(new Reader(block));
       demand(h.version === 1, "the block header has an unsupported version");
       return h;
     });
     const body = block.subarray(HEADER);
-    const items = this.under("blocks", () => {
+    const items = this.inCheck("blocks", () => {
       demand(
         body.length === header.bodyLen && same(this.maths.h("body", body), header.bodyHash),
         wording("the block's contents do not match its header"),
       );
       return readItems(body, header.items);
     });
-    const manifest = this.under("manifest", () => {
+    const manifest = this.inCheck("manifest", () => {
       demand(items[0]?.[0] === Kind.genesis, "block 0 has no manifest");
       this.manifestBytes = items[0].slice(1);
       return readManifest(this.maths, this.manifestBytes);
     });
     this.manifest = manifest;
     this.count("manifest");
-    this.under("fingerprint", () => {
+    this.inCheck("fingerprint", () => {
       const wanted = this.asked.fingerprint;
       demand(
         wanted === null || same(wanted, manifest.id),
@@ -246,17 +246,17 @@ export class Audit {
       );
       if (wanted !== null) this.count("fingerprint");
     });
-    this.chain = this.under(
+    this.chain = this.inCheck(
       "blocks",
       () => new Chain(this.maths, manifest, this.manifestBytes, block),
     );
-    this.behind = new Trailer(this.maths, manifest, this.chain);
+    this.trailer = new Trailer(this.maths, manifest, this.chain);
   }
 
   private block(chain: Chain, bytes: Uint8Array): void {
     this.height = Number(chain.tip.height) + 1;
     const wasOpen = chain.state.votes !== null;
-    chain.add(bytes, this.under, (tx, height) => {
+    chain.add(bytes, this.inCheck, (tx, height) => {
       this.onTx(tx, height);
     });
     if (!wasOpen && chain.state.votes !== null)
@@ -267,8 +267,8 @@ export class Audit {
     const check = checkOf(tx.kind);
     this.count(check);
     if (tx.ballot === null && tx.test === null) return;
-    this.given.push({ check, height, at: this.record?.at ?? 0 });
-    this.waits = this.prover.add(tx.bytes) ?? this.waits;
+    this.queued.push({ check, height, at: this.record?.at ?? 0 });
+    this.backlog = this.prover.add(tx.bytes) ?? this.backlog;
   }
 
   private get isOver(): boolean {
@@ -283,9 +283,9 @@ export class Audit {
     needs("manifest", this.manifest !== null);
     needs("fingerprint", this.counts.has("fingerprint"));
     needs("constitution", this.counts.has("constitution"));
-    needs("certificates", this.behind?.isFinal === true);
-    const vouched = this.behind?.vouched.every((nodes) => nodes.size >= this.asked.gamma) ?? false;
-    needs("cosignatures", this.asked.gamma === 0 || vouched);
+    needs("certificates", this.trailer?.isFinal === true);
+    const isCosigned = this.trailer?.cosigners.every((by) => by.size >= this.asked.gamma) ?? false;
+    needs("cosignatures", this.asked.gamma === 0 || isCosigned);
     needs("complete", this.isOver);
     if (this.missing.size === 0) this.verdict = "yes";
     else if (this.missing.has("complete")) this.cause = "older-copy";

@@ -8,7 +8,7 @@ import { mod, Terms } from "./engine.ts";
 import { Refused } from "./fault.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Maths } from "./maths.ts";
-import { Bases, states } from "./statement.ts";
+import { Bases, equationsOf } from "./statement.ts";
 import type { Equation } from "./statement.ts";
 
 /** A source of random 128-bit factors, drawn from a buffer that is refilled when it runs out. */
@@ -60,9 +60,9 @@ export class Batches {
   }
 
   /** The equations that a transaction must satisfy, or null if it is malformed. */
-  private said(tx: Uint8Array): Equation[] | null {
+  private equations(tx: Uint8Array): Equation[] | null {
     try {
-      return states(this.maths, this.m, this.y, tx);
+      return equationsOf(this.maths, this.m, this.y, tx);
     } catch (e) {
       if (e instanceof Refused) return null;
       throw e;
@@ -70,7 +70,7 @@ export class Batches {
   }
 
   private holds(tx: Uint8Array): boolean {
-    return (this.said(tx) ?? [null]).every((equation) => {
+    return (this.equations(tx) ?? [null]).every((equation) => {
       if (equation === null) return false;
       const sum = new Sum(this.maths, this.bases);
       sum.add(equation, 1n);
@@ -78,13 +78,13 @@ export class Batches {
     });
   }
 
-  private hold(txs: readonly Uint8Array[]): boolean {
+  private allHold(txs: readonly Uint8Array[]): boolean {
     if (txs.length === 1) return this.holds(txs[0] as Uint8Array);
     const sum = new Sum(this.maths, this.bases);
     for (const tx of txs) {
-      const said = this.said(tx);
-      if (said === null) return false;
-      for (const equation of said) sum.add(equation, this.factors.next());
+      const equations = this.equations(tx);
+      if (equations === null) return false;
+      for (const equation of equations) sum.add(equation, this.factors.next());
     }
     return sum.isZero();
   }
@@ -92,11 +92,11 @@ export class Batches {
   /** The index of the first invalid cast or audited ballot, found by bisection; -1 if all are
    * valid. */
   firstFalse(txs: readonly Uint8Array[]): number {
-    if (txs.length === 0 || this.hold(txs)) return -1;
+    if (txs.length === 0 || this.allHold(txs)) return -1;
     let [low, high] = [0, txs.length]; // the first invalid one is in [low, high)
     while (high - low > 1) {
       const middle = (low + high) >> 1;
-      if (this.hold(txs.slice(low, middle))) low = middle;
+      if (this.allHold(txs.slice(low, middle))) low = middle;
       else high = middle;
     }
     return low;

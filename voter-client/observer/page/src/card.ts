@@ -91,7 +91,7 @@ export function readTrustee(maths: Maths, value: Json, where: string): Trustee {
   const encryption = f.hex("encryption_key", 32);
   const both = f.has("cometbft_keys") ? f.hex("cometbft_keys", 64) : NOTHING;
   const more = both.length > 0 ? [both.slice(0, 32), both.slice(32)] : [];
-  const where2 = f.get("address");
+  const rawAddress = f.get("address");
   f.word("suite", "ristretto255");
   demand(
     [node, checkpoint, ...more].every((key) => maths.engine.isKey(key)),
@@ -105,7 +105,7 @@ export function readTrustee(maths: Maths, value: Json, where: string): Trustee {
     `${where} does not prove its encryption key`,
   );
   const place =
-    typeof where2 === "string" ? address(where2) : refuse(`${where}.address is no text`);
+    typeof rawAddress === "string" ? address(rawAddress) : refuse(`${where}.address is no text`);
   f.end();
   return { name: f.text("name"), signing, encryption, node, checkpoint, curve, more, ...place };
 }

@@ -42,14 +42,14 @@ export const count = (set: number): number => members(set).length;
 
 /** The Lagrange coefficient λ_j for interpolating at 0 over `set` (section 2.2). */
 export function lambda(set: readonly number[], j: number): bigint {
-  let [up, down] = [1n, 1n];
+  let [numerator, denominator] = [1n, 1n];
   for (const k of set) {
     if (k !== j) {
-      up = (up * BigInt(k)) % Q;
-      down = (((down * BigInt(k - j)) % Q) + Q) % Q;
+      numerator = (numerator * BigInt(k)) % Q;
+      denominator = (((denominator * BigInt(k - j)) % Q) + Q) % Q;
     }
   }
-  return (up * inverse(down)) % Q;
+  return (numerator * inverse(denominator)) % Q;
 }
 
 function inverse(x: bigint): bigint {

@@ -113,13 +113,13 @@ export class Chain {
     );
   }
 
-  add(block: Uint8Array, under: InCheck, onTx: OnTx): void {
-    const h = under("complete", () => {
+  add(block: Uint8Array, inCheck: InCheck, onTx: OnTx): void {
+    const h = inCheck("complete", () => {
       const header = readHeader(new Reader(block));
       demand(header.version === 1, "the block header has an unsupported version");
       return header;
     });
-    const items = under("blocks", () => {
+    const items = inCheck("blocks", () => {
       const body = block.subarray(HEADER);
       this.demandFollows(h, body);
       const list = readItems(body, h.items);
@@ -138,22 +138,24 @@ export class Chain {
       proves: (tx) => new Batches(this.maths, this.m, this.state.signers.y).firstFalse([tx]) < 0,
     };
     let before: Tx | null = null;
-    for (const bytes of items) before = this.item(bytes, before, place, under, onTx);
+    for (const bytes of items) before = this.item(bytes, before, place, inCheck, onTx);
     if (!items.some((tx) => isAlone(tx[0] as number))) this.state.hold(height, h.time);
-    this.end(h, before, under);
+    this.end(h, before, inCheck);
   }
 
-  private item(bytes: Uint8Array, before: Tx | null, place: Place, under: InCheck, onTx: OnTx): Tx {
+  private item(
+    bytes: Uint8Array, before: Tx | null, place: Place, inCheck: InCheck, onTx: OnTx,
+  ): Tx {
     const kind = bytes[0] as number;
-    return under(
+    return inCheck(
       checkOf(kind),
       () => {
         const tx = readTx(this.maths, this.m, bytes);
         demand(before === null || ascends(before, tx),
           "the transactions in the block are out of order",
         );
-        const isBeside = before !== null && (isAlone(kind) || isAlone(before.kind));
-        demand(!isBeside, "a transaction that needs its own block shares one with others");
+        const sharesBlock = before !== null && (isAlone(kind) || isAlone(before.kind));
+        demand(!sharesBlock, "a transaction that needs its own block shares one with others");
         apply(this.state, tx, place);
         this.log.add(leafOf(tx));
         onTx(tx, place.height);
@@ -163,10 +165,10 @@ export class Chain {
     );
   }
 
-  private end(h: Header, last: Tx | null, under: InCheck): void {
+  private end(h: Header, last: Tx | null, inCheck: InCheck): void {
     const id = this.maths.h("block", h.bytes);
     endBlock(this.state, id, h.time);
-    under("log", () => {
+    inCheck("log", () => {
       demand(
         same(h.logRoot, this.log.root()),
         wording("the log does not match the hash in the block"),

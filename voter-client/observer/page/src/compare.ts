@@ -37,12 +37,12 @@ export const sideOf = (source: Source, audit: Audit): Side => ({
   source,
   isSound: audit.verdict !== "no" && audit.manifest !== null,
   fingerprint: audit.fingerprint,
-  finalView: audit.behind?.finalView ?? 0n,
+  finalView: audit.trailer?.finalView ?? 0n,
 });
 
 /** Classifies a fork. It proves misconduct only if both blocks were finalised by a quorum, since
  * anybody can write an unsigned block. */
-function part(height: number, headers: readonly Uint8Array[], sides: readonly Side[]): Comparison {
+function fork(height: number, headers: readonly Uint8Array[], sides: readonly Side[]): Comparison {
   const at = headers.findIndex(
     (h, i) => readHeader(new Reader(h)).view > (sides[i]?.finalView ?? 0n),
   );
@@ -61,7 +61,7 @@ export async function compareArchives(first: Side, second: Side): Promise<Compar
   for (let height = 0; ; height++) {
     const [a, b] = [await headerOf(records[0]), await headerOf(records[1])];
     if (a !== null && b !== null) {
-      if (!same(a, b)) return part(height, [a, b], sides);
+      if (!same(a, b)) return fork(height, [a, b], sides);
       continue;
     }
     const by = a !== null ? 0 : b !== null ? 1 : -1;

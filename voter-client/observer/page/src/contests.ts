@@ -283,7 +283,7 @@ export const decryptsLot = (format: Format, c: Contest): boolean =>
 
 /** Checks the limit on encrypted totals and, from format 2 on, that all districts of a contest have
  * the same root district (formats-files.md 2.6, 2.3). */
-export function demandFew(
+export function demandTallyLimits(
   format: Format,
   units: readonly Unit[],
   contests: readonly Contest[],

@@ -88,7 +88,7 @@ function weightOf(m: Manifest, s: State): Day["weight"] {
   return all !== roll && isTold ? { all, live: sum } : null;
 }
 
-export function dayOf(m: Manifest, s: State, { chain, behind }: Audit): Day {
+export function dayOf(m: Manifest, s: State, { chain, trailer }: Audit): Day {
   const kiosks = [...s.kiosks].sort(([a], [b]) => a - b);
   return {
     ballots: s.votes?.ballots ?? 0,
@@ -103,7 +103,7 @@ export function dayOf(m: Manifest, s: State, { chain, behind }: Audit): Day {
       name,
       steps: s.steps.get(i + 1) ?? 0,
       hasShared: has(s.shared, i + 1),
-      hasCosigned: behind?.vouched[1].has(i) ?? false,
+      hasCosigned: trailer?.cosigners[1].has(i) ?? false,
     })),
     threshold: m.threshold,
     hosts: new Set(m.trustees.map((t) => t.host)).size,

@@ -125,7 +125,7 @@ interface Change {
   readonly reason: number;
 }
 
-const BOTH_BYTES = 130;
+const TWO_SIGNATURES_BYTES = 130;
 
 /** protocol-format5.md 4.2. */
 function readChanges(r: Reader, most: number): Change[] {
@@ -139,7 +139,7 @@ function readChanges(r: Reader, most: number): Change[] {
       "the replaced cards are out of order, or have different reasons",
     );
     changes.push({ place, oldKey, newKey, reason });
-  } while (r.left > BOTH_BYTES && changes.length < most);
+  } while (r.left > TWO_SIGNATURES_BYTES && changes.length < most);
   return changes;
 }
 

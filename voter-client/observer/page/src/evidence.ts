@@ -34,7 +34,7 @@ export async function isCertifiedLater(
   source: Source,
   at: number,
   tip: Tip | null,
-  behind: Trailer,
+  trailer: Trailer,
 ): Promise<boolean> {
   const records = new Records(source);
   /** Maps the ids of the rejected block and its descendants to their views. */
@@ -45,10 +45,10 @@ export async function isCertifiedLater(
       if (r.kind === RecordKind.block) {
         if (refused.size === 0 && tip !== null && !isNext(maths, r.bytes, tip)) return false;
         const { bytes, parent, parentView, view } = readHeader(new Reader(r.bytes));
-        const isBehind = refused.size === 0 || refused.get(hex(parent)) === parentView;
-        if (isBehind) refused.set(hex(maths.h("block", bytes)), view);
+        const isDescendant = refused.size === 0 || refused.get(hex(parent)) === parentView;
+        if (isDescendant) refused.set(hex(maths.h("block", bytes)), view);
       } else if (r.kind === RecordKind.certificate) {
-        const { block, view } = behind.signed(r.bytes);
+        const { block, view } = trailer.signed(r.bytes);
         if (refused.get(hex(block)) === view) return true;
       }
     }

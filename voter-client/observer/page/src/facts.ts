@@ -135,9 +135,9 @@ export function partyText(name: string): string {
 }
 
 /** The facts about reports. A proven report names the accused first, an unproven one its author. */
-function reportFacts({ sayings }: Report): Fact[] {
-  const proofs = sayings.filter((s) => s.weight === "proof");
-  const claims = sayings.filter((s) => s.weight === "claim");
+function reportFacts({ accusations }: Report): Fact[] {
+  const proofs = accusations.filter((s) => s.weight === "proof");
+  const claims = accusations.filter((s) => s.weight === "claim");
   const parties = (...names: (string | undefined)[]): Fact =>
     inSentence("report", ...names.map((name) => name && partyText(name)));
   return [
@@ -151,9 +151,9 @@ function reportFacts({ sayings }: Report): Fact[] {
 }
 
 /** The facts about irregularities, which do not affect the verdict (protocol.md 10.3). */
-function irregularityFacts({ figures, beside }: Report): Fact[] {
+function irregularityFacts({ figures, anomalies }: Report): Fact[] {
   const more = figures.length - MISMATCHES_LISTED;
-  const { corrections = [], kiosks = [] } = beside ?? {};
+  const { corrections = [], kiosks = [] } = anomalies ?? {};
   return [
     ...figures
       .slice(0, MISMATCHES_LISTED)
@@ -162,7 +162,7 @@ function irregularityFacts({ figures, beside }: Report): Fact[] {
     ...corrections.map(({ unit, struck, added, changed, changed_voted: used }) =>
       inSentence("correction", unit, ...(struck + added > 0 ? [struck, added] : []), changed, used),
     ),
-    ...(beside === null ? [] : [inSentence("late-ballots", beside.late)]),
+    ...(anomalies === null ? [] : [inSentence("late-ballots", anomalies.late)]),
     ...kiosks.filter((k) => k.lost > 0).map((k) => inSentence("lost-ballots", k.kiosk, k.lost)),
     ...kiosks.filter((k) => k.approved).map((k) => inSentence("approved", k.kiosk)),
   ].map(required);

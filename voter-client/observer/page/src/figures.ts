@@ -19,11 +19,11 @@ export function figuresOf(s: State): Figure[] {
   const kiosks = [...s.kiosks].sort(([a], [b]) => a - b);
   const said = kiosks.reduce((sum, [, k]) => sum + (k.closing?.cast ?? 0), 0);
   const found = s.votes?.ballots ?? 0;
-  const isWhole = s.closings === s.kiosks.size;
-  const isUnfit = isWhole ? said !== found : said > found;
+  const haveAllClosed = s.closings === s.kiosks.size;
+  const isMismatch = haveAllClosed ? said !== found : said > found;
   return [
-    ...(isUnfit ? [{ of: "ballots", said, found } as const] : []),
-    ...(isWhole ? [] : [{ of: "closings", said: s.closings, found: s.kiosks.size } as const]),
+    ...(isMismatch ? [{ of: "ballots", said, found } as const] : []),
+    ...(haveAllClosed ? [] : [{ of: "closings", said: s.closings, found: s.kiosks.size } as const]),
     ...kiosks.flatMap(([kiosk, k]) =>
       k.closing === null || k.closing.tested === k.tests
         ? []

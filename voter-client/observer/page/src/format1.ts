@@ -27,7 +27,7 @@ class Steps extends KeyGeneration {
   private complaintsEnd: Uint8Array = ZERO32;
   protected readonly ceremony = new Ceremony(this.maths, this.m);
 
-  behind(kind: number): Uint8Array[] {
+  extraFields(kind: number): Uint8Array[] {
     return kind === Kind.complain ? [this.dealt] : [];
   }
 
@@ -46,7 +46,7 @@ class Steps extends KeyGeneration {
     );
     return {
       y: NOTHING,
-      behind: [],
+      extraFields: [],
       longest: 64,
       judge: () => demand(same(message.subarray(32), this.confirmation),
         "a trustee confirmed different keys",
@@ -178,7 +178,7 @@ export class Format1State extends State {
     return true;
   }
 
-  override get isMaking(): boolean {
+  override get isInCeremony(): boolean {
     return this.phase < 5;
   }
 

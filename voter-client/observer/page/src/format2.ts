@@ -16,7 +16,7 @@ export class Format2State extends State {
   }
 
   /** Whether the key ceremony is still running. It ends before enrolment (protocol.md A2). */
-  override get isMaking(): boolean {
+  override get isInCeremony(): boolean {
     return this.phase < Phase.enrolment;
   }
 

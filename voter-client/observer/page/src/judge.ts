@@ -157,7 +157,7 @@ function falseMessage({ maths, s }: JudgeContext, r: Reader): Offence {
       ? shareOnTrial(maths, s, trustee, message)
       : s.making.trial(kind, trustee, message);
   demand(
-    s.signers.isSigned(key, purposeOf(kind), body, signature, trial.y, trial.behind),
+    s.signers.isSigned(key, purposeOf(kind), body, signature, trial.y, trial.extraFields),
     "the accused trustee did not sign the message",
   );
   demand(message.length <= trial.longest, "the message is longer than any valid one");
@@ -167,7 +167,7 @@ function falseMessage({ maths, s }: JudgeContext, r: Reader): Offence {
 
 export interface Trial {
   readonly y: Uint8Array;
-  readonly behind: readonly Uint8Array[];
+  readonly extraFields: readonly Uint8Array[];
   readonly longest: number;
   readonly judge: () => void;
 }
@@ -180,7 +180,7 @@ function shareOnTrial(maths: Maths, s: State, trustee: number, message: Uint8Arr
   );
   return {
     y: s.signers.y,
-    behind: [end],
+    extraFields: [end],
     longest: 32 * sums + 64,
     judge: () => void readShare(maths, s, trustee, message),
   };

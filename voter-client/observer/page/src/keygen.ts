@@ -28,7 +28,7 @@ export abstract class KeyGeneration {
   transcript: Uint8Array = ZERO32;
   stepTime = 0;
   protected deals = new Map<number, Deal>();
-  protected said: FiledComplaint[] = [];
+  protected complaints: FiledComplaint[] = [];
   protected advanced = false;
   private readonly commits = new Map<number, Uint8Array>();
 
@@ -38,7 +38,7 @@ export abstract class KeyGeneration {
   ) {}
 
   /** The extra fields that follow the body in the signed text of a message of this kind. */
-  abstract behind(kind: number): Uint8Array[];
+  abstract extraFields(kind: number): Uint8Array[];
   protected abstract readonly ceremony: Ceremony;
   /** Bit mask of the trustees who must send a message in the current step. */
   protected abstract awaited(): number;
@@ -93,7 +93,7 @@ export abstract class KeyGeneration {
   }
 
   protected complain(trustee: number, message: Uint8Array): void {
-    this.said.push(...this.readList(trustee, message));
+    this.complaints.push(...this.readList(trustee, message));
   }
 
   protected readList(trustee: number, message: Uint8Array): FiledComplaint[] {
@@ -118,7 +118,7 @@ export abstract class KeyGeneration {
   /** Bit mask of the trustees at fault: the dealer if the disputed share is invalid, otherwise the
    * trustee who complained (protocol-ceremony.md 7.3). */
   protected judge(): number {
-    return this.said.reduce(
+    return this.complaints.reduce(
       (faulty, { by, complaint }) =>
         faulty |
         bit(
@@ -133,12 +133,12 @@ export abstract class KeyGeneration {
   /** Describes how to judge a ceremony message presented as evidence (formats-evidence.md 2.4). */
   trial(kind: number, trustee: number, message: Uint8Array): Trial {
     const receivers = this.receivers();
-    const behind = this.stepOf(kind) ?? refuse("the evidence cannot be judged yet");
+    const extraFields = this.stepOf(kind) ?? refuse("the evidence cannot be judged yet");
     demand(receivers.includes(trustee), "no message was expected from this trustee");
     if (kind === Kind.deal) {
       return {
         y: NOTHING,
-        behind,
+        extraFields,
         longest: 32 * this.m.threshold + 64 + 128 * receivers.length,
         judge: () => this.ceremony.demandSound(trustee, this.ceremony.readDeal(message, receivers)),
       };
@@ -146,7 +146,7 @@ export abstract class KeyGeneration {
     demand(kind === Kind.complain, "this type of message cannot be used as evidence");
     return {
       y: NOTHING,
-      behind,
+      extraFields,
       longest: 1 + 97 * (this.m.trustees.length - 1),
       judge: () => void this.readHonest(trustee, message),
     };

@@ -2,7 +2,7 @@
 import { same } from "./bytes.ts";
 import { demandApart, readOfficial, readTrustee } from "./card.ts";
 import type { Official, Trustee } from "./card.ts";
-import { demandFew, readContest, readStyles, RULES, TYPES } from "./contests.ts";
+import { demandTallyLimits, readContest, readStyles, RULES, TYPES } from "./contests.ts";
 import type { Contest, Format, Style } from "./contests.ts";
 import { demand, refuse, Unknown } from "./fault.ts";
 import { readRemote, vacantKeys } from "./format4.ts";
@@ -185,7 +185,7 @@ export function readManifest(maths: Maths, bytes: Uint8Array): Manifest {
     "contests",
   );
   const styles = readStyles(maths, f, units, contests);
-  demandFew(format, units, contests, styles);
+  demandTallyLimits(format, units, contests, styles);
   f.int("batch_min", 1, limits.BLOCK_ITEMS);
   f.int("batch_wait_ms", 0, limits.BATCH_WAIT_MS);
   const id = maths.sha256(bytes);

@@ -144,7 +144,7 @@ export class Mixer {
     const r = new Reader(data);
     const rows = Array.from({ length: len }, () => new Row(r, s.width));
     const t = Array.from({ length: 6 }, () => r.hash().slice());
-    const answers = Array.from({ length: 5 }, () => number(r));
+    const responses = Array.from({ length: 5 }, () => number(r));
     const numbers = keys.isLast ? s.inputs.map(() => r.u32()) : [];
     r.end();
     demand(
@@ -154,7 +154,7 @@ export class Mixer {
     const d = this.digest(s, keys, rows);
     const chain = rows.map((row) => row.chain);
     const x = this.maths.h2s("mix-2", d, ...chain, ...t, ...rows.map((row) => row.t));
-    const sum = this.maths.engine.sum(this.terms(s, keys, rows, t, answers, numbers, d, x));
+    const sum = this.maths.engine.sum(this.terms(s, keys, rows, t, responses, numbers, d, x));
     demand(sum !== null && isZero(sum), "a trustee's decryption share has an invalid proof");
     return { outputs: rows.flatMap((row) => row.outputs), numbers };
   }
@@ -166,13 +166,13 @@ export class Mixer {
     keys: Keys,
     rows: readonly Row[],
     t: readonly Uint8Array[],
-    answers: readonly bigint[],
+    responses: readonly bigint[],
     numbers: readonly number[],
     d: Uint8Array,
     x: bigint,
   ): Terms {
     const w = t.map(() => this.factors.next()) as [bigint, bigint, bigint, bigint, bigint, bigint];
-    const [s1, s2, s3, s4, s5] = answers as [bigint, bigint, bigint, bigint, bigint];
+    const [s1, s2, s3, s4, s5] = responses as [bigint, bigint, bigint, bigint, bigint];
     const [w1, w2, w3, w4, w5, w6] = w;
     const ofAlpha = mod(w4 * x - w5 * mod(s5 * keys.weight));
     const z = this.maths.h2s("mix-z", d);

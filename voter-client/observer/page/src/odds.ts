@@ -19,21 +19,21 @@ function power(base: number, times: number): number {
 export function caught(machines: readonly Machine[], changed: number): number {
   const left = machines.reduce((sum, m) => sum - (m.tests === 0 ? m.ballots : 0), changed);
   if (left <= 0) return 0;
-  let honest = 0;
+  let honestPerAudit = 0;
   for (;;) {
-    const used = machines.filter((m) => m.tests > 0 && m.ballots > m.tests * honest);
+    const used = machines.filter((m) => m.tests > 0 && m.ballots > m.tests * honestPerAudit);
     const ballots = used.reduce((sum, m) => sum + m.ballots, 0);
     const tests = used.reduce((sum, m) => sum + m.tests, 0);
     if (ballots <= left) return tests > 0 ? 100 : 0;
     const next = (ballots - left) / tests;
-    if (next <= honest) {
+    if (next <= honestPerAudit) {
       const missed = used.reduce(
-        (all, m) => all * power((m.tests * honest) / m.ballots, m.tests),
+        (all, m) => all * power((m.tests * honestPerAudit) / m.ballots, m.tests),
         1,
       );
       return Math.floor((1 - missed) * 100 + 1e-9);
     }
-    honest = next;
+    honestPerAudit = next;
   }
 }
 

@@ -54,7 +54,7 @@ export class Kiosks {
 
   constructor(
     lines: string,
-    private readonly look: (signed: Signed) => Promise<boolean> | boolean,
+    private readonly verify: (signed: Signed) => Promise<boolean> | boolean,
   ) {
     const [suite = "", ...rest] = lines.trim().split("\n");
     this.suite = suite;
@@ -73,7 +73,7 @@ export class Kiosks {
       NOTHING,
       paper.body,
     );
-    return this.look({ key: unhex(key), message, signature: paper.signature });
+    return this.verify({ key: unhex(key), message, signature: paper.signature });
   }
 }
 

@@ -101,11 +101,11 @@ export function stv(
   seats: number,
   lot: (stage: number, option: number) => Uint8Array,
 ): Stv {
-  const going = new Set(withdrawn.flatMap((isOut, i) => (isOut ? [] : [i])));
+  const continuing = new Set(withdrawn.flatMap((isOut, i) => (isOut ? [] : [i])));
   const elected = new Set<number>();
   const stages: Stage[] = [];
   const votes = withdrawn.map(() => 0n);
-  const next = (ranking: readonly number[]) => ranking.find((o) => going.has(o));
+  const next = (ranking: readonly number[]) => ranking.find((o) => continuing.has(o));
   const held = piles
     .map((p) => ({ ...p, value: ONE, at: next(p.ranking) }))
     .filter((p) => p.at !== undefined);
@@ -118,10 +118,10 @@ export function stv(
   };
   const close = (from: number | null, isSurplus: boolean, byLot: boolean): void => {
     const lost = votes.reduce((left, v) => left - v, papers * ONE);
-    const isEnd = going.size <= seats - elected.size;
-    const now = [...going].filter((o) => isEnd || of(o) >= quota);
+    const isEnd = continuing.size <= seats - elected.size;
+    const now = [...continuing].filter((o) => isEnd || of(o) >= quota);
     for (const o of now) {
-      going.delete(o);
+      continuing.delete(o);
       elected.add(o);
     }
     stages.push({ votes: [...votes], lost, from, isSurplus, byLot, elected: now });
@@ -141,12 +141,12 @@ export function stv(
   if (papers === 0n) return { papers, quota: 0n, stages };
   for (const p of held) count(p.at, p.papers * ONE);
   close(null, false, false);
-  while (elected.size < seats && going.size > 0) {
+  while (elected.size < seats && continuing.size > 0) {
     const over = [...elected].filter((o) => of(o) > quota);
     const isSurplus = over.length > 0;
-    const [from, byLot] = pick(isSurplus ? over : [...going], isSurplus ? 1 : -1);
+    const [from, byLot] = pick(isSurplus ? over : [...continuing], isSurplus ? 1 : -1);
     const had = of(from);
-    going.delete(from);
+    continuing.delete(from);
     votes[from] = isSurplus ? quota : 0n;
     for (const p of held.filter(({ at }) => at === from)) {
       if (isSurplus) p.value = ((had - quota) * p.value) / had;
@@ -165,18 +165,18 @@ const cell = (of: Pairs, i: number, j: number): number => of[i]?.[j] ?? 0;
  * before[i][j] is the number of voters who ranked i above j. */
 export function schulze(before: Pairs, withdrawn: readonly boolean[]): number[] {
   const all = withdrawn.flatMap((isOut, i) => (isOut ? [] : [i]));
-  const way = before.map((row, i) => row.map((n, j) => (n > cell(before, j, i) ? n : 0)));
+  const paths = before.map((row, i) => row.map((n, j) => (n > cell(before, j, i) ? n : 0)));
   for (const k of all) {
     for (const i of all) {
       for (const j of all) {
-        const row = way[i] ?? [];
-        row[j] = Math.max(cell(way, i, j), Math.min(cell(way, i, k), cell(way, k, j)));
+        const row = paths[i] ?? [];
+        row[j] = Math.max(cell(paths, i, j), Math.min(cell(paths, i, k), cell(paths, k, j)));
       }
     }
   }
   const place = withdrawn.map(() => 0);
   for (let left = all; left.length > 0; left = left.filter((i) => place[i] === 0)) {
-    const best = left.filter((i) => left.every((j) => cell(way, j, i) <= cell(way, i, j)));
+    const best = left.filter((i) => left.every((j) => cell(paths, j, i) <= cell(paths, i, j)));
     for (const i of best) place[i] = all.length - left.length + 1;
   }
   return place;

@@ -60,8 +60,8 @@ export interface Report {
   /** The counts in kiosks' close-of-poll reports that disagree with the chain. */
   readonly figures: readonly Figure[];
   /** Roll corrections and late or lost ballots, with districts given by display name. */
-  readonly beside: Anomalies | null;
-  readonly sayings: readonly Accusation[];
+  readonly anomalies: Anomalies | null;
+  readonly accusations: readonly Accusation[];
   /** Turnout, kiosks, officials and times; null if there is no result. */
   readonly day: Day | null;
   readonly copy: Copy;
@@ -120,7 +120,7 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
     words: posterWords(m.id),
     risk: riskOf(m, state),
     figures: figuresOf(state),
-    beside: named(m, anomaliesOf(m, state), language),
+    anomalies: named(m, anomaliesOf(m, state), language),
   };
 }
 
@@ -139,15 +139,15 @@ const NO_FIGURES: ReturnType<typeof figuresFor> = {
   words: "",
   risk: { machines: [], unaccounted: 0, tests: 0, kiosks: 0, least: 0 },
   figures: [],
-  beside: null,
+  anomalies: null,
 };
 
-function named(m: Manifest, beside: Anomalies | null, language: string): Anomalies | null {
+function named(m: Manifest, anomalies: Anomalies | null, language: string): Anomalies | null {
   const name = (id: string): string =>
     nameIn(language, m.units.find((u) => u.id === id)?.name ?? new Map());
-  if (beside === null) return null;
-  const corrections = beside.corrections.map((c) => ({ ...c, unit: name(c.unit) }));
-  return { ...beside, corrections };
+  if (anomalies === null) return null;
+  const corrections = anomalies.corrections.map((c) => ({ ...c, unit: name(c.unit) }));
+  return { ...anomalies, corrections };
 }
 
 /** Builds the report of a finished verification, with names in `language`. */
@@ -157,7 +157,7 @@ export function reportOf(
   language: string,
   copy: Copy = { size: 0, mark: "" },
 ): Report {
-  const { manifest, chain, behind } = audit;
+  const { manifest, chain, trailer } = audit;
   const state = chain?.state;
   const isOver = state?.phase === Phase.final || state?.phase === Phase.cancelled;
   const has = (check: Check): number => audit.counts.get(check) ?? 0;
@@ -179,9 +179,9 @@ export function reportOf(
     blocks: has("blocks"),
     ballots: has("ballots"),
     nodes: manifest?.trustees.length ?? 0,
-    vouch: [behind?.vouched[0].size ?? 0, behind?.vouched[1].size ?? 0],
+    vouch: [trailer?.cosigners[0].size ?? 0, trailer?.cosigners[1].size ?? 0],
     ...(isSound ? figuresFor(maths, manifest, state, language) : NO_FIGURES),
-    sayings: audit.verdict === "no" ? [] : accusationsOf(maths, audit),
+    accusations: audit.verdict === "no" ? [] : accusationsOf(maths, audit),
     day: isSound && state.phase === Phase.final ? dayOf(manifest, state, audit) : null,
     copy,
     engine: maths.engine.name,

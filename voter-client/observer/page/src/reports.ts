@@ -62,7 +62,7 @@ export function evidence(s: State, tx: Tx, r: Reader, at: Place): void {
   once(s, `act ${o.kind} ${name(o.accused)} ${o.act}`);
   count(s, `offences ${o.kind} ${name(o.accused)}`, limits.EVIDENCE_OF);
   count(s, `${tx.kind} ${o.kind} ${name(by)}`, MAX_BY[tx.kind] as number);
-  s.told.push({
+  s.oldReports.push({
     kind: tx.kind,
     by,
     about: o.accused,
@@ -81,7 +81,7 @@ export function complaint(s: State, tx: Tx, r: Reader, at: Place): void {
   demand(exists(s, about), "the report is about a participant who does not exist");
   once(s, `${tx.kind} ${hex(body)}`);
   count(s, `${tx.kind} ${name(by)}`, MAX_BY[tx.kind] as number);
-  s.told.push({ kind: tx.kind, by, about, what: 0, text, height: at.height, transaction });
+  s.oldReports.push({ kind: tx.kind, by, about, what: 0, text, height: at.height, transaction });
 }
 
 export function incident(s: State, tx: Tx, r: Reader, at: Place): void {
@@ -95,7 +95,7 @@ export function incident(s: State, tx: Tx, r: Reader, at: Place): void {
   once(s, `${tx.kind} ${hex(body)}`);
   count(s, `${tx.kind} ${name(by)}`, MAX_BY[tx.kind] as number);
   const about = kiosk === null ? null : { role: 5, index: kiosk };
-  s.told.push({
+  s.oldReports.push({
     kind: tx.kind,
     by,
     about,

@@ -21,7 +21,7 @@ export class Rounds extends KeyGeneration {
   private dealing: Uint8Array | null = null;
   private complaining: Uint8Array | null = null;
 
-  behind(): Uint8Array[] {
+  extraFields(): Uint8Array[] {
     return [this.stepBegan];
   }
 
@@ -60,7 +60,7 @@ export class Rounds extends KeyGeneration {
    * list (protocol.md 6.3). */
   demandAdvance(): void {
     demand(
-      this.phase !== 3 || this.said.length > 0 || count(this.acted) >= this.m.threshold,
+      this.phase !== 3 || this.complaints.length > 0 || count(this.acted) >= this.m.threshold,
       "too few trustees have sent their lists of complaints",
     );
   }
@@ -103,7 +103,7 @@ export class Rounds extends KeyGeneration {
     this.complaining = null;
     this.members = 0;
     this.deals = new Map();
-    this.said = [];
+    this.complaints = [];
     this.roundBegan = this.transcript;
     this.ceremony = new Ceremony(this.maths, this.m, [this.transcript]);
     this.phase = 1;
@@ -132,7 +132,7 @@ export class LateLists extends Rounds {
     if (this.phase !== ENROLMENT) {
       super.end(id, time);
       if (this.phase === ENROLMENT) this.acted = sent;
-    } else if (this.said.length > 0) {
+    } else if (this.complaints.length > 0) {
       this.finish();
       this.acted = 0;
       this.stepTime = time;

@@ -98,7 +98,7 @@ export function trustee(s: State, tx: Tx, r: Reader): void {
     body,
     signature,
     new Uint8Array(0),
-    s.making.behind(tx.kind),
+    s.making.extraFields(tx.kind),
   );
   s.making.message(tx.kind, by, message);
   s.making.onTx(tx.id);
@@ -120,7 +120,7 @@ export function advance(s: State, tx: Tx, r: Reader, at: Place): void {
     tx.payload.subarray(0, by.at),
     by,
     new Uint8Array(0),
-    s.making.behind(tx.kind),
+    s.making.extraFields(tx.kind),
   );
   if (s.phase < 4) s.making.onTx(tx.id);
   s.making.advance();
@@ -129,7 +129,7 @@ export function advance(s: State, tx: Tx, r: Reader, at: Place): void {
 /** Called after each block, to finish a ceremony step or a mix step that the block completed. */
 export function endBlock(s: State, id: Uint8Array, time: number): void {
   s.mixing?.endBlock();
-  if (!s.isMaking) return;
+  if (!s.isInCeremony) return;
   s.making.end(id, time);
   s.phase = s.making.phase;
   s.signers.y = s.phase === Phase.enrolment ? (s.making.keys?.y ?? ZERO32) : NOTHING;

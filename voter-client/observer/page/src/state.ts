@@ -98,7 +98,7 @@ export class State {
   readonly notices: Notice[] = [];
   readonly decisions: Notice[] = [];
   readonly reports: Report[] = [];
-  readonly told: FiledReport[] = [];
+  readonly oldReports: FiledReport[] = [];
   /** Counters that enforce format 1's limits on reports (see reports.ts). */
   readonly quotas = new Map<string, number>();
   readonly cardChanges = [0, 0, 0, 0, 0, 0];
@@ -181,7 +181,7 @@ export class State {
   }
 
   /** Whether the key ceremony can still change, so that its step is part of the state hash. */
-  get isMaking(): boolean {
+  get isInCeremony(): boolean {
     return this.phase <= Phase.enrolment;
   }
 
@@ -219,7 +219,7 @@ export class State {
   protected rest(): Uint8Array[] {
     const { making } = this;
     const step =
-      this.isMaking && making instanceof Rounds
+      this.isInCeremony && making instanceof Rounds
         ? [u8(making.round), u32(making.members), making.roundBegan, making.stepBegan]
         : [u8(0), u32(0), ZERO32, ZERO32];
     const run = (what: Run): Uint8Array => this.runs.get(what) ?? ZERO32;
@@ -228,7 +228,7 @@ export class State {
       this.anchor,
       ...step,
       this.signers.y,
-      u64(this.isMaking ? making.stepTime : 0),
+      u64(this.isInCeremony ? making.stepTime : 0),
       u64(this.closeTime),
       u32(this.closes),
       this.roll.root,

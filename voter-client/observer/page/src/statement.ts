@@ -83,7 +83,7 @@ function demandRules({ constraints }: Layout, f: readonly bigint[], x: bigint): 
 
 /** Returns equations (2) to (5) of protocol-ballotproof.md 5.2, after checking equation (1) and
  * that the challenges are not zero (5.1). */
-function proved(maths: Maths, m: Manifest, y: Uint8Array, body: Body): Equation[] {
+function proofEquations(maths: Maths, m: Manifest, y: Uint8Array, body: Body): Equation[] {
   const { layout } = body;
   const points = slices(body.ciphertexts);
   const [b, a, c, d, t1, t2] = slices(body.proof.subarray(0, 192)) as Six;
@@ -157,7 +157,7 @@ export function ballotEquations(maths: Maths, m: Manifest, y: Uint8Array, b: Bal
     ...slipKey(b),
     signed(maths, m, y, "ballot", b.credential, b.tracker),
     ...(b.old === null ? [] : [signed(maths, m, y, "revote", b.old, b.tracker)]),
-    ...proved(maths, m, y, b),
+    ...proofEquations(maths, m, y, b),
   ];
 }
 
@@ -179,7 +179,7 @@ export function auditEquations(maths: Maths, m: Manifest, y: Uint8Array, t: Test
       },
     ];
   });
-  return [...slipKey(t), ...proved(maths, m, y, t), ...opened];
+  return [...slipKey(t), ...proofEquations(maths, m, y, t), ...opened];
 }
 
 export const BALLOT = 10;
@@ -187,7 +187,7 @@ export const TEST = 11;
 
 /** The equations of a cast or audited ballot. `tx` includes its type byte. Throws Refused if the
  * transaction is malformed. */
-export function states(maths: Maths, m: Manifest, y: Uint8Array, tx: Uint8Array): Equation[] {
+export function equationsOf(maths: Maths, m: Manifest, y: Uint8Array, tx: Uint8Array): Equation[] {
   const payload = tx.subarray(1);
   if (tx[0] === BALLOT) return ballotEquations(maths, m, y, readBallot(maths, m, payload));
   return auditEquations(maths, m, y, readTest(maths, m, payload));

@@ -28,7 +28,7 @@ function details(r: Report, compared: Comparison): Child[] {
   ]);
   const counts = fold(say("What your computer counted"), ...countedResult(r));
   if (!compared.hasResult) counts.setAttribute("open", "");
-  const reports = r.sayings.map(({ by, about, text = "" }) => {
+  const reports = r.accusations.map(({ by, about, text = "" }) => {
     const subject = about === undefined ? "" : say("About: %s.", partyText(about));
     return make("p", {}, `${partyText(by)}. ${subject} ${text}`);
   });
@@ -194,7 +194,7 @@ export class Checker {
     });
     this.workers = workers;
     this.status.replaceChildren();
-    reader.onmessage = ({ data }: MessageEvent<WorkerMessage>) => this.onTx(data, began);
+    reader.onmessage = ({ data }: MessageEvent<WorkerMessage>) => this.onMessage(data, began);
     for (const worker of this.workers) worker.onerror = (event) => this.fail(event.message);
     const task = { files, typed, provers: ports };
     this.typed = typed.fingerprint === null ? "" : hex(typed.fingerprint);
@@ -204,7 +204,7 @@ export class Checker {
     reader.postMessage({ ...task, language } satisfies Task, ports);
   }
 
-  private onTx(said: WorkerMessage, began: number): void {
+  private onMessage(said: WorkerMessage, began: number): void {
     if (said.kind === "progress" && this.isUnasked) return; // screen readers would announce it
     this.status.querySelector(".working")?.remove();
     if (said.kind === "progress") {
@@ -237,7 +237,7 @@ export class Checker {
       ];
       this.status.append(box(answer, ...more));
     } else if (said.kind === "again") {
-      this.status.querySelectorAll("[data-engine]")[said.archive]?.append(twice(said.isSame));
+      this.status.querySelectorAll("[data-engine]")[said.archive]?.append(recheckNote(said.isSame));
     } else if (said.kind === "compared") {
       this.status.append(box(comparisonOf(said.comparison)));
     } else if (said.kind === "done") {
@@ -254,7 +254,7 @@ export class Checker {
 }
 
 /** Says whether the second implementation, which rechecks small elections, agreed. */
-const twice = (isSame: boolean): Child =>
+const recheckNote = (isSame: boolean): Child =>
   isSame
     ? say("A second implementation of the mathematics gives the same result.")
     : make(

@@ -123,8 +123,8 @@ function prove(port: MessagePort, maths: Maths): void {
 }
 
 /** Archives of at most this many ballots and 1 MiB are checked again with the second engine. */
-const FEW = 100;
-const TELL_MS = 100;
+const RECHECK_BALLOTS = 100;
+const PROGRESS_MS = 100;
 
 type Post = (said: WorkerMessage) => void;
 
@@ -141,7 +141,7 @@ async function readOne(task: Task, file: File, maths: Maths, say: Post): Promise
   const asked = await askedOf(maths, task, source);
   let last = 0;
   const audit = new Audit(maths, source, asked, new RemoteProver(task.provers), (at) => {
-    if (Date.now() - last < TELL_MS) return;
+    if (Date.now() - last < PROGRESS_MS) return;
     last = Date.now();
     const ballots = audit.counts.get("ballots") ?? 0;
     say({ kind: "progress", read: at, size: file.size, ballots });
@@ -158,7 +158,7 @@ async function readAgain(task: Task, reports: readonly Report[], say: Post): Pro
   const maths = new Maths(noble);
   for (const [archive, { ballots, blocks, verdict }] of reports.entries()) {
     const file = task.files[archive] as File;
-    if (blocks === 0 || ballots > FEW || file.size > 1 << 20) continue;
+    if (blocks === 0 || ballots > RECHECK_BALLOTS || file.size > 1 << 20) continue;
     const source = sourceOfFile(file);
     const asked = await askedOf(maths, task, source);
     const audit = new Audit(maths, source, asked, new LocalProver(maths));

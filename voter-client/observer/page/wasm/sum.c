@@ -104,11 +104,11 @@ static int used(const struct work *w)
 /* Combines the lanes into one point, weighting lane i by 2^(i * window). */
 static struct point add_lanes(const struct point *p, int window)
 {
-	struct stored_point spots[LANES], *to[LANES];
+	struct stored_point lanes[LANES], *to[LANES];
 	struct point sum;
 
 	for (int i = 0; i < LANES; i++)
-		to[i] = &spots[i];
+		to[i] = &lanes[i];
 	scatter(to, p);
 	sum = broadcast(to[LANES - 1]);
 	for (int i = LANES - 1; i-- > 0;) {
