@@ -16,13 +16,12 @@
 struct side {
 	const char *path;
 	uint64_t certified;          /* number of blocks covered by a certificate */
-	int code;
+	int code;                    /* the exit code of its verification */
 	FILE *file;
 	struct archive_reader in;
 	struct archive_record rec;
 };
 
-/* The outcome of comparing the two chains. */
 struct comparison {
 	uint64_t same;               /* length of the common prefix, in blocks */
 	bool is_forked;

@@ -112,7 +112,7 @@ static int judge_slip(const struct audit *a, const struct slip_code *s, const ch
 		return CLI_NO;
 	}
 	if (election_find(a->election, s->top.tracker, &b) == ST_OK && is_contradicted(s, &b)) {
-		if (s->is_fate)
+		if (s->is_fate)   /* the lower half, which states the ballot's status */
 			tell(words_in(tongue, "NO: the kiosk signed a slip that says %s, but the public record "
 			              "says otherwise."), slip_fate_name(s->fate));
 		else

@@ -208,7 +208,6 @@ static enum status write_table(const struct result *r, const struct chronicle *d
 	return st;
 }
 
-/* Choose PNG, SVG or PDF by the file's extension. */
 static enum pdf_kind kind_of(const char *name)
 {
 	const char *dot = strrchr(name, '.');

@@ -16,7 +16,7 @@
 
 enum { COLUMNS = 80, TOLD_BYTES = 2048 };
 
-const char *tongue = "en";
+const char *tongue = "en";   /* the language tag of messages */
 const char FETCH[] = WORDS("Download the archive from the election's page or from a node.");
 
 static const char *translate(const char *text)

@@ -22,7 +22,7 @@ static void put_withdrawn(FILE *f, const struct result_contest *c)
 	bool is_first = true;
 
 	for (unsigned int i = 0; i < c->contest->options_len; i++) {
-		if (!c->is_passed_over[i])
+		if (!c->is_passed_over[i])   /* passed over: withdrawn or unused */
 			continue;
 		(void)fprintf(f, "%s-%u", is_first ? "" : " ", i + 1);
 		is_first = false;

@@ -15,7 +15,7 @@
 
 enum {
 	PACE_REST_MS = 750,      /* pause before the first selection on a new screen */
-	PACE_AGAIN_MS = 300,     /* pause between two points, or two on-screen letters */
+	PACE_AGAIN_MS = 300,     /* pause between giving two points, or two on-screen letters */
 	PACE_MOVED_MS = 250,     /* selections are ignored after the focus moves by itself */
 	PACE_SOON_MS = 200,      /* auto-repeat never starts sooner than this */
 	PACE_TURN_MS = 70,       /* a person cannot keep pressing faster than this */
@@ -31,10 +31,10 @@ enum pace_verdict {
 
 struct pace {
 	enum session_at at;         /* these five identify the current screen */
-	enum session_over over;
-	uint16_t place;
+	enum session_over over;     /* the overlay */
+	uint16_t place;             /* the contest's index in the ballot style */
 	bool from_review;
-	bool in_order;
+	bool in_order;              /* on the page that reviews a ranking */
 	bool is_new;                /* no pause or focus key since the screen appeared */
 	bool was_select;            /* the last key was a selection key */
 	struct press turn;          /* the last key, if it turns pages; else PRESS_OTHER */

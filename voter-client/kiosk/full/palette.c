@@ -68,7 +68,7 @@ struct palette palette_of(enum palette_contrast contrast, enum palette_depth dep
 	/* With few colours, terminals draw bold text in another colour, such as grey for black. */
 	struct palette out = { .is_bold = role[attr].is_bold && depth == PALETTE_256 };
 
-	bool is_inverted = attr == GRID_CODE &&
+	bool is_inverted = attr == GRID_CODE &&   /* a QR code is always dark on light */
 	                   (contrast == PALETTE_LIGHT_ON_DARK || contrast == PALETTE_WHITE_ON_BLACK);
 	enum use ink = is_inverted ? role[attr].paper : role[attr].ink;
 	enum use paper = is_inverted ? role[attr].ink : role[attr].paper;

@@ -129,7 +129,7 @@ static void put_opened(const struct plain_out *out, const struct session *s)
 	mem_wipe(chosen, sizeof(chosen));
 }
 
-/* plain_first: the first release's fixed lines. */
+/* Prints the fixed lines of the first release for the current screen. */
 void plain_first(const struct plain_out *out, const struct session *s)
 {
 	if (s->over != OVER_NONE)   /* over: the overlay */
@@ -138,7 +138,7 @@ void plain_first(const struct plain_out *out, const struct session *s)
 		put_line(out, out_of_service(s->service), "");
 	else if (s->at == AT_END)
 		put_line(out, ending(s->end), "");
-	else if (s->at == AT_OPENED)
+	else if (s->at == AT_OPENED)   /* the result of a ballot audit */
 		put_opened(out, s);
 	else if (s->at == AT_DECIDE)
 		put_line(out, "You have NOT voted yet.", "");

@@ -48,7 +48,6 @@ static void end_line(struct talk *t)
 	t->has_begun = false;
 }
 
-/* Whether the text ends with punctuation. */
 static bool has_end_mark(const char *text)
 {
 	size_t len = strlen(text);
@@ -190,6 +189,7 @@ void plain_names(const struct plain_out *out, const struct session *s, const str
 	end_line(&t);
 }
 
+/* Says that the option is already chosen, and how to remove it. */
 void plain_has(const struct plain_out *out, const struct session *s, uint32_t option)
 {
 	struct talk t = talk_of(out, s, NULL);
@@ -200,6 +200,7 @@ void plain_has(const struct plain_out *out, const struct session *s, uint32_t op
 	end_line(&t);
 }
 
+/* Asks which option is meant, when the input is one option's name and another's number. */
 void plain_doubt(const struct plain_out *out, const struct session *s,
                  const struct session_event *event)
 {
@@ -350,7 +351,7 @@ static void ask_decide(struct talk *t)
 	say(t, t->screen->title);
 	say(t, t->screen->status);
 	say_hints(t);
-	if (!t->s->is_over)
+	if (!t->s->is_over)   /* is_over: too late to lock another ballot */
 		say(t, words_in(t->language, "A test makes the choices on this ballot public."));
 	print(t, t->s->c.prints_nothing ?
 	      words_in(t->language, "The number of your ballot is %s. Write it down.") :

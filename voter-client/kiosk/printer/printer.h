@@ -24,7 +24,7 @@ enum printer_paper {
 	PRINTER_JAM,
 	PRINTER_OFFLINE,
 	PRINTER_STARTING,   /* no status received yet */
-	PRINTER_PAPERS
+	PRINTER_PAPERS      /* the number of statuses; also means "no printer" */
 };
 
 enum printer_job { PRINTER_IDLE, PRINTER_BUSY, PRINTER_DONE, PRINTER_FAILED };
@@ -51,7 +51,6 @@ struct printer_config {
 /* Starts voter-printer, which is restarted whenever it ends. */
 MUST_USE enum status printer_start(struct printer *out, const struct printer_config *c,
                                    struct fault *fault);
-/* Can a printer with this status print a slip? */
 bool printer_can_print(enum printer_paper paper);
 
 #endif

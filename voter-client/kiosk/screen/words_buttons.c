@@ -152,7 +152,7 @@ static const struct button *button_of(const struct session *s, const struct scre
 		return stop(s);
 	if (c == CMD_DETAILS && s->shows_details)
 		return &HIDE_DETAILS;
-	if (c == CMD_YES && s->has_live)
+	if (c == CMD_YES && s->has_live)   /* has_live: an earlier ballot counts */
 		return &VOTE_AGAIN;
 	if (c == CMD_STAY && s->over == OVER_TEST)
 		return &NO_TEST;

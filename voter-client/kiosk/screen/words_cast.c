@@ -189,7 +189,7 @@ void words_opened(const struct session *s, struct screen *out)
 	out->ask_brief = screen_print(out, words_count(l, "%u of %u contests is different.",
 	                                               "%u of %u contests are different.",
 	                                               differences), differences, all);
-	out->sign = SIGN_LOOK;
+	out->sign = SIGN_LOOK;   /* the warning symbol */
 	say_opened(s, out, true);
 	if (s->c.prints_nothing)
 		say_number(s, out, s->tracker);

@@ -49,7 +49,6 @@ static const char *rule(const struct session *s, const struct manifest_contest *
 
 /* --- the status line -------------------------------------------------------------------------- */
 
-/* Joins two sentences. */
 static const char *both(struct screen *out, const char *one, const char *two)
 {
 	return screen_print(out, "%s %s", one, two);
@@ -106,7 +105,7 @@ static void choices_status(const struct session *s, struct screen *out, uint32_t
 	        screen_print(out, words_in(l, "You chose %u: %s."), total, names);
 	out->status_brief = screen_print(out, words_in(l, "You chose %u."), total);
 	out->status = chose;
-	if (left == 0 || s->in_order)
+	if (left == 0 || s->in_order)   /* in_order: on the page that reviews a ranking */
 		return;
 	out->status_brief = both(out, out->status_brief, more);
 	out->status = both(out, chose, more);
@@ -127,6 +126,7 @@ static void status(const struct session *s, struct screen *out)
 		choices_status(s, out, total, votes_max(c) - total);
 }
 
+/* One contest's entry in the overview of the voter's progress. */
 static const char *so_far(const struct session *s, struct screen *out, uint16_t place)
 {
 	const struct manifest_contest *c = votes_contest(s, place);

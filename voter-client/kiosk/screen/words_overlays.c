@@ -45,7 +45,7 @@ static void call_staff_screen(const struct session *s, struct screen *out)
 	                                                  "It will be cancelled in %u "
 	                                                  "minutes.", minutes),
 	                                 minutes);
-	out->sign = SIGN_LOOK;
+	out->sign = SIGN_LOOK;   /* the warning symbol */
 	out->is_calm = true;
 }
 

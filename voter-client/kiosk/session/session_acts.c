@@ -29,7 +29,7 @@ static void filled(struct session *s)
 		focus_on_next(s);
 }
 
-/* deed: the voter's last action. */
+/* Shows the refusal n. Without one, records the action (`deed`) for the audio feedback. */
 static unsigned int record_action(struct session *s, enum session_notice n, uint32_t number,
                                   enum session_deed deed, uint16_t option)
 {
@@ -246,7 +246,7 @@ static bool is_move(enum session_event_kind kind)
 static void move_caret(struct session *s, size_t to)
 {
 	s->caret = to;
-	s->has_gap = false;
+	s->has_gap = false;   /* typing overwrites again, instead of inserting */
 }
 
 static void move(struct session *s, const struct session_event *ev)

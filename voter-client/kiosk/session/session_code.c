@@ -20,6 +20,7 @@ enum { BELENIOS_CODE_CHARS = 15 };
 
 static bool asks_belenios(const struct session *s)
 {
+	/* OVER_PROOF asks for the end of the card's code, to claim an abandoned ballot. */
 	return session_is_belenios(s) && (s->at == AT_CREDENTIAL || s->over == OVER_PROOF);
 }
 

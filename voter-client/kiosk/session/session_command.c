@@ -27,7 +27,7 @@ static unsigned int erase(struct session *s)
 
 static unsigned int submit(struct session *s)
 {
-	if (s->over != OVER_PROOF)
+	if (s->over != OVER_PROOF)   /* the overlay on which a voter claims an abandoned ballot */
 		return session_submit_code(s);
 	if (session_read_proof(s)) {
 		s->touched_ms = s->now_ms;   /* the voter is back */
@@ -40,7 +40,7 @@ static unsigned int submit(struct session *s)
 
 static unsigned int is_mine(struct session *s)
 {
-	if (s->has_live)
+	if (s->has_live)   /* an earlier ballot counts */
 		session_enter(s, AT_OLD_SLIP);
 	else
 		session_show_contest(s, 0);
@@ -232,7 +232,7 @@ static unsigned int close_overlay(struct session *s)
 
 static unsigned int is_still_here(struct session *s)
 {
-	session_overlay(s, s->under);
+	session_overlay(s, s->under);   /* the overlay that the time-out warning covered */
 	session_set_focus(s, s->under == OVER_NONE ? s->focus : s->under_focus, false);
 	return 0;
 }

@@ -100,10 +100,10 @@ enum session_event_kind {
 	EV_DISMISS,
 	EV_FOUND,          /* found: the card's entry */
 	EV_UNKNOWN,        /* value: 1 if the card was once valid in this election */
-	EV_OLD_GOOD,
+	EV_OLD_GOOD,       /* the code from the earlier ballot's slip is right */
 	EV_OLD_BAD,
 	EV_LOCKED,         /* tracker: that of the locked ballot */
-	EV_SIGNED,         /* the ballot is stored and being sent; smart: see below */
+	EV_SIGNED,         /* the ballot is stored and being sent; smart: its Belenios tracker */
 	EV_CAST,
 	EV_REJECTED,       /* value: 1 if only because the polls have closed */
 	EV_OPENED,         /* values: the audited selections; number: audits left */

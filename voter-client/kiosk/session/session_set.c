@@ -5,7 +5,6 @@
  */
 #include "voter-client/kiosk/session/session_impl.h"
 
-/* A setting's handler. */
 typedef void change(struct session *s);
 
 static void cycle(uint8_t *setting, unsigned int count)

@@ -45,7 +45,6 @@ struct checks_config {
 	const char *lacks;               /* a character of a name that cannot be displayed; or NULL */
 };
 
-/* The name of a check, in a language. */
 const char *checks_name(const char *language, enum check_id id);
 /* Runs all checks, including a trial of locking a ballot, which takes most of the time. */
 void checks_make(struct checks *out, const struct checks_config *c);

@@ -111,7 +111,7 @@ static void menu(void *ctx, struct menu *out)
 			add_act(out, STAFF_PAUSE);
 		else if (d->closing == NULL)
 			add_act(out, STAFF_CLOSE);
-		if (d->checks.health.paper != PRINTER_PAPERS) {
+		if (d->checks.health.paper != PRINTER_PAPERS) {   /* there is a printer */
 			add_act(out, STAFF_PRINT);
 			add_act(out, d->closing_state == CLOSING_DONE ? STAFF_LIST : STAFF_REPRINT);
 		}

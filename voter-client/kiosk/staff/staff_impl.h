@@ -7,7 +7,7 @@
 #include "voter-client/kiosk/booth/closing.h"
 #include "voter-client/kiosk/staff/staff.h"
 
-enum staff_at { STAFF_PIN, STAFF_LEFT, STAFF_REPORT };
+enum staff_at { STAFF_PIN, STAFF_LEFT, STAFF_REPORT };   /* LEFT: a ballot was abandoned */
 
 /* The staff screen's actions.  The value is the slot of a CMD_STAFF_ACT item. */
 enum staff_act { STAFF_PAUSE, STAFF_PRINT, STAFF_REPRINT, STAFF_LIST, STAFF_CLOSE, STAFF_VOID };

@@ -140,7 +140,7 @@ static const char *closing_text(const struct staff *d, const char *l)
 		                   "officer.");
 	case CLOSING_CANCELLED:
 		return words_in(l, "The election was cancelled. Nothing is left to do.");
-	case CLOSING_PAPER:
+	case CLOSING_PAPER:   /* the trustees must approve the report */
 		break;
 	}
 	return words_in(l, "Some ballots are late. Ask the technician to run voter-client close.");

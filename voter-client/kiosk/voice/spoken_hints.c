@@ -60,6 +60,7 @@ const char *spoken_purpose(const struct session *s, enum session_command command
 			text = WORDS("To go to the contest that is not complete, %s.");
 		break;
 	case CMD_STAY:
+		/* s->over is the overlay; OVER_TEST confirms a ballot audit. */
 		text = s->over == OVER_TEST ? WORDS("To go back, %s.") : WORDS("To continue voting, %s.");
 		break;
 	case CMD_LEAVE:

@@ -14,6 +14,7 @@
 #include "voter-client/observer/follow/reports.h"
 #include "voter-client/observer/site/live.h"
 
+/* The time between rewrites of the page: after a change, and while nothing changes. */
 enum { NOTICE_MS = 30 * 1000, NOTICE_STILL_MS = 5 * 60 * 1000 };
 
 struct notice {

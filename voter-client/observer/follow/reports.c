@@ -28,7 +28,7 @@ enum status reports_read(struct reports *r, const struct copy *c, bool *more)
 	enum status st = ST_OK;
 
 	*more = false;
-	if (c->is_batch)
+	if (c->is_batch)   /* a batch of blocks is only partly stored */
 		return ST_OK;
 	r->said.manifest = c->m;
 	for (int i = 0; i < REPORTS_STEP; i++) {

@@ -103,7 +103,7 @@ void site_head(const struct site *s)
 	html(s, "<div id=\"figures\">\n");
 }
 
-/* A reported problem is never folded. */
+/* The collapsible sections below the results. Reported problems stay outside them, in view. */
 static void details(const struct site *s)
 {
 	const bool has_problem = s->a->reports_len + s->a->incidents_len > 0;

@@ -38,7 +38,6 @@ static const char *party(char out[static NAME_BYTES], const struct site *s,
 	return words_in(s->tag, "Election officer");
 }
 
-/* The offence that this kind of evidence proves. */
 static const char *offence_text(const struct site *s, enum evidence_kind kind)
 {
 	switch (kind) {

@@ -196,7 +196,7 @@ static void draw_close_race(const struct site *s, const struct result_contest *c
 
 /* --- a contest ------------------------------------------------------------------------------- */
 
-/* The chain names a successor only in the text of a decision, so the headline cannot. */
+/* If a winner declined, point to the decision: only its free text says who got the seat. */
 static void draw_declined_seat(const struct site *s, const struct result_contest *c)
 {
 	uint16_t declined[LIMIT_OPTIONS];

@@ -41,7 +41,7 @@ static const char *problem(const struct site *s)
 	case CAUSE_STRANGER:   /* another election's archive */
 		return words_in(s->tag, "This is not the election that was asked for.");
 	case CAUSE_CHANGED:
-	case CAUSE_FOREIGN:
+	case CAUSE_FOREIGN:   /* a record after the blocks is invalid */
 	case CAUSE_NO_ARCHIVE:
 		return words_in(s->tag, "This copy is damaged. Please download another.");
 	case CAUSE_OLD:

@@ -16,7 +16,7 @@ const WARNING_MS = 5 * MINUTE_MS;
 /** The second tap of a double tap must not press the next screen's button, to cast or finish. */
 const DOUBLE_TAP_MS = 500;
 const TAP_GUARDED = ["review", "voted", "earlier", "waiting", "compare", "spoil"];
-const FILLING: readonly Screen["name"][] = ["question", "review"];
+const FILLING: readonly Screen["name"][] = ["question", "review"]; // filling in the ballot
 const UNSAFE_TO_LEAVE: readonly Screen["name"][] = [...FILLING, "sending", "unconfirmed"];
 
 const header = el("header");

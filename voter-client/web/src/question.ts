@@ -134,6 +134,7 @@ export function questionsOf(
     const added = notices
       .filter((n) => n.kind === NoticeKind.name)
       .map((n) => new Map(m.languages.map((language, i) => [language, n.texts[i] ?? ""])));
+    // `sure` counts the options that the manifest names; placeholder candidates follow them.
     const names = [...contest.options.slice(0, contest.sure).map((o) => o.name), ...added];
     const drawn = new Reader(maths.h("order", opened.block, credential, u32(index))).u64();
     const first = contest.isRotated ? Number(drawn % BigInt(names.length)) : 0;

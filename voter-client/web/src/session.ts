@@ -87,7 +87,7 @@ export class Session {
     }
   }
 
-  /** Looks up the pages for signing in and for a new link. A meeting does that in person. */
+  /** Looks up the pages for signing in and for a new link. Meetings have neither. */
   private async findOffers(): Promise<void> {
     if (this.turn !== null || this.lostLinkPage !== null) return;
     const offers = await this.polls?.offers();

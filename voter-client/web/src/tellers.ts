@@ -22,7 +22,7 @@ export class Tellers {
   polls: Polls | null = null;
   state: PileState | null = null;
   news: News | null = null;
-  /** The paper in hand, or the last one. */
+  /** The ballot style and number of the paper ballot being typed, or of the last one. */
   style = 0;
   number = 0;
   /** For each question: what was typed, and what is wrong with it. */

@@ -29,7 +29,7 @@ class QuestionView {
   readonly list = el("div", { class: "options" });
   /** Callbacks that each update one control to show the current answer. */
   private readonly updates: (() => void)[] = [];
-  /** Each is made once, so that it stays unfolded when a ranking is redrawn. */
+  /** The options' descriptions, cached so that they stay expanded when a ranking is redrawn. */
   private readonly statements: (Child[] | undefined)[] = [];
 
   constructor(private readonly q: Question) {}

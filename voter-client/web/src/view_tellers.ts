@@ -9,7 +9,7 @@ import type { News, Tellers } from "./tellers.ts";
 import { summary } from "./view_ballot.ts";
 import { dateOf, say, timeOf } from "./words.ts";
 
-const SECRET_PILE_MIN = 5;
+const SECRET_PILE_MIN = 5; // with fewer papers, tellers may recognise the voters
 
 function input(id: string, value: string, enter: (typed: string) => unknown): HTMLInputElement {
   const element = el("input", { type: "text", id, value, autocomplete: "off" });

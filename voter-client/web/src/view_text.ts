@@ -35,8 +35,8 @@ export function folded(name: string, text: string, content: Child[]): Child[] {
   return [el("details", {}, el("summary", label, say("Read more")), ...content)];
 }
 
-/** It is framed, and folded if long, so that it can neither imitate nor push away the page's own
- * statements about the election. */
+/** The organiser's introduction. It is framed, and collapsed if long, so that it can neither
+ * imitate nor push away the page's own statements about the election. */
 export function introduction(text: string): HTMLElement {
   const title = el("summary", {}, say("From the organiser"));
   const box = el("details", { class: "option" }, title, longText(text));

@@ -39,7 +39,7 @@ function holdersText(m: Manifest): string {
     : say("Decrypting needs %u of these %u trustees: %s.", m.threshold, names.length, list);
 }
 
-/** With partners, the first server is the organiser's. They cannot check its list or its links. */
+/** Warns that partners cannot check the codes and links from the organiser's (first) server. */
 function homeText(m: Manifest): Child {
   const { kind, names } = holdersOf(m);
   if (kind !== "servers") return null;
@@ -90,7 +90,7 @@ const isolated = (name: string): string => `\u2068${name}\u2069`;
 export const greeting = ({ claims: { organisation } }: Manifest): Child =>
   organisation ? p(say("%s invites you to vote.", isolated(organisation))) : null;
 
-/** The one card on whom a voter must trust. It ends with `more`. */
+/** The panel that says who could read the vote. `more` is appended to it. */
 export function secrecy(m: Manifest, ...more: Child[]): Child {
   const isKeyShared = holdersOf(m).kind !== "server";
   return card(
@@ -149,7 +149,8 @@ export const foldedIdentity = (m: Manifest, advice: string): Child =>
 /**
  * Whoever sends the link also chooses the fingerprint in it, so only a comparison with the
  * trustees' own announcement identifies the election. The sender could also search for two
- * manifests whose fingerprints partly agree, so all 256 bits are shown. Servers announce nothing.
+ * manifests whose fingerprints partly agree, so all 256 bits are shown. If only servers hold
+ * the key, no trustee announces it, so the voter compares the six words instead.
  */
 export function identity(polls: Polls): Child {
   const { m } = polls;

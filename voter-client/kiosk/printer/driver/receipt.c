@@ -107,7 +107,7 @@ static enum driver_paper read_paper(struct receipt *r)
 		return PAPER_OPEN;
 	if ((stop & 0x20) || (paper & 0x60))
 		return PAPER_EMPTY;
-	if (error & 0x2c) {
+	if (error & 0x2c) {   /* mechanical, cutter or unrecoverable error */
 		recover(r);
 		return PAPER_JAM;
 	}
@@ -166,7 +166,7 @@ static enum status send_rows(struct receipt *r, const struct dots *d)
 		if (send_band(r, d->bits + row * d->stride, d->stride, rows) != ST_OK)
 			return ST_IO;
 		stop = ask(r, ASK_OFFLINE);
-		if (stop < 0 || (stop & 0x64) != 0)
+		if (stop < 0 || (stop & 0x64) != 0)   /* cover open, out of paper, or an error */
 			return ST_IO;
 	}
 	return ST_OK;

@@ -130,7 +130,6 @@ export class Reader {
     return this.take(len);
   }
 
-  /** Reads a boolean byte, which must be 0 or 1. */
   flag(): boolean {
     const v = this.u8();
     if (v > 1) refuse("a flag is neither 0 nor 1");

@@ -17,8 +17,8 @@ export interface Trustee extends Official {
   readonly encryption: Uint8Array;
   readonly node: Uint8Array;
   readonly checkpoint: Uint8Array;
-  readonly curve: Uint8Array;
-  readonly more: readonly Uint8Array[];
+  readonly curve: Uint8Array; // the node's ZeroMQ CURVE key
+  readonly more: readonly Uint8Array[]; // the two CometBFT keys, if any
   readonly host: string;
   readonly port: number;
 }

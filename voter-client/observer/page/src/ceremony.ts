@@ -10,20 +10,20 @@ import type { Maths } from "./maths.ts";
 
 export interface Parcel {
   readonly to: number;
-  readonly e: Uint8Array;
-  readonly box: Uint8Array;
+  readonly e: Uint8Array; // the dealer's one-time public key
+  readonly box: Uint8Array; // the encrypted share
   readonly proof: Uint8Array;
 }
 
 export interface Deal {
-  readonly c: readonly Uint8Array[];
+  readonly c: readonly Uint8Array[]; // the Feldman commitments
   readonly proof: Uint8Array;
   readonly parcels: readonly Parcel[];
 }
 
 export interface Complaint {
   readonly dealer: number;
-  readonly r: Uint8Array;
+  readonly r: Uint8Array; // the revealed key that decrypts the disputed share
   readonly proof: Uint8Array;
 }
 

@@ -6,12 +6,12 @@ import { Reader, same } from "./bytes.ts";
 import { HEADER, readHeader } from "./header.ts";
 
 export type Comparison =
-  | { readonly kind: "parted"; readonly height: number }
+  | { readonly kind: "parted"; readonly height: number } // a fork, finalised on both sides
   /** The archives fork, but in `archive` (1 or 2) no quorum finalised the differing block. */
   | { readonly kind: "unsigned"; readonly height: number; readonly archive: number }
   /** `archive` (1 or 2) failed verification or could not be read. */
   | { readonly kind: "unsound"; readonly archive: number }
-  | { readonly kind: "strangers" }
+  | { readonly kind: "strangers" } // different elections
   /** No fork. `by` is the longer archive (0 or 1), or -1 if both have the same length. */
   | {
       readonly kind: "continued";

@@ -4,7 +4,6 @@ import type { Answer, Asked } from "./words.ts";
 
 export type Child = Node | string;
 
-/** Creates an element with the given attributes and children. */
 export function make(
   tag: string,
   attributes: Record<string, string>,

@@ -127,7 +127,7 @@ interface Change {
 
 const TWO_SIGNATURES_BYTES = 130;
 
-/** protocol-format5.md 4.2. */
+/** Parses up to `most` card changes, which share one reason (protocol-format5.md 4.2). */
 function readChanges(r: Reader, most: number): Change[] {
   const changes: Change[] = [];
   do {
@@ -166,7 +166,7 @@ function applyChange(s: State, { place, oldKey, newKey, reason }: Change, at: Pl
   changesOf(s, votes.entry(place).style).changed.push(place);
 }
 
-/** protocol-format5.md 4.3. */
+/** Applies card changes signed by the registrar and the officer (protocol-format5.md 4.3). */
 export function cardChange(s: State, tx: Tx, r: Reader, at: Place): void {
   const changes = readChanges(r, s.m.format >= 5 ? limits.CHANGES : 1);
   both(s, tx, r, s.signers.y);

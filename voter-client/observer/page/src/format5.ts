@@ -77,7 +77,7 @@ export interface Quorums {
   readonly quorumWeight: Quorum;
 }
 
-/** protocol-format5.md 7.1. */
+/** Parses a contest's quorums, by number and by weight (protocol-format5.md 7.1). */
 export const readQuorums = (f: Fields, hasWeights: boolean): Quorums => ({
   quorum: readQuorum(f, "quorum", limits.VOTERS),
   quorumWeight: hasWeights ? readQuorum(f, "quorum_weight", U32_MAX) : 0,

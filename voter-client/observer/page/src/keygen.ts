@@ -18,7 +18,7 @@ export interface FiledComplaint {
 }
 
 export abstract class KeyGeneration {
-  phase = 1;
+  phase = 1; // 1 commit, 2 deal, 3 complain, 4 confirm (format 1), ENROLMENT or FAILED
   excluded = 0;
   /** Bit mask of the trustees whose message for the current step is on the chain. */
   acted = 0;

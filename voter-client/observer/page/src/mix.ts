@@ -20,7 +20,7 @@ export interface Statement {
   readonly parts: ReadonlyMap<number, Uint8Array>;
   readonly contest: number;
   readonly list: number;
-  readonly turn: number;
+  readonly turn: number; // how often the mixing has been restarted
   /** The trustees who mix, as a bit mask in which bit j − 1 is trustee j. */
   readonly members: number;
   readonly layer: number;

@@ -15,7 +15,7 @@ import { purposeOf, readCosigned } from "./tx.ts";
 import type { Tx } from "./tx.ts";
 
 export class Mixing {
-  private turn = 0;
+  private turn = 0; // how often the mixing has been restarted
   private members: readonly number[] = [];
   private layers = 0;
   /** For each list, the output of the latest mix step, or initially the encrypted ballots. */

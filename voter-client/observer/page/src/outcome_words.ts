@@ -167,7 +167,7 @@ function tiedText(r: Result, those: readonly number[]): string {
   return those.length === 0 ? "" : say(form, listed(r, those));
 }
 
-/** After a refusal, a decision may have seated those who were tied. */
+/** Names the tied options; in the past tense if a declined seat may since have gone to them. */
 function seatTieText(r: Result): string {
   const tied = withStatus(r, "level").filter((i) => r.prospects[i] !== "wins");
   return tied.length > 1 && (r.isTiePast || withStatus(r, "declined").length > 0)

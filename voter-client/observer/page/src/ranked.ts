@@ -74,7 +74,7 @@ export function decodeRanking(
 
 export interface Stage {
   readonly votes: readonly bigint[];
-  readonly lost: bigint;
+  readonly lost: bigint; // votes that are exhausted or lost to rounding
   /** The option whose ballots were transferred in this stage; null in the first stage. */
   readonly from: number | null;
   readonly isSurplus: boolean;

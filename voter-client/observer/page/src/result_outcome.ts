@@ -18,7 +18,7 @@ export interface ContestOutcome {
   readonly outcome: Outcome | null;
   readonly quorum: QuorumResult;
   readonly quorumWeight: QuorumResult;
-  /** Whether the outcome would differ with the removed members in its bases. */
+  /** Whether the outcome would differ if removed members still counted as eligible voters. */
   readonly isChangedByRemovals: boolean;
 }
 
@@ -67,7 +67,7 @@ function outcomeAmong(voters: readonly Entry[], { m, tally }: State, counted: Co
 const summaryOf = ({ outcome }: Pick<ContestOutcome, "outcome">): string =>
   JSON.stringify([outcome?.kind, outcome?.elected, outcome?.level]);
 
-/** protocol-format5.md 6.3. */
+/** A contest's outcome, and whether removing members changed it (protocol-format5.md 6.3). */
 export function outcomeOf(state: State, counted: Counted): ContestOutcome {
   const { voters } = state;
   const removed = [...state.removed].flatMap((place) => state.roll.entries[place] ?? []);

@@ -13,7 +13,7 @@ export interface Entry {
   readonly style: number;
 }
 
-const ENTRY = 38;
+const ENTRY = 38; // bytes: key, weight and style
 
 interface Chunks {
   readonly total: number;

@@ -33,7 +33,7 @@ type Rule = (s: State, tx: Tx, r: Reader, at: Place) => void;
 /** The phases in which a kind of transaction is accepted, and its rule. */
 export type Accepted = readonly [readonly number[], Rule];
 
-/** Indexed by transaction kind (Kind in tx.ts). */
+/** Indexed by Kind (tx.ts). Phases 1 to 4 are the key ceremony; see Phase for the others. */
 const RULES: readonly (Accepted | undefined)[] = [
   undefined,
   undefined,

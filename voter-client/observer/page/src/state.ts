@@ -29,13 +29,13 @@ export interface Closing {
   readonly cast: number;
   readonly tested: number;
   readonly voided: number;
-  readonly waiting: readonly Uint8Array[];
+  readonly waiting: readonly Uint8Array[]; // trackers of ballots that the kiosk has yet to deliver
   readonly isApproved: boolean;
 }
 
 export interface Kiosk {
   readonly sign: Uint8Array;
-  readonly curve: Uint8Array;
+  readonly curve: Uint8Array; // its ZeroMQ CURVE key
   readonly label: string;
   tests: number;
   closing: Closing | null;
@@ -66,8 +66,8 @@ export class State {
   votes: Votes | null = null;
   tally: Tally | null = null;
   mixing: Mixing | null = null;
-  anchor: Uint8Array = ZERO32;
-  shared = 0;
+  anchor: Uint8Array = ZERO32; // the id of the block with the latest phase change
+  shared = 0; // bit mask of the trustees who have sent a decryption share
   shares = new Map<number, readonly Uint8Array[]>();
   counts: readonly number[] = [];
   /** The decrypted element C that seeds STV tie-breaks (ranked.md 2.9). While it is null, the
@@ -83,10 +83,10 @@ export class State {
   endTime = 0;
   closes: number;
   membersClose: number;
-  /** The paper places and the removed places. */
+  /** The roll indices of members who voted on paper, and of members who were removed. */
   readonly papers = new Set<number>();
   readonly removed = new Set<number>();
-  late = 0;
+  late = 0; // ballots recorded after the polls closed
   /** Maps a tracker (hex) to the height at which a close-of-poll report first listed it. */
   readonly listed = new Map<string, number>();
   /** The blocks that could have contained ballots. */
@@ -98,7 +98,7 @@ export class State {
   readonly notices: Notice[] = [];
   readonly decisions: Notice[] = [];
   readonly reports: Report[] = [];
-  readonly oldReports: FiledReport[] = [];
+  readonly oldReports: FiledReport[] = []; // those of format 1
   /** Counters that enforce format 1's limits on reports (see reports.ts). */
   readonly quotas = new Map<string, number>();
   readonly cardChanges = [0, 0, 0, 0, 0, 0];
@@ -111,7 +111,7 @@ export class State {
   constructor(
     private readonly maths: Maths,
     readonly m: Manifest,
-    readonly making: KeyGeneration = new LateLists(maths, m),
+    readonly making: KeyGeneration = new LateLists(maths, m), // the key ceremony
   ) {
     this.signers = new Signers(maths, m);
     this.roll = new Roll(maths, m);

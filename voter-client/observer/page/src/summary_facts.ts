@@ -40,7 +40,7 @@ function removalFacts({ removed, results }: Report): Fact[] {
   return [inSentence("removed", removed), ...effects.map((e) => exactly("removed-effect", e))];
 }
 
-/** It mirrors result_may_depend_on_papers. */
+/** The paper ballots, and whether they could change an outcome (result_may_depend_on_papers). */
 function paperFacts({ papers: { received, entered }, results }: Report): Fact[] {
   const mayDepend = (r: Result): boolean =>
     r.counts[0] !== undefined &&

@@ -21,7 +21,7 @@ export interface Group {
   readonly units: readonly number[];
   readonly ballots: number;
   readonly weight: number;
-  readonly fate: number;
+  readonly fate: number; // PUBLISHED, WITHHELD or CALLED_OFF
 }
 
 export interface Aggregate {
@@ -49,7 +49,7 @@ interface Cell {
   weight: number;
 }
 
-const FLUSH = 4096;
+const FLUSH = 4096; // the terms that a Sum collects before it adds them up
 
 /** The counts that a contest has: unweighted ("heads"), weighted, or both. */
 export const ways = (c: Contest): readonly ("heads" | "weight")[] =>

@@ -64,7 +64,6 @@ function demandCharacters(s: string): void {
   demand(s.normalize("NFC") === s, "a text is not in Unicode normal form C");
 }
 
-/** Decodes UTF-8 and validates the result with demandText(). */
 export function readText(bytes: Uint8Array, least = 1): string {
   let s = "";
   try {

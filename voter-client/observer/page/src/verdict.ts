@@ -17,7 +17,7 @@ export interface Failure {
   readonly check: Check;
   readonly why: string;
   readonly height: number | null;
-  readonly at: number;
+  readonly at: number; // the record's byte offset in the archive
 }
 
 /** Verifies the proofs of cast and audited ballots in batches, possibly in other threads. */
@@ -31,7 +31,7 @@ export interface Prover {
 
 export interface Asked {
   readonly fingerprint: Uint8Array | null;
-  readonly gamma: number;
+  readonly gamma: number; // the cosignatures required for the end of voting and for the result
 }
 
 /** A rule violation, together with the check that it fails. */

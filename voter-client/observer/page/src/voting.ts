@@ -135,6 +135,7 @@ export function end(s: State, tx: Tx, r: Reader, at: Place): void {
 }
 
 export function addUp(s: State, at: Place): Tally {
+  // Kind 3 calls a contest off.
   const calledOff = new Set(s.notices.filter((n) => n.kind === 3).map((n) => n.contest));
   s.tally = new Tally(at.maths, s.m, s.votes as Votes, calledOff);
   s.endTime = at.time;

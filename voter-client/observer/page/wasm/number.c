@@ -133,7 +133,6 @@ unsigned fe_is_equal(const struct fe *a, const struct fe *b)
 	return fe_is_zero(&difference);
 }
 
-/* Returns whichever of a and -a is even. RFC 9496 defines the odd field elements as negative. */
 struct fe fe_abs(const struct fe *a)
 {
 	struct fe minus = fe_neg(a);
