@@ -182,6 +182,7 @@ static bool is_fingerprint_taken(const struct roll *r, uint64_t print)
 		for (uint32_t i = 0; i < x->cards_len; i++)
 			if (x->cards[i].print == print && roll_has_card(r, &x->cards[i]))
 				return true;
+	/* prints: the credentials' fingerprints */
 	return bsearch(&print, r->prints, r->count, sizeof(print), compare_u64) != NULL;
 }
 

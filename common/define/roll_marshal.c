@@ -36,7 +36,7 @@ static void write_cards(const struct roll *r, struct marshal *t)
 void roll_pass(struct roll **r, const struct manifest *m, struct marshal *t)
 {
 	struct roll *x = *r;
-	size_t entries, prints;
+	size_t entries, fingerprints;
 
 	if (t->is_reading) {
 		*r = NULL;
@@ -47,7 +47,7 @@ void roll_pass(struct roll **r, const struct manifest *m, struct marshal *t)
 		x->manifest = m;
 	}
 	entries = x->count * x->entry_len;
-	prints = x->prints == NULL ? 0 : x->count;
+	fingerprints = x->prints == NULL ? 0 : x->count;
 	marshal_value(t, &x->entry_len, sizeof(x->entry_len));
 	marshal_value(t, &x->count, sizeof(x->count));
 	marshal_value(t, &x->weight_sum, sizeof(x->weight_sum));
@@ -59,7 +59,7 @@ void roll_pass(struct roll **r, const struct manifest *m, struct marshal *t)
 	marshal_value(t, &x->is_weighted, sizeof(x->is_weighted));
 	marshal_value(t, x->root, sizeof(x->root));
 	x->entries = marshal_array(t, x->entries, &entries, 1, SIZE_MAX / 2);
-	x->prints = marshal_array(t, x->prints, &prints, sizeof(*x->prints), LIMIT_VOTERS);
+	x->prints = marshal_array(t, x->prints, &fingerprints, sizeof(*x->prints), LIMIT_VOTERS);
 	if (t->is_reading)
 		marshal_cards(x, t);
 	else

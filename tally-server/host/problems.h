@@ -16,10 +16,26 @@
 
 /* The most urgent comes first. */
 enum problem_kind {
-	PROBLEM_KEYS_LOST, PROBLEM_CLOCK, PROBLEM_DATABASE, PROBLEM_STOPPED, PROBLEM_CHAIN,
-	PROBLEM_ADDRESS, PROBLEM_HUNG, PROBLEM_CLOCK_BEHIND, PROBLEM_MAIL, PROBLEM_MAIL_SERVER,
-	PROBLEM_LAPSED, PROBLEM_STEP, PROBLEM_CODES_HELD, PROBLEM_DISK, PROBLEM_BACKUP,
-	PROBLEM_MAIL_LIMIT, PROBLEM_PARTNER, PROBLEM_QUESTION, PROBLEM_TIME_LOST, PROBLEM_KINDS
+	PROBLEM_KEYS_LOST,      /* too many servers have lost their key shares */
+	PROBLEM_CLOCK,          /* the clock has jumped ahead */
+	PROBLEM_DATABASE,       /* the database or the settings cannot be read */
+	PROBLEM_STOPPED,        /* the election's service keeps stopping */
+	PROBLEM_CHAIN,          /* the bulletin board has halted */
+	PROBLEM_ADDRESS,        /* the voting page is unreachable at its public address */
+	PROBLEM_HUNG,           /* the election's service does not respond */
+	PROBLEM_CLOCK_BEHIND,   /* the clock has gone back */
+	PROBLEM_MAIL,           /* the election's mailing is paused */
+	PROBLEM_MAIL_SERVER,    /* the server cannot use its mail account */
+	PROBLEM_LAPSED,         /* the closing time passed before voting could open */
+	PROBLEM_STEP,           /* a step of the election's service keeps failing */
+	PROBLEM_CODES_HELD,     /* voting codes wait for a backup before they are sent */
+	PROBLEM_DISK,           /* the disk is almost full */
+	PROBLEM_BACKUP,         /* backups are failing */
+	PROBLEM_MAIL_LIMIT,     /* the sending limit has been reached */
+	PROBLEM_PARTNER,        /* one of the election's servers needs attention */
+	PROBLEM_QUESTION,       /* the operator must approve the next step */
+	PROBLEM_TIME_LOST,      /* an outage has shortened the voting time */
+	PROBLEM_KINDS
 };
 
 enum problem_trait {

@@ -19,7 +19,7 @@ AMOUNT_MAX, SEATS_MAX = 4_000_000_000, 1000
 
 
 def check_details(value: Json, every_language: Text) -> None:
-    """§9."""
+    """§9: checks the optional description and link."""
     if "description" in value:
         every_language(value["description"])
     if "link" in value:
@@ -45,7 +45,7 @@ def read_subsets(value: Any, most: int, ids: list[str], optional: tuple[str, ...
 
 
 def read_categories(value: Json, ids: list[str], every_language: Text) -> list[Json]:
-    """3.1."""
+    """3.1: the categories, with their bounds on seats checked."""
     seats = value["seats"]
     out = read_subsets(value["categories"], 64, ids, ("min", "max"), every_language)
     for c in out:
@@ -61,7 +61,7 @@ def read_categories(value: Json, ids: list[str], every_language: Text) -> list[J
 
 
 def read_budget(value: Json, every_language: Text) -> Json:
-    """4.1."""
+    """4.1: the budget's amount and overrun rule, and each option's cost."""
     budget = members(value["budget"], ("amount", "overrun", "unit"))
     amount = number(budget["amount"], 1, AMOUNT_MAX, "amount")
     every_language(budget["unit"])
@@ -70,7 +70,7 @@ def read_budget(value: Json, every_language: Text) -> Json:
 
 
 def read_apportion(value: Json, ids: list[str], every_language: Text) -> Json:
-    """5.1, 5.3, 5.4."""
+    """5.1, 5.3, 5.4: the method, threshold and lists by which seats are apportioned."""
     how = dict(members(value["apportion"], ("method", "threshold"), ("first_divisor", "lists")))
     number(how["threshold"], 0, 500, "threshold")
     if one_of(how["method"], ("dhondt", "sainte-lague", "hare"), "method") == "sainte-lague":
@@ -88,7 +88,7 @@ def read_apportion(value: Json, ids: list[str], every_language: Text) -> Json:
 
 
 def check_combination(value: Json, has_spare: bool) -> None:
-    """7.1."""
+    """7.1: refuses outcome rules that cannot be combined."""
     used = {key for key in RULES if key in value}
     if value["type"] == "ranked":
         require(used <= (set() if value["rule"] == "stv" else {"categories"}),

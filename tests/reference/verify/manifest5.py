@@ -65,7 +65,7 @@ class Manifest5(Manifest4):
                                         "members_close")
 
     def _check_claims(self, value: Any) -> None:
-        """§3."""
+        """§3: checks the organisation, the operator, `voted_list` and `announce_by`."""
         for key in ("organisation", "operator"):
             if key in value:
                 text(value[key])

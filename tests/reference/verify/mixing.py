@@ -54,7 +54,7 @@ class Mixing:
             self.made[contest, number][0])
 
     def end_block(self):
-        """6.4."""
+        """6.4: completes the mix step once every list of ballots has been mixed."""
         if self.lists and len(self.next) == len(self.lists):
             self.made, self.next = self.next, {}
             self.layers += 1

@@ -22,7 +22,7 @@ def read(key: str, value: Any) -> Any:
 
 
 def required(rule: Any, base: int) -> int:
-    """7.1."""
+    """7.1: the least count that meets a quorum, which is a number or a share of `base`."""
     if isinstance(rule, int):
         return rule
     is_strict, n, d = rule

@@ -47,9 +47,9 @@ class Count:
 
     def __init__(self, papers, options, seats, withdrawn=(), lot=(b"", b"", 0)):
         self.lot, self.seats = lot, seats
-        self.going = {o for o in range(options) if o not in withdrawn}
+        self.continuing = {o for o in range(options) if o not in withdrawn}
         self.stages, self.elected = [], []
-        papers = {order: n for order, n in papers.items() if self.going & set(order)}
+        papers = {order: n for order, n in papers.items() if self.continuing & set(order)}
         self.papers = sum(papers.values())
         if self.papers == 0:
             self.quota = 0
@@ -60,12 +60,12 @@ class Count:
         for order, n in papers.items():
             self.give(order, n, ONE)
         self.close(None, False, False)
-        while len(self.elected) < seats and self.going:
+        while len(self.elected) < seats and self.continuing:
             over = [o for o in self.elected if self.votes[o] > self.quota]
-            self.pass_on(*self.pick(over or self.going, max if over else min), bool(over))
+            self.pass_on(*self.pick(over or self.continuing, max if over else min), bool(over))
 
     def give(self, order, n, value):
-        to = next((o for o in order if o in self.going), None)
+        to = next((o for o in order if o in self.continuing), None)
         if to is not None:
             self.held[to].append((value, n, order))
             self.votes[to] += value * n
@@ -84,18 +84,18 @@ class Count:
         had, held = self.votes[source], self.held[source]
         self.votes[source] = self.quota if is_surplus else 0
         self.held[source] = []
-        self.going.discard(source)
+        self.continuing.discard(source)
         for value, n, order in held:
             value = (had - self.quota) * value // had if is_surplus else value
             self.give(order, n, value)
         self.close(source, is_surplus, by_lot)
 
     def close(self, source, is_surplus, by_lot):
-        """2.4."""
-        now = [o for o in sorted(self.going) if self.votes[o] >= self.quota]
-        if len(self.going) <= self.seats - len(self.elected):
-            now = sorted(self.going)
-        self.going.difference_update(now)
+        """2.4: elects those with the quota, or all if seats suffice, and records the stage."""
+        now = [o for o in sorted(self.continuing) if self.votes[o] >= self.quota]
+        if len(self.continuing) <= self.seats - len(self.elected):
+            now = sorted(self.continuing)
+        self.continuing.difference_update(now)
         self.elected += now
         self.stages.append({"votes": self.votes[:], "lost": self.papers * ONE - sum(self.votes),
                             "from": source, "surplus": is_surplus, "lot": by_lot,
@@ -103,16 +103,19 @@ class Count:
 
 
 def schulze(before, standing):
-    """Each option's place, from 1. Tied options share a place."""
-    way = {(i, j): before[i][j] if before[i][j] > before[j][i] else 0
-           for i in standing for j in standing}
+    """Each option's place, from 1. Tied options share a place.
+
+    before[i][j]: the votes that rank i above j.  standing: the options not withdrawn.
+    """
+    strength = {(i, j): before[i][j] if before[i][j] > before[j][i] else 0
+                for i in standing for j in standing}
     for k in standing:
         for i in standing:
             for j in standing:
-                way[i, j] = max(way[i, j], min(way[i, k], way[k, j]))
+                strength[i, j] = max(strength[i, j], min(strength[i, k], strength[k, j]))
     place, left = {}, set(standing)
     while left:
-        best = {i for i in left if all(way[j, i] <= way[i, j] for j in left)}
+        best = {i for i in left if all(strength[j, i] <= strength[i, j] for j in left)}
         place.update(dict.fromkeys(best, len(place) + 1))
         left -= best
     return place

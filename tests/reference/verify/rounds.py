@@ -42,7 +42,7 @@ class Rounds(Ceremony):
         self.complaints[j] = self.read_list(j, data)
 
     def read_list(self, j, data):
-        """6.5."""
+        """6.5: trustee j's complaints; none if it confirms the election public key."""
         if data[:1] == u8(0):
             require(data[1:] == self.confirmation, "another key is confirmed")
             return []
@@ -95,7 +95,7 @@ class Rounds(Ceremony):
         return ENROLMENT
 
     def _begin_round(self):
-        """6.7."""
+        """6.7: restarts the key ceremony, with a transcript that covers the failed round."""
         self.transcript = h("ceremony-round", self.transcript, u8(self.round),
                             self.excluded_bytes())
         self.began, self.round, self.members = self.transcript, self.round + 1, []

@@ -126,7 +126,7 @@ class State3(State):
         return b"" if kind in self.KEYLESS else self.y
 
     def context(self, kind):
-        """5.1."""
+        """5.1: the context that a signature on this kind of transaction covers."""
         return self.ceremony.stepped if kind in (COMMIT, DEAL, COMPLAIN, ADVANCE) else \
             super().context(kind)
 
@@ -135,7 +135,7 @@ class State3(State):
 
     # protocol.md 5.5
     def _official(self, r, kind, role, body):
-        """7.4."""
+        """7.4: checks the signature of an official or their deputy."""
         deputy = read_flag(r)
         require(not deputy or role in self.m.deputies, f"there is no deputy of the {role}")
         card = self.m.deputies[role] if deputy else getattr(self.m, role)
@@ -153,7 +153,7 @@ class State3(State):
 
     # protocol.md 6.2
     def _advance(self, r):
-        """6.3."""
+        """6.3: the complaint step needs a complaint, or the lists of t trustees, to end."""
         require(self.phase != P_COMPLAIN or self.ceremony.has_complaints() or
                 len(self.acted) >= self.m.t, "too few trustees have sent their lists")
         super()._advance(r)
@@ -165,7 +165,7 @@ class State3(State):
         self.ever |= set(self.voters)
 
     def _roll_change(self, r):
-        """5.5, 7.4."""
+        """5.5, 7.4: removes and adds entries of a complete roll."""
         root = r.hash()
         struck, added = r.opaque(4, limits.TX_BYTES), r.opaque(4, limits.TX_BYTES)
         new = r.hash(), r.u32(), r.u64()
@@ -204,7 +204,7 @@ class State3(State):
         return [Change(r.u32(), r.opaque(2, 256), r.opaque(2, 256), r.u8())]
 
     def _change_card(self, place, old, new, reason):
-        """7.6."""
+        """7.6: replaces the unused credential at the roll index `place`."""
         voter = self.voters.get(old)
         require(voter is not None and voter.index == place, "the place has another key")
         require(not group.is_identity(group.decode(new)), "a credential is the identity")
@@ -239,7 +239,7 @@ class State3(State):
         self.close_time = self.block.time
 
     def _extend(self, r):
-        """7.13."""
+        """7.13: moves the closing time later."""
         anchor, closes = r.hash(), r.u32()
         self._cosigned(r, EXTEND)
         self._anchored(anchor)
@@ -248,7 +248,7 @@ class State3(State):
         self.closes = closes
 
     def _ballot(self, b):
-        """7.13."""
+        """7.13: a late ballot is accepted only if a close-of-poll report lists it."""
         require(self.is_in_time() or b.tracker in self.listed,
                 "a ballot comes too late, and no kiosk lists it")
         super()._ballot(b)
@@ -256,7 +256,7 @@ class State3(State):
         self.late += self.phase == P_CLOSED
 
     def _closing(self, r):
-        """7.13."""
+        """7.13: applies a kiosk's close-of-poll report."""
         number, key = r.u16(), r.raw(32)
         figures = r.u32(), r.u32(), r.u32()
         r.hash()
@@ -281,7 +281,7 @@ class State3(State):
                 not self.trackers.issuperset(self.closings[k].waiting)}
 
     def may_end(self):
-        """7.13."""
+        """7.13: is the time to finish voting over, or is nothing outstanding from any kiosk?"""
         return not self.is_in_time() or not self.owing()
 
     def _end(self, r):
@@ -374,7 +374,7 @@ class State3(State):
 
     # protocol.md 7.17
     def _cancel(self, r):
-        """7.17."""
+        """7.17: cancels the election, and may name its successor."""
         anchor = r.hash()
         self.successor = r.hash() if read_flag(r) else None
         self._texts(r)

@@ -18,7 +18,7 @@ class State5(State4):
     # ------------------------------------------------------------ card changes
 
     def _read_changes(self, r):
-        """4.2."""
+        """4.2: reads card changes, which share one reason and ascend by roll index."""
         changes = super()._read_changes(r)
         while len(r.data) - r.at > BOTH_BYTES:
             require(len(changes) < CHANGES_MAX, "a transaction has too many card changes")
@@ -29,7 +29,7 @@ class State5(State4):
         return changes
 
     def _change_card(self, place, old, new, reason):
-        """4.4."""
+        """4.4: a card change may also check in a paper ballot or remove a member."""
         require(place not in self.removed, "a removed place is changed")
         require(place not in self.paper or reason == REMOVED, "a paper place can only be removed")
         super()._change_card(place, old, new, reason)
@@ -48,22 +48,22 @@ class State5(State4):
     # ------------------------------------------------------------ the members' deadline
 
     def is_closed_to_members(self):
-        """5.2."""
+        """5.2: has an earlier deadline for members passed, including the time to finish?"""
         return 0 < self.members_close < self.closes and \
             self.block.time >= self.members_close + self.m.finish_minutes
 
     def _takes_its_place(self, voter, b):
-        """5.2."""
+        """5.2: after the members' deadline, only paper ballots are accepted."""
         require(voter.index in self.paper or not self.is_closed_to_members(),
                 "a member's ballot comes after the members' deadline")
         super()._takes_its_place(voter, b)
 
     def has_room(self):
-        """5.5."""
+        """5.5: also false after the members' deadline."""
         return super().has_room() and not self.is_closed_to_members()
 
     def _extend(self, r):
-        """5.3."""
+        """5.3: moves the closing time, the members' deadline or both later."""
         if not self.members_close:
             super()._extend(r)
             return
@@ -83,7 +83,7 @@ class State5(State4):
             self.running[CARD_CHANGE] = h("run", self.running[CARD_CHANGE], tx.id)
 
     def papers(self):
-        """5.4."""
+        """5.4: how many paper ballots were checked in, and how many of them were entered."""
         return {"received": len(self.paper), "entered": len(self.paper & self.live.keys())}
 
     # ------------------------------------------------------------ shuffled order

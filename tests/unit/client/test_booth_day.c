@@ -21,6 +21,7 @@ static struct screen screen;
 static void assert_service(enum session_service service)
 {
 	assert_int_equal(booths_session(&b)->service, service);
+	/* AT_OUT: out of service */
 	assert_int_equal(booths_session(&b)->at, service == SERVICE_READY ? AT_CREDENTIAL : AT_OUT);
 }
 

@@ -147,7 +147,7 @@ static void nobody_begins_at_a_kiosk_without_paper(void **state)
 	make("out", "never");
 	printout.paper = PRINTER_OPEN;
 	booths_run(&b, 100);
-	assert_int_equal(booths_session(&b)->at, AT_OUT);
+	assert_int_equal(booths_session(&b)->at, AT_OUT);   /* AT_OUT: out of service */
 	assert_int_equal(booths_session(&b)->service, SERVICE_NO_PAPER);
 	printout.paper = PRINTER_GOOD;
 	booths_run(&b, 100);

@@ -318,6 +318,7 @@ static void check_meeting_screen(void)
 /* Screens that need a printer, a card's fingerprint or a second ballot do not occur there. */
 static void a_meeting_has_no_poll_worker_and_promises_no_secrecy(void **state)
 {
+	/* OVER_STILL: the inactivity warning */
 	static const enum session_over overs[] = { OVER_STILL, OVER_CALL, OVER_CALLED, OVER_HELP };
 	static const enum session_notice notices[] = { NOTICE_UNKNOWN, NOTICE_OVER };
 
@@ -336,7 +337,7 @@ static void a_meeting_has_no_poll_worker_and_promises_no_secrecy(void **state)
 	for (p.s->end = END_VOTED; p.s->end < END_COUNT; p.s->end++)
 		if (p.s->end != END_NOT_MINE)
 			check_meeting_screen();
-	p.s->at = AT_OUT;
+	p.s->at = AT_OUT;   /* AT_OUT: out of service */
 	for (p.s->service = 0; p.s->service < SERVICE_COUNT; p.s->service++)
 		if (p.s->service != SERVICE_NO_PAPER && p.s->service != SERVICE_NO_PRINTER)
 			check_meeting_screen();

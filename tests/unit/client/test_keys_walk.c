@@ -56,7 +56,7 @@ struct spot {
 	uint16_t place;
 	uint16_t focus;
 	uint32_t option;          /* on the last page of a ranked contest: whose name has the focus */
-	bool on_minus;
+	bool on_minus;            /* on the option's minus button */
 	bool was_still;           /* at the last key, whose effect may be deferred */
 };
 
@@ -394,6 +394,7 @@ static void advance(void)
 	};
 
 	if (p.s->over != OVER_NONE) {
+		/* OVER_STILL: the inactivity warning */
 		command(p.s->over == OVER_STILL ? CMD_STILL : p.s->over == OVER_HELP ||
 		        p.s->over == OVER_CALLED || p.s->over == OVER_FIND || p.s->over == OVER_FOUND ?
 		        CMD_CLOSE : CMD_STAY);

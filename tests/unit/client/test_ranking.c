@@ -142,6 +142,7 @@ static void a_first_choice_is_changed_by_keys(void **state)
 	press(PRESS_RIGHT);
 	assert_true(p.s->in_order);
 	assert_int_equal(ui_sim_focus(&p).kind, MENU_ASK);
+	/* on_minus: on the option's minus button */
 	while (ui_sim_focus(&p).slot != SOFIA || ui_sim_focus(&p).kind != MENU_OPTION || p.s->on_minus)
 		press(PRESS_UP);
 	press(PRESS_ENTER);

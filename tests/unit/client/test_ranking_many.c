@@ -89,7 +89,7 @@ static void the_last_name_becomes_the_first_by_keys(void **state)
 			press(PRESS_RIGHT);              /* more names, then the ranking */
 		assert_true(p.s->in_order);
 		while (ui_sim_focus(&p).slot != last || ui_sim_focus(&p).kind != MENU_OPTION ||
-		       p.s->on_minus)
+		       p.s->on_minus)   /* on_minus: on the option's minus button */
 			press(PRESS_UP);
 		press(PRESS_ENTER);
 		press(PRESS_ENTER);

@@ -156,7 +156,7 @@ static void every_screen_message_and_ending_is_spoken(void **state)
 		}
 	for (int service = 0; service < SERVICE_COUNT; service++) {
 		prepare_any_screen();
-		s->at = AT_OUT;
+		s->at = AT_OUT;   /* AT_OUT: out of service */
 		s->service = (enum session_service)service;
 		assert_speaks("service", service);
 	}

@@ -110,7 +110,7 @@ static void type(const char *text)
 
 static void open_staff_screen(void)
 {
-	if (booths_session(&b)->at != AT_OUT)
+	if (booths_session(&b)->at != AT_OUT)   /* AT_OUT: out of service */
 		booths_command(&b, CMD_HELP);
 	booths_command(&b, CMD_STAFF);
 	assert_int_equal(booths_session(&b)->over, OVER_STAFF);   /* over: the overlay */

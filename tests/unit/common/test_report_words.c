@@ -116,7 +116,7 @@ static void appended_texts_are_read(void **state)
 	other.attachment_len--;
 	assert_int_equal(attach(&one, &bare, &other, 1, &bad), ST_NOT_FOUND);
 	free(one.bytes);
-	other = texts[1];      /* papers[] is sorted below */
+	other = texts[1];      /* texts[] is sorted below */
 	assert_int_equal(attach(&one, &bare, &other, 1, &bad), ST_OK);
 	assert_int_equal(attach(&both, &one, texts, 2, &bad), ST_OK);
 	assert_int_equal(attach(&again, &both, texts, 2, &bad), ST_OK);

@@ -250,7 +250,7 @@ static void still_there(void)
 	mayor_chosen();
 	now += SESSION_IDLE_MS;
 	scenes_send(EV_TICK, 0);
-	assert_int_equal(s->over, OVER_STILL);
+	assert_int_equal(s->over, OVER_STILL);   /* OVER_STILL: the inactivity warning */
 }
 
 static void locking(void)
@@ -530,7 +530,7 @@ static void closed(void)
 {
 	at_code();
 	scenes_send(EV_SERVICE, SERVICE_CLOSED);
-	assert_int_equal(s->at, AT_OUT);
+	assert_int_equal(s->at, AT_OUT);   /* AT_OUT: out of service */
 }
 
 /* The paper runs out during a session. */

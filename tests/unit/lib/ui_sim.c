@@ -175,6 +175,7 @@ void ui_sim_enter(struct ui_sim *p)
 		abort();
 }
 
+/* on_minus: on the option's minus button */
 static const struct draw_target *target_of(const struct ui_sim *p, uint16_t item, bool on_minus)
 {
 	for (uint16_t i = 0; i < p->h->at.targets_len; i++)

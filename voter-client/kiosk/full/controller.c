@@ -97,6 +97,7 @@ static bool is_letter(const struct session *s, const struct draw_target *t)
 
 static struct session_event focus_on(const struct draw_target *t)
 {
+	/* on_minus: on the option's minus button */
 	return (struct session_event){ .kind = EV_SCAN, .number = t->item, .value = t->on_minus };
 }
 

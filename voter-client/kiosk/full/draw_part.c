@@ -36,6 +36,7 @@ const char *draw_pick(const char *text, const char *brief, uint16_t columns)
 bool draw_target(struct drawing *d, struct draw_target t)
 {
 	enum session_command command = d->s->items_len == 0 ? CMD_NONE : d->s->item[t.item].command;
+	/* on_minus: on the option's minus button */
 	bool has_focus = t.item == d->s->focus && t.on_minus == d->s->on_minus;
 
 	/* While a text is being paged through, the button that continues it takes the focus of any

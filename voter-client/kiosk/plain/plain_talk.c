@@ -364,7 +364,7 @@ static void ask_any(struct talk *t)
 {
 	say(t, t->screen->title);
 	say(t, t->screen->ask);
-	if (!t->screen->is_waiting || t->s->at == AT_OUT)
+	if (!t->screen->is_waiting || t->s->at == AT_OUT)   /* AT_OUT: out of service */
 		lines(t);
 	if (!t->screen->is_message && t->screen->field == NULL)
 		say(t, t->screen->status);

@@ -139,6 +139,7 @@ static void say_opened(const struct session *s, struct screen *out, bool has_dif
 
 		if (session_differs(s, p))
 			say_difference(s, out, p);
+		/* sees_all: a ballot audit shows every contest */
 		if (session_differs(s, p) || (has_differences && !s->sees_all))
 			continue;
 		if (has_differences)

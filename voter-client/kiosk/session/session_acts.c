@@ -51,6 +51,7 @@ static unsigned int toggle(struct session *s, uint16_t option)
 	return record_action(s, n, number, was_chosen ? DEED_TAKEN_AWAY : DEED_CHOSEN, option);
 }
 
+/* on_minus: on the option's minus button */
 static unsigned int choose_option(struct session *s, uint16_t option, bool on_minus)
 {
 	uint32_t number = 0;

@@ -157,7 +157,7 @@ static unsigned int test(struct session *s)
 
 static unsigned int see_all(struct session *s)
 {
-	s->sees_all = true;
+	s->sees_all = true;   /* sees_all: a ballot audit shows every contest */
 	s->focus = session_first_focus(s);
 	return 0;
 }

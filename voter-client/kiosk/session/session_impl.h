@@ -68,6 +68,7 @@ uint16_t session_first_focus(const struct session *s);
 uint16_t session_find_command(const struct menu *m, enum session_command command);
 /* The first item in this area of the screen; 0 when there is none. */
 uint16_t session_find_place(const struct menu *m, enum menu_place place);
+/* on_minus: on the option's minus button */
 void session_set_focus(struct session *s, uint32_t item, bool on_minus);
 void session_move_focus(struct session *s, bool forward);
 /* Keeps the focus on `item` after the menu has changed.  If it is gone, the initial focus

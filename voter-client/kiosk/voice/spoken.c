@@ -82,6 +82,7 @@ static void place(struct spoken *t, const struct screen_item *item)
 	const char *l = t->language;
 
 	spoken_print(t, words_in(l, "Choice %u: %s."), item->rank, item->text);
+	/* on_minus: on the option's minus button */
 	if (t->screen->on_minus && item->rank < votes_total(t->s, t->s->place))
 		spoken_print(t, words_in(l, "To move it down, %s."), spoken_enter(t));
 	else if (!t->screen->on_minus && item->rank > 1)
@@ -325,9 +326,10 @@ static void settings(struct spoken *t, const struct session_settings *before)
 
 static bool is_same_screen(const struct session *a, const struct session *b)
 {
+	/* sees_all: a ballot audit shows every contest */
 	return a->at == b->at && a->since_ms == b->since_ms && a->over == b->over &&
 	       a->place == b->place && a->in_order == b->in_order && a->end == b->end &&
-	       (a->at != AT_OUT || a->service == b->service) &&
+	       (a->at != AT_OUT || a->service == b->service) &&   /* AT_OUT: out of service */
 	       a->sees_all == b->sees_all && a->set.language == b->set.language &&
 	       a->set.speaks == b->set.speaks && a->shows_details == b->shows_details;
 }
@@ -337,6 +339,7 @@ static void repeat_warning(struct spoken *t, const struct session *before)
 {
 	uint32_t now = session_seconds_left(t->s), then = session_seconds_left(before);
 
+	/* OVER_STILL: the inactivity warning */
 	if (t->s->over != OVER_STILL || now > LAST_WARNING_S || then <= LAST_WARNING_S)
 		return;
 	if (t->s->at != AT_DECIDE)

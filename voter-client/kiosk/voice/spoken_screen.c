@@ -323,7 +323,7 @@ static void say_main_screen(struct spoken *t)
 	case AT_DECIDE:
 		say_cast_or_audit(t);
 		break;
-	case AT_OUT:
+	case AT_OUT:   /* AT_OUT: out of service */
 	case AT_CREDENTIAL:
 	case AT_LOOKUP:
 	case AT_OLD_SLIP:
@@ -345,7 +345,7 @@ void spoken_screen(struct spoken *t)
 	case OVER_NONE:   /* over: the overlay */
 		say_main_screen(t);
 		break;
-	case OVER_STILL:
+	case OVER_STILL:   /* OVER_STILL: the inactivity warning */
 		say_still_there(t);
 		break;
 	case OVER_CALL:

@@ -52,6 +52,7 @@ export class Prover {
     };
     const { exports } = await WebAssembly.instantiate(module, { env, ...more });
     const prover: Prover = new Prover(exports as Exports);
+    // SHA-2's constants, which are derived from the roots of primes.
     prover.c.hash_begin(prover.put(concat(...roots().map((root) => uint(root, 8)))));
     return prover;
   }

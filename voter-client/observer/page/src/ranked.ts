@@ -158,6 +158,7 @@ export function stv(
   return { papers, quota, stages };
 }
 
+/** Pairwise preferences: [i][j] counts the votes that rank option i above option j. */
 export type Pairs = readonly (readonly number[])[];
 const cell = (of: Pairs, i: number, j: number): number => of[i]?.[j] ?? 0;
 
