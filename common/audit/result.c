@@ -116,6 +116,7 @@ static void allocate_by_votes(const struct result_contest *c, struct outcome *ou
 		const struct view *v = &c->view[w];
 
 		counts[w] = (struct outcome_count){
+			/* view_first: the first option's index in counts */
 			.votes = v->counts + view_first(def), .ballots = v->power, .decimals = v->decimals,
 			.valid = v->power - (def->blank ? v->counts[0] : 0),
 			.roll = needs_roll ? count_roll(c, v->is_weighted, with_removed) : 0,

@@ -10,6 +10,7 @@
 
 uint64_t result_votes(const struct result_contest *c, unsigned int way, uint16_t option)
 {
+	/* view_first: the first option's index in counts */
 	return c->view[way].counts[view_first(c->contest) + option];   /* way: unweighted or weighted */
 }
 
@@ -81,7 +82,7 @@ bool result_shows_slot(const struct result_contest *c, const uint64_t *counts, u
 
 	if (slot < view_first(def))
 		return true;
-	if (manifest_is_compared(def)) {
+	if (manifest_is_compared(def)) {   /* Schulze or Borda */
 		manifest_pair_of(def, (uint16_t)(slot - 1), &one, &other);
 		return c->option[one].status != RESULT_UNUSED && c->option[other].status != RESULT_UNUSED;
 	}

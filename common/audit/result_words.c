@@ -74,11 +74,11 @@ const char *result_slot_name(char out[static RESULT_TEXT], const struct result_c
 	uint16_t one = result_slot_option(c, slot), other;
 	struct ranking r;
 
-	if (slot < view_first(c->contest)) {
+	if (slot < view_first(c->contest)) {   /* view_first: the first option's index in counts */
 		say(&t, "%s", words_in(l.tag, "(blank)"));
 	} else if (one != MANIFEST_NONE) {
 		say(&t, "%s", name(&t, one).text);
-	} else if (manifest_is_compared(c->contest)) {
+	} else if (manifest_is_compared(c->contest)) {   /* Schulze or Borda */
 		manifest_pair_of(c->contest, (uint16_t)(slot - 1), &one, &other);
 		say(&t, "%s > %s", name(&t, one).text, name(&t, other).text);
 	} else {

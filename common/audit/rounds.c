@@ -81,6 +81,7 @@ static size_t pile_counts(struct stv_pile *out, const struct manifest_contest *c
 size_t rounds_orders(struct stv_pile **out, const struct election *e, uint16_t contest)
 {
 	const struct manifest_contest *c = &election_manifest(e)->contests[contest];
+	/* A "compared" contest is counted by Schulze or Borda. */
 	const uint64_t *counts = !manifest_is_ranked(c) || manifest_is_compared(c) ? NULL :
 	                         find_counts(e, contest);
 	size_t capacity;

@@ -82,6 +82,7 @@ static uint64_t percent_base(const struct view *v)
 
 	for (uint16_t i = view_first(c); i < c->ciphertexts_len; i++)
 		sum += v->counts[i];
+	/* A "compared" contest is counted by Schulze or Borda. */
 	if (manifest_has_points(c) || c->max == 1 ||
 	    (manifest_is_ranked(c) && !manifest_is_compared(c)))       /* one ranking per ballot */
 		return sum;

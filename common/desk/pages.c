@@ -279,6 +279,7 @@ static void show_view(const struct result_contest *c, const struct view *v, stru
 {
 	const struct manifest *m = c->result->manifest;
 	const uint16_t unit = election_tally(c->result->election)->groups[v->group].unit;
+	/* view_first: the first option's index in counts */
 	const uint16_t first = view_first(c->contest);
 	char text[RESULT_TEXT];
 

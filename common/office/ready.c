@@ -277,7 +277,7 @@ static void say_ranking_risks(struct ready *r, const struct expected *x)
 		for (uint16_t s = 0; s < x->m->styles_len; s++)
 			voters += manifest_style_contest(x->m, s, i) != NULL ? x->by_style[s] : 0;
 		say_lists(r, x->m, c, voters);
-		if (manifest_is_compared(c))
+		if (manifest_is_compared(c))   /* Schulze or Borda */
 			say_compared(r, c, voters);
 		if (c->width > 1)
 			say_long_rankings(r, c);

@@ -206,7 +206,7 @@ static double table_height(struct layout *l, const struct manifest_contest *c)
 {
 	double high = 10;
 
-	for (uint16_t i = 0; i < manifest_named(c); i++)
+	for (uint16_t i = 0; i < manifest_named(c); i++)   /* options, without placeholders */
 		high += 0.3 + pdf_measure(l->p, column_wide(l) * 0.42, &NAME,
 		                          c->options[i].name.in[l->s->language]);
 	return high < pdf_bottom(l->p) / 2 ? high : 14;

@@ -163,7 +163,7 @@ int main(int argc, char **argv)
 		return 64;
 	}
 	need(crypto_init(), "crypto");
-	cheap_seal();
+	cheap_seal();   /* low Argon2id cost, to unlock keys quickly */
 	read_keys(argv[4], argv + 5, argc - 5);
 	need(audit_run(&audit, in, &options), argv[1]);
 	need(audit.cause == CAUSE_NONE ? ST_OK : audit.failed_st, argv[1]);

@@ -67,7 +67,7 @@ static void cast(uint32_t voter, const char *text)
 	uint32_t selections[LIMIT_OPTIONS] = { 0 };
 	int order = number(text, ranking_count(OPTIONS, RANKS));
 
-	if (manifest_is_compared(&town.m->contests[0]))
+	if (manifest_is_compared(&town.m->contests[0]))   /* Schulze or Borda */
 		compare(selections, (uint32_t)order);
 	else
 		selections[order] = 1;

@@ -101,7 +101,7 @@ static void select_contest(uint32_t *out, const struct manifest_contest *c, cons
 			r.option[i] = (uint8_t)number_at(numbers, i);
 		else
 			out[i] = number_at(numbers, i);
-	if (manifest_is_compared(c))
+	if (manifest_is_compared(c))   /* Schulze or Borda */
 		select_pairs(out, c, &r);
 	else if (manifest_is_mixed(c))
 		ranking_encode(out, &r, c->options_len, c->max);

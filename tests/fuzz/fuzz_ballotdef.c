@@ -1,6 +1,7 @@
 /*
  * fuzz_ballotdef.c: fuzzes the import of NIST SP 1500-20 ballot definitions. An input is either
- * refused with a reason, or gives a plan that can be written and has unique ids.
+ * refused with a reason, or gives a plan that can be written and has unique ids. A plan is an
+ * election definition in memory (common/define/plan.h).
  */
 #include "tally-server/officer/import/ballotdef.h"
 #include "tests/unit/lib/must.h"

@@ -186,7 +186,7 @@ static struct sum *sum_of(struct together *t, const struct manifest *m,
 static void add_group(struct sum *s, const struct result_contest *c, const uint64_t *counts)
 {
 	const bool is_by_ranking = manifest_is_ranked(c->contest) && !s->is_mixed &&
-	                           !manifest_is_compared(c->contest);
+	                           !manifest_is_compared(c->contest);   /* not Schulze or Borda */
 
 	s->has_counts = true;
 	for (uint16_t i = 0; i < s->slots; i++) {

@@ -235,7 +235,7 @@ static void put_contests(json_t *root, const struct result *r)
 			append(groups, group(c, &c->groups[g]));
 		if (c->has_rounds)
 			append(stv, rounds(c));
-		if (manifest_is_compared(c->contest))
+		if (manifest_is_compared(c->contest))   /* Schulze or Borda */
 			append(compared, places(c));
 		if (c->has_outcome)
 			append(outcomes, outcome(c));

@@ -86,7 +86,7 @@ void print_count(const char *name, uint64_t count)
 static const char *caption_of(char out[static RESULT_TEXT], const struct result_contest *c,
                               const struct view *v, struct result_locale l)
 {
-	if (manifest_is_compared(c->contest))
+	if (manifest_is_compared(c->contest))   /* Schulze or Borda */
 		return words_in(tongue, "Ballots that rank the first name above the second.");
 	if (manifest_is_mixed(c->contest))
 		return words_in(tongue, "First choices, as cast.");

@@ -213,6 +213,7 @@ static json_t *option_counts(const struct report *r, const struct result_contest
 {
 	if (c->has_rounds)
 		return round_counts(r, c, option);
+	/* view_first: the first option's index in counts */
 	if (!c->has_pairs)
 		return slot_counts(r, c, (uint16_t)(view_first(c->contest) + option));
 	return c->place[option] == 0 ? json_array() :

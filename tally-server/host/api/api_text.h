@@ -7,7 +7,7 @@
 #ifndef KALPIS_HOST_API_API_TEXT_H
 #define KALPIS_HOST_API_API_TEXT_H
 
-#include "common/define/plan.h"
+#include "common/define/plan.h"   /* struct plan: an election definition in memory */
 #include "tally-server/host/json.h"
 
 /* One line, with white space collapsed and trimmed. */

@@ -11,7 +11,7 @@
 #ifndef KALPIS_OFFICER_FORM_H
 #define KALPIS_OFFICER_FORM_H
 
-#include "common/define/plan.h"
+#include "common/define/plan.h"   /* struct plan: an election definition in memory */
 #include "tally-server/officer/findings.h"
 
 enum { FORM_MACHINES = 64 };

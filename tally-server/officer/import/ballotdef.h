@@ -11,7 +11,7 @@
 #ifndef KALPIS_OFFICER_BALLOTDEF_H
 #define KALPIS_OFFICER_BALLOTDEF_H
 
-#include "common/define/plan.h"
+#include "common/define/plan.h"   /* struct plan: an election definition in memory */
 #include "common/define/refusal.h"
 
 struct ballotdef_facts {

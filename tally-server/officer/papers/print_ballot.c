@@ -39,7 +39,7 @@ void print_ballot_rule(struct pdf *p, const struct manifest_contest *c, const ch
 		if (c->may_be_equal) {
 			pdf_format(p, &PDF_TEXT, words_in(language, "Give each option 0 to %u points. More is "
 			                                  "better, and equal points mean a tie."),
-			           manifest_named(c) - 1u);
+			           manifest_named(c) - 1u);   /* options, without placeholders */
 			return;
 		}
 		pdf_format(p, &PDF_TEXT, words_in(language, "Choose up to %u, starting with your "

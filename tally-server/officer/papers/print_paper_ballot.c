@@ -70,7 +70,7 @@ static void draw_instructions(struct pdf *p, const struct sheet *s)
 static void draw_contest(struct pdf *p, const struct sheet *s, const struct manifest_contest *c)
 {
 	static const struct pdf_column COLUMNS[] = { { 20, PDF_BEGIN, NULL }, { 0, PDF_BEGIN, NULL } };
-	const uint16_t options = manifest_named(c);
+	const uint16_t options = manifest_named(c);   /* options, without placeholders */
 	const bool takes_numbers = manifest_has_points(c) || manifest_is_ranked(c);
 	char box[32], facts[RULE_SENTENCE_TEXT], name[LIMIT_TEXT_BYTES + RULE_SENTENCE_TEXT + 8];
 

@@ -87,7 +87,7 @@ static int begin(void **state)
 {
 	struct fault fault = { 0 };
 
-	cheap_seal();
+	cheap_seal();   /* low Argon2id cost, to unlock keys quickly */
 	return crypto_init() == ST_OK &&
 	       pin_write(scratch_path("pin"), PIN, strlen(PIN), &fault) == ST_OK ? 0 : -1;
 }

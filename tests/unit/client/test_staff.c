@@ -418,7 +418,7 @@ static void everything_but_the_pin_is_spoken(void **state)
 
 static int begin(void **state)
 {
-	cheap_seal();
+	cheap_seal();   /* low Argon2id cost, to unlock keys quickly */
 	if (booths_begin(state) != 0 || words_start() != ST_OK)
 		return -1;
 	screen = calloc(1, sizeof(*screen));

@@ -220,8 +220,8 @@ int main(void)
 	    file_make_folder(scratch_path("gone"), FILE_PRIVATE) != ST_OK ||
 	    chdir(scratch_path("gone")) != 0 || rmdir(scratch_path("gone")) != 0)
 		return 1;
-	programs = dir_child(&programs, "cheap");
-	cheap_seal();
+	programs = dir_child(&programs, "cheap");   /* built with a low Argon2id cost */
+	cheap_seal();   /* low Argon2id cost, to unlock keys quickly */
 	program_end_with_parent(SIGKILL);
 	failed = cmocka_run_group_tests(tests, NULL, NULL);
 	for (size_t i = 0; i < ELECTIONS; i++)

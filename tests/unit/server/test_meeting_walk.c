@@ -757,7 +757,7 @@ int main(void)
 	};
 	int failed;
 
-	cheap_seal();
+	cheap_seal();   /* low Argon2id cost, to unlock keys quickly */
 	chair_use(&MEETING_TERMINAL);
 	host_opt.plain = true;
 	failed = crypto_init() != ST_OK ? 1 : cmocka_run_group_tests(tests, NULL, NULL);

@@ -51,7 +51,7 @@ static void the_lists_survive_a_lost_laptop(void **state)
 	struct fault fault = { 0 };
 	char red[SCRATCH_PATH_BYTES];
 
-	cheap_seal();
+	cheap_seal();   /* low Argon2id cost, to unlock keys quickly */
 	assert_int_equal(crypto_init(), ST_OK);
 	s.words = mem_secret_alloc(sizeof(*s.words));
 	for (size_t i = 0; i < sizeof(FOLDERS) / sizeof(FOLDERS[0]); i++)

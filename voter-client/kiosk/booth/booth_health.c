@@ -70,6 +70,7 @@ static uint16_t largest_style(const struct manifest *m)
 static void fill(struct session *s)
 {
 	for (uint16_t p = 0; p < votes_places(s); p++)   /* each contest on the ballot */
+		/* manifest_named counts the options, without placeholder candidates. */
 		for (uint16_t o = 0; o < manifest_named(votes_contest(s, p)); o++) {
 			uint32_t number;
 

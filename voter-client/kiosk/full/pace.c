@@ -34,6 +34,7 @@ bool pace_show(struct pace *p, const struct session *s, uint64_t now_ms)
 /* The pause that is needed between two selections in a row. */
 static uint64_t min_pause_ms(const struct session *s)
 {
+	/* manifest_named counts the options, without placeholder candidates. */
 	bool gives_points = s->at == AT_CONTEST && s->over == OVER_NONE &&   /* over: the overlay */
 	                    (s->in_order || votes_in_points(votes_contest(s, s->place))) &&
 	                    s->focus < manifest_named(votes_contest(s, s->place));

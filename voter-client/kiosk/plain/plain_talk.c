@@ -176,6 +176,7 @@ void plain_names(const struct plain_out *out, const struct session *s, const str
                  uint16_t first)
 {
 	struct talk t = talk_of(out, s, screen);
+	/* manifest_named counts the options, without placeholder candidates. */
 	unsigned int all = manifest_named(votes_contest(s, s->place));
 	unsigned int last = first + (unsigned int)PLAIN_PAGE < all ? first + (unsigned int)PLAIN_PAGE :
 	                                                             all;

@@ -95,6 +95,7 @@ static const char *name_at_focus(const struct session *s)
 {
 	const struct manifest_contest *c = votes_contest(s, s->place);
 
+	/* manifest_named counts the options, without placeholder candidates. */
 	return s->focus >= manifest_named(c) || s->in_order ? NULL :
 	       screen_text(s, &c->options[votes_option_at(s, s->place, s->focus)].name);
 }

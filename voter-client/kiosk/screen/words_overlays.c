@@ -121,6 +121,7 @@ static const char *names_with(const struct session *s, struct screen *out)
 
 	letter[unicode_put(letter, s->letter)] = '\0';
 	text = screen_print(out, "%s", letter);
+	/* manifest_named counts the options, without placeholder candidates. */
 	for (uint16_t i = 0; i < manifest_named(c); i++) {
 		if (!session_has_letter(s, i, s->letter))
 			continue;

@@ -80,6 +80,7 @@ static unsigned int set_points(struct session *s, uint32_t option, uint32_t poin
 	uint32_t before, number = 0;
 	enum session_notice n;
 
+	/* manifest_named counts the options, without placeholder candidates. */
 	if (option >= manifest_named(votes_contest(s, s->place)))
 		return session_say(s, NOTICE_NOT_UNDERSTOOD, 0);
 	before = votes_of(s, s->place, (uint16_t)option);

@@ -61,7 +61,7 @@ size_t session_letters(const struct session *s, uint32_t out[static SESSION_LETT
 	const struct manifest_contest *c = votes_contest(s, s->place);
 	size_t letters = 0;
 
-	if (manifest_named(c) < FIND_LEAST)
+	if (manifest_named(c) < FIND_LEAST)   /* options, without placeholders */
 		return 0;
 	for (uint16_t i = 0; i < manifest_named(c); i++) {
 		const char *at = name_of(s, i), *word;

@@ -62,6 +62,7 @@ static void each_text(const struct manifest *m, text_fn *call, void *ctx)
 		call(ctx, &m->units[i].name);
 	for (uint16_t i = 0; i < m->contests_len; i++) {
 		call(ctx, &m->contests[i].title);
+		/* manifest_named counts the options, without placeholder candidates. */
 		for (uint16_t k = 0; k < manifest_named(&m->contests[i]); k++)
 			call(ctx, &m->contests[i].options[k].name);
 	}

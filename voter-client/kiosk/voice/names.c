@@ -12,7 +12,7 @@
  * Spanish, but must be read in the voter's language. */
 static bool has_names(const struct manifest_contest *c)
 {
-	return manifest_named(c) > 2;
+	return manifest_named(c) > 2;   /* options, without placeholders */
 }
 
 static bool is_untranslated(const struct manifest *m, const struct manifest_text *name)

@@ -92,6 +92,7 @@ static void place(struct spoken *t, const struct screen_item *item)
 static void option(struct spoken *t, const struct screen_item *item)
 {
 	const char *l = t->language, *key = spoken_enter(t);
+	/* manifest_named counts the options, without placeholder candidates. */
 	unsigned int all = manifest_named(votes_contest(t->s, t->s->place));
 
 	if (t->s->in_order) {

@@ -119,7 +119,7 @@ void spoken_offer(struct spoken *t)
 {
 	const struct manifest_contest *c = votes_contest(t->s, t->s->place);
 	const char *l = t->language;
-	const uint16_t named = manifest_named(c);
+	const uint16_t named = manifest_named(c);   /* options, without placeholders */
 	char key[2 * SPOKEN_LETTER_BYTES];
 
 	if (t->s->in_order) {

@@ -37,6 +37,7 @@ static void draw_cell(const struct site *s, const struct view *v, uint16_t slot)
 	bool is_first = v->counts[slot] > 0;
 	char text[HTML_NUMBER];
 
+	/* view_first: the first option's index in counts */
 	for (uint16_t i = view_first(v->contest); i < v->contest->ciphertexts_len; i++)
 		is_first = is_first && v->counts[i] <= v->counts[slot];
 	html(s, is_first ? "<td class=\"top\"><b>" : "<td><b>");
@@ -72,6 +73,7 @@ static void draw_district(const struct site *s, const struct result_group *g, un
 static uint16_t columns(const struct result_contest *c, unsigned int way,
                         uint16_t out[static LIMIT_OPTIONS + 1])
 {
+	/* manifest_named counts the options, without placeholder candidates. */
 	const uint16_t named = manifest_named(c->contest);
 
 	if (c->ways > 0)

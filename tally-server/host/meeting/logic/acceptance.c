@@ -105,7 +105,7 @@ static void vote_again(struct meeting *h, const struct meeting_question *q, unsi
 			chair_say(TALK_PLAIN, "To fill the seat, type new and use the same question.");
 		return;
 	}
-	meeting_drop_waiting(h, q);
+	meeting_drop_waiting(h, q);   /* any other undecided question for this office */
 	h->questions++;
 	meeting_show_question(h, next);
 	if (!h->is_hosted)

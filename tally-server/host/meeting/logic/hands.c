@@ -61,6 +61,7 @@ static enum status check_shares(const struct meeting *h, const struct meeting_qu
                                 const struct meeting_figures *shares, struct fault *fault)
 {
 	const uint64_t present = meeting_present_shares(h);
+	/* unblocked: the cards valid in this vote */
 	bool fits = shares->all <= present && (heads->blank == 0) == (shares->blank == 0) &&
 	            (heads->all == meeting_count_unblocked(h)) == (shares->all == present);
 
@@ -105,7 +106,7 @@ enum status meeting_enter_hands(struct meeting *h, struct meeting_question *q,
 	if ((st = chair_confirm(ASK_HANDS_RIGHT, fault)) != ST_OK)
 		return st;
 	if (q->state == MEETING_DONE)
-		meeting_drop_waiting(h, q);
+		meeting_drop_waiting(h, q);   /* any other undecided question for this office */
 	memset(q->seat, 0, sizeof(q->seat));
 	q->round = 0;      /* it may have had a secret ballot that was cancelled */
 	h->debated = 0;

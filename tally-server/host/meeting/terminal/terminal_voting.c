@@ -321,7 +321,7 @@ static enum status ask_selection(struct meeting_selection *s, struct meeting *h)
 
 static enum status ask_attendance(struct meeting *h, struct fault *fault)
 {
-	const unsigned int all = meeting_count_unblocked(h);
+	const unsigned int all = meeting_count_unblocked(h);   /* the cards valid in this vote */
 	const unsigned int most = all < MEETING_VOTES_MIN ? 0 : all - MEETING_VOTES_MIN;
 	const unsigned int before = h->uncollected < most ? h->uncollected : most;
 	uint64_t left = before;

@@ -11,6 +11,7 @@ export interface Body {
   readonly style: number;
   readonly layout: Layout;
   readonly commitment: Uint8Array;
+  /** A commitment to the kiosk and its sequence number (formats-kiosk.md); random in browsers. */
   readonly device: Uint8Array;
   /** This field and `slipKey` are empty unless the election allows voting again. */
   readonly replacement: Uint8Array;
@@ -52,7 +53,7 @@ const schnorr = (r: Reader): Schnorr => ({ key: r.hash(), r: r.hash(), z: r.hash
 function encrypted(r: Reader, layout: Layout) {
   return {
     ciphertexts: r.take(64 * layout.ciphers),
-    proof: r.take(32 * (layout.bits.length + 9)),
+    proof: r.take(32 * (layout.bits.length + 9)), // the size is from protocol-ballotproof.md
   };
 }
 
