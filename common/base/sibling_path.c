@@ -4,9 +4,6 @@
  */
 #include "common/base/sibling.h"
 
-#include "common/base/file.h"
-
-#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 

@@ -16,7 +16,6 @@
 #include "common/words/words.h"
 #include "crypto/rng.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -6,7 +6,6 @@
 
 #include "common/audit/odds.h"
 #include "common/base/alloc.h"
-#include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/office/decrypt_policy.h"
 #include "common/office/due.h"

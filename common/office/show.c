@@ -4,7 +4,6 @@
  */
 #include "common/office/show.h"
 
-#include "common/base/alloc.h"
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/define/credential.h"

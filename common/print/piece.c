@@ -8,7 +8,6 @@
 #include "common/words/words.h"
 
 #include <stdio.h>
-#include <string.h>
 
 /* Upper case makes the QR code smaller. */
 void piece_digits(char out[static PIECE_DIGITS], const uint8_t fingerprint[static 32])

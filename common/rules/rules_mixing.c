@@ -11,7 +11,6 @@
 
 #include "common/base/alloc.h"
 #include "common/define/ranking.h"
-#include "crypto/mem.h"
 
 #include <assert.h>
 #include <stdlib.h>

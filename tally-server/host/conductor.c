@@ -14,7 +14,6 @@
 #include "tally-server/host/local_trustees.h"
 #include "tally-server/host/nodes.h"
 #include "tally-server/host/officials.h"
-#include "tally-server/host/program.h"
 #include "tally-server/host/proposals.h"
 #include "tally-server/host/uploads.h"
 

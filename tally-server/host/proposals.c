@@ -12,7 +12,6 @@
 #include "tally-server/officer/operations/proposal.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 /* --- the pending proposal --------------------------------------------------------------------- */
 

@@ -8,7 +8,6 @@
 
 #include <stdarg.h>
 #include <stdio.h>
-#include <string.h>
 
 /* Formats a message. It may quote untrusted input, so it is passed through fault_set, which filters
  * out terminal control characters. */

@@ -10,7 +10,6 @@
 #include "common/desk/workflow.h"   /* struct desk: the USB workflow's state */
 #include "common/desk/talk.h"
 #include "common/desk/pick_election.h"
-#include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/start/commands.h"
 

@@ -8,7 +8,6 @@
 #include "common/base/log.h"
 
 #include <stdarg.h>
-#include <string.h>
 #include <unistd.h>
 
 enum { SEND_MS = 60000 };

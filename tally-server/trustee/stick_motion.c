@@ -6,8 +6,6 @@
 
 #include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
 
-#include <string.h>
-
 /* Shows one proposal, and signs it if the trustee agrees.  Returns ST_AGAIN if not. */
 static enum status decide(struct keyring *s, const struct proposal *p, struct fault *fault)
 {

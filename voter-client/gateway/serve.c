@@ -8,7 +8,6 @@
 #include "common/base/clock.h"
 #include "common/base/idle.h"
 #include "common/base/log.h"
-#include "crypto/mem.h"
 #include "voter-client/gateway/metrics.h"
 #include "voter-client/gateway/node_port.h"
 #include "voter-client/gateway/settings.h"

@@ -15,7 +15,6 @@
 #include "voter-client/kiosk/printer_conf.h"
 
 #include <stdio.h>
-#include <string.h>
 
 enum { DAY_S = 86400 };
 

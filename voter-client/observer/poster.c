@@ -8,7 +8,6 @@
  */
 #include "voter-client/observer/observer.h"
 
-#include "common/rules/genesis.h"
 #include "common/text/wordlist.h"
 
 #include <ctype.h>

@@ -14,7 +14,6 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 struct csv {
 	struct sheet sheet;      /* must be first: callbacks cast it to struct csv */

@@ -5,9 +5,7 @@
 #include "tally-server/host/api/api.h"
 
 #include "common/text/number.h"
-#include "common/text/text.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 /* --- reading ---------------------------------------------------------------------------------- */

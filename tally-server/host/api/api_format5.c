@@ -8,7 +8,6 @@
 #include "common/text/text.h"
 #include "tally-server/host/api/api_text.h"
 #include "tally-server/host/partners/partner_list.h"
-#include "tally-server/officer/form/form_ask.h"
 
 #include <string.h>
 

@@ -12,7 +12,6 @@
 #include "common/table/book.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
-#include "common/words/words.h"
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_suspects.h"
 #include "tally-server/host/online/members/members_import.h"

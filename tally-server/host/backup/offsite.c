@@ -4,7 +4,6 @@
 #include "tally-server/host/backup/offsite.h"
 
 #include "common/desk/talk.h"
-#include "common/words/words.h"
 #include "tally-server/host/system/tools.h"
 
 #include <string.h>

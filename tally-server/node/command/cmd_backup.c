@@ -8,7 +8,6 @@
 #include "tally-server/node/command/commands.h"
 
 #include "common/base/file.h"
-#include "common/ledger/transaction.h"
 #include "crypto/mem.h"
 #include "tally-server/log/memory.h"
 #include "tally-server/node/command/own.h"

@@ -9,7 +9,6 @@
 #include "common/words/words.h"
 
 #include <stdio.h>
-#include <string.h>
 
 static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk *d,
                            const char *end)

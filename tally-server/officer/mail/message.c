@@ -5,7 +5,6 @@
 #include "tally-server/officer/mail/message.h"
 
 #include "common/base/alloc.h"
-#include "common/base/clock.h"
 #include "common/define/terms.h"
 #include "common/office/key_holders.h"
 #include "common/text/bidi.h"

@@ -7,7 +7,6 @@
 #include "common/base/clock.h"
 #include "common/base/file.h"
 
-#include <errno.h>
 #include <signal.h>
 #include <spawn.h>
 #include <sys/mman.h>

@@ -13,7 +13,6 @@
 #include "common/words/words.h"
 
 #include <stdio.h>
-#include <string.h>
 
 struct count_row {
 	const char *contest, *district;

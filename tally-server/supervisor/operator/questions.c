@@ -5,7 +5,6 @@
 #include "tally-server/supervisor/operator/questions.h"
 
 #include "common/text/hex.h"
-#include "common/words/words.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/host/mail/test_mail.h"

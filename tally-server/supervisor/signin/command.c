@@ -11,7 +11,6 @@
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/host/accounts/code_store.h"
-#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/layout.h"
 #include "tally-server/host/system/home.h"
 #include "tally-server/host/system/prompts.h"

@@ -3,7 +3,6 @@
  */
 #include "tally-server/supervisor/signin/providers.h"
 
-#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/supervisor/names.h"
 
 #include <string.h>

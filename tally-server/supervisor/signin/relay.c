@@ -6,7 +6,6 @@
 
 #include "common/base/clock.h"
 #include "tally-server/host/accounts/code_store.h"
-#include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/layout.h"
 #include "tally-server/signin/worker.h"
 #include "tally-server/supervisor/child.h"

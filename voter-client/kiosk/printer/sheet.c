@@ -6,7 +6,6 @@
 
 #include <stdarg.h>
 #include <stdio.h>
-#include <string.h>
 
 void sheet_add(struct sheet *s, const char *kind, const char *format, ...)
 {

@@ -12,7 +12,6 @@
 #include "tally-server/officer/register/voters_line.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 bool meeting_add_member(struct meeting *h, const char *label, unsigned int weight)

@@ -11,7 +11,6 @@
 #include "common/base/clock.h"
 #include "common/office/due.h"
 #include "common/text/text.h"
-#include "common/words/words.h"
 #include "tally-server/host/invitations.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/phones.h"

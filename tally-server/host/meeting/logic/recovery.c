@@ -4,7 +4,6 @@
 #include "tally-server/host/meeting/logic/recovery.h"
 
 #include "common/base/clock.h"
-#include "common/base/file.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/round.h"
 #include "tally-server/host/meeting/logic/state.h"

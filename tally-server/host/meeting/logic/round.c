@@ -6,7 +6,6 @@
 
 #include "common/base/clock.h"
 #include "common/base/file.h"
-#include "common/define/rule_words.h"
 #include "common/office/auto_record.h"
 #include "common/office/key_holders.h"
 #include "common/words/words.h"
@@ -22,7 +21,6 @@
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
 #include "tally-server/host/meeting/logic/phones.h"
-#include "tally-server/host/meeting/logic/projector.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/rules.h"

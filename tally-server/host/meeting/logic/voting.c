@@ -3,7 +3,6 @@
  */
 #include "tally-server/host/meeting/logic/voting.h"
 
-#include "common/text/bidi.h"
 #include "common/words/words.h"
 #include "tally-server/host/meeting/logic/amendments.h"
 #include "tally-server/host/meeting/logic/chair.h"

@@ -3,7 +3,6 @@
  */
 #include "tally-server/host/meeting/terminal/terminal_commands.h"
 
-#include "common/desk/answer.h"
 #include "common/text/fold.h"
 #include "crypto/mem.h"
 #include "tally-server/host/meeting/logic/state.h"

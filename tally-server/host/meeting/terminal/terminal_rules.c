@@ -10,7 +10,6 @@
 #include "tally-server/host/meeting/terminal/terminal.h"
 #include "tally-server/officer/form/form_ask.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 /* --- answers --------------------------------------------------------------------------------- */

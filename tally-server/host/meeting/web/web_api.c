@@ -19,7 +19,6 @@
 #include "tally-server/host/meeting/web/web_abandon.h"
 #include "tally-server/host/meeting/web/web_draft.h"
 #include "tally-server/host/meeting/web/web_folder.h"
-#include "tally-server/host/meeting/web/web_item.h"
 #include "tally-server/host/route_table.h"
 
 #include <stdlib.h>

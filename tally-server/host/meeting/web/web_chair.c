@@ -6,7 +6,6 @@
 #include "tally-server/host/meeting/web/web_chair.h"
 
 #include "common/base/clock.h"
-#include "common/base/file.h"
 #include "common/paper/qr.h"
 #include "common/text/hex.h"
 #include "crypto/hash.h"

@@ -7,8 +7,6 @@
 #include "common/words/words.h"
 #include "tally-server/host/objection.h"
 
-#include <string.h>
-
 static const char *subject_of(enum objection_kind kind)
 {
 	static const char *const TEXTS[OBJECTION_KINDS] = {

@@ -4,10 +4,8 @@
  */
 #include "tally-server/host/online/members/members_import.h"
 
-#include "common/base/alloc.h"
 #include "common/desk/talk.h"
 #include "common/text/text.h"
-#include "common/words/words.h"
 #include "tally-server/host/online/members/members.h"
 #include "tally-server/host/state_files.h"
 #include "tally-server/officer/form/form_ask.h"

@@ -5,7 +5,6 @@
 #include "tally-server/host/online/members/sign_in.h"
 
 #include "common/base/alloc.h"
-#include "common/office/key_holders.h"
 #include "common/office/sign_in_name.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"

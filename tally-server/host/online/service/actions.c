@@ -5,7 +5,6 @@
 #include "tally-server/host/online/service/actions.h"
 
 #include "common/define/names.h"
-#include "common/ledger/amend.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/host/embargo.h"

@@ -8,12 +8,10 @@
 
 #include "common/office/office.h"
 #include "common/text/hex.h"
-#include "common/words/words.h"
 #include "tally-server/host/html.h"
 
 #include <errno.h>
 #include <poll.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>

@@ -16,7 +16,6 @@
 #include "crypto/mem.h"
 #include "tally-server/host/backup/offsite.h"
 #include "tally-server/host/mail/test_mail.h"
-#include "tally-server/host/online/members/members.h"
 #include "tally-server/host/online/members/members_import.h"
 #include "tally-server/host/partners/partner_list.h"
 

@@ -5,7 +5,6 @@
 #include "tally-server/host/online/setup/setup.h"
 
 #include "common/desk/saved_answers.h"
-#include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/backup/sealed_file.h"
 #include "tally-server/host/online/mail/mail.h"

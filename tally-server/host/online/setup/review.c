@@ -6,15 +6,10 @@
  */
 #include "tally-server/host/online/setup/setup.h"
 
-#include "common/base/clock.h"
-#include "common/desk/answer.h"
-#include "common/text/text.h"
-#include "common/words/words.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/members/members_import.h"
 #include "tally-server/officer/form/form_ask.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 enum { FIRST_LINE = 2, NUMBER_BYTES = 16 };

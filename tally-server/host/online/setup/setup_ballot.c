@@ -11,7 +11,6 @@
 #include "common/table/book.h"
 #include "common/text/fold.h"
 #include "common/text/number.h"
-#include "common/words/words.h"
 #include "tally-server/host/online/members/members.h"
 #include "tally-server/host/online/setup/unprintable.h"
 #include "tally-server/officer/form/form_ask.h"

@@ -10,13 +10,11 @@
 #include "common/office/auto_record.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
-#include "common/words/words.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/service/actions.h"
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/officer/operations/define.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 struct order {
