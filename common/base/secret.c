@@ -49,11 +49,6 @@ static void draw(struct passphrase *out, const char *const *list)
 	mem_wipe(word, sizeof(word));
 }
 
-void secret_make(struct passphrase *out)
-{
-	draw(out, WORDLIST_ENGLISH);
-}
-
 static bool is_separator(char c)
 {
 	return c == ' ' || c == '\t' || c == ',' || c == '-';

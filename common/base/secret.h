@@ -6,7 +6,7 @@
  * of memory and most of a second, and requires the key file.
  *
  * Invariant: for every accepted way of typing the words, secret_read yields exactly the passphrase
- * that secret_make generated.
+ * that secret_make_in generated.
  */
 #ifndef KALPIS_BASE_SECRET_H
 #define KALPIS_BASE_SECRET_H
@@ -15,10 +15,8 @@
 
 enum { SECRET_WORDS = 5, SECRET_ECHO_WORDS_MAX = 16 };
 
-/* Generates five English words, in lower case and separated by single spaces. */
-void secret_make(struct passphrase *out);
-/* Like secret_make, for a language tag such as "fr-CH".  Uses English if that language has no word
- * list.  The words are stored without accents. */
+/* Generates five words, in lower case, without accents and separated by single spaces.  `language`
+ * is a tag such as "fr-CH".  Uses English if that language has no word list. */
 void secret_make_in(struct passphrase *out, const char *language);
 /* secret_show formats a passphrase for display, with its accents ("été").  The output is secret. */
 enum { SECRET_SHOWN = 128 };

@@ -122,13 +122,6 @@ static enum status choose_format(enum format *out, struct fault *fault)
 	return ST_USAGE;
 }
 
-/* Whether the contest's result consists of whole rankings, as under STV. Contests counted by
- * pairwise comparison have only a total for each pair. */
-static bool has_rankings(const struct manifest_contest *c)
-{
-	return manifest_is_ranked(c) && !manifest_is_compared(c);
-}
-
 /* Choose the STV contest for a BLT file: the one named with --contest, or else the election's only
  * STV contest. */
 static enum status choose_contest(uint16_t *out, const struct manifest *m, struct fault *fault)
@@ -137,13 +130,13 @@ static enum status choose_contest(uint16_t *out, const struct manifest *m, struc
 
 	*out = opt.contest == NULL ? MANIFEST_NONE : manifest_find_contest(m, opt.contest);
 	for (uint16_t i = 0; i < m->contests_len; i++) {
-		if (!has_rankings(&m->contests[i]))
+		if (!manifest_is_stv(&m->contests[i]))
 			continue;
 		ranked++;
 		if (opt.contest == NULL)
 			*out = i;
 	}
-	if (*out != MANIFEST_NONE && has_rankings(&m->contests[*out]) &&
+	if (*out != MANIFEST_NONE && manifest_is_stv(&m->contests[*out]) &&
 	    (ranked == 1 || opt.contest != NULL))
 		return ST_OK;
 	if (ranked == 0) {

@@ -112,12 +112,12 @@ static void generated_words_round_trip(void **state)
 	struct secret_line found;
 
 	for (unsigned int i = 0; i < 200; i++) {
-		secret_make(&made);
+		secret_make_in(&made, "en");
 		assert_true(secret_read(&out, &found, &made));
 		assert_int_equal(out.len, made.len);
 		assert_memory_equal(out.text, made.text, made.len);
 		assert_null(passphrase_flaw(&made));   /* strong enough for a key file */
-		secret_make(&other);
+		secret_make_in(&other, "en");
 		assert_true(other.len != made.len || memcmp(other.text, made.text, made.len) != 0);
 	}
 }

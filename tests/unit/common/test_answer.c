@@ -36,7 +36,7 @@ static void secret_words_are_not_taken_as_an_answer(void **state)
 	char typed[TALK_LINE];
 
 	assert_non_null(words);
-	secret_make(words);
+	secret_make_in(words, "en");
 	(void)snprintf(typed, sizeof(typed), "%.*s\n\n", (int)words->len, words->text);
 	assert_false(answers(typed, ST_OK));
 	(void)snprintf(typed, sizeof(typed), "%.*s\nend\n", (int)words->len, words->text);
