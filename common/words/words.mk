@@ -49,7 +49,7 @@ $(WORDS_POT): | $(BUILD)/.has-build
 		--width=100 --keyword --keyword=FAULT_TEXT --keyword=fault_word --keyword=fault_set:3 \
 		--keyword=fault_why:2 --keyword=fault_next:2 --keyword=findings_note:2 --keyword=findings_mistake:4 \
 		--keyword=mistake:3 --keyword=form_mistake:2 --keyword=misuse:2 --keyword=jnode_refuse:3 \
-		--keyword=cli_say --keyword=below --keyword=ask_yes $(WORDS_FAULTS)
+		--keyword=cli_say --keyword=show_indented --keyword=ask_yes $(WORDS_FAULTS)
 	$(Q)xgettext --output=$@ --join-existing $(WORDS_SCRIPT) $(WEB_TS) $(TRUSTEE_TS)
 	$(Q)xgettext --output=$@ --join-existing --add-location=file --width=100 $(CONSOLE_OUT)/own.pot
 	$(Q)sed -i '/^"POT-Creation-Date/d' $@
