@@ -96,7 +96,7 @@ void child_wake(struct comet *c)
 /*
  * Runs in the forked child. CometBFT must die with its parent, or it would keep its folder locked.
  */
-_Noreturn static void exec_child(const struct comet *c, pid_t parent)
+static _Noreturn void exec_child(const struct comet *c, pid_t parent)
 {
 	/* A fixed environment, so that no CMT_... variable overrides our settings. */
 	static const char *const environment[] = { "HOME=.", "PATH=/usr/bin:/bin", NULL };
