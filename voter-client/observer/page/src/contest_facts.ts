@@ -249,8 +249,10 @@ function outcomeFacts(r: Result): Fact[] {
   const namesSeats = Boolean(r.rules?.apportion) || (seats > 1 && !r.rules?.budget);
   const tieWinners = (r.outcome?.level ?? []).filter((i) => withStatus(r, "elected").includes(i));
   const unsupported = withStatus(r, "elected").filter((i) => !hasSupport(r, i));
+  const needed = r.rule?.needed;
+  const fraction = typeof needed === "object" && `${needed.numerator}/${needed.denominator}`;
   return [
-    inSentence("seats", namesSeats && seats),
+    inSentence("seats", fraction, namesSeats && seats),
     inSentence("needed", number(Number(r.outcome?.least[0] ?? 0n), r.counts[0]?.decimals)),
     inSentence("tie", ...namesOf(r, r.outcome?.level ?? [])),
     inSentence("tie-winners", ...namesOf(r, tieWinners)),
