@@ -4,6 +4,7 @@ import type { Editor } from "../editor.ts";
 import type { Draft } from "../types.ts";
 import { Button } from "../ui.tsx";
 import { localMomentOf, say } from "../words.ts";
+import { announcementOf } from "./disclosure.tsx";
 import { paperLines } from "./paper.tsx";
 import { quorumSentences } from "./quorum.tsx";
 import { keySentence, questionLines } from "./sentences.ts";
@@ -11,6 +12,9 @@ import { keySentence, questionLines } from "./sentences.ts";
 function describe(draft: Draft, field: keyof Draft): string[] {
   if (field === "questions") return (draft.questions ?? []).flatMap(questionLines);
   if (field === "paper") return paperLines(draft);
+  if (field === "announce_by") return [announcementOf(draft)];
+  if (field === "voted_list" && draft.voted_list)
+    return [say("You get a list of who voted, and voters are told so.")];
   if (field === "key")
     return [keySentence(draft.key), ...(draft.key?.people ?? []).map((p) => p.address ?? "")];
   if (field === "quorum_share" || field === "quorum_weight_share") return quorumSentences(draft);
