@@ -96,6 +96,7 @@ class State3(State):
         c, run = self.ceremony, self.running
         steps = u8(0), u32(0), NONE, NONE
         if self.has_steps():
+            # began, stepped: the transcript hashes at the start of the round and of the step
             steps = u8(c.round), u32(bits(c.members)), c.began, c.stepped
         step_time = self.step_time if self.has_steps() and self.step_time else 0
         mixed = ()
@@ -365,6 +366,7 @@ class State3(State):
 
     def named(self, contest):
         """7.16: how many options have a name."""
+        # sure: the number of options that are not placeholders
         return self.m.contests[contest].sure + sum(
             n.kind == NAMED and n.contest == contest for n in self.notices)
 

@@ -60,6 +60,7 @@ struct palette palette_of(enum palette_contrast contrast, enum palette_depth dep
 		[GRID_NORMAL] = { TEXT, PAPER, false }, [GRID_STRONG] = { TEXT, PAPER, true },
 		[GRID_TITLE] = { TEXT, PAPER, true }, [GRID_WARN] = { WARN, PAPER, true },
 		[GRID_FOCUS] = { PAPER, FOCUS, true }, [GRID_EDGE] = { FOCUS, PAPER, true },
+		/* GRID_HOLE is an unfilled cell within the focused item. */
 		[GRID_HOLE] = { TEXT, PAPER, true }, [GRID_CHOSEN] = { TEXT, CHOSEN, true },
 		[GRID_SOFT] = { SOFT, PAPER, false }, [GRID_LINE] = { LINE, PAPER, false },
 		[GRID_STRIP] = { TEXT, STRIP, false }, [GRID_STRIP_HERE] = { TEXT, STRIP, true },

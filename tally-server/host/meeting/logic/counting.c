@@ -31,7 +31,7 @@ static void compute_outcome(struct counted *c, const struct meeting *h,
 			.votes = way->votes, .valid = way->all - way->blank, .ballots = way->all,
 			.roll = way->is_shares ? meeting_entitled_shares(h) : meeting_entitled_count(h),
 			.decimals = way->decimals };
-		if (q->base == BASE_CARDS)
+		if (q->base == BASE_CARDS)   /* at a meeting: a majority of those present */
 			counts[w].ballots = counts[w].roll = present > way->all ? present : way->all;
 	}
 	outcome_compute(&c->outcome, &rule, counts, c->ways, c->ballots, NULL, (uint16_t)q->names);

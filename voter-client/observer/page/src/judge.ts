@@ -36,6 +36,7 @@ export const KINDS = [
 export interface Offence {
   readonly kind: number;
   readonly accused: Party;
+  /** Identifies the offence: its view, message type or ballot. */
   readonly act: string;
 }
 
