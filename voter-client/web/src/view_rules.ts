@@ -63,7 +63,14 @@ export function majority({ contest: { outcome, title } }: Question): string[] {
     cards: say("of the voting cards handed out"),
     roll: say("of all eligible voters"),
   }[outcome.of];
-  const isInTitle = textOf(title).includes(`${share} ${base}`);
+  const byShares = {
+    votes: say("of the shares that voted"),
+    ballots: say("of the shares that voted or abstained"),
+    cards: say("of the shares present"),
+    roll: say("of all shares"),
+  }[outcome.of];
+  const endings = [base, `${byShares})`, `${byShares};`, `${byShares},`];
+  const isInTitle = endings.some((of) => textOf(title).includes(`${share} ${of}`));
   return isInTitle ? [] : [say("The rule: %s%s%s.", share, " ", base)];
 }
 
