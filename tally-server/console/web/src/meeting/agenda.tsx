@@ -74,7 +74,8 @@ export function AgendaEditor({ store, show }: { store: MeetingStore; show: ShowD
   );
 }
 
-function stateOf(q: Question, { prompt }: Meeting): string {
+function stateOf(q: Question, { prompt, busy }: Meeting): string {
+  if (q.state === "open" && !prompt && busy === "close") return say("Counting…");
   if (q.state === "open") return prompt ? say("Your decision") : say("Voting now");
   if (q.state === "waiting") return q.rule;
   return awaitsAcceptance(q) ? say("Ask the winners whether they accept") : (q.outcome ?? "");
