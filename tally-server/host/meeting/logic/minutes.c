@@ -463,8 +463,9 @@ static void put_attendees(FILE *f, const struct meeting *h)
 			continue;
 		if (len == 0)
 			(void)fputc(TEXT, f);
-		len += 2 + fprintf(f, was_represented(h, i) ? talk_word("%s (by proxy)") : has_moved(h, i) ?
-		                   talk_word("%s (part of the time)") : "%s", name_of(h, i).text);
+		len += 2 + fprintf(f, has_moved(h, i) ? talk_word("%s (part of the time)") : "%s",
+		                   FORMAT(was_represented(h, i) ? talk_word("%s (by proxy)") : "%s",
+		                          name_of(h, i).text));
 		len = len < NAMES_BYTES ? len : 0;
 		(void)fputs(++listed == attended ? "\n" : len == 0 ? ";\n" : "; ", f);
 	}
@@ -683,7 +684,7 @@ static void draw_row(struct pdf *p, double *beside_y, const char *label, const c
 	double y = *beside_y;
 
 	if (!is_beside) {
-		pdf_need(p, high);
+		pdf_need(p, high + 15);   /* so that the outcome does not start a page alone */
 		y = pdf_y(p);
 	}
 	(void)pdf_write(p, x, y, half - figure, &LABEL, label);
