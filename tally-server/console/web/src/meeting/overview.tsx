@@ -153,12 +153,12 @@ export function busyScene({ meeting, order: give }: Chair, order: string): Scene
     meeting.holder === "phones" && !["finish", "start", "restart", "abandon"].includes(order);
   return {
     key: "busy",
-    sign: ["blue", "clock", say("Please wait")],
+    sign: ["blue", "clock", awaitsPhones ? say("Trustees") : say("Please wait")],
     title: titles[order] ?? say("One moment…"),
     body: (
       <div role="status" class="tight">
-        {meeting.messages.slice(-3).map((m, i) => (
-          <p key={i}>{m.text}</p>
+        {meeting.messages.slice(-3).map((m, i, shown) => (
+          <p key={i}>{awaitsPhones && i === shown.length - 1 ? <b>{m.text}</b> : m.text}</p>
         ))}
       </div>
     ),
