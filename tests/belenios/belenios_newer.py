@@ -39,7 +39,7 @@ class Election(bel.Election):
     def read_codes(self):
         return list(json.loads(bel.read_text(self.folder, "codes")).values())
 
-    def pedersen(self, on):
+    def pedersen(self, on):   # threshold key generation; `on` has the shared options
         least, all_of_them = self.threshold
         key = ["setup", "generate-trustee-key-threshold", *on]
         contexts = [f"{i}/{least}/{all_of_them}" for i in range(1, all_of_them + 1)]
@@ -82,7 +82,7 @@ class Forge(mutants.Forge):
         text = f"derive_credential|{self.e.uuid}|%d|{self.e.codes[voter]}"
         return (mutants.number(text % 0) << 256 | mutants.number(text % 1)) % mutants.Q
 
-    def settle(self):
+    def settle(self):   # renews the certificates' contexts and signatures after a change
         item = self.pedersen()
         certs = item["certs"]
         for i, cert in enumerate(certs):

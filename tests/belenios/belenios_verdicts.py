@@ -22,13 +22,13 @@ def verify(path, *args):
     return done.returncode, json.loads(done.stdout or "{}")
 
 
-def blame(report):
+def blame(report):   # the check that failed, and why
     f = report.get("failure", {})
     return f"{f.get('check')}/{f.get('reason')}"
 
 
 def fingerprint(path):
-    return bel.hash64(bel.entries(bel.read_bytes(path))[1][1])
+    return bel.hash64(bel.entries(bel.read_bytes(path))[1][1])   # the election's JSON
 
 
 def put(folder, data):

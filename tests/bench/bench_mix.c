@@ -14,10 +14,10 @@
 
 #include <stdlib.h>
 
-enum { WIDE_BOUND = 41 * 41 * 41 * 41 * 41 };
+enum { WIDE_BOUND = 41 * 41 * 41 * 41 * 41 };   /* five ranks, each empty or one of 40 */
 enum { LEN = MIX_LIST_MAX, ROUNDS = 3, TEN_CANDIDATES = 9864101, RANKINGS_MAX = 1431655766 };
 
-static struct mixforge f;
+static struct mixforge f;   /* test keys f.x, and the public statement f.s */
 static struct element bases[LEN + 1];
 static uint8_t inputs[MIX_WIDE_LIST_MAX * MIX_WIDTH_MAX * MIX_CIPHERTEXT_BYTES];
 static uint8_t layer[MIX_BYTES_MAX];
@@ -52,7 +52,7 @@ static void find(void *ctx)
 /* Makes the input of the last mix step, which is encrypted under one remaining key. */
 static void encrypt(uint32_t bound)
 {
-	struct mix_place p;
+	struct mix_place p;   /* the keys before and after this step */
 
 	f.s.bound = bound;
 	f.s.layer = MIXFORGE_LAYERS - 1;

@@ -93,7 +93,7 @@ static void start_node(void *ctx)
 	memcpy(n->sign_key, self->node_key, sizeof(n->sign_key));
 	memcpy(n->curve_key, self->curve_key, sizeof(n->curve_key));
 	must_ok(found_folder(n, &fault));
-	must_ok(found_open(n, &fault));
+	must_ok(found_open(n, &fault));   /* loads the chain */
 	node_close(n);
 	free(n);
 }

@@ -1,12 +1,12 @@
 /*
- * bounds.cc: see bounds.hh.
+ * bounds.cc: interval arithmetic for the proofs of limb bounds (bounds.hh).
  */
 #include "tests/bounds/bounds.hh"
 
 #include <cmath>
 #include <cstring>
 
-/* Of crypto/mem.c, which asks libsodium: it compares bytes, and no bounds are lost in it. */
+/* Replaces the function in crypto/mem.c, which needs libsodium. */
 bool mem_is_equal(const void *a, const void *b, size_t len)
 {
 	return memcmp(a, b, len) == 0;
@@ -15,7 +15,7 @@ bool mem_is_equal(const void *a, const void *b, size_t len)
 const char *bounds_step = "";
 unsigned int bounds_flaws;
 
-/* Constants of the code ask for them before main begins. */
+/* These are functions because static initialisers use them before main begins. */
 static std::vector<range> &unknowns()
 {
 	static std::vector<range> all = { { 1, 1 } };             /* the first is 1 */
@@ -25,7 +25,7 @@ static std::vector<range> &unknowns()
 
 static std::vector<value> &pool()
 {
-	static std::vector<value> all = { { false, 0, {} } };     /* 0, as cleared memory is */
+	static std::vector<value> all = { { false, 0, {} } };     /* so zeroed memory means 0 */
 
 	return all;
 }
@@ -49,7 +49,7 @@ exact bounds_power(int n)
 	return p;
 }
 
-/* The n for which 2^n <= a < 2^(n + 1), of a > 0. */
+/* The n for which 2^n <= a < 2^(n + 1), given a > 0. */
 static int exponent_of(exact a)
 {
 	int n = 0;
@@ -71,7 +71,7 @@ int bounds_put(const value &v)
 	return (int)pool().size() - 1;
 }
 
-/* 2^n divides it. */
+/* The largest n for which v is a multiple of 2^n. For zero, 1000 stands for infinity. */
 static int grid_of(exact v)
 {
 	int n = 0;
@@ -145,7 +145,8 @@ static bool is_constant(const value &v)
 	return v.at.empty() || (v.at.size() == 1 && v.at.begin()->first == term(0, 0));
 }
 
-/* A factor: sums of integers stay as they are, others become an unknown, always the same. */
+/* Prepares a factor. One linear term, or a linear sum of integers with positive coefficients,
+ * stays as it is. Anything else becomes a new unknown, which equal polynomials share. */
 static value factor(const value &v)
 {
 	static std::map<std::pair<bool, std::map<term, exact>>, value> known;
@@ -181,7 +182,7 @@ static value product_of(const value &x, const value &y)
 	return c;
 }
 
-/* Lanes often hold the same: what was just worked out is not worked out again. */
+/* Caches an operation's last result, because all lanes often have the same operands. */
 struct last {
 	int a = -1, b = -1, c = -1, result = 0;
 
@@ -199,7 +200,7 @@ struct last {
 
 /* --- integers --------------------------------------------------------------------------------- */
 
-/* The bits of a double, which are 2^52 for each power of 2 and grow evenly between two. */
+/* Reinterprets a double as an integer. For a fixed exponent, IEEE 754 makes this linear. */
 static value as_int(int place)
 {
 	const value v = pool()[(size_t)place];
@@ -234,7 +235,7 @@ range bounds_of(int place)
 	range r = from_zero(range_of(as_int(place)), bounds_power(64));
 
 	if (r.hi >= bounds_power(64)) {
-		bounds_fail("an integer leaves 64 bits");
+		bounds_fail("an integer may exceed 64 bits");
 		r = { 0, bounds_power(64) - 1 };
 	}
 	return r;
@@ -256,7 +257,7 @@ int int_add(int a, int b, int sign)
 
 		if (is_constant(c))
 			return bounds_constant(from_zero(range_of(c), bounds_power(64)).lo, false);
-		/* A difference is a number of its own, but for what a product has too much. */
+		/* Negative terms that have not cancelled turn the result into a new unknown. */
 		for (const auto &[t, k] : c.at)
 			if (k < 0)
 				return bounds_any(range_of(c), false, 0);
@@ -273,7 +274,7 @@ int int_mul(int a, int b)
 	});
 }
 
-/* Does r, modulo 2^64, go through 0?  Of a number with a sign that is nothing bad. */
+/* Does r wrap around modulo 2^64? That is harmless for a signed number. */
 static bool is_wrapped(range r)
 {
 	return from_zero(r, bounds_power(64)).hi >= bounds_power(64);
@@ -290,7 +291,7 @@ int int_and(int a, int b)
 		s = is_wrapped(s) ? range{ 0, bounds_power(64) - 1 } : from_zero(s, bounds_power(64));
 		if (r.lo == r.hi && s.lo == s.hi)
 			return bounds_constant((exact)((uint64_t)r.lo & (uint64_t)s.lo), false);
-		/* Nothing is lost below a row of ones. */
+		/* A mask 2^k - 1 leaves a value below 2^k unchanged. */
 		if (s.lo == s.hi && r.hi <= s.lo && ((uint64_t)s.lo & ((uint64_t)s.lo + 1)) == 0)
 			return a;
 		return bounds_any({ 0, r.hi < s.hi ? r.hi : s.hi }, false, 0);
@@ -312,7 +313,7 @@ int int_or(int a, int b, bool is_xor)
 	return bounds_any({ 0, power - 1 }, false, 0);
 }
 
-/* Bits of which nothing is known are no number yet: they may be cut off above. */
+/* A word with the full 64-bit range counts as raw bits, so shifting some out is no overflow. */
 int int_left(int a, unsigned int bits)
 {
 	range r = bounds_of(a);
@@ -338,13 +339,13 @@ int int_right(int a, unsigned int bits)
 	});
 }
 
-/* Of 128 bits; above 112 of them bounds are rounded themselves. */
+/* `exact` has only 113 bits, so 2^15 is added to cover the rounding of the upper bound. */
 int wide_right(int a, unsigned int bits)
 {
 	range r = range_of(as_int(a));
 
 	if (r.lo < 0 || r.hi >= bounds_power(127))
-		bounds_fail("a product leaves 127 bits");
+		bounds_fail("a product may exceed 127 bits");
 	return bounds_any({ floor_of(r.lo / bounds_power((int)bits)),
 	                    floor_of((r.hi + bounds_power(15)) / bounds_power((int)bits)) }, false, 0);
 }
@@ -359,7 +360,7 @@ int int_low(int a)
 
 /* --- doubles ---------------------------------------------------------------------------------- */
 
-/* An integer as the bits of a double. */
+/* Reinterprets an integer as a double (IEEE 754: 52 fraction bits, exponent bias 1023). */
 static value as_real(int place)
 {
 	const value v = pool()[(size_t)place];
@@ -385,8 +386,8 @@ range bounds_of_real(int place)
 	return range_of(as_real(place));
 }
 
-/* 53 bits are left.  What is cut off is wanted only where the sum stays between two powers of 2:
- * beside a large constant. */
+/* Rounds to a double's 53 bits. Rounding is allowed only if the exponent is fixed, as it is when
+ * the code adds a large constant to split a product. The error becomes a new unknown. */
 static int rounded(value v)
 {
 	range r = range_of(v);

@@ -1,16 +1,14 @@
 /*
- * bounds.hh: numbers of which only the bounds are known, in the place of uint64_t, double and the
- * lanes of AVX2 and SSE2.  test_bounds compiles the arithmetic of crypto/group/ with them, so that
- * its own steps prove what its comments say.
+ * bounds.hh: interval arithmetic that replaces uint64_t, double and the lanes of AVX2 and SSE2.
+ * test_bounds compiles crypto/group/ with these types, to prove the limb bounds in its comments.
  *
- * A number is a polynomial of unknowns, each with bounds of its own: so a - a is 0, and what one
- * half of a product lacks the other half has.  It lies in a pool, and what the code copies is its
- * place there: it may go through memory, or become the bits of a double, and loses nothing.  The
- * bits are looked at where the next step needs them.  Lanes may hold the same unknown: they never
- * meet.
+ * A value is a polynomial of degree at most two in variables ("unknowns") that each have a range.
+ * So a - a is exactly 0, and the rounding errors of a product's two halves cancel. Values are
+ * stored in a pool, and the code under test copies only a handle (an index), which survives memcpy
+ * and casts. Lanes may share an unknown, because no operation combines two lanes.
  *
- * What fails: an integer that leaves 64 bits, a factor that leaves 32, a sum of doubles that is
- * rounded outside the place where that is wanted, and bits of a double whose exponent is not known.
+ * A proof fails if an integer may exceed 64 bits or a factor 32, if a sum of doubles may be rounded
+ * unintentionally, or if code reads the bits of a double whose exponent is not known.
  */
 #ifndef KALPIS_TESTS_BOUNDS_H
 #define KALPIS_TESTS_BOUNDS_H
@@ -35,20 +33,20 @@ void bounds_fail(const char *why);
 
 /* --- polynomials ------------------------------------------------------------------------------ */
 
-/* Unknowns, in ascending order; 0: none. */
+/* A product of two unknowns, as their indices in ascending order. Index 0 is the constant 1. */
 typedef std::pair<int, int> term;
 
 struct value {
-	bool is_real;
-	int grid;                  /* of a double: it is a multiple of 2^grid */
-	std::map<term, exact> at;
+	bool is_real;              /* a double, not an integer */
+	int grid;                  /* a double is a multiple of 2^grid */
+	std::map<term, exact> at;  /* the coefficient of each term */
 };
 
 exact bounds_power(int n);               /* 2^n */
 int bounds_put(const value &v);
 int bounds_constant(exact v, bool is_real);
 int bounds_any(range r, bool is_real, int grid);
-range bounds_of(int place);              /* of an integer: from 0 on */
+range bounds_of(int place);              /* as an unsigned integer */
 range bounds_of_real(int place);
 
 int int_add(int a, int b, int sign);
@@ -57,12 +55,12 @@ int int_and(int a, int b);
 int int_or(int a, int b, bool is_xor);
 int int_left(int a, unsigned int bits);
 int int_right(int a, unsigned int bits);
-int wide_right(int a, unsigned int bits);   /* of 128 bits */
-int int_low(int a);                      /* of 128 bits the lower 64 */
+int wide_right(int a, unsigned int bits);   /* shifts a 128-bit integer */
+int int_low(int a);                      /* the lower 64 of 128 bits */
 int real_add(int a, int b, int sign);
 int real_fma(int a, int b, int c);
-int either(int a, int b);                /* for masks, which are not known */
-bool is_known(int a);
+int either(int a, int b);                /* a value whose range covers both */
+bool is_known(int a);                    /* is it a constant? */
 
 /* --- uint64_t and unsigned __int128 ----------------------------------------------------------- */
 
@@ -92,7 +90,7 @@ struct bounded {
 	bounded operator-() const { return of(int_add(0, place, -1)); }
 };
 
-/* One of both has bounds; the other may be any whole number. */
+/* At least one operand is `bounded`; the other may be any integer. */
 template<class A, class B> constexpr bool has_bounded = std::is_same_v<A, bounded> ||
                                                         std::is_same_v<B, bounded>;
 #define WITH_BOUNDED template<class A, class B, class = std::enable_if_t<has_bounded<A, B>>>
@@ -102,7 +100,7 @@ BETWEEN(/) BETWEEN(+) BETWEEN(-) BETWEEN(*) BETWEEN(&) BETWEEN(|) BETWEEN(^)
 #define IS_BOUNDED template<class A, class T, class = std::enable_if_t<std::is_same_v<A, bounded>>>
 IS_BOUNDED bounded operator<<(A a, T n) { return a <<= (unsigned int)n; }
 IS_BOUNDED bounded operator>>(A a, T n) { return a >>= (unsigned int)n; }
-/* Questions about what is not known have no answer that a bound could hang on. */
+/* == and > are true only if they hold for all values in the ranges. */
 WITH_BOUNDED bool operator==(A a, B b)
 {
 	return is_known(bounded(a).place) && is_known(bounded(b).place) &&
@@ -140,7 +138,7 @@ struct bounded_double {
 	static bounded_double of(int place) { bounded_double r; r.place = place; return r; }
 };
 
-/* As void * is in C. */
+/* Converts implicitly to any pointer, as void * does in C. */
 struct any_pointer {
 	void *at;
 

@@ -1,6 +1,6 @@
 /*
- * immintrin.hh: the instructions that crypto/group/ asks for, on numbers of which the bounds are
- * known (bounds.hh), lane by lane.  A mask is not known: what it picks is either of both.
+ * immintrin.hh: models of the SIMD intrinsics that crypto/group/ uses, in the interval arithmetic
+ * of bounds.hh. A mask's value is unknown, so a selection covers both of its inputs.
  */
 #ifndef KALPIS_TESTS_BOUNDS_IMMINTRIN_H
 #define KALPIS_TESTS_BOUNDS_IMMINTRIN_H
@@ -8,12 +8,12 @@
 #include "tests/bounds/bounds.hh"
 
 template<int LEN> struct vector_of {
-	int at[LEN];               /* places in the pool: as they lie in memory */
+	int at[LEN];               /* each lane's handle, in memory order */
 };
 typedef vector_of<4> __m256d, __m256i;
 typedef vector_of<2> __m128i, __m128d;
 
-enum { MASK = -1, SIGN = -2 };  /* either all ones or none, and either of the sign alone */
+enum { MASK = -1, SIGN = -2 };  /* special handles: 0 or all ones; 0 or only the sign bit */
 
 template<int LEN, class F> static inline vector_of<LEN> each(F f)
 {
@@ -37,11 +37,11 @@ static inline int and_mask(int a, int b)
 		return either(b, 0);
 	return b == MASK && a >= 0 ? either(a, 0) : both_or_mask(a, b, int_and);
 }
-/* Only what is below 2^32 is multiplied. */
+/* The instruction ignores the upper 32 bits, so they must be zero. */
 static inline int mul_32(int a, int b)
 {
 	if (bounds_of(a).hi >= bounds_power(32) || bounds_of(b).hi >= bounds_power(32))
-		bounds_fail("a factor leaves 32 bits");
+		bounds_fail("a factor may exceed 32 bits");
 	return int_mul(a, b);
 }
 static inline int minus_real(int a) { return real_add(0, a, -1); }

@@ -1,6 +1,7 @@
 /*
- * test_bounds.cc: what the comments of crypto/group/ say of the bounds of limbs, proved by the
- * steps of the code itself (bounds.hh).  tests/binaries/test_bounds compiles it.
+ * test_bounds.cc: proves the limb bounds of crypto/group/ by running its code in interval
+ * arithmetic (bounds.hh). X_any() returns an arbitrary X within its documented bounds. "Size n"
+ * means limbs up to n times those of a product. tests/binaries/test_bounds compiles this file.
  */
 #include "tests/bounds/immintrin.hh"
 
@@ -13,7 +14,7 @@
 
 #include "crypto/mem.h"
 
-/* The places of what is not known are no secrets. */
+/* Handles are not secret, so nothing needs wiping. */
 void mem_wipe(void *, size_t)
 {
 }
@@ -31,7 +32,7 @@ void mem_wipe(void *, size_t)
 #include "crypto/group/fast/fast_gather.h"
 #include "crypto/group/fast/fast_pair.h"
 
-/* Whole files: names that two of them have are told apart. */
+/* Macros and namespaces keep the static names of these source files from colliding. */
 #include "crypto/group/fast/fast_points.c"
 #include "crypto/group/fast/fast_power.c"
 #define add_or_sub edwards_add_or_sub
@@ -88,7 +89,7 @@ static void expect(bool holds, const char *why)
 		bounds_fail(why);
 }
 
-/* Limbs below 2^bits + 2^more; -1: nothing more. */
+/* Requires limbs below 2^bits + 2^more, or below 2^bits if `more` is -1. */
 static void is_factor(const struct fast_number &a, int bits, int more)
 {
 	for (bounded limb : a.limb)
@@ -198,9 +199,8 @@ static struct fast_number number_any(exact below)
 
 static void field_products()
 {
-	struct fast_number a = number_any(bounds_power(54) + 1), b = a, c;
-
-	b = number_any(bounds_power(54) + 1);
+	struct fast_number a = number_any(bounds_power(54) + 1), c;
+	struct fast_number b = number_any(bounds_power(54) + 1);
 
 	fast_mul(&c, &a, &b);
 	is_factor(c, 51, 18);
@@ -211,7 +211,7 @@ static void field_products()
 	a = number_any(bounds_power(54));
 	fast_reduce(&a);
 	is_factor(a, 51, -1);
-	/* Two sums or differences of products, and what is subtracted. */
+	/* Two subtractions of limbs up to 2^52 - 38, the lowest limb of 2p, leave a valid factor. */
 	a = number_any(bounds_power(51) + bounds_power(18));
 	b = number_any(bounds_power(52) - 37);
 	fast_sub(&c, &a, &b);
@@ -381,7 +381,7 @@ static void eight_products()
 	is_eight(c);
 	eight_sqr(&c, &a);
 	is_eight(c);
-	/* Of products sums of two, and differences. */
+	/* Products may be added and subtracted before the carries are propagated. */
 	eight_times(&x, &a, &b);
 	eight_times(&y, &b, &a);
 	eight_sum(&x, &x, &x);
@@ -411,7 +411,7 @@ static void eight_sums()
 
 /* --- quad_avx2.c ----------------------------------------------------------------------------- */
 
-/* The last limb: what a number of 2,048 bits has there, and a carry. */
+/* A signed 50-bit limb of a 2,048-bit number. The last has only 48 bits and a carry. */
 static bounded_double quad_limb(size_t i)
 {
 	const exact most = i + 1 < QUAD_LIMBS ? bounds_power(49) + bounds_power(12) :
@@ -461,7 +461,7 @@ static void quad_products()
 	}
 }
 
-/* Of those whose names hold the word that is given, or of all. */
+/* Runs the proofs whose names contain the argument, or all of them. */
 int main(int argc, char **argv)
 {
 	only = argc > 1 ? argv[1] : "";

@@ -31,7 +31,7 @@ def define(t):
     write_file(t.path("definition.json"), '{ "format": 1,' + old.lstrip()[1:])
     t.run("define", "tally-officer", "define", "definition.json", "--out", "again.json")
     same = read_text(t.path("again.json")) == read_text(t.path("manifest.json"))
-    return [] if same else ["the manifest is another"]
+    return [] if same else ["the manifest differs"]
 
 
 def logs(t):
@@ -47,7 +47,7 @@ def main(name):
             tar.extractall(folder)
         t = Town(folder, os.path.join(BUILD, "cheap"), subnet)
         noted = t.load_notes()
-        kept = promises.parse(read_text(os.path.join(V1, "said")))
+        kept = promises.parse(read_text(os.path.join(V1, "said")))   # that release's outputs
         try:
             return run_checks([
                 ("a_definition_gives_the_same_manifest", lambda: define(t)),

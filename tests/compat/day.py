@@ -148,13 +148,13 @@ def noon(t, replaceable):
 def deliver(t, waiting):
     """The kiosk submits its pending ballots while it serves other voters."""
     if [t.fate(ballot) for ballot in waiting] != [None] * len(waiting):
-        raise Failure("a ballot that waits has its fate already")
+        raise Failure("a pending ballot already has a status")
     vote(t, "(cast)", 4, {"mayor": {"emmy": 1}, "budget": {"school": 2, "road": 2, "pool": 1}})
 
     def are_cast():
         t.visit("(stop)", 11, "stop", "yes")
         return all(t.fate(ballot) == "CAST" for ballot in waiting)
-    t.until("the kiosk brings the ballots that waited", are_cast)
+    t.until("the kiosk to submit its pending ballots", are_cast)
     for ballot in waiting:
         if not os.path.getsize(t.path("kiosk", "receipts", f"{ballot}.receipt")):
             raise Failure(f"ballot {ballot} has no receipt")

@@ -81,7 +81,7 @@ def manual(release, **renamed):
         sys.dont_write_bytecode = True
         page = importlib.util.module_from_spec(importlib.util.spec_from_loader("manual", loader))
         loader.exec_module(page)
-        unseen = page.unseen
+        unseen = page.unseen   # finds documented output that a command did not print
 
         def still_unseen(want, got):
             for old, new in renamed.items():
@@ -92,4 +92,4 @@ def manual(release, **renamed):
         page.unseen = still_unseen
         wait_before_exports(page.Town)
         os.environ["BUILD"] = BUILD
-        return [] if page.main() == 0 else ["the page above does not run as it stands"]
+        return [] if page.main() == 0 else ["a command of the manual failed; see above"]

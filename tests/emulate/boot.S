@@ -1,9 +1,8 @@
 /*
- * boot.S: starts a program on a bare processor of 64 bits, with its wide registers switched on.
+ * boot.S: a boot sector that enters 64-bit mode, enables SIMD registers and calls a program.
  *
- * The BIOS puts the first sector of the disk at 0x7c00 and runs it.  That reads what follows to
- * 0x10000 and jumps there.  Memory up to 1 GB is where its addresses say.  STATE is given to the
- * assembler: 0xe7 has the registers of x87, SSE, AVX and AVX-512.
+ * The BIOS loads it at 0x7c00. It loads the following sectors at 0x10000, and identity-maps 1 GB.
+ * The assembler is given STATE, the value of XCR0: 0xe7 enables x87, SSE, AVX and AVX-512.
  */
 	.set PROGRAM, 0x10000
 	.set TABLES, 0x1000
@@ -25,14 +24,14 @@ segments:
 read:
 	pushw %cx
 	movw $request, %si
-	movb $0x42, %ah                 /* of the BIOS: read by number; dl is still the disk */
+	movb $0x42, %ah                 /* BIOS extended read; dl still names the boot disk */
 	int $0x13
 	popw %cx
 	addl $PIECE, sector
 	addw $PIECE * 512 / 16, segment
 	loop read
 
-	/* Pages of 2 MB, 512 of them. */
+	/* Page tables for 512 pages of 2 MB. Flags: 3 is present and writable, 0x80 a large page. */
 	movw $TABLES, %di
 	movw $0x3000 / 4, %cx
 	xorl %eax, %eax
@@ -69,7 +68,7 @@ long:
 	movw %ax, %ss
 	movl $0x400000, %esp
 	xorl %ecx, %ecx
-	movl $STATE, %eax               /* the registers that a system saves */
+	movl $STATE, %eax               /* XCR0: the registers that the OS saves */
 	xorl %edx, %edx
 	xsetbv
 	movl $PROGRAM, %eax
@@ -79,12 +78,12 @@ stop:
 	jmp stop
 
 	.balign 8
-table:
+table:                              /* the GDT: null, code and data segments */
 	.quad 0, 0x00af9a000000ffff, 0x00cf92000000ffff
 descriptor:
 	.word 23
 	.long table
-request:
+request:                            /* the BIOS's disk address packet */
 	.word 16, PIECE, 0
 segment:
 	.word PROGRAM / 16

@@ -53,7 +53,7 @@ static bool is_busy(void)
 	uint8_t state;
 
 	__asm__ volatile("inb %1, %0" : "=a"(state) : "Nd"((uint16_t)(SERIAL + 5)));
-	return (state & 0x60) != 0x60;
+	return (state & 0x60) != 0x60;   /* the UART's two "transmitter empty" bits */
 }
 
 static void say(const char *text)

@@ -11,7 +11,7 @@ enum { LANGUAGES = 2 };
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-static void put_both(struct writer *w, const struct amend_both *by)
+static void put_both(struct writer *w, const struct amend_both *by)   /* the two officials */
 {
 	amend_official_write(w, by->registrar.is_deputy, by->registrar.sig);
 	amend_official_write(w, by->officer.is_deputy, by->officer.sig);

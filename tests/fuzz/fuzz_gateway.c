@@ -27,7 +27,7 @@ const uint32_t fuzz_runs = 4000;
 
 enum { BODY_MAX = 4096 };
 
-static struct gateways g;
+static struct gateways g;   /* a gateway, and g.town: its election in memory */
 static struct town_tx valid[API_NONE];
 static int site;
 

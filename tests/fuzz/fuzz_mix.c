@@ -16,7 +16,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len);
 
 enum { CHANGE_BYTES = 3 };
 
-static struct mixforge f[MIXFORGE_LAYERS];
+static struct mixforge f[MIXFORGE_LAYERS];   /* valid steps, each with its statement `s` */
 static void *room;
 
 static void set_up(void)

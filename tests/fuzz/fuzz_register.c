@@ -21,7 +21,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	enum status st;
 
 	if (t == NULL) {
-		t = attack_town(ATTACK_NEVER, PHASE_COMMIT);
+		t = attack_town(ATTACK_NEVER, PHASE_COMMIT);   /* NEVER: no revoting */
 		m = *t->m;
 		m.weights_reveal = true;
 	}

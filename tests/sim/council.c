@@ -56,7 +56,7 @@ static uint64_t wall_s(void *ctx)
 {
 	const struct council_node *n = ctx;
 
-	return (n->council->sim.now + n->council->sim.wall_ms) / 1000 + 600;   /* replica_minutes */
+	return (n->council->sim.now + n->council->sim.wall_ms) / 1000 + 600;   /* as in util.c */
 }
 
 static void send_to(void *ctx, uint8_t to, bool bulk, const uint8_t *bytes, size_t len)
@@ -88,14 +88,14 @@ static enum status deliver(void *ctx, const struct consensus_delivery *blocks, s
 
 		must(height < SIM_FACTS);
 		if (height != n->replica->chain_len)
-			sim_fail(&c->sim, "%u: a block that does not follow", index_of(n));
+			sim_fail(&c->sim, "%u: a block at the wrong height", index_of(n));
 		if (memcmp(c->final[height], nothing, sizeof(nothing)) != 0 &&
 		    memcmp(c->final[height], d->id, sizeof(nothing)) != 0)
-			sim_fail(&c->sim, "%u: another chain", index_of(n));
+			sim_fail(&c->sim, "%u: the chain has forked", index_of(n));
 		if (d->has_cert && (certificate_check_with(&d->cert, &c->sim.committee,
 		                                           fake_verify) != ST_OK ||
 		                    memcmp(d->cert.block, d->id, sizeof(nothing)) != 0))
-			sim_fail(&c->sim, "%u: a certificate that is none", index_of(n));
+			sim_fail(&c->sim, "%u: an invalid certificate", index_of(n));
 		memcpy(c->final[height], d->id, sizeof(nothing));
 		app_commit(n->replica, d->id, d->has_cert ? &d->cert : NULL);
 	}
@@ -345,7 +345,7 @@ static bool deliver_messages(struct council *c)
 static bool supervise(struct council *c, struct council_node *n)
 {
 	struct orderer_node *o = &c->orderer.node[index_of(n)];
-	bool has_random_key = file_exists(n, "cometbft/stranger");
+	bool has_random_key = file_exists(n, "cometbft/stranger");   /* a marker file */
 
 	if (o->stage != ORDERER_AWAY && o->has_random_key == has_random_key)
 		return false;

@@ -39,10 +39,10 @@ struct council_node {
 	struct signer *signer;
 	char folder[COUNCIL_PATH];
 	bool is_known;                    /* the signer knows that its key was used */
-	uint64_t log_opened, votes_opened;
+	uint64_t log_opened, votes_opened;   /* instance numbers of the two logs when last opened */
 	bool was_started;                 /* CometBFT's process */
 	uint64_t start_ms;                /* earliest next start */
-	uint8_t signed_block[SIM_FACTS][BLOCK_ID_BYTES];   /* FINALIZE by view; zero: none */
+	uint8_t signed_block[SIM_FACTS][BLOCK_ID_BYTES];   /* by view, up to SIM_FACTS; zero: none */
 };
 
 struct council {
@@ -73,7 +73,7 @@ void council_lose(struct council *c, size_t node, unsigned int memories);
 
 /* Submits one more transaction to all running nodes. */
 void council_submit(struct council *c);
-void council_turn(struct council *c);
+void council_turn(struct council *c);   /* one step of the simulation */
 /* Have all running nodes finalised every transaction, and are they voting? */
 bool council_is_done(const struct council *c);
 

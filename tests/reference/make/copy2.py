@@ -1,7 +1,7 @@
 """
 Extends the editable election copies of copy.py to format 2, so that a mutant can change a
-transaction and sign it again. S is the value that identifies a step of the key ceremony in
-signatures.
+transaction and sign it again. S identifies a step of the key ceremony in signatures. A draft is an
+unsigned block, and an anchor is the block of the last phase change.
 """
 from verify.codec import Reader
 from verify.hashing import u8
@@ -12,7 +12,7 @@ from .copy import Copy, spliced
 from .election2 import ROUND
 
 COSIGNED = (ADVANCE, OPEN, CLOSE, END, CANCEL, EXTEND)
-ANCHORED = {ADVANCE: 2, **dict.fromkeys((OPEN, CLOSE, END, CANCEL, EXTEND, RESULT), 1)}
+ANCHORED = {ADVANCE: 2, **dict.fromkeys((OPEN, CLOSE, END, CANCEL, EXTEND, RESULT), 1)}  # offsets
 
 
 def _size(kind, payload, languages):
@@ -107,7 +107,7 @@ class Copy2(Copy):
         draft, i = self.place(kind, n)
         self.put(kind, n, self.resigned(spliced(draft.items[i], at, new), step=draft.step))
 
-    def follow(self, tx, draft):
+    def follow(self, tx, draft):   # updates a transaction after earlier blocks have changed
         kind, state = tx[0], self.state_before()
         if kind == SHARE:
             self.e.step = self.renamed.get(self.e.state.decryption.end.id)

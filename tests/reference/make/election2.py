@@ -38,7 +38,7 @@ class Election2(Election):
         out.voters, out.records = dict(self.voters), list(self.records)
         return out
 
-    def y_in(self, kind):
+    def y_in(self, kind):   # the election key Y, if this kind's signature covers it
         return b"" if self.is_before_y else self.state.y_in(kind)
 
     def context(self, kind):
@@ -46,7 +46,7 @@ class Election2(Election):
             return self.step
         return super().context(kind)
 
-    def behind(self):
+    def behind(self):   # the records that follow the blocks
         texts = sorted(data for kind, data in self.records if kind == REPORT_TEXT)
         more = {sha256(data): data for kind, data in self.records if kind == ATTACHMENT}
         return [(REPORT_TEXT, t) for t in texts] + [(ATTACHMENT, more[k]) for k in sorted(more)]
@@ -96,7 +96,7 @@ class Election2(Election):
 
     def entry(self, name, weight, style):
         """A voter's roll entry, with a new key."""
-        key = provers.Schnorr(self.chance)
+        key = provers.Schnorr(self.chance)   # chance: the seeded random generator
         styles = [s["id"] for s in self.value["styles"]]
         self.voters[name] = (key, styles.index(style))
         return key.public + u32(weight) + u16(styles.index(style))

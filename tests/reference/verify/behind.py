@@ -12,7 +12,7 @@ from .hashing import h, sha256, u8
 from .reports import (BREACH, FALSE_MESSAGE, KINDS, TRUSTEE, TWO_FATES,
                       Reports, read_party, read_text)
 
-REPORT, ALONE = 25, (6, 9, 12, 13, 16, 21, 24)
+REPORT, ALONE = 25, (6, 9, 12, 13, 16, 21, 24)   # types; ALONE: may not share a block
 REPORT_TEXT = 6                                # a record type; attachments have type 7
 MAX_NUMBER, MAX_ATTACHMENT = 15, 2**20
 NONE = bytes(32)
@@ -26,7 +26,7 @@ class SpokenInRounds(Spoken):
     def _step(self, state, phase):
         rounds = state.ceremony.steps.get(phase)
         require(rounds is not None and self.trustee in rounds.members,
-                "the trustee had nothing to say in this step")
+                "the trustee took no part in this step")
         self.signed(context=rounds.stepped)
         return rounds
 
@@ -37,7 +37,7 @@ class SpokenInRounds(Spoken):
 
     def complain(self, state):
         rounds = self._step(state, 3)
-        self.fits(1 + (self.m.n - 1) * 97)
+        self.fits(1 + (self.m.n - 1) * 97)   # a complaint has 97 bytes
         return is_false(rounds.check_list, self.trustee, self.message)
 
 
@@ -97,12 +97,12 @@ class Reports2(Reports):
             self.texts[key] = read_text(r, 0)
             r.end()
             require(any((x.id, x.text) == (key, sha256(chance + said)) for x in self.list),
-                    "a text is that of no report")
+                    "a text belongs to no report")
         else:
             key = sha256(data)
             self.attachments[key] = data
             require(any((x.attachment, x.size) == (key, len(data)) for x in self.list),
-                    "an attachment is that of no report")
+                    "an attachment belongs to no report")
         require((kind, key) > self.last if self.last else True, "reports are not in order")
         self.last = kind, key
 

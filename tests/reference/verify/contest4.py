@@ -94,9 +94,9 @@ def check_combination(value: Json, has_spare: bool) -> None:
         require(used <= (set() if value["rule"] == "stv" else {"categories"}),
                 "a ranked contest cannot have this rule")
     else:
-        require(not used or "needed" in value, "a rule for the outcome stands without needed")
+        require(not used or "needed" in value, "an outcome rule lacks the key `needed`")
         require(not used & {"budget", "apportion"} or value["needed"] == "most",
-                "a budget or lists need a majority")
+                "a budget or lists require `needed` to be `most`")
     require("apportion" not in used or len(used) == 1, "lists are combined with another rule")
     require(used <= {"min_votes"} or not (value["count"] == "both" or has_spare),
             "this rule needs one count and all candidates")

@@ -17,7 +17,7 @@ MANIFESTS = {1: Manifest, 2: Manifest2, 3: Manifest3, 4: Manifest4, 5: Manifest5
 def _number(name):
     """The N in "kalpis/vN/manifest"."""
     found = re.fullmatch(r"kalpis/v([1-9][0-9]{0,2})/manifest", name) if type(name) is str else None
-    require(found, "it is named as no manifest is")
+    require(found, "the format name is not valid")
     return int(found[1])
 
 

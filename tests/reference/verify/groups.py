@@ -16,7 +16,7 @@ Group = namedtuple("Group", "contest unit units ballots weight fate sums")
 List = namedtuple("List", "contest number pairs")   # pairs: the elements of each ballot, encoded
 
 
-class Cell:
+class Cell:   # one contest's ballots in one unit, and in the units merged into it
     def __init__(self, unit, slots):
         self.unit, self.units = unit, []
         self.ballots = self.weight = 0

@@ -21,7 +21,7 @@ class Contest2(Contest):
             one_of(value["too_small"], ("withhold", "publish"), "too_small") == "publish"
         self.sets = 2 if self.count == "both" else 1
         require(("weight_decimals" in value) == (self.count != "heads"),
-                "weight_decimals stands where weights are counted, and only there")
+                "weight_decimals must be present if and only if weights are counted")
         self.weight_decimals = number(value.get("weight_decimals", 0), 0, limits.DECIMALS_MAX,
                                       "weight_decimals")
         if "weight_name" in value:
@@ -54,7 +54,7 @@ class Manifest2(Manifest):
         require(self.dkg_min_minutes >= limits.DKG_MINUTES_MIN or self.rehearsal,
                 "dkg_min_minutes is below 60, and it is no rehearsal")
         require(self.weights_accepted or all(c.count == "heads" for c in self.contests),
-                "weights are counted that are refused")
+                "counting weights needs weights_reveal to be accepted")
         for contest in range(len(self.contests)):
             require(len({self.root(unit) for c, unit in self.cells if c == contest}) == 1,
                     "the units of a contest lead to more than one root")

@@ -29,7 +29,7 @@ class Contest3(Contest2):
             self._outcome(value)
         else:
             require(not any(key in value for key in BESIDE_NEEDED),
-                    "no outcome is reckoned, and something is said of it")
+                    "a contest without `needed` has another outcome key")
 
     def _most_seats(self, value):
         return len(self.options)
@@ -46,13 +46,13 @@ class Contest3(Contest2):
             self.quorums["quorum"] = number(value["quorum"], 1, limits.VOTERS, "quorum")
         self.needed_of = None
         if self.needed == "most":
-            require("needed_of" not in value, "the most votes are of nothing")
+            require("needed_of" not in value, "`needed_of` does not apply to a plurality")
             return
         self.needed_of = one_of(value["needed_of"], ("votes", "ballots", "cards", "roll"),
                                 "needed_of")
-        require(value["type"] != "score", "a part of the voters is needed where points are given")
+        require(value["type"] != "score", "a score contest cannot require a majority")
         require(self.needed_of != "votes" or self.min > 0,
-                "nobody can tell who chose nothing, and that decides")
+                "a majority of the votes needs `min` above 0")
 
 
 class Ranked:
@@ -72,7 +72,7 @@ class Ranked:
         self.title = every_language(value["title"])
         self.options, self.sure = read_options(value["options"], 2, 40, every_language,
                                                self.OPTION_OPTIONAL)
-        require(self.sure > 1, "fewer than two are sure to stand")
+        require(self.sure > 1, "fewer than two options are not placeholders")
         n = len(self.options)
         self.rule = one_of(value["rule"], RULES, "rule")
         one_of(value["count"], ("heads",), "count")
@@ -83,10 +83,10 @@ class Ranked:
         self.max = number(value["ranks"], 1, n - 1, "ranks")
         self.is_compared = self.rule != "stv"
         require(not boolean(value.get("equal", False), "equal") or self.is_compared,
-                "only where options are compared can they be equal")
+                "equal ranks need a pairwise rule")
         if self.is_compared:
             require(n <= 16, "there are too many options to compare")
-            require(self.max == n - 1, "all options but one can be named")
+            require(self.max == n - 1, "a pairwise rule needs n - 1 ranks")
             self.orders = [(), *permutations(range(n), 2)]
             self._name_slots()
             return

@@ -110,7 +110,7 @@ def check(s, data):
     for number, beta in zip(numbers, (e for ballot in outputs for e in ballot[1::2])):
         require(number < s.bound, "a number is no ranking")
         require(group.is_equal(group.decode(beta), total([(number, group.GENERATOR)])),
-                "(8): a number is not what was opened")
+                "(8): a number differs from the decrypted value")
     return outputs, numbers
 
 

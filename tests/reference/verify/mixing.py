@@ -30,7 +30,7 @@ class Mixing:
 
     def mixers(self, end, turn, signers):
         """6.5: starts a new turn."""
-        require(end == self.state.decryption.end.id, "another end is mixed")
+        require(end == self.state.decryption.end.id, "the turn names the wrong end block")
         require(not self.is_done() and turn == self.turn + 1, "no such turn is awaited")
         self._begin(turn, signers)
 

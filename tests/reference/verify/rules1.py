@@ -64,11 +64,11 @@ class State1(State):
         return self.y
 
     def context(self, kind):
-        """B4."""
+        """B4: the context that a signature covers."""
         return self.ceremony.dealt if kind == COMPLAIN else super().context(kind)
 
     def _confirm(self, r):
-        """B8."""
+        """B8: a trustee confirms the election key."""
         i, block, confirmation = r.u8(), r.hash(), r.hash()
         body = r.data[:r.at]
         card = self._trustee(i)
@@ -79,7 +79,7 @@ class State1(State):
         self.acted.add(i)
 
     def _advance(self, r):
-        """B5."""
+        """B5: ends a step of the ceremony without the silent trustees."""
         super()._advance(r)
         require(self.phase != P_CONFIRM or len(self.acted) >= self.m.t,
                 "too few trustees have confirmed")

@@ -6,7 +6,7 @@ from .rules3 import CALLED_OFF, CORRECTION, WITHDRAWAL, State3
 
 class EarlyLists(Rounds):
     def check_list(self, j, data):
-        """formats-evidence.md 2.4."""
+        """formats-evidence.md 2.4: a complaint about a good share is no offence here."""
         self.read_list(j, data)
 
 
@@ -17,18 +17,18 @@ class State2(State3):
     NOTICES = (CORRECTION, WITHDRAWAL, CALLED_OFF)
 
     def _next_step(self, silent):
-        """A2."""
+        """A2: forgets who has acted after every step, also the last."""
         super()._next_step(silent)
         self.acted = set()
 
     def has_steps(self):
-        """A2."""
+        """A2: the state hash includes the ceremony's step only until enrolment."""
         return self.phase <= P_COMPLAIN
 
     def is_in_time(self):
-        """A3."""
+        """A3: the grace period for ballots starts with the `close` transaction."""
         return self.phase == P_OPEN or self.block.time < self.close_time + self.m.finish_minutes
 
     def may_end(self):
-        """A3."""
+        """A3: voting cannot end during the grace period."""
         return not self.is_in_time()

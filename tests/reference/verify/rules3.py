@@ -174,13 +174,13 @@ class State3(State):
         require(self.roll_root is not None, "the roll is not complete")
         require(root == self.roll_root, "another roll is corrected")
         require(len(struck) % 32 == 0 and len(struck) // 32 <= limits.ROLL_CHUNK,
-                "what is struck is not of whole keys")
+                "the list of removed keys has an invalid length")
         keys = [struck[i:i + 32] for i in range(0, len(struck), 32)]
         entries = self._split(added)
         require(len(added) % 38 == 0 and len(entries) <= limits.ROLL_CHUNK,
-                "what is added is not of whole entries")
+                "the list of added entries has an invalid length")
         require(keys or entries, "nothing is changed")
-        require(all(a < b for a, b in zip(keys, keys[1:])), "what is struck does not ascend")
+        require(all(a < b for a, b in zip(keys, keys[1:])), "the removed keys are not sorted")
         require(all(k in self.voters for k in keys), "somebody is struck who is not on the roll")
         self._check_entries(added)
         require(not self.ever.intersection(e[:32] for e in entries),
@@ -245,7 +245,7 @@ class State3(State):
         self._cosigned(r, EXTEND)
         self._anchored(anchor)
         require(self.closes, "there is no closing time to extend")
-        require(closes > self.closes, "the polls are to close no later than now")
+        require(closes > self.closes, "the new closing time is not later")
         self.closes = closes
 
     def _ballot(self, b):
@@ -293,7 +293,7 @@ class State3(State):
         require(self.may_end(), "voters still have time to finish")
         require(all(a < b for a, b in zip(kiosks, kiosks[1:])), "kiosks are not in order")
         require(all(k in self.kiosks for k in kiosks), "a kiosk is named that is not here")
-        require(self.owing().issubset(kiosks), "a kiosk owes something and is not named")
+        require(self.owing().issubset(kiosks), "`end` omits a kiosk with missing data")
         self._add_up()
         self.mixing = Mixing(self, signers)
 
@@ -359,8 +359,8 @@ class State3(State):
         require(n.kind != WITHDRAWAL or n.option != ALL, "a withdrawal names no option")
         require(n.kind != CALLED_OFF or n.option == ALL, "an option is called off")
         if n.kind == NAMED:
-            require(self.phase <= P_ENROLMENT, "a name comes when people vote")
-            require(len(self.notices) <= limits.NOTICES, "a name comes behind too many notices")
+            require(self.phase <= P_ENROLMENT, "a placeholder is named after the opening")
+            require(len(self.notices) <= limits.NOTICES, "a name follows too many notices")
             require(n.option == self.named(n.contest) - 1,
                     "a name is not for the next spare option")
 

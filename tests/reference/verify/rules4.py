@@ -13,7 +13,7 @@ class State4(State3):
     # ------------------------------------------------------------ mixing and the lot
 
     def _mixers(self, r):
-        """ranked.md 6.5."""
+        """ranked.md 6.5: starts a new attempt to mix, with the trustees that it names."""
         end, turn, named = r.hash(), r.u8(), r.u16()
         members = [j for j in range(1, 17) if named >> j - 1 & 1]
         signers = self._cosigned(r, MIXERS)
@@ -31,7 +31,7 @@ class State4(State3):
         return Groups(self.m, live, self.called_off(), order)
 
     def lot_seed(self):
-        """ranked.md 2.9."""
+        """ranked.md 2.9: the random value that breaks ties."""
         if self.tally.lot is None or self.counts is None:
             return self.y
         return group.encode(self.decryption.combined(len(self.tally.opened) - 1))
@@ -81,5 +81,5 @@ class State4(State3):
     def _test(self, t):
         """protocol.md 7.23."""
         self._kiosk(t.kiosk, t.kiosk_key)
-        require(self.kiosks[t.kiosk].label not in self.m.gateways, "a gateway has a test")
+        require(self.kiosks[t.kiosk].label not in self.m.gateways, "a gateway reports an audit")
         super()._test(t)

@@ -5,7 +5,7 @@ from .rules import CARD_CHANGE, EXTEND
 from .rules4 import State4
 
 PAPER, REMOVED = 5, 6                          # reasons for a card change
-CHANGES_MAX, BOTH_BYTES = 4096, 130
+CHANGES_MAX, BOTH_BYTES = 4096, 130            # 130: both officials' flags and signatures
 
 
 class State5(State4):

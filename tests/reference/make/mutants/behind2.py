@@ -13,7 +13,7 @@ from verify.rules import COMPLAIN as DKG_COMPLAIN
 from .. import provers
 from ..copy import flipped
 from ..scenarios2 import OFFICE
-from .registry import WEIGHED, mutant, mutants
+from .registry import WEIGHED, mutant, mutants   # WEIGHED: the cases with evidence
 
 
 def _reports(by=OFFICE, about=(NODE, 1), number=3, text="It is so.", attachment=b"", after=RESULT,
@@ -115,7 +115,7 @@ def a_text_behind_a_chain_of_format_1(c):
     c.behind = [(REPORT_TEXT, bytes(100))]
 
 
-# --- what an attachment proves
+# --- what an attachment proves; e.never is a ballot that a kiosk listed but never submitted
 
 def _with_evidence(proof, election="borough", after=RESULT, **attachments):
     """Registers cases with evidence. Each maps the election to (accused party, attachment)."""
@@ -156,7 +156,7 @@ def _message(kind, trustee, n, at=None):
     """The trustee's original message, optionally with a flipped bit."""
     def make(e):
         sent = [tx for d in e.drafts for tx in d.items if tx[0] == kind and tx[1] == trustee][n]
-        message = sent[6:-64]
+        message = sent[6:-64]   # without type, trustee, length and signature
         return message if at is None else flipped(message, at)
     return make
 
@@ -194,7 +194,7 @@ _with_evidence(
     a_false_share_in_format_2=_share(-1))
 _with_evidence(
     "unsound-block",
-    a_changed_card_in_company=_block(21, 25),
+    a_changed_card_in_company=_block(21, 25),   # transaction types; 25 is a report
     a_block_with_evidence_of_format_1=_block(17),
     a_cancellation_in_company=_block(24, 25))
 _with_evidence(

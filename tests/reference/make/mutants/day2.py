@@ -83,7 +83,7 @@ def a_closing_time_that_there_is_not(c):
     c.block_before(CANCEL, 0, election_at(c, CANCEL).extend(START + 1000, (1, 2)))
 
 
-# --- ballots that come late
+# --- late ballots; a closing lists the pending ones, and e.never is listed but never submitted
 
 def _closes(kiosk, *names, by=(), also=(), order=sorted):
     """Changes the ballots listed in the closing of kiosk 8 or 9, or its signers."""
@@ -125,7 +125,7 @@ mutants("borough", None, {
 }, verdict="yes")
 
 
-# --- the end and the result
+# --- the end and the result; a kiosk "owes" its missing closing or listed ballots
 
 def _closes_over_its_test(c):
     """Kiosk 7 lists an audited ballot, whose tracker matches no cast ballot."""
@@ -161,7 +161,7 @@ mutants("borough", "result", {
 
 
 @mutant("moot", "cosignatures")
-def a_word_for_the_end_of_an_election_that_was_cancelled(c):
+def a_word_for_the_end_of_an_election_that_was_cancelled(c):   # word: a node's cosignature
     def vouch(drafts):
         cancelled = next(d for d in drafts if d.items[0][0] == CANCEL)
         return [c.e.cosign(1, 0, *cancelled.log)]

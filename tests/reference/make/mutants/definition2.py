@@ -50,7 +50,7 @@ def _many_units(count, options=128):
     return change
 
 
-mutants("borough", "manifest", {
+mutants("borough", "manifest", {   # "no word about": the key is missing
     "no_word_about_the_archives_days": _without("archive_days"),
     "no_word_about_finishing": _without("finish_minutes"),
     "a_hundred_years_and_a_day": _manifest(archive_days=36_501),

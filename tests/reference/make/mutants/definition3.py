@@ -44,7 +44,7 @@ def _with_rule(needed, *without, **more):
     return _manifest(contests=change)
 
 
-mutants("hall", "manifest", {
+mutants("hall", "manifest", {   # "no word about": the key is missing; "reckoned": computed
     "no_word_about_the_order": _contest_without(1, "order"),
     "an_order_that_the_machine_draws": _contest(0, order="random"),
     "an_outcome_of_format_3_in_format_2": _format("kalpis/v2/manifest"),

@@ -219,7 +219,7 @@ def a_listed_ballot_when_the_deadline_is_the_closing_time(c):
     _listed_ballot(c)
 
 
-def _promised(minute):
+def _promised(minute):   # evidence that node 1, party (2, 1), broke an inclusion promise
     return lambda e: ((2, 1), e.breach(1, minute, e.vote("ida", VOTE)[0]))
 
 

@@ -132,7 +132,7 @@ mutants("hall", "blocks", {
         lambda c, kind=kind: c.block_before(CLOSE, 0, u8(kind) + u32(0))) for kind in (27, 28)})
 
 
-def _promised(minute):
+def _promised(minute):   # evidence that node 1, party (2, 1), broke an inclusion promise
     return lambda e: ((2, 1), e.breach(1, START + minute, e.vote("eva", [1, 0, 0, 1, 0])[0]))
 
 

@@ -31,7 +31,7 @@ def _mixers(*args, **other):
     return lambda c: c.put(MIXERS, 0, c.e.begun.mixers(*args, **other))
 
 
-mutants("chamber", "shares", {
+mutants("chamber", "shares", {   # "open": decrypted; "answer": a response in the proof
     "a_layer_of_the_turn_before": lambda c: c.put(MIX, 1, c.tx(MIX, 0)),
     "a_layer_of_a_turn_to_come": _instead(0, turn=1),
     "a_layer_too_soon": _instead(0, layer=1),

@@ -21,7 +21,7 @@ def _options(*spare, **changes):
         for i, is_spare in enumerate(spare)], **changes)
 
 
-mutants("chamber", "phases", {
+mutants("chamber", "phases", {   # "free place": a placeholder
     "a_name_for_the_second_free_place": _instead(option=4),
     "a_name_for_the_place_of_somebody": _instead(option=2),
     "a_name_for_a_whole_contest": _instead(option=ALL),

@@ -22,7 +22,7 @@ def _votes(ranking, leader, placed=None):
     return change
 
 
-mutants("choir", "ballots", {
+mutants("choir", "ballots", {   # "stands before": is ranked above
     "a_circle_of_people": _votes(1, [0, 1, 0, 0, 1, 1, 0]),
     "two_who_stand_before_each_other": _votes(1, [0, 1, 1, 1, 1, 0, 0]),
     "one_who_stands_before_an_equal": _votes(1, FIRST_TO_LAST, TWO_ARE_EQUAL),

@@ -82,7 +82,7 @@ def _signed(first, second, flags=(0, 0)):
     def change(c):
         e = c.e.enrolled.moment()
         tx = e.roll_change(added=[_new(e)])
-        body = tx[1:-130]
+        body = tx[1:-130]   # without two deputy flags and signatures
         signed = b"".join(u8(flag) + e.signature(ROLL_CHANGE, body, e.officials[name])
                           for flag, name in zip(flags, (first, second)))
         c.block_before(OPEN, 0, tx[:-130] + signed)
@@ -157,7 +157,7 @@ def one_lost_card_too_many(c):
 
 
 @mutant("borough", "roll")
-def a_card_is_changed_in_company(c):
+def a_card_is_changed_in_company(c):   # a card change must be alone in its block
     draft, _ = c.place(CARD_CHANGE)
     draft.items.insert(0, c.e.device_with(11, provers.Signer(c.e.chance).public, bytes([9]) * 32))
 
