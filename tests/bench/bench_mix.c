@@ -21,20 +21,20 @@ static struct mixforge f;   /* test keys f.x, and the public statement f.s */
 static struct element bases[LEN + 1];
 static uint8_t inputs[MIX_WIDE_LIST_MAX * MIX_WIDTH_MAX * MIX_CIPHERTEXT_BYTES];
 static uint8_t layer[MIX_BYTES_MAX];
-static void *room, *secrets;
+static void *work, *secrets;
 static struct dlog_slot slots[DLOG_SLOTS_MAX];
 static struct dlog d;
 
 static void make(void *ctx)
 {
 	(void)ctx;
-	must_ok(mix_prove(layer, &f.s, &f.x[mix_trustee(f.s.members, f.s.layer) - 1], secrets, room));
+	must_ok(mix_prove(layer, &f.s, &f.x[mix_trustee(f.s.members, f.s.layer) - 1], secrets, work));
 }
 
 static void verify(void *ctx)
 {
 	(void)ctx;
-	must_ok(mix_verify_var(&f.s, layer, mix_len(&f.s), room));
+	must_ok(mix_verify_var(&f.s, layer, mix_len(&f.s), work));
 }
 
 static void make_table(void *ctx)
@@ -108,9 +108,9 @@ int main(void)
 	unit_prefix("mix_");
 	mixforge_init(&f);
 	must_ok(mix_bases(bases, f.s.g, LEN));
-	room = aligned_alloc(64, mix_room_bytes(f.s.g) / 64 * 64 + 64);
+	work = aligned_alloc(64, mix_room_bytes(f.s.g) / 64 * 64 + 64);
 	secrets = mem_secret_alloc(mix_secret_bytes());
-	must(room != NULL && secrets != NULL);
+	must(work != NULL && secrets != NULL);
 	f.s.bases = bases;
 	f.s.inputs = inputs;
 	f.s.len = LEN;

@@ -13,7 +13,7 @@ bool mem_is_equal(const void *a, const void *b, size_t len)
 }
 
 const char *bounds_step = "";
-unsigned int bounds_flaws;
+unsigned int bounds_errors;
 
 /* These are functions because static initialisers use them before main begins. */
 static std::vector<range> &unknowns()
@@ -32,7 +32,7 @@ static std::vector<value> &pool()
 
 void bounds_fail(const char *why)
 {
-	if (bounds_flaws++ < 20)
+	if (bounds_errors++ < 20)
 		printf("%s: %s\n", bounds_step, why);
 }
 
@@ -183,7 +183,7 @@ static value product_of(const value &x, const value &y)
 }
 
 /* Caches an operation's last result, because all lanes often have the same operands. */
-struct last {
+struct memo {
 	int a = -1, b = -1, c = -1, result = 0;
 
 	template<class F> int operator()(int x, int y, int z, F work)
@@ -201,9 +201,9 @@ struct last {
 /* --- integers --------------------------------------------------------------------------------- */
 
 /* Reinterprets a double as an integer. For a fixed exponent, IEEE 754 makes this linear. */
-static value as_int(int place)
+static value as_int(int handle)
 {
-	const value v = pool()[(size_t)place];
+	const value v = pool()[(size_t)handle];
 	range r;
 	exact power = 1;
 	int e = 0;
@@ -223,16 +223,16 @@ static value as_int(int place)
 	                                 (e + 1022 + r.hi / power) * bounds_power(52) }, false, 0)];
 }
 
-static range from_zero(range r, exact all)
+static range modulo(range r, exact all)
 {
 	exact wraps = floor_of(r.lo / all) * all;
 
 	return { r.lo - wraps, r.hi - wraps };
 }
 
-range bounds_of(int place)
+range bounds_of(int handle)
 {
-	range r = from_zero(range_of(as_int(place)), bounds_power(64));
+	range r = modulo(range_of(as_int(handle)), bounds_power(64));
 
 	if (r.hi >= bounds_power(64)) {
 		bounds_fail("an integer may exceed 64 bits");
@@ -241,22 +241,22 @@ range bounds_of(int place)
 	return r;
 }
 
-bool is_known(int place)
+bool is_known(int handle)
 {
-	range r = bounds_of(place);
+	range r = bounds_of(handle);
 
 	return r.lo == r.hi;
 }
 
 int int_add(int a, int b, int sign)
 {
-	static last known;
+	static memo known;
 
 	return known(a, b, sign, [&] {
 		value c = sum_of(as_int(a), as_int(b), sign);
 
 		if (is_constant(c))
-			return bounds_constant(from_zero(range_of(c), bounds_power(64)).lo, false);
+			return bounds_constant(modulo(range_of(c), bounds_power(64)).lo, false);
 		/* Negative terms that have not cancelled turn the result into a new unknown. */
 		for (const auto &[t, k] : c.at)
 			if (k < 0)
@@ -267,7 +267,7 @@ int int_add(int a, int b, int sign)
 
 int int_mul(int a, int b)
 {
-	static last known;
+	static memo known;
 
 	return known(a, b, 0, [&] {
 		return bounds_put(product_of(as_int(a), as_int(b)));
@@ -277,18 +277,18 @@ int int_mul(int a, int b)
 /* Does r wrap around modulo 2^64? That is harmless for a signed number. */
 static bool is_wrapped(range r)
 {
-	return from_zero(r, bounds_power(64)).hi >= bounds_power(64);
+	return modulo(r, bounds_power(64)).hi >= bounds_power(64);
 }
 
 int int_and(int a, int b)
 {
-	static last known;
+	static memo known;
 
 	return known(a, b, 0, [&] {
 		range r = range_of(as_int(a)), s = range_of(as_int(b));
 
-		r = is_wrapped(r) ? range{ 0, bounds_power(64) - 1 } : from_zero(r, bounds_power(64));
-		s = is_wrapped(s) ? range{ 0, bounds_power(64) - 1 } : from_zero(s, bounds_power(64));
+		r = is_wrapped(r) ? range{ 0, bounds_power(64) - 1 } : modulo(r, bounds_power(64));
+		s = is_wrapped(s) ? range{ 0, bounds_power(64) - 1 } : modulo(s, bounds_power(64));
 		if (r.lo == r.hi && s.lo == s.hi)
 			return bounds_constant((exact)((uint64_t)r.lo & (uint64_t)s.lo), false);
 		/* A mask 2^k - 1 leaves a value below 2^k unchanged. */
@@ -329,7 +329,7 @@ int int_left(int a, unsigned int bits)
 
 int int_right(int a, unsigned int bits)
 {
-	static last known;
+	static memo known;
 
 	return known(a, (int)bits, 0, [&] {
 		range r = bounds_of(a);
@@ -361,15 +361,15 @@ int int_low(int a)
 /* --- doubles ---------------------------------------------------------------------------------- */
 
 /* Reinterprets an integer as a double (IEEE 754: 52 fraction bits, exponent bias 1023). */
-static value as_real(int place)
+static value as_real(int handle)
 {
-	const value v = pool()[(size_t)place];
+	const value v = pool()[(size_t)handle];
 	exact power, e;
 	range r;
 
 	if (v.is_real || v.at.empty())
 		return v;
-	r = bounds_of(place);
+	r = bounds_of(handle);
 	e = floor_of(r.lo / bounds_power(52));
 	if (r.hi > (e + 1) * bounds_power(52) || e >= 2047) {
 		bounds_fail("the exponent is not known where bits are read as a double");
@@ -381,9 +381,9 @@ static value as_real(int place)
 	                               (int)e - 1075)];
 }
 
-range bounds_of_real(int place)
+range bounds_of_real(int handle)
 {
-	return range_of(as_real(place));
+	return range_of(as_real(handle));
 }
 
 /* Rounds to a double's 53 bits. Rounding is allowed only if the exponent is fixed, as it is when
@@ -411,7 +411,7 @@ static int rounded(value v)
 
 int real_add(int a, int b, int sign)
 {
-	static last known;
+	static memo known;
 
 	return known(a, b, sign, [&] {
 		return rounded(sum_of(as_real(a), as_real(b), sign));
@@ -420,7 +420,7 @@ int real_add(int a, int b, int sign)
 
 int real_fma(int a, int b, int c)
 {
-	static last known;
+	static memo known;
 
 	return known(a, b, c, [&] {
 		return rounded(sum_of(product_of(as_real(a), as_real(b)), as_real(c), 1));

@@ -27,7 +27,7 @@ struct range {
 };
 
 extern const char *bounds_step;          /* what is being proved */
-extern unsigned int bounds_flaws;
+extern unsigned int bounds_errors;
 
 void bounds_fail(const char *why);
 
@@ -46,8 +46,8 @@ exact bounds_power(int n);               /* 2^n */
 int bounds_put(const value &v);
 int bounds_constant(exact v, bool is_real);
 int bounds_any(range r, bool is_real, int grid);
-range bounds_of(int place);              /* as an unsigned integer */
-range bounds_of_real(int place);
+range bounds_of(int handle);              /* as an unsigned integer */
+range bounds_of_real(int handle);
 
 int int_add(int a, int b, int sign);
 int int_mul(int a, int b);
@@ -64,78 +64,78 @@ bool is_known(int a);                    /* is it a constant? */
 
 /* --- uint64_t and unsigned __int128 ----------------------------------------------------------- */
 
-template<class T> constexpr bool is_whole = std::is_enum_v<T> ||
-                                            (std::is_integral_v<T> && !std::is_same_v<T, bool>);
-#define WHOLE_NUMBER(T) template<class T, class = std::enable_if_t<is_whole<T>>>
+template<class T> constexpr bool is_integer = std::is_enum_v<T> ||
+                                              (std::is_integral_v<T> && !std::is_same_v<T, bool>);
+#define IF_INTEGER(T) template<class T, class = std::enable_if_t<is_integer<T>>>
 
 struct bounded {
-	int place;
+	int handle;
 
 	bounded() = default;
-	WHOLE_NUMBER(T) bounded(T v) : place(bounds_constant((exact)(uint64_t)v, false)) {}
+	IF_INTEGER(T) bounded(T v) : handle(bounds_constant((exact)(uint64_t)v, false)) {}
 	explicit bounded(bool v) : bounded((int)v) {}
-	static bounded of(int place) { bounded w; w.place = place; return w; }
-	explicit operator bool() const { return !is_known(place) || bounds_of(place).lo != 0; }
-	WHOLE_NUMBER(T) explicit operator T() const { return (T)(uint64_t)bounds_of(place).lo; }
-	bounded &operator+=(bounded b) { return *this = of(int_add(place, b.place, 1)); }
-	bounded &operator-=(bounded b) { return *this = of(int_add(place, b.place, -1)); }
-	bounded &operator*=(bounded b) { return *this = of(int_mul(place, b.place)); }
+	static bounded of(int handle) { bounded w; w.handle = handle; return w; }
+	explicit operator bool() const { return !is_known(handle) || bounds_of(handle).lo != 0; }
+	IF_INTEGER(T) explicit operator T() const { return (T)(uint64_t)bounds_of(handle).lo; }
+	bounded &operator+=(bounded b) { return *this = of(int_add(handle, b.handle, 1)); }
+	bounded &operator-=(bounded b) { return *this = of(int_add(handle, b.handle, -1)); }
+	bounded &operator*=(bounded b) { return *this = of(int_mul(handle, b.handle)); }
 	bounded &operator/=(bounded b) { return *this = (uint64_t)*this / (uint64_t)b; }
-	bounded &operator&=(bounded b) { return *this = of(int_and(place, b.place)); }
-	bounded &operator|=(bounded b) { return *this = of(int_or(place, b.place, false)); }
-	bounded &operator^=(bounded b) { return *this = of(int_or(place, b.place, true)); }
-	bounded &operator<<=(unsigned int n) { return *this = of(int_left(place, n)); }
-	bounded &operator>>=(unsigned int n) { return *this = of(int_right(place, n)); }
+	bounded &operator&=(bounded b) { return *this = of(int_and(handle, b.handle)); }
+	bounded &operator|=(bounded b) { return *this = of(int_or(handle, b.handle, false)); }
+	bounded &operator^=(bounded b) { return *this = of(int_or(handle, b.handle, true)); }
+	bounded &operator<<=(unsigned int n) { return *this = of(int_left(handle, n)); }
+	bounded &operator>>=(unsigned int n) { return *this = of(int_right(handle, n)); }
 	bounded operator~() const { return bounded(UINT64_MAX) -= *this; }
-	bounded operator-() const { return of(int_add(0, place, -1)); }
+	bounded operator-() const { return of(int_add(0, handle, -1)); }
 };
 
 /* At least one operand is `bounded`; the other may be any integer. */
 template<class A, class B> constexpr bool has_bounded = std::is_same_v<A, bounded> ||
                                                         std::is_same_v<B, bounded>;
 #define WITH_BOUNDED template<class A, class B, class = std::enable_if_t<has_bounded<A, B>>>
-#define BETWEEN(op) \
+#define BINARY(op) \
 	WITH_BOUNDED bounded operator op(A a, B b) { return bounded(a) op##= bounded(b); }
-BETWEEN(/) BETWEEN(+) BETWEEN(-) BETWEEN(*) BETWEEN(&) BETWEEN(|) BETWEEN(^)
+BINARY(/) BINARY(+) BINARY(-) BINARY(*) BINARY(&) BINARY(|) BINARY(^)
 #define IS_BOUNDED template<class A, class T, class = std::enable_if_t<std::is_same_v<A, bounded>>>
 IS_BOUNDED bounded operator<<(A a, T n) { return a <<= (unsigned int)n; }
 IS_BOUNDED bounded operator>>(A a, T n) { return a >>= (unsigned int)n; }
 /* == and > are true only if they hold for all values in the ranges. */
 WITH_BOUNDED bool operator==(A a, B b)
 {
-	return is_known(bounded(a).place) && is_known(bounded(b).place) &&
-	       bounds_of(bounded(a).place).lo == bounds_of(bounded(b).place).lo;
+	return is_known(bounded(a).handle) && is_known(bounded(b).handle) &&
+	       bounds_of(bounded(a).handle).lo == bounds_of(bounded(b).handle).lo;
 }
 WITH_BOUNDED bool operator>(A a, B b)
 {
-	return bounds_of(bounded(a).place).lo > bounds_of(bounded(b).place).hi;
+	return bounds_of(bounded(a).handle).lo > bounds_of(bounded(b).handle).hi;
 }
 WITH_BOUNDED bool operator!=(A a, B b) { return !(a == b); }
 
 struct wide {
-	int place;
+	int handle;
 
 	wide() = default;
-	wide(bounded a) : place(a.place) {}
-	static wide of(int place) { wide w; w.place = place; return w; }
-	explicit operator bounded() const { return bounded::of(int_low(place)); }
+	wide(bounded a) : handle(a.handle) {}
+	static wide of(int handle) { wide w; w.handle = handle; return w; }
+	explicit operator bounded() const { return bounded::of(int_low(handle)); }
 };
-static inline wide operator*(wide a, bounded b) { return wide::of(int_mul(a.place, b.place)); }
-static inline wide operator+(wide a, wide b) { return wide::of(int_add(a.place, b.place, 1)); }
+static inline wide operator*(wide a, bounded b) { return wide::of(int_mul(a.handle, b.handle)); }
+static inline wide operator+(wide a, wide b) { return wide::of(int_add(a.handle, b.handle, 1)); }
 static inline wide operator>>(wide a, int n)
 {
-	return wide::of(wide_right(a.place, (unsigned int)n));
+	return wide::of(wide_right(a.handle, (unsigned int)n));
 }
 
 /* --- double ----------------------------------------------------------------------------------- */
 
 struct bounded_double {
-	int place;
+	int handle;
 
 	bounded_double() = default;
 	template<class T, class = std::enable_if_t<std::is_arithmetic_v<T>>>
-	bounded_double(T v) : place(bounds_constant((exact)v, true)) {}
-	static bounded_double of(int place) { bounded_double r; r.place = place; return r; }
+	bounded_double(T v) : handle(bounds_constant((exact)v, true)) {}
+	static bounded_double of(int handle) { bounded_double r; r.handle = handle; return r; }
 };
 
 /* Converts implicitly to any pointer, as void * does in C. */

@@ -46,13 +46,13 @@ static inline int mul_32(int a, int b)
 }
 static inline int minus_real(int a) { return real_add(0, a, -1); }
 
-#define REAL(v) bounded_double(v).place
-#define WORD(v) bounded(v).place
+#define REAL(v) bounded_double(v).handle
+#define WORD(v) bounded(v).handle
 
 /* --- doubles --- */
 static inline __m256d _mm256_set1_pd(bounded_double a)
 {
-	return EACH(4, a.place);
+	return EACH(4, a.handle);
 }
 static inline __m256d bounds_sign() { return EACH(4, SIGN); }
 static inline __m256d _mm256_setzero_pd() { return EACH(4, 0); }
@@ -83,9 +83,9 @@ static inline __m256d _mm256_and_pd(__m256d a, __m256d b)
 static inline __m256d _mm256_or_pd(__m256d, __m256d) { return EACH(4, MASK); }
 static inline __m256d _mm256_andnot_pd(__m256d, __m256d) { return EACH(4, MASK); }
 static inline int _mm256_movemask_pd(__m256d) { return 15; }
-static inline __m256d _mm256_loadu_pd(const bounded_double *p) { return EACH(4, p[i].place); }
+static inline __m256d _mm256_loadu_pd(const bounded_double *p) { return EACH(4, p[i].handle); }
 static inline void _mm256_storeu_pd(bounded_double *p, __m256d a) { memcpy(p, a.at, sizeof(a.at)); }
-static inline __m256d _mm256_broadcast_sd(const bounded_double *p) { return EACH(4, p->place); }
+static inline __m256d _mm256_broadcast_sd(const bounded_double *p) { return EACH(4, p->handle); }
 static inline __m256d _mm256_unpacklo_pd(__m256d a, __m256d b)
 {
 	return { { a.at[0], b.at[0], a.at[2], b.at[2] } };
@@ -103,10 +103,10 @@ static inline __m256i _mm256_castpd_si256(__m256d a) { return a; }
 static inline __m256d _mm256_castsi256_pd(__m256i a) { return a; }
 
 /* --- integers --- */
-static inline __m256i _mm256_set1_epi64x(bounded a) { return EACH(4, a.place); }
+static inline __m256i _mm256_set1_epi64x(bounded a) { return EACH(4, a.handle); }
 static inline __m256i _mm256_set_epi64x(bounded d, bounded c, bounded b, bounded a)
 {
-	return { { a.place, b.place, c.place, d.place } };
+	return { { a.handle, b.handle, c.handle, d.handle } };
 }
 static inline __m256i _mm256_setzero_si256() { return EACH(4, 0); }
 static inline __m256i _mm256_add_epi64(__m256i a, __m256i b)
@@ -142,8 +142,8 @@ static inline __m256i _mm256_loadu_si256(const __m256i *p) { return *p; }
 static inline void _mm256_storeu_si256(__m256i *p, __m256i a) { *p = a; }
 
 /* --- SSE2 --- */
-static inline __m128i _mm_set1_epi64x(bounded a) { return EACH(2, a.place); }
-static inline __m128i _mm_set_epi64x(bounded b, bounded a) { return { { a.place, b.place } }; }
+static inline __m128i _mm_set1_epi64x(bounded a) { return EACH(2, a.handle); }
+static inline __m128i _mm_set_epi64x(bounded b, bounded a) { return { { a.handle, b.handle } }; }
 static inline __m128i _mm_setzero_si128() { return EACH(2, 0); }
 static inline __m128i _mm_add_epi64(__m128i a, __m128i b)
 {

@@ -70,17 +70,17 @@ static const char *only;
 
 static void prove(const char *sentence, void (*steps)())
 {
-	unsigned int before = bounds_flaws;
+	unsigned int before = bounds_errors;
 
 	if (strstr(sentence, only) == NULL)
 		return;
 	bounds_step = sentence;
 	steps();
-	if (bounds_flaws == before)
+	if (bounds_errors == before)
 		passed++;
 	else
 		failed++;
-	printf("[%s] %s\n", bounds_flaws == before ? "       OK " : "  FAILED  ", sentence);
+	printf("[%s] %s\n", bounds_errors == before ? "       OK " : "  FAILED  ", sentence);
 }
 
 static void expect(bool holds, const char *why)
@@ -90,10 +90,10 @@ static void expect(bool holds, const char *why)
 }
 
 /* Requires limbs below 2^bits + 2^more, or below 2^bits if `more` is -1. */
-static void is_factor(const struct fast_number &a, int bits, int more)
+static void limbs_below(const struct fast_number &a, int bits, int more)
 {
 	for (bounded limb : a.limb)
-		expect(bounds_of(limb.place).hi < bounds_power(bits) + (more < 0 ? 0 : bounds_power(more)),
+		expect(bounds_of(limb.handle).hi < bounds_power(bits) + (more < 0 ? 0 : bounds_power(more)),
 		       "a limb is too large");
 }
 
@@ -114,8 +114,8 @@ static struct lanes lanes_any(int size)
 static void is_size_1(const struct lanes &a)
 {
 	for (const __m256d &limb : a.limb)
-		for (int place : limb.at) {
-			range r = bounds_of_real(place);
+		for (int handle : limb.at) {
+			range r = bounds_of_real(handle);
 
 			expect(r.lo >= -SIZE_1 && r.hi <= SIZE_1, "a limb is larger than size 1");
 		}
@@ -146,7 +146,7 @@ static void lanes_forms()
 	(void)lanes_are_zero(&b);
 	(void)lanes_are_odd(&c);
 	lanes_store(out, &c);
-	is_factor(out[0], 51, 8);
+	limbs_below(out[0], 51, 8);
 	lanes_load(&a, out);
 	is_size_1(a);
 	lanes_splat(&a, &EDWARDS_D);
@@ -203,20 +203,20 @@ static void field_products()
 	struct fast_number b = number_any(bounds_power(54) + 1);
 
 	fast_mul(&c, &a, &b);
-	is_factor(c, 51, 18);
+	limbs_below(c, 51, 18);
 	fast_sqr(&c, &a);
-	is_factor(c, 51, 18);
+	limbs_below(c, 51, 18);
 	fast_mul_small(&c, &a, (1 << 20) - 1);
-	is_factor(c, 51, 18);
+	limbs_below(c, 51, 18);
 	a = number_any(bounds_power(54));
 	fast_reduce(&a);
-	is_factor(a, 51, -1);
+	limbs_below(a, 51, -1);
 	/* Two subtractions of limbs up to 2^52 - 38, the lowest limb of 2p, leave a valid factor. */
 	a = number_any(bounds_power(51) + bounds_power(18));
 	b = number_any(bounds_power(52) - 37);
 	fast_sub(&c, &a, &b);
 	fast_sub(&c, &c, &b);
-	is_factor(c, 54, -1);
+	limbs_below(c, 54, -1);
 }
 
 static struct fast_number product_any()
@@ -237,10 +237,10 @@ static struct fast_point point_any()
 
 static void is_point(const struct fast_point &p)
 {
-	is_factor(p.x.n, 51, 18);
-	is_factor(p.y.n, 51, 18);
-	is_factor(p.z.n, 51, 18);
-	is_factor(p.t.n, 51, 18);
+	limbs_below(p.x.n, 51, 18);
+	limbs_below(p.y.n, 51, 18);
+	limbs_below(p.z.n, 51, 18);
+	limbs_below(p.t.n, 51, 18);
 }
 
 static void field_points()
@@ -258,9 +258,9 @@ static void field_points()
 	fast_point_dbl(&sum, &p);
 	is_point(sum);
 	fast_invert(&n);
-	is_factor(n, 51, 18);
+	limbs_below(n, 51, 18);
 	(void)find_x(&n, &p.y.n);
-	is_factor(n, 51, 18);
+	limbs_below(n, 51, 18);
 	fast_edwards_mul_sub(&sum, s, h, &p);
 	is_point(sum);
 	(void)fast_edwards_is_small(&sum);
@@ -320,8 +320,8 @@ static struct pair pair_any(int size)
 static void is_pair(const struct pair &a, int size)
 {
 	for (int i = 0; i < PAIR_LIMBS; i++)
-		for (int place : a.limb[i].at)
-			expect(bounds_of(place).hi <
+		for (int handle : a.limb[i].at)
+			expect(bounds_of(handle).hi <
 			       size * (bounds_power(i % 2 == 0 ? 26 : 25) + bounds_power(14)),
 			       "a limb of a pair is too large");
 }
@@ -334,8 +334,8 @@ static void pair_products()
 	pair_mul(&c, &a, &b);
 	is_pair(c, 1);
 	pair_store(&x, &y, &c);
-	is_factor(x, 51, 41);
-	is_factor(y, 51, 41);
+	limbs_below(x, 51, 41);
+	limbs_below(y, 51, 41);
 	pair_sqr(&c, &b);
 	is_pair(c, 1);
 	pair_mul_small(&c, &a, (1 << 20) - 1);
@@ -368,7 +368,7 @@ static struct eight eight_any()
 static void is_eight(const struct eight &a)
 {
 	for (const struct words &limb : a.limb)
-		expect(bounds_of(limb.all[0].place).hi < bounds_power(51) + bounds_power(18),
+		expect(bounds_of(limb.all[0].handle).hi < bounds_power(51) + bounds_power(18),
 		       "a limb of eight is too large");
 }
 
@@ -453,7 +453,7 @@ static void quad_products()
 		else
 			quads::quad_products(&p, out, x, y);
 		for (size_t i = 0; i < QUAD_LIMBS; i++) {
-			range r = bounds_of_real(c.limb[i].place);
+			range r = bounds_of_real(c.limb[i].handle);
 
 			expect(r.lo >= -bounds_power(49) - bounds_power(12) &&
 			       r.hi <= bounds_power(49) + bounds_power(12), "a limb of 50 bits is too large");
@@ -466,18 +466,18 @@ int main(int argc, char **argv)
 {
 	only = argc > 1 ? argv[1] : "";
 	prove("products_of_lanes_have_size_1", lanes_products);
-	prove("lanes_are_compared_and_stored_whole", lanes_forms);
+	prove("lanes_are_compared_and_stored_without_overflow", lanes_forms);
 	prove("sums_of_points_in_lanes_have_size_1", lanes_points);
-	prove("factors_of_five_limbs_reach_to_2_to_the_54", field_products);
-	prove("points_of_five_limbs_are_sums_of_such", field_points);
+	prove("factors_may_have_limbs_up_to_2_to_the_54", field_products);
+	prove("point_operations_keep_the_limb_bounds", field_points);
 	prove("encodings_are_read_in_lanes", lanes_read);
 	prove("encodings_are_written_in_lanes", lanes_written);
 	prove("points_of_signatures_are_read_in_lanes", lanes_subsets);
 	prove("products_of_pairs_have_size_1", pair_products);
 	prove("sums_of_points_in_pairs_have_size_1", pair_points);
-	prove("products_of_eight_are_factors_again", eight_products);
-	prove("sums_of_eight_points_are_points_again", eight_sums);
-	prove("products_of_2048_bits_are_factors_again", quad_products);
+	prove("products_in_eight_lanes_keep_the_limb_bounds", eight_products);
+	prove("point_sums_in_eight_lanes_keep_the_limb_bounds", eight_sums);
+	prove("products_of_2048_bits_keep_the_limb_bounds", quad_products);
 	printf("%u passed, %u failed\n", passed, failed);
 	return failed > 0;
 }

@@ -16,13 +16,13 @@ enum {
 };
 
 /* Workspace, placed above the program in memory. */
-struct room {
+struct area {
 	_Alignas(64) uint8_t work[WORK_BYTES];
 	struct fast_point points[TERMS];
 	uint64_t scalars[TERMS][4];
 };
 
-static struct room *const room = (struct room *)(uintptr_t)0x800000;
+static struct area *const area = (struct area *)(uintptr_t)0x800000;
 static uint64_t seed = 0x9e3779b97f4a7c15;
 
 /* --- a minimal runtime ------------------------------------------------------------------------ */
@@ -127,7 +127,7 @@ static size_t read_points(const struct fast_backend *backend, size_t *kept)
 		same += (good >> k & 1) == is_point &&
 		        (!is_point || is_same_element(&ours[k], &theirs[k]));
 		if (is_point && *kept < TERMS)
-			room->points[(*kept)++] = theirs[k];
+			area->points[(*kept)++] = theirs[k];
 	}
 	return same;
 }
@@ -138,10 +138,10 @@ static bool sums_are_the_same(const struct fast_backend *backend, size_t len)
 
 	for (size_t i = 0; i < len; i++)
 		for (size_t w = 0; w < 4; w++)
-			room->scalars[i][w] = i % 4 == 0 && w > 1 ? 0 : random_word() >> (w == 3 ? 4 : 0);
-	return fast_sum(backend, &ours, room->scalars[0], 4, room->points, len, room->work,
+			area->scalars[i][w] = i % 4 == 0 && w > 1 ? 0 : random_word() >> (w == 3 ? 4 : 0);
+	return fast_sum(backend, &ours, area->scalars[0], 4, area->points, len, area->work,
 	                WORK_BYTES) &&
-	       fast_sum(&fast_portable, &theirs, room->scalars[0], 4, room->points, len, room->work,
+	       fast_sum(&fast_portable, &theirs, area->scalars[0], 4, area->points, len, area->work,
 	                WORK_BYTES) &&
 	       is_same(&ours, &theirs);
 }

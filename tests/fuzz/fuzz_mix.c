@@ -17,7 +17,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len);
 enum { CHANGE_BYTES = 3 };
 
 static struct mixforge f[MIXFORGE_LAYERS];   /* valid steps, each with its statement `s` */
-static void *room;
+static void *work;
 
 static void set_up(void)
 {
@@ -29,12 +29,12 @@ static void set_up(void)
 		mixforge_inputs(&f[k], k, numbers, sizeof(numbers) / sizeof(numbers[0]));
 		mixforge_make(&f[k], MIXFORGE_HONEST);
 	}
-	must((room = aligned_alloc(64, (mix_room_bytes(f[0].s.g) + 63) / 64 * 64)) != NULL);
+	must((work = aligned_alloc(64, (mix_room_bytes(f[0].s.g) + 63) / 64 * 64)) != NULL);
 	for (uint8_t k = 0; k < MIXFORGE_LAYERS; k++)
-		must(mix_verify_var(&f[k].s, f[k].layer, mix_len(&f[k].s), room) == ST_OK);
+		must(mix_verify_var(&f[k].s, f[k].layer, mix_len(&f[k].s), work) == ST_OK);
 }
 
-static bool is_named(enum status st)
+static bool is_documented(enum status st)
 {
 	return st == ST_OK || st == ST_FORMAT || st == ST_ELEMENT || st == ST_SCALAR ||
 	       st == ST_RANGE || st == ST_PROOF;
@@ -52,19 +52,19 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	const struct mixforge *of;
 	size_t layer_len;
 
-	if (room == NULL)
+	if (work == NULL)
 		set_up();
 	if (len == 0)
 		return 0;
 	of = &f[data[0] % MIXFORGE_LAYERS];
 	layer_len = mix_len(&of->s);
 	if (data[0] >= 128) {
-		must(is_named(mix_verify_var(&of->s, data + 1, len - 1, room)));
+		must(is_documented(mix_verify_var(&of->s, data + 1, len - 1, work)));
 		return 0;
 	}
 	memcpy(layer, of->layer, layer_len);
 	change(layer, layer_len, data + 1, len - 1);
-	must((mix_verify_var(&of->s, layer, layer_len, room) == ST_OK) ==
+	must((mix_verify_var(&of->s, layer, layer_len, work) == ST_OK) ==
 	     (memcmp(layer, of->layer, layer_len) == 0));
 	return 0;
 }

@@ -33,7 +33,7 @@ class RecordingAudit(Traced):
 
     def __init__(self, data, fingerprint):
         super().__init__(data, fingerprint)
-        self.diary = []
+        self.history = []
 
     def _first(self, block):
         block.open_body()
@@ -46,7 +46,7 @@ class RecordingAudit(Traced):
         block.numbers = " ".join(map(str, self.state.figures()))
         block.votes_root = self.state.votes_root()
         block.rest = self.state.rest()[0]
-        self.diary.append(block)
+        self.history.append(block)
 
 
 class Figures(dict):
@@ -58,7 +58,7 @@ class Figures(dict):
         if audit.verdict != "yes":
             raise ValueError(f"{audit.verdict}: {audit.check}: {audit.reason}")
         self.m, self.state = audit.m, audit.state
-        self.blocks, self.traced = audit.diary, audit.blocks
+        self.blocks, self.traced = audit.history, audit.blocks
         self._genesis()
         self._deal()
         self._ceremony()
@@ -253,12 +253,12 @@ def main():
             print("\n".join(lines(name, value)))
         return 0
     with open(args.page, encoding="utf-8") as f:
-        page, strange = refreshed(f.read(), known)
+        page, unmatched = refreshed(f.read(), known)
     with open(args.page, "w", encoding="utf-8") as f:
         f.write(page)
-    for name in strange:
+    for name in unmatched:
         print(f"only on the page, or only computed: {name}")
-    return int(bool(strange))
+    return int(bool(unmatched))
 
 
 if __name__ == "__main__":

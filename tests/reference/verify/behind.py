@@ -92,11 +92,11 @@ class Reports2(Reports):
         """7.15: reads a text or attachment record."""
         if kind == REPORT_TEXT:
             r = Reader(data)
-            key, chance = r.hash(), r.raw(32)
+            key, salt = r.hash(), r.raw(32)
             said = data[r.at + 2:]
             self.texts[key] = read_text(r, 0)
             r.end()
-            require(any((x.id, x.text) == (key, sha256(chance + said)) for x in self.list),
+            require(any((x.id, x.text) == (key, sha256(salt + said)) for x in self.list),
                     "a text belongs to no report")
         else:
             key = sha256(data)

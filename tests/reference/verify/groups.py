@@ -22,7 +22,7 @@ class Cell:   # one contest's ballots in one unit, and in the units merged into 
         self.ballots = self.weight = 0
         self.terms = [([], []) for _ in range(slots)]
 
-    def take_in(self, other):
+    def merge(self, other):
         self.units += other.units
         self.ballots += other.ballots
         self.weight += other.weight
@@ -146,12 +146,12 @@ class Groups:
             if unit in cells and parent is not None and is_small:
                 if parent not in cells:
                     cells[parent] = Cell(parent, len(contest.slots) * contest.sets)
-                cells[parent].take_in(cells.pop(unit))
-        standing = [c for c in cells.values() if c.ballots >= m.publish_min]
-        if standing:
-            largest = min(standing, key=lambda c: (-c.ballots, c.unit))
+                cells[parent].merge(cells.pop(unit))
+        large_enough = [c for c in cells.values() if c.ballots >= m.publish_min]
+        if large_enough:
+            largest = min(large_enough, key=lambda c: (-c.ballots, c.unit))
             for left in [c for c in cells.values() if c.ballots < m.publish_min]:
-                largest.take_in(cells.pop(left.unit))
+                largest.merge(cells.pop(left.unit))
         for unit, cell in sorted(cells.items()):
             fate = PUBLISHED
             if number in self.called_off:

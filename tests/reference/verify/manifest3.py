@@ -12,12 +12,12 @@ from .manifest2 import Contest2, Manifest2
 from .ranked import bound, ranking, size, width
 
 RULES = ("stv", "schulze", "borda")
-BESIDE_NEEDED = ("needed_of", "seats", "tie", "quorum")
+OUTCOME_KEYS = ("needed_of", "seats", "tie", "quorum")
 
 
 class Contest3(Contest2):
     KEYS = (*Contest2.KEYS, "order")
-    OPTIONAL = (*Contest2.OPTIONAL, "needed", *BESIDE_NEEDED)
+    OPTIONAL = (*Contest2.OPTIONAL, "needed", *OUTCOME_KEYS)
     OPTION_OPTIONAL = ("spare",)
     rules = {}                                 # set by format 4
 
@@ -28,7 +28,7 @@ class Contest3(Contest2):
         if "needed" in value:
             self._outcome(value)
         else:
-            require(not any(key in value for key in BESIDE_NEEDED),
+            require(not any(key in value for key in OUTCOME_KEYS),
                     "a contest without `needed` has another outcome key")
 
     def _most_seats(self, value):

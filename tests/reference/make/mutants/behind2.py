@@ -194,9 +194,9 @@ _with_evidence(
     a_false_share_in_format_2=_share(-1))
 _with_evidence(
     "unsound-block",
-    a_changed_card_in_company=_block(21, 25),   # transaction types; 25 is a report
+    a_card_change_sharing_a_block=_block(21, 25),   # transaction types; 25 is a report
     a_block_with_evidence_of_format_1=_block(17),
-    a_cancellation_in_company=_block(24, 25))
+    a_cancellation_sharing_a_block=_block(24, 25))
 _with_evidence(
     "breach",
     a_promise_to_one_who_never_voted=_promised("jan", -20),

@@ -140,5 +140,5 @@ _with_evidence("false-message", "hall", a_complaint_about_a_good_share_in_format
     COMPLAIN, 2, SECOND_LISTS, lambda e: u8(1) + e.complaint(2, 1)))
 _with_evidence(None, "borough", a_complaint_about_a_good_share_in_format_2=_signed_message(
     COMPLAIN, 3, SECOND_LISTS, lambda e: u8(1) + e.complaint(3, 1)))
-_with_evidence("breach", "hall", a_promise_ten_minutes_before_the_last_room=_promised(129))
+_with_evidence("breach", "hall", a_promise_ten_minutes_before_the_deadline=_promised(129))
 _with_evidence(None, "hall", a_promise_after_which_no_block_had_room=_promised(130))
