@@ -94,7 +94,7 @@ class Town:
 
     def until(self, what, holds):
         wait_for(lambda: "\n".join([what, *(read_text(self.path(f"node{i}.log"))[-1000:]
-                                            for i in self.nodes)]), holds, WAIT_S)
+                                            for i in self.nodes)]), holds, WAIT_S, pause_s=0.4)
 
     # --- nodes ---------------------------------------------------------------------------------
 

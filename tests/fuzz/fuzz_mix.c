@@ -13,6 +13,7 @@
 #include <string.h>
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len);
+const uint32_t fuzz_runs = 4000;
 
 enum { CHANGE_BYTES = 3 };
 
