@@ -17,7 +17,7 @@ plug() {   # name, port...
 	shift
 	python3 -B tests/e2e/tcp_forwarder.py "$@" >"$town/$name.wires" &
 	wires=$!
-	within 60 grep -q ready "$town/$name.wires" || die "the cables of $name"
+	within 60 grep -q ready "$town/$name.wires" || die "the TCP forwarder for $name does not start"
 }
 plug_kiosks() { plug kiosks "${town_ports[@]}"; }
 unplug() { kill "$wires" && wait "$wires" 2>/dev/null; }

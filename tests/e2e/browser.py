@@ -16,7 +16,7 @@ import threading
 from testlib import wait_for
 
 # Hosts that the browsers contact on their own.
-OWN = re.compile(r"\b(google|googleapis|gvt1|mozilla|firefox)\.(com|org|net)\b")
+VENDOR_HOSTS = re.compile(r"\b(google|googleapis|gvt1|mozilla|firefox)\.(com|org|net)\b")
 PATIENCE = 600          # seconds; generous, for a busy machine
 QUIET = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-sync",
          "--disable-background-networking", "--disable-component-update", "--disable-default-apps",
@@ -60,7 +60,7 @@ class Proxy:
 
     def asked_by_pages(self):
         """The recorded requests, except the browser's own."""
-        return [line for line in self.heard if not OWN.search(line)]
+        return [line for line in self.heard if not VENDOR_HOSTS.search(line)]
 
     def close(self):
         self.socket.close()

@@ -32,7 +32,7 @@ static const char DEFINITION[] =
 	", " NAMED("d") ", " NAMED("e") ", " NAMED("f") ", " NAMED("g") ", " NAMED("h") ", "
 	NAMED("i") "]}]}";
 
-enum { VOTERS_MAX = 200, TRUSTEES = 5, SECOND = 1 | 2 | 16 };
+enum { VOTERS_MAX = 200, TRUSTEES = 5, NEW_MIXERS = 1 | 2 | 16 };
 
 static struct town town;
 
@@ -76,7 +76,7 @@ int main(int argc, char **argv)
 	town_block_one(&town, acts_closing(&town, NULL, 0));
 	step(TX_END);
 	town_block_one(&town, town_layer(&town, 0));
-	town_block_one(&town, town_mixers(&town, 1, SECOND));
+	town_block_one(&town, town_mixers(&town, 1, NEW_MIXERS));
 	town_finish(&town);
 	town_archive(&town, f, 4);
 	hex_encode(print, town.m->election_id, sizeof(town.m->election_id));

@@ -25,8 +25,8 @@
 
 enum {
 	OPTIONS = 5,
-	AT_ONCE = 4096,
-	IN_A_BLOCK = 1000,
+	ROLL_CHUNK = 4096,
+	BLOCK_BALLOTS = 1000,
 	VOTERS_MAX = 200000,
 	BUFFER_BYTES = 1 << 20
 };
@@ -90,7 +90,7 @@ static void enrol(const struct crowd *c)
 	const struct group *g = town.m->suite;
 	size_t each = roll_entry_len(g);
 	uint8_t *entries = malloc(c->voters * each), root[32];
-	uint16_t total = (uint16_t)((c->voters + AT_ONCE - 1) / AT_ONCE);
+	uint16_t total = (uint16_t)((c->voters + ROLL_CHUNK - 1) / ROLL_CHUNK);
 	struct writer w;
 
 	assert_non_null(entries);
@@ -105,8 +105,8 @@ static void enrol(const struct crowd *c)
 	roll_sort(g, entries, c->voters);
 	town_roll_root(root, g, entries, c->voters);
 	for (uint16_t i = 0; i < total; i++) {
-		size_t from = (size_t)i * AT_ONCE, left = c->voters - from;
-		size_t n = left < AT_ONCE ? left : AT_ONCE;
+		size_t from = (size_t)i * ROLL_CHUNK, left = c->voters - from;
+		size_t n = left < ROLL_CHUNK ? left : ROLL_CHUNK;
 
 		town_block_one(&town, chunk(i, total, entries + from * each, n * each, root));
 	}
@@ -166,7 +166,7 @@ static void write_certificate(struct written *out, size_t block)
 	archive_write_certificate(&out->w, &c);
 }
 
-static void write_signed(struct written *out)
+static void write_signatures(struct written *out)
 {
 	const struct signable genesis = genesis_message(town.m);
 	uint8_t sigs[LIMIT_TRUSTEES][64];
@@ -199,7 +199,7 @@ static void write_archive(const char *path, struct town_tx *txs, size_t len, siz
 	town_finish(&town);
 	for (size_t i = before; i < town.blocks; i++)
 		write_block(&out, &town.block[i]);
-	write_signed(&out);
+	write_signatures(&out);
 	assert_int_equal(archive_write_end(&out.w), ST_OK);
 	assert_int_equal(fclose(file), 0);
 }
@@ -234,7 +234,7 @@ static void run_election(void **state)
 	txs = make_ballots(c);
 	if (c->ones != NULL)
 		write_ones(c, txs);
-	write_archive(c->path, txs, c->voters, IN_A_BLOCK);
+	write_archive(c->path, txs, c->voters, BLOCK_BALLOTS);
 	hex_encode(print, town.m->election_id, sizeof(town.m->election_id));
 	printf("fingerprint %s\n", print);
 	town_free(&town);
@@ -244,9 +244,9 @@ static void run_election(void **state)
 
 int main(int argc, char **argv)
 {
-	bool is_asked = argc == 3 || argc == 4;
-	struct crowd c = { .path = is_asked ? argv[1] : "", .ones = argc == 4 ? argv[3] : NULL,
-	                   .voters = is_asked ? (uint32_t)strtoul(argv[2], NULL, 10) : 0 };
+	bool has_args = argc == 3 || argc == 4;
+	struct crowd c = { .path = has_args ? argv[1] : "", .ones = argc == 4 ? argv[3] : NULL,
+	                   .voters = has_args ? (uint32_t)strtoul(argv[2], NULL, 10) : 0 };
 	const struct CMUnitTest tests[] = { cmocka_unit_test_prestate(run_election, &c) };
 
 	if (c.voters == 0 || c.voters > VOTERS_MAX) {

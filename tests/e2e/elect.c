@@ -68,7 +68,7 @@ static void cast(uint32_t voter, const json_t *ballot)
 	town_block_one(&town, town_ballot(&town, voter, 0, selections, len));
 }
 
-static void end_step(enum tx_type type)
+static void change_phase(enum tx_type type)
 {
 	const unsigned int by[LIMIT_TRUSTEES + 1] = { 1, 2, 3 };
 	struct proposal p = { .by_len = 0 };
@@ -112,9 +112,9 @@ static void run(FILE *archive, char **drawn)
 	town_open(&town);
 	for (uint32_t i = 0; i < voters; i++)
 		cast(i, json_array_get(ballots, i));
-	end_step(TX_CLOSE);
+	change_phase(TX_CLOSE);
 	town_block_one(&town, acts_closing(&town, NULL, 0));
-	end_step(TX_END);
+	change_phase(TX_END);
 	town_finish(&town);
 	while (*drawn != NULL)
 		draw(*drawn++);

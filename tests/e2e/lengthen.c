@@ -132,7 +132,7 @@ static void vote(struct archive_writer *out, const char *folder, uint8_t (*ids)[
 	checker_free(checker);
 }
 
-static void keep(const char *path, FILE *archive)
+static void import_into_store(const char *path, FILE *archive)
 {
 	struct fault fault = { 0 };
 	struct manifest *m;
@@ -155,7 +155,7 @@ int main(int argc, char **argv)
 	struct archive_record rec;
 	struct archive_writer out;
 	uint8_t (*ids)[32];
-	bool is_past = false;
+	bool appended = false;
 	uint64_t view;
 
 	if (in == NULL || file == NULL) {
@@ -175,16 +175,16 @@ int main(int argc, char **argv)
 	need(archive_read_begin(&r, in), argv[1]);
 	archive_write_begin(&out, file);
 	while (archive_read_next(&r, &rec) == ST_OK) {
-		if (rec.kind != ARCHIVE_BLOCK && !is_past)
+		if (rec.kind != ARCHIVE_BLOCK && !appended)
 			vote(&out, argv[3], ids, &names);
-		is_past = is_past || rec.kind != ARCHIVE_BLOCK;
+		appended = appended || rec.kind != ARCHIVE_BLOCK;
 		archive_write_record(&out, &rec);
 	}
 	for (size_t i = 0; i < names.count; i++)
 		certify(&out, ids[i], view + i);
 	free(ids);
 	need(archive_write_end(&out), argv[2]);
-	keep(argv[2], file);
+	import_into_store(argv[2], file);
 	printf("height=%llu\n", (unsigned long long)audit.head.height);
 	return 0;
 }

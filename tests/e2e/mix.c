@@ -21,7 +21,7 @@ enum { LONG = 1000 };
 
 static struct mixforge f;
 static size_t layer_len;
-static void *room;
+static void *workspace;
 
 /* --- making ----------------------------------------------------------------------------------- */
 
@@ -119,7 +119,7 @@ static void make_long(void)
 	f.s.len = LONG;
 	f.s.bases = bases;
 	must_ok(mix_bases(bases, f.s.g, LONG));
-	must_ok(mix_prove(layer, &f.s, &f.x[0], secrets, room));
+	must_ok(mix_prove(layer, &f.s, &f.x[0], secrets, workspace));
 	print_case("long", layer);
 	mem_secret_free(secrets);
 }
@@ -179,7 +179,7 @@ static void check(void)
 
 		must(of != NULL);
 		read_case(of);
-		st = mix_verify_var(&f.s, f.layer, layer_len, room);
+		st = mix_verify_var(&f.s, f.layer, layer_len, workspace);
 		must(puts(st == ST_OK ? "ok" : status_name(st)) >= 0);
 		json_decref(of);
 	}
@@ -191,14 +191,14 @@ int main(int argc, char **argv)
 	must_ok(crypto_init());
 	must(argc == 2);
 	mixforge_init(&f);
-	room = aligned_alloc(64, mix_room_bytes(f.s.g) / 64 * 64 + 64);
-	must(room != NULL);
+	workspace = aligned_alloc(64, mix_room_bytes(f.s.g) / 64 * 64 + 64);
+	must(workspace != NULL);
 	if (strcmp(argv[1], "make") == 0)
 		make();
 	else if (strcmp(argv[1], "long") == 0)
 		make_long();
 	else
 		check();
-	free(room);
+	free(workspace);
 	return 0;
 }

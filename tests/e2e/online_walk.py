@@ -89,7 +89,7 @@ class Walk(Server):
             for mix_step in sorted(glob.glob(self.path("answer.[0-9]*")), key=len):
                 self.fetch("/paper", self.token(trustee) + read(mix_step))
             self.uploads += 1
-            self.wait_for("the paper's use",
+            self.wait_for("the upload to be processed",
                           lambda: not glob.glob(self.path("home/inbox/*.0???????")))
             has_acted = True
         return has_acted
@@ -178,12 +178,12 @@ class Walk(Server):
             expect(bool(self.find_request()), True, f"a request, in {self.state()}")
             end = "request"
             self.pass_days(max(0, self.state()["closes"] - self.now()) / 86400 + 31)
-            expect(self.order("cancel", "It cannot go on"), True, "the way out")
+            expect(self.order("cancel", "It cannot go on"), True, "cancelling a stuck election")
         elif any(self.mails(who, "voting code:") for who in self.members):
             self.verify()
             self.wait_mail(self.members[0], "/result/")
             expect(b"election was cancelled" in self.fetch("/result/"), True, "the result page")
-        self.wait_for("leave to delete", lambda: self.order("delete"))
+        self.wait_for("deletion to be allowed", lambda: self.order("delete"))
         self.wait_for("the deletion", lambda: not os.path.exists(self.path("home/private/started")))
         if end != "final":
             for who in "kim", "ruth":

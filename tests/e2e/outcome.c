@@ -23,7 +23,7 @@ struct parts {
 	uint8_t list_of[LIMIT_OPTIONS];
 };
 
-static unsigned int place(const char *const names[4], const json_t *name)
+static unsigned int index_of(const char *const names[4], const json_t *name)
 {
 	for (unsigned int i = 0; i < 4; i++)
 		if (strcmp(names[i], json_string_value(name)) == 0)
@@ -51,7 +51,7 @@ static void read_apportion(struct outcome_apportion *out, struct parts *p, const
 	const json_t *sizes = json_object_get(how, "sizes"), *lists = json_object_get(how, "lists");
 
 	*out = (struct outcome_apportion){
-		.method = place(METHODS, json_object_get(how, "method")),
+		.method = index_of(METHODS, json_object_get(how, "method")),
 		.first_divisor = (uint32_t)number(how, "first_divisor"),
 		.threshold = (uint32_t)number(how, "threshold"),
 		.lists_len = (uint16_t)json_array_size(sizes), .sizes = p->sizes,
@@ -74,8 +74,8 @@ static void read_rule(struct outcome_rule *rule, struct parts *p, const json_t *
 
 	memset(p, 0, sizeof(*p));
 	*rule = (struct outcome_rule){
-		.needed = place(NEEDED, json_object_get(of, "needed")),
-		.base = place(BASES, json_object_get(of, "of")),
+		.needed = index_of(NEEDED, json_object_get(of, "needed")),
+		.base = index_of(BASES, json_object_get(of, "of")),
 		.seats = (uint32_t)number(of, "seats"), .quorum = (uint32_t)number(of, "quorum"),
 		.min_votes = (uint32_t)number(of, "min_votes"),
 		.categories_len = (uint16_t)json_array_size(categories), .categories = p->categories,

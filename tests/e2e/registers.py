@@ -330,7 +330,7 @@ HARMLESS = ["other_columns", "title", "sums", "active", "summary_first", "shown_
             "two_sheets", "numbers_begin_anew", "sheet_for_each_district"]
 ODD = ["footer", "resigned", "struck", "letters", "no_weight", "last_year"]
 SHEETS = {"two_sheets", "sheet_for_each_district", "summary_first", "last_year"}
-APART = [{"shown_by_format", "numbers_begin_anew"}, {"active", "resigned"},
+CLASH = [{"shown_by_format", "numbers_begin_anew"}, {"active", "resigned"},
          *({one, other} for one in SHEETS for other in SHEETS - {one}),
          *({"two_sheets", kind} for kind in ("numbers_begin_anew", "footer", "sums", "letters")),
          *({"sheet_for_each_district", kind} for kind in (
@@ -344,7 +344,7 @@ def make(rng: random.Random, number: int) -> Layout:
     kinds = HARMLESS + ODD
     chosen = [kinds[number % len(kinds)], *rng.sample(HARMLESS, rng.randint(0, 2))]
     for kind in chosen:
-        if kind in shape.done or any(kind in pair and pair & set(shape.done) for pair in APART):
+        if kind in shape.done or any(kind in pair and pair & set(shape.done) for pair in CLASH):
             continue
         getattr(shape, kind)()
         shape.done.append(kind)

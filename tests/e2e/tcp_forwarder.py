@@ -9,11 +9,11 @@ It forwards 127.0.0.2:PORT to 127.0.0.1:PORT, and prints "ready".
 import asyncio
 import sys
 
-NEAR, FAR = "127.0.0.2", "127.0.0.1"
+LISTEN_HOST, TARGET_HOST = "127.0.0.2", "127.0.0.1"
 CHUNK = 65536
 
 
-async def carry(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+async def copy_stream(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     try:
         while data := await reader.read(CHUNK):
             writer.write(data)
@@ -24,21 +24,21 @@ async def carry(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> N
         writer.close()
 
 
-async def plug_in(port: int) -> None:
+async def forward_port(port: int) -> None:
     async def connection(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         try:
-            far_reader, far_writer = await asyncio.open_connection(FAR, port)
+            far_reader, far_writer = await asyncio.open_connection(TARGET_HOST, port)
         except OSError:
             writer.close()
             return
-        await asyncio.gather(carry(reader, far_writer), carry(far_reader, writer))
+        await asyncio.gather(copy_stream(reader, far_writer), copy_stream(far_reader, writer))
 
-    await asyncio.start_server(connection, NEAR, port)
+    await asyncio.start_server(connection, LISTEN_HOST, port)
 
 
 async def main() -> None:
     for port in sys.argv[1:]:
-        await plug_in(int(port))
+        await forward_port(int(port))
     print("ready", flush=True)
     await asyncio.Event().wait()
 

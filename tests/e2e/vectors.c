@@ -193,7 +193,7 @@ static void change(const json_t *changes)
 	}
 }
 
-static void say_hashes(const char *name, const json_t *hashes, const char *where, int height)
+static void print_hashes(const char *name, const json_t *hashes, const char *where, int height)
 {
 	for (size_t i = 0; i < json_array_size(hashes); i++) {
 		printf("%s %s %d %zu: ", name, where, height, i);
@@ -201,7 +201,7 @@ static void say_hashes(const char *name, const json_t *hashes, const char *where
 	}
 }
 
-static void say_election(const char *name, const json_t *of)
+static void print_election(const char *name, const json_t *of)
 {
 	const json_t *blocks = json_object_get(of, "blocks"), *copies = json_object_get(of, "copies");
 
@@ -210,8 +210,8 @@ static void say_election(const char *name, const json_t *of)
 	printf("%s archive: ", name);
 	print_verdict(&copy, text(of, "fingerprint"));
 	for (size_t i = 0; i < json_array_size(blocks); i++)
-		say_hashes(name, json_object_get(json_array_get(blocks, i), "hashes"), "block", (int)i);
-	say_hashes(name, json_object_get(of, "behind"), "behind", 0);
+		print_hashes(name, json_object_get(json_array_get(blocks, i), "hashes"), "block", (int)i);
+	print_hashes(name, json_object_get(of, "behind"), "behind", 0);
 	for (size_t i = 0; i < json_array_size(copies); i++) {
 		const json_t *w = json_array_get(copies, i);
 
@@ -223,7 +223,7 @@ static void say_election(const char *name, const json_t *of)
 
 /* --- signatures --- */
 
-static void say_signature(const char *name, size_t index, const json_t *of)
+static void print_signature(const char *name, size_t index, const json_t *of)
 {
 	uint8_t key[SIGN_KEY_BYTES], sig[SIGN_BYTES], message[HASH512_BYTES];
 	size_t len = hex_bytes(message, sizeof(message), text(of, "message"));
@@ -247,9 +247,9 @@ int main(int argc, char **argv)
 
 		must(of != NULL && name != NULL);
 		if (json_is_object(of))
-			say_election(name + 1, of);
+			print_election(name + 1, of);
 		for (size_t k = 0; k < json_array_size(of); k++)
-			say_signature(name + 1, k, json_array_get(of, k));
+			print_signature(name + 1, k, json_array_get(of, k));
 		json_decref(of);
 	}
 	return 0;

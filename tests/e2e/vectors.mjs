@@ -12,7 +12,7 @@ const page = await import(resolve(built, "core.mjs"));
 const maths = new page.Maths((await engines(page, built))[0]);
 const { unhex } = page;
 const hex = (bytes) => Buffer.from(bytes).toString("hex");
-const little = (x) => hex(unhex(x.toString(16).padStart(64, "0")).reverse());
+const littleEndian = (x) => hex(unhex(x.toString(16).padStart(64, "0")).reverse());
 
 async function verdict(bytes, digits) {
   const asked = { fingerprint: digits === null ? null : unhex(digits), gamma: 0 };
@@ -38,7 +38,7 @@ function hashed(archive, [kind, purpose, given, value]) {
   const by = {
     H: () => hex(maths.h(purpose, ...fields)),
     H64: () => hex(maths.h64(purpose, ...fields)),
-    H2S: () => little(maths.h2s(purpose, ...fields)),
+    H2S: () => littleEndian(maths.h2s(purpose, ...fields)),
     X: () => hex(maths.x(len, purpose, ...fields)),
     expand: () => hex(maths.expand(fields[1], fields[0], len)),
     leaf: () => hex(maths.leaf(fields[0])),
