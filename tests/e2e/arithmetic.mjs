@@ -18,7 +18,7 @@ export function allowFused(folder) {
     setFlagsFromString("--experimental-wasm-relaxed-simd");
 }
 
-/** All engines, fastest first. "fused" (fused multiply-add) is left out where it cannot run. */
+/** Fastest first: "fused" (multiply-add, where it runs), "whole" (integers), noble (JavaScript). */
 export async function engines(page, folder) {
   allowFused(folder);
   const names = canFuse ? ["fused", "whole"] : ["whole"];

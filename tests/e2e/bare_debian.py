@@ -47,7 +47,7 @@ def packages(folder):
 
 
 def isolate(hosts):
-    """From now on this process reaches only a loopback of its own.  Call it before any thread."""
+    """Enters new mount and network namespaces. Call it before starting any thread."""
     expect(ctypes.CDLL(None).unshare(CLONE_NEWNS | CLONE_NEWNET), 0, "unshare")
     sh(f"mount --make-rprivate / && ip link set lo up && mount --bind {hosts} /etc/hosts && "
        "mount -t tmpfs -o mode=755 none /run && "

@@ -135,7 +135,7 @@ class AudioVoter(Voter):
     def listen(self, seconds=2):
         """Waits until this much audio has been written to the WAV file."""
         sound = f"{self.heard}.wav"
-        wanted = WAV_HEAD_BYTES + seconds * 2 * 22050
+        wanted = WAV_HEAD_BYTES + seconds * 2 * 22050   # 16-bit samples at 22,050 Hz
         for _ in polling("audio", 60, 0):
             if os.path.exists(sound) and os.path.getsize(sound) >= wanted:
                 return

@@ -76,7 +76,7 @@ def renderers(folder):
 
 
 class Browser:
-    """open() takes a file's path, and run() returns a script's value as JSON data."""
+    """open() takes a path, run() returns a script's value, say() sends a protocol command."""
 
     def __init__(self, command, **more):
         self.folder = tempfile.mkdtemp(prefix="browser")

@@ -6,7 +6,7 @@
  *	                              which may yet have to be written
  *
  * The two commands find each other by the chain's name.  SILENT, BLIND and UNDECIDED
- * give the percentages of rounds that fail in these ways.
+ * are the percentages of rounds with no proposal, with a node that misses it, and with no decision.
  */
 #include "common/base/clock.h"
 #include "tests/unit/lib/must.h"

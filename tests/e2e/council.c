@@ -32,7 +32,7 @@ static const char DEFINITION[] =
 	", " NAMED("d") ", " NAMED("e") ", " NAMED("f") ", " NAMED("g") ", " NAMED("h") ", "
 	NAMED("i") "]}]}";
 
-enum { VOTERS_MAX = 200, TRUSTEES = 5, NEW_MIXERS = 1 | 2 | 16 };
+enum { VOTERS_MAX = 200, TRUSTEES = 5, NEW_MIXERS = 1 | 2 | 16 };   /* trustees 1, 2 and 5 */
 
 static struct town town;
 

@@ -8,7 +8,7 @@ import re
 import time
 
 from testlib import PROGRAMS
-from desk import Booth, Place, Stuck, codes_of
+from desk import Booth, Place, Stuck, codes_of   # a kiosk; all officials; an unanswered prompt
 
 TRUSTEES = ["Ruth Okafor", "Tom Reyes", "Mina Sato"]
 OPERATORS = ["Ben Adler", "Nina Falk", "Omar Haddad"]

@@ -9,7 +9,7 @@
  *
  * The definition has four trustees with a threshold of 3, named as town.h says.
  */
-#include "tests/unit/lib/acts.h"
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 
 #include "common/text/hex.h"
 #include "crypto/mem.h"

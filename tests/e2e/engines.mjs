@@ -103,9 +103,7 @@ report("all_engines_take_the_same_encodings_at_the_edges", times(64, (_, i) => {
 const best = async (...modules) =>
   (await page.bestEngine(modules.map((code, i) => [["fused", "whole"][i], async () => code]))).name;
 const [fused, whole] = [moduleOf(built, "fused"), moduleOf(built, "whole")];
-/**
- * Simulates a CPU without fused multiply-add, by replacing relaxed_madd with another instruction.
- */
+/** Simulates a CPU without fused multiply-add, by replacing the opcode of relaxed_madd. */
 const rounding = new Uint8Array(Buffer.from(
   Buffer.from(fused).toString("latin1").replaceAll("\xfd\x87\x02", "\xfd\xd2\x00"), "latin1"));
 if (canFuse)

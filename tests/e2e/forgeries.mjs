@@ -85,7 +85,7 @@ function isAdditionNoticed(root, text, check) {
 /** most: how many changes of each kind are tried. */
 export function tryForgeries(root, report, check, most, seed) {
   let state = seed;
-  const below = (n) => (state = (state * 48271) % 2147483647) % n;
+  const below = (n) => (state = (state * 48271) % 2147483647) % n; // the MINSTD generator
   const nodes = [...root.walk()].filter(([node]) => node.nodeType === 3);
   const names = namesOf(report);
   // The day of the election depends on the publisher's time zone, so it may be one off.

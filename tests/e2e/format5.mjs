@@ -13,7 +13,7 @@ const maths = new page.Maths((await engines(page, built))[0]);
 const { unhex } = page;
 const vector = JSON.parse(readFileSync(file));
 const source = page.sourceOf(unhex(vector.archive));
-const asked = { fingerprint: unhex(vector.fingerprint), gamma: 0 };
+const asked = { fingerprint: unhex(vector.fingerprint), gamma: 0 }; // gamma: cosignatures needed
 const audit = new page.Audit(maths, source, asked, new page.LocalProver(maths));
 await audit.run();
 

@@ -12,7 +12,7 @@ from testlib import BUILD, expect, read, write_file
 import count
 import elections
 from gateway import start_remote_election, stop_remote_election
-from verify.hashing import h
+from verify.hashing import h   # the protocol's domain-separated hash
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 WITNESS = 128   # credential, blinding, signature

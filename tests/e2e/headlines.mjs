@@ -10,7 +10,7 @@ import { resolve } from "node:path";
 const [, , core, archive, fingerprint, language] = process.argv;
 const page = await import(resolve(core));
 const maths = new page.Maths(page.noble);
-const asked = { fingerprint: page.unhex(fingerprint), gamma: 0 };
+const asked = { fingerprint: page.unhex(fingerprint), gamma: 0 }; // gamma: cosignatures needed
 const source = page.sourceOf(new Uint8Array(readFileSync(archive)));
 const audit = new page.Audit(maths, source, asked, new page.LocalProver(maths));
 await audit.run();

@@ -8,7 +8,7 @@ import re
 import subprocess
 
 from testlib import BUILD, expect
-import hall
+import hall   # casts ballots with the voting page's code in Node.js
 
 
 def mailed_links(server, origin, count):

@@ -1,6 +1,4 @@
-"""
-meeting_proxy.py: the phones of a meeting's members, behind a real Caddy on loopback.
-"""
+"""meeting_proxy.py: proxies on loopback between members' phones and a meeting's gateway."""
 import contextlib
 import glob
 import json
@@ -34,7 +32,7 @@ def is_listening(port):
 
 class Relay(socketserver.ThreadingTCPServer):
     """Forwards to a port on loopback, and keeps in `sent` what each client sent.  With a folder for
-    a self-signed certificate, it ends TLS."""
+    a self-signed certificate, it terminates TLS."""
     daemon_threads = True
 
     def __init__(self, target, certificate_in=None, port=0):

@@ -1,6 +1,4 @@
-"""
-meetings.py: a chair at `kalpis meeting`, on a terminal of their own.
-"""
+"""meetings.py: simulates the chair of `kalpis meeting` on a pseudo-terminal."""
 import contextlib
 import glob
 import os

@@ -19,7 +19,7 @@
 
 enum { LONG = 1000 };
 
-static struct mixforge f;
+static struct mixforge f;   /* makes the steps; f.s is the statement, f.y the election public key */
 static size_t layer_len;
 static void *workspace;
 
@@ -80,6 +80,7 @@ static void print_corrupted(void)
 
 static void make(void)
 {
+	/* v0 and v1 are two input ballots; a ciphertext is (alpha, beta). */
 	static const char *const lies[MIXFORGE_LIES] = {
 		"honest", "no permutation", "one ballot twice", "v0 / 2 and 2 v1", "v0 - v1 and 2 v1",
 		"another number and 0", "another alpha", "another number", "two betas exchanged",

@@ -1,6 +1,6 @@
 /**
  * mix.mjs: verifies the same mix steps as `mix check` with the result page's code, using both its
- * WebAssembly and its JavaScript arithmetic.
+ * integer WebAssembly ("whole") and its JavaScript arithmetic (noble).
  *
  *   node mix.mjs CORE WASM <CASES
  */

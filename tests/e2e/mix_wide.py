@@ -1,9 +1,10 @@
 """
 Mix steps over ballots of several ciphertexts (protocol-mix.md §7) for test_mix: honest ones, and
-forgeries whose maker proves everything that can be proved.
+forgeries whose outputs are altered before the proof is made. A row is one ballot: (alpha, beta) of
+each ElGamal ciphertext in turn. r is the re-encryption randomness, and z a Fiat-Shamir challenge.
 """
 import testlib  # noqa: F401
-from make.provers import Chance, layer, times
+from make.provers import Chance, layer, times   # seeded randomness; a mix step; k * G
 from verify import group, mix
 from verify.field import total
 

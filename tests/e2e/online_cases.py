@@ -1,6 +1,5 @@
-"""
-online_cases.py: `kalpis-host online` on loopback, with trustees who use tally-trustee and HTTP.
-"""
+"""online_cases.py: `kalpis-host online` on loopback, with trustees who use tally-trustee and HTTP.
+The organiser is Kim. A "round" is one iteration of the service's main loop."""
 import email
 import glob
 import http.client

@@ -1,6 +1,4 @@
-"""
-online_terminal.py: an organiser who runs `kalpis online` in a terminal.
-"""
+"""online_terminal.py: an organiser who runs `kalpis online` in a terminal."""
 import os
 import pty
 import re

@@ -14,7 +14,7 @@ from testlib import expect, read
 from online_cases import JARGON, Server
 
 NAMES = ["Ruth Okafor", "Jun Sato", "Léa"]
-REFUSALS = range(1, 100)
+REFUSALS = range(1, 100)   # the exit codes of a refused command
 MINIMUM = 3
 
 

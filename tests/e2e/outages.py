@@ -1,8 +1,8 @@
 """
 outages.py: breaks one thing on which a server depends, and checks every view of the problem.
 
-A row of the table holds one election for each phase on the same server, so one outage serves all of
-its cells.  "starting" is started during the outage, "opening" is due to open and mail its codes a
+A Row describes one outage. It hits several elections on the same server at once, one in each of its
+phases.  "starting" is started during the outage, "opening" is due to open and mail its codes a
 minute into it, and "counting" closes at that time.
 """
 import collections

@@ -2,7 +2,7 @@
  * outcome.c: reads one case a line from standard input, as JSON in the form of
  * tests/vectors/outcome.json, and prints the product's outcome for each.
  *
- * A case without "ways" is decided from its "places", as after Schulze or Borda.
+ * "ways" are the counts (unweighted, weighted). Without them, Schulze or Borda "places" decide.
  */
 #include "common/audit/outcome.h"
 

@@ -25,7 +25,7 @@ const ruleOf = ({ of, needed, seats, quorum, categories, budget, apportion, ...m
   },
 });
 
-const wayOf = (way) => ({
+const wayOf = (way) => ({ // one way of counting: unweighted or weighted
   votes: way.votes.map(BigInt),
   valid: BigInt(way.valid),
   ballots: BigInt(way.ballots),

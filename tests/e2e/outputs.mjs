@@ -21,13 +21,14 @@ for await (const line of createInterface({ input: process.stdin })) {
   const task = JSON.parse(line);
   const root = parse(readFileSync(task.page, "utf8"));
   const html = root.childNodes.find((node) => node.nodeName === "html");
-  page.learn(root.find("words")?.content.textContent ?? "");
+  page.learn(root.find("words")?.content.textContent ?? ""); // loads the translations
   const maths = new page.Maths(engine);
+  // gamma is the number of cosignatures required.
   const asked = { fingerprint: page.unhex(task.fingerprint), gamma: 0 };
   const source = page.sourceOf(new Uint8Array(readFileSync(task.archive)));
   const audit = new page.Audit(maths, source, asked, new page.LocalProver(maths));
   await audit.run();
-  const copy = await page.copyOf(maths, source);
+  const copy = await page.copyOf(maths, source); // identifies this copy of the archive
   const report = page.reportOf(audit, maths, html.getAttribute("lang"), copy);
   const check = () => new page.Shown(root, []).compare(report);
   const { page: answer, rows, unconfirmed } = check();

@@ -18,8 +18,8 @@ from testlib import BUILD
 import plans
 
 PROGRAMS = os.environ.get("PROGRAMS", BUILD)
-ONE = 100000
-MARKS = "[\u200e\u2068\u2069\u202a-\u202e]"
+ONE = 100000   # one vote, in STV's fixed-point arithmetic
+MARKS = "[\u200e\u2068\u2069\u202a-\u202e]"   # Unicode's text direction marks
 LABELS = {"elected": "elected", "level": "tied", "withdrawn": "withdrawn", "declined": "declined"}
 
 

@@ -10,7 +10,7 @@ import time
 from testlib import BUILD, expect
 from api_cases import draft, in_days, member_list, wait_mail
 from verify.audit import Audit
-from verify.hashing import h
+from verify.hashing import h   # the protocol's domain-separated hash
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 

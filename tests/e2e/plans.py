@@ -14,7 +14,7 @@ TITLES = {"chair": "Chair", "board": "Board", "plan": "First project"}
 
 
 def contest(ident, names, kind="choose", **more):
-    """A name that is None is a spare option."""
+    """A name that is None makes a placeholder candidate."""
     options = [{"id": IDS[i], "name": {"en": name or f"Spare{i}"},
                 **({} if name else {"spare": True})} for i, name in enumerate(names)]
     seats = {"seats": 1} if "needed" in more or "rule" in more else {}

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const uint8_t ELECTION_ID[32], Y[32];
+static const uint8_t ELECTION_ID[32], Y[32];   /* Y: the election public key; both seed the lots */
 
 static unsigned int number(const json_t *of, const char *key)
 {

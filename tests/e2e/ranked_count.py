@@ -14,8 +14,8 @@ from testlib import BUILD, read_text, report
 from verify import ranked
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-ONE = 100000
-ZEROS = bytes(32)
+ONE = 100000   # one vote, in STV's fixed-point arithmetic
+ZEROS = bytes(32)   # stands for the election's id and public key, which seed the lots
 NIXOS_WINNERS = {"cafkafk", "julienmalka", "k900", "philiptaron", "tomberek"}   # of 2025
 
 
@@ -62,7 +62,7 @@ def count_plainly(case):
                               "elected": sorted(now)})
         if len(winners) == seats or not running:
             break
-        rich = [o for o in winners if votes[o] > quota]
+        rich = [o for o in winners if votes[o] > quota]   # winners with a surplus
         sign, those = (-1, rich) if rich else (1, running)
         source = min(those, key=lambda o: ([sign * h[o] for h in reversed(history)],
                                            drawn(case, len(history) + 1, o)))

@@ -22,7 +22,7 @@ case $build in /*) ;; *) build=$PWD/$build ;; esac
 bin=$build/cheap
 [ -z "${shipped:-}" ] || bin=$build
 server=$bin/tally-server trustee=$bin/tally-trustee officer=$bin/tally-officer
-cast=$build/tests/e2e/cast
+cast=$build/tests/e2e/cast   # makes and sends ballots as a kiosk does; it numbers nodes from 0
 . tests/testlib/cases.bash
 town_pids=()
 town_height=

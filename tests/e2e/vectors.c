@@ -211,7 +211,7 @@ static void print_election(const char *name, const json_t *of)
 	print_verdict(&copy, text(of, "fingerprint"));
 	for (size_t i = 0; i < json_array_size(blocks); i++)
 		print_hashes(name, json_object_get(json_array_get(blocks, i), "hashes"), "block", (int)i);
-	print_hashes(name, json_object_get(of, "behind"), "behind", 0);
+	print_hashes(name, json_object_get(of, "behind"), "behind", 0);   /* after the blocks */
 	for (size_t i = 0; i < json_array_size(copies); i++) {
 		const json_t *w = json_array_get(copies, i);
 

@@ -15,6 +15,7 @@ const hex = (bytes) => Buffer.from(bytes).toString("hex");
 const littleEndian = (x) => hex(unhex(x.toString(16).padStart(64, "0")).reverse());
 
 async function verdict(bytes, digits) {
+  // gamma is the number of cosignatures required.
   const asked = { fingerprint: digits === null ? null : unhex(digits), gamma: 0 };
   const source = page.sourceOf(bytes);
   const audit = new page.Audit(maths, source, asked, new page.LocalProver(maths));
@@ -52,7 +53,7 @@ async function election(name, { archive: digits, fingerprint, blocks, behind, co
   say("archive", await verdict(archive, fingerprint));
   for (const { height, hashes } of blocks)
     hashes.forEach((of, i) => say(`block ${height} ${i}`, hashed(archive, of)));
-  behind.forEach((of, i) => say(`behind 0 ${i}`, hashed(archive, of)));
+  behind.forEach((of, i) => say(`behind 0 ${i}`, hashed(archive, of))); // records after the blocks
   for (const c of copies) say(c.name, await verdict(changed(archive, c.changes), c.fingerprint));
 }
 

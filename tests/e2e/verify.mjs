@@ -5,7 +5,8 @@
  *
  * For each archive and engine a line of JSON: {file, name, engine, verdict, check, cause, reports,
  * figures, beside, counts}. The fastest engine (arithmetic backend) verifies all archives, and the
- * others one in EVERY.
+ * others one in EVERY. `figures` are discrepancies between counts, `beside` has the anomalies, and
+ * `gamma` is the number of cosignatures required.
  */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
