@@ -130,11 +130,11 @@ class Keyboard:
                 return
             if not self.scans:
                 self.k.press(self.move)
-            for _ in range(20):              # wait for the focus to move
+            for _ in range(10):              # wait for the focus to move
                 if self.k.focus() != focus:
                     fresh = True
                     break
-                time.sleep(0.02)
+                time.sleep(0.04)
             else:
                 fresh = not self.scans
         raise ScreenError(f"the focus never comes to: {texts}; but:\n" + "\n".join(self.k.rows()))

@@ -17,8 +17,8 @@
 
 build=${BUILD:-build}
 case $build in /*) ;; *) build=$PWD/$build ;; esac
-# The programs in build/cheap unlock key files quickly (tests.mk). With shipped=1, the officials,
-# trustee 1 and node 1 use the production programs instead.
+# The programs in build/cheap unlock key files quickly (tests.mk). With shipped=I, the officials,
+# trustee I and node I use the production programs instead.
 bin=$build/cheap
 [ -z "${shipped:-}" ] || bin=$build
 server=$bin/tally-server trustee=$bin/tally-trustee officer=$bin/tally-officer
@@ -29,7 +29,7 @@ town_height=
 
 # Arguments: program, number. Prints the build of the program that this trustee or node uses.
 build_of() {
-	if [ -z "${shipped:-}" ] || [ "$2" = 1 ]; then echo "$1"; else echo "$build/cheap/${1##*/}"; fi
+	if [ "${shipped:-$2}" = "$2" ]; then echo "$1"; else echo "$build/cheap/${1##*/}"; fi
 }
 
 die() {
