@@ -160,7 +160,9 @@ class Election(Client):
         return self.post("/orders", {"order": order, **more}, status=status)
 
     def wait_phase(self, phase):
-        self.organiser.server.wait_for(f"phase {phase}", lambda: self.get()["phase"] == phase)
+        """Pauses longer than usual, because the server starts a process for each request."""
+        self.organiser.server.wait_for(f"phase {phase}",
+                                       lambda: self.get()["phase"] == phase or time.sleep(0.7))
 
 
 def hold_ports(count):

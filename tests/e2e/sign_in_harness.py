@@ -269,7 +269,7 @@ def unpacked(path):
 
 def files_with(s, needles):
     """Searches every log and every file of a stopped server.  Returns their relative paths."""
-    needles = [needle.lower().encode() for needle in needles]
+    needles = {needle.lower().encode() for needle in needles}
     paths = [s.path(name) for name in os.listdir(s.folder) if name.endswith("log")]
     paths += [os.path.join(folder, name) for folder, _, names in os.walk(s.home) for name in names]
     found = []

@@ -7,9 +7,9 @@ import os
 import struct
 import time
 
-from testlib import expect, read
-from server_keys import ALL, ServerKeys
-from trustee_stage import BUILD, CAST, CHAIR, PATIENCE, Stage, write
+from testlib import expect, polling, read, wait_for
+from server_keys import ALL, CODES, ServerKeys
+from trustee_stage import BUILD, CAST, CHAIR, Stage, write
 
 HOSTS = [f"localhost:{8001 + i}" for i in ALL]
 PROVIDER = "login.example.edu"
@@ -217,12 +217,10 @@ def an_end_that_drops_a_gateway_waits_a_day_and_then_needs_the_operator(s):
 
 
 def the_count_waits_until_a_restore_would_be_noticed(s):
-    deadline = time.monotonic() + PATIENCE
-    while "clause=cosigned" in s.run(
-            *s.clock(False), s.program("tally-trustee"), "auto", "decrypt", *s.key(0), "--offer",
-            s.offer(0), "--archive", archive := s.archive(), "--out", s.paper("never"),
-            ok=(75,)).stdout:
-        assert time.monotonic() < deadline, "the nodes do not cosign"
+    archive = wait_for("the nodes' cosignatures", lambda: "clause=cosigned" not in s.run(
+        *s.clock(False), s.program("tally-trustee"), "auto", "decrypt", *s.key(0), "--offer",
+        s.offer(0), "--archive", export := s.archive(), "--out", s.paper("never"),
+        ok=(CODES["wait"],)).stdout and export, pause_s=1)
     for i in ALL:
         s.auto(i, "decrypt", "--archive", archive, answer="wait", clause="restore-window")
     s.ahead += 7
@@ -235,13 +233,13 @@ def the_count_waits_until_a_restore_would_be_noticed(s):
 
 
 def the_result_page_names_the_servers_and_says_what_home_and_the_provider_could_do(s):
-    deadline, text = time.monotonic() + PATIENCE, ""
-    while f"was signed by: {', '.join(HOSTS)}." not in text:
-        assert time.monotonic() < deadline, "the nodes do not cosign"
+    for _ in polling("the nodes' cosignatures", pause_s=1):
         s.run(s.program("voter-observer"), "publish", s.archive(), s.path("result"), "--replace",
               "--fingerprint", s.fingerprint)
         page = read(s.path("result", "index.html")).decode().split("<script")[0]
         text = page.replace("\u2068", "").replace("\u2069", "")
+        if f"was signed by: {', '.join(HOSTS)}." in text:
+            break
     for sentence in (f"Decrypting needs 3 of these servers: {', '.join(HOSTS)}.",
                      "One person can own several of these names.",
                      f"The organiser’s server, {HOSTS[0]}, made the list of voters",

@@ -24,7 +24,7 @@ class Voter:
 
     def wait(self, script):
         wait_for(lambda: f"{script}; {self.name} shows {self.text()}", lambda: self.run(script),
-                 PATIENCE, 0.05)
+                 PATIENCE, 0.2)
 
     def until(self, screen):
         self.wait(f"{SCREEN} === '{screen}'")

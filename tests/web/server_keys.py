@@ -2,7 +2,7 @@
 import glob
 import os
 
-from testlib import expect, read
+from testlib import expect, polling, read
 from trustee_stage import BUILD, CHAIR, Stage, contest, write
 
 HOST = "vote.example.org"
@@ -75,13 +75,12 @@ class ServerKeys(Stage):
 
     def cosigned_archive(self):
         """The first export for which decryption no longer waits for a cosignature."""
-        for _ in range(200):
+        for _ in polling("the nodes' cosignatures", pause_s=1):
             archive = self.archive()
             done = self.run(self.program("tally-trustee"), "auto", *self.key(2), "decrypt",
                             "--archive", archive, "--out", self.paper("probe"), ok=(3, 75))
             if done.returncode == 3:
                 return archive
-        raise AssertionError("the nodes do not cosign")
 
 
 def small_groups_need_the_operators_approval_of_that_very_manifest(s):
