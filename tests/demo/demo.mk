@@ -17,21 +17,21 @@ demo-kiosk:   ## the same, with you as the voter at the full-screen kiosk
 
 demo-web:   ## a whole server on localhost: hold an election in your browser, with simulated voters
 	$(Q).ci/deps.sh install build demo web
-	$(Q)+$(SUBMAKE) $(SERVER_AIDS)
+	$(Q)+$(SUBMAKE) $(SERVER_DEPS)
 	$(Q)BUILD=$(BUILD) python3 -B tests/demo/web.py
 
 demo-partners:   ## four servers on localhost hold an election and lose one; LOSE=1 to 4 says which
 	$(Q).ci/deps.sh install build demo web
-	$(Q)+$(SUBMAKE) $(SERVER_AIDS)
+	$(Q)+$(SUBMAKE) $(SERVER_DEPS)
 	$(Q)BUILD=$(BUILD) python3 -B tests/demo/partners.py
 
 # What tests/e2e/server_harness.py and the simulated voters run.
-SERVER_AIDS = $(WORDS_MO) $(WEB_OUT)/core.mjs $(BUILD)/tests/e2e/shifted.so \
+SERVER_DEPS = $(WORDS_MO) $(WEB_OUT)/core.mjs $(BUILD)/tests/e2e/shifted.so \
               $(addprefix $(BUILD)/cheap/,kalpis-server kalpis-console kalpis-host voter-gateway \
                 kalpis-signin voter-observer tally-server tally-signer tally-officer tally-trustee)
 
 .PHONY: bench-server
 bench-server:   ## the server's figures with their goals; PARTS="start idle search console meeting partners signin paper" selects
 	$(Q).ci/deps.sh install build demo web >&2
-	$(Q)+$(SUBMAKE) $(SERVER_AIDS) >&2
+	$(Q)+$(SUBMAKE) $(SERVER_DEPS) >&2
 	$(Q)BUILD=$(BUILD) tests/bench/server $(PARTS)

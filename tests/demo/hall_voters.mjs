@@ -16,7 +16,7 @@ import { module, page } from "../web/cases.mjs";
 
 const AT_ONCE = 16;
 const PATIENCE_MS = 240_000;
-const PASSING = ["loading", "early", "sending", "unconfirmed", "unreachable"];
+const TRANSIENT_SCREENS = ["loading", "early", "sending", "unconfirmed", "unreachable"];
 const waiting = JSON.parse(readFileSync(0, "utf8")).reverse();
 
 /** Without a router, RUN names the folder of the gateways' sockets, or GATEWAY_PORT a port. */
@@ -43,7 +43,7 @@ async function vote(link, choices) {
   const reach = async (wanted, step) => {
     for (void step(); session.screen.name !== wanted; await setTimeout(20)) {
       const { name } = session.screen;
-      if (!PASSING.includes(name) || Date.now() > end) throw new Error(name);
+      if (!TRANSIENT_SCREENS.includes(name) || Date.now() > end) throw new Error(name);
       if (name === "unreachable") await setTimeout(500).then(() => void session.retry());
     }
   };

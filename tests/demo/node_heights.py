@@ -29,9 +29,9 @@ def wait_before_exports(town_class):
     """Wraps Town.run of test_operating, in today's version or that of an earlier release."""
     run = town_class.run
 
-    def run_when_level(town, block, k):
+    def run_when_synced(town, block, k):
         if "tally-server export" in block.text:
             wait_for("the nodes to reach one height", lambda: len(heights(town)) <= 1, PATIENCE_S)
         run(town, block, k)
-    town_class.run = run_when_level
+    town_class.run = run_when_synced
     return town_class

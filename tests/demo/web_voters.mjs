@@ -16,7 +16,7 @@ import { below, module, page } from "../web/cases.mjs";
 
 const AT_ONCE = 8;
 const PATIENCE_MS = 300_000;
-const PASSING = ["loading", "early", "sending", "unconfirmed", "unreachable"];
+const TRANSIENT_SCREENS = ["loading", "early", "sending", "unconfirmed", "unreachable"];
 const waiting = JSON.parse(readFileSync(0, "utf8")).reverse();
 
 const fetchHere = (url, { method, body, signal }) =>
@@ -76,7 +76,7 @@ async function vote(link, answers) {
   const end = Date.now() + PATIENCE_MS;
   const until = async (wanted) => {
     for (let name; (name = session.screen.name) !== wanted; await setTimeout(50)) {
-      if (!PASSING.includes(name) || Date.now() > end) throw new Error(name);
+      if (!TRANSIENT_SCREENS.includes(name) || Date.now() > end) throw new Error(name);
       if (name === "unreachable") await setTimeout(1000).then(() => void session.retry());
     }
   };

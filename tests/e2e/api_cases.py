@@ -12,7 +12,7 @@ from testlib import BUILD, expect, read, write_file
 from registers import Sheet, excel
 from server_harness import Server
 
-WHEEL = 4   # a multiple of the number of options in every question that is voted on
+OPTIONS_CYCLE = 4   # a multiple of the number of options in every question that is voted on
 MOTION = {"kind": "motion", "text": "Shall the fee rise?", "majority": "two-thirds"}
 
 
@@ -87,7 +87,7 @@ def make_ballots(s, origin, choices):
         write_file(chain, served(s, origin + "/chain"))
         wanted, codes = [], []
         for code, n in choices.items():   # `cast` gives the nth card the nth option
-            while len(codes) % WHEEL != n:
+            while len(codes) % OPTIONS_CYCLE != n:
                 codes.append(code)
             wanted.append(len(codes))
             codes.append(code)

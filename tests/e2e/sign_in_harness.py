@@ -168,7 +168,7 @@ def provider(s, *words, secret=SECRET):
                           capture_output=True, timeout=PATIENCE_S)
 
 
-def script(s, address="kim@example.org"):
+def api_user(s, address="kim@example.org"):
     """An organiser whose token outlasts the election."""
     printed = subprocess.check_output(s.command("token", address), text=True)
     return Organiser(s, printed.split("token=")[1].strip(), address)

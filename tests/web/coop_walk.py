@@ -16,7 +16,7 @@ from organiser import Organiser
 from phones import WIDTH, ChromiumPhone
 from server_harness import Election, Server
 
-DESK = 1280
+DESKTOP_WIDTH = 1280
 PAGE_HEIGHT = "document.documentElement.scrollHeight"
 
 
@@ -36,7 +36,7 @@ def pdf_text(pdf):
 class Secretary(Organiser):
     def __init__(self, server):
         super().__init__(server.folder, ChromiumPhone, server=server)
-        self.width = DESK
+        self.width = DESKTOP_WIDTH
 
     def look(self, state):
         super().look(state)
@@ -74,7 +74,7 @@ class Secretary(Organiser):
 
     def type_ballot(self):
         board, motion = coop.questions()
-        self.visit(self.server.console, DESK)
+        self.visit(self.server.console, DESKTOP_WIDTH)
         self.log_in("list")
         self.press("new-election", "ballot")
         self.e = Election(self.server.login(), int(self.browser.run("location.hash").split("/")[2]))
@@ -138,7 +138,7 @@ class Secretary(Organiser):
         last_steps.verify_result(self.e, [b + [None] * len(rankings) for b in ballots])
         self.result_mails = [wait_mail(s, member.email, "/result/")
                              for member in coop.BY_EMAIL + coop.COUPLE]
-        self.visit(self.page, DESK)
+        self.visit(self.page, DESKTOP_WIDTH)
         self.log_in("result")
         self.sees("1 tie is left to settle.")
         self.look("result")

@@ -235,14 +235,14 @@ class Walk:
         phone.do("connect", "up", 0)
         phone.is_awake = not step.startswith("sleep")
 
-    def wander(self, steps, may_restart):
+    def take_random_steps(self, steps, may_restart):
         for _ in range(steps):
-            lot, card = self.rng.random(), self.rng.randrange(PHONES + len(PROXIES))
-            if lot < 0.12:
+            chance, card = self.rng.random(), self.rng.randrange(PHONES + len(PROXIES))
+            if chance < 0.12:
                 self.change_attendance(self.rng.choice(sorted(self.absent) + [card]))
-            elif lot < 0.15:
+            elif chance < 0.15:
                 self.replace_card(card)
-            elif lot < 0.17 and may_restart:
+            elif chance < 0.17 and may_restart:
                 self.restart()
             else:
                 self.move_phone(self.rng.randrange(PHONES))
@@ -253,10 +253,10 @@ class Walk:
         for card in self.rng.sample(range(PHONES), 2):
             self.change_attendance(card)
         for number in range(self.rounds):
-            self.wander(steps // 3, may_restart)
+            self.take_random_steps(steps // 3, may_restart)
             self.open_vote()
             self.check()
-            self.wander(steps, may_restart)
+            self.take_random_steps(steps, may_restart)
             self.close_vote(number % 3 == 1)
             self.check()
 

@@ -10,13 +10,13 @@ import re
 import subprocess
 import urllib.request
 
-from testlib import expect, read, write_file
+from testlib import expect, expect_in, read, write_file
 import ports
 from accessibility import AXE, WEB
 from api_cases import code_of, vote
 from phones import ChromiumPhone
 from server_harness import PATIENCE_S, Server
-from sign_in_harness import (DOMAIN, SECRET, Key, close, files_with, script, spellings,
+from sign_in_harness import (DOMAIN, SECRET, Key, close, files_with, api_user, spellings,
                              start_election, try_provider, wait_open)
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -56,7 +56,7 @@ class Walk:
                 env={"PATH": os.environ["PATH"], "HOME": folder})
             self.s.has_caddy = True
             self.s.start()
-            self.browser, self.kim = ChromiumPhone(), script(self.s)
+            self.browser, self.kim = ChromiumPhone(), api_user(self.s)
             self.s.wait_for("the provider", self.is_provider_up)
         except BaseException:
             self.stop()
@@ -118,10 +118,6 @@ class Walk:
         self.browser.mark([{"id": "chair", "type": "choose"}], {"chair": {f"o{option}": 1}})
         self.browser.activate("cast", "voted")
 
-    def sees(self, text, *sentences):
-        for sentence in sentences:
-            expect(sentence in text, True, f"{sentence!r} in {text}")
-
     def check_accessibility(self):
         self.browser.inject(read(os.path.join(WEB, "node_modules/axe-core/axe.min.js")).decode())
         expect(self.browser.run(AXE), [], "axe")
@@ -143,12 +139,12 @@ class OidcProviderWalk(Walk):
 def the_operator_adds_and_tests_each_provider(w):
     for run in RUNS:
         code, printed = try_provider(
-            w.s, lambda url: w.sees(w.sign_in(url, "ann"), "The sign-in works"), run.name,
+            w.s, lambda url: expect_in(w.sign_in(url, "ann"), "The sign-in works"), run.name,
             "--issuer", w.issuer, "--label", "Example University", "--client-id", run.name,
             "--auth", run.auth, *run.options,
             *(["--key", w.key.path] if run.auth == "private_key_jwt" else []))
         expect(code, 0, printed)
-        w.sees(printed, w.redirect(run), f'sub = "{ACCOUNTS[0]["id"]}"')
+        expect_in(printed, w.redirect(run), f'sub = "{ACCOUNTS[0]["id"]}"')
         run.e = start_election(w.kim, f"Board {run.name}", run.name,
                                MEMBERS.replace("RUN", run.name), run.column, minimum=5)
 
@@ -170,19 +166,19 @@ def signing_in_on_another_device_shows_the_receipt(w):
 
 
 def a_stranger_is_told_the_account_and_whom_to_contact(w):
-    w.sees(w.sign_in(RUNS[0].e.url, "stranger"), "not on the list", f"stranger@{DOMAIN}",
-           "kim@example.org")
+    expect_in(w.sign_in(RUNS[0].e.url, "stranger"), "not on the list", f"stranger@{DOMAIN}",
+              "kim@example.org")
     w.look("not-listed")
     w.check_accessibility()
     w.browser.reload()
-    w.sees(w.browser.text(), "This page has expired")
+    expect_in(w.browser.text(), "This page has expired")
     w.look("expired")
 
 
 def a_cancelled_login_and_a_low_assurance_level_are_refused(w):
-    w.sees(w.sign_in(RUNS[2].e.url, "ben", "#cancel"), "was cancelled")
+    expect_in(w.sign_in(RUNS[2].e.url, "ben", "#cancel"), "was cancelled")
     w.look("cancelled")
-    w.sees(w.sign_in(RUNS[2].e.url, "ben"), "not secure enough")
+    expect_in(w.sign_in(RUNS[2].e.url, "ben"), "not secure enough")
 
 
 def the_results_are_right_and_name_no_member(w):
@@ -190,7 +186,8 @@ def the_results_are_right_and_name_no_member(w):
     for run in RUNS:
         options = run.e.get()["result"]["questions"][0]["options"]
         expect([option["votes"] for option in options], [3, 1, 1], f"the result of {run.name}")
-        w.sees(w.s.fetch(run.e.get()["origin"] + "/result/").body.decode(), f"localhost:{w.port}")
+        expect_in(w.s.fetch(run.e.get()["origin"] + "/result/").body.decode(),
+                  f"localhost:{w.port}")
     w.browser.visit(RUNS[0].e.url)
     w.look("closed")
     w.s.wait_for("the last mail", lambda: not any(

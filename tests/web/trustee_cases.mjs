@@ -104,7 +104,7 @@ await run({
     assert.equal(await ratioIn("outage"), 1);
     assert.ok((await ratioIn("borough")) > 1);
   },
-  async the_card_follows_the_reopened_key_which_tally_trustee_opens_too() {
+  async the_public_key_is_sent_after_unlocking_and_tally_trustee_reads_the_key_file() {
     const folder = mkdtempSync(join(tmpdir(), "kalpis-trustee-"));
     const write = (name, data) => {
       writeFileSync(join(folder, name), data, { mode: 0o600 });
