@@ -85,7 +85,7 @@ class Gateway:
             connection.close()
 
     def polls(self):
-        return POLLS[self.request("/phase")[1][32]]
+        return POLLS[self.request("/phase")[1][32]]   # the byte after the election id
 
     def wait_for(self, what, is_true, seconds=90):
         wait_for(f"{what} at gateway {self.number}: see {self.log}", is_true, seconds, 0.05)

@@ -95,7 +95,7 @@ def choose(question, k):
     """The k-th ballot.  Three candidates need a run-off, and the last of several seats is tied."""
     names, seats = len(question["names"]), question["seats"]
     if question["is_motion"]:
-        return [] if k % 10 == 9 else [int(k % 4 == 3)]
+        return [] if k % 10 == 9 else [int(k % 4 == 3)]   # some abstain; 0 is Yes, 1 is No
     if question["is_ranked"]:
         return random.Random(k).sample(range(names), names)
     if seats == 1:

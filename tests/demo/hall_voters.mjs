@@ -67,7 +67,7 @@ async function typeOnce(link, [number, ...typed]) {
     page.readTellersFragment(...link.split(/\/#| /)),
   );
   await tellers.take(String(number));
-  if (tellers.news !== null) return tellers.news;
+  if (tellers.news !== null) return tellers.news; // the page's status message
   tellers.typed = typed;
   if (typed.length > 0) tellers.check();
   if (tellers.flaws.some(Boolean)) return tellers.flaws.join();

@@ -118,7 +118,7 @@ class Hands(Election):
                 self.who = following
                 return
             self.who = following
-        raise Failure("the stick travels for ever")
+        raise Failure("the workflow does not end")
 
     def open_polls(self, plan):
         """Runs the workflow until the polls are open. Returns the voters' codes."""

@@ -11,7 +11,7 @@ import signal
 import textwrap
 
 from testlib import expect
-import coop
+import coop   # the sample election of a housing co-operative
 from partner_elections import SharedElection
 from partner_harness import Partners
 

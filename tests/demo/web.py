@@ -22,7 +22,7 @@ from testlib.mail import html_of
 import ports
 from hall import Hall
 from web_people import TRUSTEE_LINK, VOTING_LINK, Election, vote
-from server_harness import Server   # web_people has put its folder on the path
+from server_harness import Server
 import web_mailbox
 
 Mail = collections.namedtuple("Mail", "to subject text html")

@@ -8,7 +8,7 @@ import re
 import time
 
 import testlib  # noqa: F401
-import coop
+import coop   # the sample election of a housing co-operative
 
 OTHER_MAILS_SHOWN = 100
 PAGE = """<!doctype html><html lang="en"><meta charset="utf-8"><title>Kalpis demo</title>

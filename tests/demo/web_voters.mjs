@@ -12,7 +12,7 @@ import { readFileSync } from "node:fs";
 import http from "node:http";
 import https from "node:https";
 import { setTimeout } from "node:timers/promises";
-import { below, module, page } from "../web/cases.mjs";
+import { below, module, page } from "../web/cases.mjs"; // below(n): a random number under n
 
 const AT_ONCE = 8;
 const PATIENCE_MS = 300_000;

@@ -15,7 +15,7 @@ from gateway import Gateway
 from ports import free_base
 
 MEMBERS, STEP_MINUTES = 8, 3
-CAST = os.path.join(BUILD, "tests/e2e/cast")
+CAST = os.path.join(BUILD, "tests/e2e/cast")   # a test program that makes and sends ballots
 MOTION = {"id": "fee", "title": {"en": "Shall the fee rise?"}, "type": "choose", "min": 1, "max": 1,
           "options": [{"id": name.lower(), "name": {"en": name}} for name in ("Yes", "No")]}
 
@@ -138,7 +138,7 @@ class Home(Election):
     def take_ceremony_step(self):
         """Returns whether the election key is complete."""
         archive, out = self.archive(), self.paper("ceremony")
-        if self.trustee(0, "ceremony", archive, out, ok=(0, 75)).returncode == 0:
+        if self.trustee(0, "ceremony", archive, out, ok=(0, 75)).returncode == 0:   # 75: not due
             self.submit(out)
         return self.ceremony_now() is None
 

@@ -6,7 +6,7 @@ import os
 import re
 import shutil
 
-import coop
+import coop   # the sample election of a housing co-operative
 import last_steps
 from api_cases import in_days
 from partner_harness import Partners

@@ -4,7 +4,7 @@ partner_harness.py: several Kalpis servers that have listed each other, with one
     with Partners(4) as p:
         e = p.prepare("Board 2027", member_list("member", 12), days=1)
         e.order("start")
-        e.wait_phase("voting")
+        e.wait_phase("open")
         p[3].lose()
 
 Each server is set up and paired by the operator's commands, and stands behind its own Caddy.  By
@@ -49,7 +49,7 @@ def send(pids, number):
             os.kill(pid, number)
 
 
-def state_of(pid):
+def state_of(pid):   # T: stopped, Z: exited, D: waiting for the disk
     try:
         return read(f"/proc/{pid}/stat").rsplit(b") ", 1)[1][:1]
     except OSError:

@@ -49,16 +49,16 @@ class Query(socketserver.BaseRequestHandler):
 
     def handle(self):
         query, channel = self.request
-        labels, at = [], 12
+        labels, at = [], 12   # the question follows the 12-byte DNS header
         while query[at]:
             labels.append(query[at + 1:at + 1 + query[at]].decode().lower())
             at += 1 + query[at]
         found = [self.server.domains[name] for i in range(len(labels))
                  if (name := ".".join(labels[i:])) in self.server.domains]
-        is_answered = bool(found) and query[at + 1:at + 3] == b"\0\1"
+        is_answered = bool(found) and query[at + 1:at + 3] == b"\0\1"   # type A
         head = struct.pack(">5H", 0x8180 if found else 0x8183, 1, is_answered, 0, 0)
         record = (struct.pack(">3HIH", 0xc00c, 1, 1, 0, 4) + socket.inet_aton(found[0])
-                  if is_answered else b"")
+                  if is_answered else b"")   # 0xc00c points to the question's name
         channel.sendto(query[:2] + head + query[12:at + 5] + record, self.client_address)
 
 
@@ -128,7 +128,7 @@ def route(devices, delay_s):
             if fd == 0:
                 lost = json.loads(packet)
                 print(flush=True)
-            elif packet[0] >> 4 == 4 and (receiver := packet[19]) in devices:
+            elif packet[0] >> 4 == 4 and (receiver := packet[19]) in devices:   # IPv4 destination
                 if HUB in (hosts[fd], receiver):
                     os.write(devices[receiver], packet)
                 elif [hosts[fd], receiver] not in lost:

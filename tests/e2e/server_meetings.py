@@ -5,7 +5,7 @@ import contextlib
 import glob
 
 from testlib import expect, read
-import hall
+import hall   # casts ballots with the voting page's code
 
 
 def descendants(pid):

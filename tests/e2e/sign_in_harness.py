@@ -28,7 +28,7 @@ from server_elections import prepare
 from server_harness import PATIENCE_S, Organiser
 
 SECRET, DOMAIN, EMAIL_COLUMN = "s3cret +/:%&=", "uni.example", 2
-SHA256_INFO = bytes.fromhex("3031300d060960864801650304020105000420")
+SHA256_INFO = bytes.fromhex("3031300d060960864801650304020105000420")   # PKCS #1 DigestInfo
 
 
 def b64(data):
@@ -58,7 +58,7 @@ class Key:
         tail = b"\0" + SHA256_INFO + hashlib.sha256(signed.encode()).digest()
         m = int.from_bytes(b"\1" + tail.rjust(self.size - 2, b"\xff"), "big")
         a, b = (pow(m, self.d % (prime - 1), prime) for prime in (self.p, self.q))
-        number = b + self.q * ((a - b) * pow(self.q, -1, self.p) % self.p)
+        number = b + self.q * ((a - b) * pow(self.q, -1, self.p) % self.p)   # Chinese remainders
         return f"{signed}.{b64(number.to_bytes(self.size, 'big'))}"
 
 

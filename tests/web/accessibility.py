@@ -19,7 +19,7 @@ STORED = """Promise.all([indexedDB.databases(), caches.keys()]).then((all) =>
      document.cookie, location.hash, window.name].filter(Boolean))"""
 
 
-def speak(phone, language):
+def speak(phone, language):   # switches the page's language
     phone.run(f"""((menu) => {{ menu.value = '{language}'; menu.dispatchEvent(new Event('change'));
         }})(document.getElementById('language'))""")
     phone.wait(f"document.documentElement.lang === '{language}'")

@@ -21,7 +21,7 @@ console.log(`seed ${state - 1}`);
 
 /** A number below n, from the printed seed. */
 export function below(n) {
-  state = (state * 48271) % 2147483647;
+  state = (state * 48271) % 2147483647; // the MINSTD generator
   return state % n;
 }
 

@@ -14,7 +14,7 @@ function questionOf(style) {
   const contest = m.contests[m.styles[style].contests[0]];
   return new page.Question(
     contest,
-    contest.options.slice(0, contest.sure).map((o) => o.name),
+    contest.options.slice(0, contest.sure).map((o) => o.name), // without placeholder candidates
   );
 }
 
@@ -28,7 +28,7 @@ function randomAnswer(style) {
   const q = questionOf(style);
   const values = q.values.map(() => 0);
   const chosen = shuffled(q.shown).slice(0, below(q.names.length + 1));
-  const level = below(4) === 0 ? 1 : 0;
+  const level = below(4) === 0 ? 1 : 0; // 1: all chosen options get the same points
   const isBlank = q.contest.blank && chosen.length === 0 && below(2) === 0;
   chosen.forEach((option, i) => {
     const points = level || below(q.eachMax + 1) + Number(below(20) === 0);

@@ -16,7 +16,7 @@ MESSY_LIST = "\n".join(["Members 2027", "Full name\tE-mail\tBoat", *(
     f"{name}\t{address}\tRack {i % 3}" for i, (name, address) in enumerate(zip(NAMES, ADDRESSES))),
     "", "Derek Cole\t\tRack 1", "Joan Lindqvist\t\tRack 2", f"Maria Tan\t{REFUSED}\tRack 0"])
 CHOICES = [0, 1, 2, 0] * 3   # Priya wins, the next two tie, and nine of twelve say yes
-Q = "f-questions-0"
+Q = "f-questions-0"   # the prefix of the first question's field ids
 
 
 def other_organiser(o):

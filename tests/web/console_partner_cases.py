@@ -7,7 +7,7 @@ from api_cases import add_provider, workbook
 from partner_elections import STEP_MINUTES
 from server_harness import Election
 
-Q = "f-questions-0"
+Q = "f-questions-0"   # the prefix of the first question's field ids
 FORM = {"Election": [["Question", "Your answer"], ["Name of the election", "Council"]],
         "Ballot": [["Question", "Choose", "Name on the ballot"], ["Who leads?", "1", "Ada"],
                    ["", "", "Ben"]]}

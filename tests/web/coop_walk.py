@@ -146,4 +146,4 @@ class Secretary(Organiser):
     def open_result_page(self):
         """Returns when the page has verified the archive, and its own text."""
         self.visit(self.origin + "/result/")
-        self.browser.wait("!!window.band?.matches('.yes')")
+        self.browser.wait("!!window.band?.matches('.yes')")   # the verdict's banner

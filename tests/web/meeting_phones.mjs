@@ -142,7 +142,7 @@ class Phone {
 
 /** Waits until the gateway has caught up with the chain: it is open, and knows these cards. */
 async function catchUp(entitled, replaced) {
-  const isOpen = ({ status, body }) => status === 200 && body[32] === 0;
+  const isOpen = ({ status, body }) => status === 200 && body[32] === 0; // remote.md 3.1
   const id = (await patiently("/phase", undefined, isOpen)).body.subarray(0, 32);
   await patiently("/open", undefined, ({ status }) => status === 200);
   const prover = await page.Prover.start(module);

@@ -111,7 +111,7 @@ class ChromiumPhone(Voter, Chromium):
             pin = base64.b64encode(hashlib.sha256(base64.b64decode(key.split("-----")[2])).digest())
             self.flags = [f"--ignore-certificate-errors-spki-list={pin.decode()}"]
         super().__init__()
-        self.say("Emulation.setFocusEmulationEnabled", enabled=True)
+        self.say("Emulation.setFocusEmulationEnabled", enabled=True)   # say: a DevTools command
         self.display(WIDTH, "light")
 
     def display(self, width, scheme, height=HEIGHT, scale=1):

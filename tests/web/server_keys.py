@@ -6,8 +6,8 @@ from testlib import expect, polling, read
 from trustee_stage import BUILD, CHAIR, Stage, contest, write
 
 HOST = "vote.example.org"
-CODES = {"yes": 0, "wait": 75, "ask": 3, "never": 1}
-ALL, TWO = range(3), range(2)
+CODES = {"yes": 0, "wait": 75, "ask": 3, "never": 1}   # each answer's exit code
+ALL, TWO = range(3), range(2)   # sets of trustees
 # The stage's voters choose the options of the first contest in turn.
 MOTION = contest("fee", "Shall the fee rise?", ["Yes", "No"], type="choose", min=1, max=1,
                  needed="two-thirds")
@@ -37,7 +37,7 @@ class ServerKeys(Stage):
     def keys_folder(self):
         return self.path("keys")
 
-    def clock(self, is_behind):
+    def clock(self, is_behind):   # late.so sets the clock back by an hour
         return ["env", f"LD_PRELOAD={BUILD}/tests/e2e/late.so"] if is_behind else []
 
     def auto(self, i, task, *more, answer="yes", clause=None, is_behind=None):

@@ -159,12 +159,12 @@ function proofParts() {
   let at = 0;
   const take = (len) => proof.subarray(at, (at += len));
   const open = take(4 + proof.readUInt32BE(0));
-  const headers = take(2 + 207 * proof.readUInt16BE(at));
+  const headers = take(2 + 207 * proof.readUInt16BE(at)); // a header has 207 bytes
   const signers = proof
     .readUInt16BE(at + 41)
     .toString(2)
     .replaceAll("0", "").length;
-  const certificate = take(43 + 64 * signers);
+  const certificate = take(43 + 64 * signers); // 43 bytes end in the signers' bitmap
   const state = Buffer.concat([take(2 + proof.readUInt16BE(at)), take(2 + proof.readUInt16BE(at))]);
   take(4);
   return { open, headers, certificate, state, named: take(4 + proof.readUInt32BE(at)) };
@@ -209,7 +209,7 @@ const verification = {
   async an_open_with_enough_signatures_but_in_no_final_block_sends_no_ballot() {
     const { open, headers, certificate } = proofParts();
     // All four trustees signed it.  With three signatures it is as valid, but is in no block.
-    const other = Buffer.from(open.subarray(0, -65));
+    const other = Buffer.from(open.subarray(0, -65)); // a signer's index and signature
     other.writeUInt32BE(other.length - 4);
     other[other.length - 3 * 65 - 1] = 3;
     const unused = Buffer.concat([other, proof.subarray(open.length)]);
@@ -261,7 +261,7 @@ const verification = {
   },
 
   async another_cards_receipt_does_not_show_that_this_card_has_voted() {
-    const lie = on("/voter", () => reply(200, [0, 1, 2, ...receipt.tracker]));
+    const lie = on("/voter", () => reply(200, [0, 1, 2, ...receipt.tracker])); // style 1, voted
     const device = new Device(card(), lie);
     await device.open("pending");
     device.choose(1);
@@ -271,7 +271,7 @@ const verification = {
   async a_late_answer_does_not_replace_the_questions_under_review() {
     const device = new Device(
       unused,
-      on("/voter", () => reply(200, [0, 1, 1, ...receipt.tracker])),
+      on("/voter", () => reply(200, [0, 1, 1, ...receipt.tracker])), // style 1, ballot waiting
     );
     await device.open("pending");
     let answer;
@@ -309,6 +309,7 @@ const verification = {
   },
 };
 
+/** Fakes the state of the polls: 1 is "not yet open", and 2 is "closed". */
 const phase = (polls) => tampered("/phase", (bytes) => bytes.fill(polls, 32, 33));
 
 const delivery = {

@@ -20,7 +20,7 @@ def mistyped(code, at):
     return code[:at] + ("2" if code[at] == "3" else "3") + code[at + 1:]
 
 
-def phase(club, polls, minutes_left=None):
+def phase(club, polls, minutes_left=None):   # polls: 0 open, 1 not yet, 2 closed, 3 cancelled
     real = club.gateways[0].request("/phase")[1]
     now = int.from_bytes(real[33:37], "big")
     closes = 0 if minutes_left is None else now + minutes_left
@@ -138,7 +138,7 @@ def troubles_after_sending(club, phone, look):
         look("refused")
         phone.leave()
         time.sleep(0.5)   # let the previous page's requests finish
-    with club.rules({"/voter": (200, b"\0\1\1" + bytes(range(32)))}):
+    with club.rules({"/voter": (200, b"\0\1\1" + bytes(range(32)))}):   # style 1, waiting
         phone.load(g.link(code))
         phone.activate("start", "pending")
         look("pending")
@@ -148,7 +148,7 @@ def troubles_after_sending(club, phone, look):
     shows(phone, "This ballot is not sent yet")
     expect((len(set(held)), g.request("/ballot", held[0])[0]), (1, 202), "the held ballot")
     club.expect_vote(CHAIR)
-    for gateway in club.gateways:
+    for gateway in club.gateways:   # until the ballot's credential has the state 2, "voted"
         gateway.wait_for("ballot", lambda: gateway.request("/voter", held[0][-128:-96])[1][2] == 2)
     phone.activate("cast", "earlier")
     look("earlier")

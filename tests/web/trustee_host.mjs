@@ -29,7 +29,7 @@ export function hostOf(changes) {
       const method = (_, name) => async (...args) => module[name]?.(...args);
       return new Proxy({}, { get: (_, name) => (name === "then" ? undefined : method(_, name)) });
     },
-    secondOpinion: (archive) => page.secondOpinion(engine, archive),
+    secondOpinion: (archive) => page.secondOpinion(engine, archive), // the TypeScript verifier
     ...changes,
   };
   return host;

@@ -19,7 +19,7 @@ from election import Election
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 PAGE = os.path.join(HERE, "../../tally-server/trustee/web/built/trustee.html")
-CAST = os.path.join(BUILD, "tests/e2e/cast")
+CAST = os.path.join(BUILD, "tests/e2e/cast")   # a test program that makes and sends ballots
 NAMES = ("Ruth Okafor", "Jun Sato", "Léa Winter")
 PATIENCE = 300   # seconds
 
