@@ -16,7 +16,7 @@ R = "common/rules/"
 
 # name, [(file, old, new)...]; each old text appears exactly once.
 MUTANTS = [
-    ("no-late-lists", [(
+    ("late-complaint-lists-are-refused", [(
         R + "check.c",
         "phase == PHASE_COMPLAIN || (phase == PHASE_ENROL && manifest_has_late_lists(m))",
         "phase == PHASE_COMPLAIN")]),
@@ -26,14 +26,14 @@ MUTANTS = [
     ("a-late-complaint-may-be-false", [(
         R + "check.c",
         "st == ST_REFUTED && p->phase == PHASE_COMPLAIN", "st == ST_REFUTED")]),
-    ("a-list-binds-the-key", [(
+    ("complaint-signatures-cover-the-election-key", [(
         "common/ledger/transaction.c",
         '.name = "dkg-complain", .is_step = true, .keyless = 3,',
         '.name = "dkg-complain", .is_step = true,')]),
-    ("who-has-sent-a-list-is-forgotten", [(
+    ("senders-of-complaint-lists-are-forgotten", [(
         R + "rules_ceremony.c",
         "	if (e->now.phase != PHASE_ENROL || !manifest_has_late_lists(e->m))\n", "")]),
-    ("the-key-stands-though-a-member-went", [(
+    ("no-new-round-after-a-late-exclusion", [(
         R + "rules_rounds.c",
         "	if ((e->now.members & e->now.excluded) != 0)\n		begin_round(e);\n",
         "	if ((e->now.members & e->now.excluded) != 0 && e->now.phase != PHASE_ENROL)\n"

@@ -13,24 +13,24 @@ B = "voter-client/kiosk/booth/"
 
 # name, [(file, old, new)...]; each old text appears exactly once.
 MUTANTS = [
-    ("what-was-promised-has-one-turn", [(
+    ("promised-ballots-are-not-resubmitted", [(
         B + "booth_fate.c",
         "		return e != NULL && election_phase(e) >= PHASE_CLOSED;", "		return false;")]),
     ("a-ballot-is-late-when-a-quorum-refuses-it", [(
         B + "chainlink.c",
         "	return j != NULL && count_of(j->refused) > l->m->faults;",
         "	return j != NULL && is_enough(l, j->refused);")]),
-    ("the-first-ballots-ask-for-ever", [(
+    ("submissions-do-not-rotate", [(
         B + "chainlink.c",
         "	l->first = (l->first + 1) % CHAINLINK_JOBS_MAX;\n", "")]),
-    ("a-card-that-was-used-elsewhere-lacks-nothing", [(
+    ("a-missing-revote-is-not-reported-as-lost", [(
         B + "booth_fate.c",
         "prospect == PROSPECT_TAKEN ? b->m->revote == REVOTE_LAST : prospect != PROSPECT_IN",
         "prospect == PROSPECT_LOST")]),
-    ("nodes-drop-what-comes-late", [(
+    ("nodes-drop-late-ballots", [(
         "tally-server/node/admit.c",
         "		return phase < PHASE_ENDED;", "		return phase < PHASE_CLOSED;")]),
-    ("what-came-late-holds-the-place-of-its-card", [(
+    ("a-late-ballot-blocks-others-of-its-card", [(
         "tally-server/node/admit.c", "&e->verdict) != ST_PHASE);", "&e->verdict) != ST_AGAIN);")]),
 ]
 

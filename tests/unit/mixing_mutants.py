@@ -20,7 +20,7 @@ MUTANTS = [
          "	if ((st = tx_mixers_decode(out, tx)) == ST_OK)\n",
          "	st = manifest_names_mixers(m) ? tx_named_mixers_decode(out, tx) :\n"
          "	     tx_mixers_decode(out, tx);\n	if (st == ST_OK)\n")]),
-    ("who-stalled-is-forgotten", [
+    ("stalled-trustees-are-forgotten", [
         ("common/rules/mixing.c", "{ p->mixing.stalled | due, due, 0 }", "{ due, due, 0 }")]),
     ("a-spare-key-never-decrypts", [(POLICY, SPARE, "	if (v->is_spare_key)\n")]),
     ("a-spare-key-always-decrypts", [(POLICY, SPARE, "	if (false)\n")]),

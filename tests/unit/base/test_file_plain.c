@@ -18,12 +18,12 @@ int __wrap_renameat2(int from_dir, const char *from, int to_dir, const char *to,
                      unsigned int flags);                          /* NOLINT: the linker's name */
 int __wrap_link(const char *from, const char *to);                 /* NOLINT: the linker's name */
 
-static bool renames_flagged;
+static bool has_renameat2;
 
 int __wrap_renameat2(int from_dir, const char *from, int to_dir, const char *to,
                      unsigned int flags)                           /* NOLINT: the linker's name */
 {
-	if (renames_flagged)
+	if (has_renameat2)
 		return __real_renameat2(from_dir, from, to_dir, to, flags);
 	errno = EINVAL;
 	return -1;
@@ -60,7 +60,7 @@ static enum status export(const char *path, const char *text)
 	return st;
 }
 
-static void write_there(void)
+static void check_no_overwrite(void)
 {
 	struct file_names names;
 
@@ -78,14 +78,14 @@ static void write_there(void)
 
 static void writing_works_without_hard_links(void **state)
 {
-	renames_flagged = true;
-	write_there();
+	has_renameat2 = true;
+	check_no_overwrite();
 }
 
 static void writing_works_without_rename_noreplace(void **state)
 {
-	renames_flagged = false;
-	write_there();
+	has_renameat2 = false;
+	check_no_overwrite();
 }
 
 int main(void)

@@ -23,7 +23,7 @@
 
 enum { NOT_CONFINED = 255, ARGUMENTS = 5, OLD_LANDLOCK = 2 };
 
-static char own[SCRATCH_PATH_BYTES], foreign[SCRATCH_PATH_BYTES], given[SCRATCH_PATH_BYTES];
+static char own[SCRATCH_PATH_BYTES], foreign[SCRATCH_PATH_BYTES], readable[SCRATCH_PATH_BYTES];
 static int terminal;
 
 long syscall(long number, ...)   /* NOLINT(readability-inconsistent-declaration-parameter-name) */
@@ -44,7 +44,7 @@ long syscall(long number, ...)   /* NOLINT(readability-inconsistent-declaration-
 /* Makes an attempt in a confined child. Returns 0 if it succeeds, and otherwise its errno. */
 static int error_of(long (*attempt)(void), bool has_tcp)
 {
-	const char *const write[] = { own, NULL }, *const read[] = { given, NULL };
+	const char *const write[] = { own, NULL }, *const read[] = { readable, NULL };
 	const pid_t pid = fork();
 	int how = 0;
 
@@ -61,9 +61,9 @@ static int make_files(void **state)
 {
 	memcpy(own, scratch_path("own"), sizeof(own));
 	memcpy(foreign, scratch_path("foreign"), sizeof(foreign));
-	memcpy(given, scratch_path("given"), sizeof(given));
+	memcpy(readable, scratch_path("given"), sizeof(readable));
 	return mkdir(own, 0700) != 0 || file_write(foreign, "k", 1, FILE_NEW, FILE_PRIVATE) != ST_OK ||
-	       file_write(given, "k", 1, FILE_NEW, FILE_PRIVATE) != ST_OK;
+	       file_write(readable, "k", 1, FILE_NEW, FILE_PRIVATE) != ST_OK;
 }
 
 static long empty_own_file(void)
@@ -78,7 +78,7 @@ static long empty_by_name(void)
 
 static long empty_while_reading(void)
 {
-	return open(given, O_RDONLY | O_TRUNC | O_CLOEXEC);
+	return open(readable, O_RDONLY | O_TRUNC | O_CLOEXEC);
 }
 
 static long empty_without_access(void)
@@ -90,7 +90,7 @@ static long empty_with_openat2(void)
 {
 	struct open_how how = { .flags = O_RDONLY | O_TRUNC };
 
-	return syscall(SYS_openat2, AT_FDCWD, given, &how, sizeof(how));
+	return syscall(SYS_openat2, AT_FDCWD, readable, &how, sizeof(how));
 }
 
 static void a_child_can_empty_only_its_own_files(void **state)

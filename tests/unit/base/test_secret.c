@@ -34,7 +34,7 @@ static void five_words_are_read_however_they_are_typed(void **state)
 	}
 }
 
-static void a_key_opens_with_them_however_they_are_typed(void **state)
+static void abbreviated_words_give_the_same_passphrase(void **state)
 {
 	struct passphrase out;
 
@@ -174,7 +174,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(five_words_are_read_however_they_are_typed),
-		cmocka_unit_test(a_key_opens_with_them_however_they_are_typed),
+		cmocka_unit_test(abbreviated_words_give_the_same_passphrase),
 		cmocka_unit_test(a_mistyped_word_is_identified),
 		cmocka_unit_test(one_word_can_be_corrected),
 		cmocka_unit_test(a_correction_may_repeat_all_five_words),

@@ -42,7 +42,7 @@ static size_t encode(char *out, const uint32_t *code, size_t count)
 }
 
 /* Does the library leave the text unchanged under NFC? Also asserts that we accept its output. */
-static bool is_its_form(const char *text, size_t len)
+static bool is_library_nfc(const char *text, size_t len)
 {
 	size_t norm_len = 0;
 	uint8_t *norm = u8_normalize(UNINORM_NFC, (const uint8_t *)text, len, NULL, &norm_len);
@@ -76,7 +76,7 @@ static void nfc_of_single_code_points_matches_the_library(void **state)
 	for (uint32_t code = 0; code < CODES; code++) {
 		size_t len = unicode_is_character(code) ? encode(text, &code, 1) : 0;
 
-		if (len > 0 && unicode_is_nfc(text, len) != is_its_form(text, len))
+		if (len > 0 && unicode_is_nfc(text, len) != is_library_nfc(text, len))
 			fail_msg("U+%04X", (unsigned int)code);
 	}
 }
@@ -100,7 +100,7 @@ static void nfc_of_decomposed_characters_matches_the_library(void **state)
 				char text[TEXT_BYTES];
 				size_t len = encode(text, code[k], 3);
 
-				if (unicode_is_nfc(text, len) != is_its_form(text, len))
+				if (unicode_is_nfc(text, len) != is_library_nfc(text, len))
 					fail_msg("U+%04X, form %zu, mark %zu", (unsigned int)p->whole, k, j);
 			}
 		}
@@ -192,7 +192,7 @@ static void random_texts_are_judged_as_the_library_does(void **state)
 		for (size_t i = 0; i < count; i++)
 			code[i] = some_code(&r);
 		len = encode(text, code, count);
-		same = is_its_form(text, len);
+		same = is_library_nfc(text, len);
 		if (unicode_is_nfc(text, len) != same) {
 			for (size_t i = 0; i < count; i++)
 				print_error("U+%04X ", (unsigned int)code[i]);

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-static void is(const char *what, const char *bytes, size_t len)
+static void assert_type(const char *what, const char *bytes, size_t len)
 {
 	const struct filetype *g = filetype_of(bytes, len);
 
@@ -19,13 +19,13 @@ static void known_file_types_are_named(void **state)
 {
 	static const char PAGE[] = "\xef\xbb\xbf\r\n <!DOCTYPE html><html><body>404</body></html>";
 
-	is("it is empty", "", 0);
-	is("it is a web page", PAGE, sizeof(PAGE) - 1);
-	is("it is a web page", "<HTML>", 6);
-	is("it is compressed", "\x1f\x8b\x08", 3);
-	is("it is a zip file or a spreadsheet", "PK\x03\x04....", 8);
-	is("it is a PDF, which is made for printing", "%PDF-1.7", 8);
-	is("it is a database, perhaps a node's", "SQLite format 3", 16);
+	assert_type("it is empty", "", 0);
+	assert_type("it is a web page", PAGE, sizeof(PAGE) - 1);
+	assert_type("it is a web page", "<HTML>", 6);
+	assert_type("it is compressed", "\x1f\x8b\x08", 3);
+	assert_type("it is a zip file or a spreadsheet", "PK\x03\x04....", 8);
+	assert_type("it is a PDF, which is made for printing", "%PDF-1.7", 8);
+	assert_type("it is a database, perhaps a node's", "SQLite format 3", 16);
 }
 
 static void unknown_file_types_have_no_name(void **state)

@@ -9,7 +9,7 @@
 
 static struct booths b;
 
-static bool has_nothing_ahead(void)
+static bool is_wiped(void)
 {
 	const struct ballot_room *r = b.booth->room;
 
@@ -22,21 +22,21 @@ static void precomputation_serves_only_one_ballot(void **state)
 	booths_make(&b, "ahead", "never", 3);
 	booths_up(&b);
 	booths_run(&b, 200);
-	assert_true(has_nothing_ahead());            /* no voter yet */
+	assert_true(is_wiped());            /* no voter yet */
 	booths_enter(&b, 0);
 	booths_run(&b, 500);
 	assert_true(b.booth->room->is_begun);
 	assert_false(ballot_room_work(b.booth->room, b.booth->setup));   /* it is ready */
 	assert_int_equal(b.booth->begun, 1);
 	booths_choose_and_lock(&b, 1);
-	assert_true(has_nothing_ahead());            /* used up */
+	assert_true(is_wiped());            /* used up */
 	assert_int_equal(b.booth->begun, 1);
 	booths_command(&b, CMD_CHANGE);
 	booths_run(&b, 100);
 	assert_int_equal(b.booth->begun, 2);         /* another ballot, another preparation */
 	booths_command(&b, CMD_STOP);
 	booths_command(&b, CMD_LEAVE);
-	assert_true(has_nothing_ahead());
+	assert_true(is_wiped());
 	booths_command(&b, CMD_DONE);
 	booths_free(&b);
 }
@@ -60,7 +60,7 @@ static void precomputed_ballots_are_counted(void **state)
 		}
 		booths_run(&b, 1000);
 		assert_int_equal(booths_session(&b)->end, END_VOTED);
-		assert_true(has_nothing_ahead());
+		assert_true(is_wiped());
 		booths_command(&b, CMD_DONE);
 		booths_run(&b, 10000);
 	}
@@ -76,7 +76,7 @@ static void an_abandoned_session_wipes_its_precomputation(void **state)
 	assert_true(b.booth->room->is_begun);
 	booths_run(&b, SESSION_IDLE_MS + SESSION_WARN_MS + 100);
 	assert_int_equal(booths_session(&b)->end, END_CLEARED);
-	assert_true(has_nothing_ahead());
+	assert_true(is_wiped());
 	booths_free(&b);
 }
 

@@ -280,7 +280,7 @@ static void assert_status(const char *wanted)
 }
 
 /* Casts a ballot, but the printer's state `paper` keeps the lower half from being printed. */
-static void vote_without_end(uint32_t voter, enum printer_paper paper)
+static void cast_with_stuck_slip(uint32_t voter, enum printer_paper paper)
 {
 	booths_enter(&b, voter);
 	booths_choose_and_lock(&b, 1);
@@ -301,7 +301,7 @@ static void the_session_waits_until_the_slip_is_printed(void **state)
 
 	for (size_t i = 0; i < 3; i++) {
 		make(names[i], "never");
-		vote_without_end(0, papers[i]);
+		cast_with_stuck_slip(0, papers[i]);
 		assert_status("Your vote counts, but your slip has not printed. Call a poll worker.");
 		booths_run(&b, 2 * SESSION_END_MS);   /* a poll worker needs time to come */
 		assert_int_equal(booths_session(&b)->at, AT_END);
@@ -340,7 +340,7 @@ static void an_abandoned_slip_is_not_printed_for_the_next_voter(void **state)
 	unsigned int count;
 
 	make("left", "never");
-	vote_without_end(0, PRINTER_EMPTY);
+	cast_with_stuck_slip(0, PRINTER_EMPTY);
 	booths_command(&b, CMD_DONE);
 	booths_run(&b, 200);
 	assert_int_equal(booths_session(&b)->service, SERVICE_NO_PAPER);
@@ -364,7 +364,7 @@ static void an_abandoned_slip_is_not_printed_for_the_next_voter(void **state)
 static void a_poll_worker_can_print_an_abandoned_slip(void **state)
 {
 	make("fetch", "never");
-	vote_without_end(0, PRINTER_JAM);
+	cast_with_stuck_slip(0, PRINTER_JAM);
 	booths_command(&b, CMD_DONE);
 	printout.paper = PRINTER_GOOD;
 	printout.next = PRINTER_DONE;

@@ -29,7 +29,7 @@
 #include <string.h>
 
 enum {
-	WORLDS_SHORT = 12, CLOSES = 29000100, A_MINUTE_MS = 60000, STEPS = 6, AN_END_MS = 900000,
+	DAYS_SHORT = 12, CLOSES = 29000100, A_MINUTE_MS = 60000, STEPS = 6, TIMEOUT_MS = 900000,
 	CROWD = 33,                   /* one more than a kiosk submits at once */
 	KIOSKS = CLUSTER_KIOSKS
 };
@@ -50,7 +50,7 @@ static struct prng r;
 static char trace[256];          /* the seed and the events, for failure messages */
 static struct promised safe[2 * BOOTHS_VOTERS];
 static uint32_t safe_len, voters;
-static uint32_t told_no[KIOSKS];  /* voters who were told of a refusal */
+static uint32_t refusals[KIOSKS];  /* voters who were told of a refusal */
 static uint32_t tests_made[KIOSKS];
 static bool went_away[KIOSKS];    /* offline since writing its list */
 static bool is_automatic;        /* nodes submit `close` and `end` (protocol.md 7.18) */
@@ -116,7 +116,7 @@ static void vote(unsigned int k, uint32_t voter, enum session_command what)
 static void visit(unsigned int k, uint32_t voter, enum session_command what)
 {
 	const struct session *s = booths_session(&b[k]);
-	uint64_t until = b[0].now + AN_END_MS;
+	uint64_t until = b[0].now + TIMEOUT_MS;
 
 	if (s->at != AT_CREDENTIAL)
 		return;   /* the kiosk is out of service */
@@ -124,7 +124,7 @@ static void visit(unsigned int k, uint32_t voter, enum session_command what)
 	vote(k, voter, what);
 	if (s->at == AT_END && (s->end <= END_KEPT || s->end == END_LATE))
 		record_safe(k, voter, s->tracker);
-	told_no[k] += s->at == AT_END && s->end == END_REJECTED;
+	refusals[k] += s->at == AT_END && s->end == END_REJECTED;
 	if (s->at == AT_END)
 		booths_command(&b[k], CMD_DONE);
 	while (s->at > AT_CREDENTIAL)
@@ -196,10 +196,10 @@ static void log_event(char what, unsigned int k)
 	apply_event(what, k);
 }
 
-static void go_through(const char *things, size_t most)
+static void random_events(const char *letters, size_t most)
 {
 	for (size_t n = prng_below(&r, most + 1); n > 0; n--)
-		log_event(things[prng_below(&r, strlen(things))], (unsigned int)prng_below(&r, KIOSKS));
+		log_event(letters[prng_below(&r, strlen(letters))], (unsigned int)prng_below(&r, KIOSKS));
 }
 
 /* --- officials -------------------------------------------------------------------------------- */
@@ -239,7 +239,7 @@ static bool is_cut_short(void)
 /* Trustees sign a kiosk's list. If the kiosk goes offline, only promised ballots can arrive. */
 static void sign(const struct closing *c, unsigned int k)
 {
-	uint64_t until = b[0].now + AN_END_MS;
+	uint64_t until = b[0].now + TIMEOUT_MS;
 	struct proposal p;
 	uint8_t *encoded;
 	size_t len;
@@ -259,9 +259,9 @@ static void sign(const struct closing *c, unsigned int k)
 		run_until(until, "the signed list is never read");
 }
 
-static void closes(unsigned int k)
+static void close_kiosk(unsigned int k)
 {
-	uint64_t until = b[0].now + AN_END_MS;
+	uint64_t until = b[0].now + TIMEOUT_MS;
 	enum closing_state state = CLOSING_WAITS;
 	struct closing *c;
 
@@ -332,7 +332,7 @@ static void check_invariants(bool was_cut_short)
 	for (unsigned int k = 0; k < KIOSKS; k++) {
 		uint32_t named = booth_lost(b[k].booth);
 
-		if (missing[k] > named || named > absent[k] + told_no[k] ||
+		if (missing[k] > named || named > absent[k] + refusals[k] ||
 		    (missing[k] > 0 && !was_cut_short && !went_away[k] &&
 		     b[0].town.m->revote == REVOTE_NEVER))
 			fail_msg("%s: kiosk %u: of %u ballots that are not there %u were to count; it names %u",
@@ -374,7 +374,7 @@ static void begin(void)
 	memset(trace, 0, sizeof(trace));
 	(void)snprintf(trace, sizeof(trace), "SEED=%" PRIu64 " WORLDS=1: ", r.state);
 	safe_len = voters = 0;
-	memset(told_no, 0, sizeof(told_no));
+	memset(refusals, 0, sizeof(refusals));
 	memset(tests_made, 0, sizeof(tests_made));
 	memset(went_away, 0, sizeof(went_away));
 	late_min = 0;
@@ -435,7 +435,7 @@ static void run_day(void)
 	bool was_cut_short;
 
 	begin();
-	go_through(OPEN, STEPS);
+	random_events(OPEN, STEPS);
 	last_hour();
 	while (b[0].town.minutes < CLOSES) {
 		late_min += CLOSES - b[0].town.minutes;
@@ -444,20 +444,20 @@ static void run_day(void)
 	if (!is_automatic)
 		cluster_submit(nodes, town_phase(&b[0].town, TX_CLOSE, town_everyone(&b[0].town)));
 	trace[strlen(trace)] = '|';
-	go_through(CLOSED, 4);
+	random_events(CLOSED, 4);
 	log_event('j', 0);
 	run(5000);
 	was_cut_short = is_cut_short();
 	for (unsigned int k = 0; k < KIOSKS; k++)
 		log_event("hbb"[prng_below(&r, 3)], k);
 	for (unsigned int k = 0; k < KIOSKS; k++)
-		closes(k);
+		close_kiosk(k);
 	if (!was_cut_short)
 		officials_end();
 	for (unsigned int k = 0; k < KIOSKS; k++)
 		if (went_away[k]) {
 			log_event('b', k);
-			closes(k);
+			close_kiosk(k);
 		}
 	run(A_MINUTE_MS);
 	check_invariants(was_cut_short);
@@ -467,7 +467,7 @@ static void run_day(void)
 static void every_vote_that_was_called_safe_counts(void **state)
 {
 	const char *many = getenv("WORLDS");
-	unsigned long worlds = many == NULL ? WORLDS_SHORT : strtoul(many, NULL, 10);
+	unsigned long worlds = many == NULL ? DAYS_SHORT : strtoul(many, NULL, 10);
 	uint32_t ballots = 0;
 
 	prng_seed(&r, "the end of a day");

@@ -21,8 +21,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* STILL_MS is the required pause of 750 ms, less 50 ms for the test's delay in seeing a change. */
-enum { KEYS_SHORT = 6000, KEYS_A_VOTER = 400, STILL_MS = 700 };
+/* PAUSE_MS is the required pause of 750 ms, less 50 ms for the test's delay in seeing a change. */
+enum { KEYS_SHORT = 6000, KEYS_A_VOTER = 400, PAUSE_MS = 700 };
 
 static struct ui_sim p;
 static struct prng r;
@@ -161,7 +161,7 @@ static void check_focus(void)
 
 static bool listens;
 static struct session *heard;     /* the session at the last audio prompt */
-static struct screen *room;
+static struct screen *screen;
 static uint64_t sentences;
 
 static void on_sentence(void *ctx, const char *language, const char *text)
@@ -178,7 +178,7 @@ static void capture_speech(bool is_first)
 
 	if (!listens)
 		return;
-	spoken_say(&sink, (enum spoken_input)prng_below(&r, 3), p.s, is_first ? NULL : heard, room);
+	spoken_say(&sink, (enum spoken_input)prng_below(&r, 3), p.s, is_first ? NULL : heard, screen);
 	*heard = *p.s;
 }
 
@@ -222,7 +222,7 @@ static void one_key(uint64_t wait, struct press key)
 	ui_sim_wait(&p, wait - first);
 	check_choices(&was);
 	see_screen();
-	if (p.now - w.last_ms >= STILL_MS)
+	if (p.now - w.last_ms >= PAUSE_MS)
 		w.was_still = true;
 	w.last_ms = p.now;
 	was = remember();
@@ -330,7 +330,7 @@ static void random_keys_make_no_accidental_choice(void **state)
 
 enum { PRESSES = 24, KEY_KINDS = 8, STEPS_MAX = 400 };
 
-static uint64_t rhythm_locks;
+static uint64_t total_locks;
 static uint64_t shown;           /* bit p: the review has shown contest p */
 
 static void note_review(void)
@@ -444,7 +444,7 @@ static void repeat_keys(struct manifest *m, const struct press *sequence, size_t
 	note_review();
 	for (size_t i = 0; i < PRESSES && p.s->at != AT_CREDENTIAL; i++)
 		press_and_check(wait, sequence[i % len]);
-	rhythm_locks += p.locks;
+	total_locks += p.locks;
 	cast_what_is_wanted();
 }
 
@@ -467,14 +467,14 @@ static void repeated_keys_lose_nothing(void **state)
 
 			repeat_keys(elections[(i + k) % elections_len], sequence, len, wait[k]);
 		}
-	assert_true(rhythm_locks > 0);
+	assert_true(total_locks > 0);
 }
 
 static int setup(void **state)
 {
 	if (crypto_init() != ST_OK || !ui_sim_make(&p) ||
 	    (heard = mem_secret_alloc(sizeof(*heard))) == NULL ||
-	    (room = mem_secret_alloc(sizeof(*room))) == NULL)
+	    (screen = mem_secret_alloc(sizeof(*screen))) == NULL)
 		return -1;
 	make_elections();
 	return 0;
@@ -484,7 +484,7 @@ static int teardown(void **state)
 {
 	ui_sim_free(&p);
 	mem_secret_free(heard);
-	mem_secret_free(room);
+	mem_secret_free(screen);
 	for (size_t i = 0; i < elections_len; i++)
 		manifest_free(elections[i]);
 	return 0;

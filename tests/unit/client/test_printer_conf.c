@@ -39,7 +39,7 @@ static const char *set_up(const char *election)
 	return below(name);
 }
 
-static void knows(const char *path, const char *printer, unsigned int width)
+static void assert_printer(const char *path, const char *printer, unsigned int width)
 {
 	char device[LIMIT_PATH_BYTES];
 	struct printer_config c;
@@ -65,11 +65,11 @@ static void a_machine_knows_its_printer_in_the_next_election(void **state)
 	assert_false(printer_conf_known(&c, device, first, home));
 	assert_int_equal(printer_conf_write(first, &narrow, &fault), ST_OK);
 	second = set_up("b2");
-	knows(second, "tcp:127.0.0.1:9100", 384);
+	assert_printer(second, "tcp:127.0.0.1:9100", 384);
 	/* A printer that was chosen for this election takes precedence. */
 	assert_int_equal(printer_conf_write(second, &other, &fault), ST_OK);
-	knows(second, "cups:hall", 576);
-	knows(first, "tcp:127.0.0.1:9100", 384);
+	assert_printer(second, "cups:hall", 576);
+	assert_printer(first, "tcp:127.0.0.1:9100", 384);
 }
 
 static int remove_all(void **state)

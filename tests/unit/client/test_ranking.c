@@ -220,7 +220,7 @@ static void the_review_shows_the_ranking_and_leads_to_it(void **state)
 	assert_int_equal(p.s->at, AT_REVIEW);
 }
 
-static void is_as_approved(const char *name)
+static void assert_snapshot(const char *name)
 {
 	static const uint16_t SIZE[][2] = { { 40, 12 }, { 80, 24 }, { 120, 33 } };
 
@@ -236,9 +236,9 @@ static void both_pages_match_their_snapshots(void **state)
 	begin();
 	choose(KURT);
 	choose(EMMY);
-	is_as_approved("ranked");
+	assert_snapshot("ranked");
 	go(CMD_NEXT);
-	is_as_approved("ranked-order");
+	assert_snapshot("ranked-order");
 }
 
 /* --- audio ------------------------------------------------------------------------------------ */
@@ -252,7 +252,7 @@ static void on_sentence(void *ctx, const char *language, const char *text)
 	(void)snprintf(said + len, sizeof(said) - len, "%s\n", text);
 }
 
-static void hears(struct session_event ev)
+static void step_aloud(struct session_event ev)
 {
 	static const struct spoken_sink sink = { .emit = on_sentence };
 	struct session *before = mem_secret_alloc(sizeof(*before));
@@ -268,18 +268,18 @@ static void hears(struct session_event ev)
 static void a_first_choice_is_changed_with_audio(void **state)
 {
 	begin();
-	hears((struct session_event){ .kind = EV_OPTION, .number = KURT });
+	step_aloud((struct session_event){ .kind = EV_OPTION, .number = KURT });
 	assert_string_equal(said, "Choice 1: Kurt G\xc3\xb6" "del.\nYou can choose 2 more.\n");
-	hears((struct session_event){ .kind = EV_OPTION, .number = EMMY });
+	step_aloud((struct session_event){ .kind = EV_OPTION, .number = EMMY });
 	assert_string_equal(said, "Choice 2: Emmy Noether.\nYou can choose 1 more.\n");
-	hears((struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+	step_aloud((struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
 	assert_string_equal(said, "Contest 2 of 3\nChair\nIs this your order?\n"
 	                    "You chose 1 Kurt G\xc3\xb6" "del, 2 Emmy Noether.\n"
 	                    "For the next contest, press the right arrow.\n"
 	                    "To change it, press the up arrow.\n");
-	hears((struct session_event){ .kind = EV_FOCUS, .number = 1 });
+	step_aloud((struct session_event){ .kind = EV_FOCUS, .number = 1 });
 	assert_string_equal(said, "Choice 2: Emmy Noether.\nTo move it up, press Enter.\n");
-	hears((struct session_event){ .kind = EV_SELECT });
+	step_aloud((struct session_event){ .kind = EV_SELECT });
 	assert_string_equal(said, "Choice 1: Emmy Noether.\n");
 	assert_order("emmy-id>kurt-id");
 }
@@ -331,7 +331,7 @@ static void names_with_the_same_points_are_equal(void **state)
 	struct manifest *others = m;
 
 	begin_with_points();
-	hears((struct session_event){ .kind = EV_POINTS, .number = EMMY, .value = 3 });
+	step_aloud((struct session_event){ .kind = EV_POINTS, .number = EMMY, .value = 3 });
 	assert_string_equal(said, "Emmy Noether, 3 points.\n");
 	give(KURT, 1);
 	give(SOFIA, 1);
@@ -340,7 +340,7 @@ static void names_with_the_same_points_are_equal(void **state)
 	session_screen(p.s, &p.h->screen);
 	assert_string_equal(p.h->screen.status, "You chose 1 Emmy Noether, 2 Kurt G\xc3\xb6" "del, 2 "
 	                    "Sofia Kovalevskaya.");
-	is_as_approved("equal");
+	assert_snapshot("equal");
 	type("1 0");
 	type("2 3");
 	type("2=3 4=3");
@@ -401,21 +401,21 @@ static void audio_does_not_offer_to_lock_an_incomplete_ballot(void **state)
 {
 	begin();
 	while (p.s->at == AT_CONTEST)
-		hears((struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
+		step_aloud((struct session_event){ .kind = EV_COMMAND, .number = CMD_NEXT });
 	assert_non_null(strstr(said, "To go to the contest that is not complete, press Enter."));
 	assert_null(strstr(said, "To lock"));
 	for (int i = 0; i < 12; i++) {       /* at every focus position, and on repeat */
-		hears((struct session_event){ .kind = EV_FOCUS_NEXT });
+		step_aloud((struct session_event){ .kind = EV_FOCUS_NEXT });
 		assert_null(strstr(said, "To lock"));
-		hears((struct session_event){ .kind = EV_COMMAND, .number = CMD_REPEAT });
+		step_aloud((struct session_event){ .kind = EV_COMMAND, .number = CMD_REPEAT });
 		assert_null(strstr(said, "To lock"));
 		if (ui_sim_focus(&p).command == CMD_HELP)
 			assert_null(strstr(said, "not complete, press Enter"));
 	}
 	for (int i = 0; i < 20 && ui_sim_focus(&p).command != CMD_LOCK; i++)
-		hears((struct session_event){ .kind = EV_FOCUS_NEXT });
+		step_aloud((struct session_event){ .kind = EV_FOCUS_NEXT });
 	assert_non_null(strstr(said, "To go to the contest that is not complete, press Enter."));
-	hears((struct session_event){ .kind = EV_SELECT });
+	step_aloud((struct session_event){ .kind = EV_SELECT });
 	assert_non_null(strstr(said, "Council:"));
 }
 

@@ -15,7 +15,7 @@
 
 struct observer_options opt;
 
-static struct credential_code drawn[64];
+static struct credential_code codes[64];
 static size_t count;
 static const char *line_end = "\n";
 static bool is_unknown;          /* the election's fingerprint is not given */
@@ -25,8 +25,8 @@ void __wrap_credential_code_generate(struct credential_code *out);
 void __wrap_credential_code_generate(struct credential_code *out)
 {
 	__real_credential_code_generate(out);
-	assert_true(count < sizeof(drawn) / sizeof(drawn[0]));
-	drawn[count++] = *out;
+	assert_true(count < sizeof(codes) / sizeof(codes[0]));
+	codes[count++] = *out;
 }
 
 /* Writes these voters' codes to a file. The list ends with -1. */
@@ -41,12 +41,12 @@ static void put_cards(struct town *t, const int *voters)   /* town: an election 
 		size_t i = 0;
 
 		do
-			assert_int_equal(credential_derive(&c, t->m->suite, t->m->election_id, &drawn[i]),
+			assert_int_equal(credential_derive(&c, t->m->suite, t->m->election_id, &codes[i]),
 			                 ST_OK);
 		while (*voters < (int)t->voters && memcmp(c.key_bytes, t->voter[*voters].key_bytes, 32) != 0
 		       && ++i < count);
 		assert_true(i < count);
-		credential_code_format(text, &drawn[*voters < (int)t->voters ? i : count - 1]);
+		credential_code_format(text, &codes[*voters < (int)t->voters ? i : count - 1]);
 		assert_true(fprintf(f, "%s%s", text, line_end) > 0);
 	}
 	assert_int_equal(fclose(f), 0);
@@ -56,7 +56,7 @@ static void put_cards(struct town *t, const int *voters)   /* town: an election 
 static int ask(enum election_phase phase, const int *voters, char said[static 4096])
 {
 	static char archive[SCRATCH_PATH_BYTES], cards[SCRATCH_PATH_BYTES];
-	struct credential stranger;
+	struct credential not_enrolled;
 	char print[65];
 	struct town *t;
 	uint8_t *text;
@@ -66,7 +66,7 @@ static int ask(enum election_phase phase, const int *voters, char said[static 40
 
 	count = 0;
 	t = attack_town(ATTACK_NEVER, phase);
-	town_credential(t, &stranger);
+	town_credential(t, &not_enrolled);
 	put_cards(t, voters);
 	(void)snprintf(archive, sizeof(archive), "%s", scratch_path("archive"));
 	(void)snprintf(cards, sizeof(cards), "%s", scratch_path("cards"));

@@ -23,10 +23,10 @@ static uint64_t now;
 
 /* --- the fake voter-voice --------------------------------------------------------------------- */
 
-static int its_end;              /* its end of the socket */
+static int peer_fd;              /* its end of the socket */
 static unsigned int started;
-static bool is_there = true, has_small_socket;
-static const char *first_words = "card yes\nspeaks en yes\n";
+static bool is_installed = true, has_small_socket;
+static const char *greeting = "card yes\nspeaks en yes\n";
 
 enum status __wrap_sibling_start(struct sibling *out, const char *const argv[]);
 void __wrap_sibling_end(struct sibling *sibling);
@@ -42,15 +42,15 @@ enum status __wrap_sibling_start(struct sibling *out, const char *const argv[])
 	int fd[2];
 
 	assert_string_equal(argv[0], "voter-voice");
-	if (!is_there)
+	if (!is_installed)
 		return ST_NOT_FOUND;
 	assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, fd), 0);
 	if (has_small_socket)
 		assert_int_equal(setsockopt(fd[0], SOL_SOCKET, SO_SNDBUF, &(int){ 1 }, sizeof(int)), 0);
 	*out = (struct sibling){ .pid = 1, .fd = fd[0] };
-	its_end = fd[1];
+	peer_fd = fd[1];
 	started++;
-	assert_int_equal(write(its_end, first_words, strlen(first_words)), strlen(first_words));
+	assert_int_equal(write(peer_fd, greeting, strlen(greeting)), strlen(greeting));
 	return ST_OK;
 }
 
@@ -59,7 +59,7 @@ void __wrap_sibling_end(struct sibling *sibling)
 	if (sibling->pid == 0)
 		return;
 	(void)close(sibling->fd);
-	(void)close(its_end);
+	(void)close(peer_fd);
 	sibling->pid = 0;
 }
 
@@ -67,7 +67,7 @@ void __wrap_sibling_end(struct sibling *sibling)
 static const char *asked(void)
 {
 	static char text[1 << 16];
-	ssize_t len = read(its_end, text, sizeof(text) - 1);
+	ssize_t len = read(peer_fd, text, sizeof(text) - 1);
 
 	text[len > 0 ? len : 0] = '\0';
 	return text;
@@ -75,7 +75,7 @@ static const char *asked(void)
 
 static void answers(const char *line)
 {
-	assert_int_equal(write(its_end, line, strlen(line)), strlen(line));
+	assert_int_equal(write(peer_fd, line, strlen(line)), strlen(line));
 }
 
 /* --- a fake visual interface ------------------------------------------------------------------ */
@@ -338,7 +338,7 @@ static const char *name_said(const char *answers_of_voice)
 
 	m = precinct_manifest("never");
 	precinct_speak(m, more, 1);
-	first_words = answers_of_voice;
+	greeting = answers_of_voice;
 	assert_int_equal(begin(), ST_OK);
 	s->at = AT_CONTEST;
 	s->set.language = 1;
@@ -349,7 +349,7 @@ static const char *name_said(const char *answers_of_voice)
 	end();
 	manifest_free(m);
 	m = usual;
-	first_words = "card yes\nspeaks en yes\n";
+	greeting = "card yes\nspeaks en yes\n";
 	return said;
 }
 
@@ -363,16 +363,16 @@ static void names_have_the_voice_of_the_first_language_where_there_is_one(void *
 
 static void a_machine_without_sound_says_so(void **state)
 {
-	first_words = "card no\nspeaks en yes\n";
+	greeting = "card no\nspeaks en yes\n";
 	assert_int_equal(begin(), ST_NOT_FOUND);
-	first_words = "card yes\nspeaks en no\n";
+	greeting = "card yes\nspeaks en no\n";
 	assert_int_equal(begin(), ST_OK);
 	assert_string_equal(face.sound.mute, "en");
 	end();
-	first_words = "card yes\nspeaks en yes\n";
-	is_there = false;
+	greeting = "card yes\nspeaks en yes\n";
+	is_installed = false;
 	assert_int_equal(begin(), ST_NOT_FOUND);
-	is_there = true;
+	is_installed = true;
 }
 
 static int setup(void **state)

@@ -45,7 +45,7 @@ static void secret_words_are_not_taken_as_an_answer(void **state)
 }
 
 /* Returns the index of the typed keyword, and asserts the text that follows it. */
-static unsigned int picks(const char *typed, const char *behind)
+static unsigned int picks(const char *typed, const char *argument)
 {
 	const char *path = scratch_path("typed");
 	unsigned int which = 9;
@@ -56,7 +56,7 @@ static unsigned int picks(const char *typed, const char *behind)
 	assert_int_equal(answer_menu(&which, rest, "%s [blue]: [vote]. To alter one: [change] 1. [take "
 	                                           "out]",
 	                             "Club"), ST_OK);
-	assert_string_equal(rest, behind);
+	assert_string_equal(rest, argument);
 	return which;
 }
 
@@ -120,7 +120,7 @@ static void a_number_may_have_trailing_characters(void **state)
 		assert_false(talk_number(&number, NONE[i], "m"));
 }
 
-static void names(const char *typed, const char *from, const char *wanted)
+static void assert_path(const char *typed, const char *from, const char *wanted)
 {
 	(void)snprintf(line, sizeof(line), "%s", typed);
 	answer_file(line, from);
@@ -134,16 +134,16 @@ static void a_file_is_found_as_file_managers_name_it(void **state)
 	(void)snprintf(path, sizeof(path), "%s", scratch_path(NAME));
 	(void)snprintf(folder, sizeof(folder), "%.*s", (int)(strlen(path) - strlen(NAME) - 1), path);
 	assert_int_equal(file_write(path, "x", 1, FILE_REPLACE, FILE_PUBLIC), ST_OK);
-	names(path, NULL, path);
-	names(NAME, folder, path);
-	names("'Seán'\\''s \"new\" list.ods'", folder, path);
-	names("Seán\\'s\\ \\\"new\\\"\\ list.ods", folder, path);
-	names("\"Seán's \\\"new\\\" list.ods\"", folder, path);
+	assert_path(path, NULL, path);
+	assert_path(NAME, folder, path);
+	assert_path("'Seán'\\''s \"new\" list.ods'", folder, path);
+	assert_path("Seán\\'s\\ \\\"new\\\"\\ list.ods", folder, path);
+	assert_path("\"Seán's \\\"new\\\" list.ods\"", folder, path);
 	assert_int_equal(setenv("HOME", folder, 1), 0);
-	names("~/" NAME, "/elsewhere", path);
-	names("file:///media/My%20st%c3%A9ck/100%", "/elsewhere", "/media/My stéck/100%");
-	names("none.ods", NULL, "none.ods");
-	names("", folder, "");
+	assert_path("~/" NAME, "/elsewhere", path);
+	assert_path("file:///media/My%20st%c3%A9ck/100%", "/elsewhere", "/media/My stéck/100%");
+	assert_path("none.ods", NULL, "none.ods");
+	assert_path("", folder, "");
 }
 
 int main(void)

@@ -26,7 +26,7 @@ static enum status read_bytes(const void *bytes, size_t len, const char *encodin
 	return st;
 }
 
-static void holds(size_t row, unsigned int column, enum cell_kind kind, const char *text)
+static void assert_cell(size_t row, unsigned int column, enum cell_kind kind, const char *text)
 {
 	assert_string_equal(table_text(&book.sheet[0], row, column), text);
 	assert_int_equal(table_kind(&book.sheet[0], row, column), kind);
@@ -67,10 +67,10 @@ static void regional_csv_variants_are_read(void **state)
 		assert_int_equal(book.sheet[0].row[1].count, 3);
 		assert_int_equal(book.encoding.is_guess, SAME[i].is_guess);
 		assert_string_equal(book.encoding.sample, SAME[i].is_guess ? "M\xc3\xbcller" : "");
-		holds(0, 2, CELL_TEXT, "Bezirk");
-		holds(1, 0, CELL_TEXT, "1");
-		holds(1, 1, CELL_TEXT, "M\xc3\xbcller");
-		holds(1, 2, CELL_TEXT, "S\xc3\xbc" "d");
+		assert_cell(0, 2, CELL_TEXT, "Bezirk");
+		assert_cell(1, 0, CELL_TEXT, "1");
+		assert_cell(1, 1, CELL_TEXT, "M\xc3\xbcller");
+		assert_cell(1, 2, CELL_TEXT, "S\xc3\xbc" "d");
 		book_free(&book);
 	}
 }
@@ -80,8 +80,8 @@ static void quotes_protect_delimiters_and_newlines(void **state)
 	static const char TEXT[] = "sep=,\na,\"b, \"\"c\"\"\r\nd\",5\" pipe\n1,2,\n";
 
 	assert_int_equal(read_bytes(TEXT, sizeof(TEXT) - 1, NULL, NULL), ST_OK);
-	holds(0, 1, CELL_TEXT, "b, \"c\" d");
-	holds(0, 2, CELL_TEXT, "5\" pipe");
+	assert_cell(0, 1, CELL_TEXT, "b, \"c\" d");
+	assert_cell(0, 2, CELL_TEXT, "5\" pipe");
 	assert_int_equal(book.sheet[0].row[0].number, 2);
 	assert_int_equal(book.sheet[0].row[1].count, 2);
 	book_free(&book);
@@ -106,7 +106,7 @@ static void two_stray_quotes_lose_no_rows(void **state)
 	                 ST_FORMAT);
 	assert_int_equal(read_bytes(LINES, sizeof(LINES) - 1, NULL, NULL), ST_OK);
 	assert_int_equal(book.sheet[0].rows, 3);
-	holds(1, 2, CELL_TEXT, "High St 1 Town; North");
+	assert_cell(1, 2, CELL_TEXT, "High St 1 Town; North");
 	assert_string_equal(table_shown(&book.sheet[0], 1, 2), "High St 1\nTown; North");
 	book_free(&book);
 }
@@ -133,7 +133,7 @@ static void decimal_commas_are_not_delimiters(void **state)
 	static const char TEXT[] = "Nr;Gewicht\n1;12,5\n2;13,5\n3;14,5\n";
 
 	assert_int_equal(read_bytes(TEXT, sizeof(TEXT) - 1, NULL, NULL), ST_OK);
-	holds(3, 1, CELL_TEXT, "14,5");
+	assert_cell(3, 1, CELL_TEXT, "14,5");
 	book_free(&book);
 }
 
@@ -213,20 +213,20 @@ static void xlsx_cells_are_read_by_type(void **state)
 		NULL), ST_OK);
 	assert_string_equal(book.sheet[0].name, "Voters");
 	assert_int_equal(book.sheet[0].rows, 2);
-	holds(0, 0, CELL_TEXT, "one");
-	holds(0, 1, CELL_EMPTY, "");
-	holds(0, 2, CELL_NUMBER, "0012");
-	holds(0, 3, CELL_NUMBER, "12.1");
-	holds(0, 4, CELL_DAY, "2027-05-03");
-	holds(0, 5, CELL_TIME, "18:00");
-	holds(0, 6, CELL_DAY, "2027-05-03T08:30");
+	assert_cell(0, 0, CELL_TEXT, "one");
+	assert_cell(0, 1, CELL_EMPTY, "");
+	assert_cell(0, 2, CELL_NUMBER, "0012");
+	assert_cell(0, 3, CELL_NUMBER, "12.1");
+	assert_cell(0, 4, CELL_DAY, "2027-05-03");
+	assert_cell(0, 5, CELL_TIME, "18:00");
+	assert_cell(0, 6, CELL_DAY, "2027-05-03T08:30");
 	assert_true(book.sheet[0].row[1].is_hidden);
-	holds(1, 0, CELL_TEXT, "in line");
-	holds(1, 1, CELL_NUMBER, "125");
-	holds(1, 2, CELL_FLAW, "a formula whose value was not saved");
-	holds(1, 3, CELL_FLAW, "#REF!");
-	holds(1, 4, CELL_TEXT, "word");
-	holds(1, 5, CELL_TEXT, "TRUE");
+	assert_cell(1, 0, CELL_TEXT, "in line");
+	assert_cell(1, 1, CELL_NUMBER, "125");
+	assert_cell(1, 2, CELL_FLAW, "a formula whose value was not saved");
+	assert_cell(1, 3, CELL_FLAW, "#REF!");
+	assert_cell(1, 4, CELL_TEXT, "word");
+	assert_cell(1, 5, CELL_TEXT, "TRUE");
 	assert_string_equal(table_text_merged(&book.sheet[0], 1, 6), "2027-05-03T08:30");
 	assert_string_equal(table_text_merged(&book.sheet[0], 1, 7), "");
 	book_free(&book);
@@ -375,7 +375,7 @@ static void a_malformed_workbook_is_refused(void **state)
 	free(file);
 }
 
-static enum status swallow(void *ctx, const void *bytes, size_t len)
+static enum status count_bytes(void *ctx, const void *bytes, size_t len)
 {
 	(void)bytes;
 	*(size_t *)ctx += len;
@@ -400,10 +400,10 @@ static void a_zip_bomb_is_refused(void **state)
 	assert_int_equal(zip_begin(&z, file, len, NULL), ST_OK);
 	assert_int_equal(z.left, TABLE_GROWTH_FLOOR);
 	z.left = 2 << 20;
-	assert_int_equal(zip_read(&z, "a", swallow, &seen), ST_OK);
-	assert_int_equal(zip_read(&z, "a", swallow, &seen), ST_OK);
+	assert_int_equal(zip_read(&z, "a", count_bytes, &seen), ST_OK);
+	assert_int_equal(zip_read(&z, "a", count_bytes, &seen), ST_OK);
 	assert_int_equal(seen, (2 << 20) - 2);
-	assert_int_equal(zip_read(&z, "a", swallow, &seen), ST_LIMIT);
+	assert_int_equal(zip_read(&z, "a", count_bytes, &seen), ST_LIMIT);
 	zip_end(&z);
 	free(file);
 }
@@ -434,14 +434,14 @@ static void ods_cells_are_read_like_xlsx(void **state)
 	free(file);
 	assert_int_equal(book.sheet[0].rows, 3);
 	for (size_t i = 0; i < 2; i++) {
-		holds(i, 0, CELL_TEXT, "a b");
-		holds(i, 1, CELL_NUMBER, "0012");
-		holds(i, 2, CELL_NUMBER, "12.5");
-		holds(i, 3, CELL_DAY, "2027-05-03");
-		holds(i, 4, CELL_TIME, "18:00");
-		holds(i, 5, CELL_FLAW, "#REF!");
+		assert_cell(i, 0, CELL_TEXT, "a b");
+		assert_cell(i, 1, CELL_NUMBER, "0012");
+		assert_cell(i, 2, CELL_NUMBER, "12.5");
+		assert_cell(i, 3, CELL_DAY, "2027-05-03");
+		assert_cell(i, 4, CELL_TIME, "18:00");
+		assert_cell(i, 5, CELL_FLAW, "#REF!");
 	}
-	holds(2, 2, CELL_TEXT, "x");
+	assert_cell(2, 2, CELL_TEXT, "x");
 	assert_true(book.sheet[0].row[2].is_hidden);
 	assert_string_equal(table_text_merged(&book.sheet[0], 2, 0), "a b");
 	book_free(&book);

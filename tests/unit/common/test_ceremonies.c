@@ -116,9 +116,9 @@ static void found(enum wrong fault)
 
 /* --- transactions ----------------------------------------------------------------------------- */
 
-typedef struct town_tx (*sayer)(unsigned int trustee, void *ctx);
+typedef struct town_tx (*tx_maker)(unsigned int trustee, void *ctx);
 
-static void submit_all(sayer say, void *ctx, trustee_set by, const char *what)
+static void submit_all(tx_maker make, void *ctx, trustee_set by, const char *what)
 {
 	struct dkg_sim_move moves[LIMIT_TRUSTEES], *list[LIMIT_TRUSTEES];
 	size_t len = 0;
@@ -126,7 +126,7 @@ static void submit_all(sayer say, void *ctx, trustee_set by, const char *what)
 	for (unsigned int i = 1; i <= x.t->n; i++) {
 		if (!trustee_in(by, i))
 			continue;
-		moves[len] = dkg_sim_move(say(i, ctx));
+		moves[len] = dkg_sim_move(make(i, ctx));
 		list[len] = &moves[len];
 		len++;
 	}
@@ -644,7 +644,7 @@ static void explore(unsigned int format, unsigned int n, unsigned int threshold,
 	town_free(x.t);
 }
 
-static unsigned int wanted(const char *name, unsigned int usual)
+static unsigned int env_number(const char *name, unsigned int usual)
 {
 	const char *text = getenv(name);
 
@@ -653,7 +653,7 @@ static unsigned int wanted(const char *name, unsigned int usual)
 
 static void explore_all(unsigned int format)
 {
-	const unsigned int most = wanted("TRUSTEES", 3), alone = wanted("THRESHOLD", 0);
+	const unsigned int most = env_number("TRUSTEES", 3), alone = env_number("THRESHOLD", 0);
 
 	assert_true(most >= 3 && most <= 5);
 	memset(&x, 0, sizeof(x));
@@ -685,7 +685,7 @@ static void assert_nothing_found(void)
 static void format_2_has_one_known_weakness(void **state)
 {
 	explore_all(2);
-	assert_true(x.found[WRONG_NO_RESULT] > 0 || wanted("THRESHOLD", 0) == 1);
+	assert_true(x.found[WRONG_NO_RESULT] > 0 || env_number("THRESHOLD", 0) == 1);
 	x.found[WRONG_NO_RESULT] = 0;
 	assert_nothing_found();
 }

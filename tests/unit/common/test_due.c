@@ -11,7 +11,7 @@
 static struct due due;
 
 /* Asserts the step that is due, the set of trustees who can take it, and how many must. */
-static void is_due(struct town *t, enum due_act act, trustee_set by, unsigned int need)
+static void assert_due(struct town *t, enum due_act act, trustee_set by, unsigned int need)
 {
 	due_of(&due, t->e);
 	assert_int_equal(due.act, act);
@@ -23,18 +23,18 @@ static void each_trustee_acts_in_each_step_of_the_ceremony(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 5, 4);
 
-	is_due(t, DUE_COMMIT, 7, 3);
+	assert_due(t, DUE_COMMIT, 7, 3);
 	assert_int_equal(due.not_before, election_step_time(t->e) + t->m->dkg_min_minutes);
 	town_block_one(t, town_commit(t, 2));
-	is_due(t, DUE_COMMIT, 5, 2);
+	assert_due(t, DUE_COMMIT, 5, 2);
 	town_block_one(t, town_commit(t, 1));
 	town_block_one(t, town_commit(t, 3));
-	is_due(t, DUE_DEAL, 7, 3);
+	assert_due(t, DUE_DEAL, 7, 3);
 	for (unsigned int i = 1; i <= 3; i++)
 		town_block_one(t, town_deal(t, i));
-	is_due(t, DUE_COMPLAIN, 7, 3);
+	assert_due(t, DUE_COMPLAIN, 7, 3);
 	town_block_one(t, town_complain(t, 3));
-	is_due(t, DUE_COMPLAIN, 3, 2);
+	assert_due(t, DUE_COMPLAIN, 3, 2);
 	acts_town_free(t);
 }
 
@@ -46,7 +46,7 @@ static void excluded_trustees_are_not_awaited(void **state)
 	town_block_one(t, town_commit(t, 3));
 	t->minutes += t->m->dkg_min_minutes;
 	town_block_one(t, town_phase(t, TX_ADVANCE, 5));
-	is_due(t, DUE_DEAL, 5, 2);
+	assert_due(t, DUE_DEAL, 5, 2);
 	acts_town_free(t);
 }
 
@@ -56,15 +56,15 @@ static void roll_and_machines_come_before_the_polls_open(void **state)
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 5, 4);
 
 	town_ceremony(t, town_everyone(t));
-	is_due(t, DUE_ENROL, 7, 0);
+	assert_due(t, DUE_ENROL, 7, 0);
 	assert_true(due.lacks_roll);
 	assert_true(due.lacks_machine);
 	town_block_one(t, town_device(t, 0));
-	is_due(t, DUE_ENROL, 7, 0);
+	assert_due(t, DUE_ENROL, 7, 0);
 	assert_true(due.lacks_roll);
 	assert_false(due.lacks_machine);
 	town_block_one(t, town_roll(t, styles, NULL, 4));
-	is_due(t, DUE_OPEN, 7, 2);
+	assert_due(t, DUE_OPEN, 7, 2);
 	acts_town_free(t);
 }
 
@@ -72,11 +72,11 @@ static void t_trustees_approve_each_phase_change(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_OPEN, 5, 4);
 
-	is_due(t, DUE_CLOSE, 7, 2);
+	assert_due(t, DUE_CLOSE, 7, 2);
 	assert_int_equal(due.not_before, ACTS_CLOSES);
 	acts_town_free(t);
 	t = acts_town(ACTS_TOWN, PHASE_CLOSED, 5, 4);
-	is_due(t, DUE_END, 7, 2);
+	assert_due(t, DUE_END, 7, 2);
 	assert_int_equal(due.not_before, ACTS_CLOSES + 10);   /* finish_minutes */
 	acts_town_free(t);
 }
@@ -108,13 +108,13 @@ static void t_trustees_decrypt_and_the_nodes_write_the_result(void **state)
 	acts_step(t, TX_CLOSE);
 	t->minutes += 10;
 	acts_step(t, TX_END);
-	is_due(t, DUE_SHARE, 7, 2);
+	assert_due(t, DUE_SHARE, 7, 2);
 	town_block_one(t, town_share(t, 2));
-	is_due(t, DUE_SHARE, 5, 1);
+	assert_due(t, DUE_SHARE, 5, 1);
 	town_block_one(t, town_share(t, 3));
-	is_due(t, DUE_RESULT, 7, 0);
+	assert_due(t, DUE_RESULT, 7, 0);
 	town_block_one(t, result_of(t));
-	is_due(t, DUE_NOTHING, 0, 0);
+	assert_due(t, DUE_NOTHING, 0, 0);
 	acts_town_free(t);
 }
 
@@ -127,7 +127,7 @@ static void small_groups_are_not_decrypted(void **state)
 	acts_step(t, TX_CLOSE);
 	t->minutes += 10;
 	acts_step(t, TX_END);
-	is_due(t, DUE_RESULT, 7, 0);
+	assert_due(t, DUE_RESULT, 7, 0);
 	acts_town_free(t);
 }
 

@@ -16,7 +16,7 @@ enum { NODE = 1, FINISH = 10 };
 
 static struct town *t;
 static struct town_tx ballot;
-static struct evidence said;         /* the node's promise, as the kiosk kept it */
+static struct evidence breach;         /* the node's promise, as the kiosk kept it */
 static uint8_t tracker[1][32];
 
 /* A node promises a ballot of the first voter. */
@@ -30,13 +30,13 @@ static void promise(void)
 	ballot = town_ballot(t, 0, 0, BLANK, 3);
 	assert_int_equal(facts_of(&f, t->m, ballot.wire, ballot.len), ST_OK);
 	memcpy(tracker[0], f.tracker, sizeof(tracker[0]));
-	said = (struct evidence){ .kind = EVIDENCE_BREACH, .tx = ballot.wire, .tx_len = ballot.len,
+	breach = (struct evidence){ .kind = EVIDENCE_BREACH, .tx = ballot.wire, .tx_len = ballot.len,
 	                          .promise = { .node = NODE, .time_min = t->minutes } };
-	memcpy(said.promise.tx_id, f.id, sizeof(said.promise.tx_id));
+	memcpy(breach.promise.tx_id, f.id, sizeof(breach.promise.tx_id));
 	m.group = t->m->suite;
 	m.election_id = t->m->election_id;
-	promise_body(body, &said.promise);
-	sign_message(&t->node[NODE], said.promise.sig, &m);
+	promise_body(body, &breach.promise);
+	sign_message(&t->node[NODE], breach.promise.sig, &m);
 }
 
 static void promise_late(char format)
@@ -55,9 +55,9 @@ static enum status judged(bool is_listed, struct judgement *who)
 {
 	t->minutes += FINISH + JUDGE_BREACH_MINUTES;
 	town_block_one(t, acts_late_closing(t, (const uint8_t (*)[32])tracker, is_listed));
-	assert_int_equal(judge_all(who, &said, t->e), ST_INCOMPLETE);
+	assert_int_equal(judge_all(who, &breach, t->e), ST_INCOMPLETE);
 	acts_step(t, TX_END);
-	return judge_all(who, &said, t->e);
+	return judge_all(who, &breach, t->e);
 }
 
 static void end(void)
@@ -89,7 +89,7 @@ static void a_listed_ballot_could_have_been_included(void **state)
 		assert_int_equal(judged(true, &who), ST_OK);
 		assert_int_equal(who.role, CULPRIT_NODE);
 		assert_int_equal(who.index, NODE);
-		judge_tell(&told, &said, &who, ST_OK, t->m);
+		judge_tell(&told, &breach, &who, ST_OK, t->m);
 		assert_int_equal(strstr(told.why, "an earlier release") != NULL, format == '2');
 		end();
 	}

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static struct passphrase said(const char *text)
+static struct passphrase passphrase_of(const char *text)
 {
 	struct passphrase p = { .len = strlen(text) };
 
@@ -19,27 +19,27 @@ static struct passphrase said(const char *text)
 }
 
 /* Asserts the eight-byte magic, which says how the file is encrypted. */
-static void has_seal(const char *path, const char *sign)
+static void assert_magic(const char *path, const char *magic)
 {
 	uint8_t *bytes;
 	size_t len;
 
 	assert_int_equal(file_read(path, &bytes, &len, 4096), ST_OK);
-	assert_memory_equal(bytes, sign, 8);
+	assert_memory_equal(bytes, magic, 8);
 	free(bytes);
 }
 
 static void a_machine_key_opens_only_its_own_file(void **state)
 {
 	const char *path = scratch_path("machine.key");
-	struct passphrase first, second, person = said("five words of my own");
+	struct passphrase first, second, person = passphrase_of("five words of my own");
 	struct keyfile made, found;
 
 	passphrase_make_key(&first);
 	passphrase_make_key(&second);
 	keyfile_generate(&made, KEYFILE_NODE, NULL);
 	assert_int_equal(keyfile_save(path, &made, &first), ST_OK);
-	has_seal(path, "KALPSEK1");
+	assert_magic(path, "KALPSEK1");
 	assert_int_equal(keyfile_load(&found, path, KEYFILE_NODE, &second), ST_SEAL);
 	assert_int_equal(keyfile_load(&found, path, KEYFILE_NODE, &person), ST_SEAL);
 	assert_int_equal(keyfile_load(&found, path, KEYFILE_KIOSK, &first), ST_SEAL);
@@ -87,13 +87,13 @@ static void a_typed_passphrase_is_stretched(void **state)
 
 	for (size_t i = 0; i < sizeof(typed) / sizeof(typed[0]); i++) {
 		const char *path = scratch_path("person.key");
-		const struct passphrase p = said(typed[i]);
+		const struct passphrase p = passphrase_of(typed[i]);
 		struct keyfile k;
 
 		assert_false(passphrase_is_key(key, &p));
 		keyfile_generate(&k, KEYFILE_OFFICER, NULL);
 		assert_int_equal(keyfile_replace(path, &k, &p), ST_OK);
-		has_seal(path, "KALPSEAL");
+		assert_magic(path, "KALPSEAL");
 		assert_int_equal(keyfile_load(&k, path, KEYFILE_OFFICER, &p), ST_OK);
 	}
 }

@@ -26,7 +26,7 @@ static void act_as(const char *laptop, enum desk_role role)
 	d.me = *people_find(&d.people, role, 1);
 }
 
-static void go(void)
+static void save_and_close(void)
 {
 	assert_int_equal(desk_save(&d, &fault), ST_OK);
 	desk_close(&d);
@@ -42,7 +42,7 @@ static int setup(void **state)
 	memcpy(which, d.stick.desk, sizeof(which));
 	d.me = *people_find(&d.people, DESK_OFFICER, 1);
 	assert_int_equal(desk_add(&d, USB_FILE_MANIFEST, t->m->bytes, t->m->len, &fault), ST_OK);
-	go();
+	save_and_close();
 	f = fopen(scratch_path("kalpis/chain.kalpis"), "wb");
 	assert_non_null(f);
 	town_archive(t, f, 3);
@@ -72,7 +72,7 @@ static struct proposal replace(uint32_t place, const struct credential *reserve)
 	return p;
 }
 
-static void one_envelope_is_promised_to_one_voter(void **state)
+static void a_reserve_card_is_assigned_to_one_voter(void **state)
 {
 	struct credential one, other;
 	struct proposal p;
@@ -100,17 +100,17 @@ static void a_withdrawn_proposal_does_not_return_from_another_laptop(void **stat
 	act_as("piet", DESK_REGISTRAR);
 	p = replace(1, &one);
 	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
-	go();
+	save_and_close();
 	act_as("anna", DESK_OFFICER);      /* she does not agree, and has a copy */
 	assert_true(motion_waits(&d, TX_CARD_CHANGE));
-	go();
+	save_and_close();
 	act_as("piet", DESK_REGISTRAR);
 	assert_int_equal(memo_withdraw(&d, &fault), ST_OK);
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
-	go();
+	save_and_close();
 	act_as("anna", DESK_OFFICER);
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
-	go();
+	save_and_close();
 	act_as("piet", DESK_REGISTRAR);
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
 }
@@ -146,7 +146,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 #define AT_DESK(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
-		AT_DESK(one_envelope_is_promised_to_one_voter),
+		AT_DESK(a_reserve_card_is_assigned_to_one_voter),
 		AT_DESK(a_withdrawn_proposal_does_not_return_from_another_laptop),
 		AT_DESK(a_reserve_card_can_be_lost_as_well),
 	};

@@ -98,7 +98,7 @@ static void end_by(trustee_set by)
 	town_block_one(t, acts_sign(t, &p, signer));
 }
 
-static void is_due(enum due_act act, trustee_set by)
+static void assert_due(enum due_act act, trustee_set by)
 {
 	struct due due;
 
@@ -108,7 +108,7 @@ static void is_due(enum due_act act, trustee_set by)
 }
 
 /* Asserts that the decrypted rankings give the same count as those that were cast. */
-static void is_counted(uint32_t voters)
+static void assert_counted(uint32_t voters)
 {
 	struct stv_pile pile[VOTERS];
 	struct stv_rule rule = { .options = OPTIONS, .seats = SEATS };
@@ -151,27 +151,27 @@ static void a_council_is_mixed_and_one_trustee_disappears(void **state)
 	end_by(0x1d);   /* 1, 3, 4, 5: the first three begin */
 	assert_int_equal(election_tally(t->e)->lists_len, 1);
 	assert_int_equal(election_tally(t->e)->opened_len, 2);
-	is_due(DUE_MIX, 0x0d);
+	assert_due(DUE_MIX, 0x0d);
 	town_block_one(t, town_share(t, 1));
 	town_block_one(t, town_layer(t, 0));
-	is_due(DUE_MIX, 0x0c);
+	assert_due(DUE_MIX, 0x0c);
 	town_block_one(t, town_share(t, 3));
 	town_block_one(t, town_layer(t, 0));
-	is_due(DUE_MIX, 0x08);
+	assert_due(DUE_MIX, 0x08);
 	late = town_layer(t, 0);
 
 	assert_int_equal(try_once(town_mixers(t, 1, 0x03)), ST_THRESHOLD);
 	assert_int_equal(try_once(town_mixers(t, 2, 0x13)), ST_PHASE);
 	assert_int_equal(try_once(town_mixers(t, 0, 0x13)), ST_PHASE);
 	town_block_one(t, town_mixers(t, 1, 0x13));
-	is_due(DUE_MIX, 0x13);
+	assert_due(DUE_MIX, 0x13);
 	assert_int_equal(town_try(t, &late), ST_PHASE);
 	town_tx_free(&late);
 	town_block_one(t, town_share(t, 2));
 	town_mix(t);
 	assert_int_equal(try_once(town_mixers(t, 2, 0x13)), ST_PHASE);   /* already decrypted */
 	town_block_one(t, town_result(t, 0));
-	is_counted(VOTERS);
+	assert_counted(VOTERS);
 	assert_int_equal(town_count(t, "mayor", 0, 0), 14);
 	town_free(t);
 }
@@ -199,7 +199,7 @@ static void a_result_waits_for_every_layer(void **state)
 	}
 	assert_int_equal(town_try(t, &early), ST_OK);
 	town_finish(t);
-	is_counted(12);
+	assert_counted(12);
 	town_free(t);
 }
 
@@ -363,7 +363,7 @@ static void the_state_can_be_saved_between_layers(void **state)
 	election_free(t->e);
 	t->e = copy;
 	town_finish(t);
-	is_counted(12);
+	assert_counted(12);
 	town_free(t);
 }
 
@@ -373,7 +373,7 @@ static void a_contest_without_ballots_has_a_result(void **state)
 	end_by(0x07);
 	assert_int_equal(election_tally(t->e)->lists_len, 0);
 	town_finish(t);
-	is_counted(0);
+	assert_counted(0);
 	town_free(t);
 }
 
@@ -387,7 +387,7 @@ static void one_ballot_and_only_blank_ones_are_mixed(void **state)
 			vote(i, false, voters == 1 ? 77 : 0);
 		end_by(0x07);
 		town_finish(t);
-		is_counted(voters);
+		assert_counted(voters);
 		town_free(t);
 	}
 }

@@ -66,9 +66,9 @@ static trustee_set able(void)
 
 static struct decrypt_view view_of(unsigned int trustee)
 {
-	const unsigned int gamma = (x.t->n + x.t->m->threshold - 1) / 2 + 1;
+	const unsigned int needed = (x.t->n + x.t->m->threshold - 1) / 2 + 1;
 
-	return (struct decrypt_view){ .election = x.t->e, .cosigners = gamma - (x.is_cosigned ? 0 : 1),
+	return (struct decrypt_view){ .election = x.t->e, .cosigners = needed - (x.is_cosigned ? 0 : 1),
 	                              .is_spare_key = trustee_in(x.spare, trustee) };
 }
 

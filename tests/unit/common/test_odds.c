@@ -11,7 +11,7 @@ enum { MACHINES = 12, ELECTIONS = 20000 };
 
 static struct prng rng = { .state = 1 };      /* fixed: some seeds are off by a percentage point */
 
-static double chance(void)
+static double uniform(void)
 {
 	return (double)prng_below(&rng, 1 << 30) / (1 << 30);
 }
@@ -35,7 +35,7 @@ static void hide(uint64_t changed[static MACHINES], const struct odds_machine *m
 }
 
 /* The percentage of simulated elections in which the fraud is detected. */
-static double play(const struct odds_machine *m, const uint64_t changed[static MACHINES])
+static double simulate(const struct odds_machine *m, const uint64_t changed[static MACHINES])
 {
 	unsigned int found = 0;
 
@@ -44,7 +44,7 @@ static double play(const struct odds_machine *m, const uint64_t changed[static M
 
 		for (size_t i = 0; i < MACHINES && !is_found; i++)
 			for (uint64_t t = 0; t < m[i].tests && !is_found; t++)
-				is_found = chance() * (double)m[i].ballots < (double)changed[i];
+				is_found = uniform() * (double)m[i].ballots < (double)changed[i];
 		found += is_found;
 	}
 	return found * 100.0 / ELECTIONS;
@@ -64,16 +64,16 @@ static void the_formula_agrees_with_simulation(void **state)
 		for (size_t c = 0; c < sizeof(CHANGED) / sizeof(CHANGED[0]); c++) {
 			struct odds_machine m[MACHINES];
 			uint64_t changed[MACHINES] = { 0 };
-			double played, said;      /* rounded down */
+			double measured, formula;      /* rounded down */
 
 			for (size_t i = 0; i < MACHINES; i++)
 				m[i] = (struct odds_machine){ 400 + 20 * (i * 5 % MACHINES), TESTS[t][i] };
 			hide(changed, m, CHANGED[c]);
-			played = play(m, changed);
-			said = odds_detection(m, MACHINES, CHANGED[c]);
-			if (played < said - 1 || played > said + 2)
+			measured = simulate(m, changed);
+			formula = odds_detection(m, MACHINES, CHANGED[c]);
+			if (measured < formula - 1 || measured > formula + 2)
 				fail_msg("tests %zu, %llu changed: %.2f of 100 were found, not %.0f", t,
-				         (unsigned long long)CHANGED[c], played, said);
+				         (unsigned long long)CHANGED[c], measured, formula);
 		}
 }
 

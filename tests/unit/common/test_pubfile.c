@@ -65,7 +65,7 @@ static void other_changes_are_refused(void **state)
 }
 
 /* Earlier releases wrote a node's file without its CometBFT keys. */
-static void a_node_may_have_two_keys_more(void **state)
+static void a_nodes_cometbft_keys_are_optional(void **state)
 {
 	struct keyfile k;
 	struct pubfile node, read;
@@ -94,7 +94,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(white_space_does_not_count),
 		cmocka_unit_test(other_changes_are_refused),
-		cmocka_unit_test(a_node_may_have_two_keys_more),
+		cmocka_unit_test(a_nodes_cometbft_keys_are_optional),
 	};
 	return cmocka_run_group_tests(tests, setup, NULL);
 }

@@ -15,8 +15,8 @@
 #include <unistd.h>
 
 enum {
-	GIVEN_UP = QUORUMS_AT_ONCE + 9,         /* views after the last block */
-	CERTIFICATES = 1 + GIVEN_UP,
+	NULLIFIED = QUORUMS_AT_ONCE + 9,         /* views after the last block */
+	CERTIFICATES = 1 + NULLIFIED,
 	JOBS = 3
 };
 
@@ -149,7 +149,7 @@ static void flip_bit(size_t which)
 
 static void the_first_invalid_certificate_is_located(void **state)
 {
-	static const size_t which[] = { 0, 1, QUORUMS_AT_ONCE - 1, QUORUMS_AT_ONCE, GIVEN_UP };
+	static const size_t which[] = { 0, 1, QUORUMS_AT_ONCE - 1, QUORUMS_AT_ONCE, NULLIFIED };
 
 	assert_all_hold(1, NULL, 0);
 	assert_all_hold(JOBS, NULL, 0);

@@ -162,7 +162,7 @@ static void three_steps_give_the_key(void **state)
 }
 
 /* Computes trustee j's secret share from the values that its complaints published. */
-static void published_part(struct scalar *out, const struct ceremony *of, unsigned int j)
+static void published_share(struct scalar *out, const struct ceremony *of, unsigned int j)
 {
 	struct scalar share;
 
@@ -185,7 +185,7 @@ static void published_shares_do_not_affect_the_key(void **state)
 	begin();
 	lose_two();
 	for (size_t i = 0; i < 3; i++)
-		published_part(&parts[i], &old, WHO[i]);
+		published_share(&parts[i], &old, WHO[i]);
 	recover(old.p.g, &secret, WHO, parts, 3);
 	group_mul_base(old.p.g, &key, &secret);
 	group_add(old.p.g, &first, &old.deal[0].commit[0], &old.deal[1].commit[0]);

@@ -19,7 +19,7 @@ static struct ceremony d;   /* the second, without 2 */
 static struct prng r;
 
 /* Two rounds of one ceremony, 3 of 5; in both everybody has dealt. */
-static void fresh(const struct group *g)
+static void deal_two_rounds(const struct group *g)
 {
 	ceremony_start(&c, &r, g, 5, 3);
 	ceremony_round(&c, &r, ALL);
@@ -42,7 +42,7 @@ static void a_round_gives_its_key_to_its_members(void **state)
 	for (size_t s = 0; s < 2; s++) {
 		const struct group *g = suites_large()[s];
 
-		fresh(g);
+		deal_two_rounds(g);
 		assert_int_equal(ceremony_finish(&c), ST_OK);
 		assert_int_equal(ceremony_finish(&d), ST_OK);
 		assert_false(d.result.included[1]);
@@ -67,7 +67,7 @@ static void a_deal_holds_shares_for_the_members_only(void **state)
 	size_t all, len;
 
 	prng_seed(&r, "for_the_members_only");
-	fresh(group_ristretto255());
+	deal_two_rounds(group_ristretto255());
 	all = dkg_deal_len(&c.p);
 	len = dkg_deal_len(&d.p);
 	assert_int_equal(all, 3 * 32 + 64 + 5 * 128);
@@ -89,7 +89,7 @@ static void a_commit_does_not_depend_on_the_members(void **state)
 	const struct group *g = group_ristretto255();
 
 	prng_seed(&r, "before_the_members");
-	fresh(g);
+	deal_two_rounds(g);
 	c = d;
 	c.p.members = ALL;
 	ceremony_deal(&c);
@@ -109,7 +109,7 @@ static void an_excluded_trustee_neither_deals_nor_receives(void **state)
 	struct scalar share;
 
 	prng_seed(&r, "no_member");
-	fresh(group_ristretto255());
+	deal_two_rounds(group_ristretto255());
 	assert_int_equal(dkg_deal_make(&d.p, &d.deal[1], &d.self[1]), ST_EXCLUDED);
 	assert_int_equal(dkg_share_open(&d.p, &share, &d.self[1], 1, &d.deal[0]), ST_EXCLUDED);
 	assert_int_equal(dkg_share_open(&d.p, &share, &d.self[0], 2, &d.deal[0]), ST_ROLE);
@@ -154,7 +154,7 @@ static void another_round_has_another_deal(void **state)
 	const struct group *g = group_ristretto255();
 
 	prng_seed(&r, "another_round");
-	fresh(g);
+	deal_two_rounds(g);
 	assert_memory_not_equal(c.commit[0], d.commit[0], DKG_COMMIT_BYTES);
 	for (uint8_t k = 0; k < 3; k++)
 		assert_false(group_is_equal(g, &c.deal[0].commit[k], &d.deal[0].commit[k]));
@@ -171,7 +171,7 @@ static void nothing_of_one_round_serves_another(void **state)
 	uint8_t commit[DKG_COMMIT_BYTES];
 
 	prng_seed(&r, "nothing_of_one_round");
-	fresh(group_ristretto255());
+	deal_two_rounds(group_ristretto255());
 	memcpy(commit, d.commit[0], sizeof(commit));
 	cheat_commit(&d, 1);
 	assert_memory_equal(commit, d.commit[0], sizeof(commit));
@@ -199,7 +199,7 @@ static void a_polynomial_is_dealt_once(void **state)
 	size_t count;
 
 	prng_seed(&r, "dealt_once");
-	fresh(g);
+	deal_two_rounds(g);
 	seen[sizeof(seen) - 1] = 0xa5;
 	count = dkg_deal_once(&c.p, seen, &c.deal[0]);
 	assert_int_equal(count, 5 + 3);
@@ -221,7 +221,7 @@ static void an_empty_complaint_list_carries_a_confirmation(void **state)
 	size_t count = 9;
 
 	prng_seed(&r, "a_list_of_none");
-	fresh(group_ristretto255());
+	deal_two_rounds(group_ristretto255());
 	prng_bytes(&r, confirm, sizeof(confirm));
 	assert_int_equal(dkg_complaints_len(&d.p, 0), 33);
 	dkg_complaints_encode_none(&d.p, bytes, confirm);

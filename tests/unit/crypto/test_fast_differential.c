@@ -296,7 +296,7 @@ static void tables_give_the_same_multiples(void **state)
 }
 
 /* The library multiplies, encodes and compares a point that our backend computed. */
-static void points_pass_between_implementations(void **state)
+static void points_pass_between_backends(void **state)
 {
 	const struct group *g = group_ristretto255();
 	struct element a, twice, sum;
@@ -387,16 +387,16 @@ int main(void)
 		{ "same_encodings_are_read: library", same_encodings_are_read, choose, NULL, library },
 		{ "sums_are_the_same: library", sums_are_the_same, choose, NULL, library },
 		{ "same_scalars_are_read", same_scalars_are_read, choose, NULL, portable },
-		{ "scalars_are_worked_the_same", scalar_arithmetic_is_the_same, choose, NULL, portable },
-		{ "points_go_from_one_to_the_other: library", points_pass_between_implementations, choose,
+		{ "scalar_arithmetic_is_the_same", scalar_arithmetic_is_the_same, choose, NULL, portable },
+		{ "points_pass_between_backends: library", points_pass_between_backends, choose,
 		  NULL, library },
 		{ "same_encodings_are_read: portable", same_encodings_are_read, choose, NULL, portable },
 		{ "sums_are_the_same: portable", sums_are_the_same, choose, NULL, portable },
-		{ "points_go_from_one_to_the_other: portable", points_pass_between_implementations, choose,
+		{ "points_pass_between_backends: portable", points_pass_between_backends, choose,
 		  NULL, portable },
 		{ "same_encodings_are_read: eight", same_encodings_are_read, choose_eight, NULL, NULL },
 		{ "sums_are_the_same: eight", sums_are_the_same, choose_eight, NULL, NULL },
-		{ "points_go_from_one_to_the_other: eight", points_pass_between_implementations,
+		{ "points_pass_between_backends: eight", points_pass_between_backends,
 		  choose_eight, NULL, NULL },
 		cmocka_unit_test(a_faulty_backend_is_not_selected),
 		{ "tables_give_the_same_multiples: avx2", tables_give_the_same_multiples, choose, NULL,
@@ -405,11 +405,11 @@ int main(void)
 		{ "same_encodings_are_written: avx2", same_encodings_are_written, choose, NULL, avx2 },
 		{ "same_encodings_are_read: avx2", same_encodings_are_read, choose, NULL, avx2 },
 		{ "sums_are_the_same: avx2", sums_are_the_same, choose, NULL, avx2 },
-		{ "points_go_from_one_to_the_other: avx2", points_pass_between_implementations, choose,
+		{ "points_pass_between_backends: avx2", points_pass_between_backends, choose,
 		  NULL, avx2 },
 		{ "same_encodings_are_read: ifma", same_encodings_are_read, choose, NULL, ifma },
 		{ "sums_are_the_same: ifma", sums_are_the_same, choose, NULL, ifma },
-		{ "points_go_from_one_to_the_other: ifma", points_pass_between_implementations, choose,
+		{ "points_pass_between_backends: ifma", points_pass_between_backends, choose,
 		  NULL, ifma },
 	};
 	const char *more = getenv("ROUNDS");

@@ -10,7 +10,7 @@
 
 enum { ROUNDS = 4000 };
 
-static const uint64_t MOST = ((uint64_t)1 << 51) + ((uint64_t)1 << 18) - 1;
+static const uint64_t LIMB_MAX = ((uint64_t)1 << 51) + ((uint64_t)1 << 18) - 1;
 
 static struct prng prng;
 
@@ -18,7 +18,7 @@ static struct prng prng;
 static uint64_t any_limb(void)
 {
 	const uint64_t edges[] = { 0, 1, FAST_MASK - 19, FAST_MASK - 18, FAST_MASK, FAST_MASK + 1,
-		                   MOST };
+		                   LIMB_MAX };
 	uint64_t v;
 
 	if (prng_below(&prng, 2) == 0)
@@ -39,7 +39,7 @@ static void any_eight(struct eight *out, struct fast_number single[EIGHT])
 }
 
 /* Asserts equal values, and limbs that are small enough for another multiplication. */
-static void is_same(const struct eight *have, const struct fast_number want[EIGHT])
+static void assert_same(const struct eight *have, const struct fast_number want[EIGHT])
 {
 	struct fast_number single[EIGHT], right;
 
@@ -47,7 +47,7 @@ static void is_same(const struct eight *have, const struct fast_number want[EIGH
 	for (size_t k = 0; k < EIGHT; k++) {
 		fast_mul_small(&right, &want[k], 1);   /* without carries */
 		for (size_t i = 0; i < 5; i++)
-			assert_true(single[k].limb[i] <= MOST);
+			assert_true(single[k].limb[i] <= LIMB_MAX);
 		assert_true(fast_is_equal(&single[k], &right));
 	}
 }
@@ -63,19 +63,19 @@ static void products_sums_and_differences_are_the_same(void **state)
 		for (size_t k = 0; k < EIGHT; k++)
 			fast_mul(&want[k], &a[k], &b[k]);
 		eight_mul(&have, &x, &y);
-		is_same(&have, want);
+		assert_same(&have, want);
 		for (size_t k = 0; k < EIGHT; k++)
 			fast_sqr(&want[k], &a[k]);
 		eight_sqr(&have, &x);
-		is_same(&have, want);
+		assert_same(&have, want);
 		for (size_t k = 0; k < EIGHT; k++)
 			fast_add(&want[k], &a[k], &b[k]);
 		eight_add(&have, &x, &y);
-		is_same(&have, want);
+		assert_same(&have, want);
 		for (size_t k = 0; k < EIGHT; k++)
 			fast_sub(&want[k], &a[k], &b[k]);
 		eight_sub(&have, &x, &y);
-		is_same(&have, want);
+		assert_same(&have, want);
 	}
 }
 
@@ -109,7 +109,7 @@ static void columns_do_not_overflow(void **state)
 			else
 				fast_sub(&want[k], &want[k], &other);
 		}
-		is_same(&have, want);
+		assert_same(&have, want);
 	}
 }
 

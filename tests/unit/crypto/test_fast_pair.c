@@ -15,7 +15,7 @@
 #include "crypto/group/fast/fast_pair.h"
 #include "tests/unit/lib/test.h"
 
-enum { ROUNDS = 20000, FIRST = 10, SECOND = 2, TERMS = 300 };
+enum { ROUNDS = 20000, FIRST_FACTOR_SIZE = 10, SECOND_FACTOR_SIZE = 2, TERMS = 300 };
 
 static struct prng prng;
 
@@ -77,8 +77,8 @@ static void products_are_the_same(void **state)
 		struct fast_number x[PAIR], y[PAIR], want[PAIR];
 		struct pair a, b, c;
 
-		any_pair(&a, FIRST);
-		any_pair(&b, SECOND);
+		any_pair(&a, FIRST_FACTOR_SIZE);
+		any_pair(&b, SECOND_FACTOR_SIZE);
 		numbers(x, &a);
 		numbers(y, &b);
 		for (size_t k = 0; k < PAIR; k++)

@@ -13,11 +13,11 @@
 #include <string.h>
 
 static struct mixforge f;
-static void *room, *secrets;
+static void *work, *secrets;
 
 static enum status verify(void)
 {
-	return mix_verify_var(&f.s, f.layer, mix_len(&f.s), room);
+	return mix_verify_var(&f.s, f.layer, mix_len(&f.s), work);
 }
 
 /* Makes a mix step with the production code, including the decrypted numbers. */
@@ -27,7 +27,7 @@ static enum status make(void)
 	struct dlog d;
 	enum status st;
 
-	st = mix_prove(f.layer, &f.s, &f.x[mix_trustee(f.s.members, f.s.layer) - 1], secrets, room);
+	st = mix_prove(f.layer, &f.s, &f.x[mix_trustee(f.s.members, f.s.layer) - 1], secrets, work);
 	assert_true(mem_is_zero(secrets, mix_secret_bytes()));
 	if (st != ST_OK || f.s.layer + 1 < mix_layers(f.s.members))
 		return st;
@@ -111,11 +111,11 @@ static void a_long_list_is_checked_to_its_end(void **state)
 	m->s.bases = bases;
 	m->s.len = LONG;
 	layer = malloc(mix_len(&m->s));
-	assert_int_equal(mix_prove(layer, &m->s, &f.x[0], secrets, room), ST_OK);
-	assert_int_equal(mix_verify_var(&m->s, layer, mix_len(&m->s), room), ST_OK);
+	assert_int_equal(mix_prove(layer, &m->s, &f.x[0], secrets, work), ST_OK);
+	assert_int_equal(mix_verify_var(&m->s, layer, mix_len(&m->s), work), ST_OK);
 	for (size_t i = 0; i < LONG; i += 513) {
 		layer[i * MIX_ROW_BYTES + (size_t)MIX_S_U * MIX_PART_BYTES] ^= 1;
-		assert_int_equal(mix_verify_var(&m->s, layer, mix_len(&m->s), room), ST_PROOF);
+		assert_int_equal(mix_verify_var(&m->s, layer, mix_len(&m->s), work), ST_PROOF);
 		layer[i * MIX_ROW_BYTES + (size_t)MIX_S_U * MIX_PART_BYTES] ^= 1;
 	}
 	free(layer);
@@ -216,11 +216,11 @@ static void a_layer_is_bound_to_its_statement(void **state)
 	other[12].len = 0;
 	other[13].len = MIX_LIST_MAX + 1;
 	for (size_t i = 0; i < CASES; i++)
-		assert_int_equal(mix_verify_var(&other[i], f.layer, mix_len(&f.s), room),
+		assert_int_equal(mix_verify_var(&other[i], f.layer, mix_len(&f.s), work),
 		                 i < PROOFS ? ST_PROOF : i < PROOFS + 2 ? ST_KEY : ST_LIMIT);
 	assert_int_equal(verify(), ST_OK);
-	assert_int_equal(mix_verify_var(&f.s, f.layer, mix_len(&f.s) - 1, room), ST_FORMAT);
-	assert_int_equal(mix_verify_var(&f.s, f.layer, mix_len(&f.s) + 12, room), ST_FORMAT);
+	assert_int_equal(mix_verify_var(&f.s, f.layer, mix_len(&f.s) - 1, work), ST_FORMAT);
+	assert_int_equal(mix_verify_var(&f.s, f.layer, mix_len(&f.s) + 12, work), ST_FORMAT);
 }
 
 /* Trustee 3's key share makes the remaining key 0 before the last step. */
@@ -269,7 +269,7 @@ static struct scalar scalar_at(const uint8_t *layer, size_t i)
 	return k;
 }
 
-static void hashed(struct scalar *x, const uint8_t *layer)
+static void challenge_of(struct scalar *x, const uint8_t *layer)
 {
 	uint8_t d[HASH512_BYTES];
 	struct mix_place p;
@@ -302,12 +302,12 @@ static void two_turns_do_not_leak_the_key(void **state)
 	mixforge_inputs(&f, 0, numbers, LEN);
 	assert_int_equal(make(), ST_OK);
 	memcpy(first, f.layer, sizeof(first));
-	hashed(&x, first);
+	challenge_of(&x, first);
 	for (uint8_t i = 0; i < 3; i++) {   /* first repeat the same step, as after a fault */
 		f.s.turn = i > 0;
 		f.s.members = members[i / 2];
 		assert_int_equal(make(), ST_OK);
-		hashed(&y, f.layer);
+		challenge_of(&y, f.layer);
 		k = leaked_secret(first, &x, f.layer, &y, S5);
 		assert_false(group_scalar_is_equal(f.s.g, &k, &f.x[0]));
 		for (size_t at = 0; at < (size_t)LEN * MIX_ROW_BYTES; at += MIX_PART_BYTES)
@@ -318,7 +318,7 @@ static void two_turns_do_not_leak_the_key(void **state)
 }
 
 /* A fault after D is known changes the challenge but not D, so masks must not follow from D. */
-static void no_mask_meets_two_challenges(void **state)
+static void no_nonce_is_used_with_two_challenges(void **state)
 {
 	static const char *const drawn[] = { "chain", "w", "w^", "mask" };
 	static const uint32_t numbers[] = { 6, 2 };
@@ -364,7 +364,7 @@ static void another_trustees_share_makes_no_layer(void **state)
 	static const uint32_t numbers[] = { 6, 2 };
 
 	mixforge_inputs(&f, 0, numbers, 2);
-	assert_int_equal(mix_prove(f.layer, &f.s, &f.x[1], secrets, room), ST_KEY);
+	assert_int_equal(mix_prove(f.layer, &f.s, &f.x[1], secrets, work), ST_KEY);
 }
 
 int main(void)
@@ -379,15 +379,15 @@ int main(void)
 		cmocka_unit_test(the_remaining_key_is_zero_only_after_the_last_layer),
 		cmocka_unit_test(each_byte_of_a_layer_is_verified),
 		cmocka_unit_test(two_turns_do_not_leak_the_key),
-		cmocka_unit_test(no_mask_meets_two_challenges),
+		cmocka_unit_test(no_nonce_is_used_with_two_challenges),
 		cmocka_unit_test(progress_is_reported_for_every_ciphertext),
 		cmocka_unit_test(another_trustees_share_makes_no_layer),
 	};
 
 	must_ok(crypto_init());
-	room = aligned_alloc(64, mix_room_bytes(group_ristretto255()) / 64 * 64 + 64);
+	work = aligned_alloc(64, mix_room_bytes(group_ristretto255()) / 64 * 64 + 64);
 	secrets = mem_secret_alloc(mix_secret_bytes());
-	must(room != NULL && secrets != NULL);
+	must(work != NULL && secrets != NULL);
 	mixforge_init(&f);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

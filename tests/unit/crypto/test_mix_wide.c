@@ -11,7 +11,7 @@
 #include <string.h>
 
 static struct mixforge f;
-static void *room, *secrets;
+static void *work, *secrets;
 
 /* Ballot i holds the numbers i * width, i * width + 1, and so on. */
 static void begin(uint8_t width)
@@ -28,7 +28,7 @@ static void begin(uint8_t width)
 
 static enum status verify(void)
 {
-	return mix_verify_var(&f.s, f.layer, mix_len(&f.s), room);
+	return mix_verify_var(&f.s, f.layer, mix_len(&f.s), work);
 }
 
 static void step(void)
@@ -36,7 +36,7 @@ static void step(void)
 	struct dlog_slot slots[DLOG_SLOTS_MIN];
 	struct dlog d;
 
-	must_ok(mix_prove(f.layer, &f.s, &f.x[mix_trustee(f.s.members, f.s.layer) - 1], secrets, room));
+	must_ok(mix_prove(f.layer, &f.s, &f.x[mix_trustee(f.s.members, f.s.layer) - 1], secrets, work));
 	assert_true(mem_is_zero(secrets, mix_secret_bytes()));
 	if (f.s.layer + 1 == MIXFORGE_LAYERS) {
 		must_ok(dlog_init(&d, f.s.g, slots, DLOG_SLOTS_MIN));
@@ -155,9 +155,9 @@ int main(void)
 	};
 
 	must_ok(crypto_init());
-	room = aligned_alloc(64, mix_room_bytes(group_ristretto255()) / 64 * 64 + 64);
+	work = aligned_alloc(64, mix_room_bytes(group_ristretto255()) / 64 * 64 + 64);
 	secrets = mem_secret_alloc(mix_secret_bytes());
-	must(room != NULL && secrets != NULL);
+	must(work != NULL && secrets != NULL);
 	mixforge_init(&f);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -16,8 +16,8 @@ static const struct group *group_at(size_t i)
 	return i == 0 ? group_belenios2048() : group_rfc3526_2048();
 }
 
-static void is_now(struct quad *q, const struct group *g, const struct quad_number *a,
-                   const struct element *want)
+static void assert_value(struct quad *q, const struct group *g, const struct quad_number *a,
+                         const struct element *want)
 {
 	struct quad_number copy, *const from = &copy;
 	struct element have, *const to = &have;
@@ -28,7 +28,7 @@ static void is_now(struct quad *q, const struct group *g, const struct quad_numb
 }
 
 /* 1, 2, p - 1, p - 2, runs of ones and of zeros that end at limbs, and random numbers. */
-static void draw(const struct group *g, struct element *out, unsigned int kind)
+static void make_operand(const struct group *g, struct element *out, unsigned int kind)
 {
 	uint64_t x[MODP_LIMBS] = {kind + 1};
 
@@ -62,17 +62,17 @@ static void products_match_gmp(void **state)
 			struct quad_number x, y;
 			struct element a, b, want;
 
-			draw(g, &a, i % ROUNDS);
-			draw(g, &b, i / ROUNDS);
+			make_operand(g, &a, i % ROUNDS);
+			make_operand(g, &b, i / ROUNDS);
 			quad_read(&q, &x, &a);
-			is_now(&q, g, &x, &a);
+			assert_value(&q, g, &x, &a);
 			quad_read(&q, &y, &b);
 			quad_mul(&q, &y, &x, &y);
 			quad_mul(&q, &x, &x, &x);
 			group_add(g, &want, &a, &b);
-			is_now(&q, g, &y, &want);
+			assert_value(&q, g, &y, &want);
 			group_add(g, &want, &a, &a);
-			is_now(&q, g, &x, &want);
+			assert_value(&q, g, &x, &want);
 		}
 	}
 }
@@ -91,7 +91,7 @@ static void order_is_kept(void **state)
 			skip();
 		quad_begin(&q, prime);
 		for (unsigned int i = 0; i < NUMBERS; i++) {
-			draw(g, &want[i], i);
+			make_operand(g, &want[i], i);
 			quad_read(&q, &have[i], &want[i]);
 		}
 		for (int step = 0; step < STEPS; step++) {
@@ -112,7 +112,7 @@ static void order_is_kept(void **state)
 			}
 		}
 		for (size_t i = 0; i < NUMBERS; i++)
-			is_now(&q, g, &have[i], &want[i]);
+			assert_value(&q, g, &have[i], &want[i]);
 	}
 }
 

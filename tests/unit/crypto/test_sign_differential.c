@@ -20,7 +20,7 @@
 #include <string.h>
 #include <sodium.h>
 
-enum { LEN = 32, TWICE = 2, KEYS = 8, MORE_KEYS = 40, THREADS = 4, PLACES = 32 };
+enum { LEN = 32, TWICE = 2, KEYS = 8, MORE_KEYS = 40, THREADS = 4, TABLES = 32 };
 
 static struct prng prng;
 static size_t rounds = 40;
@@ -38,8 +38,8 @@ static void any_signer(struct signer *out)
 	sign_from_seed(&out->secret, out->key, seed);
 }
 
-static bool library_says(const uint8_t key[static LEN], const uint8_t sig[static 2 * LEN],
-                         const uint8_t *message, size_t len)
+static bool sodium_accepts(const uint8_t key[static LEN], const uint8_t sig[static 2 * LEN],
+                           const uint8_t *message, size_t len)
 {
 	return crypto_sign_verify_detached(sig, message, len, key) == 0;
 }
@@ -50,8 +50,8 @@ static void give_table(const uint8_t key[static LEN])
 		sign_fast_note(key);
 }
 
-static bool is_found(const uint8_t key[static LEN], const uint8_t sig[static 2 * LEN],
-                     const void *message, size_t len)
+static bool table_accepts(const uint8_t key[static LEN], const uint8_t sig[static 2 * LEN],
+                          const void *message, size_t len)
 {
 	return sign_fast_verify(&key, &sig, 1, message, len);
 }
@@ -59,9 +59,9 @@ static bool is_found(const uint8_t key[static LEN], const uint8_t sig[static 2 *
 static void assert_same(const uint8_t key[static LEN], const uint8_t sig[static 2 * LEN],
                         const uint8_t *message, size_t len)
 {
-	bool holds = library_says(key, sig, message, len);
+	bool holds = sodium_accepts(key, sig, message, len);
 
-	assert_int_equal(is_found(key, sig, message, len), holds);
+	assert_int_equal(table_accepts(key, sig, message, len), holds);
 	assert_int_equal(sign_verify_bytes(key, sig, message, len), holds ? ST_OK : ST_SIGNATURE);
 }
 
@@ -75,44 +75,44 @@ static void the_third_verification_uses_a_table(void **state)
 	any_signer(&s);
 	sign_bytes(&s.secret, sig, &message, 1);   /* signing also verifies once */
 	for (int i = 1; i < TWICE; i++) {
-		assert_false(is_found(s.key, sig, &message, 1));
+		assert_false(table_accepts(s.key, sig, &message, 1));
 		message = 2;
 		assert_int_equal(sign_verify_bytes(s.key, sig, &message, 1), ST_SIGNATURE);
 		message = 1;
 		assert_int_equal(sign_verify_bytes(s.key, sig, &message, 1), ST_OK);
 	}
-	assert_true(is_found(s.key, sig, &message, 1));
+	assert_true(table_accepts(s.key, sig, &message, 1));
 	assert_int_equal(group_arithmetic_choose("library"), ST_OK);
-	assert_false(is_found(s.key, sig, &message, 1));
+	assert_false(table_accepts(s.key, sig, &message, 1));
 	assert_int_equal(sign_verify_bytes(s.key, sig, &message, 1), ST_OK);
 	assert_int_equal(group_arithmetic_choose("avx2"), ST_OK);
-	assert_true(is_found(s.key, sig, &message, 1));
+	assert_true(table_accepts(s.key, sig, &message, 1));
 }
 
 /* All other keys are in frequent use, and the new table has not been used yet. */
 static void a_new_table_is_not_evicted_first(void **state)
 {
 	static const uint8_t message = 1;
-	struct signer busy[PLACES - 1], late[2];
-	uint8_t sig[PLACES][SIGN_BYTES];
+	struct signer busy[TABLES - 1], late[2];
+	uint8_t sig[TABLES][SIGN_BYTES];
 
-	for (size_t i = 0; i < PLACES - 1; i++) {
+	for (size_t i = 0; i < TABLES - 1; i++) {
 		any_signer(&busy[i]);
 		sign_bytes(&busy[i].secret, sig[i], &message, 1);
 	}
 	any_signer(&late[0]);
 	any_signer(&late[1]);
-	sign_bytes(&late[0].secret, sig[PLACES - 1], &message, 1);
+	sign_bytes(&late[0].secret, sig[TABLES - 1], &message, 1);
 	for (size_t round = 0; round < 4; round++)
-		for (size_t i = 0; i < PLACES - 1; i++)
-			if (!is_found(busy[i].key, sig[i], &message, 1))
+		for (size_t i = 0; i < TABLES - 1; i++)
+			if (!table_accepts(busy[i].key, sig[i], &message, 1))
 				give_table(busy[i].key);
 	for (size_t i = 0; i < 2; i++) {
 		give_table(late[i].key);
-		for (size_t k = 0; k < PLACES - 1; k++)
-			(void)is_found(busy[k].key, sig[k], &message, 1);
+		for (size_t k = 0; k < TABLES - 1; k++)
+			(void)table_accepts(busy[k].key, sig[k], &message, 1);
 	}
-	assert_true(is_found(late[0].key, sig[PLACES - 1], &message, 1));
+	assert_true(table_accepts(late[0].key, sig[TABLES - 1], &message, 1));
 }
 
 /* Each byte of signature and message is changed, one after the other. */
@@ -131,7 +131,7 @@ static void signatures_and_their_mutants_are_judged_the_same(void **state)
 
 		prng_bytes(&prng, message, len);
 		sign_bytes(&s->secret, all, message, len);
-		assert_true(is_found(s->key, all, message, len));
+		assert_true(table_accepts(s->key, all, message, len));
 		for (size_t i = 0; i < SIGN_BYTES + len; i++) {
 			uint8_t change = (uint8_t)(1 + prng_below(&prng, 255));
 
@@ -157,9 +157,9 @@ static void only_a_reduced_s_is_valid(void **state)
 		uint8_t sig[SIGN_BYTES];
 
 		sign_bytes(&s.secret, sig, &i, sizeof(i));
-		assert_true(is_found(s.key, sig, &i, sizeof(i)));
+		assert_true(table_accepts(s.key, sig, &i, sizeof(i)));
 		sodium_add(sig + LEN, ORDER, LEN);
-		assert_false(is_found(s.key, sig, &i, sizeof(i)));
+		assert_false(table_accepts(s.key, sig, &i, sizeof(i)));
 		assert_int_equal(sign_verify_bytes(s.key, sig, &i, sizeof(i)), ST_SIGNATURE);
 	}
 }
@@ -251,8 +251,8 @@ static void keys_and_points_with_torsion_are_judged_the_same(void **state)
 				hex_exact(sig, LEN, SMALL[which]);
 			forge(sig, key, a, which < SMALL_LEN ? zero : r, message);
 			assert_same(key, sig, (uint8_t *)&message, sizeof(message));
-			held += library_says(key, sig, (uint8_t *)&message, sizeof(message));
-			refused += !library_says(key, sig, (uint8_t *)&message, sizeof(message));
+			held += sodium_accepts(key, sig, (uint8_t *)&message, sizeof(message));
+			refused += !sodium_accepts(key, sig, (uint8_t *)&message, sizeof(message));
 		}
 	}
 	assert_true(held >= 16 && refused > held);
@@ -267,7 +267,7 @@ static void edge_cases_are_judged_the_same_again_and_again(void **state)
 		hex_exact(key, sizeof(key), speccheck[i / 4].key);
 		hex_exact(sig, sizeof(sig), speccheck[i / 4].sig);
 		assert_int_equal(sign_verify_bytes(key, sig, message, len) == ST_OK,
-		                 library_says(key, sig, message, len));
+		                 sodium_accepts(key, sig, message, len));
 	}
 }
 

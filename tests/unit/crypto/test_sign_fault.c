@@ -68,7 +68,7 @@ int __wrap_crypto_sign_detached(unsigned char *sig, unsigned long long *len,
 }
 
 static struct sign_secret secret;
-static uint8_t key[SIGN_KEY_BYTES], sound[SIGN_BYTES];
+static uint8_t key[SIGN_KEY_BYTES], correct[SIGN_BYTES];
 
 static void sign(uint8_t sig[static SIGN_BYTES])
 {
@@ -80,8 +80,8 @@ static int setup(void **state)
 {
 	assert_int_equal(crypto_init(), ST_OK);
 	sign_keygen(&secret, key);
-	sign(sound);
-	assert_int_equal(sign_verify_bytes(key, sound, "ballot", 6), ST_OK);
+	sign(correct);
+	assert_int_equal(sign_verify_bytes(key, correct, "ballot", 6), ST_OK);
 	return 0;
 }
 
@@ -92,7 +92,7 @@ static void a_flipped_bit_is_detected(void **state)
 	for (fault.bit = 0; fault.bit < 8 * SIGN_BYTES; fault.bit++) {
 		for (fault.at = 1; fault.at < 4; fault.at++) {   /* the first, the second, both alike */
 			sign(sig);
-			assert_memory_equal(sig, sound, sizeof(sig));
+			assert_memory_equal(sig, correct, sizeof(sig));
 		}
 	}
 	fault.at = 0;
@@ -109,7 +109,7 @@ static void a_faulty_nonce_is_detected(void **state)
 	fault.is_nonce = true;
 	for (fault.at = 1; fault.at < 3; fault.at++) {
 		sign(sig);
-		assert_memory_equal(sig, sound, sizeof(sig));
+		assert_memory_equal(sig, correct, sizeof(sig));
 	}
 	fault.is_nonce = false;
 	fault.at = 0;

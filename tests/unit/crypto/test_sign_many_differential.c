@@ -59,7 +59,7 @@ static void sign_with(size_t i, const uint8_t more[static LEN], const uint8_t r[
 	crypto_core_ed25519_scalar_add(sigs[i] + LEN, h, r);
 }
 
-static bool library_says(size_t i)
+static bool sodium_accepts(size_t i)
 {
 	const struct signable m = message(&i);
 	uint8_t digest[HASH512_BYTES];
@@ -82,14 +82,14 @@ static bool verify_batch(size_t len)
 	return sign_many_verify(&many);
 }
 
-static const uint8_t NOTHING[LEN] = { 1 };
+static const uint8_t ONE[LEN] = { 1 };
 
-static void sign_soundly(size_t i)
+static void sign_validly(size_t i)
 {
 	uint8_t r[LEN];
 
 	crypto_core_ed25519_scalar_random(r);
-	sign_with(i, NOTHING, r);
+	sign_with(i, ONE, r);
 }
 
 static int setup(void **state)
@@ -101,7 +101,7 @@ static int setup(void **state)
 		sign_fast_note(signers[i].key);
 	}
 	for (size_t i = 0; i < ALL; i++)
-		sign_soundly(i);
+		sign_validly(i);
 	return 0;
 }
 
@@ -120,7 +120,7 @@ static void the_library_backend_declines_batches(void **state)
 static void one_invalid_signature_fails_the_batch(void **state)
 {
 	for (size_t i = 0; i < ALL; i++)
-		assert_true(library_says(i));
+		assert_true(sodium_accepts(i));
 	assert_true(verify_batch(ALL));
 	assert_true(verify_batch(SIGN_MANY_MIN));
 	assert_false(verify_batch(SIGN_MANY_MIN - 1));   /* one by one is cheaper */
@@ -129,15 +129,15 @@ static void one_invalid_signature_fails_the_batch(void **state)
 		uint8_t change = (uint8_t)(1 + prng_below(&prng, 255));
 
 		sigs[which][at] ^= change;
-		assert_false(library_says(which) || verify_batch(ALL));
+		assert_false(sodium_accepts(which) || verify_batch(ALL));
 		sigs[which][at] ^= change;
 	}
 	/* Two errors that would cancel if both had the same weight. */
-	sodium_add(sigs[0] + LEN, NOTHING, LEN);
-	sodium_sub(sigs[KEYS] + LEN, NOTHING, LEN);
+	sodium_add(sigs[0] + LEN, ONE, LEN);
+	sodium_sub(sigs[KEYS] + LEN, ONE, LEN);
 	assert_false(verify_batch(ALL));
-	sodium_sub(sigs[0] + LEN, NOTHING, LEN);
-	sodium_add(sigs[KEYS] + LEN, NOTHING, LEN);
+	sodium_sub(sigs[0] + LEN, ONE, LEN);
+	sodium_add(sigs[KEYS] + LEN, ONE, LEN);
 	assert_true(verify_batch(ALL));
 }
 
@@ -165,17 +165,17 @@ static void torsion_in_r_is_detected(void **state)
 	for (size_t t = 0; t < POINTS; t++) {
 		hex_exact(small, LEN, SMALL[t]);
 		sign_with(7, small, zero);         /* R is only the small-order point */
-		assert_false(library_says(7) || verify_batch(ALL));
+		assert_false(sodium_accepts(7) || verify_batch(ALL));
 		if (t > 0 && t < 8) {
 			crypto_core_ed25519_scalar_random(r);
 			sign_with(7, small, r);
-			assert_false(library_says(7) || verify_batch(ALL));
+			assert_false(sodium_accepts(7) || verify_batch(ALL));
 			/* In two such signatures, components of order 2 cancel. */
 			sign_with(8, small, r);
-			assert_false(library_says(8) || verify_batch(ALL));
+			assert_false(sodium_accepts(8) || verify_batch(ALL));
 		}
-		sign_soundly(7);
-		sign_soundly(8);
+		sign_validly(7);
+		sign_validly(8);
 		assert_true(verify_batch(ALL));
 	}
 }
@@ -187,11 +187,11 @@ static void non_canonical_s_or_r_is_detected(void **state)
 		0x14, [LEN - 1] = 0x10 };
 
 	sodium_add(sigs[3] + LEN, ORDER, LEN);
-	assert_false(library_says(3) || verify_batch(ALL));
-	sign_soundly(3);
+	assert_false(sodium_accepts(3) || verify_batch(ALL));
+	sign_validly(3);
 	memset(sigs[3], 0xff, LEN);            /* y above p */
-	assert_false(library_says(3) || verify_batch(ALL));
-	sign_soundly(3);
+	assert_false(sodium_accepts(3) || verify_batch(ALL));
+	sign_validly(3);
 	assert_true(verify_batch(ALL));
 }
 
@@ -225,12 +225,12 @@ static void a_key_outside_the_subgroup_is_left_to_the_library(void **state)
 	sign_fast_note(signers[1].key);
 	for (size_t i = 1; i < ALL; i += KEYS)
 		do
-			sign_soundly(i);
-		while (!library_says(i));
+			sign_validly(i);
+		while (!sodium_accepts(i));
 	assert_false(verify_batch(ALL));
 	signers[1] = before;
 	for (size_t i = 1; i < ALL; i += KEYS)
-		sign_soundly(i);
+		sign_validly(i);
 	assert_true(verify_batch(ALL));
 }
 
@@ -268,7 +268,7 @@ static void a_sum_is_that_of_the_library(void **state)
 	for (size_t round = 0; round < rounds; round++) {
 		size_t len = 1 + round % FEW;
 
-		memcpy(sum, NOTHING, LEN);
+		memcpy(sum, ONE, LEN);
 		for (size_t i = 0; i < len; i++) {
 			uint8_t k[LEN] = { 0 }, part[LEN];
 

@@ -20,7 +20,7 @@ static json_t *cases;
 static const char SEED[] = "4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb";
 static const char TWISTED[] = "the key and 4/8, where that is not seen";
 
-static bool library_takes_all;
+static bool sodium_accepts_all;
 
 /* NOLINTBEGIN(bugprone-reserved-identifier): the linker's names */
 int __wrap_crypto_core_ed25519_is_valid_point(const unsigned char *p);
@@ -32,7 +32,7 @@ int __wrap_crypto_sign_verify_detached(const unsigned char *sig, const unsigned 
 int __wrap_crypto_core_ed25519_is_valid_point(const unsigned char *p)
 {
 	(void)p;
-	return library_takes_all;
+	return sodium_accepts_all;
 }
 
 int __wrap_crypto_sign_verify_detached(const unsigned char *sig, const unsigned char *m,
@@ -42,7 +42,7 @@ int __wrap_crypto_sign_verify_detached(const unsigned char *sig, const unsigned 
 	(void)m;
 	(void)len;
 	(void)key;
-	return library_takes_all ? 0 : -1;
+	return sodium_accepts_all ? 0 : -1;
 }
 /* NOLINTEND(bugprone-reserved-identifier) */
 
@@ -51,16 +51,16 @@ struct read_case {
 	size_t len;
 };
 
-static const char *said(size_t i, const char *name)
+static const char *field(size_t i, const char *name)
 {
 	return json_string_value(json_object_get(json_array_get(cases, i), name));
 }
 
 static void read_case(struct read_case *out, size_t i)
 {
-	hex_exact(out->key, sizeof(out->key), said(i, "key"));
-	hex_exact(out->sig, sizeof(out->sig), said(i, "signature"));
-	out->len = hex_bytes(out->message, sizeof(out->message), said(i, "message"));
+	hex_exact(out->key, sizeof(out->key), field(i, "key"));
+	hex_exact(out->sig, sizeof(out->sig), field(i, "signature"));
+	out->len = hex_bytes(out->message, sizeof(out->message), field(i, "message"));
 }
 
 static const char *verdict(const struct read_case *c)
@@ -78,12 +78,12 @@ static void every_case_is_judged_by_the_rule_whatever_the_library_says(void **st
 
 	assert_true(len > 0);
 	for (size_t i = 0; i < 6 * len; i++) {
-		const char *want = said(i % len, "verdict");
+		const char *want = field(i % len, "verdict");
 
-		library_takes_all = i / len % 2 == 0;
+		sodium_accepts_all = i / len % 2 == 0;
 		read_case(&c, i % len);
 		if (strcmp(verdict(&c), want) != 0)
-			fail_msg("%s: %s, and not %s", said(i % len, "what"), verdict(&c), want);
+			fail_msg("%s: %s, and not %s", field(i % len, "what"), verdict(&c), want);
 	}
 }
 
@@ -114,11 +114,11 @@ static void a_key_outside_the_subgroup_fails_a_batch(void **state)
 	struct read_case c;
 	size_t twisted = 0;
 
-	library_takes_all = true;
-	while (strcmp(said(twisted, "what"), TWISTED) != 0)
+	sodium_accepts_all = true;
+	while (strcmp(field(twisted, "what"), TWISTED) != 0)
 		assert_true(++twisted < json_array_size(cases));
 	read_case(&c, twisted);
-	hex_exact(key[0], sizeof(key[0]), said(0, "key"));
+	hex_exact(key[0], sizeof(key[0]), field(0, "key"));
 	hex_exact(seed, sizeof(seed), SEED);
 	sign_from_seed(&secret[0], key[1], seed);
 	assert_memory_equal(key[0], key[1], sizeof(key[0]));

@@ -14,7 +14,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-enum { ROOM = ABCI_REQUEST_BYTES_MAX + 64 };
+enum { BUFFER_BYTES = ABCI_REQUEST_BYTES_MAX + 64 };
 
 /* --- connecting ------------------------------------------------------------------------------- */
 
@@ -29,8 +29,8 @@ bool caller_open(struct caller *c, const char *path)
 		caller_close(c);
 		return false;
 	}
-	c->in = malloc(ROOM);
-	c->out = malloc(ROOM);
+	c->in = malloc(BUFFER_BYTES);
+	c->out = malloc(BUFFER_BYTES);
 	must(c->in != NULL && c->out != NULL);
 	return true;
 }
@@ -112,7 +112,7 @@ void caller_ask(struct caller *c, const struct abci_request *request)
 	struct writer w;
 
 	must(c->fd >= 0 && c->open == 0 && c->out_done == c->out_len);
-	writer_init(&w, c->out, ROOM);
+	writer_init(&w, c->out, BUFFER_BYTES);
 	put_request(&w, request);
 	put_request(&w, &(struct abci_request){ .kind = ABCI_FLUSH });
 	must_ok(writer_end(&w, &c->out_len));
@@ -172,7 +172,7 @@ static bool move_bytes(struct caller *c)
 	if (n < 0 && errno != EAGAIN)
 		return false;
 	c->out_done += n > 0 ? (size_t)n : 0;
-	n = recv(c->fd, c->in + c->in_len, ROOM - c->in_len, 0);
+	n = recv(c->fd, c->in + c->in_len, BUFFER_BYTES - c->in_len, 0);
 	c->in_len += n > 0 ? (size_t)n : 0;
 	return n > 0 || (n < 0 && errno == EAGAIN);
 }
@@ -182,7 +182,7 @@ static enum status take_answer(struct caller *c, struct abci_response *answer)
 {
 	static const uint8_t flushed[] = { 0x02, 0x1a, 0x00 };
 	size_t used, len;
-	enum status st = abci_length_read(c->in, c->in_len, &used, &len, ROOM);
+	enum status st = abci_length_read(c->in, c->in_len, &used, &len, BUFFER_BYTES);
 
 	if (st != ST_OK)
 		return st == ST_AGAIN ? ST_AGAIN : ST_IO;

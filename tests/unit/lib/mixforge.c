@@ -28,7 +28,7 @@ static struct scalar number(uint64_t v)
 	return k;
 }
 
-static struct scalar drawn(void)
+static struct scalar random_scalar(void)
 {
 	struct scalar k;
 
@@ -60,7 +60,7 @@ static void add(struct scalar *to, const struct scalar *a, const struct scalar *
 }
 
 /* *to += k a */
-static void put(struct element *to, const struct scalar *k, const struct element *a)
+static void add_mul(struct element *to, const struct scalar *k, const struct element *a)
 {
 	struct element part;
 
@@ -68,12 +68,12 @@ static void put(struct element *to, const struct scalar *k, const struct element
 	group_add(G(), to, to, &part);
 }
 
-static void put_g(struct element *to, const struct scalar *k)
+static void add_mul_g(struct element *to, const struct scalar *k)
 {
 	struct element g;
 
 	group_generator(G(), &g);
-	put(to, k, &g);
+	add_mul(to, k, &g);
 }
 
 /* --- the election ----------------------------------------------------------------------------- */
@@ -84,7 +84,7 @@ void mixforge_init(struct mixforge *f)
 
 	memset(f, 0, sizeof(*f));
 	for (size_t i = 0; i < T; i++)
-		coeff[i] = drawn();
+		coeff[i] = random_scalar();
 	group_mul_base(G(), &f->y, &coeff[0]);
 	for (uint8_t j = 1; j <= MIXFORGE_TRUSTEES; j++) {
 		shamir_eval(G(), &f->x[j - 1], j, coeff, T);
@@ -111,7 +111,7 @@ void mixforge_inputs(struct mixforge *f, uint8_t layer, const uint32_t *numbers,
 	for (size_t i = 0; i < len; i++) {
 		struct ciphertext c;
 
-		f->opening[i] = drawn();
+		f->opening[i] = random_scalar();
 		f->number[i] = number(numbers[i]);
 		elgamal_encrypt(G(), &c, &p.before, NULL, &f->opening[i], &f->number[i]);
 		ciphertext_encode(G(), f->inputs + i * MIX_CIPHERTEXT_BYTES, &c);
@@ -166,9 +166,9 @@ static void encrypt(const struct forger *l, struct row *row, const struct cipher
 
 	row->part[MIX_ALPHA] = in->a;
 	row->part[MIX_BETA] = in->b;
-	put_g(&row->part[MIX_ALPHA], &row->r);
-	put(&row->part[MIX_BETA], &less, &in->a);
-	put(&row->part[MIX_BETA], &row->r, &l->p.after);
+	add_mul_g(&row->part[MIX_ALPHA], &row->r);
+	add_mul(&row->part[MIX_BETA], &less, &in->a);
+	add_mul(&row->part[MIX_BETA], &row->r, &l->p.after);
 }
 
 /* Replaces the rows (a, b) of inputs 0 and 1 with (a / 2, 2 b) or (a - b, 2 b). */
@@ -183,8 +183,8 @@ static void mix_up(struct forger *l)
 		if (l->lie == MIXFORGE_UNCOUNTED)
 			group_mul_var(G(), &a->part[i], &a->part[i], &half);
 		else
-			put(&a->part[i], &less, &b->part[i]);
-		put(&b->part[i], &one, &b->part[i]);
+			add_mul(&a->part[i], &less, &b->part[i]);
+		add_mul(&b->part[i], &one, &b->part[i]);
 	}
 	if (l->lie == MIXFORGE_UNCOUNTED)
 		a->r = times(&a->r, &half);
@@ -200,15 +200,15 @@ static void make_outputs(struct forger *l)
 	struct ciphertext zero;
 
 	for (size_t i = 0; i < l->f->s.len; i++) {
-		l->row[i].r = drawn();
+		l->row[i].r = random_scalar();
 		encrypt(l, &l->row[i], &l->in[l->order[i]]);
 	}
 	if (l->lie == MIXFORGE_DOUBLED)
 		encrypt(l, b, &l->in[0]);
 	if (l->lie == MIXFORGE_ALPHA)
-		put_g(&a->part[MIX_ALPHA], &one);
+		add_mul_g(&a->part[MIX_ALPHA], &one);
 	if (l->lie == MIXFORGE_BETA)
-		put_g(&a->part[MIX_BETA], &one);
+		add_mul_g(&a->part[MIX_BETA], &one);
 	if (l->lie == MIXFORGE_SWAPPED) {
 		zero.b = a->part[MIX_BETA];
 		a->part[MIX_BETA] = b->part[MIX_BETA];
@@ -238,16 +238,16 @@ static void make_commitments(struct forger *l)
 		struct element *c = &l->row[l->order[i]].part[MIX_C];
 		size_t input = l->order[i];
 
-		l->row[i].c = drawn();
+		l->row[i].c = random_scalar();
 		group_mul_base(G(), c, &l->row[i].c);
 		if (l->lie == MIXFORGE_NO_PERMUTATION && input == 1)
-			put(c, &one, &F[l->at[0]]);
+			add_mul(c, &one, &F[l->at[0]]);
 		else if (is_mixed_up(l) && input == 1)
-			put(c, &half, &F[l->at[1]]);
+			add_mul(c, &half, &F[l->at[1]]);
 		else
-			put(c, l->lie == MIXFORGE_UNCOUNTED && input == 0 ? &two : &one, &F[i]);
+			add_mul(c, l->lie == MIXFORGE_UNCOUNTED && input == 0 ? &two : &one, &F[i]);
 		if ((l->lie == MIXFORGE_BLENDED || l->lie == MIXFORGE_UNCHAINED) && input == 0)
-			put(c, &half, &F[l->at[1]]);
+			add_mul(c, &half, &F[l->at[1]]);
 	}
 }
 
@@ -294,14 +294,14 @@ static void make_chain(struct forger *l)
 		struct row *row = &l->row[i];
 		struct scalar end;
 
-		row->chain = drawn();
-		row->w = drawn();
-		row->w_chain = drawn();
+		row->chain = random_scalar();
+		row->w = random_scalar();
+		row->w_chain = random_scalar();
 		product = times(&product, &l->u[i]);
 		group_mul_base(G(), &row->part[MIX_CHAIN], &row->chain);
-		put(&row->part[MIX_CHAIN], &row->u, before);
+		add_mul(&row->part[MIX_CHAIN], &row->u, before);
 		group_mul_base(G(), &row->part[MIX_T], &row->w_chain);
-		put(&row->part[MIX_T], &row->w, before);
+		add_mul(&row->part[MIX_T], &row->w, before);
 		end = times(&l->end, &row->u);
 		group_scalar_add(G(), &l->end, &end, &row->chain);
 		before = &row->part[MIX_CHAIN];
@@ -309,9 +309,9 @@ static void make_chain(struct forger *l)
 	if (l->lie == MIXFORGE_UNCHAINED) {
 		struct element *last = &l->row[l->f->s.len - 1].part[MIX_CHAIN];
 
-		l->end = drawn();
+		l->end = random_scalar();
 		group_mul_base(G(), last, &l->end);
-		put(last, &product, &l->f->bases[0]);
+		add_mul(last, &product, &l->f->bases[0]);
 	}
 }
 
@@ -326,26 +326,26 @@ static void write_rows(struct forger *l, size_t parts)
 }
 
 /* mask[i] is the nonce of the response s_(i + 1). */
-static void write_ts(struct forger *l, const struct scalar mask[MIX_ANSWERS], uint8_t *out)
+static void write_t_values(struct forger *l, const struct scalar mask[MIX_ANSWERS], uint8_t *out)
 {
 	const struct scalar less = minus(&mask[3]), lambda = times(&mask[4], &l->p.lambda);
 	struct element t[MIX_ELEMENTS];
 
 	for (size_t i = 0; i < MIX_ELEMENTS; i++)
 		group_identity(G(), &t[i]);
-	put_g(&t[0], &mask[0]);
-	put_g(&t[1], &mask[1]);
-	put_g(&t[2], &mask[2]);
-	put_g(&t[3], &less);
-	put(&t[4], &less, &l->p.after);
-	put_g(&t[5], &mask[4]);
+	add_mul_g(&t[0], &mask[0]);
+	add_mul_g(&t[1], &mask[1]);
+	add_mul_g(&t[2], &mask[2]);
+	add_mul_g(&t[3], &less);
+	add_mul(&t[4], &less, &l->p.after);
+	add_mul_g(&t[5], &mask[4]);
 	for (size_t i = 0; i < l->f->s.len; i++) {
 		struct scalar k = times(&lambda, &l->u[i]);
 
-		put(&t[2], &l->row[i].w, &l->f->bases[i + 1]);
-		put(&t[3], &l->row[i].w, &l->row[i].part[MIX_ALPHA]);
-		put(&t[4], &l->row[i].w, &l->row[i].part[MIX_BETA]);
-		put(&t[4], &k, &l->in[i].a);
+		add_mul(&t[2], &l->row[i].w, &l->f->bases[i + 1]);
+		add_mul(&t[3], &l->row[i].w, &l->row[i].part[MIX_ALPHA]);
+		add_mul(&t[4], &l->row[i].w, &l->row[i].part[MIX_BETA]);
+		add_mul(&t[4], &k, &l->in[i].a);
 	}
 	for (size_t i = 0; i < MIX_ELEMENTS; i++)
 		group_encode(G(), out + i * MIX_PART_BYTES, &t[i]);
@@ -411,7 +411,7 @@ static void write_numbers(const struct forger *l, uint8_t *out)
 		while (v < l->f->s.bound && !group_is_equal(G(), &at, &l->row[i].part[MIX_BETA])) {
 			const struct scalar one = number(1);
 
-			put_g(&at, &one);
+			add_mul_g(&at, &one);
 			v++;
 		}
 		v = v == l->f->s.bound ? 0 : v;
@@ -444,8 +444,8 @@ void mixforge_make(struct mixforge *f, enum mixforge_lie lie)
 	make_chain(&l);
 	write_rows(&l, MIX_T + 1);
 	for (size_t i = 0; i < MIX_ANSWERS; i++)
-		mask[i] = drawn();
-	write_ts(&l, mask, head);
+		mask[i] = random_scalar();
+	write_t_values(&l, mask, head);
 	write_answers(&l, mask, head + (size_t)MIX_ELEMENTS * MIX_PART_BYTES);
 	if (l.p.is_last)
 		write_numbers(&l, head + MIX_HEAD_BYTES);
@@ -507,25 +507,25 @@ static void right_sides(struct element right[MIX_ELEMENTS], const struct decoded
 		struct scalar xu = times(&less_x, &l->u[i]), lu = times(&s5_lambda, &l->u[i]);
 
 		product = times(&product, &l->u[i]);
-		put(&right[0], &less_x, &l->part[i][MIX_C]);
-		put(&right[0], &l->x, &f->bases[i + 1]);
-		put(&right[2], &l->s_u[i], &f->bases[i + 1]);
-		put(&right[2], &xu, &l->part[i][MIX_C]);
-		put(&right[3], &l->s_u[i], &l->part[i][MIX_ALPHA]);
-		put(&right[3], &xu, &l->in[i].a);
-		put(&right[4], &l->s_u[i], &l->part[i][MIX_BETA]);
-		put(&right[4], &lu, &l->in[i].a);
-		put(&right[4], &xu, &l->in[i].b);
+		add_mul(&right[0], &less_x, &l->part[i][MIX_C]);
+		add_mul(&right[0], &l->x, &f->bases[i + 1]);
+		add_mul(&right[2], &l->s_u[i], &f->bases[i + 1]);
+		add_mul(&right[2], &xu, &l->part[i][MIX_C]);
+		add_mul(&right[3], &l->s_u[i], &l->part[i][MIX_ALPHA]);
+		add_mul(&right[3], &xu, &l->in[i].a);
+		add_mul(&right[4], &l->s_u[i], &l->part[i][MIX_BETA]);
+		add_mul(&right[4], &lu, &l->in[i].a);
+		add_mul(&right[4], &xu, &l->in[i].b);
 	}
-	put_g(&right[0], &l->s[0]);
-	put_g(&right[1], &l->s[1]);
-	put(&right[1], &less_x, &l->part[f->s.len - 1][MIX_CHAIN]);
-	put(&right[1], &product, &f->bases[0]);
-	put_g(&right[2], &l->s[2]);
-	put_g(&right[3], &less_s4);
-	put(&right[4], &less_s4, &p->after);
-	put_g(&right[5], &l->s[4]);
-	put(&right[5], &less_x, p->part);
+	add_mul_g(&right[0], &l->s[0]);
+	add_mul_g(&right[1], &l->s[1]);
+	add_mul(&right[1], &less_x, &l->part[f->s.len - 1][MIX_CHAIN]);
+	add_mul(&right[1], &product, &f->bases[0]);
+	add_mul_g(&right[2], &l->s[2]);
+	add_mul_g(&right[3], &less_s4);
+	add_mul(&right[4], &less_s4, &p->after);
+	add_mul_g(&right[5], &l->s[4]);
+	add_mul(&right[5], &less_x, p->part);
 }
 
 /* Equations (7) and (8) of row i. */
@@ -537,9 +537,9 @@ static unsigned int row_fails(const struct decoded *l, const struct mixforge *f,
 	unsigned int fails;
 
 	group_identity(G(), &right);
-	put_g(&right, &l->s_chain[i]);
-	put(&right, &l->s_u[i], i == 0 ? &f->bases[0] : &l->part[i - 1][MIX_CHAIN]);
-	put(&right, &less_x, &l->part[i][MIX_CHAIN]);
+	add_mul_g(&right, &l->s_chain[i]);
+	add_mul(&right, &l->s_u[i], i == 0 ? &f->bases[0] : &l->part[i - 1][MIX_CHAIN]);
+	add_mul(&right, &less_x, &l->part[i][MIX_CHAIN]);
 	fails = group_is_equal(G(), &right, &l->part[i][MIX_T]) ? 0 : 1u << 7;
 	if (p->is_last) {
 		const struct scalar v = number(mix_number(&f->s, f->layer, i));

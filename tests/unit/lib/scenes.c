@@ -409,7 +409,7 @@ static void rejected(void)
 }
 
 /* With speech on, the help screen has more settings than rows. */
-static void help_to_hear(void)
+static void help_spoken(void)
 {
 	mayor();
 	s->c.can.voice = s->set.speaks = true;
@@ -575,7 +575,7 @@ const struct scene SCENES[] = {
 	{ "mayor-notices", mayor_notices }, { "parks-called-off", parks_called_off },
 	{ "no-paper", no_paper }, { "no-slip", no_slip }, { "out-of-paper", out_of_paper },
 	{ "recorded", recorded }, { "kept", kept }, { "closed", closed },
-	{ "help-to-hear", help_to_hear }, { "hurry", hurry }, { "missed", missed }, { "late", late },
+	{ "help-to-hear", help_spoken }, { "hurry", hurry }, { "missed", missed }, { "late", late },
 	{ "stopping-closed", stopping_closed }, { "stopped-closed", stopped_closed },
 	{ "rejected", rejected }, { "change", change },
 	{ "decide-to-copy", decide_to_copy }, { "voted-to-copy", voted_to_copy },

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { BEAT_MS = 50 };
+enum { TICK_MS = 50 };
 
 bool ui_sim_make(struct ui_sim *p)
 {
@@ -93,14 +93,14 @@ void ui_sim_begin(struct ui_sim *p, struct manifest *m, uint16_t columns, uint16
 
 /* --- keys ------------------------------------------------------------------------------------ */
 
-static void take(struct ui_sim *p, enum controller_result wish, const struct session_event *ev)
+static void take(struct ui_sim *p, enum controller_result result, const struct session_event *ev)
 {
 	struct session_event next;
 
-	while (wish != CONTROLLER_NOTHING) {
-		if (wish == CONTROLLER_EVENT)
+	while (result != CONTROLLER_NOTHING) {
+		if (result == CONTROLLER_EVENT)
 			ui_sim_step(p, *ev);
-		wish = controller_wait(p->h, p->s, p->now, &next);
+		result = controller_wait(p->h, p->s, p->now, &next);
 		ev = &next;
 	}
 }
@@ -114,7 +114,7 @@ void ui_sim_wait(struct ui_sim *p, uint64_t ms)
 		enum session_at at = p->s->at;
 		enum session_over over = p->s->over;
 
-		p->now = p->now + BEAT_MS < until ? p->now + BEAT_MS : until;
+		p->now = p->now + TICK_MS < until ? p->now + TICK_MS : until;
 		pace_quiet(&p->h->pace, p->now);
 		ev = (struct session_event){ .kind = EV_TICK, .now_ms = p->now };
 		if ((session_step(p->s, &ev) & EFFECT_VOID) != 0)
@@ -195,7 +195,7 @@ void ui_sim_touch(struct ui_sim *p, uint16_t item, bool on_minus)
 	key.column = (uint16_t)(t->column + 1);
 	ui_sim_wait(p, UI_SIM_REST_MS);
 	send_press(p, &key);
-	ui_sim_wait(p, BEAT_MS);
+	ui_sim_wait(p, TICK_MS);
 	key.kind = PRESS_RELEASE;
 	send_press(p, &key);
 }

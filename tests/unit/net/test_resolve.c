@@ -19,7 +19,7 @@
 #include <unistd.h>
 
 enum { FOUND = 40, LOST = 41, NO_NAMESPACE = 42, BROKEN = 43 };   /* what the child exits with */
-enum { LOOKS = 1000, LOOK_US = 10000 };
+enum { POLLS = 1000, POLL_US = 10000 };
 
 static char etc[SCRATCH_PATH_BYTES];
 
@@ -32,7 +32,7 @@ static void replace(const char *name, const char *text)
 	assert_int_equal(file_write(path, text, strlen(text), FILE_REPLACE, FILE_PUBLIC), ST_OK);
 }
 
-static bool take_etc(void)
+static bool mount_own_etc(void)
 {
 	return unshare(CLONE_NEWNS) == 0 && mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0 &&
 	       mount(etc, "/etc", NULL, MS_BIND, NULL) == 0;
@@ -46,14 +46,14 @@ static bool becomes(struct resolve *r, const char *address)
 
 	if (inet_pton(AF_INET, address, &want) != 1)
 		return false;
-	for (int i = 0; i < LOOKS; i++) {
+	for (int i = 0; i < POLLS; i++) {
 		const struct sockaddr_in *at = (const struct sockaddr_in *)&known[0].addr;
 
 		if (resolve_get(r, known) > 0 && at->sin_family == AF_INET &&
 		    at->sin_addr.s_addr == want.s_addr)
 			return true;
 		resolve_again(r);
-		(void)usleep(LOOK_US);
+		(void)usleep(POLL_US);
 	}
 	return false;
 }
@@ -68,7 +68,7 @@ static int confined(int told, int tell)
 	enum status st;
 	char byte = 0;
 
-	if (!take_etc())
+	if (!mount_own_etc())
 		return NO_NAMESPACE;
 	if (lookup_start() != ST_OK)
 		return BROKEN;

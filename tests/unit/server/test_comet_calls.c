@@ -127,7 +127,7 @@ static enum status accept_signature(const struct committee *c, unsigned int sign
 
 /* --- the application -------------------------------------------------------------------------- */
 
-static void what_waits(void *ctx, struct consensus_pending *out, const uint8_t parent[static 32])
+static void get_pending(void *ctx, struct consensus_pending *out, const uint8_t parent[static 32])
 {
 	(void)ctx;
 	(void)parent;
@@ -174,7 +174,7 @@ static struct engine_config config(const char *program)
 		/* amnesia: the vote log was lost. */
 		.kind = "cometbft", .folder = scratch_folder(), .committee = committee, .delta_ms = 100,
 		.batch_min = 1, .verify = accept_signature,
-		.app = { .pending = what_waits, .check = check, .put = put, .committed = committed },
+		.app = { .pending = get_pending, .check = check, .put = put, .committed = committed },
 		.signer = { .past = past, .open = open_votes, .has_amnesia = forgot, .sign = sign,
 		            .guard = guard },
 		.node = {

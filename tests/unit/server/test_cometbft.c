@@ -24,7 +24,7 @@
 
 extern char **environ;
 
-enum { SOON_MS = 120000, RING_MS = 300, HELD_MS = 1500, ITEMS = 5 };
+enum { TIMEOUT_MS = 120000, WAKE_MS = 300, HELD_MS = 1500, ITEMS = 5 };
 
 static struct toy_app toy;
 static const char *program;
@@ -32,7 +32,7 @@ static char home[SCRATCH_PATH_BYTES], log_path[SCRATCH_PATH_BYTES];
 static int folder;
 static pid_t engine;
 static int wakeup = -1;             /* the connection of the last wake-up */
-static uint64_t rung_ms;
+static uint64_t woken_ms;
 
 /* --- the program ------------------------------------------------------------------------------ */
 
@@ -108,14 +108,14 @@ static void wake(void)
 /* Runs until all pending items are ordered and this height is reached. */
 static void run_until_done(uint64_t height)
 {
-	uint64_t until_ms = clock_mono_ms() + SOON_MS;
+	uint64_t until_ms = clock_mono_ms() + TIMEOUT_MS;
 
 	while (toy.items < toy.wanted || toy.height < height) {
 		uint64_t now = clock_mono_ms();
 
-		if (now - rung_ms > RING_MS) {
+		if (now - woken_ms > WAKE_MS) {
 			wake();
-			rung_ms = now;
+			woken_ms = now;
 		}
 		(void)toy_app_turn(&toy, 20);
 		if (toy.wrong != NULL)
@@ -138,13 +138,13 @@ static void pending_items_are_ordered_one_per_block(void **state)
 
 static void validation_may_take_longer_than_a_round(void **state)
 {
-	uint64_t until_ms = clock_mono_ms() + SOON_MS, commits = toy.seen[ABCI_COMMIT];
+	uint64_t until_ms = clock_mono_ms() + TIMEOUT_MS, commits = toy.seen[ABCI_COMMIT];
 
 	toy.wanted++;
 	toy.is_slow = true;
 	while (!toy.is_held) {
 		wake();
-		(void)toy_app_turn(&toy, RING_MS);
+		(void)toy_app_turn(&toy, WAKE_MS);
 		assert_true(clock_mono_ms() < until_ms);
 	}
 	/* Meanwhile CometBFT's timeouts fire, and its mempool's requests are answered. */

@@ -14,7 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { TURNS_MAX = 100000, HOUR_MS = 3600000, RUNS = 3, GAME_TURNS = 3000 };
+enum { TURNS_MAX = 100000, HOUR_MS = 3600000, RUNS = 3, CRASH_TURNS = 3000 };
 
 static struct council *council;
 
@@ -277,8 +277,8 @@ static void nodes_survive_repeated_random_crashes(void **state)
 	for (unsigned int run = 0; run < RUNS; run++) {
 		begin("ends", 4);
 		council->orderer.undecided = 20;
-		for (unsigned int i = 0; i < GAME_TURNS; i++) {
-			if (i % (GAME_TURNS / 100) == 0)
+		for (unsigned int i = 0; i < CRASH_TURNS; i++) {
+			if (i % (CRASH_TURNS / 100) == 0)
 				council_submit(council);
 			for (size_t k = 0; k < council->n; k++)
 				random_failure(k);

@@ -20,7 +20,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-enum { FRAME = 512, SOON_MS = 10000 };
+enum { FRAME = 512, TIMEOUT_MS = 10000 };
 
 static const char NAME[] = "abci.sock";
 static struct socket_server *server;
@@ -88,7 +88,7 @@ static struct socket_call next(enum abci_kind kind)
 	enum status st;
 
 	do {
-		assert_true(is_ready(SOON_MS));
+		assert_true(is_ready(TIMEOUT_MS));
 		st = socket_next(server, &call);
 	} while (st == ST_NOT_FOUND);
 	assert_int_equal(st, ST_OK);
@@ -105,7 +105,7 @@ static void drain(void)
 		assert_int_equal(socket_next(server, &call), ST_NOT_FOUND);
 }
 
-static void say(const struct socket_call *call)
+static void respond(const struct socket_call *call)
 {
 	const struct abci_response r = { .kind = call->request.kind, .accept = true };
 
@@ -143,12 +143,12 @@ static void answers_leave_in_the_order_of_their_requests(void **state)
 	drain();
 	assert_silent(fd);
 	assert_memory_equal(call.request.tx.at, "block", 5);
-	say(&call);
+	respond(&call);
 	call = next(ABCI_COMMIT);
 	assert_received(fd, SAY_ACCEPT);
 	assert_received(fd, SAY_FLUSH);
 	assert_silent(fd);
-	say(&call);
+	respond(&call);
 	assert_received(fd, SAY_COMMIT);
 	/* A second answer is refused. */
 	assert_int_equal(socket_answer(server, call.from, &(struct abci_response){ 0 }), ST_NOT_FOUND);
@@ -167,10 +167,10 @@ static void a_slow_request_blocks_no_other_connection(void **state)
 	for (unsigned int i = 0; i < 100; i++) {
 		ask(fds[i % 3], ASK_CHECK_TX);
 		call = next(ABCI_CHECK_TX);
-		say(&call);
+		respond(&call);
 	}
 	assert_memory_equal(held.request.tx.at, "block", 5);
-	say(&held);
+	respond(&held);
 	assert_received(fds[3], SAY_ACCEPT);
 	for (unsigned int i = 0; i < 4; i++)
 		assert_int_equal(close(fds[i]), 0);
@@ -190,7 +190,7 @@ static void an_engine_that_dies_comes_back(void **state)
 		open = next(ABCI_PROCESS_PROPOSAL);
 		ask(fds[1], ASK_INFO);
 		call = next(ABCI_INFO);
-		say(&call);
+		respond(&call);
 		for (unsigned int i = 0; i < 4; i++)
 			assert_int_equal(close(fds[i]), 0);
 		if (life % 2 == 0)   /* sometimes it reconnects before the exit is noticed */
@@ -213,7 +213,7 @@ static void a_disconnected_client_may_reconnect(void **state)
 	fd = connect_engine();
 	ask(fd, ASK_COMMIT);
 	call = next(ABCI_COMMIT);
-	say(&call);
+	respond(&call);
 	assert_received(fd, SAY_COMMIT);
 	assert_int_equal(close(fd), 0);
 }
@@ -230,7 +230,7 @@ static void garbage_closes_only_its_own_connection(void **state)
 		ask(fd, BAD[i]);
 		if (i == 0) {   /* a valid request, followed by garbage */
 			call = next(ABCI_CHECK_TX);
-			say(&call);
+			respond(&call);
 			assert_received(fd, "024a00");
 		}
 		drain();
@@ -248,7 +248,7 @@ static void garbage_closes_only_its_own_connection(void **state)
 	}
 	ask(good, ASK_CHECK_TX);
 	call = next(ABCI_CHECK_TX);
-	say(&call);
+	respond(&call);
 	assert_int_equal(close(good), 0);
 }
 
@@ -276,7 +276,7 @@ static void request_length_is_bounded(void **state)
 	assert_int_equal(done, w.pos);
 	assert_int_equal(call.request.tx.len, tx);
 	free(frame);
-	say(&call);
+	respond(&call);
 	assert_received(fd, "024a00");
 	ask(fd, "81808002");   /* one byte more */
 	drain();

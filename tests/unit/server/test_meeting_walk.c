@@ -28,7 +28,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { EVENINGS = 10, STARTS_MAX = 10, CALM_RUNS = 12, TEXT_MAX = 1 << 24, TAIL_BYTES = 2500 };
+enum { MEETINGS = 10, STARTS_MAX = 10, CALM_RUNS = 12, TEXT_MAX = 1 << 24, TAIL_BYTES = 2500 };
 enum { LONG_WALK = 500 };
 
 #define PLAIN_START(members) "agreed|Spring|" members "||Lea Winter|Paul Novak|Amy Stone|||||||"
@@ -93,7 +93,7 @@ static void assert_no_jargon(void)
 	free(text);
 }
 
-static unsigned int counted, at_home;     /* counted votes, and complete copies for members */
+static unsigned int counted, copies;     /* counted votes, and complete copies for members */
 
 static int inspect_file(const char *path, const struct stat *info, int kind, struct FTW *where)
 {
@@ -109,7 +109,7 @@ static int inspect_file(const char *path, const struct stat *info, int kind, str
 	if (kind == FTW_F && (strstr(path, "/cards/") != NULL || strstr(name, "codes") != NULL ||
 	                      strstr(name, "issued") != NULL || strcmp(name, MEETING_CARDS) == 0))
 		fail_msg("the evening is over, and a code is left: %s", path);
-	at_home += kind == FTW_F && strncmp(name, "vote-", 5) == 0 && strstr(name, ".kalpis") != NULL;
+	copies += kind == FTW_F && strncmp(name, "vote-", 5) == 0 && strstr(name, ".kalpis") != NULL;
 	return 0;
 }
 
@@ -123,12 +123,12 @@ static void assert_finishes(uint64_t seed)
 		code = run_once(seed + (uint64_t)i);
 	assert_no_jargon();
 	assert_int_equal(code, 77);       /* the user declines a new meeting */
-	counted = at_home = 0;
+	counted = copies = 0;
 	assert_int_equal(nftw(sim.folder, inspect_file, 16, FTW_DEPTH | FTW_PHYS), 0);
-	assert_true(at_home >= counted);
+	assert_true(copies >= counted);
 }
 
-static void make_place(void)
+static void reset_folder(void)
 {
 	static const char MEMBERS[] = "Name\nJörg Lee\nZoë d'Arcy\nAmy Stone\nBen\nPaul Novak\n";
 
@@ -149,7 +149,7 @@ static void at_any_step_of_the_count_the_power_may_fail(void **state)
 	for (size_t i = 0; i < sizeof(STEPS) / sizeof(STEPS[0]); i++) {
 		char *text;
 
-		make_place();
+		reset_folder();
 		sim.is_calm = sim.begins = true;
 		sim.cut_at = STEPS[i];
 		sim.cut_nth = 1;
@@ -201,7 +201,7 @@ static void hold_random_meeting(struct prng *r, unsigned long number)
 {
 	const uint64_t seed = r->state;
 
-	make_place();
+	reset_folder();
 	if (number % 4 >= 2)
 		begin_with_a_tie();
 	host_opt.plain = number % 2 == 0;
@@ -221,7 +221,7 @@ static void a_lot_after_a_restart_is_published(void **state)
 static void random_input_and_crashes_lose_no_vote(void **state)
 {
 	const char *evenings = getenv("EVENINGS");
-	unsigned long most = evenings == NULL ? EVENINGS : strtoul(evenings, NULL, 10);
+	unsigned long most = evenings == NULL ? MEETINGS : strtoul(evenings, NULL, 10);
 	unsigned int votes = 0;
 	struct prng r;
 
@@ -247,7 +247,7 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 	char cards[LIMIT_PATH_BYTES];
 	struct fault fault = { 0 };
 
-	make_place();
+	reset_folder();
 	assert_non_null(h);
 	(void)snprintf(h->start_folder, sizeof(h->start_folder), "%s", sim.folder);
 	(void)snprintf(h->folder, sizeof(h->folder), "%s", sim.folder);
@@ -327,7 +327,7 @@ static void play_again(const char *script, unsigned int voters)
 
 static void play(const char *script, unsigned int voters)
 {
-	make_place();
+	reset_folder();
 	play_again(script, voters);
 }
 
@@ -626,7 +626,7 @@ static void an_abandoned_vote_has_its_own_item(void **state)
 
 static void load_agenda(const char *text)
 {
-	make_place();
+	reset_folder();
 	assert_int_equal(file_write(scratch_path("a.list"), text, strlen(text), FILE_NEW, FILE_PUBLIC),
 	                 ST_OK);
 	play_again(SHORT_START("12") "a.list|", 0);
@@ -703,7 +703,7 @@ static void a_meeting_of_an_earlier_release_resumes(void **state)
 	struct meeting *h = alloc_zero(1, sizeof(*h));
 	char folder[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
 
-	make_place();
+	reset_folder();
 	assert_non_null(h);
 	assert_int_equal(file_make_folder(host_opt.home, FILE_PRIVATE), ST_OK);
 	assert_int_equal(file_join(folder, sizeof(folder), host_opt.home, "evening-1"), ST_OK);

@@ -19,7 +19,7 @@
 
 static struct town *town;   /* town: an election in memory */
 
-static void promised(struct node *n, const struct town_tx *t)
+static void log_promise(struct node *n, const struct town_tx *t)
 {
 	const struct pool_entry e = { .promised_min = 1, .wire = t->wire, .wire_len = t->len };
 
@@ -49,7 +49,7 @@ static void a_node_that_fetches_its_chain_again_keeps_what_it_promised(void **st
 	assert_int_equal(chain_genesis(&genesis, again), ST_OK);
 	ballot = attack_ballot(town, 0);
 	n = lone_with(town, again, 1);
-	promised(n, &ballot);
+	log_promise(n, &ballot);
 	load(n);
 	assert_int_equal(intake_count(n->intake), 1);
 	lone_check_all(n);
@@ -92,7 +92,7 @@ static void a_promise_leaves_its_log_when_the_ballot_is_on_the_chain(void **stat
 		memcpy(copy.wire, ballot[i].wire, copy.len);
 		e = lone_put(n, copy);
 		e->promised_min = 1;
-		promised(n, &ballot[i]);
+		log_promise(n, &ballot[i]);
 	}
 	assert_int_equal(pool_log_tidy(n, true), ST_OK);
 	assert_true(log_holds(&ballot[0]) && log_holds(&ballot[1]));
@@ -129,7 +129,7 @@ static void an_early_transaction_is_retried_after_a_restart(void **state)
 		town_block_one(town, town_commit(town, i));
 	n = lone_new(town);
 	advance = town_phase(town, TX_ADVANCE, 0xf);
-	promised(n, &advance);
+	log_promise(n, &advance);
 	load(n);
 	lone_check_all(n);
 	town->minutes += 31;
@@ -169,7 +169,7 @@ static void a_replacing_ballot_survives_catching_up(void **state)
 	                       &slip[0], &slip[1], tracker[1]);
 	assert_int_equal(election_new(&again, town->m), ST_OK);
 	n = lone_with(town, again, 1);
-	promised(n, &second);
+	log_promise(n, &second);
 	load(n);
 	lone_check_all(n);
 	for (size_t i = 1; i < town->blocks; i++)
@@ -194,7 +194,7 @@ static void the_newest_promises_have_room_after_a_restart(void **state)
 	t = attack_test(town, 0);
 	for (uint32_t i = 0; i <= POOL_COUNT_MAX; i++) {
 		memcpy(t.wire + t.len / 2, &i, sizeof(i));   /* distinct, though invalid */
-		promised(n, &t);
+		log_promise(n, &t);
 	}
 	load(n);
 	assert_int_equal(facts_of(&f, town->m, t.wire, t.len), ST_OK);
@@ -217,11 +217,11 @@ static void reports_evict_no_ballots_after_a_restart(void **state)
 	town = attack_town(ATTACK_NEVER, PHASE_OPEN);
 	n = lone_new(town);
 	ballot = attack_ballot(town, 0);
-	promised(n, &ballot);
+	log_promise(n, &ballot);
 	for (unsigned int i = 0; i <= POOL_REPORTS_MAX; i++) {
 		(void)snprintf(text, sizeof(text), "%u", i);
 		report = reports_incident(town, by, INCIDENT_OTHER, -1, text);
-		promised(n, &report);
+		log_promise(n, &report);
 		town_tx_free(&report);
 	}
 	load(n);

@@ -29,7 +29,7 @@ static enum status read_text(const struct manifest *m, const char *text)
 	return read_with(m, text, &(struct voters_config){ .sheet = NULL });
 }
 
-static void is_voter(size_t i, uint16_t style, uint32_t weight, const char *note)
+static void assert_voter(size_t i, uint16_t style, uint32_t weight, const char *note)
 {
 	assert_true(i < v.count);
 	assert_int_equal(v.list[i].style, style);
@@ -37,7 +37,7 @@ static void is_voter(size_t i, uint16_t style, uint32_t weight, const char *note
 	assert_string_equal(v.list[i].note, note);
 }
 
-static void says(const char *note)
+static void assert_note(const char *note)
 {
 	for (size_t i = 0; i < v.found.notes; i++)
 		if (strstr(v.found.note[i], note) != NULL)
@@ -69,11 +69,11 @@ No;District;Style;Weight\nTotal;;;5\n",
 		assert_int_equal(read_text(&weighted, SAME[i]), ST_OK);
 		assert_int_equal(v.found.mistakes, 0);
 		assert_int_equal(v.count, 2);
-		is_voter(0, ATTACK_STYLE_NORTH, 2, "A-1");
-		is_voter(1, ATTACK_STYLE_NORTH, 3, "A-2");
-		says("the cards show the numbers from the column");
+		assert_voter(0, ATTACK_STYLE_NORTH, 2, "A-1");
+		assert_voter(1, ATTACK_STYLE_NORTH, 3, "A-2");
+		assert_note("the cards show the numbers from the column");
 		if (i == 4)
-			says("row 8 contains totals");
+			assert_note("row 8 contains totals");
 		voters_free(&v);
 	}
 	assert_int_equal(read_text(&weighted, "n;2;A-1\nn;3;A-2\n"), ST_NOT_FOUND);
@@ -91,10 +91,10 @@ static void a_list_of_belenios_has_addresses_logins_and_weights(void **state)
 	assert_int_equal(read_text(&one, LIST), ST_OK);
 	assert_int_equal(v.found.mistakes, 0);
 	assert_int_equal(v.count, 3);
-	is_voter(0, 0, 1, "ann@example.org");
-	is_voter(1, 0, 1, "bob");
-	is_voter(2, 0, 3, "cy@example.org");
-	says("a Belenios voter list");
+	assert_voter(0, 0, 1, "ann@example.org");
+	assert_voter(1, 0, 1, "bob");
+	assert_voter(2, 0, 3, "cy@example.org");
+	assert_note("a Belenios voter list");
 	voters_free(&v);
 }
 
@@ -126,7 +126,7 @@ static void departments_are_ignored_with_one_ballot_style(void **state)
 	one.styles_len = 1;
 	assert_int_equal(read_text(&one, "No;Department\nA-1;Rowing\nA-2;Chess\n"), ST_OK);
 	assert_int_equal(v.count, 2);
-	says("the column \"Department\" was ignored");
+	assert_note("the column \"Department\" was ignored");
 	voters_free(&v);
 	assert_int_equal(read_text(&one, "No;District\nA-1;North\nA-2;Elsewhere\n"), ST_OK);
 	assert_error(0, 3, "B3", "there is no district \"Elsewhere\"");
@@ -144,13 +144,13 @@ static void columns_are_selected_by_name_or_letter(void **state)
 	config.columns.named[COLUMN_NUMBER] = "C";
 	assert_int_equal(read_with(t->m, TEXT, &config), ST_OK);
 	assert_int_equal(v.count, 1);
-	is_voter(0, ATTACK_STYLE_NORTH, 1, "A-1");
+	assert_voter(0, ATTACK_STYLE_NORTH, 1, "A-1");
 	voters_free(&v);
 	config.columns.named[COLUMN_DISTRICT] = "B";
 	assert_int_equal(read_with(t->m, TEXT, &config), ST_OK);   /* by letters alone */
 	assert_int_equal(v.found.mistakes, 0);
 	assert_int_equal(v.count, 1);
-	is_voter(0, ATTACK_STYLE_NORTH, 1, "A-1");
+	assert_voter(0, ATTACK_STYLE_NORTH, 1, "A-1");
 	voters_free(&v);
 	assert_int_equal(read_with(t->m, "Lee;North;A-1\nRay;North;A-2\n", &config), ST_OK);
 	assert_int_equal(v.count, 2);
@@ -161,7 +161,7 @@ static void columns_are_selected_by_name_or_letter(void **state)
 	config = (struct voters_config){ .sheet = NULL };
 	config.columns.named[COLUMN_WEIGHT] = "none";
 	assert_int_equal(read_with(t->m, "No;District;Votes\nA-1;north;7\n", &config), ST_OK);
-	is_voter(0, ATTACK_STYLE_NORTH, 1, "A-1");
+	assert_voter(0, ATTACK_STYLE_NORTH, 1, "A-1");
 	voters_free(&v);
 }
 
@@ -178,7 +178,7 @@ static void a_row_of_totals_is_not_a_voter(void **state)
 		assert_int_equal(read_text(&one, text), ST_OK);
 		assert_int_equal(v.found.mistakes, 0);
 		assert_int_equal(v.count, 2);
-		says("row 4 contains totals");
+		assert_note("row 4 contains totals");
 		voters_free(&v);
 	}
 	assert_int_equal(read_text(&one, "Stimmen;Name;Nr\n2;Lee;1\n3;Ray;2\n5;;Summe\n"), ST_OK);
@@ -235,7 +235,7 @@ static void possible_duplicates_are_noted(void **state)
 	for (size_t i = 0; i < sizeof(TWICE) / sizeof(TWICE[0]); i++) {
 		assert_int_equal(read_text(&one, TWICE[i]), ST_OK);
 		assert_int_equal(v.count, 3);
-		says("rows 2 and 4 may be the same person");
+		assert_note("rows 2 and 4 may be the same person");
 		voters_free(&v);
 	}
 }
@@ -312,7 +312,7 @@ static void people_may_be_called_sum(void **state)
 		assert_int_equal(read_text(&one, TWO[i]), ST_OK);
 		assert_int_equal(v.found.mistakes, 0);
 		assert_int_equal(v.count, 2);
-		says("contains totals");
+		assert_note("contains totals");
 		voters_free(&v);
 	}
 	assert_int_equal(read_text(&one, "Name;First name;No\nSum;Ann;\nRay;Bob;2\n"), ST_OK);
@@ -330,7 +330,7 @@ static void one_suspicious_cell_excludes_nobody(void **state)
 	                           "total_ray;Ray\n"), ST_OK);
 	assert_int_equal(v.found.mistakes, 0);
 	assert_int_equal(v.count, 3);
-	is_voter(0, 0, 1, "suma.garcia@example.org");
+	assert_voter(0, 0, 1, "suma.garcia@example.org");
 	voters_free(&v);
 	assert_int_equal(read_text(&one, "suma.garcia@example.org\nsum@example.org,,\n"), ST_OK);
 	assert_int_equal(v.count, 2);
@@ -340,12 +340,12 @@ static void one_suspicious_cell_excludes_nobody(void **state)
 	assert_int_equal(v.found.mistakes, 0);
 	assert_int_equal(v.count, 4);
 	assert_int_equal(v.found.left_out, 1);
-	says("row 6 is a comment and was left out: # seen by Ann");
+	assert_note("row 6 is a comment and was left out: # seen by Ann");
 	voters_free(&v);
 	assert_int_equal(read_text(&one, "No;Name\n1;Lee\nSum;Ann\nTotal;2\n"), ST_OK);
 	assert_error(0, 3, "", "Sum, Ann: different from the other rows");
 	assert_int_equal(v.found.mistakes, 1);
-	says("row 4 contains totals and was left out: Total, 2");
+	assert_note("row 4 contains totals and was left out: Total, 2");
 	voters_free(&v);
 }
 
@@ -362,7 +362,7 @@ static void omitted_rows_are_reported(void **state)
 	voters_free(&v);
 	assert_int_equal(read_text(&one, "No;Fee\n1;5\n2;5\n;23\n"), ST_OK);
 	assert_int_equal(v.count, 2);
-	says("row 4 is empty in the relevant columns and was left out: 23");
+	assert_note("row 4 is empty in the relevant columns and was left out: 23");
 	voters_free(&v);
 }
 
@@ -389,7 +389,7 @@ static void selecting_columns_by_letter_loses_nobody(void **state)
 	                 ST_OK);
 	assert_int_equal(v.found.mistakes, 0);
 	assert_int_equal(v.count, 2);
-	is_voter(0, 0, 1, "A-1");
+	assert_voter(0, 0, 1, "A-1");
 	voters_free(&v);
 }
 
@@ -409,8 +409,8 @@ static void a_heading_may_have_further_rows(void **state)
 		assert_int_equal(read_text(t->m, text), ST_OK);
 		assert_int_equal(v.found.mistakes, 0);
 		assert_int_equal(v.count, 2);
-		is_voter(0, ATTACK_STYLE_NORTH, 1, "1");
-		says("row 2 continues the heading and was left out");
+		assert_voter(0, ATTACK_STYLE_NORTH, 1, "1");
+		assert_note("row 2 continues the heading and was left out");
 		voters_free(&v);
 	}
 }
@@ -437,13 +437,13 @@ static void columns_are_judged_by_what_they_hold(void **state)
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
 		assert_int_equal(read_text(&one, CASES[i].text), ST_OK);
 		assert_int_equal(v.found.mistakes, 0);
-		is_voter(1, 0, CASES[i].weight, CASES[i].second);
+		assert_voter(1, 0, CASES[i].weight, CASES[i].second);
 		voters_free(&v);
 	}
 	assert_int_equal(read_text(t->m, "No;Region;Place\n1;Coast;North\n2;Hills;north\n"), ST_OK);
 	assert_int_equal(v.found.mistakes, 0);
-	is_voter(1, ATTACK_STYLE_NORTH, 1, "2");
-	says("the districts were read from the column \"Place\"");
+	assert_voter(1, ATTACK_STYLE_NORTH, 1, "2");
+	assert_note("the districts were read from the column \"Place\"");
 	voters_free(&v);
 }
 
@@ -466,11 +466,11 @@ static void required_columns_get_no_default(void **state)
 	config = (struct voters_config){ .columns.named[COLUMN_DISTRICT] = "District" };
 	assert_int_equal(read_with(t->m, "No;Ward;District\n1;n;s\n2;s;n\n", &config),
 	                 ST_OK);
-	is_voter(1, ATTACK_STYLE_NORTH, 1, "2");
+	assert_voter(1, ATTACK_STYLE_NORTH, 1, "2");
 	voters_free(&v);
 	config = (struct voters_config){ .columns.named[COLUMN_NUMBER] = "ward+No" };
 	assert_int_equal(read_with(t->m, "Ward;No\nn;7\ns;7\n", &config), ST_OK);
-	is_voter(0, ATTACK_STYLE_NORTH, 1, "n 7");
+	assert_voter(0, ATTACK_STYLE_NORTH, 1, "n 7");
 	voters_free(&v);
 }
 
@@ -524,7 +524,7 @@ static void a_repeated_word_is_no_heading(void **state)
 	assert_int_equal(read_with(&one, "Name;Key;Block\nLee;1;A\nRay;2;B\nKim;3;C\n", &by_letter),
 	                 ST_OK);
 	assert_int_equal(v.count, 3);
-	is_voter(0, 0, 1, "1");
+	assert_voter(0, 0, 1, "1");
 	voters_free(&v);
 }
 
@@ -537,8 +537,8 @@ static void email_addresses_count_in_a_register_too(void **state)
 	                           "Anne Lee;A@example.org\nDi Fox;d@@example.org\n"), ST_OK);
 	assert_int_equal(v.found.mistakes, 0);
 	assert_int_equal(v.count, 4);
-	says("rows 2 and 4 have the same email address");
-	says("B5: no mail can be sent to");
+	assert_note("rows 2 and 4 have the same email address");
+	assert_note("B5: no mail can be sent to");
 	voters_free(&v);
 }
 
@@ -555,13 +555,13 @@ static void any_row_can_be_reclassified(void **state)
 	                                                FATE_VOTER, FATE_TOTALS }), 5);
 	fates_count(count, &v);
 	assert_int_equal(count[FATE_EMPTY], 1);
-	says("the column \"Status\" contains \"paid\" (1), \"dormant\" (1)");
+	assert_note("the column \"Status\" contains \"paid\" (1), \"dormant\" (1)");
 	voters_free(&v);
 	config.leave_out = (struct cli_list){ .word = (const char *[]){ "5" }, .count = 1 };
 	config.keep = (struct cli_list){ .word = (const char *[]){ "6" }, .count = 1 };
 	assert_int_equal(read_with(&one, LIST, &config), ST_OK);
 	assert_memory_equal(v.fate + 3, ((const uint8_t[]){ FATE_EXCLUDED, FATE_VOTER }), 2);
-	says("leave out row 5, which looks like an ordinary voter: 2, ");
+	assert_note("leave out row 5, which looks like an ordinary voter: 2, ");
 	voters_free(&v);
 }
 
@@ -657,7 +657,7 @@ static void every_mistake_has_its_cell(void **state)
 	assert_error(8, 7, "A7", "has dropped the last digits");
 	assert_int_equal(v.found.mistakes, 9);
 	assert_int_equal(v.count, 1);
-	is_voter(0, ATTACK_STYLE_NORTH, 1, "0013");
+	assert_voter(0, ATTACK_STYLE_NORTH, 1, "0013");
 	voters_free(&v);
 }
 
@@ -688,8 +688,8 @@ static void mangled_numbers_are_refused(void **state)
 	assert_error(1, 3, "A3", "has dropped the last digits");
 	assert_int_equal(v.found.mistakes, 2);
 	assert_int_equal(v.count, 2);
-	is_voter(0, 0, 1, "123456789012345");
-	is_voter(1, 0, 1, "00000000000000012");
+	assert_voter(0, 0, 1, "123456789012345");
+	assert_voter(1, 0, 1, "00000000000000012");
 	voters_free(&v);
 }
 

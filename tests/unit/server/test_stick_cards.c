@@ -27,21 +27,21 @@ static struct keyring s;
 static struct fault fault;
 static unsigned int printed, kept;   /* print runs; backups of the lists on the spare drive */
 
-enum status __wrap_keyring_open(struct keyring *seat, const char *what_for, struct fault *f);
-enum status __wrap_keyring_open(struct keyring *seat, const char *what_for, struct fault *f)
+enum status __wrap_keyring_open(struct keyring *ring, const char *what_for, struct fault *f);
+enum status __wrap_keyring_open(struct keyring *ring, const char *what_for, struct fault *f)
 {
-	(void)seat;
+	(void)ring;
 	(void)what_for;
 	(void)f;
 	return ST_OK;
 }
 
-enum status __wrap_spare_put(const struct keyring *seat, const void *bytes, size_t len,
+enum status __wrap_spare_put(const struct keyring *ring, const void *bytes, size_t len,
                              struct fault *f);
-enum status __wrap_spare_put(const struct keyring *seat, const void *bytes, size_t len,
+enum status __wrap_spare_put(const struct keyring *ring, const void *bytes, size_t len,
                              struct fault *f)
 {
-	(void)seat;
+	(void)ring;
 	(void)bytes;
 	(void)f;
 	assert_true(len > 0);

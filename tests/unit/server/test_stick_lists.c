@@ -33,7 +33,7 @@ static void put(const char *path, const char *text)
 	                 ST_OK);
 }
 
-static void is_there(const char *path, const char *text)
+static void assert_file(const char *path, const char *text)
 {
 	uint8_t *bytes;
 	size_t len;
@@ -72,9 +72,9 @@ static void the_lists_survive_a_lost_laptop(void **state)
 	assert_int_equal(stick_folders(&d), 0);
 	s.words->text[0] = 'a';
 	assert_int_equal(stick_take_lists(&s, &fault), ST_OK);
-	is_there("new/voters/issued.txt", ISSUED);
-	is_there("new/voters/reserve.txt", RESERVE);
-	is_there("new/voters-2/issued.txt", "another\n");
+	assert_file("new/voters/issued.txt", ISSUED);
+	assert_file("new/voters/reserve.txt", RESERVE);
+	assert_file("new/voters-2/issued.txt", "another\n");
 	mem_secret_free(s.words);
 	scratch_remove();
 }

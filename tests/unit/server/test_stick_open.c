@@ -24,7 +24,7 @@ struct server_options opt = { .files = { .word = word, .max = SUBMIT_FILES_MAX }
 
 static bool refuses;                /* the node refuses a submitted proposal */
 static bool says_open;              /* the operator's answer */
-static unsigned int asked, handed;  /* questions asked; transactions submitted */
+static unsigned int asked, submitted;  /* questions asked; transactions submitted */
 static struct town *ending;         /* if set, the next export has `end` */
 static trustee_set cosigning;       /* the nodes that cosign it, one more in each later export */
 static uint64_t now_ms;
@@ -71,7 +71,7 @@ enum status __wrap_submit_files(struct submit_said *said, struct fault *fault)
 	assert_int_equal(tx[0], refuses ? TX_CARD_CHANGE : TX_OPEN);
 	free(tx);
 	said[0].why = refuses ? ST_DUPLICATE : ST_TIMEOUT;
-	handed++;
+	submitted++;
 	return ST_OK;
 }
 
@@ -136,7 +136,7 @@ static void visit(char format, int opens)
 	}
 	d.stick.items = items;
 	d.stick.count = APPROVALS;
-	asked = handed = 0;
+	asked = submitted = 0;
 	assert_int_equal(server_submit(&h, &fault), ST_OK);
 	params_unref(d.params);
 	acts_town_free(t);
@@ -149,24 +149,24 @@ static void without_an_opening_time_the_operator_is_asked(void **state)
 	says_open = false;
 	visit('2', 0);
 	assert_int_equal(asked, 1);
-	assert_int_equal(handed, 0);
+	assert_int_equal(submitted, 0);
 	says_open = true;
 	visit('2', 0);
 	assert_int_equal(asked, 1);
-	assert_int_equal(handed, 1);
+	assert_int_equal(submitted, 1);
 	opt.flow.stay = false;               /* running the command counts as consent */
 	visit('2', 0);
 	assert_int_equal(asked, 0);
-	assert_int_equal(handed, 1);
+	assert_int_equal(submitted, 1);
 }
 
 /* Format 3 nodes hold the `open` until its time, so no second visit is needed. */
 static void an_early_open_is_submitted_if_nodes_can_hold_it(void **state)
 {
 	visit('2', HOUR);
-	assert_int_equal(handed, 0);
+	assert_int_equal(submitted, 0);
 	visit('3', HOUR);
-	assert_int_equal(handed, 1);
+	assert_int_equal(submitted, 1);
 	assert_int_equal(opt.wait_s, 0);
 	assert_int_equal(asked, 0);
 }
@@ -174,7 +174,7 @@ static void an_early_open_is_submitted_if_nodes_can_hold_it(void **state)
 static void at_the_opening_time_nobody_is_asked(void **state)
 {
 	visit('3', -1);
-	assert_int_equal(handed, 1);
+	assert_int_equal(submitted, 1);
 	assert_true(opt.wait_s > 0);
 	assert_int_equal(asked, 0);
 }

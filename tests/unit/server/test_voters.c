@@ -11,7 +11,7 @@
 #include <string.h>
 
 static struct town *t;   /* town: an election in memory */
-static const struct voters_config NO_WISH;
+static const struct voters_config DEFAULTS;
 static struct manifest weighted;   /* t's manifest, with weights allowed */
 
 static enum status read_list(struct voters *v, const struct manifest *m, const void *text,
@@ -175,11 +175,11 @@ static void duplicate_register_numbers_are_reported(void **state)
 	struct voters v;
 
 	assert_int_equal(read_list(&v, t->m, TWICE, strlen(TWICE), &fault), ST_OK);
-	assert_int_equal(voters_check_notes(&v, "list", &NO_WISH, &fault), ST_DUPLICATE);
+	assert_int_equal(voters_check_notes(&v, "list", &DEFAULTS, &fault), ST_DUPLICATE);
 	assert_string_equal(fault.what, "list: lines 1 and 3 have the same note: A-1");
 	voters_free(&v);
 	assert_int_equal(read_list(&v, t->m, ONCE, strlen(ONCE), &fault), ST_OK);
-	assert_int_equal(voters_check_notes(&v, "list", &NO_WISH, &fault), ST_OK);
+	assert_int_equal(voters_check_notes(&v, "list", &DEFAULTS, &fault), ST_OK);
 	voters_free(&v);
 }
 

@@ -246,7 +246,7 @@ static void catch_up(struct cluster *h, unsigned int i)
 		deliver(h, h->node[i], (size_t)branch_tip(h->node[i]->branch)->height + 1);
 }
 
-static void into(struct election *e, struct town *t, size_t i)
+static void apply_block(struct election *e, struct town *t, size_t i)
 {
 	const struct town_block *b = &t->block[i];
 	struct chain_fault fault;
@@ -284,7 +284,7 @@ static void propose(struct cluster *h, struct node *n)
 	assert_non_null(b->body);
 	memcpy(b->body, body, len);
 	branch_end_loans(n->branch);
-	into(h->t->e, h->t, h->t->blocks++);
+	apply_block(h->t->e, h->t, h->t->blocks++);
 }
 
 /* Makes a block if the current leader can reach a quorum. */
@@ -423,7 +423,7 @@ struct cluster *cluster_new(struct town *t, const uint16_t number[static CLUSTER
 	for (unsigned int i = 0; i < CLUSTER_NODES; i++) {
 		assert_int_equal(election_new(&h->state[i], t->m), ST_OK);
 		for (size_t k = 1; k < t->blocks; k++)
-			into(h->state[i], t, k);
+			apply_block(h->state[i], t, k);
 		h->node[i] = node_new(h, i);
 	}
 	return h;

@@ -25,7 +25,7 @@ enum { CONTESTS = 64, SLOTS = 32 };
 static const char *const PHASES[SIM_PHASES] = {
 	"ceremony: commit", "enrolment", "open", "closed", "ended", "final", "cancelled"
 };
-static bool serves;          /* the nodes were started in this run */
+static bool nodes_run;          /* the nodes were started in this run */
 
 /* --- the chain ------------------------------------------------------------------------------- */
 
@@ -54,7 +54,7 @@ static void put(const struct dir *dir, const char *name, const char *text)
 		sim_wrong("a file cannot be written", name);
 }
 
-static void keep(const struct dir *work, const struct sim_chain *c)
+static void save_chain(const struct dir *work, const struct sim_chain *c)
 {
 	char text[80];
 
@@ -77,9 +77,9 @@ static struct sim_chain chain(const struct dir *work)
 static void submit(const struct dir *work, const struct sim_chain *next, const char *tx)
 {
 	sim_crash_point("submit");
-	if (!serves)
+	if (!nodes_run)
 		sim_wrong("no server runs", tx);
-	keep(work, next);
+	save_chain(work, next);
 	sim_crash_point(tx);
 }
 
@@ -148,7 +148,7 @@ static enum status open_polls(struct conductor *c, struct fault *fault)
 	put(work, LAYOUT_GENESIS, "genesis");
 	if (c->is_placeholder)
 		return ST_OK;
-	serves = true;
+	nodes_run = true;
 	submit(work, &now, "ceremony");
 	if ((st = c->hooks->list_voters(c->ctx, fault)) != ST_OK)
 		return st;
@@ -177,7 +177,7 @@ static unsigned int find_willing(const struct conductor *c)
 	return willing;
 }
 
-static void carry(const struct conductor *c, const char *step)
+static void carry_out_proposal(const struct conductor *c, const char *step)
 {
 	struct sim_chain now = chain(&c->dir.work);
 	const enum sim_phase before = now.phase;
@@ -218,7 +218,7 @@ enum status __wrap_conductor_refresh(struct conductor *c, struct fault *fault);
 enum status __wrap_conductor_refresh(struct conductor *c, struct fault *fault)
 {
 	(void)fault;
-	if (!serves)
+	if (!nodes_run)
 		sim_wrong("no server runs", "export");
 	if (chain(&c->dir.work).phase == SIM_FINAL)
 		sim_crash_point("export");
@@ -235,7 +235,7 @@ enum status __wrap_conductor_step(struct conductor *c, struct fault *fault)
 	if (!dir_has(&c->dir.work, LAYOUT_GENESIS))
 		return open_polls(c, fault);
 	if (dir_get(&c->dir.work, step, sizeof(step), LAYOUT_PROPOSAL))
-		carry(c, step);
+		carry_out_proposal(c, step);
 	else if (chain(&c->dir.work).phase == SIM_ENDED)
 		decrypt(c);
 	else if (chain(&c->dir.work).phase != SIM_FINAL)
@@ -257,7 +257,7 @@ enum status __wrap_conductor_start_nodes(struct conductor *c, struct fault *faul
 	(void)fault;
 	if (!dir_has(&c->dir.work, LAYOUT_GENESIS))
 		sim_wrong("a server has no genesis block", c->dir.work.path);
-	serves = true;
+	nodes_run = true;
 	return ST_OK;
 }
 
@@ -265,7 +265,7 @@ void __wrap_conductor_stop(struct conductor *c);
 void __wrap_conductor_stop(struct conductor *c)
 {
 	(void)c;
-	serves = false;
+	nodes_run = false;
 }
 
 enum status __wrap_proposal_request(struct conductor *c, const struct proposal_request *r,
@@ -297,7 +297,7 @@ void __wrap_nodes_status(const struct dir *work, const char *key, char out[stati
 	const struct sim_chain now = chain(work);
 
 	out[0] = '\0';
-	if (!serves)
+	if (!nodes_run)
 		return;
 	if (strcmp(key, "phase") == 0)
 		(void)snprintf(out, NODES_VALUE, "%s", PHASES[now.phase]);
@@ -334,7 +334,7 @@ enum status __wrap_program_run(const struct dir *dir, const struct passphrase *s
 	sim_crash_point(argv[1]);
 	if (strcmp(argv[1], "close") == 0) {
 		now.is_kiosk_closed = true;
-		keep(dir, &now);
+		save_chain(dir, &now);
 		is_done = now.phase == SIM_CLOSED;
 	} else {
 		is_done = write_out(dir, argv);
@@ -359,12 +359,12 @@ int __wrap_program_show(const struct dir *dir, const char *input, const char *co
 	}
 	if (strcmp(argv[1], "serve") != 0)
 		return write_out(dir, argv) ? 0 : 73;
-	if (!serves || now.phase != SIM_OPEN)
+	if (!nodes_run || now.phase != SIM_OPEN)
 		sim_wrong("somebody would vote, and the polls are not open", PHASES[now.phase]);
 	if (now.ballots < now.cards &&
 	    (sim.script != NULL ? now.ballots < sim.voters : prng_below(&sim.r, 4) != 0)) {
 		now.ballots++;
-		keep(dir, &now);
+		save_chain(dir, &now);
 		sim_crash_point("vote");
 		return CLI_TEMPORARY;
 	}
@@ -389,7 +389,7 @@ enum status __wrap_meeting_swap_card(const struct meeting *h, const char *old, c
 	const enum sim_phase phase = chain(&h->dir.work).phase;
 
 	(void)fault;
-	if (!serves || phase != SIM_OPEN || strncmp(old, code, 4) == 0)
+	if (!nodes_run || phase != SIM_OPEN || strncmp(old, code, 4) == 0)
 		sim_wrong("a card cannot be replaced now", PHASES[phase]);
 	sim_crash_point("swap");
 	return prng_below(&sim.r, 3) == 0 ? ST_DUPLICATE : ST_OK;
@@ -553,7 +553,7 @@ enum status __wrap_print_cards(uint8_t **out, size_t *len, const struct manifest
 	return ST_OK;
 }
 
-static enum status paper(uint8_t **out, size_t *len)
+static enum status empty_pdf(uint8_t **out, size_t *len)
 {
 	*len = 0;
 	*out = malloc(1);
@@ -566,7 +566,7 @@ enum status __wrap_pdf_make(uint8_t **out, size_t *len, const struct pdf_about *
                             void (*draw)(struct pdf *p, void *ctx), void *ctx, struct fault *fault)
 {
 	(void)about, (void)draw, (void)ctx, (void)fault;
-	return paper(out, len);
+	return empty_pdf(out, len);
 }
 
 enum status __wrap_print_sign_in(uint8_t **out, size_t *len, struct print_meeting *e,
@@ -575,7 +575,7 @@ enum status __wrap_print_sign_in(uint8_t **out, size_t *len, struct print_meetin
                                  enum pdf_size size, struct fault *fault)
 {
 	(void)e, (void)size, (void)fault;
-	return paper(out, len);
+	return empty_pdf(out, len);
 }
 
 enum status __wrap_print_take_home(uint8_t **out, size_t *len, struct print_meeting *e,
@@ -584,5 +584,5 @@ enum status __wrap_print_take_home(uint8_t **out, size_t *len, struct print_meet
                                    enum pdf_size size, struct fault *fault)
 {
 	(void)e, (void)size, (void)fault;
-	return paper(out, len);
+	return empty_pdf(out, len);
 }
