@@ -6,7 +6,7 @@
 
 enum { ENTRIES = 3, ORIGINALS = 20, TRANSLATIONS = ORIGINALS + 8 * ENTRIES };
 
-static uint8_t file[1024];
+static uint8_t file[1024];   /* gettext's magic number and header, two tables, then the texts */
 static size_t file_len;
 
 static void put_text(size_t entry, const char *text, size_t len)

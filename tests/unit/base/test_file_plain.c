@@ -55,7 +55,7 @@ static enum status export(const char *path, const char *text)
 	assert_int_equal(part_open(&p, path), ST_OK);
 	assert_true(fputs(text, p.file) >= 0);
 	assert_int_equal(part_sync(&p), ST_OK);
-	st = part_name(&p, false);
+	st = part_name(&p, false);   /* gives the file its final name */
 	part_drop(&p);
 	return st;
 }

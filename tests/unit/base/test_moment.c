@@ -45,7 +45,7 @@ static void every_day_round_trips(void **state)
 	char text[MOMENT_TEXT];
 	uint32_t again;
 
-	for (uint32_t day = 0; day < 146097 * 2; day++) {
+	for (uint32_t day = 0; day < 146097 * 2; day++) {   /* 800 years */
 		moment_print(text, day * 1440 + day % 1440);
 		assert_string_equal(text + 16, " UTC");
 		text[16] = 'Z';

@@ -89,7 +89,7 @@ static void nfc_of_decomposed_characters_matches_the_library(void **state)
 
 	for (size_t i = 0; i < unicode_wholes_count; i++)
 		for (size_t j = 0; j < sizeof(mark) / sizeof(mark[0]); j++) {
-			const struct unicode_whole *p = &unicode_wholes[i];
+			const struct unicode_whole *p = &unicode_wholes[i];   /* first + second = whole */
 			uint32_t code[][4] = {
 				{ p->first, p->second, mark[j], 0 }, { p->first, mark[j], p->second, 0 },
 				{ mark[j], p->first, p->second, 0 }, { p->whole, mark[j], p->second, 0 },
@@ -123,7 +123,7 @@ static uint32_t some_code(struct prng *r)
 	case 3:
 		return 0x1100 + (uint32_t)prng_below(r, 0x100);   /* Hangul jamo */
 	case 4:
-		return 0xac00 + (uint32_t)prng_below(r, 11172);
+		return 0xac00 + (uint32_t)prng_below(r, 11172);   /* Hangul syllables */
 	case 5:
 	case 6:
 		return class->first + (uint32_t)prng_below(r, class->last - class->first + 1);
@@ -211,7 +211,7 @@ static void a_letter_may_have_as_many_marks_as_a_text_holds(void **state)
 	for (size_t i = 1; i < sizeof(text); i += 2)
 		memcpy(text + i, "\u0301", 2);
 	assert_true(unicode_is_nfc(text, 511));
-	assert_true(unicode_is_nfc(text, sizeof(text) - 2));    /* 512 codes */
+	assert_true(unicode_is_nfc(text, sizeof(text) - 2));    /* 512 code points */
 	assert_true(unicode_is_nfc(text, sizeof(text)));
 	memcpy(text + 509, "\u0323", 2);                        /* out of canonical order */
 	assert_false(unicode_is_nfc(text, 511));

@@ -82,7 +82,7 @@ static void names_use_the_voice_of_the_first_language(void **state)
 	struct manifest *m = precinct_manifest("never");
 
 	assert_string_equal(voices(m, "en", "Chosen: Ada Lovelace."), "en:Chosen: Ada Lovelace.");
-	precinct_speak(m, more, 1);
+	precinct_speak(m, more, 1);   /* adds languages */
 	assert_string_equal(voices(m, "en", "Chosen: Ada Lovelace."), "en:Chosen: Ada Lovelace.");
 	assert_string_equal(voices(m, "fr", "Choisi : Ada Lovelace."), "fr:Choisi : |en:Ada Lovelace.");
 	assert_string_equal(voices(m, "fr", "Ada Lovelace, Grace Hopper. Encore 1."),

@@ -74,7 +74,7 @@ static void assert_counts_in_the_end(uint32_t late)
 	size_t len;
 
 	assert_int_equal(spool_count_in(booth_spool(b.booth), SPOOL_CAST_REQUESTED), late);
-	assert_int_equal(close_kiosk(&c), CLOSING_PAPER);
+	assert_int_equal(close_kiosk(&c), CLOSING_PAPER);   /* trustees must sign */
 	assert_int_equal(closing_paper(c, &encoded, &len), ST_OK);
 	assert_int_equal(proposal_decode(&p, encoded, len), ST_OK);
 	town_block_one(&b.town, acts_sign(&b.town, &p, signers));
@@ -205,7 +205,7 @@ static void a_promised_ballot_that_missed_the_close_counts(void **state)
 {
 	begin("promised", "\"closes\":29000100,\"finish_minutes\":0,");
 	at_minute(CLOSES - 1);
-	b.port.is_mining = false;
+	b.port.is_mining = false;   /* nodes make no blocks */
 	booths_choose_and_lock(&b, 1);
 	booths_command(&b, CMD_CAST);
 	booths_run(&b, 2 * SESSION_PATIENCE_MS);
@@ -235,7 +235,7 @@ static void many_late_ballots_all_count(void **state)
 			booths_command(&b, CMD_AGAIN);
 			booths_choose_and_lock(&b, 1);
 		}
-		b.told_len = 0;
+		b.told_len = 0;   /* discards the kiosk's output so far */
 		booths_command(&b, CMD_CAST);
 		booths_run(&b, 2 * SESSION_PATIENCE_MS);
 		assert_end(END_RECORDED, "Your vote is recorded");
@@ -256,7 +256,7 @@ static void one_false_promise_does_not_exclude_a_ballot(void **state)
 	at_minute(CLOSES - 1);
 	booths_choose_and_lock(&b, 1);
 	close_polls();
-	b.port.character[2] = NODE_FLATTERER;
+	b.port.character[2] = NODE_FLATTERER;   /* promises anything, and stores nothing */
 	booths_command(&b, CMD_CAST);
 	booths_run(&b, 2 * SESSION_PATIENCE_MS);
 	/* The final screen depends on which node is asked first, which is random. */
@@ -281,7 +281,7 @@ static void an_audit_is_published_after_the_closing_report(void **state)
 	assert_end(END_LATE, "Your ballot is kept here");
 	booths_command(&b, CMD_DONE);
 	for (size_t i = 0; i < 4; i++)
-		b.port.character[i] = NODE_FORGETFUL;
+		b.port.character[i] = NODE_FORGETFUL;   /* promises, but stores nothing */
 	assert_counts_in_the_end(1);
 	booths_free(&b);
 }

@@ -150,7 +150,7 @@ static void the_closing_time_applies_offline(void **state)
 	town_open(&b.town);
 	booths_up(&b);
 	assert_service(SERVICE_READY);
-	b.port.is_away = true;
+	b.port.is_away = true;   /* no node answers */
 	booths_run(&b, 100);
 	assert_service(SERVICE_READY);
 	booths_minutes = CLOSES;
@@ -232,7 +232,6 @@ static void notices_appear_on_their_screens(void **state)
 	booths_free(&b);
 }
 
-/* One ballot is on the chain without a receipt, and another never reached a node. */
 /* This alerts a voter whose card somebody else had replaced. */
 static void a_replaced_card_has_its_own_message(void **state)
 {
@@ -256,13 +255,14 @@ static void a_replaced_card_has_its_own_message(void **state)
 	booths_run(&b, 10000);
 	booths_line(&b, b.card[0]);
 	assert_int_equal(booths_session(&b)->at, AT_CREDENTIAL);
-	assert_int_equal(booths_session(&b)->notice, NOTICE_OVER);
+	assert_int_equal(booths_session(&b)->notice, NOTICE_OVER);   /* the card was revoked */
 	session_screen(booths_session(&b), &screen);
 	assert_string_equal(screen.status,
 	                    "This card is no longer valid. Please ask a poll worker.");
 	booths_free(&b);
 }
 
+/* One ballot is on the chain without a receipt, and another never reached a node. */
 static void cancellation_stops_service_and_drops_pending_ballots(void **state)
 {
 	enum closing_state at = CLOSING_WAITS;
@@ -270,7 +270,7 @@ static void cancellation_stops_service_and_drops_pending_ballots(void **state)
 
 	booths_make_with(&b, "cancel", "", PHASE_OPEN);
 	booths_up(&b);
-	b.port.is_mining = false;
+	b.port.is_mining = false;   /* nodes make no blocks */
 	for (uint32_t v = 0; v < 2; v++) {
 		booths_enter(&b, v);
 		b.port.is_away = v == 1;

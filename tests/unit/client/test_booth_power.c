@@ -19,7 +19,7 @@ static void the_slip_is_completed_after_a_power_cut(void **state)
 	booths_choose_and_lock(&b, 1);
 	booths_run(&b, 500);
 	assert_int_equal(printout.count, 1);
-	b.port.is_mining = false;
+	b.port.is_mining = false;   /* nodes make no blocks */
 	booths_command(&b, CMD_CAST);
 	booths_down(&b);   /* like a power cut: writes nothing after a cast */
 	booths_up(&b);

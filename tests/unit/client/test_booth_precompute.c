@@ -11,12 +11,11 @@ static struct booths b;
 
 static bool is_wiped(void)
 {
-	const struct ballot_room *r = b.booth->room;
+	const struct ballot_room *r = b.booth->room;   /* the prover's working memory */
 
 	return !r->is_begun && mem_is_zero(r->secrets, r->secrets_len * sizeof(*r->secrets));
 }
 
-/* protocol-ballotproof.md 7.4 */
 static void precomputation_serves_only_one_ballot(void **state)
 {
 	booths_make(&b, "ahead", "never", 3);

@@ -61,7 +61,7 @@ static void a_lost_ballot_stays_reported_as_lost(void **state)
 
 	booths_make(&b, "lost", "never", 3);
 	booths_up(&b);
-	b.port.is_away = true;
+	b.port.is_away = true;   /* no node answers */
 	cast(0);
 	phase(TX_CLOSE);
 	assert_int_equal(close_for(5000), CLOSING_WAITS);
@@ -115,12 +115,12 @@ static void a_refused_ballot_does_not_prevent_closing(void **state)
 	booths_make(&b, "false", "never", 3);
 	booths_up(&b);
 	for (size_t i = 0; i < 3; i++)
-		b.port.character[i] = NODE_DOUBTER;
-	b.port.character[3] = NODE_FORGETFUL;
+		b.port.character[i] = NODE_DOUBTER;   /* rejects every ballot as invalid */
+	b.port.character[3] = NODE_FORGETFUL;   /* promises, but stores nothing */
 	cast(0);
 	phase(TX_CLOSE);
 	/* One node promises to include the ballot, and may be the honest one. */
-	assert_int_equal(close_for(60000), CLOSING_TESTS);
+	assert_int_equal(close_for(60000), CLOSING_TESTS);   /* still submitting */
 	booths_down(&b);
 	b.port.character[3] = NODE_SILENT;
 	booths_up(&b);

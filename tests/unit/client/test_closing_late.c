@@ -26,7 +26,7 @@ static void cast(uint32_t v)
 {
 	booths_enter(&b, v);
 	booths_choose_and_lock(&b, 1);
-	b.told_len = 0;
+	b.told_len = 0;   /* discards the kiosk's output so far */
 	booths_command(&b, CMD_CAST);
 	booths_run(&b, SESSION_PATIENCE_MS + 1000);
 	assert_int_equal(booths_session(&b)->end, END_RECORDED);
@@ -82,14 +82,14 @@ static void more_late_ballots_than_one_batch_are_listed(void **state)
 
 	begin("many");
 	b.port.character[2] = b.port.character[3] = NODE_SILENT;
-	b.port.is_mining = false;
+	b.port.is_mining = false;   /* nodes make no blocks */
 	for (uint32_t v = 0; v <= CHAINLINK_JOBS_MAX; v++)
 		cast(v);
 	polls_close();
 	b.port.character[2] = b.port.character[3] = NODE_HONEST;
 	b.port.is_mining = true;
 	assert_int_equal(closing_new(&c, b.booth, b.key), ST_OK);
-	assert_int_equal(run_until_done(c, 2 * A_MINUTE_MS), CLOSING_PAPER);
+	assert_int_equal(run_until_done(c, 2 * A_MINUTE_MS), CLOSING_PAPER);   /* awaits trustees */
 	assert_int_equal(booth_late(b.booth), CHAINLINK_JOBS_MAX + 1);
 	put_on_chain(c);
 	assert_int_equal(run_until_done(c, 2 * A_MINUTE_MS), CLOSING_DONE);
@@ -104,7 +104,7 @@ static void refused_ballots_are_retried_after_the_list(void **state)
 	struct closing *c;
 
 	begin("list");
-	b.port.is_away = true;
+	b.port.is_away = true;   /* no node answers */
 	cast(0);
 	polls_close();
 	b.port.is_away = false;

@@ -95,7 +95,7 @@ static void costs_are_always_shown_and_descriptions_on_request(void **state)
 	assert_string_equal(screen()->item[2].detail, "12,500 EUR");
 	assert_int_equal(screen()->lines_len, 0);
 	ui_sim_press(&p, 1000, PRESS_CHAR, 'd');
-	ui_sim_wait(&p, PACE_HELD_MS);
+	ui_sim_wait(&p, PACE_HELD_MS);   /* lets a deferred key press take effect */
 	assert_string_equal(screen()->item[2].detail, "12,500 EUR\nTwenty limes.");
 	assert_non_null(strstr(screen()->item[0].detail, "\nhttps://example.org/park"));
 	assert_non_null(strstr(screen()->line[0].text, "next year"));

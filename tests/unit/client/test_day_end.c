@@ -34,7 +34,7 @@ enum {
 	KIOSKS = CLUSTER_KIOSKS
 };
 
-/* The events of each phase, one letter each. A failure prints them with the kiosk's number. */
+/* The events of each phase, as letters for apply_event. A failure prints them. */
 static const char OPEN[] = "vvvvvaatchbpjrw", CLOSED[] = "chbpjrwl";
 
 /* A ballot whose voter was told that it is safe. */
@@ -120,7 +120,7 @@ static void visit(unsigned int k, uint32_t voter, enum session_command what)
 
 	if (s->at != AT_CREDENTIAL)
 		return;   /* the kiosk is out of service */
-	b[k].told_len = 0;
+	b[k].told_len = 0;   /* discards the kiosk's output so far */
 	vote(k, voter, what);
 	if (s->at == AT_END && (s->end <= END_KEPT || s->end == END_LATE))
 		record_safe(k, voter, s->tracker);
@@ -156,29 +156,29 @@ static void apply_event(char what, unsigned int k)
 		if (voters > 0)
 			visit(k, voters - 1, CMD_CAST);
 		break;
-	case 'm':
+	case 'm':   /* many voters */
 		for (unsigned int i = 0; i < CROWD; i++)
 			visit(k, voters++, CMD_CAST);
 		break;
-	case 'c':
+	case 'c':   /* the kiosk is cut off */
 		cluster_reach(nodes, k, 0);
 		break;
-	case 'h':
+	case 'h':   /* it reaches half of the nodes */
 		cluster_reach(nodes, k, 3);
 		break;
-	case 'b':
+	case 'b':   /* it is back online */
 		cluster_reach(nodes, k, CLUSTER_ALL);
 		break;
-	case 'p':
+	case 'p':   /* partition the nodes, two and two */
 		cluster_partition(nodes, 3);
 		break;
-	case 'j':
+	case 'j':   /* join them again */
 		cluster_partition(nodes, CLUSTER_ALL);
 		break;
 	case 'r':
 		restart(k);
 		break;
-	case 'l':
+	case 'l':   /* later than the grace period */
 		late_min += 16;
 		run(5000);
 		break;
@@ -267,7 +267,7 @@ static void close_kiosk(unsigned int k)
 
 	assert_int_equal(closing_new(&c, b[k].booth, b[k].key), ST_OK);
 	while (state != CLOSING_DONE && state != CLOSING_LATE) {
-		run_until(until, "it does not close");
+		run_until(until, "the kiosk does not close");
 		if ((state = closing_step(c, b[0].now)) != CLOSING_PAPER)
 			continue;
 		sign(c, k);
@@ -335,7 +335,7 @@ static void check_invariants(bool was_cut_short)
 		if (missing[k] > named || named > absent[k] + refusals[k] ||
 		    (missing[k] > 0 && !was_cut_short && !went_away[k] &&
 		     b[0].town.m->revote == REVOTE_NEVER))
-			fail_msg("%s: kiosk %u: of %u ballots that are not there %u were to count; it names %u",
+			fail_msg("%s: kiosk %u: %u ballots are absent, %u should count, %u are reported lost",
 			         trace, k, absent[k], missing[k], named);
 		if (is_automatic && !was_cut_short && !went_away[k])
 			assert_int_equal(election_kiosk_tests(b[0].town.e, b[k].number), tests_made[k]);

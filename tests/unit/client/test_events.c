@@ -76,7 +76,7 @@ static void a_single_voter_leaves_no_line(void **state)
 
 	now_min = 29695140;   /* 15:00 */
 	e = open_log("few");
-	for (unsigned int i = 0; i + 1 < EVENTS_CROWD; i++)
+	for (unsigned int i = 0; i + 1 < EVENTS_CROWD; i++)   /* the fewest visits that are logged */
 		events_visit(e, VISIT_CAST);
 	events_visit(e, VISIT_CALLED);   /* the same voter once more */
 	now_min += 60;

@@ -23,7 +23,7 @@ static void go(enum session_command c)
 static void press(enum press_kind kind)
 {
 	ui_sim_press(&p, SECOND_MS, kind, 0);
-	ui_sim_wait(&p, PACE_HELD_MS);
+	ui_sim_wait(&p, PACE_HELD_MS);   /* lets a deferred key press take effect */
 }
 
 /* In "Choose 2 to 3", the fourth and fifth choices are refused with a message. */
@@ -162,7 +162,7 @@ static void a_menu_change_just_before_a_press_casts_nothing(void **state)
 	while (ui_sim_focus(&p).command != CMD_CHANGE)
 		press(PRESS_DOWN);
 	ui_sim_wait(&p, SECOND_MS);
-	ui_sim_step(&p, (struct session_event){ .kind = EV_LEFT, .value = 1 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_LEFT, .value = 1 });   /* no time left */
 	assert_int_equal(ui_sim_focus(&p).command, CMD_CAST);
 	ui_sim_press(&p, 100, PRESS_ENTER, 0);
 	ui_sim_wait(&p, PACE_HELD_MS);

@@ -14,12 +14,12 @@ static void an_unknown_refusal_is_not_misbehaviour(void **state)
 	struct lookout_view v;
 
 	stroll_make(&s, stroll_town, "later");
-	s.crowd.node[LATER].character = CROWD_LATER;
+	s.crowd.node[LATER].character = CROWD_LATER;   /* refuses with an unknown status */
 	stroll_up(&s);
 	stroll_run(&s, 60000);
 	v = stroll_look(&s);
-	assert_int_equal(v.stand[LATER], STAND_UNHEARD);
-	assert_int_equal(v.fresh, 3);
+	assert_int_equal(v.stand[LATER], STAND_UNHEARD);   /* treated as silent */
+	assert_int_equal(v.fresh, 3);   /* nodes that are up to date */
 	assert_int_equal(s.told_len, 0);
 	assert_int_equal(v.evidence, 0);
 	s.crowd.node[LATER].character = CROWD_HONEST;

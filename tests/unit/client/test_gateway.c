@@ -81,7 +81,7 @@ static void a_batch_is_one_file_and_every_ballot_gets_a_receipt(void **state)
 	struct upload uploads[GOOD + 2];
 
 	open_polls("batch");
-	g.port.character[1] = NODE_FORGETFUL;
+	g.port.character[1] = NODE_FORGETFUL;   /* promises, but stores nothing */
 	for (uint32_t i = 0; i <= GOOD; i++) {
 		ballots[i] = gateways_ballot(&g, i % GOOD);
 		uploads[i + 1] = (struct upload){ ballots[i].wire, ballots[i].len, ST_INTERNAL };
@@ -355,7 +355,7 @@ static void of_two_ballots_through_two_gateways_one_counts(void **state)
 	open_polls("two");
 	here = gateways_ballot(&g, 0);
 	there = gateways_ballot(&g, 0);
-	g.port.is_away = true;
+	g.port.is_away = true;   /* no node answers */
 	assert_int_equal(post(API_BALLOT, &here), 202);
 	town_block_one(&g.town, town_tx_copy(&there));
 	g.port.is_away = false;

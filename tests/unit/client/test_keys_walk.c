@@ -38,7 +38,7 @@ struct watch {
 
 static struct watch w;
 static uint32_t value[LIMIT_BALLOT_CIPHERTEXTS];
-static uint64_t keys, made, ends[2];
+static uint64_t keys, made, ends[2];   /* presses; choices; endings without and with a vote */
 
 /* --- invariants ------------------------------------------------------------------------------- */
 
@@ -353,7 +353,7 @@ static void press_and_check(uint64_t wait, struct press key)
 	uint32_t locks = p.locks;
 
 	one_key(wait, key);
-	ui_sim_wait(&p, PACE_HELD_MS);
+	ui_sim_wait(&p, PACE_HELD_MS);   /* lets a deferred key press take effect */
 	if (p.locks != locks)
 		for (uint16_t i = 0; i < votes_places(p.s); i++)
 			assert_true((shown >> i & 1) != 0);

@@ -42,7 +42,7 @@ static void a_page_is_renewed_when_something_is_new(void **state)
 	assert_true(notice_is_due(&n, &v, 0, NOW + 2 * NOTICE_MS));
 }
 
-/* Its disk was full for a while. */
+/* The page's folder is missing at first. NOTICE_STILL_MS is the rewrite interval when idle. */
 static void a_page_that_could_not_be_written_is_written_later(void **state)
 {
 	struct presence p = { .nodes = 4 };
@@ -55,7 +55,7 @@ static void a_page_that_could_not_be_written_is_written_later(void **state)
 
 	(void)snprintf(page, sizeof(page), "%s", scratch_path("public"));
 	(void)snprintf(index, sizeof(index), "%s/index.html", page);
-	town = attack_town(ATTACK_NEVER, PHASE_OPEN);
+	town = attack_town(ATTACK_NEVER, PHASE_OPEN);   /* an election without revoting */
 	stroll_make(&s, town, "page");
 	stroll_up(&s);
 	stroll_run(&s, 20000);

@@ -28,7 +28,7 @@ static void go(enum session_command c)
 static void press(enum press_kind kind)
 {
 	ui_sim_press(&p, SECOND_MS, kind, 0);
-	ui_sim_wait(&p, PACE_HELD_MS);
+	ui_sim_wait(&p, PACE_HELD_MS);   /* lets a deferred key press take effect */
 }
 
 static void choose(uint32_t option)
@@ -140,7 +140,7 @@ static void a_first_choice_is_changed_by_keys(void **state)
 	}
 	assert_order("emmy-id>kurt-id>sofia-id");
 	press(PRESS_RIGHT);
-	assert_true(p.s->in_order);
+	assert_true(p.s->in_order);   /* on the page that reviews the ranking */
 	assert_int_equal(ui_sim_focus(&p).kind, MENU_ASK);
 	/* on_minus: on the option's minus button */
 	while (ui_sim_focus(&p).slot != SOFIA || ui_sim_focus(&p).kind != MENU_OPTION || p.s->on_minus)

@@ -32,7 +32,7 @@ static void go(enum session_command c)
 static void press(enum press_kind kind)
 {
 	ui_sim_press(&p, SECOND_MS, kind, 0);
-	ui_sim_wait(&p, PACE_HELD_MS);
+	ui_sim_wait(&p, PACE_HELD_MS);   /* lets a deferred key press take effect */
 }
 
 static void begin(size_t size)
@@ -87,7 +87,7 @@ static void the_last_name_becomes_the_first_by_keys(void **state)
 		assert_order((const uint8_t[]){ 1, 6, last, UINT8_MAX });
 		for (int k = 0; k < 9 && !p.s->in_order; k++)
 			press(PRESS_RIGHT);              /* more names, then the ranking */
-		assert_true(p.s->in_order);
+		assert_true(p.s->in_order);   /* on the page that reviews the ranking */
 		while (ui_sim_focus(&p).slot != last || ui_sim_focus(&p).kind != MENU_OPTION ||
 		       p.s->on_minus)   /* on_minus: on the option's minus button */
 			press(PRESS_UP);

@@ -16,7 +16,7 @@ static struct ui_sim p;
 static void press(enum press_kind kind)
 {
 	ui_sim_press(&p, UI_SIM_REST_MS, kind, 0);
-	ui_sim_wait(&p, PACE_HELD_MS);
+	ui_sim_wait(&p, PACE_HELD_MS);   /* lets a deferred key press take effect */
 }
 
 static void key(char c)
@@ -136,7 +136,7 @@ static void a_scanner_with_another_layout_is_understood(void **state)
 		ui_sim_begin(&p, m, 80, 24, false);
 		scan(typed[i]);
 		assert_int_equal(p.s->at, AT_BALLOT);
-		assert_string_equal(p.s->proof, "4AJP");
+		assert_string_equal(p.s->proof, "4AJP");   /* the code's last letters */
 		/* The same scan resumes an abandoned locked ballot. */
 		p.s->at = AT_DECIDE;
 		p.s->over = OVER_PROOF;

@@ -156,7 +156,7 @@ static int setup(void **state)
 	screen = mem_secret_alloc(sizeof(*screen));
 	if (m == NULL || s == NULL || screen == NULL)
 		return -1;
-	precinct_speak(m, more, 3);
+	precinct_speak(m, more, 3);   /* adds languages */
 	return 0;
 }
 

@@ -197,7 +197,7 @@ static void the_staff_screen_is_spoken(void **state)
 	prepare_any_screen();
 	s->c.staff = &staff;
 	s->over = OVER_STAFF;
-	assert_speaks("the desk", 0);
+	assert_speaks("staff screen", 0);
 	assert_string_equal(said, "Machine 3: look at the paper\nPause voting\n"
 	                    "To choose this, press Enter.\n");
 }
@@ -243,7 +243,7 @@ static void the_last_choice_does_not_carry_into_the_next_contest(void **state)
 	(void)command(CMD_YES);
 	(void)command(CMD_NEXT);
 	(void)send_event(EV_OPTION, 4);
-	assert_int_equal(s->deed_option, 4);
+	assert_int_equal(s->deed_option, 4);   /* the option last acted on */
 	while (votes_contest(s, s->place)->options_len > 4)
 		(void)command(CMD_NEXT);
 	assert_int_equal(s->at, AT_CONTEST);
@@ -464,7 +464,7 @@ static void press(const char *key)
 		         strncmp(key, "press your switch", 17) == 0)
 			(void)send_event(EV_SELECT, 0);
 		else
-			fail_msg("which key is that? %s", key);
+			fail_msg("unknown key: %s", key);
 	}
 }
 
@@ -480,7 +480,7 @@ static void press_named_key(const char *purpose)
 	(void)snprintf(text, sizeof(text), "%s, ", purpose);
 	found = strstr(said, text);
 	if (found == NULL)
-		fail_msg("how? \"%s\" is not in:\n%s", purpose, said);
+		fail_msg("no key for \"%s\" in:\n%s", purpose, said);
 	else if (strncmp(found + strlen(text), UNTIL, sizeof(UNTIL) - 1) != 0 &&
 	         strncmp(found + strlen(text), WAIT, sizeof(WAIT) - 1) != 0)
 		press(found + strlen(text));

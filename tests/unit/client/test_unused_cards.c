@@ -65,7 +65,7 @@ static int ask(enum election_phase phase, const int *voters, char said[static 40
 	FILE *f;
 
 	count = 0;
-	t = attack_town(ATTACK_NEVER, phase);
+	t = attack_town(ATTACK_NEVER, phase);   /* an election without revoting */
 	town_credential(t, &not_enrolled);
 	put_cards(t, voters);
 	(void)snprintf(archive, sizeof(archive), "%s", scratch_path("archive"));

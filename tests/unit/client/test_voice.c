@@ -337,7 +337,7 @@ static const char *name_said(const char *answers_of_voice)
 	const char *said;
 
 	m = precinct_manifest("never");
-	precinct_speak(m, more, 1);
+	precinct_speak(m, more, 1);   /* adds languages */
 	greeting = answers_of_voice;
 	assert_int_equal(begin(), ST_OK);
 	s->at = AT_CONTEST;

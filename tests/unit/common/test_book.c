@@ -224,7 +224,7 @@ static void xlsx_cells_are_read_by_type(void **state)
 	assert_cell(1, 0, CELL_TEXT, "in line");
 	assert_cell(1, 1, CELL_NUMBER, "125");
 	assert_cell(1, 2, CELL_FLAW, "a formula whose value was not saved");
-	assert_cell(1, 3, CELL_FLAW, "#REF!");
+	assert_cell(1, 3, CELL_FLAW, "#REF!");   /* FLAW: an error value */
 	assert_cell(1, 4, CELL_TEXT, "word");
 	assert_cell(1, 5, CELL_TEXT, "TRUE");
 	assert_string_equal(table_text_merged(&book.sheet[0], 1, 6), "2027-05-03T08:30");

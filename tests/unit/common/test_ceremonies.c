@@ -35,8 +35,8 @@ enum wrong {
 };
 
 static const char *const WRONG_NAMES[WRONGS] = {
-	"who is said to hold a part cannot open it", "t honest trustees cannot open the result",
-	"t - 1 trustees know the key", "an honest trustee goes that spoke in time",
+	"a confirmed trustee has no valid share", "t honest trustees cannot decrypt the tally",
+	"t - 1 trustees know the key", "a punctual honest trustee is excluded",
 	"honest trustees cannot end a step", "a late false complaint was accepted",
 	"a trustee sent two lists",
 };
@@ -492,7 +492,7 @@ static void play_deals(const struct ceremony *sound, const trustee_set cheats[LI
 	rd->c = *sound;
 	rd->members = x.t->e->now.members;
 	rd->opens_without = UINT16_MAX;
-	dkg_sim_trace(&x.w, " bad parts");
+	dkg_sim_trace(&x.w, " bad shares");
 	for (unsigned int j = 1; j <= x.t->n; j++) {
 		for (unsigned int i = 1; i <= x.t->n; i++)
 			if (trustee_in(cheats[j - 1], i))
@@ -664,10 +664,10 @@ static void explore_all(unsigned int format)
 				unsigned long before = x.ceremonies;
 
 				explore(format, n, t, liars);
-				print_message("format %u, %u of %u, %u liars: %lu stories\n", format, t, n, liars,
+				print_message("format %u, %u of %u, %u liars: %lu runs\n", format, t, n, liars,
 				              x.ceremonies - before);
 			}
-	print_message("format %u: %lu stories, %lu blocks, %lu counts; in %lu too few honest trustees "
+	print_message("format %u: %lu runs, %lu blocks, %lu counts; in %lu too few honest trustees "
 	              "are left\n", format, x.ceremonies, x.blocks, x.counts, x.undecided);
 	for (unsigned int i = 0; i < WRONGS; i++)
 		if (x.found[i] > 0)

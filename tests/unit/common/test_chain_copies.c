@@ -130,7 +130,7 @@ static void only_officials_proposals_are_offered(void **state)
 	server = people_find(&d.people, DESK_SERVER, 1);
 	assert_int_equal(act_propose(d.audit.election, TX_ADVANCE, tx, sizeof(tx), &p.tx_len), ST_OK);
 	memcpy(p.election_id, d.manifest->election_id, sizeof(p.election_id));
-	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
+	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);   /* motion: a pending proposal */
 	assert_false(motion_for(&found, &d, trustee));
 	for (unsigned int i = 0; i < town->m->languages_len; i++) {
 		(void)snprintf(text[i], sizeof(text[i]), "%s=No.", town->m->languages[i]);

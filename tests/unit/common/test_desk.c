@@ -14,7 +14,7 @@ static const char PEOPLE[] =
 	"title\tTown council\nofficer\tAnna\t\nserver\tBen\t\ntrustee\tRuth\t\nregistrar\tPiet\t\n\n{}";
 
 static struct town *t;
-static struct desk d;
+static struct desk d;   /* the state of the USB workflow */
 static struct fault fault;
 static uint8_t which[USB_FILE_DESK_BYTES];
 

@@ -23,7 +23,7 @@ static void each_trustee_acts_in_each_step_of_the_ceremony(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 5, 4);
 
-	assert_due(t, DUE_COMMIT, 7, 3);
+	assert_due(t, DUE_COMMIT, 7, 3);   /* 7: a bit set, here trustees 1 to 3 */
 	assert_int_equal(due.not_before, election_step_time(t->e) + t->m->dkg_min_minutes);
 	town_block_one(t, town_commit(t, 2));
 	assert_due(t, DUE_COMMIT, 5, 2);

@@ -143,7 +143,7 @@ static void format_2_takes_no_late_list(void **state)
 	struct town_tx late;
 
 	memcpy(second, DEFINITION, sizeof(second));
-	*strchr(second, '3') = '2';
+	*strchr(second, '3') = '2';   /* the first such digit is the format */
 	begin(second, true, &late);
 	election_summary(t->e, &now);
 	assert_int_equal(now.acted, 0);
@@ -240,7 +240,7 @@ static void a_false_complaint_is_evidence(void **state)
 	assert_int_equal(j.index, LATE);
 	assert_int_equal(j.why, ST_REFUTED);
 	assert_int_equal(judge_all(&j, &(struct evidence){ .kind = EVIDENCE_FALSE_MESSAGE,
-	                 .tx = late.wire, .tx_len = late.len }, t->e), ST_OPENING);
+	                 .tx = late.wire, .tx_len = late.len }, t->e), ST_OPENING);   /* no offence */
 	town_tx_free(&late);
 	town_tx_free(&lie);
 	town_free(t);

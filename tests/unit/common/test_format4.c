@@ -80,7 +80,7 @@ static void vote(uint32_t voter, uint32_t ranking)
 	town_block_one(t, town_ballot(t, voter, 0, &ranking, 1));
 }
 
-/* Two voters, who leave Ada and Alan tied. */
+/* Two voters leave Ada and Alan tied: ADA and ALAN number the rankings of just that name. */
 static void open_and_vote(unsigned int format, const char *more, trustee_set present)
 {
 	make_key(format, more, present);
@@ -178,7 +178,7 @@ static void neighbours_on_the_roll_are_spread_over_the_lists(void **state)
 
 /* --- the lot --------------------------------------------------------------------------------- */
 
-/* The secret key times A, from the shares of trustees 3, 4 and 5, who do not decrypt here. */
+/* The secret key times the lot's base point, from the shares of trustees 3, 4 and 5. */
 static void expected_seed(uint8_t out[static 32])
 {
 	static const uint8_t who[] = { 3, 4, 5 };
@@ -319,7 +319,7 @@ static void reload_state(void)
 	FILE *f = tmpfile();
 
 	assert_non_null(f);
-	election_seal(t->e, election_height(t->e));
+	election_seal(t->e, election_height(t->e));   /* makes the blocks final */
 	marshal_write(&stream, f);
 	assert_int_equal(election_write(t->e, &stream), ST_OK);
 	assert_int_equal(fseek(f, 0, SEEK_SET), 0);

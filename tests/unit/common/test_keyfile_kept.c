@@ -44,7 +44,7 @@ static void new_key_files_use_the_higher_cost(void **state)
 	uint8_t sealed[SEAL_OVERHEAD_BYTES + 5];
 
 	assert_int_equal(seal_close(sealed, "share", 5, "share", "pass", 4), ST_OK);
-	assert_memory_equal(sealed + 9, "\0\0\0\4\0\4\x80\0", 8);
+	assert_memory_equal(sealed + 9, "\0\0\0\4\0\4\x80\0", 8);   /* 4 passes, 288 MiB */
 }
 
 int main(void)

@@ -1,6 +1,6 @@
 /*
  * test_memo.c: pending proposals on the USB drive may not conflict, and a withdrawn one stays
- * withdrawn on every laptop. An envelope holds a reserve voting card.
+ * withdrawn on every laptop.
  */
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"   /* struct desk: the USB workflow's state */
@@ -81,9 +81,9 @@ static void a_reserve_card_is_assigned_to_one_voter(void **state)
 	town_credential(t, &other);
 	act_as("piet", DESK_REGISTRAR);
 	p = replace(1, &one);
-	assert_false(motion_clashes(&d, &p));
+	assert_false(motion_clashes(&d, &p));   /* motion: a pending proposal */
 	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
-	p = replace(2, &one);              /* the same envelope */
+	p = replace(2, &one);              /* the same reserve card */
 	assert_true(motion_clashes(&d, &p));
 	p = replace(1, &other);            /* the same card, twice */
 	assert_true(motion_clashes(&d, &p));

@@ -150,7 +150,7 @@ static void a_council_is_mixed_and_one_trustee_disappears(void **state)
 	vote_all(VOTERS, true);
 	end_by(0x1d);   /* 1, 3, 4, 5: the first three begin */
 	assert_int_equal(election_tally(t->e)->lists_len, 1);
-	assert_int_equal(election_tally(t->e)->opened_len, 2);
+	assert_int_equal(election_tally(t->e)->opened_len, 2);   /* totals to decrypt */
 	assert_due(DUE_MIX, 0x0d);
 	town_block_one(t, town_share(t, 1));
 	town_block_one(t, town_layer(t, 0));
@@ -353,7 +353,7 @@ static void the_state_can_be_saved_between_layers(void **state)
 	vote_all(12, true);
 	end_by(0x07);
 	town_block_one(t, town_layer(t, 0));
-	election_seal(t->e, election_height(t->e));
+	election_seal(t->e, election_height(t->e));   /* makes the blocks final */
 	marshal_write(&stream, f);
 	assert_int_equal(election_write(t->e, &stream), ST_OK);
 	rewind(f);

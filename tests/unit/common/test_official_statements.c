@@ -330,7 +330,7 @@ static void a_roll_that_was_corrected_is_kept_until_the_correction_is_final(void
 	size_t kept;
 
 	t = acts_town(ACTS_TOWN, PHASE_ENROL, 4, 4);
-	election_seal(t->e, election_height(t->e));
+	election_seal(t->e, election_height(t->e));   /* makes the blocks final */
 	kept = count_kept(t->e);
 	for (unsigned int i = 0; i < 3; i++) {
 		uint32_t count = election_roll(t->e)->count;
@@ -472,7 +472,7 @@ static void format_1_refuses_these_proposals(void **state)
 
 	request.texts = text;
 	request.texts_len = 1;
-	t = attack_town(ATTACK_NEVER, PHASE_OPEN);
+	t = attack_town(ATTACK_NEVER, PHASE_OPEN);   /* an election without revoting */
 	assert_int_equal(draft(&p, TX_NOTICE, request), ST_PHASE);
 	assert_int_equal(draft(&p, TX_CANCEL, request), ST_PHASE);
 	attack_town_free(t);

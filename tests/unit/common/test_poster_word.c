@@ -60,7 +60,7 @@ static void another_poster_is_refused(void **state)
 
 static int start(void **state)
 {
-	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);
+	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);   /* an election without revoting */
 	return 0;
 }
 

@@ -18,7 +18,7 @@ static const char *shown_after(uint64_t ms, bool is_terminal)
 	assert_non_null(f);
 	assert_true(saved >= 0 && dup2(fileno(f), STDERR_FILENO) >= 0);
 	progress_begin(&p, "Checking", 100);
-	p.is_seen = p.is_seen || is_terminal;
+	p.is_seen = p.is_seen || is_terminal;   /* is_seen: stderr is a terminal */
 	p.began_ms -= ms;
 	progress_share(&p, 45);
 	progress_end(&p);

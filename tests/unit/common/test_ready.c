@@ -12,7 +12,7 @@
 #include <string.h>
 
 static struct town *t;
-static struct ready list;
+static struct ready list;   /* the checklist */
 
 static void make_checklist(enum tx_type step)
 {
@@ -151,7 +151,7 @@ static void having_no_spare_trustee_is_red(void **state)
 	char format3[8192];
 
 	(void)snprintf(format3, sizeof(format3), "%s", ACTS_TOWN);
-	*strchr(format3, '2') = '3';
+	*strchr(format3, '2') = '3';   /* the first such digit is the format */
 	t = acts_town(format3, PHASE_COMMIT, 0, 0);
 	hold_ceremony(0x3, 0x3);
 	make_checklist(TX_OPEN);

@@ -109,7 +109,7 @@ static void appended_texts_are_read(void **state)
 	assert_string_equal(a.reports[0].text, "");
 	audit_free(&a);
 	other = texts[0];
-	other.text[0] = 'A';   /* words that nobody signed */
+	other.text[0] = 'A';   /* a text that nobody signed */
 	assert_int_equal(attach(&one, &bare, &other, 1, &bad), ST_NOT_FOUND);
 	free(one.bytes);
 	other = texts[0];
@@ -156,7 +156,7 @@ static void a_duplicate_text_is_appended_once(void **state)
 	assert_int_equal(twice.len, one.len);
 	assert_memory_equal(twice.bytes, one.bytes, one.len);
 	free(twice.bytes);
-	texts[2].text[0] = 'i';   /* words that nobody signed */
+	texts[2].text[0] = 'i';   /* a text that nobody signed */
 	assert_int_equal(attach(&twice, &bare, texts, 3, &bad), ST_NOT_FOUND);
 	assert_int_equal(texts[bad].text[0], 'i');
 	free(bare.bytes);

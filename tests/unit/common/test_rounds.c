@@ -404,7 +404,7 @@ static void valid_messages_are_never_evidence(void **state)
 	assert_int_equal(judge(&dealt, NULL), ST_SIGNATURE);
 	town_tx_free(&dealt);
 	dealt = deal(1);
-	assert_int_equal(judge(&dealt, NULL), ST_OPENING);
+	assert_int_equal(judge(&dealt, NULL), ST_OPENING);   /* ST_OPENING: no offence */
 	submit(deal, ALL);
 	list = honest_list(1);
 	assert_int_equal(judge(&dealt, NULL), ST_OPENING);

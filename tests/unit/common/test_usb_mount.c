@@ -109,7 +109,7 @@ static void an_empty_stick_is_noticed_as_well(void **state)
 {
 	assert_int_equal(file_make_folder(scratch_path("white"), FILE_PUBLIC), ST_OK);
 	assert_int_equal(file_make_folder(scratch_path("white/kalpis"), FILE_PUBLIC), ST_OK);
-	coming[0] = "-white/kalpis";
+	coming[0] = "-white/kalpis";   /* "-" removes a folder; "white" is the election's drive */
 	coming[1] = "-white";
 	coming[2] = "white";
 	assert_int_equal(usb_mount_return(scratch_path("white"), "kalpis", NONE, UINT64_MAX), ST_OK);

@@ -41,7 +41,7 @@ static void a_chain_comes_to_the_same_state_without_its_proofs(void **state)
 		assert_int_equal(vouched_end(vouched, t->m), ST_OK);
 		for (size_t b = 1; b < t->blocks; b++) {
 			assert_int_equal(take(e, &t->block[b]), ST_OK);
-			election_seal(e, t->block[b].header.height);
+			election_seal(e, t->block[b].header.height);   /* makes the blocks final */
 		}
 		assert_int_equal(election_phase(e), PHASE_ENDED);
 		assert_memory_equal(election_tip(e), election_tip(t->e), BLOCK_ID_BYTES);
@@ -52,7 +52,7 @@ static void a_chain_comes_to_the_same_state_without_its_proofs(void **state)
 
 static void an_invalid_point_is_refused(void **state)
 {
-	struct town *t = attack_town(ATTACK_NEVER, PHASE_OPEN);
+	struct town *t = attack_town(ATTACK_NEVER, PHASE_OPEN);   /* an election without revoting */
 	struct town_tx tx = attack_ballot(t, 0);
 	struct ballot b = attack_decode(t, &tx);
 	const size_t len = 4 + tx.len;

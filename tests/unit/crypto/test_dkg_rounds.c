@@ -175,7 +175,7 @@ static void nothing_of_one_round_serves_another(void **state)
 	memcpy(commit, d.commit[0], sizeof(commit));
 	cheat_commit(&d, 1);
 	assert_memory_equal(commit, d.commit[0], sizeof(commit));
-	cheat_bad_share(&d, &r, 1, 3);   /* sealed and proved as the document says */
+	cheat_bad_share(&d, &r, 1, 3);   /* correctly encrypted and proved */
 	assert_int_equal(dkg_deal_check(&d.p, 1, &d.deal[0], commit), ST_OK);
 	assert_int_equal(dkg_complaint_make(&d.p, &complaint, &d.self[2], 1, &d.deal[0]), ST_OK);
 	assert_int_equal(dkg_complaint_judge(&d.p, 3, &complaint, &d.deal[0]), ST_OK);
@@ -201,7 +201,7 @@ static void a_polynomial_is_dealt_once(void **state)
 	prng_seed(&r, "dealt_once");
 	deal_two_rounds(g);
 	seen[sizeof(seen) - 1] = 0xa5;
-	count = dkg_deal_once(&c.p, seen, &c.deal[0]);
+	count = dkg_deal_once(&c.p, seen, &c.deal[0]);   /* the points that may not recur */
 	assert_int_equal(count, 5 + 3);
 	assert_int_equal(dkg_deal_is_new(&d.p, &d.deal[0], seen, count), ST_OK);
 	d.deal[0].commit[2] = c.deal[0].commit[2];   /* one coefficient is enough */

@@ -14,7 +14,7 @@ static const uint64_t LIMB_MAX = ((uint64_t)1 << 51) + ((uint64_t)1 << 18) - 1;
 
 static struct prng prng;
 
-/* A limb that is 0, 1, near 2^51, the maximum, or random. */
+/* A limb that is 0, 1, near FAST_MASK = 2^51 - 1, the maximum, or random. */
 static uint64_t any_limb(void)
 {
 	const uint64_t edges[] = { 0, 1, FAST_MASK - 19, FAST_MASK - 18, FAST_MASK, FAST_MASK + 1,

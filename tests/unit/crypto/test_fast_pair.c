@@ -127,7 +127,7 @@ static void sums_are_the_same(void **state)
 		for (size_t k = 0; k < PAIR; k++)
 			fast_sub(&want[k], &x[k], &y[k]);
 		pair_sub(&c, &a, &b);
-		pair_tighten(&c);
+		pair_tighten(&c);   /* one carry pass */
 		assert_same(&c, want);
 		pair_take(&both, &x[0], &x[1]);
 		pair_take(&other, &y[0], &y[1]);

@@ -227,7 +227,7 @@ static void a_layer_is_bound_to_its_statement(void **state)
 static void the_remaining_key_is_zero_only_after_the_last_layer(void **state)
 {
 	static const uint32_t numbers[] = { 6, 2 };
-	struct mix_place p;
+	struct mix_place p;   /* the step's trustee and keys */
 	struct element last;
 
 	mixforge_inputs(&f, 2, numbers, 2);
@@ -294,7 +294,7 @@ static struct scalar leaked_secret(const uint8_t *a, const struct scalar *x, con
 
 static void two_turns_do_not_leak_the_key(void **state)
 {
-	enum { LEN = 3, S5 = LEN * 7 + MIX_ELEMENTS + 4 };
+	enum { LEN = 3, S5 = LEN * 7 + MIX_ELEMENTS + 4 };   /* the key share's response */
 	static const uint32_t numbers[LEN] = { 6, 2, 9 }, members[] = { 1 | 4 | 8, 1 | 4 | 16 };
 	uint8_t first[LEN * MIX_ROW_BYTES + MIX_HEAD_BYTES];
 	struct scalar x, y, k;
@@ -317,7 +317,7 @@ static void two_turns_do_not_leak_the_key(void **state)
 	f.s.members = members[0];
 }
 
-/* A fault after D is known changes the challenge but not D, so masks must not follow from D. */
+/* A late fault changes the challenge but not the digest d, so d must not determine the nonces. */
 static void no_nonce_is_used_with_two_challenges(void **state)
 {
 	static const char *const drawn[] = { "chain", "w", "w^", "mask" };

@@ -76,7 +76,7 @@ static struct element alpha_difference(const uint8_t *ballot, size_t j, size_t k
 	return a;
 }
 
-/* With one r for two ciphertexts of a row, the difference of their alphas would not change. */
+/* alpha is a ciphertext's first half, r g. Reusing r in a row would keep their difference. */
 static void no_row_can_be_matched_to_its_input_by_its_alphas(void **state)
 {
 	begin(MIX_WIDTH_MAX);
@@ -110,7 +110,7 @@ static void no_two_ciphertexts_of_a_step_share_their_randomness(void **state)
 static void the_digest_covers_every_ciphertext(void **state)
 {
 	uint8_t right[HASH512_BYTES], other[HASH512_BYTES];
-	struct mix_place p;
+	struct mix_place p;   /* the step's trustee and keys */
 
 	begin(3);
 	step();

@@ -47,7 +47,7 @@ static bool sodium_accepts(const uint8_t key[static LEN], const uint8_t sig[stat
 static void give_table(const uint8_t key[static LEN])
 {
 	for (int i = 0; i < TWICE; i++)
-		sign_fast_note(key);
+		sign_fast_note(key);   /* counts a use; two earn the key a table */
 }
 
 static bool table_accepts(const uint8_t key[static LEN], const uint8_t sig[static 2 * LEN],

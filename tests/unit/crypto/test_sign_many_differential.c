@@ -82,7 +82,7 @@ static bool verify_batch(size_t len)
 	return sign_many_verify(&many);
 }
 
-static const uint8_t ONE[LEN] = { 1 };
+static const uint8_t ONE[LEN] = { 1 };   /* encodes both the scalar 1 and the identity point */
 
 static void sign_validly(size_t i)
 {
@@ -97,7 +97,7 @@ static int setup(void **state)
 	for (size_t i = 0; i < KEYS; i++) {
 		crypto_core_ed25519_scalar_random(signers[i].a);
 		assert_int_equal(crypto_scalarmult_ed25519_base_noclamp(signers[i].key, signers[i].a), 0);
-		sign_fast_note(signers[i].key);
+		sign_fast_note(signers[i].key);   /* counts a use; two earn the key a table */
 		sign_fast_note(signers[i].key);
 	}
 	for (size_t i = 0; i < ALL; i++)

@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-enum { MEMBERS = 1 | 4 | 8, T = MIXFORGE_LAYERS, MAX = MIXFORGE_MAX };
+enum { MEMBERS = 1 | 4 | 8, T = MIXFORGE_LAYERS, MAX = MIXFORGE_MAX };   /* trustees 1, 3, 4 */
 
 /* --- arithmetic ------------------------------------------------------------------------------- */
 
@@ -102,7 +102,7 @@ void mixforge_init(struct mixforge *f)
 
 void mixforge_inputs(struct mixforge *f, uint8_t layer, const uint32_t *numbers, size_t len)
 {
-	struct mix_place p;
+	struct mix_place p;   /* the step's trustee and keys */
 
 	must(len <= MAX);
 	f->s.layer = layer;

@@ -13,15 +13,15 @@
 enum { MIXFORGE_TRUSTEES = 5, MIXFORGE_LAYERS = 3, MIXFORGE_MAX = 64 };
 
 enum mixforge_lie {
-	MIXFORGE_HONEST,
+	MIXFORGE_HONEST,           /* below, (n) is the equation that fails; v0, v1 are plaintexts */
 	MIXFORGE_NO_PERMUTATION,   /* one place is committed to twice */
 	MIXFORGE_DOUBLED,          /* one ballot twice, another lost */
 	MIXFORGE_UNCOUNTED,        /* (1): v0 and v1 become v0 / 2 and 2 v1 */
 	MIXFORGE_BLENDED,          /* (2): v0 - v1 and 2 v1 */
 	MIXFORGE_UNTIED,           /* (3): another number and 0 */
-	MIXFORGE_ALPHA,            /* (4): one alpha + g */
+	MIXFORGE_ALPHA,            /* (4): g is added to a ciphertext's first half */
 	MIXFORGE_BETA,             /* (5): one number + 1 */
-	MIXFORGE_SWAPPED,          /* (5): two betas exchanged */
+	MIXFORGE_SWAPPED,          /* (5): two ciphertexts swap their second halves */
 	MIXFORGE_WRONG_KEY,        /* (6): another share of the key */
 	MIXFORGE_UNCHAINED,        /* (7): as BLENDED, with the right end of the chain */
 	MIXFORGE_LIES

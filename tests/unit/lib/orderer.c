@@ -151,7 +151,7 @@ static void take_info(struct orderer *o, struct orderer_node *p, const struct ab
 	uint64_t height = (uint64_t)r->height;
 
 	if (r->app_hash.len != 0)
-		blame(o, "the state has a hash, and had none");
+		blame(o, "app_hash is not empty");
 	if (height > p->stored && p->stored > 0) {
 		end(o, p);   /* "the app should never be ahead of the store" */
 		return;
@@ -358,7 +358,7 @@ static bool check_wakeup(struct orderer *o, struct orderer_node *p)
 static void take(struct orderer *o, struct orderer_node *p, const struct abci_response *r)
 {
 	if (r->kind == ABCI_INIT_CHAIN && r->app_hash.len != 0)
-		blame(o, "the state has a hash, and had none");
+		blame(o, "app_hash is not empty");
 	else if (r->kind == ABCI_PREPARE_PROPOSAL)
 		take_prepared(o, p, r);
 	else if (r->kind == ABCI_PROCESS_PROPOSAL)

@@ -81,7 +81,7 @@ static void mistyped_code(void)
 	at_code();
 	type("K7M2-9QXR-4UTN-H3WD-8PZ5-C6JE");
 	scenes_send(EV_SELECT, 0);
-	assert_int_equal(s->notice, NOTICE_CODE_STRANGE);
+	assert_int_equal(s->notice, NOTICE_CODE_STRANGE);   /* no code contains a U */
 }
 
 static void short_code(void)

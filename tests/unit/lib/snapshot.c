@@ -77,7 +77,7 @@ static void assert_no_overlap(const struct screen *s)
 			         at.target[i].item, s->status);
 		for (uint16_t k = 0; k < i; k++)
 			if (overlap(&at.target[i], &at.target[k]))
-				fail_msg("%ux%u: items %u and %u lie over each other", grid.columns, grid.rows,
+				fail_msg("%ux%u: items %u and %u overlap", grid.columns, grid.rows,
 				         at.target[i].item, at.target[k].item);
 	}
 }
@@ -102,7 +102,7 @@ static void write_sheet(const char *path)
 	assert_non_null(f);
 	assert_int_equal(fwrite(sheet, 1, strlen(sheet), f), strlen(sheet));
 	assert_int_equal(fclose(f), 0);
-	print_message("written anew: %s\n", path);
+	print_message("rewritten: %s\n", path);
 }
 
 static void compare_sheet(const char *path)
@@ -117,7 +117,7 @@ static void compare_sheet(const char *path)
 	approved[len] = '\0';
 	assert_int_equal(fclose(f), 0);
 	if (strcmp(approved, sheet) != 0)
-		print_message("%s\nis approved; now it is\n%s\n", path, sheet);
+		print_message("%s\ndiffers from the current screen:\n%s\n", path, sheet);
 	assert_string_equal(approved, sheet);
 }
 

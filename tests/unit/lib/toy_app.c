@@ -59,7 +59,7 @@ static void finalize(struct toy_app *s, const struct abci_request *r)
 
 	demand(s, s->is_known, "a block before INFO or INIT_CHAIN");
 	demand(s, !s->is_decided, "a block before the last one was committed");
-	demand(s, (uint64_t)r->height == s->height + 1, "a block that does not follow");
+	demand(s, (uint64_t)r->height == s->height + 1, "a block at the wrong height");
 	demand(s, read_item(s, r, &item), "a block that was not accepted");
 	must(r->height > 0 && r->height < TOY_APP_HEIGHTS);
 	demand(s, s->at[r->height] == 0 || s->at[r->height] == item + 1, "two blocks of one height");
@@ -69,7 +69,7 @@ static void finalize(struct toy_app *s, const struct abci_request *r)
 
 static void commit(struct toy_app *s)
 {
-	demand(s, s->is_decided, "a commit of nothing");
+	demand(s, s->is_decided, "COMMIT without a decided block");
 	s->is_decided = false;
 	s->height++;
 	s->at[s->height] = s->decided + 1;
@@ -82,7 +82,7 @@ static bool accepts(struct toy_app *s, const struct abci_request *r)
 	uint32_t item;
 
 	demand(s, s->is_known && !s->is_decided, "a proposal out of turn");
-	demand(s, (uint64_t)r->height == s->height + 1, "a proposal that does not follow");
+	demand(s, (uint64_t)r->height == s->height + 1, "a proposal at the wrong height");
 	return read_item(s, r, &item);
 }
 
@@ -100,12 +100,12 @@ static void answer(struct toy_app *s, const struct socket_call *call)
 		s->is_known = s->height > 0;
 		s->is_decided = false;   /* the engine restarted, and will repeat the block */
 	} else if (r->kind == ABCI_INIT_CHAIN) {
-		demand(s, s->height == 0 && !s->is_known, "a beginning of what has begun");
+		demand(s, s->height == 0 && !s->is_known, "INIT_CHAIN on an initialised chain");
 		s->is_known = true;
 	} else if (r->kind == ABCI_CHECK_TX) {
 		out.code = s->wanted <= s->items;
 	} else if (r->kind == ABCI_PREPARE_PROPOSAL) {
-		demand(s, s->is_known && !s->is_decided, "a wish for a proposal out of turn");
+		demand(s, s->is_known && !s->is_decided, "PREPARE_PROPOSAL out of turn");
 		writer_init(&w, item, sizeof(item));
 		writer_u32(&w, s->items + 1);
 		out.tx = (struct abci_bytes){ item, s->wanted > s->items ? ITEM_BYTES : 0 };

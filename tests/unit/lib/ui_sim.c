@@ -36,7 +36,7 @@ static struct session_event answer(struct ui_sim *p, unsigned int effects)
 	                                .live_tracker = p->is_live ? tracker : NULL };
 	if ((effects & EFFECT_LOOKUP) != 0)
 		return (struct session_event){ .kind = EV_FOUND, .found = &found };
-	if ((effects & EFFECT_OLD) != 0)
+	if ((effects & EFFECT_OLD) != 0)   /* a revote: check the earlier slip's secret */
 		return (struct session_event){ .kind = EV_OLD_GOOD };
 	if ((effects & EFFECT_LOCK) != 0)
 		return (struct session_event){ .kind = EV_LOCKED, .tracker = tracker };
@@ -167,7 +167,7 @@ void ui_sim_enter(struct ui_sim *p)
 	ui_sim_type(p, text);
 	ui_sim_press(p, 1, PRESS_ENTER, 0);
 	ui_sim_press(p, UI_SIM_REST_MS, PRESS_ENTER, 0);
-	ui_sim_wait(p, PACE_HELD_MS);
+	ui_sim_wait(p, PACE_HELD_MS);   /* lets a deferred key press take effect */
 	/* A long introduction has several pages. */
 	for (unsigned int page = 0; p->s->at == AT_BALLOT && page < 100; page++)
 		ui_sim_press(p, 1000, PRESS_ENTER, 0);

@@ -108,7 +108,7 @@ static void other_text_is_refused(void **state)
 
 static int start(void **state)
 {
-	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);
+	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);   /* an election without revoting */
 	return 0;
 }
 

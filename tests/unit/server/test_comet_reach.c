@@ -201,7 +201,7 @@ static void it_is_left_alone_while_blocks_come_or_nothing_waits(void **state)
 	c.work_ms = clock_ms;
 	for (int i = 0; i < 20; i++) {
 		pass(50);
-		reach_moved(&c);
+		reach_moved(&c);   /* a block was committed */
 	}
 	assert_int_equal(c.child.pid, first);
 	assert_false(c.child.is_replaced);

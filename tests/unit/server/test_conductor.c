@@ -65,7 +65,7 @@ static enum status admit_kiosk(void *ctx, struct fault *fault)
 static void write_definition(const struct conductor *c)
 {
 	struct fault fault = { 0 };
-	struct draft d;
+	struct draft d;   /* a text built in memory */
 
 	succeed(draft_open(&d, &fault), &fault);
 	(void)fprintf(d.f, "{\"format\": 4, \"title\": {\"en\": \"Board\"}, \"languages\": [\"en\"], "

@@ -47,7 +47,7 @@ static void settle(void)
 	while (!council_is_done(council)) {
 		turn();
 		if (++turns == TURNS_MAX)
-			fail_msg("it does not go on; height %llu",
+			fail_msg("no progress; height %llu",
 			         (unsigned long long)council->orderer.height);
 	}
 }
@@ -111,7 +111,7 @@ static void rounds_that_fail_lose_nothing(void **state)
  * node stops, so that the quorum depends on it. */
 static void a_node_recovers_from_any_data_loss(void **state)
 {
-	for (unsigned int lost = 0; lost < COUNCIL_MEMORIES; lost++) {
+	for (unsigned int lost = 0; lost < COUNCIL_MEMORIES; lost++) {   /* each subset of the stores */
 		size_t who, other;
 
 		begin("memories", 4);

@@ -30,7 +30,7 @@ struct uplink {
 
 struct peers {
 	struct uplink uplink[LIMIT_TRUSTEES];
-	struct made chain[BLOCKS];
+	struct made chain[BLOCKS];   /* made: a block with its body */
 	struct certificate newest;
 	uint64_t block_ms;                    /* time to send one block */
 	uint16_t signers;
@@ -92,7 +92,7 @@ static void request_take(const struct bench *b, struct peers *p, const struct se
 /* How long it takes, in hundredths of the time that one peer needs to send each block once. */
 static uint64_t catch_up(unsigned int n, unsigned int mbit)
 {
-	struct bench *b = bench_new(n, (uint8_t)(n - 1));
+	struct bench *b = bench_new(n, (uint8_t)(n - 1));   /* bench: one replica under test */
 	static struct peers p;
 	uint64_t begun, least;
 

@@ -26,7 +26,7 @@ static void crc32c_matches_polynomial_division(void **state)
 		for (size_t i = 0; i < len; i++) {
 			crc ^= bytes[i];
 			for (int bit = 0; bit < 8; bit++)
-				crc = (crc & 1) != 0 ? (crc >> 1) ^ 0x82f63b78 : crc >> 1;
+				crc = (crc & 1) != 0 ? (crc >> 1) ^ 0x82f63b78 : crc >> 1;   /* the polynomial */
 		}
 		cut = len == 0 ? 0 : prng_below(&random_bytes, len);
 		assert_int_equal(wal_crc32c(0, bytes, len), ~crc);

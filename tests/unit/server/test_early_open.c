@@ -112,7 +112,7 @@ static void it_waits_for_the_opening_time_across_a_restart(void **state)
 	open = town_phase(t, TX_OPEN, 0x3);
 	assert_int_equal(town_try(t, &open), ST_EARLY);
 	assert_true(keep(&open));
-	assert_true(is_file(HOURS_WAITS));
+	assert_true(is_file(HOURS_WAITS));   /* the stored `open` */
 	t->minutes = OPENS - 1;
 	tick();
 	assert_int_equal(n->open.len, open.len);
@@ -124,7 +124,7 @@ static void it_waits_for_the_opening_time_across_a_restart(void **state)
 	town_block_one(t, open);
 	tick();
 	assert_false(is_file(HOURS_WAITS));
-	assert_false(is_file(HOURS_VOID));
+	assert_false(is_file(HOURS_VOID));   /* marks a discarded `open` */
 	end();
 }
 

@@ -118,7 +118,7 @@ static int start(void **state)
 	const char *path = scratch_path("register.csv");
 	struct fault fault = { 0 };
 
-	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);
+	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);   /* an election without revoting */
 	assert_int_equal(file_write(path, REGISTER, sizeof(REGISTER) - 1, FILE_NEW, FILE_PRIVATE),
 	                 ST_OK);
 	assert_int_equal(voters_read(&v, t->m, path, NULL, &fault), ST_OK);

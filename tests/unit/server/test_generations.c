@@ -1,5 +1,5 @@
 /*
- * test_generations.c: which parts of a server's backup are kept, and which one is restored.
+ * test_generations.c: which backup snapshots ("parts") are kept, and which one is restored.
  */
 #include "tally-server/host/backup/generations.h"
 #include "tests/unit/lib/prng.h"
@@ -75,7 +75,7 @@ static void the_state_of_each_recent_hour_and_day_is_kept(void **state)
 static void a_part_goes_when_something_in_it_was_erased(void **state)
 {
 	static const struct {
-		const char *old, *current;
+		const char *old, *current;   /* "-DIGEST-STAGE" (struct generations_part); "": no label */
 		bool is_kept;
 	} CASES[] = {
 		{ "-00000000-1", "-00000000-1", true }, { "-00000000-0", "-00000000-1", false },

@@ -72,7 +72,7 @@ static enum status agree(unsigned int *answer, enum chair_question id,
 
 static void write_codes(const char *name, unsigned int first, unsigned int count)
 {
-	struct draft d;
+	struct draft d;   /* a text built in memory */
 
 	assert_int_equal(draft_open(&d, &fault), ST_OK);
 	for (unsigned int i = 0; i < count; i++)
@@ -253,7 +253,7 @@ static void check_outcome(const struct meeting_question *q, unsigned int sum[2][
 		while (e->kind != EVENT_TOTAL)
 			assert_true(++e < h->event + h->events);
 		if (sum[way][YES] + sum[way][NO] > 0)
-			assert_int_equal(e->n[2], needed);
+			assert_int_equal(e->n[2], needed);   /* n[2]: the votes needed */
 		is_carried = is_carried && sum[way][YES] >= needed && sum[way][YES] > sum[way][NO];
 	}
 	assert_int_equal(strstr(q->outcome, "No quorum") == NULL, has_quorum);

@@ -88,7 +88,7 @@ static void assert_no_jargon(void)
 			continue;                 /* a command to copy, the name of a file */
 		for (size_t i = 0; i < sizeof(JARGON) / sizeof(JARGON[0]); i++)
 			if (strstr(line, JARGON[i]) != NULL)
-				fail_msg("\"%s\" stands on the screen: %s", JARGON[i], line);
+				fail_msg("\"%s\" is on the screen: %s", JARGON[i], line);
 	}
 	free(text);
 }
@@ -108,7 +108,7 @@ static int inspect_file(const char *path, const struct stat *info, int kind, str
 	}
 	if (kind == FTW_F && (strstr(path, "/cards/") != NULL || strstr(name, "codes") != NULL ||
 	                      strstr(name, "issued") != NULL || strcmp(name, MEETING_CARDS) == 0))
-		fail_msg("the evening is over, and a code is left: %s", path);
+		fail_msg("the meeting is over, and a code is left: %s", path);
 	copies += kind == FTW_F && strncmp(name, "vote-", 5) == 0 && strstr(name, ".kalpis") != NULL;
 	return 0;
 }
@@ -122,7 +122,7 @@ static void assert_finishes(uint64_t seed)
 	for (int i = 0; i < CALM_RUNS && code == 0; i++)
 		code = run_once(seed + (uint64_t)i);
 	assert_no_jargon();
-	assert_int_equal(code, 77);       /* the user declines a new meeting */
+	assert_int_equal(code, 77);       /* CLI_DENIED: the user declines a new meeting */
 	counted = copies = 0;
 	assert_int_equal(nftw(sim.folder, inspect_file, 16, FTW_DEPTH | FTW_PHYS), 0);
 	assert_true(copies >= counted);
@@ -208,7 +208,7 @@ static void hold_random_meeting(struct prng *r, unsigned long number)
 	for (size_t starts = 1 + prng_below(r, STARTS_MAX); starts > 0; starts--)
 		(void)run_once(prng_u64(r));
 	host_opt.plain = true;
-	printf("evening %lu: SEED=%llu\n", number, (unsigned long long)seed);
+	printf("meeting %lu: SEED=%llu\n", number, (unsigned long long)seed);
 	assert_finishes(prng_u64(r));
 }
 
@@ -304,7 +304,7 @@ static void append(char *text)
 	free(text);
 }
 
-/* Starts the program in the folder as it is. */
+/* Restarts the program and types the script, in which "|" is Enter. `voters` members vote. */
 static void play_again(const char *script, unsigned int voters)
 {
 	glob_t found;
@@ -696,7 +696,7 @@ static void at_most_twelve_prompts_come_before_the_first_vote(void **state)
 	assert_int_equal(prompts, 12);
 }
 
-/* That release stored one open question, and had no folders. */
+/* Release 0.1.0 stored one open question, and had no folders. */
 static void a_meeting_of_an_earlier_release_resumes(void **state)
 {
 	static const char NOTE[] = "Who shall chair?\nLea Winter\nPaul Novak\nAmy Stone\n";
@@ -712,7 +712,7 @@ static void a_meeting_of_an_earlier_release_resumes(void **state)
 	assert_int_equal(file_join(path, sizeof(path), folder, "not-over"), ST_OK);
 	assert_int_equal(file_write(path, NOTE, strlen(NOTE), FILE_NEW, FILE_PRIVATE), ST_OK);
 	assert_true(meeting_find(h, host_opt.home));
-	assert_true(h->is_single && h->is_open);
+	assert_true(h->is_single && h->is_open);   /* is_single: it has only one round */
 	assert_string_equal(h->question[0].text, "Who shall chair?");
 	assert_string_equal(h->trustee[2], "Amy Stone");
 	free(h);

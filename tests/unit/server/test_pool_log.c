@@ -44,7 +44,7 @@ static void a_node_that_fetches_its_chain_again_keeps_what_it_promised(void **st
 	struct town_tx ballot;
 	struct node *n;
 
-	town = attack_town(ATTACK_NEVER, PHASE_OPEN);
+	town = attack_town(ATTACK_NEVER, PHASE_OPEN);   /* an election without revoting */
 	assert_int_equal(election_new(&again, town->m), ST_OK);
 	assert_int_equal(chain_genesis(&genesis, again), ST_OK);
 	ballot = attack_ballot(town, 0);

@@ -733,7 +733,7 @@ static void a_column_says_what_its_points_and_commas_mean(void **state)
 		enum status st;
 
 		for (size_t k = 0; k < 3; k++)
-			quantity_look(&marks, CASES[i].column[k]);
+			quantity_look(&marks, CASES[i].column[k]);   /* infers the decimal separator */
 		st = quantity_plain(plain, CASES[i].column[2], &marks);
 		assert_int_equal(st == ST_OK, CASES[i].plain != NULL);
 		if (st == ST_OK)
@@ -743,7 +743,7 @@ static void a_column_says_what_its_points_and_commas_mean(void **state)
 
 static int start(void **state)
 {
-	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);
+	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);   /* an election without revoting */
 	weighted = *t->m;
 	weighted.weights_reveal = true;
 	return 0;

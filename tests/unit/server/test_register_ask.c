@@ -135,7 +135,7 @@ static void aborting_gives_no_list(void **state)
 
 static int start(void **state)
 {
-	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);
+	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);   /* an election without revoting */
 	return 0;
 }
 

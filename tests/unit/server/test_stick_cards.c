@@ -191,9 +191,9 @@ static void the_first_cards_are_printed_when_list_and_copy_are_safe(void **state
 	type_list("8");
 	assert_int_equal(stick_enrol(&s, &fault), ST_OK);
 	assert_int_equal(printed, 1);
-	assert_true(motion_waits(&d, TX_ROLL));
+	assert_true(motion_waits(&d, TX_ROLL));   /* motion: a pending proposal */
 	assert_false(desk_lacks_roll(&d));
-	assert_false(memo_has_cards(&d));
+	assert_false(memo_has_cards(&d));   /* no cards are waiting to be printed */
 }
 
 static void new_cards_are_printed_when_the_correction_is_in_the_election(void **state)
@@ -224,7 +224,7 @@ static void a_refused_correction_can_be_replaced(void **state)
 	assert_true(motion_of(&p, &d, DESK_REGISTRAR));
 	correct("10");
 	assert_int_equal(printed, 0);
-	assert_int_equal(stick_folders(&d), 2);
+	assert_int_equal(stick_folders(&d), 2);   /* the first roll's, and one correction's */
 	assert_true(motion_of(&next, &d, DESK_REGISTRAR));
 	assert_true(next.tx_len != p.tx_len || memcmp(next.tx, p.tx, p.tx_len) != 0);
 }

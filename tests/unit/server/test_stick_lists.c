@@ -49,7 +49,7 @@ static void the_lists_survive_a_lost_laptop(void **state)
 	struct desk d = { .me = { .role = DESK_REGISTRAR, .number = 1, .name = "Piet Vos" } };
 	struct keyring s = { .desk = &d, .is_open = true };
 	struct fault fault = { 0 };
-	char red[SCRATCH_PATH_BYTES];
+	char red[SCRATCH_PATH_BYTES];   /* the spare drive */
 
 	cheap_seal();   /* low Argon2id cost, to unlock keys quickly */
 	assert_int_equal(crypto_init(), ST_OK);

@@ -69,7 +69,7 @@ static void refusing_one_proposal_shows_the_next(void **state)
 		assert_int_equal(proposal_encode(&p, encoded[i], sizeof(encoded[i]), &is->len), ST_OK);
 	}
 	asked = 0;
-	assert_int_equal(stick_motions(&s, &was_due, &is_all, &fault), ST_OK);
+	assert_int_equal(stick_motions(&s, &was_due, &is_all, &fault), ST_OK);   /* proposals */
 	assert_int_equal(asked, 2);
 	params_unref(d.params);
 	acts_town_free(t);
@@ -77,7 +77,7 @@ static void refusing_one_proposal_shows_the_next(void **state)
 
 static void the_counts_are_shown_before_they_are_signed(void **state)
 {
-	struct town *t = attack_town(ATTACK_NEVER, PHASE_ENDED);
+	struct town *t = attack_town(ATTACK_NEVER, PHASE_ENDED);   /* an election without revoting */
 	struct desk d = { .has_chain = true, .manifest = t->m };
 	struct keyring s = { .desk = &d };
 	struct fault fault = { 0 };

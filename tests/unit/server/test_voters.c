@@ -185,7 +185,7 @@ static void duplicate_register_numbers_are_reported(void **state)
 
 static int start(void **state)
 {
-	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);
+	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);   /* an election without revoting */
 	weighted = *t->m;
 	weighted.weights_reveal = true;
 	return 0;

@@ -25,7 +25,7 @@ struct question {
 	size_t len;
 };
 
-struct line {
+struct line {   /* a kiosk's connection to the nodes */
 	uint16_t number;              /* of the kiosk */
 	uint8_t key[LINK_KEY_BYTES];
 	unsigned int reach;
@@ -253,7 +253,7 @@ static void apply_block(struct election *e, struct town *t, size_t i)
 
 	assert_int_equal(chain_accept(e, t->checker, NULL, &t->block[i - 1].header, &b->header,
 	                              b->body, b->header.body_len, &fault), ST_OK);
-	election_seal(e, b->header.height);
+	election_seal(e, b->header.height);   /* makes the blocks final */
 }
 
 /* Builds the block that this node would propose, if any. */
@@ -283,7 +283,7 @@ static void propose(struct cluster *h, struct node *n)
 	b->body = malloc(len);
 	assert_non_null(b->body);
 	memcpy(b->body, body, len);
-	branch_end_loans(n->branch);
+	branch_end_loans(n->branch);   /* releases borrowed block bodies */
 	apply_block(h->t->e, h->t, h->t->blocks++);
 }
 

@@ -16,7 +16,7 @@
 
 #include <stdbool.h>
 
-/* Exit codes: the window was closed; nobody knows what to type. */
+/* Exit codes: the window was closed; the simulation cannot continue. */
 enum { SIM_KILLED = 42, SIM_LOST = 43 };
 
 struct meeting_sim {

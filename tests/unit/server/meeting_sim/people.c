@@ -286,7 +286,7 @@ static void choose(char out[static TEXT])
 		}
 	}
 	if (i == all) {
-		sim_wrong("nobody knows what to type", screen + seen);
+		sim_wrong("no answer matches this prompt", screen + seen);
 		sim_end(SIM_LOST);
 	}
 	for (answers = 1; answers < ANSWERS && ANSWER[i].answer[answers] != NULL;)

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static struct meeting meeting;
+static struct meeting meeting;   /* meeting.h lists each event's numbers, n[] */
 static enum { EMPTY, HELD, ACCEPTED } seat[MEETING_QUESTIONS][MEETING_OPTIONS];
 
 static void require(bool is_true, const char *what, const char *minutes)
@@ -164,7 +164,7 @@ static void replay(const struct meeting *h, const char *minutes)
 			if (e->n[1] == SEATED_BY_VOTE)
 				check_winner(q, e->n[0]);
 		} else if (e->kind == EVENT_ACCEPTED || e->kind == EVENT_DECLINED) {
-			require(seat[number][e->n[0]] != EMPTY, "somebody answers for no seat", minutes);
+			require(seat[number][e->n[0]] != EMPTY, "the seat was not held", minutes);
 			seat[number][e->n[0]] = e->kind == EVENT_ACCEPTED ? ACCEPTED : EMPTY;
 		}
 	}
@@ -208,7 +208,7 @@ void sim_replay(const char *saved)
 	if (text == NULL || f == NULL)
 		sim_end(SIM_LOST);
 	require(strcmp(saved, "over\n") == 0 || meeting_parse_state(&meeting, text),
-	        "it cannot be read", saved);
+	        "the saved meeting cannot be parsed", saved);
 	if (!meeting_minutes_text(f, &meeting, 1) || fclose(f) != 0)
 		sim_end(SIM_LOST);
 	replay(&meeting, minutes);
