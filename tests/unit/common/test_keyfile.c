@@ -4,6 +4,7 @@
  */
 #include "common/base/file.h"
 #include "common/wire/keyfile.h"
+#include "tests/unit/lib/cheap_seal.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 
@@ -106,5 +107,6 @@ int main(void)
 		cmocka_unit_test(a_typed_passphrase_is_stretched),
 	};
 
+	cheap_seal();   /* low Argon2id cost; test_keyfile_kept.c uses the real one */
 	return cmocka_run_group_tests(tests, test_start, scratch_end);
 }

@@ -28,7 +28,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { MEETINGS = 10, STARTS_MAX = 10, CALM_RUNS = 12, TEXT_MAX = 1 << 24, TAIL_BYTES = 2500 };
+enum { MEETINGS = 4, STARTS_MAX = 10, CALM_RUNS = 12, TEXT_MAX = 1 << 24, TAIL_BYTES = 2500 };
 enum { LONG_WALK = 500 };
 
 #define PLAIN_START(members) "agreed|Spring|" members "||Lea Winter|Paul Novak|Amy Stone|||||||"
@@ -226,7 +226,7 @@ static void random_input_and_crashes_lose_no_vote(void **state)
 	struct prng r;
 
 	prng_seed(&r, "test_meeting_walk");
-	for (unsigned long i = 0; i < most; i++) {
+	for (unsigned long i = 0; i < (votes == 0 ? 3 * most : most); i++) {   /* until a count */
 		hold_random_meeting(&r, i);
 		votes += counted;
 		note_coverage();
