@@ -225,6 +225,16 @@ void dir_empty(const struct dir *d, const char *name)
 	(void)nftw(dir_path(d, name).text, remove_entry, OPEN_FOLDERS_MAX, FTW_DEPTH | FTW_PHYS);
 }
 
+enum status dir_lock(const struct dir *d, int *lock, const char *name, int retries,
+                     unsigned int pause_us)
+{
+	enum status st;
+
+	while ((st = file_lock(lock, dir_path(d, name).text)) == ST_AGAIN && retries-- > 0)
+		(void)usleep(pause_us);
+	return st;
+}
+
 /* --- drafts ----------------------------------------------------------------------------------- */
 
 enum status draft_open(struct draft *draft, struct fault *fault)

@@ -74,6 +74,9 @@ bool dir_remove(const struct dir *d, const char *name);
 /* Removes everything in a subfolder; with ".", everything in d. */
 void dir_empty(const struct dir *d, const char *name);
 
+/* Calls file_lock, and retries after each pause while another process holds the lock. */
+MUST_USE enum status dir_lock(const struct dir *d, int *lock, const char *name, int retries,
+                              unsigned int pause_us);
 /* Sets the fault for a file that cannot be written. The cause is taken from errno if that matches
  * st, so call this function directly after the failure. Returns st. */
 enum status dir_refuse(const struct dir *d, struct fault *fault, enum status st, const char *name);

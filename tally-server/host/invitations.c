@@ -6,6 +6,7 @@
 #include "common/text/hex.h"
 #include "crypto/hash.h"
 #include "crypto/rng.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/nodes.h"
 
 #include <string.h>
@@ -72,7 +73,7 @@ bool invitation_url(char out[static DIR_TEXT], const struct dir *dir, const char
 static enum status publish(const struct conductor *c, unsigned int trustee, struct fault *fault)
 {
 	const struct dir *work = &c->dir.work;
-	char id[INVITATION_ID], name[2 * INVITATION_ID], address[NODES_ADDRESS], node[DIR_TEXT];
+	char id[INVITATION_ID], address[NODES_ADDRESS], node[DIR_TEXT];
 	const char *const fields[][2] = {
 		{ "name", c->trustee[trustee].name }, { "title", c->invitation.title },
 		{ "organiser", c->invitation.organiser }, { "language", c->invitation.language },
@@ -85,7 +86,6 @@ static enum status publish(const struct conductor *c, unsigned int trustee, stru
 		return ST_OK;
 	if ((st = draft_open(&d, fault)) != ST_OK)
 		return st;
-	(void)snprintf(name, sizeof(name), "invitation-%s", id);
 	(void)dir_get(work, address, sizeof(address), layout_name(NODE_ADDRESS, trustee).text);
 	(void)dir_get(work, node, sizeof(node), layout_name(NODE_PUBLIC_KEYS, trustee).text);
 	(void)fprintf(d.f, "{\"trustee\": %u", trustee + 1);
@@ -94,7 +94,7 @@ static enum status publish(const struct conductor *c, unsigned int trustee, stru
 		put_json_text(d.f, fields[k][1]);
 	}
 	(void)fputs("}\n", d.f);
-	return draft_save(&d, &c->dir.public, name, FILE_PUBLIC, fault);
+	return draft_save(&d, &c->dir.public, FORMAT("invitation-%s", id), FILE_PUBLIC, fault);
 }
 
 enum status invitations_publish(struct conductor *c, struct fault *fault)

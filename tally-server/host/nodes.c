@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "crypto/rng.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/program.h"
 
 #include <arpa/inet.h>
@@ -160,13 +161,13 @@ enum status nodes_offer(const struct dir *work, const char *tx, struct fault *fa
 	const int code = program_capture(work, SUBMIT_OUTPUT,
 	                                 ARGV("tally-server", "submit", FIRST_NODE, "--wait", "30",
 	                                      tx));
-	char output[OUTPUT_BYTES], busy[NODES_VALUE];
+	const char *busy = FORMAT(" why=%s ", status_name(ST_AGAIN));
+	char output[OUTPUT_BYTES];
 
 	crash_point("host-offered");
 	if (code == CLI_YES)
 		return ST_OK;
 	(void)dir_get(work, output, sizeof(output), SUBMIT_OUTPUT);
-	(void)snprintf(busy, sizeof(busy), " why=%s ", status_name(ST_AGAIN));
 	if (code == CLI_DATA || (code == CLI_NO && output[0] != '\0' && strstr(output, busy) == NULL))
 		return ST_DENIED;
 	return fault_set(fault, ST_AGAIN, "the nodes do not answer");

@@ -1,31 +1,24 @@
 /*
  * objection.c: stores each trustee's latest objection, a message that they disagree with what they
  * are asked to do or have lost their key.
- *
- * The file objection-N holds trustee N's message, and objection-N.request identifies the request to
- * which they object.
  */
 #include "tally-server/host/objection.h"
 
 #include "common/text/text.h"
+#include "tally-server/host/format.h"
 
 #include <string.h>
 
-#define REQUEST_SUFFIX ".request"   /* of the file that says which request was objected to */
+#define MESSAGE_FILE "objection-%u"           /* the trustee's message */
+#define REQUEST_FILE "objection-%u.request"   /* which request was objected to */
 
-enum { NAME_BYTES = 32, UPLOAD_BYTES = LIMIT_TEXT_BYTES + 64 };
+enum { UPLOAD_BYTES = LIMIT_TEXT_BYTES + 64 };
 
 static const char PREFIX[] = "kalpis-objection ";
 static const char *const KIND_NAMES[OBJECTION_KINDS] = {
 	[OBJECTION_BALLOT] = "ballot", [OBJECTION_PROPOSAL] = "proposal", [OBJECTION_COUNT] = "count",
 	[OBJECTION_LOST_KEY] = "lost-key",
 };
-
-static const char *name_of(char out[static NAME_BYTES], unsigned int trustee, const char *suffix)
-{
-	(void)snprintf(out, NAME_BYTES, "objection-%u%s", trustee + 1, suffix);
-	return out;
-}
 
 bool objection_has_prefix(const uint8_t *bytes, size_t len)
 {
@@ -35,19 +28,17 @@ bool objection_has_prefix(const uint8_t *bytes, size_t len)
 enum status objection_take(const struct election_dir *dir, unsigned int trustee,
                            const uint8_t *bytes, size_t len, struct fault *fault)
 {
-	char name[NAME_BYTES];
-
 	objection_drop(dir, trustee);
-	return dir_write(&dir->work, fault, name_of(name, trustee, ""), bytes,
+	return dir_write(&dir->work, fault, FORMAT(MESSAGE_FILE, trustee + 1), bytes,
 	                 len < UPLOAD_BYTES ? len : UPLOAD_BYTES - 1, FILE_PRIVATE);
 }
 
 bool objection_find(struct objection *out, const struct election_dir *dir, unsigned int trustee)
 {
-	char name[NAME_BYTES], upload[UPLOAD_BYTES + 1], *reason = upload + strlen(PREFIX);
+	char upload[UPLOAD_BYTES + 1], *reason = upload + strlen(PREFIX);
 	const char *kind;
 
-	if (!dir_get(&dir->work, upload, sizeof(upload), name_of(name, trustee, "")) ||
+	if (!dir_get(&dir->work, upload, sizeof(upload), FORMAT(MESSAGE_FILE, trustee + 1)) ||
 	    !objection_has_prefix((const uint8_t *)upload, strlen(upload)))
 		return false;
 	kind = strsep(&reason, "\n");
@@ -62,22 +53,20 @@ bool objection_find(struct objection *out, const struct election_dir *dir, unsig
 
 void objection_drop(const struct election_dir *dir, unsigned int trustee)
 {
-	char name[NAME_BYTES];
-
-	(void)dir_remove(&dir->work, name_of(name, trustee, REQUEST_SUFFIX));
-	(void)dir_remove(&dir->work, name_of(name, trustee, ""));
+	(void)dir_remove(&dir->work, FORMAT(REQUEST_FILE, trustee + 1));
+	(void)dir_remove(&dir->work, FORMAT(MESSAGE_FILE, trustee + 1));
 }
 
 enum status objection_follow(const struct election_dir *dir, unsigned int trustee,
                              const char *request, struct fault *fault)
 {
-	char name[NAME_BYTES], answered[DIR_TEXT];
+	char answered[DIR_TEXT];
 	struct objection objection;
 
 	if (!objection_find(&objection, dir, trustee) || objection.kind == OBJECTION_LOST_KEY)
 		return ST_OK;
-	if (!dir_get(&dir->work, answered, sizeof(answered), name_of(name, trustee, REQUEST_SUFFIX)))
-		return dir_put(&dir->work, fault, name, "%s", request);
+	if (!dir_get(&dir->work, answered, sizeof(answered), FORMAT(REQUEST_FILE, trustee + 1)))
+		return dir_put(&dir->work, fault, FORMAT(REQUEST_FILE, trustee + 1), "%s", request);
 	if (strcmp(answered, request) != 0)
 		objection_drop(dir, trustee);
 	return ST_OK;

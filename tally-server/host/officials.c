@@ -5,6 +5,7 @@
 
 #include "common/base/crash.h"
 #include "common/text/text.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/nodes.h"
 #include "tally-server/officer/official.h"
 #include "tally-server/officer/operations/define.h"
@@ -15,7 +16,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { CARD_CHANGE_BYTES = 1024, CHUNK_NAME_BYTES = 32 };
+enum { CARD_CHANGE_BYTES = 1024 };
 
 /* The absolute path of a file in the working folder, until the end of the full expression. */
 #define IN_WORK(c, name) (dir_path(&(c)->dir.work, (name)).text)
@@ -120,11 +121,11 @@ static enum status make_roll(const struct conductor *c, struct fault *fault)
 
 enum status officials_enrol(const struct conductor *c, struct fault *fault)
 {
-	char chunk[CHUNK_NAME_BYTES];
 	enum status st = dir_has(&c->dir.work, LAYOUT_ROLL) ? ST_OK : make_roll(c, fault);
 
 	for (unsigned int i = 0; st == ST_OK; i++) {
-		(void)snprintf(chunk, sizeof(chunk), LAYOUT_ROLL "/roll-%04u.tx", i);
+		const char *chunk = FORMAT(LAYOUT_ROLL "/roll-%04u.tx", i);
+
 		if (!dir_has(&c->dir.work, chunk))
 			break;
 		st = nodes_submit(&c->dir.work, chunk, fault);

@@ -6,6 +6,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/sibling.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/layout.h"
 
 #include <errno.h>
@@ -224,15 +225,14 @@ static bool take_line(char out[static FAULT_TEXT_BYTES], const char *line, const
 static void read_error(struct fault *out, const char *log, const char *program, long from)
 {
 	FILE *f = fopen(log, "re");
-	char line[2 * FAULT_TEXT_BYTES], prefix[64];
+	char line[2 * FAULT_TEXT_BYTES];
 
-	(void)snprintf(prefix, sizeof(prefix), "%s: ", program);
 	out->what[0] = out->why[0] = '\0';
 	if (f == NULL)
 		return;
 	if (fseek(f, from, SEEK_SET) == 0)
 		while (fgets(line, sizeof(line), f) != NULL)
-			if (!take_line(out->what, line, prefix))
+			if (!take_line(out->what, line, FORMAT("%s: ", program)))
 				(void)take_line(out->why, line, fault_word("  why:  "));
 	(void)fclose(f);
 }

@@ -7,6 +7,7 @@
 #include "common/rules/check.h"
 #include "common/rules/genesis.h"
 #include "common/wire/pubfile.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/invitations.h"
 #include "tally-server/host/nodes.h"
 #include "tally-server/host/objection.h"
@@ -116,20 +117,19 @@ static bool is_invited(const struct conductor *c, unsigned int i, const uint8_t 
 static enum status take_card(struct conductor *c, unsigned int trustee, struct fault *fault)
 {
 	const struct layout_name card = layout_name(TRUSTEE_CARD, trustee);
-	char id[INVITATION_ID], name[2 * INVITATION_ID];
+	char id[INVITATION_ID];
 	enum status st = ST_OK;
 	uint8_t *bytes;
 	size_t len;
 
 	if (dir_has(&c->dir.work, card.text) || !invitation_id(id, &c->dir.work, trustee))
 		return ST_OK;
-	(void)snprintf(name, sizeof(name), "%s.card", id);
-	if ((bytes = uploads_read(&len, &c->dir, name)) == NULL)
+	if ((bytes = uploads_read(&len, &c->dir, FORMAT("%s.card", id))) == NULL)
 		return ST_OK;
 	if (is_invited(c, trustee, bytes, len))
 		st = dir_write(&c->dir.work, fault, card.text, bytes, len, FILE_PRIVATE);
 	else
-		(void)dir_remove(&c->dir.inbox, name);
+		(void)dir_remove(&c->dir.inbox, FORMAT("%s.card", id));
 	conductor_note_change(c, CHANGED_UPLOADS);
 	free(bytes);
 	return st;

@@ -5,6 +5,7 @@
 
 #include "common/words/words.h"
 #include "tally-server/host/accounts/identifier.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/html.h"
 
 #include <stdbool.h>
@@ -55,18 +56,7 @@ static void put_link(FILE *f, const struct page *p, bool is_button, const char *
 
 static void put_start(FILE *f, const struct page *p, bool is_button)
 {
-	char url[128];
-
-	(void)snprintf(url, sizeof(url), "/start/%s", p->name);
-	put_link(f, p, is_button, url, WORDS("Sign in with %s"), p->provider);
-}
-
-static void put_status_link(FILE *f, const struct page *p)
-{
-	char url[128];
-
-	(void)snprintf(url, sizeof(url), "%s/status/", p->origin);
-	put_link(f, p, true, url, WORDS("See the election's status and result"), "");
+	put_link(f, p, is_button, FORMAT("/start/%s", p->name), WORDS("Sign in with %s"), p->provider);
 }
 
 static void put_head(FILE *f, const struct page *p)
@@ -97,7 +87,8 @@ void page_put_welcome(FILE *f, const struct page *p)
 		put_start(f, p, true);
 	} else if (is_in(p, "closed")) {
 		put_element(f, p, "h2", WORDS("Voting has closed."), "");
-		put_status_link(f, p);
+		put_link(f, p, true, FORMAT("%s/status/", p->origin),
+		         WORDS("See the election's status and result"), "");
 		put_element(f, p, "p", WORDS("To check that your vote was recorded, sign in again."), "");
 		put_start(f, p, false);
 	} else if (is_in(p, "cancelled")) {

@@ -150,12 +150,11 @@ static enum outcome redeem(struct worker *w)
  * token. Tokens come only from the provider, so nobody else can cause these requests. */
 static enum outcome verify(json_t **claims, struct worker *w, const char *token)
 {
-	json_t *kept = json_load_file(dir_path(&w->folder, KEYS).text, 0, NULL);
+	json_t *kept = json_read(&w->folder, KEYS);
 	const uint64_t fetched = (uint64_t)json_integer_value(json_object_get(kept, "fetched"));
 	enum outcome outcome = token_verify(claims, token, clock_unix_s() - fetched < KEYS_KEPT_S ?
 	                                    kept : NULL, w->provider);
 	struct https_request r;
-	char *text;
 
 	json_decref(kept);
 	if (outcome != OUTCOME_WRONG_SIGNATURE)
@@ -168,11 +167,8 @@ static enum outcome verify(json_t **claims, struct worker *w, const char *token)
 		          token_verify(claims, token, kept, w->provider) : OUTCOME_PROVIDER_DOWN;
 	if (outcome == OUTCOME_OK &&
 	    json_object_set_new(kept, "fetched", json_integer((json_int_t)clock_unix_s())) == 0 &&
-	    (text = json_dumps(kept, JSON_COMPACT)) != NULL) {
-		if (dir_write(&w->folder, NULL, KEYS, text, strlen(text), FILE_PRIVATE) != ST_OK)
-			(void)dir_remove(&w->folder, KEYS);   /* the old ones may have been withdrawn */
-		free(text);
-	}
+	    json_save(&w->folder, KEYS, kept, NULL) != ST_OK)
+		(void)dir_remove(&w->folder, KEYS);   /* the old ones may have been withdrawn */
 	json_decref(kept);
 	return outcome;
 }
@@ -343,15 +339,12 @@ static enum outcome sign_in(struct worker *w)
 static enum status report_test(struct worker *w)
 {
 	json_t *result;
-	char *text;
-	enum status st = ST_NO_MEMORY;
+	enum status st;
 
 	text_mask(w->detail);
 	result = json_pack("{ss ss ss sO*}", "outcome", json_text(w->answer, "outcome"),
 	                   "identifier", w->identifier, "detail", w->detail, "claims", w->claims);
-	if ((text = json_dumps(result, JSON_COMPACT)) != NULL)
-		st = dir_write(&w->folder, NULL, WORKER_TEST_RESULT, text, strlen(text), FILE_PRIVATE);
-	free(text);
+	st = json_save(&w->folder, WORKER_TEST_RESULT, result, NULL);
 	json_decref(result);
 	return st;
 }
@@ -371,7 +364,7 @@ enum status worker_run(void)
 	w.is_test = json_is_true(json_object_get(request.head, "is_test"));
 	w.callback = json_loadb((const char *)request.body, request.len, 0, NULL);
 	w.began_s = (uint64_t)json_integer_value(json_object_get(w.callback, "began"));
-	w.election = json_load_file(dir_path(&w.folder, CODE_STORE_ELECTION).text, 0, NULL);
+	w.election = json_read(&w.folder, CODE_STORE_ELECTION);
 	w.answer = json_object();
 	w.client = https_new(&(struct https_policy){ setting(&w, "hosts"), setting(&w, "exceptions"),
 	                     setting(&w, "ca")[0] == '\0' ? NULL : setting(&w, "ca") });

@@ -3,7 +3,6 @@
  */
 #include "tally-server/supervisor/counts.h"
 
-#include "tally-server/host/layout.h"
 #include "tally-server/supervisor/folders.h"
 
 #include <fnmatch.h>
@@ -12,13 +11,6 @@ enum { FILES_MAX = 8192, MARKER_BYTES = 1024 };
 
 /* In the home folder: a folder of markers for each election that has had keys here. */
 static const char COUNTS[] = FOLDERS_PRIVATE "/counts";
-
-/* A meeting keeps its keys at the top of its folder. */
-static struct dir keys_of(const struct dir *election)
-{
-	return dir_child(election, dir_has(election, LAYOUT_AUTOMATIC) ? LAYOUT_AUTOMATIC :
-	                           LAYOUT_WORK "/" LAYOUT_AUTOMATIC);
-}
 
 static enum status copy_markers(const struct dir *to, const struct dir *from, struct fault *fault)
 {
@@ -40,8 +32,8 @@ static enum status copy_markers(const struct dir *to, const struct dir *from, st
 
 enum status counts_record(const struct dir *home, uint64_t id, struct fault *fault)
 {
-	const struct dir election = folders_of(home, FOLDERS_ELECTIONS, id), keys = keys_of(&election);
-	const struct dir record = folders_of(home, COUNTS, id);
+	const struct dir election = folders_of(home, FOLDERS_ELECTIONS, id);
+	const struct dir record = folders_of(home, COUNTS, id), keys = folders_keys(&election);
 	enum status st;
 
 	if (!dir_has(&keys, "."))
@@ -55,7 +47,7 @@ enum status counts_record(const struct dir *home, uint64_t id, struct fault *fau
 enum status counts_apply(const struct dir *restored, const struct dir *home, uint64_t id,
                          struct fault *fault)
 {
-	const struct dir record = folders_of(home, COUNTS, id), keys = keys_of(restored);
+	const struct dir record = folders_of(home, COUNTS, id), keys = folders_keys(restored);
 
 	return dir_has(&record, ".") && dir_has(&keys, ".") ? copy_markers(&keys, &record, fault) :
 	                                                      ST_OK;

@@ -23,7 +23,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { LOCK_MS = 20000, LIST_MS = 3000, TESTS_MAX = 10, FIELD_BYTES = 48 };
+enum { LOCK_MS = 20000, LIST_MS = 3000, TESTS_MAX = 10 };
 enum { REQUESTS_PER_CREATOR = 32, UPLOAD_COPIES = 4 };
 
 static const uint64_t REVISION_MAX = 999999999999999;
@@ -194,7 +194,7 @@ static unsigned int set_name(struct call *c)
 
 static unsigned int set_organisers(struct call *c)
 {
-	char address[ELECTIONS_ORGANISERS_MAX][MAIL_ADDRESS_BYTES], field[FIELD_BYTES];
+	char address[ELECTIONS_ORGANISERS_MAX][MAIL_ADDRESS_BYTES];
 	bool has_caller = false;
 	json_t *list;
 	const unsigned int status = call_parse(c, "{so!}", "organisers", &list);
@@ -207,10 +207,10 @@ static unsigned int set_organisers(struct call *c)
 	for (size_t i = 0; i < json_array_size(list); i++) {
 		const char *text = json_string_value(json_array_get(list, i));
 
-		(void)snprintf(field, sizeof(field), "/organisers/%zu", i);
 		if (text == NULL || !tokens_address(address[i], text))
 			return call_refuse(c, HTTP_INVALID, "invalid", WORDS("This is not an email address."),
-			                   WORDS("Check it for typing mistakes."), field);
+			                   WORDS("Check it for typing mistakes."),
+			                   FORMAT("/organisers/%zu", i));
 		has_caller = has_caller || strcmp(address[i], c->caller) == 0;
 	}
 	if (!has_caller)

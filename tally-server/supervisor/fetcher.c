@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/log.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/partners/wanted.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/folders.h"
@@ -51,11 +52,10 @@ bool fetcher_is_needed(const struct dir *home, uint64_t id)
 pid_t fetcher_start(const struct dir *home, uint64_t id)
 {
 	const struct dir election = folders_of(home, FOLDERS_ELECTIONS, id);
-	char number[32];
+	const char *number = FORMAT("%llu", (unsigned long long)id);
 
 	if (dir_make(&election, NULL, WANTED_FOLDER, FILE_PRIVATE) != ST_OK)
 		return 0;
-	(void)snprintf(number, sizeof(number), "%llu", (unsigned long long)id);
 	return child_start(&(struct child){
 		.argv = ARGV("kalpis-server", "fetch", "--home", home->path, number),
 		.write = ARGV(dir_path(&election, WANTED_FOLDER).text), .has_tcp = true,
@@ -66,10 +66,7 @@ pid_t fetcher_start(const struct dir *home, uint64_t id)
 /* An archive can be large, so it is written to this file as it arrives. */
 static struct path partial_path(const struct fetcher *f, unsigned int server)
 {
-	char name[32];
-
-	(void)snprintf(name, sizeof(name), ".%u.partial", server + 1);
-	return dir_path(&f->fetched, name);
+	return dir_path(&f->fetched, FORMAT(".%u.partial", server + 1));
 }
 
 static void begin(struct fetcher *f, unsigned int server, enum wanted_kind kind)

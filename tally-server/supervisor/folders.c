@@ -3,6 +3,7 @@
  */
 #include "tally-server/supervisor/folders.h"
 
+#include "tally-server/host/format.h"
 #include "tally-server/host/layout.h"
 
 #include <errno.h>
@@ -18,10 +19,19 @@ const char *const FOLDERS_GATEWAY_WRITES[] = { LAYOUT_INBOX, LAYOUT_GATEWAY_DATA
 
 struct dir folders_of(const struct dir *home, const char *parent, uint64_t id)
 {
-	char name[64];
+	return dir_child(home, FORMAT("%s/%llu", parent, (unsigned long long)id));
+}
 
-	(void)snprintf(name, sizeof(name), "%s/%llu", parent, (unsigned long long)id);
-	return dir_child(home, name);
+struct dir folders_site(const struct dir *home, const char *name)
+{
+	return dir_child(home, FORMAT(FOLDERS_SITES "/%s", name));
+}
+
+/* A meeting keeps its keys at the top of its folder. */
+struct dir folders_keys(const struct dir *election)
+{
+	return dir_child(election, dir_has(election, LAYOUT_AUTOMATIC) ? LAYOUT_AUTOMATIC :
+	                           LAYOUT_WORK "/" LAYOUT_AUTOMATIC);
 }
 
 struct path folders_socket(const struct dir *run, const char *name)

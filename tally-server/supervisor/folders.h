@@ -28,6 +28,10 @@ extern const char *const FOLDERS_GATEWAY_READS[], *const FOLDERS_GATEWAY_WRITES[
 
 /* Returns the folder HOME/parent/ID, where ID is an election's number. */
 struct dir folders_of(const struct dir *home, const char *parent, uint64_t id);
+/* Returns the folder with the static pages of the election `name`. */
+struct dir folders_site(const struct dir *home, const char *name);
+/* Returns the folder with the keys of an election's automatic trustees. */
+struct dir folders_keys(const struct dir *election);
 /* Returns RUN/name/http, the Unix socket of the host name whose first label is `name`. */
 struct path folders_socket(const struct dir *run, const char *name);
 

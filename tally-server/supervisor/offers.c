@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/log.h"
 #include "common/desk/talk.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/partners/wanted.h"
 #include "tally-server/supervisor/fetcher.h"
 #include "tally-server/supervisor/folders.h"
@@ -92,8 +93,8 @@ static void tell_operator(struct call *c, const struct offer *offer)
 	               "opens, which may be within a minute, you can withdraw:\nsudo kalpis server "
 	               "partner withdraw %s"), offer->servers[0].host, offer->title,
 	               (unsigned int)offer->members, closes, servers, c->election.name);
-	st = notice_send(&c->settings, talk_word("Your server is a partner in an election"), text,
-	                 NULL);
+	st = notice_send_to(&c->settings, c->settings.contact,
+	                    talk_word("Your server is a partner in an election"), text, NULL);
 	if (st != ST_OK)
 		(void)call_fail(c, "offer-mail-failed", st);
 }
@@ -125,8 +126,7 @@ static unsigned int consider(struct call *c, const struct partner_list *list, co
 
 unsigned int offers_receive(struct call *c)
 {
-	char url[PARTNER_LIST_HOST_BYTES + 8];
-	struct https_request r = { .url = url, .max_bytes = OFFER_BYTES_MAX, .timeout_ms = FETCH_MS };
+	struct https_request r = { .max_bytes = OFFER_BYTES_MAX, .timeout_ms = FETCH_MS };
 	struct partner_list list;
 	struct partner_name origin;
 	const char *home, *name;
@@ -144,7 +144,7 @@ unsigned int offers_receive(struct call *c)
 	                  FETCHES_PER_CLIENT) ||
 	    records_lock_slot(&c->settings.home, home, FETCHES_AT_ONCE) < 0)
 		return reply(c, HTTP_TOO_MANY, "busy");
-	(void)snprintf(url, sizeof(url), "%s/offer", origin.text);
+	r.url = FORMAT("%s/offer", origin.text);
 	status = fetcher_ask(&c->settings, &r, NULL) == ST_OK && r.status == HTTP_OK ?
 	         consider(c, &list, origin.text, &r) :
 	         r.st == ST_LIMIT ? reply(c, HTTP_FORBIDDEN, "invalid") :

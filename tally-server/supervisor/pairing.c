@@ -10,6 +10,7 @@
 #include "common/base/address_filter.h"
 #include "common/base/clock.h"
 #include "common/text/text.h"
+#include "tally-server/host/format.h"
 #include "tally-server/supervisor/fetcher.h"
 #include "tally-server/supervisor/partners.h"
 #include "tally-server/supervisor/tokens.h"
@@ -43,9 +44,8 @@ static bool connects(const struct settings *s, const char *host, unsigned int po
 	struct addrinfo *found;
 	unsigned int tries = 0;
 	bool is_open = false;
-	char service[16];
+	const char *service = FORMAT("%u", port);
 
-	(void)snprintf(service, sizeof(service), "%u", port);
 	if (getaddrinfo(name.text, service, &(struct addrinfo){ .ai_socktype = SOCK_STREAM },
 	                &found) != 0)
 		return false;
@@ -93,13 +93,12 @@ static enum pairing_problem take_answer(struct pairing *out, const struct settin
 
 static void test(struct pairing *out, const struct settings *s, const char *host, bool is_both)
 {
-	char url[PARTNER_LIST_HOST_BYTES + 16];
+	const char *url = FORMAT("%s/pairing", partner_list_origin(host, "console").text);
 	struct https_request r = { .url = url, .max_bytes = ANSWER_BYTES,
 	                           .timeout_ms = is_both ? BOTH_MS : REQUEST_MS };
 	json_t *body = json_pack("{ss sb}", "host", s->host, "both", is_both), *answer;
 	enum status st;
 
-	(void)snprintf(url, sizeof(url), "%s/pairing", partner_list_origin(host, "console").text);
 	st = fetcher_ask(s, &r, body);
 	answer = st == ST_OK && r.status == HTTP_OK ? json_loadb(r.response, r.len, 0, NULL) : NULL;
 	*out = (struct pairing){ .fault = r.fault };

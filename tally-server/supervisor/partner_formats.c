@@ -4,6 +4,7 @@
 #include "tally-server/supervisor/partner_formats.h"
 
 #include "common/define/format_number.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/json.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/supervisor/fetcher.h"
@@ -17,7 +18,7 @@ enum { ASK_MS = 4000, ANSWER_BYTES = 4096 };
 /* Stores the partner's answer in `formats`. Without an answer, its earlier value stays. */
 static void ask(json_t *formats, const struct settings *s, const char *host)
 {
-	char url[PARTNER_LIST_HOST_BYTES + 16];
+	const char *url = FORMAT("%s/health", partner_list_origin(host, "console").text);
 	struct https_request r = { .url = url, .max_bytes = ANSWER_BYTES, .timeout_ms = ASK_MS };
 	json_int_t format = MANIFEST_FORMAT_4;   /* release 0.4.0 names none */
 	json_t *answer = NULL, *health;
@@ -26,7 +27,6 @@ static void ask(json_t *formats, const struct settings *s, const char *host)
 	partners_load(&list, s);
 	if (!partner_list_has(&list, host))
 		return;
-	(void)snprintf(url, sizeof(url), "%s/health", partner_list_origin(host, "console").text);
 	if (fetcher_ask(s, &r, NULL) == ST_OK)
 		answer = json_loadb(r.response, r.len, 0, NULL);
 	if (json_unpack(answer, "{so s?I}", "health", &health, "format", &format) == 0)

@@ -28,13 +28,6 @@ enum status sites_write_list(struct store *store, const struct dir *home, struct
 	return st != ST_OK ? st : draft_save(&d, home, SITES_LIST, FILE_PUBLIC, fault);
 }
 
-static struct dir site_of(const struct dir *home, const char *name)
-{
-	const struct dir sites = dir_child(home, FOLDERS_SITES);
-
-	return dir_child(&sites, name);
-}
-
 /* Makes the site's copy of a folder match the election's. Confined processes cannot create symbolic
  * links, so they cannot trick this function into publishing another file. */
 static enum status mirror(const struct dir *site, const struct dir *election, const char *folder,
@@ -78,7 +71,7 @@ static enum status mirror_votes(const struct dir *site, const struct dir *electi
 
 enum status sites_publish(const struct dir *home, const struct record *r, struct fault *fault)
 {
-	const struct dir site = site_of(home, r->name);
+	const struct dir site = folders_site(home, r->name);
 	const struct dir election = folders_of(home, FOLDERS_ELECTIONS, r->id);
 	enum status st;
 
@@ -99,7 +92,7 @@ enum status sites_publish(const struct dir *home, const struct record *r, struct
 
 bool sites_is_published(const struct dir *home, const char *name)
 {
-	const struct dir site = site_of(home, name);
+	const struct dir site = folders_site(home, name);
 
 	return dir_has(&site, LAYOUT_STATUS);
 }

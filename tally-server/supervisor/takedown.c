@@ -45,14 +45,9 @@ static void put_element(FILE *f, const char *tag, const char *text)
 	(void)fprintf(f, "</%s>\n", tag);
 }
 
-static struct dir site_of(const struct dir *home, const char *name)
-{
-	return dir_child(home, FORMAT(FOLDERS_SITES "/%s", name));
-}
-
 static enum status write_notice(const struct dir *home, const json_t *row, struct fault *fault)
 {
-	const struct dir site = site_of(home, json_text(row, "name"));
+	const struct dir site = folders_site(home, json_text(row, "name"));
 	const char *tag = words_has(json_text(row, "language")) ? json_text(row, "language") : "en";
 	const char *title = words_in(tag, "This election is not available");
 	const enum takedown state = (enum takedown)store_number_of(row, "state");
@@ -96,7 +91,7 @@ enum status takedown_publish(struct store *store, const struct dir *home, uint64
 enum status takedown_set(struct store *store, const struct dir *home, const struct record *r,
                          enum takedown state, const char *reason, struct fault *fault)
 {
-	const struct dir site = site_of(home, r->name);
+	const struct dir site = folders_site(home, r->name);
 
 	if (state != TAKEDOWN_NONE) {
 		store_run(store, "REPLACE INTO takedowns VALUES (?, ?, ?, ?)", "nnnt", r->id,

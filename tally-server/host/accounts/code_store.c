@@ -8,6 +8,7 @@
 
 #include "common/base/alloc.h"
 #include "crypto/mem.h"
+#include "tally-server/host/format.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -16,6 +17,8 @@
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#define WITHHELD_FILE "withheld-%zu"   /* exists while this member's code is withheld */
 
 enum { ACCOUNTS_BYTES_MAX = 1 << 30 };
 
@@ -120,20 +123,12 @@ enum status code_store_replace(const struct dir *folder, size_t member,
 	return st;
 }
 
-static struct path withheld_file(uint64_t member)
-{
-	struct path name;
-
-	(void)snprintf(name.text, sizeof(name.text), "withheld-%llu", (unsigned long long)member);
-	return name;
-}
-
 enum status code_store_withhold(const struct dir *folder, size_t member, bool is_withheld,
                                 struct fault *fault)
 {
 	if (is_withheld)
-		return dir_mark(folder, fault, withheld_file(member).text);
-	(void)dir_remove(folder, withheld_file(member).text);
+		return dir_mark(folder, fault, FORMAT(WITHHELD_FILE, member));
+	(void)dir_remove(folder, FORMAT(WITHHELD_FILE, member));
 	return ST_OK;
 }
 
@@ -217,7 +212,7 @@ enum status code_store_release(struct stored_code *out, const struct dir *folder
 
 	digest(wanted, "sign-in/identifier", login->identifier);
 	while (i < codes.count && (!mem_is_equal(codes.at[i].identifier, wanted, sizeof(wanted)) ||
-	       dir_has(folder, withheld_file(code_store_number(codes.at[i].member)).text)))
+	       dir_has(folder, FORMAT(WITHHELD_FILE, (size_t)code_store_number(codes.at[i].member)))))
 		i++;
 	if (i < codes.count) {
 		digest(account.account, "sign-in/account", login->subject);

@@ -266,3 +266,14 @@ void smtp_send(struct smtp *s, struct smtp_result *out, const struct mail_envelo
 	(void)snprintf(out->reason, sizeof(out->reason), "%s", reason);
 	text_mask(out->reason);
 }
+
+enum status smtp_explain(const struct smtp_result *result, const char *to, struct fault *fault)
+{
+	if (result->verdict == SMTP_ACCEPTED)
+		return ST_OK;
+	(void)fault_set(fault, ST_AGAIN, "the mail server did not accept a message to %s", to);
+	fault_why(fault, "%s", result->reason);
+	fault_next(fault, "Check this address, and the mail server's name, user and password. Google "
+	           "needs an app password, and Microsoft 365 may not allow a password at all.");
+	return ST_AGAIN;
+}

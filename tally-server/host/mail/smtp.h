@@ -39,6 +39,9 @@ struct smtp *smtp_new(const struct smtp_account *account);
  * against the system's authorities, and those in the file $SSL_CERT_FILE.
  */
 void smtp_send(struct smtp *s, struct smtp_result *out, const struct mail_envelope *e);
+/* Returns ST_AGAIN, with advice, unless the message was accepted. */
+MUST_USE enum status smtp_explain(const struct smtp_result *result, const char *to,
+                                  struct fault *fault);
 /* Connects and logs in, but sends no message. */
 MUST_USE enum status smtp_check(const struct smtp_account *account, struct fault *fault);
 void smtp_free(struct smtp *s);

@@ -7,11 +7,11 @@
  * which mail was sent.
  */
 #include "common/base/clock.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/mail/throttle.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define LOCK_FILE "lock"   /* held while a process updates the shared counts */
 #define BACKLOG_FILE "backlog-"   /* name prefix; holds a time and a count of unsent mail */
@@ -142,24 +142,12 @@ bool throttle_allows(const struct throttle *t, const struct throttle_limits *lim
 	       has_room(t, THROTTLE_MINUTES, limits->per_day, is_for_members);
 }
 
-static enum status lock_shared(int *lock, const struct dir *shared)
-{
-	const struct path path = dir_path(shared, LOCK_FILE);
-	enum status st = file_lock(lock, path.text);
-
-	for (int i = 0; st == ST_AGAIN && i < LOCK_TRIES; i++) {
-		(void)usleep(LOCK_PAUSE_US);
-		st = file_lock(lock, path.text);
-	}
-	return st;
-}
-
 enum status throttle_take(const struct dir *shared, const struct throttle_limits *limits,
                           bool is_for_members, struct fault *fault)
 {
 	struct throttle t;
 	int lock;
-	enum status st = lock_shared(&lock, shared);
+	enum status st = dir_lock(shared, &lock, LOCK_FILE, LOCK_TRIES, LOCK_PAUSE_US);
 
 	if (st != ST_OK)
 		return st == ST_AGAIN ? ST_QUOTA : dir_refuse(shared, fault, st, LOCK_FILE);
@@ -180,7 +168,7 @@ enum status throttle_give_back(const struct dir *shared, struct fault *fault)
 {
 	struct throttle t;
 	int lock;
-	enum status st = lock_shared(&lock, shared);
+	enum status st = dir_lock(shared, &lock, LOCK_FILE, LOCK_TRIES, LOCK_PAUSE_US);
 
 	if (st != ST_OK)
 		return dir_refuse(shared, fault, st, LOCK_FILE);
@@ -235,23 +223,15 @@ uint64_t throttle_estimate(const struct throttle_limits *limits, uint64_t count)
 
 /* --- estimates on a shared account ------------------------------------------------------------ */
 
-static struct path backlog_file(const char *name)
-{
-	struct path file;
-
-	(void)snprintf(file.text, sizeof(file.text), BACKLOG_FILE "%.255s", name);
-	return file;
-}
-
 enum status throttle_note_backlog(const struct dir *shared, const char *name, uint64_t count,
                                   struct fault *fault)
 {
 	const unsigned long long time = clock_unix_min() / BACKLOG_STEP_MIN * BACKLOG_STEP_MIN;
+	const char *file = FORMAT(BACKLOG_FILE "%s", name);
 
 	if (count > 0)
-		return dir_put(shared, fault, backlog_file(name).text, "%llu %llu", time,
-		               (unsigned long long)count);
-	(void)dir_remove(shared, backlog_file(name).text);
+		return dir_put(shared, fault, file, "%llu %llu", time, (unsigned long long)count);
+	(void)dir_remove(shared, file);
 	return ST_OK;
 }
 
@@ -265,7 +245,7 @@ uint64_t throttle_backlog(const struct dir *shared, const char *except)
 		return 0;
 	for (size_t i = 0; i < files.count; i++)
 		if (strstr(files.name[i], BACKLOG_FILE) == files.name[i] &&
-		    strcmp(files.name[i], backlog_file(except).text) != 0 &&
+		    strcmp(files.name[i] + strlen(BACKLOG_FILE), except) != 0 &&
 		    dir_get(shared, text, sizeof(text), files.name[i]) &&
 		    clock_unix_min() < strtoull(text, &at, 10) + BACKLOG_STALE_MIN)
 			count += (uint32_t)strtoul(at, NULL, 10);

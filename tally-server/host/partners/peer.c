@@ -4,6 +4,7 @@
 #include "tally-server/host/partners/peer.h"
 
 #include "common/text/hex.h"
+#include "tally-server/host/json.h"
 
 #include <jansson.h>
 #include <stdlib.h>
@@ -11,15 +12,10 @@
 
 void peer_take_word(char out[static PEER_WORD], const char *text)
 {
-	const size_t len = text == NULL ? 0 : strspn(text, "abcdefghijklmnopqrstuvwxyz-");
+	const size_t len = strspn(text, "abcdefghijklmnopqrstuvwxyz-");
 
 	(void)snprintf(out, PEER_WORD, "%s", len == 0 || len >= PEER_WORD || text[len] != '\0' ? "" :
 	                                     text);
-}
-
-static const char *text_of(const json_t *doc, const char *key)
-{
-	return json_string_value(json_object_get(doc, key));
 }
 
 static uint64_t number_of(const json_t *doc, const char *key)
@@ -37,7 +33,7 @@ void peer_read(struct peer_state *p, const struct dir *fetched, const struct off
 	json_t *doc = dir_read(fetched, wanted_name(server, WANTED_PEER).text, &bytes, &len,
 	                       WANTED_SOURCES[WANTED_PEER].bytes_max) != ST_OK ? NULL :
 	              json_loadb((const char *)bytes, len, JSON_REJECT_DUPLICATES, NULL);
-	const char *digest = text_of(doc, "offer");
+	const char *digest = json_string_value(json_object_get(doc, "offer"));
 
 	free(bytes);
 	peer_free(p);
@@ -51,9 +47,9 @@ void peer_read(struct peer_state *p, const struct dir *fetched, const struct off
 	p->time = number_of(doc, "time") / 60;
 	p->height = number_of(doc, "height");
 	p->refused = number_of(doc, "refused");
-	peer_take_word(p->phase, text_of(doc, "phase"));
-	peer_take_word(p->trustee, text_of(doc, "trustee"));
-	peer_take_word(p->clause, text_of(doc, "clause"));
+	peer_take_word(p->phase, json_text(doc, "phase"));
+	peer_take_word(p->trustee, json_text(doc, "trustee"));
+	peer_take_word(p->clause, json_text(doc, "clause"));
 }
 
 void peer_free(struct peer_state *p)

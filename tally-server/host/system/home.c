@@ -143,13 +143,8 @@ enum status home_attach(struct election_dir *out, const char *path, struct fault
 
 enum status home_lock(const struct election_dir *dir, int *lock, struct fault *fault)
 {
-	const struct path path = dir_path(&dir->home, STATE_STEP_LOCK);
-	enum status st = file_lock(lock, path.text);
+	const enum status st = dir_lock(&dir->home, lock, STATE_STEP_LOCK, LOCK_TRIES, LOCK_PAUSE_US);
 
-	for (int i = 0; st == ST_AGAIN && i < LOCK_TRIES; i++) {
-		(void)usleep(LOCK_PAUSE_US);
-		st = file_lock(lock, path.text);
-	}
 	if (st == ST_AGAIN)
 		return fault_set(fault, st, "the service is busy; try again in a minute");
 	return st == ST_OK ? ST_OK : dir_refuse(&dir->home, fault, st, STATE_STEP_LOCK);

@@ -40,13 +40,6 @@ struct offsite backups_destination(const struct settings *s, const struct dir *w
 	return (struct offsite){ work, s->backup, (unsigned int)port };
 }
 
-static struct dir election_folder(const struct dir *home, const char *id)
-{
-	const struct dir elections = dir_child(home, FOLDERS_ELECTIONS);
-
-	return dir_child(&elections, id);
-}
-
 /* --- sending ---------------------------------------------------------------------------------- */
 
 /* Before the first upload, checks that the destination has no backup yet. A new server with a copy
@@ -115,7 +108,7 @@ static void tell_elections(struct backup *b, unsigned long long begun)
 
 	for (size_t i = 0; i < b->packed.count; i++) {
 		const char *id = FORMAT("%llu", (unsigned long long)b->packed.elections[i].id);
-		const struct dir folder = election_folder(&b->s->home, id);
+		const struct dir folder = dir_child(&b->s->home, FORMAT(FOLDERS_ELECTIONS "/%s", id));
 		struct fault fault = { 0 };
 
 		if (b->packed.elections[i].had_opened && dir_has(&running, id) &&
@@ -189,7 +182,7 @@ static bool codes_await_backup(const struct dir *home)
 	if (dir_list(home, FOLDERS_RUNNING, &running, PARTS_MAX) != ST_OK)
 		return false;
 	for (size_t i = 0; i < running.count && !is_waiting; i++) {
-		const struct dir folder = election_folder(home, running.name[i]);
+		const struct dir folder = dir_child(home, FORMAT(FOLDERS_ELECTIONS "/%s", running.name[i]));
 
 		is_waiting = dir_has(&folder, OPENED) && !dir_has(&folder, OPENING_SAVED);
 	}

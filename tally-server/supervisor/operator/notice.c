@@ -5,12 +5,6 @@
 
 #include "common/base/clock.h"
 
-enum status notice_send(const struct settings *s, const char *subject, const char *text,
-                        struct fault *fault)
-{
-	return notice_send_to(s, s->contact, subject, text, fault);
-}
-
 enum status notice_send_to(const struct settings *s, const char *to, const char *subject,
                            const char *text, struct fault *fault)
 {
@@ -28,11 +22,5 @@ enum status notice_send_to(const struct settings *s, const char *to, const char 
 		smtp_send(smtp, &result, e);
 	mail_envelope_free(e);
 	smtp_free(smtp);
-	if (result.verdict == SMTP_ACCEPTED)
-		return st;
-	(void)fault_set(fault, ST_AGAIN, "the mail server did not accept a message to %s", to);
-	fault_why(fault, "%s", result.reason);
-	fault_next(fault, "Check this address, and the mail server's name, user and password. Google "
-	           "needs an app password, and Microsoft 365 may not allow a password at all.");
-	return ST_AGAIN;
+	return st == ST_OK ? smtp_explain(&result, to, fault) : st;
 }

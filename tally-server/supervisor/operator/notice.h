@@ -1,14 +1,12 @@
 /*
- * notice.h: mail to the operator.
+ * notice.h: mail to the operator or to an organiser.
  */
 #ifndef KALPIS_OPERATOR_NOTICE_H
 #define KALPIS_OPERATOR_NOTICE_H
 
 #include "tally-server/supervisor/settings.h"
 
-/* Emails the operator, and waits until the mail server has accepted or refused the message. */
-MUST_USE enum status notice_send(const struct settings *s, const char *subject, const char *text,
-                                 struct fault *fault);
+/* Sends an email, and waits until the mail server has accepted or refused the message. */
 MUST_USE enum status notice_send_to(const struct settings *s, const char *to, const char *subject,
                                     const char *text, struct fault *fault);
 

@@ -10,7 +10,6 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tally-server/host/layout.h"
 #include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/monitor.h"
@@ -40,8 +39,7 @@ static struct dir trustee_folder(const struct settings *s, const json_t *row)
 {
 	const struct dir election = folders_of(&s->home, FOLDERS_ELECTIONS, store_number_of(row, "id"));
 
-	return dir_child(&election, dir_has(&election, LAYOUT_AUTOMATIC) ? LAYOUT_AUTOMATIC :
-	                            LAYOUT_WORK "/" LAYOUT_AUTOMATIC);
+	return folders_keys(&election);
 }
 
 static void say_lines(enum talk_sign sign, char *text)

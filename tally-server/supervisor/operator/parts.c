@@ -44,16 +44,11 @@ enum status parts_open(struct parts *out, const struct dir *home,
 
 enum status parts_lock(const struct parts *p, int *lock, struct fault *fault)
 {
-	const struct dir *work = &p->work;
-	enum status st = file_lock(lock, dir_path(work, LOCK_FILE).text);
+	const enum status st = dir_lock(&p->work, lock, LOCK_FILE, LOCK_TRIES, LOCK_PAUSE_US);
 
-	for (int i = 0; st == ST_AGAIN && i < LOCK_TRIES; i++) {
-		(void)usleep(LOCK_PAUSE_US);
-		st = file_lock(lock, dir_path(work, LOCK_FILE).text);
-	}
 	if (st == ST_AGAIN)
 		return fault_set(fault, st, "the service is busy; try again in a minute");
-	return st == ST_OK ? ST_OK : dir_refuse(work, fault, st, LOCK_FILE);
+	return st == ST_OK ? ST_OK : dir_refuse(&p->work, fault, st, LOCK_FILE);
 }
 
 enum status parts_list(const struct parts *p, struct file_names *out, struct fault *fault)

@@ -176,8 +176,8 @@ static enum status test_domain(const struct setup *u, const char *earlier, struc
 static enum status test_mail(const struct setup *u, struct fault *fault)
 {
 	const struct test_mail mail = test_mail_make();
-	const enum status st = notice_send(&u->s, talk_word("Test of the election server"), mail.text,
-	                                   fault);
+	const char *subject = talk_word("Test of the election server");
+	const enum status st = notice_send_to(&u->s, u->s.contact, subject, mail.text, fault);
 
 	return st == ST_OK && u->is_asking ? test_mail_confirm(&mail, fault) : st;
 }

@@ -5,6 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/desk/talk.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/system/caddy.h"
 #include "tally-server/host/system/home.h"
 #include "tally-server/host/system/tools.h"
@@ -151,13 +152,11 @@ enum status site_install(const struct settings *s, struct fault *fault)
 
 enum status site_check_dns(const struct settings *s, struct fault *fault)
 {
-	char name[SETTINGS_ORIGIN_BYTES + 32];
+	const char *name = FORMAT("test-%llu.%s", (unsigned long long)clock_unix_s(), s->domain);
 	struct addrinfo *found;
 
 	if (site_is_under_localhost(s))
 		return ST_OK;
-	(void)snprintf(name, sizeof(name), "test-%llu.%s", (unsigned long long)clock_unix_s(),
-	               s->domain);
 	if (getaddrinfo(name, NULL, NULL, &found) == 0) {
 		freeaddrinfo(found);
 		return ST_OK;
@@ -188,10 +187,9 @@ enum status site_check_certificate(const struct settings *s, struct fault *fault
 
 enum status site_check_health(const struct settings *s, bool is_patient, struct fault *fault)
 {
-	char url[SETTINGS_ORIGIN_BYTES + 32];
+	const char *url = FORMAT("%s/health?only=console", s->console);
 	enum status st;
 
-	(void)snprintf(url, sizeof(url), "%s/health?only=console", s->console);
 	st = tool_run(&s->home, fault, ARGV("curl", "-q", "-fsS", "--noproxy", "*", "--max-time", "20",
 	                                    "--retry", is_patient ? "30" : "0", "--retry-delay", "2",
 	                                    "--retry-max-time", "90", "--retry-all-errors", url));

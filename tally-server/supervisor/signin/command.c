@@ -254,7 +254,7 @@ static json_t *await_result(const struct dir *folder)
 	(void)sigaction(SIGTERM, &action, NULL);
 	(void)sigaction(SIGHUP, &action, NULL);
 	while (is_interrupted == 0 && clock_unix_s() < dir_number(folder, PROVIDERS_TEST_EXPIRES) &&
-	       (result = json_load_file(dir_path(folder, WORKER_TEST_RESULT).text, 0, NULL)) == NULL)
+	       (result = json_read(folder, WORKER_TEST_RESULT)) == NULL)
 		(void)usleep(POLL_US);
 	folders_remove(folder);
 	return result;

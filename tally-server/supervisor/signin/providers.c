@@ -11,8 +11,7 @@ json_t *providers_load(const struct settings *s, const char *name)
 {
 	const struct dir folder = dir_child(&s->home, PROVIDERS_FOLDER);
 
-	return names_is_valid(name, PROVIDERS_NAME_MAX) ?
-	       json_load_file(dir_path(&folder, name).text, 0, NULL) : NULL;
+	return names_is_valid(name, PROVIDERS_NAME_MAX) ? json_read(&folder, name) : NULL;
 }
 
 json_t *providers_describe(const json_t *provider)

@@ -37,7 +37,7 @@ static bool find_test(struct target *t, const struct call *c)
 	    !names_is_valid(c->path + len, SETTINGS_NAME_BYTES))
 		return false;
 	t->folder = dir_child(&tests, c->path);
-	t->provider = json_load_file(dir_path(&t->folder, PROVIDERS_CANDIDATE).text, 0, NULL);
+	t->provider = json_read(&t->folder, PROVIDERS_CANDIDATE);
 	t->is_test = clock_unix_s() < dir_number(&t->folder, PROVIDERS_TEST_EXPIRES);
 	return t->is_test;
 }
@@ -107,13 +107,12 @@ unsigned int relay_answer(struct call *c)
 	const char *name;
 	enum status st;
 
-	if (find_test(&t, c) || find_election(&t, c)) {
-		(void)dir_get(&t.folder, election, sizeof(election), CODE_STORE_ELECTION);
-		put(c->response.head, "election", election);
-	} else {
+	if (!find_test(&t, c) && !find_election(&t, c)) {
 		json_decref(t.provider);
 		return status;
 	}
+	(void)dir_get(&t.folder, election, sizeof(election), CODE_STORE_ELECTION);
+	put(c->response.head, "election", election);
 	if (t.provider == NULL)
 		return status;
 	name = json_text(t.provider, "name");

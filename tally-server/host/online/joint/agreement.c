@@ -330,16 +330,12 @@ static enum status keep(json_t **out, const struct online *o, struct fault *faul
 	json_t *pending = peer_encode_file(&o->dir.work, LAYOUT_PROPOSAL);
 	const json_t *list = json_object_get(kept, "approved");
 	enum status st = ST_OK;
-	char *text = NULL;
 
 	for (size_t i = 0; o->own != 0 && i <= json_array_size(list); i++)
 		keep_one(next, o, i < json_array_size(list) ? json_array_get(list, i) : pending, kept,
 		         fresh);
 	if (!json_equal(next, kept))
-		st = (text = json_dumps(next, 0)) == NULL ?
-		     fault_set(fault, ST_NO_MEMORY, "not enough memory") :
-		     dir_write(&o->dir.work, fault, KEPT_FILE, text, strlen(text), FILE_PRIVATE);
-	free(text);
+		st = json_save(&o->dir.work, KEPT_FILE, next, fault);
 	json_decref(pending);
 	json_decref(fresh);
 	json_decref(kept);

@@ -6,6 +6,7 @@
 #include "tally-server/host/online/joint/awaited.h"
 
 #include "common/words/words.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/online/joint/partners.h"
 
 #include <stdlib.h>
@@ -263,10 +264,10 @@ static enum status tell(const struct online *o, unsigned int i, const struct ser
 static enum status follow(const struct online *o, unsigned int i, struct fault *fault)
 {
 	const struct server s = describe(o, i);
-	char file[32], record[64], *name;
+	const char *file = FORMAT("awaited-%u", i + 1);
+	char record[64], *name;
 	unsigned long long since;
 
-	(void)snprintf(file, sizeof(file), "awaited-%u", i + 1);
 	if (s.state == READY) {
 		(void)dir_remove(&o->dir.work, file);
 		return ST_OK;

@@ -20,7 +20,6 @@
 #include "tally-server/host/partners/wanted.h"
 #include "tally-server/host/program.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #define LAST_DEALER "last-dealer"   /* which trustee was last to deal secret shares */
@@ -100,26 +99,25 @@ static const char *advice_on_silence(const struct online *o)
 static void describe_turn(char out[static ONLINE_TEXT], const struct online *o, enum task task)
 {
 	const char *step = task == TASK_APPROVE ? proposal_pending(&o->conductor) : NULL;
-	const char *l = o->language;
-	char reason[TALK_LINE], request[2 * TALK_LINE] = "";
+	const char *l = o->language, *request = "";
+	char reason[TALK_LINE], cancellation[2 * TALK_LINE];
 
-	if (step != NULL && strcmp(step, "cancel") == 0 &&
-	    dir_get(&o->dir.work, reason, sizeof(reason), STATE_CANCEL_REASON))
-		(void)snprintf(request, sizeof(request), words_in(l, "The organiser asks you to cancel the "
-		               "election. The reason given is: %s"), reason);
-	else if (step != NULL && strcmp(step, "extend") == 0)
-		(void)snprintf(request, sizeof(request), "%s",
-		               words_in(l, "The organiser asks you to extend the voting period."));
-	else if (step != NULL && strcmp(step, "notice") == 0)
-		(void)snprintf(request, sizeof(request), "%s",
-		               amendments_is_correction_next(&o->dir) ?
-		               words_in(l, "The organiser asks you to confirm a correction.") :
-		               words_in(l, "The organiser asks you to confirm a candidate's withdrawal."));
-	else if (step != NULL && strcmp(step, "decision") == 0)
-		(void)snprintf(request, sizeof(request), "%s",
-		               words_in(l, "The organiser asks you to confirm how a tie was settled."));
-	else if (task == TASK_DECRYPT)
-		(void)snprintf(request, sizeof(request), "%s", words_in(l, "Voting has closed."));
+	if (step == NULL) {
+		request = task == TASK_DECRYPT ? words_in(l, "Voting has closed.") : "";
+	} else if (strcmp(step, "cancel") == 0 &&
+	           dir_get(&o->dir.work, reason, sizeof(reason), STATE_CANCEL_REASON)) {
+		(void)snprintf(cancellation, sizeof(cancellation), words_in(l, "The organiser asks you to "
+		               "cancel the election. The reason given is: %s"), reason);
+		request = cancellation;
+	} else if (strcmp(step, "extend") == 0) {
+		request = words_in(l, "The organiser asks you to extend the voting period.");
+	} else if (strcmp(step, "notice") == 0) {
+		request = amendments_is_correction_next(&o->dir) ?
+		          words_in(l, "The organiser asks you to confirm a correction.") :
+		          words_in(l, "The organiser asks you to confirm a candidate's withdrawal.");
+	} else if (strcmp(step, "decision") == 0) {
+		request = words_in(l, "The organiser asks you to confirm how a tie was settled.");
+	}
 	(void)snprintf(out, ONLINE_TEXT, "%s%s%s", request, request[0] == '\0' ? "" : "\n\n",
 	               words_in(l, "It is your turn as a trustee. Open the page from your invitation. "
 	                        "Never send anybody your key file or your words."));
@@ -129,13 +127,13 @@ static enum status summon(const struct online *o, unsigned int i, struct fault *
 {
 	const enum task task = online_task(o, i);
 	const uint64_t opens = answer_time(o, ANSWER_OPENS);
-	char name[TALK_LINE], to[MAIL_ADDRESS_BYTES], file[32], text[ONLINE_TEXT], advice[TALK_LINE];
+	const char *file = FORMAT("awaited-%u", i + 1);
+	char name[TALK_LINE], to[MAIL_ADDRESS_BYTES], text[ONLINE_TEXT], advice[TALK_LINE];
 	unsigned long long since, days;
 	struct objection objection;
 	enum status st;
 
 	(void)answer_trustee(o, i, name, to);
-	(void)snprintf(file, sizeof(file), "awaited-%u", i + 1);
 	if (task == TASK_WAIT || task == TASK_DONE) {
 		(void)dir_remove(&o->dir.work, file);
 		return ST_OK;
@@ -203,16 +201,15 @@ static enum status announce_extension(const struct online *o, struct fault *faul
 {
 	const struct manifest *m = o->conductor.chain.manifest;
 	const unsigned long long closes = online_closes(o);
-	char when[WORDS_MOMENT], text[ONLINE_TEXT], key[64];
+	char when[WORDS_MOMENT], text[ONLINE_TEXT];
 
 	if (closes == (manifest_has_paper(m) ? m->day.members_close : m->day.closes))
 		return ST_OK;
 	online_time_in_words(when, o, closes);
-	(void)snprintf(key, sizeof(key), "extended-%llu", closes);
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The voting period was extended. "
 	               "Voting now closes on %s. Your voting code stays the same, and a vote that you "
 	               "have already cast still counts."), when);
-	return notices_tell_members(o, key, text, fault);
+	return notices_tell_members(o, FORMAT("extended-%llu", closes), text, fault);
 }
 
 size_t notices_reminders(uint64_t out[static 2], uint64_t opens, uint64_t closes)

@@ -5,20 +5,17 @@
 #include "tally-server/host/online/mail/objections.h"
 
 #include "common/words/words.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/objection.h"
 
-static const char *subject_of(enum objection_kind kind)
-{
-	static const char *const TEXTS[OBJECTION_KINDS] = {
-		[OBJECTION_BALLOT] = WORDS("%s (%s) does not agree to the ballot and its rules."),
-		[OBJECTION_PROPOSAL] = WORDS("%s (%s) does not agree to the step that the trustees were "
-		                             "asked to approve."),
-		[OBJECTION_COUNT] = WORDS("%s (%s) does not agree to count the votes."),
-		[OBJECTION_LOST_KEY] = WORDS("%s (%s) has lost their key file or their five words."),
-	};
-
-	return TEXTS[kind];
-}
+/* Format arguments: the trustee's name and address. */
+static const char *const SENTENCES[OBJECTION_KINDS] = {
+	[OBJECTION_BALLOT] = WORDS("%s (%s) does not agree to the ballot and its rules."),
+	[OBJECTION_PROPOSAL] = WORDS("%s (%s) does not agree to the step that the trustees were "
+	                             "asked to approve."),
+	[OBJECTION_COUNT] = WORDS("%s (%s) does not agree to count the votes."),
+	[OBJECTION_LOST_KEY] = WORDS("%s (%s) has lost their key file or their five words."),
+};
 
 /* Returns advice for the organiser. It is a printf format that may take the threshold as %u. */
 static const char *advice_on(const struct online *o, enum objection_kind kind)
@@ -47,7 +44,7 @@ bool objections_describe(char out[static ONLINE_TEXT], const struct online *o, u
 
 	if (!objection_find(&objection, &o->dir, trustee) || !answer_trustee(o, trustee, name, address))
 		return false;
-	(void)snprintf(what, sizeof(what), words_in(o->language, subject_of(objection.kind)), name,
+	(void)snprintf(what, sizeof(what), words_in(o->language, SENTENCES[objection.kind]), name,
 	               address);
 	if (objection.reason[0] != '\0')
 		(void)snprintf(reason, sizeof(reason), words_in(o->language, "Their reason: \"%s\""),
@@ -62,17 +59,15 @@ bool objections_describe(char out[static ONLINE_TEXT], const struct online *o, u
 static enum status tell_organiser(const struct online *o, unsigned int trustee, const char *request,
                                   struct fault *fault)
 {
-	char key[128], text[ONLINE_TEXT];
+	char text[ONLINE_TEXT];
 	struct objection objection;
 
 	if (!objection_find(&objection, &o->dir, trustee) || !objections_describe(text, o, trustee))
 		return ST_OK;
 	if (objection.kind == OBJECTION_LOST_KEY)
-		(void)snprintf(key, sizeof(key), "lost-key-%u", trustee + 1);
-	else
-		(void)snprintf(key, sizeof(key), "objection-%u-%d-%s", trustee + 1, (int)objection.kind,
-		               request);
-	return outbox_tell_organiser(o, key, text, fault);
+		return outbox_tell_organiser(o, FORMAT("lost-key-%u", trustee + 1), text, fault);
+	return outbox_tell_organiser(o, FORMAT("objection-%u-%d-%s", trustee + 1, (int)objection.kind,
+	                                       request), text, fault);
 }
 
 enum status step_objections(struct online *o, struct fault *fault)

@@ -79,14 +79,7 @@ enum status outbox_test(const struct online *o, const char *text, struct fault *
 	while (!sender_take(&sender, &result, TEST_POLL_MS))
 		continue;
 	sender_stop(&sender);
-	if (result.verdict == SMTP_ACCEPTED)
-		return ST_OK;
-	(void)fault_set(fault, ST_AGAIN, "the mail server did not accept a message to %s",
-	                o->answer[ANSWER_ORGANISER]);
-	fault_why(fault, "%s", result.reason);
-	fault_next(fault, "Check this address, and the mail server's name, user and password. Google "
-	           "needs an app password, and Microsoft 365 may not allow a password at all.");
-	return ST_AGAIN;
+	return smtp_explain(&result, o->answer[ANSWER_ORGANISER], fault);
 }
 
 static const char *operator_of(const struct online *o)

@@ -39,7 +39,7 @@ static enum status remind_member(const struct online *o, const struct reminder *
 	} else {
 		(void)fprintf(d.f, words_in(l, "If you have not voted yet, use the link in your "
 		              "invitation. If you cannot find it, we can send a new link for %s:\n\n"),
-		              who->name[0] != '\0' ? who->name : who->address);
+		              members_name(who));
 		st = lost_links_put_personal(d.f, o, index, who, fault);
 	}
 	(void)fprintf(d.f, "\n\n%s\n", r->is_for_all ?
@@ -120,7 +120,7 @@ static void describe_ballot(char out[static ONLINE_TEXT], const struct reissue *
 	                        "and somebody else who oversees this election.") :
 	               words_in(l, "No ballot was cast in the name of %s. If you did vote, tell %s "
 	                        "and somebody else who oversees this election."),
-	               who->name[0] != '\0' ? who->name : who->address, r->o->answer[ANSWER_ORGANISER]);
+	               members_name(who), r->o->answer[ANSWER_ORGANISER]);
 }
 
 /* A member's original address gets a copy, because the organiser may have redirected the mail. */

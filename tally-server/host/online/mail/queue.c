@@ -10,12 +10,12 @@
 #include "common/base/alloc.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/state_files.h"
 #include "tally-server/officer/cards/bulk.h"
 
 #include <dirent.h>
 #include <errno.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -30,25 +30,9 @@ enum { SYNCED_SINGLY = 50 };
 
 static const char *const SUFFIXES[STAGES] = { "", ".later", ".refused" };
 
-struct name {
-	char text[QUEUE_NAME_BYTES + 32];
-};
-
-__attribute__((format(printf, 1, 2)))
-static struct name name_of(const char *format, ...)
+static const char *file_of(char out[static FORMAT_BYTES], const struct queue_entry *e)
 {
-	struct name name;
-	va_list args;
-
-	va_start(args, format);
-	(void)vsnprintf(name.text, sizeof(name.text), format, args);
-	va_end(args);
-	return name;
-}
-
-static struct name file_of(const struct queue_entry *e)
-{
-	return name_of(STATE_OUTBOX "/%s%s", e->name, SUFFIXES[e->stage]);
+	return format_into(out, STATE_OUTBOX "/%s%s", e->name, SUFFIXES[e->stage]);
 }
 
 /* --- adding ----------------------------------------------------------------------------------- */
@@ -77,15 +61,14 @@ static enum status put_file(const struct dir *work, const char *file, const char
                             struct fault *fault)
 {
 	/* Landlock version 1 forbids every rename from one folder to another. */
-	const struct name temp = name_of("%s.part", file);
+	const char *temp = FORMAT("%s.part", file);
 	enum status st;
 
 	if (!mailing.is_open || ++mailing.count <= SYNCED_SINGLY)
 		return dir_write(work, fault, file, bytes, len, FILE_PRIVATE);
-	(void)dir_remove(work, temp.text);   /* a crash may have left it */
-	st = bulk_write(dir_path(work, temp.text).text, bytes, len, FILE_PRIVATE);
-	return st == ST_OK ? dir_rename(work, fault, temp.text, file) :
-	                     dir_refuse(work, fault, st, file);
+	(void)dir_remove(work, temp);   /* a crash may have left it */
+	st = bulk_write(dir_path(work, temp).text, bytes, len, FILE_PRIVATE);
+	return st == ST_OK ? dir_rename(work, fault, temp, file) : dir_refuse(work, fault, st, file);
 }
 
 static enum status put_message(const struct election_dir *dir, const char *file, const char *to,
@@ -103,12 +86,12 @@ static enum status put_message(const struct election_dir *dir, const char *file,
 
 uint64_t queue_key_time(const struct election_dir *dir, const char *key)
 {
-	return dir_number(&dir->work, name_of(STATE_QUEUED "/%s", key).text);
+	return dir_number(&dir->work, FORMAT(STATE_QUEUED "/%s", key));
 }
 
 enum status queue_key_mark(const struct election_dir *dir, const char *key, struct fault *fault)
 {
-	return dir_mark(&dir->work, fault, name_of(STATE_QUEUED "/%s", key).text);
+	return dir_mark(&dir->work, fault, FORMAT(STATE_QUEUED "/%s", key));
 }
 
 enum status queue_notice(const struct election_dir *dir, const char *key, const char *to,
@@ -118,25 +101,24 @@ enum status queue_notice(const struct election_dir *dir, const char *key, const 
 
 	if (queue_key_time(dir, key) != 0)
 		return ST_OK;
-	st = put_message(dir, name_of(STATE_OUTBOX "/a-%s", key).text, to, text, fault);
+	st = put_message(dir, FORMAT(STATE_OUTBOX "/a-%s", key), to, text, fault);
 	return st == ST_OK ? queue_key_mark(dir, key, fault) : st;
 }
 
 enum status queue_for_member(const struct election_dir *dir, const char *key, size_t member,
                              const char *to, const char *text, struct fault *fault)
 {
-	return put_message(dir, name_of(STATE_OUTBOX "/member-%s-%zu", key, member).text, to, text,
-	                   fault);
+	return put_message(dir, FORMAT(STATE_OUTBOX "/member-%s-%zu", key, member), to, text, fault);
 }
 
 /* --- codes ------------------------------------------------------------------------------------ */
 
 /* Returns the name of a file in which a member's unsent code may be stored. An index below STAGES
  * selects a stage of the mail queue, and STAGES selects the code for a printed letter. */
-static struct name code_file(size_t member, unsigned int index)
+static const char *code_file(char out[static FORMAT_BYTES], size_t member, unsigned int index)
 {
-	return index < STAGES ? name_of(STATE_OUTBOX "/code-%zu%s", member, SUFFIXES[index]) :
-	                        name_of(STATE_MEMBER_LETTER, member);
+	return index < STAGES ? format_into(out, STATE_OUTBOX "/code-%zu%s", member, SUFFIXES[index]) :
+	                        format_into(out, STATE_MEMBER_LETTER, member);
 }
 
 /* The lines are the code, its fingerprint, the holder, and "new" for a replacement.  Files of
@@ -171,14 +153,14 @@ enum status queue_code_put(const struct election_dir *dir, size_t member, const 
 
 	(void)snprintf(text, sizeof(text), "%s\n%s\n%s\n%s", code->card.code, code->card.print,
 	               code->holder, code->is_replacement ? "new" : "");
-	st = put_message(dir, code_file(member, kept).text, to, text, fault);
+	st = put_message(dir, code_file(FORMAT_BUFFER, member, kept), to, text, fault);
 	mem_wipe(text, sizeof(text));
 	if (st != ST_OK)
 		return st;
 	for (unsigned int i = 0; i <= STAGES; i++)
 		if (i != kept)
-			(void)dir_remove(&dir->work, code_file(member, i).text);
-	(void)dir_remove(&dir->work, name_of(CODE_FAILURE_FILE, member).text);
+			(void)dir_remove(&dir->work, code_file(FORMAT_BUFFER, member, i));
+	(void)dir_remove(&dir->work, FORMAT(CODE_FAILURE_FILE, member));
 	return queue_code_set_unseen(dir, member, true, fault);
 }
 
@@ -188,7 +170,7 @@ bool queue_code_get(struct queue_code *out, const struct election_dir *dir, size
 	const char *rest = NULL;
 
 	for (unsigned int i = 0; i <= STAGES && rest == NULL; i++)
-		if (dir_get(&dir->work, text, sizeof(text), code_file(member, i).text))
+		if (dir_get(&dir->work, text, sizeof(text), code_file(FORMAT_BUFFER, member, i)))
 			rest = strchr(text, '\n');
 	if (rest != NULL)
 		parse_code(out, rest + 1);
@@ -199,7 +181,7 @@ bool queue_code_get(struct queue_code *out, const struct election_dir *dir, size
 void queue_code_drop(const struct election_dir *dir, size_t member)
 {
 	for (unsigned int i = 0; i <= STAGES; i++)
-		(void)dir_remove(&dir->work, code_file(member, i).text);
+		(void)dir_remove(&dir->work, code_file(FORMAT_BUFFER, member, i));
 }
 
 bool queue_code_is_unseen(const struct election_dir *dir, size_t member)
@@ -207,19 +189,19 @@ bool queue_code_is_unseen(const struct election_dir *dir, size_t member)
 	bool is_waiting = false;
 
 	for (unsigned int i = 0; i <= STAGES; i++)
-		is_waiting = is_waiting || dir_has(&dir->work, code_file(member, i).text);
-	return is_waiting && !dir_has(&dir->work, name_of(SEEN_FILE, member).text) &&
+		is_waiting = is_waiting || dir_has(&dir->work, code_file(FORMAT_BUFFER, member, i));
+	return is_waiting && !dir_has(&dir->work, FORMAT(SEEN_FILE, member)) &&
 	       !dir_has(&dir->work, STATE_RESTORED) && !dir_has(&dir->work, STATE_RESTORES);
 }
 
 enum status queue_code_set_unseen(const struct election_dir *dir, size_t member, bool is_unseen,
                                   struct fault *fault)
 {
-	const struct name mark = name_of(SEEN_FILE, member);
+	const char *mark = FORMAT(SEEN_FILE, member);
 
 	if (!is_unseen)
-		return dir_put(&dir->work, fault, mark.text, "%s", "");
-	(void)dir_remove(&dir->work, mark.text);
+		return dir_put(&dir->work, fault, mark, "%s", "");
+	(void)dir_remove(&dir->work, mark);
 	return ST_OK;
 }
 
@@ -297,7 +279,7 @@ bool queue_read(struct queue_message *out, const struct election_dir *dir,
 {
 	char *end;
 
-	if (!dir_get(&dir->work, out->bytes, sizeof(out->bytes), file_of(e).text) ||
+	if (!dir_get(&dir->work, out->bytes, sizeof(out->bytes), file_of(FORMAT_BUFFER, e)) ||
 	    (end = strchr(out->bytes, '\n')) == NULL)
 		return false;
 	hash256(out->hash, out->bytes, strlen(out->bytes));
@@ -310,25 +292,25 @@ bool queue_read(struct queue_message *out, const struct election_dir *dir,
 
 void queue_remove(const struct election_dir *dir, const struct queue_entry *e)
 {
-	(void)dir_remove(&dir->work, file_of(e).text);
-	(void)dir_remove(&dir->work, name_of(FAILURE_FILE, e->name).text);
+	(void)dir_remove(&dir->work, file_of(FORMAT_BUFFER, e));
+	(void)dir_remove(&dir->work, FORMAT(FAILURE_FILE, e->name));
 }
 
 static enum status move(const struct election_dir *dir, struct queue_entry *e,
                         enum queue_stage stage, struct fault *fault)
 {
-	const struct name from = file_of(e);
+	const char *from = file_of(FORMAT_BUFFER, e);
 
 	if (e->stage == stage)
 		return ST_OK;
 	e->stage = stage;
-	return dir_rename(&dir->work, fault, from.text, file_of(e).text);
+	return dir_rename(&dir->work, fault, from, file_of(FORMAT_BUFFER, e));
 }
 
 static enum status make_fresh(const struct election_dir *dir, struct queue_entry *e,
                               struct fault *fault)
 {
-	(void)dir_remove(&dir->work, name_of(FAILURE_FILE, e->name).text);
+	(void)dir_remove(&dir->work, FORMAT(FAILURE_FILE, e->name));
 	return move(dir, e, QUEUE_FRESH, fault);
 }
 
@@ -347,7 +329,8 @@ enum status queue_readdress(const struct election_dir *dir, size_t member, const
 		if (to[0] == '\0')
 			queue_remove(dir, e);
 		else if (queue_read(&message, dir, e) &&
-		         (st = put_message(dir, file_of(e).text, to, message.text, fault)) == ST_OK)
+		         (st = put_message(dir, file_of(FORMAT_BUFFER, e), to, message.text,
+		                           fault)) == ST_OK)
 			st = make_fresh(dir, e, fault);
 	}
 	mem_wipe(&message, sizeof(message));
@@ -371,7 +354,7 @@ void queue_failure_get(struct queue_failure *out, const struct election_dir *dir
 {
 	char text[2 * FAULT_TEXT_BYTES], *at = text;
 
-	(void)dir_get(&dir->work, text, sizeof(text), name_of(FAILURE_FILE, name).text);
+	(void)dir_get(&dir->work, text, sizeof(text), FORMAT(FAILURE_FILE, name));
 	out->tries = (unsigned int)strtoul(at, &at, 10);
 	out->retry_at = strtoull(at, &at, 10);
 	out->is_reported = strtoul(at, &at, 10) != 0;
@@ -383,7 +366,7 @@ enum status queue_failure_put(const struct election_dir *dir, struct queue_entry
                               enum queue_stage stage, const struct queue_failure *failure,
                               struct fault *fault)
 {
-	const enum status st = dir_put(&dir->work, fault, name_of(FAILURE_FILE, e->name).text,
+	const enum status st = dir_put(&dir->work, fault, FORMAT(FAILURE_FILE, e->name),
 	                               "%u %llu %d\n%s", failure->tries,
 	                               (unsigned long long)failure->retry_at, failure->is_reported,
 	                               failure->reason);

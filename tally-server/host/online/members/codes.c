@@ -226,14 +226,14 @@ static enum status change_card(const struct online *o, const struct change *requ
 	const struct dir *work = &o->dir.work;
 	struct card_change change = { .reason = CARD_LOST, .card = 1,
 	                              .reserve = RESERVE(number, "/reserve.txt") };
-	char old[64], envelope[32];
+	const char *envelope = FORMAT("%zu", member);   /* the note on the member's first card */
+	char old[64];
 	enum status st;
 
 	if (dir_has(work, RESERVE(number, CHANGE_TX)))
 		return nodes_offer(work, RESERVE(number, CHANGE_TX), fault);
 	if (request->is_removal && roll->removed < roll->manifest->day.card_changes[CARD_REMOVED - 1])
 		change.reason = CARD_REMOVED;
-	(void)snprintf(envelope, sizeof(envelope), "%zu", member);
 	if (dir_get(work, old, sizeof(old), FORMAT(STATE_MEMBER_CARD, member))) {
 		change.old_card = old;
 	} else if (member <= dir_number(work, STATE_ENROLLED)) {

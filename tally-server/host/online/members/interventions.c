@@ -20,11 +20,6 @@ static const char *card_key(char out[static FORMAT_BYTES], const struct online *
 	return format_into(out, "%s-%zu-%s", act, member, is_new ? card : "first");
 }
 
-static const char *name_of(const struct member *who)
-{
-	return who->name[0] != '\0' ? who->name : who->address;
-}
-
 static enum status record(const struct online *o, const char *key, const char *to, const char *text,
                           struct fault *fault)
 {
@@ -41,7 +36,7 @@ enum status interventions_print(const struct online *o, size_t member, const str
 	               "code of %s for a letter, so it will not come by email. Anyone who sees the "
 	               "letter can use the code.\n\nIf you did not expect a letter, write to %s at "
 	               "once. You can also ask for a new link here, which cancels the printed "
-	               "code:\n\n%s/lost"), name_of(who), o->answer[ANSWER_ORGANISER],
+	               "code:\n\n%s/lost"), members_name(who), o->answer[ANSWER_ORGANISER],
 	               o->answer[ANSWER_ADDRESS]);
 	return record(o, card_key(FORMAT_BUFFER, o, "printed", member), who->address, text, fault);
 }
@@ -67,7 +62,7 @@ enum status interventions_redirect(const struct online *o, size_t member, const 
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The organiser of this election has "
 	               "changed the email address of %s. The voting code goes to the new address, and "
 	               "a code that was sent here will stop working. If this is a mistake, write to %s "
-	               "at once."), name_of(who), o->answer[ANSWER_ORGANISER]);
+	               "at once."), members_name(who), o->answer[ANSWER_ORGANISER]);
 	return st == ST_OK ? record(o, key, who->address, text, fault) : st;
 }
 
@@ -78,7 +73,7 @@ enum status interventions_remove(const struct online *o, size_t member, const st
 
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The organiser has removed %s from "
 	               "the list of voters, and the voting code no longer works. If this is a mistake, "
-	               "write to %s at once."), name_of(who), o->answer[ANSWER_ORGANISER]);
+	               "write to %s at once."), members_name(who), o->answer[ANSWER_ORGANISER]);
 	return record(o, FORMAT("removed-%zu", member), who->address, text, fault);
 }
 
@@ -99,7 +94,7 @@ enum status interventions_block(const struct online *o, size_t member, const str
 		return ST_OK;
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The organiser has replaced the "
 	               "voting link of %s, and the old one no longer works. The new link comes in a "
-	               "separate message. If it does not arrive, write to %s."), name_of(who),
+	               "separate message. If it does not arrive, write to %s."), members_name(who),
 	               o->answer[ANSWER_ORGANISER]);
 	return record(o, card_key(FORMAT_BUFFER, o, "blocked", member), is_told ? "" : who->address,
 	              text, fault);

@@ -5,7 +5,6 @@
 #include "tally-server/host/online/members/letters.h"
 
 #include "common/base/alloc.h"
-#include "common/base/clock.h"
 #include "common/define/terms.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"

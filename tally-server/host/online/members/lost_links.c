@@ -55,14 +55,6 @@ static struct digest digest_of(const char *text)
 	return d;
 }
 
-static struct path named(const char *prefix, const char *rest)
-{
-	struct path p;
-
-	(void)snprintf(p.text, sizeof(p.text), "%s%s", prefix, rest);
-	return p;
-}
-
 bool lost_links_are_offered(const struct online *o)
 {
 	return !o->is_test && online_phase(o) == ONLINE_OPEN && dir_has(&o->dir.work, STATE_OPENED) &&
@@ -149,10 +141,10 @@ static enum status make_link(FILE *mail, const struct online *o, size_t index,
 	(void)fprintf(mail, "%s/lost/%s\n\n", o->answer[ANSWER_ADDRESS], token);
 	mem_wipe(random, sizeof(random));
 	mem_wipe(token, sizeof(token));
-	st = dir_put(&o->dir.work, fault, named(LINKS_FOLDER "/", d.text).text, "%llu %zu %s",
+	st = dir_put(&o->dir.work, fault, FORMAT(LINKS_FOLDER "/%s", d.text), "%llu %zu %s",
 	             (unsigned long long)clock_unix_min(), index, digest_of(who->address).text);
 	return st != ST_OK ? st :
-	       dir_write(&o->dir.public, fault, named(CONFIRMED, d.text).text, "", 0, FILE_PUBLIC);
+	       dir_write(&o->dir.public, fault, FORMAT(CONFIRMED "%s", d.text), "", 0, FILE_PUBLIC);
 }
 
 /* The token changes with the member's address, and with each use.  "": there was no reminder. */
@@ -181,7 +173,7 @@ enum status lost_links_put_personal(FILE *mail, const struct online *o, size_t i
 {
 	uint8_t random[TOKEN_BYTES];
 	struct digest token;
-	struct path mark;
+	const char *mark;
 	enum status st = ST_OK;
 
 	if (!dir_has(&o->dir.work, REMINDER_SECRET)) {
@@ -191,19 +183,19 @@ enum status lost_links_put_personal(FILE *mail, const struct online *o, size_t i
 		st = dir_put(&o->dir.work, fault, REMINDER_SECRET, "%s", token.text);
 	}
 	token = reminder_token(o, index, who);
-	mark = named(CONFIRMED, digest_of(token.text).text);
+	mark = FORMAT(CONFIRMED "%s", digest_of(token.text).text);
 	(void)fprintf(mail, "%s/lost/%s", o->answer[ANSWER_ADDRESS], token.text);
 	mem_wipe(&token, sizeof(token));
-	if (st != ST_OK || dir_has(&o->dir.public, mark.text))
+	if (st != ST_OK || dir_has(&o->dir.public, mark))
 		return st;
-	st = bulk_write(dir_path(&o->dir.public, mark.text).text, "", 0, FILE_PUBLIC);
-	return st == ST_OK ? st : dir_refuse(&o->dir.public, fault, st, mark.text);
+	st = bulk_write(dir_path(&o->dir.public, mark).text, "", 0, FILE_PUBLIC);
+	return st == ST_OK ? st : dir_refuse(&o->dir.public, fault, st, mark);
 }
 
 static void drop_link(const struct online *o, const char *digest)
 {
-	(void)dir_remove(&o->dir.public, named(CONFIRMED, digest).text);
-	(void)dir_remove(&o->dir.work, named(LINKS_FOLDER "/", digest).text);
+	(void)dir_remove(&o->dir.public, FORMAT(CONFIRMED "%s", digest));
+	(void)dir_remove(&o->dir.work, FORMAT(LINKS_FOLDER "/%s", digest));
 }
 
 static void drop_old_links(const struct online *o)
@@ -216,7 +208,7 @@ static void drop_old_links(const struct online *o)
 		char record[128];
 
 		(void)dir_get(&o->dir.work, record, sizeof(record),
-		              named(LINKS_FOLDER "/", links.name[i]).text);
+		              FORMAT(LINKS_FOLDER "/%s", links.name[i]));
 		if (clock_unix_min() >= strtoull(record, NULL, 10) + DAY_MIN)
 			drop_link(o, links.name[i]);
 	}
@@ -263,10 +255,9 @@ static enum status serve_request(const struct reissue *r, size_t index, const ch
                                  struct fault *fault)
 {
 	const struct member *who = &r->delivery.members.at[index];
-	char key[QUEUE_NAME_BYTES];
+	const char *key = FORMAT("lost-signin-%zu", index + 1);
 	enum status st;
 
-	(void)snprintf(key, sizeof(key), "lost-signin-%zu", index + 1);
 	if (clock_unix_min() < queue_key_time(&r->o->dir, members_signs_in(who) ? key : name) + DAY_MIN)
 		return ST_OK;
 	if (!members_signs_in(who))
@@ -287,12 +278,12 @@ static enum status serve_requests(const struct reissue *r, const struct file_nam
 	enum status st = ST_OK;
 
 	for (size_t i = 0; st == ST_OK && i < m->count; i++) {
-		const struct path name = named(ASKED, digest_of(m->at[i].address).text);
+		const char *name = FORMAT(ASKED "%s", digest_of(m->at[i].address).text);
 
 		if (m->at[i].address[0] != '\0' &&
-		    bsearch(name.text, (const void *)inbox->name, inbox->count, sizeof(inbox->name[0]),
+		    bsearch(name, (const void *)inbox->name, inbox->count, sizeof(inbox->name[0]),
 		            compare_names) != NULL && !reissue_is_removed(r, i))
-			st = serve_request(r, i, name.text, fault);
+			st = serve_request(r, i, name, fault);
 	}
 	return st;
 }
@@ -334,8 +325,8 @@ static size_t find_owner(bool *is_reminder, const struct reissue *r, const char 
 	size_t index;
 
 	*is_reminder = !dir_get(&r->o->dir.work, record, sizeof(record),
-	                        named(LINKS_FOLDER "/", digest).text);
-	if (*is_reminder && dir_has(&r->o->dir.public, named(CONFIRMED, digest).text))
+	                        FORMAT(LINKS_FOLDER "/%s", digest));
+	if (*is_reminder && dir_has(&r->o->dir.public, FORMAT(CONFIRMED "%s", digest)))
 		for (size_t i = 0; i < m->count; i++)
 			if (strcmp(digest_of(reminder_token(r->o, i, &m->at[i]).text).text, digest) == 0)
 				return i;
@@ -353,7 +344,7 @@ static enum status confirm(struct reissue *r, const char *token, struct fault *f
 	struct reissue_outcome outcome = { .due = 0 };
 	bool is_reminder;
 	const size_t index = find_owner(&is_reminder, r, d.text);
-	char counter[48];
+	const char *counter = FORMAT(RENEWALS_FILE, index + 1);
 	uint64_t renewals;
 	enum status st;
 
@@ -361,7 +352,6 @@ static enum status confirm(struct reissue *r, const char *token, struct fault *f
 		drop_link(r->o, d.text);
 		return ST_OK;
 	}
-	(void)snprintf(counter, sizeof(counter), RENEWALS_FILE, index + 1);
 	renewals = dir_number(work, counter);
 	st = renewals >= RENEWALS_MAX && !r->has_voted[index] ? ST_QUOTA :
 	     reissue_resend(r, &outcome, index, "", is_reminder && r->o->hosted == NULL, fault);

@@ -54,6 +54,11 @@ bool members_signs_in(const struct member *who)
 	return who->identifier != NULL && who->identifier[0] != '\0';
 }
 
+const char *members_name(const struct member *who)
+{
+	return who->name[0] != '\0' ? who->name : who->address;
+}
+
 void members_put(FILE *f, const struct member *who)
 {
 	(void)fprintf(f, "%s\t%s\t%s\t%s\t%s", who->address, who->style, who->weight, who->label,

@@ -43,6 +43,8 @@ void members_put(FILE *f, const struct member *who);
 void members_free(struct members *m);
 
 bool members_signs_in(const struct member *who);
+/* Returns the name or, if that is unknown, the email address. */
+const char *members_name(const struct member *who);
 /* The index of the first member with this address or member number; m->count if there is none. */
 size_t members_find(const struct members *m, const char *who);
 /*

@@ -319,13 +319,6 @@ enum status reissue_add_member(struct reissue *r, struct reissue_outcome *out,
 	return st;
 }
 
-enum status reissue_add(struct reissue *r, struct reissue_outcome *out, const char *address,
-                        const char *name, const char *like, struct fault *fault)
-{
-	return reissue_add_member(r, out, &(struct member){ .address = address, .name = name }, like,
-	                          fault);
-}
-
 /* address is "" and identifier is NULL if they stay as they are. */
 static enum status change_details(struct reissue *r, size_t index, const char *address,
                                   const char *identifier, struct fault *fault)

@@ -61,10 +61,6 @@ MUST_USE enum status reissue_check_identifier(char *out, const struct reissue *r
 MUST_USE enum status reissue_add_member(struct reissue *r, struct reissue_outcome *out,
                                         const struct member *who, const char *like,
                                         struct fault *fault);
-/* The same for a member without an identifier. */
-MUST_USE enum status reissue_add(struct reissue *r, struct reissue_outcome *out,
-                                 const char *address, const char *name, const char *like,
-                                 struct fault *fault);
 /* Returns true if the member has been removed, or if the removal is pending. */
 bool reissue_is_removed(const struct reissue *r, size_t index);
 /* Whether reissue_resend would use up one of the replacements that are left. */

@@ -60,7 +60,7 @@ static enum status tell_member(const struct online *o, size_t member, const stru
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The tellers have received a paper "
 	               "ballot from %s. It takes the place of an online vote.\n\nIf you did not send a "
 	               "paper ballot, write to %s at once."),
-	               who->name[0] != '\0' ? who->name : who->address, o->answer[ANSWER_ORGANISER]);
+	               members_name(who), o->answer[ANSWER_ORGANISER]);
 	return queue_for_member(&o->dir, "paper", member, who->address, text, fault);
 }
 

@@ -52,18 +52,7 @@ static enum status encrypt(const struct online *o, struct fault *fault)
 	return sealed_file_write(&o->dir.work, BACKUP, BACKUP_TAR, key, fault);
 }
 
-enum status backup_decrypt(const struct online *o, FILE *in, const char *recovery_key,
-                           struct fault *fault)
-{
-	return sealed_file_read(&o->dir.work, BACKUP_TAR, in, recovery_key, fault);
-}
-
 /* --- the destination -------------------------------------------------------------------------- */
-
-enum status backup_ssh_key(const struct online *o, char out[static DIR_TEXT], struct fault *fault)
-{
-	return offsite_ssh_key(&o->dir.work, out, fault);
-}
 
 static struct offsite destination(const struct online *o)
 {

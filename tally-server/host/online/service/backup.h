@@ -12,8 +12,6 @@
 
 struct online;
 
-enum { BACKUP_RECOVERY_KEY_BYTES = SEALED_FILE_KEY_BYTES };
-
 MUST_USE enum status step_backup(struct online *o, struct fault *fault);
 /* Returns true if the voting codes should be held back: backups are configured and voting has
  * opened, but no backup records the opening yet. A server restored from an older backup would not
@@ -23,21 +21,14 @@ bool backup_holds_codes(const struct online *o);
 /* Saves the public half of ANSWER_RECOVERY_KEY, and erases that answer from memory and disk.  Does
  * nothing if the answer is empty. */
 MUST_USE enum status backup_take_recovery_key(struct online *o, struct fault *fault);
-/* Returns the public SSH key that is used to log in to the backup server. Generates the key pair if
- * there is none. */
-MUST_USE enum status backup_ssh_key(const struct online *o, char out[static DIR_TEXT],
-                                    struct fault *fault);
 /* Writes a file to the destination and reads it back.  ST_TIMEOUT: nothing answers at the port. */
 MUST_USE enum status backup_test(const struct online *o, struct fault *fault);
 /* Replaces the backup at its destination by an empty file. Does nothing if there is no
  * destination. */
 MUST_USE enum status backup_erase(const struct online *o, struct fault *fault);
 
-/* Decrypts a backup of any release into the work folder, without unpacking it.  Closes in. */
-MUST_USE enum status backup_decrypt(const struct online *o, FILE *in, const char *recovery_key,
-                                    struct fault *fault);
-/* Unpacks what backup_decrypt wrote, and records the time of the backup in the file `restored`. */
+/* Unpacks BACKUP_TAR, and records the time of the backup in the file `restored`. */
 MUST_USE enum status backup_unpack(const struct online *o, struct fault *fault);
-#define BACKUP_TAR "backup.tar"
+#define BACKUP_TAR "backup.tar"   /* in the work folder: the unencrypted backup */
 
 #endif

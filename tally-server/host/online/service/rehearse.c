@@ -138,12 +138,12 @@ static enum status write_mailbox(const struct online *o, const struct file_names
 static enum status send_lines(const struct online *o, size_t mail_count, const char *topic,
                               const uint8_t digest[static 32], struct fault *fault)
 {
-	char digits[OFFICE_FINGERPRINT_TEXT], name[TALK_LINE], address[MAIL_ADDRESS_BYTES], sent[32];
+	char digits[OFFICE_FINGERPRINT_TEXT], name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
+	const char *sent = FORMAT("lines-%s", topic);
 	const bool is_totals = strcmp(topic, "totals") == 0;
 	struct draft d;
 	enum status st;
 
-	(void)snprintf(sent, sizeof(sent), "lines-%s", topic);
 	if (dir_has(&o->dir.work, sent))
 		return ST_OK;
 	if ((st = draft_open(&d, fault)) != ST_OK)
@@ -220,12 +220,12 @@ static enum status play_voter(const struct online *o, const struct file_names *m
                               struct fault *fault)
 {
 	const unsigned int number = (unsigned int)dir_number(&o->dir.work, VOTES_CAST) + 1;
-	char text[MAIL_BYTES], to[64];
+	char text[MAIL_BYTES];
 	enum status st;
 
-	(void)snprintf(to, sizeof(to), "member%u@example.org", number);
 	for (size_t i = 0; i < mails->count; i++) {
-		const char *body = read_mail(text, o, mails->name[i], to);
+		const char *body = read_mail(text, o, mails->name[i],
+		                             FORMAT("member%u@example.org", number));
 		const char *code = body == NULL ? NULL : strstr(body, "/#");
 
 		if (code == NULL)

@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { REPORTS_MAX = 16, KEY_BYTES = 64 };
+enum { REPORTS_MAX = 16 };
 
 enum effect {
 	EFFECT_NONE,        /* nobody can have voted since the backup */
@@ -94,10 +94,9 @@ static enum status file_report(struct online *o, const char *key, const char *te
 {
 	/* report_wish: a report's requested contents. */
 	const struct report_wish request = { .category = "equipment", .text = text };
-	char tx[KEY_BYTES + 4];
+	const char *tx = FORMAT("%s.tx", key);
 	enum status st = ST_OK;
 
-	(void)snprintf(tx, sizeof(tx), "%s.tx", key);
 	if (!dir_has(&o->dir.work, tx))
 		st = officials_report(&o->conductor, &request, tx, fault);
 	return st == ST_OK ? nodes_submit(&o->dir.work, tx, fault) : st;
@@ -121,8 +120,8 @@ enum status step_restored(struct online *o, struct fault *fault)
 	const struct dir *work = &o->dir.work;
 	struct restore r = { .made = dir_number(work, STATE_RESTORED) };
 	const bool has_opened = dir_has(work, STATE_OPENED), is_over = online_phase(o) >= ONLINE_FINAL;
-	char fact[ONLINE_TEXT], text[2 * ONLINE_TEXT], key[KEY_BYTES];
-	const char *papers = "";
+	char fact[ONLINE_TEXT], text[2 * ONLINE_TEXT];
+	const char *key = FORMAT("restored-%llu", r.made), *papers = "";
 	enum status st;
 
 	if (r.made == 0 || online_has_partners(o) ||   /* partners.c handles that restore */
@@ -131,7 +130,6 @@ enum status step_restored(struct online *o, struct fault *fault)
 	if ((st = record(&r, o, fault)) != ST_OK)
 		return st;
 	describe(fact, o, &r);
-	(void)snprintf(key, sizeof(key), "restored-%llu", r.made);
 	(void)snprintf(text, sizeof(text), "%s\n\n%s", fact,
 	               words_in(o->language, "Repeat the commands that you gave after that time."));
 	if ((st = outbox_tell_organiser(o, FORMAT("own-%s", key), text, fault)) != ST_OK ||

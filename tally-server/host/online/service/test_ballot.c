@@ -7,7 +7,6 @@
 
 #include "tally-server/host/online/members/members.h"
 
-#include <string.h>
 #include <unistd.h>
 
 /* The test is deleted well before it would close. */

@@ -15,6 +15,7 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/backup/offsite.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/mail/test_mail.h"
 #include "tally-server/host/online/members/members_import.h"
 #include "tally-server/host/partners/partner_list.h"
@@ -391,7 +392,7 @@ static enum status check_page(struct online *o, enum answer which, struct fault 
 
 static enum status check_recovery_key(struct online *o, enum answer which, struct fault *fault)
 {
-	uint8_t key[BACKUP_RECOVERY_KEY_BYTES];
+	uint8_t key[SEALED_FILE_KEY_BYTES];
 	const enum status st = hex_decode_typed(key, sizeof(key), o->answer[which],
 	                                        strlen(o->answer[which]));
 
@@ -493,11 +494,8 @@ const struct question QUESTIONS[ANSWERS] = {
 
 static struct path file_of(const struct online *o, enum answer which, bool is_default)
 {
-	char name[64];
-
-	(void)snprintf(name, sizeof(name), STATE_ANSWERS "/%s%s", QUESTIONS[which].key,
-	               is_default ? ".default" : "");
-	return dir_path(&o->dir.work, name);
+	return dir_path(&o->dir.work, FORMAT(STATE_ANSWERS "/%s%s", QUESTIONS[which].key,
+	                                     is_default ? ".default" : ""));
 }
 
 static bool is_printable(const char *text)

@@ -6,6 +6,7 @@
 
 #include "common/desk/saved_answers.h"
 #include "crypto/mem.h"
+#include "tally-server/host/backup/offsite.h"
 #include "tally-server/host/backup/sealed_file.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/system/prompts.h"
@@ -124,7 +125,7 @@ static void introduce(const struct online *o, enum answer which)
 	if (which == ANSWER_PAGE)
 		talk_say(TALK_PLAIN, "If this server hosts the trustees' page, its operator could replace "
 		         "the page and steal their keys. It is safer if somebody else hosts it.");
-	if (which == ANSWER_BACKUP && backup_ssh_key(o, key, NULL) == ST_OK) {
+	if (which == ANSWER_BACKUP && offsite_ssh_key(&o->dir.work, key, NULL) == ST_OK) {
 		talk_say(TALK_PLAIN, "Allow this SSH key on the backup server. Then give a folder like "
 		         "backup@other.example.org:kalpis, or the word none.");
 		printf("%s\n", key);

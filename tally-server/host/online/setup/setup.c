@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "crypto/mem.h"
 #include "tally-server/host/backup/offsite.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/invitations.h"
 #include "tally-server/host/objection.h"
 #include "tally-server/host/online/members/delivery.h"
@@ -15,6 +16,8 @@
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define INVITED_FILE "invited-%u"   /* a trustee's settings from before setup_reopen */
 
 /* --- removing files --------------------------------------------------------------------------- */
 
@@ -107,19 +110,17 @@ static struct path describe_invited(const struct online *o, unsigned int i)
 static enum status replace_trustee(const struct online *o, unsigned int i, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
-	char name[32], invited[2 * TALK_LINE], id[65], file[96];
+	const char *name = FORMAT(INVITED_FILE, i + 1);
+	char invited[2 * TALK_LINE], id[INVITATION_ID];
 	enum status st = ST_OK;
 
-	(void)snprintf(name, sizeof(name), "invited-%u", i + 1);
 	if (!dir_get(work, invited, sizeof(invited), name))
 		return ST_OK;
 	if (strtoul(invited, NULL, 10) != online_trustees(o))
 		(void)dir_remove(work, LAYOUT_KEYS_MADE);
 	if (strcmp(invited, describe_invited(o, i).text) != 0 && invitation_id(id, work, i)) {
-		(void)snprintf(file, sizeof(file), "invitation-%s", id);
-		(void)dir_remove(&o->dir.public, file);
-		(void)snprintf(file, sizeof(file), "%s.card", id);
-		(void)dir_remove(&o->dir.inbox, file);
+		(void)dir_remove(&o->dir.public, FORMAT("invitation-%s", id));
+		(void)dir_remove(&o->dir.inbox, FORMAT("%s.card", id));
 		(void)dir_remove(work, layout_name(TRUSTEE_CARD, i).text);
 		(void)dir_remove(work, layout_name(TRUSTEE_TOKEN, i).text);
 	}
@@ -135,15 +136,14 @@ static enum status replace_trustee(const struct online *o, unsigned int i, struc
 static enum status archive_result(const struct online *o, struct fault *fault)
 {
 	const struct dir *home = &o->dir.home;
-	char folder[32], label[48], title[TALK_LINE];
+	const char *folder = FORMAT("result-%llu", (unsigned long long)clock_unix_s());
+	char title[TALK_LINE];
 	enum status st;
 
 	if (!dir_has(&o->dir.result, "."))
 		return ST_OK;
-	(void)snprintf(folder, sizeof(folder), "result-%llu", (unsigned long long)clock_unix_s());
-	(void)snprintf(label, sizeof(label), "%s.title", folder);
 	(void)dir_get(home, title, sizeof(title), STATE_RESULT_TITLE);
-	if ((st = dir_put(home, fault, label, "%s", title)) == ST_OK &&
+	if ((st = dir_put(home, fault, FORMAT("%s.title", folder), "%s", title)) == ST_OK &&
 	    (st = dir_rename(home, fault, LAYOUT_RESULT, folder)) == ST_OK)
 		(void)dir_remove(home, STATE_RESULT_TITLE);
 	return st;
@@ -176,7 +176,6 @@ enum status setup_start_with(struct online *o, const struct setup_definition *d,
 static enum status withdraw_manifest(const struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
-	char name[32];
 	enum status st = setup_remove(work, ARGV(LAYOUT_MANIFEST, "trustee-?.sig", "awaited-?",
 	                                         "refusals", "last-refusal"), fault);
 
@@ -188,8 +187,7 @@ static enum status withdraw_manifest(const struct online *o, struct fault *fault
 		st = remove_where(&o->dir.inbox, false, ARGV("*.card"), fault);
 	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++) {
 		objection_drop(&o->dir, i);
-		(void)snprintf(name, sizeof(name), "invited-%u", i + 1);
-		st = dir_put(work, fault, name, "%s", describe_invited(o, i).text);
+		st = dir_put(work, fault, FORMAT(INVITED_FILE, i + 1), "%s", describe_invited(o, i).text);
 	}
 	return st;
 }
@@ -252,7 +250,7 @@ static enum status decrypt_backup(const struct online *o, const char *path, stru
 		return talk_interrupted(fault);
 	}
 	key[strcspn(key, "\r\n")] = '\0';
-	st = backup_decrypt(o, in, key, fault);
+	st = sealed_file_read(&o->dir.work, BACKUP_TAR, in, key, fault);
 	mem_wipe(key, sizeof(key));
 	return st;
 }

@@ -263,15 +263,14 @@ enum status order_give(struct online *o, const char *const *words, bool is_urgen
                        struct fault *fault)
 {
 	const struct order *order = find_order(words[0]);
-	struct order_call call = { .is_urgent = is_urgent, .is_json = is_json,
-	                           .was_asked = words[1] == NULL && o->is_asking };
+	struct order_call call = { .is_urgent = is_urgent, .is_json = is_json };
 
 	if (order == NULL)
 		return order_check_name(words[0], fault);
 	for (unsigned int i = 0; i < 2 && (i == 0 || call.argument[0][0] != '\0'); i++)
 		if (words[1] != NULL && words[i + 1] != NULL)
 			(void)snprintf(call.argument[i], TALK_LINE, "%s", words[i + 1]);
-		else if (call.was_asked && order->question[i] != NULL &&
+		else if (words[1] == NULL && o->is_asking && order->question[i] != NULL &&
 		         talk_ask(call.argument[i], "%s", talk_word(order->question[i])) != ST_OK)
 			return talk_interrupted(fault);
 	if (order->question[0] != NULL && call.argument[0][0] == '\0')

@@ -22,7 +22,6 @@ struct order_call {
 	char argument[2][TALK_LINE];   /* "" if missing */
 	bool is_urgent;                /* --now */
 	bool is_json;
-	bool was_asked;                /* the arguments were typed at prompts */
 };
 
 typedef enum status order_fn(struct online *o, const struct order_call *call, struct fault *fault);

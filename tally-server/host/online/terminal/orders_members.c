@@ -128,18 +128,6 @@ enum status order_confirm(const struct online *o, const char *word, struct fault
 	       fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
 }
 
-static void say_left(const struct reissue *r)
-{
-	talk_say(TALK_PLAIN, words_count(words_locale(), "%u more code can be replaced.",
-	                                 "%u more codes can be replaced.", r->left), r->left);
-}
-
-static void say_what_urgency_reveals(void)
-{
-	talk_say(TALK_PLAIN, "If a code is changed at once, anybody who knows when you did it can tell "
-	         "from the public record whether and when that member votes, but not how.");
-}
-
 /* Tells the organiser when the old code stops working, and how to make that happen sooner. */
 static void say_change(const struct reissue *r, uint64_t due, bool is_urgent)
 {
@@ -152,8 +140,10 @@ static void say_change(const struct reissue *r, uint64_t due, bool is_urgent)
 		talk_say(TALK_WAIT, "The change will be made on %s. Until then the old code still works, "
 		         "for whoever has it. To make it at once, repeat the command with --now.", when);
 	if (is_urgent || due > clock_unix_min())
-		say_what_urgency_reveals();
-	say_left(r);
+		talk_say(TALK_PLAIN, "If a code is changed at once, anybody who knows when you did it can "
+		         "tell from the public record whether and when that member votes, but not how.");
+	talk_say(TALK_PLAIN, words_count(words_locale(), "%u more code can be replaced.",
+	                                 "%u more codes can be replaced.", r->left), r->left);
 }
 
 static void say_first_code(const struct online *o, const struct reissue_outcome *outcome)
@@ -171,13 +161,13 @@ static void say_first_code(const struct online *o, const struct reissue_outcome 
 
 enum status order_add(struct online *o, const struct order_call *call, struct fault *fault)
 {
+	const struct member who = { .address = call->argument[0], .name = "" };
 	struct reissue_outcome outcome;
 	struct reissue r;
 	enum status st;
 
 	if ((st = reissue_begin(&r, o, fault)) == ST_OK && (st = reissue_lock(&r, fault)) == ST_OK &&
-	    (st = reissue_add(&r, &outcome, call->argument[0], "", call->argument[1],
-	                      fault)) == ST_OK)
+	    (st = reissue_add_member(&r, &outcome, &who, call->argument[1], fault)) == ST_OK)
 		say_first_code(o, &outcome);
 	return end(&r, st);
 }
