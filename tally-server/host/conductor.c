@@ -326,7 +326,7 @@ enum status conductor_step(struct conductor *c, struct fault *fault)
 	static enum status (*const PARTS[])(struct conductor *, struct fault *) = {
 		make_keys, invitations_publish, uploads_take_cards, define, make_genesis,
 		conductor_start_nodes, conductor_read_chain, uploads_take_documents, enrol, propose_open,
-		local_trustees_act, proposal_carry,
+		local_trustees_act, proposal_advance,
 	};
 	enum status first = ST_OK;
 

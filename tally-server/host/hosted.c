@@ -84,9 +84,9 @@ void hosted_free(struct hosted *h)
 
 /* --- when the service runs -------------------------------------------------------------------- */
 
-bool hosted_is_resting(const struct election_dir *dir)
+bool hosted_is_cleaning_up(const struct election_dir *dir)
 {
-	return dir_has(&dir->work, HOSTED_RESTING) && !dir_has(&dir->work, STATE_RESTORED) &&
+	return dir_has(&dir->work, HOSTED_NODES_OFF) && !dir_has(&dir->work, STATE_RESTORED) &&
 	       !dir_has(&dir->work, STATE_AMENDMENTS);
 }
 
@@ -99,11 +99,11 @@ enum hosted_need hosted_need(const struct election_dir *dir)
 {
 	if (!dir_has(&dir->work, STATE_STARTED))
 		return test_ballot_exists(&dir->home) ? HOSTED_ALWAYS : HOSTED_NEVER;
-	return hosted_is_resting(dir) && !dir_has(&dir->work, STATE_ORDERED) ? HOSTED_DAILY :
-	                                                                       HOSTED_ALWAYS;
+	return hosted_is_cleaning_up(dir) && !dir_has(&dir->work, STATE_ORDERED) ? HOSTED_DAILY :
+	                                                                           HOSTED_ALWAYS;
 }
 
 bool hosted_needs_ports(const struct election_dir *dir)
 {
-	return hosted_need(dir) == HOSTED_ALWAYS || dir_has(&dir->work, ONLINE_TIED);
+	return hosted_need(dir) == HOSTED_ALWAYS || dir_has(&dir->work, STATE_TIED);
 }

@@ -55,11 +55,11 @@ enum hosted_need {
 
 /* The service writes this file in the work folder when it has stopped the nodes after the election.
  * They start again only after a restore, or to record how a tie was settled. */
-#define HOSTED_RESTING "resting"
+#define HOSTED_NODES_OFF "resting"
 
 /* Returns true if the nodes have been stopped, and the service only has to send mail and delete the
  * personal data. */
-bool hosted_is_resting(const struct election_dir *dir);
+bool hosted_is_cleaning_up(const struct election_dir *dir);
 enum hosted_need hosted_need(const struct election_dir *dir);
 /* True while the nodes run or may have to run again, to record how a tie was settled. */
 bool hosted_needs_ports(const struct election_dir *dir);

@@ -16,7 +16,7 @@
 
 enum { TRANSIENT_MIN = 2, FILE_BYTES = PROBLEM_KINDS * (2 * FAULT_TEXT_BYTES + 64) };
 enum {
-	FAILURE = PROBLEM_IS_FAILURE, WIDE = PROBLEM_IS_SERVER_WIDE, MAY_PASS = PROBLEM_MAY_PASS,
+	FAILURE = PROBLEM_IS_FAILURE, WIDE = PROBLEM_IS_SERVER_WIDE, TRANSIENT = PROBLEM_IS_TRANSIENT,
 	MAILED = PROBLEM_MAILS_ORGANISER, OUTAGE = FAILURE | MAILED | PROBLEM_STOPS_VOTING
 };
 
@@ -36,7 +36,7 @@ static const struct {
 		WORDS("Correct the clock. If it is right, run: systemctl restart kalpis-server "
 		      "kalpis-web"),
 		NULL },
-	[PROBLEM_DATABASE] = { "database", "operator", FAILURE | WIDE | MAY_PASS | MAILED,
+	[PROBLEM_DATABASE] = { "database", "operator", FAILURE | WIDE | TRANSIENT | MAILED,
 		WORDS("The server cannot read its database or its settings, so the console does not "
 		      "work."),
 		WORDS("Check server.ini and the disk, or restore a backup."),
@@ -45,18 +45,18 @@ static const struct {
 		WORDS("The program that runs this election keeps stopping."),
 		WORDS("Read the election's log."),
 		NULL },
-	[PROBLEM_CHAIN] = { "chain-halted", "operator", OUTAGE | MAY_PASS,
+	[PROBLEM_CHAIN] = { "chain-halted", "operator", OUTAGE | TRANSIENT,
 		WORDS("Nobody can vote and nothing can be counted, because the server cannot record "
 		      "ballots."),
 		WORDS("Too few nodes are connected. Check that no other program uses their ports. With "
 		      "partners, run: sudo kalpis server partner check"),
 		NULL },
-	[PROBLEM_ADDRESS] = { "unreachable", "operator", OUTAGE | MAY_PASS,
+	[PROBLEM_ADDRESS] = { "unreachable", "operator", OUTAGE | TRANSIENT,
 		WORDS("The voting page cannot be opened at its public address. No voting links are sent"
 		      " until it can."),
 		WORDS("Check the DNS and the certificate. Read: journalctl -u caddy -u kalpis-web"),
 		NULL },
-	[PROBLEM_HUNG] = { "hung", "operator", FAILURE | MAY_PASS | MAILED,
+	[PROBLEM_HUNG] = { "hung", "operator", FAILURE | TRANSIENT | MAILED,
 		WORDS("The program that runs this election does not respond, so nothing is mailed or "
 		      "counted."),
 		WORDS("Run: sudo systemctl restart kalpis-server"),
@@ -66,7 +66,7 @@ static const struct {
 		WORDS("Correct the clock. If it is right, run: systemctl restart kalpis-server "
 		      "kalpis-web"),
 		NULL },
-	[PROBLEM_MAIL_SERVER] = { "mail-server", "operator", FAILURE | WIDE | MAY_PASS,
+	[PROBLEM_MAIL_SERVER] = { "mail-server", "operator", FAILURE | WIDE | TRANSIENT,
 		WORDS("The server cannot use its mail account, so nobody gets a login link or a warning."),
 		WORDS("Check the mail account. To change it, run: sudo kalpis server setup"),
 		WORDS("If this lasts, tell the server's operator.") },
@@ -74,15 +74,15 @@ static const struct {
 		WORDS("Emails cannot be sent at the moment."),
 		WORDS("Check the mail account. To change it, run: sudo kalpis server setup"),
 		WORDS("They are tried again. If this lasts, tell the server's operator.") },
-	[PROBLEM_LAPSED] = { "lapsed", "organiser", MAY_PASS | MAILED,
+	[PROBLEM_LAPSED] = { "lapsed", "organiser", TRANSIENT | MAILED,
 		WORDS("The closing time passed before voting could open."),
 		NULL,
 		WORDS("Cancel this election, and start a copy of it with later dates.") },
-	[PROBLEM_STEP] = { "service", "operator", FAILURE | MAY_PASS | MAILED,
+	[PROBLEM_STEP] = { "service", "operator", FAILURE | TRANSIENT | MAILED,
 		WORDS("Part of the server's work on this election keeps failing."),
 		WORDS("Read the election's log."),
 		NULL },
-	[PROBLEM_CODES_HELD] = { "codes-held", "operator", FAILURE | MAY_PASS | MAILED,
+	[PROBLEM_CODES_HELD] = { "codes-held", "operator", FAILURE | TRANSIENT | MAILED,
 		WORDS("No voting links have been sent yet. They wait for a backup, for an hour at most."),
 		WORDS("Run: sudo kalpis server backup"),
 		NULL },
@@ -90,7 +90,7 @@ static const struct {
 		WORDS("The server's disk is almost full."),
 		WORDS("Free at least 1 GB, but delete none of the elections' files."),
 		NULL },
-	[PROBLEM_BACKUP] = { "backup", "operator", FAILURE | WIDE | MAY_PASS,
+	[PROBLEM_BACKUP] = { "backup", "operator", FAILURE | WIDE | TRANSIENT,
 		WORDS("The server's backups are failing."),
 		WORDS("Run: sudo kalpis server backup"),
 		NULL },
@@ -210,7 +210,7 @@ struct problems problems_lasting(const struct problems *list, uint64_t now)
 	struct problems out = *list;
 
 	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
-		if (problem_has(k, PROBLEM_MAY_PASS) && now < out.of[k].since + TRANSIENT_MIN)
+		if (problem_has(k, PROBLEM_IS_TRANSIENT) && now < out.of[k].since + TRANSIENT_MIN)
 			out.of[k].since = 0;
 	return out;
 }

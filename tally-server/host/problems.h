@@ -42,7 +42,7 @@ enum problem_trait {
 	PROBLEM_IS_FAILURE = 1,       /* the operator must repair it, and /health fails */
 	PROBLEM_IS_SERVER_WIDE = 2,
 	PROBLEM_STOPS_VOTING = 4,
-	PROBLEM_MAY_PASS = 8,         /* normal for a moment, so it is listed only after two minutes */
+	PROBLEM_IS_TRANSIENT = 8,     /* normal for a moment, so it is listed only after two minutes */
 	PROBLEM_MAILS_ORGANISER = 16
 };
 
@@ -73,7 +73,7 @@ void problems_update(struct problems *list, const struct problems *found, uint64
 void problems_merge(struct problems *list, const struct problems *more);
 /* Returns the start of the oldest problem with this trait, or 0. */
 uint64_t problems_since(const struct problems *list, enum problem_trait trait);
-/* Returns the list without the transient problems (PROBLEM_MAY_PASS) that have only just begun. */
+/* Returns the list without the transient problems that have only just begun. */
 struct problems problems_lasting(const struct problems *list, uint64_t now);
 
 /* Once the file exists, this also works on a full disk. */

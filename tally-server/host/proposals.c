@@ -228,7 +228,7 @@ static enum status submit(struct conductor *c, const struct proposal *p, struct 
 	return ST_OK;
 }
 
-enum status proposal_carry(struct conductor *c, struct fault *fault)
+enum status proposal_advance(struct conductor *c, struct fault *fault)
 {
 	struct proposal p;
 	uint8_t *bytes = NULL;

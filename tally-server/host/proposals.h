@@ -42,6 +42,6 @@ MUST_USE enum status proposal_take_approval(struct conductor *c, const struct ap
 /* Part of conductor_step: publishes the pending proposal. Submits it once enough trustees have
  * approved and the chain would accept it, unless c->is_held. `open` also waits for the opening
  * time. */
-MUST_USE enum status proposal_carry(struct conductor *c, struct fault *fault);
+MUST_USE enum status proposal_advance(struct conductor *c, struct fault *fault);
 
 #endif

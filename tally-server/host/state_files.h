@@ -43,7 +43,7 @@
 #define STATE_VOTED "voted"   /* which members have voted */
 #define STATE_CODES_ACCOUNTED "codes-accounted"   /* time: unsent codes were counted after voting */
 #define STATE_RESULT_CURRENT "result-current"   /* time: published; remove it to publish again */
-#define ONLINE_TIED "tied"   /* the result has a tie that is not settled */
+#define STATE_TIED "tied"   /* the result has a tie that is not settled */
 #define STATE_KEYS_ERASED "keys-erased"   /* time: the server's decryption keys were erased */
 #define STATE_OVER "over"   /* time: the result or cancellation was announced */
 #define STATE_DELETING "deleting"   /* time: deletion of the personal data began */

@@ -316,18 +316,18 @@ int commands_election(void)
 	return misuse(FAULT_TEXT("give one of these: stop, resume, unpublish, erase"));
 }
 
-static bool is_well;
+static bool is_healthy;
 
 static enum status show_status(const struct settings *s, struct fault *fault)
 {
-	return overview_status(s, &is_well, fault);
+	return overview_status(s, &is_healthy, fault);
 }
 
 int commands_status(void)
 {
 	const int code = with_settings(show_status);
 
-	return code == CLI_YES && !is_well ? CLI_NO : code;
+	return code == CLI_YES && !is_healthy ? CLI_NO : code;
 }
 
 static enum status approve(const struct settings *s, struct fault *fault)

@@ -80,7 +80,7 @@ static bool show_services(const struct settings *s)
 static bool show_problems(const struct problems *list, bool is_server_wide)
 {
 	char when[CLOCK_TEXT_BYTES];
-	bool is_well = true;
+	bool is_healthy = true;
 
 	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++) {
 		struct fault f = problem_explain(list, k, true, words_locale());
@@ -93,9 +93,9 @@ static bool show_problems(const struct problems *list, bool is_server_wide)
 		talk_say(is_failure ? TALK_STOP : TALK_WAIT, "Since %s: %s", when, f.what);
 		say_lines(TALK_PLAIN, f.why);
 		say_lines(TALK_NEXT, f.next);
-		is_well = is_well && !is_failure;
+		is_healthy = is_healthy && !is_failure;
 	}
-	return is_well;
+	return is_healthy;
 }
 
 /* The disk and the backups are checked again, because the monitor may not be running. */
@@ -153,7 +153,7 @@ static void show_end(const struct dir *trustee)
 static bool show_elections(const struct settings *s, const json_t *rows)
 {
 	struct auto_question q;
-	bool is_well = true;
+	bool is_healthy = true;
 
 	if (json_array_size(rows) == 0)
 		talk_say(TALK_PLAIN, "There are no elections yet.");
@@ -170,25 +170,25 @@ static bool show_elections(const struct settings *s, const json_t *rows)
 			talk_say(TALK_LIST, "%s",
 			         talk_word(takedown_sentence((enum takedown)store_number_of(row, "state"))));
 		show_end(&trustee);
-		is_well = show_election_problems(s, row) && is_well;
+		is_healthy = show_election_problems(s, row) && is_healthy;
 		if (auto_record_pending(&q, trustee.path)) {
 			talk_say(TALK_STOP, "This election is waiting for you. Run: sudo kalpis server approve "
 			         "%s", q.id);
-			is_well = false;
+			is_healthy = false;
 		}
 	}
-	return is_well;
+	return is_healthy;
 }
 
-enum status overview_status(const struct settings *s, bool *is_well, struct fault *fault)
+enum status overview_status(const struct settings *s, bool *is_healthy, struct fault *fault)
 {
 	json_t *rows;
 	const enum status st = read_elections(&rows, s, fault);
 
-	*is_well = show_services(s);
-	*is_well = show_server(s) && *is_well;
+	*is_healthy = show_services(s);
+	*is_healthy = show_server(s) && *is_healthy;
 	talk_gap();
-	*is_well = st == ST_OK && show_elections(s, rows) && *is_well;
+	*is_healthy = st == ST_OK && show_elections(s, rows) && *is_healthy;
 	json_decref(rows);
 	return st;
 }

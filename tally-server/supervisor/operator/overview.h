@@ -7,8 +7,9 @@
 
 #include "tally-server/supervisor/settings.h"
 
-/* Prints the server's status. *is_well is false if something needs the operator's attention. */
-MUST_USE enum status overview_status(const struct settings *s, bool *is_well, struct fault *fault);
+/* Prints the server's status. *is_healthy is false if something needs the operator's attention. */
+MUST_USE enum status overview_status(const struct settings *s, bool *is_healthy,
+                                     struct fault *fault);
 
 enum overview_reply { OVERVIEW_ASK, OVERVIEW_YES, OVERVIEW_NO };
 /* Shows the trustee's question with this id, and records the operator's reply. If id is NULL, shows

@@ -132,7 +132,8 @@ static enum status unpack_election(const struct job *j, const struct dir *to, co
 	if ((st = dir_make(to, fault, ".", FILE_PRIVATE)) != ST_OK ||
 	    (st = unpack(j, name, to, fault)) != ST_OK ||
 	    (st = counts_apply(to, home, generations_parse(name).election, fault)) != ST_OK ||
-	    !dir_has(to, LAYOUT_WORK "/" STATE_STARTED) || dir_has(to, LAYOUT_WORK "/" HOSTED_RESTING))
+	    !dir_has(to, LAYOUT_WORK "/" STATE_STARTED) ||
+	    dir_has(to, LAYOUT_WORK "/" HOSTED_NODES_OFF))
 		return st;
 	(void)dir_remove(to, LAYOUT_WORK "/" STATE_RESULT_CURRENT);
 	return dir_put(to, fault, LAYOUT_WORK "/" STATE_RESTORED, "%llu",

@@ -185,13 +185,13 @@ enum status site_check_certificate(const struct settings *s, struct fault *fault
 	return ST_CONFIG;
 }
 
-enum status site_check_health(const struct settings *s, bool is_patient, struct fault *fault)
+enum status site_check_health(const struct settings *s, bool may_retry, struct fault *fault)
 {
 	const char *url = FORMAT("%s/health?only=console", s->console);
 	enum status st;
 
 	st = tool_run(&s->home, fault, ARGV("curl", "-q", "-fsS", "--noproxy", "*", "--max-time", "20",
-	                                    "--retry", is_patient ? "30" : "0", "--retry-delay", "2",
+	                                    "--retry", may_retry ? "30" : "0", "--retry-delay", "2",
 	                                    "--retry-max-time", "90", "--retry-all-errors", url));
 	if (st != ST_OK)
 		fault_next(fault, "Check that *.%s points at this server and that ports 80 and 443 are "

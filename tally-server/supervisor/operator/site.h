@@ -18,8 +18,8 @@ MUST_USE enum status site_write(const struct settings *s, struct fault *fault);
 MUST_USE enum status site_check_dns(const struct settings *s, struct fault *fault);
 /* Checks that Caddy's user can read the key of the wildcard certificate, if any. Needs root. */
 MUST_USE enum status site_check_certificate(const struct settings *s, struct fault *fault);
-/* Requests /health at the console's public address. If is_patient, retries for about 90 seconds. */
-MUST_USE enum status site_check_health(const struct settings *s, bool is_patient,
+/* Requests /health at the console's public address. If may_retry, retries for about 90 seconds. */
+MUST_USE enum status site_check_health(const struct settings *s, bool may_retry,
                                        struct fault *fault);
 /* Is the domain localhost or a name under it? Browsers and curl resolve such names without DNS, and
  * no public authority certifies them. */

@@ -350,7 +350,7 @@ void agreement_drop_outdated(struct online *o)
 	struct proposal p;
 	uint8_t *bytes = NULL;
 
-	if (o->partners != NULL && o->partners->has_woken && partners_is_home_outdated(o) &&
+	if (o->partners != NULL && o->partners->has_resumed && partners_is_home_outdated(o) &&
 	    proposal_read(&o->conductor, &p, &bytes) && is_kept((enum tx_type)p.tx[0]))
 		proposal_drop(&o->conductor);
 	free(bytes);

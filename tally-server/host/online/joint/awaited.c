@@ -57,7 +57,7 @@ static const char *trustee_of(const struct online *o, unsigned int i)
 }
 
 /* Is home holding up the opening? It has not proposed `open`, or a trustee awaits its input. */
-static bool is_enrolment_owing(const struct online *o)
+static bool is_enrolment_awaited(const struct online *o)
 {
 	for (unsigned int i = 0; i < o->offer.count; i++)
 		if (strcmp(trustee_of(o, i), "waits") == 0)
@@ -66,7 +66,7 @@ static bool is_enrolment_owing(const struct online *o)
 }
 
 /* Does the chain await something from this server's gateway, node or officials? */
-static bool is_owing(const struct online *o, unsigned int i)
+static bool is_awaited(const struct online *o, unsigned int i)
 {
 	const struct audit *chain = &o->conductor.chain;
 	const enum online_phase phase = online_phase(o);
@@ -75,7 +75,7 @@ static bool is_owing(const struct online *o, unsigned int i)
 		return election_is_owing(chain->election, i + 1);   /* its report or ballots are missing */
 	if (phase == ONLINE_COUNTING)
 		return !trustee_in(chain->cosigned[COSIGNED_END - 1], i + 1);
-	return i == 0 && phase == ONLINE_ENROLMENT && is_enrolment_owing(o);
+	return i == 0 && phase == ONLINE_ENROLMENT && is_enrolment_awaited(o);
 }
 
 static enum state state_before_answer(struct server *out, const struct online *o, unsigned int i)
@@ -107,8 +107,8 @@ static enum state state_of(struct server *out, const struct online *o, unsigned 
 			peer_take_word(out->clause, i == o->own ? o->conductor.verdict.clause : peer->clause);
 			return state;
 		}
-	return is_owing(o, i) || (conductor_task(&o->conductor, i) != TASK_WAIT &&
-	                          strcmp(trustee, "waits") != 0) ? WORKING : READY;
+	return is_awaited(o, i) || (conductor_task(&o->conductor, i) != TASK_WAIT &&
+	                            strcmp(trustee, "waits") != 0) ? WORKING : READY;
 }
 
 void awaited_sentence(char out[static TALK_LINE], const char *language, const char *host,
@@ -129,7 +129,7 @@ static struct server describe(const struct online *o, unsigned int i)
 	return s;
 }
 
-static bool leaves_too_few(const struct online *o, unsigned int missing)
+static bool is_below_threshold(const struct online *o, unsigned int missing)
 {
 	return missing > online_trustees(o) - online_threshold(o);
 }
@@ -145,7 +145,7 @@ bool awaited_are_keys_lost(const struct online *o)
 	for (unsigned int i = 0; i < o->offer.count; i++)
 		lost += strcmp(trustee_of(o, i), STATES[NO_KEY].name) == 0 &&
 		        (phase != ONLINE_COUNTING || conductor_task(&o->conductor, i) == TASK_DECRYPT);
-	return leaves_too_few(o, lost);
+	return is_below_threshold(o, lost);
 }
 
 /* A document from the proposal's first minutes may still refer to the previous proposal. */
@@ -158,7 +158,7 @@ bool awaited_is_refused(const struct online *o)
 		return false;
 	for (unsigned int i = 0; i < o->offer.count; i++)
 		refusals += describe(o, i).state == REFUSES && o->partners->peer[i].time > proposed + 1;
-	return leaves_too_few(o, refusals);
+	return is_below_threshold(o, refusals);
 }
 
 bool awaited_find_failure(const struct online *o, struct fault *out)
@@ -281,7 +281,7 @@ static enum status follow(const struct online *o, unsigned int i, struct fault *
 		return tell(o, i, &s, since, fault);
 	if (!STATES[s.state].is_told_at_once &&
 	    (clock_unix_min() < since + TELL_AFTER_MIN ||
-	     clock_unix_min() < o->partners->awake_since + TELL_AFTER_MIN))
+	     clock_unix_min() < o->partners->up_since + TELL_AFTER_MIN))
 		return ST_OK;
 	return tell(o, i, &s, since, fault);
 }

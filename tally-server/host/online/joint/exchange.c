@@ -167,7 +167,7 @@ enum status exchange_take(struct online *o, struct fault *fault)
 	return st;
 }
 
-void exchange_state(struct stated *s, const struct online *o)
+void exchange_add_stated(struct stated *s, const struct online *o)
 {
 	const struct peer_state *home = &o->partners->peer[0];
 	const json_int_t unsent = json_integer_value(json_object_get(home->doc, "unsent"));
@@ -191,7 +191,7 @@ static enum status write_wanted(const struct online *o, struct fault *fault)
 {
 	struct wanted w = { .interval_s = exchange_is_urgent(o) ? URGENT_S : USUAL_S };
 
-	if (dir_has(&o->dir.work, HOSTED_RESTING)) {
+	if (dir_has(&o->dir.work, HOSTED_NODES_OFF)) {
 		(void)dir_remove(&o->dir.public, WANTED_FILE);
 		return ST_OK;
 	}
@@ -216,7 +216,7 @@ static json_t *describe_self(const struct online *o)
 		"server", (int)o->own + 1, "time", 60 * (json_int_t)o->partners->last_round,
 		"phase", is_withdrawn ? PEER_WITHDRAWN : online_phase_name(online_phase(o)),
 		"height", (json_int_t)(c->chain.election == NULL ? 0 : election_height(c->chain.election)),
-		"node", !is_withdrawn && !dir_has(work, LAYOUT_NO_NODE) && !dir_has(work, HOSTED_RESTING),
+		"node", !is_withdrawn && !dir_has(work, LAYOUT_NO_NODE) && !dir_has(work, HOSTED_NODES_OFF),
 		"trustee", awaited_own_trustee(o), "clause", c->verdict.clause,
 		"fingerprint", c->fingerprint[0] == '\0' ? NULL : c->fingerprint,
 		"card", peer_encode_file(work, layout_name(TRUSTEE_CARD, o->own).text),

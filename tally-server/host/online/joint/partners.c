@@ -150,9 +150,9 @@ static void refresh_peers(struct online *o)
 	p->node_host = partner_list_node_host(o->offer.servers[o->own].host);
 	(void)snprintf(p->address_filter, sizeof(p->address_filter), "%s %s", list.exceptions,
 	               p->node_host.text);
-	p->has_woken = now > p->last_round + SILENT_MIN;
-	if (p->has_woken) {
-		p->awake_since = now;
+	p->has_resumed = now > p->last_round + SILENT_MIN;
+	if (p->has_resumed) {
+		p->up_since = now;
 		p->advanced_ms = clock_mono_ms();
 	}
 	p->last_round = now;
@@ -209,12 +209,12 @@ bool partners_is_silent(const struct online *o, unsigned int server)
 	const uint64_t now = clock_unix_min(), time = o->partners->peer[server].time;
 
 	return server != o->own && (now >= time + SILENT_MIN || time > now + SILENT_MIN) &&
-	       now >= o->partners->awake_since + SILENT_MIN;
+	       now >= o->partners->up_since + SILENT_MIN;
 }
 
 bool partners_is_home_outdated(const struct online *o)
 {
-	return o->own != 0 && o->partners->peer[0].time + SILENT_MIN < o->partners->awake_since;
+	return o->own != 0 && o->partners->peer[0].time + SILENT_MIN < o->partners->up_since;
 }
 
 static bool is_in(const struct peer_state *peer, enum online_phase first, enum online_phase last)
@@ -244,7 +244,7 @@ bool partners_need_node(const struct online *o)
 		if (o->partners->peer[i].has_node && o->partners->peer[i].height < election_height(e) &&
 		    clock_unix_min() < election_time(e) + DAY_MIN)
 			return true;
-	return dir_has(work, ONLINE_TIED);
+	return dir_has(work, STATE_TIED);
 }
 
 /* --- giving up -------------------------------------------------------------------------------- */
@@ -271,7 +271,7 @@ static bool must_give_up(const struct online *o)
 		return true;
 	return !may_have_opened(o) &&
 	       (has_home_left || (now >= closes + GIVE_UP_MIN &&
-	                          now >= o->partners->awake_since + HOUR_MIN));
+	                          now >= o->partners->up_since + HOUR_MIN));
 }
 
 static enum status follow_home(const struct online *o, struct fault *fault)

@@ -21,8 +21,8 @@ struct partners {
 	struct peer_state peer[OFFER_SERVERS_MAX];   /* this server's own entry stays empty */
 	struct partner_name node_host;
 	char address_filter[PARTNER_LIST_EXCEPTIONS_BYTES + PARTNER_LIST_HOST_BYTES + 1];
-	uint64_t awake_since, last_round;   /* start and end of the uptime so far, in Unix minutes */
-	bool has_woken;                     /* this is the first round after a gap */
+	uint64_t up_since, last_round;      /* start and end of the uptime so far, in Unix minutes */
+	bool has_resumed;                   /* this is the first round after downtime */
 	struct {
 		uint64_t next, pause;           /* minutes; the pause doubles with each bad archive */
 	} archive[OFFER_SERVERS_MAX];
@@ -57,7 +57,7 @@ bool partners_want_archive(const struct online *o, unsigned int server);
 /* Stores the other servers' public keys and signatures, and home's manifest. */
 online_step exchange_take;
 /* On a partner: adds what home last said about unsent codes and the contests' wording. */
-void exchange_state(struct stated *s, const struct online *o);
+void exchange_add_stated(struct stated *s, const struct online *o);
 /* Writes this server's /peer, and what the fetcher is to get. */
 online_step step_exchange;
 /* True if the other servers are expected to act within seconds. */

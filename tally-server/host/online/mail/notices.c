@@ -24,9 +24,9 @@
 
 #define LAST_DEALER "last-dealer"   /* which trustee was last to deal secret shares */
 
-/* A trustee is mailed about a task only after SUMMON_AFTER_MIN, because one who has the trustee
+/* A trustee is mailed about a task only after MAIL_AFTER_MIN, because one who has the trustee
  * page open acts sooner. */
-enum { SUMMON_AFTER_MIN = 10, TELL_ORGANISER_DAYS = 3 };
+enum { MAIL_AFTER_MIN = 10, TELL_ORGANISER_DAYS = 3 };
 enum { REMIND_FROM_MIN = 2 * DAY_MIN };   /* shorter elections get no reminder by themselves */
 enum { KEEP_MIN = ONLINE_KEEP_DAYS * DAY_MIN, NOTICE_MIN = ONLINE_NOTICE_DAYS * DAY_MIN };
 
@@ -123,7 +123,7 @@ static void describe_turn(char out[static ONLINE_TEXT], const struct online *o, 
 	                        "Never send anybody your key file or your words."));
 }
 
-static enum status summon(const struct online *o, unsigned int i, struct fault *fault)
+static enum status mail_trustee(const struct online *o, unsigned int i, struct fault *fault)
 {
 	const enum task task = online_task(o, i);
 	const uint64_t opens = answer_time(o, ANSWER_OPENS);
@@ -142,7 +142,7 @@ static enum status summon(const struct online *o, unsigned int i, struct fault *
 	    (st = note_last_dealer(o, i, fault)) != ST_OK || !dir_has(&o->dir.work, file))
 		return st == ST_OK ? dir_mark(&o->dir.work, fault, file) : st;
 	since = dir_number(&o->dir.work, file);
-	if (clock_unix_min() < since + (task == TASK_CARD ? DAY_MIN : SUMMON_AFTER_MIN) ||
+	if (clock_unix_min() < since + (task == TASK_CARD ? DAY_MIN : MAIL_AFTER_MIN) ||
 	    is_mail_deferred(o, i, since))
 		return ST_OK;
 	days = (clock_unix_min() - since) / DAY_MIN;
@@ -162,14 +162,14 @@ static enum status summon(const struct online *o, unsigned int i, struct fault *
 	                             text, fault);
 }
 
-enum status step_summon(struct online *o, struct fault *fault)
+enum status step_mail_trustees(struct online *o, struct fault *fault)
 {
 	enum status st = ST_OK;
 
 	if (o->conductor.chain.election == NULL && dir_has(&o->dir.work, LAYOUT_GENESIS))
 		return ST_OK;   /* the tasks are not known until the nodes answer */
 	for (unsigned int i = 0; st == ST_OK && online_has_people(o) && i < online_trustees(o); i++)
-		st = summon(o, i, fault);
+		st = mail_trustee(o, i, fault);
 	return st;
 }
 
@@ -270,9 +270,9 @@ static enum status note_tie(const struct online *o, struct fault *fault)
 	if (st != ST_OK)
 		return fault_set(fault, st, "not enough memory");
 	if (has_tie(r))
-		st = dir_put(&o->dir.work, fault, ONLINE_TIED, "%s", "");
+		st = dir_put(&o->dir.work, fault, STATE_TIED, "%s", "");
 	else
-		(void)dir_remove(&o->dir.work, ONLINE_TIED);
+		(void)dir_remove(&o->dir.work, STATE_TIED);
 	result_free(r);
 	return st;
 }
@@ -357,7 +357,7 @@ static void advise_on_result(char *text, size_t size, const struct online *o)
 	if (is_withheld)
 		append(text, size, words_in(o->language, "Too few members voted, so a result is withheld "
 		                            "to keep their votes secret."));
-	if (dir_has(&o->dir.work, ONLINE_TIED))
+	if (dir_has(&o->dir.work, STATE_TIED))
 		append(text, size, online_advice(o, WORDS("There is a tie. Settle it as your bylaws say. "
 		       "To record the winner and tell the members, run within 30 days: kalpis online lot "
 		       "NAME"), WORDS("There is a tie. Settle it as your bylaws say, and record the winner "

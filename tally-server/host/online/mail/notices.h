@@ -7,7 +7,7 @@
 #include "tally-server/host/online/online.h"
 #include "tally-server/host/online/service/restores.h"
 
-online_step step_summon, step_remind, step_result, step_delete;
+online_step step_mail_trustees, step_remind, step_result, step_delete;
 
 /* Queues a trustee's invitation. `key` identifies the mail, and nothing is queued if that
  * identifier was used before. Does nothing until the link exists, or if the trustees are not

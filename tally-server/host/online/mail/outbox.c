@@ -289,7 +289,7 @@ static enum status finish(struct online *o, struct throttle *t, uint64_t until_m
 	return record(o, t, &result, fault);
 }
 
-static bool calls_to_vote(const struct queue_entry *e)
+static bool invites_to_vote(const struct queue_entry *e)
 {
 	return e->kind == QUEUE_CODE || strncmp(e->name, "member-remind-", 14) == 0 ||
 	       strncmp(e->name, "member-extended-", 16) == 0 ||
@@ -297,13 +297,13 @@ static bool calls_to_vote(const struct queue_entry *e)
 	       strncmp(e->name, "member-signin-", 14) == 0;
 }
 
-bool outbox_may_call_to_vote(const struct online *o)
+bool outbox_may_invite(const struct online *o)
 {
 	const uint64_t opened = dir_number(&o->dir.work, STATE_OPENED), closes = online_closes(o);
 	const uint64_t tenth = closes > opened ? (closes - opened) / 10 : HOUR_MIN;
 
 	return online_phase(o) == ONLINE_OPEN && opened != 0 &&
-	       (!backup_holds_codes(o) ||
+	       (!backup_delays_codes(o) ||
 	        clock_unix_min() >= opened + (tenth < HOUR_MIN ? tenth : HOUR_MIN));
 }
 
@@ -419,7 +419,7 @@ static enum status send_due(struct online *o, struct throttle *t, struct fault *
 	const struct throttle_limits limits = outbox_limits(o);
 	const uint64_t begun_ms = clock_mono_ms();
 	const bool is_paused = throttle_is_paused(t);
-	const bool may_call = outbox_may_call_to_vote(o) && !watch_holds_links(o);
+	const bool may_invite = outbox_may_invite(o) && !watch_delays_links(o);
 	enum status st = ST_OK;
 
 	if (o->outbox.next_mail_ms + ROUND_MS < begun_ms)
@@ -429,7 +429,7 @@ static enum status send_due(struct online *o, struct throttle *t, struct fault *
 			struct queue_entry *e = &q->at[i];
 
 			if (e->stage == QUEUE_REFUSED || rank(e, is_paused) != turn ||
-			    (!may_call && calls_to_vote(e)))
+			    (!may_invite && invites_to_vote(e)))
 				continue;
 			throttle_advance(t, clock_unix_min());
 			if (st != ST_OK || o->outbox.sender.is_busy ||
@@ -575,7 +575,7 @@ static size_t drop_outdated(const struct online *o, const struct queue *q)
 	size_t left = 0;
 
 	for (size_t i = 0; i < q->count; i++)
-		if (is_over && q->at[i].kind == QUEUE_MEMBER && calls_to_vote(&q->at[i]))
+		if (is_over && q->at[i].kind == QUEUE_MEMBER && invites_to_vote(&q->at[i]))
 			queue_remove(&o->dir, &q->at[i]);
 		else
 			left += q->at[i].stage != QUEUE_REFUSED;
@@ -617,7 +617,7 @@ bool outbox_continue(struct online *o)
 	if (age_ms >= o->outbox.listed.count / LISTED_PER_REUSE_MS || age_ms >= LISTED_MAX_MS ||
 	    o->problem_since != 0 || dir_has(&o->dir.work, STATE_ORDERED) ||
 	    (online_phase(o) == ONLINE_OPEN &&
-	     (!outbox_may_call_to_vote(o) || clock_unix_min() >= online_closes(o))))
+	     (!outbox_may_invite(o) || clock_unix_min() >= online_closes(o))))
 		return false;
 	throttle_load(&t, &o->dir.work, clock_unix_min());
 	return finish(o, &t, 0, &fault) == ST_OK && send_due(o, &t, &fault) == ST_OK &&

@@ -39,7 +39,7 @@ void outbox_stop(struct online *o);
 /* Returns whether codes and other invitations to vote may be mailed. They wait for a backup that
  * records the opening. So that a broken backup cannot stop the election, they wait at most an hour,
  * or a tenth of the voting period if that is shorter. */
-bool outbox_may_call_to_vote(const struct online *o);
+bool outbox_may_invite(const struct online *o);
 
 /* Queues a mail to the organiser. `key` identifies the mail, and nothing is queued if that
  * identifier was used before. Its prefix selects the subject line (subject.c). */

@@ -276,7 +276,7 @@ static const char *phase_of(const struct online *o)
 		return "cancelled";
 	if (online_phase(o) > ONLINE_OPEN && dir_has(&o->dir.work, STATE_OPENED))
 		return "closed";
-	return outbox_may_call_to_vote(o) ? "open" : "waiting";
+	return outbox_may_invite(o) ? "open" : "waiting";
 }
 
 static enum status describe_election(const struct online *o, struct fault *fault)

@@ -224,7 +224,7 @@ uint64_t paper_typing_ends(const struct election_dir *dir)
 	return end;
 }
 
-void paper_state(struct stated *s, const struct election_dir *dir)
+void paper_add_stated(struct stated *s, const struct election_dir *dir)
 {
 	json_t *pile = pile_read(dir);
 	const struct pile_counts n = pile_count(pile);

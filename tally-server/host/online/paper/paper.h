@@ -14,7 +14,7 @@ online_step step_paper;
 MUST_USE enum status paper_restored(const char **to_members, const struct online *o,
                                     const char *key, struct fault *fault);
 /* Adds what the chain does not show about the papers. */
-void paper_state(struct stated *s, const struct election_dir *dir);
+void paper_add_stated(struct stated *s, const struct election_dir *dir);
 /* In minutes since 1970; 0 without paper ballots, or before voting opens. */
 uint64_t paper_typing_ends(const struct election_dir *dir);
 

@@ -142,7 +142,7 @@ static enum status back_up(const struct online *o, struct fault *fault)
 
 /* Earlier releases did not write the file `opening-backed-up`, so the time of the last backup is
  * also compared with the opening time. */
-bool backup_holds_codes(const struct online *o)
+bool backup_delays_codes(const struct online *o)
 {
 	const struct dir *work = &o->dir.work;
 
@@ -155,9 +155,9 @@ enum status step_backup(struct online *o, struct fault *fault)
 {
 	enum status st = backup_take_recovery_key(o, fault);   /* old releases saved its secret */
 
-	if (backup_holds_codes(o) && o->backup_fault.st == ST_OK)
+	if (backup_delays_codes(o) && o->backup_fault.st == ST_OK)
 		o->next_backup_ms = 0;
-	if (st != ST_OK || !has_destination(o) || !(o->needs_backup || backup_holds_codes(o)))
+	if (st != ST_OK || !has_destination(o) || !(o->needs_backup || backup_delays_codes(o)))
 		return st;
 	if (clock_mono_ms() < o->next_backup_ms) {
 		*fault = o->backup_fault;

@@ -16,7 +16,7 @@ MUST_USE enum status step_backup(struct online *o, struct fault *fault);
 /* Returns true if the voting codes should be held back: backups are configured and voting has
  * opened, but no backup records the opening yet. A server restored from an older backup would not
  * know that members could vote. */
-bool backup_holds_codes(const struct online *o);
+bool backup_delays_codes(const struct online *o);
 
 /* Saves the public half of ANSWER_RECOVERY_KEY, and erases that answer from memory and disk.  Does
  * nothing if the answer is empty. */

@@ -110,7 +110,7 @@ static bool is_mailing(const struct online *o)
 
 /* Stops the nodes of a hosted election once the result is final and mailed.  A mail account that
  * fails delays that by a day. */
-static enum status step_rest(struct online *o, struct fault *fault)
+static enum status step_stop_nodes(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
 	const uint64_t over = dir_number(work, STATE_OVER);
@@ -122,7 +122,7 @@ static enum status step_rest(struct online *o, struct fault *fault)
 	    (o->problem_since != 0 && clock_unix_min() < over + DAY_MIN) || partners_need_node(o))
 		return ST_OK;
 	if ((st = step_status(o, fault)) == ST_OK &&
-	    (st = dir_mark(work, fault, HOSTED_RESTING)) == ST_OK) {
+	    (st = dir_mark(work, fault, HOSTED_NODES_OFF)) == ST_OK) {
 		st = step_exchange(o, fault);
 		service_stop_nodes(o);
 	}
@@ -144,32 +144,32 @@ static void log_problem(struct fault problem)
 static online_step *const STEPS[] = {
 	step_disk, step_answers, step_ordered, step_page, step_conduct, step_partners, step_propose,
 	step_exchange, step_awaited, step_gateway, step_codes, step_restored, step_lost_links,
-	step_changes, step_removals, step_paper,
-	step_sign_in, step_remind, step_result, step_server_keys, step_amendments,
-	step_objections, step_summon, step_problem, step_turnout, step_status, step_backup, step_send,
-	step_expire, step_rest, step_delete, NULL
+	step_changes, step_removals, step_paper, step_sign_in, step_remind, step_result,
+	step_server_keys, step_amendments, step_objections, step_mail_trustees, step_problem,
+	step_turnout, step_status, step_backup, step_send, step_expire, step_stop_nodes, step_delete,
+	NULL
 };
 static online_step *const PARTNER_STEPS[] = {
 	step_disk, step_ordered, step_conduct, step_partners, step_propose, step_exchange, step_awaited,
-	step_gateway, step_result, step_server_keys, step_status, step_send, step_rest,
+	step_gateway, step_result, step_server_keys, step_status, step_send, step_stop_nodes,
 	step_expire, step_delete, NULL
 };
 static online_step *const TEST_STEPS[] = {
 	step_conduct, step_gateway, step_codes, step_status, step_send, NULL
 };
-static online_step *const RESTING_STEPS[] = { step_ordered, step_send, step_delete, NULL };
+static online_step *const CLEANUP_STEPS[] = { step_ordered, step_send, step_delete, NULL };
 
 /* A step that fails does not hold up the others: each checks what it needs. */
 static void take_steps(struct online *o)
 {
-	const bool is_resting = hosted_is_resting(&o->dir);
-	online_step *const *steps = o->is_test ? TEST_STEPS : is_resting ? RESTING_STEPS :
+	const bool is_cleaning_up = hosted_is_cleaning_up(&o->dir);
+	online_step *const *steps = o->is_test ? TEST_STEPS : is_cleaning_up ? CLEANUP_STEPS :
 	                            o->own != 0 ? PARTNER_STEPS : STEPS;
 	struct fault first = { 0 };
 	struct problems found = { 0 };
 
-	if (!is_resting)
-		(void)dir_remove(&o->dir.work, HOSTED_RESTING);
+	if (!is_cleaning_up)
+		(void)dir_remove(&o->dir.work, HOSTED_NODES_OFF);
 	for (size_t i = 0; steps[i] != NULL && must_stop == 0; i++) {
 		struct fault fault = { 0 };
 		enum status st = steps[i](o, &fault);
@@ -254,7 +254,7 @@ static uint64_t pause_ms(const struct online *o)
 		return BUSY_MS;
 	if (c->has_advanced || (has_new_problem && c->chain.election == NULL))
 		return POLL_MS;
-	if (has_new_problem || o->outbox.sender.is_busy || backup_holds_codes(o) ||
+	if (has_new_problem || o->outbox.sender.is_busy || backup_delays_codes(o) ||
 	    clock_mono_ms() < o->outbox.sent_ms + MAILING_MS || conductor_awaits_cosignatures(c) ||
 	    exchange_is_urgent(o) ||
 	    (online_phase(o) == ONLINE_CLOSED && clock_unix_min() < online_closes(o) + WARN_AFTER_MIN))

@@ -36,8 +36,8 @@ struct stated statements_collect(const struct online *o)
 		s.is_mailed = o->hosted != NULL && d.total[DELIVERY_SENT] > 0;
 	}
 	delivery_free(&d);
-	paper_state(&s, &o->dir);
+	paper_add_stated(&s, &o->dir);
 	if (o->own != 0 && o->partners != NULL && online_phase(o) == ONLINE_FINAL)
-		exchange_state(&s, o);
+		exchange_add_stated(&s, o);
 	return s;
 }

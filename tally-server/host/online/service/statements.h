@@ -11,7 +11,7 @@
 /* Records which questions are about things and not people, as in struct stated. */
 MUST_USE enum status statements_keep_things(const struct online *o, uint64_t things,
                                             struct fault *fault);
-/* A partner has no member list, so it only repeats what home has published (exchange_state). */
+/* A partner has no member list, so it repeats what home has published (exchange_add_stated). */
 struct stated statements_collect(const struct online *o);
 
 #endif

@@ -289,7 +289,7 @@ static void put_private_json(FILE *f, const struct online *o)
 	              "\"deletion\": %llu, \"tied\": %s",
 	              60ULL * dir_number(&o->dir.work, STATE_REMINDED), 60ULL * next_reminder(o),
 	              60ULL * next_batch(o), 60ULL * notices_deletion_time(o),
-	              dir_has(&o->dir.work, ONLINE_TIED) ? "true" : "false");
+	              dir_has(&o->dir.work, STATE_TIED) ? "true" : "false");
 	put_withdrawn(f, o->conductor.chain.election);
 	put_corrections(f, o->conductor.chain.election);
 	put_requests(f, o);
@@ -358,7 +358,7 @@ static void put_private_text(FILE *f, const struct online *o)
 		              q.text, q.id);
 	put_time(f, o, words_in(o->language, "Last backup:"),
 	         dir_number(&o->dir.work, STATE_BACKED_UP));
-	if (backup_holds_codes(o) && o->backup_fault.st != ST_OK)
+	if (backup_delays_codes(o) && o->backup_fault.st != ST_OK)
 		(void)fprintf(f, "%s\n", words_in(o->language, "There is no backup of the opening yet. The "
 		                                               "codes wait for one, for an hour at most."));
 	mail_status_text(f, o);

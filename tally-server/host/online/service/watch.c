@@ -61,7 +61,7 @@ void watch_finish(struct online *o, struct problems *found)
 		problems_add(found, PROBLEM_KEYS_LOST, NULL);
 	if (awaited_find_failure(o, &cause))
 		problems_add(found, PROBLEM_PARTNER, &cause);
-	if (online_phase(o) == ONLINE_OPEN && backup_holds_codes(o) && !outbox_may_call_to_vote(o))
+	if (online_phase(o) == ONLINE_OPEN && backup_delays_codes(o) && !outbox_may_invite(o))
 		problems_add(found, PROBLEM_CODES_HELD, NULL);
 	if (o->hosted != NULL && outbox_is_limited(o))
 		problems_add(found, PROBLEM_MAIL_LIMIT, NULL);
@@ -73,7 +73,7 @@ void watch_finish(struct online *o, struct problems *found)
 	problems_save(&lasting, &o->dir.work);
 }
 
-bool watch_holds_links(const struct online *o)
+bool watch_delays_links(const struct online *o)
 {
 	return awaited_are_keys_lost(o) ||
 	       (o->hosted != NULL && !o->is_test && dir_has(&o->hosted->folder, HOSTED_UNREACHED));

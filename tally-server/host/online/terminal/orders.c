@@ -238,8 +238,8 @@ static const struct order ORDERS[] = {
 const char *order_names(const struct online *o)
 {
 	if (dir_has(&o->dir.work, STATE_OVER))
-		return dir_has(&o->dir.work, ONLINE_TIED) ? "lot, members, mail, delete" :
-		                                            "members, mail, delete";
+		return dir_has(&o->dir.work, STATE_TIED) ? "lot, members, mail, delete" :
+		                                           "members, mail, delete";
 	return "members, add, resend, replace, remove, letters, invite, remind, extend, withdraw, "
 	       "cancel, mail";
 }
