@@ -284,7 +284,8 @@ void conductor_stop(struct conductor *c)
 /* --- enrolment and opening -------------------------------------------------------------------- */
 
 /* Is the election's public key ready for use? This requires that the key ceremony has excluded no
- * trustee, so that every trustee holds a secret share. */
+ * trustee, so that every trustee holds a secret share. election_awaits_lists is true while a
+ * trustee can still confirm that share or complain, and election_left gives those not excluded. */
 static bool is_key_ready(const struct conductor *c)
 {
 	const struct election *e = c->chain.election;
@@ -369,6 +370,7 @@ enum task conductor_task(const struct conductor *c, unsigned int trustee)
 		return dir_has(work, LAYOUT_GENESIS) ||
 		       dir_has(work, layout_name(TRUSTEE_SIGNATURE, trustee).text) ? TASK_WAIT : TASK_SIGN;
 	due_of(&due, c->chain.election);
+	/* due.lists: the trustees who can still confirm their secret share before the opening. */
 	if (trustee_in(due.act <= DUE_CONFIRM ? due.by : due.lists, number))
 		return TASK_CEREMONY;
 	if (due.act == DUE_MIX)

@@ -94,7 +94,7 @@ static enum status publish(const struct conductor *c, unsigned int trustee, stru
 		put_json_text(d.f, fields[k][1]);
 	}
 	(void)fputs("}\n", d.f);
-	return draft_save(&d, &c->dir.public, FORMAT("invitation-%s", id), FILE_PUBLIC, fault);
+	return draft_save(&d, &c->dir.public, FORMAT(INVITATION_FILE, id), FILE_PUBLIC, fault);
 }
 
 enum status invitations_publish(struct conductor *c, struct fault *fault)

@@ -75,7 +75,7 @@ static enum status record_checklist(const struct conductor *c, enum tx_type step
 	if (st != ST_OK)
 		(void)fault_set(fault, st, "the checklist for this step cannot be made: %s",
 		                fault_reason(st));
-	else if (r.red > 0)
+	else if (r.red > 0)   /* a check has failed */
 		st = minutes_append(dir_path(&c->dir.work, LAYOUT_MINUTES).text, &r, c->chain.manifest,
 		                    step, c->minutes_reason, fault);
 	ready_free(&r);

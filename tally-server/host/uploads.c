@@ -124,12 +124,12 @@ static enum status take_card(struct conductor *c, unsigned int trustee, struct f
 
 	if (dir_has(&c->dir.work, card.text) || !invitation_id(id, &c->dir.work, trustee))
 		return ST_OK;
-	if ((bytes = uploads_read(&len, &c->dir, FORMAT("%s.card", id))) == NULL)
+	if ((bytes = uploads_read(&len, &c->dir, FORMAT(INVITATION_CARD, id))) == NULL)
 		return ST_OK;
 	if (is_invited(c, trustee, bytes, len))
 		st = dir_write(&c->dir.work, fault, card.text, bytes, len, FILE_PRIVATE);
 	else
-		(void)dir_remove(&c->dir.inbox, FORMAT("%s.card", id));
+		(void)dir_remove(&c->dir.inbox, FORMAT(INVITATION_CARD, id));
 	conductor_note_change(c, CHANGED_UPLOADS);
 	free(bytes);
 	return st;

@@ -16,6 +16,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#define PARTIAL_FILE ".%u.partial"   /* a server's archive, while it arrives */
+
 enum { BUSY_TICK_MS = 100, IDLE_TICK_MS = 500, SLOW_S = 15, START_MS = 30000 };
 enum { PEER_MS = 10000, OTHER_MS = 60000, ARCHIVE_MS = 900000 };
 enum { URL_BYTES = 128, ANSWER_BYTES = 4096 };
@@ -66,7 +68,7 @@ pid_t fetcher_start(const struct dir *home, uint64_t id)
 /* An archive can be large, so it is written to this file as it arrives. */
 static struct path partial_path(const struct fetcher *f, unsigned int server)
 {
-	return dir_path(&f->fetched, FORMAT(".%u.partial", server + 1));
+	return dir_path(&f->fetched, FORMAT(PARTIAL_FILE, server + 1));
 }
 
 static void begin(struct fetcher *f, unsigned int server, enum wanted_kind kind)

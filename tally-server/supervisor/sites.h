@@ -6,7 +6,7 @@
  * Otherwise the gateway of election ID serves it. So the front end needs no access to any
  * election's folder.
  *
- * The folder also has the list of partners (host/partner_list.h), for the gateways and fetchers. No
+ * The folder also has the list of partners (partner_list.h), for the gateways and fetchers. No
  * election can have that file's name.
  */
 #ifndef KALPIS_SUPERVISOR_SITES_H

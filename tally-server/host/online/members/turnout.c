@@ -103,7 +103,7 @@ enum status step_turnout(struct online *o, struct fault *fault)
 	if (o->hosted == NULL || e == NULL || !dir_has(&o->dir.work, STATE_OPENED) ||
 	    election_height(e) == o->turnout_height)
 		return ST_OK;
-	election_summary(e, &s);
+	election_summary(e, &s);   /* s.live: the ballots that count */
 	if ((st = record(o, s.live, fault)) == ST_OK && (st = list_voters(o, fault)) == ST_OK)
 		o->turnout_height = election_height(e);
 	return st;

@@ -311,6 +311,7 @@ static enum status lock_chain(struct audit *chain, const struct online *o, int *
 static enum status add(struct amendments *list, const struct manifest *m, struct amendment a,
                        const char *text, struct fault *fault)
 {
+	/* sure_len counts the named options, without the spare ones. */
 	if (a.contest >= m->contests_len || a.option >= m->contests[a.contest].sure_len)
 		return fault_set(fault, ST_NOT_FOUND, "there is no such candidate on the ballot");
 	for (size_t i = 0; i < list->count; i++)

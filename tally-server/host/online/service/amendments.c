@@ -83,6 +83,7 @@ const char *amendments_order(const struct amendment *a)
 
 bool amendments_is_on_ballot(const struct manifest *m, const struct amendment *a)
 {
+	/* sure_len counts the named options, without the spare ones. */
 	return a->contest < m->contests_len && (a->option < m->contests[a->contest].sure_len ||
 	                                        (a->is_correction && a->option == AMEND_WHOLE));
 }

@@ -145,7 +145,7 @@ static struct turnout turnout_of(const struct online *o)
 	if (o->conductor.chain.election == NULL || election_roll(o->conductor.chain.election) == NULL)
 		return (struct turnout){ dir_number(&o->dir.work, STATE_LISTED),
 		                         dir_number(&o->dir.work, STATE_VACANT), 0 };
-	election_summary(o->conductor.chain.election, &s);
+	election_summary(o->conductor.chain.election, &s);   /* s.live: the ballots that count */
 	return (struct turnout){ s.voters, election_roll(o->conductor.chain.election)->vacant, s.live };
 }
 

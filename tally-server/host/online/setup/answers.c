@@ -27,6 +27,7 @@
 enum { ORIGIN_BYTES_MAX = 64, NUMBER_MAX = 65535, NAME_BYTES_MAX = 100 };
 enum { MAILS_MAX = 1000000, SERVER_MINIMUM = 5 };
 
+#define DEFAULT_SUFFIX ".default"   /* of a saved answer whose question is asked again */
 #define HOST_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789.-"
 static const char LOOPBACK[] = "http://127.0.0.1:";
 
@@ -495,7 +496,7 @@ const struct question QUESTIONS[ANSWERS] = {
 static struct path file_of(const struct online *o, enum answer which, bool is_default)
 {
 	return dir_path(&o->dir.work, FORMAT(STATE_ANSWERS "/%s%s", QUESTIONS[which].key,
-	                                     is_default ? ".default" : ""));
+	                                     is_default ? DEFAULT_SUFFIX : ""));
 }
 
 static bool is_printable(const char *text)

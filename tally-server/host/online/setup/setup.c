@@ -18,6 +18,7 @@
 #include <string.h>
 
 #define INVITED_FILE "invited-%u"   /* a trustee's settings from before setup_reopen */
+#define TITLE_FILE   "%s.title"     /* the title of the earlier result in this folder */
 
 /* --- removing files --------------------------------------------------------------------------- */
 
@@ -119,8 +120,8 @@ static enum status replace_trustee(const struct online *o, unsigned int i, struc
 	if (strtoul(invited, NULL, 10) != online_trustees(o))
 		(void)dir_remove(work, LAYOUT_KEYS_MADE);
 	if (strcmp(invited, describe_invited(o, i).text) != 0 && invitation_id(id, work, i)) {
-		(void)dir_remove(&o->dir.public, FORMAT("invitation-%s", id));
-		(void)dir_remove(&o->dir.inbox, FORMAT("%s.card", id));
+		(void)dir_remove(&o->dir.public, FORMAT(INVITATION_FILE, id));
+		(void)dir_remove(&o->dir.inbox, FORMAT(INVITATION_CARD, id));
 		(void)dir_remove(work, layout_name(TRUSTEE_CARD, i).text);
 		(void)dir_remove(work, layout_name(TRUSTEE_TOKEN, i).text);
 	}
@@ -143,7 +144,7 @@ static enum status archive_result(const struct online *o, struct fault *fault)
 	if (!dir_has(&o->dir.result, "."))
 		return ST_OK;
 	(void)dir_get(home, title, sizeof(title), STATE_RESULT_TITLE);
-	if ((st = dir_put(home, fault, FORMAT("%s.title", folder), "%s", title)) == ST_OK &&
+	if ((st = dir_put(home, fault, FORMAT(TITLE_FILE, folder), "%s", title)) == ST_OK &&
 	    (st = dir_rename(home, fault, LAYOUT_RESULT, folder)) == ST_OK)
 		(void)dir_remove(home, STATE_RESULT_TITLE);
 	return st;

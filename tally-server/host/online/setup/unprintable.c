@@ -26,6 +26,7 @@ static bool in_text(struct fault *warning, const char *text)
 
 static bool in_contest(struct fault *warning, const struct manifest_contest *c, uint16_t language)
 {
+	/* sure_len counts the named options, without the spare ones. */
 	for (uint16_t i = 0; i < c->sure_len; i++)
 		if (in_text(warning, c->options[i].name.in[language]) ||
 		    in_text(warning, c->options[i].details.description.in[language]))

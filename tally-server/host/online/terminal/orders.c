@@ -106,6 +106,7 @@ static enum status find_candidate(struct amendment *out, const struct manifest *
 	unsigned int found = 0;
 
 	for (uint16_t i = 0; i < m->contests_len; i++)
+		/* sure_len counts the named options, without the spare ones. */
 		for (uint16_t k = 0; k < m->contests[i].sure_len; k++) {
 			const struct manifest_option *option = &m->contests[i].options[k];
 			const size_t len = strlen(ids);
