@@ -16,7 +16,7 @@ export function hostOf(changes) {
   const stored = new Map();
   const host = {
     fetch: (url, init) => fetch(url, init),
-    sleep: () => setTimeout(50),
+    sleep: () => setTimeout(250),
     now: () => Date.now(),
     language: () => "en",
     catalogues: {},
