@@ -8,6 +8,7 @@
  *
  * An operation that is refused, or that the chair does not confirm, returns ST_AGAIN, and the
  * meeting continues. A refusal's reason is in the fault, which the view passes to chair_explain.
+ * The terminal answers a mistyped command with a usage hint instead, and leaves the fault empty.
  */
 #ifndef KALPIS_HOST_MEETING_LOGIC_CHAIR_H
 #define KALPIS_HOST_MEETING_LOGIC_CHAIR_H

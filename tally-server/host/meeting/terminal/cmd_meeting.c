@@ -301,7 +301,7 @@ static enum status answer_election(struct meeting *h, enum meeting_command comma
 		       meeting_decline(h, q, who, fault);
 	talk_say(TALK_PLAIN, "Add the number of a question in which somebody was elected, or a name "
 	         "that fits only one of those elected.");
-	return ST_OK;
+	return ST_AGAIN;
 }
 
 static enum status add_question(struct meeting *h, struct fault *fault)
@@ -331,11 +331,9 @@ static enum status dispatch(struct meeting *h, enum meeting_command command, con
 {
 	if (command == COMMAND_FINISH)
 		return meeting_finish(h, is_over, fault);
-	if (meeting_record_is_full(h)) {
-		talk_say(TALK_WAIT, "The record of this meeting is full. Type finish, then start another "
-		         "meeting.");
-		return ST_OK;
-	}
+	if (meeting_record_is_full(h))
+		return chair_refuse(fault, "The record of this meeting is full. Type finish, then start "
+		                    "another meeting.");
 	if (command == COMMAND_NONE && !host_opt.plain)
 		meeting_show_agenda(h);
 	if (command == COMMAND_VOTE)
@@ -407,7 +405,7 @@ static enum status run_prompt(struct meeting *h, bool *is_over, struct fault *fa
 	if (back == BACK_UNDO)
 		return chair_explain(meeting_undo(h, fault), fault);
 	talk_say(TALK_PLAIN, "To take back the last change, type undo.");
-	return ST_OK;
+	return ST_AGAIN;
 }
 
 static enum status start(struct meeting *h, const char *home, bool resumes, struct fault *fault)
@@ -451,9 +449,10 @@ static enum status hold(struct meeting *h, struct fault *fault)
 		return meeting_watch_projector(h, fault);
 	if ((st = start(h, home, resumes, fault)) != ST_OK)
 		return st;
-	if (h->is_rehearsal)
-		return (st = meeting_hold_vote(h, "", fault)) != ST_OK ? st :
-		                                                         meeting_finish(h, &is_over, fault);
+	if (h->is_rehearsal) {
+		st = chair_explain(meeting_hold_vote(h, "", fault), fault);
+		return st == ST_OK || st == ST_AGAIN ? meeting_finish(h, &is_over, fault) : st;
+	}
 	while ((st == ST_OK || st == ST_AGAIN) && !is_over)   /* release 0.1.0 had one question */
 		st = h->is_single ? meeting_finish(h, &is_over, fault) : run_prompt(h, &is_over, fault);
 	return st;

@@ -447,7 +447,7 @@ enum status meeting_ask_change(struct meeting *h, enum meeting_change how, const
 
 	if (q == NULL || q->state != MEETING_READY) {
 		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
-		return ST_OK;
+		return ST_AGAIN;
 	}
 	if (how == MEETING_DROP)
 		return meeting_drop_question(h, q, fault);

@@ -110,7 +110,7 @@ static enum status replace(struct meeting *h, const char *typed, struct fault *f
 {
 	unsigned int card = 0;
 
-	return meeting_read_card(&card, h, typed) ? meeting_replace_card(h, card, fault) : ST_OK;
+	return meeting_read_card(&card, h, typed) ? meeting_replace_card(h, card, fault) : ST_AGAIN;
 }
 
 static enum status add_member(struct meeting *h, const char *typed, struct fault *fault)
@@ -209,7 +209,7 @@ static enum status name_proxy(struct meeting *h, const char *typed, struct fault
 	(void)snprintf(name, sizeof(name), "%s", typed + len + strspn(typed + len, ": "));
 	if (!meeting_read_card(&card, h, owner)) {
 		talk_say(TALK_PLAIN, "If Kim Lee votes for Ann Bo, type: proxy Ann Bo: Kim Lee");
-		return ST_OK;
+		return ST_AGAIN;
 	}
 	if (name[0] == '\0' && meeting_ask_name(name, MEETING_NAME, true,
 	                                        WORDS("Who votes for them? To "
@@ -225,7 +225,7 @@ static enum status add_unissued(struct meeting *h, const char *typed, struct fau
 
 	if (number_decode(&count, typed, strlen(typed), h->members) != ST_OK) {
 		talk_say(TALK_PLAIN, "Add the number of cards that have not been handed out.");
-		return ST_OK;
+		return ST_AGAIN;
 	}
 	if ((st = meeting_set_uncollected(h, (unsigned int)count, fault)) == ST_OK)
 		talk_say(TALK_OK, "%s: %u of %u cards are in use.", h->title, meeting_present_count(h),

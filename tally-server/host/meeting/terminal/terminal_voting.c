@@ -123,8 +123,8 @@ static enum status ask(struct meeting *h, enum meeting_vote_end *ending, struct 
 	else if (command == COMMAND_NONE)
 		st = serve(h, fault);
 	else if (h->is_single)   /* an old meeting with only one round */
-		talk_say(TALK_WAIT, "This meeting was started with an older version of Kalpis, so its "
-		         "cards and questions cannot be changed.");
+		st = chair_refuse(fault, "This meeting was started with an older version of Kalpis, so its "
+		                  "cards and questions cannot be changed.");
 	else if (command == COMMAND_NEW)
 		st = meeting_ask_new_question(h, NULL, fault);
 	else
@@ -355,22 +355,19 @@ enum status meeting_hold_vote(struct meeting *h, const char *on, struct fault *f
 	unsigned int last;
 	enum status st;
 
-	if (meeting_ready_count(h) == 0) {
-		talk_say(TALK_WAIT, "No question is waiting for a vote. To add one, type new.");
-		return ST_OK;
-	}
+	if (meeting_ready_count(h) == 0)
+		return chair_refuse(fault, "No question is waiting for a vote. To add one, type new.");
 	if (!read_selection(&s, h, on))
-		return ST_OK;
+		return ST_AGAIN;
 	if (count_selected(&last, &s) == 0 && ask_selection(&s, h) != ST_OK)
 		return talk_interrupted(fault);
-	if (chair_explain(meeting_select(h, &s, false, fault), fault) != ST_OK)
-		return ST_OK;
-	st = meeting_unlock_all(h, fault);
+	if ((st = meeting_select(h, &s, false, fault)) == ST_OK)
+		st = meeting_unlock_all(h, fault);
 	if (st == ST_OK && !h->is_rehearsal && (host_opt.plain || meeting_needs_attendance(h)))
 		st = ask_attendance(h, fault);
 	if (st == ST_OK && (st = begin_vote(h, fault)) == ST_OK)
 		return meeting_continue_vote(h, fault);
-	return chair_explain(st, fault) == ST_AGAIN ? ST_OK : st;
+	return st;
 }
 
 /* --- a show of hands ------------------------------------------------------------------------- */
@@ -437,12 +434,11 @@ enum status meeting_count_hands(struct meeting *h, const char *on, struct fault 
 	unsigned int index = 0;
 	enum status st;
 
-	if (!read_selection(&s, h, on) ||
-	    chair_explain(meeting_select(h, &s, true, fault), fault) != ST_OK)
-		return ST_OK;
+	if (!read_selection(&s, h, on) || meeting_select(h, &s, true, fault) != ST_OK)
+		return ST_AGAIN;
 	if (count_selected(&index, &s) != 1) {
 		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
-		return ST_OK;
+		return ST_AGAIN;
 	}
 	if ((st = meeting_check_hands_allowed(q = &h->question[index], fault)) != ST_OK)
 		return st;
