@@ -58,7 +58,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	(void)snprintf(meeting, sizeof(meeting), "title Club\ntrustee Lea\ntrustee Paul\ntrustee Amy\n"
 	               "member %d 0 Ada\nmember 1 0 Ben\n", 1 + data[0] % 2);
 	must(meeting_parse_state(&h, meeting));
-	(void)snprintf(h.folder, sizeof(h.folder), "%s", scratch_folder());
+	(void)snprintf(h.folder.path, sizeof(h.folder.path), "%s", scratch_folder());
 	read_agenda(&h, data + 1, len - 1);
 	for (unsigned int i = 0; i < h.questions; i++)
 		check_question(&h.question[i]);

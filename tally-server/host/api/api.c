@@ -110,6 +110,14 @@ void api_add_problem(struct api *a, const char *code, const char *field, bool bl
 	insert_problem(a, problem);
 }
 
+void api_add_blocker(struct api *a, const char *code, const char *field, const char *what)
+{
+	struct fault fault;
+
+	(void)fault_set(&fault, ST_FORMAT, "%s", fault_word(what));
+	api_add_problem(a, code, field, true, &fault);
+}
+
 void api_merge_problems(struct api *a, json_t *problems)
 {
 	for (size_t i = 0; i < json_array_size(problems); i++)

@@ -4,7 +4,8 @@
  * docs/spec/openapi.yaml.
  *
  * The handlers translate between JSON and the functions that the command line uses, and decide
- * nothing about an election themselves. A GET takes no lock and verifies no chain.
+ * nothing about an election themselves. A GET takes no lock and verifies no chain. fault_word
+ * translates a message into the language of the response.
  */
 #ifndef KALPIS_HOST_API_API_H
 #define KALPIS_HOST_API_API_H
@@ -28,7 +29,7 @@ enum { API_FILE_BYTES = 256 << 20, API_FIELD_BYTES = 96 };
 enum { API_OK = 200, API_ACCEPTED = 202 };
 
 struct api {
-	struct online *o;
+	struct online *o;              /* the election's folders and settings ("answers") */
 	struct envelope request, response;
 	const char *language;          /* of the response */
 	bool is_meeting;               /* if so, o has no setup answers */
@@ -68,6 +69,8 @@ json_t *api_explain(const struct fault *fault);
  * others. field names the draft's field, and is "" once the election has started. */
 void api_add_problem(struct api *a, const char *code, const char *field, bool blocks,
                      const struct fault *fault);
+/* Adds a blocking problem that needs no advice. `what` is untranslated: mark it with FAULT_TEXT. */
+void api_add_blocker(struct api *a, const char *code, const char *field, const char *what);
 /* Adds each problem in the array to a->problems, blocking ones first, and releases the array. */
 void api_merge_problems(struct api *a, json_t *problems);
 /* Returns ST_QUOTA, with an error message that states the operator's limit on the number of

@@ -13,6 +13,7 @@
 #include "tally-server/host/api/api_format5.h"
 #include "tally-server/host/api/api_reader.h"
 #include "tally-server/host/api/api_text.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/online/service/test_ballot.h"
 #include "tally-server/officer/form/form_ask.h"
 
@@ -32,6 +33,7 @@ struct filling {
 	uint8_t question_of[LIMIT_CONTESTS];   /* the draft's question index for each contest */
 };
 
+/* Adds the election's settings to the plan, which is the editable form of a definition. */
 static enum status complete(struct api *a, bool is_test, size_t members, struct fault *fault)
 {
 	const enum status st = is_test ? test_ballot_complete(a->o, fault) :
@@ -47,12 +49,7 @@ static enum status complete(struct api *a, bool is_test, size_t members, struct 
 
 static void add_missing(struct filling *f, size_t question, const char *part, const char *what)
 {
-	char field[API_FIELD_BYTES];
-	struct fault fault;
-
-	(void)snprintf(field, sizeof(field), "/questions/%zu/%s", question, part);
-	(void)fault_set(&fault, ST_FORMAT, "%s", fault_word(what));
-	api_add_problem(f->a, "missing", field, true, &fault);
+	api_add_blocker(f->a, "missing", FORMAT("/questions/%zu/%s", question, part), what);
 	f->left_out |= 1ULL << question;
 }
 
@@ -143,7 +140,7 @@ static void fill_method(struct plan_contest *c, const json_t *q)
 	c->order = api_is(q, "order", "rotated") ? ORDER_ROTATED :
 	           api_is(q, "order", "shuffled") ? ORDER_SHUFFLED : ORDER_FIXED;
 	if ((c->is_ranked = is_ranked(q))) {
-		c->is_compared = !api_is(q, "method", "stv");
+		c->is_compared = !api_is(q, "method", "stv");   /* counted by pairwise comparisons */
 		c->is_borda = api_is(q, "method", "borda");
 		c->may_be_equal = c->is_compared && json_is_true(json_object_get(q, "allows_equal"));
 		return;
@@ -368,12 +365,10 @@ static enum status define_questions(struct api_ballot *b, struct api *a, bool is
 	struct fault problem;
 	size_t i, len;
 
-	(void)fault_set(&problem, ST_FORMAT, "give the election a name");
 	if (!f.has_title)
-		api_add_problem(a, "missing", "/title", true, &problem);
-	(void)fault_set(&problem, ST_FORMAT, "add a question");
+		api_add_blocker(a, "missing", "/title", FAULT_TEXT("give the election a name"));
 	if (json_array_size(questions) == 0)
-		api_add_problem(a, "missing", "/questions", true, &problem);
+		api_add_blocker(a, "missing", "/questions", FAULT_TEXT("add a question"));
 	json_array_foreach(questions, i, q) {
 		find_missing(&f, i, q);
 		if (is_ranked(q))

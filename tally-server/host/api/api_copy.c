@@ -113,23 +113,26 @@ static json_t *put_members(FILE *f, const struct api *a, const struct reissue *r
 	                 "rows", "rows", rows, "choice", "keep");
 }
 
+/* Closes the CSV text, and exports it as the member list. Takes over the reference to decisions. */
+static void export_csv(json_t *out, const char *name, struct draft *csv, json_t *decisions)
+{
+	json_t *list = fclose(csv->f) == 0 ? file_of(name, csv->text, csv->len) : NULL;
+
+	api_put(list, "decisions", decisions);
+	api_put(out, "list", list);
+	free(csv->text);
+}
+
 /* Exports the current members of an election that has started, including any corrected
  * addresses. */
 static enum status export_members(json_t *out, const struct api *a, struct fault *fault)
 {
 	struct reissue r = { .o = a->o };
-	json_t *decisions, *list = NULL;
 	struct draft text;
 	enum status st = delivery_read(&r.delivery, &a->o->dir, fault);
 
-	if (st == ST_OK && (st = draft_open(&text, fault)) == ST_OK) {
-		decisions = put_members(text.f, a, &r);
-		if (fclose(text.f) == 0)
-			list = file_of(json_text(a->record, "title"), text.text, text.len);
-		api_put(list, "decisions", decisions);
-		api_put(out, "list", list);
-		free(text.text);
-	}
+	if (st == ST_OK && (st = draft_open(&text, fault)) == ST_OK)
+		export_csv(out, json_text(a->record, "title"), &text, put_members(text.f, a, &r));
 	delivery_free(&r.delivery);
 	return st;
 }
@@ -360,22 +363,15 @@ static json_t *put_meeting(FILE *f, const struct members *m, unsigned int decima
  * too. */
 static void export_meeting(json_t *out, const struct api *a)
 {
-	json_t *decisions, *list = NULL;
 	struct members m;
 	struct fault ignored;
 	struct draft text;
 	unsigned int decimals;
 
 	if (api_list_members(&m, &decimals, &a->o->dir.home, &ignored) == ST_OK &&
-	    draft_open(&text, &ignored) == ST_OK) {
-		decisions = put_meeting(text.f, &m, decimals);
-		if (fclose(text.f) == 0)
-			list = file_of(json_text(json_object_get(out, "settings"), "title"), text.text,
-			               text.len);
-		api_put(list, "decisions", decisions);
-		api_put(out, "list", list);
-		free(text.text);
-	}
+	    draft_open(&text, &ignored) == ST_OK)
+		export_csv(out, json_text(json_object_get(out, "settings"), "title"), &text,
+		           put_meeting(text.f, &m, decimals));
 	members_free(&m);
 }
 

@@ -8,7 +8,6 @@
 #include "common/define/roll.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
-#include "common/words/words.h"
 #include "tally-server/host/api/api_disclosure.h"
 #include "tally-server/host/api/api_format5.h"
 #include "tally-server/host/api/api_list.h"
@@ -16,6 +15,7 @@
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/embargo.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/members/letters.h"
@@ -62,14 +62,6 @@ enum status api_draft_save(struct api *a, struct fault *fault)
 
 /* --- validating the settings ------------------------------------------------------------------ */
 
-static void add_problem(struct api *a, const char *code, const char *field, const char *what)
-{
-	struct fault fault;
-
-	(void)fault_set(&fault, ST_FORMAT, "%s", fault_word(what));
-	api_add_problem(a, code, field, true, &fault);
-}
-
 /* Validates one setting, and adds a problem if it is invalid. missing is the message for an empty
  * value, or NULL if the value may be empty. remedy is the advice to show if the check itself gives
  * none. */
@@ -79,7 +71,7 @@ static void try_answer(struct api *a, enum answer which, const char *field, cons
 	struct fault fault;
 
 	if (missing != NULL && names_is_blank(value)) {
-		add_problem(a, "missing", field, missing);
+		api_add_blocker(a, "missing", field, missing);
 		return;
 	}
 	if (answer_try(a->o, which, value, &fault) == ST_OK)
@@ -110,24 +102,26 @@ static void answer_times(struct api *a)
 static void answer_person(struct api *a, unsigned int index, const json_t *person)
 {
 	const char *name = json_text(person, "name"), *typed = json_text(person, "address");
-	char field[2][API_FIELD_BYTES], address[MAIL_ADDRESS_BYTES], text[8 * TALK_LINE];
+	const char *name_field = FORMAT("/key/people/%u/name", index);
+	const char *address_field = FORMAT("/key/people/%u/address", index);
+	char address[MAIL_ADDRESS_BYTES], text[8 * TALK_LINE];
 	const bool has_name = !names_is_blank(name) && strpbrk(name, "<>@\"") == NULL;
 	struct fault fault;
 
-	(void)snprintf(field[0], API_FIELD_BYTES, "/key/people/%u/name", index);
-	(void)snprintf(field[1], API_FIELD_BYTES, "/key/people/%u/address", index);
 	if (!has_name)
-		add_problem(a, names_is_blank(name) ? "missing" : "invalid", field[0],
-		            FAULT_TEXT("write this person's name, without an address or quotation marks"));
+		api_add_blocker(a, names_is_blank(name) ? "missing" : "invalid", name_field,
+		                FAULT_TEXT("write this person's name, without an address or quotation "
+		                           "marks"));
 	if (names_is_blank(typed)) {
-		add_problem(a, "missing", field[1], FAULT_TEXT("give this person's email address"));
+		api_add_blocker(a, "missing", address_field,
+		                FAULT_TEXT("give this person's email address"));
 	} else if (!mail_address(address, typed)) {
 		(void)fault_set(&fault, ST_FORMAT, "\"%s\" is not an email address", typed);
 		fault_next(&fault, "Correct it, or type it again.");
-		api_add_problem(a, "invalid", field[1], true, &fault);
+		api_add_problem(a, "invalid", address_field, true, &fault);
 	} else if (has_name) {
 		(void)snprintf(text, sizeof(text), "%s <%s>", name + strspn(name, " "), address);
-		try_answer(a, ANSWER_TRUSTEE_1 + index, field[0], text, NULL, NULL);
+		try_answer(a, ANSWER_TRUSTEE_1 + index, name_field, text, NULL, NULL);
 	}
 }
 
@@ -158,13 +152,13 @@ static void answer_key(struct api *a)
 	size_t i;
 
 	if (api_is(key, "holder", ""))
-		add_problem(a, "missing", "/key/holder", FAULT_TEXT("choose who holds the key"));
+		api_add_blocker(a, "missing", "/key/holder", FAULT_TEXT("choose who holds the key"));
 	if (api_is(key, "holder", "partners"))
 		answer_partners(a, json_object_get(key, "partners"));
 	if (!api_is(key, "holder", "people"))
 		return;
 	if (json_array_size(people) < ONLINE_TRUSTEES_MIN)
-		add_problem(a, "missing", "/key/people", FAULT_TEXT("name at least three trustees"));
+		api_add_blocker(a, "missing", "/key/people", FAULT_TEXT("name at least three trustees"));
 	json_array_foreach(people, i, person)
 		answer_person(a, (unsigned int)i, person);
 	if (threshold == 0 || threshold == online_threshold(a->o))
@@ -185,10 +179,10 @@ static void answer_members(struct api *a)
 		try_answer(a, ANSWER_MINIMUM, "/minimum", minimum == 0 ? "" : FORMAT("%u", minimum),
 		           NULL, FAULT_TEXT("Change the fewest votes for which a result is published."));
 	else if (dir_has(work, API_FINDINGS))
-		add_problem(a, "undecided", "/members",
-		            FAULT_TEXT("answer the open questions about the list of members"));
+		api_add_blocker(a, "undecided", "/members",
+		                FAULT_TEXT("answer the open questions about the list of members"));
 	else
-		add_problem(a, "missing", "/members", FAULT_TEXT("add the list of members"));
+		api_add_blocker(a, "missing", "/members", FAULT_TEXT("add the list of members"));
 }
 
 void api_draft_answer(struct api *a)
@@ -278,6 +272,8 @@ static void warn_of_approval(struct api *a, const struct manifest *m)
 		api_add_problem(a, "approval", "/key/partners", false, &fault);
 }
 
+/* Builds Election.plan: what the organiser can expect after the start. `vacant` counts the places
+ * on the roll for members who are added later. */
 static json_t *plan_of(struct api *a)
 {
 	const struct online *o = a->o;
@@ -331,8 +327,8 @@ static void check_weights(struct api *a, const struct manifest *m, const json_t 
 	    api_number(weights, "least") != api_number(weights, "most"))
 		api_add_problem(a, "approval", "/key/holder", false, &fault);
 	if (roll_weights_check(m, &why, total, false) != ST_OK)
-		add_problem(a, "invalid", "/members", FAULT_TEXT("the weights add up to more than can be "
-		            "counted. Use smaller numbers or fewer decimal places"));
+		api_add_blocker(a, "invalid", "/members", FAULT_TEXT("the weights add up to more than can "
+		                "be counted. Use smaller numbers or fewer decimal places"));
 }
 
 static json_t *describe(struct api *a, const struct api_ballot *b)

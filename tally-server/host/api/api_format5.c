@@ -151,12 +151,9 @@ static void check_share(struct api *a, const char *key, const char *field, const
 {
 	const char *what = share_of(a, key).denominator > 0 ? conflict :
 	                   FAULT_TEXT("choose a quorum that is above zero and can be reached");
-	struct fault fault;
 
-	if (what == NULL || !json_is_object(json_object_get(a->draft, key)))
-		return;
-	(void)fault_set(&fault, ST_FORMAT, "%s", fault_word(what));
-	api_add_problem(a, "invalid", field, true, &fault);
+	if (what != NULL && json_is_object(json_object_get(a->draft, key)))
+		api_add_blocker(a, "invalid", field, what);
 }
 
 void api_format5_check_quorum(struct api *a)

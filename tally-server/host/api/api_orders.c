@@ -12,11 +12,10 @@
 #include "tally-server/host/api/api_format5.h"
 #include "tally-server/host/api/api_paper.h"
 #include "tally-server/host/api/api_state.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/online/members/letters.h"
 #include "tally-server/host/online/service/actions.h"
 #include "tally-server/host/online/service/statements.h"
-
-#include <string.h>
 
 /* If st, the command's status, is ST_OK, responds with the sentence `what`. due is when the command
  * takes effect, in minutes since 1970, or 0 for no stated time. */
@@ -142,6 +141,7 @@ static enum status confirm_link(struct api *a, enum status st, bool signs_in,
 
 static enum status add(struct api *a, struct reissue *r, struct fault *fault)
 {
+	/* `like` is the member whose district and weight the new one gets. */
 	char like[32] = "", identifier[IDENTIFIER_BYTES];
 	const struct member who = { .address = json_text(a->body, "address"),
 	                            .name = json_text(a->body, "name"), .identifier = identifier };

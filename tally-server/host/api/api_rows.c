@@ -647,6 +647,7 @@ static json_t *findings_of(const struct sorting *s)
 	}
 	for (i = 0; !s->is_open && i < s->v.found.notes; i++)
 		api_append(json_object_get(findings, "notes"), api_sentence(s->v.found.note[i]));
+	/* `book` is the parsed workbook. A text file (BOOK_TEXT) has no sheets to choose from. */
 	for (i = 0; s->v.book->kind != BOOK_TEXT && i < s->v.book->sheets; i++)
 		api_append(json_object_get(findings, "sheets"), api_string(s->v.book->sheet[i].name));
 	if (s->v.table != NULL)

@@ -13,6 +13,7 @@
 #include "tally-server/host/api/api_files.h"
 #include "tally-server/host/api/api_paper.h"
 #include "tally-server/host/api/api_sign_in.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/members/sign_in.h"
@@ -239,8 +240,8 @@ static json_t *state_of(const struct api *a, const json_t *status)
 		reminded == 0 ? json_array() : json_pack("[I]", reminded), "turnout", turnout_of(a),
 		"is_mail_paused", json_is_true(json_object_get(status, "mail_paused")));
 
-	copy_keys(state, status, ARGV("fingerprint", "threshold", "withdrawn", "servers"));
-	copy_keys(state, status, ARGV("corrections"));
+	copy_keys(state, status, ARGV("fingerprint", "threshold", "withdrawn", "servers",
+	                              "corrections"));
 	put_fingerprint_words(state);
 	api_put(state, "replacements_left", api_integer(api_number(status, "replacements_left")));
 	put_trustees(state, status);

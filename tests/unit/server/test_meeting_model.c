@@ -84,7 +84,7 @@ static void begin_meeting(void)
 {
 	memset(&model, 0, sizeof(model));
 	meeting_reset_state(h);
-	(void)snprintf(h->folder, sizeof(h->folder), "%s", scratch_folder());
+	(void)snprintf(h->folder.path, sizeof(h->folder.path), "%s", scratch_folder());
 	(void)snprintf(h->title, sizeof(h->title), "Owners");
 	meeting_locate(&h->dir, h, 1);
 	assert_int_equal(dir_make(&h->dir.work, &fault, ".", FILE_PRIVATE), ST_OK);

@@ -82,8 +82,8 @@ static void assert_no_jargon(void)
 	if (wrong != NULL)
 		fail_msg("%s\n… %s", wrong,
 		         text + (strlen(text) > TAIL_BYTES ? strlen(text) - TAIL_BYTES : 0));
-	for (char *line = meeting_next_field(&at, '\n'); line != NULL;
-	     line = meeting_next_field(&at, '\n')) {
+	for (char *line = strsep(&at, "\n"); line != NULL;
+	     line = strsep(&at, "\n")) {
 		if (strncmp(line, "voter-", 6) == 0 || line[0] == '/')
 			continue;                 /* a command to copy, the name of a file */
 		for (size_t i = 0; i < sizeof(JARGON) / sizeof(JARGON[0]); i++)
@@ -249,8 +249,8 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 
 	reset_folder();
 	assert_non_null(h);
-	(void)snprintf(h->start_folder, sizeof(h->start_folder), "%s", sim.folder);
-	(void)snprintf(h->folder, sizeof(h->folder), "%s", sim.folder);
+	(void)snprintf(h->start_folder.path, sizeof(h->start_folder.path), "%s", sim.folder);
+	(void)snprintf(h->folder.path, sizeof(h->folder.path), "%s", sim.folder);
 	(void)snprintf(h->title, sizeof(h->title), "Spring meeting");
 	assert_true(meeting_add_member(h, "Amy Stone", 1));
 	assert_int_equal(meeting_make_cards(h, &fault), ST_OK);
@@ -262,7 +262,7 @@ static void there_is_a_reserve_card_for_everybody_who_needs_one(void **state)
 	}
 	/* No card is issued unless it has been printed. */
 	h->reserves = 3 * MEETING_RESERVES;
-	assert_int_equal(file_join(cards, sizeof(cards), h->documents, MEETING_CARDS), ST_OK);
+	assert_int_equal(file_join(cards, sizeof(cards), h->documents.path, MEETING_CARDS), ST_OK);
 	assert_int_equal(unlink(cards), 0);
 	assert_int_equal(file_make_folder(cards, FILE_PRIVATE), ST_OK);
 	assert_int_not_equal(meeting_change_cards(h, &fault), ST_OK);

@@ -132,8 +132,7 @@ static enum status publish(struct meeting *h, const struct meeting_question *q, 
 	h->is_committed = true;
 	h->round = q->round;
 	if ((st = meeting_start_nodes(h, fault)) == ST_OK)
-		st = meeting_publish_decision(h, "declined", (unsigned int)(q - h->question), who, text,
-		                              fault);
+		st = meeting_publish_decision(h, "declined", q, who, text, fault);
 	meeting_kill_nodes(h);
 	h->round = last;
 	meeting_locate(&h->dir, h, last);

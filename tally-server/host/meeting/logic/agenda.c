@@ -9,6 +9,7 @@
 #include "common/text/text.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/amendments.h"
 #include "tally-server/host/meeting/logic/body.h"
 #include "tally-server/host/meeting/logic/chair.h"
@@ -222,8 +223,8 @@ void meeting_show_question(const struct meeting *h, const struct meeting_questio
 	chair_gap();
 	chair_say(TALK_LIST, "1 %s: %s", talk_word("Question"), q->text);
 	if (q->is_motion)
-		chair_say(TALK_LIST, "2 %s: %s", talk_word("Answers"), talk_word("yes, no, or a blank "
-		                                                                 "vote"));
+		chair_say(TALK_LIST, "2 %s: %s", talk_word("Answers"),
+		          talk_word("yes, no, or a blank vote"));
 	else
 		chair_say(TALK_LIST, "2 %s:", q->has_things ? talk_word("Options (not people)") :
 		          talk_word("Names"));
@@ -234,22 +235,17 @@ void meeting_show_question(const struct meeting *h, const struct meeting_questio
 		chair_say(TALK_LIST, "3 %s: %u", meeting_counts_choices(q) ?
 		          talk_word("Choices per member") : talk_word("Seats"), q->seats);
 	chair_say(TALK_LIST, "4 %s: %s", talk_word("Needed"), meeting_majority_text(q));
-	if (q->is_ranked) {
-		/* The ballot has one rank fewer than names (ranked.md 4.1). */
+	if (q->is_ranked)   /* the ballot has one rank fewer than names (ranked.md 4.1) */
 		chair_say(TALK_LIST, "    %s", talk_word("If a member ranks all names but one, that one is "
 		                                         "last."));
-		if (q->quorum > 0 || meeting_has_quorum_rule(q))
-			chair_say(TALK_LIST, "5 %s: %s", talk_word("Quorum"),
-			          meeting_quorum_text(FORMAT_BUFFER, q));
-		return;
-	}
-	if (meeting_has_quorum_rule(q))
+	if (meeting_has_quorum_rule(q) || (q->is_ranked && q->quorum > 0))
 		chair_say(TALK_LIST, "5 %s: %s", talk_word("Quorum"),
 		          meeting_quorum_text(FORMAT_BUFFER, q));
-	else if (q->quorum == 0)
-		chair_say(TALK_LIST, "5 %s: %s", talk_word("Quorum"), talk_word("not required"));
-	else
-		chair_say(TALK_LIST, "5 %s: %u", talk_word("Quorum"), q->quorum);
+	else if (!q->is_ranked)
+		chair_say(TALK_LIST, "5 %s: %s", talk_word("Quorum"),
+		          q->quorum == 0 ? talk_word("not required") : FORMAT("%u", q->quorum));
+	if (q->is_ranked)
+		return;
 	if (!q->is_motion)
 		chair_say(TALK_LIST, "6 %s: %s", talk_word("In case of a tie"), tie_rule(q));
 	if (meeting_has_shares(h))

@@ -330,8 +330,7 @@ static unsigned int read_lines(struct meeting *h, char *text, struct fault *faul
 	unsigned int number = 0;
 	bool follows_gap = true;
 
-	for (char *raw = meeting_next_field(&text, '\n'); raw != NULL;
-	     raw = meeting_next_field(&text, '\n')) {
+	for (char *raw; (raw = strsep(&text, "\n")) != NULL;) {
 		struct line l = { .indent = strspn(raw, " "), .follows_gap = follows_gap };
 		enum status st;
 
@@ -404,13 +403,11 @@ enum status meeting_read_agenda(struct meeting *h, const char *path, struct faul
 	size_t len;
 
 	if (file_read(path, &bytes, &len, FILE_BYTES) != ST_OK ||
-	    encoding_read(&text, &len, &encoding, bytes, len, NULL) != ST_OK || strlen(text) != len) {
-		free(bytes);
-		free(text);
-		return chair_refuse(fault, "The agenda \"%s\" cannot be read. It must be a plain text file "
-		                    "(UTF-8).", path);
-	}
-	st = add_text(h, text, &encoding, fault);
+	    encoding_read(&text, &len, &encoding, bytes, len, NULL) != ST_OK || strlen(text) != len)
+		st = chair_refuse(fault, "The agenda \"%s\" cannot be read. It must be a plain text file "
+		                  "(UTF-8).", path);
+	else
+		st = add_text(h, text, &encoding, fault);
 	free(bytes);
 	free(text);
 	return st;

@@ -6,7 +6,6 @@
 #include "common/text/text.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/rules.h"
-#include "tally-server/host/meeting/logic/state.h"
 
 #include <string.h>
 
@@ -55,7 +54,7 @@ enum status meeting_set_body(char body[static MEETING_BODY], const char *text, s
 
 	if (snprintf(given, sizeof(given), "%s", text) >= MEETING_BODY)
 		return refuse_length(fault);
-	for (const char *line; (line = meeting_next_field(&at, '\n')) != NULL;)
+	for (const char *line; (line = strsep(&at, "\n")) != NULL;)
 		if (meeting_add_body_line(checked, line, fault) != ST_OK)
 			return ST_AGAIN;
 	meeting_trim_body(memcpy(body, checked, MEETING_BODY));

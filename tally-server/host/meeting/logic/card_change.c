@@ -5,12 +5,10 @@
 
 #include "common/define/credential.h"
 #include "crypto/mem.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/officials.h"
-
-#include <stdio.h>
-#include <string.h>
 
 /* Derives the credential under which a code appears on the roll. */
 static enum status key_of(struct credential *out, const struct manifest *m, const char *code)
@@ -79,16 +77,13 @@ enum status meeting_find_missing(bool is_missing[static MEETING_MEMBERS], const 
 static enum status change(const struct meeting *h, const char *old, const char *code,
                           struct fault *fault)
 {
-	char out[32], reserve[64], tx[64];
+	const char *out = FORMAT("spare-%.14s", old), *tx = FORMAT("%s.tx", out);
 	const struct card_change change = {
-		.reason = CARD_LOST, .old_card = old, .reserve = reserve, .card = 1,
+		.reason = CARD_LOST, .old_card = old, .reserve = FORMAT("%s/reserve.txt", out), .card = 1,
 	};
 	enum status st = dir_put(&h->dir.work, fault, LAYOUT_CODES, "%.*s\n", CREDENTIAL_CODE_TEXT - 1,
 	                         code);
 
-	(void)snprintf(out, sizeof(out), "spare-%.14s", old);
-	(void)snprintf(reserve, sizeof(reserve), "%s/reserve.txt", out);
-	(void)snprintf(tx, sizeof(tx), "%s.tx", out);
 	if (st == ST_OK && (st = officials_reserve(h->conductor, 1, LAYOUT_CODES, out, fault)) == ST_OK)
 		st = officials_change_card(h->conductor, change, tx, fault);
 	meeting_forget_codes(&h->dir.work);

@@ -29,7 +29,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 enum { LINE = CREDENTIAL_CODE_TEXT, CODES_MAX = 2 * MEETING_MEMBERS * LINE };
 
@@ -37,14 +36,11 @@ enum { LINE = CREDENTIAL_CODE_TEXT, CODES_MAX = 2 * MEETING_MEMBERS * LINE };
 
 static enum status read_codes(const struct meeting *h, const char *name, char **out, size_t *len)
 {
-	char path[LIMIT_PATH_BYTES];
 	uint8_t *text;
-	enum status st = file_join(path, sizeof(path), h->folder, name);
+	const enum status st = dir_read(&h->folder, name, &text, len, CODES_MAX);
 
-	if (st != ST_OK || (st = file_read(path, &text, len, CODES_MAX)) != ST_OK)
-		return st;
 	*out = (char *)text;
-	return ST_OK;
+	return st;
 }
 
 static void free_codes(char *codes, size_t len)
@@ -59,13 +55,14 @@ static void free_codes(char *codes, size_t len)
 static enum status write_codes(const struct meeting *h, const char *name, const char *stay,
                                unsigned int staying, unsigned int count)
 {
-	char path[LIMIT_PATH_BYTES];
 	char *text = mem_secret_alloc((size_t)count * LINE + 1);
-	enum status st = text == NULL ? ST_NO_MEMORY : file_join(path, sizeof(path), h->folder, name);
+	enum status st;
 
-	if (st == ST_OK && staying > 0)
+	if (text == NULL)
+		return ST_NO_MEMORY;
+	if (staying > 0)
 		memcpy(text, stay, (size_t)staying * LINE);
-	for (unsigned int i = staying; i < count && st == ST_OK; i++) {
+	for (unsigned int i = staying; i < count; i++) {
 		struct credential_code code;
 
 		credential_code_generate(&code);
@@ -73,8 +70,8 @@ static enum status write_codes(const struct meeting *h, const char *name, const 
 		mem_wipe(&code, sizeof(code));
 		text[(size_t)(i + 1) * LINE - 1] = '\n';
 	}
-	if (st == ST_OK)
-		st = file_write(path, text, (size_t)count * LINE, FILE_REPLACE, FILE_PRIVATE);
+	st = file_write(dir_path(&h->folder, name).text, text, (size_t)count * LINE, FILE_REPLACE,
+	                FILE_PRIVATE);
 	mem_secret_free(text);
 	return st;
 }
@@ -86,8 +83,7 @@ static unsigned int count_reserves(const struct meeting *h)
 	size_t len = 0;
 
 	if (read_codes(h, MEETING_RESERVE_CODES, &codes, &len) == ST_OK)
-		mem_wipe(codes, len);
-	free(codes);
+		free_codes(codes, len);
 	return (unsigned int)(len / LINE);
 }
 
@@ -207,20 +203,18 @@ enum status meeting_make_cards(struct meeting *h, struct fault *fault)
 enum status meeting_resume_cards(const struct meeting *h, struct fault *fault)
 {
 	const struct chair_choices only_yes = { .allowed = 1 << CHAIR_YES };
-	char path[LIMIT_PATH_BYTES];
 	unsigned int answer;
 	enum status st;
 
-	if (!h->is_single || file_join(path, sizeof(path), h->folder, MEETING_CARDS) != ST_OK ||
-	    !file_is_there(path))
+	if (!h->is_single || !dir_has(&h->folder, MEETING_CARDS))
 		return ST_OK;
-	chair_view()->show_cards(path);
+	chair_view()->show_cards(dir_path(&h->folder, MEETING_CARDS).text);
 	chair_say(TALK_PLAIN, "Cut the cards apart. Give one to each member, and tick off the name on "
 	                      "your list.");
 	if ((st = chair_ask(&answer, ASK_CARDS_OUT, &only_yes, fault)) != ST_OK)
 		return st;
 	meeting_forget_codes(&h->dir.work);
-	(void)unlink(path);   /* meeting_delete_state tries again */
+	(void)dir_remove(&h->folder, MEETING_CARDS);   /* meeting_delete_state tries again */
 	return ST_OK;
 }
 
@@ -260,7 +254,7 @@ enum status meeting_copy_codes(const struct meeting *h, struct fault *fault)
 static enum status give_reserve(struct meeting *h, unsigned int at, bool keeps_ballot,
                                 struct fault *fault)
 {
-	char path[LIMIT_PATH_BYTES], *codes = NULL, *reserve = NULL, *grown = NULL;
+	char *codes = NULL, *reserve = NULL, *grown = NULL;
 	size_t len = 0, reserve_len = 0, whole = (size_t)(at + 1) * LINE;
 	enum status st = read_codes(h, MEETING_CODES, &codes, &len);
 
@@ -287,15 +281,12 @@ static enum status give_reserve(struct meeting *h, unsigned int at, bool keeps_b
 			st = ST_OK;
 		memcpy(codes + (size_t)at * LINE, code, LINE);
 		len = len > whole ? len : whole;
-		if (st == ST_OK &&
-		    (st = file_join(path, sizeof(path), h->folder, MEETING_CODES)) == ST_OK &&
-		    (st = file_write(path, codes, len, FILE_REPLACE, FILE_PRIVATE)) != ST_OK)
-			(void)fault_set(fault, st, "the folder %s cannot be written", h->folder);
-		mem_wipe(codes, len);
-		mem_wipe(reserve, reserve_len);
+		if (st == ST_OK && (st = file_write(dir_path(&h->folder, MEETING_CODES).text, codes, len,
+		                                    FILE_REPLACE, FILE_PRIVATE)) != ST_OK)
+			(void)fault_set(fault, st, "the folder %s cannot be written", h->folder.path);
 	}
-	free(codes);
-	free(reserve);
+	free_codes(codes, len);
+	free_codes(reserve, reserve_len);
 	return st;
 }
 
@@ -311,7 +302,7 @@ static enum status make_reserves(struct meeting *h, unsigned int count, struct f
 	if (st == ST_OK)
 		st = write_codes(h, MEETING_RESERVE_CODES, codes, count, count + MEETING_RESERVES);
 	if (st != ST_OK) {
-		(void)fault_set(fault, st, "the folder %s cannot be written", h->folder);
+		(void)fault_set(fault, st, "the folder %s cannot be written", h->folder.path);
 	} else {
 		chair_say(TALK_PLAIN,
 		          "The reserve cards ran out, so %d more were added at the end of the "
@@ -374,12 +365,9 @@ enum status meeting_replace_card(struct meeting *h, unsigned int card, struct fa
 	const unsigned int at = card + 1;
 	const struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO, .number = at,
 	                                       .subject = h->member[card].label };
-	unsigned int answer;
-	enum status st = chair_ask(&answer, ASK_REPLACE_CARD, &choices, fault);
+	enum status st = chair_confirm_with(ASK_REPLACE_CARD, &choices, fault);
 
-	if (st != ST_OK || answer == CHAIR_NO)
-		return st == ST_OK ? ST_AGAIN : st;
-	if ((st = take_reserve(h, fault)) != ST_OK)
+	if (st != ST_OK || (st = take_reserve(h, fault)) != ST_OK)
 		return st;
 	st = give_reserve(h, card, false, fault);
 	if (st == ST_DUPLICATE) {
@@ -398,20 +386,14 @@ enum status meeting_replace_card(struct meeting *h, unsigned int card, struct fa
 	return st == ST_OK ? record_replacement(h, card, fault) : st;
 }
 
-static void copy_name(char out[static MEETING_NAME], const char *name)
-{
-	(void)snprintf(out, MEETING_NAME, "%.*s", (int)text_fit(name, strlen(name), MEETING_NAME - 1),
-	               name);
-	text_mask(out);
-}
-
 enum status meeting_admit_member(struct meeting *h, const char *typed, uint32_t shares,
                                  struct fault *fault)
 {
-	char name[MEETING_NAME];
+	char name[MEETING_NAME] = "";
 	enum status st;
 
-	copy_name(name, typed);
+	memcpy(name, typed, text_fit(typed, strlen(typed), sizeof(name) - 1));
+	text_mask(name);
 	meeting_check_font(name);
 	if (h->members == MEETING_MEMBERS)
 		return chair_refuse(fault, "A meeting can have at most %d members.", MEETING_MEMBERS);

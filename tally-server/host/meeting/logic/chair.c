@@ -90,11 +90,16 @@ enum status chair_ask(unsigned int *answer, enum chair_question id,
 	return st;
 }
 
-enum status chair_confirm(enum chair_question id, struct fault *fault)
+enum status chair_confirm_with(enum chair_question id, const struct chair_choices *choices,
+                               struct fault *fault)
 {
-	const struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO };
 	unsigned int answer;
-	const enum status st = chair_ask(&answer, id, &choices, fault);
+	const enum status st = chair_ask(&answer, id, choices, fault);
 
 	return st == ST_OK && answer == CHAIR_NO ? ST_AGAIN : st;
+}
+
+enum status chair_confirm(enum chair_question id, struct fault *fault)
+{
+	return chair_confirm_with(id, &(struct chair_choices){ .allowed = CHAIR_YES_OR_NO }, fault);
 }

@@ -104,7 +104,9 @@ void chair_report(const struct fault *fault);
 /* Asks the chair a question. On success *answer is one of choices->allowed. */
 MUST_USE enum status chair_ask(unsigned int *answer, enum chair_question id,
                                const struct chair_choices *choices, struct fault *fault);
-/* Asks a yes-or-no question that needs no details. ST_OK: yes. ST_AGAIN: no. */
+/* These ask a yes-or-no question, with or without details. ST_OK: yes. ST_AGAIN: no. */
+MUST_USE enum status chair_confirm_with(enum chair_question id, const struct chair_choices *choices,
+                                        struct fault *fault);
 MUST_USE enum status chair_confirm(enum chair_question id, struct fault *fault);
 
 #endif

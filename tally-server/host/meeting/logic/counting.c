@@ -43,7 +43,7 @@ void meeting_count_contest(struct counted *out, const struct meeting *h,
 	*out = (struct counted){ .ways = c->ways, .ballots = c->view[0].ballots,
 	                         .outcome = c->outcome };
 	for (unsigned int w = 0; w < c->ways; w++) {
-		const struct view *v = &c->view[w];
+		const struct view *v = &c->view[w];   /* the totals; `power` is the weight of all ballots */
 		struct meeting_figures *way = &out->way[w];
 
 		*way = (struct meeting_figures){ .blank = v->counts[0], .all = v->power,
@@ -66,7 +66,7 @@ uint64_t meeting_votes_needed(const struct meeting_question *q, const struct cou
 	if (q->is_ranked ||
 	    (meeting_majority_rule(q).min_votes == 0 && (q->needed == NEEDED_MOST || has_no_base)))
 		return 0;
-	return c->outcome.least[way];
+	return c->outcome.least[way];   /* the fewest votes that win */
 }
 
 void meeting_count_figures(struct counted *c, const struct meeting *h,

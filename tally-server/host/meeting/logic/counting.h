@@ -7,10 +7,12 @@
 #include "common/audit/result.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 
-enum { WAYS = 2 };   /* by heads and by shares */
+/* A question is counted in one or two "ways": by heads (one vote for each member), by shares, or
+ * by both, in that order. */
+enum { WAYS = 2 };
 
 struct counted {
-	struct meeting_figures way[WAYS];   /* way: unweighted or weighted */
+	struct meeting_figures way[WAYS];
 	unsigned int ways;
 	uint64_t ballots;
 	uint64_t quorum, reached;                /* members or shares, as the quorum counts */

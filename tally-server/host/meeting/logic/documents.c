@@ -14,6 +14,7 @@
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/chair.h"
@@ -66,13 +67,13 @@ static enum status find_folder(struct meeting *h, struct fault *fault)
 	char title[MEETING_NAME + 16];
 	enum status st;
 
-	if (h->documents[0] != '\0' && file_is_folder(h->documents))
+	if (h->documents.path[0] != '\0' && file_is_folder(h->documents.path))
 		return ST_OK;
 	(void)snprintf(title, sizeof(title), "%s %s", h->title, today(FORMAT_BUFFER));
-	if (make_folder(h->documents, h->start_folder, title) !=
-	        ST_OK && /* h->start_folder may be read-only */
-	    (st = make_folder(h->documents, h->folder, title)) != ST_OK)
-		return fault_set(fault, st, "the folder %s cannot be made", h->documents);
+	/* The start folder may be read-only. */
+	if (make_folder(h->documents.path, h->start_folder.path, title) != ST_OK &&
+	    (st = make_folder(h->documents.path, h->folder.path, title)) != ST_OK)
+		return fault_set(fault, st, "the folder %s cannot be made", h->documents.path);
 	return meeting_save(h, fault);
 }
 
@@ -83,7 +84,7 @@ enum status meeting_folder(struct meeting *h, char out[static LIMIT_PATH_BYTES],
 
 	if (st != ST_OK)
 		return st;
-	st = make_folder(out, h->documents, name);
+	st = make_folder(out, h->documents.path, name);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be made", out);
 }
 
@@ -95,10 +96,10 @@ enum status meeting_write_document(struct meeting *h, char out[static LIMIT_PATH
 
 	if (st != ST_OK)
 		return st;
-	if ((st = file_join(out, LIMIT_PATH_BYTES, h->documents, name)) == ST_OK)
+	if ((st = file_join(out, LIMIT_PATH_BYTES, h->documents.path, name)) == ST_OK)
 		st = file_write(out, bytes, len, FILE_REPLACE, FILE_PRIVATE);
 	return st == ST_OK ? ST_OK :
-	                     fault_set(fault, st, "the folder %s cannot be written", h->documents);
+	                     fault_set(fault, st, "the folder %s cannot be written", h->documents.path);
 }
 
 static const char *printable(char *out, size_t size, const char *text)
@@ -147,15 +148,14 @@ enum status meeting_sign_in(struct meeting *h, struct fault *fault)
 	return st;
 }
 
-static enum status copy_archive(const char *folder, const char *name, const struct dir *work)
+static enum status copy_archive(const struct dir *folder, const char *name, const struct dir *work)
 {
-	char path[LIMIT_PATH_BYTES];
-	uint8_t *bytes = NULL;
+	uint8_t *bytes;
 	size_t len;
-	enum status st = file_join(path, sizeof(path), folder, name);
+	enum status st = dir_read(work, LAYOUT_ARCHIVE, &bytes, &len, COPY_BYTES);
 
-	if (st == ST_OK && (st = dir_read(work, LAYOUT_ARCHIVE, &bytes, &len, COPY_BYTES)) == ST_OK)
-		st = file_write(path, bytes, len, FILE_SAME, FILE_PUBLIC);
+	if (st == ST_OK)
+		st = file_write(dir_path(folder, name).text, bytes, len, FILE_SAME, FILE_PUBLIC);
 	free(bytes);
 	return st;
 }
@@ -167,7 +167,7 @@ static void copy_to_start_folder(const struct meeting *h, const struct dir *work
 	enum status st = ST_EXISTS;
 
 	for (unsigned int i = 1; i <= MEETING_ROUNDS && st == ST_EXISTS; i++)
-		st = copy_archive(h->start_folder,
+		st = copy_archive(&h->start_folder,
 		                  i == 1 ? "election.kalpis" : FORMAT("election-%u.kalpis", i), work);
 }
 
@@ -193,10 +193,12 @@ static void list_things(char out[static STATED_TEXT], const struct meeting *h, u
 
 /* Copies one round's archive, makes its page and result sheet, and sets `print` to its fingerprint.
  * The archive has everything, so a missing page or sheet is not an error. */
-static enum status publish(const struct meeting *h, const char *folder, unsigned int round,
+static enum status publish(const struct meeting *h, const struct dir *folder, unsigned int round,
                            uint8_t print[static 32], struct fault *fault)
 {
-	char text[65], page[LIMIT_PATH_BYTES], sheet[LIMIT_PATH_BYTES], things[STATED_TEXT];
+	const struct path page = dir_path(folder, page_folder(FORMAT_BUFFER, h, round));
+	const struct path sheet = dir_path(folder, FORMAT(MEETING_VOTE_SHEET, round));
+	char text[65], things[STATED_TEXT];
 	struct election_dir dir;
 	enum status st;
 
@@ -205,19 +207,17 @@ static enum status publish(const struct meeting *h, const char *folder, unsigned
 		return st;
 	hex_encode(text, print, 32);
 	list_things(things, h, round);
-	if (file_join(page, sizeof(page), folder, page_folder(FORMAT_BUFFER, h, round)) == ST_OK)
-		(void)program_show(&dir.work, "/dev/null",
-		                   ARGV("voter-observer", "publish", "--meeting", "--fingerprint", text,
-		                        "--stated", things, LAYOUT_ARCHIVE, page));
-	if (file_join(sheet, sizeof(sheet), folder, FORMAT(MEETING_VOTE_SHEET, round)) != ST_OK ||
-	    program_show(&dir.work, "/dev/null",
+	(void)program_show(&dir.work, "/dev/null",
+	                   ARGV("voter-observer", "publish", "--meeting", "--fingerprint", text,
+	                        "--stated", things, LAYOUT_ARCHIVE, page.text));
+	if (program_show(&dir.work, "/dev/null",
 	                 ARGV("voter-observer", "sheet", "--meeting", "--fingerprint", text, "--out",
-	                      sheet, "--stated", things, LAYOUT_ARCHIVE)) != 0)
+	                      sheet.text, "--stated", things, LAYOUT_ARCHIVE)) != 0)
 		chair_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
 	if (!h->is_rehearsal && !h->is_hosted)
 		copy_to_start_folder(h, &dir.work);
 	st = copy_archive(folder, FORMAT(MEETING_VOTE_ARCHIVE, round), &dir.work);
-	return st == ST_OK ? ST_OK : dir_refuse(&dir.home, fault, st, folder);
+	return st == ST_OK ? ST_OK : dir_refuse(&dir.home, fault, st, folder->path);
 }
 
 static const char *minutes_name(char out[static FORMAT_BYTES], unsigned int number,
@@ -245,12 +245,12 @@ static enum status write_minutes(struct meeting *h, struct fault *fault)
 		st = fclose(f) == 0 && is_whole ? ST_EXISTS : ST_NO_MEMORY;
 	}
 	while (st == ST_EXISTS && number < MEETING_ROUNDS)
-		if ((st = file_join(path, sizeof(path), h->documents,
-		                    minutes_name(FORMAT_BUFFER, ++number, "txt"))) == ST_OK)
+		if ((st = file_join(path, sizeof(path), h->documents.path,
+		                    minutes_name(FORMAT_BUFFER, ++number, TEXT_MINUTES))) == ST_OK)
 			st = file_write(path, text, len, FILE_NEW, FILE_PRIVATE);
 	free(text);
 	if (st != ST_OK)
-		return fault_set(fault, st, "the folder %s cannot be written", h->documents);
+		return fault_set(fault, st, "the folder %s cannot be written", h->documents.path);
 	if (meeting_minutes_pdf(&pdf, &len, h, now_min, fault) != ST_OK ||
 	    meeting_write_document(h, path, minutes_name(FORMAT_BUFFER, number, "pdf"), pdf, len,
 	                           fault) != ST_OK)
@@ -259,13 +259,13 @@ static enum status write_minutes(struct meeting *h, struct fault *fault)
 	return ST_OK;
 }
 
-static void put_links(FILE *f, const struct meeting *h, const char *folder, unsigned int round)
+static void put_links(FILE *f, const struct meeting *h, const struct dir *folder,
+                      unsigned int round)
 {
 	static const struct { const char *ending, *text; } LINKS[] = {
 		{ "/index.html", WORDS("See the figures and check this vote") },
 		{ ".pdf", WORDS("Result sheet") }, { ".kalpis", WORDS("Election file") },
 	};
-	char path[LIMIT_PATH_BYTES];
 
 	(void)fputs("<ul>", f);
 	for (size_t i = 0; i < sizeof(LINKS) / sizeof(LINKS[0]); i++) {
@@ -273,7 +273,7 @@ static void put_links(FILE *f, const struct meeting *h, const char *folder, unsi
 		                                   LINKS[i].ending) :
 		                            FORMAT("vote-%u%s", round, LINKS[i].ending);
 
-		if (file_join(path, sizeof(path), folder, name) != ST_OK || !file_is_there(path))
+		if (!dir_has(folder, name))
 			continue;
 		(void)fprintf(f, "<li><a href=\"%s\">", name);
 		meeting_put_html(f, "span", talk_word(LINKS[i].text));
@@ -300,15 +300,15 @@ static void put_uncounted(FILE *f, const struct meeting *h)
 	}
 }
 
-static enum status write_front_page(const struct meeting *h, const char *folder)
+static enum status write_front_page(const struct meeting *h, const struct dir *folder)
 {
 	const struct meeting_question *q[MEETING_QUESTIONS];
 	const unsigned int count = meeting_list_decided(q, h);
-	char path[LIMIT_PATH_BYTES], *text = NULL;
+	char *text = NULL;
 	size_t len = 0;
 	FILE *f = open_memstream(&text, &len);
 	bool is_whole;
-	enum status st;
+	enum status st = ST_NO_MEMORY;
 
 	if (f == NULL)
 		return ST_NO_MEMORY;
@@ -339,16 +339,14 @@ static enum status write_front_page(const struct meeting *h, const char *folder)
 			put_links(f, h, folder, q[i]->round);
 	}
 	put_uncounted(f, h);
-	st = fclose(f) == 0 && is_whole ? file_join(path, sizeof(path), folder, MEETING_INDEX) :
-	     ST_NO_MEMORY;
-	if (st == ST_OK)
-		st = file_write(path, text, len, FILE_NEW, FILE_PUBLIC);
+	if (fclose(f) == 0 && is_whole)
+		st = file_write(dir_path(folder, LAYOUT_INDEX).text, text, len, FILE_NEW, FILE_PUBLIC);
 	free(text);
 	return st;
 }
 
 /* Writes a printable one-page summary of the results and the election fingerprints. */
-static enum status write_take_home(const struct meeting *h, const char *folder,
+static enum status write_take_home(const struct meeting *h, const struct dir *folder,
                                    uint8_t print[static MEETING_QUESTIONS][32],
                                    const unsigned int *round, unsigned int count,
                                    struct fault *fault)
@@ -366,7 +364,6 @@ static enum status write_take_home(const struct meeting *h, const char *folder,
 		                       .print = print,
 		                       .round = round,
 		                       .prints_len = count };
-	char path[LIMIT_PATH_BYTES];
 	uint8_t *bytes = NULL;
 	size_t len;
 	enum status st;
@@ -377,10 +374,10 @@ static enum status write_take_home(const struct meeting *h, const char *folder,
 			printable(answer[i], MEETING_OUTCOME_BYTES, meeting_outcome(h, q[i])) };
 	if ((st = print_take_home(&bytes, &len, &e, PDF_A4, fault)) != ST_OK)
 		return st;
-	if ((st = file_join(path, sizeof(path), folder, MEETING_TAKE_HOME)) == ST_OK)
-		st = file_write(path, bytes, len, FILE_NEW, FILE_PUBLIC);
+	st = file_write(dir_path(folder, MEETING_TAKE_HOME).text, bytes, len, FILE_NEW, FILE_PUBLIC);
 	free(bytes);
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be written", folder);
+	return st == ST_OK ? ST_OK :
+	       fault_set(fault, st, "the folder %s cannot be written", folder->path);
 }
 
 static bool was_counted(const struct meeting *h, unsigned int round)
@@ -391,16 +388,17 @@ static bool was_counted(const struct meeting *h, unsigned int round)
 	return false;
 }
 
-static enum status write_fingerprints(const char *folder, uint8_t (*print)[32], unsigned int count)
+static enum status write_fingerprints(const struct dir *folder, uint8_t (*print)[32],
+                                      unsigned int count)
 {
-	char path[LIMIT_PATH_BYTES], text[MEETING_QUESTIONS * 65 + 1] = "";
-	enum status st = file_join(path, sizeof(path), folder, FINGERPRINTS);
+	const struct path path = dir_path(folder, FINGERPRINTS);
+	char text[MEETING_QUESTIONS * 65 + 1] = "";
 
 	for (unsigned int i = 0; i < count; i++) {
 		hex_encode(text + (size_t)i * 65, print[i], 32);
 		memcpy(text + (size_t)i * 65 + 64, "\n", 2);
 	}
-	return st == ST_OK ? file_write(path, text, strlen(text), FILE_NEW, FILE_PUBLIC) : st;
+	return file_write(path.text, text, strlen(text), FILE_NEW, FILE_PUBLIC);
 }
 
 static void say_folder(const char *folder)
@@ -420,14 +418,11 @@ static void say_folder(const char *folder)
 
 /* On a server, the take-home folder is the public results page. This returns its path in `folder`,
  * and empties it of anything that an interrupted attempt left. */
-static enum status clear_results(char folder[static LIMIT_PATH_BYTES], const struct meeting *h,
-                                 struct fault *fault)
+static enum status clear_results(struct dir *folder, const struct meeting *h, struct fault *fault)
 {
-	const struct dir papers = dir_child(&h->dir.home, h->documents);
-
-	memcpy(folder, dir_path(&h->dir.home, MEETING_RESULTS).text, LIMIT_PATH_BYTES);
-	(void)dir_remove(&papers, minutes_name(FORMAT_BUFFER, 1, TEXT_MINUTES));
-	dir_empty(&h->dir.home, MEETING_PAGES);
+	*folder = dir_child(&h->dir.home, MEETING_RESULTS);
+	(void)dir_remove(&h->documents, minutes_name(FORMAT_BUFFER, 1, TEXT_MINUTES));
+	dir_empty(&h->dir.home, LAYOUT_RESULTS);
 	return dir_make(&h->dir.home, fault, MEETING_RESULTS, FILE_PUBLIC);
 }
 
@@ -436,31 +431,31 @@ static enum status publish_all(struct meeting *h, struct fault *fault)
 {
 	uint8_t print[MEETING_QUESTIONS][32];
 	unsigned int round[MEETING_QUESTIONS], count = 0;
-	char folder[LIMIT_PATH_BYTES];
-	enum status st = h->is_hosted ? clear_results(folder, h, fault) :
-	                 meeting_folder(h, folder, talk_word("To take home"), fault);
+	struct dir folder;
+	enum status st = h->is_hosted ? clear_results(&folder, h, fault) :
+	                 meeting_folder(h, folder.path, talk_word("To take home"), fault);
 
 	if (st == ST_OK)
 		st = write_minutes(h, fault);
 	for (unsigned int i = 1; i <= h->round && count < MEETING_QUESTIONS && st == ST_OK; i++)
 		if (was_counted(h, i)) {
 			round[count] = i;
-			st = publish(h, folder, i, print[count++], fault);
+			st = publish(h, &folder, i, print[count++], fault);
 		}
 	if (st != ST_OK)
 		return st;
-	if (write_take_home(h, folder, print, round, count, fault) != ST_OK)
+	if (write_take_home(h, &folder, print, round, count, fault) != ST_OK)
 		chair_report(fault);
-	if ((st = write_fingerprints(folder, print, count)) != ST_OK ||
-	    (st = write_front_page(h, folder)) != ST_OK)
-		return dir_refuse(&h->dir.home, fault, st, folder);
+	if ((st = write_fingerprints(&folder, print, count)) != ST_OK ||
+	    (st = write_front_page(h, &folder)) != ST_OK)
+		return dir_refuse(&h->dir.home, fault, st, folder.path);
 	if (h->is_hosted)
 		return ST_OK;
 	if (count > 0) {
-		say_folder(folder);
+		say_folder(folder.path);
 	} else {
 		chair_say(TALK_OK, "The minutes to sign are in this folder:");
-		chair_view()->show_verbatim(h->documents);
+		chair_view()->show_verbatim(h->documents.path);
 	}
 	return ST_OK;
 }

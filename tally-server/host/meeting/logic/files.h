@@ -12,7 +12,6 @@
 #define MEETING_LOCK               "lock"                /* locked while that process runs */
 #define MEETING_ROUND              "round-%u"            /* a folder: one secret ballot */
 #define MEETING_PLACEHOLDER        "waiting-%u"          /* a folder: a placeholder election */
-#define MEETING_PAGES              "results"             /* a folder: result pages on a server */
 
 /* In a round's folder, written while the round opens. */
 #define MEETING_KIOSK              "machine"             /* a folder: the kiosk's keys */
@@ -23,14 +22,12 @@
 #define MEETING_GATEWAY_KEY        "gateway/gateway.key" /* the gateway's signing key */
 #define MEETING_GATEWAY_PUBLIC_KEY "gateway/gateway.pub" /* what the officer admits */
 #define MEETING_GATEWAY_TX         "gateway.tx"          /* that admission */
-#define MEETING_GATEWAY_LOG        "gateway.log"         /* the gateway's output on a laptop */
 #define MEETING_TURNOUT            "turnout"             /* later: the last known turnout */
 #define MEETING_FETCHED            "fetched.json"        /* the manifest, from the public address */
 
 /* Documents for people (documents.c). */
 #define MEETING_SIGN_IN            "sign-in.pdf"         /* the sign-in sheet */
 #define MEETING_TAKE_HOME          "take-home.pdf"       /* all results on one page */
-#define MEETING_INDEX              "index.html"          /* the front page of a published folder */
 #define MEETING_VOTE_SHEET         "vote-%u.pdf"         /* a round's result sheet */
 #define MEETING_VOTE_ARCHIVE       "vote-%u.kalpis"      /* a round's archive */
 

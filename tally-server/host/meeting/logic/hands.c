@@ -5,6 +5,7 @@
 
 #include "common/words/digits.h"
 #include "common/words/words.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"
@@ -12,7 +13,6 @@
 #include "tally-server/host/meeting/logic/results.h"
 #include "tally-server/host/meeting/logic/rules.h"
 #include "tally-server/host/meeting/logic/seats.h"
-#include "tally-server/host/meeting/logic/voting.h"
 
 #include <string.h>
 
@@ -61,7 +61,7 @@ static enum status check_shares(const struct meeting *h, const struct meeting_qu
                                 const struct meeting_figures *shares, struct fault *fault)
 {
 	const uint64_t present = meeting_present_shares(h);
-	/* unblocked: the cards valid in this vote */
+	/* No hands means no shares, and the hands of all valid cards mean all shares present. */
 	bool fits = shares->all <= present && (heads->blank == 0) == (shares->blank == 0) &&
 	            (heads->all == meeting_count_unblocked(h)) == (shares->all == present);
 

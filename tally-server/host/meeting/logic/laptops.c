@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "crypto/mem.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/documents.h"
 #include "tally-server/host/meeting/logic/files.h"
@@ -45,10 +46,9 @@ static enum status make_key(const struct meeting *h, const struct dir *folder, u
                             struct fault *fault)
 {
 	struct passphrase p;
-	char tx[32];
+	const char *tx = FORMAT("machine-%u.tx", number);
 	enum status st;
 
-	(void)snprintf(tx, sizeof(tx), "machine-%u.tx", number);
 	passphrase_make_key(&p);
 	st = dir_write(folder, fault, LAYOUT_PASSPHRASE, p.text, p.len, FILE_PRIVATE);
 	mem_wipe(&p, sizeof(p));

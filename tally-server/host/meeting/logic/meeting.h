@@ -14,6 +14,10 @@
  * The folder terminal/ has the terminal's view (chair.h), and web/ has the browser's, on a server
  * (docs/run/chair.md).  The logic never includes either.
  *
+ * Throughout these folders, `h` is the meeting that is being held, and `q` one of its questions.
+ * talk_word translates a text into the meeting's language. BASE_CARDS, a majority of the cards that
+ * were handed out, means "of those present".
+ *
  * Invariant: no file holds the words or an unsealed meeting key.  Each answer is on disk before
  * the next question.
  */
@@ -174,8 +178,8 @@ enum meeting_progress { PROGRESS_VOTING, PROGRESS_DECRYPTING, PROGRESS_SHOWN };
 struct hosted;
 
 struct meeting {
-	char start_folder[LIMIT_PATH_BYTES];         /* the directory where the command was typed */
-	char folder[LIMIT_PATH_BYTES];               /* the meeting's private folder */
+	struct dir start_folder;                     /* the directory where the command was typed */
+	struct dir folder;                           /* the meeting's private folder */
 	struct election_dir dir;                     /* the current round's folders, or a
 	                                              * placeholder's */
 	char title[MEETING_NAME];
@@ -192,7 +196,7 @@ struct meeting {
 	unsigned int laptops;                        /* further laptops that serve as kiosks */
 	char address[NETWORK_ADDRESS];               /* this laptop's address in the room's network */
 	bool has_cards;                              /* the cards' file has been written */
-	char documents[LIMIT_PATH_BYTES];            /* the folder of the documents; "": none yet */
+	struct dir documents;                        /* the folder of the documents; "": none yet */
 	unsigned int uncollected;                    /* valid cards that nobody has collected */
 	struct meeting_question question[MEETING_QUESTIONS];
 	unsigned int questions;

@@ -5,8 +5,8 @@
 
 #include "common/text/search.h"
 #include "common/text/text.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/officer/officer.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/register/voters_line.h"
@@ -122,8 +122,7 @@ static enum meeting_match match_form(const char *name, const char *typed, enum s
 	if (strcmp(folded, words) == 0)
 		return fold_is_same(name, typed) ? MATCH_EXACT : MATCH_WORDS;
 	(void)snprintf(padded, sizeof(padded), " %s ", folded);
-	for (const char *word = meeting_next_field(&at, ' '); word != NULL;
-	     word = meeting_next_field(&at, ' ')) {
+	for (const char *word; (word = strsep(&at, " ")) != NULL;) {
 		(void)snprintf(folded, sizeof(folded), " %.*s ", FOLD_BYTES - 3, word);
 		if (strstr(padded, folded) == NULL)
 			return MATCH_NONE;
@@ -172,12 +171,19 @@ unsigned int meeting_entitled_count(const struct meeting *h)
 	return h->members - excluded;
 }
 
-unsigned int meeting_present_count(const struct meeting *h)
+unsigned int meeting_count_unblocked(const struct meeting *h)
 {
-	unsigned int all = 0;
+	unsigned int count = 0;
 
 	for (unsigned int i = 0; i < h->members; i++)
-		all += !h->member[i].is_excluded && !h->member[i].is_blocked;
+		count += !h->member[i].is_excluded && !h->member[i].is_blocked;
+	return count;
+}
+
+unsigned int meeting_present_count(const struct meeting *h)
+{
+	const unsigned int all = meeting_count_unblocked(h);
+
 	return h->uncollected > all ? 0 : all - h->uncollected;
 }
 

@@ -39,10 +39,11 @@ unsigned int meeting_match_members(bool is_match[static MEETING_MEMBERS], const 
 bool meeting_has_shares(const struct meeting *h);
 /* How many members are entitled to vote in this round. */
 unsigned int meeting_entitled_count(const struct meeting *h);
-/* Returns how many of the members entitled to vote in this round are present or represented, with a
- * card that is handed out and not blocked. */
+/* How many of them have a card that is not blocked, and so is valid in this round. */
+unsigned int meeting_count_unblocked(const struct meeting *h);
+/* How many of those cards have been handed out: the members who are present or represented. */
 unsigned int meeting_present_count(const struct meeting *h);
-/* The shares of the members whom those two functions count, if every card is handed out. */
+/* The shares of those entitled to vote and of those present, if every card is handed out. */
 uint64_t meeting_entitled_shares(const struct meeting *h);
 uint64_t meeting_present_shares(const struct meeting *h);
 

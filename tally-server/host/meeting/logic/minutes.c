@@ -12,6 +12,7 @@
 #include "common/text/text.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/fonts.h"
@@ -23,7 +24,6 @@
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/rules.h"
 #include "tally-server/host/meeting/logic/seats.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/logic/trustees.h"
 
 #include <stdarg.h>
@@ -61,9 +61,7 @@ static void put_row(FILE *f, const char *label, const char *value)
 
 static void put_number(FILE *f, const char *label, uint64_t n, unsigned int decimals)
 {
-	char text[DIGITS_TEXT];
-
-	put_row(f, label, digits_text(text, words_user_language(), n, decimals));
+	put_row(f, label, digits_text(FORMAT_BUFFER, words_user_language(), n, decimals));
 }
 
 /* --- one vote -------------------------------------------------------------------------------- */
@@ -608,19 +606,17 @@ static void put_outline(struct outline *o, uint64_t now_min)
  * contains only the list of elected people. */
 static char *make_outline(const struct meeting *h, uint64_t now_min)
 {
-	char *text = NULL;
-	size_t len = 0;
-	FILE *f = open_memstream(&text, &len);
+	struct draft d;
 
-	if (f == NULL)
+	if (draft_open(&d, NULL) != ST_OK)
 		return NULL;
 	if (now_min == 0)
-		put_offices(f, h);
+		put_offices(d.f, h);
 	else
-		put_outline(&(struct outline){ .f = f, .h = h }, now_min);
-	if (fclose(f) == 0)
-		return text;
-	free(text);
+		put_outline(&(struct outline){ .f = d.f, .h = h }, now_min);
+	if (fclose(d.f) == 0)
+		return d.text;
+	free(d.text);
 	return NULL;
 }
 
@@ -630,8 +626,8 @@ bool meeting_minutes_text(FILE *f, const struct meeting *h, uint64_t now_min)
 {
 	char *outline = make_outline(h, now_min), *at = outline, *line;
 
-	while ((line = meeting_next_field(&at, '\n')) != NULL && line[0] != '\0') {
-		char *value = line + 1, *label = meeting_next_field(&value, '\t');
+	while ((line = strsep(&at, "\n")) != NULL && line[0] != '\0') {
+		char *value = line + 1, *label = strsep(&value, "\t");
 		const size_t wide = text_width(label, strlen(label));
 
 		if (line[0] == SIGNATURES)
@@ -654,11 +650,11 @@ bool meeting_offices_html(FILE *f, const struct meeting *h)
 {
 	char *outline = make_outline(h, 0), *at = outline, *line;
 
-	while ((line = meeting_next_field(&at, '\n')) != NULL && line[0] != '\0') {
+	while ((line = strsep(&at, "\n")) != NULL && line[0] != '\0') {
 		char *value = line + 1;
 
 		meeting_put_html(f, line[0] == HEADING ? "h2" : line[0] == STRONG ? "h3" : "p",
-		                 meeting_next_field(&value, '\t'));
+		                 strsep(&value, "\t"));
 	}
 	free(outline);
 	return line != NULL;
@@ -677,8 +673,7 @@ static void draw_row(struct pdf *p, double *beside_y, const char *label, const c
 								 VALUE = { .points = 10, .side = PDF_END };
 	const double gap = 12, half = (pdf_wide(p) - gap) / 2, figure = 24;
 	const double high = larger(pdf_measure(p, half - figure, &LABEL, label),
-	                           pdf_measure(p, figure, &VALUE, value)) +
-	                    1;
+	                           pdf_measure(p, figure, &VALUE, value)) + 1;
 	const bool is_beside = *beside_y > 0 && *beside_y + high <= pdf_bottom(p);
 	const double x = pdf_left(p) + (is_beside ? half + gap : 0);
 	double y = *beside_y;
@@ -724,7 +719,7 @@ static void draw(struct pdf *p, void *outline)
 
 		(void)snprintf(line, sizeof(line), "%.*s",
 		               (int)text_fit(at + 1, strcspn(at + 1, "\n"), sizeof(line) - 1), at + 1);
-		label = meeting_next_field(&value, '\t');
+		label = strsep(&value, "\t");
 		meeting_make_printable(label);
 		if (*at == HEADING || (*at == STRONG && before != ROW) ||
 		    (*at == STRONG && at[strcspn(at, "\n") + 1] == ROW))

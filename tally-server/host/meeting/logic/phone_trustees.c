@@ -88,7 +88,7 @@ enum status meeting_publish_for_phones(const struct meeting *h, struct fault *fa
 void meeting_show_phones_the_ballots(const struct meeting *h, unsigned long ballots)
 {
 	const struct board b = { .phase = "meeting", .has_chain = true };
-	struct state_summary shown = { .live = 0 };
+	struct state_summary shown = { .live = 0 };   /* live: the ballots that count */
 	struct fault ignored;   /* the count publishes the chain again */
 
 	if (!h->has_phone_trustees)
@@ -118,13 +118,10 @@ static enum status show_invitation(const struct meeting *h, unsigned int i, stru
 	char link[DIR_TEXT];
 	const struct chair_choices choices = { .allowed = CHAIR_YES_OR_NO, .subject = link,
 	                                       .name = { h->trustee[i] } };
-	unsigned int answer;
-	enum status st;
 
 	if (!invitation_url(link, &h->dir.home, h->trustee_page, h->origin, i))
 		return ST_OK;
-	st = chair_ask(&answer, ASK_SCANNED, &choices, fault);
-	return st == ST_OK && answer == CHAIR_NO ? ST_AGAIN : st;
+	return chair_confirm_with(ASK_SCANNED, &choices, fault);
 }
 
 /* Sets each trustee's task in b, and returns the trustees who have one. Both trustees who mix
@@ -134,7 +131,7 @@ static trustee_set assign_tasks(struct board *b, const struct conductor *c)
 	const struct election *e = c->chain.election;
 	const bool has_proposal = dir_has(&c->dir.work, LAYOUT_PROPOSAL);
 	trustee_set awaited = 0;
-	struct due due = { .by = 0 };
+	struct due due = { .by = 0 };   /* the act that the chain awaits, and from which trustees */
 
 	if (e != NULL)
 		due_of(&due, e);
@@ -260,7 +257,7 @@ enum status meeting_invite_phones(const struct meeting *h, struct fault *fault)
 		const struct layout_name name = layout_name(TRUSTEE_TOKEN, i);
 
 		if (!dir_get(&h->dir.home, token, sizeof(token), name.text))
-			return fault_set(fault, ST_IO, "the folder %s cannot be read", h->folder);
+			return fault_set(fault, ST_IO, "the folder %s cannot be read", h->folder.path);
 		st = dir_put(&h->dir.work, fault, name.text, "%s", token);
 	}
 	/* The first step publishes the invitations to which the QR codes lead. */

@@ -9,9 +9,9 @@
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
-#include "common/text/hex.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/layout.h"
 #include "tally-server/host/meeting/logic/chair.h"
@@ -40,8 +40,6 @@ enum { RESULTS_SHOWN = 20 };
 
 /* A subfolder of the meeting's folder. The gateway serves the file `meeting` from it. */
 #define PHONES_FOLDER "phones"
-/* On a server the gateway runs as another user, so its key has a passphrase of its own. */
-#define GATEWAY_PASSPHRASE "gateway-pass"
 
 bool meeting_is_practice(const struct meeting *h)
 {
@@ -56,34 +54,20 @@ static unsigned int port_of(const struct meeting *h)
 
 /* --- the published state --------------------------------------------------------------------- */
 
-static bool hash_file(uint8_t out[static HASH256_BYTES], const struct dir *d, const char *name)
-{
-	uint8_t *bytes = NULL;
-	size_t len;
-	const bool is_read = dir_read(d, name, &bytes, &len, LIMIT_MANIFEST_BYTES) == ST_OK;
-
-	if (is_read)
-		hash256(out, bytes, len);
-	free(bytes);
-	return is_read;
-}
-
 /* The fingerprints of the cancelled rounds, as the items of a JSON array. */
-static void put_cancelled(FILE *f, const struct meeting *h, const struct dir *home)
+static void put_cancelled(FILE *f, const struct meeting *h)
 {
 	const char *comma = "";
 
 	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++) {
-		char name[64], digits[2 * HASH256_BYTES + 1];
-		uint8_t fingerprint[HASH256_BYTES];
+		struct election_dir round;
+		char digits[2 * HASH256_BYTES + 1];
 
 		if (e->kind != EVENT_CANCELLED)
 			continue;
-		(void)snprintf(name, sizeof(name), MEETING_ROUND "/" LAYOUT_MANIFEST,
-		               (unsigned int)e->n[0]);
-		if (!hash_file(fingerprint, home, name))
+		meeting_locate(&round, h, (unsigned int)e->n[0]);
+		if (layout_fingerprint_hex(digits, &round.work, NULL) != ST_OK)
 			continue;
-		hex_encode(digits, fingerprint, sizeof(fingerprint));
 		(void)fprintf(f, "%s\"%s\"", comma, digits);
 		comma = ", ";
 	}
@@ -106,19 +90,19 @@ static void put_results(FILE *f, const struct meeting *h)
 
 static enum status publish(const struct meeting *h, const char *state, struct fault *fault)
 {
-	const char *folder = h->is_hosted ? "status" : PHONES_FOLDER;
+	const char *folder = h->is_hosted ? LAYOUT_STATUS : PHONES_FOLDER;
 	struct draft draft;
 	struct dir home;
 	enum status st;
 
 	if (h->origin[0] == '\0')
 		return ST_OK;
-	if ((st = dir_open(&home, h->folder, fault)) != ST_OK ||
+	if ((st = dir_open(&home, h->folder.path, fault)) != ST_OK ||
 	    (st = dir_make(&home, fault, folder, FILE_PRIVATE)) != ST_OK ||
 	    (st = draft_open(&draft, fault)) != ST_OK)
 		return st;
 	(void)fprintf(draft.f, "{\"state\": \"%s\", \"cancelled\": [", state);
-	put_cancelled(draft.f, h, &home);
+	put_cancelled(draft.f, h);
 	(void)fputs("], \"results\": [", draft.f);
 	put_results(draft.f, h);
 	(void)fputc(']', draft.f);
@@ -168,7 +152,7 @@ static bool is_listening(const struct dir *work)
 {
 	uint8_t *log = NULL;
 	size_t len;
-	const bool has_port = dir_read(work, MEETING_GATEWAY_LOG, &log, &len, 1 << 20) == ST_OK &&
+	const bool has_port = dir_read(work, LAYOUT_GATEWAY_LOG, &log, &len, 1 << 20) == ST_OK &&
 	                      strstr((char *)log, "port=") != NULL;
 
 	free(log);
@@ -185,7 +169,7 @@ static enum status configure_gateway(const struct meeting *h, const char *print,
 	enum status st;
 
 	if ((st = dir_publish(to, fault, LAYOUT_GATEWAY_KEY, work, MEETING_GATEWAY_KEY)) != ST_OK ||
-	    (st = dir_publish(to, fault, LAYOUT_GATEWAY_PASSPHRASE, work, GATEWAY_PASSPHRASE)) !=
+	    (st = dir_publish(to, fault, LAYOUT_GATEWAY_PASSPHRASE, work, LAYOUT_GATEWAY_SECRET)) !=
 	        ST_OK ||
 	    (st = dir_publish(to, fault, LAYOUT_MANIFEST, work, LAYOUT_MANIFEST)) != ST_OK ||
 	    (st = dir_publish(&h->dir.public, fault, LAYOUT_PUBLIC_MANIFEST, work, LAYOUT_MANIFEST)) !=
@@ -222,8 +206,8 @@ static enum status start_gateway(struct meeting *h, struct fault *fault)
 	                                       "");
 	if ((st = dir_put(&h->dir.work, fault, LAYOUT_GATEWAY_SETTINGS, "%s", text)) != ST_OK)
 		return st;
-	(void)dir_remove(&h->dir.work, MEETING_GATEWAY_LOG);
-	h->gateway = program_start(&h->dir.work, MEETING_GATEWAY_LOG,
+	(void)dir_remove(&h->dir.work, LAYOUT_GATEWAY_LOG);
+	h->gateway = program_start(&h->dir.work, LAYOUT_GATEWAY_LOG,
 	                           ARGV("voter-gateway", "--config", LAYOUT_GATEWAY_SETTINGS));
 	for (unsigned int i = 0; i < START_POLLS && h->gateway > 0; i++) {
 		if (is_listening(&h->dir.work))
@@ -233,7 +217,7 @@ static enum status start_gateway(struct meeting *h, struct fault *fault)
 		(void)usleep(POLL_MS * 1000);
 	}
 	(void)fault_set(fault, ST_IO, "the server for phones does not start");
-	return program_explain(&h->dir.work, MEETING_GATEWAY_LOG, "voter-gateway", 0, fault);
+	return program_explain(&h->dir.work, LAYOUT_GATEWAY_LOG, "voter-gateway", 0, fault);
 }
 
 enum status meeting_restart_gateway(struct meeting *h, struct fault *fault)
@@ -246,7 +230,8 @@ enum status meeting_restart_gateway(struct meeting *h, struct fault *fault)
 
 static enum status make_key(const struct meeting *h, struct fault *fault)
 {
-	const char *passphrase = h->is_hosted ? GATEWAY_PASSPHRASE : LAYOUT_PASSPHRASE;
+	/* On a server the gateway runs as another user, so its key has a passphrase of its own. */
+	const char *passphrase = h->is_hosted ? LAYOUT_GATEWAY_SECRET : LAYOUT_PASSPHRASE;
 
 	if (program_run(&h->dir.work, NULL, ARGV("voter-gateway", "keygen", "--out", "gateway",
 	                                         "--passphrase-file", passphrase), fault) == ST_OK)
@@ -301,7 +286,7 @@ enum status meeting_define_placeholder(struct meeting *h, enum meeting_placehold
 	empty->hosted = h->hosted;
 	memcpy(empty->title, h->title, sizeof(h->title));
 	memcpy(empty->origin, h->origin, sizeof(h->origin));
-	memcpy(empty->folder, h->folder, sizeof(h->folder));
+	empty->folder = h->folder;
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++) {
 		passphrase_make_key(&empty->key[i]);
 		(void)snprintf(empty->trustee[i], MEETING_NAME, "Trustee %u", i + 1);
@@ -336,11 +321,23 @@ enum status meeting_serve_placeholder(struct meeting *h, struct fault *fault)
 	return start_gateway(h, fault);
 }
 
+/* Is the fetched manifest the one that this gateway serves? */
+static bool is_own_manifest(const struct dir *work)
+{
+	uint8_t own[HASH256_BYTES], fetched[HASH256_BYTES], *bytes;
+	size_t len;
+
+	if (dir_read(work, MEETING_FETCHED, &bytes, &len, LIMIT_MANIFEST_BYTES) != ST_OK)
+		return false;
+	hash256(fetched, bytes, len);
+	free(bytes);
+	return layout_fingerprint(own, work, NULL) == ST_OK && memcmp(own, fetched, sizeof(own)) == 0;
+}
+
 /* Does the address, with a valid certificate, lead to this very gateway? */
 static enum status test_address(const struct meeting *h, struct fault *fault)
 {
 	char url[sizeof(h->origin) + 16];
-	uint8_t own[32], got[32];
 	enum status st = ST_IO;
 
 	(void)snprintf(url, sizeof(url), "%s/manifest", h->origin);
@@ -352,8 +349,7 @@ static enum status test_address(const struct meeting *h, struct fault *fault)
 		                      "--max-time", "8", "--max-filesize", "1000000", "--output",
 		                      MEETING_FETCHED, url), fault);
 	}
-	if (st == ST_OK && hash_file(got, &h->dir.work, MEETING_FETCHED) &&
-	    hash_file(own, &h->dir.work, LAYOUT_MANIFEST) && memcmp(own, got, sizeof(own)) == 0)
+	if (st == ST_OK && is_own_manifest(&h->dir.work))
 		return ST_OK;
 	(void)fault_set(fault, ST_CONFIG, "%s does not lead to this computer", h->origin);
 	if (st == ST_OK)

@@ -13,8 +13,8 @@
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 #include "crypto/rng.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/agenda.h"
-#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
 #include "tally-server/host/meeting/logic/quorum.h"
@@ -23,7 +23,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 bool meeting_read_bar(char *line, const char **name, unsigned int *permille, const char **figure)
 {
@@ -32,7 +31,7 @@ bool meeting_read_bar(char *line, const char **name, unsigned int *permille, con
 
 	if (line[0] != '\t')
 		return false;
-	*name = meeting_next_field(&rest, '\t');
+	*name = strsep(&rest, "\t");
 	*figure = rest;
 	return rest != NULL && meeting_read_numbers(permille, &most, 1, figure);
 }
@@ -103,9 +102,8 @@ static void put_html_section(FILE *f, char *page)
 	unsigned int permille;
 
 	(void)fputs("<section>", f);
-	meeting_put_html(f, "h2", meeting_next_field(&page, '\n'));
-	for (char *line = meeting_next_field(&page, '\n'); line != NULL;
-	     line = meeting_next_field(&page, '\n'))
+	meeting_put_html(f, "h2", strsep(&page, "\n"));
+	for (char *line; (line = strsep(&page, "\n")) != NULL;)
 		if (meeting_read_bar(line, &name, &permille, &figure)) {
 			(void)fputs("<div>", f);
 			meeting_put_html(f, "span", name);
@@ -147,7 +145,7 @@ static void put_html(FILE *f, const struct meeting *h, const uint8_t *print, con
 	char nonce[2 * sizeof(random) + 1] = "";
 
 	for (const char *c = text; *c != '\0'; c++)
-		lines += *c == '\n' ? 1u : *c == MEETING_NEW_PAGE ? 2u : 0u;
+		lines += *c == '\n' ? 1u : *c == MEETING_NEW_PAGE[0] ? 2u : 0u;
 	columns = lines > 70 ? 3 : lines > 28 ? 2 : 1;
 	(void)fprintf(f, "<!doctype html>\n<html lang=%s><meta charset=utf-8>", words_user_language());
 	if (h->is_hosted) {
@@ -172,7 +170,7 @@ static void put_html(FILE *f, const struct meeting *h, const uint8_t *print, con
 	meeting_put_html(f, "title", h->title);
 	meeting_put_html(f, "h1", h->title);
 	(void)fputs("<main>", f);
-	for (char *page; (page = meeting_next_field(&text, MEETING_NEW_PAGE)) != NULL;)
+	for (char *page; (page = strsep(&text, MEETING_NEW_PAGE)) != NULL;)
 		if (page[0] != '\0')
 			put_html_section(f, page);
 	(void)fputs("</main>\n", f);
@@ -195,50 +193,45 @@ static void put_html(FILE *f, const struct meeting *h, const uint8_t *print, con
 
 /* --- posting --------------------------------------------------------------------------------- */
 
-struct qr meeting_make_qr(const char *digits)
+struct qr meeting_make_qr(const char *text)
 {
 	struct qr q = { .side = 0 };
 
-	return qr_text(&q, digits, QR_RECOVERS_7) == ST_OK ? q : (struct qr){ .side = 0 };
+	return qr_text(&q, text, QR_RECOVERS_7) == ST_OK ? q : (struct qr){ .side = 0 };
 }
 
-/* Closes the memory stream f, and saves its text. If the file cannot be written, it is removed, so
- * that the projector does not show outdated contents. */
-static void save_view(FILE *f, char **text, const size_t *len, const char *folder, const char *name,
+/* Closes the draft, and saves its text. If the file cannot be written, it is removed, so that the
+ * projector does not show outdated contents. */
+static void save_view(struct draft *d, const struct dir *folder, const char *name,
                       enum file_access access)
 {
-	char path[LIMIT_PATH_BYTES];
-
-	if (fclose(f) == 0 && folder[0] != '\0' &&
-	    file_join(path, sizeof(path), folder, name) == ST_OK &&
-	    file_write(path, *text, *len, FILE_REPLACE, access) != ST_OK)
-		(void)unlink(path);
-	free(*text);
+	if (fclose(d->f) == 0 && folder->path[0] != '\0' &&
+	    file_write(dir_path(folder, name).text, d->text, d->len, FILE_REPLACE, access) != ST_OK)
+		(void)dir_remove(folder, name);
+	free(d->text);
 }
 
 static void post(const struct meeting *h, const char *text, bool has_qr)
 {
-	char digits[65] = "", *all = NULL, *copy = strdup(text);
+	char digits[65] = "", *copy = strdup(text);
 	uint8_t print[32];
-	struct fault ignored;
+	struct draft d;
 	struct qr q;
-	size_t len = 0;
-	FILE *f;
 
-	if (h->is_open && layout_fingerprint(print, &h->dir.work, &ignored) == ST_OK)
+	if (h->is_open && layout_fingerprint(print, &h->dir.work, NULL) == ST_OK)
 		for (size_t i = 0; i < sizeof(print); i++)      /* upper case gives a smaller QR code */
 			(void)snprintf(digits + 2 * i, 3, "%02X", print[i]);
 	q = has_qr ? meeting_make_qr(digits) : (struct qr){ .side = 0 };
-	if ((f = open_memstream(&all, &len)) != NULL) {
-		(void)fprintf(f, "%s\n%s", digits, text);
-		save_view(f, &all, &len, h->folder, MEETING_POSTED, FILE_PRIVATE);
+	if (draft_open(&d, NULL) == ST_OK) {
+		(void)fprintf(d.f, "%s\n%s", digits, text);
+		save_view(&d, &h->folder, MEETING_POSTED, FILE_PRIVATE);
 	}
-	if (copy != NULL && (f = open_memstream(&all, &len)) != NULL) {
-		put_html(f, h, digits[0] != '\0' ? print : NULL, &q, copy);
+	if (copy != NULL && draft_open(&d, NULL) == ST_OK) {
+		put_html(d.f, h, digits[0] != '\0' ? print : NULL, &q, copy);
 		if (h->is_hosted)
-			save_view(f, &all, &len, h->dir.status.path, MEETING_INDEX, FILE_PUBLIC);
+			save_view(&d, &h->dir.status, LAYOUT_INDEX, FILE_PUBLIC);
 		else
-			save_view(f, &all, &len, h->documents, MEETING_PROJECTOR, FILE_PRIVATE);
+			save_view(&d, &h->documents, MEETING_PROJECTOR, FILE_PRIVATE);
 	}
 	free(copy);
 }
@@ -265,10 +258,10 @@ static void post_outcomes(const struct meeting *h, const struct meeting_question
 	if (f == NULL)
 		return;
 	if (first != NULL)
-		(void)fprintf(f, "%s%c", first, MEETING_NEW_PAGE);
+		(void)fprintf(f, "%s" MEETING_NEW_PAGE, first);
 	for (unsigned int i = 0; i < count; i++)
 		if (only == NULL || q[i] == only)
-			(void)fprintf(f, "%s\n\n%s%c", q[i]->text, meeting_outcome(h, q[i]), MEETING_NEW_PAGE);
+			(void)fprintf(f, "%s\n\n%s" MEETING_NEW_PAGE, q[i]->text, meeting_outcome(h, q[i]));
 	if (fclose(f) == 0)
 		meeting_project(h, len > 0 ? text : talk_word("Waiting for the first vote."));
 	free(text);
@@ -348,19 +341,17 @@ void meeting_put_question(FILE *f, const struct meeting *h, const struct meeting
 
 void meeting_project_item(struct meeting *h, const struct meeting_question *q, unsigned int page)
 {
-	char *text = NULL;
-	size_t len = 0;
-	FILE *f;
+	struct draft d;
 
 	h->debated = q->state == MEETING_READY ? meeting_question_number(h, q) : 0;
 	h->debated_page = page <= meeting_count_pages(q) ? page : 1;
 	if (h->debated == 0) {
 		meeting_project_outcomes(h, q->state == MEETING_DONE ? q : NULL);
-	} else if ((f = open_memstream(&text, &len)) != NULL) {
-		meeting_put_question(f, h, q, h->debated_page);
-		if (fclose(f) == 0)
-			meeting_project(h, text);
-		free(text);
+	} else if (draft_open(&d, NULL) == ST_OK) {
+		meeting_put_question(d.f, h, q, h->debated_page);
+		if (fclose(d.f) == 0)
+			meeting_project(h, d.text);
+		free(d.text);
 	}
 }
 

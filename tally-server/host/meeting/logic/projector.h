@@ -10,7 +10,8 @@
 /* This file in the meeting's folder holds a line with the open round's fingerprint, which is empty
  * if no round is open, and then the pages. */
 #define MEETING_POSTED "projector"
-enum { MEETING_NEW_PAGE = '\f', MEETING_FULL_BAR = 1000 };
+#define MEETING_NEW_PAGE "\f"
+enum { MEETING_FULL_BAR = 1000 };
 
 /* Parses a chart's bar from a line of a page, in place. Returns false if the line is ordinary
  * text. */

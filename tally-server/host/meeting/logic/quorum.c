@@ -6,9 +6,9 @@
 #include "common/text/fold.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"
-#include "tally-server/host/meeting/logic/state.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -109,7 +109,7 @@ enum status meeting_parse_quorum(struct meeting_question *q, const char *text, s
 	if (text[0] == '\0' || talk_number(&number, text, "")) {
 		is_valid = number <= MEETING_MEMBERS;
 	} else {
-		for (const char *word; is_valid && (word = meeting_next_field(&at, ' ')) != NULL;)
+		for (const char *word; is_valid && (word = strsep(&at, " ")) != NULL;)
 			is_valid = read_word(&rule, word);
 		is_valid = is_valid && rule.amount[0] != '\0';
 		number = 0;

@@ -4,6 +4,7 @@
 #include "tally-server/host/meeting/logic/recovery.h"
 
 #include "common/base/clock.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/round.h"
 #include "tally-server/host/meeting/logic/state.h"
@@ -51,12 +52,11 @@ static enum status await_start(const struct meeting *h, struct fault *fault)
 void meeting_stop_stale_nodes(const struct meeting *h)
 {
 	struct election_dir dir;
-	struct fault none;
 	struct dir work;
 
 	for (unsigned int round = h->round; round <= MEETING_ROUNDS; round++) {
 		meeting_locate(&dir, h, round);
-		if (dir_open(&work, dir.work.path, &none) != ST_OK)
+		if (dir_open(&work, dir.work.path, NULL) != ST_OK)
 			break;
 		for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 			stop_old(&work, i);

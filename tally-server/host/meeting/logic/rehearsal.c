@@ -7,6 +7,7 @@
 #include "common/base/file.h"
 #include "common/define/credential.h"
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/members.h"
@@ -25,15 +26,12 @@ void meeting_fill_rehearsal(struct meeting *h)
 	(void)snprintf(h->title, MEETING_NAME, "%s", talk_word("Rehearsal"));
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		(void)snprintf(h->trustee[i], MEETING_NAME, "%s", names[i]);
-	*who = (struct meeting_question){ .names = 2, .seats = 1, .needed = NEEDED_HALF };
+	*who = (struct meeting_question){ .name = { "Nora Bell", "Ivan Costa" }, .names = 2, .seats = 1,
+	                                  .needed = NEEDED_HALF };
 	(void)snprintf(who->text, MEETING_TEXT, "%s", talk_word("Who shall chair the club?"));
-	(void)snprintf(who->name[0], MEETING_NAME, "Nora Bell");
-	(void)snprintf(who->name[1], MEETING_NAME, "Ivan Costa");
-	*fee = (struct meeting_question){ .names = 2, .seats = 1, .needed = NEEDED_TWO_THIRDS,
-	                               .is_motion = true };
+	*fee = (struct meeting_question){ .seats = 1, .needed = NEEDED_TWO_THIRDS };
 	(void)snprintf(fee->text, MEETING_TEXT, "%s", talk_word("Shall the fee stay as it is?"));
-	(void)snprintf(fee->name[0], MEETING_NAME, "%s", talk_word("Yes"));
-	(void)snprintf(fee->name[1], MEETING_NAME, "%s", talk_word("No"));
+	meeting_make_motion(fee);
 	h->questions = 2;
 }
 

@@ -10,6 +10,7 @@
 #include "common/text/text.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/acceptance.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/amendments.h"
@@ -28,6 +29,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* Selects the manifest's first and only language, which is also the chair's. */
+static struct result_locale locale(void)
+{
+	return (struct result_locale){ 0, words_user_language() };
+}
+
 /* --- recording ------------------------------------------------------------------------------- */
 
 /* Stores who is elected, and each name's rank in case a winner declines. */
@@ -38,7 +45,7 @@ static void note_seats(struct meeting_question *q, const struct counted *c)
 		q->ahead[i] = 0;
 		for (unsigned int k = 0; k < q->names; k++)
 			q->ahead[i] += c->way[0].votes[k] > c->way[0].votes[i];
-		if (c->way[0].votes[i] == 0)   /* way: unweighted or weighted */
+		if (c->way[0].votes[i] == 0)   /* way[0]: the first way of counting (counting.h) */
 			q->ahead[i] = MEETING_OPTIONS;
 	}
 }
@@ -59,14 +66,13 @@ static void record_tie(struct meeting *h, const struct meeting_question *q, uint
 static void record(struct meeting *h, struct meeting_question *q, const struct counted *c)
 {
 	struct meeting_event *result;
-	struct fault ignored;
 
 	q->present = meeting_present_count(h) > c->ballots ? meeting_present_count(h) :
 	                                                 (unsigned int)c->ballots;
 	q->state = MEETING_DONE;
 	note_seats(q, c);
 	result = meeting_record(h, EVENT_RESULT, q, q->round, c->ballots, strlen(q->outcome));
-	if (q->round > 0 && layout_fingerprint_hex(result->text, &h->dir.work, &ignored) != ST_OK)
+	if (q->round > 0 && layout_fingerprint_hex(result->text, &h->dir.work, NULL) != ST_OK)
 		result->text[0] = '\0';
 	for (unsigned int i = 0; i < h->members; i++)
 		if (h->member[i].is_excluded)
@@ -103,7 +109,7 @@ static uint32_t tied_in_contest(const struct meeting_question *q, const struct r
 static const char *explain_round(char out[static RESULT_TEXT], const struct meeting_question *q,
                                  const struct result_contest *c, unsigned int stage)
 {
-	const struct result_locale l = { 0, words_user_language() };
+	const struct result_locale l = locale();
 
 	return q->has_things ? result_transfer(out, c, stage, l) : result_round(out, c, stage, l);
 }
@@ -121,9 +127,7 @@ static void record_rounds(struct meeting *h, const struct meeting_question *q,
 		char *votes = NULL;
 		size_t len = 0;
 
-		meeting_record_detail(h, q,
-		                      result_transfer(transfer, c, s,
-		                                      (struct result_locale){ 0, words_user_language() }));
+		meeting_record_detail(h, q, result_transfer(transfer, c, s, locale()));
 		winners += strlen(transfer);
 		if (s > 0)
 			votes = meeting_record(h, EVENT_ROUND, q, s + 1, r->decimals, rounds_exhausted(r, s))
@@ -148,15 +152,6 @@ static void record_line(void *ctx, const char *text)
 	meeting_record_detail(to->h, to->q, text);
 }
 
-static void record_rules(struct meeting *h, const struct meeting_question *q,
-                         const struct result_contest *c)
-{
-	struct recorder to = { h, q };
-
-	result_explain(&(struct result_lines){ record_line, &to }, c,
-	               (struct result_locale){ 0, words_user_language() });
-}
-
 /* Records the result of a ranked vote or of one with further rules, taking the winners from
  * `contest`. */
 static enum status record_contest(struct meeting *h, struct meeting_question *q,
@@ -172,7 +167,8 @@ static enum status record_contest(struct meeting *h, struct meeting_question *q,
 	if (q->is_ranked)
 		record_rounds(h, q, contest);
 	else
-		record_rules(h, q, contest);
+		result_explain(&(struct result_lines){ record_line, &(struct recorder){ h, q } }, contest,
+		               locale());
 	return meeting_save(h, fault);
 }
 
@@ -181,9 +177,7 @@ static enum status record_contest(struct meeting *h, struct meeting_question *q,
 static const char *figure(char out[static FORMAT_BYTES], const struct meeting_figures *w,
                           uint64_t n)
 {
-	char text[DIGITS_TEXT];
-
-	return format_into(out, "%s", digits_text(text, words_user_language(), n, w->decimals));
+	return digits_text(out, words_user_language(), n, w->decimals);
 }
 
 static const char *weighting_name(const struct meeting_figures *w)
@@ -194,8 +188,8 @@ static const char *weighting_name(const struct meeting_figures *w)
 /* "Carried: 18 yes, 9 no, 1 blank. 14 votes were needed." */
 static void format_motion(char *out, const struct meeting_question *q, const struct counted *c)
 {
-	const char *verdict = c->outcome.is_elected[0] ? talk_word("Carried") : talk_word("Not "
-	                                                                                  "carried");
+	const char *verdict = c->outcome.is_elected[0] ? talk_word("Carried") :
+	                                                 talk_word("Not carried");
 	size_t len = c->ways == 1 ? 0 : (size_t)snprintf(out, MEETING_OUTCOME_BYTES, "%s. ", verdict);
 
 	for (unsigned int i = 0; i < c->ways; i++) {
@@ -256,7 +250,7 @@ static void format_elected(char *out, const struct meeting_question *q, const st
 }
 
 static void format_outcome(const struct meeting *h, struct meeting_question *q,
-                           const struct counted *c, bool is_by_hand)
+                           const struct counted *c)
 {
 	char text[MEETING_OUTCOME_BYTES];
 
@@ -276,7 +270,7 @@ static void format_outcome(const struct meeting *h, struct meeting_question *q,
 	else
 		format_elected(text, q, c);
 	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%s%.*s",
-	               is_by_hand ? talk_word("Show of hands. ") : "", MEETING_OUTCOME_BYTES - 40,
+	               q->round == 0 ? talk_word("Show of hands. ") : "", MEETING_OUTCOME_BYTES - 40,
 	               text);
 }
 
@@ -334,7 +328,7 @@ static void put_page(FILE *projector, const struct meeting_question *q, const st
 {
 	(void)fprintf(projector, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
 	put_bars(projector, q, c);
-	(void)fprintf(projector, "\n%s\f", q->outcome);
+	(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, q->outcome);
 }
 
 /* Shows one result on the projector, so that it is visible while the chair is asked about a
@@ -342,16 +336,14 @@ static void put_page(FILE *projector, const struct meeting_question *q, const st
 static void post_page(const struct meeting *h, const struct meeting_question *q,
                       const struct counted *c)
 {
-	char *text = NULL;
-	size_t len = 0;
-	FILE *projector = open_memstream(&text, &len);
+	struct draft page;
 
-	if (projector == NULL)
+	if (draft_open(&page, NULL) != ST_OK)
 		return;
-	put_page(projector, q, c);
-	if (fclose(projector) == 0)
-		meeting_project(h, text);
-	free(text);
+	put_page(page.f, q, c);
+	if (fclose(page.f) == 0)
+		meeting_project(h, page.text);
+	free(page.text);
 }
 
 /* --- ranked votes ----------------------------------------------------------------------------- */
@@ -389,7 +381,7 @@ static void show_rounds(const struct meeting_question *q, const struct result_co
 			chair_say(TALK_LIST, "%s", text);
 		(void)fprintf(projector, "%s\n(%s)\n\n", q->text, meeting_majority_text(q));
 		put_round(projector, q, r, s);
-		(void)fprintf(projector, "\n%s\f", text);
+		(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, text);
 	}
 	chair_say(TALK_OK, "%s", q->outcome);
 }
@@ -399,7 +391,7 @@ static enum status conclude_ranked(struct meeting *h, struct meeting_question *q
                                    const struct result_contest *c, FILE *projector,
                                    struct fault *fault)
 {
-	const struct result_locale l = { 0, words_user_language() };
+	const struct result_locale l = locale();
 	char names[RESULT_TEXT] = "";
 	size_t len = 0;
 
@@ -436,7 +428,7 @@ static void show_votes(FILE *projector, const struct result_contest *c, const ch
 static void show_by_rules(const struct meeting_question *q, const struct result_contest *c,
                           FILE *projector)
 {
-	const struct result_locale l = { 0, words_user_language() };
+	const struct result_locale l = locale();
 	uint16_t order[LIMIT_OPTIONS], len = c->contest->lists == NULL ? 0 : result_lists(c, order);
 	char text[RESULT_TEXT];
 
@@ -454,7 +446,7 @@ static void show_by_rules(const struct meeting_question *q, const struct result_
 	}
 	result_explain(&(struct result_lines){ show_line, projector }, c, l);
 	chair_say(TALK_OK, "%s", q->outcome);
-	(void)fprintf(projector, "\n%s\f", q->outcome);
+	(void)fprintf(projector, "\n%s" MEETING_NEW_PAGE, q->outcome);
 }
 
 static enum status ask_drawn(unsigned int *drawn, const struct meeting_question *q, uint32_t tied,
@@ -482,8 +474,7 @@ static enum status draw_one(struct meeting *h, const struct meeting_question *q,
 	if (st == ST_AGAIN)
 		return fault_set(fault, ST_DENIED, "the trustees did not agree");
 	if (st == ST_OK && (st = ask_drawn(&drawn, q, tied, fault)) == ST_OK)
-		st = meeting_publish_decision(h, "lot", (unsigned int)(q - h->question), drawn,
-		                              q->name[drawn], fault);
+		st = meeting_publish_decision(h, "lot", q, drawn, q->name[drawn], fault);
 	return st == ST_OK ? ST_AGAIN : st;
 }
 
@@ -498,7 +489,7 @@ static enum status conclude_by_rules(struct meeting *h, struct meeting_question 
 
 	if (tied != 0 && q->draws_lots && !h->is_rehearsal)
 		return draw_one(h, q, tied, fault);
-	(void)result_headline(text, c, (struct result_locale){ 0, words_user_language() });
+	(void)result_headline(text, c, locale());
 	(void)snprintf(q->outcome, MEETING_OUTCOME_BYTES, "%.*s",
 	               (int)text_fit(text, strlen(text), MEETING_OUTCOME_BYTES / 2), text);
 	show_by_rules(q, c, projector);
@@ -551,8 +542,7 @@ static void publish_lot(struct meeting *h, const struct meeting_question *q,
 			meeting_say_decision_unpublished();
 			return;
 		}
-		if (meeting_publish_decision(h, "lot", (unsigned int)(q - h->question), i, q->name[i],
-		                             &fault) != ST_OK)
+		if (meeting_publish_decision(h, "lot", q, i, q->name[i], &fault) != ST_OK)
 			chair_report(&fault);   /* the minutes still record it */
 	}
 }
@@ -567,8 +557,7 @@ static void publish_missed_quorum(struct meeting *h, const struct meeting_questi
 	if (c->reached >= c->quorum || q->quorum_rule.of == QUORUM_VOTED)
 		return;
 	if (meeting_unlock_for_decision(h, h->round, &fault) != ST_OK ||
-	    meeting_publish_decision(h, "annulled", (unsigned int)(q - h->question), MEETING_OPTIONS,
-	                             q->outcome, &fault) != ST_OK)
+	    meeting_publish_decision(h, "annulled", q, MEETING_OPTIONS, q->outcome, &fault) != ST_OK)
 		meeting_say_decision_unpublished();
 }
 
@@ -583,12 +572,12 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 
 	c->tied = tied_in_outcome(q, &c->outcome);
 	if (q->draws_lots && c->tied != 0) {   /* the room sees the tie before lots are drawn */
-		format_outcome(h, q, c, q->round == 0);
+		format_outcome(h, q, c);
 		post_page(h, q, c);
 	}
 	if (q->draws_lots && (st = draw_lot(h, q, c, fault)) != ST_OK)
 		return st;
-	format_outcome(h, q, c, q->round == 0);
+	format_outcome(h, q, c);
 	show(q, c);
 	post_page(h, q, c);
 	note_seats(q, c);
@@ -597,7 +586,7 @@ static enum status conclude(struct meeting *h, struct meeting_question *q, struc
 	if (wants_lot) {
 		if ((st = draw_lot(h, q, c, fault)) != ST_OK)
 			return st;
-		format_outcome(h, q, c, q->round == 0);
+		format_outcome(h, q, c);
 		show(q, c);
 		post_page(h, q, c);
 	}

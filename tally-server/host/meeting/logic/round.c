@@ -10,6 +10,7 @@
 #include "common/office/key_holders.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/agenda.h"
@@ -361,6 +362,7 @@ static enum status advance(const struct meeting *h, bool (*is_reached)(const str
 	return st;
 }
 
+/* Proposes a transaction, and waits until enough trustees have approved it. */
 static enum status agree(const struct meeting *h, const struct proposal_request *r,
                          struct fault *fault)
 {
@@ -368,8 +370,7 @@ static enum status agree(const struct meeting *h, const struct proposal_request 
 	enum status st = r->type == TX_END && h->is_hosted ? ST_OK :
 	                                                     conductor_refresh(h->conductor, fault);
 
-	if (st != ST_OK ||
-	    (st = proposal_request(h->conductor, r, fault)) != ST_OK)
+	if (st != ST_OK || (st = proposal_request(h->conductor, r, fault)) != ST_OK)
 		return st == ST_AGAIN ? fault->st = ST_IO : st;
 	return advance(h, is_carried, fault);
 }
@@ -451,6 +452,7 @@ enum status meeting_open_round(struct meeting *h, struct fault *fault)
 
 /* --- the count -------------------------------------------------------------------------------- */
 
+/* Does the round have ranked ballots, which trustees shuffle ("mix") before decrypting them? */
 static bool is_mixed(const struct meeting *h)
 {
 	uint8_t *bytes = NULL;
@@ -573,10 +575,11 @@ void meeting_say_decision_unpublished(void)
 /* `text` is in the meeting's language. The result sheet and the public page show it with the
  * counts. */
 enum status meeting_publish_decision(const struct meeting *h, const char *kind,
-                                     unsigned int question, unsigned int name, const char *text,
-                                     struct fault *fault)
+                                     const struct meeting_question *q, unsigned int name,
+                                     const char *text, struct fault *fault)
 {
-	char contest[32], option[16];
+	const char *contest = FORMAT("r%u-%u", h->round, meeting_question_number(h, q));
+	const char *option = FORMAT("a%u", name + 1);
 	const struct proposal_request r = {
 		.type = TX_DECISION, .text = text,
 		.details = { .kind = kind, .contest = contest,
@@ -585,8 +588,6 @@ enum status meeting_publish_decision(const struct meeting *h, const char *kind,
 	bool by[MEETING_TRUSTEES];
 	enum status st;
 
-	(void)snprintf(contest, sizeof(contest), "r%u-%u", h->round, question + 1);
-	(void)snprintf(option, sizeof(option), "a%u", name + 1);
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		by[i] = can_sign(h, i, h->round);
 	let_act(h, by);

@@ -29,10 +29,10 @@ MUST_USE enum status meeting_unlock_for_decision(struct meeting *h, unsigned int
                                                  struct fault *fault);
 void meeting_say_decision_unpublished(void);
 /* Records a decision about one option on the chain of round h->round, after its count. kind is
- * "lot", "declined" or "annulled"; question and name are indexes from 0. The name MEETING_OPTIONS
+ * "lot", "declined" or "annulled"; name is the option's index, from 0. The name MEETING_OPTIONS
  * stands for the whole question. */
 MUST_USE enum status meeting_publish_decision(const struct meeting *h, const char *kind,
-                                              unsigned int question, unsigned int name,
+                                              const struct meeting_question *q, unsigned int name,
                                               const char *text, struct fault *fault);
 /* Cancels the round without a count, and puts its questions back on the agenda. by[i] is true if
  * trustee i agreed. If trustees on phones do not agree, the chair may abandon the round instead. */

@@ -6,6 +6,7 @@
 
 #include "common/base/file.h"
 #include "common/text/number.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/body.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
@@ -26,16 +27,6 @@
 /* The contents of the state file while a finished meeting's secrets are being deleted. */
 #define OVER "over\n"
 enum { STATE_BYTES = 1 << 24, ENTRIES_MAX = 4096 };
-
-char *meeting_next_field(char **at, char mark)
-{
-	char *piece = *at, *end = piece == NULL ? NULL : strchr(piece, mark);
-
-	if (end != NULL)
-		*end++ = '\0';
-	*at = end;
-	return piece;
-}
 
 /* --- writing --------------------------------------------------------------------------------- */
 
@@ -100,7 +91,7 @@ void meeting_write_state(const struct meeting *h, FILE *f)
 		(void)fprintf(f, "trustee %s\nsealed %s\nsince %u\n", h->trustee[i], h->sealed[i],
 		              h->joined_after[i]);
 	(void)fprintf(f, "cards %u %u %u %u\nround %u %u\npapers %s\n", h->reserves, h->uncollected,
-	              h->decimals, h->has_cards, h->round, h->is_open, h->documents);
+	              h->decimals, h->has_cards, h->round, h->is_open, h->documents.path);
 	(void)fprintf(f, "record %u %u %s\n", h->has_attendance, h->gateway_port, h->origin);
 	if (h->has_phone_trustees)
 		(void)fprintf(f, "trustee-page %s\n", h->trustee_page);
@@ -122,30 +113,26 @@ void meeting_write_state(const struct meeting *h, FILE *f)
 
 char *meeting_state_text(const struct meeting *h)
 {
-	char *text = NULL;
-	size_t len = 0;
-	FILE *f = open_memstream(&text, &len);
+	struct draft d;
 
-	if (f == NULL)
+	if (draft_open(&d, NULL) != ST_OK)
 		return NULL;
-	meeting_write_state(h, f);
-	if (fclose(f) == 0)
-		return text;
-	free(text);
+	meeting_write_state(h, d.f);
+	if (fclose(d.f) == 0)
+		return d.text;
+	free(d.text);
 	return NULL;
 }
 
 enum status meeting_save(const struct meeting *h, struct fault *fault)
 {
-	struct election_dir dir;
 	struct draft d;
 	enum status st = draft_open(&d, fault);
 
 	if (st != ST_OK)
 		return st;
-	meeting_locate(&dir, h, 0);
 	meeting_write_state(h, d.f);
-	st = draft_save(&d, &dir.home, MEETING_STATE, FILE_PRIVATE, fault);
+	st = draft_save(&d, &h->folder, MEETING_STATE, FILE_PRIVATE, fault);
 	return st == ST_OK ? meeting_tell_members(h, fault) : st;
 }
 
@@ -174,11 +161,10 @@ static bool copy(char *out, size_t size, const char *text)
 
 static bool read_settings(struct meeting_question *q, const char *text)
 {
-	static const unsigned int most[] = { MEETING_DROPPED, MEETING_ROUNDS,
-		                                 MEETING_OPTIONS, NEEDED_OTHER,
-		                                 BASE_ROLL,       2,
-		                                 MEETING_QUORUM,  1,
-		                                 MEETING_BOTH,    MEETING_MEMBERS };
+	static const unsigned int most[] = {
+		MEETING_DROPPED, MEETING_ROUNDS, MEETING_OPTIONS, NEEDED_OTHER, BASE_ROLL, 2,
+		MEETING_QUORUM, 1, MEETING_BOTH, MEETING_MEMBERS
+	};
 	unsigned int n[10];
 
 	if (!meeting_read_numbers(n, most, 10, &text) || *text != '\0')
@@ -248,39 +234,41 @@ static bool read_question(struct meeting *h, const char *word, const char *text)
 		*q = (struct meeting_question){ .names = 0 };
 		return copy(q->text, sizeof(q->text), text);
 	}
-	if (q != NULL && strcmp(word, "is") == 0)
+	if (q == NULL)
+		return false;
+	if (strcmp(word, "is") == 0)
 		return read_settings(q, text);
-	if (q != NULL && strcmp(word, "things") == 0)
+	if (strcmp(word, "things") == 0)
 		return q->has_things = true;
-	if (q != NULL && strcmp(word, "office") == 0)
+	if (strcmp(word, "office") == 0)
 		return read_office(q, h->questions - 1, text);
-	if (q != NULL && strcmp(word, "amends") == 0)
+	if (strcmp(word, "amends") == 0)
 		return meeting_read_numbers(&q->amends, &(const unsigned int){ MEETING_QUESTIONS }, 1,
 		                            &text) &&
 		       copy(q->wording, MEETING_TEXT, text);
-	if (q != NULL && strcmp(word, "seat") == 0)
+	if (strcmp(word, "seat") == 0)
 		return read_seat(q, text);
-	if (q != NULL && strcmp(word, "name") == 0 && q->names < MEETING_OPTIONS)
+	if (strcmp(word, "name") == 0 && q->names < MEETING_OPTIONS)
 		return copy(q->name[q->names++], MEETING_NAME, text);
-	if (q != NULL && strcmp(word, "said") == 0)
+	if (strcmp(word, "said") == 0)
 		return copy(q->outcome, sizeof(q->outcome), text);
-	if (q != NULL && strcmp(word, "quorum") == 0)
+	if (strcmp(word, "quorum") == 0)
 		return read_quorum(&q->quorum_rule, text);
-	if (q != NULL && strcmp(word, "majority") == 0)
+	if (strcmp(word, "majority") == 0)
 		return read_quorum(&q->majority, text);
-	if (q != NULL && strcmp(word, "without") == 0 && read_one(&card, MEETING_MEMBERS - 1, text))
+	if (strcmp(word, "without") == 0 && read_one(&card, MEETING_MEMBERS - 1, text))
 		return q->excluded[card] = true;
-	if (q != NULL && strcmp(word, "body") == 0)
+	if (strcmp(word, "body") == 0)
 		return meeting_append_line(q->rules.body, text);
-	if (q != NULL && strcmp(word, "old-body") == 0)
+	if (strcmp(word, "old-body") == 0)
 		return meeting_append_line(q->old_body, text);
-	if (q != NULL && strcmp(word, "new-body") == 0)
+	if (strcmp(word, "new-body") == 0)
 		return meeting_append_line(q->new_body, text);
 	/* Release 0.4.0 stored a question's text as its description. */
-	if (q != NULL && q->amends == 0 && strcmp(word, "description") == 0 &&
+	if (q->amends == 0 && strcmp(word, "description") == 0 &&
 	    strncmp(text, "0 ", 2) == 0)
 		return meeting_append_line(q->rules.body, text + 2);
-	return q != NULL && meeting_rules_read(&q->rules, word, text);
+	return meeting_rules_read(&q->rules, word, text);
 }
 
 static bool read_member(struct meeting *h, const char *word, const char *text)
@@ -328,11 +316,9 @@ static bool read_line(struct meeting *h, unsigned int *trustees, const char *wor
 	static const unsigned int round[] = { MEETING_ROUNDS, 1 };
 	unsigned int n[4];
 
-	if (strcmp(word, "laptops") == 0) {
-		if (!meeting_read_numbers(&h->laptops, &laptops, 1, &text))
-			return false;
-		return copy(h->address, sizeof(h->address), text);
-	}
+	if (strcmp(word, "laptops") == 0)
+		return meeting_read_numbers(&h->laptops, &laptops, 1, &text) &&
+		       copy(h->address, sizeof(h->address), text);
 	if (strcmp(word, "trustee-page") == 0)
 		return h->has_phone_trustees = copy(h->trustee_page, sizeof(h->trustee_page), text);
 	if (strcmp(word, "hosted") == 0)
@@ -342,7 +328,7 @@ static bool read_line(struct meeting *h, unsigned int *trustees, const char *wor
 	if (strcmp(word, "chair") == 0)
 		return copy(h->chair, sizeof(h->chair), text);
 	if (strcmp(word, "papers") == 0)
-		return copy(h->documents, sizeof(h->documents), text);
+		return copy(h->documents.path, sizeof(h->documents.path), text);
 	if (strcmp(word, "title") == 0)
 		return copy(h->title, sizeof(h->title), text);
 	if (strcmp(word, "trustee") == 0)
@@ -407,12 +393,12 @@ void meeting_reset_state(struct meeting *h)
 {
 	h->laptops = h->gateway_port = h->proxies_max = 0;
 	h->progress = PROGRESS_VOTING;
-	h->members = h->reserves = h->uncollected = h->decimals = h->questions = h->events = h->round =
-		0;
+	h->members = h->reserves = h->uncollected = h->decimals = 0;
+	h->questions = h->events = h->round = 0;
 	h->is_open = h->is_single = h->has_cards = h->has_attendance = h->has_phone_trustees = false;
 	h->is_hosted = false;
 	h->begun_min = h->ended_min = 0;
-	h->title[0] = h->place[0] = h->chair[0] = h->documents[0] = h->origin[0] = '\0';
+	h->title[0] = h->place[0] = h->chair[0] = h->documents.path[0] = h->origin[0] = '\0';
 	memset(h->trustee, 0, sizeof(h->trustee));
 	memset(h->sealed, 0, sizeof(h->sealed));
 	memset(h->joined_after, 0, sizeof(h->joined_after));
@@ -443,8 +429,7 @@ bool meeting_parse_state(struct meeting *h, char *text)
 	unsigned int trustees = 0;
 
 	meeting_reset_state(h);
-	for (char *line = meeting_next_field(&text, '\n'); line != NULL;
-	     line = meeting_next_field(&text, '\n')) {
+	for (char *line; (line = strsep(&text, "\n")) != NULL;) {
 		size_t len = strcspn(line, " ");
 		const char *values = line[len] == ' ' ? line + len + 1 : "";
 
@@ -467,7 +452,7 @@ static bool read_single(struct meeting *h, char *text)
 	char *line[1 + MEETING_TRUSTEES];
 
 	for (unsigned int i = 0; i < 1 + MEETING_TRUSTEES; i++)
-		if ((line[i] = meeting_next_field(&text, '\n')) == NULL)
+		if ((line[i] = strsep(&text, "\n")) == NULL)
 			return false;
 	meeting_reset_state(h);
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
@@ -483,31 +468,25 @@ static bool read_single(struct meeting *h, char *text)
 static bool read_file(struct meeting *h, const char *name,
                       bool (*read)(struct meeting *h, char *text))
 {
-	char path[LIMIT_PATH_BYTES];
 	uint8_t *text;
 	size_t len;
-	bool is_read;
+	const bool is_read = dir_read(&h->folder, name, &text, &len, STATE_BYTES) == ST_OK &&
+	                     read(h, (char *)text);
 
-	if (file_join(path, sizeof(path), h->folder, name) != ST_OK ||
-	    file_read(path, &text, &len, STATE_BYTES) != ST_OK)
-		return false;
-	is_read = read(h, (char *)text);
 	free(text);
 	return is_read;
 }
 
 enum status meeting_load(struct meeting *h)
 {
-	char path[LIMIT_PATH_BYTES];
-	uint8_t *text = NULL;
+	uint8_t *text;
 	size_t len;
 	bool is_over;
 	enum status st;
 
 	if (read_file(h, MEETING_STATE, meeting_parse_state) || read_file(h, SINGLE_STATE, read_single))
 		return ST_OK;
-	if ((st = file_join(path, sizeof(path), h->folder, MEETING_STATE)) != ST_OK ||
-	    (st = file_read(path, &text, &len, STATE_BYTES)) != ST_OK)
+	if ((st = dir_read(&h->folder, MEETING_STATE, &text, &len, STATE_BYTES)) != ST_OK)
 		return st;
 	is_over = strcmp((char *)text, OVER) == 0;
 	free(text);
@@ -522,7 +501,7 @@ static bool is_unfinished(struct meeting *h)
 
 	if (st == ST_FORMAT)
 		chair_say(TALK_WAIT, "An unfinished meeting cannot be read, and was left unchanged: %s",
-		          h->folder);
+		          h->folder.path);
 	return st == ST_OK;
 }
 
@@ -535,7 +514,7 @@ bool meeting_find(struct meeting *h, const char *home)
 		return false;
 	for (size_t i = names.count; i > 0 && !is_found; i--)   /* the newest sorts last */
 		is_found = strncmp(names.name[i - 1], "evening-", 8) == 0 &&
-		           file_join(h->folder, sizeof(h->folder), home, names.name[i - 1]) == ST_OK &&
+		           file_join(h->folder.path, LIMIT_PATH_BYTES, home, names.name[i - 1]) == ST_OK &&
 		           is_unfinished(h);
 	file_names_free(&names);
 	if (!is_found)
@@ -547,29 +526,23 @@ bool meeting_find(struct meeting *h, const char *home)
 
 void meeting_locate(struct election_dir *out, const struct meeting *h, unsigned int round)
 {
-	struct dir home;
-	char name[32] = ".";
+	const bool has_own_folder = !h->is_single && round > 0;
 
-	memcpy(home.path, h->folder, sizeof(home.path));
-	if (!h->is_single && round > 0)
-		(void)snprintf(name, sizeof(name), MEETING_ROUND, round);
-	layout_meeting(out, &home, name);
+	layout_meeting(out, &h->folder, has_own_folder ? FORMAT(MEETING_ROUND, round) : ".");
 }
 
 /* Deletes the files whose names have one of these prefixes, which includes their temporary
  * files. */
-static void drop(const char *folder, const char *const *begin, size_t count)
+static void remove_files(const struct dir *folder, const char *const *prefixes, size_t count)
 {
-	char path[LIMIT_PATH_BYTES];
 	struct file_names names;
 
-	if (file_list(&names, folder, LIMIT_VOTERS) != ST_OK)
+	if (dir_list_all(folder, ".", &names, LIMIT_VOTERS) != ST_OK)
 		return;
 	for (size_t k = 0; k < names.count; k++)
 		for (size_t i = 0; i < count; i++)
-			if (strncmp(names.name[k], begin[i], strlen(begin[i])) == 0 &&
-			    file_join(path, sizeof(path), folder, names.name[k]) == ST_OK)
-				(void)unlink(path);
+			if (strncmp(names.name[k], prefixes[i], strlen(prefixes[i])) == 0)
+				(void)dir_remove(folder, names.name[k]);
 	file_names_free(&names);
 }
 
@@ -580,16 +553,17 @@ void meeting_forget_codes(const struct dir *work)
 	static const char *const lists[] = { "issued", "reserve" }, *const all[] = { "" };
 	struct file_names names;
 
-	drop(work->path, copies, 2);
+	remove_files(work, copies, 2);
 	if (dir_list(work, ".", &names, ENTRIES_MAX) != ST_OK)
 		return;
 	for (size_t i = 0; i < names.count; i++) {
 		const struct dir roll = dir_child(work, names.name[i]);
+		const struct dir cards = dir_child(&roll, CARDS_FOLDER);
 
 		if (strncmp(names.name[i], "roll", 4) != 0 && strncmp(names.name[i], "spare", 5) != 0)
 			continue;
-		drop(roll.path, lists, 2);
-		drop(dir_path(&roll, CARDS_FOLDER).text, all, 1);
+		remove_files(&roll, lists, 2);
+		remove_files(&cards, all, 1);
 	}
 	file_names_free(&names);
 }
@@ -600,28 +574,22 @@ void meeting_delete_state(const struct meeting *h)
 	static const char *const secret[] = { MEETING_CODES, MEETING_RESERVE_CODES, MEETING_CARDS,
 		                                  SINGLE_STATE };
 	static const char *const papers[] = { MEETING_CARDS };
-	char path[LIMIT_PATH_BYTES];
+	const struct path state = dir_path(&h->folder, MEETING_STATE);
 	struct election_dir dir;
 
-	if (h->documents[0] != '\0')   /* do this first: only the state names this folder */
-		drop(h->documents, papers, 1);
-	if (file_join(path, sizeof(path), h->folder, MEETING_STATE) != ST_OK ||
-	    file_write(path, OVER, strlen(OVER), FILE_REPLACE, FILE_PRIVATE) != ST_OK)
+	if (h->documents.path[0] != '\0')   /* do this first: only the state names this folder */
+		remove_files(&h->documents, papers, 1);
+	if (file_write(state.text, OVER, strlen(OVER), FILE_REPLACE, FILE_PRIVATE) != ST_OK)
 		return;
 	for (unsigned int round = 1; round <= (h->is_single ? 1 : MEETING_ROUNDS); round++) {
 		meeting_locate(&dir, h, round);
 		meeting_forget_codes(&dir.work);
 	}
-	drop(h->folder, secret, sizeof(secret) / sizeof(secret[0]));
-	(void)unlink(path);
+	remove_files(&h->folder, secret, sizeof(secret) / sizeof(secret[0]));
+	(void)dir_remove(&h->folder, MEETING_STATE);
 }
 
 enum status meeting_lock(struct meeting *h)
 {
-	char path[LIMIT_PATH_BYTES];
-	enum status st = file_join(path, sizeof(path), h->folder, MEETING_LOCK);
-
-	if (h->lock > 0)
-		return ST_OK;
-	return st == ST_OK ? file_lock(&h->lock, path) : st;
+	return h->lock > 0 ? ST_OK : file_lock(&h->lock, dir_path(&h->folder, MEETING_LOCK).text);
 }

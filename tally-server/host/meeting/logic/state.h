@@ -9,9 +9,6 @@
 /* The state's file in the meeting's folder. */
 #define MEETING_STATE "evening"
 
-/* Like strsep with one separator: terminates and returns the next field, and advances *at.  NULL
- * after the last field. */
-char *meeting_next_field(char **at, char mark);
 void meeting_write_state(const struct meeting *h, FILE *f);
 /* Returns the state as a string, which the caller frees, or NULL if memory runs out. */
 char *meeting_state_text(const struct meeting *h);

@@ -11,6 +11,7 @@
 #include "common/wire/keyfile.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
@@ -18,6 +19,7 @@
 
 #include <string.h>
 
+/* The domain-separation tag of a sealed meeting key. Stored meetings depend on its wording. */
 #define PURPOSE "key-of-the-evening"
 
 bool meeting_has_server_key(const struct meeting *h)

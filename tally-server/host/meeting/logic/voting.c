@@ -4,6 +4,7 @@
 #include "tally-server/host/meeting/logic/voting.h"
 
 #include "common/words/words.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/amendments.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
@@ -65,15 +66,6 @@ enum status meeting_select(struct meeting *h, const struct meeting_selection *s,
 }
 
 /* --- attendance and opening ------------------------------------------------------------------- */
-
-unsigned int meeting_count_unblocked(const struct meeting *h)
-{
-	unsigned int count = 0;
-
-	for (unsigned int i = 0; i < h->members; i++)
-		count += !h->member[i].is_excluded && !h->member[i].is_blocked;
-	return count;
-}
 
 bool meeting_needs_attendance(const struct meeting *h)
 {
@@ -326,7 +318,7 @@ static void announce_count(const struct meeting *h)
 	struct state_summary ended;
 
 	election_summary(h->conductor->chain.election, &ended);
-	meeting_describe_turnout(turnout, h, ended.live);
+	meeting_describe_turnout(turnout, h, ended.live);   /* live: the ballots that count */
 	(void)snprintf(text, sizeof(text), "%s\n%s", turnout, counting_notice());
 	meeting_project_question(h, text);
 	chair_say(TALK_PLAIN, "%s", turnout);

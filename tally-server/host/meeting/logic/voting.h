@@ -24,8 +24,6 @@ void meeting_reset_roll(struct meeting *h);
  * questions name. Refuses a vote that cannot be held. */
 MUST_USE enum status meeting_select(struct meeting *h, const struct meeting_selection *s,
                                     bool is_by_hand, struct fault *fault);
-/* How many cards are valid in the selected vote. */
-unsigned int meeting_count_unblocked(const struct meeting *h);
 /* Must the chair be asked about attendance? True if a selected question's majority is based on
  * those present, or if it has a quorum and no attendance has been entered yet. */
 bool meeting_needs_attendance(const struct meeting *h);

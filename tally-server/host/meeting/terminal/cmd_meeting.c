@@ -12,6 +12,7 @@
 #include "common/desk/usb_mount.h"
 #include "common/text/number.h"
 #include "crypto/mem.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/acceptance.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/cards.h"
@@ -61,14 +62,13 @@ static enum status make_folder(struct meeting *h, const char *home, struct fault
 	/* The folder's name contains the time in seconds. If it is taken, the following seconds are
 	 * tried. */
 	for (unsigned int i = 0; i < TRIES && st == ST_EXISTS; i++) {
-		char name[32];
+		const char *name = FORMAT("evening-%llu", (unsigned long long)now + i);
 
-		(void)snprintf(name, sizeof(name), "evening-%llu", (unsigned long long)now + i);
-		if ((st = file_join(h->folder, sizeof(h->folder), home, name)) == ST_OK)
-			st = file_make_folder(h->folder, FILE_PRIVATE);
+		if ((st = file_join(h->folder.path, sizeof(h->folder.path), home, name)) == ST_OK)
+			st = file_make_folder(h->folder.path, FILE_PRIVATE);
 	}
 	return st == ST_OK ? ST_OK :
-	       fault_set(fault, st, "the folder %s cannot be made", h->folder);
+	       fault_set(fault, st, "the folder %s cannot be made", h->folder.path);
 }
 
 static enum status ask_title(struct meeting *h, struct fault *fault)
@@ -308,10 +308,8 @@ static enum status add_question(struct meeting *h, struct fault *fault)
 {
 	bool votes_now = false;
 	enum status st = meeting_ask_new_question(h, &votes_now, fault);
-	char number[16];
 
-	(void)snprintf(number, sizeof(number), "%u", h->questions);
-	return st == ST_OK && votes_now ? meeting_hold_vote(h, number, fault) : st;
+	return st == ST_OK && votes_now ? meeting_hold_vote(h, FORMAT("%u", h->questions), fault) : st;
 }
 
 static enum status show_question(struct meeting *h, const char *number, struct fault *fault)
@@ -345,8 +343,7 @@ static enum status dispatch(struct meeting *h, enum meeting_command command, con
 	if (command == COMMAND_AGENDA)
 		return meeting_load_agenda(h, rest, fault);
 	if (command == COMMAND_CHANGE || command == COMMAND_DROP)
-		return meeting_ask_change(h, command == COMMAND_CHANGE ? MEETING_CHANGE : MEETING_DROP,
-		                          rest, fault);
+		return meeting_ask_change(h, command, rest, fault);
 	if (command == COMMAND_AMEND)
 		return meeting_ask_amendment(h, rest, fault);
 	if (command == COMMAND_ACCEPTED || command == COMMAND_DECLINED)
@@ -433,6 +430,7 @@ static enum status start(struct meeting *h, const char *home, bool resumes, stru
 	return st == ST_AGAIN ? ST_OK : st;
 }
 
+/* Holds a new or resumed meeting until it ends. A second window shows the projector instead. */
 static enum status hold(struct meeting *h, struct fault *fault)
 {
 	char named[LIMIT_PATH_BYTES], home[LIMIT_PATH_BYTES];
@@ -445,8 +443,10 @@ static enum status hold(struct meeting *h, struct fault *fault)
 		return fault_set(fault, ST_IO, "the folder %s cannot be read", named);
 	if ((st = ask_resume(h, home, &resumes, fault)) != ST_OK)
 		return st;
-	if (resumes && meeting_lock(h) == ST_AGAIN)
-		return meeting_watch_projector(h, fault);
+	if (resumes && meeting_lock(h) == ST_AGAIN) {
+		meeting_watch_projector(h);
+		return ST_OK;
+	}
 	if ((st = start(h, home, resumes, fault)) != ST_OK)
 		return st;
 	if (h->is_rehearsal) {
@@ -460,19 +460,17 @@ static enum status hold(struct meeting *h, struct fault *fault)
 
 int run_meeting(void)
 {
-	struct meeting *h = alloc_zero(1, sizeof(*h));
+	struct meeting *h;
 	struct conductor conductor = { .trustees = 0 };
 	struct fault fault = { 0 };
 	enum status st = ST_OK;
 
 	meeting_opt.phone_trustees = meeting_opt.phone_trustees || meeting_opt.trustee_page[0] != '\0';
 	if (meeting_opt.phone_trustees && (meeting_opt.phones == NULL || host_opt.rehearse)) {
-		free(h);
 		(void)meeting_refuse_phone_trustees(&fault);
 		return cli_misuse(&fault);
 	}
 	if (!host_opt.rehearse && !talk_is_terminal()) {
-		free(h);
 		(void)fault_set(&fault, ST_USAGE, "a meeting needs a terminal");
 		fault_next(&fault, "Run this command in a terminal window, or try it with --rehearse.");
 		return cli_misuse(&fault);
@@ -481,7 +479,7 @@ int run_meeting(void)
 	meeting_start_input();
 	chair_use(&MEETING_TERMINAL);
 	program_end_with_parent(SIGTERM);
-	if (h != NULL)
+	if ((h = alloc_zero(1, sizeof(*h))) != NULL)
 		h->key = mem_secret_alloc((size_t)2 * MEETING_TRUSTEES * sizeof(*h->key));
 	if (h == NULL || h->key == NULL) {
 		free(h);
@@ -492,8 +490,8 @@ int run_meeting(void)
 	h->words = h->key + MEETING_TRUSTEES;
 	h->is_rehearsal = host_opt.rehearse;
 	h->listen_port = (unsigned int)meeting_opt.port;
-	if (getcwd(h->start_folder, sizeof(h->start_folder)) == NULL)
-		memcpy(h->start_folder, ".", 2);
+	if (getcwd(h->start_folder.path, sizeof(h->start_folder.path)) == NULL)
+		memcpy(h->start_folder.path, ".", 2);
 	st = hold(h, &fault);
 	meeting_stop_gateway(h);
 	meeting_forget_undo();

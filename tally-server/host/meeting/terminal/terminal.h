@@ -1,5 +1,8 @@
 /*
  * terminal.h: reads the chair's answers at a terminal.
+ *
+ * The dialogues also use answer_word and answer_menu, whose questions have keywords in [brackets].
+ * They report which keyword was typed; Enter alone gives false or 0.
  */
 #ifndef KALPIS_HOST_MEETING_TERMINAL_TERMINAL_H
 #define KALPIS_HOST_MEETING_TERMINAL_TERMINAL_H

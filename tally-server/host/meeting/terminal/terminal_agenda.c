@@ -7,6 +7,7 @@
 #include "common/base/file.h"
 #include "common/define/rule_words.h"
 #include "common/desk/answer.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/agenda_file.h"
 #include "tally-server/host/meeting/logic/amendments.h"
@@ -17,7 +18,6 @@
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/rules.h"
 #include "tally-server/host/meeting/logic/seats.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
 #include "tally-server/host/meeting/terminal/terminal_commands.h"
 #include "tally-server/host/meeting/terminal/terminal_rules.h"
@@ -28,13 +28,12 @@ enum { RULES_LINE = 8, LINES = 9 };
 enum { RANK_OFFERED_MAX = 5 };   /* with more names, ranking is offered only under "More rules" */
 
 /* Adds the names in a line, all or none. */
-static bool read_names(struct meeting_question *q, char *line, char mark)
+static bool read_names(struct meeting_question *q, char *line, const char *separator)
 {
 	const unsigned int before = q->names;
 	struct fault fault;
 
-	for (char *name = meeting_next_field(&line, mark); name != NULL;
-	     name = meeting_next_field(&line, mark)) {
+	for (char *name; (name = strsep(&line, separator)) != NULL;) {
 		name += strspn(name, " ");
 		for (size_t len = strlen(name); len > 0 && name[len - 1] == ' '; len--)
 			name[len - 1] = '\0';
@@ -68,7 +67,7 @@ static enum status ask_name_lines(struct meeting_question *q)
 		if (st != ST_OK || line[0] == '\0')
 			break;
 		(void)snprintf(first, sizeof(first), "%.*s", (int)strcspn(line, ","), line);
-		(void)read_names(q, line, meeting_is_yes(first) || meeting_is_no(first) ? ',' : ';');
+		(void)read_names(q, line, meeting_is_yes(first) || meeting_is_no(first) ? "," : ";");
 	}
 	(void)meeting_set_prompt(before);
 	return st;
@@ -83,7 +82,7 @@ static enum status ask_name_list(struct meeting_question *q)
 		st = talk_ask(line, "Who or what can be chosen? Names with commas between them, or with "
 		              "semicolons if a name has a comma. For yes or no press only Enter");
 	while (st == ST_OK && line[0] != '\0' &&
-	       !read_names(q, line, strchr(line, ';') != NULL ? ';' : ','));
+	       !read_names(q, line, strchr(line, ';') != NULL ? ";" : ","));
 	return st;
 }
 
@@ -111,6 +110,7 @@ static enum status ask_names(struct meeting_question *q)
 	if (q->names > RANK_OFFERED_MAX)
 		talk_say(TALK_PLAIN, "Members choose names. To let them put the names in order, change "
 		         "line 8 afterwards.");
+	/* This asks whether members choose names or rank them. */
 	return answer_order(&q->is_ranked, q->names, RANK_OFFERED_MAX);
 }
 
@@ -334,7 +334,7 @@ static bool is_agenda_file(const struct meeting *h, const char *typed)
 	char path[TALK_LINE];
 
 	(void)snprintf(path, sizeof(path), "%s", typed);
-	answer_file(path, h->start_folder);
+	answer_file(path, h->start_folder.path);   /* turns a typed or dragged name into a path */
 	return !host_opt.plain && strchr(typed, '.') != NULL && file_is_there(path) &&
 	       !file_is_folder(path);
 }
@@ -391,7 +391,7 @@ enum status meeting_load_agenda(struct meeting *h, const char *typed, struct fau
 	char path[TALK_LINE];
 
 	(void)snprintf(path, sizeof(path), "%s", typed);
-	answer_file(path, h->start_folder);
+	answer_file(path, h->start_folder.path);
 	return meeting_read_agenda(h, path, fault);
 }
 
@@ -439,7 +439,7 @@ enum status meeting_ask_amendment(struct meeting *h, const char *typed, struct f
 	                             fault);
 }
 
-enum status meeting_ask_change(struct meeting *h, enum meeting_change how, const char *number,
+enum status meeting_ask_change(struct meeting *h, enum meeting_command command, const char *number,
                                struct fault *fault)
 {
 	static struct meeting_question changed;
@@ -449,7 +449,7 @@ enum status meeting_ask_change(struct meeting *h, enum meeting_change how, const
 		talk_say(TALK_PLAIN, "Add the number of a question that has not been voted on yet.");
 		return ST_AGAIN;
 	}
-	if (how == MEETING_DROP)
+	if (command == COMMAND_DROP)
 		return meeting_drop_question(h, q, fault);
 	changed = *q;
 	return confirm(h, &changed, NULL) == ST_OK ? meeting_change_question(h, q, &changed, fault) :

@@ -5,8 +5,7 @@
 #define KALPIS_HOST_MEETING_TERMINAL_TERMINAL_AGENDA_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
-
-enum meeting_change { MEETING_CHANGE, MEETING_DROP };
+#include "tally-server/host/meeting/terminal/terminal_commands.h"
 
 /* The command `new`.  Sets *votes_now, unless it is NULL, if the chair wants to vote at once. */
 MUST_USE enum status meeting_ask_new_question(struct meeting *h, bool *votes_now,
@@ -17,7 +16,7 @@ MUST_USE enum status meeting_load_agenda(struct meeting *h, const char *typed, s
 MUST_USE enum status meeting_ask_amendment(struct meeting *h, const char *typed,
                                            struct fault *fault);
 /* The commands `change` and `drop`, with the question's number as it was typed. */
-MUST_USE enum status meeting_ask_change(struct meeting *h, enum meeting_change how,
+MUST_USE enum status meeting_ask_change(struct meeting *h, enum meeting_command command,
                                         const char *number, struct fault *fault);
 
 #endif

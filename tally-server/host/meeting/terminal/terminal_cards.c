@@ -9,7 +9,6 @@
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
 #include "tally-server/host/meeting/terminal/terminal_commands.h"
 #include "tally-server/host/meeting/terminal/terminal_members.h"
@@ -83,16 +82,15 @@ bool meeting_read_cards(bool is_named[static MEETING_MEMBERS], const struct meet
                         const char *typed)
 {
 	bool is_match[MEETING_MEMBERS];
-	const char mark = strchr(typed, ';') == NULL && meeting_match_members(is_match, h, typed) == 0 ?
-	                  ',' : ';';
+	const char *separator =
+		strchr(typed, ';') == NULL && meeting_match_members(is_match, h, typed) == 0 ? "," : ";";
 	char line[TALK_LINE], *at = line;
 	unsigned int card = 0;
 
 	if (is_numeric(typed))
 		return read_ranges(is_named, h, typed) || refuse_number(h);
 	(void)snprintf(line, sizeof(line), "%s", typed);
-	for (const char *piece = meeting_next_field(&at, mark); piece != NULL;
-	     piece = meeting_next_field(&at, mark)) {
+	for (const char *piece; (piece = strsep(&at, separator)) != NULL;) {
 		piece += strspn(piece, " ");
 		if (is_numeric(piece)) {
 			if (piece[0] != '\0' && !read_ranges(is_named, h, piece))

@@ -5,7 +5,6 @@
 
 #include "common/text/fold.h"
 #include "crypto/mem.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
 
 #include <string.h>
@@ -86,7 +85,7 @@ enum status meeting_ask_command(enum meeting_command *out, char rest[static TALK
 			talk_clear();
 			continue;
 		}
-		word = meeting_next_field(&after, ' ');
+		word = strsep(&after, " ");
 		(void)snprintf(rest, TALK_LINE, "%s", after == NULL ? "" : after + strspn(after, " "));
 		for (unsigned int i = COMMAND_VOTE; i < COMMAND_KINDS; i++)
 			if ((prompt.commands >> i & 1) != 0 &&

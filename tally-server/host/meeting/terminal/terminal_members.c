@@ -87,7 +87,7 @@ static enum status ask_list(struct meeting *h, struct findings *notes)
 		meeting_number_members(h, count);
 		if (count > 0)
 			return ST_OK;
-		answer_file(line, h->start_folder);
+		answer_file(line, h->start_folder.path);
 		if (line[0] != '\0' && file_is_folder(line))
 			talk_say(TALK_PLAIN, "This is a folder: name the file in it.");
 		else if (line[0] == '\0' || realpath(line, path) == NULL)
@@ -128,8 +128,9 @@ static void show_page(const struct meeting *h, unsigned int from, unsigned int m
 
 	for (unsigned int i = from; i < from + count; i++) {
 		const char *text = describe(label, h, has_shares, &h->member[i]);
+		const size_t width = text_width(text, strlen(text));
 
-		wide = text_width(text, strlen(text)) > wide ? text_width(text, strlen(text)) : wide;
+		wide = width > wide ? width : wide;
 	}
 	wide = wide + 6 > screen ? screen - 6 : wide;
 	columns = screen / (wide + 6);

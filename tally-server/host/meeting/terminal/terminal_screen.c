@@ -4,7 +4,6 @@
  */
 #include "tally-server/host/meeting/terminal/terminal_screen.h"
 
-#include "common/base/file.h"
 #include "common/text/bidi.h"
 #include "common/text/text.h"
 #include "tally-server/host/meeting/logic/chair.h"
@@ -113,8 +112,7 @@ static void lay_out(FILE *f, const struct meeting *h, char *page, size_t columns
 
 	put_wrapped(f, h->title, columns, 0);
 	(void)fputc('\n', f);
-	for (char *line = meeting_next_field(&page, '\n'); line != NULL;
-	     line = meeting_next_field(&page, '\n'))
+	for (char *line; (line = strsep(&page, "\n")) != NULL;)
 		if (meeting_read_bar(line, &name, &permille, &figure))
 			meeting_put_bar(f, columns, name, permille, figure);
 		else
@@ -146,7 +144,7 @@ static void show_page(const struct meeting *h, char *page, const struct qr *q)
 	for (size_t i = lines + 2; i < w.ws_row; i += 2)
 		putchar('\n');
 	for (size_t i = 0; i < lines; i++) {
-		const char *line = at == NULL ? "" : meeting_next_field(&at, '\n');
+		const char *line = at == NULL ? "" : strsep(&at, "\n");
 		const size_t wide = text_width(line, strlen(line));
 
 		printf("%s%*s", line, wide > columns ? 0 : (int)(columns + 1 - wide), "");
@@ -161,13 +159,13 @@ static void show_page(const struct meeting *h, char *page, const struct qr *q)
 static void show_turn(const struct meeting *h, const char *posted, unsigned int turn)
 {
 	char *copy = strdup(posted), *at = copy, *page = NULL;
-	const char *digits = meeting_next_field(&at, '\n');
+	const char *digits = strsep(&at, "\n");
 	unsigned int pages = 0;
 
 	for (const char *c = at; c != NULL && *c != '\0'; c++)
-		pages += *c == MEETING_NEW_PAGE || c[1] == '\0';
+		pages += *c == MEETING_NEW_PAGE[0] || c[1] == '\0';
 	for (unsigned int i = 0; pages > 0 && i <= turn % pages; i++)
-		page = meeting_next_field(&at, MEETING_NEW_PAGE);
+		page = strsep(&at, MEETING_NEW_PAGE);
 	if (page != NULL) {
 		const struct qr q = meeting_make_qr(digits);
 
@@ -177,20 +175,19 @@ static void show_turn(const struct meeting *h, const char *posted, unsigned int 
 }
 
 /* Runs until Enter is pressed, or the meeting's process in the other window ends. */
-enum status meeting_watch_projector(struct meeting *h, struct fault *fault)
+void meeting_watch_projector(struct meeting *h)
 {
 	struct pollfd in = { .fd = chair_view()->descriptor, .events = POLLIN };
-	char path[LIMIT_PATH_BYTES], *shown = NULL;
-	enum status st = file_join(path, sizeof(path), h->folder, MEETING_POSTED);
+	char *shown = NULL;
 
 	talk_say(TALK_PLAIN, "The meeting is running in another window. This window is for the "
 	                     "projector. To close it, press Enter.");
 	(void)fflush(stdout);
-	for (unsigned int polls = 1; st == ST_OK && poll(&in, 1, POLL_MS) == 0; polls++) {
+	for (unsigned int polls = 1; poll(&in, 1, POLL_MS) == 0; polls++) {
 		uint8_t *now = NULL;
 		size_t len;
 
-		if (file_read(path, &now, &len, POSTED_MAX) == ST_OK &&
+		if (dir_read(&h->folder, MEETING_POSTED, &now, &len, POSTED_MAX) == ST_OK &&
 		    (shown == NULL || strcmp(shown, (const char *)now) != 0)) {
 			free(shown);
 			shown = (char *)now;
@@ -204,5 +201,4 @@ enum status meeting_watch_projector(struct meeting *h, struct fault *fault)
 			break;
 	}
 	free(shown);
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder's name is too long");
 }

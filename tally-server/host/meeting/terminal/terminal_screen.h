@@ -16,6 +16,6 @@ void meeting_put_bar(FILE *f, size_t columns, const char *name, unsigned int per
                      const char *figure);
 void meeting_show_qr(const char *text);
 /* Shows the projector's pages while another process runs the meeting. */
-MUST_USE enum status meeting_watch_projector(struct meeting *h, struct fault *fault);
+void meeting_watch_projector(struct meeting *h);
 
 #endif

@@ -68,14 +68,18 @@ static enum status double_check(unsigned int *answer, const char *question)
 }
 
 /* Asks a question whose keywords are in [brackets]. meaning[0] is the answer for Enter, and
- * meaning[i] that for the ith keyword. The question may contain one %s, for the subject. */
+ * meaning[i] that for the ith keyword. The question may contain one %s, for the subject. A typed
+ * "yes" counts as Enter, and "no" as the keyword `no`, unless that is NULL. */
 static enum status ask_menu(unsigned int *answer, const unsigned int *meaning, const char *question,
-                            const char *subject)
+                            const char *subject, const char *no)
 {
 	char rest[TALK_LINE];
 	unsigned int which;
-	const enum status st = answer_menu(&which, rest, question, subject);
+	enum status st;
 
+	meeting_yes_means("", no);
+	st = answer_menu(&which, rest, question, subject);
+	meeting_yes_means(NULL, NULL);
 	*answer = meaning[which];
 	return st;
 }
@@ -118,18 +122,6 @@ static enum status ask_name(unsigned int *answer, const struct chair_choices *c,
 	return st;
 }
 
-static enum status ask_cancel_unused(unsigned int *answer)
-{
-	enum status st;
-
-	meeting_yes_means("", "no");
-	st = ask_menu(answer, (const unsigned int[]){ CHAIR_YES, CHAIR_NO },
-	              WORDS("Nobody has voted yet, so no trustee is needed. To cancel the vote, "
-	                    "press Enter. To keep it open, type [no]"), "");
-	meeting_yes_means(NULL, NULL);
-	return st;
-}
-
 static enum status ask_count(unsigned int *answer, const struct chair_choices *c)
 {
 	char line[TALK_LINE];
@@ -143,16 +135,11 @@ static enum status ask_count(unsigned int *answer, const struct chair_choices *c
 
 static enum status ask_runoff(unsigned int *answer, const struct chair_choices *c)
 {
-	enum status st;
-
-	meeting_yes_means("", "no");
-	st = ask_menu(answer, (const unsigned int[]){ CHAIR_YES, CHAIR_NO, CHAIR_LOT },
-	              allows(c, CHAIR_LOT) ?
-	              WORDS("To put it on the agenda, press Enter. If not, type [no]. To draw "
-	                    "lots instead, type [lot]") :
-	              WORDS("To put it on the agenda, press Enter. If not, type [no]"), "");
-	meeting_yes_means(NULL, NULL);
-	return st;
+	return ask_menu(answer, (const unsigned int[]){ CHAIR_YES, CHAIR_NO, CHAIR_LOT },
+	                allows(c, CHAIR_LOT) ?
+	                WORDS("To put it on the agenda, press Enter. If not, type [no]. To draw "
+	                      "lots instead, type [lot]") :
+	                WORDS("To put it on the agenda, press Enter. If not, type [no]"), "", "no");
 }
 
 static enum status ask_acceptance(unsigned int *answer, const struct chair_choices *c)
@@ -178,20 +165,14 @@ static enum status ask_acceptance(unsigned int *answer, const struct chair_choic
 
 static enum status ask_successor(unsigned int *answer, const struct chair_choices *c)
 {
-	enum status st;
-
-	meeting_yes_means("", NULL);
 	if (allows(c, CHAIR_YES))
-		st = ask_menu(answer, (const unsigned int[]){ CHAIR_YES, CHAIR_VOTE, CHAIR_NO },
-		              WORDS("Next by the votes: %s. To fill the open seats this way, press "
-		                    "Enter. For another vote, type [vote]. To leave the seat empty, "
-		                    "type [empty]"), c->subject);
-	else
-		st = ask_menu(answer, (const unsigned int[]){ CHAIR_VOTE, CHAIR_NO },
-		              WORDS("For another vote, press Enter. To leave the seat empty, type "
-		                    "[empty]"), "");
-	meeting_yes_means(NULL, NULL);
-	return st;
+		return ask_menu(answer, (const unsigned int[]){ CHAIR_YES, CHAIR_VOTE, CHAIR_NO },
+		                WORDS("Next by the votes: %s. To fill the open seats this way, press "
+		                      "Enter. For another vote, type [vote]. To leave the seat empty, "
+		                      "type [empty]"), c->subject, NULL);
+	return ask_menu(answer, (const unsigned int[]){ CHAIR_VOTE, CHAIR_NO },
+	                WORDS("For another vote, press Enter. To leave the seat empty, type [empty]"),
+	                "", NULL);
 }
 
 static enum status ask_replace_card(unsigned int *answer, const struct chair_choices *c)
@@ -256,7 +237,9 @@ static enum status dispatch(unsigned int *answer, enum chair_question id,
 	case ASK_CLOSE_EARLY:
 		return double_check(answer, talk_word("Close the vote now?"));
 	case ASK_CANCEL_UNUSED:
-		return ask_cancel_unused(answer);
+		return ask_menu(answer, (const unsigned int[]){ CHAIR_YES, CHAIR_NO },
+		                WORDS("Nobody has voted yet, so no trustee is needed. To cancel the vote, "
+		                      "press Enter. To keep it open, type [no]"), "", "no");
 	case ASK_COUNT:
 		return ask_count(answer, c);
 	case ASK_WITHOUT_DEVICE:

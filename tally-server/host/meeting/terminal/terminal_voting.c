@@ -18,7 +18,6 @@
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/recovery.h"
 #include "tally-server/host/meeting/logic/rehearsal.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/logic/voting.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
 #include "tally-server/host/meeting/terminal/terminal_agenda.h"
@@ -245,14 +244,13 @@ static bool read_selection(struct meeting_selection *s, struct meeting *h, const
 	char line[TALK_LINE], *text = line;
 
 	(void)snprintf(line, sizeof(line), "%s", typed);
-	for (char *piece = meeting_next_field(&text, ' '); piece != NULL;
-	     piece = meeting_next_field(&text, ' ')) {
+	for (char *piece; (piece = strsep(&text, " ")) != NULL;) {
 		const struct meeting_question *q;
 
 		/* Translators: "vote 4 without 7": card 7 does not vote on question 4. */
 		if (meeting_is_word(piece, WORDS("without")))
 			return meeting_read_cards(s->excluded, h, text == NULL ? "" : text);
-		for (char *item; (item = meeting_next_field(&piece, ',')) != NULL;) {
+		for (char *item; (item = strsep(&piece, ",")) != NULL;) {
 			item[strcspn(item, ";.")] = '\0';
 			/* Translators: "vote all": on all waiting questions. */
 			if (meeting_is_word(item, WORDS("all"))) {

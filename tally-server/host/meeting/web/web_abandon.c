@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/meeting/web/web_abandon.h"
 
+#include "tally-server/host/format.h"
 #include "tally-server/host/gateway_check.h"
 #include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/chair.h"
@@ -49,9 +50,8 @@ void web_abandon_start_watchdog(const struct dir *home)
 static void request_gateway_check(const struct dir *gateway)
 {
 	const char *next = FORMAT("%llu", (unsigned long long)dir_number(gateway, GATEWAY_CHECK) + 1);
-	struct fault ignored;
 
-	(void)!dir_write(gateway, &ignored, GATEWAY_CHECK, next, strlen(next), FILE_PUBLIC);
+	(void)!dir_write(gateway, NULL, GATEWAY_CHECK, next, strlen(next), FILE_PUBLIC);
 }
 
 enum status web_abandon_carry_out(struct web_chair *c, struct fault *fault)

@@ -13,7 +13,9 @@
 #include "common/text/number.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/api/api.h"
 #include "tally-server/host/api_json.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/logic/minutes.h"
 #include "tally-server/host/meeting/web/web_abandon.h"
@@ -43,11 +45,6 @@ bool web_api_is_draft(const struct dir *home)
 	return !dir_has(home, WEB_VIEW);
 }
 
-static bool is_in(const json_t *view, const char *phase)
-{
-	return strcmp(json_text(view, "phase"), phase) == 0;
-}
-
 static void refuse(const struct call *c, unsigned int status, const char *code, const char *what)
 {
 	(void)envelope_refuse(c->response, status, code, what, NULL, NULL);
@@ -56,6 +53,11 @@ static void refuse(const struct call *c, unsigned int status, const char *code, 
 static void refuse_unknown(const struct call *c)
 {
 	refuse(c, 404, "not-found", talk_word("This meeting has no such page or file."));
+}
+
+static void refuse_invalid(const struct call *c)
+{
+	refuse(c, 422, "invalid", talk_word("This request does not fit the API's description."));
 }
 
 static void refuse_phase(const struct call *c)
@@ -91,9 +93,9 @@ static json_t *describe_draft(const struct call *c)
 
 static json_t *list_downloads(const json_t *view)
 {
-	if (is_in(view, "ready") || is_in(view, "open"))
+	if (api_is(view, "phase", "ready") || api_is(view, "phase", "open"))
 		return json_pack("[s, s, s]", "cards.pdf", "sign-in.pdf", "minutes.pdf");
-	return is_in(view, "final") && json_object_get(view, "is_deleted") == NULL ?
+	return api_is(view, "phase", "final") && json_object_get(view, "is_deleted") == NULL ?
 	       json_pack("[s, s]", "minutes.pdf", "minutes.txt") : json_array();
 }
 
@@ -117,7 +119,7 @@ static json_t *describe(const struct call *c)
 {
 	json_t *view = web_api_is_draft(c->home) ? describe_draft(c) :
 	               json_read(c->home, WEB_VIEW), *summary;
-	const bool is_active = !is_in(view, "draft") && !is_in(view, "final");
+	const bool is_active = !api_is(view, "phase", "draft") && !api_is(view, "phase", "final");
 
 	if (view == NULL)
 		return NULL;
@@ -166,7 +168,7 @@ static bool save_settings(struct call *c, json_t *given)
 	struct fault fault;
 
 	if (settings == NULL) {
-		refuse(c, 422, "invalid", talk_word("This request does not fit the API's description."));
+		refuse_invalid(c);
 		return false;
 	}
 	json_decref(c->settings);
@@ -208,7 +210,7 @@ static void export(struct call *c)
 	json_array_foreach(json_object_get(json_object_get(election, "meeting"), "agenda"), i, item)
 		if (json_integer_value(json_object_get(item, "follows")) == 0 &&
 		    json_integer_value(json_object_get(item, "amends")) == 0 &&
-		    strcmp(json_text(item, "state"), "dropped") != 0)
+		    !api_is(item, "state", "dropped"))
 			(void)json_array_append(agenda, item);
 	(void)envelope_reply(c->response, 200, json_pack("{s:O, s:o}", "settings", c->settings,
 	                                                 "agenda", agenda));
@@ -247,14 +249,15 @@ static void ask_service(struct call *c, json_t *order, uint64_t timeout_s)
 	const json_t *meeting = json_object_get(c->view, "meeting");
 	const bool is_busy = json_object_get(meeting, "busy") != NULL &&
 	                     json_object_get(meeting, "prompt") == NULL &&
-	                     strcmp(json_text(order, "order"), "help") != 0;
+	                     !api_is(order, "order", "help");
 	const uint64_t deadline_ms = clock_mono_ms() + 1000 * timeout_s;
 	char token[WEB_TOKEN_TEXT] = "";
 	const struct envelope request = { order, (uint8_t *)token, sizeof(token) - 1 };
 	struct envelope reply = { 0 };
 	int fd = -1;
 
-	if (is_busy || is_in(c->view, "keys") || chdir(dir_path(c->home, WEB_FOLDER).text) != 0 ||
+	if (is_busy || api_is(c->view, "phase", "keys") ||
+	    chdir(dir_path(c->home, WEB_FOLDER).text) != 0 ||
 	    unix_socket_connect(&fd, WEB_SOCKET) != ST_OK ||
 	    !dir_get(c->home, token, sizeof(token), WEB_TOKEN)) {
 		refuse(c, 409, "busy", talk_word("The meeting is busy. Try again in a moment."));
@@ -279,8 +282,8 @@ static void abandon(struct call *c)
 
 	if (json_unpack(c->body, "{s:s, s?i, s?b !}", "order", &(const char *){ NULL }, "round",
 	                &(int){ 0 }, "confirmed", &(int){ 0 }) != 0)
-		refuse(c, 422, "invalid", talk_word("This request does not fit the API's description."));
-	else if (!is_in(c->view, "open") || strcmp(json_text(meeting, "busy"), "finish") == 0 ||
+		refuse_invalid(c);
+	else if (!api_is(c->view, "phase", "open") || api_is(meeting, "busy", "finish") ||
 	         (round != NULL && !json_equal(round, json_object_get(vote, "round"))))
 		refuse_phase(c);
 	else if (round != NULL && json_is_true(json_object_get(meeting, "is_result_shown")))
@@ -302,12 +305,12 @@ static void give_order(struct call *c)
 	(void)json_object_del(c->body, "timeout_s");
 	if (name[0] == '\0' || strcmp(name, WEB_MISSING) == 0 || timeout_s < 1 || timeout_s > ORDER_S ||
 	    c->request->len > ENVELOPE_HEAD_BYTES)
-		refuse(c, 422, "invalid", talk_word("This request does not fit the API's description."));
+		refuse_invalid(c);
 	else if (strcmp(name, "abandon") == 0)
 		abandon(c);
 	else if (c->view == NULL)
 		order_in_draft(c, c->body);
-	else if (!is_in(c->view, "final"))
+	else if (!api_is(c->view, "phase", "final"))
 		ask_service(c, c->body, (uint64_t)timeout_s);
 	else if (strcmp(name, "delete") != 0 || json_object_get(c->view, "is_deleted") != NULL)
 		refuse_phase(c);
@@ -323,7 +326,7 @@ static void get_missing(struct call *c)
 {
 	json_t *order = json_pack("{s:s}", "order", WEB_MISSING);
 
-	if (is_in(c->view, "open"))
+	if (api_is(c->view, "phase", "open"))
 		ask_service(c, order, ORDER_S);
 	else
 		refuse_phase(c);
@@ -372,7 +375,7 @@ static void get_file(struct call *c)
 		if (strcmp(json_string_value(listed), name) != 0)
 			continue;
 		(void)envelope_reply(r, 200, NULL);
-		if (is_in(c->view, "final") || strcmp(name, "minutes.pdf") != 0)
+		if (api_is(c->view, "phase", "final") || strcmp(name, "minutes.pdf") != 0)
 			st = dir_read(c->home, FORMAT(WEB_DOCUMENTS "/%s", name), &r->body, &r->len,
 			              ENVELOPE_BODY_BYTES);
 		else if ((st = web_folder_load(c->h, &fault)) == ST_OK)

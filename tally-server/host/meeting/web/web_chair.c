@@ -11,6 +11,7 @@
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tally-server/host/api/api.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/phone_trustees.h"
@@ -30,7 +31,7 @@
 enum { MESSAGES_MAX = 200, TRANSFER_MS = 5000, FILE_BYTES = 1 << 24, PROMPT_POLL_MS = 1000 };
 enum { GRACE_S = 3600 };
 
-static const char *const ANSWERS[CHAIR_NAME] = {
+static const char *const ANSWER_WORDS[CHAIR_NAME] = {
 	[CHAIR_YES] = "yes", [CHAIR_NO] = "no", [CHAIR_LOT] = "lot", [CHAIR_VOTE] = "vote",
 };
 
@@ -63,9 +64,9 @@ static json_t *projector_lines(const struct meeting *h)
 	char *at = dir_read(&h->dir.home, MEETING_POSTED, &posted, &len, FILE_BYTES) == ST_OK ?
 	           (char *)posted : NULL, *page;
 
-	(void)meeting_next_field(&at, '\n');   /* the fingerprint */
-	page = meeting_next_field(&at, MEETING_NEW_PAGE);
-	for (char *line; (line = meeting_next_field(&page, '\n')) != NULL;) {
+	(void)strsep(&at, "\n");   /* the fingerprint */
+	page = strsep(&at, MEETING_NEW_PAGE);
+	for (char *line; (line = strsep(&page, "\n")) != NULL;) {
 		const char *name, *figure;
 		unsigned int permille;
 
@@ -204,7 +205,7 @@ json_t *web_chair_receive(struct web_chair *c, int wait_ms)
 	if (order == NULL) {
 		(void)close(c->client);
 		c->client = -1;
-	} else if (strcmp(json_text(order, "order"), WEB_MISSING) != 0) {
+	} else if (!api_is(order, "order", WEB_MISSING)) {
 		web_chair_finish_at(c, clock_unix_s() + (uint64_t)WEB_IDLE_DAYS * WEB_DAY_S);
 	}
 	return order;
@@ -262,7 +263,7 @@ json_t *web_chair_interrupted(const struct web_chair *c)
 	char state[2 * HASH256_BYTES + 1];
 
 	hash_state(state, c->h);
-	if (strcmp(json_text(pending, "state"), state) == 0)
+	if (api_is(pending, "state", state))
 		order = json_incref(json_object_get(pending, "order"));
 	json_decref(pending);
 	return order;
@@ -317,7 +318,7 @@ void web_chair_offer_undo(struct web_chair *c, char *before, const struct meetin
 	c->undo_state = before;
 	c->undo_text = before == NULL ? NULL : json_pack("[s]", q->text);
 	json_array_foreach(before == NULL ? NULL : c->messages, i, message)
-		if (strcmp(json_text(message, "tone"), "ok") == 0)
+		if (api_is(message, "tone", "ok"))
 			(void)json_array_append(c->undo_text, json_object_get(message, "text"));
 }
 
@@ -361,8 +362,8 @@ static json_t *make_prompt(const struct web_chair *c, const char *topic,
 
 	rng_bytes(&id, sizeof(id));   /* a counter would repeat itself after a restart */
 	for (unsigned int i = 0; i < CHAIR_NAME; i++)
-		if ((choices->allowed >> i & 1) != 0 && ANSWERS[i] != NULL)
-			(void)json_array_append_new(answers, json_string(ANSWERS[i]));
+		if ((choices->allowed >> i & 1) != 0 && ANSWER_WORDS[i] != NULL)
+			(void)json_array_append_new(answers, json_string(ANSWER_WORDS[i]));
 	for (unsigned int i = 0; i < CHAIR_NAMES && choices->name[i] != NULL; i++)
 		(void)json_array_append_new(names, is_link || (choices->allowed >> CHAIR_NAME >> i & 1) ?
 		                                   json_string(choices->name[i]) : json_null());
@@ -382,11 +383,11 @@ static bool read_answer(unsigned int *answer, const json_t *order, const json_t 
 	if (json_is_integer(name) && (uint64_t)json_integer_value(name) < CHAIR_NAMES)
 		*answer = CHAIR_NAME + (unsigned int)json_integer_value(name);
 	while (*answer < CHAIR_NAME &&
-	       (ANSWERS[*answer] == NULL ||
-	        strcmp(ANSWERS[*answer], json_text(order, "answer")) != 0))
+	       (ANSWER_WORDS[*answer] == NULL ||
+	        strcmp(ANSWER_WORDS[*answer], json_text(order, "answer")) != 0))
 		if (++*answer == CHAIR_NAME)
 			return false;
-	return strcmp(json_text(order, "order"), "answer") == 0 &&
+	return api_is(order, "order", "answer") &&
 	       json_equal(json_object_get(order, "prompt"), json_object_get(prompt, "id")) &&
 	       (allowed >> *answer & 1) != 0;
 }
@@ -410,7 +411,7 @@ static enum status prompt(unsigned int *answer, const char *topic,
 		struct envelope response = { 0 };
 
 		is_answered = order != NULL && read_answer(answer, order, c->prompt, choices->allowed);
-		if (strcmp(json_text(order, "order"), "help") == 0) {
+		if (api_is(order, "order", "help")) {
 			acknowledge(c);
 		} else if (!is_answered) {
 			(void)envelope_refuse(&response, 409, "prompt",

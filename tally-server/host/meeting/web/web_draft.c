@@ -6,7 +6,9 @@
 
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/api/api.h"
 #include "tally-server/host/api/api_list.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/state.h"
@@ -47,13 +49,12 @@ static void take_text(struct web_draft *d, char out[static MEETING_NAME], const 
 {
 	const char *text = json_text(d->settings, key);
 	const bool is_valid = text_check(text, strlen(text), MEETING_NAME - 1) == ST_OK;
-	char what[MEETING_TEXT];
 
 	(void)snprintf(out, MEETING_NAME, "%s", is_valid ? text : "");
-	(void)snprintf(what, sizeof(what), talk_word("Please type ordinary text of at most %zu "
-	                                             "characters."), (size_t)MEETING_NAME - 1);
 	if (!is_valid)
-		add_problem(d, "invalid", FORMAT("/%s", key), what);
+		add_problem(d, "invalid", FORMAT("/%s", key),
+		            FORMAT(talk_word("Please type ordinary text of at most %zu characters."),
+		                   (size_t)MEETING_NAME - 1));
 }
 
 static void take_members(struct web_draft *d, struct meeting *h)
@@ -113,7 +114,7 @@ enum status web_draft_open(struct web_draft *d, struct meeting *h, json_t *setti
 	if (st != ST_OK && st != ST_NOT_FOUND)
 		return st;
 	h->is_hosted = true;
-	h->has_phone_trustees = strcmp(json_text(settings, "holder"), "phones") == 0;
+	h->has_phone_trustees = api_is(settings, "holder", "phones");
 	if (json_text(settings, "title")[0] == '\0')
 		add_problem(d, "missing", "/title", talk_word("Give the meeting a name."));
 	take_text(d, h->title, "title");
@@ -169,7 +170,7 @@ void web_draft_order(struct web_draft *d, struct envelope *response, json_t *ord
 	struct fault fault = { 0 };
 	enum status st = ST_OK;
 
-	if (strcmp(json_text(order, "order"), "start") != 0 || json_object_size(order) > 1) {
+	if (!api_is(order, "order", "start") || json_object_size(order) > 1) {
 		if (web_orders_run(&d->chair, response, order) == ST_OK) {
 			forget_history(d->chair.h);
 			st = meeting_save(d->chair.h, &fault);

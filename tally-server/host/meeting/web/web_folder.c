@@ -1,13 +1,11 @@
 /*
- * web_folder.c: reads and writes the JSON files of a meeting on a server, and deletes its personal
- * data.
+ * web_folder.c: loads a meeting on a server from its folder, and deletes its personal data.
  */
 #include "tally-server/host/meeting/web/web_folder.h"
 
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "tally-server/host/api/api.h"
-#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/state.h"
 
 #include <stdlib.h>
@@ -28,7 +26,7 @@ struct meeting *web_folder_new(const struct dir *home)
 
 	if (h == NULL)
 		return NULL;
-	memcpy(h->folder, home->path, sizeof(h->folder));
+	h->folder = *home;
 	h->is_hosted = true;
 	meeting_locate(&h->dir, h, 0);
 	return h;
@@ -40,8 +38,9 @@ enum status web_folder_load(struct meeting *h, struct fault *fault)
 	const enum status st = meeting_load(h);
 
 	meeting_locate(&h->dir, h, h->round);
-	memcpy(h->documents, dir_path(&h->dir.home, WEB_DOCUMENTS).text, sizeof(h->documents));
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "the folder %s cannot be read", h->folder);
+	h->documents = dir_child(&h->folder, WEB_DOCUMENTS);
+	return st == ST_OK ? ST_OK :
+	       fault_set(fault, st, "the folder %s cannot be read", h->folder.path);
 }
 
 /* The import report (API_FINDINGS) quotes the list, so only the weights' decimals are kept. */
@@ -64,7 +63,7 @@ void web_folder_fail(struct envelope *response, const struct fault *fault)
 
 static bool is_kept(const char *name)
 {
-	static const char *const KEPT[] = { WEB_FOLDER, "status", MEETING_PAGES };
+	static const char *const KEPT[] = { WEB_FOLDER, LAYOUT_STATUS, LAYOUT_RESULTS };
 
 	for (size_t i = 0; i < sizeof(KEPT) / sizeof(KEPT[0]); i++)
 		if (strcmp(name, KEPT[i]) == 0)

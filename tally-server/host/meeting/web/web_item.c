@@ -5,6 +5,7 @@
 
 #include "common/text/number.h"
 #include "common/text/text.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/acceptance.h"
 #include "tally-server/host/meeting/logic/agenda.h"
 #include "tally-server/host/meeting/logic/body.h"

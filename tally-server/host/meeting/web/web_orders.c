@@ -9,6 +9,8 @@
 
 #include "common/base/clock.h"
 #include "common/text/text.h"
+#include "tally-server/host/api/api.h"
+#include "tally-server/host/format.h"
 #include "tally-server/host/meeting/logic/abandon.h"
 #include "tally-server/host/meeting/logic/acceptance.h"
 #include "tally-server/host/meeting/logic/agenda.h"
@@ -28,7 +30,6 @@
 #include "tally-server/host/meeting/logic/trustees.h"
 #include "tally-server/host/meeting/logic/undo.h"
 #include "tally-server/host/meeting/logic/voting.h"
-#include "tally-server/host/meeting/web/web_folder.h"
 #include "tally-server/host/meeting/web/web_item.h"
 #include "tally-server/host/meeting/web/web_mail.h"
 
@@ -200,7 +201,7 @@ static enum status mail_new_card(struct web_chair *c, unsigned int card, struct 
 
 static enum status set_absent(struct web_chair *c, struct fault *fault)
 {
-	const bool is_absent = strcmp(json_text(c->order, "order"), "absent") == 0;
+	const bool is_absent = api_is(c->order, "order", "absent");
 	bool is_named[MEETING_MEMBERS] = { false }, was_revoked[MEETING_MEMBERS] = { false };
 	enum status st;
 
@@ -310,7 +311,7 @@ static enum status end_vote(struct web_chair *c, struct fault *fault)
 	struct meeting *h = c->h;
 	const enum meeting_stage stage = meeting_stage(h);
 	const bool cancels = stage == STAGE_CANCELLED ||
-	                     strcmp(json_text(c->order, "order"), "stop") == 0;
+	                     api_is(c->order, "order", "stop");
 	unsigned int round;
 	enum status st;
 
@@ -395,7 +396,7 @@ static enum status count_hands(struct web_chair *c, struct fault *fault)
 
 static enum status answer_election(struct web_chair *c, struct fault *fault)
 {
-	const bool accepts = strcmp(json_text(c->order, "order"), "accept") == 0;
+	const bool accepts = api_is(c->order, "order", "accept");
 	struct meeting_question *q = find_question(c, "question");
 	unsigned int name;
 
@@ -475,6 +476,7 @@ static enum status finish(struct web_chair *c, struct fault *fault)
 
 /* --- the table of orders --------------------------------------------------------------------- */
 
+/* When an order is allowed: in a draft, before the chair begins, between votes, or during one. */
 enum moment { DRAFT = 1, READY = 2, BETWEEN = 4, VOTING = 8, STARTED = READY | BETWEEN | VOTING };
 
 static const struct order {
@@ -537,6 +539,7 @@ static enum status run(struct web_chair *c, const struct order *order, struct fa
 	const enum moment now = c->listener < 0 ? DRAFT : h->begun_min == 0 ? READY :
 	                        h->is_open ? VOTING : BETWEEN;
 
+	/* The last condition asks whether the order is allowed at a later moment. */
 	if ((order->moments & now) == 0 && now < BETWEEN && (order->moments & ~(now * 2 - 1)) != 0)
 		return chair_refuse(fault, "The meeting has not begun yet.");
 	if ((order->moments & now) == 0)

@@ -14,6 +14,7 @@
 #include "common/text/hex.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tally-server/host/api/api.h"
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/meeting/logic/card_change.h"
 #include "tally-server/host/meeting/logic/cards.h"
@@ -36,7 +37,6 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/file.h>
 #include <unistd.h>
 
@@ -76,7 +76,7 @@ static enum status listen_for_orders(int *listener, const struct dir *home, stru
 
 static enum status make_folders(const struct dir *home, struct fault *fault)
 {
-	static const char *const SERVED[] = { "gateway", "public", "status", MEETING_PAGES };
+	static const char *const SERVED[] = { "gateway", "public", "status", LAYOUT_RESULTS };
 	enum status st = dir_make(home, fault, WEB_DOCUMENTS, FILE_PRIVATE);
 
 	for (size_t i = 0; i < sizeof(SERVED) / sizeof(SERVED[0]) && st == ST_OK; i++)
@@ -180,7 +180,7 @@ static enum status carry_out(struct web_chair *c, json_t *order, struct fault *f
 	struct meeting *h = c->h;
 	enum status st = ST_OK;
 
-	if (strcmp(json_text(order, "order"), WEB_MISSING) == 0)
+	if (api_is(order, "order", WEB_MISSING))
 		list_missing(&response, h);
 	else
 		st = web_orders_run(c, &response, order);
@@ -204,7 +204,7 @@ static json_t *find_unfinished(const struct web_chair *c)
 {
 	json_t *order = web_chair_interrupted(c);
 
-	if (order != NULL && (!c->is_closed || strcmp(json_text(order, "order"), "stop") != 0 ||
+	if (order != NULL && (!c->is_closed || !api_is(order, "order", "stop") ||
 	                      meeting_may_cancel(c->h, meeting_stage(c->h))))
 		return order;
 	json_decref(order);
@@ -289,7 +289,7 @@ static enum status conclude(const struct dir *home, struct fault *fault)
 
 	if (!dir_has(home, MEETING_RESULTS) || view == NULL) {
 		st = fault_set(fault, ST_NOT_FOUND, "the folder %s cannot be read", home->path);
-	} else if (strcmp(json_text(view, "phase"), "final") != 0) {
+	} else if (!api_is(view, "phase", "final")) {
 		dir_empty(home, MEETING_KEYS);
 		(void)json_object_del(meeting, "busy");
 		(void)json_object_del(meeting, "undo");
