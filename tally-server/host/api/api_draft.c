@@ -366,14 +366,14 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 static enum status check(struct api_ballot *b, json_t **description, struct api *a,
                          struct fault *fault)
 {
-	json_t *of_answers;
+	json_t *setting_problems;
 	enum status st;
 
 	api_draft_answer(a);
-	of_answers = a->problems;
+	setting_problems = a->problems;
 	a->problems = json_array();   /* the ballot's problems come first, as on the screens */
 	st = api_ballot_make(b, a, false, fault);
-	api_merge_problems(a, of_answers);
+	api_merge_problems(a, setting_problems);
 	*description = st == ST_OK ? describe(a, b) : NULL;
 	return st;
 }

@@ -91,7 +91,7 @@ enum status api_format5_check_replacement(const struct api *a, const char *host,
 	       ST_OK;
 }
 
-static bool is_used(const struct api *a)
+static bool uses_format5(const struct api *a)
 {
 	const json_t *partner;
 	size_t i;
@@ -116,7 +116,7 @@ void api_format5_complete(const struct api *a)
 {
 	struct plan *p = &a->o->form->plan;
 
-	if (!is_used(a))
+	if (!uses_format5(a))
 		return;
 	p->claims.organisation = keep_name(p, a->draft, "organisation");
 	p->claims.operator = keep_name(p, a->request.head, "operator");

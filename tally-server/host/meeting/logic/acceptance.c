@@ -98,7 +98,8 @@ static void vote_again(struct meeting *h, const struct meeting_question *q, unsi
 
 	for (unsigned int i = 0; i < MEETING_OPTIONS; i++)
 		everybody[i] = true;
-	if ((next = meeting_add_follow_up(h, meeting_office(h, q), everybody, seats, false)) == NULL) {
+	next = meeting_draft_follow_up(h, meeting_office(h, q), everybody, seats, false);
+	if (next == NULL) {
 		if (h->is_hosted)
 			chair_say(TALK_WAIT, "To fill the seat, add the same question again, with new names.");
 		else
@@ -170,7 +171,7 @@ static void add_holders(char text[static MEETING_TEXT], const struct meeting *h,
 static enum status give_up_seat(struct meeting *h, struct meeting_question *q, unsigned int who,
                                 struct fault *fault)
 {
-	const unsigned int waiting = meeting_waiting(h, meeting_office(h, q), q);
+	const unsigned int waiting = meeting_pending_vote(h, meeting_office(h, q), q);
 	const unsigned int seats = 1 + (waiting == 0 ? 0 : h->question[waiting - 1].seats);
 	const uint32_t next = find_next(h, q, seats);
 	char names[MEETING_OUTCOME_BYTES], text[MEETING_TEXT];
@@ -219,7 +220,7 @@ static enum status leave_runoff(struct meeting *h, struct meeting_question *q, u
 		stands[i] = i != who;
 	meeting_note(h, "%s withdrew from the run-off.", bidi_isolate(meeting_person(q, who)).text);
 	chair_say(TALK_OK, "%s withdrew from the run-off.", meeting_person(q, who));
-	if ((rest = meeting_add_follow_up(h, q, stands, q->seats, true)) == NULL)
+	if ((rest = meeting_draft_follow_up(h, q, stands, q->seats, true)) == NULL)
 		return meeting_drop_question(h, q, fault);
 	*q = *rest;
 	if (q->is_motion && q->needed == NEEDED_MOST)

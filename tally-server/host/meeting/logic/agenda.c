@@ -145,7 +145,7 @@ enum status meeting_add_name(struct meeting_question *q, const char *name, struc
 }
 
 /* Appends the only candidate's name to the question, if it fits. */
-static void put_name(struct meeting_question *q)
+static void append_candidate(struct meeting_question *q)
 {
 	char text[MEETING_TEXT];
 	int len = snprintf(text, sizeof(text), "%s %s", q->text, q->candidate);
@@ -158,7 +158,7 @@ void meeting_make_motion(struct meeting_question *q)
 {
 	if (q->names == 1) {
 		memcpy(q->candidate, q->name[0], MEETING_NAME);
-		put_name(q);
+		append_candidate(q);
 	}
 	q->is_motion = true;
 	q->is_ranked = false;

@@ -186,7 +186,8 @@ enum status meeting_make_cards(struct meeting *h, struct fault *fault)
 	if ((st = write_codes(h, MEETING_CODES, NULL, 0, h->members)) != ST_OK ||
 	    (st = write_codes(h, MEETING_RESERVE_CODES, NULL, 0, MEETING_RESERVES)) != ST_OK)
 		return dir_refuse(&h->dir.home, fault, st, MEETING_CODES);
-	if ((st = meeting_print_cards(h, fault)) != ST_OK || (st = meeting_sign_in(h, fault)) != ST_OK)
+	if ((st = meeting_print_cards(h, fault)) != ST_OK ||
+	    (st = meeting_print_sign_in(h, fault)) != ST_OK)
 		return st;
 	h->has_cards = true;
 	if (!h->is_rehearsal && !h->is_hosted)

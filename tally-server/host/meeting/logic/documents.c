@@ -77,8 +77,8 @@ static enum status find_folder(struct meeting *h, struct fault *fault)
 	return meeting_save(h, fault);
 }
 
-enum status meeting_folder(struct meeting *h, char out[static LIMIT_PATH_BYTES], const char *name,
-                           struct fault *fault)
+enum status meeting_subfolder(struct meeting *h, char out[static LIMIT_PATH_BYTES],
+                              const char *name, struct fault *fault)
 {
 	enum status st = find_folder(h, fault);
 
@@ -118,7 +118,7 @@ static const char *find_represented(const struct meeting *h, const struct meetin
 	return "";
 }
 
-enum status meeting_sign_in(struct meeting *h, struct fault *fault)
+enum status meeting_print_sign_in(struct meeting *h, struct fault *fault)
 {
 	struct print_person *people = alloc_zero(h->members, sizeof(*people));
 	char (*names)[MEETING_LABEL] = alloc_zero((size_t)2 * h->members, sizeof(*names));
@@ -433,7 +433,7 @@ static enum status publish_all(struct meeting *h, struct fault *fault)
 	unsigned int round[MEETING_QUESTIONS], count = 0;
 	struct dir folder;
 	enum status st = h->is_hosted ? clear_results(&folder, h, fault) :
-	                 meeting_folder(h, folder.path, talk_word("To take home"), fault);
+	                 meeting_subfolder(h, folder.path, talk_word("To take home"), fault);
 
 	if (st == ST_OK)
 		st = write_minutes(h, fault);

@@ -9,14 +9,14 @@
 
 /* Creates a subfolder of h->documents, the folder with the meeting's documents, and returns its
  * path. */
-MUST_USE enum status meeting_folder(struct meeting *h, char out[static LIMIT_PATH_BYTES],
-                                    const char *name, struct fault *fault);
+MUST_USE enum status meeting_subfolder(struct meeting *h, char out[static LIMIT_PATH_BYTES],
+                                       const char *name, struct fault *fault);
 /* Writes a file into h->documents, which is created if necessary, and returns the file's path. */
 MUST_USE enum status meeting_write_document(struct meeting *h, char out[static LIMIT_PATH_BYTES],
                                             const char *name, const uint8_t *bytes, size_t len,
                                             struct fault *fault);
 /* Writes the sign-in sheet. */
-MUST_USE enum status meeting_sign_in(struct meeting *h, struct fault *fault);
+MUST_USE enum status meeting_print_sign_in(struct meeting *h, struct fault *fault);
 /* Writes the minutes and the folder that members take home. Then, if the chair confirms it or the
  * meeting is a rehearsal, ends the meeting and sets *is_over. */
 MUST_USE enum status meeting_finish(struct meeting *h, bool *is_over, struct fault *fault);

@@ -65,17 +65,17 @@ static enum status make_key(const struct meeting *h, const struct dir *folder, u
 	                       FORMAT("%s %u", talk_word("Laptop"), number + 1), tx, fault);
 }
 
-enum status meeting_make_laptops(struct meeting *h, struct fault *fault)
+enum status meeting_admit_laptops(struct meeting *h, struct fault *fault)
 {
 	enum status st = ST_OK;
 
 	for (unsigned int i = 1; i <= h->laptops && st == ST_OK; i++) {
 		struct dir folder;
 
-		st = meeting_folder(h, folder.path,
-		                    FORMAT("%s %u, %s %u", talk_word("Vote"), h->round,
-		                           talk_word("machine"), i),
-		                    fault);
+		st = meeting_subfolder(h, folder.path,
+		                       FORMAT("%s %u, %s %u", talk_word("Vote"), h->round,
+		                              talk_word("machine"), i),
+		                       fault);
 		if (st == ST_OK && (st = meeting_configure_kiosk(h, &folder, i, fault)) == ST_OK &&
 		    (st = dir_publish(&folder, fault, LAYOUT_MANIFEST, &h->dir.work, LAYOUT_MANIFEST)) ==
 		    ST_OK && (st = make_key(h, &folder, i, fault)) == ST_OK)

@@ -14,7 +14,7 @@ MUST_USE enum status meeting_set_laptops(struct meeting *h, unsigned int count, 
 MUST_USE enum status meeting_configure_kiosk(const struct meeting *h, const struct dir *folder,
                                              unsigned int number, struct fault *fault);
 /* Admits each further laptop to the round, and writes its folder into h->documents. */
-MUST_USE enum status meeting_make_laptops(struct meeting *h, struct fault *fault);
+MUST_USE enum status meeting_admit_laptops(struct meeting *h, struct fault *fault);
 /* After the close, waits until the further laptops and the gateway have sent their closing
  * reports, or the chair decides to count without them. */
 MUST_USE enum status meeting_await_laptops(const struct meeting *h, struct fault *fault);

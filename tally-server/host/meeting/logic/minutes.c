@@ -394,7 +394,7 @@ static void put_proxies(FILE *f, const struct meeting *h)
 }
 
 /* Did the member arrive or leave after the first vote began? */
-static bool has_moved(const struct meeting *h, unsigned int card)
+static bool has_come_or_gone(const struct meeting *h, unsigned int card)
 {
 	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
 		if (e->kind == EVENT_PRESENCE && e->n[0] == card)
@@ -404,7 +404,7 @@ static bool has_moved(const struct meeting *h, unsigned int card)
 
 static bool has_attended(const struct meeting *h, unsigned int card)
 {
-	return !h->member[card].is_absent || has_moved(h, card);
+	return !h->member[card].is_absent || has_come_or_gone(h, card);
 }
 
 /* Did a proxy hold the member's card at the end, or at the count of some vote? */
@@ -461,7 +461,7 @@ static void put_attendees(FILE *f, const struct meeting *h)
 			continue;
 		if (len == 0)
 			(void)fputc(TEXT, f);
-		len += 2 + fprintf(f, has_moved(h, i) ? talk_word("%s (part of the time)") : "%s",
+		len += 2 + fprintf(f, has_come_or_gone(h, i) ? talk_word("%s (part of the time)") : "%s",
 		                   FORMAT(was_represented(h, i) ? talk_word("%s (by proxy)") : "%s",
 		                          name_of(h, i).text));
 		len = len < NAMES_BYTES ? len : 0;

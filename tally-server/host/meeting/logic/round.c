@@ -224,7 +224,7 @@ static enum status admit_devices(void *ctx, struct fault *fault)
 	if ((!h->is_hosted && (st = admit_kiosk(h, fault)) != ST_OK) ||
 	    (st = meeting_admit_gateway(h, fault)) != ST_OK)
 		return st;
-	return meeting_make_laptops(h, fault);
+	return meeting_admit_laptops(h, fault);
 }
 
 /* Configures the server's automatic trustees, whose keys last for the whole meeting. */
@@ -279,7 +279,7 @@ void meeting_attach_conductor(struct meeting *h)
 }
 
 /* Pauses each trustee who has not agreed, so that their key on this computer is not used. */
-static void let_act(const struct meeting *h, const bool by[static MEETING_TRUSTEES])
+static void pause_others(const struct meeting *h, const bool by[static MEETING_TRUSTEES])
 {
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		h->conductor->trustee[i].is_paused = !by[i];
@@ -295,7 +295,7 @@ static bool is_open(const struct conductor *c)
 	return conductor_is_in(c, PHASE_OPEN);
 }
 
-static bool is_carried(const struct conductor *c)
+static bool is_proposal_done(const struct conductor *c)
 {
 	return !dir_has(&c->dir.work, LAYOUT_PROPOSAL);
 }
@@ -372,7 +372,7 @@ static enum status agree(const struct meeting *h, const struct proposal_request 
 
 	if (st != ST_OK || (st = proposal_request(h->conductor, r, fault)) != ST_OK)
 		return st == ST_AGAIN ? fault->st = ST_IO : st;
-	return advance(h, is_carried, fault);
+	return advance(h, is_proposal_done, fault);
 }
 
 /* --- opening ---------------------------------------------------------------------------------- */
@@ -529,7 +529,7 @@ enum status meeting_prepare_count(struct meeting *h, const bool by[static MEETIN
 	const enum meeting_stage stage = meeting_stage(h);
 	enum status st;
 
-	let_act(h, by);
+	pause_others(h, by);
 	if ((st = end_voting(h, stage, fault)) != ST_OK)
 		return st;
 	h->progress = PROGRESS_DECRYPTING;
@@ -590,7 +590,7 @@ enum status meeting_publish_decision(const struct meeting *h, const char *kind,
 
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		by[i] = can_sign(h, i, h->round);
-	let_act(h, by);
+	pause_others(h, by);
 	if (h->has_phone_trustees)
 		chair_say(TALK_PLAIN, "Two trustees must agree to this on their phones.");
 	st = agree(h, &r, fault);
@@ -617,7 +617,7 @@ enum status meeting_cancel_round(struct meeting *h, const bool by[static MEETING
 	const enum meeting_stage stage = meeting_stage(h);
 	enum status st = ST_OK;
 
-	let_act(h, by);
+	pause_others(h, by);
 	if (stage == STAGE_UNKNOWN)
 		return fault_set(fault, ST_TIMEOUT, "the nodes do not answer");
 	if (stage <= STAGE_CLOSED)

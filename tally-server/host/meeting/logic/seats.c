@@ -78,8 +78,8 @@ bool meeting_may_stand(const struct meeting *h, const struct meeting_question *o
 	       count_seats(h, office, MEETING_DECLINED, name) == 0;
 }
 
-unsigned int meeting_waiting(const struct meeting *h, const struct meeting_question *office,
-                             const struct meeting_question *except)
+unsigned int meeting_pending_vote(const struct meeting *h, const struct meeting_question *office,
+                                  const struct meeting_question *except)
 {
 	for (unsigned int i = 0; i < h->questions; i++) {
 		const struct meeting_question *q = &h->question[i];
@@ -92,7 +92,7 @@ unsigned int meeting_waiting(const struct meeting *h, const struct meeting_quest
 
 void meeting_drop_waiting(struct meeting *h, const struct meeting_question *q)
 {
-	const unsigned int waiting = meeting_waiting(h, meeting_office(h, q), q);
+	const unsigned int waiting = meeting_pending_vote(h, meeting_office(h, q), q);
 
 	if (waiting == 0)
 		return;
@@ -104,7 +104,8 @@ enum status meeting_check_office(const struct meeting *h, const struct meeting_q
                                  struct fault *fault)
 {
 	const struct meeting_question *office = meeting_office(h, q);
-	const unsigned int other = meeting_waiting(h, office, q), open = meeting_open_seats(h, office);
+	const unsigned int other = meeting_pending_vote(h, office, q);
+	const unsigned int open = meeting_open_seats(h, office);
 
 	if (office == q)
 		return ST_OK;
@@ -157,10 +158,10 @@ void meeting_give_seat(struct meeting *h, struct meeting_question *q, unsigned i
 
 /* --- derived questions ----------------------------------------------------------------------- */
 
-struct meeting_question *meeting_add_follow_up(struct meeting *h,
-                                               const struct meeting_question *from,
-                                               const bool stands[static MEETING_OPTIONS],
-                                               unsigned int seats, bool is_runoff)
+struct meeting_question *meeting_draft_follow_up(struct meeting *h,
+                                                 const struct meeting_question *from,
+                                                 const bool stands[static MEETING_OPTIONS],
+                                                 unsigned int seats, bool is_runoff)
 {
 	const struct meeting_question *office = meeting_office(h, from);
 	struct meeting_question *next = &h->question[h->questions];
@@ -222,7 +223,7 @@ static struct meeting_question *derive_runoff(struct meeting *h, const struct me
 			ahead += !o->is_elected[k] && q->ahead[k] < q->ahead[i];
 		stands[i] = o->tied > seats ? o->is_tied[i] : ahead < 2 * seats || o->is_tied[i];
 	}
-	next = meeting_add_follow_up(h, q, stands, seats, true);
+	next = meeting_draft_follow_up(h, q, stands, seats, true);
 	if (next == NULL || next->is_motion || next->names <= seats)
 		return NULL;
 	if (meeting_has_plurality_runoff(q))

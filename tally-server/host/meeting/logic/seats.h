@@ -25,8 +25,8 @@ bool meeting_may_stand(const struct meeting *h, const struct meeting_question *o
                        const char *name);
 /* Returns the agenda number of the office's question, other than `except`, that is waiting or open,
  * or 0 if there is none. */
-unsigned int meeting_waiting(const struct meeting *h, const struct meeting_question *office,
-                             const struct meeting_question *except);
+unsigned int meeting_pending_vote(const struct meeting *h, const struct meeting_question *office,
+                                  const struct meeting_question *except);
 /* Drops the undecided question of q's office from the agenda, unless that is q itself. */
 void meeting_drop_waiting(struct meeting *h, const struct meeting_question *q);
 /* Refuses if voting on q could fill a seat twice. */
@@ -43,10 +43,10 @@ void meeting_give_seat(struct meeting *h, struct meeting_question *q, unsigned i
 /* Drafts a follow-up question in the agenda's first free slot, with the majority rule of `from` and
  * those options in `stands` who may still stand. The caller adds it by incrementing h->questions.
  * NULL: nobody can stand, the agenda is full, or meeting_rules_decide is true for `from`. */
-struct meeting_question *meeting_add_follow_up(struct meeting *h,
-                                               const struct meeting_question *from,
-                                               const bool stands[static MEETING_OPTIONS],
-                                               unsigned int seats, bool is_runoff);
+struct meeting_question *meeting_draft_follow_up(struct meeting *h,
+                                                 const struct meeting_question *from,
+                                                 const bool stands[static MEETING_OPTIONS],
+                                                 unsigned int seats, bool is_runoff);
 /* Would a run-off after q be won by the most votes? It would if q needs more than half of the votes
  * cast, and is neither a motion nor a ranked vote. */
 bool meeting_has_plurality_runoff(const struct meeting_question *q);

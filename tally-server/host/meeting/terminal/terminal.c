@@ -26,7 +26,7 @@ enum { HISTORY_LINES = 200, REFRESH_MS = 1000, SEQUENCE_MS = 100, ESC = 0x1b };
 enum { OFFER_ABANDON_MS = 15000 };
 
 static EditLine *editor;
-static History *past;
+static History *line_history;
 static locale_t utf8;
 static struct talk_input input;
 static struct meeting_prompt context;
@@ -169,7 +169,7 @@ enum status meeting_interpret_hidden(const struct passphrase *typed)
 	return ST_AGAIN;
 }
 
-enum status meeting_ask_name(char *out, size_t size, bool may_end, const char *question)
+enum status meeting_ask_name(char *out, size_t size, bool is_optional, const char *question)
 {
 	char line[TALK_LINE];
 	enum status st;
@@ -177,7 +177,7 @@ enum status meeting_ask_name(char *out, size_t size, bool may_end, const char *q
 	for (;;) {
 		if ((st = talk_ask(line, "%s", talk_word(question))) != ST_OK)
 			return st;
-		if ((line[0] != '\0' || may_end) && text_check(line, strlen(line), size - 1) == ST_OK) {
+		if ((line[0] != '\0' || is_optional) && text_check(line, strlen(line), size - 1) == ST_OK) {
 			memcpy(out, line, strlen(line) + 1);
 			meeting_check_font(line);
 			return ST_OK;
@@ -307,7 +307,7 @@ static bool read_line(char out[static TALK_LINE])
 		(void)snprintf(out, TALK_LINE, "%.*s",
 		               (int)text_fit(line, strcspn(line, "\n"), TALK_LINE - 1), line);
 		if (out[0] != '\0' && !talk_is_secret(out))
-			(void)history(past, &event, H_ENTER, out);
+			(void)history(line_history, &event, H_ENTER, out);
 	}
 	(void)uselocale(before);
 	return line != NULL || was_resumed != 0;
@@ -324,13 +324,13 @@ static bool start_editor(void)
 	    (utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", (locale_t)0)) == (locale_t)0)
 		return false;
 	before = uselocale(utf8);
-	if ((past = history_init()) != NULL &&
+	if ((line_history = history_init()) != NULL &&
 	    (editor = el_init("kalpis", stdin, stdout, stderr)) != NULL) {
-		(void)history(past, &event, H_SETSIZE, HISTORY_LINES);
+		(void)history(line_history, &event, H_SETSIZE, HISTORY_LINES);
 		(void)el_set(editor, EL_EDITOR, "emacs");
 		(void)el_set(editor, EL_SIGNAL, 1);
 		(void)el_set(editor, EL_PROMPT, prompt);
-		(void)el_set(editor, EL_HIST, history, past);
+		(void)el_set(editor, EL_HIST, history, line_history);
 		(void)el_set(editor, EL_BIND, "\033[3~", "ed-delete-next-char", NULL);
 		(void)el_wset(editor, EL_GETCFN, read_character);
 		(void)sigaction(SIGCONT, &on_resume, NULL);

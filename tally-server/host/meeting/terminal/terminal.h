@@ -27,8 +27,9 @@ enum meeting_back meeting_went_back(void);
 /* Handles `help` (ST_AGAIN) and `back` (ST_DENIED, or ST_AGAIN where going back is not allowed) at
  * a prompt with hidden input. ST_OK: the text is neither word, or --plain is in use. */
 MUST_USE enum status meeting_interpret_hidden(const struct passphrase *typed);
-/* Asks for printable text.  may_end: an empty answer is accepted too. */
-MUST_USE enum status meeting_ask_name(char *out, size_t size, bool may_end, const char *question);
+/* Asks for printable text.  is_optional: an empty answer is accepted too. */
+MUST_USE enum status meeting_ask_name(char *out, size_t size, bool is_optional,
+                                      const char *question);
 MUST_USE enum status meeting_confirm(bool *is_yes, const char *question);
 /* Makes prompts keep the turnout of h's open vote up to date, if line editing is in use. NULL stops
  * the updates. */

@@ -216,7 +216,7 @@ static enum status name_proxy(struct meeting *h, const char *typed, struct fault
 	return give_proxy(h, card, name, fault);
 }
 
-static enum status add_unissued(struct meeting *h, const char *typed, struct fault *fault)
+static enum status set_uncollected(struct meeting *h, const char *typed, struct fault *fault)
 {
 	uint64_t count;
 	enum status st;
@@ -245,7 +245,7 @@ enum status meeting_card_command(struct meeting *h, enum meeting_command command
 	if (command == COMMAND_LIMIT)
 		return limit_proxies(h, rest, fault);
 	if (command == COMMAND_UNISSUED)
-		return add_unissued(h, rest, fault);
+		return set_uncollected(h, rest, fault);
 	if (command == COMMAND_PRINT)
 		return meeting_print_cards(h, fault);
 	if (command == COMMAND_CARDS && host_opt.plain)

@@ -284,7 +284,8 @@ static enum status ask(struct meeting *h, unsigned int i, const char *what)
 
 /* To cancel a vote, one trustee's agreement is enough if another key is already unlocked.  This
  * lets the meeting go on after two trustees have left. */
-static bool add_open(const struct meeting *h, bool by[static MEETING_TRUSTEES], unsigned int count)
+static bool add_unlocked(const struct meeting *h, bool by[static MEETING_TRUSTEES],
+                         unsigned int count)
 {
 	for (unsigned int i = 0; i < MEETING_TRUSTEES && count > 0 && count < MEETING_THRESHOLD; i++)
 		if (!by[i] && h->key[i].len > 0) {
@@ -318,7 +319,7 @@ enum status meeting_ask_approval(struct meeting *h, bool by[static MEETING_TRUST
 		by[i] = st == ST_OK;
 		count += by[i];
 	}
-	if (count == MEETING_THRESHOLD || (ending == MEETING_CANCEL && add_open(h, by, count)))
+	if (count == MEETING_THRESHOLD || (ending == MEETING_CANCEL && add_unlocked(h, by, count)))
 		return ST_OK;
 	talk_say(TALK_WAIT, "Two of the three must agree. Nothing has changed, and no vote is lost.");
 	return ST_AGAIN;
