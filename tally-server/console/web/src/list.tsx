@@ -57,7 +57,7 @@ function Figures({ election: { members = 0, ballots = 0, phase, kind } }: { elec
   );
 }
 
-function NextThing({ election: e }: { election: Summary }) {
+function NextStep({ election: e }: { election: Summary }) {
   const isDraft = e.phase === "draft";
   if (e.problem)
     return (
@@ -91,7 +91,7 @@ const Rows = (p: { elections: readonly Summary[]; copy: ((e: Summary) => unknown
         </div>
         <Chip sign={signOf(e)} />
         <Figures election={e} />
-        <NextThing election={e} />
+        <NextStep election={e} />
         {p.copy && (
           <Button
             look="word"
@@ -109,13 +109,13 @@ const Rows = (p: { elections: readonly Summary[]; copy: ((e: Summary) => unknown
 
 export function List() {
   const server = useServer();
-  const [round, setRound] = useState(0);
+  const [pollCount, setPollCount] = useState(0);
   const { run, isBusy, error } = useAction();
   const list = useLoaded(
     () => call<ElectionList>("GET", "/elections"),
-    [round, language.page],
+    [pollCount, language.page],
   );
-  usePolling(() => list.value && setRound((n) => n + 1), POLL_MS);
+  usePolling(() => list.value && setPollCount((n) => n + 1), POLL_MS);
   const all = list.value?.elections ?? [];
   const current = all.filter((e) => !isOver(e.phase));
   const finished = all.filter((e) => isOver(e.phase));

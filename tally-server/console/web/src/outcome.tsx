@@ -13,7 +13,7 @@ import { Button, Card, Chip, Failure, Meter, Note } from "./ui.tsx";
 import type { Sign } from "./ui.tsx";
 import { count, listOf, say, weightOf } from "./words.ts";
 
-interface Counted {
+interface OutcomeProps {
   readonly store: Store;
   readonly outcome: Outcome;
   readonly index: number;
@@ -27,7 +27,7 @@ export const hasTie = (outcome: Outcome): boolean => tiedIn(outcome).length > 0;
 
 type Way = "lot" | "run-off";
 
-function Limits({ outcome: { tie, options = [] } }: Pick<Counted, "outcome">) {
+function Limits({ outcome: { tie, options = [] } }: Pick<OutcomeProps, "outcome">) {
   return (
     <>
       {tie?.groups.map(({ name, options: members, min, max }) => {
@@ -44,7 +44,7 @@ function Limits({ outcome: { tie, options = [] } }: Pick<Counted, "outcome">) {
   );
 }
 
-function SettleDialog(p: Counted & { way: Way; close: () => void }) {
+function SettleDialog(p: OutcomeProps & { way: Way; close: () => void }) {
   const { store, outcome, index, way, close } = p;
   const [winners, setWinners] = useState<readonly number[]>([]);
   const [reason, setReason] = useState("");
@@ -96,7 +96,7 @@ function SettleDialog(p: Counted & { way: Way; close: () => void }) {
   );
 }
 
-function Tie(p: Counted) {
+function Tie(p: OutcomeProps) {
   const [way, setWay] = useState<Way | null>(null);
   const { run, isBusy, error } = useAction();
   const { id, kind } = p.store.election;
@@ -153,12 +153,12 @@ function signOf(outcome: string | undefined, kind: string | undefined, at: numbe
   return outcome === "withdrawn" ? ["", "stop", say("Withdrawn")] : null;
 }
 
-const blankNote = ({ store, outcome }: Counted, blank: number): string =>
+const blankNote = ({ store, outcome }: OutcomeProps, blank: number): string =>
   store.election.plan?.weights
     ? say("The blank ballots had a total weight of %s.", weightOf(blank, outcome.decimals))
     : count("%u ballot was blank.", "%u ballots were blank.", blank);
 
-function Adopted({ outcome: { adopted } }: Pick<Counted, "outcome">) {
+function Adopted({ outcome: { adopted } }: Pick<OutcomeProps, "outcome">) {
   if (!adopted) return null;
   return (
     <details>
@@ -173,7 +173,7 @@ function Adopted({ outcome: { adopted } }: Pick<Counted, "outcome">) {
 const rank = (o: ReturnType<typeof optionsOf>[number]): number =>
   o.wins_anyway ? 1 : ["tied", "elected"].indexOf(o.outcome ?? "");
 
-export function OutcomeCard(p: Counted) {
+export function OutcomeCard(p: OutcomeProps) {
   const { draft, form } = p.store.election;
   const { text, lines = [], blank, needed, decimals } = p.outcome;
   const kind = form ? "options" : draft.questions?.[p.index]?.kind;

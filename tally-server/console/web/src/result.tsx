@@ -26,7 +26,7 @@ function headline({ phase, result }: Election): string {
   return `${say("The votes are counted.")} ${open}`;
 }
 
-function Band({ election }: { election: Election }) {
+function Banner({ election }: { election: Election }) {
   const { phase, ballots = 0, members = 0, result } = election;
   // Before format 5 a ranked question has no quorum, so the turnout is compared with the draft's.
   const isShort = phase === "final" && !election.form && ballots < (election.draft.quorum ?? 0);
@@ -195,7 +195,7 @@ function NeverReached({ store }: { store: Store }) {
   );
 }
 
-function Afterwards({ store }: { store: Store }) {
+function MoreActions({ store }: { store: Store }) {
   const [isAsking, setAsking] = useState(false);
   const { run, isBusy, error } = useAction();
   const { id, kind } = store.election;
@@ -227,7 +227,7 @@ export function Finished({ store }: { store: Store }) {
   const { questions = [], notes = [], url, held_until: heldUntil } = election.result ?? {};
   return (
     <Page screen="result" title={titleOf(election)} crumb={election.title}>
-      <Band election={election} />
+      <Banner election={election} />
       {heldUntil && <Announce store={store} until={heldUntil} />}
       <ProposalAlert election={election} />
       {election.problems
@@ -256,7 +256,7 @@ export function Finished({ store }: { store: Store }) {
           <PaperCard store={store} />
           <Downloads store={store} />
           {!heldUntil && <PersonalData store={store} />}
-          <Afterwards store={store} />
+          <MoreActions store={store} />
         </div>
       </div>
       <Notices store={store} />

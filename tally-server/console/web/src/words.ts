@@ -11,7 +11,7 @@ export const LANGUAGES = language.offered as readonly Language[];
 let wanted = "";
 
 /** Changes the language once its texts have arrived, unless another was chosen meanwhile. */
-async function speak(tag: string): Promise<void> {
+async function switchTo(tag: string): Promise<void> {
   await loadCatalogue((wanted = tag));
   if (wanted !== tag) return;
   language.chosen = tag;
@@ -20,10 +20,10 @@ async function speak(tag: string): Promise<void> {
 
 /** Begins in the language that was chosen last, or the browser's, or if that fails in English. */
 export const startLanguage = (): Promise<void> =>
-  speak((load("language") as string | null) ?? language.page).catch(() => speak("en"));
+  switchTo((load("language") as string | null) ?? language.page).catch(() => switchTo("en"));
 
 export async function chooseLanguage(tag: string): Promise<void> {
-  await speak(tag);
+  await switchTo(tag);
   keep("language", language.page);
 }
 

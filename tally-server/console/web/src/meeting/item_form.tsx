@@ -14,8 +14,8 @@ import type { Item, Question } from "./types.ts";
 
 type Kind = "motion" | "people" | "things";
 
-type Kept = "text" | "description" | "needed" | "of" | "min_votes" | "tie" | "count" | "is_ranked";
-interface Typed extends Omit<Item, Exclude<keyof Item, Kept>> {
+type ItemKey = "text" | "description" | "needed" | "of" | "min_votes" | "tie" | "count" | "is_ranked";
+interface FormValues extends Omit<Item, Exclude<keyof Item, ItemKey>> {
   readonly quorum: QuorumRule;
   readonly amount: string;
   readonly isStrict: boolean;
@@ -25,11 +25,11 @@ interface Typed extends Omit<Item, Exclude<keyof Item, Kept>> {
 }
 
 interface Fields {
-  readonly typed: Typed;
-  readonly edit: (changes: Partial<Typed>) => void;
+  readonly typed: FormValues;
+  readonly edit: (changes: Partial<FormValues>) => void;
 }
 
-const EMPTY: Typed = {
+const EMPTY: FormValues = {
   kind: "motion",
   text: "",
   description: "",
@@ -47,9 +47,9 @@ const EMPTY: Typed = {
 };
 
 const STRICT = "more than ";
-const hasBase = (t: Typed) => (t.needed === "other" ? /[%/]/.test(t.amount) : t.needed !== "most");
+const hasBase = (t: FormValues) => (t.needed === "other" ? /[%/]/.test(t.amount) : t.needed !== "most");
 
-const typedOf = (q: Item): Typed => ({
+const valuesOf = (q: Item): FormValues => ({
   ...q,
   kind: q.names.length === 0 ? "motion" : q.has_things ? "things" : "people",
   names: q.names.join("\n"),
@@ -59,7 +59,7 @@ const typedOf = (q: Item): Typed => ({
 });
 
 /** Converts the form's values to an agenda item, without the settings whose fields are hidden. */
-function itemOf(t: Typed): object {
+function itemOf(t: FormValues): object {
   const names = t.kind === "motion" ? [] : t.names.split("\n").map(tidy).filter(Boolean);
   const isRanked = t.kind !== "motion" && t.is_ranked;
   if (tidy(t.text) === "") throw mistake("/text", say("Type the question."));
@@ -91,7 +91,7 @@ function itemOf(t: Typed): object {
 export const suitsShares = (q: Item): boolean =>
   !q.is_ranked && q.min_votes === 0 && !Number(q.majority);
 
-export const byShares = (q: Item): object => itemOf({ ...typedOf(q), count: "shares" });
+export const byShares = (q: Item): object => itemOf({ ...valuesOf(q), count: "shares" });
 
 function Candidates({ typed: t, edit }: Fields) {
   const setSeats = (seats: number | null): void => {
@@ -232,8 +232,8 @@ export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: numb
   const { store, question } = p;
   const hasShares = store.election.meeting.has_shares;
   const count = store.election.meeting.agenda.at(-1)?.count ?? EMPTY.count;
-  const [typed, setTyped] = useState(question ? typedOf(question) : { ...EMPTY, count });
-  const fields = { typed, edit: (changes: Partial<Typed>) => setTyped({ ...typed, ...changes }) };
+  const [typed, setTyped] = useState(question ? valuesOf(question) : { ...EMPTY, count });
+  const fields = { typed, edit: (changes: Partial<FormValues>) => setTyped({ ...typed, ...changes }) };
   const isRanked = typed.kind !== "motion" && typed.is_ranked;
   const kinds = [
     ["motion", say("Yes or no")],

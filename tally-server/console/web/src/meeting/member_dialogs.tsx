@@ -12,14 +12,14 @@ import type { DialogOf } from "./orders.ts";
 import { Qr } from "./qr.tsx";
 import type { Member } from "./types.ts";
 
-export interface AboutMember extends DialogOf {
+export interface MemberProps extends DialogOf {
   readonly number: number;
 }
 
-export const memberOf = (p: AboutMember) =>
+export const memberOf = (p: MemberProps) =>
   p.store.election.meeting.members[p.number - 1] as Member;
 
-export function ShownCard(p: AboutMember) {
+export function ShownCard(p: MemberProps) {
   const { value: card, error } = useLoaded(
     () => p.store.get<MeetingCard>(`/cards/${p.number}`),
     [],
@@ -34,7 +34,7 @@ export function ShownCard(p: AboutMember) {
   );
 }
 
-export function CardDialog(p: AboutMember) {
+export function CardDialog(p: MemberProps) {
   const [step, setStep] = useState<"menu" | "shown" | "lost">("menu");
   const [receipt, setReceipt] = useState("");
   const [error, setError] = useState<Problem | null>(null);

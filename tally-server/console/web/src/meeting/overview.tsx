@@ -91,7 +91,7 @@ function Preparations(chair: Chair) {
   );
 }
 
-function onward(chair: Chair): Action {
+function nextAction(chair: Chair): Action {
   const { store, meeting, show, select } = chair;
   const next = meeting.agenda.find((q) => q.state === "open") ?? nextQuestion(meeting);
   if (meeting.holder === "phones" && meeting.trustees.length === 0)
@@ -107,7 +107,7 @@ function onward(chair: Chair): Action {
 
 export function preparationScene(chair: Chair): Scene {
   const hasBegun = chair.store.election.phase === "open";
-  const main = onward(chair);
+  const main = nextAction(chair);
   return {
     key: `preparation ${main[0]}`,
     sign: ["blue", "people", hasBegun ? say("In session") : say("Not begun yet")],
@@ -136,7 +136,7 @@ export const agendaScene = (chair: Chair): Scene => ({
   body: <AgendaEditor store={chair.store} show={chair.show} />,
   main:
     chair.store.election.phase === "open"
-      ? onward(chair)
+      ? nextAction(chair)
       : [say("Back to the beginning"), () => chair.select(0)],
 });
 

@@ -3,13 +3,13 @@ import { Button, Inset, Note } from "../ui.tsx";
 import { listOf, say } from "../words.ts";
 import { termsOf } from "./orders.ts";
 import { Qr } from "./qr.tsx";
-import { Room } from "./result.tsx";
+import { ProjectedResult } from "./result.tsx";
 import type { Action, Chair, Scene } from "./scene.ts";
 import type { Answer, Prompt } from "./types.ts";
 
 type Parts = Pick<Scene, "title" | "body" | "cue" | "others" | "main">;
 
-function toolsOf({ order }: Chair, prompt: Prompt) {
+function controlsOf({ order }: Chair, prompt: Prompt) {
   const reply = (how: object) => () => order({ order: "answer", prompt: prompt.id, ...how });
   const action = (answer: Answer, label: string): Action => [label, reply({ answer })];
   const offer = (answer: Answer, label: string) =>
@@ -30,7 +30,7 @@ function toolsOf({ order }: Chair, prompt: Prompt) {
 }
 
 function aboutSuccessor(chair: Chair, prompt: Prompt): Parts {
-  const { action, offer } = toolsOf(chair, prompt);
+  const { action, offer } = controlsOf(chair, prompt);
   const { subject = "" } = prompt;
   const hasNext = prompt.answers.includes("yes");
   const again = action("vote", say("Hold another vote"));
@@ -64,8 +64,8 @@ function aboutSuccessor(chair: Chair, prompt: Prompt): Parts {
 /** Builds the view for a prompt about filling a seat. Returns null for any other prompt. */
 function aboutSeats(chair: Chair, prompt: Prompt): Parts | null {
   const { meeting } = chair;
-  const { action, offer, names } = toolsOf(chair, prompt);
-  const room = <Room lines={meeting.room ?? []} />;
+  const { action, offer, names } = controlsOf(chair, prompt);
+  const room = <ProjectedResult lines={meeting.room ?? []} />;
   const { item } = prompt;
   const hasWinners = prompt.seats > 0 && item?.has_things === false;
   switch (prompt.topic) {
@@ -118,7 +118,7 @@ function aboutSeats(chair: Chair, prompt: Prompt): Parts | null {
 
 function aboutDevices(chair: Chair, prompt: Prompt): Parts {
   const { meeting } = chair;
-  const { action, offer, names } = toolsOf(chair, prompt);
+  const { action, offer, names } = controlsOf(chair, prompt);
   const { qr = [] } = prompt;
   switch (prompt.topic) {
     case "without-device":

@@ -9,7 +9,7 @@ import { Button, Failure, Inset, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { say } from "../words.ts";
 import { memberOf, ShownCard } from "./member_dialogs.tsx";
-import type { AboutMember } from "./member_dialogs.tsx";
+import type { MemberProps } from "./member_dialogs.tsx";
 import { give, tidy } from "./orders.ts";
 import type { DialogOf } from "./orders.ts";
 import type { Meeting } from "./types.ts";
@@ -26,7 +26,7 @@ export const heldBy = (meeting: Meeting, holder: Holder) =>
 
 /** A dialog whose order may replace the card. If it does, the new card is shown next. */
 function CardChangeDialog(
-  p: AboutMember & Parent & { title: string; action: string; order: () => object },
+  p: MemberProps & Parent & { title: string; action: string; order: () => object },
 ) {
   const [wasHeld] = useState(memberOf(p).proxy !== "");
   const [receipt, setReceipt] = useState("");
@@ -46,7 +46,7 @@ function CardChangeDialog(
   );
 }
 
-export function ProxyDialog(p: AboutMember) {
+export function ProxyDialog(p: MemberProps) {
   const [name, setName] = useState("");
   const [chosen, setChosen] = useState<Holder | null>(null);
   const { name: owner, proxy } = memberOf(p);
@@ -106,7 +106,7 @@ export function ProxyDialog(p: AboutMember) {
   );
 }
 
-export const RevokeDialog = (p: AboutMember) => (
+export const RevokeDialog = (p: MemberProps) => (
   <CardChangeDialog
     {...p}
     title={say("Does %s now vote in person?", memberOf(p).name)}

@@ -138,7 +138,7 @@ export function Figures({
 }
 
 /** A result that is not recorded yet, as the projector shows it. The first line is the question. */
-export function Room({ lines }: { lines: readonly RoomLine[] }) {
+export function ProjectedResult({ lines }: { lines: readonly RoomLine[] }) {
   const texts = lines.filter((line) => line.permille === undefined);
   return (
     <>

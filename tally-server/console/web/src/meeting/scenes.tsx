@@ -224,7 +224,7 @@ export function resultScene(chair: Chair, q: Question): Scene {
     ));
   const answer = (accepts: boolean, name: number): void =>
     accepts ? chair.order({ order: "accept", question: q.number, name }) : decline(name);
-  const takeBack = seats.flatMap((seat, i): Action[] =>
+  const lateDeclines = seats.flatMap((seat, i): Action[] =>
     seat === "accepted" ? [[say("%s declines", q.names[i] ?? ""), () => decline(i)]] : [],
   );
   return {
@@ -240,11 +240,11 @@ export function resultScene(chair: Chair, q: Question): Scene {
       <>
         <p class="outcome">{q.outcome}</p>
         <Figures question={q} answer={awaitsAcceptance(q) ? answer : undefined} />
-        {takeBack.length > 0 && (
+        {lateDeclines.length > 0 && (
           <details>
             <summary>{say("Somebody declines after all")}</summary>
             <div class="ticks">
-              {takeBack.map(([label, act]) => (
+              {lateDeclines.map(([label, act]) => (
                 <Button key={label} look="word" act={act}>
                   {label}
                 </Button>

@@ -205,7 +205,7 @@ export function Setup({
 }) {
   const { store } = editor;
   const step = STEPS.find((name) => name === page) ?? "agenda";
-  const [name, heading, onward] = wordsOf(step);
+  const [name, heading, nextLabel] = wordsOf(step);
   const [tried, setTried] = useState<readonly Step[]>([]);
   const linkOf = (to: Step | undefined): string => (to ? linkTo(store.election.id, to) : "#/");
   useEffect(() => {
@@ -236,7 +236,7 @@ export function Setup({
         {say("Back")}
       </a>
       <Button id="next" look="btn go" act={next}>
-        {onward}
+        {nextLabel}
       </Button>
     </footer>
   );

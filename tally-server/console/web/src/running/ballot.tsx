@@ -4,21 +4,21 @@ import { Address } from "../address.tsx";
 import { OrderDialog } from "../dialog.tsx";
 import { Select, Text } from "../fields.tsx";
 import { mistake } from "../refusal.ts";
-import { QuestionDetails, Reading } from "../setup/texts.tsx";
+import { QuestionDetails, FoldedText } from "../setup/texts.tsx";
 import type { Store } from "../store.ts";
 import { LINE_BYTES } from "../text_limit.ts";
 import type { Election } from "../types.ts";
 import { Button, Card, Inset, Note } from "../ui.tsx";
 import { count, momentOf, say, zoneName } from "../words.ts";
 import { Approval } from "./orders.tsx";
-import type { Ordering } from "./orders.tsx";
+import type { OrderProps } from "./orders.tsx";
 
 export function SignedBallot({ election, correct }: { election: Election; correct: () => void }) {
   const { ballot = [], draft, form, state, phase } = election;
   const { description, questions = [] } = form ? {} : draft;
   return (
     <Card title={say("Ballot")}>
-      <Reading title={say("Introduction")} parts={[description]} />
+      <FoldedText title={say("Introduction")} parts={[description]} />
       {ballot.map(({ text, options }, i) => (
         <div key={i}>
           <h3>{text}</h3>
@@ -41,7 +41,7 @@ export function SignedBallot({ election, correct }: { election: Election; correc
   );
 }
 
-export function CorrectDialog(p: Ordering) {
+export function CorrectDialog(p: OrderProps) {
   const { election } = p.store;
   const [text, setText] = useState("");
   const [chosen, setChosen] = useState("");

@@ -9,7 +9,7 @@ import type { ItemOf, Paper, Receipt } from "../types.ts";
 import { Button, Chip, Note } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { count, momentOf, say } from "../words.ts";
-import type { Ordering } from "./orders.tsx";
+import type { OrderProps } from "./orders.tsx";
 
 const AT_ONCE = 500;
 const LINE_MAX = 200;
@@ -105,7 +105,7 @@ function Verdicts({ rows, isSent, store }: { rows: Row[]; isSent: boolean; store
   );
 }
 
-export function CheckInDialog({ store, close }: Ordering) {
+export function CheckInDialog({ store, close }: OrderProps) {
   const [text, setText] = useState("");
   const [{ rows, isSent }, setStep] = useState({ rows: [] as Row[], isSent: false });
   const show = (next: Row[], wasSent = false): void => {

@@ -8,7 +8,7 @@ import type { Member, Members } from "../types.ts";
 import { Note } from "../ui.tsx";
 import { count, momentOf, say } from "../words.ts";
 import { LettersDialog } from "./orders.tsx";
-import type { Ordering } from "./orders.tsx";
+import type { OrderProps } from "./orders.tsx";
 
 const MAX_SEARCH = 200;
 
@@ -70,7 +70,7 @@ const Identifier = (p: { store: Store; value: string; set: (text: string) => voi
     />
   ) : null;
 
-function ResendDialog({ member, ...p }: Ordering & { member: Member }) {
+function ResendDialog({ member, ...p }: OrderProps & { member: Member }) {
   const [address, setAddress] = useState(member.address);
   const [isNow, setNow] = useState(false);
   const changed = address.trim() === member.address ? {} : { address: address.trim() };
@@ -110,7 +110,7 @@ function ResendDialog({ member, ...p }: Ordering & { member: Member }) {
   );
 }
 
-function RenameDialog({ member, ...p }: Ordering & { member: Member }) {
+function RenameDialog({ member, ...p }: OrderProps & { member: Member }) {
   const [name, setName] = useState(member.name);
   const order = () => ({ order: "rename", member: member.member, name: name.trim() });
   return (
@@ -121,7 +121,7 @@ function RenameDialog({ member, ...p }: Ordering & { member: Member }) {
   );
 }
 
-function RemoveDialog({ member, ...p }: Ordering & { member: Member }) {
+function RemoveDialog({ member, ...p }: OrderProps & { member: Member }) {
   const [isNow, setNow] = useState(false);
   const order = () => ({ order: "remove", member: member.member, now: isNow });
   return (
@@ -141,7 +141,7 @@ function RemoveDialog({ member, ...p }: Ordering & { member: Member }) {
 }
 
 /** The dialog that adds a member. With `like`, they get that member's ballot style and weight. */
-function AddDialog({ like, ...p }: Ordering & { like?: Member | undefined }) {
+function AddDialog({ like, ...p }: OrderProps & { like?: Member | undefined }) {
   const [name, setName] = useState("");
   const [address, setAddress] = useState("");
   const [isNow, setNow] = useState(false);
@@ -186,7 +186,7 @@ export type MemberAction =
 function LinkDialog({
   task: { kind, member },
   ...p
-}: Ordering & { task: MemberAction & { member: Member } }) {
+}: OrderProps & { task: MemberAction & { member: Member } }) {
   const words = member.identifier ?? `${member.address} ${member.name}`;
   const query = encodeURIComponent(Array.from(words).slice(0, MAX_SEARCH).join(""));
   const { value } = useLoaded(() => p.store.get<Members>(`/members?q=${query}`), []);
@@ -203,7 +203,7 @@ function LinkDialog({
   );
 }
 
-export function MemberDialog({ task, ...p }: Ordering & { task: MemberAction }) {
+export function MemberDialog({ task, ...p }: OrderProps & { task: MemberAction }) {
   if (task.kind === "add") return <AddDialog {...p} like={task.member} />;
   if (task.kind === "rename") return <RenameDialog {...p} member={task.member} />;
   if (task.kind === "letter") return <LettersDialog {...p} member={task.member.member} />;

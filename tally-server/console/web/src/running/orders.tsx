@@ -8,7 +8,7 @@ import type { Election } from "../types.ts";
 import { Inset, Note } from "../ui.tsx";
 import { count, DAY, localMomentOf, localTime, momentOf, now, say, zoneName } from "../words.ts";
 
-export interface Ordering {
+export interface OrderProps {
   readonly store: Store;
   readonly close: () => void;
 }
@@ -38,7 +38,7 @@ export function Approval({ election: { state, problems } }: { election: Election
   );
 }
 
-export function RemindDialog(p: Ordering) {
+export function RemindDialog(p: OrderProps) {
   const [message, setMessage] = useState("");
   const [isLimited, setLimited] = useState(false);
   const { state, zone } = p.store.election;
@@ -73,7 +73,7 @@ export function RemindDialog(p: Ordering) {
   );
 }
 
-export function ExtendDialog(p: Ordering) {
+export function ExtendDialog(p: OrderProps) {
   const { election } = p.store;
   const { zone } = election;
   const old = election.closes ?? now();
@@ -133,7 +133,7 @@ export function candidatesOf({
     .filter(([key]) => !gone.has(key));
 }
 
-export function WithdrawDialog(p: Ordering) {
+export function WithdrawDialog(p: OrderProps) {
   const { election } = p.store;
   const [reason, setReason] = useState("");
   const [chosen, setChosen] = useState("");
@@ -171,7 +171,7 @@ export function WithdrawDialog(p: Ordering) {
   );
 }
 
-export function CancelDialog(p: Ordering) {
+export function CancelDialog(p: OrderProps) {
   const { election } = p.store;
   const { ballots = 0 } = election;
   const [reason, setReason] = useState("");
@@ -207,7 +207,7 @@ export function CancelDialog(p: Ordering) {
 
 /** Downloads printable letters for all members without an email address, or for one member whose
  * mail was refused. */
-export function LettersDialog({ member, ...p }: Ordering & { member?: number }) {
+export function LettersDialog({ member, ...p }: OrderProps & { member?: number }) {
   const send = async (revision: number): Promise<void> => {
     await p.store.order({ order: "letters", member }, revision);
     await p.store.download("letters.pdf");

@@ -10,13 +10,13 @@ import { Button, Card, Failure, Note } from "../ui.tsx";
 import { DAY, listOf, localTime, momentOf, now, say, zoneName } from "../words.ts";
 import { CheckInDialog, refusalOf } from "./check_in.tsx";
 import { Approval } from "./orders.tsx";
-import type { Ordering } from "./orders.tsx";
+import type { OrderProps } from "./orders.tsx";
 
 /** Whether the members' deadline has passed, although the phase is still "open". */
 export const isLeftToTellers = ({ state, closes }: Election): boolean =>
   state?.paper !== undefined && now() >= (closes ?? Infinity);
 
-function MoreTimeDialog(p: Ordering) {
+function MoreTimeDialog(p: OrderProps) {
   const { election } = p.store;
   const { zone, state } = election;
   const [closes, set] = useState<string | null>(localTime((state?.paper?.until ?? 0) + DAY, zone));
@@ -36,7 +36,7 @@ function MoreTimeDialog(p: Ordering) {
   );
 }
 
-function ConfirmDialog(p: Ordering) {
+function ConfirmDialog(p: OrderProps) {
   const [entered, setEntered] = useState<number | null>(null);
   const [spoiled, setSpoiled] = useState<number | null>(null);
   const order = () => ({ order: "confirm-papers", entered: entered ?? 0, spoiled: spoiled ?? 0 });

@@ -168,7 +168,7 @@ function Alerts({
 }
 
 /** Edits that the server never got, because another organiser started the election first. */
-function TooLate({ editor }: { editor: Editor }) {
+function LostEdits({ editor }: { editor: Editor }) {
   const { draft, store } = editor;
   if (editor.isSaved) return null;
   const fields = (Object.keys(draft) as (keyof Draft)[]).filter(
@@ -184,7 +184,7 @@ function TooLate({ editor }: { editor: Editor }) {
   );
 }
 
-const Plans = ({ election, open }: { election: Election; open: Open }) => (
+const ChangeActions = ({ election, open }: { election: Election; open: Open }) => (
   <Card title={say("If plans change")}>
     <div class="rows links">
       {!isClosed(election) && candidatesOf(election).length > 0 && (
@@ -230,7 +230,7 @@ export function Running({ editor }: { editor: Editor }) {
           </Button>
         )}
       </Head>
-      <TooLate editor={editor} />
+      <LostEdits editor={editor} />
       <Alerts election={election} open={setDialog} show={show} />
       <div class="split">
         <div class="stack">
@@ -246,7 +246,7 @@ export function Running({ editor }: { editor: Editor }) {
           <Emails store={store} show={show} />
           {isOpen && <KeyHolders store={store} />}
           <Backup election={election} />
-          <Plans election={election} open={setDialog} />
+          <ChangeActions election={election} open={setDialog} />
         </div>
       </div>
       {Dialog && <Dialog store={store} close={() => setDialog(null)} />}

@@ -9,7 +9,7 @@ import type { Store } from "../store.ts";
 import { Button, Card, Chip, isBeforeVoting, Note } from "../ui.tsx";
 import type { Sign } from "../ui.tsx";
 import { momentOf, say } from "../words.ts";
-import type { Ordering } from "./orders.tsx";
+import type { OrderProps } from "./orders.tsx";
 
 function signOf(state: string): Sign {
   const signs: Partial<Record<string, Sign>> = {
@@ -24,7 +24,7 @@ function signOf(state: string): Sign {
   return signs[state] ?? ["no", "stop", say("Has refused")];
 }
 
-function ReplaceDialog({ partner, ...p }: Ordering & { partner: string }) {
+function ReplaceDialog({ partner, ...p }: OrderProps & { partner: string }) {
   const [chosen, setChosen] = useState("");
   const { partners = [] } = useServer();
   const used = p.store.election.draft.key?.partners ?? [];

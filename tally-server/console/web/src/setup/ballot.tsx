@@ -78,8 +78,8 @@ function SpreadsheetForm({ store }: { store: Store }) {
   );
 }
 
-function Questions({ editor, follow }: { editor: Editor; follow: (index: number) => void }) {
-  const [doomed, setDoomed] = useState<Question | null>(null);
+function Questions({ editor, onFocus }: { editor: Editor; onFocus: (index: number) => void }) {
+  const [toRemove, setToRemove] = useState<Question | null>(null);
   const { attributes, message } = useField("/questions");
   const questions = editor.draft.questions ?? [];
   const set = (all: Question[], focus: number): void => {
@@ -95,7 +95,7 @@ function Questions({ editor, follow }: { editor: Editor; follow: (index: number)
   return (
     <>
       {questions.map((q, i) => (
-        <div key={i} onFocusIn={() => follow(i)}>
+        <div key={i} onFocusIn={() => onFocus(i)}>
           <QuestionCard
             q={q}
             index={i}
@@ -115,7 +115,7 @@ function Questions({ editor, follow }: { editor: Editor; follow: (index: number)
               look="icon"
               icon="bin"
               label={say("Remove question %u", i + 1)}
-              act={() => (q.text || q.options?.length ? setDoomed(q) : remove(q))}
+              act={() => (q.text || q.options?.length ? setToRemove(q) : remove(q))}
             />
           </QuestionCard>
         </div>
@@ -131,14 +131,14 @@ function Questions({ editor, follow }: { editor: Editor; follow: (index: number)
         </div>
       )}
       {message}
-      {doomed && (
+      {toRemove && (
         <Dialog
           title={say("Remove this question?")}
           action={say("Remove the question")}
           isDangerous
-          close={() => setDoomed(null)}
-          submit={() => Promise.resolve(doomed).then(remove)}>
-          <p>{doomed.text}</p>
+          close={() => setToRemove(null)}
+          submit={() => Promise.resolve(toRemove).then(remove)}>
+          <p>{toRemove.text}</p>
         </Dialog>
       )}
     </>
@@ -210,7 +210,7 @@ export function Ballot({ editor }: { editor: Editor }) {
             />
           )}
         </Card>
-        {!hasForm && <Questions editor={editor} follow={setCurrent} />}
+        {!hasForm && <Questions editor={editor} onFocus={setCurrent} />}
         {!hasForm && <Quorum editor={editor} />}
         <SpreadsheetForm store={store} />
       </div>

@@ -3,7 +3,7 @@ import { Numeric, Select, Tick } from "../fields.tsx";
 import type { Column, Columns } from "../types.ts";
 import { Note } from "../ui.tsx";
 import { say } from "../words.ts";
-import type { Reading } from "./members.tsx";
+import type { ListProps } from "./members.tsx";
 
 const ENCODINGS = ["UTF-8", "WINDOWS-1252", "WINDOWS-1250", "MACINTOSH"];
 const MAX_NAME_PARTS = 4;
@@ -32,7 +32,7 @@ export const SheetChoice = ({
   decide,
   at,
   isOpen,
-}: Reading & { at: string; isOpen?: boolean }) => (
+}: ListProps & { at: string; isOpen?: boolean }) => (
   <Select
     at={at}
     label={say("Sheet")}
@@ -44,7 +44,7 @@ export const SheetChoice = ({
   />
 );
 
-const Corrections = ({ decisions, decide }: Reading) => (
+const Corrections = ({ decisions, decide }: ListProps) => (
   <details>
     <summary>{say("Wrong headings or garbled letters?")}</summary>
     <div class="two">
@@ -67,7 +67,7 @@ const Corrections = ({ decisions, decide }: Reading) => (
   </details>
 );
 
-const PostalChoice = ({ decisions, decide }: Reading) => (
+const PostalChoice = ({ decisions, decide }: ListProps) => (
   <>
     <Note>
       {say("Postal addresses are kept for members who get a letter, and deleted with the list.")}
@@ -89,7 +89,7 @@ function withPart(parts: readonly number[], index: number, isIn: boolean): numbe
   return others;
 }
 
-function columnUses({ store, findings, decisions, decide }: Reading) {
+function columnUses({ store, findings, decisions, decide }: ListProps) {
   const columns: Columns = { ...findings.columns, ...decisions.columns };
   const names = decisions.name_columns?.length ? decisions.name_columns : findings.name_columns;
   const postal = decisions.postal_columns ?? findings.postal_columns ?? [];
@@ -122,7 +122,7 @@ function columnUses({ store, findings, decisions, decide }: Reading) {
   return { columns, postal, uses, useOf, set };
 }
 
-export function ColumnChoice(p: Reading) {
+export function ColumnChoice(p: ListProps) {
   const { findings } = p;
   const { headings = [], sample = [], sheets = [] } = findings;
   const { columns, postal, uses, useOf, set } = columnUses(p);

@@ -8,11 +8,11 @@ import type { Doubt, Row, RowDecision } from "../types.ts";
 import { Button, Card, Note } from "../ui.tsx";
 import { count, listOf, say } from "../words.ts";
 import { columnNames, headingOf, SheetChoice } from "./columns.tsx";
-import type { Reading } from "./members.tsx";
+import type { ListProps } from "./members.tsx";
 import { RowPages, rowText, withDecision } from "./rows.tsx";
 
 type Answer = RowDecision["choice"];
-type Asking = Reading & { doubt: Doubt; at: string };
+type DoubtProps = ListProps & { doubt: Doubt; at: string };
 
 function answersOf({ topic, reason }: Doubt, canCorrect: boolean): Choices<Answer> {
   if (topic === "identifier")
@@ -51,7 +51,7 @@ function RowChoice({
   findings,
   decisions,
   decide,
-}: Asking & { rows: number[]; label: string; address: string | undefined }) {
+}: DoubtProps & { rows: number[]; label: string; address: string | undefined }) {
   const these = new Set(rows);
   const all = decisions.rows ?? [];
   const made = all.filter((decision) => decision.rows?.some((row) => these.has(row)));
@@ -94,7 +94,7 @@ function RowChoice({
   );
 }
 
-function ColumnAnswer({ doubt, at, findings, decisions, decide }: Asking) {
+function ColumnAnswer({ doubt, at, findings, decisions, decide }: DoubtProps) {
   const { column = "weight" } = doubt;
   const headings = (findings.headings ?? []).map((text, i) => [i, headingOf(text, i)] as const);
   const none = column === "weight" ? say("One vote each") : say("No column");
@@ -125,7 +125,7 @@ function whoIn({ sample = [], rows = [] }: Doubt): string {
 
 /** Shows one doubt. The first unanswered one gets the id of the field /members, because the Next
  * button moves the focus there. */
-function OneDoubt(p: Asking & { index: number; isFirst: boolean }) {
+function OneDoubt(p: DoubtProps & { index: number; isFirst: boolean }) {
   const { doubt, at } = p;
   const { rows = [], topic } = doubt;
   const [isSplit, setSplit] = useState(false);
@@ -175,7 +175,7 @@ function OneDoubt(p: Asking & { index: number; isFirst: boolean }) {
   );
 }
 
-export function Doubts(p: Reading) {
+export function Doubts(p: ListProps) {
   const { doubts } = p.findings;
   const open = doubts.filter((doubt) => doubt.is_open).length;
   const first = doubts.findIndex((doubt) => doubt.is_open);

@@ -2,13 +2,13 @@
 import { focusField, Group, idOf, Numeric, Text, Tick, useField } from "../fields.tsx";
 import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
-import type { Editing } from "./question.tsx";
+import type { QuestionProps } from "./question.tsx";
 import { withItem } from "./steps.ts";
 
 const MAX_GROUPS = 16;
 const MAX_SEATS = 128;
 
-function GroupEditor({ q, at, edit, index }: Editing & { index: number }) {
+function GroupEditor({ q, at, edit, index }: QuestionProps & { index: number }) {
   const { groups = [], options = [] } = q;
   const { name = "", min, max } = groups[index] ?? {};
   const here = `${at}/groups/${index}`;
@@ -69,7 +69,7 @@ function GroupEditor({ q, at, edit, index }: Editing & { index: number }) {
   );
 }
 
-export function Groups(p: Editing) {
+export function Groups(p: QuestionProps) {
   const { groups = [] } = p.q;
   const { attributes, message } = useField(`${p.at}/groups`);
   const add = (): void => {

@@ -18,7 +18,7 @@ import { withItem } from "./steps.ts";
 const MIN_PEOPLE = 3;
 const MAX_PEOPLE = 7;
 
-export interface Keying {
+export interface KeyProps {
   readonly value: Key;
   readonly edit: (changes: Key) => void;
 }
@@ -61,7 +61,7 @@ const offers = (): Offer[] => [
   },
 ];
 
-function Holder({ value, edit }: Keying) {
+function Holder({ value, edit }: KeyProps) {
   const nobody = Array.from({ length: MIN_PEOPLE }, () => ({ name: "", address: "" }));
   const hosts = (useServer().partners ?? []).map(({ host }) => host);
   const partners = value.partners?.length ? value.partners : hosts;
@@ -109,7 +109,7 @@ function Holder({ value, edit }: Keying) {
   );
 }
 
-function People({ value, edit }: Keying) {
+function People({ value, edit }: KeyProps) {
   const { people = [] } = value;
   const set = (index: number, changes: { name?: string; address?: string }): void =>
     edit({ people: withItem(people, index, changes) });
@@ -192,7 +192,7 @@ export const OperatorTrust = () => (
 
 export function KeyAndDates({ editor }: { editor: Editor }) {
   const value = editor.draft.key ?? {};
-  const keying: Keying = {
+  const keying: KeyProps = {
     value,
     edit: (changes) => editor.edit({ key: { ...value, ...changes } }),
   };

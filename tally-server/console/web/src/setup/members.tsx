@@ -17,7 +17,7 @@ import { useUpload } from "./upload.ts";
 import { WeightNote } from "./weights.tsx";
 
 /** The props shared by this step's components. `decisions` includes those still being sent. */
-export interface Reading {
+export interface ListProps {
   readonly store: Store<Summary>;
   readonly findings: Findings;
   readonly decisions: Decisions;
@@ -170,7 +170,7 @@ export function Members({ store }: { store: Store<Summary> }) {
         {!isReplacing && message}
       </div>
     );
-  const reading: Reading = { store, findings, decisions: unsent ?? findings.decisions, decide };
+  const reading: ListProps = { store, findings, decisions: unsent ?? findings.decisions, decide };
   const another = (
     <Button id="another-list" look="word" act={() => setReplacing(true)}>
       {say("Use another list")}

@@ -4,7 +4,7 @@ import { LINE_BYTES } from "../text_limit.ts";
 import type { Option } from "../types.ts";
 import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
-import type { Editing } from "./question.tsx";
+import type { QuestionProps } from "./question.tsx";
 import { orderName } from "./sentences.ts";
 import { movedUp, withItem } from "./steps.ts";
 import { LinkField, LongField } from "./texts.tsx";
@@ -38,7 +38,7 @@ const Statement = (p: { at: string; option: Option; change: (changes: Option) =>
   </>
 );
 
-function OptionRow({ q, at, edit, index }: Editing & { index: number }) {
+function OptionRow({ q, at, edit, index }: QuestionProps & { index: number }) {
   const options = q.options ?? [];
   const option = options[index];
   const name = option?.name ?? "";
@@ -107,7 +107,7 @@ function OptionRow({ q, at, edit, index }: Editing & { index: number }) {
   );
 }
 
-export const Options = (p: Editing) => (
+export const Options = (p: QuestionProps) => (
   <Group at={`${p.at}/options`} label={p.q.kind === "people" ? say("Candidates") : say("Options")}>
     <div class="people">
       {[...(p.q.options ?? []), null].map((_, i) => (
@@ -119,7 +119,7 @@ export const Options = (p: Editing) => (
 
 const ORDERS = ["fixed", "drawn", "rotated", "shuffled"] as const;
 
-export const NameOrder = ({ q, at, edit }: Editing) => (
+export const NameOrder = ({ q, at, edit }: QuestionProps) => (
   <Select
     at={`${at}/order`}
     label={say("Order on the ballot")}

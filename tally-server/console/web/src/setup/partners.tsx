@@ -3,7 +3,7 @@ import { Choice, Group } from "../fields.tsx";
 import { useServer } from "../frame.tsx";
 import { Inset, Note } from "../ui.tsx";
 import { say } from "../words.ts";
-import type { Keying } from "./key.tsx";
+import type { KeyProps } from "./key.tsx";
 import { MAX_PARTNERS } from "./sentences.ts";
 
 function Consequence({ chosen }: { chosen: number }) {
@@ -28,7 +28,7 @@ function Consequence({ chosen }: { chosen: number }) {
   );
 }
 
-export function Partners({ value: { partners: chosen = [] }, edit }: Keying) {
+export function Partners({ value: { partners: chosen = [] }, edit }: KeyProps) {
   const { partners: listed = [] } = useServer();
   const hosts = [...new Set([...listed.map(({ host }) => host), ...chosen])];
   const operatorOf = (host: string) => listed.find((partner) => partner.host === host)?.operator;

@@ -6,7 +6,7 @@ import { questionView } from "vote/view_question.ts";
 import type { Draft, Question } from "../types.ts";
 import { Button, Note } from "../ui.tsx";
 import { language, say } from "../words.ts";
-import { isCompared, isRanked, methodOf, optionNames, pointsOf, seatsOf } from "./sentences.ts";
+import { isPairwise, isRanked, methodOf, optionNames, pointsOf, seatsOf } from "./sentences.ts";
 
 /** The question's majority, which the voting page states above the options. */
 function outcomeOf(q: Question): Contest["outcome"] {
@@ -48,7 +48,7 @@ function contestOf(q: Question, tag: string): Contest {
       options: given.flatMap((o, i) => (o.group === name ? [i] : [])),
     })),
     isRanked: isRanked(q),
-    mayBeEqual: isCompared(q) && q.allows_equal === true,
+    mayBeEqual: isPairwise(q) && q.allows_equal === true,
     ranks: given.length,
     arePoints,
     eachMax,

@@ -9,7 +9,7 @@ import { Groups } from "./groups.tsx";
 import { NameOrder, Options } from "./options.tsx";
 import {
   baseName,
-  isCompared,
+  isPairwise,
   isRanked,
   majorityName,
   majorityOf,
@@ -21,7 +21,7 @@ import {
 } from "./sentences.ts";
 import { LinkField, LongField } from "./texts.tsx";
 
-export interface Editing {
+export interface QuestionProps {
   readonly q: Question;
   /** The question's JSON pointer. */
   readonly at: string;
@@ -30,10 +30,10 @@ export interface Editing {
 
 export const MAX_OPTIONS = 128;
 const METHODS: readonly Method[] = ["most", "schulze", "stv", "borda", "points"];
-const SHARES: readonly Majority[] = ["half", "two-thirds", "three-quarters"];
+const MAJORITIES: readonly Majority[] = ["half", "two-thirds", "three-quarters"];
 const BASES = ["votes", "ballots", "members"] as const;
 
-const Seats = ({ q, at, edit }: Editing) => (
+const Seats = ({ q, at, edit }: QuestionProps) => (
   <div class="line seats">
     <Numeric
       at={`${at}/seats`}
@@ -62,7 +62,7 @@ const Seats = ({ q, at, edit }: Editing) => (
   </div>
 );
 
-const Points = ({ q, at, edit }: Editing) => (
+const Points = ({ q, at, edit }: QuestionProps) => (
   <Numeric
     at={`${at}/points`}
     label={say("Most points for one choice")}
@@ -74,7 +74,7 @@ const Points = ({ q, at, edit }: Editing) => (
 );
 
 /** Selects the voting method. Changing it resets the settings that depend on the method. */
-function Methods({ q, at, edit }: Editing) {
+function Methods({ q, at, edit }: QuestionProps) {
   const choose = (method: Method): void =>
     edit({
       method,
@@ -99,7 +99,7 @@ function Methods({ q, at, edit }: Editing) {
           </Choice>
         ))}
       </div>
-      {isCompared(q) && (
+      {isPairwise(q) && (
         <Tick
           at={`${at}/allows_equal`}
           label={say("Members may give several choices the same rank.")}
@@ -111,10 +111,10 @@ function Methods({ q, at, edit }: Editing) {
   );
 }
 
-function Share({ q, at, edit }: Editing) {
+function MajorityFields({ q, at, edit }: QuestionProps) {
   const isMotion = q.kind === "motion";
   const majority = majorityOf(q);
-  const choices = (isMotion ? SHARES : (["most", ...SHARES] as const)).map(
+  const choices = (isMotion ? MAJORITIES : (["most", ...MAJORITIES] as const)).map(
     (m) => [m, majorityName(m)] as const,
   );
   return (
@@ -148,7 +148,7 @@ function Share({ q, at, edit }: Editing) {
   );
 }
 
-const Description = ({ q, at, edit }: Editing) => (
+const Description = ({ q, at, edit }: QuestionProps) => (
   <LongField
     at={`${at}/description`}
     label={q.kind === "motion" ? say("Full text") : say("Explanation for members")}
@@ -157,7 +157,7 @@ const Description = ({ q, at, edit }: Editing) => (
   />
 );
 
-function MoreRules(p: Editing) {
+function MoreRules(p: QuestionProps) {
   const { q, at, edit } = p;
   const method = q.kind === "motion" ? null : methodOf(q);
   const choices = {
@@ -188,7 +188,7 @@ function MoreRules(p: Editing) {
             hint={say("(optional)")}
           />
         )}
-        {method === "most" && <Share {...p} />}
+        {method === "most" && <MajorityFields {...p} />}
         {!isRanked(q) && (
           <>
             <Numeric
@@ -220,7 +220,7 @@ export function QuestionCard({
   children,
 }: Parent & { q: Question; index: number; set: (q: Question) => void }) {
   const at = `/questions/${index}`;
-  const p: Editing = { q, at, edit: (changes) => set({ ...q, ...changes }) };
+  const p: QuestionProps = { q, at, edit: (changes) => set({ ...q, ...changes }) };
   const kinds = [
     ["people", say("Elect people")],
     ["motion", say("Yes or no")],
@@ -266,7 +266,7 @@ export function QuestionCard({
       />
       {q.kind === "motion" && <Description {...p} />}
       {q.kind === "motion" ? (
-        <Share {...p} />
+        <MajorityFields {...p} />
       ) : (
         <>
           <Options {...p} />

@@ -16,7 +16,7 @@ function parse(text: string): Fraction {
   return numerator > 0 && numerator <= denominator ? { numerator, denominator } : null;
 }
 
-function shown({ numerator = 0, denominator = 0 }: Share): string {
+function format({ numerator = 0, denominator = 0 }: Share): string {
   const decimals = [100, 1000, 10_000].indexOf(denominator);
   if (decimals < 0) return `${numerator}/${denominator}`;
   return `${(numerator / 10 ** decimals).toFixed(decimals)}%`;
@@ -34,11 +34,11 @@ export function quorumSentences(draft: Draft): string[] {
   const sentences = [
     quorum ? count("%u member must vote", "%u members must vote", quorum) : null,
     heads?.is_more_than
-      ? say("More than %s of the members must vote", shown(heads))
-      : heads && say("At least %s of the members must vote", shown(heads)),
+      ? say("More than %s of the members must vote", format(heads))
+      : heads && say("At least %s of the members must vote", format(heads)),
     weights?.is_more_than
-      ? say("Those who vote must hold more than %s of all weights", shown(weights))
-      : weights && say("Those who vote must hold at least %s of all weights", shown(weights)),
+      ? say("Those who vote must hold more than %s of all weights", format(weights))
+      : weights && say("Those who vote must hold at least %s of all weights", format(weights)),
   ].filter((sentence) => typeof sentence === "string");
   return sentences.length > 0 ? sentences : [say("There is none")];
 }
@@ -60,7 +60,7 @@ function Amount(p: {
     else return say("Write a share like %s or %s.", "25%", "1/3");
     return null;
   };
-  const value = p.share ? shown(p.share) : String(p.number || "");
+  const value = p.share ? format(p.share) : String(p.number || "");
   return (
     <>
       <Text {...p} hint={say("(optional)")} look="number" value={value} set={set} />

@@ -15,7 +15,7 @@ import { paperLines } from "./paper.tsx";
 import { quorumSentences } from "./quorum.tsx";
 import { caveatOf, keySentence, signInCaveat, defaultOpeningOf } from "./sentences.ts";
 import type { Step } from "./steps.ts";
-import { QuestionDetails, Reading } from "./texts.tsx";
+import { QuestionDetails, FoldedText } from "./texts.tsx";
 import { WeightNote } from "./weights.tsx";
 
 const Fact = (
@@ -119,7 +119,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const { id, title, form, plan, members = 0, origin, sign_in: signIn } = store.election;
   const to = (step: Step) => () => go(linkTo(id, step));
   const quorum = quorumSentences(draft).join(". ");
-  const secret = plan?.minimum ? (
+  const minimumNote = plan?.minimum ? (
     <Note>{say("If fewer than %u members vote, there is no result.", plan.minimum)}</Note>
   ) : null;
   return (
@@ -127,7 +127,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
       <ul class="rows facts">
         <Fact label={say("Name")} value={form ? title : draft.title} change={to("ballot")}>
           <Note>{draft.organisation}</Note>
-          {!form && <Reading title={say("Introduction")} parts={[draft.description]} />}
+          {!form && <FoldedText title={say("Introduction")} parts={[draft.description]} />}
           <Note>
             {say("Language of the ballot and emails")}: {languageName(draft.language || "en")}
           </Note>
@@ -137,7 +137,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
             {form.lines?.map((line, i) => (
               <p key={i}>{line}</p>
             ))}
-            {secret}
+            {minimumNote}
           </Fact>
         ) : (
           <>
@@ -147,7 +147,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
               </Fact>
             ))}
             <Fact label={say("Quorum")} value={quorum} change={to("ballot")}>
-              {secret}
+              {minimumNote}
             </Fact>
           </>
         )}

@@ -8,7 +8,7 @@ import type { Store } from "../store.ts";
 import type { Decisions, Fate, Row, RowDecision, Rows, Summary } from "../types.ts";
 import { Button, Card, Failure, Note } from "../ui.tsx";
 import { count, number, say } from "../words.ts";
-import type { Reading } from "./members.tsx";
+import type { ListProps } from "./members.tsx";
 
 const fateNames = (): Record<Fate, string> => ({
   heading: say("Headings"),
@@ -97,7 +97,7 @@ export function RowPages(p: {
 }
 
 /** Shows how a row was interpreted. A member's row gets a check box to leave that member out. */
-function RowFate({ row: { row, fate }, decisions, decide }: Reading & { row: Row }) {
+function RowFate({ row: { row, fate }, decisions, decide }: ListProps & { row: Row }) {
   if (fate !== "voter" && fate !== "excluded") return <>{fateNames()[fate]}</>;
   const isOut = decisions.rows?.some((d) => d.choice === "leave-out" && d.rows?.includes(row));
   return (
@@ -115,7 +115,7 @@ function RowFate({ row: { row, fate }, decisions, decide }: Reading & { row: Row
   );
 }
 
-const RowTable = ({ rows, ...reading }: Reading & { rows: Row[] }) => (
+const RowTable = ({ rows, ...reading }: ListProps & { rows: Row[] }) => (
   <div class="scroll tall" tabIndex={0} role="group" aria-label={say("Rows in your list")}>
     <table class="sheet">
       <thead>
@@ -140,21 +140,21 @@ const RowTable = ({ rows, ...reading }: Reading & { rows: Row[] }) => (
   </div>
 );
 
-const wayNames = () => ({
+const accessNames = () => ({
   "sign-in": say("By signing in"),
   link: say("With a link by email"),
   letter: say("By letter"),
 });
-type AccessKind = keyof ReturnType<typeof wayNames>;
+type AccessKind = keyof ReturnType<typeof accessNames>;
 
 /** Which rows of the list a dialog shows. */
 type Selection = Fate | AccessKind | "all";
 
 const queryOf = (rows: Selection): string =>
-  rows === "all" ? "" : `${rows in wayNames() ? "access" : "fate"}=${rows}`;
+  rows === "all" ? "" : `${rows in accessNames() ? "access" : "fate"}=${rows}`;
 
 /** How many of the members sign in, and how the others get their ballot. */
-function Ways({ findings, show }: Reading & { show: (rows: Selection) => void }) {
+function AccessTotals({ findings, show }: ListProps & { show: (rows: Selection) => void }) {
   const { voters, letters = 0, sign_in: signing = 0 } = findings;
   const totals = { "sign-in": signing, link: voters - signing - letters, letter: letters };
   return (
@@ -162,7 +162,7 @@ function Ways({ findings, show }: Reading & { show: (rows: Selection) => void })
       {(Object.keys(totals) as AccessKind[]).map((way) => (
         <li key={way}>
           <Button id={`rows-${way}`} look="link" act={() => show(way)}>
-            {wayNames()[way]}
+            {accessNames()[way]}
           </Button>
           <b>{number(totals[way])}</b>
         </li>
@@ -171,7 +171,7 @@ function Ways({ findings, show }: Reading & { show: (rows: Selection) => void })
   );
 }
 
-export function Totals(reading: Reading) {
+export function Totals(reading: ListProps) {
   const { store, findings } = reading;
   const [shown, setShown] = useState<Selection | null>(null);
   const names = { all: say("Rows in your list"), ...fateNames() };
@@ -205,7 +205,7 @@ export function Totals(reading: Reading) {
           </li>
         ))}
       </ul>
-      {signsIn && <Ways {...reading} show={setShown} />}
+      {signsIn && <AccessTotals {...reading} show={setShown} />}
       <Button id="leave-out" act={() => setShown("voter")}>
         {say("Check the members, or leave somebody out")}
       </Button>
@@ -219,7 +219,7 @@ export function Totals(reading: Reading) {
         </Note>
       )}
       {shown && (
-        <Dialog title={{ ...names, ...wayNames() }[shown]} look="wide" close={() => setShown(null)}>
+        <Dialog title={{ ...names, ...accessNames() }[shown]} look="wide" close={() => setShown(null)}>
           <RowPages
             store={store}
             query={queryOf(shown)}

@@ -10,7 +10,7 @@ export const majorityOf = (q: Question): Majority =>
 export const pointsOf = (q: Question): number => q.points || 5;
 export const isRanked = (q: Question): boolean => !["most", "points"].includes(methodOf(q));
 /** Whether the ranking is counted by Schulze or Borda, which allow equal ranks. */
-export const isCompared = (q: Question): boolean => isRanked(q) && q.method !== "stv";
+export const isPairwise = (q: Question): boolean => isRanked(q) && q.method !== "stv";
 
 export const orderName = (order: Question["order"] = "fixed"): string =>
   ({
@@ -83,7 +83,7 @@ export function ruleSentences(q: Question): string[] {
   const election = [
     `${count("%u seat", "%u seats", seatsOf(q))}. ${methodName(methodOf(q))}.`,
     methodSentence(q),
-    isCompared(q) && q.allows_equal ? say("Members may give several choices the same rank.") : "",
+    isPairwise(q) && q.allows_equal ? say("Members may give several choices the same rank.") : "",
     q.order && q.order !== "fixed" ? say("Order on the ballot: %s.", orderName(q.order)) : "",
     methodOf(q) === "points" && q.choices
       ? say("Each member has %u points in total.", q.choices)

@@ -27,7 +27,7 @@ export const LinkField = (p: Omit<Props, "label">) => (
 );
 
 /** A long text is folded under its title. */
-export function Reading({ title, parts }: { title: string; parts: (string | undefined)[] }) {
+export function FoldedText({ title, parts }: { title: string; parts: (string | undefined)[] }) {
   const text = parts.filter(Boolean).join("\n");
   if (text === "") return null;
   return (
@@ -47,13 +47,13 @@ function MissingStatements({ q: { options = [] } }: { q: Question }) {
 
 export const QuestionDetails = ({ q }: { q: Question }) => (
   <>
-    <Reading title={say("Full text")} parts={[q.description, q.link]} />
+    <FoldedText title={say("Full text")} parts={[q.description, q.link]} />
     <p>
       {optionNames(q).map((name, i) => [i > 0 && ", ", <bdi key={i}>{name}</bdi>])}
     </p>
     {q.kind !== "motion" &&
       q.options?.map(({ name = "", statement, link }, i) => (
-        <Reading key={i} title={say("Statement of %s", name)} parts={[statement, link]} />
+        <FoldedText key={i} title={say("Statement of %s", name)} parts={[statement, link]} />
       ))}
     {q.kind !== "motion" && <MissingStatements q={q} />}
     <Note>{ruleSentences(q).join(" ")}</Note>
