@@ -64,7 +64,7 @@ export function Form({ action, submit, isDangerous, close, children }: FormProps
   );
 }
 
-export interface DialogProps extends FormProps {
+interface DialogProps extends FormProps {
   readonly title: string;
   readonly close: () => void;
   readonly look?: string;

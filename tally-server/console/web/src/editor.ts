@@ -20,7 +20,7 @@ interface Unsaved<D> {
   sent: D | null;
 }
 
-export const unsavedKey = (organiser: string, id: number): string => `draft ${id} ${organiser}`;
+const unsavedKey = (organiser: string, id: number): string => `draft ${id} ${organiser}`;
 
 export class Editor<
   D extends object = Draft,

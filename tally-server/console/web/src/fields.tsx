@@ -228,6 +228,10 @@ export const Tick = (p: TickProps) => (
   </label>
 );
 
+/** The ticked items after one check box has changed. */
+export const toggled = <T,>(items: readonly T[], item: T, isOn: boolean): T[] =>
+  isOn ? [...items, item] : items.filter((other) => other !== item);
+
 /** A large radio button or check box. The children explain it. */
 export const Choice = (p: TickProps) => (
   <label class={p.isOn ? "choice on" : "choice"}>

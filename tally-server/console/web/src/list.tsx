@@ -5,7 +5,7 @@ import { go, Head, linkTo, Page, titleOf, useServer } from "./frame.tsx";
 import { useAction, useLoaded, usePolling } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
 import { stepOf } from "./setup/steps.ts";
-import type { ElectionList, Summary } from "./types.ts";
+import type { ElectionList, NewElection, Summary } from "./types.ts";
 import { Button, Card, Chip, Failure, isOver, Meter, electionSign } from "./ui.tsx";
 import type { Sign } from "./ui.tsx";
 import { count, dateOf, DAY, language, momentOf, now, percent, say } from "./words.ts";
@@ -13,12 +13,8 @@ import { count, dateOf, DAY, language, momentOf, now, percent, say } from "./wor
 const POLL_MS = 15_000;
 const WARNING_DAYS = 90;
 
-/** Creates a draft election and opens it. `request` follows the API's NewElection schema. */
-export async function create(request: {
-  kind: string;
-  copy_of?: number;
-  run_off?: number;
-}): Promise<void> {
+/** Creates a draft election and opens it. */
+export async function create(request: NewElection): Promise<void> {
   go(linkTo((await call<Summary>("POST", "/elections", request)).id));
 }
 
@@ -122,32 +118,26 @@ export function List() {
   const copy = server.may_create
     ? (e: Summary) => run(() => create({ kind: e.kind, copy_of: e.id }))
     : null;
+  const newButton = (kind: Summary["kind"], label: string, hint: string) => (
+    <Button
+      id={`new-${kind}`}
+      look={kind === "election" ? "btn go new" : "btn new"}
+      icon={kind === "election" ? "plus" : "people"}
+      isDimmed={isBusy}
+      act={() => run(() => create({ kind }))}>
+      <span>
+        {label} <small>{hint}</small>
+      </span>
+    </Button>
+  );
   return (
     <Page screen="list" title={say("Your elections")}>
       <Head title={say("Your elections")} line={server.address}>
         {server.may_create && (
-          <Button
-            id="new-election"
-            look="btn go new"
-            icon="plus"
-            isDimmed={isBusy}
-            act={() => run(() => create({ kind: "election" }))}>
-            <span>
-              {say("New election")} <small>{say("Vote from home, over several days")}</small>
-            </span>
-          </Button>
-        )}
-        {server.may_create && (
-          <Button
-            id="new-meeting"
-            look="btn new"
-            icon="people"
-            isDimmed={isBusy}
-            act={() => run(() => create({ kind: "meeting" }))}>
-            <span>
-              {say("New meeting")} <small>{say("Chair the votes of one evening")}</small>
-            </span>
-          </Button>
+          <>
+            {newButton("election", say("New election"), say("Vote from home, over several days"))}
+            {newButton("meeting", say("New meeting"), say("Chair the votes of one evening"))}
+          </>
         )}
       </Head>
       <Failure error={error ?? list.error} />

@@ -1,7 +1,7 @@
 /** The dialog that adds and removes the organisers who can manage an election. */
 import { useState } from "preact/hooks";
 import { ChangeDialog } from "./dialog.tsx";
-import { Group, Text, Tick } from "./fields.tsx";
+import { Group, Text, Tick, toggled } from "./fields.tsx";
 import { useServer } from "./frame.tsx";
 import { Refusal } from "./refusal.ts";
 import type { Store } from "./store.ts";
@@ -52,9 +52,7 @@ export function OrganisersDialog({ store, close }: { store: Store<Summary>; clos
               at={`/organisers/${i}`}
               label={other}
               isOn={!removed.includes(other)}
-              set={(isOn) =>
-                setRemoved(isOn ? removed.filter((r) => r !== other) : [...removed, other])
-              }
+              set={(isOn) => setRemoved(toggled(removed, other, !isOn))}
             />
           ))}
         </Group>

@@ -1,7 +1,7 @@
 /** The result of one question, and the ways to settle a tie. */
 import { useState } from "preact/hooks";
 import { OrderDialog } from "./dialog.tsx";
-import { Group, Text, Tick } from "./fields.tsx";
+import { Group, Text, Tick, toggled } from "./fields.tsx";
 import { useServer } from "./frame.tsx";
 import { useAction } from "./hooks.ts";
 import { create } from "./list.tsx";
@@ -9,7 +9,7 @@ import { mistake } from "./refusal.ts";
 import { Approval } from "./running/orders.tsx";
 import type { Store } from "./store.ts";
 import type { Outcome } from "./types.ts";
-import { Button, Card, Chip, Failure, Meter, Note } from "./ui.tsx";
+import { Button, Card, Chip, Failure, Meter, Note, Paragraphs } from "./ui.tsx";
 import type { Sign } from "./ui.tsx";
 import { count, listOf, say, weightOf } from "./words.ts";
 
@@ -27,22 +27,13 @@ export const hasTie = (outcome: Outcome): boolean => tiedIn(outcome).length > 0;
 
 type Way = "lot" | "run-off";
 
-function Limits({ outcome: { tie, options = [] } }: Pick<OutcomeProps, "outcome">) {
-  return (
-    <>
-      {tie?.groups.map(({ name, options: members, min, max }) => {
-        const names = listOf(members.map((at) => options[at]?.name ?? ""));
-        return (
-          <p key={name}>
-            {min === max
-              ? say("Exactly %u of these must win: %s (%s).", min, names, name)
-              : say("Between %u and %u of these must win: %s (%s).", min, max, names, name)}
-          </p>
-        );
-      })}
-    </>
-  );
-}
+const limitsOf = ({ tie, options = [] }: Outcome) =>
+  tie?.groups.map(({ name, options: members, min, max }) => {
+    const names = listOf(members.map((at) => options[at]?.name ?? ""));
+    return min === max
+      ? say("Exactly %u of these must win: %s (%s).", min, names, name)
+      : say("Between %u and %u of these must win: %s (%s).", min, max, names, name);
+  });
 
 function SettleDialog(p: OutcomeProps & { way: Way; close: () => void }) {
   const { store, outcome, index, way, close } = p;
@@ -71,7 +62,7 @@ function SettleDialog(p: OutcomeProps & { way: Way; close: () => void }) {
           : say("It becomes part of this election's public result.")}{" "}
         {say("This cannot be undone.")}
       </p>
-      <Limits outcome={outcome} />
+      <Paragraphs texts={limitsOf(outcome)} />
       <Group at="/winners" label={task}>
         {tiedIn(outcome).map(({ name, at }) => (
           <Tick
@@ -79,9 +70,7 @@ function SettleDialog(p: OutcomeProps & { way: Way; close: () => void }) {
             at={`/winners/${at}`}
             label={name}
             isOn={winners.includes(at)}
-            set={(isOn) =>
-              setWinners(isOn ? [...winners, at] : winners.filter((other) => other !== at))
-            }
+            set={(isOn) => setWinners(toggled(winners, at, isOn))}
           />
         ))}
       </Group>
@@ -232,9 +221,7 @@ export function OutcomeCard(p: OutcomeProps) {
         })}
       </ul>
       <div class="lines note">
-        {[...lines, notes.filter(Boolean).join(" ")].map((line, i) => (
-          <p key={i}>{line}</p>
-        ))}
+        <Paragraphs texts={[...lines, notes.filter(Boolean).join(" ")]} />
       </div>
       <Adopted outcome={p.outcome} />
       {hasTie(p.outcome) && <Tie {...p} />}

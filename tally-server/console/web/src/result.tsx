@@ -13,7 +13,7 @@ import { ProposalAlert } from "./running/running.tsx";
 import { keySentence } from "./setup/sentences.ts";
 import type { Store } from "./store.ts";
 import type { Delivery, Election, Members } from "./types.ts";
-import { Alert, Button, Card, Failure, Note } from "./ui.tsx";
+import { Alert, Button, Card, Failure, Note, Paragraphs } from "./ui.tsx";
 import { count, dateOf, momentOf, percent, say } from "./words.ts";
 
 function headline({ phase, result }: Election): string {
@@ -243,9 +243,7 @@ export function Finished({ store }: { store: Store }) {
             ))}
             {notes.length > 0 && (
               <Card title={say("Also in the public result")}>
-                {notes.map((note, i) => (
-                  <p key={i}>{note}</p>
-                ))}
+                <Paragraphs texts={notes} />
               </Card>
             )}
           </div>

@@ -51,6 +51,10 @@ export const Card = (p: Parent & { title?: string; beside?: ComponentChildren; l
 
 export const Note = ({ children }: Parent) => <p class="note">{children}</p>;
 
+export const Paragraphs = ({ texts }: { texts: readonly string[] | undefined }) => (
+  <>{texts?.map((text, i) => <p key={i}>{text}</p>)}</>
+);
+
 /** What a choice gives and what it risks, with equal weight. */
 export const Tradeoff = ({ gain, risk }: { gain: string; risk: string }) => (
   <>
@@ -101,7 +105,7 @@ export const Failure = ({ error }: { error: Problem | null | undefined }) =>
     </p>
   ) : null;
 
-export type Tone = "" | "open" | "yes" | "wait" | "blue" | "no";
+type Tone = "" | "open" | "yes" | "wait" | "blue" | "no";
 export type Sign = readonly [Tone, Shape, string];
 
 export const Chip = ({ sign: [tone, shape, text] }: { sign: Sign }) => (
@@ -111,7 +115,7 @@ export const Chip = ({ sign: [tone, shape, text] }: { sign: Sign }) => (
   </span>
 );
 
-export function phaseSign(phase: Phase): Sign {
+function phaseSign(phase: Phase): Sign {
   const signs: Partial<Record<Phase, Sign>> = {
     draft: ["", "pen", say("Draft")],
     open: ["open", "dot", say("Voting open")],

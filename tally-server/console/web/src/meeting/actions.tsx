@@ -1,9 +1,20 @@
 /** Buttons that several of the chair's scenes offer. */
+import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
 import { ConfirmDialog, FinishDialog, HandsDialog } from "./dialogs.tsx";
 import { RollCallDialog } from "./roll_call.tsx";
 import type { Action, Chair } from "./scene.ts";
 import type { Question } from "./types.ts";
+
+export const actionButtons = (actions: readonly (Action | false)[]) =>
+  actions.map(
+    (action) =>
+      action && (
+        <Button key={action[0]} look="word" act={action[1]}>
+          {action[0]}
+        </Button>
+      ),
+  );
 
 export const finishAction = ({ show }: Chair): Action => [
   say("Finish the meeting"),

@@ -7,11 +7,11 @@ import { say } from "../words.ts";
 import { DropDialog, PasteDialog } from "./agenda_dialogs.tsx";
 import { ItemDialog } from "./item_form.tsx";
 import { awaitsAcceptance, give, listed, parentOf, termsOf } from "./orders.ts";
-import type { MeetingStore, ShowDialog } from "./orders.ts";
+import type { ScreenProps } from "./orders.ts";
 import type { Meeting, Question } from "./types.ts";
 
 /** The questions that have not had their first vote, with buttons to move and change them. */
-export function AgendaEditor({ store, show }: { store: MeetingStore; show: ShowDialog }) {
+export function AgendaEditor({ store, show }: ScreenProps) {
   const { run, error } = useAction();
   const movable = listed(store.election.meeting).filter(
     (q) => q.state === "waiting" && !parentOf(q),

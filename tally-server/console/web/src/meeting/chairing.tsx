@@ -6,14 +6,14 @@ import { Icon } from "../icons.tsx";
 import { Refusal } from "../refusal.ts";
 import { Alert, Button, Chip, Failure } from "../ui.tsx";
 import { say } from "../words.ts";
-import { abandonAction, finishAction } from "./actions.tsx";
+import { abandonAction, actionButtons, finishAction } from "./actions.tsx";
 import { AgendaList } from "./agenda.tsx";
 import { AttendanceDialog, attendanceOf, presentShares } from "./attendance.tsx";
 import { useAge, useMayAbandon, useProjector, useShown } from "./chair_hooks.ts";
 import { UndoDialog } from "./dialogs.tsx";
 import { ItemDialog } from "./item_form.tsx";
 import { give, sharesOf } from "./orders.ts";
-import type { MeetingStore, ShowDialog } from "./orders.ts";
+import type { ScreenProps } from "./orders.ts";
 import { agendaScene, busyScene, preparationScene } from "./overview.tsx";
 import { promptScene } from "./prompts.tsx";
 import type { Chair, Scene } from "./scene.ts";
@@ -187,13 +187,7 @@ const Content = ({ scene }: { scene: Scene }) => (
   </div>
 );
 
-interface Props {
-  store: MeetingStore;
-  page: string;
-  show: ShowDialog;
-}
-
-export function Chairing({ store, page, show: showNow }: Props) {
+export function Chairing({ store, page, show: showNow }: ScreenProps & { page: string }) {
   const { meeting, title, problem } = store.election;
   const { shown, select, show } = useProjector(store, useShown(store, page), showNow);
   const { run, isBusy, error } = useAction();
@@ -243,16 +237,7 @@ export function Chairing({ store, page, show: showNow }: Props) {
         <Remarks {...chair} />
         <Failure error={refusedIn.current === scene.key ? error : null} />
         <div class="actions">
-          <div class="ticks grow">
-            {others.map(
-              (a) =>
-                a && (
-                  <Button key={a[0]} look="word" act={a[1]}>
-                    {a[0]}
-                  </Button>
-                ),
-            )}
-          </div>
+          <div class="ticks grow">{actionButtons(others)}</div>
           <MainButton scene={scene} isBlocked={isBusy || isStale} />
         </div>
       </section>

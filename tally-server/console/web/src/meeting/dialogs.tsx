@@ -1,10 +1,10 @@
 /** The chair's dialogs for beginning a meeting, holding its votes, and finishing it. */
 import { useState } from "preact/hooks";
 import { ChangeDialog, Dialog } from "../dialog.tsx";
-import { Numeric, Text, Tick } from "../fields.tsx";
+import { Numeric, Text, Tick, toggled } from "../fields.tsx";
 import { useAction, useLoaded } from "../hooks.ts";
 import { mistake } from "../refusal.ts";
-import { Button, Failure, Inset, Note } from "../ui.tsx";
+import { Button, Failure, Inset, Note, Paragraphs } from "../ui.tsx";
 import { count, say } from "../words.ts";
 import { attendanceOf, attendanceText, MemberList } from "./attendance.tsx";
 import { awaitsAcceptance, give, numberOf, optionsOf, tidy } from "./orders.ts";
@@ -37,9 +37,7 @@ export const UndoDialog = (p: DialogOf) => (
     title={say("Undo the last step")}
     action={say("Undo this")}
     send={(revision) => give(p.store, { order: "undo" }, revision)}>
-    {p.store.election.meeting.undo?.map((text, i) => (
-      <p key={i}>{text}</p>
-    ))}
+    <Paragraphs texts={p.store.election.meeting.undo} />
   </ChangeDialog>
 );
 
@@ -158,7 +156,7 @@ export function ExcludeDialog(p: DialogOf & { question: Question }) {
             at={`/without/${n}`}
             label={m.name}
             isOn={cards.includes(n)}
-            set={(isOn) => setCards(isOn ? [...cards, n] : cards.filter((other) => other !== n))}
+            set={(isOn) => setCards(toggled(cards, n, isOn))}
           />
         )}
       />
@@ -216,9 +214,7 @@ export function BeginDialog(p: DialogOf) {
       action={say("Begin the meeting")}
       submit={() => give(p.store, { order: "begin" })}>
       <blockquote class="inset tight" lang={draft.language}>
-        {meeting.trust.map((sentence) => (
-          <p key={sentence}>{sentence}</p>
-        ))}
+        <Paragraphs texts={meeting.trust} />
       </blockquote>
       <p class="strong">{attendanceText(meeting)}</p>
     </Dialog>

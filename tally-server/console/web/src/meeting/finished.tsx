@@ -5,10 +5,10 @@ import { Button, Card, Chip, Failure, Note } from "../ui.tsx";
 import { dateOf, say } from "../words.ts";
 import { ConfirmDialog } from "./dialogs.tsx";
 import { listed } from "./orders.ts";
-import type { MeetingStore, ShowDialog } from "./orders.ts";
+import type { ScreenProps } from "./orders.ts";
 import { Figures } from "./result.tsx";
 
-function Minutes({ store, show }: { store: MeetingStore; show: ShowDialog }) {
+function Minutes({ store, show }: ScreenProps) {
   const { deletes, zone } = store.election;
   const { run, error } = useAction();
   const erase = (): void =>
@@ -51,7 +51,7 @@ function Minutes({ store, show }: { store: MeetingStore; show: ShowDialog }) {
   );
 }
 
-export function Finished({ store, show }: { store: MeetingStore; show: ShowDialog }) {
+export function Finished({ store, show }: ScreenProps) {
   const { title, origin, meeting } = store.election;
   return (
     <Page screen="minutes" title={title} crumb={title}>

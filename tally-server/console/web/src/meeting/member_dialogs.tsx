@@ -1,4 +1,4 @@
-/** The chair's dialogs that record a member's proxy, manage a voting card, and add a member. */
+/** The chair's dialogs that manage a voting card and add a member. */
 import { useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
 import { Text } from "../fields.tsx";
@@ -65,10 +65,7 @@ export function CardDialog(p: MemberProps) {
       </Dialog>
     );
   return (
-    <Dialog
-      key={step === "shown" ? "menu" : step}
-      close={p.close}
-      title={say("Card %u: %s", p.number, m.name)}>
+    <Dialog key="menu" close={p.close} title={say("Card %u: %s", p.number, m.name)}>
       <div role="status" class="tight">
         {receipt && <Inset icon="tick">{receipt}</Inset>}
         {mail && <p>{mail}</p>}

@@ -16,6 +16,11 @@ export interface DialogOf {
 /** Shows a dialog, which is rendered anew whenever the meeting changes. */
 export type ShowDialog = (make: (p: DialogOf) => ComponentChildren) => void;
 
+export interface ScreenProps {
+  readonly store: MeetingStore;
+  readonly show: ShowDialog;
+}
+
 /** Commands that are retried once if somebody else, such as a door clerk, has changed the meeting
  * meanwhile. Their meaning does not depend on such changes. */
 const REPEATABLE = ["present", "absent", "proxy", "close", "stop", "answer", "help", "abandon"];

@@ -17,7 +17,7 @@ import type { Meeting } from "./types.ts";
 const MATCHES_MAX = 5;
 
 /** A member's number, or a guest's name. */
-export type Holder = number | string;
+type Holder = number | string;
 
 export const numbered = ({ members }: Meeting) => members.map((m, i) => ({ ...m, number: i + 1 }));
 

@@ -139,15 +139,10 @@ export function Figures({
 
 /** A result that is not recorded yet, as the projector shows it. The first line is the question. */
 export function ProjectedResult({ lines }: { lines: readonly RoomLine[] }) {
-  const texts = lines.filter((line) => line.permille === undefined);
+  const texts = lines.filter((line) => line.permille === undefined).map((line) => line.text);
   return (
     <>
-      <p class="lead">
-        {texts
-          .slice(0, 2)
-          .map((line) => line.text)
-          .join(" ")}
-      </p>
+      <p class="lead">{texts.slice(0, 2).join(" ")}</p>
       <ul class="tally posted">
         {lines.map(
           (line, i) =>
@@ -160,12 +155,7 @@ export function ProjectedResult({ lines }: { lines: readonly RoomLine[] }) {
             ),
         )}
       </ul>
-      <p class="strong">
-        {texts
-          .slice(2)
-          .map((line) => line.text)
-          .join(" ")}
-      </p>
+      <p class="strong">{texts.slice(2).join(" ")}</p>
     </>
   );
 }

@@ -1,8 +1,8 @@
 /** What the chair's screen shows for a question before, during and after its vote. */
-import { Button, Chip, Inset, Meter } from "../ui.tsx";
+import { Chip, Inset, Meter } from "../ui.tsx";
 import { clockOf, listOf, say } from "../words.ts";
 import { CloseDialog, ConfirmDialog, ExcludeDialog, MissingDialog } from "./dialogs.tsx";
-import { finishAction, handsAction, projectorAction } from "./actions.tsx";
+import { actionButtons, finishAction, handsAction, projectorAction } from "./actions.tsx";
 import { AmendDialog, DropDialog } from "./agenda_dialogs.tsx";
 import { Body, Changes } from "./body.tsx";
 import { ItemDialog } from "./item_form.tsx";
@@ -109,16 +109,7 @@ export function waitingScene(chair: Chair, q: Question): Scene {
         {excluded.length > 0 && (
           <Inset icon="info">{say("May not vote on this question: %s", listOf(excluded))}</Inset>
         )}
-        <div class="ticks">
-          {tools.map(
-            (tool) =>
-              tool && (
-                <Button key={tool[0]} look="word" act={tool[1]}>
-                  {tool[0]}
-                </Button>
-              ),
-          )}
-        </div>
+        <div class="ticks">{actionButtons(tools)}</div>
         <Wording question={q} />
       </>
     ),
@@ -243,13 +234,7 @@ export function resultScene(chair: Chair, q: Question): Scene {
         {lateDeclines.length > 0 && (
           <details>
             <summary>{say("Somebody declines after all")}</summary>
-            <div class="ticks">
-              {lateDeclines.map(([label, act]) => (
-                <Button key={label} look="word" act={act}>
-                  {label}
-                </Button>
-              ))}
-            </div>
+            <div class="ticks">{actionButtons(lateDeclines)}</div>
           </details>
         )}
       </>

@@ -14,7 +14,7 @@ import { give } from "./orders.ts";
 import type { DialogOf, ShowDialog } from "./orders.ts";
 import type { MeetingDraft, MeetingElection } from "./types.ts";
 
-export type MeetingEditor = Editor<MeetingDraft, MeetingElection>;
+type MeetingEditor = Editor<MeetingDraft, MeetingElection>;
 
 const STEPS = ["agenda", "members", "key"] as const;
 type Step = (typeof STEPS)[number];

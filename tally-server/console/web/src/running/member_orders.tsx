@@ -196,11 +196,8 @@ function LinkDialog({
         <p>{say("A used link cannot be replaced or blocked, and the vote counts.")}</p>
       </Dialog>
     );
-  return kind === "resend" ? (
-    <ResendDialog {...p} member={member} />
-  ) : (
-    <RemoveDialog {...p} member={member} />
-  );
+  const Confirm = kind === "resend" ? ResendDialog : RemoveDialog;
+  return <Confirm {...p} member={member} />;
 }
 
 export function MemberDialog({ task, ...p }: OrderProps & { task: MemberAction }) {

@@ -10,7 +10,7 @@ import type { Sign } from "../ui.tsx";
 import { count, say } from "../words.ts";
 import { MemberDialog, nameOf } from "./member_orders.tsx";
 import type { MemberAction } from "./member_orders.tsx";
-import { isLeftToTellers } from "./paper.tsx";
+import { isClosed } from "./paper.tsx";
 
 const SEARCH_AFTER_MS = 250;
 const PAGE_SIZE = 50;
@@ -127,10 +127,9 @@ export function Members({
 }) {
   const [text, setText] = useState("");
   const [task, setTask] = useState<MemberAction | null>(null);
-  const { phase, form } = store.election;
+  const { form } = store.election;
   const { value, error, offset, setOffset } = useSearch(store, text, filter);
-  const isClosed = phase === "closed" || phase === "counting" || isLeftToTellers(store.election);
-  const ask = isClosed ? null : setTask;
+  const ask = isClosed(store.election) ? null : setTask;
   const states = Object.entries(deliverySigns())
     .filter(([name]) => name !== "sign-in" || store.election.sign_in)
     .map(([name, sign]) => [name as Filter, sign[2]] as const);

@@ -12,9 +12,12 @@ import { CheckInDialog, refusalOf } from "./check_in.tsx";
 import { Approval } from "./orders.tsx";
 import type { OrderProps } from "./orders.tsx";
 
-/** Whether the members' deadline has passed, although the phase is still "open". */
-export const isLeftToTellers = ({ state, closes }: Election): boolean =>
-  state?.paper !== undefined && now() >= (closes ?? Infinity);
+/** Whether voting is over but not yet counted. With paper ballots, the phase stays "open" after the
+ * members' deadline, while the tellers type. */
+export const isClosed = ({ phase, state, closes }: Election): boolean =>
+  phase === "closed" ||
+  phase === "counting" ||
+  (state?.paper !== undefined && now() >= (closes ?? Infinity));
 
 function MoreTimeDialog(p: OrderProps) {
   const { election } = p.store;

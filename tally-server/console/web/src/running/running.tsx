@@ -24,7 +24,7 @@ import {
   RemindDialog,
   WithdrawDialog,
 } from "./orders.tsx";
-import { isLeftToTellers, PaperCard } from "./paper.tsx";
+import { isClosed, PaperCard } from "./paper.tsx";
 
 const DIALOGS = {
   remind: RemindDialog,
@@ -36,9 +36,6 @@ const DIALOGS = {
   organisers: OrganisersDialog,
 };
 type Open = (dialog: keyof typeof DIALOGS) => void;
-
-const isClosed = (e: Election): boolean =>
-  e.phase === "closed" || e.phase === "counting" || isLeftToTellers(e);
 
 function status(e: Election): string {
   const at = (time: number): string => `${momentOf(time, e.zone)} (${zoneName(e.zone)})`;

@@ -7,7 +7,7 @@ import { useAction } from "../hooks.ts";
 import type { Store } from "../store.ts";
 import { LINE_BYTES } from "../text_limit.ts";
 import type { Question } from "../types.ts";
-import { Button, Card, Failure, Note } from "../ui.tsx";
+import { Button, Card, Failure, Note, Paragraphs } from "../ui.tsx";
 import { languageName, LANGUAGES, say } from "../words.ts";
 import { Preview } from "./preview.tsx";
 import { QuestionCard } from "./question.tsx";
@@ -69,9 +69,7 @@ function SpreadsheetForm({ store }: { store: Store }) {
     <Card title={say("The ballot comes from %s", form.name ?? "")}>
       <div class="lines">
         {form.lines?.length ? <h3>{store.election.title}</h3> : null}
-        {form.lines?.map((line, i) => (
-          <p key={i}>{line}</p>
-        ))}
+        <Paragraphs texts={form.lines} />
       </div>
       {buttons}
     </Card>

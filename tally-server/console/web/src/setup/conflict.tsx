@@ -2,7 +2,7 @@
  * one. */
 import type { Editor } from "../editor.ts";
 import type { Draft } from "../types.ts";
-import { Button } from "../ui.tsx";
+import { Button, Paragraphs } from "../ui.tsx";
 import { localMomentOf, say } from "../words.ts";
 import { announcementOf } from "./disclosure.tsx";
 import { paperLines } from "./paper.tsx";
@@ -26,11 +26,7 @@ function describe(draft: Draft, field: keyof Draft): string[] {
 /** The fields of a draft, in words. */
 export const Version = (p: { draft: Draft; fields: readonly (keyof Draft)[] }) => (
   <div class="lines">
-    {p.fields
-      .flatMap((field) => describe(p.draft, field))
-      .map((line, i) => (
-        <p key={i}>{line}</p>
-      ))}
+    <Paragraphs texts={p.fields.flatMap((field) => describe(p.draft, field))} />
   </div>
 );
 

@@ -178,7 +178,7 @@ function People({ value, edit }: KeyProps) {
   );
 }
 
-export const OperatorTrust = () => (
+const OperatorTrust = () => (
   <Inset icon="info">
     <b>{say("Whichever you choose, anybody can check the count.")}</b>{" "}
     {say(

@@ -1,5 +1,5 @@
 /** Chooses the partner servers that share the election's key. */
-import { Choice, Group } from "../fields.tsx";
+import { Choice, Group, toggled } from "../fields.tsx";
 import { useServer } from "../frame.tsx";
 import { Inset, Note } from "../ui.tsx";
 import { say } from "../words.ts";
@@ -42,9 +42,7 @@ export function Partners({ value: { partners: chosen = [] }, edit }: KeyProps) {
             label={host}
             isOn={chosen.includes(host)}
             isDisabled={chosen.length >= MAX_PARTNERS && !chosen.includes(host)}
-            set={(isOn) =>
-              edit({ partners: isOn ? [...chosen, host] : chosen.filter((h) => h !== host) })
-            }>
+            set={(isOn) => edit({ partners: toggled(chosen, host, isOn) })}>
             <span>{operatorOf(host) && say("Run by %s", operatorOf(host) ?? "")}</span>
           </Choice>
         ))}

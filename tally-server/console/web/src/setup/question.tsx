@@ -28,7 +28,7 @@ export interface QuestionProps {
   readonly edit: (changes: Partial<Question>) => void;
 }
 
-export const MAX_OPTIONS = 128;
+const MAX_OPTIONS = 128;
 const METHODS: readonly Method[] = ["most", "schulze", "stv", "borda", "points"];
 const MAJORITIES: readonly Majority[] = ["half", "two-thirds", "three-quarters"];
 const BASES = ["votes", "ballots", "members"] as const;

@@ -4,7 +4,7 @@ import { OrderDialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
 import { go, linkTo } from "../frame.tsx";
 import type { Draft, Election } from "../types.ts";
-import { Button, Card, Inset, Note } from "../ui.tsx";
+import { Button, Card, Inset, Note, Paragraphs } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { count, dayOf, languageName, listOf, localMomentOf, say, zoneName } from "../words.ts";
 import { announcementOf } from "./disclosure.tsx";
@@ -134,9 +134,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
         </Fact>
         {form ? (
           <Fact label={say("Ballot")} value={form.name} change={to("ballot")}>
-            {form.lines?.map((line, i) => (
-              <p key={i}>{line}</p>
-            ))}
+            <Paragraphs texts={form.lines} />
             {minimumNote}
           </Fact>
         ) : (
