@@ -27,7 +27,8 @@ export function focusField(at: string): void {
   }
 }
 
-/** The attributes of the control at this pointer, and the element that shows its problems. */
+/** The attributes of the control at this pointer, and the element that shows its problems.
+ * `own` is an error that the control found itself, which replaces them. */
 export function useField(at: string, own = "") {
   const found = useContext(Problems).filter((problem) => problem.field === at);
   const text = own || found.map((problem) => `${problem.what} ${problem.next ?? ""}`).join(" ");

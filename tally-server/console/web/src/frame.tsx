@@ -17,6 +17,7 @@ export const ServerContext = createContext<Server | null>(null);
 export const useServer = (): Server => useContext(ServerContext) as Server;
 
 export const linkTo = (id: number, page = ""): string => `#/elections/${id}${page && `/${page}`}`;
+/** Navigates to a route (see page.tsx). */
 export const go = (link: string): void => location.assign(link);
 
 function logOut(): void {

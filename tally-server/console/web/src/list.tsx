@@ -11,6 +11,7 @@ import type { Sign } from "./ui.tsx";
 import { count, dateOf, DAY, language, momentOf, now, percent, say } from "./words.ts";
 
 const POLL_MS = 15_000;
+/** How long before a draft's automatic deletion the list warns of it. */
 const WARNING_DAYS = 90;
 
 /** Creates a draft election and opens it. */

@@ -21,6 +21,7 @@ interface OutcomeProps {
 
 /** The options with their numbers on the ballot. */
 const optionsOf = ({ options = [] }: Outcome) => options.map((option, at) => ({ ...option, at }));
+/** The tied options, except those that win however the tie is settled. */
 const tiedIn = (outcome: Outcome) =>
   optionsOf(outcome).filter((option) => option.outcome === "tied" && !option.wins_anyway);
 export const hasTie = (outcome: Outcome): boolean => tiedIn(outcome).length > 0;
@@ -159,6 +160,7 @@ function Adopted({ outcome: { adopted } }: Pick<OutcomeProps, "outcome">) {
   );
 }
 
+/** A sort key: 1 for winners, 0 for tied options, -1 for the rest. */
 const rank = (o: ReturnType<typeof optionsOf>[number]): number =>
   o.wins_anyway ? 1 : ["tied", "elected"].indexOf(o.outcome ?? "");
 

@@ -10,7 +10,8 @@ export interface Parent {
 }
 
 interface ButtonProps extends Parent {
-  /** Classes: "btn" with "go", "stop" or "small"; or "word". */
+  /** CSS classes: "btn", optionally with "go" (primary), "stop" (destructive) or "small"; or
+   * "word" (text only), "link", "icon" or "round". */
   readonly look?: string;
   readonly icon?: Shape;
   readonly id?: string;
@@ -67,6 +68,7 @@ export const Tradeoff = ({ gain, risk }: { gain: string; risk: string }) => (
   </>
 );
 
+/** A shaded box with an icon, for a remark inside a card or dialog. */
 export const Inset = ({
   icon,
   isWarning,
@@ -106,6 +108,7 @@ export const Failure = ({ error }: { error: Problem | null | undefined }) =>
   ) : null;
 
 type Tone = "" | "open" | "yes" | "wait" | "blue" | "no";
+/** What a status badge (Chip) shows: its colour, icon and text. */
 export type Sign = readonly [Tone, Shape, string];
 
 export const Chip = ({ sign: [tone, shape, text] }: { sign: Sign }) => (
@@ -133,6 +136,7 @@ export const isOver = (phase: Phase): boolean => ["final", "cancelled", "failed"
 export const isBeforeVoting = (phase: Phase): boolean =>
   !isOver(phase) && !["open", "closed", "counting"].includes(phase);
 
+/** A CSS percentage between 0% and 100%. */
 export const share = (part: number, whole: number): string =>
   `${Math.max(0, Math.min(100, (100 * part) / (whole || 1)))}%`;
 
@@ -149,6 +153,7 @@ export const Meter = (p: {
   </span>
 );
 
+/** The codes of the problems that keep members from voting. */
 const STOPS_VOTING = ["keys-lost", "clock", "stopped", "chain-halted", "unreachable"];
 
 /** The sign of the election's phase, unless voting is open and members cannot vote. */

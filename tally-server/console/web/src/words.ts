@@ -4,6 +4,7 @@ import { loadCatalogue } from "./catalogues.ts";
 import { keep, load } from "./storage.ts";
 import type { Language } from "./types.ts";
 
+/** `say` translates and formats a text. `count` does so with plural forms. */
 export { count, language, say };
 
 export const LANGUAGES = language.offered as readonly Language[];

@@ -48,6 +48,7 @@ export function abandonAction({ meeting, show }: Chair): Action {
   ];
 }
 
+/** Records a show of hands: as totals, or member by member if it counts by shares. */
 export function handsAction({ show }: Chair, q: Question, label: string): Action | false {
   const Hands = q.allows_hands ? HandsDialog : RollCallDialog;
   return (

@@ -20,6 +20,7 @@ import type { Chair, Scene } from "./scene.ts";
 import { resultScene, votingScene, waitingScene } from "./scenes.tsx";
 import type { Order, Question } from "./types.ts";
 
+/** How long the main button ignores taps after the scene has changed. */
 const GUARD_MS = 2000;
 
 function sceneOf(chair: Chair, page: string, q: Question | undefined): Scene {

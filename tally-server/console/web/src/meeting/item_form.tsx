@@ -46,7 +46,9 @@ const EMPTY: FormValues = {
   is_ranked: false,
 };
 
+/** In the API, this prefix marks a majority that must be exceeded. */
 const STRICT = "more than ";
+/** Whether the majority is a fraction, and so needs a total to be calculated from. */
 const hasBase = (t: FormValues) => (t.needed === "other" ? /[%/]/.test(t.amount) : t.needed !== "most");
 
 const valuesOf = (q: Item): FormValues => ({

@@ -8,6 +8,7 @@ import type { Item, Meeting, MeetingElection, Member, Order, Question } from "./
 
 export type MeetingStore = Store<MeetingElection>;
 
+/** The props that every dialog of a meeting gets. */
 export interface DialogOf {
   readonly store: MeetingStore;
   readonly close: () => void;
@@ -28,6 +29,7 @@ const REPEATABLE = ["present", "absent", "proxy", "close", "stop", "answer", "he
 /** How long a command may hang. The chair cannot abandon the vote meanwhile. */
 export const TIMEOUT = { timeout_s: 20 };
 
+/** Sends a command. With `revision`, it is refused if the meeting has changed since. */
 export async function give(store: MeetingStore, order: Order, revision?: number): Promise<void> {
   await store.order({ ...order, ...TIMEOUT }, revision).catch((error: unknown) => {
     if (!hasStatus(error, 412) || !REPEATABLE.includes(order.order)) throw error;
@@ -49,7 +51,8 @@ export function numberOf(store: MeetingStore, q: Question): number {
 /** Text as the server takes it: one line, in Unicode's composed form. */
 export const tidy = (text: string): string => text.normalize("NFC").replace(/\s+/g, " ").trim();
 
-/** Like `tidy`, but keeps line breaks, and one empty line between paragraphs. */
+/** Like `tidy`, but keeps line breaks, and one empty line between paragraphs. It also removes
+ * soft hyphens and zero-width spaces, and replaces Word's private-use bullets. */
 export const tidyLines = (text: string): string =>
   text
     .replace(/[\u00ad\u200b]/g, "")
@@ -64,9 +67,11 @@ export const tidyLines = (text: string): string =>
 export const sumOf = ({ decimals }: Meeting, members: readonly Member[]): string =>
   members.reduce((sum, m) => sum + m.shares, 0).toFixed(decimals);
 
+/** Like `sumOf`, but formatted for display. */
 export const sharesOf = (meeting: Meeting, members: readonly Member[]): string =>
   number(Number(sumOf(meeting, members)));
 
+/** The number of the question that a run-off follows or an amendment amends; otherwise 0. */
 export const parentOf = (q: Question): number => q.follows || q.amends;
 
 /** The agenda in display order: run-offs and amendments follow their parent question. With

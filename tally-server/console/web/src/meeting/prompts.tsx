@@ -9,6 +9,8 @@ import type { Answer, Prompt } from "./types.ts";
 
 type Parts = Pick<Scene, "title" | "body" | "cue" | "others" | "main">;
 
+/** Builds the controls that answer a prompt. `offer` is an `action` that appears only if the
+ * server allows that answer, and `names` is one button for each name in the prompt. */
 function controlsOf({ order }: Chair, prompt: Prompt) {
   const reply = (how: object) => () => order({ order: "answer", prompt: prompt.id, ...how });
   const action = (answer: Answer, label: string): Action => [label, reply({ answer })];

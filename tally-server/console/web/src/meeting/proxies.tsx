@@ -21,6 +21,7 @@ type Holder = number | string;
 
 export const numbered = ({ members }: Meeting) => members.map((m, i) => ({ ...m, number: i + 1 }));
 
+/** The members whose proxies this person holds. */
 export const heldBy = (meeting: Meeting, holder: Holder) =>
   numbered(meeting).filter((m) => (m.holder || m.proxy) === holder);
 

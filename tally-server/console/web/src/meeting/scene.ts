@@ -20,6 +20,7 @@ export interface Scene {
   readonly main?: Action | undefined;
 }
 
+/** What a scene needs: the meeting, and the functions that act on it. */
 export interface Chair {
   readonly store: MeetingStore;
   readonly meeting: Meeting;

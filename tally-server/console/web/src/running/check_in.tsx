@@ -15,6 +15,7 @@ const AT_ONCE = 500;
 const LINE_MAX = 200;
 const ATTEMPTS = 5;
 
+/** A typed line and its member. `already` is the time of an earlier check-in. */
 type Row = ItemOf<Receipt["found"]> & { line: string; already?: number | undefined };
 
 export const refusalOf = (reason: ItemOf<Paper["refused"]>["reason"]): string =>

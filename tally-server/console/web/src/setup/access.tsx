@@ -21,7 +21,7 @@ export function Access({ editor }: { editor: Editor }) {
   const { providers = [] } = useServer();
   const { provider: name } = editor.draft;
   const chosen = providers.find((provider) => provider.name === name);
-  // Saved at once, because the list is read in the light of this choice.
+  // Saved at once, because this choice changes how the server reads the member list.
   const choose = (provider: string | null) => (): void => {
     editor.edit({ provider });
     void editor.save();

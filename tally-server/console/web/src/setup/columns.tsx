@@ -93,7 +93,7 @@ function columnUses({ store, findings, decisions, decide }: ListProps) {
   const columns: Columns = { ...findings.columns, ...decisions.columns };
   const names = decisions.name_columns?.length ? decisions.name_columns : findings.name_columns;
   const postal = decisions.postal_columns ?? findings.postal_columns ?? [];
-  // The identifier's column may have another use too, so it is chosen among the doubts.
+  // The identifier's column may have another use too, so doubts.tsx asks for it instead.
   const single = (Object.entries(columnNames()) as [Column, string][]).filter(
     ([use]) => use !== "identifier",
   );

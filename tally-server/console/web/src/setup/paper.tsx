@@ -13,6 +13,7 @@ export const paperLines = ({ paper }: Draft): string[] =>
       ]
     : ["–"];
 
+/** Why this election cannot have paper ballots, or "" if it can. */
 function obstacle({ draft, store }: Editor): string {
   const weights = store.election.plan?.weights;
   if (draft.key?.holder === "partners")

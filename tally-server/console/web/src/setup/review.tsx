@@ -18,6 +18,7 @@ import type { Step } from "./steps.ts";
 import { QuestionDetails, FoldedText } from "./texts.tsx";
 import { WeightNote } from "./weights.tsx";
 
+/** One setting in the review, with a button that leads to its field. */
 const Fact = (
   p: Parent & { label: string; value: string | undefined; change: () => unknown; id?: string },
 ) => (

@@ -10,6 +10,7 @@ import { Button, Card, Failure, Note } from "../ui.tsx";
 import { count, number, say } from "../words.ts";
 import type { ListProps } from "./members.tsx";
 
+/** A row's "fate" is how the import classified it. */
 const fateNames = (): Record<Fate, string> => ({
   heading: say("Headings"),
   title: say("Above the headings"),

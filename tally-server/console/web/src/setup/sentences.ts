@@ -138,6 +138,7 @@ export function keySentence(key: Key | undefined): string {
   return say("Not chosen yet");
 }
 
+/** The risk of this choice of key holder. */
 export function caveatOf({ holder, partners = [] }: Key = {}): string {
   if (holder === "server")
     return say(
