@@ -13,9 +13,8 @@ import type { QuorumRule } from "./quorum.tsx";
 import type { Item, Question } from "./types.ts";
 
 type Kind = "motion" | "people" | "things";
-
-type ItemKey = "text" | "description" | "needed" | "of" | "min_votes" | "tie" | "count" | "is_ranked";
-interface FormValues extends Omit<Item, Exclude<keyof Item, ItemKey>> {
+type Key = "text" | "description" | "needed" | "of" | "min_votes" | "tie" | "count" | "is_ranked";
+interface Form extends Omit<Item, Exclude<keyof Item, Key>> {
   readonly quorum: QuorumRule;
   readonly amount: string;
   readonly isStrict: boolean;
@@ -25,11 +24,11 @@ interface FormValues extends Omit<Item, Exclude<keyof Item, ItemKey>> {
 }
 
 interface Fields {
-  readonly typed: FormValues;
-  readonly edit: (changes: Partial<FormValues>) => void;
+  readonly typed: Form;
+  readonly edit: (changes: Partial<Form>) => void;
 }
 
-const EMPTY: FormValues = {
+const EMPTY: Form = {
   kind: "motion",
   text: "",
   description: "",
@@ -46,12 +45,11 @@ const EMPTY: FormValues = {
   is_ranked: false,
 };
 
-/** In the API, this prefix marks a majority that must be exceeded. */
-const STRICT = "more than ";
+const STRICT = "more than "; // The API's prefix for a majority that must be exceeded.
 /** Whether the majority is a fraction, and so needs a total to be calculated from. */
-const hasBase = (t: FormValues) => (t.needed === "other" ? /[%/]/.test(t.amount) : t.needed !== "most");
+const hasBase = (t: Form) => (t.needed === "other" ? /[%/]/.test(t.amount) : t.needed !== "most");
 
-const valuesOf = (q: Item): FormValues => ({
+const formOf = (q: Item): Form => ({
   ...q,
   kind: q.names.length === 0 ? "motion" : q.has_things ? "things" : "people",
   names: q.names.join("\n"),
@@ -61,7 +59,7 @@ const valuesOf = (q: Item): FormValues => ({
 });
 
 /** Converts the form's values to an agenda item, without the settings whose fields are hidden. */
-function itemOf(t: FormValues): object {
+function itemOf(t: Form): object {
   const names = t.kind === "motion" ? [] : t.names.split("\n").map(tidy).filter(Boolean);
   const isRanked = t.kind !== "motion" && t.is_ranked;
   if (tidy(t.text) === "") throw mistake("/text", say("Type the question."));
@@ -93,7 +91,7 @@ function itemOf(t: FormValues): object {
 export const suitsShares = (q: Item): boolean =>
   !q.is_ranked && q.min_votes === 0 && !Number(q.majority);
 
-export const byShares = (q: Item): object => itemOf({ ...valuesOf(q), count: "shares" });
+export const byShares = (q: Item): object => itemOf({ ...formOf(q), count: "shares" });
 
 function Candidates({ typed: t, edit }: Fields) {
   const setSeats = (seats: number | null): void => {
@@ -234,8 +232,8 @@ export function ItemDialog(p: DialogOf & { question?: Question; added?: (n: numb
   const { store, question } = p;
   const hasShares = store.election.meeting.has_shares;
   const count = store.election.meeting.agenda.at(-1)?.count ?? EMPTY.count;
-  const [typed, setTyped] = useState(question ? valuesOf(question) : { ...EMPTY, count });
-  const fields = { typed, edit: (changes: Partial<FormValues>) => setTyped({ ...typed, ...changes }) };
+  const [typed, setTyped] = useState(question ? formOf(question) : { ...EMPTY, count });
+  const fields = { typed, edit: (changes: Partial<Form>) => setTyped({ ...typed, ...changes }) };
   const isRanked = typed.kind !== "motion" && typed.is_ranked;
   const kinds = [
     ["motion", say("Yes or no")],

@@ -141,18 +141,18 @@ const RowTable = ({ rows, ...reading }: ListProps & { rows: Row[] }) => (
   </div>
 );
 
-const accessNames = () => ({
+const wayNames = () => ({
   "sign-in": say("By signing in"),
   link: say("With a link by email"),
   letter: say("By letter"),
 });
-type AccessKind = keyof ReturnType<typeof accessNames>;
+type AccessKind = keyof ReturnType<typeof wayNames>;
 
 /** Which rows of the list a dialog shows. */
 type Selection = Fate | AccessKind | "all";
 
 const queryOf = (rows: Selection): string =>
-  rows === "all" ? "" : `${rows in accessNames() ? "access" : "fate"}=${rows}`;
+  rows === "all" ? "" : `${rows in wayNames() ? "access" : "fate"}=${rows}`;
 
 /** How many of the members sign in, and how the others get their ballot. */
 function AccessTotals({ findings, show }: ListProps & { show: (rows: Selection) => void }) {
@@ -163,7 +163,7 @@ function AccessTotals({ findings, show }: ListProps & { show: (rows: Selection) 
       {(Object.keys(totals) as AccessKind[]).map((way) => (
         <li key={way}>
           <Button id={`rows-${way}`} look="link" act={() => show(way)}>
-            {accessNames()[way]}
+            {wayNames()[way]}
           </Button>
           <b>{number(totals[way])}</b>
         </li>
@@ -220,7 +220,7 @@ export function Totals(reading: ListProps) {
         </Note>
       )}
       {shown && (
-        <Dialog title={{ ...names, ...accessNames() }[shown]} look="wide" close={() => setShown(null)}>
+        <Dialog title={{ ...names, ...wayNames() }[shown]} look="wide" close={() => setShown(null)}>
           <RowPages
             store={store}
             query={queryOf(shown)}
