@@ -215,7 +215,7 @@ static enum status allocate(struct result_contest *c)
 	c->has_outcome = c->ways > 0 && (c->contest->has_outcome || manifest_is_ranked(c->contest));
 	if (!c->has_outcome)
 		return ST_OK;
-	if (manifest_is_compared(c->contest))
+	if (manifest_is_compared(c->contest))   /* Schulze or Borda */
 		allocate_by_pairs(c);
 	else if (!manifest_is_ranked(c->contest))
 		allocate_by_votes(c, &c->outcome, false);

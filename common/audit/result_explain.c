@@ -205,7 +205,7 @@ static void explain_weight_quorum(const struct result_sentences *to, const struc
 	    words_in(tag, "The quorum by voting weight, which is %s, was not reached.") :
 	    words_in(tag, "The quorum by voting weight, which is %s, was reached."),
 	    digits_text(text, tag, c->quorum_weight.needed, v->decimals));
-	if (v->is_weighted && v->is_told)
+	if (v->is_weighted && v->is_told)   /* is_told: its size may be shown */
 		say(to, "weight-cast", words_in(tag, "Those who voted have a weight of %s."),
 		    digits_text(text, tag, c->quorum_weight.reached, v->decimals));
 }

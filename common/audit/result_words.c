@@ -305,7 +305,7 @@ static void say_motion_figures(const struct draft *t, uint16_t approval)
 	else if (find_most(c, 0, most) != 1 || most[0] != approval ||
 	         c->outcome.reason[approval] != REASON_TOO_FEW_VOTES)
 		say_first(t);
-	else if (c->ways == 2 || !c->view[0].is_told)
+	else if (c->ways == 2 || !c->view[0].is_told)   /* is_told: its size may be shown */
 		say(t, "%s", words_in(t->tag, "the required majority was not reached"));
 	else
 		say(t, words_count(t->tag, "%s has %s vote, but needed %s",

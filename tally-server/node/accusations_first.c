@@ -24,7 +24,7 @@ static enum status submit(struct node *n, const uint8_t *bytes, size_t len)
 {
 	const struct report_party self = { .role = PARTY_NODE, .index = n->self };
 	struct writer w;
-	struct facts f;
+	struct facts f;   /* a decoded transaction and its id */
 	uint8_t *sig;
 	size_t wire_len;
 	enum status st;

@@ -48,6 +48,7 @@ static void load(struct node *n)
 		forget(n);
 }
 
+/* Writes f, a decoded transaction, to open.tx (HOURS_WAITS), and deletes open.void. */
 static enum status store_tx(const struct node *n, const struct facts *f)
 {
 	char path[LIMIT_PATH_BYTES], old[LIMIT_PATH_BYTES];

@@ -57,7 +57,7 @@ void result_look(struct node *n, uint64_t now_ms)   /* periodic check */
 {
 	enum tx_type step;
 	struct log_line line;
-	struct facts f;
+	struct facts f;   /* a decoded transaction and its id */
 	size_t len;
 	enum status st;
 

@@ -23,6 +23,7 @@ enum {
 	GATHER_ENOUGH = 256           /* larger batches save little more */
 };
 
+/* Handles a finished job, which verified either a block or newly received transactions. */
 static void take_job(struct node *n, struct work_job *job, const uint8_t *params)
 {
 	static const uint8_t none[32];
@@ -58,6 +59,7 @@ static bool is_known(struct node *n, struct intake_item *item)
 	return true;
 }
 
+/* How long new transactions wait to form a batch, at the current load. */
 static uint64_t gathering_ms(const struct node *n)
 {
 	size_t pending = pool_count(n->pool);

@@ -24,6 +24,7 @@ static struct workflow_options options = { .only_people = true, .can_be_without 
 static bool in_window;
 static const char *archive;
 
+/* The roles that a user can choose, each with the program that runs its workflow. */
 static const struct part {
 	enum desk_role roles[3];
 	const char *program;

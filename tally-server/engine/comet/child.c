@@ -164,6 +164,7 @@ static void forget(struct comet *c)
 	c->child.is_replaced = false;
 }
 
+/* Schedule the restart of a child that has exited. `how` is its wait status. */
 static void has_ended(struct comet *c, int how, uint64_t now_ms)
 {
 	uint64_t wait = RESTART_MS;

@@ -30,6 +30,7 @@ static const struct block_header *tip_of(const struct comet *c)
 	return c->cfg.node.tip(c->cfg.node.ctx);
 }
 
+/* The votes collected for this view, or NULL if it is already final or too far ahead. */
 static struct comet_tally *tally_of(struct comet *c, uint64_t view)
 {
 	struct comet_tally *t = &c->tally[view % COMET_TALLIES];

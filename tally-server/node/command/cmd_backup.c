@@ -136,7 +136,7 @@ static enum status refuse_data(const struct settings *s, struct fault *fault)
 static enum status mark_key_used(const struct settings *s, struct fault *fault)
 {
 	static const struct memory more = { UINT64_C(1) << 32, UINT64_C(1) << 32 };
-	struct own o;
+	struct own o;   /* this node's settings and election */
 	enum status st = own_settings(&o, opt.config, fault);
 
 	if (st == ST_OK &&

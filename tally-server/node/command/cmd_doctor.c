@@ -59,6 +59,7 @@ static void check_secret(const char *what, const char *path)
 		say(GOOD, "%s is there, for its owner alone", what);
 }
 
+/* The memory file lists the elections in which the node's key has signed (log/memory.h). */
 static void check_memory(const struct settings *s)
 {
 	char votes[LIMIT_PATH_BYTES];
