@@ -30,13 +30,14 @@ async function firstVisit(node) {
     if (screen.name === "key") screen.answer(void (key = screen.key));
     if (screen.name === "stop") stop = screen.stop;
     if (screen.name !== "unlock") return;
-    const tries = [{ file: Buffer.from(key.words), words: key.words }, { ...key, words: "" }, key];
+    const wrongFiles = [key.words, "KALPSEK1"].map((text) => ({ ...key, file: Buffer.from(text) }));
+    const tries = [...wrongFiles, { ...key, words: "" }, key];
     screen.answer(tries[problems.push(screen.problem) - 1]);
   };
   const host = hostOf({ fetch, show, language: () => "fr" });
   await new page.Session(host, { server: "http://127.0.0.1", token: TOKEN }).run();
   assert.equal(stop.reason, "card taken", stop.detail);
-  assert.deepEqual(problems, [null, "no key file", "wrong words"]);
+  assert.deepEqual(problems, [null, "no key file", "no key file", "wrong words"]);
   return { key, requests };
 }
 
@@ -117,7 +118,7 @@ await run({
       program("cheap/tally-server", "keygen", "--out", folder, "--passphrase-file", pass);
       const { key, requests } = await firstVisit(readFileSync(join(folder, "node.pub"), "utf8"));
       const cards = requests.filter(({ path }) => path === "/card");
-      assert.deepEqual(cards.map(({ after }) => after), [3]);
+      assert.deepEqual(cards.map(({ after }) => after), [4]);
       assert.equal(JSON.parse(Buffer.from(cards[0].body.subarray(32))).name, "Léa");
       const words = write("words", key.words);
       const files = ["--key", write("key", key.file), "--passphrase-file", words];

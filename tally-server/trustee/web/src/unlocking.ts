@@ -23,9 +23,11 @@ export interface Host extends Network {
 export const POLL_MS = 2000;
 const BEFORE_VOTING = ["keys", "signing", "ceremony", "enrolment", "ready"];
 const KEY_FILE_MAGIC = text("KALPSE"); // both kinds of sealed file (crypto/seal.h)
+const MACHINE_KEY_MAGIC = text("KALPSEK1");
 
-const isKeyFile = (file: Uint8Array): boolean =>
-  same(file.subarray(0, KEY_FILE_MAGIC.length), KEY_FILE_MAGIC);
+const hasMagic = (file: Uint8Array, magic: Uint8Array): boolean =>
+  same(file.subarray(0, magic.length), magic);
+const isKeyFile = (file: Uint8Array): boolean => hasMagic(file, KEY_FILE_MAGIC);
 
 /** Allows JSON (a public-key file) and binary data, but no key file. Other text is refused, because
  * it could be a passphrase. */
@@ -167,7 +169,10 @@ export class Unlocking {
   ): Promise<UnlockProblem | null> {
     if (!isKeyFile(file)) return "no key file";
     const opened = await module.unlock(file, words);
-    if (typeof opened === "number") return opened === 0 ? "wrong words" : { word: opened };
+    if (typeof opened === "number") {
+      if (hasMagic(file, MACHINE_KEY_MAGIC)) return "no key file";
+      return opened === 0 ? "wrong words" : { word: opened };
+    }
     this.publicKey = opened;
     return mustBeUnused && (await this.boundElection()) !== null ? "used key" : null;
   }
