@@ -33,6 +33,8 @@ class Printer:
             self.device = os.ttyname(self.held)
         self.state = "good"
         self.rows_left = None        # until the paper ends
+        self.is_slow = False         # it finishes just before it answers the next status request
+        self.late_reply = b""
         self.rows = []
         self.papers = []
         self.commands_in_image = 0       # real-time commands found inside image data
@@ -71,7 +73,9 @@ class Printer:
         while (at := self.buffer.find(DLE, at)) >= 0 and at + 2 < len(self.buffer):
             kind, what = self.buffer[at + 1], self.buffer[at + 2]
             if kind == EOT and 1 <= what <= 4:
-                os.write(self.master, bytes([FIXED | STATUS_BITS[self.state].get(what, 0)]))
+                status = FIXED | STATUS_BITS[self.state].get(what, 0)
+                os.write(self.master, self.late_reply + bytes([status]))
+                self.late_reply = b""
             elif kind == ENQ and what == 2:
                 self.state = "good" if self.state == "mended" else self.state
             else:
@@ -107,7 +111,10 @@ class Printer:
             self.rows = []
         elif b[:2] == bytes([GS, 0x72]) and len(b) >= 3:
             del b[:3]
-            os.write(self.master, b"\0")
+            if self.is_slow:
+                self.late_reply = b"\0"
+            else:
+                os.write(self.master, b"\0")
         elif b and b[0] == 0:
             del b[:1]
         else:

@@ -28,12 +28,14 @@ enum {
 /* Real-time status requests: DLE EOT n.  A reply is recognised by its fixed bits. */
 enum { ASK_PRINTER = 1, ASK_OFFLINE = 2, ASK_ERROR = 3, ASK_PAPER = 4 };
 enum { FIXED_MASK = 0x93, FIXED = 0x12 };
+enum { FINISHED_MASK = 0x90 };   /* these bits are clear in the reply to GS r 1 */
 
 struct receipt {
 	struct driver_config c;
 	struct line *line;        /* NULL: the device is not there */
 	uint64_t retry_ms;
 	size_t owed;              /* bytes of a band that the printer still expects */
+	bool has_finished;        /* the printer has replied to GS r 1 */
 };
 
 static void hang_up(struct receipt *r)
@@ -53,6 +55,16 @@ static bool ensure_open(struct receipt *r)
 
 /* --- status ----------------------------------------------------------------------------------- */
 
+/* Like line_read.  The reply to GS r 1 can arrive at any time, even during a status request. */
+static int read_reply(struct receipt *r, int wait_ms)
+{
+	const int byte = line_read(r->line, wait_ms);
+
+	if (byte >= 0 && (byte & FINISHED_MASK) == 0)
+		r->has_finished = true;
+	return byte;
+}
+
 /* Returns the status byte, or -1 if there is no reply. */
 static int ask(struct receipt *r, uint8_t what)
 {
@@ -65,7 +77,7 @@ static int ask(struct receipt *r, uint8_t what)
 	if (line_write(r->line, request, sizeof(request), wait_ms) != sizeof(request))
 		return -1;
 	do
-		byte = line_read(r->line, wait_ms);
+		byte = read_reply(r, wait_ms);
 	while (byte >= 0 && (byte & FIXED_MASK) != FIXED && clock_mono_ms() < until);
 	return byte >= 0 && (byte & FIXED_MASK) == FIXED ? byte : -1;
 }
@@ -181,15 +193,15 @@ static enum status finish(struct receipt *r)
 
 	if (send(r, ask_in_turn, sizeof(ask_in_turn)) != ST_OK)
 		return ST_IO;
-	while (clock_mono_ms() < until) {
-		int byte = line_read(r->line, ANSWER_MS), stop;
+	r->has_finished = false;
+	while (!r->has_finished && clock_mono_ms() < until) {
+		int stop;
 
-		if (byte >= 0 && (byte & 0x90) == 0)
-			return ST_OK;
-		if (byte < 0 && ((stop = ask(r, ASK_OFFLINE)) < 0 || (stop & 0x64) != 0))
-			return ST_IO;
+		if (read_reply(r, ANSWER_MS) < 0 &&
+		    ((stop = ask(r, ASK_OFFLINE)) < 0 || (stop & 0x64) != 0))
+			break;
 	}
-	return ST_IO;
+	return r->has_finished ? ST_OK : ST_IO;
 }
 
 static enum status print_dots(struct receipt *r, const struct dots *d, bool is_whole)
