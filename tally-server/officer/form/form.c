@@ -106,12 +106,12 @@ static void read_districts(struct form_reading *r, const char *text)
 			             "line", name);
 			return;
 		}
-		if (p->units == LIMIT_UNITS) {
+		if (p->units + (second == NULL ? 1 : 2) > LIMIT_UNITS) {
 			form_mistake(r, "an election can have at most %d districts", LIMIT_UNITS);
 			return;
 		}
 		p->unit[p->units++].name.in[0] = form_keep(r, name);
-		if (second != NULL && p->units < LIMIT_UNITS)
+		if (second != NULL)
 			p->unit[p->units++].name.in[0] = form_keep(r, second);
 	}
 }

@@ -233,12 +233,35 @@ static void an_invalid_question_names_its_cell(void **state)
 	assert_error("D2", "cannot choose 3");
 }
 
+/* Reads a form with the districts "0,1,...,North and South". */
+static void read_districts(int count)
+{
+	char names[2048], answer[4096];
+	size_t len = 0;
+
+	for (int i = 0; i < count - 2; i++)
+		len += (size_t)snprintf(names + len, sizeof(names) - len, "%d,", i);
+	(void)snprintf(answer, sizeof(answer), ROW(CELL("Districts") CELL("%sNorth and South")), names);
+	read_form(answer, ROW(CELL("Chair") CELL("Ann") CELL("South")));
+}
+
+static void a_district_over_the_limit_is_an_error(void **state)
+{
+	read_districts(LIMIT_UNITS);
+	assert_int_equal(f->found.mistakes, 0);
+	assert_string_equal(f->plan.unit[LIMIT_UNITS - 1].name.in[0], "South");
+	form_free(f);
+	read_districts(LIMIT_UNITS + 1);
+	assert_error("B3", "at most 256 districts");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(partly_crossed_out_text_is_an_error),
 		cmocka_unit_test(an_invalid_question_names_its_cell),
 		cmocka_unit_test(districts_are_those_that_people_mean),
+		cmocka_unit_test(a_district_over_the_limit_is_an_error),
 		cmocka_unit_test(websites_for_voting_become_origins),
 		cmocka_unit_test(polls_that_close_at_midnight_are_open_all_day),
 		cmocka_unit_test(a_name_on_the_ballot_is_what_the_cell_shows),
