@@ -1,16 +1,9 @@
 /** Recovers a link that a mail service has rewritten, without asking that service. */
+import { percentDecode } from "verifier/url.ts";
 
 /** Several services may have wrapped the same link. */
 const MAX_LAYERS = 5;
 const PARAMETER = /^[^#]*?[?&]\w+=(https?(?::|%3A)[^&#]*)[^#]*(#.*)?/i;
-
-function decode(encoded: string): string {
-  try {
-    return decodeURIComponent(encoded);
-  } catch {
-    return encoded;
-  }
-}
 
 /** Removes one layer, or returns the link as it is. */
 function unwrapOnce(link: string): string {
@@ -19,14 +12,14 @@ function unwrapOnce(link: string): string {
   if (between !== undefined) return between.replace("*", "#");
   // Proofpoint v2 writes "-" for "%", and "_" for "/".
   const escaped = /^[^#]*[?&]u=(https?-3A__[^&#]*)/.exec(link)?.[1];
-  if (escaped !== undefined) return decode(escaped.replace(/-/g, "%").replace(/_/g, "/"));
+  if (escaped !== undefined) return percentDecode(escaped.replace(/-/g, "%").replace(/_/g, "/"));
   // Safe Links, Google and most others put the link into a parameter, and may keep its fragment.
   const [, parameter, fragment = ""] = PARAMETER.exec(link) ?? [];
   if (parameter !== undefined) {
-    const inner = decode(parameter);
+    const inner = percentDecode(parameter);
     return inner.includes("#") ? inner : inner + fragment;
   }
-  return !link.includes("#") && link.includes("%23") ? decode(link) : link;
+  return !link.includes("#") && link.includes("%23") ? percentDecode(link) : link;
 }
 
 export function unwrapLink(pasted: string): string {

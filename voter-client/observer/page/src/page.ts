@@ -6,6 +6,7 @@ import { learn } from "./say.ts";
 import { Shown } from "./shown.ts";
 import { ballotsOf, grouped, Lookup, slipOf } from "./slip.ts";
 import { Checker } from "./ui.ts";
+import { percentDecode } from "./url.ts";
 import { askSigned } from "./workers.ts";
 
 /** Replaces the page's command-line instructions for looking up a ballot with a form. */
@@ -18,7 +19,7 @@ function showLookup(): void {
   if (ballots === null) {
     // The page has no ballot list, as there are too many ballots. Keep the command, and fill in the
     // ballot number from the URL fragment.
-    const number = slipOf(decodeURIComponent(location.hash))?.number;
+    const number = slipOf(percentDecode(location.hash))?.number;
     const word = [...place.querySelectorAll(".cmd span")].find((e) => e.textContent === "NUMBER");
     if (number !== undefined && word !== undefined) {
       word.textContent = grouped(number);

@@ -11,6 +11,7 @@ import { box, make } from "./dom.ts";
 import { judge, paperOf } from "./paper.ts";
 import type { Kiosks, Paper } from "./paper.ts";
 import { say } from "./say.ts";
+import { percentDecode } from "./url.ts";
 import { unfinished } from "./words.ts";
 import type { Answer } from "./words.ts";
 
@@ -223,7 +224,7 @@ export class Lookup {
 
   /** Looks up the ballot in the URL fragment, which comes from a QR code on a slip or kiosk. */
   private follow(): void {
-    const code = decodeURIComponent(location.hash.slice(1));
+    const code = percentDecode(location.hash.slice(1));
     const slip = /\..+\.|^\w{4}(-\w{4}){3}$/.test(code) ? slipOf(code) : null;
     if (slip === null) return;
     this.input.value = grouped(slip.number);
