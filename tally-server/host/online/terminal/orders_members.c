@@ -90,12 +90,12 @@ enum status order_members(struct online *o, const struct order_call *call, struc
 	enum status st;
 	int lock;
 
-	while (state < DELIVERY_STATES && !is_listed(state, filter))
+	while (state <= DELIVERY_SIGN_IN && !is_listed(state, filter))
 		state++;
-	if (state == DELIVERY_STATES) {
+	if (state > DELIVERY_SIGN_IN) {
 		(void)fault_set(fault, ST_USAGE, "\"%s\" is not a state of a member's code", filter);
 		fault_next(fault, "Use one of these: %s",
-		           "waiting, sent, refused, printed, replaced, removed, unsent, all");
+		           "waiting, sent, refused, printed, replaced, removed, sign-in, unsent, all");
 		return ST_USAGE;
 	}
 	if ((st = home_lock(&o->dir, &lock, fault)) != ST_OK)
