@@ -162,8 +162,7 @@ static int tell_test(const struct audit *a, const struct ballot_test *t)
 	if (b.fate == FATE_TESTED)
 		return CLI_YES;
 	printf("\n");
-	tell(words_in(tongue, "NO: this ballot was cast and counted, although it was opened as a "
-	              "test."));
+	tell(words_in(tongue, "NO: this ballot was cast, although it was opened as a test."));
 	tell_more(words_in(tongue, "The kiosk's own signature proves this. Keep this file."));
 	return CLI_NO;
 }
