@@ -284,10 +284,10 @@ static uint64_t later(uint64_t a, uint64_t b)
 	return a > b ? a : b;
 }
 
-static uint64_t state_number(const struct election_dir *dir, const char *key)
+static uint64_t voter_count(const struct election_dir *dir)
 {
 	json_t *state = json_read(&dir->public, LAYOUT_PUBLIC_STATE);
-	const uint64_t number = store_number_of(state, key);
+	const uint64_t number = store_number_of(state, "voters");
 
 	json_decref(state);
 	return number;
@@ -305,7 +305,7 @@ static bool is_hung(const struct monitor *m, struct watched *w, const struct ele
 		w->round_seen_ms = clock_mono_ms();
 	}
 	return clock_mono_ms() >= w->round_seen_ms + HUNG_MS &&
-	       m->now >= w->round_seen + HUNG_MIN + state_number(dir, "voters") / VOTERS_PER_MIN;
+	       m->now >= w->round_seen + HUNG_MIN + voter_count(dir) / VOTERS_PER_MIN;
 }
 
 /* Counts an interruption from `since` until now, unless since is 0. Returns the lost minutes that
@@ -314,12 +314,16 @@ static uint64_t count_lost_time(struct watched *w, const struct election_dir *di
                                 uint64_t now)
 {
 	uint64_t opens, closes, from, to;
+	json_t *state;
 
-	if ((since == 0 && w->fair_close == 0) ||
-	    ((opens = state_number(dir, "opens") / 60) == 0 &&
-	     (opens = dir_number(&dir->work, STATE_OPENED)) == 0))
+	if (since == 0 && w->fair_close == 0)
 		return 0;
-	closes = state_number(dir, "closes") / 60;
+	state = json_read(&dir->public, LAYOUT_PUBLIC_STATE);
+	opens = store_number_of(state, "opens") / 60;
+	closes = store_number_of(state, "closes") / 60;
+	json_decref(state);
+	if (opens == 0 && (opens = dir_number(&dir->work, STATE_OPENED)) == 0)
+		return 0;
 	from = later(later(since, opens), w->counted);
 	to = now < closes ? now : closes;
 	if (since != 0 && from < to) {
