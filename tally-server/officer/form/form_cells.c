@@ -39,6 +39,12 @@ void form_check_not_struck(const struct form_reading *r)
 		             table_text(r->t, r->row, r->column));
 }
 
+void form_refuse_date(const struct form_reading *r, const char *text)
+{
+	form_mistake(r, "the spreadsheet has turned this into a date: %s.  Format the cell as text "
+	             "and type it again", text);
+}
+
 const char *form_cell_text(const struct form_reading *r)
 {
 	const char *text = table_text(r->t, r->row, r->column);
@@ -54,8 +60,7 @@ const char *form_cell_text(const struct form_reading *r)
 	case CELL_TIME:
 		if (shown != text)
 			return shown;
-		form_mistake(r, "the spreadsheet has turned this into a date: %s.  Format the cell as text "
-		             "and type it again", text);
+		form_refuse_date(r, text);
 		return "";
 	case CELL_FLAW:
 		form_mistake(r, "this cell does not contain text: %s", text);
@@ -64,13 +69,13 @@ const char *form_cell_text(const struct form_reading *r)
 	return "";
 }
 
-const char *form_keep(const struct form_reading *r, const char *text)
+static const char *keep_text(const struct form_reading *r, const char *text, int max_bytes,
+                             enum text_flaw flaw)
 {
 	const char *copy = "";
-	enum text_flaw flaw = text_flaw(text, strlen(text), NULL);
 
-	if (strlen(text) > LIMIT_TEXT_BYTES)
-		form_mistake(r, "this text is too long: the limit is %d bytes", LIMIT_TEXT_BYTES);
+	if (strlen(text) > (size_t)max_bytes)
+		form_mistake(r, "this text is too long: the limit is %d bytes", max_bytes);
 	else if (flaw != TEXT_FINE)
 		form_mistake(r, "this text %s", fault_word(text_flaw_phrase(flaw)));
 	else
@@ -78,21 +83,19 @@ const char *form_keep(const struct form_reading *r, const char *text)
 	return copy == NULL ? "" : copy;
 }
 
+const char *form_keep(const struct form_reading *r, const char *text)
+{
+	return keep_text(r, text, LIMIT_TEXT_BYTES, text_flaw(text, strlen(text), NULL));
+}
+
 const char *form_keep_long(const struct form_reading *r)
 {
-	const char *text = table_shown(r->t, r->row, r->column), *copy = "";
-	enum text_flaw flaw = text_long_flaw(text, strlen(text), NULL);
+	const char *text = table_shown(r->t, r->row, r->column);
 
 	/* Long texts need election format 5, which an election for Belenios cannot use. */
 	if (r->f->for_belenios || table_kind(r->t, r->row, r->column) != CELL_TEXT)
 		return form_keep(r, form_cell_text(r));
-	if (strlen(text) > MANIFEST_LONG_TEXT_BYTES)
-		form_mistake(r, "this text is too long: the limit is %d bytes", MANIFEST_LONG_TEXT_BYTES);
-	else if (flaw != TEXT_FINE)
-		form_mistake(r, "this text %s", fault_word(text_flaw_phrase(flaw)));
-	else
-		copy = arena_text(&r->f->plan.arena, text);
-	return copy == NULL ? "" : copy;
+	return keep_text(r, text, MANIFEST_LONG_TEXT_BYTES, text_long_flaw(text, strlen(text), NULL));
 }
 
 void form_keep_number(const struct form_reading *r, uint32_t *out, const char *text, uint32_t max)

@@ -55,6 +55,8 @@ void form_word(char out[static FOLD_BYTES], const char *text);
 /* Records an error for the current cell. */
 __attribute__((format(printf, 2, 3)))
 void form_mistake(const struct form_reading *r, const char *format, ...);
+/* Records that the spreadsheet has turned the current cell into the date `text`. */
+void form_refuse_date(const struct form_reading *r, const char *text);
 /* Records an error for each cell of the sheet that is partly crossed out. */
 void form_check_strikes(struct form_reading *r);
 /* Records an error if the current cell is crossed out. */

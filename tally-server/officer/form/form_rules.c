@@ -234,8 +234,7 @@ static void read_quorum(const struct form_reading *r, uint32_t *number, struct q
 
 	*share = (struct quorum_share){ .is_more_than = text[0] == '>' };
 	if (table_kind(r->t, r->row, r->column) == CELL_DAY)
-		form_mistake(r, "the spreadsheet has turned this into a date: %s.  Format the cell as text "
-		             "and type it again", text);
+		form_refuse_date(r, text);
 	else if (strpbrk(text, "%/") == NULL)
 		*number = read_number(r, 1, max);
 	else if (!parse_share(share, text + strspn(text, "> ")))
