@@ -6,6 +6,7 @@
 #include "common/text/unicode.h"
 
 #include <string.h>
+#include <strings.h>
 
 /* Transliterations of letters for which removing the accent is not the only rule. The usual
  * spelling comes first. */
@@ -58,8 +59,9 @@ static bool respell(char out[static FOLD_BYTES], const char *text, enum search_f
 	bool is_ascii = true;
 
 	while (left > 0) {
-		uint32_t code;
-		const size_t valid = unicode_next(&code, text, left), step = valid > 0 ? valid : 1;
+		uint32_t code = (unsigned char)text[0];
+		const size_t valid = code < 0x80 ? 1 : unicode_next(&code, text, left);
+		const size_t step = valid > 0 ? valid : 1;
 		const char *other = valid > 0 ? replacement(code, form) : NULL;
 		const char *from = other != NULL ? other : text;
 		const size_t len = other != NULL ? strlen(other) : step;
@@ -94,37 +96,18 @@ void search_words(char out[static FOLD_BYTES], const char *text, enum search_for
 	fold_words(out, key);
 }
 
-/* Copies the text in lower case. Returns true if that is its key in every form. */
-static bool plain_key(char out[static FOLD_BYTES], const char *text)
-{
-	for (size_t i = 0; i < FOLD_BYTES; i++) {
-		const unsigned char c = (unsigned char)text[i];
-
-		if (c >= 0x80 || replacement(c, SEARCH_SHORT) != NULL)
-			return false;
-		out[i] = (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
-		if (c == '\0')
-			return true;
-	}
-	return false;
-}
-
-static bool keys_match(const char *key, const char *wanted, bool is_whole)
-{
-	return wanted[0] != '\0' && (is_whole ? strcmp(key, wanted) == 0 : strstr(key, wanted) != NULL);
-}
-
 static bool matches(const char *text, const char *typed, bool is_whole)
 {
 	char key[FOLD_BYTES], wanted[FOLD_BYTES];
 
-	if (text[0] != '\0' && plain_key(key, text) && plain_key(wanted, typed))
-		return keys_match(key, wanted, is_whole);   /* the usual case in a long member list */
 	for (enum search_form form = 0; text[0] != '\0' && form < SEARCH_FORMS; form++) {
 		search_key(key, text, form);
 		search_key(wanted, typed, form);
-		if (keys_match(key, wanted, is_whole))
+		if (wanted[0] != '\0' &&
+		    (is_whole ? strcmp(key, wanted) == 0 : strstr(key, wanted) != NULL))
 			return true;
+		if (strcasecmp(key, text) == 0 && strcasecmp(wanted, typed) == 0)
+			break;   /* nothing was respelled, so the other form is the same */
 	}
 	return false;
 }
