@@ -74,22 +74,27 @@ static void link_to_front(const struct launcher *l, const char *name)
 	log_end(&line);
 }
 
+/* An election that the operator has stopped has only a notice among the static pages. */
+static bool is_finished(const struct launcher *l, const char *name)
+{
+	return dir_has(l->home, FORMAT(FOLDERS_SITES "/%s/" LAYOUT_RESULT, name));
+}
+
 static void take_line(struct launcher *l, const char *name, uint64_t id)
 {
 	struct gateway *unused = NULL;
 
-	if (id == 0)
-		link_to_front(l, name);   /* before its gateway stops, so that no visitor is refused */
 	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++) {
 		if (g->id != 0 && (g->id == id || strcmp(g->name, name) == 0)) {
 			g->is_listed = g->is_listed || (g->id == id && strcmp(g->name, name) == 0);
+			if (id == 0 && is_finished(l, name))
+				link_to_front(l, name);   /* the gateway then finishes its visitors' requests */
 			return;   /* an old gateway must end first, and then the list is read again */
 		}
 		if (g->id == 0 && unused == NULL)
 			unused = g;
 	}
-	if (id != 0)
-		link_to_front(l, name);
+	link_to_front(l, name);
 	if (id != 0 && unused != NULL) {
 		*unused = (struct gateway){ .id = id, .is_listed = true };
 		(void)snprintf(unused->name, sizeof(unused->name), "%s", name);

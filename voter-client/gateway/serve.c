@@ -335,12 +335,15 @@ static bool needs_restart(const struct server *server)
 }
 
 /* When an election ends, its server replaces the gateway's socket with a link to the static pages,
- * and stops the gateway. Visitors who are loading the result at that moment still get all of it. */
+ * and stops the gateway. Visitors who are loading the result at that moment still get all of it.
+ * The state no longer changes here, and only GATEWAY_OPEN would accept a ballot. */
 static void finish_requests(struct server *server)
 {
 	const uint64_t deadline_ms = clock_mono_ms() + FINISH_MS;
 	struct stat info;
 
+	if (server->instance != NULL && server->instance->gateway->state == GATEWAY_OPEN)
+		return;
 	if (lstat(server->settings->socket, &info) != 0 || !S_ISLNK(info.st_mode))
 		return;
 	do
