@@ -37,7 +37,7 @@ enum {
 /* The events of each phase, as letters for apply_event. A failure prints them. */
 static const char OPEN[] = "vvvvvaatchbpjrw", CLOSED[] = "chbpjrwl";
 
-/* A ballot whose voter was told that it is safe. */
+/* A ballot whose voter was told that it is safe, or that the nodes reject it for now. */
 struct promised {
 	uint32_t voter;
 	unsigned int kiosk;
@@ -48,8 +48,8 @@ static struct booths b[KIOSKS];   /* both share one election */
 static struct cluster *nodes;
 static struct prng r;
 static char trace[256];          /* the seed and the events, for failure messages */
-static struct promised safe[2 * BOOTHS_VOTERS];
-static uint32_t safe_len, voters;
+static struct promised safe[2 * BOOTHS_VOTERS], rejected[2 * BOOTHS_VOTERS];
+static uint32_t safe_len, rejected_len, voters;
 static uint32_t refusals[KIOSKS];  /* voters who were told of a refusal */
 static uint32_t tests_made[KIOSKS];
 static bool went_away[KIOSKS];    /* offline since writing its list */
@@ -75,11 +75,12 @@ static void run_until(uint64_t until, const char *what)
 	run(250);
 }
 
-/* Records that the final screen called the ballot with this number safe. */
-static void record_safe(unsigned int k, uint32_t voter, const char *number)
+/* Adds the ballot that kiosk k's final screen names to a list. */
+static void record(struct promised *list, uint32_t *len, unsigned int k, uint32_t voter)
 {
+	const char *number = booths_session(&b[k])->tracker;
 	const struct spool *spool = booth_spool(b[k].booth);
-	struct promised *p = &safe[safe_len];
+	struct promised *p = &list[*len];
 	char text[BALLOT_TRACKER_TEXT] = "";
 
 	*p = (struct promised){ .voter = voter, .kiosk = k };
@@ -88,10 +89,10 @@ static void record_safe(unsigned int k, uint32_t voter, const char *number)
 		ballot_tracker_format(text, p->tracker);
 	}
 	assert_string_equal(text, number);
-	for (uint32_t i = 0; i < safe_len; i++)
-		if (memcmp(safe[i].tracker, p->tracker, sizeof(p->tracker)) == 0)
+	for (uint32_t i = 0; i < *len; i++)
+		if (memcmp(list[i].tracker, p->tracker, sizeof(p->tracker)) == 0)
 			return;   /* already recorded */
-	safe_len++;
+	++*len;
 }
 
 /* A voter leaves if the kiosk knows that the card has been used. */
@@ -123,8 +124,11 @@ static void visit(unsigned int k, uint32_t voter, enum session_command what)
 	b[k].told_len = 0;   /* discards the kiosk's output so far */
 	vote(k, voter, what);
 	if (s->at == AT_END && (s->end <= END_KEPT || s->end == END_LATE))
-		record_safe(k, voter, s->tracker);
-	refusals[k] += s->at == AT_END && s->end == END_REJECTED;
+		record(safe, &safe_len, k, voter);
+	if (s->at == AT_END && s->end == END_REJECTED) {
+		record(rejected, &rejected_len, k, voter);
+		refusals[k]++;
+	}
 	if (s->at == AT_END)
 		booths_command(&b[k], CMD_DONE);
 	while (s->at > AT_CREDENTIAL)
@@ -294,6 +298,9 @@ static bool is_settled(uint32_t i)
 	for (uint32_t k = is_last ? i : 0; k < safe_len; k++)
 		if (safe[k].voter == safe[i].voter && (k > i || counts(&safe[k])))
 			return true;
+	for (uint32_t k = 0; !is_last && k < rejected_len; k++)
+		if (rejected[k].voter == safe[i].voter && counts(&rejected[k]))
+			return true;
 	return false;
 }
 
@@ -373,7 +380,7 @@ static void begin(void)
 
 	memset(trace, 0, sizeof(trace));
 	(void)snprintf(trace, sizeof(trace), "SEED=%" PRIu64 " WORLDS=1: ", r.state);
-	safe_len = voters = 0;
+	safe_len = rejected_len = voters = 0;
 	memset(refusals, 0, sizeof(refusals));
 	memset(tests_made, 0, sizeof(tests_made));
 	memset(went_away, 0, sizeof(went_away));
@@ -495,11 +502,23 @@ static void one_card_at_two_offline_kiosks_lets_both_close(void **state)
 	assert_int_equal(safe_len, 2);
 }
 
+/* Both ballots wait during a partition. The one that was rejected reaches the chain first. */
+static void one_of_two_ballots_of_a_card_counts_after_a_partition(void **state)
+{
+	r.state = 986210360834026909u;
+	is_automatic = true;
+	run_day();
+	is_automatic = false;
+	assert_int_equal(rejected_len, 1);
+	assert_int_equal(rejected[0].voter, safe[2].voter);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_vote_that_was_called_safe_counts),
 		cmocka_unit_test(one_card_at_two_offline_kiosks_lets_both_close),
+		cmocka_unit_test(one_of_two_ballots_of_a_card_counts_after_a_partition),
 		cmocka_unit_test(automatic_closing_loses_no_vote_or_audit),
 	};
 
