@@ -26,9 +26,9 @@ struct sign_many {
 	size_t len, keys_len;
 	uint8_t key[SIGN_MANY_KEYS][SIGN_KEY_BYTES];
 	uint64_t s[SIGN_MANY_KEYS][4], h[SIGN_MANY_KEYS][4];   /* weighted sums, per key */
-	uint8_t weight[SIGN_MANY_MAX][FAST_WEIGHT_BYTES];
-	uint8_t r[SIGN_MANY_MAX][SIGN_BYTES / 2];
-	struct fast_edwards_niels point[SIGN_MANY_MAX];
+	uint8_t weight[SIGN_MANY_MAX][FAST_WEIGHT_BYTES];      /* a random factor per signature */
+	uint8_t r[SIGN_MANY_MAX][SIGN_BYTES / 2];              /* each signature's encoded point R */
+	struct fast_edwards_niels point[SIGN_MANY_MAX];        /* the same points, decoded */
 	double work[FAST_SUBSETS_DOUBLES];
 };
 

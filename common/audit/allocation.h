@@ -31,9 +31,9 @@ struct allocation {
 
 /* The first limit that an allocation exceeds. */
 enum allocation_limit {
-	ALLOCATION_ADMISSIBLE,
+	ALLOCATION_ADMISSIBLE,            /* none is exceeded */
 	ALLOCATION_SEATS,
-	ALLOCATION_CAP,
+	ALLOCATION_CAP,                   /* a category's maximum */
 	ALLOCATION_RESERVED,              /* uses a seat reserved for a category's minimum */
 	ALLOCATION_BUDGET
 };

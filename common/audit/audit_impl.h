@@ -12,8 +12,8 @@
 
 struct closing {
 	bool said;   /* the kiosk has sent its close-of-poll report */
-	uint32_t cast;
-	uint32_t tested;
+	uint32_t cast;   /* ballots cast, according to that report */
+	uint32_t tested; /* ballots audited */
 };
 
 struct reading {
@@ -23,7 +23,7 @@ struct reading {
 	struct checker *checker;
 	struct committee committee;
 	uint8_t (*ids)[BLOCK_ID_BYTES];   /* each block's id, for matching certificates */
-	uint64_t *views;
+	uint64_t *views;                  /* each block's consensus view */
 	size_t ids_cap;
 	bool constituted;                 /* the trustees' signatures on the manifest were read */
 	uint64_t last_cert_view;
@@ -37,7 +37,7 @@ struct reading {
 	struct closing *closings;         /* each kiosk's close-of-poll counts (LIMIT_KIOSKS entries) */
 	struct block_header refused;      /* header of the rejected block; used if is_whole */
 	bool is_whole;                    /* the rejected block matches its body and its parent */
-	bool is_past_blocks;
+	bool is_past_blocks;              /* all blocks have been read */
 	struct cache memory;             /* the cache file being written, if is_remembering */
 	bool is_remembering;
 };

@@ -29,7 +29,7 @@ struct bundle {
 	size_t ballots;                             /* the number of transactions, of any type */
 	const struct election_params *params;    /* borrowed until bundle_await or bundle_drop */
 	/* Private to the thread pool. */
-	size_t batch_len, taken, left;
+	size_t batch_len, taken, left;           /* transactions per batch, started, unfinished */
 	struct bundle *after;                       /* next in the queue */
 };
 

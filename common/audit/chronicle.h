@@ -14,7 +14,7 @@ struct chronicle {
 	char why[LIMIT_LANGUAGES][LIMIT_TEXT_BYTES + 1];   /* the reason for cancelling */
 	uint64_t cancel_time;                /* minutes since 1970 */
 	uint64_t open_time;                  /* time at which the polls opened, in minutes since 1970 */
-	uint64_t ballots;
+	uint64_t ballots;                    /* on the chain so far */
 	uint64_t notice_time;                /* of the last correction or withdrawal; 0 if none */
 	uint64_t ballots_before_notice;
 };

@@ -15,13 +15,13 @@
 #include <stdint.h>
 
 struct odds_machine {
-	uint64_t ballots, tests;
+	uint64_t ballots, tests;   /* tests: audited ballots */
 };
 
 /* Returns the probability, in percent, of detecting a fraud that alters `changed` ballots. */
 unsigned int odds_detection(const struct odds_machine *machines, size_t len, uint64_t changed);
 
-enum { ODDS_ENOUGH = 95 };
+enum { ODDS_ENOUGH = 95 };   /* the target probability of detection, in percent */
 
 /* Returns how many audits, spread over the machines in proportion to their ballots, give a 95%
  * probability of detecting that `changed` of the ballots were altered. Returns 0 if even one audit

@@ -19,7 +19,7 @@ struct outcome_count {
 	const uint64_t *votes;        /* one count per option, without the blank count */
 	uint64_t valid;               /* ballots that are not blank */
 	uint64_t ballots;
-	uint64_t roll;
+	uint64_t roll;                /* eligible voters or their weight, if the rule needs it */
 	unsigned int decimals;        /* decimal places of weights: with 2, a count of 100 is one
 	                               * vote */
 };
@@ -36,10 +36,10 @@ enum outcome_reason {
 	REASON_ELECTED,
 	REASON_TIED,
 	REASON_WITHDRAWN,
-	REASON_TOO_FEW_VOTES,
+	REASON_TOO_FEW_VOTES,         /* below the required majority or minimum */
 	REASON_OUTVOTED,              /* the seats went to stronger options or lists */
-	REASON_CAP,
-	REASON_RESERVED,
+	REASON_CAP,                   /* one of its categories is full */
+	REASON_RESERVED,              /* the seats left are needed for a category's minimum */
 	REASON_OVER_BUDGET,
 	REASON_STOPPED,               /* a project with more votes overran the budget, ending the
 	                               * count */

@@ -12,7 +12,7 @@
 #include "common/ledger/certificate.h"
 #include "crypto/hash.h"
 
-enum { QUORUMS_AT_ONCE = 2048 };
+enum { QUORUMS_AT_ONCE = 2048 };   /* certificates per batch */
 
 struct quorum {
 	struct certificate certificate;

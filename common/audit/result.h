@@ -49,10 +49,10 @@ enum result_reason {
 	RESULT_BY_LOT,               /* a decision settled a tie */
 	RESULT_BY_QUORUM,            /* too few people voted */
 	RESULT_BY_TOO_FEW_VOTES,     /* for this and the following reasons, see outcomes.md §6 */
-	RESULT_BY_CAP,
+	RESULT_BY_CAP,               /* one of its categories is full */
 	RESULT_BY_RESERVED_SEAT,
 	RESULT_BY_BUDGET,
-	RESULT_BY_STOP,
+	RESULT_BY_STOP,              /* a project with more votes overran the budget */
 	RESULT_BY_THRESHOLD
 };
 
@@ -112,12 +112,12 @@ struct result_contest {
 	uint32_t invalid_rankings;   /* they count as blank (ranked.md 1.3) */
 	bool has_pairs;              /* Schulze, Borda */
 	struct pairs pairs;
-	uint8_t place[PAIRS_OPTIONS_MAX];
+	uint8_t place[PAIRS_OPTIONS_MAX];   /* each option's rank, from 1; 0 if withdrawn */
 
 	/* Storage for the pointers in total and view. */
 	uint64_t total_counts[VIEW_COUNTS];
 	uint64_t option_counts[LIMIT_OPTIONS + 1];
-	struct manifest_contest by_option;
+	struct manifest_contest by_option;   /* a copy of the contest with one slot per option */
 };
 
 struct result {
@@ -133,7 +133,7 @@ struct result {
 	struct state_summary sum;
 	struct election_late_voters late;
 	uint32_t removed;            /* members removed while the polls were open; not in sum.voters */
-	uint32_t papers_received, papers_entered;
+	uint32_t papers_received, papers_entered;   /* paper ballots */
 	uint32_t members_close;      /* after any extension; 0 without paper ballots */
 	struct result_contest *contests;   /* in the manifest's order */
 	uint16_t contests_len;             /* 0 unless the election is in PHASE_FINAL */

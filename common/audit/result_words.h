@@ -15,7 +15,7 @@
 #include "common/text/bidi.h"
 
 enum {
-	RESULT_TEXT = 8192,
+	RESULT_TEXT = 8192,          /* buffer size */
 	RESULT_NAMES_MAX = 5         /* names per sentence; longer lists end in "and 3 more" */
 };
 

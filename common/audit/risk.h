@@ -18,10 +18,10 @@ struct risk {
 	struct odds_machine machine[LIMIT_KIOSKS + 1];   /* the last may hold the unaccounted ballots */
 	size_t machines;
 	uint64_t ballots;
-	uint64_t unaccounted;
-	uint64_t tests;
+	uint64_t unaccounted;                           /* ballots in no kiosk's close-of-poll report */
+	uint64_t tests;                                 /* audited ballots */
 	uint32_t kiosks, least;      /* kiosks (not gateways), and the fewest audits at any of them */
-	bool is_remote;
+	bool is_remote;              /* the election allows online voting */
 	bool has_stations;           /* people voted at polling stations, with kiosks and printed
 	                              * slips */
 };
@@ -39,7 +39,7 @@ const char *risk_tests(char out[static RESULT_TEXT], const struct risk *r, const
 enum risk_kind {
 	RISK_UNKNOWN,                /* no estimate; risk_why_unknown gives the reason */
 	RISK_CLOSE,                  /* the probability of detecting a decisive fraud is below 95% */
-	RISK_TESTED
+	RISK_TESTED                  /* that probability is at least 95% */
 };
 
 struct risk_contest {

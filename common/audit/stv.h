@@ -18,7 +18,7 @@
 enum {
 	STV_ONE = 100000,                            /* one whole vote */
 	STV_STAGES_MAX = RANKING_OPTIONS_MAX + 1,    /* the first, then at most one per option */
-	STV_NOBODY = 0xff
+	STV_NOBODY = 0xff                            /* in place of an option's index */
 };
 
 /* A pile of `papers` ballots with the same ranking.  stv_count sets value and at. */
@@ -55,7 +55,7 @@ struct stv_stage {
 
 struct stv {
 	uint32_t papers;             /* the number of ballots in the count */
-	uint64_t quota;
+	uint64_t quota;              /* the votes that elect an option */
 	unsigned int stages_len;     /* 0 if no ballot ranked an option that is not withdrawn; then
 	                              * nobody is elected */
 	struct stv_stage stage[STV_STAGES_MAX];

@@ -20,7 +20,7 @@ struct view {
 	const uint64_t *counts;             /* contest->ciphertexts_len entries */
 	bool is_weighted;                   /* each ballot counts with its voter's weight */
 	bool is_told;                       /* ballots, weight and power may be shown */
-	unsigned int decimals;
+	unsigned int decimals;              /* decimal places of the counts */
 	uint32_t ballots;
 	uint64_t weight;                    /* total weight of the voters who cast the ballots */
 	uint64_t power;                     /* `weight` if is_weighted, otherwise `ballots` */

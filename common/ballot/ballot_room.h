@@ -27,7 +27,7 @@ struct ballot_room {
 	struct scalar *secrets;     /* the prover's secret scalars */
 	size_t secrets_len;
 	uint16_t style;             /* the ballot style of the precomputation */
-	bool is_begun;
+	bool is_begun;              /* a precomputation for `style` has started */
 	bool is_lent;               /* in use by an encrypted ballot (struct ballot_locked) */
 };
 

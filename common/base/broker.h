@@ -25,6 +25,7 @@ FILE *broker_fopen(const char *path);
 int broker_rename(const char *from, const char *to, unsigned int flags);
 int broker_mkdir(const char *path);
 
+/* May the path be used? is_change: the call would write, create or rename it. */
 typedef bool broker_policy(const char *path, bool is_change, const void *context);
 /* Answers requests until the other end closes the socket. A request with a path that the policy
  * does not allow fails with EACCES, and so does renaming a folder. */

@@ -25,8 +25,8 @@ struct marshal {
 	uint64_t len;
 };
 
-void marshal_write(struct marshal *t, FILE *file);
-void marshal_read(struct marshal *t, FILE *file);
+void marshal_write(struct marshal *t, FILE *file);   /* starts a stream that writes to file */
+void marshal_read(struct marshal *t, FILE *file);   /* starts a stream that reads from it */
 /* Writes or reads the len bytes at p, depending on the stream's direction. */
 void marshal_value(struct marshal *t, void *p, size_t len);
 /*

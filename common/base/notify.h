@@ -11,7 +11,6 @@
 
 /* Connects to the socket named by NOTIFY_SOCKET.  Call this before sandboxing the process. */
 void notify_open(void);
-/* Reports that the service is ready. */
 void notify_ready(void);
 /* Sends a watchdog keep-alive, at most once a second.  Call this in every iteration of the main
  * loop. */

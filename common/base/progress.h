@@ -23,7 +23,6 @@ void progress_begin(struct progress *p, const char *what, size_t of);
 void progress_step(struct progress *p, size_t done);
 /* Like progress_step, but shows a percentage instead of a count: "Checking: 45%". */
 void progress_share(struct progress *p, size_t done);
-/* Erases the progress line. */
-void progress_end(struct progress *p);
+void progress_end(struct progress *p);   /* erases the progress line */
 
 #endif

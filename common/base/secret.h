@@ -26,7 +26,7 @@ bool secret_is_word(const struct passphrase *p, unsigned int place, const char *
 
 /* The result of parsing a typed line. */
 struct secret_line {
-	unsigned int words;
+	unsigned int words;        /* how many were typed */
 	unsigned int unknown;      /* position, from 1, of the first word not in the list; 0 if none */
 };
 /* Converts a typed line to the canonical passphrase.  Returns true if it is five known words. */

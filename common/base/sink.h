@@ -22,7 +22,7 @@ struct sink {
 	bool failed;                  /* a write failed (e.g. EPIPE); output is now discarded */
 	uint64_t dropped;             /* dropped sink_put calls; the caller reports and resets it */
 	size_t len;
-	char waiting[SINK_BYTES];
+	char waiting[SINK_BYTES];     /* len bytes that are not written yet */
 };
 
 /* Queues whole lines and tries to write them.  Returns false if they were dropped. */

@@ -17,7 +17,7 @@ enum { CREW_THREADS_MAX = 64, CREW_NOTE_BYTES = 160 };
 /* Describes a failure, for the caller to report. */
 struct crew_note {   /* crew: worker threads */
 	size_t index;
-	int check;
+	int check;   /* the caller's code for the check that failed */
 	enum status st;
 	char text[CREW_NOTE_BYTES];
 };

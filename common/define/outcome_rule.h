@@ -24,7 +24,7 @@ enum {
 };
 #define OUTCOME_AMOUNT_MAX UINT32_C(4000000000)   /* largest budget or cost */
 
-/* The share of the votes that an option needs. */
+/* The share of the votes that an option needs. NEEDED_MOST: a plurality is enough. */
 enum outcome_needed {
 	NEEDED_MOST, NEEDED_HALF, NEEDED_TWO_THIRDS, NEEDED_THREE_QUARTERS, NEEDED_OTHER
 };
@@ -44,7 +44,7 @@ enum outcome_method { METHOD_NONE, METHOD_DHONDT, METHOD_SAINTE_LAGUE, METHOD_HA
 /* A set of options with a minimum or maximum number of seats.  A category with min > 0 has no
  * option in common with another. */
 struct outcome_category {
-	bool has[LIMIT_OPTIONS];
+	bool has[LIMIT_OPTIONS];   /* which options belong to it */
 	uint32_t min;
 	uint32_t max;
 };

@@ -26,9 +26,9 @@ enum { PLAN_RANKED_MAX = 40, PLAN_COMPARED_MAX = 16, PLAN_UNMIXED_MAX = 4 };
 /* A category or a party list. */
 struct plan_subset {
 	struct manifest_text name;
-	bool has[LIMIT_OPTIONS];
+	bool has[LIMIT_OPTIONS];   /* which options belong to it */
 	bool has_max;
-	uint32_t min, max, size;
+	uint32_t min, max, size;   /* seats: a category's bounds, and a list's maximum */
 };
 
 struct plan_subsets {
@@ -38,7 +38,7 @@ struct plan_subsets {
 
 /* The rules of docs/spec/outcomes.md. 0 means that the rule is unused or has its default. */
 struct plan_rules {
-	uint32_t seats, ranks, min_votes;
+	uint32_t seats, ranks, min_votes;      /* ranks: the most options that a voter may rank */
 	bool has_needed;                       /* a majority was named, even if it is NEEDED_MOST */
 	enum outcome_needed needed;
 	enum outcome_base needed_of;
@@ -49,10 +49,10 @@ struct plan_rules {
 	uint32_t each_max;                     /* above 1, a voter can give one name several votes */
 	struct plan_subsets categories;
 	uint32_t budget;
-	struct manifest_text unit;
+	struct manifest_text unit;             /* of the budget, such as "EUR" */
 	bool stops_at_overrun;
 	enum outcome_method method;
-	uint32_t first_divisor, threshold;
+	uint32_t first_divisor, threshold;     /* in tenths, and per mille */
 	struct plan_subsets lists;
 };
 
@@ -73,14 +73,14 @@ struct plan_contest {
 	enum contest_order order;
 };
 
-struct plan_unit {
+struct plan_unit {   /* a district */
 	char id[LIMIT_ID_BYTES + 1];
 	struct manifest_text name;
 };
 
 struct plan_style {
 	char id[LIMIT_ID_BYTES + 1];
-	uint16_t unit;
+	uint16_t unit;                         /* index into plan.unit */
 	uint64_t contests;                     /* bit i: contest i */
 };
 
@@ -101,20 +101,20 @@ struct plan {
 	const char *trustee[LIMIT_TRUSTEES];   /* names of public-key files */
 	uint16_t trustees;
 	const char *registrar, *officer;       /* names of public-key files */
-	uint32_t threshold;
+	uint32_t threshold;                    /* trustees needed to decrypt */
 	/* The names that Belenios shows its voters; NULL unless the election uses the Belenios
 	 * suite. */
 	const char *administrator, *authority;
 	const char *opens, *closes;            /* "2026-11-03T08:00+01:00"; NULL: no fixed time */
 	uint32_t publish_min;                  /* 0: the default */
-	uint32_t finish_minutes;
+	uint32_t finish_minutes;               /* time to finish a ballot after the polls close */
 	bool has_finish;                       /* false: finish_minutes has its default */
 	bool rehearsal, has_weights, may_change;   /* may_change: voters may vote again */
 	uint32_t weight_decimals;
 	bool closes_automatically;
 	uint32_t late_voters;                  /* places on the roll kept for late voters */
 	uint32_t lost_codes;                   /* most replaceable voting codes; 0: the default */
-	struct manifest_remote remote;
+	struct manifest_remote remote;         /* settings for online voting */
 	/* Any of the following makes it an election of format 5. */
 	struct manifest_text description;
 	struct manifest_claims claims;

@@ -19,14 +19,14 @@ enum { DESK_STEPS = 9 };
 struct desk {
 	char home[LIMIT_PATH_BYTES];     /* this laptop's folder for this election, with its keys */
 	struct people people;
-	struct stick stick;
+	struct stick stick;              /* the files on the USB drive and in the laptop's copy */
 	struct manifest *manifest;       /* owned; NULL until there is one */
 	bool has_chain;
 	struct stick_chain chain;
 	struct audit audit;              /* the result of verifying the chain */
 	struct chronicle chronicle;
 	const struct election_params *params;
-	struct due due;
+	struct due due;                  /* the next step, and who must take it */
 	struct person me;                /* the current user; role is 0 until known */
 };
 

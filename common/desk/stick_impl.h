@@ -38,7 +38,7 @@ void stick_unsynced_end(struct stick *s);
 
 /* --- archives split into pieces (stick_parts.c) ---------------------------------------------- */
 
-bool stick_part_is(const void *bytes, size_t len);
+bool stick_part_is(const void *bytes, size_t len);   /* do these bytes begin such a piece? */
 MUST_USE enum status stick_part_take(struct stick *s, const char *path);
 /* Reassembles on the laptop each archive that has all its pieces and is not already known. */
 MUST_USE enum status stick_parts_join(struct stick *s);

@@ -44,8 +44,7 @@ const char *talk_word(const char *text);
 /* Translate and print one message, wrapped to 80 columns. */
 __attribute__((format(printf, 2, 3)))
 void talk_say(enum talk_sign sign, const char *format, ...);
-/* An empty line. */
-void talk_gap(void);
+void talk_gap(void);   /* prints an empty line */
 /* Clear the screen and the scrollback, if the terminal supports it. */
 void talk_clear(void);
 /* Sets the fault for Ctrl-C or Ctrl-D at a question.  Returns ST_DENIED. */
@@ -76,7 +75,7 @@ struct talk_input {
 	/* Sees the answer to "Secret words" first.  ST_OK: read it as the words; ST_AGAIN: ask again,
 	 * without counting an attempt; any other status is returned.  May be NULL. */
 	enum status (*interpret_hidden)(const struct passphrase *typed);
-	bool keeps_typeahead;
+	bool keeps_typeahead;   /* do not discard what was typed before the question */
 };
 /* Sets the hooks through which questions get their answers.  input is borrowed, not copied. */
 void talk_set_input(const struct talk_input *input);

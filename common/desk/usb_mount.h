@@ -12,7 +12,7 @@
 #define MOUNTS "/proc/self/mountinfo"
 #define USB_MOUNT_DEVICES "/sys/class/block"
 
-enum { USB_MOUNT_DEVICE = 32 };
+enum { USB_MOUNT_DEVICE = 32 };   /* buffer size for a device's path */
 
 /* Determines the laptop's data folder, and creates it if necessary.  It is `named` or, if that is
  * NULL, $XDG_DATA_HOME/kalpis or ~/.local/share/kalpis. */

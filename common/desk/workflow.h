@@ -19,11 +19,11 @@ struct workflow_options {
 
 struct workflow {
 	char root[LIMIT_PATH_BYTES];     /* the drive's mount point; "" if there is no drive */
-	char home[LIMIT_PATH_BYTES];
+	char home[LIMIT_PATH_BYTES];     /* where this laptop keeps keys and its own copy */
 	struct desk desk;
 	uint64_t medium;                 /* device number (st_dev) of root; 0 if there is no drive */
 	bool is_found;                   /* root was auto-detected, so the program can wait for it */
-	bool can_stay;
+	bool can_stay;                   /* a copy of workflow_options.stay */
 	bool is_older;                   /* the drive was outdated compared with the laptop's copy */
 	bool stays;                      /* set by workflow_end: keep waiting for the drive to return */
 };

@@ -28,14 +28,14 @@ struct peer {
 	TAILQ_ENTRY(peer) link;
 	struct MHD_Connection *connection;
 	bool is_listed;            /* false: it is being closed, or is suspended */
-	bool is_reused;
+	bool is_reused;            /* it was kept alive after an earlier request */
 	bool is_idle;              /* it has been answered, and has sent no further request */
 	bool is_downloading;       /* set by the caller: the response may exceed PEERS_REQUEST_MS */
 	bool is_uploading;         /* set by the caller: a long upload may extend the deadline */
 	bool is_discarding;        /* set by the caller, with body_size: the body is not stored */
 	bool must_close;           /* set by the caller: the connection ends after the response */
 	bool was_suspended;        /* it was suspended during the current request */
-	uint64_t since_ms;
+	uint64_t since_ms;         /* when its deadline was last restarted */
 	uint8_t *body;
 	size_t body_len;           /* bytes received so far */
 	size_t body_size;          /* from Content-Length */
@@ -56,8 +56,8 @@ struct peers {
 	struct MHD_Daemon *daemon;
 	uint64_t now_ms;
 	TAILQ_HEAD(, peer) list;   /* oldest since_ms first */
-	size_t listed, listed_max, suspended, body_bytes;
-	bool has_resumed;
+	size_t listed, listed_max, suspended, body_bytes;   /* listed: the length of `list` */
+	bool has_resumed;          /* a resumed connection awaits peers_run */
 	uint64_t requests;
 	uint64_t dropped;          /* connections that were closed to make room */
 };

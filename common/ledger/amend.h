@@ -35,11 +35,11 @@ struct amend_roll {
 	size_t added_len;                 /* in bytes */
 	const uint8_t *new_root;
 	uint32_t count;                   /* number of entries in the new roll */
-	uint64_t weight_sum;
+	uint64_t weight_sum;              /* total weight of the new roll */
 	struct amend_both by;
 };
 
-enum { AMEND_CHANGES_MAX = 4096 };
+enum { AMEND_CHANGES_MAX = 4096 };   /* in one `card-change` */
 
 /* A `card-change` with one of its changes: the first, until amend_card_at selects another. */
 struct amend_card {
@@ -90,7 +90,7 @@ struct amend_notice {
 };
 
 struct amend_cancel {
-	const uint8_t *anchor;
+	const uint8_t *anchor;            /* id of the block of the last phase change */
 	const uint8_t *successor;         /* id of the replacement election; NULL: none */
 	struct amend_texts texts;
 	struct tx_cosigned by;

@@ -17,7 +17,7 @@
 #include <stddef.h>
 #include <sys/socket.h>
 
-enum { LOOKUP_MAX = 8 };
+enum { LOOKUP_MAX = 8 };   /* addresses per name */
 
 struct lookup_result {
 	struct sockaddr_storage addr;

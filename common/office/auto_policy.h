@@ -11,11 +11,11 @@
 #include "common/rules/election.h"
 
 enum auto_task { AUTO_SIGN, AUTO_CEREMONY, AUTO_APPROVE, AUTO_DECRYPT, AUTO_ERASE, AUTO_TASKS };
-enum auto_answer { AUTO_YES, AUTO_WAIT, AUTO_ASK, AUTO_NEVER };
+enum auto_answer { AUTO_YES, AUTO_WAIT, AUTO_ASK, AUTO_NEVER };   /* ASK: the operator decides */
 enum auto_reply { AUTO_UNANSWERED, AUTO_APPROVED, AUTO_REFUSED };
 
-/* The policy's clauses, in the order in which they are checked.  auto_policy_clause_name returns
- * the names that the specification uses. */
+/* The policy's clauses, in the order in which they are checked.  The table in auto-trustee.md §2
+ * defines each, under the name that auto_policy_clause_name returns. */
 enum auto_clause {
 	AUTO_NO_CLAUSE,
 	AUTO_HOLDERS, AUTO_FORMAT, AUTO_LISTED, AUTO_PEERS, AUTO_ADDRESSES, AUTO_OFFER, AUTO_SETTINGS,
@@ -76,7 +76,7 @@ struct auto_facts {
 	/* From this server's clock and records. */
 	bool is_early;                /* by this server's clock, voting is not over yet */
 	bool has_other_tally;         /* this trustee key was already used for a different tally */
-	bool is_interrupted;
+	bool is_interrupted;          /* the clock record has a gap (auto-trustee.md 4.2) */
 	enum auto_reply reply[AUTO_CLAUSES];   /* the operator's reply to each clause that asks */
 
 	struct auto_partner_facts partners;

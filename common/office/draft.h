@@ -31,7 +31,7 @@ MUST_USE enum status draft_make(struct proposal *p, uint8_t *tx, size_t cap, enu
 
 /* The credentials to remove and the roll entries to add, each concatenated in ascending order. */
 struct draft_change {
-	const uint8_t *struck;
+	const uint8_t *struck;   /* the credentials to remove */
 	size_t struck_count;
 	const uint8_t *added;
 	size_t added_count;

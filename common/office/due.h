@@ -10,8 +10,8 @@
 
 enum due_act {
 	DUE_COMMIT = 1,     /* key ceremony: every trustee who is not excluded */
-	DUE_DEAL,
-	DUE_COMPLAIN,
+	DUE_DEAL,           /* each sends encrypted secret shares to the others */
+	DUE_COMPLAIN,       /* each checks the shares received, and reports invalid ones */
 	DUE_CONFIRM,        /* only in format 1 and in Belenios elections */
 	DUE_ENROL,          /* the registrar submits the roll, the officer admits devices */
 	DUE_OPEN,           /* t trustees approve open, close and end; but see is_automatic */

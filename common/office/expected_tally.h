@@ -10,6 +10,6 @@
 /* by_style has the number of ballots of each style.  Free *out with tally_free. */
 MUST_USE enum status expected_tally_make(struct tally **out, const struct manifest *m,
                                          const uint32_t by_style[static LIMIT_STYLES],
-                                         uint64_t called_off);
+                                         uint64_t called_off);  /* bit c: contest c is called off */
 
 #endif

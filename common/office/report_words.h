@@ -23,7 +23,7 @@ enum {
 struct report_words {
 	uint8_t election_id[32];
 	uint8_t report[TX_ID_BYTES];     /* id of the report's transaction */
-	uint8_t random[REPORT_RANDOM_BYTES];
+	uint8_t random[REPORT_RANDOM_BYTES];   /* salt for the text's hash */
 	char text[LIMIT_REPORT_TEXT + 1];
 	const uint8_t *attachment;       /* borrowed; NULL when there is none */
 	size_t attachment_len;

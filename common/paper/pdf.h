@@ -40,14 +40,14 @@ struct pdf_about {
 	bool needs_all_fonts;     /* fail instead of showing "?" for a character without a font */
 };
 
-enum pdf_side {
+enum pdf_side {   /* horizontal alignment */
 	PDF_BEGIN,       /* left, or right in a right-to-left language */
 	PDF_MIDDLE,
 	PDF_END
 };
 
 struct pdf_type {
-	double points;
+	double points;   /* font size */
 	enum pdf_side side;
 	bool is_bold;
 	bool is_soft;    /* secondary text, in a readable grey */
@@ -79,7 +79,7 @@ void pdf_set_language(struct pdf *p, const char *language);
 /* Starts a new page if fewer than `high` millimetres are left on this one, unless it is still
  * empty. */
 void pdf_need(struct pdf *p, double high);
-void pdf_space(struct pdf *p, double high);
+void pdf_space(struct pdf *p, double high);   /* leaves a vertical gap */
 /* Writes a heading.  Starts a new page if the heading would be left alone at the bottom. */
 void pdf_heading(struct pdf *p, const char *text);
 /* A text is split across pages only if it is longer than one. */

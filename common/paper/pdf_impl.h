@@ -11,7 +11,7 @@
 
 #define PDF_MM (72 / 25.4)   /* points per millimetre */
 
-enum { PDF_MARGIN = 18, PDF_FOOT = 9, PDF_QUOTE = 64 };
+enum { PDF_MARGIN = 18, PDF_FOOT = 9, PDF_QUOTE = 64 };   /* millimetres, millimetres, bytes */
 
 struct pdf {
 	const struct pdf_about *about;
@@ -19,7 +19,7 @@ struct pdf {
 	cairo_t *cr;
 	PangoLayout *layout;
 	double wide, high;                   /* page size in millimetres */
-	double y;
+	double y;                            /* where the next flowing content goes */
 	struct pdf_type type;                /* style of the last text laid out */
 	unsigned int page, pages;            /* current and total; the total is 0 in the first pass */
 	const char *language;

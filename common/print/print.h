@@ -20,7 +20,7 @@ struct print_options {
 	const char *link;            /* URL of the result page, for the QR code; NULL: the code holds
 	                              * the fingerprint */
 	bool is_meeting;             /* omit what concerns only polling stations */
-	struct stated stated;
+	struct stated stated;        /* the publisher's claims, which the archive cannot confirm */
 };
 
 /*

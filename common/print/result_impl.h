@@ -12,8 +12,8 @@
 struct result_sheet {
 	const struct audit *a;
 	const struct manifest *m;
-	const struct chronicle *day;
-	uint16_t language;
+	const struct chronicle *day;   /* who signed each step, and the kiosks' counts */
+	uint16_t language;             /* index into the manifest's languages */
 	const char *tag;               /* the language tag, such as "de" */
 	const char *link;              /* URL of the result page, or NULL */
 	bool is_picture;               /* the output is an image, so it has only one page */

@@ -17,7 +17,7 @@ enum {
 	BOOK_FILE_BYTES = 256 << 20     /* the largest file that is read */
 };
 
-enum book_kind { BOOK_TEXT, BOOK_XLSX, BOOK_ODS };
+enum book_kind { BOOK_TEXT, BOOK_XLSX, BOOK_ODS };   /* BOOK_TEXT: CSV */
 
 struct book {
 	enum book_kind kind;

@@ -18,14 +18,14 @@
 
 enum {
 	TABLE_NAME_BYTES = 256,
-	TABLE_PLACE_BYTES = 64
+	TABLE_PLACE_BYTES = 64   /* buffer size for a cell reference */
 };
 
 enum cell_kind {
 	CELL_EMPTY,
 	CELL_TEXT,
 	CELL_NUMBER,
-	CELL_DAY,
+	CELL_DAY,      /* a date */
 	CELL_TIME,
 	CELL_FLAW      /* an error value, or a formula without a stored value; the text says which */
 };
@@ -36,7 +36,7 @@ enum cell_strike { STRIKE_ALL = 1, STRIKE_NONE = 2, STRIKE_PART = STRIKE_ALL | S
 
 struct table_cell {
 	uint32_t at;             /* offset of the cell's text in table.text */
-	uint8_t kind;
+	uint8_t kind;            /* enum cell_kind */
 	bool has_shown;          /* the displayed form follows the text's NUL */
 	bool is_struck;          /* entirely struck through */
 	bool is_partly_struck;

@@ -54,10 +54,10 @@ struct xlsx {
 	struct xlsx_sheet sheet[BOOK_SHEETS_MAX];
 	size_t sheets;
 	struct table_usage *usage;
-	bool is_1904;
-	char workbook[XLSX_NAME_BYTES];
+	bool is_1904;                        /* dates count from 1904, not 1900 */
+	char workbook[XLSX_NAME_BYTES];      /* zip member that lists the sheets */
 	char strings[XLSX_NAME_BYTES];       /* zip member of the shared strings; "" if none */
-	char styles[XLSX_NAME_BYTES];
+	char styles[XLSX_NAME_BYTES];        /* zip member of the cell styles */
 	struct xlsx_strings shared;
 	struct xlsx_format format[XLSX_FORMATS_MAX];
 	size_t formats;

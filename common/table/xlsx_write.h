@@ -17,9 +17,9 @@ enum { XLSX_SHEETS_MAX = 8, XLSX_WIDTHS_MAX = 16 };
 
 struct xlsx_sheet {
 	const char *name;        /* borrowed; up to 31 characters, without []:*?/\ */
-	char *text;
+	char *text;              /* the sheet's XML so far */
 	size_t len;
-	FILE *out;
+	FILE *out;               /* a memory stream that writes to `text` */
 	uint32_t row;            /* position of the next cell; row and column count from 1 */
 	uint32_t column;
 	unsigned int width[XLSX_WIDTHS_MAX];   /* each column's widest cell; the caller may increase

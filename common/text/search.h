@@ -21,7 +21,7 @@ void search_key(char out[static FOLD_BYTES], const char *text, enum search_form 
 /* search_key, followed by fold_words. */
 void search_words(char out[static FOLD_BYTES], const char *text, enum search_form form);
 bool search_contains(const char *text, const char *typed);
-bool search_is_same(const char *text, const char *typed);
+bool search_is_same(const char *text, const char *typed);   /* equal keys in either form */
 /* Returns three upper-case spellings of a lower-case letter such as ø, of which the later ones may
  * be NULL. Returns NULL if it is enough to remove the letter's accent. */
 const char *const *search_spellings(uint32_t letter);

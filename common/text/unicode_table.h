@@ -10,7 +10,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct unicode_run {
+struct unicode_run {   /* an inclusive range of code points */
 	uint32_t first, last;
 };
 

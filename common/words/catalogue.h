@@ -20,7 +20,7 @@ struct catalogue {
 	const uint8_t *bytes;
 	size_t len;
 	uint32_t count, originals, translations;   /* entry count; offsets of the two string tables */
-	const char *plural_table;
+	const char *plural_table;                  /* the value of "X-Plural-Table" */
 };
 
 /*

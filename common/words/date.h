@@ -6,7 +6,7 @@
 
 #include <stdint.h>
 
-enum { WORDS_DATE = 64, WORDS_MOMENT = 256 };
+enum { WORDS_DATE = 64, WORDS_MOMENT = 256 };   /* buffer sizes */
 
 /* Formats the UTC date of a time given in minutes since 1970-01-01.  Returns out. */
 const char *words_date(char out[static WORDS_DATE], const char *language, uint32_t minutes);

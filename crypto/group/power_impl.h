@@ -28,7 +28,7 @@ struct power_comb {
 
 struct power_comb power_comb_of(const struct group *g);
 
-static inline const uint64_t *power_words(const struct scalar *k)
+static inline const uint64_t *power_words(const struct scalar *k)   /* k as 64-bit words */
 {
 	return (const uint64_t *)(const void *)k->opaque;
 }

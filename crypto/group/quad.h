@@ -16,7 +16,7 @@
 enum {
 	QUAD_LANES = 4,
 	QUAD_LIMBS = 41,
-	QUAD_BITS = 50,
+	QUAD_BITS = 50,             /* per limb */
 	QUAD_COLUMNS = 2 * QUAD_LIMBS,
 	QUAD_ROOM = 44              /* QUAD_LIMBS, rounded up to a multiple of 4 */
 };
@@ -77,7 +77,7 @@ void quad_begin(struct quad *q, const struct quad_prime *prime);
 void quad_mul(struct quad *q, struct quad_number *out, const struct quad_number *a,
               const struct quad_number *b);
 void quad_copy(struct quad *q, struct quad_number *out, const struct quad_number *a);
-void quad_end(struct quad *q);
+void quad_end(struct quad *q);   /* runs the multiplications that are still queued */
 
 /* Converts a group element, or a number whose group membership has not been checked yet. */
 void quad_read(struct quad *q, struct quad_number *out, const struct element *a);

@@ -46,7 +46,7 @@ struct mix_statement {
 	const struct element *bases;   /* from mix_bases, for at least len ballots */
 	const uint8_t *election_id;    /* MIX_HASH_BYTES */
 	const uint8_t *end;            /* MIX_HASH_BYTES: id of the block that ended voting */
-	const struct element *y;
+	const struct element *y;       /* the election public key */
 	const struct element *keys;    /* trustee j's public key share Y_j is keys[j - 1] */
 	uint32_t contest;
 	uint32_t list;                 /* from 0 */

@@ -28,17 +28,17 @@ enum { PREPARED_ALPHA, PREPARED_ZERO, PREPARED_ONE, PREPARED_ENCODINGS };
 
 struct ballotproof_prepared {
 	struct element y;                  /* the election public key that was used */
-	uint8_t layout[HASH512_BYTES];
+	uint8_t layout[HASH512_BYTES];     /* digest of the ballot layout that was used */
 	size_t len;                        /* size of the struct and its arrays, in scalars */
 	bool is_ready;
 	bool is_wrong;                     /* a fault check has failed */
 	size_t done;                       /* ciphertexts, then bits, prepared so far */
-	uint8_t seed[HASH512_BYTES];
-	struct scalar r_b;
+	uint8_t seed[HASH512_BYTES];       /* all nonces are derived from it */
+	struct scalar r_b;                 /* r_b to r_d blind the commitments B, A, C and D */
 	struct scalar r_a;
 	struct scalar r_c;
 	struct scalar r_d;
-	struct scalar s;
+	struct scalar s;                   /* the nonce of T_1 = s·g */
 	struct scalar *a;                  /* N masks, one per bit */
 	struct scalar *r;                  /* M nonces, one per ciphertext */
 	struct element *r_g;               /* M: r_i·g */
@@ -52,11 +52,11 @@ struct ballotproof_prepared {
 	struct element all_c;              /* r_C·h + Σ a_k·G_k: C, if all bits were 0 */
 
 	/* Filled in when the ballot is made. */
-	struct scalar rho;
+	struct scalar rho;                            /* rho and x are the Fiat-Shamir challenges */
 	struct scalar x;
 	uint8_t again[3 * GROUP_ELEMENT_BYTES_MAX];   /* B, C and T_2, computed a second way */
 	uint8_t bits[BALLOTLAYOUT_BITS_MAX];
-	uint8_t packed[(BALLOTLAYOUT_BITS_MAX + 7) / 8];
+	uint8_t packed[(BALLOTLAYOUT_BITS_MAX + 7) / 8];   /* `bits`, eight to a byte, for hashing */
 };
 
 /*

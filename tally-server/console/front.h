@@ -12,7 +12,7 @@
 #include "common/base/fault.h"
 
 struct front_paths {
-	const char *socket, *supervisor, *sites;
+	const char *socket, *supervisor, *sites;  /* our socket, the supervisor's, the results folder */
 };
 
 /* Serves requests until a signal ends the process, which has no state to save. Returns only if it

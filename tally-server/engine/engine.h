@@ -47,8 +47,8 @@ struct engine_signer {
 	enum status (*guard)(void *ctx, uint64_t above);   /* resume signing above this view */
 	/* Vote i is signed and on disk if each[i] is ST_OK. On failure no signature is returned. */
 	enum status (*sign)(void *ctx, struct vote *votes, enum status *each, size_t count);
-	enum status (*has)(void *ctx, bool *has, const struct vote *v);
-	enum status (*replay)(void *ctx, engine_vote_fn *each, void *to);
+	enum status (*has)(void *ctx, bool *has, const struct vote *v);   /* is v in the vote log? */
+	enum status (*replay)(void *ctx, engine_vote_fn *each, void *to); /* `to` is each's ctx */
 	/* Votes up to this view are no longer needed, and may be compacted away. */
 	enum status (*tidy)(void *ctx, uint64_t final_view);
 };
@@ -67,7 +67,7 @@ struct engine_node {
 	/* During recovery: store the next block, which the log shows as final but the store lacks. */
 	enum status (*restore)(void *ctx, const uint8_t id[static 32], const struct certificate *own,
 	                       struct fault *fault);
-	void (*accuse)(void *ctx, const struct consensus_evidence *e);
+	void (*accuse)(void *ctx, const struct consensus_evidence *e); /* reports proven misbehaviour */
 	void (*blame)(void *ctx, uint8_t peer);   /* invalid signature or chain */
 	/* Only an external engine uses `host` and `heard`. If `host` is NULL, the engine uses the
 	 * addresses in the manifest. */
@@ -91,11 +91,11 @@ struct engine_config {
 	const char *kind;                 /* as the manifest names it; "kalpis" is embedded */
 	const char *folder;               /* the log's folder; borrowed */
 	struct committee committee;
-	uint8_t self;
+	uint8_t self;                     /* this node's index in the committee */
 	uint64_t seed;                    /* any random number */
 	uint32_t delta_ms;                /* assumed bound on message delay */
 	uint32_t batch_min;               /* from the manifest */
-	uint32_t batch_wait_ms;
+	uint32_t batch_wait_ms;           /* longest wait for batch_min transactions */
 	uint32_t views;                   /* CONSENSUS_VIEWS, except in simulations */
 	uint32_t body_bytes;              /* 0 (LIMIT_BLOCK_BYTES), except in simulations */
 	vote_verify_fn *verify;           /* vote_verify_ed25519, except in simulations */

@@ -18,7 +18,7 @@ enum {
 	ENGINE_VOTES_MAX = 4 * CONSENSUS_VIEWS
 };
 
-struct kalpis {
+struct kalpis {   /* the embedded engine's state */
 	struct engine base;
 	struct engine_config cfg;
 	struct wal *log;
@@ -54,7 +54,7 @@ struct engine_recovery {
 	bool has_unknown_vote;        /* a certificate has a vote that the signer lacks */
 	bool gap;                     /* blocks are missing between the store and the log */
 	uint64_t final_view;          /* highest view with a finality certificate */
-	uint8_t final[BLOCK_ID_BYTES];
+	uint8_t final[BLOCK_ID_BYTES];   /* id of the block of final_view */
 	uint64_t put;                 /* number of final blocks added to the store */
 	struct fault *fault;
 };

@@ -24,7 +24,7 @@
 
 #include <sys/types.h>
 
-enum { FINGERPRINT_HEX = 65, HEIGHT_TEXT = 64, TRUSTEE_KEY_NAME = 32 };
+enum { FINGERPRINT_HEX = 65, HEIGHT_TEXT = 64, TRUSTEE_KEY_NAME = 32 };   /* buffer sizes */
 enum { TRUSTEE_NAME_BYTES = LIMIT_TEXT_BYTES + 64 };
 
 /* What a trustee can do now (online.md 4.3). */
@@ -42,7 +42,7 @@ struct conductor_trustee {
 /* With partners: the automatic trustee's answer about its current task. */
 struct conductor_verdict {
 	enum auto_answer answer;               /* AUTO_YES also if it has no task */
-	char clause[32];
+	char clause[32];                       /* the deciding clause's name (auto_policy.h) */
 	char reason[FAULT_TEXT_BYTES];
 	uint8_t subject[32], inputs[32];       /* digests of the task, and of all that it depends on */
 };
@@ -80,7 +80,7 @@ struct conductor {
 
 	/* Settings. The caller fills them in, and may change them between steps. */
 	struct election_dir dir;
-	unsigned int trustees, threshold;
+	unsigned int trustees, threshold;     /* threshold: trustees needed to decrypt */
 	struct conductor_trustee trustee[LIMIT_TRUSTEES];
 	const struct conductor_hooks *hooks;
 	void *ctx;

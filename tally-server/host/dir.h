@@ -13,7 +13,7 @@
 
 #include <stdio.h>
 
-enum { DIR_TEXT = 4096 };
+enum { DIR_TEXT = 4096 };   /* buffer size for a small text file */
 
 struct dir {
 	char path[LIMIT_PATH_BYTES];   /* absolute */

@@ -27,7 +27,7 @@ struct hosted {
 	const char *operator_address;     /* gets mail about persistent problems */
 	const char *socket;               /* absolute path of the gateway's socket */
 	unsigned int first_port;          /* first of the election's 7 * NODE_PORTS ports */
-	const char *from;
+	const char *from;                 /* the sender address of mails */
 	struct smtp_account mail;         /* mail.origin is ignored */
 	struct throttle_limits limits;
 	const char *throttle_folder;      /* shared by all elections: see throttle_take */

@@ -42,7 +42,7 @@ struct https_request {
 	 */
 	enum status st;
 	struct fault fault;
-	unsigned int status;
+	unsigned int status;          /* the HTTP status code */
 	char type[HTTPS_TYPE_BYTES];  /* the media type, in lower case and without parameters */
 	char *response;               /* with ST_OK, a NUL follows its `len` bytes */
 	size_t len;

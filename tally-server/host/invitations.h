@@ -6,7 +6,7 @@
 
 #include "tally-server/host/conductor.h"
 
-enum { INVITATION_ID = 65 };
+enum { INVITATION_ID = 65 };   /* buffer size: 64 hex digits and a NUL */
 
 /* Files that are named after an invitation's id. */
 #define INVITATION_FILE "invitation-%s"   /* in the public folder: the invitation */

@@ -76,8 +76,8 @@ struct election_dir {
 
 /* Files in `work` that exist once for each trustee, or for each trustee's node. */
 enum layout_file {
-	TRUSTEE_TOKEN, TRUSTEE_CARD, TRUSTEE_SIGNATURE, TRUSTEE_APPROVAL,
-	TRUSTEE_KEY, TRUSTEE_ANSWER,   /* only if the key is on this machine */
+	TRUSTEE_TOKEN, TRUSTEE_CARD, TRUSTEE_SIGNATURE, TRUSTEE_APPROVAL,   /* CARD: public keys */
+	TRUSTEE_KEY, TRUSTEE_ANSWER,         /* only for a local key; ANSWER: a transaction it signed */
 	NODE_FOLDER, NODE_PUBLIC_KEYS, NODE_SETTINGS, NODE_ADDRESS, NODE_LOG, NODE_PID, NODE_WAL
 };
 struct layout_name {

@@ -24,11 +24,11 @@
 #include <stddef.h>
 
 enum {
-	FAST_D = 121665,
+	FAST_D = 121665,      /* the curve constant d */
 	FAST_LANES = 8,       /* points decoded in one call */
 	FAST_WINDOWS = 8,     /* windows processed in parallel */
 	FAST_BITS_MAX = 14,   /* maximum window width */
-	FAST_WORDS = 5,
+	FAST_WORDS = 5,       /* 64-bit words of a term's scalar */
 	FAST_COMB_BYTES = 30720,
 	FAST_FEW_BYTES = 1440 /* workspace per term for `few` */
 };

@@ -15,7 +15,7 @@
 #include <stdint.h>
 
 enum {
-	FAST_EDWARDS_DIGITS = 52,
+	FAST_EDWARDS_DIGITS = 52,      /* 5-bit digits of a scalar */
 	FAST_EDWARDS_MULTIPLES = 17    /* 0..16 */
 };
 

@@ -99,6 +99,7 @@ static WORDS_INLINE struct words eight_lows(struct words sum, const struct eight
 	return sum;
 }
 
+/* Like eight_lows, for the upper halves and starting from 0. */
 static WORDS_INLINE struct words eight_highs(const struct eight *x, const struct eight *y,
                                              size_t from, size_t place)
 {

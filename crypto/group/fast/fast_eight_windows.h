@@ -13,8 +13,8 @@ enum { EIGHT_AHEAD = 4 };
 /* A term's bucket in each window, and the windows in which it is subtracted. */
 struct eight_picks {
 	struct eight_row *bucket[EIGHT];
-	uint8_t is_negative;
-	bool is_any;
+	uint8_t is_negative;   /* bit k: window k */
+	bool is_any;           /* false: all digits are 0, and `bucket` is not set */
 };
 
 /* The number of buckets per window, for the digits 0..2^(bits - 1).  Bucket 0 is written but never

@@ -402,7 +402,7 @@ static LANES_CODE inline void lanes_store(struct fast_number out[LANES], const s
 /* Two vectors of four numbers.  Their squarings are interleaved, to hide each other's latency. */
 struct chains {
 	struct lanes at[2];
-	bool has_second;
+	bool has_second;   /* at[1] is in use */
 };
 
 /* a^((p - 5) / 8) */

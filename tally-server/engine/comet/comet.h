@@ -52,7 +52,7 @@ struct comet_tally {
 /* A proposed or decided block whose request stays open while the application validates it. */
 struct comet_held {
 	bool is_open;
-	uint64_t from;
+	uint64_t from;   /* the request's connection (struct socket_call) */
 	enum abci_kind kind;
 	struct comet_block block;
 };
@@ -99,7 +99,7 @@ struct comet {
 	uint64_t noted_height;            /* the last height that home_save_height wrote */
 	uint64_t next_height;             /* finalised by CometBFT, but not yet committed */
 	bool has_next;
-	struct comet_block next;
+	struct comet_block next;          /* our block at next_height, if has_next */
 	struct comet_held held;
 	struct comet_block *decided;      /* COMET_DECIDED_MAX */
 	size_t decided_len;
@@ -119,7 +119,7 @@ struct comet {
 	uint64_t status_ms;               /* when to broadcast our status again */
 	uint64_t wake_ms;                 /* earliest time for the next child_wake */
 	uint64_t deadline_ms;
-	enum status failed;
+	enum status failed;               /* the first fatal error, or ST_OK */
 };
 
 static inline struct comet *comet_of(struct engine *e)
@@ -186,12 +186,12 @@ void home_id(char out[static HOME_ID_CHARS], const struct card *trustee);
 /* Reap the CometBFT process if it has exited, and start it when a start is due. Does nothing if
  * CometBFT is managed externally. */
 void child_poll(struct comet *c, uint64_t now_ms);
-void child_wake(struct comet *c);
+void child_wake(struct comet *c);   /* sends a dummy transaction, so that CometBFT proposes */
 /* Stop the child cleanly. The next child_poll starts it again. */
 void child_end(struct comet *c);
 /* Kill the child so that it is restarted. CometBFT recovers from being killed at any point. */
 void child_replace(struct comet *c, const char *why);
-uint64_t child_deadline(const struct comet *c);
+uint64_t child_deadline(const struct comet *c);   /* when child_poll is next due */
 /* Truncate CometBFT's log file if it has grown too long. */
 void child_tidy(const struct comet *c);
 
@@ -204,6 +204,6 @@ bool reach_prepare(struct comet *c, uint64_t now_ms);
 void reach_poll(struct comet *c, uint64_t now_ms);
 /* Note that CometBFT has committed a block. */
 void reach_moved(struct comet *c);
-uint64_t reach_deadline(const struct comet *c);
+uint64_t reach_deadline(const struct comet *c);   /* when reach_poll is next due */
 
 #endif

@@ -36,7 +36,7 @@ struct stored_account {
 	uint8_t nonce[HASH256_BYTES];        /* the hash of its nonce */
 };
 
-uint64_t code_store_number(const uint8_t bytes[static 8]);
+uint64_t code_store_number(const uint8_t bytes[static 8]);   /* decodes a record's number */
 void code_store_fill(struct stored_code *out, size_t member, const char *identifier,
                      const char *code, const char *print);
 /* Replaces all codes. */

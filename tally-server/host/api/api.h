@@ -18,11 +18,11 @@
 /* Files in the work folder, which are deleted with the other personal data. */
 #define API_FOLDER    "console"
 #define API_DRAFT     API_FOLDER "/draft.json"
-#define API_FORM      API_FOLDER "/form"
+#define API_FORM      API_FOLDER "/form"            /* the uploaded election form */
 #define API_FORM_NAME API_FOLDER "/form-name"
 #define API_LIST      STATE_UPLOADED_LIST
 #define API_FINDINGS  API_FOLDER "/findings.json"   /* the result of parsing that list */
-#define API_ROWS      API_FOLDER "/rows"
+#define API_ROWS      API_FOLDER "/rows"            /* its classified rows (api_rows.h) */
 #define API_LETTERS   STATE_LETTERS
 
 enum { API_FILE_BYTES = 256 << 20, API_FIELD_BYTES = 96 };
@@ -47,8 +47,8 @@ typedef enum status api_handler(struct api *a, struct fault *fault);
 /* --- reading JSON: a missing value or one of another type is 0 -------------------------------- */
 
 uint32_t api_number(const json_t *object, const char *key);
-bool api_is(const json_t *object, const char *key, const char *text);
-const char *api_query(const struct api *a, const char *key);
+bool api_is(const json_t *object, const char *key, const char *text);   /* object[key] == text */
+const char *api_query(const struct api *a, const char *key);   /* a query parameter's value */
 /* Parses the query parameter `key` as a number. *out is unchanged if the parameter is missing. */
 MUST_USE enum status api_query_number(size_t *out, const struct api *a, const char *key,
                                       struct fault *fault);

@@ -19,7 +19,7 @@ api_handler api_paper_find, api_paper_check_in, api_paper_confirm;
 /* Requests a later deadline for entering paper ballots. The caller sets the response. */
 api_handler api_paper_extend;
 
-bool api_paper_has_ballot(const struct api *a);
+bool api_paper_has_ballot(const struct api *a);   /* can a blank ballot be printed now? */
 /* Makes the blank ballot the response's body. */
 api_handler api_paper_print;
 

@@ -20,6 +20,6 @@ api_handler api_state_search;
 /* Returns the Result object (openapi.yaml), or NULL until the votes are counted. The caller
  * releases it. */
 json_t *api_state_result(const struct api *a);
-bool api_state_is_deleted(const struct api *a);
+bool api_state_is_deleted(const struct api *a);   /* is the personal data gone, or being deleted? */
 
 #endif

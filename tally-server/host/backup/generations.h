@@ -14,13 +14,13 @@
 enum generations_stage {
 	GENERATIONS_DRAFT = 0,
 	GENERATIONS_STARTED = 1,      /* the uploaded file is erased */
-	GENERATIONS_NO_KEY = 2,
-	GENERATIONS_NO_MEMBERS = 3
+	GENERATIONS_NO_KEY = 2,       /* the decryption key is erased */
+	GENERATIONS_NO_MEMBERS = 3    /* the members' data is erased */
 };
 
 struct generations_part {
 	uint64_t election;   /* 0: the server's own part */
-	uint64_t unix_s;
+	uint64_t unix_s;     /* when it was packed */
 	bool is_labelled;    /* false for a part of 0.4.0, whose contents are unknown */
 	enum generations_stage stage;
 	uint32_t secrets;    /* a digest of its unmailed codes and uploaded list; 0: it has none */

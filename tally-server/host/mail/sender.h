@@ -24,7 +24,7 @@ struct sender_settings {
 struct sender {
 	pid_t pid;
 	int socket;
-	uint8_t settings_hash[32];
+	uint8_t settings_hash[32];        /* of the settings with which the child was started */
 	bool is_busy;                     /* a message was given, and its result not yet taken */
 	uint64_t given_s, given_ms;       /* when, by the calendar and by the monotonic clock */
 };

@@ -95,7 +95,7 @@ __attribute__((format(printf, 2, 3)))
 MUST_USE enum status chair_refuse(struct fault *fault, const char *format, ...);
 /* If st is ST_AGAIN, shows the reason in *fault, if any, and clears it. Returns st. */
 enum status chair_explain(enum status st, struct fault *fault);
-void chair_gap(void);
+void chair_gap(void);   /* separates paragraphs */
 /* Announces a step that takes a while.  The text is already translated. */
 void chair_wait(const char *text);
 /* Reports a failure after which the meeting continues. */

@@ -6,7 +6,7 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-bool meeting_needs_ballot(const struct meeting_question *q);
+bool meeting_needs_ballot(const struct meeting_question *q);   /* is a show of hands ruled out? */
 /* Refuses a question that needs a secret ballot. */
 MUST_USE enum status meeting_check_hands_allowed(const struct meeting_question *q,
                                                  struct fault *fault);

@@ -53,8 +53,8 @@ enum { MEETING_QUESTIONS = 60, MEETING_MEMBERS = 2000, MEETING_RESERVES = 5, MEE
 enum { MEETING_EVENTS = 16384, MEETING_GATEWAY = 1000 };   /* the gateway's device number */
 /* Limits: the bytes of a member's label, the largest quorum, and the number of rounds. */
 enum { MEETING_LABEL = 164, MEETING_QUORUM = 1000000, MEETING_ROUNDS = 1000 };
-enum { MEETING_DECIMALS = 18 };
-enum { MEETING_SEALED = 2 * (96 + SEAL_OVERHEAD_BYTES) };
+enum { MEETING_DECIMALS = 18 };   /* the most decimal places of shares or votes */
+enum { MEETING_SEALED = 2 * (96 + SEAL_OVERHEAD_BYTES) };   /* buffer size: a sealed key in hex */
 
 enum meeting_question_state {
 	MEETING_READY,     /* to be voted on */
@@ -70,7 +70,7 @@ enum meeting_seat { MEETING_NO_SEAT, MEETING_ELECTED, MEETING_DECLINED };
 
 /* Whom a quorum counts and, for a fraction, out of whom. */
 enum meeting_quorum_of { QUORUM_VOTED, QUORUM_PRESENT, QUORUM_VOTED_OF_PRESENT };
-enum { MEETING_AMOUNT = 24 };
+enum { MEETING_AMOUNT = 24 };   /* buffer size */
 struct meeting_quorum {
 	char amount[MEETING_AMOUNT];                 /* such as "500.5", "50%" or "2/3"; "": none */
 	bool is_strict;                              /* the amount must be exceeded */
@@ -95,9 +95,9 @@ struct meeting_question {
 	char new_body[MEETING_BODY];                 /* both are "" if the text is unchanged */
 	bool is_ranked;                              /* members put the names in order */
 	unsigned int seats;
-	enum outcome_needed needed;
+	enum outcome_needed needed;                  /* the majority that wins */
 	struct meeting_quorum majority;              /* for NEEDED_OTHER: its amount and is_strict */
-	enum outcome_base base;
+	enum outcome_base base;                      /* the total of which that majority is a share */
 	unsigned int quorum;                         /* the minimum number of ballots; 0: no quorum */
 	struct meeting_quorum quorum_rule;           /* any other quorum; `quorum` is then 0 */
 	bool excluded[MEETING_MEMBERS];              /* the members who may not vote on it */
@@ -153,8 +153,9 @@ enum meeting_event_kind {
 	EVENT_QUORUM,        /* what a quorum_rule required, and what was reached */
 	EVENT_KINDS
 };
+/* Why a round has no result: it was cancelled, or abandoned before or after decryption began. */
 enum meeting_uncounted { UNCOUNTED_STOPPED, UNCOUNTED_ABANDONED, UNCOUNTED_DECRYPTING };
-enum meeting_seated { SEATED_BY_VOTE, SEATED_AS_NEXT };
+enum meeting_seated { SEATED_BY_VOTE, SEATED_AS_NEXT };   /* AS_NEXT: after a winner declined */
 
 struct meeting_event {
 	enum meeting_event_kind kind;
@@ -230,7 +231,7 @@ struct meeting {
 struct meeting_options {
 	const char *agenda, *phones;                 /* NULL: not given */
 	const char *trustee_page;                    /* "": not given */
-	bool phone_trustees;
+	bool phone_trustees;                         /* trustees keep their keys on their phones */
 	uint64_t port;                               /* 0: not given */
 };
 extern struct meeting_options meeting_opt;
