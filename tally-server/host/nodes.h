@@ -10,7 +10,7 @@
 
 #include <sys/types.h>
 
-enum { NODE_PORTS = 32, NODES_VALUE = 64, NODES_ADDRESS = 320 };
+enum { NODE_PORTS = 32, NODES_VALUE = 64, NODES_ADDRESS = 320 };   /* ports per node; text sizes */
 
 #define NODES_LOOPBACK "127.0.0.1"
 

@@ -12,7 +12,7 @@
 
 #include "tally-server/host/layout.h"
 
-enum objection_kind {
+enum objection_kind {   /* what the trustee objects to; COUNT: to counting the votes */
 	OBJECTION_BALLOT, OBJECTION_PROPOSAL, OBJECTION_COUNT, OBJECTION_LOST_KEY, OBJECTION_KINDS
 };
 
@@ -21,7 +21,7 @@ struct objection {
 	char reason[LIMIT_TEXT_BYTES + 1];   /* one line without control characters; may be "" */
 };
 
-bool objection_has_prefix(const uint8_t *bytes, size_t len);
+bool objection_has_prefix(const uint8_t *bytes, size_t len);   /* is this upload an objection? */
 /* Stores an upload that objection_has_prefix recognised, replacing the trustee's earlier
  * objection. */
 MUST_USE enum status objection_take(const struct election_dir *dir, unsigned int trustee,

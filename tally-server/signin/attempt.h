@@ -15,6 +15,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
+/* ATTEMPT_S: the seconds after which an attempt expires. */
 enum { ATTEMPT_NAME_BYTES = 48, ATTEMPT_HASH_TEXT = 43 + 1, ATTEMPT_S = 15 * 60 };
 
 /* Secret: wipe it. */

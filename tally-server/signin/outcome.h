@@ -1,6 +1,6 @@
 /*
  * outcome.h: how a sign-in ends. The names appear on the pages and in the log, and kalpis-signin(1)
- * explains them.
+ * explains the failures. OUTCOME_TESTED: a test sign-in succeeded, and no code was released.
  */
 #ifndef KALPIS_SIGNIN_OUTCOME_H
 #define KALPIS_SIGNIN_OUTCOME_H
@@ -12,15 +12,15 @@ enum outcome {
 	/* The callback. */
 	OUTCOME_NO_COOKIE, OUTCOME_PAGE_EXPIRED, OUTCOME_WRONG_STATE, OUTCOME_OTHER_ELECTION,
 	OUTCOME_OTHER_PROVIDER, OUTCOME_CANCELLED, OUTCOME_PROVIDER_ERROR,
-	/* The requests to the provider. */
+	/* The requests to the provider. It may refuse this client, or the authorisation code. */
 	OUTCOME_PROVIDER_DOWN, OUTCOME_CLIENT_REFUSED, OUTCOME_CODE_REFUSED, OUTCOME_MALFORMED,
-	/* The token. */
+	/* The token. WRONG_SUBJECT: UserInfo describes another account. */
 	OUTCOME_WRONG_ALGORITHM, OUTCOME_WRONG_SIGNATURE, OUTCOME_WRONG_ISSUER, OUTCOME_WRONG_AUDIENCE,
 	OUTCOME_WRONG_NONCE, OUTCOME_TOKEN_EXPIRED, OUTCOME_TOKEN_EARLY, OUTCOME_WRONG_SUBJECT,
-	/* The account. */
+	/* The account. LOW_ASSURANCE: its `acr` is not accepted. UNVERIFIED: its email address. */
 	OUTCOME_OLD_LOGIN, OUTCOME_LOW_ASSURANCE, OUTCOME_WRONG_CLAIM, OUTCOME_MISSING_CLAIM,
 	OUTCOME_UNVERIFIED, OUTCOME_NOT_LISTED, OUTCOME_SECOND_ACCOUNT, OUTCOME_SECOND_MEMBER,
-	OUTCOME_REPLAYED,
+	OUTCOME_REPLAYED,   /* this sign-in, or a later one, has already been used */
 	OUTCOMES
 };
 

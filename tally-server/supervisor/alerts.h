@@ -20,7 +20,7 @@ struct alerts_audience {
 	const char *addresses;   /* separated by spaces */
 	const char *language;
 	const char *election;    /* its name; NULL: the problems are the server's own */
-	uint64_t id;
+	uint64_t id;             /* the election's */
 	bool is_operator;
 };
 

@@ -17,7 +17,7 @@ enum {
 
 struct call {
 	struct settings settings;
-	struct dir run;
+	struct dir run;                      /* the folder of running services */
 	struct store store;
 	int socket;                          /* to the HTTP front end; -1 after the response */
 	struct envelope request, response;
@@ -49,8 +49,8 @@ unsigned int call_refuse(struct call *c, unsigned int status, const char *code, 
 /* Sets an error response for an exceeded limit. `what` has one %u, which receives `limit`. */
 unsigned int call_refuse_limit(struct call *c, unsigned int status, const char *what,
                                uint64_t limit, const char *next, const char *field);
-unsigned int call_refuse_missing(struct call *c);
-unsigned int call_refuse_busy(struct call *c);
+unsigned int call_refuse_missing(struct call *c);   /* status 404 */
+unsigned int call_refuse_busy(struct call *c);   /* status 429 */
 /* Logs an internal error with the election's id and st, and sets a response with status 500. */
 unsigned int call_fail(struct call *c, const char *event, enum status st);
 

@@ -16,7 +16,7 @@ struct child {
 	const char *const *argv;          /* argv[0] is a program beside this one */
 	const char *const *write, *const *read;   /* permitted paths; write NULL: not confined */
 	const char *brokered;             /* unless NULL: a folder to use through key_guard.h */
-	bool has_tcp;
+	bool has_tcp;                     /* it may use TCP although it is confined */
 	bool needs_right_time;            /* it exits if the clock jumps ahead (clock_guard.h) */
 	const struct dir *work;           /* for `server.log` and temporary files; NULL: our stderr */
 	const char *filter;               /* exceptions to the address filter; NULL: no filter */
@@ -44,15 +44,15 @@ struct child_slot {
 	unsigned int failures;            /* consecutive runs shorter than CHILD_LONG_RUN_MS */
 };
 
-bool child_is_due(const struct child_slot *slot);
-void child_begin(struct child_slot *slot, pid_t pid);
+bool child_is_due(const struct child_slot *slot);   /* not running, and its delay is over */
+void child_begin(struct child_slot *slot, pid_t pid);   /* records a start; pid 0: it failed */
 /* Records that the child has been reaped. The restart delay doubles with each short run, up to 4
  * seconds. */
 void child_note_end(struct child_slot *slot);
 /* Sends SIGTERM to the slot's child, if it is running. */
 void child_stop(const struct child_slot *slot);
 /* Reaps an ended child, after killing what is left of its process group.  0: none has ended. */
-pid_t child_reap(int *how);
+pid_t child_reap(int *how);   /* *how: its wait status */
 /* Waits for the slot's child to end, and kills it at the deadline. */
 void child_await(const struct child_slot *slot, uint64_t deadline_ms);
 

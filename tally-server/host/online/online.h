@@ -37,9 +37,9 @@
 
 enum { ONLINE_TRUSTEES_MIN = 3, ONLINE_TRUSTEES_MAX = 7 };
 enum { ONLINE_GATEWAY = 1 };   /* the device number; a partner adds its index */
-enum { HOUR_MIN = 60, DAY_MIN = 24 * HOUR_MIN };
-enum { ONLINE_KEEP_DAYS = 30, ONLINE_NOTICE_DAYS = 7 };
-enum { ONLINE_TEXT = DIR_TEXT, ONLINE_FILES_MAX = 1 << 20 };
+enum { HOUR_MIN = 60, DAY_MIN = 24 * HOUR_MIN };   /* in minutes */
+enum { ONLINE_KEEP_DAYS = 30, ONLINE_NOTICE_DAYS = 7 };   /* data retention; notice of deletion */
+enum { ONLINE_TEXT = DIR_TEXT, ONLINE_FILES_MAX = 1 << 20 };   /* bytes; entries in a listing */
 enum { ONLINE_MESSAGE_BYTES = 2000, ONLINE_MESSAGE_LINES = 40 };
 
 /* Files in the work folder. */
@@ -47,7 +47,7 @@ enum { ONLINE_MESSAGE_BYTES = 2000, ONLINE_MESSAGE_LINES = 40 };
 #define ONLINE_MESSAGE "message"   /* the organiser's personal message */
 
 /* The election's settings, in the order in which the setup asks for them. */
-enum answer {
+enum answer {   /* QUESTIONS has the prompts. MINIMUM: votes for a result; PAGE: the trustees' */
 	ANSWER_PORT, ANSWER_ADDRESS, ANSWER_FROM, ANSWER_SENDMAIL, ANSWER_MAIL_SERVER, ANSWER_MAIL_USER,
 	ANSWER_MAIL_PASSWORD, ANSWER_PER_MINUTE, ANSWER_PER_HOUR, ANSWER_PER_DAY, ANSWER_ORGANISER,
 	ANSWER_ORGANISATION, ANSWER_MEMBERS, ANSWER_MINIMUM, ANSWER_ZONE, ANSWER_OPENS, ANSWER_CLOSES,
@@ -58,7 +58,7 @@ enum answer {
 	ANSWERS
 };
 
-enum online_phase {
+enum online_phase {   /* KEYS: there is no manifest yet; SIGNING: the trustees sign it */
 	ONLINE_KEYS, ONLINE_SIGNING, ONLINE_CEREMONY, ONLINE_ENROLMENT, ONLINE_READY, ONLINE_OPEN,
 	ONLINE_CLOSED, ONLINE_COUNTING, ONLINE_FINAL, ONLINE_CANCELLED, ONLINE_FAILED
 };
@@ -135,7 +135,7 @@ bool online_has_people(const struct online *o);
 bool online_has_partners(const struct online *o);
 /* With partners: writes the host of this server, counted from 0, or "" if there is none. */
 void online_server_host(char out[static OFFER_ORIGIN], const struct online *o, unsigned int server);
-unsigned int online_trustees(const struct online *o);
+unsigned int online_trustees(const struct online *o);   /* returns their number */
 /* Returns how many trustees are needed to approve a step or to count: a majority of them, or
  * all three servers of an election with two partners. */
 unsigned int online_threshold(const struct online *o);
@@ -160,7 +160,7 @@ MUST_USE enum status online_verify(struct audit *out, const struct online *o, st
 typedef enum status answer_check(struct online *o, enum answer which, struct fault *fault);
 
 struct question {
-	const char *key;
+	const char *key;                     /* the setting's name */
 	const char *usual;                   /* the default; NULL: an answer is required */
 	const char *text;                    /* NULL: only a configuration file sets it */
 	const char *enter;                   /* describes the default in the prompt, if it is "" */
@@ -219,13 +219,14 @@ MUST_USE enum status web_install(struct online *o, struct fault *fault);
 /* --- the service's steps ---------------------------------------------------------------------- */
 
 typedef enum status online_step(struct online *o, struct fault *fault);
-online_step step_conduct, step_page;                             /* prepare.c */
-online_step step_status;                                         /* status.c */
-online_step step_answers;                                        /* answers.c */
-online_step step_disk;                                           /* service.c */
+online_step step_conduct, step_page;   /* prepare.c: advance the election; publish trustee.html */
+online_step step_status;               /* status.c: writes the public and private status */
+online_step step_answers;              /* answers.c: fails if a saved setting is invalid */
+online_step step_disk;                 /* service.c: fails if the disk is almost full */
 
 /* Writes the registrar's list of voters, unless it exists. */
 online_step online_list_voters;
+/* Writes the link that invites a trustee. Returns false if there is none yet. */
 bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsigned int trustee);
 
 /* --- service.c -------------------------------------------------------------------------------- */

@@ -30,9 +30,9 @@ struct offer {
 	char language[16];
 	char zone[64];
 	uint32_t opens, closes;        /* minutes since 1970; opens is 0 if voting opens at once */
-	uint32_t members;
+	uint32_t members;              /* their number */
 	struct offer_server servers[OFFER_SERVERS_MAX];   /* home first */
-	unsigned int count;
+	unsigned int count;                               /* of servers */
 	char digest[OFFER_DIGEST];     /* set by offer_decode */
 };
 

@@ -23,7 +23,7 @@ enum {
 };
 
 struct partner_list {
-	char self[PARTNER_LIST_HOST_BYTES];
+	char self[PARTNER_LIST_HOST_BYTES];               /* this server's host */
 	char exceptions[PARTNER_LIST_EXCEPTIONS_BYTES];   /* for common/base/address_filter.h */
 	char host[PARTNER_LIST_MAX][PARTNER_LIST_HOST_BYTES];
 	size_t count;

@@ -20,8 +20,9 @@ struct peer_state {
 	bool has_other_offer;      /* the server's document is about another offer */
 	bool has_node;
 	uint64_t time;             /* minutes since 1970 */
-	uint64_t height;
+	uint64_t height;           /* of its chain */
 	uint64_t refused;          /* bit i: its trustee refused server i's close-of-poll report */
+	/* trustee: its trustee's state, such as "ready". clause: the policy clause that is unmet. */
 	char phase[PEER_WORD], trustee[PEER_WORD], clause[PEER_WORD];   /* [a-z-] only */
 };
 

@@ -13,7 +13,7 @@
 
 #define WANTED_FILE   "wanted"    /* in the public folder */
 #define WANTED_FOLDER "fetched"   /* in the election's folder */
-#define WANTED_ACCEPTED "accepted"
+#define WANTED_ACCEPTED "accepted"   /* WANTED_ANSWER's text if the partner accepts the offer */
 
 enum wanted_kind { WANTED_PEER, WANTED_MANIFEST, WANTED_ARCHIVE, WANTED_ANSWER, WANTED_KINDS };
 
@@ -24,7 +24,7 @@ extern const struct wanted_source {
 } WANTED_SOURCES[WANTED_KINDS];
 
 struct wanted {
-	unsigned int interval_s;
+	unsigned int interval_s;   /* between the fetcher's rounds */
 	bool is_wanted[OFFER_SERVERS_MAX][WANTED_KINDS];
 };
 

@@ -38,11 +38,11 @@ struct cards {
 	size_t cap;
 	struct card_list issued;    /* a line for each card that is on the roll */
 	struct card_list reserve;   /* "NUMBER FINGERPRINT KEY" for each reserve card */
-	unsigned int reserved;
+	unsigned int reserved;      /* number of reserve cards made */
 	struct cards_stock *stock;  /* owned, secret: a batch of generated codes */
 	size_t expected;            /* how many more codes will be needed */
 	struct credential_code *given;   /* owned, secret: supplied codes, or NULL */
-	size_t given_len, given_at;
+	size_t given_len, given_at;      /* number of supplied codes; index of the next */
 	char *advice;               /* owned: the instructions on every card */
 };
 
@@ -70,7 +70,7 @@ void cards_free(struct cards *c);
 /* The content of a card. Secret. */
 struct card_face {
 	char code[CREDENTIAL_CODE_TEXT];
-	char print[CREDENTIAL_FINGERPRINT_TEXT];
+	char print[CREDENTIAL_FINGERPRINT_TEXT]; /* the card's fingerprint */
 	char style[LIMIT_ID_BYTES + 1];          /* "" on a reserve card */
 	char note[VOTERS_NOTE_MAX + 1];          /* "" when there is none */
 	unsigned int reserve;                    /* a reserve card's number, else 0 */

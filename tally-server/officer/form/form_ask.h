@@ -18,7 +18,7 @@ MUST_USE enum status form_restart(struct form **f);
  * who runs the servers, where the voting machines are, and how long voters get to finish. */
 MUST_USE enum status form_ask_rest(struct form *f, bool with_machines);
 /* The settings that form_ask_again can ask for again. */
-enum form_part {
+enum form_part {   /* MORE: further contests; FINISH: time to finish voting; MINIMUM: publish_min */
 	FORM_PART_NAME, FORM_PART_CONTEST, FORM_PART_MORE, FORM_PART_OFFICER, FORM_PART_REGISTRAR,
 	FORM_PART_TRUSTEES, FORM_PART_MACHINES, FORM_PART_FINISH, FORM_PART_MINIMUM
 };

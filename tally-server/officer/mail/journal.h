@@ -19,7 +19,7 @@ enum { MAIL_KEY_TEXT = 25 };
 enum mail_outcome {
 	MAIL_UNTRIED,
 	MAIL_FAILED,
-	MAIL_DEFERRED,
+	MAIL_DEFERRED,   /* a temporary failure */
 	MAIL_SENT
 };
 
@@ -27,8 +27,8 @@ enum mail_outcome {
 struct mail_entry {
 	enum mail_outcome outcome;
 	const char *kind;
-	const char *key;
-	const char *number;
+	const char *key;   /* from mail_journal_key */
+	const char *number;   /* the recipient's number in the register */
 };
 
 struct mail_journal {

@@ -15,7 +15,7 @@
 enum { MAIL_ADDRESS_BYTES = 255, MAIL_MESSAGE_BYTES = 128 << 10 };
 
 enum mail_kind {
-	MAIL_CARD,
+	MAIL_CARD,           /* brings a voting code */
 	MAIL_SAMPLE,         /* like MAIL_CARD, but with a placeholder for the code */
 	MAIL_REMINDER,       /* a reminder to vote, without the voting code */
 	MAIL_NOTICE          /* any subject and text */
@@ -47,7 +47,7 @@ struct mail_message {
 	bool is_online;                     /* the election has no voting cards on paper */
 	bool is_code_apart;                 /* the voting code is left out of the link */
 	uint64_t closes;                    /* extended close in Unix minutes; 0: the manifest's */
-	uint64_t unix_s;
+	uint64_t unix_s;                    /* the message's date */
 };
 
 /* A message that is ready to be sent.  The addresses have their domains in Punycode. */
@@ -76,7 +76,7 @@ bool mail_any_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
 enum { MAIL_TRUST_TEXT = KEY_HOLDERS_TEXT + 2048 };
 /* Writes the paragraph of an invitation or letter that says whom the member has to trust. */
 const char *mail_trust_text(char out[static MAIL_TRUST_TEXT], const struct manifest *m,
-                            const struct mail_roll *roll, const char *tag);
+                            const struct mail_roll *roll, const char *tag);  /* tag: the language */
 
 /* Writes the headers and the body, with LF line ends as sendmail expects.  The output may contain a
  * secret voting code. */

@@ -7,13 +7,12 @@
 #include "common/wire/pubfile.h"
 #include "tally-server/officer/official.h"
 
-/* A kiosk or gateway that is to be admitted. */
 struct device {
 	uint16_t number;
 	struct pubfile keys;
 	const char *label;
 };
-enum { DEVICE_BYTES = 1024 };
+enum { DEVICE_BYTES = 1024 };   /* buffer size for the admission transaction */
 /* Builds the transaction that admits the device, and signs it with the officer's key k. */
 MUST_USE enum status device_make(const struct election_params *params, const struct keyfile *k,
                                  const struct device *d, uint8_t tx[static DEVICE_BYTES],

@@ -26,7 +26,7 @@ MUST_USE enum status proposal_name_mixers(struct proposal *p, uint8_t *tx, const
 
 struct approvals {
 	struct approval at[LIMIT_TRUSTEES];
-	const char *const *path;   /* borrowed */
+	const char *const *path;   /* borrowed: each approval's file */
 	size_t count;
 };
 /* Reads `count` approval files, at most LIMIT_TRUSTEES. */

@@ -20,7 +20,7 @@ struct voters_config {
 	struct cli_list keep, leave_out;   /* rows, ranges, "Status=resigned", "struck", "unlike" */
 	const uint8_t *row;                /* a row_decision per row; overrides keep and leave_out */
 	const char *const *address;        /* a corrected email address for each table row, or NULL */
-	size_t rows;
+	size_t rows;                       /* length of `row` and `address` */
 	enum row_decision without_address; /* ROW_KEEP: such members get a printed letter */
 	enum row_decision shared_address;  /* ROW_KEEP: each member gets a code at that address */
 	enum config_source source;
@@ -34,7 +34,7 @@ struct voters_config {
 	                                    * address */
 	/* Unless NULL: says which rows are of members who sign in, and so need no address. */
 	bool (*signs_in)(const void *context, const struct table *t, size_t row);
-	const void *context;
+	const void *context;   /* passed to signs_in */
 };
 
 static inline bool config_signs_in(const struct voters_config *config, const struct table *t,

@@ -13,7 +13,6 @@
 struct voters;
 struct voters_config;
 
-/* Is this cell one valid address? */
 bool emails_is_address(const char *text);
 /* The column with the voters' own addresses; COLUMNS_NONE if there is none, or if only the
  * organiser can tell. */

@@ -19,7 +19,7 @@ enum heading {
 	HEADING_LEFT,        /* date of resignation or death */
 	HEADING_ENTITLED,    /* entitled to vote: yes or no */
 	HEADING_STREET,      /* a "No." column after it may hold house numbers */
-	HEADING_OTHER,
+	HEADING_OTHER,       /* a known heading of none of these kinds */
 	HEADING_UNKNOWN
 };
 
@@ -30,7 +30,7 @@ enum {
 	RANK_OWN = 3         /* "Member no.": explicitly the voter's own number */
 };
 
-enum heading heading_read(unsigned int *rank, const char *text);
+enum heading heading_read(unsigned int *rank, const char *text);   /* *rank: a RANK_ value */
 /* Returns the column whose heading in this row means date of birth, or UINT32_MAX if there is none.
  * row may be SIZE_MAX, for a table without a heading. */
 uint32_t heading_birth_date(const struct table *t, size_t row);

@@ -28,7 +28,7 @@ void numbers_clean(const struct table *t, size_t first, uint32_t column);
 void numbers_fold(char out[static FOLD_BYTES], const char *number);
 /* A non-cryptographic hash for finding duplicates. `before` is 0, or a previous hash to extend. */
 uint64_t numbers_hash(uint64_t before, const char *text);
-int numbers_compare(const void *a, const void *b);
+int numbers_compare(const void *a, const void *b);   /* qsort comparator for uint64_t */
 /* A hash and the index of its row. numbers_compare_keys sorts by hash, then by index. */
 struct numbers_key {
 	uint64_t hash;

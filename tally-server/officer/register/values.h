@@ -12,7 +12,7 @@ enum { VALUES_MAX = 24 };
 struct values {
 	struct {
 		const char *text;   /* borrowed from the table; "" for empty cells */
-		size_t voters, others;
+		size_t voters, others;   /* rows with this value that are voters, and that are not */
 	} of[VALUES_MAX];       /* in order of appearance */
 	unsigned int count;
 	size_t rest;            /* rows not counted because `of` was full */

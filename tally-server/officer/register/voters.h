@@ -43,7 +43,7 @@ enum voters_topic {
 
 struct voters_question {
 	enum voters_topic topic;
-	const char *sheet[2];
+	const char *sheet[2];         /* for VOTERS_SHEET: the names to choose from */
 	enum column column;
 	size_t rows;                  /* how many rows it concerns */
 	char reason[FINDING_BYTES];   /* why they may not be voters */
@@ -59,7 +59,7 @@ struct voters {
 	size_t cap;
 	unsigned int heading; /* line number of the heading; 0 if there is none */
 	uint8_t *fate;        /* owned: an enum fate for each row of the table, or for each line */
-	size_t rows;
+	size_t rows;          /* length of `fate` */
 	size_t letters;       /* voters without an email address, if addresses are needed */
 	size_t shared;        /* voters with the same email address as an earlier one */
 	struct voters_question *question;   /* owned */
@@ -120,6 +120,6 @@ void voters_note_row(struct voters *v, const char *format, size_t row);
 void voters_brief_note(char out[static FINDING_BYTES], const struct voters *v, size_t index);
 /* Appends a question. There must be fewer than VOTERS_QUESTIONS_MAX so far. */
 struct voters_question *voters_new_question(struct voters *v, enum voters_topic topic);
-void voters_ask_about(struct voters *v, size_t row, struct voters_question *q);
+void voters_ask_about(struct voters *v, size_t row, struct voters_question *q);  /* adds row to q */
 
 #endif

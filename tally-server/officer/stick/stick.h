@@ -20,7 +20,7 @@
  */
 MUST_USE enum status stick_ask_election(char **people, size_t *len, const struct people *known,
                                         const char *kept, struct fault *fault);
-#define STICK_ANSWERS "answers"
+#define STICK_ANSWERS "answers"   /* the file of saved answers, in the election's home folder */
 /* If the last election on this laptop was abandoned, offers to copy its answers to kept. */
 MUST_USE enum status stick_offer_answers(const char *home, const char *kept);
 /* Offer to change the ballot, which is possible until all trustees have signed. It needs the
@@ -67,7 +67,7 @@ MUST_USE enum status stick_correct_roll(struct keyring *s, struct fault *fault);
 
 /* Offer to propose a notice, an extension, a cancellation or a decision to the trustees. */
 MUST_USE enum status stick_propose(struct keyring *s, struct fault *fault);
-/* Show the registrar's proposals, and ask the officer to sign them. */
+/* Show the registrar's proposals, and ask the officer to sign them. Sets *was_due if any wait. */
 MUST_USE enum status stick_countersign(struct keyring *s, bool *was_due, struct fault *fault);
 
 /* Register the voting machines whose keys are on the drive, and then the gateways. */

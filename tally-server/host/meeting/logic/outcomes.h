@@ -6,7 +6,7 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-enum { MEETING_HOLDERS = 2 * MEETING_OUTCOME_BYTES };
+enum { MEETING_HOLDERS = 2 * MEETING_OUTCOME_BYTES };   /* bytes for the seat holders' names */
 
 /* Fills `out` with the decided questions in the order of their counts, and returns their number. */
 unsigned int meeting_list_decided(const struct meeting_question *out[static MEETING_QUESTIONS],

@@ -9,7 +9,7 @@
 struct phone_wait {
 	uint64_t begun_ms;
 	trustee_set awaited, named, objectors;   /* named: the awaited set last shown to the chair */
-	bool has_advised;
+	bool has_advised;   /* the time to advise the chair about a long wait has passed */
 };
 
 /* Have all three trustees registered their phones, and compared their keys? */

@@ -11,7 +11,7 @@
  * if no round is open, and then the pages. */
 #define MEETING_POSTED "projector"
 #define MEETING_NEW_PAGE "\f"
-enum { MEETING_FULL_BAR = 1000 };
+enum { MEETING_FULL_BAR = 1000 };   /* a bar's length is in thousandths */
 
 /* Parses a chart's bar from a line of a page, in place. Returns false if the line is ordinary
  * text. */
@@ -33,7 +33,7 @@ void meeting_project_end(const struct meeting *h);
 /* Writes a question with its number, names and rules, and one page of its text, from 1. */
 void meeting_put_question(FILE *f, const struct meeting *h, const struct meeting_question *q,
                           unsigned int page);
-unsigned int meeting_count_pages(const struct meeting_question *q);
+unsigned int meeting_count_pages(const struct meeting_question *q);   /* of q's text */
 /* The page that the projector shows of a question that is under debate or open. */
 unsigned int meeting_shown_page(const struct meeting *h, const struct meeting_question *q);
 /* Shows a page of a waiting question, or the outcome of a decided one. */

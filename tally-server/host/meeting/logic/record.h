@@ -23,8 +23,8 @@ void meeting_record_detail(struct meeting *h, const struct meeting_question *q, 
 /* The event with which the first vote began; NULL if there is none. */
 const struct meeting_event *meeting_first_vote(const struct meeting *h);
 bool meeting_has_accepted(const struct meeting *h, const struct meeting_question *q,
-                          unsigned int name);
+                          unsigned int name);   /* has this option's candidate accepted the seat? */
 void meeting_write_events(const struct meeting *h, FILE *f);
-bool meeting_read_event(struct meeting *h, const char *text);
+bool meeting_read_event(struct meeting *h, const char *text);   /* parses and appends one */
 
 #endif

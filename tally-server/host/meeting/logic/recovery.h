@@ -10,7 +10,6 @@
 void meeting_stop_stale_nodes(const struct meeting *h);
 /* Sets h->dir to round h->round, starts its nodes, and waits until they answer. */
 MUST_USE enum status meeting_start_nodes(struct meeting *h, struct fault *fault);
-/* Restarts any node of the current round that has stopped. */
 MUST_USE enum status meeting_restart_stopped_nodes(struct meeting *h, struct fault *fault);
 
 #endif

@@ -8,7 +8,6 @@
 
 /* Fills the meeting with made-up members, trustees and questions. */
 void meeting_fill_rehearsal(struct meeting *h);
-/* Casts a ballot for each made-up member. */
 MUST_USE enum status meeting_cast_rehearsal_ballots(struct meeting *h, struct fault *fault);
 
 #endif

@@ -15,7 +15,7 @@ struct fault;
 struct meeting;
 struct meeting_question;
 
-enum { MEETING_OPTIONS = 24, MEETING_NAME = 120, MEETING_TEXT = 400 };
+enum { MEETING_OPTIONS = 24, MEETING_NAME = 120, MEETING_TEXT = 400 };   /* the last two: bytes */
 enum { MEETING_BODY = 20000 + 1 };   /* the whole text of a question */
 
 /* A category or, where seats are shared among lists, a list of candidates. */
@@ -34,10 +34,10 @@ struct meeting_details {
  * meeting_question.seats is how many options a member may choose. */
 struct meeting_rules {
 	uint32_t min_votes;
-	uint32_t budget, stops_at_overrun, cost[MEETING_OPTIONS];
-	char unit[MEETING_NAME];
+	uint32_t budget, stops_at_overrun, cost[MEETING_OPTIONS];   /* see struct outcome_budget */
+	char unit[MEETING_NAME];                     /* of the budget, such as a currency */
 	uint32_t method;                             /* enum outcome_method */
-	uint32_t list_seats, threshold, first_divisor;
+	uint32_t list_seats, threshold, first_divisor;   /* threshold: per mille; divisor: tenths */
 	struct meeting_group group[MEETING_OPTIONS];
 	unsigned int groups;
 	struct meeting_details details[1 + MEETING_OPTIONS];   /* of the question, then of each name */

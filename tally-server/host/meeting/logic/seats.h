@@ -39,7 +39,7 @@ void meeting_join_office(struct meeting *h, struct meeting_question *q);
  * decided, nobody has declined a seat of that office, and meeting_is_overtaken is false. */
 bool meeting_may_correct(const struct meeting *h, const struct meeting_question *q);
 void meeting_give_seat(struct meeting *h, struct meeting_question *q, unsigned int name,
-                       enum meeting_seated how);
+                       enum meeting_seated how);   /* name: the option's index */
 /* Drafts a follow-up question in the agenda's first free slot, with the majority rule of `from` and
  * those options in `stands` who may still stand. The caller adds it by incrementing h->questions.
  * NULL: nobody can stand, the agenda is full, or meeting_rules_decide is true for `from`. */

@@ -12,7 +12,7 @@ struct meeting_selection {
 	bool question[MEETING_QUESTIONS];
 	bool excluded[MEETING_MEMBERS];
 };
-/* The phase of the current round's chain. */
+/* The phase of the current round's chain. STAGE_ENDED: the list of ballots is final. */
 enum meeting_stage {
 	STAGE_OPEN, STAGE_CLOSED, STAGE_ENDED, STAGE_COUNTED, STAGE_CANCELLED, STAGE_UNKNOWN
 };

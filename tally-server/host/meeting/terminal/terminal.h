@@ -15,7 +15,7 @@ struct meeting_prompt {
 	uint32_t commands;     /* a bit for each command that `help` lists */
 	bool shows_turnout; /* the prompt shows the turnout; see meeting_show_turnout */
 };
-enum meeting_back { BACK_NOT, BACK_STEP, BACK_UNDO };
+enum meeting_back { BACK_NOT, BACK_STEP, BACK_UNDO };   /* typed: neither, `back`, `undo` */
 
 /* Sets the answers into which a typed "yes" or "no" is turned at later prompts; NULL: not
  * replaced. */
@@ -34,8 +34,8 @@ MUST_USE enum status meeting_confirm(bool *is_yes, const char *question);
 /* Makes prompts keep the turnout of h's open vote up to date, if line editing is in use. NULL stops
  * the updates. */
 void meeting_show_turnout(const struct meeting *h);
-bool meeting_edits_lines(void);
-void meeting_start_input(void);
+bool meeting_edits_lines(void);   /* is the line editor in use? */
+void meeting_start_input(void);   /* installs the meeting's input handlers for all prompts */
 /* Sets whether typing `abandon` ends the following prompts and waits with ST_DENIED. Returns true
  * if it was typed since the last call. */
 bool meeting_allow_abandon(bool is_allowed);

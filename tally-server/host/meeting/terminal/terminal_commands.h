@@ -8,7 +8,7 @@
 #include "tally-server/host/meeting/logic/meeting.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
 
-enum meeting_command {
+enum meeting_command {   /* END counts a vote, STOP cancels it; HELP in the .c file explains all */
 	COMMAND_NONE, COMMAND_VOTE, COMMAND_END, COMMAND_STOP, COMMAND_HAND, COMMAND_NEW,
 	COMMAND_AGENDA, COMMAND_CHANGE, COMMAND_AMEND, COMMAND_DROP, COMMAND_ACCEPTED, COMMAND_DECLINED,
 	COMMAND_ABSENT, COMMAND_PRESENT, COMMAND_UNISSUED, COMMAND_PROXY, COMMAND_LOST, COMMAND_MEMBER,
@@ -19,7 +19,8 @@ enum meeting_command {
 enum { CARD_COMMANDS = (2 << COMMAND_CARDS) - (1 << COMMAND_ABSENT) };
 
 bool meeting_is_command(const char *word, enum meeting_command command);
-void meeting_list_commands(uint32_t commands);
+void meeting_list_commands(uint32_t commands);   /* a bit for each enum meeting_command */
+/* rest receives the text after the command's name. Enter alone gives COMMAND_NONE. */
 MUST_USE enum status meeting_ask_command(enum meeting_command *out, char rest[static TALK_LINE],
                                          struct meeting_prompt prompt, const char *question);
 

@@ -13,7 +13,7 @@ size_t meeting_screen_columns(void);
 /* Prints the text padded to `columns`, or cut with an ellipsis. */
 void meeting_put_label(FILE *f, const char *text, size_t columns);
 void meeting_put_bar(FILE *f, size_t columns, const char *name, unsigned int permille,
-                     const char *figure);
+                     const char *figure);   /* permille: the bar's length; figure: shown after it */
 void meeting_show_qr(const char *text);
 /* Shows the projector's pages while another process runs the meeting. */
 void meeting_watch_projector(struct meeting *h);

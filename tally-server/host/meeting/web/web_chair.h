@@ -18,9 +18,9 @@ struct web_chair {
 	struct meeting *h;
 	int listener, client;              /* sockets; -1: none, as in a draft */
 	json_t *order;                     /* borrowed; NULL: none is being carried out */
-	json_t *messages, *prompt;
+	json_t *messages, *prompt;         /* for the chair; prompt is NULL if nothing is asked */
 	bool is_busy;                      /* the order has had its reply, but is still running */
-	bool needs_confirmation;
+	bool needs_confirmation;           /* the order must be sent again with "confirmed" */
 	char *undo_state;                  /* the meeting before the last change; NULL: that is final */
 	json_t *undo_text;                 /* describes that change */
 	uint64_t finishes_s;               /* when the meeting ends if no order comes; 0: a draft */

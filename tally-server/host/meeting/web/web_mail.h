@@ -11,7 +11,7 @@
 #include "tally-server/host/meeting/web/web_chair.h"
 
 struct web_mail {
-	json_t *addresses;
+	json_t *addresses;               /* the members' email addresses, indexed by card */
 	struct sender sender;
 	unsigned int card;               /* the card last tried; MEETING_MEMBERS: the operator */
 	uint64_t paused_until_s;

@@ -24,7 +24,7 @@ void awaited_put_json(FILE *f, const struct online *o);
 void awaited_put_lines(FILE *f, const struct online *o, void (*put_text)(FILE *, const char *));
 /* Writes the sentence about a server in this state; "" for "ready" or an unknown state. */
 void awaited_sentence(char out[static TALK_LINE], const char *language, const char *host,
-                      const char *state, const char *clause);
+                      const char *state, const char *clause);  /* clause: as in struct peer_state */
 /* Returns the value of `trustee` in this server's /peer. */
 const char *awaited_own_trustee(const struct online *o);
 

@@ -17,7 +17,7 @@
 
 /* The service's state in memory.  It is rebuilt from the files at the start of each round. */
 struct partners {
-	struct dir fetched;
+	struct dir fetched;                          /* WANTED_FOLDER: the other servers' documents */
 	struct peer_state peer[OFFER_SERVERS_MAX];   /* this server's own entry stays empty */
 	struct partner_name node_host;
 	char address_filter[PARTNER_LIST_EXCEPTIONS_BYTES + PARTNER_LIST_HOST_BYTES + 1];
@@ -43,10 +43,10 @@ MUST_USE enum status partners_finish(const struct online *o, const char *link, s
 
 /* False after a restore, and once the keys of an abandoned election have been erased. */
 bool partners_has_key(const struct online *o);
-bool partners_is_silent(const struct online *o, unsigned int server);
+bool partners_is_silent(const struct online *o, unsigned int server);   /* its /peer is stale */
 /* True on a partner that has not heard from home since a gap in its own service. */
 bool partners_is_home_outdated(const struct online *o);
-bool partners_has_withdrawal(const struct online *o);
+bool partners_has_withdrawal(const struct online *o);   /* has another server given up? */
 /* True while another server may need this node to catch up, or to record how a tie was settled. */
 bool partners_need_node(const struct online *o);
 /* True if this server wants that server's archive (partners.md 4.5). */

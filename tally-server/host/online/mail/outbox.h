@@ -20,10 +20,10 @@ struct outbox {
 	struct queue_entry entry;    /* the message in progress; its name is "" for an alarm */
 	uint8_t hash[32];            /* hash of that message's file */
 	bool was_unseen;             /* it is a code that had certainly reached nobody before */
-	uint64_t next_mail_ms;
+	uint64_t next_mail_ms;       /* when the sending limit allows the next message */
 	uint64_t sent_ms;            /* when the last message was begun */
 	struct queue listed;         /* the queue as step_send found it; see outbox_continue */
-	uint64_t listed_ms;
+	uint64_t listed_ms;          /* when `listed` was read */
 };
 
 /* Sends the queued messages that are due, for about two seconds at most. Returns an error while the

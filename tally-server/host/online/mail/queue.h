@@ -18,11 +18,11 @@
 
 enum { QUEUE_NAME_BYTES = 128, QUEUE_TEXT_BYTES = 32 << 10, QUEUE_HOLDER_BYTES = 256 };
 
-/* In the order of urgency. */
+/* In the order of urgency: mail to a fixed address, a voting code, other mail to a member. */
 enum queue_kind { QUEUE_OFFICIAL, QUEUE_CODE, QUEUE_MEMBER, QUEUE_KINDS };
 
 enum queue_stage {
-	QUEUE_FRESH,
+	QUEUE_FRESH,     /* not tried yet, or reset for another try */
 	QUEUE_LATER,     /* it failed, and is tried again after a wait */
 	QUEUE_REFUSED    /* it failed for good, and is tried again only on the organiser's command */
 };
@@ -78,6 +78,7 @@ MUST_USE enum status queue_end_mailing(const struct election_dir *dir, enum stat
 /* Returns when the mail identified by `key` was queued, in minutes since 1970, or 0 if it was
  * not. */
 uint64_t queue_key_time(const struct election_dir *dir, const char *key);
+/* Records `key` as used now, without queuing a mail. */
 MUST_USE enum status queue_key_mark(const struct election_dir *dir, const char *key,
                                     struct fault *fault);
 

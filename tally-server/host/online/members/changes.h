@@ -11,7 +11,7 @@
 
 struct change {
 	unsigned int number;   /* 0: not saved yet */
-	uint64_t asked;
+	uint64_t asked;        /* when the change was requested */
 	size_t member;
 	bool is_urgent;        /* it does not wait for the next batch */
 	bool is_removal;       /* removes the member: nobody gets the new card's code */

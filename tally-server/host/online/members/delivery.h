@@ -26,7 +26,7 @@ struct delivery {
 	struct members members;
 	struct changes changes;
 	enum delivery_state *state;          /* one for each member */
-	size_t total[DELIVERY_SIGN_IN + 1];
+	size_t total[DELIVERY_SIGN_IN + 1];  /* number of members in each state */
 	size_t letters;                      /* number of codes that wait to be printed */
 };
 
@@ -38,7 +38,7 @@ void delivery_free(struct delivery *d);
 
 /* "waiting", "sent" and so on, as commands and JSON spell them. */
 const char *delivery_state_name(enum delivery_state state);
-bool delivery_is_unsent(enum delivery_state state);
+bool delivery_is_unsent(enum delivery_state state);   /* waiting or refused */
 
 /*
  * Records a state that the queue cannot show: removed, printed, replaced, and after the close

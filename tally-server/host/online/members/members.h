@@ -42,7 +42,7 @@ MUST_USE enum status members_write(const struct members *m, const struct electio
 void members_put(FILE *f, const struct member *who);
 void members_free(struct members *m);
 
-bool members_signs_in(const struct member *who);
+bool members_signs_in(const struct member *who);   /* true if the member has an identifier */
 /* Returns the name or, if that is unknown, the email address. */
 const char *members_name(const struct member *who);
 /* The index of the first member with this address or member number; m->count if there is none. */

@@ -45,7 +45,6 @@ MUST_USE enum status reissue_lock(struct reissue *r, struct fault *fault);
 /* Replaces reissue_begin and reissue_lock in the service, which already holds the lock and the
  * verified chain. */
 MUST_USE enum status reissue_borrow(struct reissue *r, const struct online *o, struct fault *fault);
-/* Reads the members and their states again. */
 MUST_USE enum status reissue_refresh(struct reissue *r, struct fault *fault);
 /* Frees r, and releases the election's lock if reissue_lock took it. */
 void reissue_close(struct reissue *r);

@@ -14,9 +14,9 @@ enum envelope_state {
 	ENVELOPE_WAITING,
 	ENVELOPE_ACCEPTED,
 	ENVELOPE_VOTED,      /* the member has voted online */
-	ENVELOPE_REMOVED,
+	ENVELOPE_REMOVED,    /* the member was removed */
 	ENVELOPE_NO_PLACE,   /* a late member who is not on the roll yet */
-	ENVELOPE_LIMIT,
+	ENVELOPE_LIMIT,      /* the election allows no more paper ballots */
 	ENVELOPE_LATE        /* the time for typing was over */
 };
 

@@ -13,7 +13,7 @@
 enum { PILE_SECRET_TEXT = 33 };
 
 struct pile_counts {
-	uint32_t received, entered, spoiled, untyped;
+	uint32_t received, entered, spoiled, untyped;   /* papers; `received` is the total */
 };
 
 /* Reads the tellers' secret, which the caller wipes. */

@@ -18,6 +18,7 @@ MUST_USE enum status action_invite(const struct online *o, unsigned int trustee,
  * "", and must pass answer_check_message. A hosted election allows one in six hours. */
 MUST_USE enum status action_remind(const struct online *o, const char *message,
                                    bool only_non_voters, struct fault *fault);
+/* Requests early deletion of the personal data, once the election is over. */
 MUST_USE enum status action_delete(const struct online *o, struct fault *fault);
 /* Lifts the embargo on the result, so that the service publishes it now (embargo.h). */
 MUST_USE enum status action_announce(const struct online *o, struct fault *fault);
@@ -56,7 +57,7 @@ MUST_USE enum status action_check_open(const struct online *o, struct fault *fau
 /* Returns online_closes as the service last wrote it, or 0. */
 uint64_t action_read_closes(const struct online *o);
 
-#define ACTION_EXTEND_TYPING "extend-typing"
+#define ACTION_EXTEND_TYPING "extend-typing"   /* more time to type paper ballots */
 /* Writes a checked request of the kind "extend" or ACTION_EXTEND_TYPING.  Hold the lock. */
 MUST_USE enum status action_request_extension(const struct online *o, const char *kind,
                                               uint32_t minutes, struct fault *fault);

@@ -7,8 +7,8 @@
 #include "tally-server/host/online/online.h"
 
 /* How long the trustees have to approve a request of the organiser. */
-enum { PROPOSE_REQUEST_MIN = 3 * DAY_MIN };
-enum { PROPOSE_LATE_LIST_TURN_MIN = 7 * DAY_MIN };
+enum { PROPOSE_REQUEST_MIN = 3 * DAY_MIN };   /* minutes */
+enum { PROPOSE_LATE_LIST_TURN_MIN = 7 * DAY_MIN };   /* minutes; see propose_is_late_lists_turn */
 
 online_step step_propose;
 

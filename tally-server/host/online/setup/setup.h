@@ -37,7 +37,7 @@ MUST_USE enum status setup_keep_ballot(struct online *o, struct fault *fault);
 MUST_USE enum status setup_keep_form(struct online *o, const char *path, struct fault *fault);
 /* Loads the saved ballot.  False: there is no valid one. */
 bool setup_load_ballot(struct online *o);
-bool setup_has_form(const struct online *o);
+bool setup_has_form(const struct online *o);   /* the ballot is a spreadsheet, not typed in */
 void setup_forget_ballot(struct online *o);
 
 /* Completes the definition in o->form with the settings in o->answer, for a list of `members`
@@ -76,7 +76,6 @@ MUST_USE enum status setup_start_with(struct online *o, const struct setup_defin
 /* Takes an election whose voting has not opened back to its setup, with all answers. Trustees who
  * are people keep their keys, unless the genesis block exists or the election was cancelled. */
 MUST_USE enum status setup_reopen(struct online *o, struct fault *fault);
-/* Restores the election from a backup file. */
 MUST_USE enum status setup_restore(struct online *o, const char *path, struct fault *fault);
 /* Is there a setup that was begun and not started? */
 bool setup_is_unfinished(const struct online *o);
@@ -84,6 +83,6 @@ bool setup_is_unfinished(const struct online *o);
 MUST_USE enum status setup_discard(struct online *o, struct fault *fault);
 /* Deletes an unfinished setup that nobody has touched for ONLINE_KEEP_DAYS. */
 MUST_USE enum status setup_expire(struct online *o, struct fault *fault);
-#define SETUP_TOUCHED "setup-touched"
+#define SETUP_TOUCHED "setup-touched"   /* in the work folder: the time that setup_expire uses */
 
 #endif
