@@ -9,7 +9,7 @@
 
 #include "tally-server/host/dir.h"
 
-bool clock_guard_is_synchronised(void);
+bool clock_guard_is_synchronised(void);   /* as the kernel reports it */
 /* At the start: distrusts an unsynchronised clock that is over a day ahead of the saved time.
  * Without this call, the time at the start is trusted. */
 void clock_guard_resume(const struct dir *home);

@@ -32,6 +32,6 @@ const json_t *delegate_facts(const struct call *c);
 
 /* Starts the election's background service. Returns its process id, or 0 on failure. */
 pid_t delegate_start_service(const struct settings *s, const struct dir *run,
-                             const struct record *r);
+                             const struct record *r);   /* run: the folder of sockets */
 
 #endif

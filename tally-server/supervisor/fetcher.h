@@ -11,7 +11,7 @@
 #include <jansson.h>
 #include <sys/types.h>
 
-bool fetcher_is_needed(const struct dir *home, uint64_t id);
+bool fetcher_is_needed(const struct dir *home, uint64_t id);   /* the election has a WANTED_FILE */
 /* Starts the fetcher of an election. Returns its process id, or 0 on failure. */
 pid_t fetcher_start(const struct dir *home, uint64_t id);
 /* Like https_fetch, but in a fetcher of its own, and only for listed partners. It sends `body`

@@ -20,7 +20,7 @@
 #define FOLDERS_FRONT     "socket"      /* holds FOLDERS_SOCKET, for kalpis-console */
 #define FOLDERS_SOCKET    "socket/supervisor"
 #define FOLDERS_BACKUP_INDEX "backup-index"   /* the elections' newest parts, one a line */
-#define FOLDERS_METRICS   "metrics.prom"
+#define FOLDERS_METRICS   "metrics.prom"   /* for Prometheus */
 
 /* The subfolders of an election's home folder that its gateway may read, and those that it may
  * write. Both lists end with NULL. */

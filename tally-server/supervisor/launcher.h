@@ -12,7 +12,7 @@
 
 #include "tally-server/host/dir.h"
 
-/* Runs until SIGTERM or SIGINT. */
+/* Runs until SIGTERM or SIGINT. `run` is the folder RUN. */
 MUST_USE enum status launcher_run(const struct dir *home, const struct dir *run,
                                   struct fault *fault);
 

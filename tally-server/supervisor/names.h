@@ -7,7 +7,7 @@
 
 #include "tally-server/supervisor/records.h"
 
-enum { NAMES_TESTED_MAX = 4 };
+enum { NAMES_TESTED_MAX = 4 };   /* names under which one draft may serve test ballots */
 
 /* In a draft's hosted settings: the supervisor writes an empty file for each tested name. */
 #define NAMES_TESTED "tested-names"

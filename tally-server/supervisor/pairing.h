@@ -10,9 +10,9 @@
 /* The first test that failed in one direction. */
 enum pairing_problem {
 	PAIRING_NONE, PAIRING_DNS, PAIRING_PRIVATE, PAIRING_TLS, PAIRING_UNREACHABLE,
-	PAIRING_NOT_KALPIS,
+	PAIRING_NOT_KALPIS,   /* PRIVATE, above: the address is not public */
 	/* From here on, HTTPS works. */
-	PAIRING_UNLISTED, PAIRING_BUSY, PAIRING_PORTS, PAIRING_PROBLEMS
+	PAIRING_UNLISTED, PAIRING_BUSY, PAIRING_PORTS, PAIRING_PROBLEMS   /* PROBLEMS: the count */
 };
 
 struct pairing {

@@ -36,7 +36,7 @@ struct record {
 	enum records_service service;
 	uint64_t ran;         /* when its service last began; 0: a daily run is due */
 	unsigned int port;    /* the first port of the range last reserved for its nodes */
-	bool has_lease;
+	bool has_lease;       /* those ports are still reserved */
 };
 
 /* Another server's election, in which this one is a partner. It has no organisers here, and its
@@ -59,7 +59,7 @@ void records_describe(struct store *store, json_t *object, const struct settings
                       uint64_t id);
 /* Stores facts.summary, unless it exceeds 16 KiB or the election has changed since r was loaded. */
 void records_keep_summary(struct store *store, const struct record *r, const json_t *facts,
-                          const char *language);
+                          const char *language);   /* that of the summary */
 enum records_service records_service(const json_t *facts);
 bool records_is_draft(const json_t *facts);
 

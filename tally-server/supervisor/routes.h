@@ -14,7 +14,7 @@
 enum { ROUTES_CHANGED = 8 };
 
 /* Reads one request from the socket and answers it. Call it in a new process, which must then
- * exit. */
+ * exit. `run` is the folder of the web processes' sockets. */
 int routes_answer(int socket, const struct dir *home, const struct dir *run);
 
 #endif

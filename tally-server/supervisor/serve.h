@@ -10,7 +10,7 @@
 #include "tally-server/host/dir.h"
 
 /* Runs until SIGTERM or SIGINT. With has_web it also keeps the launcher of the web processes
- * running (launcher.h). */
+ * running (launcher.h), whose sockets are in the folder `run`. */
 MUST_USE enum status serve_supervise(const struct dir *home, const struct dir *run, bool has_web,
                                      struct fault *fault);
 

@@ -18,13 +18,13 @@ struct services_entry {
 	struct child_slot service, settler, fetcher;
 	char name[SETTINGS_NAME_BYTES];    /* the election's name when the service started */
 	uint64_t revision;                 /* its revision at that time; 0 if the service failed */
-	uint64_t started_s;
+	uint64_t started_s;                /* when the service started, in Unix time */
 	bool has_ended;                    /* the service's end is not yet in the database */
-	bool is_wanted;
+	bool is_wanted;                    /* false: its service is to be stopped */
 };
 
 struct services {
-	const struct dir *home, *run;
+	const struct dir *home, *run;      /* run: the folder of sockets */
 	struct services_entry entry[SERVICES_MAX];
 	uint64_t restarts;                 /* services that ended with an error */
 	bool has_backup;                   /* the settings name a backup target */
@@ -35,7 +35,7 @@ MUST_USE enum status services_open(struct services *s, struct fault *fault);
 /* Starts and stops whatever is due.  Call it after each change, and about once a second. */
 MUST_USE enum status services_update(struct services *s, struct fault *fault);
 /* Records the exit of a reaped child. Returns false if it does not belong to an election. */
-bool services_take_exit(struct services *s, pid_t pid, int how);
+bool services_take_exit(struct services *s, pid_t pid, int how);   /* how: its wait status */
 /* Counts the running services, and the elections whose processes keep failing. `ids` lists
  * the latter, each as " ID,". */
 void services_count(const struct services *s, uint64_t *running, uint64_t *failing,

@@ -16,7 +16,7 @@
 #define SETTINGS_OWN_RUN "run"   /* with --home: the subfolder that replaces SETTINGS_RUN */
 
 #define SETTINGS_HOME "/var/lib/kalpis-server"
-#define SETTINGS_RUN  "/run/kalpis-server"
+#define SETTINGS_RUN  "/run/kalpis-server"   /* RUN: the web processes' sockets */
 #define SETTINGS_FILE "server.ini"
 
 enum {
@@ -35,21 +35,21 @@ struct settings {
 	bool is_local;                    /* localhost: plain HTTP, and only rehearsals */
 	unsigned int port;                /* in public addresses; 0: the scheme's own */
 	size_t name_max;                  /* longest election name that fits an origin */
-	const char *operator_name, *contact;
-	const char *organisers;
+	const char *operator_name, *contact;   /* contact: the operator's email address */
+	const char *organisers;                /* who may create elections; see settings_lists */
 	const char *certificate;          /* the wildcard certificate's file; "": there is none */
-	const char *from;
+	const char *from;                 /* the sender of all mail */
 	struct smtp_account mail;
 	struct throttle_limits mail_limits;
 	const char *backup;               /* where backups go; "": there are none */
 	bool has_backup_key;
-	uint8_t backup_key[BOX_KEY_BYTES];
-	char console[SETTINGS_ORIGIN_BYTES];
+	uint8_t backup_key[BOX_KEY_BYTES];   /* public; backups are encrypted to it */
+	char console[SETTINGS_ORIGIN_BYTES];   /* the origin of the organisers' console */
 	const char *host;                 /* the domain with any port, as partners list it */
 	const char *exceptions;           /* for common/base/address_filter.h */
-	uint64_t running_max, running_each_max, elections_each_max, members_max;
-	uint64_t running_partner_max;
-	unsigned int first_port, last_port;
+	uint64_t running_max, running_each_max, elections_each_max, members_max;   /* each: organiser */
+	uint64_t running_partner_max;     /* running elections per partner server */
+	unsigned int first_port, last_port;   /* the range from which leases are taken */
 };
 
 /* Reads server.ini in `home`. s must not move afterwards. Call settings_release, even after a

@@ -21,7 +21,7 @@ struct sqlite3;
 
 struct store {
 	struct sqlite3 *db;
-	enum status st;
+	enum status st;   /* the first failure, or ST_OK */
 };
 
 /* Creates the database if the server has no elections yet; otherwise its absence is an error.  Call

@@ -32,7 +32,7 @@ uint64_t tokens_issue(struct store *store, char out[static TOKENS_TEXT_BYTES],
 bool tokens_find(struct store *store, char address[static MAIL_ADDRESS_BYTES], const char *token);
 /* Looks up the owner of a valid login link and deletes the link, so that it works only once. */
 bool tokens_redeem(struct store *store, char address[static MAIL_ADDRESS_BYTES], const char *link);
-void tokens_forget(struct store *store, const char *token);
+void tokens_forget(struct store *store, const char *token);   /* deletes it */
 
 /* The valid script tokens, as store_rows with id, address, created and expires. */
 json_t *tokens_list(struct store *store);

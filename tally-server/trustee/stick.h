@@ -18,7 +18,7 @@
 
 /* --- before the chain (stick_sign.c) --------------------------------------------------------- */
 
-MUST_USE enum status stick_card(struct keyring *s, struct fault *fault);
+MUST_USE enum status stick_card(struct keyring *s, struct fault *fault);   /* public-key file */
 /* Shows the ballot and signs the manifest.  The last trustee to sign also creates block 0. */
 MUST_USE enum status stick_sign(struct keyring *s, struct fault *fault);
 
@@ -28,7 +28,7 @@ MUST_USE enum status stick_ceremony(struct keyring *s, struct fault *fault);
 /* Asks the trustee to approve opening the polls, closing them or ending the voting, or, in an
  * election of format 1, the result. */
 MUST_USE enum status stick_agree(struct keyring *s, enum tx_type type, struct fault *fault);
-MUST_USE enum status stick_share(struct keyring *s, struct fault *fault);
+MUST_USE enum status stick_share(struct keyring *s, struct fault *fault);   /* decryption share */
 /*
  * Shows the officials' proposals other than phase changes, such as notices and extensions, and
  * approves those that the trustee agrees to (stick_motion.c).  *was_due is set if there was such a

@@ -87,7 +87,7 @@ class Figures(dict):
         self.put(f"block {height}", block.id)
         return block
 
-    def signed(self, purpose, y, body):
+    def signed(self, purpose, y, body):   # the hash that is signed; y: the election key
         return sha512(message(purpose, group.NAME, self.m.id, y, body))
 
     # ------------------------------------------------------------ in the order of the page
@@ -210,7 +210,7 @@ class Figures(dict):
         return [data[i:i + 32] for i in range(0, len(data), 32)]
 
 
-def figures(e=None):
+def figures(e=None):   # e: an election; by default the example
     e = e or scenarios3.small(SEED)
     return Figures(e.archive(), e.id)
 

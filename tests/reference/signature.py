@@ -16,7 +16,7 @@ from verify.field import P, Q, total
 
 SEED = bytes.fromhex("4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb")
 HALVES = hashlib.sha512(SEED).digest()
-A = (int.from_bytes(HALVES[:32], "little") & (1 << 254) - 8 | 1 << 254) % Q
+A = (int.from_bytes(HALVES[:32], "little") & (1 << 254) - 8 | 1 << 254) % Q   # the secret scalar
 # A point of order 8.
 ORDER_8 = ed25519.decode(bytes.fromhex(
     "26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05"))
@@ -34,7 +34,7 @@ def challenge(r, key, message):
     return int.from_bytes(hashlib.sha512(r + key + message).digest(), "little") % Q
 
 
-def forge(r, number, key, wanted=lambda k: True):
+def forge(r, number, key, wanted=lambda k: True):   # number: the nonce behind R
     """Signs, with this R and the secret A, the first message whose challenge is wanted."""
     for i in range(256):
         message = bytes([i])

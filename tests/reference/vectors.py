@@ -125,7 +125,7 @@ def election(e):
 
 # --- mutants ------------------------------------------------------------------------------------
 
-def records(data):
+def records(data):   # splits an archive into its magic bytes and its records
     out, at = [data[:len(MAGIC)]], len(MAGIC)
     while at < len(data):
         n = int.from_bytes(data[at + 1:at + 5], "big") if len(data) - at >= 5 else len(data)
@@ -166,7 +166,7 @@ def applied(data, edits):
     return data
 
 
-def shortest(data, fingerprint, answer):
+def shortest(data, fingerprint, answer):   # answer: the expected (verdict, check)
     """Truncates the archive after its error, where verifiers stop reading."""
     parts = records(data)
     for n in range(2, len(parts)) if answer[0] == "no" else ():

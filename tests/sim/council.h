@@ -15,7 +15,7 @@
 
 enum {
 	COUNCIL_NODES = 7, COUNCIL_SEED_BYTES = 64, COUNCIL_PATH = 256, COUNCIL_CHAIN = 64,
-	COUNCIL_WAITING = 4096
+	COUNCIL_WAITING = 4096   /* messages in flight */
 };
 
 /* The parts of a node's disk, each of which can be lost separately. */
@@ -56,12 +56,12 @@ struct council {
 	struct council_node node[COUNCIL_NODES];
 	size_t n;
 	struct council_message waiting[COUNCIL_WAITING];
-	size_t first, count;
+	size_t first, count;              /* of the messages in `waiting` */
 	unsigned int items;               /* submitted so far */
 	uint8_t final[SIM_FACTS][BLOCK_ID_BYTES];          /* by height; zero: none yet */
 };
 
-/* `run` numbers the runs that share a seed. */
+/* Makes n nodes. `what` names the random seed, and `run` numbers the runs that share it. */
 struct council *council_new(const char *what, size_t n, unsigned int run);
 void council_free(struct council *c);
 

@@ -10,13 +10,13 @@
 enum api_endpoint {
 	API_MANIFEST,
 	API_PHASE,
-	API_OPEN,
+	API_OPEN,   /* the proof of the `open` transaction (open_proof.h) */
 	API_VOTER,
 	API_BALLOT,
 	API_RECEIPT,
-	API_OPENING,
-	API_CHECK,
-	API_NONE
+	API_OPENING,   /* stores a ballot's opening (openings.h) */
+	API_CHECK,     /* fetches an opening */
+	API_NONE       /* an unknown path */
 };
 
 struct api_reply {

@@ -19,14 +19,14 @@ struct gateway_config {
 	uint16_t number;                     /* the device number in its `device` transaction */
 	const char *folder;                  /* must exist; holds the spool and the closing report */
 	const char *inbox;                   /* trustees' inbox, for a report they must sign; or NULL */
-	const struct port *port;
+	const struct port *port;             /* the connection to the nodes */
 	uint64_t (*minute)(void);            /* minutes since 1970; NULL: the system's clock */
 };
 
 enum gateway_state {
 	GATEWAY_STARTING,
-	GATEWAY_NO_NODES,
-	GATEWAY_NOT_ADMITTED,
+	GATEWAY_NO_NODES,   /* the nodes cannot be reached */
+	GATEWAY_NOT_ADMITTED,   /* it is not registered as a device on the chain */
 	GATEWAY_NOT_OPEN,
 	GATEWAY_OPEN,
 	GATEWAY_CLOSED,
@@ -45,7 +45,7 @@ struct gateway {
 	enum gateway_state state;
 	bool is_cancelled;     /* by the settings, although the chain may still accept ballots */
 	uint64_t now_ms;
-	uint64_t next_second_ms;
+	uint64_t next_second_ms;   /* when the once-a-second work is next due */
 	uint64_t changed_ms;   /* when the state last changed */
 
 	struct blob *manifest;

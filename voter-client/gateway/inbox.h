@@ -17,7 +17,7 @@ enum inbox_endpoint { INBOX_NONE, INBOX_INVITATION, INBOX_CARD, INBOX_PAPER, INB
 
 struct inbox {
 	const char *public_folder;   /* "": this gateway serves no trustees */
-	const char *folder;
+	const char *folder;          /* receives the uploads */
 };
 
 enum inbox_endpoint inbox_find(const struct inbox *in, const char *path);

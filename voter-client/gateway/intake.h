@@ -11,7 +11,7 @@
 
 #include "voter-client/gateway/gateway.h"
 
-enum { INTAKE_BATCH_MAX = RELAY_GROUP_MAX, INTAKE_FALSE_PROOFS_MAX = 10 };
+enum { INTAKE_BATCH_MAX = RELAY_GROUP_MAX, INTAKE_FALSE_PROOFS_MAX = 10 };   /* 10 per voter */
 
 struct upload {
 	const uint8_t *bytes;

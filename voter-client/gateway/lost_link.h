@@ -15,7 +15,7 @@
 enum { LOST_LINK_BODY_BYTES = 1024, LOST_LINK_WAITING_MAX = 1000 };
 
 struct lost_link_reply {
-	unsigned int code;
+	unsigned int code;  /* HTTP status */
 	const char *page;   /* a file of the public folder; NULL: no link can be replaced now */
 };
 

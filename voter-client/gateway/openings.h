@@ -20,7 +20,7 @@ struct openings {
 	struct kept_opening *kept;
 	size_t len;
 	size_t capacity;
-	size_t bytes;
+	size_t bytes;   /* their total size, up to OPENINGS_BYTES_MAX */
 };
 
 void openings_free(struct openings *o);

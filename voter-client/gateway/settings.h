@@ -15,8 +15,8 @@ struct gateway_settings {
 	struct conf conf;
 	struct manifest *manifest;
 	struct keyfile *key;                 /* secret memory */
-	uint16_t number;
-	bool is_cancelled;
+	uint16_t number;                     /* its device number on the chain */
+	bool is_cancelled;                   /* refuse ballots, even if the chain accepts them */
 	bool may_discard;                    /* a reload may abandon pending ballots */
 	char folder[LIMIT_PATH_BYTES];       /* this election's subfolder of `data`; it exists */
 	const char *address;                 /* this and the strings below point into conf */
@@ -24,8 +24,8 @@ struct gateway_settings {
 	const char *socket;                  /* "": none; likewise the next four */
 	const char *status_folder;
 	const char *result_folder;
-	const char *metrics;
-	const char *public_folder;
+	const char *metrics;                 /* the file for Prometheus */
+	const char *public_folder;           /* this and `inbox`: see inbox.h */
 	const char *inbox;
 };
 

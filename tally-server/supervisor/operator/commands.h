@@ -15,9 +15,9 @@ struct commands_options {
 	const char *home;        /* NULL: the installed server */
 	const char *operand;     /* NULL: none was given */
 	struct cli_list words;   /* further operands */
-	const char *config, *revoke, *election, *at, *reason;
-	uint64_t days, port;
-	bool watch, yes, no, list, database, lift;
+	const char *config, *revoke, *election, *at, *reason;   /* --config and so on; see --help */
+	uint64_t days, port;     /* a token's lifetime; the backup server's SSH port */
+	bool watch, yes, no, list, database, lift;   /* watch: keep making backups; lift: unblock */
 };
 extern struct commands_options commands_options;
 

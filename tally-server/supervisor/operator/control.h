@@ -14,7 +14,7 @@ struct control_order {
 	const char *election;   /* its number or name */
 	enum takedown state;
 	const char *reason;     /* public; may be "" */
-	bool is_confirmed;
+	bool is_confirmed;      /* --yes, which erasing requires */
 };
 
 /* Changes an election's state, and mails its organisers. */

@@ -11,7 +11,7 @@
 MUST_USE enum status overview_status(const struct settings *s, bool *is_healthy,
                                      struct fault *fault);
 
-enum overview_reply { OVERVIEW_ASK, OVERVIEW_YES, OVERVIEW_NO };
+enum overview_reply { OVERVIEW_ASK, OVERVIEW_YES, OVERVIEW_NO };   /* ASK: prompt for it */
 /* Shows the trustee's question with this id, and records the operator's reply. If id is NULL, shows
  * all open questions instead. */
 MUST_USE enum status overview_approve(const struct settings *s, const char *id,

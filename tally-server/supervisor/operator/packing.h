@@ -19,7 +19,7 @@ struct packing_election {
 struct packing {
 	struct packing_election *elections;   /* the caller frees them, also after a failure */
 	size_t count;
-	struct part_name server;
+	struct part_name server;              /* the part PARTS_SERVER */
 	struct fault skipped;    /* the first election that could not be packed */
 };
 

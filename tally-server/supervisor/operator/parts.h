@@ -27,7 +27,7 @@ struct parts {
 	struct dir work;
 	char name[32];               /* `folder`'s name, also remotely; a hash of `key` */
 	struct dir folder;
-	uint8_t key[SEALED_FILE_KEY_BYTES];
+	uint8_t key[SEALED_FILE_KEY_BYTES];   /* public; backups are encrypted to it */
 };
 
 /* A part's name is SUBJECT.SECONDS.STAMP.DIGEST: an election's number or PARTS_SERVER, the Unix
@@ -50,7 +50,7 @@ MUST_USE enum status parts_list(const struct parts *p, struct file_names *out, s
 MUST_USE enum status parts_print(const struct parts *p, struct fault *fault);
 /* Returns the newest part for this subject among the sorted names, or "" if there is none. */
 struct part_name parts_find(const struct file_names *names, const char *subject);
-uint64_t parts_minutes(const char *name);
+uint64_t parts_minutes(const char *name);   /* when the part was packed, in minutes since 1970 */
 
 /* Packs the folder of s into a new part and sets *name, unless the part *name is still up to date.
  * A failure leaves *name unchanged. */

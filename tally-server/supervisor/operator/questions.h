@@ -11,6 +11,6 @@
 /* Reads the settings from `path`, a file like server.ini, and prints any new recovery key. If path
  * is NULL, asks the operator instead, with the current settings as defaults. */
 MUST_USE enum status questions_answer(const struct dir *home, bool is_installed, const char *path,
-                                      struct fault *fault);
+                                      struct fault *fault);  /* is_installed: as a system service */
 
 #endif

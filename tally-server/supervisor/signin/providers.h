@@ -32,7 +32,7 @@ json_t *providers_describe(const json_t *provider);
 json_t *providers_offered(const struct settings *s, const char *organiser);
 
 /* https://signin.DOMAIN/callback/NAME */
-struct path providers_redirect(const struct settings *s, const char *name);
+struct path providers_redirect(const struct settings *s, const char *name);   /* the redirect URI */
 /* The host of a URL, with its port if it has one and has_port is set; "" if it is not a URL. */
 struct path providers_host(const char *url, bool has_port);
 

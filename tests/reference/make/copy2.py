@@ -11,7 +11,7 @@ from verify.rules import (ADVANCE, CANCEL, CARD_CHANGE, CLOSE, CLOSING, COMPLAIN
 from .copy import Copy, spliced
 from .election2 import ROUND
 
-COSIGNED = (ADVANCE, OPEN, CLOSE, END, CANCEL, EXTEND)
+COSIGNED = (ADVANCE, OPEN, CLOSE, END, CANCEL, EXTEND)   # signed by several trustees
 ANCHORED = {ADVANCE: 2, **dict.fromkeys((OPEN, CLOSE, END, CANCEL, EXTEND, RESULT), 1)}  # offsets
 
 
@@ -103,7 +103,7 @@ class Copy2(Copy):
     def _trustees(tail):
         return [tail[1 + 65 * i] for i in range(tail[0])]
 
-    def change(self, kind, n, at, new):
+    def change(self, kind, n, at, new):   # writes `new` at offset `at` of the nth of this kind
         draft, i = self.place(kind, n)
         self.put(kind, n, self.resigned(spliced(draft.items[i], at, new), step=draft.step))
 

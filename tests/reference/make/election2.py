@@ -15,7 +15,7 @@ ROUND = (COMMIT, DEAL, COMPLAIN, ADVANCE)      # their signatures cover the cere
 NOBODY = (1, 0)                                # the subject of a report that accuses nobody
 
 
-def sized(data, width=4):
+def sized(data, width=4):   # prefixes the length, in `width` bytes
     return len(data).to_bytes(width, "big") + data
 
 
@@ -80,11 +80,11 @@ class Election2(Election):
 
     # --- signatures -----------------------------------------------------------------------------
 
-    def official(self, kind, body, role, deputy=False):
+    def official(self, kind, body, role, deputy=False):   # a deputy flag and a signature
         signer = self.officials[role + "_deputy" * deputy]
         return u8(int(deputy)) + self.signature(kind, body, signer)
 
-    def by_both(self, kind, body, deputies=(False, False)):
+    def by_both(self, kind, body, deputies=(False, False)):   # signed by registrar and officer
         return u8(kind) + body + self.official(kind, body, "registrar", deputies[0]) + \
             self.official(kind, body, "officer", deputies[1])
 
@@ -127,7 +127,7 @@ class Election2(Election):
 
     # --- voting and counting --------------------------------------------------------------------
 
-    def extend(self, closes, by, anchor=None):
+    def extend(self, closes, by, anchor=None):   # by, here and below: the trustees who sign
         return self.cosigned(EXTEND, (anchor or self.state.anchor.id) + u32(closes), by)
 
     def closing(self, number, cast, tested, voided, root=NONE, waiting=(), by=(), **other):
@@ -156,7 +156,7 @@ class Election2(Election):
         return self.signed(MIX, u8(f["turn"]) + u8(f["layer"]) + u16(f["contest"]) +
                            u16(f["list"]) + layer, trustee.sign)
 
-    def mixers(self, by, turn=None, end=None):
+    def mixers(self, by, turn=None, end=None):   # restarts the mix; end: the end block's id
         turn = self.state.mixing.turn + 1 if turn is None else turn
         return self.cosigned(MIXERS, (end or self.state.decryption.end.id) + u8(turn), by)
 

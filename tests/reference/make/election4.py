@@ -22,6 +22,6 @@ class Election4(Election2):
         return self.by_both(CARD_CHANGE, u32(place.index) + sized(old, 2) +
                             sized(key or new.public, 2) + u8(reason))
 
-    def named_mixers(self, members, by):
+    def named_mixers(self, members, by):   # restarts the mix with `members`, signed by `by`
         return self.cosigned(MIXERS, self.state.decryption.end.id +
                              u8(self.state.mixing.turn + 1) + u16(bits(members)), by)

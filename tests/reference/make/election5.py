@@ -6,7 +6,7 @@ from . import provers
 from .election2 import sized
 from .election4 import Election4
 
-PAPER, REMOVED = 5, 6
+PAPER, REMOVED = 5, 6   # reasons for a card change
 
 
 class Election5(Election4):
@@ -18,13 +18,13 @@ class Election5(Election4):
         return u32(self.state.voters[old].index) + sized(old, 2) + \
             sized(new or self.voters[name][0].public, 2) + u8(reason)
 
-    def joined(self, *changes, reverse=False):
+    def joined(self, *changes, reverse=False):   # one transaction with these card changes
         return self.by_both(CARD_CHANGE, b"".join(sorted(changes, reverse=reverse)))
 
     def changes(self, reason, *names):
         return self.joined(*(self.change(name, reason) for name in names))
 
-    def extend_both(self, closes, members_close):
+    def extend_both(self, closes, members_close):   # moves closing time and members' deadline
         return self.cosigned(EXTEND, self.state.anchor.id + u32(closes) + u32(members_close),
                              (1, 2))
 

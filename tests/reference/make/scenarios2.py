@@ -19,7 +19,7 @@ from .election2 import Election2
 from .scenarios import _contest, _named
 
 START = 29_000_000  # a time just before the first block, in minutes since 1970
-OFFICE = (OFFICER, 0)
+OFFICE = (OFFICER, 0)   # the officer as a party to a report: (role, number)
 LOST, PROXY_GIVEN = 1, 2                       # why a card is changed
 LOT, DECLINED, ANNULLED, OTHER = range(1, 5)   # kinds of decisions
 

@@ -10,8 +10,8 @@ from .scenarios import _named
 from .scenarios2 import PARISH, START, _one_of
 
 ORIGIN = "https://vote.example.org"
-GATEWAY, KIOSK = 0, 1
-CLOSES, FINISH = START + 100, 30
+GATEWAY, KIOSK = 0, 1   # device numbers
+CLOSES, FINISH = START + 100, 30   # closing time and grace period, in minutes
 ONLINE = {
     **PARISH, "format": "kalpis/v4/manifest", "title": {"en": "Online"}, "closes": CLOSES,
     "finish_minutes": FINISH, "closing": "automatic",

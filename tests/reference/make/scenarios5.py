@@ -12,8 +12,8 @@ from .scenarios2 import LOST, PARISH, START, _one_of
 from .scenarios3 import FIRST_TO_LAST, _ranked
 
 DEADLINE, CLOSES, FINISH = START + 100, START + 200, 5   # after the extensions
-LIMITS = {"lost": 3, "proxy_given": 0, "proxy_withdrawn": 0}
-YES, ADA = [1, 0], [0, 1, 0, 0]
+LIMITS = {"lost": 3, "proxy_given": 0, "proxy_withdrawn": 0}   # on card changes, by reason
+YES, ADA = [1, 0], [0, 1, 0, 0]   # selections for a motion and for the contest "board"
 VOTE = YES + ADA + FIRST_TO_LAST
 
 
@@ -65,7 +65,7 @@ def _opened(definition, seed, people):
     return e
 
 
-def _count(e, ballots):
+def _count(e, ballots):   # closes and tallies; ballots: the number that the kiosk reports
     e.block(e.close((1, 2)), minutes=CLOSES - e.minute)
     e.block(e.closing(0, ballots, 0, 0))
     e.block(e.end((1, 2)))

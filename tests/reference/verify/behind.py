@@ -17,7 +17,7 @@ REPORT_TEXT = 6                                # a record type; attachments have
 MAX_NUMBER, MAX_ATTACHMENT = 15, 2**20
 NONE = bytes(32)
 
-Report = namedtuple("Report", "id by about text size attachment")
+Report = namedtuple("Report", "id by about text size attachment")   # text, attachment: hashes
 
 
 class SpokenInRounds(Spoken):

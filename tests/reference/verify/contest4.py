@@ -9,7 +9,7 @@ from .manifest import ident, listed, members, number, one_of
 from .manifest3 import Contest3, Ranked
 
 Json = dict[str, Any]
-Text = Callable[[Any], object]
+Text = Callable[[Any], object]   # every_language: checks a text in all the election's languages
 
 RULES = ("categories", "budget", "min_votes", "apportion")
 DETAILS = ("description", "link")

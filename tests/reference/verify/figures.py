@@ -22,7 +22,7 @@ def figures(state):
     return out
 
 
-def words(figure):
+def words(figure):   # one discrepancy as text
     if figure["of"] == "tests":
         what = f"tests of kiosk {figure['kiosk']}"
     else:

@@ -9,7 +9,7 @@ from .errors import require
 from .field import ZERO, total
 from .hashing import h, u8, u32, u64
 
-PUBLISHED, WITHHELD, CALLED_OFF = range(3)
+PUBLISHED, WITHHELD, CALLED_OFF = range(3)   # a group's `fate`
 
 Aggregate = namedtuple("Aggregate", "group slot alpha beta alpha_bytes beta_bytes is_opened bound")
 Group = namedtuple("Group", "contest unit units ballots weight fate sums")
@@ -20,7 +20,7 @@ class Cell:   # one contest's ballots in one unit, and in the units merged into 
     def __init__(self, unit, slots):
         self.unit, self.units = unit, []
         self.ballots = self.weight = 0
-        self.terms = [([], []) for _ in range(slots)]
+        self.terms = [([], []) for _ in range(slots)]   # per slot: (factor, alpha), (factor, beta)
 
     def merge(self, other):
         self.units += other.units

@@ -1,5 +1,5 @@
 """
-The limits of formats.md §2, as common/base/limits.h and manifest_day.c name them.
+The limits of formats.md §2, as common/base/limits.h and manifest_day.c name and explain them.
 tests/binaries/test_documents compares the values.
 """
 TRUSTEES = 13

@@ -5,7 +5,7 @@ from .manifest import Contest, Manifest, members, number, one_of
 
 ENGINES = ("kalpis", "cometbft")
 MAX_TIME = 2**32 - 1
-REASONS = ("lost", "proxy_given", "proxy_withdrawn")
+REASONS = ("lost", "proxy_given", "proxy_withdrawn")   # for a card change
 
 
 class Contest2(Contest):
@@ -19,7 +19,7 @@ class Contest2(Contest):
         self.count = one_of(value["count"], ("heads", "weight", "both"), "count")
         self.is_published = \
             one_of(value["too_small"], ("withhold", "publish"), "too_small") == "publish"
-        self.sets = 2 if self.count == "both" else 1
+        self.sets = 2 if self.count == "both" else 1   # sets of totals: unweighted, weighted
         require(("weight_decimals" in value) == (self.count != "heads"),
                 "weight_decimals must be present if and only if weights are counted")
         self.weight_decimals = number(value.get("weight_decimals", 0), 0, limits.DECIMALS_MAX,
@@ -38,7 +38,7 @@ class Manifest2(Manifest):
     OPTIONAL = Manifest.OPTIONAL + ("opens", "closes", "officer_deputy", "registrar_deputy")
     OPTIONAL_REASONS = ()
 
-    def _more(self, value):
+    def _more(self, value):   # reads the keys that this format adds
         number(value["archive_days"], 0, limits.ARCHIVE_DAYS_MAX, "archive_days")
         one_of(value["archive_readers"], ("anybody", "voters", "officials"), "archive_readers")
         one_of(value["engine"], ENGINES, "engine")
@@ -59,7 +59,7 @@ class Manifest2(Manifest):
             require(len({self.root(unit) for c, unit in self.cells if c == contest}) == 1,
                     "the units of a contest lead to more than one root")
 
-    def root(self, unit):
+    def root(self, unit):   # the last unit along `merge_into`
         while self.units[unit][2] is not None:
             unit = self.units[unit][2]
         return unit

@@ -81,7 +81,7 @@ class Ranked:
             one_of(value["too_small"], ("withhold", "publish"), "too_small") == "publish"
         self.seats = number(value["seats"], 1, n, "seats")
         self.max = number(value["ranks"], 1, n - 1, "ranks")
-        self.is_compared = self.rule != "stv"
+        self.is_compared = self.rule != "stv"   # counted pairwise
         require(not boolean(value.get("equal", False), "equal") or self.is_compared,
                 "equal ranks need a pairwise rule")
         if self.is_compared:

@@ -12,7 +12,7 @@ from .field import total
 from .hashing import h2s, h64, u8, u32, x
 from .limits import MIX_LIST
 
-ROW, HEAD = 7 * 32, 11 * 32
+ROW, HEAD = 7 * 32, 11 * 32   # bytes of a mix step: per ballot, and fixed
 WIDE_LIST = 1024        # the limit on ballots per list, with long rankings
 
 
@@ -20,13 +20,13 @@ class Statement(typing.NamedTuple):
     """The public inputs of a mix step."""
     election_id: bytes
     end: bytes              # id of the block that ended the election
-    y: bytes
+    y: bytes                # the election public key
     public: dict            # by trustee: its verification key Y_j, and the encoding
     contest: int
-    list: int
-    turn: int
+    list: int               # which of the contest's lists of ballots
+    turn: int               # the attempt to mix, from 0
     members: int            # bit j - 1: trustee j
-    layer: int
+    layer: int              # the step within that attempt, from 0
     bound: int              # S: an upper bound on each plaintext
     inputs: list            # for each ballot, the encoded alpha and beta of its w ciphertexts
 
@@ -69,7 +69,7 @@ def digest(s, place, rows):
                *(r[size] for r in rows))
 
 
-def weights(d, n):
+def weights(d, n):   # the challenges u_1 to u_n, from the digest d
     return [h2s("mix-u", d, u32(i + 1)) for i in range(n)]
 
 
@@ -77,7 +77,7 @@ def challenge_of(d, rows, t):
     return h2s("mix-2", d, *(r[3] for r in rows), *t, *(r[4] for r in rows))
 
 
-def list_max(width):
+def list_max(width):   # width: ciphertexts per ballot
     return MIX_LIST if width == 1 else WIDE_LIST
 
 

@@ -19,7 +19,7 @@ class Mixing:
     def _begin(self, turn, signers):
         self.turn, self.members, self.layers = turn, signers[:self.state.m.t], 0
         self.made = {(x.contest, x.number): (x.pairs, []) for x in self.lists}
-        self.next = {}
+        self.next = {}   # by list: the results of the layer in progress
 
     def is_done(self):
         return not self.lists or self.layers == self.state.m.t

@@ -46,7 +46,7 @@ class Count:
     """Single transferable vote.  papers: {ranking: how many}."""
 
     def __init__(self, papers, options, seats, withdrawn=(), lot=(b"", b"", 0)):
-        self.lot, self.seats = lot, seats
+        self.lot, self.seats = lot, seats   # lot: (election id, seed, contest), to break ties
         self.continuing = {o for o in range(options) if o not in withdrawn}
         self.stages, self.elected = [], []
         papers = {order: n for order, n in papers.items() if self.continuing & set(order)}
@@ -64,7 +64,7 @@ class Count:
             over = [o for o in self.elected if self.votes[o] > self.quota]
             self.pass_on(*self.pick(over or self.continuing, max if over else min), bool(over))
 
-    def give(self, order, n, value):
+    def give(self, order, n, value):   # n ballots go to their first continuing candidate
         to = next((o for o in order if o in self.continuing), None)
         if to is not None:
             self.held[to].append((value, n, order))
@@ -80,7 +80,7 @@ class Count:
         return (min(those, key=lambda o: h("lot", election_id, y, u32(contest), stage, u32(o))),
                 len(those) > 1)
 
-    def pass_on(self, source, by_lot, is_surplus):
+    def pass_on(self, source, by_lot, is_surplus):   # transfers a candidate's votes
         had, held = self.votes[source], self.held[source]
         self.votes[source] = self.quota if is_surplus else 0
         self.held[source] = []
@@ -121,6 +121,6 @@ def schulze(before, standing):
     return place
 
 
-def borda(before, standing):
+def borda(before, standing):   # arguments and result as for schulze
     points = {i: sum(before[i][j] - before[j][i] for j in standing) for i in standing}
     return {i: 1 + sum(other > mine for other in points.values()) for i, mine in points.items()}

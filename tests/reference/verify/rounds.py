@@ -64,7 +64,7 @@ class Rounds(Ceremony):
         return any(self.complaints.values())
 
     # protocol.md 6.3
-    def next_step(self, phase, silent):
+    def next_step(self, phase, silent):   # silent: the trustees who missed the step
         """Ends the current step, and returns the next phase."""
         phase = COMPLAIN if phase == ENROLMENT else phase
         if phase != COMPLAIN:
@@ -79,7 +79,7 @@ class Rounds(Ceremony):
         return following
 
     # protocol.md 6.7
-    def _after(self, phase, is_spoilt):
+    def _after(self, phase, is_spoilt):   # is_spoilt: a deal is missing
         m = self.manifest
         left = [i for i in range(1, m.n + 1) if i not in self.excluded]
         if len(left) < m.t:

@@ -4,7 +4,7 @@ from .rules import CANCEL, COMPLAIN, DECISION, NOTICE, P_COMPLAIN, P_OPEN, REPOR
 from .rules3 import CALLED_OFF, CORRECTION, WITHDRAWAL, State3
 
 
-class EarlyLists(Rounds):
+class EarlyLists(Rounds):   # a key ceremony without late complaints
     def check_list(self, j, data):
         """formats-evidence.md 2.4: a complaint about a good share is no offence here."""
         self.read_list(j, data)
@@ -13,7 +13,7 @@ class EarlyLists(Rounds):
 class State2(State3):
     PHASES = {**State3.PHASES, COMPLAIN: (P_COMPLAIN,)}
     CEREMONY = EarlyLists
-    KEYLESS = (NOTICE, CANCEL, REPORT, DECISION)
+    KEYLESS = (NOTICE, CANCEL, REPORT, DECISION)   # their signatures omit the election key
     NOTICES = (CORRECTION, WITHDRAWAL, CALLED_OFF)
 
     def _next_step(self, silent):

@@ -21,7 +21,7 @@ P_CANCELLED = 11
 CORRECTION, WITHDRAWAL, CALLED_OFF, NAMED = 1, 2, 3, 4   # kinds of notices
 ALL = 65_535                                   # stands for all options, or all contests
 
-Change = namedtuple("Change", "place old new reason")
+Change = namedtuple("Change", "place old new reason")   # of a card; place: its roll index
 Closing = namedtuple("Closing", "cast tested voided waiting is_approved")
 Announcement = namedtuple("Announcement", "kind contest option texts")  # a notice or a decision
 
@@ -33,7 +33,7 @@ class State3(State):
               RESULT: (8,), NOTICE: range(1, 8), CANCEL: range(1, 8), DECISION: (9, 11),
               REPORT: range(1, 12), MIXERS: (8,), MIX: (8,)}
     PHASE_CHANGES = (ADVANCE, OPEN, CLOSE, END, CANCEL, RESULT)
-    ALONE = (*PHASE_CHANGES, CARD_CHANGE, MIXERS)
+    ALONE = (*PHASE_CHANGES, CARD_CHANGE, MIXERS)   # may not share a block
     CEREMONY, REPORTS = Rounds, Reports2
     NOTICES = (CORRECTION, WITHDRAWAL, CALLED_OFF, NAMED)
     KEYLESS = (COMPLAIN, ROLL, ROLL_CHANGE, DEVICE, NOTICE, CANCEL, REPORT, DECISION)

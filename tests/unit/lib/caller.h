@@ -13,7 +13,7 @@ struct caller {
 	int fd;                           /* -1: none */
 	enum abci_kind open;              /* the call that waits for its answer; 0: none */
 	uint8_t *in, *out;
-	size_t in_len, out_len, out_done;
+	size_t in_len, out_len, out_done;   /* out_done: bytes already sent */
 };
 
 /* False: nobody listens there. */

@@ -16,7 +16,7 @@ enum { DKG_SIM_TRACE = 4096 };
 struct dkg_sim_move {
 	struct town_tx tx;
 	struct verdict verdict;
-	enum status checked;
+	enum status checked;   /* what election_check returned */
 };
 
 struct dkg_sim {
@@ -24,7 +24,7 @@ struct dkg_sim {
 	uint8_t *body;              /* of the block that is built */
 	char trace[DKG_SIM_TRACE];  /* a trace of the moves, for failure messages */
 	size_t trace_len;
-	unsigned long blocks;
+	unsigned long blocks;       /* applied so far, including undone ones */
 };
 
 /* A state to backtrack to. */

@@ -23,13 +23,13 @@ struct gateways {
 };
 
 /* An election in enrolment, with one device of this label.  The gateway is down. */
-void gateways_make(struct gateways *g, const char *name, const char *label);
+void gateways_make(struct gateways *g, const char *name, const char *label);   /* name: of folder */
 void gateways_free(struct gateways *g);
 /* Start it, and let it read the chain. */
 void gateways_up(struct gateways *g);
 /* As if it were killed: nothing more is written. */
 void gateways_down(struct gateways *g);
-void gateways_run(struct gateways *g, uint32_t ms);
+void gateways_run(struct gateways *g, uint32_t ms);   /* lets this much time pass */
 
 /* Returns the HTTP status. */
 unsigned int gateways_ask(struct gateways *g, enum api_endpoint endpoint, const void *body,

@@ -13,7 +13,7 @@ extern const uint8_t LONE_OWNER[WAL_OWNER_BYTES];   /* the owner id of its log *
 const char *lone_log_path(void);
 /* Creates a node that has the first `blocks` blocks of t. e is the state after them. */
 struct node *lone_with(struct town *t, struct election *e, size_t blocks);
-struct node *lone_new(struct town *t);
+struct node *lone_new(struct town *t);   /* with all of t's blocks */
 void lone_free(struct node *n);
 /* Adds a transaction to the mempool, as if it had passed the admission checks. Frees t. */
 struct pool_entry *lone_put(struct node *n, struct town_tx t);

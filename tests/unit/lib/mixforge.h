@@ -24,20 +24,20 @@ enum mixforge_lie {
 	MIXFORGE_SWAPPED,          /* (5): two ciphertexts swap their second halves */
 	MIXFORGE_WRONG_KEY,        /* (6): another share of the key */
 	MIXFORGE_UNCHAINED,        /* (7): as BLENDED, with the right end of the chain */
-	MIXFORGE_LIES
+	MIXFORGE_LIES              /* the number of these values */
 };
 
 struct mixforge {
 	struct mix_statement s;
 	struct scalar x[MIXFORGE_TRUSTEES];      /* shares of the key */
-	struct element keys[MIXFORGE_TRUSTEES];
-	struct element y;
+	struct element keys[MIXFORGE_TRUSTEES];  /* the trustees' verification keys */
+	struct element y;                        /* the election public key */
 	struct element bases[MIXFORGE_MAX + 1];
 	uint8_t election_id[MIX_HASH_BYTES];
-	uint8_t end[MIX_HASH_BYTES];
+	uint8_t end[MIX_HASH_BYTES];             /* id of the block that ended voting */
 	uint8_t inputs[MIXFORGE_MAX * MIX_CIPHERTEXT_BYTES];
 	struct scalar opening[MIXFORGE_MAX];     /* the inputs' randomness */
-	struct scalar number[MIXFORGE_MAX];
+	struct scalar number[MIXFORGE_MAX];      /* the inputs' plaintexts */
 	uint8_t layer[MIXFORGE_MAX * (MIX_ROW_BYTES + 4) + MIX_HEAD_BYTES];
 };
 

@@ -21,15 +21,15 @@ enum { ORDERER_NODES = 13, ORDERER_HEIGHTS = 4096, ORDERER_ROUND_MS = 500 };
 enum orderer_stage {
 	ORDERER_AWAY,                     /* not started, or ended */
 	ORDERER_INFO,                     /* the handshake */
-	ORDERER_INIT,
+	ORDERER_INIT,                     /* INIT_CHAIN is unanswered */
 	ORDERER_READY,                    /* in consensus, or catching up */
-	ORDERER_PREPARES,
+	ORDERER_PREPARES,                 /* from here on: that ABCI call is unanswered */
 	ORDERER_PROCESSES,
 	ORDERER_FINALIZES,
 	ORDERER_COMMITS
 };
 
-/* The steps of a round. */
+/* The steps of a round. In ORDERER_SILENCE nobody proposes. */
 enum orderer_step { ORDERER_BEGIN, ORDERER_SILENCE, ORDERER_PREPARING, ORDERER_VOTING };
 
 struct orderer_block {
@@ -57,7 +57,7 @@ struct orderer_node {
 
 struct orderer {
 	struct prng prng;
-	size_t n;
+	size_t n;                         /* nodes */
 	struct orderer_node node[ORDERER_NODES];
 	struct abci_request genesis;      /* what INIT_CHAIN says */
 	uint8_t address[ORDERER_NODES][ABCI_ADDRESS_BYTES];
@@ -74,9 +74,9 @@ struct orderer {
 	enum orderer_step step;
 	struct orderer_block proposal;
 	bool is_valid;                    /* it was accepted in an earlier round, and comes again */
-	unsigned int accepts;
+	unsigned int accepts;             /* votes for the proposal */
 
-	int64_t now_s, voted_s;
+	int64_t now_s, voted_s;           /* voted_s: the timestamp for the next block */
 	uint64_t rounds, again, rejected; /* rounds, repeated proposals, rejections */
 	const char *wrong;                /* an application's protocol violation, or NULL */
 };

@@ -13,7 +13,7 @@ struct printout {
 	enum printer_job job, next;         /* outcomes of the current and next job */
 	unsigned int count;
 	char text[PRINTOUT_MAX][SHEET_BYTES];   /* what was printed, whole or not */
-	bool is_whole[PRINTOUT_MAX];
+	bool is_whole[PRINTOUT_MAX];            /* the paper was cut afterwards */
 };
 extern struct printout printout;
 

@@ -16,12 +16,12 @@ typedef void signer_thread_hook(const uint8_t *request, size_t len, const uint8_
 struct signer_thread {
 	const struct town *town;
 	unsigned int node;                    /* whose keys it holds */
-	const struct sign_secret *checkpoint;
+	const struct sign_secret *checkpoint;   /* the key for checkpoints */
 	const char *log;                      /* path of the vote log */
-	const char *memory;
+	const char *memory;   /* where the key's use is recorded, to detect a rollback */
 	signer_thread_hook *answered;         /* may be NULL */
 	pthread_t thread;
-	int fd;
+	int fd;                               /* the signer's end of the socket */
 };
 
 /* Set the fields before `thread` first.  Returns the node's socket, for remote_over. */

@@ -22,7 +22,7 @@ struct toy_app {
 
 	bool is_decided;                  /* FINALIZE_BLOCK came, COMMIT did not */
 	uint32_t decided;                 /* with this item; 0: none */
-	bool is_held;
+	bool is_held;                     /* `held` waits for toy_app_release */
 	struct socket_call held;
 	bool is_known;                    /* INFO or INIT_CHAIN has been called */
 
@@ -35,7 +35,7 @@ struct toy_app {
 void toy_app_start(struct toy_app *s, int folder, const char *name);
 /* As if its process ended. */
 void toy_app_stop(struct toy_app *s);
-void toy_app_forget(struct toy_app *s);
+void toy_app_forget(struct toy_app *s);   /* loses its committed blocks */
 
 /* Answers pending requests, waiting at most wait_ms. Returns whether there were any. */
 bool toy_app_turn(struct toy_app *s, int wait_ms);

@@ -16,9 +16,9 @@ struct ui_sim {
 	struct manifest *m;            /* borrowed */
 	struct session *s;             /* secret memory */
 	struct controller *h;                /* secret memory */
-	uint64_t now;
+	uint64_t now;                        /* milliseconds */
 	bool is_live;                  /* the current card has a ballot on the chain */
-	uint32_t locks, casts, tests, voids, calls;
+	uint32_t locks, casts, tests, voids, calls;   /* how often each session_effect occurred */
 };
 
 /* Allocates the simulator's memory. Returns false on failure. */
@@ -26,7 +26,7 @@ bool ui_sim_make(struct ui_sim *p);
 void ui_sim_free(struct ui_sim *p);
 /* A kiosk that is ready for its first voter, on a screen of that size. */
 void ui_sim_begin(struct ui_sim *p, struct manifest *m, uint16_t columns, uint16_t rows,
-                  bool has_start);
+                  bool has_start);   /* a start screen precedes the code entry */
 /* Sends an event to the session, and carries out its effects. */
 void ui_sim_step(struct ui_sim *p, struct session_event ev);
 /* Time passes without a key. */

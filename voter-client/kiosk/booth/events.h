@@ -28,7 +28,7 @@ enum event_id {
 	EVENT_REPRINT,
 	EVENT_READY,          /* the readiness report */
 	EVENT_STAFF_IN,       /* actions of poll workers */
-	EVENT_STAFF_REFUSED,
+	EVENT_STAFF_REFUSED,  /* a wrong PIN */
 	EVENT_STAFF_OUT,
 	EVENT_PAUSED,
 	EVENT_RESUMED,
@@ -43,7 +43,7 @@ enum event_role { ROLE_MACHINE, ROLE_POLL_WORKER, ROLE_UNKNOWN };
 enum event_visit {
 	VISIT_CAST,
 	VISIT_RECORDED,       /* cast, and not published yet */
-	VISIT_TESTED,
+	VISIT_TESTED,         /* the ballot was audited */
 	VISIT_VOID,
 	VISIT_LEFT,           /* without a ballot */
 	VISIT_CALLED,         /* a locked ballot was abandoned */
@@ -65,7 +65,7 @@ void events_close(struct events *e);
 /* detail is NULL or a text of the characters [a-z0-9 =.-]. If e is NULL, nothing is logged. */
 void events_add(struct events *e, enum event_id id, enum event_role role, bool is_success,
                 const char *detail);
-void events_visit(struct events *e, enum event_visit visit);
+void events_visit(struct events *e, enum event_visit visit);   /* counts it for events_tick */
 /* Call it regularly. When a new hour begins, it logs the totals of visits if at least EVENTS_CROWD
  * visits have not been logged yet. */
 void events_tick(struct events *e);

@@ -14,7 +14,7 @@
 
 #include "voter-client/kiosk/booth/booth.h"
 
-enum { RELAY_GROUP_MAX = 256 };
+enum { RELAY_GROUP_MAX = 256 };   /* ballots in one relay_store */
 
 struct relay;
 

@@ -10,7 +10,7 @@
 
 #include "voter-client/kiosk/full/pace.h"
 
-enum { CONTROLLER_RUN = 8 };
+enum { CONTROLLER_RUN = 8 };   /* characters kept of a run; see run_len */
 
 /* Must be in locked memory. */
 struct controller {

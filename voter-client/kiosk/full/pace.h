@@ -24,8 +24,8 @@ enum {
 };
 
 enum pace_verdict {
-	PACE_NO,
-	PACE_YES,
+	PACE_NO,                 /* the key is ignored */
+	PACE_YES,                /* it is accepted */
 	PACE_LATER               /* deferred until pace_due returns it */
 };
 

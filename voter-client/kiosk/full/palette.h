@@ -34,8 +34,8 @@ enum palette_depth {
 enum { PALETTE_OWN_COLOURS = 8 };
 
 struct palette {
-	uint8_t ink;
-	uint8_t paper;
+	uint8_t ink;   /* foreground colour number */
+	uint8_t paper;   /* background colour number */
 	bool is_bold;
 };
 

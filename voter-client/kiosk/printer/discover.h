@@ -19,7 +19,7 @@ enum discover_how { DISCOVER_ANSWERS, DISCOVER_SILENT, DISCOVER_DENIED, DISCOVER
 struct discover_found {
 	char device[DISCOVER_DEVICE_BYTES];   /* as kiosk.ini names it */
 	unsigned int speed;               /* of a serial line */
-	enum discover_how how;
+	enum discover_how how;            /* the result of probing it */
 };
 
 struct discover {

@@ -20,7 +20,7 @@ enum printer_paper {
 	PRINTER_GOOD,
 	PRINTER_LOW,        /* the paper is running out, but it still prints */
 	PRINTER_EMPTY,
-	PRINTER_OPEN,
+	PRINTER_OPEN,       /* the cover is open */
 	PRINTER_JAM,
 	PRINTER_OFFLINE,
 	PRINTER_STARTING,   /* no status received yet */
@@ -44,8 +44,8 @@ struct printer {
 
 struct printer_config {
 	const char *device;          /* as described in voter-printer(1); borrowed */
-	unsigned int width;
-	unsigned int speed;
+	unsigned int width;          /* dots across the paper */
+	unsigned int speed;          /* baud, of a serial line */
 };
 
 /* Starts voter-printer, which is restarted whenever it ends. */

@@ -18,7 +18,7 @@ enum { MENU_MAX = LIMIT_OPTIONS + 8 };
  */
 enum menu_kind {
 	MENU_OPTION,
-	MENU_BLANK,
+	MENU_BLANK,       /* leaves the contest blank */
 	MENU_COMMAND,
 	MENU_CONTEST,
 	MENU_FIELD,       /* the code entry field */
@@ -35,7 +35,7 @@ enum menu_place {
 	PLACE_NEXT,       /* the button that continues */
 	PLACE_BACK,
 	PLACE_HELP,
-	PLACE_ASK
+	PLACE_ASK         /* the question */
 };
 
 struct menu_item {

@@ -21,9 +21,9 @@ enum session_command {
 	CMD_NEXT,        /* next contest; after the last: review */
 	CMD_BACK,
 	CMD_REVIEW,      /* back to the review */
-	CMD_LOCK,
+	CMD_LOCK,        /* encrypts the ballot and commits to it */
 	CMD_CAST,
-	CMD_TEST,        /* may ask for confirmation first: OVER_TEST */
+	CMD_TEST,        /* audits the ballot; may ask for confirmation first: OVER_TEST */
 	CMD_OPEN,        /* confirms the audit */
 	CMD_AGAIN,       /* after an audit: vote now */
 	CMD_STOP,        /* asks whether to stop without voting */
@@ -52,7 +52,7 @@ enum session_command {
 	CMD_LANGUAGE,    /* switches to the next language */
 	CMD_SIZE,        /* switches to the next text size, cyclically */
 	CMD_COLOURS,
-	CMD_SCAN,
+	CMD_SCAN,        /* the next interval of single-switch scanning */
 	CMD_VOICE,       /* speech on or off */
 	CMD_HIDE,        /* screen on or off */
 	CMD_SLOWER,
@@ -104,7 +104,7 @@ enum session_event_kind {
 	EV_OLD_BAD,
 	EV_LOCKED,         /* tracker: that of the locked ballot */
 	EV_SIGNED,         /* the ballot is stored and being sent; smart: its Belenios tracker */
-	EV_CAST,
+	EV_CAST,           /* the ballot's receipt is verified */
 	EV_REJECTED,       /* value: 1 if only because the polls have closed */
 	EV_OPENED,         /* values: the audited selections; number: audits left */
 	EV_FAILED,         /* value: 1 if the ballot may have been cast */

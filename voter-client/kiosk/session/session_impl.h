@@ -18,7 +18,7 @@ void session_overlay(struct session *s, enum session_over over);
 /* Closes the staff screen.  An abandoned locked ballot stays protected until its voter claims
  * it. */
 void session_leave_staff(struct session *s);
-/* Shows a message.  Returns 0, so that a handler can return it as its effects. */
+/* Shows a message, which may quote `number`.  Returns 0, for a handler to return as its effects. */
 unsigned int session_say(struct session *s, enum session_notice notice, uint32_t number);
 /* Resets for the next voter, or shows that the kiosk is out of service. */
 void session_begin_anew(struct session *s);
@@ -26,16 +26,16 @@ void session_begin_anew(struct session *s);
 unsigned int session_finish(struct session *s, enum session_end end);
 /* Starts again for the same voter: keeps their language, and asks for the code. */
 void session_vote_now(struct session *s);
-void session_show_contest(struct session *s, uint16_t place);
+void session_show_contest(struct session *s, uint16_t place);   /* place: as in votes.h */
 /* Shows the page on which the voter reviews a ranking. */
 void session_show_order(struct session *s);
 void session_show_review(struct session *s);
-bool session_has_seen_all(const struct session *s);
+bool session_has_seen_all(const struct session *s);   /* all contests of the ballot */
 void session_forget_choices(struct session *s);
-void session_forget_code(struct session *s);
+void session_forget_code(struct session *s);   /* wipes the parsed code */
 /* Forgets the tracker of the ballot that was locked. */
 void session_forget_number(struct session *s);
-unsigned int session_submit_code(struct session *s);
+unsigned int session_submit_code(struct session *s);   /* returns a mask of enum session_effect */
 unsigned int session_type_line(struct session *s, const char *text, size_t len);
 /* Whether the voter may leave from this screen without voting. */
 bool session_may_stop(const struct session *s);
@@ -77,7 +77,7 @@ void session_keep_focus(struct session *s, const struct menu_item *item);
 
 /* --- session_code.c: code entry --------------------------------------------------------------- */
 
-void session_forget_typed(struct session *s);
+void session_forget_typed(struct session *s);   /* wipes the typed characters */
 void session_type_char(struct session *s, uint32_t c);
 /* The length of a whole code, even on the screen that asks only for its last characters. */
 size_t session_whole_len(const struct session *s);

@@ -34,13 +34,13 @@ struct session_settings {
 	bool is_muted;
 	bool is_paused;            /* speech is paused */
 	bool is_hidden;            /* the screen is blank, for privacy with audio */
-	uint8_t speed;
+	uint8_t speed;             /* of speech; see SETTING_SPEEDS */
 	uint8_t volume;
 };
 
 /* The kiosk's capabilities.  Settings that it does not support are not offered. */
 struct session_abilities {
-	bool sizes;
+	bool sizes;                /* the text size can be changed */
 	bool colours;
 	bool voice;
 	bool order;                /* a separate page for reviewing a ranking */

@@ -27,7 +27,7 @@ bool votes_in_order(const struct manifest_contest *c);
 uint32_t votes_each_max(const struct manifest_contest *c);
 uint32_t votes_max(const struct manifest_contest *c);
 
-uint16_t votes_places(const struct session *s);
+uint16_t votes_places(const struct session *s);   /* the number of contests on the ballot */
 const struct manifest_contest *votes_contest(const struct session *s, uint16_t place);
 /* Convert between display positions, from 0, and options.  They differ if the order is rotated. */
 uint16_t votes_option_at(const struct session *s, uint16_t place, uint16_t position);
@@ -54,7 +54,7 @@ uint16_t votes_first_bad(const struct session *s);
 enum session_notice votes_toggle(struct session *s, uint16_t place, uint16_t option,
                                  uint32_t *number);
 enum session_notice votes_raise(struct session *s, uint16_t place, uint16_t option,
-                                uint32_t *number);
+                                uint32_t *number);   /* *number: the limit that the notice quotes */
 /* NOTICE_NO_POINTS if the option has no points. */
 enum session_notice votes_lower(struct session *s, uint16_t place, uint16_t option);
 /* Decodes a ranked contest's encrypted values into each option's rank, from 1, or 0 for unranked.

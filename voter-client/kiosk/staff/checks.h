@@ -18,7 +18,7 @@ enum check_id {
 	CHECK_LOCK,             /* how long locking a ballot takes */
 	CHECK_DISK,
 	CHECK_SCREEN,
-	CHECK_KEYS,
+	CHECK_KEYS,             /* every key of the keypad was tried */
 	CHECK_SOUND,
 	CHECK_COUNT
 };
@@ -32,7 +32,7 @@ struct check {
 
 struct checks {
 	struct check check[CHECK_COUNT];
-	unsigned int good, red;
+	unsigned int good, red;   /* how many checks are READY_GOOD and READY_RED */
 	struct booth_health health;
 };
 

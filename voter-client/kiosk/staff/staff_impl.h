@@ -12,7 +12,7 @@ enum staff_at { STAFF_PIN, STAFF_LEFT, STAFF_REPORT };   /* LEFT: a ballot was a
 /* The staff screen's actions.  The value is the slot of a CMD_STAFF_ACT item. */
 enum staff_act { STAFF_PAUSE, STAFF_PRINT, STAFF_REPRINT, STAFF_LIST, STAFF_CLOSE, STAFF_VOID };
 
-enum staff_message { SAYS_NOTHING, SAYS_WRONG, SAYS_PRINTING, SAYS_NO_SLIP };
+enum staff_message { SAYS_NOTHING, SAYS_WRONG, SAYS_PRINTING, SAYS_NO_SLIP };   /* WRONG: the PIN */
 
 /* Kept in locked memory, because it holds the typed PIN. */
 struct staff {
@@ -25,12 +25,12 @@ struct staff {
 	char typed[PIN_CHARS_MAX + 1];
 	size_t typed_len;
 	enum staff_message message;
-	bool wants_void;
+	bool wants_void;                  /* staff_tick is to void the abandoned ballot */
 	struct checks checks;
 	struct closing *closing;          /* NULL until closing was requested */
 	enum closing_state closing_state;
 	char *list;                       /* owned; the closing list, while it is being printed */
-	size_t list_at;
+	size_t list_at;                   /* offset of its next part */
 	struct sheet sheet;
 };
 

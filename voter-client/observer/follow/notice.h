@@ -19,8 +19,8 @@ enum { NOTICE_MS = 30 * 1000, NOTICE_STILL_MS = 5 * 60 * 1000 };
 
 struct notice {
 	const char *folder;          /* NULL without --publish */
-	struct lookout_view shown;
-	size_t reports;
+	struct lookout_view shown;   /* what the last page showed */
+	size_t reports;              /* the number of reports on it */
 	struct site_step step[SITE_STEPS];   /* the first turnout changes of this run */
 	size_t steps;
 	uint64_t begun_ms;           /* when the nodes first answered, or 0 */

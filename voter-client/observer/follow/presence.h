@@ -17,8 +17,8 @@
 enum { PRESENCE_STEP_S = 15 * 60 };      /* minimum time between turnout updates */
 
 struct presence_node {
-	uint64_t heard_ms, silent_ms;
-	uint64_t silences;
+	uint64_t heard_ms, silent_ms;        /* total time reachable, and unreachable */
+	uint64_t silences;                   /* the number of outages */
 	uint64_t longest_ms;                 /* the longest outage */
 	uint64_t longest_from;               /* its start, in seconds since 1970 */
 	uint64_t silence_ms, silence_from;   /* the current outage, or 0 */

@@ -16,7 +16,7 @@ enum { STATIC_FILE_POLICY_BYTES = 1024 };
 struct static_file {
 	int fd;                                  /* the caller closes it */
 	uint64_t size;
-	const char *type;
+	const char *type;                        /* the media type */
 	char policy[STATIC_FILE_POLICY_BYTES];
 };
 

@@ -16,7 +16,7 @@ enum {
 };
 
 struct site_kiosk {
-	bool is_known, has_closed;
+	bool is_known, has_closed;          /* it is registered; it has sent its closing report */
 	uint32_t cast, tested, voided;      /* from its closing report */
 	char label[TX_LABEL_BYTES + 1];
 };
@@ -26,8 +26,8 @@ struct site_day {
 	struct site_kiosk kiosk[LIMIT_KIOSKS + 1];   /* indexed by kiosk number */
 	uint64_t first_hour;                /* hours since 1970 */
 	uint32_t hour[SITE_HOURS];          /* ballots per hour since first_hour */
-	uint8_t (*slip)[BALLOT_PREFIX_BYTES];
-	size_t slips, slips_room;
+	uint8_t (*slip)[BALLOT_PREFIX_BYTES];        /* ballot numbers: the trackers' first bytes */
+	size_t slips, slips_room;                    /* length and capacity of `slip` */
 	bool is_full;                       /* more than SITE_SLIPS_MAX numbers, or out of memory */
 };
 

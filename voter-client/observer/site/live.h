@@ -32,7 +32,7 @@ struct site_live {
 	uint64_t height;             /* of the newest final block */
 	uint64_t turnout;            /* the publishable figure, or 0 if none yet */
 	uint64_t turnout_at, now;    /* seconds since 1970 */
-	uint32_t roll;
+	uint32_t roll;               /* the number of voters */
 	uint32_t nodes;
 	struct {
 		enum site_node_state state;

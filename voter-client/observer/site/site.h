@@ -99,7 +99,7 @@ void html_paragraph(const struct site *s, const char *fact, const char *text);
  * while those callbacks are used. */
 struct html_prose {
 	const struct site *s;
-	bool is_open;
+	bool is_open;   /* a paragraph has been started */
 };
 struct result_sentences html_prose_begin(struct html_prose *state, const struct site *s);
 /* Write markup without escaping. */
@@ -149,8 +149,8 @@ extern const char *const site_counted[][2];
 /* Write the Content-Security-Policy: only the embedded verifier may run, and no other host may be
  * contacted. */
 void site_policy(const struct site *s);
-void site_script(const struct site *s);
-void site_checker(const struct site *s);
+void site_script(const struct site *s);   /* the verifier and its translations */
+void site_checker(const struct site *s);   /* the block in which the reader runs it */
 /* The link to download the archive. */
 void site_archive(const struct site *s);
 
@@ -164,7 +164,7 @@ void site_headline(const struct site *s);
 /* The live page's headline and explanation, which replace the verdict. */
 const char *site_phase(const struct site *s, enum election_phase phase);
 void site_live_why(const struct site *s);
-void site_reconciliation(const struct site *s);
+void site_reconciliation(const struct site *s);   /* what happened to the ballots */
 void site_results(const struct site *s);
 /* The sections of result_summarise. */
 void site_summary(const struct site *s);
@@ -178,7 +178,7 @@ void site_pairs(const struct site *s, const struct result_contest *c);
 void site_decisions(const struct site *s);
 /* The sentence that introduces the six words of the fingerprint. */
 void site_words_label(const struct site *s);
-void site_slip(const struct site *s);
+void site_slip(const struct site *s);   /* looking up a ballot by its number */
 void site_turnout(const struct site *s);
 /* A contest's results by district. */
 void site_districts(const struct site *s, const struct result_contest *c);
@@ -196,8 +196,8 @@ const char *site_one_host(const char *tag);
 const char *site_incident(char out[static RESULT_TEXT], const struct manifest *m,
                           const struct audit_incident *i, const char *tag);
 void site_reports(const struct site *s);
-void site_check(const struct site *s);
+void site_check(const struct site *s);   /* how to verify the election yourself */
 void site_fingerprint(const struct site *s);
-void site_sheet(const struct site *s);
+void site_sheet(const struct site *s);   /* signature lines, only in print */
 
 #endif

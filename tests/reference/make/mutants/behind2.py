@@ -1,5 +1,5 @@
 """
-Mutants of incident reports in format 2, and of the texts and attachments that follow the blocks in
+Mutants of incident reports in format 2, and of the texts and attachments "behind" the blocks of
 an archive (protocol.md 7.15). Each mutant edits a copy `c` of an election `e` from
 ../scenarios*.py, and names the check that must fail (registry.py).
 """
@@ -56,7 +56,7 @@ def a_report_about_a_kiosk_that_comes_later(c):
 
 # --- transaction types of the other format ------------------------------------------------------
 
-def _type(kind):
+def _type(kind):   # adds a report's bytes under another transaction type
     return lambda c: c.block_before(CLOSE, 0, u8(kind) + c.tx(REPORT)[1:])
 
 
@@ -76,7 +76,7 @@ def a_report_of_format_2_in_format_1(c):
 # --- records after the blocks -------------------------------------------------------------------
 
 def _records(make):
-    """texts and attachments are lists of bytes."""
+    """Replaces the records after the blocks by make(texts, attachments), both lists of bytes."""
     def change(c):
         have = c.e.behind()
         texts, attachments = ([data for k, data in have if k == kind]
@@ -85,7 +85,7 @@ def _records(make):
     return change
 
 
-def _kinds(texts, attachments):
+def _kinds(texts, attachments):   # as (record type, bytes)
     return [(REPORT_TEXT, t) for t in texts] + [(ATTACHMENT, a) for a in attachments]
 
 
@@ -118,7 +118,7 @@ def a_text_behind_a_chain_of_format_1(c):
 # --- what an attachment proves; e.never is a ballot that a kiosk listed but never submitted
 
 def _with_evidence(proof, election="borough", after=RESULT, **attachments):
-    """Registers cases with evidence. Each maps the election to (accused party, attachment)."""
+    """Registers cases e -> (accused, attachment). `proof`: the offence they prove, or None."""
     WEIGHED.extend((sentence, election, proof, _attached(make, after))
                    for sentence, make in attachments.items())
 
@@ -170,12 +170,12 @@ def _promised(name, minutes, node=1, before=None, lock=None):
     return make
 
 
-def _block(*kinds):
+def _block(*kinds):   # evidence: a leader's block with transactions of these types
     items = b"".join(u32(2) + u8(k) + u8(0) for k in kinds)
     return lambda e: ((NODE, e.m.leader(9)), e.unsound_block(9, items, items=len(kinds)))
 
 
-def _share(at=None):
+def _share(at=None):   # evidence: trustee 1's decryption share, corrupted at offset `at`
     def make(e):
         message = _message(SHARE, 1, 0, at)(e)
         return (TRUSTEE, 1), e.false_message(e.spoken(SHARE, 1, u32(len(message)) + message))

@@ -38,7 +38,7 @@ def _deal_again(make):
     return change
 
 
-def _of_the_first(e, i):
+def _of_the_first(e, i):   # trustee i's polynomial and ephemeral keys in the first round
     return e.first_round[i]
 
 
@@ -174,7 +174,7 @@ def one_list_is_too_few(c):
     c.drop(COMPLAIN, 2)
 
 
-def _scalar_above(c):
+def _scalar_above(c):   # puts the group order in place of a scalar of a deal
     tx = c.tx(DEAL, c.of(DEAL, 1, SECOND))
     message = tx[6:-64]
     c.say(DEAL, 1, SECOND, message[:64] + group.scalar_bytes(Q) + message[96:])

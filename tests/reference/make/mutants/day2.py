@@ -103,7 +103,7 @@ mutants("borough", "ballots", {
     "a_listed_ballot_after_the_end": lambda c: c.block_after(END, 0, c.e.never),
 })
 
-_MANY = [sha256(u16(n)) for n in range(4096)]
+_MANY = [sha256(u16(n)) for n in range(4096)]   # as many trackers as a closing may list
 
 mutants("borough", "closings", {
     "a_list_half_an_hour_after_the_close": _at(CLOSING, _after_close(30)),
@@ -133,7 +133,7 @@ def _closes_over_its_test(c):
     c.put(CLOSING, n, c.e.closing(7, 7, 1, 0, waiting=[c.e.tested["tracker"]]))
 
 
-def _ends(*kiosks):
+def _ends(*kiosks):   # makes `end` name these kiosks
     return lambda c: c.put(END, 0, election_at(c, END).end((1, 4), kiosks=kiosks))
 
 

@@ -9,13 +9,13 @@ from .definition import _contest, _manifest
 from .registry import mutants
 
 
-def _without(*keys):
+def _without(*keys):   # removes these keys from the manifest
     def change(c):
         c.manifest = canonical({k: v for k, v in c.e.value.items() if k not in keys})
     return change
 
 
-def _changes(**changes):
+def _changes(**changes):   # sets the limits on card changes, by reason
     return _manifest(card_changes=lambda v: {**v["card_changes"], **changes})
 
 

@@ -162,7 +162,7 @@ mutants("hall", "blocks", {
 })
 
 
-def _points(c):
+def _points(c):   # makes the first contest a score contest that the most points win
     first = {k: v for k, v in c.e.value["contests"][0].items() if k != "needed_of"}
     first.update(type="score", each_max=2, max=2, needed="most")
     c.manifest = canonical({**c.e.value, "contests": [first, c.e.value["contests"][1]]})

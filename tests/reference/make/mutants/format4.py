@@ -15,7 +15,7 @@ def _gateways(*origins, **more):
     return _manifest(remote={**ONLINE["remote"], "gateways": list(origins)}, **more)
 
 
-def _added(count):
+def _added(count):   # sets the number of vacant places for late voters
     return _manifest(card_changes={**ONLINE["card_changes"], "added": count})
 
 
@@ -130,7 +130,7 @@ mutants("outage", "phases", {
 })
 
 
-def _mixers(members, by):
+def _mixers(members, by):   # members: the trustees named to mix; by: those who sign
     return lambda c: c.put(MIXERS, 0, c.e.begun.named_mixers(members, by))
 
 

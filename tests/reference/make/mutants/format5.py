@@ -8,7 +8,7 @@ from ..election5 import PAPER, REMOVED, Election5
 from ..scenarios import _named
 from ..scenarios2 import LOST, START
 from ..scenarios5 import CLOSES, DEADLINE, FINISH, POSTAL, VOTE
-from .behind2 import _with_evidence
+from .behind2 import _with_evidence   # its first argument: the offence proved, or None
 from .definition import _contest, _manifest
 from .definition2 import _changes, _without
 from .registry import mutant, mutants
@@ -18,7 +18,7 @@ def _described(text):
     return _manifest(description={"en": text})
 
 
-def _statement(text):
+def _statement(text):   # sets an option's description
     return _contest(0, options=[_named("yes", description={"en": text}), _named("no")])
 
 
@@ -34,8 +34,8 @@ def _in_format_5(change):
 
 
 # protocol-format5.md 1.1, 1.2.  Under "blocks" the manifest is valid, but is another election's.
-RULE = {"needed": "most", "seats": 1, "tie": "again"}
-ADDITIONS = {
+RULE = {"needed": "most", "seats": 1, "tie": "again"}   # a minimal outcome rule
+ADDITIONS = {   # manifest changes that need format 5
     "a_description_of_the_election": _described("Hello"),
     "an_organisation": _manifest(organisation="Club"),
     "an_operator": _manifest(operator="Kim"),

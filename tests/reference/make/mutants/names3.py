@@ -10,7 +10,7 @@ from .definition import _contest
 from .registry import mutants
 
 
-def _instead(*, kind=NAMED, option=3, by=(1, 3)):
+def _instead(*, kind=NAMED, option=3, by=(1, 3)):   # replaces the naming notice; by: its signers
     return lambda c: c.put(NOTICE, 0, c.e.unnamed.notice(kind, 0, option, ["Grace"], by))
 
 

@@ -10,7 +10,7 @@ from ..scenarios3 import FIRST_TO_LAST, TWO_ARE_EQUAL, song
 from .registry import mutants
 
 
-def _votes(ranking, leader, placed=None):
+def _votes(ranking, leader, placed=None):   # placed: replaces `leader` in the proof's other bits
     """Adds a ballot from the voter dot before the polls close."""
     def change(c):
         e, selection = c.e, song(ranking) + leader

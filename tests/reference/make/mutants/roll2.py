@@ -23,7 +23,7 @@ def _key(e, name):
     return e.voters[name][0].public
 
 
-def _new(e, weight=1, style=0, key=None):
+def _new(e, weight=1, style=0, key=None):   # an encoded roll entry
     return (key or provers.Schnorr(e.chance).public) + u32(weight) + u16(style)
 
 
@@ -33,7 +33,7 @@ def _added(**entry):
                                                   for k, f in entry.items()})])
 
 
-def _pair(e, name="ann", other="bob"):
+def _pair(e, name="ann", other="bob"):   # two voters' keys, sorted
     return sorted((_key(e, name), _key(e, other)))
 
 

@@ -11,7 +11,7 @@
 #include "common/net/port.h"
 #include "tests/unit/lib/town.h"   /* town: an election in memory */
 
-enum { CLUSTER_NODES = 4, CLUSTER_KIOSKS = 2, CLUSTER_ALL = 0xf };
+enum { CLUSTER_NODES = 4, CLUSTER_KIOSKS = 2, CLUSTER_ALL = 0xf };   /* ALL: the set of all nodes */
 
 struct cluster;
 

@@ -26,7 +26,7 @@ struct meeting_sim {
 	const char *folder;       /* the working directory */
 	unsigned int asked;       /* questions so far */
 	const char *cut_at;       /* kill the program at this point; NULL: at random */
-	unsigned int cut_nth;
+	unsigned int cut_nth;     /* at its nth occurrence, from 1 */
 	const char *types;        /* a fixed answer to every question, or NULL */
 	const char *script;       /* answers, each ending with "|", then Ctrl-D; NULL: none */
 	unsigned int voters;      /* with a script: the turnout of each round */
@@ -53,7 +53,7 @@ enum sim_phase { SIM_KEYS, SIM_ENROL, SIM_OPEN, SIM_CLOSED, SIM_ENDED, SIM_FINAL
 
 struct sim_chain {
 	enum sim_phase phase;
-	unsigned int ballots, shares, cards;
+	unsigned int ballots, shares, cards;   /* shares: a bit mask of trustees; cards: voters */
 	bool is_kiosk_closed;
 };
 /* False: there is none in this folder. */

@@ -26,8 +26,8 @@ struct speaker_sink {
 };
 
 struct speaker_tone {
-	unsigned int speed;
-	unsigned int volume;
+	unsigned int speed;   /* percent */
+	unsigned int volume;  /* percent */
 };
 
 /* --- speech.c: speech synthesis --------------------------------------------------------------- */

@@ -43,11 +43,11 @@ struct fe {
 
 #define SPLIT 0x1.8p103                 /* its unit in the last place is 2^51 */
 #define WHOLE 0x1.8p52                  /* its unit in the last place is 1 */
-#define SPLIT_BITS ((uint64_t)0x4668 << 48)
+#define SPLIT_BITS ((uint64_t)0x4668 << 48)   /* SPLIT's IEEE 754 bit pattern */
 #define WHOLE_BITS ((uint64_t)0x4338 << 48)
 #define LIMB_MASK (((uint64_t)1 << BITS) - 1)
 
-FIELD_INLINE doubles all(double x)
+FIELD_INLINE doubles all(double x)   /* x in both lanes */
 {
 	return (doubles){ x, x };
 }

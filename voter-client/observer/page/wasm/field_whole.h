@@ -13,7 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { LANES = 1, LIMBS = 9, BITS = 29, FOLD = 1216 };
+enum { LANES = 1, LIMBS = 9, BITS = 29, FOLD = 1216 };   /* BITS per limb; FOLD = 2^261 mod p */
 
 typedef int64_t limb;
 
@@ -208,7 +208,7 @@ static inline unsigned fe_is_odd(const struct fe *a)
 	return t[0] & 1;
 }
 
-static inline bool fe_is_exact(void)
+static inline bool fe_is_exact(void)   /* only field_fused.h can be inexact */
 {
 	return true;
 }

@@ -13,7 +13,7 @@
 #include "voter-client/observer/page/wasm/field_whole.h"
 #endif
 
-enum { ALL = (1 << LANES) - 1 };
+enum { ALL = (1 << LANES) - 1 };   /* the mask of all lanes */
 
 /* Constants that curve_begin() initialises. Most are named as in RFC 9496 4.1; d2 is 2 * d. */
 extern struct fe one, half, d, d2, sqrt_m1, sqrt_ad_minus_one, invsqrt_a_minus_d;
@@ -28,7 +28,7 @@ struct fe fe_neg(const struct fe *a);
 struct fe fe_abs(const struct fe *a);
 /* a^((p - 5) / 8) */
 struct fe fe_pow(const struct fe *a);
-unsigned fe_is_equal(const struct fe *a, const struct fe *b);
+unsigned fe_is_equal(const struct fe *a, const struct fe *b);   /* the mask of equal lanes */
 
 /* Copies one element into all lanes. */
 struct fe fe_all(const struct number *a);
@@ -41,7 +41,7 @@ void fe_to_bytes(uint8_t bytes[static 32], const struct fe *a);
 /* SQRT_RATIO_M1 of RFC 9496 4.2. Returns the mask of lanes in which u/v is a square. */
 unsigned sqrt_ratio(struct fe *r, const struct fe *u, const struct fe *v);
 
-uint64_t load_little(const uint8_t *bytes, size_t len);
-bool is_same(const uint8_t *a, const uint8_t *b);
+uint64_t load_little(const uint8_t *bytes, size_t len);   /* little-endian; len <= 8 */
+bool is_same(const uint8_t *a, const uint8_t *b);   /* compares 32 bytes, in variable time */
 
 #endif

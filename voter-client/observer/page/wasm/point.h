@@ -23,8 +23,8 @@ struct summand {
 
 extern const struct stored_point IDENTITY;
 
-struct point gather(const struct stored_point *const from[static LANES]);
-void scatter(struct stored_point *const to[static LANES], const struct point *p);
+struct point gather(const struct stored_point *const from[static LANES]);  /* from[i] into lane i */
+void scatter(struct stored_point *const to[static LANES], const struct point *p);  /* the reverse */
 /* Copies one point into all lanes. */
 struct point broadcast(const struct stored_point *p);
 
@@ -35,7 +35,7 @@ void store_summands(struct summand *const to[static LANES], const struct fe *x, 
  * formula is complete: it works for all points. */
 void add(struct stored_point *const to[static LANES], const struct summand *const s[static LANES],
          unsigned is_minus);
-void add_point(struct point *p, const struct point *q);
-void twice(struct point *p);
+void add_point(struct point *p, const struct point *q);   /* p += q */
+void twice(struct point *p);   /* p = 2p */
 
 #endif

@@ -7,8 +7,8 @@
 #include "voter-client/observer/page/wasm/point.h"
 
 struct work {
-	size_t count;
-	int window, windows;
+	size_t count;                           /* terms */
+	int window, windows;                    /* bits per digit; digits per scalar */
 	struct stored_point *buckets[LANES];    /* bucket 0 takes zero digits and is ignored */
 	struct summand *summands;
 	int16_t *digits;                        /* signed digits, ordered by window, then term */
