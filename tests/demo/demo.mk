@@ -7,7 +7,7 @@
 .PHONY: demo demo-kiosk demo-web demo-partners
 demo:   ## a whole election on this machine, from keys to the observer's verdict
 	$(Q).ci/deps.sh install build demo unit
-	$(Q)+$(SUBMAKE) all $(CHEAP)
+	$(Q)+$(SUBMAKE) $(if $(V),,-s) all $(CHEAP)
 	$(Q)BUILD=$(BUILD)/cheap FOLDER=$(BUILD)/demo python3 -B tests/demo/demo.py
 
 demo-kiosk:   ## the same, with you as the voter at the full-screen kiosk
@@ -17,12 +17,12 @@ demo-kiosk:   ## the same, with you as the voter at the full-screen kiosk
 
 demo-web:   ## a whole server on localhost: hold an election in your browser, with simulated voters
 	$(Q).ci/deps.sh install build demo web
-	$(Q)+$(SUBMAKE) $(SERVER_DEPS)
+	$(Q)+$(SUBMAKE) $(if $(V),,-s) $(SERVER_DEPS)
 	$(Q)BUILD=$(BUILD) python3 -B tests/demo/web.py
 
 demo-partners:   ## four servers on localhost hold an election and lose one; LOSE=1 to 4 says which
 	$(Q).ci/deps.sh install build demo web
-	$(Q)+$(SUBMAKE) $(SERVER_DEPS)
+	$(Q)+$(SUBMAKE) $(if $(V),,-s) $(SERVER_DEPS)
 	$(Q)BUILD=$(BUILD) python3 -B tests/demo/partners.py
 
 # What tests/e2e/server_harness.py and the simulated voters run.
