@@ -19,7 +19,7 @@
 struct partners {
 	struct dir fetched;                          /* WANTED_FOLDER: the other servers' documents */
 	struct peer_state peer[OFFER_SERVERS_MAX];   /* this server's own entry stays empty */
-	struct partner_name node_host;
+	struct partner_name node_host;               /* where partners reach our node */
 	char address_filter[PARTNER_LIST_EXCEPTIONS_BYTES + PARTNER_LIST_HOST_BYTES + 1];
 	uint64_t up_since, last_round;      /* start and end of the uptime so far, in Unix minutes */
 	bool has_resumed;                   /* this is the first round after downtime */

@@ -101,6 +101,7 @@ export class State {
   readonly oldReports: FiledReport[] = []; // those of format 1
   /** Counters that enforce format 1's limits on reports (see reports.ts). */
   readonly quotas = new Map<string, number>();
+  /** Changes by reason: lost, proxy given, proxy withdrawn, late voter added, paper, removed. */
   readonly cardChanges = [0, 0, 0, 0, 0, 0];
   readonly byUnit = new Map<number, Changes>();
   rollChanges = 0;
