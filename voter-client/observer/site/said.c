@@ -13,7 +13,7 @@ const char *const site_said[] = {
 	WORDS("the record needs exactly one signature from each trustee"),
 	WORDS("too few nodes signed the block"),
 	WORDS("there is no such node"),
-	WORDS("the nodes' signed votes are out of order"),
+	WORDS("the archive's entries are out of order"),
 	WORDS("a quorum of nodes signed a block that differs from the one in this archive"),
 	WORDS("a quorum of nodes both abandoned a round and made its block final"),
 	WORDS("a cosignature is for neither the end of voting nor the result"),

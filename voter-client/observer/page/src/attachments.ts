@@ -94,7 +94,7 @@ export class Trailer {
     const { type, view, block, nodes } = this.signed(bytes);
     const { last } = this;
     demand(view > last.view || (view === last.view && type > last.type),
-      "the nodes' signed votes are out of order",
+      "the archive's entries are out of order",
     );
     this.last = { view, type };
     this.compare(type, view, block);
@@ -140,7 +140,7 @@ export class Trailer {
       "a cosignature is for neither the end of voting nor the result",
     );
     const key = this.m.trustees[node]?.checkpoint ?? refuse("there is no such node");
-    demand(256 * head + node > this.lastCosigned, "the nodes' signed votes are out of order");
+    demand(256 * head + node > this.lastCosigned, "the archive's entries are out of order");
     this.lastCosigned = 256 * head + node;
     const log = `kalpis/${hex(this.m.id)}\n${size}\n${base64(root)}\n`;
     const said = text(`cosignature/v1\ntime ${time}\n${log}`);
@@ -164,7 +164,7 @@ export class Trailer {
       this.chain.state.reports.find((o) => same(o.id, report)) ?? refuse(
         "a report's text has no matching report",
       );
-    demand(compare(this.lastText, report) < 0, "the nodes' signed votes are out of order");
+    demand(compare(this.lastText, report) < 0, "the archive's entries are out of order");
     demand(
       same(there.text, this.maths.sha256(concat(random, words))),
       "a report's text differs from the text that was signed",
@@ -175,7 +175,7 @@ export class Trailer {
 
   attachment(bytes: Uint8Array): void {
     const hash = this.maths.sha256(bytes);
-    demand(compare(this.lastAttachment, hash) < 0, "the nodes' signed votes are out of order");
+    demand(compare(this.lastAttachment, hash) < 0, "the archive's entries are out of order");
     demand(
       this.chain.state.reports.some(
         (o) => same(o.attachment, hash) && o.attachmentLen === bytes.length,
