@@ -243,7 +243,8 @@ chosen = $(if $(ONLY),$(foreach n,$(ONLY),$(or $(filter $(n) %/$(n) %/$(2)$(n),$
 needed_by = $(if $(ONLY),$(filter $(BUILD)/%,$(1)) $(call needed_by_scripts, \
             $(filter-out $(BUILD)/%,$(1))),all test-build $(PAGE_BUILT))
 needed_by_scripts = $(if $(strip $(1)),all $(SCRIPT_AIDS) $(PAGE_BUILT) $(filter $(addprefix %/, \
-                    $(shell grep -ohE '(test|fuzz)_[a-z0-9_]+' $(1))),$(TESTS) $(REPLAYS)))
+                    $(shell grep -ohE '(test|fuzz)_[a-z0-9_]+' $(1))),$(TESTS) $(REPLAYS)) \
+                    $(if $(filter %/test_words,$(1)),$(WORDS_POT)) $(if $(filter tests/ct/%,$(1)),$(CT)))
 # Unset ONLY and MAKEFLAGS: some tests read ONLY themselves, and some start make.
 RUN_TESTS := env -u ONLY -u MAKEFLAGS BUILD=$(BUILD) tests/run
 
