@@ -35,7 +35,8 @@ email address, such as you@example.org. The login link arrives below.
 trustees are simulated:</strong> they really vote, at random. From the 20th member on, every tenth
 one stays away, so that you can try reminders and new links.
 <li>Once you have voted, skip to the closing time here, and compare the result with the plain count.
-If you are a trustee yourself, choose a closing time a few minutes ahead instead.
+<li>To be one or more trustees yourself, first ask for a login link with each of their addresses.
+Choose a closing time a few minutes ahead. If you have already skipped ahead, restart the demo.
 </ol><p>To chair a meeting instead, open the <a href="/hall" target="_blank">meeting hall</a>.
 <details><summary>Sample member list, as messy as a real one</summary>
 <p><button onclick="const t = document.querySelector('textarea'); t.select();
