@@ -171,11 +171,16 @@ void exchange_add_stated(struct stated *s, const struct online *o)
 {
 	const struct peer_state *home = &o->partners->peer[0];
 	const json_int_t unsent = json_integer_value(json_object_get(home->doc, "unsent"));
+	struct state_summary roll;
 
 	s->things = (uint64_t)json_integer_value(json_object_get(home->doc, "things"));
 	if (unsent > 0 && unsent <= LIMIT_VOTERS)
 		s->count[home->time > online_closes(o) ? STATED_UNREACHED : STATED_UNCONFIRMED] =
 			(uint32_t)unsent;
+	/* The home server may have mailed more codes after its last report. Whoever voted had one. */
+	election_summary(o->conductor.chain.election, &roll);
+	if (roll.live <= roll.voters && s->count[STATED_UNCONFIRMED] > roll.voters - roll.live)
+		s->count[STATED_UNCONFIRMED] = (uint32_t)(roll.voters - roll.live);
 }
 
 /* --- publishing ------------------------------------------------------------------------------- */
