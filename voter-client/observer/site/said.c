@@ -467,7 +467,7 @@ const char *const site_said[] = {
 	WORDS("Ballots checked: %s."),
 	WORDS("This election was cancelled: it has no result."),
 	WORDS("REHEARSAL: this is not an election."),
-	WORDS("Some figures in closing reports do not match. They do not affect the count."),
+	WORDS("Some closing reports are missing or disagree. They do not affect the count."),
 	WORDS("Yes: all checks passed."),
 	WORDS("All %u checks passed, and the names, figures and outcomes on this page "
 	      "agree."),

@@ -157,7 +157,7 @@ export function answerOf(r: Report, typed = ""): Answer {
   if (r.isCancelled) lines.push(say("This election was cancelled: it has no result."));
   if (r.isRehearsal) lines.push(say("REHEARSAL: this is not an election."));
   if (r.figures.length > 0)
-    lines.push(say("Some figures in closing reports do not match. They do not affect the count."));
+    lines.push(say("Some closing reports are missing or disagree. They do not affect the count."));
   return {
     shape: "yes",
     title: say("Yes: all checks passed."),
