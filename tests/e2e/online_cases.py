@@ -19,7 +19,8 @@ from ports import free_base
 TRUSTEES = ["Ruth Okafor <ruth@example.org>", "Jun Sato <jun@example.org>",
             'Léa "W" & Co <lea@example.org>']
 RECOVERY_KEY = "5a" * 32
-JARGON = re.compile(r"\b(manifest|genesis|archive|stick)", re.I)
+# STICK can be among the election's six words.
+JARGON = re.compile(r"\b(?!STICK)(?i:manifest|genesis|archive|stick)")
 SENDMAIL = '#!/bin/sh\ncd "$(dirname "$0")" && cat >new && mv new "mail/$(date +%s%N)"\n'
 
 
