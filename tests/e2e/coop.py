@@ -105,15 +105,17 @@ BYLAW = "\n\n".join([
     *(SECTION.format(subject, number=i, months=6 + 2 * i)
       for i, subject in enumerate(SUBJECTS, 1))])
 
-BASIC_FONTS = ["NotoSans-*", "NotoSansArabic-*", "NotoSansMono-*"]
-ALL_FONTS = [*BASIC_FONTS, "NotoSansCJK-*", "NotoColorEmoji*"]
+BASIC_FONTS = ["Noto Sans", "Noto Sans Arabic", "Noto Sans Mono"]
+ALL_FONTS = [*BASIC_FONTS, "Noto Sans CJK SC", "Noto Color Emoji"]
 
 
-def font_config(fonts):
-    """The contents of a FONTCONFIG_FILE that hides all other fonts."""
-    globs = "".join(f"<glob>*/{name}</glob>" for name in fonts)
-    return ("<fontconfig><include>/etc/fonts/fonts.conf</include><selectfont><rejectfont><glob>*.*"
-            f"</glob></rejectfont><acceptfont>{globs}</acceptfont></selectfont></fontconfig>")
+def font_config(families):
+    """The contents of a FONTCONFIG_FILE that hides all other fonts. An empty pattern matches every
+    font. Globs on file names hide nothing on Debian 13."""
+    kept = "".join(f"<pattern><patelt name='family'><string>{name}</string></patelt></pattern>"
+                   for name in families)
+    return ("<fontconfig><include>/etc/fonts/fonts.conf</include><selectfont><rejectfont><pattern/>"
+            f"</rejectfont><acceptfont>{kept}</acceptfont></selectfont></fontconfig>")
 
 
 def questions(has_long_texts=False):
