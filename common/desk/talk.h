@@ -56,7 +56,7 @@ void talk_fault_to(void (*say)(enum talk_sign sign, const char *text), const str
 
 /*
  * Ask a question and read a line, trimmed of white space; "" if the user just pressed Enter.
- * ST_DENIED: the user quit with Ctrl-C or Ctrl-D.
+ * ST_DENIED: the user quit with Ctrl-D. Ctrl-C ends the process by default, so save work first.
  */
 __attribute__((format(printf, 2, 3)))
 MUST_USE enum status talk_ask(char answer[static TALK_LINE], const char *format, ...);

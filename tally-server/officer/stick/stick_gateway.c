@@ -112,6 +112,7 @@ static enum status admit(struct keyring *s, uint16_t index, struct fault *fault)
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK ||
 	    (st = device_make(d->params, s->key, &device, tx, &len, fault)) != ST_OK ||
 	    (st = desk_add(d, USB_FILE_TX, tx, len, fault)) != ST_OK ||
+	    (st = workflow_save(&s->flow, fault)) != ST_OK ||
 	    (st = stick_print(&d->stick, "manifest.json", d->manifest->bytes, d->manifest->len,
 	                      fault)) != ST_OK)
 		return st;

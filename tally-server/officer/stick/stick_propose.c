@@ -260,7 +260,8 @@ enum status stick_propose(struct keyring *s, struct fault *fault)
 			st = answer_word(&withdraws, "To withdraw it, type [back]. To wait, press Enter");
 		if (st != ST_OK || !withdraws)
 			return st;
-		if ((st = memo_withdraw(s->desk, fault)) != ST_OK)
+		if ((st = memo_withdraw(s->desk, fault)) != ST_OK ||
+		    (st = workflow_save(&s->flow, fault)) != ST_OK)
 			return st;
 		talk_say(TALK_OK, "Your request has been withdrawn.");
 	}

@@ -143,6 +143,7 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 			break;
 	opt.out = opt.issued = NULL;
 	if (st != ST_OK || (st = stick_take_changes(d, count + 1, fault)) != ST_OK ||
+	    (st = workflow_save(&s->flow, fault)) != ST_OK ||
 	    (st = stick_keep_lists(s, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "The correction is ready, and now needs the election officer's approval. "
@@ -152,8 +153,9 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 }
 
 /* Offer to withdraw a correction that the officer has not signed yet. */
-static enum status withdraw(struct desk *d, bool *proceeds, struct fault *fault)
+static enum status withdraw(struct keyring *s, bool *proceeds, struct fault *fault)
 {
+	struct desk *d = s->desk;
 	enum status st;
 
 	talk_say(TALK_WAIT, "The election officer has not agreed to your last correction yet.");
@@ -161,7 +163,7 @@ static enum status withdraw(struct desk *d, bool *proceeds, struct fault *fault)
 	                 "press Enter");
 	if (st != ST_OK || !*proceeds)
 		return st;
-	if ((st = memo_withdraw(d, fault)) == ST_OK)
+	if ((st = memo_withdraw(d, fault)) == ST_OK && (st = workflow_save(&s->flow, fault)) == ST_OK)
 		st = stick_drop_cards(d, stick_folders(d), fault);
 	return st;
 }
@@ -175,7 +177,7 @@ static enum status correct_list(struct keyring *s, struct fault *fault)
 	enum status st = ST_OK;
 
 	if (motion_of(&p, s->desk, DESK_REGISTRAR))
-		st = withdraw(s->desk, &proceeds, fault);
+		st = withdraw(s, &proceeds, fault);
 	else if (motion_waits(s->desk, TX_ROLL_CHANGE) || motion_waits(s->desk, TX_ROLL))
 		talk_say(TALK_WAIT, "Your last list has not reached a server yet. You can correct it again "
 		         "once it has.");
@@ -245,7 +247,7 @@ static enum status replace(struct keyring *s, struct fault *fault)
 		st = motion_add(d, &p, fault);
 	}
 	official_forget(&o);
-	if (st == ST_OK)
+	if (st == ST_OK && (st = workflow_save(&s->flow, fault)) == ST_OK)
 		talk_say(TALK_OK, "You have signed the replacement. Give the voter the envelope only after "
 		         "the election officer has approved it and a server has accepted it.");
 	return st;
