@@ -599,40 +599,20 @@ static void say_audits_wanted(struct ready *r, uint32_t voters)
 	         "points %llu.", wide, middle, narrow);
 }
 
-/* Reports the ballot audits made, and kiosks without any, since one such kiosk can hide fraud. */
-static void say_audits_made(struct ready *r, const struct election *e)
+/* Ballot audits reach the chain only after the close, so the checklist cannot count them. Gateways
+ * cannot be audited. */
+static void say_audit_reminder(struct ready *r, const struct election *e)
 {
-	unsigned int untested = 0, first = 0;
-	struct state_summary sum;
 	struct params_device device;
 
-	election_summary(e, &sum);
-	for (unsigned int k = LIMIT_KIOSKS; k-- > 0;) {
-		if (election_device(e, k, &device) != ST_OK || device.is_gateway ||
-		    election_kiosk_tests(e, k) > 0)
+	for (unsigned int k = 0; k < LIMIT_KIOSKS; k++) {
+		if (election_device(e, k, &device) != ST_OK || device.is_gateway)
 			continue;
-		first = k;
-		untested++;
-	}
-	if (untested == 0 && sum.tests == 0)
-		return;   /* there are only gateways, which cannot be audited */
-	if (untested == 0) {
-		say(r, READY_GOOD, "every kiosk was tested; tests in all: %u", sum.tests);
-		in_words(r,
-		         words_count(words_locale(),
-		                     "Every voting machine has been tested, with %u test in total.",
-		                     "Every voting machine has been tested, with %u tests in total.",
-		                     sum.tests), sum.tests);
+		say(r, READY_NOTE, "ask whether every kiosk was tested; a single one could hide fraud");
+		in_words(r, "Before the polls close, ask the poll workers whether they have tested every "
+		         "voting machine. A single untested machine could hide fraud.");
 		return;
 	}
-	say(r, READY_NOTE, "untested kiosks: %u, starting with kiosk %u; a single one could hide "
-	    "fraud", untested, first);
-	in_words(r,
-	         words_count(words_locale(),
-	                     "%u voting machine has not been tested. Test it before the polls close: a "
-	                     "single untested machine could hide fraud.",
-	                     "%u voting machines have not been tested. Test them before the polls "
-	                     "close: a single untested machine could hide fraud.", untested), untested);
 }
 
 /* --- the checklist ---------------------------------------------------------------------------- */
@@ -782,7 +762,7 @@ enum status ready_make(struct ready *r, const struct election *e, enum tx_type s
 		say_cast(r, e, step, day.called_off);
 		say_late_voters(r, e);
 		if (step == TX_CLOSE)
-			say_audits_made(r, e);
+			say_audit_reminder(r, e);
 	}
 	if (step == TX_END)
 		say_unsent(r, e);

@@ -353,7 +353,7 @@ static void kiosk_audits_are_recommended(void **state)
 	done();
 	t = acts_town(ACTS_TOWN, PHASE_OPEN, 5, 4);
 	make_checklist(TX_CLOSE);
-	assert_int_equal(lines(READY_NOTE, "untested kiosks: 1, starting with kiosk 0"), 1);
+	assert_int_equal(lines(READY_NOTE, "ask whether every kiosk was tested"), 1);
 	done();
 }
 
@@ -377,11 +377,11 @@ static void no_audits_are_recommended_for_a_gateway(void **state)
 	town_block_one(t, town_roll(t, (const uint16_t[3]){ 0 }, (const uint32_t[]){ 1, 1, 1 }, 3));
 	town_block_one(t, town_labelled_device(t, 7, "https://vote.example.org"));
 	make_checklist(TX_CLOSE);
-	assert_int_equal(lines(READY_NOTE, "untested") + lines(READY_GOOD, "was tested"), 0);
+	assert_int_equal(lines(READY_NOTE, "tested"), 0);
 	sign_keygen(&t->kiosk, t->kiosk_key);   /* each device needs its own key */
 	town_block_one(t, town_labelled_device(t, 8, "Town hall"));
 	make_checklist(TX_CLOSE);
-	assert_int_equal(lines(READY_NOTE, "untested kiosks: 1, starting with kiosk 8"), 1);
+	assert_int_equal(lines(READY_NOTE, "tested"), 1);
 	ready_free(&list);
 	town_free(t);
 }
