@@ -145,12 +145,12 @@ static enum status intern(struct stick *s, size_t *at, const struct usb_file *is
 	return ST_OK;
 }
 
-static enum status take_item(struct stick *s, struct stick_file *f)
+static enum status take_item(struct stick *s, struct stick_file *f, const char *path)
 {
 	struct usb_file is;
 	uint8_t *bytes;
 	size_t len;
-	enum status st = file_read(f->path, &bytes, &len, USB_FILE_BYTES_MAX);
+	enum status st = file_read(path, &bytes, &len, USB_FILE_BYTES_MAX);
 
 	if (st == ST_OK && (st = usb_file_decode(&is, bytes, len)) == ST_OK &&
 	    memcmp(is.desk, s->desk, sizeof(is.desk)) == 0) {
@@ -177,12 +177,24 @@ enum status stick_take_chain(struct stick *s, const char *path)
 	return ST_OK;
 }
 
+enum status stick_list_file(struct stick *s, struct stick_file f, const char *path)
+{
+	struct stick_file *more = realloc(s->files, (s->files_len + 1) * sizeof(*more));
+
+	if (more == NULL)
+		return ST_NO_MEMORY;
+	s->files = more;
+	if ((f.path = strdup(path)) == NULL)
+		return ST_NO_MEMORY;
+	more[s->files_len++] = f;
+	return ST_OK;
+}
+
 /* Reads a workflow file, an archive or a piece of an archive.  Other files are ignored. */
 static enum status take_file(struct stick *s, const char *path, bool on_stick)
 {
 	struct stick_file f = { .on_stick = on_stick, .item = STICK_NONE };
 	uint8_t head[HEAD_BYTES];
-	struct stick_file *more;
 	FILE *file = fopen(path, "rbe");
 	size_t len = file == NULL ? 0 : fread(head, 1, sizeof(head), file);
 	enum status st;
@@ -193,17 +205,8 @@ static enum status take_file(struct stick *s, const char *path, bool on_stick)
 		return on_stick ? stick_part_take(s, path) : ST_OK;
 	if (!usb_file_is(head, len) && !archive_is(head, len))
 		return ST_OK;
-	if ((f.path = strdup(path)) == NULL)
-		return ST_NO_MEMORY;
-	st = usb_file_is(head, len) ? take_item(s, &f) : stick_take_chain(s, path);
-	more = st == ST_OK ? realloc(s->files, (s->files_len + 1) * sizeof(*more)) : NULL;
-	if (more == NULL) {
-		free(f.path);
-		return st == ST_OK ? ST_NO_MEMORY : st;
-	}
-	s->files = more;
-	more[s->files_len++] = f;
-	return ST_OK;
+	st = usb_file_is(head, len) ? take_item(s, &f, path) : stick_take_chain(s, path);
+	return st == ST_OK ? stick_list_file(s, f, path) : st;
 }
 
 /* --- folders --------------------------------------------------------------------------------- */

@@ -18,6 +18,8 @@ struct stick_file {
 	size_t item;                  /* index into items; STICK_NONE if superseded or not ours */
 };
 
+/* Appends f to s->files, with a copy of path. */
+MUST_USE enum status stick_list_file(struct stick *s, struct stick_file f, const char *path);
 /* Adds the archive at path to s->chains, or counts it as broken if it cannot be read. */
 MUST_USE enum status stick_take_chain(struct stick *s, const char *path);
 

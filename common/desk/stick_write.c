@@ -74,7 +74,7 @@ static bool has_copy(const struct stick *s, size_t item, bool on_stick)
 	return false;
 }
 
-static enum status write_items(const struct stick *s, const struct people *people,
+static enum status write_items(struct stick *s, const struct people *people,
                               const char *folder, bool on_stick)
 {
 	char waiting[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES], name[NAME], last[NAME] = "";
@@ -86,6 +86,7 @@ static enum status write_items(const struct stick *s, const struct people *peopl
 	for (size_t i = 0; i < s->count && st == ST_OK; i++) {
 		const struct stick_item *item = &s->items[i];
 		const struct usb_copy_source from = { .bytes = item->bytes, .len = item->len };
+		const struct stick_file written = { .on_stick = on_stick, .is_ours = true, .item = i };
 
 		if (item->is_gone || has_copy(s, i, on_stick))
 			continue;
@@ -95,6 +96,8 @@ static enum status write_items(const struct stick *s, const struct people *peopl
 		st = item->is.kind == USB_FILE_PEOPLE ?
 		     put(path, folder, "people", &nth, &from) :
 		     put(path, waiting, name, &nth, &from);
+		if (st == ST_OK)   /* a later save may have to delete it */
+			st = stick_list_file(s, written, path);
 	}
 	return st;
 }
@@ -180,15 +183,18 @@ bool stick_is_older(const struct stick *s, const struct stick_chain *chain)
 
 /* --- deleting obsolete files ----------------------------------------------------------------- */
 
-static void remove_old(const struct stick *s, const char *folder, bool on_stick,
+static void remove_old(struct stick *s, const char *folder, bool on_stick,
                        const struct stick_chain *chain)
 {
 	for (size_t i = 0; i < s->files_len; i++) {
-		const struct stick_file *f = &s->files[i];
+		struct stick_file *f = &s->files[i];
 
 		if (f->on_stick == on_stick && f->is_ours &&
-		    (f->item == STICK_NONE || s->items[f->item].is_gone))
+		    (f->item == STICK_NONE || s->items[f->item].is_gone)) {
 			(void)unlink(f->path);   /* failure is harmless */
+			f->is_ours = false;      /* a later save may reuse the name */
+			f->item = STICK_NONE;
+		}
 	}
 	if (on_stick && chain != NULL)
 		stick_parts_remove(s, chain);

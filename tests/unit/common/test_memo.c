@@ -115,6 +115,32 @@ static void a_withdrawn_proposal_does_not_return_from_another_laptop(void **stat
 	assert_false(motion_waits(&d, TX_CARD_CHANGE));
 }
 
+/* The new proposal gets the file name of the withdrawn one, and one memo supersedes another. */
+static void saving_twice_keeps_only_the_newest_files(void **state)
+{
+	struct credential one;
+	struct proposal p;
+
+	town_credential(t, &one);
+	act_as("piet", DESK_REGISTRAR);
+	p = replace(1, &one);
+	assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
+	save_and_close();
+	for (uint32_t place = 2; place <= 3; place++) {
+		act_as("piet", DESK_REGISTRAR);
+		assert_int_equal(memo_withdraw(&d, &fault), ST_OK);
+		assert_int_equal(desk_save(&d, &fault), ST_OK);
+		p = replace(place, &one);
+		assert_int_equal(motion_add(&d, &p, &fault), ST_OK);
+		assert_int_equal(memo_set_cards(&d, true, &fault), ST_OK);
+		save_and_close();
+		act_as("anna", DESK_OFFICER);
+		assert_true(motion_waits(&d, TX_CARD_CHANGE));
+		assert_true(memo_has_cards(&d));
+		desk_close(&d);
+	}
+}
+
 /* A voter loses the card, and then its replacement. */
 static void a_reserve_card_can_be_lost_as_well(void **state)
 {
@@ -148,6 +174,7 @@ int main(void)
 #define AT_DESK(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
 		AT_DESK(a_reserve_card_is_assigned_to_one_voter),
 		AT_DESK(a_withdrawn_proposal_does_not_return_from_another_laptop),
+		AT_DESK(saving_twice_keeps_only_the_newest_files),
 		AT_DESK(a_reserve_card_can_be_lost_as_well),
 	};
 
