@@ -353,6 +353,13 @@ static void never_shows(const char *part)
 		fail_msg("\"%s\" is in: %s", part, shown);
 }
 
+static void members_who_arrive_during_a_vote_do_not_stop_it(void **state)
+{
+	play(SHORT_START("20") "Fee?|||absent 5-20|vote|present 5-20|", 0);
+	shows("0 of 4 have voted|20 Member 20: present|0 of 20 have voted");
+	never_shows("Give up this vote");
+}
+
 static void a_refusal_during_a_runoff_leaves_one_question(void **state)
 {
 	play(PLAIN_START("12") BOARD "hand 1|5|3|3|1|0|6||declined 1|1|vote|hand 2|hand 3|4|3|1|0|4|"
@@ -725,6 +732,7 @@ int main(void)
 		cmocka_unit_test(a_lot_after_a_restart_is_published),
 		cmocka_unit_test(a_new_member_gets_the_typed_shares),
 		cmocka_unit_test(a_refusal_during_a_runoff_leaves_one_question),
+		cmocka_unit_test(members_who_arrive_during_a_vote_do_not_stop_it),
 		cmocka_unit_test(successors_are_next_by_votes_and_hold_no_seat),
 		cmocka_unit_test(a_runoff_is_among_the_tied_and_keeps_the_terms),
 		cmocka_unit_test(impossible_hands_are_refused_and_wrong_ones_corrected),

@@ -7,9 +7,11 @@
 #include "common/audit/result.h"
 #include "common/base/cli.h"
 #include "common/base/file.h"
+#include "common/define/credential.h"
 #include "common/define/roll.h"
 #include "common/rules/tally.h"
 #include "tally-server/host/meeting/logic/card_change.h"
+#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/laptops.h"
 #include "tally-server/host/officials.h"
 #include "tally-server/host/proposals.h"
@@ -380,7 +382,19 @@ int __wrap_program_show_while(const struct dir *dir, const char *const argv[],
 	return __wrap_program_show(dir, NULL, argv);
 }
 
-/* The chain knows who has voted. */
+static bool is_blocked_code(const struct meeting *h, const char *code)
+{
+	uint8_t *text = NULL;
+	size_t len;
+	const bool is_found =
+		dir_read(&h->folder, MEETING_BLOCKED_CODES, &text, &len, 1 << 20) == ST_OK &&
+		memmem(text, len, code, CREDENTIAL_CODE_TEXT - 1) != NULL;
+
+	free(text);
+	return is_found;
+}
+
+/* One card in three has voted. An absent member's blocked code is on no card, so it never has. */
 enum status __wrap_meeting_swap_card(const struct meeting *h, const char *old, const char *code,
                                      struct fault *fault);
 enum status __wrap_meeting_swap_card(const struct meeting *h, const char *old, const char *code,
@@ -392,7 +406,7 @@ enum status __wrap_meeting_swap_card(const struct meeting *h, const char *old, c
 	if (!nodes_run || phase != SIM_OPEN || strncmp(old, code, 4) == 0)
 		sim_wrong("a card cannot be replaced now", PHASES[phase]);
 	sim_crash_point("swap");
-	return prng_below(&sim.r, 3) == 0 ? ST_DUPLICATE : ST_OK;
+	return prng_below(&sim.r, 3) == 0 && !is_blocked_code(h, old) ? ST_DUPLICATE : ST_OK;
 }
 
 /* The other laptops are always reachable. */
