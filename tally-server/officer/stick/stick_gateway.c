@@ -112,7 +112,6 @@ static enum status admit(struct keyring *s, uint16_t index, struct fault *fault)
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK ||
 	    (st = device_make(d->params, s->key, &device, tx, &len, fault)) != ST_OK ||
 	    (st = desk_add(d, USB_FILE_TX, tx, len, fault)) != ST_OK ||
-	    (st = workflow_save(&s->flow, fault)) != ST_OK ||
 	    (st = stick_print(&d->stick, "manifest.json", d->manifest->bytes, d->manifest->len,
 	                      fault)) != ST_OK)
 		return st;
@@ -120,7 +119,7 @@ static enum status admit(struct keyring *s, uint16_t index, struct fault *fault)
 	talk_say(TALK_OK, "The website is approved. Send the person who runs it the file "
 	         "\"manifest.json\" from the folder \"1-to-print\", and these two lines:");
 	printf("\nnumber = %u\nfingerprint = %s\n\n", device.number, fingerprint);
-	return ST_OK;
+	return workflow_save(&s->flow, fault);
 }
 
 enum status stick_admit_gateways(struct keyring *s, bool *has_admitted, struct fault *fault)

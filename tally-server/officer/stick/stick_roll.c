@@ -143,7 +143,6 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 			break;
 	opt.out = opt.issued = NULL;
 	if (st != ST_OK || (st = stick_take_changes(d, count + 1, fault)) != ST_OK ||
-	    (st = workflow_save(&s->flow, fault)) != ST_OK ||
 	    (st = stick_keep_lists(s, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "The correction is ready, and now needs the election officer's approval. "
@@ -163,9 +162,9 @@ static enum status withdraw(struct keyring *s, bool *proceeds, struct fault *fau
 	                 "press Enter");
 	if (st != ST_OK || !*proceeds)
 		return st;
-	if ((st = memo_withdraw(d, fault)) == ST_OK && (st = workflow_save(&s->flow, fault)) == ST_OK)
+	if ((st = memo_withdraw(d, fault)) == ST_OK)
 		st = stick_drop_cards(d, stick_folders(d), fault);
-	return st;
+	return st == ST_OK ? workflow_save(&s->flow, fault) : st;
 }
 
 static enum status correct_list(struct keyring *s, struct fault *fault)
