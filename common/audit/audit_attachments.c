@@ -50,7 +50,8 @@ static enum status take_text(struct attachment_order *b, struct audit *a,
 
 		if (memcmp(r->tx, id, TX_ID_BYTES) != 0 || memcmp(r->text_hash, hash, sizeof(hash)) != 0)
 			continue;
-		memcpy(r->text, text, len);
+		if (len > 0)
+			memcpy(r->text, text, len);
 		r->text[len] = '\0';
 		return ST_OK;
 	}

@@ -47,7 +47,8 @@ static bool read_field(struct reader *r, void *out, size_t *len, size_t cap)
 
 	if (reader_vec16(r, &bytes, len, cap) != ST_OK)
 		return false;
-	memcpy(out, bytes, *len);
+	if (*len > 0)
+		memcpy(out, bytes, *len);
 	return true;
 }
 

@@ -59,8 +59,10 @@ enum status report_words_decode(struct report_words *out, const void *bytes, siz
 	    (st = reader_end(&r)) != ST_OK ||
 	    (st = text_check((const char *)text, text_len, LIMIT_REPORT_TEXT)) != ST_OK)
 		return st;
+	if (text_len == 0)
+		return ST_FORMAT;
 	memcpy(out->text, text, text_len);
-	return text_len == 0 ? ST_FORMAT : ST_OK;
+	return ST_OK;
 }
 
 /* --- merging into an archive ------------------------------------------------------------------ */

@@ -70,7 +70,8 @@ static enum status read_committee(struct serve *s, struct reader *r)
 		return st;
 	if (n < 1 || n > LIMIT_TRUSTEES || s->self >= n)
 		return ST_LIMIT;
-	memcpy(name, suite, suite_len);
+	if (suite_len > 0)
+		memcpy(name, suite, suite_len);
 	if ((group = group_by_name(name)) == NULL)
 		return ST_FORMAT;
 	for (unsigned int i = 0; i < n; i++)
