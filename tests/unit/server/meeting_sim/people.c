@@ -230,14 +230,14 @@ static void one_word(char out[static TEXT])
 }
 
 /* A calm user's answer: votes until there are three ballots, and then has them counted. */
-static const char *calm_answer(const char *part)
+static const char *calm_answer(char number[static FORMAT_BYTES], const char *part)
 {
 	const char *last = NULL;
 
 	if (strcmp(part, "If somebody objects") == 0)
 		return sim.begins ? "agreed" : "";
 	if (strcmp(part, "Who was drawn") == 0)
-		return FORMAT("%u", sim.asked % MEETING_OPTIONS + 1);
+		return format_into(number, "%u", sim.asked % MEETING_OPTIONS + 1);
 	if (strcmp(part, "Next member") == 0) {
 		if (strstr(screen + seen, "more votes than") != NULL)
 			return strstr(screen + seen, "cards are in use") == NULL ? "cards" : "stop";
@@ -297,7 +297,7 @@ static void choose(char out[static TEXT])
 	if (text != NULL)
 		(void)snprintf(out, TEXT, "%s", text);
 	else
-		(void)snprintf(out, TEXT, "%s", calm_answer(ANSWER[i].part));
+		(void)snprintf(out, TEXT, "%s", calm_answer(FORMAT_BUFFER, ANSWER[i].part));
 }
 
 /* Counts a prompt, and gives up if there have been too many. */
