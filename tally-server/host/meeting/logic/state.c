@@ -43,12 +43,14 @@ static void put_member(FILE *f, const struct meeting_member *m)
 		(void)fprintf(f, "absent %u %u\n", m->is_absent, m->is_blocked);
 }
 
-/* Writes each line of a long text after the keyword. */
+/* Writes each line of a long text after the keyword, including an empty last line. */
 static void put_lines(FILE *f, const char *word, const char *text)
 {
-	for (size_t len; *text != '\0'; text += len + (text[len] == '\n')) {
-		len = strcspn(text, "\n");
+	for (bool has_line = *text != '\0'; has_line; has_line = *text++ == '\n') {
+		const size_t len = strcspn(text, "\n");
+
 		(void)fprintf(f, "%s %.*s\n", word, (int)len, text);
+		text += len;
 	}
 }
 
