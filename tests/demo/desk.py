@@ -63,6 +63,7 @@ class Person:
         self.answers = dict(answers or {})
         self.words = None
         self.quiet_s = QUIET_S       # timeout for the program's next output
+        self.questions_max = QUESTIONS_MAX
         self.visits = 0
         self.running = None          # (pid, terminal), while the window is left open
         self.screen = self.printed = ""
@@ -112,7 +113,7 @@ class Person:
         """Runs the command and answers its prompts. Kills it at the prompt that contains `stop_at`,
         or at the `nth` prompt. Returns the exit code, or None if it was killed."""
         pid, fd = self.begin(env)
-        asked, left = 0, QUESTIONS_MAX
+        asked, left = 0, self.questions_max
         while not self.waits():
             if left == 0 or not select.select([fd], [], [], self.quiet_s)[0]:
                 os.kill(pid, signal.SIGKILL)
