@@ -345,12 +345,23 @@ static enum status keep(json_t **out, const struct online *o, struct fault *faul
 
 /* --- the steps -------------------------------------------------------------------------------- */
 
+/* The fetcher may have renewed home's /peer before this service's first round, so a recent
+ * document is not enough: it must still contain the pending request. */
+static bool is_still_requested(const struct online *o)
+{
+	json_t *pending = peer_encode_file(&o->dir.work, LAYOUT_PROPOSAL);
+	const bool is_same = json_equal(pending, json_object_get(o->partners->peer[0].doc, "request"));
+
+	json_decref(pending);
+	return is_same && !partners_is_home_outdated(o);
+}
+
 void agreement_drop_outdated(struct online *o)
 {
 	struct proposal p;
 	uint8_t *bytes = NULL;
 
-	if (o->partners != NULL && o->partners->has_resumed && partners_is_home_outdated(o) &&
+	if (o->partners != NULL && o->own != 0 && o->partners->has_resumed && !is_still_requested(o) &&
 	    proposal_read(&o->conductor, &p, &bytes) && is_kept((enum tx_type)p.tx[0]))
 		proposal_drop(&o->conductor);
 	free(bytes);
