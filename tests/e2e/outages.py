@@ -177,8 +177,11 @@ class Outage:
     def expect_told(self):
         untold = {phase: code for phase, code in self.row.codes.items() if code}
         for minute in 2, 4, 6, 8, 9:
-            # A probe that is due in the fourth minute may wait for another, and then time out.
-            is_slow = minute == 9 or (minute == 4 and "unreachable" in untold.values())
+            # Two timeouts use the real clock: that of a probe, which may wait for another, and the
+            # minute for which a service waits for the block that opens the polls.
+            has_timeout = "unreachable" in untold.values() or (
+                len(self.servers) > 1 and "opening" in untold)
+            is_slow = minute == 9 or (minute == 4 and has_timeout)
             until = time.monotonic() + stretched(ROUND_S) * (3 if is_slow else 1)
             with self.holding(minute):
                 while untold and time.monotonic() < until:
