@@ -42,7 +42,10 @@ async function vote(link, choices) {
   const end = Date.now() + PATIENCE_MS;
   const reach = async (wanted, step) => {
     for (void step(); session.screen.name !== wanted; await setTimeout(20)) {
-      const { name } = session.screen;
+      // A gateway may learn of a paper ballot only after the card was looked up. The page then
+      // shows its refusal as "on paper" too (view.ts).
+      const isOnPaper = session.screen.name === "refused" && session.voter?.card.isOnPaper;
+      const name = isOnPaper ? "on paper" : session.screen.name;
       if (!TRANSIENT_SCREENS.includes(name) || Date.now() > end) throw new Error(name);
       if (name === "unreachable") await setTimeout(500).then(() => void session.retry());
     }
