@@ -584,8 +584,11 @@ components:
         copy_of: {type: integer, minimum: 1}
         run_off:
           type: integer
-          minimum: 0
-          description: With `copy_of`, keeps only this question, reduced to its `tie`.
+          description: >-
+            A copy of an election keeps only this question, reduced to its `tie`. It is ignored
+            without `copy_of`, and for a meeting.
+      if: {required: [copy_of], properties: {kind: {const: election}}}
+      then: {properties: {run_off: {minimum: 0}}}
     Source:
       type: object
       required: [copy_of]
