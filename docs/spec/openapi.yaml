@@ -585,8 +585,8 @@ components:
         run_off:
           type: integer
           description: >-
-            A copy of an election keeps only this question, reduced to its `tie`. It is ignored
-            without `copy_of`, and for a meeting.
+            A copy of an election keeps only this question, reduced to its `tie`. This key is
+            ignored without `copy_of`, and for a meeting.
       if: {required: [copy_of], properties: {kind: {const: election}}}
       then: {properties: {run_off: {minimum: 0}}}
     Source:
