@@ -40,12 +40,19 @@ const char *talk_word(const char *text)
 
 /* --- output ---------------------------------------------------------------------------------- */
 
+static bool has_escapes(void)
+{
+	const char *term = getenv("TERM");
+
+	return term != NULL && term[0] != '\0' && strcmp(term, "dumb") != 0 &&
+	       isatty(STDOUT_FILENO) == 1;
+}
+
 static bool has_colours(void)
 {
-	const char *term = getenv("TERM"), *no = getenv("NO_COLOR");
+	const char *no = getenv("NO_COLOR");
 
-	return (no == NULL || no[0] == '\0') && term != NULL && term[0] != '\0' &&
-	       strcmp(term, "dumb") != 0 && isatty(STDOUT_FILENO) == 1;
+	return (no == NULL || no[0] == '\0') && has_escapes();
 }
 
 static const struct {
@@ -443,7 +450,7 @@ enum status talk_secret(struct passphrase *out)
 
 void talk_clear(void)
 {
-	if (has_colours())
+	if (has_escapes())
 		printf("\033[H\033[2J\033[3J");
 	(void)fflush(stdout);
 }
