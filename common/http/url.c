@@ -85,6 +85,17 @@ static enum status refuse(struct fault *fault)
 	return ST_FORMAT;
 }
 
+/* Mail programs append tracking parameters, and a bracket may have been copied with the link. Only
+ * a trustee's fragment has parameters of its own. */
+static void trim_fragment(char *fragment)
+{
+	const size_t first_len = strcspn(fragment, "=&");
+
+	if (fragment[first_len] == '&')
+		fragment[first_len] = '\0';
+	fragment[strcspn(fragment, "?#)]>,;!\"'")] = '\0';
+}
+
 static bool split(struct url *out, const char *link)
 {
 	const char *host = url_has_scheme(link) ? url_host(link) : link, *hash = strchr(link, '#');
@@ -101,6 +112,7 @@ static bool split(struct url *out, const char *link)
 	out->fragment[0] = '\0';
 	if (hash != NULL)
 		decode(out->fragment, hash + 1, strlen(hash + 1));
+	trim_fragment(out->fragment);
 	return strspn(url_host(out->origin), "abcdefghijklmnopqrstuvwxyz0123456789.-:") == len;
 }
 
@@ -122,6 +134,14 @@ enum status url_parse(struct url *out, const char *pasted, struct fault *fault)
 	is_valid = split(out, link);
 	mem_wipe(link, sizeof(link));
 	return is_valid ? ST_OK : refuse(fault);
+}
+
+enum status url_take_argument(struct url *out, const char *argument, struct fault *fault)
+{
+	const enum status st = url_parse(out, argument, fault);
+
+	mem_wipe((void *)(uintptr_t)argument, strlen(argument));
+	return st;
 }
 
 /* It avoids stdio, whose buffer would keep the link and swallow the lines that follow. */

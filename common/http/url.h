@@ -23,6 +23,8 @@ bool url_has_scheme(const char *text);
 /* Adds a missing https://, and recovers a link that a mail service has rewritten, without asking
  * that service. Fails with ST_FORMAT, and never quotes the text. */
 MUST_USE enum status url_parse(struct url *out, const char *pasted, struct fault *fault);
+/* The same for a string in argv, which it wipes because every user can read the process list. */
+MUST_USE enum status url_take_argument(struct url *out, const char *argument, struct fault *fault);
 /* Asks for a link, and reads exactly one line of standard input. ST_DENIED: there was none. */
 MUST_USE enum status url_ask(struct url *out, const char *question, struct fault *fault);
 /* Reads the fingerprint of a voting link. ST_NOT_FOUND: it has none; ST_FORMAT: it is damaged. */

@@ -146,7 +146,7 @@ enum status archive_url_resolve(char ***argv, bool *is_unsure, struct fault *fau
 	words_use_locale();
 	if ((st = crypto_init()) != ST_OK)
 		return fault_set(fault, st, "%s", fault_reason(st));
-	if ((st = url_parse(&u, p.address, fault)) != ST_OK ||
+	if ((st = url_take_argument(&u, p.address, fault)) != ST_OK ||
 	    (st = save(option + 2, &u, fault)) != ST_OK)
 		return st;
 	words[count++] = (*argv)[0];

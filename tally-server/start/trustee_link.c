@@ -170,7 +170,7 @@ static enum status download(const struct courier *c, struct fault *fault)
 static enum status read_link(struct courier *c, struct fault *fault)
 {
 	const char *token, *server;
-	enum status st = link_option != NULL ? url_parse(&c->server, link_option, fault) :
+	enum status st = link_option != NULL ? url_take_argument(&c->server, link_option, fault) :
 	                 url_ask(&c->server, fault_word("Paste the link from your invitation."), fault);
 
 	if (st != ST_OK)

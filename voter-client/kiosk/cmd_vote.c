@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/desk/talk.h"
 #include "common/office/office.h"
+#include "common/office/poster.h"
 #include "common/text/hex.h"
 #include "common/words/date.h"
 #include "common/words/words.h"
@@ -40,52 +41,72 @@ static enum status refuse_meeting(struct fault *fault)
 	return ST_USAGE;
 }
 
-static enum status read_link(struct voting *v, struct fault *fault)
+/* Takes the code and the fingerprint from v->link, unless an earlier link had them. */
+static enum status read_fragment(struct voting *v, struct fault *fault)
 {
 	const char *fragment = v->link.fragment;
 	uint8_t fingerprint[HASH256_BYTES];
-	enum status st = kiosk_opt.link != NULL ? url_parse(&v->link, kiosk_opt.link, fault) :
-	                 url_ask(&v->link, fault_word("Paste your voting link, or type the election's "
-	                                              "address."), fault);
+	enum status st;
 
-	if (st != ST_OK)
-		return st;
-	if (kiosk_opt.link == NULL)
-		talk_clear();
 	if (strcasestr(fragment, ".meeting") != NULL)
 		return refuse_meeting(fault);
 	/* A station must not offer one member's code to the next. */
-	if (!kiosk_opt.is_station && strncmp(fragment, "shared", strlen("shared")) != 0)
+	if (!kiosk_opt.is_station && v->booth.code[0] == '\0' &&
+	    strncmp(fragment, "shared", strlen("shared")) != 0)
 		(void)snprintf(v->booth.code, sizeof(v->booth.code), "%.*s", (int)strcspn(fragment, "."),
 		               fragment);
 	st = url_fingerprint(fingerprint, &v->link, fault);
 	mem_wipe(v->link.fragment, sizeof(v->link.fragment));
-	if (st == ST_OK)
+	if (st == ST_OK && v->in_link[0] == '\0')
 		hex_encode(v->in_link, fingerprint, sizeof(fingerprint));
-	v->booth.remote.trust = kiosk_opt.fingerprint != NULL ? TRUST_TYPED :
-	                        st == ST_OK ? TRUST_LINK : TRUST_SERVER;
 	return st == ST_NOT_FOUND ? ST_OK : st;
+}
+
+/* Even a line that is not a link may hold the code, so it is erased. */
+static enum status ask_link(struct voting *v, const char *question, struct fault *fault)
+{
+	const enum status st = url_ask(&v->link, fault_word(question), fault);
+
+	if (st != ST_DENIED)
+		talk_clear();
+	return st;
+}
+
+static enum status load_from_link(struct voting *v, struct fault *fault)
+{
+	const char *typed = kiosk_opt.fingerprint;
+	enum session_trust *trust = &v->booth.remote.trust;
+	enum status st = read_fragment(v, fault);
+
+	if (st != ST_OK)
+		return st;
+	if (typed != NULL)
+		*trust = poster_is_words(typed) ? TRUST_WORDS : TRUST_TYPED;
+	else
+		*trust = v->in_link[0] != '\0' ? TRUST_LINK : TRUST_SERVER;
+	st = polls_load(&v->polls, v->link.origin, typed, fault);
+	if (st != ST_NO_MEMORY && *trust == TRUST_SERVER && polls_is_meeting(&v->polls))
+		return refuse_meeting(fault);
+	return st != ST_OK || v->in_link[0] == '\0' ? st : polls_match(&v->polls, v->in_link, fault);
 }
 
 /* The partners' addresses are in the manifest, so only the voter can name one before it is here. */
 static enum status load(struct voting *v, struct fault *fault)
 {
-	const char *fingerprint = v->booth.remote.trust == TRUST_LINK ? v->in_link :
-	                                                                kiosk_opt.fingerprint;
+	enum status st = ST_OK;
 
-	for (;;) {
-		const enum status st = polls_load(&v->polls, v->link.origin, fingerprint, fault);
-
-		if (st != ST_NO_MEMORY && fingerprint == NULL && polls_is_meeting(&v->polls))
-			return refuse_meeting(fault);
-		if (st != ST_TIMEOUT || !talk_is_terminal())
-			return st;
+	if (kiosk_opt.link == NULL)
+		st = ask_link(v, WORDS("Paste your voting link, or type the election's address."), fault);
+	if (st != ST_OK)
+		return st;
+	while ((st = load_from_link(v, fault)) == ST_TIMEOUT && talk_is_terminal()) {
 		talk_say(TALK_WAIT, "%s", fault_word("The voting server does not answer"));
-		if (url_ask(&v->link, fault_word("If your invitation has another address, type it. "
-		                                 "Otherwise press Enter."), NULL) != ST_OK)
-			return st;
+		if (ask_link(v, WORDS("If your invitation has another address, type it. Otherwise press "
+		                      "Enter."), NULL) != ST_OK)
+			break;
 		polls_close(&v->polls);
 	}
+	return st;
 }
 
 /* A station waits for voting to open, but a member is told to come back. */
@@ -185,6 +206,7 @@ static enum status serve(struct voting *v, struct fault *fault)
 static int sum_up(const struct voting *v)
 {
 	const struct member *member = &v->booth.member;
+	const struct query_pool *pool = &v->polls.pool;
 	char number[BALLOT_TRACKER_TEXT], fingerprint[2 * HASH256_BYTES + 1];
 	struct fault fault = { 0 };
 
@@ -202,37 +224,56 @@ static int sum_up(const struct voting *v)
 	printf("%s.\n", member->state == MEMBER_VOTED ? fault_word("You have voted") :
 	       fault_word("An earlier ballot with this code counts"));
 	cli_say("To find the ballot in the public record, once that has been updated:");
-	printf("  kalpis find %s %s \\\n    -f %s\n", number, v->link.origin, fingerprint);
+	printf("  kalpis find %s %s \\\n    -f %s\n", number, pool->origin[pool->preferred],
+	       fingerprint);
 	if (kiosk_opt.out != NULL &&
-	    office_write(kiosk_opt.out, member->receipt, member->receipt_len, &fault) != ST_OK)
+	    office_write(kiosk_opt.out, member->receipt, member->receipt_len, &fault) != ST_OK) {
+		fault_next(&fault, "To save the receipt, run this command again with another file name.");
 		return cli_fault(&fault);
+	}
 	return member->state == MEMBER_USED && member->ballot != NULL ? CLI_NO : CLI_YES;
 }
 
-int run_vote(void)
+/* Moves `link` into locked memory, which a child would not have inherited as locked. */
+static int vote(struct url *link)
 {
 	struct fault fault = { 0 };
 	struct voting *v;
-	int code = CLI_OS;
+	int code;
 
-	if (kiosk_opt.is_station && kiosk_opt.out != NULL) {
-		(void)fault_set(&fault, ST_USAGE, "a voting station saves no receipts");
-		return cli_misuse(&fault);
-	}
-	if (!kiosk_opt.plain && !cleaner_is_child(&code))
-		return code;
-	talk_begin();
 	if ((v = mem_secret_alloc(sizeof(*v))) == NULL) {
 		(void)fault_set(&fault, ST_NO_MEMORY, "cannot reserve protected memory for secrets");
 		return cli_fault(&fault);
 	}
-	if (read_link(v, &fault) != ST_OK || load(v, &fault) != ST_OK ||
-	    check_status(&v->polls, &fault) != ST_OK || serve(v, &fault) != ST_OK)
+	v->link = *link;
+	mem_wipe(link, sizeof(*link));
+	if (load(v, &fault) != ST_OK || check_status(&v->polls, &fault) != ST_OK ||
+	    serve(v, &fault) != ST_OK)
 		code = cli_fault(&fault);
 	else
 		code = cli_done(kiosk_opt.is_station ? CLI_YES : sum_up(v));
 	member_forget(&v->booth.member);
 	polls_close(&v->polls);
 	mem_secret_free(v);
+	return code;
+}
+
+int run_vote(void)
+{
+	struct fault fault = { 0 };
+	struct url link = { .origin = "" };
+	int code = CLI_OS;
+
+	if (kiosk_opt.is_station && kiosk_opt.out != NULL) {
+		(void)fault_set(&fault, ST_USAGE, "a voting station saves no receipts");
+		return cli_misuse(&fault);
+	}
+	talk_begin();
+	/* This comes before the fork, because the parent is in the process list too. */
+	if (kiosk_opt.link != NULL && url_take_argument(&link, kiosk_opt.link, &fault) != ST_OK)
+		code = cli_fault(&fault);
+	else if (kiosk_opt.plain || cleaner_is_child(&code))
+		code = vote(&link);
+	mem_wipe(&link, sizeof(link));
 	return code;
 }

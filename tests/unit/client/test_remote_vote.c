@@ -14,6 +14,8 @@
 #include "voter-client/kiosk/voice/spoken.h"
 
 #include <fcntl.h>
+#include <poll.h>
+#include <pty.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -22,13 +24,15 @@
 
 static enum behaviour {
 	HONEST, FORGES_RECEIPT, SWAPS_RECEIPT, DROPS_BALLOT, REFUSES_BALLOT, LOSES_ANSWERS, HANGS,
-	FIRST_HANGS, FIRST_DROPS, FORGES_KEY, FORGES_OPENING
+	FIRST_HANGS, FIRST_DROPS, FORGES_KEY, FORGES_OPENING, RESTORED, OTHER_WEBSITE
 } behaviour;
 
 static struct gateways g;
 static struct credential_code codes[GATEWAYS_VOTERS];
 static uint32_t codes_made, voter, ballots_sent, distinct_ballots;
 static uint8_t last_ballot[HASH256_BYTES], other_tracker[BALLOT_TRACKER_BYTES];
+static uint8_t first_proof[sizeof(g.answer)];   /* /open, as it was when voting opened */
+static size_t first_proof_len;
 
 static struct polls polls;
 static struct face face;
@@ -87,7 +91,9 @@ void __wrap_https_start(struct https *h, struct https_request *r)
 	if (behaviour == HANGS || (behaviour == FIRST_HANGS && is_first))
 		return;
 	g.answer_len = 0;
-	if (endpoint == API_BALLOT && drops)
+	if (behaviour == OTHER_WEBSITE)
+		r->status = 200;
+	else if (endpoint == API_BALLOT && drops)
 		r->status = behaviour == REFUSES_BALLOT ? 409 : 202;
 	else if (endpoint == API_RECEIPT && behaviour == SWAPS_RECEIPT)
 		r->status = gateways_ask(&g, endpoint, other_tracker, sizeof(other_tracker));
@@ -98,6 +104,8 @@ void __wrap_https_start(struct https *h, struct https_request *r)
 		g.answer[g.answer_len - 65] ^= 1;   /* in a node's signature, or the last selection */
 	if (endpoint == API_OPEN && behaviour == FORGES_KEY)
 		g.answer[90] ^= 1;
+	if (endpoint == API_OPEN && behaviour == RESTORED)
+		memcpy(g.answer, first_proof, g.answer_len = first_proof_len);
 	r->st = behaviour == LOSES_ANSWERS ? ST_IO : ST_OK;
 	assert_non_null(r->response = calloc(1, g.answer_len + 1));
 	memcpy(r->response, g.answer, r->len = g.answer_len);
@@ -219,6 +227,15 @@ static void another_election_is_refused(void **state)
 	looks_like("remote-false-data");
 }
 
+static void another_website_is_not_taken_for_a_meeting(void **state)
+{
+	leave();
+	behaviour = OTHER_WEBSITE;
+	assert_int_equal(polls_load(&polls, FIRST, NULL, NULL), ST_FORMAT);
+	assert_false(polls_is_meeting(&polls));
+	polls_close(&polls);
+}
+
 static void only_a_verified_receipt_confirms_a_vote(void **state)
 {
 	static const enum behaviour DISHONEST[] = { FORGES_RECEIPT, SWAPS_RECEIPT, DROPS_BALLOT,
@@ -324,6 +341,40 @@ static void a_station_keeps_nothing_of_a_member(void **state)
 	}
 }
 
+static void a_station_delivers_a_ballot_after_an_outage(void **state)
+{
+	fill_in(true);
+	behaviour = DROPS_BALLOT;
+	type("cast");
+	pass(240);
+	behaviour = HONEST;
+	pass(25);
+	sees("You have voted");
+	assert_int_equal(distinct_ballots, 1);
+}
+
+static void a_station_discards_a_code_that_was_typed_during_an_outage(void **state)
+{
+	char code[CREDENTIAL_CODE_TEXT];
+	struct session_event event;
+	int keys, terminal;
+
+	start(true);
+	face.end(face.ctx);
+	assert_int_equal(openpty(&keys, &terminal, NULL, NULL, NULL), 0);
+	assert_int_equal(plain_open(&face, terminal, display[1], STDERR_FILENO), ST_OK);
+	behaviour = LOSES_ANSWERS;
+	pass(20);
+	sees("does not answer");
+	credential_code_format(code, &codes[voter]);
+	assert_true(dprintf(keys, "%s\n", code) > 0);
+	assert_int_equal(poll(&(struct pollfd){ .fd = terminal, .events = POLLIN }, 1, 60000), 1);
+	behaviour = HONEST;
+	pass(20);
+	assert_int_equal(face.next(face.ctx, &booth->session, &event), ST_AGAIN);
+	assert_int_equal(close(keys) | close(terminal), 0);
+}
+
 static void publish(const char *kind, const char *text)
 {
 	static const unsigned int SIGNERS[] = { ACT_OFFICER, 1, 2, 3, 0 };
@@ -369,6 +420,25 @@ static void a_withdrawal_during_the_visit_is_shown_before_the_lock(void **state)
 	sees("Your ballot is locked");
 }
 
+/* The second backup is from before the opening, so that `open` is now in another block. */
+static void a_station_follows_a_restored_server(void **state)
+{
+	for (uint8_t is_reopened = 0; is_reopened <= 1; is_reopened++) {
+		fill_in(true);
+		sees("Withdrawn");
+		type("cast");
+		pass(70);
+		behaviour = RESTORED;
+		polls.opened->block[0] ^= is_reopened;
+		voter++;
+		type_code();
+		type("yes\nben\nnext\nlock\ncast");
+		pass(5);
+		sees("You have voted");
+		assert_null(strstr(shown, "Withdrawn"));
+	}
+}
+
 static void a_voter_is_told_when_voting_closes(void **state)
 {
 	start(false);
@@ -392,6 +462,8 @@ static int setup(void **state)
 	memcpy(other_tracker, gateways_decode(&g, &ballot).body.tracker, sizeof(other_tracker));
 	town_block_one(&g.town, ballot);
 	gateways_up(&g);
+	assert_int_equal(gateways_ask(&g, API_OPEN, NULL, 0), 200);
+	memcpy(first_proof, g.answer, first_proof_len = g.answer_len);
 	return 0;
 }
 
@@ -406,6 +478,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(another_election_is_refused),
+		cmocka_unit_test(another_website_is_not_taken_for_a_meeting),
 		cmocka_unit_test(no_byte_of_the_open_proof_can_be_changed),
 		cmocka_unit_test(only_a_verified_receipt_confirms_a_vote),
 		cmocka_unit_test(a_second_run_after_a_lost_answer_sends_nothing),
@@ -413,7 +486,10 @@ int main(void)
 		cmocka_unit_test(an_earlier_ballot_is_not_taken_for_this_one),
 		cmocka_unit_test(a_second_device_shows_the_recorded_choice),
 		cmocka_unit_test(a_station_keeps_nothing_of_a_member),
+		cmocka_unit_test(a_station_delivers_a_ballot_after_an_outage),
+		cmocka_unit_test(a_station_discards_a_code_that_was_typed_during_an_outage),
 		cmocka_unit_test(a_withdrawal_during_the_visit_is_shown_before_the_lock),
+		cmocka_unit_test(a_station_follows_a_restored_server),
 		cmocka_unit_test(a_voter_is_told_when_voting_closes),
 	};
 

@@ -12,7 +12,8 @@ static void rewritten_links_are_recovered(void **state)
 {
 	static const char *const LINKS[] = {
 		" <HTTPS://Vote.Example.org/#AB.CD>.\r", "vote.example.org?from=mail#AB.CD",
-		"https://vote.example.org/%23AB.CD",
+		"https://vote.example.org/%23AB.CD", "https://vote.example.org/#AB.CD).",
+		"https://vote.example.org/#AB.CD?utm_source=a.b", "https://vote.example.org/#AB.CD&id=1",
 		"https://safe.example/?url=https%3A%2F%2Fvote.example.org%2F%23AB.CD&data=1",
 		"https://safe.example/url?q=https://vote.example.org/&source=mail#AB.CD",
 		"https://safe.example/v2/url?u=https-3A__vote.example.org_-23AB.CD&d=x",

@@ -119,7 +119,7 @@ static void keep_notice(struct kept_notice *out, const struct amend_notice *n)
 static enum status verify_notices(struct open_state *o, const struct election_params *p,
                                   const uint8_t *expected, struct reader *r)
 {
-	uint8_t running[HASH256_BYTES] = { 0 }, id[TX_ID_BYTES];
+	uint8_t id[TX_ID_BYTES];
 	uint16_t before;
 	enum status st;
 
@@ -136,13 +136,13 @@ static enum status verify_notices(struct open_state *o, const struct election_pa
 		if (n.number != i + 1 || (n.kind == NOTICE_NAMED && i >= before))
 			return ST_ORDER;
 		if (i < before)
-			state_run(running, id);
+			state_run(o->early, id);
 		if (i < LIMIT_NOTICES)
 			keep_notice(&o->notice[i], &n);
 		else if (n.kind == NOTICE_NAMED)   /* a candidate would be missing from the ballot */
 			return ST_LIMIT;
 	}
-	return before <= o->notices_count && memcmp(running, expected, sizeof(running)) == 0 ?
+	return before <= o->notices_count && memcmp(o->early, expected, sizeof(o->early)) == 0 ?
 	       reader_end(r) : ST_HASH;
 }
 

@@ -14,6 +14,7 @@ enum { OPEN_STATE_PROOF_BYTES = 4 << 20 };
 struct open_state {
 	struct element y;
 	uint8_t block[BLOCK_ID_BYTES];   /* the block that holds `open` */
+	uint8_t early[HASH256_BYTES];    /* the running hash of the notices before it */
 	uint32_t voters;
 	uint16_t notices_count;          /* in the proof; only the first LIMIT_NOTICES are kept */
 	struct kept_notice {

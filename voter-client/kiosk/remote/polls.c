@@ -27,7 +27,6 @@ enum status polls_load(struct polls *p, const char *origin, const char *fingerpr
 {
 	struct query q = { .path = "manifest", .max_bytes = LIMIT_MANIFEST_BYTES,
 	                   .judge = judge_manifest, .ctx = p };
-	uint8_t wanted[HASH256_BYTES];
 
 	*p = (struct polls){ .service = SERVICE_STARTING };
 	if (query_pool_open(&p->pool, origin) != ST_OK)
@@ -44,17 +43,24 @@ enum status polls_load(struct polls *p, const char *origin, const char *fingerpr
 		fault_next(fault, "Check the address. If it is right, you may need a newer Kalpis.");
 		return ST_FORMAT;
 	}
-	if (fingerprint != NULL && poster_match(wanted, fingerprint, p->m->election_id, fault) != ST_OK)
-		return ST_FORMAT;
-	if (fingerprint != NULL && memcmp(wanted, p->m->election_id, sizeof(wanted)) != 0) {
-		(void)fault_set(fault, ST_ELECTION, "%s is not the election with that fingerprint", origin);
-		fault_why(fault, "Whoever set up that other election could read your vote.");
-		fault_next(fault, "If the fingerprint differs, do not vote. Tell whoever announced it.");
-		return ST_ELECTION;
-	}
 	for (uint16_t i = 0; i < p->m->remote.gateways_len; i++)
 		query_pool_add(&p->pool, p->m->remote.gateways[i]);
-	return ST_OK;
+	return fingerprint == NULL ? ST_OK : polls_match(p, fingerprint, fault);
+}
+
+enum status polls_match(const struct polls *p, const char *fingerprint, struct fault *fault)
+{
+	uint8_t wanted[HASH256_BYTES];
+
+	if (poster_match(wanted, fingerprint, p->m->election_id, fault) != ST_OK)
+		return ST_FORMAT;
+	if (memcmp(wanted, p->m->election_id, sizeof(wanted)) == 0)
+		return ST_OK;
+	(void)fault_set(fault, ST_ELECTION, "%s is not the election with that fingerprint",
+	                p->pool.origin[0]);
+	fault_why(fault, "Whoever set up that other election could read your vote.");
+	fault_next(fault, "If the fingerprint differs, do not vote. Tell whoever announced it.");
+	return ST_ELECTION;
 }
 
 void polls_close(struct polls *p)
@@ -67,11 +73,12 @@ void polls_close(struct polls *p)
 	*p = (struct polls){ .m = NULL };
 }
 
+/* Many websites answer every path with their front page. */
 static enum query_verdict judge_meeting(void *ctx, const struct https_request *r,
                                         unsigned int gateway)
 {
 	(void)gateway;
-	*(bool *)ctx = r->status == 200;
+	*(bool *)ctx = r->status == 200 && r->response[0] == '{';
 	return QUERY_ACCEPTED;
 }
 
@@ -120,34 +127,62 @@ bool polls_step(struct polls *p)
 	return true;
 }
 
+/* A restored server may have lost notices, or opened voting again in another block. A new voter
+ * follows it, unless the notices before `open` differ: their names are already in the manifest. */
+static enum status adopt(struct polls *p, struct open_state **fresh)
+{
+	struct open_state *old = p->opened, *o = *fresh;
+	struct ballot_setup *setup = NULL;
+	enum status st;
+
+	if (old == NULL || memcmp(old->block, o->block, sizeof(o->block)) != 0) {
+		if (old != NULL && (p->has_voter || memcmp(old->early, o->early, sizeof(o->early)) != 0))
+			return ST_CONFLICT;
+		if ((st = ballot_setup_new(&setup, p->m, &o->y, 1)) != ST_OK)
+			return st;
+		ballot_setup_free(p->setup);
+		p->setup = setup;
+	} else if (p->has_voter && o->notices_count <= old->notices_count) {
+		return ST_OK;
+	}
+	p->opened = o;
+	*fresh = NULL;
+	free(old);
+	return ST_OK;
+}
+
 static enum query_verdict judge_proof(void *ctx, const struct https_request *r,
                                       unsigned int gateway)
 {
 	struct polls *p = ctx;
-	struct open_state *fresh = NULL, *old = p->opened;
+	struct open_state *fresh = NULL;
 
 	(void)gateway;
 	if (r->status != 200 ||
 	    (p->verified = open_state_verify(&fresh, p->m, r->response, r->len)) != ST_OK)
 		return QUERY_REJECTED;
-	if (old == NULL)
-		p->verified = ballot_setup_new(&p->setup, p->m, &fresh->y, 1);
-	else if (memcmp(old->block, fresh->block, sizeof(old->block)) != 0)
-		p->verified = ST_CONFLICT;
-	if (p->verified == ST_OK && (old == NULL || fresh->notices_count > old->notices_count)) {
-		p->opened = fresh;
-		free(old);
-	} else {
-		free(fresh);
-	}
+	p->verified = adopt(p, &fresh);
+	free(fresh);
 	return p->verified == ST_OK ? QUERY_ACCEPTED : QUERY_REJECTED;
 }
 
-enum status polls_verify(struct polls *p, unsigned int limit_ms)
+static enum status fetch_proof(struct polls *p, unsigned int limit_ms)
 {
 	struct query q = { .path = "open", .max_bytes = OPEN_STATE_PROOF_BYTES, .judge = judge_proof,
 	                   .ctx = p };
 
 	p->verified = ST_TIMEOUT;
 	return query_run(&q, &p->pool, limit_ms) ? ST_OK : p->verified;
+}
+
+enum status polls_verify(struct polls *p)
+{
+	p->has_voter = false;
+	return fetch_proof(p, POLLS_WAIT_MS);
+}
+
+enum status polls_update(struct polls *p)
+{
+	p->has_voter = true;
+	return fetch_proof(p, QUERY_PATIENCE_MS);
 }

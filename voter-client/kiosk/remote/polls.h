@@ -25,19 +25,24 @@ struct polls {
 	enum session_service heard;     /* the best answer to `status` so far */
 	uint64_t status_due_ms;
 	enum status verified;           /* of the last manifest or proof that arrived */
+	bool has_voter;                 /* a ballot is being filled in against `opened` */
 };
 
 /* Fetches the manifest. `fingerprint` is as for poster_match, or NULL. ST_ELECTION: the server has
  * another election; ST_TIMEOUT: it sent none. Call polls_close even after a failure. */
 MUST_USE enum status polls_load(struct polls *p, const char *origin, const char *fingerprint,
                                 struct fault *fault);
+/* Compares the loaded election with another fingerprint, in the same way. */
+MUST_USE enum status polls_match(const struct polls *p, const char *fingerprint,
+                                 struct fault *fault);
 void polls_close(struct polls *p);
 /* Does the server say that it holds a meeting? */
 bool polls_is_meeting(struct polls *p);
 /* Keeps the status current without blocking. Returns true when an update has finished. */
 bool polls_step(struct polls *p);
-/* Fetches and verifies the key and the notices, and replaces p->opened if there are more of them.
- * ST_TIMEOUT: no proof arrived within limit_ms. */
-MUST_USE enum status polls_verify(struct polls *p, unsigned int limit_ms);
+/* Fetches and verifies the key and the notices for a new voter. ST_TIMEOUT: no proof arrived. */
+MUST_USE enum status polls_verify(struct polls *p);
+/* The same during a visit, with a short wait. It replaces p->opened only to add notices. */
+MUST_USE enum status polls_update(struct polls *p);
 
 #endif

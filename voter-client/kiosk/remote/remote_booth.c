@@ -8,6 +8,7 @@
 #include "crypto/mem.h"
 
 #include <string.h>
+#include <termios.h>
 
 static struct session_event event_of(enum session_event_kind kind, uint32_t number)
 {
@@ -75,7 +76,7 @@ static struct session_event report(struct remote_booth *b)
 
 static struct session_event look_up(struct remote_booth *b)
 {
-	const enum status st = polls_verify(b->polls, POLLS_WAIT_MS);
+	const enum status st = polls_verify(b->polls);
 
 	if (st != ST_OK)
 		return event_of(EV_OUTCOME, st == ST_TIMEOUT ? OUTCOME_NO_ANSWER : OUTCOME_FALSE_DATA);
@@ -90,7 +91,7 @@ static bool find_news(struct remote_booth *b, uint16_t *place)
 	const struct manifest_style *style = &b->polls->m->styles[b->member.style];
 	size_t count = b->session.notices_len;
 
-	if (polls_verify(b->polls, QUERY_PATIENCE_MS) == ST_OK)
+	if (polls_update(b->polls) == ST_OK)
 		count = open_state_notices(b->polls->opened, 0, b->notices);
 	while (b->notices_seen < count) {
 		const uint16_t contest = b->notices[b->notices_seen++].contest;
@@ -191,6 +192,7 @@ static unsigned int step(struct remote_booth *b, struct session_event ev)
 {
 	struct session *s = &b->session;
 	const bool had_member = !is_before_lookup(s);
+	const bool was_out = s->at == AT_OUT && s->service != SERVICE_STARTING;
 	const bool stays = b->remote.is_station || ev.kind == EV_UNKNOWN ||
 	                   chooses(s, &ev, CMD_VOTE_NOW);
 	unsigned int effects;
@@ -201,6 +203,11 @@ static unsigned int step(struct remote_booth *b, struct session_event ev)
 		b->is_done = !stays;
 		if (stays)
 			forget_member(b);
+		effects |= EFFECT_FORGET;
+	}
+	/* In line mode, the terminal has kept any code that a member typed before giving up. */
+	if (was_out && s->at != AT_OUT) {
+		(void)tcflush(b->face->fd, TCIFLUSH);   /* a script's input is not a terminal */
 		effects |= EFFECT_FORGET;
 	}
 	if (s->notices != NULL) {   /* both the notices and the voter's language may have changed */

@@ -31,6 +31,8 @@ static void say_fingerprint(const struct session *s, struct screen *out)
 		                       "your organisation’s noticeboard or website:"),
 		[TRUST_LINK] = WORDS("This fingerprint matches the link. Check it against your "
 		                     "organisation’s noticeboard or website:"),
+		[TRUST_WORDS] = WORDS("This program was given only the six words, which match. Check the "
+		                      "digits too, against the announced fingerprint:"),
 		[TRUST_TYPED] = WORDS("This fingerprint matches the one that was given to this program:"),
 	};
 	char digits[OFFICE_FINGERPRINT_TEXT], words[WORDLIST_TEXT];
@@ -76,6 +78,8 @@ static void say_trust(const struct session *s, struct screen *out)
 	screen_say(out, LINE_PLAIN, screen_print(out, words_count(l,
 	           "The list of voters had %u name when voting opened.",
 	           "The list of voters had %u names when voting opened.", voters), voters));
+	screen_append(out, " ", words_in(l, "With invented voters, the organisers could work out your "
+	                                    "vote."));
 	screen_append(out, " ", words_in(l, "Whoever made your voting code could use it before you do, "
 	                                    "and can look up whether you have voted."));
 }
@@ -120,7 +124,7 @@ static const struct outcome_text {
 		      "later to find out.") },
 	[OUTCOME_PENDING] = { SIGN_LOOK, WORDS("Not confirmed yet"),
 		WORDS("The server says that a ballot was sent with this code, but there is no receipt "
-		      "yet.") },
+		      "yet. Enter your code again later: if that ballot was lost, you can vote.") },
 	[OUTCOME_USED] = { SIGN_NONE, WORDS("This code has been used"),
 		WORDS("Its ballot is recorded. If you did not send it, tell the organiser.") },
 	[OUTCOME_OVERTAKEN] = { SIGN_LOOK, WORDS("An earlier ballot with this code counts"),

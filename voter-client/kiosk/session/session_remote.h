@@ -11,8 +11,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+/* How long a station goes on sending the unconfirmed ballot of a member who has left. */
+enum { SESSION_UNCONFIRMED_MS = 30 * 60000 };
+
 /* What the election's fingerprint was compared with. */
-enum session_trust { TRUST_SERVER, TRUST_LINK, TRUST_TYPED };
+enum session_trust { TRUST_SERVER, TRUST_LINK, TRUST_WORDS, TRUST_TYPED };
 
 struct session_remote {
 	enum session_trust trust;
