@@ -119,10 +119,11 @@ def lists_that_are_kept_as_text_are_read(s):
         expect(questions(upload(s.plain, top, map(line.format, PEOPLE, EMAILS))), [], line)
         expect([(m["name"], m["address"]) for m in s.plain.get("/members")["members"]],
                list(zip(PEOPLE if "{0}" in line else [""] * 6, EMAILS)), line)
-    upload(s.plain, "Given Name;First Name;Last Name;Email",
-           ["Benjamin;Ben;Lund;b@example.org", ";Eve;Roy;e@example.org"])
-    expect([m["name"] for m in s.plain.get("/members")["members"]], ["Ben Lund", "Eve Roy"],
-           "two forms of a given name")
+    for e, wanted in (s.checked, ("Ben Lund", "21")), (s.plain, ("Benjamin Ben Lund", "11")):
+        upload(e, "Family ID;Person ID;Given Name;First Name;Last Name;Email",
+               ["11;21;Benjamin;Ben;Lund;b@example.org", "12;22;;Eve;Roy;e@example.org"])
+        first = e.get("/members")["members"][0]
+        expect((first["name"], first["label"]), wanted, "other clients keep the columns of 0.5.0")
     f = upload(s.plain, "Floor;Name;Email", map("1. OG;{};{}".format, PEOPLE, EMAILS))
     expect(f["sample"][0]["cells"][0], "1. OG", "a cell that begins like a numbered entry")
     f = upload(s.checked, "Owner;Email", map(";".join, zip(["4 Elm Ltd", *PEOPLE], EMAILS)))

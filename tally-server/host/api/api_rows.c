@@ -769,6 +769,7 @@ json_t *api_rows_read(struct api *a, const void *argument)
 		                               .may_lack_email = a->is_meeting,
 		                               .may_correct = true,
 		                               .is_screened = api_rows_are_screened(a->draft) };
+	s.config.columns.is_selective = s.config.is_screened;
 	s.identifier_column = COLUMNS_NONE;
 	if (s.in->rule.provider != NULL)
 		ask_for_identifiers(&s);

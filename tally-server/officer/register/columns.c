@@ -21,6 +21,7 @@ struct words {
 	enum heading is[TABLE_COLUMNS_MAX];
 	unsigned int rank[TABLE_COLUMNS_MAX];
 	unsigned int count;
+	bool is_selective;   /* as in columns_config */
 };
 
 const char *columns_word(enum column c)
@@ -168,7 +169,7 @@ static void choose_number(struct columns *out, const struct table *t, const stru
  * column that is mostly filled, has no digits and has mostly distinct values. */
 static void choose_names(struct columns *out, const struct table *t, const struct words *w)
 {
-	name_columns_choose(out, t);
+	name_columns_choose(out, t, w->is_selective);
 	for (unsigned int i = 0; i < w->count && out->names == 0; i++) {
 		struct columns_values v;
 
@@ -295,6 +296,15 @@ static void read_words(struct words *w, const struct table *t, size_t row)
 	*w = (struct words){ .count = t->row[row].count };
 	for (unsigned int i = 0; i < w->count; i++)
 		w->is[i] = heading_read(&w->rank[i], table_text(t, row, i));
+}
+
+static void make_selective(struct words *w, const struct table *t, size_t row)
+{
+	w->is_selective = true;
+	for (unsigned int i = 0; i < w->count; i++)
+		if (w->is[i] == HEADING_NUMBER && w->rank[i] == RANK_WORD &&
+		    heading_is_of_group(table_text(t, row, i)))
+			w->rank[i] = RANK_HINT;
 }
 
 /* Scores a row as a heading: returns how many kinds of columns it names, or 0 if it is not a
@@ -524,6 +534,8 @@ enum status columns_find(struct columns *out, const struct table *t,
 	find_first(out, t);
 	if (out->heading != SIZE_MAX) {
 		read_words(&w, t, out->heading);
+		if (config->is_selective)
+			make_selective(&w, t, out->heading);
 		choose(out, t, &w, d);
 	} else if (!is_configured) {
 		return ST_NOT_FOUND;

@@ -34,6 +34,7 @@ struct columns_config {
 	uint32_t chosen[COLUMN_COUNT];     /* column index from 0, or COLUMNS_NONE */
 	uint32_t more_name[COLUMNS_PARTS - 1];   /* further parts of the chosen name */
 	unsigned int more_names;
+	bool is_selective;                 /* avoid a group's number, and a second given name */
 };
 
 struct columns {

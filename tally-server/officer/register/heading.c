@@ -275,12 +275,6 @@ static const char HINTS_OF_NUMBERS[] =
 	"|flat|apartment|apt|lot|whg|wohnung|einheit|appartement|lot de copropriete|piso|interno|lokal"
 	"|fracao|lagenhet|";
 
-/* Numbers that several members may share, or that identify something else: "Family ID". */
-static const char *const GROUP_NUMBERS[] = {
-	"famil", "group", "type ", "level ", "plan ", "club ", "chapter ", "branch ", "organi",
-	"company", NULL
-};
-
 static unsigned int rank_of_number(const char *folded)
 {
 	size_t len;
@@ -291,8 +285,7 @@ static unsigned int rank_of_number(const char *folded)
 		return 0;
 	for (const char *at = folded; *at != '\0'; at += len + (at[len] == ' '))
 		if (is_number_word(at, len = strcspn(at, " ")))
-			return has_stem(OWN_NUMBERS, folded) ? RANK_OWN :
-			       has_stem(GROUP_NUMBERS, folded) ? RANK_HINT : RANK_WORD;
+			return has_stem(OWN_NUMBERS, folded) ? RANK_OWN : RANK_WORD;
 	if (strstr(folded, "cod") != NULL && has_stem(OWN_NUMBERS, folded))   /* "Code adhérent" */
 		return RANK_OWN;
 	return is_in(WORDS[HEADING_NUMBER], folded) ? RANK_WORD : 0;
@@ -352,6 +345,18 @@ enum heading heading_read(unsigned int *rank, const char *text)
 		return HEADING_NUMBER;
 	*rank = RANK_HINT;
 	return folded[0] != '\0' && suggests_weights(folded) ? HEADING_WEIGHT : HEADING_UNKNOWN;
+}
+
+bool heading_is_of_group(const char *text)
+{
+	static const char *const GROUPS[] = {
+		"famil", "group", "type ", "level ", "plan ", "club ", "chapter ", "branch ", "organi",
+		"company", NULL
+	};
+	char folded[FOLD_BYTES];
+
+	read_words(folded, text);
+	return has_stem(GROUPS, folded);
 }
 
 uint32_t heading_birth_date(const struct table *t, size_t row)

@@ -31,6 +31,8 @@ enum {
 };
 
 enum heading heading_read(unsigned int *rank, const char *text);   /* *rank: a RANK_ value */
+/* True for a number that several members may share, such as "Family ID". */
+bool heading_is_of_group(const char *text);
 /* Returns the column whose heading in this row means date of birth, or UINT32_MAX if there is none.
  * row may be SIZE_MAX, for a table without a heading. */
 uint32_t heading_birth_date(const struct table *t, size_t row);

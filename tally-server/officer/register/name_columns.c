@@ -104,7 +104,7 @@ static void keep_one_given_name(struct candidate *all, size_t count)
 		best->is = HEADING_NAME_GIVEN;
 }
 
-void name_columns_choose(struct columns *c, const struct table *t)
+void name_columns_choose(struct columns *c, const struct table *t, bool wants_one_given)
 {
 	struct candidate all[CANDIDATES_MAX];
 	const size_t count = c->heading == SIZE_MAX ? 0 : find_candidates(all, c, t);
@@ -118,7 +118,8 @@ void name_columns_choose(struct columns *c, const struct table *t)
 		if (all[i].is == HEADING_NAME_ANY)
 			drop_repeats(all, count, &all[i], t, c->first);
 	}
-	keep_one_given_name(all, count);
+	if (wants_one_given)
+		keep_one_given_name(all, count);
 	for (enum heading_name is = HEADING_NAME_GIVEN; is <= HEADING_NAME_FAMILY; is++)
 		for (size_t i = 0; i < count && c->names < COLUMNS_PARTS; i++)
 			if ((all[i].is == HEADING_NAME_ANY ? any : all[i].is) == is)
