@@ -17,6 +17,20 @@ const struct pdf_type PDF_CODE = { .points = 11, .is_code = true };
 
 enum { POINTS_MIN = 5 };
 
+/* Pango sorts all installed fonts again for each size, which takes several milliseconds.
+ * So text is laid out in this one size, and scaled when it is drawn. */
+enum { LAYOUT_POINTS = 20 };
+
+static double scale(const struct pdf *p)
+{
+	return p->type.points / LAYOUT_POINTS;
+}
+
+static double units_per_mm(const struct pdf *p)
+{
+	return PDF_MM * PANGO_SCALE / scale(p);
+}
+
 /* Pango swaps left and right alignment for a paragraph whose direction differs from the page's.
  * This compensates for that. */
 static PangoAlignment alignment(const struct pdf *p, enum pdf_side side)
@@ -36,7 +50,7 @@ static void set_font(struct pdf *p, const struct pdf_type *type)
 		type->is_code ? "Noto Sans Mono, DejaVu Sans Mono, monospace" :
 		"Noto Sans, Noto Sans Arabic, DejaVu Sans, sans-serif");
 
-	pango.font_description_set_size(font, (int)(type->points * PANGO_SCALE));
+	pango.font_description_set_size(font, LAYOUT_POINTS * PANGO_SCALE);
 	pango.font_description_set_weight(font, type->is_bold ? PANGO_WEIGHT_BOLD :
 	                                  PANGO_WEIGHT_NORMAL);
 	pango.layout_set_font_description(p->layout, font);
@@ -47,12 +61,13 @@ static void set_font(struct pdf *p, const struct pdf_type *type)
  * measured and then written is laid out once. */
 static double set(struct pdf *p, double wide, const struct pdf_type *type, const char *text)
 {
-	int to = (int)(wide * PDF_MM * PANGO_SCALE), high;
+	int to, high;
 
-	if (type->points != p->type.points || type->is_bold != p->type.is_bold ||
+	if (p->type.points == 0 || type->is_bold != p->type.is_bold ||
 	    type->is_code != p->type.is_code)
 		set_font(p, type);
 	p->type = *type;
+	to = (int)(wide * units_per_mm(p));
 	if (to != pango.layout_get_width(p->layout))
 		pango.layout_set_width(p->layout, to);
 	if (strcmp(pango.layout_get_text(p->layout), text) != 0)
@@ -65,7 +80,7 @@ static double set(struct pdf *p, double wide, const struct pdf_type *type, const
 	if (alignment(p, type->side) != pango.layout_get_alignment(p->layout))
 		pango.layout_set_alignment(p->layout, alignment(p, type->side));
 	pango.layout_get_size(p->layout, NULL, &high);
-	return high / (double)PANGO_SCALE / PDF_MM;
+	return high / units_per_mm(p);
 }
 
 double pdf_measure(struct pdf *p, double wide, const struct pdf_type *type, const char *text)
@@ -75,7 +90,7 @@ double pdf_measure(struct pdf *p, double wide, const struct pdf_type *type, cons
 
 double pdf_baseline(const struct pdf *p)
 {
-	return pango.layout_get_baseline(p->layout) / (double)PANGO_SCALE / PDF_MM;
+	return pango.layout_get_baseline(p->layout) / units_per_mm(p);
 }
 
 double pdf_write(struct pdf *p, double x, double y, double wide, const struct pdf_type *type,
@@ -92,7 +107,10 @@ double pdf_write(struct pdf *p, double x, double y, double wide, const struct pd
 	cairo.tag_begin(p->cr, p->tag == NULL ? "P" : p->tag, NULL);
 	cairo.set_source_rgb(p->cr, grey, grey, grey);
 	cairo.move_to(p->cr, pdf_place(p, x, wide), y * PDF_MM);
+	cairo.save(p->cr);
+	cairo.scale(p->cr, scale(p), scale(p));
 	pango.cairo_show_layout(p->cr, p->layout);
+	cairo.restore(p->cr);
 	cairo.tag_end(p->cr, p->tag == NULL ? "P" : p->tag);
 	p->tag = NULL;
 	return high;
@@ -108,7 +126,8 @@ double pdf_fit(struct pdf *p, double x, double y, double wide, double high,
 	if (fitting.points >= POINTS_MIN)
 		return pdf_write(p, x, y, wide, &fitting, text);
 	fitting.points = POINTS_MIN;
-	pango.layout_set_height(p->layout, (int)(high * PDF_MM * PANGO_SCALE));
+	(void)pdf_measure(p, wide, &fitting, text);
+	pango.layout_set_height(p->layout, (int)(high * units_per_mm(p)));
 	pango.layout_set_ellipsize(p->layout, PANGO_ELLIPSIZE_END);
 	high = pdf_write(p, x, y, wide, &fitting, text);
 	pango.layout_set_height(p->layout, -1);
