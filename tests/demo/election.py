@@ -347,7 +347,8 @@ class Election:
         while (name := self.ceremony_now()) is not None:
             acting = [i for i in active if by is None or by(name, i)]
             self.ceremony_step(name, acting, active, sabotage)
-            active = [i for i in active if i not in self.excluded()]
+            if by is not None or sabotage is not None:
+                active = sorted(set(active) - self.excluded())
         return active
 
     def ceremony_now(self):
