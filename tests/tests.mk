@@ -184,11 +184,23 @@ $(CURVE): tests/testlib/curve.c | $(BUILD)/.has-build
 	$(if $(V),,@echo "  link  $@")
 	$(Q)$(CC) $(CSTD) $(WARN) -O2 -fPIC -shared -o $@ $< -lgmp
 
+# The tests start these programs some 15,000 times, and loading libraries is much of a short run.
+# So they link the larger ones statically, without libzmq's GSSAPI mechanism, which Kalpis never
+# selects. STATIC_LIBS= links them like the production programs.
+STATIC_LIBS ?= $(if $(SAN),,-lzmq -lsqlite3 -ljansson -linih -lunistring -ldecaf)
+GSSAPI := GSS_C_NT_HOSTBASED_SERVICE GSS_C_NT_USER_NAME $(addprefix gss_,accept_sec_context \
+          acquire_cred delete_sec_context display_name import_name init_sec_context release_buffer \
+          release_cred release_name unwrap wrap)
+NEEDED_BY-lzmq := $(patsubst %,-l:lib%.a,pgm norm protokit bsd stdc++) -static-libgcc -lm \
+                  $(GSSAPI:%=-Wl,--defsym=%=0)
+NEEDED_BY-lsqlite3 := -lm
+static = $(foreach l,$(1),$(if $(filter $(l),$(STATIC_LIBS)),$(l:-l%=-l:lib%.a) $(NEEDED_BY$(l)),$(l)))
+
 define cheap
 $(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(PARTS_$(1))
 	@mkdir -p $$(@D)
 	$$(if $(V),,@echo "  link  $$@")
-	$$(Q)$$(CC) $$(LDFLAGS_ALL) -o $$@ $$^ $(LIBS_$(1))
+	$$(Q)$$(CC) $$(LDFLAGS_ALL) -o $$@ $$^ $(call static,$(LIBS_$(1)))
 endef
 $(foreach p,$(PROGRAMS),$(eval $(call cheap,$(notdir $(p)))))
 
