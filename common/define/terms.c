@@ -12,6 +12,7 @@
 #include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 struct terms {
 	struct term *row;
@@ -126,23 +127,34 @@ static void say_claims(struct terms *t, const struct manifest_claims *c)
 	    words_in(l, "the organisers see the result first; it is published by %s"), latest);
 }
 
+static void add_sentence(char out[static TERM_TEXT], const char *sentence)
+{
+	const size_t len = strlen(out);
+
+	(void)snprintf(out + len, TERM_TEXT - len, "%s%s", len > 0 ? " " : "", sentence);
+}
+
 const char *terms_disclosure(char out[static TERM_TEXT], const struct manifest *m,
                              const char *language)
 {
-	char latest[WORDS_MOMENT];
-	int len = 0;
+	char latest[WORDS_MOMENT], promise[TERM_TEXT / 2];
+	bool is_weighted = false;
 
 	out[0] = '\0';
+	for (uint16_t i = 0; m->weights_reveal && i < m->contests_len; i++)
+		is_weighted = is_weighted || m->contests[i].count != COUNT_HEADS;
+	if (is_weighted)
+		add_sentence(out, words_in(language, "Votes have different weights, so the totals can "
+		                           "reveal how somebody voted."));
 	if (m->claims.has_voted_list)
-		len = snprintf(out, TERM_TEXT, "%s%s", words_in(language, "The organisers will see who "
-		               "voted, and the totals can sometimes reveal how."),
-		               m->claims.announce_by != 0 ? " " : "");
-	if (m->claims.announce_by == 0 || len >= TERM_TEXT)
+		add_sentence(out, words_in(language, "The organisers will see who voted, and the totals "
+		                           "can sometimes reveal how."));
+	if (m->claims.announce_by == 0)
 		return out;
 	words_moment_here(latest, language, m->claims.announce_by);
-	(void)snprintf(out + len, (size_t)(TERM_TEXT - len), words_in(language, "The organisers see "
-	               "the result first. It will be published by %s, or at the count if that is "
-	               "later."), latest);
+	(void)snprintf(promise, sizeof(promise), words_in(language, "The organisers see the result "
+	               "first. It will be published by %s, or at the count if that is later."), latest);
+	add_sentence(out, promise);
 	return out;
 }
 

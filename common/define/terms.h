@@ -21,8 +21,8 @@ uint32_t terms_smallest_group(const struct manifest *m);
 size_t terms_make(struct term out[static TERMS_MAX], const struct manifest *m,
                   const char *language);
 
-/* What voters are told if the organisers get a list of who voted or see the result first, in the
- * current time zone; otherwise "". Returns out. */
+/* What voters are told if votes have weights, or the organisers get a list of who voted or see the
+ * result first, in the current time zone; otherwise "". Returns out. */
 const char *terms_disclosure(char out[static TERM_TEXT], const struct manifest *m,
                              const char *language);
 

@@ -146,6 +146,19 @@ static void vacant_places_leave_the_other_limits_at_their_defaults(void **state)
 	manifest_free(m);
 }
 
+static void voters_are_warned_of_weights_that_count(void **state)
+{
+	static const char WEIGHTS[] = "\"weights_reveal\": \"accepted\",";
+	struct manifest *m = must_define(WEIGHTS, CHOOSE);
+	char text[TERM_TEXT];
+
+	assert_non_null(strstr(terms_disclosure(text, m, "en"), "different weights"));
+	manifest_free(m);
+	m = must_define(WEIGHTS, "\"type\": \"choose\", \"max\": 1, \"count\": \"heads\",");
+	assert_string_equal(terms_disclosure(text, m, "en"), "");
+	manifest_free(m);
+}
+
 static void stv_brings_a_warning_in_format_3_only(void **state)
 {
 	struct manifest *third = must_define("", STV), *fourth = must_define("\"format\": 4,", STV);
@@ -172,6 +185,7 @@ int main(void)
 		cmocka_unit_test(each_mistake_is_refused_with_its_path_and_reason),
 		cmocka_unit_test(those_who_sign_are_shown_every_origin),
 		cmocka_unit_test(vacant_places_leave_the_other_limits_at_their_defaults),
+		cmocka_unit_test(voters_are_warned_of_weights_that_count),
 		cmocka_unit_test(stv_brings_a_warning_in_format_3_only),
 	};
 

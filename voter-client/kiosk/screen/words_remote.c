@@ -49,13 +49,7 @@ static void say_risks(const struct manifest *m, struct screen *out)
 {
 	const char *l = out->language;
 	char host[SIGN_IN_NAME_TEXT], disclosure[TERM_TEXT];
-	bool is_weighted = false;
 
-	for (uint16_t i = 0; m->weights_reveal && i < m->contests_len; i++)
-		is_weighted = is_weighted || m->contests[i].count != COUNT_HEADS;
-	if (is_weighted)
-		say(out, WORDS("Votes have different weights, so the totals can reveal how somebody "
-		               "voted."));
 	if (sign_in_name_host(host, m))
 		screen_say(out, LINE_PLAIN, screen_print(out, words_in(l, "Whoever runs the sign-in at %s "
 		                                                       "could vote in your place."), host));
