@@ -572,6 +572,14 @@ static void a_tied_candidate_who_is_left_alone_needs_a_vote(void **state)
 	      "Elected at the end of the meeting Chair P accepted");
 }
 
+static void the_minutes_keep_a_result_that_was_undone(void **state)
+{
+	play(TWO_QUESTIONS "hand 2|7|4|0|yes|undo|undo|hand 1|5|4|3|0|6|yes|yes|yes|finish|yes|", 0);
+	shows("taken back.|taken back.|Minutes of the votes|"
+	      "The chair took back the result of this question: Fee?|"
+	      "This result no longer applies: Show of hands.");
+}
+
 static void the_minutes_are_complete_and_in_order(void **state)
 {
 	play(TWO_QUESTIONS "absent 11-12|hand 1|5|3|3|0|6|yes||yes|present 11|hand 3|4|2|0|yes|yes|"
@@ -756,6 +764,7 @@ int main(void)
 		cmocka_unit_test(a_venue_is_not_asked_to_accept),
 		cmocka_unit_test(commands_take_names),
 		cmocka_unit_test(a_tied_candidate_who_is_left_alone_needs_a_vote),
+		cmocka_unit_test(the_minutes_keep_a_result_that_was_undone),
 		cmocka_unit_test(the_minutes_are_complete_and_in_order),
 		cmocka_unit_test(the_minutes_give_every_round_of_a_ranking),
 		cmocka_unit_test(more_rules_offer_meek_reopening_and_more_seats),

@@ -106,6 +106,15 @@ void meeting_write_events(const struct meeting *h, FILE *f)
 	}
 }
 
+unsigned int meeting_count_events(const char *state)
+{
+	unsigned int count = 0;
+
+	for (; (state = strstr(state, "\nevent ")) != NULL; state++)
+		count++;
+	return count;
+}
+
 /* Checks a loaded event's numbers, because the minutes use them as array indexes. */
 static bool is_valid(const struct meeting *h, const struct meeting_event *e)
 {

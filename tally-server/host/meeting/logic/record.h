@@ -25,6 +25,7 @@ const struct meeting_event *meeting_first_vote(const struct meeting *h);
 bool meeting_has_accepted(const struct meeting *h, const struct meeting_question *q,
                           unsigned int name);   /* has this option's candidate accepted the seat? */
 void meeting_write_events(const struct meeting *h, FILE *f);
+unsigned int meeting_count_events(const char *state);   /* in a text of meeting_state_text */
 bool meeting_read_event(struct meeting *h, const char *text);   /* parses and appends one */
 
 #endif

@@ -3,8 +3,10 @@
  */
 #include "tally-server/host/meeting/logic/undo.h"
 
+#include "common/base/alloc.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/logic/state.h"
 
 #include <stdlib.h>
@@ -46,16 +48,48 @@ void meeting_keep_for_undo(struct meeting *h, char *before)
 	free(now);
 }
 
+static void note_taken_back(struct meeting *h, const struct meeting_event *result)
+{
+	const struct meeting_question *q = &h->question[result->question - 1];
+
+	meeting_note(h, "The chair took back the result of this question: %s", q->text);
+	h->event[h->events - 1].n[0] = 1;
+	meeting_note(h, "This result no longer applies: %s", q->outcome);
+	h->event[h->events - 1].n[0] = 1;
+}
+
+static enum status go_back(struct meeting *h, char *before, struct fault *fault)
+{
+	const unsigned int first = meeting_count_events(before), end = h->events;
+	const size_t newer = end > first ? end - first : 0;
+	struct meeting_event *kept = alloc_zero(2 * newer + 1, sizeof(*kept));
+	size_t count = 0;
+	enum status st;
+
+	if (kept == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "there is not enough memory");
+	for (unsigned int i = first; i < end; i++)
+		if (h->event[i].kind == EVENT_RESULT)
+			note_taken_back(h, &h->event[i]);
+	for (unsigned int i = first; i < h->events; i++)
+		if (h->event[i].kind == EVENT_NOTE && h->event[i].n[0] == 1)
+			kept[count++] = h->event[i];
+	st = meeting_parse_state(h, before) ? ST_OK :
+	     fault_set(fault, ST_FORMAT, "the change could not be taken back");
+	for (size_t i = 0; st == ST_OK && i < count; i++)
+		*meeting_record(h, EVENT_NOTE, NULL, 0, 0, 0) = kept[i];
+	free(kept);
+	if (st == ST_OK && (st = meeting_save(h, fault)) == ST_OK && first != end)
+		meeting_project_outcomes(h, NULL);
+	return st;
+}
+
 enum status meeting_restore(struct meeting *h, char *before, struct fault *fault)
 {
-	const unsigned int events = h->events;
 	enum status st = ST_OK;
 
 	if (before != NULL && !h->is_committed)
-		st = meeting_parse_state(h, before) ? meeting_save(h, fault) :
-		     fault_set(fault, ST_FORMAT, "the change could not be taken back");
-	if (st == ST_OK && h->events != events)
-		meeting_project_outcomes(h, NULL);
+		st = go_back(h, before, fault);
 	free(before);
 	return st;
 }
