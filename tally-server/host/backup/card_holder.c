@@ -7,6 +7,7 @@
 #include "common/ledger/amend.h"
 #include "common/office/office.h"
 #include "tally-server/host/base/state_files.h"
+#include "tally-server/officer/voters_text.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -16,27 +17,10 @@ enum { LIST_BYTES_MAX = 1 << 28, NAME_FIELD = 4 };
 struct search {
 	const struct dir *work;
 	const uint8_t *election_id;
-	uint8_t *issued;   /* lines of "FINGERPRINT STYLE WEIGHT MEMBER" */
+	struct voters issued;   /* each card's note is its member's number */
 	uint32_t place;
 	size_t member;   /* from 1; 0: not found yet */
 };
-
-/* Avoids voters_read_issued, which would link the spreadsheet readers into the supervisor. */
-static size_t find_issued(const char *line, uint64_t wanted)
-{
-	char text[FORMAT_BYTES];
-	uint64_t print;
-
-	for (size_t len; *line != '\0'; line += len + (line[len] == '\n')) {
-		const char *member = memrchr(line, ' ', len = strcspn(line, "\n"));
-
-		(void)snprintf(text, sizeof(text), "%.*s", (int)strcspn(line, " \n"), line);
-		if (member != NULL && credential_fingerprint_parse(&print, text) == ST_OK &&
-		    print == wanted)
-			return strtoul(member, NULL, 10);
-	}
-	return 0;
-}
 
 static void try_key(struct search *s, const uint8_t *key, size_t len)
 {
@@ -46,8 +30,9 @@ static void try_key(struct search *s, const uint8_t *key, size_t len)
 	char text[FORMAT_BYTES];
 	uint64_t print;
 
-	if (s->member == 0)
-		s->member = find_issued((const char *)s->issued, wanted);
+	for (size_t i = 0; s->member == 0 && i < s->issued.count; i++)
+		if (s->issued.list[i].print == wanted)
+			s->member = strtoul(s->issued.list[i].note, NULL, 10);
 	for (size_t late = enrolled + 1; s->member == 0 && late <= last; late++)
 		if (dir_get(s->work, text, sizeof(text), FORMAT(STATE_MEMBER_CARD, late)) &&
 		    credential_fingerprint_parse(&print, text) == ST_OK && print == wanted)
@@ -115,11 +100,11 @@ bool card_holder_describe(char out[static DIR_TEXT], const struct dir *work,
 	struct search s = { .work = work };
 	struct fault ignored;
 	struct audit kept;
-	size_t len;
 	bool is_found =
 		office_archive(&kept, dir_path(work, LAYOUT_ARCHIVE).text, NULL, &ignored) == ST_OK &&
 		election_roll(kept.election) != NULL && find_used_place(&s.place, kept.election, tx) &&
-		dir_read(work, LAYOUT_ISSUED, &s.issued, &len, LIST_BYTES_MAX) == ST_OK;
+		voters_read_issued(&s.issued, kept.manifest, dir_path(work, LAYOUT_ISSUED).text,
+		                   &ignored) == ST_OK;
 
 	if (is_found) {
 		s.election_id = kept.manifest->election_id;
@@ -127,7 +112,7 @@ bool card_holder_describe(char out[static DIR_TEXT], const struct dir *work,
 	}
 	if (is_found)
 		describe_member(out, work, s.member);
-	free(s.issued);
+	voters_text_free(&s.issued);
 	audit_free(&kept);
 	return is_found;
 }
