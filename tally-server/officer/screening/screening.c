@@ -46,7 +46,7 @@ static const char NON_VOTERS[] =
 	"| suspended | archived | deleted | dropped | declined | rejected | refunded | paused "
 	"| frozen | on hold | withdrawn | deactivated | disabled | unfinancial | emerit| donor "
 	"|passiv| ruhend |anwarter|interessent|warteliste|unbezahlt| en attente |impaye| pendiente ";
-static const char NEGATIONS[] = " non | not | ex | past | nicht| kein| geen ";
+static const char NEGATIONS[] = " non | not | no longer | ex | past | previous | nicht| kein| geen ";
 /* If some values of a column say that a person is a member, the others may mean the opposite. */
 static const char MEMBERS[] =
 	" member | members | active | current | paid | voting |mitglied| aktiv | membre| adherent"
@@ -294,34 +294,66 @@ static bool is_rare_code(const char *text, const struct values *all)
 	return strlen(text) <= CODE_BYTES && own < most;
 }
 
-static bool is_doubtful_status(const char *text, const char *heading, const struct sample *s,
-                               const struct values *all)
+/* True for "Current member", but not for "Former member" or "Member moved away". */
+static bool says_only_member(const char *text)
 {
-	if (has_phrase(heading, GONE))
-		return heading_answer(text) != HEADING_ANSWER_NO && !has_phrase(text, MEMBERS);
-	if (s->other == 0 && s->yes > 0)
+	char words[HEADING_WORDS_BYTES], *rest = words;
+
+	heading_words(words, text);
+	for (const char *word; (word = strsep(&rest, " ")) != NULL;)
+		if (word[0] != '\0' && !has_phrase(word, MEMBERS))
+			return false;
+	return has_phrase(text, MEMBERS) && !has_phrase(text, NEGATIONS) && !is_non_voter(text);
+}
+
+/* heading_is_ended looks only at the beginning, and so misses "Member (resigned)". */
+static bool mentions_end(const char *text)
+{
+	char words[HEADING_WORDS_BYTES];
+
+	heading_words(words, text);
+	for (const char *at = words; (at = strchr(at, ' ')) != NULL; at++)
+		if (heading_is_ended(at))
+			return true;
+	return false;
+}
+
+struct status_column {
+	bool is_about_leaving, is_membership;   /* by its heading */
+	struct sample sample;
+	struct values all;
+};
+
+static bool is_doubtful_status(const char *text, const struct status_column *c)
+{
+	if (c->is_about_leaving)
+		return heading_answer(text) != HEADING_ANSWER_NO && !says_only_member(text);
+	if (c->sample.other == 0 && c->sample.yes > 0)
 		return heading_answer(text) != HEADING_ANSWER_YES;
-	if (is_non_voter(text) || (all->count > 1 && has_phrase(text, NEGATIONS)))
+	if (is_non_voter(text) ||
+	    (c->all.count > 1 && (has_phrase(text, NEGATIONS) || mentions_end(text))))
 		return true;
-	if (is_about_members(s))
+	if (is_about_members(&c->sample))
 		return !has_phrase(text, MEMBERS) && !has_phrase(text, OFFICERS);
-	return has_phrase(heading, MEMBERSHIPS) && is_rare_code(text, all);
+	return c->is_membership && is_rare_code(text, &c->all);
 }
 
 static void find_statuses(const struct search *s, uint32_t column, const char *title)
 {
-	const struct sample sample = sample_of(s->v, column);
+	const char *heading = heading_of(s->v, column);
+	struct status_column c = { .is_about_leaving = has_phrase(heading, GONE),
+	                           .is_membership = has_phrase(heading, MEMBERSHIPS),
+	                           .sample = sample_of(s->v, column) };
 	const char *accepted = NULL;   /* the last value that raised no doubt */
 	char what[FINDING_BYTES];
-	struct values all;
 
-	values_count(&all, s->v, column);
+	values_count(&c.all, s->v, column);
 	for (size_t row = 0; row < s->v->rows; row++) {
 		const char *text = cell_of(s->v, row, column);
 
 		if (fates_is_skipped(s->v->fate[row]) || (accepted != NULL && strcmp(text, accepted) == 0))
 			continue;
-		if (!is_doubtful_status(text, heading_of(s->v, column), &sample, &all)) {
+		if (!is_doubtful_status(text, &c)) {
 			accepted = text;
 			continue;
 		}
