@@ -46,6 +46,18 @@ static size_t drop_accents(char *out, const char *text, size_t len)
 	return to;
 }
 
+/* The same result as the general method, which is far slower. False if the text is not ASCII. */
+static bool fold_ascii(char *out, const char *text, size_t len)
+{
+	for (size_t i = 0; i < len; i++) {
+		if ((unsigned char)text[i] >= 0x80)
+			return false;
+		out[i] = (char)(text[i] >= 'A' && text[i] <= 'Z' ? text[i] - 'A' + 'a' : text[i]);
+	}
+	out[len] = '\0';
+	return true;
+}
+
 void fold(char out[static FOLD_BYTES], const char *text)
 {
 	uint8_t room[4 * FOLD_BYTES];
@@ -54,6 +66,8 @@ void fold(char out[static FOLD_BYTES], const char *text)
 
 	if (len >= FOLD_BYTES)
 		len = FOLD_BYTES - 1;
+	if (fold_ascii(out, text, len))
+		return;
 	folded = u8_casefold((const uint8_t *)text, len, NULL, UNINORM_NFKD, room, &room_len);
 	if (folded == room)
 		len = drop_accents(out, (const char *)room, room_len);

@@ -18,6 +18,15 @@ static void typographic_variants_fold_alike(void **state)
 	assert_string_equal(one, other);
 }
 
+static void ascii_folds_as_it_does_beside_a_soft_hyphen(void **state)
+{
+	for (int c = 1; c < 0x80; c++) {
+		const char plain[] = { (char)c, '\0' }, mixed[] = { (char)c, '\xc2', '\xad', '\0' };
+
+		assert_true(fold_is_same(plain, mixed));
+	}
+}
+
 static void a_long_text_is_cut_between_characters(void **state)
 {
 	char text[4 * FOLD_BYTES] = "", out[FOLD_BYTES];
@@ -35,6 +44,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(typographic_variants_fold_alike),
+		cmocka_unit_test(ascii_folds_as_it_does_beside_a_soft_hyphen),
 		cmocka_unit_test(a_long_text_is_cut_between_characters),
 	};
 

@@ -88,9 +88,12 @@ static bool has_key(const struct member *m, const char *who)
 	return who[0] != '\0' && (strcasecmp(m->address, who) == 0 || strcmp(m->label, who) == 0);
 }
 
-static bool has_name(const struct member *m, const char *who)
+static bool has_name(const struct member *m, const char *folded)
 {
-	return who[0] != '\0' && m->name != NULL && fold_is_same(m->name, who);
+	char name[FOLD_BYTES];
+
+	fold(name, m->name != NULL ? m->name : "");
+	return folded[0] != '\0' && strcmp(name, folded) == 0;
 }
 
 static bool has_similar_name(const struct member *m, const char *who)
@@ -98,10 +101,10 @@ static bool has_similar_name(const struct member *m, const char *who)
 	return who[0] != '\0' && m->name != NULL && search_is_same(m->name, who);
 }
 
-static bool is_name(const struct members *m, const char *who)
+static bool is_name(const struct members *m, const char *folded)
 {
 	for (size_t i = 0; i < m->count; i++)
-		if (has_name(&m->at[i], who))
+		if (has_name(&m->at[i], folded))
 			return true;
 	return false;
 }
@@ -136,18 +139,22 @@ const char *members_describe(char out[static MEMBERS_DESCRIPTION_BYTES], const s
 enum status members_identify(size_t *index, const struct members *m, const char *who,
                              struct fault *fault)
 {
-	const bool is_key = members_find(m, who) < m->count, is_exact = is_key || is_name(m, who);
-	char choices[FAULT_TEXT_BYTES] = "", text[MEMBERS_DESCRIPTION_BYTES];
+	const bool is_key = members_find(m, who) < m->count;
+	char choices[FAULT_TEXT_BYTES] = "", text[MEMBERS_DESCRIPTION_BYTES], folded[FOLD_BYTES];
 	size_t matches = 0, len = 0;
 	uint64_t line;
+	bool is_exact;
 
 	if (!is_key && who[0] == '#' &&
 	    number_decode(&line, who + 1, strlen(who + 1), m->count) == ST_OK && line > 0) {
 		*index = (size_t)line - 1;
 		return ST_OK;
 	}
+	fold(folded, who);
+	is_exact = !is_key && is_name(m, folded);
 	for (size_t i = 0; i < m->count; i++) {
-		if (!(is_key ? has_key : is_exact ? has_name : has_similar_name)(&m->at[i], who))
+		if (!(is_key ? has_key(&m->at[i], who) :
+		      is_exact ? has_name(&m->at[i], folded) : has_similar_name(&m->at[i], who)))
 			continue;
 		*index = i;
 		if (len < sizeof(choices))
