@@ -45,7 +45,7 @@ MUST_USE enum status stick_part_take(struct stick *s, const char *path);
 /* Reassembles on the laptop each archive that has all its pieces and is not already known. */
 MUST_USE enum status stick_parts_join(struct stick *s);
 /* Writes an archive in pieces, skipping those that are already on the drive. */
-MUST_USE enum status stick_parts_write(const struct stick *s, const char *folder,
+MUST_USE enum status stick_parts_write(struct stick *s, const char *folder,
                                        const struct stick_chain *chain,
                                        const struct usb_copy_source *archive);
 /* Deletes the pieces of this election's older archives. */

@@ -208,7 +208,7 @@ static enum status write_part(const char *path, const struct head *h,
 	return st == ST_OK ? stick_read_back(path, HEAD_BYTES, part) : st;
 }
 
-enum status stick_parts_write(const struct stick *s, const char *folder,
+enum status stick_parts_write(struct stick *s, const char *folder,
                               const struct stick_chain *chain,
                               const struct usb_copy_source *archive)
 {
@@ -232,6 +232,8 @@ enum status stick_parts_write(const struct stick *s, const char *folder,
 		               "-part-%u-of-%u.kalpis", h.height, h.size, h.number, h.count);
 		if ((st = file_join(path, sizeof(path), folder, name)) == ST_OK)
 			st = write_part(path, &h, &part);
+		if (st == ST_OK)   /* so that a later save skips it, or deletes it */
+			st = stick_part_take(s, path);
 	}
 	return st;
 }

@@ -116,10 +116,23 @@ static bool is_same_copy(const struct stick_chain *a, const struct stick_chain *
 	return a->height == b->height && a->size == b->size && memcmp(a->tip, b->tip, 32) == 0;
 }
 
-static enum status write_chain(const struct stick *s, const char *folder, bool on_stick,
+/* Lists a copy that was just written, so that a later save skips it, or deletes it. */
+static enum status list_copy(struct stick *s, const struct stick_chain *copy)
+{
+	struct stick_chain *more = realloc(s->chains, (s->chains_len + 1) * sizeof(*more));
+
+	if (more == NULL)
+		return ST_NO_MEMORY;
+	s->chains = more;
+	s->chains[s->chains_len++] = *copy;
+	return ST_OK;
+}
+
+static enum status write_chain(struct stick *s, const char *folder, bool on_stick,
                                const struct stick_chain *chain)
 {
-	char path[LIMIT_PATH_BYTES], name[NAME];
+	struct stick_chain copy = *chain;
+	char name[NAME];
 	struct usb_copy_source from;
 	enum status st;
 
@@ -131,15 +144,14 @@ static enum status write_chain(const struct stick *s, const char *folder, bool o
 		return st;
 	if (on_stick && from.len > s->part_max)
 		st = stick_parts_write(s, folder, chain, &from);
-	else
-		st = put(path, folder, name, &(unsigned int){ 1 }, &from);
+	else if ((st = put(copy.path, folder, name, &(unsigned int){ 1 }, &from)) == ST_OK)
+		st = list_copy(s, &copy);
 	(void)close(from.fd);
 	return st;
 }
 
 enum status stick_keep(struct stick *s, struct stick_chain *chain)
 {
-	struct stick_chain *more;
 	char name[NAME];
 	struct usb_copy_source from;
 	enum status st;
@@ -151,17 +163,12 @@ enum status stick_keep(struct stick *s, struct stick_chain *chain)
 		}
 	if ((st = file_make_folder(s->store, FILE_PUBLIC)) != ST_OK && st != ST_EXISTS)
 		return st;
-	if ((more = realloc(s->chains, (s->chains_len + 1) * sizeof(*more))) == NULL)
-		return ST_NO_MEMORY;
-	s->chains = more;
 	(void)snprintf(name, sizeof(name), "election-%06" PRIu64, chain->height);
 	if ((st = usb_copy_open(&from, chain->path)) != ST_OK)
 		return st;
 	st = put(chain->path, s->store, name, &(unsigned int){ 1 }, &from);
 	(void)close(from.fd);
-	if (st == ST_OK)
-		s->chains[s->chains_len++] = *chain;
-	return st;
+	return st == ST_OK ? list_copy(s, chain) : st;
 }
 
 bool stick_is_older(const struct stick *s, const struct stick_chain *chain)
@@ -198,13 +205,15 @@ static void remove_old(struct stick *s, const char *folder, bool on_stick,
 	}
 	if (on_stick && chain != NULL)
 		stick_parts_remove(s, chain);
-	for (size_t i = 0; i < s->chains_len && chain != NULL; i++) {
-		const struct stick_chain *c = &s->chains[i];
+	for (size_t i = s->chains_len; chain != NULL && i-- > 0;) {
+		struct stick_chain *c = &s->chains[i];
 
 		if (is_below(c->path, folder) && !is_same_copy(c, chain) && c->height <= chain->height &&
 		    memcmp(c->election_id, chain->election_id, 32) == 0 &&
-		    strcmp(c->path, chain->path) != 0)
+		    strcmp(c->path, chain->path) != 0) {
 			(void)unlink(c->path);
+			memmove(c, c + 1, (--s->chains_len - i) * sizeof(*c));   /* the name may be reused */
+		}
 	}
 }
 
@@ -252,8 +261,11 @@ static uint64_t missing_megabytes(const struct stick *s, const struct stick_chai
 enum status stick_write(struct stick *s, const struct people *people,
                         const struct stick_chain *chain, struct fault *fault)
 {
+	struct stick_chain own;
 	enum status st = ST_OK;
 
+	if (chain != NULL)   /* it may be one of s->chains, which move */
+		chain = memcpy(&own, chain, sizeof(own));
 	if (s->store[0] != '\0' && (st = write_place(s, people, s->store, false, chain)) != ST_OK) {
 		(void)fault_set(fault, st, "%s cannot be written", s->store);
 		fault_next(fault, "Check that this laptop's disk is not full.");

@@ -297,6 +297,28 @@ static void parts_with_more_signatures_take_the_place_of_older_ones(void **state
 	assert_int_equal(s.chains[0].size, chain.size);
 }
 
+static void a_second_save_skips_the_archive(void **state)
+{
+	struct stick_chain chain;
+
+	for (unsigned int in_parts = 0; in_parts < 2; in_parts++) {
+		copy_without_certificates(scratch_path("source"), in_parts ? "tests/compat/v2/moot.kalpis" :
+		                          "tests/compat/v2/borough.kalpis");
+		assert_int_equal(stick_look(&chain, scratch_path("source")), ST_OK);
+		s.part_max = (size_t)chain.size - in_parts;
+		assert_int_equal(stick_write(&s, &people, &chain, &fault), ST_OK);
+		/* A save that copied the source again would now spoil the drive. */
+		assert_int_equal(truncate(chain.path, 0), 0);
+		assert_int_equal(truncate(chain.path, (off_t)chain.size), 0);
+		assert_int_equal(in_parts ? 0 : unlink(chain.path), 0);
+		assert_int_equal(stick_write(&s, &people, &chain, &fault), ST_OK);
+	}
+	stick_free(&s);
+	(void)snprintf(store, sizeof(store), "%s/other", scratch_folder());
+	assert_int_equal(stick_read(&s, drive, store, DESK, &fault), ST_OK);
+	assert_int_equal(s.chains_len, 2);
+}
+
 /* The drive was full or unplugged, so the laptop has a change that the drive lacks. */
 static void an_unsynced_change_takes_precedence(void **state)
 {
@@ -415,6 +437,7 @@ int main(void)
 		ON_STICKS(obsolete_files_are_deleted),
 		ON_STICKS(an_archive_that_is_too_large_travels_in_parts),
 		ON_STICKS(parts_with_more_signatures_take_the_place_of_older_ones),
+		ON_STICKS(a_second_save_skips_the_archive),
 		ON_STICKS(an_unsynced_change_takes_precedence),
 		ON_STICKS(a_returning_stick_is_updated),
 		cmocka_unit_test(people_are_read_or_refused),
