@@ -67,6 +67,17 @@ def features_of(case, answer):
                     len(s["eliminated"]) > 1 and "several eliminated")
 
 
+def check_meek_limit():
+    """Three winners pass a tiny surplus among themselves, and two others tie for the last seat."""
+    papers = [[10001, 0, 1, 2], [10001, 1, 2, 0], [10001, 2, 0, 1], [10000, 3], [10000, 4]]
+    answers = count_all([stv_case(papers, 5, 4, rule="meek")], in_python)
+    for who, [answer] in answers.items():
+        stages = answer["stages"]
+        report(f"{who}_eliminates_after_500_updates_in_a_row",
+               [len(s["eliminated"]) for s in stages] != [0] * 501 + [1] or
+               stages[499]["keep"] == stages[500]["keep"] or [answer] != answers["C"])
+
+
 def check_rules(r, count):
     names = [name for name in RULES for _ in range(1 if RULES[name].ENCODING == "pairs" else 4)]
     cases = [draw(r, names[i % len(names)]) for i in range(count)]

@@ -48,6 +48,13 @@ def press_labelled(o, label):
     o.in_page("document.getElementById('wanted').id = 'used'")
 
 
+def a_close_at_midnight_gets_a_warning(o):
+    e = kim(o).create()
+    e.put("/draft", draft(o.server, closes=in_days(o.server, 3)[:11] + "00:00"))
+    o.go(f"#/elections/{e.id}/key", "key")
+    o.sees("00:00 is the very start of that day.")
+
+
 def the_review_shows_statements_and_the_key_holders_addresses(o):
     holders = [{"name": f"Holder {i}", "address": f"holder{i}@example.org"} for i in range(3)]
     question = people({"name": "Ada", "statement": "Ten years of coaching."}, "Ben",
@@ -196,4 +203,4 @@ GUARDS = [the_review_shows_statements_and_the_key_holders_addresses,
           a_dialog_sends_nothing_while_a_number_is_refused,
           a_dialog_does_not_act_on_the_question_that_took_its_number,
           a_meetings_draft_can_be_deleted, a_failed_download_of_the_cards_is_reported,
-          logging_out_does_not_wait_for_the_server]
+          a_close_at_midnight_gets_a_warning, logging_out_does_not_wait_for_the_server]
