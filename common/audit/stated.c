@@ -19,7 +19,7 @@ static const char *const KEYS[] = {
 	[STATED_CONFIRMERS] = "confirmers=",
 	[STATED_MISTAKEN] = "mistaken=", [STATED_SURPLUS] = "surplus=", [STATED_INVALID] = "invalid=",
 	[STATED_RESTORES] = "restores=", [STATED_LOST] = "lost=",
-	[STATED_UNCONFIRMED] = "unconfirmed=",
+	[STATED_UNCONFIRMED] = "unconfirmed=", [STATED_STOPPED] = "stopped=",
 };
 
 static bool parse_item(struct stated *s, const char *item, size_t len)
@@ -87,6 +87,9 @@ static const char *format_of(enum stated_count which, uint32_t n, const char *ta
 	case STATED_LOST:
 		return words_count(tag, "At least %u ballot was lost, and had to be cast again to count.",
 		                   "At least %u ballots were lost, and had to be cast again to count.", n);
+	case STATED_STOPPED:
+		return words_in(tag, "The server's operator stopped the election for a time, which may "
+		                "have kept members from voting.");
 	case STATED_UNREACHED:
 		return words_count(tag,
 			"At least %u member never got a voting code, or a new one that was requested.",

@@ -7,6 +7,7 @@
 #include "common/words/date.h"
 #include "common/words/words.h"
 #include "tally-server/host/base/layout.h"
+#include "tally-server/host/base/state_files.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/sites.h"
 
@@ -105,6 +106,23 @@ enum status takedown_set(struct store *store, const struct dir *home, const stru
 		store_run(store, "DELETE FROM takedowns WHERE election = ?", "n", r->id);
 	}
 	return takedown_publish(store, home, r->id, fault);
+}
+
+/* The public state is still that of the moment when the service stopped. */
+enum status takedown_note_stop(struct store *store, const struct dir *home, uint64_t id,
+                               struct fault *fault)
+{
+	const struct dir own = folders_of(home, FOLDERS_ELECTIONS, id);
+	const struct dir work = dir_child(&own, LAYOUT_WORK);
+	json_t *state = json_read(&own, LAYOUT_PUBLIC "/" LAYOUT_PUBLIC_STATE);
+	const bool is_open = strcmp(json_text(state, "phase"), "open") == 0;
+	const bool is_due = !dir_has(&work, STATE_OPENED) &&
+	                    store_number_of(state, "opens") <= clock_unix_s();
+
+	json_decref(state);
+	if (takedown_state(store, id) != TAKEDOWN_STOPPED || !dir_has(&work, STATE_STARTED))
+		return ST_OK;
+	return is_open || is_due ? dir_mark(&work, fault, STATE_WAS_STOPPED) : ST_OK;
 }
 
 static bool has_service(const struct dir *home, uint64_t id)

@@ -22,6 +22,9 @@ const char *takedown_sentence(enum takedown state);
 MUST_USE enum status takedown_set(struct store *store, const struct dir *home,
                                   const struct record *r, enum takedown state, const char *reason,
                                   struct fault *fault);
+/* Call it before lifting a stop. If voting was open, or due to open, the result will state it. */
+MUST_USE enum status takedown_note_stop(struct store *store, const struct dir *home, uint64_t id,
+                                        struct fault *fault);
 /* Waits until a stopped election's service and gateway have ended. */
 MUST_USE enum status takedown_await(struct store *store, const struct dir *home, uint64_t id,
                                     struct fault *fault);

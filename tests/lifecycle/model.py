@@ -86,6 +86,7 @@ class Model:
         self.typing_ends = self.closes + 6 * HOUR_S if "paper" in options else 0
         self.announce_by = self.closes + 72 * HOUR_S if "held" in options else 0
         self.restores, self.has_lost_ballots, self.may_lack_spoiled = 0, False, False
+        self.was_stopped = False
         for number in range(MEMBERS):
             self.add(weight=1 + number % 2 * ("weights" in options))
         if "paper_only" in options:

@@ -348,6 +348,7 @@ def kill(life):
 def stop_and_resume(life):
     for action in ("stop", "resume"):
         life.site.operate("election", action, str(life.api.id))
+    life.model.was_stopped = True
     restoring.wait_for_gateway(life)
     settle(life)
 

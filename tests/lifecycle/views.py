@@ -87,7 +87,7 @@ def public(life):
     for label, moment, stages in (
             ("Closing time:", model.closes, ["voting"]),
             ("Typing of paper ballots ends:", model.typing_ends, ["typing"]),
-            ("is due by:", model.announce_by, ["voting", "typing", "counting", "held"])):
+            ("is due by", model.announce_by, ["voting", "typing", "counting", "held"])):
         if moment and model.stage in stages:
             wanted[f"{label} {local_time(moment, IN_FIGURES)}"] = True
     return found + phrases("the status page", html.unescape(re.sub("<[^>]*>", " ", page)), wanted)
@@ -121,7 +121,9 @@ def report(life):
               "checked in by mistake": model.having("mistake")}
     if model.has_lost_ballots or model.restores == 0:
         wanted["restored from a backup"] = model.has_lost_ballots
-    if model.has_lost_ballots:
+    if model.restores == 0 or not model.was_stopped:   # a lost server may take the record with it
+        wanted["operator stopped"] = model.was_stopped
+    if model.has_lost_ballots or wanted.get("operator stopped"):
         wanted["could not have changed"] = False
     found = phrases("page 1 of the report", page, wanted)
     found += phrases("the report", text, dict.fromkeys(model.notes, True))

@@ -68,6 +68,9 @@
 #define STATE_RESTORED "restored"   /* time of a restored backup, until it is reported */
 #define STATE_RESTORES "restores"   /* one line for each restore */
 
+/* Written by the operator's commands. */
+#define STATE_WAS_STOPPED "was-stopped"   /* time: a stop that interrupted voting was lifted */
+
 /* In the home folder, written by the service unless noted. */
 #define STATE_STEP_LOCK    "step.lock"      /* held by whoever changes the working folder */
 #define STATE_SERVICE_LOCK "service.lock"   /* held by the service, and touched in each round */

@@ -260,6 +260,8 @@ static enum status carry_out(struct store *store, const struct settings *s,
 	                                                                    order->state;
 	if ((st = check_order(&r, old, order, fault)) != ST_OK ||
 	    (st = replacing_settle(store, &s->home, r.id, fault)) != ST_OK ||
+	    (first == TAKEDOWN_NONE &&
+	     (st = takedown_note_stop(store, &s->home, r.id, fault)) != ST_OK) ||
 	    (st = takedown_set(store, &s->home, &r, first, order->reason, fault)) != ST_OK ||
 	    (first >= TAKEDOWN_STOPPED && (st = takedown_await(store, &s->home, r.id, fault)) != ST_OK))
 		return st;

@@ -153,7 +153,8 @@ static void words_introduction(const struct session *s, struct screen *out)
 		clock_format_here(time, m->claims.announce_by);
 		screen_say(out, LINE_PLAIN,
 		           screen_print(out, words_in(l, "The organisers see the result first. It is "
-		                                         "due by %s at %s."),
+		                                         "due by %s at %s, or at the count if that is "
+		                                         "later."),
 		                        words_local_date(day, l, m->claims.announce_by), time + 11));
 	}
 	if (description != NULL)

@@ -49,6 +49,7 @@ struct stated statements_collect(const struct online *o)
 	interventions_count(&s, o);
 	s.count[STATED_RESTORES] = loss.restores;
 	s.count[STATED_LOST] = loss.ballots;
+	s.count[STATED_STOPPED] = dir_has(&o->dir.work, STATE_WAS_STOPPED);
 	if (delivery_read(&d, &o->dir, NULL) == ST_OK) {
 		if (s.count[STATED_PRINTED] < d.total[DELIVERY_PRINTED] &&   /* printed by release 0.4.0 */
 		    !dir_has(&o->dir.work, LETTERS_PAPER_ONLY))

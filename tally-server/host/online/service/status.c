@@ -298,7 +298,14 @@ static void put_summary(FILE *f, const struct online *o, const struct schedule *
 		put_time(f, o, words_in(o->language, "Closing time:"), s->closes);
 		put_time(f, o, words_in(o->language, "Typing of paper ballots ends:"), s->typing_ends);
 	}
-	put_time(f, o, words_in(o->language, "The result is due by:"), s->announce_by);
+	if (s->announce_by != 0) {
+		char when[CLOCK_TEXT_BYTES];
+
+		online_format_time(when, o, s->announce_by);
+		(void)fprintf(f, words_in(o->language, "The result is due by %s, or at the count if that "
+		                          "is later."), when);
+		(void)fputc('\n', f);
+	}
 	if (phase >= ONLINE_OPEN && phase <= ONLINE_FINAL)
 		(void)fprintf(f, words_in(o->language, "Turnout: %llu of %llu\n"),
 		              (unsigned long long)s->ballots, (unsigned long long)s->members);

@@ -29,6 +29,10 @@ export function deadlines(s: Schedule, momentOf: (minutes: number) => string): s
     (isEarly || s.stage === "typing") &&
       s.typing_ends > 0 &&
       say("Typing ends on %s.", momentOf(s.typing_ends / 60)),
-    s.announce_by > 0 && `${say("The result is due by:")} ${momentOf(s.announce_by / 60)}`,
+    s.announce_by > 0 &&
+      say(
+        "The result is due by %s, or at the count if that is later.",
+        momentOf(s.announce_by / 60),
+      ),
   ].filter((line) => line !== false);
 }

@@ -8,7 +8,10 @@ import { DAY, localMomentOf, localTime, say } from "../words.ts";
 
 export const announcementOf = ({ announce_by: latest }: Draft): string =>
   latest
-    ? say("Published when you announce it, at the latest on %s", localMomentOf(latest))
+    ? say(
+        "Published when you announce it: by %s, or at the count if that is later",
+        localMomentOf(latest),
+      )
     : say("Published as soon as it is counted");
 
 function AnnounceLater({ editor }: { editor: Editor }) {
