@@ -46,7 +46,8 @@ static const char NON_VOTERS[] =
 	"| suspended | archived | deleted | dropped | declined | rejected | refunded | paused "
 	"| frozen | on hold | withdrawn | deactivated | disabled | unfinancial | emerit| donor "
 	"|passiv| ruhend |anwarter|interessent|warteliste|unbezahlt| en attente |impaye| pendiente ";
-static const char NEGATIONS[] = " non | not | no longer | ex | past | previous | nicht| kein| geen ";
+static const char NEGATIONS[] =
+	" non | not | no longer | ex | past | previous | nicht| kein| geen ";
 /* If some values of a column say that a person is a member, the others may mean the opposite. */
 static const char MEMBERS[] =
 	" member | members | active | current | paid | voting |mitglied| aktiv | membre| adherent"
