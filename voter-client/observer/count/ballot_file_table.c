@@ -211,6 +211,7 @@ enum status ballot_file_table(struct ballot_file *f, const struct table *t, stru
 {
 	struct sheet s = { .file = f, .fault = fault, .table = t };
 	size_t at = 0;
+	bool uses_last = false;
 	enum status st;
 
 	while (at < t->rows && table_filled(t, at) < 2)   /* a title */
@@ -220,7 +221,12 @@ enum status ballot_file_table(struct ballot_file *f, const struct table *t, stru
 		ballot_file_note(f, "The text above the headings in line %u was ignored.",
 		                 t->row[at].number);
 	st = read_headings(&s, at);
-	while (st == ST_OK && ++at < t->rows)
+	while (st == ST_OK && ++at < t->rows) {
 		st = read_row(&s, at);
+		uses_last = uses_last || table_text(t, at, s.width - 1)[0] != '\0';
+	}
+	if (st == ST_OK && !uses_last && s.role[s.width - 1] == ROLE_CANDIDATE)
+		ballot_file_note(f, "The last column is empty. If a name contains a comma, put it in "
+		                 "quotation marks, or the ranks go to the wrong candidates.");
 	return st;
 }
