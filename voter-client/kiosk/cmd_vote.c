@@ -190,6 +190,7 @@ static enum status serve(struct voting *v, struct fault *fault)
 			voice_join(voice, &face);
 		kiosk_signals();
 		allow_interrupt();
+		v->polls.pool.stop = &kiosk_stop;
 		v->booth.polls = &v->polls;
 		v->booth.face = &face;
 		v->booth.remote.is_station = kiosk_opt.is_station;

@@ -269,6 +269,19 @@ static void a_second_run_after_a_lost_answer_sends_nothing(void **state)
 	assert_int_equal(ballots_sent, 0);
 }
 
+static void an_interrupt_ends_the_wait_for_a_server(void **state)
+{
+	static const sig_atomic_t STOP = 1;
+	uint64_t began_ms;
+
+	start(false);
+	behaviour = HANGS;
+	polls.pool.stop = &STOP;
+	began_ms = g.now_ms;
+	assert_int_equal(polls_verify(&polls), ST_TIMEOUT);
+	assert_true(g.now_ms - began_ms < 1000);
+}
+
 static void a_partner_takes_over(void **state)
 {
 	cast_with(FIRST_HANGS);
@@ -482,6 +495,7 @@ int main(void)
 		cmocka_unit_test(no_byte_of_the_open_proof_can_be_changed),
 		cmocka_unit_test(only_a_verified_receipt_confirms_a_vote),
 		cmocka_unit_test(a_second_run_after_a_lost_answer_sends_nothing),
+		cmocka_unit_test(an_interrupt_ends_the_wait_for_a_server),
 		cmocka_unit_test(a_partner_takes_over),
 		cmocka_unit_test(an_earlier_ballot_is_not_taken_for_this_one),
 		cmocka_unit_test(a_second_device_shows_the_recorded_choice),

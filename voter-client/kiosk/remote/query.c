@@ -122,7 +122,7 @@ bool query_run(struct query *q, struct query_pool *p, unsigned int limit_ms)
 	const uint64_t deadline = clock_mono_ms() + limit_ms;
 
 	query_start(q, p);
-	while (query_step(q, p) && clock_mono_ms() < deadline)
+	while (query_step(q, p) && clock_mono_ms() < deadline && (p->stop == NULL || *p->stop == 0))
 		if (https_wait(p->https, BEAT_MS) && q->repeat_ms != 0)
 			(void)poll(NULL, 0, BEAT_MS);
 	query_stop(q, p);

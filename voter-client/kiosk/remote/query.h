@@ -13,6 +13,8 @@
 #include "common/http/https.h"
 #include "common/http/url.h"
 
+#include <signal.h>
+
 enum { QUERY_GATEWAYS_MAX = MANIFEST_GATEWAYS_MAX + 1, QUERY_PATIENCE_MS = 3000 };
 
 /* The known gateways. It must not move while it is open. */
@@ -22,6 +24,7 @@ struct query_pool {
 	char origin[QUERY_GATEWAYS_MAX][URL_ORIGIN_BYTES];
 	unsigned int count;
 	unsigned int preferred;   /* the gateway whose answer was accepted last */
+	const volatile sig_atomic_t *stop;   /* query_run gives up once this is set; may be NULL */
 };
 
 enum query_verdict { QUERY_ACCEPTED, QUERY_LATER, QUERY_REJECTED };
