@@ -9,7 +9,8 @@ import time
 from testlib import expect
 import keystream
 import stored
-from stored_servers import StoredServers, enter_namespace
+from network import enter_loopback
+from stored_servers import StoredServers
 import coop   # a sample cooperative's draft, members and ballots
 import last_steps
 from server_meetings import Meeting
@@ -61,7 +62,7 @@ def begin_meeting(p):
 
 def store(release, fill, *more):
     """Packs what fill(servers) leaves, and these further files."""
-    enter_namespace("the servers are stored")
+    enter_loopback("the servers are stored")
     os.mkdir(stored.FOLDER)
     p = StoredServers(stored.FOLDER, release)
     p[0].configure({"ports": {"first": 4096, "last": 8191}})

@@ -16,7 +16,6 @@ import keystream
 import stored
 import hall
 import last_steps
-import network
 import ports
 import web_people
 from paper_cases import outcomes, skip_to_result
@@ -28,11 +27,6 @@ SERVERS = {"0.4.0": 4, "0.5.0": 1}
 PROVIDER_PORT = 9443
 # Sentences for people, and values that change while a server runs.
 NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision", "backup"}
-
-
-def enter_namespace(sentence):
-    network.enter(sentence)
-    network.run("ip", "link", "set", "lo", "up")
 
 
 def differences(old, new, where=""):

@@ -81,6 +81,12 @@ def run(*command, stdin=None):
         raise Failure(f"{' '.join(command)}: {p.stderr}")
 
 
+def enter_loopback(sentence):
+    """Like enter, for jobs that would otherwise compete for the ports of this machine."""
+    enter(sentence)
+    run("ip", "link", "set", "lo", "up")
+
+
 def until(what, holds, seconds=PATIENCE):
     deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:

@@ -7,10 +7,10 @@ import json
 import os
 import re
 import subprocess
-import sys
 import time
 
 from testlib import BUILD, expect, finish, subtest
+from testlib.jobs import chosen_cases
 import ports
 from partner_harness import Partners
 from server_elections import member_list
@@ -24,10 +24,9 @@ QUIET_S = 6
 
 
 def run_scenarios(scenarios, **servers):
-    """Runs the scenarios whose names contain an argument, or all.  Each gets new servers."""
-    chosen = [s for s in scenarios if any(word in s.__name__ for word in sys.argv[1:] or [""])]
-    for scenario in chosen:
-        with subtest(scenario.__name__), Partners(**servers) as p:
+    """Runs the scenarios that the arguments select, or all.  Each gets new servers."""
+    for name, scenario in chosen_cases(*scenarios):
+        with subtest(name), Partners(**servers) as p:
             scenario(p)
         while ports.HELD:
             ports.HELD.pop().close()
