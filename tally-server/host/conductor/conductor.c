@@ -203,6 +203,16 @@ bool conductor_awaits_cosignatures(const struct conductor *c)
 	        conductor_is_in(c, PHASE_CANCELLED)) && c->exported_ms < c->grown_ms + COSIGN_WAIT_MS;
 }
 
+/* Once every node has cosigned, only the export that ends the wait remains. */
+static bool polls_for_cosignatures(const struct conductor *c)
+{
+	return conductor_awaits_cosignatures(c) &&
+	       (clock_mono_ms() >= c->grown_ms + COSIGN_WAIT_MS ||
+	        audit_cosigners(&c->chain, COSIGNED_END) < c->trustees ||
+	        (!conductor_is_in(c, PHASE_ENDED) &&
+	         audit_cosigners(&c->chain, COSIGNED_RESULT) < c->trustees));
+}
+
 /* The monotonic clock stands still while a machine is suspended, so the time of day counts too. */
 static bool is_export_due(struct conductor *c, const char *height, uint64_t asked_before_min)
 {
@@ -210,7 +220,7 @@ static bool is_export_due(struct conductor *c, const char *height, uint64_t aske
 	char phase[NODES_VALUE];
 
 	if (strcmp(height, c->height) == 0)
-		return conductor_awaits_cosignatures(c) && now >= c->exported_ms + COSIGN_EXPORT_MS;
+		return polls_for_cosignatures(c) && now >= c->exported_ms + COSIGN_EXPORT_MS;
 	c->grown_ms = now;
 	if (c->height[0] == '\0' || !conductor_is_in(c, PHASE_OPEN) ||
 	    now >= c->exported_ms + c->voting_export_ms || c->asked_min > asked_before_min + 1)
@@ -280,7 +290,7 @@ static bool may_skip_asking(const struct conductor *c)
 	if (conductor_is_idle(c))
 		return clock_unix_min() - c->asked_min < IDLE_POLL_MINUTES;
 	return !c->is_meeting && c->height[0] != '\0' && c->grown_ms < c->exported_ms &&
-	       clock_mono_ms() < c->exported_ms + FRESH_MS && !conductor_awaits_cosignatures(c);
+	       clock_mono_ms() < c->asked_ms + FRESH_MS && !polls_for_cosignatures(c);
 }
 
 enum status conductor_read_chain(struct conductor *c, struct fault *fault)
@@ -303,6 +313,7 @@ enum status conductor_read_chain(struct conductor *c, struct fault *fault)
 	    strtoull(height, NULL, 10) < dir_number(&c->dir.work, LAYOUT_HEIGHT_MIN))
 		return fault_set(fault, ST_AGAIN, "the nodes do not answer");
 	c->asked_min = clock_unix_min();
+	c->asked_ms = clock_mono_ms();
 	c->asked_wal_ns = wal_ns;
 	if (!is_export_due(c, height, asked_before_min))
 		return ST_OK;

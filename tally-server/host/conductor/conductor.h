@@ -72,8 +72,8 @@ struct conductor {
 	char height[HEIGHT_TEXT];             /* chain height at the last export; "" forces one */
 	pid_t node[LIMIT_TRUSTEES];           /* 0: not running */
 	uint64_t grown_ms, exported_ms;       /* when the chain last grew, and was last exported */
-	uint64_t asked_min, asked_wal_ns;     /* the last time that the node reported its height, and
-	                                       * when its store had changed before that */
+	uint64_t asked_min, asked_ms;         /* the last time that the node reported its height */
+	uint64_t asked_wal_ns;                /* when its store had changed before that */
 	struct conductor_verdict verdict;
 	bool has_devices;                     /* admit_devices has succeeded */
 	bool is_other_count;                  /* a different tally was recorded (count_guard.h) */
