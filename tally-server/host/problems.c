@@ -28,7 +28,7 @@ static const struct {
 } KINDS[PROBLEM_KINDS] = {
 	[PROBLEM_KEYS_LOST] = { "keys-lost", "organiser", MAILED,
 		WORDS("This election can never be counted, because too many servers have lost their "
-		      "part of the key."),
+		      "data or their part of the key."),
 		NULL,
 		WORDS("Cancel the election, which tells the members, and start a copy of it.") },
 	[PROBLEM_CLOCK] = { "clock", "operator", OUTAGE | WIDE,
@@ -151,6 +151,8 @@ struct fault problem_explain(const struct problems *list, enum problem_kind kind
 	}
 	if (is_for_operator && p->remedy[0] != '\0')
 		advice = p->remedy;
+	if (kind == PROBLEM_CHAIN && list->of[PROBLEM_KEYS_LOST].since != 0)
+		advice = WORDS("The votes cannot be counted, so this election must be repeated.");
 	if (!is_for_operator && advice == NULL)
 		advice = WORDS("Only the server's operator can repair this, and is told by email. If it "
 		               "lasts, get in touch.");

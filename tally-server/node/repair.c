@@ -16,19 +16,29 @@
 #include <unistd.h>
 
 #define DAMAGED  "damaged"
+#define HALTED   "halted"
 #define IMPORTED "imported.db"   /* the archive as a store, during a repair */
 
 enum { VIEWS_SKIPPED = 64 * CONSENSUS_VIEWS };
 
-void repair_note_damage(const struct node *n)
+static void mark(const struct node *n, const char *name)
 {
 	char path[LIMIT_PATH_BYTES];
+
+	if (settings_data(n->set, path, name) == ST_OK && !file_is_there(path))
+		(void)!file_write(path, "", 0, FILE_REPLACE, FILE_PRIVATE);   /* the node tries again */
+}
+
+void repair_note_damage(const struct node *n)
+{
 	struct engine_info info;
 
 	engine_info(n->engine, &info);
-	if ((info.is_closed || info.has_lost_blocks) && settings_data(n->set, path, DAMAGED) == ST_OK &&
-	    !file_is_there(path))
-		(void)!file_write(path, "", 0, FILE_REPLACE, FILE_PRIVATE);   /* the node tries again */
+	if (info.is_closed || info.has_lost_blocks)
+		mark(n, DAMAGED);
+	/* Without this node, the others cannot reach a view in which it may sign again. */
+	if (info.is_closed && n->committee.q == n->committee.n)
+		mark(n, HALTED);
 }
 
 static void remove_data(const struct node *n, const char *name)
@@ -361,7 +371,9 @@ enum status repair_run(const struct repair *r, struct fault *fault)
 		if ((st = catch_up(r->node[i], longest->store)) == ST_OK)
 			st = engine_restart_log(r->node[i]->engine, &f);
 	}
-	for (unsigned int i = 0; st == ST_OK && i < r->count; i++)
+	for (unsigned int i = 0; st == ST_OK && i < r->count; i++) {
+		remove_data(r->node[i], HALTED);
 		remove_data(r->node[i], DAMAGED);
+	}
 	return st == ST_OK || fault->st != ST_OK ? st : explain(st, fault);
 }

@@ -22,8 +22,8 @@ struct repair {
  */
 MUST_USE enum status repair_run(const struct repair *r, struct fault *fault);
 
-/* Creates the file `damaged` in the node's data folder if it has lost data. repair_run removes
- * it. */
+/* Creates the file `damaged` in the node's data folder if it has lost data, and `halted` if the
+ * chain cannot continue because of that. repair_run removes them. */
 void repair_note_damage(const struct node *n);
 
 #endif

@@ -24,6 +24,7 @@
 #define REPAIR_OUTPUT "repair"    /* what `tally-server repair` printed last */
 #define REPAIR_FAILED "repair-failed"   /* the time of that attempt, unless it succeeded */
 #define DAMAGED       "/data/damaged"   /* in a node's folder; see tally-server(1) */
+#define HALTED        "/data/halted"    /* likewise */
 
 /* Each node gets a range of NODE_PORTS ports. All ranges lie below Linux's ephemeral ports. */
 enum { PORT_FROM = 10240, PORT_BLOCKS = 702, PORT_TRIES = 20 };
@@ -124,6 +125,11 @@ enum status nodes_explain(const struct dir *work, unsigned int index, struct fau
 bool nodes_is_damaged(const struct dir *work, unsigned int index)
 {
 	return dir_has(work, FORMAT("%s" DAMAGED, layout_name(NODE_FOLDER, index).text));
+}
+
+bool nodes_has_halted_chain(const struct dir *work, unsigned int index)
+{
+	return dir_has(work, FORMAT("%s" HALTED, layout_name(NODE_FOLDER, index).text));
 }
 
 static enum status explain_repair(const struct dir *work, struct fault *fault)

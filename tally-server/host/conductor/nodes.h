@@ -33,6 +33,8 @@ enum status nodes_explain(const struct dir *work, unsigned int index, struct fau
 
 /* Has this node reported that it lost data? */
 bool nodes_is_damaged(const struct dir *work, unsigned int index);
+/* Has it forgotten its votes, while the chain needs every node? Only a repair helps then. */
+bool nodes_has_halted_chain(const struct dir *work, unsigned int index);
 /* Repairs all `count` nodes, which must be stopped (docs/spec/consensus.md §6). They continue from
  * the longest chain in their stores and in the archive `chain`. If that is NULL, some node must
  * still have all of LAYOUT_ARCHIVE. */

@@ -7,6 +7,7 @@
 
 #include "common/words/words.h"
 #include "tally-server/host/base/format.h"
+#include "tally-server/host/conductor/nodes.h"
 #include "tally-server/host/online/joint/partners.h"
 
 #include <stdlib.h>
@@ -30,8 +31,8 @@ static const struct {
 	[ASKS] = { "asks", WORDS("The election is waiting for the operator of %s to approve a step "
 	                         "(%s)."), true },
 	[REFUSES] = { "refuses", WORDS("%s refuses a step (%s)."), true },
-	[NO_KEY] = { "no-key", WORDS("%s was restored from a backup, and no longer has its part of "
-	                             "the key."), true },
+	[NO_KEY] = { "no-key", WORDS("%s has lost data or was restored from a backup, and can no "
+	                             "longer use its part of the key."), true },
 };
 
 struct server {
@@ -48,7 +49,10 @@ const char *awaited_own_trustee(const struct online *o)
 		[AUTO_YES] = "ready", [AUTO_WAIT] = "waits", [AUTO_ASK] = "asks", [AUTO_NEVER] = "refuses",
 	};
 
-	return partners_has_key(o) ? NAMES[o->conductor.verdict.answer] : STATES[NO_KEY].name;
+	/* Partners' nodes cannot be repaired, and a key is of no use without a chain. */
+	if (!partners_has_key(o) || nodes_has_halted_chain(&o->dir.work, 0))
+		return STATES[NO_KEY].name;
+	return NAMES[o->conductor.verdict.answer];
 }
 
 static const char *trustee_of(const struct online *o, unsigned int i)

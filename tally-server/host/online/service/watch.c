@@ -35,9 +35,12 @@ static bool is_halted(struct online *o, bool has_failed_step)
 	char stalled[NODES_VALUE];
 
 	if (!dir_has(work, LAYOUT_GENESIS) || dir_has(work, STATE_OVER) ||
-	    online_phase(o) >= ONLINE_FINAL ||
-	    (clock_unix_min() - o->node_asked < ASK_EVERY_MIN && !has_failed_step &&
-	     o->problems.of[PROBLEM_CHAIN].since == 0))
+	    online_phase(o) >= ONLINE_FINAL)
+		return false;
+	if (!has_spare_server && awaited_are_keys_lost(o))
+		return true;
+	if (clock_unix_min() - o->node_asked < ASK_EVERY_MIN && !has_failed_step &&
+	    o->problems.of[PROBLEM_CHAIN].since == 0)
 		return false;
 	o->node_asked = clock_unix_min();
 	nodes_status(work, "stalled", stalled);
