@@ -99,7 +99,8 @@ static bool look_up(struct lookup *l, const char *name)
 	while (!https_wait(l->client, WORKER_BATCH_MS))
 		continue;
 	user = r.status == 200 ? json_loadb(r.response, r.len, JSON_REJECT_DUPLICATES, NULL) : NULL;
-	id = r.status == 404 ? 0 : github_person_id(user);
+	/* A username that has moved for good must not hold up the rest of the list. */
+	id = r.status == 404 || r.status == 301 ? 0 : github_person_id(user);
 	if (id > 0 && strcasecmp(json_text(user, "login"), name) != 0)
 		id = 0;
 	json_decref(user);

@@ -46,6 +46,8 @@ class Endpoints(http.server.BaseHTTPRequestHandler):
         if g.failure:
             return self.answer(*g.failure)
         g.remaining -= 1
+        if name.startswith("renamed-"):
+            return self.answer(301, {"message": "Moved"}, {"Location": f"{g.issuer}/user/1"})
         found = [number for number, login in g.logins.items() if login.lower() == name.lower()]
         status = 403 if g.remaining < 0 else 200 if found else 404
         return self.answer(status, g.user(found[0]) if status == 200 else {"message": "No"}, {
@@ -59,6 +61,8 @@ class Endpoints(http.server.BaseHTTPRequestHandler):
             self.answer(200, "<title>Choose an account</title>" + "".join(
                 f'<p><a id="{login}" href="{html.escape(g.authorize(path, number))}">{login}</a>'
                 for number, login in g.logins.items()), {"Content-Type": "text/html"})
+        elif not self.headers["User-Agent"]:
+            self.answer(403, {"message": "No User-Agent"})
         elif path.startswith("/users/"):
             self.look_up(path.removeprefix("/users/"))
         elif path == "/user" and token in g.tokens:
@@ -79,7 +83,8 @@ class Endpoints(http.server.BaseHTTPRequestHandler):
 
 class MockGitHub(http.server.ThreadingHTTPServer):
     """`logins` maps account IDs to usernames; those that end in "-org" are organisations.  If set,
-    `failure` is the API's answer, and `token_answer` that of the token endpoint."""
+    `failure` is the API's answer, and `token_answer` that of the token endpoint.  A lookup
+    of "renamed-..." is redirected."""
     block_on_close = False
 
     def __init__(self, server, logins):

@@ -70,8 +70,9 @@ static enum status read_username(char out[static IDENTIFIER_BYTES],
 		return fault_set(fault, ST_AGAIN, "%s could not be looked up at GitHub", key);
 	}
 	if (json_integer_value(id) <= 0)
-		return fault_set(fault, ST_FORMAT, "nobody has the username %s at GitHub. Check the "
-		                 "spelling, or ask whether the member has changed it", key);
+		return fault_set(fault, ST_FORMAT, "GitHub shows no person with the username %s. Check the "
+		                 "spelling, or ask the member for their current username or account ID",
+		                 key);
 	(void)snprintf(out, IDENTIFIER_BYTES, "%.*s " GITHUB_ACCOUNT_ID "%lld", (int)len, name,
 	               json_integer_value(id));
 	return ST_OK;

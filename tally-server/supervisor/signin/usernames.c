@@ -13,7 +13,8 @@
 
 #include <unistd.h>
 
-/* For one provider: `until`, in Unix time, and the `outcome` that caused the pause. */
+/* For one provider: `until`, in Unix time, the `outcome` that caused the pause, and `refused_s`,
+ * its length if GitHub refused the first request as one too many. */
 #define PAUSE_FILE FOLDERS_PRIVATE "/lookup-pause-%s"
 
 enum { WORKER_MS = 3 * WORKER_BATCH_MS, BUSY_S = 10 };
@@ -35,6 +36,24 @@ static json_t *run_worker(json_t *provider, json_t *names)
 	return result;
 }
 
+/* GitHub may ban an app that keeps asking, and wants each pause to be longer than the last. */
+static void save_pause(const struct dir *home, const char *file, json_t *result, uint64_t refused_s)
+{
+	const bool is_refused = json_text(result, "outcome")[0] == '\0' &&
+	                        json_object_size(json_object_get(result, "accounts")) == 0;
+	uint64_t wait_s = store_number_of(result, "wait_s");
+	json_t *pause;
+
+	if (is_refused && wait_s < 2 * refused_s)
+		wait_s = 2 * refused_s < WORKER_WAIT_MAX_S ? 2 * refused_s : WORKER_WAIT_MAX_S;
+	(void)json_object_set_new(result, "wait_s", json_integer((json_int_t)wait_s));
+	pause = json_pack("{sI ss sI}", "until", (json_int_t)clock_unix_s() + (json_int_t)wait_s,
+	                  "outcome", json_text(result, "outcome"), "refused_s",
+	                  is_refused ? (json_int_t)wait_s : 0);
+	(void)!json_save(home, file, pause, NULL);   /* otherwise GitHub reports it again */
+	json_decref(pause);
+}
+
 static json_t *run_unless_paused(const struct dir *home, const char *file, json_t *provider,
                                  json_t *names)
 {
@@ -45,16 +64,12 @@ static json_t *run_unless_paused(const struct dir *home, const char *file, json_
 		(void)json_object_set_new(pause, "wait_s", json_integer((json_int_t)wait_s));
 		return pause;
 	}
-	json_decref(pause);
 	result = run_worker(provider, names);
-	if ((wait_s = store_number_of(result, "wait_s")) > 0) {
-		const uint64_t until_s = clock_unix_s() + wait_s;
-
-		pause = json_pack("{sI ss}", "until", (json_int_t)until_s, "outcome",
-		                  json_text(result, "outcome"));
-		(void)!json_save(home, file, pause, NULL);   /* otherwise GitHub reports it again */
-		json_decref(pause);
-	}
+	if (store_number_of(result, "wait_s") > 0)
+		save_pause(home, file, result, store_number_of(pause, "refused_s"));
+	else
+		(void)dir_remove(home, file);
+	json_decref(pause);
 	return result;
 }
 
