@@ -1,6 +1,7 @@
 """
 proxies.py: a server behind a real nginx, Apache, Traefik or Caddy, which runs the configuration
 that the setup prints. The proxy also has another site, and logs whatever it is allowed to.
+Its main file has settings for other sites, which must not affect Kalpis.
 Clients connect from loopback addresses of their own.
 """
 import glob
@@ -27,6 +28,7 @@ MAIN_FILES = {"nginx": """daemon off; pid @/pid; error_log @/error.log; events {
 http {
     client_body_temp_path @/t; proxy_temp_path @/t; fastcgi_temp_path @/t;
     uwsgi_temp_path @/t; scgi_temp_path @/t; access_log @/access.log;
+    proxy_intercept_errors on; error_page 401 /sorry.html;
     server { listen 80; listen 443 ssl; ssl_certificate CERT; ssl_certificate_key KEY; return 200; }
     include @/kalpis.yaml;
 }
@@ -37,6 +39,8 @@ Group nogroup
 PidFile @/pid
 ErrorLog @/error.log
 CustomLog @/access.log "%h %r"
+ProxyErrorOverride On
+ProxyPass /api/v1/elections unix:@/other.sock|http://localhost/
 Listen 127.0.0.1:80
 Listen 127.0.0.1:443
 <VirtualHost *:443>
@@ -46,7 +50,8 @@ Listen 127.0.0.1:443
 </VirtualHost>
 Include @/kalpis.yaml
 """, "traefik": """global: {checkNewVersion: false, sendAnonymousUsage: false}
-entryPoints: {web: {address: "127.0.0.1:80"}, websecure: {address: "127.0.0.1:443"}}
+entryPoints: {web: {address: "127.0.0.1:80"},
+              websecure: {address: "127.0.0.1:443", http: {tls: {}}}}
 accessLog: {filePath: "@/access.log", addInternals: true}
 log: {level: INFO}
 providers: {file: {filename: "@/kalpis.yaml"}}
@@ -71,6 +76,18 @@ def make_certificates(folder):
     return f"{folder}/fullchain.pem", f"{folder}/privkey.pem"
 
 
+def find_traefik():
+    """Debian has no package. Without one of conda's clients, the result may not exist."""
+    def install(folder):
+        subprocess.run([conda, "create", "-q", "-y", "-p", os.path.abspath(folder + "/env"),
+                        "--override-channels", "-c", "conda-forge", "traefik>=3.3,<4"], check=True)
+    conda = next(filter(shutil.which, ("micromamba", "mamba", "conda")), None)
+    given = os.environ.get("TRAEFIK", "traefik")
+    if shutil.which(given) or conda is None:
+        return given
+    return once(f"{KEPT}/traefik", install) + "/env/bin/traefik"
+
+
 def proxy_command(kind):
     """It lacks only the configuration file. nginx is unpacked, because its package would start a
     service."""
@@ -79,8 +96,9 @@ def proxy_command(kind):
                        check=True, capture_output=True)
     if kind == "nginx":
         return [shutil.which("nginx") or once(f"{KEPT}/nginx", unpack) + "/usr/sbin/nginx", "-c"]
+    if kind == "traefik":
+        return [find_traefik(), "--configFile"]
     return {"apache": ["/usr/sbin/apache2", "-d", "/", "-DFOREGROUND", "-f"],
-            "traefik": [os.environ.get("TRAEFIK", "traefik"), "--configFile"],
             "caddy": ["caddy", "run", "--adapter", "caddyfile", "--config"]}[kind]
 
 
@@ -131,6 +149,9 @@ class Proxied(Server):
         end(self.proxy)
         if self.kind == "caddy":
             site = site.replace("{\n", "{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n", 1)
+        if self.kind == "traefik":
+            site = site.replace("  routers:\n", "  routers:\n    other: {rule: "
+                                f"'Host(`w.{DOMAIN}`)', service: noop@internal, tls: {{}}}}\n")
         names = {"@": self.path("proxy"), "CERT": self.certificate, "KEY": self.key,
                  "OTHER": OTHER_SITE + self.suffix}
         write_file(self.path("proxy", "kalpis.yaml"), site)   # only Traefik minds the extension
@@ -197,6 +218,28 @@ def only_the_proxy_can_name_a_client(s):
     expect(s.fetch_from("127.0.0.1", direct, headers=named)["client"], "192.0.2.8", "the last")
     expect(s.fetch_from("127.0.0.1", direct).status, 403, "a proxy that names no client")
     expect(s.fetch_from(VOTER, direct, headers=named).status, 403, "somebody else")
+
+
+def kalpis_and_the_other_sites_keep_their_own_answers(s):
+    r = s.fetch(s.console + "/api/v1/elections")
+    expect((r.status, b'"code"' in r.body), (401, True), f"the API's refusal: {r.body}")
+    if s.kind == "traefik":   # noop@internal answers 418
+        expect(s.fetch_from(VISITOR, f"https://w.{DOMAIN}/").status, 418, "a site under the domain")
+
+
+def a_gateway_is_not_told_the_voters_address(s):
+    os.mkdir(folder := os.path.join(s.run, "mock"))
+    with socket.socket(socket.AF_UNIX) as gateway:
+        gateway.bind(folder + "/http")
+        gateway.listen()
+        gateway.settimeout(120)
+        voter = s.connect(f"https://mock.{DOMAIN}{s.suffix}/")
+        voter.request("GET", "/")
+        with gateway.accept()[0] as router:
+            head = router.recv(65536).decode()
+            router.sendall(b"HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n")
+        expect((voter.getresponse().status, VOTER in head), (204, False), head)
+    shutil.rmtree(folder)
 
 
 def two_clients_have_separate_login_limits_despite_forged_headers(s):

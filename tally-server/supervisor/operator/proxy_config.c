@@ -7,6 +7,8 @@
 #include "tally-server/host/system/listeners.h"
 #include "tally-server/supervisor/operator/site.h"
 
+#include <string.h>
+
 /* Both exceed the console's limits, so that organisers get its explanation and not the proxy's. */
 enum { BODY_MB = (ENVELOPE_UPLOAD_BYTES >> 20) + 1, ANSWER_S = 360 };
 
@@ -40,6 +42,7 @@ static void put_nginx(FILE *f, const struct settings *s)
 	              "        proxy_set_header Host $host;\n"
 	              "        proxy_set_header X-Forwarded-For $remote_addr;\n"
 	              "        proxy_read_timeout %ds;\n"
+	              "        proxy_intercept_errors off;\n"
 	              "        # Keep member lists and voting codes off the disk.\n"
 	              "        proxy_request_buffering off;\n"
 	              "        proxy_max_temp_file_size 0;\n"
@@ -61,6 +64,8 @@ static void begin_apache_site(FILE *f, const struct settings *s, unsigned int po
 	              "    ErrorLog /dev/null\n", port, s->domain, s->domain);
 }
 
+/* Outside a Location, the main server's ProxyPass lines would come first, and send organisers'
+ * requests to another site. */
 static void put_apache(FILE *f, const struct settings *s)
 {
 	(void)fputs("# Kalpis behind Apache: " PROXY_CONFIG_APACHE "\n"
@@ -72,7 +77,10 @@ static void put_apache(FILE *f, const struct settings *s)
 	              "    LimitRequestBody %d\n"
 	              "    ProxyPreserveHost On\n"
 	              "    ProxyAddHeaders On\n"
-	              "    ProxyPass / http://%s/ timeout=%d retry=0 disablereuse=On\n"
+	              "    ProxyErrorOverride Off\n"
+	              "    <Location />\n"
+	              "        ProxyPass http://%s/ timeout=%d retry=0 disablereuse=On\n"
+	              "    </Location>\n"
 	              "</VirtualHost>\n",
 	              s->proxy.certificate, s->proxy.key, BODY_MB << 20, s->proxy.upstream, ANSWER_S);
 	if (s->port != 0)
@@ -84,6 +92,8 @@ static void put_apache(FILE *f, const struct settings *s)
 	            "</VirtualHost>\n", f);
 }
 
+/* A router's default priority is the length of its rule, with which this one would displace other
+ * sites under the domain. It gets just less than the shortest rule for such a site. */
 static void put_traefik_router(FILE *f, const struct settings *s, const char *name,
                                const char *option)
 {
@@ -91,9 +101,10 @@ static void put_traefik_router(FILE *f, const struct settings *s, const char *na
 	              "      rule: HostRegexp(`^[a-z0-9-]+[.]", name);
 	site_put_domain_pattern(f, s);
 	(void)fprintf(f, "$`)\n"
+	              "      priority: %zu\n"
 	              "      service: kalpis\n"
 	              "      observability: {accessLogs: false, tracing: false}\n"
-	              "      %s\n", option);
+	              "      %s\n", strlen("Host(`.`)") + strlen(s->domain), option);
 }
 
 /* Traefik can limit a body only with its buffering middleware, which writes it to the disk. */

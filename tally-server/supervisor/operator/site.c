@@ -82,7 +82,8 @@ static void put_proxy(FILE *f, const struct settings *s, const char *matcher, co
 }
 
 /* Refusing these requests makes a wrong configuration obvious. If they were served, all clients
- * would share one limit. In a container, the engine decides who can reach the port. */
+ * would share one limit. In a container, the engine decides who can reach the port. A proxy may
+ * name the client in further headers, which must not reach a gateway. */
 static void begin_router(FILE *f, const struct proxy_settings *p)
 {
 	(void)fprintf(f, "# Written by kalpis server setup.\nhttp://:%u {\n", p->port);
@@ -90,6 +91,8 @@ static void begin_router(FILE *f, const struct proxy_settings *p)
 		(void)fprintf(f, "\tbind %.*s\n", (int)strcspn(p->upstream, ":"), p->upstream);
 	(void)fprintf(f, "\t@untrusted not remote_ip %s\n"
 	              "\t@unnamed not header_regexp X-Forwarded-For .\n"
+	              "\trequest_header -X-Real-IP\n"
+	              "\trequest_header -Forwarded\n"
 	              "\troute {\n"
 	              "\t\trespond @untrusted \"" SITE_REFUSAL ": {remote_host} is not listed as "
 	              "trusted under [proxy] in server.ini.\" 403\n"
