@@ -139,6 +139,12 @@ packages() {
 			echo "$group tzdata-legacy names of time zones that browsers still use, such as Asia/Calcutta"
 		done
 	fi
+	# Debian 12's package cargo is too old for stv-rs.
+	if [ "$action" = list ] || ! command -v cargo >/dev/null; then
+		cargo=cargo
+		! grep -qs '^VERSION_CODENAME=bookworm' /etc/os-release || cargo=cargo-web
+		echo "full $cargo builds stv-rs, another counter for Meek's method (full_meek)"
+	fi
 	# The page's TypeScript brings its tools itself.  Who has npm has Node.js, from wherever.
 	if [ "$action" = list ] || ! command -v npm >/dev/null; then
 		for group in test page web; do
