@@ -236,8 +236,9 @@ static void read_elections(struct monitor *m, struct problems *found)
 	struct store store;
 	json_t *rows = store_connect(&store, &m->s->home, &fault) != ST_OK ? NULL : store_rows(&store,
 		"SELECT id, name, kind, language, (SELECT coalesce(group_concat(address, ' '), '') FROM "
-		"organisers WHERE election = id) AS addresses FROM elections WHERE is_started AND "
-		"service = ? AND " TAKEDOWN_MAY_RUN, "n", (uint64_t)RECORDS_ALWAYS);
+		"organisers WHERE election = id) AS addresses, id IN (SELECT election FROM takedowns) AS "
+		"is_unpublished FROM elections WHERE is_started AND service = ? AND " TAKEDOWN_MAY_RUN, "n",
+		(uint64_t)RECORDS_ALWAYS);
 
 	store_disconnect(&store);
 	if (rows == NULL) {
@@ -261,11 +262,16 @@ static bool is_meeting(const struct watched *w)
 	return strcmp(json_text(w->row, "kind"), "meeting") == 0;
 }
 
+static bool checks_address(const struct monitor *m, const struct watched *w)
+{
+	return m->s->checks_address && store_number_of(w->row, "is_unpublished") == 0;
+}
+
 static bool is_probe_due(const struct monitor *m, const struct watched *w)
 {
 	const struct dir hosted = folders_of(&m->s->home, FOLDERS_HOSTED, w->id);
 
-	if (w->row == NULL || m->s->is_local || !m->s->checks_address)
+	if (w->row == NULL || m->s->is_local || !checks_address(m, w))
 		return false;
 	if (w->unreachable.st != ST_OK)   /* at first, the gateway is probably still starting */
 		return m->now != w->probed || m->now < w->first_seen + STARTING_MIN;
@@ -387,7 +393,7 @@ static struct problems check_election(const struct monitor *m, struct watched *w
 	if (dir_get(&m->s->home, failing, sizeof(failing), FOLDERS_FAILING) &&
 	    strstr(failing, FORMAT(" %llu,", (unsigned long long)w->id)) != NULL)
 		problems_add(&found, PROBLEM_STOPPED, NULL);
-	if (!m->s->checks_address) {
+	if (!checks_address(m, w)) {
 		w->unreachable.st = ST_OK;
 		(void)dir_remove(&hosted, HOSTED_UNREACHED);
 	}

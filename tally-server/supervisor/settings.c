@@ -40,7 +40,7 @@ const struct conf_key SETTINGS_KEYS[] = {
 	{ "backup", "target", CONF_TEXT, "", 0, LIMIT_TEXT_BYTES, "USER@HOST:FOLDER, for rsync" },
 	{ "backup", "port", CONF_NUMBER, "22", 1, 65535, "the SSH port of that host" },
 	{ "backup", "key", CONF_TEXT, "", 0, LIMIT_TEXT_BYTES, "the key that encrypts backups" },
-	{ "limits", "running", CONF_NUMBER, "0", 0, 250,
+	{ "limits", "running", CONF_NUMBER, "30", 0, 250,
 	  "elections that run at once; 0: as many as the memory allows" },
 	{ "limits", "running_each", CONF_NUMBER, "10", 1, 250, "the same for one organiser" },
 	{ "limits", "elections_each", CONF_NUMBER, "50", 1, 1000,

@@ -3,8 +3,11 @@
  */
 #include "tally-server/host/base/container.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define SETUP "docker compose run --rm kalpis setup --config /etc/kalpis/server.ini"
 
 /* A command comes before any other that is part of it. */
 static const char *const COMMANDS[][2] = {
@@ -13,9 +16,11 @@ static const char *const COMMANDS[][2] = {
 	{ "sudo systemctl restart kalpis-server", "docker compose restart" },
 	{ "journalctl -u caddy -u kalpis-server -u kalpis-web", "docker compose logs" },
 	{ "journalctl -u caddy -u kalpis-web", "docker compose logs" },
-	{ "sudo kalpis server setup",
-	  "docker compose run --rm kalpis setup --config /etc/kalpis/server.ini" },
+	{ "sudo kalpis server setup", SETUP },
 	{ "sudo kalpis server", CONTAINER_COMMAND },
+	{ "kalpis server setup", SETUP },
+	{ "kalpis server restore", "docker compose run --rm kalpis restore" },
+	{ "kalpis server approve", CONTAINER_COMMAND " approve" },
 };
 
 bool container_is_inside(void)
@@ -34,4 +39,13 @@ void container_adapt(char *advice, size_t size)
 			memcpy(at, COMMANDS[i][1], new_len);
 		}
 	}
+}
+
+struct container_advice container_advice(const char *advice)
+{
+	struct container_advice out;
+
+	(void)snprintf(out.text, sizeof(out.text), "%s", advice);
+	container_adapt(out.text, sizeof(out.text));
+	return out;
 }

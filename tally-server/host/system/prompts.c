@@ -28,9 +28,22 @@ void prompts_advise_sender(void)
 	         "like Chess Club <vote@example.org>.");
 }
 
+void prompts_advise_user(void)
+{
+	talk_say(TALK_PLAIN, "If the mail server needs no login, leave the user name empty.");
+}
+
 void prompts_advise_password(void)
 {
 	talk_say(TALK_PLAIN, "Google needs an app password, not your usual one. Microsoft 365 is "
 	         "turning off passwords for sending mail, so you may need its relay: see the "
 	         "guide to mail accounts.");
+}
+
+void prompts_advise_backup(const char *ssh_key)
+{
+	talk_say(TALK_PLAIN, "To back up to another server, allow the SSH key below there, and give a "
+	         "folder like backup@other.example.org:kalpis. For a second disk, give a folder under "
+	         "/mnt or /srv that the Kalpis service can write to. For no backups, type none.");
+	printf("%s\n", ssh_key);
 }

@@ -11,6 +11,9 @@ MUST_USE enum status prompts_ask_hidden(char line[static TALK_LINE], const char 
 
 /* These print advice before the questions about the mail account. */
 void prompts_advise_sender(void);
+void prompts_advise_user(void);
 void prompts_advise_password(void);
+/* Explains the possible destinations of backups, and prints the public SSH key. */
+void prompts_advise_backup(const char *ssh_key);
 
 #endif

@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/log.h"
+#include "common/desk/talk.h"
 #include "tally-server/host/backup/election_files.h"
 #include "tally-server/host/base/layout.h"
 #include "tally-server/host/base/program.h"
@@ -213,6 +214,33 @@ enum status backups_make(const struct settings *s, struct fault *fault)
 enum status backups_purge(const struct settings *s, struct fault *fault)
 {
 	return make(s, PURGE, fault);
+}
+
+enum status backups_purge_local(const struct settings *s, struct fault *fault)
+{
+	struct parts p;
+	enum status st;
+	int lock;
+
+	if (!s->has_backup_key)
+		return ST_OK;
+	if ((st = parts_open(&p, &s->home, s->backup_key, fault)) != ST_OK ||
+	    (st = parts_lock(&p, &lock, fault)) != ST_OK)
+		return st;
+	st = packing_replace_server(&p, s, fault);
+	file_unlock(lock);
+	return st;
+}
+
+void backups_warn_if_off(const struct settings *s)
+{
+	const struct dir work = dir_child(&s->home, PARTS_WORK);
+
+	if (s->backup[0] == '\0' && (dir_has(&work, SENT) || dir_has(&work, PARTS_SAVED)))
+		talk_say(TALK_WAIT, "Backups are switched off, so earlier ones can still hold erased "
+		         "elections, keys and member lists. Switch backups on again with the same "
+		         "destination, or delete this server's folder kalpis-server-* both there and in "
+		         "%s.", work.path);
 }
 
 /* --- automatic backups ------------------------------------------------------------------------ */

@@ -23,4 +23,9 @@ MUST_USE enum status backups_purge(const struct settings *s, struct fault *fault
  * who may vote, at the end of voting, and when codes wait for it. It does not return. */
 _Noreturn void backups_watch(const char *home);
 
+/* While backups are off: removes the older databases from this server's own copy. */
+MUST_USE enum status backups_purge_local(const struct settings *s, struct fault *fault);
+/* If backups were made and are now off, says that erasures do not reach them. */
+void backups_warn_if_off(const struct settings *s);
+
 #endif

@@ -167,8 +167,8 @@ static enum status restore(const struct dir *home, struct fault *fault)
 		talk_say(TALK_PLAIN, "Never start the old server again.");
 	if (setup_start(home, opt->home == NULL, &starting) == ST_OK)
 		return st;
-	talk_say(TALK_NEXT, "The restore itself is complete. Correct the problem below, then run "
-	         "kalpis server setup and keep every answer.");
+	talk_say(TALK_NEXT, "%s", container_advice(talk_word("The restore itself is complete. Correct "
+	         "the problem below, then run kalpis server setup and keep every answer.")).text);
 	*fault = starting;
 	return starting.st;
 }

@@ -7,6 +7,9 @@
 #include "common/desk/talk.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/base/container.h"
+#include "tally-server/host/base/layout.h"
+#include "tally-server/host/base/state_files.h"
 #include "tally-server/supervisor/api/tokens.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
@@ -37,7 +40,8 @@ static void show_elections(struct store *store, const char *address)
 		         json_text(json_array_get(rows, i), "name"),
 		         json_text(json_array_get(rows, i), "people"));
 	if (json_array_size(rows) > 0)
-		talk_say(TALK_NEXT, "To stop one, run: %s", "sudo kalpis server election stop NAME");
+		talk_say(TALK_NEXT, "To stop one, run: %s",
+		         container_advice("sudo kalpis server election stop NAME").text);
 	json_decref(rows);
 }
 
@@ -102,11 +106,25 @@ enum status control_lock(struct store *store, struct record *out, const struct d
 	return ST_NOT_FOUND;
 }
 
+/* The service goes on for a while afterwards, for example to mail the result. */
+static bool has_announced_end(const struct dir *home, uint64_t id)
+{
+	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
+	json_t *state = json_read(&folder, dir_has(&folder, STATE_MEETING_VIEW) ? STATE_MEETING_VIEW :
+	                                   LAYOUT_PUBLIC "/" LAYOUT_PUBLIC_STATE);
+	const char *phase = json_text(state, "phase");
+	const bool has_ended = strcmp(phase, "final") == 0 || strcmp(phase, "cancelled") == 0;
+
+	json_decref(state);
+	return has_ended;
+}
+
 /* A finished election is not stopped, because its service still has to delete the member list. */
-static enum status check_order(const struct record *r, enum takedown old,
+static enum status check_order(const struct dir *home, const struct record *r, enum takedown old,
                                const struct control_order *order, struct fault *fault)
 {
 	const bool is_finished = r->is_started && r->service != RECORDS_ALWAYS;
+	const bool has_ended = is_finished || (r->is_started && has_announced_end(home, r->id));
 	const char *reason = order->reason;
 
 	if (reason[0] != '\0' && text_check(reason, strlen(reason), LIMIT_TEXT_BYTES) != ST_OK)
@@ -117,14 +135,15 @@ static enum status check_order(const struct record *r, enum takedown old,
 	if (old == TAKEDOWN_NONE && order->state == old)
 		return fault_set(fault, ST_PHASE, "the election %s is neither stopped nor unpublished",
 		                 r->name);
-	if (order->state == (is_finished ? TAKEDOWN_STOPPED : TAKEDOWN_UNPUBLISHED))
+	if ((order->state == TAKEDOWN_STOPPED && is_finished) ||
+	    (order->state == TAKEDOWN_UNPUBLISHED && !has_ended))
 		return fault_set(fault, ST_PHASE, "use \"stop\" until an election has finished, and "
 		                 "\"unpublish\" afterwards");
 	if (order->state != TAKEDOWN_ERASED || order->is_confirmed)
 		return ST_OK;
 	(void)fault_set(fault, ST_DENIED, "this would erase the election %s by %s for good, also from "
 	                "the backups", r->name, r->creator);
-	if (r->is_started && !is_finished)
+	if (r->is_started && !has_ended)
 		fault_why(fault, "It has not finished. Any uncounted ballots would never be counted here.");
 	fault_next(fault, "To go ahead, repeat the command with --yes.");
 	return ST_DENIED;
@@ -191,13 +210,15 @@ static enum status purge_backups(const struct settings *s, uint64_t id, struct f
 	if (s->backup[0] != '\0') {
 		if ((st = backups_purge(s, fault)) != ST_OK)
 			fault_why(fault, "The election may remain in the backups until the next one succeeds.");
-	} else if (glob(dir_path(&s->home, parts).text, GLOB_BRACE, NULL, &found) == 0) {
+		return st;
+	}
+	if (glob(dir_path(&s->home, parts).text, GLOB_BRACE, NULL, &found) == 0) {
 		for (size_t i = 0; i < found.gl_pathc; i++)
 			if (unlink(found.gl_pathv[i]) != 0)
 				st = dir_refuse(&s->home, fault, file_status(errno), found.gl_pathv[i]);
 		globfree(&found);
 	}
-	return st;
+	return st == ST_OK ? backups_purge_local(s, fault) : st;
 }
 
 static void say_what_remains(const struct dir *home, const struct record *r)
@@ -258,7 +279,7 @@ static enum status carry_out(struct store *store, const struct settings *s,
 	old = takedown_state(store, r.id);
 	first = order->state == TAKEDOWN_ERASED && old != TAKEDOWN_ERASED ? TAKEDOWN_STOPPED :
 	                                                                    order->state;
-	if ((st = check_order(&r, old, order, fault)) != ST_OK ||
+	if ((st = check_order(&s->home, &r, old, order, fault)) != ST_OK ||
 	    (st = replacing_settle(store, &s->home, r.id, fault)) != ST_OK ||
 	    (first == TAKEDOWN_NONE &&
 	     (st = takedown_note_stop(store, &s->home, r.id, fault)) != ST_OK) ||
@@ -270,8 +291,10 @@ static enum status carry_out(struct store *store, const struct settings *s,
 	else if ((st = erase(store, s, &r, order, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "%s: %s", r.name, talk_word(takedown_sentence(order->state)));
-	if (order->state == TAKEDOWN_ERASED)
+	if (order->state == TAKEDOWN_ERASED) {
 		say_what_remains(&s->home, &r);
+		backups_warn_if_off(s);
+	}
 	return ST_OK;
 }
 

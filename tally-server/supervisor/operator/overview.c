@@ -57,11 +57,7 @@ static void say_lines(enum talk_sign sign, char *text)
 /* Prints a translated sentence that names a command. */
 static void say_advice(enum talk_sign sign, const char *sentence)
 {
-	char text[FAULT_TEXT_BYTES];
-
-	(void)snprintf(text, sizeof(text), "%s", sentence);
-	container_adapt(text, sizeof(text));
-	talk_say(sign, "%s", text);
+	talk_say(sign, "%s", container_advice(sentence).text);
 }
 
 static bool show_services(const struct settings *s)
@@ -138,6 +134,8 @@ static bool show_server(const struct settings *s)
 	if (!clock_guard_is_synchronised()) {
 		clock_format_here(when, clock_unix_min());
 		talk_say(TALK_WAIT, "The clock is not synchronised. Check that it is %s.", when);
+		talk_say(TALK_PLAIN, "To keep it right, install a time service such as systemd-timesyncd "
+		         "on this machine, outside any container.");
 	}
 	return show_problems(&list, true);
 }

@@ -267,14 +267,41 @@ static enum status prune(const struct packing *k, const struct parts *p, const s
 	return st;
 }
 
+static enum status pack_server(struct part_name *name, const struct parts *p,
+                               const struct settings *s, struct fault *fault)
+{
+	const struct snapshot server = { .folder = s->home, .left_out = SERVER_EXCLUDES,
+		.secrets = SERVER_SECRETS,
+		.tar_option = "--transform=s,^" DATABASE_COPY "$," STORE_FILE "," };
+
+	return parts_is_current(name, &server, GENERATIONS_DRAFT) ? ST_OK :
+	       parts_pack(p, name, PARTS_SERVER, &server, GENERATIONS_DRAFT, GENERATIONS_PLAIN, fault);
+}
+
+enum status packing_replace_server(const struct parts *p, const struct settings *s,
+                                   struct fault *fault)
+{
+	struct file_names old;
+	enum status st = parts_list(p, &old, fault);
+	struct part_name name = parts_find(&old, PARTS_SERVER);
+	json_t *rows = NULL;
+
+	if (name.text[0] != '\0' && (st = read_database(&rows, &s->home, fault)) == ST_OK)
+		st = pack_server(&name, p, s, fault);
+	for (size_t i = 0; st == ST_OK && i < old.count; i++)
+		if (generations_parse(old.name[i]).election == 0 && strcmp(old.name[i], name.text) != 0 &&
+		    !dir_remove(&p->folder, old.name[i]))
+			st = dir_refuse(&p->folder, fault, ST_IO, old.name[i]);
+	json_decref(rows);
+	file_names_free(&old);
+	return st;
+}
+
 /* The database should describe the elections as they were packed, so they are packed again, up to
  * PASSES times in all, if one was created, started, counted, finished or deleted meanwhile. */
 enum status packing_run(struct packing *out, const struct parts *p, const struct settings *s,
                         struct fault *fault)
 {
-	const struct snapshot server = { .folder = s->home, .left_out = SERVER_EXCLUDES,
-		.secrets = SERVER_SECRETS,
-		.tar_option = "--transform=s,^" DATABASE_COPY "$," STORE_FILE "," };
 	json_t *before = NULL, *after;
 	enum status st = read_database(&after, &s->home, fault);
 
@@ -288,8 +315,7 @@ enum status packing_run(struct packing *out, const struct parts *p, const struct
 	}
 	json_decref(before);
 	json_decref(after);
-	if (st == ST_OK && !parts_is_current(&out->server, &server, GENERATIONS_DRAFT))
-		st = parts_pack(p, &out->server, PARTS_SERVER, &server, GENERATIONS_DRAFT,
-		                GENERATIONS_PLAIN, fault);
+	if (st == ST_OK)
+		st = pack_server(&out->server, p, s, fault);
 	return st == ST_OK ? prune(out, p, s, fault) : st;
 }

@@ -26,6 +26,9 @@ struct packing {
 /* Packs what has changed, and deletes the parts that are no longer kept. */
 MUST_USE enum status packing_run(struct packing *out, const struct parts *p,
                                  const struct settings *s, struct fault *fault);
+/* Replaces all parts PARTS_SERVER, if there are any, with a current one. Packs no election. */
+MUST_USE enum status packing_replace_server(const struct parts *p, const struct settings *s,
+                                            struct fault *fault);
 /* Packs a stopped election's folder as a state that is set aside. With omits_codes, unsent codes
  * are left out, so that the part need not be deleted when they are sent. */
 MUST_USE enum status packing_set_aside(struct part_name *out, const struct parts *p,

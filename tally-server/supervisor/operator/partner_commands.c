@@ -5,6 +5,7 @@
 #include "tally-server/supervisor/operator/partner_commands.h"
 
 #include "common/desk/talk.h"
+#include "tally-server/host/base/container.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/partners/pairing.h"
@@ -45,11 +46,11 @@ static void explain(enum pairing_problem problem, const char *from, const char *
 		break;
 	case PAIRING_TLS:
 		talk_say(TALK_STOP, "%s does not accept the certificate of console.%s. Check both clocks, "
-		         "and run there: journalctl -u caddy", from, to);
+		         "and read the web server's log there.", from, to);
 		break;
 	case PAIRING_UNREACHABLE:
 		talk_say(TALK_STOP, "%s gets no answer from console.%s. Check that port 443 is open there, "
-		         "and run there: sudo kalpis server status", from, to);
+		         "and run the status command there.", from, to);
 		break;
 	case PAIRING_NOT_KALPIS:
 	case PAIRING_PROBLEMS:
@@ -60,6 +61,8 @@ static void explain(enum pairing_problem problem, const char *from, const char *
 		talk_say(TALK_WAIT, "HTTPS works, but %s has not listed this server yet. This command, run "
 		         "there, completes the tests:", to);
 		printf("sudo kalpis server partner add %s\n", from);
+		talk_say(TALK_PLAIN, "Or, if that server runs in a container:");
+		printf(CONTAINER_COMMAND " partner add %s\n", from);
 		break;
 	case PAIRING_BUSY:
 		talk_say(TALK_WAIT, "%s cannot test its ports at the moment. Try again in 15 minutes.", to);

@@ -55,9 +55,11 @@ static const struct {
 	[BACKUP] = { "backup", "target", WORDS("Where do backups go?") },
 };
 
-/* Placeholder settings, which keep the file valid until the required answers have been given. */
+/* Placeholder settings, which keep the file valid until the required answers have been given.
+ * `running` stays: its default is for files from earlier releases. */
 static const char BLANK[] = "[server]\ndomain = localhost\noperator = -\ncontact = a@example.org\n"
-                            "[mail]\nfrom = a@example.org\nserver = localhost\n";
+                            "[mail]\nfrom = a@example.org\nserver = localhost\n"
+                            "[limits]\nrunning = 0\n";
 
 struct setup {
 	struct settings s;      /* always valid */
@@ -214,6 +216,7 @@ static enum status test_backup(const struct setup *u, struct fault *fault)
 
 	if (u->s.backup[0] == '\0') {
 		talk_say(TALK_WAIT, "Without backups, every election is lost if this server's disk is.");
+		backups_warn_if_off(&u->s);
 		return ST_OK;
 	}
 	if (u->is_installed && (st = offsite_check_visible(to.place, true, fault)) != ST_OK)
@@ -229,27 +232,30 @@ static void introduce(const struct setup *u, enum step step)
 {
 	char key[DIR_TEXT];
 
+	if (step == PROXY)
+		talk_say(TALK_PLAIN, "The proxy is the web server that you already run. If you type none, "
+		         "Kalpis needs ports 80 and 443 for itself.");
 	if (step == CERTIFICATE)
 		talk_say(TALK_PLAIN, "We recommend one certificate for *.%s, renewed by certbot or lego: "
 		         "see the server guide. If you give none, each election gets its own, and "
 		         "certificate authorities publish its name.", u->s.domain);
 	if (step == PROXY_CERTIFICATE)
 		talk_say(TALK_PLAIN, "Each election has its own host name, so the proxy needs a "
-		         "certificate for *.%s.", u->s.domain);
+		         "certificate for *.%s. Certbot calls it fullchain.pem, and its key privkey.pem.",
+		         u->s.domain);
 	if (step == PROXY_CERTIFICATE &&
 	    (u->s.proxy.kind == PROXY_TRAEFIK || u->s.proxy.kind == PROXY_CADDY))
 		talk_say(TALK_PLAIN, "If the proxy obtains that certificate itself, give no file.");
 	if (step == FROM)
 		prompts_advise_sender();
+	if (step == USER)
+		prompts_advise_user();
 	if (step == PASSWORD)
 		prompts_advise_password();
 	if (step == PER_HOUR)
 		mail_provider_advise(u->s.mail.server);
-	if (step == BACKUP && offsite_ssh_key(&u->work, key, NULL) == ST_OK) {
-		talk_say(TALK_PLAIN, "Allow this SSH key on the backup server. Then give a folder like "
-		         "backup@other.example.org:kalpis, or the word none.");
-		printf("%s\n", key);
-	}
+	if (step == BACKUP && offsite_ssh_key(&u->work, key, NULL) == ST_OK)
+		prompts_advise_backup(key);
 }
 
 /* Sets the limits of the mail provider, and the defaults where it has none. */
@@ -269,15 +275,37 @@ static enum status follow_provider(struct setup *u, struct fault *fault)
 	return st;
 }
 
+/* Returns certbot's file if this question has no answer yet, and otherwise "". */
+static const char *suggest_file(char out[static TALK_LINE], const struct setup *u, enum step step)
+{
+	const char *certificate = u->s.proxy.certificate, *name = strrchr(certificate, '/');
+
+	out[0] = '\0';
+	if (value_of(u, step)[0] != '\0')
+		return out;
+	if (step == PROXY_KEY && name != NULL && strcmp(name, "/fullchain.pem") == 0)
+		(void)snprintf(out, TALK_LINE, "%.*s/privkey.pem", (int)(name - certificate), certificate);
+	if (step == PROXY_CERTIFICATE &&
+	    (u->s.proxy.kind == PROXY_NGINX || u->s.proxy.kind == PROXY_APACHE)) {
+		(void)snprintf(out, TALK_LINE, "/etc/letsencrypt/live/%s/fullchain.pem", u->s.domain);
+		home_as_root(true);
+		if (!file_is_there(out))
+			out[0] = '\0';
+		home_as_root(false);
+	}
+	return out;
+}
+
 /* Enter keeps the earlier answer, and "-" removes one that is optional.  ST_DENIED: interrupted. */
 static enum status ask(struct setup *u, enum step step, struct fault *fault)
 {
 	const char *question = talk_word(ASKED[step].text), *empty = ASKED[step].empty;
 	const char *earlier = u->is_given[step] || empty != NULL ? value_of(u, step) : "";
-	const char *shown = earlier[0] == '\0' ? NULL : step == PASSWORD ? talk_word("the same") :
+	char prompt[2 * TALK_LINE], line[TALK_LINE], suggested[TALK_LINE];
+	const char *shown = suggest_file(suggested, u, step)[0] != '\0' ? suggested :
+	                    earlier[0] == '\0' ? NULL : step == PASSWORD ? talk_word("the same") :
 	                    strcmp(earlier, "0") == 0 ? talk_word("no limit") : earlier;
 	const struct mail_provider *provider = mail_provider_of(u->s.mail.server);
-	char prompt[2 * TALK_LINE], line[TALK_LINE];
 	enum status st = ST_OK;
 
 	introduce(u, step);
@@ -292,7 +320,12 @@ static enum status ask(struct setup *u, enum step step, struct fault *fault)
 		    ST_OK)
 			return ST_DENIED;
 	while (line[0] == '\0' && shown == NULL && empty == NULL);
-	if (line[0] != '\0')
+	if (line[0] == '\0')
+		(void)snprintf(line, sizeof(line), "%s", suggested);
+	/* The earlier key belongs to the earlier certificate. */
+	if (step == PROXY_CERTIFICATE && line[0] != '\0' && strcmp(line, earlier) != 0)
+		st = set(u, index_of("proxy", "key"), "", fault);
+	if (st == ST_OK && line[0] != '\0')
 		st = set(u, index_of(ASKED[step].section, ASKED[step].key),
 		         step == BACKUP && strcmp(line, "none") == 0 ? "" :
 		         empty != NULL && strcmp(line, "-") == 0 ? empty : line, fault);
@@ -324,7 +357,7 @@ static enum status look_for_proxy(struct setup *u, struct fault *fault)
 		return ST_OK;
 	listeners_warn_if_stopped(&rival);
 	if (test_ports(u, &notice) != ST_OK)
-		talk_say(TALK_WAIT, "Kalpis needs a proxy here: %s.", notice.what);
+		talk_say(TALK_PLAIN, "Kalpis needs a proxy here: %s.", notice.what);
 	kind = strcmp(rival.program, "apache2") == 0 ? "apache" : rival.program;
 	u->asks_proxy = true;
 	u->is_given[PROXY] = proxy_settings_kind(kind) != PROXY_KINDS;

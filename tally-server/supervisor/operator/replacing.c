@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/words/words.h"
+#include "tally-server/host/base/container.h"
 #include "tally-server/host/base/layout.h"
 #include "tally-server/host/base/state_files.h"
 #include "tally-server/supervisor/counts.h"
@@ -32,6 +33,11 @@ struct replacing {
 	struct part_name aside;
 };
 
+static struct container_advice resume_command(unsigned long long id)
+{
+	return container_advice(FORMAT("sudo kalpis server election resume %llu", id));
+}
+
 bool replacing_asks_chair(const struct dir *home, uint64_t id)
 {
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
@@ -45,8 +51,7 @@ bool replacing_asks_chair(const struct dir *home, uint64_t id)
 	         "after the backup, and a second count could reveal votes. Ask the chair. If the "
 	         "result was shown, the chair must abandon that vote instead of counting it.",
 	         (unsigned long long)id);
-	talk_say(TALK_NEXT, "Then run: %s",
-	         FORMAT("sudo kalpis server election resume %llu", (unsigned long long)id));
+	talk_say(TALK_NEXT, "Then run: %s", resume_command(id).text);
 	return true;
 }
 
@@ -81,7 +86,7 @@ static enum status resume(const struct replacing *j, struct fault *fault)
 		st = takedown_set(j->store, home, j->r, TAKEDOWN_NONE, "", fault);
 	} else {
 		talk_say(TALK_NEXT, "To make the election available again, run: %s",
-		         FORMAT("sudo kalpis server election resume %llu", id));
+		         resume_command(id).text);
 		store_run(j->store, "UPDATE takedowns SET state = ? WHERE election = ?", "nn", old,
 		          j->r->id);
 		st = takedown_publish(j->store, home, id, fault);
@@ -234,7 +239,8 @@ static enum status finish(struct replacing *j, bool has_record, struct fault *fa
 	if (j->aside.text[0] != '\0' && dir_has(&j->request.parts->folder, j->aside.text)) {
 		talk_say(TALK_PLAIN, "The replaced state is set aside for a week, or until the election's "
 		         "key or member list is erased. To put it back, run:");
-		printf("sudo kalpis server restore --election %llu --undo\n", id);
+		printf("%s --election %llu --undo\n", container_advice("sudo kalpis server restore").text,
+		       id);
 	}
 	return ST_OK;
 }

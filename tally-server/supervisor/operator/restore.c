@@ -6,6 +6,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/desk/talk.h"
+#include "tally-server/host/base/container.h"
 #include "tally-server/host/base/program.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
@@ -375,7 +376,7 @@ static enum status replace_database(struct job *j, struct fault *fault)
 	if (is_sound) {
 		talk_say(TALK_PLAIN, "The replaced database is set aside for a week, or until an election "
 		         "is erased. To put it back, run:");
-		puts("sudo kalpis server restore --database --undo --yes");
+		puts(container_advice("sudo kalpis server restore --database --undo --yes").text);
 	}
 	return ST_OK;
 }

@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/log.h"
 #include "common/desk/talk.h"
+#include "tally-server/host/base/container.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/partners/wanted.h"
 #include "tally-server/supervisor/api/tokens.h"
@@ -93,6 +94,7 @@ static void tell_operator(struct call *c, const struct offer *offer)
 	               "opens, which may be within a minute, you can withdraw:\nsudo kalpis server "
 	               "partner withdraw %s"), offer->servers[0].host, offer->title,
 	               (unsigned int)offer->members, closes, servers, c->election.name);
+	container_adapt(text, sizeof(text));
 	st = notice_send_to(&c->settings, c->settings.contact,
 	                    talk_word("Your server is a partner in an election"), text, NULL);
 	if (st != ST_OK)

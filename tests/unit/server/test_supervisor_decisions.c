@@ -184,7 +184,7 @@ static void a_service_runs_only_while_it_has_work(void **state)
 }
 
 /* Two leases exist: one of release 0.5.0, and one from a setting whose ports do not line up. */
-static void the_default_settings_hold_250_elections_beside_older_ones(void **state)
+static void a_new_server_holds_250_elections_beside_older_ones(void **state)
 {
 	static const char INI[] = "[server]\ndomain = localhost\noperator = Club\n"
 		"contact = kim@example.org\n[mail]\nfrom = kim@example.org\nserver = localhost\n";
@@ -192,6 +192,8 @@ static void the_default_settings_hold_250_elections_beside_older_ones(void **sta
 
 	(void)state;
 	assert_int_equal(settings_parse(&s, &home, "server.ini", INI, strlen(INI), NULL), ST_OK);
+	assert_int_equal(records_running_max(&s, 1024), 30);
+	s.running_max = 0;   /* as the setup writes it */
 	assert_int_equal(records_running_max(&s, 1023), 30);
 	s.running_max = records_running_max(&s, 1024);   /* whatever memory this machine has */
 	assert_int_equal(records_running_max(&s, 0), 250);
@@ -224,7 +226,7 @@ int main(void)
 		CASE(shared_mail_limits_count_only_what_was_sent),
 		CASE(settings_are_compared_with_the_providers_limits),
 		CASE(a_service_runs_only_while_it_has_work),
-		CASE(the_default_settings_hold_250_elections_beside_older_ones),
+		CASE(a_new_server_holds_250_elections_beside_older_ones),
 	};
 
 	return cmocka_run_group_tests(tests, test_start, NULL);

@@ -7,6 +7,7 @@
 #include "common/office/auto_record.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/base/container.h"
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/meeting/logic/cards.h"
 #include "tally-server/host/meeting/round/phones.h"
@@ -130,6 +131,7 @@ static enum status ask_operator(struct web_mail *m, const struct meeting *h, str
 	m->card = MEETING_MEMBERS;
 	(void)snprintf(text, sizeof(text), "%s\n%s\n\n%s\n\n    kalpis server approve %s\n", h->title,
 	               h->origin, q.text, q.id);
+	container_adapt(text, sizeof(text));
 	st = submit(m, h, h->hosted->operator_address, talk_word("A meeting waits for your approval"),
 	            text, fault);
 	if (st == ST_OK)

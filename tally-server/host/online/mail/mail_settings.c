@@ -27,6 +27,8 @@ void mail_settings_introduce(const struct online *o, enum answer which)
 {
 	if (which == ANSWER_FROM)
 		prompts_advise_sender();
+	if (which == ANSWER_MAIL_USER)
+		prompts_advise_user();
 	if (which == ANSWER_MAIL_PASSWORD)
 		prompts_advise_password();
 	if (which == ANSWER_PER_HOUR)

@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
+#include "tally-server/host/base/container.h"
 #include "tally-server/host/base/state_files.h"
 
 #include <sys/param.h>
@@ -46,6 +47,7 @@ static enum status report_uncounted(const struct online *o, unsigned long long m
 	               "been forgotten. It may have uncounted ballots, so it is kept until you decide. "
 	               "Ask its organiser first. To erase it, run: %s"), o->answer[ANSWER_ADDRESS],
 	               "sudo kalpis server election erase NAME");
+	container_adapt(text, sizeof(text));
 	st = outbox_tell_operator(o, FORMAT("forgotten-%llu", month), text, fault);
 	if (st != ST_OK || o->own != 0)
 		return st;

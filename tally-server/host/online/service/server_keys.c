@@ -6,9 +6,12 @@
 #include "tally-server/host/online/service/server_keys.h"
 
 #include "common/words/words.h"
+#include "tally-server/host/base/container.h"
 #include "tally-server/host/base/state_files.h"
 #include "tally-server/host/conductor/local_trustees.h"
 #include "tally-server/host/online/service/count_question.h"
+
+#include <string.h>
 
 enum { QUESTIONS_PER_DAY = 10 };
 
@@ -38,7 +41,7 @@ static const char *next_allowance(char key[static FORMAT_BYTES], const struct on
 static enum status ask_operator(const struct online *o, const struct auto_question *q,
                                 struct fault *fault)
 {
-	char text[ONLINE_TEXT + AUTO_QUESTION_TEXT];
+	char text[ONLINE_TEXT + AUTO_QUESTION_TEXT], *last;
 	enum status st;
 
 	if (online_has_partners(o) && queue_key_time(&o->dir, FORMAT("question-%s", q->id)) == 0) {
@@ -51,6 +54,9 @@ static enum status ask_operator(const struct online *o, const struct auto_questi
 	               "your approval.\n\n%s\n\nTo approve, run this on the server: kalpis %s approve "
 	               "%s"), o->answer[ANSWER_ADDRESS], q->text,
 	               o->hosted == NULL ? "online" : "server", q->id);
+	/* A command in the question itself is for another server's operator. */
+	if ((last = strrchr(text, '\n')) != NULL)
+		container_adapt(last, sizeof(text) - (size_t)(last - text));
 	st = outbox_tell_operator(o, FORMAT("question-%s", q->id), text, fault);
 	if (st != ST_OK || o->hosted == NULL || o->own != 0)
 		return st;

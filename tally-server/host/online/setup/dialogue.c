@@ -125,11 +125,8 @@ static void introduce(const struct online *o, enum answer which)
 	if (which == ANSWER_PAGE)
 		talk_say(TALK_PLAIN, "If this server hosts the trustees' page, its operator could replace "
 		         "the page and steal their keys. It is safer if somebody else hosts it.");
-	if (which == ANSWER_BACKUP && offsite_ssh_key(&o->dir.work, key, NULL) == ST_OK) {
-		talk_say(TALK_PLAIN, "Allow this SSH key on the backup server. Then give a folder like "
-		         "backup@other.example.org:kalpis, or the word none.");
-		printf("%s\n", key);
-	}
+	if (which == ANSWER_BACKUP && offsite_ssh_key(&o->dir.work, key, NULL) == ST_OK)
+		prompts_advise_backup(key);
 }
 
 /* Reads one answer. Enter keeps the earlier answer, if there is one. Where the default is empty,
