@@ -1,0 +1,55 @@
+"""
+installed_election.py: the election that every kind of installation must hold.  Members vote in a
+browser and with `kalpis vote`, before and after a restore, and an observer verifies the result.
+"""
+import subprocess
+
+from testlib import expect
+from api_cases import has, wait_mail
+from last_steps import mailed_links, skip_to_count, verify_result
+from phones import ChromiumPhone
+from restore_cases import wait_open
+from server_elections import member_list, prepare
+
+TITLE = "Chair of the allotments"
+IN_BROWSER, AT_TERMINAL = [[0]], [[1]]   # Ada and Ben
+
+
+def vote_in_browser(phone, link):
+    phone.fill(link, [{"id": "chair", "type": "choose"}], {"chair": {"o0": 1}})
+    phone.activate("cast", "voted")
+
+
+def vote_at_terminal(kalpis, link):
+    p = subprocess.run([*kalpis, "vote", "--plain"], input=f"{link}\nyes\nBen\nnext\nlock\ncast\n",
+                       capture_output=True, text=True, timeout=300, check=False)
+    expect(p.returncode, 0, f"kalpis vote: {p.stdout}{p.stderr}")
+    has(p.stdout, "You have voted")
+
+
+def hold_through_restore(s, kalpis, authority=None):
+    """s.attempt(words) runs an operator's command, and types the recovery key.  `kalpis` starts
+    that program for a member, and `authority` is the folder of Caddy's certificate authority."""
+    def operate(words):
+        code, output = s.attempt(words)
+        expect(code, 0, f"{words}: {output}")
+
+    s.mailbox.messages.clear()
+    e = prepare(s.login(), TITLE, member_list("gardener", 6), days=0.1, format=5, minimum=5)
+    e.order("start")
+    e.origin = e.get()["origin"]
+    links = mailed_links(s, e.origin, 6)
+    with ChromiumPhone(authority) as phone:
+        vote_in_browser(phone, links[0])
+        vote_at_terminal(kalpis, links[1])
+        operate("backup")
+        vote_at_terminal(kalpis, links[2])
+        operate(f"restore --election {e.id} --yes")
+        wait_mail(s, "kim@", "No vote was lost")
+        wait_open(s, e)
+        phone.load(links[2])
+        phone.activate("start", "used")
+        vote_in_browser(phone, links[3])
+        vote_at_terminal(kalpis, links[4])
+    skip_to_count(e)
+    verify_result(e, [IN_BROWSER] * 2 + [AT_TERMINAL] * 3)
