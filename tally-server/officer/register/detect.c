@@ -414,6 +414,8 @@ static void find_heading(const struct choosing *of)
 		if (text[0] == '\0' || (t->row[i].count == 1 && widest > 1))
 			continue;
 		is_voter = is_voter || emails_is_address(table_text(t, i, c->at[COLUMN_EMAIL]));
+		while (is_voter && i > 0 && emails_is_address(table_text(t, i - 1, c->at[COLUMN_EMAIL])))
+			i--;   /* a voter with only an address is no title */
 		c->heading = is_voter ? i - 1 : i;   /* wraps to SIZE_MAX (no heading) if i is 0 */
 		c->first = c->heading + 1;
 		return;
