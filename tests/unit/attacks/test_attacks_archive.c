@@ -295,7 +295,7 @@ static void n71_a_file_cut_between_two_records_is_never_green(void **state)
 /* Nor is it evidence: so ends a download that broke off. */
 static void n71_a_file_cut_within_a_record_is_incomplete(void **state)
 {
-	const size_t step = is_full_effort() ? 1 : 3;
+	const size_t step = effort_step(6);
 	size_t starts[RECORDS + 1], len;
 	uint8_t *bytes = write_out(&whole, &len, starts);
 
@@ -312,12 +312,20 @@ static void n71_a_file_cut_within_a_record_is_incomplete(void **state)
 	free(bytes);
 }
 
+/* Steps through a sample of the blocks, which always includes the last one. */
+static size_t next_height(size_t height)
+{
+	const size_t next = height + effort_step(7), last = whole.blocks - 1;
+
+	return height < last && next > last ? last : next;
+}
+
 /* Cut and closed again, as if it had always ended there. */
 static void n71_a_tail_that_was_cut_off_cleanly_is_noticed(void **state)
 {
 	struct archive a;
 
-	for (size_t blocks = 1; blocks < whole.blocks; blocks++) {
+	for (size_t blocks = 1; blocks < whole.blocks; blocks = next_height(blocks)) {
 		/* without certificate: it may be an election that goes on */
 		copy(&a, &whole);
 		while (a.rec[blocks].kind == ARCHIVE_BLOCK)
@@ -376,7 +384,7 @@ static void n73_records_out_of_place_are_refused(void **state)
 {
 	struct archive a;
 
-	for (size_t i = 1; i < whole.blocks; i++) {
+	for (size_t i = 1; i < whole.blocks; i = next_height(i)) {
 		copy(&a, &whole);                                    /* a block twice */
 		add(&a, i, whole.rec[i].kind, whole.rec[i].bytes, whole.rec[i].len);
 		refused(&a, AUDIT_BLOCKS, ST_PARENT);
@@ -539,7 +547,7 @@ static void n67_certificates_that_contradict_the_chain_are_evidence(void **state
 	memcpy(other, id, sizeof(other));
 	other[0] ^= 1;
 	for (size_t i = 0; i < 2; i++) {
-		for (size_t height = 1; height < whole.blocks; height++) {
+		for (size_t height = 1; height < whole.blocks; height = next_height(height)) {
 			c = certificate(TYPES[i], header(height)->view, other, 0xe);
 			copy(&a, &whole);
 			add_certificate(&a, whole.blocks + 1, &c);

@@ -5,8 +5,8 @@
  *
  * A town with one trustee and every kind of block, so that the archive is small.  SEED names the
  * sample of bytes that is tried, each with one of several masks; EFFORT=1 has all.  What stands
- * behind the blocks, and the head of every record and block, is always tried, with two.  Two
- * processes share the work.
+ * behind the blocks, and the head of every record and block, is sampled more densely, and gets two
+ * masks at full effort.  Two processes share the work.
  */
 #include "tests/unit/lib/attack.h"
 #include "tests/unit/lib/prng.h"
@@ -34,7 +34,7 @@ static const char ALONE[] =
 
 static const uint8_t MASKS[] = { 0x01, 0x80, 0xff, 0x20 };
 
-enum { MASK_COUNT = sizeof(MASKS), WORKERS = 2, SAMPLE = 23 };
+enum { MASK_COUNT = sizeof(MASKS), WORKERS = 2, SAMPLE = 47, HEAD_SAMPLE = 3 };
 
 static uint8_t *archive;
 static size_t archive_len;
@@ -127,7 +127,8 @@ static int try_bytes(unsigned int worker, const bool *twice, uint64_t seed)
 
 	for (size_t i = worker; i < archive_len; i += WORKERS) {
 		size_t first = (size_t)((i / WORKERS + seed) % MASK_COUNT);
-		size_t tries = twice[i] ? 2 : has_all || (i / WORKERS + seed) % SAMPLE == 0;
+		size_t tries = has_all ? 1u + twice[i] :
+		               (i / WORKERS + seed) % (twice[i] ? HEAD_SAMPLE : SAMPLE) == 0;
 
 		for (size_t k = 0; k < tries; k++) {
 			uint8_t mask = MASKS[(first + k) % MASK_COUNT];

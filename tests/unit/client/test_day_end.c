@@ -475,12 +475,12 @@ static void run_day(void)
 static void every_vote_that_was_called_safe_counts(void **state)
 {
 	const char *many = getenv("WORLDS");
-	unsigned long worlds = many == NULL ? effort(4, DAYS_SHORT) : strtoul(many, NULL, 10);
+	unsigned long worlds = many == NULL ? effort(2, DAYS_SHORT) : strtoul(many, NULL, 10);
 	unsigned long ballots = 0, days = 0;
 
 	prng_seed(&r, "the end of a day");
-	/* If few people voted, it runs up to twice as many days. */
-	for (; days < worlds || (ballots < days && days < 2 * worlds); days++) {
+	/* If few people voted, it runs more days. */
+	for (; days < worlds || (ballots < days && days < 2 * worlds + DAYS_SHORT); days++) {
 		run_day();
 		ballots += safe_len;
 	}

@@ -280,7 +280,7 @@ static void every_choice_is_reached_and_read_in_full(void **state)
 
 	prng_seed(&r, "paging");
 	for (unsigned i = 0; i < effort(2, RANDOM_SCREENS); i++) {
-		random_screen(&r, i == 0 ? 60 : 20);
+		random_screen(&r, i == 0 && is_full_effort() ? 60 : 20);
 		for (int k = 0; k < SIZES_EACH; k++) {
 			uint16_t columns = k == 0 ? GRID_COLUMNS_MIN :
 			                   (uint16_t)(GRID_COLUMNS_MIN + prng_below(&r, 121));
@@ -404,7 +404,7 @@ static void choosing_moves_nothing_to_another_page(void **state)
 	struct prng r;
 
 	prng_seed(&r, "choosing");
-	for (int i = 0; i < 100; i++) {
+	for (unsigned i = 0; i < effort(25, 100); i++) {
 		uint16_t columns = (uint16_t)(GRID_COLUMNS_MIN + prng_below(&r, 121));
 		uint16_t rows = (uint16_t)(GRID_ROWS_MIN + prng_below(&r, 34)), before, after;
 

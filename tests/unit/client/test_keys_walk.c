@@ -314,7 +314,7 @@ static void the_focus_stays_on_the_screen_when_speech_is_turned_off(void **state
 static void random_keys_make_no_accidental_choice(void **state)
 {
 	const char *wanted = getenv("KEYS");
-	uint64_t all = wanted == NULL ? effort(KEYS_SHORT / 2, KEYS_SHORT) : strtoull(wanted, NULL, 10);
+	uint64_t all = wanted == NULL ? effort(KEYS_SHORT / 4, KEYS_SHORT) : strtoull(wanted, NULL, 10);
 
 	prng_seed(&r, "keys");
 	for (size_t i = 0; keys < all; i++)
@@ -466,7 +466,7 @@ static void repeated_keys_lose_nothing(void **state)
 			const struct press sequence[] = { key[i % KEY_KINDS], key[i / KEY_KINDS % KEY_KINDS],
 			                                  key[i / KEY_KINDS / KEY_KINDS] };
 
-			if (len == 3 || is_full_effort() || k == i % 3)
+			if (len == 3 || is_full_effort() || k == i % 7)
 				repeat_keys(elections[(i + k) % elections_len], sequence, len, wait[k]);
 		}
 	assert_true(total_locks > 0);

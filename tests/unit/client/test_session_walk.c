@@ -45,14 +45,22 @@ static void begin(void)
 	assert_int_equal(s->at, has_start ? AT_START : AT_CREDENTIAL);
 }
 
+/* Much faster than mem_is_zero, which takes constant time. */
+static bool is_zero(const void *p, size_t len)
+{
+	const uint8_t *bytes = p;
+
+	return bytes[0] == 0 && memcmp(bytes, bytes + 1, len - 1) == 0;
+}
+
 static void assert_voter_is_forgotten(void)
 {
-	assert_true(mem_is_zero(s->value, sizeof(s->value)));
-	assert_true(mem_is_zero(s->opened, sizeof(s->opened)));
-	assert_true(mem_is_zero(s->typed, sizeof(s->typed)));
-	assert_true(mem_is_zero(&s->code, sizeof(s->code)));
-	assert_true(mem_is_zero(s->belenios_code, sizeof(s->belenios_code)));
-	assert_true(mem_is_zero(s->fingerprint, sizeof(s->fingerprint)));
+	assert_true(is_zero(s->value, sizeof(s->value)));
+	assert_true(is_zero(s->opened, sizeof(s->opened)));
+	assert_true(is_zero(s->typed, sizeof(s->typed)));
+	assert_true(is_zero(&s->code, sizeof(s->code)));
+	assert_true(is_zero(s->belenios_code, sizeof(s->belenios_code)));
+	assert_true(is_zero(s->fingerprint, sizeof(s->fingerprint)));
 }
 
 struct walk {

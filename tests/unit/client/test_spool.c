@@ -8,6 +8,7 @@
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tests/unit/lib/booths.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/booth/booth_impl.h"
@@ -230,7 +231,7 @@ static void a_missing_swapped_or_altered_record_is_noticed(void **state)
 	assert_int_equal(rename(three, two), 0);
 	assert_int_equal(reopen(folder, &owner), ST_OK);
 	assert_int_equal(file_read(two, &bytes, &len, 4096), ST_OK);
-	for (size_t i = 0; i < len; i++) {
+	for (size_t i = 0; i < len; i += effort_step(7)) {
 		bytes[i] ^= 0x40;
 		assert_int_equal(file_write(two, bytes, len, FILE_REPLACE, FILE_PRIVATE), ST_OK);
 		assert_int_equal(reopen(folder, &owner), ST_SEAL);
@@ -376,7 +377,7 @@ static void after_a_power_cut_at_any_moment_every_ballot_has_one_fate(void **sta
 
 	booths_make(&b, "cut", "never", 5);
 	while (was_cut) {
-		cuts++;
+		cuts += cuts == 0 ? 1 : (int)effort_step(3);   /* writing a file takes three calls */
 		for (size_t i = 0; i < 3; i++)
 			(void)snprintf(b.folder[i], sizeof(b.folder[i]), "%s/cut-%d-%s", scratch_folder(),
 			               cuts, folder[i]);

@@ -179,16 +179,16 @@ static void check_audit(void)
 	audit_free(&a);
 }
 
+/* At low effort, test_dialect_record has the count in the other group. */
 static void what_we_count_is_what_belenios_counts(void **state)
 {
-	for (size_t i = 0; i < (is_full_effort() ? 3u : 2u); i++) {
-		const uint32_t voters = i == 0 || is_full_effort() ? VOTERS : 1;
+	for (size_t i = 0; i < (is_full_effort() ? 3u : 1u); i++) {
 		uint64_t want[CHOICES];
 		const uint64_t *counts;
 		uint32_t len;
 
-		begin(i, voters);
-		expect_counts(want, voters);
+		begin(i, VOTERS);
+		expect_counts(want, VOTERS);
 		counts = election_result(t->e, &len);
 		assert_int_equal(len, CHOICES);
 		assert_memory_equal(counts, want, sizeof(want));

@@ -191,7 +191,7 @@ static void what_a_confirm_of_format_2_signs_is_checked(void **state)
 
 static void share_of(struct scalar *x, unsigned int trustee)
 {
-	struct town_tx unused = town_confirm(t, trustee);   /* computes all shares on its way */
+	struct town_tx unused = town_confirm(t, trustee);   /* computes the share */
 
 	town_tx_free(&unused);
 	*x = t->share[trustee - 1];

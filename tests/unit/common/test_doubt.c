@@ -3,6 +3,7 @@
  * over all that the doubtful members of a small random election could have done.
  */
 #include "common/count/doubt.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/test.h"
 
@@ -229,11 +230,12 @@ static void draw_members(struct trial *e)
 
 static void no_alternative_changes_an_outcome_that_is_called_safe(void **state)
 {
+	const unsigned int elections = effort(ELECTIONS / 3, ELECTIONS);
 	unsigned int harmless = 0, by_count[KINDS] = { 0 };
 	struct trial e;
 
 	prng_seed(&rng, "doubt");
-	for (unsigned int n = 0; n < ELECTIONS; n++) {
+	for (unsigned int n = 0; n < elections; n++) {
 		const enum kind kind = n % 2 == 0 ? PLAIN : (enum kind)below(KINDS);
 
 		draw_contest(&e, kind);
@@ -245,7 +247,7 @@ static void no_alternative_changes_an_outcome_that_is_called_safe(void **state)
 		harmless++;
 		by_count[kind] += outcome_of(&e, &e.actual) >= 0;
 	}
-	print_message("%u of %d elections were called safe\n", harmless, ELECTIONS);
+	print_message("%u of %u elections were called safe\n", harmless, elections);
 	for (enum kind kind = PLAIN; kind < LISTS; kind++)
 		assert_true(by_count[kind] > 0);
 }

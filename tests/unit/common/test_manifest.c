@@ -2,6 +2,7 @@
 #include "common/define/manifest.h"
 #include "common/rules/genesis.h"
 #include "crypto/mem.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/test.h"
 
@@ -414,7 +415,7 @@ static void every_prefix_is_refused(void **state)
 {
 	struct manifest *m;
 
-	for (size_t len = 0; len < plain->len; len++) {
+	for (size_t len = 0; len < plain->len; len += effort_step(13)) {
 		assert_int_equal(manifest_load(&m, NULL, plain->bytes, len), ST_FORMAT);
 		assert_null(m);
 	}

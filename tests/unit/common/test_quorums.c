@@ -6,6 +6,7 @@
 #include "common/audit/quorums.h"
 #include "common/base/file.h"
 #include "crypto/mem.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/test.h"
 #include "tests/unit/lib/town.h"   /* town: an election in memory */
 
@@ -181,7 +182,7 @@ static void the_cache_hides_no_error(void **state)
 {
 	assert_all_hold(JOBS, folder, 0);
 	assert_all_hold(JOBS, folder, town.blocks);
-	for (size_t i = 0; i < CERTIFICATES; i += QUORUMS_AT_ONCE / 2) {
+	for (size_t i = 0; i < CERTIFICATES; i += effort_step(4) * QUORUMS_AT_ONCE / 2) {
 		flip_bit(i);
 		assert_fails(JOBS, folder, ST_SIGNATURE, i);
 		flip_bit(i);

@@ -5,6 +5,7 @@
 #include "common/ledger/store.h"
 #include "crypto/mem.h"
 #include "tests/unit/lib/chainlet.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
@@ -535,7 +536,7 @@ static void every_leaf_is_proved_at_many_sizes(void **state)
 		merkle_leaf_hash(leaf[i], bytes, sizeof(bytes));
 	}
 	plain.count = LEAVES;
-	for (uint64_t size = 1; size <= LEAVES; size += size < 40 ? 1 : 37) {
+	for (uint64_t size = 1; size <= LEAVES; size += size < 40 ? 1 : 37 * effort_step(8)) {
 		assert_int_equal(merkle_root(&oracle, root, size), ST_OK);
 		assert_int_equal(merkle_root(&log, other, size), ST_OK);
 		assert_memory_equal(root, other, 32);
@@ -546,7 +547,7 @@ static void every_leaf_is_proved_at_many_sizes(void **state)
 			                 ST_OK);
 		}
 	}
-	assert_true(proved > 5000);
+	assert_true(proved > 5000 / effort_step(4));
 	assert_int_equal(merkle_inclusion_prove(&log, path, &len, 3, LEAVES + 64), ST_NOT_FOUND);
 	store_close(s);
 }

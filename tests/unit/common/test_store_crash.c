@@ -339,7 +339,7 @@ static void a_flipped_bit_anywhere_is_found_or_changes_nothing(void **state)
 	const char *path = scratch_path("whole.db"), *bad = scratch_path("flipped.db");
 	uint8_t want[32];
 	size_t size = make_whole(path, want);
-	unsigned int found = 0, flips = effort(FLIPS / 3, FLIPS);
+	unsigned int found = 0, flips = effort(FLIPS / 8, FLIPS);
 
 	for (unsigned i = 0; i < flips; i++) {
 		size_t at = prng_below(&random_bytes, size);
@@ -348,7 +348,7 @@ static void a_flipped_bit_anywhere_is_found_or_changes_nothing(void **state)
 		found += is_found(bad, want);
 	}
 	print_message("%u of %u flipped bits found; the others changed nothing\n", found, flips);
-	assert_true(found > 10);
+	assert_true(found > flips / 20);
 }
 
 /* A page says how many rows it has.  Only SQLite's own check notices a hidden certificate. */
@@ -360,11 +360,11 @@ static void a_flipped_bit_that_hides_a_row_is_found(void **state)
 	size_t found = 0, pages = make_whole(path, want) / PAGE;
 
 	for (size_t page = 1; page < pages; page++)
-		for (unsigned int bit = 0; bit < 3; bit++) {
+		for (size_t bit = page % effort_step(3); bit < 3; bit += effort_step(3)) {
 			copy_file(bad, path, page * PAGE + ROWS_AT, (uint8_t)(1u << bit));
 			found += is_found(bad, want);
 		}
-	assert_true(found > pages);
+	assert_true(found > pages / effort_step(3));
 }
 
 static void a_flipped_bit_of_a_body_is_found_when_it_is_read(void **state)
@@ -376,7 +376,7 @@ static void a_flipped_bit_of_a_body_is_found_when_it_is_read(void **state)
 	struct store *s;
 
 	assert_int_equal(file_read(path, &file, &size, 1 << 24), ST_OK);
-	for (uint64_t height = 0; height < 12; height++) {
+	for (uint64_t height = 0; height < 12; height += effort_step(11)) {
 		const uint8_t *at;
 
 		s = chainlet_store(path, STORE_READ);

@@ -5,6 +5,7 @@
 #include "crypto/mem.h"
 #include "crypto/proof/ballotproof_impl.h"
 #include "tests/unit/lib/ballotcase.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/hex.h"
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/test.h"
@@ -209,16 +210,16 @@ static void every_legal_selection_is_accepted(void **state)
 	size_t tried = 0;
 
 	for (size_t s = 0; s < COUNT(STYLES); s++)
-		tried += prove_legal(group_ristretto255(), &STYLES[s], SIZE_MAX, 0);
+		tried += prove_legal(group_ristretto255(), &STYLES[s], SIZE_MAX, effort_step(5) - 1);
 	print_message("%zu selections\n", tried);
-	assert_true(tried > 200);
+	assert_true(tried > 200 / effort_step(5));
 }
 
 /* Everything wraps modulo 11 there, and rho or x is often 0: the prover starts afresh. */
 static void every_legal_selection_is_accepted_in_the_tiny_group(void **state)
 {
 	for (size_t s = 0; s < COUNT(STYLES); s++)
-		for (size_t times = 0; times < 3; times++)
+		for (size_t times = 0; times < effort(1, 3); times++)
 			assert_true(prove_legal(group_tiny(), &STYLES[s], SIZE_MAX, 0) > 0);
 }
 

@@ -5,6 +5,7 @@
  */
 #include "crypto/rng.h"
 #include "tests/unit/lib/ballotforge.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/test.h"
 
@@ -207,6 +208,8 @@ static bool is_legal(const struct ballotlayout *l, const int64_t *values)
 	return ballotcase_is_legal(l, v);
 }
 
+enum { SAMPLE = 7 };   /* at low effort, one in so many illegal vectors is tried */
+
 /* Every vector in every way; how many were cheats. */
 static size_t try_all(const rule *rules, size_t rules_len, size_t fails[static 6])
 {
@@ -216,7 +219,7 @@ static size_t try_all(const rule *rules, size_t rules_len, size_t fails[static 6
 	struct ballotcase *c = new_case(rules, rules_len);
 	struct ballotforge *f = ballotforge_new(c, &REAL);
 	struct cheat cheat = { { 0 }, { 0 } };
-	size_t cheats = 0;
+	size_t cheats = 0, illegal = 0;
 
 	for (size_t i = 0; i < c->layout.ciphertexts_len; i++)
 		cheat.value[i] = -1;
@@ -224,6 +227,8 @@ static size_t try_all(const rule *rules, size_t rules_len, size_t fails[static 6
 		struct cheat seen = { { 0 }, { 0 } };
 		bool legal = is_legal(&c->layout, cheat.value);
 
+		if (!legal && illegal++ % effort_step(SAMPLE) != 0)
+			continue;
 		for (size_t w = 0; w < (legal ? 1 : COUNT(ways)); w++) {
 			ways[w](&cheat, &c->layout);
 			if (w > 0 && memcmp(cheat.bit, seen.bit, sizeof(seen.bit)) == 0)
@@ -254,6 +259,7 @@ static void every_cheat_fails_at_the_equation_that_forbids_it(void **state)
 		{ { { 0, 2, 1, 1, 1, false }, { 1, 1, 2, 0, 2, false } }, 2 },
 		{ { { 0, 2, 1, 1, 2, BALLOTLAYOUT_COMPARED } }, 1 },
 	};
+	const size_t least = 100 / effort_step(SAMPLE);
 	size_t fails[6] = { 0 };
 	size_t cheats = 0;
 
@@ -261,8 +267,8 @@ static void every_cheat_fails_at_the_equation_that_forbids_it(void **state)
 		cheats += try_all(styles[i].rules, styles[i].len, fails);
 	print_message("%zu cheats; refused by (1) %zu, (3) %zu, (5) %zu times\n", cheats, fails[1],
 	              fails[3], fails[5]);
-	assert_true(cheats >= 500);
-	assert_true(fails[1] > 100 && fails[3] > 100 && fails[5] > 100);
+	assert_true(cheats >= 5 * least);
+	assert_true(fails[1] > least && fails[3] > least && fails[5] > least);
 	assert_int_equal(fails[2] + fails[4], 0);   /* see the forgers of test_ballotproof_mutants */
 }
 

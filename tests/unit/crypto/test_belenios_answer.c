@@ -150,11 +150,14 @@ static void every_legal_choice_is_proved_and_no_other(void **state)
 	                                               .blank = true};
 
 	every_choice(group_belenios2048(), ONE, 1);
+	every_choice(group_ed25519(), ONE, 1);
+	every_choice(group_ed25519(), SOME, 2);
+	every_choice(group_ed25519(), BLANK, 1);
+	if (!is_full_effort())
+		return;
 	every_choice(group_belenios2048(), SOME, 2);
 	every_choice(group_belenios2048(), BLANK, 1);
 	every_choice(group_rfc3526_2048(), ONE, 1);
-	every_choice(group_ed25519(), ONE, 1);
-	every_choice(group_ed25519(), BLANK, 1);
 }
 
 static void two_is_no_vote(void **state)

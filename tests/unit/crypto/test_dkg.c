@@ -6,6 +6,7 @@
 #include "crypto/ceremony/dkg.h"
 #include "tests/unit/lib/ceremony.h"
 #include "tests/unit/lib/draw.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/forge.h"
 #include "tests/unit/lib/recover.h"
 #include "tests/unit/lib/suites.h"
@@ -80,11 +81,11 @@ static void assert_ceremony(const struct group *g, uint8_t n, uint8_t t)
 	assert_keys_fit(all, n);
 }
 
-/* N46: every n up to 7 with every t, so t = 1, t = n and n = 1 among them. */
+/* N46: every small n with every t, so t = 1, t = n and n = 1 among them. */
 static void every_small_ceremony_gives_one_key(void **state)
 {
 	prng_seed(&r, "every_small_ceremony");
-	for (uint8_t n = 1; n <= 7; n++)
+	for (uint8_t n = 1; n <= (is_full_effort() ? 7 : 4); n++)
 		for (uint8_t t = 1; t <= n; t++)
 			assert_ceremony(group_ristretto255(), n, t);
 }

@@ -187,8 +187,8 @@ static void a_complaint_about_oneself_or_nobody_is_refused(void **state)
 static void every_field_of_a_complaint_is_proved(void **state)
 {
 	prng_seed(&r, "every_field");
-	for (size_t s = 0; suites_large()[s] != NULL; s++) {
-		const struct group *g = suites_large()[s];
+	for (size_t s = 0; suites_sample()[s] != NULL; s++) {
+		const struct group *g = suites_sample()[s];
 		struct dkg_complaint list[DKG_MAX];
 		size_t len, count, at = 2;
 		uint8_t *bytes, *spoilt;
@@ -223,8 +223,8 @@ static void every_field_of_a_complaint_is_proved(void **state)
 static void what_is_not_canonical_is_refused(void **state)
 {
 	prng_seed(&r, "not_canonical");
-	for (size_t s = 0; suites_large()[s] != NULL; s++) {
-		const struct group *g = suites_large()[s];
+	for (size_t s = 0; suites_sample()[s] != NULL; s++) {
+		const struct group *g = suites_sample()[s];
 		size_t element = group_element_len(g), scalar = group_scalar_len(g);
 		struct dkg_complaint list[DKG_MAX];
 		size_t len, count;

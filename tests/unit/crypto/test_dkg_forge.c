@@ -80,8 +80,8 @@ static void a_copied_commit_cannot_be_opened(void **state)
 static void a_rogue_key_is_refused(void **state)
 {
 	prng_seed(&r, "a_rogue_key");
-	for (size_t s = 0; suites_large()[s] != NULL; s++) {
-		const struct group *g = suites_large()[s];
+	for (size_t s = 0; suites_sample()[s] != NULL; s++) {
+		const struct group *g = suites_sample()[s];
 		struct scalar secret;
 		struct element target;
 
@@ -164,8 +164,8 @@ static void a_proof_of_an_ephemeral_is_none_of_a_coefficient(void **state)
 static void every_field_of_a_deal_is_proved(void **state)
 {
 	prng_seed(&r, "every_field");
-	for (size_t s = 0; suites_large()[s] != NULL; s++) {
-		const struct group *g = suites_large()[s];
+	for (size_t s = 0; suites_sample()[s] != NULL; s++) {
+		const struct group *g = suites_sample()[s];
 		size_t element = group_element_len(g), scalar = group_scalar_len(g);
 		size_t len, at = 0;
 		uint8_t *bytes, *spoilt;
@@ -341,8 +341,8 @@ static void what_is_not_canonical_is_refused(void **state)
 	static struct dkg_deal deal;
 
 	prng_seed(&r, "not_canonical");
-	for (size_t s = 0; suites_large()[s] != NULL; s++) {
-		const struct group *g = suites_large()[s];
+	for (size_t s = 0; suites_sample()[s] != NULL; s++) {
+		const struct group *g = suites_sample()[s];
 		size_t element = group_element_len(g), scalar = group_scalar_len(g);
 		size_t len, at = 0;
 		uint8_t *bytes, *spoilt;

@@ -156,7 +156,7 @@ static void every_number_of_pairs_is_proved(void **state)
 
 static void every_altered_field_is_a_false_proof(void **state)
 {
-	for (const struct group *const *g = suites_large(); *g != NULL; g++) {
+	for (const struct group *const *g = suites_sample(); *g != NULL; g++) {
 		size_t half = group_scalar_len(*g);
 
 		make(&good, *g, 2);
@@ -186,7 +186,7 @@ static void every_altered_field_is_a_false_proof(void **state)
 
 static void a_proof_serves_no_other_statement(void **state)
 {
-	for (const struct group *const *g = suites_large(); *g != NULL; g++) {
+	for (const struct group *const *g = suites_sample(); *g != NULL; g++) {
 		make(&good, *g, 3);
 		copy(&bad, &good);
 		bad.s.purpose = "complaint";
@@ -216,7 +216,7 @@ static void a_proof_serves_no_other_statement(void **state)
 /* Statements that are true as well, but were not proved. */
 static void a_proof_is_of_exactly_its_pairs_in_their_order(void **state)
 {
-	for (const struct group *const *g = suites_large(); *g != NULL; g++) {
+	for (const struct group *const *g = suites_sample(); *g != NULL; g++) {
 		make(&good, *g, 3);
 		copy(&bad, &good);
 		swap(&bad.c[0], &bad.c[2]);
@@ -245,7 +245,7 @@ static void a_proof_is_of_exactly_its_pairs_in_their_order(void **state)
 /* A prover who lies about one pair, or about two so that the lies add up to nothing. */
 static void a_false_statement_has_no_proof(void **state)
 {
-	for (const struct group *const *g = suites_large(); *g != NULL; g++) {
+	for (const struct group *const *g = suites_sample(); *g != NULL; g++) {
 		struct element one;
 
 		group_generator(*g, &one);
@@ -272,7 +272,7 @@ static void a_false_statement_has_no_proof(void **state)
 /* A last voter can make an alpha the identity; the count must not stop for that. */
 static void pairs_of_the_identity_are_legal(void **state)
 {
-	for (const struct group *const *g = suites_large(); *g != NULL; g++)
+	for (const struct group *const *g = suites_sample(); *g != NULL; g++)
 		for (unsigned int which = 1; which < 4; which++) {
 			state_it(&good, *g, 2);
 			for (size_t i = 0; i < 2; i++)
@@ -289,7 +289,7 @@ static void pairs_of_the_identity_are_legal(void **state)
 
 static void what_is_not_a_proof_is_refused_for_its_form(void **state)
 {
-	for (const struct group *const *g = suites_large(); *g != NULL; g++) {
+	for (const struct group *const *g = suites_sample(); *g != NULL; g++) {
 		make(&good, *g, 1);
 		for (size_t which = 0; which < 2; which++) {
 			size_t at = which * group_scalar_len(*g);

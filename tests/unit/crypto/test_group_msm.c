@@ -1,6 +1,7 @@
 /* test_group_msm.c: sums of multiples against the naive sum, for every size and amount of work. */
 #include "crypto/group/group.h"
 #include "crypto/mem.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/test.h"
 
@@ -106,7 +107,7 @@ static void any_amount_of_work_gives_the_same_sum(void **state)
 
 	prepare(g, TERMS);
 	for (size_t i = 0; i < sizeof(lens) / sizeof(lens[0]); i++)
-		for (size_t work_len = 1; work_len < 5000; work_len = 2 * work_len + 1)
+		for (size_t work_len = 1; work_len < 5000; work_len += effort_step(7) * work_len + 1)
 			check(g, lens[i], work_len);
 	check(g, TERMS, WORK);
 	check(g, TERMS, group_msm_work(g, TERMS));

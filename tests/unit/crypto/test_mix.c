@@ -4,6 +4,7 @@
  */
 #include "crypto/group/shamir.h"
 #include "crypto/mem.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/mixforge.h"
 #include "tests/unit/lib/must.h"
 #include "tests/unit/lib/prng.h"
@@ -248,7 +249,7 @@ static void each_byte_of_a_layer_is_verified(void **state)
 	mixforge_inputs(&f, 2, numbers, 2);
 	assert_int_equal(make(), ST_OK);
 	len = mix_len(&f.s);
-	for (size_t i = 0; i < len; i++) {
+	for (size_t i = 0; i < len; i += effort_step(4)) {
 		f.layer[i] ^= 2;
 		assert_int_not_equal(verify(), ST_OK);
 		f.layer[i] ^= 2;

@@ -7,6 +7,7 @@
 #include "crypto/group/decimal.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/suites.h"
 #include "tests/unit/lib/test.h"
 #include "tests/vectors/belenios_groups.h"
@@ -92,13 +93,21 @@ static const struct group *group_at(size_t i)
 	return all[i];
 }
 
+/* Steps through the cases.  At low effort, the slowest group gets only the first. */
+static size_t step_in(size_t group, size_t usual)
+{
+	if (group == 0)
+		return 1;
+	return group == 1 && !is_full_effort() ? CASES + 1 : usual;
+}
+
 static void whichever_case_is_true_the_proof_holds(void **state)
 {
 	for (size_t n = 0; n < GROUPS; n++) {
 		struct bench t;
 
 		key_make(&t, group_at(n));
-		for (size_t which = 0; which < CASES; which += n == 0 ? 1 : 2) {
+		for (size_t which = 0; which < CASES; which += step_in(n, 2)) {
 			prove(&t, which == 0 ? 1 : 0, which == 0 ? 9 : which + 1, which);
 			assert_int_equal(verify(&t), ST_OK);
 		}
@@ -144,11 +153,11 @@ static void in_the_tiny_group_every_true_case_is_accepted(void **state)
 
 static void what_is_not_true_is_not_proved(void **state)
 {
-	for (size_t n = 0; n < GROUPS; n++) {
+	for (size_t n = 0; n < GROUPS; n += effort_step(2)) {
 		struct bench t;
 
 		key_make(&t, group_at(n));
-		for (size_t which = 0; which <= CASES; which += n == 0 ? 1 : 3) {
+		for (size_t which = 0; which <= CASES; which += step_in(n, 3)) {
 			prove(&t, 0, 7, which);   /* neither */
 			assert_int_equal(verify(&t), ST_PROOF);
 		}
@@ -169,7 +178,7 @@ static void scalar_next(const struct group *g, struct scalar *s)
 
 static void every_altered_field_is_refused(void **state)
 {
-	for (size_t n = 0; n < GROUPS; n++) {
+	for (size_t n = 0; n < GROUPS; n += effort_step(2)) {
 		struct bench good, bad;
 
 		key_make(&good, group_at(n));
@@ -264,7 +273,7 @@ static const char *const p_text[] = {belenios2048_p, rfc3526_2048_p};
 static void who_is_no_member_is_refused_with_any_proof(void **state)
 {
 	for (size_t n = 0; n < sizeof(p_text) / sizeof(p_text[0]); n++) {
-		for (size_t which = 0; which < 4; which += 1 + n) {
+		for (size_t which = 0; which < 4; which += step_in(n, 2)) {
 			struct bench t;
 			struct element *to;
 			char text[DECIMAL_TEXT];

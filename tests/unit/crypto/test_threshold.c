@@ -6,6 +6,7 @@
 #include "crypto/group/dlog.h"
 #include "tests/unit/lib/ceremony.h"
 #include "tests/unit/lib/draw.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/forge.h"
 #include "tests/unit/lib/suites.h"
 #include "tests/unit/lib/test.h"
@@ -98,7 +99,7 @@ static void assert_tally(const uint8_t *who, size_t who_len)
 static void any_t_trustees_open_the_counts(void **state)
 {
 	prng_seed(&r, "any_t_trustees");
-	for (uint8_t n = 1; n <= 5; n++) {
+	for (uint8_t n = 1; n <= (is_full_effort() ? 5 : 3); n++) {
 		for (uint8_t t = 1; t <= n; t++) {
 			fresh(group_ristretto255(), n, t);
 			for (uint8_t len = t; len <= n; len++) {
@@ -249,8 +250,8 @@ static void a_share_without_proof_is_refused(void **state)
 static void every_field_of_a_share_is_proved(void **state)
 {
 	prng_seed(&r, "every_field");
-	for (size_t s = 0; suites_large()[s] != NULL; s++) {
-		const struct group *g = suites_large()[s];
+	for (size_t s = 0; suites_sample()[s] != NULL; s++) {
+		const struct group *g = suites_sample()[s];
 		size_t element = group_element_len(g), scalar = group_scalar_len(g);
 		size_t len = thdec_share_len(g, SUMS), at = 0;
 		uint8_t *bytes = malloc(len), *spoilt = malloc(len);
@@ -578,8 +579,8 @@ static void a_share_of_any_other_length_is_refused(void **state)
 static void what_is_not_canonical_is_refused(void **state)
 {
 	prng_seed(&r, "not_canonical");
-	for (size_t s = 0; suites_large()[s] != NULL; s++) {
-		const struct group *g = suites_large()[s];
+	for (size_t s = 0; suites_sample()[s] != NULL; s++) {
+		const struct group *g = suites_sample()[s];
 		size_t element = group_element_len(g), scalar = group_scalar_len(g);
 		size_t len = thdec_share_len(g, SUMS);
 		uint8_t *bytes = malloc(len), proof[DLEQ_BYTES_MAX];

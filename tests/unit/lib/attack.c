@@ -162,7 +162,7 @@ enum status attack_say(struct town *t, const struct town_tx *in)
 		st = judge(t, &tx);
 	after = state_copy(t->e, &len_after);
 	assert_int_equal(len, len_after);
-	assert_memory_equal(before, after, len);
+	assert_int_equal(memcmp(before, after, len), 0);   /* assert_memory_equal is much slower */
 	assert_true(mark == journal_mark(t->e->journal));
 	free(before);
 	free(after);

@@ -36,6 +36,8 @@ static void issue(struct booths *b, uint32_t i)
 static void enrol(struct booths *b)
 {
 	const struct group *g = b->town.m->suite;
+	/* Belenios credentials are slow to derive. */
+	const uint32_t voters = manifest_is_belenios(b->town.m) ? 4 : BOOTHS_VOTERS;
 	size_t entry_len = roll_entry_len(g);
 	static uint8_t entries[BOOTHS_VOTERS * (GROUP_ELEMENT_BYTES_MAX + 16)];
 	static uint8_t body[sizeof(entries) + 128];
@@ -46,7 +48,7 @@ static void enrol(struct booths *b)
 	struct town_tx roll = { .wire = NULL };
 
 	writer_init(&w, entries, sizeof(entries));
-	for (uint32_t i = 0; i < BOOTHS_VOTERS; i++) {
+	for (uint32_t i = 0; i < voters; i++) {
 		struct credential *c = &b->town.voter[i];
 		struct roll_entry e = { .weight = 1, .style = (uint16_t)(i % b->town.m->styles_len),
 		                        .key = c->key_bytes };
@@ -54,13 +56,13 @@ static void enrol(struct booths *b)
 		issue(b, i);
 		roll_entry_write(&w, g, &e);
 	}
-	assert_int_equal(w.pos, BOOTHS_VOTERS * entry_len);
-	roll_sort(g, entries, BOOTHS_VOTERS);
-	b->town.voters = BOOTHS_VOTERS;
+	assert_int_equal(w.pos, voters * entry_len);
+	roll_sort(g, entries, voters);
+	b->town.voters = voters;
 	writer_init(&w, body, sizeof(body));
 	tx_begin(&w, TX_ROLL);
-	town_roll_root(root, g, entries, BOOTHS_VOTERS);
-	tx_roll_body(&w, 0, 1, entries, BOOTHS_VOTERS * entry_len, root);
+	town_roll_root(root, g, entries, voters);
+	tx_roll_body(&w, 0, 1, entries, voters * entry_len, root);
 	m = check_message(p, TX_ROLL, body + 1, w.pos - 1);
 	sign_message(&b->town.registrar, sig, &m);
 	writer_bytes(&w, sig, sizeof(sig));

@@ -38,7 +38,7 @@ struct booths {
 /* An open election of precinct.h with voters 0..n-1, all of style 0 ("north") but the odd ones,
  * which are "south".  The kiosk is down. */
 void booths_make(struct booths *b, const char *name, const char *revote, unsigned int tests);
-/* The same of precinct_belenios_definition. */
+/* The same of precinct_belenios_definition, with four voters. */
 void booths_make_belenios(struct booths *b, const char *name, const char *revote,
                           unsigned int tests);
 /* An election of format 2 that stands at `phase`, PHASE_ENROL or PHASE_OPEN, with these members

@@ -15,3 +15,8 @@ bool is_full_effort(void)
 {
 	return effort(0, 1) > 0;
 }
+
+unsigned effort_step(unsigned quick)
+{
+	return is_full_effort() ? 1 : quick;
+}

@@ -10,5 +10,7 @@
 unsigned effort(unsigned quick, unsigned full);
 /* Is EFFORT at least 1? */
 bool is_full_effort(void);
+/* The step of a loop that takes a sample: `quick`, or 1 at full effort. */
+unsigned effort_step(unsigned quick);
 
 #endif

@@ -1,6 +1,8 @@
 /* suites.c: see suites.h. */
 #include "tests/unit/lib/suites.h"
 
+#include "tests/unit/lib/effort.h"
+
 #include <stddef.h>
 
 static const struct group *const *suites(const struct group *last)
@@ -23,4 +25,13 @@ const struct group *const *suites_large(void)
 const struct group *const *suites_all(void)
 {
 	return suites(group_tiny());
+}
+
+const struct group *const *suites_sample(void)
+{
+	static const struct group *list[3];
+
+	list[0] = group_ristretto255();
+	list[1] = group_belenios2048();
+	return is_full_effort() ? suites_large() : list;
 }

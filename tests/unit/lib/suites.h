@@ -16,5 +16,7 @@ enum { SUITES_TINY_ORDER = 11 };
 const struct group *const *suites_large(void);
 /* The same, and the tiny group behind them. */
 const struct group *const *suites_all(void);
+/* For slow tests: a curve and one modular group, or all of suites_large at full effort. */
+const struct group *const *suites_sample(void);
 
 #endif

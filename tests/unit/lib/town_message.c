@@ -77,28 +77,37 @@ static const struct dkg_params *dkg(const struct town *t)
 	return &t->e->now.params->dkg;
 }
 
-static struct dkg_deal *make_deal(struct town *t, unsigned int trustee)
+/* A deal is deterministic, so the one that was made for the commitment is used again. */
+static const struct dkg_deal *make_deal(struct town *t, unsigned int trustee)
 {
-	struct dkg_deal *deal = alloc_zero(1, sizeof(*deal));
+	static struct made {
+		uint8_t params[sizeof(struct dkg_params)], self[sizeof(struct dkg_self)];
+		struct dkg_deal deal;
+	} all[DKG_MAX];
+	const struct dkg_self *self = &t->self[trustee - 1];
+	struct made *last = &all[trustee - 1];
 
-	assert_non_null(deal);
-	assert_int_equal(dkg_deal_make(dkg(t), deal, &t->self[trustee - 1]), ST_OK);
-	return deal;
+	if (memcmp(last->params, dkg(t), sizeof(last->params)) != 0 ||
+	    memcmp(last->self, self, sizeof(last->self)) != 0) {
+		assert_int_equal(dkg_deal_make(dkg(t), &last->deal, self), ST_OK);
+		memcpy(last->params, dkg(t), sizeof(last->params));
+		memcpy(last->self, self, sizeof(last->self));
+	}
+	return &last->deal;
 }
 
 struct town_tx town_commit(struct town *t, unsigned int trustee)
 {
-	struct dkg_deal *deal = make_deal(t, trustee);
+	const struct dkg_deal *deal = make_deal(t, trustee);
 	uint8_t commit[DKG_COMMIT_BYTES];
 
 	dkg_commit(dkg(t), commit, (uint8_t)trustee, deal);
-	free(deal);
 	return town_message(t, TX_DKG_COMMIT, trustee, commit, sizeof(commit));
 }
 
 struct town_tx town_deal(struct town *t, unsigned int trustee)
 {
-	struct dkg_deal *deal = make_deal(t, trustee);
+	const struct dkg_deal *deal = make_deal(t, trustee);
 	size_t len = dkg_deal_len(dkg(t));
 	uint8_t *bytes = malloc(len);
 	struct town_tx tx;
@@ -107,7 +116,6 @@ struct town_tx town_deal(struct town *t, unsigned int trustee)
 	dkg_deal_encode(dkg(t), bytes, deal);
 	tx = town_message(t, TX_DKG_DEAL, trustee, bytes, len);
 	free(bytes);
-	free(deal);
 	return tx;
 }
 
@@ -151,7 +159,7 @@ struct town_tx town_complain(struct town *t, unsigned int trustee)
 	return town_message(t, TX_DKG_COMPLAIN, trustee, bytes, len);
 }
 
-static void take_shares(struct town *t)
+static void take_shares(struct town *t, trustee_set of)
 {
 	const struct dkg_deal *deals[DKG_MAX] = { NULL };
 	struct dkg_deal *mine[DKG_MAX] = { NULL };
@@ -160,7 +168,7 @@ static void take_shares(struct town *t)
 		if (!trustee_in(t->e->now.excluded, i))
 			deals[i - 1] = mine[i - 1] = deal_on_chain(t, i);
 	for (unsigned int i = 1; i <= t->n; i++)
-		if (deals[i - 1] != NULL)
+		if (deals[i - 1] != NULL && trustee_in(of, i))
 			assert_int_equal(dkg_share_sum(dkg(t), &t->share[i - 1], &t->self[i - 1],
 			                               t->e->now.keys, deals), ST_OK);
 	for (unsigned int i = 0; i < t->n; i++)
@@ -198,7 +206,7 @@ struct town_tx town_confirm(struct town *t, unsigned int trustee)
 	size_t more = dkg_signatures_len(dkg(t));
 
 	if (len > 0) {
-		take_shares(t);
+		take_shares(t, (trustee_set)(1u << (trustee - 1)));
 		assert_int_equal(dkg_key_prove(dkg(t), proof, &t->self[trustee - 1],
 		                               &t->share[trustee - 1],
 		                               &t->e->now.keys->share[trustee - 1]), ST_OK);
@@ -232,7 +240,8 @@ void town_ceremony(struct town *t, trustee_set by)
 	if (!dkg(t)->rounds)
 		step(t, town_confirm, by);
 	assert_int_equal(election_phase(t->e), PHASE_ENROL);
-	take_shares(t);
+	if (dkg_key_proof_len(dkg(t)) == 0)   /* otherwise town_confirm has taken them */
+		take_shares(t, town_everyone(t));
 }
 
 /* --- phases ---------------------------------------------------------------------------------- */

@@ -86,13 +86,17 @@ enum status townport_receipt(struct townport *p, const uint8_t tracker[static 32
                              size_t cap, size_t *len)
 {
 	struct town *t = p->t;
-	struct log_of_town *log = malloc(sizeof(*log));
+	struct log_of_town *log;
+	struct ballot_record record;
 	struct receipt r = { .leaf = 0 };
 	struct merkle_leaves leaves;
 	struct merkle_source source;
 	enum status st = ST_NOT_FOUND;
 	struct ballot b;
 
+	if (election_find(t->e, tracker, &record) != ST_OK)
+		return ST_NOT_FOUND;   /* a waiting kiosk asks often, and read_log hashes the whole chain */
+	log = malloc(sizeof(*log));
 	assert_non_null(log);
 	read_log(t, log, tracker);
 	if (log->is_found) {

@@ -224,6 +224,8 @@ static size_t push(int outer, int inner, int quiet_ms)
 		if (n > 0) {
 			out += (size_t)n;
 			moved_ms = clock_mono_ms();
+		} else {
+			(void)usleep(1000);
 		}
 	}
 	return out;

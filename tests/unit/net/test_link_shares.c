@@ -2,6 +2,7 @@
  * test_link_shares.c: what strangers, one kiosk or one reader can take from the others (N76).
  */
 #include "common/base/clock.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/links.h"
 #include "tests/unit/lib/test.h"
 
@@ -86,7 +87,7 @@ static void bother(enum link_lane lane, enum address_lane port)
 	world_connect(&world);
 	s.port = address_port_peer(&world.nodes[0].address, 1, port);
 	start = heard = clock_mono_ms();
-	while ((now = clock_mono_ms()) - start < 8000) {
+	while ((now = clock_mono_ms()) - start < effort(4000, 8000)) {
 		size_t before = world.heard_count[0];
 
 		if (now - said >= 20) {
@@ -139,6 +140,8 @@ static unsigned int ask_all(struct kiosk *k, unsigned int count, uint32_t ms, in
 	for (unsigned int i = 0; i < count; i++)
 		assert_int_equal(client_ask(k[i].client, &request, 0, "a", 1, ms), ST_OK);
 	while (clock_mono_ms() - start < ms) {
+		if (answered == count)
+			(void)usleep(33000);   /* only time has to pass now */
 		if (fds != NULL && *len < KNOCKS && clock_mono_ms() - last >= 33) {
 			fds[(*len)++] = knock(port);
 			last = clock_mono_ms();

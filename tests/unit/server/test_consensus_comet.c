@@ -67,7 +67,7 @@ static void pending_items_become_final_and_nodes_go_idle(void **state)
 {
 	static const size_t SIZES[] = { 1, 4, 7 };
 
-	for (size_t i = 0; i < sizeof(SIZES) / sizeof(SIZES[0]); i++) {
+	for (size_t i = 0; i < (is_full_effort() ? sizeof(SIZES) / sizeof(SIZES[0]) : 2); i++) {
 		uint64_t height;
 
 		begin("calm", SIZES[i]);

@@ -38,7 +38,7 @@ static void random_faults_break_nothing(void **state)
 	struct sim_result r;
 	uint64_t seed = first_seed(), count = 0, blocks = 0, crashes = 0;
 
-	while (count < effort(SEEDS / 5, SEEDS)) {
+	while (count < effort(SEEDS / 10, SEEDS)) {
 		options_random(&o, seed + count++);
 		expect(&o, seed + count - 1, &r);
 		blocks += r.height;
@@ -66,7 +66,7 @@ static void every_size_of_committee_orders_what_it_is_given(void **state)
 {
 	struct sim_result r;
 
-	for (unsigned int n = 1; n <= LIMIT_TRUSTEES; n++) {
+	for (unsigned int n = 1; n <= LIMIT_TRUSTEES; n += effort_step(3)) {
 		struct sim_options o = calm(n);
 
 		expect(&o, n, &r);
@@ -112,7 +112,7 @@ static void a_network_slower_than_delta_is_slow_and_not_stuck(void **state)
 {
 	struct sim_result r;
 
-	for (uint64_t seed = 1; seed <= effort(4, 20); seed++) {
+	for (uint64_t seed = 1; seed <= effort(2, 20); seed++) {
 		struct sim_options o = calm(4 + (unsigned int)(seed % 4));
 
 		o.delay_max_ms = o.healed_delay_ms = 700;
@@ -125,7 +125,7 @@ static void f_silent_nodes_are_borne(void **state)
 {
 	struct sim_result r;
 
-	for (unsigned int n = 4; n <= LIMIT_TRUSTEES; n++) {
+	for (unsigned int n = 4; n <= LIMIT_TRUSTEES; n += effort_step(3)) {
 		struct sim_options o = calm(n);
 
 		for (unsigned int i = 0; i < committee_faults(n); i++)
@@ -142,7 +142,7 @@ static void twins_cannot_fork(void **state)
 	struct sim_result r;
 	uint64_t evidence = 0, shown = 0, first = first_seed();
 
-	for (uint64_t i = 0; i < effort(TWINS / 4, TWINS); i++) {
+	for (uint64_t i = 0; i < effort(TWINS / 8, TWINS); i++) {
 		uint64_t number = (first + i * 7919) % twins_count(3);
 
 		if (i % 2 == 0)
@@ -163,12 +163,13 @@ static void twins_cannot_fork(void **state)
 /* Every deed by itself, by as many as there may be. */
 static void no_deed_of_cheats_forks_or_stops_the_others(void **state)
 {
+	const uint64_t least = is_full_effort() ? 4 : 1;
 	struct sim_result r;
 
 	for (unsigned int deed = 0; deed < SIM_DEEDS; deed++) {
 		uint64_t done = 0;
 
-		for (uint64_t seed = 1; seed <= 6; seed++) {
+		for (uint64_t seed = 1; seed <= 6 && (done < least || is_full_effort()); seed++) {
 			struct sim_options o = calm(4 + (unsigned int)(seed % 4));
 
 			for (unsigned int i = 0; i < committee_faults(o.n); i++) {
@@ -179,10 +180,10 @@ static void no_deed_of_cheats_forks_or_stops_the_others(void **state)
 			expect(&o, seed, &r);
 			done += r.deeds >> deed & 1;
 		}
-		if (done < 4)
+		if (done < least)
 			print_error("%s: %llu of 6\n", sim_deed_name[deed],
 			            (unsigned long long)done);
-		assert_true(done >= 4);
+		assert_true(done >= least);
 	}
 }
 
@@ -191,7 +192,7 @@ static void sizes_that_bear_more_forgers_than_faults_do_not_fork(void **state)
 	static const unsigned int sizes[] = { 5, 6, 9 };   /* 2q - n - 1 = 2, 3, 4; f = 1, 1, 2 */
 	struct sim_result r;
 
-	for (uint64_t seed = 1; seed <= 30; seed++) {
+	for (uint64_t seed = 1; seed <= effort(6, 30); seed++) {
 		struct sim_options o = calm(sizes[seed % 3]);
 		unsigned int cheats = 2 * committee_quorum(o.n) - o.n - 1;
 
@@ -231,7 +232,7 @@ static void everybody_crashes_again_and_again_and_nothing_is_lost(void **state)
 	struct sim_result r;
 	uint64_t crashes = 0;
 
-	for (uint64_t seed = 1; seed <= 30; seed++) {
+	for (uint64_t seed = 1; seed <= effort(6, 30); seed++) {
 		struct sim_options o = calm(4);
 
 		o.whole_crashes = 5;
@@ -245,7 +246,7 @@ static void everybody_crashes_again_and_again_and_nothing_is_lost(void **state)
 		for (unsigned int i = 0; i < SIM_POINTS; i++)
 			crashes += r.crashes[i];
 	}
-	assert_true(crashes > 400);
+	assert_true(crashes > effort(80, 400));
 }
 
 static void a_node_that_lost_its_disk_comes_back(void **state)
@@ -253,7 +254,7 @@ static void a_node_that_lost_its_disk_comes_back(void **state)
 	struct sim_result r;
 	unsigned int forgot = 0;
 
-	for (uint64_t seed = 1; seed <= 30; seed++) {
+	for (uint64_t seed = 1; seed <= effort(6, 30); seed++) {
 		struct sim_options o = calm(4 + (unsigned int)(seed % 4));
 
 		o.amnesiacs = 1;
@@ -263,7 +264,7 @@ static void a_node_that_lost_its_disk_comes_back(void **state)
 		expect(&o, seed, &r);
 		forgot += r.faults >> FAULT_AMNESIA & 1;
 	}
-	assert_true(forgot > 15);
+	assert_true(forgot > effort(3, 15));
 }
 
 /* R3: a block of before the night gets no votes after it, and nobody waits for it. */
@@ -271,7 +272,7 @@ static void after_a_long_stall_the_committee_goes_on(void **state)
 {
 	struct sim_result r;
 
-	for (uint64_t seed = 1; seed <= 20; seed++) {
+	for (uint64_t seed = 1; seed <= effort(7, 20); seed++) {
 		struct sim_options o = calm(1 + (unsigned int)(seed % 7));
 
 		o.nights = 2;
@@ -328,7 +329,7 @@ static void the_same_seed_is_the_same_run(void **state)
 	struct sim_result a, b;
 	struct sim_options o;
 
-	for (uint64_t seed = 500; seed < 500 + effort(3, 20); seed++) {
+	for (uint64_t seed = 500; seed < 500 + effort(1, 20); seed++) {
 		options_random(&o, seed);
 		sim_run(&a, &o, seed, NULL);
 		sim_run(&b, &o, seed, NULL);

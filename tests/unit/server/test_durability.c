@@ -14,6 +14,7 @@
 #include "tally-server/consensus/consensus.h"
 #include "tally-server/log/wal_record.h"
 #include "tally-server/node/chain/branch.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
@@ -134,7 +135,7 @@ static void dies_everywhere(enum disk_cut how, const char *what, int want_guarde
 	assert_int_equal(outpost_live(&outpost, ALL, &NEVER), OUTPOST_DONE);
 	calls = (size_t)outpost_calls(&outpost);
 	assert_true(calls > 60);
-	step = step_of(calls, 7);
+	step = step_of(calls, effort(2, 7));
 	for (size_t at = start_of(step); at < calls; at += step) {
 		const struct outpost_cut cut = {
 			.how = how, .nth = at, .seed = prng_u64(&random_bytes),
@@ -178,7 +179,7 @@ static void every_byte_of_the_last_record_may_be_missing(void **state)
 		len = read_log(LOGS[log], &bytes);
 		last = last_record(bytes, len);
 		free(bytes);
-		step = step_of(len - last, 4);
+		step = step_of(len - last, effort(1, 4));
 		for (size_t at = start_of(step); at < len - last; at += step) {
 			outpost_restore(&outpost, CUT);
 			assert_int_equal(truncate(path_of(LOGS[log]), (off_t)(last + at)), 0);
@@ -199,7 +200,7 @@ static void a_changed_bit_anywhere_in_a_log_is_amnesia(void **state)
 		outpost_restore(&outpost, START);
 		assert_int_equal(stat(path_of(LOGS[log]), &info), 0);
 		size = (size_t)info.st_size;
-		step = step_of(size, 3);
+		step = step_of(size, effort(1, 3));
 		for (size_t at = start_of(step); at < size; at += step) {
 			outpost_restore(&outpost, START);
 			flip(LOGS[log], at, (uint8_t)(1u << prng_below(&random_bytes, 8)));
@@ -317,7 +318,7 @@ static void a_damaged_store_is_set_aside_and_made_again(void **state)
 	assert_int_equal(truncate(path_of("chain.db"), (off_t)(size / 2)), 0);
 	goes_on("cut", size / 2, 0);
 	assert_true(is_aside(1));
-	step = step_of(size, 5);
+	step = step_of(size, effort(1, 5));
 	for (size_t at = 0; at < size; at = at == 0 ? 1 + start_of(step) : at + step) {
 		outpost_restore(&outpost, START);
 		/* A whole stretch: single bits are mostly of free pages. */

@@ -15,6 +15,7 @@
 #include "tally-server/host/meeting/terminal/terminal_view.h"
 #include "tally-server/officer/officer.h"
 #include "tests/unit/lib/cheap_seal.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 #include "tests/unit/server/meeting_sim/meeting_sim.h"
@@ -221,12 +222,13 @@ static void a_lot_after_a_restart_is_published(void **state)
 static void random_input_and_crashes_lose_no_vote(void **state)
 {
 	const char *evenings = getenv("EVENINGS");
-	unsigned long most = evenings == NULL ? MEETINGS : strtoul(evenings, NULL, 10);
+	unsigned long most = evenings == NULL ? effort(1, MEETINGS) : strtoul(evenings, NULL, 10);
 	unsigned int votes = 0;
 	struct prng r;
 
 	prng_seed(&r, "test_meeting_walk");
-	for (unsigned long i = 0; i < (votes == 0 ? 3 * most : most); i++) {   /* until a count */
+	/* It holds more meetings if no vote has been counted yet. */
+	for (unsigned long i = 0; i < (votes == 0 ? 3 * (most + MEETINGS) : most); i++) {
 		hold_random_meeting(&r, i);
 		votes += counted;
 		note_coverage();

@@ -5,6 +5,7 @@
 #include "common/base/file.h"
 #include "crypto/mem.h"
 #include "tally-server/signer/signer.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
@@ -468,7 +469,7 @@ static void a_log_torn_at_any_byte_signs_no_contradiction(void **state)
 	struct heard heard;
 
 	for (size_t given = 0; given + 1 < h->votes; given++)
-		for (size_t len = h->length[given]; len < h->length[given + 1]; len += 1) {
+		for (size_t len = h->length[given]; len < h->length[given + 1]; len += effort_step(11)) {
 			struct wal_report report;
 			struct signer *s;
 
@@ -480,7 +481,7 @@ static void a_log_torn_at_any_byte_signs_no_contradiction(void **state)
 			heard.count = 0;
 			assert_int_equal(signer_replay(s, hear, &heard), ST_OK);
 			assert_int_equal(heard.count, given + 1);
-			if (len % 64 == 0)
+			if (len % 64 == 0 || len == h->length[h->votes / 2] + 11)
 				ask_for_everything(s, h, given + 1);
 			signer_close(s);
 		}
@@ -492,7 +493,7 @@ static void a_log_with_a_flipped_byte_signs_nothing(void **state)
 	const char *path = scratch_path("flip.log");
 	struct history *h = make_history(scratch_path("history2.log"));
 
-	for (size_t at = 0; at < h->len; at++) {
+	for (size_t at = 0; at < h->len; at += effort_step(11)) {
 		struct wal_report report;
 		struct signer *s;
 
@@ -626,7 +627,7 @@ static void a_signer_killed_at_any_moment_contradicts_nothing(void **state)
 	uint64_t promised = 0, last;
 
 	signer_close(new_signer(path));
-	for (int round = 0; round < 30; round++) {
+	for (unsigned int round = 0; round < effort(10, 30); round++) {
 		struct signer *s;
 		int said[2], status;
 		pid_t child;
@@ -657,7 +658,7 @@ static void a_signer_killed_at_any_moment_contradicts_nothing(void **state)
 		}
 		signer_close(s);
 	}
-	assert_true(promised > 40);
+	assert_true(promised > effort(13, 40));
 }
 
 static int begin(void **state)

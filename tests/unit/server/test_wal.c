@@ -8,6 +8,7 @@
 #include "common/base/file_version.h"
 #include "crypto/mem.h"
 #include "tally-server/log/wal_impl.h"
+#include "tests/unit/lib/effort.h"
 #include "tests/unit/lib/prng.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
@@ -247,7 +248,7 @@ static void a_tail_torn_at_any_byte_is_cut_off(void **state)
 {
 	const char *path = scratch_path("torn.log");
 
-	for (size_t len = record_end[0]; len <= image_len; len++) {
+	for (size_t len = record_end[0]; len <= image_len; len += effort_step(5)) {
 		size_t n = whole_records(len);
 
 		write_file(path, image, len);
@@ -337,7 +338,7 @@ static void a_byte_flipped_anywhere_is_damage(void **state)
 	static uint8_t bad[FILE_MAX];
 	const char *path = scratch_path("flip.log");
 
-	for (size_t at = 0; at < image_len; at++) {
+	for (size_t at = 0; at < image_len; at += effort_step(5)) {
 		memcpy(bad, image, image_len);
 		do
 			bad[at] = image[at] ^ (uint8_t)(1 + prng_below(&random_bytes, 255));
@@ -356,7 +357,7 @@ static void a_bit_flipped_anywhere_stops_the_reading_there(void **state)
 	struct wal_head head;
 
 	memcpy(bad, image, image_len);
-	for (size_t bit = 0; bit < 8 * image_len; bit++) {
+	for (size_t bit = 0; bit < 8 * image_len; bit += effort_step(7)) {
 		size_t at = WAL_HEAD_BYTES, start = record_start(bit / 8);
 		enum wal_next next = WAL_NEXT_WRONG;
 
