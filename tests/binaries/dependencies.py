@@ -21,7 +21,7 @@ BUILTIN = {"kill", "time", "GET", "POST", "column"}   # the last three are data 
 # Fixed owners, because Node.js may have been installed without dpkg.
 FIXED_OWNERS = {"npm": "npm", "npx": "npm", "node": "nodejs"}
 RUNS = ("run", "Popen", "call", "check_call", "check_output", "execvp", "execlp", "said")
-SCRIPTS = re.compile(r"[\w./-]*\b[\w-]+(?:\.py|\.sh|\.bash|\.mjs)\b|"
+SCRIPTS = re.compile(r"(?<![\w./-])[\w./-]*\b[\w-]+(?:\.py|\.sh|\.bash|\.mjs)\b|"
                      r"\b(?:tests|common|\.ci)/[\w./-]+")
 
 
@@ -95,11 +95,24 @@ def shell_commands(text):
     """The words in command position in a shell script."""
     text = re.sub(r"\\\n", " ", text)
     text = re.sub(r"(?ms)(\b(?:python3|node)\b[^\n]*<<-?'?(\w+)[^\n]*).*?^\s*\2$", r"\1", text)
-    text = re.sub(r"(?:^|(?<=\s))#.*", "", text)
+    text = re.sub(r"#(?<!\S#).*", "", text)
     text = re.sub(r"'[^']*'|\becho \"[^\"$]*\"", "''", text)
     begins = r"(?:^|[;|&(`{]|\$\(|\b(?:then|do|else|if|while|until|exec|env|timeout \S+|!)\s)\s*"
     settings = r"(?:\w+=(?:\"[^\"]*\"|\S*)\s+)*"
     return re.findall(begins + settings + r"([a-z][\w.+-]*)(?=[\s;)]|$)", text, re.M)
+
+
+def calls_and_lists(tree):
+    """Like a filtered ast.walk, but faster."""
+    waiting = [tree]
+    while waiting:
+        node = waiting.pop()
+        if isinstance(node, list):
+            waiting += node
+        elif isinstance(node, ast.AST) and not isinstance(node, (ast.Name, ast.Constant)):
+            waiting += [getattr(node, field) for field in node._fields]
+            if isinstance(node, (ast.Call, ast.List)):
+                yield node
 
 
 def python_commands(text):
@@ -107,7 +120,7 @@ def python_commands(text):
     found, asked = set(), set()
     if not re.search(r"^import (?:subprocess|pty)|^from \w+ import", text, re.M):
         return found            # it starts no programs
-    for node in ast.walk(ast.parse(text)):
+    for node in calls_and_lists(ast.parse(text)):
         called = getattr(node.func, "attr", getattr(node.func, "id", "")) \
             if isinstance(node, ast.Call) else ""
         first = node.elts if isinstance(node, ast.List) else \
@@ -115,6 +128,11 @@ def python_commands(text):
         if first and isinstance(first[0], ast.Constant) and isinstance(first[0].value, str):
             (asked if called == "which" else found).add(first[0].value)
     return found - asked    # a program that is looked up with which() is optional
+
+
+def script_names(text):
+    return {name for word in set(text.split()) if re.search(r"/|\.(?:py|sh|bash|mjs)", word)
+            for name in SCRIPTS.findall(word)}
 
 
 def imported(text):
@@ -144,13 +162,14 @@ def read_script(path):
         return set(re.findall(r"\bspawn(?:Sync)?\(\"([\w-]+)\"", text)) | {"node"}, set(), set()
     starts = python_commands(text) | {"python3"} if is_python else set(shell_commands(text))
     code = re.sub(r'"""[\s\S]*?"""', "", text) if is_python else text
-    code = re.sub(r"(?:^|(?<=\s))#.*", "", code)
-    names = set(SCRIPTS.findall(code))
+    code = re.sub(r"#(?<!\S#).*", "", code)
+    names = script_names(code)
     names |= {name + ".py" for name in imported(text)} if is_python else set()
     return (starts, {found for name in names if (found := script(name, os.path.dirname(path)))},
             installs(code))
 
 
+@functools.lru_cache(None)
 def script(name, beside=ROOT):
     """Resolves a name to a script in the source tree, or None. deps.sh is ignored."""
     if name.endswith("deps.sh"):
@@ -193,7 +212,7 @@ def target(name):
     output = re.sub(r"(--target=wasm32).* -c -o .*", r"\1", output.replace("\\\n", " "))
     compiled = set(re.findall(r" -c -o \S+ (\S+\.c)$", output, re.M))
     rest = re.sub(r"^.* -c -o .*\n", "", output, flags=re.M)
-    starts, groups = follow({found for word in set(SCRIPTS.findall(rest))
+    starts, groups = follow({found for word in script_names(rest)
                              if (found := script(word))})
     starts = {**starts, **dict.fromkeys(shell_commands(rest), "its recipe"),
               **dict.fromkeys(re.findall(r"(?<= )-l[\w+-]+", rest), "its recipe")}

@@ -5,6 +5,18 @@
 
 #include <cmath>
 #include <cstring>
+#include <map>
+#include <utility>
+#include <vector>
+
+/* A product of two unknowns, as their indices in ascending order. Index 0 is the constant 1. */
+typedef std::pair<int, int> term;
+
+struct value {
+	bool is_real;              /* a double, not an integer */
+	int grid;                  /* a double is a multiple of 2^grid */
+	std::map<term, exact> at;  /* the coefficient of each term */
+};
 
 /* Replaces the function in crypto/mem.c, which needs libsodium. */
 bool mem_is_equal(const void *a, const void *b, size_t len)
@@ -65,7 +77,7 @@ static exact floor_of(exact a)
 	return whole > a ? whole - 1 : whole;
 }
 
-int bounds_put(const value &v)
+static int bounds_put(const value &v)
 {
 	pool().push_back(v);
 	return (int)pool().size() - 1;
@@ -121,8 +133,11 @@ static range range_of(const value &v)
 	range sum = { 0, 0 };
 
 	for (const auto &[t, k] : v.at) {
-		range r = times(times(unknowns()[(size_t)t.first], unknowns()[(size_t)t.second]), { k, k });
+		range r = unknowns()[(size_t)t.second];
 
+		if (t.first != 0)
+			r = times(unknowns()[(size_t)t.first], r);
+		r = k < 0 ? range{ k * r.hi, k * r.lo } : range{ k * r.lo, k * r.hi };
 		sum = { sum.lo + r.lo, sum.hi + r.hi };
 	}
 	return sum;

@@ -16,10 +16,8 @@
 #include <cstdint>
 #include <cstdio>
 #include <cstring>
-#include <map>
+#include <initializer_list>
 #include <type_traits>
-#include <utility>
-#include <vector>
 
 typedef __float128 exact;      /* 113 bits: more than any constant or product here has */
 struct range {
@@ -33,17 +31,7 @@ void bounds_fail(const char *why);
 
 /* --- polynomials ------------------------------------------------------------------------------ */
 
-/* A product of two unknowns, as their indices in ascending order. Index 0 is the constant 1. */
-typedef std::pair<int, int> term;
-
-struct value {
-	bool is_real;              /* a double, not an integer */
-	int grid;                  /* a double is a multiple of 2^grid */
-	std::map<term, exact> at;  /* the coefficient of each term */
-};
-
 exact bounds_power(int n);               /* 2^n */
-int bounds_put(const value &v);
 int bounds_constant(exact v, bool is_real);
 int bounds_any(range r, bool is_real, int grid);
 range bounds_of(int handle);              /* as an unsigned integer */

@@ -8,6 +8,7 @@ Generates tables of Unicode 14.0 character properties (formats-files.md 1.5).
 
 The tables are frozen. Generating them needs a Python with Unicode 14.0, such as 3.11.
 """
+import itertools
 import sys
 import unicodedata
 
@@ -37,13 +38,12 @@ TYPESCRIPT_HEAD = '''\
 
 def runs(value):
     """(first, last, value) of each run of code points with the same true value."""
-    out = []
-    for code in CODES:
-        now = value(chr(code))
-        if now and out and out[-1][1:] == (code - 1, now):
-            out[-1] = (out[-1][0], code, now)
-        elif now:
-            out.append((code, code, now))
+    out, first = [], 0
+    for now, run in itertools.groupby(map(value, map(chr, CODES))):
+        end = first + len(list(run))
+        if now:
+            out.append((first, end - 1, now))
+        first = end
     return out
 
 
@@ -58,10 +58,10 @@ def is_never_nfc(c):
 def composites():
     """The sorted (composite, first, second) of every pair that NFC composes."""
     out = []
-    for code in CODES:
-        c = chr(code)
+    for c in filter(unicodedata.decomposition, map(chr, CODES)):
+        code = ord(c)
         parts = unicodedata.decomposition(c).split()
-        if parts and not parts[0].startswith("<") and code not in HANGUL and not is_never_nfc(c):
+        if not parts[0].startswith("<") and code not in HANGUL and not is_never_nfc(c):
             out.append((code, *(int(part, 16) for part in parts)))
     seconds = {second for _, _, second in out}
     for _, first, second in out:        # check the assumptions of unicode.c
