@@ -29,6 +29,8 @@ MAYOR_OR_BLANK = contest("mayor", "choose", 2, min=1, max=1, blank=True)
 PARKS = contest("parks", "choose", 3, min=0, max=2)
 PARKS_OR_BLANK = contest("parks", "choose", 3, min=1, max=3, blank=True)
 BRIDGE = contest("bridge", "choose", 1, min=0, max=1)
+BRIDGE_OR_BLANK = contest("bridge", "choose", 1, min=1, max=1, blank=True)
+PARK = contest("park", "choose", 1, min=0, max=1)
 
 # name: contests, (threshold, trustees), what else there is
 KINDS = {
@@ -37,6 +39,7 @@ KINDS = {
     "a range of choices": ([PARKS], (2, 3), {"revote", "weights"}),
     "a range, or blank": ([PARKS_OR_BLANK], (3, 4), {"test"}),
     "two questions": ([MAYOR, BRIDGE], (3, 4), {"weights", "test"}),
+    "two short questions": ([BRIDGE_OR_BLANK, PARK], (2, 3), {"revote", "weights", "test"}),
     "three questions": ([MAYOR_OR_BLANK, PARKS, BRIDGE], (2, 3), {"revote", "weights", "test"}),
 }
 VOTERS = effort(3, 5)

@@ -12,6 +12,7 @@ Invariant: the last ballot is an ordinary one, of weight 1; honest trustees and 
 """
 import random
 
+from testlib.gmp import power as pow
 import belenios as bel
 from belenios_mutants import G, P, Q, number, schnorr
 

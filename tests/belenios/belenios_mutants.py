@@ -11,6 +11,7 @@ import os
 import random
 import re
 
+from testlib.gmp import power as pow
 import belenios as bel
 
 HERE = os.path.dirname(os.path.abspath(__file__))

@@ -25,3 +25,22 @@ export async function engines(page, folder) {
   const made = names.map((name) => page.wasmEngine(name, moduleOf(folder, name)));
   return [...(await Promise.all(made)), page.noble];
 }
+
+const textOf = (input) => {
+  if (typeof input === "bigint") return input.toString(16);
+  if (input instanceof Uint8Array) return Buffer.from(input).toString("base64");
+  return [input.points, input.scalars].map((all) => textOf(all.subarray(0, 32 * input.length)));
+};
+
+/** Makes the engine remember its results, for tests that check one election many times. */
+export function remembering(engine) {
+  for (const name of ["isKey", "edwards", "sum", "derive"]) {
+    const [compute, known] = [engine[name].bind(engine), new Map()];
+    engine[name] = (...inputs) => {
+      const key = String(inputs.map(textOf));
+      if (!known.has(key)) known.set(key, compute(...inputs));
+      return known.get(key);
+    };
+  }
+  return engine;
+}

@@ -29,6 +29,19 @@ QUIET = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--d
          "--disable-features=Translate,OptimizationHints,MediaRouter,PreloadTopChromeWebUI,"
          "SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,"
          "WebUIReloadButton"]
+if not EFFORT:   # without a GPU, each frame of a spinner is costly
+    QUIET += ["--force-prefers-reduced-motion", "--disable-smooth-scrolling"]
+# Adds to the result page's worker script, so that it ends after its last answer.  From outside, a
+# busy worker cannot be stopped at once.
+SKIP_RECHECK = """{
+  const create = URL.createObjectURL, ending = `
+    ;addEventListener('message', ({ data }) => {
+      const post = postMessage, last = data?.files?.length === 2 ? 'compared' : 'report';
+      self.postMessage = (message) => { post(message); if (message.kind === last) self.close(); };
+    });`;
+  URL.createObjectURL = (blob) => create(window.wantsRecheck || blob.type !== 'text/javascript' ?
+    blob : new Blob([blob, ending], { type: blob.type }));
+}"""
 OFF = ["network.captive-portal-service.enabled", "network.connectivity-service.enabled",
        "app.update.enabled", "browser.safebrowsing.malware.enabled", "app.normandy.enabled",
        "browser.safebrowsing.phishing.enabled", "extensions.getAddons.cache.enabled",
@@ -191,11 +204,23 @@ class Chromium(Browser):
 
     def focused(self):
         """(role, name) of what has the focus."""
-        nodes = self.say("Accessibility.getFullAXTree")["nodes"]
+        element = self.say("Runtime.evaluate", expression="document.activeElement")["result"]
+        nodes = self.say("Accessibility.getPartialAXTree", objectId=element["objectId"])["nodes"]
         return next((n["role"]["value"], n["name"]["value"]) for n in nodes if not n["ignored"]
                     and n["role"]["value"] != "RootWebArea"
                     and any(p["name"] == "focused" and p["value"]["value"]
                             for p in n.get("properties", ())))
+
+
+class ResultReader(Chromium):
+    """For result pages.  After its answer, such a page verifies a small archive again with its slow
+    arithmetic.  At EFFORT=0 that is skipped, unless the test sets window.wantsRecheck."""
+
+    def __init__(self):
+        super().__init__()
+        if not EFFORT:
+            self.say("Page.enable")
+            self.say("Page.addScriptToEvaluateOnNewDocument", source=SKIP_RECHECK)
 
 
 class Firefox(Browser):

@@ -8,7 +8,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { canFuse, engines as enginesOf, moduleOf } from "./arithmetic.mjs";
-import { report } from "../testlib/cases.mjs";
+import { EFFORT, effort, report } from "../testlib/cases.mjs";
 
 const [, , built, vectors] = process.argv;
 const page = await import(resolve(built, "core.mjs"));
@@ -58,16 +58,16 @@ for (const engine of engines) {
 }
 
 const points = times(40, () => engines[0].derive(random(64)));
-report("all_engines_derive_the_same_elements", times(20, () => {
+report("all_engines_derive_the_same_elements", times(effort(4, 20), () => {
   const uniform = random(64);
   return differ((e) => hex(e.derive(uniform)));
 }));
-report("all_engines_have_the_same_sums", times(40, (_, i) => {
+report("all_engines_have_the_same_sums", times(effort(6, 40), (_, i) => {
   const terms = page.Terms.of(...points.slice(0, i).map((p) => [scalar(), p]));
   return differ((e) => hex(e.sum(terms)));
 }));
 /** Enough terms for the multi-scalar multiplication to take its path for large inputs. */
-report("a_long_sum_equals_its_collapsed_form", times(2, () => {
+report("a_long_sum_equals_its_collapsed_form", times(effort(1, 2), () => {
   const [many, factors] = [new page.Terms(), points.map(() => 0n)];
   for (let i = 0; i < 3000; i++) {
     const k = scalar() >> (i % 3 === 0 ? 124n : 0n);
@@ -78,18 +78,19 @@ report("a_long_sum_equals_its_collapsed_form", times(2, () => {
   const sums = engines.slice(0, -1).flatMap((e) => [hex(e.sum(many)), hex(e.sum(few))]);
   return sums.every((sum) => sum === sums[0]) ? [] : sums;
 }));
-report("all_engines_take_the_same_encodings", times(200, () => {
+report("all_engines_take_the_same_encodings", times(effort(40, 200), () => {
   const some = random(32);
   some[0] &= 0xfe;
   some[31] &= 0x7f;
   return differ((e) => hex(e.sum(page.Terms.of([1n, some]))));
 }));
-report("all_engines_compute_the_same_for_signatures_and_any_key", times(40, () => {
+report("all_engines_compute_the_same_for_signatures_and_any_key", times(effort(8, 40), () => {
   const [key, s, k] = [random(32), scalar(), scalar()];
   return differ((e) => `${e.isKey(key)} ${hex(e.edwards(s, k, key))}`);
 }));
 /** Encodings near 0, p and 2^255, and those with long runs of equal bits. */
 report("all_engines_take_the_same_encodings_at_the_edges", times(64, (_, i) => {
+  if (EFFORT === 0 && i > 2 && i % 9 !== 0 && i !== 19) return [];
   const p = (1n << 255n) - 19n;
   const edges = [BigInt(i), p - BigInt(i), p + BigInt(i), (1n << BigInt(4 * i)) - 1n,
                  p - (1n << BigInt(4 * i)), (1n << 255n) + BigInt(i)];

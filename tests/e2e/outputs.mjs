@@ -16,19 +16,28 @@ import { parse } from "./html.mjs";
 const [, , built] = process.argv;
 const page = await import(resolve(built, "core.mjs"));
 const [engine] = await engines(page, built);
+const maths = new page.Maths(engine);
 
+async function verified(bytes, fingerprint) {
+  // gamma is the number of cosignatures required.
+  const asked = { fingerprint: page.unhex(fingerprint), gamma: 0 };
+  const source = page.sourceOf(new Uint8Array(bytes));
+  const audit = new page.Audit(maths, source, asked, new page.LocalProver(maths));
+  await audit.run();
+  const copy = await page.copyOf(maths, source); // identifies this copy of the archive
+  return { bytes, fingerprint, audit, copy };
+}
+
+let last; // several pages in a row may belong to one archive
 for await (const line of createInterface({ input: process.stdin })) {
   const task = JSON.parse(line);
   const root = parse(readFileSync(task.page, "utf8"));
   const html = root.childNodes.find((node) => node.nodeName === "html");
   page.learn(root.find("words")?.content.textContent ?? ""); // loads the translations
-  const maths = new page.Maths(engine);
-  // gamma is the number of cosignatures required.
-  const asked = { fingerprint: page.unhex(task.fingerprint), gamma: 0 };
-  const source = page.sourceOf(new Uint8Array(readFileSync(task.archive)));
-  const audit = new page.Audit(maths, source, asked, new page.LocalProver(maths));
-  await audit.run();
-  const copy = await page.copyOf(maths, source); // identifies this copy of the archive
+  const bytes = readFileSync(task.archive);
+  if (last?.fingerprint !== task.fingerprint || !last.bytes.equals(bytes))
+    last = await verified(bytes, task.fingerprint);
+  const { audit, copy } = last;
   const report = page.reportOf(audit, maths, html.getAttribute("lang"), copy);
   const check = () => new page.Shown(root, []).compare(report);
   const { page: answer, rows, unconfirmed } = check();

@@ -11,14 +11,17 @@ import re
 import subprocess
 import zipfile
 from decimal import Decimal
+from functools import cached_property
 from html.parser import HTMLParser
 from xml.etree import ElementTree
 
-from testlib import BUILD, read_text, write_file
+from testlib import BUILD, EFFORT, read_text, write_file
 from testlib.once import copy_shared
 import plans
 
 PROGRAMS = os.environ.get("PROGRAMS", BUILD)
+# For tests that read neither the PDF nor the pictures, which take most of the time of `publish`.
+NO_DOCUMENTS = [] if EFFORT else ["--no-documents"]
 ONE = 100000   # one vote, in STV's fixed-point arithmetic
 MARKS = "[\u200e\u2068\u2069\u202a-\u202e]"   # Unicode's text direction marks
 LABELS = {"elected": "elected", "level": "tied", "withdrawn": "withdrawn", "declined": "declined"}
@@ -86,31 +89,57 @@ def workbook_rows(path):
 
 
 class Election:
-    """Runs a plan, and collects what the programs make of it."""
+    """Runs a plan.  Each output is made when it is first read."""
 
     def __init__(self, plan, folder):
         self.plan, self.folder = plan, folder
         self.archive = os.path.join(folder, "election.kalpis")
         self.env = {**os.environ, "TZ": f"LOCAL{-plan['hours']:+d}", "LC_ALL": "C.UTF-8",
                     "XDG_STATE_HOME": folder}
-        copy_shared(folder, (plan, PROGRAMS), self.hold)
+        copy_shared(folder, plan, self.hold)
         self.fingerprint = read_text(folder, "fingerprint")
-        self.terminal = self.observe("verify")
-        self.json = json.loads(self.observe("verify", "--json"))
-        self.core = self.run(f"{PROGRAMS}/kalpis-verify", self.archive, self.fingerprint)
-        self.rows = list(csv.DictReader(io.StringIO(self.read("results.csv").lstrip("\ufeff"))))
-        self.nist = json.loads(self.read("results.json"))
-        self.page, self.wall = Page(self.read("index.html")), Page(self.read("wall.html"))
+
+    @cached_property
+    def terminal(self):
+        return self.observe("verify")
+
+    @cached_property
+    def json(self):
+        return json.loads(self.observe("verify", "--json"))
+
+    @cached_property
+    def core(self):
+        return self.run(f"{PROGRAMS}/kalpis-verify", self.archive, self.fingerprint)
+
+    @cached_property
+    def rows(self):
+        return list(csv.DictReader(io.StringIO(self.read("results.csv").lstrip("\ufeff"))))
+
+    @cached_property
+    def nist(self):
+        return json.loads(self.read("results.json"))
+
+    @cached_property
+    def page(self):
+        return Page(self.read("index.html"))
+
+    @cached_property
+    def wall(self):
+        return Page(self.read("wall.html"))
+
+    @cached_property
+    def sheet(self):
         # -raw keeps the order in which the text is drawn, which within a line is left to right.
-        self.sheet = self.run("pdftotext", "-raw", self.path("result.pdf"), "-")
+        return self.run("pdftotext", "-raw", self.path("result.pdf"), "-")
 
     def hold(self, folder):
         archive = os.path.join(folder, "election.kalpis")
         fingerprint = self.run(f"{BUILD}/tests/e2e/scripted", archive,
                                text=json.dumps(self.plan)).strip()
         write_file(os.path.join(folder, "fingerprint"), fingerprint)
-        self.run(f"{PROGRAMS}/voter-observer", "publish", archive, os.path.join(folder, "page"),
-                 "--fingerprint", fingerprint)
+
+    def publish(self, *options):
+        self.observe("publish", os.path.join(self.folder, "page"), "--replace", *options)
 
     def run(self, *command, text=None):
         p = subprocess.run(command, input=text, env=self.env, capture_output=True,
@@ -123,6 +152,8 @@ class Election:
                         "--fingerprint", self.fingerprint)
 
     def path(self, name):
+        if not os.path.exists(os.path.join(self.folder, "page")):
+            self.publish()
         return os.path.join(self.folder, "page", name)
 
     def read(self, name):
@@ -376,18 +407,6 @@ class Script:
     def close(self):
         self.p.stdin.close()
         self.p.wait()
-
-
-def is_page_confirmed(archive, fingerprint, page):
-    """Does the page's own verifier accept it?  If not, prints why."""
-    script = Script()
-    try:
-        return bool(script.confirm(archive, fingerprint, page))
-    except Mismatch as flaw:
-        print(flaw)
-        return False
-    finally:
-        script.close()
 
 
 def check(e, script):

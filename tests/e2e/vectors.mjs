@@ -5,11 +5,11 @@
  */
 import { readFileSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { engines } from "./arithmetic.mjs";
+import { engines, remembering } from "./arithmetic.mjs";
 
 const [, , built, ...files] = process.argv;
 const page = await import(resolve(built, "core.mjs"));
-const maths = new page.Maths((await engines(page, built))[0]);
+const maths = new page.Maths(remembering((await engines(page, built))[0]));
 const { unhex } = page;
 const hex = (bytes) => Buffer.from(bytes).toString("hex");
 const littleEndian = (x) => hex(unhex(x.toString(16).padStart(64, "0")).reverse());

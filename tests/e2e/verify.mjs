@@ -10,11 +10,13 @@
  */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { engines } from "./arithmetic.mjs";
+import { engines, remembering } from "./arithmetic.mjs";
+import { EFFORT } from "../testlib/cases.mjs";
 
 const [, , built, folder, every] = process.argv;
 const page = await import(resolve(built, "core.mjs"));
 const all = await engines(page, built);
+if (EFFORT === 0) all.forEach(remembering);
 const cases = JSON.parse(readFileSync(resolve(folder, "cases.json")));
 
 for (const [i, { name, file, fingerprint }] of cases.entries()) {

@@ -1,7 +1,7 @@
 /* cases.mjs: runs test cases in Node.js, and loads the voting page's logic and prover. */
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import "../e2e/browser.mjs";
+import { remembering } from "../e2e/arithmetic.mjs";
 import { report } from "../testlib/cases.mjs";
 
 export const BUILD = process.env.BUILD ?? "build";
@@ -32,18 +32,7 @@ export function below(n) {
 }
 
 /** Simulated members check the same keys and signatures, so they may share the results. */
-export function shareChecks() {
-  const { engine } = page.maths;
-  for (const name of ["isKey", "edwards", "sum"]) {
-    const [compute, known] = [engine[name].bind(engine), new Map()];
-    engine[name] = (...inputs) => {
-      const terms = () => Array.from({ length: inputs[0].length }, (_, i) => inputs[0].at(i));
-      const key = String(name === "sum" ? terms() : inputs);
-      if (!known.has(key)) known.set(key, compute(...inputs));
-      return known.get(key);
-    };
-  }
-}
+export const shareChecks = () => remembering(page.maths.engine);
 
 export async function run(cases) {
   for (const [name, test] of Object.entries(cases)) {

@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { EFFORT } from "../testlib/cases.mjs";
 import { run } from "./cases.mjs";
 import { BUILD, hostOf, page } from "./trustee_host.mjs";
 
@@ -34,7 +35,7 @@ async function firstVisit(node) {
     const tries = [...wrongFiles, { ...key, words: "" }, key];
     screen.answer(tries[problems.push(screen.problem) - 1]);
   };
-  const host = hostOf({ fetch, show, language: () => "fr" }, true);
+  const host = hostOf({ fetch, show, language: () => "fr" });
   await new page.Session(host, { server: "http://127.0.0.1", token: TOKEN }).run();
   assert.equal(stop.reason, "card taken", stop.detail);
   assert.deepEqual(problems, [null, "no key file", "no key file", "wrong words"]);
@@ -122,7 +123,8 @@ await run({
       assert.equal(JSON.parse(Buffer.from(cards[0].body.subarray(32))).name, "Léa");
       const words = write("words", key.words);
       const files = ["--key", write("key", key.file), "--passphrase-file", words];
-      assert.match(program("tally-trustee", "check-key", ...files), /^owner=Léa$/m);
+      const trustee = EFFORT > 0 ? "tally-trustee" : "cheap/tally-trustee"; // as the module's cost
+      assert.match(program(trustee, "check-key", ...files), /^owner=Léa$/m);
     } finally {
       rmSync(folder, { recursive: true });
     }
