@@ -5,6 +5,8 @@ ballots are listed for counting by hand.
 The members hold the cards as if these had been printed, so they take their codes from the meeting's
 folder.  They vote through the gateway.
 """
+import atexit
+import contextlib
 import glob
 import html
 import json
@@ -13,7 +15,7 @@ import random
 import subprocess
 import time
 
-from testlib import read_text
+from testlib import EFFORT, read_text
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 NAMES = """Hannah Abbott, Yusuf Aydin, Nora Bell, Farah Bose, Colin Byrne, Mei Chen, Derek Cole,
@@ -81,14 +83,54 @@ call the meeting a rehearsal.
 <p>In a real meeting nobody sees these. Reload this page for the latest ones.%s</main>"""
 
 
+class Voters:
+    """A Node.js process that runs hall_voters.mjs with these options."""
+
+    def __init__(self, env, *options):
+        self.node = subprocess.Popen(
+            ["node", "--single-threaded-gc", os.path.join(HERE, "hall_voters.mjs"), *options],
+            text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env={**os.environ, **env})
+        self.node.stdout.readline()   # cases.mjs prints its seed first
+
+    def errors(self, ballots):
+        with contextlib.suppress(BrokenPipeError):
+            print(json.dumps(ballots), file=self.node.stdin, flush=True)
+        answers = (json.loads(line) for _, line in zip(ballots, self.node.stdout))
+        errors = {answer["link"]: answer.get("error") for answer in answers}
+        return {link: errors.get(link, "Node.js failed") for link, _ in ballots}
+
+    def stop(self):
+        self.node.kill()
+        self.node.communicate()
+
+
+# Starting Node.js costs more than a few ballots.  Without EFFORT, the last process is therefore
+# kept for a caller with the same environment and network namespace.
+_idle = {}
+
+
+@atexit.register
+def _stop_idle():
+    with contextlib.suppress(KeyError):   # none is left
+        while True:
+            _idle.popitem()[1].stop()
+
+
 def cast(ballots, env=None):
     """ballots: pairs of a link and its choices.  Returns each link's error, or None."""
-    done = subprocess.run(["node", os.path.join(HERE, "hall_voters.mjs")], text=True, check=False,
-                          input=json.dumps(ballots), stdout=subprocess.PIPE,
-                          env={**os.environ, **(env or {})})
-    lines = done.stdout.splitlines()[1:]   # cases.mjs prints its seed first
-    outcomes = {o["link"]: o.get("error") for o in map(json.loads, lines)}
-    return {link: outcomes.get(link, "Node.js failed") for link, _ in ballots}
+    key = (repr(env), os.readlink("/proc/thread-self/ns/net"))
+    voters = _idle.pop(key, None)
+    if voters is None or voters.node.poll() is not None:
+        voters = Voters(env or {})
+    with contextlib.ExitStack() as stack:
+        stack.callback(voters.stop)
+        errors = voters.errors(ballots)
+        if not EFFORT:
+            stack.pop_all()
+            _stop_idle()
+            if _idle.setdefault(key, voters) is not voters:   # another thread was faster
+                voters.stop()
+    return errors
 
 
 def choose(question, k):

@@ -5,6 +5,7 @@
  * Each line of input is a JSON list of [link, choices].  The choices are a list of options for each
  * question: in order of preference, and empty for an abstention.  With null, the code is only looked
  * up.  For each member a line of JSON is printed: the link, and unless they voted, the last screen.
+ * The election is verified again for each line, unless the option --remember is given.
  *
  * With the tellers' link, the choices are a paper's number and what is typed for each question, or
  * only the number if it is spoiled.  Both tellers type that, or each their side of a "/".  The
@@ -157,6 +158,7 @@ shareChecks();
 for await (const line of createInterface({ input: process.stdin })) {
   const waiting = JSON.parse(line).reverse();
   lookUpProver = undefined;
+  if (!process.argv.includes("--remember")) verified.clear();
   await Promise.all(Array.from({ length: AT_ONCE }, () => voteInTurn(waiting)));
 }
 process.stdout.write("", () => process.exit(0));

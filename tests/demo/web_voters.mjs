@@ -13,6 +13,7 @@ import http from "node:http";
 import https from "node:https";
 import { setTimeout } from "node:timers/promises";
 import { below, module, page } from "../web/cases.mjs"; // below(n): a random number under n
+import { responseOf } from "../web/http.mjs";
 
 const AT_ONCE = 8;
 const PATIENCE_MS = 300_000;
@@ -29,7 +30,7 @@ const fetchHere = (url, { method, body, signal }) =>
         const { statusCode: status } = answer;
         answer
           .toArray()
-          .then((parts) => resolve(new Response(Buffer.concat(parts), { status })))
+          .then((parts) => resolve(responseOf({ status, body: Buffer.concat(parts) })))
           .catch(reject);
       })
       .on("error", reject)

@@ -1,13 +1,12 @@
 """
 parties.py: the operator's server, the members' browsers and the trustees of a drawn election.
 """
-import json
 import os
 import re
 import shutil
-import subprocess
 
-from testlib import ROOT, read
+from testlib import read
+import hall
 import web_people
 from partner_harness import OperatedServer
 
@@ -46,27 +45,20 @@ class Site(OperatedServer):
                     self.attempt("approve", question, "--yes")
 
 
-class Browsers:
+class Browsers(hall.Voters):
     """One Node.js process with the voting page's code, which serves one election after another."""
 
     def __init__(self, run):
-        self.node = subprocess.Popen(
-            ["node", "--single-threaded-gc", f"{ROOT}/tests/demo/hall_voters.mjs"], text=True,
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, env={**os.environ, "RUN": run})
-        self.node.stdout.readline()   # its seed
+        super().__init__({"RUN": run}, "--remember")
 
     def cast(self, ballots):
         """ballots: {link: choices}.  Returns the page's last screen for each link."""
-        print(json.dumps(list(ballots.items())), file=self.node.stdin, flush=True)
-        answers = [json.loads(self.node.stdout.readline()) for _ in ballots]
-        return {answer["link"]: answer.get("error", "voted") for answer in answers}
+        errors = self.errors(list(ballots.items()))
+        assert "Node.js failed" not in errors.values(), errors
+        return {link: error or "voted" for link, error in errors.items()}
 
     def look_up(self, links):
         return self.cast(dict.fromkeys(links))
-
-    def stop(self):
-        self.node.kill()
-        self.node.communicate()
 
 
 class Trustees(web_people.Election):

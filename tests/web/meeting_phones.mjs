@@ -27,6 +27,12 @@ async function patiently(path, body, isDone) {
   throw new Error(`the gateway does not give the expected answer at ${path}`);
 }
 
+/** Wiping its memory takes longer than making a ballot, so a prover is only made unusable. */
+async function startProver() {
+  const prover = await page.Prover.start(module);
+  return Object.assign(prover, { wipe: () => void (prover.c = null) });
+}
+
 const titleOf = (names) => [...names.values()][0];
 
 class Phone {
@@ -43,7 +49,7 @@ class Phone {
       now: () => clock.time,
       sleep: (ms) => clock.sleep(ms),
       fetch: (url, init) => (clock === this.clock ? this.fetch(url, init) : NEVER),
-      startProver: () => clock.during(page.Prover.start(module)),
+      startProver: () => clock.during(startProver()),
       show: (screen) => tab === this.tab && this.show(screen),
       showNotice: () => undefined,
       keep: (kept) => (this.stored = kept),

@@ -1,17 +1,31 @@
 /*
- * phone_trustee.mjs LINK: a trustee's phone at a meeting, in Node.js.  Its owner agrees to
- * everything.  Prints each screen that asks, and the one on which the page ends.
+ * phone_trustee.mjs [LINK]: a trustee's phone at a meeting, in Node.js, or one for each link on
+ * standard input.  Its owner agrees to everything.  When a page ends, a line of JSON lists each
+ * screen that asked, and the last one.
  */
+import { createInterface } from "node:readline";
+import { ask } from "./http.mjs";
 import { hostOf, page } from "./trustee_host.mjs";
 
-let words;
-
-function show(screen) {
-  if (screen.name === "busy" || screen.name === "round") return;
-  console.log(screen.name === "stop" ? `${screen.stop.reason} ${screen.stop.detail}` : screen.name);
-  if (screen.name === "stop") console.error(screen.stop);
-  words = screen.key?.words ?? words;
-  screen.answer?.(screen.name === "type words" ? words : true);
+async function fetch(url, init) {
+  const { port, pathname } = new URL(url);
+  const { status, body } = await ask(port, pathname, init.body);
+  return { status, ok: status < 300, arrayBuffer: async () => new Uint8Array(body).buffer };
 }
 
-await new page.Meeting(hostOf({ show }), page.readLink(process.argv[2])).run();
+async function runPhone(link) {
+  const screens = [];
+  let words;
+  function show({ name, stop, key, answer }) {
+    if (name === "busy" || name === "round") return;
+    screens.push(name === "stop" ? `${stop.reason} ${stop.detail}`.trim() : name);
+    if (name === "stop") console.error(stop);
+    words = key?.words ?? words;
+    answer?.(name === "type words" ? words : true);
+  }
+  await new page.Meeting(hostOf({ show, fetch }), page.readLink(link)).run();
+  console.log(JSON.stringify({ link, screens }));
+}
+
+if (process.argv[2]) await runPhone(process.argv[2]);
+else for await (const link of createInterface({ input: process.stdin })) void runPhone(link);
