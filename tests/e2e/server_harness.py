@@ -23,10 +23,11 @@ import socket
 import struct
 import subprocess
 import tempfile
+import threading
 import time
 import urllib.parse
 
-from testlib import BUILD, expect, wait_for, write_file
+from testlib import BUILD, EFFORT, expect, read, wait_for, write_file
 from testlib.mail import MailServer
 import ports
 import server_users
@@ -34,6 +35,9 @@ import server_users
 PROGRAMS = ["kalpis-server", "kalpis-console", "kalpis-host", "voter-gateway", "voter-observer",
             "kalpis-signin", "tally-server", "tally-signer", "tally-officer", "tally-trustee"]
 LEASE_PORTS, PATIENCE_S = 224, 300
+STATE_FILES = ["private/status.json", "outcome.json", "chair/view"]
+UNCHANGED_S = 1.5
+_asked = threading.local()   # the election that this thread last read, and its state files then
 CADDYFILE = """{
     admin off
     auto_https off
@@ -117,10 +121,23 @@ class Election(Client):
         self.folder = organiser.server.path("home", "elections", str(number))
 
     def call(self, method, path, body=None, status=None, headers=None):
+        _asked.last = (self, self.state_files()) if method == "GET" and not EFFORT else None
         r = self.organiser.call(method, f"/elections/{self.id}{path}", body, status,
                                 {"If-Match": self.tag, **(headers or {})})
         self.tag = r.headers.get("ETag", self.tag)
         return r
+
+    def state_files(self):
+        found = []
+        for name in STATE_FILES:
+            with contextlib.suppress(OSError):
+                found.append(read(os.path.join(self.folder, name)))
+        return found
+
+    def pause_while(self, files):
+        end = time.monotonic() + UNCHANGED_S
+        while files and self.state_files() == files and time.monotonic() < end:
+            time.sleep(0.1)
 
     def order(self, order, status=None, **more):
         return self.post("/orders", {"order": order, **more}, status=status)
@@ -282,8 +299,16 @@ class Server:
 
     def wait_for(self, what, condition):
         """Returns the first true value.  A socket that is not there yet counts as false, and so
-        does a response that is cut off because a gateway stops."""
-        return wait_for(what, condition, PATIENCE_S, 0.5,
+        does a response that is cut off because a gateway stops.
+
+        Each API request starts a process.  Without EFFORT, a condition that reads an election is
+        therefore repeated less often while its state files and the clock's shift stay the same."""
+        def attempt():
+            _asked.last, shift = None, self.shift
+            if not (value := condition()) and _asked.last and self.shift == shift:
+                Election.pause_while(*_asked.last)
+            return value
+        return wait_for(what, attempt, PATIENCE_S, 0.5,
                         (ConnectionError, FileNotFoundError, http.client.IncompleteRead))
 
     def connect(self, url):

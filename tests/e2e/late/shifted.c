@@ -4,6 +4,7 @@
  * simulates a wrongly set clock, which clock_boot_time_s can detect. Monotonic clocks are
  * unchanged.
  */
+#include <dlfcn.h>
 #include <fcntl.h>
 #include <stdint.h>
 #include <stdlib.h>
@@ -14,6 +15,7 @@
 #include <unistd.h>
 
 static const volatile int64_t *shift;
+static int (*real_gettime)(clockid_t, struct timespec *);   /* needs no system call */
 
 /* Before main, because some programs give up the right to open files. */
 __attribute__((constructor)) static void map_shift(void)
@@ -23,6 +25,7 @@ __attribute__((constructor)) static void map_shift(void)
 	void *mapped = fd < 0 ? MAP_FAILED :
 	               mmap(NULL, 2 * sizeof(*shift), PROT_READ, MAP_SHARED, fd, 0);
 
+	*(void **)&real_gettime = dlsym(RTLD_NEXT, "clock_gettime");
 	if (mapped != MAP_FAILED)
 		shift = mapped;
 	if (fd >= 0)
@@ -38,7 +41,8 @@ int adjtimex(struct timex *state)
 
 int clock_gettime(clockid_t which, struct timespec *t)
 {
-	int rc = (int)syscall(SYS_clock_gettime, which, t);
+	int rc = real_gettime != NULL ? real_gettime(which, t) :
+	         (int)syscall(SYS_clock_gettime, which, t);
 
 	if (rc == 0 && which == CLOCK_REALTIME && shift != NULL)
 		t->tv_sec += *shift;
