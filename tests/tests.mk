@@ -191,7 +191,7 @@ STATIC_LIBS ?= $(if $(SAN),,-lzmq -lsqlite3 -ljansson -linih -lunistring -ldecaf
 GSSAPI := GSS_C_NT_HOSTBASED_SERVICE GSS_C_NT_USER_NAME $(addprefix gss_,accept_sec_context \
           acquire_cred delete_sec_context display_name import_name init_sec_context release_buffer \
           release_cred release_name unwrap wrap)
-NEEDED_BY-lzmq := $(patsubst %,-l:lib%.a,pgm norm protokit bsd stdc++) -static-libgcc -lm \
+NEEDED_BY-lzmq := $(patsubst %,-l:lib%.a,pgm norm protokit stdc++) -static-libgcc -lbsd -lm \
                   $(GSSAPI:%=-Wl,--defsym=%=0)
 NEEDED_BY-lsqlite3 := -lm
 static = $(foreach l,$(1),$(if $(filter $(l),$(STATIC_LIBS)),$(l:-l%=-l:lib%.a) $(NEEDED_BY$(l)),$(l)))
