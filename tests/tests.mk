@@ -186,8 +186,9 @@ $(CURVE): tests/testlib/curve.c | $(BUILD)/.has-build
 
 # The tests start these programs some 15,000 times, and loading libraries is much of a short run.
 # So they link the larger ones statically, without libzmq's GSSAPI mechanism, which Kalpis never
-# selects. STATIC_LIBS= links them like the production programs.
-STATIC_LIBS ?= $(if $(SAN),,-lzmq -lsqlite3 -ljansson -linih -lunistring -ldecaf)
+# selects. Jansson stays dynamic, because cjose must use the same copy. STATIC_LIBS= links them like
+# the production programs.
+STATIC_LIBS ?= $(if $(SAN),,-lzmq -lsqlite3 -linih -lunistring -ldecaf)
 GSSAPI := GSS_C_NT_HOSTBASED_SERVICE GSS_C_NT_USER_NAME $(addprefix gss_,accept_sec_context \
           acquire_cred delete_sec_context display_name import_name init_sec_context release_buffer \
           release_cred release_name unwrap wrap)
