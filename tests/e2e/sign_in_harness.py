@@ -124,7 +124,7 @@ class MockProvider(http.server.ThreadingHTTPServer):
         self.kalpis, self.secret, self.is_down, self.document = server, SECRET, False, {}
         self.grants, self.token_requests, self.key_requests = {}, [], 0
         self.slow = threading.Semaphore(0)   # holds up requests for the code "slow"
-        self.keys, self.certificate = [Key(server.path("first-key"))], server.path("provider.crt")
+        self.keys, self.certificate = [Key(server.path("first"))], server.path("provider.crt")
         if not os.path.exists(self.certificate):
             openssl("req", "-x509", "-key", self.keys[0].path, "-out", self.certificate,
                     "-days", "400", "-subj", "/CN=localhost",
