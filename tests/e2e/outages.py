@@ -177,6 +177,17 @@ class Outage:
         if words not in output or bool(exit_code) != is_failure:
             yield f"status, which says: {output}"
 
+    def wait_for_trustees_clock(self):
+        """If the count needs no approval, its trustees must see each step of the clock until the
+        election ends.  They would take several steps at once for an interruption."""
+        def is_recorded():
+            record = read(f"{self.elections['counting'].folder}/private/trustee/clock")
+            recorded, end_block = struct.unpack_from(">16xQ8x32s", record)
+            return recorded >= self.s.now() // 60 - 1 or any(end_block)
+
+        if None in self.row.codes.values():
+            self.s.wait_for("the trustees' record of the time", is_recorded)
+
     def expect_told(self):
         untold = {phase: code for phase, code in self.row.codes.items() if code}
         for minute in 2, 4, 6, 8, 9:
@@ -187,6 +198,7 @@ class Outage:
             is_slow = minute == 9 or (minute == 4 and has_timeout)
             until = time.monotonic() + stretched(ROUND_S) * (3 if is_slow else 1)
             with self.holding(minute):
+                self.wait_for_trustees_clock()
                 while untold and time.monotonic() < until:
                     time.sleep(stretched(2))
                     untold = {phase: code for phase, code in untold.items()
@@ -202,6 +214,7 @@ class Outage:
             for s in self.servers if may_approve else []:
                 for question in re.findall(r"server approve (\w+)", operate(s, "approve")[1]):
                     operate(s, "approve", question, "--yes")
+            self.wait_for_trustees_clock()
             self.site.pass_minutes(2)
             time.sleep(stretched(2 * len(self.servers)))
 
