@@ -187,8 +187,11 @@ $(CURVE): tests/testlib/curve.c | $(BUILD)/.has-build
 # The tests start these programs some 15,000 times, and loading libraries is much of a short run.
 # So they link the larger ones statically, without libzmq's GSSAPI mechanism, which Kalpis never
 # selects. Jansson stays dynamic, because cjose must use the same copy. STATIC_LIBS= links them like
-# the production programs.
-STATIC_LIBS ?= $(if $(SAN),,-lzmq -lsqlite3 -linih -lunistring -ldecaf)
+# the production programs, as benchmarks and sanitizers need.
+ifneq ($(SAN)$(filter bench%,$(MAKECMDGOALS)),)
+export STATIC_LIBS :=
+endif
+STATIC_LIBS ?= -lzmq -lsqlite3 -linih -lunistring -ldecaf
 GSSAPI := GSS_C_NT_HOSTBASED_SERVICE GSS_C_NT_USER_NAME $(addprefix gss_,accept_sec_context \
           acquire_cred delete_sec_context display_name import_name init_sec_context release_buffer \
           release_cred release_name unwrap wrap)
@@ -197,11 +200,16 @@ NEEDED_BY-lzmq := $(patsubst %,-l:lib%.a,pgm norm protokit stdc++) -static-libgc
 NEEDED_BY-lsqlite3 := -lm
 static = $(foreach l,$(1),$(if $(filter $(l),$(STATIC_LIBS)),$(l:-l%=-l:lib%.a) $(NEEDED_BY$(l)),$(l)))
 
+# A stamp that has the programs linked again when that choice changes.
+LINKAGE := $(BUILD)/.linked-$(if $(STATIC_LIBS),static,dynamic)
+$(LINKAGE):
+	@mkdir -p $(@D) && rm -f $(@D)/.linked-* && touch $@
+
 define cheap
-$(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(PARTS_$(1))
+$(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(PARTS_$(1)) $(LINKAGE)
 	@mkdir -p $$(@D)
 	$$(if $(V),,@echo "  link  $$@")
-	$$(Q)$$(CC) $$(LDFLAGS_ALL) -o $$@ $$^ $(call static,$(LIBS_$(1)))
+	$$(Q)$$(CC) $$(LDFLAGS_ALL) -o $$@ $$(filter %.o %.a,$$^) $(call static,$(LIBS_$(1)))
 endef
 $(foreach p,$(PROGRAMS),$(eval $(call cheap,$(notdir $(p)))))
 
