@@ -140,7 +140,7 @@ static enum status draft_first(struct writer *w, struct report_made *r,
 {
 	struct evidence e;
 	struct said said;
-	size_t len, at;
+	size_t len, at = 0;
 	enum status st;
 
 	if (wish->attach != NULL)
@@ -173,7 +173,7 @@ static enum status attach_evidence(struct report_made *r, struct report_party *a
 	const struct election_params *p = election_params(a->election);
 	struct accusation found;
 	struct evidence e;
-	size_t len, at;
+	size_t len, at = 0;
 	enum status st = read_evidence(&r->file, &len, &at, &e, wish->evidence, a, fault);
 
 	if (st == ST_OK && wish->text != NULL)

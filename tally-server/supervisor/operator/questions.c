@@ -32,27 +32,31 @@ static const struct {
 	const char *section, *key, *text;
 	const char *empty;   /* what an empty answer stands for; NULL: one is required */
 } ASKED[STEPS] = {
-	[DOMAIN] = { "server", "domain", WORDS("Domain for the elections, like vote.example.org") },
+	[DOMAIN] = { "server", "domain", WORDS("Domain for the elections, like vote.example.org"),
+	             NULL },
 	[PROXY] = { "proxy", "kind", WORDS("Behind which proxy should Kalpis run? Type nginx, apache, "
-	                                   "traefik, caddy or none") },
-	[UPSTREAM] = { "proxy", "upstream", WORDS("Address at which the proxy will reach Kalpis") },
-	[TRUSTED] = { "proxy", "trusted", WORDS("Address or network from which the proxy connects") },
+	                                   "traefik, caddy or none"), NULL },
+	[UPSTREAM] = { "proxy", "upstream", WORDS("Address at which the proxy will reach Kalpis"),
+	               NULL },
+	[TRUSTED] = { "proxy", "trusted", WORDS("Address or network from which the proxy connects"),
+	              NULL },
 	[PROXY_CERTIFICATE] = { "proxy", "certificate", WORDS("File with the wildcard certificate"),
 	                        "" },
 	[PROXY_KEY] = { "proxy", "key", WORDS("File with its private key, if that is separate"), "" },
 	[CERTIFICATE] = { "tls", "certificate", WORDS("File with the wildcard certificate"), "" },
-	[OPERATOR] = { "server", "operator", WORDS("Who runs this server? Organisers will see this") },
+	[OPERATOR] = { "server", "operator", WORDS("Who runs this server? Organisers will see this"),
+	               NULL },
 	[ORGANISERS] = { "server", "organisers", WORDS("Who may create elections? Give addresses or "
-	                                               "@domains") },
-	[FROM] = { "mail", "from", WORDS("From which address is mail sent?") },
-	[SERVER] = { "mail", "server", WORDS("Mail server, with :PORT unless that is 587") },
+	                                               "@domains"), NULL },
+	[FROM] = { "mail", "from", WORDS("From which address is mail sent?"), NULL },
+	[SERVER] = { "mail", "server", WORDS("Mail server, with :PORT unless that is 587"), NULL },
 	[USER] = { "mail", "user", WORDS("User name at the mail server"), "" },
 	[PASSWORD] = { "mail", "password", WORDS("Password at the mail server"), "" },
 	[PER_HOUR] = { "mail", "per_hour", WORDS("Most mails in an hour"), "0" },
 	[PER_DAY] = { "mail", "per_day", WORDS("Most mails in a day"), "0" },
-	[CONTACT] = { "server", "contact", WORDS("Your own email address") },
-	[BACKUP_PORT] = { "backup", "port", WORDS("SSH port of the backup server") },
-	[BACKUP] = { "backup", "target", WORDS("Where do backups go?") },
+	[CONTACT] = { "server", "contact", WORDS("Your own email address"), NULL },
+	[BACKUP_PORT] = { "backup", "port", WORDS("SSH port of the backup server"), NULL },
+	[BACKUP] = { "backup", "target", WORDS("Where do backups go?"), NULL },
 };
 
 /* Placeholder settings, which keep the file valid until the required answers have been given.
