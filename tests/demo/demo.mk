@@ -2,8 +2,8 @@
 # given:
 #     make demo VOTERS=200 TRUSTEES=7 THRESHOLD=4 SEED=7
 #     make demo ENGINE=cometbft
-# It runs the programs in build/cheap/, which differ only in protecting its throwaway key files with
-# a lower Argon2id cost.  At full cost, unlocking them would take half of the time.
+# It runs the tests' programs in build/cheap/, which protect its throwaway key files with a lower
+# Argon2id cost.  At full cost, unlocking them would take half of the time.
 .PHONY: demo demo-kiosk demo-web demo-partners
 demo:   ## a whole election on this machine, from keys to the observer's verdict
 	$(Q).ci/deps.sh install build demo unit
