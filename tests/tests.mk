@@ -191,7 +191,9 @@ $(CURVE): tests/testlib/curve.c | $(BUILD)/.has-build
 ifneq ($(SAN)$(filter bench%,$(MAKECMDGOALS)),)
 export STATIC_LIBS :=
 endif
-STATIC_LIBS ?= -lzmq -lsqlite3 -linih -lunistring -ldecaf
+# Only the tests' packages bring in this library, so the demos may have to do without.
+STATIC_CXX := $(filter /%,$(shell $(CC) -print-file-name=libstdc++.a 2>/dev/null || :))
+STATIC_LIBS ?= $(if $(STATIC_CXX),-lzmq -lsqlite3 -linih -lunistring -ldecaf)
 GSSAPI := GSS_C_NT_HOSTBASED_SERVICE GSS_C_NT_USER_NAME $(addprefix gss_,accept_sec_context \
           acquire_cred delete_sec_context display_name import_name init_sec_context release_buffer \
           release_cred release_name unwrap wrap)
