@@ -366,8 +366,8 @@ static void a_peer_that_never_reads_holds_its_queue_and_no_more(void **state)
 	}
 	atomic_store(&news->must_talk, true);
 	/* It takes some, and then no more. */
-	while ((atomic_load(&news->sent) == 0 || atomic_load(&news->dropped) < 200) &&
-	       clock_mono_ms() < end_ms) {
+	while ((atomic_load(&news->sent) == 0 || atomic_load(&news->dropped) < 200 ||
+	        most <= before + 4 * MIB) && clock_mono_ms() < end_ms) {
 		size_t now = resident_bytes(node);
 
 		most = now > most ? now : most;
@@ -402,7 +402,8 @@ static void a_reader_that_never_reads_holds_six_answers_and_no_more(void **state
 			(void)usleep(10000);
 		}
 	}
-	while (atomic_load(&news->asked) < 60 && clock_mono_ms() < end_ms) {
+	while ((atomic_load(&news->asked) < 60 || most <= before + 2 * 2 * MIB) &&
+	       clock_mono_ms() < end_ms) {
 		size_t now = resident_bytes(node);
 
 		most = now > most ? now : most;
