@@ -114,6 +114,7 @@ static void no_name_is_apart_from_its_statement(void **state)
 		check_pages(text_of(pdf, len));
 	}
 	town_free(t);
+	free(t);
 }
 
 int main(void)
