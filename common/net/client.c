@@ -405,8 +405,11 @@ static enum status client_turn(struct client *c, int wait_ms)
 	for (uint32_t i = 0; i < c->slot_count; i++)
 		if ((st = slot_serve(c, i, &is_left)) != ST_OK)
 			return st;
+	/* A refused handshake does not wake this thread, so an unanswered request needs the short
+	 * interval to be sent again before it expires. */
 	for (uint32_t i = 0; i < c->slot_count; i++)
-		is_connected = is_connected && gate_live(c->gate, c->slots[i].target) > 0;
+		is_connected = is_connected && gate_live(c->gate, c->slots[i].target) > 0 &&
+		               waiting_first(c, i) == NULL && slot_flight(c, i) == 0;
 	if (wait_ms < 0 || wait_ms > tend_interval_ms(is_connected))
 		wait_ms = tend_interval_ms(is_connected);
 	wait_ms = deadlines_pass(c, wait_ms);

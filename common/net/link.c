@@ -279,9 +279,6 @@ static void link_tend(struct link *l)
 	for (uint32_t i = 0; i < l->source_count; i++) {
 		struct source *s = &l->sources[i];
 
-		if (s->kind == SOURCE_KIOSK && s->place < l->kiosk_places &&
-		    gate_live(l->gate, s->target) == 0)
-			zap_leave(l->zap, s->place);
 		if (s->is_server)
 			continue;
 		tend_look(&s->tend, l->gate, s->target, &s->sock, now_ms);

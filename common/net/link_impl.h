@@ -45,7 +45,6 @@ struct source {
 	bool is_server;                 /* libzmq asked zap.c about the sender */
 	struct tend tend;               /* unless is_server */
 	uint32_t peer;                  /* FAST, BULK */
-	uint32_t place;                 /* KIOSK: number among these; the last are for own tools */
 	uint8_t key[LINK_KEY_BYTES];    /* KIOSK, READ: of the last sender */
 	char user[ZAP_USER_BYTES];      /* FAST, BULK: expected; KIOSK, READ: of key */
 	uint64_t checked;               /* KIOSK: generation of the set that holds key; 0: none */
@@ -60,7 +59,6 @@ struct reader {
 struct link {
 	uint32_t count;
 	uint32_t self;
-	uint32_t kiosk_places;          /* for kiosks */
 	uint32_t read_rate;
 	void *ctx;
 	struct gate *gate;

@@ -185,20 +185,19 @@ static enum status endpoint_open(struct link *l, struct fault *fault,
 	enum status st;
 
 	rule.source_max = rule_source_max(is_kiosk, places);
-	if (is_kiosk) {
-		l->kiosk_places = places;
-		zap_set_own(l->zap, config->nodes[config->self].key);
-	}
 	st = gate_inward(l->gate, &first, fault, config->bind_host == NULL ? "*" : config->bind_host,
 			 is_kiosk ? address_port_kiosk(self) : address_port_read(self), count,
 			 &rule);
+	if (st == ST_OK && is_kiosk) {
+		zap_set_own(l->zap, config->nodes[config->self].key);
+		zap_set_gate(l->zap, l->gate, first);
+	}
 	for (uint32_t i = 0; i < count && st == ST_OK; i++) {
 		struct source *s = source_add(l, kind);
 
 		s->target = first + i;
 		s->is_server = true;
 		if (is_kiosk) {
-			s->place = i;
 			if (i < places)
 				zap_place_domain(domain, i);
 			sc.domain = i < places ? domain : "own";
@@ -285,6 +284,8 @@ void link_close(struct link *l)
 	frame_close(&l->frame);
 	for (uint32_t i = 0; i < l->source_count; i++)
 		sock_close(&l->sources[i].sock);
+	if (l->zap != NULL)
+		zap_set_gate(l->zap, NULL, 0);
 	gate_close(l->gate);   /* after the sockets: its connections end whatever they hold */
 	if (l->ctx != NULL) {
 		(void)zmq_ctx_shutdown(l->ctx);

@@ -36,7 +36,9 @@ struct zap {
 	uint8_t own[ZAP_KEY_BYTES];
 	uint8_t kiosks[ZAP_KIOSKS_MAX][ZAP_KEY_BYTES];
 	size_t kiosk_count;
-	bool is_taken[ZAP_PLACES_MAX];
+	struct gate *gate;
+	uint32_t first_target;
+	uint64_t admitted[ZAP_PLACES_MAX];     /* the gate's generation at each admission; 0: none */
 	uint8_t places[ZAP_PLACES_MAX][ZAP_KEY_BYTES];   /* who came in there last */
 	_Atomic uint64_t generation;
 	_Atomic uint64_t denied;
@@ -134,21 +136,30 @@ static uint32_t place_of(const char *domain)
 	return strcmp(domain, name) == 0 ? place : ZAP_PLACES_MAX;
 }
 
+/* Is the connection that was last admitted at this place still open? Needs the lock. */
+static bool is_taken(const struct zap *z, uint32_t place)
+{
+	return z->admitted[place] != 0 && gate_live(z->gate, z->first_target + place) > 0 &&
+	       gate_generation(z->gate, z->first_target + place) == z->admitted[place];
+}
+
 /* One key cannot fill the endpoint. */
 static bool take_place(struct zap *z, uint32_t place, const uint8_t key[static ZAP_KEY_BYTES])
 {
 	uint32_t count = 0;
+	bool has_room;
 
 	pthread_mutex_lock(&z->lock);
-	for (uint32_t i = 0; i < ZAP_PLACES_MAX; i++)
-		count += i != place && z->is_taken[i] &&
+	for (uint32_t i = 0; z->gate != NULL && i < ZAP_PLACES_MAX; i++)
+		count += i != place && is_taken(z, i) &&
 		         memcmp(z->places[i], key, ZAP_KEY_BYTES) == 0;
-	if (count < ZAP_EACH_MAX) {
+	has_room = z->gate != NULL && count < ZAP_EACH_MAX;
+	if (has_room) {
 		memcpy(z->places[place], key, ZAP_KEY_BYTES);
-		z->is_taken[place] = true;
+		z->admitted[place] = gate_generation(z->gate, z->first_target + place);
 	}
 	pthread_mutex_unlock(&z->lock);
-	return count < ZAP_EACH_MAX;
+	return has_room;
 }
 
 /* Yes, with the User-Id; or no. */
@@ -329,11 +340,11 @@ enum status zap_set_kiosks(struct zap *z, const uint8_t *keys, size_t count)
 	return ST_OK;
 }
 
-void zap_leave(struct zap *z, uint32_t place)
+void zap_set_gate(struct zap *z, struct gate *gate, uint32_t first)
 {
-	assert(place < ZAP_PLACES_MAX);
 	pthread_mutex_lock(&z->lock);
-	z->is_taken[place] = false;
+	z->gate = gate;
+	z->first_target = first;
 	pthread_mutex_unlock(&z->lock);
 }
 

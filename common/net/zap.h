@@ -23,6 +23,7 @@
 #define KALPIS_NET_ZAP_H
 
 #include "common/base/limits.h"
+#include "common/net/gate.h"
 #include "crypto/status.h"
 
 #include <stdbool.h>
@@ -54,8 +55,9 @@ void zap_set_own(struct zap *z, const uint8_t key[static ZAP_KEY_BYTES]);
 /* Replace the kiosks.  ST_LIMIT above ZAP_KIOSKS_MAX: unchanged. */
 MUST_USE enum status zap_set_kiosks(struct zap *z, const uint8_t *keys, size_t count);
 bool zap_is_kiosk(struct zap *z, const uint8_t key[static ZAP_KEY_BYTES]);
-/* Nobody is connected at this place now. */
-void zap_leave(struct zap *z, uint32_t place);
+/* Place i of the kiosk endpoint is target first + i of this gate. Set NULL before closing the gate;
+ * all places are then refused. */
+void zap_set_gate(struct zap *z, struct gate *gate, uint32_t first);
 /* Grows with each zap_set_kiosks. */
 uint64_t zap_generation(struct zap *z);
 /* Handshakes refused so far. */

@@ -3,6 +3,9 @@
  */
 #include "common/net/client.h"
 
+#include "common/base/idle.h"
+#include "common/net/rules.h"
+#include "common/net/zap.h"
 #include "tests/unit/lib/links.h"
 #include "tests/unit/lib/test.h"
 
@@ -25,7 +28,7 @@ static int teardown(void **state)
 	client_close(client);
 	client = NULL;
 	world_free(&world);
-	return 0;
+	return unsetenv(IDLE_VARIABLE);
 }
 
 /* count nodes up, which echo requests and know our kiosk; a client with a slot for each. */
@@ -319,6 +322,24 @@ static void a_kiosk_that_is_not_on_the_list_gets_no_answer(void **state)
 	(void)expect(CLIENT_ANSWER, request);
 }
 
+/* A meeting runs `tally-server submit` many times in a row, always with the node's key. */
+static void closed_connections_do_not_count_against_a_key(void **state)
+{
+	struct link_stats stats;
+	uint32_t slot;
+
+	up_all(1, CLIENT_KIOSK);
+	for (int i = 0; i < 3 * ZAP_EACH_MAX; i++) {
+		(void)expect(CLIENT_ANSWER, ask(0, "submit", LINKS_PATIENCE_MS));
+		client_close(client);
+		assert_int_equal(client_open(&client, kiosk_secret), ST_OK);
+		assert_int_equal(client_add(client, &slot, CLIENT_KIOSK, &world.nodes[0].address,
+		                            world.nodes[0].key), ST_OK);
+	}
+	link_stats(world.links[0], &stats);
+	assert_int_equal(stats.denied, 0);
+}
+
 static void a_node_with_another_key_is_not_asked(void **state)
 {
 	struct client *other;
@@ -461,12 +482,53 @@ static void one_request_can_be_waited_for(void **state)
 	(void)close(fd);
 }
 
+/* Runs a node that admits the kiosk only after refusing it once. */
+static void serve_after_refusing(void)
+{
+	struct link_stats stats = { .denied = 0 };
+
+	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+	world.is_echo = true;
+	world_up(&world, 0);
+	while (stats.denied == 0) {
+		world_turn(&world);
+		link_stats(world.links[0], &stats);
+	}
+	if (link_kiosk_keys(world.links[0], kiosk_key, 1) == ST_OK)
+		world_run(&world, LINKS_PATIENCE_MS);
+	_exit(0);
+}
+
+static void a_refused_request_is_retried_despite_idle_timers(void **state)
+{
+	const uint8_t *answer;
+	size_t len;
+	uint32_t slot;
+	pid_t pid;
+
+	world_make(&world, 1);
+	link_keygen(kiosk_key, kiosk_secret);
+	pid = fork();
+	assert_true(pid >= 0);
+	if (pid == 0)
+		serve_after_refusing();
+	assert_int_equal(setenv(IDLE_VARIABLE, "1", 1), 0);
+	assert_int_equal(client_open(&client, kiosk_secret), ST_OK);
+	assert_int_equal(client_add(client, &slot, CLIENT_KIOSK, &world.nodes[0].address,
+	                            world.nodes[0].key), ST_OK);
+	assert_int_equal(client_request(client, &answer, &len, slot, "hello", 5, RULE_TEND_IDLE_MS),
+	                 ST_OK);
+	assert_int_equal(kill(pid, SIGKILL), 0);
+	assert_int_equal(waitpid(pid, NULL, 0), pid);
+}
+
 #define CASE(name) cmocka_unit_test_teardown(name, teardown)
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		CASE(one_request_can_be_waited_for),
+		CASE(a_refused_request_is_retried_despite_idle_timers),
 		CASE(a_request_is_answered_at_either_endpoint),
 		CASE(answers_go_to_the_requests_they_answer),
 		CASE(few_requests_are_under_way_at_one_node),
@@ -478,6 +540,7 @@ int main(void)
 		CASE(a_silent_node_lets_the_request_expire_and_a_late_answer_is_dropped),
 		CASE(a_request_waits_for_the_node_and_survives_its_restart),
 		CASE(a_kiosk_that_is_not_on_the_list_gets_no_answer),
+		CASE(closed_connections_do_not_count_against_a_key),
 		CASE(a_node_with_another_key_is_not_asked),
 		CASE(requests_and_nodes_have_limits),
 		CASE(a_zero_secret_is_refused),
