@@ -20,6 +20,7 @@ import { responseOf } from "../web/http.mjs";
 
 const AT_ONCE = 16;
 const PATIENCE_MS = 240_000;
+const GATEWAY_LAG_MS = 2000;
 const TRANSIENT_SCREENS = ["loading", "early", "sending", "unconfirmed", "unreachable"];
 const verified = new Map();
 
@@ -87,6 +88,17 @@ async function vote(text, choices) {
   return visit(session, choices).finally(() => session.finish());
 }
 
+/** A gateway reads the chain twice a second, and a test can use a new code sooner than that. */
+async function voteWithRetry(text, choices) {
+  try {
+    return await vote(text, choices);
+  } catch (failure) {
+    if (choices === null || failure.message !== "unknown card") throw failure;
+    await setTimeout(GATEWAY_LAG_MS);
+    return vote(text, choices);
+  }
+}
+
 async function visit(session, choices) {
   const end = Date.now() + PATIENCE_MS;
   const reach = async (wanted, step) => {
@@ -148,7 +160,7 @@ async function typePaper(link, paper, attempts = 4) {
 async function voteInTurn(waiting) {
   while (waiting.length > 0) {
     const [link, choices] = waiting.pop();
-    const act = link.includes("#tellers.") ? typePaper : vote;
+    const act = link.includes("#tellers.") ? typePaper : voteWithRetry;
     const error = await act(link, choices).catch((failure) => failure.message);
     console.log(JSON.stringify({ link, error }));
   }
