@@ -27,6 +27,8 @@ HARD  += $(if $(filter x86_64,$(ARCH)),-fcf-protection)
 HARD  += $(if $(filter aarch64,$(ARCH)),-mbranch-protection=standard)
 FORT  := -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2
 LHARD := -pie -Wl,-z,relro,-z,now,-z,noexecstack,--as-needed
+# The verification cache tells builds apart by this hash (common/audit/cache.c).
+LHARD += -Wl,--build-id=sha1
 ifdef SAN
 SANF  := -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 FORT  := -U_FORTIFY_SOURCE

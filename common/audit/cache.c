@@ -110,47 +110,48 @@ static enum status find_key(uint8_t key[static KEY_BYTES], const char *folder, b
 	return st == ST_EXISTS ? read_key(key, path) : st;
 }
 
-/* dl_iterate_phdr callback: finds the file offset at which the executable's loaded segments end.
- * The debug information after them is large and need not be hashed. */
-static int find_end(struct dl_phdr_info *program, size_t size, void *ctx)
+static size_t round_up(size_t len, size_t align)
 {
-	size_t *end = ctx;
+	return (len + align - 1) / align * align;
+}
 
+/* Hashes the build ID among these ELF notes. Returns false if there is none. */
+static bool hash_build_id(struct hash *h, const uint8_t *notes, size_t len, size_t align)
+{
+	ElfW(Nhdr) note;
+
+	for (size_t at = 0; at + sizeof(note) <= len;) {
+		const size_t name = at + sizeof(note);
+		size_t content;
+
+		memcpy(&note, notes + at, sizeof(note));
+		content = round_up(name + note.n_namesz, align);
+		if (content + note.n_descsz > len)
+			break;
+		if (note.n_type == NT_GNU_BUILD_ID && note.n_namesz == sizeof(ELF_NOTE_GNU) &&
+		    memcmp(notes + name, ELF_NOTE_GNU, sizeof(ELF_NOTE_GNU)) == 0) {
+			hash_field(h, notes + content, note.n_descsz);
+			return true;
+		}
+		at = round_up(content + note.n_descsz, align);
+	}
+	return false;
+}
+
+/* dl_iterate_phdr callback: hashes the executable's build ID, because another build may interpret
+ * cached data differently. Returns 1, or -1 if there is no ID; either skips the shared libraries. */
+static int hash_program(struct dl_phdr_info *program, size_t size, void *hash)
+{
 	(void)size;
 	for (size_t i = 0; i < program->dlpi_phnum; i++) {
 		const ElfW(Phdr) *part = &program->dlpi_phdr[i];
 
-		if (part->p_type == PT_LOAD && part->p_offset + part->p_filesz > *end)
-			*end = part->p_offset + part->p_filesz;
+		if (part->p_type == PT_NOTE &&
+		    hash_build_id(hash, (const uint8_t *)(program->dlpi_addr + part->p_vaddr),
+		                  part->p_filesz, part->p_align == 8 ? 8 : 4))
+			return 1;
 	}
-	return 1;   /* stop here: the remaining objects are shared libraries */
-}
-
-/* Hashes the running executable, because another build may interpret cached data differently. */
-static enum status hash_program(struct hash *h)
-{
-	FILE *f = fopen("/proc/self/exe", "rbe");
-	uint8_t *piece = malloc(CHUNK), hash[HASH256_BYTES];
-	struct hash program;
-	size_t left = 0;
-	enum status st;
-
-	(void)dl_iterate_phdr(find_end, &left);
-	st = f == NULL || piece == NULL || left == 0 ? ST_NOT_FOUND : ST_OK;
-	hash256_init(&program);
-	while (st == ST_OK && left > 0) {
-		size_t len = fread(piece, 1, left < CHUNK ? left : CHUNK, f);
-
-		hash_update(&program, piece, len);
-		left -= len;
-		st = len > 0 ? ST_OK : ST_IO;
-	}
-	hash256_final(&program, hash);
-	hash_field(h, hash, sizeof(hash));
-	free(piece);
-	if (f != NULL)
-		(void)fclose(f);
-	return st;
+	return -1;
 }
 
 static enum status set_name(struct cache *m, const char *folder, enum cache_use use,
@@ -170,7 +171,7 @@ static enum status set_name(struct cache *m, const char *folder, enum cache_use 
 	hash_field(&h, key, sizeof(key));
 	hash_field(&h, election_id, 32);
 	hash_field_u8(&h, (uint8_t)use);
-	st = hash_program(&h);
+	st = dl_iterate_phdr(hash_program, &h) == 1 ? ST_OK : ST_NOT_FOUND;
 	hash256_final(&h, m->name);
 	mem_wipe(key, sizeof(key));
 	if (st != ST_OK)
