@@ -90,15 +90,18 @@ struct jnode jnode_item(const struct jnode *at, size_t index)
 	                       .why = at->why };
 }
 
-/* Is name on the list?  If not, offer what is, for a "did you mean". */
-static bool is_listed(const char *const *list, const char *name, struct nearest *near)
+static bool is_listed(const char *const *list, const char *name)
 {
-	for (; *list != NULL; list++) {
+	for (; *list != NULL; list++)
 		if (strcmp(*list, name) == 0)
 			return true;
-		nearest_offer(near, *list);
-	}
 	return false;
+}
+
+static void offer_all(struct nearest *near, const char *const *list)
+{
+	for (; *list != NULL; list++)
+		nearest_offer(near, *list);
 }
 
 static enum status refuse_key(const struct jnode *child, const struct nearest *near)
@@ -123,9 +126,12 @@ enum status jnode_keys(const struct jnode *at, const char *const *required,
 		struct jnode child = jnode_child(at, json_object_iter_key(it));
 		struct nearest near;
 
+		if (is_listed(required, child.key) || is_listed(optional, child.key))
+			continue;
 		nearest_init(&near, child.key);
-		if (!is_listed(required, child.key, &near) && !is_listed(optional, child.key, &near))
-			return refuse_key(&child, &near);
+		offer_all(&near, required);
+		offer_all(&near, optional);
+		return refuse_key(&child, &near);
 	}
 	for (; *required != NULL; required++)
 		if (json_object_get(at->json, *required) == NULL)

@@ -10,6 +10,7 @@
 
 #include <assert.h>
 #include <gmp.h>
+#include <pthread.h>
 #include <string.h>
 
 enum {
@@ -241,7 +242,7 @@ static bool agrees(const struct quad_prime *prime, const struct group *g)
 static struct quad_prime primes[2];
 static bool is_usable;
 
-void quad_init(void)
+static void make_and_test_primes(void)
 {
 	const struct group *const groups[] = {group_belenios2048(), group_rfc3526_2048()};
 
@@ -254,9 +255,11 @@ void quad_init(void)
 
 const struct quad_prime *quad_prime_of(const struct group *g)
 {
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
 	const struct fast_backend *backend = fast_chosen();
 
-	if (!is_usable || backend == NULL || backend == &fast_portable)
+	if (g->modp == NULL || backend == NULL || backend == &fast_portable ||
+	    pthread_once(&once, make_and_test_primes) != 0 || !is_usable)
 		return NULL;
 	for (size_t i = 0; i < sizeof(primes) / sizeof(primes[0]); i++)
 		if (g->modp == primes[i].modp)

@@ -36,7 +36,7 @@ struct quad_splat {
 	_Alignas(32) double limb[QUAD_LIMBS][QUAD_LANES];
 };
 
-/* Values that quad_init precomputes for a prime. */
+/* Precomputed values for a prime. */
 struct quad_prime {
 	const struct modp *modp;
 	struct quad_constants constants;
@@ -53,12 +53,9 @@ struct quad_prime {
 };
 
 /* The precomputed values for the group's prime.  NULL if this code does not support the prime or
- * the processor, if quad_init's self-test has failed, or if the selected arithmetic backend is the
- * portable code or the library. */
+ * the processor, if the self-test has failed, or if the selected arithmetic backend is the portable
+ * code or the library. The values are computed and tested on first use, in any thread. */
 const struct quad_prime *quad_prime_of(const struct group *g);
-/* Precomputes the values for the supported primes.  Call it once, before any thread starts.  If its
- * self-test fails, quad_prime_of returns NULL. */
-void quad_init(void);
 
 /*
  * A queue that collects multiplications until there are four.  The results are the same as if each

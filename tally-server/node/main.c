@@ -139,7 +139,8 @@ int main(int argc, char **argv)
 		           "board.",
 	};
 
-	if (argc > 1 && (strcmp(argv[1], "status") == 0 || strcmp(argv[1], "export") == 0))
+	if (argc > 1 && (strcmp(argv[1], "status") == 0 || strcmp(argv[1], "export") == 0 ||
+	                 strcmp(argv[1], "submit") == 0))
 		arithmetic_defer();
 	if (sandbox_start() != ST_OK || crypto_init() != ST_OK)
 		return CLI_OS;

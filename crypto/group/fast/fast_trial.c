@@ -9,7 +9,6 @@
 #include "crypto/group/arithmetic.h"
 #include "crypto/group/fast/fast_edwards.h"
 #include "crypto/group/group_impl.h"
-#include "crypto/group/quad.h"
 #include "crypto/mem.h"
 
 #include <string.h>
@@ -192,7 +191,6 @@ void arithmetic_defer(void)
 
 void arithmetic_start(void)
 {
-	quad_init();
 	if (!fast_try_backend(fast_ifma()) && !fast_try_backend(fast_avx2()))
 		(void)fast_try_backend(&fast_portable);
 }
