@@ -325,6 +325,7 @@ def a_lot_settles_the_tie_and_the_list_is_deleted(o):
     o.open_dialog("delete", "delete")
     o.close_dialog()
     o.sees("The member list has been deleted.")
+    o.browser.wait("document.activeElement.tagName === 'H1'")   # the button has disappeared
     o.press("log-out", "login")
     expect(o.browser.run("Object.keys(localStorage).filter((key) => key !== 'language')"), [],
            "what the browser keeps after logging out")

@@ -70,6 +70,17 @@ interface DialogProps extends FormProps {
   readonly look?: string;
 }
 
+/** An order may take effect after its dialog has closed, and only then remove the opener. */
+function focusHeadingOnRemoval(opener: HTMLElement): void {
+  const observer = new MutationObserver(() => {
+    if (document.activeElement === opener) return;
+    observer.disconnect();
+    if (!opener.isConnected && document.activeElement === document.body)
+      document.querySelector("h1")?.focus({ preventScroll: true });
+  });
+  observer.observe(document.body, { childList: true, subtree: true });
+}
+
 /** A modal dialog, open for as long as it is rendered. It returns the focus to its opener. */
 export function Dialog(p: DialogProps) {
   const titleId = useId();
@@ -79,8 +90,9 @@ export function Dialog(p: DialogProps) {
     element.current?.showModal();
     return () =>
       void setTimeout(() => {
-        if (document.activeElement !== document.body) return;
-        (opener.isConnected ? opener : document.querySelector("h1"))?.focus();
+        if (document.activeElement === document.body)
+          (opener.isConnected ? opener : document.querySelector("h1"))?.focus();
+        if (document.activeElement === opener) focusHeadingOnRemoval(opener);
       });
   }, []);
   return (
