@@ -277,7 +277,8 @@ deb-there: IN := $(notdir $(DEB))
 deb-there:
 	$(Q)[ -d $(BARE) ] || .ci/bare.sh new $(RELEASE) $(BARE)
 	$(Q)rm -rf $(BARE)/$(IN) && mv $(DEB)/source $(BARE)/$(IN)
-	$(Q).ci/bare.sh in $(BARE) sh -c 'apt-get update -q && apt-get install -y -q make && \
+	$(Q).ci/bare.sh in $(BARE) sh -c 'dpkg --configure -a; apt-get update -q && \
+		apt-get install -y -q --fix-broken && apt-get install -y -q make && \
 		make -C /$(IN) deb JOBS=$(JOBS)'
 	$(Q)mv $(BARE)/$(IN)/build/deb/* $(DEB) && rm -r $(BARE)/$(IN)
 
