@@ -55,11 +55,15 @@ function namesOf({ title, day, results }) {
   return [...new Set(all)].filter((n) => !words.test(n)).sort((a, b) => b.length - a.length);
 }
 
+/** Whether doubtful members could have changed an outcome. The page checks these word for word. */
+const isVerdict = (e) => ["effect", "removed-effect"].includes(e.getAttribute("data-fact"));
+
 /** Puts other words between all words of the explanations. */
 function isRewordingAccepted(nodes, check) {
   const places = ["sure", "trust", "slip"];
   const prose = nodes.filter(([, above]) =>
     above.at(-1).nodeName !== "b" &&
+    !above.some(isVerdict) &&
     above.some((e) =>
       hasClass(e, "rule") || hasClass(e, "remarks") || places.includes(e.getAttribute("id"))),
   );
