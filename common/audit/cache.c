@@ -139,7 +139,7 @@ static bool hash_build_id(struct hash *h, const uint8_t *notes, size_t len, size
 }
 
 /* dl_iterate_phdr callback: hashes the executable's build ID, because another build may interpret
- * cached data differently. Returns 1, or -1 if there is no ID; either skips the shared libraries. */
+ * cached data differently. Returns 1, or -1 if there is no ID; either ends the iteration. */
 static int hash_program(struct dl_phdr_info *program, size_t size, void *hash)
 {
 	(void)size;
