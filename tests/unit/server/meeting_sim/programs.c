@@ -465,6 +465,20 @@ static unsigned int word_of(const char *text, const char *key, const char *const
 	return 0;
 }
 
+/* Reads a majority such as {"at_least": [3, 5]}, if the contest has one. */
+static void read_custom_majority(struct outcome_rule *rule, const char *text)
+{
+	const char *at = strstr(text, "\"needed\": {"), *next = strstr(text + 1, "\"type\"");
+
+	if (at == NULL || (next != NULL && at > next))
+		return;
+	at = strchr(strchr(at, '{'), '"');
+	rule->needed = NEEDED_OTHER;
+	rule->needed_share = (struct quorum_share){ (uint32_t)strtoul(strchr(at, '[') + 1, NULL, 10),
+	                                            (uint32_t)strtoul(strchr(at, ',') + 1, NULL, 10),
+	                                            strstr(at, "\"more_than\"") == at };
+}
+
 /* Makes up a contest's ballots, each for one name or blank, identically in every run. */
 static void fill(const char *text, uint16_t names, const struct sim_chain *now)
 {
@@ -480,6 +494,7 @@ static void fill(const char *text, uint16_t names, const struct sim_chain *now)
 	if (quorum != NULL && (next == NULL || quorum < next))
 		def->outcome.quorum = (uint32_t)strtoul(quorum + 10, NULL, 10);
 	def->outcome.needed = word_of(text, "\"needed\": \"", RULE_NEEDED);
+	read_custom_majority(&def->outcome, text);
 	def->outcome.base = word_of(text, "\"needed_of\": \"", RULE_NEEDED_OF);
 	count_free(&c->count);
 	*c = (struct result_contest){ .result = &result, .contest = def, .index = index, .ways = 1 };
