@@ -332,7 +332,8 @@ def check_page_and_sheet(e, x):
     for name, figures in round_figures(x) if len(x.rounds) > 1 else []:
         row = [row for row in rows if row[:1] == [isolated(name)]][-1]
         same("the page's rounds", [cell for cell in row[1:] if cell[0].isdigit()], figures)
-        contains("the sheet", e.sheet, name + "".join(figures[:3]))   # then a new block may begin
+        # A winner's label follows that round's figure. After three rounds, a new block may begin.
+        contains("the sheet", e.sheet.replace("elected", ""), name + "".join(figures[:3]))
     if x.rounds:
         for what, text in ("page", "".join(e.page.texts[f"c{x.index}"])), ("sheet", e.sheet):
             contains(f"the {what}", text, f"The quota for a seat is {x.quota} vote")
