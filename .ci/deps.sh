@@ -91,6 +91,7 @@ packages() {
 	online curl              tests that the address leads to this server
 	online ca-certificates   lets curl and libcurl check certificates
 	online tzdata            the organiser's time zone
+	test  openssh-client     makes the backup key that a server shows during setup
 	test  rsync              copies the backup of a stored online election
 	test  python3-aiosmtpd   mail servers on loopback
 	test  python3-hypothesis draws the elections of the lifecycle test

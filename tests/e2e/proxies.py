@@ -68,7 +68,8 @@ def make_certificates(folder):
     os.makedirs(folder)
     new = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90"
     subprocess.run(
-        f"{new} -subj /CN=authority -keyout root.key -out root.crt && "
+        f"{new} -subj /CN=authority -keyout root.key -out root.crt "
+        "-addext keyUsage=critical,keyCertSign && "   # Python 3.13 requires it
         f"{new} -subj /CN=site -CA root.crt -CAkey root.key -keyout privkey.pem -out site.crt "
         f"-addext basicConstraints=CA:false -addext 'subjectAltName=DNS:*.{DOMAIN},"
         f"DNS:{OTHER_SITE}' && cat site.crt root.crt >fullchain.pem && "
