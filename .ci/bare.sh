@@ -42,8 +42,10 @@ new() {   # release, folder
 }
 
 # The shell stays process 1, because make in that role spins forever when it is told to stop.
+# The folder becomes a mount point, because otherwise `unshare --mount` fails inside it.
 inside() {   # folder, command...
-	unshare --mount --pid --ipc --fork --kill-child sh -c 'mount -t proc proc "$0/proc" &&
+	unshare --mount --pid --ipc --fork --kill-child sh -c 'mount --rbind "$0" "$0" &&
+		mount -t proc proc "$0/proc" &&
 		mount --rbind /dev "$0/dev" && chroot "$0" "$@"; exit' "$1" env -i HOME=/root LC_ALL=C.UTF-8 \
 		PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive "${@:2}"
 }
