@@ -42,8 +42,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 		return 0;
 	must(meeting_present_count(&h) <= h.members && meeting_ready_count(&h) <= h.questions);
 	for (unsigned int i = 0; i < h.questions; i++)
-		must(meeting_majority_text(&h.question[i])[0] != '\0' &&
-		     h.question[i].seats <= h.question[i].names);
+		must(meeting_majority_text(&h.question[i])[0] != '\0' && h.question[i].seats > 0 &&
+		     h.question[i].seats <= MEETING_OPTIONS &&
+		     h.question[i].rules.reopen <= h.question[i].names);
 	again = written(&h);
 	text = strdup(again);
 	must(text != NULL && meeting_parse_state(&h, text));
