@@ -465,6 +465,16 @@ static unsigned int word_of(const char *text, const char *key, const char *const
 	return 0;
 }
 
+/* The number that follows key in this contest, or 0. */
+static uint32_t number_of(const char *text, const char *key)
+{
+	const char *at = strstr(text, key), *next = strstr(text + 1, "\"type\"");
+
+	if (at == NULL || (next != NULL && at > next))
+		return 0;
+	return (uint32_t)strtoul(at + strlen(key), NULL, 10);
+}
+
 /* Reads a majority such as {"at_least": [3, 5]}, if the contest has one. */
 static void read_custom_majority(struct outcome_rule *rule, const char *text)
 {
@@ -483,7 +493,6 @@ static void read_custom_majority(struct outcome_rule *rule, const char *text)
 static void fill(const char *text, uint16_t names, const struct sim_chain *now)
 {
 	const uint16_t index = result.contests_len++;
-	const char *quorum = strstr(text, "\"quorum\": "), *next = strstr(text + 1, "\"type\"");
 	struct result_contest *c = &contests[index];
 	struct manifest_contest *def = &definitions[index];
 	struct outcome_count count = { .votes = c->option_counts + 1, .ballots = now->ballots,
@@ -491,8 +500,8 @@ static void fill(const char *text, uint16_t names, const struct sim_chain *now)
 
 	*def = (struct manifest_contest){ .blank = true, .options = options, .options_len = names };
 	def->outcome.seats = (uint32_t)strtoul(strstr(text, "\"seats\": ") + 9, NULL, 10);
-	if (quorum != NULL && (next == NULL || quorum < next))
-		def->outcome.quorum = (uint32_t)strtoul(quorum + 10, NULL, 10);
+	def->outcome.quorum = number_of(text, "\"quorum\": ");
+	def->outcome.min_votes = number_of(text, "\"min_votes\": ");
 	def->outcome.needed = word_of(text, "\"needed\": \"", RULE_NEEDED);
 	read_custom_majority(&def->outcome, text);
 	def->outcome.base = word_of(text, "\"needed_of\": \"", RULE_NEEDED_OF);

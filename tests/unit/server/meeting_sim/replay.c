@@ -123,13 +123,15 @@ static void check_attendance(const struct meeting *h, const struct meeting_event
 /* Whoever the vote seated had a quorum, the majority, and fewer rivals ahead than seats. */
 static void check_winner(const struct meeting_question *q, uint64_t name)
 {
+	const char *amount = q->majority.amount;
 	unsigned int ahead = 0;
+	bool has_enough = q->needed == NEEDED_MOST || q->seats > 1 || 2 * vote.votes[name] > vote.sum;
 
+	if (q->needed == NEEDED_OTHER && strpbrk(amount, "/%") == NULL)
+		has_enough = vote.votes[name] >= strtoul(amount, NULL, 10);
 	for (unsigned int i = 0; i < q->names; i++)
 		ahead += vote.votes[i] > vote.votes[name];
-	require(q->ranked != NULL || (vote.ballots >= q->quorum && ahead < q->seats &&
-	                         (q->needed == NEEDED_MOST || q->seats > 1 ||
-	                          2 * vote.votes[name] > vote.sum)),
+	require(q->ranked != NULL || (vote.ballots >= q->quorum && ahead < q->seats && has_enough),
 	        "the figures do not elect this person", vote.section);
 }
 
