@@ -23,7 +23,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len);
 
 static void check_question(const struct meeting_question *q)
 {
-	must(q->seats >= 1 && q->seats <= q->names && meeting_majority_text(q)[0] != '\0');
+	must(q->seats >= 1 && q->seats <= (meeting_counts_choices(q) ? q->names : MEETING_OPTIONS));
+	must(meeting_majority_text(q)[0] != '\0');
 	must_be_printable(q->text);
 	for (unsigned int i = 0; i < q->names; i++)
 		must_be_printable(q->name[i]);
