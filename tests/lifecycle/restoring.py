@@ -1,7 +1,10 @@
 """
 restoring.py: runs the operator's `restore`, finds out what it lost, and lets people react.
 """
+import calendar
 import math
+import re
+import time
 
 from invariants import (CAN_VOTE, DID_ITS_JOB, LOST_NOTHING, RECEIPT, VIEWS, require, settle,
                         try_cancelled_codes)
@@ -95,6 +98,10 @@ def check_refusal(life, output, may_refuse):
         raise Violation(LOST_NOTHING, output, *violation.args) from None
 
 
+def seconds_of(backup_time):
+    return calendar.timegm(time.strptime(backup_time, "%Y-%m-%dT%H:%MZ"))
+
+
 def restore(life, *words, safe_before=math.inf, loses_orders=False, may_refuse=False):
     """Ballots that have been recorded since before `safe_before` must survive."""
     model, site, was_settled = life.model, life.site, life.was_settled
@@ -105,11 +112,14 @@ def restore(life, *words, safe_before=math.inf, loses_orders=False, may_refuse=F
                 if not any(words in text for text in site.inbox(address)[mailed[address]:])]
 
     code, output = site.attempt("restore", *words, typed=site.recovery_key)
-    life.log.append(f"    exit {code}: {output}")
+    life.log.append(f"    {' '.join(words)}: exit {code}: {output}")
+    has_expired = (site.is_running() and "--at" in words and
+                   words[words.index("--at") + 1] not in backup_times(site, life.api))
     if code != 0:
-        has_expired = (site.is_running() and "--at" in words and
-                       words[words.index("--at") + 1] not in backup_times(site, life.api))
         return check_refusal(life, output, may_refuse or has_expired)
+    if has_expired:   # a newer backup can replace the listed one; --at then takes an older one
+        day, minute = re.search(r"restored from the backup of (\S+) (\S+) UTC", output).groups()
+        safe_before = min(safe_before, seconds_of(f"{day}T{minute}Z"))
     if not site.is_running():
         site.start()
     model.restores += 1

@@ -4,7 +4,6 @@ steps.py: what can happen to an election.  Each step acts on the server and upda
 To add one, write a function under @step.  A parameter's default lists the values to draw from.
 A step that finds nothing to act on returns SKIPPED, and then does not count as taken.
 """
-import calendar
 import os
 import pathlib
 import re
@@ -394,7 +393,7 @@ def undo_database(life):
 def generation_time(life, index):
     times = backup_times(life.site, life.api)
     text = times[index % len(times)]
-    return text, calendar.timegm(time.strptime(text, "%Y-%m-%dT%H:%MZ"))
+    return text, restoring.seconds_of(text)
 
 
 def before_loss(life):
