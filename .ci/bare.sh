@@ -37,6 +37,7 @@ new() {   # release, folder
 	debootstrap --variant=minbase "$1" "$2.new" "$from"
 	[ -z "$fixes" ] || echo "deb $fixes $1-security main" >>"$2.new/etc/apt/sources.list"
 	printf '#!/bin/sh\nexit 101\n' >"$2.new/usr/sbin/policy-rc.d"   # packages start no services here
+	echo '127.0.0.1 localhost' >"$2.new/etc/hosts"   # debootstrap leaves this to the installer
 	chmod 755 "$2.new" "$2.new/usr/sbin/policy-rc.d"
 	mv "$2.new" "$2"
 }

@@ -64,7 +64,7 @@ class Walk:
 
     def is_provider_up(self):
         expect(self.provider.poll(), None, "the provider's exit code")
-        address = self.issuer.replace("localhost", "127.0.0.1")   # a bare Debian has no /etc/hosts
+        address = self.issuer.replace("localhost", "127.0.0.1")   # a chroot may have no /etc/hosts
         try:
             return urllib.request.build_opener(urllib.request.ProxyHandler({})).open(
                 address + "/.well-known/openid-configuration").read()
