@@ -2,9 +2,11 @@
 operated_server.py: one server with Caddy and backups, as its operator sees it.
 """
 import contextlib
+import calendar
 import os
 import re
 import shutil
+import time
 
 import coop   # the sample election of a housing co-operative
 import last_steps
@@ -60,6 +62,10 @@ def restore(s, *words, **how):
 
 def backup_times(s, e):
     return re.findall(rf"election={e.id} time=(\S+)", s.operate("backup", "--list"))
+
+
+def seconds_of(backup_time):
+    return calendar.timegm(time.strptime(backup_time, "%Y-%m-%dT%H:%MZ"))
 
 
 def remove(s, folder):

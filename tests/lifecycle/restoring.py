@@ -1,15 +1,13 @@
 """
 restoring.py: runs the operator's `restore`, finds out what it lost, and lets people react.
 """
-import calendar
 import math
 import re
-import time
 
 from invariants import (CAN_VOTE, DID_ITS_JOB, LOST_NOTHING, RECEIPT, VIEWS, require, settle,
                         try_cancelled_codes)
 from life import ORGANISER, Violation, local_time
-from operated_server import backup_times
+from operated_server import backup_times, seconds_of
 
 REASON = "The notice was sent too late."
 
@@ -96,10 +94,6 @@ def check_refusal(life, output, may_refuse):
         settle(life)
     except Violation as violation:
         raise Violation(LOST_NOTHING, output, *violation.args) from None
-
-
-def seconds_of(backup_time):
-    return calendar.timegm(time.strptime(backup_time, "%Y-%m-%dT%H:%MZ"))
 
 
 def restore(life, *words, safe_before=math.inf, loses_orders=False, may_refuse=False):

@@ -16,7 +16,7 @@ from invariants import (CAN_VOTE, DID_ITS_JOB, ENDS, ERASED, ONCE, VIEWS, check_
                         check_one_count, files_with, require, settle, try_cancelled_codes)
 from life import local_time
 from model import CANDIDATES, HOUR_S, MEMBERS, MINIMUM, REOPEN, Ballot
-from operated_server import backup_times, remove as remove_folder
+from operated_server import backup_times, remove as remove_folder, seconds_of
 
 STEPS, SKIPPED = {}, "skipped"
 ANYBODY, EITHER = range(MEMBERS + 2), (False, True)
@@ -393,7 +393,7 @@ def undo_database(life):
 def generation_time(life, index):
     times = backup_times(life.site, life.api)
     text = times[index % len(times)]
-    return text, restoring.seconds_of(text)
+    return text, seconds_of(text)
 
 
 def before_loss(life):

@@ -454,13 +454,21 @@ static void count_rounds(struct result_contest *c)
 			c->option[i].status = RESULT_ELECTED;
 }
 
-/* The index in words of a key's value, in the contest of a definition that begins at text. */
-static unsigned int word_of(const char *text, const char *key, const char *const *words)
+/* The text that follows key in this contest, or NULL. */
+static const char *value_of(const char *text, const char *key)
 {
 	const char *at = strstr(text, key), *next = strstr(text + 1, "\"type\"");
 
-	for (unsigned int i = 0; at != NULL && (next == NULL || at < next) && words[i] != NULL; i++)
-		if (strncmp(at + strlen(key), words[i], strlen(words[i])) == 0)
+	return at == NULL || (next != NULL && at > next) ? NULL : at + strlen(key);
+}
+
+/* The index in words of a key's value, in the contest of a definition that begins at text. */
+static unsigned int word_of(const char *text, const char *key, const char *const *words)
+{
+	const char *at = value_of(text, key);
+
+	for (unsigned int i = 0; at != NULL && words[i] != NULL; i++)
+		if (strncmp(at, words[i], strlen(words[i])) == 0)
 			return i;
 	return 0;
 }
@@ -468,21 +476,19 @@ static unsigned int word_of(const char *text, const char *key, const char *const
 /* The number that follows key in this contest, or 0. */
 static uint32_t number_of(const char *text, const char *key)
 {
-	const char *at = strstr(text, key), *next = strstr(text + 1, "\"type\"");
+	const char *at = value_of(text, key);
 
-	if (at == NULL || (next != NULL && at > next))
-		return 0;
-	return (uint32_t)strtoul(at + strlen(key), NULL, 10);
+	return at == NULL ? 0 : (uint32_t)strtoul(at, NULL, 10);
 }
 
 /* Reads a majority such as {"at_least": [3, 5]}, if the contest has one. */
 static void read_custom_majority(struct outcome_rule *rule, const char *text)
 {
-	const char *at = strstr(text, "\"needed\": {"), *next = strstr(text + 1, "\"type\"");
+	const char *at = value_of(text, "\"needed\": {");
 
-	if (at == NULL || (next != NULL && at > next))
+	if (at == NULL)
 		return;
-	at = strchr(strchr(at, '{'), '"');
+	at = strchr(at, '"');
 	rule->needed = NEEDED_OTHER;
 	rule->needed_share = (struct quorum_share){ (uint32_t)strtoul(strchr(at, '[') + 1, NULL, 10),
 	                                            (uint32_t)strtoul(strchr(at, ',') + 1, NULL, 10),
