@@ -41,10 +41,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	if (!is_read)
 		return 0;
 	must(meeting_present_count(&h) <= h.members && meeting_ready_count(&h) <= h.questions);
-	for (unsigned int i = 0; i < h.questions; i++)
-		must(meeting_majority_text(&h.question[i])[0] != '\0' && h.question[i].seats > 0 &&
-		     h.question[i].seats <= MEETING_OPTIONS &&
-		     h.question[i].rules.reopen <= h.question[i].names);
+	for (unsigned int i = 0; i < h.questions; i++) {
+		const struct meeting_question *q = &h.question[i];
+
+		must(meeting_majority_text(q)[0] != '\0' && q->seats > 0 && q->rules.reopen <= q->names);
+		must(q->seats <= (q->is_motion || meeting_counts_choices(q) ? q->names : MEETING_OPTIONS));
+	}
 	again = written(&h);
 	text = strdup(again);
 	must(text != NULL && meeting_parse_state(&h, text));

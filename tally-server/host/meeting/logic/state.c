@@ -391,6 +391,8 @@ static bool is_consistent(const struct meeting *h)
 		if (q->names < 2 || q->seats == 0 || q->rules.reopen > q->names || q->round > h->round ||
 		    (q->is_motion && q->names != 2) || q->amends > h->questions)
 			return false;
+		if (q->seats > q->names && (q->is_motion || meeting_counts_choices(q)))
+			return false;
 	}
 	return h->uncollected <= h->members && (!h->is_open || h->round > 0);
 }
