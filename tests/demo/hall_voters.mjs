@@ -123,7 +123,12 @@ async function visit(session, choices) {
     else for (const option of choices[i]) q.set(option, 1);
   });
   session.go({ name: "review" });
-  await reach("voted", () => session.cast());
+  const cast = () => reach("voted", () => session.cast());
+  await cast().catch((failure) => {
+    // After a new notice, such as a withdrawal, the page asks the member to confirm again.
+    if (failure.message !== "review" || session.voter.news.size === 0) throw failure;
+    return cast();
+  });
 }
 
 async function typeOnce(link, [number, ...typed]) {
