@@ -71,6 +71,7 @@ $(call test_bin,$(TEST_CLIENT)): TEST_AR := $(LIBTEST) $(LIBCLIENT) $(LIBPAPER) 
 # has it, which must therefore not be $(LIBTEST).
 $(addprefix $(BUILD)/tests/unit/,crypto/test_seal_cost common/test_keyfile_kept): \
 	TEST_AR := $(LIBCRYPTO) $(LIBTEST) $(LIBCOMMON) $(LIBCRYPTO)
+$(BUILD)/tests/unit/crypto/test_seal_cost: $(LIBCOMMON)
 # Simulates a libunistring that knows characters newer than Unicode 14.
 $(BUILD)/tests/unit/base/test_unicode_newer: TEST_AR := -Wl,--wrap=uc_is_general_category_withtable \
 	-Wl,--wrap=u8_normalize $(LIBTEST) $(LIBCOMMON) $(LIBCRYPTO)
