@@ -13,7 +13,7 @@ import subprocess
 import tempfile
 import threading
 
-from testlib import EFFORT, wait_for
+from testlib import EFFORT, read, wait_for
 
 # Hosts that the browsers contact on their own.
 VENDOR_HOSTS = re.compile(r"\b(google|googleapis|gvt1|mozilla|firefox)\.(com|org|net)\b")
@@ -83,12 +83,19 @@ class Proxy:
 
 
 def renderers(folder):
-    """The renderer processes of the Chromium with this profile folder."""
+    """The renderer processes of the Chromium with this profile folder. In the headless shell, only
+    their ancestor has the folder on its command line."""
+    commands, parents = {}, {}
     for pid in filter(str.isdigit, os.listdir("/proc")):
-        with contextlib.suppress(OSError), open(f"/proc/{pid}/cmdline", encoding="latin-1") as f:
-            command = f.read()
-            if folder in command and "--type=renderer" in command:
-                yield pid
+        with contextlib.suppress(OSError):
+            parents[pid] = read(f"/proc/{pid}/stat").rpartition(b")")[2].split()[1].decode()
+            commands[pid] = os.fsdecode(read(f"/proc/{pid}/cmdline"))
+
+    def uses_folder(pid):
+        return pid in commands and (folder in commands[pid] or uses_folder(parents[pid]))
+    found = [pid for pid in commands if "--type=renderer" in commands[pid] and uses_folder(pid)]
+    assert found, "Chromium's renderers were not found"
+    return found
 
 
 class Browser:
