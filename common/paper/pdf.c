@@ -5,6 +5,7 @@
 
 #include "common/words/words.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -151,6 +152,20 @@ static void disable_ligatures(PangoLayout *layout)
 	pango.attr_list_unref(list);
 }
 
+/* With the first layout, newer versions of Pango start a permanent thread. It must block signals,
+ * or it would receive those that a passphrase prompt defers until it has restored the terminal. */
+static PangoLayout *create_layout(cairo_t *cr)
+{
+	sigset_t all, before;
+	PangoLayout *layout;
+
+	(void)sigfillset(&all);
+	(void)pthread_sigmask(SIG_SETMASK, &all, &before);
+	layout = pango.cairo_create_layout(cr);
+	(void)pthread_sigmask(SIG_SETMASK, &before, NULL);
+	return layout;
+}
+
 static void begin(struct pdf *p, const struct pdf_about *about, FILE *into)
 {
 	static const struct {
@@ -164,7 +179,7 @@ static void begin(struct pdf *p, const struct pdf_about *about, FILE *into)
 	p->page = 1;
 	p->y = PDF_MARGIN;
 	pdf_open_surface(p, into);
-	p->layout = pango.cairo_create_layout(p->cr);
+	p->layout = create_layout(p->cr);
 	disable_ligatures(p->layout);
 	pango.layout_set_wrap(p->layout, PANGO_WRAP_WORD_CHAR);
 	pango.cairo_context_set_resolution(pango.layout_get_context(p->layout), 72);

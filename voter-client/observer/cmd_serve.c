@@ -13,24 +13,39 @@
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 enum { FILES_MAX = LIMIT_LANGUAGES * (LIMIT_CONTESTS + 8), PORT_BYTES = 16 };
 
-/* Wait for voter-page to exit, and return its exit code. If a termination signal arrives meanwhile,
- * send SIGTERM to voter-page. */
-static int wait_for(pid_t page, const sigset_t *signals)
-{
-	int which, how;
+static _Atomic pid_t running_page;
+static _Atomic bool is_stopping;
 
-	while (sigwait(signals, &which) == 0) {
-		if (which != SIGCHLD)
-			(void)kill(page, SIGTERM);
-		else if (waitpid(page, &how, WNOHANG) == page)
-			return WIFEXITED(how) ? WEXITSTATUS(how) : CLI_SOFTWARE;
-	}
-	return CLI_OS;
+/* This is a handler because sigwait could miss signals: after publishing, a thread of Pango that
+ * does not block them may still be running. */
+static void stop_page(int signal_number)
+{
+	const int saved_errno = errno;
+	pid_t page;
+
+	(void)signal_number;
+	is_stopping = true;
+	page = running_page;
+	if (page > 0)
+		(void)kill(page, SIGTERM);
+	errno = saved_errno;
+}
+
+/* Wait for voter-page to exit, and return its exit code. */
+static int wait_for(pid_t page)
+{
+	int code;
+
+	running_page = page;
+	if (is_stopping)
+		(void)kill(page, SIGTERM);
+	code = subprocess_wait(page);
+	running_page = 0;
+	return code == SUBPROCESS_NO_EXIT ? CLI_SOFTWARE : code;
 }
 
 static int show(const char *folder)
@@ -38,28 +53,20 @@ static int show(const char *folder)
 	char port[PORT_BYTES];
 	const struct subprocess server = { .argv = ARGV("voter-page", "show", port, "--", folder),
 	                                   .is_sibling = true };
+	const struct sigaction stop = { .sa_handler = stop_page, .sa_flags = SA_RESTART };
 	struct fault fault = { 0 };
-	sigset_t signals, before;
 	pid_t page;
-	int code;
 
 	(void)snprintf(port, sizeof(port), "--port=%u", (unsigned int)opt.port);
-	(void)sigemptyset(&signals);
-	(void)sigaddset(&signals, SIGINT);
-	(void)sigaddset(&signals, SIGTERM);
-	(void)sigaddset(&signals, SIGHUP);
-	(void)sigaddset(&signals, SIGCHLD);
-	(void)sigprocmask(SIG_BLOCK, &signals, &before);
-	if (subprocess_start(&page, &server) != ST_OK) {
-		(void)fault_set(&fault, ST_NOT_FOUND, "voter-page cannot be started");
-		fault_next(&fault, "Install it in the same folder as this program. Or save the page with "
-		           "voter-observer publish, and open its index.html.");
-		code = cli_fault(&fault);
-	} else {
-		code = wait_for(page, &signals);
-	}
-	(void)sigprocmask(SIG_SETMASK, &before, NULL);
-	return code;
+	(void)sigaction(SIGINT, &stop, NULL);
+	(void)sigaction(SIGTERM, &stop, NULL);
+	(void)sigaction(SIGHUP, &stop, NULL);
+	if (subprocess_start(&page, &server) == ST_OK)
+		return wait_for(page);
+	(void)fault_set(&fault, ST_NOT_FOUND, "voter-page cannot be started");
+	fault_next(&fault, "Install it in the same folder as this program. Or save the page with "
+	           "voter-observer publish, and open its index.html.");
+	return cli_fault(&fault);
 }
 
 /* --- serving an archive or a folder ---------------------------------------------------------- */
