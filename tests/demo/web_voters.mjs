@@ -77,7 +77,9 @@ async function vote(link, answers) {
   const end = Date.now() + PATIENCE_MS;
   const until = async (wanted) => {
     for (let name; (name = session.screen.name) !== wanted; await setTimeout(50)) {
-      if (!TRANSIENT_SCREENS.includes(name) || Date.now() > end) throw new Error(name);
+      // A new notice sends the voter back to the review, to confirm again.
+      if (name === "review" && Date.now() <= end) void session.cast();
+      else if (!TRANSIENT_SCREENS.includes(name) || Date.now() > end) throw new Error(name);
       if (name === "unreachable") await setTimeout(1000).then(() => void session.retry());
     }
   };
