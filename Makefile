@@ -1,15 +1,27 @@
 # Kalpis.  `make help` lists the targets.
 #
 # Variables: CC (gcc or clang), BUILD (output folder), PREFIX, DESTDIR, V=1 (show commands), JOBS
-# (parallel jobs), SAN=1 (AddressSanitizer and UBSan), OPT (optimisation flags). Reading this file
-# needs no build tool or library, so `make deps` works on a bare system.
+# (parallel jobs), SAN=1 (AddressSanitizer and UBSan), OPT (optimisation flags), WERROR=1 (warnings
+# are errors). Reading this file needs no build tool or library, so `make deps` works on a bare
+# system.
+
+ifneq ($(shell uname -s),Linux)
+$(info Kalpis needs Linux. On macOS or Windows:)
+$(info - to build and try it, open this folder in its development container (.devcontainer/);)
+$(info - to verify an election, run: python3 tests/reference/verify ARCHIVE --fingerprint DIGITS)
+$(error See docs/develop/building.md)
+endif
 
 BUILD  ?= build
 PREFIX ?= /usr/local
 OPT    ?= -O2 -g
+WERROR ?= $(if $(filter true,$(CI)),1)
 V      ?=
 Q      := $(if $(V),,@)
 ARCH   := $(shell uname -m)
+
+MAKE_LETTERS := $(firstword -$(MAKEFLAGS))
+DRY_RUN := $(findstring n,$(MAKE_LETTERS))$(findstring q,$(MAKE_LETTERS))
 
 # No built-in rule is used, and trying them on every header takes more than a second.
 MAKEFLAGS += --no-builtin-rules
@@ -18,10 +30,10 @@ ifeq ($(origin CC),default)
 CC := gcc
 endif
 
-# Language standard and warnings. Third-party headers are included with -isystem.
+# Language standard and warnings.
 CSTD  := -std=c17 -D_GNU_SOURCE
 WARN  := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wvla -Wstrict-prototypes \
-         -Wmissing-prototypes -Wundef -Wswitch-enum -Werror
+         -Wmissing-prototypes -Wundef -Wswitch-enum $(if $(filter 1,$(WERROR)),-Werror)
 HARD  := -fPIE -fstack-protector-strong -fno-common -fstack-clash-protection
 HARD  += $(if $(filter x86_64,$(ARCH)),-fcf-protection)
 HARD  += $(if $(filter aarch64,$(ARCH)),-mbranch-protection=standard)
@@ -36,15 +48,24 @@ endif
 ifdef FUZZ
 SANF  += -fsanitize=fuzzer-no-link
 endif
-PANGO := /usr/include/pango-1.0 /usr/include/glib-2.0 /usr/lib/$(ARCH)-linux-gnu/glib-2.0/include \
-         /usr/include/harfbuzz /usr/include/cairo
-CPPFLAGS_ALL := -I. $(addprefix -isystem ,/usr/include/decaf $(PANGO)) $(CPPFLAGS)
-CFLAGS_ALL   := $(CSTD) $(WARN) $(OPT) $(FORT) $(HARD) $(SANF) $(CFLAGS)
-LDFLAGS_ALL  := $(LHARD) $(SANF) $(LDFLAGS)
+
+# $(call once,NAME,VALUE): the definition of a variable that is computed when it is first used.
+once = $(eval $(1) := $$(2))$(2)
+# Libraries are located when the first recipe needs them, which is after they have been installed.
+PKG_CONFIG ?= pkg-config
+ask_deps = $(shell CC='$(CC)' CPPFLAGS='$(CPPFLAGS)' PKG_CONFIG='$(PKG_CONFIG)' \
+           PKG_CONFIG_PATH='$(PKG_CONFIG_PATH)' .ci/deps.sh $(1))
+HEADER_DIRS  = $(call once,HEADER_DIRS,$(call ask_deps,cppflags))
+LIBRARY_DIRS = $(call once,LIBRARY_DIRS,$(call ask_deps,ldflags))
+CPPFLAGS_ALL = -I. $(HEADER_DIRS) $(CPPFLAGS)
+CFLAGS_ALL  := $(CSTD) $(WARN) $(OPT) $(FORT) $(HARD) $(SANF) $(CFLAGS)
+LDFLAGS_ALL  = $(LHARD) $(SANF) $(LDFLAGS) $(LIBRARY_DIRS)
+
+include .ci/progress.mk
 
 # Builds use JOBS cores, by default all. A target that also runs programs builds with $(SUBMAKE), so
 # that only the build is parallel.
-JOBS ?= $(shell nproc)
+JOBS ?= $(shell nproc 2>/dev/null || echo 1)
 SUBMAKE = $(MAKE) --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(JOBS))
 BUILDS_ALONE := all install test-build test-unit screens
 # -j on the command line overrides this. -j in the environment's MAKEFLAGS is visible only to a
@@ -58,7 +79,9 @@ endif
 CRYPTO_SRC := $(wildcard crypto/*.c crypto/*/*.c crypto/*/*/*.c)
 NET_SRC    := $(wildcard common/net/*.c)
 PAPER_SRC  := $(wildcard common/paper/*.c common/print/*.c)
-COMMON_SRC := $(filter-out $(NET_SRC) $(PAPER_SRC),$(wildcard common/*/*.c))
+# Only the HTTP servers link this, so the other programs build without libmicrohttpd.
+HTTPD_SRC  := common/http/peers.c
+COMMON_SRC := $(filter-out $(NET_SRC) $(PAPER_SRC) $(HTTPD_SRC),$(wildcard common/*/*.c))
 obj = $(patsubst %.c,$(BUILD)/obj/%.o,$(1))
 
 LIBCRYPTO := $(BUILD)/lib/libkcrypto.a
@@ -73,24 +96,30 @@ TABLE_LIBS  := -lexpat
 NET_LIBS    := -lzmq
 QR_LIBS     := -lqrencode
 PAPER_LIBS  := $(QR_LIBS) -lpangocairo-1.0 -lpango-1.0 -lcairo -lgobject-2.0 -lglib-2.0
-KIOSK_LIBS  := -lncursesw -lpanelw -ltinfo -lfribidi -lfontconfig
+# Systems split ncurses differently. The default is for a Debian that has yet to install it.
+CURSES_LIBS := $(shell $(PKG_CONFIG) --libs-only-l ncursesw 2>/dev/null || echo -lncursesw -ltinfo)
+KIOSK_LIBS  := $(CURSES_LIBS) -lfribidi -lfontconfig
 
 .PHONY: all clean help install
 .DEFAULT_GOAL := all
 
 # --- programs --------------------------------------------------------------------------------
-# Link lines are part of the security design, and tests/lint checks them. A program is built only if
-# its main.c exists.
+# Link lines are part of the security design, and tests/lint checks them. A program is left out if
+# an optional library that it needs is missing.
+ifeq ($(origin LEFT_OUT),undefined)
+NOT_FOUND := $(subst :, ,$(call ask_deps,left-out))
+LEFT_OUT  := $(sort $(filter kalpis-% voter-%,$(NOT_FOUND)))
+endif
 
 # $(call program,NAME,sources,archives,libraries)
 define program
-ifneq ($(wildcard $(firstword $(2))),)
+ifeq ($(filter $(1),$(LEFT_OUT)),)
 PROGRAMS += $(BUILD)/$(1)
 PARTS_$(1) := $(call obj,$(2)) $(3)
 LIBS_$(1) := $(4)
 $(BUILD)/$(1): $(call obj,$(2)) $(3)
 	@mkdir -p $$(@D)
-	$$(if $(V),,@echo "  link  $$@")
+	$$(call step,link,$$@)
 	$$(Q)$$(CC) $$(LDFLAGS_ALL) -o $$@ $(call obj,$(2)) $(3) $(4)
 endif
 endef
@@ -149,11 +178,30 @@ $(eval $(call program,kalpis,$(START)/main.c $(filter-out %/main.c,$(wildcard $(
 deps:   ## install the Debian packages that are missing, saying what and why
 	$(Q)YES=1 .ci/deps.sh install build test
 
-# Installs a group of packages. Targets that need the group depend on this stamp file.
+# Installs groups of packages, joined by "+". Targets that need them depend on this stamp file.
 $(BUILD)/.has-%: .ci/deps.sh
 	@mkdir -p $(@D)
-	$(Q).ci/deps.sh install $*
+	$(Q).ci/deps.sh install $(subst +, ,$*)
+	$(Q).ci/deps.sh probe $(subst +, ,$*)
 	@touch $@
+
+# These goals ask once, before parallel jobs start, of which only one could read the answer. Make
+# updates an included file first and then starts again, so it sees newly installed libraries.
+GOALS := $(or $(MAKECMDGOALS),all)
+FIRST_STAMP := $(BUILD)/.has-build$(if $(filter test-build test-unit screens,$(GOALS)),+unit+ct+demo)
+ifeq ($(DRY_RUN)$(filter-out $(BUILDS_ALONE),$(GOALS)),)
+include $(FIRST_STAMP)
+endif
+$(BUILDS_ALONE): | $(FIRST_STAMP)
+
+export PATH := $(PATH):$(abspath $(BUILD))/tools
+.PHONY: cometbft format
+cometbft:   ## build CometBFT, the optional consensus engine, into build/tools; needs Go
+	$(Q).ci/cometbft.sh "$(abspath $(BUILD))/tools"
+
+format:   ## format the lines of C that changed since the last commit, or since SINCE=COMMIT
+	$(Q).ci/deps.sh install format
+	$(Q).ci/format.sh $(SINCE)
 
 # --- translations and component rules --------------------------------------------------------
 include tally-server/host/online/online.mk
@@ -182,11 +230,14 @@ COMPLETE_IN := share/bash-completion/completions
 COMPLETIONS := $(PROGRAMS:$(BUILD)/%=$(BUILD)/$(COMPLETE_IN)/%)
 
 all: $(PROGRAMS) $(COMPLETIONS)   ## build every program (the default)
+	$(if $(NOT_FOUND),@echo "Left out: $(LEFT_OUT). Not found: $(filter-out $(LEFT_OUT),$(NOT_FOUND)).")
 
-$(BUILD)/obj/%.o: %.c | $(BUILD)/.has-build
+$(BUILD)/obj/%.o: %.c | $(BUILD)/.has-core
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  cc    $<")
+	$(call step,cc,$<)
 	$(Q)$(CC) $(CPPFLAGS_ALL) $(CFLAGS_ALL) -MMD -MP -c -o $@ $<
+$(call obj,$(HOST_SRC) $(CONSOLE_SRC) $(wildcard voter-client/gateway/*.c \
+           voter-client/observer/serve/*.c tally-server/signin/*.c)): | $(BUILD)/.has-server
 
 # The assembler embeds the style sheet and the script, which -MMD does not detect.
 $(BUILD)/obj/voter-client/observer/site/style.o: voter-client/observer/site/style.css
@@ -196,9 +247,9 @@ $(LIBCRYPTO): $(call obj,$(CRYPTO_SRC))
 $(LIBCOMMON): $(call obj,$(COMMON_SRC))
 $(LIBNET): $(call obj,$(NET_SRC))
 $(LIBPAPER): $(call obj,$(PAPER_SRC))
-$(BUILD)/lib/%.a: | $(BUILD)/.has-build
+$(BUILD)/lib/%.a: | $(BUILD)/.has-core
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  ar    $@")
+	$(call step,ar,$@)
 	$(Q)rm -f $@ && $(AR) rcs $@ $(filter %.o,$^)
 
 clean:   ## remove what was built
@@ -285,10 +336,10 @@ deb-there:
 RELEASES ?= bookworm trixie
 .PHONY: release
 release:   ## build this commit's release files in build/release; TAG=1 also tags it
-	$(Q).ci/deps.sh install deb
+	$(Q).ci/deps.sh install build deb release
 	$(Q)BUILD="$(BUILD)" RELEASES="$(RELEASES)" TAG="$(TAG)" debian/release.sh
 
-EVERYDAY := deps all demo-web demo test lint page words install clean
+EVERYDAY := deps all demo-web demo test-quick test lint format page words install clean
 HELP := sed -n 's/^\([a-z][a-z-]*\):[^\#]*\#\# *\(.*\)/  make \1\t\2/p'
 
 help:   ## this list

@@ -1,63 +1,74 @@
 #!/bin/sh
-# deps.sh: the Debian packages that Kalpis needs, each with its reason.
+# deps.sh: what Kalpis needs, and why. It is self-contained, because container images copy it alone.
 #
 # deps.sh install GROUP...   install what is missing; silent when nothing is. At a terminal it asks
-#                            first, unless YES=1, CI or DEBIAN_FRONTEND=noninteractive is set
+#                            first, unless YES=1, CI or DEBIAN_FRONTEND=noninteractive is set.
+#                            Without apt, this is the same as `probe`
 # deps.sh check GROUP...     exit 1 and say what is missing; install nothing
-# deps.sh list GROUP...      the packages, missing or not
-# Groups: build (the programs), test (make lint, make test), unit (tests in C), page (make page),
-# demo (make demo), web (make demo-web), fuzz (make fuzz), deb (make deb), try (tests of packages), emulate (tests on
-# other processors), remote (tests/e2e/full_remote and full_online), online (make
-# install-online), full (the rest of make test-full), all.
-# tests/binaries/test_dependencies compares them with what the targets start.
+# deps.sh probe GROUP...     the same, but ask pkg-config, the compiler and PATH instead of dpkg
+# deps.sh list GROUP...      the Debian packages, missing or not
+# deps.sh left-out           PROGRAM:LIBRARY for each optional library that is missing
+# deps.sh cppflags|ldflags   the compiler options that locate the libraries
+#
+# The group `build` stands for core (every program), server (meetings and HTTP), fonts, and a group
+# for each optional program. The others are test (make lint, make test), unit (tests in C), ct, page,
+# demo, web (make demo-web), fuzz, format, deb, release, try (tests of packages), emulate and cross
+# (tests on other processors), remote (full_remote and full_online), online (make install-online),
+# full (the rest of make test-full), and all. tests/binaries/test_dependencies compares them with
+# what the targets use.
 set -eu
 
 is_ubuntu() {
 	grep -qsE '^ID(_LIKE)?=.*ubuntu' /etc/os-release
 }
 
+# group, package, pkg-config name (or a header, if some systems have no such name), reason
+LIBRARIES="
+	core          libdecaf-dev         decaf/decaf.h the group ristretto255 (libdecaf)
+	core          libsodium-dev        libsodium     signatures, hashes and random numbers
+	core          libgmp-dev           gmp           the integer groups of Belenios elections
+	core          libzmq3-dev          libzmq        connects kiosks, nodes and observers
+	core          libfontconfig-dev    fontconfig    which letters the kiosk's screen has
+	core          libfribidi-dev       fribidi       Arabic and Hebrew names on the kiosk's screen
+	core          libncurses-dev       ncursesw      the kiosk's screen
+	core          libcurl4-openssl-dev libcurl       mail and HTTPS (version 7.81 or later)
+	core          libunistring-dev     unistr.h      text width and line breaks (libunistring)
+	core          libsqlite3-dev       sqlite3       the block store and the server's database
+	core          libjansson-dev       jansson       election definitions and reports in JSON
+	core          libinih-dev          inih          reads configuration files
+	core          libqrencode-dev      libqrencode   QR codes on slips, cards and pages
+	core          libpango1.0-dev      pangocairo    lays out PDF documents in every script
+	core          libzip-dev           libzip        unpacks spreadsheets
+	core          libexpat1-dev        expat         reads the XML in spreadsheets
+	server        libedit-dev          libedit       line editing at meetings
+	server        libyaml-dev          yaml-0.1      reads lists of GitHub users from Elekto
+	server        libmicrohttpd-dev    libmicrohttpd serves the web pages
+	kalpis-signin libcjose-dev         cjose         verifies the ID tokens of members who sign in
+	kalpis-signin libssl-dev           libcrypto     reads the server's private key for signing in
+	voter-voice   libespeak-ng-dev     espeak-ng     the kiosk's voice
+	voter-voice   libasound2-dev       alsa          sound cards, and whether headphones are plugged in
+	voter-voice   libsndfile1-dev      sndfile       recordings of names that the kiosk speaks
+	voter-voice   libsonic-dev         sonic.h       changes the speed of recorded names
+	voter-printer libcups2-dev         cups/cups.h   slips on the printers of CUPS
+	unit          libcmocka-dev        cmocka        the unit test framework
+"
+OPTIONAL="kalpis-signin voter-voice voter-printer"
+: "${CC:=gcc}" "${PKG_CONFIG:=pkg-config}" "${CPPFLAGS:=}"
+
 # group, package, reason
 packages() {
 	cat <<-'END'
-	build gcc                the compiler
-	build libc6-dev          the C library's headers
-	build make               builds everything
-	build gettext            compiles the translations
-	build libdecaf-dev       the group ristretto255
-	build libsodium-dev      Ed25519, SHA-2, sealed files, random numbers, locked memory
-	build libgmp-dev         the integer groups of Belenios elections
-	build libzmq3-dev        the transport between kiosks, nodes and observers
-	build libfontconfig-dev  which letters the kiosk's screen has
-	build libfribidi-dev     Arabic and Hebrew names on the kiosk's screen
-	build libncurses-dev     the kiosk's screen
-	build libedit-dev        line editing at meetings
-	build libcurl4-openssl-dev sends mail, and calls partner servers and sign-in providers
-	build libcjose-dev       verifies the ID tokens of members who sign in
-	build libssl-dev         reads the server's private key for signing in
-	build libunistring-dev   names in every script: width, where lines break
-	build libsqlite3-dev     the block store and the server's database
-	build libjansson-dev     election definitions and reports in JSON
-	build libinih-dev        reads configuration files
-	build libqrencode-dev    QR codes on slips, cards and pages
-	build libpango1.0-dev    lays out PDF documents in every script
-	build fonts-noto-core    fonts for PDF documents
-	build fonts-noto-mono    the font for codes and fingerprints
-	build libespeak-ng-dev   the kiosk's voice
-	build libasound2-dev     sound cards, and whether headphones are plugged in
-	build libsndfile1-dev    recordings of names that the kiosk speaks
-	build libsonic-dev       changes the speed of recorded names
-	build libyaml-dev        reads lists of GitHub users from Elekto
-	build libzip-dev         unpacks spreadsheets
-	build libexpat1-dev      reads the XML in spreadsheets
-	build libcups2-dev       slips on the printers of CUPS
-	build libmicrohttpd-dev  serves the voting page, the console and the result page
+	core  gcc                the compiler
+	core  libc6-dev          the C library's headers
+	core  make               builds everything
+	core  pkgconf            finds the libraries
+	core  gettext            compiles the translations
+	fonts fonts-noto-core    fonts for PDF documents
+	fonts fonts-noto-mono    the font for codes and fingerprints
 	test  fonts-noto-cjk     Chinese names in reports and letters
 	test  fonts-noto-color-emoji emoji in reports and letters
 	test  binutils           readelf: what is really in the binaries
-	test  libcmocka-dev      the unit test framework
-	unit  libcmocka-dev      the unit test framework
-	test  valgrind           the constant-time check (make ct)
-	unit  valgrind           the constant-time check (make ct)
+	ct    valgrind           the constant-time check (make ct)
 	test  python3            the lint, the reference verifier, whole elections
 	test  spin               searches the model of consensus
 	test  tmux               the full screen of the kiosk on a real terminal
@@ -130,7 +141,11 @@ packages() {
 	web   iproute2           delays between the partner servers of make bench-server
 	fuzz  clang              libFuzzer's compiler
 	fuzz  libclang-rt-dev    libFuzzer and its sanitizers
-	fuzz  libcmocka-dev      the unit test framework
+	format clang-format      formats C
+	cross gcc-aarch64-linux-gnu compiles for 64-bit Arm (full_aarch64)
+	cross libc6-dev-arm64-cross its C library
+	cross qemu-user          runs those programs
+	release python3          packs the Python verifier into one file
 	END
 	is_ubuntu || echo "test firefox-esr tests the pages in a second browser"
 	is_ubuntu || echo "test chromium-headless-shell makes the browser tests faster"
@@ -148,41 +163,124 @@ packages() {
 	fi
 	# The page's TypeScript brings its tools itself.  Who has npm has Node.js, from wherever.
 	if [ "$action" = list ] || ! command -v npm >/dev/null; then
-		for group in test page web; do
+		for group in test page; do
 			echo "$group nodejs builds and tests the pages"
 			echo "$group npm installs the pages' build tools"
 		done
 	fi
+	echo "web nodejs runs the simulated voters"
 }
 
-# CometBFT, which orders the ballots of elections that name it (docs/spec/engines.md): Debian has no
-# package, so it is built from its source where there is a recent Go.  Without it its tests are skipped;
-# with CI=true nothing is, and that is a failure here.
-build_cometbft() {
-	PATH="$PATH:${HOME:-/root}/go/bin:/usr/local/go/bin"
-	if command -v cometbft >/dev/null; then return; fi
-	case $(go env GOVERSION 2>/dev/null) in
-	"" | go1.[0-9] | go1.[0-9].* | go1.1[0-9]* | go1.2[01]*)
-		without_cometbft "it is built with Go 1.22.11 or later (https://go.dev/dl/), which is not here"
-		return
-		;;
-	esac
-	[ -w /usr/local/bin ] && GOBIN=/usr/local/bin && export GOBIN
-	echo "Kalpis builds CometBFT from its source; that takes some minutes, once."
-	for _ in 1 2 3; do   # its parts come over the network
-		if go install github.com/cometbft/cometbft/cmd/cometbft@v0.38.25; then return; fi
-		sleep 5
+contains() {   # words, word
+	case " $1 " in *" $2 "*) ;; *) return 1 ;; esac
+}
+
+# Prints the rows of the chosen groups as: group, package, probe, reason. The probe is a library's
+# name as in LIBRARIES, bin/PROGRAM, or "-" if only dpkg can tell whether the package is there.
+chosen_rows() {
+	{
+		packages | while read -r group name reason; do
+			case $name in
+			gcc) probe=bin/${CC%% *} ;;
+			pkgconf) probe=bin/${PKG_CONFIG%% *} ;;
+			gettext) probe=bin/msgfmt ;;
+			poppler-utils) probe=bin/pdftotext ;;
+			nodejs) probe=bin/node ;;
+			make | python3 | clang-format) probe=bin/$name ;;
+			libc6-dev) probe=stdio.h ;;
+			*) probe=- ;;
+			esac
+			echo "$group $name $probe $reason"
+		done
+		echo "$LIBRARIES"
+	} | while read -r group name rest; do
+		[ -n "$group" ] && ! contains "${seen:-}" "$name" || continue
+		contains "$groups" "$group" || contains "$groups" all || continue
+		seen="${seen:-} $name"
+		echo "$group $name $rest"
 	done
-	without_cometbft "it could not be built"
 }
 
-without_cometbft() {   # why
-	if [ "${CI:-}" = true ]; then
-		echo "There is no CometBFT, whose tests CI=true does not skip: $1." >&2
-		exit 69
-	fi
-	# Who has no Go has not asked for it.
-	[ "$1" != "it could not be built" ] || echo "CometBFT: $1.  Its tests will be skipped." >&2
+# Prints a header's path, or fails. The headers that it includes need not be found.
+find_header() {
+	# shellcheck disable=SC2086
+	rule=$(echo "#include <$1>" | $CC $CPPFLAGS -M -MG -x c - 2>/dev/null) || return 1
+	for path in $rule; do
+		case $path in */"$1") echo "$path" && return ;; esac
+	done
+	return 1
+}
+
+is_found() {   # probe
+	case $1 in
+	-) return 1 ;;
+	bin/*) command -v "${1#bin/}" ;;
+	decaf/*) find_header "$1" || find_header decaf.h ;;
+	*.h) find_header "$1" ;;
+	libcurl) $PKG_CONFIG --exists "libcurl >= 7.81" ;;
+	*) $PKG_CONFIG --exists "$1" ;;
+	esac >/dev/null 2>&1
+}
+
+left_out() {
+	echo "$LIBRARIES" | while read -r group _ probe _; do
+		! contains "$OPTIONAL" "$group" || is_found "$probe" || echo "$group:$probe"
+	done
+}
+
+# Prints the folders that pkg-config gives for the installed libraries, each once.
+folders() {   # pkg-config's option
+	names=$(echo "$LIBRARIES" | while read -r _ _ probe _; do
+		case $probe in *.h) ;; *) echo "$probe" ;; esac
+	done)
+	# shellcheck disable=SC2086
+	options=$($PKG_CONFIG "$1" $names || for name in $names; do $PKG_CONFIG "$1" "$name" || :; done)
+	seen=""
+	for option in $options; do
+		contains "$seen" "$option" || case $option in -[IL]*) echo "${option#-?}" ;; esac
+		seen="$seen $option"
+	done
+} 2>/dev/null
+
+# With -isystem, third-party headers cause no warnings.
+cppflags() {
+	header=$(find_header decaf/decaf.h) || :
+	for folder in ${header%/*} $(folders --cflags-only-I); do echo "-isystem $folder"; done
+}
+
+# pkg-config omits the system's own folders. Programs must find the others at run time too.
+ldflags() {
+	for folder in $(folders --libs-only-L); do
+		case $folder in /usr/lib* | /lib*) echo "-L$folder" ;; *) echo "-L$folder -Wl,-rpath,$folder" ;; esac
+	done
+}
+
+# Fails if a required program or library cannot be found, and names each.
+probe_all() {
+	reasons="" unknown=""
+	while read -r group name probe reason; do
+		if [ "$probe" = - ]; then
+			unknown="$unknown $name"
+		elif [ -n "$name" ] && ! contains "$OPTIONAL" "$group" && ! is_found "$probe"; then
+			reasons="$reasons$(printf '\n  %-14s %s' "${probe#bin/}" "$reason")"
+		fi
+	done <<-END
+	$(chosen_rows)
+	END
+	[ -z "$unknown" ] || [ "$action" = probe ] ||
+		echo "Without apt, Kalpis cannot check for these (by their Debian names):$unknown" >&2
+	[ -n "$reasons" ] || return 0
+	echo "Kalpis cannot find these programs, headers or libraries (by pkg-config name):$reasons" >&2
+	echo "Next: install them with their development files, or set PKG_CONFIG_PATH, CPPFLAGS and" >&2
+	echo "LDFLAGS. See docs/develop/building.md." >&2
+	return 1
+}
+
+# Ends without installing. That is no failure if only optional libraries are missing.
+give_up() {   # exit code, why
+	[ -n "$is_required" ] || exit 0
+	echo "$2  Next, as root: apt-get install$missing" >&2
+	exit "$1"
 }
 
 # Ubuntu has no package firefox-esr, and its snap cannot read the tests' temporary folders.
@@ -218,39 +316,42 @@ apt_get() {
 	return "$code"
 }
 
-action=${1:?install, check or list}
+action=${1:?install, check, probe, list, left-out, cppflags or ldflags}
 shift
+groups=$*
+! contains "$groups" build || groups="$groups core server fonts $OPTIONAL"
+! contains "$groups" test || groups="$groups unit ct"
+! contains "$groups" fuzz || groups="$groups unit"
+case $action in
+left-out) left_out; exit ;;
+cppflags | ldflags) "$action"; exit ;;
+probe) probe_all; exit ;;
+list) chosen_rows | while read -r _ name _; do echo "$name"; done; exit ;;
+esac
+if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
+	probe_all
+	exit
+fi
 if [ "$action" = install ]; then
-	exec 9<"$0" && flock 9   # make may want two groups at once, and apt serves one
-	case " $* " in
-	*" test "* | *" all "*) mention_firefox && build_cometbft ;;
-	esac
+	exec 9<"$0"
+	! command -v flock >/dev/null || flock 9   # make may want two groups at once, and apt serves one
+	case " $* " in *" test "* | *" all "*) mention_firefox ;; esac
 fi
 
-missing="" reasons="" known=""
-[ "$action" = list ] || known=$(dpkg-query -W -f=' ${Package}=${Status}' 2>/dev/null) || :
-while read -r group name reason; do
-	case " $* " in
-	*" $group "* | *" all "*) ;;
-	*) continue ;;
-	esac
-	case " $missing " in *" $name "*) continue ;; esac   # another group has it, too
-	[ "$action" != list ] || { echo "$name" && continue; }
+missing="" reasons="" is_required=""
+known=$(dpkg-query -W -f=' ${Package}=${Status}' 2>/dev/null) || :
+while read -r group name probe reason; do
 	case $known in *" $name=install ok installed"*) continue ;; esac
+	[ -n "$name" ] || continue
+	# A copy from elsewhere will do, except for building Debian packages.
+	contains "$groups" deb || ! is_found "$probe" || continue
+	if contains "$OPTIONAL" "$group"; then reason="optional: $reason"; else is_required=1; fi
 	missing="$missing $name"
 	reasons="$reasons$(printf '\n  %-20s %s' "$name" "$reason")"
 done <<END
-$(packages)
+$(chosen_rows)
 END
 [ -n "$missing" ] || exit 0
-
-if ! command -v dpkg-query >/dev/null; then
-	echo "This system has no dpkg-query, so Kalpis cannot check or install its dependencies." >&2
-	echo "On Debian it needs the packages below. If the build stops at a missing header or" >&2
-	echo "program, install your system's equivalent and try again.$reasons" >&2
-	[ "$action" != check ] || exit 1
-	exit 0
-fi
 
 if [ "$action" = check ]; then
 	echo "These Debian packages are missing, and Kalpis is built with them:$reasons" >&2
@@ -263,15 +364,12 @@ if is_interactive; then
 	read -r answer || answer=no
 	case $answer in
 	"" | [Yy] | [Yy][Ee][Ss]) ;;
-	*) echo "No package was installed.  Next, as root: apt-get install$missing" >&2 && exit 1 ;;
+	*) give_up 1 "No package was installed." ;;
 	esac
 fi
 run=""
 if [ "$(id -u)" != 0 ]; then
-	if ! command -v sudo >/dev/null; then
-		echo "Installing needs root, and there is no sudo.  Next, as root: apt-get install$missing" >&2
-		exit 77
-	fi
+	command -v sudo >/dev/null || give_up 77 "Installing needs root, and there is no sudo."
 	run="sudo"
 fi
 case "$missing " in

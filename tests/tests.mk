@@ -28,18 +28,24 @@ E2E_AIDS := $(patsubst %.c,$(BUILD)/%,$(wildcard tests/belenios/*.c tests/e2e/*.
 # because an election unlocks about fifty. `make install` never copies them.
 CHEAP := $(patsubst $(BUILD)/%,$(BUILD)/cheap/%,$(PROGRAMS))
 
+# The sources that need a missing optional library.
+LEFT_OUT_SRC := $(if $(filter kalpis-signin,$(LEFT_OUT)),tally-server/signin/% %/fuzz_sign_in.c) \
+                $(if $(filter voter-voice,$(LEFT_OUT)),%/unplugged.c)
+
 # Fuzz targets, each built as a test that replays seeds and as a fuzzer (tests/fuzz/fuzz.mk).
-FUZZ_SRC := $(wildcard tests/fuzz/fuzz_*.c)
+FUZZ_SRC := $(filter-out $(LEFT_OUT_SRC),$(wildcard tests/fuzz/fuzz_*.c))
 REPLAYS  := $(patsubst %.c,$(BUILD)/%,$(FUZZ_SRC))
 FUZZERS  := $(patsubst tests/fuzz/%.c,$(BUILD)/libfuzzer/%,$(FUZZ_SRC))
 
 # Code under test that lives in a program rather than in an archive.
-SERVER_PARTS := $(call obj,$(filter-out %/main.c tally-server/supervisor/% tally-server/console/%, \
+SERVER_PARTS := $(call obj,$(filter-out %/main.c tally-server/supervisor/% tally-server/console/% $(LEFT_OUT_SRC), \
                 $(wildcard tally-server/*/*.c tally-server/*/*/*.c tally-server/host/*/*/*.c)))
 CLIENT_PARTS := $(call obj,$(filter-out %/main.c voter-client/core/% voter-client/web/%, \
-                $(wildcard voter-client/*/*.c voter-client/*/*/*.c)))
-# Install cmocka and valgrind before the first test is compiled.
-$(call obj,$(wildcard tests/*/*.c tests/*/*/*.c tests/*/*/*/*.c)): | $(BUILD)/.has-unit
+                $(wildcard voter-client/*/*.c voter-client/*/*/*.c)) $(HTTPD_SRC))
+# Install cmocka and valgrind before a test that needs them is compiled. The demos need neither.
+$(call obj,$(filter-out %/cheap_seal.c,$(wildcard tests/*/*.c tests/*/*/*.c tests/*/*/*/*.c))): \
+	| $(BUILD)/.has-unit
+$(call obj,$(wildcard tests/ct/*.c)): | $(BUILD)/.has-ct
 
 # cmocka passes each test a state argument, which few use.
 $(BUILD)/obj/tests/unit/%.o: CFLAGS_ALL += -Wno-unused-parameter
@@ -166,24 +172,25 @@ $(BUILD)/tests/unit/client/test_day_end: TEST_AR := $(CLUSTER_AR)
 
 $(E2E_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(LIBTEST) $(LIBSERVER) $(ONLINE_AR)
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  link  $@")
+	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) $(TEST_LDFLAGS) -o $@ $< $(LIBTEST) $(LIBSERVER) $(ONLINE_AR) $(ONLINE_LIBS) -lcmocka
 
 # Libraries for LD_PRELOAD that replace a process's clock, ports, sound card or key derivation, or
 # test its confinement.
-LATE := $(patsubst tests/e2e/late/%.c,$(BUILD)/tests/e2e/%.so,$(wildcard tests/e2e/late/*.c))
-$(LATE): $(BUILD)/tests/e2e/%.so: tests/e2e/late/%.c
+LATE := $(patsubst tests/e2e/late/%.c,$(BUILD)/tests/e2e/%.so, \
+        $(filter-out $(LEFT_OUT_SRC),$(wildcard tests/e2e/late/*.c)))
+$(LATE): $(BUILD)/tests/e2e/%.so: tests/e2e/late/%.c | $(BUILD)/.has-core
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  link  $@")
-	$(Q)$(CC) $(CFLAGS_ALL) -I. -fPIC -shared -o $@ $<
+	$(call step,link,$@)
+	$(Q)$(CC) $(CPPFLAGS_ALL) $(CFLAGS_ALL) -fPIC -shared -o $@ $<
 $(BUILD)/tests/e2e/key_probe.so: common/base/broker.c
 
 # Python loads this (tests/testlib/curve.py), so it is built without sanitizers.
 CURVE := $(BUILD)/tests/curve.so
-$(CURVE): tests/testlib/curve.c | $(BUILD)/.has-build
+$(CURVE): tests/testlib/curve.c | $(BUILD)/.has-core
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  link  $@")
-	$(Q)$(CC) $(CSTD) $(WARN) -O2 -fPIC -shared -o $@ $< -lgmp
+	$(call step,link,$@)
+	$(Q)$(CC) $(CPPFLAGS_ALL) $(CSTD) $(WARN) -O2 -fPIC -shared -o $@ $< $(LIBRARY_DIRS) -lgmp
 
 # The tests start these programs some 15,000 times, and loading libraries is much of a short run.
 # So they link the larger ones statically, without libzmq's GSSAPI mechanism, which Kalpis never
@@ -192,9 +199,11 @@ $(CURVE): tests/testlib/curve.c | $(BUILD)/.has-build
 ifneq ($(SAN)$(filter bench%,$(MAKECMDGOALS)),)
 export STATIC_LIBS :=
 endif
-# Only the tests' packages bring in this library, so the demos may have to do without.
-STATIC_CXX := $(filter /%,$(shell $(CC) -print-file-name=libstdc++.a 2>/dev/null || :))
-STATIC_LIBS ?= $(if $(STATIC_CXX),-lzmq -lsqlite3 -linih -lunistring -ldecaf)
+# The list below suits Debian's libzmq, so other systems link dynamically. So may the demos, because
+# only the tests' packages bring in libstdc++.a.
+DEBIAN_ARCHIVES := $(filter /usr/% /lib/%,$(shell for l in stdc++ protokit; do \
+                   $(CC) -print-file-name=lib$$l.a; done 2>/dev/null))
+STATIC_LIBS ?= $(if $(word 2,$(DEBIAN_ARCHIVES)),-lzmq -lsqlite3 -linih -lunistring -ldecaf)
 GSSAPI := GSS_C_NT_HOSTBASED_SERVICE GSS_C_NT_USER_NAME $(addprefix gss_,accept_sec_context \
           acquire_cred delete_sec_context display_name import_name init_sec_context release_buffer \
           release_cred release_name unwrap wrap)
@@ -211,7 +220,7 @@ $(LINKAGE):
 define cheap
 $(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(PARTS_$(1)) $(LINKAGE)
 	@mkdir -p $$(@D)
-	$$(if $(V),,@echo "  link  $$@")
+	$$(call step,link,$$@)
 	$$(Q)$$(CC) $$(LDFLAGS_ALL) -o $$@ $$(filter %.o %.a,$$^) $(call static,$(LIBS_$(1)))
 endef
 $(foreach p,$(PROGRAMS),$(eval $(call cheap,$(notdir $(p)))))
@@ -223,28 +232,28 @@ ADVERSARY_OBJ := $(call obj,$(wildcard tests/adversary/*.c))
 ADVERSARY_WRAPPED := link_poll link_send link_broadcast link_reply socket_next socket_answer
 $(ADVERSARY): $(ADVERSARY_OBJ) $(LIBTEST) $(LIBSERVER) $(ONLINE_AR)
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  link  $@")
+	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) $(ADVERSARY_WRAPPED:%=-Wl,--wrap=%) -o $@ $^ $(ONLINE_LIBS)
 
 # A kiosk that shows one choice and encrypts another.
 LYING_KIOSK := $(BUILD)/cheap/lying-kiosk
 $(LYING_KIOSK): $(call obj,tests/adversary/kiosk/swap.c tests/unit/lib/cheap_seal.c) $(PARTS_voter-client)
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  link  $@")
+	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -Wl,--wrap=session_selections,--wrap=ballot_test_selection -o $@ $^ \
 		$(LIBS_voter-client)
 
 CASE_FILTER := $(BUILD)/obj/tests/unit/lib/case_filter.o
 $(TESTS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(CASE_FILTER) | $(WORDS_MO)
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  link  $@")
+	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) $(TEST_LDFLAGS) -o $@ $< $(CASE_FILTER) $(TEST_AR) $(ALL_LIBS) -lcmocka
 
 .PHONY: test test-build test-full test-quick test-unit asan asan-election
 SCRIPT_AIDS := $(E2E_AIDS) $(LATE) $(CURVE) $(CHEAP) $(ADVERSARY) $(LYING_KIOSK) $(CORE)
 test-build: $(TESTS) $(REPLAYS) $(SCRIPT_AIDS)
 
-test-unit: test-build   ## build and run the unit tests and the replay of the fuzzers' seeds
+test-unit: $(TESTS) $(REPLAYS)   ## build and run the unit tests and the replay of the fuzzers' seeds
 	$(Q)BUILD=$(BUILD) tests/run $(TESTS) $(REPLAYS)
 
 # $(call chosen,PROGRAMS,PREFIX): those that ONLY names, or all.  A name may lack its prefix, and
@@ -271,8 +280,8 @@ test:   ## build and run the tests; ONLY="online mix" selects programs, and CASE
 	$(Q)$(RUN_TESTS) $(TEST_CHOSEN)
 
 test-quick:   ## before each commit: the unit tests, and one election from end to end
-	$(Q).ci/deps.sh install build test
-	$(Q)+$(SUBMAKE) $(TESTS) $(CHEAP)
+	$(Q).ci/deps.sh install core server fonts unit demo
+	$(Q)+$(SUBMAKE) $(TESTS) $(DEMO_DEPS) $(CURVE)
 	$(Q)$(RUN_TESTS) $(LONGEST) tests/e2e/test_election_one_option $(filter-out $(LONGEST),$(TESTS))
 
 # $(call unpacked_belenios,FOLDER): write a script that starts the belenios-tool unpacked there.
@@ -307,7 +316,7 @@ test-full: export OTHER_LIBS ?= $(DEBIAN_13_LIBS)
 test-full: export TEST_TIMEOUT ?= 14400
 test-full: export BARE_CACHE ?= $(abspath $(BUILD))/full
 test-full:   ## all tests at full effort, resuming the last run; takes MINUTES=20, ONLY="crash demo" or WITHOUT="bare"
-	$(Q).ci/deps.sh install build test page remote try deb emulate full
+	$(Q).ci/deps.sh install build test page remote try deb emulate cross full
 	$(Q)$(GET_BELENIOS_2)
 	$(Q)+$(SUBMAKE) all test-build $(PAGE_BUILT) $(BUILD)/belenios-tool-3
 	$(Q)SEED=$${SEED:-new} EFFORT=$${EFFORT:-1} SHOW_OUTPUT=1 $(RUN_TESTS)-full $(FULL_CHOSEN)
@@ -381,14 +390,14 @@ test-belenios:   ## each of Kalpis and belenios-tool verifies the other's electi
 KNOWN_LEAKS := suppressions=$(abspath tests/unit/lib/fontconfig.supp):print_suppressions=0
 asan: export LSAN_OPTIONS := $(KNOWN_LEAKS)
 asan:   ## the unit tests under AddressSanitizer and UBSan
-	$(Q)+$(SUBMAKE) BUILD=$(BUILD)/asan SAN=1 OPT="-O1 -g" test-unit
+	$(Q)+$(SUBMAKE) BUILD=$(BUILD)/asan SAN=1 OPT="-O1 -g1" test-unit
 
 # Each process writes its sanitizer reports to a file in this folder.
 ASAN_SAYS := $(abspath $(BUILD))/asan/says
 
 asan-election:   ## whole elections, every process under AddressSanitizer and UBSan
 	$(Q).ci/deps.sh install build test
-	$(Q)+$(SUBMAKE) BUILD=$(BUILD)/asan SAN=1 OPT="-O1 -g" all test-build
+	$(Q)+$(SUBMAKE) BUILD=$(BUILD)/asan SAN=1 OPT="-O1 -g1" all test-build
 	$(Q)rm -f $(ASAN_SAYS).*
 	$(Q)BUILD=$(BUILD)/asan ASAN_OPTIONS=log_path=$(ASAN_SAYS) UBSAN_OPTIONS=log_path=$(ASAN_SAYS) \
 		tests/run tests/e2e/test_election_one_option tests/e2e/test_kiosk tests/e2e/test_crash

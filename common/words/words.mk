@@ -29,14 +29,14 @@ WORDS_SCRIPT := --language=JavaScript --from-code=UTF-8 --add-location=file --wi
 all test-build: $(WORDS_MO)
 test-build: $(WORDS_POT)
 
-$(BUILD)/$(WORDS_IN)/%.mo: common/words/%.po common/words/compile.sh | $(BUILD)/.has-build
+$(BUILD)/$(WORDS_IN)/%.mo: common/words/%.po common/words/compile.sh | $(BUILD)/.has-core
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  words $<")
+	$(call step,words,$<)
 	$(Q)common/words/compile.sh $< $@.new && mv $@.new $@
 
 # The template: every English text that the sources mark for translation.
 .PHONY: $(WORDS_POT) words
-$(WORDS_POT): | $(BUILD)/.has-build
+$(WORDS_POT): | $(BUILD)/.has-core
 	@mkdir -p $(@D)
 	$(Q)find crypto common voter-client tally-server -name '*.c' | LC_ALL=C sort | xgettext \
 		--files-from=- --output=$@ --force-po --from-code=UTF-8 --language=C --add-comments=Translators: \

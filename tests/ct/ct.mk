@@ -7,7 +7,7 @@ CT := $(patsubst %.c,$(BUILD)/%,$(wildcard tests/ct/*.c))
 
 $(CT): $(BUILD)/tests/ct/%: $(BUILD)/obj/tests/ct/%.o $(LIBCOMMON) $(LIBCRYPTO)
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  link  $@")
+	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) $(CT_STRIP) $(CT_WRAP) -o $@ $< $(CT_AR) $(LIBCOMMON) $(LIBCRYPTO) $(CT_LIBS) $(CRYPTO_LIBS)
 
 # The wrappers of these functions mark values as public for memcheck, at the point where the

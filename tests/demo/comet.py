@@ -10,9 +10,7 @@ import sys
 
 from testlib import read_text
 
-VERSION = "v0.38.25"
-HOW = ("CometBFT is not here.  Next: make deps, with Go 1.22.11 or later; or: "
-       f"GOBIN=/usr/local/bin go install github.com/cometbft/cometbft/cmd/cometbft@{VERSION}")
+HOW = "CometBFT is not here.  Next: make cometbft"
 
 
 def find_cometbft():

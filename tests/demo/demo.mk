@@ -6,8 +6,8 @@
 # Argon2id cost.  At full cost, unlocking them would take half of the time.
 .PHONY: demo demo-kiosk demo-web demo-partners
 demo:   ## a whole election on this machine, from keys to the observer's verdict
-	$(Q).ci/deps.sh install build demo unit
-	$(Q)+$(SUBMAKE) $(if $(V),,-s) all $(CHEAP)
+	$(Q).ci/deps.sh install core fonts demo
+	$(Q)+$(SUBMAKE) $(if $(V),,-s) $(DEMO_DEPS) $(BUILD)/kalpis $(BUILD)/voter-observer
 	$(Q)BUILD=$(BUILD)/cheap FOLDER=$(BUILD)/demo python3 -B tests/demo/demo.py
 
 demo-kiosk:   ## the same, with you as the voter at the full-screen kiosk
@@ -16,22 +16,31 @@ demo-kiosk:   ## the same, with you as the voter at the full-screen kiosk
 	$(Q)BUILD=$(BUILD)/cheap FOLDER=$(BUILD)/demo BY_HAND=1 python3 -B tests/demo/demo.py
 
 demo-web:   ## a whole server on localhost: hold an election in your browser, with simulated voters
-	$(Q).ci/deps.sh install build demo web
-	$(Q)+$(SUBMAKE) $(if $(V),,-s) $(SERVER_DEPS)
+	$(Q).ci/deps.sh install $(SERVER_GROUPS)
+	$(Q)+$(SUBMAKE) $(if $(V),,-s) server-deps
 	$(Q)BUILD=$(BUILD) python3 -B tests/demo/web.py
 
 demo-partners:   ## four servers on localhost hold an election and lose one; LOSE=1 to 4 says which
-	$(Q).ci/deps.sh install build demo web
-	$(Q)+$(SUBMAKE) $(if $(V),,-s) $(SERVER_DEPS)
+	$(Q).ci/deps.sh install $(SERVER_GROUPS)
+	$(Q)+$(SUBMAKE) $(if $(V),,-s) server-deps
 	$(Q)BUILD=$(BUILD) python3 -B tests/demo/partners.py
 
-# What tests/e2e/server_harness.py and the simulated voters run.
-SERVER_DEPS = $(WORDS_MO) $(WEB_OUT)/core.mjs $(BUILD)/tests/e2e/shifted.so \
-              $(addprefix $(BUILD)/cheap/,kalpis-server kalpis-console kalpis-host voter-gateway \
-                kalpis-signin voter-observer tally-server tally-signer tally-officer tally-trustee)
+# What an election at polling places runs.
+DEMO_DEPS = $(WORDS_MO) $(addprefix $(BUILD)/cheap/,kalpis voter-client voter-observer tally-server \
+                          tally-signer tally-officer tally-trustee)
+
+# What tests/e2e/server_harness.py runs. The simulated voters use the committed build of the voting
+# page's logic, so they need no npm.
+SERVER_GROUPS := core server kalpis-signin fonts demo web
+SERVER_PROGRAMS := kalpis-server kalpis-console kalpis-host voter-gateway kalpis-signin \
+                   voter-observer tally-server tally-signer tally-officer tally-trustee
+.PHONY: server-deps
+server-deps: $(WORDS_MO) $(BUILD)/tests/e2e/shifted.so \
+             $(addprefix $(BUILD)/cheap/,$(filter-out $(LEFT_OUT),$(SERVER_PROGRAMS)))
+demo-web demo-partners bench-server: export VOTING_CORE := $(abspath $(WEB)/built/core.mjs)
 
 .PHONY: bench-server
 bench-server:   ## the server's figures with their goals; PARTS="start idle search console meeting partners signin paper" selects
-	$(Q).ci/deps.sh install build demo web >&2
-	$(Q)+$(SUBMAKE) $(SERVER_DEPS) >&2
+	$(Q).ci/deps.sh install $(SERVER_GROUPS) >&2
+	$(Q)+$(SUBMAKE) server-deps >&2
 	$(Q)BUILD=$(BUILD) tests/bench/server $(PARTS)

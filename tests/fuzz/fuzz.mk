@@ -6,12 +6,12 @@ SECONDS ?= 10
 
 $(REPLAYS): $(BUILD)/tests/fuzz/%: $(BUILD)/obj/tests/fuzz/%.o $(BUILD)/obj/tests/fuzz/replay.o $(ALL_AR)
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  link  $@")
+	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) $(TEST_LDFLAGS) -o $@ $(filter %.o,$^) $(ALL_AR) $(ALL_LIBS) -lcmocka
 
 $(FUZZERS): $(BUILD)/libfuzzer/%: $(BUILD)/obj/tests/fuzz/%.o $(ALL_AR)
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  link  $@")
+	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -fsanitize=fuzzer -o $@ $< $(ALL_AR) $(ALL_LIBS) -lcmocka
 
 .PHONY: fuzz fuzz-run

@@ -6,7 +6,7 @@ import { report } from "../testlib/cases.mjs";
 
 export const BUILD = process.env.BUILD ?? "build";
 export const PROVER = new URL("../../voter-client/web/built/prover.wasm", import.meta.url);
-export const page = await import(resolve(BUILD, "web/core.mjs"));
+export const page = await import(process.env.VOTING_CORE ?? resolve(BUILD, "web/core.mjs"));
 export const module = await WebAssembly.compile(readFileSync(PROVER));
 
 // The result page's arithmetic is several times faster. The voting page keeps its own in the

@@ -8,13 +8,13 @@ PAGE_BUILT += $(WEB_BUILT) $(TRUSTEE_BUILT) $(KIOSK_ANSWERS)
 $(KIOSK_ANSWERS): $(BUILD)/obj/tests/web/kiosk_answers.o \
                   $(BUILD)/obj/voter-client/kiosk/session/votes.o $(OFFLINE_AR)
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  link  $@")
+	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^ $(OFFLINE_LIBS)
 
 PAGE_BUILT += $(BUILD)/tests/web/kiosk_texts
 $(BUILD)/tests/web/kiosk_texts: $(BUILD)/obj/tests/web/kiosk_texts.o $(ALL_AR)
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  link  $@")
+	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^ $(ALL_LIBS)
 
 .PHONY: bench-vote-page

@@ -39,13 +39,13 @@ CORE_SRC += $(patsubst %,crypto/group/fast/%.c, \
 
 # One section per function, so that the linker drops unused functions and their dependencies.
 CORE := $(BUILD)/kalpis-verify
-$(BUILD)/obj/core/%.o: %.c | $(BUILD)/.has-build
+$(BUILD)/obj/core/%.o: %.c | $(BUILD)/.has-core
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  cc    $<")
+	$(call step,cc,$<)
 	$(Q)$(CC) $(CPPFLAGS_ALL) $(CFLAGS_ALL) -ffunction-sections -fdata-sections -MMD -MP -c -o $@ $<
 
 $(CORE): $(CORE_SRC:%.c=$(BUILD)/obj/core/%.o)
-	$(if $(V),,@echo "  link  $@")
+	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -Wl,--gc-sections -o $@ $^ -ljansson -ldecaf -lsodium
 
 .PHONY: core

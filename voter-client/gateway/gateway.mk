@@ -4,7 +4,7 @@ GATEWAY_SRC := voter-client/gateway/main.c \
 	$(filter-out %/main.c,$(wildcard voter-client/gateway/*.c)) \
 	$(wildcard $(addprefix voter-client/kiosk/,booth/*.c session/*.c)) \
 	$(addprefix voter-client/kiosk/,device_key.c printer/printer.c printer/sheet.c) \
-	voter-client/observer/serve/listener.c
+	voter-client/observer/serve/listener.c $(HTTPD_SRC)
 $(eval $(call program,voter-gateway,$(GATEWAY_SRC),$(ONLINE_AR),$(ONLINE_LIBS) -lmicrohttpd))
 $(BUILD)/tests/unit/client/test_gateway: ALL_LIBS += -lmicrohttpd
 

@@ -54,16 +54,16 @@ $(DECAF)/generated/elligator.o: PROVER_CC += -Ddecaf_255_deisogenize=decaf_255_d
 
 # The field arithmetic takes nearly all of the time; the rest is compiled for size.
 $(DECAF)/%.o: $(DECAF)/.ready $(WEB)/web.mk
-	$(if $(V),,@echo "  wasm  libdecaf/$*.c")
+	$(call step,wasm,libdecaf/$*.c)
 	$(Q)$(PROVER_CC) -w $(if $(filter %/f_impl %/f_generic,$*),-O3,-Os) -c -o $@ $(DECAF)/$*.c
 
 $(WEB_OUT)/obj/%.o: %.c $(DECAF)/.ready $(WEB)/web.mk
 	@mkdir -p $(@D)
-	$(if $(V),,@echo "  wasm  $<")
+	$(call step,wasm,$<)
 	$(Q)$(PROVER_CC) -Os -MMD -MP -c -o $@ $<
 
 $(WEB_OUT)/prover.wasm: $(PROVER_OBJ)
-	$(if $(V),,@echo "  link  $@")
+	$(call step,link,$@)
 	$(Q)printf '%s\n' $(PROVER_IMPORTS) >$@.imports
 	$(Q)wasm-ld --no-entry --stack-first -z stack-size=262144 --allow-undefined-file=$@.imports \
 		$(PROVER_EXPORTS:%=--export=%) $(if $(NAMES),,--strip-all) -o $@ $^
@@ -73,7 +73,7 @@ $(WEB_OUT)/prover.wasm: $(PROVER_OBJ)
 # --- the page --------------------------------------------------------------------------------
 WEB_PO := $(patsubst common/words/%.po,$(WEB_OUT)/%.po,$(sort $(WORDS_PO)))
 
-$(WEB_OUT)/words.pot: $(WEB_TS) | $(BUILD)/.has-build
+$(WEB_OUT)/words.pot: $(WEB_TS) | $(BUILD)/.has-core
 	@mkdir -p $(@D)
 	$(Q)xgettext --output=$@ $(WORDS_SCRIPT) $(WEB_TS)
 
@@ -87,7 +87,7 @@ $(WEB_OUT)/vote.html: $(WEB_SRC) $(WEB)/style.css $(WEB)/built/prover.wasm $(WEB
 	$(if $(V),,@echo "  page  $@")
 	$(Q)node $(WEB)/build.js page $@ $(WEB_PO)
 
-# The page's logic without its screens, for tests.
+# The page's logic without its screens, for tests and for the simulated voters of the demos.
 $(WEB_OUT)/core.mjs: $(WEB_SRC) | $(WEB_TOOLS)
 	@mkdir -p $(@D)
 	$(Q)node $(WEB)/build.js core $@
@@ -96,8 +96,8 @@ $(WEB_OUT)/core.mjs: $(WEB_SRC) | $(WEB_TOOLS)
 vote-prover: $(WEB_OUT)/prover.wasm   ## after changing the prover's C: rebuild the voting page's WebAssembly
 	$(Q)cp $< $(WEB)/built/prover.wasm
 
-vote-page: $(WEB_OUT)/vote.html   ## after changing the voting page or its translations: rebuild vote.html
-	$(Q)cp $< $(WEB)/built/vote.html
+vote-page: $(WEB_BUILT)   ## after changing the voting page or its translations: rebuild vote.html
+	$(Q)cp $^ $(WEB)/built/
 
 # `make page` rebuilds both.  The page contains the prover, so the prover comes first.
 .PHONY: vote-all

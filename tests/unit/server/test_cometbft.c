@@ -206,7 +206,7 @@ static void cometbft_is_installed(void **state)
 	const char *ci = getenv("CI");
 
 	if (ci != NULL && strcmp(ci, "true") == 0)
-		fail_msg("CometBFT is not here.  Next: make deps, with Go 1.22.11 or later");
+		fail_msg("CometBFT is not here.  Next: make cometbft");
 	skip();
 }
 
