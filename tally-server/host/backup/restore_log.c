@@ -45,3 +45,13 @@ enum status restore_log_put(const struct dir *work, const struct restore_log_ent
 	               "%" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64 " %d\n%s", entry->unix_s,
 	               entry->backup_min, entry->orders_min, entry->dropped, (int)entry->loss, older);
 }
+
+enum status restore_log_add(const struct dir *work, struct restore_log_entry *entry,
+                            struct fault *fault)
+{
+	const uint64_t last_s = restore_log_get(work, 0).unix_s;
+
+	if (entry->unix_s <= last_s)
+		entry->unix_s = last_s + 1;
+	return restore_log_put(work, entry, fault);
+}

@@ -29,6 +29,9 @@ struct restore_log_entry {
 /* Appends an entry, or replaces the last one if that has the same unix_s. */
 MUST_USE enum status restore_log_put(const struct dir *work, const struct restore_log_entry *entry,
                                      struct fault *fault);
+/* Appends an entry, after raising its unix_s above the last one's if necessary. */
+MUST_USE enum status restore_log_add(const struct dir *work, struct restore_log_entry *entry,
+                                     struct fault *fault);
 /* Returns the entry with this index, counted back from the newest. */
 struct restore_log_entry restore_log_get(const struct dir *work, size_t index);
 

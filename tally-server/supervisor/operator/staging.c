@@ -377,11 +377,19 @@ static enum status finish_election(struct staging *s, struct fault *fault)
 	if (keeps_partner_key(s) ||
 	    (lacks_record && (st = count_guard_note_restore(work, fault)) != ST_OK))
 		return st;
-	if (entry->unix_s <= restore_log_get(work, 0).unix_s)
-		entry->unix_s = restore_log_get(work, 0).unix_s + 1;
-	st = restore_log_put(work, entry, fault);
+	st = restore_log_add(work, entry, fault);
 	return st != ST_OK ? st :
 	       dir_put(work, fault, STATE_RESTORED, "%llu", (unsigned long long)entry->backup_min);
+}
+
+/* A meeting announces the new entries of its log. */
+static enum status finish_meeting(struct staging *s, struct fault *fault)
+{
+	enum status st = dir_make(&s->dir.work, fault, ".", FILE_PRIVATE);
+
+	if (st == ST_OK && s->has_orders && !s->r->is_undo)
+		st = election_files_carry(&s->dir.home, &s->orders.home, ELECTION_FILES_RESTORES, fault);
+	return st == ST_OK ? restore_log_add(&s->dir.work, &s->out->entry, fault) : st;
 }
 
 static enum status prepare(struct staging *s, struct fault *fault)
@@ -407,7 +415,9 @@ static enum status prepare(struct staging *s, struct fault *fault)
 	entry->dropped = s->missing.ballots;
 	if (!s->has_stores && !s->kept.has_end && !s->kept.is_cancelled && !has_partners(s))
 		entry->loss = RESTORE_LOG_UNKNOWN;
-	return is_meeting || s->r->is_trial ? ST_OK : finish_election(s, fault);
+	if (s->r->is_trial)
+		return ST_OK;
+	return is_meeting ? finish_meeting(s, fault) : finish_election(s, fault);
 }
 
 enum status staging_prepare(struct staging_outcome *out, const struct staging_request *request,
