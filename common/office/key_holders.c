@@ -170,3 +170,24 @@ const char *key_holders_reader_sentence(char out[static KEY_HOLDERS_TEXT], const
 		               "website holds the key, and could read or change your vote."));
 	return out;
 }
+
+bool key_holders_have_one_operator(const struct manifest *m)
+{
+	for (unsigned int i = 1; i < m->trustees_len; i++)
+		if (strcmp(m->trustees[i].address.host, m->trustees[0].address.host) != 0)
+			return false;
+	return manifest_is_remote(m) && !key_holders_are_partners(m);
+}
+
+const char *key_holders_node_operator(char out[static KEY_HOLDERS_NAME], const struct manifest *m,
+                                      unsigned int node)
+{
+	const struct host host = host_of(m, node);
+	const char *name = host.text[0] != '\0' ? host.text : m->trustees[node].name;
+
+	if (key_holders_have_one_operator(m))
+		name = m->claims.operator != NULL ? m->claims.operator :
+		       strchr(m->remote.gateways[0], '/') + 2;
+	(void)snprintf(out, KEY_HOLDERS_NAME, "%s", name);
+	return out;
+}

@@ -47,4 +47,12 @@ const char *key_holders_server_sentence(char out[static KEY_HOLDERS_TEXT], const
 const char *key_holders_reader_sentence(char out[static KEY_HOLDERS_TEXT], const struct manifest *m,
                                         const char *language);
 
+/* Whether this is an online election whose nodes all have one network address. Its trustees hold
+ * keys, but the server's operator runs their nodes. */
+bool key_holders_have_one_operator(const struct manifest *m);
+/* Who runs a node, counted from 0, according to the manifest: that operator (by name, or else by
+ * website), a partner server, or the node's trustee. Returns out. */
+const char *key_holders_node_operator(char out[static KEY_HOLDERS_NAME], const struct manifest *m,
+                                      unsigned int node);
+
 #endif

@@ -5,8 +5,10 @@
  */
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
+#include "common/office/key_holders.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
+#include "voter-client/observer/site/site.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -75,9 +77,14 @@ static void json_blocks(const struct audit *a, const struct listing *l, uint64_t
 
 static void print_servers(const struct manifest *m, trustee_set servers)
 {
+	char name[KEY_HOLDERS_NAME];
+
 	for (unsigned int i = 1; i <= m->trustees_len; i++)
 		if (trustee_in(servers, i))
-			cli_words("    ", "%u  %s", i, m->trustees[i - 1].name);
+			cli_words("    ", "%u  %s", i, key_holders_node_operator(name, m, i - 1));
+	if (site_hosts(m) == 1 && m->trustees_len > 1)
+		tell(words_in(tongue, "All these servers have the same network address, so their "
+		              "signatures are not independent."));
 }
 
 /* Prints one line for each run of items with the same label. */
@@ -118,7 +125,7 @@ static void print_list(const struct audit *a, const struct listing *l)
 	for (uint64_t height = 0; height < l->count; height++)
 		print_row(&l->blocks[height], height, width);
 	printf("\n");
-	tell(words_in(tongue, "The signers are the servers of these trustees:"));
+	tell(words_in(tongue, "The signers are servers, run by:"));
 	print_servers(a->manifest, all);
 	tell(words_in(tongue, "Each block contains the hash of the one before it, so a signature "
 	              "also covers all earlier blocks."));

@@ -4,6 +4,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/office/key_holders.h"
 #include "common/text/base32.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
@@ -31,8 +32,10 @@ static void data(const struct site *s, const struct listing *l)
 	}
 	html(s, "</template>\n<template id=\"listing\">\nservers");
 	for (unsigned int i = 0; i < s->m->trustees_len; i++) {
+		char name[KEY_HOLDERS_NAME];
+
 		html(s, "\t");
-		html_text(s, s->m->trustees[i].name);
+		html_text(s, key_holders_node_operator(name, s->m, i));
 	}
 	for (uint64_t height = 0; height < l->count; height++)
 		block(s, &l->blocks[height]);

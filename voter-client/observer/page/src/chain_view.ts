@@ -13,6 +13,13 @@ const term = (name: string, ...values: Child[]): HTMLElement[] => [
   ...values.map((value) => make("dd", {}, value)),
 ];
 
+/** Lists each text once, with its count if it occurs more often. */
+function counted(texts: readonly string[]): string[] {
+  const counts = new Map<string, number>();
+  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return [...counts].map(([text, n]) => (n > 1 ? `${text} × ${number(n)}` : text));
+}
+
 export class ChainView {
   private servers: string[] = [];
   private lines: string[] = [];
@@ -109,11 +116,7 @@ export class ChainView {
   }
 
   private summary(items: readonly string[]): string {
-    const counts = new Map<string, number>();
-    for (const label of items.map((item) => this.labelOf(item)))
-      counts.set(label, (counts.get(label) ?? 0) + 1);
-    const parts = [...counts].map(([label, n]) => (n > 1 ? `${label} × ${number(n)}` : label));
-    return parts.join(", ") || say("Empty block");
+    return counted(items.map((item) => this.labelOf(item))).join(", ") || say("Empty block");
   }
 
   private item(item: string): Child {
@@ -132,7 +135,7 @@ export class ChainView {
       signed === height
         ? say("Signed by the servers of")
         : say("Covered by block %s, which was signed by the servers of", number(signed)),
-      ...this.servers.filter((_, i) => ((signers >> i) & 1) === 1),
+      ...counted(this.servers.filter((_, i) => ((signers >> i) & 1) === 1)),
     );
   }
 

@@ -1,19 +1,30 @@
 /**
  * Collects the chain's blocks during verification, as the text that site/chain.c embeds.
  *
- * The first line is "servers" and the trustees' names, separated by tabs. Each block then has a
+ * The first line is "servers" and who runs each node, separated by tabs. Each block then has a
  * line with its hash, the bit set of the nodes in its finality certificate, and the type of each
  * transaction. A ballot's type is followed by a colon and its number.
  */
 import { lettersOf } from "./base32.ts";
 import { hex, Reader } from "./bytes.ts";
 import { Finalize, readVoted } from "./header.ts";
+import { hostOf, keyHolders } from "./key_holders.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Opening } from "./opened.ts";
 import { Kind } from "./tx.ts";
 import type { Tx } from "./tx.ts";
 
 const NUMBER_BYTES = 10;
+
+/** Mirrors key_holders_node_operator in common/office/key_holders.c. */
+function nodeOperators(m: Manifest): string[] {
+  const names = m.trustees.map((t) => t.name);
+  const website = m.remote?.gateways[0]?.split("//")[1];
+  const hasOneHost = new Set(m.trustees.map((t) => t.host)).size === 1;
+  if (website !== undefined && hasOneHost && keyHolders(names, m.threshold).kind !== "servers")
+    return names.map(() => m.claims.operator ?? website);
+  return names.map((name) => hostOf(name) || name);
+}
 
 export class Listing {
   readonly openings: Opening[] = [];
@@ -41,6 +52,6 @@ export class Listing {
 
   text(m: Manifest): string {
     const blocks = [...this.blocks].map(([id, { signers, items }]) => `${id} ${signers}${items}`);
-    return [["servers", ...m.trustees.map((t) => t.name)].join("\t"), ...blocks].join("\n");
+    return [["servers", ...nodeOperators(m)].join("\t"), ...blocks].join("\n");
   }
 }
