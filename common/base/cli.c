@@ -33,6 +33,26 @@ enum { COLUMNS = 80, WORDS_MAX = 4 * LIMIT_TEXT_BYTES };   /* three texts, and w
 
 static const char *program_name = "kalpis";
 
+/* What the user typed for this program or command, if it was started through `kalpis`. */
+static const char PROGRAM_ALIAS[] = "KALPIS_PROGRAM", COMMAND_ALIAS[] = "KALPIS_COMMAND";
+enum { ALIAS_BYTES = 64 };
+static char program_alias[ALIAS_BYTES], command_alias[ALIAS_BYTES];
+
+void cli_set_alias(const char *name, bool is_command)
+{
+	(void)setenv(is_command ? COMMAND_ALIAS : PROGRAM_ALIAS, name, 1);   /* only help needs it */
+}
+
+/* The variable is removed, because it does not apply to this program's children. */
+static void take_alias(char out[static ALIAS_BYTES], const char *variable, const char *otherwise)
+{
+	const char *name = getenv(variable);
+
+	(void)snprintf(out, ALIAS_BYTES, name != NULL ? "kalpis %s" : "%s",
+	               name != NULL ? name : otherwise);
+	(void)unsetenv(variable);
+}
+
 /* --- messages -------------------------------------------------------------------------------- */
 
 int cli_exit_code(enum status st)
@@ -149,6 +169,7 @@ int cli_done(int code)
 struct parse {
 	const struct cli_command *command;
 	const char *called;                        /* "voter-observer verify" */
+	const char *typed;                         /* the same, or "kalpis verify" */
 	struct argp_option option[2 * OPTIONS_MAX + 2];
 	char abbreviation[OPTIONS_MAX][OPTION_NAME_BYTES];   /* see keep_abbreviations */
 	bool seen[OPTIONS_MAX];
@@ -189,7 +210,7 @@ static error_t misuse(struct parse *p, const char *format, ...)
 	vsnprintf(what, sizeof(what), fault_word(format), args);
 	va_end(args);
 	(void)fault_set(&fault, ST_USAGE, "%s", what);
-	fault_next(&fault, "%s%s --help", p->advice != NULL ? p->advice : "", p->called);
+	fault_next(&fault, "%s%s --help", p->advice != NULL ? p->advice : "", p->typed);
 	p->code = cli_misuse(&fault);
 	return EINVAL;
 }
@@ -457,7 +478,7 @@ static error_t check_spelling(struct parse *p, int argc, char **argv)
 /* argv[0] is what argp calls the command in its messages. */
 static int run_command(const struct cli_command *c, const char *called, int argc, char **argv)
 {
-	struct parse p = { .command = c, .called = called, .code = GOES_ON };
+	struct parse p = { .command = c, .called = called, .typed = argv[0], .code = GOES_ON };
 	char doc[2048];
 	struct argp argp = { .options = p.option, .parser = on_key, .args_doc = p.usage, .doc = doc };
 	error_t wrong;
@@ -479,11 +500,11 @@ static int run_command(const struct cli_command *c, const char *called, int argc
 
 static void show_help(const struct cli_program *program, FILE *to)
 {
-	fprintf(to, "%s: %s\n\nUsage: %s COMMAND [OPTION...]\n\nCommands:\n", program->name,
-	        program->summary, program->name);
+	fprintf(to, "%s: %s\n\nUsage: %s COMMAND [OPTION...]\n\nCommands:\n", program_alias,
+	        program->summary, program_alias);
 	for (const struct cli_command *c = program->commands; c->name != NULL; c++)
 		fprintf(to, "  %-14s %s\n", c->name, c->summary);
-	fprintf(to, "\n%s COMMAND --help tells more about one of them.\n", program->name);
+	fprintf(to, "\n%s COMMAND --help tells more about one of them.\n", program_alias);
 }
 
 static const struct cli_command *find_command(const struct cli_program *program, const char *name)
@@ -518,7 +539,7 @@ static int unknown_command(const struct cli_program *program, const char *name)
 static int start_command(const struct cli_program *program, const struct cli_command *c, int argc,
                          char **argv)
 {
-	char called[128];
+	char called[128], typed[128];
 	char **words;
 	struct fault fault;
 	int code;
@@ -534,7 +555,8 @@ static int start_command(const struct cli_program *program, const struct cli_com
 		return cli_fault(&fault);
 	}
 	snprintf(called, sizeof(called), "%s %s", program->name, c->name);
-	words[0] = called;
+	snprintf(typed, sizeof(typed), "%s %s", program_alias, c->name);
+	words[0] = command_alias[0] != '\0' ? command_alias : typed;
 	for (int i = 0; i < argc; i++)
 		words[i + 1] = argv[i];
 	code = run_command(c, called, argc + 1, words);
@@ -576,19 +598,56 @@ bool cli_is_regular_file(const char *word)
 	return stat(word, &file) == 0 && S_ISREG(file.st_mode);
 }
 
+/* The option that a word names or abbreviates, or NULL.  Of short options in one word, it is the
+ * first with a value, or else the last.  *has_value: the word includes that value. */
+static const struct cli_option *option_of(const struct cli_command *c, bool *has_value,
+                                          const char *word)
+{
+	const struct cli_option *found = NULL;
+
+	*has_value = strchr(word, '=') != NULL;
+	for (size_t i = 0; word[1] == '-' && word[2] != '\0' && i < option_count(c); i++)
+		if (is_meant(&c->options[i], word))
+			return &c->options[i];
+	while (*++word != '\0' && *word != '-' && (found == NULL || found->kind == CLI_FLAG)) {
+		*has_value = word[1] != '\0';
+		for (size_t i = 0; i < option_count(c); i++)
+			if (c->options[i].letter == *word)
+				found = &c->options[i];
+	}
+	return found;
+}
+
+/* Whether these words are nothing but options of the command, and their values. */
+static bool are_options(const struct cli_command *c, int argc, char **argv)
+{
+	for (int i = 0; i < argc; i++) {
+		bool has_value = false;
+		const struct cli_option *o = argv[i][0] == '-' ? option_of(c, &has_value, argv[i]) : NULL;
+
+		if (o == NULL)
+			return false;
+		i += o->kind != CLI_FLAG && !has_value;
+	}
+	return true;
+}
+
 int cli_main(const struct cli_program *program, int argc, char **argv)
 {
 	const char *first = argc > 1 ? argv[1] : NULL;
 	const struct cli_command *c = find_command(program, first);
 	const struct cli_command *otherwise = find_command(program, program->otherwise);
+	const struct cli_command *for_files = find_command(program, program->for_files);
 	char help[] = "--help", *only_help[] = { help, NULL };
 
 	program_name = program->name;
+	take_alias(program_alias, PROGRAM_ALIAS, program->name);
+	take_alias(command_alias, COMMAND_ALIAS, "");
 	if (!settle_arithmetic())
 		return CLI_MISUSE;
-	if (c != NULL && c != otherwise && program->for_files != NULL && argc == 2 &&
-	    cli_is_regular_file(first))
-		return start_command(program, find_command(program, program->for_files), 1, argv + 1);
+	if (c != NULL && c != otherwise && for_files != NULL && cli_is_regular_file(first) &&
+	    are_options(for_files, argc - 2, argv + 2))
+		return start_command(program, for_files, argc - 1, argv + 1);
 	if (c != NULL)
 		return start_command(program, c, argc - 2, argv + 2);
 	if (first != NULL && strcmp(first, "help") == 0 && argc == 3 &&
@@ -606,10 +665,9 @@ int cli_main(const struct cli_program *program, int argc, char **argv)
 		otherwise = find_command(program, program->at_terminal);
 	if (otherwise != NULL && (first == NULL || first[0] == '-'))
 		return start_command(program, otherwise, argc - 1, argv + 1);
-	if (first != NULL && program->for_files != NULL &&
+	if (first != NULL && for_files != NULL &&
 	    (is_file(first) || (first[0] == '-' && is_file(argv[argc - 1]))))
-		return start_command(program, find_command(program, program->for_files), argc - 1,
-		                     argv + 1);
+		return start_command(program, for_files, argc - 1, argv + 1);
 	if (first != NULL)
 		return unknown_command(program, first);
 	show_help(program, stderr);

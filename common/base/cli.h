@@ -96,9 +96,12 @@ struct cli_program {
 
 /* Parse and run.  The value main returns. */
 int cli_main(const struct cli_program *program, int argc, char **argv);
-/* Does this word name an ordinary file, or a link to one?  With for_files, such a word alone on the
- * command line means that file, even if a command has the same name. */
+/* Does this word name an ordinary file, or a link to one?  With for_files, such a word without an
+ * operand means that file, even if a command has the same name. */
 bool cli_is_regular_file(const char *word);
+/* Makes the help of the program that is started next call it `kalpis NAME`.  is_command: that
+ * stands for one of its commands, not for the whole program. */
+void cli_set_alias(const char *name, bool is_command);
 
 /* Tell fault on stderr under the program's name.  Returns cli_exit_code(fault->st), and never
  * CLI_YES: who failed without saying why has failed all the same. */
