@@ -19,6 +19,10 @@ enum { HOST_BYTES = 256 + 8, CONNECT_S = 20, STALL_S = 60, HEADER_BYTES = 64 << 
 
 static const char LOOPBACK[] = "127.0.0.1:";
 
+/* With CURLOPT_QUICK_EXIT, a timeout does not wait for the system's resolver. Headers before
+ * libcurl 7.87 lack the name. */
+static const CURLoption QUICK_EXIT = (CURLoption)(CURLOPTTYPE_LONG + 322);
+
 struct transfer {
 	const struct https_policy *policy;
 	struct https_request *r;   /* NULL: unused */
@@ -66,6 +70,12 @@ static bool is_localhost(const char *host)
 	       (len == tail || host[len - tail - 1] == '.');
 }
 
+static bool is_loopback(const struct transfer *t)
+{
+	return is_localhost(t->host) ||
+	       (t->policy->is_users_choice && strncmp(t->host, LOOPBACK, strlen(LOOPBACK)) == 0);
+}
+
 /* Sets t->host. The authority may have only the characters of a host name and a port, so libcurl
  * cannot read another host from the URL than this function does. */
 static bool is_allowed(struct transfer *t, const char *url)
@@ -82,9 +92,7 @@ static bool is_allowed(struct transfer *t, const char *url)
 		return false;
 	memcpy(t->host, host, len);
 	t->is_plain = is_plain;
-	return is_listed(t->policy->hosts, t->host) &&
-	       (!is_plain || is_localhost(t->host) ||
-	        (t->policy->is_users_choice && strncmp(host, LOOPBACK, strlen(LOOPBACK)) == 0));
+	return is_listed(t->policy->hosts, t->host) && (!is_plain || is_loopback(t));
 }
 
 static curl_socket_t on_socket(void *context, curlsocktype purpose, struct curl_sockaddr *to)
@@ -158,19 +166,34 @@ static bool set_authorities(CURL *c, const char *pinned)
 	       (pinned == NULL || curl.easy_setopt(c, CURLOPT_CAINFO_BLOB, &blob) == CURLE_OK);
 }
 
-/* With CURLOPT_QUICK_EXIT, a timeout does not wait for the system's resolver. */
+/* Without any variable, libcurl's own bundle stays in place. */
+static bool set_users_authorities(CURL *c)
+{
+	const char *bundle = getenv("CURL_CA_BUNDLE"), *folder = getenv("SSL_CERT_DIR");
+
+	if (bundle == NULL || bundle[0] == '\0')
+		bundle = getenv("SSL_CERT_FILE");
+	if (folder == NULL || folder[0] == '\0')
+		folder = "/etc/ssl/certs";
+	(void)curl.easy_setopt(c, CURLOPT_CAPATH, folder);   /* not every TLS library reads folders */
+	return bundle == NULL || bundle[0] == '\0' ||
+	       curl.easy_setopt(c, CURLOPT_CAINFO, bundle) == CURLE_OK;
+}
+
+/* libcurl needs no list of protocols: is_allowed checks the scheme, and no redirect is followed. */
 static bool configure(struct transfer *t)
 {
+	const bool is_users = t->policy->is_users_choice;
 	CURL *c = t->curl;
 
+	(void)curl.easy_setopt(c, QUICK_EXIT, 1L);   /* an older libcurl refuses it */
 	return curl.easy_setopt(c, CURLOPT_URL, t->r->url) == CURLE_OK &&
-	       curl.easy_setopt(c, CURLOPT_PROTOCOLS_STR, t->is_plain ? "http" : "https") == CURLE_OK &&
-	       curl.easy_setopt(c, CURLOPT_PROXY, "") == CURLE_OK &&
+	       ((is_users && !is_loopback(t)) || curl.easy_setopt(c, CURLOPT_PROXY, "") == CURLE_OK) &&
 	       curl.easy_setopt(c, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) == CURLE_OK &&
 	       curl.easy_setopt(c, CURLOPT_USERAGENT, "Kalpis") == CURLE_OK &&
-	       set_authorities(c, t->policy->authorities) &&
-	       curl.easy_setopt(c, CURLOPT_NOSIGNAL, 1L) == CURLE_OK &&
-	       curl.easy_setopt(c, CURLOPT_QUICK_EXIT, 1L) == CURLE_OK && t->r->timeout_ms > 0 &&
+	       (is_users && t->policy->authorities == NULL ? set_users_authorities(c) :
+	        set_authorities(c, t->policy->authorities)) &&
+	       curl.easy_setopt(c, CURLOPT_NOSIGNAL, 1L) == CURLE_OK && t->r->timeout_ms > 0 &&
 	       curl.easy_setopt(c, CURLOPT_TIMEOUT_MS, (long)t->r->timeout_ms) == CURLE_OK &&
 	       curl.easy_setopt(c, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_S) == CURLE_OK &&
 	       curl.easy_setopt(c, CURLOPT_ERRORBUFFER, t->error) == CURLE_OK &&
@@ -222,7 +245,7 @@ static enum status explain(const struct transfer *t, CURLcode code, struct fault
 static void finish(struct https *h, struct transfer *t, CURLcode code)
 {
 	struct https_request *r = t->r;
-	const char *type = NULL;
+	const char *type = NULL, *location = NULL;
 	long status = 0;
 
 	r->st = code == CURLE_OK ? ST_OK : explain(t, code, &r->fault);
@@ -231,6 +254,10 @@ static void finish(struct https *h, struct transfer *t, CURLcode code)
 	if (curl.easy_getinfo(t->curl, CURLINFO_CONTENT_TYPE, &type) == CURLE_OK && type != NULL)
 		for (size_t i = 0; i < strcspn(type, "; ") && i + 1 < sizeof(r->type); i++)
 			r->type[i] = (char)tolower((unsigned char)type[i]);
+	if (r->location != NULL &&
+	    curl.easy_getinfo(t->curl, CURLINFO_REDIRECT_URL, &location) == CURLE_OK &&
+	    location != NULL && strlen(location) < r->location_size)
+		memcpy(r->location, location, strlen(location) + 1);
 	discard(h, t);
 }
 

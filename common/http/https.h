@@ -2,8 +2,8 @@
  * https.h: the HTTPS client of the server, and of the commands that take an election's address.
  *
  * Invariant: it connects only to listed hosts, and only at addresses that the address filter allows
- * after name resolution. It uses no proxy, follows no redirect, and limits size and time. Plain
- * HTTP is allowed only for `localhost` and names under it.
+ * after name resolution. It follows no redirect, limits size and time, and uses a proxy only for a
+ * user's own command. Plain HTTP is allowed only for `localhost` and names under it.
  */
 #ifndef KALPIS_HOST_HTTPS_H
 #define KALPIS_HOST_HTTPS_H
@@ -24,7 +24,7 @@ struct https_policy {
 	const char *exceptions;    /* the operator's exceptions to the address filter, or "" */
 	const char *authorities;   /* CA certificates as PEM; NULL: the system's, and SSL_CERT_FILE */
 	/* This computer's own user named the host. Private addresses are then allowed, and so is plain
-	 * HTTP to 127.0.0.1. */
+	 * HTTP to 127.0.0.1. Proxies and CA certificates are chosen as the curl command does. */
 	bool is_users_choice;
 };
 
@@ -38,6 +38,8 @@ struct https_request {
 	/* If not NULL, it is called with each header line of the response, which has no NUL. */
 	void (*on_header)(void *context, const char *line, size_t len);
 	void *context;
+	char *location;               /* if not NULL, it receives the absolute URL of a redirect */
+	size_t location_size;
 	size_t max_bytes;             /* of the response's body */
 	unsigned int timeout_ms;      /* for everything, including name resolution */
 

@@ -4,15 +4,22 @@
 #include "common/http/url.h"
 
 #include "common/text/base32.h"
+#include "common/text/punycode.h"
 #include "crypto/mem.h"
 
 #include <ctype.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <termios.h>
 #include <unistd.h>
 
 enum { LAYERS_MAX = 5 };   /* several services may have wrapped the same link */
+enum {
+	WRAP_COLUMNS_MIN = 68,   /* mail programs wrap at 72 columns or later, less any quote marks */
+	PASTE_MS = 200           /* the lines of one paste arrive at most this far apart */
+};
 
 static bool starts_with(const char *text, const char *start)
 {
@@ -52,6 +59,19 @@ static void replace(char *text, char from, char to)
 		*text = to;
 }
 
+/* Finds the "=" before a URL in a parameter. A signed address may have a mere "spr=https". */
+static char *find_inner_link(char *link)
+{
+	for (; (link = strstr(link, "=http")) != NULL; link++) {
+		const char *colon = link + strlen(starts_with(link, "=https") ? "=https" : "=http");
+
+		if (*colon == ':' || starts_with(colon, "%3A") || starts_with(colon, "%25") ||
+		    starts_with(colon, "-3A"))
+			break;
+	}
+	return link;
+}
+
 static void unwrap_once(char *link)
 {
 	const char *fragment = strchrnul(link, '#');
@@ -61,7 +81,7 @@ static void unwrap_once(char *link)
 		inner += strlen("/v3/__");
 		decode(link, inner, (size_t)(end - inner));
 		replace(link, '*', '#');
-	} else if ((inner = strstr(link, "=http")) != NULL && inner < fragment) {
+	} else if ((inner = find_inner_link(link)) != NULL && inner < fragment) {
 		inner++;
 		if (starts_with(inner, "https-3A")) {   /* Proofpoint v2 */
 			replace(inner, '-', '%');
@@ -96,42 +116,77 @@ static void trim_fragment(char *fragment)
 	fragment[strcspn(fragment, "?#)]>,;!\"'")] = '\0';
 }
 
-static bool split(struct url *out, const char *link)
+/* An international host name is converted like the domain of an email address. */
+static bool set_origin(struct url *out, const char *scheme, const char *host, size_t len)
 {
-	const char *host = url_has_scheme(link) ? url_host(link) : link, *hash = strchr(link, '#');
-	const size_t len = strcspn(host, "/?#");
+	const size_t name_len = strcspn(host, ":/?#");
+	char name[URL_ORIGIN_BYTES], ascii[URL_ORIGIN_BYTES];
 
-	if (len + sizeof("https://") > sizeof(out->origin) || strcspn(host, ".:") >= len)
+	if (strcspn(host, ".:") >= len || strcspn(host, "@") < len ||
+	    snprintf(name, sizeof(name), "@%.*s", (int)name_len, host) >= (int)sizeof(name) ||
+	    !punycode_address(ascii, sizeof(ascii), name) ||
+	    snprintf(out->origin, sizeof(out->origin), "%s://%s%.*s", scheme, ascii + 1,
+	             (int)(len - name_len), host + name_len) >= (int)sizeof(out->origin))
 		return false;
-	(void)snprintf(out->origin, sizeof(out->origin), "%s://%.*s",
-	               starts_with(link, "http://") ? "http" : "https", (int)len, host);
 	for (char *c = out->origin; *c != '\0'; c++)
 		*c = (char)tolower((uint8_t)*c);
-	(void)snprintf(out->path, sizeof(out->path), "%.*s", (int)strcspn(host + len, "?#"),
-	               host + len);
+	host = url_host(out->origin);
+	return host[strspn(host, "abcdefghijklmnopqrstuvwxyz0123456789.-:")] == '\0';
+}
+
+bool url_split(struct url *out, const char *link)
+{
+	const char *host = url_has_scheme(link) ? url_host(link) : link, *hash = strchr(link, '#');
+	const char *path = host + strcspn(host, "/?#"), *query = path + strcspn(path, "?#");
+
+	if (strlen(link) >= URL_BYTES ||
+	    !set_origin(out, starts_with(link, "http://") ? "http" : "https", host,
+	                (size_t)(path - host)))
+		return false;
+	(void)snprintf(out->path, sizeof(out->path), "%.*s", (int)(query - path), path);
+	(void)snprintf(out->query, sizeof(out->query), "%.*s", (int)strcspn(query, "#"), query);
 	out->fragment[0] = '\0';
 	if (hash != NULL)
 		decode(out->fragment, hash + 1, strlen(hash + 1));
 	trim_fragment(out->fragment);
-	return strspn(url_host(out->origin), "abcdefghijklmnopqrstuvwxyz0123456789.-:") == len;
+	return true;
+}
+
+/* Copies the lines of a wrapped link without their indents and quote marks. An empty line, or one
+ * with several words, is no longer part of it. */
+static void join_lines(char *out, const char *text)
+{
+	size_t out_len = 0;
+
+	for (; text != NULL; text = strchr(text, '\n')) {
+		size_t len;
+
+		text += *text == '\n';
+		text += strspn(text, " \t<>");
+		len = strcspn(text, "\n");
+		while (len > 0 && strchr(" \t\r", text[len - 1]) != NULL)
+			len--;
+		if (len == 0 || (out_len > 0 && strcspn(text, " ") < len))
+			break;
+		memcpy(out + out_len, text, len);
+		out_len += len;
+	}
+	while (out_len > 0 && strchr(" \t>.", out[out_len - 1]) != NULL)
+		out_len--;
+	out[out_len] = '\0';
 }
 
 enum status url_parse(struct url *out, const char *pasted, struct fault *fault)
 {
 	char link[URL_BYTES] = "";
-	size_t len;
 	bool is_valid;
 
-	pasted += strspn(pasted, " \t<");
-	if ((len = strlen(pasted)) >= sizeof(link))
+	if (strlen(pasted) >= sizeof(link))
 		return refuse(fault);
-	while (len > 0 && strchr(" \t\r\n>.", pasted[len - 1]) != NULL)
-		len--;
-	memcpy(link, pasted, len);
-	link[len] = '\0';
+	join_lines(link, pasted);
 	for (unsigned int i = 0; i < LAYERS_MAX; i++)
 		unwrap_once(link);
-	is_valid = split(out, link);
+	is_valid = url_split(out, link);
 	mem_wipe(link, sizeof(link));
 	return is_valid ? ST_OK : refuse(fault);
 }
@@ -144,16 +199,61 @@ enum status url_take_argument(struct url *out, const char *argument, struct faul
 	return st;
 }
 
+/* --- reading from a terminal ------------------------------------------------------------------ */
+
+/* A background job has no terminal input, and would be stopped for touching it. */
+static bool has_terminal(void)
+{
+	return tcgetpgrp(STDIN_FILENO) == getpgrp();
+}
+
+/* In canonical mode, poll would overlook a last line that has no line break. */
+static bool has_pending_input(void)
+{
+	struct termios usual, raw;
+	bool has_input;
+
+	if (!has_terminal() || tcgetattr(STDIN_FILENO, &usual) != 0)
+		return false;
+	raw = usual;
+	raw.c_lflag &= ~(tcflag_t)ICANON;
+	(void)tcsetattr(STDIN_FILENO, TCSANOW, &raw);
+	has_input = poll(&(struct pollfd){ .fd = STDIN_FILENO, .events = POLLIN }, 1, PASTE_MS) > 0;
+	(void)tcsetattr(STDIN_FILENO, TCSANOW, &usual);
+	return has_input;
+}
+
+void url_discard_input(void)
+{
+	if (has_terminal())
+		(void)tcflush(STDIN_FILENO, TCIFLUSH);
+}
+
+/* Whether this is all of an election's address or voting link. What follows one may be answers
+ * that a script has typed ahead. A rewritten link has no recognisable end. */
+static bool is_whole(struct url *scratch, char *text)
+{
+	uint8_t fingerprint[32];
+	enum status st;
+
+	if (find_inner_link(text) != NULL || strstr(text, "/__http") != NULL ||
+	    url_parse(scratch, text, NULL) != ST_OK || strlen(scratch->path) > 1)
+		return false;
+	st = url_fingerprint(fingerprint, scratch, NULL);
+	return st == ST_OK || (st == ST_NOT_FOUND && strlen(text) < WRAP_COLUMNS_MIN);
+}
+
 /* It avoids stdio, whose buffer would keep the link and swallow the lines that follow. */
 enum status url_ask(struct url *out, const char *question, struct fault *fault)
 {
-	char line[URL_BYTES + 1];
+	char line[URL_BYTES + 1] = "";
 	size_t len = 0;
 	enum status st = ST_DENIED;
 
 	printf("%s\n> ", question);
 	(void)fflush(stdout);
-	while (len < URL_BYTES && read(STDIN_FILENO, &line[len], 1) == 1 && line[len] != '\n')
+	while (len < URL_BYTES && read(STDIN_FILENO, &line[len], 1) == 1 &&
+	       (line[len] != '\n' || (!is_whole(out, line) && has_pending_input())))
 		len++;
 	line[len] = '\0';
 	if (len > 0) {

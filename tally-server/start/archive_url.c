@@ -15,96 +15,175 @@
 
 #include <string.h>
 
-enum { WORDS_MAX = 64 };
+enum { WORDS_MAX = 64, PLACES_MAX = 16 };
 
-/* Where a command line names its archive. */
+/* Where a command line names an archive by an address. */
 struct place {
-	int index;             /* 0: by no address */
+	int index;
 	const char *address;
 	bool needs_option;     /* the word must become --archive=FILE */
+};
+
+struct command_line {
+	const char *command;   /* of voter-observer, or "monitor" */
+	int first;             /* the index of its first argument */
+	struct place places[PLACES_MAX];
+	size_t count;
 	bool has_fingerprint;
 };
+
+/* --- the command line ------------------------------------------------------------------------- */
 
 static bool starts_with(const char *word, const char *start)
 {
 	return strncmp(word, start, strlen(start)) == 0;
 }
 
-/* The QR code of a slip is an address too, so with --archive the operand of `find` is left
- * alone. */
-static struct place find_place(char *const *argv)
+/* `names` has a space on both sides of each name. */
+static bool is_one_of(const char *word, const char *names)
 {
-	const bool is_find = strcmp(argv[1], "find") == 0;
-	struct place p = { .index = 0 };
+	char padded[32];
+
+	(void)snprintf(padded, sizeof(padded), " %.20s ", word);
+	return strstr(names, padded) != NULL;
+}
+
+/* Whether the next word is this option's value, which may be an address but is no archive. */
+static bool takes_other_address(const char *option)
+{
+	return is_one_of(option, " -f -u -T ") ||
+	       (strlen(option) > 2 && (starts_with("--fingerprint", option) ||
+	        starts_with("--link", option) || starts_with("--trustee-page", option)));
+}
+
+/* The QR code of a slip is an address too, so with --archive the operands are left alone. */
+static void find_places(struct command_line *c, char *const *argv, bool has_option)
+{
 	bool has_archive = false;
 
-	for (int i = 2; argv[i] != NULL; i++) {
+	for (int i = c->first; argv[i] != NULL; i++) {
 		const char *word = argv[i];
-		const bool is_option = is_find && (starts_with(word, "-a") || starts_with(word, "--a"));
+		const bool is_option = has_option && (starts_with(word, "-a") || starts_with(word, "--a"));
 
-		p.has_fingerprint |= starts_with(word, "-f") || starts_with(word, "--fi");
+		c->has_fingerprint |= starts_with(word, "-f") || starts_with(word, "--fi");
 		if (is_option && strchr(word, '=') != NULL)
 			word = strchr(word, '=') + 1;
 		else if (is_option && (word[1] == '-' || word[2] == '\0') && argv[i + 1] != NULL)
 			word = argv[++i];
-		else if (strcmp(argv[i - 1], "-f") == 0 || strcmp(argv[i - 1], "--fingerprint") == 0)
+		else if (takes_other_address(argv[i - 1]))
 			continue;
 		if (is_option)
-			p.index = 0;
-		if ((is_option || !has_archive) && url_has_scheme(word) && !file_is_there(word)) {
-			p.index = i;
-			p.address = word;
-			p.needs_option = is_find && (!is_option || word != argv[i]);
+			c->count = 0;
+		if ((is_option || !has_archive) && url_has_scheme(word) && !file_is_there(word) &&
+		    c->count < PLACES_MAX) {
+			c->count = has_option ? 1 : c->count + 1;
+			c->places[c->count - 1] =
+				(struct place){ i, word, has_option && (!is_option || word != argv[i]) };
 		}
 		has_archive |= is_option;
 	}
-	return p;
 }
 
-/* The address may be that of an archive, of a result page, or of the election itself. */
-static enum status download(const char *file, const struct url *u, struct fault *fault)
+/* Returns false if the command reads no archive. */
+static bool read_command_line(struct command_line *c, char *const *argv)
+{
+	bool has_option;
+
+	*c = (struct command_line){ .command = argv[1], .first = 2 };
+	if (argv[2] == NULL)
+		return false;
+	if (strcmp(argv[1], "observer") == 0)
+		c->command = argv[c->first++];
+	else if (strcmp(argv[1], "monitor") == 0 && strcmp(argv[2], "watch") == 0)
+		c->first++;
+	has_option = is_one_of(c->command, " evidence find monitor receipt tested ");
+	if (!has_option && !is_one_of(c->command, " attach card chain compare export history publish "
+	                                          "results serve sheet unused verify "))
+		return false;
+	find_places(c, argv, has_option);
+	return true;
+}
+
+/* --- downloading ------------------------------------------------------------------------------ */
+
+struct search {
+	const char *file;
+	enum status st;        /* of the last attempt */
+	struct fault *fault;   /* of the last attempt that failed for another reason than 404 */
+};
+
+/* Storage services answer 403 for a file that does not exist, so the search goes on after that. */
+static void attempt(struct search *s, struct url *u, bool is_guess)
+{
+	struct fault fault = { 0 };
+
+	if (s->st != ST_NOT_FOUND && s->st != ST_DENIED)
+		return;
+	s->st = fetch_archive(s->file, u, is_guess, &fault);
+	if (s->st != ST_OK && s->st != ST_NOT_FOUND)
+		*s->fault = fault;
+}
+
+/* Tries the places where an election's own site, or a copy of its result page, has the archive. */
+static void search_beside(struct search *s, const struct url *page)
 {
 	static const char *const PATHS[] = { "/result/election.kalpis", "/chain", "/election.kalpis" };
-	const char *name = strrchr(u->path, '/');
-	const bool is_own_page = strlen(u->path) <= 1 || starts_with(u->path, "/status") ||
-	                         strcmp(u->path, "/result") == 0 || starts_with(u->path, "/result/");
-	char path[URL_BYTES + 32];
-	enum status st = ST_NOT_FOUND;
+	const char *path = page->path, *name = strrchr(path, '/');
+	struct url guess = *page;
 
-	if (is_own_page) {
-		for (size_t i = 0; st == ST_NOT_FOUND && i < sizeof(PATHS) / sizeof(PATHS[0]); i++)
-			st = fetch_file(file, u->origin, PATHS[i], NULL, FETCH_CHAIN_BYTES, fault);
-	} else if (strstr(name, ".kalpis") != NULL || strcmp(name, "/chain") == 0) {
-		st = fetch_file(file, u->origin, u->path, NULL, FETCH_CHAIN_BYTES, fault);
+	if (strlen(path) <= 1 || starts_with(path, "/status") || strcmp(path, "/result") == 0 ||
+	    starts_with(path, "/result/")) {
+		for (size_t i = 0; i < sizeof(PATHS) / sizeof(PATHS[0]); i++) {
+			guess = *page;
+			(void)snprintf(guess.path, sizeof(guess.path), "%s", PATHS[i]);
+			attempt(s, &guess, true);
+		}
 	} else {
 		const bool is_folder = name[1] != '\0' && strstr(name, ".htm") == NULL;
+		const size_t len = is_folder ? strlen(path) : (size_t)(name - path);
 
-		(void)snprintf(path, sizeof(path), "%.*s/election.kalpis",
-		               is_folder ? (int)strlen(u->path) : (int)(name - u->path), u->path);
-		st = fetch_file(file, u->origin, path, NULL, FETCH_CHAIN_BYTES, fault);
+		(void)snprintf(guess.path + len, sizeof(guess.path) - len, "/election.kalpis");
+		attempt(s, &guess, true);
 	}
-	if (st == ST_NOT_FOUND) {
-		(void)fault_set(fault, st, "no election could be loaded from %s", u->origin);
-		fault_why(fault, "The election may not have started yet, or may have been deleted.");
-		fault_next(fault, "Give the address of its voting page or of its result page.");
-	}
-	return st;
 }
 
-static enum status save(char file[static LIMIT_PATH_BYTES], const struct url *u,
+/* The address may be that of an archive, of a result page or of the election, or lead to one. */
+static enum status download(const char *file, const struct url *u, struct fault *fault)
+{
+	const char *name = u->path[0] == '\0' ? "" : strrchr(u->path, '/');
+	const bool is_archive = strstr(name, ".kalpis") != NULL || strcmp(name, "/chain") == 0;
+	struct search s = { .file = file, .st = ST_NOT_FOUND, .fault = fault };
+	struct url target = *u;
+
+	(void)fault_set(fault, ST_NOT_FOUND, "no election could be loaded from %s", u->origin);
+	fault_why(fault, "The election may not have started yet, or may have been deleted.");
+	fault_next(fault, "Give the address of its voting page or of its result page.");
+	if (!is_archive || strcmp(u->path, "/result/election.kalpis") == 0)
+		search_beside(&s, u);
+	attempt(&s, &target, !is_archive);
+	if (!is_archive && (strcmp(target.origin, u->origin) != 0 || strcmp(target.path, u->path) != 0))
+		search_beside(&s, &target);
+	return s.st == ST_OK ? ST_OK : fault->st;
+}
+
+/* `index` keeps several archives from one host apart. */
+static enum status save(char file[static LIMIT_PATH_BYTES], const struct url *u, size_t index,
                         struct fault *fault)
 {
-	char folder[LIMIT_PATH_BYTES], name[URL_ORIGIN_BYTES + 8];
+	char folder[LIMIT_PATH_BYTES], name[URL_ORIGIN_BYTES + 32];
 	enum status st = fetch_make_folder(folder, "downloads", fault);
 
 	if (st != ST_OK)
 		return st;
-	(void)snprintf(name, sizeof(name), "%s.kalpis", url_host(u->origin));
+	(void)snprintf(name, sizeof(name), index == 0 ? "%s.kalpis" : "%s-%zu.kalpis",
+	               url_host(u->origin), index + 1);
 	if ((st = file_join(file, LIMIT_PATH_BYTES, folder, name)) != ST_OK)
 		return fault_set(fault, st, "the file name is too long");
 	(void)fprintf(stderr, "%s\n  %s\n", fault_word("Downloading the public record to:"), file);
 	return download(file, u, fault);
 }
+
+/* --- the new command line --------------------------------------------------------------------- */
 
 /* `find NUMBER FILE` names its archive in the same place as `find NUMBER URL`. */
 static void mark_archive_file(char **argv)
@@ -129,47 +208,61 @@ static void suggest_scheme(const char *word)
 	(void)fprintf(stderr, "%s\n", fault_word("If you mean a website, begin with https://"));
 }
 
+/* Returns the option -f for a user who gave none, or NULL. `find` does not work without one. */
+static char *fingerprint_option(bool *is_unsure, const char *command, const struct url *u,
+                                const char *file)
+{
+	static char option[2 + 65] = "-f";
+	uint8_t fingerprint[32] = { 0 };
+	const bool is_in_link = url_fingerprint(fingerprint, u, NULL) == ST_OK;
+
+	*is_unsure = !is_in_link && strcmp(command, "find") == 0 && poster_read_id(file, fingerprint);
+	hex_encode(option + 2, fingerprint, sizeof(fingerprint));
+	(void)fprintf(stderr, "%s\n%s\n\n", is_in_link ?
+	              fault_word("The fingerprint comes from the link, which that server may have "
+	                         "written.") :
+	              fault_word("The fingerprint comes only from that server."),
+	              fault_word("To be sure that this is your election, give the announced one with "
+	                         "-f."));
+	return is_in_link || *is_unsure ? option : NULL;
+}
+
 enum status archive_url_resolve(char ***argv, bool *is_unsure, struct fault *fault)
 {
-	static char *words[WORDS_MAX + 2], option[LIMIT_PATH_BYTES + 2] = "-a", digits[2 + 65] = "-f";
-	const struct place p = find_place(*argv);
-	uint8_t fingerprint[32] = { 0 };
+	static char *words[WORDS_MAX + 2], options[PLACES_MAX][LIMIT_PATH_BYTES + 2];
+	char *fingerprint = NULL;
+	struct command_line c;
 	struct url u;
-	int count = 0;
 	enum status st;
 
-	if (p.index == 0) {
+	if (!read_command_line(&c, *argv))
+		return ST_OK;
+	if (c.count == 0) {
 		mark_archive_file(*argv);
-		suggest_scheme((*argv)[2]);
+		suggest_scheme((*argv)[c.first]);
 		return ST_OK;
 	}
 	words_use_locale();
 	if ((st = crypto_init()) != ST_OK)
 		return fault_set(fault, st, "%s", fault_reason(st));
-	if ((st = url_take_argument(&u, p.address, fault)) != ST_OK ||
-	    (st = save(option + 2, &u, fault)) != ST_OK)
-		return st;
-	words[count++] = (*argv)[0];
-	words[count++] = (*argv)[1];
-	if (!p.has_fingerprint && url_fingerprint(fingerprint, &u, NULL) == ST_OK) {
-		words[count++] = digits;
-		(void)fprintf(stderr, "%s\n", fault_word("The fingerprint comes from the link, which that "
-		                                         "server may have written."));
-	} else if (!p.has_fingerprint) {
-		/* `find` does not work without one. */
-		*is_unsure = strcmp(words[1], "find") == 0 && poster_read_id(option + 2, fingerprint);
-		if (*is_unsure)
-			words[count++] = digits;
-		(void)fprintf(stderr, "%s\n", fault_word("The fingerprint comes only from that server."));
+	for (size_t i = 0; i < c.count; i++) {
+		(void)snprintf(options[i], sizeof(options[i]), "-a");
+		if ((st = url_take_argument(&u, c.places[i].address, fault)) != ST_OK ||
+		    (st = save(options[i] + 2, &u, i, fault)) != ST_OK)
+			return st;
+		(*argv)[c.places[i].index] = options[i] + (c.places[i].needs_option ? 0 : 2);
 	}
-	hex_encode(digits + 2, fingerprint, sizeof(fingerprint));
-	if (!p.has_fingerprint)
-		(void)fprintf(stderr, "%s\n\n", fault_word("To be sure that this is your election, give "
-		                                           "the announced one with -f."));
-	for (int i = 2; (*argv)[i] != NULL; i++) {
-		if (count == WORDS_MAX)
+	if (strcmp(c.command, "monitor") == 0)
+		(void)fprintf(stderr, "%s\n", fault_word("If the nodes' own ports are not public, use: "
+		                                         "kalpis watch ADDRESS"));
+	if (!c.has_fingerprint && !is_one_of(c.command, " attach card "))
+		fingerprint = fingerprint_option(is_unsure, c.command, &u, options[0] + 2);
+	for (int i = 0, count = 0; (*argv)[i] != NULL; i++) {
+		if (count >= WORDS_MAX)
 			return fault_set(fault, ST_USAGE, "%s", fault_reason(ST_USAGE));
-		words[count++] = i != p.index ? (*argv)[i] : p.needs_option ? option : option + 2;
+		if (i == c.first && fingerprint != NULL)
+			words[count++] = fingerprint;
+		words[count++] = (*argv)[i];
 	}
 	*argv = words;
 	return ST_OK;

@@ -8,9 +8,9 @@
 
 #include <stdbool.h>
 
-/* (*argv)[1] is a command of voter-observer. If an address takes the place of its archive, this
- * downloads the archive, and replaces *argv by a command line that names the file. It sets
- * *is_unsure if that has the archive's own fingerprint, so that success must not be reported. */
+/* (*argv)[1] is a command of kalpis. If addresses take the place of its archives, this downloads
+ * them, and replaces *argv by a command line that names the files. It sets *is_unsure if that has
+ * the archive's own fingerprint, so that success must not be reported. */
 MUST_USE enum status archive_url_resolve(char ***argv, bool *is_unsure, struct fault *fault);
 
 #endif

@@ -4,11 +4,13 @@
 #include "tally-server/start/fetch.h"
 
 #include "common/base/file.h"
+#include "common/base/filetype.h"
 #include "common/desk/usb_mount.h"
 
+#include <string.h>
 #include <unistd.h>
 
-enum { REQUEST_MS = 5 * 60 * 1000, FILE_MS = 60 * 60 * 1000 };
+enum { REQUEST_MS = 5 * 60 * 1000, FILE_MS = 60 * 60 * 1000, REDIRECTS_MAX = 10 };
 
 enum status fetch_make_folder(char out[static LIMIT_PATH_BYTES], const char *name,
                               struct fault *fault)
@@ -47,6 +49,7 @@ enum status fetch_request(struct https_request *r, const char *origin, const cha
 		st = ST_NOT_FOUND;
 	else
 		st = r->status >= 500 || r->status == 429 ? ST_TIMEOUT : ST_DENIED;
+	url[strcspn(url, "?")] = '\0';   /* the query may grant access */
 	(void)fault_set(fault, st, "the request to %s failed", url);
 	if (r->st != ST_OK)
 		fault_why(fault, "%s", r->fault.what);
@@ -56,10 +59,9 @@ enum status fetch_request(struct https_request *r, const char *origin, const cha
 	return st;
 }
 
-enum status fetch_file(const char *file, const char *origin, const char *path, const char *body,
-                       size_t max_bytes, struct fault *fault)
+static enum status download(const char *file, struct https_request r, const char *origin,
+                            const char *path, bool must_be_archive, struct fault *fault)
 {
-	struct https_request r = { .body = body, .max_bytes = max_bytes };
 	char temporary[LIMIT_PATH_BYTES];
 	bool is_written;
 	enum status st;
@@ -75,9 +77,47 @@ enum status fetch_file(const char *file, const char *origin, const char *path, c
 		is_written = ferror(r.file) == 0;
 		is_written = fclose(r.file) == 0 && is_written;
 	}
+	if (is_written && st == ST_OK && must_be_archive && !filetype_is_archive(temporary))
+		st = fault_set(fault, ST_NOT_FOUND, "no election could be loaded from %s", origin);
 	if (!is_written || (st == ST_OK && file_name(temporary, file, FILE_REPLACE) != ST_OK))
 		st = fault_set(fault, ST_IO, "%s cannot be written", file);
 	if (st != ST_OK)
 		(void)unlink(temporary);
 	return st;
+}
+
+enum status fetch_file(const char *file, const char *origin, const char *path, const char *body,
+                       size_t max_bytes, struct fault *fault)
+{
+	return download(file, (struct https_request){ .body = body, .max_bytes = max_bytes }, origin,
+	                path, false, fault);
+}
+
+static bool is_https(const char *url)
+{
+	return strncasecmp(url, "https://", strlen("https://")) == 0;
+}
+
+enum status fetch_archive(const char *file, struct url *u, bool is_guess, struct fault *fault)
+{
+	for (unsigned int i = 0; i <= REDIRECTS_MAX; i++) {
+		char path[2 * URL_BYTES], location[URL_BYTES] = "";
+		const struct https_request r = { .max_bytes = FETCH_CHAIN_BYTES, .location = location,
+		                                 .location_size = sizeof(location) };
+		struct url target;
+		enum status st;
+
+		(void)snprintf(path, sizeof(path), "%s%s", u->path[0] == '\0' ? "/" : u->path, u->query);
+		st = download(file, r, u->origin, path, is_guess, fault);
+		if (st != ST_NOT_FOUND || location[0] == '\0')
+			return st;
+		if (!url_has_scheme(location) || (is_https(u->origin) && !is_https(location)) ||
+		    !url_split(&target, location))
+			break;
+		*u = target;
+	}
+	(void)fault_set(fault, ST_DENIED, "no election could be loaded from %s", u->origin);
+	fault_why(fault, "The server redirects in a loop, or to an address without HTTPS.");
+	fault_next(fault, "Give the address of its voting page or of its result page.");
+	return ST_DENIED;
 }

@@ -396,6 +396,7 @@ static int run_visit(void)
 	else if (!c.has_ended)
 		talk_say(TALK_PLAIN, "There is nothing more to do now.");
 	json_decref(c.state);
+	url_discard_input();
 	if (st != ST_OK)
 		return cli_exit_code(st);
 	return code < 0 ? CLI_SOFTWARE : code;

@@ -5,8 +5,8 @@
  * headers, and its lines are short and in ASCII.
  */
 #include "crypto/mem.h"
+#include "common/text/punycode.h"
 #include "tally-server/officer/mail/message.h"
-#include "tally-server/officer/mail/punycode.h"
 #include "tests/fuzz/printable.h"
 
 #include <string.h>

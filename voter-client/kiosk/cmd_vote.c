@@ -276,5 +276,7 @@ int run_vote(void)
 	else if (kiosk_opt.plain || cleaner_is_child(&code))
 		code = vote(&link);
 	mem_wipe(&link, sizeof(link));
+	if (code != CLI_YES)
+		url_discard_input();
 	return code;
 }

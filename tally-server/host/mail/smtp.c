@@ -9,9 +9,9 @@
 
 #include "common/base/alloc.h"
 #include "common/http/libcurl.h"
+#include "common/text/punycode.h"
 #include "common/text/text.h"
 #include "tally-server/host/base/dir.h"
-#include "tally-server/officer/mail/punycode.h"
 
 #include <stdio.h>
 #include <stdlib.h>

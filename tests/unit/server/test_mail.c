@@ -2,8 +2,8 @@
  * test_mail.c: email addresses, and the limits and pauses of an online election's mail.
  */
 #include "tally-server/host/mail/throttle.h"
+#include "common/text/punycode.h"
 #include "tally-server/officer/mail/message.h"
-#include "tally-server/officer/mail/punycode.h"
 #include "tests/unit/lib/test.h"
 
 enum { START = 30000000, HOUR = 60, DAY = 24 * HOUR };

@@ -19,6 +19,7 @@ static enum query_verdict judge_manifest(void *ctx, const struct https_request *
 	(void)gateway;
 	if (r->status == 200)
 		p->verified = manifest_load(&p->m, NULL, r->response, r->len);
+	p->is_redirected = r->status / 100 == 3;
 	return r->status == 200 ? QUERY_ACCEPTED : QUERY_REJECTED;
 }
 
@@ -33,7 +34,9 @@ enum status polls_load(struct polls *p, const char *origin, const char *fingerpr
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if (!query_run(&q, &p->pool, POLLS_WAIT_MS)) {
 		(void)fault_set(fault, ST_TIMEOUT, "no election could be loaded from %s", origin);
-		fault_why(fault, "%s", q.fault.st != ST_OK ? q.fault.what :
+		fault_why(fault, "%s", q.fault.st != ST_OK ? q.fault.what : p->is_redirected ?
+		          fault_word("This address redirects to another one. Open it in a browser, and "
+		                     "use the address that appears there.") :
 		          fault_word("The election may not have started yet, or may have been deleted."));
 		fault_next(fault, "Check the address and your internet connection, then try again.");
 		return ST_TIMEOUT;

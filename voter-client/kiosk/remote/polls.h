@@ -25,6 +25,7 @@ struct polls {
 	enum session_service heard;     /* the best answer to `status` so far */
 	uint64_t status_due_ms;
 	enum status verified;           /* of the last manifest or proof that arrived */
+	bool is_redirected;             /* the request for the manifest was */
 	bool has_voter;                 /* a ballot is being filled in against `opened` */
 };
 
