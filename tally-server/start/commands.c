@@ -119,12 +119,6 @@ bool commands_is_forwarded(int argc, char *const *argv)
 	return argc > 1 && find_forwarded(argv[1]) != NULL && !names_a_file(argc, argv);
 }
 
-static bool takes_address(const struct command *c)
-{
-	return strcmp(c->name, "verify") == 0 || strcmp(c->name, "find") == 0 ||
-	       strcmp(c->name, "chain") == 0 || strcmp(c->name, "results") == 0;
-}
-
 int commands_forward(char **argv)
 {
 	const struct command *c = find_forwarded(argv[1]);
@@ -134,7 +128,7 @@ int commands_forward(char **argv)
 
 	if (strcmp(c->name, "trustee") == 0 && trustee_link_is_meant(argv + 1))
 		return trustee_link_run(argv + 1);
-	if (takes_address(c) && archive_url_resolve(&argv, &is_unsure, &fault) != ST_OK)
+	if (archive_url_resolve(&argv, &is_unsure, &fault) != ST_OK)
 		return cli_fault(&fault);
 	if (c->as == NULL) {
 		argv++;
@@ -143,6 +137,7 @@ int commands_forward(char **argv)
 		argv[1] = as;
 	}
 	argv[0] = path;
+	cli_set_alias(c->name, c->as != NULL);
 	if (sibling_path(path, c->program) == ST_OK) {
 		const struct subprocess child = { .argv = (const char *const *)argv };
 		const int code = is_unsure ? subprocess_run(&child) : execv(path, argv);

@@ -8,6 +8,7 @@
 #include "common/define/terms.h"
 #include "common/office/key_holders.h"
 #include "common/text/hex.h"
+#include "common/text/punycode.h"
 #include "common/text/text.h"
 #include "common/text/unicode.h"
 #include "common/words/date.h"
@@ -16,7 +17,6 @@
 #include "crypto/rng.h"
 #include "tally-server/officer/cards/link.h"
 #include "tally-server/officer/mail/mail_html.h"
-#include "tally-server/officer/mail/punycode.h"
 
 #include <stdarg.h>
 #include <stdio.h>
