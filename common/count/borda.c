@@ -32,7 +32,8 @@ static bool stays_ahead(const struct count_input *in, uint16_t a, uint16_t b, in
 	return points(in, a) - points(in, b) > 2 * rivals * swing;
 }
 
-COUNT_RULE(borda, .encoding = ENCODING_PAIRS, .first_format = 3, .caps_format = 4, .nist = "borda",
+COUNT_RULE(borda, PROPERTY_SYMMETRY | PROPERTY_MONOTONE | PROPERTY_CONDORCET_LOSER,
+           .encoding = ENCODING_PAIRS, .first_format = 3, .caps_format = 4, .nist = "borda",
            .stays_ahead = stays_ahead, .title = WORDS("Points by rank (Borda)"),
            .summary = WORDS("Members rank the choices. A higher rank gives more points."),
            .sentence = WORDS("A name gains a point for each name ranked below it, and loses one "

@@ -9,6 +9,7 @@
 #define KALPIS_COUNT_COUNT_H
 
 #include "common/count/outcome.h"
+#include "common/count/properties.h"
 #include "common/count/ranking.h"
 #include "crypto/status.h"
 
@@ -69,15 +70,21 @@ struct count {
 	unsigned int rounds_len;
 	unsigned int elected_in[RANKING_OPTIONS_MAX], eliminated_in[RANKING_OPTIONS_MAX];   /* from 1 */
 	uint64_t placed_by_lot;      /* the set that only the lot put behind the preceding place */
+	/* Caps in format 7 (ranked.md §9). The fields above describe the last count. */
+	uint64_t protected, passed_over;   /* the sets with which this count began */
+	uint64_t kept, over_cap;     /* its winning candidates who fit the caps, and the others */
+	struct count *earlier;       /* the counts before it, without outcomes or earlier counts */
+	unsigned int earlier_len;
 };
 
 struct count_rule {
 	const char *name;            /* in manifests and on command lines */
-	/* Fills the zeroed *out with places, or with rounds (transfer.h). */
+	/* Fills *out with places, or with rounds (transfer.h). */
 	enum status (*count)(struct count *out, const struct count_input *in);
+	unsigned int properties;     /* of enum count_property */
 	enum count_encoding encoding;   /* only ENCODING_PAIRS permits equal ranks and minimums */
 	unsigned int first_format, caps_format;   /* from which it exists, and permits categories */
-	bool reopens_one_seat;       /* it permits re-open nominations only with one seat */
+	bool reopens_one_seat;       /* with more seats, re-opening needs "No further places" */
 	bool has_keep_factors;
 	unsigned int decimals;       /* of the figures in its rounds */
 	const char *nist;            /* its VoteVariation in NIST SP 1500-100; NULL for "other" */
@@ -87,12 +94,14 @@ struct count_rule {
 	bool (*stays_ahead)(const struct count_input *in, uint16_t a, uint16_t b, int64_t swing);
 };
 
-/* Defines the rule count_ID, which does not compile without the function ID_count. */
-#define COUNT_RULE(id, ...) \
-	const struct count_rule count_##id = { .name = #id, .count = id##_count, __VA_ARGS__ }
+/* Defines the rule count_ID, which does not compile without ID_count and its properties. */
+#define COUNT_RULE(id, has, ...) \
+	const struct count_rule count_##id = { #id, id##_count, .properties = (has), __VA_ARGS__ }
 
 /* All rules, followed by NULL. */
 extern const struct count_rule *const COUNT_RULES[];
+/* The properties of the unranked rules, by enum outcome_method. METHOD_NONE is plurality. */
+extern const unsigned int COUNT_METHOD_PROPERTIES[METHOD_HARE + 1];
 /* Returns NULL if name is NULL or unknown. */
 const struct count_rule *count_find(const char *name);
 
@@ -101,6 +110,13 @@ MUST_USE enum status count_run(struct count *out, const struct count_rule *rule,
                                const struct count_input *in);
 void count_free(struct count *c);
 
+/* Can format 7 elect others than format 6 in such a contest? `rule` is NULL if it is unranked. */
+bool count_depends_on_format(const struct count_rule *rule, const struct outcome_rule *outcome);
+
+/* Returns one of the counts, from 0 to c->earlier_len. The last is c itself. */
+const struct count *count_at(const struct count *c, unsigned int index);
+/* Returns the first option with this place, which counts from 1, or COUNT_NOBODY. */
+uint8_t count_option_at(const struct count *c, unsigned int place);
 /* Returns the last round's quota, or 0. */
 uint64_t count_quota(const struct count *c);
 /* Returns the option whose votes a round transfers, or COUNT_NOBODY unless there is exactly one. */

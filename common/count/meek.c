@@ -101,15 +101,16 @@ static void count_votes(struct meek *m)
 /* Step 1 of 2.4. The sets that qualify are nested, so their union is the largest. */
 static uint64_t find_losers(const struct transfer *t, uint64_t above)
 {
-	const uint64_t *votes = t->now.votes;
+	const uint64_t *votes = t->now.votes, unprotected = t->continuing & ~t->out->protected;
+	const int seats = (int)transfer_free_seats(t);
 	uint64_t losers = 0;
 
 	for (unsigned int next = 0; next < t->in->options; next++) {
-		const uint64_t staying = transfer_reaching(t, t->continuing, votes[next]);
-		const uint64_t lower = t->continuing & ~staying;
+		const uint64_t staying = transfer_reaching(t, unprotected, votes[next]);
+		const uint64_t lower = unprotected & ~staying;
 		uint64_t sum = 0;
 
-		if (!count_has(staying, next) || __builtin_popcountll(staying) < (int)t->seats)
+		if (!count_has(staying, next) || __builtin_popcountll(staying) < seats)
 			continue;
 		for (unsigned int i = 0; i < t->in->options; i++)
 			if (count_has(lower | above, i))
@@ -142,7 +143,7 @@ static enum status begin_round(struct meek *m)
 	const uint64_t losers = find_losers(t, above);
 
 	if (losers != 0 || above == 0 || m->updates_left == 0) {
-		transfer_eliminate(t, losers != 0 ? losers : transfer_pick(t, t->continuing, false));
+		transfer_eliminate(t, losers != 0 ? losers : transfer_pick_loser(t));
 		m->updates_left = UPDATES_MAX;
 	} else {
 		m->updates_left = update(&t->now, above) ? m->updates_left - 1 : 0;
@@ -158,8 +159,7 @@ static enum status meek_count(struct count *out, const struct count_input *in)
 	transfer_begin(&m.t, out, in, ONE);
 	while (st == ST_OK && m.t.seats > 0) {
 		count_votes(&m);
-		transfer_elect(&m.t, transfer_reaching(&m.t, m.t.continuing, m.t.now.quota));
-		transfer_elect(&m.t, m.t.continuing);
+		transfer_elect_round(&m.t, m.updates_left > 0);
 		m.elected |= m.t.now.elected;
 		if ((st = transfer_record(&m.t)) == ST_OK && m.t.seats > 0)
 			st = begin_round(&m);
@@ -168,7 +168,8 @@ static enum status meek_count(struct count *out, const struct count_input *in)
 	return st;
 }
 
-COUNT_RULE(meek, .encoding = ENCODING_RANKINGS, .first_format = 6, .caps_format = 6, .decimals = 6,
+COUNT_RULE(meek, PROPERTY_SYMMETRY | PROPERTY_MAJORITY | PROPERTY_DROOP | PROPERTY_CONDORCET_LOSER,
+           .encoding = ENCODING_RANKINGS, .first_format = 6, .caps_format = 6, .decimals = 6,
            .nist = "rcv", .reopens_one_seat = true, .has_keep_factors = true,
            .title = WORDS("Fair shares (Meek STV)"),
            .summary = WORDS("Members rank the choices. Spare votes pass on, and all ballots are "

@@ -122,8 +122,37 @@ bool outcome_is_eligible(enum outcome_reason reason)
 	       reason != REASON_REOPEN && reason != REASON_BELOW_REOPEN;
 }
 
+/* Returns as many of the seats that are left as a cause can account for. */
+static uint32_t take_seats(uint32_t *left, uint32_t most)
+{
+	const uint32_t seats = most < *left ? most : *left;
+
+	*left -= seats;
+	return seats;
+}
+
+/* outcomes.md 11.2. */
+static void explain_vacant(struct outcome *out, const struct outcome_rule *rule,
+                           const uint32_t most[static VACANT_CAUSES],
+                           const struct outcome_trace *trace)
+{
+	uint32_t left = rule->seats - out->elected, capped = most[VACANT_CAP];
+	uint32_t won = 0, behind = most[VACANT_REOPEN];
+
+	if (trace != NULL) {
+		won = rule->no_further_places && trace->by_quota > 0 ? left : trace->by_quota;
+		capped = rule->is_format7 ? trace->over_cap : capped;
+		behind = rule->has_reopen ? left : 0;
+	}
+	out->reopened = take_seats(&left, won);
+	out->explained[VACANT_CANDIDATES] = take_seats(&left, most[VACANT_CANDIDATES]);
+	out->explained[VACANT_CAP] = take_seats(&left, capped);
+	out->explained[VACANT_REOPEN] = out->reopened + take_seats(&left, behind);
+	out->explained[VACANT_VOTES] = left;
+}
+
 void outcome_find_vacant(struct outcome *out, const struct outcome_rule *rule, uint16_t options,
-                         const uint32_t *taken)
+                         const struct outcome_trace *trace)
 {
 	uint32_t most[VACANT_CAUSES] = { [VACANT_VOTES] = UINT32_MAX }, candidates = 0;
 	uint32_t left = rule->seats - out->elected;
@@ -137,12 +166,12 @@ void outcome_find_vacant(struct outcome *out, const struct outcome_rule *rule, u
 		most[VACANT_CAP] += out->reason[i] == REASON_CAP;
 	}
 	most[VACANT_CANDIDATES] = rule->seats > candidates ? rule->seats - candidates : 0;
-	if (taken != NULL)
-		most[VACANT_REOPEN] = *taken;
-	for (enum outcome_vacancy cause = 0; cause < VACANT_CAUSES; cause++) {
-		out->vacant[cause] = most[cause] < left ? most[cause] : left;
-		left -= out->vacant[cause];
-	}
+	if (trace != NULL)
+		most[VACANT_REOPEN] = trace->taken;
+	explain_vacant(out, rule, most, trace);
+	for (enum outcome_vacancy cause = 0; cause < VACANT_CAUSES; cause++)
+		out->vacant[cause] = rule->is_format7 ? out->explained[cause] :
+		                     take_seats(&left, most[cause]);   /* protocol-format6.md 5.2 */
 }
 
 /* Fills the flags and totals from the reasons. */
@@ -338,7 +367,8 @@ void outcome_miss_quorum(struct outcome *out)
 	memset(out->is_elected, 0, sizeof(out->is_elected));
 	memset(out->is_tied, 0, sizeof(out->is_tied));
 	memset(out->vacant, 0, sizeof(out->vacant));
-	out->elected = out->tied = 0;
+	memset(out->explained, 0, sizeof(out->explained));
+	out->reopened = out->elected = out->tied = 0;
 	out->spent = 0;
 }
 

@@ -48,7 +48,7 @@ enum outcome_reason {
 	REASON_BELOW_REOPEN
 };
 
-/* Why a seat is vacant (protocol-format6.md 5.2). */
+/* Why a seat is vacant (outcomes.md §11). */
 enum outcome_vacancy { VACANT_CANDIDATES, VACANT_REOPEN, VACANT_CAP, VACANT_VOTES, VACANT_CAUSES };
 
 struct outcome_list {
@@ -70,7 +70,9 @@ struct outcome {
 	                               * card */
 	enum outcome_reason reason[LIMIT_OPTIONS];
 	uint8_t category[LIMIT_OPTIONS];  /* with REASON_CAP: the category that was full */
-	uint32_t vacant[VACANT_CAUSES];   /* seats, by cause */
+	uint32_t vacant[VACANT_CAUSES];   /* seats, by cause, as the election's format defines them */
+	uint32_t explained[VACANT_CAUSES];   /* the same by outcomes.md 11.2, for sentences */
+	uint32_t reopened;            /* those of explained[VACANT_REOPEN] that a quota decided */
 	uint64_t spent;               /* total cost of the funded projects */
 	struct outcome_list list[LIMIT_OPTIONS];   /* rule->apportion.lists_len entries */
 };
@@ -88,10 +90,14 @@ void outcome_compute(struct outcome *out, const struct outcome_rule *rule,
 void outcome_from_places(struct outcome *out, const struct outcome_rule *rule, const uint8_t *place,
                          uint16_t options);
 
-/* Sets out->vacant from the reasons. `taken` is NULL, or the seats that re-open nominations took in
- * an STV count. */
+/* What the trace of an STV count says about vacant seats. */
+struct outcome_trace {
+	uint32_t taken, by_quota;     /* the seats that re-open nominations took; those with a quota */
+	uint32_t over_cap;            /* format 7: the winners of all counts who exceeded a cap */
+};
+/* Sets the causes of vacant seats from the reasons. `trace` is NULL without rounds. */
 void outcome_find_vacant(struct outcome *out, const struct outcome_rule *rule, uint16_t options,
-                         const uint32_t *taken);
+                         const struct outcome_trace *trace);
 /* Was an option with this reason eligible for a seat (outcomes.md 1.2)? */
 bool outcome_is_eligible(enum outcome_reason reason);
 

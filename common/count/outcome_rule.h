@@ -86,6 +86,8 @@ struct outcome_rule {
 	struct outcome_apportion apportion;
 	bool has_reopen;
 	uint16_t reopen;              /* the option "re-open nominations"; 0 without one */
+	bool is_format7;              /* ranked.md §7 to §9 apply, and not format 6's rules */
+	bool no_further_places;       /* ranked.md 8.4; needs is_format7, STV and has_reopen */
 };
 
 static inline bool outcome_is_reopen(const struct outcome_rule *rule, uint16_t option)

@@ -3,6 +3,8 @@
  */
 #include "common/count/count.h"
 
+#include "common/count/caps.h"
+
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +12,15 @@
 extern const struct count_rule count_stv, count_meek, count_schulze, count_borda;
 const struct count_rule *const COUNT_RULES[] = {
 	&count_stv, &count_meek, &count_schulze, &count_borda, NULL
+};
+
+const unsigned int COUNT_METHOD_PROPERTIES[] = {
+	[METHOD_NONE] = PROPERTY_SYMMETRY | PROPERTY_MONOTONE | PROPERTY_MAJORITY,
+	[METHOD_DHONDT] = PROPERTY_SYMMETRY | PROPERTY_MONOTONE | PROPERTY_LOWER_QUOTA |
+	                  PROPERTY_HOUSE_MONOTONE,
+	[METHOD_SAINTE_LAGUE] = PROPERTY_SYMMETRY | PROPERTY_MONOTONE | PROPERTY_HOUSE_MONOTONE,
+	[METHOD_HARE] = PROPERTY_SYMMETRY | PROPERTY_MONOTONE | PROPERTY_LOWER_QUOTA |
+	                PROPERTY_UPPER_QUOTA,
 };
 
 const struct count_rule *count_find(const char *name)
@@ -31,22 +42,40 @@ static bool has_preference(const struct count_rule *rule, const struct count_inp
 }
 
 /* protocol-format6.md 3.2, 4.4: re-open nominations bars only those who did not win the count. */
-static void seat_after_rounds(struct count *c, const struct count_input *in)
+static void seat_by_order(struct count *c, const struct count_input *in)
 {
 	const struct outcome_rule *rule = in->outcome;
 	uint8_t place[RANKING_OPTIONS_MAX];
 	uint64_t winners = 0;
-	uint32_t taken = 0;
 
 	memcpy(place, c->place, sizeof(place));
-	for (unsigned int s = 0; s < c->rounds_len; s++) {
+	for (unsigned int s = 0; s < c->rounds_len; s++)
 		winners |= c->round[s].elected;
-		taken += rule->has_reopen && count_has(c->round[s].elected, rule->reopen);
-	}
-	if (taken > 0)
+	if (rule->has_reopen && count_has(winners, rule->reopen))
 		place[rule->reopen] = (uint8_t)(__builtin_popcountll(winners) + 1);
 	outcome_from_places(&c->outcome, rule, place, in->options);
-	outcome_find_vacant(&c->outcome, rule, in->options, &taken);
+}
+
+static enum status seat_after_rounds(struct count *c, const struct count_rule *rule,
+                                     const struct count_input *in)
+{
+	const struct outcome_rule *o = in->outcome;
+	struct outcome_trace trace = { 0 };
+	enum status st;
+
+	if (!o->is_format7)
+		seat_by_order(c, in);
+	else if ((st = caps_apply(c, rule, in)) != ST_OK)
+		return st;
+	for (const struct count_round *r = c->round; r < c->round + c->rounds_len; r++)
+		if (o->has_reopen && count_has(r->elected, o->reopen)) {
+			trace.taken++;
+			trace.by_quota += r->votes[o->reopen] >= r->quota;
+		}
+	for (unsigned int i = 0; i < c->earlier_len; i++)
+		trace.over_cap += (uint32_t)__builtin_popcountll(c->earlier[i].over_cap);
+	outcome_find_vacant(&c->outcome, o, in->options, &trace);
+	return ST_OK;
 }
 
 static void seat_nobody(struct outcome *out, const struct count_input *in)
@@ -67,8 +96,8 @@ enum status count_run(struct count *out, const struct count_rule *rule,
 	if ((st = rule->count(out, in)) != ST_OK)
 		return st;
 	if (out->rounds_len > 0)
-		seat_after_rounds(out, in);
-	else if (has_preference(rule, in))
+		return seat_after_rounds(out, rule, in);
+	if (has_preference(rule, in))
 		outcome_from_places(&out->outcome, in->outcome, out->place, in->options);
 	else
 		seat_nobody(&out->outcome, in);
@@ -77,8 +106,30 @@ enum status count_run(struct count *out, const struct count_rule *rule,
 
 void count_free(struct count *c)
 {
+	for (; c->earlier_len > 0; c->earlier_len--)
+		free(c->earlier[c->earlier_len - 1].round);
+	free(c->earlier);
 	free(c->round);
+	c->earlier = NULL;
 	c->round = NULL;
+}
+
+bool count_depends_on_format(const struct count_rule *rule, const struct outcome_rule *outcome)
+{
+	return rule != NULL && rule->encoding == ENCODING_RANKINGS &&
+	       (outcome->has_reopen || outcome->categories_len > 0);
+}
+
+const struct count *count_at(const struct count *c, unsigned int index)
+{
+	return index < c->earlier_len ? &c->earlier[index] : c;
+}
+
+uint8_t count_option_at(const struct count *c, unsigned int place)
+{
+	const uint8_t *at = memchr(c->place, (int)place, sizeof(c->place));
+
+	return at == NULL ? COUNT_NOBODY : (uint8_t)(at - c->place);
 }
 
 uint64_t count_quota(const struct count *c)

@@ -55,7 +55,9 @@ static bool stays_ahead(const struct count_input *in, uint16_t a, uint16_t b, in
 	return (int64_t)in->pairs->before[a][b] - in->pairs->before[b][a] > swing;
 }
 
-COUNT_RULE(schulze, .encoding = ENCODING_PAIRS, .first_format = 3, .caps_format = 4,
+COUNT_RULE(schulze, PROPERTY_SYMMETRY | PROPERTY_MONOTONE | PROPERTY_MAJORITY |
+                    PROPERTY_CONDORCET_WINNER | PROPERTY_CONDORCET_LOSER,
+           .encoding = ENCODING_PAIRS, .first_format = 3, .caps_format = 4,
            .stays_ahead = stays_ahead, .title = WORDS("Head to head (Schulze)"),
            .summary = WORDS("Members rank the choices. Each is compared with every other."),
            .sentence = WORDS("Names are compared in pairs. A name that beats all others comes "

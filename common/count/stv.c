@@ -29,6 +29,8 @@ static void move_ballots(struct transfer *t, uint8_t from)
 			transfer_advance(p, t->continuing);
 		add_pile(t, p, kept > 0 ? (all - kept) * p->value / all : p->value);
 	}
+	if (stays && t->in->outcome->is_format7)
+		t->now.votes[from] = all - kept;   /* 8.3 */
 }
 
 static void begin_stage(struct transfer *t)
@@ -41,12 +43,12 @@ static void begin_stage(struct transfer *t)
 	else if (above != 0)
 		t->now.surplus = transfer_pick(t, above, true);
 	else
-		transfer_eliminate(t, transfer_pick(t, t->continuing, false));
+		transfer_eliminate(t, transfer_pick_loser(t));
 	move_ballots(t, count_source(&t->now));
 }
 
 /* 2.4, and protocol-format6.md 4.5. */
-static void elect(struct transfer *t)
+static void elect_before_format7(struct transfer *t)
 {
 	const struct outcome_rule *rule = t->in->outcome;
 	const uint64_t reopen = t->continuing & (uint64_t)rule->has_reopen << rule->reopen;
@@ -70,13 +72,17 @@ static enum status stv_count(struct count *out, const struct count_input *in)
 	while (st == ST_OK && t.seats > 0) {
 		if (out->rounds_len > 0)
 			begin_stage(&t);
-		elect(&t);
+		if (in->outcome->is_format7)
+			transfer_elect_round(&t, true);
+		else
+			elect_before_format7(&t);
 		st = transfer_record(&t);
 	}
 	return st;
 }
 
-COUNT_RULE(stv, .encoding = ENCODING_RANKINGS, .first_format = 3, .caps_format = 6, .decimals = 5,
+COUNT_RULE(stv, PROPERTY_SYMMETRY | PROPERTY_MAJORITY | PROPERTY_DROOP | PROPERTY_CONDORCET_LOSER,
+           .encoding = ENCODING_RANKINGS, .first_format = 3, .caps_format = 6, .decimals = 5,
            .nist = "rcv", .title = WORDS("Fair shares (single transferable vote)"),
            .summary = WORDS("Members rank the choices. Spare votes pass to their next choice."),
            .sentence = WORDS("A winner's surplus votes, and those of eliminated candidates, go to "

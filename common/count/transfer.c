@@ -22,12 +22,15 @@ void transfer_begin(struct transfer *t, struct count *out, const struct count_in
 	out->one = one;
 	for (unsigned int i = 0; i < in->options; i++)
 		t->continuing |= (uint64_t)!in->withdrawn[i] << i;
+	t->continuing &= ~out->passed_over;
+	if (in->outcome->is_format7 && in->outcome->has_reopen)
+		t->reopen = UINT64_C(1) << in->outcome->reopen;
 	for (size_t i = 0; i < in->piles_len; i++) {
 		in->piles[i].value = in->piles[i].next = 0;
 		transfer_advance(&in->piles[i], t->continuing);
 		out->papers += in->piles[i].at == COUNT_NOBODY ? 0 : in->piles[i].papers;
 	}
-	t->seats = out->papers == 0 ? 0 : in->outcome->seats;
+	t->seats = out->papers == 0 && out->earlier_len == 0 ? 0 : in->outcome->seats;
 }
 
 uint64_t transfer_reaching(const struct transfer *t, uint64_t set, uint64_t votes)
@@ -99,6 +102,18 @@ uint64_t transfer_pick(struct transfer *t, uint64_t set, bool is_most)
 	return draw_lot(&t->in->lot, set, t->out->rounds_len + 1);
 }
 
+uint64_t transfer_pick_loser(struct transfer *t)
+{
+	const uint64_t lowest = narrow(t->continuing & ~t->out->protected, t->now.votes, false);
+
+	return transfer_pick(t, lowest == t->reopen ? lowest : lowest & ~t->reopen, false);
+}
+
+unsigned int transfer_free_seats(const struct transfer *t)
+{
+	return t->seats - (unsigned int)__builtin_popcountll(t->continuing & t->out->protected);
+}
+
 void transfer_eliminate(struct transfer *t, uint64_t set)
 {
 	t->now.eliminated = set;
@@ -114,32 +129,114 @@ void transfer_elect(struct transfer *t, uint64_t set)
 	t->continuing &= ~set;
 }
 
+/* 7.3: returns the first options of a non-empty set, which only the lot can separate. `votes` are
+ * those of a round, and `before` is the number of rounds before it. */
+static uint64_t find_leaders(const struct transfer *t, uint64_t set, const uint64_t *votes,
+                             unsigned int before)
+{
+	set = narrow(set, votes, true);
+	if ((set & t->reopen) != 0)
+		return t->reopen;
+	(void)look_back(t->out, &set, before, true);   /* only the narrowed set matters */
+	return set;
+}
+
+/* Steps 1 and 2 of 7.2. */
+static void elect_by_quota(struct transfer *t)
+{
+	uint64_t set = transfer_reaching(t, t->continuing, t->now.quota), equals = 0;
+
+	if (__builtin_popcountll(set) > (int)t->seats)
+		return;
+	transfer_elect(t, set & t->out->protected);
+	for (set &= ~t->out->protected; set != 0 && transfer_free_seats(t) > 0;) {
+		uint64_t next;
+
+		equals = find_leaders(t, set, t->now.votes, t->out->rounds_len);
+		next = draw_lot(&t->in->lot, equals, 0);
+		transfer_elect(t, next);
+		set &= ~next;
+		t->continuing |= next & t->reopen;
+		if (next == t->reopen && t->in->outcome->no_further_places)
+			t->seats = 0;
+	}
+	t->out->placed_by_lot |= set & equals;   /* the lot gave the last free seat to another */
+}
+
+/* Would electing all continuing options exceed a cap? Their order then decides a seat. */
+static bool would_exceed_cap(const struct transfer *t)
+{
+	const struct outcome_rule *rule = t->in->outcome;
+
+	for (uint16_t k = 0; rule->is_format7 && k < rule->categories_len; k++) {
+		uint32_t held = 0;
+
+		for (unsigned int i = 0; i < t->in->options; i++)
+			held += rule->categories[k].has[i] &&
+			        (t->out->elected_in[i] > 0 || count_has(t->continuing | t->now.elected, i));
+		if (held > rule->categories[k].max)
+			return true;
+	}
+	return false;
+}
+
+void transfer_elect_round(struct transfer *t, bool may_transfer)
+{
+	bool has_surplus;
+
+	elect_by_quota(t);
+	has_surplus = may_transfer && transfer_reaching(t, ~t->continuing, t->now.quota + 1) != 0;
+	if ((t->continuing & t->reopen) == 0 && !(has_surplus && would_exceed_cap(t)))
+		transfer_elect(t, t->continuing);
+	if (transfer_free_seats(t) == 0 || (t->continuing & ~t->out->protected & ~t->reopen) == 0) {
+		transfer_elect(t, t->continuing & t->out->protected);
+		t->seats = 0;
+	}
+}
+
+static void place_next(struct count *c, uint64_t *placed, unsigned int option)
+{
+	*placed |= UINT64_C(1) << option;
+	c->place[option] = (uint8_t)__builtin_popcountll(*placed);
+}
+
 /* Gives the next places to those of the set that have none, by their votes up to this round. */
 static void place_set(struct transfer *t, uint64_t *placed, uint64_t set, unsigned int round)
 {
 	for (uint64_t equals = 0; (set &= ~*placed) != 0;) {
-		uint64_t best = set, next;
+		const uint64_t best = find_leaders(t, set, t->out->round[round - 1].votes, round - 1);
+		const uint64_t next = draw_lot(&t->in->lot, best, 0);
 
-		(void)look_back(t->out, &best, round, true);
-		next = draw_lot(&t->in->lot, best, 0);
 		t->out->placed_by_lot |= next & equals;
 		equals = best;
-		*placed |= next;
-		t->out->place[__builtin_ctzll(next)] = (uint8_t)__builtin_popcountll(*placed);
+		place_next(t->out, placed, (unsigned int)__builtin_ctzll(next));
 	}
 }
 
-/* protocol-format6.md 3.1. */
+/* Gives the next places to the set, in the order of the previous count. */
+static void place_as_before(struct count *c, uint64_t *placed, uint64_t set)
+{
+	for (unsigned int place = 1; set != 0 && place <= RANKING_OPTIONS_MAX; place++) {
+		const uint8_t option = count_option_at(&c->earlier[c->earlier_len - 1], place);
+
+		if (option != COUNT_NOBODY && count_has(set, option))
+			place_next(c, placed, option);
+	}
+}
+
+/* 7.4, 9.4. */
 static void place_all(struct transfer *t)
 {
-	const struct count *c = t->out;
+	struct count *c = t->out;
 	uint64_t placed = 0;
 
+	place_as_before(c, &placed, c->protected);
 	for (unsigned int s = 1; s <= c->rounds_len; s++)
 		place_set(t, &placed, c->round[s - 1].elected, s);
 	place_set(t, &placed, t->continuing, c->rounds_len);
 	for (unsigned int s = c->rounds_len; s > 0; s--)
 		place_set(t, &placed, c->round[s - 1].eliminated, s);
+	place_as_before(c, &placed, c->passed_over);
 }
 
 enum status transfer_record(struct transfer *t)

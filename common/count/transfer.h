@@ -14,7 +14,8 @@ struct transfer {
 	const struct count_input *in;
 	struct count_round now;      /* the round that is being counted; it starts as the last one */
 	uint64_t continuing;         /* the set that is not withdrawn, elected or eliminated */
-	unsigned int seats;          /* still open */
+	unsigned int seats;          /* still open, including the reserved ones */
+	uint64_t reopen;             /* in format 7, the set of the option to re-open nominations */
 };
 
 /* Gives each pile to its first continuing option, with no value yet. `one` is one vote. */
@@ -26,9 +27,16 @@ void transfer_advance(struct count_pile *p, uint64_t set);
 uint64_t transfer_reaching(const struct transfer *t, uint64_t set, uint64_t votes);
 /* Narrows a non-empty set to the one option with the most or the fewest votes (ranked.md 2.7). */
 uint64_t transfer_pick(struct transfer *t, uint64_t set, bool is_most);
+/* Returns the set of the one option to eliminate next (ranked.md 2.6, 8.2, 9.3). */
+uint64_t transfer_pick_loser(struct transfer *t);
+/* Returns the open seats that are not reserved for protected options (ranked.md 9.3). */
+unsigned int transfer_free_seats(const struct transfer *t);
 void transfer_eliminate(struct transfer *t, uint64_t set);
 /* Elects the whole set, or nobody if too few seats are open. */
 void transfer_elect(struct transfer *t, uint64_t set);
+/* Elects the winners of the round, and sets t->seats to 0 if it is the last (ranked.md 7.2).
+ * `may_transfer` is false if Meek's method has stopped moving surpluses. */
+void transfer_elect_round(struct transfer *t, bool may_transfer);
 /* Adds t->now to the trace. After the last round, t->seats is 0 and the places are set. */
 MUST_USE enum status transfer_record(struct transfer *t);
 

@@ -133,7 +133,7 @@ static enum status read_format(unsigned int *format, const struct jnode *root)
 	struct jnode node = jnode_child(root, "format");
 	uint32_t value = USUAL_FORMAT;
 	enum status st = node.json == NULL ? ST_OK :
-	                 jnode_uint(&node, &value, MANIFEST_FORMAT_1, MANIFEST_FORMAT_6);
+	                 jnode_uint(&node, &value, MANIFEST_FORMAT_1, MANIFEST_FORMAT_7);
 
 	*format = value;
 	return st;
@@ -532,6 +532,8 @@ static bool has_spare(char by[static REFUSAL_PATH_BYTES], const struct jnode *ro
 /* 0: no key says it. */
 static unsigned int format_by_keys(char by[static REFUSAL_PATH_BYTES], const struct jnode *root)
 {
+	if (load_find_format7_key(by, root))
+		return MANIFEST_FORMAT_7;
 	if (load_find_format6_key(by, root))
 		return MANIFEST_FORMAT_6;
 	if (load_find_format5_key(by, root))

@@ -17,4 +17,9 @@ static inline bool format_number_includes_6(long long format)
 	return format >= MANIFEST_FORMAT_6;
 }
 
+static inline bool format_number_includes_7(long long format)
+{
+	return format >= MANIFEST_FORMAT_7;
+}
+
 #endif

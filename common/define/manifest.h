@@ -60,6 +60,7 @@ struct manifest_option {
 	const char *id;
 	struct manifest_text name;
 	struct manifest_details details;
+	const uint8_t *picture;         /* the SHA-256 of its photograph, or NULL */
 	bool is_spare;                  /* nobody's: a place for a name that comes later */
 };
 
@@ -165,7 +166,8 @@ enum manifest_format {
 	MANIFEST_FORMAT_3 = 3,
 	MANIFEST_FORMAT_4 = 4,
 	MANIFEST_FORMAT_5 = 5,
-	MANIFEST_FORMAT_6 = 6           /* the newest that this program knows */
+	MANIFEST_FORMAT_6 = 6,
+	MANIFEST_FORMAT_7 = 7           /* the newest that this program knows */
 };
 
 enum manifest_readers { READERS_ANYBODY = 0, READERS_VOTERS = 1, READERS_OFFICIALS = 2 };
@@ -256,6 +258,7 @@ struct manifest {
 	struct manifest_remote remote;
 	struct manifest_details details;   /* never has a link */
 	struct manifest_claims claims;
+	const uint8_t *logo;            /* the SHA-256 of the organisation's logo, or NULL */
 	const uint8_t *vacant_keys;     /* manifest_vacant_count credentials, encoded and sorted */
 };
 

@@ -332,6 +332,7 @@ enum status load_allocation(struct manifest_box *box, struct manifest_contest *c
 	    (apportion.json != NULL && (st = load_apportion(box, c, &apportion, &options)) != ST_OK) ||
 	    (budget.json != NULL && (st = load_budget(box, c, &budget, &options)) != ST_OK) ||
 	    (categories.json != NULL && (st = load_categories(box, c, &categories)) != ST_OK) ||
+	    (st = load_format7_rules(&box->m, c, at)) != ST_OK ||
 	    (st = load_reopen(&box->m, c, at)) != ST_OK)
 		return st;
 	return check_option_keys(c, &options);

@@ -23,7 +23,7 @@ static const char *const UNIT_KEYS[] = { "id", "name", NULL };
 static const char *const UNIT_MORE_KEYS[] = { "merge_into", NULL };
 static const char *const STYLE_KEYS[] = { "contests", "id", "unit", NULL };
 static const char *const OPTION_KEYS[] = { "id", "name", NULL };
-static const char *const OPTION_MORE_KEYS[] = { "spare", NULL };
+static const char *const OPTION_MORE_KEYS[] = { "picture", "spare", NULL };
 
 static enum status refuse_twice(const struct jnode *at, const char *id)
 {
@@ -217,6 +217,7 @@ static enum status load_options(struct manifest_box *box, struct manifest_contes
 		if (manifest_find_option(c, options[i].id) != MANIFEST_NONE)
 			return refuse_twice(&id, options[i].id);
 		if ((st = load_text(box, &options[i].name, &name)) != ST_OK ||
+		    (st = load_picture(box, &options[i].picture, &item, "picture")) != ST_OK ||
 		    (st = load_details(box, &options[i].details, &item)) != ST_OK)
 			return st;
 		c->options_len++;

@@ -63,15 +63,28 @@ static enum status check_reopen(const struct manifest_contest *c, const struct j
 	if (o->budget.amount > 0 || o->apportion.method != METHOD_NONE)
 		return jnode_refuse(at, ST_DEFINITION, "nominations cannot be re-opened in a vote on a "
 		                    "budget or on party lists");
-	if (c->rule != NULL && c->rule->reopens_one_seat && o->seats > 1)
+	if (c->rule != NULL && c->rule->reopens_one_seat && o->seats > 1 && !o->no_further_places)
 		return jnode_refuse(at, ST_DEFINITION, "this counting method can re-open nominations only "
-		                    "for a single seat: choose another method");
+		                    "for a single seat: choose another method, or the rule \"No further "
+		                    "places\" if your bylaws have it");
 	if (c->options_len < 2)
 		return jnode_refuse(at, ST_DEFINITION, "add a candidate besides the option to re-open "
 		                    "nominations");
 	if (is_candidate)
 		return jnode_refuse(at, ST_DEFINITION, "the option to re-open nominations cannot be a "
 		                    "placeholder or belong to a category");
+	return ST_OK;
+}
+
+enum status load_require_format(const struct manifest *m, const struct jnode *at,
+                                enum manifest_format first)
+{
+	if (m->suite != group_ristretto255())
+		return jnode_refuse(at, ST_DEFINITION, "an election with a Belenios suite cannot have "
+		                    "this key: remove it, or use the suite \"ristretto255\"");
+	if (m->format < first)
+		return jnode_refuse(at, ST_DEFINITION, "this needs format %u: set \"format\" to %u",
+		                    first, first);
 	return ST_OK;
 }
 
@@ -84,13 +97,8 @@ enum status load_reopen(const struct manifest *m, struct manifest_contest *c,
 
 	if (node.json == NULL)
 		return ST_OK;
-	if (m->suite != group_ristretto255())
-		return jnode_refuse(&node, ST_DEFINITION, "an election with a Belenios suite cannot have "
-		                    "this key: remove it, or use the suite \"ristretto255\"");
-	if (m->format < MANIFEST_FORMAT_6)
-		return jnode_refuse(&node, ST_DEFINITION, "this needs format %u: set \"format\" to %u",
-		                    MANIFEST_FORMAT_6, MANIFEST_FORMAT_6);
-	if ((st = jnode_string(&node, &id, LIMIT_ID_BYTES)) != ST_OK)
+	if ((st = load_require_format(m, &node, MANIFEST_FORMAT_6)) != ST_OK ||
+	    (st = jnode_string(&node, &id, LIMIT_ID_BYTES)) != ST_OK)
 		return st;
 	if ((c->outcome.reopen = manifest_find_option(c, id)) == MANIFEST_NONE)
 		return jnode_refuse(&node, ST_DEFINITION, "this contest has no option \"%s\"", id);

@@ -11,7 +11,8 @@ static const char *const ROOT[] = {
 	"trustees", "units", "weights_reveal", NULL
 };
 static const char *const ROOT_OPTIONAL[] = {
-	"belenios", "closes", "officer_deputy", "opens", "registrar_deputy", FORMAT5_ELECTION_KEYS, NULL
+	"belenios", "closes", "logo", "officer_deputy", "opens", "registrar_deputy",
+	FORMAT5_ELECTION_KEYS, NULL
 };
 static const char *const CONTEST_OPTIONAL[] = {
 	"count", "needed", "needed_of", "order", "quorum", "quorum_weight", "reopen", "seats", "tie",
@@ -38,7 +39,8 @@ struct manifest_keys load_keys(enum manifest_format format)
 	case MANIFEST_FORMAT_3:
 	case MANIFEST_FORMAT_4:   /* its additional keys are in manifest_format4.c */
 	case MANIFEST_FORMAT_5:   /* load_format5_allowed refuses its keys in earlier formats */
-	case MANIFEST_FORMAT_6:   /* and so does load_reopen */
+	case MANIFEST_FORMAT_6:   /* and so does load_require_format */
+	case MANIFEST_FORMAT_7:
 		break;
 	}
 	return (struct manifest_keys){ ROOT, ROOT_OPTIONAL, CONTEST_OPTIONAL };

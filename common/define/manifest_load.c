@@ -184,7 +184,7 @@ static enum status load_format(struct manifest *m, const struct jnode *root)
 	if (number == 0)
 		return jnode_refuse(&node, ST_DEFINITION, "this must be \"kalpis/v1/manifest\" or the name "
 		                    "of another format");
-	if (number > MANIFEST_FORMAT_6)
+	if (number > MANIFEST_FORMAT_7)
 		return jnode_refuse(&node, ST_VERSION, "the election was made by a later release");
 	m->format = (enum manifest_format)number;
 	return ST_OK;
@@ -252,6 +252,7 @@ static enum status load_root(struct manifest_box *box, const struct jnode *root)
 	    (st = load_format4_allowed(&box->m, root)) != ST_OK ||
 	    (st = load_languages(box, root)) != ST_OK ||
 	    (st = load_text(box, &box->m.title, &title)) != ST_OK ||
+	    (st = load_picture(box, &box->m.logo, root, "logo")) != ST_OK ||
 	    (st = load_settings(&box->m, root)) != ST_OK ||
 	    (st = load_cards(box, root)) != ST_OK ||
 	    (st = load_ballots(box, root)) != ST_OK ||

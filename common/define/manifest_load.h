@@ -69,6 +69,19 @@ MUST_USE enum status load_seats(const struct manifest *m, struct manifest_contes
 MUST_USE enum status load_reopen(const struct manifest *m, struct manifest_contest *c,
                                  const struct jnode *at);
 
+/* Refuses the key `at` in a format before `first`, or with a Belenios suite. */
+MUST_USE enum status load_require_format(const struct manifest *m, const struct jnode *at,
+                                         enum manifest_format first);
+
+/* manifest_format7.c. */
+bool load_find_format7_key(char path[static REFUSAL_PATH_BYTES], const struct jnode *root);
+/* Loads the hash of a picture, if the object has this key. */
+MUST_USE enum status load_picture(struct manifest_box *box, const uint8_t **out,
+                                  const struct jnode *at, const char *key);
+/* After the contest's categories, and before load_reopen. */
+MUST_USE enum status load_format7_rules(const struct manifest *m, struct manifest_contest *c,
+                                        const struct jnode *at);
+
 /* manifest_day.c: nothing in format 1.  After load_ballots and load_belenios. */
 MUST_USE enum status load_day(struct manifest_box *box, const struct jnode *root);
 /* ST_VERSION for an engine or a type of contest that this program does not know in this format:

@@ -75,7 +75,8 @@ MUTANTS = {
         "reopen-takes-one-seat": (STV, "t->continuing |= reopen;", ""),
         "last-left-before-surpluses": (STV, "above == 0 &&", "(above == 0 || true) &&"),
         "level-with-reopen-wins": (OUTCOME, "<= votes[rule->reopen]", "< votes[rule->reopen]"),
-        "reopen-bars-winners": ("common/count/registry.c", *never("taken > 0")),
+        "reopen-bars-winners": ("common/count/registry.c",
+                                *never("rule->has_reopen && count_has(winners, rule->reopen)")),
     },
     ("unit/crypto/test_mix_wide", None): {
         "one-r-for-a-row": [(PROVE, "first * width + i);", "first + i / width);"),

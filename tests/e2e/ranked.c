@@ -100,6 +100,8 @@ static size_t run(struct count *out, const char *rule, const json_t *of)
 	const struct outcome_rule limits = {
 		.seats = papers != NULL ? number(of, "seats") : 1, .reopen = (uint16_t)number(of, "reopen"),
 		.has_reopen = json_object_get(of, "reopen") != NULL,
+		.is_format7 = number(of, "format") >= 7,
+		.no_further_places = json_is_true(json_object_get(of, "no_further_places")),
 		.categories = categories, .categories_len = (uint16_t)json_array_size(caps)
 	};
 	const struct count_input in = { (uint16_t)options, withdrawn, &limits, piles, len, &pairs,
@@ -145,20 +147,40 @@ static json_t *outcome_of(const struct count *c, size_t options)
 	                 "vacant", vacant);
 }
 
+static json_t *stages_of(const struct count *c, size_t options, const char *rule)
+{
+	json_t *stages = json_array();
+
+	for (unsigned int i = 0; i < c->rounds_len; i++)
+		(void)json_array_append_new(stages, stage_of(&c->round[i], options, count_find(rule)));
+	return stages;
+}
+
+static json_t *earlier_counts(const struct count *c, size_t options, const char *rule)
+{
+	json_t *out = json_array();
+
+	for (unsigned int i = 0; i < c->earlier_len; i++)
+		(void)json_array_append_new(out, json_pack("{s:o, s:o, s:o, s:o}",
+			"stages", stages_of(&c->earlier[i], options, rule),
+			"places", places(c->earlier[i].place, options), "kept", members(c->earlier[i].kept),
+			"passed_over", members(count_at(c, i + 1)->passed_over)));
+	return out;
+}
+
 /* A case that names its rule is one of count_cases.py.  The others are counted by Scottish STV. */
 static json_t *count_papers(const json_t *of)
 {
 	const char *rule = json_string_value(json_object_get(of, "rule"));
 	struct count c;
 	const size_t options = run(&c, rule != NULL ? rule : "stv", of);
-	json_t *stages = json_array();
 	json_t *out = rule != NULL ? outcome_of(&c, options) :
 	              json_pack("{s:I, s:I}", "papers", (json_int_t)c.papers, "quota",
 	                        (json_int_t)count_quota(&c));
 
-	for (unsigned int i = 0; i < c.rounds_len; i++)
-		(void)json_array_append_new(stages, stage_of(&c.round[i], options, count_find(rule)));
-	(void)json_object_set_new(out, "stages", stages);
+	(void)json_object_set_new(out, "stages", stages_of(&c, options, rule));
+	if (c.earlier_len > 0)
+		(void)json_object_set_new(out, "earlier", earlier_counts(&c, options, rule));
 	count_free(&c);
 	return out;
 }
