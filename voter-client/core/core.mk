@@ -18,8 +18,8 @@ CORE_SRC += $(patsubst %,common/ledger/%.c, \
 CORE_SRC += $(patsubst %,common/define/%.c, \
             arena card credential derived jnode manifest manifest_allocation manifest_details \
             manifest_ballots manifest_belenios manifest_cards manifest_format4 manifest_format5 \
-            manifest_format6 manifest_day manifest_keys manifest_load manifest_outcome \
-            manifest_ranked roll roll_change)
+            manifest_format6 manifest_format7 manifest_day manifest_keys manifest_load \
+            manifest_outcome manifest_ranked roll roll_change)
 CORE_SRC += $(patsubst %,common/ballot/%.c, \
             ballot ballotsetup facts slip)
 CORE_SRC += $(patsubst %,crypto/proof/%.c, \
