@@ -6,13 +6,17 @@ import os
 import shutil
 import time
 
-from testlib import expect
+from testlib import BUILD, expect, read_text, write_file
 import keystream
+import promises
 import stored
 from network import enter_loopback
 from stored_servers import StoredServers
 import coop   # a sample cooperative's draft, members and ballots
 import last_steps
+from api_cases import wait_mail
+from operated_server import backup_times
+from paper_cases import outcomes, paper_of
 from server_meetings import Meeting
 from web_people import TRUSTEE_LINK
 
@@ -49,6 +53,34 @@ def begin(p, name, hours, voted=VOTED, **changes):
     print(name, "is open", flush=True)
 
 
+def hold_result(p, format_number):
+    begin(p, "held", 1, format=format_number, announce_by=in_hours(p, 240), voted_list=True,
+          quorum_share={"numerator": 1, "denominator": 2})
+    p.vote("held", VOTED)
+    last_steps.skip_to_count(p.election("held"))
+    p.election("held").wait_phase("final")
+    p.align_clocks()
+
+
+def begin_paper(p, format_number):
+    begin(p, "paper", 4, voted=5, format=format_number, voted_list=True,
+          paper={"until": in_hours(p, 5), "address": "The office, 12 Ropers' Quay"})
+    kept, e = p.notes["paper"], p.election("paper")
+    p[0].operate("backup")
+    kept["earlier"] = backup_times(p[0], e)[-1]
+    p.pass_minutes(61)
+    p.client("order", e.id, "remove", '{"member": 10, "now": true}')
+    p.client("order", e.id, "resend", '{"member": 6, "address": "kjaer@example.net", "now": true}')
+    wait_mail(p[0], "kjaer@example.net", "voting code:")
+    kept["cancelled"] = [kept["links"][5], kept["links"].pop()]
+    kept["links"][5] = last_steps.mailed_links(p[0], e.get()["origin"], MAILED + 1)[-1]
+    p.client("check-in", e.id, *(member.name for member in coop.MEMBERS[6:9]))
+    outcomes(e, [])
+    kept["tellers"] = paper_of(e)["link"]
+    p.type_papers(1)
+    p.wait_for("the paper", lambda: paper_of(e)["entered"] == 1)
+
+
 def begin_meeting(p):
     m = Meeting(p.election("draft").organiser, "General meeting 🏡", ["Ann Bo", "Cem Dag", "Jo Li"])
     coop.upload_members(m.api)
@@ -58,6 +90,12 @@ def begin_meeting(p):
     m.order("begin")
     m.hold(1, {card: [int(card > 8)] for card in range(1, 11)})
     p.notes["meeting"] = {"id": m.api.id, "links": [m.link(card) for card in range(1, 11)]}
+
+
+def store_options(release):
+    offered = promises.parse(read_text(stored.HERE, "0.4.0", "offered"))
+    write_file(os.path.join(stored.HERE, release, "offered"),
+               promises.lines(promises.offered(BUILD, {name.split()[0] for name in offered})))
 
 
 def store(release, fill, *more):

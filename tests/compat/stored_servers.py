@@ -1,5 +1,5 @@
 """
-stored_servers.py: runs the servers in 0.4.0/ or 0.5.0/ (see its README.md) at the time when they
+stored_servers.py: runs the servers in a release's folder (see its README.md) at the time when they
 were stored.  Their manifests fix their ports, so they need a network namespace.
 """
 import contextlib
@@ -23,7 +23,7 @@ from partner_harness import Partners
 from server_harness import Election, Organiser
 from sign_in_harness import DOMAIN, MockProvider, sign_in, wait_open
 
-SERVERS = {"0.4.0": 4, "0.5.0": 1}
+SERVERS = {"0.4.0": 4, "0.5.0": 1, "0.6.0": 4}
 PROVIDER_PORT = 9443
 # Sentences for people, and values that change while a server runs.
 NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision", "backup"}
@@ -51,6 +51,10 @@ class StoredServers(Partners):
 
     def set_clock(self, now):
         self.pass_minutes((now - self.now()) / 60)
+
+    def align_clocks(self):
+        for s in self[1:]:
+            s.pass_minutes((self[0].shift - s.shift) / 60)
 
     def client(self, *words):
         return json.loads(subprocess.run(
@@ -122,7 +126,10 @@ class StoredServers(Partners):
         self.verify("held")
 
     def verify(self, name):
-        last_steps.verify_result(self.election(name), self.notes["ballots"])
+        """Of a ranking, the first choices are compared."""
+        ranks = 1 if self.notes[name].get("is_ranked") else None
+        last_steps.verify_result(self.election(name),
+                                 [[board[:ranks], rest] for board, rest in self.notes["ballots"]])
 
     def compare_answers(self, *names):
         for name in names:
