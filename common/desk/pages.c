@@ -3,11 +3,11 @@
  */
 #include "common/desk/pages.h"
 
-#include "common/audit/result_rules.h"
 #include "common/base/alloc.h"
 #include "common/desk/answer.h"
 #include "common/desk/pager.h"
 #include "common/desk/talk.h"
+#include "common/explain/result_rule_words.h"
 #include "common/office/consent.h"
 #include "common/office/ready.h"
 #include "common/text/fold.h"

@@ -4,7 +4,7 @@
  */
 #include "common/print/print.h"
 
-#include "common/audit/result_words.h"
+#include "common/explain/result_words.h"
 #include "common/text/wordlist.h"
 #include "common/words/date.h"
 #include "common/words/digits.h"

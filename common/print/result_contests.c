@@ -6,7 +6,7 @@
  */
 #include "common/print/result_impl.h"
 
-#include "common/audit/result_rules.h"
+#include "common/explain/result_rule_words.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 

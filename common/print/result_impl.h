@@ -4,8 +4,8 @@
 #ifndef KALPIS_PRINT_RESULT_IMPL_H
 #define KALPIS_PRINT_RESULT_IMPL_H
 
-#include "common/audit/result_summary.h"
-#include "common/audit/risk.h"
+#include "common/explain/result_summary.h"
+#include "common/explain/risk.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/print/print.h"
 

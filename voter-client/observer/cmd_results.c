@@ -9,7 +9,7 @@
 #include "voter-client/observer/table.h"
 
 #include "common/audit/chronicle.h"
-#include "common/audit/result_rules.h"
+#include "common/explain/result_rule_words.h"
 #include "common/print/print.h"
 
 #include <stdio.h>

@@ -11,9 +11,9 @@
  */
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
-#include "common/audit/result_words.h"
 #include "common/base/alloc.h"
 #include "common/base/file.h"
+#include "common/explain/result_words.h"
 #include "common/office/office.h"
 #include "common/text/hex.h"
 #include "common/text/plain.h"

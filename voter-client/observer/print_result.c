@@ -3,7 +3,7 @@
  */
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
-#include "common/audit/result_rules.h"
+#include "common/explain/result_rule_words.h"
 #include "common/text/text.h"
 #include "common/words/date.h"
 #include "common/words/words.h"

@@ -3,8 +3,8 @@
  */
 #include "voter-client/observer/table.h"
 
-#include "common/audit/result_rules.h"
 #include "common/define/format_number.h"
+#include "common/explain/result_rule_words.h"
 #include "common/office/office.h"
 #include "common/words/words.h"
 

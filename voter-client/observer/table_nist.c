@@ -10,8 +10,8 @@
  */
 #include "voter-client/observer/table.h"
 
-#include "common/audit/result_words.h"
 #include "common/base/version.h"
+#include "common/explain/result_words.h"
 #include "common/text/hex.h"
 #include "common/text/moment.h"
 #include "common/words/words.h"

@@ -6,7 +6,7 @@
 #include "tally-server/officer/stick/stick.h"
 
 #include "common/audit/chronicle.h"
-#include "common/audit/result_words.h"
+#include "common/explain/result_words.h"
 #include "common/ledger/amend.h"
 #include "common/table/xlsx_write.h"
 #include "common/text/csv_cell.h"

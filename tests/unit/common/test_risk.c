@@ -1,7 +1,7 @@
 /*
  * test_risk.c: what the kiosk audits can show, and which ballots they do not cover.
  */
-#include "common/audit/risk.h"
+#include "common/explain/risk.h"
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
 #include "tests/unit/lib/test.h"
 

@@ -6,7 +6,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
-#include "common/audit/result_rules.h"
+#include "common/explain/result_rule_words.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 

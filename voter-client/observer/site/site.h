@@ -22,8 +22,8 @@
 #include "voter-client/observer/site/live.h"
 
 #include "common/audit/audit.h"
-#include "common/audit/result_summary.h"
-#include "common/audit/risk.h"
+#include "common/explain/result_summary.h"
+#include "common/explain/risk.h"
 #include "common/words/digits.h"
 
 #include <stdio.h>

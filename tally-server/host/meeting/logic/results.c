@@ -4,9 +4,9 @@
  */
 #include "tally-server/host/meeting/logic/results.h"
 
-#include "common/audit/result_rules.h"
 #include "common/define/format_number.h"
 #include "common/desk/pages.h"
+#include "common/explain/result_rule_words.h"
 #include "common/office/office.h"
 #include "common/text/text.h"
 #include "common/words/digits.h"

@@ -3,7 +3,7 @@
  */
 #include "tally-server/host/online/mail/personal.h"
 
-#include "common/audit/result_summary.h"
+#include "common/explain/result_summary.h"
 #include "common/words/words.h"
 #include "tally-server/host/online/members/interventions.h"
 #include "tally-server/host/online/members/lost_links.h"

@@ -3,9 +3,9 @@
  */
 #include "tally-server/host/online/service/api_result.h"
 
-#include "common/audit/result_summary.h"
 #include "common/audit/ties.h"
 #include "common/define/format_number.h"
+#include "common/explain/result_summary.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 #include "tally-server/host/api_json.h"

@@ -1,7 +1,7 @@
 /**
  * The facts (names, numbers and outcomes) that a result page may state about one contest. They
  * correspond to the tables of results.c, pairs.c and districts.c in
- * voter-client/observer/site, and to the explanations of common/audit/result_explain.c.
+ * voter-client/observer/site, and to the explanations of common/explain/result_explain.c.
  */
 import { sum } from "./allocation.ts";
 import { exactly, inSentence, required, row } from "./fact.ts";

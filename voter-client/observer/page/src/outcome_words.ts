@@ -1,6 +1,6 @@
 /**
  * Puts outcomes into words: headlines, the labels next to names, and the kinds of decisions. The
- * texts must match exactly what common/audit/result_words.c and result_rule_words.c write into a
+ * texts must match exactly what common/explain/result_words.c and result_rule_words.c write into a
  * page. Longer explanations exist only in the C code.
  */
 import { sum } from "./allocation.ts";

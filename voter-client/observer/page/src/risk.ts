@@ -1,4 +1,4 @@
-/** How much fraud the ballot audits at kiosks could detect. It mirrors common/audit/risk.c and
+/** How much fraud the ballot audits at kiosks could detect. It mirrors common/explain/risk.c and
  * site/risks.c. */
 import { exactly, inSentence } from "./fact.ts";
 import type { Fact } from "./fact.ts";

@@ -1,4 +1,4 @@
-/** The facts of the summary (common/audit/result_summary.c), and the ballot's long texts. */
+/** The facts of the summary (common/explain/result_summary.c), and the ballot's long texts. */
 import { isolate } from "./bidi.ts";
 import { exactly, inSentence, labelled, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";

@@ -7,12 +7,12 @@
  *
  * Invariant: nothing here is the probability that a result is right.
  */
-#ifndef KALPIS_AUDIT_RISK_H
-#define KALPIS_AUDIT_RISK_H
+#ifndef KALPIS_EXPLAIN_RISK_H
+#define KALPIS_EXPLAIN_RISK_H
 
 #include "common/audit/chronicle.h"
 #include "common/audit/odds.h"
-#include "common/audit/result_words.h"
+#include "common/explain/result_words.h"
 
 struct risk {
 	struct odds_machine machine[LIMIT_KIOSKS + 1];   /* the last may hold the unaccounted ballots */

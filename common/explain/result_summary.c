@@ -1,7 +1,7 @@
 /*
  * result_summary.c: arranges the summary's sections, and leaves out the empty ones.
  */
-#include "common/audit/result_summary.h"
+#include "common/explain/result_summary.h"
 
 #include "common/define/format_number.h"
 #include "common/words/digits.h"

@@ -8,8 +8,8 @@
  * (voter-client/observer/page/src/outcome_words.ts).  In all other sentences it checks only the
  * names and numbers.
  */
-#ifndef KALPIS_AUDIT_RESULT_WORDS_H
-#define KALPIS_AUDIT_RESULT_WORDS_H
+#ifndef KALPIS_EXPLAIN_RESULT_WORDS_H
+#define KALPIS_EXPLAIN_RESULT_WORDS_H
 
 #include "common/audit/result.h"
 #include "common/text/bidi.h"

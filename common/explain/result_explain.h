@@ -6,10 +6,10 @@
  * sentence can therefore be reworded freely, as long as its names and numbers stay in the same
  * order.
  */
-#ifndef KALPIS_AUDIT_RESULT_EXPLAIN_H
-#define KALPIS_AUDIT_RESULT_EXPLAIN_H
+#ifndef KALPIS_EXPLAIN_RESULT_EXPLAIN_H
+#define KALPIS_EXPLAIN_RESULT_EXPLAIN_H
 
-#include "common/audit/result_words.h"
+#include "common/explain/result_words.h"
 
 struct result_sentences {
 	/* fact identifies the sentence for the page's script; NULL if it has no names or numbers. */

@@ -2,13 +2,13 @@
  * result_explain.c: the sentences that explain how an outcome follows from the counts, and the
  * notes that apply to the whole election.
  */
-#include "common/audit/result_explain.h"
+#include "common/explain/result_explain.h"
 
 #include "common/audit/result_doubt.h"
-#include "common/audit/result_rules.h"
 #include "common/audit/ties.h"
 #include "common/define/format_number.h"
 #include "common/define/rule_words.h"
+#include "common/explain/result_rule_words.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 

@@ -2,7 +2,7 @@
  * result_rule_words.c: headlines and labels for contests with categories, budgets, party lists or a
  * minimum number of votes.
  */
-#include "common/audit/result_rules.h"
+#include "common/explain/result_rule_words.h"
 
 #include "common/audit/ties.h"
 #include "common/define/rule_words.h"

@@ -3,7 +3,7 @@
  * the audits were to detect a decisive fraud (see odds.h).  page/src/risk.ts does the same in the
  * browser.
  */
-#include "common/audit/risk.h"
+#include "common/explain/risk.h"
 
 #include "common/audit/result_rules.h"
 #include "common/words/digits.h"

@@ -1,11 +1,11 @@
 /*
  * result_words.c: builds the headlines, labels, margins and captions that describe a result.
  */
-#include "common/audit/result_words.h"
+#include "common/explain/result_words.h"
 
 #include "common/audit/chronicle.h"
-#include "common/audit/result_rules.h"
 #include "common/audit/ties.h"
+#include "common/explain/result_rule_words.h"
 #include "common/ledger/amend.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"

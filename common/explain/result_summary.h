@@ -2,10 +2,10 @@
  * result_summary.h: what an organisation's minutes need after the outcomes, in the order that the
  * report and the result page share: adopted texts, quorum, turnout, ties and notices.
  */
-#ifndef KALPIS_AUDIT_RESULT_SUMMARY_H
-#define KALPIS_AUDIT_RESULT_SUMMARY_H
+#ifndef KALPIS_EXPLAIN_RESULT_SUMMARY_H
+#define KALPIS_EXPLAIN_RESULT_SUMMARY_H
 
-#include "common/audit/result_explain.h"
+#include "common/explain/result_explain.h"
 
 /* All callbacks get sentences.ctx. */
 struct result_summary {
