@@ -8,6 +8,7 @@
 
 #include "common/base/file.h"
 #include "common/base/sibling.h"
+#include "common/base/thread.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -58,11 +59,9 @@ static bool prepare(const struct subprocess *s, pid_t parent)
 static pid_t fork_and_execute(const struct subprocess *s, const char *program, int report)
 {
 	const pid_t parent = getpid();
-	sigset_t all, before;
+	const sigset_t before = thread_block_signals();
 	pid_t pid;
 
-	(void)sigfillset(&all);
-	(void)pthread_sigmask(SIG_SETMASK, &all, &before);
 	if ((pid = fork()) == 0) {
 		report = fcntl(report, F_DUPFD_CLOEXEC, EXTRA_FD + 1);
 		if (prepare(s, parent) && reset_signals(s->group, before))
@@ -70,7 +69,7 @@ static pid_t fork_and_execute(const struct subprocess *s, const char *program, i
 		(void)!write(report, &errno, sizeof(int));   /* otherwise the exit code tells */
 		_exit(EXEC_FAILED);
 	}
-	(void)pthread_sigmask(SIG_SETMASK, &before, NULL);
+	thread_restore_signals(&before);
 	return pid;
 }
 

@@ -7,6 +7,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/idle.h"
+#include "common/base/thread.h"
 #include "common/wire/address.h"
 #include "crypto/rng.h"
 
@@ -15,7 +16,6 @@
 #include <inttypes.h>
 #include <netdb.h>
 #include <netinet/in.h>
-#include <signal.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -644,14 +644,8 @@ static void *gate_run(void *arg)
 
 enum status gate_start(struct gate *g)
 {
-	sigset_t all;
-	sigset_t old;
-
 	assert(!g->is_started);
-	sigfillset(&all);
-	pthread_sigmask(SIG_SETMASK, &all, &old);
-	g->is_started = pthread_create(&g->thread, NULL, gate_run, g) == 0;
-	pthread_sigmask(SIG_SETMASK, &old, NULL);
+	g->is_started = thread_start(&g->thread, gate_run, g) == ST_OK;
 	return g->is_started ? ST_OK : ST_NO_MEMORY;
 }
 

@@ -4,12 +4,12 @@
 #include "common/net/resolve.h"
 
 #include "common/base/address_filter.h"
+#include "common/base/thread.h"
 #include "common/wire/address.h"
 
 #include <assert.h>
 #include <inttypes.h>
 #include <pthread.h>
-#include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -56,19 +56,14 @@ static void *look(void *arg)
 void resolve_again(struct resolve *r)
 {
 	pthread_t thread;
-	sigset_t all;
-	sigset_t old;
 
 	if (r->is_numeric)
 		return;
 	pthread_mutex_lock(&r->lock);
 	if (!r->is_looking) {
-		sigfillset(&all);
-		pthread_sigmask(SIG_SETMASK, &all, &old);
-		r->is_looking = pthread_create(&thread, NULL, look, r) == 0;
+		r->is_looking = thread_start(&thread, look, r) == ST_OK;
 		if (r->is_looking)
 			pthread_detach(thread);
-		pthread_sigmask(SIG_SETMASK, &old, NULL);
 	}
 	pthread_mutex_unlock(&r->lock);
 }

@@ -6,6 +6,7 @@
  */
 #include "common/net/zap.h"
 
+#include "common/base/thread.h"
 #include "common/text/hex.h"
 #include "crypto/mem.h"
 
@@ -13,7 +14,6 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <pthread.h>
-#include <signal.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -268,10 +268,7 @@ static void *zap_run(void *arg)
 enum status zap_start(struct zap **out, void *ctx)
 {
 	struct zap *z = calloc(1, sizeof(*z));
-	sigset_t all;
-	sigset_t old;
 	const int zero = 0;
-	int rc;
 
 	*out = NULL;
 	if (z == NULL)
@@ -285,11 +282,7 @@ enum status zap_start(struct zap **out, void *ctx)
 		return ST_INTERNAL;
 	}
 	pthread_mutex_init(&z->lock, NULL);
-	sigfillset(&all);
-	pthread_sigmask(SIG_SETMASK, &all, &old);
-	rc = pthread_create(&z->thread, NULL, zap_run, z);   /* the socket changes hands here */
-	pthread_sigmask(SIG_SETMASK, &old, NULL);
-	if (rc != 0) {
+	if (thread_start(&z->thread, zap_run, z) != ST_OK) {   /* the socket changes hands here */
 		(void)zmq_close(z->socket);
 		pthread_mutex_destroy(&z->lock);
 		free(z);

@@ -3,9 +3,9 @@
  */
 #include "common/paper/pdf_impl.h"
 
+#include "common/base/thread.h"
 #include "common/words/words.h"
 
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -156,13 +156,10 @@ static void disable_ligatures(PangoLayout *layout)
  * or it would receive those that a passphrase prompt defers until it has restored the terminal. */
 static PangoLayout *create_layout(cairo_t *cr)
 {
-	sigset_t all, before;
-	PangoLayout *layout;
+	const sigset_t before = thread_block_signals();
+	PangoLayout *layout = pango.cairo_create_layout(cr);
 
-	(void)sigfillset(&all);
-	(void)pthread_sigmask(SIG_SETMASK, &all, &before);
-	layout = pango.cairo_create_layout(cr);
-	(void)pthread_sigmask(SIG_SETMASK, &before, NULL);
+	thread_restore_signals(&before);
 	return layout;
 }
 

@@ -6,10 +6,10 @@
 
 #include "common/base/alloc.h"
 #include "common/base/limits.h"
+#include "common/base/thread.h"
 #include "common/ledger/store.h"
 
 #include <pthread.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -52,7 +52,6 @@ static void *check_store(void *arg)
 enum status integrity_begin(struct integrity **out, const char *path, const volatile bool *stop)
 {
 	struct integrity *s = alloc_zero(1, sizeof(*s));
-	sigset_t all, before;
 
 	*out = s;
 	if (s == NULL)
@@ -63,11 +62,7 @@ enum status integrity_begin(struct integrity **out, const char *path, const vola
 	}
 	memcpy(s->path, path, strlen(path) + 1);
 	s->stop = stop;
-	/* Block signals in the new thread, so that the main loop receives them. */
-	(void)sigfillset(&all);
-	(void)pthread_sigmask(SIG_SETMASK, &all, &before);
-	s->has_thread = pthread_create(&s->thread, NULL, check_store, s) == 0;
-	(void)pthread_sigmask(SIG_SETMASK, &before, NULL);
+	s->has_thread = thread_start(&s->thread, check_store, s) == ST_OK;
 	return ST_OK;
 }
 

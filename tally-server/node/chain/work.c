@@ -4,11 +4,11 @@
 #include "tally-server/node/chain/work.h"
 
 #include "common/base/alloc.h"
+#include "common/base/thread.h"
 
 #include <assert.h>
 #include <malloc.h>
 #include <pthread.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/eventfd.h>
@@ -83,19 +83,6 @@ static void job_free(struct work_job *job)
 	free(job->verdicts);
 }
 
-/* Signals are the loop's: the thread is born with all of them blocked. */
-static enum status start_thread(struct work *w)
-{
-	sigset_t all, before;
-	int failed;
-
-	(void)sigfillset(&all);
-	(void)pthread_sigmask(SIG_SETMASK, &all, &before);
-	failed = pthread_create(&w->thread, NULL, run, w);
-	(void)pthread_sigmask(SIG_SETMASK, &before, NULL);
-	return failed == 0 ? ST_OK : ST_NO_MEMORY;
-}
-
 enum status work_new(struct work **out)
 {
 	struct work *w = alloc_zero(1, sizeof(*w));
@@ -113,7 +100,7 @@ enum status work_new(struct work **out)
 	if (w->fd < 0)
 		st = ST_IO;
 	else if ((st = job_new(&w->job)) == ST_OK && (st = checker_new(&w->checker)) == ST_OK)
-		st = start_thread(w);
+		st = thread_start(&w->thread, run, w);
 	if (st != ST_OK) {
 		if (w->fd >= 0)
 			(void)close(w->fd);
