@@ -4,12 +4,13 @@
  */
 #include "common/audit/counted.h"
 
+#include "common/base/nonstring.h"
 #include "crypto/mem.h"
 
 #include <string.h>
 
-static const char MAGIC_2[16] = "kalpis-counted2\n";
-static const char MAGIC[16] = "kalpis-counted1\n";
+static const char MAGIC_2[16] NONSTRING = "kalpis-counted2\n";
+static const char MAGIC[16] NONSTRING = "kalpis-counted1\n";
 
 /* --- bytes ------------------------------------------------------------------------------------ */
 

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 /* Of a later kernel than the headers. */
+#define REFER        (UINT64_C(1) << 13)
 #define TRUNCATE     (UINT64_C(1) << 14)
 #define RESOLVE_UNIX (UINT64_C(1) << 16)
 enum { SCOPE_SOCKETS_AND_SIGNALS = 3 };
@@ -41,7 +42,7 @@ static uint64_t all_rights(long version)
 	uint64_t rights = (LANDLOCK_ACCESS_FS_MAKE_SYM << 1) - 1;
 
 	if (version >= 2)
-		rights |= LANDLOCK_ACCESS_FS_REFER;
+		rights |= REFER;
 	if (version >= 3)
 		rights |= TRUNCATE;
 	return rights;

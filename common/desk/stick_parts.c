@@ -7,6 +7,7 @@
 #include "common/desk/stick_impl.h"
 
 #include "common/base/file.h"
+#include "common/base/nonstring.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
 
@@ -18,7 +19,7 @@
 #include <string.h>
 #include <unistd.h>
 
-static const char MAGIC[16] = "kalpis-part---1\n";
+static const char MAGIC[16] NONSTRING = "kalpis-part---1\n";
 
 enum { HEAD_BYTES = 16 + 32 + 32 + 8 + 8 + 4 + 4, CHUNK_BYTES = 1 << 22, PARTS_MAX = 4096 };
 

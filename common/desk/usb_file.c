@@ -4,6 +4,7 @@
  */
 #include "common/desk/usb_file.h"
 
+#include "common/base/nonstring.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
 #include "common/ledger/transaction.h"
@@ -11,7 +12,7 @@
 
 #include <string.h>
 
-static const char MAGIC[16] = "kalpis-docket-1\n";
+static const char MAGIC[16] NONSTRING = "kalpis-docket-1\n";
 
 bool usb_file_is(const void *bytes, size_t len)
 {

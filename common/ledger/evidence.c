@@ -5,12 +5,13 @@
  */
 #include "common/ledger/evidence.h"
 
+#include "common/base/nonstring.h"
 #include "common/base/reader.h"
 
 #include <assert.h>
 #include <string.h>
 
-static const char MAGIC[16] = "kalpis-evidence\n";
+static const char MAGIC[16] NONSTRING = "kalpis-evidence\n";
 
 const char *evidence_kind_name(enum evidence_kind kind)
 {

@@ -4,11 +4,12 @@
  */
 #include "common/ledger/receipt.h"
 
+#include "common/base/nonstring.h"
 #include "crypto/mem.h"
 
 #include <string.h>
 
-static const char MAGIC[16] = "kalpis-receipt1\n";
+static const char MAGIC[16] NONSTRING = "kalpis-receipt1\n";
 
 void leaf_path_write(struct writer *w, const uint8_t path[][MERKLE_HASH_BYTES], size_t len)
 {

@@ -4,6 +4,7 @@
 #include "common/office/act.h"
 
 #include "common/base/alloc.h"
+#include "common/base/nonstring.h"
 #include "common/base/reader.h"
 #include "common/ledger/amend.h"
 #include "common/rules/check_amend.h"
@@ -15,8 +16,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const char PROPOSAL_MAGIC[16] = "kalpis-proposal\n";
-static const char APPROVAL_MAGIC[16] = "kalpis-approval\n";
+static const char PROPOSAL_MAGIC[16] NONSTRING = "kalpis-proposal\n";
+static const char APPROVAL_MAGIC[16] NONSTRING = "kalpis-approval\n";
 
 enum status act_sign(const struct election_params *p, uint8_t *tx, size_t *len, size_t cap,
                      const struct sign_secret *secret)

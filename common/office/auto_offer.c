@@ -4,12 +4,13 @@
 #include "common/office/auto_offer.h"
 
 #include "common/base/file.h"
+#include "common/base/nonstring.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
 
 #include <string.h>
 
-static const char MAGIC[16] = "kalpis-offer-01\n";
+static const char MAGIC[16] NONSTRING = "kalpis-offer-01\n";
 
 enum status auto_offer_save(const struct auto_offer *offer, const char *path, struct fault *fault)
 {

@@ -5,6 +5,7 @@
 #include "common/office/auto_record.h"
 
 #include "common/base/file.h"
+#include "common/base/nonstring.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
 #include "crypto/mem.h"
@@ -17,7 +18,7 @@ enum { CLOCK_BYTES = 16 + 8 * 8 + 32, REPLY_NAME = 32 };
 enum { SHORT_CLOCK_BYTES = CLOCK_BYTES - 4 * 8 };   /* an older record, which ends at gap_to */
 
 static const char CLOCK[] = "clock", QUESTION[] = "question";
-static const char CLOCK_MAGIC[16] = "kalpis-clock-01\n";
+static const char CLOCK_MAGIC[16] NONSTRING = "kalpis-clock-01\n";
 static const char APPROVED[] = "approved\n", REFUSED[] = "refused\n";
 
 static bool load(void *out, size_t *len, size_t cap, const char *folder, const char *name)

@@ -5,6 +5,7 @@
 #include "common/office/report_words.h"
 
 #include "common/base/alloc.h"
+#include "common/base/nonstring.h"
 #include "common/base/reader.h"
 #include "common/ledger/archive.h"
 #include "common/text/text.h"
@@ -14,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const char MAGIC[16] = "kalpis-reported\n";
+static const char MAGIC[16] NONSTRING = "kalpis-reported\n";
 
 void report_words_hash(uint8_t out[static 32], const struct report_words *w)
 {

@@ -4,6 +4,7 @@
 #include "tally-server/log/wal_record.h"
 
 #include "common/base/file_version.h"
+#include "common/base/nonstring.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
 #include "crypto/hash.h"
@@ -12,7 +13,7 @@
 #include <assert.h>
 #include <string.h>
 
-static const char MAGIC[16] = "kalpis-log-v1\r\n\n";
+static const char MAGIC[16] NONSTRING = "kalpis-log-v1\r\n\n";
 
 enum { FLAG_AMNESIA = 1, CRC_BYTES = 4, CHAIN_BYTES = 32 };
 

@@ -14,6 +14,7 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/base/file.h"
+#include "common/base/nonstring.h"
 #include "common/base/reader.h"
 #include "common/desk/keyring.h"
 #include "common/rules/mixing.h"
@@ -28,8 +29,8 @@
 
 enum { SUMS_BYTES = 16 + 3 * 32 };
 
-static const char OPENING[16] = "kalpis-opening1\n";
-static const char MAGIC[16] = "kalpis-opened-1\n";
+static const char OPENING[16] NONSTRING = "kalpis-opening1\n";
+static const char MAGIC[16] NONSTRING = "kalpis-opened-1\n";
 
 /* KEY.opened; borrowed from the file's bytes. */
 struct opened {
