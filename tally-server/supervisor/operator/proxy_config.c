@@ -132,6 +132,10 @@ static void put_traefik(FILE *f, const struct settings *s)
 		              "      keyFile: %s\n", s->proxy.certificate, s->proxy.key);
 }
 
+/* Caddy 2.8 renamed the directive skip_log to log_skip. Each only sets the variable of its name, so
+ * setting both works in every version. */
+#define CADDY_NO_LOG "\tvars {\n\t\tskip_log true\n\t\tlog_skip true\n\t}\n"
+
 static void put_caddy(FILE *f, const struct settings *s)
 {
 	(void)fprintf(f, "# Kalpis behind Caddy: put this first in the Caddyfile, and merge the global "
@@ -144,7 +148,7 @@ static void put_caddy(FILE *f, const struct settings *s)
 	              "https://*.%s {\n", s->host);
 	if (s->proxy.certificate[0] != '\0')
 		(void)fprintf(f, "\ttls %s %s\n", s->proxy.certificate, s->proxy.key);
-	(void)fprintf(f, "\tskip_log\n"
+	(void)fprintf(f, CADDY_NO_LOG
 	              "\trequest_body {\n"
 	              "\t\tmax_size %dMiB\n"
 	              "\t}\n"
@@ -152,7 +156,7 @@ static void put_caddy(FILE *f, const struct settings *s)
 	              "}\n", BODY_MB, s->proxy.upstream);
 	if (s->port == 0)
 		(void)fprintf(f, "http://*.%s {\n"
-		              "\tskip_log\n"
+		              CADDY_NO_LOG
 		              "\tredir https://{host}{uri} permanent\n"
 		              "}\n", s->domain);
 }
