@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/log.h"
 #include "common/base/notify.h"
+#include "common/base/sibling.h"
 #include "common/http/unix_socket.h"
 #include "tally-server/host/gateway_check.h"
 #include "tally-server/host/partners/offer.h"
@@ -162,8 +163,13 @@ static pid_t start_front(const struct launcher *l)
 	});
 }
 
+/* A build without cjose has no such program. */
 static pid_t start_sign_in(const struct launcher *l)
 {
+	char path[LIMIT_PATH_BYTES];
+
+	if (sibling_path(path, "kalpis-signin") == ST_OK && access(path, F_OK) != 0)
+		return 0;
 	return child_start(&(struct child){
 		.argv = ARGV("kalpis-signin", "front", "--socket", folders_socket(l->run, SIGN_IN).text,
 		             "--supervisor", dir_path(l->home, FOLDERS_SOCKET).text),
