@@ -1,8 +1,9 @@
 #!/bin/bash
 # release.sh: what is published of this commit, in build/release: source, packages for each Debian
-# in RELEASES, the trustee's page and the voting page, what users find changed, checksums.
-# `make release` starts it.  The same commit gives the same bytes, wherever it is built.  TAG=1 tags
-# the commit at the end; nothing is pushed.
+# in RELEASES, the stand-alone verifiers, the trustee's page and the voting page, what users find
+# changed, checksums.  `make release` starts it.  The same commit gives the same bytes, wherever it is
+# built; the static verifier also needs the same versions of the compiler and its libraries.  TAG=1
+# tags the commit at the end; nothing is pushed.
 set -eu
 umask 022
 build=$(mkdir -p "${BUILD:-build}" && cd "${BUILD:-build}" && pwd)
@@ -17,6 +18,9 @@ version=$(sed -n 's/^#define KALPIS_VERSION "\(.*\)"/\1/p' common/base/version.h
 [ "$(sed -n '1s/.*(\(.*\)).*/\1/p' debian/changelog)" = "$version" ] ||
 	refuse "common/base/version.h says $version, and debian/changelog another version." \
 		"a paragraph of $version in debian/changelog: what users find changed"
+grep -qx "version = \"$version\"" tests/reference/pyproject.toml ||
+	refuse "The Python verifier's package does not have version $version." \
+		"change it in tests/reference/pyproject.toml"
 [ -z "$(git status --porcelain)" ] ||
 	refuse "What is not committed would not be in the release." "git status"
 tagged=$(git rev-parse -q --verify "v$version^{commit}" || :)
@@ -40,12 +44,19 @@ tar -xzf "$out/kalpis-$version.tar.gz" -C "$build/unpacked"
 for page in tally-server/trustee/web/built/trustee.html voter-client/web/built/vote.html; do
 	cp "$build/unpacked/kalpis-$version/$page" "$out"
 done
+make_unpacked() {
+	env -u BUILD -u MAKEFLAGS -u MFLAGS -u MAKELEVEL make --no-print-directory \
+		-C "$build/unpacked/kalpis-$version" "$@"
+}
+make_unpacked verifiers OPT=-O2
+cp "$build/unpacked/kalpis-$version"/build/kalpis-verify{-linux-*,.pyz} "$out"
+# The licences of the libraries in the static verifier.
+tail -n +1 /usr/share/doc/lib{c6,decaf,jansson,sodium}-dev/copyright >"$out/kalpis-verify-licences.txt"
 for release in $RELEASES; do
 	for=() debs=deb
 	[ "$release" = "$here" ] ||
 		{ for=("RELEASE=$release" "BARE=$build/debian-$release") && debs=deb-$release; }
-	env -u BUILD -u MAKEFLAGS -u MFLAGS -u MAKELEVEL make --no-print-directory \
-		-C "$build/unpacked/kalpis-$version" deb "${for[@]}"
+	make_unpacked deb "${for[@]}"
 	mv "$build/unpacked/kalpis-$version/build/$debs"/*.deb "$out"
 done
 rm -r "$build/unpacked"

@@ -44,11 +44,21 @@ $(BUILD)/obj/core/%.o: %.c | $(BUILD)/.has-core
 	$(call step,cc,$<)
 	$(Q)$(CC) $(CPPFLAGS_ALL) $(CFLAGS_ALL) -ffunction-sections -fdata-sections -MMD -MP -c -o $@ $<
 
-$(CORE): $(CORE_SRC:%.c=$(BUILD)/obj/core/%.o)
+CORE_STATIC := $(CORE)-linux-$(ARCH)
+$(CORE_STATIC): LHARD := $(patsubst -pie,-static-pie,$(LHARD)) -s
+$(CORE) $(CORE_STATIC): $(CORE_SRC:%.c=$(BUILD)/obj/core/%.o)
 	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -Wl,--gc-sections -o $@ $^ -ljansson -ldecaf -lsodium
 
-.PHONY: core
+$(CORE).pyz: tests/reference/single_file.py $(wildcard tests/reference/verify/*.py tests/reference/verify/*/*.py)
+	@mkdir -p $(@D)
+	$(Q)python3 -B $< $@
+
+.PHONY: core verifiers
+verifiers:   ## build the verifiers that need no installation: a static kalpis-verify, and kalpis-verify.pyz
+	$(Q).ci/deps.sh install core release
+	$(Q)+$(SUBMAKE) $(CORE_STATIC) $(CORE).pyz
+
 core: $(CORE)   ## build the minimal verifier, and count its lines
 	$(Q)wc -l $(CORE_SRC) $(wildcard $(CORE_SRC:.c=.h)) | \
 		awk '$$2 == "total" { all = $$1; next } \

@@ -1,15 +1,21 @@
 """python3 tests/reference/verify ARCHIVE --fingerprint F"""
 import argparse
+import importlib
 import os
 import re
 import sys
 import textwrap
 
-sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-from verify.audit import CHECKS, Audit     # noqa: E402
-from verify.beside import show_format2     # noqa: E402
-from verify.beside1 import show_format1    # noqa: E402
-from verify.figures import figures, words  # noqa: E402
+if __name__ == "__main__":   # run() imports this file again, as a module of its package
+    parent, package = os.path.split(os.path.dirname(os.path.realpath(__file__)))
+    sys.path.insert(0, parent)
+    sys.exit(importlib.import_module(package + ".command").run())
+
+from .audit import CHECKS, Audit
+from .beside import show_format2
+from .beside1 import show_format1
+from .command import read_archive
+from .figures import figures, words
 
 SHOWS = {
     "manifest": "the election is defined as the documents allow; each card proves its keys",
@@ -62,14 +68,16 @@ def show_reports(audit):
 
 
 def main():
-    parser = argparse.ArgumentParser(prog="verify", description="Checks a whole election.")
+    parser = argparse.ArgumentParser(
+        prog=os.path.basename(os.path.normpath(sys.argv[0])), description="Checks a whole election.",
+        epilog="Exit codes: 0 YES, 1 NO, 3 cannot tell, 2 wrong usage, 66 unreadable file, "
+               "69 Python is too old, 70 internal error, 74 unwritable output.")
     parser.add_argument("archive")
     parser.add_argument("--fingerprint", type=fingerprint, help="64 digits, from the poster")
     parser.add_argument("--gamma", type=int, default=0, metavar="COUNT",
                         help="so many nodes must vouch for end and result")
     args = parser.parse_args()
-    with open(args.archive, "rb") as f:
-        audit = Audit(f.read(), args.fingerprint, args.gamma).run()
+    audit = Audit(read_archive(args.archive), args.fingerprint, args.gamma).run()
     show_checks(audit)
     if audit.verdict != "no" and audit.state:
         for figure in figures(audit.state):
@@ -80,7 +88,3 @@ def main():
     print(f"\n{audit.verdict.upper()}" + (f": {audit.check}: {audit.reason}" if audit.reason else "") +
           (f"; incomplete: {incomplete}" if incomplete else ""))
     return {"yes": 0, "no": 1, "cannot tell": 3}[audit.verdict]
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -4,6 +4,8 @@ Computes the winners under a contest's outcome rule (docs/spec/outcomes.md).
 A case is a dictionary as in tests/vectors/outcome.json.  Options, categories and lists are indices.
 Its "ways" are the counts: unweighted, weighted, or both.
 """
+from __future__ import annotations
+
 from collections.abc import Callable, Sequence
 from fractions import Fraction
 from math import ceil

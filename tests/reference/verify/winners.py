@@ -1,4 +1,6 @@
 """The outcome of each contest of a checked election (outcomes.md)."""
+from __future__ import annotations
+
 from collections.abc import Iterable, Iterator
 from typing import Any
 

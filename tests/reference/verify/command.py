@@ -1,0 +1,42 @@
+"""
+The entry point. Python exits with 1 after an uncaught exception, but here 1 means NO, so each
+failure gets another exit code. They are those of voter-observer(1).
+"""
+import os
+import sys
+import traceback
+
+NO_INPUT, UNAVAILABLE, INTERNAL, OUTPUT = 66, 69, 70, 74
+
+
+def read_archive(path: str) -> bytes:
+    try:
+        with open(path, "rb") as f:
+            return f.read()
+    except OSError as error:
+        print(f"Cannot read {path}: {error.strerror}. Nothing was checked.\n"
+              "Next: download election.kalpis from the result page, and give its path.",
+              file=sys.stderr)
+        sys.exit(NO_INPUT)
+
+
+def run() -> int:
+    if sys.version_info < (3, 9):
+        print("This verifier needs Python 3.9 or later.", file=sys.stderr)
+        return UNAVAILABLE
+    try:
+        # The output's encoding may lack some letters, as in a pipe on Windows.
+        sys.stdout.reconfigure(errors="backslashreplace")   # type: ignore[union-attr]
+        from .__main__ import main
+        code = main()
+        sys.stdout.flush()
+        return code
+    except OSError as error:
+        print(f"Cannot write the answer: {error.strerror}.", file=sys.stderr)
+        os.dup2(os.open(os.devnull, os.O_WRONLY), 1)   # Python flushes again when it exits
+        return OUTPUT
+    except Exception:
+        traceback.print_exc()
+        print("The verifier failed, so there is no verdict. Please report this, with the archive.",
+              file=sys.stderr)
+        return INTERNAL
