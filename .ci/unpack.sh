@@ -1,8 +1,10 @@
 #!/bin/sh
 # unpack.sh RELEASE FOLDER PACKAGE...: unpack packages of another Debian release into FOLDER, with
 # everything that they depend on.  It installs nothing and does not need root.
+# ARCHITECTURE=arm64 takes the packages for another processor.
 set -eu
 release=${1:?a Debian release} folder=${2:?a folder} && shift 2
+architecture=${ARCHITECTURE:-$(dpkg --print-architecture)}
 mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Label: Debian' |
 	head -n 1)
 if [ -z "$mirror" ]; then
@@ -23,6 +25,8 @@ Dir::State "$apt";
 Dir::State::status "$apt/status";
 Dir::Cache "$apt";
 Acquire::Languages "none";
+APT::Architecture "$architecture";
+APT::Architectures { "$architecture"; };
 END
 export APT_CONFIG="$apt/apt.conf"
 apt-get update -qq
