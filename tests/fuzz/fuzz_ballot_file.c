@@ -1,7 +1,7 @@
 /*
  * fuzz_ballot_file.c: fuzzes the readers of `kalpis count`. An input is either refused with a
  * message, or meets the contract of ballot_file.h and is counted without losing a vote. Its length
- * selects the rule.
+ * selects the rule and the options.
  */
 #include "common/text/text.h"
 #include "tests/unit/lib/must.h"
@@ -29,10 +29,21 @@ static void check_count(const struct recount *r)
 
 		for (unsigned int i = 0; i < f->candidates; i++)
 			sum += r->count.round[k].votes[i];
-		must(sum == (uint64_t)(f->ballots - r->blank) * r->count.one);
+		must(sum == (uint64_t)(r->ballots - r->blank) * r->count.one);
 		must(sum >= r->count.round[k].exhausted);
 	}
 }
+
+static const char *columns[] = { "B-C" }, *aliases[] = { "Ada=Ben" }, *blanks[] = { "0" };
+static const struct ballot_options OPTIONS[] = {
+	{ 0 },
+	{ .equal = POLICY_SKIP, .repeated = POLICY_STOP, .duplicates = DUPLICATES_LAST },
+	{ .equal = POLICY_STOP, .repeated = POLICY_DISCARD, .after_id = AFTER_ID_CHOICE },
+	{ .equal = POLICY_DISCARD, .repeated = POLICY_SKIP, .after_id = AFTER_ID_COUNT },
+	{ .question = "1", .alias = { aliases, 1, 1 }, .blank = { blanks, 1, 1 } },
+	{ .columns = { columns, 1, 1 }, .weight = "A" },
+	{ .best = BEST_HIGHEST }
+};
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
@@ -44,7 +55,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 	while (COUNT_RULES[rules] != NULL)
 		rules++;
 	r = (struct recount){ .rule = COUNT_RULES[len % rules] };
-	st = ballot_file_read(&r.file, "file", data, len, &fault);
+	st = ballot_file_read(&r.file, "file", data, len,
+	                      &OPTIONS[len % (sizeof(OPTIONS) / sizeof(OPTIONS[0]))], &fault);
 	r.limits.seats = r.file.seats > 0 ? r.file.seats : 2;
 	if (st == ST_OK && recount_run(&r, &fault) == ST_OK)
 		check_count(&r);

@@ -11,6 +11,85 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { LIST_MAX = TABLE_COLUMNS_MAX };
+
+static const char *columns[LIST_MAX], *ignored[LIST_MAX], *blanks[LIST_MAX], *aliases[LIST_MAX];
+static const char *candidates[LIST_MAX], *best, *equal, *repeated, *duplicates, *after_id;
+static struct ballot_options reading = {
+	.columns = { columns, 0, LIST_MAX }, .ignore = { ignored, 0, LIST_MAX },
+	.blank = { blanks, 0, LIST_MAX }, .alias = { aliases, 0, LIST_MAX },
+	.candidate = { candidates, 0, LIST_MAX }
+};
+
+const struct cli_option COUNT_OPTIONS[] = {
+	{ "rule", 'r', CLI_TEXT, &opt.rule, "NAME",
+	  "the counting rule, such as meek, stv (Scottish), schulze or borda", 0, 0, true },
+	{ "seats", 's', CLI_NUMBER, &opt.seats, "COUNT",
+	  "how many are to be elected (default: as the BLT file says)", 1, RANKING_OPTIONS_MAX, false },
+	{ "reopen", 0, CLI_TEXT, &opt.reopen, "NAME", "the option that means \"Re-open nominations\"",
+	  0, 0, false },
+	{ "sheet", 0, CLI_TEXT, &reading.sheet, "NAME", "the sheet with the ballots", 0, 0, false },
+	{ "question", 0, CLI_TEXT, &reading.question, "TITLE",
+	  "the question to count, by its title or number", 0, 0, false },
+	{ "columns", 0, CLI_LIST, &reading.columns, "COLUMNS",
+	  "the ranking's columns: a heading, or letters such as B-E,G", 0, 0, false },
+	{ "ignore", 0, CLI_LIST, &reading.ignore, "COLUMNS", "columns to leave out", 0, 0, false },
+	{ "weight", 0, CLI_TEXT, &reading.weight, "COLUMN",
+	  "the column with each row's number of ballots", 0, 0, false },
+	{ "best", 0, CLI_TEXT, &best, "NUMBER", "which number is best: 1, 0 or highest", 0, 0, false },
+	{ "blank", 0, CLI_LIST, &reading.blank, "WORD", "read this word as an empty cell",
+	  0, 0, false },
+	{ "alias", 0, CLI_LIST, &reading.alias, "WORD=NAME", "read this word as that name or rank",
+	  0, 0, false },
+	{ "candidate", 0, CLI_LIST, &reading.candidate, "NAME",
+	  "confirm that this word or heading is a candidate", 0, 0, false },
+	{ "equal", 0, CLI_TEXT, &equal, "ACTION",
+	  "where candidates share a rank: skip, stop or discard", 0, 0, false },
+	{ "repeated", 0, CLI_TEXT, &repeated, "ACTION",
+	  "where a candidate is ranked again: skip, stop or discard", 0, 0, false },
+	{ "duplicates", 0, CLI_TEXT, &duplicates, "WHICH",
+	  "which rows of one voter count: first, last or all", 0, 0, false },
+	{ "after-id", 0, CLI_TEXT, &after_id, "WHAT",
+	  "what follows a ballot's id in a BLT file: count or choice", 0, 0, false },
+	{ "json", 'j', CLI_FLAG, &opt.json, NULL, "print one JSON object", 0, 0, false },
+	{ NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
+};
+
+/* Returns the value's position in the list, from 1.  Returns 0 without a value, and also for an
+ * unknown one, which sets *st. */
+static unsigned int choose(enum status *st, const char *option, const char *value,
+                           const char *list, struct fault *fault)
+{
+	const char *at = list;
+
+	for (unsigned int position = 1; value != NULL && *at != '\0'; position++) {
+		const size_t len = strcspn(at, ",");
+
+		if (strlen(value) == len && memcmp(at, value, len) == 0)
+			return position;
+		at += len + strspn(at + len, ", ");
+	}
+	if (value != NULL)
+		*st = fault_set(fault, ST_FORMAT, "%s must be one of these: %s", option, list);
+	return 0;
+}
+
+/* The lists follow the enums of ballot_file.h. */
+static enum status choose_reading(struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	reading.best = choose(&st, "--best", best, "1, 0, highest", fault);
+	reading.equal = choose(&st, "--equal", equal, "skip, stop, discard", fault);
+	reading.repeated = choose(&st, "--repeated", repeated, "skip, stop, discard", fault);
+	reading.duplicates = choose(&st, "--duplicates", duplicates, "first, last, all", fault);
+	reading.after_id = choose(&st, "--after-id", after_id, "count, choice", fault);
+	for (size_t i = 0; i < reading.alias.count; i++)
+		if (strchr(aliases[i], '=') == NULL)
+			st = fault_set(fault, ST_FORMAT, "--alias must have the form WORD=NAME");
+	return st;
+}
+
 static enum status choose_rule(struct recount *r, struct fault *fault)
 {
 	char names[FAULT_TEXT_BYTES] = "";
@@ -21,7 +100,7 @@ static enum status choose_rule(struct recount *r, struct fault *fault)
 	for (size_t i = 0, len = 0; COUNT_RULES[i] != NULL; i++, len = strlen(names))
 		(void)snprintf(names + len, sizeof(names) - len, "%s%s", i > 0 ? ", " : "",
 		               COUNT_RULES[i]->name);
-	return fault_set(fault, ST_FORMAT, "--rule must be one of these: %s", names);
+	return fault_set(fault, ST_FORMAT, "%s must be one of these: %s", "--rule", names);
 }
 
 static enum status read_file(struct recount *r, struct fault *fault)
@@ -35,7 +114,7 @@ static enum status read_file(struct recount *r, struct fault *fault)
 		fault_next(fault, "Put identical ballots on one line, with their number.");
 	}
 	if (st == ST_OK)
-		st = ballot_file_read(&r->file, opt.file, bytes, len, fault);
+		st = ballot_file_read(&r->file, opt.file, bytes, len, &reading, fault);
 	free(bytes);
 	return st;
 }
@@ -71,7 +150,8 @@ static enum status choose_limits(struct recount *r, struct fault *fault)
 	if (r->rule->reopens_one_seat && r->limits.seats > 1)
 		return fault_set(fault, ST_FORMAT, "with this rule, --reopen works only for one seat");
 	for (unsigned int i = 0; i < f->candidates; i++)
-		if (!f->withdrawn[i] && strcmp(f->name[i], opt.reopen) == 0) {
+		if (!f->withdrawn[i] && (strcmp(f->name[i], opt.reopen) == 0 ||
+		                         strcmp(f->full_name[i], opt.reopen) == 0)) {
 			r->limits.has_reopen = true;
 			r->limits.reopen = (uint16_t)i;
 			return ST_OK;
@@ -83,7 +163,7 @@ static int count_file(struct recount *r)
 {
 	struct fault fault = { 0 };
 
-	if (choose_rule(r, &fault) != ST_OK)
+	if (choose_rule(r, &fault) != ST_OK || choose_reading(&fault) != ST_OK)
 		return cli_misuse(&fault);
 	if (read_file(r, &fault) != ST_OK)
 		return cli_fault(&fault);

@@ -1,9 +1,10 @@
 /*
- * ballot_file.c: chooses the reader for a file of ballots, and enforces the limits for both.
+ * ballot_file.c: chooses the reader for a file of ballots, and keeps its names and notes.
  */
 #include "voter-client/observer/count/ballot_file.h"
 
 #include "common/table/book.h"
+#include "common/text/fold.h"
 #include "common/text/plain.h"
 #include "common/text/text.h"
 
@@ -39,13 +40,13 @@ void ballot_file_note(struct ballot_file *f, const char *format, ...)
 	text_mask(f->note[f->notes++]);
 }
 
-bool ballot_file_number(uint32_t *out, const char **text)
+void ballot_file_copy(char out[static BALLOT_FILE_NAME_BYTES], const char *text)
 {
-	const char *const start = *text;
+	const size_t len = text_fit(text, strlen(text), BALLOT_FILE_NAME_BYTES - 1);
 
-	for (*out = 0; **text >= '0' && **text <= '9'; (*text)++)
-		*out = *out >= UINT32_MAX / 10 ? UINT32_MAX : *out * 10 + (uint32_t)(**text - '0');
-	return *text != start;
+	memcpy(out, text, len);
+	out[len] = '\0';
+	text_mask(out);
 }
 
 enum status ballot_file_add_name(struct ballot_file *f, const char *name, uint32_t line,
@@ -59,8 +60,8 @@ enum status ballot_file_add_name(struct ballot_file *f, const char *name, uint32
 	if (len == 0 || len > LIMIT_TEXT_BYTES)
 		return ballot_file_refuse(f, fault, line, "a name is empty, or longer than %d bytes",
 		                          LIMIT_TEXT_BYTES);
-	memcpy(f->name[f->candidates], name, len + 1);
-	text_mask(f->name[f->candidates]);
+	ballot_file_copy(f->name[f->candidates], name);
+	ballot_file_copy(f->full_name[f->candidates], name);
 	for (unsigned int i = 0; i < f->candidates; i++)
 		if (strcmp(f->name[i], f->name[f->candidates]) == 0)
 			return ballot_file_refuse(f, fault, line, "two candidates are called \"%.60s\"", name);
@@ -68,31 +69,56 @@ enum status ballot_file_add_name(struct ballot_file *f, const char *name, uint32
 	return ST_OK;
 }
 
-static enum status lacks_memory(const struct ballot_file *f, struct fault *fault)
+enum status ballot_file_lacks_memory(const struct ballot_file *f, struct fault *fault)
 {
 	return fault_set(fault, ST_NO_MEMORY, "there is not enough memory to read %s", f->path);
 }
 
-enum status ballot_file_add_row(struct ballot_file *f, const struct ballot_row *row,
-                                struct fault *fault)
+enum status ballot_file_refuse_option(const struct ballot_file *f, struct fault *fault,
+                                      const char *option)
 {
-	if (row->ballots > LIMIT_VOTERS - f->ballots)
-		return ballot_file_refuse(f, fault, row->line, "there are more than %d ballots",
-		                          LIMIT_VOTERS);
-	if (row->ballots == 0)
-		return ST_OK;
-	if (f->rows == f->row_cap) {
-		const size_t cap = 2 * f->row_cap + 64;
-		struct ballot_row *grown = reallocarray(f->row, cap, sizeof(*grown));
+	(void)fault_set(fault, ST_FORMAT, "%s does not apply to the layout of %s", option, f->path);
+	fault_why(fault, "Layout: %s", f->layout);
+	fault_next(fault, "Leave out that option.");
+	return ST_FORMAT;
+}
 
-		if (grown == NULL)
-			return lacks_memory(f, fault);
-		f->row = grown;
-		f->row_cap = cap;
+/* Reads the sheet that --sheet names, or the only one, or the only visible one. */
+static enum status choose_sheet(struct ballot_file *f, const struct book *book, struct fault *fault)
+{
+	const char *const wanted = f->options->sheet;
+	const struct table *const end = book->sheet + book->sheets, *chosen = NULL;
+	char names[FAULT_TEXT_BYTES] = "";
+	size_t used = 0, matches = 0;
+
+	for (const struct table *t = book->sheet; t < end; t++)
+		used += t->rows > 0;
+	if (used == 0)
+		return ST_OK;
+	for (const struct table *t = book->sheet; t < end; t++) {
+		const size_t len = strlen(names);
+
+		if (t->rows == 0)
+			continue;
+		(void)snprintf(names + len, sizeof(names) - len, "%s\"%.60s\"", len > 0 ? ", " : "",
+		               t->name);
+		if (wanted != NULL ? fold_is_same(t->name, wanted) : used == 1 || !t->is_hidden) {
+			chosen = t;
+			matches++;
+		} else {
+			ballot_file_note(f, "The sheet \"%.60s\" was ignored.", t->name);
+		}
 	}
-	f->row[f->rows++] = *row;
-	f->ballots += row->ballots;
-	return ST_OK;
+	if (matches == 1)
+		return ballot_file_table(f, chosen, fault);
+	if (book->kind == BOOK_TEXT) {
+		f->layout = "CSV";
+		return ballot_file_refuse_option(f, fault, "--sheet");
+	}
+	(void)fault_set(fault, ST_FORMAT, "%s has these sheets: %s", f->path, names);
+	fault_why(fault, "Only one sheet is counted.");
+	fault_next(fault, "Name the one with the ballots with --sheet.");
+	return ST_FORMAT;
 }
 
 static enum status read_book(struct ballot_file *f, const void *bytes, size_t len,
@@ -102,26 +128,67 @@ static enum status read_book(struct ballot_file *f, const void *bytes, size_t le
 	enum status st;
 
 	if (book == NULL)
-		return lacks_memory(f, fault);
+		return ballot_file_lacks_memory(f, fault);
 	st = book_read(book, f->path, bytes, len, NULL, fault);
-	for (size_t i = 0, used = 0; st == ST_OK && i < book->sheets; i++) {
-		if (book->sheet[i].rows == 0)
-			continue;
-		if (used++ == 0) {
-			st = ballot_file_table(f, &book->sheet[i], fault);
-		} else {
-			st = fault_set(fault, ST_FORMAT, "%s has more than one sheet", f->path);
-			fault_next(fault, "Copy only the rows and columns that are needed into a new file, and "
-			           "use that.");
-		}
-	}
+	if (st == ST_OK)
+		st = choose_sheet(f, book, fault);
 	book_free(book);
 	free(book);
 	return st;
 }
 
+static enum status read_lines(struct ballot_file *f, char *text, bool is_blt, struct fault *fault)
+{
+	const struct ballot_options *o = f->options;
+	const struct { const char *name; bool is_given; } for_sheets[] = {
+		{ "--sheet", o->sheet != NULL }, { "--question", o->question != NULL },
+		{ "--columns", o->columns.count > 0 }, { "--ignore", o->ignore.count > 0 },
+		{ "--weight", o->weight != NULL }, { "--best", o->best != BEST_UNSET },
+		{ "--alias", o->alias.count > 0 }, { "--blank", o->blank.count > 0 }
+	};
+
+	f->layout = is_blt ? "BLT" : "PrefLib";
+	for (size_t i = 0; i < sizeof(for_sheets) / sizeof(for_sheets[0]); i++)
+		if (for_sheets[i].is_given)
+			return ballot_file_refuse_option(f, fault, for_sheets[i].name);
+	return is_blt ? ballot_file_blt(f, text, fault) : ballot_file_preflib(f, text, fault);
+}
+
+static bool is_json_or_xml(const char *text)
+{
+	const char *const start = text + strspn(text, " \t\r\n");
+
+	if (*start == '{' || *start == '[')
+		return strchr("\"{[", start[1 + strspn(start + 1, " \t\r\n")]) != NULL;
+	return strncmp(start, "<?xml", 5) == 0;
+}
+
+static void note_cases(struct ballot_file *f)
+{
+	static const char *const EFFECTS[] = {
+		[POLICY_SKIP] = FAULT_TEXT("That rank is passed over."),
+		[POLICY_STOP] = FAULT_TEXT("Such a ballot ends before that rank."),
+		[POLICY_DISCARD] = FAULT_TEXT("Such a ballot counts as blank.")
+	};
+
+	if (f->skipped.ballots > 0)
+		ballot_file_note(f, "Where a ballot skips a rank, as on line %u, its later choices move "
+		                 "up.", f->skipped.line);
+	if (f->equal.ballots > 0)
+		ballot_file_note(f, "Candidates share a rank on %u of the ballots, first on line %u. %s",
+		                 f->equal.ballots, f->equal.line, fault_word(EFFECTS[f->options->equal]));
+	if (f->repeated.ballots > 0)
+		ballot_file_note(f, "A candidate is ranked again on %u of the ballots, first on line %u. "
+		                 "%s", f->repeated.ballots, f->repeated.line,
+		                 fault_word(EFFECTS[f->options->repeated]));
+	if (f->no_opinion.ballots > 0)
+		ballot_file_note(f, "\"No opinion\" is on %u of the ballots. As in Elekto, such a ballot "
+		                 "does not compare that candidate with any other. Elections in Kalpis "
+		                 "cannot offer this choice.", f->no_opinion.ballots);
+}
+
 enum status ballot_file_read(struct ballot_file *out, const char *path, const void *bytes,
-                             size_t len, struct fault *fault)
+                             size_t len, const struct ballot_options *options, struct fault *fault)
 {
 	const char *const extension = strrchr(path, '.');
 	const bool is_named_blt = extension != NULL && strcasecmp(extension, ".blt") == 0;
@@ -130,21 +197,29 @@ enum status ballot_file_read(struct ballot_file *out, const char *path, const vo
 	size_t text_len;
 	enum status st = encoding_read(&text, &text_len, &encoding, bytes, len, NULL);
 
-	*out = (struct ballot_file){ .path = path };
+	memset(out, 0, sizeof(*out));
+	out->path = path;
+	out->options = options;
 	if (st == ST_OK && encoding.is_guess)
 		ballot_file_note(out, "The file is not in UTF-8, so check the accents in the names.");
 	if (st == ST_NO_MEMORY)
-		st = lacks_memory(out, fault);
+		st = ballot_file_lacks_memory(out, fault);
 	else if (st == ST_OK && (is_named_blt || ballot_file_is_blt(text)))
-		st = ballot_file_blt(out, text, fault);
+		st = read_lines(out, text, true, fault);
+	else if (st == ST_OK && ballot_file_is_preflib(text))
+		st = read_lines(out, text, false, fault);
+	else if (st == ST_OK && is_json_or_xml(text))
+		st = ballot_file_refuse(out, fault, 1, "JSON and XML are not supported; export the ballots "
+		                        "as CSV or BLT");
 	else if (is_named_blt)
 		st = ballot_file_refuse(out, fault, plain_flaw_line(bytes, len),
 		                        "this is not plain text in UTF-8");
 	else
 		st = read_book(out, bytes, len, fault);
 	free(text);
-	if (st == ST_OK && out->ballots == 0)
+	if (st == ST_OK && (out->ballots == 0 || out->candidates == 0))
 		return ballot_file_refuse(out, fault, 1, "the file has no ballots");
+	note_cases(out);
 	return st;
 }
 

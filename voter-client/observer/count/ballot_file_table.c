@@ -1,232 +1,243 @@
 /*
- * ballot_file_table.c: reads a spreadsheet with one ballot in each row.  Either the headings are
- * candidates and the cells are ranks, or the headings are ranks and the cells are candidates.
+ * ballot_file_table.c: reads a spreadsheet with one ballot in each row.
  */
-#include "voter-client/observer/count/ballot_file.h"
+#include "voter-client/observer/count/ballot_sheet.h"
 
-#include "common/table/table.h"
-#include "common/text/fold.h"
+#include "common/base/alloc.h"
 
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-enum { IGNORED_MAX = BALLOT_FILE_NOTES / 2 };
-enum role { ROLE_NONE, ROLE_IGNORED, ROLE_BALLOTS, ROLE_CANDIDATE, ROLE_RANK };
+enum { PREAMBLE_ROWS = 20 };
 
-struct sheet {
-	struct ballot_file *file;
-	struct fault *fault;
-	const struct table *table;
-	enum role role[TABLE_COLUMNS_MAX];
-	uint32_t value[TABLE_COLUMNS_MAX];   /* the column's candidate or rank */
-	unsigned int columns[ROLE_RANK + 1]; /* how many have each role */
-	unsigned int width;
-};
-
-static const char IGNORED[] = "|id|ballot|ballot id|ballot no|ballot number|voter|voter id|"
-                              "timestamp|date|time|email|email address|note|notes|comment|"
-                              "comments|remark|remarks|";
-static const char BALLOTS[] = "|count|weight|ballots|votes|";
-static const char RANK_WORDS[] = "||rank|choice|preference|pref|";
-
-static bool is_listed(const char *list, const char *word)
+const char *ballot_sheet_word(const struct ballot_sheet *s, const char *text)
 {
-	char key[FOLD_BYTES + 2];
+	const struct ballot_options *o = s->file->options;
 
-	(void)snprintf(key, sizeof(key), "|%s|", word);
-	return strstr(list, key) != NULL;
-}
+	for (size_t i = 0; *text != '\0' && i < o->alias.count; i++) {
+		const size_t len = strlen(text);
 
-/* Reads "2" or "2.00". */
-static bool is_whole(uint32_t *out, const char *text)
-{
-	return ballot_file_number(out, &text) &&
-	       (*text == '\0' || is_listed("|.|.0|.00|,0|,00|", text));
-}
-
-/* Reads "2nd", "Choice 2", "rank_2" or "Second preference". */
-static bool is_ordinal(uint32_t *out, const char *text)
-{
-	static const char *const NAMES[] = { "first", "second", "third", "fourth", "fifth", "sixth",
-	                                     "seventh", "eighth", "ninth", "tenth" };
-	char words[FOLD_BYTES], *rest = words, *word;
-	unsigned int numbers = 0;
-
-	fold_words(words, text);
-	if (words[strspn(words, "0123456789 ")] == '\0')
-		return false;
-	while ((word = strsep(&rest, " ")) != NULL) {
-		char *const digits = word + strcspn(word, "0123456789");
-		const char *suffix = digits;
-
-		if (*digits != '\0')
-			numbers += ballot_file_number(out, &suffix);
-		if (!is_listed("||st|nd|rd|th|", suffix))
-			return false;
-		*digits = '\0';
-		for (uint32_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++)
-			if (strcmp(word, NAMES[i]) == 0) {
-				*out = i + 1;
-				*word = '\0';
-				numbers++;
-			}
-		if (!is_listed(RANK_WORDS, word))
-			return false;
+		if (strncmp(o->alias.word[i], text, len) == 0 && o->alias.word[i][len] == '=')
+			return o->alias.word[i] + len + 1;
 	}
-	return numbers == 1;
+	for (size_t i = 0; i < o->blank.count; i++)
+		if (strcasecmp(o->blank.word[i], text) == 0)
+			return "";
+	return text;
 }
 
-static enum role role_of(const struct sheet *s, uint32_t *value, const char *heading)
+const char *ballot_sheet_cell(const struct ballot_sheet *s, size_t row, unsigned int column)
 {
-	char words[FOLD_BYTES];
-
-	fold_words(words, strchr(heading, '[') == NULL ? heading : "");   /* not "Ballot [Ada]" */
-	if (*heading == '\0' || is_whole(value, heading))
-		return ROLE_NONE;
-	if (is_listed(IGNORED, words) || strcmp(heading, "#") == 0)
-		return s->columns[ROLE_IGNORED] < IGNORED_MAX ? ROLE_IGNORED : ROLE_NONE;
-	if (is_listed(BALLOTS, words))
-		return s->columns[ROLE_BALLOTS] == 0 ? ROLE_BALLOTS : ROLE_NONE;
-	if (is_ordinal(value, words))
-		return *value >= 1 && *value <= RANKING_RANKS_MAX ? ROLE_RANK : ROLE_NONE;
-	*value = s->file->candidates;
-	return ROLE_CANDIDATE;
+	return ballot_sheet_word(s, table_text(s->table, row, column));
 }
 
-static enum status read_headings(struct sheet *s, size_t at)
+bool ballot_sheet_is_candidate(const struct ballot_sheet *s, const char *name)
 {
-	const uint32_t line = s->table->row[at].number;
+	const struct cli_list *names = &s->file->options->candidate;
 
-	s->width = s->table->row[at].count;
-	for (unsigned int c = 0; c < s->width; c++) {
-		const char *heading = table_text(s->table, at, c);
-		const enum role role = role_of(s, &s->value[c], heading);
+	for (size_t i = 0; i < names->count; i++)
+		if (strcmp(names->word[i], name) == 0)
+			return true;
+	return false;
+}
 
-		s->role[c] = role;
-		s->columns[role]++;
-		if (role == ROLE_IGNORED)
-			ballot_file_note(s->file, "The column \"%.60s\" was ignored.", heading);
-		if (role == ROLE_BALLOTS)
-			ballot_file_note(s->file, "The column \"%.60s\" gives each row's number of ballots.",
-			                 heading);
-		if (role == ROLE_CANDIDATE &&
-		    ballot_file_add_name(s->file, heading, line, s->fault) != ST_OK)
-			return ST_FORMAT;
+/* Skips titles, and lines such as "Exported:,3 May" above a wider table. */
+static size_t find_headings(const struct table *t)
+{
+	unsigned int widest = 0;
+
+	for (size_t at = 0; at < t->rows && at < PREAMBLE_ROWS; at++)
+		widest = table_filled(t, at) > widest ? table_filled(t, at) : widest;
+	for (size_t at = 0; at < t->rows; at++) {
+		const unsigned int filled = table_filled(t, at);
+
+		if (filled > 2 || (filled == 2 && widest < 4))
+			return at;
 	}
-	if ((s->columns[ROLE_CANDIDATE] == 0) == (s->columns[ROLE_RANK] == 0))
-		return ballot_file_refuse(s->file, s->fault, line, "the headings must be either the "
-		                          "candidates' names, or \"Choice 1\", \"Choice 2\" and so on");
-	return ST_OK;
+	return 0;
 }
 
-static enum status read_rank(const struct sheet *s, struct ballot_row *row, uint32_t candidate,
-                             const char *text)
+static bool has_digit(const char *text)
 {
-	const struct ballot_file *f = s->file;
-	uint32_t rank = 0;
+	return strpbrk(text, "0123456789") != NULL;
+}
 
-	if ((is_whole(&rank, text) || is_ordinal(&rank, text)) && rank >= 1 &&
-	    rank <= RANKING_RANKS_MAX) {
-		row->rank[candidate] = (uint8_t)rank;
+/* Is this a row of units or a footer: no marks, and words where its neighbour has an id or date? */
+static bool is_caption(const struct ballot_sheet *s, size_t at, size_t neighbour)
+{
+	bool has_words = false;
+
+	for (unsigned int c = 0; c < s->table->row[at].count; c++) {
+		const char *text = table_text(s->table, at, c), *usual = table_text(s->table, neighbour, c);
+
+		if (s->column[c].role != COLUMN_IGNORED && ballot_text_word(text) != WORD_BLANK)
+			return false;
+		if (s->column[c].role != COLUMN_IGNORED || *text == '\0' || !has_digit(usual))
+			continue;
+		if (has_digit(text) && (strchr(text, ' ') == NULL || (*text >= '0' && *text <= '9')))
+			return false;
+		has_words = true;
+	}
+	return has_words;
+}
+
+static enum status read_cell(struct ballot_sheet *s, struct ballot_marks *m,
+                             const struct ballot_column *c, const char *text)
+{
+	if (c->role != COLUMN_WEIGHT && (*text == '\0' || strcmp(text, "-") == 0))
 		return ST_OK;
+	if (c->role >= COLUMN_RANK && strcmp(text, c->heading) == 0)
+		return ballot_file_refuse(s->file, s->fault, m->line, "the heading \"%.60s\" appears among "
+		                          "the ballots", text);
+	switch (c->role) {
+	case COLUMN_UNDECIDED:
+		return ballot_file_refuse(s->file, s->fault, m->line,
+		                          "\"%.60s\" is in a column without a valid heading", text);
+	case COLUMN_WEIGHT:
+		return ballot_text_whole(&m->ballots, text) ? ST_OK :
+		       ballot_file_refuse(s->file, s->fault, m->line,
+		                          "\"%.60s\" is not a whole number of ballots", text);
+	case COLUMN_CANDIDATE:
+	case COLUMN_OVERVOTE:
+		return ballot_grid_read(s, m, c, ballot_sheet_word(s, text));
+	case COLUMN_RANK:
+	case COLUMN_LIST:
+		return ballot_names_read(s, m, c, text);
+	case COLUMN_IGNORED:
+	case COLUMN_UNSELECTED:
+		break;
 	}
-	(void)ballot_file_refuse(f, s->fault, row->line, "\"%.60s\" under \"%.60s\" is not a rank from "
-	                         "1 to %u", text, f->name[candidate], (unsigned int)RANKING_RANKS_MAX);
-	fault_next(s->fault, "Leave a cell empty to rank that candidate below all others. Delete rows "
-	           "and columns that are not part of the ballots.");
-	return ST_FORMAT;
-}
-
-/* Do the names differ only in case, accents or a final punctuation mark? */
-static bool is_respelling(const char *one, const char *other)
-{
-	char a[FOLD_BYTES], b[FOLD_BYTES];
-	size_t same = 0;
-
-	fold(a, one);
-	fold(b, other);
-	while (a[same] != '\0' && a[same] == b[same])
-		same++;
-	return a[same + strspn(a + same, ".,;")] == '\0' && b[same + strspn(b + same, ".,;")] == '\0';
-}
-
-static enum status read_name(const struct sheet *s, struct ballot_row *row, uint32_t rank,
-                             const char *name)
-{
-	struct ballot_file *f = s->file;
-	unsigned int i = 0;
-	uint32_t number;
-
-	while (i < f->candidates && strcmp(f->name[i], name) != 0)
-		i++;
-	if (i == f->candidates) {
-		for (unsigned int k = 0; k < i; k++)
-			if (is_respelling(f->name[k], name))
-				return ballot_file_refuse(f, s->fault, row->line, "\"%.60s\" is also spelled "
-				                          "\"%.60s\"", name, f->name[k]);
-		if (is_ordinal(&number, name) || name[strspn(name, "`~-_=*.?/# ")] == '\0' ||
-		    is_listed("|overvote|undervote|skipped|NA|N/A|n/a|null|NULL|", name))
-			return ballot_file_refuse(f, s->fault, row->line, "\"%.60s\" is not a name", name);
-		if (ballot_file_add_name(f, name, row->line, s->fault) != ST_OK)
-			return ST_FORMAT;
-	}
-	if (row->rank[i] != 0)
-		return ballot_file_refuse(f, s->fault, row->line,
-		                          "the ballot ranks candidate \"%.60s\" twice", name);
-	row->rank[i] = (uint8_t)rank;
 	return ST_OK;
 }
 
-static enum status read_row(const struct sheet *s, size_t at)
+static enum status read_row(struct ballot_sheet *s, size_t at)
 {
 	const struct table_row *from = &s->table->row[at];
-	struct ballot_row row = { .line = from->number, .ballots = 1 };
-	enum status st = ST_OK;
+	struct ballot_marks m = { .line = from->number, .ballots = 1 };
+	char words[FOLD_BYTES];
 
 	if (from->is_hidden || from->is_struck)
-		return ballot_file_refuse(s->file, s->fault, row.line, "the row is hidden or struck "
+		return ballot_file_refuse(s->file, s->fault, m.line, "the row is hidden or struck "
 		                          "through, so it is unclear whether it counts");
-	if (is_listed("|Total|Totals|TOTAL|total|Sum|", table_text(s->table, at, 0)))
-		return ballot_file_refuse(s->file, s->fault, row.line, "a row of totals is not a ballot");
-	for (unsigned int c = 0; st == ST_OK && (c < from->count || c < s->width); c++) {
-		const char *text = table_text(s->table, at, c);
-
-		if (s->role[c] == ROLE_BALLOTS && !is_whole(&row.ballots, text))
-			st = ballot_file_refuse(s->file, s->fault, row.line,
-			                        "\"%.60s\" is not a whole number of ballots", text);
-		else if (*text == '\0' || strcmp(text, "-") == 0)
-			continue;
-		else if (s->role[c] == ROLE_CANDIDATE)
-			st = read_rank(s, &row, s->value[c], text);
-		else if (s->role[c] == ROLE_RANK)
-			st = read_name(s, &row, s->value[c], text);
-		else if (s->role[c] == ROLE_NONE)
-			st = ballot_file_refuse(s->file, s->fault, row.line,
-			                        "\"%.60s\" is in a column without a valid heading", text);
+	fold_words(words, table_text(s->table, at, 0));
+	if (ballot_text_is_listed("|total|totals|subtotal|grand total|sum|average|summe|", words))
+		return ballot_file_refuse(s->file, s->fault, m.line, "a row of totals is not a ballot");
+	if (s->end - s->first > 2 && ((at == s->first && is_caption(s, at, at + 1)) ||
+	                              (at + 1 == s->end && is_caption(s, at, at - 1)))) {
+		ballot_file_note(s->file, "Line %u has text but no ballot, and was ignored.", m.line);
+		return ST_OK;
 	}
-	return st == ST_OK ? ballot_file_add_row(s->file, &row, s->fault) : st;
+	for (unsigned int c = 0; c < from->count || c < s->width; c++)
+		if (read_cell(s, &m, &s->column[c], table_text(s->table, at, c)) != ST_OK)
+			return ST_FORMAT;
+	if (at == s->first && m.count == 0 && m.no_opinion == 0)
+		ballot_file_note(s->file, "Line %u was counted as a blank ballot. Delete it if it belongs "
+		                 "to the headings.", m.line);
+	if (s->layout == COLUMN_RANK)
+		ballot_marks_find_gap(s->file, &m);
+	return ballot_marks_store(s->file, &m, s->fault);
+}
+
+static enum status find_duplicates(const struct ballot_sheet *s, unsigned int column)
+{
+	struct ballot_file *f = s->file;
+	struct ballot_id *id = alloc_zero(f->rows, sizeof(*id));
+	size_t count = 0;
+
+	if (id == NULL)
+		return ballot_file_lacks_memory(f, s->fault);
+	for (size_t at = s->first, row = 0; at < s->end && row < f->rows; at++) {
+		const char *text = table_text(s->table, at, column);
+
+		if (s->table->row[at].number != f->row[row].line)
+			continue;
+		if (ballot_text_word(text) != WORD_BLANK && strcasecmp(text, "anonymous") != 0)
+			id[count++] = (struct ballot_id){ text, row };
+		row++;
+	}
+	ballot_marks_find_duplicates(f, id, count);
+	free(id);
+	return ST_OK;
+}
+
+/* Two voters can share a name, so names identify voters only if there are no mail addresses. */
+static enum status check_identities(const struct ballot_sheet *s)
+{
+	bool has_addresses = false;
+	enum status st = ST_OK;
+
+	for (const struct ballot_column *c = s->column; c < s->column + s->width; c++)
+		has_addresses = has_addresses || 2 * c->addresses > c->filled;
+	for (unsigned int i = 0; st == ST_OK && i < s->width; i++) {
+		const struct ballot_column *c = &s->column[i];
+
+		if (!c->is_explicit && c->role < COLUMN_WEIGHT && (c->kind == HEADING_IDENTITY ||
+		    (c->kind == HEADING_PERSON && (!has_addresses || c->addresses > 0))))
+			st = find_duplicates(s, i);
+	}
+	return st;
+}
+
+static void note_columns(const struct ballot_sheet *s)
+{
+	char from[TABLE_PLACE_BYTES], to[TABLE_PLACE_BYTES];
+
+	for (unsigned int i = 0; i < s->width; i++) {
+		const struct ballot_column *c = &s->column[i];
+
+		table_letter(from, i);
+		while (c->role == COLUMN_UNSELECTED && i + 1 < s->width && s->column[i + 1].role == c->role)
+			i++;
+		table_letter(to, i);
+		if (c != &s->column[i])
+			ballot_file_note(s->file, "Columns %s to %s were ignored.", from, to);
+		else if (c->role == COLUMN_IGNORED || c->role == COLUMN_UNSELECTED)
+			ballot_file_note(s->file, "The column \"%.60s\" was ignored.",
+			                 *c->heading != '\0' ? c->heading : from);
+		else if (c->role == COLUMN_WEIGHT)
+			ballot_file_note(s->file, "The column \"%.60s\" gives each row's number of ballots.",
+			                 c->heading);
+		else if (c->role == COLUMN_LIST)
+			ballot_file_note(s->file, "This count assumes that the column \"%.60s\" lists names in "
+			                 "order of preference.", c->heading);
+	}
+}
+
+static enum status read_sheet(struct ballot_sheet *s)
+{
+	const size_t headings = find_headings(s->table);
+	enum status st;
+
+	s->first = headings + 1;
+	s->end = s->table->rows;
+	if (headings > 0)
+		ballot_file_note(s->file, "The text above the headings in line %u was ignored.",
+		                 s->table->row[headings].number);
+	st = ballot_columns_read(s, headings);
+	if (st == ST_OK && s->layout == COLUMN_CANDIDATE)
+		st = ballot_grid_begin(s);
+	if (st == ST_OK)
+		note_columns(s);
+	for (size_t at = s->first; st == ST_OK && at < s->end; at++)
+		st = read_row(s, at);
+	if (st == ST_OK)
+		st = s->layout == COLUMN_CANDIDATE ? ballot_grid_end(s) : ballot_names_end(s);
+	return st == ST_OK ? check_identities(s) : st;
 }
 
 enum status ballot_file_table(struct ballot_file *f, const struct table *t, struct fault *fault)
 {
-	struct sheet s = { .file = f, .fault = fault, .table = t };
-	size_t at = 0;
-	bool uses_last = false;
+	struct ballot_sheet *s = alloc_sparse(1, sizeof(*s));
 	enum status st;
 
-	while (at < t->rows && table_filled(t, at) < 2)   /* a title */
-		at++;
-	at = at < t->rows ? at : 0;
-	if (at > 0)
-		ballot_file_note(f, "The text above the headings in line %u was ignored.",
-		                 t->row[at].number);
-	st = read_headings(&s, at);
-	while (st == ST_OK && ++at < t->rows) {
-		st = read_row(&s, at);
-		uses_last = uses_last || table_text(t, at, s.width - 1)[0] != '\0';
-	}
-	if (st == ST_OK && !uses_last && s.role[s.width - 1] == ROLE_CANDIDATE)
-		ballot_file_note(f, "The last column is empty. If a name contains a comma, put it in "
-		                 "quotation marks, or the ranks go to the wrong candidates.");
+	if (s == NULL)
+		return ballot_file_lacks_memory(f, fault);
+	s->file = f;
+	s->fault = fault;
+	s->table = t;
+	st = read_sheet(s);
+	if (st == ST_OK && s->layout != COLUMN_CANDIDATE && f->options->best != BEST_UNSET)
+		st = ballot_file_refuse_option(f, fault, "--best");
+	free(s);
 	return st;
 }

@@ -6,6 +6,7 @@
 #include "common/base/alloc.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 _Static_assert((int)LIMIT_VOTERS <= (int)COUNT_BALLOTS_MAX, "a file's ballots fit in a count");
 
@@ -21,7 +22,7 @@ static enum status to_pile(struct count_pile *out, const struct ballot_file *f,
 			(void)ballot_file_refuse(f, fault, row->line, "\"%.60s\" and \"%.60s\" have the same "
 			                         "rank", f->name[holder[rank] - 1], f->name[i]);
 			fault_why(fault, "This rule does not allow equal ranks.");
-			return ST_FORMAT;
+			return ballot_file_advise_equal(fault);
 		}
 		holder[rank] = (uint8_t)(i + 1);
 	}
@@ -37,7 +38,7 @@ static void add_pairs(struct count_pairs *p, const struct ballot_row *row, unsig
 {
 	for (unsigned int i = 0; i < candidates; i++)
 		for (unsigned int j = 0; row->rank[i] != 0 && j < candidates; j++)
-			if (row->rank[j] == 0 || row->rank[i] < row->rank[j])
+			if (row->rank[j] == 0 ? !count_has(row->no_opinion, j) : row->rank[i] < row->rank[j])
 				p->before[i][j] += row->ballots;
 }
 
@@ -66,7 +67,7 @@ static void summarise(struct recount *r)
 		r->has_lot = r->has_lot || (c->round[i].tied != 0 && c->round[i].tie_round == 0);
 }
 
-enum status recount_run(struct recount *r, struct fault *fault)
+static enum status count_rows(struct recount *r, enum ballot_duplicates kept, struct fault *fault)
 {
 	const struct ballot_file *f = &r->file;
 	struct count_input in = {
@@ -75,7 +76,16 @@ enum status recount_run(struct recount *r, struct fault *fault)
 	};
 	enum status st = in.piles == NULL ? ST_NO_MEMORY : ST_OK;
 
+	count_free(&r->count);
+	memset(&r->pairs, 0, sizeof(r->pairs));
+	r->ballots = r->blank = 0;
+	r->winners = r->tied = 0;
+	r->has_lot = false;
 	for (size_t i = 0; st == ST_OK && i < f->rows; i++) {
+		if ((kept == DUPLICATES_FIRST && f->row[i].has_earlier) ||
+		    (kept == DUPLICATES_LAST && f->row[i].has_later))
+			continue;
+		r->ballots += f->row[i].ballots;
 		r->blank += is_blank(f, &f->row[i]) ? f->row[i].ballots : 0;
 		switch (r->rule->encoding) {
 		case ENCODING_RANKINGS:
@@ -89,9 +99,65 @@ enum status recount_run(struct recount *r, struct fault *fault)
 	if (st == ST_OK && (st = count_run(&r->count, r->rule, &in)) == ST_OK)
 		summarise(r);
 	free(in.piles);
-	if (st == ST_NO_MEMORY)
-		return fault_set(fault, st, "there is not enough memory to read %s", f->path);
+	return st == ST_NO_MEMORY ? ballot_file_lacks_memory(f, fault) : st;
+}
+
+/* Without --duplicates, all rows count, provided that the winners do not depend on it. */
+static enum status count_duplicates(struct recount *r, struct fault *fault)
+{
+	struct ballot_file *f = &r->file;
+	const enum ballot_duplicates chosen = f->options->duplicates;
+	enum status st = count_rows(r, chosen != DUPLICATES_UNSET ? chosen : DUPLICATES_FIRST, fault);
+	const uint64_t winners = r->winners;
+
+	for (enum ballot_duplicates kept = DUPLICATES_LAST;
+	     st == ST_OK && chosen == DUPLICATES_UNSET && kept <= DUPLICATES_ALL; kept++) {
+		st = count_rows(r, kept, fault);
+		if (st == ST_OK && r->winners != winners) {
+			st = ballot_file_refuse(f, fault, f->duplicate_line, "the voter or ballot id \"%.60s\" "
+			                        "appears more than once", f->duplicate_id);
+			fault_why(fault, "The winners depend on which duplicates are counted.");
+			fault_next(fault, "Add --duplicates first, --duplicates last or --duplicates all.");
+		}
+	}
+	if (r->ballots == f->ballots)
+		ballot_file_note(f, "Some voters or ballot ids appear more than once, such as \"%.60s\" on "
+		                 "line %u. All were counted; --duplicates changes that.", f->duplicate_id,
+		                 f->duplicate_line);
+	else
+		ballot_file_note(f, "This count leaves out %u of the ballots as duplicates, such as one of "
+		                 "\"%.60s\".", f->ballots - r->ballots, f->duplicate_id);
 	return st;
+}
+
+static enum status refuse_no_opinion(const struct ballot_file *f, struct fault *fault)
+{
+	const struct ballot_row *row = f->row;
+
+	while (row->no_opinion == 0)
+		row++;
+	(void)ballot_file_refuse(f, fault, row->line, "\"No opinion\" under \"%.60s\" can be counted "
+	                         "only with --rule schulze", f->name[__builtin_ctzll(row->no_opinion)]);
+	fault_next(fault, "To rank those candidates last instead, add --blank 'No opinion'.");
+	return ST_FORMAT;
+}
+
+enum status recount_run(struct recount *r, struct fault *fault)
+{
+	const struct ballot_file *f = &r->file;
+	enum status st;
+
+	if (f->no_opinion.ballots > 0 && r->rule != count_find("schulze"))
+		return refuse_no_opinion(f, fault);
+	st = f->duplicate_line != 0 ? count_duplicates(r, fault) : count_rows(r, DUPLICATES_ALL, fault);
+	if (st != ST_OK || (r->winners & f->doubtful) == 0)
+		return st;
+	(void)fault_set(fault, ST_FORMAT, "\"%.60s\" would win a seat",
+	                f->name[__builtin_ctzll(r->winners & f->doubtful)]);
+	fault_why(fault, "This word does not usually stand for a candidate.");
+	fault_next(fault, "Name it with --blank if it marks an unused rank, or with --candidate if it "
+	           "can be elected.");
+	return ST_FORMAT;
 }
 
 void recount_free(struct recount *r)

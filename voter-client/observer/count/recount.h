@@ -18,13 +18,15 @@ struct recount {
 	/* recount_run sets the rest. */
 	struct count count;
 	struct count_pairs pairs;
+	uint32_t ballots;            /* without those that --duplicates leaves out */
 	uint32_t blank;              /* ballots that rank nobody, or only withdrawn candidates */
 	uint64_t winners, tied;      /* sets, as in count.h */
 	bool has_lot;                /* a round needed a lot */
 	uint8_t order[RANKING_OPTIONS_MAX];   /* all candidates by place; those without one come last */
 };
 
-/* Refuses equal ranks unless the rule compares pairs. */
+/* Refuses marks that the rule cannot count, and winners that depend on an unanswered question:
+ * which duplicates count, or whether a word such as "None" is a candidate. */
 MUST_USE enum status recount_run(struct recount *r, struct fault *fault);
 void recount_free(struct recount *r);
 

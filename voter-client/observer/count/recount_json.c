@@ -22,7 +22,7 @@ static json_t *names(const struct recount *r, uint64_t set)
 
 	for (unsigned int i = 0; i < r->file.candidates; i++)
 		if (count_has(set, r->order[i]))
-			append(&out, json_string(r->file.name[r->order[i]]));
+			append(&out, json_string(r->file.full_name[r->order[i]]));
 	return out;
 }
 
@@ -61,7 +61,7 @@ enum status recount_print_json(const struct recount *r)
 	json_int_t vacant = 0;
 
 	for (unsigned int i = 0; i < f->candidates; i++) {
-		append(&candidates, json_pack("{s:s, s:i, s:s}", "name", f->name[i],
+		append(&candidates, json_pack("{s:s, s:i, s:s}", "name", f->full_name[i],
 		                              "place", r->count.place[i],
 		                              "reason", outcome_reason_name(r->count.outcome.reason[i])));
 		if (r->rule->encoding == ENCODING_PAIRS)
@@ -75,7 +75,7 @@ enum status recount_print_json(const struct recount *r)
 		vacant += r->count.outcome.vacant[i];
 	all = json_pack("{s:b, s:s, s:s, s:i, s:i, s:i, s:o, s:b, s:o, s:I, s:o, s:o, s:i, s:o, s:o}",
 	                "verified", false, "title", f->title, "rule", r->rule->name,
-	                "seats", (int)r->limits.seats, "ballots", (int)f->ballots,
+	                "seats", (int)r->limits.seats, "ballots", (int)r->ballots,
 	                "blank", (int)r->blank, "winners", names(r, r->winners),
 	                "needs_lot", r->has_lot || r->tied != 0, "tied", names(r, r->tied),
 	                "vacant", vacant, "notes", notes, "candidates", candidates,

@@ -9,6 +9,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 enum { FIGURE_BYTES = 64 };
 
@@ -117,6 +118,54 @@ static void print_outcome(const struct recount *r)
 	print_names(r, r->tied);
 }
 
+static void print_ballot(const struct ballot_file *f, const struct ballot_row *row)
+{
+	char label[FIGURE_BYTES];
+
+	for (unsigned int rank = 1; rank <= f->candidates; rank++) {
+		(void)snprintf(label, sizeof(label), "%5u. ", rank);
+		for (unsigned int i = 0; i < f->candidates; i++)
+			if (row->rank[i] == rank)
+				cli_words(label, "%s", f->name[i]);
+	}
+	for (unsigned int i = 0; i < f->candidates; i++)
+		if (count_has(row->no_opinion, i))
+			cli_words("       ", "%s: %s", f->name[i], words_in(tongue, "no opinion"));
+}
+
+/* Shows how the file was understood, so that the user can compare it with the file. */
+static void print_reading(const struct ballot_file *f)
+{
+	static const uint8_t BLANK[RANKING_OPTIONS_MAX];
+	const struct ballot_row *first = NULL;
+	uint32_t least = UINT32_MAX, most = 0;
+
+	printf("\n");
+	tell(words_in(tongue, "Layout: %s"), f->layout);
+	tell(words_count(tongue, "%u candidate:", "%u candidates:", f->candidates), f->candidates);
+	for (unsigned int i = 0; i < f->candidates; i++)
+		cli_words("    ", "%s%s%s", f->name[i], f->withdrawn[i] ? ": " : "",
+		          f->withdrawn[i] ? words_in(tongue, "withdrawn") : "");
+	for (const struct ballot_row *row = f->row; row < f->row + f->rows; row++) {
+		least = row->ballots < least ? row->ballots : least;
+		most = row->ballots > most ? row->ballots : most;
+		if (first == NULL && memcmp(row->rank, BLANK, sizeof(BLANK)) != 0)
+			first = row;
+	}
+	if (most == 1)
+		tell(words_in(tongue, "Weights: none; each line is one ballot."));
+	else
+		tell(words_in(tongue, "Weights: each line stands for %u to %u ballots."), least, most);
+	if (first != NULL) {
+		tell(words_count(tongue, "The first ranking, on line %u, counts as %u ballot:",
+		                 "The first ranking, on line %u, counts as %u ballots:", first->ballots),
+		     first->line, first->ballots);
+		print_ballot(f, first);
+	}
+	for (unsigned int i = 0; i < f->notes; i++)
+		tell("%s", f->note[i]);
+}
+
 void recount_print(const struct recount *r)
 {
 	const struct ballot_file *f = &r->file;
@@ -126,20 +175,18 @@ void recount_print(const struct recount *r)
 	printf("%s, ", words_in(tongue, r->rule->title));
 	printf(words_count(tongue, "%u seat", "%u seats", r->limits.seats), r->limits.seats);
 	printf(", ");
-	tell(words_count(tongue, "%u ballot", "%u ballots", f->ballots), f->ballots);
+	tell(words_count(tongue, "%u ballot", "%u ballots", r->ballots), r->ballots);
 	if (r->blank > 0)
 		tell(words_count(tongue, "%u ballot ranks nobody who is standing.",
 		                 "%u ballots rank nobody who is standing.", r->blank), r->blank);
-	for (unsigned int i = 0; i < f->candidates; i++)
-		if (f->withdrawn[i])
-			cli_words("    ", "%s: %s", f->name[i], words_in(tongue, "withdrawn"));
+	print_reading(f);
 	for (unsigned int i = 1; i <= r->count.rounds_len; i++)
 		print_round(r, i);
 	if (r->rule->encoding == ENCODING_PAIRS)
 		print_places(r);
 	print_outcome(r);
 	printf("\n");
-	for (unsigned int i = 0; i < f->notes; i++)
-		tell("%s", f->note[i]);
+	if (f->notes > 0)
+		tell(words_in(tongue, "Check the notes at the top on how the file was read."));
 	tell(words_in(tongue, "This count verifies nothing: it takes the file's ballots as they are."));
 }
