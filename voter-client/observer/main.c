@@ -119,16 +119,6 @@ static const struct cli_option CHAIN[] = {
 	OPT_END
 };
 
-static const struct cli_option COUNT[] = {
-	{ "rule", 'r', CLI_TEXT, &opt.rule, "NAME",
-	  "the counting rule, such as meek, stv (Scottish), schulze or borda", 0, 0, true },
-	{ "seats", 's', CLI_NUMBER, &opt.seats, "COUNT",
-	  "how many are to be elected (default: as the BLT file says)", 1, RANKING_OPTIONS_MAX, false },
-	{ "reopen", 0, CLI_TEXT, &opt.reopen, "NAME", "the option that means \"Re-open nominations\"",
-	  0, 0, false },
-	OPT_JSON, OPT_END
-};
-
 static const struct cli_option PUBLISH[] = {
 	OPT_PRINT(true),
 	{ "replace", 'r', CLI_FLAG, &opt.replace, NULL, "replace an existing page", 0, 0, false },
@@ -281,13 +271,14 @@ static const struct cli_command COMMANDS[] = {
 	  "nist writes a report for other programs, with names in every language.",
 	  RESULTS, AN_ARCHIVE, run_results },
 	{ "count", "count ranked ballots from a file, without verifying them",
-	  "FILE is a BLT file, or a spreadsheet with one ballot in each row. Its headings are the "
-	  "candidates, with ranks below them (1 is best), or \"Choice 1\", \"Choice 2\" and so on, "
-	  "with names below them.\n"
+	  "FILE is a BLT file, a PrefLib file, or a spreadsheet with one ballot in each row. That has "
+	  "ranks under the candidates' names, names under \"Choice 1\", \"Choice 2\" and so on, or a "
+	  "whole ranking in one cell, such as \"Ada;Ben\". The output starts with how the file was "
+	  "read.\n"
 	  "A BLT file starts with the numbers of candidates and seats. A line such as \"5 3 1 0\" "
 	  "means five ballots that rank candidate 3 and then candidate 1. After the ballots come a "
 	  "line with 0, the names and a title.",
-	  COUNT, BALLOTS, run_count },
+	  COUNT_OPTIONS, BALLOTS, run_count },
 	{ "sheet", "write a result sheet to sign and put up",
 	  "The archive is checked first, and nothing is written unless every check passes. Exit "
 	  "codes are the same as for verify.",

@@ -170,6 +170,7 @@ int run_together(void);
 int run_compare(void);
 int run_history(void);
 int run_chain(void);
+extern const struct cli_option COUNT_OPTIONS[];
 int run_count(void);
 int run_receipt(void);
 int run_find(void);
