@@ -1514,6 +1514,14 @@ components:
           enum: [waiting, approved, refused]
           description: The operator's, if secret ballots need it.
         is_result_shown: {type: boolean, description: The open vote can no longer be abandoned.}
+        restore:
+          type: object
+          description: A restore may have lost something. Present until the next vote.
+          required: [what, next]
+          properties:
+            what: {type: string}
+            next: {type: string}
+            round: {type: integer, description: "It may lack ballots. To repeat it, abandon it."}
         projector:
           type: object
           description: The waiting question that the projector shows.

@@ -44,6 +44,7 @@ export class Meeting {
   private round: Uint8Array = new Uint8Array(32);
   protected isOpen = false;
   private cancelled: MeetingState["cancelled"] = [];
+  private restored = 0;
   /** The sequence numbers of the latest poll that was sent, and of the latest one answered. */
   private asked = 0;
   private answered = 0;
@@ -65,11 +66,12 @@ export class Meeting {
   }
 
   /** The warning to show above the current screen, if any. */
-  get notice(): "offline" | "vote open" | null {
+  get notice(): "offline" | "vote open" | "restored" | null {
     if (this.isStopped) return null;
     if (this.asked - this.answered > OFFLINE_POLLS) return "offline";
     const isDue = this.isOpen && this.cardsToVote.length > 0;
-    return isDue && this.isAskingForCard() ? "vote open" : null;
+    if (isDue && this.isAskingForCard()) return "vote open";
+    return this.restored > 0 ? "restored" : null;
   }
 
   name(code: string, owner: string): void {
@@ -154,10 +156,20 @@ export class Meeting {
     this.results = snapshot.meeting?.results ?? this.results;
     this.chair = snapshot.meeting?.chair ?? this.chair;
     this.hasPage = snapshot.meeting?.hasPage ?? false;
+    this.noteRestore(snapshot);
     if (snapshot.meeting?.state === "ended") this.end("ended");
     else this.update(snapshot);
     if (this.isOpen) for (const code of this.codes) void this.lookUp(code);
     this.host.showNotice();
+  }
+
+  /** After a restore, a receipt no longer shows that the open round has the card's ballot. */
+  private noteRestore({ meeting, round }: Snapshot): void {
+    if (meeting === null || meeting.restored === this.restored) return;
+    this.restored = meeting.restored;
+    if (this.restored === 0 || round === null) return;
+    this.endTurn();
+    this.turns = this.turns.filter((turn) => turn.round !== hex(round.id));
   }
 
   private update({ round }: Snapshot): void {

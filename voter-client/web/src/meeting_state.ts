@@ -19,6 +19,8 @@ export interface MeetingState {
   /** Whether /result/ has the meeting's permanent page. */
   readonly hasPage: boolean;
   readonly chair: string;
+  /** The time of a recent restore that may have lost ballots, or 0. */
+  readonly restored: number;
 }
 
 export interface Snapshot {
@@ -48,7 +50,8 @@ export async function askMeetingState(
     if (state === undefined || !Array.isArray(cancelled)) return "unknown";
     const announced = Array.isArray(results) ? results.filter(isResult) : [];
     const chair = typeof said["chair"] === "string" ? said["chair"] : "";
-    return { state, cancelled, chair, results: announced, hasPage: page === true };
+    const restored = typeof said["restored"] === "number" ? said["restored"] : 0;
+    return { state, cancelled, chair, restored, results: announced, hasPage: page === true };
   } catch (error) {
     return error instanceof Refusal && error.reason === "not-found" ? "none" : "unknown";
   }

@@ -14,6 +14,11 @@ import { count, say } from "./words.ts";
 
 export function meetingNotice({ notice }: Meeting): string | null {
   if (notice === "vote open") return say("A vote is open. It appears when you leave this screen.");
+  if (notice === "restored")
+    return say(
+      "The server had a fault, and recent votes may have been lost. " +
+        "If a question appears again, please vote again.",
+    );
   if (notice === null) return null;
   return say(
     "The meeting's computer does not answer, so this page may be out of date. " +

@@ -22,6 +22,7 @@
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
+#include "tally-server/host/meeting/logic/restored.h"
 #include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/round/abandon.h"
 #include "tally-server/host/meeting/round/phone_trustees.h"
@@ -179,10 +180,10 @@ static const char *page_folder(char out[static FORMAT_BYTES], const struct meeti
 	return format_into(out, h->is_hosted ? "../result-%u" : "vote-%u", round);
 }
 
-/* Writes the value of --stated that says which of a round's contests choose things, not people. */
-static void list_things(char out[static STATED_TEXT], const struct meeting *h, unsigned int round)
+/* Writes the value of --stated for a round: its losses, and the contests that choose things. */
+static void list_stated(char out[static STATED_TEXT], const struct meeting *h, unsigned int round)
 {
-	struct stated s = { .things = 0 };
+	struct stated s = { .count[STATED_RESTORES] = meeting_may_lack_ballots(h, round) };
 	unsigned int contest = 0;
 
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
@@ -198,7 +199,7 @@ static enum status publish(const struct meeting *h, const struct dir *folder, un
 {
 	const struct path page = dir_path(folder, page_folder(FORMAT_BUFFER, h, round));
 	const struct path sheet = dir_path(folder, FORMAT(MEETING_VOTE_SHEET, round));
-	char text[65], things[STATED_TEXT];
+	char text[65], stated[STATED_TEXT];
 	struct election_dir dir;
 	enum status st;
 
@@ -206,13 +207,13 @@ static enum status publish(const struct meeting *h, const struct dir *folder, un
 	if ((st = layout_fingerprint(print, &dir.work, fault)) != ST_OK)
 		return st;
 	hex_encode(text, print, 32);
-	list_things(things, h, round);
+	list_stated(stated, h, round);
 	(void)program_show(&dir.work, "/dev/null",
 	                   ARGV("voter-observer", "publish", "--meeting", "--fingerprint", text,
-	                        "--stated", things, LAYOUT_ARCHIVE, page.text));
+	                        "--stated", stated, LAYOUT_ARCHIVE, page.text));
 	if (program_show(&dir.work, "/dev/null",
 	                 ARGV("voter-observer", "sheet", "--meeting", "--fingerprint", text, "--out",
-	                      sheet.text, "--stated", things, LAYOUT_ARCHIVE)) != 0)
+	                      sheet.text, "--stated", stated, LAYOUT_ARCHIVE)) != 0)
 		chair_say(TALK_WAIT, "The result sheet of secret ballot %u could not be made.", round);
 	if (!h->is_rehearsal && !h->is_hosted)
 		copy_to_start_folder(h, &dir.work);
@@ -326,6 +327,9 @@ static enum status write_front_page(const struct meeting *h, const struct dir *f
 		talk_word("These are the results of the meeting. You can check each "
 	              "secret ballot yourself: open it, and compare its fingerprint with the one "
 	              "that was shown in the room. A show of hands cannot be checked this way."));
+	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
+		if (meeting_is_restore(e))
+			meeting_put_html(f, "p", e->text);
 	is_whole = meeting_offices_html(f, h);
 	for (unsigned int i = 0; i < count; i++) {
 		(void)fputs(i == 0 ? "<hr>\n" : "", f);

@@ -21,6 +21,7 @@
 #include "tally-server/host/meeting/logic/outcomes.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/restored.h"
 #include "tally-server/host/meeting/logic/seats.h"
 #include "tally-server/host/meeting/round/abandon.h"
 #include "tally-server/host/meeting/round/phones.h"
@@ -272,6 +273,8 @@ static void put_result(struct outline *o, const struct meeting_event *result)
 		put_refusal(f, h, result);
 	else
 		put(f, STRONG, "%.*s", (int)result->n[2], q->outcome);
+	if (meeting_decliners(q) == 0 && meeting_may_lack_ballots(h, (unsigned int)result->n[0]))
+		put(f, STRONG, "%s", meeting_loss_remark());
 }
 
 /* --- the meeting ----------------------------------------------------------------------------- */

@@ -18,6 +18,7 @@
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
 #include "tally-server/host/meeting/logic/quorum.h"
+#include "tally-server/host/meeting/logic/restored.h"
 #include "tally-server/host/meeting/logic/state.h"
 
 #include <stdio.h>
@@ -135,6 +136,18 @@ static void put_polling(FILE *f)
 	            "},1000);onresize=fit", f);
 }
 
+static void put_restore(FILE *f, const struct meeting *h)
+{
+	const struct meeting_event *restore = meeting_recent_restore(h);
+
+	if (restore == NULL)
+		return;
+	(void)fputs("<header>", f);
+	meeting_put_html(f, "span", restore->text);
+	meeting_put_html(f, "b", meeting_restore_advice(h, false));
+	(void)fputs("</header>", f);
+}
+
 /* Writes all pages side by side as one HTML page, in the largest font that fits. Without
  * JavaScript, the font size is an estimate. print is NULL if no round is open. */
 static void put_html(FILE *f, const struct meeting *h, const uint8_t *print, const struct qr *q,
@@ -164,11 +177,13 @@ static void put_html(FILE *f, const struct meeting *h, const uint8_t *print, con
 	              "div{display:grid;grid-template-columns:4fr 3fr 6em;gap:.5em;"
 	              "align-items:center}"
 	              "i{height:.75em;background:#174f86}aside{width:36vmin;font-size:3vmin}"
-	              "footer{position:fixed;inset:auto 0 0;padding:2vmin 4vmin;font-size:4vmin;"
+	              "header{grid-column:1/3;margin-bottom:3vmin}footer{position:fixed;inset:auto 0 0}"
+	              "header,footer{padding:2vmin 4vmin;font-size:4vmin;"
 	              "background:#fde68a}svg{shape-rendering:crispEdges}</style>\n",
 	              1 + (lines < 14 ? 5 : 60 * columns / (lines + 4 * columns * columns)), columns);
 	meeting_put_html(f, "title", h->title);
 	meeting_put_html(f, "h1", h->title);
+	put_restore(f, h);
 	(void)fputs("<main>", f);
 	for (char *page; (page = strsep(&text, MEETING_NEW_PAGE)) != NULL;)
 		if (page[0] != '\0')

@@ -129,7 +129,7 @@ struct meeting_member {
  * n[1] and n[2] in struct meeting_event, then of its text. "Name" is an option's index, and "way of
  * counting" tells a count by members from one by shares. Cards and names count from 0. */
 enum meeting_event_kind {
-	EVENT_NOTE,          /* 1 if undo keeps it; text */
+	EVENT_NOTE,          /* 1 if undo keeps it, two numbers for restored.c; text */
 	EVENT_OPENED,        /* round */
 	EVENT_CANCELLED,     /* round */
 	EVENT_PROXY,         /* card; text: who holds it from now on, "": its owner */

@@ -6,6 +6,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/logic/acceptance.h"
+#include "tally-server/host/meeting/logic/restored.h"
 #include "tally-server/host/meeting/logic/seats.h"
 
 #include <string.h>
@@ -98,9 +99,9 @@ void meeting_name_holders(char out[static MEETING_HOLDERS], const struct meeting
 		}
 }
 
-const char *meeting_outcome(const struct meeting *h, const struct meeting_question *q)
+static void describe(char text[static OUTCOME_BYTES], const struct meeting *h,
+                     const struct meeting_question *q)
 {
-	static char text[OUTCOME_BYTES];
 	const struct meeting_question *office = meeting_office(h, q);
 	const unsigned int open = meeting_open_seats(h, office);
 	char holders[MEETING_HOLDERS], names[MEETING_OUTCOME_BYTES];
@@ -108,18 +109,29 @@ const char *meeting_outcome(const struct meeting *h, const struct meeting_questi
 
 	for (const struct meeting_question *v = q + 1; v < h->question + h->questions; v++)
 		has_later_winners |= meeting_office(h, v) == office && meeting_seat_holders(v) != 0;
-	if (!has_later_winners && meeting_decliners(q) == 0)
-		return q->outcome;
+	if (!has_later_winners && meeting_decliners(q) == 0) {
+		memcpy(text, q->outcome, sizeof(q->outcome));
+		return;
+	}
 	meeting_name_holders(holders, h, q, 0, 0);
 	text[0] = '\0';
-	append(text, sizeof(text), " ", has_later_winners ?
+	append(text, OUTCOME_BYTES, " ", has_later_winners ?
 	       talk_word("Elected after a further vote: %s.") : talk_word("Elected: %s."), holders);
 	meeting_join_names(names, q, meeting_decliners(q));
-	append(text, sizeof(text), " ", talk_word("Declined: %s."), names);
+	append(text, OUTCOME_BYTES, " ", talk_word("Declined: %s."), names);
 	meeting_join_names(names, q, meeting_successors(h, q));
-	append(text, sizeof(text), " ", talk_word("Moved up after the count: %s."), names);
+	append(text, OUTCOME_BYTES, " ", talk_word("Moved up after the count: %s."), names);
 	(void)snprintf(names, sizeof(names), words_count(words_locale(), "%u seat remains open.",
 	                                                 "%u seats remain open.", open), open);
-	append(text, sizeof(text), " ", "%s", open > 0 ? names : "");
+	append(text, OUTCOME_BYTES, " ", "%s", open > 0 ? names : "");
+}
+
+const char *meeting_outcome(const struct meeting *h, const struct meeting_question *q)
+{
+	static char text[OUTCOME_BYTES];
+
+	describe(text, h, q);
+	if (meeting_may_lack_ballots(h, q->round))
+		append(text, sizeof(text), " ", "%s", meeting_loss_remark());
 	return text;
 }

@@ -20,6 +20,7 @@
 #include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 #include "tally-server/host/meeting/logic/outcomes.h"
+#include "tally-server/host/meeting/logic/restored.h"
 #include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/round/phone_trustees.h"
 #include "tally-server/host/meeting/round/round.h"
@@ -91,6 +92,7 @@ static void put_results(FILE *f, const struct meeting *h)
 static enum status publish(const struct meeting *h, const char *state, struct fault *fault)
 {
 	const char *folder = h->is_hosted ? LAYOUT_STATUS : PHONES_FOLDER;
+	const struct meeting_event *restore = meeting_recent_restore(h);
 	struct draft draft;
 	struct dir home;
 	enum status st;
@@ -106,6 +108,8 @@ static enum status publish(const struct meeting *h, const char *state, struct fa
 	(void)fputs("], \"results\": [", draft.f);
 	put_results(draft.f, h);
 	(void)fputc(']', draft.f);
+	if (restore != NULL)
+		(void)fprintf(draft.f, ", \"restored\": %llu", (unsigned long long)restore->n[1]);
 	if (h->chair[0] != '\0' && h->is_open) {
 		(void)fputs(", \"chair\": ", draft.f);
 		put_json_text(draft.f, h->chair);

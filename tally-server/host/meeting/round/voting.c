@@ -12,6 +12,7 @@
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/restored.h"
 #include "tally-server/host/meeting/logic/results.h"
 #include "tally-server/host/meeting/logic/seats.h"
 #include "tally-server/host/meeting/round/phone_trustees.h"
@@ -245,6 +246,8 @@ enum status meeting_may_close(const struct meeting *h, struct fault *fault)
 		return ST_OK;
 	meeting_describe_turnout(turnout, h, count);
 	chair_say(TALK_WAIT, "%s", turnout);
+	if (meeting_offers_repeat(h))
+		chair_say(TALK_WAIT, "%s", meeting_loss_remark());
 	return chair_confirm(ASK_CLOSE_EARLY, fault);
 }
 

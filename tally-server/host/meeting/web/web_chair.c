@@ -15,6 +15,7 @@
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/logic/restored.h"
 #include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/round/phone_trustees.h"
 #include "tally-server/host/meeting/round/trustees.h"
@@ -97,6 +98,16 @@ static json_t *describe_members(const struct web_chair *c)
 	return members;
 }
 
+static json_t *describe_restore(const struct meeting *h)
+{
+	const struct meeting_event *restore = meeting_recent_restore(h);
+
+	return restore == NULL ? NULL :
+	       json_pack("{s:s, s:s, s:o*}", "what", restore->text, "next",
+	                 meeting_restore_advice(h, true), "round",
+	                 meeting_offers_repeat(h) ? json_integer(h->round) : NULL);
+}
+
 static json_t *describe_meeting(const struct web_chair *c)
 {
 	const struct meeting *h = c->h;
@@ -125,7 +136,7 @@ static json_t *describe_meeting(const struct web_chair *c)
 	}
 	return json_pack(
 		"{s:o, s:o, s:b, s:i, s:i, s:s*, s:o, s:s, s:o, s:o*, s:b, s:s*, s:O, s:O*, s:o*, s:o*, "
-		"s:O*, s:I}",
+		"s:O*, s:I, s:o*}",
 		"agenda", agenda, "members", describe_members(c), "has_shares", meeting_has_shares(h),
 		"decimals", (int)h->decimals, "proxy_limit", (int)h->proxies_max, "approval",
 		meeting_approval(h), "trust", trust, "holder", h->has_phone_trustees ? "phones" : "server",
@@ -136,7 +147,7 @@ static json_t *describe_meeting(const struct web_chair *c)
 						   json_text(c->order, "order"),
 		"messages", c->messages, "prompt", c->prompt, "room",
 		c->prompt != NULL ? projector_lines(h) : NULL, "projector", projector, "undo", c->undo_text,
-		"finishes", (json_int_t)c->finishes_s);
+		"finishes", (json_int_t)c->finishes_s, "restore", describe_restore(h));
 }
 
 json_t *web_chair_describe(const struct web_chair *c)

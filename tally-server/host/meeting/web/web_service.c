@@ -22,6 +22,7 @@
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/record.h"
+#include "tally-server/host/meeting/logic/restored.h"
 #include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/round/card_change.h"
 #include "tally-server/host/meeting/round/phone_trustees.h"
@@ -199,7 +200,7 @@ static enum status carry_out(struct web_chair *c, json_t *order, struct fault *f
 }
 
 /* Returns the order to resume after a restart, or NULL. A vote that is closed but not counted gets
- * a `close` order if no other applies, so that its count is completed. */
+ * a `close` order if no other applies, unless a restore may have lost some of its ballots. */
 static json_t *find_unfinished(const struct web_chair *c)
 {
 	json_t *order = web_chair_interrupted(c);
@@ -208,7 +209,7 @@ static json_t *find_unfinished(const struct web_chair *c)
 	                      meeting_may_cancel(c->h, meeting_stage(c->h))))
 		return order;
 	json_decref(order);
-	return !c->h->is_open || !c->is_closed ? NULL :
+	return !c->h->is_open || !c->is_closed || meeting_offers_repeat(c->h) ? NULL :
 	       json_pack("{s:s, s:i}", "order", "close", "round", (int)c->h->round);
 }
 
@@ -293,6 +294,7 @@ static enum status conclude(const struct dir *home, struct fault *fault)
 		dir_empty(home, MEETING_KEYS);
 		(void)json_object_del(meeting, "busy");
 		(void)json_object_del(meeting, "undo");
+		(void)json_object_del(meeting, "restore");
 		(void)json_object_set_new(meeting, "messages", json_array());
 		(void)json_object_update_new(view, json_pack(
 			"{s:s, s:I, s:I}", "phase", "final", "closes", now, "deletes",
@@ -317,6 +319,7 @@ static enum status lock_and_serve(struct meeting *h, const struct dir *home, str
 	if ((st = meeting_lock(h)) != ST_OK)
 		return dir_refuse(home, fault, st, MEETING_LOCK);
 	if ((st = web_folder_load(h, fault)) == ST_OK &&
+	    (st = meeting_record_restores(h, fault)) == ST_OK &&
 	    (st = listen_for_orders(&listener, home, fault)) == ST_OK) {
 		web_chair_use(&c, h, listener);
 		st = serve(&c, fault);

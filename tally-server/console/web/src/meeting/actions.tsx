@@ -22,7 +22,8 @@ export const finishAction = ({ show }: Chair): Action => [
 ];
 
 /** Gives up the open vote or, if there is none or its result was shown, only the current step. */
-export function abandonAction({ meeting, show }: Chair): Action {
+export function abandonAction(chair: Chair): Action {
+  const { meeting } = chair;
   const round = meeting.is_result_shown ? undefined : meeting.vote?.round;
   const label = round ? say("Abandon this vote") : say("Stop this step");
   const text = round
@@ -32,6 +33,19 @@ export function abandonAction({ meeting, show }: Chair): Action {
           " whether decryption had begun.",
       )
     : say("Do this if nothing happens any more. Results that were shown stand.");
+  return confirmAbandoning(chair, label, text, round);
+}
+
+/** Gives up a vote that has been restored from a backup, so that it can be opened again. */
+export function repeatAction(chair: Chair, round: number): Action {
+  const text = say(
+    "The ballots so far are not counted. You then open the vote again, and everybody votes " +
+      "again with the same card. The minutes record this.",
+  );
+  return confirmAbandoning(chair, say("Repeat this vote"), text, round);
+}
+
+function confirmAbandoning({ show }: Chair, label: string, text: string, round?: number): Action {
   return [
     label,
     () =>

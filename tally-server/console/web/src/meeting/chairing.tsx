@@ -6,7 +6,7 @@ import { Icon } from "../icons.tsx";
 import { Refusal } from "../refusal.ts";
 import { Alert, Button, Chip, Failure } from "../ui.tsx";
 import { say } from "../words.ts";
-import { abandonAction, actionButtons, finishAction } from "./actions.tsx";
+import { abandonAction, actionButtons, finishAction, repeatAction } from "./actions.tsx";
 import { AgendaList } from "./agenda.tsx";
 import { AttendanceDialog, attendanceOf, presentShares } from "./attendance.tsx";
 import { useAge, useMayAbandon, useProjector, useShown } from "./chair_hooks.ts";
@@ -77,6 +77,21 @@ function Remarks({ meeting, store }: Chair) {
       <Icon shape="done" />
       {last.text}
     </p>
+  );
+}
+
+function Restored(chair: Chair) {
+  const { restore, busy } = chair.meeting;
+  if (!restore) return null;
+  const [label, act] = repeatAction(chair, restore.round ?? 0);
+  return (
+    <Alert what={restore.what} next={restore.next}>
+      {restore.round && !busy && (
+        <Button id="repeat" look="btn go small" act={act}>
+          {label}
+        </Button>
+      )}
+    </Alert>
   );
 }
 
@@ -222,6 +237,7 @@ export function Chairing({ store, page, show: showNow }: ScreenProps & { page: s
         aria-labelledby="stage-title"
         data-scene={scene.key}>
         <div role="alert">
+          <Restored {...chair} />
           {problem && !age && <Alert what={problem.what} next={problem.next} />}
           {isStale && (!problem || age > 0) && (
             <Alert
@@ -230,7 +246,7 @@ export function Chairing({ store, page, show: showNow }: ScreenProps & { page: s
                   ? say("No connection. These figures are %u seconds old.", age)
                   : say("The server is restarting.")
               }
-              next={say("No vote is lost. This screen continues by itself.")}
+              next={say("This screen continues by itself.")}
             />
           )}
         </div>
