@@ -9,8 +9,10 @@
 #include "tally-server/host/base/state_files.h"
 
 #include <arpa/inet.h>
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define ACCOUNT_FILE "account"
 #define REPAIRED_FILE "repaired"
@@ -92,6 +94,24 @@ static void list_texts(const char **out[static TEXTS], struct hosted *h)
 	memcpy((void *)out, (const void *)texts, sizeof(texts));
 }
 
+static uint32_t own_address(unsigned int first_port)
+{
+	return 127U << 24 | 75U << 16 | first_port;
+}
+
+uint32_t hosted_node_address(unsigned int first_port)
+{
+	const struct sockaddr_in at = { .sin_family = AF_INET,
+	                                .sin_addr.s_addr = htonl(own_address(first_port)) };
+	const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	const bool is_missing = fd >= 0 && bind(fd, (const struct sockaddr *)&at, sizeof(at)) != 0 &&
+	                        errno == EADDRNOTAVAIL;
+
+	if (fd >= 0)
+		(void)close(fd);
+	return is_missing ? INADDR_LOOPBACK : own_address(first_port);
+}
+
 enum status hosted_write(const struct hosted *h, const struct dir *folder, struct fault *fault)
 {
 	const struct dir account = dir_child(folder, HOSTED_ACCOUNT);
@@ -105,9 +125,10 @@ enum status hosted_write(const struct hosted *h, const struct dir *folder, struc
 	list_texts(texts, &copy);
 	for (size_t i = 0; i < TEXTS; i++)
 		(void)fprintf(d.f, "%.*s\n", (int)strcspn(*texts[i], "\n"), *texts[i]);
-	(void)fprintf(d.f, "%u %llu %llu %llu %d\n", h->first_port,
+	(void)fprintf(d.f, "%u %llu %llu %llu %d %d\n", h->first_port,
 	              (unsigned long long)h->limits.per_minute, (unsigned long long)h->limits.per_hour,
-	              (unsigned long long)h->limits.per_day, h->has_backup);
+	              (unsigned long long)h->limits.per_day, h->has_backup,
+	              hosted_node_address(h->first_port) == INADDR_LOOPBACK);
 	return draft_save(&d, folder, HOSTED_SETTINGS, FILE_PRIVATE, fault);
 }
 
@@ -121,6 +142,7 @@ enum status hosted_read(struct hosted *out, const struct dir *folder, bool needs
                         struct fault *fault)
 {
 	char *rest = alloc_zero(STORAGE_BYTES, 1);
+	struct in_addr address;
 	const char **texts[TEXTS];
 
 	*out = (struct hosted){ .mail.password = "", .folder = *folder, .storage = rest };
@@ -133,10 +155,11 @@ enum status hosted_read(struct hosted *out, const struct dir *folder, bool needs
 	if (rest == NULL)
 		return cannot_read(folder, HOSTED_SETTINGS, fault);
 	out->first_port = (unsigned int)strtoul(rest, &rest, 10);
-	(void)inet_ntop(AF_INET, &(struct in_addr){ htonl(hosted_node_address(out->first_port)) },
-	                out->node_host, sizeof(out->node_host));
 	parse_limits(&out->limits, &rest);
 	out->has_backup = strtoul(rest, &rest, 10) != 0;
+	address.s_addr = htonl(strtoul(rest, &rest, 10) != 0 ? INADDR_LOOPBACK :
+	                                                       own_address(out->first_port));
+	(void)inet_ntop(AF_INET, &address, out->node_host, sizeof(out->node_host));
 	if (!needs_password || hosted_follow_account(out))
 		return ST_OK;
 	/* After an upgrade, the earlier release's supervisor runs until it is restarted. */

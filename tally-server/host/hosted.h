@@ -30,11 +30,9 @@
  */
 enum { HOSTED_HALF_PORTS = 16 };
 
-/* Returns that loopback address, 127.75.X.Y, in host byte order. */
-static inline uint32_t hosted_node_address(unsigned int first_port)
-{
-	return 127U << 24 | 75U << 16 | first_port;
-}
+/* Returns that loopback address, 127.75.X.Y, in host byte order. On a machine that lacks it, this
+ * is 127.0.0.1, and the election cannot share its ports. Only the supervisor may call it. */
+uint32_t hosted_node_address(unsigned int first_port);
 
 /* Every text is one line, and none is NULL. */
 struct hosted {

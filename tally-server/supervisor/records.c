@@ -21,9 +21,9 @@
 
 enum { LOCK_PAUSE_US = 20000, SUMMARY_BYTES = 16 << 10, MEMINFO_BYTES = 8192 };
 enum { RUNNING_ALWAYS = 30, RUNNING_WITH_MEMORY = 250, SPARE_MEMORY_MB = 1024 };
-/* A value of the column has_lease. With 1, the election may have all its ports at 127.0.0.1, as in
+/* Values of the column has_lease. An exclusive lease may have all its ports at 127.0.0.1, as in
  * releases up to 0.5.0, so nothing may overlap it. */
-enum { LEASE_SHARED = 2 };
+enum { LEASE_EXCLUSIVE = 1, LEASE_SHARED = 2 };
 
 static const struct records_kind KINDS[] = {
 	{ "election", "online", "serve" },
@@ -169,6 +169,11 @@ static bool are_free(unsigned int first)
 	return can_bind(INADDR_LOOPBACK, first + HOSTED_HALF_PORTS, HOSTED_HALF_PORTS - 1);
 }
 
+static uint64_t lease_kind(unsigned int first)
+{
+	return hosted_node_address(first) == INADDR_LOOPBACK ? LEASE_EXCLUSIVE : LEASE_SHARED;
+}
+
 /* Returns the first port of a new lease, or 0. It may overlap only shared leases whose halves line
  * up with its own, which those from a different port setting may not. */
 static unsigned int find_ports(struct store *store, const struct settings *settings)
@@ -178,6 +183,7 @@ static unsigned int find_ports(struct store *store, const struct settings *setti
 
 	for (unsigned int port = settings->first_port;
 	     found == 0 && port + SETTINGS_LEASE_PORTS - 1 <= settings->last_port; port += NODE_PORTS) {
+		const bool is_exclusive = lease_kind(port) == LEASE_EXCLUSIVE;
 		bool is_taken = false;
 
 		for (size_t i = 0; !is_taken && i < json_array_size(leases); i++) {
@@ -185,7 +191,7 @@ static unsigned int find_ports(struct store *store, const struct settings *setti
 			const int distance = abs((int)store_number_of(lease, "port") - (int)port);
 
 			is_taken = distance < SETTINGS_LEASE_PORTS &&
-			           (distance == 0 || distance % NODE_PORTS != 0 ||
+			           (is_exclusive || distance == 0 || distance % NODE_PORTS != 0 ||
 			            store_number_of(lease, "has_lease") != LEASE_SHARED);
 		}
 		found = !is_taken && are_free(port) ? port : 0;
@@ -232,7 +238,7 @@ enum status records_lease(struct store *store, struct record *r, const struct se
 		st = ST_AGAIN;
 	else
 		store_run(store, "UPDATE elections SET port = ?, has_lease = ? WHERE id = ?", "nnn",
-		          (uint64_t)port, (uint64_t)LEASE_SHARED, r->id);
+		          (uint64_t)port, lease_kind(port), r->id);
 	store_run(store, "COMMIT", "");
 	if (st != ST_OK || store->st != ST_OK)
 		return store->st != ST_OK ? store->st : st;
