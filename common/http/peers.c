@@ -231,7 +231,7 @@ enum MHD_Result peers_respond(struct peer *c, unsigned int code, struct MHD_Resp
 		{ "Cross-Origin-Opener-Policy", "same-origin" },
 		{ "Referrer-Policy", "no-referrer" },
 		{ "X-Content-Type-Options", "nosniff" },
-		{ "Cache-Control", "no-store" },
+		{ "Cache-Control", "no-store, no-transform" },
 		{ "Connection", c->must_close ? "close" : NULL },
 		extra,
 	};

@@ -12,7 +12,8 @@ import { wordlist } from "../observer/page/wordlist.js";
 /** The catalogue key of browserAdvice in src/browser.ts.  It is shown if the script does not run. */
 const BROWSER_ADVICE =
   "This browser may be too old, or its settings may block this page. " +
-  "Use Safari 16, Chrome 103, Firefox 102 or a later version, or try another device.";
+  "Use Safari 16, Chrome 103, Firefox 102 or a later version, or try another device. " +
+  "If that does not help, tell the organiser, because the website may be at fault.";
 
 /** Bundles `folder`/src/`entry`. */
 export async function bundle(folder, entry, options) {

@@ -185,8 +185,9 @@ enum status caddy_configure(struct rollback *r, const char *origin, const char *
 		return st;
 	has_options = find_line(text, "{") != NULL;
 	(void)snprintf(site, sizeof(site), "# Written by kalpis online.\n%s%s {\n"
-	               "\theader Strict-Transport-Security \"max-age=31536000\"\n\tencode gzip\n"
+	               "\theader Strict-Transport-Security \"max-age=31536000\"\n" CADDY_SITE_HEADERS
 	               "\treverse_proxy 127.0.0.1:%s {\n\t\theader_up -X-Forwarded-For\n"
+	               CADDY_PROXY_HEADERS
 	               "\t\theader_up -Cookie\n\t\ttransport http {\n\t\t\tkeepalive 10s\n\t\t}\n"
 	               "\t}\n}\n", has_options ? "" : OPTIONS, origin, port);
 	if (find_line(text, IMPORT) == NULL && has_options)

@@ -9,6 +9,15 @@
 #include "tally-server/host/system/listeners.h"
 #include "tally-server/host/system/rollback.h"
 
+/* For a site and for its reverse_proxy. Caddy's own compression is wanted, so it sees
+ * `no-transform` only afterwards. CDNs name or locate the client in many headers. */
+#define CADDY_SITE_HEADERS \
+	"\tencode gzip\n\theader {\n\t\tCache-Control \"no-store, no-transform\"\n\t\tdefer\n\t}\n"
+#define CADDY_PROXY_HEADERS \
+	"\t\theader_down -Cache-Control\n\t\theader_up -Forwarded\n\t\theader_up -*IP\n" \
+	"\t\theader_up -CF-*\n\t\theader_up -CloudFront-*\n\t\theader_up -X-Envoy-*\n" \
+	"\t\theader_up -X-Original-*\n"
+
 /* Global options. Caddy would wait for a request without limit, so it gets the gateway's time-outs.
  * The loggers would record a voter's IP address: when a request fails, or when it is the first to
  * need a certificate. */

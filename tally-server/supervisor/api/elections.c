@@ -357,11 +357,12 @@ static unsigned int handle(struct call *c, const char *method)
 	return index >= 0 && HANDLERS[index] != NULL ? HANDLERS[index](c) : pass_on(c);
 }
 
-/* Compares If-Match with the election's revision. A suffix after "-" is ignored, because newer
- * versions of Caddy append "-gzip" to the ETag of a response that they compress. */
+/* Compares If-Match with the election's revision. Proxies that compress a response change its ETag:
+ * nginx puts "W/" before it, and Caddy and Apache append "-gzip". */
 static unsigned int check_revision(struct call *c)
 {
-	const char *given = envelope_text(&c->request, "if_match");
+	const char *tag = envelope_text(&c->request, "if_match");
+	const char *given = strncmp(tag, "W/", 2) == 0 ? tag + 2 : tag;
 	const size_t len = strlen(given);
 	uint64_t revision;
 

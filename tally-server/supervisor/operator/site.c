@@ -77,13 +77,13 @@ static void put_proxy(FILE *f, const struct settings *s, const char *matcher, co
 	                     "\t\theader_up X-Forwarded-For {header.X-Forwarded-For}\n";
 
 	(void)fprintf(f, "\treverse_proxy %s\"unix/%s/%s/http\" {\n%s\t\theader_up %s\n"
+	              CADDY_PROXY_HEADERS
 	              "\t\ttransport http {\n\t\t\tkeepalive 10s\n\t\t}\n\t}\n", matcher, run,
 	              is_console ? "console" : "{kalpis_name}", client, cookies);
 }
 
 /* Refusing these requests makes a wrong configuration obvious. If they were served, all clients
- * would share one limit. In a container, the engine decides who can reach the port. A proxy may
- * name the client in further headers, which must not reach a gateway. */
+ * would share one limit. In a container, the engine decides who can reach the port. */
 static void begin_router(FILE *f, const struct proxy_settings *p)
 {
 	(void)fprintf(f, "# Written by kalpis server setup.\nhttp://:%u {\n", p->port);
@@ -91,8 +91,6 @@ static void begin_router(FILE *f, const struct proxy_settings *p)
 		(void)fprintf(f, "\tbind %.*s\n", (int)strcspn(p->upstream, ":"), p->upstream);
 	(void)fprintf(f, "\t@untrusted not remote_ip %s\n"
 	              "\t@unnamed not header_regexp X-Forwarded-For .\n"
-	              "\trequest_header -X-Real-IP\n"
-	              "\trequest_header -Forwarded\n"
 	              "\troute {\n"
 	              "\t\trespond @untrusted \"" SITE_REFUSAL ": {remote_host} is not listed as "
 	              "trusted under [proxy] in server.ini.\" 403\n"
@@ -124,7 +122,7 @@ static void put_sites(FILE *f, const struct settings *s, const char *run)
 		begin_router(f, &s->proxy);
 	if (!s->is_local)
 		(void)fputs("\theader Strict-Transport-Security \"max-age=31536000\"\n", f);
-	(void)fputs("\tencode gzip\n", f);
+	(void)fputs(CADDY_SITE_HEADERS, f);
 	put_name(f, s, "{host}");
 	put_missing(f, run);
 	(void)fprintf(f, "\t@console host console.%s\n", s->domain);
@@ -184,16 +182,24 @@ static enum status configure_caddy(struct rollback *r, const struct settings *s,
 	st = fclose(d.f) == 0 ? caddy_configure_server(r, d.text, is_on_demand(s) ? ASK : NULL, fault) :
 	                        fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	free(d.text);
-	if (st == ST_OK && tool_is_unit(SITE_ROUTER, "enabled"))
+	if (st == ST_OK &&
+	    (tool_is_unit(SITE_ROUTER, "enabled") || tool_is_unit(SITE_ROUTER, "active")))
 		st = rollback_retire(r, SITE_ROUTER, fault);
+	if (st == ST_OK && (st = rollback_keep(r, ROUTER_CADDYFILE, fault)) == ST_OK)
+		(void)dir_remove(&ROOT, ROUTER_CADDYFILE);   /* without it, the router does not start */
 	return st;
 }
 
 enum status site_install(struct rollback *r, const struct settings *s, struct fault *fault)
 {
 	const bool has_proxy = s->proxy.kind != PROXY_NONE;
-	const enum status st = has_proxy ? configure_router(r, s, fault) : configure_caddy(r, s, fault);
+	enum status st = has_proxy ? configure_router(r, s, fault) : configure_caddy(r, s, fault);
 
+	/* kalpis-server starts these too, so the rollback must learn their state first. */
+	if (st == ST_OK && has_proxy)
+		st = rollback_systemctl(r, "enable", SITE_ROUTER, fault);
+	if (st == ST_OK)
+		st = rollback_systemctl(r, "enable", "kalpis-web", fault);
 	return st != ST_OK ? st : caddy_start_with(r, has_proxy ? SITE_ROUTER : "caddy",
 	                                           ARGV("kalpis-server", "kalpis-web"), fault);
 }

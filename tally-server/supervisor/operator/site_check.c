@@ -15,11 +15,12 @@
 #include <netdb.h>
 #include <string.h>
 
+#define SYSTEMD_RUNNING "/run/systemd/system"
 #define FORGED_CLIENT "192.0.2.1"   /* reserved for documentation */
 
 static const struct dir ROOT = { "/" };
 
-/* --- ports ------------------------------------------------------------------------------------ */
+/* --- services and ports ----------------------------------------------------------------------- */
 
 bool site_check_is_running(const struct dir *home)
 {
@@ -29,6 +30,39 @@ bool site_check_is_running(const struct dir *home)
 	if (st == ST_OK)
 		file_unlock(lock);
 	return st == ST_AGAIN;
+}
+
+static enum status check_units(const struct settings *s, struct fault *fault)
+{
+	const bool uses_caddy = s->proxy.kind == PROXY_NONE;
+	const char *const units[] = { "kalpis-server", "kalpis-web",
+	                              uses_caddy ? "caddy" : SITE_ROUTER };
+	enum status st = ST_OK;
+
+	for (size_t i = 0; st == ST_OK && i < sizeof(units) / sizeof(units[0]); i++)
+		if (!tool_is_unit(units[i], "active"))
+			st = fault_set(fault, ST_CONFIG, "the service %s is not running", units[i]);
+	if (st == ST_OK &&
+	    (!tool_is_unit(units[0], "enabled") || (uses_caddy && !tool_is_unit("caddy", "enabled"))))
+		st = fault_set(fault, ST_CONFIG, "the server will not start when this machine restarts");
+	if (st != ST_OK)
+		fault_next(fault, "Run: %s", FORMAT("sudo systemctl enable --now kalpis-server%s",
+		                                    uses_caddy ? " caddy" : ""));
+	return st;
+}
+
+enum status site_check_services(const struct settings *s, struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	if (strcmp(s->home.path, SETTINGS_HOME) == 0 && dir_has(&ROOT, SYSTEMD_RUNNING)) {
+		st = check_units(s, fault);
+	} else if (!site_check_is_running(&s->home)) {
+		st = fault_set(fault, ST_CONFIG, "the service %s is not running", "kalpis-server");
+		fault_next(fault, "Run: %s", container_is_inside() ? "docker compose up -d" :
+		                             "kalpis server serve --home FOLDER");
+	}
+	return st;
 }
 
 /* A container cannot see the processes of another, so it assumes that a running server is the one

@@ -9,6 +9,8 @@
 #include "tally-server/supervisor/settings.h"
 
 bool site_check_is_running(const struct dir *home);
+/* Checks that the server is running and, under systemd, that all of it runs and starts at boot. */
+MUST_USE enum status site_check_services(const struct settings *s, struct fault *fault);
 /* Another program that has a port which these settings need, if there is one. For an installed
  * server or a container. */
 struct listener site_check_rival(const struct settings *s);

@@ -35,7 +35,7 @@ static enum MHD_Result respond(struct MHD_Connection *c, unsigned int code, stru
 	    MHD_add_response_header(r, "Content-Security-Policy", policy) == MHD_YES &&
 	    MHD_add_response_header(r, "X-Content-Type-Options", "nosniff") == MHD_YES &&
 	    MHD_add_response_header(r, "Referrer-Policy", "no-referrer") == MHD_YES &&
-	    MHD_add_response_header(r, "Cache-Control", "no-cache") == MHD_YES)
+	    MHD_add_response_header(r, "Cache-Control", "no-cache, no-transform") == MHD_YES)
 		sent = MHD_queue_response(c, code, r);
 	MHD_destroy_response(r);
 	return sent;

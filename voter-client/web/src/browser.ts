@@ -5,5 +5,6 @@ import { say } from "./words.ts";
 export const browserAdvice = (): string =>
   say(
     "This browser may be too old, or its settings may block this page. " +
-      "Use Safari 16, Chrome 103, Firefox 102 or a later version, or try another device.",
+      "Use Safari 16, Chrome 103, Firefox 102 or a later version, or try another device. " +
+      "If that does not help, tell the organiser, because the website may be at fault.",
   );
