@@ -187,6 +187,7 @@ static bool configure(struct transfer *t)
 	CURL *c = t->curl;
 
 	(void)curl.easy_setopt(c, QUICK_EXIT, 1L);   /* an older libcurl refuses it */
+	(void)curl.easy_setopt(c, CURLOPT_CERTINFO, (long)t->r->wants_validity);   /* if supported */
 	return curl.easy_setopt(c, CURLOPT_URL, t->r->url) == CURLE_OK &&
 	       ((is_users && !is_loopback(t)) || curl.easy_setopt(c, CURLOPT_PROXY, "") == CURLE_OK) &&
 	       curl.easy_setopt(c, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) == CURLE_OK &&
@@ -242,6 +243,20 @@ static enum status explain(const struct transfer *t, CURLcode code, struct fault
 	                 "the connection to %s failed: %s", t->host, reason);
 }
 
+static uint64_t certificate_time(const struct transfer *t, const char *field)
+{
+	const struct curl_certinfo *chain = NULL;
+	time_t found = 0;
+
+	if (curl.easy_getinfo(t->curl, CURLINFO_CERTINFO, &chain) != CURLE_OK || chain == NULL ||
+	    chain->num_of_certs < 1)
+		return 0;
+	for (const struct curl_slist *line = chain->certinfo[0]; line != NULL; line = line->next)
+		if (strncmp(line->data, field, strlen(field)) == 0)
+			found = curl.getdate(line->data + strlen(field), NULL);
+	return found > 0 ? (uint64_t)found : 0;
+}
+
 static void finish(struct https *h, struct transfer *t, CURLcode code)
 {
 	struct https_request *r = t->r;
@@ -251,6 +266,8 @@ static void finish(struct https *h, struct transfer *t, CURLcode code)
 	r->st = code == CURLE_OK ? ST_OK : explain(t, code, &r->fault);
 	if (r->st == ST_OK && curl.easy_getinfo(t->curl, CURLINFO_RESPONSE_CODE, &status) == CURLE_OK)
 		r->status = (unsigned int)status;
+	r->valid_from_s = certificate_time(t, "Start date:");
+	r->valid_until_s = certificate_time(t, "Expire date:");
 	if (curl.easy_getinfo(t->curl, CURLINFO_CONTENT_TYPE, &type) == CURLE_OK && type != NULL)
 		for (size_t i = 0; i < strcspn(type, "; ") && i + 1 < sizeof(r->type); i++)
 			r->type[i] = (char)tolower((unsigned char)type[i]);

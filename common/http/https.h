@@ -40,6 +40,7 @@ struct https_request {
 	void *context;
 	char *location;               /* if not NULL, it receives the absolute URL of a redirect */
 	size_t location_size;
+	bool wants_validity;          /* asks for valid_from_s and valid_until_s */
 	size_t max_bytes;             /* of the response's body */
 	unsigned int timeout_ms;      /* for everything, including name resolution */
 
@@ -55,6 +56,7 @@ struct https_request {
 	char type[HTTPS_TYPE_BYTES];  /* the media type, in lower case and without parameters */
 	char *response;               /* with ST_OK, a NUL follows its `len` bytes */
 	size_t len;
+	uint64_t valid_from_s, valid_until_s;   /* of a new connection's certificate; 0: unknown */
 };
 
 /* Keeps connections open between requests. It must not be used on both sides of a fork. */

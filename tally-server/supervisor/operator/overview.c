@@ -63,13 +63,9 @@ static void say_advice(enum talk_sign sign, const char *sentence)
 static bool show_services(const struct settings *s)
 {
 	struct fault fault = { 0 };
-	const char *start = strcmp(s->home.path, SETTINGS_HOME) == 0 ?
-	                    "systemctl start kalpis-server kalpis-web" :
-	                    "kalpis server serve --home FOLDER";
 
-	if (!site_check_is_running(&s->home)) {
-		say_advice(TALK_STOP,
-		           FORMAT(talk_word("The service is not running. Start it with: %s"), start));
+	if (site_check_services(s, &fault) != ST_OK) {
+		talk_fault(&fault);
 	} else if (dir_has(&s->home, FOLDERS_FAILING)) {
 		talk_say(TALK_STOP, "An election's service keeps stopping. The server's log has its "
 		         "number, and the reason is in %s/elections/NUMBER/private/server.log.",
