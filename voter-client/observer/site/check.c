@@ -151,6 +151,23 @@ static void command(const struct site *s, const char *text, const char *typed)
 	html_command(s, typed);
 }
 
+/* No digits here: the page's own check rejects numbers that are not from the archive. */
+static void stand_alone_verifiers(const struct site *s)
+{
+	html(s, "<p>");
+	html_text(s, words_in(s->tag, "Two verifiers need no installation. Download one from the "
+	                              "Kalpis project’s release files, not from the organisers. "
+	                              "On a Mac or Linux, make the file executable."));
+	html(s, "</p>\n<p>");
+	html_text(s, words_in(s->tag, "On any computer with Python:"));
+	html(s, "</p>\n");
+	html_command_of(s, "./kalpis-verify.pyz", "election.kalpis", "--fingerprint");
+	html(s, "<p>");
+	html_text(s, words_in(s->tag, "On Linux:"));
+	html(s, "</p>\n");
+	html_command_of(s, "./kalpis-verify-linux-*", "election.kalpis", "");
+}
+
 void site_check(const struct site *s)
 {
 	html_section(s, "check");
@@ -169,6 +186,8 @@ void site_check(const struct site *s)
 	        "verify election.kalpis");
 	command(s, words_in(s->tag, "To check that a ballot was counted:"),
 	        "find NUMBER --archive election.kalpis");
+	if (s->m == NULL || !manifest_is_belenios(s->m))   /* neither reads those ballots */
+		stand_alone_verifiers(s);
 	html(s, "</div>\n");
 	checks(s);
 	html(s, "</div></section>\n");

@@ -216,17 +216,26 @@ static void put_word(const struct site *s, const char *word, size_t len)
 	html_format(s, "<span>%.*s</span> ", (int)len, word);
 }
 
-void html_command(const struct site *s, const char *typed)
+static void put_words(const struct site *s, const char *typed)
 {
-	static const char PROGRAM[] = "voter-observer", LAST[] = "--fingerprint";
-
-	html(s, "<p class=\"cmd\">");
-	put_word(s, PROGRAM, strlen(PROGRAM));
 	for (size_t len; *typed != '\0'; typed += len + strspn(typed + len, " ")) {
 		len = strcspn(typed, " ");
 		put_word(s, typed, len);
 	}
-	put_word(s, LAST, strlen(LAST));
+}
+
+void html_command(const struct site *s, const char *typed)
+{
+	html_command_of(s, "voter-observer", typed, "--fingerprint");
+}
+
+void html_command_of(const struct site *s, const char *program, const char *typed,
+                     const char *option)
+{
+	html(s, "<p class=\"cmd\">");
+	put_words(s, program);
+	put_words(s, typed);
+	put_words(s, option);
 	html(s, "\"");
 	html_text(s, words_in(s->tag, "as announced"));
 	html(s, "\"</p>");

@@ -123,6 +123,9 @@ __attribute__((format(printf, 3, 4)))
 void html_link(const struct site *s, const char *href, const char *text, ...);
 /* Write "voter-observer TYPED --fingerprint ...", so that lines break only between words. */
 void html_command(const struct site *s, const char *typed);
+/* The same for another program. `option`, which may be empty, precedes the fingerprint. */
+void html_command_of(const struct site *s, const char *program, const char *typed,
+                     const char *option);
 /* Format a number for the page's language, like "12,345" or "1,234.5". */
 enum { HTML_NUMBER = DIGITS_TEXT };
 const char *html_number(char out[static HTML_NUMBER], const struct site *s, uint64_t n,
