@@ -20,6 +20,7 @@ static const char *const KEYS[] = {
 	[STATED_MISTAKEN] = "mistaken=", [STATED_SURPLUS] = "surplus=", [STATED_INVALID] = "invalid=",
 	[STATED_RESTORES] = "restores=", [STATED_LOST] = "lost=",
 	[STATED_UNCONFIRMED] = "unconfirmed=", [STATED_STOPPED] = "stopped=",
+	[STATED_INTERRUPTED] = "interrupted=", [STATED_LAST_HOUR] = "last-hour=",
 };
 
 static bool parse_item(struct stated *s, const char *item, size_t len)
@@ -90,6 +91,12 @@ static const char *format_of(enum stated_count which, uint32_t n, const char *ta
 	case STATED_STOPPED:
 		return words_in(tag, "The server's operator stopped the election for a time, which may "
 		                "have kept members from voting.");
+	case STATED_INTERRUPTED:
+		return words_count(tag, "Voting at this server was interrupted for about %u minute.",
+		                   "Voting at this server was interrupted for about %u minutes.", n);
+	case STATED_LAST_HOUR:
+		return words_count(tag, "About %u minute of the last hour of voting was lost.",
+		                   "About %u minutes of the last hour of voting were lost.", n);
 	case STATED_UNREACHED:
 		return words_count(tag,
 			"At least %u member never got a voting code, or a new one that was requested.",

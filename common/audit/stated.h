@@ -15,6 +15,8 @@ enum stated_count {
 	STATED_RESTORES,     /* restores from a backup that may have lost ballots */
 	STATED_LOST,         /* ballots that they are known to have lost */
 	STATED_STOPPED,      /* not 0 if the operator stopped the election while it was open */
+	STATED_INTERRUPTED,  /* minutes of the voting period that were lost to outages */
+	STATED_LAST_HOUR,    /* those of them that were in its last hour */
 	STATED_UNREACHED,    /* members who never got a code */
 	STATED_REMOVED,      /* members whom the organiser took off the list */
 	STATED_PRINTED,      /* codes that the organiser printed */

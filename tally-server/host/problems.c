@@ -10,10 +10,8 @@
 #include "common/words/words.h"
 #include "tally-server/host/base/container.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 enum { TRANSIENT_MIN = 2, FILE_BYTES = PROBLEM_KINDS * (2 * FAULT_TEXT_BYTES + 64) };
 enum {
@@ -58,6 +56,11 @@ static const struct {
 		WORDS("Check the DNS and the certificate, and read the web server's log. If the page opens "
 		      "elsewhere, set check_address = 0 in server.ini."),
 		NULL },
+	[PROBLEM_DOMAIN] = { "domain", "operator", FAILURE | MAILED,
+		WORDS("The server's address has changed, but this election works only at the earlier one. "
+		      "No voting links are sent."),
+		NULL,
+		NULL },
 	[PROBLEM_HUNG] = { "hung", "operator", FAILURE | TRANSIENT | MAILED,
 		WORDS("The program that runs this election does not respond, so nothing is mailed or "
 		      "counted."),
@@ -95,6 +98,11 @@ static const struct {
 	[PROBLEM_BACKUP] = { "backup", "operator", FAILURE | WIDE | TRANSIENT,
 		WORDS("The server's backups are failing."),
 		WORDS("Run: sudo kalpis server backup"),
+		NULL },
+	[PROBLEM_CERTIFICATE] = { "certificate", "operator", WIDE | TRANSIENT,
+		WORDS("A certificate of this server expires soon. After that, nobody can vote."),
+		WORDS("Renew it, and reload the web server. If Caddy should have renewed it, read its "
+		      "log."),
 		NULL },
 	[PROBLEM_MAIL_LIMIT] = { "mail-limit", "operator", 0,
 		WORDS("Emails are waiting, because this server has reached its limit."),
@@ -227,7 +235,6 @@ void problems_save(const struct problems *list, const struct dir *folder)
 {
 	char text[FILE_BYTES];
 	size_t len = 0;
-	int fd;
 
 	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
 		if (list->of[k].since != 0)
@@ -235,11 +242,7 @@ void problems_save(const struct problems *list, const struct dir *folder)
 			                        KINDS[k].name, (unsigned long long)list->of[k].since,
 			                        list->of[k].cause, list->of[k].remedy);
 	memset(text + len, ' ', sizeof(text) - len);
-	if (dir_write(folder, NULL, PROBLEMS_FILE, text, sizeof(text), FILE_PRIVATE) == ST_OK ||
-	    (fd = open(dir_path(folder, PROBLEMS_FILE).text, O_WRONLY | O_NOFOLLOW | O_CLOEXEC)) < 0)
-		return;
-	(void)!write(fd, text, sizeof(text));   /* the next round tries again */
-	(void)close(fd);
+	(void)!dir_overwrite(folder, PROBLEMS_FILE, text, sizeof(text));   /* or in the next round */
 }
 
 static void take_field(char out[static FAULT_TEXT_BYTES], char **line)

@@ -21,6 +21,7 @@ enum problem_kind {
 	PROBLEM_DATABASE,       /* the database or the settings cannot be read */
 	PROBLEM_STOPPED,        /* the election's service keeps stopping */
 	PROBLEM_CHAIN,          /* the bulletin board has halted */
+	PROBLEM_DOMAIN,         /* the settings no longer give the election's signed address */
 	PROBLEM_ADDRESS,        /* the voting page is unreachable at its public address */
 	PROBLEM_HUNG,           /* the election's service does not respond */
 	PROBLEM_CLOCK_BEHIND,   /* the clock has gone back */
@@ -31,6 +32,7 @@ enum problem_kind {
 	PROBLEM_CODES_HELD,     /* voting codes wait for a backup before they are sent */
 	PROBLEM_DISK,           /* the disk is almost full */
 	PROBLEM_BACKUP,         /* backups are failing */
+	PROBLEM_CERTIFICATE,    /* a TLS certificate expires soon; only the operator is told */
 	PROBLEM_MAIL_LIMIT,     /* the sending limit has been reached */
 	PROBLEM_PARTNER,        /* one of the election's servers needs attention */
 	PROBLEM_QUESTION,       /* the operator must approve the next step */

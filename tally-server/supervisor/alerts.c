@@ -18,8 +18,8 @@ static bool concerns(const struct alerts_audience *to, enum problem_kind kind)
 		return false;
 	if (!to->is_operator)
 		return problem_has(kind, PROBLEM_MAILS_ORGANISER);
-	return problem_has(kind, PROBLEM_IS_FAILURE) &&
-	       problem_has(kind, PROBLEM_IS_SERVER_WIDE) == (to->election == NULL);
+	return (problem_has(kind, PROBLEM_IS_FAILURE) || kind == PROBLEM_CERTIFICATE) &&
+	       (to->election == NULL || !problem_has(kind, PROBLEM_IS_SERVER_WIDE));
 }
 
 static bool is_due(enum problem_kind kind, uint64_t since, uint64_t told, uint64_t now)
@@ -53,17 +53,19 @@ void alerts_send(struct alerts *a, const struct settings *s, const struct alerts
 {
 	char text[(PROBLEM_KINDS + 1) * sizeof(struct fault)];
 	struct alerts next = *a;
+	bool is_any_due = false;
 	size_t len = 0;
 
 	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
-		if (concerns(to, k) && is_due(k, list->of[k].since, a->told[k], now)) {
+		if (concerns(to, k) && is_due(k, list->of[k].since, a->told[k], now + TELL_AFTER_MIN)) {
 			const struct fault f = problem_explain(list, k, to->is_operator, to->language);
 
 			len += (size_t)snprintf(text + len, sizeof(text) - len, "%s\n%s%s%s\n\n", f.what, f.why,
 			                        f.why[0] == '\0' ? "" : "\n", f.next);
+			is_any_due = is_any_due || is_due(k, list->of[k].since, a->told[k], now);
 			next.told[k] = now;
 		}
-	if (len == 0 || to->addresses[0] == '\0' || now - a->failed < TELL_AFTER_MIN)
+	if (!is_any_due || to->addresses[0] == '\0' || now - a->failed < TELL_AFTER_MIN)
 		return;
 	if (to->is_operator)
 		(void)snprintf(text + len, sizeof(text) - len, "%s",

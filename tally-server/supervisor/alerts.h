@@ -25,7 +25,8 @@ struct alerts_audience {
 };
 
 /* Sends one mail with the problems that are due, if any. A problem is due after five minutes, and
- * then daily. One that comes and goes is mailed at most once an hour. */
+ * then daily. One that comes and goes is mailed at most once an hour. Problems that are almost due
+ * join the same mail. */
 void alerts_send(struct alerts *a, const struct settings *s, const struct alerts_audience *to,
                  const struct problems *list, uint64_t now);
 

@@ -12,12 +12,15 @@
 #include "common/words/words.h"
 #include "tally-server/host/base/state_files.h"
 #include "tally-server/host/hosted.h"
+#include "tally-server/host/lost_time.h"
+#include "tally-server/supervisor/address_probe.h"
 #include "tally-server/supervisor/alerts.h"
 #include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/records.h"
 #include "tally-server/supervisor/services.h"
+#include "tally-server/supervisor/signed_address.h"
 #include "tally-server/supervisor/takedown.h"
 
 #include <signal.h>
@@ -29,11 +32,11 @@
 #include <unistd.h>
 
 #define LAST_PASS FOLDERS_HOSTED "/monitored"   /* when the monitor last ran */
-/* In an election's settings folder: the closing time that would make up for all interruptions. */
+/* In an election's settings folder: all that releases up to 0.6.0 kept of lost_time. */
 #define FAIR_CLOSE "fair-close"
 
-enum { PASS_MS = 5000, PAUSE_MS = 500, PROBE_MS = 20000, PROBE_EVERY_MIN = 4, STARTING_MIN = 2 };
-enum { BACKUP_LATE_MIN = 10, FREE_MB_MIN = 1024, LOST_MIN = 5, PAGE_BYTES = 1 << 20 };
+enum { PASS_MS = 5000, PAUSE_MS = 500, PROBE_EVERY_MIN = 4, STARTING_MIN = 2 };
+enum { BACKUP_LATE_MIN = 10, FREE_MB_MIN = 1024, DOWN_MIN = 3, DISK_RECOVERY_MIN = 5 };
 enum { HUNG_MIN = 3, HUNG_MS = 15000, VOTERS_PER_MIN = 1000, BEHIND_MIN = 10 };
 
 struct watched {
@@ -41,24 +44,28 @@ struct watched {
 	const json_t *row;               /* in monitor.rows */
 	struct problems own;             /* what the monitor has found */
 	struct alerts to_operator, to_organisers;
-	struct https_request probe;
-	bool is_probing;
-	struct fault unreachable;        /* the outcome of the last probe */
-	uint64_t first_seen, probed;
+	struct address_probe probe;
+	struct fault moved;              /* the outcome of signed_address_check */
+	uint64_t settings_ns;            /* the file time of the settings that it has checked */
+	uint64_t first_seen;
 	uint64_t round_ns;               /* file time of the service's last heartbeat */
 	uint64_t round_seen, round_seen_ms;
-	uint64_t fair_close, counted;    /* interruptions up to `counted` are in fair_close */
+	struct lost_time_span voting;    /* all zeros if there is no such period, as in a meeting */
+	struct lost_time_span unsaved;   /* an outage that is not yet on the disk */
 };
 
 struct monitor {
 	struct settings buffers[2], *s;
+	uint64_t settings_ns;            /* their file time, from before they were read */
 	json_t *rows;
 	struct https *client;            /* only during probes, so that each checks the certificate */
-	char hosts[FORMAT_BYTES];
+	char hosts[FORMAT_BYTES];        /* the host of the probe that is being started */
 	struct problems server;
 	struct alerts to_operator;
 	uint64_t now, down_since;        /* down_since is 0 except in the first pass after downtime */
 	uint64_t latest;                 /* the greatest value of `now` */
+	uint64_t disk_full;              /* when the disk last had no space at all */
+	uint64_t address_told;           /* when the operator last heard of an unreachable election */
 	pid_t mail_probe;
 	uint64_t mail_probed, mail_repaired, account_version;
 	struct fault mail, *mail_outcome;   /* the latter is shared with the probe's process */
@@ -127,6 +134,17 @@ void monitor_check_server(struct problems *found, const struct settings *s, uint
 	(void)fault_set(&cause, ST_IO, "%s", strsep(&rest, "\n"));
 	fault_next(&cause, "%s", rest == NULL ? "" : rest);
 	problems_add(found, PROBLEM_BACKUP, &cause);
+}
+
+static void check_full_disk(struct monitor *m, struct problems *found)
+{
+	const struct fault full = problem_explain(found, PROBLEM_DISK, true, words_locale());
+
+	if (found->of[PROBLEM_DISK].since == 0 || monitor_free_mb(&m->s->home) > 0)
+		return;
+	m->disk_full = m->now;
+	if (json_array_size(m->rows) > 0)
+		problems_add(found, PROBLEM_CHAIN, &full);
 }
 
 static void check_clock(struct monitor *m, struct problems *found, bool has_jumped)
@@ -199,6 +217,7 @@ static void read_settings(struct monitor *m, struct problems *found, const struc
 	struct settings *spare = &m->buffers[m->s == m->buffers];
 	struct fault ignored;
 
+	m->settings_ns = dir_changed_ns(home, SETTINGS_FILE);
 	if (settings_read(spare, home->path, &ignored) != ST_OK) {
 		problems_add(found, PROBLEM_DATABASE, NULL);
 		settings_release(spare);
@@ -212,7 +231,6 @@ static void read_settings(struct monitor *m, struct problems *found, const struc
 static void watch(struct monitor *m, const json_t *row)
 {
 	const uint64_t id = store_number_of(row, "id");
-	const struct dir hosted = folders_of(&m->s->home, FOLDERS_HOSTED, id);
 	struct watched *unused = NULL;
 
 	for (struct watched *w = m->election; w < m->election + m->count; w++) {
@@ -225,9 +243,7 @@ static void watch(struct monitor *m, const json_t *row)
 	if (unused == NULL && m->count == SERVICES_MAX)
 		return;
 	unused = unused != NULL ? unused : &m->election[m->count++];
-	*unused = (struct watched){ .id = id, .row = row, .first_seen = m->now,
-	                            .fair_close = dir_number(&hosted, FAIR_CLOSE),
-	                            .counted = dir_number(&m->s->home, LAST_PASS) };
+	*unused = (struct watched){ .id = id, .row = row, .first_seen = m->now };
 }
 
 static void read_elections(struct monitor *m, struct problems *found)
@@ -246,7 +262,7 @@ static void read_elections(struct monitor *m, struct problems *found)
 		return;
 	}
 	for (struct watched *w = m->election; w < m->election + m->count; w++) {
-		w->id = w->row != NULL || w->is_probing ? w->id : 0;
+		w->id = w->row != NULL || w->probe.is_pending ? w->id : 0;
 		w->row = NULL;
 	}
 	json_decref(m->rows);
@@ -267,69 +283,153 @@ static bool checks_address(const struct monitor *m, const struct watched *w)
 	return m->s->checks_address && store_number_of(w->row, "is_unpublished") == 0;
 }
 
+static bool is_last_hour(const struct monitor *m, const struct watched *w)
+{
+	return m->now < w->voting.to && m->now + LOST_TIME_LAST_HOUR >= w->voting.to;
+}
+
 static bool is_probe_due(const struct monitor *m, const struct watched *w)
 {
 	const struct dir hosted = folders_of(&m->s->home, FOLDERS_HOSTED, w->id);
 
 	if (w->row == NULL || m->s->is_local || !checks_address(m, w))
 		return false;
-	if (w->unreachable.st != ST_OK)   /* at first, the gateway is probably still starting */
-		return m->now != w->probed || m->now < w->first_seen + STARTING_MIN;
-	return m->now - w->probed >= PROBE_EVERY_MIN || dir_has(&hosted, HOSTED_UNREACHED);
+	if (w->probe.failure.st != ST_OK)   /* at first, the gateway is probably still starting */
+		return m->now != w->probe.started || m->now < w->first_seen + STARTING_MIN;
+	return m->now - w->probe.started >= (is_last_hour(m, w) ? 1 : PROBE_EVERY_MIN) ||
+	       (dir_has(&hosted, HOSTED_UNREACHED) && w->moved.st != ST_EXISTS);
 }
 
 /* The address filter is off, because the operator's own domain may lead to a private address. */
 static void start_probes(struct monitor *m)
 {
 	const struct https_policy policy = { .hosts = m->hosts, .exceptions = "0.0.0.0/0 ::/0" };
-	char origin[SETTINGS_ORIGIN_BYTES];
 	size_t started = 0;
 
-	(void)format_into(m->hosts, "*.%s", m->s->host);
 	for (struct watched *w = m->election; w < m->election + m->count; w++) {
-		if (started == HTTPS_PENDING_MAX || !is_probe_due(m, w) ||
+		const struct dir folder = folders_of(&m->s->home, FOLDERS_ELECTIONS, w->id);
+		const char *slash = strrchr(w->probe.origin, '/');
+
+		if (started == HTTPS_PENDING_MAX / ADDRESS_PROBE_REQUESTS || !is_probe_due(m, w) ||
 		    (m->client == NULL && (m->client = https_new(&policy)) == NULL))
 			continue;
-		settings_origin(origin, m->s, json_text(w->row, "name"));
-		w->probe = (struct https_request){
-			.url = FORMAT("%s/%s", origin, is_meeting(w) ? "meeting" : "state"),
-			.max_bytes = PAGE_BYTES, .timeout_ms = PROBE_MS };
-		https_start(m->client, &w->probe);
-		w->is_probing = true;
-		w->probed = m->now;
+		(void)format_into(m->hosts, "%s", slash == NULL ? "" : slash + 1);
+		w->probe.is_meeting = is_meeting(w);
+		address_probe_start(&w->probe, m->client, &folder, m->now);
 		started++;
 	}
+}
+
+/* Tells the election's service whether it may mail voting links. */
+static void publish_reachability(const struct monitor *m, const struct watched *w)
+{
+	const struct dir hosted = folders_of(&m->s->home, FOLDERS_HOSTED, w->id);
+
+	if (w->probe.failure.st == ST_OK && w->moved.st != ST_EXISTS)
+		(void)dir_remove(&hosted, HOSTED_UNREACHED);
+	else
+		(void)!dir_put(&hosted, NULL, HOSTED_UNREACHED, "%s", "");   /* or at the next probe */
 }
 
 static void finish_probes(struct monitor *m)
 {
 	https_free(m->client);
 	m->client = NULL;
-	for (struct watched *w = m->election; w < m->election + m->count; w++) {
-		const struct dir hosted = folders_of(&m->s->home, FOLDERS_HOSTED, w->id);
+	for (struct watched *w = m->election; w < m->election + m->count; w++)
+		if (w->probe.is_pending) {
+			const struct election_dir dir = folders_of_election(&m->s->home, w->id);
 
-		if (!w->is_probing)
-			continue;
-		w->is_probing = false;
-		w->unreachable = w->probe.fault;
-		if (w->probe.st == ST_OK && w->probe.status != 200 &&
-		    !(is_meeting(w) && w->probe.status == 404))   /* a meeting that has not begun */
-			(void)fault_set(&w->unreachable, ST_IO, "the answer has the HTTP status %u",
-			                w->probe.status);
-		https_release(&w->probe);
-		if (w->unreachable.st == ST_OK)
-			(void)dir_remove(&hosted, HOSTED_UNREACHED);
-		else
-			(void)!dir_put(&hosted, NULL, HOSTED_UNREACHED, "%s", "");   /* or at the next probe */
+			address_probe_finish(&w->probe, &dir.home);
+			publish_reachability(m, w);
+		}
+}
+
+static void check_address(const struct monitor *m, struct watched *w, struct problems *found,
+                          const struct dir *election)
+{
+	if (w->moved.st != ST_OK || w->settings_ns != m->settings_ns)
+		w->moved.st = signed_address_check(w->probe.origin, m->s, election,
+		                                   json_text(w->row, "name"), &w->moved);
+	w->settings_ns = m->settings_ns;
+	if (!checks_address(m, w))
+		w->probe.failure.st = w->probe.expiry.st = ST_OK;
+	if (!checks_address(m, w) || w->moved.st == ST_EXISTS)
+		publish_reachability(m, w);
+	if (w->moved.st == ST_EXISTS)
+		problems_add(found, PROBLEM_DOMAIN, &w->moved);
+	if (w->probe.failure.st != ST_OK && found->of[PROBLEM_CLOCK].since == 0)
+		problems_add(found, PROBLEM_ADDRESS, &w->probe.failure);
+}
+
+static void check_certificates(const struct monitor *m, struct problems *found)
+{
+	for (const struct watched *w = m->election; w < m->election + m->count; w++)
+		if (w->row != NULL && w->probe.expiry.st != ST_OK)
+			problems_add(found, PROBLEM_CERTIFICATE, &w->probe.expiry);
+}
+
+/* --- lost voting time ------------------------------------------------------------------------- */
+
+static struct lost_time_span voting_period(const struct election_dir *dir)
+{
+	json_t *state = json_read(&dir->public, LAYOUT_PUBLIC_STATE);
+	struct lost_time_span voting = { store_number_of(state, "opens") / 60,
+	                                 store_number_of(state, "closes") / 60 };
+
+	json_decref(state);
+	if (voting.from == 0)
+		voting.from = dir_number(&dir->work, STATE_OPENED);
+	return voting.from == 0 || voting.to == 0 ? (struct lost_time_span){ 0 } : voting;
+}
+
+enum status monitor_note_outage(const struct dir *home, uint64_t id, struct lost_time_span outage)
+{
+	const struct election_dir dir = folders_of_election(home, id);
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
+	const struct lost_time_span voting = voting_period(&dir);
+	struct lost_time t = lost_time_read(&dir.work);
+
+	if (voting.to == 0)
+		return ST_OK;
+	if (t.fair_close == 0 && dir_number(&hosted, FAIR_CLOSE) > voting.to) {
+		t.fair_close = dir_number(&hosted, FAIR_CLOSE);
+		t.total = t.fair_close - voting.to;
 	}
+	lost_time_add(&t, outage, voting);
+	return lost_time_save(&t, &dir.work);
+}
+
+/* The record is created before the first outage, which may be a full disk. An extension is offered
+ * when voting resumes, or in the last hour as soon as the chain could record it. */
+static void check_lost_time(const struct monitor *m, struct watched *w, struct problems *found,
+                            const struct election_dir *dir)
+{
+	struct problems list = problems_lasting(&w->own, m->now);
+	uint64_t stopped, minutes;
+	struct lost_time t;
+	struct fault cause;
+
+	w->voting = voting_period(dir);
+	if (w->voting.to == 0)
+		return;
+	problems_load(&list, &dir->work);
+	stopped = m->down_since != 0 ? m->down_since : problems_since(&list, PROBLEM_STOPS_VOTING);
+	if (stopped != 0)
+		w->unsaved = (struct lost_time_span){ w->unsaved.to != 0 ? w->unsaved.from : stopped,
+		                                      m->now };
+	if ((w->unsaved.to != 0 || (m->now < w->voting.to && !dir_has(&dir->work, LOST_TIME_FILE))) &&
+	    monitor_note_outage(&m->s->home, w->id, w->unsaved) == ST_OK)
+		w->unsaved.to = 0;
+	t = lost_time_read(&dir->work);
+	minutes = lost_time_to_make_up(&t, w->voting);
+	(void)fault_set(&cause, ST_OK, "%llu", (unsigned long long)minutes);
+	if (is_last_hour(m, w))
+		list.of[PROBLEM_ADDRESS].since = 0;
+	if (minutes > 0 && problems_since(&list, PROBLEM_STOPS_VOTING) == 0)
+		problems_add(found, PROBLEM_TIME_LOST, &cause);
 }
 
 /* --- one election ----------------------------------------------------------------------------- */
-
-static uint64_t later(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
 
 static uint64_t voter_count(const struct election_dir *dir)
 {
@@ -355,65 +455,22 @@ static bool is_hung(const struct monitor *m, struct watched *w, const struct ele
 	       m->now >= w->round_seen + HUNG_MIN + voter_count(dir) / VOTERS_PER_MIN;
 }
 
-/* Counts an interruption from `since` until now, unless since is 0. Returns the lost minutes that
- * no extension has made up for. */
-static uint64_t count_lost_time(struct watched *w, const struct election_dir *dir, uint64_t since,
-                                uint64_t now)
-{
-	uint64_t opens, closes, from, to;
-	json_t *state;
-
-	if (since == 0 && w->fair_close == 0)
-		return 0;
-	state = json_read(&dir->public, LAYOUT_PUBLIC_STATE);
-	opens = store_number_of(state, "opens") / 60;
-	closes = store_number_of(state, "closes") / 60;
-	json_decref(state);
-	if (opens == 0 && (opens = dir_number(&dir->work, STATE_OPENED)) == 0)
-		return 0;
-	from = later(later(since, opens), w->counted);
-	to = now < closes ? now : closes;
-	if (since != 0 && from < to) {
-		w->fair_close = later(w->fair_close, closes) + to - from;
-		w->counted = to;
-	}
-	return closes == 0 ? 0 : later(w->fair_close, closes) - closes;
-}
-
 /* Saves what the monitor knows about the election, and returns that with the service's problems. */
 static struct problems check_election(const struct monitor *m, struct watched *w)
 {
 	const struct election_dir dir = folders_of_election(&m->s->home, w->id);
 	const struct dir hosted = folders_of(&m->s->home, FOLDERS_HOSTED, w->id);
-	struct problems found = m->server, list = problems_lasting(&w->own, m->now);
+	struct problems found = m->server, list;
 	char failing[SERVICES_FAILING_BYTES];
-	uint64_t stopped, lost;
-	struct fault minutes;
 
+	found.of[PROBLEM_CERTIFICATE].since = 0;
 	if (dir_get(&m->s->home, failing, sizeof(failing), FOLDERS_FAILING) &&
 	    strstr(failing, FORMAT(" %llu,", (unsigned long long)w->id)) != NULL)
 		problems_add(&found, PROBLEM_STOPPED, NULL);
-	if (!checks_address(m, w)) {
-		w->unreachable.st = ST_OK;
-		(void)dir_remove(&hosted, HOSTED_UNREACHED);
-	}
-	if (w->unreachable.st != ST_OK && found.of[PROBLEM_CLOCK].since == 0)
-		problems_add(&found, PROBLEM_ADDRESS, &w->unreachable);
+	check_address(m, w, &found, &dir.home);
 	if (is_hung(m, w, &dir))
 		problems_add(&found, PROBLEM_HUNG, NULL);
-	if (found.of[PROBLEM_DISK].since != 0 && monitor_free_mb(&m->s->home) == 0) {
-		const struct fault full = problem_explain(&found, PROBLEM_DISK, true, words_locale());
-
-		problems_add(&found, PROBLEM_CHAIN, &full);
-	}
-	problems_load(&list, &dir.work);
-	stopped = m->down_since != 0 ? m->down_since : problems_since(&list, PROBLEM_STOPS_VOTING);
-	lost = count_lost_time(w, &dir, stopped, m->now);
-	(void)fault_set(&minutes, ST_OK, "%llu", (unsigned long long)lost);
-	if (lost >= LOST_MIN && stopped == 0)
-		problems_add(&found, PROBLEM_TIME_LOST, &minutes);
-	if (lost > 0)   /* after a failure, the next pass saves it */
-		(void)!dir_put(&hosted, NULL, FAIR_CLOSE, "%llu", (unsigned long long)w->fair_close);
+	check_lost_time(m, w, &found, &dir);
 	problems_update(&w->own, &found, m->now);
 	list = problems_lasting(&w->own, m->now);
 	problems_save(&list, &hosted);
@@ -421,18 +478,52 @@ static struct problems check_election(const struct monitor *m, struct watched *w
 	return list;
 }
 
+/* --- mail ------------------------------------------------------------------------------------- */
+
+static bool was_disk_full(const struct monitor *m)
+{
+	return m->now - m->disk_full <= DISK_RECOVERY_MIN;
+}
+
+/* A full disk causes these failures, so they get no mails of their own. */
+static void omit_consequences(const struct monitor *m, struct problems *list)
+{
+	static const enum problem_kind KINDS[] = {
+		PROBLEM_DATABASE, PROBLEM_STOPPED, PROBLEM_ADDRESS, PROBLEM_HUNG, PROBLEM_STEP,
+		PROBLEM_CODES_HELD, PROBLEM_BACKUP
+	};
+
+	for (size_t i = 0; was_disk_full(m) && i < sizeof(KINDS) / sizeof(KINDS[0]); i++)
+		list->of[KINDS[i]].since = 0;
+}
+
+static void mail_server(struct monitor *m)
+{
+	const struct alerts_audience to = { m->s->contact, words_locale(), NULL, 0, true };
+	struct problems list = problems_lasting(&m->server, m->now);
+
+	omit_consequences(m, &list);
+	alerts_send(&m->to_operator, m->s, &to, &list, m->now);
+}
+
 /* While the login fails, a mail about paused mail could arrive only after the repair. The service
- * then needs a moment to resume. */
-static void mail_election(const struct monitor *m, struct watched *w, struct problems *list)
+ * then needs a moment to resume. The disk and the web server are shared, so the operator hears of
+ * them once for all elections. */
+static void mail_election(struct monitor *m, struct watched *w, struct problems *list)
 {
 	struct alerts_audience to = { json_text(w->row, "addresses"), json_text(w->row, "language"),
 	                              json_text(w->row, "name"), w->id, false };
 
 	if (m->mail.st != ST_OK || m->now < m->mail_repaired + STARTING_MIN)
 		list->of[PROBLEM_MAIL].since = 0;
+	omit_consequences(m, list);
 	alerts_send(&w->to_organisers, m->s, &to, list, m->now);
+	if (was_disk_full(m))
+		return;
 	to = (struct alerts_audience){ m->s->contact, words_locale(), to.election, w->id, true };
+	w->to_operator.told[PROBLEM_ADDRESS] = m->address_told;
 	alerts_send(&w->to_operator, m->s, &to, list, m->now);
+	m->address_told = w->to_operator.told[PROBLEM_ADDRESS];
 }
 
 /* --- the loop --------------------------------------------------------------------------------- */
@@ -450,16 +541,14 @@ static void pass(struct monitor *m, const struct dir *home, bool has_clock_jumpe
 	(void)folders_sweep(home);   /* the launcher deletes the rest */
 	read_elections(m, &found);
 	monitor_check_server(&found, m->s, m->now);
+	check_full_disk(m, &found);
+	check_certificates(m, &found);
 	check_clock(m, &found, has_clock_jumped);
 	check_mail(m, &found);
 	problems_update(&m->server, &found, m->now);
 	all = problems_lasting(&m->server, m->now);
 	mail_until_ms = clock_mono_ms() + PASS_MS;
-	alerts_send(&m->to_operator, m->s,
-	            &(struct alerts_audience){ .addresses = m->s->contact,
-	                                       .language = words_locale(),
-	                                       .is_operator = true },
-	            &all, m->now);
+	mail_server(m);
 	for (struct watched *w = m->election; w < m->election + m->count; w++)
 		if (w->row != NULL) {
 			found = check_election(m, w);
@@ -492,7 +581,7 @@ pid_t monitor_start(const struct dir *home)
 		_exit(EXIT_FAILURE);
 	m.mail_probed = clock_unix_min();
 	m.latest = dir_number(home, LAST_PASS);
-	m.down_since = m.latest + LOST_MIN <= clock_unix_min() ? m.latest : 0;
+	m.down_since = m.latest + DOWN_MIN <= clock_unix_min() ? m.latest : 0;
 	for (uint64_t next_ms = 0;;) {
 		const uint64_t ahead = clock_guard_check(), now = clock_unix_min() - ahead;
 

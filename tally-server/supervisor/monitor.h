@@ -5,6 +5,7 @@
 #ifndef KALPIS_SUPERVISOR_MONITOR_H
 #define KALPIS_SUPERVISOR_MONITOR_H
 
+#include "tally-server/host/lost_time.h"
 #include "tally-server/host/problems.h"
 #include "tally-server/supervisor/settings.h"
 
@@ -18,6 +19,9 @@ void monitor_check_server(struct problems *found, const struct settings *s, uint
 struct problems monitor_summary(const struct dir *home);
 /* Returns the saved problems of a running election, including the server's. */
 struct problems monitor_election(const struct dir *home, uint64_t id);
+/* Adds to an election's lost voting time. Others may call it while the election is stopped. */
+MUST_USE enum status monitor_note_outage(const struct dir *home, uint64_t id,
+                                         struct lost_time_span outage);
 uint64_t monitor_free_mb(const struct dir *home);
 
 #endif

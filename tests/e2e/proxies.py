@@ -23,6 +23,9 @@ from server_meetings import Meeting
 
 DOMAIN, OTHER_SITE = "vote.localhost", "www.club.localhost"
 VOTER, SECOND_VOTER, VISITOR = "127.0.7.1", "127.0.7.2", "127.0.8.1"
+CDN_HEADERS = ["CF-Connecting-IP", "CF-Connecting-IPv6", "True-Client-IP", "Fastly-Client-IP",
+               "CloudFront-Viewer-Address", "X-Azure-ClientIP", "X-Envoy-External-Address",
+               "X-Original-Forwarded-For", "X-Real-IP", "Forwarded"]
 BALLOTS = [[[i % 3 % 2]] for i in range(10)]
 MAIN_FILES = {"nginx": """daemon off; pid @/pid; error_log @/error.log; events {}
 http {
@@ -122,6 +125,7 @@ def end(process):
 
 class Proxied(Server):
     """With the usual ports, it needs a network namespace of its own."""
+    recovery_key = ""
 
     def __init__(self, folder, kind="nginx", has_usual_ports=True):
         super().__init__(folder)
@@ -138,7 +142,7 @@ class Proxied(Server):
                                   "certificate": self.certificate, "key": self.key}})
 
     def attempt(self, words):
-        p = subprocess.run(self.command(*words.split()), env=self.env, stdin=subprocess.DEVNULL,
+        p = subprocess.run(self.command(*words.split()), env=self.env, input=self.recovery_key,
                            capture_output=True, text=True, timeout=300, check=False)
         return p.returncode, p.stdout + p.stderr
 
@@ -188,6 +192,14 @@ class Proxied(Server):
         super().stop()
 
 
+class BackedUp(Proxied):
+    def __init__(self, folder):
+        super().__init__(folder, "caddy", has_usual_ports=False)
+        self.inner_home = self.home
+        os.mkdir(self.path("offsite"))
+        self.configure({"backup": {"target": self.path("offsite")}})
+
+
 def printed_site(output):
     return re.search(r"^# Kalpis behind.*?\n\n", output, re.M | re.S)[0][:-1]
 
@@ -201,6 +213,7 @@ def the_printed_configuration_leads_to_this_server(s):
     code, output = s.attempt(f"setup --config {s.path('home', 'server.ini')}")
     expect(code, 0, output)
     s.site = printed_site(output)
+    s.recovery_key = "".join(re.findall(r"recovery_key=(\w+)", output))
     expect(s.attempt("proxy"), (0, s.site), "the command that prints it again")
     s.start_proxy(s.site)
     expect(s.fetch(s.console).status in (502, 503), True, "an error that the proxy could log")
@@ -235,7 +248,7 @@ def a_gateway_is_not_told_the_voters_address(s):
         gateway.listen()
         gateway.settimeout(120)
         voter = s.connect(f"https://mock.{DOMAIN}{s.suffix}/")
-        voter.request("GET", "/")
+        voter.request("GET", "/", headers=dict.fromkeys(CDN_HEADERS, VOTER))
         with gateway.accept()[0] as router:
             head = router.recv(65536).decode()
             router.sendall(b"HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n")

@@ -60,6 +60,9 @@ class SharedMachine(Server):
         isolate(self.debian.path("etc/hosts"))
         super().__init__(folder)
         self.console = f"https://console.{DOMAIN}"
+        self.inner_home, self.recovery_key = "/var/lib/kalpis-server", ""
+        self.home = self.debian.path(self.inner_home[1:])
+        self.route = {"NODE_EXTRA_CA_CERTS": self.authority, "TLS_FROM": VOTER}
         self.boot()
         schemes = ["http", "https"] if unit == "nginx" else ["http"]
         self.watcher = Watcher([f"{scheme}://{OTHER_SITE}/" for scheme in schemes], self.authority)
@@ -101,6 +104,15 @@ class SharedMachine(Server):
         p = subprocess.run(self.debian.command("bash", "-c", f"cd /root/packages && {command}"),
                            input="y\n", capture_output=True, text=True, timeout=1800, check=False)
         return p.returncode, " ".join((p.stdout + p.stderr).split())
+
+    def attempt(self, words):
+        return self.type(f"echo {self.recovery_key} | kalpis server {words}")
+
+    def halt(self):
+        self.debian.run("systemctl stop kalpis-server")
+
+    def start(self):
+        self.debian.run("systemctl start kalpis-server")
 
     def stop(self):
         self.watcher.done.set()

@@ -9,6 +9,7 @@
 #include "crypto/mem.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <fnmatch.h>
 #include <ftw.h>
 #include <limits.h>
@@ -151,6 +152,20 @@ enum status dir_write(const struct dir *d, struct fault *fault, const char *name
 		return dir_refuse(d, fault, st, name);
 	crash_point("online-written");
 	return ST_OK;
+}
+
+enum status dir_overwrite(const struct dir *d, const char *name, const void *bytes, size_t len)
+{
+	enum status st = dir_write(d, NULL, name, bytes, len, FILE_PRIVATE);
+	const int fd = st == ST_OK ? -1 :
+	               open(dir_path(d, name).text, O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+
+	if (fd < 0)
+		return st;
+	if (write(fd, bytes, len) == (ssize_t)len)
+		st = ST_OK;
+	(void)close(fd);
+	return st;
 }
 
 enum status dir_put(const struct dir *d, struct fault *fault, const char *name, const char *format,

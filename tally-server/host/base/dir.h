@@ -2,7 +2,7 @@
  * dir.h: paths within a folder, and access to the small files that hold kalpis-host's state.
  *
  * Names are relative to the folder and may contain "/".  Nothing here depends on the current
- * directory, apart from dir_open.  A file is always replaced atomically.
+ * directory, apart from dir_open.  Except by dir_overwrite, a file is replaced atomically.
  */
 #ifndef KALPIS_HOST_DIR_H
 #define KALPIS_HOST_DIR_H
@@ -55,6 +55,9 @@ MUST_USE enum status dir_list(const struct dir *d, const char *name, struct file
 /* Writes a file, unless it already has these contents. */
 MUST_USE enum status dir_write(const struct dir *d, struct fault *fault, const char *name,
                                const void *bytes, size_t len, enum file_access access);
+/* Writes a private file whose length never changes. On a full disk, it is overwritten in place. */
+MUST_USE enum status dir_overwrite(const struct dir *d, const char *name, const void *bytes,
+                                   size_t len);
 /* Writes formatted text to a private file. ST_LIMIT: the text has 2 * DIR_TEXT bytes or more. */
 __attribute__((format(printf, 4, 5)))
 MUST_USE enum status dir_put(const struct dir *d, struct fault *fault, const char *name,

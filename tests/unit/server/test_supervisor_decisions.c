@@ -2,6 +2,7 @@
  * test_supervisor_decisions.c: who may log in, when mail may be sent, and when a service must run.
  */
 #include "tally-server/host/hosted.h"
+#include "tally-server/host/lost_time.h"
 #include "tally-server/host/mail/mail_provider.h"
 #include "tally-server/supervisor/api/tokens.h"
 #include "tally-server/supervisor/records.h"
@@ -213,6 +214,42 @@ static void a_new_server_holds_250_elections_beside_older_ones(void **state)
 	settings_release(&s);
 }
 
+static void lost_time_is_stated_above_one_percent_or_in_the_last_hour(void **state)
+{
+	static const struct {
+		struct lost_time_span outage[2];
+		uint64_t total, last_hour, offered;
+		bool is_stated;
+	} CASES[] = {
+		{ { { 900, 1000 }, { 2000, 2100 } }, 0, 0, 0, false },
+		{ { { 900, 1004 } }, 4, 0, 0, false },
+		{ { { 1100, 1106 }, { 1100, 1110 } }, 10, 0, 10, false },
+		{ { { 1100, 1106 }, { 1500, 1505 } }, 11, 0, 11, true },
+		{ { { 1938, 1940 } }, 2, 0, 0, false },
+		{ { { 1939, 1941 } }, 2, 1, 2, true },
+		{ { { 1935, 1945 }, { 1996, 2030 } }, 14, 9, 14, true },
+		{ { { 1, 9000 } }, 1000, 60, 1000, true },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		struct lost_time_span voting = { 1000, 2000 };
+		struct lost_time t = { 0 };
+
+		for (size_t k = 0; k < 2; k++) {
+			lost_time_add(&t, CASES[i].outage[k], voting);
+			assert_int_equal(lost_time_save(&t, &home), ST_OK);
+			t = lost_time_read(&home);
+		}
+		assert_int_equal(t.total, CASES[i].total);
+		assert_int_equal(lost_time_in_last_hour(&t, voting.to), CASES[i].last_hour);
+		assert_int_equal(lost_time_is_stated(&t, voting), CASES[i].is_stated);
+		assert_int_equal(lost_time_to_make_up(&t, voting), CASES[i].offered);
+		voting.to += t.total;
+		assert_int_equal(lost_time_to_make_up(&t, voting), 0);
+	}
+}
+
 #define CASE(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -227,6 +264,7 @@ int main(void)
 		CASE(settings_are_compared_with_the_providers_limits),
 		CASE(a_service_runs_only_while_it_has_work),
 		CASE(a_new_server_holds_250_elections_beside_older_ones),
+		CASE(lost_time_is_stated_above_one_percent_or_in_the_last_hour),
 	};
 
 	return cmocka_run_group_tests(tests, test_start, NULL);

@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/online/service/statements.h"
 
+#include "tally-server/host/lost_time.h"
 #include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/members/interventions.h"
 #include "tally-server/host/online/paper/envelopes.h"
@@ -37,6 +38,18 @@ size_t statements_unreached(struct delivery *d, const struct election_dir *dir)
 	return count;
 }
 
+static void add_lost_time(struct stated *s, const struct online *o)
+{
+	const struct lost_time t = lost_time_read(&o->dir.work);
+	const struct lost_time_span voting = { dir_number(&o->dir.work, STATE_OPENED),
+	                                       online_closes(o) };
+
+	if (!lost_time_is_stated(&t, voting))
+		return;
+	s->count[STATED_INTERRUPTED] = (uint32_t)t.total;
+	s->count[STATED_LAST_HOUR] = (uint32_t)lost_time_in_last_hour(&t, voting.to);
+}
+
 struct stated statements_collect(const struct online *o)
 {
 	const struct restores_loss loss = restores_loss(o);
@@ -50,6 +63,7 @@ struct stated statements_collect(const struct online *o)
 	s.count[STATED_RESTORES] = loss.restores;
 	s.count[STATED_LOST] = loss.ballots;
 	s.count[STATED_STOPPED] = dir_has(&o->dir.work, STATE_WAS_STOPPED);
+	add_lost_time(&s, o);
 	if (delivery_read(&d, &o->dir, NULL) == ST_OK) {
 		if (s.count[STATED_PRINTED] < d.total[DELIVERY_PRINTED] &&   /* printed by release 0.4.0 */
 		    !dir_has(&o->dir.work, LETTERS_PAPER_ONLY))

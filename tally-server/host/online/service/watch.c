@@ -4,6 +4,7 @@
 #include "tally-server/host/online/service/watch.h"
 
 #include "common/words/words.h"
+#include "tally-server/host/lost_time.h"
 #include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/service/server_keys.h"
 
@@ -32,6 +33,7 @@ static bool is_halted(struct online *o, bool has_failed_step)
 {
 	const struct dir *work = &o->dir.work;
 	const bool has_spare_server = o->offer.count > online_threshold(o);
+	const bool is_last_hour = online_closes(o) - clock_unix_min() <= LOST_TIME_LAST_HOUR;
 	char stalled[NODES_VALUE];
 
 	if (!dir_has(work, LAYOUT_GENESIS) || dir_has(work, STATE_OVER) ||
@@ -39,7 +41,7 @@ static bool is_halted(struct online *o, bool has_failed_step)
 		return false;
 	if (!has_spare_server && awaited_are_keys_lost(o))
 		return true;
-	if (clock_unix_min() - o->node_asked < ASK_EVERY_MIN && !has_failed_step &&
+	if (clock_unix_min() - o->node_asked < (is_last_hour ? 1 : ASK_EVERY_MIN) && !has_failed_step &&
 	    o->problems.of[PROBLEM_CHAIN].since == 0)
 		return false;
 	o->node_asked = clock_unix_min();
