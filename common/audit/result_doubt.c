@@ -103,7 +103,8 @@ static bool is_unaffected(const struct result_contest *c, enum result_doubt whic
 /* After these events, nobody knows how many members are concerned. */
 static bool is_unbounded(const struct result *r)
 {
-	return stated_has_losses(&r->stated) || r->stated.count[STATED_STOPPED] > 0;
+	return stated_has_losses(&r->stated) || r->stated.count[STATED_STOPPED] > 0 ||
+	       r->stated.count[STATED_INTERRUPTED] > 0;
 }
 
 bool result_has_doubt(const struct result *r)

@@ -9,6 +9,7 @@
 #include "tally-server/host/base/layout.h"
 #include "tally-server/host/base/state_files.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/sites.h"
 
 #include <errno.h>
@@ -118,10 +119,15 @@ enum status takedown_note_stop(struct store *store, const struct dir *home, uint
 	const bool is_open = strcmp(json_text(state, "phase"), "open") == 0;
 	const bool is_due = !dir_has(&work, STATE_OPENED) &&
 	                    store_number_of(state, "opens") <= clock_unix_s();
+	const struct lost_time_span stop = {
+		store_number(store, "SELECT time FROM takedowns WHERE election = ?", "n", id) / 60 + 1,
+		clock_unix_min()
+	};
 
 	json_decref(state);
 	if (takedown_state(store, id) != TAKEDOWN_STOPPED || !dir_has(&work, STATE_STARTED))
 		return ST_OK;
+	(void)!monitor_note_outage(home, id, stop);   /* the result states the stop in any case */
 	return is_open || is_due ? dir_mark(&work, fault, STATE_WAS_STOPPED) : ST_OK;
 }
 

@@ -18,6 +18,7 @@
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/operator/site.h"
 #include "tally-server/supervisor/operator/site_check.h"
+#include "tally-server/supervisor/signed_address.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -190,10 +191,15 @@ static enum status test_ports(const struct setup *u, struct fault *fault)
 	return u->is_installed || container_is_inside() ? site_check_ports(&u->s, fault) : ST_OK;
 }
 
+/* `earlier` may itself be a mistaken edit, so the running elections' addresses come first. */
 static enum status test_domain(const struct setup *u, const char *earlier, struct fault *fault)
 {
-	if (questions_has_elections(&u->home) && earlier[0] != '\0' &&
-	    strcmp(earlier, u->s.domain) != 0)
+	const enum status st = questions_has_elections(&u->home) ?
+	                       signed_address_check_all(&u->s, &u->home, fault) : ST_OK;
+
+	if (st == ST_EXISTS)
+		return st;
+	if (st == ST_NOT_FOUND && earlier[0] != '\0' && strcmp(earlier, u->s.domain) != 0)
 		return fault_set(fault, ST_EXISTS, "the domain cannot change, because there are elections "
 		                 "under %s", earlier);
 	if (u->is_installed && u->s.is_local)
