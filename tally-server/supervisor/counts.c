@@ -4,10 +4,12 @@
 #include "tally-server/supervisor/counts.h"
 
 #include "tally-server/host/conductor/count_guard.h"
+#include "tally-server/host/system/tools.h"
 #include "tally-server/supervisor/folders.h"
 
 #include <errno.h>
 #include <fnmatch.h>
+#include <string.h>
 #include <unistd.h>
 
 enum { FILES_MAX = 8192, MARKER_BYTES = 1024 };
@@ -92,6 +94,38 @@ enum status counts_share(const struct dir *home, uint64_t id)
 uint64_t counts_changed_ns(const struct dir *home, uint64_t id)
 {
 	return dir_changed_ns(home, counts_tallies(home, id).path);
+}
+
+size_t counts_ends(const struct dir *home, uint64_t id)
+{
+	const struct dir tallies = counts_tallies(home, id);
+	struct file_names names;
+	size_t count = 0;
+
+	if (dir_list(&tallies, ".", &names, FILES_MAX) != ST_OK)
+		return 0;
+	for (size_t i = 0; i < names.count; i++)
+		count += strchr(names.name[i], '.') == NULL;
+	file_names_free(&names);
+	return count;
+}
+
+/* A backup has no COUNT_GUARD_CHAIN, and this copy's belongs to its own end. */
+enum status counts_merge(const struct dir *home, uint64_t id, const struct dir *other_home,
+                         uint64_t other_id, bool prefers_other, struct fault *fault)
+{
+	const struct dir record = folders_of(home, COUNTS, id), tallies = counts_tallies(home, id);
+	const struct dir other = folders_of(other_home, COUNTS, other_id);
+	enum status st = make_record(home, &record, fault);
+
+	if (st != ST_OK || !dir_has(&other, ".") ||
+	    (st = copy_markers(&record, &other, fault)) != ST_OK ||
+	    counts_ends(other_home, other_id) == 0)
+		return st;
+	if (prefers_other)
+		(void)dir_remove(&tallies, COUNT_GUARD_CHAIN);
+	return tool_run(&other, fault, ARGV("rsync", "-rp", prefers_other ? "--ignore-times" :
+	                                    "--ignore-existing", COUNT_GUARD_LINK, record.path));
 }
 
 uint64_t counts_history_begins(const struct dir *home, uint64_t id)

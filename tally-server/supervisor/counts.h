@@ -25,6 +25,11 @@ struct dir counts_tallies(const struct dir *home, uint64_t id);
 MUST_USE enum status counts_share(const struct dir *home, uint64_t id);
 /* When that folder last changed; 0 if no service has had it. */
 uint64_t counts_changed_ns(const struct dir *home, uint64_t id);
+/* How many chains have a recorded end: one for an election, and one for each vote of a meeting. */
+size_t counts_ends(const struct dir *home, uint64_t id);
+/* Adds another copy's record. If both have an end of the same chain, prefers_other decides. */
+MUST_USE enum status counts_merge(const struct dir *home, uint64_t id, const struct dir *other_home,
+                                  uint64_t other_id, bool prefers_other, struct fault *fault);
 
 /* Backups from before this Unix time may belong to a history that was abandoned. */
 uint64_t counts_history_begins(const struct dir *home, uint64_t id);

@@ -8,6 +8,7 @@
 #include "tally-server/host/api_request.h"
 #include "tally-server/host/hosted.h"
 #include "tally-server/supervisor/child.h"
+#include "tally-server/supervisor/copies/count_hold.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/partners/partners.h"
@@ -144,7 +145,7 @@ pid_t delegate_start_service(const struct settings *s, const struct dir *run,
 
 	if (prepare(&p, s, run, r, true) != ST_OK ||
 	    folders_make_election(&s->home, r->id, NULL) != ST_OK ||
-	    counts_share(&s->home, r->id) != ST_OK ||
+	    counts_share(&s->home, r->id) != ST_OK || count_hold_set(&s->home, r) != ST_OK ||
 	    (!s->is_local && s->checks_address &&
 	     dir_put(&p.hosted, NULL, HOSTED_UNREACHED, "%s", "") != ST_OK))
 		return 0;

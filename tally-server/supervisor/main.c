@@ -105,6 +105,8 @@ static const struct cli_option APPROVE[] = {
 static const struct cli_option BACKUP[] = {
 	{ "list", 0, CLI_FLAG, &commands_options.list, NULL,
 	  "only list the times to which each election can be restored", 0, 0, false },
+	{ "new-key", 0, CLI_FLAG, &commands_options.new_key, NULL,
+	  "replace the recovery key, and delete the backups for the old one", 0, 0, false },
 	{ "watch", 0, CLI_FLAG, &commands_options.watch, NULL,
 	  "keep making backups; the server does this by itself", 0, 0, false },
 	HOME_OPTION,
@@ -138,6 +140,18 @@ static const struct cli_option RESTORE[] = {
 	  "only list the times to which each election can be restored", 0, 0, false },
 	{ "yes", 'y', CLI_FLAG, &commands_options.yes, NULL,
 	  "replace an election or a database that still exists", 0, 0, false },
+	{ "port", 'p', CLI_NUMBER, &commands_options.port, "N",
+	  "the backup server's SSH port (default: 22)", 1, 65535, false },
+	HOME_OPTION,
+	{ 0 }
+};
+
+static const struct cli_option RECOVER[] = {
+	{ "check", 0, CLI_FLAG, &commands_options.check, NULL,
+	  "only say whether this is the newest copy", 0, 0, false },
+	{ "overrule", 0, CLI_FLAG, &commands_options.overrule, NULL,
+	  "continue with this disk alone, and give up the other state", 0, 0, false },
+	{ "yes", 'y', CLI_FLAG, &commands_options.yes, NULL, "confirm --overrule", 0, 0, false },
 	{ "port", 'p', CLI_NUMBER, &commands_options.port, "N",
 	  "the backup server's SSH port (default: 22)", 1, 65535, false },
 	HOME_OPTION,
@@ -202,6 +216,12 @@ static const struct cli_command COMMANDS[] = {
 	{ "restore", "restore a lost server, election or database",
 	  "PLACE is where the backups went: USER@HOST:FOLDER, or an absolute path. The recovery key "
 	  "is asked for, or is the first line of standard input.", RESTORE, A_PLACE, commands_restore },
+	{ "recover", "continue on a server that was rolled back or replaced",
+	  "It merges this disk with the backup, or with another copy's backup at PLACE. The recovery "
+	  "key is asked for, or is the first line of standard input.", RECOVER, A_PLACE,
+	  commands_recover },
+	{ "move", "stop this server for good, and make its last backup",
+	  "Then run `kalpis server restore` on the new machine.", STATUS, NULL, commands_move },
 	{ "serve", "run the server", "SIGTERM stops it and all elections; they continue when it is "
 	  "started again.", SERVE, NULL, run_serve },
 	{ "web", "run only the console and the gateways", NULL, SERVE + 1, NULL, run_web },

@@ -11,6 +11,8 @@
 #include "tally-server/supervisor/api/instance.h"
 #include "tally-server/supervisor/api/routes.h"
 #include "tally-server/supervisor/clock_guard.h"
+#include "tally-server/supervisor/copies/copy_check.h"
+#include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/operator/parts.h"
@@ -24,11 +26,13 @@
 #include <unistd.h>
 
 enum { WORKERS_MAX = 128, WORKER_SECONDS = 400, UPDATE_MS = 1000, METRICS_MS = 15000 };
-enum { STOP_MS = 30000, CLASSES = 6, FAILED = 5 };
+enum { STOP_MS = 30000, STARTING_MS = 25, CLASSES = 6, FAILED = 5 };
 
 struct supervisor {
 	struct services services;
-	struct child_slot web, backup, monitor;
+	struct child_slot web, backup, monitor, copy_check;
+	enum copy_check_state state;
+	uint64_t stopped_ms;          /* when this copy stopped */
 	bool has_web;
 	int listener, watch;
 	unsigned int workers;
@@ -64,7 +68,13 @@ static void take_exit(struct supervisor *s, pid_t pid, int how)
 {
 	const int code = WIFEXITED(how) ? WEXITSTATUS(how) : FAILED + ROUTES_CHANGED;
 
-	if (pid == s->web.pid || pid == s->backup.pid) {
+	if (s->state == COPY_CHECK_STOPPED && (pid == s->backup.pid || pid == s->monitor.pid)) {
+		*(pid == s->backup.pid ? &s->backup : &s->monitor) = (struct child_slot){ 0 };
+		s->update_ms = 0;
+	} else if (pid == s->copy_check.pid) {
+		log_exit("copy-check-ended", how);
+		child_note_end(&s->copy_check);
+	} else if (pid == s->web.pid || pid == s->backup.pid) {
 		log_exit(pid == s->web.pid ? "launcher-ended" : "backup-ended", how);
 		child_note_end(pid == s->web.pid ? &s->web : &s->backup);
 	} else if (pid == s->monitor.pid) {
@@ -153,7 +163,7 @@ static enum status report(struct supervisor *s, struct fault *fault)
 	return st != ST_OK ? st : write_metrics(s, s->services.home, running, failing, fault);
 }
 
-/* Starts the launcher of the web processes, the monitor and the backups. None is confined:
+/* Starts the launcher of the web processes, the checks and the backups. None is confined:
  * they need the folders of all elections, and no client can connect to them. */
 static void start_helpers(struct supervisor *s)
 {
@@ -163,6 +173,10 @@ static void start_helpers(struct supervisor *s)
 		child_begin(&s->web, child_start(&(struct child){
 			.argv = ARGV("kalpis-server", "web", "--home", home, "--run", s->services.run->path),
 		}));
+	if (child_is_due(&s->copy_check))
+		child_begin(&s->copy_check, copy_check_start(s->services.home));
+	if (s->state != COPY_CHECK_RUNNING)
+		return;
 	if (child_is_due(&s->monitor))
 		child_begin(&s->monitor, monitor_start(s->services.home));
 	if (s->services.has_backup && clock_guard_check() == 0 && child_is_due(&s->backup))
@@ -171,13 +185,50 @@ static void start_helpers(struct supervisor *s)
 			.needs_right_time = true }));
 }
 
+/* Stops all work of a stale copy. Without the monitor, this is the only problem that is listed. */
+static enum status halt(struct supervisor *s, struct fault *fault)
+{
+	const struct dir *home = s->services.home, running = dir_child(home, FOLDERS_RUNNING);
+	const bool is_idle = services_halt(&s->services, clock_mono_ms() >= s->stopped_ms + STOP_MS) &&
+	                     s->backup.pid == 0 && s->monitor.pid == 0;
+	struct problems list = { 0 };
+	enum status st;
+
+	child_stop(&s->backup);
+	child_stop(&s->monitor);
+	if (dir_has(home, STALE_IDLE))
+		return ST_OK;
+	list.of[PROBLEM_STOPPED].since = stale_read(home).since_min;
+	problems_save(&list, &running);
+	st = stale_publish(home, fault);
+	return is_idle && dir_mark(home, fault, STALE_IDLE) != ST_OK ? fault->st : st;
+}
+
+static enum status update_services(struct supervisor *s, struct fault *fault)
+{
+	const enum copy_check_state before = s->state;
+	struct log_line line;
+
+	if ((s->state = copy_check_state(s->services.home)) == COPY_CHECK_STOPPED && before != s->state) {
+		s->stopped_ms = clock_mono_ms();
+		log_begin(&line, LOG_LEVEL_ERROR, "copy-stopped");
+		log_end(&line);
+	}
+	if (s->state == COPY_CHECK_STOPPED)
+		return halt(s, fault);
+	if (before == COPY_CHECK_STOPPED)
+		(void)dir_remove(s->services.home, STALE_IDLE);
+	return s->state == COPY_CHECK_STARTING || clock_guard_check() != 0 ? ST_OK :
+	       services_update(&s->services, fault);
+}
+
 /* Updates services and metrics, and logs each new error once. The message of a configuration error
  * is not logged, because it may quote a line of server.ini. */
 static void update(struct supervisor *s)
 {
 	struct fault fault = { 0 };
 	struct log_line line;
-	enum status st = clock_guard_check() != 0 ? ST_OK : services_update(&s->services, &fault);
+	enum status st = update_services(s, &fault);
 	const enum status reported = report(s, st == ST_OK ? &fault : NULL);
 
 	st = st == ST_OK ? reported : st;
@@ -203,11 +254,13 @@ static void loop(struct supervisor *s)
 
 		while ((pid = child_reap(&how)) != 0)
 			take_exit(s, pid, how);
-		if (clock_mono_ms() >= s->update_ms)
+		if (clock_mono_ms() >= s->update_ms || copy_check_state(s->services.home) != s->state)
 			update(s);
 		notify_alive(clock_mono_ms());
 		log_flush();
-		if (poll(ready, s->workers < WORKERS_MAX ? 2 : 1, UPDATE_MS) > 0 && ready[1].revents != 0)
+		if (poll(ready, s->workers < WORKERS_MAX ? 2 : 1,
+		         s->state == COPY_CHECK_STARTING ? STARTING_MS : UPDATE_MS) > 0 &&
+		    ready[1].revents != 0)
 			accept_request(s);
 	}
 }
@@ -246,7 +299,7 @@ enum status serve_supervise(const struct dir *home, const struct dir *run, bool 
 		return st;
 	if ((st = file_lock(&lock, dir_path(home, FOLDERS_LOCK).text)) != ST_OK)
 		return fault_set(fault, st, "a server is already running in %s", home->path);
-	if ((st = instance_create(home, fault)) != ST_OK ||
+	if ((st = instance_create(home, fault)) != ST_OK || (st = copy_check_open(fault)) != ST_OK ||
 	    (st = services_open(&s.services, fault)) != ST_OK)
 		return st;
 	if ((s.watch = child_watch()) < 0 ||
@@ -259,6 +312,8 @@ enum status serve_supervise(const struct dir *home, const struct dir *run, bool 
 	(void)close(s.listener);
 	(void)unlink(socket.text);
 	deadline = clock_mono_ms() + STOP_MS;
+	child_stop(&s.copy_check);
+	child_await(&s.copy_check, deadline);
 	child_stop(&s.monitor);
 	child_await(&s.monitor, deadline);
 	child_stop(&s.backup);

@@ -16,6 +16,7 @@
 #include "tally-server/supervisor/sites.h"
 #include "tally-server/supervisor/takedown.h"
 
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -253,12 +254,24 @@ void services_count(const struct services *s, uint64_t *running, uint64_t *faili
 	}
 }
 
+bool services_halt(struct services *s, bool is_forced)
+{
+	bool is_idle = true;
+
+	for (struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
+		e->is_wanted = false;
+		child_stop(&e->service);
+		child_stop(&e->fetcher);
+		if (is_forced && e->service.pid > 0)
+			(void)kill(-e->service.pid, SIGKILL);
+		is_idle = is_idle && e->service.pid == 0 && e->fetcher.pid == 0 && e->settler.pid == 0;
+	}
+	return is_idle;
+}
+
 void services_stop(struct services *s, uint64_t deadline_ms)
 {
-	for (size_t i = 0; i < SERVICES_MAX; i++) {
-		child_stop(&s->entry[i].service);
-		child_stop(&s->entry[i].fetcher);
-	}
+	(void)services_halt(s, false);
 	for (size_t i = 0; i < SERVICES_MAX; i++) {
 		child_await(&s->entry[i].service, deadline_ms);
 		child_await(&s->entry[i].fetcher, deadline_ms);

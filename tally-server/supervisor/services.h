@@ -40,6 +40,8 @@ bool services_take_exit(struct services *s, pid_t pid, int how);   /* how: its w
  * the latter, each as " ID,". */
 void services_count(const struct services *s, uint64_t *running, uint64_t *failing,
                     char ids[static SERVICES_FAILING_BYTES]);
+/* Asks all services to end, or kills them. Returns true if no election has a process left. */
+bool services_halt(struct services *s, bool is_forced);
 void services_stop(struct services *s, uint64_t deadline_ms);
 
 #endif

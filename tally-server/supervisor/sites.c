@@ -4,6 +4,7 @@
 #include "tally-server/supervisor/sites.h"
 
 #include "tally-server/host/partners/peer.h"
+#include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/folders.h"
 
 #include <string.h>
@@ -12,9 +13,10 @@ enum { FILES_MAX = 10000 };
 
 enum status sites_write_list(struct store *store, const struct dir *home, struct fault *fault)
 {
-	json_t *rows = store_rows(store, "SELECT name, id * (service = ?1 AND id NOT IN (SELECT "
+	json_t *rows = store_rows(store, "SELECT name, ?2 * id * (service = ?1 AND id NOT IN (SELECT "
 	                          "election FROM takedowns)) AS id FROM elections WHERE is_started OR "
-	                          "service = ?1", "n", (uint64_t)RECORDS_ALWAYS);
+	                          "service = ?1", "nn", (uint64_t)RECORDS_ALWAYS,
+	                          (uint64_t)!stale_is_set(home));
 	struct draft d;
 	enum status st;
 

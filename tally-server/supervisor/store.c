@@ -38,6 +38,12 @@ static const char ADDED_TABLES[] =
 	"CREATE TABLE IF NOT EXISTS takedowns ("
 	" election INTEGER PRIMARY KEY REFERENCES elections ON DELETE CASCADE,"
 	" state INTEGER NOT NULL, time INTEGER NOT NULL, reason TEXT NOT NULL);";
+/* Two copies of a server may give one number to different elections, so each gets a random tag. Its
+ * row outlasts a deleted draft. */
+static const char ORIGINS[] =
+	"CREATE TABLE IF NOT EXISTS origins (election INTEGER PRIMARY KEY, tag INTEGER NOT NULL);"
+	"CREATE TRIGGER IF NOT EXISTS tag_election AFTER INSERT ON elections BEGIN"
+	" REPLACE INTO origins VALUES (new.id, random()); END;";
 
 static bool has_had_elections(const struct dir *home)
 {
@@ -83,7 +89,8 @@ enum status store_connect(struct store *s, const struct dir *home, struct fault 
 	if (s->st == ST_OK && version == 0 && has_had_elections(home))
 		return refuse(s, home, fault_word("it is missing or empty, but this server has elections"),
 		              fault);
-	if (s->st != ST_OK || (version == 0 && !execute(s, SCHEMA)) || !execute(s, ADDED_TABLES))
+	if (s->st != ST_OK || (version == 0 && !execute(s, SCHEMA)) || !execute(s, ADDED_TABLES) ||
+	    !execute(s, ORIGINS))
 		return refuse(s, home, sqlite3_errmsg(s->db), fault);
 	return ST_OK;
 }

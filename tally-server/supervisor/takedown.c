@@ -49,12 +49,12 @@ static void put_element(FILE *f, const char *tag, const char *text)
 	(void)fprintf(f, "</%s>\n", tag);
 }
 
-static enum status write_notice(const struct dir *home, const json_t *row, struct fault *fault)
+enum status takedown_write_notice(const struct dir *home, const json_t *row, const char *heading,
+                                  const char *sentence, struct fault *fault)
 {
 	const struct dir site = folders_site(home, json_text(row, "name"));
 	const char *tag = words_has(json_text(row, "language")) ? json_text(row, "language") : "en";
-	const char *title = words_in(tag, "This election is not available");
-	const enum takedown state = (enum takedown)store_number_of(row, "state");
+	const char *title = words_in(tag, heading);
 	char day[WORDS_DATE];
 	struct draft d;
 	enum status st;
@@ -72,7 +72,7 @@ static enum status write_notice(const struct dir *home, const json_t *row, struc
 	put_element(d.f, "h1", title);
 	put_element(d.f, "p",
 	            words_local_date(day, tag, (uint32_t)(store_number_of(row, "time") / 60)));
-	put_element(d.f, "p", words_in(tag, takedown_sentence(state)));
+	put_element(d.f, "p", words_in(tag, sentence));
 	put_element(d.f, "blockquote", json_text(row, "reason"));
 	put_element(d.f, "p", words_in(tag, "If you have questions, ask the election's organiser."));
 	(void)fputs("</main></html>\n", d.f);
@@ -86,8 +86,13 @@ enum status takedown_publish(struct store *store, const struct dir *home, uint64
 	                          "is_started AND ? IN (0, id)", "n", id);
 	enum status st = rows != NULL ? ST_OK : dir_refuse(home, fault, ST_IO, STORE_FILE);
 
-	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++)
-		st = write_notice(home, json_array_get(rows, i), fault);
+	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++) {
+		const json_t *row = json_array_get(rows, i);
+
+		st = takedown_write_notice(home, row, WORDS("This election is not available"),
+		                           takedown_sentence((enum takedown)store_number_of(row, "state")),
+		                           fault);
+	}
 	json_decref(rows);
 	return st;
 }

@@ -31,5 +31,9 @@ MUST_USE enum status takedown_await(struct store *store, const struct dir *home,
 /* Writes the notice of one election, or with id 0 of all, in place of its pages. */
 MUST_USE enum status takedown_publish(struct store *store, const struct dir *home, uint64_t id,
                                       struct fault *fault);
+/* Writes such a page from untranslated texts. `row` has name, language, time and any reason. */
+MUST_USE enum status takedown_write_notice(const struct dir *home, const json_t *row,
+                                           const char *heading, const char *sentence,
+                                           struct fault *fault);
 
 #endif

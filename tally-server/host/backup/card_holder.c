@@ -93,26 +93,33 @@ static void describe_member(char out[static DIR_TEXT], const struct dir *work, s
 	free(list);
 }
 
-bool card_holder_describe(char out[static DIR_TEXT], const struct dir *work,
-                          const struct chains_copy *newest, const struct tx *tx)
+bool card_holder_at(char out[static DIR_TEXT], const struct dir *work,
+                    const struct chains_copy *chain, const struct manifest *m, uint32_t place)
 {
 	const struct chains_copy none = { .digests = NULL };
-	struct search s = { .work = work };
+	struct search s = { .work = work, .election_id = m->election_id, .place = place };
 	struct fault ignored;
-	struct audit kept;
-	bool is_found =
-		office_archive(&kept, dir_path(work, LAYOUT_ARCHIVE).text, NULL, &ignored) == ST_OK &&
-		election_roll(kept.election) != NULL && find_used_place(&s.place, kept.election, tx) &&
-		voters_read_issued(&s.issued, kept.manifest, dir_path(work, LAYOUT_ISSUED).text,
-		                   &ignored) == ST_OK;
+	const bool is_found =
+		voters_read_issued(&s.issued, m, dir_path(work, LAYOUT_ISSUED).text, &ignored) == ST_OK &&
+		chains_visit_missing(chain, &none, try_change, &s) == ST_OK && s.member != 0;
 
-	if (is_found) {
-		s.election_id = kept.manifest->election_id;
-		is_found = chains_visit_missing(newest, &none, try_change, &s) == ST_OK && s.member != 0;
-	}
 	if (is_found)
 		describe_member(out, work, s.member);
 	voters_text_free(&s.issued);
+	return is_found;
+}
+
+bool card_holder_describe(char out[static DIR_TEXT], const struct dir *work,
+                          const struct chains_copy *newest, const struct tx *tx)
+{
+	struct fault ignored;
+	struct audit kept;
+	uint32_t place;
+	const bool is_found =
+		office_archive(&kept, dir_path(work, LAYOUT_ARCHIVE).text, NULL, &ignored) == ST_OK &&
+		election_roll(kept.election) != NULL && find_used_place(&place, kept.election, tx) &&
+		card_holder_at(out, work, newest, kept.manifest, place);
+
 	audit_free(&kept);
 	return is_found;
 }

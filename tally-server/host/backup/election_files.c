@@ -8,6 +8,7 @@
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "tally-server/host/accounts/code_store.h"
+#include "tally-server/host/backup/histories.h"
 #include "tally-server/host/backup/meeting_voters.h"
 #include "tally-server/host/backup/restore_log.h"
 #include "tally-server/host/base/layout.h"
@@ -61,7 +62,8 @@ static const char *const *const GROUPS[] = {
 		WORK(STATE_MEMBERS), WORK(STATE_LISTED), WORK(STATE_CHANGES), WORK(STATE_CHANGES_DONE),
 		WORK("removals-due"), WORK(STATE_REQUEST), WORK(STATE_EXTEND_UNTIL), WORK(STATE_AMENDMENTS),
 		WORK(STATE_CANCEL_REASON), WORK(STATE_ABANDONED), WORK(STATE_DELETE_NOW),
-		WORK(STATE_WAS_STOPPED), WORK("lost-time")),
+		WORK(STATE_WAS_STOPPED), WORK("lost-time"), WORK(HISTORIES_ORDERS),
+		WORK(HISTORIES_MERGED), WORK(HISTORIES_OVERRULED), WORK(HISTORIES_UNCHECKED)),
 	[ELECTION_FILES_ANSWERS] = ARGV(WORK(COUNT_GUARD_ASKED "*")),
 	[ELECTION_FILES_VOTING] = ARGV(
 		WORK(STATE_OUTBOX), WORK(STATE_QUEUED), WORK(STATE_REFUSALS "*"), WORK(STATE_LETTERS),
@@ -216,6 +218,16 @@ uint64_t election_files_orders_stamp(const struct dir *home)
 	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++)
 		stamp += dir_changed_ns(home, FORMAT(WORK(COUNT_GUARD_ANSWER), i));
 	return stamp;
+}
+
+uint64_t election_files_last_order_s(const struct dir *home)
+{
+	uint64_t last_ns = dir_changed_ns(home, WORK(STATE_REQUEST));
+
+	for (const char *const *name = ORDERS; *name != NULL; name++)
+		if (dir_changed_ns(home, *name) > last_ns)
+			last_ns = dir_changed_ns(home, *name);
+	return last_ns / 1000000000;
 }
 
 bool election_files_is_too_early(const struct dir *home, const struct dir *later)

@@ -21,6 +21,8 @@ bool election_files_has_orders(const struct dir *home, const struct dir *earlier
 /* Returns a number that changes with each order about who may vote, each restore, and each
  * trustee's answer after one. */
 uint64_t election_files_orders_stamp(const struct dir *home);
+/* When such an order or a request was last saved, in Unix time. A backup keeps whole seconds. */
+uint64_t election_files_last_order_s(const struct dir *home);
 /* Would continuing from `home` make the fingerprint or the codes of `later` anew, or send those
  * codes again? */
 bool election_files_is_too_early(const struct dir *home, const struct dir *later);

@@ -42,6 +42,11 @@ static bool has_erased_data(struct generations_part old, struct generations_part
 	        (current.mark != GENERATIONS_DAMAGED || old.mark == GENERATIONS_DAMAGED));
 }
 
+bool generations_has_erased_data(const char *name, const char *current)
+{
+	return has_erased_data(generations_parse(name), generations_parse(current));
+}
+
 /* Does a generation that is still kept fall into the time when a part was the newest? */
 static bool is_in_generation(uint64_t from_s, uint64_t until_s, uint64_t now_s, bool is_daily_only)
 {

@@ -35,6 +35,8 @@ struct generations_part {
 };
 
 struct generations_part generations_parse(const char *name);
+/* Does a part hold anything that was erased before its subject's current part was packed? */
+bool generations_has_erased_data(const char *name, const char *current);
 
 /* Sets keep[i] for each part of one subject. The names are sorted, and `current` is the part that
  * describes it now. With is_daily_only, no more than one part a day is kept. */

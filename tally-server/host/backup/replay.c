@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/backup/replay.h"
 
+#include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/define/manifest.h"
 #include "common/ledger/amend.h"
@@ -16,10 +17,9 @@
 #define NODE_DATA "%s/data"
 #define ORDER_TX  "replayed.tx"
 
-enum { START_MS = 120000, PAUSE_US = 100000 };
+enum { START_MS = 120000, PAUSE_US = 100000, BATCH = 256 };
 
-/* Returns NULL for a transaction that is not replayed. */
-static const char *describe(const struct tx *tx)
+const char *replay_describe(const struct tx *tx)
 {
 	struct amend_card card;
 
@@ -41,7 +41,7 @@ static enum status count(void *ctx, const struct block_header *h, const struct t
 
 	(void)h;
 	sum->ballots += tx->type == TX_BALLOT;
-	sum->orders += describe(tx) != NULL;
+	sum->orders += replay_describe(tx) != NULL;
 	return ST_OK;
 }
 
@@ -84,7 +84,7 @@ static enum status start_nodes(struct replay *r)
 static enum status submit(void *ctx, const struct block_header *h, const struct tx *tx)
 {
 	struct replay *r = ctx;
-	const char *order = describe(tx);
+	const char *order = replay_describe(tx);
 	char when[CLOCK_TEXT_BYTES], member[DIR_TEXT];
 	enum status st = ST_OK;
 
@@ -104,6 +104,31 @@ static enum status submit(void *ctx, const struct block_header *h, const struct 
 	return ST_DENIED;
 }
 
+/* The node checks each ballot again, and the caller finds out which ones it has refused. */
+static enum status submit_ballots(struct replay *r)
+{
+	enum { FIXED_ARGS = 6 };
+	const struct layout_name settings = layout_name(NODE_SETTINGS, 0);
+	char file[BATCH][FORMAT_BYTES];
+	enum status st = ST_OK;
+	int code;
+
+	for (size_t next = 0; st == ST_OK;) {
+		const char *argv[FIXED_ARGS + BATCH + 1] = { "tally-server", "submit", "--config",
+		                                             settings.text, "--wait", "120" };
+
+		for (size_t i = 0; i < BATCH &&
+		     dir_has(r->work, format_into(file[i], REPLAY_BALLOTS "/%zu", next)); i++, next++)
+			argv[FIXED_ARGS + i] = file[i];
+		if (argv[FIXED_ARGS] == NULL || (r->pid[0] == 0 && (st = start_nodes(r)) != ST_OK))
+			break;
+		st = program_run_for_code(r->work, &code, NULL, argv, r->fault);
+		st = code == CLI_NO ? ST_OK : st;
+	}
+	dir_empty(r->work, REPLAY_BALLOTS);
+	return st;
+}
+
 enum status replay_run(const struct dir *work, const struct chains_copy *newest,
                        const struct chains_copy *kept, struct fault *fault)
 {
@@ -115,7 +140,7 @@ enum status replay_run(const struct dir *work, const struct chains_copy *newest,
 	if (r.nodes > 0)
 		st = nodes_repair(work, r.nodes, LAYOUT_ARCHIVE, fault);
 	if (st == ST_OK && (st = chains_visit_missing(newest, kept, submit, &r)) == ST_OK &&
-	    r.pid[0] != 0)
+	    (st = submit_ballots(&r)) == ST_OK && r.pid[0] != 0)
 		st = nodes_export(work, fault);
 	nodes_stop(r.pid, r.nodes);
 	(void)dir_remove(work, ORDER_TX);

@@ -8,11 +8,16 @@
 
 #include "tally-server/host/backup/chains.h"
 
+/* A folder in `work` with ballots that replay_run submits too. They are numbered from 0. */
+#define REPLAY_BALLOTS "replayed-ballots"
+
 struct replay_missing {
 	uint64_t ballots;
 	uint64_t orders;   /* the transactions that replay_run would submit */
 };
 
+/* Returns the untranslated kind of an order, or NULL for a transaction that is not replayed. */
+const char *replay_describe(const struct tx *tx);
 /* Adds up what `newest` has and `kept` lacks. */
 MUST_USE enum status replay_count(struct replay_missing *sum, const struct chains_copy *newest,
                                   const struct chains_copy *kept, struct fault *fault);

@@ -9,6 +9,7 @@
 #include "common/office/office.h"
 #include "common/text/hex.h"
 #include "crypto/rng.h"
+#include "tally-server/host/partners/offer.h"
 
 #include <string.h>
 
@@ -68,6 +69,12 @@ enum status count_guard_refuse(struct fault *fault)
 	(void)fault_set(fault, ST_PHASE, "the count of a different set of ballots has already begun");
 	fault_why(fault, "The difference between two counts could reveal votes.");
 	return ST_PHASE;
+}
+
+/* With partners, the other servers' nodes rule out a second count. */
+bool count_guard_is_held(const struct dir *settings, const struct dir *work)
+{
+	return settings != NULL && dir_has(settings, COUNT_GUARD_HELD) && !dir_has(work, OFFER_FILE);
 }
 
 /* --- without a record ------------------------------------------------------------------------- */

@@ -12,6 +12,7 @@
 #include "tally-server/host/base/layout.h"
 
 #define COUNT_GUARD_LINK  "tallies"          /* in a hosted election's settings: the record */
+#define COUNT_GUARD_HELD  "count-held"       /* there too: the server may be a stale copy */
 #define COUNT_GUARD_CHAIN "counted.kalpis"   /* in the record: the chain that was last recorded */
 #define COUNT_GUARD_ASKED "count-unconfirmed"   /* in `work`: the question's ID */
 #define COUNT_GUARD_ANSWER COUNT_GUARD_ASKED "-%u"   /* in `work`: a trustee's last answer */
@@ -25,6 +26,8 @@ MUST_USE enum status count_guard_record(bool *is_other, const struct dir *settin
 bool count_guard_has_other(const struct dir *record, const struct dir *work,
                            const uint8_t end_block[static 32]);
 enum status count_guard_refuse(struct fault *fault);   /* says so; returns ST_PHASE */
+/* Must the count and the result wait for the supervisor's check (docs/spec/server-copies.md)? */
+bool count_guard_is_held(const struct dir *settings, const struct dir *work);
 
 /* For a restore whose record may be incomplete. If the lost server can have counted, people who
  * hold the key must confirm that they have not, and automatic trustees ask the operator. */

@@ -13,6 +13,7 @@
 #include "tally-server/supervisor/api/instance.h"
 #include "tally-server/supervisor/api/login.h"
 #include "tally-server/supervisor/child.h"
+#include "tally-server/supervisor/copies/copy_check.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/partners/offers.h"
@@ -98,6 +99,12 @@ static unsigned int follow(struct call *c, const struct route *route)
 	unsigned int status;
 	enum status st;
 
+	if (copy_check_state(home) == COPY_CHECK_STOPPED && route->handler != check_health &&
+	    route->handler != instance_describe)
+		return call_refuse(c, HTTP_UNAVAILABLE, "interrupted",
+		                   WORDS("Voting is interrupted, because the server is being moved or must "
+		                         "be restored."),
+		                   WORDS("If this lasts, tell the server's operator."), NULL);
 	if (route->handler == relay_answer)   /* it must be able to confine a worker */
 		return relay_answer(c);
 	if (route->is_public) {

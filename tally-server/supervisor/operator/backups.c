@@ -12,10 +12,14 @@
 #include "tally-server/host/base/layout.h"
 #include "tally-server/host/base/program.h"
 #include "tally-server/host/base/state_files.h"
+#include "tally-server/supervisor/copies/destination.h"
+#include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/checking.h"
+#include "tally-server/supervisor/operator/former_keys.h"
 #include "tally-server/supervisor/operator/packing.h"
+#include "tally-server/supervisor/operator/questions.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -23,11 +27,9 @@
 
 enum { EVERY_MS = 60000, POLL_US = 500000, CONFIRM_MIN = 60, CHECK_MIN = 24 * 60 };
 
-enum purpose { ROUTINE, COMMAND, PURGE };
+enum purpose { ROUTINE, COMMAND, PURGE, MOVE };
 
-/* This file in the work folder names the server's part that was last uploaded. */
-static const char SENT[] = "sent";
-/* These have the time of the last check, and the number of parts that should be here. */
+/* In the work folder: the time of the last check, and the number of parts that should be here. */
 static const char CHECKED[] = "checked", KEPT[] = "kept";
 /* Files in an election's folder that record its opening and its backups (docs/spec/online.md
  * 6.3). */
@@ -50,7 +52,36 @@ struct offsite backups_destination(const struct settings *s, const struct dir *w
 	return (struct offsite){ work, s->backup, (unsigned int)port };
 }
 
+enum status backups_check_settings(const struct settings *s, struct fault *fault)
+{
+	if (s->backup[0] != '\0' && s->has_backup_key)
+		return ST_OK;
+	(void)fault_set(fault, ST_CONFIG, "backups have not been set up");
+	fault_next(fault, "Run: %s", "sudo kalpis server setup");
+	return ST_CONFIG;
+}
+
+bool backups_have_begun(const struct dir *home)
+{
+	return dir_has(home, PARTS_WORK "/" PARTS_SENT) || dir_has(home, PARTS_WORK "/" PARTS_SAVED);
+}
+
 /* --- sending ---------------------------------------------------------------------------------- */
+
+/* The mark of a backup that was moved away must not stop the new server. */
+static enum status begin(const struct backup *b, const struct offsite *to, struct fault *fault)
+{
+	struct lineage_mark mark;
+	struct lineage l;
+	enum status st = destination_read(&mark, b->s, to, fault);
+
+	lineage_read(&l, b->s);
+	lineage_adopt(&l, &mark);
+	if (st == ST_OK)
+		st = lineage_save(&l, &b->s->home, fault);
+	lineage_wipe(&l);
+	return st == ST_OK ? dir_put(&b->parts.work, fault, PARTS_SENT, "%s", "") : st;
+}
 
 /* Before the first upload, checks that the destination has no backup yet. A new server with a copy
  * of another server's settings would otherwise erase that server's backup. */
@@ -59,13 +90,13 @@ static enum status claim(const struct backup *b, const struct offsite *to, struc
 	struct fault listing = { 0 };
 	enum status st;
 
-	if (dir_has(&b->parts.work, SENT) || dir_has(&b->parts.work, PARTS_SAVED))
+	if (backups_have_begun(&b->s->home))
 		return ST_OK;
 	if ((st = offsite_test(to, fault)) != ST_OK)
 		return st;
 	if ((st = offsite_download(to, b->parts.name, ARGV("--list-only"), &listing)) != ST_OK) {
 		if (strstr(listing.what, "No such file") != NULL)
-			return dir_put(&b->parts.work, fault, SENT, "%s", "");
+			return begin(b, to, fault);
 		*fault = listing;
 		return st;
 	}
@@ -93,11 +124,15 @@ static enum status recover_copy(const struct backup *b, struct fault *fault)
 	const struct dir *work = &b->parts.work;
 	const struct offsite from = backups_destination(b->s, work);
 	const size_t count = count_parts(&b->parts);
+	const bool lacks_parts = count == 0 || count < dir_number(work, KEPT);
+	struct lineage_mark mark;
 	enum status st;
 
 	if (!dir_has(work, PARTS_SAVED))
 		return ST_OK;
-	if ((count == 0 || count < dir_number(work, KEPT)) &&
+	if (lacks_parts && (st = destination_check(&mark, b->s, fault)) != ST_OK && st != ST_NOT_FOUND)
+		return st;
+	if (lacks_parts &&
 	    (st = checking_fetch(&b->parts, &from, fault)) != ST_OK && st != ST_NOT_FOUND)
 		return st;
 	return b->is_checking ? checking_repair(&b->parts, &from, fault) : ST_OK;
@@ -110,16 +145,21 @@ static enum status send_parts(const struct backup *b, struct fault *fault)
 {
 	const struct offsite to = backups_destination(b->s, &b->parts.work);
 	const char *compare = b->is_checking ? "--checksum" : "--ignore-existing";
+	struct lineage_mark mark;
 	enum status st = claim(b, &to, fault);
 
-	if (st != ST_OK ||
+	if (st != ST_OK || (st = destination_claim(b->s, b->packed.server.text, fault)) != ST_OK ||
 	    (st = offsite_upload(&to, b->parts.name, ARGV("-r", compare,
 	                                                  "--exclude=" PARTS_SERVER ".*"),
 	                         fault)) != ST_OK)
 		return st;
 	crash_point("server-parts-sent");
-	st = offsite_upload(&to, b->parts.name, ARGV("-r", compare, "--delete-after"), fault);
-	return st == ST_OK ? dir_put(&b->parts.work, fault, SENT, "%s", b->packed.server.text) : st;
+	if ((st = destination_check(&mark, b->s, fault)) != ST_OK ||
+	    (st = offsite_upload(&to, b->parts.name, ARGV("-r", compare, "--delete-after"),
+	                         fault)) != ST_OK ||
+	    (st = former_keys_prune(&b->parts, &b->packed, &b->s->home, &to, fault)) != ST_OK)
+		return st;
+	return dir_put(&b->parts.work, fault, PARTS_SENT, "%s", b->packed.server.text);
 }
 
 /* Records the backup in the folder of each running election whose voting had opened. An election
@@ -146,7 +186,8 @@ static enum status update_copy(struct backup *b, struct fault *fault)
 {
 	struct fault fetching = { 0 };
 	const enum status recovered = recover_copy(b, &fetching);
-	enum status st = packing_run(&b->packed, &b->parts, b->s, fault);
+	enum status st = packing_run(&b->packed, &b->parts, b->s,
+	                             b->purpose == COMMAND ? PACKING_PINS : PACKING_ROUTINE, fault);
 
 	if (st != ST_OK ||
 	    (st = dir_put(&b->parts.work, fault, KEPT, "%zu",
@@ -163,11 +204,14 @@ static enum status back_up(struct backup *b, struct fault *fault)
 	char sent[PARTS_NAME_BYTES];
 	enum status st;
 
+	if ((b->purpose != MOVE && (st = stale_check(&b->s->home, fault)) != ST_OK) ||
+	    (st = lineage_create(b->s, fault)) != ST_OK)
+		return st;
 	b->is_checking = b->purpose == COMMAND || begun - dir_number(work, CHECKED) >= CHECK_MIN;
 	parts_clean(&b->parts, &b->s->home);
 	if ((st = update_copy(b, fault)) != ST_OK)
 		return st;
-	(void)dir_get(work, sent, sizeof(sent), SENT);
+	(void)dir_get(work, sent, sizeof(sent), PARTS_SENT);
 	if (b->purpose != ROUTINE || b->is_checking || strcmp(sent, b->packed.server.text) != 0 ||
 	    dir_has(work, PARTS_PROBLEM) ||
 	    begun / CONFIRM_MIN != dir_number(work, PARTS_SAVED) / CONFIRM_MIN)
@@ -182,21 +226,35 @@ static enum status back_up(struct backup *b, struct fault *fault)
 	return fault->st;
 }
 
+/* Takes the backup's lock. ST_AGAIN: the recovery key was replaced during the wait. */
+static enum status open_locked(struct parts *p, int *lock, const struct settings *s,
+                               struct fault *fault)
+{
+	struct settings now;
+	enum status st;
+
+	if ((st = backups_check_settings(s, fault)) != ST_OK ||
+	    (st = parts_open(p, &s->home, s->backup_key, fault)) != ST_OK ||
+	    (st = parts_lock(p, lock, fault)) != ST_OK)
+		return st;
+	if ((st = settings_read(&now, s->home.path, fault)) == ST_OK &&
+	    memcmp(now.backup_key, s->backup_key, sizeof(now.backup_key)) != 0)
+		st = fault_set(fault, ST_AGAIN, "the service is busy; try again in a minute");
+	settings_release(&now);
+	if (st != ST_OK)
+		file_unlock(*lock);
+	return st;
+}
+
 /* Makes one backup. A routine one contacts the backup server only once an hour, as long as
  * nothing changes and the previous backup succeeded. */
 static enum status make(const struct settings *s, enum purpose purpose, struct fault *fault)
 {
 	struct backup b = { .s = s, .purpose = purpose };
 	int lock;
-	enum status st;
+	enum status st = open_locked(&b.parts, &lock, s, fault);
 
-	if (s->backup[0] == '\0' || !s->has_backup_key) {
-		(void)fault_set(fault, ST_CONFIG, "backups have not been set up");
-		fault_next(fault, "Run: %s", "sudo kalpis server setup");
-		return ST_CONFIG;
-	}
-	if ((st = parts_open(&b.parts, &s->home, s->backup_key, fault)) != ST_OK ||
-	    (st = parts_lock(&b.parts, &lock, fault)) != ST_OK)
+	if (st != ST_OK)
 		return st;
 	if ((st = back_up(&b, fault)) == ST_OK ||
 	    dir_put(&b.parts.work, NULL, PARTS_PROBLEM, "%s\n%s", fault->what, fault->next) != ST_OK)
@@ -214,6 +272,70 @@ enum status backups_make(const struct settings *s, struct fault *fault)
 enum status backups_purge(const struct settings *s, struct fault *fault)
 {
 	return make(s, PURGE, fault);
+}
+
+enum status backups_update(const struct settings *s, struct fault *fault)
+{
+	return make(s, ROUTINE, fault);
+}
+
+static enum status pack_all(const struct parts *p, const struct settings *s, struct fault *fault)
+{
+	struct packing packed;
+	const enum status st = packing_run(&packed, p, s, PACKING_PINS, fault);
+
+	free(packed.elections);
+	if (st != ST_OK || packed.skipped.st == ST_OK)
+		return st;
+	*fault = packed.skipped;
+	return fault->st;
+}
+
+/* The second pass only adds STALE_FINAL to the server's part. */
+enum status backups_pack_final(const struct settings *s, struct fault *fault)
+{
+	struct parts p;
+	enum status st;
+	int lock;
+
+	if ((st = stale_await(&s->home, fault)) != ST_OK ||
+	    (st = open_locked(&p, &lock, s, fault)) != ST_OK)
+		return st;
+	if ((st = pack_all(&p, s, fault)) == ST_OK &&
+	    (st = dir_put(&s->home, fault, STALE_FINAL, "%s", "")) == ST_OK &&
+	    (st = pack_all(&p, s, fault)) == ST_OK)
+		st = dir_put(&p.work, fault, KEPT, "%zu", count_parts(&p));
+	file_unlock(lock);
+	return st;
+}
+
+enum status backups_send_final(const struct settings *s, struct fault *fault)
+{
+	return make(s, MOVE, fault);
+}
+
+/* A backup with the old key first shows that this is the newest copy, and the destination works. */
+enum status backups_replace_key(const struct settings *s, struct fault *fault)
+{
+	struct settings changed;
+	struct parts p;
+	enum status st;
+
+	if ((st = backups_purge(s, fault)) != ST_OK ||
+	    (st = parts_open(&p, &s->home, s->backup_key, fault)) != ST_OK ||
+	    (st = former_keys_retire(&p, fault)) != ST_OK ||
+	    (st = questions_replace_key(&s->home, fault)) != ST_OK)
+		return st;
+	crash_point("server-key-replaced");
+	if ((st = settings_read(&changed, s->home.path, fault)) == ST_OK)
+		st = backups_make(&changed, fault);
+	settings_release(&changed);
+	if (st == ST_OK)
+		talk_say(TALK_OK, "The backup now needs the new key. All backups for the old key are "
+		         "deleted.");
+	else
+		talk_say(TALK_WAIT, "Keep both keys until a backup has succeeded.");
+	return st;
 }
 
 enum status backups_purge_local(const struct settings *s, struct fault *fault)
@@ -236,7 +358,7 @@ void backups_warn_if_off(const struct settings *s)
 {
 	const struct dir work = dir_child(&s->home, PARTS_WORK);
 
-	if (s->backup[0] == '\0' && (dir_has(&work, SENT) || dir_has(&work, PARTS_SAVED)))
+	if (s->backup[0] == '\0' && backups_have_begun(&s->home))
 		talk_say(TALK_WAIT, "Backups are switched off, so earlier ones can still hold erased "
 		         "elections, keys and member lists. Switch backups on again with the same "
 		         "destination, or delete this server's folder kalpis-server-* both there and in "

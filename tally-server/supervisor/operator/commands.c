@@ -1,6 +1,6 @@
 /*
- * commands.c: the operator's commands of kalpis-server: setup, restore, backup, token, status,
- * proxy, approve, partner, block and election.
+ * commands.c: the operator's commands of kalpis-server: setup, restore, recover, move, backup,
+ * token, status, proxy, approve, partner, block and election.
  */
 #include "tally-server/supervisor/operator/commands.h"
 
@@ -13,6 +13,9 @@
 #include "tally-server/host/system/prompts.h"
 #include "tally-server/supervisor/api/tokens.h"
 #include "tally-server/supervisor/child.h"
+#include "tally-server/supervisor/copies/moving.h"
+#include "tally-server/supervisor/copies/recovery.h"
+#include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/operator/backups.h"
 #include "tally-server/supervisor/operator/control.h"
 #include "tally-server/supervisor/operator/overview.h"
@@ -21,6 +24,8 @@
 #include "tally-server/supervisor/operator/proxy_config.h"
 #include "tally-server/supervisor/operator/restore.h"
 #include "tally-server/supervisor/operator/setup.h"
+#include "tally-server/supervisor/operator/site.h"
+#include "tally-server/supervisor/operator/site_check.h"
 #include "tally-server/supervisor/signin/command.h"
 
 #include <fnmatch.h>
@@ -35,6 +40,8 @@ static const char *words[COMMANDS_WORDS_MAX];
 struct commands_options commands_options = { .days = 365, .port = 22, .reason = "",
                                              .words = { words, 0, COMMANDS_WORDS_MAX } };
 static const struct commands_options *const opt = &commands_options;
+static enum cli_exit verdict;
+static bool is_move;
 
 static int finish(enum status st, struct fault *fault)
 {
@@ -131,7 +138,7 @@ static enum status with_recovery_key(restore_action *act, const struct dir *home
 	char key[DIR_TEXT];
 	const struct restore_request request = {
 		home, s, { &work, opt->operand, (unsigned int)opt->port }, key, opt->at, opt->election,
-		opt->yes, opt->undo
+		opt->yes, opt->undo, &is_move
 	};
 	enum status st = dir_make(&work, fault, ".", FILE_PRIVATE);
 
@@ -145,7 +152,47 @@ static enum status with_recovery_key(restore_action *act, const struct dir *home
 
 static enum status restore_in_place(const struct settings *s, struct fault *fault)
 {
-	return with_recovery_key(opt->database ? restore_database : restore_one, &s->home, s, fault);
+	if (opt->database)   /* a stopped copy may need that before it can recover */
+		return with_recovery_key(restore_database, &s->home, s, fault);
+	return stale_check(&s->home, fault) != ST_OK ? fault->st :
+	       with_recovery_key(restore_one, &s->home, s, fault);
+}
+
+/* A restore into a folder is usually a test, so it does not say how to start a second server. */
+static enum status finish_test(const struct dir *home, struct fault *fault)
+{
+	struct settings s;
+	enum status st = settings_read(&s, home->path, fault);
+
+	if (st == ST_OK && (st = site_write(&s, fault)) == ST_OK)
+		talk_say(TALK_NEXT, "If you are only testing the backup, start nothing, and delete this "
+		         "folder. It holds keys and member lists.");
+	settings_release(&s);
+	return st;
+}
+
+/* After a move, the DNS may still lead to the old machine. */
+static enum status start_restored(const struct dir *home, struct fault *fault)
+{
+	enum status st;
+
+	if (is_move)
+		talk_say(TALK_PLAIN, "The old server stopped before this backup, and stays stopped.");
+	else if (opt->home == NULL || container_is_inside())
+		talk_say(TALK_PLAIN, "Never start the old server again.");
+	else
+		return finish_test(home, fault);
+	if ((st = setup_start(home, opt->home == NULL, fault)) == ST_OK)
+		return ST_OK;
+	if (!site_check_is_running(home)) {
+		talk_say(TALK_NEXT, "%s", container_advice(talk_word("The restore itself is complete. "
+		         "Correct the problem below, then run kalpis server setup and keep every "
+		         "answer.")).text);
+	} else if (is_move && st != ST_CONFIG) {
+		talk_say(TALK_PLAIN, "%s", fault->next);
+		return ST_OK;
+	}
+	return st;
 }
 
 static enum status restore(const struct dir *home, struct fault *fault)
@@ -160,15 +207,8 @@ static enum status restore(const struct dir *home, struct fault *fault)
 	    ((st = with_recovery_key(restore_server, home, NULL, fault)) != ST_OK &&
 	     !dir_has(home, SETTINGS_FILE)))
 		return st;
-	if (opt->home != NULL)
-		talk_say(TALK_PLAIN, "If you are only testing the backup, start nothing, and delete this "
-		         "folder. Otherwise, never start the old server again.");
-	else
-		talk_say(TALK_PLAIN, "Never start the old server again.");
-	if (setup_start(home, opt->home == NULL, &starting) == ST_OK)
+	if (start_restored(home, &starting) == ST_OK)
 		return st;
-	talk_say(TALK_NEXT, "%s", container_advice(talk_word("The restore itself is complete. Correct "
-	         "the problem below, then run kalpis server setup and keep every answer.")).text);
 	*fault = starting;
 	return starting.st;
 }
@@ -194,6 +234,39 @@ int commands_restore(void)
 	       finish(restore(&home, &fault), &fault);
 }
 
+/* --- copies of the server --------------------------------------------------------------------- */
+
+static enum status recover(const struct settings *s, struct fault *fault)
+{
+	bool needs_merge;
+	enum status st;
+
+	if (opt->check) {
+		verdict = recovery_check(s);
+		return ST_OK;
+	}
+	if (opt->overrule)
+		return recovery_overrule(s, opt->yes, fault);
+	st = recovery_begin(s, &needs_merge, opt->operand != NULL, fault);
+	return needs_merge ? with_recovery_key(recovery_merge, &s->home, s, fault) : st;
+}
+
+int commands_recover(void)
+{
+	int code;
+
+	if ((opt->operand != NULL) + opt->check + opt->overrule > 1)
+		return misuse(FAULT_TEXT("give only one of PLACE, --check and --overrule"));
+	if (opt->operand != NULL && !offsite_is_place(opt->operand))
+		return misuse(FAULT_TEXT("give a folder like backup@other.example.org:kalpis"));
+	return (code = with_settings(recover)) == CLI_YES ? (int)verdict : code;
+}
+
+int commands_move(void)
+{
+	return with_settings(moving_leave);
+}
+
 /* --- the other commands ----------------------------------------------------------------------- */
 
 static enum status back_up(const struct settings *s, struct fault *fault)
@@ -213,7 +286,9 @@ static enum status back_up(const struct settings *s, struct fault *fault)
 
 int commands_backup(void)
 {
-	return with_settings(back_up);
+	if (opt->new_key && (opt->list || opt->watch))
+		return misuse(FAULT_TEXT("give only one of --new-key, --list and --watch"));
+	return with_settings(opt->new_key ? backups_replace_key : back_up);
 }
 
 static void list_tokens(struct store *store)
@@ -301,7 +376,7 @@ static struct control_order order;
 
 static enum status intervene(const struct settings *s, struct fault *fault)
 {
-	return control_election(s, &order, fault);
+	return stale_check(&s->home, fault) != ST_OK ? fault->st : control_election(s, &order, fault);
 }
 
 int commands_election(void)
@@ -355,8 +430,6 @@ int commands_provider(void)
 	return open_home(&home, false, &fault) != ST_OK ? cli_fault(&fault) :
 	       finish(command_provider(&home, &fault), &fault);
 }
-
-static enum cli_exit verdict;
 
 static enum status manage_partners(const struct settings *s, struct fault *fault)
 {

@@ -19,7 +19,7 @@ struct commands_options {
 	const char *proxy;
 	uint64_t days, port;     /* a token's lifetime; the backup server's SSH port */
 	bool watch, yes, no, list, database, lift;   /* watch: keep making backups; lift: unblock */
-	bool undo;
+	bool undo, check, overrule, new_key;
 };
 extern struct commands_options commands_options;
 
@@ -35,5 +35,7 @@ int commands_block(void);
 int commands_election(void);
 int commands_backup(void);
 int commands_restore(void);
+int commands_recover(void);
+int commands_move(void);
 
 #endif

@@ -12,6 +12,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/supervisor/clock_guard.h"
+#include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/operator/parts.h"
@@ -41,6 +42,15 @@ static struct dir trustee_folder(const struct settings *s, const json_t *row)
 	const struct dir election = folders_of(&s->home, FOLDERS_ELECTIONS, store_number_of(row, "id"));
 
 	return folders_keys(&election);
+}
+
+/* The supervisor's own question (count_hold.h) comes before any that the trustees have. */
+static struct dir question_folder(const struct settings *s, const json_t *row)
+{
+	const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, store_number_of(row, "id"));
+	struct auto_question q;
+
+	return auto_record_question(&q, hosted.path) ? hosted : trustee_folder(s, row);
 }
 
 static void say_lines(enum talk_sign sign, char *text)
@@ -182,7 +192,7 @@ static bool show_elections(const struct settings *s, const json_t *rows)
 			         talk_word(takedown_sentence((enum takedown)store_number_of(row, "state"))));
 		show_end(&trustee);
 		is_healthy = show_election_problems(s, row) && is_healthy;
-		if (auto_record_pending(&q, trustee.path)) {
+		if (auto_record_pending(&q, question_folder(s, row).path)) {
 			say_advice(TALK_STOP, FORMAT(talk_word("This election is waiting for you. Run: sudo "
 			                                       "kalpis server approve %s"), q.id));
 			is_healthy = false;
@@ -194,8 +204,15 @@ static bool show_elections(const struct settings *s, const json_t *rows)
 enum status overview_status(const struct settings *s, bool *is_healthy, struct fault *fault)
 {
 	json_t *rows;
+	struct fault stopped;
 	const enum status st = read_elections(&rows, s, fault);
 
+	if (stale_check(&s->home, &stopped) != ST_OK) {
+		talk_fault(&stopped);
+		*is_healthy = false;
+		json_decref(rows);
+		return st;
+	}
 	*is_healthy = show_services(s);
 	*is_healthy = show_server(s) && *is_healthy;
 	talk_gap();
@@ -232,7 +249,7 @@ enum status overview_approve(const struct settings *s, const char *id, enum over
 
 	for (size_t i = 0; st == ST_OK && i < json_array_size(rows) && !(is_found && id != NULL); i++) {
 		const json_t *row = json_array_get(rows, i);
-		const struct dir folder = trustee_folder(s, row);
+		const struct dir folder = question_folder(s, row);
 
 		if (id == NULL ? !auto_record_pending(&q, folder.path) :
 		    !auto_record_question(&q, folder.path) || strcmp(q.id, id) != 0)

@@ -12,18 +12,21 @@
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/partners/peer.h"
 #include "tally-server/host/partners/wanted.h"
+#include "tally-server/supervisor/copies/lineage.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/operator/pins.h"
 #include "tally-server/supervisor/signin/providers.h"
 #include "tally-server/supervisor/takedown.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define WORK LAYOUT_WORK "/"
 #define DATABASE_COPY FOLDERS_PRIVATE "/server-copy.db"   /* packed in place of STORE_FILE */
 
-enum { PASSES = 3 };
+enum { PASSES = 3, BY_HAND_S = 24 * 3600, PAUSE_US = 50000 };
 
 /* The files that are not backed up: logs, files that are recreated at each start, and anything that
  * the web processes can write, so that they cannot make a backup fail. */
@@ -50,6 +53,7 @@ static const char *const SERVER_EXCLUDES[] = {
 	(STORE_JOURNAL), FOLDERS_DISCARDED, (COUNTS_FOLDER "/*/*/*.*"), NULL
 };
 static const char *const SERVER_SECRETS[] = { FOLDERS_LAST_ERASED, NULL };
+static const char *const SERVER_UNSTAMPED[] = { LINEAGE_FILE, PINS_FILE, NULL };
 /* Files whose contents must leave the backup once they have left the server. */
 static const char *const SECRETS[] = {
 	(WORK LAYOUT_CARDS "/*"), (WORK STATE_OUTBOX "/code-*"), (WORK STATE_CHANGES "/letter-*"),
@@ -137,6 +141,17 @@ static enum status advise_restore(unsigned long long id, struct fault *fault)
 	return fault->st;
 }
 
+/* Names order parts only to the second, and a pinned part must come before its successor. */
+static void wait_after(const struct part_name *last, const struct dir *home)
+{
+	const uint64_t packed_s = generations_parse(last->text).unix_s;
+	json_t *pins = packed_s == clock_unix_s() ? pins_read(home) : NULL;
+
+	while (json_object_get(pins, last->text) != NULL && packed_s == clock_unix_s())
+		(void)usleep(PAUSE_US);
+	json_decref(pins);
+}
+
 /* A damaged folder is packed too, because it may still be taking ballots. */
 static enum status pack_election(struct packing_election *e, const struct parts *p,
                                  const struct dir *home, const struct record *r,
@@ -164,9 +179,11 @@ static enum status pack_election(struct packing_election *e, const struct parts 
 	snapshot.group = (pid_t)dir_number(home, folders_of(home, FOLDERS_RUNNING, id).path);
 	is_current = parts_is_current(&e->part, &snapshot, stage);
 	damaged = is_current && !was_damaged ? NULL : find_damage(&snapshot.folder);
-	if (!is_current || was_damaged != (damaged != NULL))
+	if (!is_current || was_damaged != (damaged != NULL)) {
+		wait_after(&e->part, home);
 		st = parts_pack(p, &e->part, FORMAT("%llu", id), &snapshot, stage,
 		                damaged != NULL ? GENERATIONS_DAMAGED : GENERATIONS_PLAIN, fault);
+	}
 	e->had_opened = st == ST_OK && has_opened;
 	if (st == ST_OK && stage >= GENERATIONS_NO_KEY)
 		(void)dir_remove(&tallies, COUNT_GUARD_CHAIN);
@@ -230,9 +247,8 @@ static enum status read_database(json_t **rows, const struct dir *home, struct f
 	return st;
 }
 
-/* Returns a subject's current part, or NULL if all of its parts are to be deleted. A folder that
- * the database does not know was not deleted on purpose, so its parts stay. */
-static const char *current_of(const struct packing *k, const struct dir *home, const char *newest)
+/* A folder that the database does not know was not deleted on purpose, so its parts stay. */
+const char *packing_current(const struct packing *k, const struct dir *home, const char *newest)
 {
 	const uint64_t id = generations_parse(newest).election;
 
@@ -250,19 +266,26 @@ static enum status prune(const struct packing *k, const struct parts *p, const s
 	const bool lacks_space = !settings_has_room(s, 0);
 	struct file_names names;
 	enum status st = parts_list(p, &names, fault);
+	json_t *pins = lacks_space ? NULL : pins_read(&s->home);
 	bool *keep = alloc_zero(names.count + 1, sizeof(bool));
 
 	for (size_t i = 0, span; keep != NULL && i < names.count; i += span) {
 		const char *current;
 
 		span = generations_span(names.name + i, names.count - i);
-		if ((current = current_of(k, &s->home, names.name[i + span - 1])) != NULL)
-			generations_plan(keep + i, names.name + i, span, current, clock_unix_s(), lacks_space);
+		if ((current = packing_current(k, &s->home, names.name[i + span - 1])) == NULL)
+			continue;
+		generations_plan(keep + i, names.name + i, span, current, clock_unix_s(), lacks_space);
+		for (size_t n = i; n < i + span; n++)
+			keep[n] = keep[n] || (json_object_get(pins, names.name[n]) != NULL &&
+			                      strcmp(names.name[n], current) < 0 &&
+			                      !generations_has_erased_data(names.name[n], current));
 	}
 	for (size_t i = 0; st == ST_OK && i < names.count; i++)
 		if (keep == NULL || (!keep[i] && !dir_remove(&p->folder, names.name[i])))
 			st = dir_refuse(&p->folder, fault, ST_IO, names.name[i]);
 	free(keep);
+	json_decref(pins);
 	file_names_free(&names);
 	return st;
 }
@@ -271,11 +294,13 @@ static enum status pack_server(struct part_name *name, const struct parts *p,
                                const struct settings *s, struct fault *fault)
 {
 	const struct snapshot server = { .folder = s->home, .left_out = SERVER_EXCLUDES,
-		.secrets = SERVER_SECRETS,
+		.secrets = SERVER_SECRETS, .unstamped = SERVER_UNSTAMPED,
 		.tar_option = "--transform=s,^" DATABASE_COPY "$," STORE_FILE "," };
 
-	return parts_is_current(name, &server, GENERATIONS_DRAFT) ? ST_OK :
-	       parts_pack(p, name, PARTS_SERVER, &server, GENERATIONS_DRAFT, GENERATIONS_PLAIN, fault);
+	if (parts_is_current(name, &server, GENERATIONS_DRAFT))
+		return ST_OK;
+	wait_after(name, &s->home);
+	return parts_pack(p, name, PARTS_SERVER, &server, GENERATIONS_DRAFT, GENERATIONS_PLAIN, fault);
 }
 
 enum status packing_replace_server(const struct parts *p, const struct settings *s,
@@ -297,10 +322,23 @@ enum status packing_replace_server(const struct parts *p, const struct settings 
 	return st;
 }
 
+static enum status pin_elections(const struct packing *k, const struct dir *home,
+                                 struct fault *fault)
+{
+	json_t *pins = pins_read(home);
+	enum status st;
+
+	for (size_t i = 0; i < k->count; i++)
+		pins_set(pins, k->elections[i].part.text, BY_HAND_S);
+	st = json_save(home, PINS_FILE, pins, fault);
+	json_decref(pins);
+	return st;
+}
+
 /* The database should describe the elections as they were packed, so they are packed again, up to
  * PASSES times in all, if one was created, started, counted, finished or deleted meanwhile. */
 enum status packing_run(struct packing *out, const struct parts *p, const struct settings *s,
-                        struct fault *fault)
+                        enum packing_mode mode, struct fault *fault)
 {
 	json_t *before = NULL, *after;
 	enum status st = read_database(&after, &s->home, fault);
@@ -315,7 +353,11 @@ enum status packing_run(struct packing *out, const struct parts *p, const struct
 	}
 	json_decref(before);
 	json_decref(after);
+	if (st == ST_OK && mode == PACKING_PINS)
+		st = pin_elections(out, &s->home, fault);
 	if (st == ST_OK)
 		st = pack_server(&out->server, p, s, fault);
+	if (st == ST_OK && mode == PACKING_PINS)
+		st = pins_add(&s->home, out->server.text, BY_HAND_S, fault);
 	return st == ST_OK ? prune(out, p, s, fault) : st;
 }

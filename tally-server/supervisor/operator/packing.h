@@ -23,9 +23,14 @@ struct packing {
 	struct fault skipped;    /* the first election that could not be packed, or is damaged */
 };
 
+enum packing_mode { PACKING_ROUTINE, PACKING_PINS };   /* PINS: the parts are kept for a day */
+
 /* Packs what has changed, and deletes the parts that are no longer kept. */
 MUST_USE enum status packing_run(struct packing *out, const struct parts *p,
-                                 const struct settings *s, struct fault *fault);
+                                 const struct settings *s, enum packing_mode mode,
+                                 struct fault *fault);
+/* Returns the current part of this part's subject, or NULL if all its parts are to be deleted. */
+const char *packing_current(const struct packing *k, const struct dir *home, const char *newest);
 /* Replaces all parts PARTS_SERVER, if there are any, with a current one. Packs no election. */
 MUST_USE enum status packing_replace_server(const struct parts *p, const struct settings *s,
                                             struct fault *fault);

@@ -18,6 +18,7 @@
 
 /* Files in PARTS_WORK. */
 #define PARTS_SAVED   "saved"         /* when the remote backup was last up to date */
+#define PARTS_SENT    "sent"          /* the server's part that was last uploaded */
 #define PARTS_PROBLEM "problem"       /* why the last backup failed */
 #define PARTS_STAGE   "restoring"     /* a folder: what a restore has unpacked */
 #define PARTS_SCRATCH "comparing"     /* a folder: downloaded parts, or later states */

@@ -226,6 +226,8 @@ static enum status test_backup(const struct setup *u, struct fault *fault)
 
 	if (u->s.backup[0] == '\0') {
 		talk_say(TALK_WAIT, "Without backups, every election is lost if this server's disk is.");
+		talk_say(TALK_PLAIN, "The server also cannot notice if its disk is rolled back to a "
+		         "snapshot.");
 		backups_warn_if_off(&u->s);
 		return ST_OK;
 	}
@@ -482,11 +484,23 @@ static enum status take_file(struct setup *u, const char *path, const char *doma
 	return test_backup(u, fault);
 }
 
+/* Saves the settings if `st`, the outcome of the questions, is ST_OK. */
+static enum status save(const struct setup *u, enum status st, struct fault *fault)
+{
+	struct draft d;
+
+	if (st == ST_DENIED && fault->st == ST_OK)
+		return fault_set(fault, st, "you stopped the setup, so nothing was changed");
+	if (st != ST_OK || (st = draft_open(&d, fault)) != ST_OK)
+		return st;
+	put_file(d.f, &u->s, CONF_KEYS_MAX, NULL);
+	return draft_save(&d, &u->home, SETTINGS_FILE, FILE_PRIVATE, fault);
+}
+
 static enum status set_up(struct setup *u, const char *path, bool *has_new_key, struct fault *fault)
 {
 	const bool is_new = !dir_has(&u->home, SETTINGS_FILE);
 	char domain[SETTINGS_ORIGIN_BYTES];
-	struct draft d;
 	enum status st;
 
 	u->work = dir_child(&u->home, PARTS_WORK);
@@ -501,12 +515,7 @@ static enum status set_up(struct setup *u, const char *path, bool *has_new_key, 
 	*has_new_key = st == ST_OK && u->s.backup[0] != '\0' && !u->s.has_backup_key;
 	if (*has_new_key)
 		st = make_recovery_key(u, fault);
-	if (st == ST_DENIED && fault->st == ST_OK)
-		return fault_set(fault, st, "you stopped the setup, so nothing was changed");
-	if (st != ST_OK || (st = draft_open(&d, fault)) != ST_OK)
-		return st;
-	put_file(d.f, &u->s, CONF_KEYS_MAX, NULL);
-	return draft_save(&d, &u->home, SETTINGS_FILE, FILE_PRIVATE, fault);
+	return save(u, st, fault);
 }
 
 enum status questions_answer(const struct questions_request *request, bool *has_new_key,
@@ -516,6 +525,18 @@ enum status questions_answer(const struct questions_request *request, bool *has_
 	                   .is_asking = request->path == NULL, .proxy = request->proxy };
 	const enum status st = set_up(&u, request->path, has_new_key, fault);
 
+	settings_release(&u.s);
+	return st;
+}
+
+enum status questions_replace_key(const struct dir *home, struct fault *fault)
+{
+	struct setup u = { .home = *home, .is_asking = talk_is_terminal() };
+	enum status st;
+
+	*fault = (struct fault){ 0 };
+	if ((st = read_file(&u, dir_path(home, SETTINGS_FILE).text, false, fault)) == ST_OK)
+		st = save(&u, make_recovery_key(&u, fault), fault);
 	settings_release(&u.s);
 	return st;
 }

@@ -102,7 +102,7 @@ static enum status resume(const struct replacing *j, struct fault *fault)
 static enum status pack(const struct replacing *j, struct fault *fault)
 {
 	struct packing packed;
-	const enum status st = packing_run(&packed, j->request.parts, j->s, fault);
+	const enum status st = packing_run(&packed, j->request.parts, j->s, PACKING_ROUTINE, fault);
 
 	free(packed.elections);
 	return st;

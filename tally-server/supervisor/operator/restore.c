@@ -8,6 +8,7 @@
 #include "common/desk/talk.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/base/program.h"
+#include "tally-server/supervisor/copies/moving.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/backups.h"
@@ -195,6 +196,7 @@ static enum status stage_election(struct job *j, const char *newest, struct faul
 	request.time = request.time != NULL ? time_for(oldest, j, id) : NULL;
 	request.newest = newest;
 	request.is_server_lost = true;
+	request.is_move = *j->request->is_move && request.time == NULL;
 	if (is_refusal(st = prepare_election(&outcome, &request, fault))) {
 		if (st == ST_NOT_FOUND)
 			(void)parts_refuse(newest, fault);
@@ -206,7 +208,8 @@ static enum status stage_election(struct job *j, const char *newest, struct faul
 	}
 	if (st == ST_OK && (request.time != NULL || outcome.entry.backup_min != parts_minutes(newest)))
 		staging_report(id, &outcome.entry);
-	if (st != ST_OK || !records_load(&j->store, &r, id) || !replacing_asks_chair(&j->stage, id))
+	if (st != ST_OK || outcome.entry.loss == RESTORE_LOG_NOTHING ||
+	    !records_load(&j->store, &r, id) || !replacing_asks_chair(&j->stage, id))
 		return st != ST_OK ? st : j->store.st;
 	return takedown_set(&j->store, &j->stage, &r, TAKEDOWN_STOPPED, "", fault);
 }
@@ -265,6 +268,8 @@ static enum status replace_server(struct job *j, struct fault *fault)
 	enum status st;
 
 	if ((st = download(j, fault)) != ST_OK || (st = unpack_server(j, fault)) != ST_OK ||
+	    (st = moving_arrive(j->request->is_move, &j->stage, j->server.text, &j->request->from,
+	                        fault)) != ST_OK ||
 	    (st = dir_make(&j->stage, fault, FOLDERS_ELECTIONS, FILE_PUBLIC)) != ST_OK ||
 	    (st = store_connect(&j->store, &j->stage, fault)) != ST_OK)
 		return st;

@@ -19,6 +19,7 @@ struct restore_request {
 	const char *election;   /* for restore_one: its number or name */
 	bool is_confirmed;      /* an existing election or database may be replaced */
 	bool is_undo;           /* put back a state that was set aside */
+	bool *is_move;          /* restore_server sets it if the backup is the last one of a move */
 };
 
 /* Refuses a home folder that already has settings or elections. Elections left by an interrupted

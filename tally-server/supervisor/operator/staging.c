@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/words/words.h"
 #include "tally-server/host/backup/election_files.h"
+#include "tally-server/host/backup/histories.h"
 #include "tally-server/host/backup/meeting_voters.h"
 #include "tally-server/host/backup/replay.h"
 #include "tally-server/host/base/state_files.h"
@@ -288,7 +289,8 @@ static enum status compare_election(struct staging *s, struct fault *fault)
 /* --- carrying it over ------------------------------------------------------------------------- */
 
 /* The nodes' settings come from the election's folder, so they run confined, like its service. */
-static enum status replay_confined(const struct staging *s, struct fault *fault)
+enum status staging_replay(const struct dir *work, const struct chains_copy *newest,
+                           const struct chains_copy *kept, struct fault *fault)
 {
 	struct fault *shared = mmap(NULL, sizeof(*shared), PROT_READ | PROT_WRITE,
 	                            MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -299,13 +301,13 @@ static enum status replay_confined(const struct staging *s, struct fault *fault)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	(void)fault_set(shared, ST_IO, "a server cannot be started");
 	if ((pid = fork()) == 0) {
-		const char *archive = s->newest.count > 0 ? s->newest.archive.text : NULL;
+		const char *archive = newest->count > 0 ? newest->archive.text : NULL;
 
 		home_drop_root();
 		(void)child_detach(-1);
 		program_end_with_parent(SIGKILL);
-		_exit(child_confine(ARGV(s->dir.work.path), ARGV(archive), true) != ST_OK ||
-		      replay_run(&s->dir.work, &s->newest, &s->kept, shared) != ST_OK);
+		_exit(child_confine(ARGV(work->path), ARGV(archive), true) != ST_OK ||
+		      replay_run(work, newest, kept, shared) != ST_OK);
 	}
 	if (pid < 0 || waitpid(pid, &how, 0) != pid || how != 0)
 		*fault = *shared;
@@ -324,7 +326,7 @@ static enum status install_chain(const struct staging *s, struct fault *fault)
 	    (!is_longer && s->missing.ballots + s->missing.orders == 0))
 		return st;
 	(void)dir_remove(work, HOSTED_NODES_OFF);
-	return replay_confined(s, fault);
+	return staging_replay(work, &s->newest, &s->kept, fault);
 }
 
 static bool keeps_partner_key(const struct staging *s)
@@ -366,8 +368,11 @@ static enum status finish_election(struct staging *s, struct fault *fault)
 	const bool is_awaited = count_guard_awaited(FORMAT_BUFFER, &s->own.work) != NULL;
 	const bool lacks_record = s->r->is_server_lost || is_awaited ||
 	                          (!s->has_stores && counts_changed_ns(s->r->home, s->r->id) == 0);
+	struct histories_ballots ballots;
 	enum status st = s->has_orders ? carry_files(s, fault) : ST_OK;
 
+	if (st == ST_OK && goes_back(s))   /* members who voted in both states are told */
+		st = histories_compare(&ballots, work, &s->kept, &s->newest, false, fault);
 	/* A damaged folder may have newer answers, but must not lift a stop that the backup has. */
 	if (st == ST_OK && is_awaited && (has_counted(&s->own.work) || !has_counted(work)))
 		st = election_files_carry(&s->dir.home, &s->own.home, ELECTION_FILES_ANSWERS, fault);
@@ -403,6 +408,10 @@ static enum status prepare(struct staging *s, struct fault *fault)
 	if (st != ST_OK || (st = counts_apply(&s->dir.home, s->r->home, s->r->id, fault)) != ST_OK)
 		return st;
 	entry->backup_min = parts_minutes(s->part);
+	if (s->r->is_move && strcmp(s->part, s->r->newest) == 0) {
+		entry->loss = RESTORE_LOG_NOTHING;
+		return ST_OK;
+	}
 	is_meeting = dir_has(&s->dir.home, STATE_MEETING_VIEW);
 	if (!is_meeting && !dir_has(&s->dir.work, STATE_STARTED))
 		return ST_OK;

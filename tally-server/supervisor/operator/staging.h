@@ -7,6 +7,7 @@
 #ifndef KALPIS_OPERATOR_STAGING_H
 #define KALPIS_OPERATOR_STAGING_H
 
+#include "tally-server/host/backup/chains.h"
 #include "tally-server/host/backup/restore_log.h"
 #include "tally-server/supervisor/operator/parts.h"
 
@@ -22,6 +23,7 @@ struct staging_request {
 	const char *newest;               /* unless NULL: later parts give only chain and orders */
 	bool is_undo;                     /* choose among the states that were set aside */
 	bool is_server_lost;              /* the election has no folder, and the record may be old */
+	bool is_move;                     /* `newest` has all that the old server recorded */
 	bool is_trial;                    /* only find out what would be lost; the election may run */
 	struct dir folder, scratch;       /* both are emptied first; the caller removes them */
 };
@@ -35,6 +37,9 @@ struct staging_outcome {
 
 MUST_USE enum status staging_prepare(struct staging_outcome *out,
                                      const struct staging_request *request, struct fault *fault);
+/* Calls replay_run in a confined process. */
+MUST_USE enum status staging_replay(const struct dir *work, const struct chains_copy *newest,
+                                    const struct chains_copy *kept, struct fault *fault);
 /* Prints to which time the election was restored, and what was lost. */
 void staging_report(uint64_t id, const struct restore_log_entry *entry);
 

@@ -14,6 +14,7 @@
 #include "tally-server/host/conductor/nodes.h"
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/paper/paper.h"
+#include "tally-server/host/online/service/history_notices.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -186,8 +187,10 @@ enum status step_restored(struct online *o, struct fault *fault)
 	char fact[ONLINE_TEXT], text[2 * ONLINE_TEXT];
 	const char *key = FORMAT("restored-%llu", r.logged.unix_s != 0 ? r.logged.unix_s : r.made);
 	const char *papers = "";
-	enum status st;
+	enum status st = history_notices_announce(o, fault);
 
+	if (st != ST_OK)
+		return st;
 	if (r.made == 0 || online_has_partners(o) ||   /* partners.c handles that restore */
 	    (o->conductor.chain.election == NULL && dir_has(work, LAYOUT_GENESIS) && !is_over))
 		return ST_OK;

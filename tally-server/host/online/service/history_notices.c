@@ -1,0 +1,198 @@
+/*
+ * history_notices.c: tells members which of two ballots counts, lists abandoned orders for the
+ * organiser, and reports merged, overruled and unchecked copies of the server.
+ */
+#include "tally-server/host/online/service/history_notices.h"
+
+#include "common/words/words.h"
+#include "tally-server/host/backup/histories.h"
+#include "tally-server/host/base/json.h"
+#include "tally-server/host/conductor/nodes.h"
+#include "tally-server/host/online/members/members.h"
+#include "tally-server/officer/register/voters.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { FILE_BYTES_MAX = 1 << 26, LIST_BYTES = ONLINE_TEXT / 2 };
+
+/* `key` identifies the mails and the report, and `text` is the file's contents. */
+typedef enum status announcer(struct online *o, const char *key, char *text, struct fault *fault);
+
+/* A report whose number another one has taken is signed again in the next round. */
+static enum status report(struct online *o, const char *key, const char *text, struct fault *fault)
+{
+	const struct report_wish request = { .category = "equipment", .text = text };
+	const struct dir *work = &o->dir.work;
+	const char *tx = FORMAT("%s.tx", key);
+	enum status st = outbox_tell_organiser(o, FORMAT("own-%s", key), text, fault);
+
+	if (st != ST_OK || !dir_has(work, STATE_OPENED) || online_phase(o) > ONLINE_FINAL ||
+	    (st = conductor_refresh(&o->conductor, fault)) != ST_OK)
+		return st;
+	if (!dir_has(work, tx) && (st = officials_report(&o->conductor, &request, tx, fault)) != ST_OK)
+		return st == ST_QUOTA ? ST_OK : st;
+	if ((st = nodes_offer(work, tx, fault)) == ST_DENIED) {
+		(void)dir_remove(work, FORMAT("%s.words", tx));
+		(void)dir_remove(work, tx);
+		return fault_set(fault, ST_AGAIN, "the nodes do not answer");
+	}
+	(void)dir_remove(work, STATE_RESULT_CURRENT);
+	return st == ST_OK ? conductor_refresh(&o->conductor, fault) : st;
+}
+
+/* --- members with two ballots ----------------------------------------------------------------- */
+
+/* `numbers` maps the fingerprints of cards to ballot numbers. `member` counts from 1. */
+static enum status tell_member(const struct online *o, const char *key, const struct members *all,
+                               size_t member, const json_t *numbers, uint64_t print,
+                               struct fault *fault)
+{
+	char card[CREDENTIAL_FINGERPRINT_TEXT], text[ONLINE_TEXT];
+
+	credential_fingerprint_format(card, print);
+	if (json_object_get(numbers, card) == NULL || member < 1 || member > all->count ||
+	    all->at[member - 1].address[0] == '\0')
+		return ST_OK;
+	(void)snprintf(text, sizeof(text), words_in(o->language, "The election server was restored, "
+	               "and two ballots from you were found. Only the one with this ballot number "
+	               "counts:\n\n%s\n\nIt may be the earlier one. You cannot vote again. If you "
+	               "chose differently on your other ballot, please tell the organiser: %s"),
+	               json_text(numbers, card), o->answer[ANSWER_ORGANISER]);
+	return queue_for_member(&o->dir, key, member, all->at[member - 1].address, text, fault);
+}
+
+static enum status tell_members(const struct online *o, const char *key, const json_t *numbers,
+                                struct fault *fault)
+{
+	struct voters issued = { 0 };
+	char card[FORMAT_BYTES];
+	struct members all;
+	uint64_t print;
+	enum status st = members_read(&all, &o->dir, fault);
+
+	if (st == ST_OK)
+		st = voters_read_issued(&issued, o->conductor.chain.manifest,
+		                        dir_path(&o->dir.work, LAYOUT_ISSUED).text, fault);
+	queue_begin_mailing();
+	for (size_t i = 0; st == ST_OK && i < issued.count; i++)
+		st = tell_member(o, key, &all, strtoul(issued.list[i].note, NULL, 10), numbers,
+		                 issued.list[i].print, fault);
+	for (size_t member = 1; st == ST_OK && member <= all.count; member++)
+		if (dir_get(&o->dir.work, card, sizeof(card), FORMAT(STATE_MEMBER_CARD, member)) &&
+		    credential_fingerprint_parse(&print, card) == ST_OK)
+			st = tell_member(o, key, &all, member, numbers, print, fault);
+	st = queue_end_mailing(&o->dir, st, fault);
+	voters_free(&issued);
+	members_free(&all);
+	return st == ST_OK ? queue_key_mark(&o->dir, key, fault) : st;
+}
+
+static enum status announce_doubles(struct online *o, const char *key, char *text,
+                                    struct fault *fault)
+{
+	json_t *numbers = json_object();
+	char fact[ONLINE_TEXT];
+	enum status st = ST_OK;
+	size_t count = 0;
+
+	for (char *line; st == ST_OK && (line = strsep(&text, "\n")) != NULL;) {
+		const char *card = strsep(&line, "\t");
+
+		count += line != NULL;
+		if (line != NULL && json_object_set_new(numbers, card, json_string(line)) != 0)
+			st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	}
+	if (st == ST_OK && queue_key_time(&o->dir, key) == 0)
+		st = tell_members(o, key, numbers, fault);
+	json_decref(numbers);
+	(void)snprintf(fact, sizeof(fact), words_count(o->language, "After a restore, %zu member had "
+	               "two ballots. Only one counts, which may be the earlier one.", "After a restore, "
+	               "%zu members had two ballots each. Only one counts, which may be the earlier one.",
+	               count), count);
+	return st == ST_OK ? report(o, key, fact, fault) : st;
+}
+
+/* --- the other files -------------------------------------------------------------------------- */
+
+/* A long list takes several mails. */
+static enum status announce_orders(struct online *o, const char *key, char *text,
+                                   struct fault *fault)
+{
+	char mail[ONLINE_TEXT], when[WORDS_MOMENT];
+	enum status st = ST_OK;
+
+	for (unsigned int n = 1; st == ST_OK && text != NULL && text[0] != '\0'; n++) {
+		(void)snprintf(mail, sizeof(mail), "%s\n", words_in(o->language, "These changes were made "
+		               "on a copy of the server that has been given up, so they do not apply. "
+		               "Repeat those that you still want."));
+		for (size_t len; (len = strlen(mail)) < LIST_BYTES && text != NULL && text[0] != '\0';) {
+			char *line = strsep(&text, "\n");
+			const uint32_t minute = (uint32_t)strtoul(strsep(&line, "\t"), NULL, 10);
+			const char *kind = strsep(&line, "\t");
+
+			online_time_in_words(when, o, minute);
+			if (line != NULL)
+				(void)snprintf(mail + len, sizeof(mail) - len, "\n%s: %s %s\n", when,
+				               words_in(o->language, kind), line);
+		}
+		st = outbox_tell_organiser(o, FORMAT("own-%s-%u", key, n), mail, fault);
+	}
+	return st;
+}
+
+static enum status announce_merge(struct online *o, const char *key, char *text,
+                                  struct fault *fault)
+{
+	const unsigned long long saved = strtoull(text, &text, 10), invalid = strtoull(text, NULL, 10);
+	char fact[ONLINE_TEXT];
+
+	(void)snprintf(fact, sizeof(fact), "%s %s%s%s", words_in(o->language, "This election ran on "
+	               "two copies of the server, and one of them was given up."),
+	               FORMAT(words_count(o->language, "%llu ballot was saved from the other copy.",
+	                                  "%llu ballots were saved from the other copy.", saved), saved),
+	               invalid == 0 ? "" : " ", invalid == 0 ? "" :
+	               FORMAT(words_count(o->language, "%llu ballot does not count, because its code "
+	                                  "was cancelled.", "%llu ballots do not count, because their "
+	                                  "codes were cancelled.", invalid), invalid));
+	return report(o, key, fact, fault);
+}
+
+enum status history_notices_announce(struct online *o, struct fault *fault)
+{
+	static const struct {
+		const char *name, *prefix;   /* the key's prefix selects the mails' subject */
+		announcer *announce;         /* NULL: `fact` is reported */
+		const char *fact;
+	} FILES[] = {
+		{ HISTORIES_ORDERS, "restored-orders", announce_orders, NULL },
+		{ HISTORIES_MERGED, "restored-merged", announce_merge, NULL },
+		{ HISTORIES_DOUBLES, "restored-doubles", announce_doubles, NULL },
+		{ HISTORIES_OVERRULED, "restored-overruled", NULL,
+		  WORDS("The server had stopped, because a newer copy of it may exist. Its operator made "
+		        "it continue. Votes and changes on the other copy do not count.") },
+		{ HISTORIES_UNCHECKED, "unchecked", NULL,
+		  WORDS("The server could not reach its backups, so the votes were counted without a "
+		        "check that it is the newest copy of the server.") },
+	};
+	const struct dir *work = &o->dir.work;
+	enum status st = ST_OK;
+
+	for (size_t i = 0; st == ST_OK && i < sizeof(FILES) / sizeof(FILES[0]); i++) {
+		const unsigned long long written_s = dir_changed_ns(work, FILES[i].name) / 1000000000;
+		const char *key = FORMAT("%s-%llu", FILES[i].prefix, written_s);
+		uint8_t *text = NULL;
+		size_t len;
+
+		if (written_s == 0 || o->conductor.chain.election == NULL)
+			continue;
+		if ((st = dir_read(work, FILES[i].name, &text, &len, FILE_BYTES_MAX)) != ST_OK)
+			return fault_set(fault, st, "%s cannot be read: %s", FILES[i].name, fault_reason(st));
+		st = FILES[i].announce != NULL ? FILES[i].announce(o, key, (char *)text, fault) :
+		     report(o, key, words_in(o->language, FILES[i].fact), fault);
+		free(text);
+		if (st == ST_OK)
+			(void)dir_remove(work, FILES[i].name);
+	}
+	return st;
+}

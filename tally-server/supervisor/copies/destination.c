@@ -1,0 +1,175 @@
+/*
+ * destination.c: downloads, judges and uploads the mark that lies beside the backup's folder.
+ */
+#include "tally-server/supervisor/copies/destination.h"
+
+#include "common/base/crash.h"
+#include "tally-server/host/base/program.h"
+#include "tally-server/supervisor/copies/stale.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/operator/backups.h"
+
+#include <string.h>
+
+/* In PARTS_WORK. Checks have their own lock, so that they need not wait for a long backup. */
+#define DOWNLOAD      "witness"
+#define DOWNLOAD_LOCK "witness.lock"
+
+#define CONTEXT "destination"
+
+enum { LOCK_TRIES = 6000, LOCK_PAUSE_US = 20000 };
+
+static const char *mark_name(char out[static FORMAT_BYTES], const struct lineage *l)
+{
+	return format_into(out, "kalpis-lineage-%.12s", lineage_mac(FORMAT_BUFFER, l, "name", ""));
+}
+
+/* Copies the matching files into DOWNLOAD. Call end_download afterwards, also after a failure. */
+static enum status download(int *lock, const struct offsite *place, const char *const options[],
+                            struct fault *fault)
+{
+	enum status st = dir_make(place->dir, fault, ".", FILE_PRIVATE);
+
+	*lock = -1;
+	if (st != ST_OK)
+		return st;
+	if ((st = dir_lock(place->dir, lock, DOWNLOAD_LOCK, LOCK_TRIES, LOCK_PAUSE_US)) != ST_OK) {
+		*lock = -1;
+		return dir_refuse(place->dir, fault, st, DOWNLOAD_LOCK);
+	}
+	dir_empty(place->dir, DOWNLOAD);
+	if ((st = dir_make(place->dir, fault, DOWNLOAD, FILE_PRIVATE)) != ST_OK ||
+	    (st = offsite_download_to(place, "./", DOWNLOAD, options, fault)) == ST_OK)
+		return st;
+	return strstr(fault->what, "No such file") != NULL ? ST_NOT_FOUND : st;
+}
+
+static void end_download(int lock, const struct offsite *place)
+{
+	if (lock < 0)
+		return;
+	dir_empty(place->dir, DOWNLOAD);
+	file_unlock(lock);
+}
+
+enum status destination_read(struct lineage_mark *out, const struct settings *s,
+                             const struct offsite *place, struct fault *fault)
+{
+	const struct dir folder = dir_child(place->dir, DOWNLOAD);
+	char name[FORMAT_BYTES];
+	json_t *file = NULL;
+	struct lineage l;
+	enum status st;
+	int lock;
+
+	*out = (struct lineage_mark){ 0 };
+	lineage_read(&l, s);
+	st = download(&lock, place, ARGV("-r", FORMAT("--include=/%s", mark_name(name, &l)),
+	                                 "--exclude=*", "--max-size=4096"), fault);
+	if (st == ST_OK)
+		file = json_read(&folder, name);
+	(void)lineage_verify(out, &l, CONTEXT, file);   /* anything else proves nothing */
+	end_download(lock, place);
+	json_decref(file);
+	lineage_wipe(&l);
+	return st;
+}
+
+/* Releases up to 0.6.0 wrote no marks. Until the first one, this looks for a sound part that is
+ * later than all of this disk's, and gives its time in *out. */
+static enum status find_unmarked(struct lineage_mark *out, const struct settings *s,
+                                 const struct offsite *place, struct fault *fault)
+{
+	struct file_names names = { 0 };
+	struct parts own, remote;
+	struct part_name sent;
+	uint64_t known_s;
+	enum status st;
+	int lock;
+
+	if (!dir_get(place->dir, sent.text, sizeof(sent.text), PARTS_SENT) || sent.text[0] == '\0')
+		return ST_OK;
+	if ((st = parts_open(&own, &s->home, s->backup_key, fault)) != ST_OK ||
+	    (st = parts_list(&own, &names, fault)) != ST_OK)
+		return st;
+	known_s = generations_parse(parts_find(&names, PARTS_SERVER).text).unix_s;
+	file_names_free(&names);
+	remote = own;
+	remote.folder = dir_child(place->dir, FORMAT(DOWNLOAD "/%s", own.name));
+	st = download(&lock, place, ARGV("-r", FORMAT("--include=/%s/", own.name),
+	                                 FORMAT("--include=/%s/" PARTS_SERVER ".*", own.name),
+	                                 "--exclude=*"), fault);
+	if (st == ST_OK && dir_has(&remote.folder, "."))
+		st = parts_list(&remote, &names, fault);
+	for (size_t i = 0; i < names.count; i++) {
+		const uint64_t unix_s = generations_parse(names.name[i]).unix_s;
+
+		if (unix_s > known_s && unix_s > generations_parse(sent.text).unix_s &&
+		    !dir_has(&own.folder, names.name[i]) && parts_check(&remote, names.name[i]) == ST_OK)
+			out->unix_min = unix_s / 60;
+	}
+	end_download(lock, place);
+	file_names_free(&names);
+	return st;
+}
+
+/* The lineage is read after each download, because a backup may add a mark meanwhile. */
+enum status destination_check(struct lineage_mark *out, const struct settings *s,
+                              struct fault *fault)
+{
+	const struct dir work = dir_child(&s->home, PARTS_WORK);
+	const struct offsite place = backups_destination(s, &work);
+	enum status st = destination_read(out, s, &place, fault);
+	struct lineage l;
+	bool is_known;
+
+	lineage_read(&l, s);
+	if (st == ST_OK && out->serial == 0 && l.last.serial == 0) {
+		st = find_unmarked(out, s, &place, fault);
+		lineage_read(&l, s);
+	}
+	is_known = out->serial != 0 ? lineage_knows(&l, out) : out->unix_min == 0 || l.last.serial != 0;
+	lineage_wipe(&l);
+	if (!is_known && !stale_is_set(&s->home) &&
+	    (st = stale_set(s, STALE_BACKUP, out, fault)) != ST_OK)
+		return st;
+	if (!stale_is_set(&s->home) || (is_known && stale_read(&s->home).cause == STALE_MOVED))
+		return st;
+	return stale_check(&s->home, fault);
+}
+
+enum status destination_write(const struct settings *s, const struct lineage *l,
+                              struct fault *fault)
+{
+	const struct dir work = dir_child(&s->home, PARTS_WORK);
+	const struct offsite place = backups_destination(s, &work);
+	const char *name = mark_name(FORMAT_BUFFER, l);
+	json_t *file = lineage_sign(l, CONTEXT);
+	enum status st = lineage_save(l, &s->home, fault);
+
+	crash_point("server-mark-saved");
+	if (st == ST_OK && (st = json_save(&work, name, file, fault)) == ST_OK)
+		st = offsite_upload(&place, name, ARGV("--ignore-times"), fault);
+	crash_point("server-mark-sent");
+	json_decref(file);
+	return st;
+}
+
+enum status destination_claim(const struct settings *s, const char *part, struct fault *fault)
+{
+	struct lineage_mark there;
+	struct lineage l;
+	enum status st = destination_check(&there, s, fault);
+
+	if (st != ST_OK && st != ST_NOT_FOUND)   /* the upload creates a missing folder */
+		return st;
+	lineage_read(&l, s);
+	if (there.serial == 0 || strcmp(there.tag, l.last.tag) != 0 ||
+	    strcmp(part, l.last.part.text) != 0 || l.restored.text[0] != '\0') {
+		lineage_adopt(&l, &there);
+		lineage_advance(&l, part);
+		st = destination_write(s, &l, fault);
+	}
+	lineage_wipe(&l);
+	return st;
+}

@@ -1,0 +1,27 @@
+/*
+ * destination.h: the backup's destination as a witness of the newest copy
+ * (docs/spec/server-copies.md §2).
+ */
+#ifndef KALPIS_COPIES_DESTINATION_H
+#define KALPIS_COPIES_DESTINATION_H
+
+#include "tally-server/host/backup/offsite.h"
+#include "tally-server/supervisor/copies/lineage.h"
+
+/* Reads the mark at a place. It is all zeros if there is no authentic one. ST_NOT_FOUND: the place
+ * itself does not exist. */
+MUST_USE enum status destination_read(struct lineage_mark *out, const struct settings *s,
+                                      const struct offsite *place, struct fault *fault);
+/* Reads the mark at the destination, and stops this copy if it is unknown. ST_EXISTS: this copy has
+ * stopped, now or earlier, unless that was for a move and the mark is known. */
+MUST_USE enum status destination_check(struct lineage_mark *out, const struct settings *s,
+                                       struct fault *fault);
+/* Checks the destination, and uploads a new mark unless the last one is there and names this part.
+ * The caller holds the backup's lock. */
+MUST_USE enum status destination_claim(const struct settings *s, const char *part,
+                                       struct fault *fault);
+/* Saves the lineage, and uploads its last mark without any check. */
+MUST_USE enum status destination_write(const struct settings *s, const struct lineage *l,
+                                       struct fault *fault);
+
+#endif

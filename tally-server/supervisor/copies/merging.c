@@ -1,0 +1,360 @@
+/*
+ * merging.c: chooses between two histories of an election, and saves the other one's ballots.
+ */
+#include "tally-server/supervisor/copies/merging.h"
+
+#include "common/base/clock.h"
+#include "common/base/crash.h"
+#include "common/words/words.h"
+#include "tally-server/host/backup/election_files.h"
+#include "tally-server/host/backup/histories.h"
+#include "tally-server/host/base/state_files.h"
+#include "tally-server/host/conductor/count_guard.h"
+#include "tally-server/host/hosted.h"
+#include "tally-server/host/partners/offer.h"
+#include "tally-server/supervisor/counts.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/operator/packing.h"
+#include "tally-server/supervisor/operator/staging.h"
+
+#include <string.h>
+#include <unistd.h>
+
+/* In an election's folder: 1 if the other copy's files were kept, and that copy's server part. */
+#define MERGED_WITH   "merged-with"
+#define OTHER_FOLDER  "election"   /* in the scratch folder */
+#define MEETING_ROUND "round-%u"
+
+struct history {
+	struct election_dir dir;
+	const struct dir *home;   /* the server's folder, with the record of counts */
+	const struct record *r;
+	struct part_name part;
+	enum generations_stage stage;
+	bool is_there, is_sound;
+	struct chains_copy chain;
+	struct histories_lead lead;
+};
+
+struct job {
+	struct merging *m;
+	struct history own, other, *kept, *left;
+	struct election_dir result;
+	bool is_meeting;
+	struct histories_ballots ballots;
+	uint64_t saved;
+};
+
+/* --- reading both ----------------------------------------------------------------------------- */
+
+static enum status unpack(const struct job *j, const struct history *h, const struct dir *to,
+                          struct fault *fault)
+{
+	enum status st;
+
+	folders_discard(&j->m->s->home, to);
+	if ((st = dir_make(to, fault, ".", FILE_PRIVATE)) != ST_OK)
+		return st;
+	return parts_unpack(h == &j->own ? &j->m->own : &j->m->other, h->part.text, to,
+	                    j->m->recovery_key, fault);
+}
+
+/* Uses the other copy's newest part that can be read. */
+static enum status unpack_other(struct job *j, struct fault *fault)
+{
+	const char *subject = FORMAT("%llu", (unsigned long long)j->other.r->id);
+	struct file_names names = j->m->names;
+	char when[CLOCK_TEXT_BYTES];
+	enum status st;
+
+	while ((j->other.part = parts_find(&names, subject)).text[0] != '\0') {
+		j->other.stage = generations_parse(j->other.part.text).stage;
+		if ((st = unpack(j, &j->other, &j->other.dir.home, fault)) != ST_SEAL) {
+			j->other.is_there = true;
+			return st;
+		}
+		clock_format_here(when, parts_minutes(j->other.part.text));
+		talk_say(TALK_WAIT, "Election %llu: the backup of %s is damaged.",
+		         (unsigned long long)j->own.r->id, when);
+		j->m->is_complete = false;
+		while (names.count > 0 && strcmp(names.name[names.count - 1], j->other.part.text) >= 0)
+			names.count--;
+	}
+	j->m->is_complete = j->m->is_complete && !j->other.r->is_started;
+	return ST_OK;
+}
+
+/* Reads the chains in this subfolder of both histories, and what each has beyond the other. */
+static enum status read_chains(struct job *j, const char *folder, struct fault *fault)
+{
+	struct history *const both[] = { &j->own, &j->other };
+	enum status st = ST_OK;
+
+	for (size_t i = 0; st == ST_OK && i < 2; i++) {
+		const struct dir work = dir_child(&both[i]->dir.home, folder);
+
+		chains_free(&both[i]->chain);
+		st = chains_gather(&both[i]->chain, &work, &j->m->scratch, fault);
+	}
+	for (size_t i = 0; st == ST_OK && i < 2; i++) {
+		const uint64_t earlier = both[i]->lead.ballots;
+
+		st = histories_lead(&both[i]->lead, &both[i]->chain, &both[1 - i]->chain, fault);
+		both[i]->lead.ballots += earlier;
+	}
+	return st;
+}
+
+/* Of a meeting's rounds, only the numbers of ballots are kept. */
+static enum status read_rounds(struct job *j, struct fault *fault)
+{
+	enum status st = ST_OK;
+	bool has_round = true;
+
+	for (unsigned int i = 1; st == ST_OK && has_round; i++) {
+		const char *round = FORMAT(MEETING_ROUND, i);
+
+		has_round = dir_has(&j->own.dir.home, round) || dir_has(&j->other.dir.home, round);
+		st = read_chains(j, round, fault);
+	}
+	return st;
+}
+
+static enum status read_both(struct job *j, struct fault *fault)
+{
+	enum status st = unpack_other(j, fault);
+
+	j->own.is_there = packing_stage(&j->own.stage, j->own.home, j->own.r);
+	j->own.is_sound = election_files_find_damage(&j->own.dir.home) == NULL;
+	j->other.is_sound = election_files_find_damage(&j->other.dir.home) == NULL;
+	if (st != ST_OK || (st = counts_record(j->own.home, j->own.r->id, fault)) != ST_OK)
+		return st;
+	if (j->own.stage == GENERATIONS_NO_MEMBERS || j->other.stage == GENERATIONS_NO_MEMBERS)
+		return ST_OK;
+	return j->is_meeting ? read_rounds(j, fault) : read_chains(j, LAYOUT_WORK, fault);
+}
+
+/* --- choosing --------------------------------------------------------------------------------- */
+
+static bool is_over(const struct job *j, const struct history *h)
+{
+	return h->stage >= (j->is_meeting ? GENERATIONS_NO_KEY : GENERATIONS_NO_MEMBERS) ||
+	       dir_has(&h->dir.work, STATE_OVER);
+}
+
+static bool has_ended(const struct job *j, const struct history *h)
+{
+	return is_over(j, h) || h->chain.has_end || h->chain.is_cancelled ||
+	       dir_has(&h->dir.work, STATE_ABANDONED);
+}
+
+enum { CRITERIA = 13 };
+
+struct rank {
+	uint64_t of[CRITERIA];   /* the first that differs decides */
+};
+
+static struct rank rank_of(const struct job *j, const struct history *h, const struct history *rival)
+{
+	return (struct rank){ {
+		h->is_there, h->stage == GENERATIONS_NO_MEMBERS, is_over(j, h), h->lead.has_count,
+		has_ended(j, h), counts_ends(h->home, h->r->id), h->is_sound, h->stage != GENERATIONS_DRAFT,
+		election_files_is_too_early(&rival->dir.home, &h->dir.home),
+		h->lead.card_change_min, h->lead.order_min,
+		h->lead.ballots > 0 || (h->chain.count > rival->chain.count && rival->lead.ballots == 0),
+		h->stage == GENERATIONS_DRAFT ? 0 : election_files_last_order_s(&h->dir.home)
+	} };
+}
+
+static bool prefers_other(const struct job *j, const struct merging_election *e)
+{
+	const struct rank own = rank_of(j, &j->own, &j->other), other = rank_of(j, &j->other, &j->own);
+
+	for (size_t i = 0; i < CRITERIA; i++)
+		if (own.of[i] != other.of[i])
+			return other.of[i] > own.of[i];
+	if (j->own.stage == GENERATIONS_DRAFT)
+		return e->is_other_changed_last;
+	return j->m->is_newer && !dir_has(&j->own.dir.work, OFFER_FILE);   /* only `own` has the key */
+}
+
+/* --- preparing the result --------------------------------------------------------------------- */
+
+static enum status save_ballots(struct job *j, struct fault *fault)
+{
+	const struct dir *work = &j->result.work;
+	const struct chains_copy *left = &j->left->chain;
+	struct chains_copy merged = { .digests = NULL };
+	enum status st = histories_compare(&j->ballots, work, &j->kept->chain, left,
+	                                   !has_ended(j, j->kept), fault);
+	const uint64_t missing = j->ballots.lost;
+
+	if (st != ST_OK || j->ballots.savable == 0)
+		return st;
+	if ((st = dir_publish(work, fault, LAYOUT_ARCHIVE, work, j->kept->chain.archive.text)) ==
+	        ST_OK && (st = staging_replay(work, &j->kept->chain, &j->kept->chain, fault)) == ST_OK &&
+	    (st = chains_gather(&merged, work, &j->m->scratch, fault)) == ST_OK &&
+	    (st = histories_compare(&j->ballots, work, &merged, left, false, fault)) == ST_OK)
+		j->saved = missing - j->ballots.lost;
+	chains_free(&merged);
+	return st;
+}
+
+static enum status merge_chains(struct job *j, struct fault *fault)
+{
+	const struct histories_lead *left = &j->left->lead;
+	const struct dir *work = &j->result.work;
+	enum status st;
+
+	if ((st = save_ballots(j, fault)) != ST_OK ||
+	    (st = histories_list_orders(work, &j->kept->chain, &j->left->dir.work, &j->left->chain,
+	                                fault)) != ST_OK ||
+	    left->ballots + left->card_change_min + left->order_min == 0)
+		return st;
+	return dir_put(work, fault, HISTORIES_MERGED, "%llu %llu", (unsigned long long)j->saved,
+	               (unsigned long long)j->ballots.invalid);
+}
+
+enum status merging_note_loss(const struct dir *folder, struct restore_log_entry entry,
+                              struct fault *fault)
+{
+	const struct dir work = dir_child(folder, LAYOUT_WORK);
+	enum status st;
+
+	entry.unix_s = clock_unix_s();
+	entry.orders_min = entry.loss == RESTORE_LOG_UNKNOWN ? entry.backup_min : 0;
+	if ((st = restore_log_add(&work, &entry, fault)) != ST_OK ||
+	    dir_has(folder, STATE_MEETING_VIEW) ||
+	    (entry.loss == RESTORE_LOG_UNKNOWN && (st = count_guard_note_restore(&work, fault)) != ST_OK))
+		return st;
+	(void)dir_remove(&work, STATE_RESULT_CURRENT);
+	return dir_put(&work, fault, STATE_RESTORED, "%llu", (unsigned long long)entry.backup_min);
+}
+
+static bool may_lack_ballots(const struct job *j)
+{
+	return !j->m->is_complete && j->other.r->is_started && !has_ended(j, &j->other) &&
+	       !is_over(j, j->kept);
+}
+
+/* With partners, the other servers have every ballot. STATE_RESTORED makes the service fetch them,
+ * and give up its key. */
+static enum status prepare(struct job *j, struct fault *fault)
+{
+	const struct dir *work = &j->result.work;
+	const bool has_partners = dir_has(work, OFFER_FILE);
+	struct restore_log_entry entry = {
+		.backup_min = parts_minutes(j->m->server.text),
+		.loss = may_lack_ballots(j) ? RESTORE_LOG_UNKNOWN : RESTORE_LOG_COUNTED
+	};
+	enum status st;
+
+	if (j->kept->stage == GENERATIONS_DRAFT || j->kept->stage == GENERATIONS_NO_MEMBERS ||
+	    (has_partners && (j->kept == &j->own || dir_has(work, HOSTED_NODES_OFF))))
+		return ST_OK;
+	if (j->is_meeting)
+		j->ballots.lost = j->left->lead.ballots;
+	else if (!has_partners && (st = merge_chains(j, fault)) != ST_OK)
+		return st;
+	entry.dropped = j->ballots.lost;
+	if (has_partners || may_lack_ballots(j) || j->ballots.lost + j->ballots.invalid > 0)
+		return merging_note_loss(&j->result.home, entry, fault);
+	return dir_has(work, HISTORIES_MERGED) ? dir_mark(work, fault, STATE_NOTES_DUE) : ST_OK;
+}
+
+/* If both copies began to count, the record of the abandoned one stops the other count. */
+static enum status merge_counts(const struct job *j, struct fault *fault)
+{
+	const bool is_blocked = j->left->lead.has_count && !is_over(j, j->kept);
+	const enum status st = counts_merge(j->own.home, j->own.r->id, j->other.home, j->other.r->id,
+	                                    (is_blocked ? j->left : j->kept) == &j->other, fault);
+
+	return st == ST_OK ? counts_apply(&j->result.home, j->own.home, j->own.r->id, fault) : st;
+}
+
+/* --- the exchange ----------------------------------------------------------------------------- */
+
+/* The gateway's spool is given up with the old folder: none of its ballots has a receipt. */
+static enum status install(struct job *j, struct fault *fault)
+{
+	const struct dir stage = dir_child(&j->m->own.work, PARTS_STAGE);
+	const bool is_in_place = j->kept == &j->own && (j->left->lead.ballots == 0 || j->is_meeting ||
+	                                                dir_has(&j->own.dir.work, OFFER_FILE));
+	enum status st = ST_OK;
+
+	layout_online(&j->result, is_in_place ? &j->own.dir.home : &stage);
+	if (!is_in_place && j->own.is_there)
+		st = packing_set_aside(&j->own.part, &j->m->own, j->own.home, j->own.r, false, fault);
+	if (st != ST_OK || (!is_in_place && (st = unpack(j, j->kept, &stage, fault)) != ST_OK) ||
+	    (st = prepare(j, fault)) != ST_OK || (st = merge_counts(j, fault)) != ST_OK ||
+	    (st = dir_put(&j->result.home, fault, MERGED_WITH, "%d %s", j->kept == &j->other,
+	                  j->m->server.text)) != ST_OK || is_in_place)
+		return st;
+	sync();
+	crash_point("recover-prepared");
+	st = folders_swap(&stage, &j->own.dir.home, fault);
+	crash_point("recover-swapped");
+	return st;
+}
+
+static void say_count(const char *format, uint64_t count)
+{
+	if (count > 0)
+		talk_say(TALK_PLAIN, format, (unsigned long long)count);
+}
+
+static void report(const struct job *j)
+{
+	const unsigned long long id = j->own.r->id;
+	const char *tag = words_locale();
+
+	if (j->kept == &j->own)
+		talk_say(TALK_OK, "Election %llu keeps this disk's state.", id);
+	else
+		talk_say(TALK_OK, "Election %llu takes the state from the backup.", id);
+	say_count(words_count(tag, "%llu ballot was saved from the other copy.", "%llu ballots were "
+	                      "saved from the other copy.", j->saved), j->saved);
+	say_count(words_count(tag, "%llu ballot does not count, because its code was cancelled.",
+	                      "%llu ballots do not count, because their codes were cancelled.",
+	                      j->ballots.invalid), j->ballots.invalid);
+	say_count(words_count(tag, "%llu recorded ballot was dropped.", "%llu recorded ballots were "
+	                      "dropped.", j->ballots.lost), j->ballots.lost);
+	if (may_lack_ballots(j))
+		talk_say(TALK_PLAIN, "Any ballots cast after the newest readable copy are lost.");
+	if (j->left->lead.has_count && memcmp(j->own.chain.end_block, j->other.chain.end_block,
+	                                      sizeof(j->own.chain.end_block)) != 0)
+		talk_say(TALK_STOP, "Both copies have counted this election, which could reveal votes. "
+		         "Tell its organiser.");
+}
+
+enum status merging_election(struct merging *m, struct merging_election *e, struct fault *fault)
+{
+	const struct dir own = folders_of(&m->s->home, FOLDERS_ELECTIONS, e->own->id);
+	const struct dir other = dir_child(&m->scratch, OTHER_FOLDER);
+	struct job j = { .m = m, .own = { .home = &m->s->home, .r = e->own },
+	                 .other = { .home = &m->home, .r = e->other },
+	                 .is_meeting = e->own->kind == records_kind("meeting") };
+	char done[FORMAT_BYTES];
+	enum status st;
+
+	if (dir_get(&own, done, sizeof(done), MERGED_WITH) && strstr(done, m->server.text) != NULL) {
+		e->takes_other = done[0] == '1';
+		return ST_OK;
+	}
+	layout_online(&j.own.dir, &own);
+	layout_online(&j.other.dir, &other);
+	dir_empty(&m->scratch, ".");
+	if ((st = read_both(&j, fault)) == ST_OK && (j.own.is_there || j.other.is_there)) {
+		e->takes_other = prefers_other(&j, e);
+		j.kept = e->takes_other ? &j.other : &j.own;
+		j.left = e->takes_other ? &j.own : &j.other;
+		if ((st = install(&j, fault)) == ST_OK)
+			report(&j);
+	} else if (st == ST_OK) {
+		talk_say(TALK_STOP, "Election %llu is not restored: %s", (unsigned long long)e->own->id,
+		         fault_reason(ST_NOT_FOUND));
+	}
+	chains_free(&j.own.chain);
+	chains_free(&j.other.chain);
+	return st;
+}

@@ -1,0 +1,97 @@
+/*
+ * moving.c: retires a copy of the server, and lets a restored one take its place.
+ */
+#include "tally-server/supervisor/copies/moving.h"
+
+#include "common/base/crash.h"
+#include "tally-server/host/base/container.h"
+#include "tally-server/host/base/layout.h"
+#include "tally-server/host/partners/offer.h"
+#include "tally-server/supervisor/copies/destination.h"
+#include "tally-server/supervisor/copies/stale.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/operator/backups.h"
+#include "tally-server/supervisor/records.h"
+
+#include <string.h>
+
+enum { SSH_PORT = 22 };
+
+/* An election keeps its ports for as long as its node may have to sign. */
+static enum status check_partners(const struct dir *home, struct fault *fault)
+{
+	struct store store;
+	enum status st = store_connect(&store, home, fault);
+	json_t *rows = store_rows(&store, "SELECT id, name FROM elections WHERE has_lease", "");
+
+	if (st == ST_OK && rows == NULL)
+		st = dir_refuse(home, fault, store.st, STORE_FILE);
+	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++) {
+		const json_t *row = json_array_get(rows, i);
+		const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, store_number_of(row, "id"));
+
+		if (!dir_has(&folder, LAYOUT_WORK "/" OFFER_FILE))
+			continue;
+		st = fault_set(fault, ST_DENIED, "the server cannot move before the election %s has "
+		               "finished", json_text(row, "name"));
+		fault_why(fault, "That election has partners, and no backup has this server's part of its "
+		          "key.");
+		fault_next(fault, "Wait until it is counted and any tie is settled, or have it cancelled.");
+	}
+	json_decref(rows);
+	store_disconnect(&store);
+	return st;
+}
+
+static void explain(const struct settings *s)
+{
+	const unsigned int port = backups_destination(s, NULL).port;
+
+	talk_say(TALK_OK, "This server has stopped for good, and its last backup is complete.");
+	talk_say(TALK_NEXT, "Point *.%s at the new machine, and run there:", s->domain);
+	printf("%s %s%s\n", container_advice("sudo kalpis server restore").text, s->backup,
+	       port == SSH_PORT ? "" : FORMAT(" --port %u", port));
+}
+
+/* A first backup shows that the last one will work, before voting is interrupted. */
+enum status moving_leave(const struct settings *s, struct fault *fault)
+{
+	enum status st = check_partners(&s->home, fault);
+
+	if (st == ST_OK && stale_read(&s->home).cause != STALE_MOVED &&
+	    (st = backups_make(s, fault)) == ST_OK)
+		st = stale_set(s, STALE_MOVED, NULL, fault);
+	if (st != ST_OK)
+		return st;
+	crash_point("move-stopped");
+	if ((st = backups_pack_final(s, fault)) == ST_OK &&
+	    (st = check_partners(&s->home, fault)) == ST_OK &&
+	    (st = backups_send_final(s, fault)) == ST_OK)
+		explain(s);
+	else if (st != ST_EXISTS)
+		talk_say(TALK_STOP, "Voting has stopped, but the last backup is missing. Correct the "
+		         "problem below and repeat the command, or call off the move with: %s",
+		         container_advice("sudo kalpis server recover").text);
+	return st;
+}
+
+enum status moving_arrive(bool *is_move, const struct dir *stage, const char *server,
+                          const struct offsite *from, struct fault *fault)
+{
+	struct lineage_mark mark = { 0 };
+	struct settings s;
+	struct lineage l;
+	enum status st = settings_read(&s, stage->path, fault);
+
+	if (st == ST_OK && (st = destination_read(&mark, &s, from, fault)) == ST_OK) {
+		lineage_read(&l, &s);
+		lineage_adopt(&l, &mark);
+		(void)snprintf(l.restored.text, sizeof(l.restored.text), "%s", server);
+		st = lineage_save(&l, stage, fault);
+		lineage_wipe(&l);
+	}
+	settings_release(&s);
+	*is_move = stale_read(stage).cause == STALE_MOVED && dir_has(stage, STALE_FINAL) &&
+	           (mark.serial == 0 || strcmp(mark.part.text, server) == 0);
+	return st == ST_OK && stale_is_set(stage) ? stale_clear(stage, fault) : st;
+}

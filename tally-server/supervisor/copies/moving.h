@@ -1,0 +1,17 @@
+/*
+ * moving.h: the two ends of a move to another machine (docs/spec/server-copies.md §5).
+ */
+#ifndef KALPIS_COPIES_MOVING_H
+#define KALPIS_COPIES_MOVING_H
+
+#include "tally-server/host/backup/offsite.h"
+#include "tally-server/supervisor/settings.h"
+
+/* Stops this copy for good, and makes its last backup. This can be repeated. */
+MUST_USE enum status moving_leave(const struct settings *s, struct fault *fault);
+/* For any restore of a whole server, whose part `server` is unpacked in `stage`: continues the
+ * lineage at `from`. Sets *is_move if that part is a move's, and no copy has run since. */
+MUST_USE enum status moving_arrive(bool *is_move, const struct dir *stage, const char *server,
+                                   const struct offsite *from, struct fault *fault);
+
+#endif

@@ -1,0 +1,343 @@
+/*
+ * recovery.c: takes the backup's destination over for a stopped copy, and lets it run again.
+ */
+#include "tally-server/supervisor/copies/recovery.h"
+
+#include "common/base/clock.h"
+#include "common/base/crash.h"
+#include "tally-server/host/backup/histories.h"
+#include "tally-server/host/base/container.h"
+#include "tally-server/host/base/program.h"
+#include "tally-server/host/base/state_files.h"
+#include "tally-server/host/partners/offer.h"
+#include "tally-server/supervisor/copies/challenge.h"
+#include "tally-server/supervisor/copies/destination.h"
+#include "tally-server/supervisor/copies/merging.h"
+#include "tally-server/supervisor/copies/stale.h"
+#include "tally-server/supervisor/folders.h"
+#include "tally-server/supervisor/operator/backups.h"
+#include "tally-server/supervisor/operator/replacing.h"
+#include "tally-server/supervisor/operator/site_check.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+/* In PARTS_WORK, beside the other copy's parts. */
+#define OTHER_HOME PARTS_SCRATCH "/home"
+#define SCRATCH    PARTS_SCRATCH "/scratch"
+
+/* --- asking the witnesses --------------------------------------------------------------------- */
+
+/* A copy that runs would answer its own challenge, and its supervisor asks anyway. */
+static bool finds_live_copy(struct lineage_mark *other, const struct settings *s)
+{
+	char nonce[CHALLENGE_NONCE_TEXT];
+
+	return (stale_is_set(&s->home) || !site_check_is_running(&s->home)) &&
+	       challenge_finds_other(other, nonce, s);
+}
+
+static enum status check_destination(const struct settings *s, struct fault *fault)
+{
+	struct lineage_mark mark;
+	const enum status st = backups_check_settings(s, fault);
+
+	return st == ST_OK ? destination_check(&mark, s, fault) : st;
+}
+
+enum cli_exit recovery_check(const struct settings *s)
+{
+	struct lineage_mark other;
+	struct fault fault = { 0 };
+	const enum status st = stale_is_set(&s->home) ? ST_OK : check_destination(s, &fault);
+
+	if (stale_is_set(&s->home) || finds_live_copy(&other, s)) {
+		printf("copy=%s\n", stale_read(&s->home).cause == STALE_MOVED ? "moved" : "stale");
+		return CLI_NO;
+	}
+	printf("copy=%s\n", st == ST_OK ? "newest" : "unchecked");
+	if (st != ST_OK)
+		(void)cli_fault(&fault);   /* only for its message */
+	return st == ST_OK ? CLI_YES : CLI_UNSURE;
+}
+
+/* This copy's own backup is completed, so that the live one can merge it. */
+static enum status refuse_beside(const struct settings *s, const struct lineage_mark *other,
+                                 struct fault *fault)
+{
+	const bool is_packed = stale_is_set(&s->home) && backups_pack_final(s, fault) == ST_OK;
+
+	(void)fault_set(fault, ST_EXISTS, "another copy of this server is running at %s", s->console);
+	fault_why(fault, "It was last backed up on the machine %s. To continue here instead, switch it "
+	          "off and repeat this command.", other->machine[0] != '\0' ? other->machine : "?");
+	if (is_packed)
+		fault_next(fault, "To add this disk's ballots to it, copy the folder %s there, and run "
+		           "there: %s", dir_path(&s->home, PARTS_WORK).text,
+		           "sudo kalpis server recover FOLDER");
+	return ST_EXISTS;
+}
+
+/* --- continuing ------------------------------------------------------------------------------- */
+
+/* Begins a new epoch, in which every mark so far is settled. Once it is uploaded, the other copy
+ * stops. Without needs_destination, the next backup may do that. */
+static enum status take_over(const struct settings *s, bool needs_destination, struct fault *fault)
+{
+	const struct dir work = dir_child(&s->home, PARTS_WORK);
+	const struct offsite place = backups_destination(s, &work);
+	const struct stale stale = stale_read(&s->home);
+	struct lineage_mark there = { 0 };
+	struct lineage l;
+	enum status st = backups_check_settings(s, fault);
+
+	if (st == ST_OK)
+		st = destination_read(&there, s, &place, fault);
+	if (st != ST_OK && needs_destination)
+		return st;
+	lineage_read(&l, s);
+	lineage_settle(&l, lineage_is_before(&there, &stale.other) ? &stale.other : &there);
+	if (st == ST_OK)
+		st = destination_write(s, &l, fault);
+	if (st != ST_OK && !needs_destination)
+		st = lineage_save(&l, &s->home, fault);
+	lineage_wipe(&l);
+	return st != ST_OK || s->backup[0] == '\0' ? st : dir_put(&work, fault, PARTS_SENT, "%s", "");
+}
+
+static enum status resume(const struct settings *s, struct fault *fault)
+{
+	const enum status st = stale_clear(&s->home, fault);
+
+	if (st != ST_OK)
+		return st;
+	talk_say(TALK_OK, "The server continues on this machine. Keep any other copy switched off.");
+	talk_say(TALK_NEXT, "Run: %s", container_advice("sudo kalpis server status").text);
+	return ST_OK;
+}
+
+static enum status with_lock(const struct settings *s,
+                             enum status (*act)(const struct settings *, struct fault *),
+                             struct fault *fault)
+{
+	const struct parts p = { .work = dir_child(&s->home, PARTS_WORK) };
+	enum status st;
+	int lock;
+
+	if ((st = stale_await(&s->home, fault)) != ST_OK ||
+	    (st = dir_make(&p.work, fault, ".", FILE_PRIVATE)) != ST_OK ||
+	    (st = parts_lock(&p, &lock, fault)) != ST_OK)
+		return st;
+	st = act(s, fault);
+	file_unlock(lock);
+	return st;
+}
+
+static enum status call_off_move(const struct settings *s, struct fault *fault)
+{
+	const enum status st = destination_claim(s, "", fault);
+
+	return st == ST_OK ? resume(s, fault) : st;
+}
+
+static enum status advise_overruling(enum status st, struct fault *fault)
+{
+	talk_say(TALK_PLAIN, "If the backup cannot be used, you can give up the other state with: %s",
+	         container_advice("sudo kalpis server recover --overrule").text);
+	return fault->st = st;
+}
+
+enum status recovery_begin(const struct settings *s, bool *needs_merge, bool has_place,
+                           struct fault *fault)
+{
+	const enum status st = check_destination(s, fault);
+	struct lineage_mark other;
+
+	*needs_merge = false;
+	if (finds_live_copy(&other, s))
+		return refuse_beside(s, &other, fault);
+	if (has_place || st == ST_EXISTS) {
+		*needs_merge = true;
+		return ST_OK;
+	}
+	if (stale_is_set(&s->home))
+		return st == ST_OK ? with_lock(s, call_off_move, fault) : advise_overruling(st, fault);
+	if (st == ST_OK)
+		talk_say(TALK_OK, "This is the newest copy of the server, so nothing was changed.");
+	return st;
+}
+
+/* --- merging ---------------------------------------------------------------------------------- */
+
+/* Downloads the other copy's parts, and unpacks its database and settings. */
+static enum status fetch(struct merging *m, const struct offsite *from, struct fault *fault)
+{
+	enum status st = offsite_download_to(from, m->other.name, PARTS_SCRATCH,
+	                                     ARGV("-r", "--ignore-existing", "--delete"), fault);
+
+	file_names_free(&m->names);
+	if (st != ST_OK && strstr(fault->what, "No such file") == NULL)
+		return st;
+	if (st != ST_OK || parts_list(&m->other, &m->names, fault) != ST_OK ||
+	    (m->server = parts_find(&m->names, PARTS_SERVER)).text[0] == '\0')
+		return parts_refuse_missing(&m->other, from->place, fault);
+	folders_remove(&m->home);
+	if ((st = dir_make(&m->home, fault, ".", FILE_PRIVATE)) == ST_OK)
+		st = parts_unpack(&m->other, m->server.text, &m->home, m->recovery_key, fault);
+	if (st == ST_SEAL)
+		fault_next(fault, "Move that file out of the backup, and repeat this command.");
+	m->is_complete = dir_has(&m->home, STALE_FINAL);
+	return st;
+}
+
+/* The backup must be this server's. It is complete only if no copy has run on from it. */
+static enum status check_lineage(struct merging *m, const struct offsite *from, struct fault *fault)
+{
+	struct lineage own, other;
+	struct lineage_mark mark;
+	struct settings settings;
+	enum status st = settings_read(&settings, m->home.path, fault);
+
+	if (st == ST_OK) {
+		lineage_read(&own, m->s);
+		lineage_read(&other, &settings);
+		if (!lineage_is_mac(lineage_mac(FORMAT_BUFFER, &other, "", ""), &own, "", ""))
+			st = fault_set(fault, ST_DENIED, "%s holds the backup of another server", from->place);
+		lineage_wipe(&own);
+		lineage_wipe(&other);
+	}
+	settings_release(&settings);
+	if (st == ST_OK && stale_read(&m->home).cause == STALE_MOVED &&
+	    (st = destination_read(&mark, m->s, from, fault)) == ST_OK)
+		m->is_complete = m->is_complete && strcmp(mark.part.text, m->server.text) == 0;
+	return st;
+}
+
+/* The backup is fetched again once the other copy can no longer add to it. */
+static enum status merge(struct merging *m, const struct offsite *from, bool is_destination,
+                         struct fault *fault)
+{
+	const struct settings *s = m->s;
+	bool is_complete;
+	enum status st;
+
+	m->is_newer = stale_is_set(&s->home) && stale_read(&s->home).cause != STALE_MERGING;
+	if ((st = dir_make(&m->own.work, fault, PARTS_SCRATCH, FILE_PRIVATE)) != ST_OK ||
+	    (st = dir_make(&m->scratch, fault, ".", FILE_PRIVATE)) != ST_OK ||
+	    (st = fetch(m, from, fault)) != ST_OK || (st = check_lineage(m, from, fault)) != ST_OK)
+		return m->is_newer ? advise_overruling(st, fault) : st;
+	is_complete = m->is_complete;
+	if ((st = stale_set(s, m->is_newer ? STALE_BACKUP : STALE_MERGING, NULL, fault)) != ST_OK ||
+	    (st = stale_await(&s->home, fault)) != ST_OK ||
+	    (m->is_newer && is_destination && (st = take_over(s, true, fault)) != ST_OK) ||
+	    (st = fetch(m, from, fault)) != ST_OK)
+		return st;
+	m->is_complete = m->is_complete && is_complete;
+	crash_point("recover-fetched");
+	(void)setenv("XDG_STATE_HOME", m->scratch.path, 1);   /* for the verifier's cache */
+	if ((st = merging_run(m, fault)) != ST_OK ||
+	    (m->is_newer && !is_destination && (st = take_over(s, false, fault)) != ST_OK))
+		return st;
+	crash_point("recover-merged");
+	return resume(s, fault);
+}
+
+/* The settings may have been replaced. */
+static void back_up_result(const struct merging *m)
+{
+	struct fault fault = { 0 };
+	struct settings s;
+
+	if (settings_read(&s, m->s->home.path, &fault) != ST_OK || backups_update(&s, &fault) != ST_OK)
+		talk_fault(&fault);
+	else if (memcmp(s.backup_key, m->own.key, sizeof(s.backup_key)) != 0)
+		talk_say(TALK_WAIT, "New backups need another recovery key than the one you gave. If you "
+		         "do not have it, run: %s",
+		         container_advice("sudo kalpis server backup --new-key").text);
+	settings_release(&s);
+}
+
+enum status recovery_merge(const struct restore_request *request, struct fault *fault)
+{
+	const struct dir *work = request->from.dir;
+	const struct offsite destination = backups_destination(request->settings, work);
+	const bool has_place = request->from.place != NULL;
+	struct merging m = { .s = request->settings, .recovery_key = request->recovery_key,
+	                     .home = dir_child(work, OTHER_HOME), .scratch = dir_child(work, SCRATCH) };
+	uint8_t key[SEALED_FILE_KEY_BYTES];
+	enum status st;
+	int lock;
+
+	if ((st = sealed_file_public_key(key, request->recovery_key, fault)) != ST_OK ||
+	    (st = parts_open(&m.own, request->home, key, fault)) != ST_OK ||
+	    (st = parts_lock(&m.own, &lock, fault)) != ST_OK)
+		return st;
+	m.other = m.own;
+	m.other.folder = dir_child(work, FORMAT(PARTS_SCRATCH "/%s", m.own.name));
+	parts_clean(&m.own, request->home);
+	st = merge(&m, has_place ? &request->from : &destination, !has_place, fault);
+	(void)rmdir(m.own.folder.path);   /* only if it is empty */
+	parts_clean(&m.own, request->home);
+	file_names_free(&m.names);
+	file_unlock(lock);
+	if (st == ST_OK)
+		back_up_result(&m);
+	return st;
+}
+
+/* --- overruling ------------------------------------------------------------------------------- */
+
+static enum status note_overruling(struct store *store, const struct dir *home,
+                                   const struct record *r, struct fault *fault)
+{
+	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);
+	const struct dir work = dir_child(&folder, LAYOUT_WORK);
+	const struct stale stale = stale_read(home);
+	const struct restore_log_entry entry = {
+		.backup_min = stale.own.unix_min != 0 ? stale.own.unix_min : stale.since_min,
+		.loss = RESTORE_LOG_UNKNOWN
+	};
+	enum status st;
+
+	if (!dir_has(&work, ".") || dir_has(&work, STATE_OVER))
+		return ST_OK;
+	/* With partners, the other servers have every ballot, and the node has guards of its own. */
+	if ((st = dir_mark(&work, fault, HISTORIES_OVERRULED)) != ST_OK || dir_has(&work, OFFER_FILE) ||
+	    (st = merging_note_loss(&folder, entry, fault)) != ST_OK ||
+	    !replacing_asks_chair(home, r->id))
+		return st;
+	return takedown_set(store, home, r, TAKEDOWN_STOPPED, "", fault);
+}
+
+static enum status overrule(const struct settings *s, struct fault *fault)
+{
+	struct store store;
+	struct record r;
+	enum status st = store_connect(&store, &s->home, fault);
+	json_t *rows = store_rows(&store, "SELECT * FROM elections WHERE is_started AND service = ?",
+	                          "n", (uint64_t)RECORDS_ALWAYS);
+
+	if (st == ST_OK && rows == NULL)
+		st = dir_refuse(&s->home, fault, store.st, STORE_FILE);
+	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++)
+		if (records_parse(&r, json_array_get(rows, i)))
+			st = note_overruling(&store, &s->home, &r, fault);
+	json_decref(rows);
+	store_disconnect(&store);
+	return st == ST_OK && (st = take_over(s, false, fault)) == ST_OK ? resume(s, fault) : st;
+}
+
+enum status recovery_overrule(const struct settings *s, bool is_confirmed, struct fault *fault)
+{
+	(void)check_destination(s, fault);   /* this may stop the copy */
+	if (!stale_is_set(&s->home))
+		return fault_set(fault, ST_PHASE, "the server has not stopped, so nothing was changed");
+	if (is_confirmed)
+		return with_lock(s, overrule, fault);
+	(void)fault_set(fault, ST_DENIED, "this would give up the other copy's ballots, changes and "
+	                "elections, and delete its backups");
+	fault_why(fault, "Codes that were cancelled there would work again. Members would be told, and "
+	          "each result would say what you did.");
+	fault_next(fault, "To go ahead, repeat the command with --yes.");
+	return ST_DENIED;
+}
