@@ -438,6 +438,7 @@ enum task conductor_task(const struct conductor *c, unsigned int trustee)
 	if (due.act == DUE_MIX)
 		due.by &= (trustee_set)-due.by;   /* keep the lowest bit: mixers act in numerical order */
 	may_decrypt = (due.act == DUE_SHARE || due.act == DUE_MIX) && trustee_in(due.by, number) &&
+	              !count_guard_is_held(c->hosted, work) &&
 	              !c->is_other_count && count_guard_awaited(FORMAT_BUFFER, work) == NULL;
 	/* A server may never approve the proposal, so that must not keep it from its own step. */
 	if (proposal_awaits(c, trustee) && !(may_decrypt && c->has_partners))
