@@ -458,6 +458,20 @@ const checks = {
     await new Device(link).check(code, "checked");
   },
 
+  async a_false_receipt_for_another_cards_ballot_does_not_pass_the_check() {
+    const device = new Device(card());
+    const theirs = await device.vote(2);
+    device.prover.card(m.id, page.readLink(voted).code);
+    const { code, opening } = device.prover.seal(device.sent("/ballot")[0].body, theirs.tracker);
+    const second = new Device(
+      voted,
+      on("/check", () => reply(200, opening)),
+    );
+    await second.open("used");
+    void second.session.check(theirs, code); // as if the nodes had signed it for this card
+    await second.until("check failed");
+  },
+
   async a_station_forgets_an_idle_member_after_a_warning() {
     const device = new Device(unused);
     const tab = new page.Tab({ ...device.host, keep: () => undefined });

@@ -175,7 +175,7 @@ class Club:
         """session.mjs, which prints its own cases."""
         plan, votes = self.e.path("plan.json"), self.e.path("votes.json")
         with open(plan, "w", encoding="utf-8") as f:
-            json.dump({"links": [self.gateways[0].link(self.card()) for _ in range(15)],
+            json.dump({"links": [self.gateways[0].link(self.card()) for _ in range(16)],
                        "ports": {g.origin: g.port for g in self.gateways}}, f)
         subprocess.run(["node", os.path.join(HERE, "session.mjs"), plan, votes], check=True)
         with open(votes, encoding="utf-8") as f:

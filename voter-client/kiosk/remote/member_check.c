@@ -71,7 +71,8 @@ struct checking {
 	bool has_answer;
 };
 
-/* The tracker commits to the style and the ciphertexts, so the receipt covers both. */
+/* The tracker commits to the style and the ciphertexts. The credential is compared too, because
+ * dishonest nodes can sign a receipt with this one for another card's tracker. */
 static bool open_ballot(struct member *v, const struct https_request *r)
 {
 	const uint8_t *bytes;
@@ -86,6 +87,7 @@ static bool open_ballot(struct member *v, const struct https_request *r)
 	    tx_decode(&tx, bytes, len) != ST_OK || tx.type != TX_BALLOT ||
 	    ballot_decode(&b, v->polls->m, &tx) != ST_OK ||
 	    memcmp(b.body.tracker, v->tracker, sizeof(v->tracker)) != 0 ||
+	    memcmp(b.credential, v->credential.key_bytes, group_element_len(v->polls->m->suite)) != 0 ||
 	    reader_view(&in, &bytes, b.body.ciphertexts_len * SECOND_DEVICE_OPENING_BYTES) != ST_OK)
 		return false;
 	v->style = b.body.style;

@@ -91,6 +91,8 @@ static void election_screen(const struct session *s, struct screen *out)
 	if (m->claims.organisation != NULL)
 		screen_say(out, LINE_PLAIN, screen_print(out, words_in(l, "%s invites you to vote."),
 		                                         m->claims.organisation));
+	screen_say(out, LINE_PLAIN, screen_print(out, "%s %s", words_in(l, "This code has not been "
+	           "used yet."), words_in(l, "Already voted? Tell the organiser.")));
 	say_trust(s, out);
 	screen_say(out, LINE_PLAIN, screen_print(out, "%s%s%s", words_in(l, "Fingerprint of your code"),
 	                                         words_in(l, ": "), s->fingerprint));
@@ -120,7 +122,8 @@ static const struct outcome_text {
 		WORDS("The server says that a ballot was sent with this code, but there is no receipt "
 		      "yet. Enter your code again later: if that ballot was lost, you can vote.") },
 	[OUTCOME_USED] = { SIGN_NONE, WORDS("This code has been used"),
-		WORDS("Its ballot is recorded. If you did not send it, tell the organiser.") },
+		WORDS("Its ballot is recorded. Compare its number with the one that you were shown when "
+		      "you voted. If they differ, or you did not vote, tell the organiser.") },
 	[OUTCOME_OVERTAKEN] = { SIGN_LOOK, WORDS("An earlier ballot with this code counts"),
 		WORDS("The choices that you just made were not counted. If you did not send the earlier "
 		      "ballot, tell the organiser.") },
@@ -134,9 +137,8 @@ static const struct outcome_text {
 	[OUTCOME_FALSE_DATA] = { SIGN_LOOK, WORDS("The server's answer could not be verified"),
 		WORDS("Your choices were not sent. Try again, or tell the organiser.") },
 	[OUTCOME_CHECK_CODE] = { SIGN_NONE, WORDS("Check on another device"),
-		WORDS("On the other device, use your voting link or code again. Type this check code there "
-		      "within ten minutes.\n\nDo not share it: with your voting code, it shows how you "
-		      "voted.") },
+		WORDS("If the other device shows the same ballot number, type this check code there within "
+		      "ten minutes.\n\nDo not share it: with your voting code, it shows how you voted.") },
 	[OUTCOME_NO_CHECK_CODE] = { SIGN_NONE, WORDS("Check on another device"),
 		WORDS("The check could not be prepared, because no server answered. Your vote still "
 		      "counts.") },
@@ -170,11 +172,10 @@ static void outcome_screen(const struct session *s, struct screen *out)
 		screen_say(out, LINE_NUMBER, screen_print(out, "%.6s-%.6s-%.6s", code, code + 6,
 		                                          code + 12));
 	say(out, o->text);
-	if (s->outcome == OUTCOME_CHECK_CODE)
-		return;
 	if (s->tracker[0] != '\0')
 		screen_fact(out, words_in(out->language, "Ballot number"), s->tracker);
-	say_help(s, out);
+	if (s->outcome != OUTCOME_CHECK_CODE)
+		say_help(s, out);
 }
 
 bool words_remote_screen(const struct session *s, struct screen *out)
@@ -193,7 +194,7 @@ bool words_remote_screen(const struct session *s, struct screen *out)
 		say(out, WORDS("If the fingerprint differs, do not vote. Tell whoever announced it."));
 	} else if (s->at == AT_OLD_SLIP) {
 		out->title = words_in(l, "Type the check code");
-		out->ask = words_in(l, "It is on the device on which you voted.");
+		out->ask = words_in(l, "Now get it from the device on which you voted.");
 	} else if (s->at == AT_OPENED) {
 		out->title = words_in(l, "This is what your ballot says");
 		say(out, WORDS("This is the ballot that was recorded. Is this how you voted?"));
@@ -213,6 +214,10 @@ bool words_remote_screen(const struct session *s, struct screen *out)
 static const struct rewording SENTENCES[] = {
 	{ "Your ballot is in the public record, in sealed form.",
 	  WORDS("Your ballot is recorded, and this device has checked its receipt.") },
+	{ "Write the number down, or photograph it. After the count, you can use it to check that your "
+	  "ballot was included.",
+	  WORDS("Write the number down, to find it in the result. To check your vote, first use your "
+	        "link or code on another device: it must show the same number.") },
 	{ "Have your voting card ready.", WORDS("Have your voting code ready.") },
 	{ "Type the code from your voting card", WORDS("Type your voting code") },
 	{ "This code is not for this election. Ask a poll worker.",
@@ -241,8 +246,10 @@ static const char *label(const struct session *s, enum session_command command)
 		return WORDS("Stop");
 	if (command != CMD_CHECK || s->end == END_VOTED)
 		return NULL;
+	if (s->outcome == OUTCOME_USED)
+		return WORDS("Same number: type a check code");
 	return s->outcome == OUTCOME_CHECK_CODE || s->outcome == OUTCOME_NO_CHECK_CODE ?
-	       WORDS("Get a new check code") : WORDS("Show my vote, with a check code");
+	       WORDS("Get a new check code") : WORDS("Type a new check code");
 }
 
 void words_remote(const struct session *s, struct screen *out)

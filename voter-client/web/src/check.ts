@@ -36,11 +36,12 @@ export async function sendOpening(gateways: Gateways, opening: Uint8Array): Prom
 }
 
 /**
- * The parts of an Opening, which must be about the ballot with this tracker. The tracker commits to
- * the style, the credential and the ciphertexts, so the ballot's receipt vouches for all of them.
+ * The parts of an Opening, which must be about this credential's ballot with this tracker. The
+ * receipt does not settle whose ballot it is: dishonest nodes can sign one for any pair of the two.
  */
 export function readOpening(
   m: Manifest,
+  credential: Uint8Array,
   tracker: Uint8Array,
   bytes: Uint8Array,
 ): { style: number; ciphertexts: Uint8Array; sealed: Uint8Array } {
@@ -49,6 +50,7 @@ export function readOpening(
   const tx = r.opaque(4, 1, 1 << 20);
   const ballot = tx[0] === Kind.ballot ? readBallot(maths, m, tx.subarray(1)) : refuse("no ballot");
   demand(same(ballot.tracker, tracker), "the opening is for another ballot");
+  demand(same(ballot.credential.key, credential), "the opening is for another card");
   const sealed = r.take(OPENING_BYTES * ballot.layout.ciphers);
   return { style: ballot.style, ciphertexts: ballot.ciphertexts, sealed };
 }

@@ -21,6 +21,8 @@ export const OUTLASTING: readonly Screen["name"][] = [
   "unconfirmed",
   "pending",
   "check code",
+  "same number",
+  "other number",
   "checked",
   "check failed",
   "not mine",

@@ -40,7 +40,7 @@ export type Screen =
   | { readonly name: "other questions"; readonly tracker: Uint8Array; readonly style: number }
   | { readonly name: "voted"; readonly receipt: Receipt; readonly canCheck: boolean }
   | {
-      readonly name: "earlier" | "not mine" | "checked" | "check failed";
+      readonly name: "earlier" | "used" | "not mine" | "other number" | "checked" | "check failed";
       readonly receipt: Receipt;
     }
   /** `code` is null if no gateway took the opening. `until` is in milliseconds since 1970. */
@@ -50,4 +50,5 @@ export type Screen =
       readonly code: string | null;
       readonly until: number;
     }
-  | { readonly name: "used"; readonly receipt: Receipt; readonly mistyped: Mistyped | null };
+  /** The voter has confirmed the ballot number on the second device. */
+  | { readonly name: "same number"; readonly receipt: Receipt; readonly mistyped: Mistyped | null };

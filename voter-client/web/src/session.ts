@@ -163,7 +163,7 @@ export class Session {
       if (isOver()) return;
     }
     if (standing.tracker !== null && standing.receipt !== null) {
-      show({ name: "used", receipt: standing.receipt, mistyped: null });
+      show({ name: "used", receipt: standing.receipt });
     } else if (this.isClosed) {
       show({ name: "closed", card: "unused" });
     } else {
@@ -275,7 +275,7 @@ export class Session {
     if (voter === null) return Promise.resolve();
     return this.step(async (show) => {
       const outcome = await voter.check(receipt, typed);
-      if (typeof outcome !== "boolean") show({ name: "used", receipt, mistyped: outcome });
+      if (typeof outcome !== "boolean") show({ name: "same number", receipt, mistyped: outcome });
       else show({ name: outcome ? "checked" : "check failed", receipt });
     });
   }

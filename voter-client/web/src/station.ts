@@ -3,10 +3,11 @@ import type { Screen } from "./screen.ts";
 import { Session } from "./session.ts";
 import type { SessionHost } from "./session.ts";
 
-/** As at a kiosk: three minutes without input, then a warning; less after the receipt. */
+/** As at a kiosk: three minutes without input, then a warning. The receipt stays for three
+ * minutes, because a check begins on the member's own device. */
 const WARNING_MS = 45_000;
 const IDLE_MS = 180_000 + WARNING_MS;
-const IDLE_RECEIPT_MS = 60_000;
+const IDLE_RECEIPT_MS = 180_000;
 const CHECK_MS = 1000;
 
 /** Gives each member a new session, so that nothing of the last one is left. */

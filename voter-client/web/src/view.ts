@@ -155,7 +155,11 @@ function ofElection(s: Session, screen: Screen): View | null {
     case "check code":
       return after.checkCode(s, screen.receipt, screen.code, screen.until);
     case "used":
-      return after.used(s, screen.receipt, screen.mistyped);
+      return after.used(s, screen.receipt);
+    case "same number":
+      return after.sameNumber(s, screen.receipt, screen.mistyped);
+    case "other number":
+      return after.otherNumber(s, screen.receipt);
     case "not mine":
       return after.notMine(s, screen.receipt);
     case "checked":

@@ -103,7 +103,9 @@ export function ready(s: Session, { m }: Polls, voter: Voter): View {
   return {
     body: [
       heading(say("Your ballot is ready")),
-      voter.mayHaveVoted ? firstCounts() : p(say("This code has not been used yet.")),
+      voter.mayHaveVoted
+        ? firstCounts()
+        : p(say("This code has not been used yet."), " ", say("Already voted? Tell the organiser.")),
       card("", count("%u question", "%u questions", titles.length), el("ol", {}, ...titles)),
       fold(
         "check-code",

@@ -9,7 +9,7 @@ import type { Receipt } from "./receipt.ts";
 import type { Session } from "./session.ts";
 import { firstCounts, mistake, summary } from "./view_ballot.ts";
 import { otherAddresses } from "./view_trust.ts";
-import { count, say, timeOf } from "./words.ts";
+import { count, say, textOf, timeOf } from "./words.ts";
 
 /** Whom to contact, from the signed manifest. */
 export const help = ({ polls }: Session): Child =>
@@ -17,13 +17,23 @@ export const help = ({ polls }: Session): Child =>
 
 const number = (tracker: Uint8Array): Child => fact(say("Ballot number"), ballotNumber(tracker));
 
+function download(name: string, type: string, content: BlobPart): void {
+  el("a", { href: URL.createObjectURL(new Blob([content], { type })), download: name }).click();
+}
+
 export function save({ bytes, tracker }: Receipt): HTMLElement {
-  return button("save", "plain", say("Save receipt"), () => {
-    const href = URL.createObjectURL(
-      new Blob([bytes.slice()], { type: "application/octet-stream" }),
-    );
-    el("a", { href, download: `${ballotNumber(tracker)}.receipt` }).click();
-  });
+  return button("save", "plain", say("Save receipt"), () =>
+    download(`${ballotNumber(tracker)}.receipt`, "application/octet-stream", bytes.slice()),
+  );
+}
+
+/** Saves a text file, which any phone can still open when the result is published. */
+function keepNumber({ m }: Polls, { tracker }: Receipt): HTMLElement {
+  const line = `${say("Ballot number")} ${ballotNumber(tracker)}`;
+  const use = say("Use your ballot number to check that your ballot counts.");
+  return button("keep", "plain", say("Save this number"), () =>
+    download(`${line}.txt`, "text/plain", `\ufeff${textOf(m.title)}\n${line}\n${use}\n`),
+  );
 }
 
 const cardsLeft = ({ turn }: Session): number => turn?.left() ?? 0;
@@ -119,6 +129,27 @@ function whoSigned({ m }: Polls, receipt: Receipt): string {
     : say("%u of %u servers signed for your ballot.", receipt.signers, m.trustees.length);
 }
 
+/** The steps of remote.md 4.5. They are never folded: a tap would tell a false page of the check. */
+function checkSteps(s: Session, polls: Polls, receipt: Receipt): HTMLElement {
+  const others = otherAddresses(polls);
+  const where =
+    others === null
+      ? say("Leave this page open. On another device, use your voting link or code again.")
+      : say("Leave this page open. On another device, use your code at one of these addresses:");
+  return card(
+    "",
+    say("Check your vote (optional)"),
+    el(
+      "ol",
+      {},
+      el("li", {}, where, others),
+      el("li", {}, say("That device must show the same ballot number.")),
+      el("li", {}, say("Only then press this button.")),
+    ),
+    button("offer", "plain", say("Get a check code"), () => s.offerCheck(receipt)),
+  );
+}
+
 export function voted(s: Session, polls: Polls, receipt: Receipt, canCheck: boolean): View {
   const { turn } = s;
   const title =
@@ -126,12 +157,6 @@ export function voted(s: Session, polls: Polls, receipt: Receipt, canCheck: bool
       ? say("You have voted")
       : say("Card %u of %u has voted", turn.card + 1, turn.cards);
   const staysForNextVote = turn !== null && cardsLeft(s) === 0 && !turn.isShared;
-  const check = card(
-    "",
-    say("Want to make sure?"),
-    p(say("A second device can show you what is inside your ballot. This is optional.")),
-    button("offer", "plain", say("Check on another device"), () => s.offerCheck(receipt)),
-  );
   return {
     body: [
       band("yes", title, whoSigned(polls, receipt)),
@@ -139,12 +164,13 @@ export function voted(s: Session, polls: Polls, receipt: Receipt, canCheck: bool
       number(receipt.tracker),
       note(
         say(
-          "With this number you can find your ballot in the published result. " +
+          "Write it down or take a screenshot, to find your ballot in the result. " +
             "It does not show how you voted.",
         ),
       ),
+      isShared(s) ? null : keepNumber(polls, receipt),
       staysForNextVote ? p(say("The next vote appears here by itself.")) : null,
-      canCheck && turn?.isShared !== true ? check : null,
+      canCheck && turn?.isShared !== true ? checkSteps(s, polls, receipt) : null,
     ],
     foot: [finishIfLast(s), saveIfOwn(s, receipt)],
   };
@@ -169,19 +195,8 @@ export function earlier(s: Session, receipt: Receipt): View {
 }
 
 export function checkCode(s: Session, receipt: Receipt, code: string | null, until: number): View {
-  // A page from another server can detect that this one changed the vote.
-  const others = s.polls && otherAddresses(s.polls);
-  const where =
-    others === null
-      ? say("On the other device, open this page with the same voting code.")
-      : say("On the other device, open one of these addresses with the same voting code:");
   const steps = (shown: string): Child[] => [
-    el(
-      "ol",
-      {},
-      el("li", {}, where, others),
-      el("li", {}, say("Type this check code there by %s.", timeOf(until))),
-    ),
+    p(say("If the other device shows the same number, type this code there by %s.", timeOf(until))),
     el("p", { class: "code", id: "code", translate: "no" }, inGroups(shown, 6)),
     card(
       "warn",
@@ -200,8 +215,8 @@ export function checkCode(s: Session, receipt: Receipt, code: string | null, unt
   return {
     body: [
       heading(say("Check on another device")),
-      ...(code === null ? failure : steps(code)),
       number(receipt.tracker),
+      ...(code === null ? failure : steps(code)),
     ],
     foot: [
       button("back", "go", say("Back"), () => s.showVoted(receipt)),
@@ -210,8 +225,12 @@ export function checkCode(s: Session, receipt: Receipt, code: string | null, unt
   };
 }
 
-export function used(s: Session, receipt: Receipt, mistyped: Mistyped | null): View {
-  const code = field(say("Check code"), mistake(mistyped, 18), (typed) => s.check(receipt, typed));
+const askForCode = (s: Session, receipt: Receipt): void => {
+  s.voter?.clear();
+  s.go({ name: "same number", receipt, mistyped: null });
+};
+
+export function used(s: Session, receipt: Receipt): View {
   return {
     body: [
       heading(s.turn === null ? say("This code has been used") : say("This card has voted")),
@@ -219,28 +238,53 @@ export function used(s: Session, receipt: Receipt, mistyped: Mistyped | null): V
         ? card("warn", say("Anything that you have just chosen on this page was not sent."))
         : null,
       ...inMeeting(s),
+      p(say("Your ballot is recorded, and this device has checked its receipt.")),
       number(receipt.tracker),
-      p(
-        say(
-          "To see what is inside the ballot, type the check code " +
-            "from the device on which you voted.",
+      card(
+        "",
+        say("Check your vote (optional)"),
+        p(say("Is this exactly the number that you were shown when you voted?")),
+        button("same", "go", say("Yes, it is the same"), () => askForCode(s, receipt)),
+        button("other", "plain", say("No, it is another number"), () =>
+          s.go({ name: "other number", receipt }),
         ),
       ),
-      code.element,
     ],
     foot: [
-      button("check", "go", say("Show my vote"), code.submit),
       el("div", { class: "pair even" }, saveIfOwn(s, receipt), finishIfLast(s, "plain")),
       button("not-mine", "word", say("I did not vote"), () => s.go({ name: "not mine", receipt })),
     ],
   };
 }
 
-const backToCard = (s: Session, receipt: Receipt, label: string): HTMLElement =>
-  button("back", "plain", label, () => {
-    s.voter?.clear();
-    s.go({ name: "used", receipt, mistyped: null });
-  });
+const backToCard = (s: Session, receipt: Receipt): HTMLElement =>
+  button("back", "plain", say("Back"), () => s.go({ name: "used", receipt }));
+
+export function sameNumber(s: Session, receipt: Receipt, mistyped: Mistyped | null): View {
+  const code = field(say("Check code"), mistake(mistyped, 18), (typed) => s.check(receipt, typed));
+  return {
+    body: [
+      heading(say("Type the check code")),
+      p(say("Now get it from the device on which you voted.")),
+      code.element,
+      note(say("That device offers it for 30 minutes, unless you have left its page.")),
+      number(receipt.tracker),
+    ],
+    foot: [button("check", "go", say("Show my vote"), code.submit), backToCard(s, receipt)],
+  };
+}
+
+export function otherNumber(s: Session, receipt: Receipt): View {
+  return {
+    body: [
+      band("no", say("Your ballot may not say what you chose")),
+      p(say("Tell the organiser now, and give both numbers. Leave the other device as it is.")),
+      number(receipt.tracker),
+      help(s),
+    ],
+    foot: [saveIfOwn(s, receipt), backToCard(s, receipt)],
+  };
+}
 
 export function notMine(s: Session, receipt: Receipt): View {
   return {
@@ -250,7 +294,7 @@ export function notMine(s: Session, receipt: Receipt): View {
       number(receipt.tracker),
       help(s),
     ],
-    foot: [saveIfOwn(s, receipt), backToCard(s, receipt, say("Back"))],
+    foot: [saveIfOwn(s, receipt), backToCard(s, receipt)],
   };
 }
 
@@ -261,6 +305,7 @@ export function checked(s: Session, questions: readonly Question[], receipt: Rec
       p(say("This is the ballot that was recorded. Is this how you voted?")),
       summary(questions),
       number(receipt.tracker),
+      note(say("Last step: find this number in the result, once that is published.")),
     ],
     foot: [
       button("finish", "go", say("Yes, that is my vote"), () => s.finish()),
@@ -284,6 +329,9 @@ export function checkFailed(s: Session, receipt: Receipt): View {
       number(receipt.tracker),
       help(s),
     ],
-    foot: [backToCard(s, receipt, say("Type a new check code")), saveIfOwn(s, receipt)],
+    foot: [
+      button("back", "plain", say("Type a new check code"), () => askForCode(s, receipt)),
+      saveIfOwn(s, receipt),
+    ],
   };
 }

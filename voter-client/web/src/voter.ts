@@ -108,7 +108,8 @@ export class Voter {
     const name = await this.prover.checkName(tracker, typed);
     if ("wrongAt" in name) return name;
     const open = async (origin: string): Promise<number[]> => {
-      const opening = readOpening(m, tracker, await gateways.ask(origin, "check", name));
+      const bytes = await gateways.ask(origin, "check", name);
+      const opening = readOpening(m, this.card.credential, tracker, bytes);
       await this.prepare(opening.style);
       const selections = await this.prover.open(opening.sealed, opening.ciphertexts);
       demand(selections !== null, "the opening does not fit the ballot");

@@ -136,6 +136,11 @@ static void describe_ballot(char out[static ONLINE_TEXT], const struct reissue *
 	               words_in(l, "No ballot was cast in the name of %s. If you did vote, tell %s "
 	                        "and somebody else who oversees this election."),
 	               members_name(who), r->o->answer[ANSWER_ORGANISER]);
+	/* The mail never gives the number: a dishonest server would give that of its own ballot. */
+	if (r->has_voted[index])
+		(void)snprintf(out + strlen(out), ONLINE_TEXT - strlen(out), "\n\n%s", words_in(l,
+		               "Please look up the ballot number that you kept when you voted. If the "
+		               "result page does not find exactly that number, tell the same people."));
 }
 
 /* A member's original address gets a copy, because the organiser may have redirected the mail. */

@@ -18,7 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { QR_MM = 38, GAP_MM = 3, INSTRUCTIONS_MM = 130, PAPER_NOTE_MM = 8, PACKS_MAX = 100 };
+enum { QR_MM = 38, GAP_MM = 3, INSTRUCTIONS_MM = 144, PAPER_NOTE_MM = 8, PACKS_MAX = 100 };
 enum { WINDOW_X_MM = 25, WINDOW_WIDE_MM = 78, HEAD_MM = 22, BODY_Y_MM = 94 };
 
 /* The address shows in the left window of a DL or a No. 10 envelope, with the sheet folded so. */
@@ -131,6 +131,7 @@ static void draw_ways_to_vote(struct pdf *p, const struct job *job, size_t lette
 	pdf_format(p, &BODY, "%s %s", words_in(tag, "Show this letter to nobody. Anyone who has the "
 	           "code can vote in your place."), words_in(tag, "Vote in private. You can vote only "
 	           "once, and you cannot change your vote afterwards."));
+	pdf_paragraph(p, &PDF_SOFT, words_in(tag, MAIL_CHECK_STEPS));
 }
 
 /* The code is below the fold. After a long message it gets a sheet of its own, with the address, so

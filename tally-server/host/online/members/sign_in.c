@@ -239,6 +239,7 @@ enum status sign_in_invite(const struct online *o, size_t member, const struct m
 	(void)fprintf(d.f, words_in(l, "To vote, open this page and sign in with %s. You need no "
 	              "voting code.\n\n%s\n\n"), name, sign_in_url(o).text);
 	(void)fprintf(d.f, words_in(l, "Voting closes: %s"), when);
+	(void)fprintf(d.f, "\n\n%s", words_in(l, MAIL_CHECK_STEPS));
 	(void)fprintf(d.f, "\n\n%s\n\n%s\n\n", words_in(l, "Vote in private. You can vote only once, "
 	              "and you cannot change your vote afterwards."),
 	              mail_trust_text(trust, o->conductor.chain.manifest, &roll, l));
