@@ -320,12 +320,15 @@ static void a_second_device_shows_the_recorded_choice(void **state)
 	char lines[64];
 
 	cast_with(HONEST);
+	sees("it must show the same number");
 	hears("To check your vote with a second device");
 	type("check");
 	(void)snprintf(lines, sizeof(lines), "check\n%.20s", strchr(shown, '-') - 6);
 	hears("To hear the check code");
 	start(false);
 	type_code();
+	sees("Compare its number");
+	sees(booth->session.tracker);
 	behaviour = FORGES_OPENING;
 	type(lines);
 	sees("may not say what you chose");
@@ -339,12 +342,27 @@ static void a_second_device_shows_the_recorded_choice(void **state)
 	assert_true(booth->is_done);
 }
 
+/* A false receipt leaves a member with the tracker of a ballot that has another credential. */
+static void a_second_device_does_not_open_another_cards_ballot(void **state)
+{
+	char text[SECOND_DEVICE_CODE_CHARS];
+	struct credential_code code;
+	size_t wrong_at;
+
+	cast_with(HONEST);
+	assert_true(member_offer_check(&booth->member, text));
+	assert_int_equal(second_device_parse_code(&code, &wrong_at, text, sizeof(text)), ST_OK);
+	assert_int_equal(member_check(&booth->member, &code), ST_OK);
+	booth->member.credential.key_bytes[1] ^= 1;
+	assert_int_equal(member_check(&booth->member, &code), ST_PROOF);
+}
+
 static void a_station_keeps_nothing_of_a_member(void **state)
 {
 	for (int casts = 0; casts <= 1; casts++) {
 		fill_in(true);
 		type(casts ? "cast" : "again");
-		pass(casts ? 70 : 290);
+		pass(casts ? 190 : 290);
 		sees(casts ? "You have voted" : "You have not voted.");
 		sees("Type your voting code");
 		assert_true(mem_is_zero(&booth->member, sizeof(booth->member)));
@@ -440,7 +458,7 @@ static void a_station_follows_a_restored_server(void **state)
 		fill_in(true);
 		sees("Withdrawn");
 		type("cast");
-		pass(70);
+		pass(190);
 		behaviour = RESTORED;
 		polls.opened->block[0] ^= is_reopened;
 		voter++;
@@ -499,6 +517,7 @@ int main(void)
 		cmocka_unit_test(a_partner_takes_over),
 		cmocka_unit_test(an_earlier_ballot_is_not_taken_for_this_one),
 		cmocka_unit_test(a_second_device_shows_the_recorded_choice),
+		cmocka_unit_test(a_second_device_does_not_open_another_cards_ballot),
 		cmocka_unit_test(a_station_keeps_nothing_of_a_member),
 		cmocka_unit_test(a_station_delivers_a_ballot_after_an_outage),
 		cmocka_unit_test(a_station_discards_a_code_that_was_typed_during_an_outage),

@@ -89,7 +89,7 @@ static const struct button BUTTON[CMD_COUNT] = {
 	                 .detail = WORDS("This locked ballot is cancelled. Your choices are kept."),
 	                 .detail_brief = WORDS("Cancels this locked ballot.") },
 	[CMD_OPEN] = { .text = WORDS("Yes, test this machine") },
-	[CMD_CHECK] = { .text = WORDS("Check on another device") },
+	[CMD_CHECK] = { .text = WORDS("Get a check code") },
 	[CMD_AGAIN] = { .text = WORDS("Vote now") },
 	[CMD_VOTE_NOW] = { .text = WORDS("Vote now") },
 	[CMD_DONE] = { .text = WORDS("Done") },

@@ -503,7 +503,8 @@ static uint64_t end_ms(const struct session *s)
 		return SESSION_SLIP_MS;
 	if (s->end == END_REMOTE && s->outcome == OUTCOME_UNCONFIRMED && s->c.remote->is_station)
 		return SESSION_UNCONFIRMED_MS;
-	return (uint64_t)s->c.end_ms * (s->set.speaks || s->end == END_REMOTE ? 3 : 1);
+	return (uint64_t)s->c.end_ms *
+	       (s->set.speaks || s->end == END_REMOTE || session_offers_check(s) ? 3 : 1);
 }
 
 static unsigned int tick(struct session *s)
