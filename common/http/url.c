@@ -240,7 +240,8 @@ static bool is_whole(struct url *scratch, char *text)
 	    url_parse(scratch, text, NULL) != ST_OK || strlen(scratch->path) > 1)
 		return false;
 	st = url_fingerprint(fingerprint, scratch, NULL);
-	return st == ST_OK || (st == ST_NOT_FOUND && strlen(text) < WRAP_COLUMNS_MIN);
+	return st == ST_OK || (st == ST_NOT_FOUND && strlen(text) < WRAP_COLUMNS_MIN &&
+	                       strstr(text, "-\n") == NULL);
 }
 
 /* It avoids stdio, whose buffer would keep the link and swallow the lines that follow. */

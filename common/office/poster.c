@@ -8,6 +8,7 @@
  */
 #include "common/office/poster.h"
 
+#include "common/define/credential.h"
 #include "common/office/office.h"
 #include "common/text/wordlist.h"
 
@@ -81,6 +82,9 @@ enum status poster_match(uint8_t out[static 32], const char *typed,
 		if (st != ST_OK && typed[strspn(typed, "0123456789abcdefABCDEF -:")] != '\0')
 			fault_why(fault, "64 letters and digits, or six words. Copy them from the "
 			                 "election's announcement, not from its result page.");
+		if (st != ST_OK && strlen(typed) == CREDENTIAL_FINGERPRINT_TEXT - 1 && typed[4] == '-')
+			fault_why(fault, "That looks like the fingerprint of a voting code. The election has "
+			                 "its own: 64 letters and digits, or six words.");
 		return st;
 	}
 	memcpy(out, candidate, 32);

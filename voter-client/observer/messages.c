@@ -7,6 +7,7 @@
  */
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
+#include "common/base/plain_locale.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 
@@ -28,6 +29,8 @@ void observer_speak(void)
 {
 	if (opt.json)
 		fault_speak(NULL);   /* JSON is always in English */
+	else
+		plain_locale_filter_stdout();
 	if (opt.json || words_start() != ST_OK)
 		return;
 	tongue = words_user_language();

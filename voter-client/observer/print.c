@@ -2,6 +2,7 @@
  * print.c: what was found, for people.  For programs: json.c.
  */
 #include "voter-client/observer/observer.h"
+#include "common/base/clock.h"
 #include "voter-client/observer/site/site.h"
 
 #include "common/text/hex.h"
@@ -13,7 +14,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-enum { CHECK_COLUMNS = 31, LINE_COLUMNS = 109, WORD_COLUMNS = 12 };
+enum { CHECK_COLUMNS = 31, LINE_COLUMNS = 109, USUAL_COLUMNS = 80, WORD_COLUMNS = 12 };
 
 const char *outcome_word(enum audit_outcome outcome)
 {
@@ -48,13 +49,14 @@ static void print_reports(const struct audit *a)
 	}
 }
 
-/* Columns of the terminal that shows it; of a file, and where nobody knows: as many as it takes. */
+/* The terminal's width. Files and pipes get one full row for each check, which scripts read. */
 static size_t columns(void)
 {
 	struct winsize size;
 
-	return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 2 * CHECK_COLUMNS ?
-	       size.ws_col : LINE_COLUMNS;
+	if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0)
+		return LINE_COLUMNS;
+	return size.ws_col > CHECK_COLUMNS + WORD_COLUMNS ? size.ws_col : USUAL_COLUMNS;
 }
 
 /* Number, name and outcome of a check, in as many columns in every language. */
@@ -71,10 +73,12 @@ static void print_short(const char *text, size_t wide)
 {
 	size_t left = strlen(text), take, skip;
 
-	text_wrap(text, left, wide - CHECK_COLUMNS, &take, &skip);
-	printf("%.*s\n", (int)take, text);
-	if (take + skip < left)
-		printf("%*s%s\n", CHECK_COLUMNS, "", text + take + skip);
+	for (int indent = 0; left > 0; indent = CHECK_COLUMNS) {
+		text_wrap(text, left, wide - CHECK_COLUMNS, &take, &skip);
+		printf("%*s%.*s\n", indent, "", (int)take, text);
+		text += take + skip;
+		left -= take + skip;
+	}
 }
 
 void print_checks(const struct audit *a)
@@ -166,11 +170,20 @@ static void print_dead(const struct audit *a)
 static void print_age(const struct audit *a)
 {
 	enum election_phase phase = a->election == NULL ? PHASE_FINAL : election_phase(a->election);
+	char due[CLOCK_TEXT_BYTES];
 
-	if (!a->is_cut && phase < PHASE_FINAL)
-		tell_more(words_in(tongue, "In this copy the election is not over: its phase is \"%s\". If "
-		                   "the result has been announced, download a newer copy."),
-		          words_in(tongue, election_phase_name(phase)));
+	if (a->is_cut || phase >= PHASE_FINAL)
+		return;
+	if (phase == PHASE_ENDED && a->manifest->claims.announce_by != 0) {
+		clock_format_here(due, a->manifest->claims.announce_by);
+		tell_more(words_in(tongue, "Voting has ended. The count joins the public record when the "
+		                   "organisers announce the result, which is due by %s. Check a newer "
+		                   "copy then."), due);
+		return;
+	}
+	tell_more(words_in(tongue, "In this copy the election is not over: its phase is \"%s\". If "
+	                   "the result has been announced, download a newer copy."),
+	          words_in(tongue, election_phase_name(phase)));
 }
 
 static void print_unknown(const struct audit *a)

@@ -18,6 +18,7 @@ static void rewritten_links_are_recovered(void **state)
 		"https://safe.example/url?q=https://vote.example.org/&source=mail#AB.CD",
 		"https://safe.example/v2/url?u=https-3A__vote.example.org_-23AB.CD&d=x",
 		"https://safe.example/v3/__https://vote.example.org/*AB.CD__;Iw!!x$",
+		"> https://vote.exam\r\n> ple.org/#A \n  B.CD\n\nKim", "vote.example.org/#AB.CD\nThank you",
 	};
 	static struct url u;
 
