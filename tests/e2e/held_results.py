@@ -8,7 +8,8 @@ from verify.rules import END, INCIDENT, REPORT, RESULT
 
 ROUTES = """/ /state /manifest /chain /proposal /trustee.html /trustee-chain /offer /peer /phase
     /open /meeting /lost /status/ /result/ /result-1/ /results/ /held-result/""".split()
-POST_ROUTES = "/trustee-chain /invitation /voter /check /opening /ballot /card /paper".split()
+POST_ROUTES = """/trustee-chain /invitation /voter /weight /check /opening /ballot /card
+/paper""".split()
 
 
 def blocks_from_end(archive):

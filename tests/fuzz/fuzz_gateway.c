@@ -81,7 +81,7 @@ static void set_up(void)
 	town_open(&g.town);
 	cast = gateways_ballot(&g, 0);
 	memcpy(tracker, gateways_decode(&g, &cast).body.tracker, sizeof(tracker));
-	valid[API_VOTER] = (struct town_tx){ g.town.voter[0].key_bytes, 32 };
+	valid[API_VOTER] = valid[API_WEIGHT] = (struct town_tx){ g.town.voter[0].key_bytes, 32 };
 	valid[API_BALLOT] = gateways_ballot(&g, 1);
 	valid[API_RECEIPT] = (struct town_tx){ tracker, sizeof(tracker) };
 	valid[API_OPENING] = gateways_opening(&g, &cast, 0, 0);

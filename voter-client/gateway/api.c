@@ -19,7 +19,7 @@ enum api_endpoint api_find(const char *path)
 	static const char *const PATHS[API_NONE] = {
 		[API_MANIFEST] = "/manifest", [API_PHASE] = "/phase", [API_OPEN] = "/open",
 		[API_VOTER] = "/voter", [API_BALLOT] = "/ballot", [API_RECEIPT] = "/receipt",
-		[API_OPENING] = "/opening", [API_CHECK] = "/check",
+		[API_OPENING] = "/opening", [API_CHECK] = "/check", [API_WEIGHT] = "/weight",
 	};
 
 	for (unsigned int i = 0; i < API_NONE; i++)
@@ -30,7 +30,7 @@ enum api_endpoint api_find(const char *path)
 
 bool api_is_post(enum api_endpoint endpoint)
 {
-	return endpoint >= API_VOTER && endpoint <= API_CHECK;
+	return endpoint >= API_VOTER && endpoint < API_NONE;
 }
 
 size_t api_body_max(const struct manifest *m, enum api_endpoint endpoint)
@@ -167,6 +167,22 @@ static struct api_reply post_voter(const struct gateway *g, const uint8_t *crede
 	return success(out, w.pos);
 }
 
+static struct api_reply post_weight(const struct gateway *g, const uint8_t *credential)
+{
+	const struct roll *roll = election_roll(gateway_election(g));
+	const uint32_t voter = roll == NULL ? ROLL_NONE : roll_find(roll, credential);
+	struct roll_entry entry;
+	uint8_t out[4];
+	struct writer w;
+
+	if (voter == ROLL_NONE)
+		return refusal_with(404, ST_ROLL);
+	roll_at(roll, voter, &entry);
+	writer_init(&w, out, sizeof(out));
+	writer_u32(&w, entry.weight);
+	return success(out, w.pos);
+}
+
 static struct api_reply post_ballot(struct gateway *g, const uint8_t *body, size_t len)
 {
 	struct upload upload = { .bytes = body, .len = len };
@@ -208,7 +224,7 @@ static struct api_reply post_check(const struct gateway *g, const uint8_t *name)
 struct api_reply api_answer(struct gateway *g, enum api_endpoint endpoint, const uint8_t *body,
                             size_t len)
 {
-	bool needs_key = endpoint == API_VOTER || endpoint == API_RECEIPT || endpoint == API_CHECK;
+	bool needs_key = api_is_post(endpoint) && endpoint != API_BALLOT && endpoint != API_OPENING;
 	bool needs_chain = endpoint != API_MANIFEST && endpoint != API_PHASE;
 
 	if (needs_key && len != KEY_BYTES)
@@ -233,6 +249,8 @@ struct api_reply api_answer(struct gateway *g, enum api_endpoint endpoint, const
 		return post_opening(g, body, len);
 	case API_CHECK:
 		return post_check(g, body);
+	case API_WEIGHT:
+		return post_weight(g, body);
 	case API_NONE:
 		break;
 	}

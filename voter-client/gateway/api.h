@@ -16,6 +16,7 @@ enum api_endpoint {
 	API_RECEIPT,
 	API_OPENING,   /* stores a ballot's opening (openings.h) */
 	API_CHECK,     /* fetches an opening */
+	API_WEIGHT,
 	API_NONE       /* an unknown path */
 };
 

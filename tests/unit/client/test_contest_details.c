@@ -317,6 +317,71 @@ static void one_statement_opens_from_its_name(void **state)
 	manifest_free(m);
 }
 
+static void begin_capped_ranking(unsigned int count)
+{
+	static const char *const NAMES[] = {
+		"Łukasz Wójcik", "Zoë Müller-Brandt", "Amara Nwosu-Fitzgerald-Okonkwo", "Omar Reed",
+		"Nguyễn Thị Hạnh", "Kim", "G", "H", "I", "J", "K", "L", "M", "N",
+	};
+	char contest[4096] = EN("title", "Committee") ",\"type\":\"ranked\",\"rule\":\"meek\","
+	                     "\"seats\":2,\"categories\":[" NAMED("north", "North site")
+	                     ",\"max\":1,\"options\":[\"n0\",\"n1\",\"n2\"]}],\"options\":[";
+
+	for (unsigned int i = 0; i < count; i++)
+		(void)snprintf(contest + strlen(contest), 160, NAMED("n%u", "%s") ","
+		               EN("description", "Elect me.\\nThank you.") "}%s", i, NAMES[i],
+		               i + 1 < count ? "," : "]");
+	begin_with("\"format\":6", contest, 80, 24);
+	p.s->c.can.statements = true;
+}
+
+static void six_candidates_with_statements_and_a_cap_fit_one_page(void **state)
+{
+	static struct grid grid;
+	static struct draw_place at;
+
+	begin_capped_ranking(6);
+	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 4 });
+	ui_sim_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = 1 });
+	draw_screen(&grid, &at, screen(), 80, 24, 0);
+	assert_int_equal(at.reading_pages, 0);
+	assert_int_equal(at.page_after, DRAW_NOWHERE);
+	for (uint16_t i = 0; i < 6; i++)
+		assert_true(at.target[i].item == i && at.target[i].rows == 1);
+	compare("capped-statements", 80, 24);
+	manifest_free(m);
+}
+
+static void a_long_list_has_its_rules_once_and_next_counts_the_other_names(void **state)
+{
+	static struct grid grid;
+	static struct draw_place at;
+	char row[GRID_ROW_BYTES];
+
+	begin_capped_ranking(14);
+	assert_non_null(strstr(snapshot_render(screen(), 80, 24), "At most 1"));
+	draw_screen(&grid, &at, screen(), 80, 24, 1);
+	assert_int_equal(at.page_after, 5);
+	(void)grid_row_text(&grid, 21, row);
+	assert_non_null(strstr(row, "(skip 9 names)"));
+	manifest_free(m);
+}
+
+static void a_weighted_contest_shows_the_voters_weight(void **state)
+{
+	begin_with("\"format\":5,\"weights_reveal\":\"accepted\"",
+	           EN("title", "Roof") ",\"type\":\"choose\","
+	           "\"max\":1,\"count\":\"weight\",\"weight_decimals\":1," EN("weight_name", "shares")
+	           ",\"options\":[" NAMED("yes", "Yes") "}," NAMED("no", "No") "}]", 80, 24);
+	assert_int_equal(screen()->lines_len, 0);
+	p.s->weight = 12345;
+	assert_string_equal(screen()->line[0].text, "Your voting weight is 1,234.5 shares.");
+	go(CMD_STOP);
+	go(CMD_LEAVE);
+	assert_int_equal(p.s->weight, 0);
+	manifest_free(m);
+}
+
 static void choosing_a_withdrawn_option_gives_a_warning(void **state)
 {
 	static const struct election_notice NOTICE = { NOTICE_WITHDRAWAL, 0, 1, "Moved away" };
@@ -358,6 +423,9 @@ int main(void)
 		cmocka_unit_test(texts_at_the_limit_reach_every_interface),
 		cmocka_unit_test(a_motion_shows_its_text_and_majority_above_the_answers),
 		cmocka_unit_test(one_statement_opens_from_its_name),
+		cmocka_unit_test(six_candidates_with_statements_and_a_cap_fit_one_page),
+		cmocka_unit_test(a_long_list_has_its_rules_once_and_next_counts_the_other_names),
+		cmocka_unit_test(a_weighted_contest_shows_the_voters_weight),
 		cmocka_unit_test(choosing_a_withdrawn_option_gives_a_warning),
 		cmocka_unit_test(costs_are_always_shown_and_descriptions_on_request),
 		cmocka_unit_test(a_contest_without_descriptions_offers_none),

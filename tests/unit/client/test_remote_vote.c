@@ -194,7 +194,7 @@ static void fill_in(bool is_station)
 	start(is_station);
 	voter++;
 	type_code();
-	sees("could read your vote, as could 3");
+	sees("Decrypting needs 3 of these 4 people");
 	type("yes\nben\nnext\nlock");
 	sees("To cast your ballot");
 	assert_null(strstr(shown, " test"));
@@ -254,6 +254,33 @@ static void only_a_verified_receipt_confirms_a_vote(void **state)
 		assert_true(ballots_sent > 2);
 		assert_int_equal(distinct_ballots, 1);
 	}
+}
+
+static void enter_does_not_abandon_an_unconfirmed_ballot(void **state)
+{
+	cast_with(DROPS_BALLOT);
+	type("");
+	sees("To keep waiting");
+	remote_booth_event(booth, &(struct session_event){ .kind = EV_SELECT });
+	assert_false(booth->is_done);
+	(void)snprintf(booth->session.tracker, BALLOT_TRACKER_TEXT, "BPZR-GB80-5HEG-E9NV");
+	looks_like("remote-unconfirmed");
+	type("done");
+	assert_true(booth->is_done);
+	voter--;   /* the code is still unused */
+}
+
+static void the_weight_comes_from_the_gateway(void **state)
+{
+	start(false);
+	polls.m->weights_reveal = true;   /* the shared election has no weighted contest */
+	voter++;
+	type_code();
+	voter--;
+	sees("Votes have different weights");
+	assert_int_equal(booth->session.weight, 1);
+	assert_int_equal(gateways_ask(&g, API_WEIGHT, other_tracker, 32), 404);
+	assert_int_equal(gateways_ask(&g, API_WEIGHT, other_tracker, 31), 400);
 }
 
 static void a_second_run_after_a_lost_answer_sends_nothing(void **state)
@@ -439,7 +466,7 @@ static void a_withdrawal_during_the_visit_is_shown_before_the_lock(void **state)
 	start(false);
 	voter++;
 	type_code();
-	hears("could read your vote");
+	hears("Decrypting needs 3");
 	type("yes\nben\nnext");
 	sees("Correction: It is Benn.");
 	publish("withdrawal", "en=He has moved.");
@@ -512,6 +539,8 @@ int main(void)
 		cmocka_unit_test(another_website_is_not_taken_for_a_meeting),
 		cmocka_unit_test(no_byte_of_the_open_proof_can_be_changed),
 		cmocka_unit_test(only_a_verified_receipt_confirms_a_vote),
+		cmocka_unit_test(enter_does_not_abandon_an_unconfirmed_ballot),
+		cmocka_unit_test(the_weight_comes_from_the_gateway),
 		cmocka_unit_test(a_second_run_after_a_lost_answer_sends_nothing),
 		cmocka_unit_test(an_interrupt_ends_the_wait_for_a_server),
 		cmocka_unit_test(a_partner_takes_over),

@@ -87,6 +87,7 @@ struct session_event booth_lookup(struct booth *b, struct session_found *found)
 	}
 	roll_at(roll, v->index, &entry);
 	found->style = entry.style;
+	found->weight = entry.weight;
 	for (uint16_t i = 0; i < b->m->styles[entry.style].contests_len; i++) {
 		const uint16_t contest = b->m->styles[entry.style].contests[i].contest;
 		uint16_t order[LIMIT_OPTIONS];

@@ -230,6 +230,17 @@ static uint16_t tail_rows(struct drawing *d)
 	return is_list && rows > area * 2u / 3 ? (uint16_t)(area * 2u / 3) : rows;
 }
 
+/* Above a list of several pages, a contest's text would take rows from each. Only notices may. */
+static bool crowds_list(struct drawing *d, uint16_t text_rows)
+{
+	if (d->s->at != AT_CONTEST || d->l.kind != LAYOUT_MIDDLE || text_rows < 2)
+		return false;
+	for (uint16_t i = 0; i < d->s->lines_len; i++)
+		if (d->s->line[i].role == LINE_WARN)
+			return false;
+	return d->top + text_rows + d->l.gap + draw_list_dense_rows(d) > d->bottom + 1;
+}
+
 /* A text that does not fit above a list is read before it, and a name that does not fit the list,
  * too. */
 static struct doc plan_texts(struct drawing *d)
@@ -240,7 +251,7 @@ static struct doc plan_texts(struct drawing *d)
 
 	if (d->s->items_len == 0 || d->s->item[0].kind == MENU_COMMAND)
 		return doc;
-	doc.ends = draw_doc(d, DRAW_NOWHERE, &doc, &used) > 1;
+	doc.ends = draw_doc(d, DRAW_NOWHERE, &doc, &used) > 1 || crowds_list(d, used);
 	doc.tallest = all;
 	if (!doc.ends && d->s->lines_len > 0)
 		doc.tallest = doc.tail > 2 + 2 * d->l.gap ? (uint16_t)(doc.tail - 1 - 2 * d->l.gap) : 1;
@@ -331,6 +342,11 @@ static void draw_way(struct drawing *d, enum menu_place place, struct span span)
 		hints_page(text, d->s, &d->after, false);
 		t.page = d->at->page_after;
 		draw_button(d, d->l.buttons, span, text, GRID_STRONG, draw_target(d, t));
+		return;
+	}
+	if (it->command == CMD_NEXT && d->names_after > 0 && !d->s->asks_below && !d->s->is_heard) {
+		draw_button(d, d->l.buttons, span, hints_skip(text, d, it, columns), GRID_STRONG,
+		            draw_target(d, t));
 		return;
 	}
 	draw_button(d, d->l.buttons, span, draw_pick(it->text, it->brief, columns),

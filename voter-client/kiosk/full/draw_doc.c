@@ -238,7 +238,7 @@ uint16_t draw_doc(struct drawing *d, uint16_t page, const struct doc *doc, uint1
 	all_lines(&w);
 	/* A long title or item gets pages of its own, and is not repeated above the list. */
 	ends = tall_items(&w, doc->tallest) || doc->has_title || doc->ends;
-	*used = w.used;
+	*used = page == DRAW_NOWHERE ? w.row : w.used;
 	/* The list starts a new page only if there is text before it.  A long list has its own
 	 * paging. */
 	return (uint16_t)(w.page + 1 + (ends || (w.row > 0 && w.row + doc->tail > w.rows)));

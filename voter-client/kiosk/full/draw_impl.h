@@ -52,6 +52,8 @@ struct drawing {
 	uint16_t width;           /* of texts in the body: less beside a sign */
 	uint16_t page, pages;     /* of a list, from 1; 0: the keys' row need not say so */
 	struct hint_range after;  /* what the next page of the list has */
+	uint16_t names_after;     /* options on the later pages of the list */
+	bool is_dense;            /* the list has no blank rows, so that it fits on one page */
 	bool has_code;            /* on the right, beside all texts: l.width is what it leaves */
 	bool has_edges;           /* of the focus: rows edge_top and edge_bottom, drawn last */
 	uint16_t edge_top, edge_bottom;
@@ -99,7 +101,8 @@ struct doc {
 
 /*
  * Draw one page (DRAW_NOWHERE: none) in the free rows of the body.  Returns how many pages there
- * are; the last has what can be pressed, and may have no text.  *used: rows of the page.
+ * are; the last has what can be pressed, and may have no text.  *used: rows of the page, or
+ * without one, of the last page of text.
  */
 uint16_t draw_doc(struct drawing *d, uint16_t page, const struct doc *doc, uint16_t *used);
 
@@ -107,6 +110,8 @@ uint16_t draw_doc(struct drawing *d, uint16_t page, const struct doc *doc, uint1
 
 /* Rows of the items in the body, if they all stood there. */
 uint16_t draw_list_rows(struct drawing *d);
+/* Rows that a contest's list needs without blank rows; UINT16_MAX if it has to keep them. */
+uint16_t draw_list_dense_rows(const struct drawing *d);
 /* The most that one item may have on a list of several pages. */
 uint16_t draw_list_tallest(const struct drawing *d);
 /* In the free rows of the body. */
@@ -150,6 +155,9 @@ void hints_range(char out[static DRAW_LABEL_BYTES], const struct screen *s,
 /* "More: 11 to 15" */
 void hints_page(char out[static DRAW_LABEL_BYTES], const struct screen *s,
                 const struct hint_range *r, bool is_before);
+/* "Next: Mayor (skip 4 names)", as far as it fits. */
+const char *hints_skip(char out[static DRAW_LABEL_BYTES], const struct drawing *d,
+                       const struct screen_item *next, uint16_t columns);
 /* "Page 2/6" */
 void hints_page_count(char out[static DRAW_LABEL_BYTES], const struct screen *s, unsigned int page,
                       unsigned int pages);

@@ -53,6 +53,15 @@ static const char *detail_of(const struct drawing *d, const struct screen_item *
 	                                                                 item->detail;
 }
 
+/* In a dense list, a detail that does not fit its column follows the name directly. */
+static size_t detail_start(const struct drawing *d, const struct screen_item *item, uint16_t beside)
+{
+	const size_t after = draw_item_column(d, item) + text_width(item->text, strlen(item->text)) + 2;
+	const size_t width = text_width(item->detail, strlen(item->detail));
+
+	return d->is_dense && (after > beside || beside + width > d->l.right - 2u) ? after : beside;
+}
+
 /* Whether both stand in one row: beside each other in columns, or on a small screen behind. */
 static bool is_one_row(const struct drawing *d, const struct screen_item *item, uint16_t beside)
 {
@@ -65,6 +74,7 @@ static bool is_one_row(const struct drawing *d, const struct screen_item *item, 
 	width = text_width(detail, strlen(detail));
 	if (d->l.kind == LAYOUT_SMALL)
 		return column + text + 2 + width <= d->l.right - 1u;
+	beside = (uint16_t)detail_start(d, item, beside);
 	return column + text + 2 <= beside && beside + width <= d->l.right - 2u;
 }
 
@@ -154,7 +164,8 @@ static void texts(struct drawing *d, const struct item_box *box, const struct sc
 		return;
 	if (!box->is_tall && is_one_row(d, item, box->beside)) {
 		width = (uint16_t)text_width(item->text, strlen(item->text));
-		draw_text(d, box->row, d->l.kind == LAYOUT_SMALL ? (uint16_t)(column + width) : box->beside,
+		draw_text(d, box->row, d->l.kind == LAYOUT_SMALL ? (uint16_t)(column + width) :
+		          (uint16_t)detail_start(d, item, box->beside),
 		          attr, d->l.kind == LAYOUT_SMALL ? ": " : detail);
 		if (d->l.kind == LAYOUT_SMALL)
 			draw_text(d, box->row, (uint16_t)(column + width + 2), attr, detail);
@@ -237,12 +248,14 @@ void draw_item(struct drawing *d, const struct item_box *box, uint16_t item)
 		draw_block(d, box->row, box->rows, span);
 	else if (attr == GRID_CHOSEN)
 		grid_fill(d->g, box->row, span.from, box->rows, (uint16_t)(span.to - span.from + 1), attr);
-	else if (!is_marked_kind(it) && d->l.gap != 0)
+	else if (!is_marked_kind(it) && d->l.gap != 0 && !d->is_dense)
 		draw_frame(d, box->row, box->rows, span);
 	else if (!is_marked_kind(it)) {
 		draw_text(d, box->row, span.from, GRID_NORMAL, "[");
 		draw_text(d, box->row, span.to, GRID_NORMAL, "]");
 	}
+	if (d->is_dense)
+		d->has_edges = false;   /* they would cover the neighbours */
 	texts(d, box, it, attr);
 	mark(d, box, item, attr, has_focus);
 	if (has_focus)

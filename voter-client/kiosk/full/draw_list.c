@@ -61,6 +61,24 @@ uint16_t draw_list_rows(struct drawing *d)
 	return rows < UINT16_MAX ? (uint16_t)rows : UINT16_MAX;
 }
 
+/* Blank rows make items easier to touch, so only a contest with more than names gives them up. Its
+ * list has no frame at the end, and can use the row below the body too. */
+uint16_t draw_list_dense_rows(const struct drawing *d)
+{
+	const struct screen *s = d->s;
+	const uint16_t len = body_len(s), at = detail_column(d);
+	struct drawing dense = *d;
+	uint32_t rows = 0;
+
+	if (d->l.kind != LAYOUT_MIDDLE || s->at != AT_CONTEST || s->over != OVER_NONE || len == 0 ||
+	    (s->lines_len == 0 && s->item[len - 1].command != CMD_DETAILS))
+		return UINT16_MAX;
+	dense.is_dense = true;
+	for (uint16_t i = 0; i < len; i++)
+		rows += draw_item_rows(&dense, &s->item[i], false, at);
+	return rows <= UINT16_MAX ? (uint16_t)(rows - 1) : UINT16_MAX;
+}
+
 uint16_t draw_list_tallest(const struct drawing *d)
 {
 	return (uint16_t)(free_rows(d) - 1 - d->l.gap);
@@ -236,6 +254,8 @@ static void draw_pages(struct drawing *d)
 	d->at->page_after = page + 1 == p.len ? DRAW_NOWHERE : p.first[page + 1];
 	if (page + 1 < p.len)
 		d->after = (struct hint_range){ .from = p.first[page + 1] + 1u, .to = p.first[page + 2] };
+	for (uint16_t i = p.first[page + 1]; i < p.first[p.len]; i++)
+		d->names_after = (uint16_t)(d->names_after + (d->s->item[i].kind == MENU_OPTION));
 	draw_range(d, &p, page);
 	for (uint16_t i = p.first[page]; i < p.first[page + 1]; i++)
 		rows = (uint16_t)(rows + page_rows(d, i, detail_column(d)));
@@ -264,7 +284,11 @@ void draw_list(struct drawing *d)
 	if (len == 0)
 		return;
 	if (rows_of_all(d, false) > free_rows(d)) {
-		draw_pages(d);
+		d->is_dense = draw_list_dense_rows(d) <= free_rows(d);
+		if (d->is_dense)
+			draw_items(d, 0, len, false, UINT16_MAX, 0);
+		else
+			draw_pages(d);
 		return;
 	}
 	is_tall = (d->l.kind == LAYOUT_BIG || (d->l.gap != 0 && is_at_foot(d) && have_details(d))) &&

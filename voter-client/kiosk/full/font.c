@@ -8,6 +8,7 @@
 #include "voter-client/kiosk/full/font.h"
 
 #include "common/base/clock.h"
+#include "common/base/plain_locale.h"
 
 #include <poll.h>
 #include <stddef.h>
@@ -161,6 +162,8 @@ uint32_t font_instead(uint32_t code)
 	static const uint32_t like[][2] = { { 0x25ba, 0x25b6 }, { 0x25c4, 0x25c0 },
 	                                    { 0x2580, 0x2501 }, { 0x2584, 0x2501 } };
 
+	if (plain_locale_replaces(code))
+		return 0;
 	if (terminal_kind != CONSOLE || font_console_has(code))
 		return code;
 	for (size_t i = 0; i < sizeof(like) / sizeof(like[0]); i++)

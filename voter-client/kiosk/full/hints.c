@@ -5,6 +5,7 @@
  */
 #include "voter-client/kiosk/full/draw_impl.h"
 
+#include "common/text/text.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -134,6 +135,24 @@ void hints_page(char out[static DRAW_LABEL_BYTES], const struct screen *s,
 		(void)snprintf(out, DRAW_LABEL_BYTES, is_before ? words_in(l, "Previous: %u to %u") :
 		                                                  words_in(l, "More: %u to %u"),
 		               r->from, r->to);
+}
+
+const char *hints_skip(char out[static DRAW_LABEL_BYTES], const struct drawing *d,
+                       const struct screen_item *next, uint16_t columns)
+{
+	const char *const labels[] = { next->text, next->brief };
+
+	for (size_t i = 0; i < 2 && labels[i] != NULL; i++) {
+		/* Translators: on a small button, at most 27 letters with "Next". */
+		const int len = snprintf(out, DRAW_LABEL_BYTES,
+		                         words_count(d->s->language, "%s (skip %u name)",
+		                                     "%s (skip %u names)", d->names_after),
+		                         labels[i], d->names_after);
+
+		if (len < DRAW_LABEL_BYTES && text_width(out, (size_t)len) <= columns)
+			return out;
+	}
+	return draw_pick(next->text, next->brief, columns);
 }
 
 void hints_page_count(char out[static DRAW_LABEL_BYTES], const struct screen *s, unsigned int page,

@@ -444,8 +444,8 @@ enum plain_wish plain_parse(struct session_event *event, uint32_t *values,
 
 	(void)strange(&r);
 	if (!next_word(&first, &pos, r.end))
-		return s->at == AT_END && s->over == OVER_NONE ? event_of(&r, EV_COMMAND, CMD_DONE, 0) :
-		                                                 PLAIN_AGAIN;
+		return s->at == AT_END && s->over == OVER_NONE && !session_is_sending(s) ?
+		       event_of(&r, EV_COMMAND, CMD_DONE, 0) : PLAIN_AGAIN;
 	behind = pos;
 	/* Four letters of a code may be any word. */
 	if (s->over == OVER_PROOF)

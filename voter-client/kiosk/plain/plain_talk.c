@@ -337,7 +337,7 @@ static void ask_ballot(struct talk *t)
 	print(t, words_count(t->language, "District %s, %u contest.", "District %s, %u contests.",
 	                     style->contests_len), m->units[style->unit].name.in[t->s->set.language],
 	      style->contests_len);
-	print(t, words_in(t->language, "Fingerprint %s."), t->s->fingerprint);
+	print(t, words_in(t->language, "Card fingerprint %s."), t->s->fingerprint);
 	for (uint16_t i = 0; i < t->screen->lines_len; i++)
 		if (t->screen->line[i].role == LINE_WARN)
 			say(t, t->screen->line[i].text);

@@ -100,6 +100,25 @@ static struct query *entry_query(struct member *v, unsigned int repeat_ms)
 	return &v->entry;
 }
 
+static enum query_verdict judge_weight(void *ctx, const struct https_request *r,
+                                       unsigned int gateway)
+{
+	struct reader in;
+
+	(void)gateway;
+	reader_init(&in, r->response, r->len);
+	return r->status == 200 && r->len == sizeof(uint32_t) && reader_u32(&in, ctx) == ST_OK ?
+	       QUERY_ACCEPTED : QUERY_REJECTED;
+}
+
+static void ask_for_weight(struct member *v)
+{
+	struct query q = { .path = "weight", .body = v->credential.key_bytes, .body_len = KEY_BYTES,
+	                   .judge = judge_weight, .ctx = &v->weight };
+
+	(void)query_run(&q, &v->polls->pool, QUERY_PATIENCE_MS);   /* older gateways lack the route */
+}
+
 void member_look_up(struct member *v, struct polls *p, const struct credential_code *code)
 {
 	member_forget(v);
@@ -110,6 +129,8 @@ void member_look_up(struct member *v, struct polls *p, const struct credential_c
 	else if (query_run(entry_query(v, 0), &p->pool, POLLS_WAIT_MS) && v->state == MEMBER_PENDING &&
 	         !query_run(&v->other_receipt, &p->pool, QUERY_PATIENCE_MS))
 		ask_for_receipt(v, &v->other_receipt, v->reported);
+	if (v->state == MEMBER_UNUSED && p->m->weights_reveal)
+		ask_for_weight(v);
 }
 
 /* --- the ballot ------------------------------------------------------------------------------- */

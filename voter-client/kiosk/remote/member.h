@@ -28,6 +28,7 @@ struct member {
 	struct polls *polls;
 	enum member_state state;
 	uint16_t style;
+	uint32_t weight;                         /* as a gateway reports it; 0: not known */
 	uint8_t tracker[BALLOT_TRACKER_BYTES];   /* of the ballot that `state` is about */
 	uint8_t receipt[RECEIPT_BYTES_MAX];
 	size_t receipt_len;

@@ -27,6 +27,7 @@ static struct session_event found(struct remote_booth *b)
 	b->remote.voters = opened->voters;
 	b->notices_seen = open_state_notices(opened, 0, b->notices);
 	b->found.style = b->member.style;
+	b->found.weight = b->member.weight;
 	b->found.notices = b->notices;
 	b->found.fingerprint = credential_fingerprint(m->election_id, key, group_element_len(m->suite));
 	for (uint16_t i = 0; i < style->contests_len; i++) {

@@ -93,6 +93,7 @@ static const struct button BUTTON[CMD_COUNT] = {
 	[CMD_AGAIN] = { .text = WORDS("Vote now") },
 	[CMD_VOTE_NOW] = { .text = WORDS("Vote now") },
 	[CMD_DONE] = { .text = WORDS("Done") },
+	[CMD_OK] = { .text = WORDS("Keep waiting") },
 	[CMD_STILL] = { .text = WORDS("Yes, I am still voting"), .brief = WORDS("Yes, I am here") },
 	[CMD_ALL] = { .text = WORDS("See all contests") },
 	[CMD_CALL] = { .text = WORDS("Call a poll worker"), .brief = WORDS("Call a helper") },
@@ -134,6 +135,7 @@ static const struct button
 	NEW_BALLOT = { .text = WORDS("Cast a new ballot"),
 	               .detail = WORDS("Your new vote will replace the earlier one."),
 	               .detail_brief = WORDS("Replaces your earlier vote.") },
+	GIVE_UP = { .text = WORDS("Stop trying"), .detail = WORDS("Your vote may not arrive.") },
 	NO_VOTE = { .text = WORDS("I am done"), .detail = WORDS("Leave without voting.") };
 
 static const struct button *stop(const struct session *s)
@@ -169,6 +171,8 @@ static const struct button *button_of(const struct session *s, const struct scre
 		return &VOTE_STAYS;
 	if (c == CMD_VOTE_NOW && s->has_voted_before)
 		return &NEW_BALLOT;
+	if (c == CMD_DONE && session_is_sending(s))
+		return &GIVE_UP;
 	if (c == CMD_DONE && out->sign == SIGN_NOT_VOTED)
 		return &NO_VOTE;
 	return &BUTTON[c];

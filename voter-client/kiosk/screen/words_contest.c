@@ -5,6 +5,7 @@
 
 #include "common/define/rule_words.h"
 #include "common/ledger/amend.h"
+#include "common/words/digits.h"
 #include "voter-client/kiosk/session/votes.h"
 
 #include <stddef.h>
@@ -265,7 +266,10 @@ const char *words_option(const struct session *s, struct screen *out, uint16_t o
 		return s->shows_details ? add_details(s, out, text, &c->options[option].details) : text;
 	if (s->over != OVER_NONE || s->in_order || !session_has_statement(s, option))
 		return text;
-	return add_line(out, text, words_in(screen_language(s), "Statement: press D"));
+	if (facts[0] == '\0')
+		return add_line(out, text, words_in(screen_language(s), "Statement: press D"));
+	screen_append(out, ". ", words_in(screen_language(s), "Statement: press D"));
+	return text;
 }
 
 void words_statement(const struct session *s, struct screen *out)
@@ -323,16 +327,32 @@ static void say_seats(const struct session *s, struct screen *out)
 	                                              "There are %u seats to fill.", seats), seats));
 }
 
-/* Caps, reserved seats and re-opened nominations can decide whether a vote has any effect. */
-static void say_categories(const struct session *s, struct screen *out)
+/* Returns NULL if the contest is not weighted, or the voter's weight is not known. */
+static const char *weight_text(const struct session *s, struct screen *out)
+{
+	const struct manifest_contest *c = votes_contest(s, s->place);
+	const char *l = screen_language(s), *unit = c->weight_name.in[s->set.language];
+	char digits[DIGITS_TEXT];
+
+	if (s->weight == 0 || !s->c.manifest->weights_reveal || c->count == COUNT_HEADS)
+		return NULL;
+	return screen_print(out, words_in(l, "Your voting weight is %s%s%s."),
+	                    digits_text(digits, l, s->weight, c->weight_decimals),
+	                    unit == NULL ? "" : " ", unit == NULL ? "" : unit);
+}
+
+/* The weight, caps, reserved seats and re-opened nominations decide what effect a vote has. */
+static void say_effect(const struct session *s, struct screen *out)
 {
 	const struct manifest_contest *c = votes_contest(s, s->place);
 	char sentence[RULE_SENTENCE_TEXT];
-	const char *l = screen_language(s), *text = NULL;
+	const char *l = screen_language(s), *text;
+	const bool has_rules = c->outcome.categories_len > 0 || c->outcome.has_reopen;
 
-	if ((c->outcome.categories_len == 0 && !c->outcome.has_reopen) || s->in_order)
+	if (s->in_order)
 		return;
-	for (unsigned int i = 0; rule_sentence(sentence, c, i, s->set.language, l); i++)
+	text = weight_text(s, out);
+	for (unsigned int i = 0; has_rules && rule_sentence(sentence, c, i, s->set.language, l); i++)
 		text = add_line(out, text, sentence);
 	if (text != NULL)
 		screen_say(out, LINE_PLAIN, text);
@@ -355,7 +375,7 @@ void words_contest(const struct session *s, struct screen *out)
 	}
 	say_contest_notices(s, out);
 	say_details(s, out);
-	say_categories(s, out);
+	say_effect(s, out);
 	say_so_far(s, out);
 	status(s, out);
 	if (warning != NULL) {

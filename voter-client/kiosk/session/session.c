@@ -120,6 +120,7 @@ static void forget_voter(struct session *s)
 	if (s->end != END_USED)
 		mem_wipe(s->live_tracker, sizeof(s->live_tracker));
 	s->style = 0;
+	s->weight = 0;
 	mem_wipe(s->shift, sizeof(s->shift));
 	s->notices = NULL;
 	s->notices_len = 0;
@@ -269,6 +270,7 @@ static unsigned int found(struct session *s, const struct session_found *f)
 		return session_finish(s, f->is_refused ? END_REJECTED : END_KEPT);
 	}
 	s->style = f->style;
+	s->weight = f->weight;
 	memcpy(s->shift, f->shift, sizeof(s->shift));
 	s->notices = f->notices;
 	s->notices_len = f->notices_len;

@@ -257,6 +257,7 @@ struct session {
 	char belenios_code[BELENIOS_CODE_TEXT];   /* instead, where the card's is one of Belenios */
 	char proof[SESSION_PROOF_CHARS + 1];      /* the last characters of the card's code */
 	uint16_t style;
+	uint32_t weight;                  /* on the roll; 0: not known */
 	uint8_t shift[LIMIT_STYLE_CONTESTS][LIMIT_OPTIONS];   /* see session_event.h */
 	char fingerprint[CREDENTIAL_FINGERPRINT_TEXT];
 	const struct election_notice *notices;   /* borrowed; of all contests */
@@ -326,6 +327,8 @@ bool session_has_statement(const struct session *s, uint16_t option);
 /* Are the current contest's statements too long for its list, so that they open one at a time? */
 bool session_opens_statements(const struct session *s);
 
+/* Is the ballot still being sent from the last screen, so that leaving may lose it? */
+bool session_is_sending(const struct session *s);
 /* Does the way on lead to the page with the voter's order? */
 bool session_leads_to_order(const struct session *s);
 

@@ -120,6 +120,7 @@ enum session_event_kind {
 /* What the chain and the spool record about a credential. */
 struct session_found {
 	uint16_t style;
+	uint32_t weight;                  /* 0: not known */
 	uint64_t fingerprint;
 	const uint8_t *live_tracker;      /* of its live ballot, or NULL */
 	const uint8_t *waiting_tracker;   /* of an unpublished ballot cast here, or NULL */

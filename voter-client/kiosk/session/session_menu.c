@@ -144,6 +144,11 @@ static void opened_menu(const struct session *s, struct menu *m)
 	add_command(m, differences == 0 && s->no_tests_left ? PLACE_NEXT : PLACE_BACK, CMD_STOP);
 }
 
+bool session_is_sending(const struct session *s)
+{
+	return s->at == AT_END && s->end == END_REMOTE && s->outcome == OUTCOME_UNCONFIRMED;
+}
+
 /* Whoever has not voted is asked to; whoever has may go. */
 static void end_menu(const struct session *s, struct menu *m)
 {
@@ -151,6 +156,11 @@ static void end_menu(const struct session *s, struct menu *m)
 	                (s->end == END_VOIDED || s->end == END_CLEARED || s->end == END_STOPPED ||
 	                 (s->end == END_TEST_LEFT && !s->no_tests_left));
 
+	if (session_is_sending(s)) {
+		add_command(m, PLACE_BODY, CMD_DONE);
+		add_command(m, PLACE_NEXT, CMD_OK);
+		return;
+	}
 	if (session_offers_check(s))
 		add_command(m, PLACE_BODY, CMD_CHECK);
 	if (can_vote && s->has_voted_before)

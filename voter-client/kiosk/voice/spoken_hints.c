@@ -29,6 +29,7 @@ static const char *const PURPOSE[CMD_COUNT] = {
 	[CMD_STOP] = WORDS("To stop without voting, %s."),
 	[CMD_STILL] = WORDS("To continue voting, %s."),
 	[CMD_DONE] = WORDS("When you are done, %s."),
+	[CMD_OK] = WORDS("To keep waiting, %s."),
 	[CMD_START] = WORDS("To start, %s."),
 	[CMD_ALL] = WORDS("To hear all contests, %s."),
 	[CMD_CALL] = WORDS("To call a poll worker, %s."),
@@ -81,6 +82,10 @@ const char *spoken_purpose(const struct session *s, enum session_command command
 	case CMD_DETAILS:
 		text = s->shows_details && !session_opens_statements(s) ?
 		       WORDS("To leave out the descriptions, %s.") : WORDS("For the descriptions, %s.");
+		break;
+	case CMD_DONE:
+		if (session_is_sending(s))
+			text = WORDS("To stop trying, although your vote may not arrive, %s.");
 		break;
 	case CMD_VOTE_NOW:
 		if (s->has_voted_before)
