@@ -9,6 +9,7 @@
 #include "common/desk/talk.h"
 #include "common/explain/result_rule_words.h"
 #include "common/office/consent.h"
+#include "common/office/key_holders.h"
 #include "common/office/ready.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
@@ -60,19 +61,29 @@ static struct consent consent_of(const struct manifest *m, uint16_t names)
 	return (struct consent){ show_consent, m, words_user_language(), names, false };
 }
 
-static void show_rules(const struct manifest *m)
+static void show_trustees(const struct manifest *m)
 {
-	const struct consent consent = consent_of(m, 0);
 	char address[ADDRESS_TEXT_MAX + 1];
 
-	talk_say(TALK_PLAIN, "Page 1: the rules");
-	talk_say(TALK_LIST, "%s", m->title.in[0]);
-	consent_terms(&consent);
 	talk_say(TALK_LIST, "%s", talk_word("The trustees and their servers"));
 	for (unsigned int i = 0; i < m->trustees_len; i++) {
 		address_format(address, &m->trustees[i].address);
 		talk_say(TALK_LIST, "  %s: %s", m->trustees[i].name, address);
 	}
+}
+
+/* The trustees of a hosted election run no servers. */
+static void show_rules(const struct manifest *m, bool is_hosted)
+{
+	const struct consent consent = consent_of(m, 0);
+
+	talk_say(TALK_PLAIN, "Page 1: the rules");
+	talk_say(TALK_LIST, "%s", m->title.in[0]);
+	consent_terms(&consent);
+	for (unsigned int i = 0; is_hosted && i < m->trustees_len; i++)
+		show_consent(CONSENT_TERM, i == 0 ? talk_word("Trustees") : "", m->trustees[i].name);
+	if (!is_hosted)
+		show_trustees(m);
 	if (m->rehearsal)
 		talk_say(TALK_WAIT, "This is a REHEARSAL. The votes do not count.");
 }
@@ -91,23 +102,66 @@ static enum status end_page(unsigned int next, bool *changes)
 	return answer_word(changes, "To correct something, type [change]. To go on, press Enter");
 }
 
-enum status pages_ballot(const struct manifest *m, bool *changes)
+static void show_ballot(const struct manifest *m, uint16_t language, bool is_folded)
+{
+	struct consent consent = consent_of(m, language);
+
+	consent.omits_descriptions = is_folded;
+	talk_gap();
+	pager_begin();
+	talk_say(TALK_PLAIN, "Page %u: what voters read in %s: %s", language + 2U,
+	         words_name(m->languages[language]), m->title.in[language]);
+	consent_ballot(&consent);
+}
+
+/* Leaves the question on the last page to the caller. */
+static enum status show_pages(const struct manifest *m, bool *changes, bool is_folded)
 {
 	pager_begin();
-	show_rules(m);
+	show_rules(m, is_folded && key_holders_have_one_operator(m));
 	for (uint16_t l = 0; l < m->languages_len; l++) {
-		const struct consent consent = consent_of(m, l);
 		const enum status st = end_page(l + 2U, changes);
 
 		if (st != ST_OK || (changes != NULL && *changes))
 			return st;
-		talk_gap();
-		pager_begin();
-		talk_say(TALK_PLAIN, "Page %u: what voters read in %s: %s", l + 2U,
-		         words_name(m->languages[l]), m->title.in[l]);
-		consent_ballot(&consent);
+		show_ballot(m, l, is_folded);
 	}
-	return end_page(0, changes);
+	return ST_OK;
+}
+
+enum status pages_ballot(const struct manifest *m, bool *changes)
+{
+	const enum status st = show_pages(m, changes, false);
+
+	return st != ST_OK || (changes != NULL && *changes) ? st : end_page(0, changes);
+}
+
+static bool has_descriptions(const struct manifest *m)
+{
+	bool has_one = m->details.description.in[0] != NULL;
+
+	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++) {
+		has_one |= c->details.description.in[0] != NULL;
+		for (uint16_t i = 0; i < c->options_len; i++)
+			has_one |= c->options[i].details.description.in[0] != NULL;
+	}
+	return has_one;
+}
+
+enum status pages_ballot_folded(const struct manifest *m)
+{
+	bool reads = false;
+	enum status st = show_pages(m, NULL, true);
+
+	if (st == ST_OK)
+		st = !has_descriptions(m) ? end_page(0, NULL) :
+		     answer_word(&reads, "You also sign the full texts and statements. To see them, type "
+		                 "[read]. To go on, press Enter");
+	for (uint16_t l = 0; st == ST_OK && reads && l < m->languages_len; l++) {
+		show_ballot(m, l, false);
+		st = end_page(0, NULL);
+	}
+	return st;
 }
 
 /* --- the poster ------------------------------------------------------------------------------ */
@@ -196,14 +250,20 @@ enum status pages_poster(const struct manifest *m)
 
 enum status pages_ready(const struct desk *d, enum tx_type step, bool *is_red)
 {
+	return pages_checklist(d->audit.election, is_red, step, &d->people);
+}
+
+enum status pages_checklist(const struct election *e, bool *is_red, enum tx_type step,
+                            const struct people *people)
+{
 	struct ready r;
-	enum status st = ready_make(&r, d->audit.election, step);
+	enum status st = ready_make(&r, e, step);
 
 	*is_red = r.red > 0;
 	for (size_t i = 0; i < r.count && st == ST_OK; i++) {
 		const struct ready_line *line = &r.lines[i];
-		const struct person *place = line->kiosk == LIMIT_KIOSKS ? NULL :
-		                             people_machine(&d->people, line->kiosk + 1);
+		const struct person *place = people == NULL || line->kiosk == LIMIT_KIOSKS ? NULL :
+		                             people_machine(people, line->kiosk + 1);
 
 		if (line->plain != NULL)
 			talk_say(line->colour == READY_RED ? TALK_STOP :
@@ -212,6 +272,28 @@ enum status pages_ready(const struct desk *d, enum tx_type step, bool *is_red)
 	}
 	ready_free(&r);
 	return st;
+}
+
+static const char *consent_text(enum tx_type type)
+{
+	if (type == TX_OPEN)
+		return talk_word("You are about to open the polls for these voters. Check the numbers "
+		                 "against the published register.");
+	if (type == TX_CLOSE)
+		return talk_word("You are about to close the polls. After that, nobody can start voting.");
+	if (type == TX_END)
+		return talk_word("You are about to end the voting. Votes that arrive later will not be "
+		                 "counted.");
+	return talk_word("You are about to sign this result.");
+}
+
+void pages_step(enum tx_type type, bool is_red)
+{
+	talk_gap();
+	if (is_red)
+		talk_say(TALK_PLAIN, "One of the lines above says STOP. Ask the election officer before "
+		         "you agree.");
+	talk_say(TALK_PLAIN, "%s", consent_text(type));
 }
 
 /* Existing scripts press Enter at every prompt that says "To go on, press Enter", so Enter accepts.

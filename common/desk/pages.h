@@ -10,6 +10,8 @@
 /* Shows the rules, and then the ballot in each language, one page at a time.  ST_DENIED: the user
  * gave up.  Unless `changes` is NULL, the user can stop to make a correction, which sets it. */
 MUST_USE enum status pages_ballot(const struct manifest *m, bool *changes);
+/* The same, but descriptions and statements appear only if the user asks for them. */
+MUST_USE enum status pages_ballot_folded(const struct manifest *m);
 /*
  * Shows five of the six words on the election's poster, and asks for the sixth.  ST_ELECTION: a
  * wrong word was typed twice.  ST_AGAIN: the answer was empty.
@@ -18,6 +20,11 @@ MUST_USE enum status pages_poster(const struct manifest *m);
 /* Shows the step's checklist (ready.h) in everyday words.  Sets *is_red if going on may lose votes
  * or the result. */
 MUST_USE enum status pages_ready(const struct desk *d, enum tx_type step, bool *is_red);
+/* The same without a USB drive.  `people` names the voting machines, and may be NULL. */
+MUST_USE enum status pages_checklist(const struct election *e, bool *is_red, enum tx_type step,
+                                     const struct people *people);
+/* After the checklist, says what a trustee agrees to. */
+void pages_step(enum tx_type type, bool is_red);
 /* Shows an official's proposal (motion.h).  ST_FORMAT: it cannot be shown, and must not be
  * signed. */
 MUST_USE enum status pages_motion(const struct election *e, const struct proposal *p);

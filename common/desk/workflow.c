@@ -106,6 +106,18 @@ static void say_status(const struct workflow *m)
 	}
 }
 
+static void say_other_ways(void)
+{
+	talk_say(TALK_PLAIN, "This command works with an election's USB drive. If you have none, press "
+	         "Ctrl-C and type one of these:");
+	talk_say(TALK_LIST, "%-22s %s", "kalpis try", talk_word("try an election on this computer"));
+	talk_say(TALK_LIST, "%-22s %s", "kalpis vote", talk_word("vote in an online election"));
+	talk_say(TALK_LIST, "%-22s %s", "kalpis trustee online",
+	         talk_word("use a trustee's invitation link"));
+	talk_say(TALK_LIST, "%-22s %s", "kalpis --help", talk_word("list all commands"));
+	talk_gap();
+}
+
 /* Sets m->root to the drive, waiting for it if necessary.  Leaves it "" if there is no drive and
  * the laptop's copy may be used instead. */
 static enum status find_root(struct workflow *m, const struct workflow_options *o,
@@ -122,6 +134,8 @@ static enum status find_root(struct workflow *m, const struct workflow_options *
 	say_status(m);
 	if (o->stick != NULL)
 		return fault_set(fault, ST_NOT_FOUND, "there is no folder %s", o->stick);
+	if (!has_copy(m))
+		say_other_ways();
 	st = usb_mount_wait(m->root, "kalpis", SPARE_FOLDERS, "Please plug in the white USB drive.");
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "no USB drive was found");
 }
@@ -163,6 +177,7 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 	m->desk = (struct desk){ .has_chain = false };
 	m->can_stay = o->stay;
 	m->stays = false;
+	m->next = NULL;
 	if (!talk_is_terminal()) {
 		(void)fault_set(fault, ST_USAGE, "this command needs a terminal");
 		fault_next(fault, "Run it in a terminal window. In scripts, use the other commands.");
@@ -476,12 +491,22 @@ static void say_where_to(const struct desk *d, const struct person *next)
 		talk_say(TALK_NEXT, "Unplug the white USB drive. Give it to %s.", next->name);
 }
 
+static void say_polling_day(const struct desk *d, const struct person *next)
+{
+	if (d->me.role != DESK_MACHINE && people_find(&d->people, DESK_MACHINE, 1) != NULL)
+		talk_say(TALK_NEXT, "To start a voting machine, run the command \"kalpis\" on it. It needs "
+		         "no USB drive.");
+	talk_say(TALK_NEXT, "Keep the white USB drive. When the polls are to close, give it to %s.",
+	         next->name);
+}
+
 /* Tells the user what to do with the drive.  A user who did not agree to sign keeps the drive,
  * unless the other trustees can continue without them. */
 static void say_next(struct workflow *m, bool agreed)
 {
 	const struct desk *d = &m->desk;
-	const struct person *officer = people_find(&d->people, DESK_OFFICER, 1), *next = desk_next(d);
+	const struct person *officer = people_find(&d->people, DESK_OFFICER, 1);
+	const struct person *next = m->next != NULL ? m->next : desk_next(d);
 	const char *comma = officer->phone[0] != '\0' ? ", " : "";
 	struct proposal motion;
 
@@ -513,9 +538,7 @@ static void say_next(struct workflow *m, bool agreed)
 		talk_say(TALK_NEXT, "Keep the white USB drive. The next step is yours too.");
 	else if (d->has_chain && d->due.act == DUE_CLOSE && d->me.role != DESK_TRUSTEE &&
 	         next->role == DESK_TRUSTEE && !motion_for(&motion, d, next))
-		talk_say(TALK_NEXT, "Keep the white USB drive. When the polls are to close, give it to "
-		         "%s.",
-		         next->name);
+		say_polling_day(d, next);
 	else {
 		m->stays = m->can_stay;
 		if (m->stays)

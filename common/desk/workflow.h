@@ -21,6 +21,7 @@ struct workflow {
 	char root[LIMIT_PATH_BYTES];     /* the drive's mount point; "" if there is no drive */
 	char home[LIMIT_PATH_BYTES];     /* where this laptop keeps keys and its own copy */
 	struct desk desk;
+	const struct person *next;       /* who gets the drive out of turn; usually NULL */
 	uint64_t medium;                 /* device number (st_dev) of root; 0 if there is no drive */
 	bool is_found;                   /* root was auto-detected, so the program can wait for it */
 	bool can_stay;                   /* a copy of workflow_options.stay */

@@ -507,6 +507,17 @@ static void say_trustees(struct ready *r, const struct election *e)
 	    "check-key");
 }
 
+/* Whether any admitted device is not a gateway. */
+static bool has_kiosk(const struct election *e)
+{
+	struct params_device device;
+
+	for (unsigned int i = 0; i < LIMIT_KIOSKS; i++)
+		if (election_device(e, i, &device) == ST_OK && !device.is_gateway)
+			return true;
+	return false;
+}
+
 static void say_admitted(struct ready *r, const struct election *e)
 {
 	struct params_device device;
@@ -522,6 +533,11 @@ static void say_admitted(struct ready *r, const struct election *e)
 	if (count == 0) {
 		say(r, READY_RED, "no kiosk is admitted: nobody can vote");
 		in_words(r, "No voting machine has been set up, so nobody could vote.");
+		return;
+	}
+	if (!has_kiosk(e)) {
+		say(r, READY_GOOD, "%u gateway%s admitted", count, count == 1 ? " is" : "s are");
+		in_words(r, "The voting website is registered.");
 		return;
 	}
 	if (count == last - first + 1)
@@ -549,8 +565,11 @@ static void say_unsent(struct ready *r, const struct election *e)
 			continue;
 		if (!election_has_closed(e, i)) {
 			say(r, READY_RED, "kiosk %u has not closed: ballots that wait there will be LOST", i);
-			in_words(r, "This voting machine has not closed. Any votes that it has not sent yet "
-			         "would be LOST.");
+			in_words(r, device.is_gateway ?
+			         WORDS("The voting website has not closed. Any votes that it has not sent yet "
+			               "would be LOST.") :
+			         WORDS("This voting machine has not closed. Any votes that it has not sent yet "
+			               "would be LOST."));
 			if (r->st == ST_OK)
 				r->lines[r->count - 1].not_closed = r->lines[r->count - 1].kiosk = i;
 		} else if (waiting > 0) {
@@ -611,16 +630,11 @@ static void say_audits_wanted(struct ready *r, uint32_t voters)
  * cannot be audited. */
 static void say_audit_reminder(struct ready *r, const struct election *e)
 {
-	struct params_device device;
-
-	for (unsigned int k = 0; k < LIMIT_KIOSKS; k++) {
-		if (election_device(e, k, &device) != ST_OK || device.is_gateway)
-			continue;
-		say(r, READY_NOTE, "ask whether every kiosk was tested; a single one could hide fraud");
-		in_words(r, "Before the polls close, ask the poll workers whether they have tested every "
-		         "voting machine. A single untested machine could hide fraud.");
+	if (!has_kiosk(e))
 		return;
-	}
+	say(r, READY_NOTE, "ask whether every kiosk was tested; a single one could hide fraud");
+	in_words(r, "Before the polls close, ask the poll workers whether they have tested every "
+	         "voting machine. A single untested machine could hide fraud.");
 }
 
 /* --- the checklist ---------------------------------------------------------------------------- */
@@ -763,7 +777,8 @@ enum status ready_make(struct ready *r, const struct election *e, enum tx_type s
 		say_placeholders(r, e);
 		say_known_lot(r, m);
 		say_vacant(r, e);
-		say_audits_wanted(r, roll_voters(election_roll(e)));
+		if (has_kiosk(e) || !manifest_is_remote(m))
+			say_audits_wanted(r, roll_voters(election_roll(e)));
 		say_trustees(r, e);
 		say_spare_keys(r, e);
 	} else {

@@ -6,7 +6,6 @@
 #include "common/base/crash.h"
 #include "common/base/file.h"
 #include "common/define/terms.h"
-#include "common/desk/talk.h"
 #include "common/office/show.h"
 #include "common/rules/genesis.h"
 #include "common/wire/pubfile.h"
@@ -246,7 +245,7 @@ static void print_rules(const struct manifest *m)
 	consent_terms(&consent);
 }
 
-void print_manifest(const struct manifest *m, bool is_online)
+void print_manifest(const struct manifest *m)
 {
 	enum manifest_warning warnings[WARNING_COUNT];
 	char print[OFFICE_FINGERPRINT_TEXT];
@@ -269,10 +268,7 @@ void print_manifest(const struct manifest *m, bool is_online)
 		consent_ballot(&consent);
 	}
 	for (size_t i = 0; i < count; i++)
-		if (!is_online)
-			cli_say("note         %s", fault_word(manifest_warning_text(warnings[i])));
-		else if (warnings[i] != WARNING_BATCH_MIN && warnings[i] != WARNING_FINISH)
-			talk_say(TALK_PLAIN, "%s", fault_word(manifest_warning_text(warnings[i])));
+		cli_say("note         %s", fault_word(manifest_warning_text(warnings[i])));
 }
 
 enum status manifest_read(struct manifest **out, struct fault *fault)
@@ -348,7 +344,7 @@ int run_sign_genesis(void)
 	enum status st = manifest_read(&m, &fault);
 
 	if (st == ST_OK) {
-		print_manifest(m, false);
+		print_manifest(m);
 		st = sign_manifest(m, &fault);
 	}
 	if (st == ST_OK && manifest_is_remote(m))

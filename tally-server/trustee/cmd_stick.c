@@ -67,6 +67,13 @@ static bool had_key(const struct desk *d)
 	       stick_find(&d->stick, USB_FILE_CARD, DESK_TRUSTEE, d->me.number) != NULL;
 }
 
+static enum status await_mixer(struct keyring *s, struct fault *fault)
+{
+	const enum status st = stick_offer_round(s);
+
+	return st != ST_OK || s->flow.next != NULL ? st : stick_remix(s, fault);
+}
+
 static enum status serve(struct keyring *s, struct fault *fault)
 {
 	struct desk *d = s->desk;
@@ -96,7 +103,7 @@ static enum status serve(struct keyring *s, struct fault *fault)
 		if (d->has_chain && d->due.act <= DUE_CONFIRM && !desk_has_pending_tx(d))
 			st = stick_offer_to_skip(s, fault);
 		else if (d->has_chain && d->due.act == DUE_MIX)
-			st = desk_mixer(d) == d->me.number ? stick_share(s, fault) : stick_remix(s, fault);
+			st = desk_mixer(d) == d->me.number ? stick_share(s, fault) : await_mixer(s, fault);
 	}
 	return st;
 }

@@ -8,7 +8,8 @@
 #include "tally-server/trustee/chat.h"
 
 #include "common/base/file.h"
-#include "common/desk/pager.h"
+#include "common/base/plain_locale.h"
+#include "common/desk/pages.h"
 #include "common/desk/talk.h"
 #include "common/office/ready.h"
 #include "common/office/trustee_tasks.h"
@@ -93,11 +94,17 @@ static enum status make_key(struct tasks *t, struct fault *fault)
 			st = keyfile_load(k, opt.key, KEYFILE_TRUSTEE, words);
 	}
 	mem_secret_free(words);
-	if (st != ST_OK)
-		return fault_set(fault, st, "the key could not be written to %s", opt.key);
+	return st == ST_OK ? st : fault_set(fault, st, "the key could not be written to %s", opt.key);
+}
+
+static enum status await_backup(struct fault *fault)
+{
+	char line[TALK_LINE];
+
 	talk_say(TALK_NEXT, "Copy your key file to a USB drive, and keep the paper somewhere else:");
 	printf("%s\n", opt.key);
-	return ST_OK;
+	return talk_ask(line, "Do this now: without the file, you cannot help to count. To go on, "
+	                "press Enter") == ST_OK ? ST_OK : talk_interrupted(fault);
 }
 
 static enum status unlock(struct tasks *t, bool may_make, struct fault *fault)
@@ -137,7 +144,7 @@ static enum status send_card(struct tasks *t, struct fault *fault)
 		return st;
 	if (pubfile_parse(&node, text, strlen(text)) != ST_OK)
 		return chat_stop(fault, fault_word("What the server sent did not pass the checks."));
-	if (t->card_len == 0)
+	if (t->card_len == 0 && (st = await_backup(fault)) == ST_OK)
 		st = trustee_card(t->visit.key, &node, name, address, t->card, &t->card_len, fault);
 	return st == ST_OK ? answer(t, t->card, t->card_len, fault) : st;
 }
@@ -173,18 +180,17 @@ static enum status agree_to_ballot(struct tasks *t, struct fault *fault)
 	const struct manifest *m = t->visit.audit.manifest;
 	const struct consent consent = print_consent(m, 0);
 	const size_t len = strlen(t->signed_before);
-	char digits[2 * HASH256_BYTES + 1], line[TALK_LINE];
+	char digits[2 * HASH256_BYTES + 1];
 	uint32_t smallest;
 	enum status st;
 
 	t->objection = "ballot";
-	pager_begin();
-	print_manifest(m, true);
+	talk_gap();
+	if ((st = pages_ballot_folded(m)) != ST_OK)
+		return fault_set(fault, st, "you did not type yes");
 	smallest = consent_groups(&consent, NULL);
 	if (len > 0)
 		talk_say(TALK_PLAIN, "The ballot has changed since you last agreed to it.");
-	if ((st = talk_ask(line, "When you have read this, press Enter")) != ST_OK)
-		return fault_set(fault, st, "you did not type yes");
 	if ((st = bind_ask(m->election_id, fault)) != ST_OK ||
 	    (st = ask_yes("Do you agree to this ballot and these rules?", fault)) != ST_OK ||
 	    (st = ask_small_group(smallest, fault)) != ST_OK)
@@ -271,6 +277,27 @@ static enum status read_chain(struct tasks *t, struct fault *fault)
 
 /* --- tasks on the chain ----------------------------------------------------------------------- */
 
+/* Uses the guided workflow's wording for the proposals that it has. read_chain has tested the
+ * key. */
+static enum status ask_approval(struct visit *v, const struct proposal *p, struct fault *fault)
+{
+	const enum tx_type type = (enum tx_type)p->tx[0];
+	bool is_red = false;
+	enum status st;
+
+	if (type == TX_KIOSK_CLOSING || type == TX_MIXERS)
+		return approval_ask(v, p, fault);
+	talk_gap();
+	st = ready_has(type) ? pages_checklist(v->audit.election, &is_red, type, NULL) :
+	                       pages_motion(v->audit.election, p);
+	if (st != ST_OK)
+		return fault_set(fault, st, "the proposal cannot be shown: %s", fault_reason(st));
+	if (ready_has(type))
+		pages_step(type, is_red);
+	st = ask_yes("Sign this proposal?", fault);
+	return st == ST_OK ? approval_write(v, p, fault) : st;
+}
+
 static enum status approve(struct tasks *t, struct fault *fault)
 {
 	static const uint8_t ALLOWED[] = { TX_OPEN, TX_EXTEND, TX_CANCEL, TX_NOTICE, TX_DECISION,
@@ -294,7 +321,7 @@ static enum status approve(struct tasks *t, struct fault *fault)
 		t->objection = "proposal";
 		out = next_answer(t);
 		opt.out = out.text;
-		st = approval_ask(&t->visit, &p, fault);
+		st = ask_approval(&t->visit, &p, fault);
 	}
 	free(file);
 	return st;
@@ -414,6 +441,7 @@ int run_tasks(void)
 	ssize_t len = 0;
 
 	talk_begin();
+	plain_locale_filter_stdout();
 	(void)read_text(t.signed_before, sizeof(t.signed_before), signed_path().text, NULL);
 	while (st == ST_OK && (len = read(TASKS_FD, task, sizeof(task) - 1)) > 0) {
 		task[len] = '\0';

@@ -45,6 +45,9 @@ MUST_USE enum status stick_may_decrypt(const struct desk *d, struct fault *fault
 void stick_say_digits(const uint8_t hash[static 32]);
 /* Prints all 64 digits of the tally's digest, if there is a tally. */
 void stick_say_digest(const struct desk *d);
+/* If trustees must compare that digest before the first of them decrypts, offers to send the drive
+ * to the next one, who cannot see the digest without it.  Accepting sets s->flow.next. */
+MUST_USE enum status stick_offer_round(struct keyring *s);
 /* When another trustee has stalled the mixing, asks whether to wait or to restart the mixing
  * (stick_remix.c). */
 MUST_USE enum status stick_remix(struct keyring *s, struct fault *fault);

@@ -149,19 +149,6 @@ enum status stick_approve(const struct keyring *s, const struct proposal *p, str
 	return st;
 }
 
-static const char *consent_text(enum tx_type type)
-{
-	if (type == TX_OPEN)
-		return talk_word("You are about to open the polls for these voters. Check the numbers "
-		                 "against the published register.");
-	if (type == TX_CLOSE)
-		return talk_word("You are about to close the polls. After that, nobody can start voting.");
-	if (type == TX_END)
-		return talk_word("You are about to end the voting. Votes that arrive later will not be "
-		                 "counted.");
-	return talk_word("You are about to sign this result.");
-}
-
 static unsigned int still_needed(const struct desk *d, enum tx_type type)
 {
 	unsigned int have = desk_count(d, type);
@@ -186,11 +173,7 @@ enum status stick_agree(struct keyring *s, enum tx_type type, struct fault *faul
 	}
 	if (type == TX_OPEN)
 		say_spare_limit(s);
-	talk_gap();
-	if (is_red)
-		talk_say(TALK_PLAIN, "One of the lines above says STOP. Ask the election officer before "
-		         "you agree.");
-	talk_say(TALK_PLAIN, "%s", consent_text(type));
+	pages_step(type, is_red);
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) == ST_OK &&
 	    (st = stick_approve(s, &p, fault)) == ST_OK) {
 		talk_say(TALK_OK, "You have agreed.");
@@ -297,6 +280,29 @@ static void say_comparison(const struct desk *d)
 	stick_say_digits(d->params->opened);
 }
 
+enum status stick_offer_round(struct keyring *s)
+{
+	const struct desk *d = s->desk;
+	const struct decrypt_view view = share_view(&d->audit);
+	unsigned int next = d->me.number;
+	bool passes = false;
+	enum status st;
+
+	if (!decrypt_policy_must_compare(&view) || decrypt_policy_confirmers(view.election) < 2 ||
+	    desk_count(d, TX_SHARE) + desk_count(d, TX_MIX) > 0)
+		return ST_OK;
+	st = answer_word(&passes, "Each trustee needs the USB drive to see the digits. If too few have "
+	                 "seen them, write yours down and type [pass]. To go on, press Enter");
+	if (st != ST_OK || !passes)
+		return st;
+	do
+		next = next % d->people.trustees + 1;
+	while (!trustee_in(election_left(view.election), next));
+	s->flow.next = people_find(&d->people, DESK_TRUSTEE, next);
+	talk_say(TALK_OK, "Nothing was decrypted. The drive comes back if the count needs you.");
+	return ST_OK;
+}
+
 enum status stick_may_decrypt(const struct desk *d, struct fault *fault)
 {
 	const struct decrypt_view view = share_view(&d->audit);
@@ -381,6 +387,8 @@ enum status stick_share(struct keyring *s, struct fault *fault)
 		         "%u members were removed during the vote. You may ask the organiser who.",
 		         removed), removed);
 	say_comparison(d);
+	if ((st = stick_offer_round(s)) != ST_OK || s->flow.next != NULL)
+		return st;
 	talk_gap();
 	if (d->due.act == DUE_MIX)
 		talk_say(TALK_PLAIN, "You are about to help count these votes. For ranked questions, your "

@@ -67,9 +67,8 @@ struct consent print_consent(const struct manifest *m, uint16_t names);
 MUST_USE enum status ask_small_group(uint32_t ballots, struct fault *fault);
 /* For fault_word: what a trustee of a remote election must tell the voters. */
 extern const char ANNOUNCE_FINGERPRINT[];
-/* Prints everything that a trustee agrees to by signing the manifest. is_online omits the notes
- * about polling places. */
-void print_manifest(const struct manifest *m, bool is_online);
+/* Prints everything that a trustee agrees to by signing the manifest. */
+void print_manifest(const struct manifest *m);
 /* Prints what would be decrypted, and returns the size of the smallest group. */
 uint32_t print_sums(const struct visit *s);
 /* Print election, phase and head: what is looked at. */

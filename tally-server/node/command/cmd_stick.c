@@ -5,6 +5,7 @@
 
 #include "common/base/file.h"
 #include "common/define/terms.h"
+#include "common/desk/answer.h"
 #include "common/desk/pages.h"
 #include "common/words/words.h"
 
@@ -90,14 +91,33 @@ static enum status serve(const struct node_files *h, struct fault *fault)
 	return ST_OK;
 }
 
+/* Enter starts it, because existing scripts press that at "To go on". */
+static bool stays_stopped(void)
+{
+	bool stays = false;
+
+	if (answer_word(&stays, "This server is not running. To leave it stopped, type [stop]. "
+	                "Otherwise it is started. To go on, press Enter") == ST_OK && !stays)
+		return false;
+	talk_say(TALK_OK, "The server stays stopped.");
+	return true;
+}
+
 /* The visit that ends the election only says how to stop the server: the officer has yet to see
  * the result, and may have a tie to settle. */
 static enum status visit(struct workflow *m, const struct node_files *h, struct fault *fault)
 {
-	const bool was_finished = server_is_finished();
-	enum status st = serve(h, fault);
+	const struct desk *d = h->desk;
+	/* A server that was down does not know yet what the drive shows. */
+	const bool is_over = d->has_chain && d->params->phase >= PHASE_FINAL;
+	const bool was_running = server_is_responding();
+	const bool was_finished = was_running && (is_over || server_is_finished());
+	enum status st;
 
-	if (st != ST_OK || !server_is_finished())
+	if (is_over && !was_running && file_is_there(h->key) && !desk_awaits(d, &d->me) &&
+	    stays_stopped())
+		return ST_OK;
+	if ((st = serve(h, fault)) != ST_OK || !(is_over || server_is_finished()))
 		return st;
 	talk_say(TALK_PLAIN, "This server is now needed only by observers, and to put later decisions "
 	         "on record.");

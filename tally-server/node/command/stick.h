@@ -40,6 +40,7 @@ unsigned int server_find_port(const struct node_files *h);
 MUST_USE enum status server_clear_ports(const struct node_files *h, unsigned int base);
 /* Whether this server is running although its election is over.  Only then offer to stop it. */
 bool server_is_finished(void);
+bool server_is_responding(void);
 void server_offer_stop(const struct node_files *h);
 /* Whether the server has peers and has reached the chain height on the USB drive. If not, tell the
  * user. Also true if no other server should be running yet. */

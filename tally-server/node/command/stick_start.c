@@ -134,7 +134,7 @@ static enum status spawn(const struct node_files *h)
 	}) == ST_OK ? ST_OK : ST_IO;
 }
 
-static bool is_responding(void)
+bool server_is_responding(void)
 {
 	struct fault none = { 0 };
 	struct node_status now;
@@ -186,7 +186,7 @@ enum status server_spawn(const struct node_files *h, struct fault *fault)
 	uint64_t begun;
 	enum status st = write_files(h, fault);
 
-	if (st != ST_OK || is_responding())
+	if (st != ST_OK || server_is_responding())
 		return st;
 	if (server_clear_ports(h, base) == ST_EXISTS) {
 		(void)fault_set(fault, ST_TIMEOUT, "the server cannot start, because port %u is in use",
@@ -199,7 +199,7 @@ enum status server_spawn(const struct node_files *h, struct fault *fault)
 		return fault_set(fault, st, "the server cannot be started");
 	while (clock_mono_ms() - begun < START_MS) {
 		(void)usleep(POLL_EVERY_MS * 1000);
-		if (is_responding())
+		if (server_is_responding())
 			return ST_OK;
 	}
 	(void)fault_set(fault, ST_TIMEOUT, "the server did not start");
