@@ -53,6 +53,9 @@ static void say_risks(const struct manifest *m, struct screen *out)
 	if (sign_in_name_host(host, m))
 		screen_say(out, LINE_PLAIN, screen_print(out, words_in(l, "Whoever runs the sign-in at %s "
 		                                                       "could vote in your place."), host));
+	if (m->weights_reveal)
+		say(out, WORDS("Votes have different weights, so the totals can reveal how somebody "
+		               "voted."));
 	if (terms_disclosure(disclosure, m, l)[0] != '\0')
 		screen_say(out, LINE_PLAIN, screen_print(out, "%s", disclosure));
 }
@@ -64,7 +67,7 @@ static void say_trust(const struct session *s, struct screen *out)
 	const uint32_t voters = s->c.remote->voters;
 	char text[KEY_HOLDERS_TEXT];
 
-	screen_say(out, LINE_PLAIN, screen_print(out, "%s", key_holders_reader_sentence(text, m, l)));
+	screen_say(out, LINE_PLAIN, screen_print(out, "%s", key_holders_sentence(text, m, l)));
 	if (s->c.remote->is_station)
 		screen_append(out, " ", words_in(l, "Whoever controls this computer could see your vote."));
 	say_risks(m, out);
