@@ -7,8 +7,8 @@
 #include "common/base/file.h"
 #include "common/office/office.h"
 #include "common/office/poster.h"
-#include "common/text/number.h"
 #include "common/words/words.h"
+#include "voter-client/observer/follow/node_addresses.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -33,39 +33,6 @@ static void take_signals(void)
 		(void)sigaction(stopping[i], &sa, NULL);
 	sa.sa_handler = SIG_IGN;
 	(void)sigaction(SIGPIPE, &sa, NULL);
-}
-
-/* --- where the nodes are --------------------------------------------------------------------- */
-
-/* "2=host:port": the node's number, from 1, and the address as a card says it. */
-static enum status take_address(struct address *addresses, const struct manifest *m,
-                                const char *word, struct fault *fault)
-{
-	const char *equals = strchr(word, '=');
-	uint64_t number = 0;
-
-	if (equals != NULL &&
-	    number_decode(&number, word, (size_t)(equals - word), m->trustees_len) == ST_OK &&
-	    number > 0 &&
-	    address_parse(&addresses[number - 1], equals + 1, strlen(equals + 1)) == ST_OK)
-		return ST_OK;
-	(void)fault_set(fault, ST_USAGE, "\"%s\" does not say where a node is", word);
-	fault_why(fault, "It should be NUMBER=HOST:PORT, with a number from 1 to %u and the port that "
-	          "the node's card would name.", m->trustees_len);
-	return ST_USAGE;
-}
-
-static enum status open_port(struct port *port, const struct manifest *m, struct fault *fault)
-{
-	struct address addresses[LIMIT_TRUSTEES];
-	enum status st;
-
-	for (unsigned int i = 0; i < m->trustees_len; i++)
-		addresses[i] = m->trustees[i].address;
-	for (size_t i = 0; i < follow_opt.nodes.count; i++)
-		if ((st = take_address(addresses, m, follow_opt.nodes.word[i], fault)) != ST_OK)
-			return st;
-	return port_reader(port, m, addresses, fault);
 }
 
 /* --- watching -------------------------------------------------------------------------------- */
@@ -185,7 +152,7 @@ static int follow(const struct copy_source *from, struct sink *out)
 		}
 	}
 	if (st == ST_OK && (st = vault_open(&vault, c.folder, &fault)) == ST_OK)
-		st = open_port(&port, c.m, &fault);
+		st = node_addresses_connect(&port, c.m, &follow_opt.nodes, &fault);
 	if (st == ST_USAGE)
 		code = cli_misuse(&fault);
 	else if (st != ST_OK)

@@ -7,6 +7,7 @@
 #include "common/base/cli.h"
 #include "common/base/file.h"
 #include "common/base/file_version.h"
+#include "common/ledger/stretch.h"
 #include "common/office/poster.h"
 #include "common/rules/chain_store.h"
 #include "common/rules/genesis.h"
@@ -409,6 +410,21 @@ enum status copy_put_sigs(struct copy *c, const uint8_t *sigs, size_t len)
 	if ((st = store_put_genesis_sigs(c->store, each, count)) != ST_OK)
 		return break_down(c, st);
 	c->has_sigs = true;
+	return ST_OK;
+}
+
+enum status copy_take_certificate(struct copy *c, uint64_t height, const uint8_t *answer,
+                                  size_t len)
+{
+	uint8_t id[BLOCK_ID_BYTES];
+	struct message_response r;
+	struct stretch s;
+
+	if (message_response_decode(&r, answer, len) == ST_OK &&
+	    stretch_open(&s, &r, height, &c->committee) == ST_OK &&
+	    s.head.header.height == height && copy_id(c, id, height) == ST_OK &&
+	    memcmp(id, s.head.certificate.block, sizeof(id)) == 0)
+		return store_put_certificate(c->store, &s.head.certificate);
 	return ST_OK;
 }
 

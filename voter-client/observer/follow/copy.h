@@ -56,6 +56,11 @@ void copy_close(struct copy *c);
 /* The trustees' signatures, when the source had none: checked, then kept.  ST_SIGNATURE, ... */
 MUST_USE enum status copy_put_sigs(struct copy *c, const uint8_t *sigs, size_t len);
 
+/* Keeps the certificate in a node's answer to BLOCKS, if it is valid for our block at this height.
+ * Fails only if the store does. */
+MUST_USE enum status copy_take_certificate(struct copy *c, uint64_t height, const uint8_t *answer,
+                                           size_t len);
+
 /*
  * Cosignatures of the end and the result that a node passed on: each that holds is kept.  *forked
  * gets a bit for each node whose word is for another log.  ST_FORMAT, ST_LIMIT, ST_SIGNATURE: no

@@ -67,6 +67,7 @@ enum status lookout_new(struct lookout **out, const struct port *port, struct co
 	w->vault = vault;
 	w->heads_path = heads_path;
 	w->interval_ms = interval_ms;
+	w->timeout_ms = LOOKOUT_TIMEOUT_MS;
 	w->listener = listener;
 	w->turn = rng_below(port->nodes);
 	if ((st = heads_load(&w->heads, heads_path, &copy->committee, fault)) != ST_OK) {
@@ -85,6 +86,12 @@ void lookout_free(struct lookout *w)
 	free(w->answer);
 	free(w->strand.headers);
 	free(w);
+}
+
+void lookout_set_live(struct lookout *w, uint32_t timeout_ms)
+{
+	w->is_live = true;
+	w->timeout_ms = timeout_ms;
 }
 
 void lookout_fail(struct lookout *w, enum status st)
@@ -111,7 +118,7 @@ bool lookout_ask(struct lookout *w, struct question *q, enum message_kind kind, 
 	                        .had = copy_height(w->copy) };
 	if ((st = message_request_encode(&r, q->bytes, sizeof(q->bytes), &q->len)) == ST_OK &&
 	    (st = w->port->ask(w->port->ctx, &q->request, node, q->bytes, q->len,
-	                       LOOKOUT_TIMEOUT_MS)) == ST_OK)
+	                       w->timeout_ms)) == ST_OK)
 		q->is_asked = true;
 	if (st != ST_OK && st != ST_AGAIN)
 		lookout_fail(w, st);

@@ -87,6 +87,8 @@ MUST_USE enum status lookout_new(struct lookout **out, const struct port *port, 
                                  uint64_t interval_ms, const struct lookout_listener *listener,
                                  struct fault *fault);
 void lookout_free(struct lookout *w);
+/* For a live view: a silent node no longer delays the next requests to the others. */
+void lookout_set_live(struct lookout *w, uint32_t timeout_ms);
 
 /* Ask what is due.  unix_s: the date, for evidence. */
 void lookout_tick(struct lookout *w, uint64_t now_ms, uint64_t unix_s);

@@ -181,16 +181,9 @@ void lookout_fork_tick(struct lookout *w)
 void lookout_fork_answer(struct lookout *w, const uint8_t *bytes, size_t len)
 {
 	uint64_t height = w->fork_head.header.height;
-	uint8_t id[BLOCK_ID_BYTES];
-	struct message_response r;
-	struct stretch s;
 	enum status st;
 
-	if (bytes != NULL && message_response_decode(&r, bytes, len) == ST_OK &&
-	    stretch_open(&s, &r, height, &w->copy->committee) == ST_OK &&
-	    s.head.header.height == height && copy_id(w->copy, id, height) == ST_OK &&
-	    memcmp(id, s.head.certificate.block, sizeof(id)) == 0 &&
-	    (st = store_put_certificate(w->copy->store, &s.head.certificate)) != ST_OK)
+	if (bytes != NULL && (st = copy_take_certificate(w->copy, height, bytes, len)) != ST_OK)
 		lookout_fail(w, st);
 	close_fork(w);
 }

@@ -14,7 +14,7 @@ static void end_round(struct lookout *w)
 	enum status st;
 
 	for (uint32_t i = 0; i < w->port->nodes; i++)
-		if (w->peer[i].head_question.is_asked)
+		if (w->peer[i].head_question.is_asked && (!w->is_live || w->peer[i].has_answered))
 			return;
 	w->is_round = false;
 	w->rounds++;
@@ -27,11 +27,12 @@ static void end_round(struct lookout *w)
 
 void lookout_heads_tick(struct lookout *w)
 {
-	if (w->is_round || w->now_ms < w->round_ms)
+	if ((w->is_round && !w->is_live) || w->now_ms < w->round_ms)
 		return;
 	w->round_ms = w->now_ms + w->interval_ms;
 	for (uint32_t i = 0; i < w->port->nodes; i++)
-		w->is_round |= lookout_ask(w, &w->peer[i].head_question, MESSAGE_HEAD, i, 0, 0);
+		if (!w->peer[i].head_question.is_asked)
+			w->is_round |= lookout_ask(w, &w->peer[i].head_question, MESSAGE_HEAD, i, 0, 0);
 }
 
 /* --- one chain? ------------------------------------------------------------------------------ */

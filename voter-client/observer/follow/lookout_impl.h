@@ -53,6 +53,8 @@ struct lookout {
 	const char *heads_path;
 	const struct lookout_listener *listener;
 	uint64_t interval_ms;
+	uint32_t timeout_ms;
+	bool is_live;
 	uint64_t now_ms, unix_s;
 
 	struct peer peer[LIMIT_TRUSTEES];

@@ -6,6 +6,7 @@
 #include "voter-client/observer/follow/follow.h"
 
 #include "common/base/clock.h"
+#include "common/office/key_holders.h"
 #include "common/office/office.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
@@ -108,10 +109,12 @@ static void status_json(const struct manifest *m, const struct lookout_view *v)
 	printf("]}\n");
 }
 
+#define OPERATOR(m, node) key_holders_node_operator((char[KEY_HOLDERS_NAME]){ 0 }, (m), (node))
+
 /* What is to be said of a node that does not simply agree. */
 static void say_stand(const struct manifest *m, const struct lookout_view *v, uint32_t node)
 {
-	const char *name = m->trustees[node].name;
+	const char *name = OPERATOR(m, node);
 	unsigned long long shown = v->shown[node];
 
 	switch (v->stand[node]) {
@@ -184,7 +187,7 @@ void tell_evidence(const struct manifest *m, const struct evidence *e, const str
 {
 	if (!follow_opt.json) {
 		printf(fault_word("%s EVIDENCE, from what node %u (%s) showed. %s.\n"), now_text(),
-		       node + 1, m->trustees[node].name, words->what);
+		       node + 1, OPERATOR(m, node), words->what);
 		printf("%s%s\n%s%s\n%s%s\n", fault_word("  why:  "), words->why, fault_word("  next: "),
 		       words->next, fault_word("  file: "), path != NULL ? path :
 		       fault_word("(not saved: it is too large, or there are already enough of this "
@@ -262,7 +265,7 @@ static void tell_presence(const struct manifest *m, const struct presence *p)
 		unsigned int share = presence_share(n);
 
 		printf(fault_word("  %3u.%u %%  node %u (%s)"), share / 10, share % 10, i + 1,
-		       m->trustees[i].name);
+		       OPERATOR(m, i));
 		if (n->longest_ms > 0) {
 			clock_format(from, n->longest_from, 0);
 			printf(n->silences == 1 ? fault_word(": silent %llu time, at most %llu s, from %s") :

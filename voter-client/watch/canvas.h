@@ -1,0 +1,48 @@
+/*
+ * canvas.h: the full screen of the live view. Unlike the kiosk's screen, it keeps the terminal's
+ * background, scrollback and signals.
+ *
+ * Invariant: text is clipped to its field, and its control characters never reach the terminal.
+ */
+#ifndef KALPIS_WATCH_CANVAS_H
+#define KALPIS_WATCH_CANVAS_H
+
+#include <signal.h>
+#include <stdbool.h>
+
+enum style {
+	STYLE_PLAIN, STYLE_STRONG, STYLE_FAINT, STYLE_ACCENT, STYLE_GOOD, STYLE_WARNING, STYLE_BAD,
+	STYLE_BANNER, STYLE_SUCCESS, STYLE_ALARM, STYLES
+};
+
+/* Printable ASCII characters stand for themselves. */
+enum {
+	INPUT_NONE = 0, INPUT_LEFT = 256, INPUT_RIGHT, INPUT_UP, INPUT_DOWN, INPUT_PAGE_UP,
+	INPUT_PAGE_DOWN, INPUT_HOME, INPUT_END, INPUT_ENTER, INPUT_ESCAPE, INPUT_ERASE, INPUT_OTHER
+};
+
+/* Set when the terminal is gone, and after canvas_catch_signals by any signal to stop. */
+extern volatile sig_atomic_t canvas_must_stop;
+void canvas_catch_signals(void);
+
+/* False if standard input and output are not a terminal that can place its cursor. */
+bool canvas_open(void);
+/* Restores the terminal until the next canvas_show, so that another program can use it. */
+void canvas_suspend(void);
+void canvas_close(void);
+
+/* Begins an empty frame. */
+void canvas_clear(void);
+void canvas_show(void);
+int canvas_rows(void);
+int canvas_columns(void);
+int canvas_width(const char *text);
+/* These return the column after the text. A text wider than `width` ends in an ellipsis. */
+int canvas_put(int row, int column, int width, enum style style, const char *text);
+int canvas_repeat(int row, int column, int count, enum style style, const char *symbol);
+/* Wraps text into at most `rows` rows, and returns how many it used. */
+int canvas_wrap(int row, int column, int rows, int width, enum style style, const char *text);
+/* Does not wait. */
+int canvas_key(void);
+
+#endif

@@ -1,0 +1,184 @@
+/*
+ * main.c: voter-watch, the program behind `kalpis watch`.
+ */
+#include "common/base/clock.h"
+#include "common/base/log.h"
+#include "common/base/sandbox.h"
+#include "common/desk/talk.h"
+#include "crypto/mem.h"
+#include "voter-client/watch/dashboard.h"
+#include "voter-client/watch/gateway_feed.h"
+#include "voter-client/watch/line_view.h"
+#include "voter-client/watch/locate.h"
+#include "voter-client/watch/node_feed.h"
+#include "voter-client/watch/scratch.h"
+
+#include <unistd.h>
+
+enum { STEP_MS = 1000, ONCE_STEP_MS = 50, FRAME_MS = 200, NODE_S = 1, GATEWAY_S = 5 };
+
+static const char *node_words[LIMIT_TRUSTEES];
+static struct {
+	const char *election, *fingerprint, *folder;
+	struct cli_list nodes;
+	uint64_t interval_s;
+	bool is_plain, is_once;
+} options = { .nodes = { .word = node_words, .max = LIMIT_TRUSTEES } };
+
+static const char *fingerprint_warning(void)
+{
+	return options.fingerprint != NULL ? "" : talk_word("CANNOT TELL whether this is your "
+	       "election. Give the announced fingerprint with --fingerprint.");
+}
+
+static enum status show_screen(struct watcher *w, struct fault *fault)
+{
+	struct dashboard d = { .watcher = w, .advice = phrase("%s", fingerprint_warning()),
+	                       .advice_style = STYLE_FAINT };
+	enum status st = ST_OK;
+
+	for (uint64_t frame_ms = 0; st == ST_OK && !canvas_must_stop;) {
+		bool is_drawn;
+
+		for (int key; (key = canvas_key()) != INPUT_NONE; frame_ms = 0)
+			if (!dashboard_press(&d, key) && key == 'q')
+				canvas_must_stop = 1;
+		if ((is_drawn = clock_mono_ms() >= frame_ms)) {
+			dashboard_draw(&d);
+			frame_ms = clock_mono_ms() + FRAME_MS;
+		}
+		if (!canvas_must_stop)
+			st = watcher_step(w, is_drawn && w->has_asked_all ? STEP_MS : FRAME_MS, fault);
+	}
+	dashboard_free(&d);
+	canvas_close();
+	pane_print(&w->alerts);
+	return st;
+}
+
+/* A node may claim blocks that it never delivers, so the wait for them is limited. */
+static bool has_seen_all(const struct watcher *w, uint64_t grown_ms)
+{
+	return w->has_asked_all &&
+	       (watcher_is_current(w) || clock_mono_ms() >= grown_ms + LOOKOUT_TIMEOUT_MS);
+}
+
+static enum status print_lines(struct watcher *w, struct fault *fault)
+{
+	struct line_view view = { .has_begun = false };
+	uint64_t grown_ms = clock_mono_ms();
+	enum status st = ST_OK;
+
+	if (options.fingerprint == NULL)
+		printf("%s\n", fingerprint_warning());
+	while (st == ST_OK && fflush(stdout) == 0 && !canvas_must_stop &&
+	       !(options.is_once && has_seen_all(w, grown_ms))) {
+		const uint64_t height = w->progress.height;
+
+		st = watcher_step(w, options.is_once ? ONCE_STEP_MS : STEP_MS, fault);
+		if (w->progress.height > height)
+			grown_ms = clock_mono_ms();
+		line_view_update(&view, w);
+	}
+	return st;
+}
+
+static enum status follow(struct watcher *w, const struct location *l, struct fault *fault)
+{
+	const bool has_screen = !options.is_plain && !options.is_once && canvas_open();
+	const bool has_gateways = l->origin[0] != '\0';
+	const uint32_t usual_s = has_gateways ? GATEWAY_S : NODE_S;
+	const struct node_feed_settings settings = {
+		.addresses = options.nodes, .timeout_ms = LOOKOUT_TIMEOUT_MS,
+		.interval_ms = 1000 * (options.interval_s != 0 ? (uint32_t)options.interval_s : usual_s),
+	};
+	enum status st;
+
+	w->wake_fd = has_screen ? STDIN_FILENO : -1;
+	w->evidence_folder = l->evidence[0] != '\0' ? l->evidence : NULL;
+	st = has_gateways ? gateway_feed_start(w, l->origin, settings.interval_ms, fault) :
+	                    node_feed_start(w, &settings, fault);
+	if (st == ST_OK)
+		return has_screen ? show_screen(w, fault) : print_lines(w, fault);
+	canvas_close();
+	return st;
+}
+
+static int run(void)
+{
+	static struct watcher w;
+	static struct location location;
+	char scratch[LIMIT_PATH_BYTES], archive[LIMIT_PATH_BYTES];
+	struct fault fault = { 0 };
+	enum status st = scratch_make(scratch, &fault);
+	size_t evidence = 0;
+	int code;
+
+	if (st == ST_OK)
+		st = locate_election(&location, options.election, options.fingerprint, scratch, &fault);
+	canvas_catch_signals();
+	if (st == ST_OK && talk_is_terminal())
+		talk_say(TALK_PLAIN, "Fetching and verifying blocks.");
+	if (st == ST_OK && (st = watcher_open(&w, options.folder != NULL ? options.folder : scratch,
+	                                      &location.source, &fault)) == ST_OK) {
+		st = follow(&w, &location, &fault);
+		if (vault_count(&w.vault, &evidence) == ST_OK && evidence > 0 &&
+		    copy_export(&w.copy, archive) == ST_OK)
+			talk_say(TALK_PLAIN, "The evidence and the verified chain are kept in %s",
+			         w.copy.folder);
+	}
+	if (st != ST_OK)
+		code = st == ST_USAGE ? cli_misuse(&fault) : cli_fault(&fault);
+	else if (w.alarm.text[0] != '\0' || evidence > 0)
+		code = CLI_NO;
+	else
+		code = options.fingerprint != NULL && watcher_is_current(&w) ? CLI_YES : CLI_UNSURE;
+	watcher_close(&w);
+	if (evidence == 0 || options.folder != NULL)
+		scratch_remove(scratch);
+	return cli_done(code);
+}
+
+static const struct cli_option OPTIONS[] = {
+	{ "fingerprint", 'f', CLI_TEXT, &options.fingerprint, "HEX",
+	  "the announced fingerprint, or its six words", 0, 0, false },
+	{ "dir", 'd', CLI_TEXT, &options.folder, "DIR",
+	  "keep the copy of the chain and any evidence here", 0, 0, false },
+	{ "node", 'n', CLI_LIST, &options.nodes, "N=HOST:PORT",
+	  "another address for node N; may be repeated", 0, 0, false },
+	{ "interval", 'i', CLI_NUMBER, &options.interval_s, "SECONDS",
+	  "between requests (default: 1 for nodes, 5 for gateways)", 1, 3600, false },
+	{ "plain", 'P', CLI_FLAG, &options.is_plain, NULL, "print lines, even at a terminal", 0, 0,
+	  false },
+	{ "once", '1', CLI_FLAG, &options.is_once, NULL, "print the present state, and stop", 0, 0,
+	  false },
+	{ NULL, 0, CLI_FLAG, NULL, NULL, NULL, 0, 0, false }
+};
+
+static const struct cli_operand OPERANDS[] = {
+	{ "ELECTION", CLI_TEXT, &options.election, 0, 0, true },
+	{ NULL, CLI_TEXT, NULL, 0, 0, false }
+};
+
+static const struct cli_command COMMANDS[] = {
+	{ "watch", "see the nodes and the chain of an election, live",
+	  "ELECTION is an https:// address, an archive, a manifest, the election's USB drive or a "
+	  "node's data folder.  Every block is verified before it is shown.\n\n"
+	  "Exit code 0: the view was up to date.  1: it found misbehaviour.  3: too few nodes "
+	  "answered, or no fingerprint was given.", OPTIONS, OPERANDS, run },
+	{ NULL, NULL, NULL, NULL, NULL, NULL }
+};
+
+int main(int argc, char **argv)
+{
+	static const struct cli_program program = {
+		.name = "voter-watch", .commands = COMMANDS,
+		.summary = "A live view of an election's nodes and chain.",
+	};
+
+	if (sandbox_start() != ST_OK || crypto_init() != ST_OK)
+		return CLI_OS;
+	log_setup("voter-watch", LOG_LEVEL_ERROR, LOG_STAMP_SECOND);
+	talk_begin();
+	return cli_main(&program, argc, argv);
+}

@@ -1,0 +1,43 @@
+/*
+ * pane.h: styled paragraphs and chart rows, which can be drawn with scrolling or printed.
+ */
+#ifndef KALPIS_WATCH_PANE_H
+#define KALPIS_WATCH_PANE_H
+
+#include "voter-client/watch/canvas.h"
+
+#include <stddef.h>
+
+enum { PHRASE_BYTES = 2048, PANE_VALUE_BYTES = 96, PANE_ENCRYPTED = -1 };
+
+struct phrase {
+	char text[PHRASE_BYTES];
+};
+/* phrase(...).text is valid until the end of the full expression. */
+__attribute__((format(printf, 1, 2)))
+struct phrase phrase(const char *format, ...);
+
+struct pane_line {
+	char *text;
+	enum style style;
+	char value[PANE_VALUE_BYTES];   /* of a chart row; "" in a paragraph */
+	int permille;                   /* the length of its bar, or PANE_ENCRYPTED */
+};
+
+/* A zeroed pane is empty. */
+struct pane {
+	struct pane_line *line;
+	size_t count;
+};
+
+/* These copy the texts. Without memory, the line is left out. */
+void pane_add(struct pane *p, enum style style, const char *text);
+void pane_add_bar(struct pane *p, enum style style, const char *name, int permille,
+                  const char *value);
+void pane_clear(struct pane *p);
+
+/* Draws at most `rows` rows, after skipping `scroll`. Returns the rows of the whole pane. */
+int pane_draw(const struct pane *p, int row, int rows, int scroll);
+void pane_print(const struct pane *p);
+
+#endif
