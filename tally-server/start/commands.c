@@ -24,8 +24,10 @@ struct command {
 };
 
 static const struct command COMMANDS[] = {
-	{ WORDS("If you are organising a vote:"), "meeting", "kalpis-host", "meeting",
-	  "kalpis-trustee", WORDS("hold the votes of a meeting on this computer") },
+	{ WORDS("If you are organising a vote:"), "try", "kalpis-try", "try", "kalpis-try",
+	  WORDS("rehearse an election of your own, in five minutes") },
+	{ NULL, "meeting", "kalpis-host", "meeting", "kalpis-trustee",
+	  WORDS("hold the votes of a meeting on this computer") },
 	{ NULL, "online", "kalpis-host", "online", "kalpis-online",
 	  WORDS("hold an election on the internet, from this server") },
 	{ NULL, "server", "kalpis-server", NULL, "kalpis-server",
@@ -48,6 +50,8 @@ static const struct command COMMANDS[] = {
 	  WORDS("check that your ballot was counted") },
 	{ NULL, "chain", "voter-observer", "chain", "kalpis-observer",
 	  WORDS("list the blocks of the public record") },
+	{ NULL, "watch", "voter-watch", "watch", "kalpis-observer",
+	  WORDS("see the nodes and the chain of an election, live") },
 	{ NULL, "results", "voter-observer", "results", "kalpis-observer",
 	  WORDS("export the result as a table") },
 
@@ -104,13 +108,27 @@ static bool is_released_without_arguments(const char *name)
 	return false;
 }
 
+/* In 0.6.0, these names meant a file before any option of `start`. */
+static bool was_file_with_options(int argc, char *const *argv)
+{
+	static const char *const OPTIONS[] = { "-S", "-H", "-w", "--s", "--ho", "--w" };
+
+	if (argc < 3 || (strcmp(argv[1], "try") != 0 && strcmp(argv[1], "watch") != 0))
+		return false;
+	for (size_t i = 0; i < sizeof(OPTIONS) / sizeof(OPTIONS[0]); i++)
+		if (strncmp(argv[2], OPTIONS[i], strlen(OPTIONS[i])) == 0)
+			return true;
+	return argc == 3 && strcmp(argv[2], "--") == 0;
+}
+
 /* Is this `kalpis FILE` or `kalpis FILE --window`, with a file that exists? */
 static bool names_a_file(int argc, char *const *argv)
 {
 	const bool has_window = argc == 3 &&
 	                        (strcmp(argv[2], "--window") == 0 || strcmp(argv[2], "-w") == 0);
 
-	return (has_window || (argc == 2 && !is_released_without_arguments(argv[1]))) &&
+	return (has_window || was_file_with_options(argc, argv) ||
+	        (argc == 2 && !is_released_without_arguments(argv[1]))) &&
 	       cli_is_regular_file(argv[1]);
 }
 

@@ -25,7 +25,6 @@ from kiosk import Kiosk                         # noqa: E402
 
 
 AUDITS_MAX = 40
-OTHERS = 12   # voters who come before the person, in make demo-kiosk
 TOWN = os.path.join(os.path.dirname(os.path.abspath(__file__)), "town.json")
 # How often each option of town.json is a voter's first choice. The seed only shuffles the voters.
 POPULARITY = {"mayor": {"ada": 13, "alan": 4, "emmy": 3},
@@ -61,9 +60,6 @@ class Demo:
         self.seed = number("SEED", random.SystemRandom().randrange(10**9), 0, 10**18)
         self.rng = random.Random(self.seed)
         self.folder = os.environ.get("FOLDER", "build/demo")
-        self.by_hand = os.environ.get("BY_HAND") == "1"
-        if self.by_hand and not (os.isatty(0) and os.isatty(1)):
-            raise Failure("voting at the kiosk needs a terminal; without one, run: make demo")
         self.is_town = not os.environ.get("DEFINITION")
         with open(os.environ.get("DEFINITION") or TOWN, encoding="utf-8") as f:
             self.definition = json.load(f)
@@ -79,18 +75,11 @@ class Demo:
         self.live = {}       # voter -> (style, weight, votes)
         self.slips = {}      # voter -> slip secret, under revote "last"
 
-    def progress(self, text=""):
-        """A line that the next one overwrites, for a person who is waiting to vote."""
-        if self.by_hand:
-            print(f"\r\x1b[K{text[:shutil.get_terminal_size().columns - 1]}", end="", flush=True)
-
     def say(self, text):
-        self.progress()
         show(f"{time.monotonic() - self.start:5.1f} s  {text}")
 
     def note(self, text):
         """A detail, for logs/steps.log."""
-        self.progress(f"{time.monotonic() - self.start:5.1f} s  {text}")
         with open(os.path.join(self.folder, "logs", "steps.log"), "a", encoding="utf-8") as f:
             f.write(text + "\n")
 
@@ -218,36 +207,6 @@ class Demo:
         self.kept = self.vote_of(self.plan[voter][0])
         return self.kept
 
-    def by_person(self):
-        """Leave the polls to a person at the full-screen kiosk, after some others have voted."""
-        *others, yours = [v for v in range(self.voters) if self.plan[v][0] == self.plan[1][0]]
-        kiosk = Kiosk(self.e)
-        for v in others[:OTHERS]:
-            self.note(f"Voter {len(self.live) + 1} is at the kiosk")
-            self.cast(kiosk, v, self.vote_of(self.plan[v][0]))
-        kiosk.leave()
-        self.say(f"Voting          {len(self.live)} others have voted before you")
-        show(f"\nThe polls are open.  Your voting code: {self.codes[yours]}\n"
-             "It stays on the last line of the screen.\n"
-             "After you have voted, the polls close and the votes are counted.\n")
-        input("Press Enter to begin. ")
-        number = Kiosk(self.e, start=False).by_person(self.codes[yours])
-        self.say("Closing         the trustees close the polls and count")
-        return number
-
-    def show_ballot(self, archive, number):
-        """Looks the person's ballot up, and opens its block."""
-        if number is None:
-            show("\nYou cast no ballot, so there is none to look up.")
-            return
-        observer, known = self.e.program("voter-observer"), ("-f", self.e.fingerprint)
-        found = self.e.run(observer, "find", number, "-a", archive, *known).stdout
-        height = re.search(r"^[^=\n]*?(\d+)", found, re.M)[1]
-        block = self.e.run(observer, "chain", archive, "-b", height, *known).stdout
-        input("\nPress Enter to see your own ballot in the chain. ")
-        show(f"\n$ kalpis find {number} ...\n{found}\n$ kalpis chain --block {height} ...\n"
-             + block.rstrip().replace(number, f"{number}   <- your ballot"))
-
     def finish(self):
         if isinstance(self.e, Hands):
             self.e.count(Kiosk(self.e, start=False).close)
@@ -294,15 +253,13 @@ class Demo:
         report = self.e.verify(archive)
         with open(self.e.path("result.json"), "w", encoding="utf-8") as f:
             json.dump(report, f, indent=1, sort_keys=True, ensure_ascii=False)
-        if not self.by_hand:
-            self.compare(archive, report)
+        self.compare(archive, report)
         self.e.run(self.e.program("kalpis"), "publish", archive, self.e.path("page"),
                    "--fingerprint", self.e.fingerprint)
         self.check_receipts(archive)
         if self.e.is_belenios:
             self.check_belenios(archive, report)
-        self.say("Verification    every proof and receipt holds"
-                 + ("" if self.by_hand else "; the result is the plain count"))
+        self.say("Verification    every proof and receipt holds; the result is the plain count")
         return self.e.run(self.e.program("kalpis"), "verify", archive, "--fingerprint",
                           self.e.fingerprint).stdout
 
@@ -344,14 +301,8 @@ class Demo:
 
     def run(self):
         self.set_up()
-        if self.by_hand:
-            number = self.by_person()
-            archive = self.finish()
-            self.conclude(self.judge(archive))
-            self.show_ballot(archive, number)
-        else:
-            self.vote()
-            self.conclude(self.judge(self.finish()))
+        self.vote()
+        self.conclude(self.judge(self.finish()))
 
 
 def main():
@@ -363,7 +314,7 @@ def main():
     except (Failure, OSError) as e:
         show(f"\nThe demo failed: {e}")
         return 1
-    except (KeyboardInterrupt, EOFError):
+    except KeyboardInterrupt:
         show("\nstopped")
         return 130
     finally:

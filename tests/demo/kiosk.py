@@ -11,7 +11,6 @@ import threading
 import time
 
 from election import Failure
-from footer import run_with_footer
 
 CODE = re.compile(r"\b(?:[0-9A-HJKMNP-TV-Z]{4}-){5}[0-9A-HJKMNP-TV-Z]{4}\b")
 
@@ -137,14 +136,6 @@ class Kiosk:
         except subprocess.TimeoutExpired:
             self.p.send_signal(signal.SIGTERM)
             self.p.wait(60)
-
-    def by_person(self, code):
-        """Lets one person vote. Returns their ballot's number, or None if they cast none."""
-        before = set(os.listdir(self.e.path("receipts")))
-        run_with_footer([self.e.program("voter-client"), "--config", self.config, "--once"],
-                        f" Code: {code} ")
-        new = set(os.listdir(self.e.path("receipts"))) - before
-        return next((f.removesuffix(".receipt") for f in new if f.endswith(".receipt")), None)
 
     def close(self):
         """After the close: the tests and the closing go to the chain."""

@@ -80,6 +80,11 @@ STAIRCASE = {
                                               f"-{HOST}meeting/"],
     "tally-server/console/": OFF_NET + ["tally-server/console/"],
     "tally-server/start/": OFF_NET + ["tally-server/start/"],
+    "tally-server/try/": ALL_COMMON + HOST_BASE[len(OFF_NET):] + [
+        "tally-server/try/", "voter-client/watch/", "voter-client/observer/"],
+    "voter-client/watch/": ALL_COMMON + ["voter-client/watch/", "voter-client/observer/",
+                                         "voter-client/kiosk/full/bidi.h",
+                                         "tally-server/start/fetch.h"],
     "voter-client/": ALL_COMMON + ["voter-client/"],
     **steps("voter-client/kiosk/", ["session", "screen"], OFF_NET),
     **{f"voter-client/kiosk/{face}/": OFF_NET + [f"voter-client/kiosk/{room}/"
@@ -121,7 +126,8 @@ DOORS = [
     ("sqlite", r"/sqlite3(ext)?\.h$", ["common/ledger/store_db.c",
                                            "tally-server/supervisor/store.c",
                                            "tests/unit/common/test_store_guards.c"]),
-    ("ncurses", r"/(n?curses|panel|term|menu|form)\.h$", ["voter-client/kiosk/full/tty.c"]),
+    ("ncurses", r"/(n?curses|panel|term|menu|form)\.h$", ["voter-client/kiosk/full/tty.c",
+                                                          "voter-client/watch/canvas.c"]),
     ("libedit", r"/histedit\.h$", ["tally-server/host/meeting/terminal/terminal.c"]),
     ("curl", r"/curl/", ["tally-server/host/mail/smtp*.c", "common/http/https.c",
                          "common/http/libcurl.[ch]"]),
@@ -137,7 +143,7 @@ DOORS = [
                                   "tally-server/host/online/service/api_result.c",
                                   "tally-server/host/accounts/", "tests/fuzz/fuzz_elekto.c",
                                   "tally-server/host/online/paper/",
-                                  "tally-server/start/trustee_link.c",
+                                  "tally-server/start/trustee_link.c", "tally-server/try/setup.c",
                                   "tally-server/host/online/members/sign_in.c",
                                   "tally-server/host/online/members/letters.c",
                                   "tally-server/host/online/members/reissue.c",
@@ -217,6 +223,8 @@ LINKS = {
     "tally-server": SCREEN + PRINT,
     "tally-signer": OFFLINE + PRINT + ["sqlite3", "jansson", "inih"],
     "voter-follow": SCREEN + PRINT,
+    "voter-watch": PRINT,
+    "kalpis-try": PRINT,
     "voter-gateway": SCREEN + PRINT,
 }
 

@@ -8,14 +8,18 @@
 #include "voter-client/kiosk/peripherals.h"
 #include "voter-client/kiosk/cleaner.h"
 #include "voter-client/kiosk/full/face_full.h"
+#include "voter-client/kiosk/full/tty.h"
 #include "voter-client/kiosk/kiosk_conf.h"
 #include "voter-client/kiosk/run.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+enum { PRACTICE_BYTES = 64 };
 
 volatile sig_atomic_t kiosk_stop;
 
@@ -66,6 +70,14 @@ static enum status open_facts(int *facts, struct fault *fault)
 	return fault_set(fault, file_status(errno), "%s cannot be written", kiosk_opt.facts);
 }
 
+static int practice_facts = -1;
+
+static void tell_practice(void *ctx, const char *key, const char *value)
+{
+	(void)ctx;
+	(void)dprintf(practice_facts, "%s=%s\n", key, value);
+}
+
 enum status kiosk_open_face(struct face *face, struct fault *fault)
 {
 	int facts;
@@ -75,6 +87,10 @@ enum status kiosk_open_face(struct face *face, struct fault *fault)
 		return st;
 	st = kiosk_opt.plain ? plain_open(face, STDIN_FILENO, STDOUT_FILENO, facts) :
 	                       face_full_open(face);
+	if (st == ST_OK && kiosk_opt.practice != NULL && !kiosk_opt.plain) {
+		practice_facts = facts;
+		face->tell = tell_practice;
+	}
 	if (st == ST_OK)
 		return st;
 	if (st == ST_CONFIG)
@@ -120,6 +136,20 @@ static void slow_down(struct session_config *c)
 	c->call_ms = is_person ? c->idle_ms : UINT32_MAX;
 }
 
+static enum status begin_practice(char code[static PRACTICE_BYTES], const struct kiosk *k,
+                                  struct fault *fault)
+{
+	size_t len;
+	const enum status st = file_read_into(kiosk_opt.practice, code, &len, PRACTICE_BYTES - 1);
+
+	if (!k->manifest->rehearsal)
+		return fault_set(fault, ST_USAGE, "--practice is allowed only in a rehearsal");
+	if (st != ST_OK)
+		return fault_set(fault, st, "%s cannot be read: %s", kiosk_opt.practice, fault_reason(st));
+	tty_set_practice();
+	return ST_OK;
+}
+
 static enum status serve(const struct kiosk *k, const struct port *port, enum run_end *end,
                          struct fault *fault)
 {
@@ -133,10 +163,12 @@ static enum status serve(const struct kiosk *k, const struct port *port, enum ru
 	struct peripherals aids = { .events = NULL };
 	struct booth *b = NULL;
 	struct voice *voice;
-	enum status st = kiosk_open_face(&face, fault);
+	char code[PRACTICE_BYTES] = "";
+	enum status st = kiosk_opt.practice != NULL ? begin_practice(code, k, fault) : ST_OK;
 
-	if (st != ST_OK)
+	if (st != ST_OK || (st = kiosk_open_face(&face, fault)) != ST_OK)
 		return st;
+	o.code = kiosk_opt.practice != NULL ? code : NULL;
 	keep_logs_off_the_screen();
 	voice = give_voice(k, &face);
 	c.session.can = face.can;

@@ -17,6 +17,7 @@ struct kiosk_options {
 	const char *card;        /* a printer */
 	const char *devices;     /* the folder of device files; NULL: the usual one */
 	const char *facts;
+	const char *practice;
 	const char *link;
 	const char *fingerprint;
 	bool is_station;

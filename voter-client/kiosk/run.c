@@ -21,6 +21,7 @@ struct run {
 	bool is_watched;         /* the face's descriptor is in the poll set */
 	bool is_over;            /* no person will ever act again */
 	bool had_voter;
+	bool has_typed_code;
 	bool has_shown_end;      /* of a visit; unlike had_voter, also if type-ahead left it at once */
 	uint64_t open_ms;        /* when the kiosk was last not closed */
 	uint64_t acted_ms;       /* when somebody last pressed a key */
@@ -69,6 +70,20 @@ static void take_acts(struct run *r)
 		booth_event(r->b, &ev);
 		show(r);
 	}
+}
+
+static void type_code(struct run *r)
+{
+	const struct session *s = booth_session(r->b);
+
+	if (s->at != AT_CREDENTIAL)
+		r->has_typed_code = false;
+	if (r->o->code == NULL || r->has_typed_code || r->had_voter || s->at != AT_CREDENTIAL)
+		return;
+	r->has_typed_code = true;
+	for (const char *c = r->o->code; *c != '\0'; c++)
+		booth_event(r->b, &(struct session_event){ .kind = EV_TYPE, .number = (uint8_t)*c,
+		                                           .now_ms = clock_mono_ms() });
 }
 
 /* While the session waits nobody reads, so nobody may wake us for it. */
@@ -199,6 +214,7 @@ enum run_end run_kiosk(struct booth *b, const struct face *face, const struct po
 		if (is_done(&r))
 			break;
 		take_acts(&r);
+		type_code(&r);
 		watch(&r);
 		hear_nodes(&r, beat_ms(&r));
 	}
@@ -207,7 +223,8 @@ enum run_end run_kiosk(struct booth *b, const struct face *face, const struct po
 	      o->once && o->next && r.has_shown_end && *o->stop == 0 ? RUN_SERVED : RUN_STOPPED;
 	if (r.is_watched)
 		port->unwatch(port->ctx, face->fd);
-	last_try(&r);
+	if (o->code == NULL)   /* in a rehearsal, the voter may have stopped the nodes */
+		last_try(&r);
 	finish_slips(&r);
 	return end;
 }

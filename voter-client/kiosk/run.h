@@ -15,6 +15,7 @@ struct run_options {
 	                                        whoever stops before a voter began leaves at once */
 	bool next;                           /* with `once`: report RUN_SERVED */
 	bool day;                            /* stop when the polls have closed */
+	const char *code;                    /* unless NULL: typed for the voter of a rehearsal */
 	const volatile sig_atomic_t *stop;   /* nonzero: stop soon */
 	struct staff *staff;                   /* of the poll workers; NULL: none */
 };

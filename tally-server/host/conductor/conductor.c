@@ -165,9 +165,10 @@ static enum status repair_nodes(struct conductor *c, struct fault *fault)
 
 enum status conductor_start_nodes(struct conductor *c, struct fault *fault)
 {
-	enum status st = needs_nodes(c) ? repair_nodes(c, fault) : ST_OK;
+	const bool runs_nodes = needs_nodes(c) && !c->leaves_nodes;
+	enum status st = runs_nodes ? repair_nodes(c, fault) : ST_OK;
 
-	for (unsigned int i = 0; i < count_nodes(c) && needs_nodes(c); i++) {
+	for (unsigned int i = 0; i < count_nodes(c) && runs_nodes; i++) {
 		enum status started;
 
 		if (c->node[i] > 0 && waitpid(c->node[i], NULL, WNOHANG) == 0)

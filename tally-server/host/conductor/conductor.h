@@ -105,6 +105,7 @@ struct conductor {
 		const char *kind, *title, *organiser, *language;
 	} invitation;                         /* shown in the trustees' invitations (online.md 3.3) */
 	uint64_t voting_export_ms;            /* minimum time between chain exports during voting */
+	bool leaves_nodes;                    /* the caller starts and stops the nodes itself */
 	bool is_placeholder;                  /* stop after the genesis block */
 	bool is_held;                         /* enrol nobody, and submit no proposal */
 };

@@ -30,7 +30,9 @@
 enum { PORT_FROM = 10240, PORT_BLOCKS = 702, PORT_TRIES = 20 };
 enum { STOP_MS = 10000, POLL_US = 4000, OUTPUT_BYTES = 4096, REPAIR_AGAIN_MIN = 5 };
 
-#define FIRST_NODE "--config", layout_name(NODE_SETTINGS, 0).text
+static unsigned int contact;
+
+#define CONTACT "--config", layout_name(NODE_SETTINGS, contact).text
 
 /* --- ports and settings ----------------------------------------------------------------------- */
 
@@ -178,13 +180,18 @@ bool nodes_has_repair_failed(const struct dir *work, struct fault *fault)
 
 /* --- the chain -------------------------------------------------------------------------------- */
 
+void nodes_set_contact(unsigned int index)
+{
+	contact = index;
+}
+
 void nodes_status(const struct dir *work, const char *key, char out[static NODES_VALUE])
 {
 	const size_t len = strlen(key);
 	char text[OUTPUT_BYTES], *rest = text;
 
 	out[0] = '\0';
-	if (program_read(work, text, sizeof(text), ARGV("tally-server", "status", FIRST_NODE)) != 0)
+	if (program_read(work, text, sizeof(text), ARGV("tally-server", "status", CONTACT)) != 0)
 		return;
 	for (const char *line; (line = strsep(&rest, "\n")) != NULL && out[0] == '\0';)
 		if (strncmp(line, key, len) == 0 && line[len] == '=')
@@ -193,7 +200,7 @@ void nodes_status(const struct dir *work, const char *key, char out[static NODES
 
 enum status nodes_export(const struct dir *work, struct fault *fault)
 {
-	return program_run(work, NULL, ARGV("tally-server", "export", FIRST_NODE, "--replace", "--out",
+	return program_run(work, NULL, ARGV("tally-server", "export", CONTACT, "--replace", "--out",
 	                                    LAYOUT_ARCHIVE), fault);
 }
 
@@ -201,7 +208,7 @@ enum status nodes_submit_all(const struct dir *work, const char *const *txs, siz
                              struct fault *fault)
 {
 	enum { FIXED_ARGS = 7 };
-	const struct layout_name settings = layout_name(NODE_SETTINGS, 0);
+	const struct layout_name settings = layout_name(NODE_SETTINGS, contact);
 	const char *argv[FIXED_ARGS + LIMIT_TRUSTEES + 1] = {
 		"tally-server", "submit", "--config", settings.text, "--wait", "60", "--unless-stalled"
 	};
@@ -238,7 +245,7 @@ enum status nodes_submit(const struct dir *work, const char *tx, struct fault *f
 enum status nodes_offer(const struct dir *work, const char *tx, struct fault *fault)
 {
 	const int code = program_capture(work, SUBMIT_OUTPUT,
-	                                 ARGV("tally-server", "submit", FIRST_NODE, "--wait", "30",
+	                                 ARGV("tally-server", "submit", CONTACT, "--wait", "30",
 	                                      "--unless-stalled", tx));
 	const char *busy = FORMAT(" why=%s ", status_name(ST_AGAIN));
 	char output[OUTPUT_BYTES];

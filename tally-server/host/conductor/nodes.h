@@ -1,7 +1,8 @@
 /*
  * nodes.h: the nodes of an election on one machine, each a tally-server process.
  *
- * `work` is the election's working folder (layout.h).  Queries and submissions go to node 0.
+ * `work` is the election's working folder (layout.h).  Queries and submissions go to node 0,
+ * unless nodes_set_contact names another.
  */
 #ifndef KALPIS_HOST_NODES_H
 #define KALPIS_HOST_NODES_H
@@ -43,6 +44,8 @@ MUST_USE enum status nodes_repair(const struct dir *work, unsigned int count, co
 /* Did a repair fail in the last few minutes? If so, fault says why. */
 bool nodes_has_repair_failed(const struct dir *work, struct fault *fault);
 
+/* Chooses the node to which this process sends its queries and submissions. */
+void nodes_set_contact(unsigned int index);
 /* Reads one value from `tally-server status`, such as "phase". out is "" if the node does not
  * answer. */
 void nodes_status(const struct dir *work, const char *key, char out[static NODES_VALUE]);

@@ -21,6 +21,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
+#include <termios.h>
 #include <unistd.h>
 #include <wchar.h>
 
@@ -30,7 +31,7 @@ enum { ESC_DELAY_MS = 25, KEY_ESCAPE = 27, KEY_DELETE = 127, SIGNALS = 4 };
 static const int SIGNAL[SIGNALS] = { SIGINT, SIGQUIT, SIGTSTP, SIGHUP };
 static struct sigaction before[SIGNALS];
 static SCREEN *terminal;
-static bool is_ascii, has_colours, has_blocks;
+static bool is_ascii, has_colours, has_blocks, is_practice;
 static enum palette_depth depth;
 static enum palette_contrast contrast;
 /* Where the grid was shown. */
@@ -158,6 +159,24 @@ static SCREEN *open_terminal(void)
 	return out != NULL ? out : newterm(NULL, stdout, stdin);
 }
 
+/* This process ignores SIGINT, but its parent (cleaner.h) then stops it. */
+static void allow_interrupt(void)
+{
+	struct termios modes;
+
+	if (tcgetattr(STDIN_FILENO, &modes) != 0)
+		return;
+	modes.c_lflag |= ISIG;
+	modes.c_cc[VSUSP] = modes.c_cc[VQUIT] = _POSIX_VDISABLE;
+	(void)tcsetattr(STDIN_FILENO, TCSANOW, &modes);
+	(void)def_prog_mode();
+}
+
+void tty_set_practice(void)
+{
+	is_practice = true;
+}
+
 enum status tty_start(void)
 {
 	if (isatty(STDIN_FILENO) != 1 || isatty(STDOUT_FILENO) != 1)
@@ -171,6 +190,8 @@ enum status tty_start(void)
 		return ST_CONFIG;
 	}
 	(void)raw();
+	if (is_practice)
+		allow_interrupt();
 	(void)noecho();
 	(void)nonl();
 	(void)set_escdelay(ESC_DELAY_MS);
@@ -415,7 +436,8 @@ void tty_flush(void)
 void tty_clear(void)
 {
 	/* The scrollback, where there is one.  A console erases the screen as well, in black. */
-	write_all("\033[3J");
+	if (!is_practice)
+		write_all("\033[3J");
 	(void)erase();
 	(void)clearok(stdscr, TRUE);
 	(void)refresh();
@@ -432,6 +454,7 @@ void tty_stop(void)
 	(void)endwin();
 	delscreen(terminal);
 	terminal = NULL;
-	write_all("\033[0m\033[H\033[2J\033[3J");
+	if (!is_practice)
+		write_all("\033[0m\033[H\033[2J\033[3J");
 	restore_signals();
 }

@@ -19,6 +19,8 @@ enum { TTY_FD = 0 };      /* readable when a key was pressed */
  * until tty_stop.  ST_NOT_FOUND: there is none.  ST_CONFIG: TERM names none that can be used.
  */
 MUST_USE enum status tty_start(void);
+/* For a rehearsal in the user's own terminal: Ctrl-C interrupts, and the scrollback is kept. */
+void tty_set_practice(void);
 /* Can it show the contrasts?  Not with NO_COLOR, nor on a terminal of one colour. */
 bool tty_has_contrasts(void);
 /* From the next tty_show on.  At first it is PALETTE_DARK_ON_LIGHT. */

@@ -1,0 +1,170 @@
+/*
+ * guide.c: suggests one next step at a time: vote, simulate, kill nodes, close and decrypt.
+ */
+#include "tally-server/try/guide.h"
+
+#include "common/base/cli.h"
+#include "common/base/sibling.h"
+#include "common/desk/talk.h"
+#include "common/text/hex.h"
+#include "tally-server/host/base/program.h"
+#include "tally-server/try/conducting.h"
+#include "voter-client/watch/describe.h"
+
+#include <string.h>
+
+#define INSTALLED_GUIDES "/usr/share/doc/kalpis-common/docs/run/"
+
+static const char *caveat(void)
+{
+	return talk_word("This is a rehearsal: one computer holds all keys, and could read every vote. "
+	                 "In a real election, each trustee keeps their own share of the key.");
+}
+
+/* The conductor's process succeeds only after this verdict. */
+static const char *verdict(void)
+{
+	return talk_word("YES: all checks passed. The result matches the ballots.");
+}
+
+static struct phrase real_guides(void)
+{
+	return phrase(talk_word("For a real election, read console.md (online) or polling-places.md "
+	                        "in %s"), file_is_folder(INSTALLED_GUIDES) ? INSTALLED_GUIDES :
+	                                                                     "docs/run/");
+}
+
+void guide_welcome(void)
+{
+	talk_say(TALK_PLAIN, "Hold an election of your own, with four trustees and four real nodes.");
+	talk_gap();
+	talk_indented(0, "%s", caveat());
+	talk_gap();
+}
+
+void guide_help(struct pane *out)
+{
+	pane_add(out, STYLE_PLAIN, phrase("%s %s", caveat(), real_guides().text).text);
+	pane_add(out, STYLE_PLAIN, "");
+	pane_add(out, STYLE_PLAIN, talk_word("Nodes hold no share of the key. A trustee whose node is "
+	                                     "down can still decrypt."));
+}
+
+static const char *voting_advice(const struct trial *t, unsigned int down)
+{
+	const unsigned int left = t->voters - t->watcher.progress.summary.live;
+
+	if (left == 0)
+		return talk_word("Everybody has voted. Press c to close the polls.");
+	if (t->user == NULL && !t->simulation.is_on && down == 0)
+		return talk_word("Press v to vote at the kiosk.");
+	if (down > 0 && t->has_restarted)
+		return talk_word("Three nodes are enough. Restart the fourth, and watch it catch up.");
+	if (down > 0)
+		return t->simulation.is_on ?
+		       talk_word("That node falls behind, but voting continues. Now kill a second one.") :
+		       talk_word("Three nodes are enough. Press v or s to send them ballots.");
+	if (!t->simulation.is_on)
+		return talk_word("Press s to let simulated voters cast the remaining ballots.");
+	if (!t->has_killed)
+		return talk_word("Every node stores every ballot. Press 1, 2, 3 or 4 to kill a node.");
+	return talk_word("Simulated voters are voting. Press f to speed them up, or s to pause.");
+}
+
+static struct phrase decryption_advice(const struct trial *t)
+{
+	static const char *const STEPS[TRIAL_THRESHOLD] = {
+		WORDS("No trustee can decrypt alone. Press d to let %s add a decryption share."),
+		WORDS("One share reveals nothing. Press d to let %s add the second."),
+		WORDS("Two shares still reveal nothing. Press d to let %s add the third."),
+	};
+	const struct watched_progress *p = &t->watcher.progress;
+	const unsigned int done = trustee_count(p->decrypted);
+
+	if (done >= TRIAL_THRESHOLD || p->due.by == 0 || (p->due.by & t->control->may_decrypt) != 0)
+		return phrase("%s", talk_word("The trustee checks the whole chain, and then decrypts."));
+	return phrase(talk_word(STEPS[done]), t->watcher.copy.m->trustees[ffs(p->due.by) - 1].name);
+}
+
+static struct phrase advice_of(const struct trial *t)
+{
+	const enum election_phase phase = t->watcher.progress.summary.phase;
+	unsigned int down = 0;
+
+	for (unsigned int i = 0; i < TRIAL_TRUSTEES; i++)
+		down += t->node[i] == 0;
+	if (t->notice != NULL)
+		return phrase("%s", t->notice);
+	if (t->is_done)
+		return phrase("kalpis verify: %s\n%s", verdict(),
+		              talk_word("Press q to finish. The archive and the result page are saved."));
+	if (!t->control->has_quorum)
+		return phrase("%s", talk_word("New ballots must wait, but no confirmed ballot is lost. "
+		                              "Press the number of a killed node to restart it."));
+	if (phase < PHASE_OPEN)
+		return phrase("%s", talk_word("The trustees make the key together. Each gets only a share "
+		                              "of it."));
+	if (phase == PHASE_OPEN && !t->wants_close)
+		return phrase("%s", voting_advice(t, down));
+	if (phase == PHASE_ENDED)
+		return decryption_advice(t);
+	return phrase("%s", phase < PHASE_ENDED ? talk_word("The trustees are closing the polls.") :
+	                                          talk_word("The votes are being counted and checked."));
+}
+
+void guide_advise(struct trial *t)
+{
+	const enum election_phase phase = t->watcher.progress.summary.phase;
+	struct dashboard *d = &t->view;
+
+	d->advice = advice_of(t);
+	d->advice_style = t->notice != NULL ? STYLE_ALARM : t->is_done ? STYLE_SUCCESS : STYLE_BANNER;
+	if (phase == PHASE_OPEN && !t->wants_close)
+		d->keys = talk_word("[v] vote  [s] simulate  [1-4] kill/restart  [c] close  [←] blocks  "
+		                    "[?] help  [q] quit");
+	else if (phase == PHASE_ENDED)
+		d->keys = talk_word("[d] decrypt  [1-4] kill/restart  [←] blocks  [?] help  [q] quit");
+	else if (phase == PHASE_FINAL && d->own_ballot != NULL)
+		d->keys = talk_word("[b] your ballot  [←] blocks  [/] find ballot  [?] help  [q] quit");
+	else
+		d->keys = NULL;
+}
+
+/* In a checkout, `kalpis` is not on the PATH. */
+static struct phrase entry_point(void)
+{
+	char path[LIMIT_PATH_BYTES], typed[CLI_TYPED_BYTES];
+
+	if (sibling_path(path, "kalpis") != ST_OK || strstr(path, "/bin/kalpis") != NULL)
+		return phrase("kalpis");
+	return phrase("%s", cli_typed(typed, path));
+}
+
+void guide_conclude(const struct trial *t)
+{
+	char fingerprint[2 * ELECTION_ID_BYTES + 1], typed[CLI_TYPED_BYTES];
+	const struct watcher *w = &t->watcher;
+	struct pane summary = { .count = 0 };
+	struct store_place own;
+
+	hex_encode(fingerprint, w->copy.m->election_id, ELECTION_ID_BYTES);
+	if (t->audited[0] != '\0' && printf("\n%s (kalpis find)\n", talk_word("Your ballot audit")) > 0 &&
+	    fflush(stdout) == 0)
+		(void)program_show(&t->out, NULL, ARGV("voter-observer", "find", t->audited, "--archive",
+		                                       LAYOUT_ARCHIVE, "--fingerprint", fingerprint));
+	talk_gap();
+	if (t->view.own_ballot != NULL && watcher_find(w, &own, t->own_ballot)) {
+		describe_block(w, &summary, own.height, t->own_ballot, talk_word("your ballot"));
+		pane_add(&summary, STYLE_PLAIN, "");
+	}
+	if (watcher_election(w) != NULL && w->progress.summary.phase == PHASE_FINAL)
+		describe_totals(w, &summary);
+	pane_print(&summary);
+	pane_clear(&summary);
+	printf("\n%s\n\n%s\n  %s\n", verdict(), talk_word("Open the result page in a browser:"),
+	       dir_path(&t->out, LAYOUT_INDEX).text);
+	printf("%s\n  %s verify %s \\\n    -f %s\n\n", talk_word("Check the archive yourself:"),
+	       entry_point().text,
+	       cli_typed(typed, dir_path(&t->out, LAYOUT_ARCHIVE).text), fingerprint);
+	talk_indented(0, "%s", real_guides().text);
+}

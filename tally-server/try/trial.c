@@ -1,0 +1,217 @@
+/*
+ * trial.c: the rehearsal's main loop, its keys, and its node processes.
+ */
+#include "tally-server/try/trial.h"
+
+#include "common/base/clock.h"
+#include "common/desk/talk.h"
+#include "tally-server/host/conductor/programs.h"
+#include "tally-server/try/conducting.h"
+#include "tally-server/try/guide.h"
+#include "tally-server/try/simulation.h"
+#include "tally-server/try/visit.h"
+#include "voter-client/watch/node_feed.h"
+
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#define COPY_FOLDER "watch"
+
+enum { STEP_MS = 100, INTERVAL_MS = 150, TIMEOUT_MS = 3000, POLL_US = 5000, REAP_MS = 5000 };
+
+/* --- processes -------------------------------------------------------------------------------- */
+
+static void kill_child(pid_t *pid)
+{
+	if (*pid > 0 && kill(*pid, SIGKILL) == 0)
+		(void)subprocess_wait(*pid);
+	*pid = 0;
+}
+
+/* The conductor uses the node that has been running longest, which is the least likely to lag. */
+static void note_nodes(struct trial *t)
+{
+	unsigned int running = 0, oldest = 0;
+
+	for (unsigned int i = 0; i < TRIAL_TRUSTEES; i++) {
+		t->watcher.source[i].is_killed = t->node[i] == 0;
+		if (t->node[i] != 0 && (running++ == 0 || t->started_ms[i] < t->started_ms[oldest]))
+			oldest = i;
+	}
+	t->control->contact = oldest;
+	t->control->has_quorum = running >= t->watcher.copy.m->quorum;
+}
+
+static enum status toggle_node(struct trial *t, unsigned int index, struct fault *fault)
+{
+	enum status st = ST_OK;
+
+	if (t->node[index] != 0) {
+		kill_child(&t->node[index]);
+		t->has_killed = true;
+	} else {
+		st = nodes_start(&t->work, &t->node[index], index, fault);
+		t->started_ms[index] = clock_mono_ms();
+		t->has_restarted = true;
+	}
+	note_nodes(t);
+	return st;
+}
+
+static enum status check_children(struct trial *t, struct fault *fault)
+{
+	int how;
+
+	for (unsigned int i = 0; i < TRIAL_TRUSTEES; i++) {
+		if (t->node[i] == 0 || waitpid(t->node[i], NULL, WNOHANG) == 0)
+			continue;
+		t->node[i] = 0;
+		if (!t->has_codes) {
+			(void)fault_set(fault, ST_IO, "a server cannot be started");
+			return nodes_explain(&t->work, i, fault);
+		}
+		note_nodes(t);
+	}
+	if (t->conductor == 0 || waitpid(t->conductor, &how, WNOHANG) <= 0)
+		return ST_OK;
+	t->conductor = 0;
+	t->is_done = how == 0;
+	*fault = t->control->fault;
+	return t->is_done ? ST_OK : ST_IO;
+}
+
+/* The children's own children, such as the signers, end with them and are reaped here. */
+static void end_children(struct trial *t)
+{
+	const uint64_t until_ms = clock_mono_ms() + REAP_MS;
+
+	kill_child(&t->conductor);
+	kill_child(&t->simulation.kiosk);
+	for (unsigned int i = 0; i < TRIAL_TRUSTEES; i++)
+		kill_child(&t->node[i]);
+	while (waitpid(-1, NULL, WNOHANG) >= 0 && clock_mono_ms() < until_ms)
+		(void)usleep(POLL_US);
+}
+
+static enum status start(struct trial *t, struct fault *fault)
+{
+	const struct node_feed_settings feed = { .interval_ms = INTERVAL_MS, .timeout_ms = TIMEOUT_MS };
+	const struct path genesis = dir_path(&t->work, LAYOUT_GENESIS);
+	uint8_t fingerprint[ELECTION_ID_BYTES];
+	const struct copy_source from = { .archive = genesis.text, .fingerprint = fingerprint };
+	enum status st = conducting_start(t, fault);
+
+	while (st == ST_OK && !file_is_there(genesis.text)) {
+		(void)usleep(POLL_US);
+		st = canvas_must_stop ? talk_interrupted(fault) : check_children(t, fault);
+	}
+	for (unsigned int i = 0; st == ST_OK && i < TRIAL_TRUSTEES; i++)
+		st = nodes_start(&t->work, &t->node[i], i, fault);
+	if (st != ST_OK || (st = layout_fingerprint(fingerprint, &t->work, fault)) != ST_OK ||
+	    (st = watcher_open(&t->watcher, dir_path(&t->work, COPY_FOLDER).text, &from,
+	                       fault)) != ST_OK)
+		return st;
+	t->watcher.wake_fd = STDIN_FILENO;
+	t->view = (struct dashboard){ .watcher = &t->watcher, .add_help = guide_help,
+	                              .badge = talk_word("REHEARSAL: this computer holds all keys") };
+	return node_feed_start(&t->watcher, &feed, fault);
+}
+
+/* --- keys ------------------------------------------------------------------------------------- */
+
+static void press_while_open(struct trial *t, int key, bool is_repeated)
+{
+	const uint32_t ballots = t->watcher.progress.summary.live;
+
+	if (key == 'v') {
+		(void)visit_offer_card(t);   /* without a card, the advice says that all have voted */
+	} else if (key == 's' || key == 'f') {
+		t->simulation.is_on = key == 'f' || !t->simulation.is_on;
+		t->simulation.is_fast = key == 'f';
+	} else if (key == 'c' && ballots == 0) {
+		t->notice = talk_word("There is nothing to count yet. Press v or s first.");
+	} else if (key == 'c' && ballots < t->voters && !is_repeated) {
+		t->notice = talk_word("Not everybody has voted. Press c again to close the polls anyway.");
+	} else if (key == 'c') {
+		t->simulation.is_on = false;
+		t->wants_close = true;
+	}
+}
+
+static enum status press(struct trial *t, int key, struct fault *fault)
+{
+	const struct watched_progress *p = &t->watcher.progress;
+	const bool is_repeated = t->notice != NULL && key == t->last_key;
+	bool is_handled;
+
+	t->notice = NULL;
+	t->last_key = key;
+	if (t->offered != NULL && key == INPUT_ENTER && !t->view.is_searching)
+		return visit_kiosk(t, fault);
+	is_handled = dashboard_press(&t->view, key) || key == INPUT_OTHER;
+	if (!is_handled) {
+		(void)dashboard_new_page(&t->view);
+		t->view.is_browsing = false;
+	}
+	if (t->view.page_keys == NULL)
+		t->offered = NULL;
+	if (is_handled)
+		return ST_OK;
+	if (key >= '1' && key < '1' + TRIAL_TRUSTEES && t->has_codes)
+		return toggle_node(t, (unsigned int)(key - '1'), fault);
+	if (key == 'q' && (t->is_done || is_repeated))
+		canvas_must_stop = 1;
+	else if (key == 'q')
+		t->notice = talk_word("Press q again to discard this rehearsal without a result.");
+	else if (key == 'b' && t->view.own_ballot != NULL)
+		(void)dashboard_show_ballot(&t->view, t->own_ballot, talk_word("your ballot"));
+	else if (key == 'd' && p->summary.phase == PHASE_ENDED)
+		t->control->may_decrypt |= p->due.by & (0U - p->due.by);   /* the lowest number */
+	else if (t->has_codes && !t->wants_close)
+		press_while_open(t, key, is_repeated);
+	return ST_OK;
+}
+
+/* --- the loop --------------------------------------------------------------------------------- */
+
+static enum status follow_voting(struct trial *t, struct fault *fault)
+{
+	const struct election *e = watcher_election(&t->watcher);
+	struct ballot_record ballot;
+
+	if (e == NULL || election_phase(e) < PHASE_OPEN)
+		return ST_OK;
+	if (!t->has_codes)
+		return visit_read_codes(t, e, fault);
+	if (t->user != NULL && election_find_voter(e, t->user->place, &ballot) == ST_OK) {
+		memcpy(t->own_ballot, ballot.tracker, sizeof(t->own_ballot));
+		t->view.own_ballot = t->own_ballot;
+	}
+	if (!t->wants_close || t->simulation.waiting != NULL)
+		return simulation_step(t, e, fault);
+	simulation_stop(t);
+	t->control->must_close = true;
+	return ST_OK;
+}
+
+enum status trial_run(struct trial *t, struct fault *fault)
+{
+	enum status st;
+
+	(void)prctl(PR_SET_CHILD_SUBREAPER, 1);
+	program_end_with_parent(SIGKILL);
+	st = start(t, fault);
+	while (st == ST_OK && !canvas_must_stop) {
+		guide_advise(t);
+		dashboard_draw(&t->view);
+		if ((st = watcher_step(&t->watcher, STEP_MS, fault)) == ST_OK &&
+		    (st = check_children(t, fault)) == ST_OK)
+			st = follow_voting(t, fault);
+		for (int key; st == ST_OK && !canvas_must_stop && (key = canvas_key()) != INPUT_NONE;)
+			st = press(t, key, fault);
+	}
+	end_children(t);
+	return st;
+}

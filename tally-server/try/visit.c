@@ -1,0 +1,149 @@
+/*
+ * visit.c: runs the kiosk for one voter. Its facts file says what became of each ballot.
+ */
+#include "tally-server/try/visit.h"
+
+#include "common/base/cli.h"
+#include "common/define/roll.h"
+#include "common/desk/talk.h"
+#include "common/text/hex.h"
+#include "tally-server/host/base/program.h"
+#include "tally-server/officer/cards/card_files.h"
+
+#include <string.h>
+#include <sys/wait.h>
+
+#define CODE_FILE  "code"
+#define FACTS_FILE "facts"
+
+enum { OUTPUT_BYTES = 64 << 10 };
+
+enum status visit_read_codes(struct trial *t, const struct election *e, struct fault *fault)
+{
+	const struct manifest *m = election_manifest(e);
+	struct card_files cards = { .count = 0 };
+	const enum status st = card_files_read(&cards, m, dir_path(&t->work, LAYOUT_ROLL).text, fault);
+
+	for (uint32_t place = 0; st == ST_OK && place < election_roll(e)->count; place++) {
+		char print[CREDENTIAL_FINGERPRINT_TEXT];
+		struct roll_entry entry;
+
+		roll_at(election_roll(e), place, &entry);
+		credential_fingerprint_format(print, credential_fingerprint(m->election_id, entry.key,
+		                                                            group_element_len(m->suite)));
+		for (size_t i = 0; i < cards.count && i < t->voters; i++)
+			if (strcmp(cards.list[i].print, print) == 0) {
+				memcpy(t->voter[i].code, cards.list[i].code, CREDENTIAL_CODE_TEXT);
+				t->voter[i].place = place;
+			}
+	}
+	card_files_free(&cards);
+	t->has_codes = st == ST_OK;
+	return st;
+}
+
+bool visit_offer_card(struct trial *t)
+{
+	struct trial_voter *v = t->voter;
+	struct pane *page;
+
+	while (v < t->voter + t->voters && v->is_used)
+		v++;
+	if (v == t->voter + t->voters)
+		return false;
+	t->offered = v;
+	page = dashboard_new_page(&t->view);
+	pane_add(page, STYLE_STRONG, phrase(talk_word("You vote as %s, with this code:"), v->name).text);
+	pane_add(page, STYLE_PLAIN, "");
+	pane_add(page, STYLE_ACCENT, "  ┌───────────────────────────────────┐");
+	pane_add(page, STYLE_ACCENT, phrase("  │   %s   │", v->code).text);
+	pane_add(page, STYLE_ACCENT, "  └───────────────────────────────────┘");
+	pane_add(page, STYLE_PLAIN, "");
+	pane_add(page, STYLE_PLAIN, talk_word("The kiosk opens next, with the code filled in. It "
+	         "encrypts your ballot before anything is sent to the nodes."));
+	pane_add(page, STYLE_PLAIN, "");
+	pane_add(page, STYLE_PLAIN, phrase(talk_word("Could the kiosk cheat? Once your ballot is "
+	         "locked, choose \"%s\" to audit it. The kiosk must then reveal what it encrypted, and "
+	         "you vote again."), talk_word("Test this machine")).text);
+	t->view.page_keys = talk_word("[Enter] go to the kiosk  [Esc] back");
+	return true;
+}
+
+static void add_audit(struct trial *t, const char *opening)
+{
+	static char output[OUTPUT_BYTES];
+	struct pane *page = &t->view.page;
+	char fingerprint[2 * ELECTION_ID_BYTES + 1], *rest = output;
+	int code;
+
+	hex_encode(fingerprint, t->watcher.copy.m->election_id, ELECTION_ID_BYTES);
+	code = program_read(&t->work, output, sizeof(output),
+	                    ARGV("voter-observer", "tested", "--archive", LAYOUT_ARCHIVE,
+	                         "--fingerprint", fingerprint, opening));
+	pane_add(page, STYLE_STRONG, talk_word("Your ballot audit"));
+	if (code == CLI_YES)
+		pane_add(page, STYLE_GOOD, talk_word("A separate program has checked that the encrypted "
+		         "ballot holds the choices below. Its number must be the one that you saw."));
+	pane_add(page, STYLE_PLAIN, "");
+	for (const char *line; (line = strsep(&rest, "\n")) != NULL;)
+		if (strncmp(line, "tracker=", strlen("tracker=")) == 0) {
+			(void)snprintf(t->audited, sizeof(t->audited), "%s", line + strlen("tracker="));
+			pane_add(page, STYLE_ACCENT, t->audited);
+		} else if (strncmp(line, "kiosk=", strlen("kiosk=")) != 0) {
+			pane_add(page, code == CLI_YES ? STYLE_PLAIN : STYLE_BAD, line);
+		}
+}
+
+static void read_facts(struct trial *t, struct trial_voter *v)
+{
+	static char facts[OUTPUT_BYTES];
+	char *rest = facts;
+
+	(void)dir_get(&t->work, facts, sizeof(facts), FACTS_FILE);
+	(void)dir_remove(&t->work, FACTS_FILE);
+	for (const char *line; (line = strsep(&rest, "\n")) != NULL;) {
+		if (strncmp(line, "opening=", strlen("opening=")) == 0)
+			add_audit(t, line + strlen("opening="));
+		if (strcmp(line, "fate=CAST") == 0 || strcmp(line, "fate=RECORDED") == 0) {
+			v->is_used = true;
+			t->user = v;
+			t->view.own_ballot = NULL;
+		}
+	}
+}
+
+static void await_end(pid_t kiosk)
+{
+	siginfo_t ended;
+
+	while (!canvas_must_stop && waitid(P_PID, (id_t)kiosk, &ended, WEXITED | WNOWAIT) != 0)
+		continue;
+	if (canvas_must_stop)
+		(void)kill(kiosk, SIGTERM);
+}
+
+enum status visit_kiosk(struct trial *t, struct fault *fault)
+{
+	const struct subprocess kiosk = {
+		.argv = ARGV("voter-client", "serve", "--config", FORMAT(TRIAL_KIOSK_SETTINGS, KIOSK_USER),
+		             "--once", "--patience=3600", "--practice", CODE_FILE, "--facts", FACTS_FILE),
+		.is_sibling = true, .folder = t->work.path, .error.file = LAYOUT_LOG,
+		.orphan_signal = SIGTERM,
+	};
+	enum status st = dir_put(&t->work, fault, CODE_FILE, "%s", t->offered->code);
+	pid_t pid;
+
+	if (st != ST_OK)
+		return st;
+	canvas_suspend();
+	if ((st = subprocess_start(&pid, &kiosk)) != ST_OK)
+		return fault_set(fault, st, "%s cannot be started", kiosk.argv[0]);
+	await_end(pid);
+	if (subprocess_wait(pid) != CLI_YES)
+		t->notice = talk_word("The kiosk could not take your vote. Are enough nodes running?");
+	(void)dashboard_new_page(&t->view);
+	t->view.is_browsing = false;
+	read_facts(t, t->offered);
+	t->offered = NULL;
+	return ST_OK;
+}
