@@ -207,6 +207,7 @@ format:   ## format the lines of C that changed since the last commit, or since 
 include tally-server/host/online/online.mk
 include common/words/words.mk
 include voter-client/core/core.mk
+include voter-client/watch/watch.mk
 
 # --- web pages, tests, lint and demos --------------------------------------------------------
 include voter-client/observer/page/page.mk

@@ -72,6 +72,9 @@ packages() {
 	test  python3            the lint, the reference verifier, whole elections
 	test  spin               searches the model of consensus
 	test  tmux               the full screen of the kiosk on a real terminal
+	test  python3-pyte       a terminal emulator, for the screens of kalpis try and watch
+	test  python3-pil        pictures of those screens
+	test  fonts-dejavu-core  the font of those pictures
 	test  procps             pgrep, which finds the processes under test
 	test  iproute2           nodes in network namespaces of their own
 	test  nftables           simulates packet loss and network partitions

@@ -4,16 +4,11 @@
 #     make demo ENGINE=cometbft
 # It runs the tests' programs in build/cheap/, which protect its throwaway key files with a lower
 # Argon2id cost.  At full cost, unlocking them would take half of the time.
-.PHONY: demo demo-kiosk demo-web demo-partners
+.PHONY: demo demo-web demo-partners
 demo:   ## a whole election on this machine, from keys to the observer's verdict
 	$(Q).ci/deps.sh install core fonts demo
 	$(Q)+$(SUBMAKE) $(if $(V),,-s) $(DEMO_DEPS) $(BUILD)/kalpis $(BUILD)/voter-observer
 	$(Q)BUILD=$(BUILD)/cheap FOLDER=$(BUILD)/demo python3 -B tests/demo/demo.py
-
-demo-kiosk:   ## the same, with you as the voter at the full-screen kiosk
-	$(Q).ci/deps.sh install build demo unit
-	$(Q)+$(SUBMAKE) $(if $(V),,-s) all $(CHEAP)
-	$(Q)BUILD=$(BUILD)/cheap FOLDER=$(BUILD)/demo BY_HAND=1 python3 -B tests/demo/demo.py
 
 demo-web:   ## a whole server on localhost: hold an election in your browser, with simulated voters
 	$(Q).ci/deps.sh install $(SERVER_GROUPS)
