@@ -37,7 +37,7 @@ WARN  := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wvla -Wstrict-prototype
 HARD  := -fPIE -fstack-protector-strong -fno-common -fstack-clash-protection
 HARD  += $(if $(filter x86_64,$(ARCH)),-fcf-protection)
 HARD  += $(if $(filter aarch64,$(ARCH)),-mbranch-protection=standard)
-FORT  := -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2
+FORT  := -U_FORTIFY_SOURCE $(if $(filter -O0,$(OPT)),,-D_FORTIFY_SOURCE=2)
 LHARD := -pie -Wl,-z,relro,-z,now,-z,noexecstack,--as-needed
 # The verification cache tells builds apart by this hash (common/audit/cache.c).
 LHARD += -Wl,--build-id=sha1

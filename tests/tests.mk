@@ -387,17 +387,19 @@ test-belenios:   ## each of Kalpis and belenios-tool verifies the other's electi
 		$(BELENIOS_TESTS)
 	$(Q)BUILD=$(BUILD) tests/run $(filter tests/belenios/test_belenios%,$(TEST_SCRIPTS)) $(BELENIOS_TESTS)
 
+# Sanitizers cause false warnings in GCC. Line numbers are all the debug data that reports need.
+SANITIZED := BUILD=$(BUILD)/asan SAN=1 WERROR=0 OPT="-O1 -g1"
 KNOWN_LEAKS := suppressions=$(abspath tests/unit/lib/fontconfig.supp):print_suppressions=0
 asan: export LSAN_OPTIONS := $(KNOWN_LEAKS)
 asan:   ## the unit tests under AddressSanitizer and UBSan
-	$(Q)+$(SUBMAKE) BUILD=$(BUILD)/asan SAN=1 OPT="-O1 -g1" test-unit
+	$(Q)+$(SUBMAKE) $(SANITIZED) test-unit
 
 # Each process writes its sanitizer reports to a file in this folder.
 ASAN_SAYS := $(abspath $(BUILD))/asan/says
 
 asan-election:   ## whole elections, every process under AddressSanitizer and UBSan
 	$(Q).ci/deps.sh install build test
-	$(Q)+$(SUBMAKE) BUILD=$(BUILD)/asan SAN=1 OPT="-O1 -g1" all test-build
+	$(Q)+$(SUBMAKE) $(SANITIZED) all test-build
 	$(Q)rm -f $(ASAN_SAYS).*
 	$(Q)BUILD=$(BUILD)/asan ASAN_OPTIONS=log_path=$(ASAN_SAYS) UBSAN_OPTIONS=log_path=$(ASAN_SAYS) \
 		tests/run tests/e2e/test_election_one_option tests/e2e/test_kiosk tests/e2e/test_crash
