@@ -5,30 +5,41 @@ compares the whole trace and outcome of the three verifiers' counters under ever
 import json
 from collections import Counter
 
-from testlib import report
+from testlib import ROOT, read_text, report
 from ranked_count import RULES, ZEROS, count_all, stv_case
 from verify import outcome
+from verify.count import caps
 
 CAUSES = ("too-few-candidates", "reopen", "cap", "too-few-votes")
 FEATURES = (*RULES, "withdrawn", "tied", "lot", "passed over", "several eliminated", "set aside",
+            "recount", "second recount", "no further places",
             *(f"vacant: {cause}" for cause in CAUSES))
 
 
-def draw(r, rule):
+def draw(r, rule, number=6):
     options = r.choice((2, 3, 4, 5, 6, 8)) if r.random() < 0.99 else r.randint(9, 40)
     most = r.choice((1, 2, 5, 30, 8000))
     papers = [[r.randint(1, most), *r.sample(range(options), r.randint(0, options))]
               for _ in range(r.randint(0, 3 * options))]
     seats = min(40, r.randint(1, options + 2 if r.random() < 0.2 else options - 1))
-    case = stv_case(papers, options, seats, rule=rule, contest=r.randint(0, 3))
-    if r.random() < 0.4 and (seats == 1 or not hasattr(RULES[rule], "REOPENS_ONE_SEAT")):
+    case = stv_case(papers, options, seats, rule=rule, contest=r.randint(0, 3), format=number)
+    if number >= 7 and RULES[rule].ENCODING == "rankings" and r.random() < 0.15:
+        case.update(reopen=r.randrange(options), no_further_places=True)
+    elif r.random() < 0.4 and (seats == 1 or not hasattr(RULES[rule], "REOPENS_ONE_SEAT")):
         case["reopen"] = r.randrange(options)
     candidates = [o for o in range(options) if o != case.get("reopen")]
     case["withdrawn"] = [o in candidates and r.random() < 0.08 for o in range(options)]
-    if r.random() < 0.4:
+    if r.random() < 0.5 and "no_further_places" not in case:
         case["categories"] = [
             {"options": sorted(r.sample(candidates, r.randint(1, len(candidates)))), "min": 0,
-             "max": r.randint(0, min(seats, 2))} for _ in range(r.randint(1, 2))]
+             "max": r.randint(0, min(seats, 2))} for _ in range(r.randint(1, 3))]
+        if options > 4 and seats > 2 and r.random() < 0.6:   # parties need several recounts
+            size = r.choice((2, 3, 3))
+            case["seats"] = r.choice((3, seats))
+            case["categories"] = [{"options": candidates[i:i + size], "min": 0, "max": 1}
+                                  for i in range(0, len(candidates), size)]
+            for paper in papers:
+                paper[1:] = range(options) if r.random() < 0.8 else paper[1:]
     if RULES[rule].ENCODING == "pairs":
         case["before"] = [[0] * options for _ in range(options)]
         for many, *order in papers:
@@ -40,6 +51,7 @@ def draw(r, rule):
 
 def in_python(case):
     rule, options, stages = RULES[case["rule"]], range(len(case["withdrawn"])), []
+    more = {}
     gone = {o for o in options if case["withdrawn"][o]}
     if rule.ENCODING == "pairs":
         place = rule.count(case["before"], set(options) - gone)
@@ -49,17 +61,22 @@ def in_python(case):
         papers = Counter()
         for many, *order in case["papers"]:
             papers[tuple(order)] += many
-        count = rule.count(papers, len(options), case["seats"], gone,
-                           (ZEROS, ZEROS, case["contest"]), case.get("reopen"))
+        count = caps.count(rule, papers, len(options), case, gone, (ZEROS, ZEROS, case["contest"]))
+        for x in count.earlier:
+            more.setdefault("earlier", []).append({
+                "places": [0 if o in gone else 1 + x["order"].index(o) for o in options],
+                "stages": x["stages"], **{key: sorted(x[key]) for key in ("kept", "passed_over")}})
         place = {o: n for n, o in enumerate(count.order(), 1)}
         answer, stages = outcome.from_rounds(case, count), count.stages
     vacant = outcome.vacancies(case, answer)
     return {"places": [place.get(o, 0) for o in options], "reasons": answer["reasons"],
-            "vacant": [vacant.get(cause, 0) for cause in CAUSES], "stages": stages}
+            "vacant": [vacant.get(cause, 0) for cause in CAUSES], "stages": stages, **more}
 
 
 def features_of(case, answer):
     yield case["rule"]
+    yield from ("recount", "second recount")[:len(answer.get("earlier", ()))]
+    yield "no_further_places" in case and answer["vacant"][1] and "no further places"
     yield from ("passed over" if r.startswith("cap") else r for r in answer["reasons"])
     yield from (f"vacant: {cause}" for cause, n in zip(CAUSES, answer["vacant"]) if n)
     for s in answer["stages"]:
@@ -70,17 +87,26 @@ def features_of(case, answer):
 def check_meek_limit():
     """Three winners pass a tiny surplus among themselves, and two others tie for the last seat."""
     papers = [[10001, 0, 1, 2], [10001, 1, 2, 0], [10001, 2, 0, 1], [10000, 3], [10000, 4]]
-    answers = count_all([stv_case(papers, 5, 4, rule="meek")], in_python)
-    for who, [answer] in answers.items():
+    cases = [stv_case(papers, 5, 4, rule="meek", format=number) for number in (6, 7)]
+    answers = count_all(cases, in_python)
+    for who, [answer, newer] in answers.items():
         stages = answer["stages"]
         report(f"{who}_eliminates_after_500_updates_in_a_row",
                [len(s["eliminated"]) for s in stages] != [0] * 501 + [1] or
-               stages[499]["keep"] == stages[500]["keep"] or [answer] != answers["C"])
+               stages[499]["keep"] == stages[500]["keep"] or [answer, newer] != answers["C"])
 
 
-def check_rules(r, count):
+def check_vectors():
+    cases = json.loads(read_text(f"{ROOT}/tests/vectors/count.json"))
+    results = [case.pop("result") for case in cases]
+    for who, answers in count_all(cases, in_python).items():
+        report(f"{who}_gives_every_round_of_{len(cases)}_vectors",
+               [case["name"] for case, a, b in zip(cases, answers, results, strict=True) if a != b])
+
+
+def check_rules(r, count, formats=(6, 7)):
     names = [name for name in RULES for _ in range(1 if RULES[name].ENCODING == "pairs" else 4)]
-    cases = [draw(r, names[i % len(names)]) for i in range(count)]
+    cases = [draw(r, names[i % len(names)], r.choice(formats)) for i in range(count)]
     answers = count_all(cases, in_python)
     for who in ("Python", "TypeScript"):
         wrong = [json.dumps(x, sort_keys=True)

@@ -21,26 +21,37 @@ const u32 = (value) => frame(Buffer.from(Uint32Array.of(value).buffer).reverse()
 const ZEROS = frame(Buffer.alloc(32));
 
 /** The whole trace and outcome under one rule, as count_cases.py defines them. */
-function byRule({ rule, before, seats, reopen = -1, categories, withdrawn }, rankings) {
-  const [limits, counter] = [{ seats, reopen, categories }, core.COUNTERS[rule]];
-  const input = { ...rankings, reopen };
-  const stages = counter.rounds?.(input).stages;
-  const order = stages && core.orderOfElection(input, stages);
-  const places = stages
-    ? withdrawn.map((_, i) => 1 + order.indexOf(i))
-    : counter.places(before, [...withdrawn.keys()].filter((i) => !withdrawn[i]));
-  const outcome = stages
-    ? core.fromStages(limits, { stages, order }, withdrawn)
-    : core.fromPairs(limits, before, places);
-  return {
-    places,
-    reasons: outcome.reasons.map((r) => (typeof r === "number" ? `cap ${r}` : r)),
-    vacant: core.vacanciesOf(limits, outcome, stages),
-    stages: (stages ?? []).map((s) => ({
+function byRule(given, rankings) {
+  const { rule, before, seats, reopen = -1, categories, withdrawn, format } = given;
+  const noFurtherPlaces = given.no_further_places;
+  const limits = { seats, reopen, categories, isFormat7: format >= 7, noFurtherPlaces };
+  const counter = core.COUNTERS[rule];
+  const last = counter.rounds && core.countWithCaps(counter.rounds, { ...rankings, ...limits });
+  const all = [...withdrawn.keys()];
+  const traceOf = ({ stages, order }) => ({
+    places: all.map((i) => 1 + order.indexOf(i)),
+    stages: stages.map((s) => ({
       ...stageOf(s),
       ...{ quota: s.quota, set_aside: s.setAside ?? 0, keep: s.keep },
       eliminated: s.isSurplus ? [] : s.sources,
     })),
+  });
+  const trace = last
+    ? traceOf(last)
+    : { places: counter.places(before, all.filter((i) => !withdrawn[i])), stages: [] };
+  const outcome = last
+    ? core.fromStages(limits, last, withdrawn)
+    : core.fromPairs(limits, before, trace.places);
+  const earlier = last?.earlier.map((one) => ({
+    ...traceOf(one),
+    kept: all.filter((i) => one.kept.includes(i)),
+    passed_over: all.filter((i) => one.passedOver.includes(i)),
+  }));
+  return {
+    ...trace,
+    reasons: outcome.reasons.map((r) => (typeof r === "number" ? `cap ${r}` : r)),
+    vacant: core.vacanciesOf(limits, outcome, last),
+    earlier: earlier?.length ? earlier : undefined,
   };
 }
 

@@ -54,7 +54,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 
 	while (COUNT_RULES[rules] != NULL)
 		rules++;
-	r = (struct recount){ .rule = COUNT_RULES[len % rules] };
+	r = (struct recount){ .rule = COUNT_RULES[len % rules], .limits.is_format7 = true };
 	st = ballot_file_read(&r.file, "file", data, len,
 	                      &OPTIONS[len % (sizeof(OPTIONS) / sizeof(OPTIONS[0]))], &fault);
 	r.limits.seats = r.file.seats > 0 ? r.file.seats : 2;

@@ -15,6 +15,7 @@ enum { LIST_MAX = TABLE_COLUMNS_MAX };
 
 static const char *columns[LIST_MAX], *ignored[LIST_MAX], *blanks[LIST_MAX], *aliases[LIST_MAX];
 static const char *candidates[LIST_MAX], *best, *equal, *repeated, *duplicates, *after_id;
+static bool no_further_places;
 static struct ballot_options reading = {
 	.columns = { columns, 0, LIST_MAX }, .ignore = { ignored, 0, LIST_MAX },
 	.blank = { blanks, 0, LIST_MAX }, .alias = { aliases, 0, LIST_MAX },
@@ -28,6 +29,8 @@ const struct cli_option COUNT_OPTIONS[] = {
 	  "how many are to be elected (default: as the BLT file says)", 1, RANKING_OPTIONS_MAX, false },
 	{ "reopen", 0, CLI_TEXT, &opt.reopen, "NAME", "the option that means \"Re-open nominations\"",
 	  0, 0, false },
+	{ "no-further-places", 0, CLI_FLAG, &no_further_places, NULL,
+	  "end an STV count as soon as that option is elected", 0, 0, false },
 	{ "sheet", 0, CLI_TEXT, &reading.sheet, "NAME", "the sheet with the ballots", 0, 0, false },
 	{ "question", 0, CLI_TEXT, &reading.question, "TITLE",
 	  "the question to count, by its title or number", 0, 0, false },
@@ -126,7 +129,8 @@ static void note_unmarked_option(struct ballot_file *f)
 	for (unsigned int i = 0; i < f->candidates; i++) {
 		fold_words(words, f->name[i]);
 		if (!f->withdrawn[i] && (strstr(words, "open nomination") != NULL ||
-		                         strstr(words, "none of the") != NULL)) {
+		                         strstr(words, "none of the") != NULL ||
+		                         strstr(words, "no further place") != NULL)) {
 			ballot_file_note(f, "\"%.60s\" was counted as a candidate. To let it keep seats "
 			                 "vacant, name it with --reopen.", f->name[i]);
 			return;
@@ -134,7 +138,7 @@ static void note_unmarked_option(struct ballot_file *f)
 	}
 }
 
-/* protocol-format6.md 4.1 */
+/* protocol-format6.md 4.1, ranked.md 4.3 */
 static enum status choose_limits(struct recount *r, struct fault *fault)
 {
 	const struct ballot_file *f = &r->file;
@@ -143,12 +147,17 @@ static enum status choose_limits(struct recount *r, struct fault *fault)
 	if (r->limits.seats == 0)
 		return fault_set(fault, ST_FORMAT, "%s does not say how many seats there are, so add "
 		                 "--seats", f->path);
+	r->limits.is_format7 = true;
+	r->limits.no_further_places = no_further_places;
+	if (no_further_places && (opt.reopen == NULL || r->rule->encoding != ENCODING_RANKINGS))
+		return fault_set(fault, ST_FORMAT, "--no-further-places needs --reopen and an STV rule");
 	if (opt.reopen == NULL) {
 		note_unmarked_option(&r->file);
 		return ST_OK;
 	}
-	if (r->rule->reopens_one_seat && r->limits.seats > 1)
-		return fault_set(fault, ST_FORMAT, "with this rule, --reopen works only for one seat");
+	if (r->rule->reopens_one_seat && r->limits.seats > 1 && !no_further_places)
+		return fault_set(fault, ST_FORMAT, "with this rule, --reopen works only for one seat, or "
+		                 "with --no-further-places");
 	for (unsigned int i = 0; i < f->candidates; i++)
 		if (!f->withdrawn[i] && (strcmp(f->name[i], opt.reopen) == 0 ||
 		                         strcmp(f->full_name[i], opt.reopen) == 0)) {

@@ -6,6 +6,7 @@ import json
 import os
 
 from . import memo, mutants, scenarios, scenarios2, scenarios3, scenarios4, scenarios5, scenarios6
+from . import scenarios7
 from .copy2 import copy_of
 
 SCENARIOS = (scenarios.town, scenarios.hamlet, scenarios.deserted, scenarios.uneasy,
@@ -13,7 +14,7 @@ SCENARIOS = (scenarios.town, scenarios.hamlet, scenarios.deserted, scenarios.une
              scenarios2.scattered, scenarios2.bazaar, scenarios3.hall, scenarios3.choir,
              scenarios3.chamber, scenarios3.annex, scenarios3.unmade, scenarios4.online,
              scenarios4.outage, scenarios4.unfilled, scenarios5.postal, scenarios5.owners,
-             scenarios6.foundation)
+             scenarios6.foundation, scenarios7.guild)
 
 
 def corpus(seed, scenarios_wanted=None, only=None):

@@ -9,6 +9,7 @@ from . import (behind, beside1, ed25519, formats, group, reports, rules, rules1,
                rules3, rules4, rules5, winners)
 from .chain import (ATTACHMENT, BLOCK, CERTIFICATE, COSIGNATURE, FINALIZE, MAGIC, NOTARIZE, NULLIFY,
                     REPORT_TEXT, SIGNATURES, Block, Certificate, Cosignature, Transaction, records)
+from .count import caps
 from .errors import Missing, Refused, require
 from .groups import PUBLISHED, WITHHELD
 from .hashing import Tree
@@ -27,7 +28,7 @@ CHECK_OF = {rules.GENESIS: "blocks", rules.COMMIT: "ceremony", rules.DEAL: "cere
             **dict.fromkeys((rules.EXTEND, rules.NOTICE, rules.CANCEL, rules.DECISION), "phases")}
 FATES = ("published", "withheld", "called off")
 STATES = {1: rules1.State1, 2: rules2.State2, 3: rules3.State3, 4: rules4.State4, 5: rules5.State5,
-          6: rules5.State5}
+          6: rules5.State5, 7: rules5.State5}
 
 
 class Audit:
@@ -290,9 +291,9 @@ class Audit:
     def _elect(self, number, papers):
         contest = self.m.contests[number]
         if number not in self.traces:
-            self.traces[number] = contest.rule.count(
-                papers, len(contest.options), contest.seats, self.passed_over(number),
-                (self.m.id, self.state.lot_seed(), number), contest.rules.get("reopen"))
+            self.traces[number] = caps.count(
+                contest.rule, papers, len(contest.options), winners.limits_of(contest),
+                self.passed_over(number), (self.m.id, self.state.lot_seed(), number))
         return winners.of_rounds(self, number)
 
     def incomplete(self):

@@ -12,8 +12,10 @@ from .manifest3 import Manifest3
 from .manifest4 import Manifest4
 from .manifest5 import Manifest5
 from .manifest6 import Manifest6
+from .manifest7 import Manifest7
 
-MANIFESTS = {1: Manifest, 2: Manifest2, 3: Manifest3, 4: Manifest4, 5: Manifest5, 6: Manifest6}
+MANIFESTS = {1: Manifest, 2: Manifest2, 3: Manifest3, 4: Manifest4, 5: Manifest5, 6: Manifest6,
+             7: Manifest7}
 
 
 def _number(name):

@@ -25,11 +25,12 @@ class Ranked6(Ranked4):
 def read_reopen(c: Any, value: Any) -> int:
     """4.1: the index of the option that re-opens nominations."""
     named = [ident for ident, _ in c.options[:c.sure]]
-    index = named.index(one_of(value, named, "reopen"))
+    index = named.index(one_of(value["reopen"], named, "reopen"))
     require(len(c.options) > 1, "a contest has no candidate")
     require((c.is_ranked or c.needed) and not c.rules.keys() & {"budget", "apportion"},
             "this kind of contest cannot re-open nominations")
-    require(c.seats == 1 or not (c.is_ranked and getattr(c.rule, "REOPENS_ONE_SEAT", False)),
+    require(c.seats == 1 or "no_further_places" in value or
+            not (c.is_ranked and getattr(c.rule, "REOPENS_ONE_SEAT", False)),
             "this rule can re-open nominations only for one seat")
     require(all(index not in x["options"] for x in c.rules.get("categories", ())),
             "the option that re-opens nominations is in a category")
@@ -45,5 +46,5 @@ class Manifest6(Manifest5):
             require(not any(x.get("min") for x in c.rules.get("categories", ())),
                     "a category has a minimum under STV")
         if "reopen" in value:
-            c.rules["reopen"] = read_reopen(c, value["reopen"])
+            c.rules["reopen"] = read_reopen(c, value)
         return c

@@ -33,7 +33,8 @@ static void print_votes(const struct recount *r, const struct count_round *round
 	const char *event = "";
 
 	if (count_has(round->elected, i) && r->count.outcome.reason[i] == REASON_REOPEN) {
-		event = words_in(tongue, "a seat stays vacant");
+		event = r->limits.no_further_places ? words_in(tongue, "the count ends") :
+		        words_in(tongue, "a seat stays vacant");
 	} else if (count_has(round->elected, i)) {
 		event = words_in(tongue, "elected");
 	} else if (count_has(round->eliminated, i)) {
@@ -97,10 +98,26 @@ static void print_places(const struct recount *r)
 	}
 }
 
+/* outcomes.md 11.2.  A file has no caps. */
+static void print_vacancies(const struct recount *r)
+{
+	static const char *const CAUSES[VACANT_CAUSES] = {
+		[VACANT_CANDIDATES] = WORDS("for lack of candidates"),
+		[VACANT_REOPEN] = WORDS("because of the votes for re-opening nominations"),
+		[VACANT_VOTES] = WORDS("for lack of votes")
+	};
+	const struct outcome *o = &r->count.outcome;
+	const unsigned int open = r->limits.seats - o->elected;
+
+	if (open > 0)
+		tell(words_count(tongue, "%u seat stays vacant.", "%u seats stay vacant.", open), open);
+	for (unsigned int i = 0; i < VACANT_CAUSES; i++)
+		if (o->explained[i] > 0 && CAUSES[i] != NULL)
+			tell_more("%u %s", o->explained[i], words_in(tongue, CAUSES[i]));
+}
+
 static void print_outcome(const struct recount *r)
 {
-	const unsigned int open = r->limits.seats - r->count.outcome.elected;
-
 	printf("\n");
 	if (r->has_lot)
 		tell(words_in(tongue, "A tie needs a lot. This count made an arbitrary choice instead, "
@@ -113,8 +130,8 @@ static void print_outcome(const struct recount *r)
 		tell(words_in(tongue, "Winners with equal votes in every round are in arbitrary order."));
 	if (r->tied != 0)
 		tell(words_in(tongue, "A lot is needed to break a tie between:"));
-	else if (open > 0)
-		tell(words_count(tongue, "%u seat stays vacant.", "%u seats stay vacant.", open), open);
+	else
+		print_vacancies(r);
 	print_names(r, r->tied);
 }
 

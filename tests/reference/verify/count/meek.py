@@ -20,10 +20,15 @@ class Count(Rounds):
             if continuing != self.continuing:
                 continuing, paths = set(self.continuing), self.paths(papers)
             self.distribute(paths)
-            self.record(self.winners(), *step, keep=self.keep[:])
-            if not self.open_seats() or not self.continuing:
+            self.record([] if self.limits else self.winners(), *step, keep=self.keep[:])
+            if self.limits:
+                self.elect(self.is_settled())
+            if not self.goes_on():
                 return
             step = self.begin_round()
+
+    def is_settled(self):
+        return self.is_stable or self.updates == UPDATES_MAX
 
     def paths(self, papers):
         """2.2: {(elected options..., option): the ballots that reach it through them}."""
@@ -57,12 +62,12 @@ class Count(Rounds):
         """2.4.  Returns the last arguments of record()."""
         votes, over = self.votes, self.above_quota()
         s = sum(votes[o] - self.quota for o in over)
-        lowest = sorted(self.continuing, key=lambda o: votes[o])
-        for j in range(len(lowest) - self.open_seats(), 0, -1):
+        lowest = sorted(self.unprotected(), key=lambda o: votes[o])
+        for j in range(len(lowest) - self.free_seats(), 0, -1):
             if sum(votes[o] for o in lowest[:j]) + s < votes[lowest[j]]:
                 return self.eliminate(lowest[:j], False)
-        if s == 0 or self.is_stable or self.updates == UPDATES_MAX:
-            loser, by_lot = self.pick(lowest, min)
+        if s == 0 or self.is_settled():
+            loser, by_lot = self.pick_loser()
             return self.eliminate([loser], by_lot)
         keep = [-(-k * self.quota // votes[o]) if o in over else k for o, k in enumerate(self.keep)]
         self.keep, self.is_stable, self.updates = keep, keep == self.keep, self.updates + 1

@@ -1,26 +1,42 @@
 """What the counts in rounds share: their trace, tie-breaks and order of election."""
+from bisect import insort
+
 from ..hashing import h, u32
 
 
 class Rounds:
     """
     papers: {ranking: how many}.  lot: (election id, seed, contest), to break ties.
+    limits and earlier: since format 7, as caps.count passes them.
     A rule supplies DECIMALS and run(papers), which calls record() after each round.
     """
 
-    def __init__(self, papers, options, seats, withdrawn=(), lot=(b"", b"", 0), reopen=None):
+    def __init__(self, papers, options, seats, withdrawn=(), lot=(b"", b"", 0), reopen=None,
+                 limits=None, earlier=()):
         self.lot, self.seats, self.reopen = lot, seats, reopen
-        self.standing = [o for o in range(options) if o not in withdrawn]
+        self.limits, self.earlier, self.has_ended = limits, earlier, False
+        self.protected = earlier[-1]["kept"] if earlier else []
+        self.passed_over = earlier[-1]["passed_over"] if earlier else []
+        self.standing = sorted(set(range(options)).difference(withdrawn, self.passed_over))
         self.continuing = set(self.standing)
         self.stages, self.elected = [], []     # re-open nominations appears once for each seat
         self.votes, self.quota, self.set_aside = [0] * options, 0, 0
         papers = {order: n for order, n in papers.items() if self.continuing & set(order)}
         self.papers = sum(papers.values())
-        if self.papers > 0:
+        if self.papers > 0 or earlier:
             self.run(papers)
 
     def open_seats(self):
         return self.seats - len(self.elected)
+
+    def free_seats(self):
+        return self.open_seats() - len(self.continuing.intersection(self.protected))
+
+    def unprotected(self):
+        return self.continuing.difference(self.protected)
+
+    def goes_on(self):
+        return self.open_seats() and self.continuing and not self.has_ended
 
     def above_quota(self):
         return sorted({o for o in self.elected if self.votes[o] > self.quota})
@@ -36,6 +52,40 @@ class Rounds:
             those = [o for o in those if stage["votes"][o] == top]
         return min(those, key=lambda o: self.drawn(len(self.stages) + 1, o)), len(those) > 1
 
+    def pick_loser(self):
+        """The same for the fewest votes, with ranked.md 8.2 and 9.3."""
+        fewest = min(self.votes[o] for o in self.unprotected())
+        tied = {o for o in self.unprotected() if self.votes[o] == fewest}
+        return self.pick(tied - {self.reopen} if self.limits and len(tied) > 1 else tied, min)
+
+    def seat(self, options):
+        for o in options:
+            self.elected.append(o)
+            insort(self.stages[-1]["elected"], o)
+            if o != self.reopen:
+                self.continuing.remove(o)
+
+    def elect(self, is_settled=False):
+        """ranked.md 7.2, for the round just recorded.  is_settled: Meek's updates have stopped."""
+        reached = {o for o in self.continuing if self.votes[o] >= self.quota}
+        if len(reached) > self.open_seats():
+            reached = set()
+        self.seat(reached.intersection(self.protected))
+        for o in sorted(reached & self.continuing, key=self.by_votes)[:self.free_seats()]:
+            self.seat([o])
+            if o == self.reopen and self.limits.get("no_further_places"):
+                self.has_ended = True
+                return
+        if len(self.continuing) <= self.open_seats() and self.reopen not in self.continuing:
+            left = self.continuing.union(self.elected)
+            is_crowded = any("max" in x and len(left.intersection(x["options"])) > x["max"]
+                             for x in self.limits.get("categories", ()))
+            if is_settled or not (is_crowded and self.above_quota()):
+                self.seat(list(self.continuing))
+        if not self.free_seats() or self.unprotected() <= {self.reopen}:
+            self.seat(self.continuing.intersection(self.protected))
+            self.has_ended = True
+
     def record(self, elected, sources, is_surplus, by_lot, **more):
         """sources: the options whose votes or surpluses were transferred as the round began."""
         self.elected += elected
@@ -46,12 +96,17 @@ class Rounds:
             "from": sources[0] if len(sources) == 1 else None, "surplus": is_surplus, "lot": by_lot,
             "eliminated": [] if is_surplus else sorted(sources), "elected": elected, **more})
 
+    def by_votes(self, option, number=None):
+        """ranked.md 7.3: the option's sort key within a round, by default the last."""
+        now, *before = (-s["votes"][option] for s in reversed(self.stages[:number]))
+        return now, not (self.limits and option == self.reopen), before, self.drawn(0, option)
+
     def order(self):
-        """protocol-format6.md 3.1."""
+        """ranked.md 7.4 and 9.4; protocol-format6.md 3.1."""
         def key(o):
             won, out = (next((n for n, s in enumerate(self.stages, 1) if o in s[event]), None)
                         for event in ("elected", "eliminated"))
-            return ((0, won) if won else (2, -out) if out else (1, 0),
-                    [-s["votes"][o] for s in reversed(self.stages[:won or out])], self.drawn(0, o))
+            return (0, won) if won else (2, -out) if out else (1, 0), self.by_votes(o, won or out)
 
-        return sorted(self.standing, key=key) if self.stages else []
+        others = [o for o in self.standing if o not in self.protected]
+        return self.protected + sorted(others, key=key) + self.passed_over if self.stages else []

@@ -1,4 +1,4 @@
-"""Scottish STV (ranked.md §2), with re-open nominations (protocol-format6.md 4.5)."""
+"""Scottish STV (ranked.md §2), with re-open nominations (§8; protocol-format6.md 4.5)."""
 from .rounds import Rounds
 
 ENCODING, FORMAT = "rankings", 3
@@ -14,9 +14,9 @@ class Count(Rounds):
         for order, n in papers.items():
             self.give(order, n, ONE)
         self.close([], False, False)
-        while self.open_seats() and self.continuing:
+        while self.goes_on():
             over = [self.reopen] if self.reopens() else self.above_quota()
-            self.pass_on(*self.pick(over or self.continuing, max if over else min), bool(over))
+            self.pass_on(*(self.pick(over, max) if over else self.pick_loser()), bool(over))
 
     def reopens(self):
         return self.reopen is not None and self.votes[self.reopen] >= self.quota
@@ -39,10 +39,16 @@ class Count(Rounds):
         for value, n, order in held:
             value = (had - self.quota) * value // had if is_surplus else value
             self.give(order, n, value)
+        if self.limits and is_surplus and source == self.reopen:   # 8.3
+            self.votes[source] = had - self.quota
         self.close([source], is_surplus, by_lot)
 
     def close(self, sources, is_surplus, by_lot):
         """2.4: elects those with the quota, or all if seats suffice, and records the stage."""
+        if self.limits:
+            self.record([], sources, is_surplus, by_lot)
+            self.elect()
+            return
         now = [o for o in sorted(self.continuing) if self.votes[o] >= self.quota]
         waits = self.reopen in self.continuing and (self.reopens() or max(self.votes) > self.quota)
         if len(self.continuing) <= self.open_seats() and not waits:

@@ -16,6 +16,9 @@ export interface Budget {
 export interface Limits {
   readonly seats: number;
   readonly reopen?: number;
+  /** Whether ranked.md §7 to §9 and outcomes.md §11 apply. */
+  readonly isFormat7?: boolean;
+  readonly noFurtherPlaces?: boolean;
   readonly categories?: readonly Category[];
   readonly budget?: Budget | null;
 }

@@ -59,7 +59,9 @@ export class Chain {
     manifest: Uint8Array,
     block: Uint8Array,
   ) {
-    const states = { 1: Format1State, 2: Format2State, 3: State, 4: State, 5: State, 6: State };
+    const states = {
+      1: Format1State, 2: Format2State, 3: State, 4: State, 5: State, 6: State, 7: State,
+    };
     this.state = new states[m.format](maths, m);
     this.log = new Log(maths);
     const bytes = concat(u8(Kind.genesis), manifest);

@@ -25,6 +25,7 @@ export interface Option extends Details {
   readonly cost: number;
   /** The number of candidates on a closed party list; Infinity if it is not given. */
   readonly size: number;
+  readonly picture: Uint8Array | null;
 }
 
 /** A category or a party list. */
@@ -38,6 +39,8 @@ export interface ContestRules {
   readonly minVotes: number;
   /** The option that re-opens nominations, or -1. */
   readonly reopen: number;
+  readonly isFormat7: boolean;
+  readonly noFurtherPlaces: boolean;
   readonly categories: readonly (Subset & Category)[];
   readonly budget: (Budget & { readonly unit: Names }) | null;
   readonly apportion: Apportion | null;
@@ -62,6 +65,8 @@ export const NO_DETAILS: Details = { description: null, link: null };
 export const NO_RULES: ContestRules = {
   minVotes: 0,
   reopen: -1,
+  isFormat7: false,
+  noFurtherPlaces: false,
   categories: [],
   budget: null,
   apportion: null,
@@ -85,7 +90,7 @@ export const readOptionKeys = (
   f: Fields,
   languages: readonly string[],
   format: number,
-): Omit<Option, "id" | "name"> => ({
+): Omit<Option, "id" | "name" | "picture"> => ({
   ...readDetails(f, languages, format),
   cost: f.has("cost") ? f.int("cost", 1, AMOUNT_MAX) : 0,
   size: sizeOf(f),

@@ -13,6 +13,7 @@ import { demand } from "./fault.ts";
 import { nameOfNeeded, readNeeded, readQuorums } from "./format5.ts";
 import type { Quorums } from "./format5.ts";
 import { mostSeatsOf, readRules6 } from "./format6.ts";
+import { readPicture, readRules7 } from "./format7.ts";
 import { COMPARED, layoutOf } from "./layout.ts";
 import type { Layout } from "./layout.ts";
 import * as limits from "./limits.ts";
@@ -24,7 +25,7 @@ import { boundOf, rankingOf, rankings, widthOf } from "./ranked.ts";
 import { rootOf } from "./units.ts";
 import type { Unit } from "./units.ts";
 
-export type Format = 1 | 2 | 3 | 4 | 5 | 6;
+export type Format = 1 | 2 | 3 | 4 | 5 | 6 | 7;
 
 /** Maps each contest type to whether voters award points in it. */
 export const TYPES = new Map([
@@ -152,8 +153,9 @@ function readOptions(
     const isSpare = format > 2 && o.has("spare") && o.bool("spare");
     demand(isSpare || sure === i, `${o.where} stands behind a spare one`);
     if (!isSpare) sure++;
+    const picture = isSpare ? null : readPicture(o, "picture", format);
     o.end();
-    return option;
+    return { ...option, picture };
   });
   demandDifferent(
     options.map((o) => o.id),
@@ -220,7 +222,8 @@ export function readContest(
     isOpenEnded: contest.count === "both" || sure < options.length,
   };
   const earlier = format >= 4 ? readRules(f, context) : NO_RULES;
-  const rules = format >= 6 ? readRules6(f, contest, earlier) : earlier;
+  const rules6 = format >= 6 ? readRules6(f, contest, earlier) : earlier;
+  const rules = format >= 7 ? readRules7(f, isRanked && !ranked.isCompared, rules6) : rules6;
   const details = format >= 4 ? readDetails(f, languages, format) : NO_DETAILS;
   f.end();
   const rule = outcome && { ...outcome, ...rules };

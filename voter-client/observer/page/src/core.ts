@@ -23,7 +23,7 @@ export { copyOf, reportOf } from "./report.ts";
 export { Mixer } from "./mix.ts";
 export { COUNTERS } from "./count/registry.ts";
 export { fromPairs, fromStages, vacanciesOf } from "./count/seats.ts";
-export { orderOfElection } from "./count/stages.ts";
+export { countWithCaps } from "./count/caps.ts";
 export { decodeRanking, encodeRanking, rankingOf, rankings } from "./ranked.ts";
 export { bestEngine, wasmEngine } from "./wasm.ts";
 export { G, Q, Terms } from "./engine.ts";

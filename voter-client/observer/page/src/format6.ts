@@ -22,7 +22,9 @@ export function readRules6(
   const hasMinimum = categories.some(({ min }) => min > 0);
   demand(!c.isRanked || c.isCompared || !hasMinimum, `${f.where} reserves too many seats`);
   const isAllowed = c.isRanked
-    ? c.seats === 1 || !RULES.some((rule) => rule.name === c.method && "reopensOneSeat" in rule)
+    ? c.seats === 1 ||
+      f.has("no_further_places") ||
+      !RULES.some((rule) => rule.name === c.method && "reopensOneSeat" in rule)
     : f.has("needed") && !budget && !apportion && c.options.length > 1;
   if (!isAllowed || !f.has("reopen")) return rules;
   const ids = c.options.slice(0, c.sure).map((o) => o.id);

@@ -10,6 +10,7 @@ import { readRemote, vacantKeys } from "./format4.ts";
 import type { Remote } from "./format4.ts";
 import { readClaims, readMembersClose } from "./format5.ts";
 import type { Claims } from "./format5.ts";
+import { readPicture } from "./format7.ts";
 import { canonical, parse } from "./json.ts";
 import type { Json } from "./json.ts";
 import * as limits from "./limits.ts";
@@ -38,6 +39,7 @@ export interface Manifest {
   readonly format: Format;
   readonly title: Names;
   readonly description: Names | null;
+  readonly logo: Uint8Array | null;
   readonly claims: Claims;
   readonly languages: readonly string[];
   readonly threshold: number;
@@ -60,7 +62,7 @@ export interface Manifest {
 }
 
 const MINUTES = 2 ** 32 - 1;
-const FORMATS: readonly Format[] = [1, 2, 3, 4, 5, 6];
+const FORMATS: readonly Format[] = [1, 2, 3, 4, 5, 6, 7];
 
 /** Returns the manifest's format. Throws Unknown for an unsupported format, engine or contest type,
  * before the fields are validated (protocol.md 1.3, A1, B1; formats-files.md 3.1). */
@@ -196,6 +198,7 @@ export function readManifest(maths: Maths, bytes: Uint8Array): Manifest {
     title: f.names("title", languages),
     description:
       format >= 5 && f.has("description") ? f.names("description", languages, true) : null,
+    logo: readPicture(f, "logo", format),
     claims: readClaims(f, format, day.closes),
     languages,
     trustees,

@@ -5,10 +5,11 @@ import { lotsOf, settle, vacateLists } from "./decisions.ts";
 import type { Settled } from "./decisions.ts";
 import type { Manifest } from "./manifest.ts";
 import type { Names } from "./members.ts";
+import { countWithCaps, type LastCount } from "./count/caps.ts";
 import { COUNTERS } from "./count/registry.ts";
-import type { Pairs, Trace } from "./count/rule.ts";
-import { fromPairs, fromStages, vacanciesOf } from "./count/seats.ts";
-import { orderOfElection, standing } from "./count/stages.ts";
+import type { Pairs } from "./count/rule.ts";
+import { fromPairs, fromStages, vacanciesOf, vacancyRowsOf } from "./count/seats.ts";
+import { standing } from "./count/stages.ts";
 import type { Outcome } from "./outcome.ts";
 import { namesOf, WITHDRAWAL } from "./notices.ts";
 import { countsOf, pilesOf, together } from "./result_counts.ts";
@@ -43,8 +44,9 @@ export interface NoticeText {
   readonly text: string;
 }
 
-export interface Rounds extends Trace {
-  readonly order: readonly number[];
+export interface Rounds extends LastCount {
+  /** In format 6 with caps or re-open nominations: whom format 7 would elect, in its order. */
+  readonly format7Winners: readonly number[] | null;
   /** The ballots whose first choice withdrew: `redirected` ones went to a later choice, and
    * `onlyWithdrawn` ones had none. */
   readonly redirected: number;
@@ -91,6 +93,8 @@ export interface Result extends Settled, ContestOutcome {
   readonly isTiePast?: boolean;
   /** The vacant seats for each cause (protocol-format6.md 5.2). */
   readonly vacant: readonly number[];
+  /** The same seats by the five rows of outcomes.md 11.2, which the sentences follow. */
+  readonly vacancyRows: readonly number[];
   readonly invalidRankings: number;
   /** The STV stages; null unless this is an STV contest whose counts are published. */
   readonly rounds: Rounds | null;
@@ -132,10 +136,12 @@ function roundsOf(state: State, contest: number, isWithdrawn: boolean[], lot: Lo
       .filter(({ ranking }) => ranking.some((o) => !isWithdrawn[o]) === hasNext)
       .reduce((sum, p) => sum + Number(p.papers), 0);
   const input = { ...c, piles, withdrawn: isWithdrawn, lot: lot.bind(null, contest) };
-  const trace = count(input);
+  const newer = { ...input, isFormat7: true };
+  const again = !c.isFormat7 && hasRules(c) ? countWithCaps(count, newer) : null;
+  const winners = again ? fromStages(newer, again, isWithdrawn).elected : [];
   return {
-    ...trace,
-    order: orderOfElection(input, trace.stages),
+    ...countWithCaps(count, input),
+    format7Winners: again?.order.filter((o) => winners.includes(o)) ?? null,
     redirected: ballots(true),
     onlyWithdrawn: ballots(false),
   };
@@ -155,7 +161,7 @@ function comparedOf(c: Contest, own: number[], isWithdrawn: readonly boolean[]):
 /** The figure shown for each option of a ranked contest: under STV its first-stage votes, and under
  * Schulze or Borda the number of options placed below it. */
 function byOption(c: Count, rounds: Rounds | null, compared: Compared | null): Count {
-  const first = rounds?.stages[0]?.votes ?? [];
+  const first = (rounds?.earlier[0] ?? rounds)?.stages[0]?.votes ?? [];
   const one = 10 ** (rounds?.decimals ?? 0);
   const place = compared?.place ?? [];
   if (rounds !== null) return { ...c, votes: c.votes.map((_, i) => Number(first[i] ?? 0n) / one) };
@@ -171,10 +177,10 @@ function totalOf(c: Contest, groups: Result["groups"]): Count[] {
 function rulesOf(c: Contest, language: string): Rules | null {
   const names = (all: readonly { name: Names }[]): string[] =>
     all.map(({ name }) => nameIn(language, name));
-  const { minVotes, reopen, categories, budget, apportion, lists } = c;
+  const { minVotes, reopen, categories, budget, apportion, lists, isFormat7, noFurtherPlaces } = c;
   if (!hasRules(c)) return null;
   return {
-    ...{ minVotes, reopen, categories, budget, apportion, lists },
+    ...{ minVotes, reopen, categories, budget, apportion, lists, isFormat7, noFurtherPlaces },
     seats: c.outcome?.seats ?? c.seats,
     unit: budget === null ? "" : nameIn(language, budget.unit),
     categoryNames: names(categories),
@@ -243,7 +249,8 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
     prospects:
       byRules && !hasBoth ? prospectsOf(rules, byRules.settled, votes, decisions.status) : [],
     tiedLater: byRules?.tiedLater ?? [],
-    vacant: final ? vacanciesOf({ ...c, seats }, final, rounds?.stages) : [],
+    vacant: final ? vacanciesOf({ ...c, seats }, final, rounds) : [],
+    vacancyRows: final ? vacancyRowsOf({ ...c, seats }, final, rounds) : [],
     invalidRankings: invalidOf(c, state, contest),
     rounds,
     seats: c.seats,

@@ -1,6 +1,7 @@
 /** Meek STV (protocol-format6.md §2). */
+import { elect, pickLoser, unprotected, type Election } from "./electing.ts";
 import type { Pile, Rankings, Rounds, Stage, Transfer } from "./rule.ts";
-import { NO_TRANSFER, pick, standing, total } from "./stages.ts";
+import { NO_TRANSFER, standing, total } from "./stages.ts";
 
 const U = 1000000n;
 const UPDATES_MAX = 500; // in a row
@@ -41,20 +42,31 @@ function votesOf(root: Branch, keep: readonly bigint[]): bigint[] {
   return votes;
 }
 
+/** 2.3. */
+function electBefore7({ votes, quota }: Stage, before: number[], open: number): Election {
+  const reached = before.filter((o) => before.length <= open || (votes[o] ?? 0n) >= quota);
+  const elected = reached.length <= open ? reached : [];
+  return { elected, continuing: before.filter((o) => !elected.includes(o)) };
+}
+
+/** Whether the last update changed nothing, or was the last that is allowed in a row. */
+const isSettled = (stages: readonly Stage[]): boolean =>
+  stages.at(-1)?.keep?.join() === stages.at(-2)?.keep?.join() ||
+  stages.slice(-UPDATES_MAX).every((s) => s.isSurplus);
+
 /** 2.4. */
 function nextStep(input: Rankings, stages: Stage[], continuing: number[], open: number): Transfer {
-  const { votes, quota, keep } = stages.at(-1) as Stage;
+  const { votes, quota } = stages.at(-1) as Stage;
   const of = (o = -1): bigint => votes[o] ?? 0n;
   const over = [...votes.keys()].filter((o) => !continuing.includes(o) && of(o) > quota);
   const surplus = total(over.map((o) => of(o) - quota));
-  const lowest = [...continuing].sort((a, b) => Number(of(a) - of(b)));
-  for (let j = lowest.length - open; j > 0; j--) {
+  const lowest = unprotected(input, continuing).sort((a, b) => Number(of(a) - of(b)));
+  for (let j = continuing.length - open; j > 0; j--) {
     const sources = lowest.slice(0, j).sort((a, b) => a - b);
     if (total(sources.map(of)) + surplus < of(lowest[j])) return { ...NO_TRANSFER, sources };
   }
-  const isStable = keep?.join() === stages.at(-2)?.keep?.join();
-  return surplus === 0n || isStable || stages.slice(-UPDATES_MAX).every((s) => s.isSurplus)
-    ? pick(input, stages, continuing, false)
+  return surplus === 0n || isSettled(stages)
+    ? pickLoser(input, stages, continuing)
     : { ...NO_TRANSFER, sources: over, isSurplus: true };
 }
 
@@ -65,15 +77,17 @@ export const rounds: Rounds = (input) => {
   let [continuing, open, transfer] = [standing(withdrawn), seats, NO_TRANSFER];
   let tree = treeOf(piles, keep, continuing);
   const papers = total([...tree.next.values()].map((branch) => branch.papers));
-  while (papers > 0n) {
+  while (papers > 0n || input.kept) {
     const votes = votesOf(tree, keep);
     const quota = total(votes) / BigInt(seats + 1) + 1n;
-    const isEnd = continuing.length <= open;
-    const reached = continuing.filter((o) => isEnd || (votes[o] ?? 0n) >= quota);
-    const elected = reached.length <= open ? reached : [];
     const lost = papers * U - total(votes);
-    stages.push({ ...transfer, votes, quota, lost, keep: [...keep], elected });
-    continuing = continuing.filter((o) => !elected.includes(o));
+    const stage = { ...transfer, votes, quota, lost, keep: [...keep], elected: [] };
+    stages.push(stage);
+    const { elected, continuing: left } = input.isFormat7
+      ? elect(input, stages, continuing, isSettled(stages))
+      : electBefore7(stage, continuing, open);
+    stages[stages.length - 1] = { ...stage, elected };
+    continuing = left;
     open -= elected.length;
     if (open === 0 || continuing.length === 0) break;
     transfer = nextStep(input, stages, continuing, open);

@@ -1,4 +1,5 @@
 /** What a counting rule takes and returns. */
+import type { Limits } from "../allocation.ts";
 
 /** The transfer with which a stage, or round, begins. */
 export interface Transfer {
@@ -38,10 +39,11 @@ export type Pairs = readonly (readonly number[])[];
 export const cell = (of: Pairs, i: number, j: number): number => of[i]?.[j] ?? 0;
 export const margin = (of: Pairs, i: number, j: number): number => cell(of, i, j) - cell(of, j, i);
 
-export interface Rankings {
+export interface Rankings extends Limits {
   readonly piles: readonly Pile[];
   readonly withdrawn: readonly boolean[];
-  readonly seats: number;
+  /** Only in a recount: the protected options (ranked.md 9.2). */
+  readonly kept?: readonly number[];
   /** The option that re-opens nominations, or -1. */
   readonly reopen: number;
   /** Of the options that no earlier stage separates, the one with the smallest value is picked. */

@@ -1,8 +1,9 @@
-/** Awards the seats of a ranked count, and explains vacancies (protocol-format6.md §3 to §5). */
+/** Awards the seats of a ranked count, and explains vacancies. */
 import type { Limits } from "../allocation.ts";
 import { fromPlaces, outcomeWith } from "../outcome.ts";
 import type { Outcome, Reason } from "../outcome.ts";
-import type { Pairs, Stage } from "./rule.ts";
+import { fullCategory, type LastCount } from "./caps.ts";
+import type { Pairs } from "./rule.ts";
 
 function withoutBallots(limits: Limits, withdrawn: readonly boolean[]): Outcome {
   const reasonOf = (isOut: boolean, i: number): Reason =>
@@ -15,31 +16,67 @@ export const fromPairs = (limits: Limits, before: Pairs, places: readonly number
     ? fromPlaces(limits, places)
     : withoutBallots(limits, places.map((place) => place === 0));
 
+/** ranked.md 9.5; protocol-format6.md 3.2. */
 export function fromStages(
   limits: Limits,
-  { stages, order }: { stages: readonly Stage[]; order: readonly number[] },
+  { stages, order, earlier }: LastCount,
   withdrawn: readonly boolean[],
 ): Outcome {
   if (stages.length === 0) return withoutBallots(limits, withdrawn);
   const won = stages.flatMap((s) => s.elected);
-  return fromPlaces(limits, withdrawn.map((_, i) => 1 + order.indexOf(i)), won);
+  if (!limits.isFormat7)
+    return fromPlaces(limits, withdrawn.map((_, i) => 1 + order.indexOf(i)), won);
+  const reasonOf = (isOut: boolean, i: number): Reason => {
+    if (isOut) return "withdrawn";
+    if (i === limits.reopen) return "reopen";
+    if (won.includes(i)) return "elected";
+    const isPassedOver = earlier.at(-1)?.passedOver.includes(i);
+    return isPassedOver ? fullCategory(limits.categories ?? [], won, i) : "outvoted";
+  };
+  return outcomeWith(limits, withdrawn.map(reasonOf));
 }
 
-/** 5.2: the seats that are vacant for lack of candidates, by re-open nominations, by a cap, and for
- * lack of votes. `stages` is given under STV. */
-export function vacanciesOf(limits: Limits, outcome: Outcome, stages?: readonly Stage[]): number[] {
-  const { kind, level, lists, reasons, elected } = outcome;
+/** Gives each cause in turn as many of the vacant seats as its limit allows. */
+function share(limits: Limits, outcome: Outcome, most: readonly number[]): number[] {
+  const { kind, level, lists, elected } = outcome;
   const isFinal = kind === "decided" && level.length + lists.length === 0 && !limits.budget;
-  const reopened = stages?.filter((s) => s.elected.includes(limits.reopen ?? -1));
   let left = isFinal ? limits.seats - elected.length : 0;
-  return [
-    limits.seats - reasons.filter((r) => r !== "withdrawn" && r !== "reopen").length,
-    (reopened ?? reasons.filter((r) => r === "below-reopen")).length,
-    reasons.filter((r) => typeof r === "number").length,
-    left,
-  ].map((most) => {
-    const seats = Math.max(0, Math.min(most, left));
+  return most.map((limit) => {
+    const seats = Math.max(0, Math.min(limit, left));
     left -= seats;
     return seats;
   });
+}
+
+const causesOf = ({ seats, reopen = -1 }: Limits, { reasons }: Outcome, stv: LastCount | null) => ({
+  lacking: seats - reasons.filter((r) => r !== "withdrawn" && r !== "reopen").length,
+  capped: reasons.filter((r) => typeof r === "number").length,
+  below: reasons.filter((r) => r === "below-reopen").length,
+  reopened: stv?.stages.filter((s) => s.elected.includes(reopen)) ?? [],
+});
+
+/** The vacant seats for each of the five rows of outcomes.md 11.2, in any format. */
+export function vacancyRowsOf(limits: Limits, outcome: Outcome, stv: LastCount | null): number[] {
+  const { seats, reopen = -1, isFormat7, noFurtherPlaces } = limits;
+  const { lacking, capped, below, reopened } = causesOf(limits, outcome, stv);
+  if (!stv?.stages.length) return share(limits, outcome, [0, lacking, capped, below, seats]);
+  const taken = reopened.filter(({ votes, quota }) => (votes[reopen] ?? 0n) >= quota).length;
+  return share(limits, outcome, [
+    noFurtherPlaces && taken > 0 ? seats : taken,
+    lacking,
+    isFormat7 ? stv.earlier.flatMap((count) => count.overTheCap).length : capped,
+    reopen >= 0 ? seats : 0,
+    seats,
+  ]);
+}
+
+/** The seats that are reported as vacant for lack of candidates, by re-open nominations, by a cap,
+ * and for lack of votes (outcomes.md 11.2; protocol-format6.md 5.2). */
+export function vacanciesOf(limits: Limits, outcome: Outcome, stv: LastCount | null): number[] {
+  if (limits.isFormat7) {
+    const [taken = 0, few = 0, cap = 0, behind = 0, rest = 0] = vacancyRowsOf(limits, outcome, stv);
+    return [few, taken + behind, cap, rest];
+  }
+  const { lacking, capped, below, reopened } = causesOf(limits, outcome, stv);
+  return share(limits, outcome, [lacking, stv ? reopened.length : below, capped, limits.seats]);
 }

@@ -37,19 +37,25 @@ export function pick(
   return { ...NO_TRANSFER, sources: [source], isSurplus, ...tie };
 }
 
-/** The winners, the continuing options and then the eliminated (protocol-format6.md 3.1). */
-export function orderOfElection({ withdrawn, lot }: Rankings, stages: readonly Stage[]): number[] {
-  const all = (stages.length > 0 ? standing(withdrawn) : []).map((option) => {
+/** Orders options within the last of these stages (ranked.md 7.3). */
+export const byVotes =
+  ({ lot, reopen, isFormat7 }: Rankings, stages: readonly Stage[]) =>
+  (a: number, b: number): number =>
+    lastDifference(stages.slice(-1), b, a).lead ||
+    (isFormat7 ? Number(b === reopen) - Number(a === reopen) : 0) ||
+    lastDifference(stages, b, a).lead ||
+    compare(lot(0, a), lot(0, b));
+
+/** The winners, the continuing options and then the eliminated (ranked.md 7.4). */
+export function orderOfElection(input: Rankings, stages: readonly Stage[]): number[] {
+  const all = (stages.length > 0 ? standing(input.withdrawn) : []).map((option) => {
     const won = 1 + stages.findIndex((s) => s.elected.includes(option));
     const out = 1 + stages.findIndex((s) => eliminates(s, option));
     const stage = won || out || stages.length + 1;
     return { option, stage, group: won || 2 * (stages.length + 1) - stage };
   });
   all.sort(
-    (a, b) =>
-      a.group - b.group ||
-      lastDifference(stages.slice(0, a.stage), b.option, a.option).lead ||
-      compare(lot(0, a.option), lot(0, b.option)),
+    (a, b) => a.group - b.group || byVotes(input, stages.slice(0, a.stage))(a.option, b.option),
   );
   return all.map(({ option }) => option);
 }

@@ -1,11 +1,12 @@
-/** Scottish STV (ranked.md §2), with re-open nominations (protocol-format6.md 4.5). */
+/** Scottish STV (ranked.md §2), with re-open nominations (§8; protocol-format6.md 4.5). */
+import { elect, pickLoser, type Election } from "./electing.ts";
 import type { Rounds, Stage, Transfer } from "./rule.ts";
 import { NO_TRANSFER, pick, standing, total } from "./stages.ts";
 
 const ONE = 100000n;
 
 export const rounds: Rounds = (input) => {
-  const { piles, withdrawn, seats, reopen } = input;
+  const { piles, withdrawn, seats, reopen, isFormat7 } = input;
   const stages: Stage[] = [];
   const votes = withdrawn.map(() => 0n);
   let [continuing, open, setAside] = [standing(withdrawn), seats, 0n];
@@ -22,22 +23,30 @@ export const rounds: Rounds = (input) => {
   };
   const surpluses = (): number[] =>
     of(reopen) >= quota ? [reopen] : [...votes.keys()].filter((o) => of(o) > quota);
-  const close = (transfer: Transfer): void => {
+  const electBefore7 = (): Election => {
     const waits = continuing.includes(reopen) && surpluses().length > 0;
     const isEnd = continuing.length <= open && !waits;
     const elected = continuing.filter((o) => isEnd || of(o) >= quota);
+    const left = continuing.filter((o) => o === reopen || !elected.includes(o));
+    return { elected, continuing: isEnd ? [] : left };
+  };
+  const close = (transfer: Transfer): void => {
     const lost = papers * ONE - total(votes) - setAside;
-    continuing = isEnd ? [] : continuing.filter((o) => o === reopen || !elected.includes(o));
-    open -= elected.length;
-    stages.push({ ...transfer, votes: [...votes], quota, lost, setAside, elected });
+    const stage = { ...transfer, votes: [...votes], quota, lost, setAside, elected: [] };
+    const now = isFormat7 ? elect(input, [...stages, stage], continuing, false) : electBefore7();
+    continuing = now.continuing;
+    open -= now.elected.length;
+    stages.push({ ...stage, elected: now.elected });
   };
 
-  if (papers === 0n) return { papers, decimals: 5, stages };
+  if (papers === 0n && !input.kept) return { papers, decimals: 5, stages };
   for (const p of held) count(p.at, p.papers * ONE);
   close(NO_TRANSFER);
   while (open > 0 && continuing.length > 0) {
     const isSurplus = surpluses().length > 0;
-    const transfer = pick(input, stages, isSurplus ? surpluses() : continuing, isSurplus);
+    const transfer = isSurplus
+      ? pick(input, stages, surpluses(), true)
+      : pickLoser(input, stages, continuing);
     const [from = 0] = transfer.sources;
     const had = of(from);
     votes[from] = 0n;
@@ -49,6 +58,7 @@ export const rounds: Rounds = (input) => {
       p.at = next(p.ranking);
       count(p.at, p.papers * p.value);
     }
+    if (isFormat7 && isSurplus && from === reopen) votes[from] = had - quota; // 8.3
     close(transfer);
   }
   return { papers, decimals: 5, stages };
