@@ -12,6 +12,7 @@ from math import ceil
 from typing import Any
 
 from . import quorum
+from .count.caps import full_categories
 
 Case = dict[str, Any]
 SHARES = {"two-thirds": Fraction(2, 3), "three-quarters": Fraction(3, 4)}
@@ -193,27 +194,48 @@ def without_ballots(case: Case, withdrawn: Sequence[bool]) -> Case:
     return {**_answer(case, "decided", reasons, []), "least": [], "most": []}
 
 
+def _from_last_count(case: Case, count: Any) -> Case:
+    """ranked.md 9.5, with the limits that outcomes.md 11.2 takes from the count."""
+    full = full_categories(case, count.elected)
+    reasons = [f"cap {min(i for i in full if o in full[i])}" if o in count.passed_over else
+               "withdrawn" if o not in count.standing else "reopen" if o == count.reopen else
+               "elected" if o in count.elected else "outvoted" for o in range(len(count.votes))]
+    taken = count.elected.count(count.reopen)
+    return {**_answer(case, "decided", reasons, []), "least": [], "most": [],
+            "taken": case["seats"] if taken and case.get("no_further_places") else taken,
+            "over_the_cap": sum(x["over_the_cap"] for x in count.earlier)}
+
+
 def from_rounds(case: Case, count: Any) -> Case:
     """protocol-format6.md 3.2: the outcome of a count in rounds."""
     order, options = count.order(), range(len(count.votes))
     if not order:
         return without_ballots(case, [o not in count.standing for o in options])
+    if count.limits:
+        return _from_last_count(case, count)
     places = [order.index(o) + 1 if o in order else 0 for o in options]
     return {**from_places(case, places, count.elected), "taken": count.elected.count(count.reopen)}
 
 
 def vacancies(case: Case, answer: Case) -> dict[str, int]:
-    """protocol-format6.md 5.2: the vacant seats, by cause."""
+    """11.2, or protocol-format6.md 5.2: the vacant seats, by cause."""
     if answer["kind"] != "decided" or answer["level"] or case.keys() & {"budget", "apportion"}:
         return {}
     reasons, left = answer["reasons"], case["seats"] - len(answer["elected"])
     candidates = sum(r not in ("withdrawn", "reopen") for r in reasons)
-    found = {}
-    for cause, most in (("too-few-candidates", case["seats"] - candidates),
-                        ("reopen", answer.get("taken", reasons.count("below-reopen"))),
-                        ("cap", sum(r.startswith("cap") for r in reasons)),
-                        ("too-few-votes", left)):
-        if min(most, left) > 0:
-            found[cause] = min(most, left)
-            left -= found[cause]
+    lacking, below = case["seats"] - candidates, reasons.count("below-reopen")
+    capped = answer.get("over_the_cap", sum(r.startswith("cap") for r in reasons))
+    if case.get("format", 6) < 7:
+        rows = [("too-few-candidates", lacking), ("reopen", answer.get("taken", below)),
+                ("cap", capped)]
+    else:
+        rows = [("reopen", answer.get("taken", 0)), ("too-few-candidates", lacking),
+                ("cap", capped),
+                ("reopen", left if "taken" in answer and "reopen" in case else below)]
+    found: dict[str, int] = {}
+    for cause, most in (*rows, ("too-few-votes", left)):
+        seats = min(most, left)
+        if seats > 0:
+            found[cause] = found.get(cause, 0) + seats
+            left -= seats
     return found

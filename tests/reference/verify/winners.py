@@ -26,7 +26,18 @@ def _ways(audit: Any, number: int, groups: list[Json], with_removed: bool) -> It
 
 
 def limits_of(c: Any) -> Json:
-    return {"seats": c.seats, **c.rules}
+    return {"seats": c.seats, "format": getattr(c, "format", 6), **c.rules}
+
+
+def _of_stage(s: Json, names: list[str], is_detailed: bool) -> Json:
+    one = {"from": None if s["from"] is None else names[s["from"]], "lot": s["lot"],
+           "surplus": s["surplus"], "votes": dict(zip(names, s["votes"]))}
+    if is_detailed:
+        one.update({key: [names[o] for o in s[key]] for key in ("eliminated", "elected")})
+        one.update({key: s[key] for key in ("quota", "set_aside") if s[key]})
+        if "keep" in s:
+            one["keep"] = dict(zip(names, s["keep"]))
+    return one
 
 
 def of_rounds(audit: Any, number: int) -> Json:
@@ -41,16 +52,15 @@ def of_rounds(audit: Any, number: int) -> Json:
     by_round = dict.fromkeys(count.elected + sorted(count.continuing) + eliminated)
     found = {"quota": count.quota,
              "elected": [names[o] for o in by_round if o in seated and not void & {o, ALL}],
-             "rounds": [{"from": None if s["from"] is None else names[s["from"]], "lot": s["lot"],
-                         "surplus": s["surplus"], "votes": dict(zip(names, s["votes"]))}
-                        for s in count.stages]}
+             "rounds": [_of_stage(s, names, audit.m.format >= 6) for s in count.stages]}
     if audit.m.format < 6:
         return found
-    for one, s in zip(found["rounds"], count.stages):
-        one.update({key: [names[o] for o in s[key]] for key in ("eliminated", "elected")})
-        one.update({key: s[key] for key in ("quota", "set_aside") if s[key]})
-        if "keep" in s:
-            one["keep"] = dict(zip(names, s["keep"]))
+    if count.earlier:
+        found["earlier"] = [
+            {"rounds": [_of_stage(s, names, True) for s in x["stages"]],
+             "order": [names[o] for o in x["order"]],
+             **{key: [names[o] for o in sorted(x[key])] for key in ("kept", "passed_over")}}
+            for x in count.earlier]
     return {**found, "decimals": count.DECIMALS, "order": [names[o] for o in order]}
 
 
