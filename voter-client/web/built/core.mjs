@@ -4565,7 +4565,8 @@ async function askMeetingState(gateways, origin) {
     if (state === void 0 || !Array.isArray(cancelled)) return "unknown";
     const announced = Array.isArray(results) ? results.filter(isResult) : [];
     const chair = typeof said["chair"] === "string" ? said["chair"] : "";
-    return { state, cancelled, chair, results: announced, hasPage: page === true };
+    const restored = typeof said["restored"] === "number" ? said["restored"] : 0;
+    return { state, cancelled, chair, restored, results: announced, hasPage: page === true };
   } catch (error) {
     return error instanceof Refusal && error.reason === "not-found" ? "none" : "unknown";
   }
@@ -4586,6 +4587,8 @@ var OUTLASTING = [
   "unconfirmed",
   "pending",
   "check code",
+  "same number",
+  "other number",
   "checked",
   "check failed",
   "not mine"
@@ -4946,12 +4949,13 @@ async function sendOpening(gateways, opening) {
   await Promise.race([Promise.allSettled(all), host.sleep(PATIENCE_MS)]);
   return isTaken;
 }
-function readOpening(m, tracker, bytes) {
+function readOpening(m, credential, tracker, bytes) {
   const r = new Reader(bytes);
   r.hash();
   const tx = r.opaque(4, 1, 1 << 20);
   const ballot = tx[0] === Kind.ballot ? readBallot(maths, m, tx.subarray(1)) : refuse("no ballot");
   demand(same(ballot.tracker, tracker), "the opening is for another ballot");
+  demand(same(ballot.credential.key, credential), "the opening is for another card");
   const sealed = r.take(OPENING_BYTES * ballot.layout.ciphers);
   return { style: ballot.style, ciphertexts: ballot.ciphertexts, sealed };
 }
@@ -5185,7 +5189,8 @@ var Voter = class {
     const name = await this.prover.checkName(tracker, typed);
     if ("wrongAt" in name) return name;
     const open = async (origin) => {
-      const opening = readOpening(m, tracker, await gateways.ask(origin, "check", name));
+      const bytes = await gateways.ask(origin, "check", name);
+      const opening = readOpening(m, this.card.credential, tracker, bytes);
       await this.prepare(opening.style);
       const selections = await this.prover.open(opening.sealed, opening.ciphertexts);
       demand(selections !== null, "the opening does not fit the ballot");
@@ -5325,7 +5330,7 @@ var Session = class {
       if (isOver()) return;
     }
     if (standing2.tracker !== null && standing2.receipt !== null) {
-      show({ name: "used", receipt: standing2.receipt, mistyped: null });
+      show({ name: "used", receipt: standing2.receipt });
     } else if (this.isClosed) {
       show({ name: "closed", card: "unused" });
     } else {
@@ -5427,7 +5432,7 @@ var Session = class {
     if (voter === null) return Promise.resolve();
     return this.step(async (show) => {
       const outcome = await voter.check(receipt, typed);
-      if (typeof outcome !== "boolean") show({ name: "used", receipt, mistyped: outcome });
+      if (typeof outcome !== "boolean") show({ name: "same number", receipt, mistyped: outcome });
       else show({ name: outcome ? "checked" : "check failed", receipt });
     });
   }
@@ -5470,6 +5475,7 @@ var Meeting = class {
     __publicField(this, "round", new Uint8Array(32));
     __publicField(this, "isOpen", false);
     __publicField(this, "cancelled", []);
+    __publicField(this, "restored", 0);
     /** The sequence numbers of the latest poll that was sent, and of the latest one answered. */
     __publicField(this, "asked", 0);
     __publicField(this, "answered", 0);
@@ -5487,7 +5493,8 @@ var Meeting = class {
     if (this.isStopped) return null;
     if (this.asked - this.answered > OFFLINE_POLLS) return "offline";
     const isDue = this.isOpen && this.cardsToVote.length > 0;
-    return isDue && this.isAskingForCard() ? "vote open" : null;
+    if (isDue && this.isAskingForCard()) return "vote open";
+    return this.restored > 0 ? "restored" : null;
   }
   name(code, owner) {
     if (owner === "") return;
@@ -5560,10 +5567,19 @@ var Meeting = class {
     this.results = snapshot.meeting?.results ?? this.results;
     this.chair = snapshot.meeting?.chair ?? this.chair;
     this.hasPage = snapshot.meeting?.hasPage ?? false;
+    this.noteRestore(snapshot);
     if (snapshot.meeting?.state === "ended") this.end("ended");
     else this.update(snapshot);
     if (this.isOpen) for (const code of this.codes) void this.lookUp(code);
     this.host.showNotice();
+  }
+  /** After a restore, a receipt no longer shows that the open round has the card's ballot. */
+  noteRestore({ meeting, round }) {
+    if (meeting === null || meeting.restored === this.restored) return;
+    this.restored = meeting.restored;
+    if (this.restored === 0 || round === null) return;
+    this.endTurn();
+    this.turns = this.turns.filter((turn) => turn.round !== hex(round.id));
   }
   update({ round }) {
     const isSameRound = round === null || same(round.id, this.round);
@@ -5815,7 +5831,7 @@ var SharedDevice = class extends Meeting {
 // src/station.ts
 var WARNING_MS = 45e3;
 var IDLE_MS2 = 18e4 + WARNING_MS;
-var IDLE_RECEIPT_MS2 = 6e4;
+var IDLE_RECEIPT_MS2 = 18e4;
 var CHECK_MS2 = 1e3;
 var Station = class {
   constructor(host, origin) {
