@@ -6,6 +6,7 @@
 #include "common/rules/judge.h"
 
 #include "common/ballot/ballot.h"
+#include "common/rules/state.h"
 #include "crypto/mem.h"
 
 #include <string.h>
@@ -26,23 +27,37 @@ static enum status is_its_key(const struct election *e, unsigned int kiosk, cons
 	return mem_is_equal(d.sign_key, key, sizeof(d.sign_key)) ? ST_OK : ST_ROLE;
 }
 
+/* Whether b is a valid revote of the live ballot (protocol.md 7.8). In format 1, evidence decides
+ * whether a block is valid, so there any live ballot remains an excuse. */
+static bool could_replace(const struct election *e, const struct ballot *b, uint32_t voter)
+{
+	const struct state_vote *old = &e->votes[voter];
+
+	return e->m->format > 1 && ballot_is_replacing(b) && old->ballots < LIMIT_VOTER_BALLOTS &&
+	       mem_is_equal(b->body.replaced, old->tracker, sizeof(old->tracker)) &&
+	       mem_is_equal(b->old_slip_key, old->kept.bytes, group_element_len(e->m->suite));
+}
+
 /*
  * formats-evidence.md 2.5: on an ended chain, what may have kept a promised ballot from it without
- * the node's doing: another ballot of the credential, its own test, a ballot or test that shares
- * the first 80 bits of its tracker or a ciphertext, or that the one it replaces never came.
+ * the node's doing: a ballot of the credential that it could not replace, its own test, a ballot or
+ * test that shares the first 80 bits of its tracker or a ciphertext, or that the one it replaces
+ * never came.
  */
 static enum status is_kept_away(const struct election *e, const struct ballot *b)
 {
 	struct ballot_record r;
 	uint32_t voter = roll_find(election_roll(e), b->credential);
+	bool has_voted;
 
 	if (voter == ROLL_NONE || roll_is_removed(election_roll(e), voter))
 		return ST_ROLL;
-	if (election_find_voter(e, voter, &r) == ST_OK)
+	has_voted = election_find_voter(e, voter, &r) == ST_OK;
+	if (has_voted && !could_replace(e, b, voter))
 		return ST_OPENING;
 	if (election_find(e, b->body.tracker, &r) == ST_OK)
 		return ST_TRACKER;
-	if (ballot_is_replacing(b))
+	if (!has_voted && ballot_is_replacing(b))
 		return ST_TRACKER;
 	return election_copied(e, &b->body);
 }

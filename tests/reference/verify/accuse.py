@@ -108,9 +108,15 @@ def breach(state, r):
     require(state.has_ended(), "the election has not ended")
     require(state.could_hold(b.tracker, time + GRACE), "the promise was made too late")
     voter, _ = state.sound_ballot(b)
-    require(voter.index not in state.live, "a ballot of this voter is on the chain")
+    live = state.live.get(voter.index)
+    if live is None:
+        require(b.old_slip_key is None, "what the ballot replaces is not on the chain")
+    else:
+        require(m.format > 1 and b.old_slip_key is not None and
+                (b.body.replaced, b.old_slip_key) == (live.tracker, live.slip_key) and
+                state.ballots_of[voter.index] < limits.VOTER_BALLOTS,
+                "a ballot of this voter is on the chain")
     require(b.tracker[:10] not in state.prefixes, "a tracker like this one is on the chain")
-    require(b.old_slip_key is None, "what the ballot replaces is not on the chain")
     alphas = b.body.alphas
     require(len(set(alphas)) == len(alphas) and not state.alphas.intersection(alphas),
             "a ciphertext is on the chain, or stands twice")

@@ -270,6 +270,26 @@ static void a_replacement_of_what_never_came_excuses_the_node(void **state)
 	attack_town_free(t);
 }
 
+/* Later formats call this a breach: tests/reference/make/mutants/behind2.py. */
+static void in_format_1_the_first_ballot_excuses_a_dropped_revote(void **state)
+{
+	struct scalar slip, next;
+	uint8_t first[32], second[32];
+	struct town_tx b;
+	struct evidence e;
+
+	t = attack_town(ATTACK_LAST, PHASE_OPEN);
+	town_block_one(t, town_reballot(t, 0, ATTACK_STYLE_NORTH, ATTACK_CHOICE, ATTACK_M, NULL, NULL,
+	                                &slip, first));
+	b = town_reballot(t, 0, ATTACK_STYLE_NORTH, ATTACK_CHOICE, ATTACK_M, first, &slip, &next,
+	                  second);
+	e = promised(&b, NODE);
+	close_after(60);
+	refused(&e, ST_OPENING);
+	town_tx_free(&b);
+	attack_town_free(t);
+}
+
 static void a_ballot_that_is_not_valid_here_excuses_the_node(void **state)
 {
 	struct town_tx ballot, style, stranger;
@@ -610,6 +630,7 @@ int main(void)
 		cmocka_unit_test(a_ciphertext_in_another_ballot_excuses_the_node),
 		cmocka_unit_test(a_ballot_that_uses_a_ciphertext_twice_excuses_the_node),
 		cmocka_unit_test(a_replacement_of_what_never_came_excuses_the_node),
+		cmocka_unit_test(in_format_1_the_first_ballot_excuses_a_dropped_revote),
 		cmocka_unit_test(a_ballot_that_is_not_valid_here_excuses_the_node),
 		cmocka_unit_test(two_fates_of_one_ballot_name_the_kiosk),
 		cmocka_unit_test(statements_that_do_not_contradict_each_other_show_nothing),

@@ -170,6 +170,12 @@ def _promised(name, minutes, node=1, before=None, lock=None):
     return make
 
 
+def _revote(replaced, slip):
+    """A promise of a revote by bob that names one voter's ballot, and has another's slip key."""
+    return _promised("bob", -20, lock=lambda e: e.vote(
+        "bob", [0, 1, 0, 0, 0], {**e.locks[replaced], "slip": e.locks[slip]["slip"]})[0])
+
+
 def _block(*kinds):   # evidence: a leader's block with transactions of these types
     items = b"".join(u32(2) + u8(k) + u8(0) for k in kinds)
     return lambda e: ((NODE, e.m.leader(9)), e.unsound_block(9, items, items=len(kinds)))
@@ -200,6 +206,7 @@ _with_evidence(
 _with_evidence(
     "breach",
     a_promise_to_one_who_never_voted=_promised("jan", -20),
+    a_promise_of_a_revote=_revote("bob", "bob"),
     a_promise_in_time_to_finish=_promised("jan", -8),
     a_promise_of_a_listed_ballot=_promised("kim", 33, lock=lambda e: e.never))
 _with_evidence(
@@ -224,6 +231,8 @@ _with_evidence(
                                               _message(DKG_COMPLAIN, 4, 1)),
     an_honest_share_in_format_2=_share(),
     two_reports_in_a_block=_block(25, 25),
+    a_promise_of_a_revote_of_another_ballot=_revote("ann", "bob"),
+    a_promise_of_a_revote_with_another_slip=_revote("bob", "ann"),
     a_promise_too_late_to_be_kept=_promised("jan", 20),
     a_promise_of_a_listed_ballot_at_the_end=_promised("kim", 34, lock=lambda e: e.never),
     a_promise_to_a_card_that_was_changed=_promised(

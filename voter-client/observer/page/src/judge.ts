@@ -208,7 +208,10 @@ function breach(context: JudgeContext, r: Reader): Offence {
   demand(s.couldHold(tx.ballot.tracker, time + GRACE_MINUTES),
     "no block could have included the ballot",
   );
-  demand(votes.couldTake(tx.ballot, s.removed), "the ballot was left out for a valid reason");
+  demand(
+    (s.m.format > 1 || tx.ballot.replaced === null) && votes.couldTake(tx.ballot, s.removed),
+    "the ballot was left out for a valid reason",
+  );
   demand(context.proves(bytes), "the promised ballot is invalid");
   return { kind: 4, accused: { role: Role.node, index: node }, act: hex(id) };
 }

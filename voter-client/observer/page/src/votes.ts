@@ -131,6 +131,18 @@ export class Votes {
     return ballot >= 0 && same(this.trackers.at(ballot), tracker);
   }
 
+  /** Whether this is a valid first ballot or revote for the place (protocol.md 7.8). */
+  private mayFollow(place: number, { replaced, old }: Ballot): boolean {
+    const live = this.live[place] as number;
+    if (replaced === null || old === null) return live < 0;
+    return (
+      live >= 0 &&
+      same(replaced, this.trackers.at(live)) &&
+      same(old.key, this.slipKeys.at(live)) &&
+      (this.cast[place] as number) < limits.VOTER_BALLOTS
+    );
+  }
+
   /** Whether nothing on the chain justified leaving this ballot out (formats-evidence.md 2.5). */
   couldTake(b: Ballot, removed: ReadonlySet<number>): boolean {
     const n = this.credentials.find(b.credential.key);
@@ -145,9 +157,8 @@ export class Votes {
       n >= 0 &&
       this.present[place] === n &&
       !removed.has(place) &&
-      this.cast[place] === 0 &&
+      this.mayFollow(place, b) &&
       this.entry(place).style === b.style &&
-      b.replaced === null &&
       alphas.size === b.layout.ciphers &&
       this.short.find(b.tracker.subarray(0, SHORT)) < 0
     );
