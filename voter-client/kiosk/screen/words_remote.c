@@ -125,7 +125,7 @@ static const struct outcome_text {
 		WORDS("The server says that a ballot was sent with this code, but there is no receipt "
 		      "yet. Enter your code again later: if that ballot was lost, you can vote.") },
 	[OUTCOME_USED] = { SIGN_NONE, WORDS("This code has been used"),
-		WORDS("Its ballot is recorded. Compare its number with the one that you were shown when "
+		WORDS("Its ballot is recorded. Compare its number with the one that you noted when "
 		      "you voted. If they differ, or you did not vote, tell the organiser.") },
 	[OUTCOME_OVERTAKEN] = { SIGN_LOOK, WORDS("An earlier ballot with this code counts"),
 		WORDS("The choices that you just made were not counted. If you did not send the earlier "

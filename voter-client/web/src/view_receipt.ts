@@ -238,12 +238,12 @@ export function used(s: Session, receipt: Receipt): View {
         ? card("warn", say("Anything that you have just chosen on this page was not sent."))
         : null,
       ...inMeeting(s),
-      p(say("Your ballot is recorded, and this device has checked its receipt.")),
+      p(say("Its ballot is recorded.")),
       number(receipt.tracker),
       card(
         "",
         say("Check your vote (optional)"),
-        p(say("Is this exactly the number that you were shown when you voted?")),
+        p(say("Is this exactly the number that you noted when you voted?")),
         button("same", "go", say("Yes, it is the same"), () => askForCode(s, receipt)),
         button("other", "plain", say("No, it is another number"), () =>
           s.go({ name: "other number", receipt }),

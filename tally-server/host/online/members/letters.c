@@ -131,7 +131,7 @@ static void draw_ways_to_vote(struct pdf *p, const struct job *job, size_t lette
 	pdf_format(p, &BODY, "%s %s", words_in(tag, "Show this letter to nobody. Anyone who has the "
 	           "code can vote in your place."), words_in(tag, "Vote in private. You can vote only "
 	           "once, and you cannot change your vote afterwards."));
-	pdf_paragraph(p, &PDF_SOFT, words_in(tag, MAIL_CHECK_STEPS));
+	pdf_paragraph(p, &(struct pdf_type){ .points = 11 }, words_in(tag, MAIL_CHECK_STEPS));
 }
 
 /* The code is below the fold. After a long message it gets a sheet of its own, with the address, so
