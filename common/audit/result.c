@@ -181,7 +181,8 @@ static enum result_reason reason_of(const struct result_contest *c, uint16_t opt
 	if (c->outcome.is_elected[option] && c->count.elected_in[option] == 0)
 		return RESULT_BY_PLACE;
 	if (c->outcome.is_elected[option])
-		return count_has_quota(&c->count, option) ? RESULT_BY_QUOTA : RESULT_AS_LAST_LEFT;
+		return count_has_quota(&c->count, option) ? RESULT_BY_QUOTA :
+		       count_has(c->count.protected, option) ? RESULT_AS_PROTECTED : RESULT_AS_LAST_LEFT;
 	return c->count.eliminated_in[option] > 0 ? RESULT_BY_ELIMINATION : RESULT_BY_VOTES;
 }
 

@@ -43,6 +43,7 @@ enum result_reason {
 	RESULT_BY_PLACE,             /* Schulze, Borda; STV: in place of a capped winner */
 	RESULT_BY_QUOTA,             /* STV */
 	RESULT_AS_LAST_LEFT,         /* STV: no more candidates were left than seats */
+	RESULT_AS_PROTECTED,         /* STV: a seat from an earlier count (ranked.md 9.2) */
 	RESULT_BY_ELIMINATION,       /* STV */
 	RESULT_BY_LOT,               /* a decision settled a tie */
 	RESULT_BY_QUORUM,            /* too few people voted */
@@ -109,6 +110,7 @@ struct result_contest {
 
 	bool has_rounds, has_pairs;  /* it is ranked, and its rankings or its pairs were counted */
 	struct count count;
+	uint64_t changed_in_format7; /* format 6: the set that would gain or lose a seat */
 	struct count_pairs pairs;
 	struct result_table table;
 	uint32_t invalid_rankings;   /* they count as blank (ranked.md 1.3) */

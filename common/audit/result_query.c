@@ -171,7 +171,7 @@ const char *result_reason_name(enum result_reason reason)
 		[RESULT_BY_CAP] = "cap", [RESULT_BY_RESERVED_SEAT] = "reserved",
 		[RESULT_BY_BUDGET] = "over-budget", [RESULT_BY_STOP] = "stopped",
 		[RESULT_BY_THRESHOLD] = "below-threshold", [RESULT_AS_REOPEN] = "reopen",
-		[RESULT_BY_REOPEN] = "below-reopen",
+		[RESULT_BY_REOPEN] = "below-reopen", [RESULT_AS_PROTECTED] = "protected",
 	};
 
 	return NAME[reason];

@@ -85,6 +85,7 @@ static void count_withdrawn(struct result_contest *c, const struct count_pile *p
  * number per option instead. */
 static void make_option_view(struct result_contest *c)
 {
+	const struct count *first = count_at(&c->count, 0);
 	const uint8_t *place = c->count.place;
 
 	c->by_option = *c->contest;
@@ -94,13 +95,29 @@ static void make_option_view(struct result_contest *c)
 	c->option_counts[0] = c->total[0].counts[0];
 	c->view[0].contest = &c->by_option;
 	c->view[0].counts = c->option_counts;
-	c->view[0].whole = c->count.papers;
+	c->view[0].whole = first->papers;
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
 		if (c->count.rounds_len > 0)
-			c->option_counts[1 + i] = c->count.round[0].votes[i] / c->count.one;
+			c->option_counts[1 + i] = first->round[0].votes[i] / first->one;
 		for (uint16_t j = 0; c->has_pairs && j < c->contest->options_len; j++)
 			c->option_counts[1 + i] += place[i] > 0 && place[i] < place[j];
 	}
+}
+
+static enum status compare_with_format7(struct result_contest *c, struct count_input in)
+{
+	struct outcome_rule rule = *in.outcome;
+	struct count other;
+	enum status st;
+
+	rule.is_format7 = true;
+	in.outcome = &rule;
+	st = count_run(&other, c->contest->rule, &in);
+	for (unsigned int i = 0; i < in.options; i++)
+		if (other.outcome.is_elected[i] != c->count.outcome.is_elected[i])
+			c->changed_in_format7 |= UINT64_C(1) << i;
+	count_free(&other);
+	return st;
 }
 
 enum status result_count_ranked(struct result_contest *c)
@@ -130,7 +147,11 @@ enum status result_count_ranked(struct result_contest *c)
 		break;
 	}
 	st = count_run(&c->count, def->rule, &in);
+	if (st == ST_OK && count_is_outdated(def->rule, &def->outcome))
+		st = compare_with_format7(c, in);
 	free(in.piles);
+	if (st != ST_OK)
+		return st;
 	c->outcome = c->count.outcome;
 	make_option_view(c);
 	result_table_make(c);

@@ -8,6 +8,8 @@ static unsigned int rank_of(const struct result_contest *c, uint16_t option)
 {
 	if (c->has_pairs)
 		return c->count.place[option];
+	if (count_has(c->count.passed_over, option))
+		return UINT32_MAX;
 	return c->count.elected_in[option] > 0 ? c->count.elected_in[option] :
 	       c->count.eliminated_in[option] > 0 ? UINT32_MAX - c->count.eliminated_in[option] :
 	       c->count.rounds_len + 1;
@@ -70,6 +72,8 @@ static struct result_cell round_cell(const struct result_contest *c, uint16_t ro
 		cell.is_shown = count_has(c->table.summaries, row);
 		cell.figure = (row == ROW_EXHAUSTED ? r->exhausted :
 		               row == ROW_SET_ASIDE ? r->set_aside : r->quota) / unit;
+	} else if (count_has(count->passed_over, row)) {
+		cell.is_over_limit = s == 0;
 	} else if (row < c->contest->options_len && !c->is_passed_over[row]) {
 		cell.is_shown = count->eliminated_in[row] == 0 || count->eliminated_in[row] > s + 1;
 		cell.has_bar = cell.is_shown;

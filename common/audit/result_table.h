@@ -24,6 +24,7 @@ struct result_cell {
 	bool is_shown;               /* false for an option that is out, and for a row not in use */
 	uint64_t figure;             /* with the table's decimals */
 	bool wins, is_eliminated;    /* in this round or pair */
+	bool is_over_limit;          /* in the first round of a recount that leaves the option out */
 	bool has_bar;
 	unsigned int bar, gain, mark;   /* per mille: its length, its part that is new, the quota */
 };

@@ -110,8 +110,8 @@ MUST_USE enum status count_run(struct count *out, const struct count_rule *rule,
                                const struct count_input *in);
 void count_free(struct count *c);
 
-/* Can format 7 elect others than format 6 in such a contest? `rule` is NULL if it is unranked. */
-bool count_depends_on_format(const struct count_rule *rule, const struct outcome_rule *outcome);
+/* Does the contest use a rule that format 7 corrects? `rule` is NULL if it is unranked. */
+bool count_is_outdated(const struct count_rule *rule, const struct outcome_rule *outcome);
 
 /* Returns one of the counts, from 0 to c->earlier_len. The last is c itself. */
 const struct count *count_at(const struct count *c, unsigned int index);

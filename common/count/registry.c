@@ -114,9 +114,9 @@ void count_free(struct count *c)
 	c->round = NULL;
 }
 
-bool count_depends_on_format(const struct count_rule *rule, const struct outcome_rule *outcome)
+bool count_is_outdated(const struct count_rule *rule, const struct outcome_rule *outcome)
 {
-	return rule != NULL && rule->encoding == ENCODING_RANKINGS &&
+	return rule != NULL && rule->encoding == ENCODING_RANKINGS && !outcome->is_format7 &&
 	       (outcome->has_reopen || outcome->categories_len > 0);
 }
 

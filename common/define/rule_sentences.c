@@ -105,17 +105,22 @@ static void offer_category(struct picker *p, const struct manifest_contest *c, u
 		      k->max, name.text);
 }
 
-/* protocol-format6.md §3 to §5. */
+/* ranked.md §8 and §9; protocol-format6.md §3 to §5. */
 static void offer_seats(struct picker *p, const struct manifest_contest *c)
 {
 	const struct outcome_rule *rule = &c->outcome;
 
 	if (manifest_is_stv(c) && rule->categories_len > 0)
-		offer(p, "%s", words_in(p->tag, "Limits apply after the count. If a winner is passed over, "
-		                        "the seat goes to the next in the order of the count. That step is "
-		                        "not proportional."));
+		offer(p, "%s", rule->is_format7 ?
+		      words_in(p->tag, "If too many from a category win, the first keep their seats, and "
+		               "the ballots are counted again without the others.") :
+		      words_in(p->tag, "Limits apply after the count. If a winner is passed over, the seat "
+		               "goes to the next in the order of the count. That step is not "
+		               "proportional."));
 	if (rule->has_reopen)
-		offer(p, manifest_is_stv(c) ? words_in(p->tag, "A seat that “%s” wins stays vacant.") :
+		offer(p, rule->no_further_places ?
+		      words_in(p->tag, "If “%s” wins a seat, that seat and all later ones stay vacant.") :
+		      manifest_is_stv(c) ? words_in(p->tag, "A seat that “%s” wins stays vacant.") :
 		      words_in(p->tag, "Only candidates who finish ahead of “%s” can win."),
 		      bidi_isolate(c->options[rule->reopen].name.in[p->names]).text);
 	if (rule->apportion.method == METHOD_NONE && rule->seats + rule->has_reopen > c->options_len)

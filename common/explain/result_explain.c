@@ -6,34 +6,14 @@
 
 #include "common/audit/result_doubt.h"
 #include "common/audit/ties.h"
-#include "common/define/format_number.h"
 #include "common/define/rule_words.h"
 #include "common/explain/result_rule_words.h"
+#include "common/explain/sentence.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
-
-enum { NAMES_PER_PARAGRAPH = 12 };   /* the longest names then fit in RESULT_TEXT */
-
-__attribute__((format(printf, 3, 4)))
-static void say(const struct result_sentences *to, const char *fact, const char *format, ...)
-{
-	char text[RESULT_TEXT];
-	va_list args;
-
-	va_start(args, format);
-	(void)vsnprintf(text, sizeof(text), format, args);
-	va_end(args);
-	to->sentence(to->ctx, fact, text);
-}
-
-static void end_paragraph(const struct result_sentences *to)
-{
-	to->end_paragraph(to->ctx);
-}
 
 /* --- single transferable vote ---------------------------------------------------------------- */
 
@@ -102,6 +82,33 @@ static void explain_stage_tie(const struct result_sentences *to, const struct re
 		             "surplus of %s was transferred first.") :
 		    words_in(l.tag, "Earlier rounds did not settle it, so an automatic lot did: %s was "
 		             "eliminated."), from.text);
+	end_paragraph(to);
+}
+
+/* ranked.md 8.2 and 7.3: names those who lost a tie with re-open nominations. */
+static void explain_reopen_ties(const struct result_sentences *to, const struct result_contest *c,
+                                struct result_locale l)
+{
+	const struct outcome_rule *rule = &c->contest->outcome;
+	const struct count *count = &c->count;
+	const unsigned int reopen_out = count->eliminated_in[rule->reopen];
+	char names[RESULT_TEXT];
+	uint64_t set = 0;
+
+	if (!rule->is_format7 || !rule->has_reopen || count->rounds_len == 0)
+		return;
+	for (unsigned int i = 0; i < c->contest->options_len; i++) {
+		const unsigned int out = count->eliminated_in[i];
+		const struct count_round *r = &count->round[out > 0 ? out - 2 : count->rounds_len - 1];
+
+		if (count->elected_in[i] == 0 && r->votes[i] == r->votes[rule->reopen] &&
+		    (out > 0 ? reopen_out == 0 || reopen_out > out : count_has(r->elected, rule->reopen)))
+			set |= UINT64_C(1) << i;
+	}
+	if (set != 0)
+		say(to, "reopen-ties", words_in(l.tag, "%s had as many votes as “%s”. By the rules, a "
+		                                "candidate loses such a tie."),
+		    result_set_names(names, c, set, l), result_name(c, rule->reopen, l).text);
 	end_paragraph(to);
 }
 
@@ -181,6 +188,7 @@ void result_explain_ties(const struct result_sentences *to, const struct result_
 	for (unsigned int i = 1; i < c->count.rounds_len; i++)
 		if (c->count.round[i].tied != 0)
 			explain_stage_tie(to, c, i, l);
+	explain_reopen_ties(to, c, l);
 	for (uint16_t i = 0; c->contest->lists != NULL && i < c->contest->outcome.apportion.lists_len;
 	     i++)
 		if ((len = ties_in_list(those, c, i)) > 0)
@@ -255,9 +263,10 @@ static void explain_needed(const struct result_sentences *to, const struct resul
 /* Did any ballot contribute to this elected option's seat? */
 static bool has_support(const struct result_contest *c, uint16_t option)
 {
-	for (unsigned int s = 0; s < c->count.rounds_len; s++)
-		if (c->count.round[s].votes[option] > 0)
-			return true;
+	for (unsigned int k = 0; k <= c->count.earlier_len; k++)
+		for (unsigned int s = 0; s < count_at(&c->count, k)->rounds_len; s++)
+			if (count_at(&c->count, k)->round[s].votes[option] > 0)
+				return true;
 	for (uint16_t other = 0; c->has_pairs && other < c->contest->options_len; other++)
 		if (c->pairs.before[option][other] > 0)
 			return true;
@@ -285,69 +294,6 @@ static void explain_winners(const struct result_sentences *to, const struct resu
 		                             "count gave that person."));
 }
 
-/* --- categories, budgets and party lists ----------------------------------------------------- */
-
-/* Lists the options that have this reason, and returns how many.  With RESULT_BY_CAP, lists
- * only those that lost because `category` was full. */
-static uint16_t with_reason(uint16_t out[static LIMIT_OPTIONS], const struct result_contest *c,
-                            enum result_reason reason, uint16_t category)
-{
-	uint16_t all = result_order(c, 0, out), len = 0;
-
-	for (uint16_t i = 0; i < all; i++)
-		if (c->option[out[i]].reason == reason &&
-		    (reason != RESULT_BY_CAP || c->settled.category[out[i]] == category))
-			out[len++] = out[i];
-	return len;
-}
-
-static void explain_categories(const struct result_sentences *to, const struct result_contest *c,
-                               struct result_locale l)
-{
-	uint16_t those[LIMIT_OPTIONS], len;
-	char names[RESULT_TEXT];
-
-	for (uint16_t k = 0; k < c->contest->outcome.categories_len; k++) {
-		const struct outcome_category *category = &c->contest->outcome.categories[k];
-		const struct bidi_text name = bidi_isolate(c->contest->categories[k].name.in[l.names]);
-		uint32_t eligible = 0;
-
-		if ((len = with_reason(those, c, RESULT_BY_CAP, k)) > 0)
-			say(to, "capped",
-			    words_count(l.tag, "%s is passed over, because the category \"%s\" has reached its "
-			                "limit.", "%s are passed over, because the category \"%s\" has reached "
-			                "its limit.", len), result_names(names, c, those, len, l), name.text);
-		end_paragraph(to);
-		for (uint16_t i = 0; i < c->contest->options_len; i++)
-			eligible += category->has[i] && outcome_is_eligible(c->settled.reason[i]);
-		if (eligible < category->min)
-			say(to, "unfilled", words_in(l.tag, "The category \"%s\" has too few eligible "
-			                             "candidates to fill its reserved seats."), name.text);
-		end_paragraph(to);
-	}
-	if ((len = with_reason(those, c, RESULT_BY_RESERVED_SEAT, 0)) > 0)
-		say(to, "reserved",
-		    words_count(l.tag, "%s is passed over, because the remaining seats are reserved.",
-		                "%s are passed over, because the remaining seats are reserved.", len),
-		    result_names(names, c, those, len, l));
-	end_paragraph(to);
-}
-
-/* Counts the seats that no party list could take, plus those for which a list has no candidate. */
-static uint32_t count_vacant(const struct result_contest *c)
-{
-	const struct outcome_rule *rule = &c->contest->outcome;
-	uint32_t vacant = 0, awarded = 0;
-	bool has_tie = false;
-
-	for (uint16_t i = 0; i < rule->apportion.lists_len; i++) {
-		vacant += c->settled.list[i].vacant;
-		awarded += c->settled.list[i].seats;
-		has_tie |= c->settled.list[i].reason == REASON_TIED;
-	}
-	return rule->apportion.lists_len == 0 || has_tie ? vacant : vacant + rule->seats - awarded;
-}
-
 static void explain_rules(const struct result_sentences *to, const struct result_contest *c,
                           struct result_locale l)
 {
@@ -363,102 +309,6 @@ static void explain_rules(const struct result_sentences *to, const struct result
 		to->sentence(to->ctx, "limits", text);
 		end_paragraph(to);
 	}
-}
-
-/* --- the order of election, and vacant seats ------------------------------------------------- */
-
-static void explain_order(const struct result_sentences *to, const struct result_contest *c,
-                          struct result_locale l)
-{
-	const uint16_t *order = c->table.by_place;
-	const bool *has_won = c->outcome.is_elected;
-	const unsigned int all = c->outcome.elected;
-	char labelled[RESULT_TEXT];
-
-	if (all > 1)
-		say(to, NULL, "%s", result_has_things(c) ? words_in(l.tag, "Chosen in this order:") :
-		                                           words_in(l.tag, "Order of election:"));
-	for (unsigned int i = 0, n = 0; all > 1 && n < all; i++) {
-		if (!has_won[order[i]])
-			continue;
-		n++;
-		say(to, "order", "%u. %s%s", n, c->option[order[i]].status == RESULT_ELECTED ?
-		    result_name(c, order[i], l).text : result_labelled_name(labelled, c, order[i], l),
-		    n < all ? "," : ".");
-		if (n % NAMES_PER_PARAGRAPH == 0 || n == all)
-			end_paragraph(to);
-	}
-	for (uint16_t i = 1; i < c->table.options; i++) {
-		if (count_has(c->count.placed_by_lot, order[i]) &&
-		    (has_won[order[i - 1]] || outcome_is_reopen(&c->contest->outcome, order[i - 1])))
-			say(to, "order-lot", words_in(l.tag, "%s and %s had equal votes, so an automatic lot "
-			                              "put them in this order."),
-			    result_name(c, order[i - 1], l).text, result_name(c, order[i], l).text);
-		end_paragraph(to);
-	}
-}
-
-static void explain_vacancies(const struct result_sentences *to, const struct result_contest *c,
-                              struct result_locale l)
-{
-	const uint32_t *vacant = c->settled.vacant;
-	uint16_t barred[LIMIT_OPTIONS];
-	uint32_t n;
-
-	if ((n = vacant[VACANT_CANDIDATES]) > 0)
-		say(to, "vacancies",
-		    words_count(l.tag, "%u seat stays vacant, because there were too few candidates.",
-		                "%u seats stay vacant, because there were too few candidates.", n), n);
-	if ((n = vacant[VACANT_REOPEN]) > 0)
-		say(to, "vacancies", c->has_rounds ?
-		    words_count(l.tag, "%u seat stays vacant, because “%s” won it.",
-		                "%u seats stay vacant, because “%s” won them.", n) :
-		    words_count(l.tag, "%u seat stays vacant, because too few candidates finished ahead of "
-		                "“%s”.", "%u seats stay vacant, because too few candidates finished ahead "
-		                "of “%s”.", n), n, result_name(c, c->contest->outcome.reopen, l).text);
-	if ((n = vacant[VACANT_CAP]) > 0)
-		say(to, "vacancies", with_reason(barred, c, RESULT_BY_REOPEN, 0) > 0 ?
-		    words_count(l.tag, "%u seat stays vacant, because the others are over a limit, or lost "
-		                "to the option of electing nobody.", "%u seats stay vacant, because the "
-		                "others are over a limit, or lost to the option of electing nobody.", n) :
-		    words_count(l.tag, "%u seat stays vacant, because nobody else can take it within the "
-		                "limits.", "%u seats stay vacant, because nobody else can take them within "
-		                "the limits.", n), n);
-	/* With one seat the headline says so, and the contest may be a motion. */
-	if ((n = vacant[VACANT_VOTES]) > 0 && (c->contest->outcome.seats > 1 ||
-	                                       c->contest->outcome.has_reopen))
-		say(to, "vacancies",
-		    words_count(l.tag, "%u seat stays vacant, because too few candidates got the votes "
-		                "needed.", "%u seats stay vacant, because too few candidates got the votes "
-		                "needed.", n), n);
-}
-
-void result_explain_seats(const struct result_sentences *to, const struct result_contest *c,
-                          struct result_locale l)
-{
-	const uint32_t vacant = count_vacant(c);
-	uint16_t those[LIMIT_OPTIONS], len;
-	char names[RESULT_TEXT];
-
-	if (!c->has_outcome || c->outcome.kind != OUTCOME_DECIDED || c->is_annulled)
-		return;
-	if (c->count.rounds_len > 0)
-		explain_order(to, c, l);
-	explain_categories(to, c, l);
-	if (c->has_rounds && (len = with_reason(those, c, RESULT_BY_PLACE, 0)) > 0)
-		say(to, "replacements",
-		    words_count(l.tag, "%s is next in the order of the count, and wins instead.",
-		                "%s are next in the order of the count, and win instead.", len),
-		    result_names(names, c, those, len, l));
-	end_paragraph(to);
-	/* A meeting usually votes again on seats that a plain vote leaves open. */
-	if (!result_has_things(c) &&
-	    (!c->result->stated.is_meeting || format_number_includes_6(c->result->manifest->format)))
-		explain_vacancies(to, c, l);
-	if (vacant > 0)
-		say(to, "vacant", words_count(l.tag, "%u seat stays vacant.", "%u seats stay vacant.",
-		                              vacant), vacant);
-	end_paragraph(to);
 }
 
 void result_explain_count(const struct result_sentences *to, const struct result_contest *c,

@@ -144,6 +144,8 @@ const char *result_cell_note(const struct result_contest *c, uint16_t row, struc
 {
 	if (cell.is_eliminated)
 		return words_in(l.tag, "eliminated");
+	if (cell.is_over_limit)
+		return words_in(l.tag, "passed over");
 	if (!c->has_rounds || !cell.wins)
 		return "";
 	if (c->option[row].reason == RESULT_AS_REOPEN)
@@ -157,6 +159,9 @@ const char *result_table_caption(const struct result_contest *c, struct result_l
 	return c->has_pairs ?
 	       words_in(l.tag, "How many voters ranked the name on the left above the name at the "
 	                "top.") :
+	       c->count.earlier_len > 0 ?
+	       words_in(l.tag, "Votes in each round of the last count. The line marks the quota for a "
+	                "seat, and newly gained votes are highlighted.") :
 	       words_in(l.tag, "Votes in each round. The line marks the quota for a seat, and newly "
 	                "gained votes are highlighted.");
 }
@@ -580,7 +585,7 @@ static void say_winners(const struct draft *t, unsigned int stage, bool has_quot
 
 	for (uint16_t i = 0; i < t->c->contest->options_len; i++) {
 		if (!count_has(r->elected, i) || (r->votes[i] >= r->quota) != has_quota ||
-		    outcome_is_reopen(&t->c->contest->outcome, i))
+		    outcome_is_reopen(&t->c->contest->outcome, i) || count_has(t->c->count.protected, i))
 			continue;
 		those[len++] = i;
 		is_elected &= t->c->option[i].status == RESULT_ELECTED;
@@ -605,11 +610,25 @@ static void say_winners(const struct draft *t, unsigned int stage, bool has_quot
 		                   "%s are the last candidates left.", len), names);
 }
 
+static void say_protected(const struct draft *t, uint64_t set)
+{
+	char names[RESULT_TEXT];
+
+	if (set != 0)
+		say(t, words_count(t->tag, "%s keeps the seat won in an earlier count.",
+		                   "%s keep the seats won in an earlier count.",
+		                   (unsigned int)__builtin_popcountll(set)),
+		    result_set_names(names, t->c, set, t->l));
+}
+
 static void say_transfer(const struct draft *t, const struct count_round *s)
 {
 	const uint8_t from = count_source(s);
 	char names[RESULT_TEXT];
 
+	if (s == t->c->count.round && t->c->count.passed_over != 0)
+		say(t, words_in(t->tag, "Because of a limit, the ballots are counted again without %s."),
+		    result_set_names(names, t->c, t->c->count.passed_over, t->l));
 	if (s->surplus == 0 && s->eliminated == 0)
 		return;
 	(void)result_set_names(names, t->c, s->surplus | s->eliminated, t->l);
@@ -639,10 +658,13 @@ const char *result_round(char out[static RESULT_TEXT], const struct result_conte
 	const struct draft t = begin(out, c, l);
 
 	say_transfer(&t, &c->count.round[stage]);
+	say_protected(&t, c->count.round[stage].elected & c->count.protected);
 	say_winners(&t, stage, true);
 	say_winners(&t, stage, false);
 	if (c->contest->outcome.has_reopen && result_cell(c, c->contest->outcome.reopen, stage).wins)
-		say(&t, words_in(l.tag, "“%s” takes a seat, which stays vacant."),
+		say(&t, c->contest->outcome.no_further_places ?
+		    words_in(l.tag, "“%s” reaches the quota, which ends the count.") :
+		    words_in(l.tag, "“%s” takes a seat, which stays vacant."),
 		    name(&t, c->contest->outcome.reopen).text);
 	return out;
 }

@@ -16,7 +16,7 @@ from mutants import build
 
 ALLOCATION, OUTCOME = "common/count/allocation.c", "common/count/outcome.c"
 KEYS, RANKING = "common/define/manifest_allocation.c", "common/count/ranking.c"
-MEEK, STV = "common/count/meek.c", "common/count/stv.c"
+MEEK, STV, TRANSFER = (f"common/count/{name}.c" for name in ("meek", "stv", "transfer"))
 MIX, PROVE, VERIFY = (f"crypto/mix/mix{part}.c" for part in ("", "_prove", "_verify"))
 
 
@@ -77,6 +77,14 @@ MUTANTS = {
         "level-with-reopen-wins": (OUTCOME, "<= votes[rule->reopen]", "< votes[rule->reopen]"),
         "reopen-bars-winners": ("common/count/registry.c",
                                 *never("rule->has_reopen && count_has(winners, rule->reopen)")),
+        "reopen-loses-fractions": (STV, *never("stays && t->in->outcome->is_format7")),
+        "cap-before-surpluses": (TRANSFER, *never("has_surplus && would_exceed_cap(t)")),
+        "nobody-is-protected": ("common/count/caps.c", ".protected = c->kept", ".protected = 0"),
+        "further-places": (TRANSFER, *never("t->in->outcome->no_further_places")),
+    },
+    ("unit/common/test_count_limits", None): {
+        "reopen-loses-ties": (TRANSFER, "lowest & ~t->reopen", "lowest | 0"),
+        "last-left-beside-reopen": (TRANSFER, "(t->continuing & t->reopen) == 0 &&", ""),
     },
     ("unit/crypto/test_mix_wide", None): {
         "one-r-for-a-row": [(PROVE, "first * width + i);", "first + i / width);"),

@@ -11,6 +11,7 @@
 #include "common/audit/chronicle.h"
 #include "common/explain/result_rule_words.h"
 #include "common/print/print.h"
+#include "common/words/words.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -159,8 +160,8 @@ static enum status make_blt(uint8_t **out, size_t *len, const struct result *r, 
 	if (st == ST_OK && (st = table_blt(out, len, &r->contests[contest], language)) == ST_NOT_FOUND)
 		return fault_set(fault, st, "the votes of this contest are not published");
 	if (st == ST_OK && result_has_rules(&r->contests[contest]))
-		cli_say("note: a BLT file cannot express caps or re-open nominations, so a recount from it "
-		        "alone may give other winners");
+		(void)fprintf(stderr, "%s\n", words_in(tongue, "note: a BLT file cannot express caps or "
+		              "re-open nominations, so a recount from it alone may give other winners"));
 	return st;
 }
 

@@ -112,24 +112,51 @@ static json_t *stage(const struct result_contest *c, const struct count_round *s
 	return out;
 }
 
+static json_t *stages(const struct result_contest *c, const struct count *count)
+{
+	json_t *list = json_array();
+
+	for (unsigned int s = 0; s < count->rounds_len; s++)
+		append(list, stage(c, &count->round[s]));
+	return list;
+}
+
+static json_t *order(const struct result_contest *c, const struct count *count)
+{
+	json_t *list = json_array();
+
+	for (unsigned int i = 0; count->rounds_len > 0 && i < c->table.options; i++)
+		append(list, json_string(c->contest->options[count_option_at(count, i + 1)].id));
+	return list;
+}
+
+static json_t *earlier_counts(const struct result_contest *c)
+{
+	const struct count *earlier = c->count.earlier;
+	json_t *list = json_array();
+
+	for (unsigned int i = 0; i < c->count.earlier_len; i++)
+		append(list, json_pack("{s:o, s:o, s:o, s:o}", "rounds", stages(c, &earlier[i]),
+		                       "order", order(c, &earlier[i]), "kept", ids_in(c, earlier[i].kept),
+		                       "passed_over", ids_in(c, count_at(&c->count, i + 1)->passed_over)));
+	return list;
+}
+
 static json_t *rounds(const struct result_contest *c)
 {
-	json_t *stages = json_array(), *elected = json_array(), *order, *out;
+	json_t *elected = json_array(), *out;
 
-	for (unsigned int s = 0; s < c->count.rounds_len; s++)
-		append(stages, stage(c, &c->count.round[s]));
 	for (unsigned int i = 0; i < c->table.options; i++)
 		if (c->option[c->table.row[i]].status == RESULT_ELECTED)
 			append(elected, json_string(c->contest->options[c->table.row[i]].id));
 	out = json_pack("{s:s, s:o, s:o, s:o}", "contest", c->contest->id, "quota",
-	                number(count_quota(&c->count)), "elected", elected, "rounds", stages);
+	                number(count_quota(&c->count)), "elected", elected,
+	                "rounds", stages(c, &c->count));
 	if (!has_format6(c))
 		return out;
-	order = json_array();
-	for (unsigned int i = 0; c->count.rounds_len > 0 && i < c->table.options; i++)
-		append(order, json_string(c->contest->options[c->table.by_place[i]].id));
 	put(out, "decimals", number(c->contest->rule->decimals));
-	put(out, "order", order);
+	put(out, "order", order(c, &c->count));
+	put_unless_empty(out, "earlier", earlier_counts(c));
 	return out;
 }
 

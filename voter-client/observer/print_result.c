@@ -113,6 +113,8 @@ static void print_counts(const struct result_contest *c, const struct view *v,
 
 static void print_rounds(const struct result_contest *c, struct result_locale l)
 {
+	if (c->count.earlier_len > 0)
+		cli_words("  ", "%s", words_in(tongue, "The rounds of the last count."));
 	for (const uint16_t *s = c->table.column; s < c->table.column + c->table.columns; s++) {
 		cli_words("  ", words_in(tongue, "Round %u"), *s + 1u);
 		for (uint16_t i = 0; i < RESULT_ROWS; i++)

@@ -1,5 +1,5 @@
 /*
- * test_count_rules.c: small counts whose results follow from protocol-format6.md without a program.
+ * test_count_rules.c: small counts whose results follow from the specification without a program.
  */
 #include "common/count/count.h"
 #include "tests/unit/lib/test.h"
@@ -16,6 +16,7 @@ struct example {
 	char reopen;
 	const char *capped;          /* at most one of these may win */
 	uint32_t vacant[VACANT_CAUSES];
+	bool is_format7, no_further_places;
 };
 
 static const struct example EXAMPLES[] = {
@@ -32,6 +33,22 @@ static const struct example EXAMPLES[] = {
 	{ "stv", "12ac", 3, "acb", "a", 4, 'c', .vacant = { 1, 1 } },
 	{ "schulze", "2abc", 2, "abc", "a", 0, 'b', .vacant[VACANT_REOPEN] = 1 },
 	{ "borda", "1ab 1ba", 1, "ab", "", 0, 'b', .vacant[VACANT_REOPEN] = 1 },
+	{ "stv", "19abd 1c", 2, "adcb", "a", 2, 'd', "ab", { 0, 1 }, .is_format7 = true },
+	{ "stv", "19abc 1d", 2, "acdb", "ac", 2, 'd', "ab", .is_format7 = true },
+	{ "meek", "20abc", 2, "acdb", "ac", 2, .capped = "ab", .is_format7 = true },
+	{ "stv", "15a 5c", 2, "acb", "a", 3, 'c', .vacant = { 0, 1 }, .is_format7 = true },
+	{ "stv", "5a 5b", 1, "ba", "", 2, 'b', .vacant = { 0, 1 }, .is_format7 = true },
+	{ "meek", "5a 5b", 1, "ba", "", 2, 'b', .vacant = { 0, 1 }, .is_format7 = true },
+	{ "stv", "11b", 3, "ba", "", 3, 'b', .vacant = { 0, 3 }, .is_format7 = true },
+	{ "schulze", "5abdc", 2, "abdc", "a", 0, 'd', "abc", { 0, 0, 1 }, .is_format7 = true },
+	{ "meek", "6a 5d 5b 1c", 3, "adbc", "a", 1, 'd', .vacant = { 0, 2 }, true, true },
+	/* After six quotas, b has exactly one vote left, and wins the tie. */
+	{ "stv", "19b 1a", 7, "ba", "", 8, 'b', .vacant = { 1, 6 }, .is_format7 = true },
+	/* In the recount, c has fewer votes than d and e, but is protected. */
+	{ "stv", "13a 5bd 5be 7c 4d 3e", 3, "acdeb", "acd", 3, .capped = "ab", .is_format7 = true },
+	/* There are enough seats for all, but the surplus must decide between b and c. */
+	{ "stv", "12abc", 3, "abc", "ab", 1, .capped = "bc", { 0, 0, 1 }, .is_format7 = true },
+	{ "stv", "12acb", 3, "acb", "ac", 1, .capped = "bc", { 0, 0, 1 }, .is_format7 = true },
 };
 
 static void run(struct count *out, const struct example *e)
@@ -40,6 +57,8 @@ static void run(struct count *out, const struct example *e)
 	struct outcome_category category = { .max = 1 };
 	const struct outcome_rule rule = { .seats = e->seats, .categories = &category,
 	                                   .categories_len = 1, .has_reopen = e->reopen != 0,
+	                                   .is_format7 = e->is_format7,
+	                                   .no_further_places = e->no_further_places,
 	                                   .reopen = (uint16_t)(e->reopen == 0 ? 0 : e->reopen - 'a') };
 	struct count_pile piles[8] = { 0 };
 	struct count_pairs pairs = { 0 };

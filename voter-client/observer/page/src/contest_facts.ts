@@ -127,7 +127,8 @@ function pairFacts(r: Result, { before }: Compared): Fact[] {
 /** Whether any ballot contributed to the seat of this elected option. */
 function hasSupport(r: Result, option: number): boolean {
   if (r.compared !== null) return r.compared.before[option]?.some((n) => n > 0) ?? false;
-  const counts = r.rounds?.stages ?? r.counts.slice(0, 1);
+  const stages = r.rounds && [...r.rounds.earlier, r.rounds].flatMap((count) => count.stages);
+  const counts = stages ?? r.counts.slice(0, 1);
   return counts.some((count) => Number(count.votes[option]) > 0);
 }
 
@@ -185,10 +186,10 @@ function tieFacts(r: Result): Fact[] {
 }
 
 function vacancyValues(r: Result, seats: number): Value[] {
-  const [unopposed, reopened, capped, rest] = r.vacant.map((n) => n > 0 && n);
+  const [won, unopposed, capped, behind, rest] = r.vacancyRows.map((n) => n > 0 && n);
   const reopen = r.options[r.rules?.reopen ?? -1];
   const explainsRest = seats > 1 || reopen !== undefined;
-  return [unopposed, reopened, reopened && reopen, capped, explainsRest && rest];
+  return [won, won && reopen, unopposed, capped, behind, behind && reopen, explainsRest && rest];
 }
 
 function outcomeFacts(r: Result): Fact[] {

@@ -8,6 +8,13 @@ import { withStatus } from "./result_query.ts";
 import type { Result, Rounds } from "./results.ts";
 import { number, say } from "./say.ts";
 
+/** The protected options of the last count, and those that it leaves out (ranked.md 9.2). */
+const recountOf = ({ earlier }: Rounds): Record<"kept" | "passedOver", readonly number[]> =>
+  earlier.at(-1) ?? { kept: [], passedOver: [] };
+
+const inBallotOrder = (r: Result, options: readonly number[]): Value[] =>
+  namesOf(r, [...options].sort((a, b) => a - b));
+
 /** A sort key that ranks winners highest, then others by how long they stayed in the count. */
 function stayed(stages: readonly Stage[], option: number): number {
   const elected = stages.findIndex((s) => s.elected.includes(option));
@@ -45,10 +52,13 @@ function roundTable(r: Result, rounds: Rounds): Fact[] {
   const totals = (name: string, of: (s: Stage) => bigint | undefined): Value[][] =>
     stages.some(of) ? [[name, ...shown.map(([, s]) => figure(of(s)))]] : [];
   if (stages.length < 2) return [];
+  const isLeftOut = (option: number): boolean => recountOf(rounds).passedOver.includes(option);
   const rows = [
     ...standing(r.isWithdrawn)
+      .filter((o) => !isLeftOut(o))
       .sort((a, b) => stayed(stages, b) - stayed(stages, a))
       .map((o) => [r.options[o], ...shown.flatMap(([at, s]) => cell(o, at, s))]),
+    ...r.options.flatMap((name, o) => (isLeftOut(o) ? [[name, say("passed over")]] : [])),
     ...totals(say("Exhausted"), (s) => s.lost),
     ...totals(say("Used for vacant seats"), (s) => s.setAside),
     ...totals(say("Quota"), (s) => s.keep && s.quota),
@@ -59,23 +69,69 @@ function roundTable(r: Result, rounds: Rounds): Fact[] {
   ];
 }
 
-function transferValues(r: Result, at: number, { sources, elected, quota, votes }: Stage): Value[] {
+function transferValues(r: Result, rounds: Rounds, at: number, stage: Stage): Value[] {
+  const [{ elected, quota, votes }, { kept, passedOver }] = [stage, recountOf(rounds)];
   const reopen = r.rules?.reopen ?? -1;
-  const winners = (hasQuota: boolean): Value[] =>
-    namesOf(r, elected.filter((o) => o !== reopen && (votes[o] ?? 0n) >= quota === hasQuota));
-  const vacant = elected.includes(reopen) && r.options[reopen];
+  const sources = at === 0 ? passedOver : stage.sources;
+  const fresh = elected.filter((o) => o !== reopen && !kept.includes(o));
+  const groups = [
+    sources,
+    elected.filter((o) => kept.includes(o)),
+    fresh.filter((o) => (votes[o] ?? 0n) >= quota),
+    fresh.filter((o) => (votes[o] ?? 0n) < quota),
+    elected.filter((o) => o === reopen),
+  ];
   if (sources.length + elected.length === 0) return [];
-  return [at + 1, ...namesOf(r, sources), ...winners(true), ...winners(false), vacant];
+  return [at + 1, ...groups.flatMap((options) => inBallotOrder(r, options))];
 }
 
-function orderFacts(r: Result, { stages, order }: Rounds): Fact[] {
+/** Each earlier count's new winners with their votes and rounds, and those over a cap. */
+const recountValues = (r: Result, { earlier, decimals }: Rounds): Value[] =>
+  earlier.flatMap(({ stages, order, overTheCap }, k) => {
+    const winners = order.flatMap((o) => {
+      const at = stages.findIndex((s) => s.elected.includes(o));
+      if (at < 0 || o === r.rules?.reopen || earlier[k - 1]?.kept.includes(o)) return [];
+      const [n, one] = [Number(stages[at]?.votes[o]), 10 ** decimals];
+      return [r.options[o], n % one === 0 ? number(n / one) : number(n, decimals), at + 1];
+    });
+    return [k + 1, ...winners, ...inBallotOrder(r, overTheCap)];
+  });
+
+/** The candidates who lost a tie with re-open nominations (ranked.md 7.3, 8.2). */
+function reopenTieValues(r: Result, { stages }: Rounds): Value[] {
+  const reopen = r.rules?.reopen ?? -1;
+  const outIn = (o: number): number => stages.findIndex((s) => eliminates(s, o));
+  const losers = standing(r.isWithdrawn).filter((o) => {
+    const out = outIn(o);
+    const last = stages.at(out < 0 ? -1 : out - 1);
+    if (!last || last.votes[o] !== last.votes[reopen]) return false;
+    if (stages.some((s) => s.elected.includes(o))) return false;
+    return out < 0 ? last.elected.includes(reopen) : outIn(reopen) < 0 || outIn(reopen) > out;
+  });
+  return losers.length > 0 ? [...namesOf(r, losers), r.options[reopen]] : [];
+}
+
+/** Who would lose a seat under format 7, and who would gain one. */
+function newRuleValues(r: Result, { format7Winners }: Rounds): Value[] {
+  const now = r.outcome?.elected ?? [];
+  const then = format7Winners ?? now;
+  const changes = [now.filter((o) => !then.includes(o)), then.filter((o) => !now.includes(o))];
+  return changes.flatMap((options) => inBallotOrder(r, options));
+}
+
+function orderFacts(r: Result, rounds: Rounds): Fact[] {
+  const [{ stages, order }, { kept, passedOver }] = [rounds, recountOf(rounds)];
   const winners = order.filter((o) => r.outcome?.elected.includes(o));
   const wonIn = (o: number): number => 1 + stages.findIndex((s) => s.elected.includes(o));
-  const ahead = order.filter((o) => winners.includes(o) || o === r.rules?.reopen);
+  const hasQuota = (o: number): boolean => stages.some((s) => (s.votes[o] ?? 0n) >= s.quota);
+  const ahead = order.filter((o) =>
+    o === r.rules?.reopen ? !r.rules.isFormat7 : winners.includes(o) && !kept.includes(o),
+  );
   const byLot = ahead.flatMap((a) => {
     const b = order[order.indexOf(a) + 1] ?? -1;
     const isEqual = stages.slice(0, wonIn(a) || undefined).every((s) => s.votes[a] === s.votes[b]);
-    return isEqual && stayed(stages, a) === stayed(stages, b) ? [r.options[a], r.options[b]] : [];
+    const isRival = stayed(stages, a) === stayed(stages, b) || (kept.length > 0 && hasQuota(b));
+    return isEqual && isRival && !passedOver.includes(b) ? [r.options[a], r.options[b]] : [];
   });
   const replacements = withStatus(r, "elected").filter((o) => wonIn(o) === 0);
   return [
@@ -93,7 +149,10 @@ export function roundFacts(r: Result, rounds: Rounds): Fact[] {
     inSentence("quota", keep ? figuresOf(rounds)(quota) : number(Number(quota) / 10 ** decimals)),
     inSentence("redirected", number(rounds.redirected)),
     inSentence("only-withdrawn", number(rounds.onlyWithdrawn)),
-    inSentence("transfers", ...shownOf(stages).flatMap(([at, s]) => transferValues(r, at, s))),
+    inSentence("transfers", ...shownOf(stages).flatMap((s) => transferValues(r, rounds, ...s))),
+    inSentence("recounts", ...recountValues(r, rounds)),
+    inSentence("reopen-ties", ...reopenTieValues(r, rounds)),
+    inSentence("new-rules", ...newRuleValues(r, rounds)),
     ...orderFacts(r, rounds),
   ];
 }

@@ -1,0 +1,243 @@
+/*
+ * result_seats.c: explains from the count's trace who got the seats, who was passed over, and why
+ * seats stay vacant (docs/spec/ranked.md §9, outcomes.md §11).
+ */
+#include "common/explain/sentence.h"
+
+#include "common/define/format_number.h"
+#include "common/words/digits.h"
+#include "common/words/words.h"
+
+enum { NAMES_PER_PARAGRAPH = 12 };   /* the longest names then fit in RESULT_TEXT */
+
+/* --- categories, budgets and party lists ----------------------------------------------------- */
+
+/* Lists the options that have this reason, and returns how many.  With RESULT_BY_CAP, lists
+ * only those that lost because `category` was full. */
+static uint16_t with_reason(uint16_t out[static LIMIT_OPTIONS], const struct result_contest *c,
+                            enum result_reason reason, uint16_t category)
+{
+	uint16_t all = result_order(c, 0, out), len = 0;
+
+	for (uint16_t i = 0; i < all; i++)
+		if (c->option[out[i]].reason == reason &&
+		    (reason != RESULT_BY_CAP || c->settled.category[out[i]] == category))
+			out[len++] = out[i];
+	return len;
+}
+
+static void explain_categories(const struct result_sentences *to, const struct result_contest *c,
+                               struct result_locale l)
+{
+	uint16_t those[LIMIT_OPTIONS], len;
+	char names[RESULT_TEXT];
+
+	for (uint16_t k = 0; k < c->contest->outcome.categories_len; k++) {
+		const struct outcome_category *category = &c->contest->outcome.categories[k];
+		const struct bidi_text name = bidi_isolate(c->contest->categories[k].name.in[l.names]);
+		uint32_t eligible = 0;
+
+		if ((len = with_reason(those, c, RESULT_BY_CAP, k)) > 0)
+			say(to, "capped",
+			    words_count(l.tag, "%s is passed over, because the category \"%s\" has reached its "
+			                "limit.", "%s are passed over, because the category \"%s\" has reached "
+			                "its limit.", len), result_names(names, c, those, len, l), name.text);
+		end_paragraph(to);
+		for (uint16_t i = 0; i < c->contest->options_len; i++)
+			eligible += category->has[i] && outcome_is_eligible(c->settled.reason[i]);
+		if (eligible < category->min)
+			say(to, "unfilled", words_in(l.tag, "The category \"%s\" has too few eligible "
+			                             "candidates to fill its reserved seats."), name.text);
+		end_paragraph(to);
+	}
+	if ((len = with_reason(those, c, RESULT_BY_RESERVED_SEAT, 0)) > 0)
+		say(to, "reserved",
+		    words_count(l.tag, "%s is passed over, because the remaining seats are reserved.",
+		                "%s are passed over, because the remaining seats are reserved.", len),
+		    result_names(names, c, those, len, l));
+	end_paragraph(to);
+}
+
+/* Counts the seats that no party list could take, plus those for which a list has no candidate. */
+static uint32_t count_vacant(const struct result_contest *c)
+{
+	const struct outcome_rule *rule = &c->contest->outcome;
+	uint32_t vacant = 0, awarded = 0;
+	bool has_tie = false;
+
+	for (uint16_t i = 0; i < rule->apportion.lists_len; i++) {
+		vacant += c->settled.list[i].vacant;
+		awarded += c->settled.list[i].seats;
+		has_tie |= c->settled.list[i].reason == REASON_TIED;
+	}
+	return rule->apportion.lists_len == 0 || has_tie ? vacant : vacant + rule->seats - awarded;
+}
+
+/* --- recounts -------------------------------------------------------------------------------- */
+
+static bool has_lot(const struct count *count)
+{
+	const struct count_round *last = &count->round[count->rounds_len - 1];
+
+	for (const struct count_round *r = count->round; r <= last; r++)
+		if (r->tied != 0 && r->tie_round == 0)
+			return true;
+	for (unsigned int i = 0; i < RANKING_OPTIONS_MAX; i++)
+		if (count_has(count->placed_by_lot, i) &&
+		    (count->elected_in[i] > 0 || last->votes[i] >= last->quota))
+			return true;
+	return false;
+}
+
+static void explain_earlier_count(const struct result_sentences *to, const struct result_contest *c,
+                                  unsigned int index, struct result_locale l)
+{
+	const struct count *count = count_at(&c->count, index);
+	uint64_t left = (count->kept & ~count->protected) | count->over_cap;
+	char votes[DIGITS_TEXT], names[RESULT_TEXT];
+
+	say(to, "recounts", words_in(l.tag, "Count %u gave seats in this order:"), index + 1);
+	for (unsigned int place = 1; left != 0; place++) {
+		const uint8_t option = count_option_at(count, place);
+		const unsigned int round = count->elected_in[option];
+		uint64_t n;
+
+		if (!count_has(left, option))
+			continue;
+		left &= ~(UINT64_C(1) << option);
+		n = count->round[round - 1].votes[option];
+		say(to, "recounts", words_in(l.tag, "%s (%s in round %u)%s"),
+		    result_name(c, option, l).text,
+		    n % count->one == 0 ? digits_text(votes, l.tag, n / count->one, 0) :
+		    digits_text(votes, l.tag, n, c->contest->rule->decimals), round, left != 0 ? "," : ".");
+		if (place % (NAMES_PER_PARAGRAPH / 2) == 0)
+			end_paragraph(to);
+	}
+	if (has_lot(count))
+		say(to, NULL, "%s", words_in(l.tag, "An automatic lot broke a tie in that count."));
+	say(to, "recounts", words_in(l.tag, "With %s, a limit would be exceeded, so the ballots were "
+	                             "counted again."), result_set_names(names, c, count->over_cap, l));
+	end_paragraph(to);
+}
+
+static void explain_format7(const struct result_sentences *to, const struct result_contest *c,
+                            struct result_locale l)
+{
+	uint64_t gain = c->changed_in_format7, loss;
+	char names[RESULT_TEXT];
+
+	if (gain == 0)
+		return;
+	for (unsigned int i = 0; i < c->contest->options_len; i++)
+		gain &= ~((uint64_t)c->outcome.is_elected[i] << i);
+	loss = c->changed_in_format7 & ~gain;
+	say(to, NULL, "%s", words_in(l.tag, "This result follows the counting rules that were signed "
+	                             "for this vote. Kalpis has since corrected them."));
+	if (loss != 0)
+		say(to, "new-rules", words_in(l.tag, "The new rules would not elect %s."),
+		    result_set_names(names, c, loss, l));
+	if (gain != 0)
+		say(to, "new-rules", words_in(l.tag, "The new rules would elect %s."),
+		    result_set_names(names, c, gain, l));
+	end_paragraph(to);
+}
+
+/* --- the order of election, and vacant seats ------------------------------------------------- */
+
+static void explain_order(const struct result_sentences *to, const struct result_contest *c,
+                          struct result_locale l)
+{
+	const uint16_t *order = c->table.by_place;
+	const bool *has_won = c->outcome.is_elected;
+	const unsigned int all = c->outcome.elected;
+	char labelled[RESULT_TEXT];
+
+	if (all > 1)
+		say(to, NULL, "%s", result_has_things(c) ? words_in(l.tag, "Chosen in this order:") :
+		                                           words_in(l.tag, "Order of election:"));
+	for (unsigned int i = 0, n = 0; all > 1 && n < all; i++) {
+		if (!has_won[order[i]])
+			continue;
+		n++;
+		say(to, "order", "%u. %s%s", n, c->option[order[i]].status == RESULT_ELECTED ?
+		    result_name(c, order[i], l).text : result_labelled_name(labelled, c, order[i], l),
+		    n < all ? "," : ".");
+		if (n % NAMES_PER_PARAGRAPH == 0 || n == all)
+			end_paragraph(to);
+	}
+	for (uint16_t i = 1; i < c->table.options; i++) {
+		if (count_has(c->count.placed_by_lot, order[i]) &&
+		    (has_won[order[i - 1]] || outcome_is_reopen(&c->contest->outcome, order[i - 1])))
+			say(to, "order-lot", words_in(l.tag, "%s and %s had equal votes, so an automatic lot "
+			                              "put them in this order."),
+			    result_name(c, order[i - 1], l).text, result_name(c, order[i], l).text);
+		end_paragraph(to);
+	}
+}
+
+static void explain_vacancies(const struct result_sentences *to, const struct result_contest *c,
+                              struct result_locale l)
+{
+	const struct bidi_text reopen = result_name(c, c->contest->outcome.reopen, l);
+	const uint32_t *vacant = c->settled.explained;
+	uint32_t n;
+
+	if ((n = c->settled.reopened) > 0)
+		say(to, "vacancies", c->contest->outcome.no_further_places ?
+		    words_count(l.tag, "%u seat stays vacant, because “%s” ended the count.",
+		                "%u seats stay vacant, because “%s” ended the count.", n) :
+		    words_count(l.tag, "%u seat stays vacant, because “%s” won it.",
+		                "%u seats stay vacant, because “%s” won them.", n), n, reopen.text);
+	if ((n = vacant[VACANT_CANDIDATES]) > 0)
+		say(to, "vacancies",
+		    words_count(l.tag, "%u seat stays vacant, because there were too few candidates.",
+		                "%u seats stay vacant, because there were too few candidates.", n), n);
+	if ((n = vacant[VACANT_CAP]) > 0)
+		say(to, "vacancies",
+		    words_count(l.tag, "%u seat stays vacant, because a limit ruled out a candidate and "
+		                "nobody else qualified.", "%u seats stay vacant, because limits ruled out "
+		                "candidates and nobody else qualified.", n), n);
+	if ((n = vacant[VACANT_REOPEN] - c->settled.reopened) > 0)
+		say(to, "vacancies",
+		    words_count(l.tag, "%u seat stays vacant, because too few candidates finished ahead of "
+		                "“%s”.", "%u seats stay vacant, because too few candidates finished ahead "
+		                "of “%s”.", n), n, reopen.text);
+	/* With one seat the headline says so, and the contest may be a motion. */
+	if ((n = vacant[VACANT_VOTES]) > 0 && (c->contest->outcome.seats > 1 ||
+	                                       c->contest->outcome.has_reopen))
+		say(to, "vacancies",
+		    words_count(l.tag, "%u seat stays vacant, because too few candidates got the votes "
+		                "needed.", "%u seats stay vacant, because too few candidates got the votes "
+		                "needed.", n), n);
+}
+
+void result_explain_seats(const struct result_sentences *to, const struct result_contest *c,
+                          struct result_locale l)
+{
+	const uint32_t vacant = count_vacant(c);
+	uint16_t those[LIMIT_OPTIONS], len;
+	char names[RESULT_TEXT];
+
+	if (!c->has_outcome || c->outcome.kind != OUTCOME_DECIDED || c->is_annulled)
+		return;
+	for (unsigned int i = 0; i < c->count.earlier_len; i++)
+		explain_earlier_count(to, c, i, l);
+	if (c->count.rounds_len > 0)
+		explain_order(to, c, l);
+	explain_categories(to, c, l);
+	if (c->has_rounds && (len = with_reason(those, c, RESULT_BY_PLACE, 0)) > 0)
+		say(to, "replacements",
+		    words_count(l.tag, "%s is next in the order of the count, and wins instead.",
+		                "%s are next in the order of the count, and win instead.", len),
+		    result_names(names, c, those, len, l));
+	end_paragraph(to);
+	/* A meeting usually votes again on seats that a plain vote leaves open. */
+	if (!result_has_things(c) &&
+	    (!c->result->stated.is_meeting || format_number_includes_6(c->result->manifest->format)))
+		explain_vacancies(to, c, l);
+	if (vacant > 0)
+		say(to, "vacant", words_count(l.tag, "%u seat stays vacant.", "%u seats stay vacant.",
+		                              vacant), vacant);
+	end_paragraph(to);
+	explain_format7(to, c, l);
+}

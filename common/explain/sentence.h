@@ -1,0 +1,29 @@
+/*
+ * sentence.h: passes formatted sentences to a struct result_sentences. Private to this folder.
+ */
+#ifndef KALPIS_EXPLAIN_SENTENCE_H
+#define KALPIS_EXPLAIN_SENTENCE_H
+
+#include "common/explain/result_explain.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+__attribute__((format(printf, 3, 4)))
+static inline void say(const struct result_sentences *to, const char *fact, const char *format, ...)
+{
+	char text[RESULT_TEXT];
+	va_list args;
+
+	va_start(args, format);
+	(void)vsnprintf(text, sizeof(text), format, args);
+	va_end(args);
+	to->sentence(to->ctx, fact, text);
+}
+
+static inline void end_paragraph(const struct result_sentences *to)
+{
+	to->end_paragraph(to->ctx);
+}
+
+#endif
