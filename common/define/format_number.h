@@ -1,5 +1,5 @@
 /*
- * format_number.h: feature tests on a format number, for code that has no manifest.
+ * format_number.h: feature tests on an election's format.
  */
 #ifndef KALPIS_DEFINE_FORMAT_NUMBER_H
 #define KALPIS_DEFINE_FORMAT_NUMBER_H
@@ -20,6 +20,15 @@ static inline bool format_number_includes_6(long long format)
 static inline bool format_number_includes_7(long long format)
 {
 	return format >= MANIFEST_FORMAT_7;
+}
+
+/* Does a contest use a counting rule that format 7 corrects? */
+static inline bool manifest_has_outdated_count(const struct manifest *m)
+{
+	for (uint16_t i = 0; i < m->contests_len; i++)
+		if (count_is_outdated(m->contests[i].rule, &m->contests[i].outcome))
+			return true;
+	return false;
 }
 
 #endif

@@ -15,8 +15,8 @@ static const char *const ROOT_OPTIONAL[] = {
 	FORMAT5_ELECTION_KEYS, NULL
 };
 static const char *const CONTEST_OPTIONAL[] = {
-	"count", "needed", "needed_of", "order", "quorum", "quorum_weight", "reopen", "seats", "tie",
-	"too_small", "weight_decimals", "weight_name", NULL
+	"count", "needed", "needed_of", "no_further_places", "order", "quorum", "quorum_weight",
+	"reopen", "seats", "tie", "too_small", "weight_decimals", "weight_name", NULL
 };
 
 static const char *const FORMAT2_CONTEST_OPTIONAL[] = {

@@ -234,12 +234,38 @@ static void put_rules(json_t *out, const struct plan *p)
 		(void)json_object_set_new(out, "remote", remote_of(p));
 }
 
+static bool is_corrected_in_format7(const struct plan_contest *c)
+{
+	return count_is_outdated(c->ranked, &(struct outcome_rule){
+		.has_reopen = c->rules.reopen > 0, .categories_len = c->rules.categories.len });
+}
+
+/* Under any rule, format 7 also corrects the causes of vacancies with both caps and re-opening. */
+static bool needs_format7(const struct plan *p)
+{
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
+		if (c->rules.no_further_places || (p->counting_rules == MANIFEST_FORMAT_7 &&
+		    (is_corrected_in_format7(c) || (c->rules.reopen > 0 && c->rules.categories.len > 0))))
+			return true;
+	return p->format_min == MANIFEST_FORMAT_7;
+}
+
+bool plan_is_outdated(const struct plan *p)
+{
+	for (uint16_t i = 0; i < p->contests; i++)
+		if (is_corrected_in_format7(&p->contest[i]))
+			return !needs_format7(p);
+	return false;
+}
+
 /* Chooses format 3, which earlier releases can verify, unless a rule needs a later one. */
 static enum manifest_format format_for(const struct plan *p, json_t *definition)
 {
 	const struct jnode root = { .json = definition };
 	char path[REFUSAL_PATH_BYTES];
 
+	if (needs_format7(p))
+		return MANIFEST_FORMAT_7;
 	if (p->format_min == MANIFEST_FORMAT_6 || load_find_format6_key(path, &root))
 		return MANIFEST_FORMAT_6;
 	if (p->format_min == MANIFEST_FORMAT_5 || load_find_format5_key(path, &root))

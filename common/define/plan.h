@@ -41,6 +41,7 @@ struct plan_subsets {
 /* The rules of docs/spec/outcomes.md. 0 means that the rule is unused or has its default. */
 struct plan_rules {
 	uint32_t reopen;                       /* the option that re-opens nominations, from 1 */
+	bool no_further_places;
 	uint32_t seats, ranks, min_votes;      /* ranks: the most options that a voter may rank */
 	bool has_needed;                       /* a majority was named, even if it is NEEDED_MOST */
 	enum outcome_needed needed;
@@ -115,6 +116,7 @@ struct plan {
 	bool rehearsal, has_weights, may_change;   /* may_change: voters may vote again */
 	uint32_t weight_decimals;
 	enum manifest_format format_min;       /* a later one is chosen only if the plan needs it */
+	uint32_t counting_rules;               /* 7: choose format 7 if it changes a count */
 	bool closes_automatically;
 	uint32_t late_voters;                  /* places on the roll kept for late voters */
 	uint32_t lost_codes;                   /* most replaceable voting codes; 0: the default */
@@ -136,13 +138,15 @@ MUST_USE enum status plan_write(char **out, size_t *len, const struct plan *p);
 void plan_free(struct plan *p);
 /* Whether the contest has a rule that says who is elected. */
 bool plan_declares_winners(const struct plan_contest *c);
-/* Whether it has fewer candidates than seats. */
+/* Whether it gets format 6, and a rule that format 7 corrects. */
+bool plan_is_outdated(const struct plan *p);
+/* Whether the contest has fewer candidates than seats. */
 bool plan_lacks_candidates(const struct plan_contest *c);
 /* Whether its ballots compare the options in pairs. */
 bool plan_is_compared(const struct plan_contest *c);
 /* The rule that is meant where none is named. NULL unless is_ranked. */
 const struct count_rule *plan_default_rule(bool is_ranked, bool is_compared);
-/* Whether a name is "Re-open nominations" or "None of the above", in any of our languages. */
+/* Whether a name is like "Re-open nominations", in any of our languages. */
 bool plan_is_reopen_name(const char *name);
 
 #endif

@@ -134,6 +134,7 @@ bool plan_is_reopen_name(const char *name)
 
 	for (size_t i = 0; (l = words_language(i)) != NULL; i++)
 		if (fold_is_same(name, words_in(l, "Re-open nominations")) ||
+		    fold_is_same(name, words_in(l, "No further places")) ||
 		    fold_is_same(name, words_in(l, "None of the above")))
 			return true;
 	return fold_is_same(name, "Reopen nominations") || strcmp(name, "RON") == 0;
@@ -169,6 +170,8 @@ static void put_outcome(json_t *contest, const struct plan *p, const struct plan
 	put_quorum(contest, "quorum_weight", r->quorum_weight, r->quorum_weight_share);
 	put_number(contest, "min_votes", r->min_votes);
 	put_string(contest, "reopen", r->reopen == 0 ? NULL : c->option[r->reopen - 1].id);
+	if (r->no_further_places)
+		put(contest, "no_further_places", json_true());
 	put_subsets(contest, "categories", "category", p, c, &r->categories);
 	if (r->method != METHOD_NONE)
 		put(contest, "apportion", apportion_of(p, c));

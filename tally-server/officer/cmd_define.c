@@ -1,6 +1,7 @@
 /*
  * cmd_define.c: keygen, check, define, genesis.
  */
+#include "common/define/format_number.h"
 #include "tally-server/officer/differencing.h"
 #include "tally-server/officer/officer.h"
 
@@ -38,6 +39,9 @@ static void tell_format(const struct manifest *m, const char *by)
 	else if (by[0] != '\0')
 		cli_say("note: the definition does not specify a format; because of \"%s\", format %u is "
 		        "used", by, m->format);
+	if (manifest_has_outdated_count(m))
+		(void)fprintf(stderr, "%s\n", fault_word(FAULT_TEXT("warning: the counting rules of format "
+		              "6 can elect a candidate whom most voters rejected: set \"format\" to 7")));
 }
 
 static enum status compile(struct manifest **out, struct fault *fault)

@@ -145,6 +145,7 @@ static void fill_method(struct plan_contest *c, const json_t *q)
 	const uint32_t choices = api_number(q, "choices"), points = api_number(q, "points");
 
 	c->max = seats;
+	c->rules.no_further_places = json_is_true(json_object_get(q, "no_further_places"));
 	c->order = api_is(q, "order", "rotated") ? ORDER_ROTATED :
 	           api_is(q, "order", "shuffled") ? ORDER_SHUFFLED : ORDER_FIXED;
 	if ((c->ranked = rule_of(q)) != NULL) {
@@ -277,6 +278,7 @@ static const struct {
 	  FAULT_TEXT("Remove the majority, or choose another counting method.") },
 	{ "reopen", "options",
 	  FAULT_TEXT("Remove the option that re-opens nominations, or change the other rules.") },
+	{ "no_further_places", "options", NULL },
 	{ "min_votes", "min_votes", NULL },
 	{ "categories?*].name*", "groups/#/name", NULL },
 	{ "categories?*].options", "groups/#/name",
@@ -433,8 +435,10 @@ static json_t *read_form(struct api *a, const void *argument)
 	char *text = NULL;
 	size_t len;
 
-	if (setup_new_ballot(a->o, &fault) != ST_OK ||
-	    form_read_bytes(a->o->form, u->name, u->bytes, u->len, &fault) != ST_OK)
+	if (setup_new_ballot(a->o, &fault) != ST_OK)
+		return json_pack("{so}", "refusal", api_explain(&fault));
+	api_format5_request(a);   /* the form's notes depend on it */
+	if (form_read_bytes(a->o->form, u->name, u->bytes, u->len, &fault) != ST_OK)
 		return json_pack("{so}", "refusal", api_explain(&fault));
 	form_note_seats(a->o->form);
 	found = &a->o->form->found;

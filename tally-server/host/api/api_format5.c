@@ -26,7 +26,14 @@ void api_format5_describe(json_t *plan, const struct api *a, const struct manife
 {
 	api_put(plan, "format", api_integer(m->format));
 	api_put(plan, "counts_removed", json_boolean(m->day.card_changes[CARD_REMOVED - 1] == 0));
-	if (format_number_includes_6(m->format) && !is_format6_asked(a))
+	if (manifest_has_outdated_count(m))
+		api_put(plan, "format_note", json_string(words_in(a->language, "This draft gets format 6, "
+		        "whose counting rules can elect a candidate whom most voters rejected. Set "
+		        "\"counting_rules\" to 7.")));
+	else if (format_number_includes_7(m->format) && api_number(a->draft, "format") != m->format)
+		api_put(plan, "format_note", json_string(words_in(a->language, "The counting rules of this "
+		        "draft need format 7. Kalpis 0.6.0 cannot verify it.")));
+	else if (format_number_includes_6(m->format) && !is_format6_asked(a))
 		api_put(plan, "format_note", json_string(words_in(a->language, "The counting rules of this "
 		        "draft need format 6. Kalpis 0.5.0 cannot verify it.")));
 	else if (format_number_includes_5(m->format) && !api_format5_is_asked(a))
@@ -75,7 +82,10 @@ static void check_partner(struct api *a, const char *host, uint32_t needed)
 
 	if (lacks(a, host, needed)) {
 		(void)refuse_partner(host, &fault);
-		if (format_number_includes_6(needed) && !is_format6_asked(a))
+		if (!lacks(a, host, MANIFEST_FORMAT_6) && api_number(a->draft, "format") != needed)
+			fault_next(&fault, "Ask its operator to upgrade, or do without limits for categories "
+			           "and re-opened nominations.");
+		else if (format_number_includes_6(needed) && !is_format6_asked(a))
 			fault_next(&fault, "Ask its operator to upgrade, or do without Meek, caps with "
 			           "transferable votes, re-opened nominations and more seats than names.");
 		api_add_problem(a, "old-partner", "/key/partners", true, &fault);
@@ -133,12 +143,21 @@ static const char *keep_name(struct plan *p, const json_t *object, const char *k
 	return name != NULL && text_check(name, strlen(name), LIMIT_TEXT_BYTES) == ST_OK ? name : NULL;
 }
 
-void api_format5_complete(const struct api *a)
+void api_format5_request(const struct api *a)
 {
 	struct plan *p = &a->o->form->plan;
 
 	if (is_format6_asked(a))
-		p->format_min = MANIFEST_FORMAT_6;
+		p->format_min = (enum manifest_format)api_number(a->draft, "format");
+	if (p->counting_rules == 0)   /* a form may have its own */
+		p->counting_rules = api_number(a->draft, "counting_rules");
+}
+
+void api_format5_complete(const struct api *a)
+{
+	struct plan *p = &a->o->form->plan;
+
+	api_format5_request(a);
 	if (!uses_format5(a))
 		return;
 	p->claims.organisation = keep_name(p, a->draft, "organisation");

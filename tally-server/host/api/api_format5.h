@@ -26,4 +26,7 @@ MUST_USE enum status api_format5_check_replacement(const struct api *a, const ch
 /* Adds the format to Election.plan, and what follows from it. */
 void api_format5_describe(json_t *plan, const struct api *a, const struct manifest *m);
 
+/* The part of api_format5_complete that passes on the draft's format and counting rules. */
+void api_format5_request(const struct api *a);
+
 #endif

@@ -27,7 +27,8 @@ enum { ROW_MAX = 2000000, DECISIONS_MAX = 10000, HEADING_ROW_MAX = 1000, GROUPS_
 
 const struct api_key API_DRAFT_KEYS[] = {
 	OBJECT("", NULL),
-	NUMBER("/format", MANIFEST_FORMAT_6),
+	NUMBER("/format", MANIFEST_FORMAT_7),
+	NUMBER("/counting_rules", MANIFEST_FORMAT_7),
 	NUMBER("/list_checks", 2),
 	NUMBER("/late_members", LATE_MEMBERS_MAX),
 	STRING("/description", PASTED_TEXT),
@@ -45,6 +46,7 @@ const struct api_key API_DRAFT_KEYS[] = {
 	STRING("/questions/#/link", LONG_TEXT),
 	WORD("/questions/#/order", "|fixed|drawn|rotated|shuffled|"),
 	BOOLEAN("/questions/#/allows_equal"),
+	BOOLEAN("/questions/#/no_further_places"),
 	ARRAY("/questions/#/options", LIMIT_OPTIONS),
 	OBJECT("/questions/#/options/#", NULL),
 	STRING("/questions/#/options/#/name", LIMIT_TEXT_BYTES),

@@ -151,6 +151,8 @@ static bool read_rule(struct form_reading *r, const char *question, const char *
 		form_keep_number(r, &p->finish_minutes, answer, 1440);
 	else if (form_asks(question, "trustees who can count"))
 		form_keep_number(r, &p->threshold, answer, LIMIT_TRUSTEES);
+	else if (form_asks(question, "version of the counting rules"))
+		form_keep_number(r, &p->counting_rules, answer, MANIFEST_FORMAT_7);
 	else
 		return false;
 	p->has_finish = p->finish_minutes > 0;

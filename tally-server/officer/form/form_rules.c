@@ -415,6 +415,9 @@ static void read_rule(struct form_reading *r, const struct columns *at)
 		read_size(r, c, subset);
 	} else if (strcmp(word, "re open nominations") == 0) {
 		read_reopen(r, c);
+	} else if (strcmp(word, "no further places") == 0) {
+		form_keep_yes(r, &c->rules.no_further_places, form_cell_text(r));
+		note_cell(r, c, "no_further_places");
 	} else if (strcmp(word, "shuffle the names") == 0) {
 		bool is_shuffled = false;
 
@@ -499,6 +502,9 @@ void form_read_rules(struct form_reading *r)
 
 void form_note_vacancies(struct form *f)
 {
+	if (plan_is_outdated(&f->plan))
+		findings_note(&f->found, "this form uses old counting rules, which can elect a candidate "
+		              "whom most voters rejected. Copy your answers into a new form");
 	for (uint16_t i = 0; i < f->plan.contests; i++) {
 		const struct plan_contest *c = &f->plan.contest[i];
 

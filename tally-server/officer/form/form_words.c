@@ -45,6 +45,8 @@ static const char *const ELECTION[][FORM_COLUMNS] = {
 	            "to be pressured") },
 	{ WORDS("Help for voters"), "", "~" WORDS("With a website: whom voters can call or write to") },
 	{ WORDS("Introduction for voters"), "", "~" WORDS("Voters read it before the first question") },
+	{ WORDS("Version of the counting rules"), "7",
+	  "~" WORDS("Leave this as it is. Version 6 is only for checking with Kalpis 0.6") },
 };
 
 static const char *const BALLOT[][FORM_COLUMNS] = {
@@ -125,6 +127,9 @@ static const char *const RULES[][FORM_COLUMNS] = {
 	{ "", WORDS("Re-open nominations"), "", "",
 	  "~" WORDS("The name on the ballot that means \"none of these\". A seat that it wins stays "
 	            "vacant") },
+	{ "", WORDS("No further places"), "", "",
+	  "~" WORDS("yes, only if your bylaws say so: once that name wins a seat, the count ends. "
+	            "With 3 seats, just over a quarter of the voters can keep all vacant") },
 };
 /* NOLINTEND(bugprone-suspicious-missing-comma) */
 

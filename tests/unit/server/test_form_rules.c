@@ -14,6 +14,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define ELECTION "Question|Your answer\nName of the election|Club\n"
+static const char *election = ELECTION;
+
 #define BALLOT "Question|Choose|Name on the ballot|Cost|List|Category|Description|Link\n"
 #define RULES "Rule|Value|Category or list|Question\n"
 
@@ -59,7 +62,7 @@ static const struct manifest_contest *compile(const char *ballot, const char *ru
 	manifest_free(m);
 	m = NULL;
 	xlsx_write_begin(&w);
-	put_sheet(&w, "Election", "Question|Your answer\nName of the election|Club\n");
+	put_sheet(&w, "Election", election);
 	put_sheet(&w, "Ballot", ballot);
 	if (rules != NULL)
 		put_sheet(&w, "Rules", rules);
@@ -265,11 +268,26 @@ static void only_its_additions_need_format_6(void **state)
 	assert_int_equal(accepted(LISTS, RULES "Seats|3\n")->outcome.seats, 3);
 }
 
+static void a_new_form_gets_format_7_where_the_rules_differ(void **state)
+{
+	static const char NONE[] = BALLOT "Board|in order, 2|Ada\n||Ben\n||None\n";
+
+	election = ELECTION "Version of the counting rules|7\n";
+	assert_false(accepted(NONE, RULES)->outcome.is_format7);
+	assert_true(accepted(NONE, RULES "Re-open nominations|None\n")->outcome.is_format7);
+	election = ELECTION;
+	assert_true(accepted(NONE, RULES "Re-open nominations|None\nNo further places|yes\n")->
+	            outcome.no_further_places);
+	assert_null(compile(NONE, RULES "No further places|yes\n"));
+	assert_non_null(strstr(refusal, "an option to re-open"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_its_additions_need_format_5),
 		cmocka_unit_test(only_its_additions_need_format_6),
+		cmocka_unit_test(a_new_form_gets_format_7_where_the_rules_differ),
 		cmocka_unit_test(categories_are_capped_and_reserved),
 		cmocka_unit_test(one_row_caps_every_category),
 		cmocka_unit_test(a_motion_has_a_majority_a_quorum_and_a_tie_rule),

@@ -45,6 +45,8 @@ export function reopenRule({ contest: c, names }: Question): string[] {
   const marked = names[c.reopen];
   if (marked === undefined) return [];
   const name = `\u2068${textOf(marked)}\u2069`;
+  if (c.noFurtherPlaces)
+    return [say("If “%s” wins a seat, that seat and all later ones stay vacant.", name)];
   return c.isRanked && !c.isCompared
     ? [say("A seat that “%s” wins stays vacant.", name)]
     : [say("Only candidates who finish ahead of “%s” can win.", name)];

@@ -333,6 +333,9 @@ void meeting_warn_about(const struct meeting *h, const struct meeting_question *
 			chair_say(TALK_WAIT, "\"%s\" can be elected like any candidate, unless you mark it as "
 			          "re-opening nominations.", q->name[i]);
 	}
+	if (q->rules.no_further_places)
+		chair_say(TALK_WAIT, "With \"No further places\", %u percent of the voters can keep every "
+		          "seat vacant.", 100 / (q->seats + 1) + 1);
 	if (q->seats + (q->rules.reopen > 0) > q->names)
 		chair_say(TALK_WAIT, "\"%s\" has more seats than candidates, so not all can be filled.",
 		          q->text);

@@ -258,16 +258,22 @@ static enum status read_cap(struct meeting_question *q, const char *value, struc
 	return st;
 }
 
-/* These two count only in a line that resembles a setting: "Reopen: the pool" is a question. */
+/* These count only in a line that resembles a setting: "Reopen: the pool" is a question. */
 static enum status apply_rule(struct meeting_question *q, const char *word, const char *value,
                               struct fault *fault)
 {
 	if (is_one_of(word, "cap"))
 		return read_cap(q, value, fault);
+	if (is_one_of(word, "no further places")) {
+		q->rules.no_further_places = meeting_is_yes(value);
+		return meeting_is_yes(value) || meeting_is_no(value) ? ST_OK :
+		       chair_refuse(fault, "Write this setting like \"%s\".", "no further places: yes");
+	}
 	if (!is_one_of(word, "reopen|re open"))
 		return chair_refuse(fault, "\"%s\" is not a setting. The settings are: %s. If the line is "
 		                    "a question, end it with a question mark.", word,
-		                    "seats, needed, of, quorum, tie, count, ballot, names, reopen, cap");
+		                    "seats, needed, of, quorum, tie, count, ballot, names, reopen, cap, "
+		                    "no further places");
 	if (value[0] == '\0' || meeting_is_yes(value) || meeting_is_no(value))
 		return chair_refuse(fault, "Write this setting like \"%s\".", "reopen: None of the above");
 	if (q->rules.reopen > 0)

@@ -64,7 +64,7 @@ static void fill_rules(struct plan_contest *c, const struct meeting_question *q)
 		.seats = meeting_rules_seats(r, q->seats, q->names), .min_votes = majority.min_votes,
 		.budget = r->budget, .unit.in = { r->unit }, .stops_at_overrun = r->stops_at_overrun,
 		.method = r->method, .first_divisor = r->first_divisor, .threshold = r->threshold,
-		.reopen = r->reopen };
+		.reopen = r->reopen, .no_further_places = r->no_further_places };
 	if ((c->ranked = q->ranked) != NULL)
 		return;
 	c->rules.count = COUNTS[q->count_by];
@@ -116,6 +116,7 @@ static void fill_election(struct plan *p, const struct meeting *h)
 	p->officer = "officer.card";
 	p->publish_min = MEETING_VOTES_MIN;
 	p->has_finish = true;
+	p->counting_rules = MANIFEST_FORMAT_7;
 	p->rehearsal = meeting_is_practice(h);
 	p->has_weights = meeting_has_shares(h) || h->members == 0;
 	p->weight_decimals = h->decimals;

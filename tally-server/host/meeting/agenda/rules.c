@@ -18,7 +18,7 @@
 bool meeting_rules_decide(const struct meeting_rules *r)
 {
 	return r->min_votes > 0 || r->budget > 0 || r->method != METHOD_NONE || r->groups > 0 ||
-	       r->reopen > 0;
+	       r->reopen > 0 || r->no_further_places;
 }
 
 bool meeting_rules_are_set(const struct meeting_rules *r)
@@ -45,6 +45,8 @@ void meeting_rules_write(FILE *f, const struct meeting_rules *r)
 		              r->unit);
 	if (r->reopen > 0)
 		(void)fprintf(f, "reopen %u\n", r->reopen);
+	if (r->no_further_places)
+		(void)fputs("no-further-places 1\n", f);
 	for (unsigned int i = 0; i < r->groups; i++)
 		(void)fprintf(f, "group %u %u %u %s\n", r->group[i].members, r->group[i].min,
 		              r->group[i].max, r->group[i].name);
@@ -87,13 +89,15 @@ bool meeting_rules_read(struct meeting_rules *r, const char *word, const char *t
 	static const unsigned int group[] = { (1u << MEETING_OPTIONS) - 1, MEETING_OPTIONS,
 	                                      OUTCOME_UNBOUNDED };
 	static const unsigned int cost[] = { MEETING_OPTIONS - 1, OUTCOME_AMOUNT_MAX };
-	static const unsigned int details = MEETING_OPTIONS;
+	static const unsigned int details = MEETING_OPTIONS, flag = 1;
 	unsigned int n[3];
 
 	if (strcmp(word, "rules") == 0)
 		return read_rules(r, text);
 	if (strcmp(word, "reopen") == 0)
 		return meeting_read_numbers(&r->reopen, &details, 1, &text) && *text == '\0';
+	if (strcmp(word, "no-further-places") == 0)
+		return meeting_read_numbers(&r->no_further_places, &flag, 1, &text) && *text == '\0';
 	if (strcmp(word, "group") == 0 && r->groups < MEETING_OPTIONS &&
 	    meeting_read_numbers(n, group, 3, &text)) {
 		r->group[r->groups] = (struct meeting_group){ .members = n[0], .min = n[1], .max = n[2] };

@@ -229,7 +229,7 @@ static enum status ask_method(struct meeting_question *q)
 }
 
 enum choice {
-	CATEGORY = 1, LISTS, BUDGET, MIN_VOTES, ORDER, DETAILS, CLEAR, METHOD, REOPEN, SEATS
+	CATEGORY = 1, LISTS, BUDGET, MIN_VOTES, ORDER, DETAILS, CLEAR, METHOD, REOPEN, SEATS, NO_FURTHER
 };
 
 static enum status ask_choice(struct meeting_question *q, enum choice choice)
@@ -267,6 +267,9 @@ static enum status ask_choice(struct meeting_question *q, enum choice choice)
 		list_names(q);
 		return talk_choose(&q->rules.reopen, q->names,
 		                   WORDS("Which of them re-opens nominations? For none press Enter"));
+	case NO_FURTHER:
+		q->rules.no_further_places = !q->rules.no_further_places;
+		break;
 	case SEATS:
 		return ask_number(&q->seats, 1, MEETING_OPTIONS, talk_word("How many seats are there?"));
 	}
@@ -281,13 +284,15 @@ enum status meeting_ask_rules(struct meeting_question *q)
 		WORDS("let members put the names in order"), WORDS("add a description or a link"),
 		WORDS("remove these rules and descriptions"), WORDS("choose how rankings are counted"),
 		WORDS("mark a name as re-opening nominations"), WORDS("set more seats than names"),
+		WORDS("turn the rule \"No further places\" on or off"),
 	};
 	unsigned int which = DETAILS;
 	enum status st = ST_OK;
 
-	for (unsigned int i = 0; !q->is_motion && i < SEATS; i++)
+	for (unsigned int i = 0; !q->is_motion && i < NO_FURTHER; i++)
 		talk_say(TALK_LIST, "%u %s", i + 1, talk_word(CHOICES[i]));
 	if (!q->is_motion)
-		st = talk_choose(&which, SEATS, WORDS("What do you want to do? For nothing press Enter"));
+		st = talk_choose(&which, NO_FURTHER,
+		                 WORDS("What do you want to do? For nothing press Enter"));
 	return st != ST_OK || which == 0 ? st : ask_choice(q, (enum choice)which);
 }

@@ -98,13 +98,16 @@ static enum status read_options(struct meeting_question *q, json_t *item, struct
 {
 	const char *method = NULL, *reopen = "";
 	json_t *caps = NULL;
+	int ends_count = 0;
 	enum status st;
 
-	if (json_unpack(item, "{s?s, s?s, s?o}", "method", &method, "reopen", &reopen, "caps",
-	                &caps) != 0 || (caps != NULL && !json_is_array(caps)) ||
+	if (json_unpack(item, "{s?s, s?s, s?o, s?b}", "method", &method, "reopen", &reopen, "caps",
+	                &caps, "no_further_places", &ends_count) != 0 ||
+	    (caps != NULL && !json_is_array(caps)) ||
 	    (method != NULL && (q->ranked = meeting_find_method(method)) == NULL))
 		return ST_FORMAT;
 	q->rules.groups = q->rules.reopen = 0;
+	q->rules.no_further_places = ends_count != 0;
 	if ((st = read_names(q, json_object_get(item, "names"), fault)) == ST_OK && reopen[0] != '\0')
 		st = meeting_set_reopen(q, reopen, fault);
 	for (size_t i = 0; st == ST_OK && i < json_array_size(caps); i++)
@@ -209,7 +212,7 @@ json_t *web_item_describe(const struct meeting_question *q)
 		                        QUORUMS[rule->of]);
 	return json_pack(
 		"{s:s, s:s, s:o, s:i, s:s, s:s, s:i, s:i, s:o*, s:s, s:s, s:s, s:b, s:b, s:b, s:s, s:s*, "
-		"s:s*, s:s*, s:o*}",
+		"s:s*, s:s*, s:o*, s:o*}",
 		"text", q->text, "description",
 		q->amends != 0 ? q->rules.details[0].description : q->rules.body, "names", names, "seats",
 		(int)q->seats, "needed", NEEDED[q->needed], "of", BASES[q->base], "min_votes",
@@ -218,7 +221,8 @@ json_t *web_item_describe(const struct meeting_question *q)
 		COUNTS[q->count_by], "is_ranked", q->ranked != NULL, "has_things", q->has_things,
 		"is_motion", q->is_motion, "rule", meeting_majority_text(q), "majority",
 		q->needed == NEEDED_OTHER ? majority : NULL, "method", meeting_named_method(q), "reopen",
-		q->rules.reopen > 0 ? q->name[q->rules.reopen - 1] : NULL, "caps", describe_caps(q));
+		q->rules.reopen > 0 ? q->name[q->rules.reopen - 1] : NULL, "caps", describe_caps(q),
+		"no_further_places", q->rules.no_further_places ? json_true() : NULL);
 }
 
 json_t *web_item_figure(uint64_t n, uint64_t decimals)

@@ -138,6 +138,7 @@ function Candidates({ typed: t, edit }: Fields) {
       <NameRuleFields
         rules={t.rules}
         names={namesOf(t)}
+        seats={Number(t.seats)}
         method={t.is_ranked ? t.method : "most"}
         set={(rules) => edit({ rules })}
       />

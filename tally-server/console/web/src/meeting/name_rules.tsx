@@ -7,9 +7,10 @@ import { say } from "../words.ts";
 import type { Item } from "./types.ts";
 
 /** The options are matched to the typed names by name. */
-export type NameRules = Pick<Question, "options" | "groups">;
+export type NameRules = Pick<Question, "options" | "groups" | "no_further_places">;
 
-export const nameRulesOf = ({ names, reopen, caps = [] }: Item): NameRules => ({
+export const nameRulesOf = ({ names, reopen, caps = [], ...item }: Item): NameRules => ({
+  no_further_places: item.no_further_places ?? false,
   groups: caps.map(({ name, max }) => ({ name, max })),
   options: names.map((name) => ({
     name,
@@ -25,7 +26,7 @@ const optionsOf = ({ options = [] }: NameRules, names: string[]) =>
     return { ...(options.find((o) => o.name === name) ?? (isCorrected ? options[i] : {})), name };
   });
 
-/** The keys `reopen` and `caps` of an agenda item. */
+/** The keys `reopen`, `caps` and `no_further_places` of an agenda item. */
 export function keysOf(rules: NameRules, names: string[]): object {
   const options = optionsOf(rules, names);
   const caps = rules.groups?.map(({ name, max }, i) => {
@@ -34,17 +35,19 @@ export function keysOf(rules: NameRules, names: string[]): object {
       throw mistake(`/groups/${i}`, say("Give this category a number of seats and some names."));
     return { name, max, names: members };
   });
-  return { caps, reopen: options.find((option) => option.is_reopen)?.name };
+  const reopen = options.find((option) => option.is_reopen)?.name;
+  return { caps, reopen, no_further_places: rules.no_further_places };
 }
 
 export function NameRuleFields(p: {
   rules: NameRules;
   names: string[];
   method: string;
+  seats: number;
   set: (rules: NameRules) => void;
 }) {
   const options = optionsOf(p.rules, p.names);
-  const q: Question = { ...p.rules, kind: "people", method: p.method, options };
+  const q: Question = { ...p.rules, kind: "people", method: p.method, seats: p.seats, options };
   const fields = { q, at: "", edit: (changes: NameRules) => p.set({ ...q, ...changes }) };
   return (
     <>

@@ -121,7 +121,7 @@ export function termsOf(q: Item, meeting: Meeting): string {
     meeting.has_shares && counts[q.count],
     q.tie === "lot" && !q.is_motion && !q.is_ranked && say("A tie is decided by lot"),
     ...(q.caps ?? []).flatMap(groupSentences),
-    q.reopen && reopenSentence(q.is_ranked, q.reopen),
+    q.reopen && reopenSentence(q.is_ranked, q.reopen, q.no_further_places),
   ]
     .filter(Boolean)
     .join(" · ");

@@ -58,6 +58,7 @@ function contestOf(q: Question, tag: string): Contest {
     isRanked: isRanked(q),
     isCompared: isPairwise(q),
     reopen: isMotion ? -1 : (q.options ?? []).findIndex((o) => o.is_reopen),
+    noFurtherPlaces: q.no_further_places === true,
     mayBeEqual: isPairwise(q) && q.allows_equal === true,
     ranks: given.length,
     arePoints,

@@ -56,10 +56,19 @@ export const baseName = (base: Question["majority_of"] = "votes"): string =>
     members: say("of all members, even if they do not vote"),
   })[base];
 
-export const reopenSentence = (transfers: boolean, name = ""): string =>
-  transfers
+export function reopenSentence(transfers: boolean, name = "", endsCount = false): string {
+  if (endsCount) return say("If “%s” wins a seat, that seat and all later ones stay vacant.", name);
+  return transfers
     ? say("A seat that “%s” wins stays vacant.", name)
     : say("Only candidates who finish ahead of “%s” can win.", name);
+}
+
+/** The smallest whole percentage that is always a quota (ranked.md 8.4). */
+export const blockingSentence = (seats: number): string =>
+  say(
+    'With "No further places", %u percent of the voters can keep every seat vacant.',
+    Math.floor(100 / (seats + 1)) + 1,
+  );
 
 export function groupSentences({ name = "", min, max }: Group): string[] {
   const reserved = (n: number): string =>
@@ -91,7 +100,10 @@ export function ruleSentences(q: Question): string[] {
       ? say("Each member has %u points in total.", q.choices)
       : "",
     ...(q.groups ?? []).flatMap(groupSentences),
-    ...(q.options ?? []).map((o) => (o.is_reopen ? reopenSentence(isStv(q), o.name) : "")),
+    ...(q.options ?? []).map((o) =>
+      o.is_reopen ? reopenSentence(isStv(q), o.name, q.no_further_places) : "",
+    ),
+    q.no_further_places ? blockingSentence(seatsOf(q)) : "",
   ];
   return [
     ...(q.kind === "motion" ? [] : election),

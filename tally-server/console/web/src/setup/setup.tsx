@@ -108,6 +108,7 @@ function useDefaults(editor: Editor): void {
     const missing: Draft = {
       ...(draft.language ? {} : { language: language.page as Language }),
       ...(draft.format ? {} : { format: 5 }),
+      ...(draft.counting_rules ? {} : { counting_rules: 7 }),
       ...(draft.list_checks ? {} : { list_checks: 2, strict_minimum: true }),
       ...(draft.page_size || !USES_US_LETTER ? {} : { page_size: "letter" }),
       ...(draft.zone ? {} : { zone: OWN_ZONE }),
