@@ -722,12 +722,19 @@ components:
         format:
           type: integer
           minimum: 0
-          maximum: 6
+          maximum: 7
           description: >-
-            With 5 or 6, the organisation and the operator are signed, removed members leave the base
+            From 5 on, the organisation and the operator are signed, removed members leave the base
             of turnout and quorum, and `quorum` applies to ranked questions. Otherwise the election
             gets the oldest format that can describe it. `meek`, STV with groups, `is_reopen` and
             more seats than options give format 6. See also the problems `old-partner` and `vacant`.
+        counting_rules:
+          type: integer
+          minimum: 0
+          maximum: 7
+          description: >-
+            Set it to 7, which gives format 7 where that corrects a count with groups or `is_reopen`.
+            Otherwise such a draft keeps format 6, and for STV its `plan.format_note` has a warning.
         list_checks: {$ref: "#/components/schemas/ListChecks"}
         description: {$ref: "#/components/schemas/BallotText"}   # on the first screen
         organisation: {$ref: "#/components/schemas/Text"}
@@ -796,6 +803,7 @@ components:
           description: >-
             `drawn` reorders the draft's options once, at the start. `rotated` and `shuffled` differ
             for each voter.
+        no_further_places: {type: boolean, description: "STV ends when `is_reopen` wins. Format 7."}
         allows_equal: {type: boolean, description: Equal ranks; only for pairwise methods.}
         options: {type: array, maxItems: 128, items: {$ref: "#/components/schemas/Option"}}
         seats: {type: integer, minimum: 0, maximum: 128, default: 1}
@@ -1416,6 +1424,7 @@ components:
           type: string
           description: Not a pairwise one. It implies `is_ranked`, which alone means `stv`.
         reopen: {type: string, description: The name that re-opens nominations; added if missing.}
+        no_further_places: {type: boolean, description: STV ends when that name wins a seat.}
         caps:
           type: array
           description: Categories with the most seats that each gets. A name can be in one.
