@@ -3,8 +3,8 @@
  */
 #include "common/http/url.h"
 
+#include "common/base/punycode.h"
 #include "common/text/base32.h"
-#include "common/text/punycode.h"
 #include "crypto/mem.h"
 
 #include <ctype.h>

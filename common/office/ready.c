@@ -546,10 +546,8 @@ static void say_admitted(struct ready *r, const struct election *e)
 	else
 		say(r, READY_NOTE, "%u kiosks are admitted, between %u and %u, and some numbers are "
 		    "missing", count, first, last);
-	in_words(r,
-	         words_count(words_locale(),
-	                     "%u voting machine is ready.",
-	                     "%u voting machines are ready.", count), count);
+	in_words(r, words_count(words_locale(), "%u voting machine is ready.",
+	                        "%u voting machines are ready.", count), count);
 }
 
 /* Reports the ballots that `end` would lose (protocol.md 7.13). */

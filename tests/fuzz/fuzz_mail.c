@@ -5,7 +5,7 @@
  * headers, and its lines are short and in ASCII.
  */
 #include "crypto/mem.h"
-#include "common/text/punycode.h"
+#include "common/base/punycode.h"
 #include "tally-server/officer/mail/message.h"
 #include "tests/fuzz/printable.h"
 

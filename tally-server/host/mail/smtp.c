@@ -8,8 +8,8 @@
 #include "tally-server/host/mail/smtp.h"
 
 #include "common/base/alloc.h"
+#include "common/base/punycode.h"
 #include "common/http/libcurl.h"
-#include "common/text/punycode.h"
 #include "common/text/text.h"
 #include "tally-server/host/base/dir.h"
 

@@ -2,7 +2,7 @@
  * punycode.c: converts the domain of an email address to ASCII, by applying the Punycode encoder
  * (RFC 3492 §6.3) to each label.
  */
-#include "common/text/punycode.h"
+#include "common/base/punycode.h"
 
 #include "common/base/writer.h"
 #include "common/text/fold.h"

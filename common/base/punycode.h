@@ -1,8 +1,8 @@
 /*
  * punycode.h: the ASCII form of an email address's domain (RFC 3492, RFC 5890).
  */
-#ifndef KALPIS_TEXT_PUNYCODE_H
-#define KALPIS_TEXT_PUNYCODE_H
+#ifndef KALPIS_BASE_PUNYCODE_H
+#define KALPIS_BASE_PUNYCODE_H
 
 #include <stdbool.h>
 #include <stddef.h>
