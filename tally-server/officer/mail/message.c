@@ -5,10 +5,10 @@
 #include "tally-server/officer/mail/message.h"
 
 #include "common/base/alloc.h"
+#include "common/base/punycode.h"
 #include "common/define/terms.h"
 #include "common/office/key_holders.h"
 #include "common/text/hex.h"
-#include "common/text/punycode.h"
 #include "common/text/text.h"
 #include "common/text/unicode.h"
 #include "common/words/date.h"
