@@ -14,10 +14,12 @@ import random
 import hypothesis
 from hypothesis import stateful, strategies as st
 
-from model import OPTIONS, allowed
+import meeting_steps  # noqa: F401
+from model import OPTIONS, allowed, first_stage
 from steps import STEPS
 
 STEPS_MIN, STEPS_MAX = 7, 13
+MEETING_EVERY = 5
 PAUSES_S = [None, None, 0, 0.5]   # None waits until the step before has taken effect
 NEW_PAIR = 6   # how much a step's weight grows for each pair that no plan has had
 
@@ -27,13 +29,17 @@ class Enough(BaseException):
 
 
 class Planner(stateful.RuleBasedStateMachine):
-    def __init__(self, take, met):
+    def __init__(self, take, met, is_meeting):
         super().__init__()
-        self.take, self.met, self.options, self.steps, self.stage = take, met, [], [], "voting"
+        self.take, self.met, self.options, self.steps, self.stage = take, met, [], [], None
+        self.is_meeting = is_meeting
 
     @stateful.initialize(wanted=st.tuples(*(st.booleans() for _ in OPTIONS)))
     def draft(self, wanted):
         self.options = allowed(list(itertools.compress(OPTIONS, wanted)))
+        if self.is_meeting:
+            self.options = ["meeting"]
+        self.stage = first_stage(self.options)
 
     def allows(self, step):
         taken = [name for name, *_ in self.steps]
@@ -81,7 +87,7 @@ def draw(seed, count):
 
     with contextlib.suppress(Enough):
         stateful.run_state_machine_as_test(
-            hypothesis.seed(seed)(lambda: Planner(take, met)),
+            hypothesis.seed(seed)(lambda: Planner(take, met, (len(plans) + 1) % MEETING_EVERY == 0)),
             settings=hypothesis.settings(
                 max_examples=10 ** 6, stateful_step_count=STEPS_MAX, database=None, deadline=None,
                 phases=[hypothesis.Phase.generate],

@@ -5,6 +5,7 @@ import csv
 import io
 import json
 import pathlib
+import re
 import subprocess
 
 from testlib import write_file
@@ -12,7 +13,8 @@ import keystream
 import views
 from held_results import blocks_after_end, blocks_from_end
 from life import Violation
-from model import MINIMUM, PHASES
+from model import CANDIDATES, MINIMUM, PHASES
+from parties import has_stopped
 from views import mismatches
 
 RECEIPT = "a ballot with a receipt counts, or its loss is announced"
@@ -20,6 +22,9 @@ ONCE = "no member counts twice"
 CANCELLED = "a cancelled code never votes"
 CAN_VOTE = "an eligible member has a way to vote"
 ONE_COUNT = "there is at most one count"
+ONE_RESULT = "members are never told two results"
+BACKUP_KEPT = "no newer backup is deleted"
+STALE_STOPS = "a stale copy stops, and no other does"
 SECRET = "a held result is not public"
 DID_ITS_JOB = "a command that reports success did its job"
 LOST_NOTHING = "a command that fails lost nothing"
@@ -79,6 +84,15 @@ def check_one_count(life, *archives):
     require(ONE_COUNT, len(life.tallies) > 1 and "different sets of ballots were decrypted")
 
 
+def check_one_result(life):
+    """A restored server may repeat the mail, but not with other winners or another turnout."""
+    facts = re.compile("|".join([r"Turnout: \d+ of \d+", *CANDIDATES]))
+    for m in life.model.members:
+        told = {tuple(facts.findall(text)) for text in life.site.inbox(m.address)
+                if "/result/" in text and "Turnout:" in text}
+        require(ONE_RESULT, len(told) > 1 and f"member {m.number}: {told}")
+
+
 def check_secret(life):
     try:
         require(SECRET, blocks_after_end(life.fetch("/chain").body) and "/chain has the count")
@@ -92,19 +106,23 @@ def check_secret(life):
     return None
 
 
+def verify(life, archive, fingerprint, totals):
+    write_file(path := life.site.path("published.kalpis"), archive)
+    done = subprocess.run([life.site.path("bin", "voter-observer"), "verify", "--json", path,
+                           "--fingerprint", fingerprint],
+                          capture_output=True, check=False, timeout=600)
+    require(ENDS, done.returncode != 0 and done.stdout + done.stderr)
+    if totals:
+        options = json.loads(done.stdout)["contests"][0]["options"]
+        require(RECEIPT, mismatches("the verified result", {"votes": [o["votes"] for o in options]},
+                                    votes=totals))
+
+
 def check_result(life):
     """The published archive verifies, and has the model's totals."""
     model, archive = life.model, life.fetch("/result/election.kalpis").body
     check_one_count(life, archive)
-    write_file(path := life.site.path("published.kalpis"), archive)
-    done = subprocess.run([life.site.path("bin", "voter-observer"), "verify", "--json", path,
-                           "--fingerprint", life.console["state"]["fingerprint"]],
-                          capture_output=True, check=False, timeout=600)
-    require(ENDS, done.returncode != 0 and done.stdout + done.stderr)
-    if model.totals():
-        options = json.loads(done.stdout)["contests"][0]["options"]
-        require(RECEIPT, mismatches("the verified result", {"votes": [o["votes"] for o in options]},
-                                    votes=model.totals()))
+    verify(life, archive, life.console["state"]["fingerprint"], model.totals())
     if "voted_list" in model.options:
         rows = csv.DictReader(io.StringIO(life.api.get("/downloads/voted.csv").body.decode()))
         require(VIEWS, mismatches("voted.csv", {"rows": sorted((r["email"], r["voted"])
@@ -117,6 +135,10 @@ def check_end(life):
         life.eventually(ENDS, lambda: check_result(life))
     words = "/result/" if life.model.stage == "published" else "cancelled"
     life.eventually(ENDS, lambda: views.not_mailed(life, words))
+    if old := life.site.old_machine:
+        life.eventually(STALE_STOPS, lambda: check_one_result(life) or
+                        not has_stopped(old) and "the old machine is still running")
+    check_one_result(life)
     if life.model.stage == "published" and "views" not in life.without:
         life.eventually(VIEWS, lambda: views.report(life))
     if life.key_file and life.model.restores:
@@ -157,6 +179,11 @@ def settle(life):
     """Waits until the steps so far have taken effect, and checks everything that can be seen."""
     model = life.model
     if life.is_settled:
+        return
+    require(STALE_STOPS, has_stopped(life.site) and life.site.attempt("status")[1])
+    if model.stage == "waiting":
+        life.eventually(DID_ITS_JOB, lambda: mismatches("/state", life.fetch("/state").json,
+                                                        phase="ready"))
         return
     if model.stage == "counting" and (not life.trustees or life.trustees.counting > 1 or
                                       model.turnout() < MINIMUM):

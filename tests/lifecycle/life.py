@@ -37,8 +37,10 @@ def draft(model):
         "quorum": {"quorum_share": {"numerator": 2, "denominator": 3}},
         "held": {"announce_by": local_time(model.announce_by)},
         "voted_list": {"voted_list": True},
+        "scheduled": {"opens": local_time(model.opens)},
         "format_5": {"format": 5},
-        "format_6": {"format": 6}}
+        "format_6": {"format": 6},
+        "format_7": {"format": 7, "counting_rules": 7}}
     question = {"kind": "people", "text": "Who shall chair?",
                 "options": [{"name": name} for name in CANDIDATES]}
     if "reopen" in model.options:
@@ -47,6 +49,8 @@ def draft(model):
         question.update(seats=MANY_SEATS, choices=1)
     if "meek" in model.options:
         question["method"] = "meek"
+    if "no_further_places" in model.options:
+        question["no_further_places"] = True
     chosen = {key: value for option in model.options
               for key, value in additions.get(option, {}).items()}
     return coop.draft(zone=ZONE, closes=local_time(model.closes), minimum=MINIMUM,
@@ -58,7 +62,8 @@ class Life:
         self.site, self.browsers, self.without = site, browsers, without
         self.model = Model([option for option in options if option not in without], site.now())
         self.api = self.origin = self.trustees = self.tellers_link = self.key_file = None
-        self.fingerprint = None
+        self.fingerprint = self.snapshot = None
+        self.room = None         # the model of a meeting
         self.console = {}        # the API's last answer
         self.letters = {}        # by member, the link that their letter gives
         self.backed_up_at, self.can_repeat_orders = 0, True
@@ -66,12 +71,16 @@ class Life:
         self.is_settled = self.was_settled = False   # now, and when the current step began
         self.taken, self.log = [], []
 
+    def start_server(self):
+        """Returns the organiser."""
+        self.site.set_up()
+        self.site.start()
+        token = self.site.operate("token", ORGANISER).split("token=")[1]
+        return Organiser(self.site, token, ORGANISER)
+
     def start(self):
         site, options = self.site, self.model.options
-        site.set_up()
-        site.start()
-        token = site.operate("token", ORGANISER).split("token=")[1]
-        self.api = Organiser(site, token, ORGANISER).create()
+        self.api = self.start_server().create()
         self.origin = self.api.put("/draft", draft(self.model))["origin"]
         self.upload_members()
         self.trustees = Trustees(site, self.origin) if "people" in options else None

@@ -18,7 +18,8 @@ import testlib  # noqa: F401
 import coop   # the sample election of a housing co-operative
 
 OPTIONS = ["people", "paper", "weights", "quorum", "held", "voted_list", "format_5", "as_console",
-           "single_entry", "paper_only", "listed_twice", "format_6", "reopen", "many_seats", "meek"]
+           "single_entry", "paper_only", "listed_twice", "format_6", "reopen", "many_seats", "meek",
+           "rankings", "scheduled", "format_7", "no_further_places"]
 CANDIDATES = ["Zoë D'Arcy", "Trần Văn Minh", "Ruth Okafor"]
 MEMBERS, MINIMUM, HOUR_S = 9, 5, 3600
 REOPEN, MANY_SEATS = 2, 4   # the option that can re-open nominations; more seats than options
@@ -30,8 +31,31 @@ def allowed(options):
     """Leaves out those that the server refuses with the others, or the model cannot count."""
     refused = ["weights", "meek"] if "paper" in options else ["single_entry", "paper_only"]
     if "meek" in options and "meek" not in refused:
-        refused += ["weights", "many_seats", "reopen"]
+        ends_early = {"reopen", "no_further_places"} <= set(options)
+        refused += ["weights", "many_seats",
+                    *(["rankings"] if ends_early else ["reopen", "no_further_places"])]
+    else:
+        refused += ["rankings", "no_further_places"]
     return [option for option in options if option not in refused]
+
+
+def first_stage(options):
+    return "debate" if "meeting" in options else "waiting" if "scheduled" in options else "voting"
+
+
+def first_choices(ballots, standing):
+    """Each candidate's votes, once those who are not standing are struck from the rankings."""
+    return [sum(b.weight for b in ballots if [c for c in b.ranking if c in standing][:1] == [i])
+            for i in range(len(CANDIDATES))]
+
+
+def runoff_winners(ballots, standing):
+    """Everybody who wins an instant run-off under some way of breaking its ties."""
+    if len(standing) <= 1:
+        return standing
+    votes = first_choices(ballots, standing)
+    return {winner for last in standing if votes[last] == min(votes[i] for i in standing)
+            for winner in runoff_winners(ballots, standing - {last})}
 
 
 @dataclasses.dataclass(eq=False)
@@ -39,6 +63,7 @@ class Ballot:
     """A member's or a paper's.  After a loss it is cast again with the same choice."""
     choice: int | None   # None is blank
     weight: int = 1
+    later_choices: tuple[int, ...] = ()
     recorded_since: float | None = None
     had_receipt: bool = False
     is_spoiled: bool = False
@@ -46,6 +71,10 @@ class Ballot:
 
     def record(self, now):
         self.recorded_since, self.had_receipt = now, True
+
+    @property
+    def ranking(self):
+        return [self.choice, *self.later_choices]
 
     @property
     def counts(self):
@@ -79,10 +108,11 @@ class Model:
     """Times are seconds since 1970, and 0 is none."""
 
     def __init__(self, options, now):
-        self.options, self.stage = options, "voting"
+        self.options, self.stage = options, first_stage(options)
         self.members, self.papers, self.withdrawn, self.notes = [], [], set(), []
         self.numbers = itertools.count(1)
         self.closes = int(now) // HOUR_S * HOUR_S + 14 * HOUR_S
+        self.opens = self.closes - 9 * HOUR_S if "scheduled" in options else 0
         self.typing_ends = self.closes + 6 * HOUR_S if "paper" in options else 0
         self.announce_by = self.closes + 72 * HOUR_S if "held" in options else 0
         self.restores, self.has_lost_ballots, self.may_lack_spoiled = 0, False, False
@@ -94,8 +124,11 @@ class Model:
 
     def add(self, weight=1):
         number = next(self.numbers)
+        choice = number * number // 3 % 3
+        others = [i for i in range(len(CANDIDATES)) if i != choice][::1 if number % 2 else -1]
+        later = tuple(others[:(number + 1) % 3]) if "rankings" in self.options else ()
         self.members.append(Member(number, coop.names(number)[-1], f"m{number}+coop@example.com",
-                                   Ballot(number * number // 3 % 3, weight)))
+                                   Ballot(choice, weight, later)))
         return self.members[-1]
 
     def having(self, standing):
@@ -115,15 +148,24 @@ class Model:
     def spoiled(self):
         return [n for n, p in enumerate(self.papers, 1) if p.is_spoiled]
 
+    def to_change(self, first):
+        """Those whom the organiser may remove or give a new code."""
+        if self.stage != "waiting":
+            return self.yet_to_vote(first)
+        return self.having("online")[first:] + self.having("online")[:first]
+
     def ballots(self):
         return [m.ballot for m in self.members] + self.papers
 
+    def counted(self):
+        return [ballot for ballot in self.ballots() if ballot.counts]
+
     def turnout(self):
-        return sum(ballot.counts for ballot in self.ballots())
+        return len(self.counted())
 
     def base(self):
         """Of turnout and quorum.  Drafts of older clients keep counting removed members."""
-        has_removals = not {"format_5", "format_6", "paper"}.isdisjoint(self.options)
+        has_removals = not {"format_5", "format_6", "format_7", "paper"}.isdisjoint(self.options)
         return len(self.members) - has_removals * len(self.having("removed"))
 
     def quorum(self):
@@ -131,19 +173,20 @@ class Model:
 
     def totals(self):
         """None if too few voted for a result.  Withdrawn names are struck from rankings."""
-        struck = self.withdrawn if "meek" in self.options else ()
-        return None if self.turnout() < MINIMUM else [
-            sum(b.weight for b in self.ballots() if b.counts and b.choice == i and i not in struck)
-            for i in range(len(CANDIDATES))]
+        struck = self.withdrawn if "meek" in self.options else set()
+        return None if self.turnout() < MINIMUM else first_choices(
+            self.counted(), set(range(len(CANDIDATES))) - struck)
 
     def winners(self):
-        """Nobody wins without a result or a quorum, or after a tie.  Rankings name one candidate,
-        so Meek's rule elects the one with the most votes, or any of those returned."""
+        """Nobody wins without a result or a quorum, or after a tie.  For one seat, Meek's rule is
+        an instant run-off, which elects any one of those returned."""
         if not (totals := self.totals()) or self.turnout() < self.quorum():
             return []
         to_beat = totals[REOPEN] if "reopen" in self.options else 0
         votes = {i: n for i, n in enumerate(totals) if i not in self.withdrawn and n > to_beat}
         if "many_seats" in self.options:
             return list(votes)
+        if "meek" in self.options:
+            return sorted(runoff_winners(self.counted(), set(votes)))
         best = [i for i in votes if votes[i] == max(votes.values())]
-        return best if len(best) == 1 or "meek" in self.options else []
+        return best if len(best) == 1 else []

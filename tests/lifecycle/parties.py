@@ -1,6 +1,7 @@
 """
 parties.py: the operator's server, the members' browsers and the trustees of a drawn election.
 """
+import contextlib
 import os
 import re
 import shutil
@@ -11,13 +12,23 @@ import web_people
 from partner_harness import OperatedServer
 
 
+def has_stopped(server):
+    """Whether it knows that it is not the newest copy.  Asking `status` would cost a process."""
+    return os.path.exists(server.path("home", "private", "stale"))
+
+
 class Site(OperatedServer):
     """A server with backups and without Caddy."""
 
     def __init__(self, folder):
         super().__init__(folder, leases=1)
         self.inboxes, self.delivered, self.answered = {}, 0, 0
+        self.old_machine, self.cleanup = None, contextlib.ExitStack()
         self.use_backups()
+
+    def stop(self):
+        self.cleanup.close()
+        super().stop()
 
     def install(self):
         if not os.path.exists(self.path("bin")):

@@ -79,7 +79,8 @@ def repeat_proposals(life):
     elif model.stage in ("voting", "typing"):
         if life.read_console()["closes"] != model.closes:
             life.order("extend", status=0, closes=local_time(model.closes))
-        elif model.typing_ends:
+            life.eventually(DID_ITS_JOB, lambda: life.read_console()["closes"] != model.closes)
+        if model.typing_ends:
             life.order("extend-typing", status=0, closes=local_time(model.typing_ends))
         for option in model.withdrawn:
             life.order("withdraw", status=0, question=0, option=option, reason="Moved away.")
@@ -96,7 +97,8 @@ def check_refusal(life, output, may_refuse):
         raise Violation(LOST_NOTHING, output, *violation.args) from None
 
 
-def restore(life, *words, safe_before=math.inf, loses_orders=False, may_refuse=False):
+def restore(life, *words, safe_before=math.inf, loses_orders=False, may_refuse=False,
+            command="restore"):
     """Ballots that have been recorded since before `safe_before` must survive."""
     model, site, was_settled = life.model, life.site, life.was_settled
     mailed = {a: len(site.inbox(a)) for a in (ORGANISER, *(m.address for m in model.members))}
@@ -105,8 +107,8 @@ def restore(life, *words, safe_before=math.inf, loses_orders=False, may_refuse=F
         return [f"{address} was not told: {words}" for address in addresses
                 if not any(words in text for text in site.inbox(address)[mailed[address]:])]
 
-    code, output = site.attempt("restore", *words, typed=site.recovery_key)
-    life.log.append(f"    {' '.join(words)}: exit {code}: {output}")
+    code, output = site.attempt(command, *words, typed=site.recovery_key)
+    life.log.append(f"    {command} {' '.join(words)}: exit {code}: {output}")
     has_expired = (site.is_running() and "--at" in words and
                    words[words.index("--at") + 1] not in backup_times(site, life.api))
     if code != 0:

@@ -22,6 +22,7 @@ STEPS, SKIPPED = {}, "skipped"
 ANYBODY, EITHER = range(MEMBERS + 2), (False, True)
 ANY_ADDRESS = b"+coop@example.com"
 VOTING, OPEN = ["voting"], ["voting", "typing"]
+WAITING = ["waiting"]   # for the scheduled opening
 RUNNING = [*OPEN, "counting", "held"]
 OVER = ["published", "cancelled"]
 ALWAYS = RUNNING + OVER
@@ -43,7 +44,7 @@ def step(stages, needs=(), leads_to=None, weight=1, most=2, earliest=0, can_hurr
 # --- members and tellers ------------------------------------------------------------------------
 
 def cast(life, members):
-    screens = life.browsers.cast({m.link: [[m.ballot.choice]] for m in members})
+    screens = life.browsers.cast({m.link: [m.ballot.ranking] for m in members})
     for m in members:
         require(CAN_VOTE, screens[m.link] != "voted" and f"member {m.number}: {screens[m.link]}")
         m.ballot.record(life.site.now())
@@ -159,16 +160,16 @@ def confirm_papers(life):
 
 # --- the organiser ------------------------------------------------------------------------------
 
-@step(VOTING, weight=4, can_hurry=True)
+@step(WAITING + VOTING, weight=4, can_hurry=True)
 def resend(life, first=ANYBODY, elsewhere=EITHER, now=EITHER):
-    for m in (m for m in life.model.yet_to_vote(first) if m.address):
+    for m in (m for m in life.model.to_change(first) if m.address):
         m.cancel_code("online")
         m.address = "new." * elsewhere + m.address
         return life.order("resend", member=m.number, address=m.address, now=now)
     return SKIPPED
 
 
-@step(VOTING, weight=3, can_hurry=True)
+@step(WAITING + VOTING, weight=3, can_hurry=True)
 def add(life, now=EITHER):
     m = life.model.add()
     life.order("add", name=m.name, address=m.address, now=now)
@@ -216,9 +217,9 @@ def add_note(life):
     life.can_repeat_orders = False
 
 
-@step(VOTING, weight=4, can_hurry=True)
+@step(WAITING + VOTING, weight=4, can_hurry=True)
 def remove(life, first=ANYBODY, now=EITHER):
-    for m in life.model.yet_to_vote(first):
+    for m in life.model.to_change(first):
         m.cancel_code("removed")
         return life.order("remove", member=m.number, now=now)
     return SKIPPED
@@ -277,6 +278,18 @@ def delete_members(life):
 
 
 # --- time and the trustees ----------------------------------------------------------------------
+
+@step(WAITING, leads_to="voting", earliest=1, weight=14, most=1)
+def open_polls(life):
+    life.skip_to(life.model.opens)
+    life.model.stage = "voting"
+    settle(life)
+    for m in life.model.having("no code"):
+        print_pack(life, m, "Elm Street", has_code=False)
+    if not life.trustees:
+        life.key_file = read(life.api.folder, "private", "trustee", "1.key")
+    back_up(life)
+
 
 def last_votes(life, is_busy):
     """Without these, most elections would have too few ballots for a result."""
@@ -337,7 +350,7 @@ def restart(life):
     settle(life)
 
 
-@step(ALWAYS, weight=2, can_hurry=True)
+@step(WAITING + ALWAYS, weight=2, can_hurry=True)
 def kill(life):
     life.site.crash()
     restart(life)
@@ -460,6 +473,10 @@ def take(life, name, values, pause_s=None):
         settle(life)
     else:
         time.sleep(pause_s)
+    perform(life, name, values)
+
+
+def perform(life, name, values):
     life.log.append(f"{time.strftime('%H:%M', time.gmtime(life.site.now()))} {name} {values}")
     life.was_settled, life.is_settled = life.is_settled, False
     if STEPS[name](life, **values) is not SKIPPED:
@@ -468,18 +485,18 @@ def take(life, name, values, pause_s=None):
 
 def follow(life, plan):
     """Takes the plan's steps, and then those that are left until the result is public."""
+    life.start()
     if life.trustees and "early_backup" not in life.without:
         back_up(life)   # nothing happens until they act, so this is from before the opening
-    settle(life)
-    for m in life.model.having("no code"):
-        print_pack(life, m, "Elm Street", has_code=False)
-    if not life.trustees:
-        life.key_file = read(life.api.folder, "private", "trustee", "1.key")
-    back_up(life)
+    if life.model.stage == "waiting":
+        settle(life)
+    else:
+        open_polls(life)
     for name, values, pause_s in plan["steps"]:
         if name not in life.without:
             take(life, name, values, pause_s)
-    for stages, name, values in ((OPEN, "close", {"is_busy": True}), (["counting"], "count", {}),
+    for stages, name, values in ((WAITING, "open_polls", {}), (OPEN, "close", {"is_busy": True}),
+                                 (["counting"], "count", {}),
                                  (["held"], "announce", {"by_itself": False})):
         if life.model.stage in stages:
             take(life, name, values)
