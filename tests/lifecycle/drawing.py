@@ -87,7 +87,8 @@ def draw(seed, count):
 
     with contextlib.suppress(Enough):
         stateful.run_state_machine_as_test(
-            hypothesis.seed(seed)(lambda: Planner(take, met, (len(plans) + 1) % MEETING_EVERY == 0)),
+            hypothesis.seed(seed)(
+                lambda: Planner(take, met, (len(plans) + 1) % MEETING_EVERY == 0)),
             settings=hypothesis.settings(
                 max_examples=10 ** 6, stateful_step_count=STEPS_MAX, database=None, deadline=None,
                 phases=[hypothesis.Phase.generate],
