@@ -13,6 +13,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* GNU libiconv's header can hide the C library's, as in a conda prefix, and renames these. */
+#ifdef _LIBICONV_VERSION
+#undef iconv_open
+#undef iconv
+#undef iconv_close
+iconv_t iconv_open(const char *to, const char *from);
+size_t iconv(iconv_t c, char **in, size_t *in_left, char **out, size_t *out_left);
+int iconv_close(iconv_t c);
+#endif
+
 static const char USUAL[] = "WINDOWS-1252";
 
 /* Does the data start with a UTF-8 or UTF-16 byte order mark? */
