@@ -14,7 +14,7 @@ endif
 
 BUILD  ?= build
 PREFIX ?= /usr/local
-OPT    ?= -O2 -g
+OPT    ?= -O2 -g1
 WERROR ?= $(if $(filter true,$(CI)),1)
 V      ?=
 Q      := $(if $(V),,@)
