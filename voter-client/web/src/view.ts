@@ -6,6 +6,7 @@ import { MINUTE_MS } from "./polls.ts";
 import type { Message, Screen } from "./screen.ts";
 import type { Session } from "./session.ts";
 import * as ballot from "./view_ballot.ts";
+import * as check from "./view_check.ts";
 import { forDevice } from "./view_device.ts";
 import * as after from "./view_receipt.ts";
 import { dateOf, say, timeOf } from "./words.ts";
@@ -153,19 +154,19 @@ function ofElection(s: Session, screen: Screen): View | null {
     case "earlier":
       return after.earlier(s, screen.receipt);
     case "check code":
-      return after.checkCode(s, screen.receipt, screen.code, screen.until);
+      return check.checkCode(s, screen.receipt, screen.code, screen.until);
     case "used":
-      return after.used(s, screen.receipt);
+      return check.used(s, screen.receipt);
     case "same number":
-      return after.sameNumber(s, screen.receipt, screen.mistyped);
+      return check.sameNumber(s, screen.receipt, screen.mistyped);
     case "other number":
-      return after.otherNumber(s, screen.receipt);
+      return check.otherNumber(s, screen.receipt);
     case "not mine":
-      return after.notMine(s, screen.receipt);
+      return check.notMine(s, screen.receipt);
     case "checked":
-      return voter && after.checked(s, voter.questions, screen.receipt);
+      return voter && check.checked(s, voter.questions, screen.receipt);
     case "check failed":
-      return after.checkFailed(s, screen.receipt);
+      return check.checkFailed(s, screen.receipt);
     default:
       return null;
   }

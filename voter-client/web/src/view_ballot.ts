@@ -99,13 +99,15 @@ export const firstCounts = (): Child =>
 
 export function ready(s: Session, { m }: Polls, voter: Voter): View {
   const digest = maths.h("fingerprint", m.id, voter.card.credential);
+  const unused = [
+    say("This code has not been used yet."),
+    say("Already voted? Tell the organiser."),
+  ];
   const titles = voter.questions.map((q) => el("li", {}, named(q.contest.title)));
   return {
     body: [
       heading(say("Your ballot is ready")),
-      voter.mayHaveVoted
-        ? firstCounts()
-        : p(say("This code has not been used yet."), " ", say("Already voted? Tell the organiser.")),
+      voter.mayHaveVoted ? firstCounts() : p(unused.join(" ")),
       card("", count("%u question", "%u questions", titles.length), el("ol", {}, ...titles)),
       fold(
         "check-code",

@@ -1,21 +1,20 @@
-/** The screens after a ballot was sent: its confirmation, and the check on a second device. */
-import { band, button, card, el, fact, field, heading, named, note, p } from "./dom.ts";
+/** The screens after a ballot was sent. */
+import { band, button, card, el, fact, named, note, p } from "./dom.ts";
 import type { Child, View } from "./dom.ts";
 import type { Polls } from "./polls.ts";
-import type { Mistyped } from "./prover.ts";
-import type { Question } from "./question.ts";
-import { ballotNumber, inGroups } from "./receipt.ts";
+import { ballotNumber } from "./receipt.ts";
 import type { Receipt } from "./receipt.ts";
 import type { Session } from "./session.ts";
-import { firstCounts, mistake, summary } from "./view_ballot.ts";
+import { firstCounts } from "./view_ballot.ts";
 import { otherAddresses } from "./view_trust.ts";
-import { count, say, textOf, timeOf } from "./words.ts";
+import { count, say, textOf } from "./words.ts";
 
 /** Whom to contact, from the signed manifest. */
 export const help = ({ polls }: Session): Child =>
   polls === null ? null : card("", say("Need help?"), p(named(polls.m.remote.help)));
 
-const number = (tracker: Uint8Array): Child => fact(say("Ballot number"), ballotNumber(tracker));
+export const number = (tracker: Uint8Array): Child =>
+  fact(say("Ballot number"), ballotNumber(tracker));
 
 function download(name: string, type: string, content: BlobPart): void {
   el("a", { href: URL.createObjectURL(new Blob([content], { type })), download: name }).click();
@@ -39,7 +38,7 @@ function keepNumber({ m }: Polls, { tracker }: Receipt): HTMLElement {
 const cardsLeft = ({ turn }: Session): number => turn?.left() ?? 0;
 
 /** A meeting has many votes, so a confirmation names its questions and the cards still to vote. */
-function inMeeting(s: Session): Child[] {
+export function inMeeting(s: Session): Child[] {
   if (s.turn === null || s.polls === null) return [];
   const left = cardsLeft(s);
   const titles = s.polls.m.contests.map(({ title }) => p(el("strong", {}, named(title))));
@@ -55,10 +54,11 @@ function finish(s: Session, style: "go" | "plain" = "go"): HTMLElement {
 }
 
 /** The button that saves the receipt. Omitted on a shared device, where the file would remain. */
-const saveIfOwn = (s: Session, receipt: Receipt): Child => (isShared(s) ? null : save(receipt));
+export const saveIfOwn = (s: Session, receipt: Receipt): Child =>
+  isShared(s) ? null : save(receipt);
 
 /** The Finish button, after the last card. Before that, `inMeeting` shows its own button. */
-const finishIfLast = (s: Session, style: "go" | "plain" = "go"): Child =>
+export const finishIfLast = (s: Session, style: "go" | "plain" = "go"): Child =>
   cardsLeft(s) > 0 ? null : finish(s, style);
 
 export function unconfirmed(s: Session, tracker: Uint8Array): View {
@@ -129,7 +129,7 @@ function whoSigned({ m }: Polls, receipt: Receipt): string {
     : say("%u of %u servers signed for your ballot.", receipt.signers, m.trustees.length);
 }
 
-/** The steps of remote.md 4.5. They are never folded: a tap would tell a false page of the check. */
+/** The steps of remote.md 4.5. They are not folded: a false page would see who unfolds them. */
 function checkSteps(s: Session, polls: Polls, receipt: Receipt): HTMLElement {
   const others = otherAddresses(polls);
   const where =
@@ -191,147 +191,5 @@ export function earlier(s: Session, receipt: Receipt): View {
       help(s),
     ],
     foot: [finishIfLast(s), saveIfOwn(s, receipt)],
-  };
-}
-
-export function checkCode(s: Session, receipt: Receipt, code: string | null, until: number): View {
-  const steps = (shown: string): Child[] => [
-    p(say("If the other device shows the same number, type this code there by %s.", timeOf(until))),
-    el("p", { class: "code", id: "code", translate: "no" }, inGroups(shown, 6)),
-    card(
-      "warn",
-      say("Do not share this code"),
-      p(say("Together with your voting code, it shows how you voted.")),
-    ),
-  ];
-  const failure = [
-    p(
-      say(
-        "The check could not be prepared, because no server answered. " + "Your vote still counts.",
-      ),
-    ),
-    help(s),
-  ];
-  return {
-    body: [
-      heading(say("Check on another device")),
-      number(receipt.tracker),
-      ...(code === null ? failure : steps(code)),
-    ],
-    foot: [
-      button("back", "go", say("Back"), () => s.showVoted(receipt)),
-      button("offer", "plain", say("Get a new check code"), () => s.offerCheck(receipt)),
-    ],
-  };
-}
-
-const askForCode = (s: Session, receipt: Receipt): void => {
-  s.voter?.clear();
-  s.go({ name: "same number", receipt, mistyped: null });
-};
-
-export function used(s: Session, receipt: Receipt): View {
-  return {
-    body: [
-      heading(s.turn === null ? say("This code has been used") : say("This card has voted")),
-      s.turn?.wasOvertaken === true
-        ? card("warn", say("Anything that you have just chosen on this page was not sent."))
-        : null,
-      ...inMeeting(s),
-      p(say("Its ballot is recorded.")),
-      number(receipt.tracker),
-      card(
-        "",
-        say("Check your vote (optional)"),
-        p(say("Is this exactly the number that you noted when you voted?")),
-        button("same", "go", say("Yes, it is the same"), () => askForCode(s, receipt)),
-        button("other", "plain", say("No, it is another number"), () =>
-          s.go({ name: "other number", receipt }),
-        ),
-      ),
-    ],
-    foot: [
-      el("div", { class: "pair even" }, saveIfOwn(s, receipt), finishIfLast(s, "plain")),
-      button("not-mine", "word", say("I did not vote"), () => s.go({ name: "not mine", receipt })),
-    ],
-  };
-}
-
-const backToCard = (s: Session, receipt: Receipt): HTMLElement =>
-  button("back", "plain", say("Back"), () => s.go({ name: "used", receipt }));
-
-export function sameNumber(s: Session, receipt: Receipt, mistyped: Mistyped | null): View {
-  const code = field(say("Check code"), mistake(mistyped, 18), (typed) => s.check(receipt, typed));
-  return {
-    body: [
-      heading(say("Type the check code")),
-      p(say("Now get it from the device on which you voted.")),
-      code.element,
-      note(say("That device offers it for 30 minutes, unless you have left its page.")),
-      number(receipt.tracker),
-    ],
-    foot: [button("check", "go", say("Show my vote"), code.submit), backToCard(s, receipt)],
-  };
-}
-
-export function otherNumber(s: Session, receipt: Receipt): View {
-  return {
-    body: [
-      band("no", say("Your ballot may not say what you chose")),
-      p(say("Tell the organiser now, and give both numbers. Leave the other device as it is.")),
-      number(receipt.tracker),
-      help(s),
-    ],
-    foot: [saveIfOwn(s, receipt), backToCard(s, receipt)],
-  };
-}
-
-export function notMine(s: Session, receipt: Receipt): View {
-  return {
-    body: [
-      band("no", say("Someone else may have used your code")),
-      p(say("Tell the organiser now, and give this ballot number. Keep your voting code.")),
-      number(receipt.tracker),
-      help(s),
-    ],
-    foot: [saveIfOwn(s, receipt), backToCard(s, receipt)],
-  };
-}
-
-export function checked(s: Session, questions: readonly Question[], receipt: Receipt): View {
-  return {
-    body: [
-      heading(say("This is what your ballot says")),
-      p(say("This is the ballot that was recorded. Is this how you voted?")),
-      summary(questions),
-      number(receipt.tracker),
-      note(say("Last step: find this number in the result, once that is published.")),
-    ],
-    foot: [
-      button("finish", "go", say("Yes, that is my vote"), () => s.finish()),
-      button("differs", "plain", say("No, it is different"), () =>
-        s.go({ name: "check failed", receipt }),
-      ),
-    ],
-  };
-}
-
-export function checkFailed(s: Session, receipt: Receipt): View {
-  return {
-    body: [
-      band("no", say("Your ballot may not say what you chose")),
-      p(
-        say(
-          "Try a new check code, then tell the organiser. " +
-            "A check code works for only ten minutes.",
-        ),
-      ),
-      number(receipt.tracker),
-      help(s),
-    ],
-    foot: [
-      button("back", "plain", say("Type a new check code"), () => askForCode(s, receipt)),
-      saveIfOwn(s, receipt),
-    ],
   };
 }

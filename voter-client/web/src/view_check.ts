@@ -1,0 +1,153 @@
+/** The screens of the check on a second device: docs/spec/remote.md 4.4 and 4.5. */
+import { band, button, card, el, field, heading, note, p } from "./dom.ts";
+import type { Child, View } from "./dom.ts";
+import type { Mistyped } from "./prover.ts";
+import type { Question } from "./question.ts";
+import { inGroups } from "./receipt.ts";
+import type { Receipt } from "./receipt.ts";
+import type { Session } from "./session.ts";
+import { mistake, summary } from "./view_ballot.ts";
+import { finishIfLast, help, inMeeting, number, saveIfOwn } from "./view_receipt.ts";
+import { say, timeOf } from "./words.ts";
+
+export function checkCode(s: Session, receipt: Receipt, code: string | null, until: number): View {
+  const steps = (shown: string): Child[] => [
+    p(say("If the other device shows the same number, type this code there by %s.", timeOf(until))),
+    el("p", { class: "code", id: "code", translate: "no" }, inGroups(shown, 6)),
+    card(
+      "warn",
+      say("Do not share this code"),
+      p(say("Together with your voting code, it shows how you voted.")),
+    ),
+  ];
+  const failure = [
+    p(
+      say(
+        "The check could not be prepared, because no server answered. " + "Your vote still counts.",
+      ),
+    ),
+    help(s),
+  ];
+  return {
+    body: [
+      heading(say("Check on another device")),
+      number(receipt.tracker),
+      ...(code === null ? failure : steps(code)),
+    ],
+    foot: [
+      button("back", "go", say("Back"), () => s.showVoted(receipt)),
+      button("offer", "plain", say("Get a new check code"), () => s.offerCheck(receipt)),
+    ],
+  };
+}
+
+const askForCode = (s: Session, receipt: Receipt): void => {
+  s.voter?.clear();
+  s.go({ name: "same number", receipt, mistyped: null });
+};
+
+export function used(s: Session, receipt: Receipt): View {
+  return {
+    body: [
+      heading(s.turn === null ? say("This code has been used") : say("This card has voted")),
+      s.turn?.wasOvertaken === true
+        ? card("warn", say("Anything that you have just chosen on this page was not sent."))
+        : null,
+      ...inMeeting(s),
+      p(say("Its ballot is recorded.")),
+      number(receipt.tracker),
+      card(
+        "",
+        say("Check your vote (optional)"),
+        p(say("Is this exactly the number that you noted when you voted?")),
+        button("same", "go", say("Yes, it is the same"), () => askForCode(s, receipt)),
+        button("other", "plain", say("No, it is another number"), () =>
+          s.go({ name: "other number", receipt }),
+        ),
+      ),
+    ],
+    foot: [
+      el("div", { class: "pair even" }, saveIfOwn(s, receipt), finishIfLast(s, "plain")),
+      button("not-mine", "word", say("I did not vote"), () => s.go({ name: "not mine", receipt })),
+    ],
+  };
+}
+
+const backToCard = (s: Session, receipt: Receipt): HTMLElement =>
+  button("back", "plain", say("Back"), () => s.go({ name: "used", receipt }));
+
+export function sameNumber(s: Session, receipt: Receipt, mistyped: Mistyped | null): View {
+  const code = field(say("Check code"), mistake(mistyped, 18), (typed) => s.check(receipt, typed));
+  return {
+    body: [
+      heading(say("Type the check code")),
+      p(say("Now get it from the device on which you voted.")),
+      code.element,
+      note(say("That device offers it for 30 minutes, unless you have left its page.")),
+      number(receipt.tracker),
+    ],
+    foot: [button("check", "go", say("Show my vote"), code.submit), backToCard(s, receipt)],
+  };
+}
+
+export function otherNumber(s: Session, receipt: Receipt): View {
+  return {
+    body: [
+      band("no", say("Your ballot may not say what you chose")),
+      p(say("Tell the organiser now, and give both numbers. Leave the other device as it is.")),
+      number(receipt.tracker),
+      help(s),
+    ],
+    foot: [saveIfOwn(s, receipt), backToCard(s, receipt)],
+  };
+}
+
+export function notMine(s: Session, receipt: Receipt): View {
+  return {
+    body: [
+      band("no", say("Someone else may have used your code")),
+      p(say("Tell the organiser now, and give this ballot number. Keep your voting code.")),
+      number(receipt.tracker),
+      help(s),
+    ],
+    foot: [saveIfOwn(s, receipt), backToCard(s, receipt)],
+  };
+}
+
+export function checked(s: Session, questions: readonly Question[], receipt: Receipt): View {
+  return {
+    body: [
+      heading(say("This is what your ballot says")),
+      p(say("This is the ballot that was recorded. Is this how you voted?")),
+      summary(questions),
+      number(receipt.tracker),
+      note(say("Last step: find this number in the result, once that is published.")),
+    ],
+    foot: [
+      button("finish", "go", say("Yes, that is my vote"), () => s.finish()),
+      button("differs", "plain", say("No, it is different"), () =>
+        s.go({ name: "check failed", receipt }),
+      ),
+    ],
+  };
+}
+
+export function checkFailed(s: Session, receipt: Receipt): View {
+  return {
+    body: [
+      band("no", say("Your ballot may not say what you chose")),
+      p(
+        say(
+          "Try a new check code, then tell the organiser. " +
+            "A check code works for only ten minutes.",
+        ),
+      ),
+      number(receipt.tracker),
+      help(s),
+    ],
+    foot: [
+      button("back", "plain", say("Type a new check code"), () => askForCode(s, receipt)),
+      saveIfOwn(s, receipt),
+    ],
+  };
+}
