@@ -868,6 +868,8 @@ var NO_DETAILS = { description: null, link: null };
 var NO_RULES = {
   minVotes: 0,
   reopen: -1,
+  isFormat7: false,
+  noFurtherPlaces: false,
   categories: [],
   budget: null,
   apportion: null,
@@ -1035,11 +1037,20 @@ function readRules6(f, c, rules) {
   const { categories, budget, apportion } = rules;
   const hasMinimum = categories.some(({ min }) => min > 0);
   demand(!c.isRanked || c.isCompared || !hasMinimum, `${f.where} reserves too many seats`);
-  const isAllowed = c.isRanked ? c.seats === 1 || !RULES.some((rule) => rule.name === c.method && "reopensOneSeat" in rule) : f.has("needed") && !budget && !apportion && c.options.length > 1;
+  const isAllowed = c.isRanked ? c.seats === 1 || f.has("no_further_places") || !RULES.some((rule) => rule.name === c.method && "reopensOneSeat" in rule) : f.has("needed") && !budget && !apportion && c.options.length > 1;
   if (!isAllowed || !f.has("reopen")) return rules;
   const ids = c.options.slice(0, c.sure).map((o) => o.id);
   const free = ids.filter((_, i) => !categories.some(({ options }) => options.includes(i)));
   return { ...rules, reopen: ids.indexOf(f.word("reopen", ...free)) };
+}
+
+// ../observer/page/src/format7.ts
+var readPicture = (f, key, format) => format >= 7 && f.has(key) ? f.hex(key, 32) : null;
+function readRules7(f, isStv, rules) {
+  const key = "no_further_places";
+  const noFurtherPlaces = isStv && rules.reopen >= 0 && !f.has("categories") && f.has(key);
+  demand(!noFurtherPlaces || f.bool(key), `${f.where}.${key} must be true`);
+  return { ...rules, isFormat7: true, noFurtherPlaces };
 }
 
 // ../observer/page/src/ranked.ts
@@ -1171,8 +1182,9 @@ function readOptions(f, format, isRanked, languages) {
     const isSpare = format > 2 && o.has("spare") && o.bool("spare");
     demand(isSpare || sure === i, `${o.where} stands behind a spare one`);
     if (!isSpare) sure++;
+    const picture = isSpare ? null : readPicture(o, "picture", format);
     o.end();
-    return option;
+    return { ...option, picture };
   });
   demandDifferent(
     options.map((o) => o.id),
@@ -1228,7 +1240,8 @@ function readContest(f, format, weights, languages) {
     isOpenEnded: contest.count === "both" || sure < options.length
   };
   const earlier = format >= 4 ? readRules(f, context) : NO_RULES;
-  const rules = format >= 6 ? readRules6(f, contest, earlier) : earlier;
+  const rules6 = format >= 6 ? readRules6(f, contest, earlier) : earlier;
+  const rules = format >= 7 ? readRules7(f, isRanked && !ranked.isCompared, rules6) : rules6;
   const details = format >= 4 ? readDetails(f, languages, format) : NO_DETAILS;
   f.end();
   const rule = outcome && { ...outcome, ...rules };
@@ -1306,7 +1319,7 @@ function vacantKeys(maths2, election, count) {
 
 // ../observer/page/src/manifest.ts
 var MINUTES = 2 ** 32 - 1;
-var FORMATS = [1, 2, 3, 4, 5, 6];
+var FORMATS = [1, 2, 3, 4, 5, 6, 7];
 function demandKnown(root) {
   const of = (value, key) => value instanceof Map ? value.get(key) : void 0;
   const name = of(root, "format");
@@ -1419,6 +1432,7 @@ function readManifest(maths2, bytes) {
     format,
     title: f.names("title", languages),
     description: format >= 5 && f.has("description") ? f.names("description", languages, true) : null,
+    logo: readPicture(f, "logo", format),
     claims: readClaims(f, format, day.closes),
     languages,
     trustees,
