@@ -77,8 +77,8 @@ static void draw_table(const struct site *s)
 	html(s, "</tbody></table>\n<p class=\"soft\">");
 	html_text(s, words_in(s->tag, "A low figure is no sign of fraud: it means that few ballots "
 	                      "were audited, or that the result was close. The figures assume that a "
-	                      "kiosk cannot tell an audit from a real vote, and that voters looked up "
-	                      "their tests."));
+	                      "kiosk cannot tell an audit from a real vote, that voters looked up "
+	                      "their tests, and that at least as many looked up a cast ballot."));
 	html(s, "</p>");
 }
 
