@@ -41,6 +41,8 @@ def draw(r, rule, number=6):
             for paper in papers:
                 paper[1:] = range(options) if r.random() < 0.8 else paper[1:]
     if RULES[rule].ENCODING == "pairs":
+        if r.random() < 0.4:   # for ties
+            papers[:] = [[1, *order[:2]] for _, *order in papers[:2]]
         case["before"] = [[0] * options for _ in range(options)]
         for many, *order in papers:
             for at, i in enumerate(order, 1):

@@ -220,8 +220,9 @@ static enum status read_sheet(struct ballot_sheet *s)
 		note_columns(s);
 	for (size_t at = s->first; st == ST_OK && at < s->end; at++)
 		st = read_row(s, at);
-	if (st == ST_OK)
-		st = s->layout == COLUMN_CANDIDATE ? ballot_grid_end(s) : ballot_names_end(s);
+	if (st != ST_OK || s->file->rows == 0)
+		return st;
+	st = s->layout == COLUMN_CANDIDATE ? ballot_grid_end(s) : ballot_names_end(s);
 	return st == ST_OK ? check_identities(s) : st;
 }
 
@@ -236,7 +237,8 @@ enum status ballot_file_table(struct ballot_file *f, const struct table *t, stru
 	s->fault = fault;
 	s->table = t;
 	st = read_sheet(s);
-	if (st == ST_OK && s->layout != COLUMN_CANDIDATE && f->options->best != BEST_UNSET)
+	if (st == ST_OK && f->rows > 0 && s->layout != COLUMN_CANDIDATE &&
+	    f->options->best != BEST_UNSET)
 		st = ballot_file_refuse_option(f, fault, "--best");
 	free(s);
 	return st;
