@@ -3,6 +3,7 @@ restore_cases.py: what the tests of restores share. Member n is "Member n" of me
 """
 import glob
 import os
+import subprocess
 
 from testlib import expect
 import hall   # casts ballots with the voting page's code
@@ -82,6 +83,12 @@ def keep_generation(s, e):
 
 def replace(s, e, *words, **how):
     return restore(s, "--election", e.id, "--yes", *words, **how)
+
+
+def withhold_newer(s, copy):
+    """The backup server goes back to this earlier copy of its folder, whose path is returned."""
+    subprocess.run(["rsync", "-aI", "--delete", s.path(copy, ""), s.path("offsite")], check=True)
+    return s.path(copy)
 
 
 def parts(s, pattern, place="offsite"):

@@ -9,6 +9,7 @@
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/backups.h"
 
+#include <fnmatch.h>
 #include <string.h>
 
 /* In PARTS_WORK. Checks have their own lock, so that they need not wait for a long backup. */
@@ -41,7 +42,7 @@ static enum status download(int *lock, const struct offsite *place, const char *
 	if ((st = dir_make(place->dir, fault, DOWNLOAD, FILE_PRIVATE)) != ST_OK ||
 	    (st = offsite_download_to(place, "./", DOWNLOAD, options, fault)) == ST_OK)
 		return st;
-	return strstr(fault->what, "No such file") != NULL ? ST_NOT_FOUND : st;
+	return fnmatch("*change_dir*No such file*", fault->what, 0) == 0 ? ST_NOT_FOUND : st;
 }
 
 static void end_download(int lock, const struct offsite *place)

@@ -148,18 +148,26 @@ static bool has_ended(const struct job *j, const struct history *h)
 	       dir_has(&h->dir.work, STATE_ABANDONED);
 }
 
-enum { CRITERIA = 13 };
+/* If the chains have different ends, the newer copy may have counted since its last backup. */
+static bool has_newer_end(const struct job *j, const struct history *h)
+{
+	return h->chain.has_end && (h == &j->other) == j->m->is_newer &&
+	       memcmp(j->own.chain.end_block, j->other.chain.end_block, BLOCK_ID_BYTES) != 0;
+}
+
+enum { CRITERIA = 14 };
 
 struct rank {
 	uint64_t of[CRITERIA];   /* the first that differs decides */
 };
 
-static struct rank rank_of(const struct job *j, const struct history *h, const struct history *rival)
+static struct rank rank_of(const struct job *j, const struct history *h,
+                           const struct history *rival)
 {
 	return (struct rank){ {
 		h->is_there, h->stage == GENERATIONS_NO_MEMBERS, is_over(j, h), h->lead.has_count,
-		has_ended(j, h), counts_ends(h->home, h->r->id), h->is_sound, h->stage != GENERATIONS_DRAFT,
-		election_files_is_too_early(&rival->dir.home, &h->dir.home),
+		has_newer_end(j, h), has_ended(j, h), counts_ends(h->home, h->r->id), h->is_sound,
+		h->stage != GENERATIONS_DRAFT, election_files_is_too_early(&rival->dir.home, &h->dir.home),
 		h->lead.card_change_min, h->lead.order_min,
 		h->lead.ballots > 0 || (h->chain.count > rival->chain.count && rival->lead.ballots == 0),
 		h->stage == GENERATIONS_DRAFT ? 0 : election_files_last_order_s(&h->dir.home)
@@ -225,7 +233,8 @@ enum status merging_note_loss(const struct dir *folder, struct restore_log_entry
 	entry.orders_min = entry.loss == RESTORE_LOG_UNKNOWN ? entry.backup_min : 0;
 	if ((st = restore_log_add(&work, &entry, fault)) != ST_OK ||
 	    dir_has(folder, STATE_MEETING_VIEW) ||
-	    (entry.loss == RESTORE_LOG_UNKNOWN && (st = count_guard_note_restore(&work, fault)) != ST_OK))
+	    (entry.loss == RESTORE_LOG_UNKNOWN &&
+	     (st = count_guard_note_restore(&work, fault)) != ST_OK))
 		return st;
 	(void)dir_remove(&work, STATE_RESULT_CURRENT);
 	return dir_put(&work, fault, STATE_RESTORED, "%llu", (unsigned long long)entry.backup_min);
@@ -262,10 +271,11 @@ static enum status prepare(struct job *j, struct fault *fault)
 	return dir_has(work, HISTORIES_MERGED) ? dir_mark(work, fault, STATE_NOTES_DUE) : ST_OK;
 }
 
-/* If both copies began to count, the record of the abandoned one stops the other count. */
+/* If both copies may have begun to count, the abandoned one's record stops the other count. */
 static enum status merge_counts(const struct job *j, struct fault *fault)
 {
-	const bool is_blocked = j->left->lead.has_count && !is_over(j, j->kept);
+	const bool is_blocked = (j->left->lead.has_count || has_newer_end(j, j->left)) &&
+	                        !is_over(j, j->kept);
 	const enum status st = counts_merge(j->own.home, j->own.r->id, j->other.home, j->other.r->id,
 	                                    (is_blocked ? j->left : j->kept) == &j->other, fault);
 

@@ -7,6 +7,7 @@
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/base/layout.h"
 #include "tally-server/host/partners/offer.h"
+#include "tally-server/host/system/tools.h"
 #include "tally-server/supervisor/copies/destination.h"
 #include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/folders.h"
@@ -14,6 +15,10 @@
 #include "tally-server/supervisor/records.h"
 
 #include <string.h>
+#include <sys/stat.h>
+
+/* In an election's folder, for the last backup: a copy of the gateway's spool. */
+#define SPOOL LAYOUT_WORK "/moved-spool/"
 
 enum { SSH_PORT = 22 };
 
@@ -43,6 +48,40 @@ static enum status check_partners(const struct dir *home, struct fault *fault)
 	return st;
 }
 
+/* The gateway's close-of-poll report counts the ballots in its spool. The launcher has made that
+ * readable, unless it was not running. */
+static enum status copy_spool(struct store *store, const struct dir *home, const json_t *row,
+                              struct fault *fault)
+{
+	const unsigned long long id = store_number_of(row, "id");
+	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
+	const struct dir copy = dir_child(&folder, SPOOL);
+
+	(void)store;
+	folders_remove(&copy);
+	if (tool_run(&folder, fault, ARGV("rsync", "-r", (LAYOUT_GATEWAY_DATA "/"), copy.path)) == ST_OK)
+		return ST_OK;
+	folders_remove(&copy);
+	talk_say(TALK_WAIT, "Election %llu: the gateway's own count cannot be moved, so its result "
+	         "will mention a restore. No ballot with a receipt is lost.", id);
+	return ST_OK;
+}
+
+/* The web user is in the home folder's group. */
+enum status moving_take_spool(const struct dir *folder, const struct dir *home, struct fault *fault)
+{
+	const struct dir copy = dir_child(folder, SPOOL);
+	enum status st = ST_OK;
+	struct stat info;
+
+	if (dir_has(&copy, ".") && stat(home->path, &info) == 0)
+		st = tool_run(folder, fault, ARGV("rsync", "-rpg", "--chmod=D770,F660",
+		                                  FORMAT("--chown=:%u", (unsigned int)info.st_gid), (SPOOL),
+		                                  LAYOUT_GATEWAY_DATA));
+	folders_remove(&copy);
+	return st;
+}
+
 static void explain(const struct settings *s)
 {
 	const unsigned int port = backups_destination(s, NULL).port;
@@ -64,7 +103,9 @@ enum status moving_leave(const struct settings *s, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	crash_point("move-stopped");
-	if ((st = backups_pack_final(s, fault)) == ST_OK &&
+	if ((st = stale_await(&s->home, fault)) == ST_OK &&
+	    (st = stale_each_election(&s->home, copy_spool, fault)) == ST_OK &&
+	    (st = backups_pack_final(s, fault)) == ST_OK &&
 	    (st = check_partners(&s->home, fault)) == ST_OK &&
 	    (st = backups_send_final(s, fault)) == ST_OK)
 		explain(s);

@@ -13,5 +13,8 @@ MUST_USE enum status moving_leave(const struct settings *s, struct fault *fault)
  * lineage at `from`. Sets *is_move if that part is a move's, and no copy has run since. */
 MUST_USE enum status moving_arrive(bool *is_move, const struct dir *stage, const char *server,
                                    const struct offsite *from, struct fault *fault);
+/* Gives the gateway of a moved election, unpacked in `folder`, the spool that it had. */
+MUST_USE enum status moving_take_spool(const struct dir *folder, const struct dir *home,
+                                       struct fault *fault);
 
 #endif

@@ -13,6 +13,7 @@
 #include "tally-server/supervisor/copies/challenge.h"
 #include "tally-server/supervisor/copies/destination.h"
 #include "tally-server/supervisor/copies/merging.h"
+#include "tally-server/supervisor/copies/moving.h"
 #include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/backups.h"
@@ -30,12 +31,13 @@
 /* --- asking the witnesses --------------------------------------------------------------------- */
 
 /* A copy that runs would answer its own challenge, and its supervisor asks anyway. */
-static bool finds_live_copy(struct lineage_mark *other, const struct settings *s)
+static bool finds_live_copy(const struct settings *s)
 {
 	char nonce[CHALLENGE_NONCE_TEXT];
+	struct lineage_mark other;
 
 	return (stale_is_set(&s->home) || !site_check_is_running(&s->home)) &&
-	       challenge_finds_other(other, nonce, s);
+	       challenge_finds_other(&other, nonce, s);
 }
 
 static enum status check_destination(const struct settings *s, struct fault *fault)
@@ -48,11 +50,10 @@ static enum status check_destination(const struct settings *s, struct fault *fau
 
 enum cli_exit recovery_check(const struct settings *s)
 {
-	struct lineage_mark other;
 	struct fault fault = { 0 };
 	const enum status st = stale_is_set(&s->home) ? ST_OK : check_destination(s, &fault);
 
-	if (stale_is_set(&s->home) || finds_live_copy(&other, s)) {
+	if (stale_is_set(&s->home) || finds_live_copy(s)) {
 		printf("copy=%s\n", stale_read(&s->home).cause == STALE_MOVED ? "moved" : "stale");
 		return CLI_NO;
 	}
@@ -63,18 +64,16 @@ enum cli_exit recovery_check(const struct settings *s)
 }
 
 /* This copy's own backup is completed, so that the live one can merge it. */
-static enum status refuse_beside(const struct settings *s, const struct lineage_mark *other,
-                                 struct fault *fault)
+static enum status refuse_beside(const struct settings *s, struct fault *fault)
 {
 	const bool is_packed = stale_is_set(&s->home) && backups_pack_final(s, fault) == ST_OK;
 
 	(void)fault_set(fault, ST_EXISTS, "another copy of this server is running at %s", s->console);
-	fault_why(fault, "It was last backed up on the machine %s. To continue here instead, switch it "
-	          "off and repeat this command.", other->machine[0] != '\0' ? other->machine : "?");
+	fault_why(fault, "To continue here instead, switch it off and repeat this command.");
 	if (is_packed)
-		fault_next(fault, "To add this disk's ballots to it, copy the folder %s there, and run "
-		           "there: %s", dir_path(&s->home, PARTS_WORK).text,
-		           "sudo kalpis server recover FOLDER");
+		fault_next(fault, "To add this disk's ballots to it, copy the folder %s to that machine, "
+		           "give it to the user kalpis-server, and run there: %s",
+		           dir_path(&s->home, PARTS_WORK).text, "sudo kalpis server recover FOLDER");
 	return ST_EXISTS;
 }
 
@@ -151,11 +150,10 @@ enum status recovery_begin(const struct settings *s, bool *needs_merge, bool has
                            struct fault *fault)
 {
 	const enum status st = check_destination(s, fault);
-	struct lineage_mark other;
 
 	*needs_merge = false;
-	if (finds_live_copy(&other, s))
-		return refuse_beside(s, &other, fault);
+	if (finds_live_copy(s))
+		return refuse_beside(s, fault);
 	if (has_place || st == ST_EXISTS) {
 		*needs_merge = true;
 		return ST_OK;
@@ -213,6 +211,27 @@ static enum status check_lineage(struct merging *m, const struct offsite *from, 
 	return st;
 }
 
+/* Another place may be behind the destination, so it settles nothing. This copy continues that
+ * place's lineage, as a restored one would. */
+static enum status continue_lineage(const struct merging *m, const struct offsite *from,
+                                    struct fault *fault)
+{
+	const struct offsite destination = backups_destination(m->s, from->dir);
+	struct lineage_mark there;
+	struct lineage l;
+	enum status st;
+	bool is_move;
+
+	if ((st = moving_arrive(&is_move, &m->home, m->server.text, from, fault)) != ST_OK ||
+	    (st = dir_rename(&m->s->home, fault, dir_path(&m->home, LINEAGE_FILE).text,
+	                     LINEAGE_FILE)) != ST_OK || destination.place[0] == '\0' ||
+	    destination_read(&there, m->s, &destination, fault) != ST_OK || there.serial == 0)
+		return st;
+	lineage_read(&l, m->s);
+	lineage_wipe(&l);
+	return lineage_knows(&l, &there) ? ST_OK : stale_check(&m->s->home, fault);
+}
+
 /* The backup is fetched again once the other copy can no longer add to it. */
 static enum status merge(struct merging *m, const struct offsite *from, bool is_destination,
                          struct fault *fault)
@@ -236,7 +255,7 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
 	crash_point("recover-fetched");
 	(void)setenv("XDG_STATE_HOME", m->scratch.path, 1);   /* for the verifier's cache */
 	if ((st = merging_run(m, fault)) != ST_OK ||
-	    (m->is_newer && !is_destination && (st = take_over(s, false, fault)) != ST_OK))
+	    (m->is_newer && !is_destination && (st = continue_lineage(m, from, fault)) != ST_OK))
 		return st;
 	crash_point("recover-merged");
 	return resume(s, fault);

@@ -121,12 +121,7 @@ enum status stale_check(const struct dir *home, struct fault *fault)
 
 /* --- the elections ---------------------------------------------------------------------------- */
 
-typedef enum status election_action(struct store *store, const struct dir *home, const json_t *row,
-                                    struct fault *fault);
-
-/* Acts on each election that has a gateway while the copy runs. */
-static enum status for_each_running(const struct dir *home, election_action *act,
-                                    struct fault *fault)
+enum status stale_each_election(const struct dir *home, stale_action *act, struct fault *fault)
 {
 	struct store store;
 	enum status st = store_connect(&store, home, fault);
@@ -166,7 +161,7 @@ enum status stale_await(const struct dir *home, struct fault *fault)
 		}
 		(void)usleep(PAUSE_US);
 	}
-	return for_each_running(home, await_election, fault);
+	return stale_each_election(home, await_election, fault);
 }
 
 static enum status add_notice(struct store *store, const struct dir *home, const json_t *row,
@@ -180,7 +175,7 @@ static enum status add_notice(struct store *store, const struct dir *home, const
 
 enum status stale_publish(const struct dir *home, struct fault *fault)
 {
-	return for_each_running(home, add_notice, fault);
+	return stale_each_election(home, add_notice, fault);
 }
 
 static enum status remove_notice(struct store *store, const struct dir *home, const json_t *row,
@@ -199,7 +194,7 @@ enum status stale_clear(const struct dir *home, struct fault *fault)
 	const unsigned long long since_min = stale_read(home).since_min;
 	enum status st;
 
-	if ((st = for_each_running(home, remove_notice, fault)) != ST_OK ||
+	if ((st = stale_each_election(home, remove_notice, fault)) != ST_OK ||
 	    (st = dir_put(home, fault, LAST_MONITORED, "%llu", since_min)) != ST_OK)
 		return st;
 	(void)dir_remove(home, PARTS_WORK "/" PARTS_PROBLEM);

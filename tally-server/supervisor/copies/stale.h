@@ -7,6 +7,7 @@
 #define KALPIS_COPIES_STALE_H
 
 #include "tally-server/supervisor/copies/lineage.h"
+#include "tally-server/supervisor/store.h"
 
 #define STALE_FILE "private/stale"
 #define STALE_FINAL "private/stale-final"   /* the backup has all that this copy recorded */
@@ -40,5 +41,11 @@ MUST_USE enum status stale_await(const struct dir *home, struct fault *fault);
 MUST_USE enum status stale_publish(const struct dir *home, struct fault *fault);
 /* Lets the copy run again. The time since its stop counts as lost voting time. */
 MUST_USE enum status stale_clear(const struct dir *home, struct fault *fault);
+
+typedef enum status stale_action(struct store *store, const struct dir *home, const json_t *row,
+                                 struct fault *fault);
+/* Acts on each election that has a gateway while the copy runs. `row` has its id and name. */
+MUST_USE enum status stale_each_election(const struct dir *home, stale_action *act,
+                                         struct fault *fault);
 
 #endif

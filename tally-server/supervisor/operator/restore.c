@@ -208,8 +208,9 @@ static enum status stage_election(struct job *j, const char *newest, struct faul
 	}
 	if (st == ST_OK && (request.time != NULL || outcome.entry.backup_min != parts_minutes(newest)))
 		staging_report(id, &outcome.entry);
-	if (st != ST_OK || outcome.entry.loss == RESTORE_LOG_NOTHING ||
-	    !records_load(&j->store, &r, id) || !replacing_asks_chair(&j->stage, id))
+	if (st == ST_OK && outcome.entry.loss == RESTORE_LOG_NOTHING)
+		return moving_take_spool(&request.folder, j->home, fault);
+	if (st != ST_OK || !records_load(&j->store, &r, id) || !replacing_asks_chair(&j->stage, id))
 		return st != ST_OK ? st : j->store.st;
 	return takedown_set(&j->store, &j->stage, &r, TAKEDOWN_STOPPED, "", fault);
 }
