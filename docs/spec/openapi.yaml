@@ -29,6 +29,9 @@ paths:
       operationId: getInstance
       summary: Which server answers, and which client it sees
       security: []
+      parameters:
+        - {name: nonce, in: query, schema: {type: string}, description: From another copy.}
+        - {name: mac, in: query, schema: {type: string}, description: The nonce's MAC.}
       responses:
         "200":
           description: The setup and the status use this to test the DNS and the proxy.
@@ -525,6 +528,7 @@ components:
       properties:
         instance: {type: string, description: A random identifier of this installation.}
         client: {type: string, description: The IP address or IPv6 network for request limits.}
+        copy: {type: object, description: The answer to a nonce (server-copies.md).}
     Login:
       type: object
       required: [address]

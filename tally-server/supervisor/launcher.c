@@ -12,6 +12,7 @@
 #include "tally-server/host/gateway_check.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/host/partners/partner_list.h"
+#include "tally-server/host/system/tools.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/folders.h"
@@ -261,6 +262,16 @@ static void start_gateway(const struct launcher *l, struct gateway *g)
 	g->folder_lock = g->slot.pid == 0 ? -1 : folders_lock_election(l->home, g->id, true);
 }
 
+/* Lets the supervisor's user read the sealed spool of an interrupted election, which a move takes
+ * along. The command always fails for the folder itself, which belongs to that user. */
+static void share_spool(const struct launcher *l, const struct gateway *g)
+{
+	const struct dir election = folders_of(l->home, FOLDERS_ELECTIONS, g->id);
+
+	if (!g->is_listed && !is_finished(l, g->name))
+		(void)!tool_run(&election, NULL, ARGV("chmod", "-R", "g+rX", LAYOUT_GATEWAY_DATA));
+}
+
 static void take_exit(struct launcher *l, pid_t pid, int how)
 {
 	struct log_line line;
@@ -275,6 +286,7 @@ static void take_exit(struct launcher *l, pid_t pid, int how)
 	for (struct gateway *g = l->gateway; g < l->gateway + GATEWAYS_MAX; g++)
 		if (g->slot.pid == pid) {
 			child_note_end(&g->slot);
+			share_spool(l, g);
 			if (g->folder_lock >= 0)
 				(void)close(g->folder_lock);
 			link_to_front(l, g->name);
