@@ -62,23 +62,24 @@ static bool has_digit(const char *text)
 	return strpbrk(text, "0123456789") != NULL;
 }
 
-/* Is this a row of units or a footer: no marks, and words where its neighbour has an id or date? */
+/* Is this a row of units or a footer: no marks, and no id or date where its neighbour has one? */
 static bool is_caption(const struct ballot_sheet *s, size_t at, size_t neighbour)
 {
-	bool has_words = false;
+	bool lacks_id = false;
 
 	for (unsigned int c = 0; c < s->table->row[at].count; c++) {
 		const char *text = table_text(s->table, at, c), *usual = table_text(s->table, neighbour, c);
 
 		if (s->column[c].role != COLUMN_IGNORED && ballot_text_word(text) != WORD_BLANK)
 			return false;
-		if (s->column[c].role != COLUMN_IGNORED || *text == '\0' || !has_digit(usual))
+		if (s->column[c].role != COLUMN_IGNORED || !has_digit(usual) ||
+		    (*text == '\0' && s->column[c].kind != HEADING_IDENTITY))
 			continue;
 		if (has_digit(text) && (strchr(text, ' ') == NULL || (*text >= '0' && *text <= '9')))
 			return false;
-		has_words = true;
+		lacks_id = true;
 	}
-	return has_words;
+	return lacks_id;
 }
 
 static enum status read_cell(struct ballot_sheet *s, struct ballot_marks *m,
