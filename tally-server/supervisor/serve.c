@@ -209,7 +209,8 @@ static enum status update_services(struct supervisor *s, struct fault *fault)
 	const enum copy_check_state before = s->state;
 	struct log_line line;
 
-	if ((s->state = copy_check_state(s->services.home)) == COPY_CHECK_STOPPED && before != s->state) {
+	s->state = copy_check_state(s->services.home);
+	if (s->state == COPY_CHECK_STOPPED && before != s->state) {
 		s->stopped_ms = clock_mono_ms();
 		log_begin(&line, LOG_LEVEL_ERROR, "copy-stopped");
 		log_end(&line);

@@ -154,8 +154,9 @@ static bool find_counts(struct checker *c, const struct dir *home)
 /* The time of day is used, because it jumps when a snapshot with memory is resumed. */
 static bool is_check_due(const struct checker *c)
 {
-	return !shared->has_checked ||
-	       clock_unix_min() - c->checked_min >= (c->running > 0 || shared->must_stop ? 1 : IDLE_MIN) ||
+	const uint64_t every_min = c->running > 0 || shared->must_stop ? 1 : IDLE_MIN;
+
+	return !shared->has_checked || clock_unix_min() - c->checked_min >= every_min ||
 	       (!shared->has_reached && has_just_started() && c->checked_ms != 0 &&
 	        clock_mono_ms() >= c->checked_ms + RETRY_MS);
 }

@@ -191,16 +191,16 @@ static bool prefers_other(const struct job *j, const struct merging_election *e)
 static enum status save_ballots(struct job *j, struct fault *fault)
 {
 	const struct dir *work = &j->result.work;
-	const struct chains_copy *left = &j->left->chain;
+	const struct chains_copy *kept = &j->kept->chain, *left = &j->left->chain;
 	struct chains_copy merged = { .digests = NULL };
-	enum status st = histories_compare(&j->ballots, work, &j->kept->chain, left,
+	enum status st = histories_compare(&j->ballots, work, kept, left,
 	                                   !has_ended(j, j->kept), fault);
 	const uint64_t missing = j->ballots.lost;
 
 	if (st != ST_OK || j->ballots.savable == 0)
 		return st;
-	if ((st = dir_publish(work, fault, LAYOUT_ARCHIVE, work, j->kept->chain.archive.text)) ==
-	        ST_OK && (st = staging_replay(work, &j->kept->chain, &j->kept->chain, fault)) == ST_OK &&
+	if ((st = dir_publish(work, fault, LAYOUT_ARCHIVE, work, kept->archive.text)) == ST_OK &&
+	    (st = staging_replay(work, kept, kept, fault)) == ST_OK &&
 	    (st = chains_gather(&merged, work, &j->m->scratch, fault)) == ST_OK &&
 	    (st = histories_compare(&j->ballots, work, &merged, left, false, fault)) == ST_OK)
 		j->saved = missing - j->ballots.lost;

@@ -59,7 +59,7 @@ static enum status copy_spool(struct store *store, const struct dir *home, const
 
 	(void)store;
 	folders_remove(&copy);
-	if (tool_run(&folder, fault, ARGV("rsync", "-r", (LAYOUT_GATEWAY_DATA "/"), copy.path)) == ST_OK)
+	if (tool_run(&folder, fault, ARGV("rsync", "-r", (LAYOUT_GATEWAY_DATA "/"), (SPOOL))) == ST_OK)
 		return ST_OK;
 	folders_remove(&copy);
 	talk_say(TALK_WAIT, "Election %llu: the gateway's own count cannot be moved, so its result "

@@ -107,9 +107,9 @@ static enum status announce_doubles(struct online *o, const char *key, char *tex
 		st = tell_members(o, key, numbers, fault);
 	json_decref(numbers);
 	(void)snprintf(fact, sizeof(fact), words_count(o->language, "After a restore, %zu member had "
-	               "two ballots. Only one counts, which may be the earlier one.", "After a restore, "
-	               "%zu members had two ballots each. Only one counts, which may be the earlier one.",
-	               count), count);
+	               "two ballots. Only one counts, which may be the earlier one.",
+	               "After a restore, %zu members had two ballots each. Only one counts, which may "
+	               "be the earlier one.", count), count);
 	return st == ST_OK ? report(o, key, fact, fault) : st;
 }
 
@@ -150,7 +150,8 @@ static enum status announce_merge(struct online *o, const char *key, char *text,
 	(void)snprintf(fact, sizeof(fact), "%s %s%s%s", words_in(o->language, "This election ran on "
 	               "two copies of the server, and one of them was given up."),
 	               FORMAT(words_count(o->language, "%llu ballot was saved from the other copy.",
-	                                  "%llu ballots were saved from the other copy.", saved), saved),
+	                                  "%llu ballots were saved from the other copy.", saved),
+	                      saved),
 	               invalid == 0 ? "" : " ", invalid == 0 ? "" :
 	               FORMAT(words_count(o->language, "%llu ballot does not count, because its code "
 	                                  "was cancelled.", "%llu ballots do not count, because their "
