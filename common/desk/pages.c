@@ -107,33 +107,25 @@ static void show_ballot(const struct manifest *m, uint16_t language, bool is_fol
 	struct consent consent = consent_of(m, language);
 
 	consent.omits_descriptions = is_folded;
-	talk_gap();
-	pager_begin();
 	talk_say(TALK_PLAIN, "Page %u: what voters read in %s: %s", language + 2U,
 	         words_name(m->languages[language]), m->title.in[language]);
 	consent_ballot(&consent);
 }
 
-/* Leaves the question on the last page to the caller. */
-static enum status show_pages(const struct manifest *m, bool *changes, bool is_folded)
+enum status pages_ballot(const struct manifest *m, bool *changes)
 {
 	pager_begin();
-	show_rules(m, is_folded && key_holders_have_one_operator(m));
+	show_rules(m, false);
 	for (uint16_t l = 0; l < m->languages_len; l++) {
 		const enum status st = end_page(l + 2U, changes);
 
 		if (st != ST_OK || (changes != NULL && *changes))
 			return st;
-		show_ballot(m, l, is_folded);
+		talk_gap();
+		pager_begin();
+		show_ballot(m, l, false);
 	}
-	return ST_OK;
-}
-
-enum status pages_ballot(const struct manifest *m, bool *changes)
-{
-	const enum status st = show_pages(m, changes, false);
-
-	return st != ST_OK || (changes != NULL && *changes) ? st : end_page(0, changes);
+	return end_page(0, changes);
 }
 
 static bool has_descriptions(const struct manifest *m)
@@ -148,20 +140,14 @@ static bool has_descriptions(const struct manifest *m)
 	return has_one;
 }
 
-enum status pages_ballot_folded(const struct manifest *m)
+bool pages_print(const struct manifest *m, bool is_folded)
 {
-	bool reads = false;
-	enum status st = show_pages(m, NULL, true);
-
-	if (st == ST_OK)
-		st = !has_descriptions(m) ? end_page(0, NULL) :
-		     answer_word(&reads, "You also sign the full texts and statements. To see them, type "
-		                 "[read]. To go on, press Enter");
-	for (uint16_t l = 0; st == ST_OK && reads && l < m->languages_len; l++) {
-		show_ballot(m, l, false);
-		st = end_page(0, NULL);
+	show_rules(m, key_holders_have_one_operator(m));
+	for (uint16_t l = 0; l < m->languages_len; l++) {
+		talk_gap();
+		show_ballot(m, l, is_folded);
 	}
-	return st;
+	return is_folded && has_descriptions(m);
 }
 
 /* --- the poster ------------------------------------------------------------------------------ */

@@ -9,6 +9,8 @@
 
 #include "common/base/file.h"
 #include "common/base/plain_locale.h"
+#include "common/desk/answer.h"
+#include "common/desk/pager.h"
 #include "common/desk/pages.h"
 #include "common/desk/talk.h"
 #include "common/office/ready.h"
@@ -79,6 +81,12 @@ static enum status answer(struct tasks *t, const uint8_t *bytes, size_t len, str
 
 /* --- the key ---------------------------------------------------------------------------------- */
 
+static void advise_backup(void)
+{
+	talk_say(TALK_NEXT, "Copy your key file to a USB drive, and keep the paper somewhere else:");
+	printf("%s\n", opt.key);
+}
+
 /* The key is read back, so that the card is made only for a file that opens. */
 static enum status make_key(struct tasks *t, struct fault *fault)
 {
@@ -94,17 +102,10 @@ static enum status make_key(struct tasks *t, struct fault *fault)
 			st = keyfile_load(k, opt.key, KEYFILE_TRUSTEE, words);
 	}
 	mem_secret_free(words);
-	return st == ST_OK ? st : fault_set(fault, st, "the key could not be written to %s", opt.key);
-}
-
-static enum status await_backup(struct fault *fault)
-{
-	char line[TALK_LINE];
-
-	talk_say(TALK_NEXT, "Copy your key file to a USB drive, and keep the paper somewhere else:");
-	printf("%s\n", opt.key);
-	return talk_ask(line, "Do this now: without the file, you cannot help to count. To go on, "
-	                "press Enter") == ST_OK ? ST_OK : talk_interrupted(fault);
+	if (st != ST_OK)
+		return fault_set(fault, st, "the key could not be written to %s", opt.key);
+	advise_backup();
+	return ST_OK;
 }
 
 static enum status unlock(struct tasks *t, bool may_make, struct fault *fault)
@@ -144,7 +145,7 @@ static enum status send_card(struct tasks *t, struct fault *fault)
 		return st;
 	if (pubfile_parse(&node, text, strlen(text)) != ST_OK)
 		return chat_stop(fault, fault_word("What the server sent did not pass the checks."));
-	if (t->card_len == 0 && (st = await_backup(fault)) == ST_OK)
+	if (t->card_len == 0)
 		st = trustee_card(t->visit.key, &node, name, address, t->card, &t->card_len, fault);
 	return st == ST_OK ? answer(t, t->card, t->card_len, fault) : st;
 }
@@ -175,6 +176,43 @@ static enum status check_rules(struct visit *v, struct fault *fault)
 	return ST_ROLE;
 }
 
+/* The other warnings concern kiosks, or repeat what the pages say. */
+static void show_warnings(const struct manifest *m)
+{
+	enum manifest_warning warnings[WARNING_COUNT];
+	const size_t count = manifest_warnings(m, warnings);
+
+	for (size_t i = 0; i < count; i++)
+		if (warnings[i] != WARNING_BATCH_MIN && warnings[i] != WARNING_FINISH &&
+		    warnings[i] != WARNING_REHEARSAL)
+			talk_say(TALK_PLAIN, "%s", fault_word(manifest_warning_text(warnings[i])));
+}
+
+/* Scripts expect one prompt here. The advice on the key waits for it, because the pages would
+ * otherwise scroll it away. */
+static enum status read_ballot(const struct manifest *m)
+{
+	char line[TALK_LINE];
+	bool wants_all = false;
+	enum status st;
+
+	do {
+		bool has_more;
+
+		talk_gap();
+		pager_begin();
+		has_more = pages_print(m, !wants_all);
+		talk_gap();
+		show_warnings(m);
+		advise_backup();
+		if (!has_more)
+			return talk_ask(line, "When you have read this, press Enter");
+		st = answer_word(&wants_all, "You also sign the full texts and statements. To see them, "
+		                 "type [read]. When you have read this, press Enter");
+	} while (st == ST_OK && wants_all);
+	return st;
+}
+
 static enum status agree_to_ballot(struct tasks *t, struct fault *fault)
 {
 	const struct manifest *m = t->visit.audit.manifest;
@@ -185,8 +223,7 @@ static enum status agree_to_ballot(struct tasks *t, struct fault *fault)
 	enum status st;
 
 	t->objection = "ballot";
-	talk_gap();
-	if ((st = pages_ballot_folded(m)) != ST_OK)
+	if ((st = read_ballot(m)) != ST_OK)
 		return fault_set(fault, st, "you did not type yes");
 	smallest = consent_groups(&consent, NULL);
 	if (len > 0)

@@ -47,7 +47,6 @@ class TrusteeVisit(Terminal):
         words = self.sees(r"five secret words: ((?:\w+ ){4}\w+)")[1]
         self.answer("press Enter", "")
         self.answer("Secret words", words)
-        self.answer("Copy your key file.*To go on", "")
         return words
 
     def agree(self, question, answer="yes"):
@@ -55,13 +54,12 @@ class TrusteeVisit(Terminal):
         self.type(answer)
 
     def agree_to_ballot(self, answer="yes", statement=None):
-        self.answer("Page 1: the rules.*For page 2", "")
+        self.sees("press the space bar")
         if statement:
             assert statement not in self.sees("Page 2.*type read[^>]*> ")[0], self.screen
             self.type("read")
             self.sees(statement)
-        self.sees("To go on, press Enter > ")
-        self.type("")
+        self.answer("Copy your key file.*When you have read this", "")
         self.agree("Do you agree to this ballot", answer)
 
     def line(self):
