@@ -96,7 +96,7 @@ static struct phrase advice_of(const struct trial *t)
 	if (t->notice != NULL)
 		return phrase("%s", t->notice);
 	if (t->is_done)
-		return phrase("kalpis verify: %s\n%s", verdict(),
+		return phrase("%s\n%s", verdict(),
 		              talk_word("Press q to finish. The archive and the result page are saved."));
 	if (!t->control->has_quorum)
 		return phrase("%s", talk_word("New ballots must wait, but no confirmed ballot is lost. "
@@ -109,7 +109,7 @@ static struct phrase advice_of(const struct trial *t)
 	if (phase == PHASE_ENDED)
 		return decryption_advice(t);
 	return phrase("%s", phase < PHASE_ENDED ? talk_word("The trustees are closing the polls.") :
-	                                          talk_word("The votes are being counted and checked."));
+	              talk_word("The votes are being counted and checked."));
 }
 
 void guide_advise(struct trial *t)
@@ -148,8 +148,8 @@ void guide_conclude(const struct trial *t)
 	struct store_place own;
 
 	hex_encode(fingerprint, w->copy.m->election_id, ELECTION_ID_BYTES);
-	if (t->audited[0] != '\0' && printf("\n%s (kalpis find)\n", talk_word("Your ballot audit")) > 0 &&
-	    fflush(stdout) == 0)
+	if (t->audited[0] != '\0' &&
+	    printf("\n%s (kalpis find)\n", talk_word("Your ballot audit")) > 0 && fflush(stdout) == 0)
 		(void)program_show(&t->out, NULL, ARGV("voter-observer", "find", t->audited, "--archive",
 		                                       LAYOUT_ARCHIVE, "--fingerprint", fingerprint));
 	talk_gap();

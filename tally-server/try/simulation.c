@@ -5,7 +5,6 @@
 
 #include "common/base/clock.h"
 #include "common/base/subprocess.h"
-#include "common/define/roll.h"
 #include "crypto/rng.h"
 
 #include <fcntl.h>
@@ -30,35 +29,33 @@ static uint16_t draw_option(const uint32_t *value, uint16_t options, uint32_t li
 static void draw_vote(uint32_t value[static LIMIT_OPTIONS], const struct manifest_contest *c)
 {
 	const uint16_t options = manifest_named(c);
-	const bool has_points = manifest_has_points(c);
-	const uint32_t each = has_points ? c->each_max : 1;
-	const uint32_t most = c->max < options * each ? c->max : options * each;
-	const uint32_t least = c->min == 0 ? 1 : c->min < most ? c->min : most;
+	const bool has_points = manifest_has_points(c) || c->may_be_equal;
+	const uint32_t each = c->may_be_equal ? options : has_points ? c->each_max : 1;
+	const uint32_t max = c->may_be_equal ? options - 1U : c->max;
+	const uint32_t most = max < options * each ? max : options * each;
+	const uint32_t least = c->min == 0 || c->may_be_equal ? 1 : c->min < most ? c->min : most;
 	const uint32_t marks = least + rng_below(most - least + 1);
 
 	for (uint32_t i = 1; i <= marks; i++)
 		value[draw_option(value, options, each)] += manifest_is_ranked(c) && !has_points ? i : 1;
 }
 
-static void type_contest(const struct trial *t, FILE *log, const struct election *e,
-                         const struct trial_voter *v, uint16_t contest)
+/* For a script, the kiosk numbers the options in the manifest's order. */
+static void type_contest(const struct trial *t, FILE *log, const struct trial_voter *v,
+                         const struct manifest_contest *c)
 {
-	const struct manifest_contest *c = &election_manifest(e)->contests[contest];
+	const uint16_t shown = manifest_named(c);
 	uint32_t value[LIMIT_OPTIONS] = { 0 };
-	uint16_t order[LIMIT_OPTIONS], shown;
-	struct roll_entry card;
 
-	roll_at(election_roll(e), v->place, &card);
-	shown = election_option_order(e, order, card.key, contest);
 	draw_vote(value, c);
 	for (uint32_t level = 1; level <= shown || level <= c->each_max; level++)
 		for (uint16_t i = 0; i < shown; i++) {
-			if (value[order[i]] != level)
+			if (value[i] != level)
 				continue;
 			(void)dprintf(t->simulation.input, "%d%s ", i + 1,
-			              manifest_has_points(c) ? FORMAT("=%u", level) : "");
+			              manifest_has_points(c) || c->may_be_equal ? FORMAT("=%u", level) : "");
 			(void)fprintf(log, "%td\t%s\t%s\t%u\n", v - t->voter + 1, c->id,
-			              c->options[order[i]].id, level);
+			              c->options[i].id, level);
 		}
 	(void)dprintf(t->simulation.input, "\nnext\n");
 }
@@ -74,7 +71,7 @@ static bool type_ballot(struct trial *t, const struct election *e, struct trial_
 		(void)fputs("voter\tcontest\toption\tvalue\n", log);
 	(void)dprintf(t->simulation.input, "%s\nyes\n", v->code);
 	for (uint16_t i = 0; i < style->contests_len; i++)
-		type_contest(t, log, e, v, style->contests[i].contest);
+		type_contest(t, log, v, &election_manifest(e)->contests[style->contests[i].contest]);
 	v->is_used = true;
 	t->simulation.waiting = v;
 	return fclose(log) == 0 && dprintf(t->simulation.input, "lock\ncast\ndone\n") > 0;

@@ -53,7 +53,8 @@ bool visit_offer_card(struct trial *t)
 		return false;
 	t->offered = v;
 	page = dashboard_new_page(&t->view);
-	pane_add(page, STYLE_STRONG, phrase(talk_word("You vote as %s, with this code:"), v->name).text);
+	pane_add(page, STYLE_STRONG,
+	         phrase(talk_word("You vote as %s, with this code:"), v->name).text);
 	pane_add(page, STYLE_PLAIN, "");
 	pane_add(page, STYLE_ACCENT, "  ┌───────────────────────────────────┐");
 	pane_add(page, STYLE_ACCENT, phrase("  │   %s   │", v->code).text);

@@ -40,7 +40,7 @@ static void draw_title(const struct dashboard *d)
 static void draw_phases(const struct watcher *w)
 {
 	static const struct { enum election_phase first, last; const char *name; } STAGES[] = {
-		{ PHASE_COMMIT, PHASE_CONFIRM, WORDS("Key ceremony") },
+		{ PHASE_COMMIT, PHASE_CONFIRM, WORDS("Key generation") },
 		{ PHASE_ENROL, PHASE_CLOSED, WORDS("Voting") },
 		{ PHASE_ENDED, PHASE_ENDED, WORDS("Decryption") },
 		{ PHASE_FINAL, PHASE_FINAL, WORDS("Result") },
@@ -125,6 +125,8 @@ static int draw_health(const struct watcher *w, int row)
 
 		if (style == STYLE_BAD && !w->is_forked)
 			return row + rows + canvas_wrap(row + rows, 1, 1, width, style, health.text);
+	} else if (w->gateways != NULL) {
+		return row + canvas_wrap(row, 1, 4, width, style, health.text) + 1;
 	} else {
 		(void)canvas_wrap(row, 1, 2, width, style, health.text);
 	}
@@ -301,7 +303,8 @@ static void draw_page(struct dashboard *d)
 	const int rows = canvas_rows() - 4, hidden = pane_draw(&d->page, 0, 0, 0) - rows;
 
 	d->scroll = d->scroll < 0 || hidden < 0 ? 0 : d->scroll < hidden ? d->scroll : hidden;
-	(void)canvas_put(1, 1, canvas_columns() - 2, STYLE_BAD, d->watcher->alarm.text);
+	if (d->is_block_page)
+		(void)canvas_put(1, 1, canvas_columns() - 2, STYLE_BAD, d->watcher->alarm.text);
 	(void)pane_draw(&d->page, 2, rows, d->scroll);
 	draw_keys(canvas_rows() - 1, d->page_keys != NULL ? d->page_keys :
 	          phrase("%s  %s  %s", talk_word("[Esc] back"),

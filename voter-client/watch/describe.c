@@ -4,9 +4,9 @@
 #include "voter-client/watch/describe.h"
 
 #include "common/audit/listing.h"
-#include "common/explain/result_words.h"
 #include "common/base/clock.h"
 #include "common/desk/talk.h"
+#include "common/explain/result_words.h"
 #include "common/http/url.h"
 #include "common/office/key_holders.h"
 #include "common/office/office.h"
@@ -65,11 +65,17 @@ const char *describe_state(const struct watcher *w, enum style *style, unsigned 
 
 static struct phrase gateway_health(const struct watcher *w, enum style *style)
 {
+	const struct manifest *m = w->copy.m;
+	const char *limits = talk_word("Gateways publish the chain with a delay. From here you cannot "
+	                               "see which nodes are running, or whether they have stalled.");
+
 	*style = watcher_count(w, STAND_UNHEARD) == w->sources ? STYLE_BAD : STYLE_FAINT;
-	return phrase("%s", *style == STYLE_BAD ?
-	              talk_word("No gateway answers. Members may be unable to vote.") :
-	              talk_word("Gateways publish the chain with a delay. From here you cannot see "
-	                        "which nodes are running, or whether they have stalled."));
+	if (*style == STYLE_BAD)
+		return phrase("%s", talk_word("No gateway answers. Members may be unable to vote."));
+	if (!key_holders_have_one_operator(m))
+		return phrase("%s", limits);
+	return phrase("%s %s", phrase(talk_word("All nodes are run by %s."),
+	                              describe_operator(m, 0).text).text, limits);
 }
 
 struct phrase describe_health(const struct watcher *w, enum style *style)
@@ -113,7 +119,7 @@ struct phrase describe_health(const struct watcher *w, enum style *style)
 const char *describe_phase(const struct watcher *w)
 {
 	static const char *const NAMES[] = {
-		[PHASE_CONFIRM] = WORDS("Key ceremony"), [PHASE_ENROL] = WORDS("Not open yet"),
+		[PHASE_CONFIRM] = WORDS("Key generation"), [PHASE_ENROL] = WORDS("Not open yet"),
 		[PHASE_OPEN] = WORDS("Voting open"), [PHASE_CLOSED] = WORDS("Polls closed"),
 		[PHASE_ENDED] = WORDS("Decryption"), [PHASE_FINAL] = WORDS("Result"),
 		[PHASE_FAILED] = WORDS("Key ceremony failed"),
@@ -299,6 +305,10 @@ static void add_counts(struct pane *out, const struct result_contest *c, unsigne
 		             phrase("%4s  %s", digits_text(digits, l.tag, votes, c->view[way].decimals),
 		                    result_label(c, rows[i], l)).text);
 	}
+	if (c->contest->blank && c->total[way].counts[0] > 0)
+		pane_add_bar(out, STYLE_FAINT, talk_word("(blank)"), 0,
+		             phrase("%4s", digits_text(digits, l.tag, c->total[way].counts[0],
+		                                       c->total[way].decimals)).text);
 }
 
 static void add_sentence(void *pane, const char *text)

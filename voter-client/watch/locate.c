@@ -42,8 +42,9 @@ static enum status download(struct location *l, const char *address, const char 
 		st = file_join(l->file, sizeof(l->file), folder, "download.kalpis");
 	}
 	mem_wipe(&url, sizeof(url));
-	if (st == ST_OK &&
-	    (st = fetch_file(l->file, l->origin, "/chain", NULL, FETCH_CHAIN_BYTES, fault)) != ST_OK)
+	if (st == ST_OK)
+		st = fetch_file(l->file, l->origin, "/chain", NULL, FETCH_CHAIN_BYTES, fault);
+	if (st == ST_NOT_FOUND || st == ST_DENIED)
 		st = fetch_file(l->file, l->origin, "/result/election.kalpis", NULL, FETCH_CHAIN_BYTES,
 		                fault);
 	if (st != ST_NOT_FOUND)

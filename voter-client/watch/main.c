@@ -111,7 +111,6 @@ static int run(void)
 	char scratch[LIMIT_PATH_BYTES], archive[LIMIT_PATH_BYTES];
 	struct fault fault = { 0 };
 	enum status st = scratch_make(scratch, &fault);
-	size_t evidence = 0;
 	int code;
 
 	if (st == ST_OK)
@@ -122,19 +121,18 @@ static int run(void)
 	if (st == ST_OK && (st = watcher_open(&w, options.folder != NULL ? options.folder : scratch,
 	                                      &location.source, &fault)) == ST_OK) {
 		st = follow(&w, &location, &fault);
-		if (vault_count(&w.vault, &evidence) == ST_OK && evidence > 0 &&
-		    copy_export(&w.copy, archive) == ST_OK)
+		if (w.has_evidence && copy_export(&w.copy, archive) == ST_OK)
 			talk_say(TALK_PLAIN, "The evidence and the verified chain are kept in %s",
 			         w.copy.folder);
 	}
 	if (st != ST_OK)
 		code = st == ST_USAGE ? cli_misuse(&fault) : cli_fault(&fault);
-	else if (w.alarm.text[0] != '\0' || evidence > 0)
+	else if (w.alarm.text[0] != '\0')
 		code = CLI_NO;
 	else
 		code = options.fingerprint != NULL && watcher_is_current(&w) ? CLI_YES : CLI_UNSURE;
 	watcher_close(&w);
-	if (evidence == 0 || options.folder != NULL)
+	if (!w.has_evidence || options.folder != NULL)
 		scratch_remove(scratch);
 	return cli_done(code);
 }

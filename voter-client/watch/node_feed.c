@@ -26,7 +26,7 @@ struct node_feed {
 	char heads[LIMIT_PATH_BYTES];
 	struct request status[LIMIT_TRUSTEES], certificate;
 	uint64_t status_ms, started_ms, certificate_height;
-	uint64_t asked[ASKED_HEIGHTS];   /* by height modulo its size; some blocks have no certificate */
+	uint64_t asked[ASKED_HEIGHTS];   /* recent heights; some blocks have no certificate */
 };
 
 static void on_evidence(void *ctx, const struct evidence *e, const struct sighting *seen,

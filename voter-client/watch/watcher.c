@@ -12,6 +12,7 @@
 #include "voter-client/watch/node_feed.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 enum { RESUME_BLOCKS = 16, EVIDENCE_SCAN_MS = 3000 };
 
@@ -69,6 +70,7 @@ void watcher_alert(struct watcher *w, const struct fault *finding, const char *f
 	if (!w->is_forked && (is_fork || w->cheaters == 0))
 		w->alarm = phrase("%s", finding->what);
 	w->is_forked |= is_fork;
+	w->has_evidence |= file != NULL && strncmp(file, w->vault.folder, strlen(w->vault.folder)) == 0;
 	pane_add(&w->alerts, STYLE_BAD, finding->what);
 	pane_add(&w->alerts, STYLE_PLAIN, phrase("%s %s", finding->why, finding->next).text);
 	if (file != NULL)

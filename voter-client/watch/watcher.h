@@ -48,6 +48,7 @@ struct watcher {
 	struct phrase alarm;          /* the most serious finding, or "" */
 	trustee_set cheaters;         /* nodes whose own signatures prove that they broke the rules */
 	bool is_forked;               /* a quorum signed conflicting or invalid blocks */
+	bool has_evidence;            /* this run has saved some in the vault's folder */
 	bool has_asked_all;           /* every source has answered or timed out */
 	uint64_t shown_from, shown_to;   /* the blocks on the screen, whose signers are fetched */
 	const char *evidence_folder;  /* unless NULL: where a node keeps its evidence */
