@@ -9,6 +9,7 @@ from testlib.screen import picture
 from trial import Trial
 
 BYTES_MAX = 500_000
+COLOURS = 63   # and one more, for transparency
 SAMPLE_S = 0.25
 
 
@@ -60,16 +61,21 @@ class Recording(Trial):
 
 
 def save(frames, path):
-    """One palette for all frames lets the GIF store only what changed."""
+    """All frames share one palette, and unchanged pixels are transparent."""
     pictures = [picture(cells) for cells, _ in frames]
     width, height = pictures[0].size
     strip = Image.new("RGB", (width, height * len(pictures)))
     for i, image in enumerate(pictures):
         strip.paste(image, (0, i * height))
-    palette = strip.quantize(48, Image.Quantize.FASTOCTREE)
-    first, *rest = (palette.crop((0, i * height, width, (i + 1) * height))
-                    for i in range(len(pictures)))
-    first.save(path, save_all=True, append_images=rest, duration=[ms for _, ms in frames], loop=0)
+    palette = strip.quantize(COLOURS, Image.Quantize.FASTOCTREE)
+    palette.putpalette(palette.getpalette()[:3 * COLOURS] + [255, 0, 255])
+    images = [palette.crop((0, i * height, width, (i + 1) * height)) for i in range(len(pictures))]
+    changes = [image.copy() for image in images[1:]]
+    for before, image in zip(images, changes):
+        same = bytes(255 * (a == b) for a, b in zip(before.tobytes(), image.tobytes()))
+        image.paste(COLOURS, mask=Image.frombytes("L", image.size, same))
+    images[0].save(path, save_all=True, append_images=changes, duration=[ms for _, ms in frames],
+                   loop=0, transparency=COLOURS, disposal=1, optimize=False)
 
 
 with tempfile.TemporaryDirectory() as scratch, Recording(scratch) as recording:
