@@ -8,7 +8,7 @@
 
 #include "tally-server/supervisor/records.h"
 
-/* Call it before the election's service starts. Meetings and finished elections are not held. */
+/* Call it before the election's service starts. Meetings and counted elections are not held. */
 MUST_USE enum status count_hold_set(const struct dir *home, const struct record *r);
 /* Is the count held, although voting has ended? */
 bool count_hold_is_waiting(const struct dir *home, uint64_t id);

@@ -167,7 +167,9 @@ static enum status try_packing(const struct snapshot *s, char stamp[static SNAPS
 	(void)usleep(SETTLE_US);
 	st = tool_run(&s->folder, fault, ARGV("tar", "-cf", out.text, "--no-recursion", "--null", "-T",
 	                                      list.text, s->tar_option));
-	if (walk(s, after, NULL, true, NULL) == ST_OK && strcmp(after, before) == 0)
+	/* tar also objects if a file that is left out changes its folder's time. */
+	if (walk(s, after, NULL, true, NULL) == ST_OK && strcmp(after, before) == 0 &&
+	    (st == ST_OK || strstr(fault->what, "changed as we read it") == NULL))
 		return st;
 	return fault_set(fault, ST_AGAIN, "%s kept changing while it was being copied", s->folder.path);
 }

@@ -9,7 +9,6 @@
 #include "common/base/crash.h"
 #include "common/words/words.h"
 #include "tally-server/host/base/program.h"
-#include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/conductor/embargo.h"
 #include "tally-server/host/conductor/objection.h"
 #include "tally-server/host/online/joint/partners.h"
@@ -437,9 +436,7 @@ enum status step_result(struct online *o, struct fault *fault)
 	char link[ONLINE_TEXT] = "", own[ONLINE_TEXT] = "", text[PERSONAL_RESULT_BYTES];
 	enum status st = ST_OK;
 
-	/* With too few ballots, the chain becomes final without any trustee. */
-	if (phase < ONLINE_FINAL ||
-	    (phase == ONLINE_FINAL && count_guard_is_held(o->conductor.hosted, &o->dir.work)))
+	if (phase < ONLINE_FINAL)
 		return ST_OK;
 	if (until != 0 && (phase != ONLINE_FINAL || clock_unix_min() >= until) &&
 	    (st = embargo_lift(&o->dir, fault)) != ST_OK)

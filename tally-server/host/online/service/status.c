@@ -69,8 +69,9 @@ enum online_phase online_phase(const struct online *o)
 		return ONLINE_CLOSED;
 	case PHASE_ENDED:
 		return ONLINE_COUNTING;
-	case PHASE_FINAL:
-		return ONLINE_FINAL;
+	case PHASE_FINAL:   /* with too few ballots, no trustee is needed to get here */
+		return count_guard_is_held(o->conductor.hosted, &o->dir.work) ? ONLINE_COUNTING :
+		                                                                ONLINE_FINAL;
 	case PHASE_CANCELLED:
 		return ONLINE_CANCELLED;
 	case PHASE_FAILED:
