@@ -53,6 +53,7 @@ void result_table_make(struct result_contest *c)
 			t->decimals = votes % c->count.one != 0 ? c->contest->rule->decimals : t->decimals;
 		}
 	}
+	t->has_transfers = c->count.rounds_len > 1 || c->count.earlier_len > 0;
 	t->rows = t->options;
 	for (uint16_t row = ROW_EXHAUSTED; row < RESULT_ROWS; row++)
 		if (count_has(t->summaries, row))

@@ -16,6 +16,7 @@ struct result_table {
 	uint16_t by_place[RANKING_OPTIONS_MAX];   /* the options of a count with rounds, in its order */
 	/* Of several rounds that only update keep factors, people are shown the last. */
 	uint16_t column[3 * RANKING_OPTIONS_MAX], columns;
+	bool has_transfers;                /* the rounds show more than the first choices */
 	unsigned int decimals;             /* 0 if all figures are whole votes */
 	uint64_t longest;                  /* the votes of a full bar, in the count's units */
 };

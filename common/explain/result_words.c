@@ -656,14 +656,17 @@ const char *result_round(char out[static RESULT_TEXT], const struct result_conte
                          unsigned int stage, struct result_locale l)
 {
 	const struct draft t = begin(out, c, l);
+	const struct count_round *r = &c->count.round[stage];
 
-	say_transfer(&t, &c->count.round[stage]);
-	say_protected(&t, c->count.round[stage].elected & c->count.protected);
+	say_transfer(&t, r);
+	say_protected(&t, r->elected & c->count.protected);
 	say_winners(&t, stage, true);
 	say_winners(&t, stage, false);
 	if (c->contest->outcome.has_reopen && result_cell(c, c->contest->outcome.reopen, stage).wins)
 		say(&t, c->contest->outcome.no_further_places ?
 		    words_in(l.tag, "“%s” reaches the quota, which ends the count.") :
+		    r->votes[c->contest->outcome.reopen] < r->quota ?
+		    words_in(l.tag, "“%s” is among the last left, so a seat stays vacant.") :
 		    words_in(l.tag, "“%s” takes a seat, which stays vacant."),
 		    name(&t, c->contest->outcome.reopen).text);
 	return out;

@@ -375,7 +375,7 @@ static void details(struct layout *l)
 {
 	const struct result_contest *c = l->c;
 
-	if (c->has_pairs || c->table.columns > 1)
+	if (c->has_pairs || c->table.has_transfers)
 		grid(l, &c->table);
 	for (uint16_t g = 0; c->groups_len > 1 && g < c->groups_len; g++) {
 		if (c->groups[g].state == RESULT_WITHHELD)

@@ -214,7 +214,7 @@ static void correction(const struct site *s, uint16_t unit)
 		         name.text, c.changed, c.changed_voted);
 	else
 		html_say(s, words_in(s->tag, "Voter list of %s: %u removed, %u added, %u voting codes "
-		                     "replaced (%u of those were used)"),
+		                     "replaced, blocked or given to late voters (new codes used: %u)"),
 		         name.text, c.struck, c.added, c.changed, c.changed_voted);
 	html(s, "</li>\n");
 }

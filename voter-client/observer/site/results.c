@@ -272,7 +272,7 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	for (unsigned int way = 0; way < c->ways; way++)
 		draw_counts(s, c, way);
 	draw_close_race(s, c);
-	if (c->has_pairs || c->table.columns > 1)   /* one round would repeat the first choices */
+	if (c->has_pairs || c->table.has_transfers)
 		site_ranked(s, c);
 	draw_explanation(s, c);
 	site_texts(s, c);

@@ -116,7 +116,7 @@ static const char *explain_round(char out[static RESULT_TEXT], const struct meet
 }
 
 /* Records the counting rounds of a ranked vote. The first round's figures are skipped, because they
- * are already recorded as the options' votes. */
+ * are already recorded as the options' votes, unless this is a recount. */
 static void record_rounds(struct meeting *h, const struct meeting_question *q,
                           const struct result_contest *c)
 {
@@ -130,7 +130,7 @@ static void record_rounds(struct meeting *h, const struct meeting_question *q,
 
 		meeting_record_detail(h, q, result_transfer(transfer, c, s, locale()));
 		winners += strlen(transfer);
-		if (s > 0)
+		if (s > 0 || c->count.earlier_len > 0)
 			votes = meeting_record(h, EVENT_ROUND, q, s + 1, c->table.decimals,
 			                       result_cell(c, ROW_EXHAUSTED, s).figure)->text;
 		for (uint16_t i = 0; votes != NULL && i < q->names && len < MEETING_TEXT; i++)

@@ -235,8 +235,10 @@ json_t *web_item_figure(uint64_t n, uint64_t decimals)
 }
 
 /* e->n[1] is the number of decimals, and e->n[2] the exhausted votes. */
-static json_t *report_round(const struct meeting_question *q, const struct meeting_event *e)
+static json_t *report_round(const struct meeting_question *q, const struct meeting_event *e,
+                            size_t index)
 {
+	const bool needs_number = meeting_named_method(q) != NULL || e->n[0] != index + 1;
 	json_t *votes = json_array();
 	const char *at = e->text;
 
@@ -250,7 +252,7 @@ static json_t *report_round(const struct meeting_question *q, const struct meeti
 	}
 	return json_pack("{s:o, s:o, s:o*}", "votes", votes, "exhausted",
 	                 web_item_figure(e->n[2], e->n[1]), "round",
-	                 meeting_named_method(q) != NULL ? web_item_figure(e->n[0], 0) : NULL);
+	                 needs_number ? web_item_figure(e->n[0], 0) : NULL);
 }
 
 static json_t *report_seats(const struct meeting *h, const struct meeting_question *q)
@@ -284,7 +286,7 @@ static json_t *report_result(const struct meeting *h, const struct meeting_event
 			                                      web_item_figure(e->n[2], decimals)));
 			votes = json_array();
 		} else if (e->kind == EVENT_ROUND) {
-			(void)json_array_append_new(counts, report_round(q, e));
+			(void)json_array_append_new(counts, report_round(q, e, json_array_size(counts)));
 		} else if (e->kind == EVENT_DETAIL) {
 			(void)json_array_append_new(details, json_string(e->text));
 		}

@@ -17,13 +17,13 @@ static void add_line(void *lines, const char *text)
 		api_append(lines, json_string(text));
 }
 
-/* The option's votes in each STV round in which it took part. NULL if there was only one round. */
+/* The option's votes in each STV round in which it took part. NULL without transfers. */
 static json_t *rounds_of(const struct result_contest *c, uint16_t option, const char *language)
 {
 	char text[DIGITS_TEXT];
 	json_t *all;
 
-	if (c->count.rounds_len < 2 || c->is_passed_over[option])
+	if (!c->table.has_transfers || c->is_passed_over[option])
 		return NULL;
 	all = json_array();
 	for (uint16_t k = 0; k < c->table.columns; k++) {

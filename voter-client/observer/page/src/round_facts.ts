@@ -51,7 +51,7 @@ function roundTable(r: Result, rounds: Rounds): Fact[] {
   ];
   const totals = (name: string, of: (s: Stage) => bigint | undefined): Value[][] =>
     stages.some(of) ? [[name, ...shown.map(([, s]) => figure(of(s)))]] : [];
-  if (stages.length < 2) return [];
+  if (stages.length < 2 && rounds.earlier.length === 0) return [];
   const isLeftOut = (option: number): boolean => recountOf(rounds).passedOver.includes(option);
   const rows = [
     ...standing(r.isWithdrawn)

@@ -112,9 +112,12 @@ export function Figures({
 }) {
   const { counts = [], details = [] } = q.result ?? {};
   const asksBeside = counts.length === 1 && !q.is_motion;
+  // A recount has a first round of its own.
+  const round = (i: number): string =>
+    counts[i + 1]?.round === 1 ? say("First choices") : say("Round %u", counts[i]?.round ?? i + 1);
   const caption = (i: number): string =>
     q.is_ranked
-      ? say("Round %u", counts[i]?.round ?? i + 1)
+      ? round(i)
       : i === 0
         ? say("One vote for each member")
         : say("By shares");
