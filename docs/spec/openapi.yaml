@@ -1503,7 +1503,7 @@ components:
                             blank: {type: number}
                             needed: {type: number}
                             exhausted: {type: number}
-                            round: {type: integer, description: "With Meek, which omits some."}
+                            round: {type: integer, description: "With Meek, which omits some, or a recount."}
                       seats:
                         type: array
                         items: {type: string, enum: [none, won, elected, accepted, declined]}

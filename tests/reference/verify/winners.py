@@ -49,7 +49,8 @@ def of_rounds(audit: Any, number: int) -> Json:
     void = {d.option for d in audit.state.decisions if d.contest in (number, ALL) and
             DECISIONS[d.kind] in (("annulled",) if d.option == ALL else ("annulled", "declined"))}
     eliminated = [o for s in reversed(count.stages) for o in s["eliminated"]]
-    by_round = dict.fromkeys(count.elected + sorted(count.continuing) + eliminated)
+    elected = [o for s in count.stages for o in s["elected"]]
+    by_round = dict.fromkeys(elected + sorted(count.continuing) + eliminated)
     found = {"quota": count.quota,
              "elected": [names[o] for o in by_round if o in seated and not void & {o, ALL}],
              "rounds": [_of_stage(s, names, audit.m.format >= 6) for s in count.stages]}
