@@ -36,7 +36,7 @@
 #define FAIR_CLOSE "fair-close"
 
 enum { PASS_MS = 5000, PAUSE_MS = 500, PROBE_EVERY_MIN = 4, STARTING_MIN = 2 };
-enum { BACKUP_LATE_MIN = 10, FREE_MB_MIN = 1024, DOWN_MIN = 3, DISK_RECOVERY_MIN = 5 };
+enum { BACKUP_LATE_MIN = 10, FREE_MB_MIN = 1024, DOWN_MIN = 3, DISK_RECOVERY_MS = 180000 };
 enum { HUNG_MIN = 3, HUNG_MS = 15000, VOTERS_PER_MIN = 1000, BEHIND_MIN = 10 };
 
 struct watched {
@@ -64,7 +64,7 @@ struct monitor {
 	struct alerts to_operator;
 	uint64_t now, down_since;        /* down_since is 0 except in the first pass after downtime */
 	uint64_t latest;                 /* the greatest value of `now` */
-	uint64_t disk_full;              /* when the disk last had no space at all */
+	uint64_t recovered_ms;           /* when services should have recovered from a full disk */
 	uint64_t address_told;           /* when the operator last heard of an unreachable election */
 	pid_t mail_probe;
 	uint64_t mail_probed, mail_repaired, account_version;
@@ -142,7 +142,7 @@ static void check_full_disk(struct monitor *m, struct problems *found)
 
 	if (found->of[PROBLEM_DISK].since == 0 || monitor_free_mb(&m->s->home) > 0)
 		return;
-	m->disk_full = m->now;
+	m->recovered_ms = clock_mono_ms() + DISK_RECOVERY_MS;
 	if (json_array_size(m->rows) > 0)
 		problems_add(found, PROBLEM_CHAIN, &full);
 }
@@ -482,7 +482,7 @@ static struct problems check_election(const struct monitor *m, struct watched *w
 
 static bool was_disk_full(const struct monitor *m)
 {
-	return m->now - m->disk_full <= DISK_RECOVERY_MIN;
+	return clock_mono_ms() < m->recovered_ms;
 }
 
 /* A full disk causes these failures, so they get no mails of their own. */
@@ -518,9 +518,11 @@ static void mail_election(struct monitor *m, struct watched *w, struct problems 
 		list->of[PROBLEM_MAIL].since = 0;
 	omit_consequences(m, list);
 	alerts_send(&w->to_organisers, m->s, &to, list, m->now);
-	if (was_disk_full(m))
-		return;
 	to = (struct alerts_audience){ m->s->contact, words_locale(), to.election, w->id, true };
+	if (was_disk_full(m) || m->server.of[PROBLEM_DISK].since != 0) {
+		alerts_send(&m->to_operator, m->s, &to, list, m->now);
+		return;
+	}
 	w->to_operator.told[PROBLEM_ADDRESS] = m->address_told;
 	alerts_send(&w->to_operator, m->s, &to, list, m->now);
 	m->address_told = w->to_operator.told[PROBLEM_ADDRESS];

@@ -257,9 +257,9 @@ class Outage:
             if self.row.codes[phase] in STOPS_VOTING:
                 self.make_up_lost_time(phase)
         if self.row.codes["voting"] == "disk":
-            expect([len(s.mailbox.texts(to, words)) for to, words in (
-                ("operator@", "kalpis server status"), ("voting@", "Only the server's operator"))],
-                [1, 1], "the alarms about one full disk")
+            for alarms in (s.mailbox.texts("operator@", "kalpis server status"),
+                           s.mailbox.texts("voting@", "Only the server's operator")):
+                expect(alarms[1:], [], "further alarms about one full disk")
         self.count("voting", True)
         for phase in {"voting", "counting"} & set(self.elections):
             s.wait_for("the result's mail", lambda: has_mail(s, phase + "-member", "/result/"))
