@@ -11,7 +11,6 @@
 
 /* A command comes before any other that is part of it. */
 static const char *const COMMANDS[][2] = {
-	{ "systemctl start kalpis-server kalpis-web", "docker compose up -d" },
 	{ "systemctl restart kalpis-server kalpis-web", "docker compose restart" },
 	{ "sudo systemctl restart kalpis-server", "docker compose restart" },
 	{ "journalctl -u caddy -u kalpis-server -u kalpis-web", "docker compose logs" },

@@ -96,8 +96,7 @@ const char *meeting_restore_advice(const struct meeting *h, bool is_for_chair)
 {
 	if (!is_for_chair)
 		return meeting_offers_repeat(h) ?
-		       talk_word("Please scan your card again. If you are asked to vote, your vote is not "
-		                 "recorded.") : "";
+		       talk_word("Please scan your card again, and vote if the question appears.") : "";
 	return meeting_offers_repeat(h) ?
 	       talk_word("Check attendance and cards. Then repeat this vote, or let members vote "
 	                 "again before you count. If its result was already shown, do not count it "
