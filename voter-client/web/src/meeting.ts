@@ -8,24 +8,14 @@
 import { hex, same } from "verifier/bytes.ts";
 import { Gateways, isRefusal } from "./gateways.ts";
 import { plainCode } from "./link.ts";
-import { askSnapshot } from "./meeting_state.ts";
+import type { MeetingHost } from "./meeting_host.ts";
+import { askSnapshot, OFFLINE_POLLS, POLL_MS } from "./meeting_state.ts";
 import type { MeetingState, Result, Snapshot } from "./meeting_state.ts";
 import { OUTLASTING } from "./meeting_turn.ts";
 import type { Turn } from "./meeting_turn.ts";
 import type { Screen } from "./screen.ts";
 import { Session } from "./session.ts";
-import type { SessionHost } from "./session.ts";
 
-export interface MeetingHost extends SessionHost {
-  /** Keeps the cards' codes for this tab. An empty list removes them. */
-  keep(codes: readonly string[], owners?: ReadonlyMap<string, string>): void;
-  /** Updates the line that shows `Meeting.notice`, and leaves the screen and the focus alone. */
-  showNotice(): void;
-}
-
-export const POLL_MS = 3000;
-/** The voter is told after this many requests in a row without an answer. */
-const OFFLINE_POLLS = 3;
 /** A value of CardState: docs/spec/remote.md 3.4. */
 const CARD_UNUSED = 0;
 export class Meeting {

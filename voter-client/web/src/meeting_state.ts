@@ -30,6 +30,9 @@ export interface Snapshot {
   readonly round: { readonly id: Uint8Array; readonly polls: Phase["polls"] } | null;
 }
 
+export const POLL_MS = 3000;
+/** The voter is told after this many requests in a row without an answer. */
+export const OFFLINE_POLLS = 3;
 const PHASE_BYTES = 41;
 const STATES = ["waiting", "voting", "ended"] as const;
 
