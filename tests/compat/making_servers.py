@@ -63,9 +63,14 @@ def hold_result(p, format_number):
 
 
 def begin_paper(p, format_number):
-    begin(p, "paper", 4, voted=5, format=format_number, voted_list=True,
-          paper={"until": in_hours(p, 5), "address": "The office, 12 Ropers' Quay"})
+    begin(p, "paper", 5, voted=5, format=format_number, voted_list=True,
+          paper={"until": in_hours(p, 6), "address": "The office, 12 Ropers' Quay"})
     kept, e = p.notes["paper"], p.election("paper")
+    if format_number >= 6:   # from 0.6.0 on, a new code ends the history while letters wait
+        p.client("order", e.id, "letters")
+        e.get("/downloads/letters.pdf")
+        p.pass_minutes(61)
+        p.wait_for("the erasure", lambda: e.get("/downloads/letters.pdf", status=0).status == 404)
     p[0].operate("backup")
     kept["earlier"] = backup_times(p[0], e)[-1]
     p.pass_minutes(61)
