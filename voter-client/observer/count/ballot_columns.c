@@ -423,13 +423,16 @@ static enum status settle_others(struct ballot_sheet *s)
 	}
 	for (const struct ballot_column *c = s->column; bare > 0 && c < s->column + s->width; c++)
 		if (c->kind == HEADING_CANDIDATE && !c->is_explicit && c->role != COLUMN_UNSELECTED &&
-		    (has_text(c) || strncasecmp(c->heading, "candidate", 9) == 0))
+		    (has_text(c) || ranked == 1 || strncasecmp(c->heading, "candidate", 9) == 0))
 			return ballot_columns_refuse_rows(s);
 	if (bare > 0 && ((ranked < 2 && texts > 0) || (ranked == 0 && s->width > bare + 2)))
 		return refuse_headings(s);
 	for (unsigned int i = 0; i < s->width; i++) {
 		struct ballot_column *c = &s->column[i];
 
+		if (bare == 1 && c->role == COLUMN_CANDIDATE && !c->is_explicit && c->numbers > 0 &&
+		    c->ones == 0)
+			return refuse_headings(s);   /* a list of members with their ages, for example */
 		if (c->role == COLUMN_WEIGHT && weights++ > 0)
 			return ballot_columns_refuse(s, i);
 		if (c->role != COLUMN_UNDECIDED || (*c->heading == '\0' && (i > 0 || c->filled == 0)))

@@ -163,6 +163,21 @@ static bool is_json_or_xml(const char *text)
 	return strncmp(start, "<?xml", 5) == 0;
 }
 
+/* Names the format of a text that could not be read as a spreadsheet, or returns NULL. */
+static const char *unsupported_format(const char *text)
+{
+	while (*(text += strspn(text, " \t\r\n")) == '#')
+		text += strcspn(text, "\r\n");
+	if (strncmp(text, "VoteKit ", 8) == 0)
+		return "VoteKit";
+	/* "{title: ...}", "=A:[Ada]" or "5:A>B" */
+	if (*text == '{' || *text == '=')
+		return text[strcspn(text, ":,\r\n")] == ':' ? "ABIF" : NULL;
+	if (text[strspn(text, "0123456789")] == ':' && text[strcspn(text, ">,\r\n")] == '>')
+		return "ABIF";
+	return NULL;
+}
+
 static void note_cases(struct ballot_file *f)
 {
 	static const char *const EFFECTS[] = {
@@ -193,6 +208,7 @@ enum status ballot_file_read(struct ballot_file *out, const char *path, const vo
 	const char *const extension = strrchr(path, '.');
 	const bool is_named_blt = extension != NULL && strcasecmp(extension, ".blt") == 0;
 	struct encoding encoding;
+	const char *format;
 	char *text = NULL;
 	size_t text_len;
 	enum status st = encoding_read(&text, &text_len, &encoding, bytes, len, NULL);
@@ -214,8 +230,10 @@ enum status ballot_file_read(struct ballot_file *out, const char *path, const vo
 	else if (is_named_blt)
 		st = ballot_file_refuse(out, fault, plain_flaw_line(bytes, len),
 		                        "this is not plain text in UTF-8");
-	else
-		st = read_book(out, bytes, len, fault);
+	else if ((st = read_book(out, bytes, len, fault)) == ST_FORMAT && text != NULL &&
+	         (format = unsupported_format(text)) != NULL)
+		st = ballot_file_refuse(out, fault, 1, "the %s format is not supported; convert the "
+		                        "ballots to BLT or PrefLib", format);
 	free(text);
 	if (st == ST_OK && (out->ballots == 0 || out->candidates == 0))
 		return ballot_file_refuse(out, fault, 1, "the file has no ballots");

@@ -61,6 +61,10 @@ struct ballot_file {
 	char full_name[RANKING_OPTIONS_MAX][BALLOT_FILE_NAME_BYTES];
 	bool withdrawn[RANKING_OPTIONS_MAX];
 	uint64_t doubtful;                   /* the set of names such as "None" and "Write-in" */
+	struct ballot_spelling {             /* two names that may be one candidate's */
+		uint32_t line;                   /* 0 if there are none */
+		unsigned int rare, common;
+	} similar;
 	unsigned int candidates;
 	unsigned int seats;                  /* 0 if the file does not say */
 	uint32_t ballots;                    /* 1 to LIMIT_VOTERS, including duplicates */
@@ -84,6 +88,8 @@ enum status ballot_file_refuse(const struct ballot_file *f, struct fault *fault,
                                const char *format, ...);
 /* Replaces that advice with the values of --equal, and returns ST_FORMAT. */
 enum status ballot_file_advise_equal(struct fault *fault);
+/* Sets the error that asks whether the names in f->similar are the same, and returns ST_FORMAT. */
+enum status ballot_file_refuse_similar(const struct ballot_file *f, struct fault *fault);
 enum status ballot_file_refuse_option(const struct ballot_file *f, struct fault *fault,
                                       const char *option);
 enum status ballot_file_lacks_memory(const struct ballot_file *f, struct fault *fault);

@@ -228,10 +228,11 @@ static enum status choose_dialect(struct blt *b, const char *first)
 		return ST_OK;
 	if (s.has_count || (!s.has_choice && (4 * s.repeats >= s.lines || b->nickname[0] != NULL))) {
 		b->after_id = AFTER_ID_COUNT;
-	} else if (s.ones == s.lines) {
+	} else if (s.ones == s.lines ||
+	           (!s.has_choice && (s.lines < 5 || 20 * s.repeats >= s.lines))) {
 		b->after_id = AFTER_ID_COUNT;
-		ballot_file_note(b->file, "The 1 after each ballot's id was read as the number of ballots. "
-		                 "If it is the first choice, add --after-id choice.");
+		ballot_file_note(b->file, "The number after each ballot's id was read as the number of "
+		                 "ballots. If it is the first choice, add --after-id choice.");
 	} else if (s.repeats == 0 && (s.has_choice || s.lines >= 8)) {
 		b->after_id = AFTER_ID_CHOICE;
 		ballot_file_note(b->file, "As in Droop, each ballot's id is followed by its first choice. "
@@ -365,6 +366,13 @@ static enum status read_names(struct blt *b)
 			line = next_line(b);
 	}
 	step = has_parties(&t, b->candidates) ? 2 : 1;
+	if (step == 1 && t.count > b->candidates + 1) {
+		(void)ballot_file_refuse(f, b->fault, t.line[b->candidates + 1], "there is more text after "
+		                         "\"%.60s\", which should be the title", t.text[b->candidates]);
+		fault_next(b->fault, "Start each line of comments with #. If that is not the title, check "
+		           "the names and the number of candidates.");
+		return ST_FORMAT;
+	}
 	if (t.count != step * b->candidates + 1)
 		return ballot_file_refuse(f, b->fault, b->line, "the file must end with the names of "
 		                          "candidates 1 to %u, and then a title", b->candidates);

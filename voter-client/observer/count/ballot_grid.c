@@ -136,6 +136,29 @@ static bool is_out_of_range(const struct grid *g, const struct ballot_sheet *s, 
 	       2 * high >= g->rows;
 }
 
+/* Does the column fit the rankings if its one high number, such as 9, means the last place? */
+static bool is_ranked_last(const struct grid *g, const struct ballot_sheet *s, unsigned int i)
+{
+	const uint64_t others = first_bits(g->width) & ~(UINT64_C(1) << i);
+	unsigned int last = 0;
+
+	if (s->column[g->column[i]].kind != HEADING_UNKNOWN || s->file->options->best != BEST_UNSET)
+		return false;
+	for (unsigned int r = 0; r < g->rows; r++) {
+		const unsigned int n = g->cell[r][i];
+
+		if (n > g->width) {
+			if ((last != 0 && n != last) || strict_length(g->cell[r], others) < 0)
+				return false;
+			last = n;
+		}
+		for (unsigned int k = 0; n != 0 && k < g->width; k++)
+			if (k != i && g->cell[r][k] == n)
+				return false;
+	}
+	return last != 0 && last <= RANKING_RANKS_MAX;
+}
+
 /* Returns the set of columns that do not fit: one, or those around a run of columns that do. */
 static uint64_t find_misfits(const struct grid *g, const struct ballot_sheet *s)
 {
@@ -159,6 +182,8 @@ static uint64_t find_misfits(const struct grid *g, const struct ballot_sheet *s)
 /* Are the columns headed "Voter 1" and so on, or are they rankings while the rows are not? */
 static bool is_transposed(const struct grid *g, const struct ballot_sheet *s)
 {
+	const bool may_name_candidates = g->column[0] > 0 && s->column[0].kind != HEADING_IDENTITY &&
+	                                 s->column[0].kind != HEADING_METADATA;
 	unsigned int voters = 0, strict = 0;
 
 	for (unsigned int i = 0; i < g->width; i++) {
@@ -172,8 +197,8 @@ static bool is_transposed(const struct grid *g, const struct ballot_sheet *s)
 			cell[r] = g->cell[r][i];
 		strict += strict_length(cell, first_bits(GRID_COLUMNS)) > 0;
 	}
-	return voters > 1 || (g->width > 2 && g->rows > 1 && g->column[0] > 0 && strict == g->width &&
-	                      2 * strict_rows(g) < g->rows);
+	return voters > 1 || (g->width > 2 && g->rows > 1 && may_name_candidates &&
+	                      strict == g->width && 2 * strict_rows(g) < g->rows);
 }
 
 static enum status check_columns(struct ballot_sheet *s)
@@ -189,7 +214,8 @@ static enum status check_columns(struct ballot_sheet *s)
 			const unsigned int i = g.column[__builtin_ctzll(set)];
 			struct ballot_column *c = &s->column[i];
 
-			if (c->is_explicit || c->filled == 0 || c->question[0] != '\0')
+			if (c->is_explicit || c->filled == 0 || c->question[0] != '\0' ||
+			    is_ranked_last(&g, s, (unsigned int)__builtin_ctzll(set)))
 				continue;
 			if (c->kind != HEADING_DETAIL && c->kind != HEADING_PERSON &&
 			    (c->kind != HEADING_NUMBER || !c->is_serial))
@@ -198,8 +224,9 @@ static enum status check_columns(struct ballot_sheet *s)
 			has_changed = true;
 		}
 	}
-	for (unsigned int i = 0; 2 * strict_rows(&g) < g.rows && i < g.width; i++)
-		if (s->column[g.column[i]].kind != HEADING_UNKNOWN && !s->column[g.column[i]].is_explicit)
+	for (unsigned int i = 0; 2 * strict_rows(&g) <= g.rows && i < g.width; i++)
+		if (!s->column[g.column[i]].is_explicit &&
+		    (s->column[g.column[i]].kind != HEADING_UNKNOWN || is_out_of_range(&g, s, i)))
 			ballot_file_note(s->file, "The column \"%.60s\" was counted as a candidate. If it is "
 			                 "not one, use --ignore.", s->column[g.column[i]].heading);
 	return ST_OK;
@@ -270,9 +297,10 @@ enum status ballot_grid_read(const struct ballot_sheet *s, struct ballot_marks *
 
 /* --- direction ------------------------------------------------------------------------------- */
 
-enum hint { HINT_NONE, HINT_RANKS, HINT_TIED_LAST, HINT_POINTS, HINTS };
+enum hint { HINT_NONE, HINT_RANKS, HINT_TIED_LAST, HINT_AMBIGUOUS, HINT_POINTS, HINTS };
 
-/* Voters tell their favourites apart, and leave the others blank or tied. */
+/* Voters tell their favourites apart, and leave the others blank or tied.  But "1,1,1,4,5" is also
+ * a valid ranking, and ranks start at 2 if the first choice's column was deleted. */
 static enum hint direction_hint(const uint8_t *cell, unsigned int width)
 {
 	unsigned int times[64] = { 0 }, low = 64, high = 0;
@@ -285,17 +313,18 @@ static enum hint direction_hint(const uint8_t *cell, unsigned int width)
 	if (high == 0)
 		return HINT_NONE;
 	if (times[0] > 0 && low > 1)
-		return HINT_POINTS;
+		return low > 2 || (width > 2 && high == width) ? HINT_POINTS : HINT_AMBIGUOUS;
 	if (times[0] > 0 && strict_length(cell, first_bits(width)) > 0)
 		return HINT_RANKS;
 	if (times[high] > times[low])
 		return HINT_TIED_LAST;
-	return width > 3 && high >= width && times[low] > times[high] ? HINT_POINTS : HINT_NONE;
+	return width > 3 && high >= width && times[low] > times[high] ? HINT_AMBIGUOUS : HINT_NONE;
 }
 
 enum status ballot_grid_end(const struct ballot_sheet *s)
 {
-	unsigned int hints[HINTS] = { 0 }, single = 0;
+	unsigned int hints[HINTS] = { 0 }, single = 0, doubts;
+	bool may_be_points;
 	struct grid g;
 
 	if (s->column[s->width - 1].role == COLUMN_CANDIDATE && s->column[s->width - 1].filled == 0)
@@ -311,8 +340,10 @@ enum status ballot_grid_end(const struct ballot_sheet *s)
 		hints[direction_hint(g.cell[r], g.width)]++;
 		single += strict_length(g.cell[r], first_bits(g.width)) == 1;
 	}
-	if (hints[HINT_POINTS] >= 5 && 4 * hints[HINT_POINTS] >= g.rows &&
-	    hints[HINT_POINTS] > 5 * (hints[HINT_RANKS] + hints[HINT_TIED_LAST])) {
+	doubts = hints[HINT_POINTS] + hints[HINT_AMBIGUOUS];
+	may_be_points = doubts >= 5 && 4 * doubts >= g.rows &&
+	                doubts > 5 * (hints[HINT_RANKS] + hints[HINT_TIED_LAST]);
+	if (may_be_points && hints[HINT_POINTS] > 2 * hints[HINT_AMBIGUOUS]) {
 		(void)ballot_file_refuse(s->file, s->fault, s->line,
 		                         "the numbers look like points, where the highest is best");
 		fault_why(s->fault, "Many ballots give the lowest number to several candidates, or give "
@@ -321,8 +352,11 @@ enum status ballot_grid_end(const struct ballot_sheet *s)
 		           "ranks.");
 		return ST_FORMAT;
 	}
-	/* Ballots whose only mark is a 1 show the direction. */
-	if (5 * single < g.rows || single <= hints[HINT_POINTS])
+	if (may_be_points)
+		ballot_file_note(s->file, "The result may be reversed: this count assumes that 1 is the "
+		                 "best rank, but the numbers look like points. If the highest number is "
+		                 "best, add --best highest.");
+	else if (5 * single < g.rows || single <= doubts)   /* a lone 1 shows the direction */
 		ballot_file_note(s->file, "This count assumes that 1 is the best rank. If the highest "
 		                 "number is best, add --best highest.");
 	return ST_OK;

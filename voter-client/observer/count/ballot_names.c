@@ -215,28 +215,39 @@ static bool is_part_of(const char *part, const char *whole)
 	return exact > 0 || longest > 4;
 }
 
+enum status ballot_file_refuse_similar(const struct ballot_file *f, struct fault *fault)
+{
+	const char *a = f->name[f->similar.rare], *b = f->name[f->similar.common];
+	const uint32_t line = f->similar.line;
+	char pair[2 * BALLOT_FILE_NAME_BYTES], typed[CLI_TYPED_BYTES];
+
+	if (is_respelling(a, b))
+		(void)ballot_file_refuse(f, fault, line, "\"%.60s\" is also spelled \"%.60s\"", a, b);
+	else
+		(void)ballot_file_refuse(f, fault, line, "\"%.60s\" may be another spelling of "
+		                         "\"%.60s\", as no ballot ranks both", a, b);
+	(void)snprintf(pair, sizeof(pair), "%s=%s", a, b);
+	fault_why(fault, "Two spellings would split a candidate's votes.");
+	fault_next(fault, "If they are the same, add --alias %s. Otherwise name the first with "
+	           "--candidate.", cli_typed(typed, pair));
+	return ST_FORMAT;
+}
+
+/* One pair of similar names is left to the count, which tries both readings. */
 static enum status check_spelling(const struct ballot_sheet *s, const struct usage *usage,
                                   unsigned int rare, unsigned int common)
 {
-	const char *a = s->file->name[rare], *b = s->file->name[common];
+	struct ballot_file *f = s->file;
+	const char *a = f->name[rare], *b = f->name[common];
 	const uint32_t line = usage[rare].rows > 0 ? usage[rare].line : s->line;
-	char pair[2 * BALLOT_FILE_NAME_BYTES], typed[CLI_TYPED_BYTES];
+	const bool is_certain = is_respelling(a, b), is_first = f->similar.line == 0;
+	const bool is_possible = !count_has(usage[rare].companions, common) &&
+	                         (is_part_of(a, b) || is_part_of(b, a));
 
-	if (ballot_sheet_is_candidate(s, a))
+	if (ballot_sheet_is_candidate(s, a) || (!is_certain && !is_possible))
 		return ST_OK;
-	if (is_respelling(a, b))
-		(void)ballot_file_refuse(s->file, s->fault, line, "\"%.60s\" is also spelled \"%.60s\"",
-		                         a, b);
-	else if (!count_has(usage[rare].companions, common) && (is_part_of(a, b) || is_part_of(b, a)))
-		(void)ballot_file_refuse(s->file, s->fault, line, "\"%.60s\" may be another spelling of "
-		                         "\"%.60s\", as no ballot ranks both", a, b);
-	else
-		return ST_OK;
-	(void)snprintf(pair, sizeof(pair), "%s=%s", a, b);
-	fault_why(s->fault, "Two spellings would split a candidate's votes.");
-	fault_next(s->fault, "If they are the same, add --alias %s. Otherwise name the first with "
-	           "--candidate.", cli_typed(typed, pair));
-	return ST_FORMAT;
+	f->similar = (struct ballot_spelling){ line, rare, common };
+	return is_first && !is_certain ? ST_OK : ballot_file_refuse_similar(f, s->fault);
 }
 
 /* An ignored column full of candidates is probably a rank with an unusual heading. */

@@ -130,6 +130,38 @@ static enum status count_duplicates(struct recount *r, struct fault *fault)
 	return st;
 }
 
+/* Similar names count as two candidates, provided that the winners do not depend on it. */
+static enum status check_similar(struct recount *r, struct fault *fault)
+{
+	struct ballot_file *f = &r->file;
+	struct ballot_row *const original = f->row, *merged = alloc_zero(f->rows, sizeof(*merged));
+	const unsigned int rare = f->similar.rare, common = f->similar.common;
+	const uint64_t winners = r->winners;
+	enum status st;
+
+	if (merged == NULL)
+		return ballot_file_lacks_memory(f, fault);
+	for (size_t i = 0; i < f->rows; i++) {
+		merged[i] = original[i];
+		merged[i].rank[common] |= merged[i].rank[rare];   /* no ballot ranks both */
+		merged[i].rank[rare] = 0;
+	}
+	f->row = merged;
+	f->withdrawn[rare] = true;
+	st = count_rows(r, f->options->duplicates, fault);
+	f->withdrawn[rare] = false;
+	f->row = original;
+	free(merged);
+	if (st == ST_NO_MEMORY)
+		return st;
+	if (st != ST_OK || r->winners != winners)
+		return ballot_file_refuse_similar(f, fault);
+	ballot_file_note(f, "\"%.60s\" may be another spelling of \"%.60s\". They were counted "
+	                 "separately; joining them with --alias gives the same winners.", f->name[rare],
+	                 f->name[common]);
+	return count_rows(r, f->options->duplicates, fault);
+}
+
 static enum status refuse_no_opinion(const struct ballot_file *f, struct fault *fault)
 {
 	const struct ballot_row *row = f->row;
@@ -150,6 +182,8 @@ enum status recount_run(struct recount *r, struct fault *fault)
 	if (f->no_opinion.ballots > 0 && r->rule != count_find("schulze"))
 		return refuse_no_opinion(f, fault);
 	st = f->duplicate_line != 0 ? count_duplicates(r, fault) : count_rows(r, DUPLICATES_ALL, fault);
+	if (st == ST_OK && f->similar.line != 0)
+		st = check_similar(r, fault);
 	if (st != ST_OK || (r->winners & f->doubtful) == 0)
 		return st;
 	(void)fault_set(fault, ST_FORMAT, "\"%.60s\" would win a seat",
