@@ -104,7 +104,10 @@ def mails(life):
     if model.stage == "voting":
         return not_mailed(life, local_time(model.closes, IN_WORDS))
     if model.stage == "published":
-        return not_mailed(life, f"Turnout: {model.turnout()} of {model.base()} ")
+        return not_mailed(life, f"Turnout: {model.turnout()} of {model.base()} ") + [
+            text for m in model.having("paper") for text in life.site.inbox(m.address)
+            if (told := re.search(r"Paper ballots counted: \d+ of (\d+)", text)) and
+            int(told[1]) != len(model.having("paper"))]
     return []
 
 

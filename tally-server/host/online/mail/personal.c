@@ -127,7 +127,8 @@ static void describe_ballot(char out[static ONLINE_TEXT], const struct reissue *
 		(void)snprintf(out, ONLINE_TEXT, words_in(l, "The tellers received an envelope from %s. "
 		               "Paper ballots counted: %u of %u. If you sent none, tell %s and somebody "
 		               "else who oversees this election."), members_name(who), day->papers_entered,
-		               day->papers_received, r->o->answer[ANSWER_ORGANISER]);
+		               (unsigned int)envelopes_count(envelopes, ENVELOPE_ACCEPTED),
+		               r->o->answer[ANSWER_ORGANISER]);
 		return;
 	}
 	(void)snprintf(out, ONLINE_TEXT, r->has_voted[index] ?
