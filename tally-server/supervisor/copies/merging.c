@@ -11,6 +11,7 @@
 #include "tally-server/host/base/state_files.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/hosted.h"
+#include "tally-server/host/lost_time.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
@@ -208,13 +209,24 @@ static enum status save_ballots(struct job *j, struct fault *fault)
 	return st;
 }
 
+/* An older disk that has run took all the time since its snapshot for an outage. */
+static enum status take_lost_time(const struct job *j, struct fault *fault)
+{
+	const struct history *newer = j->m->is_newer ? &j->other : &j->own;
+	const struct lost_time lost = lost_time_read(&newer->dir.work);
+	const enum status st = newer == j->kept || !dir_has(&newer->dir.work, STATE_OPENED) ||
+	                       is_over(j, j->kept) ? ST_OK : lost_time_save(&lost, &j->result.work);
+
+	return st == ST_OK ? ST_OK : dir_refuse(&j->result.work, fault, st, LOST_TIME_FILE);
+}
+
 static enum status merge_chains(struct job *j, struct fault *fault)
 {
 	const struct histories_lead *left = &j->left->lead;
 	const struct dir *work = &j->result.work;
 	enum status st;
 
-	if ((st = save_ballots(j, fault)) != ST_OK ||
+	if ((st = save_ballots(j, fault)) != ST_OK || (st = take_lost_time(j, fault)) != ST_OK ||
 	    (st = histories_list_orders(work, &j->kept->chain, &j->left->dir.work, &j->left->chain,
 	                                fault)) != ST_OK ||
 	    left->ballots + left->card_change_min + left->order_min == 0)
