@@ -408,7 +408,8 @@ static void put_language(const struct body *b, const struct mail_message *messag
 		line(b, "%s", words_in(tag, "This is a new code. Your earlier code no longer works."));
 	put(b->w, "\n");
 	put_instructions(b, message, tag);
-	line(b, "%s\n", words_in(tag, MAIL_CHECK_STEPS));
+	put_lines(b, words_in(tag, MAIL_CHECK_STEPS));
+	put(b->w, "\n");
 	if (message->is_online) {
 		line(b, "%s\n", words_in(tag, "Do not forward this message: anyone who has it can vote in "
 		                         "your place."));

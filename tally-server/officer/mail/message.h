@@ -74,9 +74,9 @@ bool mail_any_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
 	WORDS("You never type the fingerprint. The voting page shows it to confirm your code.")
 /* remote.md 4.5, in at most 40 words. A false voting page would rewrite its own instructions. */
 #define MAIL_CHECK_STEPS \
-	WORDS("After voting, write down your ballot number. Optional check: use your link or code " \
-	      "on another device. It must already show that number. Only then get the first " \
-	      "device's check code. Either way, find your number in the result.")
+	WORDS("After voting, write down your ballot number. Later, find it in the result.\n" \
+	      "Optional check: use your link or code on another device. It must already show that " \
+	      "number. Only then request the first device's check code. Report any problem.")
 
 enum { MAIL_TRUST_TEXT = KEY_HOLDERS_TEXT + 2048 };
 /* Writes the paragraph of an invitation or letter that says whom the member has to trust. */

@@ -143,8 +143,8 @@ static const struct outcome_text {
 		WORDS("If the other device shows the same ballot number, type this check code there within "
 		      "ten minutes.\n\nDo not share it: with your voting code, it shows how you voted.") },
 	[OUTCOME_NO_CHECK_CODE] = { SIGN_NONE, WORDS("Check on another device"),
-		WORDS("The check could not be prepared, because no server answered. Your vote still "
-		      "counts.") },
+		WORDS("The check could not be prepared, because no server answered. Try again, then tell "
+		      "the organiser.") },
 	[OUTCOME_CHECK_FAILED] = { SIGN_LOOK, WORDS("Your ballot may not say what you chose"),
 		WORDS("Try a new check code, then tell the organiser. A check code works for only ten "
 		      "minutes.") },
@@ -197,7 +197,9 @@ bool words_remote_screen(const struct session *s, struct screen *out)
 		say(out, WORDS("If the fingerprint differs, do not vote. Tell whoever announced it."));
 	} else if (s->at == AT_OLD_SLIP) {
 		out->title = words_in(l, "Type the check code");
-		out->ask = words_in(l, "Now get it from the device on which you voted.");
+		out->ask_brief = words_in(l, "Now get it from the device on which you voted.");
+		out->ask = screen_print(out, "%s %s", out->ask_brief, words_in(l, "If you cannot finish "
+		                        "this check, tell the organiser."));
 	} else if (s->at == AT_OPENED) {
 		out->title = words_in(l, "This is what your ballot says");
 		say(out, WORDS("This is the ballot that was recorded. Is this how you voted?"));

@@ -23,7 +23,8 @@ export function checkCode(s: Session, receipt: Receipt, code: string | null, unt
   const failure = [
     p(
       say(
-        "The check could not be prepared, because no server answered. " + "Your vote still counts.",
+        "The check could not be prepared, because no server answered. " +
+          "Try again, then tell the organiser.",
       ),
     ),
     help(s),
@@ -83,7 +84,8 @@ export function sameNumber(s: Session, receipt: Receipt, mistyped: Mistyped | nu
       heading(say("Type the check code")),
       p(say("Now get it from the device on which you voted.")),
       code.element,
-      note(say("That device offers it for 30 minutes, unless you have left its page.")),
+      p(say("If you cannot finish this check, tell the organiser.")),
+      note(say("That device offers a code for 30 minutes, unless you have left its page.")),
       number(receipt.tracker),
     ],
     foot: [button("check", "go", say("Show my vote"), code.submit), backToCard(s, receipt)],

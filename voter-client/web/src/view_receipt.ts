@@ -135,7 +135,7 @@ function checkSteps(s: Session, polls: Polls, receipt: Receipt): HTMLElement {
   const where =
     others === null
       ? say("Leave this page open. On another device, use your voting link or code again.")
-      : say("Leave this page open. On another device, use your code at one of these addresses:");
+      : say("Leave this page open. On another device, use another address from your invitation:");
   return card(
     "",
     say("Check your vote (optional)"),
