@@ -40,9 +40,10 @@ static enum status download(int *lock, const struct offsite *place, const char *
 	}
 	dir_empty(place->dir, DOWNLOAD);
 	if ((st = dir_make(place->dir, fault, DOWNLOAD, FILE_PRIVATE)) != ST_OK ||
-	    (st = offsite_download_to(place, "./", DOWNLOAD, options, fault)) == ST_OK)
+	    (st = offsite_download_to(place, "", DOWNLOAD, options, fault)) == ST_OK)
 		return st;
-	return fnmatch("*change_dir*No such file*", fault->what, 0) == 0 ? ST_NOT_FOUND : st;
+	/* The fault begins with the program's name. These words must be rsync's own, and not ssh's. */
+	return fnmatch("*rsync*rsync*No such file*", fault->what, 0) == 0 ? ST_NOT_FOUND : st;
 }
 
 static void end_download(int lock, const struct offsite *place)
