@@ -42,25 +42,41 @@ void guide_welcome(void)
 	talk_gap();
 }
 
-void guide_help(struct pane *out)
+/* In a checkout, `kalpis` is not on the PATH. */
+static struct phrase entry_point(void)
 {
-	pane_add(out, STYLE_PLAIN, phrase("%s %s", caveat(), real_guides().text).text);
-	pane_add(out, STYLE_PLAIN, "");
-	pane_add(out, STYLE_PLAIN, talk_word("Nodes hold no share of the key. A trustee whose node is "
-	                                     "down can still decrypt."));
+	char path[LIMIT_PATH_BYTES], typed[CLI_TYPED_BYTES];
+
+	if (sibling_path(path, "kalpis") != ST_OK || strstr(path, "/bin/kalpis") != NULL)
+		return phrase("kalpis");
+	return phrase("%s", cli_typed(typed, path));
 }
 
-static const char *voting_advice(const struct trial *t, unsigned int down)
+void guide_help(const void *trial, struct pane *out)
+{
+	char typed[CLI_TYPED_BYTES];
+
+	pane_add(out, STYLE_PLAIN, phrase("%s %s\n\n", caveat(), real_guides().text).text);
+	pane_add(out, STYLE_PLAIN, talk_word("Nodes hold no share of the key. A trustee whose node is "
+	                                     "down can still decrypt."));
+	pane_add(out, STYLE_PLAIN, "");
+	pane_add(out, STYLE_PLAIN, talk_word("Press v to vote. s starts the simulated voters, f speeds "
+	         "them up, and p pauses them. 1 to 4 kill or restart a node. c closes the polls, and d "
+	         "lets a trustee decrypt. To observe from another terminal, type:"));
+	pane_add(out, STYLE_ACCENT,
+	         phrase("  %s watch %s\n\n", entry_point().text,
+	                cli_typed(typed, ((const struct trial *)trial)->out.path)).text);
+}
+
+static const char *voting_advice(const struct trial *t, bool is_one_down)
 {
 	const unsigned int left = t->voters - t->watcher.progress.summary.live;
 
 	if (left == 0)
 		return talk_word("Everybody has voted. Press c to close the polls.");
-	if (t->user == NULL && !t->simulation.is_on && down == 0)
+	if (t->user == NULL && !t->simulation.is_on && !is_one_down)
 		return talk_word("Press v to vote at the kiosk.");
-	if (down > 0 && t->has_restarted)
-		return talk_word("Three nodes are enough. Restart the fourth, and watch it catch up.");
-	if (down > 0)
+	if (is_one_down)
 		return t->simulation.is_on ?
 		       talk_word("That node falls behind, but voting continues. Now kill a second one.") :
 		       talk_word("Three nodes are enough. Press v or s to send them ballots.");
@@ -68,7 +84,7 @@ static const char *voting_advice(const struct trial *t, unsigned int down)
 		return talk_word("Press s to let simulated voters cast the remaining ballots.");
 	if (!t->has_killed)
 		return talk_word("Every node stores every ballot. Press 1, 2, 3 or 4 to kill a node.");
-	return talk_word("Simulated voters are voting. Press f to speed them up, or s to pause.");
+	return talk_word("Simulated voters are voting. Press f to speed them up, or p to pause.");
 }
 
 static struct phrase decryption_advice(const struct trial *t)
@@ -80,32 +96,44 @@ static struct phrase decryption_advice(const struct trial *t)
 	};
 	const struct watched_progress *p = &t->watcher.progress;
 	const unsigned int done = trustee_count(p->decrypted);
+	const int next = ffs(p->due.by) - 1;
+	struct phrase step;
 
-	if (done >= TRIAL_THRESHOLD || p->due.by == 0 || (p->due.by & t->control->may_decrypt) != 0)
+	if (done >= TRIAL_THRESHOLD || next < 0 || (p->due.by & t->control->may_decrypt) != 0)
 		return phrase("%s", talk_word("The trustee checks the whole chain, and then decrypts."));
-	return phrase(talk_word(STEPS[done]), t->watcher.copy.m->trustees[ffs(p->due.by) - 1].name);
+	step = phrase(talk_word(STEPS[done]), t->watcher.copy.m->trustees[next].name);
+	return t->node[next] != 0 ? step :
+	       phrase("%s %s", step.text, talk_word("Trustees do not need their own node."));
 }
 
 static struct phrase advice_of(const struct trial *t)
 {
 	const enum election_phase phase = t->watcher.progress.summary.phase;
-	unsigned int down = 0;
+	unsigned int down = 0;   /* the number of a killed node */
 
 	for (unsigned int i = 0; i < TRIAL_TRUSTEES; i++)
-		down += t->node[i] == 0;
+		if (t->node[i] == 0)
+			down = i + 1;
 	if (t->notice != NULL)
 		return phrase("%s", t->notice);
 	if (t->is_done)
 		return phrase("%s\n%s", verdict(),
 		              talk_word("Press q to finish. The archive and the result page are saved."));
+	if (!t->control->has_quorum && t->user != NULL && t->view.own_ballot == NULL)
+		return phrase(talk_word("Your ballot is waiting for a block. Press %u to restart a node."),
+		              down);
 	if (!t->control->has_quorum)
 		return phrase("%s", talk_word("New ballots must wait, but no confirmed ballot is lost. "
 		                              "Press the number of a killed node to restart it."));
 	if (phase < PHASE_OPEN)
 		return phrase("%s", talk_word("The trustees make the key together. Each gets only a share "
 		                              "of it."));
+	if (!t->wants_close && down > 0 && t->has_restarted &&
+	    t->watcher.progress.summary.live < t->voters)
+		return phrase(talk_word("Three nodes are enough. Press %u to restart the other, and watch "
+		                        "it catch up."), down);
 	if (phase == PHASE_OPEN && !t->wants_close)
-		return phrase("%s", voting_advice(t, down));
+		return phrase("%s", voting_advice(t, down > 0));
 	if (phase == PHASE_ENDED)
 		return decryption_advice(t);
 	return phrase("%s", phase < PHASE_ENDED ? talk_word("The trustees are closing the polls.") :
@@ -128,16 +156,6 @@ void guide_advise(struct trial *t)
 		d->keys = talk_word("[b] your ballot  [←] blocks  [/] find ballot  [?] help  [q] quit");
 	else
 		d->keys = NULL;
-}
-
-/* In a checkout, `kalpis` is not on the PATH. */
-static struct phrase entry_point(void)
-{
-	char path[LIMIT_PATH_BYTES], typed[CLI_TYPED_BYTES];
-
-	if (sibling_path(path, "kalpis") != ST_OK || strstr(path, "/bin/kalpis") != NULL)
-		return phrase("kalpis");
-	return phrase("%s", cli_typed(typed, path));
 }
 
 void guide_conclude(const struct trial *t)

@@ -9,7 +9,7 @@
 void guide_welcome(void);
 /* Sets the view's advice and keys for the present state. */
 void guide_advise(struct trial *t);
-void guide_help(struct pane *out);
+void guide_help(const void *trial, struct pane *out);
 /* Prints the result, the user's ballot, the verdict and the files. */
 void guide_conclude(const struct trial *t);
 

@@ -84,7 +84,7 @@ static bool ask_number(unsigned long *out, const char *question, unsigned int ma
 	return false;
 }
 
-static bool are_distinct(const struct typed_list *names)
+bool questions_are_distinct(const struct typed_list *names)
 {
 	for (size_t i = 0; i < names->count; i++)
 		for (size_t k = 0; k < i; k++)
@@ -101,7 +101,7 @@ static bool ask_options(struct plan *p, struct plan_contest *c)
 	while (questions_ask(answer, talk_word("Options, separated by commas"),
 	                     "Ada Lovelace, Alan Turing, Emmy Noether")) {
 		questions_split(&names, answer);
-		if (names.count >= 2 && names.count <= LIMIT_OPTIONS && are_distinct(&names)) {
+		if (names.count >= 2 && names.count <= LIMIT_OPTIONS && questions_are_distinct(&names)) {
 			for (; c->options < names.count; c->options++)
 				c->option[c->options].name.in[0] = arena_text(&p->arena, names.item[c->options]);
 			return true;

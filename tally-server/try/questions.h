@@ -20,6 +20,7 @@ bool questions_ask(char answer[static TALK_LINE], const char *question, const ch
 bool questions_ask_ballot(struct form *f);
 /* Splits at semicolons if there are any, and otherwise at commas. */
 void questions_split(struct typed_list *out, const char *answer);
+bool questions_are_distinct(const struct typed_list *names);
 /* Expands "~/", and removes the quotes around a file that was dropped on the terminal. */
 struct phrase questions_path(const char *answer);
 

@@ -105,6 +105,7 @@ static enum status number_voters(struct trial *t, const struct manifest *m, size
 		          "file that exists.");
 		return ST_LIMIT;
 	}
+	free(t->voter);
 	if ((t->voter = alloc_zero(count, sizeof(*t->voter))) == NULL) {
 		(void)fault_set(fault, ST_NO_MEMORY, "not enough memory");
 		return ST_NO_MEMORY;
@@ -118,6 +119,17 @@ static enum status number_voters(struct trial *t, const struct manifest *m, size
 	return ST_OK;
 }
 
+/* The full screen would hide the reader's notes at once. */
+static enum status confirm_members(const struct trial *t, struct fault *fault)
+{
+	char answer[TALK_LINE];
+
+	if (talk_ask(answer, "The list has %u voters, from %s to %s. Press Enter to begin", t->voters,
+	             t->voter[0].name, t->voter[t->voters - 1].name) == ST_OK)
+		return ST_OK;
+	return talk_interrupted(fault);
+}
+
 /* A typed ballot has no districts, and takes whatever weights the list has. */
 static enum status read_members(struct trial *t, const struct manifest *m, const char *path,
                                 bool is_typed, struct fault *fault)
@@ -128,6 +140,7 @@ static enum status read_members(struct trial *t, const struct manifest *m, const
 	enum status st = is_typed ? voters_read_members(&list, path, fault) :
 	                            voters_read(&list, m, path, &config, fault);
 
+	findings_print(&list.found, path);
 	if (st == ST_OK)
 		st = number_voters(t, m, list.count, fault);
 	for (size_t i = 0; st == ST_OK && i < list.count; i++) {
@@ -142,6 +155,8 @@ static enum status read_members(struct trial *t, const struct manifest *m, const
 		t->voter[i].weight = from->weight;
 		t->weight_decimals = from->decimals;
 	}
+	if (st == ST_OK)
+		st = confirm_members(t, fault);
 	voters_free(&list);
 	return st;
 }
@@ -158,6 +173,8 @@ static enum status take_voters(struct trial *t, const struct manifest *m, const 
 	if (file_is_there(questions_path(answer).text))
 		return read_members(t, m, questions_path(answer).text, is_typed, fault);
 	questions_split(&names, answer);
+	if (!questions_are_distinct(&names))
+		return fault_set(fault, ST_DUPLICATE, "two voters have the same name");
 	st = number_voters(t, m, names.count, fault);
 	for (size_t i = 0; st == ST_OK && i < names.count; i++)
 		(void)snprintf(t->voter[i].name, VOTERS_NAME_BYTES, "%s", names.item[i]);

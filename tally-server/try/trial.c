@@ -109,12 +109,14 @@ static enum status start(struct trial *t, struct fault *fault)
 	}
 	for (unsigned int i = 0; st == ST_OK && i < TRIAL_TRUSTEES; i++)
 		st = nodes_start(&t->work, &t->node[i], i, fault);
+	if (st == ST_OK)   /* for `kalpis watch` in another terminal */
+		st = dir_publish(&t->out, fault, LAYOUT_GENESIS, &t->work, LAYOUT_GENESIS);
 	if (st != ST_OK || (st = layout_fingerprint(fingerprint, &t->work, fault)) != ST_OK ||
 	    (st = watcher_open(&t->watcher, dir_path(&t->work, COPY_FOLDER).text, &from,
 	                       fault)) != ST_OK)
 		return st;
 	t->watcher.wake_fd = STDIN_FILENO;
-	t->view = (struct dashboard){ .watcher = &t->watcher, .add_help = guide_help,
+	t->view = (struct dashboard){ .watcher = &t->watcher, .add_help = guide_help, .ctx = t,
 	                              .badge = talk_word("REHEARSAL: this computer holds all keys") };
 	return node_feed_start(&t->watcher, &feed, fault);
 }
@@ -127,8 +129,8 @@ static void press_while_open(struct trial *t, int key, bool is_repeated)
 
 	if (key == 'v') {
 		(void)visit_offer_card(t);   /* without a card, the advice says that all have voted */
-	} else if (key == 's' || key == 'f') {
-		t->simulation.is_on = key == 'f' || !t->simulation.is_on;
+	} else if (key == 's' || key == 'f' || key == 'p') {
+		t->simulation.is_on = key != 'p';
 		t->simulation.is_fast = key == 'f';
 	} else if (key == 'c' && ballots == 0) {
 		t->notice = talk_word("There is nothing to count yet. Press v or s first.");
@@ -213,5 +215,6 @@ enum status trial_run(struct trial *t, struct fault *fault)
 			st = press(t, key, fault);
 	}
 	end_children(t);
+	(void)dir_remove(&t->out, LAYOUT_GENESIS);
 	return st;
 }

@@ -81,10 +81,11 @@ static void add_audit(struct trial *t, const char *opening)
 	code = program_read(&t->work, output, sizeof(output),
 	                    ARGV("voter-observer", "tested", "--archive", LAYOUT_ARCHIVE,
 	                         "--fingerprint", fingerprint, opening));
-	pane_add(page, STYLE_STRONG, talk_word("Your ballot audit"));
+	pane_add(page, STYLE_STRONG, talk_word("Your earlier test ballot, which does not count"));
 	if (code == CLI_YES)
-		pane_add(page, STYLE_GOOD, talk_word("A separate program has checked that the encrypted "
-		         "ballot holds the choices below. Its number must be the one that you saw."));
+		pane_add(page, STYLE_GOOD, talk_word("A separate program has checked that the test "
+		         "ballot holds the choices below. A ballot that you cast afterwards has another "
+		         "number, and stays secret."));
 	pane_add(page, STYLE_PLAIN, "");
 	for (const char *line; (line = strsep(&rest, "\n")) != NULL;)
 		if (strncmp(line, "tracker=", strlen("tracker=")) == 0) {

@@ -76,16 +76,18 @@ static struct phrase age_of(const struct watched_source *s)
 	                       phrase(talk_word("%u min ago"), seconds / 60);
 }
 
-/* A cell for each of the newest blocks, filled if the source has shown it. */
+/* The part of the chain that the source has shown. The bar is full only if no block is missing. */
 static void draw_replica(const struct watcher *w, const struct watched_source *s, int row,
                          int column, enum style style)
 {
-	const uint64_t newest = w->progress.height;
+	const uint64_t blocks = w->progress.height + 1;
+	const uint64_t cells = blocks < REPLICA_CELLS ? blocks : REPLICA_CELLS;
 	const bool is_known = s->answered_ms != 0 && s->state != STAND_FORKED &&
 	                      s->state != STAND_FALSE;
 
-	for (uint64_t h = newest < REPLICA_CELLS ? 0 : newest - REPLICA_CELLS + 1; h <= newest; h++)
-		column = canvas_repeat(row, column, 1, style, is_known && h <= s->height ? "■" : "·");
+	for (uint64_t i = 1; i <= cells; i++)
+		column = canvas_repeat(row, column, 1, style,
+		                       is_known && i * blocks <= (s->height + 1) * cells ? "■" : "·");
 }
 
 static int draw_sources(const struct watcher *w, int row)
@@ -155,6 +157,9 @@ static void draw_block(const struct dashboard *d, const struct watched_block *b,
 	const struct watcher *w = d->watcher;
 	const bool is_selected = b->header.height == d->selected;
 	const struct phrase number = phrase(" %llu ", (unsigned long long)b->header.height);
+	const struct phrase contents = describe_contents(w, b);
+	const int margin = strchr(contents.text, ' ') != NULL ||
+	                   canvas_width(contents.text) < BOX_COLUMNS - 2;
 	char hash[2 * BLOCK_ID_BYTES + 1];
 	struct store_place own;
 
@@ -169,8 +174,8 @@ static void draw_block(const struct dashboard *d, const struct watched_block *b,
 	draw_frame(row, column, is_selected);
 	(void)put(row, column + 1, STYLE_STRONG, number.text);
 	put_right(row, column + BOX_COLUMNS - 1, STYLE_FAINT, phrase(" %.6s ", hash).text);
-	(void)canvas_wrap(row + 1, column + 2, 2, BOX_COLUMNS - 3, STYLE_PLAIN,
-	                  describe_contents(w, b).text);
+	(void)canvas_wrap(row + 1, column + 1 + margin, 2, BOX_COLUMNS - 2 - margin, STYLE_PLAIN,
+	                  contents.text);
 	(void)canvas_put(row + 3, column + 2, BOX_COLUMNS - 3, w->is_forked ? STYLE_BAD : STYLE_GOOD,
 	                 describe_signers(w, b, BOX_COLUMNS - 3).text);
 	if (d->own_ballot != NULL && watcher_find(w, &own, d->own_ballot) &&

@@ -17,7 +17,8 @@ struct dashboard {
 	enum style advice_style;
 	const char *keys;             /* in place of the usual key list */
 	const char *page_keys;        /* likewise, until the open page is closed */
-	void (*add_help)(struct pane *out);
+	void (*add_help)(const void *ctx, struct pane *out);
+	const void *ctx;
 	const uint8_t *own_ballot;    /* the number of the user's ballot */
 
 	bool is_browsing;             /* otherwise the newest block is selected */

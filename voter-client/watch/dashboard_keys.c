@@ -66,7 +66,8 @@ static void press_in_search(struct dashboard *d, int key)
 		if (base32_decode(number, sizeof(number), d->query, len) != ST_OK)
 			d->search_error = talk_word("A ballot number has 16 letters and digits.");
 		else if (!dashboard_show_ballot(d, number, talk_word("found")))
-			d->search_error = talk_word("No block so far has this ballot. Check the number.");
+			d->search_error = talk_word("No block so far has this ballot. Test ballots "
+			                            "appear after the close.");
 		d->is_searching = d->search_error != NULL;
 	} else if (key == INPUT_ESCAPE || key == INPUT_ENTER) {
 		d->is_searching = false;
@@ -85,7 +86,7 @@ static void open_help(struct dashboard *d)
 	struct pane *out = dashboard_new_page(d);
 
 	if (d->add_help != NULL)
-		d->add_help(out);
+		d->add_help(d->ctx, out);
 	pane_add(out, STYLE_PLAIN, talk_word("Each node keeps a copy of the chain, and each block "
 	         "contains the hash of the one before it. This view shows a block only after checking "
 	         "its proofs and the signatures of a quorum of nodes."));

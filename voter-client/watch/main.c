@@ -34,7 +34,7 @@ static const char *fingerprint_warning(void)
 static enum status show_screen(struct watcher *w, struct fault *fault)
 {
 	struct dashboard d = { .watcher = w, .advice = phrase("%s", fingerprint_warning()),
-	                       .advice_style = STYLE_FAINT };
+	                       .advice_style = STYLE_WARNING };
 	enum status st = ST_OK;
 
 	for (uint64_t frame_ms = 0; st == ST_OK && !canvas_must_stop;) {

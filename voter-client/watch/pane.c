@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { NAME_COLUMNS = 26, BAR_COLUMNS = 26, TEXT_COLUMNS_MAX = 100 };
+enum { NAME_COLUMNS_MIN = 25, NAME_COLUMNS_MAX = 42, VALUE_COLUMN = 57, TEXT_COLUMNS_MAX = 100 };
 
 struct phrase phrase(const char *format, ...)
 {
@@ -51,22 +51,34 @@ void pane_clear(struct pane *p)
 	*p = (struct pane){ .count = 0 };
 }
 
-static void draw_bar(const struct pane_line *line, int row)
+/* Long names take room from the bars. */
+static int name_columns(const struct pane *p)
 {
-	const int bar = 3 + NAME_COLUMNS + 1;
+	int widest = NAME_COLUMNS_MIN;
 
-	(void)canvas_put(row, 3, NAME_COLUMNS, line->style, line->text);
+	for (size_t i = 0; i < p->count; i++)
+		if (p->line[i].value[0] != '\0' && canvas_width(p->line[i].text) > widest)
+			widest = canvas_width(p->line[i].text);
+	return widest < NAME_COLUMNS_MAX ? widest : NAME_COLUMNS_MAX;
+}
+
+static void draw_bar(const struct pane_line *line, int row, int names)
+{
+	const int bar = 3 + names + 1, length = VALUE_COLUMN - bar - 1;
+
+	(void)canvas_put(row, 3, names, line->style, line->text);
 	if (line->permille == PANE_ENCRYPTED)
-		(void)canvas_repeat(row, bar, BAR_COLUMNS, STYLE_FAINT, "░");
+		(void)canvas_repeat(row, bar, length, STYLE_FAINT, "░");
 	else
-		(void)canvas_repeat(row, bar, (line->permille * BAR_COLUMNS + 999) / 1000,
+		(void)canvas_repeat(row, bar, (line->permille * length + 999) / 1000,
 		                    line->style == STYLE_PLAIN ? STYLE_FAINT : line->style, "■");
-	(void)canvas_put(row, bar + BAR_COLUMNS + 1, canvas_columns(), line->style, line->value);
+	(void)canvas_put(row, VALUE_COLUMN, canvas_columns(), line->style, line->value);
 }
 
 int pane_draw(const struct pane *p, int row, int rows, int scroll)
 {
 	const int width = canvas_columns() < TEXT_COLUMNS_MAX ? canvas_columns() - 2 : TEXT_COLUMNS_MAX;
+	const int names = name_columns(p);
 	int at = -scroll;
 
 	for (size_t i = 0; i < p->count; i++) {
@@ -79,7 +91,7 @@ int pane_draw(const struct pane *p, int row, int rows, int scroll)
 			if (line->value[0] == '\0')
 				text_wrap(text, strlen(text), (size_t)width, &take, &skip);
 			if (at >= 0 && at < rows && line->value[0] != '\0')
-				draw_bar(line, row + at);
+				draw_bar(line, row + at, names);
 			else if (at >= 0 && at < rows)
 				(void)canvas_put(row + at, 1, width, line->style,
 				                 phrase("%.*s", (int)take, text).text);
