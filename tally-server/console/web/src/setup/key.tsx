@@ -12,10 +12,9 @@ import { Dates } from "./dates.tsx";
 import { Disclosure } from "./disclosure.tsx";
 import { PaperChoice } from "./paper.tsx";
 import { Partners } from "./partners.tsx";
-import { caveatOf, MAX_PARTNERS, thresholdOf } from "./sentences.ts";
+import { caveatOf, MAX_PARTNERS, MIN_PEOPLE, thresholdOf } from "./sentences.ts";
 import { withItem } from "./steps.ts";
 
-const MIN_PEOPLE = 3;
 const MAX_PEOPLE = 7;
 
 export interface KeyProps {

@@ -133,9 +133,11 @@ export const questionLines = (q: Question): string[] =>
     ruleSentences(q).join(" "),
   ].filter(Boolean);
 
-/** A majority. While the list is incomplete, it is that of the smallest group, which is three. */
+export const MIN_PEOPLE = 3;
+
+/** A majority. While the list is incomplete, it is that of the smallest group. */
 export const thresholdOf = (key: Key | undefined): number =>
-  key?.threshold || Math.floor(Math.max(key?.people?.length ?? 0, 3) / 2) + 1;
+  key?.threshold || Math.floor(Math.max(key?.people?.length ?? 0, MIN_PEOPLE) / 2) + 1;
 
 export const MAX_PARTNERS = 3;
 
