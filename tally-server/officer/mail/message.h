@@ -75,7 +75,7 @@ bool mail_any_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
 /* remote.md 4.5, in at most 40 words. A false voting page would rewrite its own instructions. */
 #define MAIL_CHECK_STEPS \
 	WORDS("After voting, write down your ballot number. Later, find it in the result.\n" \
-	      "Optional check: use your link or code on another device. It must already show that " \
+	      "Optional check: open your link on another device and press Start. It must show that " \
 	      "number. Only then request the first device's check code. Report any problem.")
 
 enum { MAIL_TRUST_TEXT = KEY_HOLDERS_TEXT + 2048 };

@@ -41,6 +41,8 @@ export class Session {
   } | null = null;
   /** Other members of this election use the same device. */
   isAtStation = false;
+  /** The voter has confirmed the choices that a check showed. */
+  hasChecked = false;
   /** The card's public key in this election, once the code was accepted. */
   credential: Uint8Array | null = null;
   /** The URL for requesting a new link. Set once the voter has no working code, if offered. */

@@ -86,7 +86,8 @@ function message(s: Session | null, name: Message): View {
   if (name === "sending") return busy(say("Sending your vote"), say("Keep this page open."));
   if (name === "finished") {
     const line = say("This page has forgotten your code and your choices.");
-    return { body: [heading(say("You can close this page")), p(line)] };
+    const [close, checked] = [say("You can close this page"), say("You have checked your vote")];
+    return { body: [s?.hasChecked ? band("yes", checked, close) : heading(close), p(line)] };
   }
   const [shape, title, advice, retry] = problems(s)[name];
   const lost = s !== null && name === "unknown card" ? ballot.lostLink(s) : null;

@@ -13,6 +13,7 @@ import { say, timeOf } from "./words.ts";
 export function checkCode(s: Session, receipt: Receipt, code: string | null, until: number): View {
   const steps = (shown: string): Child[] => [
     p(say("If the other device shows the same number, type this code there by %s.", timeOf(until))),
+    note(say("Check code")),
     el("p", { class: "code", id: "code", translate: "no" }, inGroups(shown, 6)),
     card(
       "warn",
@@ -85,7 +86,7 @@ export function sameNumber(s: Session, receipt: Receipt, mistyped: Mistyped | nu
       p(say("Now get it from the device on which you voted.")),
       code.element,
       p(say("If you cannot finish this check, tell the organiser.")),
-      note(say("That device offers a code for 30 minutes, unless you have left its page.")),
+      note(say("A check is possible for 30 minutes after voting, if that page is still open.")),
       number(receipt.tracker),
     ],
     foot: [button("check", "go", say("Show my vote"), code.submit), backToCard(s, receipt)],
@@ -123,10 +124,13 @@ export function checked(s: Session, questions: readonly Question[], receipt: Rec
       p(say("This is the ballot that was recorded. Is this how you voted?")),
       summary(questions),
       number(receipt.tracker),
-      note(say("Last step: find this number in the result, once that is published.")),
+      p(say("Last step: find this number in the result, once that is published.")),
     ],
     foot: [
-      button("finish", "go", say("Yes, that is my vote"), () => s.finish()),
+      button("finish", "go", say("Yes, that is my vote"), () => {
+        s.hasChecked = true;
+        s.finish();
+      }),
       button("differs", "plain", say("No, it is different"), () =>
         s.go({ name: "check failed", receipt }),
       ),

@@ -1,5 +1,5 @@
 /** The screens after a ballot was sent. */
-import { band, button, card, el, fact, named, note, p } from "./dom.ts";
+import { band, button, card, el, fact, named, p } from "./dom.ts";
 import type { Child, View } from "./dom.ts";
 import type { Polls } from "./polls.ts";
 import { ballotNumber } from "./receipt.ts";
@@ -162,7 +162,7 @@ export function voted(s: Session, polls: Polls, receipt: Receipt, canCheck: bool
       band("yes", title, whoSigned(polls, receipt)),
       ...inMeeting(s),
       number(receipt.tracker),
-      note(
+      p(
         say(
           "Write it down or take a screenshot, to find your ballot in the result. " +
             "It does not show how you voted.",
