@@ -164,7 +164,7 @@ DOORS = [
                                   "common/define/manifest_details.c",
                                   "common/define/plan_rules.c", "common/define/plan_rules.h",
                                   "common/define/manifest_format4.c",
-                                  "common/define/manifest_format[56].c",
+                                  "common/define/manifest_format[567].c",
                                   "common/define/manifest_outcome.c",
                                   "common/define/manifest_ranked.c", "common/define/names.c",
                                   "tally-server/officer/import/template.c",

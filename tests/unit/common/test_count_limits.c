@@ -2,7 +2,7 @@
  * test_count_limits.c: the properties of caps and re-open nominations (outcomes.md 12.3) hold in
  * format 7, and the same search finds counterexamples in format 6.
  */
-#include "tests/unit/common/count_trial.h"
+#include "tests/unit/lib/count_trial.h"
 
 #include <string.h>
 

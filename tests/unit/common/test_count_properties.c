@@ -2,7 +2,7 @@
  * test_count_properties.c: each rule has the properties that the registry declares, and there is a
  * counterexample to each of the others (outcomes.md 12.1, 12.2).
  */
-#include "tests/unit/common/count_trial.h"
+#include "tests/unit/lib/count_trial.h"
 
 enum {
 	FOR_CANDIDATES = PROPERTY_SYMMETRY | PROPERTY_MONOTONE | PROPERTY_MAJORITY | PROPERTY_DROOP |

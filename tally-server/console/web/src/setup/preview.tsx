@@ -47,6 +47,7 @@ function contestOf(q: Question, tag: string): Contest {
       ...details(o.statement, o.link),
       cost: 0,
       size: 0,
+      picture: null,
     })),
     categories: (isMotion ? [] : (q.groups ?? [])).map(({ name, min, max }) => ({
       id: "",

@@ -1,8 +1,8 @@
 /*
  * count_trial.h: plaintext elections for the property tests: all tiny ones, and random ones.
  */
-#ifndef KALPIS_TESTS_UNIT_COMMON_COUNT_TRIAL_H
-#define KALPIS_TESTS_UNIT_COMMON_COUNT_TRIAL_H
+#ifndef KALPIS_TESTS_UNIT_LIB_COUNT_TRIAL_H
+#define KALPIS_TESTS_UNIT_LIB_COUNT_TRIAL_H
 
 #include "common/count/count.h"
 #include "tests/unit/lib/effort.h"
