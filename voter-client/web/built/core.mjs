@@ -4567,6 +4567,8 @@ var Gateways = class {
 };
 
 // src/meeting_state.ts
+var POLL_MS = 3e3;
+var OFFLINE_POLLS = 3;
 var PHASE_BYTES = 41;
 var STATES = ["waiting", "voting", "ended"];
 var isResult = (said) => typeof said?.question === "string" && typeof said.outcome === "string";
@@ -5466,8 +5468,6 @@ var Session = class {
 };
 
 // src/meeting.ts
-var POLL_MS = 3e3;
-var OFFLINE_POLLS = 3;
 var CARD_UNUSED = 0;
 var Meeting = class {
   constructor(host, origin, codes2 = []) {
