@@ -9,11 +9,11 @@
 #include "common/office/office.h"
 #include "common/text/hex.h"
 #include "crypto/rng.h"
-#include "tally-server/host/partners/offer.h"
 
 #include <string.h>
 
 #define AUTOMATIC_CLOCK LAYOUT_AUTOMATIC "/clock"
+#define PARTNER_OFFER   "offer"   /* only an election with partners has one */
 #define ANSWER_LINE     "kalpis-restore %s %s"
 
 enum { DIGEST_TEXT = 2 * 32 + 1 };
@@ -74,7 +74,8 @@ enum status count_guard_refuse(struct fault *fault)
 /* With partners, the other servers' nodes rule out a second count. */
 bool count_guard_is_held(const struct dir *settings, const struct dir *work)
 {
-	return settings != NULL && dir_has(settings, COUNT_GUARD_HELD) && !dir_has(work, OFFER_FILE);
+	return settings != NULL && dir_has(settings, COUNT_GUARD_HELD) &&
+	       !dir_has(work, PARTNER_OFFER);
 }
 
 /* --- without a record ------------------------------------------------------------------------- */

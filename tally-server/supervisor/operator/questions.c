@@ -162,9 +162,10 @@ static enum status read_file(struct setup *u, const char *path, bool is_input, s
 	enum status st = is_input ? home_read_input(&text, &len, path, CONF_FILE_BYTES, fault) :
 	                            file_read(path, &text, &len, CONF_FILE_BYTES);
 
+	if (st != ST_OK && !is_input)
+		(void)fault_set(fault, st, "%s cannot be read: %s", path, fault_reason(st));
 	if (st != ST_OK)
-		return is_input ? st :
-		       fault_set(fault, st, "%s cannot be read: %s", path, fault_reason(st));
+		return st;
 	if ((st = replace_settings(u, path, (const char *)text, len, fault)) == ST_OK)
 		conf_warn(&u->s.conf);
 	else

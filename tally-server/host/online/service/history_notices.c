@@ -4,15 +4,17 @@
  */
 #include "tally-server/host/online/service/history_notices.h"
 
+#include "common/base/alloc.h"
 #include "common/words/words.h"
 #include "tally-server/host/backup/histories.h"
-#include "tally-server/host/base/json.h"
 #include "tally-server/host/conductor/nodes.h"
 #include "tally-server/host/online/members/members.h"
 #include "tally-server/officer/register/voters.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+#define REPORT_TEXT "%s.words"   /* beside a report's transaction */
 
 enum { FILE_BYTES_MAX = 1 << 26, LIST_BYTES = ONLINE_TEXT / 2 };
 
@@ -33,7 +35,7 @@ static enum status report(struct online *o, const char *key, const char *text, s
 	if (!dir_has(work, tx) && (st = officials_report(&o->conductor, &request, tx, fault)) != ST_OK)
 		return st == ST_QUOTA ? ST_OK : st;
 	if ((st = nodes_offer(work, tx, fault)) == ST_DENIED) {
-		(void)dir_remove(work, FORMAT("%s.words", tx));
+		(void)dir_remove(work, FORMAT(REPORT_TEXT, tx));
 		(void)dir_remove(work, tx);
 		return fault_set(fault, ST_AGAIN, "the nodes do not answer");
 	}
@@ -43,26 +45,44 @@ static enum status report(struct online *o, const char *key, const char *text, s
 
 /* --- members with two ballots ----------------------------------------------------------------- */
 
-/* `numbers` maps the fingerprints of cards to ballot numbers. `member` counts from 1. */
+struct counted {
+	uint64_t print;       /* of the card */
+	const char *number;   /* of its ballot that counts */
+};
+
+struct doubles {
+	struct counted *at;   /* sorted */
+	size_t count;
+};
+
+static int by_card(const void *a, const void *b)
+{
+	const struct counted *x = a, *y = b;
+
+	return (x->print > y->print) - (x->print < y->print);
+}
+
+/* `member` counts from 1. */
 static enum status tell_member(const struct online *o, const char *key, const struct members *all,
-                               size_t member, const json_t *numbers, uint64_t print,
+                               size_t member, const struct doubles *d, uint64_t print,
                                struct fault *fault)
 {
-	char card[CREDENTIAL_FINGERPRINT_TEXT], text[ONLINE_TEXT];
+	const struct counted wanted = { .print = print };
+	const struct counted *found = bsearch(&wanted, d->at, d->count, sizeof(wanted), by_card);
+	char text[ONLINE_TEXT];
 
-	credential_fingerprint_format(card, print);
-	if (json_object_get(numbers, card) == NULL || member < 1 || member > all->count ||
+	if (found == NULL || member < 1 || member > all->count ||
 	    all->at[member - 1].address[0] == '\0')
 		return ST_OK;
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election server was restored, "
 	               "and two ballots from you were found. Only the one with this ballot number "
 	               "counts:\n\n%s\n\nIt may be the earlier one. You cannot vote again. If you "
 	               "chose differently on your other ballot, please tell the organiser: %s"),
-	               json_text(numbers, card), o->answer[ANSWER_ORGANISER]);
+	               found->number, o->answer[ANSWER_ORGANISER]);
 	return queue_for_member(&o->dir, key, member, all->at[member - 1].address, text, fault);
 }
 
-static enum status tell_members(const struct online *o, const char *key, const json_t *numbers,
+static enum status tell_members(const struct online *o, const char *key, const struct doubles *d,
                                 struct fault *fault)
 {
 	struct voters issued = { 0 };
@@ -76,12 +96,12 @@ static enum status tell_members(const struct online *o, const char *key, const j
 		                        dir_path(&o->dir.work, LAYOUT_ISSUED).text, fault);
 	queue_begin_mailing();
 	for (size_t i = 0; st == ST_OK && i < issued.count; i++)
-		st = tell_member(o, key, &all, strtoul(issued.list[i].note, NULL, 10), numbers,
+		st = tell_member(o, key, &all, strtoul(issued.list[i].note, NULL, 10), d,
 		                 issued.list[i].print, fault);
 	for (size_t member = 1; st == ST_OK && member <= all.count; member++)
 		if (dir_get(&o->dir.work, card, sizeof(card), FORMAT(STATE_MEMBER_CARD, member)) &&
 		    credential_fingerprint_parse(&print, card) == ST_OK)
-			st = tell_member(o, key, &all, member, numbers, print, fault);
+			st = tell_member(o, key, &all, member, d, print, fault);
 	st = queue_end_mailing(&o->dir, st, fault);
 	voters_free(&issued);
 	members_free(&all);
@@ -91,25 +111,26 @@ static enum status tell_members(const struct online *o, const char *key, const j
 static enum status announce_doubles(struct online *o, const char *key, char *text,
                                     struct fault *fault)
 {
-	json_t *numbers = json_object();
+	struct doubles d = { alloc_zero(strlen(text) / 2 + 1, sizeof(*d.at)), 0 };
 	char fact[ONLINE_TEXT];
 	enum status st = ST_OK;
-	size_t count = 0;
 
-	for (char *line; st == ST_OK && (line = strsep(&text, "\n")) != NULL;) {
+	if (d.at == NULL)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	for (char *line; (line = strsep(&text, "\n")) != NULL;) {
 		const char *card = strsep(&line, "\t");
 
-		count += line != NULL;
-		if (line != NULL && json_object_set_new(numbers, card, json_string(line)) != 0)
-			st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
+		if (line != NULL && credential_fingerprint_parse(&d.at[d.count].print, card) == ST_OK)
+			d.at[d.count++].number = line;
 	}
-	if (st == ST_OK && queue_key_time(&o->dir, key) == 0)
-		st = tell_members(o, key, numbers, fault);
-	json_decref(numbers);
+	qsort(d.at, d.count, sizeof(*d.at), by_card);
+	if (queue_key_time(&o->dir, key) == 0)
+		st = tell_members(o, key, &d, fault);
+	free(d.at);
 	(void)snprintf(fact, sizeof(fact), words_count(o->language, "After a restore, %zu member had "
 	               "two ballots. Only one counts, which may be the earlier one.",
 	               "After a restore, %zu members had two ballots each. Only one counts, which may "
-	               "be the earlier one.", count), count);
+	               "be the earlier one.", d.count), d.count);
 	return st == ST_OK ? report(o, key, fact, fault) : st;
 }
 
