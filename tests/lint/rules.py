@@ -6,7 +6,7 @@ Data only.  A path ending in "/" names a folder and all below it.  The longest p
 
 # The folders of the product, and where else C is written.
 PRODUCT = ["crypto/", "common/", "tally-server/", "voter-client/"]
-TREES = PRODUCT + ["tests/"]
+TREES = PRODUCT + ["tests/", "docs/site/"]
 SKIP = ["tests/lint/cases/", "build/", ".git/", "tally-server/console/web/generated/"]
 
 # Scripts and makefiles, by pattern.
