@@ -224,6 +224,7 @@ include tests/bench/bench.mk
 include tests/ct/ct.mk
 include tests/demo/demo.mk
 include tests/lint/lint.mk
+include docs/site/site.mk
 
 # --- build and installation rules ------------------------------------------------------------
 

@@ -14,8 +14,8 @@
 # for each optional program. The others are test (make lint, make test), unit (tests in C), ct, page,
 # demo, web (make demo-web), fuzz, format, deb, release, try (tests of packages), emulate and cross
 # (tests on other processors), remote (full_remote and full_online), online (make install-online),
-# full (the rest of make test-full), and all. tests/binaries/test_dependencies compares them with
-# what the targets use.
+# full (the rest of make test-full), site, and all. tests/binaries/test_dependencies compares them
+# with what the targets use.
 set -eu
 
 is_ubuntu() {
@@ -145,6 +145,10 @@ packages() {
 	fuzz  clang              libFuzzer's compiler
 	fuzz  libclang-rt-dev    libFuzzer and its sanitizers
 	format clang-format      formats C
+	site  mkdocs             builds the manual's website
+	site  mkdocs-material    its theme and search
+	site  python3-pymdownx   its code blocks and diagrams
+	site  mandoc             converts the manual pages
 	cross gcc-aarch64-linux-gnu compiles for 64-bit Arm (full_aarch64)
 	cross libc6-dev-arm64-cross its C library
 	cross qemu-user          runs those programs
@@ -166,7 +170,7 @@ packages() {
 	fi
 	# The page's TypeScript brings its tools itself.  Who has npm has Node.js, from wherever.
 	if [ "$action" = list ] || ! command -v npm >/dev/null; then
-		for group in test page; do
+		for group in test page site; do
 			echo "$group nodejs builds and tests the pages"
 			echo "$group npm installs the pages' build tools"
 		done
