@@ -177,7 +177,8 @@ static void forty_candidates_are_all_ranked(void **state)
 	assert_true(ranking_decode(&r, value, 40, 39) && r.len == 39 && r.option[38] == 1);
 	compare("ranked-all", 80, 24);
 	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 0 });
-	assert_string_equal(screen()->status, "The one that is left over comes last.");
+	assert_string_equal(screen()->status,
+	                    "Your ranking is complete. The one that is left over comes last.");
 	go(CMD_NEXT);
 	compare("ranked-all-order", 80, 24);
 	go(CMD_NEXT);
@@ -317,7 +318,7 @@ static void one_statement_opens_from_its_name(void **state)
 	manifest_free(m);
 }
 
-static void begin_capped_ranking(unsigned int count)
+static void begin_capped_ranking(const char *format, unsigned int count)
 {
 	static const char *const NAMES[] = {
 		"Łukasz Wójcik", "Zoë Müller-Brandt", "Amara Nwosu-Fitzgerald-Okonkwo", "Omar Reed",
@@ -331,16 +332,16 @@ static void begin_capped_ranking(unsigned int count)
 		(void)snprintf(contest + strlen(contest), 160, NAMED("n%u", "%s") ","
 		               EN("description", "Elect me.\\nThank you.") "}%s", i, NAMES[i],
 		               i + 1 < count ? "," : "]");
-	begin_with("\"format\":6", contest, 80, 24);
+	begin_with(format, contest, 80, 24);
 	p.s->c.can.statements = true;
 }
 
-static void six_candidates_with_statements_and_a_cap_fit_one_page(void **state)
+static void assert_six_fit(const char *format, const char *snapshot)
 {
 	static struct grid grid;
 	static struct draw_place at;
 
-	begin_capped_ranking(6);
+	begin_capped_ranking(format, 6);
 	ui_sim_step(&p, (struct session_event){ .kind = EV_OPTION, .number = 4 });
 	ui_sim_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = 1 });
 	draw_screen(&grid, &at, screen(), 80, 24, 0);
@@ -348,8 +349,14 @@ static void six_candidates_with_statements_and_a_cap_fit_one_page(void **state)
 	assert_int_equal(at.page_after, DRAW_NOWHERE);
 	for (uint16_t i = 0; i < 6; i++)
 		assert_true(at.target[i].item == i && at.target[i].rows == 1);
-	compare("capped-statements", 80, 24);
+	compare(snapshot, 80, 24);
 	manifest_free(m);
+}
+
+static void six_candidates_with_statements_and_a_cap_fit_one_page(void **state)
+{
+	assert_six_fit("\"format\":6", "capped-statements");
+	assert_six_fit("\"format\":7", "capped-statements-recount");
 }
 
 static void a_long_list_has_its_rules_once_and_next_counts_the_other_names(void **state)
@@ -358,7 +365,7 @@ static void a_long_list_has_its_rules_once_and_next_counts_the_other_names(void 
 	static struct draw_place at;
 	char row[GRID_ROW_BYTES];
 
-	begin_capped_ranking(14);
+	begin_capped_ranking("\"format\":6", 14);
 	assert_non_null(strstr(snapshot_render(screen(), 80, 24), "At most 1"));
 	draw_screen(&grid, &at, screen(), 80, 24, 1);
 	assert_int_equal(at.page_after, 5);

@@ -156,7 +156,10 @@ static void say_same(const struct session *s, struct screen *out)
 	const char *l = screen_language(s);
 
 	out->title = words_in(l, "Finish this test after the count");
-	out->ask = words_in(l, "This test ballot does not count. The machine says that it holds:");
+	/* This heads every page, so the voter reads it while the choices are on the screen. */
+	out->ask = s->c.prints_nothing ?
+		words_in(l, "This test does not count. Note its number and what the machine reports.") :
+		words_in(l, "This test does not count. Note the choices that the machine reports.");
 	out->ask_brief = words_in(l, "This test ballot does not count.");
 	words_recorded(s, out);
 	if (s->c.prints_nothing)

@@ -105,11 +105,13 @@ static struct message full(const struct session *s, struct screen *out)
 	const char *l = screen_language(s), *name = name_at_focus(s);
 	unsigned int n = s->notice_number;
 	const char *brief = screen_print(out, words_in(l, "You chose %u. Remove one first."), n);
+	const char *last = words_in(l, "The one that is left over comes last.");
 
 	/* A ballot has one rank fewer than options, because the last place is implied. */
 	if (votes_in_order(votes_contest(s, s->place)) &&
 	    n + 1 == manifest_named(votes_contest(s, s->place)))
-		return (struct message){ words_in(l, "The one that is left over comes last."), NULL };
+		return (struct message){
+			screen_print(out, "%s %s", words_in(l, "Your ranking is complete."), last), last };
 	if (name == NULL)
 		return (struct message){ brief, NULL };
 	return (struct message){
