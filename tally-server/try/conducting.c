@@ -83,7 +83,7 @@ static enum status configure(struct conductor *c, struct trial *t, struct fault 
 	*c = (struct conductor){
 		.trustees = TRIAL_TRUSTEES, .threshold = TRIAL_THRESHOLD, .hooks = &HOOKS, .ctx = t,
 		.node_host = NODES_LOOPBACK, .is_meeting = true, .leaves_nodes = true,
-		.officer = talk_word("Election officer"), .registrar = talk_word("Registrar"),
+		.officer = "Olivia", .registrar = "Robin",
 		.minutes_reason = rehearsal,
 	};
 	layout_meeting(&c->dir, &t->work, ".");

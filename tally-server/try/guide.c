@@ -6,8 +6,9 @@
 #include "common/base/cli.h"
 #include "common/base/sibling.h"
 #include "common/desk/talk.h"
+#include "common/text/base32.h"
 #include "common/text/hex.h"
-#include "tally-server/host/base/program.h"
+#include "common/text/wordlist.h"
 #include "tally-server/try/conducting.h"
 #include "voter-client/watch/describe.h"
 
@@ -74,7 +75,7 @@ static const char *voting_advice(const struct trial *t, bool is_one_down)
 
 	if (left == 0)
 		return talk_word("Everybody has voted. Press c to close the polls.");
-	if (t->user == NULL && !t->simulation.is_on && !is_one_down)
+	if (t->user_votes == 0 && !t->simulation.is_on && !is_one_down)
 		return talk_word("Press v to vote at the kiosk.");
 	if (is_one_down)
 		return t->simulation.is_on ?
@@ -119,7 +120,7 @@ static struct phrase advice_of(const struct trial *t)
 	if (t->is_done)
 		return phrase("%s\n%s", verdict(),
 		              talk_word("Press q to finish. The archive and the result page are saved."));
-	if (!t->control->has_quorum && t->user != NULL && t->view.own_ballot == NULL)
+	if (!t->control->has_quorum && t->view.own_ballots < t->user_votes)
 		return phrase(talk_word("Your ballot is waiting for a block. Press %u to restart a node."),
 		              down);
 	if (!t->control->has_quorum)
@@ -147,41 +148,60 @@ void guide_advise(struct trial *t)
 
 	d->advice = advice_of(t);
 	d->advice_style = t->notice != NULL ? STYLE_ALARM : t->is_done ? STYLE_SUCCESS : STYLE_BANNER;
-	if (phase == PHASE_OPEN && !t->wants_close)
+	if (phase == PHASE_OPEN && !t->wants_close && t->watcher.progress.summary.live == t->voters)
+		d->keys = talk_word("[c] close  [1-4] kill/restart  [←] blocks  [?] help  [q] quit");
+	else if (phase == PHASE_OPEN && !t->wants_close)
 		d->keys = talk_word("[v] vote  [s] simulate  [1-4] kill/restart  [c] close  [←] blocks  "
 		                    "[?] help  [q] quit");
 	else if (phase == PHASE_ENDED)
 		d->keys = talk_word("[d] decrypt  [1-4] kill/restart  [←] blocks  [?] help  [q] quit");
-	else if (phase == PHASE_FINAL && d->own_ballot != NULL)
+	else if (phase == PHASE_FINAL && d->own_ballots > 0)
 		d->keys = talk_word("[b] your ballot  [←] blocks  [/] find ballot  [?] help  [q] quit");
 	else
 		d->keys = NULL;
 }
 
+static void add_ballot(const struct watcher *w, struct pane *out,
+                       const uint8_t number[static BALLOT_PREFIX_BYTES])
+{
+	char text[BALLOT_TRACKER_TEXT];
+	struct store_place item;
+
+	if (!watcher_find(w, &item, number))
+		return;
+	ballot_tracker_format(text, item.tracker);
+	pane_add(out, STYLE_PLAIN, phrase(item.type == TX_TEST ?
+	         talk_word("Your test ballot %s is in block %llu, and does not count:") :
+	         talk_word("Your ballot %s is in block %llu."),
+	         text, (unsigned long long)item.height).text);
+	describe_test_item(w, out, &item);
+}
+
 void guide_conclude(const struct trial *t)
 {
-	char fingerprint[2 * ELECTION_ID_BYTES + 1], typed[CLI_TYPED_BYTES];
+	char fingerprint[2 * ELECTION_ID_BYTES + 1], typed[CLI_TYPED_BYTES], words[WORDLIST_TEXT];
 	const struct watcher *w = &t->watcher;
 	struct pane summary = { .count = 0 };
-	struct store_place own;
+	uint8_t audited[BALLOT_PREFIX_BYTES];
 
 	hex_encode(fingerprint, w->copy.m->election_id, ELECTION_ID_BYTES);
-	if (t->audited[0] != '\0' &&
-	    printf("\n%s (kalpis find)\n", talk_word("Your ballot audit")) > 0 && fflush(stdout) == 0)
-		(void)program_show(&t->out, NULL, ARGV("voter-observer", "find", t->audited, "--archive",
-		                                       LAYOUT_ARCHIVE, "--fingerprint", fingerprint));
+	wordlist_text(words, w->copy.m->election_id);
 	talk_gap();
-	if (t->view.own_ballot != NULL && watcher_find(w, &own, t->own_ballot)) {
-		describe_block(w, &summary, own.height, t->own_ballot, talk_word("your ballot"));
-		pane_add(&summary, STYLE_PLAIN, "");
-	}
 	if (watcher_election(w) != NULL && w->progress.summary.phase == PHASE_FINAL)
 		describe_totals(w, &summary);
+	pane_add(&summary, STYLE_PLAIN, "");
+	if (base32_decode(audited, sizeof(audited), t->audited, strlen(t->audited)) == ST_OK)
+		add_ballot(w, &summary, audited);
+	for (unsigned int i = 0; i < t->view.own_ballots; i++)
+		add_ballot(w, &summary, t->own_ballot[i]);
 	pane_print(&summary);
 	pane_clear(&summary);
-	printf("\n%s\n\n%s\n  %s\n", verdict(), talk_word("Open the result page in a browser:"),
+	printf("%s\n\n%s\n  %s\n", verdict(), talk_word("Open the result page in a browser:"),
 	       dir_path(&t->out, LAYOUT_INDEX).text);
-	printf("%s\n  %s verify %s \\\n    -f %s\n\n", talk_word("Check the archive yourself:"),
+	printf("%s\n  %s\n", talk_word("It should show the six words that identify this election:"),
+	       words);
+	printf("%s\n  %s verify %s \\\n    -f %s\n\n",
+	       talk_word("Check the archive yourself (this runs voter-observer verify):"),
 	       entry_point().text,
 	       cli_typed(typed, dir_path(&t->out, LAYOUT_ARCHIVE).text), fingerprint);
 	talk_indented(0, "%s", real_guides().text);

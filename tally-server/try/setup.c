@@ -186,7 +186,8 @@ static enum status ask_voters(struct trial *t, const struct manifest *m, bool is
 {
 	char answer[TALK_LINE];
 
-	while (questions_ask(answer, talk_word("Voters: a number, names, or a member list's file"),
+	while (questions_ask(answer,
+	                     talk_word("Voters: a number, names separated by commas, or a file"),
 	                     "20")) {
 		if (take_voters(t, m, answer, is_typed, fault) == ST_OK)
 			return ST_OK;

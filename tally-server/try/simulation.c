@@ -99,7 +99,7 @@ static bool start_kiosk(struct trial *t)
 /* Goes from the end of the list, because the user is offered its first unused code. */
 static struct trial_voter *next_voter(const struct trial *t)
 {
-	for (unsigned int i = t->voters; i > (t->user == NULL ? 1U : 0U); i--)
+	for (unsigned int i = t->voters; i > (t->user_votes == 0 ? 1U : 0U); i--)
 		if (!t->voter[i - 1].is_used && &t->voter[i - 1] != t->offered)
 			return &t->voter[i - 1];
 	return NULL;

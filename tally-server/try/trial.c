@@ -116,7 +116,9 @@ static enum status start(struct trial *t, struct fault *fault)
 	                       fault)) != ST_OK)
 		return st;
 	t->watcher.wake_fd = STDIN_FILENO;
+	t->watcher.shows_test_choices = true;
 	t->view = (struct dashboard){ .watcher = &t->watcher, .add_help = guide_help, .ctx = t,
+	                              .own_ballot = t->own_ballot,
 	                              .badge = talk_word("REHEARSAL: this computer holds all keys") };
 	return node_feed_start(&t->watcher, &feed, fault);
 }
@@ -128,7 +130,8 @@ static void press_while_open(struct trial *t, int key, bool is_repeated)
 	const uint32_t ballots = t->watcher.progress.summary.live;
 
 	if (key == 'v') {
-		(void)visit_offer_card(t);   /* without a card, the advice says that all have voted */
+		if (!visit_offer_card(t))
+			t->notice = talk_word("Everybody has voted. Press c to close the polls.");
 	} else if (key == 's' || key == 'f' || key == 'p') {
 		t->simulation.is_on = key != 'p';
 		t->simulation.is_fast = key == 'f';
@@ -167,8 +170,9 @@ static enum status press(struct trial *t, int key, struct fault *fault)
 		canvas_must_stop = 1;
 	else if (key == 'q')
 		t->notice = talk_word("Press q again to discard this rehearsal without a result.");
-	else if (key == 'b' && t->view.own_ballot != NULL)
-		(void)dashboard_show_ballot(&t->view, t->own_ballot, talk_word("your ballot"));
+	else if (key == 'b' && t->view.own_ballots > 0)
+		(void)dashboard_show_ballot(&t->view, t->own_ballot[t->lookups++ % t->view.own_ballots],
+		                            talk_word("your ballot"));
 	else if (key == 'd' && p->summary.phase == PHASE_ENDED)
 		t->control->may_decrypt |= p->due.by & (0U - p->due.by);   /* the lowest number */
 	else if (t->has_codes && !t->wants_close)
@@ -187,10 +191,11 @@ static enum status follow_voting(struct trial *t, struct fault *fault)
 		return ST_OK;
 	if (!t->has_codes)
 		return visit_read_codes(t, e, fault);
-	if (t->user != NULL && election_find_voter(e, t->user->place, &ballot) == ST_OK) {
-		memcpy(t->own_ballot, ballot.tracker, sizeof(t->own_ballot));
-		t->view.own_ballot = t->own_ballot;
-	}
+	for (struct trial_voter *v = t->voter; v < t->voter + t->voters; v++)
+		if (v->is_awaited && election_find_voter(e, v->place, &ballot) == ST_OK) {
+			memcpy(t->own_ballot[t->view.own_ballots++], ballot.tracker, BALLOT_PREFIX_BYTES);
+			v->is_awaited = false;
+		}
 	if (!t->wants_close || t->simulation.waiting != NULL)
 		return simulation_step(t, e, fault);
 	simulation_stop(t);

@@ -30,6 +30,7 @@ struct trial_voter {
 	uint32_t weight;
 	uint32_t place;               /* on the roll */
 	bool is_used;                 /* a ballot was cast, though it may not be in a block yet */
+	bool is_awaited;              /* the user cast it, and it is not in a block yet */
 };
 
 struct trial {
@@ -55,8 +56,9 @@ struct trial {
 	} simulation;
 
 	struct trial_voter *offered;  /* whose card is on the screen */
-	struct trial_voter *user;     /* as whom the user last voted */
-	uint8_t own_ballot[BALLOT_PREFIX_BYTES];
+	unsigned int user_votes;      /* view.own_ballots of them are in a block */
+	unsigned int lookups;         /* how often `b` was pressed */
+	uint8_t own_ballot[TRIAL_VOTERS_MAX][BALLOT_PREFIX_BYTES];
 	char audited[BALLOT_TRACKER_TEXT];   /* the number of the user's last test ballot, or "" */
 	bool has_killed, has_restarted, wants_close, is_done;
 	int last_key;

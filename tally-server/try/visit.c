@@ -9,7 +9,9 @@
 #include "common/text/hex.h"
 #include "tally-server/host/base/program.h"
 #include "tally-server/officer/cards/card_files.h"
+#include "voter-client/watch/describe.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 
@@ -66,6 +68,10 @@ bool visit_offer_card(struct trial *t)
 	pane_add(page, STYLE_PLAIN, phrase(talk_word("Could the kiosk cheat? Once your ballot is "
 	         "locked, choose \"%s\" to audit it. The kiosk must then reveal what it encrypted, and "
 	         "you vote again."), talk_word("Test this machine")).text);
+	pane_add(page, STYLE_PLAIN, "");
+	pane_add(page, STYLE_PLAIN, talk_word("The kiosk is made for a polling place. In this "
+	         "rehearsal, the code above is your voting card, and there are no paper slips or poll "
+	         "workers."));
 	t->view.page_keys = talk_word("[Enter] go to the kiosk  [Esc] back");
 	return true;
 }
@@ -75,6 +81,8 @@ static void add_audit(struct trial *t, const char *opening)
 	static char output[OUTPUT_BYTES];
 	struct pane *page = &t->view.page;
 	char fingerprint[2 * ELECTION_ID_BYTES + 1], *rest = output;
+	uint8_t *wire;
+	size_t len;
 	int code;
 
 	hex_encode(fingerprint, t->watcher.copy.m->election_id, ELECTION_ID_BYTES);
@@ -91,9 +99,14 @@ static void add_audit(struct trial *t, const char *opening)
 		if (strncmp(line, "tracker=", strlen("tracker=")) == 0) {
 			(void)snprintf(t->audited, sizeof(t->audited), "%s", line + strlen("tracker="));
 			pane_add(page, STYLE_ACCENT, t->audited);
-		} else if (strncmp(line, "kiosk=", strlen("kiosk=")) != 0) {
-			pane_add(page, code == CLI_YES ? STYLE_PLAIN : STYLE_BAD, line);
+		} else if (code != CLI_YES) {
+			pane_add(page, STYLE_BAD, line);
 		}
+	if (code == CLI_YES && dir_read(&t->work, opening, &wire, &len, LIMIT_TX_BYTES) == ST_OK) {
+		describe_test(t->watcher.copy.m, page, wire, len);
+		free(wire);
+	}
+	pane_add(page, STYLE_PLAIN, "");
 }
 
 static void read_facts(struct trial *t, struct trial_voter *v)
@@ -107,9 +120,8 @@ static void read_facts(struct trial *t, struct trial_voter *v)
 		if (strncmp(line, "opening=", strlen("opening=")) == 0)
 			add_audit(t, line + strlen("opening="));
 		if (strcmp(line, "fate=CAST") == 0 || strcmp(line, "fate=RECORDED") == 0) {
-			v->is_used = true;
-			t->user = v;
-			t->view.own_ballot = NULL;
+			t->user_votes += !v->is_used;
+			v->is_used = v->is_awaited = true;
 		}
 	}
 }

@@ -161,14 +161,16 @@ static void draw_block(const struct dashboard *d, const struct watched_block *b,
 	const int margin = strchr(contents.text, ' ') != NULL ||
 	                   canvas_width(contents.text) < BOX_COLUMNS - 2;
 	char hash[2 * BLOCK_ID_BYTES + 1];
-	struct store_place own;
 
 	hex_encode(hash, b->id, sizeof(b->id));
 	if (b->header.height > 0 && column > 1)
 		(void)put(is_compact ? row : row + 2, column - 2, STYLE_FAINT, "◄─");
 	if (is_compact) {
-		(void)put(row, column, is_selected ? STYLE_BANNER : STYLE_PLAIN,
-		          phrase("[%-9s%.6s ]", number.text, hash).text);
+		const enum style style = is_selected ? STYLE_BANNER : STYLE_PLAIN;
+
+		(void)put(row, column, style, phrase("[%*s]", BOX_COLUMNS - 2, "").text);
+		(void)canvas_put(row, column + 1, BOX_COLUMNS - 2, style,
+		                 phrase("%s%s", number.text + 1, contents.text).text);
 		return;
 	}
 	draw_frame(row, column, is_selected);
@@ -178,8 +180,7 @@ static void draw_block(const struct dashboard *d, const struct watched_block *b,
 	                  contents.text);
 	(void)canvas_put(row + 3, column + 2, BOX_COLUMNS - 3, w->is_forked ? STYLE_BAD : STYLE_GOOD,
 	                 describe_signers(w, b, BOX_COLUMNS - 3).text);
-	if (d->own_ballot != NULL && watcher_find(w, &own, d->own_ballot) &&
-	    own.height == b->header.height)
+	if (dashboard_own_ballot(d, b->header.height) != NULL)
 		(void)canvas_put(row + 4, column + 1, BOX_COLUMNS - 2, STYLE_BANNER,
 		                 phrase(" %s ", talk_word("your ballot")).text);
 }

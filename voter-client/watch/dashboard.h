@@ -19,7 +19,8 @@ struct dashboard {
 	const char *page_keys;        /* likewise, until the open page is closed */
 	void (*add_help)(const void *ctx, struct pane *out);
 	const void *ctx;
-	const uint8_t *own_ballot;    /* the number of the user's ballot */
+	uint8_t (*own_ballot)[BALLOT_PREFIX_BYTES];   /* the numbers of the user's ballots */
+	unsigned int own_ballots;
 
 	bool is_browsing;             /* otherwise the newest block is selected */
 	uint64_t selected;
@@ -41,6 +42,8 @@ struct pane *dashboard_new_page(struct dashboard *d);
 /* Opens a ballot's block. False if the chain has no such ballot. */
 bool dashboard_show_ballot(struct dashboard *d, const uint8_t number[static BALLOT_PREFIX_BYTES],
                            const char *mark);
+/* The number of one of the user's ballots in this block, or NULL. */
+const uint8_t *dashboard_own_ballot(const struct dashboard *d, uint64_t height);
 void dashboard_free(struct dashboard *d);
 
 #endif

@@ -34,6 +34,16 @@ static void select_block(struct dashboard *d, int64_t height)
 	d->selected = (uint64_t)(height < 0 ? 0 : height < newest ? height : newest);
 }
 
+const uint8_t *dashboard_own_ballot(const struct dashboard *d, uint64_t height)
+{
+	struct store_place place;
+
+	for (unsigned int i = 0; i < d->own_ballots; i++)
+		if (watcher_find(d->watcher, &place, d->own_ballot[i]) && place.height == height)
+			return d->own_ballot[i];
+	return NULL;
+}
+
 static void open_block(struct dashboard *d, const uint8_t *marked, const char *mark)
 {
 	describe_block(d->watcher, dashboard_new_page(d), d->selected, marked, mark);
@@ -98,17 +108,21 @@ static void open_help(struct dashboard *d)
 		                                  talk_word(KEYS[i][1])).text);
 	}
 	pane_add(out, STYLE_PLAIN, "");
+	pane_add(out, STYLE_PLAIN, talk_word("A trustee holds a share of the key that decrypts the "
+	                                     "result."));
 	describe_trust(d->watcher, out);
 }
 
-static void open_copy(struct dashboard *d, const struct pane *from)
+static void open_copy(struct dashboard *d, const char *title, const struct pane *from)
 {
 	struct pane *out = dashboard_new_page(d);
 
+	pane_add(out, STYLE_STRONG, title);
+	pane_add(out, STYLE_PLAIN, "");
 	for (size_t i = 0; i < from->count; i++)
 		pane_add_bar(out, from->line[i].style, from->line[i].text, from->line[i].permille,
 		             from->line[i].value);
-	if (out->count == 0)
+	if (from->count == 0)
 		pane_add(out, STYLE_PLAIN, talk_word("There is nothing to show so far."));
 }
 
@@ -121,7 +135,7 @@ static bool press_in_page(struct dashboard *d, int key)
 		d->scroll += (key == INPUT_PAGE_UP ? -1 : 1) * (canvas_rows() - 5);
 	} else if ((key == INPUT_LEFT || key == INPUT_RIGHT) && d->is_block_page) {
 		select_block(d, (int64_t)d->selected + (key == INPUT_LEFT ? -1 : 1));
-		open_block(d, d->own_ballot, talk_word("your ballot"));
+		open_block(d, dashboard_own_ballot(d, d->selected), talk_word("your ballot"));
 	} else if (key == INPUT_ESCAPE || key == INPUT_ENTER || key == 'q') {
 		(void)dashboard_new_page(d);
 	} else {
@@ -145,14 +159,16 @@ bool dashboard_press(struct dashboard *d, int key)
 	} else if (key == INPUT_HOME || key == INPUT_END || key == INPUT_ESCAPE) {
 		select_block(d, key == INPUT_HOME ? 0 : INT64_MAX);
 	} else if (key == INPUT_ENTER) {
-		open_block(d, d->own_ballot, talk_word("your ballot"));
+		open_block(d, dashboard_own_ballot(d, d->selected), talk_word("your ballot"));
 	} else if (key == '/') {
 		memset(d->query, 0, sizeof(d->query));
 		d->is_searching = true;
 	} else if (key == '?') {
 		open_help(d);
-	} else if (key == 'r' || key == '!') {
-		open_copy(d, key == 'r' ? &d->totals : &d->watcher->alerts);
+	} else if (key == 'r') {
+		open_copy(d, talk_word("Questions and results"), &d->totals);
+	} else if (key == '!') {
+		open_copy(d, talk_word("Alerts and reports"), &d->watcher->alerts);
 	} else {
 		return false;
 	}

@@ -11,6 +11,7 @@
 #include "common/office/key_holders.h"
 #include "common/office/office.h"
 #include "common/text/hex.h"
+#include "common/text/wordlist.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 
@@ -234,13 +235,27 @@ static void add_hash(struct pane *out, const char *heading, const uint8_t id[sta
 	pane_add(out, STYLE_PLAIN, phrase("  %s", hash).text);
 }
 
+static bool has_shared_label(enum tx_type type)
+{
+	for (unsigned int other = 0; other <= UINT8_MAX; other++)
+		if (other != type && strcmp(listing_label((enum tx_type)other), listing_label(type)) == 0)
+			return true;
+	return false;
+}
+
 static void add_item(struct pane *out, const struct store_place *item, const char *mark)
 {
 	const char *label = talk_word(listing_label(item->type));
 	char number[BALLOT_TRACKER_TEXT];
 
 	if (!item->has_tracker) {
-		pane_add(out, STYLE_PLAIN, phrase("  %s (%s)", label, tx_type_name(item->type)).text);
+		pane_add(out, STYLE_PLAIN, has_shared_label(item->type) ?
+		         phrase("  %s (%s)", label, tx_type_name(item->type)).text :
+		         phrase("  %s", label).text);
+		if (item->type == TX_CLOSE || item->type == TX_END)
+			pane_add(out, STYLE_FAINT, talk_word("After the polls close, kiosks send their "
+			         "remaining ballots, test ballots and reports. Then voting ends, and no ballot "
+			         "can be added."));
 		return;
 	}
 	ballot_tracker_format(number, item->tracker);
@@ -275,8 +290,11 @@ void describe_block(const struct watcher *w, struct pane *out, uint64_t height,
 			         phrase("  %u  %s", i + 1, describe_operator(w->copy.m, i).text).text);
 	pane_add(out, STYLE_FAINT,
 	         b.header.n_items > 0 ? talk_word("Contents") : talk_word("Empty block"));
-	if (has_mark)   /* first, so that it is on the screen */
+	if (has_mark) {   /* first, so that it is on the screen */
 		add_item(out, &found, mark);
+		if (w->shows_test_choices)
+			describe_test_item(w, out, &found);
+	}
 	for (uint32_t i = 0; watcher_item(w, &item, &b, i); i++)
 		if (!has_mark || item.leaf != found.leaf)
 			add_item(out, &item, NULL);
@@ -325,7 +343,7 @@ static void add_result(struct pane *out, const struct result *r, struct result_l
 
 		if (c > r->contests)
 			pane_add(out, STYLE_PLAIN, "");
-		pane_add(out, STYLE_STRONG,
+		pane_add(out, STYLE_ACCENT,
 		         phrase("%s%s %s", title.text, strchr(title.text, '?') != NULL ? "" : ":",
 		                result_headline(text, c, l)).text);
 		for (unsigned int way = 0; way < c->ways; way++)
@@ -362,11 +380,13 @@ void describe_totals(const struct watcher *w, struct pane *out)
 
 void describe_trust(const struct watcher *w, struct pane *out)
 {
-	char fingerprint[OFFICE_FINGERPRINT_TEXT], holders[KEY_HOLDERS_TEXT];
+	char fingerprint[OFFICE_FINGERPRINT_TEXT], holders[KEY_HOLDERS_TEXT], words[WORDLIST_TEXT];
 
 	office_fingerprint_format(fingerprint, w->copy.m->election_id);
 	pane_add(out, STYLE_PLAIN, key_holders_sentence(holders, w->copy.m, words_user_language()));
 	pane_add(out, STYLE_FAINT, talk_word("Fingerprint of this election"));
 	pane_add(out, STYLE_PLAIN, phrase("  %.39s", fingerprint).text);
 	pane_add(out, STYLE_PLAIN, phrase("  %s", fingerprint + 40).text);
+	wordlist_text(words, w->copy.m->election_id);
+	pane_add(out, STYLE_PLAIN, phrase("  %s", words).text);
 }

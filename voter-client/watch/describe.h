@@ -29,6 +29,10 @@ struct phrase describe_signers(const struct watcher *w, const struct watched_blo
 void describe_block(const struct watcher *w, struct pane *out, uint64_t height,
                     const uint8_t *marked, const char *mark);
 /* The result, or the options with encrypted totals. Needs watcher_election. */
+/* The choices that a test ballot reveals. Its transaction must have been verified. */
+void describe_test(const struct manifest *m, struct pane *out, const uint8_t *wire, size_t len);
+/* The same for an item of the chain. Adds nothing unless it is a test ballot. */
+void describe_test_item(const struct watcher *w, struct pane *out, const struct store_place *item);
 void describe_totals(const struct watcher *w, struct pane *out);
 /* Who can decrypt, and the fingerprint. */
 void describe_trust(const struct watcher *w, struct pane *out);

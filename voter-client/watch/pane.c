@@ -106,11 +106,12 @@ void pane_print(const struct pane *p)
 {
 	for (size_t i = 0; i < p->count; i++) {
 		const struct pane_line *line = &p->line[i];
+		const uint8_t indent = (uint8_t)strspn(line->text, " ");
 
 		if (line->value[0] != '\0')
 			talk_indented(2, "%s: %s", line->text, line->value + strspn(line->value, " "));
 		else if (line->text[0] != '\0')
-			talk_indented(0, "%s", line->text);
+			talk_indented(indent, "%s", line->text + indent);
 		else
 			talk_gap();
 	}

@@ -54,6 +54,7 @@ struct watcher {
 	const char *evidence_folder;  /* unless NULL: where a node keeps its evidence */
 	uint64_t evidence_ms;
 	int wake_fd;                  /* the keyboard, or -1; set it before starting a feed */
+	bool shows_test_choices;      /* only in `kalpis try`, because `kalpis chain` omits them */
 	struct node_feed *nodes;      /* at most one feed is set */
 	struct gateway_feed *gateways;
 };
