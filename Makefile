@@ -34,6 +34,8 @@ endif
 CSTD  := -std=c17 -D_GNU_SOURCE
 WARN  := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wvla -Wstrict-prototypes \
          -Wmissing-prototypes -Wundef -Wswitch-enum $(if $(filter 1,$(WERROR)),-Werror)
+# Enumeration constants have type int in C, but newer versions of clang apply C++'s rules to them.
+WARN  += $(if $(findstring clang,$(CC)),-Wno-enum-float-conversion -Wno-enum-enum-conversion)
 HARD  := -fPIE -fstack-protector-strong -fno-common -fstack-clash-protection
 HARD  += $(if $(filter x86_64,$(ARCH)),-fcf-protection)
 HARD  += $(if $(filter aarch64,$(ARCH)),-mbranch-protection=standard)

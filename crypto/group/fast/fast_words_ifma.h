@@ -55,12 +55,12 @@ static WORDS_INLINE struct words words_or(struct words a, struct words b)
 
 static WORDS_INLINE struct words words_shl(struct words a, unsigned int bits)
 {
-	return (struct words){ _mm512_slli_epi64(a.all, bits) };
+	return (struct words){ _mm512_slli_epi64(a.all, (uint8_t)bits) };
 }
 
 static WORDS_INLINE struct words words_shr(struct words a, unsigned int bits)
 {
-	return (struct words){ _mm512_srli_epi64(a.all, bits) };
+	return (struct words){ _mm512_srli_epi64(a.all, (uint8_t)bits) };
 }
 
 /* --- sum + the lower or upper 52 bits of the product of two 52-bit factors -------------------- */
