@@ -281,7 +281,7 @@ test:   ## build and run the tests; ONLY="online mix" selects programs, and CASE
 
 test-quick:   ## before each commit: the unit tests, and one election from end to end
 	$(Q).ci/deps.sh install core server fonts unit demo
-	$(Q)+$(SUBMAKE) $(TESTS) $(DEMO_DEPS) $(CURVE)
+	$(Q)+$(SUBMAKE) $(if $(V),,-s) $(TESTS) $(DEMO_DEPS) $(CURVE)
 	$(Q)$(RUN_TESTS) $(LONGEST) tests/e2e/test_election_one_option $(filter-out $(LONGEST),$(TESTS))
 
 # $(call unpacked_belenios,FOLDER): write a script that starts the belenios-tool unpacked there.
