@@ -5238,6 +5238,8 @@ var Session = class {
     __publicField(this, "turn", null);
     /** Other members of this election use the same device. */
     __publicField(this, "isAtStation", false);
+    /** The voter has confirmed the choices that a check showed. */
+    __publicField(this, "hasChecked", false);
     /** The card's public key in this election, once the code was accepted. */
     __publicField(this, "credential", null);
     /** The URL for requesting a new link. Set once the voter has no working code, if offered. */
