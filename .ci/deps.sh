@@ -89,7 +89,9 @@ packages() {
 	test  clang              compiles the pages' WebAssembly
 	page  clang              compiles the pages' WebAssembly
 	test  lld                links the pages' WebAssembly
+	test  zopfli             compresses the result page's verifier
 	page  lld                links the pages' WebAssembly
+	page  zopfli             compresses the result page's verifier
 	test  chromium           tests the pages in a browser
 	test  wabt               instruments the voting page's WebAssembly (test_prover_trace)
 	test  curl               tests the address of a meeting with phones

@@ -30,7 +30,7 @@ $(BUILD)/page/%.wasm: $(wildcard $(PAGE)/wasm/*.c $(PAGE)/wasm/*.h) $(PAGE)/page
 	$(Q)LC_ALL=C sed 's/\xfd\xcf\x01/\xfd\x87\x02/g' $@.draft > $@
 
 $(BUILD)/page/%.gz: $(BUILD)/page/%
-	$(Q)gzip -9n < $< > $@
+	$(Q)zopfli -c $< > $@
 
 # The same modules, bundled for tests that run in Node.js.
 $(BUILD)/page/core.mjs: $(PAGE_SRC) $(PAGE_TOOLS)
