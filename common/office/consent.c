@@ -7,6 +7,7 @@
 #include "common/define/rule_words.h"
 #include "common/define/terms.h"
 #include "common/text/bidi.h"
+#include "common/text/hex.h"
 #include "common/words/words.h"
 
 #include <stdarg.h>
@@ -177,6 +178,16 @@ static void put_details(const struct consent *c, enum consent_kind kind,
 		put(c, kind, "", words_in(c->language, "Link: %s"), details->link);
 }
 
+static void put_picture(const struct consent *c, enum consent_kind kind, const uint8_t *hash)
+{
+	char digits[2 * HASH256_BYTES + 1];
+
+	if (hash == NULL)
+		return;
+	hex_encode(digits, hash, HASH256_BYTES);
+	put(c, kind, "", words_in(c->language, "Picture with the SHA-256 hash %s"), digits);
+}
+
 static void put_option(const struct consent *c, const struct manifest_contest *contest, uint16_t i)
 {
 	const struct manifest_option *option = &contest->options[i];
@@ -201,6 +212,7 @@ static void put_option(const struct consent *c, const struct manifest_contest *c
 			put(c, CONSENT_OPTION_NOTE, "", "%s", name.text);
 	}
 	put_details(c, CONSENT_OPTION_NOTE, &option->details);
+	put_picture(c, CONSENT_OPTION_NOTE, option->picture);
 }
 
 static void put_contest(const struct consent *c, uint16_t index)
@@ -228,6 +240,7 @@ void consent_ballot(const struct consent *c)
 	const struct manifest *m = c->m;
 
 	put_details(c, CONSENT_NOTE, &m->details);
+	put_picture(c, CONSENT_NOTE, m->logo);
 	for (uint16_t i = 0; i < m->contests_len; i++)
 		put_contest(c, i);
 	if (m->languages_len == 1)
