@@ -14,6 +14,7 @@
 
 #include <netdb.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define SYSTEMD_RUNNING "/run/systemd/system"
 #define FORGED_CLIENT "192.0.2.1"   /* reserved for documentation */
@@ -32,6 +33,21 @@ bool site_check_is_running(const struct dir *home)
 	return st == ST_AGAIN;
 }
 
+/* Without D-Bus, systemctl answers only root, so systemd's own links are read as well. */
+static bool is_active(const char *unit)
+{
+	struct stat link;
+
+	return lstat(FORMAT("/run/systemd/units/invocation:%s.service", unit), &link) == 0 ||
+	       tool_is_unit(unit, "active");
+}
+
+static bool is_enabled(const char *unit)
+{
+	return file_is_there(FORMAT("/etc/systemd/system/multi-user.target.wants/%s.service", unit)) ||
+	       tool_is_unit(unit, "enabled");
+}
+
 static enum status check_units(const struct settings *s, struct fault *fault)
 {
 	const bool uses_caddy = s->proxy.kind == PROXY_NONE;
@@ -40,10 +56,9 @@ static enum status check_units(const struct settings *s, struct fault *fault)
 	enum status st = ST_OK;
 
 	for (size_t i = 0; st == ST_OK && i < sizeof(units) / sizeof(units[0]); i++)
-		if (!tool_is_unit(units[i], "active"))
+		if (!is_active(units[i]))
 			st = fault_set(fault, ST_CONFIG, "the service %s is not running", units[i]);
-	if (st == ST_OK &&
-	    (!tool_is_unit(units[0], "enabled") || (uses_caddy && !tool_is_unit("caddy", "enabled"))))
+	if (st == ST_OK && (!is_enabled(units[0]) || (uses_caddy && !is_enabled("caddy"))))
 		st = fault_set(fault, ST_CONFIG, "the server will not start when this machine restarts");
 	if (st != ST_OK)
 		fault_next(fault, "Run: %s", FORMAT("sudo systemctl enable --now kalpis-server%s",
