@@ -102,14 +102,19 @@ static void ask_witnesses(const struct settings *s)
 {
 	struct lineage_mark other;
 	struct fault ignored;
+	bool is_stale, is_newest = false;
 
 	(void)!lineage_create(s, NULL);   /* or at the next check */
-	shared->must_stop = challenge_finds_other(&other, shared->nonce, s) &&
-	                    !stale_is_set(&s->home) &&
-	                    stale_set(s, STALE_ADDRESS, &other, NULL) != ST_OK;
-	if (copy_check_state(&s->home) == COPY_CHECK_STOPPED || !has_destination(s) ||
-	    (!backups_have_begun(&s->home) && !questions_has_elections(&s->home)) ||
-	    destination_check(&other, s, &ignored) != ST_OK)
+	is_stale = challenge_finds_other(&other, shared->nonce, s);
+	if (is_stale && !stale_is_set(&s->home)) {
+		(void)!stale_set(s, STALE_ADDRESS, &other, NULL);   /* must_stop covers a failure */
+	} else if (!stale_is_set(&s->home) && has_destination(s) &&
+	           (backups_have_begun(&s->home) || questions_has_elections(&s->home))) {
+		is_newest = destination_check(&other, s, &ignored) == ST_OK;
+		is_stale = !destination_is_known(s, &other);
+	}
+	shared->must_stop = is_stale && !stale_is_set(&s->home);
+	if (!is_newest)
 		return;
 	shared->has_reached = true;
 	claim_if_restored(s);

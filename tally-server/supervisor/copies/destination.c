@@ -77,14 +77,15 @@ enum status destination_read(struct lineage_mark *out, const struct settings *s,
 	return st;
 }
 
-/* Releases up to 0.6.0 wrote no marks. Until the first one, this looks for a sound part that is
- * later than all of this disk's, and gives its time in *out. */
+/* Releases up to 0.6.0 wrote no marks, and a mark can be lost. This then looks for a sound part
+ * that is later than this disk's last upload, and gives its time in *out. */
 static enum status find_unmarked(struct lineage_mark *out, const struct settings *s,
                                  const struct offsite *place, struct fault *fault)
 {
 	struct file_names names = { 0 };
 	struct parts own, remote;
 	struct part_name sent;
+	struct lineage l;
 	uint64_t known_s;
 	enum status st;
 	int lock;
@@ -94,7 +95,11 @@ static enum status find_unmarked(struct lineage_mark *out, const struct settings
 	if ((st = parts_open(&own, &s->home, s->backup_key, fault)) != ST_OK ||
 	    (st = parts_list(&own, &names, fault)) != ST_OK)
 		return st;
-	known_s = generations_parse(parts_find(&names, PARTS_SERVER).text).unix_s;
+	/* An upload of 0.6.0 may have been cut off before it was recorded. */
+	lineage_read(&l, s);
+	known_s = l.last.serial != 0 ? 0 :
+	          generations_parse(parts_find(&names, PARTS_SERVER).text).unix_s;
+	lineage_wipe(&l);
 	file_names_free(&names);
 	remote = own;
 	remote.folder = dir_child(place->dir, FORMAT(DOWNLOAD "/%s", own.name));
@@ -115,23 +120,29 @@ static enum status find_unmarked(struct lineage_mark *out, const struct settings
 	return st;
 }
 
-/* The lineage is read after each download, because a backup may add a mark meanwhile. */
+/* The lineage is read after the download, because a backup may add a mark meanwhile. */
+bool destination_is_known(const struct settings *s, const struct lineage_mark *found)
+{
+	struct lineage l;
+
+	lineage_read(&l, s);
+	const bool is_known = found->serial != 0 ? lineage_knows(&l, found) : found->unix_min == 0;
+
+	lineage_wipe(&l);
+	return is_known;
+}
+
 enum status destination_check(struct lineage_mark *out, const struct settings *s,
                               struct fault *fault)
 {
 	const struct dir work = dir_child(&s->home, PARTS_WORK);
 	const struct offsite place = backups_destination(s, &work);
 	enum status st = destination_read(out, s, &place, fault);
-	struct lineage l;
 	bool is_known;
 
-	lineage_read(&l, s);
-	if (st == ST_OK && out->serial == 0 && l.last.serial == 0) {
+	if (st == ST_OK && out->serial == 0)
 		st = find_unmarked(out, s, &place, fault);
-		lineage_read(&l, s);
-	}
-	is_known = out->serial != 0 ? lineage_knows(&l, out) : out->unix_min == 0 || l.last.serial != 0;
-	lineage_wipe(&l);
+	is_known = destination_is_known(s, out);
 	if (!is_known && !stale_is_set(&s->home) &&
 	    (st = stale_set(s, STALE_BACKUP, out, fault)) != ST_OK)
 		return st;

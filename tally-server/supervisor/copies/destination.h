@@ -23,5 +23,7 @@ MUST_USE enum status destination_claim(const struct settings *s, const char *par
 /* Saves the lineage, and uploads its last mark without any check. */
 MUST_USE enum status destination_write(const struct settings *s, const struct lineage *l,
                                        struct fault *fault);
+/* Is what destination_check found part of this disk's own history? True if it found nothing. */
+bool destination_is_known(const struct settings *s, const struct lineage_mark *found);
 
 #endif
