@@ -140,9 +140,13 @@ static bool has_descriptions(const struct manifest *m)
 	return has_one;
 }
 
-bool pages_print(const struct manifest *m, bool is_folded)
+void pages_print_rules(const struct manifest *m)
 {
 	show_rules(m, key_holders_have_one_operator(m));
+}
+
+bool pages_print_ballot(const struct manifest *m, bool is_folded)
+{
 	for (uint16_t l = 0; l < m->languages_len; l++) {
 		talk_gap();
 		show_ballot(m, l, is_folded);

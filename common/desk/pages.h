@@ -10,9 +10,10 @@
 /* Shows the rules, and then the ballot in each language, one page at a time.  ST_DENIED: the user
  * gave up.  Unless `changes` is NULL, the user can stop to make a correction, which sets it. */
 MUST_USE enum status pages_ballot(const struct manifest *m, bool *changes);
-/* Prints the same pages without prompts. is_folded leaves out descriptions and statements, and
- * the result says whether there were any. */
-bool pages_print(const struct manifest *m, bool is_folded);
+/* These print the same pages without prompts. is_folded leaves out descriptions and statements,
+ * and the result says whether there were any. */
+void pages_print_rules(const struct manifest *m);
+bool pages_print_ballot(const struct manifest *m, bool is_folded);
 /*
  * Shows five of the six words on the election's poster, and asks for the sixth.  ST_ELECTION: a
  * wrong word was typed twice.  ST_AGAIN: the answer was empty.

@@ -188,7 +188,7 @@ static void show_warnings(const struct manifest *m)
 			talk_say(TALK_PLAIN, "%s", fault_word(manifest_warning_text(warnings[i])));
 }
 
-/* Scripts expect one prompt here. The advice on the key waits for it, because the pages would
+/* Scripts expect one prompt here. The advice on the key heads the first page, which would
  * otherwise scroll it away. */
 static enum status read_ballot(const struct manifest *m)
 {
@@ -196,21 +196,21 @@ static enum status read_ballot(const struct manifest *m)
 	bool wants_all = false;
 	enum status st;
 
-	do {
-		bool has_more;
-
-		talk_gap();
-		pager_begin();
-		has_more = pages_print(m, !wants_all);
-		talk_gap();
-		show_warnings(m);
-		advise_backup();
-		if (!has_more)
-			return talk_ask(line, "When you have read this, press Enter");
+	talk_gap();
+	pager_begin();
+	advise_backup();
+	talk_gap();
+	pages_print_rules(m);
+	show_warnings(m);
+	if (pages_print_ballot(m, true)) {
 		st = answer_word(&wants_all, "You also sign the full texts and statements. To see them, "
 		                 "type [read]. When you have read this, press Enter");
-	} while (st == ST_OK && wants_all);
-	return st;
+		if (st != ST_OK || !wants_all)
+			return st;
+		pager_begin();
+		(void)pages_print_ballot(m, false);   /* nothing is left out now */
+	}
+	return talk_ask(line, "When you have read this, press Enter");
 }
 
 static enum status agree_to_ballot(struct tasks *t, struct fault *fault)

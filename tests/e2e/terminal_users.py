@@ -54,12 +54,12 @@ class TrusteeVisit(Terminal):
         self.type(answer)
 
     def agree_to_ballot(self, answer="yes", statement=None):
-        self.sees("press the space bar")
+        self.sees("trustee.key Page 1: the rules.*?press the space bar")
         if statement:
-            assert statement not in self.sees("Page 2.*type read[^>]*> ")[0], self.screen
+            assert statement not in self.sees(".*type read[^>]*> ")[0], self.screen
             self.type("read")
             self.sees(statement)
-        self.answer("Copy your key file.*When you have read this", "")
+        self.answer("When you have read this", "")
         self.agree("Do you agree to this ballot", answer)
 
     def line(self):
