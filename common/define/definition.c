@@ -26,7 +26,7 @@ static const char *const REQUIRED_KEYS[] = {
 static const char *const OPTIONAL_KEYS[] = {
 	"archive_days", "archive_readers", "batch_min", "batch_wait_ms", "belenios", "card_changes",
 	"closes", "dkg_min_minutes", "engine", "finish_minutes", "format", "officer_deputy", "opens",
-	"publish_min", "registrar_deputy", "rehearsal", "revote", "suite", "tests_per_kiosk",
+	"logo", "publish_min", "registrar_deputy", "rehearsal", "revote", "suite", "tests_per_kiosk",
 	"weights_reveal", FORMAT5_ELECTION_KEYS, NULL
 };
 
