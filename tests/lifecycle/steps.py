@@ -186,7 +186,7 @@ def print_pack(life, m, address, has_code=True):
         "Elm Street": False, address: True, CANDIDATES[-1]: "paper" in life.model.options}))
     if code:
         life.letters[m] = re.sub(r"#[^.]+", "#" + re.sub(r"\W", "", code[0]),
-                                 life.links_of(life.model.members[0])[0])
+                                 next(x for one in life.model.members for x in life.links_of(one)))
 
 
 @step(VOTING, needs=["paper_only"], most=1)
