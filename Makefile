@@ -244,6 +244,7 @@ $(call obj,$(HOST_SRC) $(CONSOLE_SRC) $(wildcard voter-client/gateway/*.c \
            voter-client/observer/serve/*.c tally-server/signin/*.c)): | $(BUILD)/.has-server
 
 # The assembler embeds the style sheet and the script, which -MMD does not detect.
+$(BUILD)/obj/common/design/design.o: $(wildcard common/design/*.css)
 $(BUILD)/obj/voter-client/observer/site/style.o: voter-client/observer/site/style.css
 $(BUILD)/obj/voter-client/observer/site/script.o: $(PAGE_SCRIPT)
 

@@ -15,6 +15,12 @@ const BROWSER_ADVICE =
   "Use Safari 16, Chrome 103, Firefox 102 or a later version, or try another device. " +
   "If that does not help, tell the organiser, because the website may be at fault.";
 
+/** The design tokens, with which every page's style begins. */
+export const TOKENS = readFileSync(
+  new URL("../../common/design/tokens.css", import.meta.url),
+  "utf8",
+);
+
 /** Bundles `folder`/src/`entry`. */
 export async function bundle(folder, entry, options) {
   const { outputFiles } = await build({
@@ -93,7 +99,7 @@ export async function page(settings) {
     define[name] = JSON.stringify(readFileSync(path, isCompact ? "hex" : "base64"));
   const banner = { js: declareCatalogues(translations, isCompact) };
   const script = await bundle(folder, "page.ts", { ...shipped, define, banner });
-  const css = styles.map((path) => readFileSync(path, "utf8")).join("");
+  const css = TOKENS + styles.map((path) => readFileSync(path, "utf8")).join("");
   const style = (await transform(css, { loader: "css", minify: true })).code;
   const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
   // This policy also holds in a saved copy.  A gateway may send a narrower one.

@@ -4,7 +4,8 @@ WEB := voter-client/web
 WEB_OUT := $(BUILD)/web
 WEB_TOOLS := $(WEB)/node_modules
 WEB_TS := $(sort $(wildcard $(WEB)/src/*.ts))
-WEB_SRC := $(WEB_TS) $(WEB)/build.js $(WEB)/bundle.js $(PAGE_SRC) $(PAGE_TOOLS)
+WEB_SRC := $(WEB_TS) $(WEB)/build.js $(WEB)/bundle.js common/design/tokens.css $(PAGE_SRC) \
+           $(PAGE_TOOLS)
 # What the tests use.
 WEB_BUILT := $(addprefix $(WEB_OUT)/,vote.html core.mjs)
 

@@ -10,7 +10,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { transform } from "esbuild";
-import { bundle, keysOf, readCatalogue } from "../../../voter-client/web/bundle.js";
+import { bundle, keysOf, readCatalogue, TOKENS } from "../../../voter-client/web/bundle.js";
 
 const folder = dirname(fileURLToPath(import.meta.url));
 const [, , out, ...inputs] = process.argv;
@@ -26,12 +26,12 @@ function pack(catalogues) {
   return catalogues.map(lineOf).join("");
 }
 
-/** The voting page's colours apply everywhere, and its other rules inside the preview. */
+/** The voting page's rules apply only inside the preview. */
 async function styleSheet(paths) {
   const voting = read(join(folder, "../../../voter-client/web/style.css"));
-  const [colours, rules] = [voting.indexOf("\n* {"), voting.indexOf("/* --- text --- */")];
+  const rules = voting.indexOf("/* --- text --- */");
   const nested = voting.slice(rules).replace(/^@keyframes.*$/gm, "");
-  const css = `${voting.slice(0, colours)}${paths.map(read).join("")}.phone {${nested}}`;
+  const css = `${TOKENS}${paths.map(read).join("")}.phone {${nested}}`;
   return (await transform(css, { loader: "css", minify: true, target: "safari16" })).code;
 }
 
