@@ -70,9 +70,8 @@ STAIRCASE = {
        for i, name in enumerate(HOST_LAYERS)},
     HOST + "hosted.": [HOST + "mail/"] + HOST_BASE,
     HOST + "base/": OFF_NET + [HOST + "base/"],
-    **{f"{HOST}meeting/{part}/": HOST_ALL + [f"-{HOST}{name}/" for name in
-                                             ("online", "api", "meeting/terminal", "meeting/web")]
-       for part in ("logic", "agenda", "round", "documents")},
+    **steps(HOST + "meeting/", ["logic", "agenda", "documents", "round", "actions"],
+            HOST_ALL + [f"-{HOST}{name}/" for name in ("online", "api", "meeting")]),
     HOST + "meeting/terminal/": HOST_ALL + [f"-{HOST}meeting/web/"],
     HOST + "meeting/web/": HOST_ALL + [f"-{HOST}meeting/terminal/"],
     HOST + "cmd_api.c": HOST_ALL,

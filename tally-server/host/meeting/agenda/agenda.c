@@ -13,16 +13,15 @@
 #include "tally-server/host/meeting/agenda/amendments.h"
 #include "tally-server/host/meeting/agenda/body.h"
 #include "tally-server/host/meeting/agenda/keywords.h"
+#include "tally-server/host/meeting/agenda/outcomes.h"
 #include "tally-server/host/meeting/agenda/rules.h"
-#include "tally-server/host/meeting/documents/fonts.h"
+#include "tally-server/host/meeting/agenda/seats.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/fonts.h"
 #include "tally-server/host/meeting/logic/members.h"
-#include "tally-server/host/meeting/logic/outcomes.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/seats.h"
-#include "tally-server/host/meeting/logic/state.h"
-#include "tally-server/host/meeting/round/trustees.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /*
  * agenda.h: the questions of a meeting: building, validating, showing and changing them.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_AGENDA_H
-#define KALPIS_HOST_MEETING_LOGIC_AGENDA_H
+#ifndef KALPIS_HOST_MEETING_AGENDA_AGENDA_H
+#define KALPIS_HOST_MEETING_AGENDA_AGENDA_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

@@ -16,10 +16,10 @@
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/body.h"
 #include "tally-server/host/meeting/agenda/keywords.h"
+#include "tally-server/host/meeting/agenda/seats.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/quorum.h"
-#include "tally-server/host/meeting/logic/seats.h"
-#include "tally-server/host/meeting/logic/state.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /*
  * agenda_file.h: reads an agenda from a text file.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_AGENDA_FILE_H
-#define KALPIS_HOST_MEETING_LOGIC_AGENDA_FILE_H
+#ifndef KALPIS_HOST_MEETING_AGENDA_AGENDA_FILE_H
+#define KALPIS_HOST_MEETING_AGENDA_AGENDA_FILE_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

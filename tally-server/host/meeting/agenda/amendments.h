@@ -3,8 +3,8 @@
  *
  * Invariant: a motion is not voted on while one of its amendments is undecided.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_AMENDMENTS_H
-#define KALPIS_HOST_MEETING_LOGIC_AMENDMENTS_H
+#ifndef KALPIS_HOST_MEETING_AGENDA_AMENDMENTS_H
+#define KALPIS_HOST_MEETING_AGENDA_AMENDMENTS_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

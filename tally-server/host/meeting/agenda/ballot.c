@@ -9,9 +9,9 @@
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/body.h"
+#include "tally-server/host/meeting/agenda/rules.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/quorum.h"
-#include "tally-server/host/meeting/round/phones.h"
 
 #include <stdlib.h>
 #include <string.h>

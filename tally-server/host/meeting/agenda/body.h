@@ -3,8 +3,8 @@
  *
  * A body is plain text with line breaks. It neither begins nor ends with an empty line.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_BODY_H
-#define KALPIS_HOST_MEETING_LOGIC_BODY_H
+#ifndef KALPIS_HOST_MEETING_AGENDA_BODY_H
+#define KALPIS_HOST_MEETING_AGENDA_BODY_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

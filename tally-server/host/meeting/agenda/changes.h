@@ -1,8 +1,8 @@
 /*
  * changes.h: compares and merges versions of a motion's text, word by word.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_CHANGES_H
-#define KALPIS_HOST_MEETING_LOGIC_CHANGES_H
+#ifndef KALPIS_HOST_MEETING_AGENDA_CHANGES_H
+#define KALPIS_HOST_MEETING_AGENDA_CHANGES_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

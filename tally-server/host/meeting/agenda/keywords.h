@@ -1,8 +1,8 @@
 /*
  * keywords.h: recognises words such as "yes" in answers and agendas.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_KEYWORDS_H
-#define KALPIS_HOST_MEETING_LOGIC_KEYWORDS_H
+#ifndef KALPIS_HOST_MEETING_AGENDA_KEYWORDS_H
+#define KALPIS_HOST_MEETING_AGENDA_KEYWORDS_H
 
 #include <stdbool.h>
 

@@ -4,48 +4,10 @@
  *
  * Whether they can be met together is decided by compiling the question into a manifest.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_RULES_H
-#define KALPIS_HOST_MEETING_LOGIC_RULES_H
+#ifndef KALPIS_HOST_MEETING_AGENDA_RULES_H
+#define KALPIS_HOST_MEETING_AGENDA_RULES_H
 
-#include "common/define/manifest.h"
-
-#include <stdio.h>
-
-struct fault;
-struct meeting;
-struct meeting_question;
-
-enum { MEETING_OPTIONS = 24, MEETING_NAME = 120, MEETING_TEXT = 400 };   /* the last two: bytes */
-enum { MEETING_BODY = 20000 + 1 };   /* the whole text of a question */
-
-/* A category or, where seats are shared among lists, a list of candidates. */
-struct meeting_group {
-	char name[MEETING_NAME];
-	uint32_t members;                            /* bit i: name i */
-	uint32_t min, max;                           /* max may be OUTCOME_UNBOUNDED */
-};
-
-struct meeting_details {
-	char description[MEETING_TEXT];
-	char link[MANIFEST_LINK_BYTES + 1];
-};
-
-/* A question's further rules; all zeros means that it has none. With a budget or party lists,
- * meeting_question.seats is how many options a member may choose. */
-struct meeting_rules {
-	uint32_t min_votes;
-	uint32_t reopen;                             /* the name that re-opens nominations, from 1 */
-	uint32_t no_further_places;                  /* 0 or 1 */
-	uint32_t budget, stops_at_overrun, cost[MEETING_OPTIONS];   /* see struct outcome_budget */
-	char unit[MEETING_NAME];                     /* of the budget, such as a currency */
-	uint32_t method;                             /* enum outcome_method */
-	uint32_t list_seats, threshold, first_divisor;   /* threshold: per mille; divisor: tenths */
-	struct meeting_group group[MEETING_OPTIONS];
-	unsigned int groups;
-	struct meeting_details details[1 + MEETING_OPTIONS];   /* of the question, then of each name */
-	char body[MEETING_BODY];                     /* the question's whole text, or what an amendment
-	                                              * changes. Only an amendment has a description. */
-};
+#include "tally-server/host/meeting/logic/meeting.h"
 
 /* Does r have a rule that affects who wins? */
 bool meeting_rules_decide(const struct meeting_rules *r);

@@ -16,17 +16,15 @@
 #include "common/words/words.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
-#include "tally-server/host/meeting/documents/fonts.h"
+#include "tally-server/host/meeting/agenda/outcomes.h"
+#include "tally-server/host/meeting/agenda/restored.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/minutes.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
-#include "tally-server/host/meeting/logic/outcomes.h"
-#include "tally-server/host/meeting/logic/restored.h"
-#include "tally-server/host/meeting/logic/state.h"
-#include "tally-server/host/meeting/round/abandon.h"
-#include "tally-server/host/meeting/round/phone_trustees.h"
-#include "tally-server/host/meeting/round/phones.h"
+#include "tally-server/host/meeting/logic/fonts.h"
+#include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/officer/papers/papers.h"
 
 #include <stdio.h>
@@ -431,7 +429,7 @@ static enum status clear_results(struct dir *folder, const struct meeting *h, st
 }
 
 /* Writes the minutes, and the folder that members take home. */
-static enum status publish_all(struct meeting *h, struct fault *fault)
+enum status meeting_publish_all(struct meeting *h, struct fault *fault)
 {
 	uint8_t print[MEETING_QUESTIONS][32];
 	unsigned int round[MEETING_QUESTIONS], count = 0;
@@ -461,28 +459,5 @@ static enum status publish_all(struct meeting *h, struct fault *fault)
 		chair_say(TALK_OK, "The minutes to sign are in this folder:");
 		chair_view()->show_verbatim(h->documents.path);
 	}
-	return ST_OK;
-}
-
-enum status meeting_finish(struct meeting *h, bool *is_over, struct fault *fault)
-{
-	enum status st = publish_all(h, fault);
-
-	h->is_committed = true;
-	if (st != ST_OK)
-		return st;
-	if (meeting_ready_count(h) > 0)
-		chair_say(TALK_WAIT,
-		          words_count(words_locale(), "%u question has not been voted on.",
-		                      "%u questions have not been voted on.", meeting_ready_count(h)),
-		          meeting_ready_count(h));
-	if (!h->is_rehearsal && (st = chair_confirm(ASK_END_MEETING, fault)) != ST_OK)
-		return st;
-	*is_over = true;
-	h->debated = 0;
-	meeting_project_end(h);
-	meeting_dismiss_members(h);
-	meeting_dismiss_phones(h);
-	meeting_delete_state(h);
 	return ST_OK;
 }

@@ -1,9 +1,8 @@
 /*
- * documents.h: writes a meeting's documents, such as the sign-in sheet and the minutes, and ends
- * the meeting.
+ * documents.h: writes a meeting's documents, such as the sign-in sheet and the minutes.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_DOCUMENTS_H
-#define KALPIS_HOST_MEETING_LOGIC_DOCUMENTS_H
+#ifndef KALPIS_HOST_MEETING_DOCUMENTS_DOCUMENTS_H
+#define KALPIS_HOST_MEETING_DOCUMENTS_DOCUMENTS_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
@@ -17,8 +16,7 @@ MUST_USE enum status meeting_write_document(struct meeting *h, char out[static L
                                             struct fault *fault);
 /* Writes the sign-in sheet. */
 MUST_USE enum status meeting_print_sign_in(struct meeting *h, struct fault *fault);
-/* Writes the minutes and the folder that members take home. Then, if the chair confirms it or the
- * meeting is a rehearsal, ends the meeting and sets *is_over. */
-MUST_USE enum status meeting_finish(struct meeting *h, bool *is_over, struct fault *fault);
+/* Writes the minutes and the folder that members take home. */
+MUST_USE enum status meeting_publish_all(struct meeting *h, struct fault *fault);
 
 #endif

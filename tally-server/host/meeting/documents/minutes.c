@@ -14,18 +14,15 @@
 #include "common/words/words.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
+#include "tally-server/host/meeting/agenda/outcomes.h"
+#include "tally-server/host/meeting/agenda/restored.h"
 #include "tally-server/host/meeting/agenda/rules.h"
-#include "tally-server/host/meeting/documents/fonts.h"
+#include "tally-server/host/meeting/agenda/seats.h"
 #include "tally-server/host/meeting/documents/projector.h"
+#include "tally-server/host/meeting/logic/fonts.h"
 #include "tally-server/host/meeting/logic/members.h"
-#include "tally-server/host/meeting/logic/outcomes.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/restored.h"
-#include "tally-server/host/meeting/logic/seats.h"
-#include "tally-server/host/meeting/round/abandon.h"
-#include "tally-server/host/meeting/round/phones.h"
-#include "tally-server/host/meeting/round/trustees.h"
 
 #include <stdarg.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /*
  * minutes.h: the minutes, written from the record of events.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_MINUTES_H
-#define KALPIS_HOST_MEETING_LOGIC_MINUTES_H
+#ifndef KALPIS_HOST_MEETING_DOCUMENTS_MINUTES_H
+#define KALPIS_HOST_MEETING_DOCUMENTS_MINUTES_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

@@ -15,11 +15,12 @@
 #include "crypto/rng.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
+#include "tally-server/host/meeting/agenda/outcomes.h"
+#include "tally-server/host/meeting/agenda/restored.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/members.h"
-#include "tally-server/host/meeting/logic/outcomes.h"
 #include "tally-server/host/meeting/logic/quorum.h"
-#include "tally-server/host/meeting/logic/restored.h"
-#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/logic/record.h"
 
 #include <stdio.h>
 #include <stdlib.h>

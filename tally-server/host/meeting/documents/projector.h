@@ -1,8 +1,8 @@
 /*
  * projector.h: the pages that the projector shows to the people at a meeting.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_PROJECTOR_H
-#define KALPIS_HOST_MEETING_LOGIC_PROJECTOR_H
+#ifndef KALPIS_HOST_MEETING_DOCUMENTS_PROJECTOR_H
+#define KALPIS_HOST_MEETING_DOCUMENTS_PROJECTOR_H
 
 #include "common/paper/qr.h"
 #include "tally-server/host/meeting/logic/meeting.h"

@@ -32,16 +32,18 @@
 #include "common/desk/network.h"
 #include "common/desk/talk.h"
 #include "crypto/seal.h"
+#include "tally-server/host/base/format.h"
 #include "tally-server/host/conductor/conductor.h"
 #include "tally-server/host/conductor/programs.h"
 #include "tally-server/host/host.h"
-#include "tally-server/host/meeting/agenda/rules.h"
 
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <sys/types.h>
 
+enum { MEETING_OPTIONS = 24, MEETING_NAME = 120, MEETING_TEXT = 400 };   /* the last two: bytes */
+enum { MEETING_BODY = 20000 + 1 };   /* the whole text of a question */
 enum { MEETING_TRUSTEES = HOST_NODES, MEETING_THRESHOLD = 2 };
 enum { MEETING_OUTCOME_BYTES = 2000, MEETING_SUBJECT = 81 };   /* an outcome, a short title */
 enum { MEETING_VOTES_MIN = 3 };  /* fewer votes would reveal how people voted */
@@ -76,6 +78,35 @@ struct meeting_quorum {
 	bool is_strict;                              /* the amount must be exceeded */
 	bool is_shares;
 	enum meeting_quorum_of of;
+};
+
+/* A category or, where seats are shared among lists, a list of candidates. */
+struct meeting_group {
+	char name[MEETING_NAME];
+	uint32_t members;                            /* bit i: name i */
+	uint32_t min, max;                           /* max may be OUTCOME_UNBOUNDED */
+};
+
+struct meeting_details {
+	char description[MEETING_TEXT];
+	char link[MANIFEST_LINK_BYTES + 1];
+};
+
+/* A question's further rules; all zeros means that it has none. With a budget or party lists,
+ * meeting_question.seats is how many options a member may choose. */
+struct meeting_rules {
+	uint32_t min_votes;
+	uint32_t reopen;                             /* the name that re-opens nominations, from 1 */
+	uint32_t no_further_places;                  /* 0 or 1 */
+	uint32_t budget, stops_at_overrun, cost[MEETING_OPTIONS];   /* see struct outcome_budget */
+	char unit[MEETING_NAME];                     /* of the budget, such as a currency */
+	uint32_t method;                             /* enum outcome_method */
+	uint32_t list_seats, threshold, first_divisor;   /* threshold: per mille; divisor: tenths */
+	struct meeting_group group[MEETING_OPTIONS];
+	unsigned int groups;
+	struct meeting_details details[1 + MEETING_OPTIONS];   /* of the question, then of each name */
+	char body[MEETING_BODY];                     /* the question's whole text, or what an amendment
+	                                              * changes. Only an amendment has a description. */
 };
 
 struct meeting_question {
@@ -235,5 +266,15 @@ struct meeting_options {
 	uint64_t port;                               /* 0: not given */
 };
 extern struct meeting_options meeting_opt;
+
+/* Are the votes marked as a rehearsal? They are if the meeting has made-up members, or if the
+ * address for phones begins with "http://". */
+bool meeting_is_practice(const struct meeting *h);
+/* Do automatic trustees on the server hold the election's decryption key? */
+bool meeting_has_server_key(const struct meeting *h);
+/* Returns the host name from h->origin. */
+const char *meeting_host(char out[static FORMAT_BYTES], const struct meeting *h);
+/* Is this the name of a trustee, ignoring case and accents? */
+bool meeting_is_trustee(const struct meeting *h, const char *name);
 
 #endif

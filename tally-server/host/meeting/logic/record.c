@@ -6,7 +6,6 @@
 #include "common/base/clock.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
-#include "tally-server/host/meeting/logic/state.h"
 
 #include <stdarg.h>
 #include <string.h>
@@ -173,5 +172,30 @@ bool meeting_read_event(struct meeting *h, const char *text)
 		return false;
 	e.minute = h->events == 0 ? 0 : h->event[h->events - 1].minute;
 	h->event[h->events++] = e;
+	return true;
+}
+
+const char *meeting_uncounted_text(enum meeting_uncounted how)
+{
+	if (how == UNCOUNTED_STOPPED)
+		return talk_word("This vote was stopped, and nothing was counted.");
+	return how == UNCOUNTED_DECRYPTING ?
+	       talk_word("The chair abandoned this vote after decryption had begun. No result was "
+	                 "shown.") :
+	       talk_word("The chair abandoned this vote before decryption began.");
+}
+
+bool meeting_read_numbers(unsigned int *out, const unsigned int *most, unsigned int count,
+                          const char **text)
+{
+	for (unsigned int i = 0; i < count; i++) {
+		size_t len = strcspn(*text, " ");
+		uint64_t n;
+
+		if (number_decode(&n, *text, len, most[i]) != ST_OK)
+			return false;
+		out[i] = (unsigned int)n;
+		*text += len + ((*text)[len] == ' ');
+	}
 	return true;
 }

@@ -27,5 +27,11 @@ bool meeting_has_accepted(const struct meeting *h, const struct meeting_question
 void meeting_write_events(const struct meeting *h, FILE *f);
 unsigned int meeting_count_events(const char *state);   /* in a text of meeting_state_text */
 bool meeting_read_event(struct meeting *h, const char *text);   /* parses and appends one */
+/* The sentence for the minutes. */
+const char *meeting_uncounted_text(enum meeting_uncounted how);
+/* Parses `count` numbers, each at most most[i], and advances *text.  False: one is missing or
+ * too large. */
+bool meeting_read_numbers(unsigned int *out, const unsigned int *most, unsigned int count,
+                          const char **text);
 
 #endif

@@ -4,10 +4,10 @@
 #include "tally-server/host/meeting/round/abandon.h"
 
 #include "tally-server/host/base/program.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/round/phone_trustees.h"
 #include "tally-server/host/meeting/round/voting.h"
 
@@ -21,16 +21,6 @@ void meeting_kill_nodes(const struct meeting *h)
 		if (h->conductor->node[i] > 0)
 			(void)kill(h->conductor->node[i], SIGKILL);
 	conductor_stop(h->conductor);
-}
-
-const char *meeting_uncounted_text(enum meeting_uncounted how)
-{
-	if (how == UNCOUNTED_STOPPED)
-		return talk_word("This vote was stopped, and nothing was counted.");
-	return how == UNCOUNTED_DECRYPTING ?
-	       talk_word("The chair abandoned this vote after decryption had begun. No result was "
-	                 "shown.") :
-	       talk_word("The chair abandoned this vote before decryption began.");
 }
 
 static bool is_overdue(uint64_t waited_ms)

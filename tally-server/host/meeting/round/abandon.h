@@ -4,8 +4,8 @@
  * Invariant: a round ends either here or with its result shown, never both. Once it has ended here,
  * nothing starts its nodes again or asks a trustee about it.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_ABANDON_H
-#define KALPIS_HOST_MEETING_LOGIC_ABANDON_H
+#ifndef KALPIS_HOST_MEETING_ROUND_ABANDON_H
+#define KALPIS_HOST_MEETING_ROUND_ABANDON_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
@@ -17,7 +17,5 @@ MUST_USE enum status meeting_record_uncounted(struct meeting *h, enum meeting_un
 /* Gives up the open round, which needs neither the nodes nor the trustees. It is refused if a
  * result has been shown. */
 MUST_USE enum status meeting_abandon(struct meeting *h, struct fault *fault);
-/* The sentence for the minutes. */
-const char *meeting_uncounted_text(enum meeting_uncounted how);
 
 #endif

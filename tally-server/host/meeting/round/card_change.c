@@ -7,8 +7,8 @@
 #include "crypto/mem.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/conductor/officials.h"
-#include "tally-server/host/meeting/logic/cards.h"
-#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/agenda/state.h"
+#include "tally-server/host/meeting/round/cards.h"
 
 /* Derives the credential under which a code appears on the roll. */
 static enum status key_of(struct credential *out, const struct manifest *m, const char *code)

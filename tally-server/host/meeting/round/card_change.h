@@ -1,8 +1,8 @@
 /*
  * card_change.h: looks up and replaces cards on the roll of an open vote.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_CARD_CHANGE_H
-#define KALPIS_HOST_MEETING_LOGIC_CARD_CHANGE_H
+#ifndef KALPIS_HOST_MEETING_ROUND_CARD_CHANGE_H
+#define KALPIS_HOST_MEETING_ROUND_CARD_CHANGE_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

@@ -8,10 +8,10 @@
 #include "crypto/mem.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/conductor/officials.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/documents.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
-#include "tally-server/host/meeting/logic/state.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>

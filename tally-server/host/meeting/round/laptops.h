@@ -1,8 +1,8 @@
 /*
  * laptops.h: sets up a meeting's voting kiosks: this laptop, and any further laptops in the room.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_LAPTOPS_H
-#define KALPIS_HOST_MEETING_LOGIC_LAPTOPS_H
+#ifndef KALPIS_HOST_MEETING_ROUND_LAPTOPS_H
+#define KALPIS_HOST_MEETING_ROUND_LAPTOPS_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

@@ -14,9 +14,9 @@
 #include "tally-server/host/conductor/invitations.h"
 #include "tally-server/host/conductor/objection.h"
 #include "tally-server/host/conductor/proposals.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/round/phones.h"
 #include "tally-server/host/meeting/round/trustees.h"
 

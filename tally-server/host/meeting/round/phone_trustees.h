@@ -1,8 +1,8 @@
 /*
  * phone_trustees.h: trustees who keep their keys on their own phones (docs/spec/online.md §7).
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_PHONE_TRUSTEES_H
-#define KALPIS_HOST_MEETING_LOGIC_PHONE_TRUSTEES_H
+#ifndef KALPIS_HOST_MEETING_ROUND_PHONE_TRUSTEES_H
+#define KALPIS_HOST_MEETING_ROUND_PHONE_TRUSTEES_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

@@ -1,24 +1,12 @@
 /*
- * phones.h: voting on members' phones: the gateway, and the meeting's state that it serves at
- * /meeting (remote.md 1.4).  Without an address for phones, no gateway runs and nothing is
- * published.
+ * phones.h: the gateway for voting on members' phones. It runs only if they have an address.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_PHONES_H
-#define KALPIS_HOST_MEETING_LOGIC_PHONES_H
+#ifndef KALPIS_HOST_MEETING_ROUND_PHONES_H
+#define KALPIS_HOST_MEETING_ROUND_PHONES_H
 
 #include "common/base/fault.h"
 
 struct meeting;
-
-/* Are the votes marked as a rehearsal? They are if the meeting has made-up members, or if the
- * address for phones begins with "http://". */
-bool meeting_is_practice(const struct meeting *h);
-/* Publishes whether a round is open, which rounds were cancelled, and the latest outcomes. Phones
- * offer a ballot only while this state says that a round is open, so call this function whenever
- * the meeting is saved. */
-MUST_USE enum status meeting_tell_members(const struct meeting *h, struct fault *fault);
-/* Publishes that the meeting has ended, and waits long enough for phones to poll that state. */
-void meeting_dismiss_members(const struct meeting *h);
 
 /* Makes an idle gateway follow the chain closely, so that it notices the close at once. */
 void meeting_alert_gateway(const struct meeting *h);

@@ -5,8 +5,8 @@
 
 #include "common/base/clock.h"
 #include "tally-server/host/base/format.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/round/round.h"
 
 #include <signal.h>

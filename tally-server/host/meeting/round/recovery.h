@@ -1,8 +1,8 @@
 /*
  * recovery.h: restarts the nodes of a round.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_RECOVERY_H
-#define KALPIS_HOST_MEETING_LOGIC_RECOVERY_H
+#ifndef KALPIS_HOST_MEETING_ROUND_RECOVERY_H
+#define KALPIS_HOST_MEETING_ROUND_RECOVERY_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

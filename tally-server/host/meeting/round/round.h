@@ -1,8 +1,8 @@
 /*
  * round.h: one round: the election that decides the questions that were opened together.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_ROUND_H
-#define KALPIS_HOST_MEETING_LOGIC_ROUND_H
+#ifndef KALPIS_HOST_MEETING_ROUND_ROUND_H
+#define KALPIS_HOST_MEETING_ROUND_ROUND_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

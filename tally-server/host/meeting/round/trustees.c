@@ -22,18 +22,6 @@
 /* The domain-separation tag of a sealed meeting key. Stored meetings depend on its wording. */
 #define PURPOSE "key-of-the-evening"
 
-bool meeting_has_server_key(const struct meeting *h)
-{
-	return h->is_hosted && !h->has_phone_trustees;
-}
-
-const char *meeting_host(char out[static FORMAT_BYTES], const struct meeting *h)
-{
-	const char *slashes = strstr(h->origin, "//"), *from = slashes == NULL ? "" : slashes + 2;
-
-	return format_into(out, "%.*s", (int)strcspn(from, ":"), from);
-}
-
 const char *meeting_trust_sentence(const struct meeting *h, unsigned int index)
 {
 	static char server[KEY_HOLDERS_TEXT];
@@ -88,14 +76,6 @@ struct chair_choices meeting_offer_trustees(const struct meeting *h, uint32_t al
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		choices.name[i] = h->trustee[i];
 	return choices;
-}
-
-bool meeting_is_trustee(const struct meeting *h, const char *name)
-{
-	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
-		if (h->trustee[i][0] != '\0' && fold_is_same(h->trustee[i], name))
-			return true;
-	return false;
 }
 
 enum status meeting_check_trustee_name(const char *const names[], unsigned int index,

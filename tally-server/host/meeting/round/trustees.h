@@ -1,16 +1,12 @@
 /*
  * trustees.h: the three trustees, their sealed keys, and what members must trust.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_TRUSTEES_H
-#define KALPIS_HOST_MEETING_LOGIC_TRUSTEES_H
+#ifndef KALPIS_HOST_MEETING_ROUND_TRUSTEES_H
+#define KALPIS_HOST_MEETING_ROUND_TRUSTEES_H
 
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 
-/* Do automatic trustees on the server hold the election's decryption key? */
-bool meeting_has_server_key(const struct meeting *h);
-/* Returns the host name from h->origin. */
-const char *meeting_host(char out[static FORMAT_BYTES], const struct meeting *h);
 /* Returns sentence `index` of the statement about trust that the chair reads aloud at a meeting on
  * a server, or NULL after the last one. The first sentence says who holds the key. */
 const char *meeting_trust_sentence(const struct meeting *h, unsigned int index);
@@ -18,8 +14,6 @@ const char *meeting_trust_sentence(const struct meeting *h, unsigned int index);
 void meeting_show_warning(const struct meeting *h);
 /* Choices for chair_ask: the trustees' names, and the answers in `also`. */
 struct chair_choices meeting_offer_trustees(const struct meeting *h, uint32_t also);
-/* Is this the name of a trustee, ignoring case and accents? */
-bool meeting_is_trustee(const struct meeting *h, const char *name);
 /* Checks names[index] as a trustee's name, given the names before it. */
 MUST_USE enum status meeting_check_trustee_name(const char *const names[], unsigned int index,
                                                 struct fault *fault);

@@ -1,8 +1,8 @@
 /*
  * voting.h: a secret ballot from the chair's side: selecting, opening, turnout and closing.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_VOTING_H
-#define KALPIS_HOST_MEETING_LOGIC_VOTING_H
+#ifndef KALPIS_HOST_MEETING_ROUND_VOTING_H
+#define KALPIS_HOST_MEETING_ROUND_VOTING_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

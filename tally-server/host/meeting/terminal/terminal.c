@@ -9,8 +9,8 @@
 #include "common/desk/talk.h"
 #include "common/text/text.h"
 #include "tally-server/host/meeting/agenda/keywords.h"
-#include "tally-server/host/meeting/documents/fonts.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/fonts.h"
 #include "tally-server/host/meeting/round/voting.h"
 #include "tally-server/host/meeting/terminal/terminal_commands.h"
 

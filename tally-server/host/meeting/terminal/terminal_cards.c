@@ -5,10 +5,10 @@
 
 #include "common/desk/answer.h"
 #include "common/text/number.h"
-#include "tally-server/host/meeting/logic/attendance.h"
-#include "tally-server/host/meeting/logic/cards.h"
+#include "tally-server/host/meeting/actions/attendance.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"
+#include "tally-server/host/meeting/round/cards.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
 #include "tally-server/host/meeting/terminal/terminal_commands.h"
 #include "tally-server/host/meeting/terminal/terminal_members.h"

@@ -6,9 +6,9 @@
 
 #include "common/text/bidi.h"
 #include "common/text/text.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/state.h"
 
 #include <poll.h>
 #include <stdlib.h>

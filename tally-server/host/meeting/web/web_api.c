@@ -17,7 +17,7 @@
 #include "tally-server/host/api_json.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/documents/minutes.h"
-#include "tally-server/host/meeting/logic/cards.h"
+#include "tally-server/host/meeting/round/cards.h"
 #include "tally-server/host/meeting/web/web_abandon.h"
 #include "tally-server/host/meeting/web/web_draft.h"
 #include "tally-server/host/meeting/web/web_folder.h"

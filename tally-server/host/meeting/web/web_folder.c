@@ -6,7 +6,7 @@
 #include "common/base/alloc.h"
 #include "common/base/clock.h"
 #include "tally-server/host/api/api.h"
-#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/agenda/state.h"
 
 #include <stdlib.h>
 #include <string.h>

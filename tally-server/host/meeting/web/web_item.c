@@ -6,15 +6,15 @@
 #include "common/text/number.h"
 #include "common/text/text.h"
 #include "tally-server/host/base/format.h"
+#include "tally-server/host/meeting/actions/acceptance.h"
+#include "tally-server/host/meeting/actions/hands.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/body.h"
-#include "tally-server/host/meeting/logic/acceptance.h"
+#include "tally-server/host/meeting/agenda/outcomes.h"
+#include "tally-server/host/meeting/agenda/seats.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/hands.h"
-#include "tally-server/host/meeting/logic/outcomes.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/seats.h"
 
 #include <string.h>
 

@@ -9,7 +9,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/hosted.h"
-#include "tally-server/host/meeting/logic/cards.h"
+#include "tally-server/host/meeting/round/cards.h"
 #include "tally-server/host/meeting/round/phones.h"
 #include "tally-server/host/meeting/round/trustees.h"
 #include "tally-server/host/meeting/web/web_folder.h"

@@ -1,8 +1,8 @@
 /*
  * results.h: announces and records the outcome of each question.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_RESULTS_H
-#define KALPIS_HOST_MEETING_LOGIC_RESULTS_H
+#ifndef KALPIS_HOST_MEETING_ROUND_RESULTS_H
+#define KALPIS_HOST_MEETING_ROUND_RESULTS_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

@@ -2,8 +2,8 @@
  * restored.h: what a meeting on a server says about restores that may have lost something
  * (docs/spec/server-backup.md).
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_RESTORED_H
-#define KALPIS_HOST_MEETING_LOGIC_RESTORED_H
+#ifndef KALPIS_HOST_MEETING_AGENDA_RESTORED_H
+#define KALPIS_HOST_MEETING_AGENDA_RESTORED_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

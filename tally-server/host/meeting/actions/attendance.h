@@ -4,8 +4,8 @@
  * Invariants: a member who holds a proxy is present in person. A card whose proxy has ended or has
  * been passed on is replaced before it votes on another question.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_ATTENDANCE_H
-#define KALPIS_HOST_MEETING_LOGIC_ATTENDANCE_H
+#ifndef KALPIS_HOST_MEETING_ACTIONS_ATTENDANCE_H
+#define KALPIS_HOST_MEETING_ACTIONS_ATTENDANCE_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

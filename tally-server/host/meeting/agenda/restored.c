@@ -3,13 +3,13 @@
  *
  * They are ordinary notes, so the minutes list them and earlier releases can read the record.
  */
-#include "tally-server/host/meeting/logic/restored.h"
+#include "tally-server/host/meeting/agenda/restored.h"
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
 #include "tally-server/host/backup/restore_log.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/state.h"
 
 /* Indexes of a note's numbers: the restore's time, and the round that may lack ballots or 0. */
 enum { RESTORED_S = 1, ROUND = 2 };

@@ -1,8 +1,8 @@
 /*
  * undo.h: takes back the chair's last commands.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_UNDO_H
-#define KALPIS_HOST_MEETING_LOGIC_UNDO_H
+#ifndef KALPIS_HOST_MEETING_ACTIONS_UNDO_H
+#define KALPIS_HOST_MEETING_ACTIONS_UNDO_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

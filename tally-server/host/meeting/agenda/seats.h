@@ -2,8 +2,8 @@
  * seats.h: offices, their seats, and the run-offs that fill them. An office is an election question
  * together with its run-offs and replacement votes.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_SEATS_H
-#define KALPIS_HOST_MEETING_LOGIC_SEATS_H
+#ifndef KALPIS_HOST_MEETING_AGENDA_SEATS_H
+#define KALPIS_HOST_MEETING_AGENDA_SEATS_H
 
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/meeting.h"
@@ -56,5 +56,9 @@ bool meeting_has_plurality_runoff(const struct meeting_question *q);
 MUST_USE enum status meeting_offer_runoff(struct meeting *h, const struct meeting_question *q,
                                           const struct outcome *o, bool *wants_lot,
                                           struct fault *fault);
+/* Returns the set of candidates who hold a seat that they won in this question. */
+uint32_t meeting_seat_holders(const struct meeting_question *q);
+void meeting_join_names(char out[static MEETING_OUTCOME_BYTES], const struct meeting_question *q,
+                        uint32_t names);
 
 #endif

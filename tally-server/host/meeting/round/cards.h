@@ -1,8 +1,8 @@
 /*
  * cards.h: the voting cards.  Cards count from 0.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_CARDS_H
-#define KALPIS_HOST_MEETING_LOGIC_CARDS_H
+#ifndef KALPIS_HOST_MEETING_ROUND_CARDS_H
+#define KALPIS_HOST_MEETING_ROUND_CARDS_H
 
 #include "common/define/credential.h"
 #include "tally-server/host/meeting/logic/meeting.h"

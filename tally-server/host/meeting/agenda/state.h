@@ -1,8 +1,8 @@
 /*
  * state.h: saves, finds and deletes a meeting's state, and locates its folders.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_STATE_H
-#define KALPIS_HOST_MEETING_LOGIC_STATE_H
+#ifndef KALPIS_HOST_MEETING_AGENDA_STATE_H
+#define KALPIS_HOST_MEETING_AGENDA_STATE_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
@@ -15,10 +15,6 @@ char *meeting_state_text(const struct meeting *h);
 /* Stores the state in the meeting's folder, and calls meeting_tell_members to update what members'
  * phones see. */
 MUST_USE enum status meeting_save(const struct meeting *h, struct fault *fault);
-/* Parses `count` numbers, each at most most[i], and advances *text.  False: one is missing or
- * too large. */
-bool meeting_read_numbers(unsigned int *out, const unsigned int *most, unsigned int count,
-                          const char **text);
 /* Resets the fields of h that meeting_write_state stores, in memory only. */
 void meeting_reset_state(struct meeting *h);
 /* Parses what meeting_write_state wrote, and modifies the text.  False: it is malformed or

@@ -2,18 +2,14 @@
  * acceptance.h: records whether elected candidates accept or decline, and refills a declined seat.
  * A set of names is a bit mask, in which bit i stands for option i of the question.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_ACCEPTANCE_H
-#define KALPIS_HOST_MEETING_LOGIC_ACCEPTANCE_H
+#ifndef KALPIS_HOST_MEETING_ACTIONS_ACCEPTANCE_H
+#define KALPIS_HOST_MEETING_ACTIONS_ACCEPTANCE_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-/* Returns the set of candidates who hold a seat that they won in this question. */
-uint32_t meeting_seat_holders(const struct meeting_question *q);
 /* Returns the set of candidates who can decline: the seat holders or, if q is a run-off that awaits
  * its vote, its candidates. The set is empty if q's options are not people (q->has_things). */
 uint32_t meeting_may_decline(const struct meeting_question *q);
-void meeting_join_names(char out[static MEETING_OUTCOME_BYTES], const struct meeting_question *q,
-                        uint32_t names);
 /* Records that a seat holder declines, and asks the chair how to fill the seat. If q is a run-off
  * that awaits its vote, removes the candidate from it instead. */
 MUST_USE enum status meeting_decline(struct meeting *h, struct meeting_question *q,

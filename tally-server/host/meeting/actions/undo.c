@@ -1,13 +1,13 @@
 /*
  * undo.c: keeps the meeting's state from before each command, so that it can be taken back.
  */
-#include "tally-server/host/meeting/logic/undo.h"
+#include "tally-server/host/meeting/actions/undo.h"
 
 #include "common/base/alloc.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/state.h"
 
 #include <stdlib.h>
 #include <string.h>

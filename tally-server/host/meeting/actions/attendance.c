@@ -1,18 +1,18 @@
 /*
  * attendance.c: records arrivals, departures and proxies.
  */
-#include "tally-server/host/meeting/logic/attendance.h"
+#include "tally-server/host/meeting/actions/attendance.h"
 
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
-#include "tally-server/host/meeting/documents/fonts.h"
-#include "tally-server/host/meeting/logic/cards.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/chair.h"
+#include "tally-server/host/meeting/logic/fonts.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/round/cards.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /*
  * outcomes.h: the outcomes of a meeting as they stand now, for every list of results.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_OUTCOMES_H
-#define KALPIS_HOST_MEETING_LOGIC_OUTCOMES_H
+#ifndef KALPIS_HOST_MEETING_AGENDA_OUTCOMES_H
+#define KALPIS_HOST_MEETING_AGENDA_OUTCOMES_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

@@ -2,7 +2,7 @@
  * rehearsal.c: invents the members and questions of a rehearsal, and casts their ballots at the
  * kiosk.
  */
-#include "tally-server/host/meeting/logic/rehearsal.h"
+#include "tally-server/host/meeting/actions/rehearsal.h"
 
 #include "common/base/file.h"
 #include "common/define/credential.h"

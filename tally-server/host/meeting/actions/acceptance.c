@@ -3,19 +3,19 @@
  *
  * Invariant: the count never changes. A refusal is recorded separately, and appears in the minutes.
  */
-#include "tally-server/host/meeting/logic/acceptance.h"
+#include "tally-server/host/meeting/actions/acceptance.h"
 
 #include "common/text/bidi.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
+#include "tally-server/host/meeting/agenda/outcomes.h"
 #include "tally-server/host/meeting/agenda/rules.h"
+#include "tally-server/host/meeting/agenda/seats.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/outcomes.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/seats.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/round/abandon.h"
 #include "tally-server/host/meeting/round/recovery.h"
 #include "tally-server/host/meeting/round/round.h"
@@ -28,37 +28,11 @@ static bool has(uint32_t names, unsigned int name)
 	return (names >> name & 1) != 0;
 }
 
-uint32_t meeting_seat_holders(const struct meeting_question *q)
-{
-	uint32_t holders = 0;
-
-	for (unsigned int i = 0; i < q->names && !q->has_things; i++)
-		if (q->seat[i] == MEETING_ELECTED && meeting_person(q, i)[0] != '\0')
-			holders |= 1u << i;
-	return holders;
-}
-
 uint32_t meeting_may_decline(const struct meeting_question *q)
 {
 	if (q->is_runoff && q->state == MEETING_READY && !q->has_things)
 		return q->is_motion ? 1 : (1u << q->names) - 1;
 	return meeting_seat_holders(q);
-}
-
-void meeting_join_names(char out[static MEETING_OUTCOME_BYTES], const struct meeting_question *q,
-                        uint32_t names)
-{
-	const char *between = ", ";
-	size_t len = 0;
-
-	out[0] = '\0';
-	for (unsigned int i = 0; i < q->names; i++)
-		if (strchr(q->name[i], ',') != NULL)
-			between = "; ";
-	for (unsigned int i = 0; i < q->names && len < MEETING_OUTCOME_BYTES - 2 * MEETING_NAME; i++)
-		if (has(names, i))
-			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s%s",
-			                        len > 0 ? between : "", meeting_person(q, i));
 }
 
 /* --- declining ------------------------------------------------------------------------------- */

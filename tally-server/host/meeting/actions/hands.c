@@ -1,18 +1,18 @@
 /*
  * hands.c: the chair enters a show of hands.  Impossible figures are refused.
  */
-#include "tally-server/host/meeting/logic/hands.h"
+#include "tally-server/host/meeting/actions/hands.h"
 
 #include "common/words/digits.h"
 #include "common/words/words.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/rules.h"
+#include "tally-server/host/meeting/agenda/seats.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/quorum.h"
-#include "tally-server/host/meeting/logic/results.h"
-#include "tally-server/host/meeting/logic/seats.h"
+#include "tally-server/host/meeting/round/results.h"
 
 #include <string.h>
 

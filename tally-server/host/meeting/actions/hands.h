@@ -1,8 +1,8 @@
 /*
  * hands.h: votes by a show of hands.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_HANDS_H
-#define KALPIS_HOST_MEETING_LOGIC_HANDS_H
+#ifndef KALPIS_HOST_MEETING_ACTIONS_HANDS_H
+#define KALPIS_HOST_MEETING_ACTIONS_HANDS_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

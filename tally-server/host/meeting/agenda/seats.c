@@ -6,7 +6,7 @@
  *
  * Invariant: nobody holds two seats of one office, and at most one of its questions is waiting.
  */
-#include "tally-server/host/meeting/logic/seats.h"
+#include "tally-server/host/meeting/agenda/seats.h"
 
 #include "common/text/fold.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
@@ -252,4 +252,30 @@ enum status meeting_offer_runoff(struct meeting *h, const struct meeting_questio
 	h->questions += answer == CHAIR_YES;
 	*wants_lot = answer == CHAIR_LOT;
 	return ST_OK;
+}
+
+uint32_t meeting_seat_holders(const struct meeting_question *q)
+{
+	uint32_t holders = 0;
+
+	for (unsigned int i = 0; i < q->names && !q->has_things; i++)
+		if (q->seat[i] == MEETING_ELECTED && meeting_person(q, i)[0] != '\0')
+			holders |= 1u << i;
+	return holders;
+}
+
+void meeting_join_names(char out[static MEETING_OUTCOME_BYTES], const struct meeting_question *q,
+                        uint32_t names)
+{
+	const char *between = ", ";
+	size_t len = 0;
+
+	out[0] = '\0';
+	for (unsigned int i = 0; i < q->names; i++)
+		if (strchr(q->name[i], ',') != NULL)
+			between = "; ";
+	for (unsigned int i = 0; i < q->names && len < MEETING_OUTCOME_BYTES - 2 * MEETING_NAME; i++)
+		if ((names >> i & 1) != 0)
+			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s%s",
+			                        len > 0 ? between : "", meeting_person(q, i));
 }

@@ -1,8 +1,8 @@
 /*
  * rehearsal.h: a meeting of made-up members, who vote automatically.
  */
-#ifndef KALPIS_HOST_MEETING_LOGIC_REHEARSAL_H
-#define KALPIS_HOST_MEETING_LOGIC_REHEARSAL_H
+#ifndef KALPIS_HOST_MEETING_ACTIONS_REHEARSAL_H
+#define KALPIS_HOST_MEETING_ACTIONS_REHEARSAL_H
 
 #include "tally-server/host/meeting/logic/meeting.h"
 

@@ -2,7 +2,7 @@
  * results.c: turns the count of each question into its outcome, shows it to the chair and the
  * room, and records it for the minutes.
  */
-#include "tally-server/host/meeting/logic/results.h"
+#include "tally-server/host/meeting/round/results.h"
 
 #include "common/define/format_number.h"
 #include "common/desk/pages.h"
@@ -15,15 +15,14 @@
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/amendments.h"
 #include "tally-server/host/meeting/agenda/rules.h"
+#include "tally-server/host/meeting/agenda/seats.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/projector.h"
-#include "tally-server/host/meeting/logic/acceptance.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/counting.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/seats.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/round/round.h"
 
 #include <stdio.h>

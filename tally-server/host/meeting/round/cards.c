@@ -5,7 +5,7 @@
  * The file `codes` has one line for each card, in the order of their numbers.  When a card is
  * lost, its line is replaced by a reserve code.
  */
-#include "tally-server/host/meeting/logic/cards.h"
+#include "tally-server/host/meeting/round/cards.h"
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
@@ -14,14 +14,14 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/documents.h"
-#include "tally-server/host/meeting/documents/fonts.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
+#include "tally-server/host/meeting/logic/fonts.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/state.h"
 #include "tally-server/host/meeting/round/card_change.h"
 #include "tally-server/host/meeting/round/phones.h"
 #include "tally-server/officer/papers/papers.h"

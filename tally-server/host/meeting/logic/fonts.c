@@ -2,7 +2,7 @@
  * fonts.c: detects and replaces characters that no installed font has, so that they cannot prevent
  * a document from being printed.
  */
-#include "tally-server/host/meeting/documents/fonts.h"
+#include "tally-server/host/meeting/logic/fonts.h"
 
 #include "common/paper/pdf.h"
 #include "common/text/text.h"

@@ -1,13 +1,12 @@
 /*
  * outcomes.c: orders the decided questions, and words an outcome that changed after its count.
  */
-#include "tally-server/host/meeting/logic/outcomes.h"
+#include "tally-server/host/meeting/agenda/outcomes.h"
 
 #include "common/words/words.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
-#include "tally-server/host/meeting/logic/acceptance.h"
-#include "tally-server/host/meeting/logic/restored.h"
-#include "tally-server/host/meeting/logic/seats.h"
+#include "tally-server/host/meeting/agenda/restored.h"
+#include "tally-server/host/meeting/agenda/seats.h"
 
 #include <string.h>
 

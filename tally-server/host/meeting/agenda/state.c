@@ -2,19 +2,19 @@
  * state.c: the meeting's state is one file, which is replaced atomically after every change, so
  * that the meeting can resume after a crash.  Each line has a keyword and its values.
  */
-#include "tally-server/host/meeting/logic/state.h"
+#include "tally-server/host/meeting/agenda/state.h"
 
 #include "common/base/file.h"
 #include "common/text/number.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/body.h"
+#include "tally-server/host/meeting/agenda/phone_state.h"
 #include "tally-server/host/meeting/agenda/rules.h"
+#include "tally-server/host/meeting/agenda/seats.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/record.h"
-#include "tally-server/host/meeting/logic/seats.h"
-#include "tally-server/host/meeting/round/phones.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -142,21 +142,6 @@ enum status meeting_save(const struct meeting *h, struct fault *fault)
 }
 
 /* --- reading --------------------------------------------------------------------------------- */
-
-bool meeting_read_numbers(unsigned int *out, const unsigned int *most, unsigned int count,
-                          const char **text)
-{
-	for (unsigned int i = 0; i < count; i++) {
-		size_t len = strcspn(*text, " ");
-		uint64_t n;
-
-		if (number_decode(&n, *text, len, most[i]) != ST_OK)
-			return false;
-		out[i] = (unsigned int)n;
-		*text += len + ((*text)[len] == ' ');
-	}
-	return true;
-}
 
 /* False: it does not fit. */
 static bool copy(char *out, size_t size, const char *text)
