@@ -197,7 +197,10 @@ endif
 $(BUILDS_ALONE): | $(FIRST_STAMP)
 
 export PATH := $(PATH):$(abspath $(BUILD))/tools
-.PHONY: cometbft format
+.PHONY: api-schema cometbft format
+api-schema:   ## after changing a request in openapi.yaml: generate api_schema.c again
+	$(Q).ci/api_schema.py
+
 cometbft:   ## build CometBFT, the optional consensus engine, into build/tools; needs Go
 	$(Q).ci/cometbft.sh "$(abspath $(BUILD))/tools"
 

@@ -719,6 +719,7 @@ components:
     AnyDraft:
       anyOf: [{$ref: "#/components/schemas/Draft"}, {$ref: "#/components/schemas/MeetingDraft"}]
     Draft:
+      x-table: API_DRAFT_KEYS
       type: object
       additionalProperties: false
       properties:
@@ -820,6 +821,8 @@ components:
             the points that a member has in total; with 0, there is no limit.
         method:
           type: string
+          maxLength: 64
+          x-rule-or: [most, points]
           default: most
           description: >-
             `most`, `points`, or the name of one of the server's ranked `methods`.
@@ -927,6 +930,7 @@ components:
     Column: {type: string, enum: [email, name, number, weight, district, style, identifier]}
     ColumnIndex: {type: [integer, "null"], minimum: 0, maximum: 255}
     Decisions:
+      x-table: API_DECISION_KEYS
       type: object
       description: Whatever is missing here is detected, or becomes a doubt.
       additionalProperties: false
@@ -959,6 +963,7 @@ components:
               text: {type: string, maxLength: 254}
         postal_accepted:
           type: array
+          maxItems: 2000000
           description: Rows whose doubtful postal address is right.
           items: {type: integer, minimum: 0, maximum: 2000000}
         rows:
@@ -969,7 +974,7 @@ components:
             required: [choice]
             additionalProperties: false
             properties:
-              rows: {type: array, items: {type: integer, minimum: 0, maximum: 2000000}}
+              rows: {type: array, maxItems: 2000000, items: {type: integer, minimum: 0, maximum: 2000000}}
               choice:
                 type: string
                 enum: [keep, leave-out, address, link, paper]
@@ -1286,6 +1291,7 @@ components:
                     label: {type: string, description: "The outcome in words, if any."}
                     outcome: {type: string, enum: [elected, tied, not-elected, withdrawn]}
     Order:
+      x-table: API_ORDER_KEYS
       type: object
       required: [order]
       additionalProperties: false
@@ -1342,11 +1348,11 @@ components:
         only_non_voters: {type: boolean}
         now: {type: boolean, description: Do not wait for the next batch.}
         message: {$ref: "#/components/schemas/LongText"}
-        trustee: {type: integer, minimum: 0}
+        trustee: {type: integer, minimum: 0, maximum: 6}
         closes: {$ref: "#/components/schemas/LocalTime"}
-        question: {type: integer, minimum: 0}
-        option: {type: integer, minimum: 0}
-        winners: {type: array, maxItems: 128, items: {type: integer, minimum: 0}}
+        question: {type: integer, minimum: 0, maximum: 63}
+        option: {type: integer, minimum: 0, maximum: 127}
+        winners: {type: array, maxItems: 128, items: {type: integer, minimum: 0, maximum: 127}}
         text: {$ref: "#/components/schemas/Text"}
         reason: {$ref: "#/components/schemas/Text"}
     Receipt:

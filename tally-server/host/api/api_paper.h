@@ -6,8 +6,6 @@
 
 #include "tally-server/host/api/api.h"
 
-enum { API_ENVELOPES_MAX = 500 };   /* in one order */
-
 /* Checks the draft's key `paper`, after the times and the trustees.  Sets a->o->paper if it is
  * valid, and adds problems if not. */
 void api_paper_check_draft(struct api *a);

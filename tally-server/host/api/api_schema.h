@@ -14,10 +14,11 @@ struct api_key {
 	uint32_t max;          /* largest number, string length or array size */
 	bool may_be_null, may_be_rule;   /* the latter: any name in the registry of counting rules */
 	const char *words;     /* allowed strings, as in "|a|b|"; NULL: any */
-	const char *needs;     /* a key that an object must have */
+	const char *const *needs;   /* the keys that an object must have, or NULL */
 };
 
 extern const struct api_key API_DRAFT_KEYS[], API_DECISION_KEYS[], API_ORDER_KEYS[];
+extern const struct api_key API_QUERY_KEYS[];
 
 /* Validates a JSON value against a table. On a mismatch it returns ST_FORMAT, and sets a->field to
  * the offending field. */
