@@ -125,18 +125,23 @@ def the_start_is_at_most_30_actions_from_the_login(o):
 def polling_shows_votes_and_does_not_disturb_typing(o):
     o.sees("Voting open", ".head")
     o.origin = f"http://committee-election-2027.localhost:{o.server.port}"
+    o.sees("If fewer than 10 members vote, there is no result.")
+    o.turn_to("members")
     o.fill("f-search", "Łukasz Wiś")
     o.sees("Not voted yet")
-    o.sees("If fewer than 10 members vote, there is no result.")
     for first, last in o.batches:
         vote(o.server, o.origin, {code_of(o.server, ADDRESSES[i]): CHOICES[i]
                                   for i in range(first, last)})
-        o.sees(f"{last} of 18", "#turnout")
         if last < len(CHOICES):
             o.pass_minutes(5 * 60)
     o.sees("Has voted")
     o.browser.type("n")
     expect((o.focused(), o.value("f-search")), ("f-search", "Łukasz Wiśn"), "the search")
+    o.press("correct")   # the alert's button forgets the search
+    o.sees(REFUSED, ".member")
+    o.look("running-members")
+    o.turn_to("overview")
+    o.sees(f"{len(CHOICES)} of 18", "#turnout")
     o.sees("Quorum reached")
     expect("there is no result" in o.browser.text(), False, "the warning after twelve votes")
     o.unreached = f"Maria Tan, {REFUSED}"
@@ -240,7 +245,6 @@ def the_other_parts_of_a_draft_work(o):
 
 
 def the_orders_of_a_running_election_are_carried_out(o):
-    o.fill("f-search", "tan")
     o.press("correct")
     o.open_dialog("resend-18", "resend")
     o.fill("f-address", "maria")
@@ -250,6 +254,7 @@ def the_orders_of_a_running_election_are_carried_out(o):
     o.close_dialog()
     wait_mail(o.server, "maria@example.org", "voting code:")
     o.press("show-sent")
+    o.browser.wait("document.activeElement.id === 'f-filter'")
     o.fill("f-search", ADDRESSES[15])
     o.open_dialog("remove-16", "remove")
     o.close_dialog()
@@ -261,6 +266,7 @@ def the_orders_of_a_running_election_are_carried_out(o):
     o.open_dialog("letters", "letters")
     o.close_dialog()
     o.sees("Letter printed", ".sum")
+    o.turn_to("manage")
     o.open_dialog("withdraw", "withdraw")
     o.press("confirm")
     o.browser.wait("document.activeElement.matches('#f-option[aria-invalid]')")
@@ -305,6 +311,7 @@ def a_tie_gives_a_run_off_which_people_hold_and_cancel(o):
     o.press("remind-trustee-1")
     wait_mail(o.server, "holder1@example.org", "#token=", 2)
     o.look("waiting")
+    o.turn_to("manage")
     o.open_dialog("cancel", "cancel")
     o.fill("f-reason", "We draw lots instead.")
     o.press("confirm", "result")

@@ -112,6 +112,7 @@ def the_running_page_follows_the_schedule_and_the_plan(o):
                            "/members": members}):
             o.go(f"#/elections/{e.id}", "running")
             o.sees("The quorum depends on the untyped papers")
+            o.turn_to("members")
             o.fill("f-search", "Ann")
             o.press("remove-1")
             o.sees(words, "dialog")

@@ -118,12 +118,15 @@ def a_partner_that_is_down_is_named_and_replaced(o):
     o.select("f-with", o.spare.host)
     o.close_dialog()
     o.sees("Voting open", ".head")
+    o.turn_to("manage")
     o.sees(o.spare.host, "#servers")
     expect(o.down.host in o.browser.text(), False, "the replaced partner")
 
 
 def the_sign_in_address_is_shown_and_a_member_can_be_added(o):
+    o.turn_to("overview")
     o.sees(f"http://signin.{o.server.host}/staff-council-2027", "#sign-in-link")
+    o.turn_to("members")
     o.fill("f-search", "s108")
     o.sees("Can sign in", ".member")
     o.look("running-partners")

@@ -113,6 +113,11 @@ class Organiser:
         self.browser.wait("document.querySelector('dialog') === null")
         self.browser.wait("document.activeElement !== document.body")
 
+    def turn_to(self, page):
+        """Opens one of the pages of a running election."""
+        self.press(f"page-{page}")
+        self.browser.wait(f"!!document.querySelector('#page-{page}[aria-current]')")
+
     def go(self, fragment, screen):
         self.browser.run(f"location.assign('{fragment}')")
         self.browser.until(screen)

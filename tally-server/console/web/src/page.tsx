@@ -3,7 +3,7 @@
  * inserts strings as text, not as HTML.
  *
  *   #login=SECRET           the link from the login mail
- *   #/elections/N[/PAGE]    an election; PAGE is a step of its draft, or a view of a meeting
+ *   #/elections/N[/PAGE]    an election; PAGE is a step of its draft, or one of its pages
  *   anything else           the list of elections
  */
 import { render } from "preact";
@@ -50,7 +50,7 @@ function Online({ store, page }: { store: Store; page: string }) {
   // Reload the election when the console's language changes, because the server translates texts.
   useEffect(() => void store.reload(), [language.page]);
   if (phase === "draft") return <Setup editor={editor} page={page} />;
-  return isOver(phase) ? <Finished store={store} /> : <Running editor={editor} />;
+  return isOver(phase) ? <Finished store={store} /> : <Running editor={editor} page={page} />;
 }
 
 function OneElection({ id, page }: { id: string; page: string }) {

@@ -1,4 +1,4 @@
-/** The side panels on the page of a running election: sign-in, mail, trustees and backup. */
+/** Panels of a running election: sign-in, mail, trustees and backup. */
 import { Address, CopyButton } from "../address.tsx";
 import { useServer } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
@@ -85,6 +85,10 @@ function taskSign(task: string): Sign {
   }[task];
   return waiting === undefined ? ["yes", "tick", say("Nothing to do")] : ["wait", "clock", waiting];
 }
+
+export const awaitsKeyHolders = ({ state: { trustees = [], servers = [] } = {} }: Election) =>
+  trustees.some(({ task }) => taskSign(task)[0] === "wait") ||
+  servers.some(({ state }) => state !== "ready");
 
 export function KeyHolders({ store }: { store: Store }) {
   const { run, error } = useAction();

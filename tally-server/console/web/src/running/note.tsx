@@ -32,7 +32,7 @@ export function NoteButton({ store }: { store: Store }) {
   if (is_deleted || (draft.key?.holder === "partners" && phase !== "open")) return null;
   return (
     <>
-      <Button id="add-note" look="word" act={() => setOpen(true)}>
+      <Button id="add-note" look="word" icon="pen" act={() => setOpen(true)}>
         {say("Add a note to the report")}
       </Button>
       {isOpen && <NoteDialog store={store} close={() => setOpen(false)} />}

@@ -1,21 +1,20 @@
 /** An election from its start until the votes are counted. It never shows an interim result. */
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { Editor } from "../editor.ts";
 import { focusField } from "../fields.tsx";
-import { Head, Notices, Page, titleOf } from "../frame.tsx";
+import { go, Head, linkTo, Notices, Page, titleOf } from "../frame.tsx";
 import { isSame } from "../merge.ts";
 import { OrganisersDialog } from "../organisers.tsx";
 import { Version } from "../setup/conflict.tsx";
+import type { Store } from "../store.ts";
 import type { Delivery, Draft, Election } from "../types.ts";
-import { Alert, Button, Card, Chip, electionSign, Inset, Note } from "../ui.tsx";
-import type { Sign } from "../ui.tsx";
-import { count, listOf, momentOf, now, number, percent, say, zoneName } from "../words.ts";
+import { Alert, Button, Card, Chip, electionSign } from "../ui.tsx";
+import { count, listOf, momentOf, now, say, zoneName } from "../words.ts";
 import { Announcement, CorrectDialog, SignedBallot } from "./ballot.tsx";
-import { Backup, Emails, KeyHolders, SignIn } from "./cards.tsx";
-import { Chart } from "./chart.tsx";
-import { countsRemoved } from "./member_orders.tsx";
+import { Backup, Emails, KeyHolders } from "./cards.tsx";
 import { Members } from "./members.tsx";
 import type { Filter } from "./members.tsx";
+import { NoteButton } from "./note.tsx";
 import {
   CancelDialog,
   candidatesOf,
@@ -24,6 +23,7 @@ import {
   RemindDialog,
   WithdrawDialog,
 } from "./orders.tsx";
+import { Overview } from "./overview.tsx";
 import { isClosed, PaperCard } from "./paper.tsx";
 import { Station } from "./station.tsx";
 
@@ -50,56 +50,6 @@ function status(e: Election): string {
   if (e.phase === "open") return e.closes ? say("Voting closes on %s.", at(e.closes)) : "";
   if (e.opens && e.opens > now() + 60) return say("Voting opens on %s.", at(e.opens));
   return say("Voting opens as soon as the key is ready. You can close this page.");
-}
-
-function Turnout({ election }: { election: Election }) {
-  const { members = 0, ballots = 0 } = election;
-  const { quorum: signed, papers_waiting: papers = 0 } = election.state?.schedule ?? {};
-  // Before format 5, the quorum of a ranked question is only in the draft.
-  const quorum = signed || (election.form ? 0 : (election.draft.quorum ?? 0));
-  const needsWeights = !election.form && election.draft.quorum_weight_share;
-  const missing = quorum - ballots;
-  const minimum = election.plan?.minimum ?? 0;
-  const mail = election.state?.mail ?? {};
-  const offRoll = countsRemoved(election) ? 0 : (mail["removed"] ?? 0);
-  const added = Object.values(mail).reduce((a, b) => a + b, -members - offRoll);
-  const more = missing - papers;
-  const short =
-    more > 0
-      ? count("%u more needed for the quorum", "%u more needed for the quorum", more)
-      : say("The quorum depends on the untyped papers");
-  const sign: Sign =
-    missing > 0 ? ["wait", "clock", short] : ["yes", "tick", say("Quorum reached")];
-  return (
-    <Card>
-      <div class="line wrap">
-        <h2 class="figure grow" id="turnout">
-          {number(ballots)}{" "}
-          <small>
-            {say("of %u have voted", members)} · {percent(ballots, members)}
-          </small>
-        </h2>
-        {quorum > 0 && (missing > 0 || !needsWeights) && <Chip sign={sign} />}
-      </div>
-      {ballots < minimum && quorum < minimum && (
-        <Inset icon="warning" isWarning>
-          {say("If fewer than %u members vote, there is no result.", minimum)}
-        </Inset>
-      )}
-      <Chart election={election} quorum={quorum} />
-      {papers > 0 && <Note>{say("Paper ballots still to be typed: %u", papers)}</Note>}
-      {needsWeights && <Note>{say("The quorum by weight is checked at the count.")}</Note>}
-      {added > 0 && (
-        <Note>
-          {count(
-            "%u added member joins the total when their link goes out.",
-            "%u added members join the total when their links go out.",
-            added,
-          )}
-        </Note>
-      )}
-    </Card>
-  );
 }
 
 export function ProposalAlert({ election }: { election: Election }) {
@@ -190,10 +140,10 @@ function LostEdits({ editor }: { editor: Editor }) {
   );
 }
 
-const ChangeActions = ({ election, open }: { election: Election; open: Open }) => (
+const ChangeActions = ({ store, open }: { store: Store; open: Open }) => (
   <Card title={say("If plans change")}>
     <div class="rows links">
-      {!isClosed(election) && candidatesOf(election).length > 0 && (
+      {!isClosed(store.election) && candidatesOf(store.election).length > 0 && (
         <Button id="withdraw" look="word" icon="person" act={() => open("withdraw")}>
           {say("Withdraw a candidate")}
         </Button>
@@ -201,6 +151,7 @@ const ChangeActions = ({ election, open }: { election: Election; open: Open }) =
       <Button id="organisers" look="word" icon="people" act={() => open("organisers")}>
         {say("Add or remove organisers")}
       </Button>
+      {store.election.phase === "open" && <NoteButton store={store} />}
       <Button id="cancel" look="word bad" icon="stop" act={() => open("cancel")}>
         {say("Cancel the election")}
       </Button>
@@ -208,16 +159,72 @@ const ChangeActions = ({ election, open }: { election: Election; open: Open }) =
   </Card>
 );
 
-export function Running({ editor }: { editor: Editor }) {
+/** A request to list the members with one state of delivery. Each request has a new `key`. */
+interface Listing {
+  readonly key: number;
+  readonly filter: Filter;
+}
+
+function MemberSearch({ store, first }: { store: Store; first: Filter }) {
+  const [filter, setFilter] = useState(first);
+  useEffect(() => {
+    if (first !== "") focusField("/filter");
+  }, []);
+  return <Members store={store} filter={filter} setFilter={setFilter} />;
+}
+
+/** Each page's route, title and content. A page without content is not offered. */
+function pagesOf(store: Store, open: Open, listing: Listing, show: (delivery: Delivery) => void) {
+  const { election } = store;
+  const hasPaper = election.state?.paper ?? election.downloads?.includes("paper-ballot.pdf");
+  const members = (
+    <div class="split">
+      <MemberSearch key={listing.key} store={store} first={listing.filter} />
+      <Emails store={store} show={show} />
+    </div>
+  );
+  const share = !isClosed(election) && election.state?.words && (
+    <div class="split">
+      <Announcement store={store} />
+      {election.phase === "open" && <Station election={election} />}
+    </div>
+  );
+  const manage = (
+    <div class="split">
+      <div class="stack">
+        <KeyHolders store={store} />
+        <Backup election={election} />
+      </div>
+      <ChangeActions store={store} open={open} />
+    </div>
+  );
+  const pages = [
+    ["overview", say("Overview"), <Overview store={store} />],
+    ["members", say("Members"), members],
+    ["paper", say("Paper ballots"), hasPaper && <PaperCard store={store} />],
+    ["ballot", say("Ballot"), <SignedBallot election={election} correct={() => open("correct")} />],
+    ["share", say("Announcement"), share],
+    ["manage", say("Manage"), manage],
+  ] as const;
+  return pages.filter(([, , content]) => content);
+}
+
+export function Running({ editor, page }: { editor: Editor; page: string }) {
   const { store } = editor;
   const { election } = store;
   const [dialog, setDialog] = useState<keyof typeof DIALOGS | null>(null);
-  const [filter, setFilter] = useState<Filter>("");
+  const [listing, setListing] = useState<Listing>({ key: 0, filter: "" });
   const Dialog = dialog && DIALOGS[dialog];
-  const show = (delivery: Delivery): void => {
-    setFilter(delivery);
-    focusField("/filter");
+  const show = (filter: Delivery): void => {
+    setListing({ key: listing.key + 1, filter });
+    go(linkTo(election.id, "members"));
   };
+  useEffect(() => {
+    if (page !== "members") setListing({ key: 0, filter: "" });
+    if (document.activeElement === document.body) document.getElementById(`page-${page}`)?.focus();
+  }, [page]);
+  const pages = pagesOf(store, setDialog, listing, show);
+  const [current, , content] = pages.find(([route]) => route === page) ?? pages[0] ?? [];
   const isOpen = election.phase === "open" && !isClosed(election);
   return (
     <Page screen="running" title={titleOf(election)} crumb={election.title}>
@@ -236,26 +243,20 @@ export function Running({ editor }: { editor: Editor }) {
           </Button>
         )}
       </Head>
+      <nav class="pages-nav" aria-label={titleOf(election)}>
+        {pages.map(([route, title]) => (
+          <a
+            key={route}
+            id={`page-${route}`}
+            href={linkTo(election.id, route)}
+            aria-current={route === current ? "page" : undefined}>
+            {title}
+          </a>
+        ))}
+      </nav>
       <LostEdits editor={editor} />
       <Alerts election={election} open={setDialog} show={show} />
-      <div class="split">
-        <div class="stack">
-          <PaperCard store={store} />
-          {!isOpen && <KeyHolders store={store} />}
-          {(isOpen || isClosed(election)) && <Turnout election={election} />}
-          <Members store={store} filter={filter} setFilter={setFilter} />
-          <SignedBallot election={election} correct={() => setDialog("correct")} />
-        </div>
-        <div class="stack">
-          <SignIn store={store} />
-          {!isClosed(election) && <Announcement store={store} />}
-          <Emails store={store} show={show} />
-          {isOpen && <KeyHolders store={store} />}
-          {isOpen && <Station election={election} />}
-          <Backup election={election} />
-          <ChangeActions election={election} open={setDialog} />
-        </div>
-      </div>
+      {content}
       {Dialog && <Dialog store={store} close={() => setDialog(null)} />}
       <Notices store={store} />
     </Page>

@@ -14,10 +14,13 @@ export function Station({ election: { origin, state } }: { election: Election })
           {origin}/#shared
         </a>
       </Note>
-      <Note>
-        {say("On a computer with Kalpis installed, run:")}{" "}
-        <code class="host">{`kalpis vote --station ${origin} -f ${fingerprint}`}</code>
-      </Note>
+      <details>
+        <summary>{say("Without a browser")}</summary>
+        <Note>
+          {say("On a computer with Kalpis installed, run:")}{" "}
+          <code class="host">{`kalpis vote --station ${origin} -f ${fingerprint}`}</code>
+        </Note>
+      </details>
     </Card>
   );
 }
