@@ -4,23 +4,20 @@
  */
 #include "tally-server/host/api/api_reader.h"
 
-#include "common/base/clock.h"
-#include "common/base/sandbox.h"
 #include "common/table/encoding.h"
 #include "common/table/zip.h"
+#include "tally-server/host/base/confined.h"
 
-#include <fcntl.h>
-#include <signal.h>
 #include <stdlib.h>
-#include <sys/resource.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
-enum { CPU_SECONDS = 40, WALL_MS = 120000, MEMORY_BYTES = 1 << 30, UNCONFINED = 3 };
+enum { CPU_SECONDS = 40 };
 
-/* This symbol exists only in builds with AddressSanitizer, which reserves terabytes of address
- * space, so memory cannot be limited there. */
-extern void __asan_init(void) __attribute__((weak));   /* NOLINT(bugprone-reserved-identifier) */
+struct reading {
+	struct api *a;
+	api_reader_job *job;
+	const void *argument;
+	const char *encoding;
+};
 
 static int compare_nothing(const void *a, const void *b)
 {
@@ -29,64 +26,36 @@ static int compare_nothing(const void *a, const void *b)
 
 /* Triggers lazy initialisation before the sandbox would forbid it: libzip and iconv's converters
  * are loaded from files, and qsort queries the size of physical memory. */
-static void prepare_library(const char *encoding)
+static void prepare_library(const void *argument)
 {
 	static char items[4096];
+	const struct reading *r = argument;
 
-	encoding_prepare(encoding);
+	encoding_prepare(r->encoding);
 	zip_prepare();
 	qsort(items, 2, sizeof(items) / 2, compare_nothing);
 }
 
-/* Sandboxes this process and limits its CPU time and memory. Afterwards only standard output is
- * open, and leads to the pipe. */
-static bool confine(int pipe)
+static void work(struct envelope *answer, const void *argument)
 {
-	static const struct rlimit CPU = { CPU_SECONDS, CPU_SECONDS };
-	static const struct rlimit MEMORY = { MEMORY_BYTES, MEMORY_BYTES };
+	const struct reading *r = argument;
 
-	return dup2(pipe, STDOUT_FILENO) >= 0 && close(STDIN_FILENO) == 0 &&
-	       close_range(STDERR_FILENO, ~0U, 0) == 0 && setrlimit(RLIMIT_CPU, &CPU) == 0 &&
-	       (__asan_init != NULL || setrlimit(RLIMIT_AS, &MEMORY) == 0) &&
-	       sandbox_folders(ARGV(NULL), ARGV("/usr/share/zoneinfo")) == ST_OK &&
-	       sandbox_calls() == ST_OK;
-}
-
-static int work(int pipe, struct api *a, api_reader_job *job, const void *argument)
-{
-	struct envelope answer = { .head = json_object() };
-
-	if (!confine(pipe))
-		return UNCONFINED;
-	(void)envelope_reply(&answer, API_OK, job(a, argument));
-	return envelope_write(&answer, STDOUT_FILENO, 0) != ST_OK;
+	(void)envelope_reply(answer, API_OK, r->job(r->a, r->argument));
 }
 
 enum status api_reader_run(json_t **out, struct api *a, api_reader_job *job, const void *argument,
                            const char *encoding, struct fault *fault)
 {
-	struct envelope answer = { 0 };
-	int ends[2], how = 0;
-	pid_t pid;
+	const struct reading r = { a, job, argument, encoding };
+	const struct confined child = { prepare_library, work, &r, CPU_SECONDS, API_FILE_BYTES };
+	struct envelope answer;
+	const enum status st = confined_run(&answer, &child);
 
-	*out = NULL;
-	if (pipe2(ends, O_CLOEXEC) != 0)
-		return api_no_memory(fault);
-	if ((pid = fork()) == 0) {
-		prepare_library(encoding);
-		_exit(work(ends[1], a, job, argument));
-	}
-	(void)close(ends[1]);
-	if (pid > 0 &&
-	    envelope_read(&answer, ends[0], API_FILE_BYTES, clock_mono_ms() + WALL_MS) == ST_OK)
-		*out = json_loadb((const char *)answer.body, answer.len, 0, NULL);
+	*out = st == ST_OK ? json_loadb((const char *)answer.body, answer.len, 0, NULL) : NULL;
 	envelope_free(&answer);
-	(void)close(ends[0]);
-	if (pid > 0 && kill(pid, SIGKILL) == 0)
-		(void)waitpid(pid, &how, 0);
 	if (*out != NULL)
 		return ST_OK;
-	if (pid < 0 || (WIFEXITED(how) && WEXITSTATUS(how) == UNCONFINED))
+	if (st == ST_IO)
 		return fault_set(fault, ST_IO, "the process that reads the file ended unexpectedly");
 	(void)fault_set(fault, ST_LIMIT, "this file is too large or too complicated to be read");
 	fault_next(fault, "Copy the cells that you need into a new spreadsheet, and try that.");

@@ -1,10 +1,8 @@
 /*
  * api_reader.h: the sandboxed child process that parses an uploaded file.
  *
- * The child can read time zones but no other file, opens no socket, starts no program, and has
- * bounded time and memory. Uploads are accepted only before the election starts, and the API never
- * loads the mail password, so the child's memory holds no secret. A malicious file may still take
- * control of the child, so treat its output as untrusted input from the organiser.
+ * Uploads are accepted only before the election starts, and the API never loads the mail password,
+ * so the child (confined.h) sees no secret. Treat its output as untrusted input from the organiser.
  */
 #ifndef KALPIS_HOST_API_API_READER_H
 #define KALPIS_HOST_API_API_READER_H
