@@ -42,6 +42,9 @@ LIBRARIES="
 	core          libexpat1-dev        expat         reads the XML in spreadsheets
 	server        libedit-dev          libedit       line editing at meetings
 	server        libyaml-dev          yaml-0.1      reads lists of GitHub users from Elekto
+	server        libjpeg-dev          libjpeg       reads and writes photographs (libjpeg-turbo)
+	server        libpng-dev           libpng        reads and writes logos
+	server        libexif-dev          libexif       finds which way up a photograph is
 	server        libmicrohttpd-dev    libmicrohttpd serves the web pages
 	kalpis-signin libcjose-dev         cjose         verifies the ID tokens of members who sign in
 	kalpis-signin libssl-dev           libcrypto     reads the server's private key for signing in

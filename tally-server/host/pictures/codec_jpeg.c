@@ -1,0 +1,138 @@
+/*
+ * codec_jpeg.c: JPEG, with the orientation that phones record in its Exif data.
+ */
+#include "tally-server/host/pictures/codec.h"
+
+#include "common/base/library.h"
+
+#include <jpeglib.h>
+
+#include <jerror.h>
+#include <libexif/exif-data.h>
+#include <stdlib.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+enum { MEGAPIXELS = 110, QUALITY = 82, REDUCTION_MAX = 8, EXIF_MARKER = JPEG_APP0 + 1 };
+
+#define JPEG_FUNCTIONS(F) \
+	F(jpeg_, std_error) F(jpeg_, CreateDecompress) F(jpeg_, mem_src) F(jpeg_, save_markers) \
+	F(jpeg_, read_header) F(jpeg_, start_decompress) F(jpeg_, read_scanlines) \
+	F(jpeg_, CreateCompress) F(jpeg_, stdio_dest) F(jpeg_, set_defaults) F(jpeg_, set_quality) \
+	F(jpeg_, start_compress) F(jpeg_, write_scanlines) F(jpeg_, finish_compress) \
+	F(jpeg_, destroy_compress)
+#define EXIF_FUNCTIONS(F) \
+	F(exif_, data_new) F(exif_, data_unset_option) F(exif_, data_load_data) \
+	F(exif_, data_get_byte_order) F(exif_, content_get_entry) F(exif_, get_short)
+static LIBRARY_TABLE(jpeg_functions, JPEG_FUNCTIONS) jpeg;
+static LIBRARY_TABLE(exif_functions, EXIF_FUNCTIONS) exif;
+
+static void load(void)
+{
+	LIBRARY_LOAD(jpeg, JPEG_FUNCTIONS, JPEG_LIB_VERSION < 80 ? "libjpeg.so.62" : "libjpeg.so.8");
+	LIBRARY_LOAD(exif, EXIF_FUNCTIONS, "libexif.so.12");
+}
+
+static void on_error(j_common_ptr info)
+{
+	(void)info;
+	_exit(EXIT_FAILURE);
+}
+
+/* libjpeg only warns of lost pixels, and paints them grey. Other warnings are common for the files
+ * of ordinary cameras. */
+static void on_message(j_common_ptr info, int level)
+{
+	const int code = info->err->msg_code;
+
+	if (level < 0 && (code == JWRN_HIT_MARKER || code == JWRN_HUFF_BAD_CODE ||
+	                  code == JWRN_MUST_RESYNC))
+		on_error(info);
+}
+
+static unsigned int orientation_of(const struct jpeg_marker_struct *marker)
+{
+	for (ExifData *data; marker != NULL && (data = exif.data_new()) != NULL;
+	     marker = marker->next) {
+		const ExifEntry *entry;
+
+		/* That option would add missing dates, for which it reads the system's time zone. */
+		exif.data_unset_option(data, EXIF_DATA_OPTION_FOLLOW_SPECIFICATION);
+		exif.data_load_data(data, marker->data, marker->data_length);
+		entry = exif.content_get_entry(data->ifd[EXIF_IFD_0], EXIF_TAG_ORIENTATION);
+		if (entry != NULL && entry->size >= sizeof(ExifShort))
+			return exif.get_short(entry->data, exif.data_get_byte_order(data));
+	}
+	return 1;
+}
+
+/* Files for print have inverted CMYK values, which libjpeg does not convert. */
+static void convert_cmyk(uint8_t *row, size_t width)
+{
+	for (uint8_t *p = row; p < row + RASTER_CHANNELS * width; p += RASTER_CHANNELS) {
+		for (size_t c = 0; c < 3; c++)
+			p[c] = (uint8_t)(p[c] * p[3] / UINT8_MAX);
+		p[3] = UINT8_MAX;
+	}
+}
+
+static enum status decode(struct raster *out, const uint8_t *bytes, size_t len, size_t side_min)
+{
+	struct jpeg_error_mgr errors;
+	struct jpeg_decompress_struct d = { .err = jpeg.std_error(&errors) };
+
+	errors.error_exit = on_error;
+	errors.emit_message = on_message;
+	jpeg.CreateDecompress(&d, JPEG_LIB_VERSION, sizeof(d));
+	jpeg.mem_src(&d, bytes, len);
+	jpeg.save_markers(&d, EXIF_MARKER, UINT16_MAX);
+	(void)jpeg.read_header(&d, TRUE);
+	if ((uint64_t)d.image_width * d.image_height > MEGAPIXELS * UINT64_C(1000000))
+		return ST_LIMIT;
+	out->orientation = orientation_of(d.marker_list);
+	d.scale_num = d.scale_denom = 1;
+	while (d.scale_denom < REDUCTION_MAX &&
+	       MIN(d.image_width, d.image_height) / d.scale_denom >= 2 * side_min)
+		d.scale_denom *= 2;
+	if (d.out_color_space != JCS_CMYK)
+		d.out_color_space = JCS_EXT_RGBA;
+	(void)jpeg.start_decompress(&d);
+	if (!raster_allocate(out, d.output_width, d.output_height))
+		return ST_LIMIT;
+	for (size_t y = 0; y < out->height; y++) {
+		uint8_t *row = out->pixels + RASTER_CHANNELS * out->width * y;
+
+		(void)jpeg.read_scanlines(&d, &row, 1);
+		if (d.out_color_space == JCS_CMYK)
+			convert_cmyk(row, out->width);
+	}
+	return ST_OK;
+}
+
+/* libjpeg ends the process if memory runs out. */
+static bool encode(FILE *f, const struct raster *in)
+{
+	struct jpeg_error_mgr errors;
+	struct jpeg_compress_struct c = { .err = jpeg.std_error(&errors) };
+
+	jpeg.CreateCompress(&c, JPEG_LIB_VERSION, sizeof(c));
+	jpeg.stdio_dest(&c, f);
+	c.image_width = (JDIMENSION)in->width;
+	c.image_height = (JDIMENSION)in->height;
+	c.input_components = RASTER_CHANNELS;
+	c.in_color_space = JCS_EXT_RGBA;
+	jpeg.set_defaults(&c);
+	jpeg.set_quality(&c, QUALITY, TRUE);
+	c.optimize_coding = TRUE;
+	jpeg.start_compress(&c, TRUE);
+	for (size_t y = 0; y < in->height; y++) {
+		uint8_t *row = in->pixels + RASTER_CHANNELS * in->width * y;
+
+		(void)jpeg.write_scanlines(&c, &row, 1);
+	}
+	jpeg.finish_compress(&c);
+	jpeg.destroy_compress(&c);
+	return true;
+}
+
+const struct codec CODEC_JPEG = { "\xff\xd8\xff", MEGAPIXELS, load, decode, encode };

@@ -1,0 +1,101 @@
+/*
+ * raster.c: reduces an image by averaging the area that each new pixel covers.
+ */
+#include "tally-server/host/pictures/raster.h"
+
+#include "common/base/alloc.h"
+
+#include <sys/param.h>
+
+enum { ALPHA = 3, FULL = 255, PALE = 225, DARK = 40 };
+
+/* A rectangle of the upright image. */
+struct area {
+	size_t left, top, width, height;
+};
+
+bool raster_allocate(struct raster *r, size_t width, size_t height)
+{
+	r->width = width;
+	r->height = height;
+	return (r->pixels = alloc_zero(width * height, RASTER_CHANNELS)) != NULL;
+}
+
+static bool is_transposed(const struct raster *r)
+{
+	return r->orientation >= 5 && r->orientation <= 8;
+}
+
+static const uint8_t *upright_pixel(const struct raster *r, size_t x, size_t y)
+{
+	const unsigned int o = r->orientation;
+	size_t column = is_transposed(r) ? y : x, row = is_transposed(r) ? x : y;
+
+	if (o == 2 || o == 3 || o == 7 || o == 8)
+		column = r->width - 1 - column;
+	if (o == 3 || o == 4 || o == 6 || o == 7)
+		row = r->height - 1 - row;
+	return r->pixels + RASTER_CHANNELS * (row * r->width + column);
+}
+
+/* How much old pixel i and new pixel k overlap, when `from` pixels become `to`, in units of 1/to. */
+static size_t overlap(size_t i, size_t k, size_t from, size_t to)
+{
+	return MIN((i + 1) * to, (k + 1) * from) - MAX(i * to, k * from);
+}
+
+static void average(struct raster *out, size_t x, size_t y, const struct raster *in, struct area a)
+{
+	uint64_t sum[RASTER_CHANNELS] = { 0 };
+
+	for (size_t v = y * a.height / out->height; v * out->height < (y + 1) * a.height; v++)
+		for (size_t u = x * a.width / out->width; u * out->width < (x + 1) * a.width; u++) {
+			const uint8_t *pixel = upright_pixel(in, a.left + u, a.top + v);
+			const uint64_t weight = overlap(u, x, a.width, out->width) *
+			                        overlap(v, y, a.height, out->height);
+
+			for (size_t c = 0; c < RASTER_CHANNELS; c++)
+				sum[c] += weight * pixel[c];
+		}
+	for (size_t c = 0; c < RASTER_CHANNELS; c++)
+		out->pixels[RASTER_CHANNELS * (y * out->width + x) + c] =
+			(uint8_t)(sum[c] / (a.width * a.height));
+}
+
+bool raster_fit(struct raster *out, const struct raster *in, struct raster_frame frame)
+{
+	struct area a = { 0, 0, is_transposed(in) ? in->height : in->width,
+	                  is_transposed(in) ? in->width : in->height };
+	const size_t side = MIN(a.width, a.height);
+	size_t width, height;
+
+	if (frame.is_square)   /* a portrait has the face above its middle */
+		a = (struct area){ (a.width - side) / 2, (a.height - side) / 4, side, side };
+	width = MIN(MIN(a.width, frame.width), a.width * frame.height / a.height);
+	height = MIN(MIN(a.height, frame.height), a.height * frame.width / a.width);
+	out->orientation = 1;
+	if (!raster_allocate(out, MAX(width, 1), MAX(height, 1)))
+		return false;
+	for (size_t y = 0; y < out->height; y++)
+		for (size_t x = 0; x < out->width; x++)
+			average(out, x, y, in, a);
+	return true;
+}
+
+void raster_flatten(struct raster *r)
+{
+	const uint8_t *end = r->pixels + RASTER_CHANNELS * r->width * r->height;
+	uint64_t covered = 0, pale = 0;
+	int background;
+
+	for (const uint8_t *p = r->pixels; p < end; p += RASTER_CHANNELS) {
+		covered += p[ALPHA];
+		pale += p[0] > PALE && p[1] > PALE && p[2] > PALE ? p[ALPHA] : 0;
+	}
+	background = 10 * pale > 9 * covered ? DARK : FULL;
+	for (uint8_t *p = r->pixels; p < end; p += RASTER_CHANNELS) {
+		for (size_t c = 0; p[ALPHA] != FULL && c < ALPHA; c++)
+			p[c] = (uint8_t)((p[c] * p[ALPHA] + background * (FULL - p[ALPHA])) / FULL);
+		p[ALPHA] = FULL;
+	}
+}
