@@ -7,6 +7,8 @@
  *
  * For public data only.  Invariant: limbs are at most 2^49 + 2^12 in magnitude, and numbers at most
  * p + p / 2^32.  A product of two such numbers meets the same bounds.
+ *
+ * With AVX-512 IFMA, a number has 40 unsigned limbs of 52 bits instead, and R = 2^2080.
  */
 #ifndef KALPIS_GROUP_QUAD_H
 #define KALPIS_GROUP_QUAD_H
@@ -17,6 +19,8 @@ enum {
 	QUAD_LANES = 4,
 	QUAD_LIMBS = 41,
 	QUAD_BITS = 50,             /* per limb */
+	QUAD_IFMA_LIMBS = 40,
+	QUAD_IFMA_BITS = 52,
 	QUAD_COLUMNS = 2 * QUAD_LIMBS,
 	QUAD_ROOM = 44              /* QUAD_LIMBS, rounded up to a multiple of 4 */
 };
@@ -39,6 +43,9 @@ struct quad_splat {
 /* Precomputed values for a prime. */
 struct quad_prime {
 	const struct modp *modp;
+	bool is_ifma;
+	size_t limbs, bits;         /* of a number, and of a limb */
+	struct quad_number modulus;
 	struct quad_constants constants;
 	struct quad_splat p;
 	double p_inv;               /* -1/p mod 2^50 */
@@ -91,5 +98,8 @@ void quad_products(const struct quad_prime *prime, struct quad_number *const out
                    const struct quad_number *const b[QUAD_LANES]);
 void quad_squares(const struct quad_prime *prime, struct quad_number *const out[QUAD_LANES],
                   const struct quad_number *const a[QUAD_LANES]);
+
+/* Runs a queue whose unused lanes have been filled.  Usable only with the `ifma` backend. */
+void quad_ifma_products(const struct quad *q);
 
 #endif

@@ -116,6 +116,20 @@ static void order_is_kept(void **state)
 	}
 }
 
+/* Where IFMA is the default, the cases above have not run the AVX2 kernel. */
+static void every_kernel_of_this_processor_works(void **state)
+{
+	if (group_arithmetic_choose("ifma") == ST_OK) {
+		const struct quad_prime *prime = quad_prime_of(group_belenios2048());
+
+		assert_true(prime != NULL && prime->is_ifma);
+	}
+	if (group_arithmetic_choose("avx2") != ST_OK)
+		skip();
+	products_match_gmp(state);
+	order_is_kept(state);
+}
+
 /* KALPIS_ARITHMETIC and group_arithmetic_choose decide here, too. */
 static void it_follows_the_selected_backend(void **state)
 {
@@ -136,6 +150,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(products_match_gmp),
 		cmocka_unit_test(order_is_kept),
+		cmocka_unit_test(every_kernel_of_this_processor_works),
 		cmocka_unit_test(it_follows_the_selected_backend),
 	};
 
