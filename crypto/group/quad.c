@@ -89,13 +89,12 @@ void quad_begin(struct quad *q, const struct quad_prime *prime)
 void quad_end(struct quad *q)
 {
 	static const struct quad_number zero;
-	struct quad_number unused;
 	bool are_squares = true;
 
 	if (q->len == 0)
 		return;
 	for (size_t i = q->len; i < QUAD_LANES; i++) {
-		q->out[i] = &unused;
+		q->out[i] = &q->unused;
 		q->a[i] = q->b[i] = &zero;
 	}
 	for (size_t i = 0; i < q->len; i++)

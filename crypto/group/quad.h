@@ -75,6 +75,7 @@ struct quad {
 	struct quad_number *out[QUAD_LANES];
 	const struct quad_number *a[QUAD_LANES];
 	const struct quad_number *b[QUAD_LANES];
+	struct quad_number unused;   /* takes the products of empty lanes */
 };
 
 void quad_begin(struct quad *q, const struct quad_prime *prime);
