@@ -23,6 +23,8 @@ const ANSWER_MAX = {
   check: 2 << 20,
   invitation: 16 << 10,
   paper: 0,
+  brand: 4 + (40 << 10),
+  photographs: 8 << 20,
 };
 const REFUSAL_MAX = 1024;
 const TIMEOUT_MS = 30_000;

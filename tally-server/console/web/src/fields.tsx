@@ -22,7 +22,7 @@ export function focusField(at: string): void {
     const element = document.getElementById(id);
     if (element === null) continue;
     element.closest("details")?.setAttribute("open", "");
-    const control = element.querySelector<HTMLElement>("input, select, textarea");
+    const control = element.querySelector<HTMLElement>("input:not([accept]), select, textarea");
     (control ?? element.querySelector("button") ?? element).focus();
     return;
   }

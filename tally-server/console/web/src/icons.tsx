@@ -24,6 +24,7 @@ const SHAPES = {
   pen: "m4 20 1-5L16 4l4 4L9 19z",
   copy: "M8.5 8.5h12v12h-12zM4 15.5v-12h11",
   download: "M12 4v11M7.5 11l4.5 4.5 4.5-4.5M4.5 20h15",
+  camera: "M3 7.5h4l2-3h6l2 3h4v12H3zM12 9.5a3.5 3.5 0 1 0 .01 0",
   mail: "M3 5.5h18v13H3zM3 6.5l9 7 9-7",
   lock: "M5 10.5h14v10H5zM8 10.5V8a4 4 0 0 1 8 0v2.5",
   phone: "M6.5 2.5h11v19h-11zM11 18h2",

@@ -1,6 +1,7 @@
 /** The organiser's elections, each with its most urgent problem. */
 import { useState } from "preact/hooks";
 import { call } from "./api.ts";
+import { CopyDialog } from "./copy.tsx";
 import { go, Head, linkTo, Page, titleOf, useServer } from "./frame.tsx";
 import { useAction, useLoaded, usePolling } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
@@ -107,6 +108,7 @@ const Rows = (p: { elections: readonly Summary[]; copy: ((e: Summary) => unknown
 export function List() {
   const server = useServer();
   const [pollCount, setPollCount] = useState(0);
+  const [toCopy, setToCopy] = useState<Summary | null>(null);
   const { run, isBusy, error } = useAction();
   const list = useLoaded(
     () => call<ElectionList>("GET", "/elections"),
@@ -117,7 +119,8 @@ export function List() {
   const current = all.filter((e) => !isOver(e.phase));
   const finished = all.filter((e) => isOver(e.phase));
   const copy = server.may_create
-    ? (e: Summary) => run(() => create({ kind: e.kind, copy_of: e.id }))
+    ? (e: Summary) =>
+        e.kind === "meeting" ? run(() => create({ kind: e.kind, copy_of: e.id })) : setToCopy(e)
     : null;
   const newButton = (kind: Summary["kind"], label: string, hint: string) => (
     <Button
@@ -155,6 +158,7 @@ export function List() {
       {current.length > 0 && <Rows elections={current} copy={copy} />}
       {finished.length > 0 && <h2>{say("Finished elections")}</h2>}
       {finished.length > 0 && <Rows elections={finished} copy={copy} />}
+      {toCopy && <CopyDialog of={toCopy} close={() => setToCopy(null)} />}
     </Page>
   );
 }

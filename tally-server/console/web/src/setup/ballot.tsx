@@ -10,6 +10,7 @@ import { LINE_BYTES } from "../text_limit.ts";
 import type { Question } from "../types.ts";
 import { Button, Card, Failure, Note, Paragraphs } from "../ui.tsx";
 import { languageName, LANGUAGES, say } from "../words.ts";
+import { BrandFields, PictureStore } from "./pictures.tsx";
 import { Preview } from "./preview.tsx";
 import { QuestionCard } from "./question.tsx";
 import { QuorumFields } from "./quorum.tsx";
@@ -168,7 +169,7 @@ function Quorum({ editor }: { editor: Editor }) {
   );
 }
 
-export function Ballot({ editor }: { editor: Editor }) {
+function BallotEditor({ editor }: { editor: Editor }) {
   const [current, setCurrent] = useState(0);
   const { draft, store } = editor;
   const hasForm = store.election.form !== undefined;
@@ -200,6 +201,7 @@ export function Ballot({ editor }: { editor: Editor }) {
               set={(language) => editor.edit({ language })}
             />
           </div>
+          <BrandFields editor={editor} />
           {!hasForm && (
             <LongField
               at="/description"
@@ -213,7 +215,13 @@ export function Ballot({ editor }: { editor: Editor }) {
         {!hasForm && <Quorum editor={editor} />}
         <SpreadsheetForm store={store} />
       </div>
-      {!hasForm && <Preview draft={draft} current={current} show={setCurrent} />}
+      {!hasForm && <Preview store={store} draft={draft} current={current} show={setCurrent} />}
     </div>
   );
 }
+
+export const Ballot = ({ editor }: { editor: Editor }) => (
+  <PictureStore.Provider value={editor.store}>
+    <BallotEditor editor={editor} />
+  </PictureStore.Provider>
+);

@@ -11,6 +11,7 @@ import { keySentence, questionLines } from "./sentences.ts";
 
 function describe(draft: Draft, field: keyof Draft): string[] {
   if (field === "questions") return (draft.questions ?? []).flatMap(questionLines);
+  if (field === "logo" && draft.logo) return [say("A new logo")];
   if (field === "paper") return paperLines(draft);
   if (field === "announce_by") return [announcementOf(draft)];
   if (field === "voted_list" && draft.voted_list)

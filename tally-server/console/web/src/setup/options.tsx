@@ -4,6 +4,7 @@ import { LINE_BYTES } from "../text_limit.ts";
 import type { Option } from "../types.ts";
 import { Button } from "../ui.tsx";
 import { say } from "../words.ts";
+import { PictureField } from "./pictures.tsx";
 import type { QuestionProps } from "./question.tsx";
 import { orderName } from "./sentences.ts";
 import { movedUp, withItem } from "./steps.ts";
@@ -16,6 +17,7 @@ function pastedOptions({ clipboardData }: ClipboardEvent): Option[] {
   return lines.map((line) => ({ name: line.replace(/\s+/g, " ").trim() })).filter((o) => o.name);
 }
 
+const isEmpty = (option: Option): boolean => !option.name && !option.statement && !option.picture;
 const hasDetails = (option: Option): boolean => (option.statement ?? option.link) !== undefined;
 
 const Statement = (p: { at: string; option: Option; change: (changes: Option) => void }) => (
@@ -38,6 +40,16 @@ const Statement = (p: { at: string; option: Option; change: (changes: Option) =>
   </>
 );
 
+const Photograph = (p: { at: string; option: Option; change: (changes: Option) => void }) => (
+  <PictureField
+    at={`${p.at}/picture`}
+    kind="photograph"
+    label={say("Photograph of %s", p.option.name ?? "")}
+    hash={p.option.picture}
+    set={(picture) => p.change({ picture })}
+  />
+);
+
 function OptionRow({ q, at, edit, index }: QuestionProps & { index: number }) {
   const options = q.options ?? [];
   const option = options[index];
@@ -45,7 +57,7 @@ function OptionRow({ q, at, edit, index }: QuestionProps & { index: number }) {
   const here = `${at}/options/${index}`;
   const set = (all: Option[], focus?: string): void => {
     const last = all.at(-1);
-    edit({ options: last && !last.name && !last.statement ? all.slice(0, -1) : all });
+    edit({ options: last && isEmpty(last) ? all.slice(0, -1) : all });
     if (focus !== undefined) setTimeout(() => focusField(`${at}/options/${focus}`));
   };
   const change = (changes: Option, focus?: string): void =>
@@ -54,7 +66,7 @@ function OptionRow({ q, at, edit, index }: QuestionProps & { index: number }) {
     const added = pastedOptions(event);
     if (added.length < 2) return;
     event.preventDefault();
-    const kept = options.slice(0, index + 1).filter((o) => o !== option || o.name || o.statement);
+    const kept = options.slice(0, index + 1).filter((o) => o !== option || !isEmpty(o));
     set([...kept, ...added, ...options.slice(index + 1)], `${kept.length + added.length}/name`);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -64,6 +76,7 @@ function OptionRow({ q, at, edit, index }: QuestionProps & { index: number }) {
   const invitation = say("Add a name, or paste several");
   return (
     <div class={option ? "person" : "person more"} id={idOf(here)}>
+      {option && <Photograph at={here} option={option} change={change} />}
       <Text
         at={`${here}/name`}
         label={option ? say("Name number %u", index + 1) : invitation}

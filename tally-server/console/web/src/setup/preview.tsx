@@ -1,11 +1,16 @@
 /** A phone-shaped preview of one question of the draft, drawn by the voting page's own code. */
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { unhex } from "verifier/bytes.ts";
 import type { Contest } from "verifier/contests.ts";
 import { Question as Answer } from "vote/question.ts";
 import { questionView } from "vote/view_question.ts";
-import type { Draft, Question } from "../types.ts";
+import { brandStyle, held } from "../held_pictures.ts";
+import { useObserved } from "../hooks.ts";
+import type { Store } from "../store.ts";
+import type { Draft, Option, Question } from "../types.ts";
 import { Button, Note } from "../ui.tsx";
 import { language, say } from "../words.ts";
+import { Logo } from "./pictures.tsx";
 import {
   isPairwise,
   isRanked,
@@ -33,9 +38,7 @@ function contestOf(q: Question, tag: string): Contest {
     link: link.startsWith("https://") ? link : null,
   });
   const isMotion = q.kind === "motion";
-  const given = isMotion
-    ? optionNames(q).map((name) => ({ name, statement: "", link: "", group: "" }))
-    : (q.options ?? []);
+  const given: Option[] = isMotion ? optionNames(q).map((name) => ({ name })) : (q.options ?? []);
   const arePoints = methodOf(q) === "points";
   const eachMax = arePoints ? pointsOf(q) : 1;
   const contest: Partial<Contest> = {
@@ -47,7 +50,7 @@ function contestOf(q: Question, tag: string): Contest {
       ...details(o.statement, o.link),
       cost: 0,
       size: 0,
-      picture: null,
+      picture: o.picture && held.urls.has(o.picture) ? unhex(o.picture) : null,
     })),
     categories: (isMotion ? [] : (q.groups ?? [])).map(({ name, min, max }) => ({
       id: "",
@@ -75,7 +78,13 @@ function contestOf(q: Question, tag: string): Contest {
   return contest as Contest;
 }
 
-export function Preview(p: { draft: Draft; current: number; show: (index: number) => void }) {
+export function Preview(p: {
+  store: Store;
+  draft: Draft;
+  current: number;
+  show: (index: number) => void;
+}) {
+  useObserved(held);
   const { questions = [], language: tag = "en" } = p.draft;
   const index = Math.min(p.current, questions.length - 1);
   const q = questions[index];
@@ -96,11 +105,14 @@ export function Preview(p: { draft: Draft; current: number; show: (index: number
     fieldset.querySelector("h1")?.setAttribute("aria-level", "2");
     screen.current?.replaceChildren(fieldset, status);
     screen.current?.classList.toggle("bare", contest.options.length < 2);
-  }, [JSON.stringify(q), index, questions.length, tag, language.page]);
+  }, [JSON.stringify(q), index, questions.length, tag, language.page, held.urls.size]);
   return (
     <aside class="tight sticky preview" aria-label={say("Preview")}>
-      <div class="handset">
-        <b>{p.draft.title}</b>
+      <div class="handset branded" style={brandStyle(p.draft.colour)}>
+        <b>
+          <Logo store={p.store} hash={p.draft.logo} />
+          {p.draft.title}
+        </b>
         <div class="phone" ref={screen} />
         <div class="end">
           <Button

@@ -10,6 +10,8 @@ const FIELDS: Record<Step, readonly string[]> = {
     "title",
     "description",
     "organisation",
+    "logo",
+    "colour",
     "language",
     "questions",
     "quorum",
