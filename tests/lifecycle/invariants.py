@@ -1,6 +1,7 @@
 """
 invariants.py: compares what members, organisers and observers can see with the model.
 """
+import base64
 import csv
 import io
 import json
@@ -10,6 +11,7 @@ import subprocess
 
 from testlib import write_file
 import keystream
+import pictures
 import views
 from held_results import blocks_after_end, blocks_from_end
 from life import Violation
@@ -161,6 +163,23 @@ def check_erased(life, secret):
     life.eventually(ERASED, lambda: life.site.attempt("backup")[0] or files_with(life.site, secret))
 
 
+# --- pictures -----------------------------------------------------------------------------------
+
+def pictures_missing(life):
+    served = [life.fetch("/brand").body[4:], *pictures.split(life.fetch("/photographs").body)]
+    return not {life.logo, *life.photographs} <= set(served) and "the gateway lacks a picture"
+
+
+def check_photographs_erased(life):
+    for photograph in life.photographs:
+        check_erased(life, photograph)
+    if life.logo and life.model.stage == "published":
+        life.eventually(ENDS, lambda: verify(life, life.fetch("/result/election.kalpis").body,
+                                             life.fingerprint, life.model.totals()))
+        life.eventually(VIEWS, lambda: base64.b64encode(life.logo) not in
+                        life.fetch("/result/").body and "the result has no logo")
+
+
 # --- after each step ----------------------------------------------------------------------------
 
 def progress(life):
@@ -193,6 +212,8 @@ def settle(life):
                     else ENDS, lambda: check_one_count(life) or progress(life))
     if is_open:
         check_codes(life)
+    if is_open and life.logo:
+        life.eventually(VIEWS, lambda: pictures_missing(life))
     if "views" not in life.without:
         life.eventually(VIEWS, lambda: views.public(life) or views.mails(life))
     life.eventually(VIEWS, lambda: views.console(life))

@@ -9,6 +9,7 @@ import zoneinfo
 
 from testlib import polling
 import coop   # the sample election of a housing co-operative
+import pictures
 from model import CANDIDATES, MANY_SEATS, MINIMUM, REOPEN, Model
 from parties import Trustees
 from server_harness import Organiser
@@ -63,6 +64,7 @@ class Life:
         self.model = Model([option for option in options if option not in without], site.now())
         self.api = self.origin = self.trustees = self.tellers_link = self.key_file = None
         self.fingerprint = self.snapshot = None
+        self.logo, self.photographs = b"", []   # as the server encoded them
         self.room = None         # the model of a meeting
         self.console = {}        # the API's last answer
         self.letters = {}        # by member, the link that their letter gives
@@ -81,10 +83,18 @@ class Life:
     def start(self):
         site, options = self.site, self.model.options
         self.api = self.start_server().create()
-        self.origin = self.api.put("/draft", draft(self.model))["origin"]
+        self.origin = self.api.put("/draft", self.illustrated(draft(self.model)))["origin"]
         self.upload_members()
         self.trustees = Trustees(site, self.origin) if "people" in options else None
         self.order("start")
+
+    def illustrated(self, plain):
+        if "pictures" not in self.model.options:
+            return plain
+        result = pictures.illustrate(self.api, plain)
+        hashes = [result["logo"], *(o["picture"] for o in result["questions"][0]["options"])]
+        self.logo, *self.photographs = (self.api.get(f"/pictures/{h}").body for h in hashes)
+        return result
 
     def upload_members(self):
         members, options, findings = self.model.members, self.model.options, {"rows": []}

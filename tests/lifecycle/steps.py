@@ -13,7 +13,8 @@ from testlib import read
 import restoring
 import views
 from invariants import (CAN_VOTE, DID_ITS_JOB, ENDS, ERASED, ONCE, VIEWS, check_end, check_erased,
-                        check_one_count, files_with, require, settle, try_cancelled_codes)
+                        check_one_count, check_photographs_erased, files_with, require, settle,
+                        try_cancelled_codes)
 from life import local_time
 from model import CANDIDATES, HOUR_S, MEMBERS, MINIMUM, REOPEN, Ballot
 from operated_server import backup_times, remove as remove_folder, seconds_of
@@ -270,10 +271,13 @@ def announce(life, by_itself=EITHER):
 @step(OVER, leads_to="gone", weight=6)
 def delete_members(life):
     check_end(life)
+    for photograph in life.photographs[:1]:
+        life.eventually(VIEWS, lambda: "/offsite/" not in str(files_with(life.site, photograph)))
     life.eventually(DID_ITS_JOB, lambda: (r := life.order("delete", status=0)).status != 202 and
                     r.body)
     life.eventually(DID_ITS_JOB, lambda: not life.read_console().get("is_deleted"))
     check_erased(life, ANY_ADDRESS)
+    check_photographs_erased(life)
     life.model.stage = "gone"
 
 
@@ -460,6 +464,8 @@ def erase(life):
     require(DID_ITS_JOB, code != 0 and f"an erasure failed: {output}")
     life.eventually(ERASED, lambda: require(ERASED, files_with(site, ANY_ADDRESS)),
                     is_attended=False)
+    for photograph in life.photographs[:1]:
+        life.eventually(ERASED, lambda: files_with(site, photograph), is_attended=False)
     life.api.get(status=404)
     code, output = site.attempt("restore", "--election", number, "--yes", typed=site.recovery_key)
     require(DID_ITS_JOB, code == 0 and output)
