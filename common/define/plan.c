@@ -143,8 +143,9 @@ static json_t *contest_of(const struct plan *p, const struct plan_contest *c)
 	json_t *options = json_array(), *out;
 
 	for (uint16_t i = 0; i < c->options; i++)
-		(void)json_array_append_new(options, json_pack("{s:s, s:o}", "id", c->option[i].id, "name",
-		                                               text_of(p, &c->option[i].name)));
+		(void)json_array_append_new(options, json_pack(
+			"{s:s, s:o, s:s*}", "id", c->option[i].id, "name", text_of(p, &c->option[i].name),
+			"picture", c->option[i].picture));
 	for (unsigned int i = 1; i <= c->spares; i++)
 		(void)json_array_append_new(options, spare_of(p, i));
 	if (c->ranked != NULL) {
@@ -224,6 +225,8 @@ static void put_rules(json_t *out, const struct plan *p)
 		(void)json_object_set_new(out, "publish_min", json_integer(p->publish_min));
 	if (p->has_finish)
 		(void)json_object_set_new(out, "finish_minutes", json_integer(p->finish_minutes));
+	if (p->logo != NULL)
+		(void)json_object_set_new(out, "logo", json_string(p->logo));
 	if (p->rehearsal)
 		(void)json_object_set_new(out, "rehearsal", json_true());
 	if (p->has_weights)
@@ -264,7 +267,7 @@ static enum manifest_format format_for(const struct plan *p, json_t *definition)
 	const struct jnode root = { .json = definition };
 	char path[REFUSAL_PATH_BYTES];
 
-	if (needs_format7(p))
+	if (needs_format7(p) || load_find_format7_key(path, &root))
 		return MANIFEST_FORMAT_7;
 	if (p->format_min == MANIFEST_FORMAT_6 || load_find_format6_key(path, &root))
 		return MANIFEST_FORMAT_6;

@@ -18,6 +18,7 @@ struct plan_option {
 	struct manifest_text name;
 	struct manifest_details details;
 	uint32_t cost, size;                   /* 0: not set */
+	const char *picture;                   /* its photograph's hash in hexadecimal, or NULL */
 };
 
 /* The most options that a contest can have if it is ranked, if it is counted by pairwise
@@ -126,6 +127,7 @@ struct plan {
 	struct manifest_claims claims;
 	uint32_t papers, removals;             /* most paper ballots, and most removed members */
 	const char *members_close;             /* with papers, written like closes; NULL: closes */
+	const char *logo;                      /* like a picture; both need format 7 */
 };
 
 /* Fills in missing translations and defaults, and derives missing ids from names: "Ada Lovelace"

@@ -1,5 +1,5 @@
 /*
- * brand.h: an organisation's logo and colour (docs/spec/remote.md, "Pictures").
+ * brand.h: an organisation's logo and colour (docs/spec/remote.md 5.3).
  *
  * The manifest signs the logo's hash, but not the colour. A const brand may be NULL, which stands
  * for one with neither.

@@ -260,6 +260,58 @@ paths:
           content:
             application/json: {schema: {$ref: "#/components/schemas/Election"}}
         default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/files/logo:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    put:
+      operationId: uploadLogo
+      summary: Upload a logo, as JPEG or PNG
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {schema: {type: string, format: binary}}
+      responses:
+        "200":
+          description: The picture, encoded again without metadata. Put its hash into the draft.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Picture"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/files/photograph:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    put:
+      operationId: uploadPhotograph
+      summary: Upload a photograph, as JPEG or PNG, to be cropped to a square
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {schema: {type: string, format: binary}}
+      responses:
+        "200":
+          description: The picture, encoded again without metadata. Put its hash into the draft.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Picture"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/pictures/{sha256}:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+      - {name: sha256, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: getPicture
+      summary: An uploaded picture, as voters get it
+      responses:
+        "200":
+          description: A logo is a PNG file, and a photograph a JPEG file.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            "*/*": {schema: {type: string, format: binary}}
+        default: {$ref: "#/components/responses/Error"}
   /elections/{id}/findings:
     parameters:
       - $ref: "#/components/parameters/Id"
@@ -616,6 +668,14 @@ components:
       properties:
         kind: {$ref: "#/components/schemas/Kind"}
         copy_of: {type: integer, minimum: 1}
+        keep_trustees:
+          type: boolean
+          default: false
+          description: A copy of an election keeps `key`, without addresses that have been deleted.
+        keep_candidates:
+          type: boolean
+          default: true
+          description: If false, its questions of kind `people` keep only an option with `is_reopen`.
         run_off:
           type: integer
           description: >-
@@ -744,6 +804,8 @@ components:
         description: {$ref: "#/components/schemas/BallotText"}   # on the first screen
         organisation: {$ref: "#/components/schemas/Text"}
         contact: {$ref: "#/components/schemas/Address"}
+        logo: {$ref: "#/components/schemas/PictureHash"}
+        colour: {type: string, maxLength: 64, description: 'Like "#1a6b4f", or "". It gives format 7.'}
         letter_help: {type: string, maxLength: 254, description: A phone number or address for letters.}
         language: {type: string, enum: [en, de, fr, es]}
         message: {$ref: "#/components/schemas/LongText"}
@@ -845,7 +907,14 @@ components:
         statement: {$ref: "#/components/schemas/BallotText"}
         link: {$ref: "#/components/schemas/WebLink"}
         group: {$ref: "#/components/schemas/Text"}   # the name of one of the question's groups, or ""
+        picture: {$ref: "#/components/schemas/PictureHash"}
         is_reopen: {type: boolean, description: It re-opens nominations. At most one option does.}
+    PictureHash: {type: string, maxLength: 64, description: 'Of an upload, or "". It gives format 7.'}
+    Picture:
+      type: object
+      required: [sha256]
+      properties:
+        sha256: {$ref: "#/components/schemas/PictureHash"}
     Group:
       type: object
       description: The fewest and the most seats that its candidates get.

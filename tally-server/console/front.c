@@ -176,16 +176,18 @@ static size_t body_limit(const char *path, const char *method)
 	                                                                       ENVELOPE_JSON_BYTES;
 }
 
-static enum MHD_Result refuse_large(struct peer *c, size_t max)
+static enum MHD_Result refuse_large(struct peer *c, const char *path, size_t max)
 {
 	const char *language = forward_language(c);
 	const bool is_upload = max == ENVELOPE_UPLOAD_BYTES;
+	const bool is_picture = strstr(path, "/logo") != NULL || strstr(path, "/photograph") != NULL;
 	char what[FAULT_TEXT_BYTES];
 
 	(void)snprintf(what, sizeof(what),
 	               words_in(language, "This is larger than the limit of %u MB."),
 	               (unsigned int)(max >> 20));
 	return forward_refuse(c, MHD_HTTP_CONTENT_TOO_LARGE, "too-large", what, !is_upload ? NULL :
+	                      is_picture ? words_in(language, "Save a smaller copy, and choose that.") :
 	                      words_in(language, "Remove pictures and unused sheets, or save the list "
 	                               "as CSV."));
 }
@@ -216,7 +218,7 @@ static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const 
 		                               "headers."));
 	/* Caddy answers 502 if the connection closes while it is still sending the body. */
 	if (MHD_lookup_connection_value(c->connection, MHD_HEADER_KIND, "X-Forwarded-For") == NULL)
-		return refuse_large(c, max);
+		return refuse_large(c, path, max);
 	c->is_discarding = true;
 	c->body_size = DISCARDED_BYTES;
 	return MHD_YES;
@@ -230,7 +232,7 @@ static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const
 	if (c->was_suspended)   /* no response could be queued */
 		return MHD_NO;
 	if (c->is_discarding)
-		return refuse_large(c, body_limit(path, method));
+		return refuse_large(c, path, body_limit(path, method));
 	if (is_for_supervisor(c, path))
 		return forward_answer(&f->forward, (struct exchange *)c, path, method);
 	find_site(site, c);

@@ -12,6 +12,7 @@
 #include "tally-server/host/api/api_files.h"
 #include "tally-server/host/api/api_list.h"
 #include "tally-server/host/api/api_orders.h"
+#include "tally-server/host/api/api_pictures.h"
 #include "tally-server/host/api/api_schema.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/meeting/web/web_api.h"

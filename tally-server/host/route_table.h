@@ -55,6 +55,9 @@ enum route_use {
 	ROUTE("PUT", "/draft", save_draft, api_draft_put, put_draft, ROUTE_DRAFT, API_DRAFT_KEYS) \
 	ROUTE("PUT", "/files/form", NULL, api_draft_put_form, NULL, ROUTE_DRAFT, NULL) \
 	ROUTE("DELETE", "/files/form", NULL, api_draft_remove_form, NULL, ROUTE_DRAFT, NULL) \
+	ROUTE("PUT", "/files/logo", NULL, api_pictures_put_logo, NULL, ROUTE_DRAFT, NULL) \
+	ROUTE("PUT", "/files/photograph", NULL, api_pictures_put_photograph, NULL, ROUTE_DRAFT, NULL) \
+	ROUTE("GET", "/pictures/", NULL, api_pictures_get, NULL, ROUTE_ALWAYS, NULL) \
 	ROUTE("GET", "/preview", NULL, api_draft_preview, NULL, ROUTE_DRAFT, NULL) \
 	ROUTE("PUT", "/files/members", look_up, api_list_upload, NULL, ROUTE_LIST, NULL) \
 	ROUTE("GET", "/findings", NULL, api_list_findings, NULL, ROUTE_LIST, NULL) \

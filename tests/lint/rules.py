@@ -189,6 +189,7 @@ DOORS = [
       "tests/unit/base/test_unicode*.c"]),
     ("qrencode", r"/qrencode\.h$", ["common/paper/qr.c"]),
     ("zip", r"/zip(conf)?\.h$", ["common/table/zip.c"]),
+    ("jpeg", r"/(jpeglib\.h$|libexif/)", ["tally-server/host/pictures/codec_jpeg.c"]),
     ("yaml", r"/yaml\.h$", ["tally-server/host/accounts/elekto.c"]),
     ("expat", r"/expat(_external)?\.h$", ["common/table/xml.c"]),
     ("pango", r"/(pango|cairo|harfbuzz|glib-2\.0)/",

@@ -34,7 +34,8 @@ enum inbox_endpoint inbox_find(const struct inbox *in, const char *path)
 bool inbox_is_public(const struct inbox *in, const char *path)
 {
 	static const char *const PATHS[] = {
-		"/state", "/manifest", "/chain", "/proposal", "/trustee.html", "/offer", "/peer"
+		"/state", "/manifest", "/chain", "/proposal", "/trustee.html", "/offer", "/peer", "/brand",
+		"/photographs"
 	};
 
 	for (size_t i = 0; in->public_folder[0] != '\0' && i < sizeof(PATHS) / sizeof(PATHS[0]); i++)

@@ -11,6 +11,7 @@
 #include "crypto/rng.h"
 #include "tally-server/host/api/api_disclosure.h"
 #include "tally-server/host/api/api_format5.h"
+#include "tally-server/host/api/api_pictures.h"
 #include "tally-server/host/api/api_reader.h"
 #include "tally-server/host/api/api_text.h"
 #include "tally-server/host/base/format.h"
@@ -127,6 +128,7 @@ static void fill_options(struct plan *p, struct plan_contest *c, const json_t *q
 		};
 	json_array_foreach(json_object_get(q, "options"), i, item) {
 		c->option[c->options].name.in[0] = api_text_line(p, item, "name");
+		c->option[c->options].picture = api_pictures_hash(item, "picture");
 		c->option[c->options++].details = details_of(p, item, "statement");
 		all->at[group_of(q, item)].has[i] = true;   /* no group: the spare last entry */
 		c->rules.reopen = is_reopen(item) ? c->options : c->rules.reopen;
@@ -535,6 +537,7 @@ enum status api_ballot_make(struct api_ballot *out, struct api *a, bool is_test,
 	*out = (struct api_ballot){ .definition = NULL };
 	st = dir_has(&a->o->dir.work, API_FORM) ? define_form(out, a, is_test, fault) :
 	                                          define_questions(out, a, is_test, fault);
+	out->is_whole = api_pictures_check(a) && out->is_whole;
 	if (st != ST_OK || out->definition == NULL ||
 	    (st = form_compile_text(&out->manifest, out->definition, strlen(out->definition),
 	                            fault)) != ST_OK)

@@ -2,8 +2,8 @@
  * api_copy.c: copies an election in the web console, by exporting it as JSON and importing that
  * into a draft.
  *
- * An export is {draft, form, list}. The form and the member list are files, each given as {name,
- * hex}. The list also has `decisions`: the organiser's choices on how to read it.
+ * An export is {draft, pictures, form, list}. The form and the member list are files, each given as
+ * {name, hex}. The list also has `decisions`: the organiser's choices on how to read it.
  */
 #include "tally-server/host/api/api_copy.h"
 
@@ -12,6 +12,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_list.h"
+#include "tally-server/host/api/api_pictures.h"
 #include "tally-server/host/api/api_schema.h"
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
@@ -245,6 +246,39 @@ static enum status export_run_off(json_t *draft, struct api *a, size_t index, st
 	return st;
 }
 
+/* The trustees' addresses are deleted with the member list, but their names are public. */
+static void export_key(json_t *draft, const struct api *a)
+{
+	json_t *key = json_deep_copy(json_object_get(a->draft, "key"));
+
+	if (api_is(key, "holder", "people") && json_object_get(key, "people") == NULL) {
+		json_t *state = json_read(&a->o->dir.home, STATE_FINAL), *people = json_array();
+		const json_t *trustee;
+		size_t i;
+
+		json_array_foreach(json_object_get(state, "trustees"), i, trustee)
+			api_append(people, json_pack("{ss}", "name", json_text(trustee, "name")));
+		api_put(key, "people", people);
+		json_decref(state);
+	}
+	api_put(draft, "key", key);
+}
+
+/* The option that re-opens nominations is a rule, so it stays. */
+static void drop_candidates(json_t *draft)
+{
+	const json_t *q;
+	size_t i;
+
+	json_array_foreach(json_object_get(draft, "questions"), i, q) {
+		json_t *options = api_is(q, "kind", "people") ? json_object_get(q, "options") : NULL;
+
+		for (size_t k = json_array_size(options); k-- > 0;)
+			if (!json_is_true(json_object_get(json_array_get(options, k), "is_reopen")))
+				(void)json_array_remove(options, k);
+	}
+}
+
 enum status api_copy_export(struct api *a, struct fault *fault)
 {
 	static const char *const NOT_COPIED[] = { "key", "opens", "closes", NULL };
@@ -259,12 +293,17 @@ enum status api_copy_export(struct api *a, struct fault *fault)
 	(void)json_object_del(json_object_get(draft, "paper"), "until");
 	if (json_is_string(json_object_get(draft, "announce_by")))
 		api_put(draft, "announce_by", json_string(""));   /* the copy asks for a new date */
+	if (api_query(a, "with_trustees")[0] != '\0')
+		export_key(draft, a);
+	if (api_query(a, "without_candidates")[0] != '\0')
+		drop_candidates(draft);
 	if (st == ST_OK && run_off != SIZE_MAX)
 		st = embargo_check_announced(&a->o->dir, fault);
 	if (st == ST_OK && run_off != SIZE_MAX)
 		st = export_run_off(draft, a, run_off, fault);
 	else if (dir_get(&a->o->dir.work, name, sizeof(name), API_FORM_NAME))
 		api_put(out, "form", stored_file(a, API_FORM, name));
+	api_put(out, "pictures", api_pictures_export(draft, a));
 	if (a->record == NULL)
 		export_upload(out, a);
 	else if (st == ST_OK && !api_state_is_deleted(a))
@@ -340,7 +379,8 @@ enum status api_copy_create(struct api *a, struct fault *fault)
 	api_put(a->draft, "language", json_string(a->language));
 	(void)json_object_update(a->draft, json_object_get(all, "draft"));   /* if copying */
 	api_put(a->draft, "contact", json_string(envelope_text(&a->request, "organiser")));
-	if ((st = api_schema_check(a, a->draft, API_DRAFT_KEYS, fault)) == ST_OK)
+	if ((st = api_schema_check(a, a->draft, API_DRAFT_KEYS, fault)) == ST_OK &&
+	    (st = api_pictures_import(a, json_object_get(all, "pictures"), fault)) == ST_OK)
 		st = api_draft_save(a, fault);
 	if (st == ST_OK)
 		st = api_sign_in_follow(a, fault);

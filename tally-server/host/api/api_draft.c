@@ -12,6 +12,7 @@
 #include "tally-server/host/api/api_format5.h"
 #include "tally-server/host/api/api_list.h"
 #include "tally-server/host/api/api_paper.h"
+#include "tally-server/host/api/api_pictures.h"
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/api/api_text.h"
@@ -57,9 +58,11 @@ void api_draft_load(struct api *a)
 
 enum status api_draft_save(struct api *a, struct fault *fault)
 {
-	const enum status st = dir_make(&a->o->dir.work, fault, API_FOLDER, FILE_PRIVATE);
+	enum status st = dir_make(&a->o->dir.work, fault, API_FOLDER, FILE_PRIVATE);
 
-	return st != ST_OK ? st : json_save(&a->o->dir.work, API_DRAFT, a->draft, fault);
+	if (st == ST_OK)
+		st = json_save(&a->o->dir.work, API_DRAFT, a->draft, fault);
+	return st == ST_OK ? api_pictures_follow(a, fault) : st;
 }
 
 /* --- validating the settings ------------------------------------------------------------------ */
@@ -535,7 +538,7 @@ enum status api_draft_test(struct api *a, struct fault *fault)
 
 	if (st == ST_OK && !b.is_whole)
 		st = refuse_first_problem(a, fault);
-	if (st == ST_OK) {
+	if (st == ST_OK && (st = api_pictures_prepare(a, b.manifest, true, fault)) == ST_OK) {
 		d = definition_of(&b);
 		st = test_ballot_start(a->o, &d, envelope_text(&a->request, "organiser"), fault);
 	}
@@ -578,6 +581,7 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
 		if (is_from_draft(which))
 			st = answer_save(a->o, which, fault);
 	if (st != ST_OK || (st = save_record(a, record, b->manifest, fault)) != ST_OK ||
+	    (st = api_pictures_prepare(a, b->manifest, false, fault)) != ST_OK ||
 	    (st = embargo_set(&a->o->dir, b->manifest->claims.announce_by, fault)) != ST_OK ||
 	    (st = setup_start_with(a->o, &d, fault)) != ST_OK)
 		return st;

@@ -7,6 +7,7 @@
 #include "common/define/format_number.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
+#include "tally-server/host/api/api_pictures.h"
 #include "tally-server/host/api/api_text.h"
 #include "tally-server/host/partners/partner_list.h"
 
@@ -30,6 +31,9 @@ void api_format5_describe(json_t *plan, const struct api *a, const struct manife
 		api_put(plan, "format_note", json_string(words_in(a->language, "This draft gets format 6, "
 		        "whose counting rules can elect a candidate whom most voters rejected. Set "
 		        "\"counting_rules\" to 7.")));
+	else if (api_pictures_are_used(a) && api_number(a->draft, "format") != m->format)
+		api_put(plan, "format_note", json_string(words_in(a->language, "Pictures and colours need "
+		        "format 7, with its counting rules. Kalpis 0.6.0 cannot verify it.")));
 	else if (format_number_includes_7(m->format) && api_number(a->draft, "format") != m->format)
 		api_put(plan, "format_note", json_string(words_in(a->language, "The counting rules of this "
 		        "draft need format 7. Kalpis 0.6.0 cannot verify it.")));
@@ -82,7 +86,10 @@ static void check_partner(struct api *a, const char *host, uint32_t needed)
 
 	if (lacks(a, host, needed)) {
 		(void)refuse_partner(host, &fault);
-		if (!lacks(a, host, MANIFEST_FORMAT_6) && api_number(a->draft, "format") != needed)
+		if (api_pictures_are_used(a))
+			fault_next(&fault, "Ask its operator to upgrade, or do without a logo, a colour and "
+			           "photographs.");
+		else if (!lacks(a, host, MANIFEST_FORMAT_6) && api_number(a->draft, "format") != needed)
 			fault_next(&fault, "Ask its operator to upgrade, or do without limits for categories "
 			           "and re-opened nominations.");
 		else if (format_number_includes_6(needed) && !is_format6_asked(a))
@@ -149,6 +156,9 @@ void api_format5_request(const struct api *a)
 
 	if (is_format6_asked(a))
 		p->format_min = (enum manifest_format)api_number(a->draft, "format");
+	p->logo = api_pictures_hash(a->draft, "logo");
+	if (p->logo != NULL || !api_is(a->draft, "colour", ""))
+		p->format_min = MANIFEST_FORMAT_7;
 	if (p->counting_rules == 0)   /* a form may have its own */
 		p->counting_rules = api_number(a->draft, "counting_rules");
 }

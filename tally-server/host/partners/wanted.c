@@ -3,6 +3,8 @@
  */
 #include "tally-server/host/partners/wanted.h"
 
+#include "tally-server/host/pictures/election_pictures.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +15,8 @@ const struct wanted_source WANTED_SOURCES[WANTED_KINDS] = {
 	[WANTED_MANIFEST] = { "manifest", "/manifest", LIMIT_MANIFEST_BYTES },
 	[WANTED_ARCHIVE] = { "archive", "/result/" LAYOUT_ARCHIVE, 1 << 30 },
 	[WANTED_ANSWER] = { "answer", NULL, 64 },
+	[WANTED_BRAND] = { "brand", "/brand", BRAND_WIRE_BYTES },
+	[WANTED_PHOTOGRAPHS] = { "photographs", "/photographs", ELECTION_PHOTOGRAPHS_BYTES },
 };
 
 struct layout_name wanted_name(unsigned int server, enum wanted_kind kind)

@@ -15,7 +15,10 @@
 #define WANTED_FOLDER "fetched"   /* in the election's folder */
 #define WANTED_ACCEPTED "accepted"   /* WANTED_ANSWER's text if the partner accepts the offer */
 
-enum wanted_kind { WANTED_PEER, WANTED_MANIFEST, WANTED_ARCHIVE, WANTED_ANSWER, WANTED_KINDS };
+enum wanted_kind {
+	WANTED_PEER, WANTED_MANIFEST, WANTED_ARCHIVE, WANTED_ANSWER, WANTED_BRAND, WANTED_PHOTOGRAPHS,
+	WANTED_KINDS
+};
 
 extern const struct wanted_source {
 	const char *name;

@@ -1,6 +1,6 @@
 /*
  * election_pictures.h: the two files in which a gateway serves an election's pictures
- * (docs/spec/remote.md, "Pictures"). They are made in the working folder, and the service publishes
+ * (docs/spec/remote.md 5.3). They are made in the working folder, and the service publishes
  * them.
  */
 #ifndef KALPIS_HOST_PICTURES_ELECTION_PICTURES_H

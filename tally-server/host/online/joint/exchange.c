@@ -10,6 +10,7 @@
 #include "crypto/hash.h"
 #include "tally-server/host/conductor/uploads.h"
 #include "tally-server/host/online/joint/awaited.h"
+#include "tally-server/host/online/service/pictures.h"
 #include "tally-server/host/online/service/statements.h"
 
 #include <jansson.h>
@@ -207,6 +208,7 @@ static enum status write_wanted(const struct online *o, struct fault *fault)
 		                                o->partners->peer[i].doc == NULL;
 	}
 	w.is_wanted[0][WANTED_MANIFEST] = wants_manifest(o);
+	pictures_want(&w, o);
 	return wanted_write(&w, &o->dir.public, fault);
 }
 

@@ -10,6 +10,7 @@
 #include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/online/service/pictures.h"
 #include "tally-server/host/online/service/test_ballot.h"
 
 #include <stdlib.h>
@@ -175,6 +176,8 @@ enum status step_conduct(struct online *o, struct fault *fault)
 		return st;
 	if (o->partners != NULL)
 		taken = exchange_take(o, &own);
+	if (taken == ST_OK)
+		taken = step_pictures(o, &own);
 	if ((st = conductor_step(&o->conductor, fault)) == ST_OK && (st = taken) != ST_OK)
 		*fault = own;
 	return st;

@@ -6,6 +6,7 @@
 #include "tally-server/host/online/service/test_ballot.h"
 
 #include "tally-server/host/online/members/members.h"
+#include "tally-server/host/pictures/election_pictures.h"
 
 #include <unistd.h>
 
@@ -41,6 +42,7 @@ static enum status prepare(const struct online *o, const struct election_dir *di
 			             answers[a]);
 	if (st != ST_OK ||
 	    (st = dir_put(&dir->work, fault, ONLINE_MESSAGE, "%s", o->message)) != ST_OK ||
+	    (st = election_pictures_copy(&dir->work, &o->dir.work, fault)) != ST_OK ||
 	    (st = setup_save_definition(&dir->work, d, fault)) != ST_OK)
 		return st;
 	return dir_mark(&dir->work, fault, STATE_STARTED);
