@@ -84,8 +84,7 @@ function declareCatalogues(translations, isCompact) {
 
 /**
  * The page of `folder`/src/page.ts and worker.ts.  `binaries` maps constants of the script to files,
- * which they hold in base64, or with `isCompact` in hexadecimal, which gzip makes smaller.
- * `english` is shown, with its translations, if scripts are off.
+ * which they hold in base64.  `english` is shown, with its translations, if scripts are off.
  */
 export async function page(settings) {
   const { folder, title, licences, english, styles, binaries, catalogues, isCompact } = settings;
@@ -96,7 +95,7 @@ export async function page(settings) {
     WORKER: JSON.stringify(await bundle(folder, "worker.ts", shipped)),
   };
   for (const [name, path] of Object.entries(binaries))
-    define[name] = JSON.stringify(readFileSync(path, isCompact ? "hex" : "base64"));
+    define[name] = JSON.stringify(readFileSync(path, "base64"));
   const banner = { js: declareCatalogues(translations, isCompact) };
   const script = await bundle(folder, "page.ts", { ...shipped, define, banner });
   const css = TOKENS + styles.map((path) => readFileSync(path, "utf8")).join("");

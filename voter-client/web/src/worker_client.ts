@@ -1,9 +1,8 @@
 /** Starts the web worker that runs the prover (ballot encryption), and forwards calls to it. */
-import { unhex } from "verifier/bytes.ts";
 import type { AsyncProver } from "./prover.ts";
 import type { Reply, Request } from "./worker.ts";
 
-/** From build.js: the worker's script, and the prover in hexadecimal. */
+/** From build.js: the worker's script, and the prover in base64. */
 declare const WORKER: string;
 declare const PROVER: string;
 
@@ -25,7 +24,7 @@ export async function startWorker(): Promise<AsyncProver> {
       if (!isOk) throw new Error("the prover failed");
       return value as never;
     };
-  await call("start")(unhex(PROVER));
+  await call("start")(Uint8Array.from(atob(PROVER), (c) => c.charCodeAt(0)));
   return {
     card: call("card"),
     style: call("style"),
