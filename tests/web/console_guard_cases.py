@@ -76,6 +76,15 @@ def the_review_shows_statements_and_the_key_holders_addresses(o):
     o.look("review-details")
 
 
+def the_trustees_card_gives_the_threshold_before_all_are_named(o):
+    for holders in [], [{"name": "Ruth"}]:
+        e = kim(o).create()
+        e.put("/draft", draft(o.server, key={"holder": "people", "people": holders}))
+        o.go("#/", "list")
+        o.go(f"#/elections/{e.id}/key", "key")
+        o.sees("Any 2 of them together could read every vote.")
+
+
 def two_removals_of_questions_are_not_merged_into_one(o):
     first, second, third = ({"kind": "motion", "text": text} for text in ("One?", "Two?", "Three?"))
     e = kim(o).create()
@@ -196,7 +205,8 @@ def logging_out_does_not_wait_for_the_server(o):
     o.browser.until("login")
 
 
-GUARDS = [the_review_shows_statements_and_the_key_holders_addresses,
+GUARDS = [the_trustees_card_gives_the_threshold_before_all_are_named,
+          the_review_shows_statements_and_the_key_holders_addresses,
           two_removals_of_questions_are_not_merged_into_one,
           a_motion_with_a_withheld_result_is_not_shown_as_lost,
           the_running_page_follows_the_schedule_and_the_plan,

@@ -89,9 +89,7 @@ class Voter:
         self.mark(contests, votes, look)
 
     def mark(self, contests, votes, look=lambda state: None):
-        self.activate("start", "ready")
-        look("ready")
-        self.activate("next", "question")
+        self.activate("start", "question")
         for contest in contests:
             self.answer(contest, votes[contest["id"]])
             look(contest["id"])

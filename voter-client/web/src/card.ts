@@ -38,6 +38,15 @@ export class Card {
     return voter;
   }
 
+  /** The card's weight as a gateway reports it, or 0. It is only for display. */
+  weight(): Promise<number> {
+    const { gateways, credential } = this;
+    const asked = gateways.first(async (origin) =>
+      new Reader(await gateways.ask(origin, "weight", credential)).u32(),
+    );
+    return Promise.race([asked.catch(() => 0), gateways.host.sleep(FALLBACK_MS).then(() => 0)]);
+  }
+
   /** Fetches and verifies the ballot's receipt. Throws unless the gateway has a valid one. */
   async receipt(origin: string, tracker: Uint8Array): Promise<Receipt> {
     const bytes = await this.gateways.ask(origin, "receipt", tracker);

@@ -17,6 +17,7 @@ const ANSWER_MAX = {
   phase: 41,
   open: 4 << 20,
   voter: 35,
+  weight: 4,
   ballot: 0,
   receipt: 8192,
   opening: 0,

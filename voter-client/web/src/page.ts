@@ -1,6 +1,6 @@
 /** The voting page's entry point: connects the page's logic (class Tab) to the browser's DOM. */
 import { keep, recall } from "./card_store.ts";
-import { el, named } from "./dom.ts";
+import { el, named, quoted } from "./dom.ts";
 import { languageMenu } from "./language_menu.ts";
 import { SHARED, TELLERS } from "./link.ts";
 import { MINUTE_MS } from "./polls.ts";
@@ -84,7 +84,9 @@ function draw(keepsTyped: boolean): void {
   document.documentElement.lang = language.page;
   const occasion = meeting === null ? say("Online voting") : say("Voting at the meeting");
   document.title = m === undefined ? occasion : textOf(m.title);
-  const title = m === undefined || screen.name === "welcome" ? occasion : named(m.title);
+  const hasOwnTitle = m === undefined || screen.name === "welcome" || screen.name === "ready";
+  const organisation = m?.claims.organisation ? quoted(m.claims.organisation) : occasion;
+  const title = hasOwnTitle ? organisation : named(m.title);
   const menu = languageMenu(() => draw(true));
   header.replaceChildren(
     el("div", { class: "top" }, el("p", {}, title), menu),
@@ -108,7 +110,9 @@ function draw(keepsTyped: boolean): void {
 
 function show(next: Screen): void {
   const keepsTyped = next.name === screen.name;
-  screen = next;
+  // Start leads straight to the first question, and Back from there to the start screen.
+  const begins = next.name === "ready" && !["question", "ready"].includes(screen.name);
+  screen = begins ? { name: "question", index: 0, isFromReview: false } : next;
   draw(keepsTyped);
   shownAt = performance.now();
   scrollTo(0, 0);

@@ -140,7 +140,7 @@ function ofElection(s: Session, screen: Screen): View | null {
     case "closed":
       return closed(s, screen.card);
     case "ready":
-      return voter && ballot.ready(s, polls, voter);
+      return ballot.ready(s, polls);
     case "question":
       return voter && ballot.question(s, voter, screen.index, screen.isFromReview);
     case "review":

@@ -13,9 +13,9 @@ import type { Question } from "./question.ts";
 import { inGroups } from "./receipt.ts";
 import type { Session } from "./session.ts";
 import { questionView } from "./view_question.ts";
-import { noticesOf, tooFew, weightRisk } from "./view_rules.ts";
+import { noticesOf, ownWeight, tooFew, weightRisk } from "./view_rules.ts";
 import { introduction } from "./view_text.ts";
-import { fold, foldedIdentity, greeting, identity, risks, secrecy } from "./view_trust.ts";
+import { fingerprint, fold, safeguards, secrecy } from "./view_trust.ts";
 import type { Voter } from "./voter.ts";
 import { count, dateOf, say, textOf, timeOf } from "./words.ts";
 
@@ -28,7 +28,12 @@ export function mistake(mistyped: Mistyped | null, length: number): string | nul
 
 const meetingTrust = (m: Manifest): Child[] => [
   secrecy(m),
-  foldedIdentity(m, say("Compare this fingerprint with the one that the chair shows.")),
+  fold(
+    "fingerprint",
+    say("Compare the full fingerprint"),
+    p(say("Compare this fingerprint with the one that the chair shows.")),
+    ...fingerprint(m),
+  ),
 ];
 
 export function lostLink({ lostLinkPage: href }: Session): Child {
@@ -43,27 +48,41 @@ function signInLink({ signIn }: Session): Child {
 }
 
 export function plainHttp(origin: string): Child {
-  if (!/^http:\/\/(?!(localhost|127\.0\.0\.1)(:|$))/.test(origin)) return null;
+  if (!/^http:\/\/(?!(([\w-]+\.)*localhost|127\.0\.0\.1)(:|$))/.test(origin)) return null;
   const risk = say("Someone on this network could see or change your vote, or use your code.");
   return card("warn", say("This connection is not protected"), p(risk));
 }
 
 const warnings = ({ m, gateways }: Polls): Child[] => [
   m.isRehearsal
-    ? card("warn", say("This is a rehearsal"), p(say("Its result does not count.")))
+    ? el("p", { class: "notice" }, say("This is a rehearsal. It does not count."))
     : null,
   plainHttp(gateways.origins[0] ?? ""),
 ];
 
 function closingTime({ closes }: Polls): Child {
   const ms = closes * MINUTE_MS;
-  return closes === 0 ? null : p(say("Voting closes on %s at %s.", dateOf(ms), timeOf(ms)));
+  const text = say("Voting closes on %s at %s.", dateOf(ms), timeOf(ms));
+  return closes === 0 ? null : el("p", { class: "deadline" }, text);
 }
 
 export const paperNote = (m: Manifest): Child =>
   m.day.membersClose > 0
     ? note(say("Members may also vote on paper. Whichever vote is recorded first counts."))
     : null;
+
+/** The one screen before the first question. `entry` asks for a code, if the link had none. */
+const startPage = (s: Session, polls: Polls, entry: Child[], start: () => unknown): View => ({
+  body: [
+    el("div", {}, heading(named(polls.m.title)), s.isOpen ? closingTime(polls) : null),
+    ...warnings(polls),
+    ...entry,
+    ...(s.turn === null ? [secrecy(polls.m)] : meetingTrust(polls.m)),
+    polls.m.description && introduction(textOf(polls.m.description)),
+    s.turn === null ? safeguards(polls, paperNote(polls.m)) : null,
+  ],
+  foot: [button("start", "go", say("Start"), start)],
+});
 
 export function welcome(
   s: Session,
@@ -73,22 +92,9 @@ export function welcome(
 ): View {
   const label = say("Type your voting code, or open your voting link again.");
   const code = field(label, mistake(mistyped, 24), (typed) => s.start(readCode(typed)));
-  return {
-    body: [
-      heading(named(polls.m.title)),
-      greeting(polls.m),
-      s.isOpen ? closingTime(polls) : null,
-      needsCode ? signInLink(s) : null,
-      needsCode ? code.element : null,
-      needsCode ? lostLink(s) : null,
-      ...warnings(polls),
-      polls.m.description && introduction(textOf(polls.m.description)),
-      secrecy(polls.m),
-      ...risks(polls.m),
-      identity(polls, paperNote(polls.m)),
-    ],
-    foot: [button("start", "go", say("Start"), needsCode ? code.submit : () => s.start())],
-  };
+  return needsCode
+    ? startPage(s, polls, [signInLink(s), code.element, lostLink(s)], code.submit)
+    : startPage(s, polls, [], () => s.start());
 }
 
 const ask = (s: Session, index: number, isFromReview = false): void =>
@@ -97,27 +103,20 @@ const ask = (s: Session, index: number, isFromReview = false): void =>
 export const firstCounts = (): Child =>
   p(say("If you send another ballot, only the one that arrives first counts."));
 
-export function ready(s: Session, { m }: Polls, voter: Voter): View {
+export const ready = (s: Session, polls: Polls): View => startPage(s, polls, [], () => ask(s, 0));
+
+/** Tells a voter who came to check a vote that the first device has not sent it. */
+const unusedCode = (): string =>
+  `${say("This code has not been used yet.")} ${say("Already voted? Tell the organiser.")}`;
+
+function codeCheck(m: Manifest, voter: Voter): Child {
   const digest = maths.h("fingerprint", m.id, voter.card.credential);
-  const unused = [
-    say("This code has not been used yet."),
-    say("Already voted? Tell the organiser."),
-  ];
-  const titles = voter.questions.map((q) => el("li", {}, named(q.contest.title)));
-  return {
-    body: [
-      heading(say("Your ballot is ready")),
-      voter.mayHaveVoted ? firstCounts() : p(unused.join(" ")),
-      card("", count("%u question", "%u questions", titles.length), el("ol", {}, ...titles)),
-      fold(
-        "check-code",
-        say("Check your code"),
-        fact(say("Fingerprint of your code"), inGroups(lettersOf(digest).slice(0, 12), 4)),
-        note(say("If your invitation has the same fingerprint, you are using the right code.")),
-      ),
-    ],
-    foot: [button("next", "go", say("Next"), () => ask(s, 0))],
-  };
+  return fold(
+    "check-code",
+    say("Check your code"),
+    fact(say("Fingerprint of your code"), inGroups(lettersOf(digest).slice(0, 12), 4)),
+    note(say("If your invitation has the same fingerprint, you are using the right code.")),
+  );
 }
 
 export function question(s: Session, voter: Voter, index: number, isFromReview: boolean): View {
@@ -125,9 +124,11 @@ export function question(s: Session, voter: Voter, index: number, isFromReview: 
   const position = say("Question %u of %u", index + 1, questions.length);
   const [q, isMeeting] = [questions[index] as Question, s.turn !== null];
   const { fieldset, status, accept } = questionView(q, position, isMeeting);
-  // A meeting has no start screen.
-  if (isMeeting && s.polls?.m.weights && q.contest.count !== "heads")
-    fieldset.querySelector("#rule")?.before(p(weightRisk()));
+  if (s.polls?.m.weights && q.contest.count !== "heads")
+    fieldset.querySelector("legend")?.after(note(ownWeight(q, voter.weight), " ", weightRisk()));
+  const isFirst = index === 0 && !isFromReview;
+  if (isFirst && !isMeeting && !voter.mayHaveVoted && q.total === 0 && !q.isBlank)
+    status.replaceChildren(unusedCode());
   const isLast = isFromReview || index + 1 === questions.length;
   const next = (): void => {
     if (!accept()) return;
@@ -136,7 +137,7 @@ export function question(s: Session, voter: Voter, index: number, isFromReview: 
   };
   const back = (): void => (index === 0 ? s.go({ name: "ready" }) : ask(s, index - 1));
   return {
-    body: [fieldset],
+    body: [isFirst && voter.mayHaveVoted ? firstCounts() : null, fieldset],
     foot: [
       status,
       el(
@@ -227,7 +228,9 @@ export function review(s: Session, polls: Polls, voter: Voter): View {
       p(say("Check your choices, then cast your vote. You cannot change your vote afterwards.")),
       summary(questions, (index) => ask(s, index, true)),
       // A meeting has no start screen.
-      ...(s.turn === null ? [] : [...warnings(polls), ...meetingTrust(polls.m)]),
+      ...(s.turn === null
+        ? [codeCheck(polls.m, voter)]
+        : [...warnings(polls), ...meetingTrust(polls.m)]),
     ],
     foot: [
       button("cast", "go", say("Cast my vote"), cast),

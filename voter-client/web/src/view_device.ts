@@ -24,6 +24,7 @@ function ownCode({ polls, link: { code } }: Session): Child {
 /** The screens that have no other way to make room for the next member. */
 const NEEDS_EXIT: readonly Screen["name"][] = [
   "ready",
+  "question",
   "review",
   "unreachable",
   "wrong election",

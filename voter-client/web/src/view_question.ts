@@ -75,6 +75,7 @@ class QuestionView {
   private box(option: number, row: HTMLElement, look = ""): HTMLElement {
     const d = this.q.contest.options[option] as Details;
     this.statements[option] ??= folded(this.nameOf(option), descriptionOf(d), details(d));
+    if (this.statements[option][0] instanceof HTMLDetailsElement) look += " has-more";
     return el("div", { class: `option ${look}` }, row, ...this.statements[option]);
   }
 
@@ -106,6 +107,7 @@ class QuestionView {
     return this.box(
       option,
       this.tick(`option-${option}`, this.label(option), () => q.of(option) > 0, set),
+      "compact",
     );
   }
 
@@ -153,11 +155,12 @@ class QuestionView {
       return;
     }
     const name = this.nameOf(option);
+    const last = q.total === q.max ? lastPlace(q) : "";
     const isTapped = document.querySelector("button:focus-visible") === null;
     this.update(
       q.of(option) === 0
         ? say("%s was removed.", name)
-        : say("%s is now number %u.", name, q.of(option)),
+        : `${say("%s is now number %u.", name, q.of(option))} ${last}`.trim(),
     );
     document.getElementById(focus)?.focus({ preventScroll: isTapped });
   }
@@ -190,17 +193,19 @@ class QuestionView {
       this.rank([...q.ranking, option], option, next),
     );
     setDimmed(add, q.total === q.max);
-    return this.box(option, el("div", { class: "row" }, this.label(option), add));
+    const row = el("div", { class: "row" }, add, this.label(option));
+    return this.box(option, row, "compact unranked");
   }
 
   private drawRanking(): void {
     const { ranking, shown } = this.q;
     const rest = shown.filter((o) => !ranking.includes(o) && !this.q.isBarred(o));
+    const title = (text: string): HTMLElement[] =>
+      ranking.length === 0 ? [] : [el("h2", { class: "unseen" }, text)];
     this.list.replaceChildren(
-      el("h2", {}, say("Your ranking")),
-      ...(ranking.length === 0 ? [el("p", { class: "empty" }, say("Nothing chosen"))] : []),
+      ...title(say("Your ranking")),
       ...ranking.map((option, at) => this.ranked(option, at, ranking)),
-      el("h2", {}, say("Not ranked")),
+      ...title(say("Not ranked")),
       ...rest.map((option, at) => this.unranked(option, at, rest)),
       ...shown.flatMap((option) => this.barred(option) ?? []),
     );
@@ -246,10 +251,10 @@ class QuestionView {
       c.budget === null
         ? null
         : p(say("The budget is %s.", amount(c.budget.amount, c.budget.unit))),
-      ...[seatsToFill, majority, bothCounts, categoryRules, reopenRule].flatMap((rules) =>
-        rules(q).map((s) => p(s)),
+      ...[majority, bothCounts, categoryRules, reopenRule].flatMap((rules) =>
+        rules(q).map((s) => note(s)),
       ),
-      el("p", { id: "rule" }, rule(q)),
+      el("p", { id: "rule" }, [...seatsToFill(q), rule(q)].join(" ")),
       this.list,
       c.blank ? el("div", { class: "option apart" }, blank) : null,
       hasLinks

@@ -1,5 +1,5 @@
 /** The screens after a ballot was sent. */
-import { band, button, card, el, fact, named, p } from "./dom.ts";
+import { band, button, card, el, fact, named, note, p } from "./dom.ts";
 import type { Child, View } from "./dom.ts";
 import type { Polls } from "./polls.ts";
 import { ballotNumber } from "./receipt.ts";
@@ -30,7 +30,7 @@ export function save({ bytes, tracker }: Receipt): HTMLElement {
 function keepNumber({ m }: Polls, { tracker }: Receipt): HTMLElement {
   const line = `${say("Ballot number")} ${ballotNumber(tracker)}`;
   const use = say("Use your ballot number to check that your ballot counts.");
-  return button("keep", "plain", say("Save this number"), () =>
+  return button("keep", "word", say("Save this number"), () =>
     download(`${line}.txt`, "text/plain", `\ufeff${textOf(m.title)}\n${line}\n${use}\n`),
   );
 }
@@ -161,18 +161,22 @@ export function voted(s: Session, polls: Polls, receipt: Receipt, canCheck: bool
     body: [
       band("yes", title, whoSigned(polls, receipt)),
       ...inMeeting(s),
-      number(receipt.tracker),
-      p(
-        say(
-          "Write it down or take a screenshot, to find your ballot in the result. " +
-            "It does not show how you voted.",
+      el(
+        "div",
+        { class: "ballot-number" },
+        number(receipt.tracker),
+        note(
+          say(
+            "Write it down or take a screenshot, to find your ballot in the result. " +
+              "It does not show how you voted.",
+          ),
         ),
+        isShared(s) ? null : keepNumber(polls, receipt),
       ),
-      isShared(s) ? null : keepNumber(polls, receipt),
       staysForNextVote ? p(say("The next vote appears here by itself.")) : null,
       canCheck && turn?.isShared !== true ? checkSteps(s, polls, receipt) : null,
     ],
-    foot: [finishIfLast(s), saveIfOwn(s, receipt)],
+    foot: [el("div", { class: "pair" }, saveIfOwn(s, receipt), finishIfLast(s))],
   };
 }
 

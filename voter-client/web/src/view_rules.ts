@@ -93,6 +93,15 @@ export const bothCounts = ({ contest }: Question): string[] =>
 export const weightRisk = (): string =>
   say("Votes have different weights, so the totals can reveal how somebody voted.");
 
+export function ownWeight({ contest: c }: Question, weight: number): Child {
+  const digits = (weight / 10 ** c.weightDecimals).toLocaleString(language.page, {
+    minimumFractionDigits: c.weightDecimals,
+  });
+  const unit = c.weightName === null ? ["", ""] : [" ", textOf(c.weightName)];
+  const text = say("Your voting weight is %s%s%s.", digits, ...unit);
+  return weight === 0 ? null : el("b", { id: "weight" }, text);
+}
+
 /** Splits off the rules that a meeting appends to a title in brackets, for trustees to sign. */
 export function splitTitle(title: string): [string, string?] {
   const [, question, terms] = /^(.+) (\((?:[^()]|\([^()]*\))*\))$/.exec(title) ?? [];
@@ -110,10 +119,10 @@ export function rule(q: Question): string {
     return say("Give %u to %u points in total, and at most %u to each.", c.min, max, eachMax);
   if (q.kind === "points")
     return say("Give up to %u points in total, and at most %u to each.", max, eachMax);
-  if (q.kind === "order") {
-    const task = say("Add up to %u to your ranking, your favourite first.", max);
-    return `${task} ${lastPlace(q)}`.trim();
-  }
+  if (q.kind === "order")
+    return lastPlace(q)
+      ? say("Choose in order, your favourite first.")
+      : say("Choose up to %u in order, your favourite first.", max);
   if (c.min === max || max === 1) return say("Choose %u.", max);
   return c.min > 0 ? say("Choose %u to %u.", c.min, max) : say("Choose up to %u.", max);
 }
@@ -122,6 +131,8 @@ export function progress(q: Question): string {
   if (q.isBlank) return say("Left blank");
   if (q.contest.mayBeEqual)
     return q.state === "full" ? say("Points given") : say("You have not given any points yet.");
+  if (q.kind === "order") return q.total === 0 ? "" : count("%u ranked", "%u ranked", q.total);
+  if (q.kind === "choose" && q.max === 1) return "";
   if (q.kind !== "points") return say("%u of %u chosen", q.total, q.max);
   return count("%u point is left", "%u points are left", q.max - q.total);
 }

@@ -1,4 +1,5 @@
 /** Shows a long text with all its characters and line breaks: protocol-format5.md §2. */
+import { redline } from "verifier/redline.ts";
 import { el } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { language, say } from "./words.ts";
@@ -18,8 +19,15 @@ export const hasAddress = (text: string): boolean => ADDRESS.test(text);
 export const linkTo = (href: string, label: string): HTMLElement =>
   el("a", { href, target: "_blank", rel: "noopener noreferrer", dir: "auto" }, label);
 
+const linked = (text: string): Child[] =>
+  text.split(ADDRESS).map((part, i) => (i % 2 === 0 ? part : linkTo(part, part)));
+
+const unseen = (text: string): HTMLElement => el("span", { class: "unseen" }, text);
+
 function line(text: string): HTMLElement {
-  const parts = text.split(ADDRESS).map((part, i) => (i % 2 === 0 ? part : linkTo(part, part)));
+  const parts = redline(text).flatMap(({ kind, opening, words }) =>
+    kind === "" ? linked(words) : el(kind, {}, unseen(opening), ...linked(words), unseen("]")),
+  );
   const look = text.trim() === "" ? "gap" : LIST_ITEM.test(text) ? "entry" : "";
   return el("div", { dir: "auto", class: look }, ...parts);
 }
@@ -42,7 +50,7 @@ export function folded(name: string, text: string, content: Child[]): Child[] {
  * imitate nor push away the page's own statements about the election. */
 export function introduction(text: string): HTMLElement {
   const title = el("summary", {}, say("From the organiser"));
-  const box = el("details", { class: "option" }, title, longText(text));
+  const box = el("details", { class: "introduction" }, title, longText(text));
   box.open = text.length <= 400 && text.split("\n").length <= 8;
   return box;
 }

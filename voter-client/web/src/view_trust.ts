@@ -5,7 +5,7 @@ import { keyHolders, signInHost } from "verifier/key_holders.ts";
 import type { KeyHolders } from "verifier/key_holders.ts";
 import type { Manifest } from "verifier/manifest.ts";
 import { posterWords } from "verifier/poster.ts";
-import { digitGrid, el, note, p } from "./dom.ts";
+import { digitGrid, el, icon, note, p } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { MINUTE_MS } from "./polls.ts";
 import type { Polls } from "./polls.ts";
@@ -83,10 +83,21 @@ export const fold = (id: string, title: string, ...content: Child[]): HTMLElemen
 
 const isolated = (name: string): string => `\u2068${name}\u2069`;
 
-export const greeting = ({ claims: { organisation } }: Manifest): Child =>
-  organisation ? p(say("%s invites you to vote.", isolated(organisation))) : null;
-
-export const secrecy = (m: Manifest): Child => el("p", { id: "holders" }, readers(m));
+/** What protects the vote, and then who could read it all the same. */
+export function secrecy(m: Manifest): Child {
+  const protection = {
+    server: say("Your vote is encrypted on this device before it is sent."),
+    people: say("Your vote is encrypted on this device, and trustees share the key."),
+    servers: say("Your vote is encrypted on this device, and several servers share the key."),
+  }[holdersOf(m).kind];
+  return el(
+    "div",
+    { class: "card secrecy" },
+    el("h2", {}, icon("lock"), say("Secret ballot")),
+    p(protection),
+    el("p", { id: "holders", class: "note" }, readers(m)),
+  );
+}
 
 /** A vote is secret only among real voters, so a member should notice a list that is too short. */
 function voterList(polls: Polls): Child {
@@ -106,7 +117,7 @@ function voterList(polls: Polls): Child {
 }
 
 /** One sentence for each risk that this election has and others lack. */
-export function risks({ claims, registrar, weights, contests }: Manifest): Child[] {
+function risks({ claims, registrar, weights, contests }: Manifest): Child[] {
   const [ms, provider] = [claims.announceBy * MINUTE_MS, signInHost(registrar.name)];
   return [
     weights && contests.some((c) => c.count !== "heads") && weightRisk(),
@@ -122,23 +133,19 @@ export function risks({ claims, registrar, weights, contests }: Manifest): Child
   ].map((sentence) => (sentence ? p(sentence) : null));
 }
 
-export const foldedIdentity = (m: Manifest, ...advice: string[]): Child =>
-  fold(
-    "fingerprint",
-    say("Compare the full fingerprint"),
-    ...advice.map((text) => p(text)),
-    digitGrid(hex(m.id)),
-  );
+export const fingerprint = (m: Manifest): Child[] => [
+  note(say("Election fingerprint")),
+  digitGrid(hex(m.id)),
+];
 
 /**
  * Whoever sends the link also chooses the fingerprint in it, and could search for two manifests
  * with the same six words. Only all 256 bits, from another key holder, identify the election.
  */
-function comparison(m: Manifest): Child {
+function comparison(m: Manifest): string[] {
   const { kind } = holdersOf(m);
-  if (kind === "server") return null;
-  return foldedIdentity(
-    m,
+  if (kind === "server") return [say("The result page must show the same fingerprint.")];
+  return [
     kind === "servers"
       ? say("Compare every group with the fingerprint on a partner server’s own page.")
       : say("Compare every group of this fingerprint with the one that the trustees announced."),
@@ -147,35 +154,35 @@ function comparison(m: Manifest): Child {
         "dishonest server could also change this page; only a copy from somebody you trust " +
         "protects against that.",
     ),
-  );
+  ];
 }
 
-/** The six words, and everything that is one tap away. `more` is added to the latter. */
-export function identity(polls: Polls, more: Child): Child {
+/** The folded parts of the start screen. `more` is added to the first. */
+export function safeguards(polls: Polls, more: Child): Child {
   const { m } = polls;
-  const [{ kind }, addresses] = [holdersOf(m), otherAddresses(polls)];
-  const details = [
+  const addresses = otherAddresses(polls);
+  const privacy = fold(
+    "more",
+    say("Who can see what"),
+    ...risks(m),
+    p(say("Whoever issued your voting code can look up whether you have voted.")),
+    p(say("Whoever supplies this page could read or change your vote.")),
     voterList(polls),
     p(say("With invented voters, the organisers could work out your vote.")),
-    kind === "people" ? p(say("The organiser named the trustees.")) : null,
-    p(say("Your choices are encrypted on this device before they are sent.")),
-    p(say("Whoever supplies this page could read or change your vote.")),
-    p(say("Whoever issued your voting code can look up whether you have voted.")),
+    holdersOf(m).kind === "people" ? p(say("The organiser named the trustees.")) : null,
     homeText(m),
     signInDetails(m),
     more,
+  );
+  const identity = fold(
+    "fingerprint",
+    say("Check this election"),
+    p(say("Check these six words against your organisation’s noticeboard or website:")),
+    el("p", { id: "words", lang: "en", translate: "no" }, posterWords(m.id)),
+    ...comparison(m).map((text) => p(text)),
+    ...fingerprint(m),
     addresses && p(say("You can vote with the same voting code at these addresses:")),
     addresses,
-    ...(kind === "server"
-      ? [p(say("The result page must show the same fingerprint.")), digitGrid(hex(m.id))]
-      : []),
-  ];
-  return el(
-    "div",
-    {},
-    note(say("Check these six words against your organisation’s noticeboard or website:")),
-    el("p", { id: "words", lang: "en", translate: "no" }, posterWords(m.id)),
-    comparison(m),
-    fold("more", say("More about this election"), ...details),
   );
+  return el("div", { class: "folds" }, privacy, identity);
 }

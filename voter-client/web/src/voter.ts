@@ -37,6 +37,8 @@ export class Voter {
   mayHaveVoted = false;
   /** The notices that appeared while this ballot was being filled in. */
   readonly news = new Set<Notice>();
+  /** 0: not known, or all votes count alike. */
+  weight = 0;
   private style = -1;
 
   constructor(
@@ -53,6 +55,7 @@ export class Voter {
     const { gateways } = this.polls;
     const { style, tracker } = await gateways.first((origin) => this.card.voter(origin));
     this.mayHaveVoted ||= tracker !== null;
+    if (this.polls.m.weights && tracker === null) this.weight ||= await this.card.weight();
     if (tracker === null) return { style, tracker };
     const found = gateways.first((origin) => this.card.receipt(origin, tracker));
     return { style, tracker, receipt: await found.catch(() => null) };

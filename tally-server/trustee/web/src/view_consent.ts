@@ -75,7 +75,7 @@ function ballotIn(m: Manifest, [first, ...lines]: Line[]): HTMLElement {
   const { label: tag = "en", text: title = "" } = first ?? {};
   const section = el("section", { class: "ballot" });
   if (m.languages.length > 1) section.append(el("h2", {}, `${nameOf(tag)}: `, untranslated(title)));
-  section.append(...described(m, tag));
+  section.append(...described(m, tag, say("From the organiser")));
   let [options, option]: HTMLElement[] = [];
   let contest = -1;
   for (const line of lines) {

@@ -63,14 +63,14 @@ export function ballotView(screen: Screen & { name: "ballot" }): View {
   const notice = (text: string): HTMLElement => el("p", { class: "notice" }, text);
   return {
     body: [
-      heading(say("Is this the right ballot?")),
-      p(el("strong", {}, named(m.title))),
+      el("div", {}, note(named(m.title)), heading(say("Is this the right ballot?"))),
       p(say("Check the rules and the ballot, then send your line to the other trustees.")),
       m.isRehearsal ? notice(say("This is a rehearsal.")) : null,
       isChanged ? notice(changed) : null,
       ...groupWarnings(election),
       fact(say("Trustees"), listOf(m.trustees.map(({ name }) => name))),
       ...terms(election),
+      el("h2", {}, say("The ballot")),
       ...ballots(election),
       lineCard(say("Send this line to the other trustees"), line, ownChannel(election)),
     ],
