@@ -19,12 +19,13 @@ __asm__(".pushsection .rodata\n"
         ".byte 0\n"
         ".popsection\n");
 
-const char *design_value(size_t *len, const char *name)
+const char *design_value(size_t *len, const char *name, bool is_dark)
 {
+	const char *from = is_dark ? strstr(design_tokens, "@media") : design_tokens;
 	char declaration[32];
 
 	(void)snprintf(declaration, sizeof declaration, "--%s: ", name);
-	const char *value = strstr(design_tokens, declaration);
+	const char *value = strstr(from, declaration);
 	assert(value != NULL);
 	value += strlen(declaration);
 	*len = strcspn(value, ";");
@@ -34,7 +35,7 @@ const char *design_value(size_t *len, const char *name)
 uint32_t design_colour(const char *name)
 {
 	size_t len;
-	const char *value = design_value(&len, name);
+	const char *value = design_value(&len, name, false);
 
 	assert(value[0] == '#');
 	assert(len == strlen("#rrggbb"));

@@ -806,6 +806,10 @@ components:
         contact: {$ref: "#/components/schemas/Address"}
         logo: {$ref: "#/components/schemas/PictureHash"}
         colour: {type: string, maxLength: 64, description: 'Like "#1a6b4f", or "". It gives format 7.'}
+        remind_non_voters: {type: boolean, description: Automatic reminders skip members who have voted.}
+        remind_with_link:
+          type: boolean
+          description: Reminders repeat the voting link, so the server keeps the codes until the close.
         letter_help: {type: string, maxLength: 254, description: A phone number or address for letters.}
         language: {type: string, enum: [en, de, fr, es]}
         message: {$ref: "#/components/schemas/LongText"}

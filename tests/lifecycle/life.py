@@ -32,7 +32,8 @@ def draft(model):
              **({"single_entry": True} if "single_entry" in model.options else {}),
              **({"invalid_answers": "blank"} if "as_console" in model.options else {})}
     additions = {
-        "as_console": {"list_checks": 2, "page_size": "letter", "late_members": 6},
+        "as_console": {"list_checks": 2, "page_size": "letter", "late_members": 6,
+                       "remind_non_voters": True, "remind_with_link": True},
         "people": {"key": {"holder": "people", "people": Trustees.PEOPLE}},
         "paper": {"paper": paper},
         "quorum": {"quorum_share": {"numerator": 2, "denominator": 3}},

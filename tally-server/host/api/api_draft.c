@@ -577,6 +577,12 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
 	if (st == ST_OK)
 		st = dir_put(&a->o->dir.work, fault, LOCAL_TRUSTEES_STRICT, "%d",
 		             json_is_true(json_object_get(a->draft, "strict_minimum")));
+	if (st == ST_OK)
+		st = dir_put(&a->o->dir.work, fault, STATE_REMIND_SOME, "%d",
+		             json_is_true(json_object_get(a->draft, "remind_non_voters")));
+	if (st == ST_OK)
+		st = dir_put(&a->o->dir.work, fault, STATE_REMIND_DIRECT, "%d",
+		             json_is_true(json_object_get(a->draft, "remind_with_link")));
 	for (enum answer which = 0; st == ST_OK && which < ANSWERS; which++)
 		if (is_from_draft(which))
 			st = answer_save(a->o, which, fault);

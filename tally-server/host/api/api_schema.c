@@ -17,6 +17,8 @@ const struct api_key API_DRAFT_KEYS[] = {
 	{ "/contact", JSON_STRING, .max = 254 },
 	{ "/logo", JSON_STRING, .max = 64 },
 	{ "/colour", JSON_STRING, .max = 64 },
+	{ "/remind_non_voters", JSON_TRUE, .max = 0 },
+	{ "/remind_with_link", JSON_TRUE, .max = 0 },
 	{ "/letter_help", JSON_STRING, .max = 254 },
 	{ "/language", JSON_STRING, .max = 64, .words = "|en|de|fr|es|" },
 	{ "/message", JSON_STRING, .max = 2000 },

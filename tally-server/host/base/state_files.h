@@ -29,6 +29,9 @@
 #define STATE_CANCEL_REASON "cancel-reason"   /* the reason that members are told */
 #define STATE_ABANDONED "abandoned"   /* time: it was cancelled without a transaction */
 #define STATE_REMIND "remind"   /* time: a reminder was requested */
+#define STATE_REMIND_SOME "remind-some"   /* 1: automatic reminders skip those who have voted */
+#define STATE_REMIND_DIRECT "remind-direct"   /* 1: reminders repeat the voting link */
+#define STATE_REMINDER_CODES "reminder-codes"   /* folder: the mailed codes, kept for that */
 #define STATE_REMIND_MESSAGE "remind-message"   /* the organiser's text for that reminder */
 #define STATE_CLOSE_NOW "close-now"   /* time: a rehearsal was told to close */
 #define STATE_DELETE_NOW "delete-now"   /* time: early deletion was requested */

@@ -4,21 +4,74 @@
  */
 #include "tally-server/officer/mail/mail_html.h"
 
+#include "common/design/design.h"
+#include "common/words/words.h"
+
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-static void put(struct writer *w, const char *markup)
+#define LINE(style)  "<div dir=\"auto\" style=\"white-space:pre-wrap;" style "\">"
+#define SOFT(style)  "<div dir=\"auto\" class=\"soft\" style=\"color:[soft];" style "\">"
+#define DIVIDER      "margin:[s4] 0 [s1];padding-top:[s4];border-top:1px solid [hair];"
+#define SMALL        "font-size:[text-xs];margin-top:[s1]"
+#define TITLE        "<h1 dir=\"auto\" style=\"margin:0 0 [s2];font-size:[text-xl];" \
+                     "line-height:1.15\">"
+
+enum { REM_PX = 16, CODE_MIN = 14 };
+
+struct layout {
+	struct writer *w;
+	const struct mail_message *message;
+	uint32_t accent;
+	bool is_dark;
+	const char *button;   /* the label that the next link gets, or NULL */
+	const char *target;   /* the button's line in the text, once it has been written */
+};
+
+static void put_token(const struct layout *l, const char *name)
 {
-	writer_bytes(w, markup, strlen(markup));
+	char own[16] = "";
+	size_t len;
+	const char *value = design_value(&len, name, l->is_dark);
+
+	if (strcmp(name, "accent") == 0)
+		(void)snprintf(own, sizeof(own), "#%06x", l->accent);
+	else if (strncmp(name, "text-", 5) == 0)   /* some mail programs lack the unit rem */
+		(void)snprintf(own, sizeof(own), "%dpx", (int)(REM_PX * strtod(value, NULL)));
+	writer_bytes(l->w, own[0] != '\0' ? own : value, own[0] != '\0' ? strlen(own) : len);
 }
 
-static void put_between(struct writer *w, const char *before, const char *text, size_t len,
+/* Writes markup, in which [NAME] stands for a design token. */
+static void put(const struct layout *l, const char *markup)
+{
+	char name[16];
+
+	for (const char *open; (open = strchr(markup, '[')) != NULL; markup = open + strlen(name) + 2) {
+		writer_bytes(l->w, markup, (size_t)(open - markup));
+		(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(open + 1, "]"), open + 1);
+		put_token(l, name);
+	}
+	writer_bytes(l->w, markup, strlen(markup));
+}
+
+static void put_between(const struct layout *l, const char *before, const char *text, size_t len,
                         const char *after)
 {
-	put(w, before);
+	put(l, before);
 	for (const char *p = text; p < text + len; p++)
-		put(w, *p == '<' ? "&lt;" : *p == '>' ? "&gt;" : *p == '&' ? "&amp;" :
-		       *p == '"' ? "&quot;" : (const char[]){ *p, '\0' });
-	put(w, after);
+		if (strchr("<>&\"", *p) == NULL)
+			writer_u8(l->w, (uint8_t)*p);
+		else
+			put(l, *p == '<' ? "&lt;" : *p == '>' ? "&gt;" : *p == '&' ? "&amp;" : "&quot;");
+	put(l, after);
+}
+
+static void put_if_set(const struct layout *l, const char *before, const char *text,
+                       const char *after)
+{
+	if (text != NULL && text[0] != '\0')
+		put_between(l, before, text, strlen(text), after);
 }
 
 static bool is_under(const char *line, const char *origin)
@@ -37,41 +90,119 @@ static bool is_link(const struct mail_message *message, const char *line, size_t
 	return is_own && memchr(line, ' ', len) == NULL;
 }
 
-/* The address is always shown, so that the reader sees where a button leads. */
-static void put_link(struct writer *w, const char *url, size_t len, const char *button)
+static bool is_code(const char *word, size_t len)
 {
-	put_between(w, "<div><a href=\"", url, len, "\" ");
-	if (button == NULL) {
-		put_between(w, "dir=\"ltr\">", url, len, "</a></div>\n");
-		return;
+	return len >= CODE_MIN && word[4] == '-' &&
+	       strspn(word, "0123456789ABCDEFGHJKMNPQRSTVWXYZ-") == len;
+}
+
+/* The last word of a line may be a link or a code. */
+static void put_sentence(const struct layout *l, const char *before, const char *text, size_t len)
+{
+	const char *word = text + len;
+
+	while (word > text && word[-1] != ' ')
+		word--;
+	len -= (size_t)(word - text);
+	put_between(l, before, text, (size_t)(word - text), "");
+	if (is_link(l->message, word, len)) {
+		put_between(l, "<a href=\"", word, len, "\" dir=\"ltr\" style=\"color:inherit\">");
+		put_between(l, "", word, len, "</a></div>\n");
+	} else if (is_code(word, len)) {
+		put_between(l, "<span dir=\"ltr\" style=\"display:inline-block;font-family:[mono]\">", word,
+		            len, "</span></div>\n");
+	} else {
+		put_between(l, "", word, len, "</div>\n");
 	}
-	put_between(w, "style=\"display:inline-block;margin:10px 0;border:solid #1d4f91;"
-	            "border-width:14px 28px;border-radius:6px;background:#1d4f91;color:#fff;"
-	            "font-weight:bold;text-decoration:none\">", button, strlen(button), "</a></div>\n");
-	put_between(w, "<div dir=\"ltr\" style=\"font-size:13px\">", url, len, "</div>\n");
+}
+
+/* A border instead of padding gives the button its size in Outlook too. */
+static void put_button(struct layout *l, const char *url, size_t len)
+{
+	put_between(l, "<div><a href=\"", url, len, "\" ");
+	put_if_set(l, "style=\"display:block;margin:[s1] 0;border:14px solid [accent];"
+	           "border-radius:[radius];background:[accent];color:[on];font-weight:bold;"
+	           "text-align:center;text-decoration:none\">", l->button, "</a></div>\n");
+	l->button = NULL;
+	l->target = url;
+}
+
+static const char *next_line(const char *text)
+{
+	text += strcspn(text, "\n");
+	return text + (*text == '\n');
+}
+
+static bool is_underlined(const char *text, const char *rule)
+{
+	return strncmp(next_line(text), rule, strlen(rule)) == 0;
+}
+
+/* Returns the rest of the text. */
+static const char *put_line(struct layout *l, const char *text)
+{
+	const size_t len = strcspn(text, "\n");
+	const char *next = next_line(text);
+
+	if (is_underlined(text, MAIL_TITLE "\n")) {
+		put_between(l, TITLE, text, len, "</h1>\n");
+		return next_line(next);
+	}
+	if (is_underlined(text, MAIL_HEADING "\n")) {
+		put_between(l, "<h2 dir=\"auto\" style=\"" DIVIDER "font-size:[text-s]\">", text, len,
+		            "</h2>\n");
+		return next_line(next);
+	}
+	if (strncmp(text, "> ", 2) == 0)
+		put_between(l, LINE("border-left:3px solid [accent];padding:0 [s4]"), text + 2, len - 2,
+		            "<br></div>\n");
+	else if (l->button != NULL && is_link(l->message, text, len))
+		put_button(l, text, len);
+	else if (len > 0)
+		put_sentence(l, l->target != NULL ? SOFT(SMALL) : LINE(""), text, len);
+	else if (!is_underlined(next, MAIL_TITLE "\n"))
+		put(l, "<div style=\"margin-top:[s4]\"></div>\n");
+	return next;
+}
+
+void mail_html_head(struct writer *w)
+{
+	put(&(struct layout){ .w = w, .is_dark = true },
+	    "<!doctype html>\n<html><head><meta charset=\"utf-8\">\n"
+	    "<meta name=\"viewport\" content=\"width=device-width\">\n"
+	    "<meta name=\"color-scheme\" content=\"light dark\">\n"
+	    "<style>@media (prefers-color-scheme:dark){"
+	    "body,.sheet{background:[paper]!important;color:[ink]!important}"
+	    ".soft{color:[soft]!important}h2,.masthead{border-color:[hair]!important}}</style>\n"
+	    "</head><body style=\"margin:0\">\n");
 }
 
 void mail_html_write(struct writer *w, const struct mail_message *message, const char *text,
                      const char *language, const char *button)
 {
+	struct layout l = { .w = w, .message = message, .accent = design_colour("accent"),
+	                    .button = button };
 	const char *name = message->organisation;
 
-	put_between(w, "<div lang=\"", language, strlen(language), "\" style=\"max-width:560px;"
-	            "margin:0 auto;padding:12px;font:17px/1.45 Arial,sans-serif;"
-	            "overflow-wrap:break-word\">\n");
-	if (name != NULL && name[0] != '\0')
-		put_between(w, "<h1 dir=\"auto\" style=\"font-size:22px\">", name, strlen(name), "</h1>\n");
-	for (size_t len; *text != '\0'; text += len + (text[len] == '\n')) {
-		len = strcspn(text, "\n");
-		if (strncmp(text, "> ", 2) == 0) {
-			put_between(w, "<div dir=\"auto\" style=\"border-left:3px solid #1d4f91;"
-			            "padding:0 12px\">", text + 2, len - 2, "<br></div>\n");
-		} else if (is_link(message, text, len)) {
-			put_link(w, text, len, button);
-			button = NULL;
-		} else {
-			put_between(w, "<div dir=\"auto\">", text, len, "<br></div>\n");
-		}
+	put_between(&l, "<div lang=\"", language, strlen(language), "\" class=\"sheet\" "
+	            "style=\"max-width:520px;margin:0 auto;padding:0 20px [s6];"
+	            "border-top:[stripe] solid [accent];background:[paper];color:[ink];"
+	            "font:[text-m]/[leading] [sans];overflow-wrap:break-word\">\n"
+	            "<div dir=\"auto\" class=\"masthead\" style=\"margin-bottom:[s5];padding:[s4] 0;"
+	            "border-bottom:1px solid [hair];font-size:[text-s];font-weight:bold\">");
+	put_if_set(&l, "", name != NULL && name[0] != '\0' ? name : "Kalpis", "</div>\n");
+	if (message->kind == MAIL_NOTICE) {
+		put_if_set(&l, SOFT(""), message->caption, "</div>\n");
+		put_if_set(&l, TITLE, message->heading != NULL ? message->heading : message->subject,
+		           "</h1>\n");
 	}
-	put(w, "</div>\n");
+	while (*text != '\0')
+		text = put_line(&l, text);
+	/* An invitation names the website and the code instead. */
+	if (message->kind == MAIL_NOTICE && l.target != NULL) {
+		put_if_set(&l, SOFT("font-size:[text-xs];margin-top:[s5]"),
+		           words_in(language, "The button opens this address:"), "<br>");
+		put_between(&l, "", l.target, strcspn(l.target, "\n"), "</div>\n");
+	}
+	put(&l, "</div>\n");
 }

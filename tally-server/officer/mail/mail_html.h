@@ -1,14 +1,17 @@
 /*
  * mail_html.h: derives a mail's HTML part from its text, so that both say the same.
  *
- * All text is escaped, and nothing is loaded from a server. A line becomes a link only if it is an
- * address of the election. Lines that begin with "> " are the organiser's greeting.
+ * All text is escaped, and nothing is loaded from a server. Only an address of the election at the
+ * end of a line becomes a link. Lines that begin with "> " are the organiser's greeting. MAIL_TITLE
+ * and MAIL_HEADING underline headings. What follows the button is smaller.
  */
 #ifndef KALPIS_OFFICER_MAIL_MAIL_HTML_H
 #define KALPIS_OFFICER_MAIL_MAIL_HTML_H
 
 #include "tally-server/officer/mail/message.h"
 
+/* Begins the document, up to its body. */
+void mail_html_head(struct writer *w);
 /* Writes the text of one language. Its first link becomes a button, unless `button` is NULL. */
 void mail_html_write(struct writer *w, const struct mail_message *message, const char *text,
                      const char *language, const char *button);

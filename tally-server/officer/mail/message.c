@@ -1,24 +1,19 @@
 /*
- * message.c: validates email addresses, and composes and encodes the mail to voters, with the text
- * in each of the election's languages.
+ * message.c: validates email addresses, and encodes a mail's headers and parts.
  */
 #include "tally-server/officer/mail/message.h"
 
 #include "common/base/alloc.h"
 #include "common/base/punycode.h"
-#include "common/define/terms.h"
-#include "common/office/key_holders.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
 #include "common/text/unicode.h"
-#include "common/words/date.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
-#include "tally-server/officer/cards/link.h"
 #include "tally-server/officer/mail/mail_html.h"
+#include "tally-server/officer/mail/voter_text.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -36,11 +31,6 @@ enum {
 #define BOUNDARY "=_kalpis"
 #define PART_HEADERS(type) \
 	"Content-Type: text/" type "; charset=utf-8\nContent-Transfer-Encoding: quoted-printable\n\n"
-
-static const char DO_NOT_FORWARD[] = WORDS("Do not forward this message: it is your vote. Anyone "
-                                           "who has it can vote in your place.");
-static const char REMINDER[] = WORDS("This reminder goes to all voters. If you have already voted, "
-                                     "there is nothing more to do.");
 
 /* --- addresses ------------------------------------------------------------------------------- */
 
@@ -179,20 +169,6 @@ struct body {
 	void (*encode)(struct writer *w, const char *text);
 };
 
-__attribute__((format(printf, 2, 3)))
-static void line(const struct body *b, const char *format, ...)
-{
-	char text[LINE_BYTES];
-	va_list args;
-
-	va_start(args, format);
-	(void)vsnprintf(text, sizeof(text), format, args);
-	va_end(args);
-	b->encode(b->w, text);
-	put(b->w, "\n");
-	mem_wipe(text, sizeof(text));
-}
-
 /* Writes header text as encoded words (RFC 2047), never splitting a UTF-8 character. */
 static void put_encoded_words(struct writer *w, const char *text, size_t len)
 {
@@ -275,175 +251,58 @@ static void put_headers(struct writer *w, const struct mail_message *message)
 	(void)snprintf(text, sizeof(text), "To: %s\nDate: %s\nMessage-ID: <%s%s>\nSubject: ", to, date,
 	               id, from + strcspn(from, "@"));
 	put(w, text);
-	if (message->kind == MAIL_NOTICE)
+	if (message->kind == MAIL_NOTICE || message->reminder != NULL)
 		(void)snprintf(text, sizeof(text), "%.*s", (int)text_fit(message->subject,
 		               strlen(message->subject), sizeof(text) - 1), message->subject);
 	else
 		make_subject(text, message);
 	put_encoded_words(w, text, strlen(text));
 	wire_address(to, message->reply_to != NULL ? message->reply_to : "");
+	(void)snprintf(text, sizeof(text), "Reply-To: %s\n", to);
 	if (to[0] != '\0')
-		line(&(struct body){ w, put }, "Reply-To: %s", to);
+		put(w, text);
 	put(w, "Auto-Submitted: auto-generated\nMIME-Version: 1.0\n");
 }
 
-static void put_hours(const struct body *b, const struct mail_message *message, const char *tag)
+static void put_notice(struct writer *w, const struct mail_message *message)
 {
-	const struct manifest *m = message->m;
-	char when[WORDS_MOMENT];
+	const size_t len = strlen(message->text);
 
-	if (m->day.opens != 0 && !message->is_online) {
-		(void)words_moment_here(when, tag, m->day.opens);
-		line(b, words_in(tag, "Voting opens: %s"), when);
+	put(w, message->text);
+	if (len > 0 && message->text[len - 1] != '\n')
+		put(w, "\n");
+	if (is_set(message->organisation)) {
+		put(w, "\n");
+		put(w, message->organisation);
+		put(w, "\n");
 	}
-	if (m->day.closes != 0) {
-		(void)words_moment_here(when, tag,
-		                        message->closes != 0 ? (uint32_t)message->closes :
-		                        manifest_has_paper(m) ? m->day.members_close : m->day.closes);
-		line(b, words_in(tag, "Voting closes: %s"), when);
-	}
-}
-
-static void put_link(const struct body *b, const struct manifest *m, uint16_t gateway,
-                     const char *code)
-{
-	char link[CARD_LINK_BYTES];
-
-	card_link(link, m, gateway, code);
-	line(b, "%s", link);
-	mem_wipe(link, sizeof(link));
-}
-
-static void put_instructions(const struct body *b, const struct mail_message *message,
-                             const char *tag)
-{
-	static const struct print_card SAMPLE = { .code = "XXXX-XXXX-XXXX-XXXX-XXXX-XXXX",
-	                                          .print = "XXXX-XXXX-XXXX" };
-	const struct manifest *m = message->m;
-	const struct print_card *card = message->kind == MAIL_CARD ? message->card : &SAMPLE;
-	bool is_reminder = message->kind == MAIL_REMINDER;
-	const char *code = is_reminder || message->is_code_apart ? "" : card->code;
-
-	line(b, "%s", is_reminder ?
-	     words_in(tag, "To vote, open this link and type the code from your earlier message:") :
-	     message->is_code_apart ? words_in(tag, "To vote, open this link and type your code:") :
-	     words_in(tag, "To vote, open this link:"));
-	put_link(b, m, 0, code);
-	put(b->w, "\n");
-	if (!is_reminder) {
-		line(b, words_in(tag, "Your voting code: %s"), card->code);
-		line(b, message->is_online ? words_in(tag, "Fingerprint of your code: %s") :
-		     words_in(tag, "Your card's fingerprint: %s"), card->print);
-		put(b->w, "\n");
-	}
-	if (m->remote.gateways_len > 1) {
-		line(b, "%s", words_in(tag, "If that page does not load, or to check your vote on another "
-		                       "device, use another address:"));
-		for (uint16_t i = 1; i < m->remote.gateways_len; i++)
-			put_link(b, m, i, code);
-		if (message->is_online)
-			line(b, "%s", words_in(tag, MAIL_OTHER_SERVER));
-		put(b->w, "\n");
-	}
-}
-
-static void put_lines(const struct body *b, const char *text)
-{
-	for (const char *p = text; *p != '\0'; p += *p == '\n') {
-		size_t len = strcspn(p, "\n");
-
-		line(b, "%.*s", (int)len, p);
-		p += len;
-	}
-}
-
-const char *mail_trust_text(char out[static MAIL_TRUST_TEXT], const struct manifest *m,
-                            const struct mail_roll *roll, const char *tag)
-{
-	char holders[KEY_HOLDERS_TEXT], list[LIMIT_TEXT_BYTES], words[LIMIT_TEXT_BYTES];
-
-	(void)snprintf(list, sizeof(list), words_count(tag, "%u person can vote.",
-	               "%u people can vote.", roll->voters), roll->voters);
-	(void)snprintf(words, sizeof(words), words_in(tag, "This election’s six words: %s"),
-	               roll->words[0] != '\0' ? roll->words : "XXXX XXXX XXXX XXXX XXXX XXXX");
-	(void)snprintf(out, MAIL_TRUST_TEXT, "%s %s\n%s", list,
-	               key_holders_reader_sentence(holders, m, tag), words);
-	return out;
-}
-
-static void put_greeting(const struct body *b, const struct mail_message *message,
-                         uint16_t language)
-{
-	const char *tag = message->m->languages[language];
-
-	if (language == 0 && is_set(message->note)) {
-		put_lines(b, message->note);
-		put(b->w, "\n");
-	}
-	if (is_set(message->organisation))
-		line(b, words_in(tag, "%s invites you to vote."), message->organisation);
-	else
-		line(b, "%s", words_in(tag, "You are invited to vote."));
-}
-
-static void put_language(const struct body *b, const struct mail_message *message,
-                         uint16_t language)
-{
-	const struct manifest *m = message->m;
-	const char *tag = m->languages[language];
-	char trust[MAIL_TRUST_TEXT], disclosure[TERM_TEXT];
-
-	if (message->is_online)
-		put_greeting(b, message, language);
-	else
-		line(b, "%s", words_in(tag, message->kind == MAIL_REMINDER ? REMINDER : DO_NOT_FORWARD));
-	put(b->w, "\n");
-	if (m->rehearsal)
-		line(b, "%s", words_in(tag, "REHEARSAL: this is not an election."));
-	line(b, "%s", m->title.in[language]);
-	put_hours(b, message, tag);
-	if (is_set(message->holder))
-		line(b, words_in(tag, "This code is for %s."), message->holder);
-	if (message->is_replacement)
-		line(b, "%s", words_in(tag, "This is a new code. Your earlier code no longer works."));
-	put(b->w, "\n");
-	put_instructions(b, message, tag);
-	put_lines(b, words_in(tag, MAIL_CHECK_STEPS));
-	put(b->w, "\n");
-	if (message->is_online) {
-		line(b, "%s\n", words_in(tag, "Do not forward this message: anyone who has it can vote in "
-		                         "your place."));
-		put_lines(b, mail_trust_text(trust, m, &message->roll, tag));
-	} else {
-		line(b, "%s", words_in(tag, "Vote in private. You can vote only once, and you cannot "
-		                       "change your vote afterwards."));
-	}
-	if (is_set(terms_disclosure(disclosure, m, tag)))
-		line(b, "%s", disclosure);
-	if (message->is_online)
-		put(b->w, "\n");
-	if (manifest_has_paper(m))
-		line(b, "%s", words_in(tag, "You can vote on paper instead."));
-	if (message->is_online)
-		line(b, words_in(tag, "Lost link: %s/lost"), m->remote.gateways[0]);
-	line(b, words_in(tag, "Help: %s"), m->remote.help.in[language]);
 }
 
 static void put_body(const struct body *b, const struct mail_message *message)
 {
-	if (message->kind == MAIL_NOTICE) {
-		put_lines(b, message->text);
-		if (is_set(message->organisation)) {
-			put(b->w, "\n");
-			line(b, "%s", message->organisation);
-		}
-		return;
-	}
-	for (uint16_t i = 0; i < message->m->languages_len; i++) {
+	char text[MAIL_MESSAGE_BYTES + LINE_BYTES + MAIL_TRUST_TEXT] = "";   /* b->w overflows first */
+	struct writer part;
+
+	writer_init(&part, (uint8_t *)text, sizeof(text) - 1);
+	if (message->kind == MAIL_NOTICE)
+		put_notice(&part, message);
+	for (uint16_t i = 0; message->kind != MAIL_NOTICE && i < message->m->languages_len; i++) {
 		if (i > 0)
-			put(b->w, "\n----------------------------------------\n\n");
-		put_language(b, message, i);
+			put(&part, "\n----------------------------------------\n\n");
+		voter_text_write(&part, message, i, false);
 	}
+	b->encode(b->w, text);
+	mem_wipe(text, strlen(text));
+}
+
+static void put_html_head(struct writer *w)
+{
+	char html[LINE_BYTES] = "";
+	struct writer part;
+
+	writer_init(&part, (uint8_t *)html, sizeof(html) - 1);
+	mail_html_head(&part);
+	put_quoted_printable(w, html);
 }
 
 static void put_html(const struct body *b, const struct mail_message *message, uint16_t language)
@@ -456,7 +315,7 @@ static void put_html(const struct body *b, const struct mail_message *message, u
 
 	writer_init(&part, (uint8_t *)text, sizeof(text) - 1);
 	if (!is_notice)
-		put_language(&(struct body){ &part, put }, message, language);
+		voter_text_write(&part, message, language, true);
 	writer_init(&part, (uint8_t *)html, sizeof(html) - 1);
 	mail_html_write(&part, message, is_notice ? message->text : text, tag,
 	                is_notice ? message->button : words_in(tag, "Vote now"));
@@ -476,8 +335,7 @@ void mail_message_write(struct writer *w, const struct mail_message *message)
 	if (message->origin == NULL)
 		return;
 	put(w, "\n--" BOUNDARY "\n" PART_HEADERS("html"));
-	put_quoted_printable(w, "<!doctype html>\n<html><head><meta charset=\"utf-8\">\n"
-	                     "<meta name=\"viewport\" content=\"width=device-width\"></head><body>\n");
+	put_html_head(w);
 	for (uint16_t i = 0; i < (message->kind == MAIL_NOTICE ? 1 : message->m->languages_len); i++)
 		put_html(&(struct body){ w, put_quoted_printable }, message, i);
 	put(w, "</body></html>\n\n--" BOUNDARY "--\n");

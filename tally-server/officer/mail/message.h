@@ -39,6 +39,9 @@ struct mail_message {
 	struct mail_roll roll;              /* only with is_online */
 	const struct print_card *card;      /* the voter's code; only for MAIL_CARD */
 	const char *subject, *text;         /* only for MAIL_NOTICE */
+	const char *heading, *caption;      /* of its HTML part; NULL: the subject, and nothing */
+	const char *reminder;               /* with is_online: to whom this repeat of the invitation
+	                                     * goes, in English.  It needs a subject.  NULL: none */
 	const char *holder;                 /* whose code it is; NULL or "": omitted */
 	const char *organisation;           /* NULL or "": omitted */
 	const char *note;                   /* the greeting, with is_online; NULL or "": none */
@@ -67,6 +70,10 @@ bool mail_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
 /* Like mail_address, but also accepts a domain without a dot, as in root@localhost.  Use it for
  * addresses that are verified by a test mail, and for addresses that are already stored. */
 bool mail_any_address(char out[static MAIL_ADDRESS_BYTES], const char *cell);
+
+/* In a mail's text, these lines underline its title and the heading of a section. */
+#define MAIL_TITLE   "========================"
+#define MAIL_HEADING "------------------------"
 
 #define MAIL_OTHER_SERVER \
 	WORDS("Whoever runs the address that you open could read your code and your vote.")

@@ -74,6 +74,7 @@ static enum status submit(struct web_mail *m, const struct meeting *h, const cha
 
 	if (m->card < MEETING_MEMBERS) {
 		message.sender_name = message.organisation = h->title;
+		message.heading = talk_word("Your voting card");
 		message.origin = h->origin;
 		message.language = words_user_language();
 		message.button = talk_word("Open my voting card");

@@ -28,6 +28,7 @@
 /* A trustee is mailed about a task only after MAIL_AFTER_MIN, because one who has the trustee
  * page open acts sooner. */
 enum { MAIL_AFTER_MIN = 10, TELL_ORGANISER_DAYS = 3 };
+enum { TURN_TEXT = 2 * ONLINE_TEXT };
 enum { KEEP_MIN = ONLINE_KEEP_DAYS * DAY_MIN, NOTICE_MIN = ONLINE_NOTICE_DAYS * DAY_MIN };
 
 /* --- trustees --------------------------------------------------------------------------------- */
@@ -96,11 +97,12 @@ static const char *advice_on_silence(const struct online *o)
 
 /* Writes the mail that tells a trustee what is asked, so that they know without opening the trustee
  * page. */
-static void describe_turn(char out[static ONLINE_TEXT], const struct online *o, enum task task)
+static void describe_turn(char out[static TURN_TEXT], const struct online *o, unsigned int trustee)
 {
+	const enum task task = online_task(o, trustee);
 	const char *step = task == TASK_APPROVE ? proposal_pending(&o->conductor) : NULL;
 	const char *l = o->language, *request = "";
-	char reason[TALK_LINE], cancellation[2 * TALK_LINE];
+	char reason[TALK_LINE], cancellation[2 * TALK_LINE], link[ONLINE_TEXT] = "";
 
 	if (step == NULL) {
 		request = task != TASK_DECRYPT ? "" :
@@ -119,9 +121,11 @@ static void describe_turn(char out[static ONLINE_TEXT], const struct online *o, 
 	} else if (strcmp(step, "decision") == 0) {
 		request = words_in(l, "The organiser asks you to confirm how a tie was settled.");
 	}
-	(void)snprintf(out, ONLINE_TEXT, "%s%s%s", request, request[0] == '\0' ? "" : "\n\n",
-	               words_in(l, "It is your turn as a trustee. Open the page from your invitation. "
-	                        "Never send anybody your key file or your words."));
+	(void)invitation_link(link, o, trustee);
+	(void)snprintf(out, TURN_TEXT, "%s\n\n%s\n\n%s", request[0] != '\0' ? request :
+	               words_in(l, "It is your turn as a trustee."), link,
+	               words_in(l, "If you used a bookmark or the file trustee.html before, open that "
+	                        "again instead. Never send anybody your key file or your words."));
 }
 
 static enum status mail_trustee(const struct online *o, const struct schedule *s, unsigned int i,
@@ -130,7 +134,7 @@ static enum status mail_trustee(const struct online *o, const struct schedule *s
 	const enum task task = online_task(o, i);
 	const uint64_t opens = answer_time(o, ANSWER_OPENS);
 	const char *file = FORMAT("awaited-%u", i + 1);
-	char name[TALK_LINE], to[MAIL_ADDRESS_BYTES], text[ONLINE_TEXT], advice[TALK_LINE];
+	char name[TALK_LINE], to[MAIL_ADDRESS_BYTES], text[TURN_TEXT], advice[TALK_LINE];
 	unsigned long long since, days;
 	struct objection objection;
 	enum status st;
@@ -148,10 +152,10 @@ static enum status mail_trustee(const struct online *o, const struct schedule *s
 	    is_mail_deferred(o, i, since))
 		return ST_OK;
 	days = (clock_unix_min() - since) / DAY_MIN;
-	describe_turn(text, o, task);
+	describe_turn(text, o, i);
 	if (!objection_find(&objection, &o->dir, i))
-		st = queue_notice(&o->dir, FORMAT("turn-%u-%llu-%llu", i + 1, since, days), to, text,
-		                  fault);
+		st = queue_notice(&o->dir, FORMAT("turn-%s%u-%llu-%llu", task == TASK_DECRYPT ? "count-" :
+		                                  "", i + 1, since, days), to, text, fault);
 	if (st != ST_OK || (days < TELL_ORGANISER_DAYS && (dir_has(&o->dir.work, STATE_OPENED) ||
 	                                                   opens == 0 || clock_unix_min() < opens)))
 		return st;
@@ -243,6 +247,8 @@ enum status step_remind(struct online *o, struct fault *fault)
 	size_t count;
 	enum status st;
 
+	if (online_phase(o) > ONLINE_OPEN)
+		dir_empty(&o->dir.work, STATE_REMINDER_CODES);
 	if (online_phase(o) != ONLINE_OPEN || opened == 0)
 		return ST_OK;
 	if ((st = announce_new_dates(o, &s, fault)) != ST_OK || closes <= now)
@@ -256,8 +262,10 @@ enum status step_remind(struct online *o, struct fault *fault)
 	count = schedule_reminders(times, o->answer[ANSWER_ZONE], opened, closes);
 	if (count == 0 || now < times[0])
 		return ST_OK;
-	(void)snprintf(key, sizeof(key), "remind-last-day-%llu", closes);
-	return personal_remind(o, now < times[count - 1] ? "remind-half-time" : key, "", fault);
+	(void)snprintf(key, sizeof(key), "%s%s", dir_number(&o->dir.work, STATE_REMIND_SOME) != 0 ?
+	               PERSONAL_NON_VOTERS_KEY : "remind-",
+	               now < times[count - 1] ? "half-time" : FORMAT("last-day-%llu", closes));
+	return personal_remind(o, key, "", fault);
 }
 
 /* --- the result ------------------------------------------------------------------------------- */

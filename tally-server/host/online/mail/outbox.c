@@ -11,6 +11,8 @@
 #include "common/base/crash.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/online/mail/compose.h"
+#include "tally-server/host/online/mail/kept_codes.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/mail/personal.h"
 #include "tally-server/host/online/mail/subject.h"
@@ -217,8 +219,10 @@ static enum status record(struct online *o, struct throttle *t, const struct smt
 	}
 	if (st != ST_OK || !is_unchanged(o))
 		return st;
-	if (is_accepted)
+	if (is_accepted) {
+		kept_codes_add(o, e);
 		queue_remove(&o->dir, e);
+	}
 	if (e->kind == QUEUE_CODE &&
 	    (is_accepted || (o->outbox.was_unseen && !result->may_have_arrived)))
 		st = queue_code_set_unseen(&o->dir, e->member, true, fault);
@@ -239,36 +243,14 @@ struct throttle_limits outbox_limits(const struct online *o)
 /* Starts sending a message. The attempt is recorded on disk first, so that a crash cannot hide
  * it. */
 static enum status begin(struct online *o, struct throttle *t, const struct queue_entry *e,
-                         const struct queue_message *m, struct fault *fault)
+                         struct queue_message *m, struct fault *fault)
 {
-	char note[ONLINE_TEXT];
-	struct mail_message message = {
-		.note = note,
-		.kind = e->kind == QUEUE_CODE ? MAIL_CARD : MAIL_NOTICE, .m = o->conductor.chain.manifest,
-		.to = m->to, .text = m->text, .card = &m->code.card, .holder = m->code.holder,
-		.is_replacement = m->code.is_replacement, .is_online = true, .closes = online_closes(o),
-		.is_test = o->is_test
-	};
+	struct compose_texts texts;
+	struct mail_message message = compose_mail(&texts, m, o, e, is_for_member(e));
 	struct smtp_result failure = { .verdict = SMTP_UNAVAILABLE };
 	struct fault cause;
 	enum status st;
 
-	if (e->kind == QUEUE_CODE)
-		message.roll = mail_roll_of(o->conductor.chain.election);
-	if (is_for_member(e)) {
-		message.sender_name = mail_sender_name(o);
-		message.origin = o->answer[ANSWER_ADDRESS];
-		message.language = o->language;
-		message.button = subject_button(o, e->name, m->text);
-	}
-	if (is_for_member(e) || strcmp(m->to, o->answer[ANSWER_ORGANISER]) != 0)
-		message.reply_to = o->answer[ANSWER_ORGANISER];
-	online_quote(note, o->message);
-	if (o->is_test)
-		(void)snprintf(note + strlen(note), sizeof(note) - strlen(note), "%s\n",
-		               words_in(o->language, "This is your test ballot. It works for two hours, or "
-		                        "until you start the election, and is never counted. The members' "
-		                        "mail will have your own dates and key holders."));
 	o->outbox.entry = *e;
 	o->outbox.account_version = o->hosted != NULL ? o->hosted->account_version : 0;
 	memcpy(o->outbox.hash, m->hash, sizeof(m->hash));

@@ -19,33 +19,38 @@
 struct reminder {
 	const char *key;
 	bool is_for_all;
+	struct envelopes envelopes;
 	char note[ONLINE_TEXT], closes[WORDS_MOMENT], provider[TALK_LINE];
 };
 
 static enum status remind_member(const struct online *o, const struct reminder *r, size_t index,
                                  const struct member *who, struct fault *fault)
 {
+	const struct paper_envelope *envelope = envelopes_find(&r->envelopes, index + 1);
 	const char *l = o->language;
 	struct draft d;
 	enum status st = draft_open(&d, fault);
 
 	if (st != ST_OK)
 		return st;
-	(void)fprintf(d.f, "%s%s%s\n", r->note, r->note[0] == '\0' ? "" : "\n", o->title);
 	(void)fprintf(d.f, words_in(l, "Voting closes: %s"), r->closes);
-	(void)fputs("\n\n", d.f);
-	if (members_signs_in(who)) {
+	(void)fprintf(d.f, "\n\n%s%s", r->note, r->note[0] == '\0' ? "" : "\n");
+	if (envelope != NULL && envelope->state <= ENVELOPE_ACCEPTED) {
+		(void)fprintf(d.f, words_in(l, "The tellers have a paper ballot from %s, so there is "
+		              "nothing more to do."), members_name(who));
+	} else if (envelope != NULL && envelope->state >= ENVELOPE_MISTAKEN) {
+		(void)fprintf(d.f, words_in(l, "The voting link of %s no longer works. If you still want "
+		              "to vote, write to %s."), members_name(who), o->answer[ANSWER_ORGANISER]);
+	} else if (members_signs_in(who)) {
 		(void)fprintf(d.f, words_in(l, "If you have not voted yet, sign in with %s here:\n\n%s"),
 		              r->provider, sign_in_url(o).text);
 	} else {
-		(void)fprintf(d.f, words_in(l, "If you have not voted yet, use the link in your "
-		              "invitation. If you cannot find it, we can send a new link for %s:\n\n"),
-		              members_name(who));
+		(void)fprintf(d.f, words_in(l, "If you have not voted yet, use the link in your latest "
+		              "invitation. If you cannot find it, ask for a new link for %s. It comes in "
+		              "another email.\n\n"), members_name(who));
 		st = lost_links_put_personal(d.f, o, index, who, fault);
 	}
-	(void)fprintf(d.f, "\n\n%s\n", r->is_for_all ?
-	              words_in(l, "This reminder goes to all members.") :
-	              words_in(l, "This reminder goes only to members who had not voted."));
+	(void)fprintf(d.f, "\n\n%s\n", words_in(l, r->is_for_all ? PERSONAL_TO_ALL : PERSONAL_TO_SOME));
 	(void)fprintf(d.f, words_in(l, "Help: %s"), o->answer[ANSWER_ORGANISER]);
 	if (fclose(d.f) != 0)
 		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
@@ -69,7 +74,8 @@ enum status personal_remind(const struct online *o, const char *key, const char 
 	online_time_in_words(reminder.closes, o, online_closes(o));
 	online_quote(reminder.note, message);
 	(void)sign_in_label(reminder.provider, &o->dir);
-	st = reissue_borrow(&r, o, fault);
+	if ((st = reissue_borrow(&r, o, fault)) == ST_OK)
+		st = envelopes_read(&reminder.envelopes, &o->dir, 0, fault);
 	queue_begin_mailing();
 	for (size_t i = 0; st == ST_OK && i < r.delivery.members.count; i++)
 		if (r.delivery.members.at[i].address[0] != '\0' && !reissue_is_removed(&r, i) &&
@@ -77,6 +83,7 @@ enum status personal_remind(const struct online *o, const char *key, const char 
 			st = remind_member(o, &reminder, i, &r.delivery.members.at[i], fault);
 	st = queue_end_mailing(&o->dir, st, fault);
 	reissue_close(&r);
+	envelopes_free(&reminder.envelopes);
 	if (st == ST_OK)
 		st = queue_key_mark(&o->dir, key, fault);
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_REMINDED) : st;
@@ -97,8 +104,8 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 
 		r->stated = statements_collect(o);
 		for (; c < end && len + strlen(result_headline(headline, c, l)) < size / 2; c++)
-			len += (size_t)snprintf(out + len, size - len, "%s\n%s\n\n", result_title(c, l).text,
-			                        headline);
+			len += (size_t)snprintf(out + len, size - len, "%s\n" MAIL_HEADING "\n%s\n\n",
+			                        result_title(c, l).text, headline);
 		if (c < end)
 			len += (size_t)snprintf(out + len, size - len, "%s\n\n", words_in(l.tag,
 			                        "The other questions are on the result page."));

@@ -11,6 +11,9 @@
 /* The key of such a reminder begins with this. */
 #define PERSONAL_NON_VOTERS_KEY "remind-some-"
 
+#define PERSONAL_TO_ALL WORDS("This reminder goes to all members.")
+#define PERSONAL_TO_SOME WORDS("This reminder goes only to members who had not voted.")
+
 enum { PERSONAL_RESULT_BYTES = QUEUE_TEXT_BYTES / 2 };
 
 /* Queues a reminder with the organiser's message, unless `key` was used before. */

@@ -19,6 +19,7 @@ static const struct {
 	{ "a-deletion", WORDS("The members' data will be deleted") },
 	{ "a-expiry-", WORDS("The election will be cancelled") },
 	{ "a-forgotten-", WORDS("The election has not been counted") },
+	{ "a-held", WORDS("The result is ready to announce") },
 	{ "a-invitation-", WORDS("Invitation to be a trustee") },
 	{ "a-lapsed-", WORDS("Your request was not carried out") },
 	{ "a-late-", WORDS("A trustee has not responded") },
@@ -41,6 +42,7 @@ static const struct {
 	{ "a-tellers", WORDS("Please type the paper ballots") },
 	{ "a-test", WORDS("Test of the mail settings") },
 	{ "a-turn-", WORDS("Your turn as a trustee") },
+	{ "a-turn-count-", WORDS("Please count the votes") },
 	{ "a-uncounted-", WORDS("The election has not been counted") },
 	{ "a-unsent-", WORDS("Some members never got a code") },
 	{ "a-untyped-", WORDS("Some paper ballots have not been typed") },
@@ -63,15 +65,20 @@ static const struct {
 	{ "member-withdrawn-", WORDS("A candidate has withdrawn") },
 };
 
+const char *subject_heading(const struct online *o, const char *name)
+{
+	for (size_t i = sizeof(SUBJECTS) / sizeof(SUBJECTS[0]); i-- > 0;)
+		if (strncmp(name, SUBJECTS[i].prefix, strlen(SUBJECTS[i].prefix)) == 0)
+			return words_in(o->language, SUBJECTS[i].text);
+	return NULL;
+}
+
 void subject_of(char out[static SUBJECT_BYTES], const struct online *o, const char *name)
 {
-	const char *title = o->title[0] != '\0' ? o->title : "Kalpis";
+	const char *heading = subject_heading(o, name);
 
-	(void)snprintf(out, SUBJECT_BYTES, "%s", title);
-	for (size_t i = 0; i < sizeof(SUBJECTS) / sizeof(SUBJECTS[0]); i++)
-		if (strncmp(name, SUBJECTS[i].prefix, strlen(SUBJECTS[i].prefix)) == 0)
-			(void)snprintf(out, SUBJECT_BYTES, "%s: %s", words_in(o->language, SUBJECTS[i].text),
-			               title);
+	(void)snprintf(out, SUBJECT_BYTES, "%s%s%s", heading != NULL ? heading : "",
+	               heading != NULL ? ": " : "", o->title[0] != '\0' ? o->title : "Kalpis");
 }
 
 const char *subject_button(const struct online *o, const char *name, const char *text)
@@ -79,8 +86,10 @@ const char *subject_button(const struct online *o, const char *name, const char 
 	if (strstr(name, "member-result-") == name || strstr(name, "member-lot-") == name ||
 	    strstr(name, "a-over") == name)
 		return words_in(o->language, "See the result");
+	if (strstr(name, "a-invitation-") == name || strstr(name, "a-turn-") == name)
+		return words_in(o->language, "Open my trustee page");
 	if (strstr(name, "member-signin-") != name && strstr(name, "member-remind-") != name)
 		return NULL;
-	return strstr(text, "/lost") != NULL ? words_in(o->language, "Get a new voting link") :
+	return strstr(text, "/lost") != NULL ? words_in(o->language, "Email me a new link") :
 	                                       words_in(o->language, "Sign in to vote");
 }

@@ -8,6 +8,8 @@
 
 enum { SUBJECT_BYTES = 2 * TALK_LINE };
 
+/* Returns the subject line without the election's title, or NULL if it has nothing else. */
+const char *subject_heading(const struct online *o, const char *name);
 /* Writes the subject line for the queued message with this name, such as "Reminder to vote: TITLE",
  * where TITLE is the election's title. An unknown name gives the title alone. */
 void subject_of(char out[static SUBJECT_BYTES], const struct online *o, const char *name);

@@ -16,6 +16,7 @@
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/officer/cards/card_files.h"
 #include "tally-server/officer/cards/link.h"
+#include "tally-server/officer/mail/voter_text.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -220,9 +221,11 @@ static enum status queue_draft(const struct online *o, const char *key, size_t m
 enum status sign_in_invite(const struct online *o, size_t member, const struct member *who,
                            bool is_replacement, struct fault *fault)
 {
-	char note[ONLINE_TEXT], name[TALK_LINE], when[WORDS_MOMENT], trust[MAIL_TRUST_TEXT];
+	char note[ONLINE_TEXT], name[TALK_LINE], when[WORDS_MOMENT], safeguards[2 * MAIL_TRUST_TEXT];
 	const struct mail_roll roll = mail_roll_of(o->conductor.chain.election);
 	const char *l = o->language, *help = o->answer[ANSWER_ORGANISER];
+	struct writer w;
+	size_t len = 0;
 	struct draft d;
 	enum status st = ST_OK;
 
@@ -231,19 +234,21 @@ enum status sign_in_invite(const struct online *o, size_t member, const struct m
 	online_quote(note, o->message);
 	online_time_in_words(when, o, online_closes(o));
 	(void)sign_in_label(name, &o->dir);
-	(void)fprintf(d.f, "%s%s", note, note[0] == '\0' ? "" : "\n");
+	(void)fprintf(d.f, words_in(l, "Voting closes: %s"), when);
+	(void)fprintf(d.f, "\n\n%s%s", note, note[0] == '\0' ? "" : "\n");
 	if (is_replacement)
 		(void)fprintf(d.f, words_in(l, "The organiser has reset your access to this election. "
 		              "Earlier voting links no longer work. If you cannot sign in now, write to %s "
 		              "at once.\n\n"), help);
 	(void)fprintf(d.f, words_in(l, "To vote, open this page and sign in with %s. You need no "
 	              "voting code.\n\n%s\n\n"), name, sign_in_url(o).text);
-	(void)fprintf(d.f, words_in(l, "Voting closes: %s"), when);
-	(void)fprintf(d.f, "\n\n%s", words_in(l, MAIL_CHECK_STEPS));
-	(void)fprintf(d.f, "\n\n%s\n\n%s\n\n", words_in(l, "Vote in private. You can vote only once, "
-	              "and you cannot change your vote afterwards."),
-	              mail_trust_text(trust, o->conductor.chain.manifest, &roll, l));
+	(void)fprintf(d.f, "%s\n", words_in(l, "Vote in private. You can vote only once, and you "
+	                                    "cannot change your vote afterwards."));
 	(void)fprintf(d.f, words_in(l, "Help: %s"), help);
+	writer_init(&w, (uint8_t *)safeguards, sizeof(safeguards));
+	voter_text_safeguards(&w, o->conductor.chain.manifest, &roll, l);
+	if (writer_end(&w, &len) == ST_OK)
+		(void)fprintf(d.f, "\n%.*s", (int)len, safeguards);
 	return queue_draft(o, "signin", member, who->address, &d, fault);
 }
 

@@ -54,13 +54,19 @@ static void decode_quoted_printable(char *text)
 static char *read_mail(char text[static MAIL_BYTES], const struct online *o, const char *name,
                        const char *to)
 {
-	char line[MAIL_ADDRESS_BYTES + 8], *body;
+	static const char BOUNDARY[] = "--=_";
+	char line[MAIL_ADDRESS_BYTES + 8], *body, *end;
 
 	(void)snprintf(line, sizeof(line), "\nTo: %s\n", to);
 	if (!dir_get(&o->dir.home, text, MAIL_BYTES, FORMAT(MAIL_FOLDER "/%s", name)) ||
 	    strstr(text, line) == NULL || (body = strstr(text, "\n\n")) == NULL)
 		return NULL;
 	body[1] = '\0';
+	if (strncmp(body + 2, BOUNDARY, strlen(BOUNDARY)) == 0) {   /* the first part is the text */
+		if ((body = strstr(body + 2, "\n\n")) == NULL || (end = strstr(body, BOUNDARY)) == NULL)
+			return NULL;
+		*end = '\0';
+	}
 	decode_quoted_printable(body + 2);
 	return body + 2;
 }

@@ -40,7 +40,7 @@ export function Approval({ election: { state, problems } }: { election: Election
 
 export function RemindDialog(p: OrderProps) {
   const [message, setMessage] = useState("");
-  const [isLimited, setLimited] = useState(false);
+  const [isLimited, setLimited] = useState(true);
   const { state, zone } = p.store.election;
   const last = state?.reminded?.at(-1);
   return (

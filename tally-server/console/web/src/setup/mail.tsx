@@ -1,11 +1,35 @@
 /** The mail that members will get, with the organiser's message, and the test ballot. */
 import type { Editor } from "../editor.ts";
-import { Text } from "../fields.tsx";
+import { Text, Tick } from "../fields.tsx";
 import { useServer } from "../frame.tsx";
 import { useAction, useLoaded } from "../hooks.ts";
 import { Button, Card, Failure, Note } from "../ui.tsx";
 import { language, say } from "../words.ts";
 import { MailHtml } from "./mail_html.tsx";
+
+const Reminders = ({ editor }: { editor: Editor }) => (
+  <details>
+    <summary id="more-reminders">{say("Reminders")}</summary>
+    <Tick
+      at="/remind_non_voters"
+      label={say("Only members who have not voted")}
+      isOn={editor.draft.remind_non_voters ?? false}
+      set={(isOn) => editor.edit({ remind_non_voters: isOn })}
+    />
+    <Tick
+      at="/remind_with_link"
+      label={say("Lead straight to the ballot")}
+      isOn={editor.draft.remind_with_link ?? false}
+      set={(isOn) => editor.edit({ remind_with_link: isOn })}
+    />
+    <Note>
+      {say(
+        "The server then keeps the voting codes until voting closes, and anyone who breaks into " +
+          "it could use them. Otherwise a reminder offers a new link by email.",
+      )}
+    </Note>
+  </details>
+);
 
 export function Mail({ editor }: { editor: Editor }) {
   const { draft, store } = editor;
@@ -40,6 +64,7 @@ export function Mail({ editor }: { editor: Editor }) {
         value={draft.letter_help}
         set={(text) => editor.edit({ letter_help: text })}
       />
+      <Reminders editor={editor} />
       {store.election.sign_in && (
         <Note>
           {say(

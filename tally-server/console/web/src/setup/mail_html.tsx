@@ -12,9 +12,10 @@ function take(tokens: string[]): ComponentChild[] {
     if (token === "<br>") children.push(<br />);
     else if (!token.startsWith("<"))
       children.push(token.replace(/&\w+;/g, (e) => ENTITIES[e] ?? e));
+    else if (/^<(a|span) /.test(token)) children.push(<span style={style}>{take(tokens)}</span>);
     else
       children.push(
-        <div dir="auto" style={style} class={token.startsWith("<h1") ? "strong" : ""}>
+        <div dir="auto" style={style} class={token.startsWith("<h") ? "strong" : ""}>
           {take(tokens)}
         </div>,
       );
