@@ -6,6 +6,7 @@
 
 #include "common/design/design.h"
 #include "common/words/words.h"
+#include "tally-server/officer/mail/mail_logo.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -180,8 +181,8 @@ void mail_html_head(struct writer *w)
 void mail_html_write(struct writer *w, const struct mail_message *message, const char *text,
                      const char *language, const char *button)
 {
-	struct layout l = { .w = w, .message = message, .accent = design_colour("accent"),
-	                    .button = button };
+	struct layout l = { .w = w, .message = message, .button = button,
+	                    .accent = brand_accent(message->brand, design_colour("accent")) };
 	const char *name = message->organisation;
 
 	put_between(&l, "<div lang=\"", language, strlen(language), "\" class=\"sheet\" "
@@ -190,7 +191,10 @@ void mail_html_write(struct writer *w, const struct mail_message *message, const
 	            "font:[text-m]/[leading] [sans];overflow-wrap:break-word\">\n"
 	            "<div dir=\"auto\" class=\"masthead\" style=\"margin-bottom:[s5];padding:[s4] 0;"
 	            "border-bottom:1px solid [hair];font-size:[text-s];font-weight:bold\">");
-	put_if_set(&l, "", name != NULL && name[0] != '\0' ? name : "Kalpis", "</div>\n");
+	put(&l, "<div style=\"display:table-cell;vertical-align:middle\">");
+	mail_logo_image(w, message->brand, message->to == NULL);
+	put_if_set(&l, "</div><div style=\"display:table-cell;vertical-align:middle\">",
+	           name != NULL && name[0] != '\0' ? name : "Kalpis", "</div></div>\n");
 	if (message->kind == MAIL_NOTICE) {
 		put_if_set(&l, SOFT(""), message->caption, "</div>\n");
 		put_if_set(&l, TITLE, message->heading != NULL ? message->heading : message->subject,

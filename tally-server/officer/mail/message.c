@@ -12,6 +12,7 @@
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/officer/mail/mail_html.h"
+#include "tally-server/officer/mail/mail_logo.h"
 #include "tally-server/officer/mail/voter_text.h"
 
 #include <stdio.h>
@@ -334,11 +335,15 @@ void mail_message_write(struct writer *w, const struct mail_message *message)
 	put_body(&(struct body){ w, put_quoted_printable }, message);
 	if (message->origin == NULL)
 		return;
-	put(w, "\n--" BOUNDARY "\n" PART_HEADERS("html"));
+	put(w, "\n--" BOUNDARY "\n");
+	mail_logo_open(w, message->brand);
+	put(w, PART_HEADERS("html"));
 	put_html_head(w);
 	for (uint16_t i = 0; i < (message->kind == MAIL_NOTICE ? 1 : message->m->languages_len); i++)
 		put_html(&(struct body){ w, put_quoted_printable }, message, i);
-	put(w, "</body></html>\n\n--" BOUNDARY "--\n");
+	put(w, "</body></html>\n");
+	mail_logo_close(w, message->brand);
+	put(w, "\n--" BOUNDARY "--\n");
 }
 
 void mail_message_preview(struct writer *w, const struct mail_message *message)
@@ -346,8 +351,11 @@ void mail_message_preview(struct writer *w, const struct mail_message *message)
 	char subject[LINE_BYTES];
 
 	if (message->origin != NULL) {
-		for (uint16_t i = 0; i < message->m->languages_len; i++)
-			put_html(&(struct body){ w, put }, message, i);
+		struct mail_message shown = *message;
+
+		/* A preview has room for only one copy of the logo. */
+		for (uint16_t i = 0; i < message->m->languages_len; i++, shown.brand = NULL)
+			put_html(&(struct body){ w, put }, &shown, i);
 		return;
 	}
 	make_subject(subject, message);

@@ -8,6 +8,7 @@
 #define KALPIS_OFFICER_MAIL_MESSAGE_H
 
 #include "common/base/writer.h"
+#include "common/office/brand.h"
 #include "common/office/key_holders.h"
 #include "common/text/wordlist.h"
 #include "tally-server/officer/papers/papers.h"
@@ -31,7 +32,7 @@ struct mail_message {
 	const struct manifest *m;           /* must allow remote voting; optional for MAIL_NOTICE */
 	enum mail_kind kind;
 	const char *from;                   /* as for mail_any_address; a display name is kept */
-	const char *to;                     /* a bare address */
+	const char *to;                     /* a bare address; NULL in a preview */
 	const char *sender_name;            /* replaces the display name, unless NULL or "" */
 	const char *reply_to;               /* a bare address, or NULL */
 	const char *origin;                 /* the election's address; NULL: there is no HTML part */
@@ -44,6 +45,7 @@ struct mail_message {
 	                                     * goes, in English.  It needs a subject.  NULL: none */
 	const char *holder;                 /* whose code it is; NULL or "": omitted */
 	const char *organisation;           /* NULL or "": omitted */
+	const struct brand *brand;          /* its logo and colour, or NULL */
 	const char *note;                   /* the greeting, with is_online; NULL or "": none */
 	bool is_replacement;                /* the voter had another code before */
 	bool is_test;                       /* the code is for the organiser's test ballot */

@@ -3,6 +3,7 @@ import { keep, recall } from "./card_store.ts";
 import { el, named, quoted } from "./dom.ts";
 import { languageMenu } from "./language_menu.ts";
 import { SHARED, TELLERS } from "./link.ts";
+import { logo } from "./pictures.ts";
 import { MINUTE_MS } from "./polls.ts";
 import type { Screen } from "./screen.ts";
 import { Tab } from "./tab.ts";
@@ -89,7 +90,7 @@ function draw(keepsTyped: boolean): void {
   const title = hasOwnTitle ? organisation : named(m.title);
   const menu = languageMenu(() => draw(true));
   header.replaceChildren(
-    el("div", { class: "top" }, el("p", {}, title), menu),
+    el("div", { class: "top" }, logo(m), el("p", {}, title), menu),
     ...steps(),
     ...whoseTurn(),
     warning,

@@ -6,6 +6,7 @@ import { button, card, el, fact, field, heading, named, note, p } from "./dom.ts
 import type { Child, View } from "./dom.ts";
 import { maths, NoticeKind } from "./election.ts";
 import { readCode } from "./link.ts";
+import { photograph } from "./pictures.ts";
 import { MINUTE_MS } from "./polls.ts";
 import type { Polls } from "./polls.ts";
 import type { Mistyped } from "./prover.ts";
@@ -153,6 +154,7 @@ export function question(s: Session, voter: Voter, index: number, isFromReview: 
 /** The lines of an answer. Points that only give a ranking are shown as that ranking. */
 function answerLines(q: Question): Child[][] {
   const name = (o: number): Child[] => [
+    photograph(q.contest, o),
     named(q.names[o] as Names),
     q.isWithdrawn(o) ? ` (${say("Withdrawn")})` : null,
   ];

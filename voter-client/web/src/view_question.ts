@@ -4,6 +4,7 @@ import type { Names } from "verifier/members.ts";
 import { el, heading, named, note, p, quoted, roundButton, setDimmed } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { WHOLE_CONTEST } from "./election.ts";
+import { photograph } from "./pictures.ts";
 import type { Question } from "./question.ts";
 import {
   amount,
@@ -56,11 +57,11 @@ class QuestionView {
     return textOf(this.q.names[option] as Names);
   }
 
-  /** The name with its categories, cost and notices. */
-  private label(option: number): HTMLElement {
+  /** The photograph, and the name with its categories, cost and notices. */
+  private label(option: number): Node {
     const { budget, categories, options } = this.q.contest;
     const cost = budget === null ? "" : amount(options[option]?.cost ?? 0, budget.unit);
-    return el(
+    const name = el(
       "span",
       { class: "name" },
       quoted(this.nameOf(option)),
@@ -70,6 +71,9 @@ class QuestionView {
       cost === "" ? null : el("span", { class: "note" }, " ", cost),
       ...noticesOf(this.q, option),
     );
+    const both = new DocumentFragment();
+    both.append(photograph(this.q.contest, option) ?? "", name);
+    return both;
   }
 
   private box(option: number, row: HTMLElement, look = ""): HTMLElement {

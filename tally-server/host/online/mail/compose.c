@@ -8,6 +8,7 @@
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/mail/personal.h"
 #include "tally-server/host/online/mail/subject.h"
+#include "tally-server/host/pictures/election_pictures.h"
 
 #include <string.h>
 
@@ -56,6 +57,7 @@ struct mail_message compose_mail(struct compose_texts *texts, struct queue_messa
 		.note = texts->note, .card = &m->code.card, .holder = m->code.holder, .is_online = true,
 		.closes = online_closes(o), .is_test = o->is_test, .origin = o->answer[ANSWER_ADDRESS],
 		.language = o->language, .heading = subject_heading(o, e->name),
+		.brand = election_pictures_brand(&texts->brand, &o->dir.work),
 		.button = subject_button(o, e->name, m->text)
 	};
 

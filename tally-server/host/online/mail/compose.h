@@ -6,9 +6,10 @@
 
 #include "tally-server/host/online/online.h"
 
-/* The texts that a composed message points to. */
+/* What a composed message points to. */
 struct compose_texts {
 	char note[ONLINE_TEXT], origin[ONLINE_TEXT];
+	struct brand brand;
 };
 
 /* The result lacks its sender, subject and date, and borrows from `texts` and `m`.  A reminder that

@@ -12,6 +12,7 @@
 #include "crypto/mem.h"
 #include "tally-server/host/mail/mail_provider.h"
 #include "tally-server/host/system/prompts.h"
+#include "tally-server/host/pictures/election_pictures.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -60,6 +61,7 @@ enum status mail_sample(char **out, const struct online *o, const struct manifes
 	char note[ONLINE_TEXT], name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 	struct card trustees[ONLINE_TRUSTEES_MAX];
 	struct manifest named = *m;
+	struct brand brand;
 	struct writer w;
 
 	if ((*out = alloc_zero(MAIL_MESSAGE_BYTES + 1, 1)) == NULL)
@@ -77,6 +79,7 @@ enum status mail_sample(char **out, const struct online *o, const struct manifes
 	mail_message_preview(&w, &(struct mail_message){
 		.kind = MAIL_CARD, .m = &named, .card = &SAMPLE, .is_online = true, .note = note,
 		.origin = is_html ? o->answer[ANSWER_ADDRESS] : NULL,
+		.brand = election_pictures_brand(&brand, &o->dir.work),
 		.roll.voters = (uint32_t)dir_number(&o->dir.work, STATE_LISTED),
 		.organisation = o->answer[ANSWER_ORGANISATION] });
 	zone_leave();

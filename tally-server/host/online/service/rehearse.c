@@ -26,7 +26,7 @@
 #define KIOSK_INPUT    "keys"        /* what the next of them types */
 #define VOTES_CAST     "played"      /* how many of them have voted */
 
-enum { OTHER_VOTERS = 24, MAILS_MAX = 4096, MAIL_BYTES = 16 << 10, FIRST_MAIL = 100000 };
+enum { OTHER_VOTERS = 24, MAILS_MAX = 4096, MAIL_BYTES = 128 << 10, FIRST_MAIL = 100000 };
 
 static const char YOU[] = "you@example.org";
 static const char SENDMAIL[] = "#!/bin/sh\n"

@@ -1,6 +1,7 @@
 /** The trustee's page: connects a Session to the browser. The token stays in the URL. */
 import { el } from "vote/dom.ts";
 import { languageMenu } from "vote/language_menu.ts";
+import { logo } from "vote/pictures.ts";
 import { language, say } from "vote/words.ts";
 import type { Catalogue } from "./consent.ts";
 import { Meeting } from "./meeting.ts";
@@ -27,7 +28,8 @@ function draw(): void {
   language.ballot = session?.election?.m.languages ?? [];
   document.documentElement.lang = language.page;
   document.title = title;
-  header.replaceChildren(el("div", { class: "top" }, el("p", {}, title), languageMenu(draw)));
+  const masthead = [logo(session?.election?.m), el("p", {}, title), languageMenu(draw)];
+  header.replaceChildren(el("div", { class: "top" }, ...masthead));
   const { body, foot = [] } = viewOf(screen, session);
   main.dataset["screen"] = screen.name;
   main.replaceChildren(

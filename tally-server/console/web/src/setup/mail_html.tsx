@@ -8,8 +8,12 @@ const ENTITIES: Record<string, string> = { "&lt;": "<", "&gt;": ">", "&amp;": "&
 function take(tokens: string[]): ComponentChild[] {
   const children: ComponentChild[] = [];
   for (let token; (token = tokens.shift()) !== undefined && !token.startsWith("</"); ) {
-    const style = / style="([^"]*)"/.exec(token)?.[1] ?? "";
+    const tag = token;
+    const value = (name: string) => new RegExp(` ${name}="([^"]*)"`).exec(tag)?.[1] ?? "";
+    const style = value("style");
     if (token === "<br>") children.push(<br />);
+    else if (token.startsWith("<img"))
+      children.push(<img alt="" style={style} src={value("src")} height={value("height")} />);
     else if (!token.startsWith("<"))
       children.push(token.replace(/&\w+;/g, (e) => ENTITIES[e] ?? e));
     else if (/^<(a|span) /.test(token)) children.push(<span style={style}>{take(tokens)}</span>);
