@@ -20,6 +20,7 @@ static void write_foot(struct pdf *p)
 
 	if (p->about->foot == NULL)
 		return;
+	pdf_stripe(p);
 	type.points = 8;
 	(void)snprintf(number, sizeof(number),
 	               words_in(p->language, WORDS("Page %u of %u")), p->page, p->pages);
@@ -261,10 +262,25 @@ void pdf_bar(struct pdf *p, double x, double y, double wide, double high, double
 	cairo.fill(p->cr);
 }
 
-void pdf_colour_bar(struct pdf *p, double x, double y, double wide, double high, uint32_t colour)
+void pdf_set_colour(struct pdf *p, uint32_t colour)
 {
 	cairo.set_source_rgb(p->cr, (colour >> 16) / 255.0, (colour >> 8 & 255) / 255.0,
 	                     (colour & 255) / 255.0);
+}
+
+uint32_t pdf_accent(const struct pdf *p)
+{
+	return p->about->accent != 0 ? p->about->accent : design_colour("accent");
+}
+
+void pdf_stripe(struct pdf *p)
+{
+	pdf_colour_bar(p, PDF_MARGIN, 10, pdf_wide(p), 1.3, pdf_accent(p));
+}
+
+void pdf_colour_bar(struct pdf *p, double x, double y, double wide, double high, uint32_t colour)
+{
+	pdf_set_colour(p, colour);
 	cairo.rectangle(p->cr, pdf_place(p, x, wide), y * PDF_MM, wide * PDF_MM, high * PDF_MM);
 	cairo.fill(p->cr);
 }
@@ -398,7 +414,7 @@ void pdf_mark(struct pdf *p, double x, double y, double side, enum pdf_mark mark
 	cairo.save(cr);
 	cairo.translate(cr, pdf_place(p, x, side), y * PDF_MM);
 	cairo.scale(cr, side * PDF_MM / 100, side * PDF_MM / 100);
-	cairo.set_source_rgb(cr, 0, 0, 0);
+	pdf_set_colour(p, design_colour(mark == PDF_YES ? "yes" : mark == PDF_NO ? "no" : "ink"));
 	cairo.set_line_width(cr, 11);
 	draw_shape(cr, mark);
 	if (mark == PDF_NEITHER) {

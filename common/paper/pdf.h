@@ -37,6 +37,7 @@ struct pdf_about {
 	const char *language;     /* language tag, such as "de"; also sets the text direction */
 	const char *foot;         /* footer text, beside the page number; NULL for no footer */
 	uint32_t minutes;         /* creation time in minutes since 1970; 0 to omit it */
+	uint32_t accent;          /* the organisation's colour, as 0xRRGGBB; 0: the design's */
 	bool needs_all_fonts;     /* fail instead of showing "?" for a character without a font */
 };
 
@@ -89,6 +90,9 @@ struct pdf_reserve {
  * zeros release the space. */
 void pdf_reserve(struct pdf *p, struct pdf_reserve reserve);
 void pdf_space(struct pdf *p, double high);   /* leaves a vertical gap */
+/* Begins a page with a stripe, the organisation's name, which may be "", and a divider. */
+void pdf_masthead(struct pdf *p, const char *organisation);
+void pdf_divider(struct pdf *p);   /* draws a light line across the page */
 /* Writes a heading.  Starts a new page if the heading would be left alone at the bottom. */
 void pdf_heading(struct pdf *p, const char *text);
 /* A text is split across pages only if it is longer than one. */
@@ -146,6 +150,7 @@ double pdf_fit(struct pdf *p, double x, double y, double wide, double high,
                const struct pdf_type *type, const char *text);
 /* Draws a QR code.  side is its size including the quiet zone. */
 void pdf_qr(struct pdf *p, double x, double y, double side, const char *text);
+uint32_t pdf_accent(const struct pdf *p);
 /* Fills a rectangle.  colour is 0xRRGGBB. */
 void pdf_colour_bar(struct pdf *p, double x, double y, double wide, double high, uint32_t colour);
 /* Fills a rectangle.  grey runs from 0 (black) to 1 (white). */

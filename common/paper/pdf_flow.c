@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { CELL_GAP = 3, BELOW_HEADING = 22, STATEMENT_GAP = 5 };
+enum { CELL_GAP = 3, BELOW_HEADING = 22, STATEMENT_GAP = 5, UNBROKEN_MAX = 70 };
 
 void pdf_tag(struct pdf *p, const char *tag)
 {
@@ -22,6 +22,23 @@ void pdf_end_table(struct pdf *p)
 	if (p->in_table)
 		cairo.tag_end(p->cr, "Table");
 	p->in_table = false;
+}
+
+void pdf_divider(struct pdf *p)
+{
+	pdf_colour_bar(p, PDF_MARGIN, p->y, pdf_wide(p), 0.2, design_colour("line"));
+}
+
+void pdf_masthead(struct pdf *p, const char *organisation)
+{
+	static const struct pdf_type NAME = { .points = 12, .is_bold = true };
+
+	pdf_stripe(p);
+	if (organisation[0] == '\0')
+		return;
+	p->y += pdf_fit(p, PDF_MARGIN, p->y - 2, pdf_wide(p), 18, &NAME, organisation) + 2;
+	pdf_divider(p);
+	p->y += 4;
 }
 
 void pdf_heading(struct pdf *p, const char *text)
@@ -94,6 +111,7 @@ void pdf_statement(struct pdf *p, const struct pdf_type *type, const char *name,
 {
 	char *whole, continued[2 * LIMIT_TEXT_BYTES + 64];
 	const char *text;
+	double high;
 	va_list args;
 
 	va_start(args, format);
@@ -103,10 +121,12 @@ void pdf_statement(struct pdf *p, const struct pdf_type *type, const char *name,
 		text = strchr(text, '\n') + 1;
 	(void)snprintf(continued, sizeof(continued), "%s (…)", name);
 	pdf_end_table(p);
-	pdf_need(p, pdf_measure(p, pdf_wide(p), type, name) + BELOW_HEADING);
+	high = pdf_measure(p, pdf_wide(p), &PDF_TEXT, text) + 2 * STATEMENT_GAP;
+	pdf_need(p, pdf_measure(p, pdf_wide(p), type, name) +
+	            (high <= UNBROKEN_MAX ? high : BELOW_HEADING));
 	if (p->y > PDF_MARGIN)
 		p->y += STATEMENT_GAP;
-	pdf_line(p, PDF_MARGIN, p->y, PDF_MARGIN + pdf_wide(p), p->y, 0.3);
+	pdf_divider(p);
 	pdf_tag(p, type == &PDF_HEADING ? "H2" : "H3");
 	p->y += pdf_write(p, PDF_MARGIN, p->y + 1.5, pdf_wide(p), type, name) + 2.5;
 	if (p->y + pdf_measure(p, pdf_wide(p), &PDF_TEXT, text) > pdf_bottom(p))
@@ -280,5 +300,5 @@ void pdf_row(struct pdf *p, const struct pdf_type *type, const char *const *cell
 		write_head(p);
 	}
 	write_row(p, type, cells, "TD");
-	pdf_bar(p, PDF_MARGIN, p->y, pdf_wide(p), 0.15, 0.75);
+	pdf_divider(p);
 }

@@ -4,6 +4,7 @@
 #ifndef KALPIS_PAPER_PDF_IMPL_H
 #define KALPIS_PAPER_PDF_IMPL_H
 
+#include "common/design/design.h"
 #include "common/paper/pdf.h"
 #include "common/paper/pdf_libraries.h"
 
@@ -39,6 +40,9 @@ struct pdf {
 /* Converts x to cairo's left edge, in points, for an object of this width.  Mirrors it in
  * right-to-left languages. */
 double pdf_place(const struct pdf *p, double x, double wide);
+void pdf_set_colour(struct pdf *p, uint32_t colour);
+/* Draws the accent's stripe in the top margin. */
+void pdf_stripe(struct pdf *p);
 void pdf_open_surface(struct pdf *p, FILE *into);
 /* Finishes writing the output to `into`, and destroys the surface. */
 void pdf_close_surface(struct pdf *p, FILE *into);

@@ -96,7 +96,7 @@ double pdf_baseline(const struct pdf *p)
 double pdf_write(struct pdf *p, double x, double y, double wide, const struct pdf_type *type,
                  const char *text)
 {
-	double high = pdf_measure(p, wide, type, text), grey = type->is_soft ? 0.33 : 0;
+	double high = pdf_measure(p, wide, type, text);
 
 	if (p->st != ST_OK)
 		return 0;
@@ -105,7 +105,9 @@ double pdf_write(struct pdf *p, double x, double y, double wide, const struct pd
 	if (p->tag == NULL)
 		pdf_end_table(p);
 	cairo.tag_begin(p->cr, p->tag == NULL ? "P" : p->tag, NULL);
-	cairo.set_source_rgb(p->cr, grey, grey, grey);
+	/* Ordinary text is pure black, which printers do not dither. */
+	pdf_set_colour(p, type == &PDF_HEADING ? pdf_accent(p) :
+	                  type->is_soft ? design_colour("soft") : 0);
 	cairo.move_to(p->cr, pdf_place(p, x, wide), y * PDF_MM);
 	cairo.save(p->cr);
 	cairo.scale(p->cr, scale(p), scale(p));

@@ -27,8 +27,7 @@ static void draw_title(struct pdf *p, const struct sheet *s)
 {
 	const struct manifest_style *style = &s->m->styles[s->style];
 
-	if (s->paper->organisation[0] != '\0')
-		pdf_paragraph(p, &BOLD, s->paper->organisation);
+	pdf_masthead(p, s->paper->organisation);
 	pdf_paragraph(p, &PDF_TITLE, s->m->title.in[s->language]);
 	piece_rehearsal(p, s->m, s->tag);
 	if (s->m->styles_len > 1)
@@ -51,7 +50,7 @@ static void draw_instructions(struct pdf *p, const struct sheet *s)
 		{ "1.", WORDS("Fill in the ballot with a pen.") },
 		{ "2.", WORDS("Seal the ballot in a plain envelope. Write nothing on this envelope.") },
 		{ "3.", WORDS("Seal that envelope in a second one. On the outer envelope, write your name "
-		              "and your member number if you have one, and sign it.") },
+		              "and sign it. Add your member number if your letter shows one.") },
 	};
 	char when[WORDS_MOMENT], terms[TERM_TEXT];
 
@@ -75,6 +74,26 @@ static void draw_instructions(struct pdf *p, const struct sheet *s)
 	draw_help(p, s, &BODY);
 }
 
+static void draw_seats_and_majority(struct pdf *p, const struct sheet *s,
+                                    const struct manifest_contest *c)
+{
+	const unsigned int seats = c->outcome.seats;
+	char rule[RULE_WORDS_TEXT];
+
+	if (!manifest_is_ranked(c) && c->has_outcome && c->outcome.needed != NEEDED_MOST)
+		pdf_paragraph(p, &PDF_STRONG, rule_words(rule, c, s->tag));
+	else if (seats > 1 && c->outcome.budget.amount == 0)
+		pdf_format(p, &PDF_STRONG, words_count(s->tag, "There is %u seat to fill.",
+		           "There are %u seats to fill.", seats), seats);
+}
+
+/* Draws a box for a number in the row that was just written. */
+static void draw_box(struct pdf *p)
+{
+	pdf_bar(p, pdf_left(p), pdf_y(p) - 7, 13, 6.4, 0);
+	pdf_bar(p, pdf_left(p) + 0.25, pdf_y(p) - 6.75, 12.5, 5.9, 1);
+}
+
 static void draw_contest(struct pdf *p, const struct sheet *s, const struct manifest_contest *c)
 {
 	static const struct pdf_column COLUMNS[] = { { 20, PDF_BEGIN, NULL }, { 0, PDF_BEGIN, NULL } };
@@ -84,6 +103,7 @@ static void draw_contest(struct pdf *p, const struct sheet *s, const struct mani
 
 	pdf_need(p, 25 + 10.0 * (options < 8 ? options : 8));
 	pdf_heading(p, c->title.in[s->language]);
+	draw_seats_and_majority(p, s, c);
 	if (manifest_is_ranked(c) && !c->may_be_equal)
 		pdf_format(p, &PDF_TEXT, words_in(s->tag, "Write 1 beside your favourite, 2 beside the "
 		           "next, and so on, up to %u. Use each number only once."),
@@ -104,7 +124,9 @@ static void draw_contest(struct pdf *p, const struct sheet *s, const struct mani
 		(void)snprintf(box, sizeof(box), "☐  %u", i + 1u);
 		(void)snprintf(name, sizeof(name), "%s%s%s", c->options[i].name.in[s->language],
 		               more[0] == '\0' ? "" : " · ", more);
-		pdf_row(p, &BODY, (const char *[]){ takes_numbers ? "_____" : box, name });
+		pdf_row(p, &BODY, (const char *[]){ takes_numbers ? "" : box, name });
+		if (takes_numbers)
+			draw_box(p);
 	}
 }
 

@@ -18,8 +18,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { QR_MM = 38, GAP_MM = 3, INSTRUCTIONS_MM = 144, PAPER_NOTE_MM = 8, PACKS_MAX = 100 };
-enum { WINDOW_X_MM = 25, WINDOW_WIDE_MM = 78, HEAD_MM = 22, BODY_Y_MM = 94 };
+enum { QR_MM = 38, GAP_MM = 3, INSTRUCTIONS_MM = 150, PAPER_NOTE_MM = 8, PACKS_MAX = 100 };
+enum { WINDOW_X_MM = 25, WINDOW_WIDE_MM = 78, NUMBER_X_MM = 125, BODY_Y_MM = 94, TITLE_MM = 13 };
 
 /* The address shows in the left window of a DL or a No. 10 envelope, with the sheet folded so. */
 static const struct window {
@@ -35,6 +35,7 @@ struct job {
 };
 
 static const struct pdf_type BODY = { .points = 12 }, BOLD = { .points = 12, .is_bold = true };
+static const struct pdf_type SMALL = { .points = 11 };
 static const struct pdf_type CODE = { .points = 17, .is_bold = true, .is_code = true };
 
 static void draw_code(struct pdf *p, const struct manifest *m, const char *tag,
@@ -44,7 +45,8 @@ static void draw_code(struct pdf *p, const struct manifest *m, const char *tag,
 	char link[CARD_LINK_BYTES], print[TALK_LINE];
 	double y;
 
-	pdf_paragraph(p, &BODY, words_in(tag, "To vote, scan this QR code with a phone's camera:"));
+	pdf_space(p, GAP_MM);
+	pdf_paragraph(p, &PDF_HEADING, words_in(tag, "To vote, scan this QR code with a phone's camera:"));
 	card_link(link, m, 0, card->code);
 	pdf_qr(p, pdf_left(p), pdf_y(p), QR_MM, link);
 	mem_wipe(link, sizeof(link));
@@ -91,13 +93,13 @@ static void draw_address(struct pdf *p, const struct window *window, char *addre
 	}
 }
 
-static void draw_head(struct pdf *p, const struct job *job, const struct member *who)
+static void draw_head(struct pdf *p, const struct job *job, const struct member *who,
+                      const char *tag)
 {
 	const struct window *window = &WINDOWS[job->paper.size];
-	char address[ONLINE_TEXT];
+	char address[ONLINE_TEXT], number[ONLINE_TEXT];
 
-	(void)pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), HEAD_MM, &PDF_TITLE,
-	              job->paper.organisation);
+	pdf_masthead(p, job->paper.organisation);
 	if (who->postal[0] == '\0')
 		(void)members_describe(address, who);
 	else
@@ -105,6 +107,10 @@ static void draw_head(struct pdf *p, const struct job *job, const struct member 
 	for (char *at = strchr(address, '\n'); at != NULL; at = strchr(at, '|'))
 		*at = '\n';
 	draw_address(p, window, address);
+	(void)snprintf(number, sizeof(number), words_in(tag, "Your member number: %s"), who->label);
+	if (who->label[0] != '\0')
+		(void)pdf_fit(p, NUMBER_X_MM, BODY_Y_MM - 12, pdf_left(p) + pdf_wide(p) - NUMBER_X_MM, 11,
+		              &(struct pdf_type){ .points = 11, .side = PDF_END }, number);
 	pdf_line(p, 5, window->fold_mm, 10, window->fold_mm, 0.2);
 	pdf_set_y(p, BODY_Y_MM);
 }
@@ -128,10 +134,12 @@ static void draw_ways_to_vote(struct pdf *p, const struct job *job, size_t lette
 		pdf_paragraph(p, &BOLD, has_ballot(job, letter) ?
 		              words_in(tag, "Or vote with the enclosed paper ballot.") :
 		              words_in(tag, "Or ask the organiser for a paper ballot."));
-	pdf_format(p, &BODY, "%s %s", words_in(tag, "Show this letter to nobody. Anyone who has the "
+	pdf_divider(p);
+	pdf_space(p, GAP_MM);
+	pdf_format(p, &SMALL, "%s %s", words_in(tag, "Show this letter to nobody. Anyone who has the "
 	           "code can vote in your place."), words_in(tag, "Vote in private. You can vote only "
 	           "once, and you cannot change your vote afterwards."));
-	pdf_paragraph(p, &(struct pdf_type){ .points = 11 }, words_in(tag, MAIL_CHECK_STEPS));
+	pdf_paragraph(p, &SMALL, words_in(tag, MAIL_CHECK_STEPS));
 }
 
 /* The code is below the fold. After a long message it gets a sheet of its own, with the address, so
@@ -147,18 +155,19 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 	const double needed = INSTRUCTIONS_MM + (manifest_has_paper(m) ? PAPER_NOTE_MM : 0);
 
 	pdf_set_language(p, tag);
-	draw_head(p, job, who);
+	draw_head(p, job, who, tag);
 	if (language == 0 && o->message[0] != '\0') {
 		pdf_paragraph(p, &BODY, o->message);
 		pdf_space(p, GAP_MM);
 	}
 	if (pdf_y(p) < BODY_Y_MM || pdf_y(p) + needed > pdf_bottom(p)) {
 		pdf_new_page(p);
-		draw_head(p, job, who);
+		draw_head(p, job, who, tag);
 	}
 	if (m->rehearsal)
 		pdf_paragraph(p, &BOLD, words_in(tag, "REHEARSAL: this is not an election."));
-	pdf_paragraph(p, &BOLD, m->title.in[language]);
+	pdf_space(p, pdf_fit(p, pdf_left(p), pdf_y(p), pdf_wide(p), TITLE_MM, &PDF_TITLE,
+	                     m->title.in[language]) + 1);
 	online_time_in_words(when, o, m->day.opens);
 	if (job->is_early)
 		pdf_format(p, &BODY, words_in(tag, "Voting opens: %s"), when);
@@ -166,9 +175,9 @@ static void draw_page(struct pdf *p, const struct job *job, size_t letter, uint1
 	if (job->r->closes != 0)
 		pdf_format(p, &BODY, words_in(tag, "Voting closes: %s"), when);
 	draw_ways_to_vote(p, job, letter, tag);
-	pdf_format(p, &BODY, words_in(tag, "Help: %s"), m->remote.help.in[language]);
+	pdf_format(p, &SMALL, words_in(tag, "Help: %s"), m->remote.help.in[language]);
 	if (job->paper.help[0] != '\0')
-		pdf_format(p, &BODY, words_in(tag, "Help without email: %s"), job->paper.help);
+		pdf_format(p, &SMALL, words_in(tag, "Help without email: %s"), job->paper.help);
 	pdf_paragraph(p, &PDF_SOFT, mail_trust_text(trust, m, &roll, tag));
 	put_disclosure(p, o, m, tag);
 	if (!has_ballot(job, letter))
