@@ -8,7 +8,7 @@
 #ifndef KALPIS_HOST_ONLINE_MEMBERS_DELIVERY_H
 #define KALPIS_HOST_ONLINE_MEMBERS_DELIVERY_H
 
-#include "tally-server/host/online/members/changes.h"
+#include "tally-server/host/state/changes.h"
 #include "tally-server/host/online/members/members.h"
 
 enum delivery_state {

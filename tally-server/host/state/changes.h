@@ -3,8 +3,8 @@
  *
  * Request N is the file `changes/N`.  Members count from 1, and times are minutes since 1970.
  */
-#ifndef KALPIS_HOST_ONLINE_MEMBERS_CHANGES_H
-#define KALPIS_HOST_ONLINE_MEMBERS_CHANGES_H
+#ifndef KALPIS_HOST_STATE_CHANGES_H
+#define KALPIS_HOST_STATE_CHANGES_H
 
 #include "common/rules/election.h"
 #include "tally-server/host/base/layout.h"

@@ -6,7 +6,7 @@
  * `changes-done` are done. A request that was done ahead of older ones is marked by the file
  * `changes/done-N`.
  */
-#include "tally-server/host/online/members/changes.h"
+#include "tally-server/host/state/changes.h"
 
 #include "common/base/alloc.h"
 #include "tally-server/host/base/state_files.h"
