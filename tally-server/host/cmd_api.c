@@ -11,12 +11,12 @@
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_files.h"
 #include "tally-server/host/api/api_list.h"
-#include "tally-server/host/api/api_orders.h"
 #include "tally-server/host/api/api_pictures.h"
 #include "tally-server/host/api/api_schema.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/meeting/web/web_api.h"
 #include "tally-server/host/meeting/web/web_folder.h"
+#include "tally-server/host/orders/order.h"
 #include "tally-server/host/route_table.h"
 
 #include <stdlib.h>

@@ -65,8 +65,7 @@ enum route_use {
 	ROUTE("GET", "/rows", NULL, api_list_rows, NULL, ROUTE_LIST, NULL) \
 	ROUTE("POST", "/copy-members", copy_members, NULL, NULL, ROUTE_DRAFT, NULL) \
 	ROUTE("GET", "/members", NULL, api_state_search, NULL, ROUTE_ALWAYS, NULL) \
-	ROUTE("POST", "/orders", give_order, api_orders_give, give_order, ROUTE_ALWAYS, \
-	      API_ORDER_KEYS) \
+	ROUTE("POST", "/orders", give_order, order_post, give_order, ROUTE_ALWAYS, API_ORDER_KEYS) \
 	ROUTE("GET", "/downloads/", NULL, api_files_get, get_file, ROUTE_ALWAYS, NULL) \
 	ROUTE("GET", "/cards/", NULL, NULL, get_card, ROUTE_ALWAYS, NULL) \
 	ROUTE("GET", "/missing", NULL, NULL, get_missing, ROUTE_ALWAYS, NULL) \

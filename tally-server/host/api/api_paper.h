@@ -5,6 +5,7 @@
 #define KALPIS_HOST_API_API_PAPER_H
 
 #include "tally-server/host/api/api.h"
+#include "tally-server/host/online/members/members.h"
 
 /* Checks the draft's key `paper`, after the times and the trustees.  Sets a->o->paper if it is
  * valid, and adds problems if not. */
@@ -13,11 +14,10 @@ void api_paper_check_draft(struct api *a);
 void api_paper_warn_of_blanks(struct api *a, const struct manifest *m);
 /* Adds `paper` to the state of an election that has opened with paper ballots, and its problems. */
 void api_paper_describe(json_t *state, struct api *a);
-
-/* The commands find-members, check-in, mistaken-check-in and confirm-papers. */
-api_handler api_paper_find, api_paper_check_in, api_paper_mistake, api_paper_confirm;
-/* Requests a later deadline for entering paper ballots. The caller sets the response. */
-api_handler api_paper_extend;
+/* Parses the end of typing, which must be within four weeks after `closes`, unless that is 0. */
+MUST_USE enum status api_paper_check_end(uint32_t *until, const struct api *a, const char *text,
+                                         uint64_t closes, struct fault *fault);
+json_t *api_paper_member(const struct members *m, size_t member);   /* its number and name */
 
 bool api_paper_has_ballot(const struct api *a);   /* can a blank ballot be printed now? */
 /* Makes the blank ballot the response's body. */

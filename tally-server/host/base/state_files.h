@@ -37,6 +37,8 @@
 #define STATE_DELETE_NOW "delete-now"   /* time: early deletion was requested */
 #define STATE_AMENDMENTS "amendments"   /* withdrawals and lots not yet on the chain */
 #define STATE_NOTES_DUE "notes-due"   /* time: a note for the report is not on the chain yet */
+#define STATE_ORDERS "orders"   /* a folder for orders that need no file of their own name */
+#define STATE_ORDER "orders/%s"
 #define STATE_CHANGES "changes"   /* a folder: changes to members' cards */
 #define STATE_CHANGE "changes/%u"   /* one requested change, by its number */
 

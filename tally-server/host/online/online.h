@@ -98,6 +98,7 @@ struct online {
 
 	pid_t gateway;                       /* 0: not running */
 	struct conductor conductor;
+	enum status (*order_steps)(struct online *o, struct fault *fault);   /* see orders/order.h */
 
 	/* Only in a rehearsal. */
 	bool plays_everybody;                /* the user's own part is simulated too */

@@ -1,13 +1,13 @@
 /*
- * notes.c: stores each note as a file, and submits those that the chain lacks.
+ * note.c: the order that adds a note to the report. Each note is stored as a file, and becomes a
+ * `report` that the officer's key signs (protocol.md 7.15), so it cannot change the count.
  */
-#include "tally-server/host/online/service/notes.h"
+#include "tally-server/host/orders/order.h"
 
 #include "common/define/names.h"
 #include "common/text/text.h"
 #include "tally-server/host/conductor/nodes.h"
 #include "tally-server/host/conductor/officials.h"
-#include "tally-server/host/online/service/actions.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,19 +19,18 @@
 /* The officer has 16 reports, and restores need some. The category takes part of the text. */
 enum { NOTES_MAX = 8, NOTE_BYTES = LIMIT_REPORT_TEXT - 12 };
 
-static enum status store(const struct online *o, const char *note, struct fault *fault)
+static enum status store(const struct dir *work, const char *name, const char *text,
+                         struct fault *fault)
 {
-	const struct dir *work = &o->dir.work;
+	char note[NOTE_BYTES + 2];
 	unsigned int number = 1;
 	enum status st;
 
-	if (!dir_has(work, STATE_OPENED))
-		return fault_set(fault, ST_PHASE, "voting has not opened yet");
-	if (dir_has(work, STATE_ABANDONED) || dir_has(work, STATE_DELETE_NOW))
-		return fault_set(fault, ST_PHASE, "the election is already over");
-	/* Partners stop their nodes after the count. */
-	if (online_has_partners(o) && (st = action_check_not_closed(o, fault)) != ST_OK)
-		return st;
+	(void)snprintf(note, sizeof(note), "%s: %s", name, text);
+	if (names_is_blank(name) || names_is_blank(text) ||
+	    text_check(note, strlen(note), NOTE_BYTES) != ST_OK)
+		return fault_set(fault, ST_FORMAT, "give your name, and write the note as one paragraph of "
+		                 "at most 60 words");
 	while (dir_has(work, FORMAT(NOTE_FILE, number)))
 		number++;
 	if (number > NOTES_MAX)
@@ -40,23 +39,18 @@ static enum status store(const struct online *o, const char *note, struct fault 
 	return st == ST_OK ? dir_put(work, fault, FORMAT(NOTE_FILE, number), "%s", note) : st;
 }
 
-enum status notes_add(const struct online *o, const char *name, const char *text,
-                      struct fault *fault)
+enum status order_note(struct order_call *c, struct fault *fault)
 {
-	char note[NOTE_BYTES + 2];
-	enum status st;
-	int lock;
+	const struct dir *work = &c->o->dir.work;
+	/* Partners stop their nodes after the count. */
+	enum status st = online_has_partners(c->o) ? order_check_stage(c, IN(VOTING), fault) : ST_OK;
 
-	(void)snprintf(note, sizeof(note), "%s: %s", name, text);
-	if (names_is_blank(name) || names_is_blank(text) ||
-	    text_check(note, strlen(note), NOTE_BYTES) != ST_OK)
-		return fault_set(fault, ST_FORMAT, "give your name, and write the note as one paragraph of "
-		                 "at most 60 words");
-	if ((st = action_lock(o, &lock, fault)) != ST_OK)
-		return st;
-	st = store(o, note, fault);
-	file_unlock(lock);
-	return st;
+	if (!dir_has(work, STATE_OPENED) || dir_has(work, STATE_ABANDONED))
+		return fault_set(fault, ST_PHASE, "the election is already over");
+	if (st == ST_OK)
+		st = store(work, json_text(c->keys, "name"), json_text(c->keys, "text"), fault);
+	return order_confirm(c, api_blame(c->api, "/text", st),
+	                     WORDS("The note is being added to the report."));
 }
 
 static bool is_on_chain(const struct online *o, unsigned int number)
@@ -98,7 +92,8 @@ static enum status submit(struct online *o, unsigned int number, const char *not
 	return fault_set(fault, ST_AGAIN, "the nodes do not answer");
 }
 
-enum status step_notes(struct online *o, struct fault *fault)
+/* Puts the stored notes on the chain, and has the result published again. */
+enum status order_note_step(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
 	char note[NOTE_BYTES + 2];

@@ -15,7 +15,6 @@
 #include "tally-server/host/online/members/places.h"
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/paper/envelopes.h"
-#include "tally-server/host/online/service/actions.h"
 #include "tally-server/officer/register/voters.h"
 
 #include <stdlib.h>
@@ -91,10 +90,10 @@ static enum status find_voters(struct reissue *r, struct fault *fault)
 enum status reissue_begin(struct reissue *r, const struct online *o, struct fault *fault)
 {
 	struct election_day day;
-	enum status st = action_check_not_closed(o, fault);
+	enum status st = ST_OK;
 
-	*r = (struct reissue){ .o = o, .closes = answer_time(o, ANSWER_CLOSES), .lock = -1 };
-	if (st == ST_OK && dir_has(&o->dir.work, STATE_OPENED) &&
+	*r = (struct reissue){ .o = o, .closes = answer_time(o, ANSWER_CLOSES) };
+	if (dir_has(&o->dir.work, STATE_OPENED) &&
 	    (st = online_verify(&r->chain, o, fault)) == ST_OK) {
 		election_day(r->chain.election, &day);
 		r->closes = day.members_close != 0 ? day.members_close : day.closes;
@@ -102,22 +101,10 @@ enum status reissue_begin(struct reissue *r, const struct online *o, struct faul
 	return st == ST_OK ? reissue_refresh(r, fault) : st;
 }
 
-enum status reissue_lock(struct reissue *r, struct fault *fault)
-{
-	int lock;
-	enum status st = action_lock(r->o, &lock, fault);
-
-	if (st != ST_OK)
-		return st;
-	r->lock = lock;
-	st = action_check_not_closed(r->o, fault);
-	return st == ST_OK ? reissue_refresh(r, fault) : st;
-}
-
 enum status reissue_borrow(struct reissue *r, const struct online *o, struct fault *fault)
 {
 	*r = (struct reissue){ .o = o, .chain = o->conductor.chain, .closes = online_closes(o),
-	                       .lock = -1, .is_borrowed = true };
+	                       .is_borrowed = true };
 	return reissue_refresh(r, fault);
 }
 
@@ -141,9 +128,6 @@ enum status reissue_refresh(struct reissue *r, struct fault *fault)
 
 void reissue_close(struct reissue *r)
 {
-	if (r->o != NULL && r->lock >= 0)
-		file_unlock(r->lock);
-	r->lock = -1;
 	if (!r->is_borrowed)
 		audit_free(&r->chain);
 	delivery_free(&r->delivery);

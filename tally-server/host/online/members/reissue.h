@@ -19,7 +19,6 @@ struct reissue {
 	bool *has_voted;             /* one for each member, as of the last export of the chain */
 	uint32_t left;               /* how many more codes may be replaced */
 	uint64_t closes;             /* in minutes since 1970; 0: never */
-	int lock;                    /* -1: not held */
 	bool is_borrowed;            /* `chain` belongs to the service and is not freed */
 };
 
@@ -35,18 +34,12 @@ struct reissue_outcome {
 	uint64_t due;         /* of the batch, in minutes since 1970 */
 };
 
-/*
- * Checks that voting has not closed, verifies the last export of the chain, which may be slow, and
- * reads the members.  It takes no lock.  Call reissue_close afterwards, also after a failure.
- */
+/* Verifies the last export of the chain, which may be slow, and reads the members. Before a change,
+ * take the lock and call reissue_refresh. Call reissue_close afterwards, also after a failure. */
 MUST_USE enum status reissue_begin(struct reissue *r, const struct online *o, struct fault *fault);
-/* Takes the election's lock and reads the members again.  Call it before any change below. */
-MUST_USE enum status reissue_lock(struct reissue *r, struct fault *fault);
-/* Replaces reissue_begin and reissue_lock in the service, which already holds the lock and the
- * verified chain. */
+/* Replaces reissue_begin in the service, which already holds the lock and the verified chain. */
 MUST_USE enum status reissue_borrow(struct reissue *r, const struct online *o, struct fault *fault);
 MUST_USE enum status reissue_refresh(struct reissue *r, struct fault *fault);
-/* Frees r, and releases the election's lock if reissue_lock took it. */
 void reissue_close(struct reissue *r);
 
 /* Checks an identifier that the organiser typed for the member with index `own`, or for a new one

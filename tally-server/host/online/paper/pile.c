@@ -126,6 +126,11 @@ uint64_t pile_end(const json_t *pile)
 	return (uint64_t)json_integer_value(json_object_get(pile, "until")) / 60;
 }
 
+bool pile_is_open(const json_t *pile)
+{
+	return json_is_true(json_object_get(pile, "is_open")) && clock_unix_min() < pile_end(pile);
+}
+
 bool pile_is_urgent(const json_t *pile)
 {
 	const uint64_t now = clock_unix_min();

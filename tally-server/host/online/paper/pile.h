@@ -39,6 +39,7 @@ json_t *pile_read(const struct election_dir *dir);
 struct pile_counts pile_count(const json_t *pile);
 /* The end of typing, in minutes since 1970. */
 uint64_t pile_end(const json_t *pile);
+bool pile_is_open(const json_t *pile);
 /* Are papers untyped, with little time left? */
 bool pile_is_urgent(const json_t *pile);
 

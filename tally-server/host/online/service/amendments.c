@@ -1,6 +1,5 @@
 /*
- * amendments.c: stores the pending withdrawals, corrections and settlements of ties
- * ("amendments"), one per line of the file `amendments`, and proposes the oldest to the trustees.
+ * amendments.c: proposes the oldest waiting amendment to the trustees, and announces it.
  */
 #include "tally-server/host/online/service/amendments.h"
 
@@ -10,55 +9,9 @@
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/service/propose.h"
 
-#include <stdlib.h>
 #include <string.h>
 
-/* A line begins with the transaction type, or with this number. */
-enum { STORED_CORRECTION = 256 };
 enum { LOT_EXPECTED_MIN = 2 };
-
-void amendments_read(struct amendments *out, const struct election_dir *dir)
-{
-	char text[AMENDMENTS_MAX * TALK_LINE], *rest = text, *line;
-
-	(void)dir_get(&dir->work, text, sizeof(text), STATE_AMENDMENTS);
-	for (out->count = 0; out->count < AMENDMENTS_MAX && (line = strsep(&rest, "\n")) != NULL &&
-	                     rest != NULL; out->count++) {
-		struct amendment *a = &out->at[out->count];
-		const unsigned long type = strtoul(line, &line, 10);
-
-		a->is_correction = type == STORED_CORRECTION;
-		a->type = type == TX_DECISION ? TX_DECISION : TX_NOTICE;
-		a->contest = (uint16_t)strtoul(line, &line, 10);
-		a->option = (uint16_t)strtoul(line, &line, 10);
-		a->asked = strtoull(line, &line, 10);
-		(void)snprintf(a->text, sizeof(a->text), "%s", line + (line[0] == ' '));
-	}
-}
-
-enum status amendments_write(const struct amendments *list, const struct election_dir *dir,
-                             struct fault *fault)
-{
-	struct draft d;
-	enum status st;
-
-	if (list->count == 0) {
-		(void)dir_remove(&dir->work, STATE_AMENDMENTS);
-		return ST_OK;
-	}
-	if ((st = draft_open(&d, fault)) != ST_OK)
-		return st;
-	for (const struct amendment *a = list->at; a < list->at + list->count; a++)
-		(void)fprintf(d.f, "%d %u %u %llu %s\n",
-		              a->is_correction ? STORED_CORRECTION : (int)a->type, a->contest, a->option,
-		              (unsigned long long)a->asked, a->text);
-	return draft_save(&d, &dir->work, STATE_AMENDMENTS, FILE_PRIVATE, fault);
-}
-
-bool amendments_are_pending(const struct election_dir *dir)
-{
-	return dir_has(&dir->work, STATE_AMENDMENTS);
-}
 
 bool amendments_is_correction_next(const struct election_dir *dir)
 {

@@ -8,7 +8,6 @@
 #include "common/words/words.h"
 #include "tally-server/host/conductor/uploads.h"
 #include "tally-server/host/online/joint/partners.h"
-#include "tally-server/host/online/service/actions.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -60,7 +59,7 @@ static enum status propose_request(struct online *o, struct fault *fault)
 		r = (struct proposal_request){ .type = TX_CANCEL, .text = value };
 	else
 		r.details.closes = value;
-	if (r.type == TX_EXTEND && strcmp(request, ACTION_EXTEND_TYPING) != 0 &&
+	if (r.type == TX_EXTEND && strcmp(request, "extend-typing") != 0 &&
 	    manifest_has_paper(o->conductor.chain.manifest)) {
 		clock_format(typing_ends, 60 * (dir_number(&o->dir.work, STATE_EXTEND_UNTIL) +
 		                                chain_closes(o) - online_closes(o)), 1);

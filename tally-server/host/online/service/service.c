@@ -18,7 +18,6 @@
 #include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/expiry.h"
-#include "tally-server/host/online/service/notes.h"
 #include "tally-server/host/online/service/propose.h"
 #include "tally-server/host/online/service/server_keys.h"
 #include "tally-server/host/online/service/test_ballot.h"
@@ -86,6 +85,11 @@ static enum status step_ordered(struct online *o, struct fault *fault)
 	return ST_OK;
 }
 
+static enum status step_orders(struct online *o, struct fault *fault)
+{
+	return o->order_steps(o, fault);
+}
+
 /* Sends mail only if a problem lasts, because most are transient, such as nodes that are still
  * starting. For a hosted election, the supervisor's monitor sends it. */
 static enum status step_problem(struct online *o, struct fault *fault)
@@ -146,7 +150,7 @@ static void log_problem(struct fault problem)
 static online_step *const STEPS[] = {
 	step_disk, step_answers, step_ordered, step_page, step_conduct, step_partners, step_propose,
 	step_exchange, step_awaited, step_gateway, step_codes, step_restored, step_lost_links,
-	step_changes, step_removals, step_paper, step_sign_in, step_remind, step_notes, step_result,
+	step_changes, step_removals, step_paper, step_sign_in, step_remind, step_orders, step_result,
 	step_server_keys, step_amendments, step_objections, step_mail_trustees, step_problem,
 	step_turnout, step_status, step_backup, step_send, step_expire, step_stop_nodes, step_delete,
 	NULL

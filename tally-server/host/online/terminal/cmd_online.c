@@ -144,7 +144,7 @@ static enum status run_setup_action(struct online *o, const char *const *words, 
 	}
 	if (words[0] == NULL || is_action(words, "change"))
 		return can_set_up(o) ? set_up(o, fault) : refuse_without_input(o, fault);
-	if (!is_action(words, "status") && (st = order_check_name(words[0], fault)) != ST_OK)
+	if (!is_action(words, "status") && (st = terminal_order_check(words[0], fault)) != ST_OK)
 		return st;
 	return refuse_without_input(o, fault);
 }
@@ -185,7 +185,7 @@ static enum status run_action(struct online *o, const char *const *words, struct
 	if (!is_action(words, "replace") && !is_action(words, "letters"))   /* they need root */
 		home_drop_root();
 	return words[0] == NULL || is_action(words, "status") ? show_status(o, fault) :
-	       order_give(o, words, host_opt.now, host_opt.json, fault);
+	       terminal_order_give(o, words, fault);
 }
 
 static enum status show_menu(struct online *o, struct fault *fault)
@@ -197,7 +197,7 @@ static enum status show_menu(struct online *o, struct fault *fault)
 	(void)show_status(o, fault);   /* it has already printed any warning */
 	while (talk_ask(line, "Type one of these commands, or press Enter: %s%s%s",
 	                may_change ? "change, " : "", may_approve ? "approve, " : "",
-	                order_names(o)) == ST_OK && line[0] != '\0') {
+	                terminal_order_names(o)) == ST_OK && line[0] != '\0') {
 		if (strchr(line, ' ') == NULL)
 			return run_action(o, ARGV(line), fault);
 		talk_say(TALK_PLAIN, "Type only the command. It then asks for the details.");
@@ -259,6 +259,7 @@ int run_online(void)
 	o->is_system = host_opt.home == NULL && !host_opt.rehearse;
 	o->is_asking = talk_is_terminal() && !host_opt.yes;
 	o->plays_everybody = host_opt.rehearse && host_opt.yes;
+	o->order_steps = order_steps;
 	talk_begin();
 	st = run_in_home(o, &fault);
 	online_free(o);

@@ -14,7 +14,6 @@
 #include "common/words/words.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/members/letters.h"
-#include "tally-server/host/online/service/actions.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -82,9 +81,10 @@ static void put_members(const struct online *o, const struct delivery *d, const 
 	printf("}\n");
 }
 
-enum status order_members(struct online *o, const struct order_call *call, struct fault *fault)
+enum status terminal_list(struct order_call *c, struct fault *fault)
 {
-	const char *filter = call->argument[0][0] == '\0' ? "all" : call->argument[0];
+	const char *filter = api_is(c->keys, "filter", "") ? "all" : json_text(c->keys, "filter");
+	const struct online *o = c->o;
 	enum delivery_state state = 0;
 	struct delivery d;
 	enum status st;
@@ -103,24 +103,19 @@ enum status order_members(struct online *o, const struct order_call *call, struc
 	st = delivery_read(&d, &o->dir, fault);
 	file_unlock(lock);
 	if (st == ST_OK)
-		put_members(o, &d, filter, call->is_json);
+		put_members(o, &d, filter, host_opt.json);
 	delivery_free(&d);
 	return st;
 }
 
 /* --- what the commands share ------------------------------------------------------------------ */
 
-static enum status end(struct reissue *r, enum status st)
+enum status terminal_order_confirm(struct order_call *c, struct fault *fault)
 {
-	reissue_close(r);
-	return st;
-}
-
-enum status order_confirm(const struct online *o, const char *word, struct fault *fault)
-{
+	const char *word = c->order->name;
 	char line[TALK_LINE];
 
-	if (!o->is_asking)
+	if (!c->o->is_asking)
 		return ST_OK;
 	if (talk_ask(line, "%s %s", talk_word("To go on, type"), word) != ST_OK)
 		return talk_interrupted(fault);
@@ -129,7 +124,7 @@ enum status order_confirm(const struct online *o, const char *word, struct fault
 }
 
 /* Tells the organiser when the old code stops working, and how to make that happen sooner. */
-static void say_change(const struct reissue *r, uint64_t due, bool is_urgent)
+static void say_change(const struct reissue *r, uint64_t due)
 {
 	char when[CLOCK_TEXT_BYTES];
 
@@ -139,7 +134,7 @@ static void say_change(const struct reissue *r, uint64_t due, bool is_urgent)
 	else
 		talk_say(TALK_WAIT, "The change will be made on %s. Until then the old code still works, "
 		         "for whoever has it. To make it at once, repeat the command with --now.", when);
-	if (is_urgent || due > clock_unix_min())
+	if (host_opt.now || due > clock_unix_min())
 		talk_say(TALK_PLAIN, "If a code is changed at once, anybody who knows when you did it can "
 		         "tell from the public record whether and when that member votes, but not how.");
 	talk_say(TALK_PLAIN, words_count(words_locale(), "%u more code can be replaced.",
@@ -159,21 +154,29 @@ static void say_first_code(const struct online *o, const struct reissue_outcome 
 
 /* --- add, resend and remove ------------------------------------------------------------------- */
 
-enum status order_add(struct online *o, const struct order_call *call, struct fault *fault)
+enum status terminal_add(struct order_call *c, struct fault *fault)
 {
-	const struct member who = { .address = call->argument[0], .name = "" };
-	struct reissue_outcome outcome;
-	struct reissue r;
-	enum status st;
+	const enum status st = order_give(c, fault);
 
-	if ((st = reissue_begin(&r, o, fault)) == ST_OK && (st = reissue_lock(&r, fault)) == ST_OK &&
-	    (st = reissue_add_member(&r, &outcome, &who, call->argument[1], fault)) == ST_OK)
-		say_first_code(o, &outcome);
-	return end(&r, st);
+	if (st == ST_OK)
+		say_first_code(c->o, &c->outcome);
+	return st;
+}
+
+static enum status identify(struct order_call *c, struct fault *fault)
+{
+	enum status st = reissue_begin(&c->members, c->o, fault);
+
+	if (st == ST_OK)
+		st = members_identify(&c->member, &c->members.delivery.members, json_text(c->keys, "who"),
+		                      fault);
+	api_put(c->keys, "member", api_integer(c->member + 1));
+	api_put(c->keys, "now", json_boolean(host_opt.now));
+	return st;
 }
 
 static void say_resent(const struct reissue *r, size_t index, const char *address,
-                       const struct reissue_outcome *outcome, bool is_urgent)
+                       const struct reissue_outcome *outcome)
 {
 	const struct member *who = &r->delivery.members.at[index];
 	const char *to = address[0] != '\0' ? address : who->address;
@@ -188,53 +191,41 @@ static void say_resent(const struct reissue *r, size_t index, const char *addres
 	if (who->address[0] != '\0' && strcmp(to, who->address) != 0)
 		talk_say(TALK_PLAIN, "The old address is told of the change.");
 	if (outcome->way == REISSUE_NEW_CARD)
-		say_change(r, outcome->due, is_urgent);
+		say_change(r, outcome->due);
 	else if (outcome->way == REISSUE_UNSEEN)
 		talk_say(TALK_OK, "The code had not reached anybody, so it need not be replaced.");
 	else
 		say_first_code(r->o, outcome);
 }
 
-enum status order_resend(struct online *o, const struct order_call *call, struct fault *fault)
+enum status terminal_resend(struct order_call *c, struct fault *fault)
 {
-	struct reissue_outcome outcome;
-	struct reissue r;
-	size_t index;
-	enum status st;
+	enum status st = identify(c, fault);
 
-	if ((st = reissue_begin(&r, o, fault)) == ST_OK && (st = reissue_lock(&r, fault)) == ST_OK &&
-	    (st = members_identify(&index, &r.delivery.members, call->argument[0], fault)) == ST_OK &&
-	    (st = reissue_resend(&r, &outcome, index, call->argument[1], call->is_urgent,
-	                         fault)) == ST_OK)
-		say_resent(&r, index, call->argument[1], &outcome, call->is_urgent);
-	return end(&r, st);
+	if (st == ST_OK && (st = order_give(c, fault)) == ST_OK)
+		say_resent(&c->members, c->member, json_text(c->keys, "address"), &c->outcome);
+	return st;
 }
 
-enum status order_remove(struct online *o, const struct order_call *call, struct fault *fault)
+enum status terminal_remove(struct order_call *c, struct fault *fault)
 {
 	char name[MEMBERS_DESCRIPTION_BYTES];
-	struct reissue_outcome outcome;
-	struct reissue r;
-	size_t index;
-	enum status st;
+	enum status st = identify(c, fault);
 
-	if ((st = reissue_begin(&r, o, fault)) != ST_OK ||
-	    (st = members_identify(&index, &r.delivery.members, call->argument[0], fault)) != ST_OK)
-		return end(&r, st);
+	if (st != ST_OK)
+		return st;
 	talk_say(TALK_PLAIN, "%s will not be able to vote.",
-	         members_describe(name, &r.delivery.members.at[index]));
-	if ((st = order_confirm(o, "remove", fault)) != ST_OK ||
-	    (st = reissue_lock(&r, fault)) != ST_OK ||
-	    (st = reissue_remove(&r, &outcome, index, call->is_urgent, fault)) != ST_OK)
-		return end(&r, st);
-	if (outcome.way == REISSUE_NEW_CARD)
-		say_change(&r, outcome.due, call->is_urgent);
+	         members_describe(name, &c->members.delivery.members.at[c->member]));
+	if ((st = terminal_order_confirm(c, fault)) != ST_OK || (st = order_give(c, fault)) != ST_OK)
+		return st;
+	if (c->outcome.way == REISSUE_NEW_CARD)
+		say_change(&c->members, c->outcome.due);
 	else
-		talk_say(TALK_OK, "The member was removed before getting a code.");
-	if (outcome.way != REISSUE_FIRST_CARD && dir_has(&o->dir.work, STATE_ENROLLED))
+		talk_say(TALK_OK, "%s", json_text(c->receipt, "what"));
+	if (c->outcome.way != REISSUE_FIRST_CARD && dir_has(&c->o->dir.work, STATE_ENROLLED))
 		talk_say(TALK_PLAIN, "The published number of voters is already fixed, and still includes "
 		         "this member.");
-	return end(&r, ST_OK);
+	return ST_OK;
 }
 
 /* --- replace ---------------------------------------------------------------------------------- */
@@ -313,8 +304,7 @@ static enum status check_choice(size_t *chosen, const struct choice *c, const st
 	return ST_QUOTA;
 }
 
-static enum status replace_chosen(struct reissue *r, const struct choice *c, bool is_urgent,
-                                  struct fault *fault)
+static enum status replace_chosen(struct reissue *r, const struct choice *c, struct fault *fault)
 {
 	char name[MEMBERS_DESCRIPTION_BYTES];
 	struct reissue_outcome outcome;
@@ -327,10 +317,10 @@ static enum status replace_chosen(struct reissue *r, const struct choice *c, boo
 			talk_say(TALK_WAIT, "%s has voted or was removed, and gets no new code.",
 			         members_describe(name, &r->delivery.members.at[i]));
 		else if (c->is_chosen[i] &&
-		         (st = reissue_resend(r, &outcome, i, "", is_urgent, fault)) == ST_OK)
+		         (st = reissue_resend(r, &outcome, i, "", host_opt.now, fault)) == ST_OK)
 			due = outcome.due > due ? outcome.due : due;
 	if (st == ST_OK)
-		say_change(r, due, is_urgent);
+		say_change(r, due);
 	return st;
 }
 
@@ -348,31 +338,31 @@ static enum status read_list(char **out, const struct online *o, const char *typ
 	return st;
 }
 
-enum status order_replace(struct online *o, const struct order_call *call, struct fault *fault)
+enum status terminal_replace(struct order_call *call, struct fault *fault)
 {
-	struct reissue r = { .o = NULL };
+	const struct online *o = call->o;
+	struct reissue *r = &call->members;
 	struct choice c = { .is_chosen = NULL };
 	char text[ONLINE_TEXT], *list = NULL;
 	size_t chosen;
 	enum status st;
 
-	if ((st = action_check_open(o, fault)) == ST_OK &&
-	    (st = read_list(&list, o, call->argument[0], fault)) == ST_OK &&
-	    (st = reissue_begin(&r, o, fault)) == ST_OK &&
-	    (st = choose(&c, &r, list, fault)) == ST_OK &&
-	    (st = check_choice(&chosen, &c, &r, fault)) == ST_OK) {
-		mail_status_estimate(text, o, words_locale(), chosen, r.closes > clock_unix_min() ?
-		                     r.closes - clock_unix_min() : UINT64_MAX);
+	if ((st = read_list(&list, o, json_text(call->keys, "file"), fault)) == ST_OK &&
+	    (st = reissue_begin(r, o, fault)) == ST_OK &&
+	    (st = choose(&c, r, list, fault)) == ST_OK &&
+	    (st = check_choice(&chosen, &c, r, fault)) == ST_OK) {
+		mail_status_estimate(text, o, words_locale(), chosen, r->closes > clock_unix_min() ?
+		                     r->closes - clock_unix_min() : UINT64_MAX);
 		talk_say(TALK_PLAIN, words_count(words_locale(), "%zu member who has not voted gets a new "
 		         "code. %s", "%zu members who have not voted get a new code. %s", chosen), chosen,
 		         text);
-		if ((st = order_confirm(o, "replace", fault)) == ST_OK &&
-		    (st = reissue_lock(&r, fault)) == ST_OK)
-			st = replace_chosen(&r, &c, call->is_urgent, fault);
+		if ((st = terminal_order_confirm(call, fault)) == ST_OK &&
+		    (st = order_lock(call, fault)) == ST_OK)
+			st = replace_chosen(r, &c, fault);
 	}
 	free(c.is_chosen);
 	free(list);
-	return end(&r, st);
+	return st;
 }
 
 /* --- letters ---------------------------------------------------------------------------------- */
@@ -384,22 +374,23 @@ static enum status cannot_write(const char *typed, struct fault *fault)
 	return fault_set(fault, file_status(error), "%s cannot be written: %s", typed, strerror(error));
 }
 
-static enum status print_letters(struct reissue *r, int fd, const struct order_call *call,
-                                 struct fault *fault)
+static enum status print_letters(struct order_call *c, int fd, struct fault *fault)
 {
+	const char *file = json_text(c->keys, "file"), *who = json_text(c->keys, "who");
+	struct reissue *r = &c->members;
 	struct letters l = { .pdf = NULL };
 	size_t only = SIZE_MAX;
-	enum status st = reissue_lock(r, fault);
+	enum status st = order_lock(c, fault);
 
-	if (st == ST_OK && call->argument[1][0] != '\0')
-		st = members_identify(&only, &r->delivery.members, call->argument[1], fault);
+	if (st == ST_OK && who[0] != '\0')
+		st = members_identify(&only, &r->delivery.members, who, fault);
 	if (st == ST_OK && (st = letters_make(&l, r, only, false, fault)) == ST_OK)
 		st = write(fd, l.pdf, l.len) == (ssize_t)l.len && fsync(fd) == 0 ?
-		     letters_confirm(&l, r, fault) : cannot_write(call->argument[0], fault);
+		     letters_confirm(&l, r, fault) : cannot_write(file, fault);
 	if (st == ST_OK) {
 		talk_say(TALK_OK, words_count(words_locale(), "%zu letter is in %s.",
 		                              "%zu letters are in %s.", l.count),
-		         l.count, call->argument[0]);
+		         l.count, file);
 		talk_say(TALK_NEXT, "Print the file, post the letters in sealed envelopes, and then delete "
 		         "the file. Whoever reads it can vote in these members' place.");
 	}
@@ -408,25 +399,24 @@ static enum status print_letters(struct reissue *r, int fd, const struct order_c
 }
 
 /* The file is created with the rights of whoever ran the command, and never replaces another. */
-enum status order_letters(struct online *o, const struct order_call *call, struct fault *fault)
+enum status terminal_letters(struct order_call *c, struct fault *fault)
 {
-	const struct path path = dir_path(&o->from, call->argument[0]);
-	struct reissue r;
-	enum status st = action_check_open(o, fault);
+	const char *file = json_text(c->keys, "file");
+	const struct path path = dir_path(&c->o->from, file);
+	enum status st = order_check_stage(c, IN(VOTING), fault);
 	int fd;
 
 	if (st != ST_OK)
 		return st;
 	home_as_root(true);
 	if ((fd = open(path.text, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600)) < 0)
-		st = cannot_write(call->argument[0], fault);
+		st = cannot_write(file, fault);
 	home_drop_root();
 	if (st != ST_OK)
 		return st;
-	if ((st = reissue_begin(&r, o, fault)) == ST_OK)
-		st = print_letters(&r, fd, call, fault);
+	st = print_letters(c, fd, fault);
 	if (lseek(fd, 0, SEEK_CUR) == 0)
 		(void)unlink(path.text);
 	(void)close(fd);
-	return end(&r, st);
+	return st;
 }
