@@ -1433,6 +1433,7 @@ components:
       required: [what]
       properties:
         what: {type: string, description: What happens next.}
+        replaces: {type: boolean, description: It replaces a waiting order (api.md §5).}
         found:
           type: array
           description: >-

@@ -29,7 +29,8 @@ ALL_COMMON = ["crypto/", "common/"]
 OFF_NET = ["crypto/", "common/", "-common/net/"]
 TEST_AIDS = ["tests/unit/lib/", "tests/vectors/"]
 HOST = "tally-server/host/"
-HOST_LAYERS = ["system", "mail", "accounts", "backup", "partners", "online", "api", "meeting"]
+HOST_LAYERS = ["system", "mail", "accounts", "backup", "partners", "online", "api", "orders",
+               "meeting"]
 HOST_ALL = OFF_NET + [HOST, "tally-server/officer/"]
 HOST_BASE = HOST_ALL + [f"-{HOST}{name}/" for name in HOST_LAYERS]
 STAIRCASE = {
@@ -74,6 +75,7 @@ STAIRCASE = {
             HOST_ALL + [f"-{HOST}{name}/" for name in ("online", "api", "meeting")]),
     HOST + "meeting/terminal/": HOST_ALL + [f"-{HOST}meeting/web/"],
     HOST + "meeting/web/": HOST_ALL + [f"-{HOST}meeting/terminal/"],
+    HOST + "online/terminal/": HOST_ALL + [f"-{HOST}meeting/"],
     HOST + "cmd_api.c": HOST_ALL,
     HOST + "main.c": HOST_ALL,
     "tally-server/supervisor/": ALL_COMMON + ["tally-server/", f"-{HOST}online/", f"-{HOST}api/",
@@ -143,6 +145,7 @@ DOORS = [
                                   "tally-server/host/online/service/api_result.c",
                                   "tally-server/host/accounts/", "tests/fuzz/fuzz_elekto.c",
                                   "tally-server/host/online/paper/",
+                                  "tally-server/host/orders/", "tally-server/host/online/terminal/",
                                   "tally-server/start/trustee_link.c", "tally-server/try/setup.c",
                                   "tally-server/host/online/members/sign_in.c",
                                   "tally-server/host/online/members/letters.c",

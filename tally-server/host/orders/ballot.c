@@ -73,7 +73,8 @@ enum status order_withdraw(struct order_call *c, struct fault *fault)
 	enum status st = order_check_reason(c, reason, fault);
 
 	if (st == ST_OK)
-		st = api_blame(c->api, "/option", withdraw(c, amendment_of(c, TX_NOTICE, reason), fault));
+		st = withdraw(c, amendment_of(c, TX_NOTICE, reason), fault);
+	st = api_blame(c->api, st == ST_FORMAT || st == ST_LIMIT ? "/reason" : "/option", st);
 	return order_confirm_request(c, st, WORDS("The candidate is being marked as withdrawn."));
 }
 
@@ -167,8 +168,9 @@ enum status order_lot(struct order_call *c, struct fault *fault)
 	enum status st = order_check_reason(c, reason, fault);
 
 	if (st == ST_OK)
-		st = api_blame(c->api, "/winners", settle(c, amendment_of(c, TX_DECISION, reason), fault));
-	return order_confirm_request(c, st == ST_QUOTA ? ST_LIMIT : st, is_run_off ?
+		st = settle(c, amendment_of(c, TX_DECISION, reason), fault);
+	st = api_blame(c->api, "/winners", st == ST_QUOTA ? ST_LIMIT : st);
+	return order_confirm_request(c, st, is_run_off ?
 	                             WORDS("The run-off is being recorded in the result.") :
 	                             WORDS("The lot is being recorded in the result."));
 }

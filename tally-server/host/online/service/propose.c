@@ -36,6 +36,18 @@ static enum status tell_lapse(const struct online *o, const char *step, struct f
 	return propose_tell_lapse(o, step, FORMAT("%llu", proposed), fault);
 }
 
+static enum status tell_replaced(const struct online *o, const char *lost, const char *kept,
+                                 struct fault *fault)
+{
+	char text[ONLINE_TEXT];
+
+	(void)snprintf(text, sizeof(text), words_in(o->language, "Your request \"%s\" was dropped, "
+	               "because another request, \"%s\", took its place. If you still need it, make it "
+	               "again once that one is decided."), lost, kept);
+	return outbox_tell_organiser(o, FORMAT("replaced-%s-%llu", lost,
+	                                       (unsigned long long)clock_unix_min()), text, fault);
+}
+
 static uint64_t chain_closes(const struct online *o)
 {
 	struct election_day day;
@@ -50,6 +62,7 @@ static enum status propose_request(struct online *o, struct fault *fault)
 {
 	char request[ONLINE_TEXT], *value = request, typing_ends[CLOCK_TEXT_BYTES];
 	struct proposal_request r = { .type = TX_EXTEND };
+	const char *earlier;
 	enum status st;
 
 	if (!dir_get(&o->dir.work, request, sizeof(request), STATE_REQUEST) ||
@@ -65,9 +78,15 @@ static enum status propose_request(struct online *o, struct fault *fault)
 		                                chain_closes(o) - online_closes(o)), 1);
 		r.details = (struct draft_request){ .closes = typing_ends, .members_close = value };
 	}
-	if ((st = proposal_request(&o->conductor, &r, fault)) != ST_OK &&
-	    online_phase(o) != ONLINE_OPEN &&
-	    (st = dir_mark(&o->dir.work, fault, LAYOUT_PROPOSED)) == ST_OK)
+	earlier = proposal_pending(&o->conductor);
+	st = proposal_request(&o->conductor, &r, fault);
+	if (st == ST_OK && earlier != NULL &&
+	    strcmp(earlier, tx_type_name(r.type == TX_CANCEL ? TX_EXTEND : TX_CANCEL)) == 0)
+		st = tell_replaced(o, earlier, request, fault);
+	else if (st == ST_TIME && online_phase(o) == ONLINE_OPEN)   /* a longer one was approved */
+		st = tell_replaced(o, request, tx_type_name(TX_EXTEND), fault);
+	else if (st != ST_OK && online_phase(o) != ONLINE_OPEN &&
+	         (st = dir_mark(&o->dir.work, fault, LAYOUT_PROPOSED)) == ST_OK)
 		st = tell_lapse(o, request, fault);
 	if (st == ST_OK)
 		(void)dir_remove(&o->dir.work, STATE_REQUEST);
