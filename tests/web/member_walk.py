@@ -13,9 +13,9 @@ from testlib.mail import html_of
 import coop
 import web_people
 from api_cases import has, in_days, wait_mail
-from last_steps import skip_to_count
 from organiser import KIM
 from paper_cases import paper_of, pdf_text
+from server_elections import prepare
 
 TITLE, ORGANISATION, BOARD = "Annual election", "Wendleford Makers' Association", "The board"
 TRUSTEES = ("Ruth Adler", "Jun Sato", "Lea Brandt")
@@ -47,7 +47,7 @@ def play(o, e, trustees, phase):
     o.server.wait_for(phase, step)
 
 
-def start(o, name):
+def start(o, name, minimum):
     """o.decorate(election, draft) may add pictures."""
     s, e = o.server, o.kim.create()
     holders = [{"name": n, "address": f"{name}-key{i}@example.org"} for i, n in enumerate(TRUSTEES)]
@@ -57,7 +57,7 @@ def start(o, name):
         questions=[board | {"text": BOARD, "method": "stv"}, motion | {"description": MOTION}],
         key={"holder": "people", "people": holders}, zone="Europe/London", closes=in_days(s, 6),
         paper={"until": in_days(s, 6.1), "address": "The office, 4 Mill Lane"}, voted_list=True,
-        announce_by=in_days(s, 9), remind_non_voters=True, remind_with_link=True, minimum=1)
+        announce_by=in_days(s, 9), remind_non_voters=True, remind_with_link=True, minimum=minimum)
     o.decorate(e, draft)
     e.put("/draft", draft)
     e.put("/files/members", MEMBERS)
@@ -106,9 +106,10 @@ def above_the_buttons(o, selector):
 def few_words_come_before_the_first_candidate(o):
     o.kim = o.server.login(KIM)
     read_mail(o, "login", KIM, "#login=")
-    o.e = start(o, "annual")
+    o.e = start(o, "annual", 1)
     o.trustees = scripted_trustees(o, o.e, "annual", range(3))
     play(o, o.e, o.trustees, "open")
+    o.closes = o.e.get()["closes"]
     link = read_mail(o, "invitation", "member1@", "voting code:")
     mail = o.browser.text()
     o.browser.load(link)
@@ -123,8 +124,12 @@ def few_words_come_before_the_first_candidate(o):
     seen.append(o.browser.text("main").split(o.browser.text(".name bdi"))[0])
     head, names = count_words(mail.split("Vote now")[0]) + 2, above_the_buttons(o, ".option")
     total = sum(map(count_words, seen)) + 2   # the language menu on both screens
-    print(f"words to the button: {head}; to the first name: {total}; candidates in view: {names}")
-    expect((head <= 50, total <= 250, names >= 4), (True, True, True), seen)
+    plain = total - count_words(mail) + count_words(o.mail.get_content())
+    print(f"words to the button: {head}; to the first name: {total}, or {plain} with the text "
+          f"part; candidates in view: {names}")
+    expect((head <= 50, max(total, plain) <= 250, names >= 4), (True, True, True), seen)
+    shown = [one for one in o.e.get()["draft"]["questions"][0]["options"] if one.get("picture")]
+    expect(len(o.each("img.photo", "alt")), len(shown), "the photographs")
 
 
 def a_member_votes_and_sees_finish(o):
@@ -140,6 +145,18 @@ def a_member_votes_and_sees_finish(o):
     o.press("cast", "voted")
     look(o, "vote-voted")
     expect((in_view(o, "#finish"), above_the_buttons(o, ".fact")), (1, 1), "Finish and the number")
+
+
+def a_weighted_voter_sees_their_weight(o):
+    members = "Name,Email,Weight\n" + "".join(
+        f"Owner {i},owner{i}@example.org,{3 if i % 2 else 1}\n" for i in range(20))
+    e = prepare(o.kim, "Owners", members.encode())
+    e.put("/findings", {"columns": {"weight": 2}})
+    e.order("start")
+    o.browser.load(re.search(r"http\S+/#\S+", wait_mail(o.server, "owner1@", "voting code:"))[0])
+    o.press("start", "question")
+    has(o.browser.text("#weight"), "Your voting weight is 3")
+    look(o, "vote-weighted")
 
 
 def the_postal_pack_is_complete(o):
@@ -177,7 +194,7 @@ def the_trustees_mail_for_the_count_says_so_and_has_their_link(o):
     s = o.server
     first = read_mail(o, "trustee", "annual-key0@", "asks you to be")
     expect(len(kept_codes(s)), 11, "the kept codes")
-    skip_to_count(o.e)
+    s.pass_minutes((o.closes - s.now()) / 60)
 
     def is_asked():
         s.pass_minutes(30)
@@ -189,7 +206,7 @@ def the_trustees_mail_for_the_count_says_so_and_has_their_link(o):
 
 
 def a_trustee_reads_the_ballot(o):
-    e = start(o, "second")
+    e = start(o, "second", 10)
     trustees = scripted_trustees(o, e, "second", (0, 1))
     link = re.search(r"http\S+#token=\S+", wait_mail(o.server, "second-key2@", "#token="))[0]
     o.browser.look = lambda name: look(o, f"trustee-{name}")
@@ -203,5 +220,6 @@ def a_trustee_reads_the_ballot(o):
 
 STEPS = [few_words_come_before_the_first_candidate, a_member_votes_and_sees_finish,
          the_postal_pack_is_complete, a_trustee_reads_the_ballot,
+         a_weighted_voter_sees_their_weight,
          a_reminder_leads_non_voters_to_the_ballot_and_nobody_to_a_dead_link,
          the_trustees_mail_for_the_count_says_so_and_has_their_link]

@@ -160,7 +160,8 @@ static const char *put_line(struct layout *l, const char *text)
 	else if (l->button != NULL && is_link(l->message, text, len))
 		put_button(l, text, len);
 	else if (len > 0)
-		put_sentence(l, l->target != NULL ? SOFT(SMALL) : LINE(""), text, len);
+		put_sentence(l, l->target == NULL ? LINE("") : l->message->kind == MAIL_NOTICE ?
+		             LINE("font-size:[text-s]") : SOFT(SMALL), text, len);
 	else if (!is_underlined(next, MAIL_TITLE "\n"))
 		put(l, "<div style=\"margin-top:[s4]\"></div>\n");
 	return next;

@@ -90,8 +90,12 @@ static void draw_seats_and_majority(struct pdf *p, const struct sheet *s,
 /* Draws a box for a number in the row that was just written. */
 static void draw_box(struct pdf *p)
 {
-	pdf_bar(p, pdf_left(p), pdf_y(p) - 7, 13, 6.4, 0);
-	pdf_bar(p, pdf_left(p) + 0.25, pdf_y(p) - 6.75, 12.5, 5.9, 1);
+	const double x[] = { pdf_left(p), pdf_left(p) + 13 }, y[] = { pdf_y(p) - 7, pdf_y(p) - 0.7 };
+
+	for (int i = 0; i < 2; i++) {
+		pdf_line(p, x[0], y[i], x[1], y[i], 0.25);
+		pdf_line(p, x[i], y[0], x[i], y[1], 0.25);
+	}
 }
 
 static void draw_contest(struct pdf *p, const struct sheet *s, const struct manifest_contest *c)
@@ -142,7 +146,7 @@ static void draw_descriptions(struct pdf *p, const struct manifest_contest *c, u
 	print_statement(p, &PDF_HEADING, c->title.in[language], &c->details, language);
 	for (const struct manifest_option *o = c->options; o < c->options + manifest_named(c); o++) {
 		if (!has_heading && has_details(&o->details, language)) {
-			pdf_need(p, 45);
+			pdf_need(p, 90);   /* with a statement that is not split */
 			pdf_heading(p, c->title.in[language]);
 			has_heading = true;
 		}

@@ -18,7 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { QR_MM = 38, GAP_MM = 3, INSTRUCTIONS_MM = 150, PAPER_NOTE_MM = 8, PACKS_MAX = 100 };
+enum { QR_MM = 38, GAP_MM = 3, INSTRUCTIONS_MM = 144, PAPER_NOTE_MM = 8, PACKS_MAX = 100 };
 enum { WINDOW_X_MM = 25, WINDOW_WIDE_MM = 78, NUMBER_X_MM = 125, BODY_Y_MM = 94, TITLE_MM = 13 };
 
 /* The address shows in the left window of a DL or a No. 10 envelope, with the sheet folded so. */
