@@ -143,16 +143,6 @@ void pdf_set_language(struct pdf *p, const char *language)
 	pango.layout_context_changed(p->layout);
 }
 
-/* Disables ligatures.  With an "ffi" ligature, a search for "office" would fail. */
-static void disable_ligatures(PangoLayout *layout)
-{
-	PangoAttrList *list = pango.attr_list_new();
-
-	pango.attr_list_insert(list, pango.attr_font_features_new("liga=0, clig=0, dlig=0"));
-	pango.layout_set_attributes(layout, list);
-	pango.attr_list_unref(list);
-}
-
 /* With the first layout, newer versions of Pango start a permanent thread. It must block signals,
  * or it would receive those that a passphrase prompt defers until it has restored the terminal. */
 static PangoLayout *create_layout(cairo_t *cr)
@@ -178,7 +168,6 @@ static void begin(struct pdf *p, const struct pdf_about *about, FILE *into)
 	p->y = PDF_MARGIN;
 	pdf_open_surface(p, into);
 	p->layout = create_layout(p->cr);
-	disable_ligatures(p->layout);
 	pango.layout_set_wrap(p->layout, PANGO_WRAP_WORD_CHAR);
 	pango.cairo_context_set_resolution(pango.layout_get_context(p->layout), 72);
 	/* Rounding glyph positions to pixels would make the letter spacing uneven. */

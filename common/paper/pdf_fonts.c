@@ -44,7 +44,7 @@ void pdf_substitute(struct pdf *p)
 		else if (!is_dropped)
 			text[len++] = text[i];
 	}
-	pango.layout_set_text(p->layout, text, len);
+	pdf_set_text(p, text, len);
 	glib.free(is_start);
 	glib.free(text);
 }

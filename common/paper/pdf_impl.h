@@ -46,6 +46,8 @@ void pdf_stripe(struct pdf *p);
 void pdf_open_surface(struct pdf *p, FILE *into);
 /* Finishes writing the output to `into`, and destroys the surface. */
 void pdf_close_surface(struct pdf *p, FILE *into);
+/* Sets the layout's text and its attributes. With len -1, the text ends at its NUL. */
+void pdf_set_text(struct pdf *p, const char *text, int len);
 /* Replaces each character of the laid-out text that has no font with "?". */
 void pdf_substitute(struct pdf *p);
 void pdf_fail(struct pdf *p, enum status st, const char *text);

@@ -30,6 +30,7 @@
 
 #define PANGO_FUNCTIONS(F) \
 	F(pango_, attr_font_features_new) F(pango_, attr_list_insert) F(pango_, attr_list_new) \
+	F(pango_, attr_scale_new) F(pango_, attr_strikethrough_new) F(pango_, attr_underline_new) \
 	F(pango_, attr_list_unref) F(pango_, cairo_context_set_resolution) \
 	F(pango_, cairo_create_layout) F(pango_, cairo_show_layout) F(pango_, context_set_base_dir) \
 	F(pango_, context_set_language) F(pango_, context_set_round_glyph_positions) \

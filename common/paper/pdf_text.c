@@ -71,7 +71,7 @@ static double set(struct pdf *p, double wide, const struct pdf_type *type, const
 	if (to != pango.layout_get_width(p->layout))
 		pango.layout_set_width(p->layout, to);
 	if (strcmp(pango.layout_get_text(p->layout), text) != 0)
-		pango.layout_set_text(p->layout, text, -1);
+		pdf_set_text(p, text, -1);
 	if (pango.layout_get_unknown_glyphs_count(p->layout) > 0) {
 		if (p->about->needs_all_fonts)
 			pdf_fail(p, ST_NOT_FOUND, text);
