@@ -11,7 +11,8 @@
 
 enum { HEAD_BYTES = 4096 };
 
-const char static_file_strict_policy[] = "default-src 'none'; style-src 'unsafe-inline'";
+const char static_file_strict_policy[] =
+	"default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 /* Appended to the policy in the HTTP header, because frame-ancestors has no effect in a <meta>
  * element. */
 static const char FRAMED[] = "; frame-ancestors 'none'";

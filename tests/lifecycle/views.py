@@ -9,7 +9,7 @@ import subprocess
 from life import local_time
 from model import CANDIDATES, MANY_SEATS, MINIMUM, PHASES
 
-IN_WORDS, IN_FIGURES = "%-d %B %Y, %H:%M", "%Y-%m-%d %H:%M"
+IN_WORDS = "%-d %B %Y, %H:%M"
 
 
 def mismatches(where, seen, **wanted):
@@ -81,7 +81,7 @@ def public(life):
     page = life.fetch("/status/").body.decode().split("</style>")[-1]
     wanted = {"cancelled": model.stage == "cancelled",
               "Go to the voting page": model.stage == "voting",
-              "is due by": model.announce_by and model.stage != "cancelled"}
+              "is due by": model.announce_by and model.stage not in ("cancelled", "published")}
     if model.stage != "cancelled":
         wanted[f"Turnout: {model.turnout()} of {model.base()}"] = True
     for label, moment, stages in (
@@ -89,7 +89,7 @@ def public(life):
             ("Typing of paper ballots ends:", model.typing_ends, ["typing"]),
             ("is due by", model.announce_by, ["voting", "typing", "counting", "held"])):
         if moment and model.stage in stages:
-            wanted[f"{label} {local_time(moment, IN_FIGURES)}"] = True
+            wanted[f"{label} {local_time(moment, '%A ' + IN_WORDS)}"] = True
     return found + phrases("the status page", html.unescape(re.sub("<[^>]*>", " ", page)), wanted)
 
 

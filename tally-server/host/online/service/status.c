@@ -5,9 +5,7 @@
 
 #include "common/base/clock.h"
 #include "common/ledger/amend.h"
-#include "common/office/key_holders.h"
 #include "common/words/words.h"
-#include "tally-server/host/base/html.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/conductor/embargo.h"
 #include "tally-server/host/conductor/objection.h"
@@ -15,12 +13,12 @@
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/mail/objections.h"
-#include "tally-server/host/online/members/lost_links.h"
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/restores.h"
 #include "tally-server/host/online/service/schedule.h"
 #include "tally-server/host/online/service/server_keys.h"
+#include "tally-server/host/online/service/status_page.h"
 #include "tally-server/host/online/service/watch.h"
 
 #include <stdlib.h>
@@ -121,11 +119,6 @@ enum task online_task(const struct online *o, unsigned int trustee)
 
 /* --- outputs ---------------------------------------------------------------------------------- */
 
-static bool offers_lost_links(const struct online *o)
-{
-	return o->own == 0 && lost_links_are_offered(o);
-}
-
 static void put_state(FILE *f, const struct online *o, const struct schedule *s)
 {
 	const struct election *e = o->conductor.chain.election;
@@ -153,7 +146,7 @@ static void put_state(FILE *f, const struct online *o, const struct schedule *s)
 	}
 	(void)fprintf(f, "], \"key_holders\": \"%s\", \"lost_link\": %s",
 	              online_has_people(o) ? "people" : o->answer[ANSWER_KEY_HOLDERS],
-	              offers_lost_links(o) ? "true" : "false");
+	              status_page_offers_lost_links(o) ? "true" : "false");
 	if (embargo_until(&o->dir) != 0)
 		(void)fprintf(f, ", \"announce_by\": %llu", 60ULL * embargo_until(&o->dir));
 	schedule_put_json(f, o, s);
@@ -287,8 +280,12 @@ static void put_time(FILE *f, const struct online *o, const char *format, uint64
 		(void)fprintf(f, "%s %s\n", format, when);
 }
 
-static void put_summary(FILE *f, const struct online *o, const struct schedule *s,
-                        void (*put_text)(FILE *, const char *))
+static void put_plain_text(FILE *f, const char *text)
+{
+	(void)fputs(text, f);
+}
+
+static void put_summary(FILE *f, const struct online *o, const struct schedule *s)
 {
 	const enum online_phase phase = online_phase(o);
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
@@ -311,17 +308,9 @@ static void put_summary(FILE *f, const struct online *o, const struct schedule *
 		(void)fprintf(f, words_in(o->language, "Turnout: %llu of %llu\n"),
 		              (unsigned long long)s->ballots, (unsigned long long)s->members);
 	for (unsigned int i = 0; i < online_trustees(o); i++)
-		if (s->is_awaited[i] && answer_trustee(o, i, name, address)) {
-			(void)fprintf(f, "%s ", words_in(o->language, "Waiting for:"));
-			put_text(f, name);
-			(void)fputc('\n', f);
-		}
-	awaited_put_lines(f, o, put_text);
-}
-
-static void put_plain_text(FILE *f, const char *text)
-{
-	(void)fputs(text, f);
+		if (s->is_awaited[i] && answer_trustee(o, i, name, address))
+			(void)fprintf(f, "%s %s\n", words_in(o->language, "Waiting for:"), name);
+	awaited_put_lines(f, o, put_plain_text);
 }
 
 static void put_private_text(FILE *f, const struct online *o, const struct schedule *s)
@@ -330,7 +319,7 @@ static void put_private_text(FILE *f, const struct online *o, const struct sched
 	char text[ONLINE_TEXT];
 
 	(void)fprintf(f, "%s\n%s\n", o->title, describe_phase(o, s));
-	put_summary(f, o, s, put_plain_text);
+	put_summary(f, o, s);
 	restores_describe(f, o);
 	for (unsigned int i = 0; i < online_trustees(o); i++)
 		if (objections_describe(text, o, i))
@@ -348,125 +337,9 @@ static void put_private_text(FILE *f, const struct online *o, const struct sched
 		(void)fprintf(f, "STOP  %s\n%s\n", o->problem.what, o->problem.next);
 }
 
-static bool has_result(const struct online *o)
-{
-	return dir_has(&o->dir.work, STATE_OVER) && dir_has(&o->dir.result, LAYOUT_INDEX);
-}
-
-/* The folder result-TIME is listed if result-TIME.title exists.  The newest comes first. */
-static void put_earlier_results(FILE *f, const struct online *o)
-{
-	const struct dir *home = &o->dir.home;
-	char folder[32], title[TALK_LINE], *end;
-	struct file_names names;
-	bool is_first = true;
-
-	if (dir_list(home, ".", &names, ONLINE_FILES_MAX) != ST_OK)
-		return;
-	for (size_t i = names.count; i-- > 0;) {
-		if (strncmp(names.name[i], "result-", 7) != 0)
-			continue;
-		(void)snprintf(folder, sizeof(folder), "result-%llu",
-		               strtoull(names.name[i] + 7, &end, 10));
-		if (strcmp(end, ".title") != 0 || !dir_has(home, folder))
-			continue;
-		if (is_first)
-			(void)fprintf(f, "<section><h2>%s</h2>\n", words_in(o->language, "Earlier results"));
-		is_first = false;
-		(void)dir_get(home, title, sizeof(title), names.name[i]);
-		(void)fprintf(f, "<p><a href=\"/%s/\">", folder);
-		html_put_text(f, title[0] != '\0' ? title : words_in(o->language, "An earlier election"));
-		(void)fputs("</a>", f);
-	}
-	if (!is_first)
-		(void)fputs("</section>\n", f);
-	file_names_free(&names);
-}
-
-/* Lists the trustees who object on the public page. Their reasons are omitted, because only the
- * organiser may see them. */
-static void put_objections(FILE *f, const struct online *o)
-{
-	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
-	struct objection objection;
-
-	for (unsigned int i = 0; i < online_trustees(o); i++)
-		if (objection_find(&objection, &o->dir, i) && objection.kind != OBJECTION_LOST_KEY &&
-		    answer_trustee(o, i, name, address)) {
-			(void)fprintf(f, "%s ", words_in(o->language, "Does not agree:"));
-			html_put_text(f, name);
-			(void)fputc('\n', f);
-		}
-}
-
-/* Writes how many codes are in each delivery state, without names, so that everybody can see
- * whether members were left without a code. */
-static void put_codes(FILE *f, const struct online *o)
-{
-	struct delivery d;
-
-	if (!dir_has(&o->dir.work, STATE_OPENED))
-		return;
-	if (delivery_read(&d, &o->dir, NULL) == ST_OK)
-		mail_status_totals(f, &d, o->language);
-	delivery_free(&d);
-}
-
-static void put_trust(FILE *f, const struct online *o)
-{
-	if (o->offer.count == 0)
-		(void)fputs(words_in(o->language, "Whoever controls this server could vote for absent "
-		            "members, or serve a page that reads votes. Anybody can check the published "
-		            "count."), f);
-	else
-		(void)fprintf(f, words_in(o->language, "Whoever controls %s could vote for members who "
-		              "have not voted yet. Each of the election's servers could serve a page that "
-		              "reads votes. Anybody can check the published count."),
-		              o->offer.servers[0].host);
-	(void)fputc('\n', f);
-}
-
 static void put_page(FILE *f, const struct online *o, const struct schedule *s)
 {
-	const struct manifest *m = o->conductor.chain.manifest;
-	const char *language = o->language;
-	char holders[KEY_HOLDERS_TEXT];
-
-	html_put_head(f, language, o->title);
-	(void)fputs("<main>", f);
-	(void)fprintf(f, "<h2>%s</h2>\n<p>", describe_phase(o, s));
-	put_summary(f, o, s, html_put_text);
-	put_objections(f, o);
-	put_codes(f, o);
-	(void)fputs("<p>", f);
-	restores_describe(f, o);
-	if (s->stage == SCHEDULE_VOTING)
-		sign_in_put_link(f, o);
-	if (s->stage == SCHEDULE_VOTING)
-		(void)fprintf(f, "<p><a class=\"go\" href=\"/\">%s</a>\n",
-		              words_in(language, "Go to the voting page"));
-	if (offers_lost_links(o))
-		(void)fprintf(f, "<p><a href=\"/lost\">%s</a>\n",
-		              words_in(language, "Have you lost your voting link?"));
-	if (has_result(o))
-		(void)fprintf(f, "<p><a class=\"go\" href=\"/result/\">%s</a>\n",
-		              words_in(language, "See and check the result"));
-	put_earlier_results(f, o);
-	(void)fputs("</main><footer><p>", f);
-	put_trust(f, o);
-	if (m != NULL) {
-		(void)fputs("<p>", f);
-		html_put_text(f, key_holders_sentence(holders, m, language));
-	}
-	if (online_has_people(o) && o->answer[ANSWER_PAGE][0] == '\0')
-		(void)fprintf(f, "<p>%s\n", words_in(language, "If this server hosts the trustees' page, "
-		              "its operator could replace the page and steal their keys. It is safer if "
-		              "somebody else hosts it."));
-	if (o->conductor.fingerprint[0] != '\0')
-		(void)fprintf(f, "<p>%s\n", words_in(language, "Fingerprint"));
-	for (size_t i = 0; o->conductor.fingerprint[i] != '\0'; i += 4)
-		(void)fprintf(f, "<code>%.4s</code> ", o->conductor.fingerprint + i);
-	(void)fputs("</footer></html>\n", f);
+	status_page_put(f, o, s, describe_phase(o, s));
 }
 
 enum status step_status(struct online *o, struct fault *fault)
@@ -496,7 +369,7 @@ enum status step_status(struct online *o, struct fault *fault)
 	 * work folder. */
 	if (st == ST_OK && o->hosted != NULL && dir_has(&o->dir.work, STATE_OVER))
 		st = dir_publish(&o->dir.home, fault, STATE_FINAL, &o->dir.public, LAYOUT_PUBLIC_STATE);
-	if (st == ST_OK && has_result(o))
+	if (st == ST_OK && status_page_has_result(o))
 		st = dir_put(&o->dir.home, fault, STATE_RESULT_TITLE, "%s", o->title);
 	return st;
 }
