@@ -100,8 +100,7 @@ static bool is_unaffected(const struct result_contest *c, enum result_doubt whic
 	return c->state == RESULT_CALLED_OFF || doubt_is_harmless(&d);
 }
 
-/* After these events, nobody knows how many members are concerned. */
-static bool is_unbounded(const struct result *r)
+bool result_doubt_is_unbounded(const struct result *r)
 {
 	return stated_has_losses(&r->stated) || r->stated.count[STATED_STOPPED] > 0 ||
 	       r->stated.count[STATED_INTERRUPTED] > 0;
@@ -110,15 +109,20 @@ static bool is_unbounded(const struct result *r)
 bool result_has_doubt(const struct result *r)
 {
 	return r->late.given > 0 || r->removed > 0 || r->papers_received > 0 ||
-	       count_misdirected(r) > 0 || is_unbounded(r);
+	       count_misdirected(r) > 0 || result_doubt_is_unbounded(r);
 }
 
 bool result_may_depend_on(const struct result *r, enum result_doubt which)
 {
-	if (which == RESULT_DOUBT_ALL && is_unbounded(r))
+	if (which == RESULT_DOUBT_ALL && result_doubt_is_unbounded(r))
 		return true;
 	for (uint16_t i = 0; i < r->contests_len; i++)
 		if (!is_unaffected(&r->contests[i], which))
 			return true;
 	return false;
+}
+
+bool result_contest_may_depend(const struct result_contest *c)
+{
+	return result_doubt_is_unbounded(c->result) || !is_unaffected(c, RESULT_DOUBT_ALL);
 }

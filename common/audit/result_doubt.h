@@ -18,5 +18,9 @@ bool result_has_doubt(const struct result *r);
 /* Could these members have changed an outcome? True unless the rule proves that they could not.
  * The election must have been counted. */
 bool result_may_depend_on(const struct result *r, enum result_doubt which);
+/* The same for one contest, and all doubtful members. */
+bool result_contest_may_depend(const struct result_contest *c);
+/* Were ballots lost, or was voting interrupted? Nobody then knows how many members it concerns. */
+bool result_doubt_is_unbounded(const struct result *r);
 
 #endif

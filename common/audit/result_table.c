@@ -1,5 +1,5 @@
 /*
- * result_table.c: chooses and orders the rows and columns of a ranked count, and scales its bars.
+ * result_table.c: chooses and orders the rows and columns of a ranked count.
  */
 #include "common/audit/result.h"
 
@@ -49,7 +49,6 @@ void result_table_make(struct result_contest *c)
 		for (uint16_t i = 0; i <= t->options; i++) {
 			const uint64_t votes = i < t->options ? r->votes[t->row[i]] : r->quota;
 
-			t->longest = votes > t->longest ? votes : t->longest;
 			t->decimals = votes % c->count.one != 0 ? c->contest->rule->decimals : t->decimals;
 		}
 	}
@@ -63,12 +62,10 @@ void result_table_make(struct result_contest *c)
 static struct result_cell round_cell(const struct result_contest *c, uint16_t row, unsigned int s)
 {
 	const struct count *count = &c->count;
-	const struct count_round *r = &count->round[s], *before = s == 0 ? r : r - 1;
-	const uint64_t unit = c->table.decimals == 0 ? count->one : 1, longest = c->table.longest;
+	const struct count_round *r = &count->round[s];
+	const uint64_t unit = c->table.decimals == 0 ? count->one : 1;
 	struct result_cell cell = { 0 };
 
-	while (is_skipped(c, before))
-		before--;
 	if (row >= ROW_EXHAUSTED) {
 		cell.is_shown = count_has(c->table.summaries, row);
 		cell.figure = (row == ROW_EXHAUSTED ? r->exhausted :
@@ -77,14 +74,9 @@ static struct result_cell round_cell(const struct result_contest *c, uint16_t ro
 		cell.is_over_limit = s == 0;
 	} else if (row < c->contest->options_len && !c->is_passed_over[row]) {
 		cell.is_shown = count->eliminated_in[row] == 0 || count->eliminated_in[row] > s + 1;
-		cell.has_bar = cell.is_shown;
 		cell.figure = r->votes[row] / unit;
 		cell.wins = count_has(r->elected, row);
 		cell.is_eliminated = count_has(r->eliminated, row);
-		cell.bar = (unsigned int)(r->votes[row] * 1000 / longest);
-		cell.mark = (unsigned int)(r->quota * 1000 / longest);
-		if (before->votes[row] < r->votes[row])
-			cell.gain = cell.bar - (unsigned int)(before->votes[row] * 1000 / longest);
 	}
 	return cell;
 }

@@ -18,7 +18,6 @@ struct result_table {
 	uint16_t column[3 * RANKING_OPTIONS_MAX], columns;
 	bool has_transfers;                /* the rounds show more than the first choices */
 	unsigned int decimals;             /* 0 if all figures are whole votes */
-	uint64_t longest;                  /* the votes of a full bar, in the count's units */
 };
 
 struct result_cell {
@@ -26,8 +25,6 @@ struct result_cell {
 	uint64_t figure;             /* with the table's decimals */
 	bool wins, is_eliminated;    /* in this round or pair */
 	bool is_over_limit;          /* in the first round of a recount that leaves the option out */
-	bool has_bar;
-	unsigned int bar, gain, mark;   /* per mille: its length, its part that is new, the quota */
 };
 
 struct result_contest;

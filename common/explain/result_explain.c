@@ -4,9 +4,9 @@
  */
 #include "common/explain/result_explain.h"
 
-#include "common/audit/result_doubt.h"
 #include "common/audit/ties.h"
 #include "common/define/rule_words.h"
+#include "common/explain/result_events.h"
 #include "common/explain/result_rule_words.h"
 #include "common/explain/sentence.h"
 #include "common/words/digits.h"
@@ -363,49 +363,6 @@ void result_explain_remote(const struct result_sentences *to, const struct resul
 	end_paragraph(to);
 }
 
-static void explain_late(const struct result_sentences *to, const struct result *r, const char *tag)
-{
-	char places[DIGITS_TEXT], given[DIGITS_TEXT], voted[DIGITS_TEXT];
-
-	if (r->late.given == 0)
-		return;
-	say(to, "late-voters",
-	    words_count(tag, "%s place for late voters: %s added to the list, %s voted.",
-	                "%s places for late voters: %s added to the list, %s voted.", r->late.places),
-	    digits_text(places, tag, r->late.places, 0), digits_text(given, tag, r->late.given, 0),
-	    digits_text(voted, tag, r->late.voted, 0));
-}
-
-static void explain_removed(const struct result_sentences *to, const struct result *r,
-                            struct result_locale l)
-{
-	if (r->removed == 0)
-		return;
-	say(to, "removed", words_count(l.tag, "%u member was removed during the vote, and does not "
-	                               "count towards the turnout, a quorum or a majority.",
-	                               "%u members were removed during the vote, and do not count "
-	                               "towards the turnout, a quorum or a majority.", r->removed),
-	    r->removed);
-	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
-		if (c->is_changed_by_removals)
-			say(to, "removed-effect", words_in(l.tag, "That changed the outcome of “%s”."),
-			    result_title(c, l).text);
-	end_paragraph(to);
-}
-
-static void explain_papers(const struct result_sentences *to, const struct result *r,
-                           const char *tag)
-{
-	if (r->papers_received == 0)
-		return;
-	say(to, "papers", words_count(tag, "The tellers checked in %u paper ballot, and typed in %u.",
-	                              "The tellers checked in %u paper ballots, and typed in %u.",
-	                              r->papers_received), r->papers_received, r->papers_entered);
-	say(to, NULL, "%s", words_in(tag, "Only the tellers can confirm that this matches the "
-	                             "papers."));
-	end_paragraph(to);
-}
-
 void result_explain_claims(const struct result_sentences *to, const struct result *r,
                            struct result_locale l)
 {
@@ -423,50 +380,12 @@ void result_explain_claims(const struct result_sentences *to, const struct resul
 	end_paragraph(to);
 }
 
-static void explain_stated(const struct result_sentences *to, const struct result *r,
-                           const char *tag)
-{
-	char one[STATED_TEXT], all[STATED_COUNTS * STATED_TEXT + 1];
-	size_t at = 0;
-
-	for (enum stated_count i = 0; i < STATED_COUNTS; i++)
-		if ((i != STATED_REMOVED || r->stated.count[i] != r->removed) &&
-		    stated_sentence(one, &r->stated, i, tag)[0] != '\0')
-			at += (size_t)snprintf(all + at, sizeof(all) - at, " %s", one);
-	if (at > 0)
-		say(to, "stated", "%s%s", words_in(tag, "What the publisher says (not checked):"), all);
-}
-
-/* outcomes.md 10.7. */
-static void explain_doubt(const struct result_sentences *to, const struct result *r,
-                          const char *tag)
-{
-	if (r->contests_len > 0 && result_has_doubt(r))
-		say(to, "effect", "%s", result_may_depend_on(r, RESULT_DOUBT_ALL) ?
-		    words_in(tag, "The count does not rule out that the members concerned could have "
-		             "changed an outcome.") :
-		    words_in(tag, "Together, the members concerned could not have changed any outcome."));
-	end_paragraph(to);
-}
-
-void result_explain_voters(const struct result_sentences *to, const struct result *r,
-                           struct result_locale l)
-{
-	explain_late(to, r, l.tag);
-	end_paragraph(to);
-	explain_removed(to, r, l);
-	explain_papers(to, r, l.tag);
-	explain_stated(to, r, l.tag);
-	end_paragraph(to);
-	explain_doubt(to, r, l.tag);
-}
-
 void result_explain_election(const struct result_sentences *to, const struct result *r,
                              struct result_locale l)
 {
 	result_explain_claims(to, r, l);
 	result_explain_remote(to, r, l);
-	result_explain_voters(to, r, l);
+	result_events_explain(to, r, l);
 }
 
 /* --- joining the sentences into paragraphs --------------------------------------------------- */

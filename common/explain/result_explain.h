@@ -38,13 +38,11 @@ void result_explain_count(const struct result_sentences *to, const struct result
 void result_explain_ties(const struct result_sentences *to, const struct result_contest *c,
                          struct result_locale l);
 
-/* The three parts of result_explain_election: who held the election, where people could vote
- * online, and what happened to the list of voters, their codes and paper ballots. */
+/* Two parts of result_explain_election: who held the election, and where people could vote online.
+ * The third is in result_events.h. */
 void result_explain_claims(const struct result_sentences *to, const struct result *r,
                            struct result_locale l);
 void result_explain_remote(const struct result_sentences *to, const struct result *r,
-                           struct result_locale l);
-void result_explain_voters(const struct result_sentences *to, const struct result *r,
                            struct result_locale l);
 
 /* result_paragraphs returns callbacks that join sentences, and pass each paragraph to `to`. *p and

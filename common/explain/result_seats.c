@@ -144,6 +144,24 @@ static void explain_format7(const struct result_sentences *to, const struct resu
 
 /* --- the order of election, and vacant seats ------------------------------------------------- */
 
+/* ranked.md 7.3: names the round that ordered two who won together with equal votes. */
+static void explain_equal_winners(const struct result_sentences *to, const struct result_contest *c,
+                                  uint16_t a, uint16_t b, struct result_locale l)
+{
+	const struct count *count = &c->count;
+	unsigned int round = count->elected_in[a];
+
+	if (round != count->elected_in[b] || count_has(count->protected, a))
+		return;
+	while (round > 0 && count->round[round - 1].votes[a] == count->round[round - 1].votes[b])
+		round--;
+	if (round > 0 && round < count->elected_in[a] &&
+	    count->round[round - 1].votes[a] > count->round[round - 1].votes[b])
+		say(to, "order-round", words_in(l.tag, "%s finished level with %s, but had more votes in "
+		                                "round %u."),
+		    result_name(c, a, l).text, result_name(c, b, l).text, round);
+}
+
 static void explain_order(const struct result_sentences *to, const struct result_contest *c,
                           struct result_locale l)
 {
@@ -171,6 +189,8 @@ static void explain_order(const struct result_sentences *to, const struct result
 			say(to, "order-lot", words_in(l.tag, "%s and %s had equal votes, so an automatic lot "
 			                              "put them in this order."),
 			    result_name(c, order[i - 1], l).text, result_name(c, order[i], l).text);
+		if (has_won[order[i - 1]] && has_won[order[i]])
+			explain_equal_winners(to, c, order[i - 1], order[i], l);
 		end_paragraph(to);
 	}
 }

@@ -160,10 +160,8 @@ const char *result_table_caption(const struct result_contest *c, struct result_l
 	       words_in(l.tag, "How many voters ranked the name on the left above the name at the "
 	                "top.") :
 	       c->count.earlier_len > 0 ?
-	       words_in(l.tag, "Votes in each round of the last count. The line marks the quota for a "
-	                "seat, and newly gained votes are highlighted.") :
-	       words_in(l.tag, "Votes in each round. The line marks the quota for a seat, and newly "
-	                "gained votes are highlighted.");
+	       words_in(l.tag, "Votes in each round of the last count.") :
+	       words_in(l.tag, "Votes in each round.");
 }
 
 /* Returns the first option with one of these names, ignoring case, or MANIFEST_NONE. */

@@ -4,7 +4,8 @@
  */
 #include "common/print/print.h"
 
-#include "common/explain/result_words.h"
+#include "common/design/design.h"
+#include "common/explain/result_chart.h"
 #include "common/text/wordlist.h"
 #include "common/words/date.h"
 #include "common/words/digits.h"
@@ -12,7 +13,7 @@
 
 #include <stdio.h>
 
-enum { BARS = 4, LEAD_RGB = 0x174f86, OTHER_RGB = 0x6390b8, TRACK_RGB = 0xeef1f3 };
+enum { BARS = 4 };
 
 static const double LEFT = 11, WIDTH = 181, NAME_WIDTH = 50, SHARE_WIDTH = 30;
 
@@ -29,7 +30,7 @@ static void draw_head(struct pdf *p, const struct result_contest *c, struct resu
 	char text[2 * RESULT_TEXT], caption[RESULT_TEXT] = "", day[WORDS_DATE];
 
 	(void)pdf_fit(p, LEFT, 6, WIDTH, 6, &TITLE, result_title(c, l).text);
-	if (c->ways > 0)   /* way: unweighted or weighted */
+	if (c->ways > 0 && !c->table.has_transfers)   /* way: unweighted or weighted */
 		(void)result_caption(caption, c, &c->view[0], l);
 	(void)snprintf(text, sizeof(text), "%s, %s%s%s",
 	               bidi_isolate(c->result->manifest->title.in[l.names]).text,
@@ -39,14 +40,17 @@ static void draw_head(struct pdf *p, const struct result_contest *c, struct resu
 	(void)pdf_fit(p, LEFT, 18, WIDTH, 27, &HEADLINE, result_headline(text, c, l));
 }
 
-static void draw_bar(struct pdf *p, const struct picture *of, uint16_t option, double y)
+/* Unless the count has transfers, only the option of `bar` is set. */
+static void draw_bar(struct pdf *p, const struct picture *of, const struct result_bar *bar,
+                     double y)
 {
+	const uint16_t option = bar->option;
 	const struct pdf_type name = { .points = 15, .is_bold = result_is_leading(of->c, 0, option) };
 	static const struct pdf_type FIGURE = { .points = 18, .is_bold = true, .side = PDF_END };
 	const double bars = WIDTH - NAME_WIDTH - SHARE_WIDTH - 4;
 	const struct view *v = &of->c->view[0];
 	const uint64_t votes = result_votes(of->c, 0, option);
-	const unsigned int share = view_share(v, votes);
+	const unsigned int share = bar->ends > 0 ? bar->end[bar->ends - 1] : view_share(v, votes);
 	char text[RESULT_TEXT], digits[DIGITS_TEXT];
 
 	(void)pdf_fit(p, LEFT, y + 0.5, NAME_WIDTH - 2, 9.5, &name,
@@ -58,11 +62,12 @@ static void draw_bar(struct pdf *p, const struct picture *of, uint16_t option, d
 		                digits_text(digits, of->l.tag, votes, v->decimals));
 		return;
 	}
-	pdf_colour_bar(p, LEFT + NAME_WIDTH, y, bars, 8, TRACK_RGB);
+	pdf_colour_bar(p, LEFT + NAME_WIDTH, y, bars, 8, design_colour("wash"));
 	pdf_colour_bar(p, LEFT + NAME_WIDTH, y, bars * share / 1000, 8,
-	               name.is_bold ? LEAD_RGB : OTHER_RGB);
+	               design_colour(name.is_bold ? "accent" : "line"));
 	(void)snprintf(text, sizeof(text), "%s %%", digits_text(digits, of->l.tag, share, 1));
-	(void)pdf_write(p, LEFT + WIDTH - SHARE_WIDTH, y, SHARE_WIDTH, &FIGURE, text);
+	(void)pdf_write(p, LEFT + WIDTH - SHARE_WIDTH, y, SHARE_WIDTH, &FIGURE,
+	                of->c->table.has_transfers ? bar->votes : text);
 }
 
 static void draw(struct pdf *p, void *ctx)
@@ -75,8 +80,13 @@ static void draw(struct pdf *p, void *ctx)
 	char words[WORDLIST_TEXT];
 
 	draw_head(p, of->c, of->l);
-	for (uint16_t i = 0; i < len && i < BARS; i++)
-		draw_bar(p, of, order[i], 47 + 10.5 * i);
+	for (uint16_t i = 0; i < len && i < BARS; i++) {
+		struct result_bar bar = { .option = order[i] };
+
+		if (of->c->table.has_transfers)
+			result_chart_bar(&bar, of->c, i, of->l.tag);
+		draw_bar(p, of, &bar, 47 + 10.5 * i);
+	}
 	pdf_mark(p, LEFT, 92, 9, m->rehearsal || of->c->is_annulled ? PDF_NEITHER : PDF_YES);
 	(void)pdf_fit(p, LEFT + 12, 93.5, 105, 8, &CHECKED, m->rehearsal ?
 	              words_in(of->l.tag, "REHEARSAL: this is not an election.") :

@@ -8,6 +8,7 @@
  */
 #include "common/print/result_impl.h"
 
+#include "common/explain/result_events.h"
 #include "common/office/key_holders.h"
 #include "common/office/sign_in_name.h"
 #include "common/text/wordlist.h"
@@ -22,8 +23,8 @@
 
 static void say_verdict(struct pdf *p, const struct result_sheet *s)
 {
-	static const struct pdf_type VERDICT = { .points = 15, .is_bold = true };
-	const double mark = 13, code = 27, wide = pdf_wide(p) - code;
+	static const struct pdf_type VERDICT = { .points = 12, .is_bold = true };
+	const double mark = 9, code = 27, wide = pdf_wide(p) - code;
 	char day[WORDS_DATE], digits[PIECE_DIGITS];   /* digits: the fingerprint in hex */
 	double x = pdf_left(p), y = pdf_y(p);
 
@@ -149,9 +150,11 @@ static void say_reports(struct pdf *p, const struct result_sheet *s)
 
 		if (r->type == TX_EVIDENCE || r->is_proven)
 			proofs++;
+		else if (result_events_note(s->m, r) != NULL)
+			pdf_format(p, &PDF_TEXT, words_in(s->tag, "Note from the organiser, %s"),
+			           result_events_note(s->m, r));
 		else if (s->risk.is_remote && r->by.role == PARTY_OFFICER && r->text[0] != '\0')
-			pdf_format(p, &PDF_TEXT, words_in(s->tag, "Note in the public record: %s"),
-			           r->text + (strncmp(r->text, "other: ", 7) == 0 ? 7 : 0));
+			pdf_format(p, &PDF_TEXT, words_in(s->tag, "Note in the public record: %s"), r->text);
 		else
 			claims++;
 	}
@@ -314,6 +317,7 @@ static void say_summary(struct pdf *p, struct result_sheet *s)
 	s->has_overflowed = false;
 	pdf_reserve(p, (struct pdf_reserve){ signed_height(p, s) + (is_continued ? NOTE_HEIGHT : 0),
 	                                     sign_overflowing_page, s });
+	result_preamble(p, s);
 	if (!is_continued)
 		result_outcomes(p, s, 0);
 	result_events(p, s);
@@ -341,9 +345,11 @@ static void draw(struct pdf *p, void *ctx)
 	const struct result_sentences remarks = result_paragraphs(&paragraph, &soft);
 	double below = signed_height(p, s) + (s->is_picture ? 0 : REST_HEIGHT);
 
+	if (s->has_summary && s->m->claims.organisation != NULL)
+		pdf_masthead(p, s->m->claims.organisation);
 	say_verdict(p, s);
-	pdf_heading(p, words_in(s->tag, "Results"));
 	if (s->has_summary) {
+		pdf_space(p, 4);
 		say_summary(p, s);
 		if (needs_other_layout(s))
 			return;
@@ -352,6 +358,7 @@ static void draw(struct pdf *p, void *ctx)
 		pdf_heading(p, words_in(s->tag, "The count"));
 		result_explain_remote(&remarks, s->result, l);
 	} else {
+		pdf_heading(p, words_in(s->tag, "Results"));
 		result_decisions(&(struct result_lines){ say_strong, p }, s->result, l);
 		result_explain_election(&remarks, s->result, l);
 	}

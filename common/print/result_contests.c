@@ -6,6 +6,8 @@
  */
 #include "common/print/result_impl.h"
 
+#include "common/design/design.h"
+#include "common/explain/result_chart.h"
 #include "common/explain/result_rule_words.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
@@ -14,7 +16,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { GAP = 8, SAY_BYTES = 512, UNITS_NAMED = 4, ROUND_WIDTH = 19 };
+enum { GAP = 8, SAY_BYTES = 512, UNITS_NAMED = 4, ROUND_WIDTH = 19, SHARE_WIDTH = 14 };
 
 struct layout {
 	struct pdf *p;
@@ -120,12 +122,17 @@ static void caption_line(void *ctx, const char *text)
 
 /* --- rows ------------------------------------------------------------------------------------ */
 
+static uint32_t bar_colour(const struct layout *l, bool is_dark)
+{
+	return is_dark ? pdf_accent(l->p) : design_colour("line");
+}
+
 /* Draws one row: a name, a bar, a count and a percentage.  `whole` is the base of the percentage;
  * with 0, neither percentage nor bar is drawn. */
 static void row(struct layout *l, const char *name, uint64_t count, const struct view *v,
                 uint64_t whole, bool is_dark)
 {
-	const double wide = column_wide(l), count_wide = 17, share_wide = 14;
+	const double wide = column_wide(l), count_wide = 17, share_wide = SHARE_WIDTH;
 	const double name_wide = wide * (l->columns == 1 ? 0.42 : 0.5);
 	const double bars = wide - name_wide - count_wide - share_wide - 2;
 	double high = pdf_measure(l->p, name_wide, &NAME, name), x, down = pdf_baseline(l->p);
@@ -141,8 +148,8 @@ static void row(struct layout *l, const char *name, uint64_t count, const struct
 	if (l->draws && count > 0 && whole > 0) {
 		double bar = bars * share / 1000.0;
 
-		pdf_bar(l->p, x + name_wide + 1, l->y + 0.9, bar < 0.4 ? 0.4 : bar, 2.8,
-		        is_dark ? 0.2 : 0.65);
+		pdf_colour_bar(l->p, x + name_wide + 1, l->y + 0.9, bar < 0.4 ? 0.4 : bar, 2.8,
+		               bar_colour(l, is_dark));
 	}
 	put(l, x + wide - share_wide - count_wide, count_wide, &COUNT,
 	    digits_text(text, l->s->tag, count, v->decimals));
@@ -230,6 +237,47 @@ static void total(struct layout *l, unsigned int way)   /* way: unweighted or we
 	line(l, &CAPTION, result_shares(text, v, l->s->tag));
 }
 
+static void chart_row(struct layout *l, const struct result_bar *bar)
+{
+	const double wide = column_wide(l), name_wide = 0.42 * wide, votes_wide = 17;
+	const double scale = (wide - name_wide - votes_wide - SHARE_WIDTH - 2) / 1000;
+	char name[RESULT_TEXT];
+	const double high = pdf_measure(l->p, name_wide, &NAME,
+	                                result_labelled_name(name, l->c, bar->option, l->locale));
+	double x;
+
+	need(l, high);
+	x = column_left(l) + name_wide + 1;
+	put(l, column_left(l), name_wide, &NAME, name);
+	put(l, column_left(l) + wide - SHARE_WIDTH - votes_wide, votes_wide, &COUNT, bar->votes);
+	if (l->draws && bar->ends > 0) {
+		pdf_colour_bar(l->p, x, l->y + 0.9, bar->end[bar->ends - 1] * scale, 2.8,
+		               bar_colour(l, result_is_leading(l->c, 0, bar->option)));
+		for (unsigned int i = 0; i + 1 < bar->ends; i++)
+			pdf_bar(l->p, x + bar->end[i] * scale - 0.15, l->y + 0.8, 0.3, 3, 1);
+		pdf_bar(l->p, x + bar->quota * scale - 0.15, l->y, 0.3, high + 0.3, 0);
+	}
+	go_down(l, high + 0.3);
+}
+
+static void chart(struct layout *l)
+{
+	const struct view *v = &l->c->view[0];
+	char text[RESULT_TEXT], number[DIGITS_TEXT];
+	struct result_bar bar;
+
+	(void)snprintf(text, sizeof(text), words_count(l->s->tag, "%s ballot", "%s ballots",
+	               v->ballots), digits_text(number, l->s->tag, v->ballots, 0));
+	line(l, &CAPTION, v->is_told ? text : "");
+	for (uint16_t i = 0; i < l->c->table.options; i++) {
+		result_chart_bar(&bar, l->c, i, l->s->tag);
+		chart_row(l, &bar);
+	}
+	row_blank(l, v);
+	line(l, &CAPTION, result_chart_caption(text, l->c, l->s->tag));
+	go_down(l, 2);
+}
+
 /* In a contest with open lists (panachage), draws each list's total above the candidates' rows. */
 static void lists(struct layout *l)
 {
@@ -305,18 +353,11 @@ static double grid_cell(const struct layout *l, uint16_t row, uint16_t column, d
 	const struct result_cell cell = result_cell(l->c, row, column);
 	const char *note = result_cell_note(l->c, row, cell, l->locale);
 	const struct pdf_type *type = cell.wins ? &WINNER : &HEADING;
-	const double wide = cell_wide(l), scale = (wide - 2) / 1000, y = l->y + 3.6;
-	const double high = cell.has_bar ? 6 : 0;
+	const double wide = cell_wide(l), high = cell.is_shown ? 3.6 : 0;
 	char text[DIGITS_TEXT];
 
 	if (draws && cell.is_shown)
 		put(l, x, wide, &SMALL, digits_text(text, l->s->tag, cell.figure, l->c->table.decimals));
-	if (draws && cell.has_bar) {
-		pdf_bar(l->p, x + 2, y, wide - 2, 1.5, 0.93);
-		pdf_bar(l->p, x + 2, y, (cell.bar - cell.gain) * scale, 1.5, 0.65);
-		pdf_bar(l->p, x + 2 + (cell.bar - cell.gain) * scale, y, cell.gain * scale, 1.5, 0.3);
-		pdf_bar(l->p, x + 1.85 + cell.mark * scale, y - 0.4, 0.3, 2.3, 0);
-	}
 	if (note[0] == '\0')
 		return high;
 	if (draws)
@@ -405,7 +446,9 @@ static void contest(struct layout *l, const struct result_contest *c)
 	if (l->has_details && !l->s->has_summary)
 		result_notices(&captions, c, l->locale);
 	lists(l);
-	for (unsigned int w = 0; w < c->ways; w++)
+	if (c->table.has_transfers)
+		chart(l);
+	for (unsigned int w = 0; !c->table.has_transfers && w < c->ways; w++)
 		total(l, w);
 	if (l->has_details || c->ways == 0)
 		details(l);
@@ -413,7 +456,7 @@ static void contest(struct layout *l, const struct result_contest *c)
 		result_explain_count(&sentences, c, l->locale);
 	else if (l->has_details || !c->has_rounds)
 		result_explain(&captions, c, l->locale);
-	go_down(l, 2.5);
+	go_down(l, l->s->has_summary ? 6 : 2.5);
 }
 
 /* Lays out all contests, drawing them only if `draws`.  Returns the number of page breaks. */

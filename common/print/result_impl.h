@@ -12,8 +12,8 @@
 /* The layouts of the page that officials sign. The first that fits is used. */
 enum result_layout {
 	LAYOUT_ROOMY,
-	LAYOUT_COMPACT,     /* smaller type, and lines instead of headings */
-	LAYOUT_CONTINUED    /* the same, with the turnout and irregularities before the outcomes */
+	LAYOUT_COMPACT,     /* smaller type and spacing */
+	LAYOUT_CONTINUED    /* the same, with the table of events before the outcomes */
 };
 
 struct result_sheet {
@@ -40,7 +40,9 @@ double result_say(struct pdf *p, double x, double y, double wide, const struct p
 void result_contests(struct pdf *p, const struct result_sheet *s, double bottom);
 /* Draws each contest's outcome and totals, and leaves `room` millimetres below the last. */
 void result_outcomes(struct pdf *p, const struct result_sheet *s, double room);
-/* Draws the turnout and whatever was irregular. */
+/* Draws the turnout, a common quorum, and the decisions after the count. */
+void result_preamble(struct pdf *p, const struct result_sheet *s);
+/* Draws the table of what happened during the election. */
 void result_events(struct pdf *p, const struct result_sheet *s);
 /* Draws the adopted texts, the voting period, and who held the vote. */
 void result_background(struct pdf *p, const struct result_sheet *s);

@@ -5,6 +5,9 @@
 #include "common/print/result_impl.h"
 
 #include "common/audit/ties.h"
+#include "common/design/design.h"
+#include "common/explain/result_chart.h"
+#include "common/explain/result_events.h"
 #include "common/words/date.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
@@ -13,15 +16,18 @@
 #include <string.h>
 
 struct style {
-	struct pdf_type outcome, title, text;
+	struct pdf_type outcome, title, text, small;
+	double spacing;      /* millimetres, added after each paragraph */
 	double title_room;   /* millimetres, to keep a title with what follows it */
 };
 
 static const struct style ROOMY = {
-	{ .points = 12, .is_bold = true }, { .points = 10, .is_bold = true }, { .points = 10 }, 20
+	{ .points = 13, .is_bold = true }, { .points = 10, .is_bold = true }, { .points = 10 },
+	{ .points = 9, .is_soft = true }, 0, 20
 };
 static const struct style COMPACT = {
-	{ .points = 10, .is_bold = true }, { .points = 9, .is_bold = true }, { .points = 9 }, 11
+	{ .points = 11, .is_bold = true }, { .points = 9, .is_bold = true }, { .points = 9 },
+	{ .points = 8, .is_soft = true }, -1.3, 11
 };
 
 static const struct style *style_of(const struct result_sheet *s)
@@ -47,70 +53,61 @@ struct minutes {
 	struct pdf *p;
 	struct result_locale l;
 	const struct style *style;
+	const char *topic;                   /* of the current row of events */
 };
+
+static void put(const struct minutes *m, const struct pdf_type *type, const char *text)
+{
+	if (text[0] == '\0')
+		return;
+	pdf_paragraph(m->p, type, text);
+	pdf_space(m->p, m->style->spacing);
+}
 
 static void draw_line(void *minutes, const char *text)
 {
 	const struct minutes *m = minutes;
 
-	pdf_paragraph(m->p, &m->style->text, text);
+	put(m, &m->style->text, text);
 }
 
-static void draw_heading(void *minutes, const char *text)
+static void draw_rule(struct pdf *p, double space)
 {
-	const struct minutes *m = minutes;
-
-	if (m->style == &COMPACT) {
-		pdf_bar(m->p, pdf_left(m->p), pdf_y(m->p), pdf_wide(m->p), 0.15, 0.75);
-		pdf_space(m->p, 1);
-		return;
-	}
-	pdf_need(m->p, 1.7 * m->style->title_room);   /* a title may follow */
-	pdf_heading(m->p, text);
-}
-
-static void draw_contest(void *minutes, const struct result_contest *c, const char *fact)
-{
-	const struct minutes *m = minutes;
-
-	if (fact == NULL)
-		return;
-	pdf_need(m->p, m->style->title_room);
-	pdf_paragraph(m->p, &m->style->title, result_title(c, m->l).text);
-}
-
-static void draw_adopted(void *minutes, const char *text)
-{
-	long_text(((struct minutes *)minutes)->p, text);
+	pdf_colour_bar(p, pdf_left(p), pdf_y(p) + space, pdf_wide(p), 0.2, design_colour("line"));
+	pdf_space(p, 2 * space);
 }
 
 /* Gives the totals of winners and tied options, or of all options if there are few, as in a
  * motion, or if nobody won. */
-static void draw_totals(struct pdf *p, const struct pdf_type *type, const struct result_contest *c,
-                        unsigned int way, struct result_locale l)
+static void draw_totals(struct minutes *m, const struct result_contest *c, unsigned int way)
 {
 	uint16_t order[LIMIT_OPTIONS], len = result_order(c, way, order);
 	const bool shows_all = len <= 3 || c->outcome.elected + c->outcome.tied == 0;
-	char text[2 * RESULT_TEXT], name[RESULT_TEXT], votes[DIGITS_TEXT];
+	char text[2 * RESULT_TEXT], name[RESULT_TEXT];
 	size_t at = 0;
 
-	if (result_caption(text, c, &c->view[way], l)[0] != '\0')
-		pdf_paragraph(p, &PDF_SOFT, text);
+	if (!c->table.has_transfers)
+		put(m, &m->style->small, result_caption(text, c, &c->view[way], m->l));
 	for (uint16_t i = 0; i < len; i++) {
-		if (!shows_all && !result_is_leading(c, way, order[i]) &&
-		    ties_prospect(c, order[i]) != TIE_WINS_ANYWAY)
+		struct result_bar bar = { .option = order[i] };
+
+		if (c->table.has_transfers)
+			result_chart_bar(&bar, c, i, m->l.tag);
+		else
+			(void)digits_text(bar.votes, m->l.tag, result_votes(c, way, order[i]),
+			                  c->view[way].decimals);
+		if (bar.votes[0] == '\0' || (!shows_all && !result_is_leading(c, way, bar.option) &&
+		                             ties_prospect(c, bar.option) != TIE_WINS_ANYWAY))
 			continue;
 		if (at > RESULT_TEXT / 2) {
-			pdf_paragraph(p, type, text);
+			draw_line(m, text);
 			at = 0;
 		}
 		at += (size_t)snprintf(text + at, sizeof(text) - at, "%s%s:\u00a0%s", at == 0 ? "" : " · ",
-		                       result_labelled_name(name, c, order[i], l),
-		                       digits_text(votes, l.tag, result_votes(c, way, order[i]),
-		                                   c->view[way].decimals));
+		                       result_labelled_name(name, c, bar.option, m->l), bar.votes);
 	}
 	if (at > 0)
-		pdf_paragraph(p, type, text);
+		draw_line(m, text);
 }
 
 static void draw_outcome(struct pdf *p, const struct result_sheet *s,
@@ -118,7 +115,6 @@ static void draw_outcome(struct pdf *p, const struct result_sheet *s,
 {
 	const struct result_locale l = { s->language, s->tag };
 	const struct style *style = style_of(s);
-	const double tighter = style == &COMPACT ? -1.5 : 0;
 	struct minutes m = { .p = p, .l = l, .style = style };
 	const struct result_lines lines = { draw_line, &m };
 	const struct result_sentences sentences = result_paragraphs(&m.paragraph, &lines);
@@ -126,14 +122,19 @@ static void draw_outcome(struct pdf *p, const struct result_sheet *s,
 
 	(void)result_headline(text, c, l);
 	pdf_need(p, pdf_measure(p, pdf_wide(p), &style->outcome, text) + style->title_room + room);
-	pdf_space(p, 1);
-	pdf_paragraph(p, &PDF_SOFT, result_title(c, l).text);
-	pdf_space(p, tighter);
-	pdf_paragraph(p, &style->outcome, text);
-	pdf_space(p, tighter);
-	result_explain_seats(&sentences, c, l);
+	draw_rule(p, 1.5);
+	put(&m, &PDF_SOFT, result_title(c, l).text);
+	put(&m, &style->outcome, text);
 	for (unsigned int way = 0; way < c->ways; way++)
-		draw_totals(p, &style->text, c, way, l);
+		draw_totals(&m, c, way);
+	result_explain_seats(&sentences, c, l);
+	if (!s->has_summary)
+		return;
+	if (!result_has_one_quorum(s->result, l))
+		result_explain_quorum(&sentences, c, l);
+	result_explain_ties(&sentences, c, l);
+	result_notices(&lines, c, l);
+	put(&m, &style->small, result_events_effect(text, c, l.tag));
 }
 
 void result_outcomes(struct pdf *p, const struct result_sheet *s, double room)
@@ -165,33 +166,81 @@ static void draw_period(struct pdf *p, const struct result_sheet *s)
 		           earlier), earlier, words_moment_here(to, s->tag, (uint32_t)s->day->notice_time));
 }
 
-static void draw_summary(struct pdf *p, const struct result_sheet *s, bool is_signed)
+void result_preamble(struct pdf *p, const struct result_sheet *s)
 {
-	struct minutes m = { .p = p, .l = { s->language, s->tag },
-	                     .style = is_signed ? style_of(s) : &ROOMY };
+	struct minutes m = { .p = p, .l = { s->language, s->tag }, .style = style_of(s) };
 	const struct result_lines lines = { draw_line, &m };
-	const struct result_summary summary = { result_paragraphs(&m.paragraph, &lines), draw_heading,
-	                                        draw_contest, draw_adopted };
+	const struct result_sentences sentences = result_paragraphs(&m.paragraph, &lines);
+	char text[RESULT_TEXT];
 
-	if (is_signed) {
-		result_decisions(&lines, s->result, m.l);
-		result_summarise_events(&summary, s->result, m.l, false);
-		return;
-	}
-	result_summarise_adopted(&summary, s->result, m.l);
-	if (s->risk.is_remote)
-		draw_period(p, s);
-	result_explain_claims(&summary.sentences, s->result, m.l);
+	put(&m, &m.style->title, result_turnout(text, s->result, s->tag));
+	if (result_has_one_quorum(s->result, m.l))
+		result_explain_quorum(&sentences, s->result->contests, m.l);
+	result_decisions(&lines, s->result, m.l);
+}
+
+static void draw_source(void *minutes, const char *heading, bool is_stated)
+{
+	const struct minutes *m = minutes;
+
+	(void)is_stated;   /* the heading says so */
+	pdf_need(m->p, m->style->title_room);
+	pdf_space(m->p, 1);
+	put(m, &m->style->small, heading);
+}
+
+static void set_topic(void *minutes, const char *name)
+{
+	((struct minutes *)minutes)->topic = name;
+}
+
+static void draw_event(void *minutes, const char *text)
+{
+	const struct minutes *m = minutes;
+	struct pdf *p = m->p;
+	const double indent = 32, wide = pdf_wide(p) - indent;
+	const double high = pdf_measure(p, wide, &m->style->text, text);
+
+	pdf_need(p, high + 1);
+	draw_rule(p, 0.5);
+	(void)pdf_fit(p, pdf_left(p), pdf_y(p), indent - 2, high, &m->style->title, m->topic);
+	pdf_space(p, pdf_write(p, pdf_left(p) + indent, pdf_y(p), wide, &m->style->text, text));
 }
 
 void result_events(struct pdf *p, const struct result_sheet *s)
 {
-	draw_summary(p, s, true);
+	struct minutes m = { .p = p, .l = { s->language, s->tag }, .style = style_of(s) };
+	const struct result_lines lines = { draw_event, &m };
+	const struct result_events rows = { result_paragraphs(&m.paragraph, &lines), draw_source,
+	                                    set_topic };
+
+	pdf_space(p, 3);
+	if (!result_has_events(s->result))
+		return;
+	pdf_need(p, 2 * m.style->title_room);
+	put(&m, &m.style->outcome, words_in(s->tag, "What happened during the election"));
+	result_events_list(&rows, s->result, m.l);
+	pdf_space(p, 2);
 }
 
 void result_background(struct pdf *p, const struct result_sheet *s)
 {
-	draw_summary(p, s, false);
+	const struct result *r = s->result;
+	struct minutes m = { .p = p, .l = { s->language, s->tag }, .style = &ROOMY };
+	const struct result_lines lines = { draw_line, &m };
+	const struct result_sentences sentences = result_paragraphs(&m.paragraph, &lines);
+
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
+		if (result_adopted_text(c, m.l) == NULL)
+			continue;
+		pdf_heading(p, words_in(s->tag, "Adopted text"));
+		put(&m, &ROOMY.title, result_title(c, m.l).text);
+		result_notices(&lines, c, m.l);   /* so that nobody copies the text without them */
+		long_text(p, result_adopted_text(c, m.l));
+	}
+	if (s->risk.is_remote)
+		draw_period(p, s);
+	result_explain_claims(&sentences, r, m.l);
 }
 
 /* --- the appendix ---------------------------------------------------------------------------- */

@@ -1313,6 +1313,13 @@ components:
         unreached: {type: integer, description: Members who got no code and sent no paper.}
         loss: {type: string, description: Present if a restore may have lost votes.}
         notes: {type: array, items: {type: string}, description: Sentences on the whole election.}
+        events:
+          type: array
+          description: What happened during the election, as a table for people.
+          items:
+            type: object
+            required: [source, topic, text]
+            properties: {source: {type: string}, topic: {type: string}, text: {type: string}}
         questions:
           type: array
           items:
@@ -1321,6 +1328,25 @@ components:
             properties:
               text: {type: string}
               lines: {type: array, items: {type: string}, description: The outcome in sentences.}
+              summary: {type: array, items: {type: string}, description: To show with the figures.}
+              chart:
+                type: object
+                description: With STV. `quota` and each round's `ends` are thousandths of its width.
+                required: [bars, rounds, quota, caption]
+                properties:
+                  rounds: {type: array, items: {type: integer}, description: Those that `lines` show.}
+                  quota: {type: integer}
+                  caption: {type: string}
+                  bars:
+                    type: array
+                    items:
+                      type: object
+                      required: [option, votes, note, ends]
+                      properties:
+                        option: {type: integer}
+                        votes: {type: string}
+                        note: {type: string}
+                        ends: {type: array, items: {type: integer}}
               adopted: {type: string, description: The text of a motion that was carried.}
               blank: {type: integer}
               needed: {type: integer, description: The votes that the majority required.}

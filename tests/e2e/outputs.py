@@ -320,16 +320,30 @@ def check_headline(e, x):
         contains("the wall", "".join(wall), x.names[o])
 
 
+def check_chart(e, x, option, row):
+    """Under Gregory's rule, votes grow until the option wins or is out, so the most decided."""
+    votes = max(r.get(option, 0) for r in x.rounds)
+    same(f"the chart's row {row} for {votes} votes",
+         (abs(float(row[-1]) - float(votes)) < .00501, len(row[-1].partition(".")[2]) <= 2),
+         (True, True))
+    contains("the sheet", re.sub(r"\([a-z\s]+\)", "", e.sheet), x.names[option] + row[-1])
+
+
 def check_page_and_sheet(e, x):
     rows = e.page.rows.get(f"c{x.index}", [])
+    has_chart = len(x.rounds) > 1
+    for o in x.standing if has_chart else []:
+        check_chart(e, x, o, next(row for row in rows if row[:1] == [isolated(x.names[o])]))
     for o, votes in x.votes.items():
-        row = next(row for row in rows if row[:1] == [isolated(x.names[o])])
+        row = [row for row in rows if row[:1] == [isolated(x.names[o])]][
+            has_chart and o in x.standing]
         label = LABELS.get(x.status[o], "annulled" * (x.status[o] == "annulled" and
                                                       not x.is_annulled))
         cells = [cell.replace(" after a tie", "") for cell in row[1:] if "%" not in cell]
         same(f"the page's row {row}", cells, [label] * bool(label) + [str(votes)])
-        contains("the sheet", e.sheet, f"{x.names[o]} {f'({row[1]})' if label else ''} {votes}")
-    for name, figures in round_figures(x) if len(x.rounds) > 1 else []:
+        if not has_chart:
+            contains("the sheet", e.sheet, f"{x.names[o]} {f'({row[1]})' if label else ''} {votes}")
+    for name, figures in round_figures(x) if has_chart else []:
         row = [row for row in rows if row[:1] == [isolated(name)]][-1]
         same("the page's rounds", [cell for cell in row[1:] if cell[0].isdigit()], figures)
         # A winner's label follows that round's figure. After three rounds, a new block may begin.

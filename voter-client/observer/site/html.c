@@ -181,6 +181,22 @@ void html_section(const struct site *s, const char *id)
 	            "<h2 id=\"h-%s\">", id, id, id);
 }
 
+void html_small(const struct site *s, const char *class, const char *text)
+{
+	if (text[0] == '\0')
+		return;
+	html_format(s, " <small class=\"%s\">", class);
+	html_text(s, text);
+	html(s, "</small>");
+}
+
+void html_details(const struct site *s, const char *label)
+{
+	html(s, "<details class=\"fold\"><summary>");
+	html_text(s, label);
+	html(s, "</summary>\n");
+}
+
 static bool has_folds(const struct site *s)
 {
 	return s->has_summary && s->a->verdict == AUDIT_GOOD;
@@ -188,11 +204,8 @@ static bool has_folds(const struct site *s)
 
 void html_fold(const struct site *s, const char *label)
 {
-	if (!has_folds(s))
-		return;
-	html(s, "<details class=\"fold\"><summary>");
-	html_text(s, label);
-	html(s, "</summary>\n");
+	if (has_folds(s))
+		html_details(s, label);
 }
 
 void html_fold_end(const struct site *s)

@@ -3,6 +3,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/design/design.h"
 #include "common/words/words.h"
 
 #include <stdlib.h>
@@ -84,6 +85,7 @@ void site_head(const struct site *s)
 	html(s, "</title>\n");
 	preview(s);
 	html(s, "<style>\n");
+	html(s, design_tokens);
 	html(s, site_style);
 	html_format(s, "</style>\n</head>\n<body%s>\n",
 	            s->a->verdict == AUDIT_GOOD || s->live != NULL ? "" : " class=\"unsure\"");
@@ -106,7 +108,7 @@ void site_head(const struct site *s)
 /* The collapsible sections below the results. Reported problems stay outside them, in view. */
 static void details(const struct site *s)
 {
-	const bool has_problem = s->a->reports_len + s->a->incidents_len > 0;
+	const bool has_problem = s->a->reports_len + s->a->incidents_len > site_notes(s);
 
 	html_fold(s, words_in(s->tag, "What you have to take on trust"));
 	if (s->a->verdict == AUDIT_GOOD)

@@ -1,24 +1,57 @@
 /*
- * ranked.c: the table of a ranked count: its rounds, or its pairwise comparisons.
- *
- * Each bar shows the votes, with this round's gain in another colour and a line at the quota. The
- * text gives the same information.
+ * ranked.c: the chart of a count in rounds, and the table of its rounds or of pairwise comparisons.
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/explain/result_chart.h"
+#include "common/explain/result_rule_words.h"
 #include "common/words/words.h"
 
-static void draw_bar(const struct site *s, struct result_cell cell)
+static void draw_line(const struct site *s, const char *class, unsigned int x)
 {
-	const unsigned int old = cell.bar - cell.gain;
+	html_format(s, "<line class=\"%s\" x1=\"%u.%u%%\" x2=\"%u.%u%%\" y1=\"-30%%\" y2=\"130%%\"/>",
+	            class, x / 10, x % 10, x / 10, x % 10);
+}
 
-	html_format(s, "<svg class=\"bar\" aria-hidden=\"true\"><rect width=\"%u.%u%%\"/>", old / 10,
-	            old % 10);
-	if (cell.gain > 0)
-		html_format(s, "<rect class=\"rest\" x=\"%u.%u%%\" width=\"%u.%u%%\"/>", old / 10,
-		            old % 10, cell.gain / 10, cell.gain % 10);
-	html_format(s, "<line x1=\"%u.%u%%\" x2=\"%u.%u%%\" y2=\"100%%\"/></svg>", cell.mark / 10,
-	            cell.mark % 10, cell.mark / 10, cell.mark % 10);
+static void draw_bar(const struct site *s, const struct result_bar *bar)
+{
+	const unsigned int first = bar->end[0], gain = bar->end[bar->ends - 1] - first;
+
+	html_format(s, "<tr class=\"line\" aria-hidden=\"true\"><td colspan=\"2\"><svg class=\"bar\" "
+	            "aria-hidden=\"true\"><rect width=\"%u.%u%%\"/><rect x=\"%u.%u%%\" "
+	            "width=\"%u.%u%%\"/>", first / 10, first % 10, first / 10, first % 10, gain / 10,
+	            gain % 10);
+	for (unsigned int i = 0; i + 1 < bar->ends; i++)
+		draw_line(s, "step", bar->end[i]);
+	draw_line(s, "quota", bar->quota);
+	html(s, "</svg></td></tr>\n");
+}
+
+void site_chart(const struct site *s, const struct result_contest *c)
+{
+	char text[RESULT_TEXT];
+	struct result_bar bar;
+
+	html(s, "<table class=\"bars chart\"><thead class=\"vh\"><tr><th scope=\"col\">");
+	html_text(s, words_in(s->tag, "Choice"));
+	html(s, "</th><th scope=\"col\">");
+	html_text(s, words_in(s->tag, "Votes"));
+	html(s, "</th></tr></thead>\n<tbody>\n");
+	for (uint16_t i = 0; i < c->table.options; i++) {
+		result_chart_bar(&bar, c, i, s->tag);
+		html_format(s, "<tr%s data-fact=\"chart\"><th scope=\"row\">",
+		            result_is_leading(c, 0, bar.option) ? " class=\"top\"" : "");
+		html_in(s, &c->contest->options[bar.option].name);
+		html_small(s, "facts", result_facts(text, c, bar.option, site_locale(s)));
+		html_small(s, "status", result_label(c, bar.option, site_locale(s)));
+		html_small(s, "facts nb", bar.note);
+		html_format(s, "</th><td class=\"pc\">%s</td></tr>\n", bar.votes);
+		if (bar.ends > 0)
+			draw_bar(s, &bar);
+	}
+	html(s, "</tbody></table>\n<p class=\"blankline\">");
+	html_fact(s, "chart-quota", "%s", result_chart_caption(text, c, s->tag));
+	html(s, "</p>\n");
 }
 
 static void draw_cell(const struct site *s, const struct result_contest *c, uint16_t row,
@@ -33,11 +66,8 @@ static void draw_cell(const struct site *s, const struct result_contest *c, uint
 		html_say(s, words_in(s->tag, "Round %u"), column + 1);
 		html(s, "\">");
 	}
-	if (cell.has_bar)
-		draw_bar(s, cell);
 	if (cell.is_shown)
-		html_format(s, cell.has_bar ? "<span>%s</span>" : "%s",
-		            html_number(text, s, cell.figure, c->table.decimals));
+		html(s, html_number(text, s, cell.figure, c->table.decimals));
 	if (cell.is_eliminated) {
 		html_say(s, "✗ %s", note);
 	} else if (note[0] != '\0') {

@@ -128,7 +128,7 @@ static void block(const struct site *s, bool proofs, size_t count)
 	for (size_t i = 0; i < s->a->reports_len; i++) {
 		const struct audit_report *r = &s->a->reports[i];
 
-		if (is_proof(r) != proofs)
+		if (is_proof(r) != proofs || site_note(s, r) != NULL)
 			continue;
 		html(s, "<li data-fact=\"report\">");
 		one(s, r);
@@ -263,7 +263,8 @@ static void anomalies(const struct site *s)
 static void sentence(const struct site *s, size_t proofs, size_t claims)
 {
 	if (proofs + claims == 0) {
-		html_say(s, words_in(s->tag, "Nobody reported a problem."));
+		html_text(s, site_notes(s) == 0 ? words_in(s->tag, "Nobody reported a problem.") :
+		          words_in(s->tag, "Apart from the organiser’s notes, there are no reports."));
 		if (s->a->incidents_len > 0) {
 			html(s, " ");
 			html_say(s, words_in(s->tag, "However, some figures do not match."));
@@ -292,12 +293,12 @@ void site_reports(const struct site *s)
 
 	for (size_t i = 0; i < s->a->reports_len; i++)
 		proofs += is_proof(&s->a->reports[i]);
-	claims = s->a->reports_len - proofs;
+	claims = s->a->reports_len - proofs - site_notes(s);
 	html_section(s, "reports");
 	html(s, "<span data-fact=\"reports\">");
 	sentence(s, proofs, claims);
 	html(s, "</span></h2>\n<p>");
-	if (s->a->reports_len == 0)
+	if (proofs + claims == 0)
 		html_say(s, words_in(s->tag, "Reports by officials, trustees and servers would appear "
 		                            "here."));
 	else if (s->live == NULL)

@@ -1,16 +1,17 @@
 /*
- * results.c: the results at the top of the page, with a headline and a chart for each contest. They
- * begin with a list of all outcomes, or else with the first contest, shown larger.
+ * results.c: the results at the top of the page, with a headline and a chart for each contest.
  *
  * The bars only illustrate the printed figures.
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/audit/result_doubt.h"
+#include "common/explain/result_events.h"
 #include "common/explain/result_rule_words.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 
-#include <string.h>
+enum { UNLISTED_CONTESTS = 3 };   /* more than these get a list of their outcomes */
 
 /* Write one notice as a paragraph. This is a callback for struct result_lines, whose ctx is the
  * struct site. */
@@ -26,16 +27,6 @@ static void draw_decision(void *site, const char *text)
 
 /* --- figures --------------------------------------------------------------------------------- */
 
-static void bar(const struct site *s, unsigned int share, unsigned int gap)
-{
-	html_format(s, "<svg class=\"bar\" aria-hidden=\"true\"><rect width=\"%u.%u%%\"/>", share / 10,
-	            share % 10);
-	if (gap > 0)
-		html_format(s, "<rect class=\"gap\" x=\"%u.%u%%\" width=\"%u.%u%%\"/>", share / 10,
-		            share % 10, gap / 10, gap % 10);
-	html(s, "</svg>");
-}
-
 void html_share(const struct site *s, const struct view *v, uint64_t count)
 {
 	unsigned int share = view_share(v, count);
@@ -47,56 +38,41 @@ void html_share(const struct site *s, const struct view *v, uint64_t count)
 	            html_number(text, s, count > 0 && share == 0 ? 1 : share, 1));
 }
 
-/* For the runner-up's row, the gap to the last winner in tenths of a percent. It is 0 for other
- * rows, for a withdrawn option, and in contests with STV rounds or special allocation rules. */
-static unsigned int gap_of(const struct result_contest *c, unsigned int way, const uint16_t *rows,
-                           uint16_t place)
-{
-	const uint16_t winners = c->has_outcome ? c->outcome.elected : 1;
-	const struct view *v = &c->view[way];   /* way: unweighted or weighted */
-
-	if (place == 0 || place != winners || c->has_rounds || result_has_rules(c) ||
-	    c->is_passed_over[rows[place]])
-		return 0;
-	return view_share(v, result_votes(c, way, rows[place - 1])) -
-	       view_share(v, result_votes(c, way, rows[place]));
-}
-
-static void draw_note(const struct site *s, const char *class, const char *text)
-{
-	if (text[0] == '\0')
-		return;
-	html_format(s, " <small class=\"%s\">", class);
-	html_text(s, text);
-	html(s, "</small>");
-}
-
-/* Finish a row after its heading, with the figures and the bar. */
-static void end_row(const struct site *s, const struct view *v, uint64_t votes, unsigned int gap)
+/* Finish a row after its heading, with the figures. */
+static void end_row(const struct site *s, const struct view *v, uint64_t votes)
 {
 	char text[HTML_NUMBER];
 
 	html_format(s, "</th><td>%s</td><td class=\"pc\">", html_number(text, s, votes, v->decimals));
 	html_share(s, v, votes);
 	html(s, "</td></tr>\n");
+}
+
+static void bar_row(const struct site *s, const struct view *v, uint64_t votes)
+{
+	const unsigned int share = view_share(v, votes);
+
 	if (v->whole == 0)
 		return;
 	html(s, "<tr class=\"line\" aria-hidden=\"true\"><td colspan=\"3\">");
-	bar(s, view_share(v, votes), gap);
+	html_format(s, "<svg class=\"bar\" aria-hidden=\"true\"><rect width=\"%u.%u%%\"/></svg>",
+	            share / 10, share % 10);
 	html(s, "</td></tr>\n");
 }
 
 static void draw_row(const struct site *s, const struct result_contest *c, unsigned int way,
-                     uint16_t option, unsigned int gap)
+                     uint16_t option)
 {
 	char facts[RESULT_TEXT];
 
 	html_format(s, "<tr%s data-fact=\"votes\"><th scope=\"row\">",
 	            result_is_leading(c, way, option) ? " class=\"top\"" : "");
 	html_in(s, &c->contest->options[option].name);
-	draw_note(s, "facts", result_facts(facts, c, option, site_locale(s)));
-	draw_note(s, "status", result_label(c, option, site_locale(s)));
-	end_row(s, &c->view[way], result_votes(c, way, option), gap);
+	html_small(s, "facts", result_facts(facts, c, option, site_locale(s)));
+	html_small(s, "status", result_label(c, option, site_locale(s)));
+	end_row(s, &c->view[way], result_votes(c, way, option));
+	if (!c->table.has_transfers)   /* bars of first choices could put a loser ahead of a winner */
+		bar_row(s, &c->view[way], result_votes(c, way, option));
 }
 
 /* If candidates belong to lists, the lists' totals come before the candidates. */
@@ -121,8 +97,9 @@ static void draw_lists(const struct site *s, const struct result_contest *c)
 		html_format(s, "<tr%s data-fact=\"list\"><th scope=\"row\">",
 		            list->seats > 0 ? " class=\"top\"" : "");
 		html_in(s, &c->contest->lists[order[i]].name);
-		draw_note(s, "status", result_list_label(label, c, order[i], site_locale(s)));
-		end_row(s, &v, list->votes, 0);
+		html_small(s, "status", result_list_label(label, c, order[i], site_locale(s)));
+		end_row(s, &v, list->votes);
+		bar_row(s, &v, list->votes);
 	}
 	html(s, "</tbody></table>\n");
 }
@@ -161,7 +138,7 @@ static void draw_counts(const struct site *s, const struct result_contest *c, un
 	          words_in(s->tag, "Votes"));
 	html(s, "</th><th scope=\"col\">%</th></tr></thead>\n<tbody>\n");
 	for (uint16_t i = 0; i < len; i++)
-		draw_row(s, c, way, rows[i], gap_of(c, way, rows, i));
+		draw_row(s, c, way, rows[i]);
 	html(s, "</tbody></table>\n");
 	draw_foot(s, &c->view[way]);
 }
@@ -211,73 +188,89 @@ static void draw_declined_seat(const struct site *s, const struct result_contest
 	html(s, "</div>\n");
 }
 
+/* What has to be read out with the figures. */
 static void draw_seats(const struct site *s, const struct result_contest *c)
 {
+	const struct result_locale l = site_locale(s);
 	struct html_prose prose;
 	const struct result_sentences sentences = html_prose_begin(&prose, s);
 
 	html(s, "<div class=\"seats\">");
-	result_explain_seats(&sentences, c, site_locale(s));
+	result_explain_seats(&sentences, c, l);
+	if (!result_has_one_quorum(s->result, l))
+		result_explain_quorum(&sentences, c, l);
+	result_explain_ties(&sentences, c, l);
+	html(s, "</div><div class=\"notices\">");
+	result_notices(&(struct result_lines){ draw_notice, (void *)(uintptr_t)s }, c, l);
 	html(s, "</div>\n");
 }
 
-/* The notices, the quorum and the ties are in the summary, if there is one. */
-static void draw_explanation(const struct site *s, const struct result_contest *c)
+static void draw_rule(const struct site *s, const struct result_contest *c)
 {
-	const struct result_locale l = site_locale(s);
-	const bool is_long = c->has_outcome && (manifest_is_ranked(c->contest) || result_has_rules(c));
 	struct html_prose prose;
 	const struct result_sentences sentences = html_prose_begin(&prose, s);
 
-	html(s, "<div class=\"notices\">");
-	if (!s->has_summary)
-		result_notices(&(struct result_lines){ draw_notice, (void *)(uintptr_t)s }, c, l);
-	html(s, "</div><div class=\"rule\">");
-	if (is_long)
-		html_fold(s, words_in(s->tag, "How the rules give this outcome"));
-	(s->has_summary ? result_explain_count : result_explain_contest)(&sentences, c, l);
-	if (is_long)
-		html_fold_end(s);
+	html(s, "<div class=\"rule\">");
+	result_explain_count(&sentences, c, site_locale(s));
 	html(s, "</div>\n");
 }
 
-/* Does the page begin with a list of all outcomes? Otherwise it begins with the first contest. */
-static bool has_overview(const struct site *s)
+static void draw_effect(const struct site *s, const struct result_contest *c)
 {
-	return s->has_summary && s->m->contests_len > 1;
+	char text[RESULT_TEXT];
+
+	if (result_events_effect(text, c, s->tag)[0] == '\0')
+		return;
+	html_format(s, "<p class=\"effect%s\">", result_doubt_is_unbounded(s->result) ? " warn" : "");
+	html_fact(s, "effect", "%s", text);
+	html(s, " ");
+	html_link(s, "#events", words_in(s->tag, "[See what happened]"));
+	html(s, "</p>\n");
 }
 
-static void draw_contest(const struct site *s, const struct result_contest *c)
+static void draw_figures(const struct site *s, const struct result_contest *c)
 {
-	const struct result_locale l = site_locale(s);
-	const bool is_lead = c->index == 0 && !has_overview(s);
-	const char *level = is_lead || has_overview(s) ? "h2" : "h3";
-	char text[RESULT_TEXT];
-	size_t len = strlen(result_headline(text, c, l));
-
-	html_format(s, "<article class=\"contest%s\" id=\"c%u\" aria-labelledby=\"h-c%u\" "
-	            "data-of=\"c%u\"%s%s><p class=\"kicker\" data-fact=\"title\">",
-	            is_lead ? " lead" : "", c->index, c->index, c->index,
-	            result_has_things(c) ? " data-options=\"things\"" : "",
-	            s->publisher.is_meeting ? " data-tie=\"past\"" : "");
-	html_in(s, &c->contest->title);
-	html_format(s, "</p>\n<%s id=\"h-c%u\"%s data-fact=\"outcome\">", level, c->index,
-	            len > 60 ? " class=\"long\"" : "");
-	html_text(s, text);
-	html_format(s, "</%s>\n", level);
-	draw_declined_seat(s, c);
-	html_paragraph(s, "margin", result_margin(text, c, l));
-	draw_seats(s, c);
 	draw_lists(s, c);
 	for (unsigned int way = 0; way < c->ways; way++)
 		draw_counts(s, c, way);
 	draw_close_race(s, c);
 	if (c->has_pairs || c->table.has_transfers)
 		site_ranked(s, c);
-	draw_explanation(s, c);
+}
+
+static void draw_contest(const struct site *s, const struct result_contest *c)
+{
+	const struct result_locale l = site_locale(s);
+	const bool has_long_rule = c->has_outcome &&
+	                           (manifest_is_ranked(c->contest) || result_has_rules(c));
+	char text[RESULT_TEXT];
+
+	html_format(s, "<article class=\"contest card\" id=\"c%u\" aria-labelledby=\"h-c%u\" "
+	            "data-of=\"c%u\"%s%s><p class=\"kicker\" data-fact=\"title\">", c->index, c->index,
+	            c->index, result_has_things(c) ? " data-options=\"things\"" : "",
+	            s->publisher.is_meeting ? " data-tie=\"past\"" : "");
+	html_in(s, &c->contest->title);
+	html_format(s, "</p>\n<h2 id=\"h-c%u\" data-fact=\"outcome\">", c->index);
+	html_text(s, result_headline(text, c, l));
+	html(s, "</h2>\n");
+	draw_declined_seat(s, c);
+	html_paragraph(s, "margin", result_margin(text, c, l));
+	(c->table.has_transfers ? site_chart : draw_figures)(s, c);
+	if (!has_long_rule)
+		draw_rule(s, c);
+	draw_seats(s, c);
+	site_adopted(s, c);
+	draw_effect(s, c);
+	if (has_long_rule) {
+		html_details(s, c->table.has_transfers ? words_in(s->tag, "Exact figures, round by round") :
+		             words_in(s->tag, "How the rules give this outcome"));
+		if (c->table.has_transfers)
+			draw_figures(s, c);
+		draw_rule(s, c);
+		html(s, "</details>\n");
+	}
 	site_texts(s, c);
-	if (!is_lead)
-		site_districts(s, c);
+	site_districts(s, c);
 	html(s, "</article>\n");
 }
 
@@ -293,24 +286,28 @@ void site_words_label(const struct site *s)
 static void draw_turnout(const struct site *s)
 {
 	char live[HTML_NUMBER], roll[HTML_NUMBER], share[HTML_NUMBER];
+	struct html_prose prose;
+	const struct result_sentences sentences = html_prose_begin(&prose, s);
 
-	html(s, "<li><a href=\"#adding-up\"><small>");
-	html_text(s, words_in(s->tag, "Turnout"));
-	html(s, "</small><b>");
+	html(s, "<div class=\"turnout\"><p><b>");
 	html_fact(s, "turnout", words_in(s->tag, "%s of %s have voted: %s %%"),
 	          html_number(live, s, s->sum.live, 0), html_number(roll, s, s->sum.voters, 0),
 	          html_number(share, s, view_permille(s->sum.live, s->sum.voters), 1));
-	html(s, "</b></a></li>\n");
+	html(s, "</b></p><div data-of=\"c0\">");
+	if (result_has_one_quorum(s->result, site_locale(s)))
+		result_explain_quorum(&sentences, s->result->contests, site_locale(s));
+	html(s, "</div></div>\n");
 }
 
-static void draw_outcomes(const struct site *s)
+/* Links to the outcomes from the contest `first` on. */
+static void draw_outcomes(const struct site *s, uint16_t first)
 {
 	char text[RESULT_TEXT];
 
-	html(s, "<nav aria-label=\"");
+	html(s, "<nav class=\"card no-print\" aria-label=\"");
 	html_text(s, words_in(s->tag, "Results"));
-	html_format(s, "\"><ul class=\"%s\">\n", has_overview(s) ? "also all" : "also");
-	for (uint16_t c = has_overview(s) ? 0 : 1; c < s->m->contests_len; c++) {
+	html(s, "\"><ul class=\"also\">\n");
+	for (uint16_t c = first; c < s->m->contests_len; c++) {
 		html_format(s, "<li><a href=\"#c%u\" data-fact=\"%s\"><small>", c,
 		            c == 0 ? "first-summary" : "summary");
 		html_in(s, &s->m->contests[c].title);
@@ -318,26 +315,7 @@ static void draw_outcomes(const struct site *s)
 		html_text(s, result_headline(text, &s->result->contests[c], site_locale(s)));
 		html(s, "</b></a></li>\n");
 	}
-	if (!s->has_summary)
-		draw_turnout(s);
 	html(s, "</ul></nav>\n");
-}
-
-static void draw_side(const struct site *s)
-{
-	char words[WORDLIST_TEXT];
-
-	html(s, "<div>");
-	if (s->has_summary)
-		site_summary(s);
-	else
-		draw_outcomes(s);
-	html(s, "<p class=\"poster\"><small>");
-	site_words_label(s);
-	html(s, "</small> <b data-fact=\"words\">");
-	wordlist_text(words, s->m->election_id);
-	html_text(s, words);
-	html(s, "</b></p></div>\n");
 }
 
 void site_decisions(const struct site *s)
@@ -351,40 +329,41 @@ static void draw_remarks(const struct site *s)
 {
 	struct html_prose prose;
 	const struct result_sentences sentences = html_prose_begin(&prose, s);
+	char words[WORDLIST_TEXT];
 	bool lacks_rule = false;
 
 	for (uint16_t c = 0; c < s->m->contests_len; c++)
 		lacks_rule |= !s->m->contests[c].has_outcome && !manifest_is_ranked(&s->m->contests[c]);
 	html(s, "<div class=\"remarks\">");
-	if (!s->has_summary)
-		result_explain_election(&sentences, s->result, site_locale(s));
+	result_explain_claims(&sentences, s->result, site_locale(s));
 	if (lacks_rule)
 		html_paragraph(s, NULL, words_in(s->tag, "Where no winner is named, the election office "
 		                                 "declares the result."));
-	html(s, "</div>\n");
+	html(s, "<p class=\"poster\"><small>");
+	site_words_label(s);
+	html(s, "</small> <b data-fact=\"words\">");
+	wordlist_text(words, s->m->election_id);
+	html_text(s, words);
+	html(s, "</b></p></div>\n");
 }
 
 void site_results(const struct site *s)
 {
-	html(s, "<section id=\"results\" aria-labelledby=\"h-c0\"><div class=\"wrap\"><div "
+	/* A public election leads with its main contest. */
+	const uint16_t listed_from = s->has_summary ? 0 : 1;
+
+	html(s, "<section id=\"results\" class=\"wrap\" aria-labelledby=\"h-c0\"><div "
 	     "class=\"decided\">");
-	if (has_overview(s)) {
-		html(s, "</div><div class=\"front\">\n<div class=\"decided\">");
-		draw_outcomes(s);
-		site_decisions(s);
-		html(s, "</div>\n");
-		draw_side(s);
-	} else {
-		site_decisions(s);
-		html(s, "</div><div class=\"front\">\n");
-		draw_contest(s, &s->result->contests[0]);
-		draw_side(s);
-		site_districts(s, &s->result->contests[0]);
-	}
-	html(s, "</div>\n<div class=\"stories\">");   /* invisible if empty */
-	for (uint16_t c = has_overview(s) ? 0 : 1; c < s->m->contests_len; c++)
-		draw_contest(s, &s->result->contests[c]);
+	site_decisions(s);
 	html(s, "</div>\n");
+	draw_turnout(s);
+	for (uint16_t c = 0; c < s->m->contests_len; c++) {
+		if (c == listed_from && s->m->contests_len > UNLISTED_CONTESTS)
+			draw_outcomes(s, c);
+		draw_contest(s, &s->result->contests[c]);
+	}
+	site_events(s);
 	draw_remarks(s);
-	html(s, "</div></section>\n");
+	site_introduction(s);
+	html(s, "</section>\n");
 }

@@ -135,6 +135,10 @@ const char *html_number(char out[static HTML_NUMBER], const struct site *s, uint
 void html_share(const struct site *s, const struct view *v, uint64_t count);
 /* Open a section with this id, up to its heading, which should be a complete sentence. */
 void html_section(const struct site *s, const char *id);
+/* Write a remark after a name, unless it is empty. */
+void html_small(const struct site *s, const char *class, const char *text);
+/* Open a <details> element, which the caller closes. */
+void html_details(const struct site *s, const char *label);
 /* Open and close a part that the reader can unfold. They write nothing unless the page has a
  * summary and every check passed. */
 void html_fold(const struct site *s, const char *label);
@@ -169,8 +173,15 @@ const char *site_phase(const struct site *s, enum election_phase phase);
 void site_live_why(const struct site *s);
 void site_reconciliation(const struct site *s);   /* what happened to the ballots */
 void site_results(const struct site *s);
-/* The sections of result_summarise. */
-void site_summary(const struct site *s);
+/* The table of what happened during the election, and the organiser's notes. */
+void site_events(const struct site *s);
+/* The text of a report that site_events shows as a note, or NULL; and how many there are. */
+const char *site_note(const struct site *s, const struct audit_report *report);
+size_t site_notes(const struct site *s);
+void site_introduction(const struct site *s);
+void site_adopted(const struct site *s, const struct result_contest *c);
+/* The chart of result_chart.h. */
+void site_chart(const struct site *s, const struct result_contest *c);
 /* A contest's description, unless it was adopted, and its options' statements, folded. */
 void site_texts(const struct site *s, const struct result_contest *c);
 /* The table of rounds or of pairwise comparisons. */

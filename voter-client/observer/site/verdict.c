@@ -345,7 +345,10 @@ static void masthead(const struct site *s)
 {
 	char day[WORDS_DATE];
 
-	html(s, "<div class=\"wrap mast\"><h1><span id=\"title\" data-fact=\"title\">");
+	html(s, "<div class=\"wrap masthead\">");
+	if (s->m != NULL && s->m->claims.organisation != NULL)
+		html_fact(s, "organisation", "%s", bidi_isolate(s->m->claims.organisation).text);
+	html(s, "</div>\n<div class=\"wrap mast\"><h1><span id=\"title\" data-fact=\"title\">");
 	if (s->m == NULL)
 		html_text(s, words_in(s->tag, "An election"));
 	else

@@ -5,6 +5,7 @@
 #include "voter-client/observer/site/site.h"
 
 #include "common/base/clock.h"
+#include "common/design/design.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
 
@@ -27,6 +28,7 @@ static void draw_head(const struct site *s, const char *headline)
 	html(s, HEAD);
 	html_text(s, headline);
 	html(s, "</title>\n<style>\n");
+	html(s, design_tokens);
 	html(s, site_wall_style);
 	html_format(s, "</style>\n</head>\n<body>\n<header%s><strong>",
 	            s->live == NULL && !s->result->is_annulled ? " class=\"yes\"" : "");

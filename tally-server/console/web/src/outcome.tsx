@@ -5,7 +5,9 @@ import { Group, Text, Tick, toggled } from "./fields.tsx";
 import { useServer } from "./frame.tsx";
 import { useAction } from "./hooks.ts";
 import { create } from "./list.tsx";
+import { Redlined } from "./redlined.tsx";
 import { mistake } from "./refusal.ts";
+import { RoundsBar, RoundsTable } from "./rounds.tsx";
 import { Approval } from "./running/orders.tsx";
 import type { Store } from "./store.ts";
 import type { Outcome } from "./types.ts";
@@ -151,93 +153,112 @@ const blankNote = ({ store, outcome }: OutcomeProps, blank: number): string =>
 function Adopted({ outcome: { adopted } }: Pick<OutcomeProps, "outcome">) {
   if (!adopted) return null;
   return (
-    <details>
+    <details open={adopted.length <= 600}>
       <summary>{say("Adopted text")}</summary>
-      <p dir="auto" style={{ whiteSpace: "pre-wrap", overflowWrap: "anywhere" }}>
-        {adopted}
-      </p>
+      <Redlined text={adopted} />
     </details>
   );
 }
-
-/** Folded while a tie is open, because the box below it already states the tie. */
-const Explanation = (p: { outcome: Outcome; texts: string[] }) => (
-  <details open={!hasTie(p.outcome)}>
-    <summary>{say("The count")}</summary>
-    <div class="lines note">
-      <Paragraphs texts={p.texts} />
-    </div>
-  </details>
-);
 
 /** A sort key: 1 for winners, 0 for tied options, -1 for the rest. */
 const rank = (o: ReturnType<typeof optionsOf>[number]): number =>
   o.wins_anyway ? 1 : ["tied", "elected"].indexOf(o.outcome ?? "");
 
-export function OutcomeCard(p: OutcomeProps) {
-  const { draft, form } = p.store.election;
-  const { text, lines = [], blank, needed, decimals, vacant_seats: vacant } = p.outcome;
-  const kind = form ? "options" : draft.questions?.[p.index]?.kind;
+const hasRounds = ({ options = [] }: Outcome): boolean => options.some((option) => option.rounds);
+const castIn = ({ options = [] }: Outcome): number =>
+  options.reduce((sum, option) => sum + (option.votes ?? 0), 0);
+
+function Tally({ outcome, kind }: { outcome: Outcome; kind: string | undefined }) {
+  const { needed, decimals, chart } = outcome;
   const isMotion = kind === "motion";
-  const options = optionsOf(p.outcome);
-  const votes = options.map((option) => option.votes ?? 0);
-  const cast = votes.reduce((a, b) => a + b, 0);
-  const whole = Math.max(needed ?? 0, ...(isMotion ? [cast] : votes));
+  const options = optionsOf(outcome).map((option) => {
+    const position = chart?.bars.findIndex((bar) => bar.option === option.at) ?? 0;
+    const order = position < 0 ? Number.MAX_SAFE_INTEGER : (option.place ?? position);
+    return { ...option, order, bar: chart?.bars[position] };
+  });
+  const totals = isMotion ? [castIn(outcome)] : options.map((option) => option.votes ?? 0);
+  const whole = Math.max(needed ?? 0, ...totals);
   if (!isMotion)
     options.sort(
-      (a, b) =>
-        rank(b) - rank(a) || (a.place ?? 0) - (b.place ?? 0) || (b.votes ?? 0) - (a.votes ?? 0),
+      (a, b) => rank(b) - rank(a) || a.order - b.order || (b.votes ?? 0) - (a.votes ?? 0),
     );
+  return (
+    <ul class="tally">
+      {options.map(({ name, votes, place, label, outcome: own, at, bar, wins_anyway }) => {
+        const status = wins_anyway ? "elected" : own;
+        // A motion whose figures are withheld has neither passed nor failed.
+        const sign = isMotion && votes === null ? null : signOf(status, kind, at);
+        const look = sign?.[0] || "pale";
+        // First choices could put a loser ahead of a winner.
+        const n = hasRounds(outcome) ? null : (votes ?? null);
+        return (
+          <li key={at}>
+            <span class={sign?.[0] ? "strong" : ""}>
+              <bdi>{name}</bdi> <span class="note">{bar?.note}</span>
+              {label && (wins_anyway || !sign) && <div class="note">{label}</div>}
+            </span>
+            <span>
+              {chart && bar && <RoundsBar ends={bar.ends} quota={chart.quota} look={look} />}
+              {n !== null && (
+                <Meter part={n} whole={whole} look={look} mark={isMotion && at > 0 ? 0 : needed} />
+              )}
+            </span>
+            <b>{n === null ? (bar?.votes ?? (place && `${place}.`)) : weightOf(n, decimals)}</b>
+            <span>
+              {sign && !wins_anyway && (
+                <Chip sign={[sign[0], sign[1], (!isMotion && label) || sign[2]]} />
+              )}
+            </span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+export function OutcomeCard(p: OutcomeProps) {
+  const { outcome } = p;
+  const { draft, form } = p.store.election;
+  const { text, blank, needed, decimals, vacant_seats: vacant, summary = [] } = outcome;
+  const [headline, ...lines] = outcome.lines ?? [];
+  const question = form ? undefined : draft.questions?.[p.index];
+  const kind = form ? "options" : question?.kind;
+  const cast = weightOf(castIn(outcome), decimals);
   const notes = [
-    options.some((option) => option.rounds) &&
-      say("The bars show first choices. Under each name are its votes in each round."),
-    needed && lines.length === 0 && count("%u vote was needed.", "%u votes were needed.", needed),
-    isMotion &&
+    outcome.chart?.caption,
+    needed && say("Votes needed: %s.", weightOf(needed, decimals)),
+    kind === "motion" &&
       needed &&
-      (draft.questions?.[p.index]?.majority_of ?? "votes") === "votes" &&
-      say("The majority is counted out of the %s votes for Yes or No.", weightOf(cast, decimals)),
+      (question?.majority_of ?? "votes") === "votes" &&
+      say("The majority is counted out of the %s votes for Yes or No.", cast),
     blank && blankNote(p, blank),
   ];
   return (
-    <Card title={text}>
-      <ul class="tally">
-        {options.map(({ name, votes: n, place, label, outcome, at, rounds, wins_anyway }) => {
-          const status = wins_anyway ? "elected" : outcome;
-          // A motion whose figures are withheld has neither passed nor failed.
-          const sign = isMotion && n === null ? null : signOf(status, kind, at);
-          return (
-            <li key={at}>
-              <span class={sign?.[0] ? "strong" : ""}>
-                <bdi>{name}</bdi>
-                {rounds && <div class="note">{rounds.join(" → ")}</div>}
-                {label && (wins_anyway || !sign) && <div class="note">{label}</div>}
-              </span>
-              {typeof n === "number" ? (
-                <Meter
-                  part={n}
-                  whole={whole}
-                  look={sign?.[0] || "pale"}
-                  mark={isMotion && at > 0 ? 0 : needed}
-                />
-              ) : (
-                <span />
-              )}
-              <b>{typeof n === "number" ? weightOf(n, decimals) : place && `${place}.`}</b>
-              <span>
-                {sign && !wins_anyway && (
-                  <Chip sign={[sign[0], sign[1], (!isMotion && label) || sign[2]]} />
-                )}
-              </span>
-            </li>
-          );
-        })}
-      </ul>
+    <Card>
+      <h2 class="outcome">
+        <small>{text}</small> {headline}
+      </h2>
+      <Tally outcome={outcome} kind={kind} />
       {vacant && (
         <p class="inset warn">{count("%u seat stays vacant.", "%u seats stay vacant.", vacant)}</p>
       )}
-      <Explanation outcome={p.outcome} texts={[...lines, notes.filter(Boolean).join(" ")]} />
-      <Adopted outcome={p.outcome} />
-      {hasTie(p.outcome) && <Tie {...p} />}
+      <div class="lines note">
+        <Paragraphs texts={[notes.filter(Boolean).join(" "), ...summary]} />
+      </div>
+      {hasTie(outcome) && <Tie {...p} />}
+      <div class="folds">
+        <Adopted outcome={outcome} />
+        {/* A result that an older release saved has neither a summary nor a chart. */}
+        <details open={!outcome.summary}>
+          <summary>
+            {hasRounds(outcome) ? say("Exact figures, round by round") : say("The count")}
+          </summary>
+          {hasRounds(outcome) && <RoundsTable outcome={outcome} />}
+          <div class="lines note">
+            <Paragraphs texts={lines.filter((line) => !summary.includes(line))} />
+          </div>
+        </details>
+      </div>
     </Card>
   );
 }

@@ -198,6 +198,23 @@ function NeverReached({ store }: { store: Store }) {
   );
 }
 
+/** A result that an older release saved has only `notes`. */
+function Events({ election: { result: { events, notes = [] } = {} } }: { election: Election }) {
+  if ((events ?? notes).length === 0) return null;
+  return (
+    <Card title={say("What happened during the election")}>
+      <div class="rows facts bare">
+        {events?.map(({ source, topic, text }, i) => [
+          source !== events[i - 1]?.source && <Note key={source}>{source}</Note>,
+          <p key={i}>
+            <b class="soft">{topic}</b> <span class="grow">{text}</span>
+          </p>,
+        ]) ?? <Paragraphs texts={notes} />}
+      </div>
+    </Card>
+  );
+}
+
 function MoreActions({ store }: { store: Store }) {
   const [isAsking, setAsking] = useState(false);
   const { run, isBusy, error } = useAction();
@@ -227,7 +244,7 @@ function MoreActions({ store }: { store: Store }) {
 
 export function Finished({ store }: { store: Store }) {
   const { election } = store;
-  const { questions = [], notes = [], url, held_until: heldUntil } = election.result ?? {};
+  const { questions = [], url, held_until: heldUntil } = election.result ?? {};
   return (
     <Page screen="result" title={titleOf(election)} crumb={election.title}>
       <Banner election={election} />
@@ -244,18 +261,14 @@ export function Finished({ store }: { store: Store }) {
             {questions.map((outcome, i) => (
               <OutcomeCard key={i} store={store} outcome={outcome} index={i} />
             ))}
-            {notes.length > 0 && (
-              <Card title={say("Also in the public result")}>
-                <Paragraphs texts={notes} />
-              </Card>
-            )}
+            <Events election={election} />
           </div>
         )}
         <div class="stack">
           {url && <Share store={store} url={url} />}
           <NeverReached store={store} />
-          <PaperCard store={store} />
           <Downloads store={store} />
+          <PaperCard store={store} />
           {!heldUntil && <PersonalData store={store} />}
           <MoreActions store={store} />
         </div>

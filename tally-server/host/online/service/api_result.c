@@ -5,6 +5,8 @@
 
 #include "common/audit/ties.h"
 #include "common/define/format_number.h"
+#include "common/explain/result_chart.h"
+#include "common/explain/result_events.h"
 #include "common/explain/result_summary.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
@@ -33,6 +35,78 @@ static json_t *rounds_of(const struct result_contest *c, uint16_t option, const 
 			add_line(all, digits_text(text, language, cell.figure, c->table.decimals));
 	}
 	return all;
+}
+
+static json_t *chart_of(const struct result_contest *c, const char *language)
+{
+	json_t *bars = json_array(), *rounds = json_array();
+	struct result_bar bar = { 0 };
+	char text[RESULT_TEXT];
+
+	for (uint16_t i = 0; i < c->table.options; i++) {
+		json_t *ends = json_array();
+
+		result_chart_bar(&bar, c, i, language);
+		for (unsigned int k = 0; k < bar.ends; k++)
+			api_append(ends, api_integer(bar.end[k]));
+		api_append(bars, json_pack("{si ss ss so}", "option", bar.option, "votes", bar.votes,
+		                           "note", bar.note, "ends", ends));
+	}
+	for (uint16_t i = 0; i < c->table.columns; i++)
+		api_append(rounds, api_integer(c->table.column[i] + 1U));
+	return json_pack("{so so so ss}", "bars", bars, "rounds", rounds, "quota",
+	                 api_integer(bar.quota), "caption", result_chart_caption(text, c, language));
+}
+
+/* The sentences that the result page shows beside the figures. */
+static json_t *summary_of(const struct result_contest *c, struct result_locale l)
+{
+	const struct result_lines lines = { add_line, json_array() };
+	struct result_paragraph paragraph;
+	const struct result_sentences sentences = result_paragraphs(&paragraph, &lines);
+	char text[RESULT_TEXT];
+
+	result_explain_seats(&sentences, c, l);
+	result_notices(&lines, c, l);
+	add_line(lines.ctx, result_events_effect(text, c, l.tag));
+	return lines.ctx;
+}
+
+struct event_rows {
+	struct result_paragraph paragraph;   /* first, because the callbacks get its address */
+	const char *source, *topic;
+	json_t *all;
+};
+
+static void set_source(void *rows, const char *heading, bool is_stated)
+{
+	(void)is_stated;   /* the heading says so */
+	((struct event_rows *)rows)->source = heading;
+}
+
+static void set_topic(void *rows, const char *name)
+{
+	((struct event_rows *)rows)->topic = name;
+}
+
+static void add_event(void *ctx, const char *text)
+{
+	const struct event_rows *rows = ctx;
+
+	api_append(rows->all, json_pack("{ss ss ss}", "source", rows->source, "topic", rows->topic,
+	                                "text", text));
+}
+
+static json_t *events_of(const struct result *r, struct result_locale l)
+{
+	struct event_rows rows = { .source = words_in(l.tag, "From the public record"),
+	                           .topic = words_in(l.tag, "Decision"), .all = json_array() };
+	const struct result_lines lines = { add_event, &rows };
+
+	result_decisions(&lines, r, l);
+	result_events_list(&(struct result_events){ result_paragraphs(&rows.paragraph, &lines),
+	                                            set_source, set_topic }, r, l);
+	return rows.all;
 }
 
 /* The categories that restrict who can win the tie together. */
@@ -120,6 +194,9 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 		api_append(options, option_of(c, i, l));
 	if (c->ways > 0 && c->view[0].decimals > 0)
 		api_put(out, "decimals", api_integer(c->view[0].decimals));
+	api_put(out, "summary", summary_of(c, l));
+	if (c->table.has_transfers)
+		api_put(out, "chart", chart_of(c, l.tag));
 	if (!c->has_outcome)
 		return out;
 	elected = result_with_status(c, RESULT_ELECTED, which);
@@ -153,9 +230,10 @@ static json_t *result_of(const struct result *r, const char *language)
 		is_withheld = is_withheld || c->state == RESULT_WITHHELD;
 	}
 	result_decisions(&lines, r, l);
-	result_explain_voters(&sentences, r, l);
+	result_events_explain(&sentences, r, l);
 	result_explain_claims(&sentences, r, l);
-	return json_pack("{sb so so so so*}", "is_withheld", is_withheld, "questions", questions,
+	return json_pack("{sb so so so so so*}", "is_withheld", is_withheld, "questions", questions,
+	                 "events", events_of(r, l),
 	                 "unreached", api_integer(r->stated.count[STATED_UNREACHED]),
 	                 "notes", notes, "loss", stated_has_losses(&r->stated) ?
 	                 json_string(stated_sentence(loss, &r->stated, STATED_RESTORES, language)) :

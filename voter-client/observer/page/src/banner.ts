@@ -13,6 +13,16 @@ export function showBand(answer: Answer, asked: Asked = [], kept: Child[] = []):
   document.getElementById("band")?.replaceWith(band(answer, asked, kept));
 }
 
+/** Shows in the banner which share of the archive is checked, or with null removes the bar. The
+ * banner is no live region, so screen readers do not announce each step. */
+export function showProgress(share: number | null): void {
+  document.getElementById("progress")?.remove();
+  if (share === null) return;
+  const bar = make("progress", { value: String(share) });
+  const label = make("label", { id: "progress" }, say("Your browser is checking it too."), bar);
+  document.getElementById("verdict")?.parentElement?.append(label);
+}
+
 function showCounted(r: Report): void {
   const title = make("h2", {}, say("What your computer counted"));
   const section = make("section", { id: "counted", class: "wrap" }, title, ...countedResult(r));

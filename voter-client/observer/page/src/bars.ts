@@ -11,8 +11,7 @@ const SLACK_PX = 1.5;
 
 const digits = (text: string | null | undefined): number => Number((text ?? "").replace(/\D/g, ""));
 
-/** The rectangles of a bar that represent votes, without the outlined gap to the next option. */
-const partsOf = (bar: Element): Element[] => [...bar.querySelectorAll("rect:not(.gap)")];
+const partsOf = (bar: Element): Element[] => [...bar.querySelectorAll("rect")];
 
 /** A bar's length according to its width attributes, in tenths of a percent. */
 const endOf = (bar: Element): number =>
@@ -32,21 +31,23 @@ function differing(bar: Element, tenths: number): Row[] {
   return end === tenths ? [] : [{ name: nameOf(bar), counted: share(tenths), shown: share(end) }];
 }
 
+const figureOf = (bar: Element): string =>
+  bar.closest(".line")?.previousElementSibling?.querySelector(".pc")?.textContent.trim() ?? "";
+
 function besidePercentage(bar: Element): Row[] {
-  const row = bar.closest(".line")?.previousElementSibling;
-  const text = row?.querySelector(".pc")?.textContent.trim() ?? "";
+  const text = figureOf(bar);
   return differing(bar, text.startsWith("<") ? 0 : digits(text));
 }
 
 const besideChance = (bar: Element): Row[] =>
   differing(bar, 10 * digits(bar.parentElement?.querySelector("b")?.textContent));
 
-/** Checks that the bars in a table of counting rounds are proportional to their votes, allowing for
+/** Checks that the bars in a chart of counting rounds are proportional to their votes, allowing for
  * rounding. */
 function inRounds(table: Element): Row[] {
   const cells = [...table.querySelectorAll(".bar")].map((bar) => ({
     name: nameOf(bar),
-    votes: digits(bar.nextElementSibling?.textContent),
+    votes: digits(figureOf(bar)),
     end: endOf(bar),
   }));
   const most = cells.reduce((a, b) => (b.votes > a.votes ? b : a), { votes: 0, end: 0 });
@@ -91,8 +92,8 @@ const all = (selector: string): Element[] => [...document.querySelectorAll(selec
 
 /** The bars whose length contradicts the number next to them or their own markup. */
 export const falseBars = (): Row[] => [
-  ...all(".bars .bar").flatMap(besidePercentage),
+  ...all(".bars:not(.chart) .bar").flatMap(besidePercentage),
   ...all(".risk .bar").flatMap(besideChance),
-  ...all(".rounds").flatMap(inRounds),
-  ...all(":is(.bars, .rounds, .risk) .bar").flatMap(asDrawn),
+  ...all(".chart").flatMap(inRounds),
+  ...all(":is(.bars, .risk) .bar").flatMap(asDrawn),
 ];

@@ -115,10 +115,11 @@ function membersOf(state: State, contest: number, isWeighted: boolean): Members 
   return { ...m, doubtful: m.counted + m.missing };
 }
 
-/** Whether the archive proves that late members, removals and papers changed no outcome. */
-export function areDoubtsHarmless(state: State, results: readonly Result[]): boolean {
-  if (state.removed.size + state.papers.size + (state.cardChanges[3] ?? 0) === 0) return true;
-  return results.every((r, contest) => {
+/** For each contest, whether late members, removals and papers are proved not to matter. */
+export function areDoubtsHarmless(state: State, results: readonly Result[]): boolean[] {
+  if (state.removed.size + state.papers.size + (state.cardChanges[3] ?? 0) === 0)
+    return results.map(() => true);
+  return results.map((r, contest) => {
     const c = state.m.contests[contest];
     if (c === undefined || r.isCalledOff) return true;
     const seats = c.isRanked ? c.seats : 1;

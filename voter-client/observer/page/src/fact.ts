@@ -13,6 +13,8 @@ export interface Fact {
   readonly isOfCopy?: boolean;
   /** Alternative texts that are also correct. */
   readonly or?: readonly string[];
+  /** If true, the page may have its own words where the text has "()". */
+  readonly hasAside?: boolean;
   /** The name under which the fact appears in the list of differences. */
   readonly label?: string;
 }

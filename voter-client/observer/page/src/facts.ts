@@ -17,7 +17,7 @@ import { decisionsOf, headlineOf } from "./outcome_words.ts";
 import type { Report } from "./report.ts";
 import { riskFacts } from "./risk.ts";
 import { number, say } from "./say.ts";
-import { quorumFacts, summaryFacts, textFacts } from "./summary_facts.ts";
+import { contestEffect, quorumFacts, summaryFacts, textFacts } from "./summary_facts.ts";
 import { turnoutFacts } from "./turnout.ts";
 import { grouped } from "./words.ts";
 
@@ -37,11 +37,11 @@ function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
         ...exactly("decision", text),
         or: older.slice(i, i + 1),
       })),
-      ...others.map((one) => exactly("summary", one.title, headlineOf(one, isSure))),
-      exactly("words", r.words), // beside the first contest
+      exactly("words", r.words), // below the contests
       exactly("words", r.words), // beside the fingerprint
       exactly("fingerprint", grouped(r.fingerprint)),
     ].map(required),
+    ...others.map((one) => exactly("summary", one.title, headlineOf(one, isSure))),
     exactly("first-summary", first?.title, first && headlineOf(first, isSure)),
     ...r.results.map((one) => exactly("picture", one.title)),
     inSentence("gateways", ...r.gateways),
@@ -134,14 +134,20 @@ export function partyText(name: string): string {
   return name === "the registrar" ? say("Registrar") : say("Election officer");
 }
 
+const NOTE = "other: ";
+const isNote = ({ weight, by, about, text = "" }: Report["accusations"][number]): boolean =>
+  weight === "claim" && by === "the officer" && about === undefined && text.startsWith(NOTE);
+
 /** The facts about reports. A proven report names the accused first, an unproven one its author. */
-function reportFacts({ accusations }: Report): Fact[] {
+function reportFacts({ accusations }: Report, hasNotes: boolean): Fact[] {
+  const notes = hasNotes ? accusations.filter(isNote) : [];
   const proofs = accusations.filter((s) => s.weight === "proof");
-  const claims = accusations.filter((s) => s.weight === "claim");
+  const claims = accusations.filter((s) => s.weight === "claim" && !notes.includes(s));
   const parties = (...names: (string | undefined)[]): Fact =>
     inSentence("report", ...names.map((name) => name && partyText(name)));
   return [
     inSentence("reports", ...[proofs.length, claims.length].filter((n) => n > 0)),
+    ...notes.map(({ text }) => exactly("note", text?.slice(NOTE.length))),
     exactly("proofs", proofs.length),
     exactly("claims", claims.length),
     ...proofs.map((s) => parties(s.about, s.by)),
@@ -170,21 +176,22 @@ function irregularityFacts({ figures, anomalies }: Report): Fact[] {
 
 /** The data-fact keys of facts that only some copies of an archive yield: a copy may omit the text
  * of a report. */
-export const KEYS_OF_COPY = ["report-text"];
+export const KEYS_OF_COPY = ["report-text", "note"];
 
-/** All facts of the election. `isSure` is true if the page says that every check passed. */
-export const factsOf = (r: Report, d: Day, isSure: boolean): Fact[] => [
+/** All facts of the election. `isSure` is true if the page says that every check passed, and
+ * `hasNotes` if it shows the organiser's notes apart from the other reports. */
+export const factsOf = (r: Report, d: Day, isSure: boolean, hasNotes: boolean): Fact[] => [
   ...r.results.flatMap((one, i) =>
     [contestFacts(one, r.publishMin, isSure), textFacts(one), quorumFacts(one)]
       .flat()
-      .concat(riskFacts(r.risk, one))
+      .concat(riskFacts(r.risk, one), contestEffect(r.areDoubtsHarmless[i]))
       .map((fact) => ({ ...fact, key: `c${i}.${fact.key}` })),
   ),
   ...headFacts(r, d, isSure),
   ...summaryFacts(r),
   ...turnoutFacts(r, d),
   ...officialFacts(r, d),
-  ...reportFacts(r),
+  ...reportFacts(r, hasNotes),
   ...irregularityFacts(r),
   ...checkFacts(r),
 ];

@@ -4,6 +4,7 @@
  * It reads the visible text rather than a machine-readable copy, because a forger would change what
  * people see.
  */
+import { redline } from "./redline.ts";
 
 export interface Passage {
   text: string;
@@ -26,6 +27,17 @@ const INLINE = /^(a|b|i|u|em|strong|span|small|mark|font)$/i;
 /** Collapses white space, except for narrow no-break spaces, which group the digits of numbers. */
 export const tidy = (text: string): string => text.replace(/[^\S\u202f]+/g, " ").trim();
 
+/** The text of a <del> or <ins>, if it is exactly one mark of that kind with its words in view.
+ * Otherwise the element changes the text's meaning, and its name is added to show that. */
+function markedText(e: Element): string {
+  const textOf = (node: Node): string =>
+    node.nodeType === TEXT_NODE ? (node as Text).data : [...node.childNodes].map(textOf).join("");
+  const [text, name] = [textOf(e), e.nodeName.toLowerCase()];
+  const [run, ...more] = redline(text);
+  const isTrue = run?.kind === name && run.words === (e.childNodes[1] as Text | undefined)?.data;
+  return isTrue && more.length === 0 ? text : `<${name}>${text}`;
+}
+
 export function readPage(root: Element): PageText {
   const page: PageText = { facts: new Map(), prose: [], byId: new Map() };
   const begin = (list: Passage[]): Passage => {
@@ -36,6 +48,10 @@ export function readPage(root: Element): PageText {
     const [id, of, key] = ["id", "data-of", "data-fact"].map((name) => e.getAttribute(name));
     if (id && !page.byId.has(id)) page.byId.set(id, e);
     if (UNSEEN.test(e.nodeName)) return;
+    if (outerFact !== null && /^(del|ins)$/i.test(e.nodeName)) {
+      outerFact.text += markedText(e);
+      return;
+    }
     const scope = of ? `${of}.` : outerScope;
     if (key && !page.facts.has(scope + key)) page.facts.set(scope + key, []);
     const fact = key ? begin(page.facts.get(scope + key) ?? []) : outerFact;

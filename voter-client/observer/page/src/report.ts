@@ -51,7 +51,7 @@ export interface Report {
   readonly late: { readonly places: number; readonly given: number; readonly voted: number };
   readonly papers: { readonly received: number; readonly entered: number };
   readonly removed: number;
-  readonly areDoubtsHarmless: boolean;
+  readonly areDoubtsHarmless: readonly boolean[];
   readonly description: string;
   /** The names of the organisation and the operator, as far as the manifest has them. */
   readonly claims: readonly string[];
@@ -134,7 +134,7 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
 
 const NO_FIGURES: ReturnType<typeof figuresFor> = {
   results: [],
-  areDoubtsHarmless: false,
+  areDoubtsHarmless: [],
   decisions: [],
   isAnnulled: false,
   gateways: [],

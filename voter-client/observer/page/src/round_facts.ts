@@ -1,9 +1,9 @@
 /** The facts that a result page may state about a count in rounds. */
 import type { Stage } from "./count/rule.ts";
 import { eliminates, standing } from "./count/stages.ts";
-import { inSentence, required, row } from "./fact.ts";
+import { exactly, inSentence, labelled, required, row } from "./fact.ts";
 import type { Fact, Value } from "./fact.ts";
-import { labelOf, namesOf } from "./outcome_words.ts";
+import { detailsOf, labelOf, namesOf } from "./outcome_words.ts";
 import { withStatus } from "./result_query.ts";
 import type { Result, Rounds } from "./results.ts";
 import { number, say } from "./say.ts";
@@ -22,11 +22,33 @@ function stayed(stages: readonly Stage[], option: number): number {
   return elected >= 0 ? 2 * stages.length - elected : out >= 0 ? out : stages.length;
 }
 
+const hasFractions = ({ stages, decimals }: Rounds): boolean =>
+  stages.some((s) => [s.quota, ...s.votes].some((v) => Number(v) % 10 ** decimals !== 0));
+
 /** Formats the figures of a count, with decimals only if one of them has a fraction. */
-function figuresOf({ stages, decimals }: Rounds): (n?: bigint) => string {
-  const one = 10 ** decimals;
-  const hasFractions = stages.some((s) => [s.quota, ...s.votes].some((v) => Number(v) % one !== 0));
-  return (n = 0n) => (hasFractions ? number(Number(n), decimals) : number(Number(n) / one));
+function figuresOf(rounds: Rounds): (n?: bigint) => string {
+  const decimals = hasFractions(rounds) ? rounds.decimals : 0;
+  return (n = 0n) => number(Number(n) / 10 ** (rounds.decimals - decimals), decimals);
+}
+
+/** The chart of common/explain/result_chart.h. */
+function chartFacts(r: Result, rounds: Rounds): Fact[] {
+  const [{ stages, order }, one] = [rounds, BigInt(10 ** rounds.decimals)];
+  const places = hasFractions(rounds) ? 2 : 0;
+  const rounded = (n = 0n): string =>
+    number(Number((BigInt(10 ** places) * n + one / 2n) / one), places);
+  const cells = (o: number): Value[] => {
+    const won = stages.findIndex((s) => s.elected.includes(o));
+    const out = stages.findIndex((s) => eliminates(s, o));
+    if (recountOf(rounds).passedOver.includes(o)) return [];
+    if (won >= 0) return [say("round %u", won + 1), rounded(stages[won]?.votes[o])];
+    if (out >= 0) return [say("out in round %u", out + 1), rounded(stages[out - 1]?.votes[o])];
+    return [rounded(stages.at(-1)?.votes[o])];
+  };
+  return order
+    .map((o) => exactly("chart", r.options[o], detailsOf(r, o), labelOf(r, o), ...cells(o)))
+    .concat(inSentence("chart-quota", rounded(stages.at(-1)?.quota)))
+    .map((fact) => labelled(r.title, fact));
 }
 
 /** The rounds with their indices. Of uneventful updates of keep factors, only the last is shown. */
@@ -133,10 +155,18 @@ function orderFacts(r: Result, rounds: Rounds): Fact[] {
     const isRival = stayed(stages, a) === stayed(stages, b) || (kept.length > 0 && hasQuota(b));
     return isEqual && isRival && !passedOver.includes(b) ? [r.options[a], r.options[b]] : [];
   });
+  const byRound = winners.flatMap((a) => {
+    const b = order[order.indexOf(a) + 1] ?? -1;
+    if (!winners.includes(b) || wonIn(a) !== wonIn(b) || kept.includes(a)) return [];
+    const leads = stages.slice(0, wonIn(a)).map((s) => Number(s.votes[a]) - Number(s.votes[b]));
+    const at = leads.map(Boolean).lastIndexOf(true);
+    return at + 1 < wonIn(a) && (leads[at] ?? 0) > 0 ? [r.options[a], r.options[b], at + 1] : [];
+  });
   const replacements = withStatus(r, "elected").filter((o) => wonIn(o) === 0);
   return [
     inSentence("order", ...winners.flatMap((o, i) => [i + 1, r.options[o]])),
     inSentence("order-lot", ...byLot),
+    inSentence("order-round", ...byRound),
     inSentence("replacements", ...namesOf(r, replacements)),
   ];
 }
@@ -145,6 +175,7 @@ export function roundFacts(r: Result, rounds: Rounds): Fact[] {
   const { stages, decimals } = rounds;
   const { quota = 0n, keep } = stages[0] ?? {};
   return [
+    ...chartFacts(r, rounds),
     ...roundTable(r, rounds),
     inSentence("quota", keep ? figuresOf(rounds)(quota) : number(Number(quota) / 10 ** decimals)),
     inSentence("redirected", number(rounds.redirected)),

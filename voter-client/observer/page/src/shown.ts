@@ -12,6 +12,7 @@ import { findWhole, readPage, tidy, wordsAround } from "./page_text.ts";
 import type { PageText, Passage } from "./page_text.ts";
 import type { Report } from "./report.ts";
 import { say } from "./say.ts";
+import { statedSentences } from "./summary_facts.ts";
 
 /** A fact as computed and as shown on the page. The two strings are equal if the page agrees. */
 export interface Row {
@@ -59,7 +60,9 @@ const together = (passages: readonly Passage[]): Passage => ({
 /** The page's wording around the fact's values, or null if the page states something else. */
 function wordingOf(fact: Fact, shown: string): string | null {
   if (fact.isInSentence) return wordsAround(shown, fact.values.map(tidy));
-  return [fact.values.join(" "), ...(fact.or ?? [])].map(tidy).includes(shown) ? "" : null;
+  const aside = (fact.hasAside && /\(([^().]*)\)/.exec(shown)?.[1]) || "";
+  const texts = [fact.values.join(" "), ...(fact.or ?? [])].map(tidy);
+  return texts.includes(shown.replace(`(${aside})`, "()")) ? aside : null;
 }
 
 /** Compares the facts that share one data-fact key with the page's passages for that key, in order.
@@ -88,9 +91,10 @@ function compareKey(
 const STATED = "stated";
 
 /** Such a passage must be labelled as unchecked, and may have one number in each sentence. */
-function isMerelyStated({ text }: Passage, hasFacts: (text: string) => boolean): boolean {
+function isMerelyStated(passage: Passage, hasFacts: (text: string) => boolean): boolean {
+  const text = statedSentences(tidy(passage.text));
   return (
-    tidy(text).startsWith(tidy(say("What the publisher says (not checked):"))) &&
+    text !== null &&
     !text.split(".").some((sentence) => hasFacts(sentence.replace(/\d+/, ""))) &&
     !hasFacts(text.replace(/\d/g, ""))
   );
@@ -137,7 +141,8 @@ export class Shown {
     if (day === null) return { ...nothing, hasResult: true, page: "agrees" };
     if (!isCopy && this.decisions !== r.decisions.length)
       return { ...nothing, page: "other decisions" };
-    const found = this.compareFacts(r, factsOf(this.worded(r), day, this.isSure), isCopy);
+    const facts = factsOf(this.worded(r), day, this.isSure, this.text.facts.has("note"));
+    const found = this.compareFacts(r, facts, isCopy);
     const rows = [...found.rows, ...this.falseBars, ...this.lookUp(r, day, isCopy)];
     const page = rows.every((row) => row.counted === row.shown) ? "agrees" : "differs";
     return { ...found, page, hasResult: true, isCopy, rows };

@@ -1,8 +1,9 @@
-/** The facts of the summary (common/explain/result_summary.c), and the ballot's long texts. */
+/** The facts of the events (common/explain/result_events.c), and the ballot's long texts. */
 import { isolate } from "./bidi.ts";
 import { exactly, inSentence, labelled, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
 import { isCarried } from "./outcome_words.ts";
+import { tidy } from "./page_text.ts";
 import type { Report } from "./report.ts";
 import type { Result } from "./results.ts";
 import { number, say } from "./say.ts";
@@ -40,14 +41,41 @@ function removalFacts({ removed, results }: Report): Fact[] {
 /** The publisher may know of further doubts, so a page may always withhold the reassurance. */
 function effectFact(r: Report): Fact {
   const open = say(
+    "Each question says whether these special cases could have mattered to it, had all the " +
+      "members concerned voted differently.",
+  );
+  const older = say(
     "The count does not rule out that the members concerned could have changed an outcome.",
   );
   const harmless = say("Together, the members concerned could not have changed any outcome.");
   return {
-    ...exactly("effect", r.areDoubtsHarmless ? harmless : open),
-    or: [open],
+    ...exactly("effect", r.areDoubtsHarmless.every(Boolean) ? harmless : open),
+    or: [open, older],
     isRequired: r.removed + r.papers.received > 0,
   };
+}
+
+export function contestEffect(isHarmless = false): Fact {
+  const harmless = say("The special cases (%s) could not have changed this outcome.", "");
+  const open = [
+    say("The special cases (%s) may have mattered to this outcome.", ""),
+    say("Whether the special cases (%s) mattered is not worked out for this kind of count.", ""),
+  ];
+  return { ...exactly("effect", isHarmless ? harmless : open[0]), or: open, hasAside: true };
+}
+
+/** The publisher's own statements without their headings; null unless they are labelled as such. */
+export function statedSentences(text: string): string | null {
+  const label = [
+    say("From the publisher’s own records, which the checks do not cover"),
+    say("What the publisher says (not checked):"), // on older pages
+  ]
+    .map(tidy)
+    .find((one) => text.startsWith(one));
+  if (label === undefined) return null;
+  return [say("Server outages"), say("List of voters"), say("Voting codes"), say("Paper ballots")]
+    .map(tidy)
+    .reduce((rest, topic) => rest.replace(topic, ""), text.slice(label.length));
 }
 
 export const summaryFacts = (r: Report): Fact[] =>
@@ -58,4 +86,8 @@ export const summaryFacts = (r: Report): Fact[] =>
     ...(r.papers.received === 0 ? [] : [inSentence("papers", r.papers.received, r.papers.entered)]),
   ]
     .map(required)
-    .concat(effectFact(r));
+    .concat(
+      effectFact(r),
+      inSentence("added", r.late.given, r.late.voted),
+      exactly("organisation", isolate(r.claims[0] ?? "")),
+    );

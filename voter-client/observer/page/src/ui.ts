@@ -1,5 +1,5 @@
 /** The form for verifying an archive in the browser, and the display of its results. */
-import { showBand, showVerdict } from "./banner.ts";
+import { showBand, showProgress, showVerdict } from "./banner.ts";
 import { hex } from "./bytes.ts";
 import type { ChainView } from "./chain_view.ts";
 import { checkOutcome } from "./checked.ts";
@@ -123,6 +123,7 @@ export class Checker {
     if (blob === null || method === "HEAD") return;
     this.start(await this.prepare(), [new File([blob], ARCHIVE)], typed, began);
     this.isUnasked = true;
+    showProgress(0);
   }
 
   private choose(files: FileList | null): void {
@@ -206,7 +207,10 @@ export class Checker {
   }
 
   private onMessage(said: WorkerMessage, began: number): void {
-    if (said.kind === "progress" && this.isUnasked) return; // screen readers would announce it
+    if (said.kind === "progress" && this.isUnasked) {
+      showProgress(said.read / said.size);
+      return;
+    }
     this.status.querySelector(".working")?.remove();
     if (said.kind === "progress") {
       const bar = make("progress", {
@@ -258,6 +262,7 @@ export class Checker {
   }
 
   private end(): void {
+    showProgress(null);
     for (const worker of this.workers) worker.terminate();
     this.workers = [];
   }

@@ -1,6 +1,7 @@
 /** A ballot's long texts and links: their fields, and how they are shown for reading. */
 import { Text } from "../fields.tsx";
 import { LONG_TEXT_BYTES } from "../text_limit.ts";
+import { Redlined } from "../redlined.tsx";
 import type { Question } from "../types.ts";
 import { Note } from "../ui.tsx";
 import { say } from "../words.ts";
@@ -33,7 +34,7 @@ export function FoldedText({ title, parts }: { title: string; parts: (string | u
   return (
     <details open={text.length <= 200}>
       <summary>{title}</summary>
-      <p class="pasted">{text}</p>
+      <Redlined text={text} />
     </details>
   );
 }

@@ -1,8 +1,9 @@
 /*
- * summary.c: the result page's summary, and the long texts from the ballot.
+ * texts.c: the ballot's long texts on the result page.
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/text/redline.h"
 #include "common/words/words.h"
 
 #include <string.h>
@@ -38,6 +39,18 @@ static void put_piece(const struct site *s, const char *text, size_t len)
 		html_text(s, (const char[]){ text[i], '\0' });
 }
 
+/* The brackets are hidden only from the eye, so that copied text keeps its meaning. */
+static void put_redline(const struct site *s, const char *text, const struct redline *mark)
+{
+	const char *element = mark->is_deleted ? "del" : "ins";
+
+	html_format(s, "<%s><i class=\"vh\">", element);
+	put_piece(s, text, mark->words);
+	html(s, "</i>");
+	put_piece(s, text + mark->words, mark->end - mark->words);
+	html_format(s, "<i class=\"vh\">]</i></%s>", element);
+}
+
 static void long_text(const struct site *s, const char *fact, const char *text)
 {
 	html_format(s, "<blockquote class=\"text\" data-fact=\"%s\" lang=\"", fact);
@@ -45,7 +58,13 @@ static void long_text(const struct site *s, const char *fact, const char *text)
 	html(s, "\">");
 	while (*text != '\0') {
 		const size_t len = address_len(text);
+		struct redline mark;
 
+		if (redline_at(&mark, text)) {
+			put_redline(s, text, &mark);
+			text += mark.end + 1;
+			continue;
+		}
 		if (len == 0) {
 			put_piece(s, text++, 1);
 			continue;
@@ -60,20 +79,13 @@ static void long_text(const struct site *s, const char *fact, const char *text)
 	html(s, "</blockquote>\n");
 }
 
-static void begin_fold(const struct site *s, const char *label)
-{
-	html(s, "<details class=\"fold\"><summary>");
-	html_text(s, label);
-	html(s, "</summary>\n");
-}
-
 void site_texts(const struct site *s, const struct result_contest *c)
 {
 	const char *text = c->contest->details.description.in[s->language];
 	bool has_begun = false;
 
 	if (text != NULL && result_adopted_text(c, site_locale(s)) == NULL) {
-		begin_fold(s, words_in(s->tag, "The text on the ballot"));
+		html_details(s, words_in(s->tag, "The text on the ballot"));
 		long_text(s, "text", text);
 		html(s, "</details>\n");
 	}
@@ -81,7 +93,7 @@ void site_texts(const struct site *s, const struct result_contest *c)
 		if ((text = c->contest->options[i].details.description.in[s->language]) == NULL)
 			continue;
 		if (!has_begun)
-			begin_fold(s, words_in(s->tag, "The statements on the ballot"));
+			html_details(s, words_in(s->tag, "The statements on the ballot"));
 		has_begun = true;
 		html(s, "<p class=\"kicker\" data-fact=\"statement\">");
 		html_in(s, &c->contest->options[i].name);
@@ -91,54 +103,25 @@ void site_texts(const struct site *s, const struct result_contest *c)
 	html(s, has_begun ? "</details>\n" : "");
 }
 
-static void draw_heading(void *prose, const char *text)
+void site_adopted(const struct site *s, const struct result_contest *c)
 {
-	const struct site *s = ((struct html_prose *)prose)->s;
+	const char *text = result_adopted_text(c, site_locale(s));
 
-	html(s, "<h2>");
-	html_text(s, text);
-	html(s, "</h2>\n");
-}
-
-static void draw_contest(void *prose, const struct result_contest *c, const char *fact)
-{
-	const struct site *s = ((struct html_prose *)prose)->s;
-
-	if (c == NULL) {
-		html(s, "</div>\n");
+	if (text == NULL)
 		return;
-	}
-	html_format(s, "<div data-of=\"c%u\">", c->index);
-	if (fact == NULL)
-		return;
-	html_format(s, "<p class=\"kicker\" data-fact=\"%s\">", fact);
-	html_in(s, &c->contest->title);
-	html(s, "</p>\n");
-}
-
-static void draw_adopted(void *prose, const char *text)
-{
-	const struct site *s = ((struct html_prose *)prose)->s;
-	const bool is_long = strlen(text) > UNFOLDED_BYTES;
-
-	if (is_long)
-		begin_fold(s, words_in(s->tag, "Read the whole text"));
+	html_format(s, "<details class=\"fold\"%s><summary>",
+	            strlen(text) > UNFOLDED_BYTES ? "" : " open");
+	html_text(s, words_in(s->tag, "Adopted text"));
+	html(s, "</summary>\n");
 	long_text(s, "adopted", text);
-	html(s, is_long ? "</details>\n" : "");
+	html(s, "</details>\n");
 }
 
-void site_summary(const struct site *s)
+void site_introduction(const struct site *s)
 {
-	struct html_prose prose;
-	const struct result_summary summary = { html_prose_begin(&prose, s), draw_heading, draw_contest,
-	                                        draw_adopted };
-
-	html(s, "<div class=\"summary\" id=\"summary\">");
-	result_summarise(&summary, s->result, site_locale(s));
-	if (s->m->details.description.in[s->language] != NULL) {
-		begin_fold(s, words_in(s->tag, "The introduction on the ballot"));
-		long_text(s, "introduction", s->m->details.description.in[s->language]);
-		html(s, "</details>\n");
-	}
-	html(s, "</div>\n");
+	if (s->m->details.description.in[s->language] == NULL)
+		return;
+	html_details(s, words_in(s->tag, "The introduction on the ballot"));
+	long_text(s, "introduction", s->m->details.description.in[s->language]);
+	html(s, "</details>\n");
 }

@@ -1,0 +1,35 @@
+/*
+ * result_events.h: the table of what happened to the list of voters, their codes and paper ballots,
+ * and whether that could have mattered to a contest (outcomes.md 10.7).
+ */
+#ifndef KALPIS_EXPLAIN_RESULT_EVENTS_H
+#define KALPIS_EXPLAIN_RESULT_EVENTS_H
+
+#include "common/audit/audit.h"
+#include "common/explain/result_explain.h"
+
+/* All callbacks get sentences.ctx. */
+struct result_events {
+	struct result_sentences sentences;
+	/* Begins the rows of one source. is_stated: only the publisher vouches for them. */
+	void (*source)(void *ctx, const char *heading, bool is_stated);
+	/* Begins a row. Its text is the next paragraph. */
+	void (*topic)(void *ctx, const char *name);
+};
+
+bool result_has_events(const struct result *r);
+void result_events_list(const struct result_events *to, const struct result *r,
+                        struct result_locale l);
+/* The sentence below the table, and the one beside a contest. Both are "" unless something happened
+ * that raises the question. */
+const char *result_events_conclusion(const struct result *r, const char *tag);
+const char *result_events_effect(char out[static RESULT_TEXT], const struct result_contest *c,
+                                 const char *tag);
+/* The table and each contest's sentence, as plain paragraphs. */
+void result_events_explain(const struct result_sentences *to, const struct result *r,
+                           struct result_locale l);
+
+/* Returns the text of a report that is a note from an online election's organiser, or else NULL. */
+const char *result_events_note(const struct manifest *m, const struct audit_report *report);
+
+#endif
