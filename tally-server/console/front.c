@@ -54,9 +54,9 @@ static enum MHD_Result redirect(struct peer *c, const char *location)
 	return send_text(c, MHD_HTTP_SEE_OTHER, "", (struct peers_header){ "Location", location });
 }
 
-static enum MHD_Result send_missing(struct peer *c)
+static enum MHD_Result send_no_page(struct peer *c, unsigned int status)
 {
-	return send_text(c, MHD_HTTP_NOT_FOUND,
+	return send_text(c, status,
 	                 words_in(forward_language(c), "There is no page at this address. If the "
 	                          "election has only just started, try again in a minute."),
 	                 (struct peers_header){ 0 });
@@ -74,7 +74,7 @@ static enum MHD_Result send_catalogue(struct peer *c, const char *tag)
 			                     peers_constant(line + len, (size_t)(end - line) - len),
 			                     "application/json", static_file_strict_policy,
 			                     (struct peers_header){ 0 });
-	return send_missing(c);
+	return send_no_page(c, MHD_HTTP_NOT_FOUND);
 }
 
 /* Opens a folder of an election's published pages. Returns -1 if there is no such folder. */
@@ -100,7 +100,8 @@ static enum MHD_Result send_elsewhere(const struct front *f, struct peer *c, con
 {
 	if (has_page(f, site, "/result/"))
 		return redirect(c, "/result/#");
-	return has_page(f, site, "/status/") ? redirect(c, "/status/#") : send_missing(c);
+	return has_page(f, site, "/status/") ? redirect(c, "/status/#") :
+	                                       send_no_page(c, MHD_HTTP_NOT_FOUND);
 }
 
 static enum MHD_Result send_file(struct peer *c, int folder, const char *name,
@@ -113,7 +114,7 @@ static enum MHD_Result send_file(struct peer *c, int folder, const char *name,
 	if (folder >= 0)
 		(void)close(folder);
 	if (!is_found)
-		return send_missing(c);
+		return send_no_page(c, MHD_HTTP_NOT_FOUND);
 	if ((response = MHD_create_response_from_fd64(file.size, file.fd)) == NULL)
 		(void)close(file.fd);
 	c->is_downloading = true;
@@ -193,7 +194,8 @@ static enum MHD_Result refuse_large(struct peer *c, const char *path, size_t max
 }
 
 /* A gateway may take over an election's socket at any moment. Connections for an election's host
- * name are closed, because the proxy would otherwise reuse them and bypass the gateway. */
+ * name are closed, because the proxy would otherwise reuse them and bypass the gateway. Until
+ * then, a POST must be repeated: 404 would tell the sender that their link or code is unknown. */
 static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const char *method)
 {
 	const char *language = forward_language(c);
@@ -201,12 +203,13 @@ static enum MHD_Result begin(void *ctx, struct peer *c, const char *path, const 
 	char site[NAME_BYTES];
 	enum status st;
 
-	(void)ctx;
 	find_site(site, c);
 	c->must_close = strcmp(site, "console") != 0;
 	if (!is_for_supervisor(c, path) &&
 	    (path[0] != '/' || (strcmp(method, "GET") != 0 && strcmp(method, "HEAD") != 0)))
-		return send_missing(c);
+		return send_no_page(c, c->must_close && !has_page(ctx, site, "/status/") &&
+		                       !has_page(ctx, site, "/result/") ? MHD_HTTP_SERVICE_UNAVAILABLE :
+		                                                          MHD_HTTP_NOT_FOUND);
 	c->is_uploading = true;
 	st = peers_has_long_header(c) ? ST_FORMAT : peers_expect_body(c, max, false);
 	if (st == ST_OK)

@@ -29,7 +29,7 @@
 
 enum {
 	TOKEN_CHARS = 32, JSON_BYTES = 1 << 17, PAPER_BYTES = 2 << 20, STEP_BYTES = 256,
-	POLL_MS = 1000, UPLOAD_TRIES = 120,
+	POLL_MS = 1000, UPLOAD_TRIES = 120, STARTING_TRIES = 15,
 	REPEAT_MS = 60000   /* if a task is still ours after this time, its upload was lost */
 };
 
@@ -78,9 +78,14 @@ static const json_t *own_entry(const struct courier *c)
 static enum status get_json(const struct courier *c, json_t **out, const char *path,
                             const char *body, struct fault *fault)
 {
-	struct https_request r = { .body = body, .max_bytes = JSON_BYTES };
-	const enum status st = fetch_request(&r, c->server.origin, path, fault);
+	struct https_request r = { .status = 503 };   /* the election's gateway is starting */
+	enum status st = ST_TIMEOUT;
 
+	for (unsigned int i = 0; r.status == 503 && i < (body == NULL ? 1 : STARTING_TRIES); i++) {
+		(void)poll(NULL, 0, i == 0 ? 0 : POLL_MS);
+		r = (struct https_request){ .body = body, .max_bytes = JSON_BYTES };
+		st = fetch_request(&r, c->server.origin, path, fault);
+	}
 	if (st != ST_OK)
 		return st;
 	json_decref(*out);
