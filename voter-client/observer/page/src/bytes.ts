@@ -6,10 +6,15 @@ const utf8 = new TextEncoder();
 
 export const text = (s: string): Uint8Array => utf8.encode(s);
 
-export function concat(...parts: readonly Uint8Array[]): Uint8Array {
+type Allocate = (len: number) => Uint8Array;
+const fresh: Allocate = (len) => new Uint8Array(len);
+
+export const concat = (...parts: readonly Uint8Array[]): Uint8Array => join(parts, fresh);
+
+export function join(parts: readonly Uint8Array[], allocate: Allocate): Uint8Array {
   let len = 0;
   for (const p of parts) len += p.length;
-  const out = new Uint8Array(len);
+  const out = allocate(len);
   let at = 0;
   for (const p of parts) {
     out.set(p, at);
@@ -36,10 +41,10 @@ export const u64 = (v: number | bigint): Uint8Array => uint(v, 8);
 
 /** Prefixes `x` with its length as a u32 (protocol.md 2.1). */
 export const frame = (x: Uint8Array): Uint8Array => concat(u32(x.length), x);
-export function frames(fields: readonly Uint8Array[]): Uint8Array {
+export function frames(fields: readonly Uint8Array[], allocate = fresh): Uint8Array {
   let len = 0;
   for (const f of fields) len += 4 + f.length;
-  const out = new Uint8Array(len);
+  const out = allocate(len);
   let at = 0;
   for (const f of fields) {
     out[at] = f.length >>> 24;

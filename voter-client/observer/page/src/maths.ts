@@ -1,5 +1,5 @@
 /** Hashes, signatures and proofs of knowledge: protocol.md 2 and 5, protocol-ceremony.md 1. */
-import { concat, frame, frames, isZero, same, text, u16, u32, u8 } from "./bytes.ts";
+import { concat, frames, isZero, join, same, text, u16, u32, u8 } from "./bytes.ts";
 import { G, little, mod, number, Q, Terms } from "./engine.ts";
 import type { Engine } from "./engine.ts";
 
@@ -7,6 +7,13 @@ export const SUITE = text("ristretto255");
 const PREFIX = "kalpis/v1/";
 const LEAF = u8(0);
 const NODE = u8(1);
+const ZERO_BLOCK = new Uint8Array(128);
+const CHALLENGE = text("FROST-RISTRETTO255-SHA512-v1chal");
+
+/** Holds the input of one hash at a time, because allocating it would take longer than hashing. */
+const SCRATCH = new Uint8Array(1 << 16);
+const scratch = (len: number): Uint8Array =>
+  len <= SCRATCH.length ? SCRATCH.subarray(0, len) : new Uint8Array(len);
 
 const purposes = new Map<string, Uint8Array>();
 
@@ -28,33 +35,40 @@ export class Maths {
 
   // ------------------------------------------------------------------------------ hashes
 
+  /** Wipes the input, which on the voting page may be a secret. */
+  private digest(hash: "sha256" | "sha512", input: Uint8Array): Uint8Array {
+    const out = this.engine[hash](input);
+    input.fill(0);
+    return out;
+  }
+
   sha256(...parts: readonly Uint8Array[]): Uint8Array {
-    return this.engine.sha256(concat(...parts));
+    return this.digest("sha256", join(parts, scratch));
+  }
+
+  private sha512(...parts: readonly Uint8Array[]): Uint8Array {
+    return this.digest("sha512", join(parts, scratch));
   }
 
   /** H of protocol.md 2.2: SHA-256 of a domain-separation tag and length-prefixed fields. */
   h(purpose: string, ...fields: readonly Uint8Array[]): Uint8Array {
-    return this.engine.sha256(frames([purposeOf(purpose), ...fields]));
+    return this.digest("sha256", frames([purposeOf(purpose), ...fields], scratch));
   }
 
   h64(purpose: string, ...fields: readonly Uint8Array[]): Uint8Array {
-    return this.engine.sha512(frames([purposeOf(purpose), ...fields]));
+    return this.digest("sha512", frames([purposeOf(purpose), ...fields], scratch));
   }
 
   /** expand_message_xmd of RFC 9380 with SHA-512 (protocol.md 2.3). */
   expand(message: Uint8Array, dst: Uint8Array, len: number): Uint8Array {
     const prime = concat(dst, u8(dst.length));
-    const b0 = this.engine.sha512(concat(new Uint8Array(128), message, u16(len), u8(0), prime));
-    let b = this.engine.sha512(concat(b0, u8(1), prime));
+    const b0 = this.sha512(ZERO_BLOCK, message, u16(len), u8(0), prime);
+    let b = this.sha512(b0, u8(1), prime);
+    if (len === b.length) return b;
     const out = [b];
     for (let i = 2; 64 * out.length < len; i++) {
-      b = this.engine.sha512(
-        concat(
-          b0.map((x, j) => x ^ (b[j] as number)),
-          u8(i),
-          prime,
-        ),
-      );
+      const mixed = b0.map((x, j) => x ^ (b[j] as number));
+      b = this.sha512(mixed, u8(i), prime);
       out.push(b);
     }
     return concat(...out).subarray(0, len);
@@ -84,14 +98,15 @@ export class Maths {
     return this.engine.sum(Terms.of(...terms));
   }
 
-  /** Whether p is the canonical encoding of a group element. */
-  isElement(p: Uint8Array): boolean {
-    return p.length === 32 && this.sum([1n, p]) !== null;
+  /** Whether each point is the canonical encoding of a group element. */
+  isElement(...points: readonly Uint8Array[]): boolean {
+    const terms = points.map((p) => [0n, p] as const);
+    return points.every((p) => p.length === 32) && this.sum(...terms) !== null;
   }
 
-  /** Whether p is a canonical group element other than the identity. */
-  isPublic(p: Uint8Array): boolean {
-    return !isZero(p) && this.isElement(p);
+  /** Whether each point is a canonical group element other than the identity. */
+  isPublic(...points: readonly Uint8Array[]): boolean {
+    return !points.some(isZero) && this.isElement(...points);
   }
 
   /** Verifies an Ed25519 signature (protocol.md 5.2). */
@@ -99,15 +114,14 @@ export class Maths {
     const r = signature.subarray(0, 32);
     const s = scalar(signature.subarray(32));
     if (signature.length !== 64 || s === null) return false;
-    const k = mod(number(this.engine.sha512(concat(r, key, message))));
+    const k = mod(number(this.sha512(r, key, message)));
     const point = this.engine.edwards(s, k, key);
     return point !== null && same(point, r);
   }
 
   /** The challenge of a Schnorr signature over ristretto255 (protocol.md 5.3). */
   challenge(r: Uint8Array, key: Uint8Array, message: Uint8Array): bigint {
-    const purpose = text("FROST-RISTRETTO255-SHA512-v1chal");
-    return mod(number(this.engine.sha512(concat(purpose, r, key, message))));
+    return mod(number(this.sha512(CHALLENGE, r, key, message)));
   }
 
   /** Verifies a Schnorr proof c ‖ z of knowledge of the discrete logarithm of `a`
@@ -145,7 +159,7 @@ export class Maths {
     const str = (x: Uint8Array): Uint8Array => concat(u16(x.length), x);
     const toScalar = (x: Uint8Array): bigint =>
       mod(number(this.expand(x, concat(text("HashToScalar-"), ctx), 64)));
-    const seed = this.engine.sha512(concat(str(b), str(concat(text("Seed-"), ctx))));
+    const seed = this.sha512(str(b), str(concat(text("Seed-"), ctx)));
     const d = pairs.map(([x, y], i) =>
       toScalar(concat(str(seed), u16(i), str(x), str(y), text("Composite"))),
     );
@@ -171,6 +185,6 @@ export const signedText = (
   y: Uint8Array,
   body: Uint8Array,
   ...more: readonly Uint8Array[]
-): Uint8Array => concat(...[purposeOf(purpose), suite, election, y, body, ...more].map(frame));
+): Uint8Array => frames([purposeOf(purpose), suite, election, y, body, ...more]);
 
 export { little };

@@ -41,18 +41,14 @@ export class Roll {
       bytes.length % ENTRY === 0 && bytes.length <= ENTRY * limits.ROLL_CHUNK,
       "part of the voter list has an invalid length",
     );
-    const r = new Reader(bytes);
-    const list = Array.from({ length: bytes.length / ENTRY }, () => ({
-      key: r.hash().slice(),
-      weight: r.u32(),
-      style: r.u16(),
-    }));
+    const list = this.readWhole(bytes);
+    const areValid = this.maths.isPublic(...list.map((e) => e.key));
     for (const e of list) {
       demand(e.weight >= 1 && e.weight <= limits.WEIGHT,
         "a voter's weight is outside the allowed range",
       );
       demand(e.style < this.m.styles.length, "a voter has an unknown ballot style");
-      demand(this.maths.isPublic(e.key), "a voter's key is invalid");
+      demand(areValid || this.maths.isPublic(e.key), "a voter's key is invalid");
     }
     demand(ascend(list.map((e) => e.key)), "the entries in the voter list are out of order");
     return list;

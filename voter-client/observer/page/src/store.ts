@@ -24,7 +24,7 @@ export class Rows {
       larger.set(this.bytes);
       this.bytes = larger;
     }
-    this.at(this.length).set(row);
+    this.bytes.set(row, this.width * this.length);
     return this.length++;
   }
 }

@@ -170,7 +170,7 @@ export class Checker {
 
   /** Starts the workers early, so that they load while the reader is still typing. */
   private prepare(): Promise<readonly Worker[]> {
-    const provers = Math.min(Math.max(navigator.hardwareConcurrency - 1, 1), 8);
+    const provers = Math.min(Math.max(navigator.hardwareConcurrency, 1), 8);
     this.ready ??= workerUrl().then((url) =>
       Array.from({ length: provers + 1 }, () => new Worker(url)),
     );

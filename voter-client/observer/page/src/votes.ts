@@ -75,7 +75,7 @@ export class Votes {
   /** Stores a ballot's number and ciphertexts, which must all be new (protocol.md 7.7.6, 7.9).
    * Returns the index of its first ciphertext. */
   private keep(body: Body, ballot: number): number {
-    demand(this.short.add(body.tracker.subarray(0, SHORT)) >= 0,
+    demand(this.short.add(body.tracker.slice(0, SHORT)) >= 0,
       "the ballot's number is already in use",
     );
     this.ballotOf.push(ballot);
