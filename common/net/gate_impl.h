@@ -19,7 +19,7 @@ enum {
 	GATE_TICK_BUSY_MS = 50,       /* while something is paused or waits to be dialled */
 	GATE_TICK_MS = 500,
 	GATE_TICK_IDLE_MS = 10000,
-	GATE_SILENT_IDLE_MS = 270000, /* three heartbeats of a process with long timers (idle.h) */
+	GATE_SILENT_IDLE_MS = 2700000, /* three heartbeats of a process with long timers (idle.h) */
 	GATE_CREDIT_PER_S = 256,      /* heartbeats are bytes too, and deliver nothing */
 	GATE_ENDLESS_MS = 2000,       /* paused so long, with nothing to deliver: endless */
 	GATE_ENDLESS_STRIKES = 3,

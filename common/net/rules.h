@@ -25,7 +25,7 @@ enum {
 	RULE_SILENT_MS = 6000,   /* three heartbeats */
 	RULE_OWN = 2,            /* places at the kiosk endpoint for the node's own tools */
 	RULE_ALONE_MS = 1000,    /* a socket that has not reconnected in this time never will */
-	RULE_TEND_IDLE_MS = 5000,
+	RULE_TEND_IDLE_MS = 25000,
 	RULE_TEND_MS = 250       /* how often we look */
 };
 

@@ -20,7 +20,7 @@ enum {
 	CURVE_OVERHEAD = 33,       /* a MESSAGE command round its bytes */
 	HANDSHAKE_MS = 5000,
 	HEARTBEAT_MS = 2000,
-	HEARTBEAT_IDLE_MS = 90000,
+	HEARTBEAT_IDLE_MS = 900000,
 	HEARTBEAT_TIMEOUT_MS = 120000,   /* a whole message; the gate knows sooner who is gone */
 	RECONNECT_MS = 100,
 	RECONNECT_MAX_MS = 2000,
@@ -65,7 +65,7 @@ static bool set_bounds(void *zmq, const struct sock_config *config)
 	       set_int(zmq, ZMQ_HANDSHAKE_IVL, HANDSHAKE_MS) &&
 	       set_int(zmq, ZMQ_HEARTBEAT_IVL, idle_interval_ms(HEARTBEAT_MS, HEARTBEAT_IDLE_MS)) &&
 	       set_int(zmq, ZMQ_HEARTBEAT_TIMEOUT, HEARTBEAT_TIMEOUT_MS) &&
-	       set_int(zmq, ZMQ_HEARTBEAT_TTL, HEARTBEAT_TIMEOUT_MS) &&
+	       set_int(zmq, ZMQ_HEARTBEAT_TTL, idle_interval_ms(HEARTBEAT_TIMEOUT_MS, 0)) &&
 	       set_int(zmq, ZMQ_RECONNECT_IVL, RECONNECT_MS) &&
 	       set_int(zmq, ZMQ_RECONNECT_IVL_MAX, RECONNECT_MAX_MS) &&
 	       set_int(zmq, ZMQ_BACKLOG, BACKLOG);

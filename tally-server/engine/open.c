@@ -12,6 +12,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/file_version.h"
+#include "common/base/idle.h"
 #include "common/base/log.h"
 
 #include <stdio.h>
@@ -142,6 +143,7 @@ static enum status make_core(struct kalpis *e)
 	size_t bytes;
 
 	consensus_defaults(&cfg, e->cfg.delta_ms);
+	cfg.status_idle_ms = (uint32_t)idle_interval_ms((int)cfg.status_idle_ms, IDLE_STATUS_MS);
 	cfg.committee = e->cfg.committee;
 	cfg.verify = e->cfg.verify;
 	cfg.self = e->cfg.self;

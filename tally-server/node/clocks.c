@@ -15,7 +15,7 @@
 
 #include <stdlib.h>
 
-enum { SAY_EVERY_MS = 10000, SAY_EVERY_IDLE_MS = 23000, MESSAGE_BYTES = 9, SKEW_MAX_S = 1 << 28 };
+enum { SAY_EVERY_MS = 10000, SAY_EVERY_IDLE_MS = 90000, MESSAGE_BYTES = 9, SKEW_MAX_S = 1 << 28 };
 
 static void broadcast_time(struct node *n)
 {

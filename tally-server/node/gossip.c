@@ -173,7 +173,7 @@ void gossip_heard(struct node *n, uint32_t peer, uint64_t now_ms)
  * R13: without a quorum the chain waits, and somebody should look after the others.  So it does
  * when enough are there and one of them votes for nothing: its clock is wrong, or it cheats.
  */
-static void look_for_quorum(struct node *n, uint64_t now_ms)
+static void look_for_quorum(struct node *n, uint64_t now_ms, uint64_t silence_ms)
 {
 	unsigned int here = gossip_up(n) + 1;
 	struct engine_info info;
@@ -183,7 +183,7 @@ static void look_for_quorum(struct node *n, uint64_t now_ms)
 	engine_info(n->engine, &info);
 	enough = here >= n->committee.q && info.waiting_ms < NODE_STALL_MS;
 	if (enough || n->stall_ms == 0)
-		n->stall_ms = enough ? now_ms : now_ms + NODE_SILENCE_MS;
+		n->stall_ms = enough ? now_ms : now_ms + silence_ms;
 	if (enough == !n->is_stalled || (!enough && now_ms < n->stall_ms))
 		return;
 	n->is_stalled = !enough;
@@ -193,18 +193,16 @@ static void look_for_quorum(struct node *n, uint64_t now_ms)
 	log_end(&line);
 }
 
-enum { SILENCE_IDLE_MS = 30000 };   /* longer than SAY_EVERY_IDLE_MS in clocks.c */
-
 void gossip_look(struct node *n, uint64_t now_ms)
 {
-	const uint64_t silence_ms = (uint64_t)idle_interval_ms(NODE_SILENCE_MS, SILENCE_IDLE_MS);
+	const uint64_t silence_ms = (uint64_t)idle_interval_ms(NODE_SILENCE_MS, IDLE_SILENCE_MS);
 
 	for (uint32_t i = 0; i < n->committee.n; i++)
 		if (n->peer[i].up && n->peer[i].heard_ms + silence_ms < now_ms) {
 			n->peer[i].up = false;
 			say_peer(n, i, "peer-down");
 		}
-	look_for_quorum(n, now_ms);
+	look_for_quorum(n, now_ms, silence_ms);
 }
 
 unsigned int gossip_up(const struct node *n)

@@ -18,7 +18,7 @@
 enum {
 	HOUSEKEEPING_MS = 1000,
 	WAIT_MAX_MS = 1000,
-	WAIT_IDLE_MS = 3000,          /* the same on a server with many elections (idle.h) */
+	WAIT_IDLE_MS = 12000,         /* the same on a server with many elections (idle.h) */
 	FULL_BYTES = 4 << 20          /* with less room a disk counts as full */
 };
 
@@ -118,7 +118,8 @@ static int wait_ms(const struct node *n)
 {
 	uint64_t now = clock_mono_ms();
 	uint64_t at = asks_deadline(n->asks);
-	const int most = branch_phase(n->branch) != PHASE_OPEN ? WAIT_MAX_MS :
+	const int most = branch_phase(n->branch) != PHASE_OPEN || pool_count(n->pool) > 0 ||
+	                 n->is_stalled || gossip_up(n) + 1 < n->committee.n ? WAIT_MAX_MS :
 	                 idle_interval_ms(WAIT_MAX_MS, WAIT_IDLE_MS);
 
 	if (engine_deadline(n->engine) < at)

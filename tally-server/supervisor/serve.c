@@ -5,6 +5,7 @@
 #include "tally-server/supervisor/serve.h"
 
 #include "common/base/clock.h"
+#include "common/base/idle.h"
 #include "common/base/log.h"
 #include "common/base/notify.h"
 #include "common/http/unix_socket.h"
@@ -17,6 +18,7 @@
 #include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/services.h"
+#include "tally-server/supervisor/store.h"
 
 #include <poll.h>
 #include <stdlib.h>
@@ -27,6 +29,7 @@
 
 enum { WORKERS_MAX = 128, WORKER_SECONDS = 400, UPDATE_MS = 1000, METRICS_MS = 15000 };
 enum { STOP_MS = 30000, STARTING_MS = 25, CLASSES = 6, FAILED = 5 };
+enum { RESTART_MS = 5000 };   /* longer than any pause before a child is started again */
 
 struct supervisor {
 	struct services services;
@@ -38,6 +41,9 @@ struct supervisor {
 	unsigned int workers;
 	uint64_t requests[CLASSES];   /* by the first digit of the status */
 	uint64_t update_ms, metrics_ms, metrics_min;
+	uint64_t active_until_ms;     /* until then, it updates every UPDATE_MS */
+	uint64_t files_ns;            /* changes with the database and the settings */
+	int64_t boot_s;               /* changes when the clock is set */
 	struct fault logged;
 };
 
@@ -68,6 +74,7 @@ static void take_exit(struct supervisor *s, pid_t pid, int how)
 {
 	const int code = WIFEXITED(how) ? WEXITSTATUS(how) : FAILED + ROUTES_CHANGED;
 
+	s->active_until_ms = clock_mono_ms() + RESTART_MS;
 	if (s->state == COPY_CHECK_STOPPED && (pid == s->backup.pid || pid == s->monitor.pid)) {
 		*(pid == s->backup.pid ? &s->backup : &s->monitor) = (struct child_slot){ 0 };
 		s->update_ms = 0;
@@ -243,25 +250,54 @@ static void update(struct supervisor *s)
 	}
 	s->logged = fault;
 	s->update_ms = clock_mono_ms() + UPDATE_MS;
+	idle_wake(s->backup.pid);
+	idle_wake(s->copy_check.pid);
+}
+
+/* Only this process watches all elections and the clock. It wakes the others. */
+static bool is_update_due(struct supervisor *s)
+{
+	const struct dir *home = s->services.home;
+	const uint64_t now_ms = clock_mono_ms();
+	const uint64_t ns = dir_changed_ns(home, STORE_FILE) + dir_changed_ns(home, SETTINGS_FILE);
+	const int64_t boot_s = (int64_t)clock_unix_s() - (int64_t)(now_ms / 1000);
+
+	for (size_t i = 0; llabs(boot_s - s->boot_s) > 1 && i < SERVICES_MAX; i++)
+		idle_wake(s->services.entry[i].service.pid);
+	if (idle_wait(0) || ns != s->files_ns) {
+		idle_wake(s->backup.pid);
+		if (s->active_until_ms <= now_ms)
+			s->active_until_ms = now_ms + 1;
+	}
+	s->files_ns = ns;
+	s->boot_s = boot_s;
+	return copy_check_state(home) != s->state ||
+	       (now_ms >= s->update_ms &&
+	        (s->update_ms < s->active_until_ms + UPDATE_MS || s->state != COPY_CHECK_RUNNING ||
+	         s->logged.st != ST_OK || now_ms >= s->metrics_ms ||
+	         clock_unix_min() != s->metrics_min));
 }
 
 static void loop(struct supervisor *s)
 {
+	const int wake_ups = idle_open();
+
 	while (!child_must_stop(s->watch)) {
 		struct pollfd ready[] = { { .fd = s->watch, .events = POLLIN },
+		                          { .fd = wake_ups, .events = POLLIN },
 		                          { .fd = s->listener, .events = POLLIN } };
 		pid_t pid;
 		int how;
 
 		while ((pid = child_reap(&how)) != 0)
 			take_exit(s, pid, how);
-		if (clock_mono_ms() >= s->update_ms || copy_check_state(s->services.home) != s->state)
+		if (is_update_due(s))
 			update(s);
 		notify_alive(clock_mono_ms());
 		log_flush();
-		if (poll(ready, s->workers < WORKERS_MAX ? 2 : 1,
+		if (poll(ready, s->workers < WORKERS_MAX ? 3 : 2,
 		         s->state == COPY_CHECK_STARTING ? STARTING_MS : UPDATE_MS) > 0 &&
-		    ready[1].revents != 0)
+		    ready[2].revents != 0)
 			accept_request(s);
 	}
 }

@@ -5,7 +5,9 @@
 #include "tally-server/supervisor/services.h"
 
 #include "common/base/clock.h"
+#include "common/base/idle.h"
 #include "common/base/log.h"
+#include "tally-server/host/base/layout.h"
 #include "tally-server/supervisor/api/elections.h"
 #include "tally-server/supervisor/api/tokens.h"
 #include "tally-server/supervisor/counts.h"
@@ -98,9 +100,14 @@ static void start_settler(const struct services *s, struct services_entry *e)
 static void start_service(const struct services *s, struct services_entry *e,
                           const struct settings *settings, const struct record *r)
 {
+	const struct dir folder = folders_of(s->home, FOLDERS_ELECTIONS, r->id);
 	char pid[32];
 
 	child_begin(&e->service, delegate_start_service(settings, s->run, r));
+	if (e->service.pid != 0) {
+		e->watches[0] = idle_watch(folder.path, false);
+		e->watches[1] = idle_watch(dir_path(&folder, LAYOUT_WORK).text, false);
+	}
 	e->revision = r->revision;
 	e->started_s = clock_unix_s();
 	memcpy(e->name, r->name, sizeof(e->name));
@@ -221,6 +228,8 @@ bool services_take_exit(struct services *s, pid_t pid, int how)
 		}
 		if (e->service.pid == pid) {
 			child_note_end(&e->service);
+			(void)close(e->watches[0]);
+			(void)close(e->watches[1]);
 			e->service.failures = e->is_wanted ? e->service.failures : 0;
 			e->has_ended = true;
 			e->revision = how == 0 ? e->revision : 0;

@@ -16,6 +16,7 @@ enum { SERVICES_MAX = 512, SERVICES_FAILING_BYTES = 24 * SERVICES_MAX };
 struct services_entry {
 	uint64_t id;                       /* 0: unused */
 	struct child_slot service, settler, fetcher;
+	int watches[2];                    /* idle_watch on its folders, while the service runs */
 	char name[SETTINGS_NAME_BYTES];    /* the election's name when the service started */
 	uint64_t revision;                 /* its revision at that time; 0 if the service failed */
 	uint64_t started_s;                /* when the service started, in Unix time */
@@ -32,7 +33,7 @@ struct services {
 
 /* Marks finished elections whose static pages are missing, as after a restore, for republishing. */
 MUST_USE enum status services_open(struct services *s, struct fault *fault);
-/* Starts and stops whatever is due.  Call it after each change, and about once a second. */
+/* Starts and stops whatever is due.  Call it after each change, and several times a minute. */
 MUST_USE enum status services_update(struct services *s, struct fault *fault);
 /* Records the exit of a reaped child. Returns false if it does not belong to an election. */
 bool services_take_exit(struct services *s, pid_t pid, int how);   /* how: its wait status */

@@ -13,6 +13,7 @@
 #include "voter-client/gateway/settings.h"
 #include "voter-client/gateway/vote_page.h"
 
+#include <libgen.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -20,9 +21,10 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <unistd.h>
 
 enum { TICK_MS = 25, IDLE_MS = 250, METRICS_MS = 15000, EVENTS_PER_TURN = 64 };
-enum { UNVISITED_AFTER_MS = 30000, UNVISITED_MS = 5000 };
+enum { UNVISITED_AFTER_MS = 30000, UNVISITED_MS = 12000 };   /* see CHAINLINK_LOST_MS */
 enum { RETRY_MS = 10000, RESTART_FREE_BYTES = 16 << 20 };
 /* New settings announce a change on the chain, such as the close of a meeting's vote, so the
  * gateway follows the chain closely for this long. */
@@ -51,6 +53,7 @@ struct server {
 };
 
 static volatile sig_atomic_t must_stop, must_reload;
+static int wake_ups;   /* from idle_open */
 
 static void on_signal(int number)
 {
@@ -58,12 +61,14 @@ static void on_signal(int number)
 		must_reload = 1;
 	else
 		must_stop = 1;
+	idle_wake(getpid());
 }
 
 static void catch_signals(void)
 {
 	const struct sigaction action = { .sa_handler = on_signal, .sa_flags = SA_RESTART };
 
+	wake_ups = idle_open();
 	(void)sigaction(SIGTERM, &action, NULL);
 	(void)sigaction(SIGINT, &action, NULL);
 	(void)sigaction(SIGHUP, &action, NULL);
@@ -118,6 +123,7 @@ static enum status start_instance(struct instance *in, const struct http *http, 
 	    (st = gateway_new(&in->gateway, &config, fault)) != ST_OK)
 		return st;
 	if ((st = vote_page_policy(in->policy, s->manifest)) != ST_OK ||
+	    (st = in->port.watch(in->port.ctx, wake_ups)) != ST_OK ||
 	    (st = in->port.watch(in->port.ctx, http_descriptor(http))) != ST_OK)
 		return fault_set(fault, st, "the gateway cannot start: %s", fault_reason(st));
 	log_begin(&line, LOG_LEVEL_INFO, "election");
@@ -252,9 +258,10 @@ static struct http_site site_of(const struct server *server)
 static void run_without_nodes(struct server *server)
 {
 	const struct http_site site = site_of(server);
-	struct pollfd browsers = { .fd = http_descriptor(server->http), .events = POLLIN };
+	struct pollfd ready[] = { { .fd = http_descriptor(server->http), .events = POLLIN },
+	                          { .fd = wake_ups, .events = POLLIN } };
 
-	(void)poll(&browsers, 1, http_has_work(server->http) ? 0 : IDLE_MS);
+	(void)poll(ready, must_stop != 0 ? 1 : 2, http_has_work(server->http) ? 0 : IDLE_MS);
 	http_run(server->http, &site, clock_mono_ms());
 	log_flush();
 }
@@ -354,6 +361,7 @@ static void finish_requests(struct server *server)
 enum status serve_gateway(const char *config, struct fault *fault)
 {
 	struct server server = { .config = config };
+	char folder[LIMIT_PATH_BYTES];
 	struct gateway_settings *s;
 	enum status st;
 
@@ -371,6 +379,11 @@ enum status serve_gateway(const char *config, struct fault *fault)
 		printf("port=%u\n", http_port(server.http));
 		(void)fflush(stdout);
 	}
+	if (st == ST_OK && server.settings->public_folder[0] != '\0') {
+		(void)snprintf(folder, sizeof(folder), "%s", config);
+		(void)idle_watch(dirname(folder), false);
+		(void)idle_watch(server.settings->public_folder, false);   /* it changes with the chain */
+	}
 	while (st == ST_OK && must_stop == 0) {
 		if (must_reload != 0 ||
 		    (server.settings->public_folder[0] != '\0' && has_new_config(&server))) {
@@ -381,6 +394,8 @@ enum status serve_gateway(const char *config, struct fault *fault)
 			run_without_nodes(&server);
 		else
 			run_once(&server);
+		if (idle_wait(0) && server.alert_until_ms < clock_mono_ms() + 2 * (uint64_t)TICK_MS)
+			server.alert_until_ms = clock_mono_ms() + 2 * (uint64_t)TICK_MS;
 		if (needs_restart(&server))
 			st = fault_set(fault, ST_IO, "the gateway stopped, and is being started again");
 	}

@@ -179,6 +179,8 @@ enum status conductor_start_nodes(struct conductor *c, struct fault *fault)
 		}
 		if ((started = start_node(c, i, fault)) != ST_OK)
 			return started;
+		if (i + 1 == count_nodes(c) && st == ST_OK)
+			nodes_await_first_start(&c->dir.work);
 	}
 	return st;
 }
@@ -279,24 +281,42 @@ static enum status export_chain(struct conductor *c, struct fault *fault)
 	return st;
 }
 
+bool conductor_awaits_close(const struct conductor *c)
+{
+	struct election_day day = { .closes = 0 };
+
+	if (conductor_is_in(c, PHASE_OPEN) && c->chain.manifest->day.closes_automatically)
+		election_day(c->chain.election, &day);
+	return day.closes != 0 && clock_unix_min() >= day.closes;
+}
+
+static uint64_t store_time_ns(const struct conductor *c)
+{
+	return dir_changed_ns(&c->dir.work, layout_name(NODE_WAL, 0).text);
+}
+
 bool conductor_is_idle(const struct conductor *c)
 {
 	return conductor_is_in(c, PHASE_OPEN) && c->height[0] != '\0' &&
-	       clock_mono_ms() >= c->grown_ms + IDLE_AFTER_MS;
+	       clock_mono_ms() >= c->grown_ms + IDLE_AFTER_MS && store_time_ns(c) == c->asked_wal_ns;
 }
 
-/* Asking the node starts a process. While its store is unchanged, that only shows that it runs. */
+/* Asking the node starts a process. While its store is unchanged, that only shows that it runs.
+ * At the closing time, it also wakes the node. */
 static bool may_skip_asking(const struct conductor *c)
 {
+	if (conductor_awaits_close(c))
+		return false;
 	if (conductor_is_idle(c))
-		return clock_unix_min() - c->asked_min < IDLE_POLL_MINUTES;
+		return (!c->has_partners && !c->is_meeting) ||
+		       clock_unix_min() - c->asked_min < IDLE_POLL_MINUTES;
 	return !c->is_meeting && c->height[0] != '\0' && c->grown_ms < c->exported_ms &&
 	       clock_mono_ms() < c->asked_ms + FRESH_MS && !polls_for_cosignatures(c);
 }
 
 enum status conductor_read_chain(struct conductor *c, struct fault *fault)
 {
-	const uint64_t wal_ns = dir_changed_ns(&c->dir.work, layout_name(NODE_WAL, 0).text);
+	const uint64_t wal_ns = store_time_ns(c);
 	const uint64_t asked_before_min = c->asked_min;
 	char height[NODES_VALUE];
 	enum status st;
@@ -323,12 +343,22 @@ enum status conductor_read_chain(struct conductor *c, struct fault *fault)
 	return st;
 }
 
+bool conductor_is_hurried(const struct conductor *c)
+{
+	return c->is_meeting ||
+	       (c->automatic != NULL && !c->has_partners &&
+	        (c->chain.election == NULL || election_phase(c->chain.election) < PHASE_OPEN));
+}
+
 enum status conductor_refresh(struct conductor *c, struct fault *fault)
 {
+	const uint64_t wal_ns = store_time_ns(c), begun_ms = clock_mono_ms();
+
 	c->height[0] = '\0';
-	if (!c->is_meeting || c->chain.election == NULL || export_chain(c, fault) != ST_OK)
+	if (c->chain.election == NULL || !conductor_is_hurried(c) || export_chain(c, fault) != ST_OK)
 		return conductor_read_chain(c, fault);
-	c->grown_ms = c->exported_ms;
+	c->grown_ms = c->asked_ms = begun_ms;
+	c->asked_wal_ns = wal_ns;
 	(void)snprintf(c->height, sizeof(c->height), "%llu",
 	               (unsigned long long)election_height(c->chain.election));
 	return ST_OK;

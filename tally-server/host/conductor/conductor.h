@@ -125,6 +125,11 @@ MUST_USE enum status conductor_refresh(struct conductor *c, struct fault *fault)
 MUST_USE enum status conductor_read_chain(struct conductor *c, struct fault *fault);
 /* True if voting is open, and the chain has not grown for half a minute. */
 bool conductor_is_idle(const struct conductor *c);
+/* True if the nodes are due to close the polls. */
+bool conductor_awaits_close(const struct conductor *c);
+/* True while people wait only for this machine: at a meeting, or until its own trustees have opened
+ * the polls. The trustees then work in parallel. */
+bool conductor_is_hurried(const struct conductor *c);
 /* Stops the nodes, and frees and resets the "State" fields that describe the chain and its devices.
  * The "Settings" fields are kept. */
 void conductor_stop(struct conductor *c);

@@ -285,7 +285,6 @@ static void *run_job(void *arg)
 	return NULL;
 }
 
-/* Runs a meeting's automatic trustees in parallel, to shorten the members' wait. */
 static enum status act_together(struct conductor *c, struct fault *fault)
 {
 	struct job job[LIMIT_TRUSTEES];
@@ -326,11 +325,11 @@ enum status local_trustees_act(struct conductor *c, struct fault *fault)
 	size_t count = 0;
 	enum status st = ST_OK;
 
-	if (c->is_meeting)
-		return act_together(c, fault);
-	if (c->automatic != NULL && c->chain.election != NULL)
+	if (!c->is_meeting && c->automatic != NULL && c->chain.election != NULL)
 		st = auto_record_tick(dir_path(&c->dir.work, c->automatic).text, c->chain.election,
 		                      clock_unix_min(), fault);
+	if (st == ST_OK && conductor_is_hurried(c))
+		return act_together(c, fault);
 	for (unsigned int i = 0; st == ST_OK && i < c->trustees; i++) {
 		enum task task;
 

@@ -6,12 +6,14 @@
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/base/crash.h"
+#include "common/base/idle.h"
 #include "crypto/rng.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/base/program.h"
 
 #include <arpa/inet.h>
 #include <assert.h>
+#include <libgen.h>
 #include <netinet/in.h>
 #include <signal.h>
 #include <string.h>
@@ -24,8 +26,10 @@
 #define REPAIR_OUTPUT "repair"    /* what `tally-server repair` printed last */
 #define REPAIR_FAILED "repair-failed"   /* the time of that attempt, unless it succeeded */
 #define DAMAGED       "/data/damaged"   /* in a node's folder; see tally-server(1) */
+#define RUNNING       "/data/running"   /* likewise */
 #define HALTED        "/data/halted"    /* likewise */
 
+enum { FIRST_START_MS = 1000 };
 /* Each node gets a range of NODE_PORTS ports. All ranges lie below Linux's ephemeral ports. */
 enum { PORT_FROM = 10240, PORT_BLOCKS = 702, PORT_TRIES = 20 };
 enum { STOP_MS = 10000, POLL_US = 4000, OUTPUT_BYTES = 4096, REPAIR_AGAIN_MIN = 5 };
@@ -96,6 +100,21 @@ enum status nodes_start(const struct dir *work, pid_t *pid, unsigned int index, 
 	if (*pid == 0)
 		return fault_set(fault, ST_IO, "a server cannot be started");
 	return dir_put(work, fault, layout_name(NODE_PID, index).text, "%ld\n", (long)*pid);
+}
+
+void nodes_await_first_start(const struct dir *work)
+{
+	const char *mark = FORMAT("%s" RUNNING, layout_name(NODE_FOLDER, contact).text);
+
+	for (unsigned int ms = 0; ms < FIRST_START_MS && !dir_has(work, mark); ms++)
+		(void)usleep(1000);
+}
+
+int nodes_watch(const struct dir *work)
+{
+	struct path wal = dir_path(work, layout_name(NODE_WAL, 0).text);
+
+	return idle_watch(dirname(wal.text), true);
 }
 
 void nodes_stop(pid_t *pid, unsigned int count)

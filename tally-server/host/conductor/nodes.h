@@ -61,5 +61,9 @@ MUST_USE enum status nodes_submit_all(const struct dir *work, const char *const 
 MUST_USE enum status nodes_offer(const struct dir *work, const char *tx, struct fault *fault);
 /* Did a submission find the chain stalled, and is it still? */
 bool nodes_are_stalled(const struct dir *work);
+/* Waits briefly for a node that has never run, which commands could not find yet. */
+void nodes_await_first_start(const struct dir *work);
+/* Like idle_watch, for new blocks. */
+int nodes_watch(const struct dir *work);
 
 #endif

@@ -5,6 +5,7 @@
 #include "tally-server/supervisor/copies/copy_check.h"
 
 #include "common/base/clock.h"
+#include "common/base/idle.h"
 #include "common/words/words.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/clock_guard.h"
@@ -24,7 +25,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-enum { STARTING_MS = 90000, PAUSE_US = 500000, RETRY_MS = 10000, IDLE_MIN = 60 };
+enum { STARTING_MS = 90000, RETRY_MS = 10000, IDLE_MIN = 60 };
 
 /* This is in shared memory, so that it works on a full disk and no copy of the disk has it. */
 static struct {
@@ -210,7 +211,8 @@ pid_t copy_check_start(const struct dir *home)
 		return pid < 0 ? 0 : pid;
 	(void)child_detach(-1);
 	fault_speak(talk_word);
-	for (;; (void)usleep(PAUSE_US)) {
+	(void)idle_open();
+	for (;; (void)idle_wait(RETRY_MS)) {
 		const bool is_stale = stale_is_set(home);
 		struct fault ignored;
 

@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/crash.h"
+#include "common/base/idle.h"
 #include "common/base/log.h"
 #include "common/desk/talk.h"
 #include "tally-server/host/backup/election_files.h"
@@ -25,7 +26,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { EVERY_MS = 60000, POLL_US = 500000, CONFIRM_MIN = 60, CHECK_MIN = 24 * 60 };
+enum { EVERY_MS = 60000, PAUSE_MAX_US = 500000, CONFIRM_MIN = 60, CHECK_MIN = 24 * 60 };
 
 enum purpose { ROUTINE, COMMAND, PURGE, MOVE };
 
@@ -396,25 +397,39 @@ static void log_failure(const struct fault *fault)
 	log_end(&line);
 }
 
+/* The supervisor reports every change in a running election. The pause limits the share of the time
+ * that is spent on looking at them. */
+static void await_change(const struct dir *home, uint64_t stamp)
+{
+	const uint64_t next_ms = clock_mono_ms() + EVERY_MS;
+
+	for (uint64_t begun_us; (begun_us = clock_mono_us()) / 1000 < next_ms &&
+	     urgent_changes(home) == stamp; (void)idle_wait((int)(next_ms - begun_us / 1000))) {
+		const uint64_t pause_us = 50 * (clock_mono_us() - begun_us);
+
+		(void)usleep((useconds_t)(pause_us < PAUSE_MAX_US ? pause_us : PAUSE_MAX_US));
+	}
+}
+
 _Noreturn void backups_watch(const char *home)
 {
 	bool is_failing = false;
 
+	(void)idle_open();
 	for (;;) {
 		struct fault fault = { 0 };
 		struct settings s;
 		const bool has_backup = settings_read(&s, home, &fault) == ST_OK && s.backup[0] != '\0';
 		const uint64_t stamp = has_backup ? urgent_changes(&s.home) : 0;
 		const bool was_failing = is_failing;
-		uint64_t next_ms;
 
 		is_failing = has_backup && make(&s, ROUTINE, &fault) != ST_OK;
 		if (is_failing && !was_failing)
 			log_failure(&fault);
-		next_ms = clock_mono_ms() + EVERY_MS;
-		do
-			(void)usleep(POLL_US);
-		while (clock_mono_ms() < next_ms && (!has_backup || stamp == urgent_changes(&s.home)));
+		if (has_backup)
+			await_change(&s.home, stamp);
+		else
+			(void)sleep(EVERY_MS / 1000);
 		settings_release(&s);
 	}
 }

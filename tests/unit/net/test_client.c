@@ -516,8 +516,7 @@ static void a_refused_request_is_retried_despite_idle_timers(void **state)
 	assert_int_equal(client_open(&client, kiosk_secret), ST_OK);
 	assert_int_equal(client_add(client, &slot, CLIENT_KIOSK, &world.nodes[0].address,
 	                            world.nodes[0].key), ST_OK);
-	assert_int_equal(client_request(client, &answer, &len, slot, "hello", 5, RULE_TEND_IDLE_MS),
-	                 ST_OK);
+	assert_int_equal(client_request(client, &answer, &len, slot, "hello", 5, 5000), ST_OK);
 	assert_int_equal(kill(pid, SIGKILL), 0);
 	assert_int_equal(waitpid(pid, NULL, 0), pid);
 }

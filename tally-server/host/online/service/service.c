@@ -5,7 +5,9 @@
 #include "tally-server/host/online/online.h"
 
 #include "common/base/clock.h"
+#include "common/base/idle.h"
 #include "common/words/words.h"
+#include "tally-server/host/conductor/nodes.h"
 #include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/mail/notices.h"
@@ -33,15 +35,16 @@
 #include <unistd.h>
 
 enum { BUSY_MS = 20, REHEARSAL_MS = 150, USUAL_MS = 1000, IDLE_MS = 10000, POLL_MS = 250 };
-enum { WARN_AFTER_MIN = 10, MAILING_MS = 5000 };
+enum { WARN_AFTER_MIN = 10, MAILING_MS = 5000, MINUTE_MS = 60000 };
 enum { FREE_BYTES_MIN = 200 << 20, CLOCK_WAIT_MS = 180000 };
 
 static volatile sig_atomic_t must_stop;
 
 static void on_signal(int number)
 {
-	(void)number;
-	must_stop = 1;
+	if (number != SIGCHLD)
+		must_stop = 1;
+	idle_wake(getpid());
 }
 
 /* Configures the gateway and keeps it running. In an installed or hosted election it is only
@@ -256,6 +259,8 @@ static uint64_t pause_ms(const struct online *o)
 
 	if (o->hosted == NULL)
 		return online_is_rehearsal(o) ? REHEARSAL_MS : USUAL_MS;
+	if (c->has_advanced && conductor_is_hurried(c))
+		return 1;
 	if ((c->has_advanced && c->fingerprint[0] != '\0') ||
 	    (clock_mono_ms() < o->outbox.sent_ms + POLL_MS &&
 	     o->outbox.next_mail_ms < clock_mono_ms()))
@@ -264,35 +269,52 @@ static uint64_t pause_ms(const struct online *o)
 		return POLL_MS;
 	if (has_new_problem || o->outbox.sender.is_busy || backup_delays_codes(o) ||
 	    clock_mono_ms() < o->outbox.sent_ms + MAILING_MS || conductor_awaits_cosignatures(c) ||
-	    exchange_is_urgent(o) ||
+	    exchange_is_urgent(o) || (o->problem_since == 0 && conductor_awaits_close(c)) ||
 	    (online_phase(o) == ONLINE_CLOSED && clock_unix_min() < online_closes(o) + WARN_AFTER_MIN))
 		return USUAL_MS;
-	return IDLE_MS;
+	return conductor_is_idle(c) && !c->has_partners && o->problem_since == 0 &&
+	       o->outbox.sender.pid == 0 ? MINUTE_MS : IDLE_MS;
 }
 
-/* Returns a number that changes with every upload, and with every file from another server. */
+/* Returns a number that changes with every file from a browser, a partner or the supervisor. */
 static uint64_t inbox_time_ns(const struct online *o)
 {
-	return dir_changed_ns(&o->dir.inbox, ".") + dir_changed_ns(&o->dir.home, WANTED_FOLDER);
+	return dir_changed_ns(&o->dir.inbox, ".") + dir_changed_ns(&o->dir.home, WANTED_FOLDER) +
+	       (o->hosted == NULL ? 0 : dir_changed_ns(&o->hosted->folder, "."));
 }
 
-/* Sleeps until the next round. In a hosted election, a command from the organiser ends the sleep at
- * once, and so does a jump of the clock. An upload ends it only after USUAL_MS, because anybody can
- * upload. The last two arguments are from before the last round. */
-static void pause_between(const struct online *o, uint64_t inbox_ns, uint64_t began_min)
+/* Sleeps until a hosted election's next round (online.md 8.4). An upload ends the sleep only after
+ * USUAL_MS, because anybody can upload. The last two arguments are from before the last round. */
+static void await_event(const struct online *o, uint64_t length, uint64_t inbox_ns,
+                        uint64_t began_min)
 {
-	const uint64_t length = pause_ms(o);
-	const uint64_t step = length == IDLE_MS && conductor_is_idle(&o->conductor) ? USUAL_MS :
-	                      POLL_MS;
+	const uint64_t begun_ms = clock_mono_ms();
+	const bool holds_codes = backup_delays_codes(o);
+	uint64_t wait_ms = POLL_MS, slept;
+	const int watches[] = {
+		idle_watch(o->dir.work.path, false), idle_watch(o->dir.inbox.path, false),
+		idle_watch(dir_path(&o->dir.home, WANTED_FOLDER).text, false),
+		idle_watch(o->hosted->folder.path, false),
+		idle_watch(dir_path(&o->hosted->folder, HOSTED_ACCOUNT).text, false),
+		length > IDLE_MS ? nodes_watch(&o->dir.work) : -1,
+	};
 
-	for (uint64_t slept = 0; slept < length && must_stop == 0; slept += step) {
-		(void)usleep((useconds_t)(1000 * (length < step ? length : step)));
-		if (o->hosted != NULL &&
-		    (dir_has(&o->dir.work, STATE_ORDERED) || test_ballot_is_replaced(&o->dir.home) ||
-		     clock_unix_min() > began_min + 1 ||
-		     (slept + step >= USUAL_MS && inbox_time_ns(o) != inbox_ns)))
-			return;
+	(void)signal(SIGCHLD, on_signal);
+	while (must_stop == 0) {
+		if ((idle_wait((int)wait_ms) || watches[0] < 0) && length > IDLE_MS)
+			length = IDLE_MS;
+		if (inbox_time_ns(o) != inbox_ns && length > USUAL_MS)
+			length = USUAL_MS;
+		if ((slept = clock_mono_ms() - begun_ms) >= length || clock_unix_min() != began_min ||
+		    dir_has(&o->dir.work, STATE_ORDERED) || test_ballot_is_replaced(&o->dir.home) ||
+		    (holds_codes && !backup_delays_codes(o)))
+			break;
+		wait_ms = o->is_test || watches[0] < 0 ? POLL_MS : MINUTE_MS - clock_unix_s() % 60 * 1000;
+		wait_ms = wait_ms < length - slept ? wait_ms : length - slept;
 	}
+	(void)signal(SIGCHLD, SIG_DFL);
+	for (size_t i = 0; i < sizeof(watches) / sizeof(watches[0]); i++)
+		(void)close(watches[i]);
 }
 
 static bool has_finished(const struct online *o)
@@ -311,6 +333,7 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "the service is already running");
+	(void)idle_open();
 	(void)sigaction(SIGTERM, &action, NULL);
 	(void)sigaction(SIGINT, &action, NULL);
 	program_end_with_parent(SIGKILL);   /* a backup may have paused the nodes */
@@ -324,7 +347,12 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 			break;
 		if (between != NULL && must_stop == 0)
 			st = between(o, fault);
-		pause_between(o, inbox_ns, began_min);
+		const uint64_t length = must_stop != 0 ? 0 : pause_ms(o);
+
+		if (o->hosted == NULL || length <= BUSY_MS)
+			(void)usleep((useconds_t)(1000 * length));
+		else
+			await_event(o, length, inbox_ns, began_min);
 	}
 	if (o->gateway > 0 && kill(o->gateway, SIGTERM) == 0)
 		(void)waitpid(o->gateway, NULL, 0);
