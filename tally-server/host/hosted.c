@@ -6,7 +6,6 @@
 
 #include "common/base/alloc.h"
 #include "crypto/mem.h"
-#include "tally-server/host/base/state_files.h"
 
 #include <arpa/inet.h>
 #include <errno.h>

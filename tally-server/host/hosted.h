@@ -78,10 +78,6 @@ enum hosted_need {
 	HOSTED_ALWAYS    /* with its gateway, until it exits with 0 */
 };
 
-/* The service writes this file in the work folder when it has stopped the nodes after the election.
- * They start again only after a restore, or to record how a tie was settled. */
-#define HOSTED_NODES_OFF "resting"
-
 /* Returns true if the nodes have been stopped, and the service only has to send mail and delete the
  * personal data. */
 bool hosted_is_cleaning_up(const struct election_dir *dir);

@@ -9,8 +9,6 @@
 
 #include "tally-server/host/base/dir.h"
 
-#define LOST_TIME_FILE "lost-time"
-
 enum { LOST_TIME_LAST_HOUR = 60 };
 
 /* From `from` up to, but not including, `to`. */

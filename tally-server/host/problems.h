@@ -10,10 +10,6 @@
 
 #include "tally-server/host/base/dir.h"
 
-/* The service writes it in its working folder. The monitor writes it in each election's settings
- * folder, and one for the whole server in the folder of running services. */
-#define PROBLEMS_FILE "problems"
-
 /* The most urgent comes first. */
 enum problem_kind {
 	PROBLEM_KEYS_LOST,      /* too many servers have lost their key shares */

@@ -10,7 +10,6 @@
 #include "common/base/clock.h"
 #include "common/http/https.h"
 #include "common/words/words.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/lost_time.h"
 #include "tally-server/supervisor/address_probe.h"

@@ -7,7 +7,6 @@
 #include "common/words/date.h"
 #include "common/words/words.h"
 #include "tally-server/host/base/layout.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/monitor.h"
 #include "tally-server/supervisor/sites.h"

@@ -14,7 +14,6 @@
 #include "crypto/hash.h"
 #include "tally-server/host/base/dir.h"
 
-#define CODE_STORE_FOLDER   "signin"          /* in the election's work folder */
 #define CODE_STORE_PROVIDER "provider-name"   /* the provider's name in the server's settings */
 #define CODE_STORE_ELECTION "election"        /* JSON: what the sign-in pages show */
 #define CODE_STORE_WORKER   "worker"          /* the only folder that a worker can write */

@@ -12,18 +12,7 @@
 
 #include "tally-server/host/api_json.h"
 #include "tally-server/host/api_request.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/online/online.h"
-
-/* Files in the work folder, which are deleted with the other personal data. */
-#define API_FOLDER    "console"
-#define API_DRAFT     API_FOLDER "/draft.json"
-#define API_FORM      API_FOLDER "/form"            /* the uploaded election form */
-#define API_FORM_NAME API_FOLDER "/form-name"
-#define API_LIST      STATE_UPLOADED_LIST
-#define API_FINDINGS  API_FOLDER "/findings.json"   /* the result of parsing that list */
-#define API_ROWS      API_FOLDER "/rows"            /* its classified rows (api_rows.h) */
-#define API_LETTERS   STATE_LETTERS
 
 enum { API_FILE_BYTES = 256 << 20, API_FIELD_BYTES = 96 };
 enum { API_OK = 200, API_ACCEPTED = 202 };

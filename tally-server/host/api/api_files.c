@@ -12,8 +12,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LETTERS_FETCHED API_FOLDER "/letters-fetched"
-
 enum file { FORM, BLANK, LETTERS, VOTED, REPORT, TABLE, ARCHIVE, BUNDLE, FILES };
 
 static const struct {
@@ -64,18 +62,18 @@ enum status api_files_keep_letters(struct api *a, const uint8_t *pdf, size_t len
 {
 	const struct dir *work = &a->o->dir.work;
 
-	if (dir_has(work, API_LETTERS) && !dir_has(work, LETTERS_FETCHED)) {
+	if (dir_has(work, API_LETTERS) && !dir_has(work, API_LETTERS_FETCHED)) {
 		(void)fault_set(fault, ST_PHASE, "earlier letters have not been downloaded yet");
 		fault_next(fault, "Download them first, and then make the new ones.");
 		return ST_PHASE;
 	}
-	(void)dir_remove(work, LETTERS_FETCHED);
+	(void)dir_remove(work, API_LETTERS_FETCHED);
 	return dir_write(work, fault, API_LETTERS, pdf, len, FILE_PRIVATE);
 }
 
 static bool have_letters_expired(const struct dir *work)
 {
-	const uint64_t fetched = dir_number(work, LETTERS_FETCHED);
+	const uint64_t fetched = dir_number(work, API_LETTERS_FETCHED);
 
 	return fetched != 0 && clock_unix_min() >= fetched + HOUR_MIN && dir_has(work, API_LETTERS);
 }
@@ -158,8 +156,8 @@ enum status api_files_get(struct api *a, struct fault *fault)
 	}
 	if (st != ST_OK)
 		return fault_set(fault, ST_IO, "%s cannot be read: %s", name, fault_reason(st));
-	if (file == LETTERS && !dir_has(&a->o->dir.work, LETTERS_FETCHED))
-		st = dir_mark(&a->o->dir.work, fault, LETTERS_FETCHED);
+	if (file == LETTERS && !dir_has(&a->o->dir.work, API_LETTERS_FETCHED))
+		st = dir_mark(&a->o->dir.work, fault, API_LETTERS_FETCHED);
 	api_put(a->response.head, "status", json_integer(API_OK));
 	api_put(a->response.head, "type", json_string(FILE_OF[file].type));
 	api_put(a->response.head, "filename", json_string(name));

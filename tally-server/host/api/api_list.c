@@ -15,8 +15,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define READER_LOCK API_FOLDER "/reader.lock"   /* held while a request parses the list */
-
 enum { ROWS_SHOWN = 200, MEMBER_FIELDS = 5 };   /* then identifier and postal address, if any */
 
 /* --- reading ---------------------------------------------------------------------------------- */
@@ -264,7 +262,7 @@ enum status api_list_findings(struct api *a, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	if (api_is(findings, "language", a->language) ||
-	    file_lock(&lock, dir_path(&a->o->dir.work, READER_LOCK).text) != ST_OK)
+	    file_lock(&lock, dir_path(&a->o->dir.work, API_READER_LOCK).text) != ST_OK)
 		return api_reply(a, API_OK, findings, fault);
 	json_decref(findings);
 	st = take_stored(a, NULL, false, fault);

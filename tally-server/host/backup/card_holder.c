@@ -6,7 +6,6 @@
 
 #include "common/ledger/amend.h"
 #include "common/office/office.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/officer/voters_text.h"
 
 #include <stdlib.h>

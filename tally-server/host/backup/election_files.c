@@ -12,7 +12,6 @@
 #include "tally-server/host/backup/meeting_voters.h"
 #include "tally-server/host/backup/restore_log.h"
 #include "tally-server/host/base/layout.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/system/tools.h"
 
@@ -28,7 +27,6 @@
 #define FIRST_TOKEN   WORK("token-0")   /* only people get an invitation */
 #define PARTNER_OFFER WORK("offer")
 #define CHECKSUMS     WORK("checksums")   /* a line "SHA-256 NAME" for each fixed file */
-#define MEETING_STATE MEETING_VOTERS_STATE
 
 enum { TEXT_BYTES_MAX = 1 << 28, FILES_MAX = 1 << 22, MEMBER_TABS_MIN = 3 };
 
@@ -66,7 +64,7 @@ static const char *const *const GROUPS[] = {
 		WORK(HISTORIES_MERGED), WORK(HISTORIES_OVERRULED), WORK(HISTORIES_UNCHECKED)),
 	[ELECTION_FILES_ANSWERS] = ARGV(WORK(COUNT_GUARD_ASKED "*")),
 	[ELECTION_FILES_VOTING] = ARGV(
-		WORK(STATE_OUTBOX), WORK(STATE_QUEUED), WORK(STATE_REFUSALS "*"), WORK(STATE_LETTERS),
+		WORK(STATE_OUTBOX), WORK(STATE_QUEUED), WORK(STATE_REFUSALS "*"), WORK(API_LETTERS),
 		WORK(STATE_REMIND "*"), WORK("links"), PUBLIC("renew-*"), WORK(CODE_STORE_FOLDER),
 		ENVELOPES, WORK("paper-secret"), WORK("note*"), WORK(STATE_RESTORED "-*"),
 		WORK(LAYOUT_PROPOSAL "*"), WORK(LAYOUT_PROPOSED), PUBLIC(LAYOUT_PROPOSAL),

@@ -7,15 +7,6 @@
 
 #include "tally-server/host/backup/chains.h"
 
-/* Files in the working folder. The service announces each, and then removes it. */
-/* For each member who voted in both: the card's fingerprint, and the ballot number that counts. */
-#define HISTORIES_DOUBLES   "history-doubles"
-/* For each order that was given up: its minute, its kind and any member, separated by tabs. */
-#define HISTORIES_ORDERS    "history-orders"
-#define HISTORIES_MERGED    "history-merged"      /* the numbers of saved and of invalid ballots */
-#define HISTORIES_OVERRULED "history-overruled"   /* time: a stale copy was told to continue */
-#define HISTORIES_UNCHECKED "history-unchecked"   /* time: the count went ahead without a check */
-
 /* What one chain has and another lacks. Times are those of the last such block, or 0. */
 struct histories_lead {
 	uint64_t card_change_min, order_min;   /* order: an extension or a notice */

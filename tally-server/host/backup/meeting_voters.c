@@ -99,7 +99,7 @@ enum status meeting_voters_compare(const struct dir *earlier, const struct dir *
 	bool has_more = true;
 
 	for (size_t i = 0; i < 2; i++) {
-		open_lines(&r[i].state, i == 0 ? earlier : later, MEETING_VOTERS_STATE);
+		open_lines(&r[i].state, i == 0 ? earlier : later, MEETING_STATE);
 		open_lines(&r[i].codes, i == 0 ? earlier : later, LAYOUT_CODES);
 	}
 	for (unsigned int card = 1; st == ST_OK && has_more; card++) {
@@ -121,7 +121,7 @@ uint64_t meeting_voters_stamp(const struct dir *home)
 	uint64_t stamp;
 	struct hash h;
 
-	open_lines(&r.state, home, MEETING_VOTERS_STATE);
+	open_lines(&r.state, home, MEETING_STATE);
 	if (r.state.text == NULL)
 		return 0;
 	hash256_purpose(&h, "snapshot");

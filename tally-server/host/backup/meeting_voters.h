@@ -7,8 +7,6 @@
 
 #include "tally-server/host/base/dir.h"
 
-#define MEETING_VOTERS_STATE "evening"
-
 /* ST_DENIED names the first card whose member, code, proxy or attendance differs in `later`. */
 MUST_USE enum status meeting_voters_compare(const struct dir *earlier, const struct dir *later,
                                             struct fault *fault);

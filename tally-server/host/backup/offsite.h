@@ -7,11 +7,6 @@
 
 #include "tally-server/host/base/dir.h"
 
-/* Files in the folder from which backups are sent. */
-#define OFFSITE_KEY         "ssh-key"       /* from ssh-keygen: logs in to the backup server */
-#define OFFSITE_PUBLIC_KEY  "ssh-key.pub"   /* its public half */
-#define OFFSITE_KNOWN_HOSTS "known-hosts"   /* from ssh: the backup server's host key */
-
 struct offsite {
 	const struct dir *dir;   /* has the SSH key, the known hosts and the local files */
 	const char *place;       /* USER@HOST:FOLDER, or an absolute path */

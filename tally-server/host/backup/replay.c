@@ -15,7 +15,6 @@
 #include <unistd.h>
 
 #define NODE_DATA "%s/data"
-#define ORDER_TX  "replayed.tx"
 
 enum { START_MS = 120000, PAUSE_US = 100000, BATCH = 256 };
 
@@ -89,9 +88,9 @@ static enum status submit(void *ctx, const struct block_header *h, const struct 
 	enum status st = ST_OK;
 
 	if (order == NULL || (r->nodes > 0 && r->pid[0] == 0 && (st = start_nodes(r)) != ST_OK) ||
-	    (st = dir_write(r->work, r->fault, ORDER_TX, tx->wire, tx->wire_len, FILE_PRIVATE)) !=
+	    (st = dir_write(r->work, r->fault, REPLAY_TX, tx->wire, tx->wire_len, FILE_PRIVATE)) !=
 	        ST_OK ||
-	    (r->nodes > 0 && (st = nodes_offer(r->work, ORDER_TX, r->fault)) != ST_DENIED))
+	    (r->nodes > 0 && (st = nodes_offer(r->work, REPLAY_TX, r->fault)) != ST_DENIED))
 		return st;
 	clock_format_here(when, h->time_min);
 	(void)fault_set(r->fault, ST_DENIED, "an order of %s cannot be applied to that state: %s", when,
@@ -143,6 +142,6 @@ enum status replay_run(const struct dir *work, const struct chains_copy *newest,
 	    (st = submit_ballots(&r)) == ST_OK && r.pid[0] != 0)
 		st = nodes_export(work, fault);
 	nodes_stop(r.pid, r.nodes);
-	(void)dir_remove(work, ORDER_TX);
+	(void)dir_remove(work, REPLAY_TX);
 	return st;
 }

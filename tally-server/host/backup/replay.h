@@ -8,9 +8,6 @@
 
 #include "tally-server/host/backup/chains.h"
 
-/* A folder in `work` with ballots that replay_run submits too. They are numbered from 0. */
-#define REPLAY_BALLOTS "replayed-ballots"
-
 struct replay_missing {
 	uint64_t ballots;
 	uint64_t orders;   /* the transactions that replay_run would submit */

@@ -9,8 +9,6 @@
 
 #include "tally-server/host/base/dir.h"
 
-#define RESTORE_LOG "restore-log"
-
 /* The log stores these numbers. */
 enum restore_log_loss {
 	RESTORE_LOG_UNKNOWN = 0,   /* the replaced chain may have had more ballots than any copy */

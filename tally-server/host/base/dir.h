@@ -10,6 +10,7 @@
 #include "common/base/fault.h"
 #include "common/base/file.h"
 #include "tally-server/host/base/format.h"
+#include "tally-server/host/state/names.h"
 
 #include <stdio.h>
 

@@ -12,8 +12,6 @@
 
 #include <string.h>
 
-#define AUTOMATIC_CLOCK LAYOUT_AUTOMATIC "/clock"
-#define PARTNER_OFFER   "offer"   /* only an election with partners has one */
 #define ANSWER_LINE     "kalpis-restore %s %s"
 
 enum { DIGEST_TEXT = 2 * 32 + 1 };
@@ -75,7 +73,7 @@ enum status count_guard_refuse(struct fault *fault)
 bool count_guard_is_held(const struct dir *settings, const struct dir *work)
 {
 	return settings != NULL && dir_has(settings, COUNT_GUARD_HELD) &&
-	       !dir_has(work, PARTNER_OFFER);
+	       !dir_has(work, OFFER_FILE);
 }
 
 /* --- without a record ------------------------------------------------------------------------- */
@@ -107,7 +105,7 @@ enum status count_guard_note_restore(const struct dir *work, struct fault *fault
 	if (!dir_has(work, layout_name(TRUSTEE_TOKEN, 0).text)) {
 		if (auto_record_clock(&last, dir_path(work, LAYOUT_AUTOMATIC).text) &&
 		    clock_unix_min() <= last.now + AUTO_GAP_MINUTES)
-			(void)dir_remove(work, AUTOMATIC_CLOCK);
+			(void)dir_remove(work, LAYOUT_AUTOMATIC_CLOCK);
 		return ST_OK;
 	}
 	rng_bytes(random, sizeof(random));

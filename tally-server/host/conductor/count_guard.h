@@ -14,8 +14,6 @@
 #define COUNT_GUARD_LINK  "tallies"          /* in a hosted election's settings: the record */
 #define COUNT_GUARD_HELD  "count-held"       /* there too: the server may be a stale copy */
 #define COUNT_GUARD_CHAIN "counted.kalpis"   /* in the record: the chain that was last recorded */
-#define COUNT_GUARD_ASKED "count-unconfirmed"   /* in `work`: the question's ID */
-#define COUNT_GUARD_ANSWER COUNT_GUARD_ASKED "-%u"   /* in `work`: a trustee's last answer */
 
 /* Records the end of a chain that has one. `settings` is the folder with COUNT_GUARD_LINK, or NULL.
  * Sets *is_other if a different end was recorded first. */

@@ -3,30 +3,23 @@
  */
 #include "tally-server/host/conductor/embargo.h"
 
-#include "tally-server/host/base/state_files.h"
-
-#define UNTIL         "embargo"         /* time: when it ends; written by the console */
-#define HELD_RESULT   "held-result"     /* a folder: the service's unpublished result page */
-#define BEFORE_COUNT  "ended.kalpis"    /* the first export after the end of voting */
-#define TRUSTEE_CHAIN "trustee-chain"   /* in the public folder; the gateway asks for a token */
-
 enum status embargo_set(const struct election_dir *dir, uint64_t until, struct fault *fault)
 {
 	if (until != 0)
-		return dir_put(&dir->work, fault, UNTIL, "%llu", (unsigned long long)until);
-	(void)dir_remove(&dir->work, UNTIL);
+		return dir_put(&dir->work, fault, STATE_EMBARGO, "%llu", (unsigned long long)until);
+	(void)dir_remove(&dir->work, STATE_EMBARGO);
 	return ST_OK;
 }
 
 /* A file that cannot be read at the moment must not end the embargo. */
 uint64_t embargo_until(const struct election_dir *dir)
 {
-	const uint64_t until = dir_number(&dir->work, UNTIL);
+	const uint64_t until = dir_number(&dir->work, STATE_EMBARGO);
 
-	return until == 0 && dir_has(&dir->work, UNTIL) ? UINT32_MAX : until;
+	return until == 0 && dir_has(&dir->work, STATE_EMBARGO) ? UINT32_MAX : until;
 }
 
-/* Trustees see the end of voting only after this succeeds, so BEFORE_COUNT has no mix step or
+/* Trustees see the end of voting only after this succeeds, so STATE_ENDED has no mix step or
  * decryption share. It is kept in the working folder, because backups omit the public one. */
 enum status embargo_publish_chain(const struct election_dir *dir, const struct election *e,
                                   struct fault *fault)
@@ -36,14 +29,14 @@ enum status embargo_publish_chain(const struct election_dir *dir, const struct e
 	enum status st = ST_OK;
 
 	if (embargo_until(dir) == 0 || (phase != PHASE_ENDED && phase != PHASE_FINAL)) {
-		(void)dir_remove(&dir->public, TRUSTEE_CHAIN);
+		(void)dir_remove(&dir->public, STATE_TRUSTEE_CHAIN);
 		return dir_publish(&dir->public, fault, LAYOUT_PUBLIC_CHAIN, work, LAYOUT_ARCHIVE);
 	}
-	if (phase == PHASE_ENDED && !dir_has(work, BEFORE_COUNT))
-		st = dir_publish(work, fault, BEFORE_COUNT, work, LAYOUT_ARCHIVE);
-	if (st == ST_OK && dir_has(work, BEFORE_COUNT))
-		st = dir_publish(&dir->public, fault, LAYOUT_PUBLIC_CHAIN, work, BEFORE_COUNT);
-	return st == ST_OK ? dir_publish(&dir->public, fault, TRUSTEE_CHAIN, work, LAYOUT_ARCHIVE) : st;
+	if (phase == PHASE_ENDED && !dir_has(work, STATE_ENDED))
+		st = dir_publish(work, fault, STATE_ENDED, work, LAYOUT_ARCHIVE);
+	if (st == ST_OK && dir_has(work, STATE_ENDED))
+		st = dir_publish(&dir->public, fault, LAYOUT_PUBLIC_CHAIN, work, STATE_ENDED);
+	return st == ST_OK ? dir_publish(&dir->public, fault, STATE_TRUSTEE_CHAIN, work, LAYOUT_ARCHIVE) : st;
 }
 
 enum status embargo_lift(const struct election_dir *dir, struct fault *fault)
@@ -55,19 +48,19 @@ enum status embargo_lift(const struct election_dir *dir, struct fault *fault)
 	if (st != ST_OK)
 		return st;
 	(void)dir_remove(&dir->work, STATE_RESULT_CURRENT);
-	(void)dir_remove(&dir->work, BEFORE_COUNT);
+	(void)dir_remove(&dir->work, STATE_ENDED);
 	return embargo_set(dir, 0, fault);
 }
 
 struct dir embargo_folder(const struct election_dir *dir)
 {
-	return dir_child(&dir->work, HELD_RESULT);
+	return dir_child(&dir->work, STATE_HELD_RESULT);
 }
 
 bool embargo_holds_result(const struct election_dir *dir)
 {
 	return !dir_has(&dir->work, STATE_OVER) &&
-	       (dir_has(&dir->work, HELD_RESULT) ||
+	       (dir_has(&dir->work, STATE_HELD_RESULT) ||
 	        (embargo_until(dir) != 0 && dir_has(&dir->home, API_RESULT)));
 }
 

@@ -8,10 +8,6 @@
 
 enum { INVITATION_ID = 65 };   /* buffer size: 64 hex digits and a NUL */
 
-/* Files that are named after an invitation's id. */
-#define INVITATION_FILE "invitation-%s"   /* in the public folder: the invitation */
-#define INVITATION_CARD "%s.card"         /* in the inbox: the trustee's public-key file */
-
 /* Writes a random token for the trustee into dir, unless the token exists. */
 MUST_USE enum status invitation_make_token(const struct dir *dir, unsigned int trustee,
                                            struct fault *fault);

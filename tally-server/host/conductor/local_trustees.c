@@ -19,17 +19,15 @@
 
 enum { EXPORT_AGAIN_MS = 5000 };
 
-#define OUTPUT "verdict"   /* with partners: what the automatic trustee printed last */
-
 /* Runs `tally-trustee auto` for an election with partners, and keeps its answer.  Every answer but
  * yes gives ST_AGAIN. */
 static enum status run_for_verdict(struct conductor *c, const char *const argv[],
                                    struct fault *fault)
 {
 	struct conductor_verdict *v = &c->verdict;
-	const int code = program_capture(&c->dir.work, OUTPUT, argv);
+	const int code = program_capture(&c->dir.work, STATE_VERDICT, argv);
 	char output[DIR_TEXT];
-	const char *clause = dir_get(&c->dir.work, output, sizeof(output), OUTPUT) ?
+	const char *clause = dir_get(&c->dir.work, output, sizeof(output), STATE_VERDICT) ?
 	                     strstr(output, "clause=") : NULL;
 
 	v->answer = clause == NULL ? AUTO_YES : code == CLI_TEMPORARY ? AUTO_WAIT :
@@ -39,7 +37,7 @@ static enum status run_for_verdict(struct conductor *c, const char *const argv[]
 	if (code == CLI_YES)
 		return ST_OK;
 	(void)fault_set(fault, ST_IO, "%s %s did not work", argv[0], argv[1]);
-	(void)program_explain(&c->dir.work, OUTPUT, argv[0], 0, fault);
+	(void)program_explain(&c->dir.work, STATE_VERDICT, argv[0], 0, fault);
 	memcpy(v->reason, fault->what, sizeof(v->reason));
 	return v->answer == AUTO_YES ? ST_IO : ST_AGAIN;
 }

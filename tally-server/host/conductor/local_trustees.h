@@ -18,7 +18,4 @@ MUST_USE enum status local_trustees_act(struct conductor *c, struct fault *fault
 /* Erases the decryption keys of the automatic trustees, after the result. */
 MUST_USE enum status local_trustees_erase(struct conductor *c, struct fault *fault);
 
-/* In the work folder: 1 if automatic trustees run with --strict-minimum. */
-#define LOCAL_TRUSTEES_STRICT "strict-minimum"
-
 #endif

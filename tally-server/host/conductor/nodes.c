@@ -21,10 +21,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define SUBMIT_OUTPUT "offered"   /* what `tally-server submit` printed last */
-#define STALLED       "stalled"   /* marks that a submission did not become final */
-#define REPAIR_OUTPUT "repair"    /* what `tally-server repair` printed last */
-#define REPAIR_FAILED "repair-failed"   /* the time of that attempt, unless it succeeded */
 #define DAMAGED       "/data/damaged"   /* in a node's folder; see tally-server(1) */
 #define RUNNING       "/data/running"   /* likewise */
 #define HALTED        "/data/halted"    /* likewise */
@@ -158,7 +154,7 @@ static enum status explain_repair(const struct dir *work, struct fault *fault)
 	struct fault cause;
 
 	(void)fault_set(&cause, ST_IO, "%s %s did not work", "tally-server", "repair");
-	(void)program_explain(work, REPAIR_OUTPUT, "tally-server", 0, &cause);
+	(void)program_explain(work, STATE_REPAIR, "tally-server", 0, &cause);
 	(void)fault_set(fault, ST_IO, "the election's files are damaged, and the repair failed: %s",
 	                cause.what);
 	fault_next(fault, "Check the disk. If the files are lost, restore the election from a backup.");
@@ -183,15 +179,15 @@ enum status nodes_repair(const struct dir *work, unsigned int count, const char 
 		settings[i] = layout_name(NODE_SETTINGS, i);
 		argv[used++] = settings[i].text;
 	}
-	(void)dir_remove(work, REPAIR_FAILED);
-	if (program_capture(work, REPAIR_OUTPUT, argv) == CLI_YES)
+	(void)dir_remove(work, STATE_REPAIR_FAILED);
+	if (program_capture(work, STATE_REPAIR, argv) == CLI_YES)
 		return ST_OK;
-	return dir_mark(work, fault, REPAIR_FAILED) == ST_OK ? explain_repair(work, fault) : ST_IO;
+	return dir_mark(work, fault, STATE_REPAIR_FAILED) == ST_OK ? explain_repair(work, fault) : ST_IO;
 }
 
 bool nodes_has_repair_failed(const struct dir *work, struct fault *fault)
 {
-	if (clock_unix_min() - dir_number(work, REPAIR_FAILED) >= REPAIR_AGAIN_MIN)
+	if (clock_unix_min() - dir_number(work, STATE_REPAIR_FAILED) >= REPAIR_AGAIN_MIN)
 		return false;
 	(void)explain_repair(work, fault);
 	return true;
@@ -238,7 +234,7 @@ enum status nodes_submit_all(const struct dir *work, const char *const *txs, siz
 	for (size_t i = 0; i < count; i++)
 		argv[FIXED_ARGS + i] = txs[i];
 	st = program_run_for_code(work, &code, NULL, argv, fault);
-	if (code != CLI_TEMPORARY || (st = dir_mark(work, fault, STALLED)) != ST_OK)
+	if (code != CLI_TEMPORARY || (st = dir_mark(work, fault, STATE_STALLED)) != ST_OK)
 		return st;
 	return fault_set(fault, ST_AGAIN, "the nodes do not answer");
 }
@@ -247,12 +243,12 @@ bool nodes_are_stalled(const struct dir *work)
 {
 	char stalled[NODES_VALUE];
 
-	if (!dir_has(work, STALLED))
+	if (!dir_has(work, STATE_STALLED))
 		return false;
 	nodes_status(work, "stalled", stalled);
 	if (strcmp(stalled, "no") != 0)
 		return true;
-	(void)dir_remove(work, STALLED);
+	(void)dir_remove(work, STATE_STALLED);
 	return false;
 }
 
@@ -263,7 +259,7 @@ enum status nodes_submit(const struct dir *work, const char *tx, struct fault *f
 
 enum status nodes_offer(const struct dir *work, const char *tx, struct fault *fault)
 {
-	const int code = program_capture(work, SUBMIT_OUTPUT,
+	const int code = program_capture(work, STATE_OFFERED,
 	                                 ARGV("tally-server", "submit", CONTACT, "--wait", "30",
 	                                      "--unless-stalled", tx));
 	const char *busy = FORMAT(" why=%s ", status_name(ST_AGAIN));
@@ -272,7 +268,7 @@ enum status nodes_offer(const struct dir *work, const char *tx, struct fault *fa
 	crash_point("host-offered");
 	if (code == CLI_YES)
 		return ST_OK;
-	(void)dir_get(work, output, sizeof(output), SUBMIT_OUTPUT);
+	(void)dir_get(work, output, sizeof(output), STATE_OFFERED);
 	if (code == CLI_DATA || (code == CLI_NO && output[0] != '\0' && strstr(output, busy) == NULL))
 		return ST_DENIED;
 	return fault_set(fault, ST_AGAIN, "the nodes do not answer");

@@ -9,9 +9,6 @@
 
 #include <string.h>
 
-#define MESSAGE_FILE "objection-%u"           /* the trustee's message */
-#define REQUEST_FILE "objection-%u.request"   /* which request was objected to */
-
 enum { UPLOAD_BYTES = LIMIT_TEXT_BYTES + 64 };
 
 static const char PREFIX[] = "kalpis-objection ";
@@ -29,7 +26,7 @@ enum status objection_take(const struct election_dir *dir, unsigned int trustee,
                            const uint8_t *bytes, size_t len, struct fault *fault)
 {
 	objection_drop(dir, trustee);
-	return dir_write(&dir->work, fault, FORMAT(MESSAGE_FILE, trustee + 1), bytes,
+	return dir_write(&dir->work, fault, FORMAT(OBJECTION_FILE, trustee + 1), bytes,
 	                 len < UPLOAD_BYTES ? len : UPLOAD_BYTES - 1, FILE_PRIVATE);
 }
 
@@ -38,7 +35,7 @@ bool objection_find(struct objection *out, const struct election_dir *dir, unsig
 	char upload[UPLOAD_BYTES + 1], *reason = upload + strlen(PREFIX);
 	const char *kind;
 
-	if (!dir_get(&dir->work, upload, sizeof(upload), FORMAT(MESSAGE_FILE, trustee + 1)) ||
+	if (!dir_get(&dir->work, upload, sizeof(upload), FORMAT(OBJECTION_FILE, trustee + 1)) ||
 	    !objection_has_prefix((const uint8_t *)upload, strlen(upload)))
 		return false;
 	kind = strsep(&reason, "\n");
@@ -53,8 +50,8 @@ bool objection_find(struct objection *out, const struct election_dir *dir, unsig
 
 void objection_drop(const struct election_dir *dir, unsigned int trustee)
 {
-	(void)dir_remove(&dir->work, FORMAT(REQUEST_FILE, trustee + 1));
-	(void)dir_remove(&dir->work, FORMAT(MESSAGE_FILE, trustee + 1));
+	(void)dir_remove(&dir->work, FORMAT(OBJECTION_REQUEST, trustee + 1));
+	(void)dir_remove(&dir->work, FORMAT(OBJECTION_FILE, trustee + 1));
 }
 
 enum status objection_follow(const struct election_dir *dir, unsigned int trustee,
@@ -65,8 +62,8 @@ enum status objection_follow(const struct election_dir *dir, unsigned int truste
 
 	if (!objection_find(&objection, dir, trustee) || objection.kind == OBJECTION_LOST_KEY)
 		return ST_OK;
-	if (!dir_get(&dir->work, answered, sizeof(answered), FORMAT(REQUEST_FILE, trustee + 1)))
-		return dir_put(&dir->work, fault, FORMAT(REQUEST_FILE, trustee + 1), "%s", request);
+	if (!dir_get(&dir->work, answered, sizeof(answered), FORMAT(OBJECTION_REQUEST, trustee + 1)))
+		return dir_put(&dir->work, fault, FORMAT(OBJECTION_REQUEST, trustee + 1), "%s", request);
 	if (strcmp(answered, request) != 0)
 		objection_drop(dir, trustee);
 	return ST_OK;

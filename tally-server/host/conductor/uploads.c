@@ -20,8 +20,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define UPLOADED_TX "paper.tx"   /* a trustee's transaction, copied here to be submitted */
-
 enum { UPLOAD_BYTES_MAX = 1 << 20, INBOX_FILES_MAX = 4096, NUMBER_DIGITS = 8 };
 
 /* The gateway can write to the inbox, so symbolic links and pipes in it are refused. */
@@ -201,9 +199,9 @@ static enum status take_document(struct conductor *c, bool *has_grown, unsigned 
 	if (!is_from_trustee(bytes[0]) ||
 	    !check_is_of_phase(election_manifest(e), (enum tx_type)bytes[0], election_phase(e)))
 		return ST_OK;
-	if ((st = dir_write(&c->dir.work, fault, UPLOADED_TX, bytes, len, FILE_PRIVATE)) != ST_OK)
+	if ((st = dir_write(&c->dir.work, fault, STATE_UPLOAD, bytes, len, FILE_PRIVATE)) != ST_OK)
 		return st;
-	st = nodes_offer(&c->dir.work, UPLOADED_TX, fault);
+	st = nodes_offer(&c->dir.work, STATE_UPLOAD, fault);
 	*has_grown = *has_grown || st == ST_OK;
 	return st == ST_DENIED ? ST_OK : st;
 }

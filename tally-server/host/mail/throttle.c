@@ -22,14 +22,12 @@ enum { SHARE_FACTOR = 3, FORECAST_MAX_MIN = 366 * 24 * 60 };
 enum { BACKLOG_STEP_MIN = 10, BACKLOG_STALE_MIN = 30, BACKLOG_FILES_MAX = 1 << 16 };
 enum { LOCK_TRIES = 500, LOCK_PAUSE_US = 2000 };
 
-static const char NAME[] = "mail-throttle";
-
 void throttle_load(struct throttle *t, const struct dir *dir, uint64_t now)
 {
 	char text[FILE_BYTES], *at = text;
 
 	*t = (struct throttle){ .now = 0 };
-	(void)dir_get(dir, text, sizeof(text), NAME);
+	(void)dir_get(dir, text, sizeof(text), THROTTLE_FILE);
 	t->now = strtoull(at, &at, 10);
 	t->failures = strtoull(at, &at, 10);
 	t->probe_at = strtoull(at, &at, 10);
@@ -55,7 +53,7 @@ enum status throttle_save(const struct throttle *t, const struct dir *dir, struc
 	for (size_t age = 0; age < THROTTLE_MINUTES; age++)
 		if (t->sent[age] > 0)
 			(void)fprintf(d.f, "%zu %u\n", age, t->sent[age]);
-	return draft_save(&d, dir, NAME, FILE_PRIVATE, fault);
+	return draft_save(&d, dir, THROTTLE_FILE, FILE_PRIVATE, fault);
 }
 
 /* If the clock was set back, the counts keep their ages and a pause ends at once. */

@@ -16,7 +16,6 @@
 #include "common/desk/talk.h"
 #include "common/office/due.h"
 #include "common/words/date.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/conductor/conductor.h"
 #include "tally-server/host/conductor/officials.h"
 #include "tally-server/host/conductor/programs.h"
@@ -41,10 +40,6 @@ enum { HOUR_MIN = 60, DAY_MIN = 24 * HOUR_MIN };   /* in minutes */
 enum { ONLINE_KEEP_DAYS = 30, ONLINE_NOTICE_DAYS = 7 };   /* data retention; notice of deletion */
 enum { ONLINE_TEXT = DIR_TEXT, ONLINE_FILES_MAX = 1 << 20 };   /* bytes; entries in a listing */
 enum { ONLINE_MESSAGE_BYTES = 2000, ONLINE_MESSAGE_LINES = 40 };
-
-/* Files in the work folder. */
-#define ONLINE_GATEWAY_KEYS "gateway/gateway.pub"
-#define ONLINE_MESSAGE "message"   /* the organiser's personal message */
 
 /* The election's settings, in the order in which the setup asks for them. */
 enum answer {   /* QUESTIONS has the prompts. MINIMUM: votes for a result; PAGE: the trustees' */

@@ -12,10 +12,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NOTE_FILE  "note-%u"
-#define NOTE_TX    NOTE_FILE ".tx"
-#define NOTE_WORDS NOTE_TX ".words"
-
 /* The officer has 16 reports, and restores need some. The category takes part of the text. */
 enum { NOTES_MAX = 8, NOTE_BYTES = LIMIT_REPORT_TEXT - 12 };
 

@@ -8,7 +8,6 @@
 #include "common/text/text.h"
 #include "crypto/hash.h"
 #include "crypto/rng.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/system/home.h"
 
 #include <jansson.h>

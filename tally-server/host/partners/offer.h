@@ -13,11 +13,6 @@
 enum { OFFER_SERVERS_MAX = MANIFEST_GATEWAYS_MAX, OFFER_BYTES_MAX = 8192, OFFER_ID_BYTES = 16 };
 enum { OFFER_ORIGIN = MANIFEST_ORIGIN_BYTES + 1, OFFER_DIGEST = 65 };
 
-/* Files in the work folder.  The offer is also in the public folder, under the same name. */
-#define OFFER_FILE      "offer"       /* its presence marks an election with partners */
-#define OFFER_WITHDRAWN "withdrawn"   /* this partner's operator has withdrawn */
-#define OFFER_RENEW     "new-offer"   /* home must start the setup again */
-
 struct offer_server {
 	char origin[OFFER_ORIGIN];
 	char name[OFFER_ORIGIN];   /* the election's name on that server */

@@ -10,7 +10,6 @@
 
 struct json_t;
 
-#define PEER_FILE      "peer"        /* this server's own document, in the public folder */
 #define PEER_WITHDRAWN "withdrawn"   /* the phase of a server that has given up the election */
 
 enum { PEER_WORD = 32 };

@@ -11,8 +11,6 @@
 
 #include "tally-server/host/partners/offer.h"
 
-#define WANTED_FILE   "wanted"    /* in the public folder */
-#define WANTED_FOLDER "fetched"   /* in the election's folder */
 #define WANTED_ACCEPTED "accepted"   /* WANTED_ANSWER's text if the partner accepts the offer */
 
 enum wanted_kind {

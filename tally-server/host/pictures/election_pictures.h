@@ -9,10 +9,6 @@
 #include "tally-server/host/base/dir.h"
 #include "tally-server/host/pictures/picture.h"
 
-#define STATE_BRAND "brand"
-#define STATE_PHOTOGRAPHS "photographs"
-#define STATE_LOGO "logo.png"
-
 enum {
 	ELECTION_PHOTOGRAPHS_MAX = 250,
 	ELECTION_PHOTOGRAPHS_BYTES = ELECTION_PHOTOGRAPHS_MAX * (4 + PICTURE_PHOTOGRAPH_BYTES)

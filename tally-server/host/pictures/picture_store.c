@@ -7,8 +7,6 @@
 
 #include <string.h>
 
-#define STATE_PICTURES "pictures"
-
 enum { STORED_MAX = 600, LISTED_MAX = 10 * STORED_MAX };
 
 enum status picture_store_put(const struct dir *work, const uint8_t *bytes, size_t len,

@@ -9,7 +9,6 @@
 #include "tally-server/host/state/changes.h"
 
 #include "common/base/alloc.h"
-#include "tally-server/host/base/state_files.h"
 
 #include <stdlib.h>
 

@@ -6,7 +6,6 @@
 #include "common/base/clock.h"
 #include "common/office/draft.h"
 #include "common/words/words.h"
-#include "tally-server/host/base/state_files.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -6,7 +6,6 @@
 
 #include "common/office/office.h"
 #include "common/text/text.h"
-#include "tally-server/host/base/state_files.h"
 
 #include <errno.h>
 #include <grp.h>

@@ -9,7 +9,6 @@
 #include "crypto/rng.h"
 #include "tally-server/host/backup/histories.h"
 #include "tally-server/host/base/container.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/supervisor/copies/lineage.h"
 #include "tally-server/supervisor/counts.h"

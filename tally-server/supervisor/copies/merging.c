@@ -8,7 +8,6 @@
 #include "common/words/words.h"
 #include "tally-server/host/backup/election_files.h"
 #include "tally-server/host/backup/histories.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/lost_time.h"
@@ -24,7 +23,6 @@
 /* In an election's folder: 1 if the other copy's files were kept, and that copy's server part. */
 #define MERGED_WITH   "merged-with"
 #define OTHER_FOLDER  "election"   /* in the scratch folder */
-#define MEETING_ROUND "round-%u"
 
 struct history {
 	struct election_dir dir;

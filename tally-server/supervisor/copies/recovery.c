@@ -8,7 +8,6 @@
 #include "tally-server/host/backup/histories.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/base/program.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/supervisor/copies/challenge.h"
 #include "tally-server/supervisor/copies/destination.h"

@@ -12,7 +12,6 @@
 #include "tally-server/host/backup/election_files.h"
 #include "tally-server/host/base/layout.h"
 #include "tally-server/host/base/program.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/supervisor/copies/destination.h"
 #include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/counts.h"

@@ -8,7 +8,6 @@
 #include "tally-server/host/backup/chains.h"
 #include "tally-server/host/backup/election_files.h"
 #include "tally-server/host/base/layout.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/partners/peer.h"
 #include "tally-server/host/partners/wanted.h"
@@ -58,7 +57,7 @@ static const char *const SERVER_UNSTAMPED[] = { LINEAGE_FILE, PINS_FILE, NULL };
 static const char *const SECRETS[] = {
 	(WORK LAYOUT_CARDS "/*"), (WORK STATE_OUTBOX "/code-*"), (WORK STATE_CHANGES "/letter-*"),
 	(WORK STATE_CHANGES "/reserve-*/*"), (WORK STATE_CHANGES "/reserve-*/*/*"),
-	(WORK STATE_UPLOADED_LIST), (WORK STATE_LETTERS), NULL
+	(WORK API_LIST), (WORK API_LETTERS), NULL
 };
 
 /* True if the personal data was deleted on purpose. Unlike the loss of the working folder, that

@@ -23,9 +23,6 @@
 #define PARTS_STAGE   "restoring"     /* a folder: what a restore has unpacked */
 #define PARTS_SCRATCH "comparing"     /* a folder: downloaded parts, or later states */
 
-/* A folder in an election's: exists from the exchange until the restore has finished. */
-#define PARTS_UNFINISHED "restore-unfinished"
-
 enum { PARTS_NAME_BYTES = 128, PARTS_MAX = 1 << 20 };
 
 struct parts {

@@ -10,7 +10,6 @@
 #include "tally-server/host/backup/histories.h"
 #include "tally-server/host/backup/meeting_voters.h"
 #include "tally-server/host/backup/replay.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/conductor/embargo.h"
 #include "tally-server/host/hosted.h"
@@ -26,8 +25,6 @@
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
-
-#define MEETING_ROUND "round-%u"
 
 struct staging {
 	const struct staging_request *r;

@@ -12,7 +12,6 @@
 #include "tally-server/host/meeting/agenda/changes.h"
 #include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/round/cards.h"

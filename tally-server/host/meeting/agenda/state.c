@@ -13,7 +13,6 @@
 #include "tally-server/host/meeting/agenda/rules.h"
 #include "tally-server/host/meeting/agenda/seats.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/record.h"
 
 #include <stdio.h>

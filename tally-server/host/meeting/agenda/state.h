@@ -6,9 +6,6 @@
 
 #include "tally-server/host/meeting/logic/meeting.h"
 
-/* The state's file in the meeting's folder. */
-#define MEETING_STATE "evening"
-
 void meeting_write_state(const struct meeting *h, FILE *f);
 /* Returns the state as a string, which the caller frees, or NULL if memory runs out. */
 char *meeting_state_text(const struct meeting *h);

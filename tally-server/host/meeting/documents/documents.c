@@ -22,7 +22,6 @@
 #include "tally-server/host/meeting/documents/minutes.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/fonts.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/officer/papers/papers.h"

@@ -7,9 +7,6 @@
 #include "common/paper/qr.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 
-/* This file in the meeting's folder holds a line with the open round's fingerprint, which is empty
- * if no round is open, and then the pages. */
-#define MEETING_POSTED "projector"
 #define MEETING_NEW_PAGE "\f"
 enum { MEETING_FULL_BAR = 1000 };   /* a bar's length is in thousandths */
 

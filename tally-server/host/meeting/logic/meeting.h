@@ -50,7 +50,6 @@ enum { MEETING_VOTES_MIN = 3 };  /* fewer votes would reveal how people voted */
 enum { MEETING_QUESTIONS = 60, MEETING_MEMBERS = 2000, MEETING_RESERVES = 5, MEETING_LAPTOPS = 8 };
 #define MEETING_CARDS "cards.pdf"          /* a document: all voting cards; secret */
 #define MEETING_PROJECTOR "projector.html" /* a document: the projector's page on a laptop */
-#define MEETING_KEYS "trustee"           /* on a server: the automatic trustees' folder */
 #define MEETING_RESULTS "results/result"   /* on a server: the public results page */
 enum { MEETING_EVENTS = 16384, MEETING_GATEWAY = 1000 };   /* the gateway's device number */
 /* Limits: the bytes of a member's label, the largest quorum, and the number of rounds. */

@@ -11,7 +11,6 @@
 #include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/documents.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/files.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>

@@ -19,7 +19,6 @@
 #include "tally-server/host/meeting/agenda/phone_state.h"
 #include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 #include "tally-server/host/meeting/round/phone_trustees.h"
 #include "tally-server/host/meeting/round/round.h"
@@ -157,8 +156,8 @@ enum status meeting_admit_gateway(struct meeting *h, struct fault *fault)
 	if (h->origin[0] == '\0')
 		return ST_OK;
 	if ((st = make_key(h, fault)) != ST_OK ||
-	    (st = officials_admit(h->conductor, MEETING_GATEWAY, MEETING_GATEWAY_PUBLIC_KEY, h->origin,
-	                          MEETING_GATEWAY_TX, fault)) != ST_OK)
+	    (st = officials_admit(h->conductor, MEETING_GATEWAY, ONLINE_GATEWAY_KEYS, h->origin,
+	                          STATE_GATEWAY_TX, fault)) != ST_OK)
 		return st;
 	return start_gateway(h, fault);
 }

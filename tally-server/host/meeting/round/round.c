@@ -18,7 +18,6 @@
 #include "tally-server/host/meeting/agenda/ballot.h"
 #include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/round/abandon.h"
@@ -95,7 +94,7 @@ static enum status admit_devices(void *ctx, struct fault *fault)
 /* Configures the server's automatic trustees, whose keys last for the whole meeting. */
 static void use_automatic_trustees(struct conductor *c, const char *host)
 {
-	c->automatic = "../" MEETING_KEYS;
+	c->automatic = "../" LAYOUT_AUTOMATIC;
 	c->is_meeting = true;
 	for (unsigned int i = 0; i < c->trustees; i++) {
 		struct conductor_trustee *t = &c->trustee[i];
@@ -183,7 +182,7 @@ static bool awaits_operator(const struct meeting *h, struct fault *fault)
 	struct auto_question q;
 
 	if (h->is_open || !meeting_has_server_key(h) ||
-	    !auto_record_pending(&q, dir_path(&h->dir.home, MEETING_KEYS).text))
+	    !auto_record_pending(&q, dir_path(&h->dir.home, LAYOUT_AUTOMATIC).text))
 		return false;
 	(void)fault_set(fault, ST_DENIED, "the server's operator must approve this vote first");
 	fault_why(fault, "The members have different shares, so a result could reveal how somebody "

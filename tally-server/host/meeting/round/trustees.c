@@ -149,7 +149,7 @@ enum status meeting_request_approval(struct meeting *h, struct fault *fault)
 	struct auto_question q;
 	enum status st;
 
-	if (!needs_approval(h) || auto_record_question(&q, dir_path(&h->dir.home, MEETING_KEYS).text))
+	if (!needs_approval(h) || auto_record_question(&q, dir_path(&h->dir.home, LAYOUT_AUTOMATIC).text))
 		return ST_OK;
 	st = meeting_define_placeholder(h, PLACEHOLDER_SERVER, fault);
 	return st == ST_DENIED ? ST_OK : st;
@@ -160,7 +160,7 @@ const char *meeting_approval(const struct meeting *h)
 	static const char *const NAMES[] = {
 		[AUTO_UNANSWERED] = "waiting", [AUTO_APPROVED] = "approved", [AUTO_REFUSED] = "refused",
 	};
-	const struct path keys = dir_path(&h->dir.home, MEETING_KEYS);
+	const struct path keys = dir_path(&h->dir.home, LAYOUT_AUTOMATIC);
 	struct auto_question q;
 
 	if (!needs_approval(h))

@@ -10,12 +10,10 @@
 
 #include "common/http/envelope.h"
 #include "tally-server/host/base/json.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 
 #include <jansson.h>
 
-#define WEB_FOLDER    "chair"
 #define WEB_DRAFT     WEB_FOLDER "/draft"       /* the API's MeetingDraft */
 #define WEB_ADDRESSES WEB_FOLDER "/addresses"   /* email addresses by card; "": send no mail */
 #define WEB_MAILED    WEB_FOLDER "/mailed"      /* one mail status character for each card */
@@ -26,7 +24,6 @@
 #define WEB_TOKEN     WEB_FOLDER "/token"       /* must accompany each command */
 #define WEB_ABANDON   WEB_FOLDER "/abandon"     /* from the API: the round to abandon, or 0 */
 #define WEB_SOCKET    "socket"                  /* in WEB_FOLDER: the service's command socket */
-#define WEB_DOCUMENTS    "papers"                  /* cards, sign-in sheet and minutes */
 #define WEB_MISSING   "missing"                 /* a command: list who has not voted yet */
 
 enum { WEB_KEEP_DAYS = 90 };   /* members' names are deleted this long after the meeting */

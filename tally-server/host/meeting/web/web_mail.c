@@ -126,7 +126,7 @@ static enum status ask_operator(struct web_mail *m, const struct meeting *h, str
 	char text[TEXT_BYTES];
 	enum status st;
 
-	if (!auto_record_pending(&q, dir_path(&h->dir.home, MEETING_KEYS).text) ||
+	if (!auto_record_pending(&q, dir_path(&h->dir.home, LAYOUT_AUTOMATIC).text) ||
 	    strcmp(q.id, m->asked) == 0 || clock_unix_s() < m->retry[MEETING_MEMBERS].due_s)
 		return ST_NOT_FOUND;
 	m->card = MEETING_MEMBERS;

@@ -22,7 +22,6 @@
 #include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/round/card_change.h"
 #include "tally-server/host/meeting/round/cards.h"
@@ -83,13 +82,13 @@ static enum status make_folders(const struct dir *home, struct fault *fault)
 
 	for (size_t i = 0; i < sizeof(SERVED) / sizeof(SERVED[0]) && st == ST_OK; i++)
 		st = dir_make(home, fault, SERVED[i], FILE_PUBLIC);
-	return st == ST_OK ? dir_make(home, fault, MEETING_KEYS, FILE_PRIVATE) : st;
+	return st == ST_OK ? dir_make(home, fault, LAYOUT_AUTOMATIC, FILE_PRIVATE) : st;
 }
 
 /* Unlocks the automatic trustees' keys, whose passphrase is stored in the same folder. */
 static enum status unlock_keys(struct meeting *h, struct fault *fault)
 {
-	static const char NAME[] = MEETING_KEYS "/" LAYOUT_PASSPHRASE;
+	static const char NAME[] = LAYOUT_AUTOMATIC "/" LAYOUT_PASSPHRASE;
 	const struct dir *home = &h->dir.home;
 	enum status st;
 
@@ -292,7 +291,7 @@ static enum status conclude(const struct dir *home, struct fault *fault)
 	if (!dir_has(home, MEETING_RESULTS) || view == NULL) {
 		st = fault_set(fault, ST_NOT_FOUND, "the folder %s cannot be read", home->path);
 	} else if (!api_is(view, "phase", "final")) {
-		dir_empty(home, MEETING_KEYS);
+		dir_empty(home, LAYOUT_AUTOMATIC);
 		(void)json_object_del(meeting, "busy");
 		(void)json_object_del(meeting, "undo");
 		(void)json_object_del(meeting, "restore");

@@ -19,9 +19,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define KEPT_FILE "approved.json"   /* /peer's JSON keys `approved` and `approvals` */
-#define REFUSED_FILE "late-refused"   /* /peer's JSON key `refused` */
-
 enum { KEPT_MAX = 8, APPROVALS_MAX = 2 * KEPT_MAX + 1 };
 /* Partners stop approving this long before a request lapses, because clocks may differ by five
  * minutes, and home has to fetch an approval. */
@@ -76,7 +73,7 @@ static bool take(struct choice *out, const struct online *o, const json_t *value
 
 static json_t *load_kept(const struct online *o)
 {
-	json_t *kept = json_read(&o->dir.work, KEPT_FILE);
+	json_t *kept = json_read(&o->dir.work, PEER_APPROVED);
 
 	return kept != NULL ? kept : json_pack("{s[] s[]}", "approved", "approvals");
 }
@@ -187,7 +184,7 @@ static bool is_refused(const struct online *o, unsigned int server)
 	unsigned int refusals = 0;
 
 	for (unsigned int i = 0; i < o->offer.count; i++)
-		refusals += trustee_in((trustee_set)(i == o->own ? dir_number(&o->dir.work, REFUSED_FILE) :
+		refusals += trustee_in((trustee_set)(i == o->own ? dir_number(&o->dir.work, PEER_REFUSED) :
 		                                     o->partners->peer[i].refused), server + 1);
 	return refusals > online_trustees(o) - online_threshold(o) &&
 	       clock_unix_min() < finish + PROPOSE_LATE_LIST_TURN_MIN;
@@ -202,8 +199,8 @@ static enum status note_refusal(const struct online *o, struct fault *fault)
 	free(bytes);
 	if (device == 0 || device > o->offer.count || o->conductor.verdict.answer != AUTO_NEVER)
 		return ST_OK;
-	return dir_put(&o->dir.work, fault, REFUSED_FILE, "%u",
-	               (unsigned int)dir_number(&o->dir.work, REFUSED_FILE) | 1U << (device - 1));
+	return dir_put(&o->dir.work, fault, PEER_REFUSED, "%u",
+	               (unsigned int)dir_number(&o->dir.work, PEER_REFUSED) | 1U << (device - 1));
 }
 
 static bool choose_late_list(struct choice *out, const struct online *o)
@@ -308,7 +305,7 @@ static bool is_pending(const struct online *o, const struct choice *c)
 
 /* --- keeping ---------------------------------------------------------------------------------- */
 
-/* Adds a proposal to `next`, the new KEPT_FILE, with this trustee's and home's approvals. Does
+/* Adds a proposal to `next`, the new PEER_APPROVED, with this trustee's and home's approvals. Does
  * nothing unless this trustee has approved it and it is still valid. */
 static void keep_one(json_t *next, const struct online *o, json_t *proposal, const json_t *kept,
                      const json_t *fresh)
@@ -335,7 +332,7 @@ static json_t *own_approval(const struct online *o, unsigned int trustee)
 	return peer_encode_file(&o->dir.work, layout_name(TRUSTEE_APPROVAL, trustee).text);
 }
 
-/* Brings KEPT_FILE up to date, and returns its contents in *out, which the caller frees. */
+/* Brings PEER_APPROVED up to date, and returns its contents in *out, which the caller frees. */
 static enum status keep(json_t **out, const struct online *o, struct fault *fault)
 {
 	json_t *kept = load_kept(o), *next = json_pack("{s[] s[]}", "approved", "approvals");
@@ -348,7 +345,7 @@ static enum status keep(json_t **out, const struct online *o, struct fault *faul
 		keep_one(next, o, i < json_array_size(list) ? json_array_get(list, i) : pending, kept,
 		         fresh);
 	if (!json_equal(next, kept))
-		st = json_save(&o->dir.work, KEPT_FILE, next, fault);
+		st = json_save(&o->dir.work, PEER_APPROVED, next, fault);
 	json_decref(pending);
 	json_decref(fresh);
 	json_decref(kept);
@@ -434,7 +431,7 @@ enum status agreement_put(json_t *doc, const struct online *o, struct fault *fau
 	(void)json_object_update(doc, kept);
 	(void)json_object_set_new(doc, "late", own_late_list(o));
 	(void)json_object_set_new(doc, "refused",
-	                          json_integer((json_int_t)dir_number(&o->dir.work, REFUSED_FILE)));
+	                          json_integer((json_int_t)dir_number(&o->dir.work, PEER_REFUSED)));
 	free(c.bytes);
 	json_decref(pending);
 	json_decref(kept);

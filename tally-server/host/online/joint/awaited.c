@@ -268,7 +268,7 @@ static enum status tell(const struct online *o, unsigned int i, const struct ser
 static enum status follow(const struct online *o, unsigned int i, struct fault *fault)
 {
 	const struct server s = describe(o, i);
-	const char *file = FORMAT("awaited-%u", i + 1);
+	const char *file = FORMAT(STATE_AWAITED, i + 1);
 	char record[64], *name;
 	unsigned long long since;
 

@@ -17,10 +17,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-/* the signer's list of its key's elections */
-#define NODE_ELECTIONS "server-0/node.key.elections"
-#define NODE_DATA "server-0/data"   /* the node's copy of the chain */
-
 enum { SILENT_MIN = 5, GIVE_UP_MIN = 3 * DAY_MIN, KEEP_MIN = ONLINE_KEEP_DAYS * DAY_MIN };
 enum { BUDGET_BYTES = 256 << 20, BUDGET_MEMBER_BYTES = 256 << 10 };
 
@@ -94,7 +90,7 @@ static enum status discard_offer(struct online *o, struct fault *fault)
 
 /* --- restoring -------------------------------------------------------------------------------- */
 
-/* A node that lost its data must not contradict its earlier votes. NODE_ELECTIONS makes it wait
+/* A node that lost its data must not contradict its earlier votes. PARTNERS_SIGNED makes it wait
  * until its peers show that signing is safe, which needs four nodes (consensus.md R15). After the
  * finish time it stays out, because it may already have cosigned an `end`. */
 static enum status restore_node(const struct online *o, struct fault *fault)
@@ -103,14 +99,14 @@ static enum status restore_node(const struct online *o, struct fault *fault)
 	struct audit known;
 	const bool may_rejoin = online_verify(&known, o, fault) == ST_OK &&
 	                        online_trustees(o) > online_threshold(o) &&
-	                        dir_has(work, NODE_ELECTIONS) &&
+	                        dir_has(work, PARTNERS_SIGNED) &&
 	                        clock_unix_min() < election_finish_time(known.election);
 	const enum status st = !may_rejoin ? dir_mark(work, fault, LAYOUT_NO_NODE) :
 	                       dir_put(work, fault, LAYOUT_HEIGHT_MIN, "%llu",
 	                               (unsigned long long)election_height(known.election));
 
 	audit_free(&known);
-	dir_empty(work, NODE_DATA);
+	dir_empty(work, PARTNERS_CHAIN);
 	return st;
 }
 

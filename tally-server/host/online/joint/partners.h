@@ -13,8 +13,6 @@
 #include "tally-server/host/partners/partner_list.h"
 #include "tally-server/host/partners/peer.h"
 
-#define PARTNERS_KEY LAYOUT_AUTOMATIC "/1.key"   /* this server's one trustee key */
-
 /* The service's state in memory.  It is rebuilt from the files at the start of each round. */
 struct partners {
 	struct dir fetched;                          /* WANTED_FOLDER: the other servers' documents */

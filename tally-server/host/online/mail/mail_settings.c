@@ -18,8 +18,6 @@
 #include <string.h>
 #include <strings.h>
 
-#define OLD_MAIL_SETTINGS "msmtprc"   /* earlier releases wrote the mail account here */
-
 enum { LINES_MAX = 100 };
 
 /* --- during the setup ------------------------------------------------------------------------- */
@@ -268,7 +266,7 @@ static enum status save(struct online *o, struct fault *fault)
 	for (enum answer a = ANSWER_FROM; st == ST_OK && a <= ANSWER_PER_DAY; a++)
 		if (o->is_saved[a] || o->answer[a][0] != '\0')
 			st = answer_save(o, a, fault);
-	(void)dir_remove(work, OLD_MAIL_SETTINGS);
+	(void)dir_remove(work, STATE_MSMTPRC);
 	if (st == ST_OK && (st = outbox_resume(o, fault)) == ST_OK)
 		st = dir_mark(work, fault, STATE_ORDERED);
 	file_unlock(lock);

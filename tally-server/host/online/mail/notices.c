@@ -23,8 +23,6 @@
 
 #include <string.h>
 
-#define LAST_DEALER "last-dealer"   /* which trustee was last to deal secret shares */
-
 /* A trustee is mailed about a task only after MAIL_AFTER_MIN, because one who has the trustee
  * page open acts sooner. */
 enum { MAIL_AFTER_MIN = 10, TELL_ORGANISER_DAYS = 3 };
@@ -64,7 +62,7 @@ enum status notices_invite(const struct online *o, unsigned int trustee, const c
  * that trustee is asked first. */
 static bool is_mail_deferred(const struct online *o, unsigned int i, uint64_t since)
 {
-	const unsigned int dealer = (unsigned int)dir_number(&o->dir.work, LAST_DEALER);
+	const unsigned int dealer = (unsigned int)dir_number(&o->dir.work, STATE_LAST_DEALER);
 	const uint64_t now = clock_unix_min(), opens = answer_time(o, ANSWER_OPENS);
 
 	return online_phase(o) == ONLINE_ENROLMENT && online_threshold(o) == 2 && dealer != 0 &&
@@ -80,7 +78,7 @@ static enum status note_last_dealer(const struct online *o, unsigned int i, stru
 		return ST_OK;
 	due_of(&due, o->conductor.chain.election);
 	return due.act != DUE_DEAL || due.need != 1 ? ST_OK :
-	       dir_put(&o->dir.work, fault, LAST_DEALER, "%u", i + 1);
+	       dir_put(&o->dir.work, fault, STATE_LAST_DEALER, "%u", i + 1);
 }
 
 /* Returns advice for the organiser about a trustee who does not respond. It is a printf format that
@@ -133,7 +131,7 @@ static enum status mail_trustee(const struct online *o, const struct schedule *s
 {
 	const enum task task = online_task(o, i);
 	const uint64_t opens = answer_time(o, ANSWER_OPENS);
-	const char *file = FORMAT("awaited-%u", i + 1);
+	const char *file = FORMAT(STATE_AWAITED, i + 1);
 	char name[TALK_LINE], to[MAIL_ADDRESS_BYTES], text[TURN_TEXT], advice[TALK_LINE];
 	unsigned long long since, days;
 	struct objection objection;

@@ -23,9 +23,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* when the organiser was last told of refused mail */
-#define REFUSALS_REPORTED "refusals-reported"
-#define PAUSED_ACCOUNT "paused-account"   /* the version of the hosted account that last failed */
 #define REPORTED_KEY "reported-%zu"   /* the organiser knows that this member's mail is refused */
 
 enum { START_WITHIN_MS = 1500, ROUND_MS = 2000, TEST_POLL_MS = 1000 };
@@ -210,7 +207,7 @@ static enum status record(struct online *o, struct throttle *t, const struct smt
 	if (!is_accepted && (!is_for_non_voter(e) || result->verdict == SMTP_UNAVAILABLE))
 		st = dir_put(&o->dir.work, fault, STATE_LAST_REFUSAL, "%s", result->reason);
 	if (st == ST_OK && o->hosted != NULL && throttle_is_paused(t))
-		st = dir_put(&o->dir.work, fault, PAUSED_ACCOUNT, "%llu",
+		st = dir_put(&o->dir.work, fault, STATE_PAUSED_ACCOUNT, "%llu",
 		             (unsigned long long)o->outbox.account_version);
 	if (st == ST_OK && o->hosted != NULL && result->verdict == SMTP_UNAVAILABLE) {
 		const struct dir shared = shared_folder(o);
@@ -491,7 +488,7 @@ static enum status queue_report(const struct online *o, const char *list, struct
 	               "the addresses below. They will be tried again, unless the server said that "
 	               "this is pointless. You can correct an address in the list of members.")), list);
 	st = outbox_tell_organiser(o, key, text, fault);
-	return st == ST_OK ? dir_mark(&o->dir.work, fault, REFUSALS_REPORTED) : st;
+	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_REFUSALS_TOLD) : st;
 }
 
 /* Earlier releases collected the recipients in the file `refusals`. */
@@ -524,7 +521,7 @@ static enum status write_report(const struct online *o, struct queue *q, struct 
  * hours if that takes longer. */
 static enum status report_refusals(const struct online *o, struct queue *q, struct fault *fault)
 {
-	const uint64_t reported = dir_number(&o->dir.work, REFUSALS_REPORTED);
+	const uint64_t reported = dir_number(&o->dir.work, STATE_REFUSALS_TOLD);
 	const uint64_t since = reported != 0 ? reported : dir_number(&o->dir.work, STATE_OPENED);
 	const bool is_overdue = since != 0 && clock_unix_min() >= since + RETRY_MAX_MIN;
 	struct queue_failure failure;
@@ -578,7 +575,7 @@ static enum status resume_if_repaired(const struct online *o, struct throttle *t
                                       struct fault *fault)
 {
 	if (o->hosted == NULL || !throttle_is_paused(t) || o->outbox.sender.is_busy ||
-	    dir_number(&o->dir.work, PAUSED_ACCOUNT) == o->hosted->account_version)
+	    dir_number(&o->dir.work, STATE_PAUSED_ACCOUNT) == o->hosted->account_version)
 		return ST_OK;
 	t->failures = 0;
 	return outbox_resume(o, fault);

@@ -6,8 +6,6 @@
 
 #include "tally-server/host/online/online.h"
 
-/* In the work folder: 1 if the requested reminder is only for those who have not voted. */
-#define PERSONAL_NON_VOTERS "remind-non-voters"
 /* The key of such a reminder begins with this. */
 #define PERSONAL_NON_VOTERS_KEY "remind-some-"
 

@@ -11,17 +11,12 @@
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "tally-server/host/base/format.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/officer/cards/bulk.h"
 
 #include <dirent.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define FAILURE_FILE      "queued/failed-%s"         /* why this mail was not delivered */
-#define CODE_FAILURE_FILE "queued/failed-code-%zu"   /* the same, for a member's code */
-#define SEEN_FILE         "queued/seen-%zu"          /* somebody may have seen this member's code */
 
 enum { FILES_MAX = 1 << 22, CODE_FILE_BYTES = 1024, STAGES = QUEUE_REFUSED + 1 };
 /* A mailing syncs this many files one by one. The rest share one sync of the file system, which
@@ -160,7 +155,7 @@ enum status queue_code_put(const struct election_dir *dir, size_t member, const 
 	for (unsigned int i = 0; i <= STAGES; i++)
 		if (i != kept)
 			(void)dir_remove(&dir->work, code_file(FORMAT_BUFFER, member, i));
-	(void)dir_remove(&dir->work, FORMAT(CODE_FAILURE_FILE, member));
+	(void)dir_remove(&dir->work, FORMAT(QUEUE_CODE_FAILED, member));
 	return queue_code_set_unseen(dir, member, true, fault);
 }
 
@@ -190,14 +185,14 @@ bool queue_code_is_unseen(const struct election_dir *dir, size_t member)
 
 	for (unsigned int i = 0; i <= STAGES; i++)
 		is_waiting = is_waiting || dir_has(&dir->work, code_file(FORMAT_BUFFER, member, i));
-	return is_waiting && !dir_has(&dir->work, FORMAT(SEEN_FILE, member)) &&
+	return is_waiting && !dir_has(&dir->work, FORMAT(QUEUE_SEEN, member)) &&
 	       !dir_has(&dir->work, STATE_RESTORED) && !dir_has(&dir->work, STATE_RESTORES);
 }
 
 enum status queue_code_set_unseen(const struct election_dir *dir, size_t member, bool is_unseen,
                                   struct fault *fault)
 {
-	const char *mark = FORMAT(SEEN_FILE, member);
+	const char *mark = FORMAT(QUEUE_SEEN, member);
 
 	if (!is_unseen)
 		return dir_put(&dir->work, fault, mark, "%s", "");
@@ -293,7 +288,7 @@ bool queue_read(struct queue_message *out, const struct election_dir *dir,
 void queue_remove(const struct election_dir *dir, const struct queue_entry *e)
 {
 	(void)dir_remove(&dir->work, file_of(FORMAT_BUFFER, e));
-	(void)dir_remove(&dir->work, FORMAT(FAILURE_FILE, e->name));
+	(void)dir_remove(&dir->work, FORMAT(QUEUE_FAILED, e->name));
 }
 
 static enum status move(const struct election_dir *dir, struct queue_entry *e,
@@ -310,7 +305,7 @@ static enum status move(const struct election_dir *dir, struct queue_entry *e,
 static enum status make_fresh(const struct election_dir *dir, struct queue_entry *e,
                               struct fault *fault)
 {
-	(void)dir_remove(&dir->work, FORMAT(FAILURE_FILE, e->name));
+	(void)dir_remove(&dir->work, FORMAT(QUEUE_FAILED, e->name));
 	return move(dir, e, QUEUE_FRESH, fault);
 }
 
@@ -354,7 +349,7 @@ void queue_failure_get(struct queue_failure *out, const struct election_dir *dir
 {
 	char text[2 * FAULT_TEXT_BYTES], *at = text;
 
-	(void)dir_get(&dir->work, text, sizeof(text), FORMAT(FAILURE_FILE, name));
+	(void)dir_get(&dir->work, text, sizeof(text), FORMAT(QUEUE_FAILED, name));
 	out->tries = (unsigned int)strtoul(at, &at, 10);
 	out->retry_at = strtoull(at, &at, 10);
 	out->is_reported = strtoul(at, &at, 10) != 0;
@@ -366,7 +361,7 @@ enum status queue_failure_put(const struct election_dir *dir, struct queue_entry
                               enum queue_stage stage, const struct queue_failure *failure,
                               struct fault *fault)
 {
-	const enum status st = dir_put(&dir->work, fault, FORMAT(FAILURE_FILE, e->name),
+	const enum status st = dir_put(&dir->work, fault, FORMAT(QUEUE_FAILED, e->name),
 	                               "%u %llu %d\n%s", failure->tries,
 	                               (unsigned long long)failure->retry_at, failure->is_reported,
 	                               failure->reason);

@@ -8,7 +8,6 @@
 #include "tally-server/host/online/members/delivery.h"
 
 #include "common/base/alloc.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/online/mail/queue.h"
 
 #include <stdlib.h>

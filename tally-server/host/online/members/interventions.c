@@ -7,8 +7,6 @@
 
 #include <string.h>
 
-#define LISTED_ADDRESS "changes/listed-%zu"   /* a member's address before it was first changed */
-
 /* A key that names the member's present card, so that a repeated step counts only once. */
 static const char *card_key(char out[static FORMAT_BYTES], const struct online *o, const char *act,
                             size_t member)
@@ -44,7 +42,7 @@ enum status interventions_print(const struct online *o, size_t member, const str
 bool interventions_listed_address(char out[static MAIL_ADDRESS_BYTES], const struct online *o,
                                   size_t member)
 {
-	return dir_get(&o->dir.work, out, MAIL_ADDRESS_BYTES, FORMAT(LISTED_ADDRESS, member));
+	return dir_get(&o->dir.work, out, MAIL_ADDRESS_BYTES, FORMAT(STATE_ADDRESS, member));
 }
 
 enum status interventions_redirect(const struct online *o, size_t member, const struct member *who,
@@ -54,8 +52,8 @@ enum status interventions_redirect(const struct online *o, size_t member, const 
 	unsigned int number = 1;
 	enum status st = ST_OK;
 
-	if (who->address[0] != '\0' && !dir_has(&o->dir.work, FORMAT(LISTED_ADDRESS, member)))
-		st = dir_put(&o->dir.work, fault, FORMAT(LISTED_ADDRESS, member), "%s", who->address);
+	if (who->address[0] != '\0' && !dir_has(&o->dir.work, FORMAT(STATE_ADDRESS, member)))
+		st = dir_put(&o->dir.work, fault, FORMAT(STATE_ADDRESS, member), "%s", who->address);
 	do
 		(void)snprintf(key, sizeof(key), "moved-%zu-%u", member, number++);
 	while (queue_key_time(&o->dir, key) != 0);
@@ -87,7 +85,7 @@ enum status interventions_block(const struct online *o, size_t member, const str
                                 struct fault *fault)
 {
 	const bool is_told = members_signs_in(who) ||
-	                     dir_has(&o->dir.work, FORMAT(LISTED_ADDRESS, member));
+	                     dir_has(&o->dir.work, FORMAT(STATE_ADDRESS, member));
 	char text[ONLINE_TEXT];
 
 	if (queue_key_time(&o->dir, card_key(FORMAT_BUFFER, o, "blocking", member)) == 0)

@@ -7,9 +7,6 @@
 #include "tally-server/host/online/members/reissue.h"
 #include "tally-server/officer/papers/papers.h"
 
-#define LETTERS_HELP "letter-help"   /* a phone number or postal address for questions */
-#define LETTERS_PAPER_ONLY "paper-only"   /* a JSON array: members whose first letter has no code */
-
 struct json_t;
 
 /* Whoever has the PDF can vote in these members' place. */

@@ -25,15 +25,10 @@
 #include <string.h>
 #include <strings.h>
 
-#define LINKS_FOLDER "links"   /* one file for each confirmation link that was mailed */
-#define REMINDER_SECRET "reminder-secret"   /* the tokens in reminders are derived from it */
-#define RENEWALS_FILE "queued/renewals-%zu"   /* how many new links a member has had */
-
 enum { TOKEN_BYTES = 16, INBOX_FILES_MAX = 4096, SHARING_MAX = 10 };
 enum { RENEWALS_MAX = 3 };   /* per member, as the manifest limits the total of replacements */
 
 #define ASKED     "lost-"
-#define CONFIRMED "renew-"
 
 struct digest {
 	char text[2 * HASH256_BYTES + 1];
@@ -141,10 +136,10 @@ static enum status make_link(FILE *mail, const struct online *o, size_t index,
 	(void)fprintf(mail, "%s/lost/%s\n\n", o->answer[ANSWER_ADDRESS], token);
 	mem_wipe(random, sizeof(random));
 	mem_wipe(token, sizeof(token));
-	st = dir_put(&o->dir.work, fault, FORMAT(LINKS_FOLDER "/%s", d.text), "%llu %zu %s",
+	st = dir_put(&o->dir.work, fault, FORMAT(STATE_LINKS "/%s", d.text), "%llu %zu %s",
 	             (unsigned long long)clock_unix_min(), index, digest_of(who->address).text);
 	return st != ST_OK ? st :
-	       dir_write(&o->dir.public, fault, FORMAT(CONFIRMED "%s", d.text), "", 0, FILE_PUBLIC);
+	       dir_write(&o->dir.public, fault, FORMAT(STATE_RENEW "%s", d.text), "", 0, FILE_PUBLIC);
 }
 
 /* The token changes with the member's address, and with each use.  "": there was no reminder. */
@@ -155,9 +150,9 @@ static struct digest reminder_token(const struct online *o, size_t index, const 
 	char renewals[24];
 	struct hash h;
 
-	if (!dir_get(&o->dir.work, secret.text, sizeof(secret.text), REMINDER_SECRET))
+	if (!dir_get(&o->dir.work, secret.text, sizeof(secret.text), STATE_LINK_SECRET))
 		return token;
-	(void)dir_get(&o->dir.work, renewals, sizeof(renewals), FORMAT(RENEWALS_FILE, index + 1));
+	(void)dir_get(&o->dir.work, renewals, sizeof(renewals), FORMAT(STATE_RENEWALS, index + 1));
 	hash256_purpose(&h, "reminder-link");
 	hash_field_text(&h, secret.text);
 	hash_field_text(&h, FORMAT("%zu %s", index, renewals));
@@ -176,14 +171,14 @@ enum status lost_links_put_personal(FILE *mail, const struct online *o, size_t i
 	const char *mark;
 	enum status st = ST_OK;
 
-	if (!dir_has(&o->dir.work, REMINDER_SECRET)) {
+	if (!dir_has(&o->dir.work, STATE_LINK_SECRET)) {
 		rng_bytes(random, sizeof(random));
 		hex_encode(token.text, random, sizeof(random));
 		mem_wipe(random, sizeof(random));
-		st = dir_put(&o->dir.work, fault, REMINDER_SECRET, "%s", token.text);
+		st = dir_put(&o->dir.work, fault, STATE_LINK_SECRET, "%s", token.text);
 	}
 	token = reminder_token(o, index, who);
-	mark = FORMAT(CONFIRMED "%s", digest_of(token.text).text);
+	mark = FORMAT(STATE_RENEW "%s", digest_of(token.text).text);
 	(void)fprintf(mail, "%s/lost/%s", o->answer[ANSWER_ADDRESS], token.text);
 	mem_wipe(&token, sizeof(token));
 	if (st != ST_OK || dir_has(&o->dir.public, mark))
@@ -194,21 +189,21 @@ enum status lost_links_put_personal(FILE *mail, const struct online *o, size_t i
 
 static void drop_link(const struct online *o, const char *digest)
 {
-	(void)dir_remove(&o->dir.public, FORMAT(CONFIRMED "%s", digest));
-	(void)dir_remove(&o->dir.work, FORMAT(LINKS_FOLDER "/%s", digest));
+	(void)dir_remove(&o->dir.public, FORMAT(STATE_RENEW "%s", digest));
+	(void)dir_remove(&o->dir.work, FORMAT(STATE_LINKS "/%s", digest));
 }
 
 static void drop_old_links(const struct online *o)
 {
 	struct file_names links;
 
-	if (dir_list_all(&o->dir.work, LINKS_FOLDER, &links, ONLINE_FILES_MAX) != ST_OK)
+	if (dir_list_all(&o->dir.work, STATE_LINKS, &links, ONLINE_FILES_MAX) != ST_OK)
 		return;
 	for (size_t i = 0; i < links.count; i++) {
 		char record[128];
 
 		(void)dir_get(&o->dir.work, record, sizeof(record),
-		              FORMAT(LINKS_FOLDER "/%s", links.name[i]));
+		              FORMAT(STATE_LINKS "/%s", links.name[i]));
 		if (clock_unix_min() >= strtoull(record, NULL, 10) + DAY_MIN)
 			drop_link(o, links.name[i]);
 	}
@@ -225,7 +220,7 @@ static enum status mail_links(const struct reissue *r, size_t first, const char 
 	struct draft d;
 	enum status st;
 
-	if ((st = dir_make(&o->dir.work, fault, LINKS_FOLDER, FILE_PRIVATE)) != ST_OK ||
+	if ((st = dir_make(&o->dir.work, fault, STATE_LINKS, FILE_PRIVATE)) != ST_OK ||
 	    (st = draft_open(&d, fault)) != ST_OK)
 		return st;
 	(void)fprintf(d.f, "%s\n\n", words_in(o->language, "Somebody asked for a new voting link for "
@@ -325,8 +320,8 @@ static size_t find_owner(bool *is_reminder, const struct reissue *r, const char 
 	size_t index;
 
 	*is_reminder = !dir_get(&r->o->dir.work, record, sizeof(record),
-	                        FORMAT(LINKS_FOLDER "/%s", digest));
-	if (*is_reminder && dir_has(&r->o->dir.public, FORMAT(CONFIRMED "%s", digest)))
+	                        FORMAT(STATE_LINKS "/%s", digest));
+	if (*is_reminder && dir_has(&r->o->dir.public, FORMAT(STATE_RENEW "%s", digest)))
 		for (size_t i = 0; i < m->count; i++)
 			if (strcmp(digest_of(reminder_token(r->o, i, &m->at[i]).text).text, digest) == 0)
 				return i;
@@ -344,7 +339,7 @@ static enum status confirm(struct reissue *r, const char *token, struct fault *f
 	struct reissue_outcome outcome = { .due = 0 };
 	bool is_reminder;
 	const size_t index = find_owner(&is_reminder, r, d.text);
-	const char *counter = FORMAT(RENEWALS_FILE, index + 1);
+	const char *counter = FORMAT(STATE_RENEWALS, index + 1);
 	uint64_t renewals;
 	enum status st;
 
@@ -376,7 +371,7 @@ static bool has_prefix(const char *name, const char *prefix)
 
 static bool is_request(const char *name)
 {
-	return has_prefix(name, ASKED) || has_prefix(name, CONFIRMED);
+	return has_prefix(name, ASKED) || has_prefix(name, STATE_RENEW);
 }
 
 static enum status serve(struct online *o, const struct file_names *inbox, struct fault *fault)
@@ -385,8 +380,8 @@ static enum status serve(struct online *o, const struct file_names *inbox, struc
 	enum status st = reissue_borrow(&r, o, fault);
 
 	for (size_t i = 0; st == ST_OK && i < inbox->count; i++)
-		if (has_prefix(inbox->name[i], CONFIRMED)) {
-			st = confirm(&r, inbox->name[i] + strlen(CONFIRMED), fault);
+		if (has_prefix(inbox->name[i], STATE_RENEW)) {
+			st = confirm(&r, inbox->name[i] + strlen(STATE_RENEW), fault);
 			o->needs_backup = true;
 		}
 	if (st == ST_OK)

@@ -7,7 +7,6 @@
 #include "common/text/fold.h"
 #include "common/text/number.h"
 #include "common/text/search.h"
-#include "tally-server/host/base/state_files.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -6,7 +6,6 @@
 
 #include "common/desk/talk.h"
 #include "common/text/text.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/online/members/members.h"
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/officer/register/emails.h"
@@ -15,8 +14,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-
-#define SUMMARY_FILE "listed-summary"   /* how the list was read, for the setup's review */
 
 /* --- settings -------------------------------------------------------------------------------- */
 
@@ -203,7 +200,7 @@ static enum status store_summary(const struct dir *dir, const struct voters *v,
 		voters_brief_note(note, v, i);
 		(void)fprintf(d.f, "%s\n", note);
 	}
-	return draft_save(&d, dir, SUMMARY_FILE, FILE_PRIVATE, fault);
+	return draft_save(&d, dir, SETUP_SUMMARY, FILE_PRIVATE, fault);
 }
 
 enum status members_import_list(const struct election_dir *dir, const struct form *form,
@@ -238,7 +235,7 @@ void members_import_show(const struct election_dir *dir)
 	uint8_t *bytes;
 	size_t len;
 
-	if (dir_read(&dir->work, SUMMARY_FILE, &bytes, &len,
+	if (dir_read(&dir->work, SETUP_SUMMARY, &bytes, &len,
 	             (size_t)FINDINGS_NOTES * FINDING_BYTES) != ST_OK)
 		return;
 	for (char *rest = (char *)bytes, *line; (line = strsep(&rest, "\n")) != NULL;)

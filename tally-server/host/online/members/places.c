@@ -13,11 +13,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The transaction of places_change.  It is drafted anew for each attempt. */
-static const char CHANGE_FILE[] = "places.tx";
-/* Exists while a removed member may still be on the roll. */
-static const char REMOVALS_FILE[] = "removals-due";
-
 struct known_card {
 	uint64_t print;
 	uint32_t place;
@@ -103,12 +98,12 @@ enum status places_change(struct online *o, struct draft_place *changes, size_t 
 
 	if (body == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	(void)dir_remove(&o->dir.work, CHANGE_FILE);
+	(void)dir_remove(&o->dir.work, STATE_PLACES_TX);
 	st = draft_cards(&p, body, size, o->conductor.chain.election, changes, count, reason, fault);
 	if (st == ST_OK)
-		st = officials_finish(&o->conductor, &p, CHANGE_FILE, fault);
+		st = officials_finish(&o->conductor, &p, STATE_PLACES_TX, fault);
 	free(body);
-	if (st != ST_OK || (st = nodes_offer(&o->dir.work, CHANGE_FILE, fault)) == ST_AGAIN)
+	if (st != ST_OK || (st = nodes_offer(&o->dir.work, STATE_PLACES_TX, fault)) == ST_AGAIN)
 		return st;
 	o->needs_backup = true;
 	return conductor_refresh(&o->conductor, fault);
@@ -118,7 +113,7 @@ enum status places_change(struct online *o, struct draft_place *changes, size_t 
 
 enum status places_note_removal(const struct election_dir *dir, struct fault *fault)
 {
-	return dir_mark(&dir->work, fault, REMOVALS_FILE);
+	return dir_mark(&dir->work, fault, STATE_REMOVALS);
 }
 
 static enum status remove_places(struct online *o, const struct delivery *d, const uint32_t *places,
@@ -151,7 +146,7 @@ static enum status remove_places(struct online *o, const struct delivery *d, con
 	if (count > 0)
 		st = places_change(o, changes, count, CARD_REMOVED, fault);
 	else
-		(void)dir_remove(&o->dir.work, REMOVALS_FILE);
+		(void)dir_remove(&o->dir.work, STATE_REMOVALS);
 	free(changes);
 	return st;
 }
@@ -162,7 +157,7 @@ enum status step_removals(struct online *o, struct fault *fault)
 	struct delivery d;
 	enum status st;
 
-	if (online_phase(o) != ONLINE_OPEN || !dir_has(&o->dir.work, REMOVALS_FILE))
+	if (online_phase(o) != ONLINE_OPEN || !dir_has(&o->dir.work, STATE_REMOVALS))
 		return ST_OK;
 	if ((st = delivery_read(&d, &o->dir, fault)) == ST_OK &&
 	    (st = places_find(&places, o, d.members.count, fault)) == ST_OK)

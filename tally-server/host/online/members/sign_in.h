@@ -10,9 +10,6 @@
 #include "tally-server/host/online/members/members.h"
 #include "tally-server/host/online/online.h"
 
-/* In the work folder, until the opening: GitHub's answers about the usernames of a draft. */
-#define SIGN_IN_USERNAMES "signin/usernames"
-
 struct card_files;
 struct identifier_rule;
 struct json_t;

@@ -10,10 +10,6 @@
 
 #include "tally-server/host/online/online.h"
 
-/* In the work folder: the organisers' list of who voted. The service writes it once the set of
- * ballots is final, and only if the manifest tells voters so. */
-#define TURNOUT_LIST "voted.csv"
-
 enum { TURNOUT_STEP = 5 };
 
 /* Writes these files of a hosted election, if the chain has grown. */

@@ -7,9 +7,6 @@
 
 #include <stdlib.h>
 
-/* One line for each envelope, with the four numbers of struct paper_envelope. */
-static const char ENVELOPES_FILE[] = "paper-envelopes";
-
 enum { FILE_BYTES_MAX = 64 << 20 };
 
 static bool parse_line(struct paper_envelope *out, char **at)
@@ -31,8 +28,8 @@ enum status envelopes_read(struct envelopes *out, const struct election_dir *dir
 {
 	uint8_t *text = NULL;
 	size_t len = 0, lines = 0;
-	enum status st = !dir_has(&dir->work, ENVELOPES_FILE) ? ST_OK :
-	                 dir_read(&dir->work, ENVELOPES_FILE, &text, &len, FILE_BYTES_MAX);
+	enum status st = !dir_has(&dir->work, STATE_ENVELOPES) ? ST_OK :
+	                 dir_read(&dir->work, STATE_ENVELOPES, &text, &len, FILE_BYTES_MAX);
 
 	for (size_t i = 0; st == ST_OK && i < len; i++)
 		lines += text[i] == '\n';
@@ -44,7 +41,7 @@ enum status envelopes_read(struct envelopes *out, const struct election_dir *dir
 	free(text);
 	if (st == ST_OK)
 		return st;
-	(void)fault_set(fault, ST_IO, "%s cannot be read: %s", ENVELOPES_FILE, fault_reason(st));
+	(void)fault_set(fault, ST_IO, "%s cannot be read: %s", STATE_ENVELOPES, fault_reason(st));
 	return ST_IO;
 }
 
@@ -59,7 +56,7 @@ enum status envelopes_save(const struct envelopes *list, const struct election_d
 	for (const struct paper_envelope *e = list->at; e < list->at + list->count; e++)
 		(void)fprintf(d.f, "%zu %d %llu %u\n", e->member, (int)e->state,
 		              (unsigned long long)e->time, e->place);
-	return draft_save(&d, &dir->work, ENVELOPES_FILE, FILE_PRIVATE, fault);
+	return draft_save(&d, &dir->work, STATE_ENVELOPES, FILE_PRIVATE, fault);
 }
 
 void envelopes_free(struct envelopes *list)

@@ -15,15 +15,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The tellers' secret, in hexadecimal. */
-static const char SECRET_FILE[] = "paper-secret";
-/* Each paper's state, as JSON (paper.md 4). Nothing else records which papers are spoiled. */
-static const char PILE_FILE[] = "paper-pile.json";
-/* Its copy, which the gateway gives to whoever has the token with this hash. */
-#define PUBLIC_FILE "tellers-%s"
-/* {"counts": "RECEIVED ENTERED SPOILED", "invalid": N, "by": [ADDRESS]}, or {"restored": true} */
-static const char CONFIRMED_FILE[] = "paper-confirmed.json";
-
 enum { UNTYPED = '.', ENTERED = 'e', SPOILED = 's', SPARE = '-', REMOVED = 'x' };
 enum { SECRET_BYTES = 16, TOKEN_BYTES = 16, ID_LEN = 2 * HASH256_BYTES, UPLOAD_BYTES = 4 };
 enum { URGENT_MIN = 6 * HOUR_MIN };
@@ -33,10 +24,10 @@ enum { URGENT_MIN = 6 * HOUR_MIN };
 enum status pile_secret(char out[static PILE_SECRET_TEXT], const struct election_dir *dir,
                         struct fault *fault)
 {
-	if (dir_get(&dir->work, out, PILE_SECRET_TEXT, SECRET_FILE) &&
+	if (dir_get(&dir->work, out, PILE_SECRET_TEXT, PILE_SECRET) &&
 	    strlen(out) == PILE_SECRET_TEXT - 1)
 		return ST_OK;
-	return fault_set(fault, ST_IO, "%s cannot be read: %s", SECRET_FILE, fault_reason(ST_FORMAT));
+	return fault_set(fault, ST_IO, "%s cannot be read: %s", PILE_SECRET, fault_reason(ST_FORMAT));
 }
 
 static enum status make_secret(char out[static PILE_SECRET_TEXT], const struct election_dir *dir,
@@ -47,7 +38,7 @@ static enum status make_secret(char out[static PILE_SECRET_TEXT], const struct e
 	rng_bytes(bytes, sizeof(bytes));
 	hex_encode(out, bytes, sizeof(bytes));
 	mem_wipe(bytes, sizeof(bytes));
-	return dir_write(&dir->work, fault, SECRET_FILE, out, strlen(out), FILE_PRIVATE);
+	return dir_write(&dir->work, fault, PILE_SECRET, out, strlen(out), FILE_PRIVATE);
 }
 
 void pile_key(uint8_t out[static ROLL_CARD_BYTES], const struct manifest *m, const char *secret,
@@ -141,7 +132,7 @@ bool pile_is_urgent(const json_t *pile)
 
 json_t *pile_confirmers(const struct election_dir *dir, struct pile_counts n)
 {
-	json_t *stored = json_read(&dir->work, CONFIRMED_FILE);
+	json_t *stored = json_read(&dir->work, PILE_CONFIRMED);
 	const bool is_current = strcmp(json_text(stored, "counts"),
 	                               FORMAT("%u %u %u", n.received, n.entered, n.spoiled)) == 0;
 	json_t *by = is_current ? json_incref(json_object_get(stored, "by")) : json_array();
@@ -152,7 +143,7 @@ json_t *pile_confirmers(const struct election_dir *dir, struct pile_counts n)
 
 uint32_t pile_invalid_answers(const struct election_dir *dir)
 {
-	json_t *stored = json_read(&dir->work, CONFIRMED_FILE);
+	json_t *stored = json_read(&dir->work, PILE_CONFIRMED);
 	const uint32_t invalid = (uint32_t)json_integer_value(json_object_get(stored, "invalid"));
 
 	json_decref(stored);
@@ -173,19 +164,19 @@ enum status pile_confirm(const struct election_dir *dir, struct pile_counts n, u
 	(void)json_array_append_new(by, own);
 	stored = json_pack("{ss si so}", "counts", FORMAT("%u %u %u", n.received, n.entered, n.spoiled),
 	                   "invalid", (int)invalid, "by", by);
-	st = json_save(&dir->work, CONFIRMED_FILE, stored, fault);
+	st = json_save(&dir->work, PILE_CONFIRMED, stored, fault);
 	json_decref(stored);
 	return st;
 }
 
 enum status pile_note_restore(const struct election_dir *dir, struct fault *fault)
 {
-	return dir_put(&dir->work, fault, CONFIRMED_FILE, "%s", "{\"restored\": true}");
+	return dir_put(&dir->work, fault, PILE_CONFIRMED, "%s", "{\"restored\": true}");
 }
 
 bool pile_is_restored(const struct election_dir *dir)
 {
-	json_t *stored = json_read(&dir->work, CONFIRMED_FILE);
+	json_t *stored = json_read(&dir->work, PILE_CONFIRMED);
 	const bool is_restored = json_is_true(json_object_get(stored, "restored"));
 
 	json_decref(stored);
@@ -373,7 +364,7 @@ enum status pile_follow(struct online *o, struct fault *fault)
 	const struct election_dir *dir = &o->dir;
 	struct update u = { .o = o, .old = pile_read(dir) };
 	json_t *pile = NULL;
-	enum status st = dir_has(&dir->work, SECRET_FILE) || u.old != NULL ?
+	enum status st = dir_has(&dir->work, PILE_SECRET) || u.old != NULL ?
 	                 pile_secret(u.secret, dir, fault) : make_secret(u.secret, dir, fault);
 
 	derive_id(u.id, u.secret);
@@ -384,7 +375,7 @@ enum status pile_follow(struct online *o, struct fault *fault)
 	if (!json_equal(pile, u.old))
 		o->turnout_height = 0;
 	if (st == ST_OK)
-		st = dir_publish(&dir->public, fault, FORMAT(PUBLIC_FILE, u.id), &dir->work, PILE_FILE);
+		st = dir_publish(&dir->public, fault, FORMAT(PILE_PUBLIC, u.id), &dir->work, PILE_FILE);
 	for (size_t i = 0; st == ST_OK && i < u.inbox.count; i++)
 		if (is_from_tellers(&u, i) && dir_remove(&dir->inbox, u.inbox.name[i]))
 			o->needs_backup = true;

@@ -11,7 +11,6 @@
 #include "common/words/digits.h"
 #include "common/words/words.h"
 #include "tally-server/host/api_json.h"
-#include "tally-server/host/base/state_files.h"
 
 static void add_line(void *lines, const char *text)
 {

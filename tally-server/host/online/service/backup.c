@@ -22,9 +22,6 @@
 
 enum { BACKUP_EVERY_MS = 60000 };
 
-#define BACKUP "kalpis-backup"
-#define PACKED_ORDERS "packed-orders"   /* election_files_orders_stamp at the last backup */
-
 /* --- encryption ------------------------------------------------------------------------------- */
 
 enum status backup_take_recovery_key(struct online *o, struct fault *fault)
@@ -52,7 +49,7 @@ static enum status encrypt(const struct online *o, struct fault *fault)
 	if (st != ST_OK || len != sizeof(key))
 		return fault_set(fault, ST_KEY, "%s cannot be read: %s", key_path.text,
 		                 fault_reason(st == ST_OK ? ST_KEY : st));
-	return sealed_file_write(&o->dir.work, BACKUP, BACKUP_TAR, key, fault);
+	return sealed_file_write(&o->dir.work, BACKUP_FILE, BACKUP_TAR, key, fault);
 }
 
 /* --- the destination -------------------------------------------------------------------------- */
@@ -67,7 +64,7 @@ static enum status upload(const struct online *o, struct fault *fault)
 {
 	const struct offsite to = destination(o);
 
-	return offsite_upload(&to, BACKUP, ARGV("--ignore-times"), fault);
+	return offsite_upload(&to, BACKUP_FILE, ARGV("--ignore-times"), fault);
 }
 
 static bool has_destination(const struct online *o)
@@ -91,7 +88,7 @@ enum status backup_erase(const struct online *o, struct fault *fault)
 
 	if (!has_destination(o))
 		return ST_OK;
-	st = dir_put(&o->dir.work, fault, BACKUP, "%s", "");
+	st = dir_put(&o->dir.work, fault, BACKUP_FILE, "%s", "");
 	return st == ST_OK ? upload(o, fault) : st;
 }
 
@@ -106,7 +103,7 @@ static enum status run_tar(const struct online *o, struct fault *fault)
 	                            strcmp(o->answer[ANSWER_BACKUP_PASSWORD], "no") != 0;
 
 	return tool_run(&o->dir.work, fault,
-	                ARGV("tar", "-cf", BACKUP_TAR, "--exclude", BACKUP_TAR, "--exclude", BACKUP,
+	                ARGV("tar", "-cf", BACKUP_TAR, "--exclude", BACKUP_TAR, "--exclude", BACKUP_FILE,
 	                     "--exclude=./started", "--exclude=./log", "--exclude=./server-?.log",
 	                     "--exclude=./msmtprc",
 	                     keeps_password ? "--" : "--exclude=./answers/mail_password", "."));
@@ -136,7 +133,7 @@ static enum status back_up(const struct online *o, struct fault *fault)
 	const char *damaged = election_files_find_damage(&o->dir.home);
 	enum status st = damaged != NULL ?
 		fault_set(fault, ST_IO, "%s cannot be read: %s", damaged, fault_reason(ST_FORMAT)) :
-		dir_put(work, fault, PACKED_ORDERS, "%llu",
+		dir_put(work, fault, BACKUP_ORDERS, "%llu",
 		        (unsigned long long)election_files_orders_stamp(&o->dir.home));
 
 	if (st == ST_OK)
@@ -168,7 +165,7 @@ static bool is_urgent(const struct online *o)
 
 	return backup_delays_codes(o) ||
 	       clock_unix_min() >= dir_number(work, STATE_BACKED_UP) + DAY_MIN ||
-	       dir_number(work, PACKED_ORDERS) != election_files_orders_stamp(&o->dir.home);
+	       dir_number(work, BACKUP_ORDERS) != election_files_orders_stamp(&o->dir.home);
 }
 
 enum status step_backup(struct online *o, struct fault *fault)

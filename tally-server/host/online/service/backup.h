@@ -29,6 +29,5 @@ MUST_USE enum status backup_erase(const struct online *o, struct fault *fault);
 
 /* Unpacks BACKUP_TAR, and records the time of the backup in the file `restored`. */
 MUST_USE enum status backup_unpack(const struct online *o, struct fault *fault);
-#define BACKUP_TAR "backup.tar"   /* in the work folder: the unencrypted backup */
 
 #endif

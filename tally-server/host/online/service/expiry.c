@@ -7,14 +7,10 @@
 #include "common/base/clock.h"
 #include "common/words/words.h"
 #include "tally-server/host/base/container.h"
-#include "tally-server/host/base/state_files.h"
 
 #include <sys/param.h>
 
 enum { IDLE_MIN = 60 * DAY_MIN, OPEN_MAX_MIN = 365 * DAY_MIN, REMINDER_MIN = 30 * DAY_MIN };
-
-/* Holds the time at which step_expire first saw this election. No period begins earlier. */
-static const char WATCHED[] = "expiry-watched";
 
 /* Each wait runs from the warning before it, so neither downtime nor a wrong clock skips one. */
 static enum status expire_unopened(const struct online *o, struct fault *fault)
@@ -60,14 +56,14 @@ static enum status report_uncounted(const struct online *o, unsigned long long m
 enum status step_expire(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
-	const uint64_t watched = dir_number(work, WATCHED), now = clock_unix_min();
+	const uint64_t watched = dir_number(work, STATE_WATCHED), now = clock_unix_min();
 	uint64_t due;
 	bool may_have_ballots;
 
 	if (o->hosted == NULL || online_phase(o) >= ONLINE_FINAL)
 		return ST_OK;
 	if (watched == 0)
-		return dir_mark(work, fault, WATCHED);
+		return dir_mark(work, fault, STATE_WATCHED);
 	if (now < watched + IDLE_MIN || dir_has(work, STATE_OVER))
 		return ST_OK;
 	may_have_ballots = o->own != 0 || dir_has(work, STATE_OPENED) || online_phase(o) >= ONLINE_OPEN;

@@ -14,8 +14,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define REPORT_TEXT "%s.words"   /* beside a report's transaction */
-
 enum { FILE_BYTES_MAX = 1 << 26, LIST_BYTES = ONLINE_TEXT / 2 };
 
 /* `key` identifies the mails and the report, and `text` is the file's contents. */
@@ -35,7 +33,7 @@ static enum status report(struct online *o, const char *key, const char *text, s
 	if (!dir_has(work, tx) && (st = officials_report(&o->conductor, &request, tx, fault)) != ST_OK)
 		return st == ST_QUOTA ? ST_OK : st;
 	if ((st = nodes_offer(work, tx, fault)) == ST_DENIED) {
-		(void)dir_remove(work, FORMAT(REPORT_TEXT, tx));
+		(void)dir_remove(work, FORMAT(STATE_REPORT, tx));
 		(void)dir_remove(work, tx);
 		return fault_set(fault, ST_AGAIN, "the nodes do not answer");
 	}

@@ -73,7 +73,7 @@ static enum status admit_devices(void *ctx, struct fault *fault)
 {
 	struct online *o = ctx;
 	enum status st = officials_admit(&o->conductor, ONLINE_GATEWAY, ONLINE_GATEWAY_KEYS,
-	                                 o->answer[ANSWER_ADDRESS], "gateway.tx", fault);
+	                                 o->answer[ANSWER_ADDRESS], STATE_GATEWAY_TX, fault);
 
 	for (unsigned int i = 1; st == ST_OK && i < o->offer.count; i++)
 		st = officials_admit(&o->conductor, (uint16_t)(ONLINE_GATEWAY + i),

@@ -33,8 +33,6 @@ struct restore {
 	struct restore_log_entry logged;   /* only for the restore that is being announced */
 };
 
-static const char ATTACHED[] = "election-with-reports.kalpis";
-
 static bool read_next(struct restore *out, char **at)
 {
 	out->made = strtoull(*at, at, 10);
@@ -215,7 +213,7 @@ enum status step_restored(struct online *o, struct fault *fault)
 /* A report whose text cannot be attached must not keep the result from being published. */
 const char *restores_attach(const struct online *o)
 {
-	const char *argv[REPORTS_MAX + 6] = { "voter-observer", "attach", "--out", ATTACHED,
+	const char *argv[REPORTS_MAX + 6] = { "voter-observer", "attach", "--out", STATE_ATTACHED,
 	                                      LAYOUT_ARCHIVE };
 	struct file_names files;
 	struct fault fault = { 0 };
@@ -228,8 +226,8 @@ const char *restores_attach(const struct online *o)
 		if (strlen(files.name[i]) > 6 &&
 		    strcmp(files.name[i] + strlen(files.name[i]) - 6, ".words") == 0)
 			argv[5 + count++] = files.name[i];
-	(void)dir_remove(&o->dir.work, ATTACHED);
+	(void)dir_remove(&o->dir.work, STATE_ATTACHED);
 	is_attached = count > 0 && program_run(&o->dir.work, NULL, argv, &fault) == ST_OK;
 	file_names_free(&files);
-	return is_attached ? ATTACHED : LAYOUT_ARCHIVE;
+	return is_attached ? STATE_ATTACHED : LAYOUT_ARCHIVE;
 }

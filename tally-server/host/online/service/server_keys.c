@@ -7,7 +7,6 @@
 
 #include "common/words/words.h"
 #include "tally-server/host/base/container.h"
-#include "tally-server/host/base/state_files.h"
 #include "tally-server/host/conductor/local_trustees.h"
 #include "tally-server/host/online/service/count_question.h"
 

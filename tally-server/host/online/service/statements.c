@@ -13,12 +13,9 @@
 
 #include <stdlib.h>
 
-/* A hexadecimal bit mask of the questions whose options are not people. */
-static const char THINGS_FILE[] = "things";
-
 enum status statements_keep_things(const struct online *o, uint64_t things, struct fault *fault)
 {
-	return dir_put(&o->dir.work, fault, THINGS_FILE, "%llx", (unsigned long long)things);
+	return dir_put(&o->dir.work, fault, STATE_THINGS, "%llx", (unsigned long long)things);
 }
 
 size_t statements_unreached(struct delivery *d, const struct election_dir *dir)
@@ -57,7 +54,7 @@ struct stated statements_collect(const struct online *o)
 	struct delivery d;
 	char mask[24];
 
-	if (dir_get(&o->dir.work, mask, sizeof(mask), THINGS_FILE))
+	if (dir_get(&o->dir.work, mask, sizeof(mask), STATE_THINGS))
 		s.things = strtoull(mask, NULL, 16);
 	interventions_count(&s, o);
 	s.count[STATED_RESTORES] = loss.restores;

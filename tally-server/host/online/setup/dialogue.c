@@ -14,9 +14,6 @@
 
 #include <string.h>
 
-/* This file keeps the organiser's answers about the ballot until the ballot is complete. */
-static const char UNFINISHED_BALLOT[] = "ballot-answers";
-
 enum status setup_ask_word(const char *question, const char *word, struct fault *fault)
 {
 	char line[TALK_LINE];
@@ -91,13 +88,13 @@ static enum status ask_ballot(struct online *o, struct fault *fault)
 	enum status st;
 
 	do {
-		const bool is_replay = saved_answers_begin(dir_path(&o->dir.work, UNFINISHED_BALLOT).text);
+		const bool is_replay = saved_answers_begin(dir_path(&o->dir.work, SETUP_UNFINISHED).text);
 
 		st = ask_ballot_once(o, is_replay, &is_interrupted, fault);
 		saved_answers_end();
 		if (is_interrupted)
 			return talk_interrupted(fault);
-		(void)dir_remove(&o->dir.work, UNFINISHED_BALLOT);
+		(void)dir_remove(&o->dir.work, SETUP_UNFINISHED);
 		if (st != ST_OK && st != ST_AGAIN)
 			talk_fault(fault);
 	} while (st != ST_OK);

@@ -17,7 +17,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define INVITED_FILE "invited-%u"   /* a trustee's settings from before setup_reopen */
 #define TITLE_FILE   "%s.title"     /* the title of the earlier result in this folder */
 
 /* --- removing files --------------------------------------------------------------------------- */
@@ -111,7 +110,7 @@ static struct path describe_invited(const struct online *o, unsigned int i)
 static enum status replace_trustee(const struct online *o, unsigned int i, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
-	const char *name = FORMAT(INVITED_FILE, i + 1);
+	const char *name = FORMAT(SETUP_INVITED, i + 1);
 	char invited[2 * TALK_LINE], id[INVITATION_ID];
 	enum status st = ST_OK;
 
@@ -188,7 +187,7 @@ static enum status withdraw_manifest(const struct online *o, struct fault *fault
 		st = remove_where(&o->dir.inbox, false, ARGV("*.card"), fault);
 	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++) {
 		objection_drop(&o->dir, i);
-		st = dir_put(work, fault, FORMAT(INVITED_FILE, i + 1), "%s", describe_invited(o, i).text);
+		st = dir_put(work, fault, FORMAT(SETUP_INVITED, i + 1), "%s", describe_invited(o, i).text);
 	}
 	return st;
 }

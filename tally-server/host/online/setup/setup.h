@@ -83,7 +83,6 @@ bool setup_is_unfinished(const struct online *o);
 MUST_USE enum status setup_discard(struct online *o, struct fault *fault);
 /* Deletes an unfinished setup that nobody has touched for ONLINE_KEEP_DAYS. */
 MUST_USE enum status setup_expire(struct online *o, struct fault *fault);
-#define SETUP_TOUCHED "setup-touched"   /* in the work folder: the time that setup_expire uses */
 
 /* The number of places on the roll for members who are added after the start. */
 uint32_t setup_vacant(const struct online *o, size_t members);

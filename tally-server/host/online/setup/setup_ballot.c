@@ -21,8 +21,6 @@
 enum { FINISH_MINUTES = 5, LOST_CODES_MIN = 100, LOST_CODES_MAX = 10000 };
 enum { TYPED_BYTES_MAX = 8 << 20, NUMBER_MAX = 1000000 };
 
-static const char TYPED[] = "ballot", FORM[] = "ballot-form", FORM_NAME[] = "ballot-form-name";
-
 /* --- the definition --------------------------------------------------------------------------- */
 
 static const char *time_of(struct online *o, uint64_t minutes)
@@ -182,7 +180,7 @@ static enum status parse_typed(struct online *o, char *text, struct fault *fault
 	if (st != ST_OK)
 		return st;
 	return is_read ? complete(o, fault) :
-	       fault_set(fault, ST_FORMAT, "%s cannot be read: %s", TYPED, fault_reason(ST_FORMAT));
+	       fault_set(fault, ST_FORMAT, "%s cannot be read: %s", SETUP_TYPED, fault_reason(ST_FORMAT));
 }
 
 /* The ballot is rebuilt from its text, so that ids are derived from the corrected names. */
@@ -198,7 +196,7 @@ enum status setup_keep_ballot(struct online *o, struct fault *fault)
 	for (uint16_t i = 0; i < p->contests; i++)
 		put_contest(d.f, &p->contest[i]);
 	if ((st = parse_typed(o, fflush(d.f) == 0 ? strdup(d.text) : NULL, fault)) == ST_OK)
-		return draft_save(&d, &o->dir.work, TYPED, FILE_PRIVATE, fault);
+		return draft_save(&d, &o->dir.work, SETUP_TYPED, FILE_PRIVATE, fault);
 	(void)fclose(d.f);
 	free(d.text);
 	return st;
@@ -247,7 +245,7 @@ enum status setup_ballot(struct online *o, const char *title, const char *questi
 
 bool setup_has_form(const struct online *o)
 {
-	return dir_has(&o->dir.work, FORM);
+	return dir_has(&o->dir.work, SETUP_FORM);
 }
 
 /* Parses the saved form into o->form. Call it only in an unprivileged child process. name receives
@@ -257,11 +255,11 @@ static enum status parse_form(struct online *o, char name[static LIMIT_PATH_BYTE
 {
 	uint8_t *bytes;
 	size_t len;
-	enum status st = dir_read(&o->dir.work, FORM, &bytes, &len, BOOK_FILE_BYTES);
+	enum status st = dir_read(&o->dir.work, SETUP_FORM, &bytes, &len, BOOK_FILE_BYTES);
 
-	(void)dir_get(&o->dir.work, name, LIMIT_PATH_BYTES, FORM_NAME);
+	(void)dir_get(&o->dir.work, name, LIMIT_PATH_BYTES, SETUP_FORM_NAME);
 	if (st != ST_OK) {
-		(void)fault_set(fault, st, "%s cannot be read: %s", FORM, fault_reason(st));
+		(void)fault_set(fault, st, "%s cannot be read: %s", SETUP_FORM, fault_reason(st));
 		return st;
 	}
 	if ((st = setup_new_ballot(o, fault)) == ST_OK)
@@ -294,8 +292,8 @@ enum status setup_keep_form(struct online *o, const char *path, struct fault *fa
 	if (st != ST_OK)
 		return st;
 	setup_forget_ballot(o);
-	if ((st = dir_put(work, fault, FORM_NAME, "%s", path)) == ST_OK &&
-	    (st = dir_write(work, fault, FORM, bytes, len, FILE_PRIVATE)) == ST_OK)
+	if ((st = dir_put(work, fault, SETUP_FORM_NAME, "%s", path)) == ST_OK &&
+	    (st = dir_write(work, fault, SETUP_FORM, bytes, len, FILE_PRIVATE)) == ST_OK)
 		st = home_run_unprivileged(check_form, o, fault);
 	free(bytes);
 	if (st != ST_OK)
@@ -307,9 +305,9 @@ enum status setup_keep_form(struct online *o, const char *path, struct fault *fa
 
 void setup_forget_ballot(struct online *o)
 {
-	(void)dir_remove(&o->dir.work, TYPED);
-	(void)dir_remove(&o->dir.work, FORM);
-	(void)dir_remove(&o->dir.work, FORM_NAME);
+	(void)dir_remove(&o->dir.work, SETUP_TYPED);
+	(void)dir_remove(&o->dir.work, SETUP_FORM);
+	(void)dir_remove(&o->dir.work, SETUP_FORM_NAME);
 	form_free(o->form);
 	o->form = NULL;
 	o->has_ballot = false;
@@ -324,7 +322,7 @@ bool setup_load_ballot(struct online *o)
 
 	if (setup_has_form(o))
 		st = home_run_unprivileged(check_form, o, &fault);
-	else if (dir_read(&o->dir.work, TYPED, &text, &len, TYPED_BYTES_MAX) == ST_OK)
+	else if (dir_read(&o->dir.work, SETUP_TYPED, &text, &len, TYPED_BYTES_MAX) == ST_OK)
 		st = parse_typed(o, (char *)text, &fault);
 	if (fault.st != ST_OK)
 		talk_fault(&fault);

@@ -12,7 +12,6 @@
 #include "common/rules/tally.h"
 #include "tally-server/host/conductor/officials.h"
 #include "tally-server/host/conductor/proposals.h"
-#include "tally-server/host/meeting/logic/files.h"
 #include "tally-server/host/meeting/round/card_change.h"
 #include "tally-server/host/meeting/round/laptops.h"
 #include "tally-server/officer/papers/papers.h"
