@@ -70,7 +70,8 @@ STAIRCASE = {
     **{f"{HOST}{name}/": HOST_ALL + [f"-{HOST}{above}/" for above in HOST_LAYERS[i + 1:]]
        for i, name in enumerate(HOST_LAYERS)},
     HOST + "hosted.": [HOST + "mail/"] + HOST_BASE,
-    HOST + "base/": OFF_NET + [HOST + "base/"],
+    HOST + "base/": OFF_NET + [HOST + "base/", HOST + "state/names.h"],
+    HOST + "state/": [HOST + "system/tools.h"] + HOST_BASE,
     **steps(HOST + "meeting/", ["logic", "agenda", "documents", "round", "actions"],
             HOST_ALL + [f"-{HOST}{name}/" for name in ("online", "api", "meeting")]),
     HOST + "meeting/terminal/": HOST_ALL + [f"-{HOST}meeting/web/"],

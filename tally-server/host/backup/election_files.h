@@ -5,13 +5,13 @@
 #ifndef KALPIS_HOST_BACKUP_ELECTION_FILES_H
 #define KALPIS_HOST_BACKUP_ELECTION_FILES_H
 
-#include "tally-server/host/base/dir.h"
+#include "tally-server/host/state/files.h"
 
 /* Once voting has opened, records the checksums of the keys and the other fixed files. */
 MUST_USE enum status election_files_note_checksums(const struct dir *home, struct fault *fault);
 /* Returns the name of a file that an unfinished election needs and that is missing, empty, altered
  * or malformed, or NULL. The chain is not read. */
-const char *election_files_find_damage(const struct dir *home);
+const char *election_files_find_damage(char out[static FORMAT_BYTES], const struct dir *home);
 /* Takes such files from another state of the same election. */
 MUST_USE enum status election_files_complete(const struct dir *to, const struct dir *from,
                                              struct fault *fault);
@@ -26,18 +26,5 @@ uint64_t election_files_last_order_s(const struct dir *home);
 /* Would continuing from `home` make the fingerprint or the codes of `later` anew, or send those
  * codes again? */
 bool election_files_is_too_early(const struct dir *home, const struct dir *later);
-
-enum election_files_group {
-	ELECTION_FILES_ORDERS,     /* the members and the organiser's requests */
-	ELECTION_FILES_ANSWERS,    /* whether the trustees have counted (count_guard.h) */
-	ELECTION_FILES_VOTING,     /* from the opening on: codes, mail, envelopes and proposals */
-	ELECTION_FILES_PAPERS,     /* what the tellers have typed; valid only with its chain */
-	ELECTION_FILES_RESTORES,   /* what earlier restores have lost */
-	ELECTION_FILES_PARTNER     /* with partners: the key and the node, which no backup has */
-};
-
-/* Makes a group's files in `to` equal to those in `from`, with hard links. */
-MUST_USE enum status election_files_carry(const struct dir *to, const struct dir *from,
-                                          enum election_files_group group, struct fault *fault);
 
 #endif

@@ -36,7 +36,8 @@ enum status embargo_publish_chain(const struct election_dir *dir, const struct e
 		st = dir_publish(work, fault, STATE_ENDED, work, LAYOUT_ARCHIVE);
 	if (st == ST_OK && dir_has(work, STATE_ENDED))
 		st = dir_publish(&dir->public, fault, LAYOUT_PUBLIC_CHAIN, work, STATE_ENDED);
-	return st == ST_OK ? dir_publish(&dir->public, fault, STATE_TRUSTEE_CHAIN, work, LAYOUT_ARCHIVE) : st;
+	return st != ST_OK ? st :
+	       dir_publish(&dir->public, fault, STATE_TRUSTEE_CHAIN, work, LAYOUT_ARCHIVE);
 }
 
 enum status embargo_lift(const struct election_dir *dir, struct fault *fault)

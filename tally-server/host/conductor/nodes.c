@@ -179,15 +179,15 @@ enum status nodes_repair(const struct dir *work, unsigned int count, const char 
 		settings[i] = layout_name(NODE_SETTINGS, i);
 		argv[used++] = settings[i].text;
 	}
-	(void)dir_remove(work, STATE_REPAIR_FAILED);
+	(void)dir_remove(work, STATE_UNREPAIRED);
 	if (program_capture(work, STATE_REPAIR, argv) == CLI_YES)
 		return ST_OK;
-	return dir_mark(work, fault, STATE_REPAIR_FAILED) == ST_OK ? explain_repair(work, fault) : ST_IO;
+	return dir_mark(work, fault, STATE_UNREPAIRED) == ST_OK ? explain_repair(work, fault) : ST_IO;
 }
 
 bool nodes_has_repair_failed(const struct dir *work, struct fault *fault)
 {
-	if (clock_unix_min() - dir_number(work, STATE_REPAIR_FAILED) >= REPAIR_AGAIN_MIN)
+	if (clock_unix_min() - dir_number(work, STATE_UNREPAIRED) >= REPAIR_AGAIN_MIN)
 		return false;
 	(void)explain_repair(work, fault);
 	return true;

@@ -19,9 +19,9 @@
 enum { CARD_CHANGE_BYTES = 1024 };
 
 /* The absolute path of a file in the working folder, until the end of the full expression. */
-#define IN_WORK(c, name) (dir_path(&(c)->dir.work, (name)).text)
+#define PATH_OF(c, name) (dir_path(&(c)->dir.work, (name)).text)
 #define KEY_OF(c, name) \
-	(&(const struct key_source){ IN_WORK(c, name), IN_WORK(c, LAYOUT_PASSPHRASE) })
+	(&(const struct key_source){ PATH_OF(c, name), PATH_OF(c, LAYOUT_PASSPHRASE) })
 
 /* Returns st. Tests can inject a crash here, just after a file was written. */
 static enum status written(enum status st)
@@ -47,10 +47,10 @@ enum status officials_make_keys(const struct conductor *c, struct fault *fault)
 
 	if (!dir_has(&c->dir.work, LAYOUT_OFFICER_CARD))
 		st = official_keygen(CARD_OFFICER, c->officer, KEY_OF(c, LAYOUT_OFFICER_KEY),
-		                     IN_WORK(c, LAYOUT_OFFICER_CARD), fault);
+		                     PATH_OF(c, LAYOUT_OFFICER_CARD), fault);
 	if (st == ST_OK && !dir_has(&c->dir.work, LAYOUT_REGISTRAR_CARD))
 		st = official_keygen(CARD_REGISTRAR, c->registrar, KEY_OF(c, LAYOUT_REGISTRAR_KEY),
-		                     IN_WORK(c, LAYOUT_REGISTRAR_CARD), fault);
+		                     PATH_OF(c, LAYOUT_REGISTRAR_CARD), fault);
 	return written(st);
 }
 
@@ -58,11 +58,11 @@ enum status officials_define(const struct conductor *c, struct fault *fault)
 {
 	char format_by[REFUSAL_PATH_BYTES];
 	struct manifest *m;
-	enum status st = define_read(&m, format_by, IN_WORK(c, LAYOUT_DEFINITION), fault);
+	enum status st = define_read(&m, format_by, PATH_OF(c, LAYOUT_DEFINITION), fault);
 
 	if (st != ST_OK)
 		return st;
-	st = office_write(IN_WORK(c, LAYOUT_MANIFEST), m->bytes, m->len, fault);
+	st = office_write(PATH_OF(c, LAYOUT_MANIFEST), m->bytes, m->len, fault);
 	manifest_free(m);
 	return written(st);
 }
@@ -72,14 +72,14 @@ enum status officials_genesis(const struct conductor *c, struct fault *fault)
 	struct path file[LIMIT_TRUSTEES];
 	const char *signatures[LIMIT_TRUSTEES];
 	struct manifest *m;
-	enum status st = define_read_manifest(&m, IN_WORK(c, LAYOUT_MANIFEST), fault);
+	enum status st = define_read_manifest(&m, PATH_OF(c, LAYOUT_MANIFEST), fault);
 
 	for (unsigned int i = 0; i < c->trustees; i++) {
 		file[i] = dir_path(&c->dir.work, layout_name(TRUSTEE_SIGNATURE, i).text);
 		signatures[i] = file[i].text;
 	}
 	if (st == ST_OK)
-		st = define_genesis(m, signatures, c->trustees, IN_WORK(c, LAYOUT_GENESIS), fault);
+		st = define_genesis(m, signatures, c->trustees, PATH_OF(c, LAYOUT_GENESIS), fault);
 	manifest_free(m);
 	return written(st);
 }
@@ -90,8 +90,8 @@ static enum status make_cards(const struct conductor *c, const struct enrol_requ
                               const struct voters *voters, struct fault *fault)
 {
 	struct keyfile *k;
-	enum status st = office_key(&k, IN_WORK(c, LAYOUT_REGISTRAR_KEY), KEYFILE_REGISTRAR,
-	                            IN_WORK(c, LAYOUT_PASSPHRASE), fault);
+	enum status st = office_key(&k, PATH_OF(c, LAYOUT_REGISTRAR_KEY), KEYFILE_REGISTRAR,
+	                            PATH_OF(c, LAYOUT_PASSPHRASE), fault);
 
 	if (st != ST_OK)
 		return st;
@@ -154,8 +154,8 @@ enum status officials_admit(const struct conductor *c, uint16_t number, const ch
 	if (election_device(c->chain.election, number, &known) == ST_OK)
 		return ST_OK;
 	if (!dir_has(&c->dir.work, tx))
-		st = written(device_admit(c->chain.election, number, IN_WORK(c, keys), label,
-		                          KEY_OF(c, LAYOUT_OFFICER_KEY), IN_WORK(c, tx), fault));
+		st = written(device_admit(c->chain.election, number, PATH_OF(c, keys), label,
+		                          KEY_OF(c, LAYOUT_OFFICER_KEY), PATH_OF(c, tx), fault));
 	return st == ST_OK ? nodes_submit(&c->dir.work, tx, fault) : st;
 }
 
@@ -199,7 +199,7 @@ enum status officials_finish(const struct conductor *c, struct proposal *p, cons
 	if (st != ST_OK)
 		return st;
 	return written(proposal_finish(c->chain.election, p, tx,
-	                               &(const struct approvals){ .count = 0 }, IN_WORK(c, tx), fault));
+	                               &(const struct approvals){ .count = 0 }, PATH_OF(c, tx), fault));
 }
 
 enum status officials_change_card(const struct conductor *c, struct card_change change,
@@ -230,7 +230,7 @@ enum status officials_report(struct conductor *c, const struct report_wish *requ
 	enum status st = open_official(&o, c, false, fault);
 
 	if (st == ST_OK && (st = report_draft(&made, &by, request, &c->chain, fault)) == ST_OK)
-		st = report_finish(&made, &o.secret, &c->chain, IN_WORK(c, tx), fault);
+		st = report_finish(&made, &o.secret, &c->chain, PATH_OF(c, tx), fault);
 	official_forget(&o);
 	report_free(&made);
 	return written(st);

@@ -26,6 +26,7 @@
 #include "tally-server/host/online/service/backup.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/host/problems.h"
+#include "tally-server/host/state/files.h"
 #include "tally-server/host/system/home.h"
 #include "tally-server/host/system/tools.h"
 #include "tally-server/host/system/zone.h"

@@ -80,7 +80,7 @@
 #define STATE_OFFERED "offered"   /* what `tally-server submit` printed last */
 #define STATE_STALLED "stalled"   /* marks that a submission did not become final */
 #define STATE_REPAIR "repair"   /* what `tally-server repair` printed last */
-#define STATE_REPAIR_FAILED "repair-failed"   /* the time of that attempt, unless it succeeded */
+#define STATE_UNREPAIRED "repair-failed"   /* the time of that attempt, unless it succeeded */
 #define OBJECTION_FILE "objection-%u"   /* the trustee's message */
 #define OBJECTION_REQUEST "objection-%u.request"   /* which request was objected to */
 #define STATE_UPLOAD "paper.tx"   /* a trustee's transaction, copied here to be submitted */
@@ -104,7 +104,7 @@
 #define SETUP_TOUCHED "setup-touched"   /* time: an unfinished setup was last changed */
 #define SETUP_INVITED "invited-%u"   /* a trustee's settings from before setup_reopen */
 #define SETUP_UNFINISHED "ballot-answers"   /* a ballot that is partly typed */
-#define SETUP_TYPED "ballot"   /* the typed ballot */
+#define SETUP_BALLOT "ballot"   /* the typed ballot */
 #define SETUP_FORM "ballot-form"   /* or else the election form */
 #define SETUP_FORM_NAME "ballot-form-name"
 #define SETUP_PROBE "probe"   /* what curl fetched from the election's own address */
@@ -221,7 +221,7 @@
 #define RESTORE_LOG "restore-log"   /* what each restore has lost */
 #define REPLAY_TX "replayed.tx"
 #define REPLAY_BALLOTS "replayed-ballots"   /* a folder: ballots for replay_run, numbered from 0 */
-#define MOVED_SPOOL LAYOUT_WORK "/moved-spool/"   /* the gateway's spool, for the last backup */
+#define MOVED_SPOOL "moved-spool"   /* the gateway's spool, for the last backup */
 /* For each member who voted in both: the card's fingerprint, and the ballot number that counts. */
 #define HISTORIES_DOUBLES "history-doubles"
 /* For each order that was given up: its minute, its kind and any member, separated by tabs. */
@@ -274,7 +274,16 @@
 /* This file in the meeting's folder holds a line with the open round's fingerprint, which is empty
  * if no round is open, and then the pages. */
 #define MEETING_POSTED "projector"
-#define WEB_FOLDER "chair"   /* a folder: the console's files (web_folder.h) */
+#define WEB_FOLDER "chair"   /* a folder: the console's files */
+#define WEB_DRAFT WEB_FOLDER "/draft"   /* the API's MeetingDraft */
+#define WEB_ADDRESSES WEB_FOLDER "/addresses"   /* email addresses by card; "": send no mail */
+#define WEB_MAILED WEB_FOLDER "/mailed"   /* one mail status character for each card */
+#define WEB_PENDING WEB_FOLDER "/pending"   /* the chair's command that is in progress */
+#define WEB_FINISHES WEB_FOLDER "/finishes"   /* when the meeting ends if no command comes */
+#define WEB_RUNNING WEB_FOLDER "/running"   /* locked by the service */
+#define WEB_TOKEN WEB_FOLDER "/token"   /* must accompany each command */
+#define WEB_ABANDON WEB_FOLDER "/abandon"   /* from the API: the round to abandon, or 0 */
+#define WEB_SOCKET "socket"   /* in WEB_FOLDER: the service's command socket */
 #define WEB_DOCUMENTS "papers"   /* cards, sign-in sheet and minutes */
 
 /* In a round's folder, written while the round opens. */

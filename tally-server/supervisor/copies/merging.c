@@ -124,8 +124,8 @@ static enum status read_both(struct job *j, struct fault *fault)
 	enum status st = unpack_other(j, fault);
 
 	j->own.is_there = packing_stage(&j->own.stage, j->own.home, j->own.r);
-	j->own.is_sound = election_files_find_damage(&j->own.dir.home) == NULL;
-	j->other.is_sound = election_files_find_damage(&j->other.dir.home) == NULL;
+	j->own.is_sound = election_files_find_damage(FORMAT_BUFFER, &j->own.dir.home) == NULL;
+	j->other.is_sound = election_files_find_damage(FORMAT_BUFFER, &j->other.dir.home) == NULL;
 	if (st != ST_OK || (st = counts_record(j->own.home, j->own.r->id, fault)) != ST_OK)
 		return st;
 	if (j->own.stage == GENERATIONS_NO_MEMBERS || j->other.stage == GENERATIONS_NO_MEMBERS)

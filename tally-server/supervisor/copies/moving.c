@@ -17,6 +17,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#define SPOOL IN_WORK(MOVED_SPOOL "/")
+
 enum { SSH_PORT = 22 };
 
 /* An election keeps its ports for as long as its node may have to sign. */
@@ -52,11 +54,11 @@ static enum status copy_spool(struct store *store, const struct dir *home, const
 {
 	const unsigned long long id = store_number_of(row, "id");
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
-	const struct dir copy = dir_child(&folder, MOVED_SPOOL);
+	const struct dir copy = dir_child(&folder, SPOOL);
 
 	(void)store;
 	folders_remove(&copy);
-	if (tool_run(&folder, fault, ARGV("rsync", "-r", (LAYOUT_GATEWAY_DATA "/"), (MOVED_SPOOL))) == ST_OK)
+	if (tool_run(&folder, fault, ARGV("rsync", "-r", (LAYOUT_GATEWAY_DATA "/"), SPOOL)) == ST_OK)
 		return ST_OK;
 	folders_remove(&copy);
 	talk_say(TALK_WAIT, "Election %llu: the gateway's own count cannot be moved, so its result "
@@ -67,13 +69,13 @@ static enum status copy_spool(struct store *store, const struct dir *home, const
 /* The web user is in the home folder's group. */
 enum status moving_take_spool(const struct dir *folder, const struct dir *home, struct fault *fault)
 {
-	const struct dir copy = dir_child(folder, MOVED_SPOOL);
+	const struct dir copy = dir_child(folder, SPOOL);
 	enum status st = ST_OK;
 	struct stat info;
 
 	if (dir_has(&copy, ".") && stat(home->path, &info) == 0)
 		st = tool_run(folder, fault, ARGV("rsync", "-rpg", "--chmod=D770,F660",
-		                                  FORMAT("--chown=:%u", (unsigned int)info.st_gid), (MOVED_SPOOL),
+		                                  FORMAT("--chown=:%u", (unsigned int)info.st_gid), SPOOL,
 		                                  LAYOUT_GATEWAY_DATA));
 	folders_remove(&copy);
 	return st;

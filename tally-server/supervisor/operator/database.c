@@ -88,9 +88,8 @@ static enum status link_if_there(const struct dir *to, const struct dir *from, c
  * FOLDERS_LAST_ERASED makes the next erasure delete this one. */
 static enum status set_aside(const struct dir *home, const struct parts *p, struct fault *fault)
 {
-	static const char *const SECRETS[] = { FOLDERS_LAST_ERASED, NULL };
-	const struct snapshot old = { .folder = dir_child(&p->work, PARTS_SCRATCH),
-	                              .secrets = SECRETS };
+	static const struct files_row TABLE[] = { { FOLDERS_LAST_ERASED, BACKUP_SECRET, NULL }, { 0 } };
+	const struct snapshot old = { .folder = dir_child(&p->work, PARTS_SCRATCH), .table = TABLE };
 	struct part_name name;
 	struct store store;
 	bool is_copied;

@@ -9,8 +9,6 @@
 #include "tally-server/host/backup/election_files.h"
 #include "tally-server/host/base/layout.h"
 #include "tally-server/host/conductor/count_guard.h"
-#include "tally-server/host/partners/peer.h"
-#include "tally-server/host/partners/wanted.h"
 #include "tally-server/supervisor/copies/lineage.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
@@ -22,42 +20,18 @@
 #include <string.h>
 #include <unistd.h>
 
-#define WORK LAYOUT_WORK "/"
 #define DATABASE_COPY FOLDERS_PRIVATE "/server-copy.db"   /* packed in place of STORE_FILE */
 
 enum { PASSES = 3, BY_HAND_S = 24 * 3600, PAUSE_US = 50000 };
 
-/* The files that are not backed up: logs, files that are recreated at each start, and anything that
- * the web processes can write, so that they cannot make a backup fail. */
-static const char *const ELECTION_EXCLUDES[] = {
-	(LAYOUT_GATEWAY_DATA "/*"), (LAYOUT_INBOX "/*"), STATE_TEST, "*.log", "*/log", "*/*.log",
-	(WORK STATE_OPENING_BACKED_UP), (WORK STATE_BACKED_UP), (LAYOUT_PUBLIC "/" LAYOUT_TRUSTEE_PAGE),
-	STATE_SERVICE_LOCK, PARTS_UNFINISHED, NULL
-};
-/* These change every minute, even in an idle election. An old `clock` can only make the automatic
- * trustees ask the operator. */
-static const char *const UNSTAMPED[] = {
-	(WORK LAYOUT_AUTOMATIC "/clock"), (WORK STATE_STATUS_JSON), (WORK STATE_STATUS_TEXT),
-	(WORK "verdict"), (WORK "server-*/data/chain.db-shm"), NULL
-};
-/* With partners, a restored server must be unable to decrypt or to sign from an old state
- * (docs/spec/partners.md 5.4). The other files are written again every minute. */
-static const char *const PARTNER_EXCLUDES[] = {
-	(LAYOUT_WORK "/" LAYOUT_AUTOMATIC), (LAYOUT_WORK "/server-*/data"), WANTED_FOLDER,
-	(LAYOUT_PUBLIC "/" PEER_FILE), (LAYOUT_WORK "/awaited-*"), NULL
-};
-static const char *const SERVER_EXCLUDES[] = {
-	FOLDERS_ELECTIONS, FOLDERS_RUNNING, FOLDERS_HOSTED, FOLDERS_SITES, FOLDERS_MAIL, FOLDERS_FRONT,
-	("*" FOLDERS_METRICS "*"), PARTS_WORK, PROVIDERS_TESTS, "run", "*.log", STORE_FILE,
-	(STORE_JOURNAL), FOLDERS_DISCARDED, (COUNTS_FOLDER "/*/*/*.*"), NULL
-};
-static const char *const SERVER_SECRETS[] = { FOLDERS_LAST_ERASED, NULL };
-static const char *const SERVER_UNSTAMPED[] = { LINEAGE_FILE, PINS_FILE, NULL };
-/* Files whose contents must leave the backup once they have left the server. */
-static const char *const SECRETS[] = {
-	(WORK LAYOUT_CARDS "/*"), (WORK STATE_OUTBOX "/code-*"), (WORK STATE_CHANGES "/letter-*"),
-	(WORK STATE_CHANGES "/reserve-*/*"), (WORK STATE_CHANGES "/reserve-*/*/*"),
-	(WORK API_LIST), (WORK API_LETTERS), NULL
+#define OMIT(path) { (path), BACKUP_NEVER, NULL }
+static const struct files_row SERVER_FILES[] = {
+	OMIT(FOLDERS_ELECTIONS), OMIT(FOLDERS_RUNNING), OMIT(FOLDERS_HOSTED), OMIT(FOLDERS_SITES),
+	OMIT(FOLDERS_MAIL), OMIT(FOLDERS_FRONT), OMIT("*" FOLDERS_METRICS "*"), OMIT(PARTS_WORK),
+	OMIT(PROVIDERS_TESTS), OMIT(SETTINGS_OWN_RUN), OMIT("*.log"), OMIT(STORE_FILE),
+	OMIT(STORE_JOURNAL), OMIT(FOLDERS_DISCARDED), OMIT(COUNTS_FOLDER "/*/*/*.*"),
+	{ FOLDERS_LAST_ERASED, BACKUP_SECRET, NULL }, { LINEAGE_FILE, BACKUP_UNSTAMPED, NULL },
+	{ PINS_FILE, BACKUP_UNSTAMPED, NULL }, { .path = NULL }
 };
 
 /* True if the personal data was deleted on purpose. Unlike the loss of the working folder, that
@@ -65,7 +39,7 @@ static const char *const SECRETS[] = {
  * nodes did not run has no STATE_FINAL. */
 static bool is_deleted(const struct dir *folder)
 {
-	return !dir_has(folder, WORK STATE_STARTED) &&
+	return !dir_has(folder, IN_WORK(STATE_STARTED)) &&
 	       !dir_has(folder, LAYOUT_PUBLIC "/" LAYOUT_PUBLIC_STATE) &&
 	       !dir_has(folder, LAYOUT_GATEWAY "/" LAYOUT_GATEWAY_KEY) &&
 	       (dir_has(folder, STATE_FINAL) ||
@@ -87,7 +61,7 @@ static enum generations_stage meeting_stage(const struct dir *folder)
 bool packing_stage(enum generations_stage *out, const struct dir *home, const struct record *r)
 {
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);
-	const bool has_work = dir_has(&folder, WORK STATE_STARTED);
+	const bool has_work = dir_has(&folder, IN_WORK(STATE_STARTED));
 	const bool is_meeting = r->is_started && dir_has(&folder, STATE_MEETING_VIEW);
 	const bool is_election = dir_has(&folder, API_RECORD) || dir_has(&folder, STATE_FINAL) ||
 	                         r->kind == &RECORDS_PARTNER;
@@ -96,7 +70,7 @@ bool packing_stage(enum generations_stage *out, const struct dir *home, const st
 		*out = meeting_stage(&folder);
 	else if (r->is_started && is_election && is_deleted(&folder))
 		*out = GENERATIONS_NO_MEMBERS;
-	else if (dir_has(&folder, WORK STATE_KEYS_ERASED) ||
+	else if (dir_has(&folder, IN_WORK(STATE_KEYS_ERASED)) ||
 	         (dir_has(&folder, STATE_FINAL) && r->service == RECORDS_DAILY))
 		*out = GENERATIONS_NO_KEY;
 	else
@@ -105,19 +79,11 @@ bool packing_stage(enum generations_stage *out, const struct dir *home, const st
 	                       dir_has(&folder, LAYOUT_WORK);
 }
 
-static struct snapshot snapshot_of(const struct dir *home, uint64_t id)
-{
-	return (struct snapshot){
-		.folder = folders_of(home, FOLDERS_ELECTIONS, id), .left_out = ELECTION_EXCLUDES,
-		.left_out_if_marked = PARTNER_EXCLUDES, .marker = WORK OFFER_FILE, .secrets = SECRETS,
-		.unstamped = UNSTAMPED
-	};
-}
-
 enum status packing_set_aside(struct part_name *out, const struct parts *p, const struct dir *home,
                               const struct record *r, bool omits_codes, struct fault *fault)
 {
-	struct snapshot snapshot = snapshot_of(home, r->id);
+	struct snapshot snapshot = { .folder = folders_of(home, FOLDERS_ELECTIONS, r->id),
+	                             .table = FILES_TABLE };
 	enum generations_stage stage;
 
 	(void)packing_stage(&stage, home, r);   /* whatever is left is set aside */
@@ -126,12 +92,13 @@ enum status packing_set_aside(struct part_name *out, const struct parts *p, cons
 	                  GENERATIONS_SET_ASIDE, fault);
 }
 
-static const char *find_damage(const struct dir *folder)
+static const char *find_damage(char out[static FORMAT_BYTES], const struct dir *folder)
 {
-	static const char ARCHIVE[] = WORK LAYOUT_ARCHIVE;
+	static const char *const ARCHIVE = IN_WORK(LAYOUT_ARCHIVE);
 
 	return !chains_is_intact(dir_path(folder, ARCHIVE).text) && dir_has(folder, ARCHIVE) &&
-	       dir_has(folder, WORK STATE_OPENED) ? ARCHIVE : election_files_find_damage(folder);
+	       dir_has(folder, IN_WORK(STATE_OPENED)) ? ARCHIVE :
+	       election_files_find_damage(out, folder);
 }
 
 static enum status advise_restore(unsigned long long id, struct fault *fault)
@@ -157,8 +124,9 @@ static enum status pack_election(struct packing_election *e, const struct parts 
                                  struct fault *fault)
 {
 	const struct dir tallies = counts_tallies(home, r->id);
-	struct snapshot snapshot = snapshot_of(home, r->id);
-	const bool has_opened = dir_has(&snapshot.folder, WORK STATE_OPENED);
+	struct snapshot snapshot = { .folder = folders_of(home, FOLDERS_ELECTIONS, r->id),
+	                             .table = FILES_TABLE };
+	const bool has_opened = dir_has(&snapshot.folder, IN_WORK(STATE_OPENED));
 	const bool was_damaged = generations_parse(e->part.text).mark == GENERATIONS_DAMAGED;
 	const unsigned long long id = r->id;
 	enum generations_stage stage;
@@ -177,7 +145,7 @@ static enum status pack_election(struct packing_election *e, const struct parts 
 		return st;
 	snapshot.group = (pid_t)dir_number(home, folders_of(home, FOLDERS_RUNNING, id).path);
 	is_current = parts_is_current(&e->part, &snapshot, stage);
-	damaged = is_current && !was_damaged ? NULL : find_damage(&snapshot.folder);
+	damaged = is_current && !was_damaged ? NULL : find_damage(FORMAT_BUFFER, &snapshot.folder);
 	if (!is_current || was_damaged != (damaged != NULL)) {
 		wait_after(&e->part, home);
 		st = parts_pack(p, &e->part, FORMAT("%llu", id), &snapshot, stage,
@@ -292,8 +260,7 @@ static enum status prune(const struct packing *k, const struct parts *p, const s
 static enum status pack_server(struct part_name *name, const struct parts *p,
                                const struct settings *s, struct fault *fault)
 {
-	const struct snapshot server = { .folder = s->home, .left_out = SERVER_EXCLUDES,
-		.secrets = SERVER_SECRETS, .unstamped = SERVER_UNSTAMPED,
+	const struct snapshot server = { .folder = s->home, .table = SERVER_FILES,
 		.tar_option = "--transform=s,^" DATABASE_COPY "$," STORE_FILE "," };
 
 	if (parts_is_current(name, &server, GENERATIONS_DRAFT))

@@ -12,7 +12,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <fts.h>
 #include <poll.h>
 #include <signal.h>
@@ -26,14 +25,6 @@ enum { ATTEMPTS = 8, PAUSE_MAX_MS = 60000, FILES_DIGITS = 32 };
 enum { SETTLE_US = 25000 };
 
 static const char LIST[] = "snapshot-files";
-
-static bool matches(const char *const *patterns, const char *name)
-{
-	for (const char *const *pattern = patterns; pattern != NULL && *pattern != NULL; pattern++)
-		if (fnmatch(*pattern, name, FNM_PATHNAME) == 0)
-			return true;
-	return false;
-}
 
 static void add_entry(struct hash *h, FILE *list, const char *name, const struct stat *info)
 {
@@ -83,13 +74,13 @@ static enum status walk(const struct snapshot *s, char stamp[static SNAPSHOT_STA
 	for (FTSENT *e; st == ST_OK && (e = fts_read(tree)) != NULL;) {
 		const char *name = e->fts_level == 0 ? "." : e->fts_path + strlen(root.path) + 1;
 		const int kind = e->fts_info;
-		const bool is_secret = kind == FTS_F && matches(s->secrets, name);
+		const bool is_secret = kind == FTS_F && files_have(s->table, name, BACKUP_SECRET);
 
 		if (is_secret && !s->omits_secrets)
 			add_secret(secrets, name, e->fts_statp);
-		if (matches(s->left_out, name) || (is_secret && s->omits_secrets) ||
-		    (!is_strict && matches(s->unstamped, name)) ||
-		    (matches(s->left_out_if_marked, name) && dir_has(&s->folder, s->marker)))
+		if (files_have(s->table, name, BACKUP_NEVER | (is_strict ? 0U : BACKUP_UNSTAMPED)) ||
+		    (is_secret && s->omits_secrets) ||
+		    (files_have(s->table, name, BACKUP_UNSHARED) && dir_has(&root, IN_WORK(OFFER_FILE))))
 			(void)fts_set(tree, e, FTS_SKIP);
 		else if (kind == FTS_F || kind == FTS_D || kind == FTS_SL)
 			add_entry(&h, list, name, e->fts_statp);

@@ -96,7 +96,7 @@ static enum status try_part(struct staging *s, const char *name, bool accepts_da
 	    (st = chains_gather(&s->kept, &s->dir.work, &s->r->scratch, fault)) != ST_OK)
 		return st;
 	damaged = s->kept.count == 0 && dir_has(&s->dir.work, LAYOUT_ARCHIVE) ? LAYOUT_ARCHIVE :
-	          election_files_find_damage(&s->dir.home);
+	          election_files_find_damage(FORMAT_BUFFER, &s->dir.home);
 	if (s->r->is_undo && s->r->stage == GENERATIONS_STARTED &&
 	    !dir_has(&s->dir.work, STATE_STARTED) && !dir_has(&s->dir.home, STATE_MEETING_VIEW))
 		damaged = LAYOUT_WORK;
@@ -335,18 +335,13 @@ static bool keeps_partner_key(const struct staging *s)
 static enum status carry_files(const struct staging *s, struct fault *fault)
 {
 	const bool has_opened = dir_has(&s->dir.work, STATE_OPENED);
-	const bool is_carried[] = {
-		[ELECTION_FILES_ORDERS] = true, [ELECTION_FILES_ANSWERS] = true,
-		[ELECTION_FILES_VOTING] = has_opened,
-		[ELECTION_FILES_PAPERS] = has_opened && s->missing.ballots == 0,
-		[ELECTION_FILES_RESTORES] = !s->r->is_undo, [ELECTION_FILES_PARTNER] = keeps_partner_key(s),
-	};
+	const unsigned int flags = CARRIED | CARRIED_ANSWER | (has_opened ? CARRIED_VOTING : 0U) |
+	                           (has_opened && s->missing.ballots == 0 ? CARRIED_PAPERS : 0U) |
+	                           (s->r->is_undo ? 0U : CARRIED_LOSSES) |
+	                           (keeps_partner_key(s) ? CARRIED_PARTNER : 0U);
 	enum status st = dir_has(&s->orders.work, STATE_OVER) ? embargo_set(&s->dir, 0, fault) : ST_OK;
 
-	for (enum election_files_group g = 0; st == ST_OK && g <= ELECTION_FILES_PARTNER; g++)
-		if (is_carried[g])
-			st = election_files_carry(&s->dir.home, &s->orders.home, g, fault);
-	return st;
+	return st == ST_OK ? files_carry(&s->dir.home, &s->orders.home, flags, fault) : st;
 }
 
 static bool has_counted(const struct dir *work)
@@ -372,7 +367,7 @@ static enum status finish_election(struct staging *s, struct fault *fault)
 		st = histories_compare(&ballots, work, &s->kept, &s->newest, false, fault);
 	/* A damaged folder may have newer answers, but must not lift a stop that the backup has. */
 	if (st == ST_OK && is_awaited && (has_counted(&s->own.work) || !has_counted(work)))
-		st = election_files_carry(&s->dir.home, &s->own.home, ELECTION_FILES_ANSWERS, fault);
+		st = files_carry(&s->dir.home, &s->own.home, CARRIED_ANSWER, fault);
 	if (st != ST_OK || (st = install_chain(s, fault)) != ST_OK || dir_has(work, HOSTED_NODES_OFF))
 		return st;
 	(void)dir_remove(work, STATE_RESULT_CURRENT);
@@ -390,7 +385,7 @@ static enum status finish_meeting(struct staging *s, struct fault *fault)
 	enum status st = dir_make(&s->dir.work, fault, ".", FILE_PRIVATE);
 
 	if (st == ST_OK && s->has_orders && !s->r->is_undo)
-		st = election_files_carry(&s->dir.home, &s->orders.home, ELECTION_FILES_RESTORES, fault);
+		st = files_carry(&s->dir.home, &s->orders.home, CARRIED_LOSSES, fault);
 	return st == ST_OK ? restore_log_add(&s->dir.work, &s->out->entry, fault) : st;
 }
 

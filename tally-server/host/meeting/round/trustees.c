@@ -149,7 +149,8 @@ enum status meeting_request_approval(struct meeting *h, struct fault *fault)
 	struct auto_question q;
 	enum status st;
 
-	if (!needs_approval(h) || auto_record_question(&q, dir_path(&h->dir.home, LAYOUT_AUTOMATIC).text))
+	if (!needs_approval(h) ||
+	    auto_record_question(&q, dir_path(&h->dir.home, LAYOUT_AUTOMATIC).text))
 		return ST_OK;
 	st = meeting_define_placeholder(h, PLACEHOLDER_SERVER, fault);
 	return st == ST_DENIED ? ST_OK : st;

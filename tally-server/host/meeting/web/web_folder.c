@@ -62,16 +62,6 @@ void web_folder_fail(struct envelope *response, const struct fault *fault)
 	                      talk_word("Try again. If this lasts, tell the server's operator."), NULL);
 }
 
-static bool is_kept(const char *name)
-{
-	static const char *const KEPT[] = { WEB_FOLDER, LAYOUT_STATUS, LAYOUT_RESULTS };
-
-	for (size_t i = 0; i < sizeof(KEPT) / sizeof(KEPT[0]); i++)
-		if (strcmp(name, KEPT[i]) == 0)
-			return true;
-	return false;
-}
-
 /* WEB_VIEW is updated last, because it records that the deletion is complete. */
 enum status web_folder_delete(const struct dir *home, struct fault *fault)
 {
@@ -82,7 +72,8 @@ enum status web_folder_delete(const struct dir *home, struct fault *fault)
 	if (st != ST_OK)
 		st = fault_set(fault, st, "the folder %s cannot be read", home->path);
 	for (size_t i = 0; st == ST_OK && i < names.count; i++)
-		if (!is_kept(names.name[i]) && !dir_remove(home, names.name[i]))
+		if (!files_have(FILES_TABLE, names.name[i], KEPT_BY_MEETING) &&
+		    !dir_remove(home, names.name[i]))
 			dir_empty(home, names.name[i]);
 	if (st == ST_OK) {
 		file_names_free(&names);

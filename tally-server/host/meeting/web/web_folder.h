@@ -14,16 +14,7 @@
 
 #include <jansson.h>
 
-#define WEB_DRAFT     WEB_FOLDER "/draft"       /* the API's MeetingDraft */
-#define WEB_ADDRESSES WEB_FOLDER "/addresses"   /* email addresses by card; "": send no mail */
-#define WEB_MAILED    WEB_FOLDER "/mailed"      /* one mail status character for each card */
-#define WEB_PENDING   WEB_FOLDER "/pending"     /* the chair's command that is in progress */
-#define WEB_FINISHES  WEB_FOLDER "/finishes"    /* when the meeting ends if no command comes */
 #define WEB_VIEW      STATE_MEETING_VIEW
-#define WEB_RUNNING   WEB_FOLDER "/running"     /* locked by the service */
-#define WEB_TOKEN     WEB_FOLDER "/token"       /* must accompany each command */
-#define WEB_ABANDON   WEB_FOLDER "/abandon"     /* from the API: the round to abandon, or 0 */
-#define WEB_SOCKET    "socket"                  /* in WEB_FOLDER: the service's command socket */
 #define WEB_MISSING   "missing"                 /* a command: list who has not voted yet */
 
 enum { WEB_KEEP_DAYS = 90 };   /* members' names are deleted this long after the meeting */

@@ -10,7 +10,6 @@
 #include "common/words/words.h"
 #include "tally-server/host/base/json.h"
 #include "tally-server/host/online/joint/awaited.h"
-#include "tally-server/host/online/setup/setup.h"
 
 #include <jansson.h>
 #include <stdlib.h>
@@ -75,12 +74,7 @@ static enum status discard_offer(struct online *o, struct fault *fault)
 	service_stop_nodes(o);
 	dir_empty(&o->dir.public, ".");
 	dir_empty(&o->partners->fetched, ".");
-	st = setup_remove(&o->dir.work,
-	                  ARGV(OFFER_FILE, LAYOUT_MANIFEST, LAYOUT_GENESIS, LAYOUT_ARCHIVE,
-	                       LAYOUT_VOTERS, LAYOUT_ROLL, LAYOUT_AUTOMATIC, LAYOUT_KEYS_MADE,
-	                       LAYOUT_NO_NODE, LAYOUT_HEIGHT_MIN, STATE_ENROLLED, "trustee-?.*",
-	                       "server-0*", "gateway*", "proposal*", "approval-?", "awaited-?"),
-	                  fault);
+	st = files_remove(&o->dir.home, LAYOUT_WORK, RESET_OFFER, true, fault);
 	if (st != ST_OK || (st = web_configure(o, fault)) != ST_OK)
 		return st;
 	(void)dir_remove(&o->dir.work, OFFER_RENEW);

@@ -6,7 +6,6 @@
 
 #include "common/audit/result.h"
 #include "common/base/clock.h"
-#include "common/base/crash.h"
 #include "common/words/words.h"
 #include "tally-server/host/base/program.h"
 #include "tally-server/host/conductor/embargo.h"
@@ -19,7 +18,6 @@
 #include "tally-server/host/online/service/propose.h"
 #include "tally-server/host/online/service/schedule.h"
 #include "tally-server/host/online/service/statements.h"
-#include "tally-server/host/partners/wanted.h"
 
 #include <string.h>
 
@@ -486,38 +484,17 @@ static enum status erase_backup(const struct online *o, struct fault *fault)
 	return outbox_tell_organiser(o, "backup-stays", text, fault);
 }
 
-/* The file `started` is removed last, so that the service resumes an interrupted deletion. */
 enum status delete_personal_data(struct online *o, struct fault *fault)
 {
-	struct file_names names;
 	enum status st = dir_has(&o->dir.work, STATE_DELETING) ? ST_OK : erase_backup(o, fault);
 
 	if (st != ST_OK || !dir_has(&o->dir.work, STATE_DELETING))
 		return st;
 	service_stop_nodes(o);
 	outbox_stop(o);
-	dir_empty(&o->dir.inbox, ".");
-	dir_empty(&o->dir.public, ".");
-	dir_empty(&o->dir.home, WANTED_FOLDER);
-	(void)dir_remove(&o->dir.work, STATE_ENROLLED);
-	if ((o->hosted != NULL || o->answer[ANSWER_PORT][0] != '\0') &&
-	    (st = web_configure(o, fault)) != ST_OK)
-		return st;
-	(void)dir_remove(&o->dir.gateway, LAYOUT_GATEWAY_KEY);
-	(void)dir_remove(&o->dir.gateway, LAYOUT_GATEWAY_PASSPHRASE);
-	if ((st = dir_list_all(&o->dir.work, ".", &names, ONLINE_FILES_MAX)) != ST_OK)
-		return fault_set(fault, st, "the list of members cannot be read");
-	for (size_t i = 0; i < names.count; i++)
-		if (strcmp(names.name[i], STATE_STARTED) != 0 &&
-		    strcmp(names.name[i], STATE_DELETING) != 0) {
-			dir_empty(&o->dir.work, names.name[i]);
-			(void)remove(dir_path(&o->dir.work, names.name[i]).text);
-			crash_point("online-deleted");
-		}
-	file_names_free(&names);
-	(void)dir_remove(&o->dir.work, STATE_STARTED);
-	(void)dir_remove(&o->dir.work, STATE_DELETING);
-	return ST_OK;
+	if (o->hosted != NULL || o->answer[ANSWER_PORT][0] != '\0')
+		st = web_configure(o, fault);
+	return st == ST_OK ? files_erase(&o->dir.home, fault) : st;
 }
 
 /* Returns true if the deletion must be postponed: by up to a day while unsent mail is queued, and

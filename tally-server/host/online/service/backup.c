@@ -14,13 +14,14 @@
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/online/online.h"
 
+#include <assert.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { BACKUP_EVERY_MS = 60000 };
+enum { BACKUP_EVERY_MS = 60000, TAR_ARGS = 32 };
 
 /* --- encryption ------------------------------------------------------------------------------- */
 
@@ -95,18 +96,25 @@ enum status backup_erase(const struct online *o, struct fault *fault)
 /* --- backup and restore ----------------------------------------------------------------------- */
 
 /* Packs the work folder into BACKUP_TAR, without the files that a restored server does not need.
- * The mail password is left out if the organiser chose that. msmtprc is an earlier release's copy
- * of that password. */
+ * The mail password is left out if the organiser chose that. */
 static enum status run_tar(const struct online *o, struct fault *fault)
 {
 	const bool keeps_password = o->answer[ANSWER_MAIL_USER][0] != '\0' &&
 	                            strcmp(o->answer[ANSWER_BACKUP_PASSWORD], "no") != 0;
+	const char *argv[TAR_ARGS] = { "tar", "-cf", BACKUP_TAR };
+	char option[TAR_ARGS][FORMAT_BYTES];
+	size_t n = 3;
 
-	return tool_run(&o->dir.work, fault,
-	                ARGV("tar", "-cf", BACKUP_TAR, "--exclude", BACKUP_TAR, "--exclude", BACKUP_FILE,
-	                     "--exclude=./started", "--exclude=./log", "--exclude=./server-?.log",
-	                     "--exclude=./msmtprc",
-	                     keeps_password ? "--" : "--exclude=./answers/mail_password", "."));
+	for (const struct files_row *row = FILES_TABLE; row->path != NULL; row++)
+		if ((row->flags & BACKUP_NOT_ONLINE) != 0) {
+			assert(n + 3 < TAR_ARGS);
+			argv[n] = format_into(option[n], "--exclude=.%s",
+			                      files_pattern(FORMAT_BUFFER, row->path + strlen(LAYOUT_WORK)));
+			n++;
+		}
+	argv[n] = keeps_password ? "--" : "--exclude=./" STATE_ANSWERS "/mail_password";
+	argv[n + 1] = ".";
+	return tool_run(&o->dir.work, fault, argv);
 }
 
 static enum status pack(const struct online *o, struct fault *fault)
@@ -130,7 +138,7 @@ static enum status pack(const struct online *o, struct fault *fault)
 static enum status back_up(const struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
-	const char *damaged = election_files_find_damage(&o->dir.home);
+	const char *damaged = election_files_find_damage(FORMAT_BUFFER, &o->dir.home);
 	enum status st = damaged != NULL ?
 		fault_set(fault, ST_IO, "%s cannot be read: %s", damaged, fault_reason(ST_FORMAT)) :
 		dir_put(work, fault, BACKUP_ORDERS, "%llu",

@@ -6,59 +6,21 @@
 
 #include "common/base/clock.h"
 #include "crypto/mem.h"
-#include "tally-server/host/backup/offsite.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/conductor/invitations.h"
 #include "tally-server/host/conductor/objection.h"
 #include "tally-server/host/online/members/delivery.h"
 
 #include <errno.h>
-#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define TITLE_FILE   "%s.title"     /* the title of the earlier result in this folder */
 
-/* --- removing files --------------------------------------------------------------------------- */
-
-static bool matches(const char *name, const char *const patterns[])
-{
-	for (size_t i = 0; patterns[i] != NULL; i++)
-		if (fnmatch(patterns[i], name, 0) == 0)
-			return true;
-	return false;
-}
-
-/* Removes the files and subfolders whose names match a pattern if is_match is true, and all the
- * others if it is false. */
-static enum status remove_where(const struct dir *d, bool is_match, const char *const patterns[],
-                                struct fault *fault)
-{
-	struct file_names names;
-	enum status st = dir_list_all(d, ".", &names, ONLINE_FILES_MAX);
-
-	if (st != ST_OK)
-		return fault_set(fault, st, "%s cannot be read: %s", d->path, fault_reason(st));
-	for (size_t i = 0; st == ST_OK && i < names.count; i++) {
-		if (matches(names.name[i], patterns) != is_match)
-			continue;
-		dir_empty(d, names.name[i]);
-		if (remove(dir_path(d, names.name[i]).text) != 0)
-			st = dir_refuse(d, fault, file_status(errno), names.name[i]);
-	}
-	file_names_free(&names);
-	return st;
-}
-
-enum status setup_remove(const struct dir *d, const char *const patterns[], struct fault *fault)
-{
-	return remove_where(d, true, patterns, fault);
-}
-
 /* Empties the work folder, apart from these files, and whatever the gateway shows to trustees. */
-static enum status clear(struct online *o, const char *const kept[], struct fault *fault)
+static enum status clear(struct online *o, unsigned int kept, struct fault *fault)
 {
-	enum status st = remove_where(&o->dir.work, false, kept, fault);
+	enum status st = files_remove(&o->dir.home, LAYOUT_WORK, kept, false, fault);
 
 	dir_empty(&o->dir.inbox, ".");
 	dir_empty(&o->dir.public, ".");
@@ -175,16 +137,13 @@ enum status setup_start_with(struct online *o, const struct setup_definition *d,
 /* No node has run yet, so only the manifest and what refers to it must go. */
 static enum status withdraw_manifest(const struct online *o, struct fault *fault)
 {
-	const struct dir *work = &o->dir.work;
-	enum status st = setup_remove(work, ARGV(LAYOUT_MANIFEST, "trustee-?.sig", "awaited-?",
-	                                         "refusals", "last-refusal"), fault);
+	const struct dir *work = &o->dir.work, *home = &o->dir.home;
+	enum status st;
 
-	(void)dir_remove(&o->dir.public, LAYOUT_PUBLIC_MANIFEST);
-	(void)dir_remove(&o->dir.public, LAYOUT_PUBLIC_STATE);
-	dir_empty(work, STATE_OUTBOX);
-	dir_empty(work, STATE_QUEUED);
-	if (st == ST_OK)
-		st = remove_where(&o->dir.inbox, false, ARGV("*.card"), fault);
+	if ((st = files_remove(home, LAYOUT_WORK, RESET_MANIFEST, true, fault)) == ST_OK &&
+	    (st = files_remove(home, LAYOUT_PUBLIC, RESET_MANIFEST, true, fault)) == ST_OK &&
+	    (st = files_remove(home, LAYOUT_INBOX, KEPT_BY_CHANGE, false, fault)) == ST_OK)
+		st = home_make_folders(&o->dir, fault);
 	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++) {
 		objection_drop(&o->dir, i);
 		st = dir_put(work, fault, FORMAT(SETUP_INVITED, i + 1), "%s", describe_invited(o, i).text);
@@ -214,13 +173,7 @@ enum status setup_reopen(struct online *o, struct fault *fault)
 	if (st == ST_OK)
 		st = dir_mark(work, fault, STATE_REOPENED);
 	if (st == ST_OK)
-		st = keeps_keys ? withdraw_manifest(o, fault) :
-		                  clear(o,
-		                        ARGV(STATE_STARTED, STATE_REOPENED, STATE_AGREED, STATE_ANSWERS,
-		                             "ballot*", STATE_MEMBERS, "listed*", STATE_LANGUAGE,
-		                             "ssh-key*", OFFSITE_KNOWN_HOSTS, STATE_BACKUP_KEY,
-		                             "mail-throttle", STATE_CHANGES, ONLINE_MESSAGE),
-		                        fault);
+		st = keeps_keys ? withdraw_manifest(o, fault) : clear(o, KEPT_BY_CHANGE, fault);
 	if (st != ST_OK || (st = delivery_reset(&o->dir, fault)) != ST_OK ||
 	    (st = web_configure(o, fault)) != ST_OK)
 		return st;
@@ -260,7 +213,7 @@ enum status setup_restore(struct online *o, const char *path, struct fault *faul
 	enum status st;
 
 	if ((st = decrypt_backup(o, path, fault)) != ST_OK ||
-	    (st = remove_where(&o->dir.work, false, ARGV(BACKUP_TAR), fault)) != ST_OK ||
+	    (st = files_remove(&o->dir.home, LAYOUT_WORK, KEPT_BY_UNPACK, false, fault)) != ST_OK ||
 	    (st = backup_unpack(o, fault)) != ST_OK)
 		return st;
 	answers_load(o);
@@ -286,8 +239,7 @@ bool setup_is_unfinished(const struct online *o)
 /* The remote backup is not erased, because it may belong to another election. */
 enum status setup_discard(struct online *o, struct fault *fault)
 {
-	enum status st = clear(o, ARGV("ssh-key*", OFFSITE_KNOWN_HOSTS, STATE_REOPENED, SETUP_TOUCHED),
-	                       fault);
+	enum status st = clear(o, KEPT_BY_DISCARD, fault);
 
 	if (st == ST_OK)
 		(void)dir_remove(&o->dir.work, SETUP_TOUCHED);

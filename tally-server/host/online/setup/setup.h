@@ -64,9 +64,6 @@ struct setup_definition {
 	uint32_t vacant;
 };
 
-/* Removes the files and subfolders whose names match one of the shell patterns. */
-MUST_USE enum status setup_remove(const struct dir *d, const char *const patterns[],
-                                  struct fault *fault);
 MUST_USE enum status setup_save_definition(const struct dir *work, const struct setup_definition *d,
                                            struct fault *fault);
 /* As setup_start, for a definition that was made elsewhere.  The answers must have been saved, and

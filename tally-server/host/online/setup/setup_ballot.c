@@ -180,7 +180,8 @@ static enum status parse_typed(struct online *o, char *text, struct fault *fault
 	if (st != ST_OK)
 		return st;
 	return is_read ? complete(o, fault) :
-	       fault_set(fault, ST_FORMAT, "%s cannot be read: %s", SETUP_TYPED, fault_reason(ST_FORMAT));
+	       fault_set(fault, ST_FORMAT, "%s cannot be read: %s", SETUP_BALLOT,
+	                 fault_reason(ST_FORMAT));
 }
 
 /* The ballot is rebuilt from its text, so that ids are derived from the corrected names. */
@@ -196,7 +197,7 @@ enum status setup_keep_ballot(struct online *o, struct fault *fault)
 	for (uint16_t i = 0; i < p->contests; i++)
 		put_contest(d.f, &p->contest[i]);
 	if ((st = parse_typed(o, fflush(d.f) == 0 ? strdup(d.text) : NULL, fault)) == ST_OK)
-		return draft_save(&d, &o->dir.work, SETUP_TYPED, FILE_PRIVATE, fault);
+		return draft_save(&d, &o->dir.work, SETUP_BALLOT, FILE_PRIVATE, fault);
 	(void)fclose(d.f);
 	free(d.text);
 	return st;
@@ -305,7 +306,7 @@ enum status setup_keep_form(struct online *o, const char *path, struct fault *fa
 
 void setup_forget_ballot(struct online *o)
 {
-	(void)dir_remove(&o->dir.work, SETUP_TYPED);
+	(void)dir_remove(&o->dir.work, SETUP_BALLOT);
 	(void)dir_remove(&o->dir.work, SETUP_FORM);
 	(void)dir_remove(&o->dir.work, SETUP_FORM_NAME);
 	form_free(o->form);
@@ -322,7 +323,7 @@ bool setup_load_ballot(struct online *o)
 
 	if (setup_has_form(o))
 		st = home_run_unprivileged(check_form, o, &fault);
-	else if (dir_read(&o->dir.work, SETUP_TYPED, &text, &len, TYPED_BYTES_MAX) == ST_OK)
+	else if (dir_read(&o->dir.work, SETUP_BALLOT, &text, &len, TYPED_BYTES_MAX) == ST_OK)
 		st = parse_typed(o, (char *)text, &fault);
 	if (fault.st != ST_OK)
 		talk_fault(&fault);
