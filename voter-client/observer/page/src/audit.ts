@@ -145,9 +145,13 @@ export class Audit {
       }
       this.order(kind, record.kind);
       kind = record.kind;
-      // The tally needs valid group elements, so finish checking the ballots first.
-      if (isEnd(record)) await this.awaitProofs();
-      this.take(record);
+      try {
+        this.take(record);
+      } finally {
+        // The ballots are added up while their last proofs are checked. An invalid ballot can make
+        // that throw, and is then reported instead.
+        if (isEnd(record)) await this.awaitProofs();
+      }
       if (this.backlog !== null) await this.backlog;
       this.backlog = null;
       this.tell(records.at);

@@ -63,7 +63,10 @@ const sourceOfFile = (file: File): Source => ({
   read: async (at, len) => new Uint8Array(await file.slice(at, at + len).arrayBuffer()),
 });
 
-/** Sends batches to the proof workers in turn. Each has at most two batches outstanding. */
+/** Batches that may wait for each proof worker, which keep it busy during the tally. */
+const BACKLOG = 4;
+
+/** Sends batches to the proof workers in turn. */
 class RemoteProver implements Prover {
   private waiting: Uint8Array[] = [];
   /** The number of transactions sent to the workers so far. */
@@ -71,9 +74,14 @@ class RemoteProver implements Prover {
   /** The lowest index of a transaction with an invalid proof, or Infinity. */
   private bad = Infinity;
   private next = 0;
+  /** The number of transactions that were found valid before any was found invalid. */
+  checked = 0;
   private readonly busy: Promise<void>[][];
 
-  constructor(private readonly ports: readonly MessagePort[]) {
+  constructor(
+    private readonly ports: readonly MessagePort[],
+    private readonly onChecked: () => void,
+  ) {
     this.busy = ports.map(() => []);
   }
 
@@ -96,13 +104,15 @@ class RemoteProver implements Prover {
       const { port1, port2 } = new MessageChannel();
       port1.onmessage = ({ data }: MessageEvent<number>) => {
         if (data >= 0) this.bad = Math.min(this.bad, first + data);
+        if (this.bad === Infinity) this.checked += txs.length;
+        this.onChecked();
         port1.close();
         resolve();
       };
       port.postMessage({ txs } satisfies ToProver, [port2]);
     });
     busy.push(answer);
-    if (busy.length > 1) await busy.shift();
+    if (busy.length > BACKLOG) await busy.shift();
   }
 
   async end(): Promise<number> {
@@ -139,13 +149,17 @@ async function askedOf(maths: Maths, { typed }: Task, source: Source): Promise<A
 async function readOne(task: Task, file: File, maths: Maths, say: Post): Promise<[Report, Side]> {
   const source = sourceOfFile(file);
   const asked = await askedOf(maths, task, source);
-  let last = 0;
-  const audit = new Audit(maths, source, asked, new RemoteProver(task.provers), (at) => {
+  let [last, read] = [0, 0];
+  const tell = (at = read): void => {
+    read = at;
     if (Date.now() - last < PROGRESS_MS) return;
     last = Date.now();
-    const ballots = audit.counts.get("ballots") ?? 0;
-    say({ kind: "progress", read: at, size: file.size, ballots });
-  });
+    const seen = audit.counts.get("ballots") ?? 0;
+    const ballots = Math.min(prover.checked, seen);
+    say({ kind: "progress", read: (at * ballots) / Math.max(seen, 1), size: file.size, ballots });
+  };
+  const prover = new RemoteProver(task.provers, tell);
+  const audit = new Audit(maths, source, asked, prover, tell);
   await audit.run();
   const copy = await copyOf(maths, source);
   const report = reportOf(audit, maths, task.language, copy);
