@@ -271,15 +271,3 @@ enum status draft_save(struct draft *draft, const struct dir *d, const char *nam
 	free(draft->text);
 	return st;
 }
-
-void put_json_text(FILE *f, const char *text)
-{
-	if (text == NULL) {
-		(void)fputs("null", f);
-		return;
-	}
-	(void)fputc('"', f);
-	for (const unsigned char *p = (const unsigned char *)text; *p != '\0'; p++)
-		(void)fprintf(f, *p < ' ' || *p == '"' || *p == '\\' ? "\\u%04x" : "%c", *p);
-	(void)fputc('"', f);
-}

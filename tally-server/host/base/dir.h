@@ -95,7 +95,5 @@ MUST_USE enum status draft_open(struct draft *draft, struct fault *fault);
 /* Writes the text as a file, and wipes and frees it even on failure. */
 MUST_USE enum status draft_save(struct draft *draft, const struct dir *d, const char *name,
                                 enum file_access access, struct fault *fault);
-/* Writes text as a JSON string, or writes null if text is NULL. */
-void put_json_text(FILE *f, const char *text);
 
 #endif

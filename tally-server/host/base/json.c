@@ -3,6 +3,8 @@
  */
 #include "tally-server/host/base/json.h"
 
+#include "common/text/text.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -35,4 +37,50 @@ enum status json_save(const struct dir *d, const char *name, const json_t *value
 
 	free(text);
 	return st;
+}
+
+enum status json_publish(const struct dir *d, const char *name, const json_t *value,
+                         struct fault *fault)
+{
+	const size_t len = json_dumpb(value, NULL, 0, 0);
+	char *text = malloc(len + 1);
+	enum status st;
+
+	if (len == 0 || text == NULL || json_dumpb(value, text, len, 0) != len) {
+		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	} else {
+		text[len] = '\n';
+		st = dir_write(d, fault, name, text, len + 1, FILE_PUBLIC);
+	}
+	free(text);
+	return st;
+}
+
+json_t *json_of_text(const char *text)
+{
+	json_t *value = text == NULL ? json_null() : json_string(text);
+	char *copy = value != NULL || text == NULL ? NULL : strdup(text);
+
+	if (copy != NULL) {
+		text_mask(copy);
+		value = json_string(copy);
+	}
+	free(copy);
+	return value;
+}
+
+json_t *json_put(json_t *parent, const char *key, json_t *value)
+{
+	return (key == NULL ? json_array_append_new(parent, value) :
+	                      json_object_set_new(parent, key, value)) == 0 ? value : NULL;
+}
+
+void json_put_text(json_t *parent, const char *key, const char *text)
+{
+	json_put(parent, key, json_of_text(text));
+}
+
+void json_put_number(json_t *parent, const char *key, uint64_t number)
+{
+	json_put(parent, key, json_integer((json_int_t)number));
 }

@@ -15,5 +15,16 @@ json_t *json_read(const struct dir *d, const char *name);
 /* Writes a private file. The caller keeps its reference. ST_NO_MEMORY if value is NULL. */
 MUST_USE enum status json_save(const struct dir *d, const char *name, const json_t *value,
                                struct fault *fault);
+/* Writes a public file of one line. Scripts rely on the space after each colon and comma. */
+MUST_USE enum status json_publish(const struct dir *d, const char *name, const json_t *value,
+                                  struct fault *fault);
+
+/* Returns null for NULL. Unlike json_string, it masks invalid UTF-8 instead of failing. */
+json_t *json_of_text(const char *text);
+/* Sets a member or, if key is NULL, appends to an array. The parent takes the reference to `value`.
+ * Returns `value`, or NULL if memory ran out. */
+json_t *json_put(json_t *parent, const char *key, json_t *value);
+void json_put_text(json_t *parent, const char *key, const char *text);
+void json_put_number(json_t *parent, const char *key, uint64_t number);
 
 #endif

@@ -169,12 +169,10 @@ const char *count_guard_awaited(char id[static FORMAT_BYTES], const struct dir *
 	return NULL;
 }
 
-void count_guard_put_json(FILE *f, const struct dir *work, unsigned int trustee)
+void count_guard_put_json(json_t *to, const struct dir *work, unsigned int trustee)
 {
 	const char *id = count_guard_awaited(FORMAT_BUFFER, work);
 
-	if (id == NULL || count_guard_answer(work, trustee) == COUNT_GUARD_NOT_COUNTED)
-		return;
-	(void)fputs(", \"restore\": ", f);
-	put_json_text(f, id);
+	if (id != NULL && count_guard_answer(work, trustee) != COUNT_GUARD_NOT_COUNTED)
+		json_put_text(to, "restore", id);
 }

@@ -9,6 +9,7 @@
 #define KALPIS_HOST_CONDUCTOR_COUNT_GUARD_H
 
 #include "common/rules/election.h"
+#include "tally-server/host/base/json.h"
 #include "tally-server/host/base/layout.h"
 
 #define COUNT_GUARD_LINK  "tallies"          /* in a hosted election's settings: the record */
@@ -42,7 +43,7 @@ enum count_guard_answer count_guard_answer(const struct dir *work, unsigned int 
 bool count_guard_is_answer(const struct dir *work, const uint8_t *bytes, size_t len);
 MUST_USE enum status count_guard_take_answer(const struct dir *work, unsigned int trustee,
                                              const uint8_t *bytes, size_t len, struct fault *fault);
-/* If the count waits for this trustee, writes a comma and the JSON member "restore" for /state. */
-void count_guard_put_json(FILE *f, const struct dir *work, unsigned int trustee);
+/* If the count waits for this trustee, adds the member "restore" for /state. */
+void count_guard_put_json(json_t *to, const struct dir *work, unsigned int trustee);
 
 #endif

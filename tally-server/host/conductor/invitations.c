@@ -7,6 +7,7 @@
 #include "crypto/hash.h"
 #include "crypto/rng.h"
 #include "tally-server/host/base/format.h"
+#include "tally-server/host/base/json.h"
 #include "tally-server/host/conductor/nodes.h"
 
 #include <string.h>
@@ -74,27 +75,21 @@ static enum status publish(const struct conductor *c, unsigned int trustee, stru
 {
 	const struct dir *work = &c->dir.work;
 	char id[INVITATION_ID], address[NODES_ADDRESS], node[DIR_TEXT];
-	const char *const fields[][2] = {
-		{ "name", c->trustee[trustee].name }, { "title", c->invitation.title },
-		{ "organiser", c->invitation.organiser }, { "language", c->invitation.language },
-		{ "kind", c->invitation.kind }, { "address", address }, { "node", node }
-	};
-	struct draft d;
+	json_t *value;
 	enum status st;
 
 	if (!invitation_id(id, work, trustee))
 		return ST_OK;
-	if ((st = draft_open(&d, fault)) != ST_OK)
-		return st;
 	(void)dir_get(work, address, sizeof(address), layout_name(NODE_ADDRESS, trustee).text);
 	(void)dir_get(work, node, sizeof(node), layout_name(NODE_PUBLIC_KEYS, trustee).text);
-	(void)fprintf(d.f, "{\"trustee\": %u", trustee + 1);
-	for (size_t k = 0; k < sizeof(fields) / sizeof(fields[0]); k++) {
-		(void)fprintf(d.f, ", \"%s\": ", fields[k][0]);
-		put_json_text(d.f, fields[k][1]);
-	}
-	(void)fputs("}\n", d.f);
-	return draft_save(&d, &c->dir.public, FORMAT(INVITATION_FILE, id), FILE_PUBLIC, fault);
+	value = json_pack("{si so so so so so so so}", "trustee", (int)trustee + 1,
+		"name", json_of_text(c->trustee[trustee].name), "title", json_of_text(c->invitation.title),
+		"organiser", json_of_text(c->invitation.organiser),
+		"language", json_of_text(c->invitation.language), "kind", json_of_text(c->invitation.kind),
+		"address", json_of_text(address), "node", json_of_text(node));
+	st = json_publish(&c->dir.public, FORMAT(INVITATION_FILE, id), value, fault);
+	json_decref(value);
+	return st;
 }
 
 enum status invitations_publish(struct conductor *c, struct fault *fault)

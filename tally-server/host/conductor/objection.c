@@ -69,10 +69,10 @@ enum status objection_follow(const struct election_dir *dir, unsigned int truste
 	return ST_OK;
 }
 
-void objection_put_json(FILE *f, const struct election_dir *dir, unsigned int trustee)
+void objection_put_json(json_t *to, const struct election_dir *dir, unsigned int trustee)
 {
 	struct objection objection;
 
 	if (objection_find(&objection, dir, trustee))
-		(void)fprintf(f, ", \"objection\": \"%s\"", KIND_NAMES[objection.kind]);
+		json_put_text(to, "objection", KIND_NAMES[objection.kind]);
 }

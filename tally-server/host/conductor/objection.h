@@ -10,6 +10,7 @@
 #ifndef KALPIS_HOST_OBJECTION_H
 #define KALPIS_HOST_OBJECTION_H
 
+#include "tally-server/host/base/json.h"
 #include "tally-server/host/base/layout.h"
 
 enum objection_kind {   /* what the trustee objects to; COUNT: to counting the votes */
@@ -37,7 +38,7 @@ void objection_drop(const struct election_dir *dir, unsigned int trustee);
  */
 MUST_USE enum status objection_follow(const struct election_dir *dir, unsigned int trustee,
                                       const char *request, struct fault *fault);
-/* If the trustee has an objection, writes a comma and the JSON member "objection" for /state. */
-void objection_put_json(FILE *f, const struct election_dir *dir, unsigned int trustee);
+/* If the trustee has an objection, adds the member "objection" for /state. */
+void objection_put_json(json_t *to, const struct election_dir *dir, unsigned int trustee);
 
 #endif

@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/meeting/agenda/phone_state.h"
 
+#include "tally-server/host/base/json.h"
 #include "tally-server/host/meeting/agenda/outcomes.h"
 #include "tally-server/host/meeting/agenda/restored.h"
 #include "tally-server/host/meeting/agenda/state.h"
@@ -14,11 +15,9 @@
 enum { GOODBYE_S = 5 };   /* phones poll every three seconds */
 enum { RESULTS_SHOWN = 20 };
 
-/* The fingerprints of the cancelled rounds, as the items of a JSON array. */
-static void put_cancelled(FILE *f, const struct meeting *h)
+/* The fingerprints of the cancelled rounds. */
+static void put_cancelled(json_t *list, const struct meeting *h)
 {
-	const char *comma = "";
-
 	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++) {
 		struct election_dir round;
 		char digits[2 * HASH256_BYTES + 1];
@@ -26,56 +25,47 @@ static void put_cancelled(FILE *f, const struct meeting *h)
 		if (e->kind != EVENT_CANCELLED)
 			continue;
 		meeting_locate(&round, h, (unsigned int)e->n[0]);
-		if (layout_fingerprint_hex(digits, &round.work, NULL) != ST_OK)
-			continue;
-		(void)fprintf(f, "%s\"%s\"", comma, digits);
-		comma = ", ";
+		if (layout_fingerprint_hex(digits, &round.work, NULL) == ST_OK)
+			json_put_text(list, NULL, digits);
 	}
 }
 
-/* The outcomes, newest first, as the items of a JSON array. */
-static void put_results(FILE *f, const struct meeting *h)
+/* The outcomes, newest first. */
+static void put_results(json_t *list, const struct meeting *h)
 {
 	const struct meeting_question *q[MEETING_QUESTIONS];
 	const unsigned int count = meeting_list_decided(q, h);
 
-	for (unsigned int i = 1; i <= count && i <= RESULTS_SHOWN; i++) {
-		(void)fputs(i > 1 ? ", {\"question\": " : "{\"question\": ", f);
-		put_json_text(f, q[count - i]->text);
-		(void)fputs(", \"outcome\": ", f);
-		put_json_text(f, meeting_outcome(h, q[count - i]));
-		(void)fputc('}', f);
-	}
+	for (unsigned int i = 1; i <= count && i <= RESULTS_SHOWN; i++)
+		json_put(list, NULL, json_pack("{so so}", "question", json_of_text(q[count - i]->text),
+		                               "outcome", json_of_text(meeting_outcome(h, q[count - i]))));
 }
 
 static enum status publish(const struct meeting *h, const char *state, struct fault *fault)
 {
 	const char *folder = h->is_hosted ? LAYOUT_STATUS : PHONES_FOLDER;
 	const struct meeting_event *restore = meeting_recent_restore(h);
-	struct draft draft;
+	json_t *value;
 	struct dir home;
 	enum status st;
 
 	if (h->origin[0] == '\0')
 		return ST_OK;
 	if ((st = dir_open(&home, h->folder.path, fault)) != ST_OK ||
-	    (st = dir_make(&home, fault, folder, FILE_PRIVATE)) != ST_OK ||
-	    (st = draft_open(&draft, fault)) != ST_OK)
+	    (st = dir_make(&home, fault, folder, FILE_PRIVATE)) != ST_OK)
 		return st;
-	(void)fprintf(draft.f, "{\"state\": \"%s\", \"cancelled\": [", state);
-	put_cancelled(draft.f, h);
-	(void)fputs("], \"results\": [", draft.f);
-	put_results(draft.f, h);
-	(void)fputc(']', draft.f);
+	value = json_pack("{ss}", "state", state);
+	put_cancelled(json_put(value, "cancelled", json_array()), h);
+	put_results(json_put(value, "results", json_array()), h);
 	if (restore != NULL)
-		(void)fprintf(draft.f, ", \"restored\": %llu", (unsigned long long)restore->n[1]);
-	if (h->chair[0] != '\0' && h->is_open) {
-		(void)fputs(", \"chair\": ", draft.f);
-		put_json_text(draft.f, h->chair);
-	}
-	(void)fputs(h->ended_min != 0 ? ", \"page\": true}\n" : "}\n", draft.f);
-	return draft_save(&draft, &home, FORMAT("%s/" PHONES_STATE, folder),
-	                  h->is_hosted ? FILE_PUBLIC : FILE_PRIVATE, fault);
+		json_put_number(value, "restored", restore->n[1]);
+	if (h->chair[0] != '\0' && h->is_open)
+		json_put_text(value, "chair", h->chair);
+	if (h->ended_min != 0)
+		json_put(value, "page", json_true());
+	st = json_publish(&home, FORMAT("%s/" PHONES_STATE, folder), value, fault);
+	json_decref(value);
+	return st;
 }
 
 enum status meeting_tell_members(const struct meeting *h, struct fault *fault)

@@ -46,25 +46,22 @@ static enum status publish_state(const struct meeting *h, const struct board *b,
                                  struct fault *fault)
 {
 	const struct election *e = b->has_chain ? h->conductor->chain.election : NULL;
-	struct draft d;
-	enum status st = draft_open(&d, fault);
+	json_t *state = json_pack("{ss sI ss? ss? s[]}", "phase", b->phase,
+		"height", (json_int_t)(e == NULL ? 0 : election_height(e)),
+		"fingerprint", e == NULL ? NULL : h->conductor->fingerprint,
+		"proposal", e == NULL ? NULL : proposal_pending(h->conductor), "trustees");
+	enum status st;
 
-	if (st != ST_OK)
-		return st;
-	(void)fprintf(d.f, "{\"phase\": \"%s\", \"height\": %llu, \"fingerprint\": ", b->phase,
-	              e == NULL ? 0ULL : election_height(e));
-	put_json_text(d.f, e == NULL ? NULL : h->conductor->fingerprint);
-	(void)fputs(", \"proposal\": ", d.f);
-	put_json_text(d.f, e == NULL ? NULL : proposal_pending(h->conductor));
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++) {
-		(void)fputs(i == 0 ? ", \"trustees\": [{\"name\": " : ", {\"name\": ", d.f);
-		put_json_text(d.f, h->trustee[i]);
-		(void)fprintf(d.f, ", \"task\": \"%s\"", conductor_task_name(b->task[i]));
-		objection_put_json(d.f, &h->dir, i);
-		(void)fputc('}', d.f);
+		json_t *trustee = json_put(json_object_get(state, "trustees"), NULL, json_object());
+
+		json_put_text(trustee, "name", h->trustee[i]);
+		json_put_text(trustee, "task", conductor_task_name(b->task[i]));
+		objection_put_json(trustee, &h->dir, i);
 	}
-	(void)fputs("]}\n", d.f);
-	return draft_save(&d, &h->dir.public, LAYOUT_PUBLIC_STATE, FILE_PUBLIC, fault);
+	st = json_publish(&h->dir.public, LAYOUT_PUBLIC_STATE, state, fault);
+	json_decref(state);
+	return st;
 }
 
 enum status meeting_publish_for_phones(const struct meeting *h, struct fault *fault)

@@ -181,22 +181,21 @@ bool awaited_find_failure(const struct online *o, struct fault *out)
 
 /* --- the status ------------------------------------------------------------------------------- */
 
-void awaited_put_json(FILE *f, const struct online *o)
+void awaited_put_json(json_t *to, const struct online *o)
 {
 	if (o->partners == NULL)
 		return;
-	(void)fprintf(f, ", \"role\": \"%s\", \"servers\": [", o->own == 0 ? "home" : "partner");
+	json_put_text(to, "role", o->own == 0 ? "home" : "partner");
+	to = json_put(to, "servers", json_array());
 	for (unsigned int i = 0; i < o->offer.count; i++) {
 		const struct server s = describe(o, i);
 
-		(void)fprintf(f, "%s{\"host\": \"%s\", \"origin\": \"%s\", \"state\": \"%s\", \"clause\": "
-		              "\"%s\", \"since\": %llu, \"text\": ", i == 0 ? "" : ", ",
-		              o->offer.servers[i].host, o->offer.servers[i].origin, STATES[s.state].name,
-		              s.clause, s.state == SILENT ? 60ULL * o->partners->peer[i].time : 0);
-		put_json_text(f, s.text);
-		(void)fputc('}', f);
+		json_put(to, NULL, json_pack("{ss ss ss so sI so}", "host", o->offer.servers[i].host,
+			"origin", o->offer.servers[i].origin, "state", STATES[s.state].name,
+			"clause", json_of_text(s.clause),
+			"since", (json_int_t)(s.state == SILENT ? 60 * o->partners->peer[i].time : 0),
+			"text", json_of_text(s.text)));
 	}
-	(void)fputc(']', f);
 }
 
 void awaited_put_lines(FILE *f, const struct online *o, void (*put_text)(FILE *, const char *))

@@ -5,6 +5,7 @@
 #ifndef KALPIS_HOST_ONLINE_JOINT_AWAITED_H
 #define KALPIS_HOST_ONLINE_JOINT_AWAITED_H
 
+#include "tally-server/host/base/json.h"
 #include "tally-server/host/online/online.h"
 
 /* Mails the organiser about a server that holds up the election or has failed.  A partner mails its
@@ -18,8 +19,8 @@ bool awaited_is_refused(const struct online *o);
 /* Describes the first server that has failed or refuses. Returns false if there is none. */
 bool awaited_find_failure(const struct online *o, struct fault *out);
 
-/* Writes a comma and the JSON members "role" and "servers". */
-void awaited_put_json(FILE *f, const struct online *o);
+/* Adds the members "role" and "servers". */
+void awaited_put_json(json_t *to, const struct online *o);
 /* Writes a line about each server that is not ready. */
 void awaited_put_lines(FILE *f, const struct online *o, void (*put_text)(FILE *, const char *));
 /* Writes the sentence about a server in this state; "" for "ready" or an unknown state. */

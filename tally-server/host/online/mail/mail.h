@@ -5,6 +5,7 @@
 #ifndef KALPIS_HOST_ONLINE_MAIL_MAIL_H
 #define KALPIS_HOST_ONLINE_MAIL_MAIL_H
 
+#include "tally-server/host/base/json.h"
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/online.h"
 
@@ -12,13 +13,12 @@
 
 /* Lines for the organiser's status: the members by state, the queue, and the replacements left. */
 void mail_status_text(FILE *f, const struct online *o);
-/* Writes that status as the JSON keys "members", "replacements_left" and "mail_paused", each after
- * a comma. */
-void mail_status_json(FILE *f, const struct online *o);
+/* Adds that status as the keys "members", "replacements_left" and "mail_paused". */
+void mail_status_json(json_t *to, const struct online *o);
 /* One line with the number of members in each state. */
 void mail_status_totals(FILE *f, const struct delivery *d, const char *language);
-/* Writes the number of members in each state as a JSON object. */
-void mail_status_totals_json(FILE *f, const struct delivery *d);
+/* Returns the number of members in each state as a JSON object. */
+json_t *mail_status_totals_json(const struct delivery *d);
 /* Writes a sentence that says how long sending `count` mails takes, and adds a warning if that is
  * more than minutes_left. */
 void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,

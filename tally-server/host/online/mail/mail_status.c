@@ -22,12 +22,13 @@ void mail_status_totals(FILE *f, const struct delivery *d, const char *language)
 		              d->total[DELIVERY_SIGN_IN]);
 }
 
-void mail_status_totals_json(FILE *f, const struct delivery *d)
+json_t *mail_status_totals_json(const struct delivery *d)
 {
-	(void)fprintf(f, "{\"total\": %zu", d->members.count);
+	json_t *totals = json_pack("{sI}", "total", (json_int_t)d->members.count);
+
 	for (enum delivery_state state = 0; state < DELIVERY_STATES; state++)
-		(void)fprintf(f, ", \"%s\": %zu", delivery_state_name(state), d->total[state]);
-	(void)fputc('}', f);
+		json_put_number(totals, delivery_state_name(state), d->total[state]);
+	return totals;
 }
 
 void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,
@@ -112,23 +113,16 @@ void mail_status_text(FILE *f, const struct online *o)
 	delivery_free(&d);
 }
 
-void mail_status_json(FILE *f, const struct online *o)
+void mail_status_json(json_t *to, const struct online *o)
 {
 	struct delivery d;
 	const bool is_read = delivery_read(&d, &o->dir, NULL) == ST_OK;
 
-	(void)fputs(", \"members\": ", f);
-	if (is_read)
-		mail_status_totals_json(f, &d);
-	else
-		(void)fputs("null", f);
-	(void)fputs(", \"replacements_left\": ", f);
-	if (is_read && can_replace(o))
-		(void)fprintf(f, "%u", changes_left(&d.changes, &o->dir, o->conductor.chain.election));
-	else
-		(void)fputs("null", f);
-	(void)fprintf(f, ", \"mail_paused\": %s", is_paused(o) ? "true" : "false");
+	json_put(to, "members", is_read ? mail_status_totals_json(&d) : json_null());
+	json_put(to, "replacements_left", !is_read || !can_replace(o) ? json_null() :
+	         json_integer(changes_left(&d.changes, &o->dir, o->conductor.chain.election)));
+	json_put(to, "mail_paused", json_boolean(is_paused(o)));
 	if (o->hosted != NULL && outbox_is_limited(o))
-		(void)fputs(", \"mail_limited\": true", f);
+		json_put(to, "mail_limited", json_true());
 	delivery_free(&d);
 }

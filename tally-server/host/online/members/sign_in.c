@@ -275,15 +275,13 @@ void sign_in_put_link(FILE *f, const struct online *o)
 	(void)fputs("</a>\n", f);
 }
 
-void sign_in_put_json(FILE *f, const struct online *o)
+void sign_in_put_json(json_t *to, const struct online *o)
 {
 	char name[TALK_LINE];
 
-	if (!sign_in_label(name, &o->dir))
-		return;
-	(void)fputs(", \"sign_in\": {\"name\": ", f);
-	put_json_text(f, name);
-	(void)fprintf(f, ", \"address\": \"%s\"}", sign_in_url(o).text);
+	if (sign_in_label(name, &o->dir))
+		json_put(to, "sign_in", json_pack("{so ss}", "name", json_of_text(name),
+		                                  "address", sign_in_url(o).text));
 }
 
 /* --- the step --------------------------------------------------------------------------------- */

@@ -7,6 +7,7 @@
 #ifndef KALPIS_HOST_ONLINE_MEMBERS_SIGN_IN_H
 #define KALPIS_HOST_ONLINE_MEMBERS_SIGN_IN_H
 
+#include "tally-server/host/base/json.h"
 #include "tally-server/host/online/members/members.h"
 #include "tally-server/host/online/online.h"
 
@@ -57,8 +58,8 @@ MUST_USE enum status sign_in_invite(const struct online *o, size_t member, const
 const char *sign_in_registrar(const struct online *o, const char *name);
 /* Writes a paragraph of HTML with a link to the sign-in page, if the election has one. */
 void sign_in_put_link(FILE *f, const struct online *o);
-/* Writes the key "sign_in" of the public state with a leading comma, if the election has one. */
-void sign_in_put_json(FILE *f, const struct online *o);
+/* Adds the key "sign_in" to the public state, if the election has one. */
+void sign_in_put_json(json_t *to, const struct online *o);
 
 /* Publishes the election's state for the sign-in pages, and reports each first sign-in to its
  * member. */

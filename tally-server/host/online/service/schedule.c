@@ -93,7 +93,7 @@ struct schedule schedule_of(const struct online *o)
 	return s;
 }
 
-void schedule_put_json(FILE *f, const struct online *o, const struct schedule *s)
+void schedule_put_json(json_t *to, const struct online *o, const struct schedule *s)
 {
 	static const char *const STAGES[] = {
 		[SCHEDULE_PREPARING] = "preparing", [SCHEDULE_VOTING] = "voting",
@@ -101,20 +101,18 @@ void schedule_put_json(FILE *f, const struct online *o, const struct schedule *s
 		[SCHEDULE_PUBLISHED] = "published", [SCHEDULE_CANCELLED] = "cancelled",
 	};
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
-	const char *comma = "";
 
-	(void)fprintf(f, ", \"schedule\": {\"stage\": \"%s\", \"closes\": %llu, \"typing_ends\": %llu, "
-	              "\"announce_by\": %llu, \"members\": %llu, \"quorum\": %llu, "
-	              "\"papers_waiting\": %u, \"awaited\": [", STAGES[s->stage], 60ULL * s->closes,
-	              60ULL * s->typing_ends, 60ULL * s->announce_by, (unsigned long long)s->members,
-	              (unsigned long long)s->quorum, s->papers_waiting);
+	to = json_put(to, "schedule", json_pack("{ss}", "stage", STAGES[s->stage]));
+	json_put_number(to, "closes", 60 * s->closes);
+	json_put_number(to, "typing_ends", 60 * s->typing_ends);
+	json_put_number(to, "announce_by", 60 * s->announce_by);
+	json_put_number(to, "members", s->members);
+	json_put_number(to, "quorum", s->quorum);
+	json_put_number(to, "papers_waiting", s->papers_waiting);
+	to = json_put(to, "awaited", json_array());
 	for (unsigned int i = 0; i < online_trustees(o); i++)
-		if (s->is_awaited[i] && answer_trustee(o, i, name, address)) {
-			(void)fputs(comma, f);
-			put_json_text(f, name);
-			comma = ", ";
-		}
-	(void)fputs("]}", f);
+		if (s->is_awaited[i] && answer_trustee(o, i, name, address))
+			json_put_text(to, NULL, name);
 }
 
 /* Moves a time at night back to the evening before. */

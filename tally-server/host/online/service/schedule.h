@@ -6,6 +6,7 @@
 #ifndef KALPIS_HOST_ONLINE_SERVICE_SCHEDULE_H
 #define KALPIS_HOST_ONLINE_SERVICE_SCHEDULE_H
 
+#include "tally-server/host/base/json.h"
 #include "tally-server/host/online/online.h"
 
 enum schedule_stage {
@@ -34,8 +35,8 @@ struct schedule {
 struct schedule schedule_of(const struct online *o);
 /* The end of typing or, without paper ballots, the members' deadline. */
 uint64_t schedule_count_time(const struct schedule *s);
-/* Writes the member "schedule" of a JSON object, after a comma. */
-void schedule_put_json(FILE *f, const struct online *o, const struct schedule *s);
+/* Adds the member "schedule". */
+void schedule_put_json(json_t *to, const struct online *o, const struct schedule *s);
 
 /* The times of the automatic reminders, none of which is at night in `zone`. Returns how many. */
 size_t schedule_reminders(uint64_t out[static 2], const char *zone, uint64_t opens,

@@ -119,45 +119,46 @@ enum task online_task(const struct online *o, unsigned int trustee)
 
 /* --- outputs ---------------------------------------------------------------------------------- */
 
-static void put_state(FILE *f, const struct online *o, const struct schedule *s)
+static void put_trustees(json_t *list, const struct online *o)
 {
-	const struct election *e = o->conductor.chain.election;
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 
-	(void)fputs("{\"title\": ", f);
-	put_json_text(f, o->title);
-	(void)fprintf(f, ", \"phase\": \"%s\", \"fingerprint\": ", PHASES[online_phase(o)].name);
-	put_json_text(f, o->conductor.fingerprint[0] == '\0' ? NULL : o->conductor.fingerprint);
-	(void)fprintf(f, ", \"height\": %llu, \"opens\": %llu, \"closes\": %llu, \"voters\": %llu, "
-	              "\"vacant\": %llu, \"ballots\": %llu, \"threshold\": %u, \"proposal\": ",
-	              e == NULL ? 0ULL : election_height(e), 60ULL * answer_time(o, ANSWER_OPENS),
-	              60ULL * s->closes, (unsigned long long)s->members, (unsigned long long)s->vacant,
-	              (unsigned long long)s->ballots, online_threshold(o));
-	put_json_text(f, proposal_pending(&o->conductor));
-	(void)fputs(", \"trustees\": [", f);
 	for (unsigned int i = 0; i < online_trustees(o); i++) {
+		json_t *trustee = json_put(list, NULL, json_object());
+
 		(void)answer_trustee(o, i, name, address);
-		(void)fputs(i == 0 ? "{\"name\": " : ", {\"name\": ", f);
-		put_json_text(f, name);
-		(void)fprintf(f, ", \"task\": \"%s\"", conductor_task_name(online_task(o, i)));
-		objection_put_json(f, &o->dir, i);
-		count_guard_put_json(f, &o->dir.work, i);
-		(void)fputc('}', f);
+		json_put_text(trustee, "name", name);
+		json_put_text(trustee, "task", conductor_task_name(online_task(o, i)));
+		objection_put_json(trustee, &o->dir, i);
+		count_guard_put_json(trustee, &o->dir.work, i);
 	}
-	(void)fprintf(f, "], \"key_holders\": \"%s\", \"lost_link\": %s",
-	              online_has_people(o) ? "people" : o->answer[ANSWER_KEY_HOLDERS],
-	              status_page_offers_lost_links(o) ? "true" : "false");
-	if (embargo_until(&o->dir) != 0)
-		(void)fprintf(f, ", \"announce_by\": %llu", 60ULL * embargo_until(&o->dir));
-	schedule_put_json(f, o, s);
-	awaited_put_json(f, o);
-	sign_in_put_json(f, o);
 }
 
-static void put_public_json(FILE *f, const struct online *o, const struct schedule *s)
+static void put_state(json_t *to, const struct online *o, const struct schedule *s)
 {
-	put_state(f, o, s);
-	(void)fputs("}\n", f);
+	const struct conductor *c = &o->conductor;
+	const struct election *e = c->chain.election;
+
+	json_put_text(to, "title", o->title);
+	json_put_text(to, "phase", online_phase_name(online_phase(o)));
+	json_put_text(to, "fingerprint", c->fingerprint[0] == '\0' ? NULL : c->fingerprint);
+	json_put_number(to, "height", e == NULL ? 0 : election_height(e));
+	json_put_number(to, "opens", 60 * answer_time(o, ANSWER_OPENS));
+	json_put_number(to, "closes", 60 * s->closes);
+	json_put_number(to, "voters", s->members);
+	json_put_number(to, "vacant", s->vacant);
+	json_put_number(to, "ballots", s->ballots);
+	json_put_number(to, "threshold", online_threshold(o));
+	json_put_text(to, "proposal", proposal_pending(c));
+	put_trustees(json_put(to, "trustees", json_array()), o);
+	json_put_text(to, "key_holders",
+	              online_has_people(o) ? "people" : o->answer[ANSWER_KEY_HOLDERS]);
+	json_put(to, "lost_link", json_boolean(status_page_offers_lost_links(o)));
+	if (embargo_until(&o->dir) != 0)
+		json_put_number(to, "announce_by", 60 * embargo_until(&o->dir));
+	schedule_put_json(to, o, s);
+	awaited_put_json(to, o);
+	sign_in_put_json(to, o);
 }
 
 /* Returns the time of the next automatic reminder in minutes since 1970, or 0 if none is
@@ -190,85 +191,56 @@ static uint64_t next_batch(const struct online *o)
 	return first;
 }
 
-static void put_withdrawn(FILE *f, const struct election *e)
+static void put_notices(json_t *to, const struct election *e)
 {
+	json_t *withdrawn = json_put(to, "withdrawn", json_array());
+	json_t *corrections = json_put(to, "corrections", json_array());
 	struct election_notice n;
-	const char *comma = "";
 
-	(void)fputs(", \"withdrawn\": [", f);
 	for (size_t i = 0; e != NULL && election_notice_at(e, i, 0, &n); i++)
-		if (n.kind == NOTICE_WITHDRAWAL) {
-			(void)fprintf(f, "%s[%u, %u]", comma, n.contest, n.option);
-			comma = ", ";
-		}
-	(void)fputc(']', f);
+		if (n.kind == NOTICE_WITHDRAWAL)
+			json_put(withdrawn, NULL, json_pack("[ii]", (int)n.contest, (int)n.option));
+		else if (n.kind == NOTICE_CORRECTION)
+			json_put(corrections, NULL, json_pack("{si so so*}", "question", (int)n.contest,
+				"text", json_of_text(n.text),
+				"option", n.option == AMEND_WHOLE ? NULL : json_integer(n.option)));
 }
 
-static void put_corrections(FILE *f, const struct election *e)
+/* Lists the organiser's requests that await the trustees' approval. */
+static void put_requests(json_t *to, const struct online *o)
 {
-	struct election_notice n;
-	const char *comma = "";
-
-	(void)fputs(", \"corrections\": [", f);
-	for (size_t i = 0; e != NULL && election_notice_at(e, i, 0, &n); i++) {
-		if (n.kind != NOTICE_CORRECTION)
-			continue;
-		(void)fprintf(f, "%s{\"question\": %u, \"text\": ", comma, n.contest);
-		put_json_text(f, n.text);
-		if (n.option != AMEND_WHOLE)
-			(void)fprintf(f, ", \"option\": %u", n.option);
-		(void)fputc('}', f);
-		comma = ", ";
-	}
-	(void)fputc(']', f);
-}
-
-/* Writes the JSON list of the organiser's requests that await the trustees' approval. */
-static void put_requests(FILE *f, const struct online *o)
-{
-	const char *pending = proposal_pending(&o->conductor), *comma = "";
+	const char *pending = proposal_pending(&o->conductor);
 	struct amendments list;
 
-	(void)fputs(", \"requests\": [", f);
-	if (pending != NULL && (strcmp(pending, "extend") == 0 || strcmp(pending, "cancel") == 0)) {
-		(void)fprintf(f, "{\"kind\": \"%s\", \"closes\": %llu}", pending, pending[0] == 'c' ? 0 :
-		              60ULL * dir_number(&o->dir.work, STATE_EXTEND_UNTIL));
-		comma = ", ";
-	}
+	if (pending != NULL && (strcmp(pending, "extend") == 0 || strcmp(pending, "cancel") == 0))
+		json_put(to, NULL, json_pack("{ss sI}", "kind", pending, "closes", pending[0] == 'c' ? 0 :
+			60 * (json_int_t)dir_number(&o->dir.work, STATE_EXTEND_UNTIL)));
 	amendments_read(&list, &o->dir);
-	for (const struct amendment *a = list.at; a < list.at + list.count; a++, comma = ", ")
-		(void)fprintf(f, "%s{\"kind\": \"%s\", \"contest\": %u, \"option\": %u}", comma,
-		              amendments_order(a), a->contest, a->option);
-	(void)fputc(']', f);
+	for (const struct amendment *a = list.at; a < list.at + list.count; a++)
+		json_put(to, NULL, json_pack("{ss sI sI}", "kind", amendments_order(a),
+			"contest", (json_int_t)a->contest, "option", (json_int_t)a->option));
 }
 
-static void put_private_json(FILE *f, const struct online *o, const struct schedule *s)
+static void put_private_state(json_t *to, const struct online *o)
 {
 	const struct outbox_count mails = outbox_count_in(&o->dir);
 	struct auto_question q;
 
-	put_state(f, o, s);
-	(void)fprintf(f, ", \"backup\": %llu, \"mails_waiting\": %zu, \"mails_refused\": %zu",
-	              60ULL * dir_number(&o->dir.work, STATE_BACKED_UP), mails.fresh + mails.refused,
-	              mails.refused);
-	mail_status_json(f, o);
-	(void)fprintf(f,
-	              ", \"reminded\": %llu, \"next_reminder\": %llu, \"next_batch\": %llu, "
-	              "\"deletion\": %llu, \"tied\": %s",
-	              60ULL * dir_number(&o->dir.work, STATE_REMINDED), 60ULL * next_reminder(o),
-	              60ULL * next_batch(o), 60ULL * notices_deletion_time(o),
-	              dir_has(&o->dir.work, STATE_TIED) ? "true" : "false");
-	put_withdrawn(f, o->conductor.chain.election);
-	put_corrections(f, o->conductor.chain.election);
-	put_requests(f, o);
-	(void)fputs(", \"question\": ", f);
-	put_json_text(f, server_keys_question(&q, o) ? q.text : NULL);
-	(void)fprintf(f, ", \"problem_lasts\": %s", online_problem_lasts(o) ? "true" : "false");
-	(void)fputs(", \"problem_next\": ", f);
-	put_json_text(f, o->problem_since == 0 ? NULL : o->problem.next);
-	(void)fputs(", \"problem\": ", f);
-	put_json_text(f, o->problem_since == 0 ? NULL : o->problem.what);
-	(void)fputs("}\n", f);
+	json_put_number(to, "backup", 60 * dir_number(&o->dir.work, STATE_BACKED_UP));
+	json_put_number(to, "mails_waiting", mails.fresh + mails.refused);
+	json_put_number(to, "mails_refused", mails.refused);
+	mail_status_json(to, o);
+	json_put_number(to, "reminded", 60 * dir_number(&o->dir.work, STATE_REMINDED));
+	json_put_number(to, "next_reminder", 60 * next_reminder(o));
+	json_put_number(to, "next_batch", 60 * next_batch(o));
+	json_put_number(to, "deletion", 60 * notices_deletion_time(o));
+	json_put(to, "tied", json_boolean(dir_has(&o->dir.work, STATE_TIED)));
+	put_notices(to, o->conductor.chain.election);
+	put_requests(json_put(to, "requests", json_array()), o);
+	json_put_text(to, "question", server_keys_question(&q, o) ? q.text : NULL);
+	json_put(to, "problem_lasts", json_boolean(online_problem_lasts(o)));
+	json_put_text(to, "problem_next", o->problem_since == 0 ? NULL : o->problem.next);
+	json_put_text(to, "problem", o->problem_since == 0 ? NULL : o->problem.what);
 }
 
 static void put_time(FILE *f, const struct online *o, const char *format, uint64_t minutes)
@@ -337,34 +309,30 @@ static void put_private_text(FILE *f, const struct online *o, const struct sched
 		(void)fprintf(f, "STOP  %s\n%s\n", o->problem.what, o->problem.next);
 }
 
-static void put_page(FILE *f, const struct online *o, const struct schedule *s)
-{
-	status_page_put(f, o, s, describe_phase(o, s));
-}
-
 enum status step_status(struct online *o, struct fault *fault)
 {
-	const struct {
-		const struct dir *dir;
-		const char *name;
-		void (*put)(FILE *f, const struct online *o, const struct schedule *s);
-	} outputs[] = {
-		{ &o->dir.public, LAYOUT_PUBLIC_STATE, put_public_json },
-		{ &o->dir.status, LAYOUT_INDEX, put_page },
-		{ &o->dir.work, STATE_STATUS_JSON, put_private_json },
-		{ &o->dir.work, STATE_STATUS_TEXT, put_private_text },
-	};
 	const struct schedule s = schedule_of(o);
-	enum status st = ST_OK;
+	json_t *state;
 	struct draft d;
+	enum status st;
 
 	if (o->conductor.chain.election == NULL && dir_has(&o->dir.work, LAYOUT_ARCHIVE))
 		return ST_OK;   /* after a restart, the old state stays until the nodes answer */
-	for (size_t i = 0; st == ST_OK && i < sizeof(outputs) / sizeof(outputs[0]); i++)
-		if ((st = draft_open(&d, fault)) == ST_OK) {
-			outputs[i].put(d.f, o, &s);
-			st = draft_save(&d, outputs[i].dir, outputs[i].name, FILE_PUBLIC, fault);
-		}
+	state = json_object();
+	put_state(state, o, &s);
+	if ((st = json_publish(&o->dir.public, LAYOUT_PUBLIC_STATE, state, fault)) == ST_OK &&
+	    (st = draft_open(&d, fault)) == ST_OK) {
+		status_page_put(d.f, o, &s, describe_phase(o, &s));
+		st = draft_save(&d, &o->dir.status, LAYOUT_INDEX, FILE_PUBLIC, fault);
+	}
+	put_private_state(state, o);
+	if (st == ST_OK &&
+	    (st = json_publish(&o->dir.work, STATE_STATUS_JSON, state, fault)) == ST_OK &&
+	    (st = draft_open(&d, fault)) == ST_OK) {
+		put_private_text(d.f, o, &s);
+		st = draft_save(&d, &o->dir.work, STATE_STATUS_TEXT, FILE_PUBLIC, fault);
+	}
+	json_decref(state);
 	/* Copy the state and the title to the home folder, so that they outlive the deletion of the
 	 * work folder. */
 	if (st == ST_OK && o->hosted != NULL && dir_has(&o->dir.work, STATE_OVER))

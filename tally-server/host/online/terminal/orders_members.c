@@ -31,7 +31,7 @@ static bool is_listed(enum delivery_state state, const char *filter)
 	       (strcmp(filter, "unsent") == 0 && delivery_is_unsent(state));
 }
 
-static void put_member(const struct online *o, const struct delivery *d, size_t i, bool is_json)
+static void put_member(const struct online *o, const struct delivery *d, size_t i, json_t *list)
 {
 	const struct member *who = &d->members.at[i];
 	const char *state = delivery_state_name(d->state[i]);
@@ -40,45 +40,32 @@ static void put_member(const struct online *o, const struct delivery *d, size_t 
 
 	if (d->state[i] == DELIVERY_REFUSED)
 		queue_failure_get(&failure, &o->dir, FORMAT("code-%zu", i + 1));
-	if (!is_json) {
+	if (list == NULL) {
 		(void)members_describe(text, who);
 		text_mask(text);
 		text_mask(failure.reason);
 		printf("%-8s  %s%s%s\n", state, text, failure.tries > 0 ? ": " : "", failure.reason);
 		return;
 	}
-	printf("{\"line\": %zu, \"number\": ", i + 1);
-	put_json_text(stdout, who->label);
-	printf(", \"name\": ");
-	put_json_text(stdout, who->name);
-	printf(", \"address\": ");
-	put_json_text(stdout, who->address);
-	printf(", \"state\": \"%s\", \"reason\": ", state);
-	put_json_text(stdout, failure.tries > 0 ? failure.reason : NULL);
-	printf("}");
+	json_put(list, NULL, json_pack("{sI so so so ss so}", "line", (json_int_t)i + 1,
+		"number", json_of_text(who->label), "name", json_of_text(who->name),
+		"address", json_of_text(who->address), "state", state,
+		"reason", json_of_text(failure.tries > 0 ? failure.reason : NULL)));
 }
 
 static void put_members(const struct online *o, const struct delivery *d, const char *filter,
                         bool is_json)
 {
-	size_t shown = 0;
+	json_t *all = json_pack("{s[] so}", "members", "totals", mail_status_totals_json(d));
 
-	if (is_json)
-		printf("{\"members\": [");
-	for (size_t i = 0; i < d->members.count; i++) {
-		if (!is_listed(d->state[i], filter))
-			continue;
-		if (is_json && shown++ > 0)
-			printf(", ");
-		put_member(o, d, i, is_json);
-	}
-	if (!is_json) {
+	for (size_t i = 0; i < d->members.count; i++)
+		if (is_listed(d->state[i], filter))
+			put_member(o, d, i, is_json ? json_object_get(all, "members") : NULL);
+	if (!is_json)
 		mail_status_totals(stdout, d, words_locale());
-		return;
-	}
-	printf("], \"totals\": ");
-	mail_status_totals_json(stdout, d);
-	printf("}\n");
+	else if (json_dumpf(all, stdout, 0) == 0)
+		printf("\n");
+	json_decref(all);
 }
 
 enum status terminal_list(struct order_call *c, struct fault *fault)
