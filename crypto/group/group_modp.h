@@ -12,7 +12,9 @@
 
 enum {
 	MODP_LIMBS = 32,        /* of the longest modulus and order */
-	MODP_SCRATCH = 1280     /* limbs that serve every mpn_sec_ function in use; asserted there */
+	/* Scratch limbs for the mpn_sec_ functions, asserted at each call.  GMP chooses the window of
+	 * mpn_sec_powm by processor: 5 bits on x86-64 and 6 on aarch64.  This allows 7. */
+	MODP_SCRATCH = (4 + 128) * MODP_LIMBS
 };
 
 /* The derived numbers follow from p, q and the generator; a self-check recomputes them. */
