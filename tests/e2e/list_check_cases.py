@@ -41,6 +41,13 @@ def nobody_gets_two_votes_without_a_question(s):
     f = upload(s.checked, "No,Name,Email,Expires",
                [f"{rows[0]},2020-01-01"] + [f"{row},2090-01-01" for row in rows])
     expect(questions(f), [("duplicate", [2])], "a member who joined again")
+    flats = [f"{row},{i}A,2020-01-15" for i, row in enumerate(rows, 1)]
+    for e, flat, wanted in (s.checked, "9B", [8]), (s.plain, "1a", [8]), (s.plain, "9B", []):
+        f = upload(e, "Member no,Name,Email,Flat,Joined",
+                   flats + [f"101,Ada Okafor,ada@example.net,{flat},2024-05-01"])
+        expect([row for _, found in questions(f) for row in found], wanted, f"an owner of {flat}")
+    expect(f["voters"], 7, "one vote for each flat")
+    has(" ".join(f["notes"]), "2 and 8 may be the same person")
 
 
 def ended_memberships_are_questions_or_notes(s):

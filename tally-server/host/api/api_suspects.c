@@ -212,7 +212,8 @@ static void report_member(void *context, size_t row, size_t original)
 	};
 	const struct matching *m = context;
 
-	m->s->report(m->s->context, row, "duplicate", fault_word(WHAT[m->match]));
+	m->s->report(m->s->context, row, "duplicate",
+	             fault_word(WHAT[m->match == NAMESAKES_DETAILS ? NAMESAKES_BOTH : m->match]));
 	m->s->link(m->s->context, row, original);
 }
 
@@ -228,7 +229,8 @@ static void mark_doubtful(void *context, size_t row, const char *reason, const c
 /* Somebody who left and joined again keeps the row that raises no other doubt. */
 enum status api_suspects_find_members(const struct api_suspects *s)
 {
-	const enum namesakes_match last = s->is_thorough ? NAMESAKES_NUMBER : NAMESAKES_BOTH;
+	const enum namesakes_match first = s->is_thorough ? NAMESAKES_BOTH : NAMESAKES_DETAILS;
+	const enum namesakes_match last = s->is_thorough ? NAMESAKES_NUMBER : first;
 	enum status st = ST_OK;
 
 	for (size_t row = 0; row < s->v->rows; row++)
@@ -238,7 +240,7 @@ enum status api_suspects_find_members(const struct api_suspects *s)
 			mark_doubtful(s->standing, row, NULL, NULL);
 	find_non_voters(&(struct api_suspects){ s->v, s->is_thorough, .report = mark_doubtful,
 	                                        .context = s->standing });
-	for (struct matching m = { s, NAMESAKES_BOTH }; st == ST_OK && m.match <= last; m.match++)
+	for (struct matching m = { s, first }; st == ST_OK && m.match <= last; m.match++)
 		st = namesakes_find(s->v, s->standing, m.match, report_member, &m);
 	return st;
 }

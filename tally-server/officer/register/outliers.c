@@ -672,7 +672,8 @@ static enum status find_twice(struct search *o, const uint8_t *decided)
 		else if (o->of[i] != 0)
 			standing[i] = NAMESAKES_DOUBTFUL;
 	if (standing != NULL)
-		st = namesakes_find(o->v, standing, NAMESAKES_BOTH, put_in_twice, o);
+		st = namesakes_find(o->v, standing, o->config->may_ask ? NAMESAKES_BOTH : NAMESAKES_DETAILS,
+		                    put_in_twice, o);
 	free(standing);
 	return st;
 }

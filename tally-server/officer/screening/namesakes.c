@@ -7,11 +7,12 @@
 #include "common/text/search.h"
 #include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/numbers.h"
+#include "tally-server/officer/screening/dates.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-enum { NOTES_MAX = 5 };
+enum { NOTES_MAX = 5, DATE_BYTES_MIN = 8 };
 
 struct search {
 	const struct voters *v;
@@ -99,6 +100,29 @@ static void mark_equal_rows(const struct search *s, const struct numbers_key *ke
 			s->original[keys[i].at] = first + 1;
 }
 
+/* Hashes what may tell an owner's flats apart. Another email address, date or status more likely
+ * means that one membership was entered again. */
+static uint64_t hash_details(uint64_t hash, const struct voters *v, size_t row)
+{
+	char folded[FOLD_BYTES];
+
+	for (uint32_t i = 0; i < v->table->row[row].count; i++) {
+		const char *text = table_text(v->table, row, i);
+		const size_t heading = v->columns.heading;
+
+		if (text[0] == '\0' || strchr(text, '@') != NULL ||
+		    (columns_is_used(&v->columns, i) && i != v->columns.at[COLUMN_WEIGHT] &&
+		     i != v->columns.at[COLUMN_DISTRICT]) ||
+		    (heading != SIZE_MAX && heading_is_status(table_text(v->table, heading, i))) ||
+		    (strlen(text) >= DATE_BYTES_MIN &&
+		     dates_read(text, DATES_DAY_FIRST) + dates_read(text, DATES_MONTH_FIRST) != 0))
+			continue;
+		fold(folded, text);
+		hash = numbers_hash(hash, folded);
+	}
+	return hash;
+}
+
 static void mark_repeats(const struct search *s, struct numbers_key *keys)
 {
 	bool may_match = false;
@@ -110,6 +134,13 @@ static void mark_repeats(const struct search *s, struct numbers_key *keys)
 		if (s->standing[row] != NAMESAKES_IGNORED && (keys[count].hash = key_of(s, row)) != 0)
 			keys[count++].at = row;
 	qsort(keys, count, sizeof(*keys), numbers_compare_keys);
+	for (size_t i = 1; s->match == NAMESAKES_DETAILS && i < count; i++)
+		if (keys[i].hash == keys[i - 1].hash) {   /* only a list with repetitions needs this */
+			for (size_t k = 0; k < count; k++)
+				keys[k].hash = hash_details(keys[k].hash, s->v, keys[k].at);
+			qsort(keys, count, sizeof(*keys), numbers_compare_keys);
+			break;
+		}
 	for (size_t from = 0, to = 0; from < count; from = to) {
 		while (to < count && keys[to].hash == keys[from].hash)
 			to++;

@@ -8,6 +8,7 @@
 
 /* What two rows have in common. Names match in any word order. */
 enum namesakes_match {
+	NAMESAKES_DETAILS,  /* number, name and other columns, such as an owner's flat */
 	NAMESAKES_BOTH,     /* number and name */
 	NAMESAKES_NAME,     /* name and date of birth; without a date, the numbers must not differ */
 	NAMESAKES_NUMBER
