@@ -1,9 +1,10 @@
 /** The choice to let members vote on paper too. */
+import { useEffect, useRef } from "preact/hooks";
 import type { Editor } from "../editor.ts";
 import { Moment, Numeric, Select, Text, Tick, useField } from "../fields.tsx";
 import type { Draft } from "../types.ts";
 import { Card, Note } from "../ui.tsx";
-import { DAY, localMomentOf, localTime, say } from "../words.ts";
+import { localMomentOf, localTime, say } from "../words.ts";
 
 export const paperLines = ({ paper }: Draft): string[] =>
   paper
@@ -12,6 +13,15 @@ export const paperLines = ({ paper }: Draft): string[] =>
         say("Typing ends on %s.", paper.until ? localMomentOf(paper.until) : "–"),
       ]
     : ["–"];
+
+/** The count waits for the end of typing, which can only move later. So the proposal is three hours
+ * after the close, or the next noon if that would be at night. */
+function usualEnd(closes: Draft["closes"]): string | null {
+  if (!closes) return null;
+  const later = (hours: number) => localTime(Date.parse(`${closes}Z`) / 1000 + hours * 3600, "UTC");
+  const time = closes.slice(11);
+  return time >= "09:00" && time <= "18:00" ? later(3) : `${later(6).slice(0, 10)}T12:00`;
+}
 
 /** Why this election cannot have paper ballots, or "" if it can. */
 function obstacle({ draft, store }: Editor): string {
@@ -59,7 +69,12 @@ function TellersRules(p: { paper: Draft["paper"]; edit: (change: Draft["paper"])
 export function PaperChoice({ editor }: { editor: Editor }) {
   const { paper, closes } = editor.draft;
   const edit = (change: Draft["paper"]): void => editor.edit({ paper: { ...paper, ...change } });
-  const until = closes ? localTime(Date.parse(`${closes}Z`) / 1000 + DAY, "UTC") : null;
+  const until = usualEnd(closes);
+  const proposed = useRef(until);
+  useEffect(() => {
+    if (until !== proposed.current && paper?.until === proposed.current) edit({ until });
+    proposed.current = until;
+  }, [until]);
   const why = obstacle(editor);
   const { attributes, message } = useField("/paper");
   return (
@@ -104,6 +119,7 @@ export function PaperChoice({ editor }: { editor: Editor }) {
               set={(limit) => edit({ limit: limit ?? 0 })}
             />
           </div>
+          <Note>{say("You can give the tellers more time later, but cannot count earlier.")}</Note>
           <TellersRules paper={paper} edit={edit} />
         </>
       )}
