@@ -38,6 +38,15 @@ export function Approval({ election: { state, problems } }: { election: Election
   );
 }
 
+/** An extension or a cancellation replaces one that is still waiting. */
+export function Replaces({ election }: { election: Election }) {
+  const warning = {
+    cancel: say("This replaces the waiting request to cancel the election, and its approvals."),
+    extend: say("This replaces the waiting request for more time, and its approvals."),
+  }[election.state?.proposal?.kind ?? ""];
+  return warning ? <Inset icon="warning" isWarning children={warning} /> : null;
+}
+
 export function RemindDialog(p: OrderProps) {
   const [message, setMessage] = useState("");
   const [isLimited, setLimited] = useState(true);
@@ -116,6 +125,7 @@ export function ExtendDialog(p: OrderProps) {
           {say("Check the date: %s is more than a month later.", localMomentOf(closes))}
         </p>
       )}
+      <Replaces election={election} />
       <Approval election={election} />
     </OrderDialog>
   );
@@ -211,6 +221,7 @@ export function CancelDialog(p: OrderProps) {
         value={reason}
         set={setReason}
       />
+      <Replaces election={election} />
       <Approval election={election} />
     </OrderDialog>
   );

@@ -9,7 +9,7 @@ import type { Election, Paper } from "../types.ts";
 import { Button, Card, Failure, Note } from "../ui.tsx";
 import { DAY, listOf, localTime, momentOf, say, zoneName } from "../words.ts";
 import { CheckInDialog, refusalOf } from "./check_in.tsx";
-import { Approval, LateResult } from "./orders.tsx";
+import { Approval, LateResult, Replaces } from "./orders.tsx";
 import { MistakeDialog, Mistaken } from "./mistakes.tsx";
 import { NoteButton } from "./note.tsx";
 import type { OrderProps } from "./orders.tsx";
@@ -35,6 +35,7 @@ function MoreTimeDialog(p: OrderProps) {
       </p>
       <Moment at="/closes" label={zoneName(zone)} value={closes} set={set} />
       <LateResult election={election} closes={closes} />
+      <Replaces election={election} />
       <Approval election={election} />
     </OrderDialog>
   );
