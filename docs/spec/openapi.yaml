@@ -176,6 +176,28 @@ paths:
           content:
             application/json: {schema: {$ref: "#/components/schemas/Election"}}
         default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/tellers:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    put:
+      operationId: setTellers
+      summary: Replace the list of tellers
+      description: >-
+        They can read `state.paper`, and give `find-members` and `check-in`. Anything else gets 403
+        with the code `role`. A meeting has no tellers.
+      parameters:
+        - $ref: "#/components/parameters/IfMatch"
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/Tellers"}}
+      responses:
+        "200":
+          description: The election.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Election"}}
+        default: {$ref: "#/components/responses/Error"}
   /elections/{id}/draft:
     parameters:
       - $ref: "#/components/parameters/Id"
@@ -704,6 +726,12 @@ components:
       additionalProperties: false
       properties:
         organisers: {type: array, minItems: 1, maxItems: 20, items: {$ref: "#/components/schemas/Address"}}
+    Tellers:
+      type: object
+      required: [tellers]
+      additionalProperties: false
+      properties:
+        tellers: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Address"}}
     Phase:
       type: string
       description: "`draft`, or a phase of online.md 4.2."
@@ -724,6 +752,8 @@ components:
         name: {type: string, description: The first label of the host name.}
         origin: {type: string, examples: ["https://board-2027.vote.example.org"]}
         organisers: {type: array, items: {$ref: "#/components/schemas/Address"}}
+        tellers: {type: array, items: {$ref: "#/components/schemas/Address"}}
+        role: {type: string, enum: [teller], description: Absent if the caller is an organiser.}
         changed: {type: integer, description: When an organiser last changed it.}
         changed_by: {$ref: "#/components/schemas/Address"}
         title: {type: string}

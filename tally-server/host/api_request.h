@@ -14,6 +14,7 @@
  *	query       an object of strings
  *	kind        "election" or "meeting"
  *	organiser   the caller's address; "" if the supervisor asks for itself
+ *	role        the caller's: "organiser" or "teller"
  *	language    of the sentences in the response: "en", "de", "fr" or "es"
  *	operator    who runs the server
  *	members_max the operator's limit

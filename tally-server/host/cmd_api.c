@@ -133,7 +133,7 @@ static void refuse(struct api *a, enum status st, struct fault *fault)
 		{ ST_FORMAT, REFUSED, "invalid" }, { ST_USAGE, REFUSED, "invalid" },
 		{ ST_LIMIT, REFUSED, "invalid" }, { ST_DUPLICATE, REFUSED, "duplicate" },
 		{ ST_PHASE, 409, "phase" }, { ST_VOTED, 409, "voted" }, { ST_QUOTA, 403, "quota" },
-		{ ST_AGAIN, 503, "busy" }, { ST_OK, FAILED, "failed" }
+		{ ST_ROLE, 403, "role" }, { ST_AGAIN, 503, "busy" }, { ST_OK, FAILED, "failed" }
 	};
 	json_t *words, *field = api_string(a->field);
 	size_t i = 0;

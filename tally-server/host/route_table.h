@@ -52,6 +52,7 @@ enum route_use {
 	ROUTE("DELETE", "", discard, NULL, NULL, ROUTE_DRAFT, NULL) \
 	ROUTE("PUT", "/name", set_name, NULL, NULL, ROUTE_DRAFT, NULL) \
 	ROUTE("PUT", "/organisers", set_organisers, NULL, NULL, ROUTE_ALWAYS, NULL) \
+	ROUTE("PUT", "/tellers", set_tellers, NULL, NULL, ROUTE_ALWAYS, NULL) \
 	ROUTE("PUT", "/draft", save_draft, api_draft_put, put_draft, ROUTE_DRAFT, API_DRAFT_KEYS) \
 	ROUTE("PUT", "/files/form", NULL, api_draft_put_form, NULL, ROUTE_DRAFT, NULL) \
 	ROUTE("DELETE", "/files/form", NULL, api_draft_remove_form, NULL, ROUTE_DRAFT, NULL) \

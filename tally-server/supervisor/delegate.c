@@ -87,6 +87,7 @@ static unsigned int ask(struct call *c, const struct record *r, struct delegate_
 	                   "providers", providers_offered(&c->settings, r->creator),
 	                   "members_max", (json_int_t)c->settings.members_max);
 	(void)json_object_set_new(e.head, "operator", json_string(c->settings.operator_name));
+	(void)json_object_set_new(e.head, "role", json_string(c->is_teller ? "teller" : "organiser"));
 	(void)json_object_set(e.head, "lookup", c->lookup);   /* does nothing with NULL */
 	st = exchange(&c->response, &e, &p);
 	json_decref(e.head);

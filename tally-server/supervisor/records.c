@@ -79,27 +79,34 @@ bool records_is_organiser(struct store *store, uint64_t id, const char *address)
 
 /* --- summaries ------------------------------------------------------------------------------- */
 
+static void put_people(struct store *store, json_t *object, const char *table, uint64_t id)
+{
+	json_t *rows = store_rows(store, FORMAT("SELECT address FROM %s WHERE election = ? ORDER BY "
+	                                        "rowid", table), "n", id), *list = json_array();
+
+	for (size_t i = 0; i < json_array_size(rows); i++)
+		(void)json_array_append(list, json_object_get(json_array_get(rows, i), "address"));
+	(void)json_object_set_new(object, table, list);
+	json_decref(rows);
+}
+
 void records_describe(struct store *store, json_t *object, const struct settings *settings,
                       uint64_t id)
 {
 	json_t *rows = store_rows(store, "SELECT id, kind, revision, name, changed, changed_by FROM "
 	                          "elections WHERE id = ?", "n", id);
-	json_t *people = store_rows(store, "SELECT address FROM organisers WHERE election = ? ORDER BY "
-	                            "rowid", "n", id), *organisers = json_array();
 	char origin[SETTINGS_ORIGIN_BYTES];
 
 	settings_origin(origin, settings, json_text(json_array_get(rows, 0), "name"));
 	/* These fail only without memory, or if the election has just been deleted. */
-	for (size_t i = 0; i < json_array_size(people); i++)
-		(void)json_array_append(organisers, json_object_get(json_array_get(people, i), "address"));
 	(void)json_object_update(object, json_array_get(rows, 0));
 	if (strcmp(json_text(object, "phase"), "draft") == 0)
 		(void)json_object_set_new(object, "deletes", json_integer(
 			(json_int_t)store_number_of(object, "changed") + RECORDS_DRAFT_S));
 	(void)json_object_set_new(object, "origin", json_string(origin));
-	(void)json_object_set_new(object, "organisers", organisers);
+	put_people(store, object, "organisers", id);
+	put_people(store, object, "tellers", id);
 	json_decref(rows);
-	json_decref(people);
 }
 
 json_t *records_summary(struct store *store, const struct settings *settings, uint64_t id)

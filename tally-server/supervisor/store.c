@@ -35,6 +35,9 @@ static const char SCHEMA[] =
 /* Release 0.4.0 may still be running and ignores these tables, so the version stays. */
 static const char ADDED_TABLES[] =
 	"CREATE TABLE IF NOT EXISTS blocked (address TEXT PRIMARY KEY);"
+	"CREATE TABLE IF NOT EXISTS tellers (address TEXT NOT NULL,"
+	" election INTEGER NOT NULL REFERENCES elections ON DELETE CASCADE,"
+	" UNIQUE (address, election));"
 	"CREATE TABLE IF NOT EXISTS takedowns ("
 	" election INTEGER PRIMARY KEY REFERENCES elections ON DELETE CASCADE,"
 	" state INTEGER NOT NULL, time INTEGER NOT NULL, reason TEXT NOT NULL);";

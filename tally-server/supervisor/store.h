@@ -16,6 +16,8 @@
 
 #define STORE_FILE "private/server.db"
 #define STORE_JOURNAL STORE_FILE "-journal"   /* SQLite's rollback journal */
+/* In a query: everybody who has a role in an election. */
+#define STORE_STAFF "(SELECT * FROM organisers UNION SELECT * FROM tellers)"
 
 struct sqlite3;
 

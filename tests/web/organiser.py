@@ -122,15 +122,15 @@ class Organiser:
         self.browser.run(f"location.assign('{fragment}')")
         self.browser.until(screen)
 
-    def log_in(self, screen=None):
+    def log_in(self, screen=None, who=KIM):
         """From the login screen, through the mailbox."""
         mailbox = self.server.mailbox
-        before = len(mailbox.texts(KIM, "#login="))
+        before = len(mailbox.texts(who, "#login="))
         self.browser.until("login")
-        self.fill("f-address", KIM)
+        self.fill("f-address", who)
         self.press("confirm", "link-sent")
         self.look("link-sent")
-        text = self.server.wait_for("the link", lambda: mailbox.texts(KIM, "#login=")[before:])[0]
+        text = self.server.wait_for("the link", lambda: mailbox.texts(who, "#login=")[before:])[0]
         self.browser.load(next(word for word in text.split() if "#login=" in word), "link")
         self.follow_clock()
         self.look("link")

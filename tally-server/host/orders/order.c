@@ -88,7 +88,7 @@ enum status order_begin(struct order_call *c, const struct order *order, enum or
 	*c = (struct order_call){ .order = order, .role = role, .api = a, .o = a->o, .keys = a->body,
 	                          .lock = -1, .receipt = json_pack("{ss sn}", "what", "", "due") };
 	if ((order->roles & role) == 0)
-		return fault_set(fault, ST_ROLE, "you are not allowed to do this");
+		return fault_set(fault, ST_ROLE, "only an organiser can do this");
 	return read_facts(c, fault);
 }
 
@@ -200,6 +200,7 @@ enum status order_confirm_request(struct order_call *c, enum status st, const ch
 
 enum status order_post(struct api *a, struct fault *fault)
 {
+	const bool is_teller = api_is(a->request.head, "role", "teller");
 	const struct order *order = ORDERS;
 	struct order_call c;
 	enum status st;
@@ -209,7 +210,7 @@ enum status order_post(struct api *a, struct fault *fault)
 	if (order->name == NULL || order->roles == BY_TERMINAL)
 		return api_blame(a, "/order", fault_set(fault, ST_FORMAT,
 		                                        "this value is not allowed here"));
-	if ((st = order_begin(&c, order, BY_ORGANISER, a, fault)) == ST_OK &&
+	if ((st = order_begin(&c, order, is_teller ? BY_TELLER : BY_ORGANISER, a, fault)) == ST_OK &&
 	    (st = order_give(&c, fault)) == ST_OK && c.conflict != NULL) {
 		api_put(c.receipt, "replaces", json_boolean(c.conflict->outcome == PENDING_REPLACES));
 		st = order_confirm(&c, st, c.conflict->what);

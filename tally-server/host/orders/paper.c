@@ -38,13 +38,16 @@ static void hide_released(struct members *m, const struct election_dir *dir)
 	envelopes_free(&list);
 }
 
+/* Tellers can look members up only while they need to. */
 enum status order_find_members(struct order_call *c, struct fault *fault)
 {
 	const json_t *lines = json_object_get(c->keys, "lines");
-	struct members m;
-	const enum status st = members_read(&m, &c->o->dir, fault);
+	struct members m = { .count = 0 };
+	enum status st = c->role == BY_TELLER ? order_check_stage(c, WHILE_TYPING, fault) : ST_OK;
 
-	if (st == ST_OK) {
+	if (st == ST_OK && c->role == BY_TELLER && c->facts.typing_ends == 0)
+		st = fault_set(fault, ST_PHASE, "this election has no paper ballots");
+	if (st == ST_OK && (st = members_read(&m, &c->o->dir, fault)) == ST_OK) {
 		const uint64_t end_ms = clock_mono_ms() + FIND_MS;
 		json_t *found = json_array();
 

@@ -12,8 +12,8 @@
 #ifndef KALPIS_HOST_ORDERS_TABLE_H
 #define KALPIS_HOST_ORDERS_TABLE_H
 
-/* An organiser uses the API. At the terminal of `kalpis online`, they are the operator too. */
-enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2 };
+/* Organisers and tellers use the API. BY_TERMINAL is whoever runs `kalpis online`. */
+enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2, BY_TELLER = 4 };
 
 #define BY_BOTH      (BY_ORGANISER | BY_TERMINAL)
 #define IN(stage)    (1U << ORDER_STAGE_##stage)
@@ -42,9 +42,9 @@ enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2 };
 	ORDER("extend", order_extend, &EXTEND, BY_BOTH, IN(VOTING), .waits = PENDING_EXTENSION) \
 	ORDER("extend-typing", order_extend_typing, NULL, BY_ORGANISER, WHILE_TYPING, \
 	      .access = ORDER_PILE, .waits = PENDING_EXTENSION) \
-	ORDER("find-members", order_find_members, NULL, BY_ORGANISER, AFTER_START, \
+	ORDER("find-members", order_find_members, NULL, BY_ORGANISER | BY_TELLER, AFTER_START, \
 	      .access = ORDER_UNLOCKED, .needs = { "lines" }) \
-	ORDER("check-in", order_check_in, NULL, BY_ORGANISER, WHILE_TYPING, \
+	ORDER("check-in", order_check_in, NULL, BY_ORGANISER | BY_TELLER, WHILE_TYPING, \
 	      .access = ORDER_PILE, .needs = { "members" }) \
 	ORDER("mistaken-check-in", order_mistaken_check_in, NULL, BY_ORGANISER, WHILE_TYPING, \
 	      .access = ORDER_PILE, .needs = { "member" }) \

@@ -26,6 +26,7 @@ struct call {
 	json_t *lookup;                      /* GitHub's answers (signin/usernames.h), or NULL */
 	char caller[MAIL_ADDRESS_BYTES];     /* the user's email address; "" without a token */
 	struct record election;              /* the election that /elections/N refers to */
+	bool is_teller;                      /* the caller is a teller of that election */
 	bool has_lock;                       /* this process holds that election's lock */
 	const char *path;                    /* what follows /elections/N */
 };

@@ -11,6 +11,7 @@
 #include "common/text/number.h"
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/route_table.h"
+#include "tally-server/supervisor/api/roles.h"
 #include "tally-server/supervisor/api/tokens.h"
 #include "tally-server/supervisor/delegate.h"
 #include "tally-server/supervisor/folders.h"
@@ -51,6 +52,8 @@ static unsigned int complete(struct call *c, unsigned int status)
 	if (json_object_get(body, "phase") != NULL) {
 		records_describe(&c->store, body, &c->settings, c->election.id);
 		(void)json_object_set_new(body, "revision", json_integer(revision));
+		if (c->is_teller)
+			roles_reduce_for_teller(body);
 		(void)envelope_reply(&c->response, status, json_incref(body));
 	}
 	json_decref(body);
@@ -195,35 +198,18 @@ static unsigned int set_name(struct call *c)
 
 static unsigned int set_organisers(struct call *c)
 {
-	char address[ELECTIONS_ORGANISERS_MAX][MAIL_ADDRESS_BYTES];
-	bool has_caller = false;
-	json_t *list;
-	const unsigned int status = call_parse(c, "{so!}", "organisers", &list);
+	const unsigned int status = roles_set(c, "organisers");
 
-	if (status != 0)
-		return status;
-	if (json_array_size(list) > ELECTIONS_ORGANISERS_MAX)
-		return call_refuse_limit(c, HTTP_INVALID, WORDS("An election can have at most %u "
-		                         "organisers."), ELECTIONS_ORGANISERS_MAX, NULL, "/organisers");
-	for (size_t i = 0; i < json_array_size(list); i++) {
-		const char *text = json_string_value(json_array_get(list, i));
+	return status != 0 ? status : ask_state(c, &c->election);
+}
 
-		if (text == NULL || !tokens_address(address[i], text))
-			return call_refuse(c, HTTP_INVALID, "invalid", WORDS("This is not an email address."),
-			                   WORDS("Check it for typing mistakes."),
-			                   FORMAT("/organisers/%zu", i));
-		has_caller = has_caller || strcmp(address[i], c->caller) == 0;
-	}
-	if (!has_caller)
-		return call_refuse(c, HTTP_INVALID, "invalid", WORDS("You cannot remove yourself."),
-		                   WORDS("Ask another organiser to remove you."), "/organisers");
-	store_run(&c->store, "BEGIN IMMEDIATE", "");
-	store_run(&c->store, "DELETE FROM organisers WHERE election = ?", "n", c->election.id);
-	for (size_t i = 0; i < json_array_size(list); i++)
-		store_run(&c->store, "INSERT OR IGNORE INTO organisers VALUES (?, ?)", "tn", address[i],
-		          c->election.id);
-	store_run(&c->store, "COMMIT", "");
-	return ask_state(c, &c->election);
+/* A meeting's orders have no roles, so it must never have tellers. */
+static unsigned int set_tellers(struct call *c)
+{
+	const unsigned int status = c->election.kind == records_kind("election") ?
+	                            roles_set(c, "tellers") : call_refuse_missing(c);
+
+	return status != 0 ? status : ask_state(c, &c->election);
 }
 
 /* Deletes the election. Its folders go first, so that a crash cannot leave personal data that no
@@ -320,6 +306,8 @@ static unsigned int give_order(struct call *c)
 
 	if (status != 0)
 		return status;
+	if (c->is_teller)   /* nothing below may happen for an order that will be refused */
+		return pass_on(c);
 	if (strcmp(order, "replace-partner") == 0)
 		partner_formats_ask(c, json_text(c->json, "with"));
 	if (strcmp(order, "start") == 0)
@@ -392,8 +380,8 @@ static unsigned int change(struct call *c, const char *method)
 	struct record *r = &c->election;
 	unsigned int status = lock(c, r->id);
 
-	if (status != 0 || !records_is_organiser(&c->store, r->id, c->caller))
-		return status != 0 ? status : call_refuse_missing(c);
+	if (status != 0 || (status = roles_check(c)) != 0)
+		return status;
 	if ((status = check_not_stopped(c)) != 0 || (status = check_revision(c)) != 0 ||
 	    (!r->is_started && (r->is_stale || r->is_changing) && (status = refresh(c)) != 0))
 		return status;
@@ -425,10 +413,13 @@ unsigned int elections_route(struct call *c)
 	uint64_t id;
 
 	if (number_decode(&id, c->path, len, INT64_MAX) != ST_OK ||
-	    !records_is_organiser(&c->store, id, c->caller) ||
 	    !records_load(&c->store, &c->election, id))
 		return call_refuse_missing(c);
 	c->path += len;
+	if ((status = roles_check(c)) != 0) {
+		c->election.id = 0;   /* the request does not count as a change */
+		return status;
+	}
 	if (take_slot(c, &c->election) < 0)   /* held until this process ends */
 		return call_refuse_busy(c);
 	if ((status = check_not_stopped(c)) != 0)
@@ -459,6 +450,8 @@ static json_t *summary_of(struct call *c, const struct record *r)
 	const enum takedown state = takedown_state(&c->store, r->id);
 	json_t *summary = records_summary(&c->store, &c->settings, r->id);
 
+	if (!records_is_organiser(&c->store, r->id, c->caller))
+		roles_reduce_for_teller(summary);
 	if (state != TAKEDOWN_NONE)
 		(void)json_object_set_new(summary, "problem", json_pack("{ss ss}", "code", "stopped",
 		                          "what", words_in(c->language, takedown_sentence(state))));
@@ -471,7 +464,7 @@ unsigned int elections_list(struct call *c)
 {
 	const uint64_t deadline = clock_mono_ms() + LIST_MS;
 	json_t *list = json_array(), *rows = store_rows(&c->store, "SELECT elections.* FROM elections, "
-		"organisers WHERE election = id AND address = ? ORDER BY id DESC", "t", c->caller);
+		STORE_STAFF " WHERE election = id AND address = ? ORDER BY id DESC", "t", c->caller);
 	struct record r;
 
 	for (size_t i = 0; i < json_array_size(rows); i++) {

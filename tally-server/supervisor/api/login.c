@@ -103,8 +103,8 @@ static bool take_quota(const struct settings *s, bool is_known)
 static const char *send_link(struct call *c, const char *address)
 {
 	const struct settings *s = &c->settings;
-	const bool is_known = store_number(&c->store, "SELECT 1 FROM organisers WHERE address = ?", "t",
-	                                   address) != 0;
+	const bool is_known = store_number(&c->store, "SELECT 1 FROM " STORE_STAFF " WHERE address = ?",
+	                                   "t", address) != 0;
 	char secret[TOKENS_TEXT_BYTES], link[2 * TOKENS_TEXT_BYTES + 16], text[DIR_TEXT];
 	const char *outcome = "failed";
 

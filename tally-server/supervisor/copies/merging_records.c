@@ -71,6 +71,7 @@ static enum status erase(struct merging *m, uint64_t id, struct fault *fault)
 	folders_remove_election(home, id);
 	folders_remove(&record);
 	store_run(&m->store, "DELETE FROM main.organisers WHERE election = ?", "n", id);
+	store_run(&m->store, "DELETE FROM main.tellers WHERE election = ?", "n", id);
 	talk_say(TALK_OK, "Election %llu was deleted on the other copy, and now here too.",
 	         (unsigned long long)id);
 	return ST_OK;
@@ -101,6 +102,9 @@ static void take_organisers(struct store *store, uint64_t id, uint64_t other)
 {
 	store_run(store, "DELETE FROM main.organisers WHERE election = ?", "n", id);
 	store_run(store, "INSERT INTO main.organisers SELECT address, ? FROM other.organisers WHERE "
+	          "election = ?", "nn", id, other);
+	store_run(store, "DELETE FROM main.tellers WHERE election = ?", "n", id);
+	store_run(store, "INSERT INTO main.tellers SELECT address, ? FROM other.tellers WHERE "
 	          "election = ?", "nn", id, other);
 	store_run(store, "UPDATE main.elections SET (changed, changed_by) = (SELECT changed, "
 	          "changed_by FROM other.elections WHERE id = ?) WHERE id = ?", "nn", other, id);

@@ -325,7 +325,7 @@ static enum status change_tokens(struct store *store, const struct settings *s, 
 	if (tokens_is_blocked(store, address))
 		return fault_set(fault, ST_DENIED, "%s is blocked", address);
 	if (!settings_lists(s, address) &&
-	    store_number(store, "SELECT 1 FROM organisers WHERE address = ?", "t", address) == 0) {
+	    store_number(store, "SELECT 1 FROM " STORE_STAFF " WHERE address = ?", "t", address) == 0) {
 		(void)fault_set(fault, ST_DENIED, "%s is not an organiser", address);
 		fault_next(fault, "Run: %s", "sudo kalpis server setup");
 		return ST_DENIED;

@@ -258,6 +258,7 @@ static enum status erase(struct store *store, const struct settings *s, const st
 	tell_organisers(store, s, r, order);
 	crash_point("erase-announced");
 	store_run(store, "DELETE FROM organisers WHERE election = ?", "n", r->id);
+	store_run(store, "DELETE FROM tellers WHERE election = ?", "n", r->id);
 	store_run(store, "DELETE FROM elections WHERE id = ? AND NOT is_started", "n", r->id);
 	if (store->st != ST_OK)
 		return dir_refuse(&s->home, fault, store->st, STORE_FILE);

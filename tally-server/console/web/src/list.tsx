@@ -68,6 +68,7 @@ function NextStep({ election: e }: { election: Summary }) {
         </span>
       </a>
     );
+  if (e.role) return <p class="note">{say("You are a teller.")}</p>;
   if (isDraft) return <p class="note">{say("It is ready to start.")}</p>;
   if (e.is_deleted) return <p class="note">{say("The member list has been deleted.")}</p>;
   return (
@@ -90,7 +91,7 @@ const Rows = (p: { elections: readonly Summary[]; copy: ((e: Summary) => unknown
         <Chip sign={signOf(e)} />
         <Figures election={e} />
         <NextStep election={e} />
-        {p.copy && (
+        {p.copy && !e.role && (
           <Button
             look="word"
             icon="copy"

@@ -1,4 +1,4 @@
-/** The dialog that adds and removes the organisers who can manage an election. */
+/** The dialog that adds and removes an election's organisers or tellers. */
 import { useState } from "preact/hooks";
 import { ChangeDialog } from "./dialog.tsx";
 import { Group, Text, Tick, toggled } from "./fields.tsx";
@@ -9,47 +9,70 @@ import type { Summary } from "./types.ts";
 import { Note } from "./ui.tsx";
 import { say } from "./words.ts";
 
-export function OrganisersDialog({ store, close }: { store: Store<Summary>; close: () => void }) {
+interface Props {
+  readonly store: Store<Summary>;
+  readonly close: () => void;
+}
+
+const TEXTS = {
+  organisers: () => ({
+    title: say("Add or remove organisers"),
+    label: say("Email address of a new organiser"),
+    rights: say(
+      "They log in at %s, and can do everything that you can, including cancelling the election.",
+      location.host,
+    ),
+    saved: (list: string) => say("The organisers are now: %s", list),
+  }),
+  tellers: () => ({
+    title: say("Add or remove tellers"),
+    label: say("Email address of a new teller"),
+    rights: say(
+      "Ask them to log in at %s. They can only check envelopes in and type papers. " +
+        "A teller whom you remove can still type if they kept the typing page's link.",
+      location.host,
+    ),
+    saved: (list: string) => say("The tellers are now: %s", list || "–"),
+  }),
+};
+
+function RoleDialog({ store, close, role }: Props & { role: keyof typeof TEXTS }) {
+  const texts = TEXTS[role]();
+  const present = store.election[role] ?? [];
   const { address } = useServer();
   const [added, setAdded] = useState("");
   const [removed, setRemoved] = useState<readonly string[]>([]);
-  const others = store.election.organisers.filter((other) => other !== address);
+  const others = present.filter((other) => other !== address);
   const send = async (revision: number): Promise<void> => {
-    const kept = store.election.organisers.filter((other) => !removed.includes(other));
-    const organisers = [...kept, added.trim()].filter(Boolean);
-    await store.change("PUT", "/organisers", { organisers }, revision).catch((error: unknown) => {
+    const kept = present.filter((other) => !removed.includes(other));
+    const list = [...kept, added.trim()].filter(Boolean);
+    await store.change("PUT", `/${role}`, { [role]: list }, revision).catch((error: unknown) => {
       const isAboutAddress = error instanceof Refusal && error.status === 422;
       throw isAboutAddress ? new Refusal(422, { ...error.problem, field: "/address" }) : error;
     });
-    store.tell(say("The organisers are now: %s", organisers.join(", ")));
+    store.tell(texts.saved(list.join(", ")));
   };
   return (
     <ChangeDialog
       store={store}
-      title={say("Add or remove organisers")}
+      title={texts.title}
       action={say("Save")}
       send={send}
       close={close}>
       <Text
         at="/address"
-        label={say("Email address of a new organiser")}
+        label={texts.label}
         mode="email"
         value={added}
         set={setAdded}
       />
-      <Note>
-        {say(
-          "They log in at %s, and can do everything that you can, including cancelling the " +
-            "election.",
-          location.host,
-        )}
-      </Note>
+      <Note>{texts.rights}</Note>
       {others.length > 0 && (
-        <Group at="/organisers" label={say("Untick somebody to remove them")}>
+        <Group at={`/${role}`} label={say("Untick somebody to remove them")}>
           {others.map((other, i) => (
             <Tick
               key={other}
-              at={`/organisers/${i}`}
+              at={`/${role}/${i}`}
               label={other}
               isOn={!removed.includes(other)}
               set={(isOn) => setRemoved(toggled(removed, other, !isOn))}
@@ -60,3 +83,6 @@ export function OrganisersDialog({ store, close }: { store: Store<Summary>; clos
     </ChangeDialog>
   );
 }
+
+export const OrganisersDialog = (p: Props) => <RoleDialog {...p} role="organisers" />;
+export const TellersDialog = (p: Props) => <RoleDialog {...p} role="tellers" />;

@@ -17,6 +17,7 @@ import { Login, LoginLink } from "./login.tsx";
 import { loadMeeting } from "./meeting/load.ts";
 import { Finished } from "./result.tsx";
 import { Running } from "./running/running.tsx";
+import { TellerPage } from "./running/teller.tsx";
 import { ranked } from "./setup/sentences.ts";
 import { Setup } from "./setup/setup.tsx";
 import { Store } from "./store.ts";
@@ -49,6 +50,7 @@ function Online({ store, page }: { store: Store; page: string }) {
   usePolling(() => store.poll().then(() => (editor.isSaved ? null : editor.save())), POLL_MS);
   // Reload the election when the console's language changes, because the server translates texts.
   useEffect(() => void store.reload(), [language.page]);
+  if (store.election.role === "teller") return <TellerPage store={store} />;
   if (phase === "draft") return <Setup editor={editor} page={page} />;
   return isOver(phase) ? <Finished store={store} /> : <Running editor={editor} page={page} />;
 }

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { OrderDialog } from "../dialog.tsx";
 import { Moment, Numeric } from "../fields.tsx";
 import { useAction } from "../hooks.ts";
+import { TellersDialog } from "../organisers.tsx";
 import { mistake } from "../refusal.ts";
 import type { Store } from "../store.ts";
 import type { Election, Paper } from "../types.ts";
@@ -76,6 +77,7 @@ const DIALOGS = {
   mistake: MistakeDialog,
   time: MoreTimeDialog,
   confirm: ConfirmDialog,
+  tellers: TellersDialog,
 };
 
 const Progress = ({ paper: p, zone }: { paper: Paper; zone: string | undefined }) => (
@@ -105,8 +107,29 @@ const Progress = ({ paper: p, zone }: { paper: Paper; zone: string | undefined }
   </>
 );
 
+type Open = (dialog: keyof typeof DIALOGS) => void;
+
+const OrganiserButtons = ({ store, paper, open }: { store: Store; paper: Paper; open: Open }) => (
+  <>
+    {paper.received > 0 && paper.untyped === 0 && (
+      <Button id="confirm-papers" look="btn small" act={() => open("confirm")}>
+        {say("Confirm the numbers")}
+      </Button>
+    )}
+    <Button id="extend-typing" look="btn small" act={() => open("time")}>
+      {say("Give more time")}
+    </Button>
+    {paper.accepted.length > 0 && (
+      <Button id="mistake" look="word" act={() => open("mistake")}>
+        {say("Checked in by mistake")}
+      </Button>
+    )}
+    <NoteButton store={store} />
+  </>
+);
+
 export function PaperCard({ store }: { store: Store }) {
-  const { state, zone, downloads = [] } = store.election;
+  const { state, zone, role, tellers = [], downloads = [] } = store.election;
   const [dialog, setDialog] = useState<keyof typeof DIALOGS | null>(null);
   const { run, error } = useAction();
   const Dialog = dialog && DIALOGS[dialog];
@@ -123,7 +146,7 @@ export function PaperCard({ store }: { store: Store }) {
     <Card title={say("Paper ballots")} beside={canPrint && printButton}>
       <Failure error={error} />
       {paper && <Progress paper={paper} zone={zone} />}
-      <Mistaken store={store} />
+      {!role && <Mistaken store={store} />}
       {paper?.link && /^https?:/.test(paper.link) && (
         <div class="line wrap">
           <Button id="check-in" look="btn go small" act={() => setDialog("checkIn")}>
@@ -132,20 +155,15 @@ export function PaperCard({ store }: { store: Store }) {
           <a class="btn small" id="type-papers" href={paper.link} target="_blank" rel="noreferrer">
             {say("Type the paper ballots")}
           </a>
-          {paper.received > 0 && paper.untyped === 0 && (
-            <Button id="confirm-papers" look="btn small" act={() => setDialog("confirm")}>
-              {say("Confirm the numbers")}
-            </Button>
-          )}
-          <Button id="extend-typing" look="btn small" act={() => setDialog("time")}>
-            {say("Give more time")}
+          {!role && <OrganiserButtons store={store} paper={paper} open={setDialog} />}
+        </div>
+      )}
+      {!role && (canPrint || tellers.length > 0) && (
+        <div class="line wrap">
+          {tellers.length > 0 && <Note>{say("Tellers: %s", listOf(tellers))}</Note>}
+          <Button id="tellers" look="word" icon="people" act={() => setDialog("tellers")}>
+            {say("Add or remove tellers")}
           </Button>
-          {paper.accepted.length > 0 && (
-            <Button id="mistake" look="word" act={() => setDialog("mistake")}>
-              {say("Checked in by mistake")}
-            </Button>
-          )}
-          <NoteButton store={store} />
         </div>
       )}
       {Dialog && <Dialog store={store} close={() => setDialog(null)} />}
