@@ -12,7 +12,7 @@ import coop   # the sample election of a housing co-operative
 import pictures
 from model import CANDIDATES, MANY_SEATS, MINIMUM, REOPEN, Model
 from parties import Trustees
-from server_harness import Organiser
+from server_harness import Election, Organiser
 from web_people import VOTING_LINK
 
 ORGANISER, ZONE = "kim@example.org", "America/St_Johns"
@@ -123,6 +123,18 @@ class Life:
             answer = self.api.order(order, status=0, **more)
         if status not in (0, answer.status):
             raise Violation("an order gets the documented answer", f"{order}: {answer.body}")
+        return answer
+
+    def order_as_teller(self, order, **more):
+        teller = "tess@example.net"
+        if os.environ.get("OLD"):
+            return self.order(order, **more)
+        if not self.api.get()["tellers"]:
+            self.api.put("/tellers", {"tellers": [teller]})
+        token = self.site.operate("token", teller).split("token=")[1]
+        election = Election(Organiser(self.site, token, teller), self.api.id, self.api.tag)
+        answer = election.order(order, **more)
+        self.api.tag = election.tag
         return answer
 
     def fetch(self, path):

@@ -77,7 +77,8 @@ def check_in(life, first=ANYBODY, count=(1, 2)):
                [m for m in model.yet_to_vote(first) if m.address])[:count]
     if not members:
         return SKIPPED
-    life.order("check-in", members=[m.number for m in members])
+    give = life.order_as_teller if first % 2 else life.order
+    give("check-in", members=[m.number for m in members])
     for m in members:
         if m.standing != "mistake":
             model.papers.append(Ballot(m.ballot.choice))
