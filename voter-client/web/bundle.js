@@ -105,7 +105,7 @@ export async function page(settings) {
   const policy =
     `default-src 'none'; script-src ${hash(script)} 'wasm-unsafe-eval'; ` +
     `style-src ${hash(style)}; worker-src blob:; connect-src https: http:; base-uri 'none'; ` +
-    "form-action 'none'";
+    "img-src data:; form-action 'none'";
   const inEveryLanguage = (source) =>
     [["en", source], ...translations.map(([l, c]) => [l, c.texts[source]?.[0]])]
       .filter(([, text]) => text)

@@ -3,6 +3,7 @@ import { keep, recall } from "./card_store.ts";
 import { el, named, quoted } from "./dom.ts";
 import { languageMenu } from "./language_menu.ts";
 import { SHARED, TELLERS } from "./link.ts";
+import { afterPictures } from "./picture_loader.ts";
 import { logo } from "./pictures.ts";
 import { MINUTE_MS } from "./polls.ts";
 import type { Screen } from "./screen.ts";
@@ -24,12 +25,17 @@ const header = el("header");
 const warning = el("p", { id: "closing", role: "alert" });
 const announcer = el("p", { class: "unseen", role: "status" });
 const main = el("main");
-const tab = new Tab({
+const tab: Tab = new Tab({
   fetch: (url, init) => fetch(url, init),
   now: () => Date.now(),
   sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
   startProver: startWorker,
-  show,
+  show: afterPictures<Screen>(
+    show,
+    () => (tab.meeting === null ? tab.session?.polls : null),
+    ["ready", "question"],
+    { name: "loading" },
+  ),
   showNotice,
   keep,
   recall,

@@ -74,6 +74,7 @@ export function afterPictures<S extends { readonly name: string }>(
     brand = null;
     update();
     await Promise.all(loads);
+    if (election !== hex(from.m.id)) return; // another link was opened meanwhile
     isLoaded = true;
     if (ballot.includes(latest.name)) update();
   };

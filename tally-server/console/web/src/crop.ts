@@ -111,7 +111,7 @@ class Frame implements Crop {
       "div",
       { class: "crop" },
       styled(el("div", {}, this.view), "display:flex;height:224px"),
-      styled(el("p", { class: "note" }, hint), "text-align:center"),
+      styled(el("p", { class: "note" }, hint), "margin:4px 0 8px;text-align:center"),
       row(say("Zoom"), this.zoom),
       isLogo ? row(say("Shape"), this.shape) : null,
       row(say("Left or right"), this.across),

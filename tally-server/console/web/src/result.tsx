@@ -1,11 +1,11 @@
 /** An election that is over: its result, its files, and the deletion of personal data. */
 import { useState } from "preact/hooks";
 import { Address, CopyButton } from "./address.tsx";
+import { CopyDialog } from "./copy.tsx";
 import { OrderDialog } from "./dialog.tsx";
 import { Notices, Page, titleOf, useServer } from "./frame.tsx";
 import { useAction, useLoaded } from "./hooks.ts";
 import { Icon } from "./icons.tsx";
-import { create } from "./list.tsx";
 import { OrganisersDialog } from "./organisers.tsx";
 import { hasTie, OutcomeCard } from "./outcome.tsx";
 import { PaperCard } from "./running/paper.tsx";
@@ -217,18 +217,12 @@ function Events({ election: { result: { events, notes = [] } = {} } }: { electio
 
 function MoreActions({ store }: { store: Store }) {
   const [isAsking, setAsking] = useState(false);
-  const { run, isBusy, error } = useAction();
-  const { id, kind } = store.election;
+  const [isCopying, setCopying] = useState(false);
   return (
     <Card>
       <div class="rows links bare">
         {useServer().may_create && (
-          <Button
-            id="copy"
-            look="word"
-            icon="copy"
-            isDimmed={isBusy}
-            act={() => run(() => create({ kind, copy_of: id }))}>
+          <Button id="copy" look="word" icon="copy" act={() => setCopying(true)}>
             {say("Copy this election")}
           </Button>
         )}
@@ -236,7 +230,7 @@ function MoreActions({ store }: { store: Store }) {
           {say("Add or remove organisers")}
         </Button>
       </div>
-      <Failure error={error} />
+      {isCopying && <CopyDialog of={store.election} close={() => setCopying(false)} />}
       {isAsking && <OrganisersDialog store={store} close={() => setAsking(false)} />}
     </Card>
   );

@@ -1,6 +1,8 @@
 /** The trustee's page: connects a Session to the browser. The token stays in the URL. */
 import { el } from "vote/dom.ts";
+import { Gateways } from "vote/gateways.ts";
 import { languageMenu } from "vote/language_menu.ts";
+import { afterPictures } from "vote/picture_loader.ts";
 import { logo } from "vote/pictures.ts";
 import { language, say } from "vote/words.ts";
 import type { Catalogue } from "./consent.ts";
@@ -21,7 +23,8 @@ declare const CATALOGUES: Readonly<Record<string, Catalogue | undefined>>;
 const header = el("header");
 const main = el("main");
 let session: Session | Meeting | null = null;
-let screen: Screen = { name: "busy", work: "loading", done: null };
+const LOADING: Screen = { name: "busy", work: "loading", done: null };
+let screen: Screen = LOADING;
 
 function draw(): void {
   const title = session?.invitation?.title ?? say("Election trustee");
@@ -110,7 +113,15 @@ async function start(): Promise<void> {
     catalogues: CATALOGUES,
     startModule,
     secondOpinion,
-    show,
+    show: afterPictures<Screen>(
+      show,
+      () => {
+        const m = session instanceof Session ? session.election?.m : undefined;
+        return m && { m, gateways: new Gateways(host, link.server) };
+      },
+      ["ballot"],
+      LOADING,
+    ),
   };
   session = new Session(host, link);
   if (await session.isForMeeting()) {

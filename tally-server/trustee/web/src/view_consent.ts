@@ -1,8 +1,10 @@
 /** Lays out the module's description of an election, and has the screens for not agreeing. */
+import { hex } from "verifier/bytes.ts";
 import type { Manifest } from "verifier/manifest.ts";
 import type { Names } from "verifier/members.ts";
 import { band, button, el, field, heading, p } from "vote/dom.ts";
 import type { Child, View } from "vote/dom.ts";
+import { photograph } from "vote/pictures.ts";
 import { longText } from "vote/view_text.ts";
 import { language, say } from "vote/words.ts";
 import type { Line } from "./consent.ts";
@@ -71,6 +73,13 @@ function described(
   return [el("details", { class: "fold" }, el("summary", {}, title), content)];
 }
 
+/** The module names each picture by its hash. The page shows the picture instead. */
+function withoutHashes(m: Manifest, lines: Line[]): Line[] {
+  const hashes = [m.logo, ...m.contests.flatMap((c) => c.options.map((o) => o.picture))];
+  const texts = hashes.map((hash) => hash && say("Picture with the SHA-256 hash %s", hex(hash)));
+  return lines.filter(({ kind, text }) => !kind.endsWith("note") || !texts.includes(text));
+}
+
 function ballotIn(m: Manifest, [first, ...lines]: Line[]): HTMLElement {
   const { label: tag = "en", text: title = "" } = first ?? {};
   const section = el("section", { class: "ballot" });
@@ -78,18 +87,19 @@ function ballotIn(m: Manifest, [first, ...lines]: Line[]): HTMLElement {
   section.append(...described(m, tag, say("From the organiser")));
   let [options, option]: HTMLElement[] = [];
   let contest = -1;
-  for (const line of lines) {
+  for (const line of withoutHashes(m, lines)) {
     const text = untranslated(line.text);
     if (line.kind === "contest") {
       const [name, c] = [el("h2", {}, untranslated(line.label)), m.contests[++contest]];
       options = el("ul");
       section.append(el("div", { class: "card" }, name, ...described(c, tag), options));
     }
-    const next = m.contests[contest]?.options[options?.children.length ?? 0];
+    const [current, index] = [m.contests[contest], options?.children.length ?? 0];
+    const statement = (): Child[] => described(current?.options[index], tag, say("Statement"));
     if (line.kind === "contest" || line.kind === "note")
       (options?.parentNode ?? section).insertBefore(el("p", RULE, text), options ?? null);
-    else if (line.kind === "option")
-      options?.append((option = el("li", {}, text, ...described(next, tag, say("Statement")))));
+    else if (line.kind === "option" && current)
+      options?.append((option = el("li", {}, photograph(current, index), text, ...statement())));
     else if (line.kind === "option note") option?.append(el("p", { class: "note" }, text));
     else section.append(el("dl", {}, row(line)));
   }

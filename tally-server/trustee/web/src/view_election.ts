@@ -1,6 +1,7 @@
 /** The screens on which a trustee reviews the ballot, a proposal or the count, and agrees to it. */
 import { button, card, digitGrid, el, fact, heading, named, note, p, quoted } from "vote/dom.ts";
 import type { Child, View } from "vote/dom.ts";
+import { hasPhotographs, lacksLogo, lacksPhotograph } from "vote/pictures.ts";
 import { count, language, say, textOf } from "vote/words.ts";
 import type { Comparison } from "./lines.ts";
 import type { Proposal } from "./module.ts";
@@ -56,9 +57,23 @@ function ownChannel({ m }: Election): HTMLElement {
   return p(m.day.closesAutomatically ? real : rehearsed);
 }
 
+/** A server could hide a false photograph from the trustees, and then show it to the voters. */
+const missingPicturesView = (decline: () => void): View => ({
+  body: [
+    heading(say("The ballot's pictures did not arrive")),
+    p(say("You must see them before you agree. If trying again fails, tell the organiser.")),
+  ],
+  foot: [
+    button("retry", "go", say("Try again"), () => location.reload()),
+    button("decline", "plain", say("I do not agree"), decline),
+  ],
+});
+
 export function ballotView(screen: Screen & { name: "ballot" }): View {
   const { election, line, isChanged, answer } = screen;
   const { m } = election;
+  if (lacksLogo(m) || m.contests.some(lacksPhotograph))
+    return missingPicturesView(() => answer(false));
   const changed = say("The ballot has changed since you agreed. Read it, and send the new line.");
   const notice = (text: string): HTMLElement => el("p", { class: "notice" }, text);
   return {
@@ -71,6 +86,9 @@ export function ballotView(screen: Screen & { name: "ballot" }): View {
       fact(say("Trustees"), listOf(m.trustees.map(({ name }) => name))),
       ...terms(election),
       el("h2", {}, say("The ballot")),
+      m.contests.some(hasPhotographs)
+        ? p(say("Check that each photograph is beside the right name."))
+        : null,
       ...ballots(election),
       lineCard(say("Send this line to the other trustees"), line, ownChannel(election)),
     ],
