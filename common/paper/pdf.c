@@ -183,6 +183,7 @@ static void end(struct pdf *p, FILE *into)
 	cairo.show_page(p->cr);
 	glib.object_unref(p->layout);
 	pdf_close_surface(p, into);
+	cairo.surface_destroy(p->logo);
 }
 
 static enum status explain(const struct pdf *p, struct fault *fault)

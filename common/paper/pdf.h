@@ -38,6 +38,8 @@ struct pdf_about {
 	const char *foot;         /* footer text, beside the page number; NULL for no footer */
 	uint32_t minutes;         /* creation time in minutes since 1970; 0 to omit it */
 	uint32_t accent;          /* the organisation's colour, as 0xRRGGBB; 0: the design's */
+	const uint8_t *logo;      /* a PNG file for pdf_masthead, unless logo_len is 0 */
+	size_t logo_len;
 	bool needs_all_fonts;     /* fail instead of showing "?" for a character without a font */
 };
 
@@ -90,7 +92,7 @@ struct pdf_reserve {
  * zeros release the space. */
 void pdf_reserve(struct pdf *p, struct pdf_reserve reserve);
 void pdf_space(struct pdf *p, double high);   /* leaves a vertical gap */
-/* Begins a page with a stripe, the organisation's name, which may be "", and a divider. */
+/* Begins a page with a stripe, the logo, the organisation's name, which may be "", and a divider. */
 void pdf_masthead(struct pdf *p, const char *organisation);
 void pdf_divider(struct pdf *p);   /* draws a light line across the page */
 /* Writes a heading.  Starts a new page if the heading would be left alone at the bottom. */

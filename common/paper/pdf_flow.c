@@ -32,11 +32,13 @@ void pdf_divider(struct pdf *p)
 void pdf_masthead(struct pdf *p, const char *organisation)
 {
 	static const struct pdf_type NAME = { .points = 12, .is_bold = true };
+	const double logo = pdf_logo(p, p->y - 4.5, 45, 10), indent = logo > 0 ? logo + 4 : 0;
 
 	pdf_stripe(p);
-	if (organisation[0] == '\0')
+	if (organisation[0] == '\0' && logo <= 0)
 		return;
-	p->y += pdf_fit(p, PDF_MARGIN, p->y - 2, pdf_wide(p), 18, &NAME, organisation) + 2;
+	p->y += pdf_fit(p, PDF_MARGIN + indent, p->y - 2, pdf_wide(p) - indent, 18, &NAME,
+	                organisation) + 2;
 	pdf_divider(p);
 	p->y += 4;
 }

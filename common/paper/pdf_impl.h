@@ -17,6 +17,7 @@ enum { PDF_MARGIN = 18, PDF_FOOT = 9, PDF_QUOTE = 64 };   /* millimetres, millim
 struct pdf {
 	const struct pdf_about *about;
 	cairo_surface_t *surface;
+	cairo_surface_t *logo;               /* shared by all pages, so the file has it once */
 	cairo_t *cr;
 	PangoLayout *layout;
 	double wide, high;                   /* page size in millimetres */
@@ -43,6 +44,8 @@ double pdf_place(const struct pdf *p, double x, double wide);
 void pdf_set_colour(struct pdf *p, uint32_t colour);
 /* Draws the accent's stripe in the top margin. */
 void pdf_stripe(struct pdf *p);
+/* Fits the logo into a box at the margin. Returns its width, or 0 if there is none. */
+double pdf_logo(struct pdf *p, double y, double wide, double high);
 void pdf_open_surface(struct pdf *p, FILE *into);
 /* Finishes writing the output to `into`, and destroys the surface. */
 void pdf_close_surface(struct pdf *p, FILE *into);

@@ -26,6 +26,7 @@
 	F(cairo_, image_surface_get_height) F(cairo_, image_surface_get_stride) \
 	F(cairo_, image_surface_get_width) \
 	F(cairo_, svg_surface_create_for_stream) F(cairo_, tag_begin) F(cairo_, tag_end) \
+	F(cairo_, image_surface_create_from_png_stream) F(cairo_, set_source_surface) \
 	F(cairo_, translate)
 
 #define PANGO_FUNCTIONS(F) \

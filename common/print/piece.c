@@ -56,3 +56,16 @@ void piece_foot(char out[static PIECE_FOOT], const struct manifest *m)
 	office_fingerprint_format(print, m->election_id);
 	(void)snprintf(out, PIECE_FOOT, "%s", print);
 }
+
+struct pdf_about *piece_brand(const struct brand *brand, struct pdf_about *about)
+{
+	uint32_t width, height;
+
+	/* 0 stands for no colour, so black becomes almost black. */
+	about->accent = brand_accent(brand, 1) == 0 ? 1 : brand_accent(brand, 0);
+	if (brand_logo_size(brand, &width, &height)) {
+		about->logo = brand->logo;
+		about->logo_len = brand->logo_len;
+	}
+	return about;
+}

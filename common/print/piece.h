@@ -4,6 +4,7 @@
 #ifndef KALPIS_PRINT_PIECE_H
 #define KALPIS_PRINT_PIECE_H
 
+#include "common/office/brand.h"
 #include "common/office/office.h"
 #include "common/paper/pdf.h"
 
@@ -20,5 +21,7 @@ void piece_rehearsal(struct pdf *p, const struct manifest *m, const char *langua
 /* piece_foot writes the page footer, which identifies the election by its fingerprint. */
 enum { PIECE_FOOT = 160 };   /* buffer size */
 void piece_foot(char out[static PIECE_FOOT], const struct manifest *m);
+/* Gives a document the logo and colour of a brand, which may be NULL. Returns `about`. */
+struct pdf_about *piece_brand(const struct brand *brand, struct pdf_about *about);
 
 #endif

@@ -11,6 +11,7 @@
 #include "common/audit/audit.h"
 #include "common/audit/chronicle.h"
 #include "common/audit/result.h"
+#include "common/office/brand.h"
 #include "common/paper/pdf.h"
 
 struct print_options {
@@ -21,6 +22,7 @@ struct print_options {
 	                              * the fingerprint */
 	bool is_meeting;             /* omit what concerns only polling stations */
 	struct stated stated;        /* the publisher's claims, which the archive cannot confirm */
+	const struct brand *brand;   /* or NULL */
 };
 
 /*

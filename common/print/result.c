@@ -277,7 +277,9 @@ static void make_room_to_sign(struct pdf *p, const struct result_sheet *s)
 {
 	if (!s->is_picture && pdf_y(p) + signed_height(p, s) > pdf_bottom(p)) {
 		pdf_new_page(p);
-		say_verdict(p, s);
+		if (s->has_logo)
+		pdf_masthead(p, s->m->claims.organisation != NULL ? s->m->claims.organisation : "");
+	say_verdict(p, s);
 		pdf_space(p, 4);
 		result_outcomes(p, s, signed_height(p, s));
 	}
@@ -403,6 +405,7 @@ enum status print_sheet(uint8_t **out, size_t *len, const struct audit *a,
 	about = (struct pdf_about){
 		.kind = options->kind, .size = options->size, .title = s.m->title.in[s.language],
 		.language = s.tag, .foot = foot, .minutes = (uint32_t)election_time(a->election) };
+	s.has_logo = piece_brand(options->brand, &about)->logo_len > 0;
 	while ((st = pdf_make(out, len, &about, draw, &s, fault)) == ST_OK && needs_other_layout(&s)) {
 		free(*out);
 		s.layout++;

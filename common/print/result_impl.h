@@ -23,6 +23,7 @@ struct result_sheet {
 	uint16_t language;             /* index into the manifest's languages */
 	const char *tag;               /* the language tag, such as "de" */
 	const char *link;              /* URL of the result page, or NULL */
+	bool has_logo;
 	bool is_picture;               /* the output is an image, so it has only one page */
 	bool has_summary;
 	enum result_layout layout;

@@ -40,6 +40,7 @@ struct publication {
 	struct audit a;
 	struct result *result;
 	struct stated stated;
+	struct brand brand;
 };
 
 static void on_tx(void *ctx, const struct audit *a, const struct tx *tx, uint64_t height)
@@ -75,6 +76,8 @@ static enum status prepare(struct publication *p, struct fault *fault)
 	                             .is_meeting = opt.is_meeting };
 	if (opt.stated != NULL && (st = stated_parse(&p->stated, opt.stated, fault)) != ST_OK)
 		return st;
+	if (opt.colour != NULL && !brand_set_colour(&p->brand, opt.colour))
+		return fault_set(fault, ST_USAGE, "write the colour like #1a6b4f");
 	/* Report a mistyped fingerprint before a large archive is copied. */
 	if (opt.fingerprint != NULL && !poster_is_words(opt.fingerprint) &&
 	    (st = office_fingerprint(print, opt.fingerprint, fault)) != ST_OK)
@@ -250,7 +253,7 @@ static enum status put_tables(struct publication *p, uint16_t language, struct f
 {
 	const struct print_options options = { .size = PDF_A4, .language = language,
 	                                       .link = opt.link, .is_meeting = opt.is_meeting,
-	                                       .stated = p->stated };
+	                                       .stated = p->stated, .brand = &p->brand };
 	uint8_t *bytes;
 	size_t len;
 	enum status st;
@@ -296,7 +299,7 @@ static enum status put_wall(struct publication *p, uint16_t language, struct fau
 static enum status put_language(struct publication *p, uint16_t language, struct fault *fault)
 {
 	const struct site_publisher publisher = { opt.link, opt.trustee_page, opt.has_one_operator,
-	                                          opt.is_meeting, opt.omits_documents };
+	                                          opt.is_meeting, opt.omits_documents, &p->brand };
 	char *page = NULL;
 	size_t len = 0;
 	enum status st = site_make(&page, &len, &p->a, p->result, &p->day, &p->copied, &publisher,
@@ -329,6 +332,21 @@ static enum status put_languages(struct publication *p, struct fault *fault)
 	return st;
 }
 
+/* A lost or damaged logo must not hold up a result. */
+static void load_logo(struct brand *b, const struct manifest *m)
+{
+	uint32_t width, height;
+
+	if (opt.logo == NULL || m == NULL ||
+	    (file_read_into(opt.logo, b->logo, &b->logo_len, sizeof(b->logo)) == ST_OK &&
+	     brand_matches(b, m) && brand_logo_size(b, &width, &height)))
+		return;
+	b->logo_len = 0;
+	(void)fprintf(stderr, "%s: %s\n", opt.logo, words_in(words_user_language(), "The logo is left "
+	              "out. It must be the PNG file that the election signs, within 480 by 160 pixels "
+	              "and 40 KB."));
+}
+
 static enum status publish(struct publication *p, struct fault *fault)
 {
 	uint8_t *report;
@@ -347,6 +365,7 @@ static enum status publish(struct publication *p, struct fault *fault)
 		return st;
 	if ((st = part_name(&p->copy, opt.replace)) != ST_OK)
 		return refuse(fault, st, p->archive);
+	load_logo(&p->brand, p->a.manifest);
 	st = put_languages(p, fault);
 	if (st != ST_OK || !site_has_tables(&p->a))
 		return st;

@@ -15,6 +15,7 @@
 #include "common/audit/audit.h"
 #include "common/define/credential.h"
 #include "common/define/manifest.h"
+#include "common/office/brand.h"
 #include "common/paper/pdf.h"
 
 enum { PRINT_NOTE_BYTES = 201 };
@@ -40,6 +41,7 @@ struct print_paper {
 	uint32_t deadline;                 /* shown in the local time zone */
 	enum pdf_size size;
 	bool is_invalid_blank;             /* an invalid answer spoils only its question */
+	struct brand brand;
 };
 /* Instructions, the descriptions, and a ballot to fill in. */
 void print_paper_sheets(struct pdf *p, const struct print_paper *paper, uint16_t style,

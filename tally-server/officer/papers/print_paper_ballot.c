@@ -8,6 +8,7 @@
 
 #include "common/define/rule_words.h"
 #include "common/define/terms.h"
+#include "common/print/piece.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
 #include "common/words/date.h"
 #include "common/words/words.h"
@@ -199,7 +200,7 @@ enum status print_paper_ballot(uint8_t **out, size_t *len, const struct print_pa
 	char foot[PIECE_FOOT];
 
 	piece_foot(foot, m);   /* the page footer */
-	return pdf_make(out, len, &(struct pdf_about){
-		.size = paper->size, .title = m->title.in[0], .language = m->languages[0], .foot = foot },
+	return pdf_make(out, len, piece_brand(&paper->brand, &(struct pdf_about){
+		.size = paper->size, .title = m->title.in[0], .language = m->languages[0], .foot = foot }),
 		draw, &context, fault);
 }

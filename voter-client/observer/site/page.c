@@ -87,7 +87,9 @@ void site_head(const struct site *s)
 	html(s, "<style>\n");
 	html(s, design_tokens);
 	html(s, site_style);
-	html_format(s, "</style>\n</head>\n<body%s>\n",
+	html(s, "</style>\n");
+	brand_put_style(s->out, s->publisher.brand);
+	html_format(s, "</head>\n<body%s>\n",
 	            s->a->verdict == AUDIT_GOOD || s->live != NULL ? "" : " class=\"unsure\"");
 	html(s, SHAPES);
 	html(s, "<a class=\"skip vh\" href=\"#figures\">");

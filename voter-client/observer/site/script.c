@@ -29,7 +29,8 @@ void site_policy(const struct site *s)
 	base64_encode(print, digest, sizeof(digest));
 	html_format(s, "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
 	            "script-src 'sha256-%s' 'wasm-unsafe-eval'; worker-src blob:; connect-src 'self'; "
-	            "style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n", print);
+	            "style-src 'unsafe-inline'; img-src data:; base-uri 'none'; "
+	            "form-action 'none'\">\n", print);
 }
 
 /* Emit the special translation for the count n (0 or 1), if the language has one: some languages

@@ -18,6 +18,7 @@
 #ifndef KALPIS_OBSERVER_SITE_SITE_H
 #define KALPIS_OBSERVER_SITE_SITE_H
 
+#include "common/office/brand.h"
 #include "voter-client/observer/site/day.h"
 #include "voter-client/observer/site/live.h"
 
@@ -35,6 +36,7 @@ struct site_publisher {
 	bool has_one_operator;            /* one party ran the roll, gateway and all nodes */
 	bool is_meeting;
 	bool omits_documents;             /* there is no printable sheet, and no picture */
+	const struct brand *brand;        /* or NULL */
 };
 
 struct site {

@@ -346,6 +346,7 @@ static void masthead(const struct site *s)
 	char day[WORDS_DATE];
 
 	html(s, "<div class=\"wrap masthead\">");
+	brand_put_logo(s->out, s->publisher.brand);
 	if (s->m != NULL && s->m->claims.organisation != NULL)
 		html_fact(s, "organisation", "%s", bidi_isolate(s->m->claims.organisation).text);
 	html(s, "</div>\n<div class=\"wrap mast\"><h1><span id=\"title\" data-fact=\"title\">");

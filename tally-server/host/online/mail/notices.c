@@ -18,6 +18,8 @@
 #include "tally-server/host/online/service/propose.h"
 #include "tally-server/host/online/service/schedule.h"
 #include "tally-server/host/online/service/statements.h"
+#include "tally-server/host/partners/wanted.h"
+#include "tally-server/host/pictures/election_pictures.h"
 
 #include <string.h>
 
@@ -295,18 +297,36 @@ static enum status run_publish(const struct online *o, const struct stated *stat
                                bool has_documents, struct fault *fault)
 {
 	const char *page = o->answer[ANSWER_PAGE];
-	const char *all[5] = { "--no-documents", online_has_partners(o) ? NULL : "--one-operator",
-	                       page[0] == '\0' ? NULL : "--trustee-page", page };
-	const char *const *options = has_documents ? all + 1 : all;
+	const struct path logo = dir_path(&o->dir.home, STATE_LOGO);
 	const struct dir site = embargo_until(&o->dir) != 0 ? embargo_folder(&o->dir) : o->dir.result;
-	char list[STATED_TEXT];
+	char list[STATED_TEXT], colour[sizeof("--colour=#rrggbb")];
+	const char *argv[20] = { "voter-observer", "publish", "--replace", "--stated",
+	                         stated_format(list, stated), "--fingerprint", o->conductor.fingerprint,
+	                         restores_attach(o), site.path };
+	const char **next = argv;
+	struct brand brand;
 	enum status st;
 
+	while (*next != NULL)
+		next++;
+	if (!has_documents)
+		*next++ = "--no-documents";
+	if (!online_has_partners(o))
+		*next++ = "--one-operator";
+	if (!online_has_partners(o) && page[0] != '\0') {
+		*next++ = "--trustee-page";
+		*next++ = page;
+	}
+	if (file_is_there(logo.text)) {
+		*next++ = "--logo";
+		*next++ = logo.text;
+	}
+	if (election_pictures_brand(&brand, &o->dir.work) != NULL && brand.has_colour) {
+		(void)snprintf(colour, sizeof(colour), "--colour=#%06x", brand.colour & 0xffffff);
+		*next = colour;
+	}
 	zone_enter(o->answer[ANSWER_ZONE]);   /* for the date on the page */
-	st = program_run(&o->dir.work, NULL, ARGV("voter-observer", "publish", "--replace",
-	                 "--stated", stated_format(list, stated),
-	                 "--fingerprint", o->conductor.fingerprint, restores_attach(o),
-	                 site.path, options[0], options[1], options[2], options[3]), fault);
+	st = program_run(&o->dir.work, NULL, argv, fault);
 	zone_leave();
 	return st;
 }

@@ -7,11 +7,13 @@
 
 #include "common/base/alloc.h"
 #include "common/define/terms.h"
+#include "common/print/piece.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/base/json.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/members/interventions.h"
+#include "tally-server/host/pictures/election_pictures.h"
 #include "tally-server/officer/cards/card_files.h"
 #include "tally-server/officer/cards/link.h"
 
@@ -204,14 +206,16 @@ struct print_paper letters_paper(char help[static ONLINE_TEXT], const struct onl
                                  const json_t *draft, const struct manifest *m, uint64_t deadline)
 {
 	const json_t *paper = json_object_get(draft, "paper");
-
-	return (struct print_paper){
+	struct print_paper out = {
 		.m = m, .organisation = o->answer[ANSWER_ORGANISATION], .deadline = (uint32_t)deadline,
 		.help = dir_get(&o->dir.work, help, ONLINE_TEXT, LETTERS_HELP) ? help : "",
 		.address = json_text(paper, "address"),
 		.size = strcmp(json_text(draft, "page_size"), "letter") == 0 ? PDF_LETTER : PDF_A4,
 		.is_invalid_blank = strcmp(json_text(paper, "invalid_answers"), "blank") == 0
 	};
+
+	(void)election_pictures_brand(&out.brand, &o->dir.work);   /* without one, it stays empty */
+	return out;
 }
 
 /* --- whose letters ---------------------------------------------------------------------------- */
@@ -296,9 +300,9 @@ static enum status make_pdf(struct letters *out, struct job *job, size_t only, s
 		return st;
 	choose_members(out, job, only);
 	if (out->count > 0)
-		return pdf_make(&out->pdf, &out->len, &(struct pdf_about){
+		return pdf_make(&out->pdf, &out->len, piece_brand(&job->paper.brand, &(struct pdf_about){
 			.size = job->paper.size, .title = job->r->chain.manifest->title.in[0],
-			.language = job->r->chain.manifest->languages[0] }, draw, job, fault);
+			.language = job->r->chain.manifest->languages[0] }), draw, job, fault);
 	(void)fault_set(fault, ST_NOT_FOUND, "no code is waiting to be printed");
 	if (job->r->o->hosted == NULL)
 		fault_next(fault, "A code can be printed only once, and only if it was not mailed. To make "

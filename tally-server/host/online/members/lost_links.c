@@ -18,6 +18,7 @@
 #include "tally-server/host/base/html.h"
 #include "tally-server/host/online/members/reissue.h"
 #include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/pictures/election_pictures.h"
 #include "tally-server/officer/cards/bulk.h"
 
 #include <ctype.h>
@@ -83,8 +84,10 @@ enum { PAGES_LEN = sizeof(PAGES) / sizeof(PAGES[0]) };
 static void put_page(FILE *f, const struct online *o, const struct page *p)
 {
 	const char *l = o->language;
+	struct brand brand;
 
-	html_put_head(f, l, o->title);
+	html_put_branded_head(f, l, o->title, o->answer[ANSWER_ORGANISATION],
+	                      election_pictures_brand(&brand, &o->dir.work));
 	(void)fputs("<main>", f);
 	if (p == &PAGES[PAGES_LEN - 1])
 		sign_in_put_link(f, o);
