@@ -29,6 +29,8 @@ enum status order_check_stage(const struct order_call *c, unsigned int stages, s
 		                  fault_set(fault, ST_PHASE, "the election has already started");
 	if (is_early && embargo_check_announced(&c->o->dir, fault) != ST_OK)
 		return ST_PHASE;
+	if (c->order->waits == PENDING_LOT)
+		return fault_set(fault, ST_PHASE, "there is no tie to settle");
 	if (is_early)
 		return (stages & IN(VOTING)) != 0 ?
 		       fault_set(fault, ST_PHASE, "voting has not opened yet") :
