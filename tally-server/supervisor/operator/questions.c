@@ -209,14 +209,18 @@ static enum status test_domain(const struct setup *u, const char *earlier, struc
 	return u->is_installed ? site_check_dns(&u->s, fault) : ST_OK;
 }
 
+static const struct mail_provider *provider_of(const struct setup *u)
+{
+	return mail_provider_of(u->s.mail.server, u->s.from);
+}
+
 static enum status test_mail(const struct setup *u, struct fault *fault)
 {
 	const struct test_mail mail = test_mail_make();
 	const char *subject = talk_word("Test of the election server");
 	const enum status st = notice_send_to(&u->s, u->s.contact, subject, mail.text, fault);
 
-	mail_provider_check(u->s.mail.server, &u->s.mail_limits, u->s.mail.connections,
-	                    "man server.ini");
+	mail_provider_check(provider_of(u), &u->s.mail_limits, u->s.mail.connections, "man server.ini");
 	return st == ST_OK && u->is_asking ? test_mail_confirm(&mail, fault) : st;
 }
 
@@ -266,7 +270,7 @@ static void introduce(const struct setup *u, enum step step)
 	if (step == PASSWORD)
 		prompts_advise_password();
 	if (step == PER_HOUR)
-		mail_provider_advise(u->s.mail.server);
+		mail_provider_advise(provider_of(u));
 	if (step == BACKUP && offsite_ssh_key(&u->work, key, NULL) == ST_OK)
 		prompts_advise_backup(key);
 }
@@ -275,10 +279,13 @@ static void introduce(const struct setup *u, enum step step)
 static enum status follow_provider(struct setup *u, struct fault *fault)
 {
 	static const char *const KEYS[] = { "per_minute", "per_day", "connections" };
-	const struct mail_provider *p = mail_provider_of(u->s.mail.server);
+	const struct mail_provider *p = provider_of(u);
 	const unsigned long long values[] = { p->limits.per_minute, p->limits.per_day, p->connections };
 	enum status st = ST_OK;
 
+	if (p->limits.per_hour != 0)
+		st = set(u, index_of("mail", "per_hour"),
+		         FORMAT("%llu", (unsigned long long)p->limits.per_hour), fault);
 	for (size_t i = 0; st == ST_OK && i < sizeof(KEYS) / sizeof(KEYS[0]); i++) {
 		const size_t key = index_of("mail", KEYS[i]);
 
@@ -318,7 +325,7 @@ static enum status ask(struct setup *u, enum step step, struct fault *fault)
 	const char *shown = suggest_file(suggested, u, step)[0] != '\0' ? suggested :
 	                    earlier[0] == '\0' ? NULL : step == PASSWORD ? talk_word("the same") :
 	                    strcmp(earlier, "0") == 0 ? talk_word("no limit") : earlier;
-	const struct mail_provider *provider = mail_provider_of(u->s.mail.server);
+	const struct mail_provider *provider = provider_of(u);
 	enum status st = ST_OK;
 
 	introduce(u, step);
@@ -342,7 +349,7 @@ static enum status ask(struct setup *u, enum step step, struct fault *fault)
 		st = set(u, index_of(ASKED[step].section, ASKED[step].key),
 		         step == BACKUP && strcmp(line, "none") == 0 ? "" :
 		         empty != NULL && strcmp(line, "-") == 0 ? empty : line, fault);
-	if (st == ST_OK && mail_provider_of(u->s.mail.server) != provider)
+	if (st == ST_OK && provider_of(u) != provider)
 		st = follow_provider(u, fault);
 	u->is_given[step] |= st == ST_OK;
 	mem_wipe(line, sizeof(line));

@@ -143,9 +143,10 @@ static void settings_are_compared_with_the_providers_limits(void **state)
 		unsigned int connections;
 		bool is_allowed;
 	} CASES[] = {
-		{ "smtp.office365.com", { 30, 0, 10000 }, 3, true },
-		{ "smtp.office365.com", { 31, 0, 10000 }, 3, false },
-		{ "smtp.office365.com", { 30, 0, 10000 }, 0, false },
+		{ "smtp.office365.com", { 30, 500, 10000 }, 3, true },
+		{ "smtp.office365.com", { 30, 0, 10000 }, 3, false },
+		{ "smtp.office365.com", { 31, 500, 10000 }, 3, false },
+		{ "smtp.office365.com", { 30, 500, 10000 }, 0, false },
 		{ "SMTP.gmail.com:465", { 60, 0, 2001 }, 0, false },
 		{ "smtp-relay.gmail.com", { 60, 0, 2001 }, 0, true },
 		{ "smtp.gmail.com.example.org", { 60, 0, 0 }, 0, true },
@@ -153,9 +154,12 @@ static void settings_are_compared_with_the_providers_limits(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++)
-		assert_int_equal(mail_provider_allows(mail_provider_of(CASES[i].server), &CASES[i].limits,
-		                                      CASES[i].connections), CASES[i].is_allowed);
-	assert_non_null(mail_provider_of("email-smtp.eu-west-1.amazonaws.com")->hosts);
+		assert_int_equal(mail_provider_allows(mail_provider_of(CASES[i].server, "vote@example.org"),
+		                                      &CASES[i].limits, CASES[i].connections),
+		                 CASES[i].is_allowed);
+	assert_non_null(mail_provider_of("email-smtp.eu-west-1.amazonaws.com", "")->hosts);
+	assert_int_equal(mail_provider_of("smtp.office365.com",
+	                                  "Club <vote@Club.OnMicrosoft.com>")->limits.per_day, 100);
 }
 
 /* The file names are spelled out, because stored elections have them. */

@@ -22,6 +22,11 @@ enum { LINES_MAX = 100 };
 
 /* --- during the setup ------------------------------------------------------------------------- */
 
+static const struct mail_provider *provider_of(const struct online *o)
+{
+	return mail_provider_of(o->answer[ANSWER_MAIL_SERVER], o->answer[ANSWER_FROM]);
+}
+
 void mail_settings_introduce(const struct online *o, enum answer which)
 {
 	if (which == ANSWER_FROM)
@@ -31,7 +36,7 @@ void mail_settings_introduce(const struct online *o, enum answer which)
 	if (which == ANSWER_MAIL_PASSWORD)
 		prompts_advise_password();
 	if (which == ANSWER_PER_HOUR)
-		mail_provider_advise(o->answer[ANSWER_MAIL_SERVER]);
+		mail_provider_advise(provider_of(o));
 }
 
 void mail_settings_estimate(const struct online *o)
@@ -48,7 +53,7 @@ void mail_settings_estimate(const struct online *o)
 	if (limits.per_hour == 0 && limits.per_day == 0)
 		talk_say(TALK_PLAIN, "No hourly or daily limit is set. If your provider has one, set it "
 		         "with: kalpis online mail");
-	mail_provider_check(o->answer[ANSWER_MAIL_SERVER], &limits, 1, "man kalpis-host");
+	mail_provider_check(provider_of(o), &limits, 1, "man kalpis-host");
 }
 
 enum status mail_sample(char **out, const struct online *o, const struct manifest *m, bool is_html,
