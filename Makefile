@@ -168,8 +168,8 @@ $(LIBHOST): $(call obj,$(HOST_SRC))
 LIBOFFICER := $(BUILD)/lib/libkofficer.a
 $(LIBOFFICER): $(call obj,$(filter-out %/main.c,$(wildcard tally-server/officer/*.c tally-server/officer/*/*.c)))
 $(eval $(call program,kalpis-host,tally-server/host/main.c,$(LIBHOST) $(LIBOFFICER) $(LIBPAPER) $(OFFLINE_AR),$(OFFLINE_LIBS) $(TABLE_LIBS) $(QR_LIBS)))
-# The server: its supervisor, HTTP front, sign-in and partners.
-include $(wildcard $(addprefix tally-server/,supervisor/*.mk console/*.mk signin/*.mk partner/*.mk))
+# The server: its supervisor, HTTP front, sign-in and bounces.
+include $(wildcard $(addprefix tally-server/,supervisor/*.mk console/*.mk signin/*.mk bounces/*.mk))
 # The entry point: it starts the other programs, and downloads for those that stay offline.
 START := tally-server/start
 $(eval $(call program,kalpis,$(START)/main.c $(filter-out %/main.c,$(wildcard $(START)/*.c)),$(OFFLINE_AR),$(OFFLINE_LIBS)))

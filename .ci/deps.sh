@@ -48,6 +48,7 @@ LIBRARIES="
 	server        libmicrohttpd-dev    libmicrohttpd serves the web pages
 	kalpis-signin libcjose-dev         cjose         verifies the ID tokens of members who sign in
 	kalpis-signin libssl-dev           libcrypto     reads the server's private key for signing in
+	kalpis-bounce libgmime-3.0-dev     gmime-3.0     parses bounced mail
 	voter-voice   libespeak-ng-dev     espeak-ng     the kiosk's voice
 	voter-voice   libasound2-dev       alsa          sound cards, and whether headphones are plugged in
 	voter-voice   libsndfile1-dev      sndfile       recordings of names that the kiosk speaks
@@ -55,7 +56,7 @@ LIBRARIES="
 	voter-printer libcups2-dev         cups/cups.h   slips on the printers of CUPS
 	unit          libcmocka-dev        cmocka        the unit test framework
 "
-OPTIONAL="kalpis-signin voter-voice voter-printer"
+OPTIONAL="kalpis-bounce kalpis-signin voter-voice voter-printer"
 : "${CC:=gcc}" "${PKG_CONFIG:=pkg-config}" "${CPPFLAGS:=}"
 
 # group, package, reason
@@ -136,6 +137,7 @@ packages() {
 	full  default-jre-headless runs Keycloak (full_sign_in_keycloak)
 	full  buildah            builds and runs the container image (full_container)
 	full  apache2-bin        a reverse proxy, without its service (full_server_proxies)
+	full  dovecot-imapd      the mailbox for bounces (full_bounces)
 	full  maven              downloads Keycloak
 	full  qemu-system-x86    boots the packages (full_packages_boot)
 	emulate bochs            a processor with AVX-512 IFMA (full_ifma)

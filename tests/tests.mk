@@ -30,6 +30,7 @@ CHEAP := $(patsubst $(BUILD)/%,$(BUILD)/cheap/%,$(PROGRAMS))
 
 # The sources that need a missing optional library.
 LEFT_OUT_SRC := $(if $(filter kalpis-signin,$(LEFT_OUT)),tally-server/signin/% %/fuzz_sign_in.c) \
+                $(if $(filter kalpis-bounce,$(LEFT_OUT)),tally-server/bounces/% %/fuzz_bounce.c) \
                 $(if $(filter voter-voice,$(LEFT_OUT)),%/unplugged.c)
 
 # Fuzz targets, each built as a test that replays seeds and as a fuzzer (tests/fuzz/fuzz.mk).

@@ -1,5 +1,5 @@
 /*
- * libcurl.h: the functions of libcurl that HTTPS and SMTP need (common/base/library.h).
+ * libcurl.h: the functions of libcurl that HTTPS, SMTP and IMAP need (common/base/library.h).
  *
  * The compiler does not check the values of options. Pass every number as a long.
  */
@@ -15,7 +15,8 @@
 	F(curl_, easy_setopt) F(curl_, easy_strerror) F(curl_, multi_add_handle) \
 	F(curl_, multi_cleanup) F(curl_, multi_info_read) F(curl_, multi_init) F(curl_, multi_perform) \
 	F(curl_, multi_poll) F(curl_, multi_remove_handle) F(curl_, multi_setopt) \
-	F(curl_, getdate) F(curl_, slist_append) F(curl_, slist_free_all)
+	F(curl_, getdate) F(curl_, slist_append) F(curl_, slist_free_all) F(curl_, easy_recv) \
+	F(curl_, easy_send)
 
 extern LIBRARY_TABLE(curl_functions, CURL_FUNCTIONS) curl;
 

@@ -1209,6 +1209,7 @@ components:
               identifier: {type: string, description: Present if the member signs in.}
               delivery: {$ref: "#/components/schemas/Delivery"}
               reason: {type: string, description: Why the mail was refused.}
+              has_bounced: {type: boolean, description: "It was accepted, and came back later."}
               postal: {type: string, description: "The postal address, with | between its lines."}
               has_voted: {type: boolean}
     NamedMembers:
@@ -1283,6 +1284,7 @@ components:
           description: How many members are in each state of delivery.
           additionalProperties: {type: integer}
         is_mail_paused: {type: boolean}
+        sees_bounces: {type: boolean, description: The server reads mail that comes back.}
         letters: {type: integer, description: How many letters are waiting to be printed.}
         threshold: {type: integer}
         trustees:

@@ -34,6 +34,8 @@ enum status hosted_write_account(const struct hosted *h, const struct dir *accou
 	              h->mail.server, h->mail.user, h->mail.password,
 	              (unsigned long long)h->limits.per_minute, (unsigned long long)h->limits.per_hour,
 	              (unsigned long long)h->limits.per_day, h->mail.connections);
+	if (h->mail.return_path != NULL && h->mail.return_path[0] != '\0')
+		(void)fprintf(d.f, "%s\n", h->mail.return_path);
 	return draft_save(&d, account, ACCOUNT_FILE, FILE_PRIVATE, fault);
 }
 
@@ -76,7 +78,8 @@ bool hosted_follow_account(struct hosted *h)
 	h->mail.user = take_line(&rest);
 	h->mail.password = take_line(&rest);
 	parse_limits(&h->limits, &rest);
-	h->mail.connections = (unsigned int)strtoul(rest, NULL, 10);
+	h->mail.connections = (unsigned int)strtoul(take_line(&rest), NULL, 10);
+	h->mail.return_path = take_line(&rest);
 	h->mail.lock_folder = h->throttle_folder;
 	return true;
 }
@@ -137,6 +140,15 @@ static enum status cannot_read(const struct dir *folder, const char *name, struc
 	                 fault_reason(ST_CONFIG));
 }
 
+static void read_bounce_key(struct bounce_key *out, const struct dir *folder)
+{
+	size_t len;
+
+	if (file_read_into(dir_path(folder, BOUNCE_KEY_FILE).text, out, &len, sizeof(*out)) != ST_OK ||
+	    len != sizeof(*out))
+		mem_wipe(out, sizeof(*out));
+}
+
 enum status hosted_read(struct hosted *out, const struct dir *folder, bool needs_password,
                         struct fault *fault)
 {
@@ -159,6 +171,8 @@ enum status hosted_read(struct hosted *out, const struct dir *folder, bool needs
 	address.s_addr = htonl(strtoul(rest, &rest, 10) != 0 ? INADDR_LOOPBACK :
 	                                                       own_address(out->first_port));
 	(void)inet_ntop(AF_INET, &address, out->node_host, sizeof(out->node_host));
+	if (needs_password)
+		read_bounce_key(&out->bounce_key, folder);
 	if (!needs_password || hosted_follow_account(out))
 		return ST_OK;
 	/* After an upgrade, the earlier release's supervisor runs until it is restarted. */
@@ -173,6 +187,7 @@ void hosted_free(struct hosted *h)
 	if (h->storage != NULL)
 		mem_wipe(h->storage, STORAGE_BYTES);
 	free(h->storage);
+	mem_wipe(&h->bounce_key, sizeof(h->bounce_key));
 	*h = (struct hosted){ .storage = NULL };
 }
 

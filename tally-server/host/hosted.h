@@ -10,6 +10,7 @@
 #define KALPIS_HOST_HOSTED_H
 
 #include "tally-server/host/base/layout.h"
+#include "tally-server/host/mail/bounce.h"
 #include "tally-server/host/mail/smtp.h"
 #include "tally-server/host/mail/throttle.h"
 
@@ -48,6 +49,7 @@ struct hosted {
 	const char *throttle_folder;      /* shared by all elections: see throttle_take */
 	bool has_backup;                  /* codes are sent only after a backup (backup.h) */
 	uint64_t account_version;         /* changes when the account is changed or repaired */
+	struct bounce_key bounce_key;     /* read with the password; election 0: there is none */
 	struct dir folder;                /* set by hosted_read; also has the list of partners */
 	char *storage;                    /* owns the strings after hosted_read */
 };

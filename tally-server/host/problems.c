@@ -99,6 +99,10 @@ static const struct {
 		WORDS("The server's backups are failing."),
 		WORDS("Run: sudo kalpis server backup"),
 		NULL },
+	[PROBLEM_BOUNCES] = { "bounces", "operator", FAILURE | WIDE | TRANSIENT,
+		WORDS("The server cannot check for emails that came back undelivered."),
+		WORDS("Check the mailbox. To change it, run: sudo kalpis server setup --bounces"),
+		NULL },
 	[PROBLEM_CERTIFICATE] = { "certificate", "operator", WIDE | TRANSIENT,
 		WORDS("A certificate of this server expires soon. After that, nobody can vote."),
 		WORDS("Renew it, and reload the web server. If Caddy should have renewed it, read its "

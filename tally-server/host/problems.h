@@ -28,6 +28,7 @@ enum problem_kind {
 	PROBLEM_CODES_HELD,     /* voting codes wait for a backup before they are sent */
 	PROBLEM_DISK,           /* the disk is almost full */
 	PROBLEM_BACKUP,         /* backups are failing */
+	PROBLEM_BOUNCES,        /* the mailbox for bounces cannot be read */
 	PROBLEM_CERTIFICATE,    /* a TLS certificate expires soon; only the operator is told */
 	PROBLEM_MAIL_LIMIT,     /* the sending limit has been reached */
 	PROBLEM_PARTNER,        /* one of the election's servers needs attention */

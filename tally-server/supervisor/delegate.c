@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "tally-server/host/api_request.h"
 #include "tally-server/host/hosted.h"
+#include "tally-server/supervisor/bounces/reports.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/copies/count_hold.h"
 #include "tally-server/supervisor/counts.h"
@@ -88,6 +89,8 @@ static unsigned int ask(struct call *c, const struct record *r, struct delegate_
 	                   "members_max", (json_int_t)c->settings.members_max);
 	(void)json_object_set_new(e.head, "operator", json_string(c->settings.operator_name));
 	(void)json_object_set_new(e.head, "role", json_string(c->is_teller ? "teller" : "organiser"));
+	(void)json_object_set_new(e.head, "sees_bounces",
+	                          json_boolean(c->settings.bounces.server[0] != '\0'));
 	(void)json_object_set(e.head, "lookup", c->lookup);   /* does nothing with NULL */
 	st = exchange(&c->response, &e, &p);
 	json_decref(e.head);
@@ -150,6 +153,7 @@ pid_t delegate_start_service(const struct settings *s, const struct dir *run,
 	    (!s->is_local && s->checks_address &&
 	     dir_put(&p.hosted, NULL, HOSTED_UNREACHED, "%s", "") != ST_OK))
 		return 0;
+	reports_share_key(&s->home, r->id);
 	return child_start(&(struct child){
 		.argv = ARGV("kalpis-host", r->kind->command, "--home", p.home.path, "--hosted",
 		             p.hosted.path, r->kind->action),

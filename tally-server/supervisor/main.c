@@ -80,6 +80,8 @@ static const struct cli_option SETUP[] = {
 	  "take the settings from a file like server.ini, and ask nothing", 0, 0, false },
 	{ "proxy", 0, CLI_TEXT, &commands_options.proxy, "KIND",
 	  "run behind this reverse proxy: nginx, apache, traefik, caddy or none", 0, 0, false },
+	{ "bounces", 0, CLI_FLAG, &commands_options.bounces, NULL,
+	  "only set up and test the reading of bounced mail", 0, 0, false },
 	HOME_OPTION,
 	{ 0 }
 };
@@ -222,6 +224,8 @@ static const struct cli_command COMMANDS[] = {
 	  commands_recover },
 	{ "move", "stop this server for good, and make its last backup",
 	  "Then run `kalpis server restore` on the new machine.", STATUS, NULL, commands_move },
+	{ "bounce", "take a bounced mail on standard input, from a local mail server", NULL, STATUS,
+	  NULL, commands_bounce },
 	{ "serve", "run the server", "SIGTERM stops it and all elections; they continue when it is "
 	  "started again.", SERVE, NULL, run_serve },
 	{ "web", "run only the console and the gateways", NULL, SERVE + 1, NULL, run_web },

@@ -14,6 +14,7 @@
 #include "tally-server/host/lost_time.h"
 #include "tally-server/supervisor/address_probe.h"
 #include "tally-server/supervisor/alerts.h"
+#include "tally-server/supervisor/bounces/mailbox.h"
 #include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/parts.h"
@@ -65,6 +66,7 @@ struct monitor {
 	uint64_t latest;                 /* the greatest value of `now` */
 	uint64_t recovered_ms;           /* when services should have recovered from a full disk */
 	uint64_t address_told;           /* when the operator last heard of an unreachable election */
+	struct mailbox_watch bounces;
 	pid_t mail_probe;
 	uint64_t mail_probed, mail_repaired, account_version;
 	struct fault mail, *mail_outcome;   /* the latter is shared with the probe's process */
@@ -546,6 +548,7 @@ static void pass(struct monitor *m, const struct dir *home, bool has_clock_jumpe
 	check_certificates(m, &found);
 	check_clock(m, &found, has_clock_jumped);
 	check_mail(m, &found);
+	mailbox_watch(&m->bounces, &found, m->s, json_array_size(m->rows) > 0);
 	problems_update(&m->server, &found, m->now);
 	all = problems_lasting(&m->server, m->now);
 	mail_until_ms = clock_mono_ms() + PASS_MS;

@@ -110,8 +110,9 @@ static void put_problems(FILE *f, const struct dir *home)
 
 	put_metric(f, "problem_since_seconds", "gauge", "When a problem began; 0 if there is none.");
 	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
-		(void)fprintf(f, "kalpis_server_problem_since_seconds{code=\"%s\",actor=\"%s\"} %llu\n",
-		              problem_name(k), problem_actor(k), 60ULL * list.of[k].since);
+		if (k != PROBLEM_BOUNCES || list.of[k].since != 0)   /* that feature is optional */
+			(void)fprintf(f, "kalpis_server_problem_since_seconds{code=\"%s\",actor=\"%s\"} %llu\n",
+			              problem_name(k), problem_actor(k), 60ULL * list.of[k].since);
 }
 
 static enum status write_metrics(const struct supervisor *s, const struct dir *folder,

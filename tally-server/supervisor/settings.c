@@ -4,6 +4,7 @@
 #include "tally-server/supervisor/settings.h"
 
 #include "common/base/address_filter.h"
+#include "common/base/punycode.h"
 #include "common/text/hex.h"
 #include "tally-server/host/backup/offsite.h"
 #include "tally-server/host/partners/partner_list.h"
@@ -63,6 +64,15 @@ const struct conf_key SETTINGS_KEYS[] = {
 	{ "proxy", "certificate", CONF_TEXT, "", 0, LIMIT_TEXT_BYTES,
 	  "the proxy's file with a certificate for *.DOMAIN" },
 	{ "proxy", "key", CONF_TEXT, "", 0, LIMIT_TEXT_BYTES, "its key, if that is in another file" },
+	{ "bounces", "server", CONF_TEXT, "", 0, 200,
+	  "the IMAP server, or SERVER:PORT; local: a mail server runs `kalpis server bounce`" },
+	{ "bounces", "user", CONF_FREE_TEXT, "", 0, LIMIT_TEXT_BYTES, "the login; empty: as for mail" },
+	{ "bounces", "password", CONF_FREE_TEXT, "", 0, LIMIT_TEXT_BYTES, "that user's password" },
+	{ "bounces", "folder", CONF_TEXT, "INBOX", 1, 100, "the folder in which bounces arrive" },
+	{ "bounces", "address", CONF_TEXT, "", 0, MAIL_ADDRESS_BYTES - 1,
+	  "where bounces go; empty: to the sender" },
+	{ "bounces", "test_address", CONF_TEXT, "nobody@kalpis.invalid", 0, MAIL_ADDRESS_BYTES - 1,
+	  "the setup mails it to cause a bounce; empty: no test" },
 	{ NULL, NULL, CONF_TEXT, NULL, 0, 0, NULL }
 };
 
@@ -167,6 +177,30 @@ static enum status check(struct settings *s, struct fault *fault)
 	return check_domain(s, fault);
 }
 
+static enum status take_bounces(struct settings *s, struct fault *fault)
+{
+	const struct conf *c = &s->conf;
+	const char *login = conf_text(c, "bounces", "user")[0] != '\0' ? "bounces" : "mail";
+	const char *server = conf_text(c, "bounces", "server");
+	const char *to = conf_text(c, "bounces", "address");
+	char address[MAIL_ADDRESS_BYTES];
+
+	s->bounces = (struct imap_account){ server, conf_text(c, login, "user"),
+	                                    conf_text(c, login, "password"),
+	                                    conf_text(c, "bounces", "folder") };
+	s->has_mailbox = server[0] != '\0' && strcmp(server, "local") != 0;
+	s->mail.return_path = server[0] != '\0' ? to : "";
+	if (server[strspn(server, SETTINGS_HOST_CHARACTERS ":")] != '\0')
+		return refuse(s, "bounces", "server", FAULT_TEXT("give a name in lower case, like "
+		              "imap.example.org or imap.example.org:143"), fault);
+	if (!punycode_is_ascii(s->bounces.folder) || strpbrk(s->bounces.folder, "\"\\") != NULL)
+		return refuse(s, "bounces", "folder", FAULT_TEXT("use a folder whose name has no accents, "
+		              "quotation marks or backslashes"), fault);
+	if (to[0] != '\0' && (!mail_any_address(address, to) || strcmp(address, to) != 0))
+		return refuse(s, "bounces", "address", FAULT_TEXT("this is not an email address"), fault);
+	return ST_OK;
+}
+
 static enum status take_values(struct settings *s, struct fault *fault)
 {
 	const struct conf *c = &s->conf;
@@ -184,7 +218,7 @@ static enum status take_values(struct settings *s, struct fault *fault)
 	s->mail = (struct smtp_account){ conf_text(c, "mail", "server"), conf_text(c, "mail", "user"),
 	                                 conf_text(c, "mail", "password"), s->console,
 	                                 (unsigned int)conf_number(c, "mail", "connections"),
-	                                 s->mail_folder.path };
+	                                 s->mail_folder.path, NULL };
 	s->mail_limits = (struct throttle_limits){ conf_number(c, "mail", "per_minute"),
 	                                           conf_number(c, "mail", "per_hour"),
 	                                           conf_number(c, "mail", "per_day") };
@@ -197,7 +231,8 @@ static enum status take_values(struct settings *s, struct fault *fault)
 	s->last_port = (unsigned int)conf_number(c, "ports", "last");
 	s->running_partner_max = conf_number(c, "partners", "running_each");
 	s->exceptions = conf_text(c, "partners", "exceptions");
-	return proxy_settings_take(&s->proxy, c, fault) == ST_OK ? check(s, fault) : ST_CONFIG;
+	return proxy_settings_take(&s->proxy, c, fault) == ST_OK && take_bounces(s, fault) == ST_OK ?
+	       check(s, fault) : ST_CONFIG;
 }
 
 enum status settings_read(struct settings *s, const char *home, struct fault *fault)

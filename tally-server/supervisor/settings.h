@@ -12,6 +12,7 @@
 #include "tally-server/host/base/dir.h"
 #include "tally-server/host/mail/smtp.h"
 #include "tally-server/host/mail/throttle.h"
+#include "tally-server/supervisor/bounces/imap.h"
 #include "tally-server/supervisor/proxy_settings.h"
 
 #define SETTINGS_OWN_RUN "run"   /* with --home: the subfolder that replaces SETTINGS_RUN */
@@ -46,6 +47,8 @@ struct settings {
 	struct smtp_account mail;
 	struct throttle_limits mail_limits;
 	struct dir mail_folder;           /* for mail.lock_folder */
+	struct imap_account bounces;      /* server "": off; "local": they come on standard input */
+	bool has_mailbox;                 /* it is neither of those */
 	bool checks_address;              /* false: the server cannot reach its public addresses */
 	const char *backup;               /* where backups go; "": there are none */
 	bool has_backup_key;

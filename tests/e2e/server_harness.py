@@ -33,9 +33,9 @@ import ports
 import server_users
 
 PROGRAMS = ["kalpis-server", "kalpis-console", "kalpis-host", "voter-gateway", "voter-observer",
-            "kalpis-signin", "tally-server", "tally-signer", "tally-officer", "tally-trustee"]
-if not os.path.exists(os.path.join(BUILD, "cheap", "kalpis-signin")):   # it is optional
-    PROGRAMS.remove("kalpis-signin")
+            "tally-server", "tally-signer", "tally-officer", "tally-trustee"]
+PROGRAMS += [optional for optional in ("kalpis-signin", "kalpis-bounce")
+             if os.path.exists(os.path.join(BUILD, "cheap", optional))]
 LEASE_PORTS, PATIENCE_S = 224, 300
 STATE_FILES = ["private/status.json", "outcome.json", "chair/view"]
 UNCHANGED_S = 1.5

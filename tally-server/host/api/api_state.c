@@ -15,6 +15,7 @@
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/online/joint/awaited.h"
+#include "tally-server/host/online/mail/bounces.h"
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/members/sign_in.h"
 
@@ -242,6 +243,7 @@ static json_t *state_of(const struct api *a, const json_t *status)
 
 	copy_keys(state, status, ARGV("fingerprint", "threshold", "withdrawn", "servers",
 	                              "corrections", "schedule"));
+	copy_keys(state, a->request.head, ARGV("sees_bounces"));
 	put_fingerprint_words(state);
 	api_put(state, "replacements_left", api_integer(api_number(status, "replacements_left")));
 	put_trustees(state, status);
@@ -378,13 +380,16 @@ static json_t *member_of(const struct api *a, const struct delivery *d, size_t i
 {
 	const struct member *who = &d->members.at[i];
 	struct queue_failure failure = { .tries = 0 };
+	const bool has_bounced = d->state[i] == DELIVERY_REFUSED &&
+	                         bounces_explain(failure.reason, &a->o->dir, i + 1, a->language);
 
-	if (d->state[i] == DELIVERY_REFUSED)
+	if (d->state[i] == DELIVERY_REFUSED && !has_bounced)
 		queue_failure_get(&failure, &a->o->dir, FORMAT("code-%zu", i + 1));
-	return json_pack("{so so so so ss so* so* so*}", "member", api_integer(i + 1), "name",
+	return json_pack("{so so so so ss so* so* so* so*}", "member", api_integer(i + 1), "name",
 	                 api_string(who->name), "address", api_string(who->address), "label",
 	                 api_string(who->label), "delivery", delivery_state_name(d->state[i]), "reason",
-	                 failure.tries > 0 ? api_string(failure.reason) : NULL, "identifier",
+	                 failure.tries > 0 || has_bounced ? api_string(failure.reason) : NULL,
+	                 "has_bounced", has_bounced ? json_true() : NULL, "identifier",
 	                 members_signs_in(who) ? api_string(who->identifier) : NULL, "postal",
 	                 who->postal[0] != '\0' ? api_string(who->postal) : NULL);
 }

@@ -155,6 +155,8 @@ static void hash_settings(uint8_t out[static HASH256_BYTES], const struct sender
 	hash_field_text(&h, settings->account.origin);
 	hash_field_text(&h, FORMAT("%u", settings->account.connections));
 	hash_field_text(&h, settings->sendmail);
+	if (settings->account.return_path != NULL)
+		hash_field_text(&h, settings->account.return_path);
 	hash256_final(&h, out);
 }
 

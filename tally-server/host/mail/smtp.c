@@ -32,6 +32,7 @@ struct smtp {
 	bool has_utf8;                   /* the server offers SMTPUTF8 */
 	unsigned int connections;
 	const char *lock_folder;
+	char return_path[MAIL_ADDRESS_BYTES];
 
 	/* The message in progress. */
 	const struct mail_envelope *e;
@@ -150,6 +151,8 @@ static bool configure(struct smtp *s, const struct smtp_account *a)
 
 	s->connections = a->connections;
 	s->lock_folder = a->lock_folder;
+	if (a->return_path != NULL)
+		(void)snprintf(s->return_path, sizeof(s->return_path), "%s", a->return_path);
 	make_url(url, a);
 	return curl.easy_setopt(c, CURLOPT_URL, url) == CURLE_OK &&
 	       curl.easy_setopt(c, CURLOPT_PROXY, "") == CURLE_OK &&
@@ -247,9 +250,10 @@ static CURLcode perform_in_turn(struct smtp *s)
 static CURLcode perform(struct smtp *s)
 {
 	struct curl_slist *to = curl.slist_append(NULL, s->e->to);
+	const char *from = s->return_path[0] != '\0' ? s->return_path : s->e->from;
 	CURLcode code = CURLE_OUT_OF_MEMORY;
 
-	if (to != NULL && curl.easy_setopt(s->curl, CURLOPT_MAIL_FROM, s->e->from) == CURLE_OK &&
+	if (to != NULL && curl.easy_setopt(s->curl, CURLOPT_MAIL_FROM, from) == CURLE_OK &&
 	    curl.easy_setopt(s->curl, CURLOPT_MAIL_RCPT, to) == CURLE_OK)
 		code = perform_in_turn(s);
 	(void)curl.easy_setopt(s->curl, CURLOPT_MAIL_RCPT, NULL);

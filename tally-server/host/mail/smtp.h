@@ -29,6 +29,7 @@ struct smtp_account {
 	const char *origin;               /* "https://vote.example.org"; EHLO uses its host */
 	unsigned int connections;         /* the most at once, among all processes; 0: no limit */
 	const char *lock_folder;          /* with a limit: has a lock file for each connection */
+	const char *return_path;          /* where bounces go; NULL or "": to the sender */
 };
 
 struct smtp;

@@ -250,7 +250,7 @@ static void put_headers(struct writer *w, const struct mail_message *message)
 	wire_address(to, message->to);
 	put_from(w, message->from, message->sender_name, from);
 	(void)snprintf(text, sizeof(text), "To: %s\nDate: %s\nMessage-ID: <%s%s>\nSubject: ", to, date,
-	               id, from + strcspn(from, "@"));
+	               message->id != NULL ? message->id : id, from + strcspn(from, "@"));
 	put(w, text);
 	if (message->kind == MAIL_NOTICE || message->reminder != NULL)
 		(void)snprintf(text, sizeof(text), "%.*s", (int)text_fit(message->subject,
@@ -262,6 +262,11 @@ static void put_headers(struct writer *w, const struct mail_message *message)
 	(void)snprintf(text, sizeof(text), "Reply-To: %s\n", to);
 	if (to[0] != '\0')
 		put(w, text);
+	if (message->id != NULL) {   /* some providers replace the Message-ID */
+		put(w, "X-Kalpis-Id: ");
+		put(w, message->id);
+		put(w, "\n");
+	}
 	put(w, "Auto-Submitted: auto-generated\nMIME-Version: 1.0\n");
 }
 

@@ -34,6 +34,7 @@ struct mail_message {
 	const char *from;                   /* as for mail_any_address; a display name is kept */
 	const char *to;                     /* a bare address; NULL in a preview */
 	const char *sender_name;            /* replaces the display name, unless NULL or "" */
+	const char *id;                     /* by which a bounce names the message, or NULL */
 	const char *reply_to;               /* a bare address, or NULL */
 	const char *origin;                 /* the election's address; NULL: there is no HTML part */
 	const char *language, *button;      /* of a MAIL_NOTICE's HTML part; button may be NULL */

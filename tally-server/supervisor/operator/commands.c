@@ -1,6 +1,6 @@
 /*
  * commands.c: the operator's commands of kalpis-server: setup, restore, recover, move, backup,
- * token, status, proxy, approve, partner, block and election.
+ * token, status, proxy, approve, partner, block, election and bounce.
  */
 #include "tally-server/supervisor/operator/commands.h"
 
@@ -12,6 +12,7 @@
 #include "tally-server/host/system/home.h"
 #include "tally-server/host/system/prompts.h"
 #include "tally-server/supervisor/api/tokens.h"
+#include "tally-server/supervisor/bounces/reports.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/copies/moving.h"
 #include "tally-server/supervisor/copies/recovery.h"
@@ -89,12 +90,36 @@ static int misuse(const char *what)
 
 /* --- setup and restore ------------------------------------------------------------------------ */
 
+static enum status ask_bounces(const struct settings *s, struct fault *fault)
+{
+	return questions_ask_bounces(&s->home, fault);
+}
+
+/* After any failure the mail server must keep the message, and try again. */
+int commands_bounce(void)
+{
+	struct fault fault = { 0 };
+	struct dir home;
+	const enum status st = open_home(&home, false, &fault);
+
+	home_drop_root();
+	if (st == ST_OK && reports_take_input(&home, &fault) == ST_OK)
+		return CLI_YES;
+	(void)cli_fault(&fault);
+	return CLI_TEMPORARY;
+}
+
 int commands_setup(void)
 {
 	struct fault fault = { 0 };
 	struct dir home;
 	const struct questions_request request = { &home, opt->home == NULL, opt->config, opt->proxy };
 
+	if (opt->bounces && (opt->config != NULL || opt->proxy != NULL || !talk_is_terminal()))
+		return misuse(FAULT_TEXT("use --bounces alone and in a terminal, or give --config a file "
+		                         "with the section [bounces]"));
+	if (opt->bounces)
+		return with_settings(ask_bounces);
 	if (opt->proxy != NULL && proxy_settings_kind(opt->proxy) == PROXY_KINDS)
 		return misuse(FAULT_TEXT("give one of these: nginx, apache, traefik, caddy, none"));
 	if (open_home(&home, true, &fault) != ST_OK)

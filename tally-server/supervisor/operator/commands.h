@@ -19,12 +19,13 @@ struct commands_options {
 	const char *proxy;
 	uint64_t days, port;     /* a token's lifetime; the backup server's SSH port */
 	bool watch, yes, no, list, database, lift;   /* watch: keep making backups; lift: unblock */
-	bool undo, check, overrule, new_key;
+	bool undo, check, overrule, new_key, bounces;
 };
 extern struct commands_options commands_options;
 
 /* Each returns an exit code. */
 int commands_setup(void);
+int commands_bounce(void);
 int commands_proxy(void);
 int commands_token(void);
 int commands_status(void);

@@ -12,6 +12,7 @@
 #include "tally-server/host/mail/test_mail.h"
 #include "tally-server/host/system/home.h"
 #include "tally-server/host/system/prompts.h"
+#include "tally-server/supervisor/bounces/trial.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/backups.h"
 #include "tally-server/supervisor/operator/notice.h"
@@ -25,7 +26,9 @@
 
 enum step {
 	DOMAIN, PROXY, UPSTREAM, TRUSTED, PROXY_CERTIFICATE, PROXY_KEY, CERTIFICATE, OPERATOR,
-	ORGANISERS, FROM, SERVER, USER, PASSWORD, PER_HOUR, PER_DAY, CONTACT, BACKUP_PORT, BACKUP, STEPS
+	ORGANISERS, FROM, SERVER, USER, PASSWORD, PER_HOUR, PER_DAY, CONTACT, BACKUP_PORT, BACKUP,
+	/* Scripts answer the questions above in order, so these are asked only with --bounces. */
+	BOUNCE_SERVER, BOUNCE_USER, BOUNCE_PASSWORD, BOUNCE_ADDRESS, BOUNCE_TEST, STEPS
 };
 enum { KEY_TEXT = 2 * SEALED_FILE_KEY_BYTES + 1 };
 
@@ -58,6 +61,14 @@ static const struct {
 	[CONTACT] = { "server", "contact", WORDS("Your own email address"), NULL },
 	[BACKUP_PORT] = { "backup", "port", WORDS("SSH port of the backup server"), NULL },
 	[BACKUP] = { "backup", "target", WORDS("Where do backups go?"), NULL },
+	[BOUNCE_SERVER] = { "bounces", "server", WORDS("IMAP server, with :PORT unless that is 993"),
+	                    "" },
+	[BOUNCE_USER] = { "bounces", "user", WORDS("User name, if it is not the one for sending"), "" },
+	[BOUNCE_PASSWORD] = { "bounces", "password", WORDS("Password at the IMAP server"), "" },
+	[BOUNCE_ADDRESS] = { "bounces", "address", WORDS("Address for bounces, if it is not the "
+	                                                 "sender's"), "" },
+	[BOUNCE_TEST] = { "bounces", "test_address", WORDS("An address that does not exist, for a "
+	                                                   "test"), "" },
 };
 
 /* Placeholder settings, which keep the file valid until the required answers have been given.
@@ -103,6 +114,10 @@ static void put_file(FILE *f, const struct settings *s, size_t changed, const ch
 		const char *quote = k->kind == CONF_NUMBER ? "" : strchr(value, '"') == NULL ? "\"" :
 		                    strchr(value, '\'') == NULL ? "'" : "";
 
+		/* Earlier releases refuse this section, so it is written only if it is used. */
+		if (strcmp(k->section, "bounces") == 0 && s->bounces.server[0] == '\0' &&
+		    changed != index_of("bounces", "server"))
+			continue;
 		if (i == 0 || strcmp(k->section, k[-1].section) != 0)
 			(void)fprintf(f, "\n[%s]\n", k->section);
 		(void)fprintf(f, "# %s\n%s = %s%s%s\n", k->help, k->name, quote, value, quote);
@@ -273,6 +288,10 @@ static void introduce(const struct setup *u, enum step step)
 		mail_provider_advise(provider_of(u));
 	if (step == BACKUP && offsite_ssh_key(&u->work, key, NULL) == ST_OK)
 		prompts_advise_backup(key);
+	if (step == BOUNCE_SERVER)
+		talk_say(TALK_PLAIN, "Kalpis looks in a mailbox for bounces of its own messages, and "
+		         "deletes them. Other mail stays as it is. Type local if a mail server on this "
+		         "machine passes them to `kalpis server bounce` instead.");
 }
 
 /* Sets the limits of the mail provider, and the defaults where it has none. */
@@ -322,22 +341,22 @@ static enum status ask(struct setup *u, enum step step, struct fault *fault)
 	const char *question = talk_word(ASKED[step].text), *empty = ASKED[step].empty;
 	const char *earlier = u->is_given[step] || empty != NULL ? value_of(u, step) : "";
 	char prompt[2 * TALK_LINE], line[TALK_LINE], suggested[TALK_LINE];
+	const bool is_secret = step == PASSWORD || step == BOUNCE_PASSWORD;
 	const char *shown = suggest_file(suggested, u, step)[0] != '\0' ? suggested :
-	                    earlier[0] == '\0' ? NULL : step == PASSWORD ? talk_word("the same") :
+	                    earlier[0] == '\0' ? NULL : is_secret ? talk_word("the same") :
 	                    strcmp(earlier, "0") == 0 ? talk_word("no limit") : earlier;
 	const struct mail_provider *provider = provider_of(u);
 	enum status st = ST_OK;
 
 	introduce(u, step);
-	if (empty != NULL && step != PASSWORD && strcmp(earlier, empty) != 0)
+	if (empty != NULL && !is_secret && strcmp(earlier, empty) != 0)
 		talk_say(TALK_PLAIN, "To remove your earlier answer, type -");
 	if (shown == NULL)
 		(void)snprintf(prompt, sizeof(prompt), "%s", question);
 	else
 		(void)snprintf(prompt, sizeof(prompt), talk_word("%s (Enter: %s)"), question, shown);
 	do
-		if ((step == PASSWORD ? prompts_ask_hidden(line, prompt) : talk_ask(line, "%s", prompt)) !=
-		    ST_OK)
+		if ((is_secret ? prompts_ask_hidden(line, prompt) : talk_ask(line, "%s", prompt)) != ST_OK)
 			return ST_DENIED;
 	while (line[0] == '\0' && shown == NULL && empty == NULL);
 	if (line[0] == '\0')
@@ -397,6 +416,8 @@ static enum status test_answer(struct setup *u, enum step step, const char *doma
 		return site_check_proxy_tls(&u->s, u->is_installed, fault);
 	if (step == CERTIFICATE && u->is_installed)
 		return site_check_certificate(&u->s, fault);
+	if (step == BOUNCE_TEST)
+		return trial_run(&u->s, fault);
 	return step == CONTACT ? test_mail(u, fault) : step == BACKUP ? test_backup(u, fault) : ST_OK;
 }
 
@@ -413,14 +434,19 @@ static bool is_relevant(const struct setup *u, enum step step)
 		return proxy->kind != PROXY_NONE;
 	if (step == CERTIFICATE)
 		return proxy->kind == PROXY_NONE && !site_is_under_localhost(&u->s);
+	if (step == BOUNCE_USER || step == BOUNCE_PASSWORD)
+		return u->s.has_mailbox && (step == BOUNCE_USER || value_of(u, BOUNCE_USER)[0] != '\0');
+	if (step == BOUNCE_ADDRESS || step == BOUNCE_TEST)
+		return u->s.bounces.server[0] != '\0';
 	return step != BACKUP_PORT;
 }
 
 /* Asks the setup's questions, and repeats those whose answer fails its test. The backup server's
  * SSH port is asked for only after the backup test has timed out. */
-static enum status ask_all(struct setup *u, const char *domain, struct fault *fault)
+static enum status ask_all(struct setup *u, enum step first, enum step last, const char *domain,
+                           struct fault *fault)
 {
-	for (enum step step = DOMAIN; step < STEPS;) {
+	for (enum step step = first; step <= last;) {
 		const bool is_skipped = step == PASSWORD && u->s.mail.user[0] == '\0';
 		enum status st = is_skipped ? set(u, index_of("mail", "password"), "", fault) :
 		                              ask(u, step, fault);
@@ -442,6 +468,8 @@ static enum status ask_all(struct setup *u, const char *domain, struct fault *fa
 			step = FROM;
 		else if (is_tested && step == PROXY_KEY)
 			step = PROXY_CERTIFICATE;
+		else if (is_tested && step == BOUNCE_TEST)
+			step = BOUNCE_SERVER;
 		else if (step == BACKUP && st == ST_TIMEOUT)
 			step = BACKUP_PORT;
 	}
@@ -487,7 +515,7 @@ static enum status take_file(struct setup *u, const char *path, const char *doma
 	    (st = take_proxy_option(u, fault)) != ST_OK ||
 	    (st = test_domain(u, domain, fault)) != ST_OK || (st = test_ports(u, fault)) != ST_OK ||
 	    (st = site_check_proxy_tls(&u->s, u->is_installed, fault)) != ST_OK ||
-	    (st = test_mail(u, fault)) != ST_OK)
+	    (st = test_mail(u, fault)) != ST_OK || (st = trial_run(&u->s, fault)) != ST_OK)
 		return st;
 	return test_backup(u, fault);
 }
@@ -519,7 +547,8 @@ static enum status set_up(struct setup *u, const char *path, bool *has_new_key, 
 	for (enum step step = DOMAIN; step < STEPS; step++)
 		u->is_given[step] = !is_new || step == BACKUP_PORT || step == UPSTREAM;
 	(void)snprintf(domain, sizeof(domain), "%s", is_new ? "" : u->s.domain);
-	st = u->is_asking ? ask_all(u, domain, fault) : take_file(u, path, domain, fault);
+	st = u->is_asking ? ask_all(u, DOMAIN, BACKUP, domain, fault) :
+	                    take_file(u, path, domain, fault);
 	*has_new_key = st == ST_OK && u->s.backup[0] != '\0' && !u->s.has_backup_key;
 	if (*has_new_key)
 		st = make_recovery_key(u, fault);
@@ -533,6 +562,20 @@ enum status questions_answer(const struct questions_request *request, bool *has_
 	                   .is_asking = request->path == NULL, .proxy = request->proxy };
 	const enum status st = set_up(&u, request->path, has_new_key, fault);
 
+	settings_release(&u.s);
+	return st;
+}
+
+enum status questions_ask_bounces(const struct dir *home, struct fault *fault)
+{
+	struct setup u = { .home = *home, .is_asking = true };
+	enum status st = read_file(&u, dir_path(home, SETTINGS_FILE).text, false, fault);
+
+	if (st == ST_OK &&
+	    (st = save(&u, ask_all(&u, BOUNCE_SERVER, BOUNCE_TEST, "", fault), fault)) == ST_OK) {
+		talk_say(TALK_OK, "The settings are saved.");
+		trial_offer(&u.s);
+	}
 	settings_release(&u.s);
 	return st;
 }

@@ -19,6 +19,8 @@ struct questions_request {
 MUST_USE enum status questions_answer(const struct questions_request *request, bool *has_new_key,
                                       struct fault *fault);
 bool questions_has_elections(const struct dir *home);
+/* Asks only for the settings under [bounces], and tests them. */
+MUST_USE enum status questions_ask_bounces(const struct dir *home, struct fault *fault);
 /* Changes only the recovery key. At a terminal, the operator must type the new one back. */
 MUST_USE enum status questions_replace_key(const struct dir *home, struct fault *fault);
 

@@ -8,6 +8,7 @@
 #include "common/desk/talk.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/system/home.h"
+#include "tally-server/supervisor/bounces/trial.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/operator/proxy_install.h"
@@ -143,6 +144,8 @@ static enum status start(struct job *j, struct fault *fault)
 		st = start_installed(j, fault);
 	else if (st == ST_OK && (st = site_write(&j->s, fault)) == ST_OK)
 		explain_start(&j->s);
+	if (st == ST_OK && !j->is_restore)
+		trial_offer(&j->s);
 	if (st == ST_OK)
 		talk_say(TALK_NEXT, "Organisers log in at %s", j->s.console);
 	else if (j->must_keep && st != ST_CONFIG)

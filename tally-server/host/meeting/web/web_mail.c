@@ -9,10 +9,12 @@
 #include "crypto/mem.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/hosted.h"
+#include "tally-server/host/mail/bounce_inbox.h"
 #include "tally-server/host/meeting/round/cards.h"
 #include "tally-server/host/meeting/round/phones.h"
 #include "tally-server/host/meeting/round/trustees.h"
 #include "tally-server/host/meeting/web/web_folder.h"
+#include "tally-server/host/problems.h"
 
 #include <string.h>
 
@@ -61,6 +63,23 @@ enum status web_mail_again(struct web_chair *c, unsigned int card, struct fault 
 	return save(c, fault);
 }
 
+/* The facts by which a bounce is matched to a member's present card. */
+static struct bounce_id identify(const struct web_mail *m, const struct meeting *h,
+                                 unsigned int card)
+{
+	const struct bounce_key *key = &h->hosted->bounce_key;
+	struct bounce_id id = { .topic = BOUNCE_OF_INVITATION, .member = card + 1,
+	                        .recipient = bounce_digest(key, address_of(m, card)),
+	                        .sent_s = (uint32_t)clock_unix_s() };
+	char code[CREDENTIAL_CODE_TEXT];
+	struct fault ignored;   /* without its card, no bounce matches */
+
+	if (meeting_read_card_code(code, h, card, &ignored) == ST_OK)
+		id.card = bounce_digest(key, code);
+	mem_wipe(code, sizeof(code));
+	return id;
+}
+
 static enum status submit(struct web_mail *m, const struct meeting *h, const char *to,
                           const char *subject, const char *text, struct fault *fault)
 {
@@ -69,9 +88,16 @@ static enum status submit(struct web_mail *m, const struct meeting *h, const cha
 	struct mail_message message = { .kind = MAIL_NOTICE, .from = h->hosted->from, .to = to,
 	                                .subject = subject, .text = text, .unix_s = clock_unix_s() };
 	struct mail_envelope *e = NULL;
+	char id[BOUNCE_ID_TEXT];
 	struct dir shared;
 	enum status st;
 
+	if (m->card < MEETING_MEMBERS && h->hosted->bounce_key.election != 0) {
+		const struct bounce_id facts = identify(m, h, m->card);
+
+		bounce_id_make(id, &h->hosted->bounce_key, &facts);
+		message.id = id;
+	}
 	if (m->card < MEETING_MEMBERS) {
 		message.sender_name = message.organisation = h->title;
 		message.heading = talk_word("Your voting card");
@@ -145,9 +171,10 @@ static enum status ask_operator(struct web_mail *m, const struct meeting *h, str
 static enum status send_next(struct web_mail *m, struct web_chair *c, struct fault *fault)
 {
 	const uint64_t now_s = clock_unix_s();
+	const struct dir work = dir_child(&c->h->dir.home, LAYOUT_WORK);
 	enum status st = ask_operator(m, c->h, fault);
 
-	if (dir_has(&c->h->hosted->folder, HOSTED_UNREACHED))
+	if (dir_has(&c->h->hosted->folder, HOSTED_UNREACHED) || bounce_inbox_is_paused(&work))
 		return st;
 	for (unsigned int i = 1; i <= MEETING_MEMBERS && st == ST_NOT_FOUND; i++) {
 		const unsigned int card = m->card == MEETING_MEMBERS ? i - 1 :
@@ -198,6 +225,49 @@ static void take_result(struct web_mail *m, struct web_chair *c, enum smtp_verdi
 	}
 }
 
+struct mailing {
+	struct web_mail *m;
+	struct web_chair *c;
+};
+
+/* A meeting keeps its codes, so after the sender's fault the same link is sent again. */
+static enum status take_bounce(void *context, const struct bounce *b, const struct bounce_id *id,
+                               struct fault *fault)
+{
+	const struct mailing *to = context;
+	const unsigned int card = id->member - 1;
+
+	if (card >= MEETING_MEMBERS || to->c->mailed[card] != SENT ||
+	    id->card != identify(to->m, to->c->h, card).card)
+		return ST_OK;
+	to->c->mailed[card] = REFUSED;
+	if (bounce_blames_sender(b) && to->m->bounces[card] < BOUNCE_RETRIES_MAX) {
+		to->c->mailed[card] = WAITING;
+		to->m->retry[card].due_s = 60 * bounce_inbox_retry_time(to->m->bounces[card]++, 0);
+	}
+	return save(to->c, fault);
+}
+
+/* The monitor mails the saved problem to the operator. */
+static void read_bounces(struct web_mail *m, struct web_chair *c)
+{
+	const struct dir work = dir_child(&c->h->dir.home, LAYOUT_WORK);
+	const struct hosted *hosted = c->h->hosted;
+	struct problems saved = { 0 };
+	struct fault cause;
+
+	if (hosted->bounce_key.election == 0 || bounce_inbox_read(&(struct bounce_inbox){
+			&work, &hosted->bounce_key, hosted->account_version, 0, take_bounce,
+			&(struct mailing){ m, c } }, &cause) != ST_OK)
+		return;   /* the reports stay for the next step */
+	if (bounce_inbox_check_pause(&work, &cause) == ST_OK) {
+		(void)dir_remove(&work, PROBLEMS_FILE);
+	} else if (!dir_has(&work, PROBLEMS_FILE)) {
+		problems_add(&saved, PROBLEM_MAIL, &cause);
+		problems_save(&saved, &work);
+	}
+}
+
 bool web_mail_step(struct web_mail *m, struct web_chair *c)
 {
 	struct smtp_result result;
@@ -213,6 +283,8 @@ bool web_mail_step(struct web_mail *m, struct web_chair *c)
 		m->failures = 0;
 		m->paused_until_s = 0;
 	}
+	if (c->h->has_cards)
+		read_bounces(m, c);
 	if (!c->h->has_cards || clock_unix_s() < m->paused_until_s)
 		return false;
 	if ((st = send_next(m, c, &ignored)) != ST_OK && st != ST_NOT_FOUND && st != ST_FORMAT)

@@ -20,6 +20,7 @@ struct web_mail {
 		unsigned int deferrals;         /* in a row */
 		uint64_t due_s;
 	} retry[MEETING_MEMBERS + 1];       /* indexed like `card` */
+	uint8_t bounces[MEETING_MEMBERS];   /* how often a card's email came back */
 	char asked[16];                     /* id of the last trustee question mailed to the operator */
 };
 

@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
+#include "tally-server/host/mail/bounce_inbox.h"
 
 #include <string.h>
 
@@ -61,7 +62,7 @@ static bool is_paused(const struct online *o)
 	struct throttle t;
 
 	throttle_load(&t, &o->dir.work, clock_unix_min());
-	return throttle_is_paused(&t);
+	return throttle_is_paused(&t) || bounce_inbox_is_paused(&o->dir.work);
 }
 
 static void put_members(FILE *f, const struct online *o, const struct delivery *d)

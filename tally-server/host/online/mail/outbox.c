@@ -11,6 +11,8 @@
 #include "common/base/crash.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
+#include "tally-server/host/mail/bounce_inbox.h"
+#include "tally-server/host/online/mail/bounces.h"
 #include "tally-server/host/online/mail/compose.h"
 #include "tally-server/host/online/mail/kept_codes.h"
 #include "tally-server/host/online/mail/mail.h"
@@ -48,6 +50,7 @@ static enum status submit_mail(struct sender *sender, const struct online *o, co
 	if (o->hosted != NULL) {
 		settings.account.connections = o->hosted->mail.connections;
 		settings.account.lock_folder = o->hosted->mail.lock_folder;
+		settings.account.return_path = o->hosted->mail.return_path;
 	}
 	subject_of(subject, o, name);
 	message->subject = subject;
@@ -216,6 +219,8 @@ static enum status record(struct online *o, struct throttle *t, const struct smt
 	}
 	if (st != ST_OK || !is_unchanged(o))
 		return st;
+	if (is_accepted && bounces_is_invitation(e))
+		(void)dir_remove(&o->dir.work, FORMAT(DELIVERY_BOUNCED, e->member));
 	if (is_accepted) {
 		kept_codes_add(o, e);
 		queue_remove(&o->dir, e);
@@ -246,8 +251,10 @@ static enum status begin(struct online *o, struct throttle *t, const struct queu
 	struct mail_message message = compose_mail(&texts, m, o, e, is_for_member(e));
 	struct smtp_result failure = { .verdict = SMTP_UNAVAILABLE };
 	struct fault cause;
+	char id[BOUNCE_ID_TEXT];
 	enum status st;
 
+	message.id = bounces_make_id(id, o, e, m->to);
 	o->outbox.entry = *e;
 	o->outbox.account_version = o->hosted != NULL ? o->hosted->account_version : 0;
 	memcpy(o->outbox.hash, m->hash, sizeof(m->hash));
@@ -279,10 +286,9 @@ static enum status finish(struct online *o, struct throttle *t, uint64_t until_m
 
 static bool invites_to_vote(const struct queue_entry *e)
 {
-	return e->kind == QUEUE_CODE || strncmp(e->name, "member-remind-", 14) == 0 ||
+	return bounces_is_invitation(e) || strncmp(e->name, "member-remind-", 14) == 0 ||
 	       strncmp(e->name, "member-extended-", 16) == 0 ||
-	       strncmp(e->name, "member-link-", 12) == 0 ||
-	       strncmp(e->name, "member-signin-", 14) == 0;
+	       strncmp(e->name, "member-link-", 12) == 0;
 }
 
 bool outbox_may_invite(const struct online *o)
@@ -408,6 +414,7 @@ static enum status send_due(struct online *o, struct throttle *t, struct fault *
 	const uint64_t begun_ms = clock_mono_ms();
 	const bool is_paused = throttle_is_paused(t);
 	const bool may_invite = outbox_may_invite(o) && !watch_delays_links(o);
+	const bool has_bounces = bounce_inbox_is_paused(&o->dir.work);
 	enum status st = ST_OK;
 
 	if (o->outbox.next_mail_ms + ROUND_MS < begun_ms)
@@ -417,7 +424,7 @@ static enum status send_due(struct online *o, struct throttle *t, struct fault *
 			struct queue_entry *e = &q->at[i];
 
 			if (e->stage == QUEUE_REFUSED || rank(e, is_paused) != turn ||
-			    (!may_invite && invites_to_vote(e)))
+			    (!may_invite && invites_to_vote(e)) || (has_bounces && e->kind != QUEUE_OFFICIAL))
 				continue;
 			throttle_advance(t, clock_unix_min());
 			if (st != ST_OK || o->outbox.sender.is_busy ||
@@ -598,14 +605,17 @@ enum status step_send(struct online *o, struct fault *fault)
 	    (st = queue_list(q, &o->dir, fault)) != ST_OK ||
 	    (o->hosted != NULL && (st = note_backlog(o, q, fault)) != ST_OK) ||
 	    (q->count == 0 && is_idle && t.failures == 0))
-		return st;
+		return st == ST_OK ? bounce_inbox_check_pause(&o->dir.work, fault) : st;
 	if (drop_outdated(o, q) == 0)
 		t.failures = 0;
 	if (!throttle_is_paused(&t) && !o->outbox.sender.is_busy)
 		st = report_refusals(o, q, fault);
 	if (st == ST_OK && (st = send_due(o, &t, fault)) == ST_OK)
 		st = throttle_save(&t, &o->dir.work, fault);
-	return st == ST_OK && throttle_is_paused(&t) ? report_pause(o, fault) : st;
+	if (st != ST_OK)
+		return st;
+	return throttle_is_paused(&t) ? report_pause(o, fault) :
+	                                bounce_inbox_check_pause(&o->dir.work, fault);
 }
 
 /* After a failure the caller runs all steps, and step_send then reports it. */

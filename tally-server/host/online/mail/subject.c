@@ -15,6 +15,7 @@ static const struct {
 } SUBJECTS[] = {
 	{ "a-backup-stays", WORDS("Please delete the backup") },
 	{ "a-blocked-", WORDS("Your voting link was replaced") },
+	{ "a-bounces-", WORDS("An invitation did not arrive") },
 	{ "a-cancelled", WORDS("The election was cancelled") },
 	{ "a-deletion", WORDS("The members' data will be deleted") },
 	{ "a-expiry-", WORDS("The election will be cancelled") },
@@ -60,6 +61,7 @@ static const struct {
 	{ "member-renewal-", WORDS("Your request for a new voting link") },
 	{ "member-restored-", WORDS("The election server was restored") },
 	{ "member-result-", WORDS("The result") },
+	{ "member-returned-", WORDS("Your invitation to vote") },
 	{ "member-signedin-", WORDS("You have signed in") },
 	{ "member-signin-", WORDS("Sign in to vote") },
 	{ "member-withdrawn-", WORDS("A candidate has withdrawn") },
@@ -88,6 +90,8 @@ const char *subject_button(const struct online *o, const char *name, const char 
 		return words_in(o->language, "See the result");
 	if (strstr(name, "a-invitation-") == name || strstr(name, "a-turn-") == name)
 		return words_in(o->language, "Open my trustee page");
+	if (strstr(name, "member-returned-") == name)
+		return words_in(o->language, "Get my voting link");
 	if (strstr(name, "member-signin-") != name && strstr(name, "member-remind-") != name)
 		return NULL;
 	return strstr(text, "/lost") != NULL ? words_in(o->language, "Email me a new link") :

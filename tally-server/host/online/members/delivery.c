@@ -41,6 +41,8 @@ enum status delivery_mark(const struct election_dir *dir, size_t member, enum de
 {
 	if (state == DELIVERY_SENT || state == DELIVERY_REPLACED)
 		(void)dir_remove(&dir->work, mark_of(FORMAT_BUFFER, DELIVERY_PRINTED, member));
+	if (!delivery_is_unsent(state))
+		(void)dir_remove(&dir->work, FORMAT(DELIVERY_BOUNCED, member));
 	return state == DELIVERY_SENT ?
 	           ST_OK :
 	           dir_mark(&dir->work, fault, mark_of(FORMAT_BUFFER, state, member));
@@ -125,6 +127,7 @@ static enum status derive(struct delivery *d, const struct election_dir *dir,
 	apply_cards(d, dir, files);
 	for (size_t i = 0; i < sizeof(MARKED) / sizeof(MARKED[0]); i++)
 		(void)apply_files(d, files, NAMES[MARKED[i]], MARKED[i]);
+	(void)apply_files(d, files, "bounced", DELIVERY_REFUSED);
 	d->letters = apply_files(d, files, "letter", DELIVERY_WAITING);
 	st = queue_scan(dir, apply_queued, d, fault);
 	apply_pending(d);

@@ -11,10 +11,12 @@
 #include "tally-server/host/state/changes.h"
 #include "tally-server/host/online/members/members.h"
 
+#define DELIVERY_BOUNCED "changes/bounced-%zu"   /* this member's invitation came back */
+
 enum delivery_state {
 	DELIVERY_WAITING,    /* for the opening, the mail queue, a letter or a new code */
 	DELIVERY_SENT,       /* the mail server accepted the first code */
-	DELIVERY_REFUSED,    /* the last attempt to mail the code failed */
+	DELIVERY_REFUSED,    /* the last attempt to mail the code failed, or the mail came back */
 	DELIVERY_PRINTED,    /* the code is in a letter */
 	DELIVERY_REPLACED,   /* the mail server accepted a new code, and the first is invalid */
 	DELIVERY_REMOVED,    /* the member has no valid code, and gets none */

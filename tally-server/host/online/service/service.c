@@ -10,6 +10,7 @@
 #include "tally-server/host/conductor/nodes.h"
 #include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/joint/partners.h"
+#include "tally-server/host/online/mail/bounces.h"
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/mail/objections.h"
 #include "tally-server/host/online/members/codes.h"
@@ -152,7 +153,8 @@ static void log_problem(struct fault problem)
 /* The backup comes before the mail, so that codes which were sent can be restored. */
 static online_step *const STEPS[] = {
 	step_disk, step_answers, step_ordered, step_page, step_conduct, step_partners, step_propose,
-	step_exchange, step_awaited, step_gateway, step_codes, step_restored, step_lost_links,
+	step_exchange, step_awaited, step_gateway, step_bounces, step_codes, step_restored,
+	step_lost_links,
 	step_changes, step_removals, step_paper, step_sign_in, step_remind, step_orders, step_result,
 	step_server_keys, step_amendments, step_objections, step_mail_trustees, step_problem,
 	step_turnout, step_status, step_backup, step_send, step_expire, step_stop_nodes, step_delete,

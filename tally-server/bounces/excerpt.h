@@ -1,0 +1,29 @@
+/*
+ * excerpt.h: the parts of a mail that say whether it is a bounce, and of which message.
+ */
+#ifndef KALPIS_BOUNCES_EXCERPT_H
+#define KALPIS_BOUNCES_EXCERPT_H
+
+#include "tally-server/host/mail/bounce.h"
+
+#include <stddef.h>
+
+enum { EXCERPT_HEADER_BYTES = 256, EXCERPT_TEXT_BYTES = 16 << 10 };
+
+/* The texts are decoded and in lower case, with one space for each run of white space. None
+ * includes the returned message, whose words the organiser chose. */
+struct excerpt {
+	char from[EXCERPT_HEADER_BYTES];
+	char subject[EXCERPT_HEADER_BYTES];   /* up to its first colon, which our subject may follow */
+	char notice[EXCERPT_TEXT_BYTES];      /* the explanation for people */
+	char fields[EXCERPT_TEXT_BYTES];      /* the delivery status (RFC 3464), or "" */
+	char id[BOUNCE_ID_TEXT];              /* of the message that it returns or answers, or "" */
+	bool has_null_sender, has_failed_recipients, is_auto_replied;   /* from the headers */
+};
+
+/* Call it once, before the process is confined. */
+void excerpt_start(void);
+/* Accepts any bytes, including a message that is cut off. */
+void excerpt_read(struct excerpt *out, const char *message, size_t len);
+
+#endif

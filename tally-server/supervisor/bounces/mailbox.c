@@ -1,0 +1,203 @@
+/*
+ * mailbox.c: a confined child speaks IMAP and has each likely bounce classified. It has no key and
+ * no election's files, so it asks its parent whether a message is ours.
+ */
+#include "tally-server/supervisor/bounces/mailbox.h"
+
+#include "common/base/clock.h"
+#include "common/text/text.h"
+#include "tally-server/supervisor/bounces/reports.h"
+#include "tally-server/supervisor/child.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#define CURSOR_FILE  FOLDERS_HOSTED "/bounce-cursor"    /* struct cursor, then the mailbox's name */
+#define PROBLEM_FILE FOLDERS_HOSTED "/bounce-problem"   /* why the last reading failed */
+#define HEADERS "HEADER.FIELDS (From Return-Path Content-Type Auto-Submitted X-Failed-Recipients)"
+
+/* One reading downloads at most BATCH messages, and leaves the rest for the next. */
+enum { BATCH = 2000, READING_S = 1800, IDLE_EVERY_MIN = 60 };
+
+struct cursor {
+	uint32_t validity, last;   /* all messages up to this UID have been handled */
+};
+
+/* From the child: a verdict, or at the end "" with the outcome. */
+struct packet {
+	char verdict[BOUNCE_TEXT], failure[FAULT_TEXT_BYTES];
+	struct cursor cursor;
+};
+
+/* --- the child -------------------------------------------------------------------------------- */
+
+struct reading {
+	int parent;
+	uint32_t after, last;
+	uint32_t uid[BATCH];
+	size_t count;
+	bool is_ours;
+};
+
+static enum status note_candidate(void *context, uint32_t uid, const char *headers, size_t len,
+                                  struct fault *fault)
+{
+	static const char *const SIGNS[] = { "<>", "daemon", "postmaster", "mail delivery",
+	                                     "multipart/report", "auto-replied", "failed-recipients" };
+	struct reading *r = context;
+
+	(void)len, (void)fault;
+	if (uid <= r->after || r->count == BATCH)   /* N:* always includes the newest message */
+		return ST_OK;
+	r->last = uid > r->last ? uid : r->last;
+	for (size_t i = 0; i < sizeof(SIGNS) / sizeof(SIGNS[0]); i++)
+		if (strcasestr(headers, SIGNS[i]) != NULL) {
+			r->uid[r->count++] = uid;
+			break;
+		}
+	return ST_OK;
+}
+
+static enum status offer_message(void *context, uint32_t uid, const char *message, size_t len,
+                                 struct fault *fault)
+{
+	struct reading *r = context;
+	struct packet p = { .verdict = "" };
+	struct bounce b;
+	const enum status st = reports_classify(&b, message, len, fault);
+
+	(void)uid;
+	(void)bounce_format(p.verdict, &b);
+	if (st == ST_OK && b.id[0] != '\0' && (send(r->parent, &p, sizeof(p), MSG_NOSIGNAL) < 0 ||
+	                                       recv(r->parent, &r->is_ours, sizeof(bool), 0) <= 0))
+		_exit(EXIT_FAILURE);
+	return st;
+}
+
+/* A message that cannot be deleted does not hold up the others, and is tried again next time. */
+static enum status collect(struct cursor *cursor, int parent, const struct imap_account *account,
+                           struct fault *fault)
+{
+	const struct cursor before = *cursor;
+	struct reading r = { .parent = parent };
+	struct imap *m;
+	enum status deleted = ST_OK, st = imap_open(&m, &cursor->validity, account, fault);
+
+	r.after = r.last = cursor->validity == before.validity ? before.last : 0;
+	if (st == ST_OK)
+		st = imap_fetch(m, FORMAT("%u:*", r.after + 1), HEADERS, note_candidate, &r, fault);
+	for (size_t i = r.count; st == ST_OK && i-- > 0;) {
+		r.is_ours = false;
+		st = imap_fetch(m, FORMAT("%u", r.uid[i]), "", offer_message, &r, fault);
+		if (st == ST_OK && r.is_ours && imap_delete(m, r.uid[i], fault) != ST_OK)
+			deleted = ST_DENIED;
+	}
+	imap_close(m);
+	cursor->last = r.last;
+	return st == ST_OK ? deleted : st;
+}
+
+static void run_child(int parent, const struct imap_account *account, struct cursor cursor)
+{
+	struct packet p = { .cursor = cursor };
+	struct fault fault = { 0 };
+
+	(void)alarm(READING_S);
+	if (child_confine(NULL, NULL, true) != ST_OK)
+		_exit(EXIT_FAILURE);
+	if (collect(&p.cursor, parent, account, &fault) != ST_OK)
+		memcpy(p.failure, fault.what, sizeof(p.failure));
+	_exit(send(parent, &p, sizeof(p), MSG_NOSIGNAL) < 0);
+}
+
+/* --- the parent ------------------------------------------------------------------------------- */
+
+static enum status serve_child(struct cursor *out, int child, const struct dir *home,
+                               struct fault *fault)
+{
+	struct packet p;
+	struct bounce b;
+	bool is_ours;
+	enum status st;
+
+	while (recv(child, &p, sizeof(p), 0) == sizeof(p)) {
+		p.verdict[sizeof(p.verdict) - 1] = p.failure[sizeof(p.failure) - 1] = '\0';
+		if (!bounce_parse(&b, p.verdict)) {
+			*out = p.cursor;
+			text_mask(p.failure);
+			return p.failure[0] == '\0' ? ST_OK : fault_set(fault, ST_AGAIN, "%s", p.failure);
+		}
+		if ((st = reports_file(&is_ours, home, &b, fault)) != ST_OK)
+			return st;
+		(void)send(child, &is_ours, sizeof(is_ours), MSG_NOSIGNAL);   /* recv notices a failure */
+	}
+	return fault_set(fault, ST_AGAIN, "the mailbox stopped answering");
+}
+
+static struct cursor read_cursor(const struct dir *home, const char *name)
+{
+	char text[2 * FORMAT_BYTES], *at = text;
+	struct cursor cursor;
+
+	(void)dir_get(home, text, sizeof(text), CURSOR_FILE);
+	cursor.validity = (uint32_t)strtoul(at, &at, 10);
+	cursor.last = (uint32_t)strtoul(at, &at, 10);
+	return strcmp(at + (*at == ' '), name) == 0 ? cursor : (struct cursor){ 0 };
+}
+
+enum status mailbox_read(const struct settings *s, struct fault *fault)
+{
+	const char *name = FORMAT("%s %s %s", s->bounces.server, s->bounces.user, s->bounces.folder);
+	struct cursor cursor = read_cursor(&s->home, name);
+	int ends[2];
+	pid_t pid;
+	enum status st;
+
+	if (!s->has_mailbox)
+		return ST_OK;
+	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) != 0)
+		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if ((pid = fork()) == 0) {
+		const uid_t user = geteuid();   /* the setup can still become root */
+
+		if (setresuid(user, user, user) == 0)
+			run_child(child_detach(ends[1]), &s->bounces, cursor);
+		_exit(EXIT_FAILURE);
+	}
+	(void)close(ends[1]);
+	st = serve_child(&cursor, ends[0], &s->home, fault);
+	(void)close(ends[0]);
+	if (pid > 0 && kill(pid, SIGKILL) == 0)
+		(void)waitpid(pid, NULL, 0);
+	return st != ST_OK ? st :
+	       dir_put(&s->home, fault, CURSOR_FILE, "%u %u %s", cursor.validity, cursor.last, name);
+}
+
+void mailbox_watch(struct mailbox_watch *w, struct problems *found, const struct settings *s,
+                   bool is_urgent)
+{
+	struct fault fault = { 0 };
+	const bool has_failed = s->has_mailbox &&
+	                        dir_get(&s->home, fault.what, sizeof(fault.what), PROBLEM_FILE);
+
+	if (has_failed)
+		problems_add(found, PROBLEM_BOUNCES, &fault);
+	if (w->reader > 0 && waitpid(w->reader, NULL, WNOHANG) != 0)
+		w->reader = 0;
+	if (!s->has_mailbox || w->reader > 0 ||
+	    clock_unix_min() - w->started < (is_urgent || has_failed ? 1 : IDLE_EVERY_MIN))
+		return;
+	w->started = clock_unix_min();
+	if ((w->reader = fork()) != 0)
+		return;
+	(void)child_detach(-1);
+	if (mailbox_read(s, &fault) == ST_OK)
+		(void)dir_remove(&s->home, PROBLEM_FILE);
+	else   /* a full disk is reported anyway */
+		(void)!dir_put(&s->home, NULL, PROBLEM_FILE, "%.*s", FAULT_TEXT_BYTES - 2, fault.what);
+	_exit(EXIT_SUCCESS);
+}

@@ -1,0 +1,27 @@
+/*
+ * mailbox.h: collects bounces from the operator's IMAP mailbox, and deletes them there.
+ */
+#ifndef KALPIS_SUPERVISOR_BOUNCES_MAILBOX_H
+#define KALPIS_SUPERVISOR_BOUNCES_MAILBOX_H
+
+#include "tally-server/host/problems.h"
+#include "tally-server/supervisor/settings.h"
+
+#include <sys/types.h>
+
+/* Handles the mail that has arrived since the last call. It can take minutes. Without an IMAP
+ * mailbox in the settings, it does nothing. */
+MUST_USE enum status mailbox_read(const struct settings *s, struct fault *fault);
+
+/* All zeros at first. */
+struct mailbox_watch {
+	pid_t reader;
+	uint64_t started;   /* in minutes since 1970 */
+};
+
+/* For the monitor: runs mailbox_read in a child process, every minute if is_urgent and otherwise
+ * hourly, and adds its last failure to `found`. */
+void mailbox_watch(struct mailbox_watch *w, struct problems *found, const struct settings *s,
+                   bool is_urgent);
+
+#endif

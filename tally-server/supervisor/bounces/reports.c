@@ -1,0 +1,113 @@
+/*
+ * reports.c: the server's key for message ids, and the way from a returned mail to its election.
+ */
+#include "tally-server/supervisor/bounces/reports.h"
+
+#include "common/base/subprocess.h"
+#include "crypto/hash.h"
+#include "crypto/mem.h"
+#include "crypto/rng.h"
+#include "tally-server/host/base/layout.h"
+#include "tally-server/host/mail/bounce_inbox.h"
+
+#include <sys/socket.h>
+#include <unistd.h>
+
+#define SERVER_KEY_FILE FOLDERS_PRIVATE "/" BOUNCE_KEY_FILE
+
+enum status reports_key(struct bounce_key *out, const struct dir *home, uint32_t election,
+                        struct fault *fault)
+{
+	const struct path file = dir_path(home, SERVER_KEY_FILE);
+	struct hash h;
+	size_t len;
+	enum status st = ST_OK;
+
+	out->election = election;
+	if (!file_is_there(file.text)) {
+		rng_bytes(out->bytes, sizeof(out->bytes));
+		st = file_write(file.text, out->bytes, sizeof(out->bytes), FILE_NEW, FILE_PRIVATE);
+	}
+	if (st != ST_OK && st != ST_EXISTS)
+		return dir_refuse(home, fault, st, SERVER_KEY_FILE);
+	st = file_read_into(file.text, out->bytes, &len, sizeof(out->bytes));
+	if (st != ST_OK || len != sizeof(out->bytes))
+		return fault_set(fault, ST_IO, "%s cannot be read: %s", file.text,
+		                 fault_reason(st == ST_OK ? ST_FORMAT : st));
+	hash256_purpose(&h, "bounce-key");
+	hash_field(&h, out->bytes, sizeof(out->bytes));
+	hash_field_u32(&h, election);
+	hash256_final(&h, out->bytes);
+	return ST_OK;
+}
+
+void reports_share_key(const struct dir *home, uint64_t election)
+{
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, election);
+	struct bounce_key key;
+
+	if (reports_key(&key, home, (uint32_t)election, NULL) == ST_OK)   /* or the disk is full */
+		(void)!dir_write(&hosted, NULL, BOUNCE_KEY_FILE, &key, sizeof(key), FILE_PRIVATE);
+	mem_wipe(&key, sizeof(key));
+}
+
+enum status reports_classify(struct bounce *out, const char *message, size_t len,
+                             struct fault *fault)
+{
+	char text[BOUNCE_TEXT] = "";
+	pid_t pid = 0;
+	int ends[2];
+	enum status st = ST_IO;
+
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == 0) {
+		st = subprocess_start(&pid, &(struct subprocess){
+			.argv = ARGV("kalpis-bounce", "classify"), .is_sibling = true,
+			.input = SUBPROCESS_FD(ends[1]), .output = SUBPROCESS_FD(ends[1]) });
+		(void)close(ends[1]);
+		if (send(ends[0], message, len, MSG_NOSIGNAL) >= 0 && shutdown(ends[0], SHUT_WR) == 0)
+			(void)recv(ends[0], text, sizeof(text) - 1, MSG_WAITALL);
+		(void)close(ends[0]);
+	}
+	if (!bounce_parse(out, text))
+		*out = (struct bounce){ .verdict = BOUNCE_NONE };
+	if (st == ST_OK && subprocess_wait(pid) <= 0)
+		return ST_OK;
+	(void)fault_set(fault, ST_IO, "%s cannot be started: %s", "kalpis-bounce",
+	                fault_reason(st == ST_OK ? ST_DENIED : st));
+	fault_next(fault, "Install the package kalpis-server, or build Kalpis with GMime.");
+	return ST_IO;
+}
+
+enum status reports_file(bool *is_ours, const struct dir *home, const struct bounce *b,
+                         struct fault *fault)
+{
+	const uint32_t election = bounce_id_election(b->id);
+	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, election);
+	const struct dir work = dir_child(&folder, LAYOUT_WORK);
+	struct bounce_key key;
+	struct bounce_id id;
+	const enum status st = reports_key(&key, home, election, fault);
+
+	*is_ours = st == ST_OK && b->verdict != BOUNCE_NONE && bounce_id_open(&id, &key, b->id);
+	mem_wipe(&key, sizeof(key));
+	if (!*is_ours || !bounce_is_failure(b))
+		return st;
+	if (election == 0)
+		return dir_put(home, fault, REPORTS_TEST_FILE, "%s", b->id);
+	return id.topic == BOUNCE_OF_NOTICE && !bounce_blames_sender(b) ? ST_OK :
+	       bounce_inbox_put(&work, b, fault);
+}
+
+enum status reports_take_input(const struct dir *home, struct fault *fault)
+{
+	static char message[BOUNCE_MESSAGE_BYTES];
+	const size_t len = fread(message, 1, sizeof(message), stdin);
+	struct bounce b;
+	bool is_ours;
+	const enum status st = reports_classify(&b, message, len, fault);
+
+	while (fread(message, 1, sizeof(message), stdin) > 0)
+		continue;   /* some mail servers take a broken pipe for a failure */
+	mem_wipe(message, sizeof(message));
+	return st == ST_OK ? reports_file(&is_ours, home, &b, fault) : st;
+}
