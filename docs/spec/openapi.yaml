@@ -1433,6 +1433,7 @@ components:
         | `start` | | freezes the draft, and starts the election |
         | `add` | `address`, `name`, `identifier`, `postal`, `like`, `now` | adds a member; without an address or identifier, they get a letter |
         | `resend` | `member`, `address`, `identifier`, `now` | replaces an unused code; with the identifier "", the member gets a link or a letter |
+        | `resend-by-letter` | `member`, `now` | replaces a code that bounced; `letters` then prints the new one |
         | `remove` | `member`, `now` | invalidates an unused link |
         | `rename` | `member`, `name` | corrects a member's name |
         | `readdress` | `member`, `postal` | corrects a postal address |
@@ -1459,7 +1460,7 @@ components:
           type: string
           enum: [test, start, add, resend, remove, rename, letters, remind, remind-trustee,
                  find-members, check-in, extend-typing, confirm-papers,
-                 mistaken-check-in, note, readdress,
+                 mistaken-check-in, note, readdress, resend-by-letter,
                  replace-partner, extend, withdraw, correct, lot, run-off, cancel, delete, announce]
         member: {type: integer, minimum: 1}
         members: {type: array, maxItems: 500, items: {type: integer, minimum: 1}}

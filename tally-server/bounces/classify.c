@@ -18,8 +18,10 @@ static const char *const *const DELAYS = LIST(
 	"is delayed", "not yet been delivered", "not been delivered yet", "will retry",
 	"will be retried", "will keep trying", "will continue", "will try again", "need to resend",
 	"still trying", "still undelivered");
+static const char *const *const FAILURE_SUBJECTS = LIST(
+	"undeliver", "fail", "returned mail", "not be delivered", "not delivered");
 static const char *const *const FAILURES = LIST(
-	"undeliver", "failure", "failed", "returned mail", "permanent", "not be delivered",
+	"undeliver", "delivery fail", "permanent error", "permanent fail", "not be delivered",
 	"not delivered", "n't be delivered", "n't delivered", "unable to deliver", "not deliver",
 	"did not reach", "user unknown", "unknown user", "delivery error", "error has occurred");
 
@@ -93,11 +95,14 @@ static enum bounce_verdict find_cause(const char *status, const char *text)
 
 static bool is_from_mail_server(const struct excerpt *e)
 {
+	if (e->is_feedback)
+		return false;
 	if (e->fields[0] != '\0' || e->has_failed_recipients)
 		return true;
 	if (strlen(e->subject) <= strlen("fwd") || has_any(e->subject, REPLY_SUBJECTS))
 		return false;   /* a postmaster can reply, or be on holiday, like anybody */
-	return has_any(e->from, DAEMONS) || (e->has_null_sender && has_any(e->subject, FAILURES));
+	return has_any(e->from, DAEMONS) ||
+	       (e->has_null_sender && !e->is_auto_replied && has_any(e->subject, FAILURE_SUBJECTS));
 }
 
 /* Returns BOUNCE_FAILED for any permanent failure. */
@@ -115,7 +120,7 @@ static enum bounce_verdict find_outcome(const struct excerpt *e, const char *sta
 		return BOUNCE_DELAY;
 	if (has_any(fields, LIST("action: deliver", "action: relayed", "action: expanded")))
 		return BOUNCE_AUTOMATIC;
-	return e->has_failed_recipients || status[0] == '5' || has_any(e->subject, FAILURES) ||
+	return e->has_failed_recipients || status[0] == '5' || has_any(e->subject, FAILURE_SUBJECTS) ||
 	       has_any(e->notice, FAILURES) ? BOUNCE_FAILED : BOUNCE_NONE;
 }
 

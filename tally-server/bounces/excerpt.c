@@ -89,10 +89,14 @@ static void take_leaf(struct excerpt *e, GMimePart *part)
 
 	if (content != NULL)
 		(void)g_mime_data_wrapper_write_to_stream(content, decoded);   /* a part of it will do */
+	for (guint i = 0; i < bytes->len; i++)
+		bytes->data[i] = bytes->data[i] == 0 ? ' ' : bytes->data[i];
 	text = (const char *)g_byte_array_append(bytes, (const guint8 *)"", 1)->data;
 	if (g_mime_content_type_is_type(type, "message", "delivery-status") ||
 	    g_mime_content_type_is_type(type, "message", "global-delivery-status"))
 		normalise(e->fields, sizeof(e->fields), text, strlen(text));
+	if (g_mime_content_type_is_type(type, "message", "feedback-report"))
+		e->is_feedback = true;
 	if (g_mime_content_type_is_type(type, "text", "plain") ||
 	    g_mime_content_type_is_type(type, "text", "html"))
 		take_notice(e, text);

@@ -19,6 +19,7 @@ struct excerpt {
 	char fields[EXCERPT_TEXT_BYTES];      /* the delivery status (RFC 3464), or "" */
 	char id[BOUNCE_ID_TEXT];              /* of the message that it returns or answers, or "" */
 	bool has_null_sender, has_failed_recipients, is_auto_replied;   /* from the headers */
+	bool is_feedback;                     /* a complaint or a DMARC report (RFC 5965) */
 };
 
 /* Call it once, before the process is confined. */

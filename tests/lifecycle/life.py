@@ -151,7 +151,8 @@ class Life:
         return self.console
 
     def links_of(self, member):
-        if member in self.letters:
+        if member in self.letters and not (member.address and
+                                           self.letters[member] in member.cancelled):
             return [self.letters[member]]
         return [found[0] for text in self.site.inbox(member.address)
                 if (found := VOTING_LINK.search(text))]

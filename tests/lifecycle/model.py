@@ -92,8 +92,10 @@ class Member:
     cancelled: set[str] = dataclasses.field(default_factory=set)
     is_settled: bool = False   # the last order about this member has been seen to work
     is_backed_up: bool = False
+    has_bounced: bool = False  # the invitation with their present code came back
 
     def cancel_code(self, standing):
+        self.has_bounced = False
         self.cancelled |= {self.link} - {None}
         self.link, self.standing, self.is_settled, self.is_backed_up = None, standing, False, False
 

@@ -10,6 +10,7 @@ import re
 import time
 
 from testlib import read
+import bounces
 import restoring
 import views
 from invariants import (CAN_VOTE, DID_ITS_JOB, ENDS, ERASED, ONCE, VIEWS, check_end, check_erased,
@@ -202,6 +203,29 @@ def post_code(life):
     return SKIPPED
 
 
+@step(VOTING, weight=4)
+def bounce(life, first=ANYBODY, kind=("failed", "failed", "delayed", "forged")):
+    """An invitation comes back twice.  Its code stays valid, so the member may still vote."""
+    for m in (m for m in life.model.yet_to_vote(first) if m not in life.letters):
+        mail = next(one for one in life.site.mailbox.messages if m.link in one.get_content())
+        report = bounces.report_on(mail, action="delayed" if kind == "delayed" else "failed")
+        report = bounces.forged(report, mail) if kind == "forged" else report
+        bounces.hand_in(life.site, report, report)
+        m.has_bounced, life.can_repeat_orders = m.has_bounced or kind == "failed", False
+        return bounces.wait_until_read(life.site, life.api)
+    return SKIPPED
+
+
+@step(VOTING, needs=["bounce"], weight=3, most=1)
+def resend_by_letter(life):
+    for m in (m for m in life.model.yet_to_vote() if m.has_bounced and m.number <= MEMBERS):
+        m.cancel_code("online")
+        life.can_repeat_orders = False
+        life.order("resend-by-letter", member=m.number, now=True)
+        return print_pack(life, m, "Elm Street")
+    return SKIPPED
+
+
 @step(VOTING, most=1)
 def add_by_post(life):
     """Their address is corrected before the letter is printed."""
@@ -277,6 +301,7 @@ def delete_members(life):
     life.eventually(DID_ITS_JOB, lambda: (r := life.order("delete", status=0)).status != 202 and
                     r.body)
     life.eventually(DID_ITS_JOB, lambda: not life.read_console().get("is_deleted"))
+    life.eventually(ERASED, lambda: list(pathlib.Path(life.api.folder).rglob("bounce*")))
     check_erased(life, ANY_ADDRESS)
     check_photographs_erased(life)
     life.model.stage = "gone"

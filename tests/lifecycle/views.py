@@ -52,6 +52,14 @@ def result(model, seen):
                               votes=model.totals(), elected=winners)
 
 
+def bounced(life, count):
+    """Only members with a code are compared: the others need no invitation."""
+    wanted = {m.number for m in life.model.having("online") if m.has_bounced}
+    listed = life.api.get("/members?delivery=refused")["members"] if count else []
+    seen = {row["member"] for row in listed} & {m.number for m in life.model.having("online")}
+    return mismatches("the console", {"bounced": seen}, bounced=wanted)
+
+
 def console(life):
     model, seen = life.model, life.read_console()
     if seen["phase"] not in PHASES[model.stage]:
@@ -70,6 +78,8 @@ def console(life):
                             until=model.typing_ends, entered=sum(p.counts for p in model.papers),
                             untyped=len(model.untyped() + model.spoiled()) - spoiled,
                             spoiled=spoiled)
+    if model.stage == "voting":
+        found += bounced(life, seen["state"]["mail"]["refused"])
     if model.stage in ("held", "published"):
         found += result(model, seen.get("result", {}))
     return found

@@ -118,11 +118,11 @@ static void add_problems(struct api *a, const json_t *status, const json_t *stat
 
 	add_saved_problems(a, status);
 	add_trustee_problems(a, json_object_get(state, "trustees"), true);
-	(void)snprintf(what, sizeof(what), words_count(a->language, "%u member's email was refused",
-	               "%u members' emails were refused", refused), refused);
+	(void)snprintf(what, sizeof(what), words_count(a->language, "%u member did not get the email",
+	               "%u members did not get the email", refused), refused);
 	if (is_open && refused > 0)
 		add_problem(a, "mail-refused", what,
-		            fault_word("Correct the address, and send a new link."));
+		            fault_word("Correct the address, or send a letter instead."));
 	(void)snprintf(what, sizeof(what), words_count(a->language, "%u member is waiting for a letter",
 	               "%u members are waiting for a letter", letters), letters);
 	if (is_open && letters > 0)

@@ -29,6 +29,8 @@ enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2, BY_TELLER = 4 };
 	ORDER("add", order_add, &ADD, BY_BOTH, UNTIL_CLOSE, .access = ORDER_MEMBERS) \
 	ORDER("resend", order_resend, &RESEND, BY_BOTH, UNTIL_CLOSE, .access = ORDER_MEMBERS, \
 	      .needs = { "member" }, .waits = PENDING_CODE) \
+	ORDER("resend-by-letter", order_resend_by_letter, NULL, BY_ORGANISER, IN(VOTING), \
+	      .access = ORDER_MEMBERS, .needs = { "member" }, .waits = PENDING_CODE) \
 	ORDER("remove", order_remove, &REMOVE, BY_BOTH, UNTIL_CLOSE, .access = ORDER_MEMBERS, \
 	      .needs = { "member" }, .waits = PENDING_REMOVAL) \
 	ORDER("rename", order_rename, NULL, BY_ORGANISER, UNTIL_CLOSE, .access = ORDER_MEMBERS, \

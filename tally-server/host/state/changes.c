@@ -2,8 +2,8 @@
  * changes.c: reads and writes the requests to change a member's voting card.
  *
  * The file `changes/N` holds the time of request N, the member's number, and the flags is_urgent,
- * is_removal and is_hosted; earlier releases wrote no flags. All requests up to the number in
- * `changes-done` are done. A request that was done ahead of older ones is marked by the file
+ * is_removal, is_hosted and is_letter; earlier releases wrote fewer. All requests up to the number
+ * in `changes-done` are done. A request that was done ahead of older ones is marked by the file
  * `changes/done-N`.
  */
 #include "tally-server/host/state/changes.h"
@@ -41,6 +41,7 @@ enum status changes_read(struct changes *out, const struct election_dir *dir, st
 		c->is_urgent = strtoul(at, &at, 10) != 0;
 		c->is_removal = strtoul(at, &at, 10) != 0;
 		c->is_hosted = strtoul(at, &at, 10) != 0;
+		c->is_letter = strtoul(at, &at, 10) != 0;
 		out->count++;
 	}
 	return ST_OK;
@@ -66,8 +67,8 @@ enum status changes_save(struct changes *list, const struct election_dir *dir,
 	if (change->number == 0)
 		change->number = list->next++;
 	return dir_put(&dir->work, fault, FORMAT(STATE_CHANGE, change->number),
-	               "%llu %zu %d %d %d", (unsigned long long)change->asked, change->member,
-	               change->is_urgent, change->is_removal, change->is_hosted);
+	               "%llu %zu %d %d %d %d", (unsigned long long)change->asked, change->member,
+	               change->is_urgent, change->is_removal, change->is_hosted, change->is_letter);
 }
 
 enum status changes_finish(const struct election_dir *dir, unsigned int number, struct fault *fault)

@@ -16,6 +16,7 @@ struct change {
 	bool is_urgent;        /* it does not wait for the next batch */
 	bool is_removal;       /* removes the member: nobody gets the new card's code */
 	bool is_hosted;        /* `kalpis server` runs the election: batches every 5 minutes */
+	bool is_letter;        /* the new code is printed, although the member has an address */
 };
 
 /* The requests that have not been carried out, oldest first. */

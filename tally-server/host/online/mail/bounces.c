@@ -171,7 +171,8 @@ static enum status take_report(void *context, const struct bounce *b, const stru
 
 /* --- marked members --------------------------------------------------------------------------- */
 
-/* The server no longer has the code. Only the member's own request replaces it. */
+/* If the election keeps its codes, compose.c sends the invitation itself instead. Otherwise only
+ * the member's own request replaces it. */
 static enum status queue_link(const struct online *o, size_t index, const struct member *who,
                               struct fault *fault)
 {

@@ -9,7 +9,7 @@
 #include "tally-server/host/online/online.h"
 
 /* Marks the members whose invitation came back, and tells the organiser. If the sender was at
- * fault, it later mails them a link with which they get a new code. */
+ * fault, it later mails them again. */
 online_step step_bounces;
 
 /* Whether this message is a member's way to the ballot. */

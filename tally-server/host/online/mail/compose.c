@@ -62,7 +62,8 @@ struct mail_message compose_mail(struct compose_texts *texts, struct queue_messa
 	};
 
 	message.caption = message.heading != NULL ? o->title : NULL;
-	if (e->kind == QUEUE_CODE) {
+	if (e->kind == QUEUE_CODE || (strstr(e->name, "member-returned-") == e->name &&
+	                              kept_codes_find(&m->code, o, e->member, m->to))) {
 		message.kind = MAIL_CARD;
 		message.is_replacement = m->code.is_replacement;
 		put_greeting(texts->note, o);

@@ -296,6 +296,7 @@ static enum status complete(const struct online *o, const struct change *change,
 	const struct dir *work = &o->dir.work;
 	const size_t member = change->member;
 	char current[64];
+	struct member to = *who;
 	const bool had_code = member <= dir_number(work, STATE_ENROLLED) ||
 	                      (dir_get(work, current, sizeof(current),
 	                               FORMAT(STATE_MEMBER_CARD, member)) &&
@@ -308,8 +309,9 @@ static enum status complete(const struct online *o, const struct change *change,
 		st = interventions_block(o, member, who, fault);
 	if (st == ST_OK)
 		st = sign_in_store(o, member, who, change->is_removal ? NULL : card, fault);
+	to.address = change->is_letter ? "" : who->address;
 	if (st == ST_OK && !change->is_removal &&
-	    (st = issue(o, member, who, card, had_code, fault)) == ST_OK && gets_letter(who))
+	    (st = issue(o, member, &to, card, had_code, fault)) == ST_OK && gets_letter(&to))
 		st = ask_for_letters(o,
 		                     FORMAT("letters-%llu",
 		                            (unsigned long long)changes_due(change, online_closes(o))),

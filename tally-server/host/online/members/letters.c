@@ -272,6 +272,12 @@ static bool take_code(struct queue_code *out, const struct job *job, size_t inde
 	return out->card.code[0] != '\0';
 }
 
+static bool awaits_letter(const struct reissue *r, size_t index)
+{
+	return r->delivery.members.at[index].address[0] == '\0' ||
+	       dir_has(&r->o->dir.work, FORMAT(STATE_MEMBER_LETTER, index + 1));
+}
+
 static void choose_members(struct letters *out, const struct job *job, size_t only)
 {
 	json_t *paper_only = json_read(&job->r->o->dir.work, LETTERS_PAPER_ONLY);
@@ -282,7 +288,7 @@ static void choose_members(struct letters *out, const struct job *job, size_t on
 		                           (json_int_t)i + 1;
 
 		next += is_paper_only;
-		if ((only == SIZE_MAX ? m->at[i].address[0] == '\0' : i == only) &&
+		if ((only == SIZE_MAX ? awaits_letter(job->r, i) : i == only) &&
 		    delivery_is_unsent(job->r->delivery.state[i]) &&
 		    take_code(&job->codes[out->count], job, i)) {
 			out->has_code[out->count] = !is_paper_only || job->codes[out->count].is_replacement;

@@ -58,6 +58,11 @@ export function Emails({ store, show }: { store: Store; show: (delivery: Deliver
       )}
       <Note>
         {say("An email that was sent may still end up in a spam folder.")}{" "}
+        {state.sees_bounces === false &&
+          say(
+            "This server does not notice emails that come back later, so they count as sent. " +
+              "Its operator can change that.",
+          )}{" "}
         {state.next_reminder &&
           say("The next reminder goes out on %s.", momentOf(state.next_reminder, zone))}
       </Note>

@@ -110,6 +110,26 @@ function ResendDialog({ member, ...p }: OrderProps & { member: Member }) {
   );
 }
 
+/** A code that came back may have been read, so the letter gets a new one. */
+function NewLetterDialog({ member, ...p }: OrderProps & { member: Member }) {
+  const [isNow, setNow] = useState(false);
+  return (
+    <OrderDialog
+      {...p}
+      title={say("Send %s a letter instead?", nameOf(member))}
+      action={say("Prepare the letter")}
+      order={() => ({ order: "resend-by-letter", member: member.member, now: isNow })}>
+      <p>
+        {say(
+          "The letter gets a new code, and the link that came back stops working. " +
+            "You can print the letter once that change is made.",
+        )}
+      </p>
+      <Timing store={p.store} isNow={isNow} setNow={setNow} />
+    </OrderDialog>
+  );
+}
+
 function RenameDialog({ member, ...p }: OrderProps & { member: Member }) {
   const [name, setName] = useState(member.name);
   const order = () => ({ order: "rename", member: member.member, name: name.trim() });
@@ -224,6 +244,8 @@ export function MemberDialog({ task, ...p }: OrderProps & { task: MemberAction }
   if (task.kind === "add") return <AddDialog {...p} like={task.member} />;
   if (task.kind === "rename") return <RenameDialog {...p} member={task.member} />;
   if (task.kind === "readdress") return <PostalDialog {...p} member={task.member} />;
+  if (task.kind === "letter" && task.member.has_bounced)
+    return <NewLetterDialog {...p} member={task.member} />;
   if (task.kind === "letter") return <LettersDialog {...p} member={task.member.member} />;
   return <LinkDialog {...p} task={task} />;
 }

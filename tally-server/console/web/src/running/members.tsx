@@ -19,7 +19,7 @@ export const deliverySigns = (): Record<Delivery, Sign> => ({
   sent: ["", "mail", say("Email sent")],
   "sign-in": ["", "person", say("Can sign in")],
   waiting: ["blue", "clock", say("Waiting")],
-  refused: ["no", "warning", say("Email refused")],
+  refused: ["no", "warning", say("Not reached")],
   printed: ["", "printer", say("Letter printed")],
   replaced: ["", "mail", say("New link sent")],
   removed: ["no", "stop", say("Removed")],
@@ -67,7 +67,10 @@ function MemberRow({
       <div class="ticks">
         {canChange &&
           action("resend", m.delivery === "refused" ? say("Correct the address") : resend)}
-        {canChange && m.delivery === "refused" && action("letter", say("Print a letter"))}
+        {canChange &&
+          m.delivery === "refused" &&
+          !m.identifier &&
+          action("letter", say("Print a letter"))}
         {ask && action("rename", say("Correct the name"))}
         {canChange &&
           (m.postal || !m.address || m.delivery === "refused") &&
