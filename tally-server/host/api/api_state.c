@@ -15,7 +15,7 @@
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/online/joint/awaited.h"
-#include "tally-server/host/online/mail/bounces.h"
+#include "tally-server/host/online/members/bounces.h"
 #include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/members/sign_in.h"
 

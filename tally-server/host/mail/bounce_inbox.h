@@ -10,9 +10,6 @@
 #include "tally-server/host/base/dir.h"
 #include "tally-server/host/mail/bounce.h"
 
-#define BOUNCE_INBOX   "bounces"   /* a file for each report, named by its id */
-#define BOUNCE_RECORDS "bounced"   /* the ids that have counted, the pause, and retries */
-
 enum { BOUNCE_RETRIES_MAX = 8 };
 
 struct bounce_inbox {

@@ -172,6 +172,9 @@
 #define STATE_CHANGE_RESERVE "changes/reserve-%u"   /* a folder: the cards made for this change */
 #define STATE_MEMBER_CARD "changes/card-of-%zu"   /* the fingerprint of a member's newest card */
 #define STATE_MEMBER_LETTER "changes/letter-%zu"   /* a member's code that goes by letter */
+#define DELIVERY_BOUNCED "changes/bounced-%zu"   /* a member's invitation came back */
+#define BOUNCE_INBOX "bounces"   /* a folder: the supervisor's reports of failed mail */
+#define BOUNCE_RECORDS "bounced"   /* a folder: the ids that have counted, the pause and retries */
 #define STATE_OUTBOX "outbox"   /* a folder: mail that waits to be sent */
 #define STATE_QUEUED "queued"   /* a folder: marks that prevent duplicate mail */
 #define STATE_REFUSALS "refusals"   /* refused mail that has yet to be reported */

@@ -12,10 +12,10 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/mail/bounce_inbox.h"
-#include "tally-server/host/online/mail/bounces.h"
 #include "tally-server/host/online/mail/compose.h"
 #include "tally-server/host/online/mail/kept_codes.h"
 #include "tally-server/host/online/mail/mail.h"
+#include "tally-server/host/online/mail/mail_id.h"
 #include "tally-server/host/online/mail/personal.h"
 #include "tally-server/host/online/mail/subject.h"
 #include "tally-server/host/online/members/interventions.h"
@@ -219,7 +219,7 @@ static enum status record(struct online *o, struct throttle *t, const struct smt
 	}
 	if (st != ST_OK || !is_unchanged(o))
 		return st;
-	if (is_accepted && bounces_is_invitation(e))
+	if (is_accepted && mail_id_is_invitation(e))
 		(void)dir_remove(&o->dir.work, FORMAT(DELIVERY_BOUNCED, e->member));
 	if (is_accepted) {
 		kept_codes_add(o, e);
@@ -254,7 +254,7 @@ static enum status begin(struct online *o, struct throttle *t, const struct queu
 	char id[BOUNCE_ID_TEXT];
 	enum status st;
 
-	message.id = bounces_make_id(id, o, e, m->to);
+	message.id = mail_id_make(id, o, e, m->to);
 	o->outbox.entry = *e;
 	o->outbox.account_version = o->hosted != NULL ? o->hosted->account_version : 0;
 	memcpy(o->outbox.hash, m->hash, sizeof(m->hash));
@@ -286,7 +286,7 @@ static enum status finish(struct online *o, struct throttle *t, uint64_t until_m
 
 static bool invites_to_vote(const struct queue_entry *e)
 {
-	return bounces_is_invitation(e) || strncmp(e->name, "member-remind-", 14) == 0 ||
+	return mail_id_is_invitation(e) || strncmp(e->name, "member-remind-", 14) == 0 ||
 	       strncmp(e->name, "member-extended-", 16) == 0 ||
 	       strncmp(e->name, "member-link-", 12) == 0;
 }

@@ -11,8 +11,6 @@
 #include "tally-server/host/state/changes.h"
 #include "tally-server/host/online/members/members.h"
 
-#define DELIVERY_BOUNCED "changes/bounced-%zu"   /* this member's invitation came back */
-
 enum delivery_state {
 	DELIVERY_WAITING,    /* for the opening, the mail queue, a letter or a new code */
 	DELIVERY_SENT,       /* the mail server accepted the first code */

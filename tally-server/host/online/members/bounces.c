@@ -3,10 +3,11 @@
  *
  * A mark lasts until the member gets a new card, or the mail server accepts another invitation.
  */
-#include "tally-server/host/online/mail/bounces.h"
+#include "tally-server/host/online/members/bounces.h"
 
 #include "common/words/words.h"
 #include "tally-server/host/mail/bounce_inbox.h"
+#include "tally-server/host/online/mail/mail_id.h"
 #include "tally-server/host/online/members/lost_links.h"
 #include "tally-server/host/online/members/reissue.h"
 #include "tally-server/host/online/members/sign_in.h"
@@ -66,46 +67,6 @@ bool bounces_explain(char out[static FAULT_TEXT_BYTES], const struct election_di
 	return true;
 }
 
-/* --- ids -------------------------------------------------------------------------------------- */
-
-static bool has_key(const struct online *o)
-{
-	return o->hosted != NULL && o->hosted->bounce_key.election != 0;
-}
-
-static uint32_t card_digest(const struct online *o, size_t member)
-{
-	char print[64];
-
-	(void)dir_get(&o->dir.work, print, sizeof(print), FORMAT(STATE_MEMBER_CARD, member));
-	return bounce_digest(&o->hosted->bounce_key, print);
-}
-
-bool bounces_is_invitation(const struct queue_entry *e)
-{
-	return e->kind == QUEUE_CODE || strstr(e->name, "member-signin-") == e->name ||
-	       strstr(e->name, "member-returned-") == e->name;
-}
-
-const char *bounces_make_id(char out[static BOUNCE_ID_TEXT], const struct online *o,
-                            const struct queue_entry *e, const char *to)
-{
-	struct bounce_id id = { .topic = BOUNCE_OF_NOTICE, .sent_s = (uint32_t)clock_unix_s() };
-
-	if (!has_key(o))
-		return NULL;
-	id.recipient = bounce_digest(&o->hosted->bounce_key, to);
-	if (bounces_is_invitation(e) && !o->is_test) {
-		id.topic = BOUNCE_OF_INVITATION;
-		id.member = (uint32_t)e->member;
-		id.card = card_digest(o, e->member);
-	} else if (strstr(e->name, "a-invitation-") == e->name) {
-		id.topic = BOUNCE_OF_TRUSTEE;
-	}
-	bounce_id_make(out, &o->hosted->bounce_key, &id);
-	return out;
-}
-
 /* --- new reports ------------------------------------------------------------------------------ */
 
 static enum status read_members(struct job *job, struct fault *fault)
@@ -135,7 +96,7 @@ static bool is_unreached(const struct reissue *r, const struct bounce_id *id)
 	const size_t i = (size_t)id->member - 1;
 
 	return i < r->delivery.members.count && !r->has_voted[i] &&
-	       r->delivery.state[i] != DELIVERY_PRINTED && id->card == card_digest(r->o, id->member) &&
+	       r->delivery.state[i] != DELIVERY_PRINTED && id->card == mail_id_card(r->o, id->member) &&
 	       id->recipient == bounce_digest(&r->o->hosted->bounce_key,
 	                                      r->delivery.members.at[i].address);
 }
@@ -306,7 +267,7 @@ enum status step_bounces(struct online *o, struct fault *fault)
 	struct job job = { .o = o };
 	enum status st;
 
-	if (!has_key(o))
+	if (!mail_id_has_key(o))
 		return ST_OK;
 	st = bounce_inbox_read(&(struct bounce_inbox){
 		&o->dir.work, &o->hosted->bounce_key, o->hosted->account_version, online_closes(o),

@@ -3,8 +3,8 @@
  *
  * Invariant: nothing here changes a voting card.
  */
-#ifndef KALPIS_HOST_ONLINE_MAIL_BOUNCES_H
-#define KALPIS_HOST_ONLINE_MAIL_BOUNCES_H
+#ifndef KALPIS_HOST_ONLINE_MEMBERS_BOUNCES_H
+#define KALPIS_HOST_ONLINE_MEMBERS_BOUNCES_H
 
 #include "tally-server/host/online/online.h"
 
@@ -12,11 +12,6 @@
  * fault, it later mails them again. */
 online_step step_bounces;
 
-/* Whether this message is a member's way to the ballot. */
-bool bounces_is_invitation(const struct queue_entry *e);
-/* Makes the id for a message to this address. Returns out, or NULL if the election has no key. */
-const char *bounces_make_id(char out[static BOUNCE_ID_TEXT], const struct online *o,
-                            const struct queue_entry *e, const char *to);
 /* Says why a member's invitation came back. False, and `out` is unchanged, if it did not. */
 bool bounces_explain(char out[static FAULT_TEXT_BYTES], const struct election_dir *dir,
                      size_t member, const char *language);
