@@ -32,7 +32,7 @@ const providerOf = ({ election }: Store<Summary>) => (election as Election).sign
 /** Offers to reuse the member list of the organiser's newest other election. */
 function EarlierList({ id, take }: { id: number; take: (other: number) => unknown }) {
   const { value } = useLoaded(() => call<ElectionList>("GET", "/elections"), []);
-  const other = value?.elections.find((e) => e.id !== id && e.members && !e.is_deleted);
+  const other = value?.elections.find((e) => e.id !== id && e.members && !e.is_deleted && !e.role);
   if (other === undefined) return null;
   return (
     <div class="line wrap rule">
