@@ -120,7 +120,6 @@ enum status order_lock(struct order_call *c, struct fault *fault)
 		return st;
 	c->lock = lock;
 	if ((st = read_facts(c, fault)) != ST_OK ||
-	    (st = dir_make(work, fault, STATE_ORDERS, FILE_PRIVATE)) != ST_OK ||
 	    (c->facts.stage != ORDER_STAGE_DRAFT &&
 	     (st = dir_mark(work, fault, STATE_ORDERED)) != ST_OK))
 		return st;

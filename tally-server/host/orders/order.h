@@ -82,4 +82,13 @@ MUST_USE enum status order_check_reason(struct order_call *c, const char *text,
 MUST_USE enum status order_find_member(struct order_call *c, size_t *index, const char *key,
                                        struct fault *fault);
 
+/* Stores a value in the order's own STATE_ORDER file, which a restore carries over. */
+static inline enum status order_save(struct order_call *c, const json_t *value, struct fault *fault)
+{
+	const struct dir *work = &c->o->dir.work;
+	const enum status st = dir_make(work, fault, STATE_ORDERS, FILE_PRIVATE);
+
+	return st != ST_OK ? st : json_save(work, FORMAT(STATE_ORDER, c->order->name), value, fault);
+}
+
 #endif
