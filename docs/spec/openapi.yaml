@@ -76,6 +76,48 @@ paths:
         "204":
           description: Logged out.
         default: {$ref: "#/components/responses/Error"}
+  /nomination:
+    get:
+      operationId: getNominationPage
+      summary: A member's nominations and requests
+      security: [member: []]
+      responses:
+        "200":
+          description: What this member may see.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/NominationPage"}}
+        default: {$ref: "#/components/responses/Error"}
+    post:
+      operationId: nominate
+      summary: Stand, withdraw, propose or support
+      security: [member: []]
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/NominationAction"}}
+      responses:
+        "200":
+          description: What this member may see.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/NominationPage"}}
+        default: {$ref: "#/components/responses/Error"}
+  /nomination/photograph:
+    put:
+      operationId: uploadOwnPhotograph
+      summary: A candidate's JPEG or PNG file, of at most 1 MiB
+      security: [member: []]
+      parameters:
+        - {name: post, in: query, schema: {$ref: "#/components/schemas/Post"}}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {schema: {type: string, format: binary}}
+      responses:
+        "200":
+          description: What this member may see.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/NominationPage"}}
+        default: {$ref: "#/components/responses/Error"}
   /server:
     get:
       operationId: getServer
@@ -390,6 +432,33 @@ paths:
           content:
             application/json: {schema: {$ref: "#/components/schemas/Rows"}}
         default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/nominations:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+    get:
+      operationId: listNominations
+      summary: The call, the nominations and the proposals
+      responses:
+        "200":
+          description: Members change these without changing the revision.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Nominations"}}
+        default: {$ref: "#/components/responses/Error"}
+  /elections/{id}/nominations/{nomination}:
+    parameters:
+      - $ref: "#/components/parameters/Id"
+      - {name: nomination, in: path, required: true, schema: {type: integer, minimum: 1}}
+    get:
+      operationId: getNominationPictures
+      summary: A nomination's photographs
+      responses:
+        "200":
+          description: The one that was sent, and the one on the ballot.
+          headers: {ETag: {$ref: "#/components/headers/ETag"}}
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Pictures"}}
+        default: {$ref: "#/components/responses/Error"}
   /elections/{id}/copy-members:
     parameters:
       - $ref: "#/components/parameters/Id"
@@ -525,6 +594,7 @@ paths:
 components:
   securitySchemes:
     token: {type: http, scheme: bearer}
+    member: {type: http, scheme: bearer, description: "From a link `CONSOLE/#nominate=TOKEN`."}
   headers:
     ETag:
       description: The election's revision, in quotes.
@@ -755,7 +825,7 @@ components:
         tellers: {type: array, items: {$ref: "#/components/schemas/Address"}}
         role: {type: string, enum: [teller], description: Absent if the caller is an organiser.}
         changed: {type: integer, description: When an organiser last changed it.}
-        changed_by: {$ref: "#/components/schemas/Address"}
+        changed_by: {$ref: "#/components/schemas/Address"}   # "": a candidate left the ballot
         title: {type: string}
         organisation: {type: string}
         phase: {$ref: "#/components/schemas/Phase"}
@@ -803,7 +873,146 @@ components:
             plan: {$ref: "#/components/schemas/Plan"}
             state: {$ref: "#/components/schemas/State"}
             result: {$ref: "#/components/schemas/Result"}
+            nominations: {type: integer, description: "How many a draft has, once any were invited."}
             downloads: {type: array, items: {type: string}}
+
+    # --- nominations ---
+    Post:
+      type: integer
+      minimum: 0
+      description: Any unique number opens a question to nominations. Typed candidates have 0.
+    Pictures: {type: object, description: Base64 by SHA-256., additionalProperties: {type: string}}
+    NominationCall:
+      type: object
+      required: [closes, is_open, words, supporters, message, posts]
+      properties:
+        closes: {type: integer}
+        is_open: {type: boolean}
+        words: {type: integer}
+        supporters: {type: integer}
+        message: {type: string}
+        posts:
+          type: array
+          items:
+            type: object
+            required: [post, title]
+            properties:
+              post: {type: integer}
+              title: {type: string}
+    Candidacy:
+      type: object
+      required: [id, version, post, title, name, statement, picture, state, supporters, lacks]
+      properties:
+        id: {type: integer}
+        version: {type: integer, description: Grows with each change by the candidate.}
+        post: {type: integer}
+        title: {type: string}
+        name: {type: string}
+        statement: {type: string}
+        picture: {type: string}
+        state: {type: string, enum: [waiting, accepted, refused, withdrawn]}
+        supporters: {type: array, items: {type: string}}
+        lacks: {type: array, items: {type: string, enum: [post, membership, supporters, length]}}
+        reason: {type: string}
+        ballot: {$ref: "#/components/schemas/Option"}
+        is_public: {type: boolean}
+        may_edit: {type: boolean, description: For the candidate.}
+        address: {type: string, description: For the organiser.}
+        is_own_name: {type: boolean, description: The same. The list had no name.}
+    Nominations:
+      type: object
+      required: [nominations, proposals]
+      properties:
+        call: {$ref: "#/components/schemas/NominationCall"}
+        nominations: {type: array, items: {$ref: "#/components/schemas/Candidacy"}}
+        proposals:
+          type: array
+          items:
+            type: object
+            required: [post, address, name, by, state]
+            properties:
+              post: {type: integer}
+              address: {type: string}
+              name: {type: string}
+              by: {type: string}
+              state: {type: string, enum: [asked, declined, unknown]}
+        mail:
+          type: object
+          required: [uninvited, without_address, waiting, refused]
+          properties:
+            uninvited: {type: integer}
+            without_address: {type: integer}
+            waiting: {type: integer}
+            refused: {type: integer}
+    NominationPage:
+      type: object
+      required: [election, name, needs_name, words, posts, own, others, requests, pictures]
+      properties:
+        election:
+          type: object
+          required: [title, organisation, contact, zone, language]
+          properties:
+            title: {type: string}
+            organisation: {type: string}
+            contact: {type: string}
+            zone: {type: string}
+            language: {type: string}
+        logo: {type: string}
+        colour: {type: string}
+        name: {type: string}
+        needs_name: {type: boolean}
+        call: {$ref: "#/components/schemas/NominationCall"}
+        words: {type: integer}
+        posts:
+          type: array
+          items:
+            type: object
+            required: [post, title, description, seats, proposers]
+            properties:
+              post: {type: integer}
+              title: {type: string}
+              description: {type: string}
+              seats: {type: integer}
+              proposers: {type: array, items: {type: string}}
+        own: {type: array, items: {$ref: "#/components/schemas/Candidacy"}}
+        others:
+          type: array
+          items:
+            type: object
+            required: [id, name, title, support]
+            properties:
+              id: {type: integer}
+              name: {type: string}
+              title: {type: string}
+              support: {type: string, enum: [asked, given, none]}
+        requests:
+          type: array
+          items:
+            type: object
+            required: [post, address, is_proposal]
+            properties:
+              post: {type: integer}
+              address: {type: string}
+              is_proposal: {type: boolean}
+        pictures: {$ref: "#/components/schemas/Pictures"}
+    NominationAction:
+      x-table: API_NOMINATION_KEYS
+      type: object
+      required: [action]
+      additionalProperties: false
+      description: >-
+        The last two actions take `nomination`, and the others `post`. `stand` also edits.
+        `propose` and `ask` (for support) take `address`, and answer alike whoever has it.
+      properties:
+        action:
+          type: string
+          enum: [stand, withdraw, remove-photograph, propose, decline, ask, support, refuse-support]
+        post: {$ref: "#/components/schemas/Post"}
+        name: {$ref: "#/components/schemas/Text"}   # only used with `needs_name`
+        statement: {$ref: "#/components/schemas/BallotText"}
+        is_public: {type: boolean, description: Any member may see the name and give support.}
+        address: {$ref: "#/components/schemas/Address"}
+        nomination: {type: integer, minimum: 1}
 
     # --- the draft ---
     AnyDraft:
@@ -933,6 +1142,7 @@ components:
         majority_of: {type: string, enum: [votes, ballots, members], default: votes}
         min_votes: {type: integer, minimum: 0, maximum: 1000000}
         allows_blank: {type: boolean, default: true}
+        post: {$ref: "#/components/schemas/Post"}
     Option:
       type: object
       additionalProperties: false
@@ -942,6 +1152,7 @@ components:
         link: {$ref: "#/components/schemas/WebLink"}
         group: {$ref: "#/components/schemas/Text"}   # the name of one of the question's groups, or ""
         picture: {$ref: "#/components/schemas/PictureHash"}
+        nomination: {type: integer, minimum: 0, description: Set by the server. Keep it.}
         is_reopen: {type: boolean, description: It re-opens nominations. At most one option does.}
     PictureHash: {type: string, maxLength: 64, description: 'Of an upload, or "". It gives format 7.'}
     Picture:
@@ -1431,6 +1642,11 @@ components:
         |---|---|---|
         | `test` | | mails the caller a test ballot, which is not counted |
         | `start` | | freezes the draft, and starts the election |
+        | `call-nominations` | `closes`, `words`, `supporters`, `message` | mails a new or changed call for the questions that have a `post` |
+        | `resend-call` | `address` | mails the call to this member again, or to those who were added since |
+        | `close-nominations` | | closes the call early, and tells the members |
+        | `request-statement` | `question`, `option`, `address` | mails a typed candidate a link for a statement |
+        | `decide-nomination` | `nomination`, `version`, `decision`, `reason` | `waive` accepts despite `lacks`; `keep` refuses only the changes |
         | `add` | `address`, `name`, `identifier`, `postal`, `like`, `now` | adds a member; without an address or identifier, they get a letter |
         | `resend` | `member`, `address`, `identifier`, `now` | replaces an unused code; with the identifier "", the member gets a link or a letter |
         | `resend-by-letter` | `member`, `now` | replaces a code that bounced; `letters` then prints the new one |
@@ -1461,6 +1677,8 @@ components:
           enum: [test, start, add, resend, remove, rename, letters, remind, remind-trustee,
                  find-members, check-in, extend-typing, confirm-papers,
                  mistaken-check-in, note, readdress, resend-by-letter,
+                 call-nominations, resend-call, close-nominations, request-statement,
+                 decide-nomination,
                  replace-partner, extend, withdraw, correct, lot, run-off, cancel, delete, announce]
         member: {type: integer, minimum: 1}
         members: {type: array, maxItems: 500, items: {type: integer, minimum: 1}}
@@ -1468,6 +1686,11 @@ components:
         entered: {type: integer, minimum: 0, maximum: 10000}
         spoiled: {type: integer, minimum: 0, maximum: 10000}
         invalid: {type: integer, minimum: 0, maximum: 1000000}
+        words: {type: integer, minimum: 1, maximum: 2000, default: 200}
+        supporters: {type: integer, minimum: 0, maximum: 50}
+        nomination: {type: integer, minimum: 1}
+        version: {type: integer, minimum: 1}
+        decision: {type: string, enum: [accept, waive, refuse, keep]}
         new_code: {type: boolean}
         packs: {type: boolean}
         postal: {type: string, maxLength: 254}

@@ -38,6 +38,8 @@
  * The supervisor adds the keys of Summary before `title` to every JSON body that has a `phase`.  It
  * answers /name, /organisers and DELETE "" itself.  Its own methods, which no client can send:
  *
+ *	MEMBER PATH        a request under /nomination; the query has its link's `person`.  The
+ *	                   response needs no facts.  With `changes_draft`, the revision grows.
  *	CREATE ""          the folder is new.  The body is empty, or what EXPORT gave.  Returns the
  *	                   Election.
  *	EXPORT ""          returns, in any format, what a copy needs; the query may have `run_off`

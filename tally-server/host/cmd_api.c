@@ -14,6 +14,8 @@
 #include "tally-server/host/api/api_pictures.h"
 #include "tally-server/host/api/api_schema.h"
 #include "tally-server/host/api/api_state.h"
+#include "tally-server/host/api/nominations/standing.h"
+#include "tally-server/host/api/nominations/visit.h"
 #include "tally-server/host/meeting/web/web_api.h"
 #include "tally-server/host/meeting/web/web_folder.h"
 #include "tally-server/host/orders/order.h"

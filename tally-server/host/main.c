@@ -10,6 +10,7 @@
 #include "tally-server/host/host.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 #include "tally-server/host/meeting/web/web_service.h"
+#include "tally-server/host/online/nominations/mailer.h"
 
 #include <string.h>
 
@@ -83,6 +84,8 @@ static const struct cli_command COMMANDS[] = {
 	{ "chair", "conduct one meeting of kalpis server",
 	  "The server runs this itself, for each meeting that is chaired from a browser.", API, NULL,
 	  run_chair },
+	{ "mailer", "send the mail about one draft's nominations",
+	  "The server runs this itself, whenever such mail is due.", API, NULL, run_mailer },
 	{ NULL, NULL, NULL, NULL, NULL, NULL }
 };
 
@@ -94,7 +97,7 @@ int main(int argc, char **argv)
 	};
 	const bool sends_mail = argc > 1 && strcmp(argv[1], "online") == 0;
 
-	if (argc > 1 && strcmp(argv[1], "api") == 0)
+	if (argc > 1 && (strcmp(argv[1], "api") == 0 || strcmp(argv[1], "mailer") == 0))
 		arithmetic_defer();
 	if ((sends_mail ? sandbox_start_for_sendmail() : sandbox_start()) != ST_OK ||
 	    crypto_init() != ST_OK)

@@ -23,6 +23,9 @@
 	ROUTE("POST", "/api/v1/login", login_request, true) \
 	ROUTE("POST", "/api/v1/session", login_open_session, true) \
 	ROUTE("DELETE", "/api/v1/session", login_close_session, false) \
+	ROUTE("GET", "/api/v1/nomination", nominating_answer, false) \
+	ROUTE("POST", "/api/v1/nomination", nominating_answer, false) \
+	ROUTE("PUT", "/api/v1/nomination/photograph", nominating_answer, false) \
 	ROUTE("GET", "/api/v1/server", describe_server, false) \
 	ROUTE("GET", "/api/v1/elections", elections_list, false) \
 	ROUTE("POST", "/api/v1/elections", elections_create, false) \
@@ -40,7 +43,7 @@ enum route_use {
 /*
  * The routes below /api/v1/elections/N. Columns:
  *
- *	method, path   CREATE, EXPORT and IMPORT come only from the supervisor (api_request.h)
+ *	method, path   MEMBER, CREATE, EXPORT and IMPORT come only from the supervisor (api_request.h)
  *	supervisor     handler in supervisor/api/elections.c; NULL passes the request to kalpis-host
  *	election       handler in api/, or NULL
  *	meeting        handler in meeting/web/web_api.c, or NULL
@@ -70,6 +73,11 @@ enum route_use {
 	ROUTE("GET", "/downloads/", NULL, api_files_get, get_file, ROUTE_ALWAYS, NULL) \
 	ROUTE("GET", "/cards/", NULL, NULL, get_card, ROUTE_ALWAYS, NULL) \
 	ROUTE("GET", "/missing", NULL, NULL, get_missing, ROUTE_ALWAYS, NULL) \
+	ROUTE("GET", "/nominations", NULL, overview_get, NULL, ROUTE_ALWAYS, NULL) \
+	ROUTE("GET", "/nominations/", NULL, overview_get_pictures, NULL, ROUTE_ALWAYS, NULL) \
+	ROUTE("MEMBER", "", NULL, visit_get, NULL, ROUTE_ALWAYS, NULL) \
+	ROUTE("MEMBER", "/action", NULL, standing_act, NULL, ROUTE_DRAFT, API_NOMINATION_KEYS) \
+	ROUTE("MEMBER", "/photograph", NULL, standing_put_photograph, NULL, ROUTE_DRAFT, NULL) \
 	ROUTE("CREATE", "", NULL, api_copy_create, create, ROUTE_DRAFT, NULL) \
 	ROUTE("EXPORT", "", NULL, api_copy_export, export, ROUTE_ALWAYS, NULL) \
 	ROUTE("IMPORT", "/members", NULL, api_copy_import, NULL, ROUTE_LIST, NULL)

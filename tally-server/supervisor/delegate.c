@@ -163,3 +163,19 @@ pid_t delegate_start_service(const struct settings *s, const struct dir *run,
 		.needs_right_time = true,
 	});
 }
+
+pid_t delegate_start_mailer(const struct settings *s, const struct dir *run,
+                            const struct record *r)
+{
+	struct place p;
+
+	if (prepare(&p, s, run, r, false) != ST_OK)
+		return 0;
+	reports_share_key(&s->home, r->id);
+	return child_start(&(struct child){
+		.argv = ARGV("kalpis-host", "mailer", "--home", p.home.path, "--hosted", p.hosted.path),
+		.write = ARGV(p.home.path, p.throttle.path), .has_tcp = true, .work = &p.work,
+		.read = ARGV(p.hosted.path, dir_path(&p.hosted, HOSTED_ACCOUNT).text),
+		.needs_right_time = true,
+	});
+}

@@ -17,6 +17,7 @@
 #define FOLDERS_SITES     "sites"       /* static pages of finished elections (sites.h) */
 #define FOLDERS_DISCARDED "discarded"   /* gateways' files, which the launcher is to delete */
 #define FOLDERS_FAILING   "running/failing"   /* lists the services that keep failing */
+#define FOLDERS_MAILER    "running/mailer-%llu"   /* the process group of a draft's mailer */
 #define FOLDERS_LOCK      "private/serve.lock"   /* the running supervisor holds it */
 #define FOLDERS_LAST_ERASED "private/erased"   /* grows by a byte with each erasure */
 #define FOLDERS_FRONT     "socket"      /* holds FOLDERS_SOCKET, for kalpis-console */

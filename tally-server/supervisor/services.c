@@ -176,7 +176,7 @@ enum status services_update(struct services *s, struct fault *fault)
 	static struct settings settings;
 	const struct dir sites = dir_child(s->home, FOLDERS_SITES);
 	struct store store = { 0 };
-	json_t *rows = NULL;
+	json_t *rows = NULL, *drafts = NULL;
 	struct record r;
 	enum status st;
 
@@ -184,6 +184,7 @@ enum status services_update(struct services *s, struct fault *fault)
 	    (st = store_connect(&store, s->home, fault)) == ST_OK) {
 		s->has_backup = settings.backup[0] != '\0';
 		rows = read_demands(s, &store);
+		drafts = mailers_drafts(&s->mailers, &store);
 		if ((st = partners_copy(&settings, &sites, fault)) == ST_OK)
 			st = sites_write_list(&store, s->home, fault);
 	}
@@ -204,6 +205,8 @@ enum status services_update(struct services *s, struct fault *fault)
 		if (!e->is_wanted && e->service.pid == 0 && e->settler.pid == 0 && e->fetcher.pid == 0)
 			e->id = 0;
 	}
+	mailers_update(&s->mailers, &settings, s->run, drafts);
+	json_decref(drafts);
 	json_decref(rows);
 	settings_release(&settings);
 	return st;
@@ -239,7 +242,7 @@ bool services_take_exit(struct services *s, pid_t pid, int how)
 			return true;
 		}
 	}
-	return false;
+	return mailers_take_exit(&s->mailers, s->home, pid, how);
 }
 
 void services_count(const struct services *s, uint64_t *running, uint64_t *failing,
@@ -265,7 +268,7 @@ void services_count(const struct services *s, uint64_t *running, uint64_t *faili
 
 bool services_halt(struct services *s, bool is_forced)
 {
-	bool is_idle = true;
+	bool is_idle = mailers_halt(&s->mailers);
 
 	for (struct services_entry *e = s->entry; e < s->entry + SERVICES_MAX; e++) {
 		e->is_wanted = false;
@@ -285,5 +288,6 @@ void services_stop(struct services *s, uint64_t deadline_ms)
 		child_await(&s->entry[i].service, deadline_ms);
 		child_await(&s->entry[i].fetcher, deadline_ms);
 	}
+	mailers_await(&s->mailers, deadline_ms);
 	dir_empty(s->home, FOLDERS_RUNNING);
 }

@@ -9,6 +9,7 @@
 #define KALPIS_SUPERVISOR_SERVICES_H
 
 #include "tally-server/supervisor/child.h"
+#include "tally-server/supervisor/mailers.h"
 #include "tally-server/supervisor/settings.h"
 
 enum { SERVICES_MAX = 512, SERVICES_FAILING_BYTES = 24 * SERVICES_MAX };
@@ -27,6 +28,7 @@ struct services_entry {
 struct services {
 	const struct dir *home, *run;      /* run: the folder of sockets */
 	struct services_entry entry[SERVICES_MAX];
+	struct mailers mailers;
 	uint64_t restarts;                 /* services that ended with an error */
 	bool has_backup;                   /* the settings name a backup target */
 };

@@ -139,7 +139,8 @@ static bool has_service(const struct dir *home, uint64_t id)
 {
 	int lock;
 
-	if (!file_is_there(folders_of(home, FOLDERS_RUNNING, id).path))
+	if (!file_is_there(folders_of(home, FOLDERS_RUNNING, id).path) &&
+	    !dir_has(home, FORMAT(FOLDERS_MAILER, (unsigned long long)id)))
 		return false;
 	if (file_lock(&lock, dir_path(home, FOLDERS_LOCK).text) != ST_OK)
 		return true;

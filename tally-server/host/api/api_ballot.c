@@ -14,6 +14,7 @@
 #include "tally-server/host/api/api_pictures.h"
 #include "tally-server/host/api/api_reader.h"
 #include "tally-server/host/api/api_text.h"
+#include "tally-server/host/api/nominations/candidates.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/online/service/test_ballot.h"
 #include "tally-server/officer/form/form_ask.h"
@@ -54,6 +55,16 @@ static void add_missing(struct filling *f, size_t question, const char *part, co
 	f->left_out |= 1ULL << question;
 }
 
+static void add_empty_post(struct filling *f, size_t question)
+{
+	struct fault fault;
+
+	(void)fault_set(&fault, ST_FORMAT, "question %zu has no candidate yet", question + 1);
+	fault_next(&fault, "Call for nominations and accept one, type a name, or remove the question.");
+	api_add_problem(f->a, "missing", "/nominations", true, &fault);
+	f->left_out |= 1ULL << question;
+}
+
 /* Returns the index of the option's group, or the number of groups if the option is in no group. */
 static size_t group_of(const json_t *question, const json_t *option)
 {
@@ -81,6 +92,10 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 		add_missing(f, index, "text", FAULT_TEXT("write the question"));
 	if (api_is(q, "kind", "motion"))
 		return;
+	if (json_array_size(options) == 0 && candidates_post(q) != 0) {
+		add_empty_post(f, index);
+		return;
+	}
 	if (json_array_size(options) == 0)
 		add_missing(f, index, "options", FAULT_TEXT("add the names to choose from"));
 	json_array_foreach(options, i, item) {

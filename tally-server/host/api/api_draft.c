@@ -16,6 +16,7 @@
 #include "tally-server/host/api/api_sign_in.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/api/api_text.h"
+#include "tally-server/host/api/nominations/overview.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/conductor/embargo.h"
 #include "tally-server/host/conductor/local_trustees.h"
@@ -359,6 +360,7 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 		api_paper_warn_of_blanks(a, b->manifest);
 		api_format5_check_partners(a, b->manifest);
 	}
+	overview_describe(a, out);
 	api_put(out, "plan", plan_of(a));
 	if (b->manifest != NULL)
 		check_weights(a, b->manifest, json_object_get(out, "plan"));
@@ -409,7 +411,8 @@ enum status api_draft_put(struct api *a, struct fault *fault)
 	json_decref(a->draft);
 	a->draft = json_incref(a->body);
 	if ((!is_read_alike && (st = api_list_refresh(a, fault)) != ST_OK) ||
-	    (st = api_draft_save(a, fault)) != ST_OK || (st = api_sign_in_follow(a, fault)) != ST_OK)
+	    (st = candidates_save_draft(a, fault)) != ST_OK ||
+	    (st = api_sign_in_follow(a, fault)) != ST_OK)
 		return st;
 	return api_state_get(a, fault);
 }
@@ -449,7 +452,8 @@ enum status api_draft_put_form(struct api *a, struct fault *fault)
 		return ST_LIMIT;
 	}
 	if ((st = api_ballot_check_form(a, name, a->request.body, a->request.len, fault)) != ST_OK ||
-	    (st = api_draft_keep_form(a, name, a->request.body, a->request.len, fault)) != ST_OK)
+	    (st = api_draft_keep_form(a, name, a->request.body, a->request.len, fault)) != ST_OK ||
+	    (st = candidates_save_draft(a, fault)) != ST_OK)
 		return st;
 	return api_state_get(a, fault);
 }
@@ -618,16 +622,19 @@ static enum status draw_order(struct api_ballot *b, json_t *record, struct api *
 
 enum status api_draft_start(struct api *a, struct fault *fault)
 {
-	struct api_ballot b;
-	json_t *record;
-	enum status st = check(&b, &record, a, fault);
+	struct api_ballot b = { .manifest = NULL };
+	json_t *record = NULL;
+	enum status st = candidates_save_draft(a, fault);
 	int lock;
 
+	if (st == ST_OK)
+		st = check(&b, &record, a, fault);
 	if (st == ST_OK && (!b.is_whole ||
 	                    json_is_true(json_object_get(json_array_get(a->problems, 0), "blocks"))))
 		st = refuse_first_problem(a, fault);
 	if (st == ST_OK && (st = home_lock(&a->o->dir, &lock, fault)) == ST_OK) {
-		if ((st = draw_order(&b, record, a, fault)) == ST_OK)
+		if ((st = draw_order(&b, record, a, fault)) == ST_OK &&
+		    (st = candidates_finish(a, fault)) == ST_OK)
 			st = start(a, &b, record, fault);
 		file_unlock(lock);
 	}

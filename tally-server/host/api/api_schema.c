@@ -6,6 +6,19 @@
 #include "common/table/limit.h"
 #include "tally-server/officer/register/postal.h"
 
+const struct api_key API_NOMINATION_KEYS[] = {
+	{ "", JSON_OBJECT, .max = 0, .needs = ARGV("action") },
+	{ "/action", JSON_STRING, .max = 64,
+	  .words = "|stand|withdraw|remove-photograph|propose|decline|ask|support|refuse-support|" },
+	{ "/post", JSON_INTEGER, .max = 4294967295 },
+	{ "/name", JSON_STRING, .max = 512 },
+	{ "/statement", JSON_STRING, .max = 200000 },
+	{ "/is_public", JSON_TRUE, .max = 0 },
+	{ "/address", JSON_STRING, .max = 254 },
+	{ "/nomination", JSON_INTEGER, .max = 4294967295 },
+	{ .path = NULL }
+};
+
 const struct api_key API_DRAFT_KEYS[] = {
 	{ "", JSON_OBJECT, .max = 0 },
 	{ "/title", JSON_STRING, .max = 512 },
@@ -38,6 +51,7 @@ const struct api_key API_DRAFT_KEYS[] = {
 	{ "/questions/#/options/#/link", JSON_STRING, .max = 2000 },
 	{ "/questions/#/options/#/group", JSON_STRING, .max = 512 },
 	{ "/questions/#/options/#/picture", JSON_STRING, .max = 64 },
+	{ "/questions/#/options/#/nomination", JSON_INTEGER, .max = 4294967295 },
 	{ "/questions/#/options/#/is_reopen", JSON_TRUE, .max = 0 },
 	{ "/questions/#/seats", JSON_INTEGER, .max = 128 },
 	{ "/questions/#/choices", JSON_INTEGER, .max = 1000000 },
@@ -54,6 +68,7 @@ const struct api_key API_DRAFT_KEYS[] = {
 	{ "/questions/#/majority_of", JSON_STRING, .max = 64, .words = "|votes|ballots|members|" },
 	{ "/questions/#/min_votes", JSON_INTEGER, .max = 1000000 },
 	{ "/questions/#/allows_blank", JSON_TRUE, .max = 0 },
+	{ "/questions/#/post", JSON_INTEGER, .max = 4294967295 },
 	{ "/quorum", JSON_INTEGER, .max = 1000000 },
 	{ "/quorum_share", JSON_OBJECT, .max = 0, .may_be_null = true },
 	{ "/quorum_share/numerator", JSON_INTEGER, .max = 10000 },
@@ -143,6 +158,11 @@ const struct api_key API_ORDER_KEYS[] = {
 	{ "/entered", JSON_INTEGER, .max = 10000 },
 	{ "/spoiled", JSON_INTEGER, .max = 10000 },
 	{ "/invalid", JSON_INTEGER, .max = 1000000 },
+	{ "/words", JSON_INTEGER, .max = 2000 },
+	{ "/supporters", JSON_INTEGER, .max = 50 },
+	{ "/nomination", JSON_INTEGER, .max = 4294967295 },
+	{ "/version", JSON_INTEGER, .max = 4294967295 },
+	{ "/decision", JSON_STRING, .max = 64, .words = "|accept|waive|refuse|keep|" },
 	{ "/new_code", JSON_TRUE, .max = 0 },
 	{ "/packs", JSON_TRUE, .max = 0 },
 	{ "/postal", JSON_STRING, .max = 254 },

@@ -17,6 +17,7 @@ struct api_key {
 	const char *const *needs;   /* the keys that an object must have, or NULL */
 };
 
+extern const struct api_key API_NOMINATION_KEYS[];
 extern const struct api_key API_DRAFT_KEYS[], API_DECISION_KEYS[], API_ORDER_KEYS[];
 extern const struct api_key API_QUERY_KEYS[];
 

@@ -24,6 +24,14 @@ enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2, BY_TELLER = 4 };
 #define ORDER_TABLE(ORDER) \
 	ORDER("test", order_test, NULL, BY_ORGANISER, IN(DRAFT), .access = ORDER_UNLOCKED) \
 	ORDER("start", order_start, NULL, BY_ORGANISER, IN(DRAFT), .access = ORDER_UNLOCKED) \
+	ORDER("call-nominations", order_call_nominations, NULL, BY_ORGANISER, IN(DRAFT), \
+	      .needs = { "closes" }) \
+	ORDER("resend-call", order_resend_call, NULL, BY_ORGANISER, IN(DRAFT)) \
+	ORDER("close-nominations", order_close_nominations, NULL, BY_ORGANISER, IN(DRAFT)) \
+	ORDER("request-statement", order_request_statement, NULL, BY_ORGANISER, IN(DRAFT), \
+	      .needs = { "question", "option", "address" }) \
+	ORDER("decide-nomination", order_decide_nomination, NULL, BY_ORGANISER, IN(DRAFT), \
+	      .needs = { "nomination", "version", "decision" }) \
 	ORDER("replace-partner", order_replace_partner, NULL, BY_ORGANISER, IN(PREPARING), \
 	      .needs = { "partner", "with" }) \
 	ORDER("add", order_add, &ADD, BY_BOTH, UNTIL_CLOSE, .access = ORDER_MEMBERS) \

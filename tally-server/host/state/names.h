@@ -305,4 +305,12 @@
 #define MEETING_VOTE_SHEET         "vote-%u.pdf"         /* a round's result sheet */
 #define MEETING_VOTE_ARCHIVE       "vote-%u.kalpis"      /* a round's archive */
 
+/* A draft's nominations (online/nominations/nominations.h, mail/mailer_state.h). */
+#define STATE_NOMINATIONS "nominations"   /* a folder */
+#define STATE_NOMINATION_RECORD "nominations/record.json"
+#define STATE_NOMINATION_SECRET "nominations/secret"   /* members' links derive from it */
+#define STATE_NOMINATION_PHOTOGRAPH "nominations/photograph-%u-%s"   /* by entry and hash */
+#define STATE_NOMINATION_MAILED "nominations/mailed"   /* when the mailer must run again */
+#define STATE_NOMINATION_RESTORED "nominations/restored"   /* times of a backup and its restore */
+
 #endif

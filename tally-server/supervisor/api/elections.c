@@ -288,6 +288,12 @@ static unsigned int save_draft(struct call *c)
 	return pass_on(c);
 }
 
+static bool is_listed(const struct call *c)
+{
+	return settings_lists(&c->settings, c->election.creator) ||
+	       settings_lists(&c->settings, c->caller);
+}
+
 static unsigned int refuse_unlisted(struct call *c)
 {
 	return call_refuse(c, HTTP_FORBIDDEN, "not-listed",
@@ -312,10 +318,12 @@ static unsigned int give_order(struct call *c)
 		partner_formats_ask(c, json_text(c->json, "with"));
 	if (strcmp(order, "start") == 0)
 		partner_formats_refresh(c);
+	if (!c->election.is_started && !is_listed(c) && (strcmp(order, "call-nominations") == 0 ||
+	    strcmp(order, "resend-call") == 0 || strcmp(order, "request-statement") == 0))
+		return refuse_unlisted(c);
 	if (c->election.is_started || (strcmp(order, "start") != 0 && strcmp(order, "test") != 0))
 		return look_up(c);
-	if (!settings_lists(&c->settings, c->election.creator) &&
-	    !settings_lists(&c->settings, c->caller))
+	if (!is_listed(c))
 		return refuse_unlisted(c);
 	if (strcmp(order, "test") == 0 && !tokens_allow(&c->store, "test", c->caller, TESTS_MAX))
 		return call_refuse_limit(c, HTTP_TOO_MANY, WORDS("You can ask for at most %u test ballots "

@@ -28,7 +28,7 @@ enum { QUOTA_TRIES = 140, QUOTA_PAUSE_US = 500000 };
 /* A deferred link is tried again after 1, 5, 25 and 125 seconds, while its request may run. */
 enum { RETRY_FACTOR = 5, RETRY_LAST_S = 125 };
 
-static const char *token_of(const struct call *c)
+const char *login_token(const struct call *c)
 {
 	static const char SCHEME[] = "Bearer ";
 	const char *value = envelope_text(&c->request, "authorization");
@@ -38,7 +38,7 @@ static const char *token_of(const struct call *c)
 
 unsigned int login_check(struct call *c)
 {
-	return tokens_find(&c->store, c->caller, token_of(c)) ? 0 :
+	return tokens_find(&c->store, c->caller, login_token(c)) ? 0 :
 	       call_refuse(c, HTTP_UNAUTHORISED, "unauthorised",
 	                   WORDS("You are not logged in, or your login has expired."),
 	                   WORDS("Ask for a new login link."), NULL);
@@ -181,6 +181,6 @@ unsigned int login_open_session(struct call *c)
 
 unsigned int login_close_session(struct call *c)
 {
-	tokens_forget(&c->store, token_of(c));
+	tokens_forget(&c->store, login_token(c));
 	return envelope_reply(&c->response, HTTP_NO_CONTENT, NULL);
 }

@@ -12,6 +12,7 @@
 #include "tally-server/supervisor/api/elections.h"
 #include "tally-server/supervisor/api/instance.h"
 #include "tally-server/supervisor/api/login.h"
+#include "tally-server/supervisor/api/nominating.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/copies/copy_check.h"
 #include "tally-server/supervisor/folders.h"
@@ -107,6 +108,8 @@ static unsigned int follow(struct call *c, const struct route *route)
 		                   WORDS("If this lasts, tell the server's operator."), NULL);
 	if (route->handler == relay_answer)   /* it must be able to confine a worker */
 		return relay_answer(c);
+	if (route->handler == nominating_answer)   /* its token is a member's */
+		return nominating_answer(c);
 	if (route->is_public) {
 		st = child_confine(ARGV(dir_path(home, FOLDERS_PRIVATE).text,
 		                        dir_path(home, FOLDERS_MAIL).text),

@@ -144,6 +144,8 @@ static enum status pack_election(struct packing_election *e, const struct parts 
 	if ((st = election_files_note_checksums(&snapshot.folder, fault)) != ST_OK)
 		return st;
 	snapshot.group = (pid_t)dir_number(home, folders_of(home, FOLDERS_RUNNING, id).path);
+	if (snapshot.group == 0)
+		snapshot.group = (pid_t)dir_number(home, FORMAT(FOLDERS_MAILER, id));
 	is_current = parts_is_current(&e->part, &snapshot, stage);
 	damaged = is_current && !was_damaged ? NULL : find_damage(FORMAT_BUFFER, &snapshot.folder);
 	if (!is_current || was_damaged != (damaged != NULL)) {

@@ -37,7 +37,8 @@ static void lead_to_console(struct mail_message *message, char origin[static ONL
 {
 	const char *console = o->hosted->console, *path = strstr(console, "/#");
 
-	if (path == NULL || strstr(message->text, console) == NULL)
+	if (path == NULL ||
+	    strstr(message->text, FORMAT("%.*s/#", (int)(path - console), console)) == NULL)
 		return;
 	(void)snprintf(origin, ONLINE_TEXT, "%.*s", (int)(path - console), console);
 	message->origin = origin;
@@ -81,7 +82,7 @@ struct mail_message compose_mail(struct compose_texts *texts, struct queue_messa
 		message.reply_to = o->answer[ANSWER_ORGANISER];
 	if (is_for_member)
 		message.sender_name = mail_sender_name(o);
-	else if (o->hosted != NULL)
+	if (o->hosted != NULL && e->kind == QUEUE_OFFICIAL)
 		lead_to_console(&message, texts->origin, o);
 	return message;
 }

@@ -142,7 +142,8 @@ static bool is_optional(const struct queue_entry *e)
 
 static bool is_for_member(const struct queue_entry *e)
 {
-	return e->kind != QUEUE_OFFICIAL || interventions_is_notice(e->name);
+	return e->kind != QUEUE_OFFICIAL || interventions_is_notice(e->name) ||
+	       strstr(e->name, "a-" QUEUE_NOMINATION_KEY) == e->name;
 }
 
 static enum status postpone(const struct online *o, struct queue_entry *e,

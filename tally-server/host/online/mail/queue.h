@@ -18,6 +18,10 @@
 
 enum { QUEUE_NAME_BYTES = 128, QUEUE_TEXT_BYTES = 32 << 10, QUEUE_HOLDER_BYTES = 256 };
 
+/* Begins the KEY of a member's mail about nominations. It has a fixed address, because members get
+ * their numbers only at the start. */
+#define QUEUE_NOMINATION_KEY "nominate-"
+
 /* In the order of urgency: mail to a fixed address, a voting code, other mail to a member. */
 enum queue_kind { QUEUE_OFFICIAL, QUEUE_CODE, QUEUE_MEMBER, QUEUE_KINDS };
 

@@ -29,6 +29,17 @@ static const struct {
 	{ "a-lot-", WORDS("A tie was settled") },
 	{ "a-corrected-", WORDS("A correction to the ballot") },
 	{ "a-moved-", WORDS("Your email address was changed") },
+	{ "a-nominate-", WORDS("Your nomination") },
+	{ "a-nominate-call-", WORDS("Call for nominations") },
+	{ "a-nominate-changed-", WORDS("Your entry on the ballot was changed") },
+	{ "a-nominate-decided-", WORDS("The decision on your nomination") },
+	{ "a-nominate-ended-", WORDS("Nominations have closed") },
+	{ "a-nominate-proposed-", WORDS("You have been proposed") },
+	{ "a-nominate-restored-", WORDS("The election server was restored") },
+	{ "a-nominate-statement-", WORDS("Please write your statement") },
+	{ "a-nominate-support-", WORDS("You are asked for your support") },
+	{ "a-nominations-", WORDS("Nominations") },
+	{ "a-nominations-restored-", WORDS("The election server was restored") },
 	{ "a-objection-", WORDS("A trustee does not agree") },
 	{ "a-opened", WORDS("Voting is open") },
 	{ "a-over", WORDS("The result") },
@@ -88,6 +99,8 @@ const char *subject_button(const struct online *o, const char *name, const char 
 	if (strstr(name, "member-result-") == name || strstr(name, "member-lot-") == name ||
 	    strstr(name, "a-over") == name)
 		return words_in(o->language, "See the result");
+	if (strstr(name, "a-" QUEUE_NOMINATION_KEY) == name)
+		return words_in(o->language, "Open my nomination page");
 	if (strstr(name, "a-invitation-") == name || strstr(name, "a-turn-") == name)
 		return words_in(o->language, "Open my trustee page");
 	if (strstr(name, "member-returned-") == name)

@@ -1,0 +1,14 @@
+/*
+ * standing.h: what a member can do with their link: stand, withdraw, propose and support.
+ *
+ * Invariant: an address that a member names is only recorded. The mailer compares it with the list
+ * after a random delay, so no response, limit or duration depends on who is a member.
+ */
+#ifndef KALPIS_HOST_API_NOMINATIONS_STANDING_H
+#define KALPIS_HOST_API_NOMINATIONS_STANDING_H
+
+#include "tally-server/host/api/api.h"
+
+api_handler standing_act, standing_put_photograph;
+
+#endif
