@@ -62,7 +62,7 @@ static enum MHD_Result send_no_page(struct peer *c, unsigned int status)
 	                 (struct peers_header){ 0 });
 }
 
-/* Sends a translation, or the screens of meetings. Each has a line: its tag, a space and JSON. */
+/* Sends a translation, or a group of screens. Each has a line: its tag, a space and JSON. */
 static enum MHD_Result send_catalogue(struct peer *c, const char *tag)
 {
 	const size_t len = strlen(tag);
@@ -245,6 +245,8 @@ static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const
 		return send_catalogue(c, path + strlen("/words/"));
 	if (strcmp(path, "/meeting.json") == 0)
 		return send_catalogue(c, "meeting");
+	if (strcmp(path, "/nominations.json") == 0)
+		return send_catalogue(c, "nominations");
 	if (strcmp(path, "/") != 0)
 		return redirect(c, "/");
 	return peers_respond(c, MHD_HTTP_OK, peers_constant(front_page, strlen(front_page)),

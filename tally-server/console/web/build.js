@@ -1,7 +1,7 @@
 /*
  * build.js: bundles the console into console.html. What it loads on demand goes into
- * catalogues.txt: its translations, and the screens of meetings. The same sources give the same
- * bytes.
+ * catalogues.txt: its translations, and the screens of meetings and nominations. The same sources
+ * give the same bytes.
  *
  *   node build.js FOLDER STYLE.css... LANGUAGE.po...
  */
@@ -45,7 +45,7 @@ const withoutVerifier = {
     })),
 };
 
-/** The modules that the meeting's screens take from the page, so that both share their state. */
+/** The modules that downloaded screens take from the page, so that all share their state. */
 const shared = new Set();
 const leaveOutShared = {
   name: "leave-out-shared",
@@ -69,13 +69,15 @@ const provideShared = {
 
 const withEnding = (ending) => inputs.filter((path) => path.endsWith(ending));
 const catalogues = withEnding(".po").map((path) => [basename(path, ".po"), readCatalogue(path)]);
-const meeting = await bundle(folder, "meeting/meeting.tsx", {
+const onDemand = {
   format: "cjs",
   minify: true,
   banner: { js: "document.currentScript.start = (require, module) => {" },
   footer: { js: "};" },
   plugins: [leaveOutShared],
-});
+};
+const meeting = await bundle(folder, "meeting/meeting.tsx", onDemand);
+const nominations = await bundle(folder, "nominations/nominations.ts", onDemand);
 const script = await bundle(folder, "page.tsx", {
   format: "iife",
   minify: true,
@@ -86,7 +88,8 @@ const script = await bundle(folder, "page.tsx", {
 const style = await styleSheet(withEnding(".css"));
 const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 const policy =
-  `default-src 'none'; script-src ${hash(script)} ${hash(meeting)}; style-src ${hash(style)}; ` +
+  `default-src 'none'; script-src ${hash(script)} ${hash(meeting)} ${hash(nominations)}; ` +
+  `style-src ${hash(style)}; ` +
   "connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; " +
   "require-trusted-types-for 'script'";
 const NO_SCRIPT = "The console needs JavaScript.";
@@ -97,7 +100,8 @@ const noScript = catalogues
 
 writeFileSync(
   join(out, "catalogues.txt"),
-  `${pack(catalogues)}meeting ${JSON.stringify(meeting)}\n`,
+  `${pack(catalogues)}meeting ${JSON.stringify(meeting)}\n` +
+    `nominations ${JSON.stringify(nominations)}\n`,
 );
 writeFileSync(
   join(out, "console.html"),

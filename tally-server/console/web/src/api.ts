@@ -37,13 +37,13 @@ export const noAnswer = (status: number): Refusal =>
   });
 
 /** Sends a Blob as it is, and any other body as JSON. Throws a Refusal unless the status is 2xx. */
-export async function send(
+export async function sendAs(
+  token: string | null,
   method: string,
   path: string,
   body?: unknown,
   revision?: number,
 ): Promise<Response> {
-  const { token } = session;
   const isPoll = method === "GET" && /^\/elections\/\d+$/.test(path);
   const isFile = body instanceof Blob;
   const headers = new Headers({ "Accept-Language": language.page });
@@ -67,6 +67,9 @@ export async function send(
   const problem = (await response.json().catch(() => null)) as Problem | null;
   throw problem?.what ? new Refusal(response.status, problem) : noAnswer(response.status);
 }
+
+export const send = (method: string, path: string, body?: unknown, revision?: number) =>
+  sendAs(session.token, method, path, body, revision);
 
 export async function jsonOf<T>(response: Response): Promise<T> {
   const text = await response.text().catch(() => {

@@ -28,7 +28,7 @@ function logOut(): void {
   session.set(null);
 }
 
-function LanguageMenu() {
+export function LanguageMenu() {
   const [error, setError] = useState<Problem | null>(null);
   const choose = (tag: string) =>
     chooseLanguage(tag).then(

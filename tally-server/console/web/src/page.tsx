@@ -3,6 +3,7 @@
  * inserts strings as text, not as HTML.
  *
  *   #login=SECRET           the link from the login mail
+ *   #nominate[=TOKEN]       a member's page for nominations, which needs no login
  *   #/elections/N[/PAGE]    an election; PAGE is a step of its draft, or one of its pages
  *   anything else           the list of elections
  */
@@ -14,7 +15,7 @@ import { Head, Page, ServerContext, useServer } from "./frame.tsx";
 import { useLoaded, useObserved, usePolling } from "./hooks.ts";
 import { List } from "./list.tsx";
 import { Login, LoginLink } from "./login.tsx";
-import { loadMeeting } from "./meeting/load.ts";
+import { loadScreens } from "./on_demand.ts";
 import { Finished } from "./result.tsx";
 import { Running } from "./running/running.tsx";
 import { TellerPage } from "./running/teller.tsx";
@@ -58,7 +59,8 @@ function Online({ store, page }: { store: Store; page: string }) {
 function OneElection({ id, page }: { id: string; page: string }) {
   const { value, error } = useLoaded(async () => {
     const store = new Store(await call<Election>("GET", `/elections/${id}`));
-    return { store, Screens: store.election.kind === "meeting" ? await loadMeeting() : Online };
+    const isMeeting = store.election.kind === "meeting";
+    return { store, Screens: isMeeting ? (await loadScreens("meeting")).Meeting : Online };
   }, []);
   if (value === undefined) return <Loading error={error} />;
   return <value.Screens store={value.store} page={page} />;
@@ -76,11 +78,17 @@ function LoggedIn({ route }: { route: string }) {
   );
 }
 
+function ForMember() {
+  const { value, error } = useLoaded(() => loadScreens("nominations"), []);
+  return value ? <value.MemberPage /> : error ? <Loading error={error} /> : null;
+}
+
 function Console() {
   const [route, setRoute] = useState(location.hash);
   useObserved(session);
   useMemo(() => addEventListener("hashchange", () => setRoute(location.hash)), []);
   const secret = /^#login=(.*)/.exec(route)?.[1];
+  if (route.startsWith("#nominate")) return <ForMember key={route} />;
   if (secret !== undefined) return <LoginLink key={secret} secret={secret} />;
   return session.token === null ? <Login /> : <LoggedIn key={session.token} route={route} />;
 }

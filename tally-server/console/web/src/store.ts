@@ -95,6 +95,7 @@ export class Store<E extends Summary = Election> extends Observable {
 
   private lastChange(): string {
     const { changed_by: by = "?", changed = now() } = this.election;
+    if (by === "") return say("A candidate has withdrawn");
     return say("%s changed this election at %s.", by, clockOf(changed));
   }
 

@@ -1,2 +1,2 @@
-/** The modules outside this folder that its files import, by their paths. build.js fills it in. */
+/** The page's modules that downloaded screens import, by their paths. build.js fills it in. */
 export const SHARED: Record<string, unknown> = {};

@@ -4,6 +4,7 @@ import { Dialog } from "../dialog.tsx";
 import type { Editor } from "../editor.ts";
 import { focusField, Numeric, Select, Text, useField } from "../fields.tsx";
 import { FileButton } from "../file_button.tsx";
+import { linkTo } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
 import type { Store } from "../store.ts";
 import { LINE_BYTES } from "../text_limit.ts";
@@ -212,6 +213,11 @@ function BallotEditor({ editor }: { editor: Editor }) {
           )}
         </Card>
         {!hasForm && <Questions editor={editor} onFocus={setCurrent} />}
+        {!hasForm && draft.questions?.some((q) => q.kind === "people" && q.options?.length) && (
+          <a id="ask-candidates" class="word" href={linkTo(store.election.id, "nominations")}>
+            {say("Let candidates write their own statements")}
+          </a>
+        )}
         {!hasForm && <Quorum editor={editor} />}
         <SpreadsheetForm store={store} />
       </div>

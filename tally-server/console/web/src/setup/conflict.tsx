@@ -32,7 +32,8 @@ export const Version = (p: { draft: Draft; fields: readonly (keyof Draft)[] }) =
 );
 
 export function Conflict({ editor }: { editor: Editor }) {
-  const { draft, changed_by: other = "?" } = editor.store.election;
+  const { draft, changed_by: by } = editor.store.election;
+  const other = by || say("a candidate");
   if (editor.conflicts.length === 0) return null;
   return (
     <section class="card warn" id="conflict">

@@ -31,7 +31,7 @@ function outcomeOf(q: Question): Contest["outcome"] {
 }
 
 /** Converts a draft question to a manifest contest, with the fields that the voting page draws. */
-function contestOf(q: Question, tag: string): Contest {
+export function contestOf(q: Question, tag: string): Contest {
   const names = (text = "") => new Map([[tag, text || "…"]]);
   const details = (text = "", link = "") => ({
     description: text ? names(text) : null,

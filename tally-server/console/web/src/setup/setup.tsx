@@ -3,9 +3,11 @@ import { useEffect, useState } from "preact/hooks";
 import type { Editor } from "../editor.ts";
 import { focusField, Problems } from "../fields.tsx";
 import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
+import { useLoaded } from "../hooks.ts";
 import { Icon } from "../icons.tsx";
+import { loadScreens } from "../on_demand.ts";
 import type { Draft, Language, Problem } from "../types.ts";
-import { Button } from "../ui.tsx";
+import { Button, Failure } from "../ui.tsx";
 import { language, OWN_ZONE, say } from "../words.ts";
 import { Access } from "./access.tsx";
 import { Ballot, newQuestion } from "./ballot.tsx";
@@ -27,9 +29,27 @@ function problemsOf({ error, store }: Editor): Problem[] {
 const obstacles = (editor: Editor, step: Step): Problem[] =>
   problemsOf(editor).filter((p) => p.blocks && (step === "review" || stepOf(p) === step));
 
+/** The step for nominations appears only in drafts that use it. */
+function stepsOf({ draft, store }: Editor, current: Step): Step[] {
+  const isUsed =
+    store.election.nominations !== undefined ||
+    draft.questions?.some((q) => q.kind === "people" && q.post);
+  return STEPS.filter((step) => step !== "nominations" || step === current || isUsed);
+}
+
+function neighbour(editor: Editor, step: Step, offset: number): Step | undefined {
+  const steps = stepsOf(editor, step);
+  return steps[steps.indexOf(step) + offset];
+}
+
+function Nominations({ editor }: { editor: Editor }) {
+  const { value, error } = useLoaded(() => loadScreens("nominations"), []);
+  return value ? <value.NominationsStep editor={editor} /> : <Failure error={error} />;
+}
+
 const StepBar = ({ editor, step }: { editor: Editor; step: Step }) => (
   <nav class="steps" aria-label={say("Steps")}>
-    {STEPS.map((other, i) => {
+    {stepsOf(editor, step).map((other, i) => {
       const isDone = other !== "review" && other !== step && obstacles(editor, other).length === 0;
       return (
         <a
@@ -79,24 +99,25 @@ const headingOf = (step: Step): { title: string; line: string } =>
       title: say("What will members vote on?"),
       line: say("The phone shows what members will see."),
     },
-    members: { title: say("Who may vote?"), line: say("Nobody is emailed until you press Start.") },
+    members: { title: say("Who may vote?"), line: say("Adding the list emails nobody.") },
+    nominations: { title: say("Who will stand?"), line: say("You decide who goes on the ballot.") },
     key: {
       title: say("Key and dates"),
       line: say("Decide who can unlock the ballots, and when members vote."),
     },
     review: {
       title: say("Check it once, then start"),
-      line: say("Nothing has been sent to members yet."),
+      line: say("No voting link has been sent yet."),
     },
   })[step];
 
-const nextLabel = (step: Step): string =>
+const nextLabel = (following = ""): string =>
   ({
-    ballot: say("Next: members"),
-    members: say("Next: key and dates"),
-    key: say("Next: review"),
-    review: say("Start the election"),
-  })[step];
+    members: say("Next: members"),
+    nominations: say("Next: nominations"),
+    key: say("Next: key and dates"),
+    review: say("Next: review"),
+  })[following] ?? say("Start the election");
 
 const USES_US_LETTER = OWN_ZONE.startsWith("America/") && /-(US|CA|MX)$/.test(navigator.language);
 
@@ -140,8 +161,10 @@ function useProgress(editor: Editor, step: Step) {
   const next = async (): Promise<void> => {
     const isSaved = await editor.save();
     const refused = document.querySelector<HTMLElement>("[data-refused]");
-    const [first] = obstacles(editor, step);
-    const following = STEPS[STEPS.indexOf(step) + 1];
+    // The other steps can be prepared while nominations come in.
+    const isWaiting = step === "nominations" && editor.store.election.nominations !== undefined;
+    const [first] = isWaiting ? [] : obstacles(editor, step);
+    const following = neighbour(editor, step, 1);
     if (refused) refused.focus();
     else if (first && stepOf(first) === step && first.field) show(first);
     else if (first || !isSaved) {
@@ -150,13 +173,14 @@ function useProgress(editor: Editor, step: Step) {
     } else if (following) go(linkOf(following));
     else setStarting(true);
   };
-  const before = STEPS[STEPS.indexOf(step) - 1];
+  const before = neighbour(editor, step, -1);
   const back = before ? linkOf(before) : "#/";
   return { hasTried: tried.includes(step), show, next, back, isStarting, setStarting };
 }
 
 export function Setup({ editor, page }: { editor: Editor; page: string }) {
-  const step = STEPS.find((name) => name === page) ?? "ballot";
+  const [first] = useState<Step>(editor.store.election.nominations ? "nominations" : "ballot");
+  const step = STEPS.find((name) => name === page) ?? first;
   const { hasTried, show, next, back, isStarting, setStarting } = useProgress(editor, step);
   useDefaults(editor);
   const { election } = editor.store;
@@ -171,7 +195,7 @@ export function Setup({ editor, page }: { editor: Editor; page: string }) {
         {say("Back")}
       </a>
       <Button id="next" look="btn go" act={next}>
-        {nextLabel(step)}
+        {nextLabel(neighbour(editor, step, 1))}
       </Button>
     </footer>
   );
@@ -190,6 +214,7 @@ export function Setup({ editor, page }: { editor: Editor; page: string }) {
         {step === "ballot" && <Ballot editor={editor} />}
         {step === "members" && <Access editor={editor} />}
         {step === "members" && <Members store={editor.store} />}
+        {step === "nominations" && <Nominations editor={editor} />}
         {step === "key" && <KeyAndDates editor={editor} />}
         {step === "review" && <Review editor={editor} />}
       </Problems.Provider>

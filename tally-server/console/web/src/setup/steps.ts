@@ -1,8 +1,8 @@
-/** The four steps of the setup wizard, and the step to which each problem of a draft belongs. */
+/** The steps of the setup wizard, and the step to which each problem of a draft belongs. */
 import type { Problem } from "../types.ts";
 import { say } from "../words.ts";
 
-export const STEPS = ["ballot", "members", "key", "review"] as const;
+export const STEPS = ["ballot", "members", "nominations", "key", "review"] as const;
 export type Step = (typeof STEPS)[number];
 
 const FIELDS: Record<Step, readonly string[]> = {
@@ -20,6 +20,7 @@ const FIELDS: Record<Step, readonly string[]> = {
     "form",
   ],
   members: ["members", "provider"],
+  nominations: ["nominations"],
   key: ["key", "opens", "closes", "zone", "paper", "announce_by", "voted_list", "late_members"],
   review: [],
 };
@@ -31,6 +32,7 @@ export const stepName = (step: Step): string =>
   ({
     ballot: say("Ballot"),
     members: say("Members"),
+    nominations: say("Nominations"),
     key: say("Key and dates"),
     review: say("Review and start"),
   })[step];
