@@ -109,7 +109,8 @@ def move(life):
     move_home(life)
     restart(life)
     told = [m.number for m in life.model.members
-            if any("restored" in text for text in life.site.inbox(m.address))]
+            if any("restored" in text and "#nominate" not in text
+                   for text in life.site.inbox(m.address))]
     require(DID_ITS_JOB, life.model.restores == 0 and told and f"told of a restore: {told}")
 
 

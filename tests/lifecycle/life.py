@@ -9,6 +9,7 @@ import zoneinfo
 
 from testlib import polling
 import coop   # the sample election of a housing co-operative
+import nomination_steps
 import pictures
 from model import CANDIDATES, MANY_SEATS, MINIMUM, REOPEN, Model
 from parties import Trustees
@@ -66,6 +67,7 @@ class Life:
         self.api = self.origin = self.trustees = self.tellers_link = self.key_file = None
         self.fingerprint = self.snapshot = None
         self.logo, self.photographs = b"", []   # as the server encoded them
+        self.unpublished = []    # what a candidate who withdrew had sent
         self.room = None         # the model of a meeting
         self.console = {}        # the API's last answer
         self.letters = {}        # by member, the link that their letter gives
@@ -87,7 +89,11 @@ class Life:
         self.origin = self.api.put("/draft", self.illustrated(draft(self.model)))["origin"]
         self.upload_members()
         self.trustees = Trustees(site, self.origin) if "people" in options else None
+        if "nominations" in options:
+            nomination_steps.collect(self, local_time(self.model.closes))
         self.order("start")
+        if "nominations" in options:
+            nomination_steps.check_told(self)
 
     def illustrated(self, plain):
         if "pictures" not in self.model.options:

@@ -296,13 +296,14 @@ def announce(life, by_itself=EITHER):
 @step(OVER, leads_to="gone", weight=6)
 def delete_members(life):
     check_end(life)
-    for photograph in life.photographs[:1]:
-        life.eventually(VIEWS, lambda: "/offsite/" not in str(files_with(life.site, photograph)))
+    for secret in life.photographs[:1] + life.unpublished:
+        life.eventually(VIEWS, lambda: "/offsite/" not in str(files_with(life.site, secret)))
     life.eventually(DID_ITS_JOB, lambda: (r := life.order("delete", status=0)).status != 202 and
                     r.body)
     life.eventually(DID_ITS_JOB, lambda: not life.read_console().get("is_deleted"))
     life.eventually(ERASED, lambda: list(pathlib.Path(life.api.folder).rglob("bounce*")))
-    check_erased(life, ANY_ADDRESS)
+    for secret in ANY_ADDRESS, *life.unpublished:
+        check_erased(life, secret)
     check_photographs_erased(life)
     life.model.stage = "gone"
 
@@ -490,8 +491,8 @@ def erase(life):
     require(DID_ITS_JOB, code != 0 and f"an erasure failed: {output}")
     life.eventually(ERASED, lambda: require(ERASED, files_with(site, ANY_ADDRESS)),
                     is_attended=False)
-    for photograph in life.photographs[:1]:
-        life.eventually(ERASED, lambda: files_with(site, photograph), is_attended=False)
+    for secret in life.photographs[:1] + life.unpublished:
+        life.eventually(ERASED, lambda: files_with(site, secret), is_attended=False)
     life.api.get(status=404)
     code, output = site.attempt("restore", "--election", number, "--yes", typed=site.recovery_key)
     require(DID_ITS_JOB, code == 0 and output)
