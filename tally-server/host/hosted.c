@@ -201,12 +201,12 @@ bool hosted_is_cleaning_up(const struct election_dir *dir)
 
 static bool test_ballot_exists(const struct dir *home)
 {
-	return dir_has(home, STATE_TEST_CURRENT) || dir_has(home, STATE_TEST_NEXT "/" STATE_STARTED);
+	return dir_has(home, STATE_TEST_CURRENT) || facts_is_in(home, STATE_TEST_NEXT, FACT_STARTED);
 }
 
 enum hosted_need hosted_need(const struct election_dir *dir)
 {
-	if (!dir_has(&dir->work, STATE_STARTED))
+	if (!facts_is(&dir->work, FACT_STARTED))
 		return test_ballot_exists(&dir->home) ? HOSTED_ALWAYS : HOSTED_NEVER;
 	return hosted_is_cleaning_up(dir) && !dir_has(&dir->work, STATE_ORDERED) ? HOSTED_DAILY :
 	                                                                           HOSTED_ALWAYS;

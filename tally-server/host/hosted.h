@@ -9,10 +9,10 @@
 #ifndef KALPIS_HOST_HOSTED_H
 #define KALPIS_HOST_HOSTED_H
 
-#include "tally-server/host/base/layout.h"
 #include "tally-server/host/mail/bounce.h"
 #include "tally-server/host/mail/smtp.h"
 #include "tally-server/host/mail/throttle.h"
+#include "tally-server/host/state/facts.h"
 
 /* Paths from the settings folder. The mail account lies outside it, because the API process can
  * read the whole folder. It has a folder of its own, because Landlock would deny a running service

@@ -6,7 +6,7 @@
 #ifndef KALPIS_SUPERVISOR_FOLDERS_H
 #define KALPIS_SUPERVISOR_FOLDERS_H
 
-#include "tally-server/host/base/dir.h"
+#include "tally-server/host/state/facts.h"
 
 #define FOLDERS_PRIVATE   "private"     /* the database and lock files */
 #define FOLDERS_ELECTIONS "elections"   /* ID/: an election's home folder */
@@ -31,6 +31,7 @@ extern const char *const FOLDERS_GATEWAY_READS[], *const FOLDERS_GATEWAY_WRITES[
 
 /* Returns the folder HOME/parent/ID, where ID is an election's number. */
 struct dir folders_of(const struct dir *home, const char *parent, uint64_t id);
+struct election_dir folders_of_election(const struct dir *home, uint64_t id);
 /* Returns the folder with the static pages of the election `name`. */
 struct dir folders_site(const struct dir *home, const char *name);
 /* Returns the folder with the keys of an election's automatic trustees. */

@@ -83,15 +83,6 @@ struct problems monitor_summary(const struct dir *home)
 	return list;
 }
 
-static struct election_dir folders_of_election(const struct dir *home, uint64_t id)
-{
-	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
-	struct election_dir dir;
-
-	layout_online(&dir, &folder);
-	return dir;
-}
-
 struct problems monitor_election(const struct dir *home, uint64_t id)
 {
 	const struct election_dir dir = folders_of_election(home, id);
@@ -373,13 +364,11 @@ static void check_certificates(const struct monitor *m, struct problems *found)
 
 static struct lost_time_span voting_period(const struct election_dir *dir)
 {
-	json_t *state = json_read(&dir->public, LAYOUT_PUBLIC_STATE);
-	struct lost_time_span voting = { store_number_of(state, "opens") / 60,
-	                                 store_number_of(state, "closes") / 60 };
+	const struct facts f = facts_load_public(dir);
+	struct lost_time_span voting = { f.opens, f.closes };
 
-	json_decref(state);
 	if (voting.from == 0)
-		voting.from = dir_number(&dir->work, STATE_OPENED);
+		voting.from = facts_since(&dir->work, FACT_OPENED);
 	return voting.from == 0 || voting.to == 0 ? (struct lost_time_span){ 0 } : voting;
 }
 
@@ -432,15 +421,6 @@ static void check_lost_time(const struct monitor *m, struct watched *w, struct p
 
 /* --- one election ----------------------------------------------------------------------------- */
 
-static uint64_t voter_count(const struct election_dir *dir)
-{
-	json_t *state = json_read(&dir->public, LAYOUT_PUBLIC_STATE);
-	const uint64_t number = store_number_of(state, "voters");
-
-	json_decref(state);
-	return number;
-}
-
 /* A large election gets more time, because one pass of its service may enrol or mix all voters. */
 static bool is_hung(const struct monitor *m, struct watched *w, const struct election_dir *dir)
 {
@@ -453,7 +433,7 @@ static bool is_hung(const struct monitor *m, struct watched *w, const struct ele
 		w->round_seen_ms = clock_mono_ms();
 	}
 	return clock_mono_ms() >= w->round_seen_ms + HUNG_MS &&
-	       m->now >= w->round_seen + HUNG_MIN + voter_count(dir) / VOTERS_PER_MIN;
+	       m->now >= w->round_seen + HUNG_MIN + facts_load_public(dir).members / VOTERS_PER_MIN;
 }
 
 /* Saves what the monitor knows about the election, and returns that with the service's problems. */

@@ -117,22 +117,18 @@ enum status takedown_set(struct store *store, const struct dir *home, const stru
 enum status takedown_note_stop(struct store *store, const struct dir *home, uint64_t id,
                                struct fault *fault)
 {
-	const struct dir own = folders_of(home, FOLDERS_ELECTIONS, id);
-	const struct dir work = dir_child(&own, LAYOUT_WORK);
-	json_t *state = json_read(&own, LAYOUT_PUBLIC "/" LAYOUT_PUBLIC_STATE);
-	const bool is_open = strcmp(json_text(state, "phase"), "open") == 0;
-	const bool is_due = !dir_has(&work, STATE_OPENED) &&
-	                    store_number_of(state, "opens") <= clock_unix_s();
+	const struct election_dir dir = folders_of_election(home, id);
+	const struct facts f = facts_load_public(&dir);
+	const bool is_due = !facts_is(&dir.work, FACT_OPENED) && f.opens <= clock_unix_min();
 	const struct lost_time_span stop = {
 		store_number(store, "SELECT time FROM takedowns WHERE election = ?", "n", id) / 60 + 1,
 		clock_unix_min()
 	};
 
-	json_decref(state);
-	if (takedown_state(store, id) != TAKEDOWN_STOPPED || !dir_has(&work, STATE_STARTED))
+	if (takedown_state(store, id) != TAKEDOWN_STOPPED || f.stage == STAGE_DRAFT)
 		return ST_OK;
 	(void)!monitor_note_outage(home, id, stop);   /* the result states the stop in any case */
-	return is_open || is_due ? dir_mark(&work, fault, STATE_WAS_STOPPED) : ST_OK;
+	return f.phase == ONLINE_OPEN || is_due ? dir_mark(&dir.work, fault, STATE_WAS_STOPPED) : ST_OK;
 }
 
 static bool has_service(const struct dir *home, uint64_t id)

@@ -22,7 +22,6 @@
 #include "tally-server/host/conductor/local_trustees.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/members/letters.h"
-#include "tally-server/host/online/service/schedule.h"
 #include "tally-server/host/online/service/test_ballot.h"
 #include "tally-server/host/online/setup/unprintable.h"
 #include "tally-server/host/partners/partner_list.h"
@@ -47,7 +46,7 @@ void api_draft_load(struct api *a)
 	const struct election_dir *dir = &a->o->dir;
 
 	a->draft = json_read(&dir->work, API_DRAFT);
-	if (a->draft == NULL || dir_has(&dir->work, STATE_STARTED))
+	if (a->draft == NULL || facts_is(&dir->work, FACT_STARTED))
 		a->record = json_read(&dir->home, API_RECORD);
 	if (a->o->own != 0 || api_is(a->request.head, "kind", "partner"))   /* it has no draft */
 		a->record = json_pack("{so ss so s{}}", "title", api_string(a->o->title), "phase", "keys",

@@ -11,7 +11,6 @@
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/online/members/letters.h"
 #include "tally-server/host/online/paper/pile.h"
-#include "tally-server/host/online/service/actions.h"
 #include "tally-server/officer/operations/define.h"
 #include "tally-server/officer/papers/papers.h"
 
@@ -192,12 +191,12 @@ void api_paper_describe(json_t *state, struct api *a)
 bool api_paper_has_ballot(const struct api *a)
 {
 	return a->record != NULL && json_is_object(json_object_get(a->draft, "paper")) &&
-	       dir_has(&a->o->dir.work, LAYOUT_MANIFEST) && !dir_has(&a->o->dir.work, STATE_OVER);
+	       dir_has(&a->o->dir.work, LAYOUT_MANIFEST) && !facts_is(&a->o->dir.work, FACT_OVER);
 }
 
 enum status api_paper_print(struct api *a, struct fault *fault)
 {
-	const uint32_t closes = (uint32_t)action_read_closes(a->o);
+	const uint32_t closes = (uint32_t)facts_load(&a->o->dir).closes;
 	struct manifest *m;
 	enum status st = define_read_manifest(&m, dir_path(&a->o->dir.work, LAYOUT_MANIFEST).text,
 	                                      fault);

@@ -26,8 +26,8 @@ enum { MEMBERS_SHOWN = 50, SEARCH_MIN = 3, VOTED_SHOWN = 3 };
 
 bool api_state_is_deleted(const struct api *a)
 {
-	return a->record != NULL && (!dir_has(&a->o->dir.work, STATE_STARTED) ||
-	                             dir_has(&a->o->dir.work, STATE_DELETING));
+	return a->record != NULL && (!facts_is(&a->o->dir.work, FACT_STARTED) ||
+	                             facts_is(&a->o->dir.work, FACT_DELETING));
 }
 
 json_t *api_state_result(const struct api *a)
@@ -73,7 +73,7 @@ static void add_trustee_problems(struct api *a, const json_t *trustees, bool is_
 /* Adds a problem for each of the election's servers that needs a person's attention. */
 static void add_server_problems(struct api *a, const json_t *status, const struct problems *list)
 {
-	const bool can_replace = !dir_has(&a->o->dir.work, STATE_OPENED);
+	const bool can_replace = !facts_is(&a->o->dir.work, FACT_OPENED);
 	const uint64_t since = list->of[PROBLEM_PARTNER].since;
 	const json_t *server;
 	size_t i;
@@ -280,11 +280,8 @@ static void translate_servers(json_t *servers, const char *language)
 static json_t *describe_started(struct api *a)
 {
 	const struct election_dir *dir = &a->o->dir;
-	json_t *status = json_read(&dir->work, STATE_STATUS_JSON), *out = json_object(), *state,
-		   *result;
+	json_t *status = facts_load_status(dir), *out = json_object(), *state, *result;
 
-	if (status == NULL)
-		status = json_read(&dir->home, STATE_FINAL);
 	translate_servers(json_object_get(status, "servers"), a->language);
 	state = state_of(a, status);
 	copy_keys(out, a->record, ARGV("title", "organisation", "phase", "zone", "opens", "closes",
@@ -293,8 +290,8 @@ static json_t *describe_started(struct api *a)
 	copy_keys(out, json_object_get(status, "schedule"), ARGV("stage"));
 	if (json_object_get(status, "voters") != NULL)
 		api_put(out, "members", api_integer(api_number(status, "voters")));
-	if (dir_has(&dir->work, STATE_OPENED))
-		api_put(out, "opens", api_time(60 * dir_number(&dir->work, STATE_OPENED)));
+	if (facts_is(&dir->work, FACT_OPENED))
+		api_put(out, "opens", api_time(60 * facts_since(&dir->work, FACT_OPENED)));
 	if (api_is(out, "phase", "final") && (result = api_state_result(a)) != NULL)
 		api_put(out, "result", result);
 	else if (api_is(out, "phase", "final"))

@@ -8,7 +8,7 @@
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "tally-server/host/backup/meeting_voters.h"
-#include "tally-server/host/base/layout.h"
+#include "tally-server/host/state/facts.h"
 #include "tally-server/host/system/tools.h"
 
 #include <fnmatch.h>
@@ -87,6 +87,14 @@ static bool is_needed(const struct dir *home, const char *name)
 	         dir_has(home, FORMAT(IN_WORK("%s"), layout_name(TRUSTEE_TOKEN, 0).text)));
 }
 
+static bool is_unfinished(const struct dir *home)
+{
+	const struct dir work = dir_child(home, LAYOUT_WORK);
+
+	return facts_is(&work, FACT_STARTED) && !facts_is(&work, FACT_OVER) &&
+	       !facts_is(&work, FACT_ABANDONED) && !facts_is(&work, FACT_DELETING);
+}
+
 /* An essential row with %u stands for one file of each node or trustee. */
 static unsigned int essential_count(const struct files_row *row)
 {
@@ -97,8 +105,7 @@ const char *election_files_find_damage(char out[static FORMAT_BYTES], const stru
 {
 	if (dir_has(home, STATE_MEETING_VIEW))
 		return dir_has(home, LAYOUT_CODES) && !is_sound(home, MEETING_STATE) ? MEETING_STATE : NULL;
-	if (!dir_has(home, IN_WORK(STATE_STARTED)) || dir_has(home, IN_WORK(STATE_OVER)) ||
-	    dir_has(home, IN_WORK(STATE_ABANDONED)) || dir_has(home, IN_WORK(STATE_DELETING)))
+	if (!is_unfinished(home))
 		return NULL;
 	for (const struct files_row *row = FILES_TABLE; row->path != NULL; row++)
 		for (unsigned int i = 0; i < essential_count(row); i++)
@@ -113,9 +120,8 @@ enum status election_files_note_checksums(const struct dir *home, struct fault *
 	struct draft d;
 	enum status st;
 
-	if (dir_has(home, IN_WORK(STATE_CHECKSUMS)) || !dir_has(home, IN_WORK(STATE_OPENED)) ||
-	    dir_has(home, IN_WORK(STATE_OVER)) || dir_has(home, IN_WORK(STATE_DELETING)) ||
-	    election_files_find_damage(FORMAT_BUFFER, home) != NULL)
+	if (dir_has(home, IN_WORK(STATE_CHECKSUMS)) || !facts_is_in(home, LAYOUT_WORK, FACT_OPENED) ||
+	    !is_unfinished(home) || election_files_find_damage(FORMAT_BUFFER, home) != NULL)
 		return ST_OK;
 	if ((st = draft_open(&d, fault)) != ST_OK)
 		return st;
@@ -149,7 +155,7 @@ bool election_files_has_orders(const struct dir *home, const struct dir *earlier
 		    !is_sound(home, row->path))
 			return false;
 	return is_sound(home, MEETING_STATE) ||
-	       (dir_has(home, IN_WORK(STATE_STARTED)) && dir_has(home, IN_WORK(STATE_OUTBOX)) &&
+	       (facts_is_in(home, LAYOUT_WORK, FACT_STARTED) && dir_has(home, IN_WORK(STATE_OUTBOX)) &&
 	        dir_has(home, IN_WORK(STATE_QUEUED)));
 }
 

@@ -3,6 +3,8 @@
  */
 #include "tally-server/host/conductor/embargo.h"
 
+#include "tally-server/host/state/facts.h"
+
 enum status embargo_set(const struct election_dir *dir, uint64_t until, struct fault *fault)
 {
 	if (until != 0)
@@ -60,7 +62,7 @@ struct dir embargo_folder(const struct election_dir *dir)
 
 bool embargo_holds_result(const struct election_dir *dir)
 {
-	return !dir_has(&dir->work, STATE_OVER) &&
+	return !facts_is(&dir->work, FACT_OVER) &&
 	       (dir_has(&dir->work, STATE_HELD_RESULT) ||
 	        (embargo_until(dir) != 0 && dir_has(&dir->home, API_RESULT)));
 }

@@ -54,11 +54,6 @@ enum answer {   /* QUESTIONS has the prompts. MINIMUM: votes for a result; PAGE:
 	ANSWERS
 };
 
-enum online_phase {   /* KEYS: there is no manifest yet; SIGNING: the trustees sign it */
-	ONLINE_KEYS, ONLINE_SIGNING, ONLINE_CEREMONY, ONLINE_ENROLMENT, ONLINE_READY, ONLINE_OPEN,
-	ONLINE_CLOSED, ONLINE_COUNTING, ONLINE_FINAL, ONLINE_CANCELLED, ONLINE_FAILED
-};
-
 struct conf;
 struct partners;
 
@@ -236,11 +231,12 @@ MUST_USE enum status service_run(struct online *o, online_step *between, struct 
 /* Stops the nodes, and frees the verified chain that is in memory. */
 void service_stop_nodes(struct online *o);
 
-/* --- status.c --------------------------------------------------------------------------------- */
+/* --- schedule.c ------------------------------------------------------------------------------- */
 
+struct facts online_facts(const struct online *o);
 enum online_phase online_phase(const struct online *o);
-const char *online_phase_name(enum online_phase phase);
 enum task online_task(const struct online *o, unsigned int trustee);
+bool online_awaits(const struct online *o, unsigned int trustee);   /* is there a task to do? */
 /* Returns true if the closing time passed before voting could open. */
 bool online_has_lapsed(const struct online *o);
 /* Returns true once the current problem has lasted a few minutes. Most problems, such as nodes that
@@ -249,5 +245,8 @@ bool online_problem_lasts(const struct online *o);
 /* When voting closes for members, with any extension, in minutes since 1970; 0: never.  Tellers may
  * type paper ballots for longer, and the phase stays ONLINE_OPEN until then. */
 uint64_t online_closes(const struct online *o);
+/* The times of the automatic reminders, none of which is at night in `zone`. Returns how many. */
+size_t schedule_reminders(uint64_t out[static 2], const char *zone, uint64_t opens,
+                          uint64_t closes);
 
 #endif

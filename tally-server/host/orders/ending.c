@@ -19,9 +19,9 @@ enum status order_cancel(struct order_call *c, struct fault *fault)
 {
 	const struct dir *work = &c->o->dir.work;
 	const char *reason = json_text(c->keys, "reason");
-	const uint64_t count_due = c->facts.typing_ends != 0 ? c->facts.typing_ends : c->facts.closes;
-	const bool has_votes = c->facts.stage != ORDER_STAGE_PREPARING && can_be_counted(c->o);
-	const bool needs_approval = has_votes && c->facts.stage == ORDER_STAGE_VOTING;
+	const uint64_t count_due = facts_count_time(&c->facts);
+	const bool has_votes = c->facts.stage != STAGE_PREPARING && can_be_counted(c->o);
+	const bool needs_approval = has_votes && c->facts.stage == STAGE_VOTING;
 	enum status st;
 
 	if (reason[0] == '\0')

@@ -41,7 +41,7 @@ enum status order_note(struct order_call *c, struct fault *fault)
 	/* Partners stop their nodes after the count. */
 	enum status st = online_has_partners(c->o) ? order_check_stage(c, IN(VOTING), fault) : ST_OK;
 
-	if (!dir_has(work, STATE_OPENED) || dir_has(work, STATE_ABANDONED))
+	if (!facts_is(work, FACT_OPENED) || facts_is(work, FACT_ABANDONED))
 		return fault_set(fault, ST_PHASE, "the election is already over");
 	if (st == ST_OK)
 		st = store(work, json_text(c->keys, "name"), json_text(c->keys, "text"), fault);

@@ -6,9 +6,7 @@
 #include "common/text/text.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/conductor/embargo.h"
-#include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/paper/pile.h"
-#include "tally-server/host/online/service/actions.h"
 
 #include <string.h>
 
@@ -42,18 +40,7 @@ enum status order_check_stage(const struct order_call *c, unsigned int stages, s
 
 static enum status read_facts(struct order_call *c, struct fault *fault)
 {
-	const struct dir *work = &c->o->dir.work;
-
-	c->facts.closes = action_read_closes(c->o);
-	c->facts.typing_ends = paper_typing_ends(&c->o->dir);
-	c->facts.stage = !dir_has(work, STATE_STARTED) ? ORDER_STAGE_DRAFT :
-	                 dir_has(work, STATE_ABANDONED) ? ORDER_STAGE_CANCELLED :
-	                 dir_has(work, STATE_OVER) ? ORDER_STAGE_PUBLISHED :
-	                 embargo_holds_result(&c->o->dir) ? ORDER_STAGE_HELD :
-	                 !dir_has(work, STATE_OPENED) ? ORDER_STAGE_PREPARING :
-	                 action_check_not_closed(c->o, NULL) == ST_OK ? ORDER_STAGE_VOTING :
-	                 clock_unix_min() < c->facts.typing_ends ? ORDER_STAGE_TYPING :
-	                                                           ORDER_STAGE_COUNTING;
+	c->facts = facts_load(&c->o->dir);
 	return api_state_is_deleted(c->api) ?
 	       fault_set(fault, ST_PHASE, "the election is already over") :
 	       order_check_stage(c, c->order->stages, fault);
@@ -120,7 +107,7 @@ enum status order_lock(struct order_call *c, struct fault *fault)
 		return st;
 	c->lock = lock;
 	if ((st = read_facts(c, fault)) != ST_OK ||
-	    (c->facts.stage != ORDER_STAGE_DRAFT &&
+	    (c->facts.stage != STAGE_DRAFT &&
 	     (st = dir_mark(work, fault, STATE_ORDERED)) != ST_OK))
 		return st;
 	return access == ORDER_MEMBERS ? reissue_refresh(&c->members, fault) :

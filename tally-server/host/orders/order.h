@@ -13,11 +13,6 @@
 #include "tally-server/host/orders/table.h"
 #include "tally-server/host/state/pending.h"
 
-enum order_stage {
-	ORDER_STAGE_DRAFT, ORDER_STAGE_PREPARING, ORDER_STAGE_VOTING, ORDER_STAGE_TYPING,
-	ORDER_STAGE_COUNTING, ORDER_STAGE_HELD, ORDER_STAGE_PUBLISHED, ORDER_STAGE_CANCELLED
-};
-
 /* What a handler gets. All but the last include the election's lock. */
 enum order_access { ORDER_LOCKED, ORDER_MEMBERS, ORDER_CHAIN, ORDER_PILE, ORDER_UNLOCKED };
 
@@ -27,7 +22,7 @@ struct order_call {
 	struct api *api;                  /* at the terminal, it has only o, language and body */
 	struct online *o;
 	json_t *keys;                     /* the API's Order */
-	struct { enum order_stage stage; uint64_t closes, typing_ends; } facts;
+	struct facts facts;
 	int lock;                         /* -1: not held */
 	struct reissue members;           /* with ORDER_MEMBERS */
 	size_t member;                    /* the same: the index of a required key `member` */

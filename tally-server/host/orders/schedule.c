@@ -54,10 +54,10 @@ enum status order_remind_trustee(struct order_call *c, struct fault *fault)
 	if (!online_has_people(o) || trustee >= online_trustees(o))
 		return api_blame(c->api, "/trustee", fault_set(fault, ST_NOT_FOUND, "name one trustee, by "
 		                                               "number, name or address"));
-	if (c->facts.stage >= ORDER_STAGE_PUBLISHED && !amendments_are_pending(&o->dir))
+	if (c->facts.stage >= STAGE_PUBLISHED && !amendments_are_pending(&o->dir))
 		return fault_set(fault, ST_PHASE, "the election is already over");
 	do
-		(void)snprintf(key, sizeof(key), "%s-%u-%u", c->facts.stage == ORDER_STAGE_PREPARING ?
+		(void)snprintf(key, sizeof(key), "%s-%u-%u", c->facts.stage == STAGE_PREPARING ?
 		               "invitation" : "turn-again", trustee + 1, ++number);
 	while (queue_key_time(&o->dir, key) != 0);
 	return order_confirm(c, notices_invite(o, trustee, key, fault),

@@ -16,7 +16,7 @@
 enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2, BY_TELLER = 4 };
 
 #define BY_BOTH      (BY_ORGANISER | BY_TERMINAL)
-#define IN(stage)    (1U << ORDER_STAGE_##stage)
+#define IN(stage)    (1U << STAGE_##stage)
 #define AFTER_START  (~IN(DRAFT))
 #define UNTIL_CLOSE  (IN(PREPARING) | IN(VOTING))
 #define WHILE_TYPING (IN(VOTING) | IN(TYPING))

@@ -8,6 +8,7 @@
 #include "common/text/text.h"
 #include "crypto/hash.h"
 #include "crypto/rng.h"
+#include "tally-server/host/state/facts.h"
 #include "tally-server/host/system/home.h"
 
 #include <jansson.h>
@@ -222,9 +223,9 @@ enum status offer_withdraw(const struct dir *home, struct fault *fault)
 	enum status st;
 
 	layout_online(&dir, home);
-	if (!offer_read(&offer, &dir.work) || dir_has(&dir.work, STATE_OVER))
+	if (!offer_read(&offer, &dir.work) || facts_is(&dir.work, FACT_OVER))
 		return fault_set(fault, ST_PHASE, "the election is already over");
-	if (dir_has(&dir.work, STATE_OPENED) &&
+	if (facts_is(&dir.work, FACT_OPENED) &&
 	    clock_unix_min() < (uint64_t)offer.closes + WITHDRAW_AFTER_MIN) {
 		(void)fault_set(fault, ST_PHASE, "voting has opened, and the election needs this server");
 		fault_next(fault, "If the election never ends, you can withdraw 30 days after voting "

@@ -31,7 +31,7 @@ enum status count_hold_set(const struct dir *home, const struct record *r)
 	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, r->id), work = work_of(home, r->id);
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);
 
-	if (r->kind != records_kind("meeting") && !dir_has(&work, STATE_OVER) &&
+	if (r->kind != records_kind("meeting") && !facts_is(&work, FACT_OVER) &&
 	    !dir_has(&folder, API_RESULT))
 		return dir_put(&hosted, NULL, COUNT_GUARD_HELD, "%s", "");
 	(void)dir_remove(&hosted, COUNT_GUARD_HELD);

@@ -138,13 +138,13 @@ static enum status read_both(struct job *j, struct fault *fault)
 static bool is_over(const struct job *j, const struct history *h)
 {
 	return h->stage >= (j->is_meeting ? GENERATIONS_NO_KEY : GENERATIONS_NO_MEMBERS) ||
-	       dir_has(&h->dir.work, STATE_OVER);
+	       facts_is(&h->dir.work, FACT_OVER);
 }
 
 static bool has_ended(const struct job *j, const struct history *h)
 {
 	return is_over(j, h) || h->chain.has_end || h->chain.is_cancelled ||
-	       dir_has(&h->dir.work, STATE_ABANDONED);
+	       facts_is(&h->dir.work, FACT_ABANDONED);
 }
 
 /* If the chains have different ends, the newer copy may have counted since its last backup. */
@@ -212,7 +212,7 @@ static enum status take_lost_time(const struct job *j, struct fault *fault)
 {
 	const struct history *newer = j->m->is_newer ? &j->other : &j->own;
 	const struct lost_time lost = lost_time_read(&newer->dir.work);
-	const enum status st = newer == j->kept || !dir_has(&newer->dir.work, STATE_OPENED) ||
+	const enum status st = newer == j->kept || !facts_is(&newer->dir.work, FACT_OPENED) ||
 	                       is_over(j, j->kept) ? ST_OK : lost_time_save(&lost, &j->result.work);
 
 	return st == ST_OK ? ST_OK : dir_refuse(&j->result.work, fault, st, LOST_TIME_FILE);

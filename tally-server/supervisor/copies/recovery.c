@@ -317,7 +317,7 @@ static enum status note_overruling(struct store *store, const struct dir *home,
 	};
 	enum status st;
 
-	if (!dir_has(&work, ".") || dir_has(&work, STATE_OVER))
+	if (!dir_has(&work, ".") || facts_is(&work, FACT_OVER))
 		return ST_OK;
 	/* With partners, the other servers have every ballot, and the node has guards of its own. */
 	if ((st = dir_mark(&work, fault, HISTORIES_OVERRULED)) != ST_OK || dir_has(&work, OFFER_FILE) ||

@@ -33,7 +33,6 @@ enum purpose { ROUTINE, COMMAND, PURGE, MOVE };
 static const char CHECKED[] = "checked", KEPT[] = "kept";
 /* Files in an election's folder that record its opening and its backups (docs/spec/online.md
  * 6.3). */
-static const char OPENED[] = LAYOUT_WORK "/" STATE_OPENED;
 static const char OPENING_SAVED[] = LAYOUT_WORK "/" STATE_OPENING_BACKED_UP;
 static const char SAVED[] = LAYOUT_WORK "/" STATE_BACKED_UP;
 
@@ -379,7 +378,8 @@ static uint64_t urgent_changes(const struct dir *home)
 		const uint64_t id = strtoull(running.name[i], NULL, 10);
 		const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
 
-		stamp += dir_changed_ns(&folder, OPENED) + election_files_orders_stamp(&folder) +
+		stamp += facts_is_in(&folder, LAYOUT_WORK, FACT_OPENED) +
+		         election_files_orders_stamp(&folder) +
 		         counts_changed_ns(home, id);
 	}
 	file_names_free(&running);

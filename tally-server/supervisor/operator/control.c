@@ -108,10 +108,10 @@ enum status control_lock(struct store *store, struct record *out, const struct d
 /* The service goes on for a while afterwards, for example to mail the result. */
 static bool has_announced_end(const struct dir *home, uint64_t id)
 {
-	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
-	json_t *state = json_read(&folder, dir_has(&folder, STATE_MEETING_VIEW) ? STATE_MEETING_VIEW :
-	                                   LAYOUT_PUBLIC "/" LAYOUT_PUBLIC_STATE);
-	const char *phase = json_text(state, "phase");
+	const struct election_dir dir = folders_of_election(home, id);
+	json_t *state = json_read(&dir.home, STATE_MEETING_VIEW);
+	const char *phase = state != NULL ? json_text(state, "phase") :
+	                                    facts_phase_name(facts_load_public(&dir).phase);
 	const bool has_ended = strcmp(phase, "final") == 0 || strcmp(phase, "cancelled") == 0;
 
 	json_decref(state);

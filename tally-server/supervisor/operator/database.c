@@ -33,7 +33,7 @@ static enum status check_election(struct store *store, const struct dir *home, u
                                   bool is_undo, struct fault *fault)
 {
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
-	const bool is_started = dir_has(&folder, LAYOUT_WORK "/" STATE_STARTED) ||
+	const bool is_started = facts_is_in(&folder, LAYOUT_WORK, FACT_STARTED) ||
 	                        dir_has(&folder, STATE_MEETING_VIEW);
 
 	if (id == 0 || store_number(store, "SELECT 1 FROM elections WHERE id = ? AND is_started >= ?",

@@ -39,7 +39,7 @@ static const struct files_row SERVER_FILES[] = {
  * nodes did not run has no STATE_FINAL. */
 static bool is_deleted(const struct dir *folder)
 {
-	return !dir_has(folder, IN_WORK(STATE_STARTED)) &&
+	return !facts_is_in(folder, LAYOUT_WORK, FACT_STARTED) &&
 	       !dir_has(folder, LAYOUT_PUBLIC "/" LAYOUT_PUBLIC_STATE) &&
 	       !dir_has(folder, LAYOUT_GATEWAY "/" LAYOUT_GATEWAY_KEY) &&
 	       (dir_has(folder, STATE_FINAL) ||
@@ -61,7 +61,7 @@ static enum generations_stage meeting_stage(const struct dir *folder)
 bool packing_stage(enum generations_stage *out, const struct dir *home, const struct record *r)
 {
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);
-	const bool has_work = dir_has(&folder, IN_WORK(STATE_STARTED));
+	const bool has_work = facts_is_in(&folder, LAYOUT_WORK, FACT_STARTED);
 	const bool is_meeting = r->is_started && dir_has(&folder, STATE_MEETING_VIEW);
 	const bool is_election = dir_has(&folder, API_RECORD) || dir_has(&folder, STATE_FINAL) ||
 	                         r->kind == &RECORDS_PARTNER;
@@ -97,7 +97,7 @@ static const char *find_damage(char out[static FORMAT_BYTES], const struct dir *
 	static const char *const ARCHIVE = IN_WORK(LAYOUT_ARCHIVE);
 
 	return !chains_is_intact(dir_path(folder, ARCHIVE).text) && dir_has(folder, ARCHIVE) &&
-	       dir_has(folder, IN_WORK(STATE_OPENED)) ? ARCHIVE :
+	       facts_is_in(folder, LAYOUT_WORK, FACT_OPENED) ? ARCHIVE :
 	       election_files_find_damage(out, folder);
 }
 
@@ -126,7 +126,7 @@ static enum status pack_election(struct packing_election *e, const struct parts 
 	const struct dir tallies = counts_tallies(home, r->id);
 	struct snapshot snapshot = { .folder = folders_of(home, FOLDERS_ELECTIONS, r->id),
 	                             .table = FILES_TABLE };
-	const bool has_opened = dir_has(&snapshot.folder, IN_WORK(STATE_OPENED));
+	const bool has_opened = facts_is_in(&snapshot.folder, LAYOUT_WORK, FACT_OPENED);
 	const bool was_damaged = generations_parse(e->part.text).mark == GENERATIONS_DAMAGED;
 	const unsigned long long id = r->id;
 	enum generations_stage stage;

@@ -173,7 +173,7 @@ static enum status exchange(struct replacing *j, struct fault *fault)
 	if (dir_has(&j->folder, ".") &&
 	    (st = packing_set_aside(&j->aside, j->request.parts, &j->s->home, j->r,
 	                            j->outcome.has_own_orders &&
-	                            dir_has(prepared, LAYOUT_WORK "/" STATE_OPENED), fault)) != ST_OK)
+	                            facts_is_in(prepared, LAYOUT_WORK, FACT_OPENED), fault)) != ST_OK)
 		return st;
 	sync();
 	crash_point("restore-set-aside");

@@ -99,7 +99,7 @@ static enum status try_part(struct staging *s, const char *name, bool accepts_da
 	damaged = s->kept.count == 0 && dir_has(&s->dir.work, LAYOUT_ARCHIVE) ? LAYOUT_ARCHIVE :
 	          election_files_find_damage(FORMAT_BUFFER, &s->dir.home);
 	if (s->r->is_undo && s->r->stage == GENERATIONS_STARTED &&
-	    !dir_has(&s->dir.work, STATE_STARTED) && !dir_has(&s->dir.home, STATE_MEETING_VIEW))
+	    !facts_is(&s->dir.work, FACT_STARTED) && !dir_has(&s->dir.home, STATE_MEETING_VIEW))
 		damaged = LAYOUT_WORK;
 	return damaged == NULL || accepts_damage ? ST_OK : parts_refuse(damaged, fault);
 }
@@ -320,7 +320,7 @@ static enum status install_chain(const struct staging *s, struct fault *fault)
 	const enum status st = s->kept.count == 0 ? ST_OK :
 	                       dir_publish(work, fault, LAYOUT_ARCHIVE, work, s->kept.archive.text);
 
-	if (st != ST_OK || has_partners(s) || dir_has(work, STATE_ABANDONED) ||
+	if (st != ST_OK || has_partners(s) || facts_is(work, FACT_ABANDONED) ||
 	    (!is_longer && s->missing.ballots + s->missing.orders == 0))
 		return st;
 	(void)dir_remove(work, HOSTED_NODES_OFF);
@@ -335,12 +335,12 @@ static bool keeps_partner_key(const struct staging *s)
 
 static enum status carry_files(const struct staging *s, struct fault *fault)
 {
-	const bool has_opened = dir_has(&s->dir.work, STATE_OPENED);
+	const bool has_opened = facts_is(&s->dir.work, FACT_OPENED);
 	const unsigned int flags = CARRIED | CARRIED_ANSWER | (has_opened ? CARRIED_VOTING : 0U) |
 	                           (has_opened && s->missing.ballots == 0 ? CARRIED_PAPERS : 0U) |
 	                           (s->r->is_undo ? 0U : CARRIED_LOSSES) |
 	                           (keeps_partner_key(s) ? CARRIED_PARTNER : 0U);
-	enum status st = dir_has(&s->orders.work, STATE_OVER) ? embargo_set(&s->dir, 0, fault) : ST_OK;
+	enum status st = facts_is(&s->orders.work, FACT_OVER) ? embargo_set(&s->dir, 0, fault) : ST_OK;
 
 	return st == ST_OK ? files_carry(&s->dir.home, &s->orders.home, flags, fault) : st;
 }
@@ -396,7 +396,7 @@ static enum status prepare(struct staging *s, struct fault *fault)
 	enum status st = choose_part(s, false, fault);
 	bool is_meeting;
 
-	if (st == ST_SEAL && !goes_back(s) && !dir_has(&s->own.work, STATE_STARTED))
+	if (st == ST_SEAL && !goes_back(s) && !facts_is(&s->own.work, FACT_STARTED))
 		st = choose_part(s, true, fault);   /* a damaged folder is better than none */
 	if (st != ST_OK || (st = counts_apply(&s->dir.home, s->r->home, s->r->id, fault)) != ST_OK)
 		return st;
@@ -406,7 +406,7 @@ static enum status prepare(struct staging *s, struct fault *fault)
 		return ST_OK;
 	}
 	is_meeting = dir_has(&s->dir.home, STATE_MEETING_VIEW);
-	if (!is_meeting && !dir_has(&s->dir.work, STATE_STARTED))
+	if (!is_meeting && !facts_is(&s->dir.work, FACT_STARTED))
 		return mailer_state_note_restore(&s->dir.work, s->r->is_server_lost ? NULL : &s->own.work,
 		                                 entry->backup_min, fault);
 	entry->orders_min = entry->backup_min;

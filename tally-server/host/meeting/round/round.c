@@ -367,7 +367,7 @@ static enum status restart_mixing(const struct meeting *h, const bool by[static 
 	if (st == ST_OK && r.mixers != 0)
 		st = agree(h, &r, fault);
 	/* With too few votes nothing is mixed, and the nodes may have published the result. */
-	return st != ST_OK && meeting_stage(h) == STAGE_COUNTED ? ST_OK : st;
+	return st != ST_OK && meeting_stage(h) == ROUND_COUNTED ? ST_OK : st;
 }
 
 /* Takes the round from this stage to the end of voting. */
@@ -376,11 +376,11 @@ static enum status end_voting(const struct meeting *h, enum meeting_stage stage,
 {
 	enum status st = ST_OK;
 
-	if (stage == STAGE_UNKNOWN)
+	if (stage == ROUND_UNKNOWN)
 		return fault_set(fault, ST_TIMEOUT, "the nodes do not answer");
-	if (stage == STAGE_OPEN)
+	if (stage == ROUND_OPEN)
 		st = agree(h, &(struct proposal_request){ .type = TX_CLOSE }, fault);
-	if (st != ST_OK || stage > STAGE_CLOSED)
+	if (st != ST_OK || stage > ROUND_CLOSED)
 		return st;
 	if (!h->is_hosted)
 		st = program_run(&h->dir.work, NULL,
@@ -401,7 +401,7 @@ enum status meeting_prepare_count(struct meeting *h, const bool by[static MEETIN
 		return st;
 	h->progress = PROGRESS_DECRYPTING;
 	if ((!h->is_single && (st = meeting_save(h, fault)) != ST_OK) ||
-	    (stage == STAGE_ENDED && is_mixed(h) && (st = restart_mixing(h, by, fault)) != ST_OK))
+	    (stage == ROUND_ENDED && is_mixed(h) && (st = restart_mixing(h, by, fault)) != ST_OK))
 		return st;
 	return h->has_phone_trustees ? advance(h, has_ended, fault) : ST_OK;
 }
@@ -485,11 +485,11 @@ enum status meeting_cancel_round(struct meeting *h, const bool by[static MEETING
 	enum status st = ST_OK;
 
 	pause_others(h, by);
-	if (stage == STAGE_UNKNOWN)
+	if (stage == ROUND_UNKNOWN)
 		return fault_set(fault, ST_TIMEOUT, "the nodes do not answer");
-	if (stage <= STAGE_CLOSED)
+	if (stage <= ROUND_CLOSED)
 		st = agree(h, &r, fault);
-	if (h->has_phone_trustees && (st == ST_AGAIN || stage == STAGE_ENDED))
+	if (h->has_phone_trustees && (st == ST_AGAIN || stage == ROUND_ENDED))
 		return offer_to_abandon(h, fault);
 	return st == ST_OK ? meeting_record_uncounted(h, UNCOUNTED_STOPPED, fault) : st;
 }

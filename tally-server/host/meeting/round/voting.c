@@ -266,16 +266,16 @@ bool meeting_may_cancel_alone(bool by[static MEETING_TRUSTEES], const struct mee
 enum meeting_stage meeting_stage(const struct meeting *h)
 {
 	static const char *const PHASES[] = {
-		[STAGE_OPEN] = "open", [STAGE_CLOSED] = "closed", [STAGE_ENDED] = "ended",
-		[STAGE_COUNTED] = "final", [STAGE_CANCELLED] = "cancelled",
+		[ROUND_OPEN] = "open", [ROUND_CLOSED] = "closed", [ROUND_ENDED] = "ended",
+		[ROUND_COUNTED] = "final", [ROUND_CANCELLED] = "cancelled",
 	};
-	enum meeting_stage stage = STAGE_OPEN;
+	enum meeting_stage stage = ROUND_OPEN;
 	char phase[NODES_VALUE];
 
 	if (h->is_open && h->progress == PROGRESS_SHOWN)
-		return STAGE_COUNTED;
+		return ROUND_COUNTED;
 	nodes_status(&h->dir.work, "phase", phase);
-	while (stage < STAGE_UNKNOWN && strcmp(phase, PHASES[stage]) != 0)
+	while (stage < ROUND_UNKNOWN && strcmp(phase, PHASES[stage]) != 0)
 		stage++;
 	return stage;
 }
@@ -284,14 +284,14 @@ bool meeting_is_closed(const struct meeting *h)
 {
 	const enum meeting_stage stage = meeting_stage(h);
 
-	return h->progress != PROGRESS_VOTING || (stage != STAGE_OPEN && stage != STAGE_UNKNOWN);
+	return h->progress != PROGRESS_VOTING || (stage != ROUND_OPEN && stage != ROUND_UNKNOWN);
 }
 
 /* Once the list of ballots is final, the chain cannot cancel the vote.  With trustees on phones the
  * chair may still have to give it up. */
 bool meeting_may_cancel(const struct meeting *h, enum meeting_stage stage)
 {
-	return stage == STAGE_ENDED ? h->has_phone_trustees : stage != STAGE_COUNTED;
+	return stage == ROUND_ENDED ? h->has_phone_trustees : stage != ROUND_COUNTED;
 }
 
 enum status meeting_ask_count(enum meeting_vote_end *ending, const struct meeting *h,

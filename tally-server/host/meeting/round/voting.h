@@ -12,9 +12,9 @@ struct meeting_selection {
 	bool question[MEETING_QUESTIONS];
 	bool excluded[MEETING_MEMBERS];
 };
-/* The phase of the current round's chain. STAGE_ENDED: the list of ballots is final. */
+/* The phase of the current round's chain. ROUND_ENDED: the list of ballots is final. */
 enum meeting_stage {
-	STAGE_OPEN, STAGE_CLOSED, STAGE_ENDED, STAGE_COUNTED, STAGE_CANCELLED, STAGE_UNKNOWN
+	ROUND_OPEN, ROUND_CLOSED, ROUND_ENDED, ROUND_COUNTED, ROUND_CANCELLED, ROUND_UNKNOWN
 };
 
 /* Resets the next vote's roll: no member is excluded, and only absent members' cards are

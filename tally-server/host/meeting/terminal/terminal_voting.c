@@ -180,16 +180,16 @@ static enum status run_vote(struct meeting *h, struct fault *fault)
 	    (st = meeting_restart_gateway(h, fault)) != ST_OK)
 		return st;
 	stage = meeting_stage(h);
-	ending = stage == STAGE_CANCELLED ? MEETING_CANCEL : MEETING_COUNT;
-	if (stage == STAGE_UNKNOWN)
+	ending = stage == ROUND_CANCELLED ? MEETING_CANCEL : MEETING_COUNT;
+	if (stage == ROUND_UNKNOWN)
 		st = fault_set(fault, ST_TIMEOUT, "the nodes do not answer");
 	else if (h->is_rehearsal)
 		st = meeting_cast_rehearsal_ballots(h, fault);
-	else if (stage == STAGE_OPEN)
+	else if (stage == ROUND_OPEN)
 		st = attend(h, &ending, fault);
-	else if (stage == STAGE_CLOSED || stage == STAGE_ENDED)
+	else if (stage == ROUND_CLOSED || stage == ROUND_ENDED)
 		st = meeting_ask_count(&ending, h, stage, fault);
-	if (st == ST_OK && stage != STAGE_COUNTED && stage != STAGE_CANCELLED)
+	if (st == ST_OK && stage != ROUND_COUNTED && stage != ROUND_CANCELLED)
 		st = obtain_consent(h, by, ending, fault);
 	return st == ST_OK ? meeting_end_vote(h, ending, by, fault) : st;
 }

@@ -312,7 +312,7 @@ static enum status end_vote(struct web_chair *c, struct fault *fault)
 	static const bool ALL[MEETING_TRUSTEES] = { true, true, true };
 	struct meeting *h = c->h;
 	const enum meeting_stage stage = meeting_stage(h);
-	const bool cancels = stage == STAGE_CANCELLED ||
+	const bool cancels = stage == ROUND_CANCELLED ||
 	                     api_is(c->order, "order", "stop");
 	unsigned int round;
 	enum status st;
@@ -321,10 +321,10 @@ static enum status end_vote(struct web_chair *c, struct fault *fault)
 		return ST_FORMAT;
 	if (round != h->round || (cancels && !meeting_may_cancel(h, stage)))
 		return refuse_outdated(fault);
-	if (stage == STAGE_UNKNOWN)
+	if (stage == ROUND_UNKNOWN)
 		return chair_refuse(fault, "The ballot box does not answer. Try again, or abandon this "
 		                    "vote.");
-	if (!cancels && stage == STAGE_OPEN && (st = meeting_may_close(h, fault)) != ST_OK)
+	if (!cancels && stage == ROUND_OPEN && (st = meeting_may_close(h, fault)) != ST_OK)
 		return st;
 	if (cancels)
 		chair_wait(h->has_phone_trustees ?

@@ -416,7 +416,7 @@ enum status agreement_put(json_t *doc, const struct online *o, struct fault *fau
 	json_t *kept, *approval, *pending;
 	enum status st;
 
-	if (o->conductor.chain.election == NULL || dir_has(&o->dir.work, STATE_ABANDONED))
+	if (o->conductor.chain.election == NULL || facts_is(&o->dir.work, FACT_ABANDONED))
 		return ST_OK;
 	st = keep(&kept, o, fault);
 	approval = own_approval(o, o->own);

@@ -224,7 +224,7 @@ static const char *advice(const struct online *o, enum state state)
 	if (state == ASKS)
 		return words_in(l, "That operator was asked by email. Please get in touch if it is "
 		                "urgent.");
-	if (!dir_has(&o->dir.work, STATE_OPENED))
+	if (!facts_is(&o->dir.work, FACT_OPENED))
 		return words_in(l, "Voting cannot open before all servers are ready. Ask that server's "
 		                "operator, or replace a partner to start the setup again.");
 	if (state == REFUSES)
@@ -259,7 +259,7 @@ static enum status tell(const struct online *o, unsigned int i, const struct ser
 	if (o->own == 0)
 		return outbox_tell_organiser(o, key, text, fault);
 	return (is_own && s->state == REFUSES) ||
-	       (dir_has(&o->dir.work, STATE_OPENED) &&
+	       (facts_is(&o->dir.work, FACT_OPENED) &&
 	        (partners_is_silent(o, 0) || (lasted >= TELL_AGAIN_MIN && s->state != NO_KEY))) ?
 	       outbox_tell_operator(o, key, text, fault) : ST_OK;
 }

@@ -216,12 +216,12 @@ static json_t *describe_self(const struct online *o)
 {
 	const struct conductor *c = &o->conductor;
 	const struct dir *work = &o->dir.work;
-	const bool is_withdrawn = dir_has(work, STATE_ABANDONED);
+	const bool is_withdrawn = facts_is(work, FACT_ABANDONED);
 
 	return json_pack(
 		"{ss si sI ss sI sb ss ss ss* so* so* so*}", "offer", o->offer.digest,
 		"server", (int)o->own + 1, "time", 60 * (json_int_t)o->partners->last_round,
-		"phase", is_withdrawn ? PEER_WITHDRAWN : online_phase_name(online_phase(o)),
+		"phase", is_withdrawn ? PEER_WITHDRAWN : facts_phase_name(online_phase(o)),
 		"height", (json_int_t)(c->chain.election == NULL ? 0 : election_height(c->chain.election)),
 		"node", !is_withdrawn && !dir_has(work, LAYOUT_NO_NODE) && !dir_has(work, HOSTED_NODES_OFF),
 		"trustee", awaited_own_trustee(o), "clause", c->verdict.clause,
@@ -242,7 +242,7 @@ static enum status write_peer(const struct online *o, struct fault *fault)
 
 		(void)json_object_set_new(doc, "things", json_integer((json_int_t)s.things));
 		(void)json_object_set_new(doc, "unsent", json_integer(
-			dir_has(&o->dir.work, STATE_OPENED) ? s.count[STATED_UNREACHED] : o->offer.members));
+			facts_is(&o->dir.work, FACT_OPENED) ? s.count[STATED_UNREACHED] : o->offer.members));
 	}
 	text = json_dumps(doc, 0);
 	if (st == ST_OK)

@@ -209,7 +209,7 @@ bool partners_is_home_outdated(const struct online *o)
 static bool is_in(const struct peer_state *peer, enum online_phase first, enum online_phase last)
 {
 	for (enum online_phase phase = first; phase <= last; phase++)
-		if (strcmp(peer->phase, online_phase_name(phase)) == 0)
+		if (strcmp(peer->phase, facts_phase_name(phase)) == 0)
 			return true;
 	return false;
 }
@@ -227,7 +227,7 @@ bool partners_need_node(const struct online *o)
 	const struct dir *work = &o->dir.work;
 	const struct election *e = o->conductor.chain.election;
 
-	if (o->partners == NULL || e == NULL || dir_has(work, STATE_ABANDONED))
+	if (o->partners == NULL || e == NULL || facts_is(work, FACT_ABANDONED))
 		return false;
 	for (unsigned int i = 0; i < o->offer.count; i++)
 		if (o->partners->peer[i].has_node && o->partners->peer[i].height < election_height(e) &&
@@ -244,7 +244,7 @@ static bool may_have_opened(const struct online *o)
 	for (unsigned int i = 1; i < o->offer.count; i++)
 		if (is_in(&o->partners->peer[i], ONLINE_OPEN, ONLINE_FINAL))
 			return true;
-	return dir_has(&o->dir.work, STATE_OPENED);
+	return facts_is(&o->dir.work, FACT_OPENED);
 }
 
 static bool must_give_up(const struct online *o)
@@ -256,7 +256,7 @@ static bool must_give_up(const struct online *o)
 
 	if ((now >= closes + KEEP_MIN || awaited_are_keys_lost(o)) && (is_withdrawn || has_home_left))
 		return true;
-	if (is_withdrawn && !dir_has(&o->dir.work, STATE_OPENED))
+	if (is_withdrawn && !facts_is(&o->dir.work, FACT_OPENED))
 		return true;
 	return !may_have_opened(o) &&
 	       (has_home_left || (now >= closes + GIVE_UP_MIN &&
@@ -270,7 +270,7 @@ static enum status follow_home(const struct online *o, struct fault *fault)
 	char text[ONLINE_TEXT];
 	enum status st = ST_OK;
 
-	if (phase >= ONLINE_OPEN && phase <= ONLINE_FINAL && !dir_has(work, STATE_OPENED))
+	if (phase >= ONLINE_OPEN && phase <= ONLINE_FINAL && !facts_is(work, FACT_OPENED))
 		st = dir_mark(work, fault, STATE_OPENED);
 	if (st != ST_OK || phase >= ONLINE_FINAL ||
 	    (o->conductor.chain.election == NULL && dir_has(work, LAYOUT_ARCHIVE)))

@@ -98,7 +98,7 @@ const char *mail_sender_name(const struct online *o)
 struct mail_roll mail_roll_of(const struct election *e)
 {
 	const struct roll *roll = election_roll(e);
-	struct mail_roll out = { .voters = roll->count - roll->vacant - roll->removed };
+	struct mail_roll out = { .voters = roll_voters(roll) };
 
 	wordlist_text(out.words, roll->manifest->election_id);
 	return out;
@@ -266,7 +266,7 @@ static enum status save(struct online *o, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
-	if (!dir_has(work, STATE_STARTED))
+	if (!facts_is(work, FACT_STARTED))
 		st = fault_set(fault, ST_USAGE, "no election has been set up");
 	for (enum answer a = ANSWER_FROM; st == ST_OK && a <= ANSWER_PER_DAY; a++)
 		if (o->is_saved[a] || o->answer[a][0] != '\0')

@@ -12,8 +12,8 @@
 
 void mail_status_totals(FILE *f, const struct delivery *d, const char *language)
 {
-	(void)fprintf(f, words_in(language, "Members: %zu. Their codes: %zu waiting, %zu sent, %zu "
-	              "refused, %zu printed, %zu replaced, %zu removed.\n"), d->members.count,
+	(void)fprintf(f, words_in(language, "Voting codes: %zu waiting, %zu sent, %zu "
+	              "refused, %zu printed, %zu replaced, %zu removed.\n"),
 	              d->total[DELIVERY_WAITING], d->total[DELIVERY_SENT], d->total[DELIVERY_REFUSED],
 	              d->total[DELIVERY_PRINTED], d->total[DELIVERY_REPLACED],
 	              d->total[DELIVERY_REMOVED]);
@@ -54,7 +54,7 @@ void mail_status_estimate(char out[static ONLINE_TEXT], const struct online *o,
 
 static bool can_replace(const struct online *o)
 {
-	return online_phase(o) == ONLINE_OPEN && dir_has(&o->dir.work, STATE_OPENED);
+	return online_phase(o) == ONLINE_OPEN && facts_is(&o->dir.work, FACT_OPENED);
 }
 
 static bool is_paused(const struct online *o)
@@ -108,7 +108,7 @@ void mail_status_text(FILE *f, const struct online *o)
 {
 	struct delivery d = { .state = NULL };
 
-	if (dir_has(&o->dir.work, STATE_OPENED) && delivery_read(&d, &o->dir, NULL) == ST_OK)
+	if (facts_is(&o->dir.work, FACT_OPENED) && delivery_read(&d, &o->dir, NULL) == ST_OK)
 		put_members(f, o, &d);
 	put_queue(f, o, d.total[DELIVERY_WAITING] > d.letters);
 	delivery_free(&d);

@@ -16,7 +16,6 @@
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/api_result.h"
 #include "tally-server/host/online/service/propose.h"
-#include "tally-server/host/online/service/schedule.h"
 #include "tally-server/host/online/service/statements.h"
 #include "tally-server/host/partners/wanted.h"
 #include "tally-server/host/pictures/election_pictures.h"
@@ -85,7 +84,7 @@ static enum status note_last_dealer(const struct online *o, unsigned int i, stru
  * may take the threshold as %u. */
 static const char *advice_on_silence(const struct online *o)
 {
-	if (!dir_has(&o->dir.work, STATE_OPENED))
+	if (!facts_is(&o->dir.work, FACT_OPENED))
 		return online_advice(o, WORDS("Voting cannot open before all trustees are ready. To "
 		                     "replace a trustee, run: kalpis online change"), WORDS("Voting cannot "
 		                     "open before all trustees are ready. To replace a trustee, cancel "
@@ -126,8 +125,7 @@ static void describe_turn(char out[static TURN_TEXT], const struct online *o, un
 	                        "again instead. Never send anybody your key file or your words."));
 }
 
-static enum status mail_trustee(const struct online *o, const struct schedule *s, unsigned int i,
-                                struct fault *fault)
+static enum status mail_trustee(const struct online *o, unsigned int i, struct fault *fault)
 {
 	const enum task task = online_task(o, i);
 	const uint64_t opens = answer_time(o, ANSWER_OPENS);
@@ -138,7 +136,7 @@ static enum status mail_trustee(const struct online *o, const struct schedule *s
 	enum status st;
 
 	(void)answer_trustee(o, i, name, to);
-	if (!s->is_awaited[i]) {
+	if (!online_awaits(o, i)) {
 		(void)dir_remove(&o->dir.work, file);
 		return ST_OK;
 	}
@@ -154,7 +152,7 @@ static enum status mail_trustee(const struct online *o, const struct schedule *s
 	if (!objection_find(&objection, &o->dir, i))
 		st = queue_notice(&o->dir, FORMAT("turn-%s%u-%llu-%llu", task == TASK_DECRYPT ? "count-" :
 		                                  "", i + 1, since, days), to, text, fault);
-	if (st != ST_OK || (days < TELL_ORGANISER_DAYS && (dir_has(&o->dir.work, STATE_OPENED) ||
+	if (st != ST_OK || (days < TELL_ORGANISER_DAYS && (facts_is(&o->dir.work, FACT_OPENED) ||
 	                                                   opens == 0 || clock_unix_min() < opens)))
 		return st;
 	(void)snprintf(advice, sizeof(advice), advice_on_silence(o), online_threshold(o));
@@ -168,16 +166,14 @@ static enum status mail_trustee(const struct online *o, const struct schedule *s
 
 enum status step_mail_trustees(struct online *o, struct fault *fault)
 {
-	struct schedule s;
 	enum status st = ST_OK;
 
 	if (!online_has_people(o))
 		return ST_OK;
 	if (o->conductor.chain.election == NULL && dir_has(&o->dir.work, LAYOUT_GENESIS))
 		return ST_OK;   /* the tasks are not known until the nodes answer */
-	s = schedule_of(o);
 	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++)
-		st = mail_trustee(o, &s, i, fault);
+		st = mail_trustee(o, i, fault);
 	return st;
 }
 
@@ -216,14 +212,14 @@ static enum status announce_time(const struct online *o, const char *key, unsign
 	return notices_tell_members(o, FORMAT("%s-%llu", key, time), text, fault);
 }
 
-static enum status announce_new_dates(const struct online *o, const struct schedule *s,
+static enum status announce_new_dates(const struct online *o, const struct facts *s,
                                       struct fault *fault)
 {
 	const struct manifest *m = o->conductor.chain.manifest;
 	enum status st = ST_OK;
 
 	if (s->is_postponed)
-		st = announce_time(o, "postponed", schedule_count_time(s), WORDS("Because of an extension, "
+		st = announce_time(o, "postponed", facts_count_time(s), WORDS("Because of an extension, "
 		                   "the result comes later than announced. The votes are counted after %s, "
 		                   "and the result is then published at once."), fault);
 	if (st != ST_OK || s->closes <= clock_unix_min() ||
@@ -236,9 +232,9 @@ static enum status announce_new_dates(const struct online *o, const struct sched
 
 enum status step_remind(struct online *o, struct fault *fault)
 {
-	const struct schedule s = schedule_of(o);
+	const struct facts s = online_facts(o);
 	const unsigned long long now = clock_unix_min(), closes = s.closes;
-	const unsigned long long opened = dir_number(&o->dir.work, STATE_OPENED);
+	const unsigned long long opened = facts_since(&o->dir.work, FACT_OPENED);
 	const unsigned long long asked = dir_number(&o->dir.work, STATE_REMIND);
 	char key[64], message[ONLINE_MESSAGE_BYTES + 1];
 	uint64_t times[2];
@@ -412,7 +408,7 @@ static enum status tell_trustees(const struct online *o, const char *key, const 
 
 	for (unsigned int i = 0; st == ST_OK && i < online_trustees(o); i++)
 		if (answer_trustee(o, i, name, to) &&
-		    (!dir_has(&o->dir.work, STATE_OPENED) || members_find(&m, to) == m.count))
+		    (!facts_is(&o->dir.work, FACT_OPENED) || members_find(&m, to) == m.count))
 			st = queue_notice(&o->dir, FORMAT("%s-%u", key, i + 1), to, text, fault);
 	members_free(&m);
 	return st;
@@ -439,7 +435,7 @@ static void describe_end(char *text, size_t size, const struct online *o, const 
 
 static enum status tell_of_held_result(const struct online *o, struct fault *fault)
 {
-	const uint64_t latest = schedule_of(o).announce_by;
+	const uint64_t latest = online_facts(o).announce_by;
 	char when[WORDS_MOMENT], text[ONLINE_TEXT];
 
 	if (latest == 0)   /* the time has just come */
@@ -465,16 +461,16 @@ enum status step_result(struct online *o, struct fault *fault)
 	if (until != 0 && (phase != ONLINE_FINAL || clock_unix_min() >= until) &&
 	    (st = embargo_lift(&o->dir, fault)) != ST_OK)
 		return st;
-	if (phase != ONLINE_FAILED && !dir_has(&o->dir.work, STATE_ABANDONED))
+	if (phase != ONLINE_FAILED && !facts_is(&o->dir.work, FACT_ABANDONED))
 		st = publish_result(o, link, fault);
-	if (st != ST_OK || dir_has(&o->dir.work, STATE_OVER))
+	if (st != ST_OK || facts_is(&o->dir.work, FACT_OVER))
 		return st;
 	if (embargo_until(&o->dir) != 0)
 		return tell_of_held_result(o, fault);
 	if (o->own != 0)
 		return partners_finish(o, link, fault);
 	describe_end(text, sizeof(text), o, link);
-	if (dir_has(&o->dir.work, STATE_OPENED))
+	if (facts_is(&o->dir.work, FACT_OPENED))
 		st = phase == ONLINE_FINAL ? personal_tell_result(o, own, text, fault) :
 		                             notices_tell_members(o, "cancelled", text, fault);
 	if (st == ST_OK)
@@ -506,9 +502,9 @@ static enum status erase_backup(const struct online *o, struct fault *fault)
 
 enum status delete_personal_data(struct online *o, struct fault *fault)
 {
-	enum status st = dir_has(&o->dir.work, STATE_DELETING) ? ST_OK : erase_backup(o, fault);
+	enum status st = facts_is(&o->dir.work, FACT_DELETING) ? ST_OK : erase_backup(o, fault);
 
-	if (st != ST_OK || !dir_has(&o->dir.work, STATE_DELETING))
+	if (st != ST_OK || !facts_is(&o->dir.work, FACT_DELETING))
 		return st;
 	service_stop_nodes(o);
 	outbox_stop(o);
@@ -529,7 +525,7 @@ static bool must_wait(const struct online *o, uint64_t due)
  * announces it. */
 uint64_t notices_deletion_time(const struct online *o)
 {
-	const uint64_t over = dir_number(&o->dir.work, STATE_OVER), kept = over + KEEP_MIN;
+	const uint64_t over = facts_since(&o->dir.work, FACT_OVER), kept = over + KEEP_MIN;
 	const uint64_t noticed = queue_key_time(&o->dir, "deletion") + NOTICE_MIN;
 	const uint64_t ordered = dir_number(&o->dir.work, STATE_DELETE_NOW);
 

@@ -294,7 +294,7 @@ static bool invites_to_vote(const struct queue_entry *e)
 
 bool outbox_may_invite(const struct online *o)
 {
-	const uint64_t opened = dir_number(&o->dir.work, STATE_OPENED), closes = online_closes(o);
+	const uint64_t opened = facts_since(&o->dir.work, FACT_OPENED), closes = online_closes(o);
 	const uint64_t tenth = closes > opened ? (closes - opened) / 10 : HOUR_MIN;
 
 	return online_phase(o) == ONLINE_OPEN && opened != 0 &&
@@ -530,7 +530,7 @@ static enum status write_report(const struct online *o, struct queue *q, struct 
 static enum status report_refusals(const struct online *o, struct queue *q, struct fault *fault)
 {
 	const uint64_t reported = dir_number(&o->dir.work, STATE_REFUSALS_TOLD);
-	const uint64_t since = reported != 0 ? reported : dir_number(&o->dir.work, STATE_OPENED);
+	const uint64_t since = reported != 0 ? reported : facts_since(&o->dir.work, FACT_OPENED);
 	const bool is_overdue = since != 0 && clock_unix_min() >= since + RETRY_MAX_MIN;
 	struct queue_failure failure;
 	bool has_news = dir_has(&o->dir.work, STATE_REFUSALS);

@@ -112,7 +112,7 @@ static enum status take_report(void *context, const struct bounce *b, const stru
 
 	if (id->topic == BOUNCE_OF_TRUSTEE)
 		return report_trustee(o, b, id, fault);
-	if (id->topic != BOUNCE_OF_INVITATION || !dir_has(&o->dir.work, STATE_OPENED) ||
+	if (id->topic != BOUNCE_OF_INVITATION || !facts_is(&o->dir.work, FACT_OPENED) ||
 	    dir_has(&o->dir.work, STATE_CODES_ACCOUNTED))
 		return ST_OK;
 	/* The mail server's acceptance must be recorded first, because that removes the mark. */

@@ -178,12 +178,12 @@ enum status step_codes(struct online *o, struct fault *fault)
 			fault_next(fault, "Cancel this election, and start a copy of it with later dates.");
 		return ST_PHASE;
 	}
-	if (online_phase(o) > ONLINE_OPEN && dir_has(work, STATE_OPENED) &&
+	if (online_phase(o) > ONLINE_OPEN && facts_is(work, FACT_OPENED) &&
 	    !dir_has(work, STATE_CODES_ACCOUNTED))
 		return account_for_codes(o, fault);
 	if (online_phase(o) != ONLINE_OPEN)
 		return ST_OK;
-	if (!dir_has(work, STATE_OPENED)) {
+	if (!facts_is(work, FACT_OPENED)) {
 		st = queue_codes(o, fault);
 		o->needs_backup = true;
 		o->next_backup_ms = 0;
@@ -364,7 +364,7 @@ enum status step_changes(struct online *o, struct fault *fault)
 	struct changes list;
 	enum status st;
 
-	if (online_phase(o) != ONLINE_OPEN || !dir_has(&o->dir.work, STATE_OPENED))
+	if (online_phase(o) != ONLINE_OPEN || !facts_is(&o->dir.work, FACT_OPENED))
 		return ST_OK;
 	/* A crash may have left the last finished request's code on disk. */
 	dir_empty(&o->dir.work,

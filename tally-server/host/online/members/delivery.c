@@ -9,6 +9,7 @@
 
 #include "common/base/alloc.h"
 #include "tally-server/host/online/mail/queue.h"
+#include "tally-server/host/state/facts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -90,7 +91,7 @@ static size_t apply_files(struct delivery *d, const struct file_names *files, co
 static void apply_cards(struct delivery *d, const struct election_dir *dir,
                         const struct file_names *files)
 {
-	const size_t enrolled = dir_has(&dir->work, STATE_OPENED) ?
+	const size_t enrolled = facts_is(&dir->work, FACT_OPENED) ?
 	                            dir_number(&dir->work, STATE_ENROLLED) :
 	                            0;
 	size_t member;

@@ -235,7 +235,7 @@ size_t letters_count_early(const struct online *o)
 	size_t count = 0;
 
 	if (answer_time(o, ANSWER_OPENS) != 0 && !online_has_partners(o) &&
-	    !dir_has(work, STATE_OPENED) && !dir_has(work, STATE_ABANDONED) &&
+	    !facts_is(work, FACT_OPENED) && !facts_is(work, FACT_ABANDONED) &&
 	    dir_has(work, LAYOUT_ISSUED) && members_read(&m, &o->dir, NULL) == ST_OK)
 		for (size_t i = dir_number(work, STATE_ENROLLED); i-- > 0;)
 			count += awaits_first_letter(o, &m, i);
@@ -330,7 +330,7 @@ enum status letters_make(struct letters *out, const struct reissue *r, size_t on
 		.r = r, .letters = out, .codes = alloc_zero(room, sizeof(*job.codes)),
 		.paper = letters_paper(help, r->o, json_object_get(record, "draft"), m, r->closes),
 		.has_packs = wants_packs && manifest_has_paper(m),
-		.is_early = wants_packs && !dir_has(&r->o->dir.work, STATE_OPENED)
+		.is_early = wants_packs && !facts_is(&r->o->dir.work, FACT_OPENED)
 	};
 	enum status st;
 

@@ -53,7 +53,7 @@ static struct digest digest_of(const char *text)
 
 bool lost_links_are_offered(const struct online *o)
 {
-	return !o->is_test && online_phase(o) == ONLINE_OPEN && dir_has(&o->dir.work, STATE_OPENED) &&
+	return !o->is_test && online_phase(o) == ONLINE_OPEN && facts_is(&o->dir.work, FACT_OPENED) &&
 	       clock_unix_min() < online_closes(o);
 }
 

@@ -93,7 +93,7 @@ enum status reissue_begin(struct reissue *r, const struct online *o, struct faul
 	enum status st = ST_OK;
 
 	*r = (struct reissue){ .o = o, .closes = answer_time(o, ANSWER_CLOSES) };
-	if (dir_has(&o->dir.work, STATE_OPENED) &&
+	if (facts_is(&o->dir.work, FACT_OPENED) &&
 	    (st = online_verify(&r->chain, o, fault)) == ST_OK) {
 		election_day(r->chain.election, &day);
 		r->closes = day.members_close != 0 ? day.members_close : day.closes;
@@ -120,7 +120,7 @@ enum status reissue_refresh(struct reissue *r, struct fault *fault)
 	if ((r->has_voted = alloc_zero(r->delivery.members.count + 1, sizeof(bool))) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if (r->chain.election == NULL)
-		return dir_has(&r->o->dir.work, STATE_OPENED) ?
+		return facts_is(&r->o->dir.work, FACT_OPENED) ?
 		       fault_set(fault, ST_AGAIN, "the service is busy; try again in a minute") : ST_OK;
 	r->left = changes_left(&r->delivery.changes, &r->o->dir, r->chain.election);
 	return find_voters(r, fault);
@@ -178,7 +178,7 @@ static enum reissue_way way_of(const struct reissue *r, size_t index)
 
 	if (dir_has(&dir->work, STATE_ENROLLED) && !changes_has_card(dir, index + 1))
 		return REISSUE_FIRST_CARD;
-	if (!dir_has(&dir->work, STATE_OPENED))
+	if (!facts_is(&dir->work, FACT_OPENED))
 		return delivery_is_printed(dir, index + 1) ? REISSUE_NEW_CARD : REISSUE_AT_OPENING;
 	return queue_code_is_unseen(dir, index + 1) ? REISSUE_UNSEEN : REISSUE_NEW_CARD;
 }

@@ -291,7 +291,7 @@ static const char *phase_of(const struct online *o)
 {
 	if (online_phase(o) > ONLINE_FINAL)
 		return "cancelled";
-	if (online_phase(o) > ONLINE_OPEN && dir_has(&o->dir.work, STATE_OPENED))
+	if (online_phase(o) > ONLINE_OPEN && facts_is(&o->dir.work, FACT_OPENED))
 		return "closed";
 	return outbox_may_invite(o) ? "open" : "waiting";
 }
@@ -368,7 +368,7 @@ enum status step_sign_in(struct online *o, struct fault *fault)
 
 	/* After a restart, the phase is not known until the nodes answer. */
 	if (!sign_in_is_used(&o->dir) ||
-	    (online_phase(o) < ONLINE_OPEN && dir_has(&o->dir.work, STATE_OPENED)))
+	    (online_phase(o) < ONLINE_OPEN && facts_is(&o->dir.work, FACT_OPENED)))
 		return ST_OK;
 	st = describe_election(o, fault);
 	return st == ST_OK ? report_accounts(o, fault) : st;

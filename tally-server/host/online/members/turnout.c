@@ -17,7 +17,7 @@ enum { SHORT_INTERVAL_MIN = 10, RECORD_BYTES_MAX = 1 << 20 };
  * restore, are dropped. */
 static enum status record(const struct online *o, uint64_t ballots, struct fault *fault)
 {
-	const uint64_t opened = dir_number(&o->dir.work, STATE_OPENED), closes = online_closes(o);
+	const uint64_t opened = facts_since(&o->dir.work, FACT_OPENED), closes = online_closes(o);
 	const uint64_t step = closes < opened + DAY_MIN ? SHORT_INTERVAL_MIN : HOUR_MIN;
 	const uint64_t now = clock_unix_min(), interval = (now < closes ? now : closes) / step * step;
 	unsigned long long last = 0;
@@ -99,14 +99,13 @@ static enum status list_voters(const struct online *o, struct fault *fault)
 enum status step_turnout(struct online *o, struct fault *fault)
 {
 	const struct election *e = o->conductor.chain.election;
-	struct state_summary s;
 	enum status st;
 
-	if (o->hosted == NULL || e == NULL || !dir_has(&o->dir.work, STATE_OPENED) ||
+	if (o->hosted == NULL || e == NULL || !facts_is(&o->dir.work, FACT_OPENED) ||
 	    election_height(e) == o->turnout_height)
 		return ST_OK;
-	election_summary(e, &s);   /* s.live: the ballots that count */
-	if ((st = record(o, s.live, fault)) == ST_OK && (st = list_voters(o, fault)) == ST_OK)
+	if ((st = record(o, online_facts(o).ballots, fault)) == ST_OK &&
+	    (st = list_voters(o, fault)) == ST_OK)
 		o->turnout_height = election_height(e);
 	return st;
 }

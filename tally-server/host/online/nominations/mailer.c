@@ -89,7 +89,7 @@ static enum status send_all(struct mailer *m, struct fault *fault)
 	for (bool is_first = true; st == ST_OK && must_stop == 0; is_first = false) {
 		if ((st = home_lock(&m->o->dir, &lock, fault)) != ST_OK)
 			break;
-		if (dir_has(&m->o->dir.work, STATE_STARTED))
+		if (facts_is(&m->o->dir.work, FACT_STARTED))
 			must_stop = 1;
 		else if (!is_first ||
 		         (st = nomination_mail_notices(m->o, &m->n, &m->next_s, fault)) == ST_OK)

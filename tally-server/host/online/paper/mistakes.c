@@ -9,7 +9,6 @@
 #include "tally-server/host/online/members/reissue.h"
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/paper/pile.h"
-#include "tally-server/host/online/service/actions.h"
 
 #include <string.h>
 
@@ -20,7 +19,8 @@ static enum status check_can_add(const struct online *o, const struct members *m
 
 	if (m->count - dir_number(work, STATE_ENROLLED) >= dir_number(work, STATE_VACANT))
 		return fault_set(fault, ST_QUOTA, "all places for late voters have been given out");
-	return action_check_not_closed(o, fault);
+	return facts_load(&o->dir).stage <= STAGE_VOTING ? ST_OK :
+	       fault_set(fault, ST_PHASE, "voting has closed");
 }
 
 static enum status tell_member(const struct online *o, size_t member, const struct member *who,

@@ -14,7 +14,6 @@
 #include "tally-server/host/online/members/places.h"
 #include "tally-server/host/online/paper/mistakes.h"
 #include "tally-server/host/online/paper/pile.h"
-#include "tally-server/host/online/service/schedule.h"
 
 #include <stdlib.h>
 
@@ -166,9 +165,9 @@ static enum status call_tellers(const struct online *o, const char *end, struct 
 static enum status warn_of_end(const struct online *o, struct fault *fault)
 {
 	json_t *pile = pile_read(&o->dir);
-	const struct schedule s = schedule_of(o);
+	const struct facts s = online_facts(o);
 	const unsigned long long end = s.typing_ends, now = clock_unix_min();
-	const uint32_t untyped = pile_is_urgent(pile) ? s.papers_waiting : 0;
+	const uint32_t untyped = pile_is_urgent(pile) ? pile_count(pile).untyped : 0;
 	char when[WORDS_MOMENT], text[ONLINE_TEXT];
 	enum status st = ST_OK;
 
@@ -176,7 +175,7 @@ static enum status warn_of_end(const struct online *o, struct fault *fault)
 	if (now >= end || online_phase(o) != ONLINE_OPEN)
 		return ST_OK;
 	online_time_in_words(when, o, end);
-	if (s.stage == SCHEDULE_TYPING)
+	if (s.stage == STAGE_TYPING)
 		st = call_tellers(o, when, fault);
 	if (st != ST_OK || untyped == 0)
 		return st;
@@ -195,7 +194,7 @@ enum status step_paper(struct online *o, struct fault *fault)
 	enum status st;
 
 	if (o->conductor.chain.election == NULL || !manifest_has_paper(o->conductor.chain.manifest) ||
-	    !dir_has(&o->dir.work, STATE_OPENED) || dir_has(&o->dir.work, STATE_OVER))
+	    !facts_is(&o->dir.work, FACT_OPENED) || facts_is(&o->dir.work, FACT_OVER))
 		return ST_OK;
 	if ((st = pile_follow(o, fault)) != ST_OK || (st = warn_of_end(o, fault)) != ST_OK)
 		return st;
@@ -233,15 +232,6 @@ uint32_t paper_untyped(const struct election_dir *dir)
 
 	json_decref(pile);
 	return untyped;
-}
-
-uint64_t paper_typing_ends(const struct election_dir *dir)
-{
-	json_t *pile = pile_read(dir);
-	const uint64_t end = pile_end(pile);
-
-	json_decref(pile);
-	return end;
 }
 
 void paper_add_stated(struct stated *s, const struct election_dir *dir)

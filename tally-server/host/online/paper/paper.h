@@ -15,8 +15,6 @@ MUST_USE enum status paper_restored(const char **to_members, const struct online
                                     const char *key, struct fault *fault);
 /* Adds what the chain does not show about the papers. */
 void paper_add_stated(struct stated *s, const struct election_dir *dir);
-/* In minutes since 1970; 0 without paper ballots, or before voting opens. */
-uint64_t paper_typing_ends(const struct election_dir *dir);
 /* The papers that were checked in, and neither typed nor marked as spoiled. */
 uint32_t paper_untyped(const struct election_dir *dir);
 

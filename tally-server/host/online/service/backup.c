@@ -152,7 +152,7 @@ static enum status back_up(const struct online *o, struct fault *fault)
 	if (st != ST_OK || (st = upload(o, fault)) != ST_OK ||
 	    (st = dir_mark(work, fault, STATE_BACKED_UP)) != ST_OK)
 		return st;
-	return dir_has(work, STATE_OPENED) ? dir_mark(work, fault, STATE_OPENING_BACKED_UP) : ST_OK;
+	return facts_is(work, FACT_OPENED) ? dir_mark(work, fault, STATE_OPENING_BACKED_UP) : ST_OK;
 }
 
 /* Earlier releases did not write the file `opening-backed-up`, so the time of the last backup is
@@ -162,8 +162,8 @@ bool backup_delays_codes(const struct online *o)
 	const struct dir *work = &o->dir.work;
 
 	return (o->hosted != NULL ? o->hosted->has_backup && !o->is_test : has_destination(o)) &&
-	       dir_has(work, STATE_OPENED) && !dir_has(work, STATE_OPENING_BACKED_UP) &&
-	       dir_number(work, STATE_BACKED_UP) <= dir_number(work, STATE_OPENED);
+	       facts_is(work, FACT_OPENED) && !dir_has(work, STATE_OPENING_BACKED_UP) &&
+	       dir_number(work, STATE_BACKED_UP) <= facts_since(work, FACT_OPENED);
 }
 
 /* A daily backup replaces one that was damaged at the destination. */

@@ -64,9 +64,9 @@ enum status step_expire(struct online *o, struct fault *fault)
 		return ST_OK;
 	if (watched == 0)
 		return dir_mark(work, fault, STATE_WATCHED);
-	if (now < watched + IDLE_MIN || dir_has(work, STATE_OVER))
+	if (now < watched + IDLE_MIN || facts_is(work, FACT_OVER))
 		return ST_OK;
-	may_have_ballots = o->own != 0 || dir_has(work, STATE_OPENED) || online_phase(o) >= ONLINE_OPEN;
+	may_have_ballots = o->own != 0 || facts_is(work, FACT_OPENED) || online_phase(o) >= ONLINE_OPEN;
 	due = may_have_ballots ? online_closes(o) : answer_time(o, ANSWER_OPENS);
 	due = MAX(watched, MIN(due, watched + OPEN_MAX_MIN)) + IDLE_MIN;
 	if (now < due)

@@ -27,7 +27,7 @@ static enum status report(struct online *o, const char *key, const char *text, s
 	const char *tx = FORMAT("%s.tx", key);
 	enum status st = outbox_tell_organiser(o, FORMAT("own-%s", key), text, fault);
 
-	if (st != ST_OK || !dir_has(work, STATE_OPENED) || online_phase(o) > ONLINE_FINAL ||
+	if (st != ST_OK || !facts_is(work, FACT_OPENED) || online_phase(o) > ONLINE_FINAL ||
 	    (st = conductor_refresh(&o->conductor, fault)) != ST_OK)
 		return st;
 	if (!dir_has(work, tx) && (st = officials_report(&o->conductor, &request, tx, fault)) != ST_OK)

@@ -288,7 +288,7 @@ static enum status play_phase(struct online *o, enum online_phase phase,
                               const struct file_names *mails, struct fault *fault)
 {
 	if (phase >= ONLINE_FINAL)
-		return dir_has(&o->dir.work, STATE_OVER) && has_pressed_enter(o) ? ST_AGAIN : ST_OK;
+		return facts_is(&o->dir.work, FACT_OVER) && has_pressed_enter(o) ? ST_AGAIN : ST_OK;
 	if (phase == ONLINE_OPEN && dir_number(&o->dir.work, VOTES_CAST) < OTHER_VOTERS)
 		return play_voter(o, mails, fault);
 	if (phase == ONLINE_OPEN && !dir_has(&o->dir.work, STATE_CLOSE_NOW) && has_pressed_enter(o))
@@ -364,7 +364,7 @@ enum status rehearse(struct online *o, struct fault *fault)
 {
 	enum status st;
 
-	if (dir_has(&o->dir.work, STATE_STARTED) || o->is_saved[ANSWER_ADDRESS])
+	if (facts_is(&o->dir.work, FACT_STARTED) || o->is_saved[ANSWER_ADDRESS])
 		return fault_set(fault, ST_EXISTS, "this folder already has an election");
 	o->admit_kiosk = admit_kiosk;
 	/* Each node gets a range of NODE_PORTS ports and never uses the last one, so the gateway can

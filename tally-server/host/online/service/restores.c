@@ -117,7 +117,7 @@ static enum status record(struct restore *r, const struct online *o, struct faul
 		}
 	if (online_phase(o) >= ONLINE_FINAL && r->logged.dropped == 0)
 		r->effect = EFFECT_NONE;
-	else if (dir_has(&o->dir.work, STATE_OPENED))
+	else if (facts_is(&o->dir.work, FACT_OPENED))
 		r->effect = EFFECT_SOME_VOTES;
 	else
 		r->effect = clock_unix_min() < answer_time(o, ANSWER_OPENS) ? EFFECT_NONE :
@@ -181,7 +181,7 @@ enum status step_restored(struct online *o, struct fault *fault)
 	const struct dir *work = &o->dir.work;
 	struct restore r = { .made = dir_number(work, STATE_RESTORED),
 	                     .logged = restore_log_get(work, 0) };
-	const bool has_opened = dir_has(work, STATE_OPENED), is_over = online_phase(o) >= ONLINE_FINAL;
+	const bool has_opened = facts_is(work, FACT_OPENED), is_over = online_phase(o) >= ONLINE_FINAL;
 	char fact[ONLINE_TEXT], text[2 * ONLINE_TEXT];
 	const char *key = FORMAT("restored-%llu", r.logged.unix_s != 0 ? r.logged.unix_s : r.made);
 	const char *papers = "";

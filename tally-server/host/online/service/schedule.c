@@ -1,13 +1,13 @@
 /*
- * schedule.c: derives the schedule from the chain, the election's folder and the clock.
+ * schedule.c: derives the facts from the chain, the election's folder and the clock.
  */
-#include "tally-server/host/online/service/schedule.h"
+#include "tally-server/host/online/online.h"
 
 #include "common/base/clock.h"
 #include "common/count/outcome.h"
-#include "tally-server/host/conductor/embargo.h"
-#include "tally-server/host/online/paper/paper.h"
+#include "tally-server/host/conductor/count_guard.h"
 
+enum { TRANSIENT_MIN = 2 };
 enum { REMIND_FROM_MIN = 2 * DAY_MIN };   /* shorter elections get no automatic reminder */
 enum { EVENING_MIN = 21 * HOUR_MIN, NIGHT_MIN = 10 * HOUR_MIN };   /* from 21:00 to 07:00 */
 
@@ -19,21 +19,6 @@ uint64_t online_closes(const struct online *o)
 		return answer_time(o, ANSWER_CLOSES);
 	election_day(o->conductor.chain.election, &day);
 	return day.members_close != 0 ? day.members_close : day.closes;
-}
-
-static enum schedule_stage stage_of(const struct online *o, const struct schedule *s)
-{
-	const enum online_phase phase = online_phase(o);
-	const uint64_t now = clock_unix_min();
-
-	if (phase < ONLINE_OPEN)
-		return SCHEDULE_PREPARING;
-	if (phase > ONLINE_FINAL)
-		return SCHEDULE_CANCELLED;
-	if (phase == ONLINE_OPEN)
-		return s->typing_ends != 0 && now >= s->closes ? SCHEDULE_TYPING : SCHEDULE_VOTING;
-	return dir_has(&o->dir.work, STATE_OVER) ? SCHEDULE_PUBLISHED :
-	       embargo_holds_result(&o->dir) ? SCHEDULE_HELD : SCHEDULE_COUNTING;
 }
 
 static uint64_t quorum_of(const struct manifest *m, uint64_t members)
@@ -51,7 +36,7 @@ static uint64_t quorum_of(const struct manifest *m, uint64_t members)
 	return most;
 }
 
-static void read_chain(struct schedule *s, const struct election *e)
+static void read_chain(struct facts *s, const struct election *e)
 {
 	struct state_summary sum;
 	struct election_day day;
@@ -67,52 +52,75 @@ static void read_chain(struct schedule *s, const struct election *e)
 	s->quorum = quorum_of(election_manifest(e), s->members);
 }
 
-uint64_t schedule_count_time(const struct schedule *s)
+struct facts online_facts(const struct online *o)
 {
-	return s->typing_ends != 0 ? s->typing_ends : s->closes;
-}
-
-struct schedule schedule_of(const struct online *o)
-{
-	const uint64_t promised = embargo_until(&o->dir);
-	struct schedule s = { .closes = online_closes(o),
-	                      .members = dir_number(&o->dir.work, STATE_LISTED),
-	                      .vacant = dir_number(&o->dir.work, STATE_VACANT) };
+	struct facts s = { .phase = online_phase(o), .opens = answer_time(o, ANSWER_OPENS),
+	                   .closes = online_closes(o), .vacant = dir_number(&o->dir.work, STATE_VACANT),
+	                   .members = dir_number(&o->dir.work, STATE_LISTED) };
 
 	if (o->conductor.chain.election != NULL)
 		read_chain(&s, o->conductor.chain.election);
-	s.stage = stage_of(o, &s);
-	if (s.stage <= SCHEDULE_HELD && promised > clock_unix_min() &&
-	    (s.stage >= SCHEDULE_COUNTING || promised > schedule_count_time(&s)))
-		s.announce_by = promised;
-	s.is_postponed = promised != 0 && promised <= schedule_count_time(&s);
-	if (s.typing_ends != 0 && s.stage <= SCHEDULE_TYPING)
-		s.papers_waiting = paper_untyped(&o->dir);
-	for (unsigned int i = 0; i < online_trustees(o); i++)
-		s.is_awaited[i] = online_task(o, i) != TASK_WAIT && online_task(o, i) != TASK_DONE;
+	facts_derive(&s, &o->dir);
 	return s;
 }
 
-void schedule_put_json(json_t *to, const struct online *o, const struct schedule *s)
+enum online_phase online_phase(const struct online *o)
 {
-	static const char *const STAGES[] = {
-		[SCHEDULE_PREPARING] = "preparing", [SCHEDULE_VOTING] = "voting",
-		[SCHEDULE_TYPING] = "typing", [SCHEDULE_COUNTING] = "counting", [SCHEDULE_HELD] = "held",
-		[SCHEDULE_PUBLISHED] = "published", [SCHEDULE_CANCELLED] = "cancelled",
-	};
-	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
+	const struct election *e = o->conductor.chain.election;
 
-	to = json_put(to, "schedule", json_pack("{ss}", "stage", STAGES[s->stage]));
-	json_put_number(to, "closes", 60 * s->closes);
-	json_put_number(to, "typing_ends", 60 * s->typing_ends);
-	json_put_number(to, "announce_by", 60 * s->announce_by);
-	json_put_number(to, "members", s->members);
-	json_put_number(to, "quorum", s->quorum);
-	json_put_number(to, "papers_waiting", s->papers_waiting);
-	to = json_put(to, "awaited", json_array());
-	for (unsigned int i = 0; i < online_trustees(o); i++)
-		if (s->is_awaited[i] && answer_trustee(o, i, name, address))
-			json_put_text(to, NULL, name);
+	if (facts_is(&o->dir.work, FACT_ABANDONED))
+		return ONLINE_CANCELLED;
+	if (e == NULL)
+		return o->conductor.fingerprint[0] == '\0' ? ONLINE_KEYS : ONLINE_SIGNING;
+	switch (election_phase(e)) {
+	case PHASE_COMMIT:
+	case PHASE_DEAL:
+	case PHASE_COMPLAIN:
+	case PHASE_CONFIRM:
+		return ONLINE_CEREMONY;
+	case PHASE_ENROL:
+		if (trustee_count(election_left(e)) < online_trustees(o))
+			break;   /* a trustee was excluded: too little margin for lost keys */
+		return dir_has(&o->dir.work, LAYOUT_PROPOSAL_TX) ? ONLINE_READY : ONLINE_ENROLMENT;
+	case PHASE_OPEN:
+		return ONLINE_OPEN;
+	case PHASE_CLOSED:
+		return ONLINE_CLOSED;
+	case PHASE_ENDED:
+		return ONLINE_COUNTING;
+	case PHASE_FINAL:   /* with too few ballots, no trustee is needed to get here */
+		return count_guard_is_held(o->conductor.hosted, &o->dir.work) ? ONLINE_COUNTING :
+		                                                                ONLINE_FINAL;
+	case PHASE_CANCELLED:
+		return ONLINE_CANCELLED;
+	case PHASE_FAILED:
+		break;
+	}
+	return ONLINE_FAILED;
+}
+
+bool online_has_lapsed(const struct online *o)
+{
+	return !facts_is(&o->dir.work, FACT_OPENED) && online_phase(o) < ONLINE_FINAL &&
+	       online_closes(o) != 0 && clock_unix_min() >= online_closes(o);
+}
+
+bool online_problem_lasts(const struct online *o)
+{
+	return o->problem_since != 0 && clock_unix_min() >= o->problem_since + TRANSIENT_MIN;
+}
+
+enum task online_task(const struct online *o, unsigned int trustee)
+{
+	if (online_phase(o) >= ONLINE_FINAL)
+		return online_phase(o) == ONLINE_FINAL && proposal_awaits(&o->conductor, trustee) ?
+		       TASK_APPROVE : TASK_DONE;
+	return online_has_lapsed(o) ? TASK_WAIT : conductor_task(&o->conductor, trustee);
+}
+
+bool online_awaits(const struct online *o, unsigned int trustee)
+{
+	return online_task(o, trustee) != TASK_WAIT && online_task(o, trustee) != TASK_DONE;
 }
 
 /* Moves a time at night back to the evening before. */

@@ -122,13 +122,13 @@ static bool is_mailing(const struct online *o)
 static enum status step_stop_nodes(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
-	const uint64_t over = dir_number(work, STATE_OVER);
+	const uint64_t over = facts_since(work, FACT_OVER);
 	enum status st;
 
 	if (o->hosted == NULL || over == 0 || dir_has(work, STATE_RESTORED) || server_keys_remain(o) ||
 	    dir_has(work, STATE_NOTES_DUE) ||
 	    amendments_are_pending(&o->dir) || conductor_awaits_cosignatures(&o->conductor) ||
-	    (o->conductor.chain.election == NULL && !dir_has(work, STATE_ABANDONED)) || is_mailing(o) ||
+	    (o->conductor.chain.election == NULL && !facts_is(work, FACT_ABANDONED)) || is_mailing(o) ||
 	    (o->problem_since != 0 && clock_unix_min() < over + DAY_MIN) || partners_need_node(o))
 		return ST_OK;
 	if ((st = step_status(o, fault)) == ST_OK &&
@@ -229,7 +229,7 @@ static void tick(struct online *o)
 	int lock;
 
 	if (must_wait_for_clock(o) ||
-	    (o->hosted != NULL || dir_has(work, STATE_STARTED) ? home_lock(&o->dir, &lock, &fault) :
+	    (o->hosted != NULL || facts_is(work, FACT_STARTED) ? home_lock(&o->dir, &lock, &fault) :
 	     file_lock(&lock, dir_path(&o->dir.home, STATE_STEP_LOCK).text)) != ST_OK)
 		return;
 	if (o->hosted != NULL) {
@@ -241,11 +241,11 @@ static void tick(struct online *o)
 		service_stop_nodes(o);
 		outbox_stop(o);
 	}
-	if (!dir_has(work, STATE_STARTED) && o->hosted == NULL)
+	if (!facts_is(work, FACT_STARTED) && o->hosted == NULL)
 		st = setup_expire(o, &fault);
-	else if (dir_has(work, STATE_STARTED) && dir_has(work, STATE_DELETING))
+	else if (facts_is(work, FACT_STARTED) && facts_is(work, FACT_DELETING))
 		st = delete_personal_data(o, &fault);
-	else if (dir_has(work, STATE_STARTED) && st == ST_OK && !outbox_continue(o))
+	else if (facts_is(work, FACT_STARTED) && st == ST_OK && !outbox_continue(o))
 		take_steps(o);
 	if (st != ST_OK)
 		log_problem(fault);

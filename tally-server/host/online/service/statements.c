@@ -38,7 +38,7 @@ size_t statements_unreached(struct delivery *d, const struct election_dir *dir)
 static void add_lost_time(struct stated *s, const struct online *o)
 {
 	const struct lost_time t = lost_time_read(&o->dir.work);
-	const struct lost_time_span voting = { dir_number(&o->dir.work, STATE_OPENED),
+	const struct lost_time_span voting = { facts_since(&o->dir.work, FACT_OPENED),
 	                                       online_closes(o) };
 
 	if (!lost_time_is_stated(&t, voting))

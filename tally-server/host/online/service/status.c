@@ -14,9 +14,9 @@
 #include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/mail/objections.h"
 #include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/restores.h"
-#include "tally-server/host/online/service/schedule.h"
 #include "tally-server/host/online/service/server_keys.h"
 #include "tally-server/host/online/service/status_page.h"
 #include "tally-server/host/online/service/watch.h"
@@ -24,70 +24,26 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { TRANSIENT_MIN = 2 };
-
-static const struct {
-	const char *name, *text;
-} PHASES[] = {
-	[ONLINE_KEYS] = { "keys", WORDS("The trustees are making their keys.") },
-	[ONLINE_SIGNING] = { "signing", WORDS("The trustees are checking the ballot.") },
-	[ONLINE_CEREMONY] = { "ceremony", WORDS("The trustees are making their keys.") },
-	[ONLINE_ENROLMENT] = { "enrolment", WORDS("The trustees are checking the ballot.") },
-	[ONLINE_READY] = { "ready", WORDS("Everything is ready for voting.") },
-	[ONLINE_OPEN] = { "open", WORDS("Voting is open.") },
-	[ONLINE_CLOSED] = { "closed", WORDS("Voting has closed.") },
-	[ONLINE_COUNTING] = { "counting", WORDS("The trustees are counting the votes.") },
-	[ONLINE_FINAL] = { "final", WORDS("The votes have been counted.") },
-	[ONLINE_CANCELLED] = { "cancelled", WORDS("This election was cancelled. No votes will be "
-	                                          "counted.") },
-	[ONLINE_FAILED] = { "failed", WORDS("This election was cancelled. No votes will be counted.") },
+static const char *const PHASES[] = {
+	[ONLINE_KEYS] = WORDS("The trustees are making their keys."),
+	[ONLINE_SIGNING] = WORDS("The trustees are checking the ballot."),
+	[ONLINE_CEREMONY] = WORDS("The trustees are making their keys."),
+	[ONLINE_ENROLMENT] = WORDS("The trustees are checking the ballot."),
+	[ONLINE_READY] = WORDS("Everything is ready for voting."),
+	[ONLINE_OPEN] = WORDS("Voting is open."),
+	[ONLINE_CLOSED] = WORDS("Voting has closed."),
+	[ONLINE_COUNTING] = WORDS("The trustees are counting the votes."),
+	[ONLINE_FINAL] = WORDS("The votes have been counted."),
+	[ONLINE_CANCELLED] = WORDS("This election was cancelled. No votes will be counted."),
+	[ONLINE_FAILED] = WORDS("This election was cancelled. No votes will be counted."),
 };
 
-enum online_phase online_phase(const struct online *o)
+static const char *describe_phase(const struct online *o, const struct facts *s)
 {
-	const struct election *e = o->conductor.chain.election;
+	const enum online_phase phase = s->phase == ONLINE_OPEN && s->stage == STAGE_COUNTING ?
+	                                ONLINE_CLOSED : s->phase;
 
-	if (dir_has(&o->dir.work, STATE_ABANDONED))
-		return ONLINE_CANCELLED;
-	if (e == NULL)
-		return o->conductor.fingerprint[0] == '\0' ? ONLINE_KEYS : ONLINE_SIGNING;
-	switch (election_phase(e)) {
-	case PHASE_COMMIT:
-	case PHASE_DEAL:
-	case PHASE_COMPLAIN:
-	case PHASE_CONFIRM:
-		return ONLINE_CEREMONY;
-	case PHASE_ENROL:
-		if (trustee_count(election_left(e)) < online_trustees(o))
-			break;   /* a trustee was excluded: too little margin for lost keys */
-		return dir_has(&o->dir.work, LAYOUT_PROPOSAL_TX) ? ONLINE_READY : ONLINE_ENROLMENT;
-	case PHASE_OPEN:
-		return ONLINE_OPEN;
-	case PHASE_CLOSED:
-		return ONLINE_CLOSED;
-	case PHASE_ENDED:
-		return ONLINE_COUNTING;
-	case PHASE_FINAL:   /* with too few ballots, no trustee is needed to get here */
-		return count_guard_is_held(o->conductor.hosted, &o->dir.work) ? ONLINE_COUNTING :
-		                                                                ONLINE_FINAL;
-	case PHASE_CANCELLED:
-		return ONLINE_CANCELLED;
-	case PHASE_FAILED:
-		break;
-	}
-	return ONLINE_FAILED;
-}
-
-const char *online_phase_name(enum online_phase phase)
-{
-	return PHASES[phase].name;
-}
-
-static const char *describe_phase(const struct online *o, const struct schedule *s)
-{
-	const enum online_phase phase = online_phase(o);
-
-	if (s->stage == SCHEDULE_TYPING)
+	if (s->stage == STAGE_TYPING)
 		return words_in(o->language, "Voting has closed. The tellers are typing paper ballots.");
 	if (watch_interruption(o) != NULL)
 		return watch_interruption(o);
@@ -95,26 +51,7 @@ static const char *describe_phase(const struct online *o, const struct schedule 
 		return words_in(o->language, "The election is being prepared.");
 	if (!online_has_people(o) && phase == ONLINE_COUNTING)
 		return words_in(o->language, "The votes are being counted.");
-	return words_in(o->language, PHASES[phase].text);
-}
-
-bool online_has_lapsed(const struct online *o)
-{
-	return !dir_has(&o->dir.work, STATE_OPENED) && online_phase(o) < ONLINE_FINAL &&
-	       online_closes(o) != 0 && clock_unix_min() >= online_closes(o);
-}
-
-bool online_problem_lasts(const struct online *o)
-{
-	return o->problem_since != 0 && clock_unix_min() >= o->problem_since + TRANSIENT_MIN;
-}
-
-enum task online_task(const struct online *o, unsigned int trustee)
-{
-	if (online_phase(o) >= ONLINE_FINAL)
-		return online_phase(o) == ONLINE_FINAL && proposal_awaits(&o->conductor, trustee) ?
-		       TASK_APPROVE : TASK_DONE;
-	return online_has_lapsed(o) ? TASK_WAIT : conductor_task(&o->conductor, trustee);
+	return words_in(o->language, PHASES[phase]);
 }
 
 /* --- outputs ---------------------------------------------------------------------------------- */
@@ -134,16 +71,41 @@ static void put_trustees(json_t *list, const struct online *o)
 	}
 }
 
-static void put_state(json_t *to, const struct online *o, const struct schedule *s)
+/* For programs, the stage becomes "counting" only once the nodes have closed the polls. */
+static void put_schedule(json_t *to, const struct online *o, const struct facts *s)
+{
+	static const char *const STAGES[] = {
+		[STAGE_DRAFT] = "preparing", [STAGE_PREPARING] = "preparing", [STAGE_VOTING] = "voting",
+		[STAGE_TYPING] = "typing", [STAGE_COUNTING] = "counting", [STAGE_HELD] = "held",
+		[STAGE_PUBLISHED] = "published", [STAGE_CANCELLED] = "cancelled",
+	};
+	const enum facts_stage stage = s->stage != STAGE_COUNTING || s->phase != ONLINE_OPEN ?
+	                               s->stage : s->typing_ends != 0 ? STAGE_TYPING : STAGE_VOTING;
+	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
+
+	to = json_put(to, "schedule", json_pack("{ss}", "stage", STAGES[stage]));
+	json_put_number(to, "closes", 60 * s->closes);
+	json_put_number(to, "typing_ends", 60 * s->typing_ends);
+	json_put_number(to, "announce_by", 60 * s->announce_by);
+	json_put_number(to, "members", s->members);
+	json_put_number(to, "quorum", s->quorum);
+	json_put_number(to, "papers_waiting", stage <= STAGE_TYPING ? paper_untyped(&o->dir) : 0);
+	to = json_put(to, "awaited", json_array());
+	for (unsigned int i = 0; i < online_trustees(o); i++)
+		if (online_awaits(o, i) && answer_trustee(o, i, name, address))
+			json_put_text(to, NULL, name);
+}
+
+static void put_state(json_t *to, const struct online *o, const struct facts *s)
 {
 	const struct conductor *c = &o->conductor;
 	const struct election *e = c->chain.election;
 
 	json_put_text(to, "title", o->title);
-	json_put_text(to, "phase", online_phase_name(online_phase(o)));
+	json_put_text(to, "phase", facts_phase_name(online_phase(o)));
 	json_put_text(to, "fingerprint", c->fingerprint[0] == '\0' ? NULL : c->fingerprint);
 	json_put_number(to, "height", e == NULL ? 0 : election_height(e));
-	json_put_number(to, "opens", 60 * answer_time(o, ANSWER_OPENS));
+	json_put_number(to, "opens", 60 * s->opens);
 	json_put_number(to, "closes", 60 * s->closes);
 	json_put_number(to, "voters", s->members);
 	json_put_number(to, "vacant", s->vacant);
@@ -156,7 +118,7 @@ static void put_state(json_t *to, const struct online *o, const struct schedule 
 	json_put(to, "lost_link", json_boolean(status_page_offers_lost_links(o)));
 	if (embargo_until(&o->dir) != 0)
 		json_put_number(to, "announce_by", 60 * embargo_until(&o->dir));
-	schedule_put_json(to, o, s);
+	put_schedule(to, o, s);
 	awaited_put_json(to, o);
 	sign_in_put_json(to, o);
 }
@@ -165,7 +127,7 @@ static void put_state(json_t *to, const struct online *o, const struct schedule 
  * planned. */
 static uint64_t next_reminder(const struct online *o)
 {
-	const uint64_t opened = dir_number(&o->dir.work, STATE_OPENED);
+	const uint64_t opened = facts_since(&o->dir.work, FACT_OPENED);
 	uint64_t times[2];
 	const size_t count = opened == 0 || online_phase(o) != ONLINE_OPEN ? 0 :
 	                     schedule_reminders(times, o->answer[ANSWER_ZONE], opened,
@@ -257,14 +219,14 @@ static void put_plain_text(FILE *f, const char *text)
 	(void)fputs(text, f);
 }
 
-static void put_summary(FILE *f, const struct online *o, const struct schedule *s)
+static void put_summary(FILE *f, const struct online *o, const struct facts *s)
 {
-	const enum online_phase phase = online_phase(o);
+	const enum online_phase phase = s->phase;
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 
 	if (phase < ONLINE_OPEN)
-		put_time(f, o, words_in(o->language, "Opening time:"), answer_time(o, ANSWER_OPENS));
-	if (s->stage <= SCHEDULE_TYPING) {
+		put_time(f, o, words_in(o->language, "Opening time:"), s->opens);
+	if (s->stage <= STAGE_TYPING) {
 		put_time(f, o, words_in(o->language, "Closing time:"), s->closes);
 		put_time(f, o, words_in(o->language, "Typing of paper ballots ends:"), s->typing_ends);
 	}
@@ -280,12 +242,12 @@ static void put_summary(FILE *f, const struct online *o, const struct schedule *
 		(void)fprintf(f, words_in(o->language, "Turnout: %llu of %llu\n"),
 		              (unsigned long long)s->ballots, (unsigned long long)s->members);
 	for (unsigned int i = 0; i < online_trustees(o); i++)
-		if (s->is_awaited[i] && answer_trustee(o, i, name, address))
+		if (online_awaits(o, i) && answer_trustee(o, i, name, address))
 			(void)fprintf(f, "%s %s\n", words_in(o->language, "Waiting for:"), name);
 	awaited_put_lines(f, o, put_plain_text);
 }
 
-static void put_private_text(FILE *f, const struct online *o, const struct schedule *s)
+static void put_private_text(FILE *f, const struct online *o, const struct facts *s)
 {
 	struct auto_question q;
 	char text[ONLINE_TEXT];
@@ -311,7 +273,7 @@ static void put_private_text(FILE *f, const struct online *o, const struct sched
 
 enum status step_status(struct online *o, struct fault *fault)
 {
-	const struct schedule s = schedule_of(o);
+	const struct facts s = online_facts(o);
 	json_t *state;
 	struct draft d;
 	enum status st;
@@ -335,7 +297,7 @@ enum status step_status(struct online *o, struct fault *fault)
 	json_decref(state);
 	/* Copy the state and the title to the home folder, so that they outlive the deletion of the
 	 * work folder. */
-	if (st == ST_OK && o->hosted != NULL && dir_has(&o->dir.work, STATE_OVER))
+	if (st == ST_OK && o->hosted != NULL && facts_is(&o->dir.work, FACT_OVER))
 		st = dir_publish(&o->dir.home, fault, STATE_FINAL, &o->dir.public, LAYOUT_PUBLIC_STATE);
 	if (st == ST_OK && status_page_has_result(o))
 		st = dir_put(&o->dir.home, fault, STATE_RESULT_TITLE, "%s", o->title);

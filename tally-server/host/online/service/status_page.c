@@ -24,7 +24,7 @@ bool status_page_offers_lost_links(const struct online *o)
 
 bool status_page_has_result(const struct online *o)
 {
-	return dir_has(&o->dir.work, STATE_OVER) && dir_has(&o->dir.result, LAYOUT_INDEX);
+	return facts_is(&o->dir.work, FACT_OVER) && dir_has(&o->dir.result, LAYOUT_INDEX);
 }
 
 /* The folder result-TIME is listed if result-TIME.title exists.  The newest comes first. */
@@ -90,9 +90,9 @@ static void put_time(FILE *f, const struct online *o, const char *label, uint64_
 	put_row(f, words_in(o->language, label), when);
 }
 
-static void put_progress(FILE *f, const struct online *o, const struct schedule *s)
+static void put_progress(FILE *f, const struct online *o, const struct facts *s)
 {
-	const enum online_phase phase = online_phase(o);
+	const enum online_phase phase = s->phase;
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 
 	if (phase >= ONLINE_OPEN && phase <= ONLINE_FINAL && s->members > 0) {
@@ -104,13 +104,13 @@ static void put_progress(FILE *f, const struct online *o, const struct schedule 
 	}
 	(void)fputs("<dl class=\"rows\">", f);
 	if (phase < ONLINE_OPEN)
-		put_time(f, o, WORDS("Opening time:"), answer_time(o, ANSWER_OPENS));
-	if (s->stage <= SCHEDULE_TYPING) {
+		put_time(f, o, WORDS("Opening time:"), s->opens);
+	if (s->stage <= STAGE_TYPING) {
 		put_time(f, o, WORDS("Closing time:"), s->closes);
 		put_time(f, o, WORDS("Typing of paper ballots ends:"), s->typing_ends);
 	}
 	for (unsigned int i = 0; i < online_trustees(o); i++)
-		if (s->is_awaited[i] && answer_trustee(o, i, name, address))
+		if (online_awaits(o, i) && answer_trustee(o, i, name, address))
 			put_row(f, words_in(o->language, "Waiting for:"), name);
 	(void)fputs("</dl>\n", f);
 }
@@ -126,7 +126,7 @@ static void put_codes(FILE *f, const struct online *o)
 	};
 	struct delivery d = { .state = NULL };
 
-	if (dir_has(&o->dir.work, STATE_OPENED) && delivery_read(&d, &o->dir, NULL) == ST_OK) {
+	if (facts_is(&o->dir.work, FACT_OPENED) && delivery_read(&d, &o->dir, NULL) == ST_OK) {
 		const size_t removed = d.total[DELIVERY_REMOVED];
 
 		(void)fprintf(f, "<details%s><summary>%s</summary><dl class=\"rows\">",
@@ -158,11 +158,11 @@ static void put_trust(FILE *f, const struct online *o)
 	(void)fputc('\n', f);
 }
 
-static void put_next_step(FILE *f, const struct online *o, const struct schedule *s)
+static void put_next_step(FILE *f, const struct online *o, const struct facts *s)
 {
 	const char *language = o->language;
 
-	if (s->stage == SCHEDULE_VOTING) {
+	if (s->stage == STAGE_VOTING) {
 		sign_in_put_link(f, o);
 		(void)fprintf(f, "<p><a class=\"go\" href=\"/\">%s</a></p>\n",
 		              words_in(language, "Go to the voting page"));
@@ -173,11 +173,11 @@ static void put_next_step(FILE *f, const struct online *o, const struct schedule
 	if (status_page_has_result(o))
 		(void)fprintf(f, "<p><a class=\"go\" href=\"/result/\">%s</a></p>\n",
 		              words_in(language, "See and check the result"));
-	else if (online_phase(o) == ONLINE_FINAL)
+	else if (s->phase == ONLINE_FINAL)
 		(void)fprintf(f, "<p>%s</p>\n", words_in(language, "The result is not public yet."));
 }
 
-static void put_due_date(FILE *f, const struct online *o, const struct schedule *s)
+static void put_due_date(FILE *f, const struct online *o, const struct facts *s)
 {
 	char when[WORDS_MOMENT];
 
@@ -185,7 +185,7 @@ static void put_due_date(FILE *f, const struct online *o, const struct schedule 
 		return;
 	online_time_in_words(when, o, s->announce_by);
 	(void)fputs("<p>", f);
-	(void)fprintf(f, online_phase(o) == ONLINE_FINAL ?
+	(void)fprintf(f, s->phase == ONLINE_FINAL ?
 	              words_in(o->language, "The result is due by %s.") :
 	              words_in(o->language, "The result is due by %s, or at the count if that is "
 	                       "later."), when);
@@ -220,7 +220,7 @@ static void put_footer(FILE *f, const struct online *o)
 	(void)fputs("</details>\n", f);
 }
 
-void status_page_put(FILE *f, const struct online *o, const struct schedule *s,
+void status_page_put(FILE *f, const struct online *o, const struct facts *s,
                      const char *headline)
 {
 	struct brand brand;

@@ -58,7 +58,7 @@ enum status test_ballot_start(const struct online *o, const struct setup_definit
 	if (st != ST_OK)
 		return st;
 	dir.work = dir_child(&dir.home, STATE_TEST_NEXT);
-	st = dir_has(&o->dir.work, STATE_STARTED) ?
+	st = facts_is(&o->dir.work, FACT_STARTED) ?
 	     fault_set(fault, ST_PHASE, "a test ballot can only be sent before the start") :
 	     prepare(o, &dir, d, tester, fault);
 	file_unlock(lock);
@@ -69,8 +69,8 @@ enum status test_ballot_start(const struct online *o, const struct setup_definit
 
 bool test_ballot_is_replaced(const struct dir *home)
 {
-	return dir_has(home, STATE_TEST_NEXT "/" STATE_STARTED) ||
-	       (dir_has(home, STATE_TEST_CURRENT) && dir_has(home, LAYOUT_WORK "/" STATE_STARTED));
+	return facts_is_in(home, STATE_TEST_NEXT, FACT_STARTED) ||
+	       (dir_has(home, STATE_TEST_CURRENT) && facts_is_in(home, LAYOUT_WORK, FACT_STARTED));
 }
 
 /* Deletes the current test. Its folder is removed last, so that the service repeats an interrupted
@@ -92,21 +92,20 @@ static enum status discard(struct online *o, struct fault *fault)
 
 enum status test_ballot_follow(struct online *o, struct fault *fault)
 {
-	const struct dir home = o->dir.home;
-	const uint64_t ends = dir_number(&home, STATE_TEST_CURRENT "/" STATE_STARTED) +
-	                      TEST_BALLOT_MINUTES;
+	const struct dir home = o->dir.home, test = dir_child(&home, STATE_TEST_CURRENT);
+	const uint64_t ends = facts_since(&test, FACT_STARTED) + TEST_BALLOT_MINUTES;
 	enum status st = ST_OK;
 
 	if (dir_has(&home, STATE_TEST_CURRENT) &&
 	    (test_ballot_is_replaced(&home) || clock_unix_min() >= ends))
 		st = discard(o, fault);
-	if (dir_has(&home, LAYOUT_WORK "/" STATE_STARTED))
+	if (facts_is_in(&home, LAYOUT_WORK, FACT_STARTED))
 		dir_empty(&home, STATE_TEST);
-	else if (st == ST_OK && dir_has(&home, STATE_TEST_NEXT "/" STATE_STARTED))
+	else if (st == ST_OK && facts_is_in(&home, STATE_TEST_NEXT, FACT_STARTED))
 		st = dir_rename(&home, fault, STATE_TEST_NEXT, STATE_TEST_CURRENT);
 	layout_online(&o->dir, &home);
 	if ((o->is_test = dir_has(&home, STATE_TEST_CURRENT)))
-		o->dir.work = dir_child(&home, STATE_TEST_CURRENT);
+		o->dir.work = test;
 	return st;
 }
 

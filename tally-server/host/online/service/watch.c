@@ -36,7 +36,7 @@ static bool is_halted(struct online *o, bool has_failed_step)
 	const bool is_last_hour = online_closes(o) - clock_unix_min() <= LOST_TIME_LAST_HOUR;
 	char stalled[NODES_VALUE];
 
-	if (!dir_has(work, LAYOUT_GENESIS) || dir_has(work, STATE_OVER) ||
+	if (!dir_has(work, LAYOUT_GENESIS) || facts_is(work, FACT_OVER) ||
 	    online_phase(o) >= ONLINE_FINAL)
 		return false;
 	if (!has_spare_server && awaited_are_keys_lost(o))
@@ -56,7 +56,7 @@ void watch_finish(struct online *o, struct problems *found)
 	struct problems lasting;
 	struct fault cause;
 
-	if (o->is_test || !dir_has(&o->dir.work, STATE_STARTED))
+	if (o->is_test || !facts_is(&o->dir.work, FACT_STARTED))
 		return;
 	if (is_halted(o, found->of[PROBLEM_STEP].since != 0)) {
 		problems_add(found, PROBLEM_CHAIN, found->of[PROBLEM_STEP].since != 0 ? &o->problem : NULL);

@@ -156,11 +156,11 @@ enum status setup_reopen(struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
 	const bool keeps_keys = online_has_people(o) && !dir_has(work, LAYOUT_GENESIS) &&
-	                        !dir_has(work, STATE_ABANDONED);
+	                        !facts_is(work, FACT_ABANDONED);
 	enum status st = ST_OK;
 
-	if (dir_has(work, STATE_OPENED) || dir_has(work, STATE_RESTORED) ||
-	    dir_has(work, STATE_DELETING)) {
+	if (facts_is(work, FACT_OPENED) || dir_has(work, STATE_RESTORED) ||
+	    facts_is(work, FACT_DELETING)) {
 		(void)fault_set(fault, ST_PHASE, "the setup cannot be changed once voting may have opened");
 		fault_next(fault, "To see what you can still do, run: kalpis online");
 		return ST_PHASE;
@@ -231,7 +231,7 @@ bool setup_is_unfinished(const struct online *o)
 {
 	const struct dir *work = &o->dir.work;
 
-	return !dir_has(work, STATE_STARTED) &&
+	return !facts_is(work, FACT_STARTED) &&
 	       (dir_has(work, STATE_PORT_ANSWER) || dir_has(work, STATE_MEMBERS) ||
 	        dir_has(work, SETUP_TOUCHED));
 }

@@ -31,7 +31,7 @@ enum status web_configure(struct online *o, struct fault *fault)
 	if (o->hosted == NULL && o->answer[ANSWER_PORT][0] == '\0')
 		return step_answers(o, fault);
 	if (!has_election && dir_has(work, o->own == 0 ? STATE_ENROLLED : LAYOUT_GENESIS) &&
-	    !dir_has(work, STATE_DELETING) && dir_has(gateway, LAYOUT_GATEWAY_SETTINGS))
+	    !facts_is(work, FACT_DELETING) && dir_has(gateway, LAYOUT_GATEWAY_SETTINGS))
 		return ST_OK;   /* keep the settings until the chain has been read after a restart */
 	if (o->hosted != NULL && (st = dir_make(&o->dir.result, fault, ".", FILE_PUBLIC)) != ST_OK)
 		return st;   /* a confined gateway can only read folders that existed at its start */
@@ -50,7 +50,7 @@ enum status web_configure(struct online *o, struct fault *fault)
 		(void)fputs(o->conductor.fingerprint, d.f);
 	else
 		(void)fprintf(d.f, "%064d", 0);
-	if (awaited_are_keys_lost(o) || dir_has(work, STATE_ABANDONED))
+	if (awaited_are_keys_lost(o) || facts_is(work, FACT_ABANDONED))
 		(void)fputs("\ncancelled = 1", d.f);
 	if (o->is_test)
 		(void)fputs("\ndiscard_waiting = 1", d.f);

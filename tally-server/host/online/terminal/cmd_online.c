@@ -74,7 +74,7 @@ static bool can_set_up(const struct online *o)
 
 static enum status refuse_without_input(const struct online *o, struct fault *fault)
 {
-	if (dir_has(&o->dir.work, STATE_STARTED))
+	if (facts_is(&o->dir.work, FACT_STARTED))
 		(void)fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
 	else
 		(void)fault_set(fault, ST_USAGE, "no election has been set up");
@@ -126,7 +126,7 @@ static enum status run_setup_action(struct online *o, const char *const *words, 
 	enum status st;
 
 	answers_load(o);
-	if (dir_has(&o->dir.work, STATE_STARTED)) {
+	if (facts_is(&o->dir.work, FACT_STARTED)) {
 		if (!is_action(words, "change"))
 			return fault_set(fault, ST_EXISTS, "this folder already has an election");
 		if (!can_set_up(o))
@@ -180,7 +180,7 @@ static enum status run_setup(struct online *o, const char *const *words, struct 
 static enum status run_action(struct online *o, const char *const *words, struct fault *fault)
 {
 	if (is_action(words, "change") || is_action(words, "restore") || host_opt.config != NULL ||
-	    !dir_has(&o->dir.work, STATE_STARTED))
+	    !facts_is(&o->dir.work, FACT_STARTED))
 		return run_setup(o, words, fault);
 	if (!is_action(words, "replace") && !is_action(words, "letters"))   /* they need root */
 		home_drop_root();
@@ -190,8 +190,8 @@ static enum status run_action(struct online *o, const char *const *words, struct
 
 static enum status show_menu(struct online *o, struct fault *fault)
 {
-	const bool may_change = !dir_has(&o->dir.work, STATE_OPENED);
-	const bool may_approve = !online_has_people(o) && !dir_has(&o->dir.work, STATE_OVER);
+	const bool may_change = !facts_is(&o->dir.work, FACT_OPENED);
+	const bool may_approve = !online_has_people(o) && !facts_is(&o->dir.work, FACT_OVER);
 	char line[TALK_LINE];
 
 	(void)show_status(o, fault);   /* it has already printed any warning */
@@ -212,7 +212,7 @@ static enum status run_command(struct online *o, const char *const *words, struc
 		return host_opt.rehearse ? rehearse(o, fault) : service_run(o, NULL, fault);
 	}
 	if (words[0] == NULL && host_opt.config == NULL && o->is_asking &&
-	    dir_has(&o->dir.work, STATE_STARTED))
+	    facts_is(&o->dir.work, FACT_STARTED))
 		return show_menu(o, fault);
 	return run_action(o, words, fault);
 }

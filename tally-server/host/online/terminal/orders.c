@@ -30,7 +30,7 @@ static enum status give(struct order_call *c, struct fault *fault)
 		talk_say(TALK_OK, "%s", json_text(c->receipt, "what"));
 	else if (!online_has_people(c->o))
 		talk_say(TALK_OK, "The change is being made now.");
-	else if (c->facts.stage == ORDER_STAGE_PUBLISHED)
+	else if (c->facts.stage == STAGE_PUBLISHED)
 		talk_say(TALK_WAIT, "%u trustees must approve this within three days. They will be asked "
 		         "by mail.", online_threshold(c->o));
 	else
@@ -134,7 +134,7 @@ static enum status delete(struct order_call *c, struct fault *fault)
 	const struct outbox_count mails = outbox_count_in(&c->o->dir);
 	const enum status st = give(c, fault);
 
-	if (st == ST_OK && (mails.fresh + mails.refused > 0 || !dir_has(&c->o->dir.work, STATE_OVER)))
+	if (st == ST_OK && (mails.fresh + mails.refused > 0 || !facts_is(&c->o->dir.work, FACT_OVER)))
 		talk_say(TALK_WAIT, "The last mails are sent first, for one day at most. Mails that the "
 		         "mail server refuses are deleted unsent.");
 	return st;
@@ -188,7 +188,7 @@ static const struct dialogue *const DIALOGUES[] = { ORDER_TABLE(DIALOGUE) };
 
 const char *terminal_order_names(const struct online *o)
 {
-	if (dir_has(&o->dir.work, STATE_OVER))
+	if (facts_is(&o->dir.work, FACT_OVER))
 		return dir_has(&o->dir.work, STATE_TIED) ? "lot, members, mail, delete" :
 		                                           "members, mail, delete";
 	return "members, add, resend, replace, remove, letters, invite, remind, extend, withdraw, "
