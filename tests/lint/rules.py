@@ -33,6 +33,11 @@ HOST_LAYERS = ["system", "mail", "accounts", "backup", "partners", "online", "ap
                "meeting"]
 HOST_ALL = OFF_NET + [HOST, "tally-server/officer/"]
 HOST_BASE = HOST_ALL + [f"-{HOST}{name}/" for name in HOST_LAYERS]
+ONLINE_LAYERS = ["mail", "members", "paper", "joint", "setup", "nominations", "service"]
+# struct online contains a struct outbox, so online.h needs that one header.
+ONLINE_BASE = HOST_ALL + [HOST + "online/mail/outbox.h"] + [
+    f"-{HOST}{name}/" for name in HOST_LAYERS[HOST_LAYERS.index("online") + 1:] +
+    [f"online/{name}" for name in ONLINE_LAYERS + ["terminal"]]]
 STAIRCASE = {
     "crypto/": ["crypto/", "-crypto/proof/", "-crypto/belenios/", "-crypto/ceremony/",
                 "-crypto/mix/"],
@@ -76,6 +81,9 @@ STAIRCASE = {
             HOST_ALL + [f"-{HOST}{name}/" for name in ("online", "api", "meeting")]),
     HOST + "meeting/terminal/": HOST_ALL + [f"-{HOST}meeting/web/"],
     HOST + "meeting/web/": HOST_ALL + [f"-{HOST}meeting/terminal/"],
+    HOST + "online/": ONLINE_BASE,
+    **{f"{HOST}online/{name}/": [f"{HOST}online/{below}/" for below in ONLINE_LAYERS[:i + 1]] +
+       ONLINE_BASE for i, name in enumerate(ONLINE_LAYERS)},
     HOST + "online/terminal/": HOST_ALL + [f"-{HOST}meeting/"],
     HOST + "cmd_api.c": HOST_ALL,
     HOST + "main.c": HOST_ALL,

@@ -9,7 +9,7 @@
 #define KALPIS_HOST_API_API_LIST_H
 
 #include "tally-server/host/api/api_rows.h"
-#include "tally-server/host/online/members/members.h"
+#include "tally-server/host/state/members.h"
 
 api_handler api_list_upload, api_list_findings, api_list_decide, api_list_rows;
 

@@ -5,7 +5,7 @@
 #define KALPIS_HOST_API_API_PAPER_H
 
 #include "tally-server/host/api/api.h"
-#include "tally-server/host/online/members/members.h"
+#include "tally-server/host/state/members.h"
 
 /* Checks the draft's key `paper`, after the times and the trustees.  Sets a->o->paper if it is
  * valid, and adds problems if not. */

@@ -27,7 +27,7 @@ struct api_rows_input {
  *
  * - findings: the API's Findings, without `file` and `decisions`
  * - rows: a line "ID FATE ACCESS JSON" for each row that is not empty, with the API's Row
- * - members: the stored list (online/members/members.h); only if no doubt is open
+ * - members: the stored list (state/members.h); only if no doubt is open
  */
 api_reader_job api_rows_read;
 

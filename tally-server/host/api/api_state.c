@@ -16,8 +16,8 @@
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/members/bounces.h"
-#include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/state/delivery.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -73,7 +73,7 @@ static bool find_used_place(uint32_t *place, const struct election *e, const str
 	return false;
 }
 
-/* online/members/members.h describes the file. */
+/* state/members.h describes the file. */
 static void describe_member(char out[static DIR_TEXT], const struct dir *work, size_t member)
 {
 	uint8_t *list = NULL;

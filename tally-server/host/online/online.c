@@ -164,3 +164,16 @@ void online_quote(char out[static ONLINE_TEXT], const char *message)
 		message += line + (message[line] == '\n');
 	}
 }
+
+void online_stop_nodes(struct online *o)
+{
+	conductor_stop(&o->conductor);
+	o->turnout_height = 0;
+}
+
+uint64_t online_things(const struct online *o)
+{
+	char mask[24];
+
+	return dir_get(&o->dir.work, mask, sizeof(mask), STATE_THINGS) ? strtoull(mask, NULL, 16) : 0;
+}

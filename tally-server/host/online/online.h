@@ -22,8 +22,8 @@
 #include "tally-server/host/conductor/proposals.h"
 #include "tally-server/host/host.h"
 #include "tally-server/host/hosted.h"
+#include "tally-server/host/online/backup.h"
 #include "tally-server/host/online/mail/outbox.h"
-#include "tally-server/host/online/service/backup.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/host/problems.h"
 #include "tally-server/host/state/files.h"
@@ -75,6 +75,7 @@ struct online {
 	struct offer offer;
 	unsigned int own;                    /* this server's index in the offer; 0: it is home */
 	struct partners *partners;           /* the service's state (partners.h), or NULL */
+	bool are_keys_lost;                  /* awaited_are_keys_lost, as of step_awaited */
 
 	/* Only during the setup. */
 	struct form *form;
@@ -108,6 +109,8 @@ struct online {
 	uint64_t problem_since;              /* in minutes since 1970; 0: there is no problem */
 };
 
+typedef enum status online_step(struct online *o, struct fault *fault);
+
 /* --- online.c --------------------------------------------------------------------------------- */
 
 /* Opens a hosted election without the mail password, and loads its answers.  Call online_free
@@ -119,6 +122,8 @@ MUST_USE enum status online_open(struct online **out, const char *home, const ch
 MUST_USE enum status online_use_hosted(struct online *o, const char *folder, bool needs_password,
                                        struct fault *fault);
 void online_free(struct online *o);
+/* Stops the nodes, and frees the verified chain that is in memory. */
+void online_stop_nodes(struct online *o);
 
 /* Is the election's address plain HTTP? Such an election is always marked as a rehearsal. */
 bool online_is_rehearsal(const struct online *o);
@@ -132,6 +137,7 @@ unsigned int online_trustees(const struct online *o);   /* returns their number 
 /* Returns how many trustees are needed to approve a step or to count: a majority of them, or
  * all three servers of an election with two partners. */
 unsigned int online_threshold(const struct online *o);
+uint64_t online_things(const struct online *o);   /* as in struct stated */
 /* Formats a time, given in minutes since 1970, in the election's time zone. */
 void online_format_time(char out[static CLOCK_TEXT_BYTES], const struct online *o,
                         uint64_t minutes);
@@ -158,7 +164,6 @@ struct question {
 	const char *text;                    /* NULL: only a configuration file sets it */
 	const char *enter;                   /* describes the default in the prompt, if it is "" */
 	answer_check *check;                 /* may normalise o->answer, and has no other effect */
-	answer_check *apply;                 /* runs after check: tests a connection or reads a file */
 };
 extern const struct question QUESTIONS[ANSWERS];
 
@@ -166,15 +171,11 @@ extern const struct question QUESTIONS[ANSWERS];
  * file, a command line or the terminal is checked again. An invalid answer is not loaded, and sets
  * o->damaged. */
 void answers_load(struct online *o);
+online_step step_answers;   /* fails if a saved setting is invalid */
 /* Checks an answer, and sets o->answer[which] if it is valid.  In a hosted election it refuses
  * whatever the operator decides. */
 MUST_USE enum status answer_try(struct online *o, enum answer which, const char *value,
                                 struct fault *fault);
-/* Checks an answer, runs its question's `apply` function, and saves it. An answer that is valid but
- * fails in `apply` becomes the question's default; an invalid one leaves o->answer as it was. A
- * hosted election skips `apply`. */
-MUST_USE enum status answer_give(struct online *o, enum answer which, const char *value,
-                                 struct fault *fault);
 /* Saves o->answer[which] as it is. */
 MUST_USE enum status answer_save(struct online *o, enum answer which, struct fault *fault);
 /* Turns an answer into the default of its question, which will be asked again. */
@@ -195,41 +196,11 @@ uint32_t answer_time(const struct online *o, enum answer which);
 bool answer_trustee(const struct online *o, unsigned int trustee, char name[static TALK_LINE],
                     char address[static MAIL_ADDRESS_BYTES]);
 
-/* --- setup_ballot.c, setup.c: see also setup.h ------------------------------------------------ */
-
-/* Makes and saves a ballot with one question; the names are separated by "|". */
-MUST_USE enum status setup_ballot(struct online *o, const char *title, const char *question,
-                                  const char *names, uint32_t seats, struct fault *fault);
-/* Writes the definition.  From then on the service conducts the election. */
-MUST_USE enum status setup_start(struct online *o, struct fault *fault);
-
 /* --- web.c: the gateway and Caddy ------------------------------------------------------------- */
 
 MUST_USE enum status web_configure(struct online *o, struct fault *fault);
 /* Sets up Caddy and the services, and checks that the address leads here.  Needs root. */
 MUST_USE enum status web_install(struct online *o, struct fault *fault);
-
-/* --- the service's steps ---------------------------------------------------------------------- */
-
-typedef enum status online_step(struct online *o, struct fault *fault);
-online_step step_conduct, step_page;   /* prepare.c: advance the election; publish trustee.html */
-online_step step_status;               /* status.c: writes the public and private status */
-online_step step_answers;              /* answers.c: fails if a saved setting is invalid */
-online_step step_disk;                 /* service.c: fails if the disk is almost full */
-
-/* Writes the registrar's list of voters, unless it exists. */
-online_step online_list_voters;
-/* Writes the link that invites a trustee. Returns false if there is none yet. */
-bool invitation_link(char out[static ONLINE_TEXT], const struct online *o, unsigned int trustee);
-
-/* --- service.c -------------------------------------------------------------------------------- */
-
-/* Runs the service until SIGTERM or SIGINT, or until a hosted election has nothing left to do.
- * `between`, unless NULL, is called after each round of steps, and ends the loop if it returns
- * anything but ST_OK. */
-MUST_USE enum status service_run(struct online *o, online_step *between, struct fault *fault);
-/* Stops the nodes, and frees the verified chain that is in memory. */
-void service_stop_nodes(struct online *o);
 
 /* --- schedule.c ------------------------------------------------------------------------------- */
 
@@ -248,5 +219,11 @@ uint64_t online_closes(const struct online *o);
 /* The times of the automatic reminders, none of which is at night in `zone`. Returns how many. */
 size_t schedule_reminders(uint64_t out[static 2], const char *zone, uint64_t opens,
                           uint64_t closes);
+
+/* How long the trustees have to approve a request of the organiser. */
+enum { PROPOSE_REQUEST_MIN = 3 * DAY_MIN };   /* minutes */
+enum { PROPOSE_LATE_LIST_TURN_MIN = 7 * DAY_MIN };   /* minutes; see schedule_is_late_lists_turn */
+/* Is a gateway's list of late ballots proposed this week, or `end`?  Weeks count from `since`. */
+bool schedule_is_late_lists_turn(uint64_t since);
 
 #endif

@@ -6,8 +6,8 @@
 #include "tally-server/host/api/api_paper.h"
 #include "tally-server/host/api/api_text.h"
 #include "tally-server/host/conductor/embargo.h"
-#include "tally-server/host/online/mail/notices.h"
-#include "tally-server/host/online/mail/personal.h"
+#include "tally-server/host/online/service/notices.h"
+#include "tally-server/host/online/service/personal.h"
 
 #include <stdlib.h>
 

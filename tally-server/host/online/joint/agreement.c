@@ -11,8 +11,7 @@
 #include "common/office/auto_record.h"
 #include "tally-server/host/base/json.h"
 #include "tally-server/host/conductor/uploads.h"
-#include "tally-server/host/online/service/amendments.h"
-#include "tally-server/host/online/service/propose.h"
+#include "tally-server/host/state/pending.h"
 #include "tally-server/officer/operations/proposal.h"
 
 #include <jansson.h>
@@ -287,7 +286,7 @@ static void choose(struct choice *out, const struct online *o, const json_t *kep
 		return;
 	if (phase != ONLINE_CLOSED && phase != ONLINE_COUNTING)
 		choose_request(out, o, kept);
-	else if (phase != ONLINE_CLOSED || !propose_is_late_lists_turn(election_finish_time(e)) ||
+	else if (phase != ONLINE_CLOSED || !schedule_is_late_lists_turn(election_finish_time(e)) ||
 	         !choose_late_list(out, o))
 		(void)choose_step(out, o);
 }

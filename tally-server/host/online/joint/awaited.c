@@ -293,6 +293,7 @@ enum status step_awaited(struct online *o, struct fault *fault)
 {
 	enum status st = ST_OK;
 
+	o->are_keys_lost = awaited_are_keys_lost(o);
 	if (o->conductor.chain.election == NULL && dir_has(&o->dir.work, LAYOUT_ARCHIVE))
 		return ST_OK;   /* nothing is known until the node answers */
 	for (unsigned int i = 0; st == ST_OK && o->partners != NULL && i < o->offer.count; i++)

@@ -8,10 +8,11 @@
 #include "common/text/hex.h"
 #include "common/wire/pubfile.h"
 #include "crypto/hash.h"
+#include "tally-server/host/base/json.h"
 #include "tally-server/host/conductor/uploads.h"
 #include "tally-server/host/online/joint/awaited.h"
-#include "tally-server/host/online/service/pictures.h"
-#include "tally-server/host/online/service/statements.h"
+#include "tally-server/host/online/joint/pictures.h"
+#include "tally-server/host/state/delivery.h"
 
 #include <jansson.h>
 #include <stdlib.h>
@@ -238,11 +239,14 @@ static enum status write_peer(const struct online *o, struct fault *fault)
 	char *text;
 
 	if (o->own == 0) {
-		const struct stated s = statements_collect(o);
+		struct delivery d;
+		const size_t unsent = delivery_read(&d, &o->dir, NULL) == ST_OK ?
+		                      delivery_unreached(&d, &o->dir) : 0;
 
-		(void)json_object_set_new(doc, "things", json_integer((json_int_t)s.things));
-		(void)json_object_set_new(doc, "unsent", json_integer(
-			facts_is(&o->dir.work, FACT_OPENED) ? s.count[STATED_UNREACHED] : o->offer.members));
+		delivery_free(&d);
+		(void)json_object_set_new(doc, "things", json_integer((json_int_t)online_things(o)));
+		json_put_number(doc, "unsent",
+		                facts_is(&o->dir.work, FACT_OPENED) ? unsent : o->offer.members);
 	}
 	text = json_dumps(doc, 0);
 	if (st == ST_OK)

@@ -10,6 +10,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/base/json.h"
 #include "tally-server/host/online/joint/awaited.h"
+#include "tally-server/host/online/members/codes.h"
 
 #include <jansson.h>
 #include <stdlib.h>
@@ -50,7 +51,7 @@ static enum status make_offer(struct online *o, struct fault *fault)
 	const struct dir *work = &o->dir.work;
 	struct offer offer = { .opens = answer_time(o, ANSWER_OPENS),
 	                       .closes = answer_time(o, ANSWER_CLOSES) };
-	enum status st = online_list_voters(o, fault);
+	enum status st = codes_list_voters(o, fault);
 
 	offer.members = (uint32_t)dir_number(work, STATE_ENROLLED);
 	(void)snprintf(offer.title, sizeof(offer.title), "%.*s", LIMIT_TEXT_BYTES, o->title);
@@ -71,7 +72,7 @@ static enum status discard_offer(struct online *o, struct fault *fault)
 {
 	enum status st;
 
-	service_stop_nodes(o);
+	online_stop_nodes(o);
 	dir_empty(&o->dir.public, ".");
 	dir_empty(&o->partners->fetched, ".");
 	st = files_remove(&o->dir.home, LAYOUT_WORK, RESET_OFFER, true, fault);
@@ -113,7 +114,7 @@ static enum status restore(struct online *o, struct fault *fault)
 	char when[CLOCK_TEXT_BYTES], text[ONLINE_TEXT];
 	enum status st;
 
-	service_stop_nodes(o);
+	online_stop_nodes(o);
 	dir_empty(work, LAYOUT_AUTOMATIC);
 	online_format_time(when, o, made);
 	(void)snprintf(text, sizeof(text), words_in(o->language, "The election server was restored "
@@ -324,7 +325,7 @@ static enum status take_archive(struct online *o, unsigned int server, struct fa
 	} else if ((st = dir_mark(work, fault, LAYOUT_NO_NODE)) == ST_OK &&
 	           (st = dir_publish(work, fault, LAYOUT_ARCHIVE, &p->fetched,
 	                             LAYOUT_ARCHIVE)) == ST_OK) {
-		service_stop_nodes(o);
+		online_stop_nodes(o);
 		st = conductor_refresh(&o->conductor, fault);
 	}
 	audit_free(&read);

@@ -6,7 +6,6 @@
 #include "common/words/words.h"
 #include "tally-server/host/online/mail/kept_codes.h"
 #include "tally-server/host/online/mail/mail.h"
-#include "tally-server/host/online/mail/personal.h"
 #include "tally-server/host/online/mail/subject.h"
 #include "tally-server/host/pictures/election_pictures.h"
 

@@ -6,8 +6,8 @@
 #define KALPIS_HOST_ONLINE_MAIL_MAIL_H
 
 #include "tally-server/host/base/json.h"
-#include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/online.h"
+#include "tally-server/host/state/delivery.h"
 
 /* --- mail_status.c ---------------------------------------------------------------------------- */
 

@@ -16,11 +16,8 @@
 #include "tally-server/host/online/mail/kept_codes.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/mail/mail_id.h"
-#include "tally-server/host/online/mail/personal.h"
 #include "tally-server/host/online/mail/subject.h"
-#include "tally-server/host/online/members/interventions.h"
-#include "tally-server/host/online/members/members.h"
-#include "tally-server/host/online/service/watch.h"
+#include "tally-server/host/state/members.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -137,12 +134,12 @@ static bool is_for_non_voter(const struct queue_entry *e)
  * address known to be invalid, and a bounced reminder would reveal who has not voted. */
 static bool is_optional(const struct queue_entry *e)
 {
-	return interventions_is_notice(e->name) || is_for_non_voter(e);
+	return queue_is_intervention(e->name) || is_for_non_voter(e);
 }
 
 static bool is_for_member(const struct queue_entry *e)
 {
-	return e->kind != QUEUE_OFFICIAL || interventions_is_notice(e->name) ||
+	return e->kind != QUEUE_OFFICIAL || queue_is_intervention(e->name) ||
 	       strstr(e->name, "a-" QUEUE_NOMINATION_KEY) == e->name;
 }
 
@@ -292,6 +289,13 @@ static bool invites_to_vote(const struct queue_entry *e)
 	       strncmp(e->name, "member-link-", 12) == 0;
 }
 
+/* True if a voting link would be useless now, so that none should be mailed. */
+static bool are_links_useless(const struct online *o)
+{
+	return o->are_keys_lost ||
+	       (o->hosted != NULL && !o->is_test && dir_has(&o->hosted->folder, HOSTED_UNREACHED));
+}
+
 bool outbox_may_invite(const struct online *o)
 {
 	const uint64_t opened = facts_since(&o->dir.work, FACT_OPENED), closes = online_closes(o);
@@ -414,7 +418,7 @@ static enum status send_due(struct online *o, struct throttle *t, struct fault *
 	const struct throttle_limits limits = outbox_limits(o);
 	const uint64_t begun_ms = clock_mono_ms();
 	const bool is_paused = throttle_is_paused(t);
-	const bool may_invite = outbox_may_invite(o) && !watch_delays_links(o);
+	const bool may_invite = outbox_may_invite(o) && !are_links_useless(o);
 	const bool has_bounces = bounce_inbox_is_paused(&o->dir.work);
 	enum status st = ST_OK;
 

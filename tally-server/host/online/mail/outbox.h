@@ -10,7 +10,7 @@
 
 #include "tally-server/host/mail/sender.h"
 #include "tally-server/host/mail/throttle.h"
-#include "tally-server/host/online/mail/queue.h"
+#include "tally-server/host/state/queue.h"
 
 struct online;
 
@@ -70,5 +70,10 @@ struct outbox_count {
 	size_t fresh, refused;
 };
 struct outbox_count outbox_count_in(const struct election_dir *dir);
+
+/* The key of a reminder that is only for those who have not voted begins with this. */
+#define PERSONAL_NON_VOTERS_KEY "remind-some-"
+#define PERSONAL_TO_ALL WORDS("This reminder goes to all members.")
+#define PERSONAL_TO_SOME WORDS("This reminder goes only to members who had not voted.")
 
 #endif

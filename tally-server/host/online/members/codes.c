@@ -12,10 +12,9 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/conductor/nodes.h"
-#include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/members/interventions.h"
 #include "tally-server/host/online/members/sign_in.h"
-#include "tally-server/host/online/service/statements.h"
+#include "tally-server/host/state/delivery.h"
 #include "tally-server/officer/cards/card_files.h"
 
 #include <stdlib.h>
@@ -154,7 +153,7 @@ static enum status account_for_codes(struct online *o, struct fault *fault)
 		if ((st = sign_in_withhold(&o->dir, d.changes.at[i].member, false, fault)) == ST_OK)
 			st = changes_finish(&o->dir, d.changes.at[i].number, fault);
 	if (st == ST_OK)
-		(void)statements_unreached(&d, &o->dir);   /* leaves out those who voted on paper */
+		(void)delivery_unreached(&d, &o->dir);   /* leaves out those who voted on paper */
 	for (size_t next = 0; st == ST_OK && next < d.members.count && online_phase(o) <= ONLINE_FINAL;)
 		st = name_unsent(o, &d, &next, fault);
 	delivery_free(&d);
@@ -378,5 +377,47 @@ enum status step_changes(struct online *o, struct fault *fault)
 			break;
 	}
 	changes_free(&list);
+	return st;
+}
+
+/* --- the list of voters ----------------------------------------------------------------------- */
+
+enum { TEST_BALLOT_STYLES = 5 };
+
+static enum status write_test_members(const struct online *o, struct fault *fault)
+{
+	const struct manifest *m = o->conductor.chain.manifest;
+	struct draft d;
+	const enum status st = draft_open(&d, fault);
+
+	if (st != ST_OK)
+		return st;
+	for (uint16_t i = 0; i < m->styles_len && i < TEST_BALLOT_STYLES; i++)
+		members_put(d.f, &(struct member){ .address = o->answer[ANSWER_ORGANISER],
+		                                   .style = m->styles[i].id, .weight = "1", .label = "",
+		                                   .name = m->styles_len > 1 ? m->styles[i].id : "" });
+	return draft_save(&d, &o->dir.work, STATE_MEMBERS, FILE_PRIVATE, fault);
+}
+
+/* The note on each voting card is the member's position in the member list. */
+enum status codes_list_voters(struct online *o, struct fault *fault)
+{
+	struct members m;
+	struct draft d;
+	enum status st;
+
+	if (dir_has(&o->dir.work, LAYOUT_VOTERS))
+		return ST_OK;
+	if (o->is_test && (st = write_test_members(o, fault)) != ST_OK)
+		return st;
+	if ((st = members_read(&m, &o->dir, fault)) == ST_OK &&
+	    (st = dir_put(&o->dir.work, fault, STATE_ENROLLED, "%zu", m.count)) == ST_OK &&
+	    (st = draft_open(&d, fault)) == ST_OK) {
+		for (size_t i = 0; i < m.count; i++)
+			if (!delivery_is_removed(&o->dir, i + 1))
+				(void)fprintf(d.f, "%s %s %zu\n", m.at[i].style, m.at[i].weight, i + 1);
+		st = draft_save(&d, &o->dir.work, LAYOUT_VOTERS, FILE_PRIVATE, fault);
+	}
+	members_free(&m);
 	return st;
 }

@@ -15,5 +15,7 @@ online_step step_changes;
 
 /* The fingerprint of the card at this place of the roll. */
 uint64_t codes_print_at(const struct roll *roll, uint32_t place);
+/* Writes the registrar's list of voters, unless it exists. */
+online_step codes_list_voters;
 
 #endif

@@ -116,9 +116,3 @@ void interventions_count(struct stated *s, const struct online *o)
 	}
 	file_names_free(&keys);
 }
-
-bool interventions_is_notice(const char *name)
-{
-	return is_key(name, "a-printed-") || is_key(name, "a-moved-") || is_key(name, "a-blocked-") ||
-	       is_key(name, "a-removed-") || is_key(name, "a-over-listed-");
-}

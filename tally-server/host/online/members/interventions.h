@@ -9,8 +9,8 @@
 #define KALPIS_HOST_ONLINE_MEMBERS_INTERVENTIONS_H
 
 #include "common/audit/stated.h"
-#include "tally-server/host/online/members/members.h"
 #include "tally-server/host/online/online.h"
+#include "tally-server/host/state/members.h"
 
 /* `who` has the member's details from before the act. */
 typedef enum status intervention(const struct online *o, size_t member, const struct member *who,
@@ -27,7 +27,5 @@ bool interventions_listed_address(char out[static MAIL_ADDRESS_BYTES], const str
                                   size_t member);
 /* Sets the numbers of printed, redirected and blocked codes. */
 void interventions_count(struct stated *s, const struct online *o);
-/* Is the queued mail with this name one of these notices, or a copy for a listed address? */
-bool interventions_is_notice(const char *name);
 
 #endif

@@ -9,7 +9,7 @@
 #ifndef KALPIS_HOST_ONLINE_MEMBERS_LOST_LINKS_H
 #define KALPIS_HOST_ONLINE_MEMBERS_LOST_LINKS_H
 
-#include "tally-server/host/online/members/members.h"
+#include "tally-server/host/state/members.h"
 #include "tally-server/host/online/online.h"
 
 /* While members can vote, publishes the pages for requesting a new link, and serves the requests in

@@ -6,7 +6,7 @@
 
 #include "common/desk/talk.h"
 #include "common/text/text.h"
-#include "tally-server/host/online/members/members.h"
+#include "tally-server/host/state/members.h"
 #include "tally-server/officer/form/form_ask.h"
 #include "tally-server/officer/register/emails.h"
 #include "tally-server/officer/screening/postal_doubts.h"

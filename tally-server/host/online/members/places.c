@@ -7,7 +7,7 @@
 #include "common/ledger/amend.h"
 #include "tally-server/host/conductor/nodes.h"
 #include "tally-server/host/online/members/codes.h"
-#include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/state/delivery.h"
 #include "tally-server/officer/register/voters.h"
 
 #include <stdlib.h>

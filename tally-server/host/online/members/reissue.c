@@ -14,7 +14,7 @@
 #include "tally-server/host/online/members/interventions.h"
 #include "tally-server/host/online/members/places.h"
 #include "tally-server/host/online/members/sign_in.h"
-#include "tally-server/host/online/paper/envelopes.h"
+#include "tally-server/host/state/envelopes.h"
 #include "tally-server/officer/register/voters.h"
 
 #include <stdlib.h>

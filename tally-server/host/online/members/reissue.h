@@ -9,7 +9,7 @@
 #ifndef KALPIS_HOST_ONLINE_MEMBERS_REISSUE_H
 #define KALPIS_HOST_ONLINE_MEMBERS_REISSUE_H
 
-#include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/state/delivery.h"
 #include "tally-server/host/online/online.h"
 
 struct reissue {

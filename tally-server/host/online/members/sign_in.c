@@ -13,7 +13,7 @@
 #include "tally-server/host/base/html.h"
 #include "tally-server/host/base/json.h"
 #include "tally-server/host/online/mail/mail.h"
-#include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/state/delivery.h"
 #include "tally-server/officer/cards/card_files.h"
 #include "tally-server/officer/cards/link.h"
 #include "tally-server/officer/mail/voter_text.h"

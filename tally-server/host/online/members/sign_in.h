@@ -8,8 +8,8 @@
 #define KALPIS_HOST_ONLINE_MEMBERS_SIGN_IN_H
 
 #include "tally-server/host/base/json.h"
-#include "tally-server/host/online/members/members.h"
 #include "tally-server/host/online/online.h"
+#include "tally-server/host/state/members.h"
 
 struct card_files;
 struct identifier_rule;

@@ -6,7 +6,7 @@
 
 #include "common/text/csv_cell.h"
 #include "tally-server/host/online/members/reissue.h"
-#include "tally-server/host/online/paper/envelopes.h"
+#include "tally-server/host/state/envelopes.h"
 
 #include <stdlib.h>
 

@@ -9,7 +9,7 @@
 #include "common/text/text.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
-#include "tally-server/host/online/mail/queue.h"
+#include "tally-server/host/state/queue.h"
 
 #include <string.h>
 #include <strings.h>

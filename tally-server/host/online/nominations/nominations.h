@@ -25,8 +25,8 @@
 
 #include "tally-server/host/accounts/nomination_link.h"
 #include "tally-server/host/api_json.h"
-#include "tally-server/host/online/mail/queue.h"
-#include "tally-server/host/online/members/members.h"
+#include "tally-server/host/state/queue.h"
+#include "tally-server/host/state/members.h"
 
 enum { NOMINATIONS_MAX = 500, NOMINATIONS_REQUESTS_MAX = 5000 };
 

@@ -5,7 +5,7 @@
 #define KALPIS_HOST_ONLINE_PAPER_MISTAKES_H
 
 #include "tally-server/host/online/online.h"
-#include "tally-server/host/online/paper/envelopes.h"
+#include "tally-server/host/state/envelopes.h"
 
 /* Records the mistake and tells the member. The caller holds the election's lock. */
 MUST_USE enum status mistakes_record(const struct online *o, size_t member, bool wants_code,

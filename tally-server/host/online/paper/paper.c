@@ -10,10 +10,10 @@
 #include "common/ledger/amend.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/members/places.h"
 #include "tally-server/host/online/paper/mistakes.h"
 #include "tally-server/host/online/paper/pile.h"
+#include "tally-server/host/state/delivery.h"
 
 #include <stdlib.h>
 

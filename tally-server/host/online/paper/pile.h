@@ -10,7 +10,7 @@
 #include "common/office/draft.h"
 #include "tally-server/host/base/json.h"
 #include "tally-server/host/online/online.h"
-#include "tally-server/host/online/paper/envelopes.h"
+#include "tally-server/host/state/envelopes.h"
 
 enum { PILE_SECRET_TEXT = 33 };
 

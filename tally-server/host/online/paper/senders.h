@@ -4,7 +4,7 @@
 #ifndef KALPIS_HOST_ONLINE_PAPER_SENDERS_H
 #define KALPIS_HOST_ONLINE_PAPER_SENDERS_H
 
-#include "tally-server/host/online/members/members.h"
+#include "tally-server/host/state/members.h"
 
 /*
  * Like members_identify, but also accepts a whole name in any word order, with or without the

@@ -6,7 +6,7 @@
 #include "common/ledger/amend.h"
 #include "common/words/words.h"
 #include "tally-server/host/online/joint/awaited.h"
-#include "tally-server/host/online/mail/notices.h"
+#include "tally-server/host/online/service/notices.h"
 #include "tally-server/host/online/service/propose.h"
 
 #include <string.h>

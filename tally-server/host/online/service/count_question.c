@@ -8,6 +8,7 @@
 #include "common/office/auto_record.h"
 #include "common/words/words.h"
 #include "tally-server/host/conductor/count_guard.h"
+#include "tally-server/host/online/service/service.h"
 
 #include <string.h>
 

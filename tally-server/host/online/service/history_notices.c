@@ -8,7 +8,7 @@
 #include "common/words/words.h"
 #include "tally-server/host/backup/histories.h"
 #include "tally-server/host/conductor/nodes.h"
-#include "tally-server/host/online/members/members.h"
+#include "tally-server/host/state/members.h"
 #include "tally-server/officer/register/voters.h"
 
 #include <stdlib.h>

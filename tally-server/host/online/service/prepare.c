@@ -2,16 +2,15 @@
  * prepare.c: configures the conductor, the component that takes an election from key generation to
  * its result, for an online election. It supplies the list of voters and admits the gateway.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/service/service.h"
 
 #include "common/words/words.h"
 #include "tally-server/host/conductor/invitations.h"
 #include "tally-server/host/conductor/officials.h"
 #include "tally-server/host/online/joint/partners.h"
-#include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/online/joint/pictures.h"
+#include "tally-server/host/online/members/codes.h"
 #include "tally-server/host/online/members/sign_in.h"
-#include "tally-server/host/online/service/pictures.h"
-#include "tally-server/host/online/service/test_ballot.h"
 
 #include <stdlib.h>
 
@@ -41,32 +40,9 @@ enum status step_page(struct online *o, struct fault *fault)
 
 /* --- the conductor's hooks -------------------------------------------------------------------- */
 
-/* The note on each voting card is the member's position in the member list. */
-enum status online_list_voters(struct online *o, struct fault *fault)
-{
-	struct members m;
-	struct draft d;
-	enum status st;
-
-	if (dir_has(&o->dir.work, LAYOUT_VOTERS))
-		return ST_OK;
-	if (o->is_test && (st = test_ballot_write_members(o, fault)) != ST_OK)
-		return st;
-	if ((st = members_read(&m, &o->dir, fault)) == ST_OK &&
-	    (st = dir_put(&o->dir.work, fault, STATE_ENROLLED, "%zu", m.count)) == ST_OK &&
-	    (st = draft_open(&d, fault)) == ST_OK) {
-		for (size_t i = 0; i < m.count; i++)
-			if (!delivery_is_removed(&o->dir, i + 1))
-				(void)fprintf(d.f, "%s %s %zu\n", m.at[i].style, m.at[i].weight, i + 1);
-		st = draft_save(&d, &o->dir.work, LAYOUT_VOTERS, FILE_PRIVATE, fault);
-	}
-	members_free(&m);
-	return st;
-}
-
 static enum status list_voters(void *ctx, struct fault *fault)
 {
-	return online_list_voters(ctx, fault);
+	return codes_list_voters(ctx, fault);
 }
 
 static enum status admit_devices(void *ctx, struct fault *fault)

@@ -93,11 +93,6 @@ static enum status propose_request(struct online *o, struct fault *fault)
 	return st;
 }
 
-bool propose_is_late_lists_turn(uint64_t since)
-{
-	return (clock_unix_min() - since + HOUR_MIN) / PROPOSE_LATE_LIST_TURN_MIN % 2 == 0;
-}
-
 /* Returns the gateway's list of late ballots as a proposal, or NULL if none is to be proposed. The
  * caller frees it. A gateway that could not reach the nodes in time uploads this list for the
  * trustees to approve (protocol.md 7.10). The trustees may refuse it, so the service alternates
@@ -108,7 +103,7 @@ static uint8_t *read_late_list(size_t *len, const struct online *o)
 	uint8_t *bytes = NULL;
 	struct proposal p;
 
-	if (online_phase(o) == ONLINE_CLOSED && propose_is_late_lists_turn(election_time(e)))
+	if (online_phase(o) == ONLINE_CLOSED && schedule_is_late_lists_turn(election_time(e)))
 		bytes = uploads_read(len, &o->dir,
 		                     FORMAT("closing-%u.proposal", ONLINE_GATEWAY));
 	if (bytes != NULL && proposal_decode(&p, bytes, *len) == ST_OK &&

@@ -9,6 +9,8 @@
 #include "common/office/office.h"
 #include "common/text/hex.h"
 #include "tally-server/host/base/html.h"
+#include "tally-server/host/online/service/service.h"
+#include "tally-server/host/online/setup/setup.h"
 
 #include <errno.h>
 #include <poll.h>

@@ -12,9 +12,9 @@
 #include "tally-server/host/backup/restore_log.h"
 #include "tally-server/host/base/program.h"
 #include "tally-server/host/conductor/nodes.h"
-#include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/service/history_notices.h"
+#include "tally-server/host/online/service/notices.h"
 
 #include <stdlib.h>
 #include <string.h>

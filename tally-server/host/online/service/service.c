@@ -2,7 +2,7 @@
  * service.c: the main loop of the service that conducts an online election. Each round takes the
  * lock, runs a list of repeatable steps, and then sleeps.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/service/service.h"
 
 #include "common/base/clock.h"
 #include "common/base/idle.h"
@@ -10,7 +10,6 @@
 #include "tally-server/host/conductor/nodes.h"
 #include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/joint/partners.h"
-#include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/mail/objections.h"
 #include "tally-server/host/online/members/bounces.h"
 #include "tally-server/host/online/members/codes.h"
@@ -21,6 +20,7 @@
 #include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/expiry.h"
+#include "tally-server/host/online/service/notices.h"
 #include "tally-server/host/online/service/propose.h"
 #include "tally-server/host/online/service/server_keys.h"
 #include "tally-server/host/online/service/test_ballot.h"
@@ -134,7 +134,7 @@ static enum status step_stop_nodes(struct online *o, struct fault *fault)
 	if ((st = step_status(o, fault)) == ST_OK &&
 	    (st = dir_mark(work, fault, HOSTED_NODES_OFF)) == ST_OK) {
 		st = step_exchange(o, fault);
-		service_stop_nodes(o);
+		online_stop_nodes(o);
 	}
 	return st;
 }
@@ -203,12 +203,6 @@ static void take_steps(struct online *o)
 		watch_finish(o, &found);
 }
 
-void service_stop_nodes(struct online *o)
-{
-	conductor_stop(&o->conductor);
-	o->turnout_height = 0;
-}
-
 /* A wrong clock could open or close the polls, which cannot be undone.  The wait is limited to the
  * first minutes after a boot, because some servers never synchronise their clock. */
 static bool must_wait_for_clock(const struct online *o)
@@ -238,7 +232,7 @@ static void tick(struct online *o)
 	}
 	answers_load(o);
 	if (dir_remove(work, STATE_REOPENED)) {
-		service_stop_nodes(o);
+		online_stop_nodes(o);
 		outbox_stop(o);
 	}
 	if (!facts_is(work, FACT_STARTED) && o->hosted == NULL)
@@ -358,7 +352,7 @@ enum status service_run(struct online *o, online_step *between, struct fault *fa
 	}
 	if (o->gateway > 0 && kill(o->gateway, SIGTERM) == 0)
 		(void)waitpid(o->gateway, NULL, 0);
-	service_stop_nodes(o);
+	online_stop_nodes(o);
 	partners_free(o);
 	outbox_stop(o);
 	file_unlock(lock);

@@ -6,16 +6,13 @@
 #define KALPIS_HOST_ONLINE_SERVICE_STATEMENTS_H
 
 #include "common/audit/stated.h"
-#include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/online.h"
+#include "tally-server/host/state/delivery.h"
 
 /* Records which questions are about things and not people, as in struct stated. */
 MUST_USE enum status statements_keep_things(const struct online *o, uint64_t things,
                                             struct fault *fault);
 /* A partner has no member list, so it repeats what home has published (exchange_add_stated). */
 struct stated statements_collect(const struct online *o);
-/* Counts the members who got no code and sent no paper ballot. Afterwards, they are the only ones
- * whom *d has as waiting or refused. */
-size_t statements_unreached(struct delivery *d, const struct election_dir *dir);
 
 #endif

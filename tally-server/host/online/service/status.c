@@ -1,7 +1,7 @@
 /*
  * status.c: the state of the election, for trustees' programs, members and the organiser.
  */
-#include "tally-server/host/online/online.h"
+#include "tally-server/host/online/service/service.h"
 
 #include "common/base/clock.h"
 #include "common/ledger/amend.h"
@@ -11,11 +11,11 @@
 #include "tally-server/host/conductor/objection.h"
 #include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/mail/mail.h"
-#include "tally-server/host/online/mail/notices.h"
 #include "tally-server/host/online/mail/objections.h"
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/service/amendments.h"
+#include "tally-server/host/online/service/notices.h"
 #include "tally-server/host/online/service/restores.h"
 #include "tally-server/host/online/service/server_keys.h"
 #include "tally-server/host/online/service/status_page.h"

@@ -5,7 +5,6 @@
  */
 #include "tally-server/host/online/service/test_ballot.h"
 
-#include "tally-server/host/online/members/members.h"
 #include "tally-server/host/pictures/election_pictures.h"
 
 #include <unistd.h>
@@ -79,7 +78,7 @@ static enum status discard(struct online *o, struct fault *fault)
 {
 	enum status st;
 
-	service_stop_nodes(o);
+	online_stop_nodes(o);
 	outbox_stop(o);
 	dir_empty(&o->dir.public, ".");
 	dir_empty(&o->dir.status, ".");
@@ -107,19 +106,4 @@ enum status test_ballot_follow(struct online *o, struct fault *fault)
 	if ((o->is_test = dir_has(&home, STATE_TEST_CURRENT)))
 		o->dir.work = test;
 	return st;
-}
-
-enum status test_ballot_write_members(const struct online *o, struct fault *fault)
-{
-	const struct manifest *m = o->conductor.chain.manifest;
-	struct draft d;
-	const enum status st = draft_open(&d, fault);
-
-	if (st != ST_OK)
-		return st;
-	for (uint16_t i = 0; i < m->styles_len && i < TEST_BALLOT_STYLES; i++)
-		members_put(d.f, &(struct member){ .address = o->answer[ANSWER_ORGANISER],
-		                                   .style = m->styles[i].id, .weight = "1", .label = "",
-		                                   .name = m->styles_len > 1 ? m->styles[i].id : "" });
-	return draft_save(&d, &o->dir.work, STATE_MEMBERS, FILE_PRIVATE, fault);
 }

@@ -11,7 +11,7 @@
 
 #include "tally-server/host/online/setup/setup.h"
 
-enum { TEST_BALLOT_MINUTES = 120, TEST_BALLOT_STYLES = 5 };
+enum { TEST_BALLOT_MINUTES = 120 };
 
 /* Completes o->form for a test, in place of setup_complete. It needs no members, times or key
  * holders, and opens no file. */
@@ -28,6 +28,5 @@ MUST_USE enum status test_ballot_start(const struct online *o, const struct setu
 bool test_ballot_is_replaced(const struct dir *home);
 /* Deletes a test that is over, takes up a new one, and sets o->dir and o->is_test. */
 online_step test_ballot_follow;
-MUST_USE enum status test_ballot_write_members(const struct online *o, struct fault *fault);
 
 #endif

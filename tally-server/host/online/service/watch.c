@@ -78,12 +78,6 @@ void watch_finish(struct online *o, struct problems *found)
 	problems_save(&lasting, &o->dir.work);
 }
 
-bool watch_delays_links(const struct online *o)
-{
-	return awaited_are_keys_lost(o) ||
-	       (o->hosted != NULL && !o->is_test && dir_has(&o->hosted->folder, HOSTED_UNREACHED));
-}
-
 const char *watch_interruption(const struct online *o)
 {
 	if (awaited_are_keys_lost(o))

@@ -11,8 +11,6 @@ void watch_note_failure(struct problems *found, const struct online *o, online_s
                         const struct fault *fault);
 /* Ends a round: adds the problems that no step reports, and saves the list. */
 void watch_finish(struct online *o, struct problems *found);
-/* True if a voting link would be useless now, so that none should be mailed. */
-bool watch_delays_links(const struct online *o);
 /* Returns the sentence that tells members why they cannot vote, or NULL if they can. */
 const char *watch_interruption(const struct online *o);
 

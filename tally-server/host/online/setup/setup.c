@@ -9,7 +9,7 @@
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/conductor/invitations.h"
 #include "tally-server/host/conductor/objection.h"
-#include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/state/delivery.h"
 
 #include <errno.h>
 #include <stdlib.h>

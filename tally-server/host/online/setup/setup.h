@@ -10,8 +10,12 @@
 #include "common/base/conf.h"
 #include "tally-server/host/online/online.h"
 
-/* --- dialogue.c, review.c, settings.c --------------------------------------------------------- */
+/* --- apply.c, dialogue.c, review.c, settings.c ------------------------------------------------ */
 
+/* Checks an answer, acts on it unless the election is hosted, and saves it. If acting fails, it
+ * becomes the question's default; an invalid answer leaves o->answer as it was. */
+MUST_USE enum status answer_give(struct online *o, enum answer which, const char *value,
+                                 struct fault *fault);
 /* Asks for what is missing, lets the organiser check everything, and starts the election. */
 MUST_USE enum status setup_ask(struct online *o, struct fault *fault);
 /* Asks every question that has no saved answer. */
@@ -29,6 +33,9 @@ MUST_USE enum status setup_read(struct online *o, const char *path, struct fault
  * only in unprivileged child processes; o->form is then NULL in the parent.
  */
 
+/* Makes and saves a ballot with one question; the names are separated by "|". */
+MUST_USE enum status setup_ballot(struct online *o, const char *title, const char *question,
+                                  const char *names, uint32_t seats, struct fault *fault);
 /* Replaces o->form by a typed ballot without any text. */
 MUST_USE enum status setup_new_ballot(struct online *o, struct fault *fault);
 /* Checks and saves o->form after it was filled in or changed. */
@@ -66,6 +73,8 @@ struct setup_definition {
 
 MUST_USE enum status setup_save_definition(const struct dir *work, const struct setup_definition *d,
                                            struct fault *fault);
+/* Writes the definition.  From then on the service conducts the election. */
+MUST_USE enum status setup_start(struct online *o, struct fault *fault);
 /* As setup_start, for a definition that was made elsewhere.  The answers must have been saved, and
  * the files `members` and `listed` written. */
 MUST_USE enum status setup_start_with(struct online *o, const struct setup_definition *d,

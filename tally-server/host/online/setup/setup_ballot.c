@@ -11,8 +11,8 @@
 #include "common/table/book.h"
 #include "common/text/fold.h"
 #include "common/text/number.h"
-#include "tally-server/host/online/members/members.h"
 #include "tally-server/host/online/setup/unprintable.h"
+#include "tally-server/host/state/members.h"
 #include "tally-server/officer/form/form_ask.h"
 
 #include <stdlib.h>

@@ -5,7 +5,7 @@
 
 #include "common/paper/pdf.h"
 #include "common/text/text.h"
-#include "tally-server/host/online/members/members.h"
+#include "tally-server/host/state/members.h"
 
 #include <string.h>
 

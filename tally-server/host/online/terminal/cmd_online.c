@@ -8,6 +8,7 @@
 #include "common/text/text.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/service/rehearse.h"
+#include "tally-server/host/online/service/service.h"
 #include "tally-server/host/online/terminal/orders.h"
 
 #include <errno.h>

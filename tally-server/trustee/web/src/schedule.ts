@@ -2,7 +2,7 @@
 import { say } from "vote/words.ts";
 import type { Facts } from "./module.ts";
 
-/** From online/service/schedule.c. Times are in seconds since 1970; 0: there is none. */
+/** From online/schedule.c. Times are in seconds since 1970; 0: there is none. */
 export interface Schedule {
   readonly stage: string;
   readonly closes: number;

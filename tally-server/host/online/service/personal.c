@@ -1,7 +1,7 @@
 /*
  * personal.c: words and queues each member's reminder and result mail.
  */
-#include "tally-server/host/online/mail/personal.h"
+#include "tally-server/host/online/service/personal.h"
 
 #include "common/explain/result_summary.h"
 #include "common/words/words.h"
@@ -9,8 +9,8 @@
 #include "tally-server/host/online/members/lost_links.h"
 #include "tally-server/host/online/members/reissue.h"
 #include "tally-server/host/online/members/sign_in.h"
-#include "tally-server/host/online/paper/envelopes.h"
 #include "tally-server/host/online/service/statements.h"
+#include "tally-server/host/state/envelopes.h"
 
 #include <stdlib.h>
 #include <string.h>

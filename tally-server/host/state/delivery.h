@@ -5,11 +5,11 @@
  * derived from the mail queue, the pending card changes and marker files. Members count from 1,
  * except as an index into an array.
  */
-#ifndef KALPIS_HOST_ONLINE_MEMBERS_DELIVERY_H
-#define KALPIS_HOST_ONLINE_MEMBERS_DELIVERY_H
+#ifndef KALPIS_HOST_STATE_DELIVERY_H
+#define KALPIS_HOST_STATE_DELIVERY_H
 
 #include "tally-server/host/state/changes.h"
-#include "tally-server/host/online/members/members.h"
+#include "tally-server/host/state/members.h"
 
 enum delivery_state {
 	DELIVERY_WAITING,    /* for the opening, the mail queue, a letter or a new code */
@@ -52,5 +52,8 @@ bool delivery_is_printed(const struct election_dir *dir, size_t member);
 /* Deletes all requests for card changes and all recorded states, except that removed members stay
  * removed. Call it only before voting has opened. */
 MUST_USE enum status delivery_reset(const struct election_dir *dir, struct fault *fault);
+/* Counts the members who got no code and sent no paper ballot. Afterwards, they are the only ones
+ * whom *d has as waiting or refused. */
+size_t delivery_unreached(struct delivery *d, const struct election_dir *dir);
 
 #endif

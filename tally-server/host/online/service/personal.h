@@ -1,16 +1,10 @@
 /*
  * personal.h: the mailings whose text differs for each member: reminders and the result.
  */
-#ifndef KALPIS_HOST_ONLINE_MAIL_PERSONAL_H
-#define KALPIS_HOST_ONLINE_MAIL_PERSONAL_H
+#ifndef KALPIS_HOST_ONLINE_SERVICE_PERSONAL_H
+#define KALPIS_HOST_ONLINE_SERVICE_PERSONAL_H
 
 #include "tally-server/host/online/online.h"
-
-/* The key of such a reminder begins with this. */
-#define PERSONAL_NON_VOTERS_KEY "remind-some-"
-
-#define PERSONAL_TO_ALL WORDS("This reminder goes to all members.")
-#define PERSONAL_TO_SOME WORDS("This reminder goes only to members who had not voted.")
 
 enum { PERSONAL_RESULT_BYTES = QUEUE_TEXT_BYTES / 2 };
 

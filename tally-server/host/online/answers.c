@@ -2,11 +2,10 @@
  * answers.c: validates, saves and loads the settings of an online election. Each setting is the
  * organiser's answer to one question of the setup.
  */
-#include "tally-server/host/online/setup/setup.h"
+#include "tally-server/host/online/online.h"
 
 #include "common/base/clock.h"
 #include "common/office/key_holders.h"
-#include "common/table/book.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/text/moment.h"
@@ -16,8 +15,6 @@
 #include "crypto/mem.h"
 #include "tally-server/host/backup/offsite.h"
 #include "tally-server/host/base/format.h"
-#include "tally-server/host/mail/test_mail.h"
-#include "tally-server/host/online/members/members_import.h"
 #include "tally-server/host/partners/partner_list.h"
 
 #include <stdlib.h>
@@ -92,14 +89,6 @@ static enum status check_address(struct online *o, enum answer which, struct fau
 	return ST_OK;
 }
 
-static enum status apply_address(struct online *o, enum answer which, struct fault *fault)
-{
-	const enum status st = web_configure(o, fault);
-
-	(void)which;
-	return st == ST_OK && o->is_system ? web_install(o, fault) : st;
-}
-
 static enum status check_email(struct online *o, enum answer which, struct fault *fault)
 {
 	char address[MAIL_ADDRESS_BYTES];
@@ -117,57 +106,6 @@ static enum status check_mail_server(struct online *o, enum answer which, struct
 	if (o->answer[which][0] == '\0' || is_host(o->answer[which]))
 		return ST_OK;
 	return fault_set(fault, ST_FORMAT, "\"%s\" is not a valid server address", o->answer[which]);
-}
-
-static enum status confirm_mail(const struct online *o, struct fault *fault)
-{
-	const struct test_mail mail = test_mail_make();
-	enum status st = outbox_test(o, mail.text, fault);
-
-	if (st != ST_OK || !o->is_asking)
-		return st;
-	return (st = test_mail_confirm(&mail, fault)) == ST_DENIED ? talk_interrupted(fault) : st;
-}
-
-/* Sends a test mail. If the test fails, any mail setting may be wrong, so all their questions are
- * asked again. */
-static enum status apply_organiser(struct online *o, enum answer which, struct fault *fault)
-{
-	const enum status st = confirm_mail(o, fault);
-
-	(void)which;
-	for (enum answer a = ANSWER_FROM; st != ST_OK && st != ST_DENIED && a <= ANSWER_MAIL_PASSWORD;
-	     a++)
-		if (QUESTIONS[a].text != NULL)
-			answer_reopen(o, a);
-	return st;
-}
-
-static enum status import_members(struct online *o, const void *source, struct fault *fault)
-{
-	return members_import_list(&o->dir, o->form, source, fault);
-}
-
-static enum status apply_members(struct online *o, enum answer which, struct fault *fault)
-{
-	const struct path path = dir_path(&o->from, o->answer[which]);
-	struct members_source source = { .name = path.text, .settings = o->settings,
-	                                 .is_asking = o->is_asking, .is_review = o->reviews_members };
-	uint8_t *bytes;
-	enum status st = home_read_input(&bytes, &source.len, path.text, BOOK_FILE_BYTES, fault);
-
-	if (st != ST_OK)
-		return st;
-	source.bytes = bytes;
-	st = setup_with_ballot(o, import_members, &source, fault);
-	o->reviews_members = false;
-	free(bytes);
-	if (st != ST_OK || !dir_has(&o->dir.work, STATE_LANGUAGE)) /* the election never started */
-		return st;
-	dir_empty(&o->dir.work, STATE_CHANGES);   /* card changes refer to positions in the old list */
-	talk_say(TALK_WAIT, "This list replaces the old one. Repeat any add, remove or resend command "
-	         "that it does not reflect.");
-	return ST_OK;
 }
 
 static enum status check_minimum(struct online *o, enum answer which, struct fault *fault)
@@ -229,16 +167,6 @@ static enum status check_zone(struct online *o, enum answer which, struct fault 
 		return ST_FORMAT;
 	}
 	return o->is_asking && zone_meant(zone) != NULL ? refuse_fixed_zone(zone, fault) : ST_OK;
-}
-
-static enum status apply_zone(struct online *o, enum answer which, struct fault *fault)
-{
-	const char *zone = o->answer[which];
-
-	(void)fault;
-	if (strncmp(zone, "Etc/GMT", 7) == 0 && zone_ahead(zone, 0) != 0)   /* its sign is inverted */
-		talk_say(TALK_WAIT, "Note that %s means UTC%+d.", zone, zone_ahead(zone, 0) / HOUR_MIN);
-	return ST_OK;
 }
 
 enum status answer_moment(const struct online *o, uint32_t *minutes, const char *text,
@@ -402,12 +330,6 @@ static enum status check_recovery_key(struct online *o, enum answer which, struc
 	       fault_set(fault, ST_FORMAT, "a recovery key has 64 hexadecimal digits");
 }
 
-static enum status apply_recovery_key(struct online *o, enum answer which, struct fault *fault)
-{
-	(void)which;
-	return backup_take_recovery_key(o, fault);
-}
-
 static enum status check_backup(struct online *o, enum answer which, struct fault *fault)
 {
 	const char *place = o->answer[which];
@@ -416,17 +338,6 @@ static enum status check_backup(struct online *o, enum answer which, struct faul
 		return ST_OK;
 	return fault_set(fault, ST_FORMAT, "give a folder like backup@other.example.org:kalpis, or the "
 	                 "word none");
-}
-
-static enum status apply_backup(struct online *o, enum answer which, struct fault *fault)
-{
-	const char *place = o->answer[which];
-	enum status st;
-
-	if (strcmp(place, "none") == 0)
-		return ST_OK;
-	st = o->is_system ? offsite_check_visible(place, false, fault) : ST_OK;
-	return st == ST_OK ? backup_test(o, fault) : st;
 }
 
 static enum status check_yes_or_no(struct online *o, enum answer which, struct fault *fault)
@@ -440,7 +351,7 @@ static enum status check_yes_or_no(struct online *o, enum answer which, struct f
 const struct question QUESTIONS[ANSWERS] = {
 	[ANSWER_PORT] = { "port", "8440", .check = check_number },
 	[ANSWER_ADDRESS] = { "address", NULL, WORDS("At which address will people vote?"),
-	                     .check = check_address, .apply = apply_address },
+	                     .check = check_address },
 	[ANSWER_FROM] = { "from", NULL, WORDS("From which address is mail sent?"),
 	                  .check = check_email },
 	[ANSWER_SENDMAIL] = { "sendmail", .usual = "/usr/sbin/sendmail" },
@@ -453,15 +364,14 @@ const struct question QUESTIONS[ANSWERS] = {
 	                      .check = check_limit },
 	[ANSWER_PER_DAY] = { "mails_per_day", "", WORDS("Most mails in a day"), WORDS("no limit"),
 	                     .check = check_limit },
-	[ANSWER_ORGANISER] = { "organiser", NULL, WORDS("Your own email address"), .check = check_email,
-	                       .apply = apply_organiser },
+	[ANSWER_ORGANISER] = { "organiser", NULL, WORDS("Your own email address"),
+	                       .check = check_email },
 	[ANSWER_ORGANISATION] = { "organisation", "", WORDS("Name of the organisation"),
 	                          WORDS("not named"), .check = check_organisation },
-	[ANSWER_MEMBERS] = { "members", NULL, WORDS("Which file lists the members?"),
-	                     .apply = apply_members },
+	[ANSWER_MEMBERS] = { "members", .text = WORDS("Which file lists the members?") },
 	[ANSWER_MINIMUM] = { "minimum", "10", WORDS("Fewest votes for a result"),
 	                     .check = check_minimum },
-	[ANSWER_ZONE] = { "zone", "UTC", WORDS("Time zone"), .check = check_zone, .apply = apply_zone },
+	[ANSWER_ZONE] = { "zone", "UTC", WORDS("Time zone"), .check = check_zone },
 	[ANSWER_OPENS] = { "opens", "", WORDS("Voting opens"), WORDS("when the trustees are ready"),
 	                   .check = check_time },
 	[ANSWER_CLOSES] = { "closes", NULL, WORDS("Voting closes"), .check = check_time },
@@ -483,11 +393,10 @@ const struct question QUESTIONS[ANSWERS] = {
 	                  WORDS("this server"), .check = check_page },
 	[ANSWER_RECOVERY_KEY] = { "recovery_key", NULL,
 	                          WORDS("Paste the recovery key from where you keep it"),
-	                          .check = check_recovery_key, .apply = apply_recovery_key },
+	                          .check = check_recovery_key },
 	[ANSWER_BACKUP_PORT] = { "backup_port", "22", WORDS("SSH port of the backup server"),
 	                         .check = check_number },
-	[ANSWER_BACKUP] = { "backup", NULL, WORDS("Where do backups go?"), .check = check_backup,
-	                    .apply = apply_backup },
+	[ANSWER_BACKUP] = { "backup", NULL, WORDS("Where do backups go?"), .check = check_backup },
 	[ANSWER_BACKUP_PASSWORD] = { "backup_mail_password", "yes", .check = check_yes_or_no },
 };
 
@@ -675,16 +584,6 @@ enum status answer_try(struct online *o, enum answer which, const char *value, s
 		memcpy(o->answer[which], earlier, TALK_LINE);
 	mem_wipe(earlier, sizeof(earlier));
 	return st;
-}
-
-enum status answer_give(struct online *o, enum answer which, const char *value, struct fault *fault)
-{
-	answer_check *const apply = o->hosted == NULL ? QUESTIONS[which].apply : NULL;
-	enum status st = answer_try(o, which, value, fault);
-
-	if (st == ST_OK && apply != NULL && (st = apply(o, which, fault)) != ST_OK)
-		answer_reopen(o, which);
-	return st == ST_OK ? answer_save(o, which, fault) : st;
 }
 
 /* --- the personal message --------------------------------------------------------------------- */

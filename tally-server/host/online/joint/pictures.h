@@ -1,8 +1,8 @@
 /*
  * pictures.h: gives the gateway an election's logo, colour and photographs.
  */
-#ifndef KALPIS_HOST_ONLINE_SERVICE_PICTURES_H
-#define KALPIS_HOST_ONLINE_SERVICE_PICTURES_H
+#ifndef KALPIS_HOST_ONLINE_JOINT_PICTURES_H
+#define KALPIS_HOST_ONLINE_JOINT_PICTURES_H
 
 #include "tally-server/host/online/online.h"
 #include "tally-server/host/partners/wanted.h"

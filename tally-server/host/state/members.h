@@ -6,8 +6,8 @@
  * sixth field, the identifier, and a seventh may hold a postal address.  A member's card carries
  * only the number of that line, so lines are never removed or reordered.
  */
-#ifndef KALPIS_HOST_ONLINE_MEMBERS_MEMBERS_H
-#define KALPIS_HOST_ONLINE_MEMBERS_MEMBERS_H
+#ifndef KALPIS_HOST_STATE_MEMBERS_H
+#define KALPIS_HOST_STATE_MEMBERS_H
 
 #include "tally-server/host/base/layout.h"
 

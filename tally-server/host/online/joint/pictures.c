@@ -3,7 +3,7 @@
  * them. It does not learn when the member list is deleted, so it drops the photographs as soon as
  * voting is over.
  */
-#include "tally-server/host/online/service/pictures.h"
+#include "tally-server/host/online/joint/pictures.h"
 
 #include "common/define/format_number.h"
 #include "tally-server/host/pictures/election_pictures.h"

@@ -2,7 +2,7 @@
  * notices.c: an online election's automatic mails (invitations, reminders and the result), the
  * publication of the result, and the deletion of personal data.
  */
-#include "tally-server/host/online/mail/notices.h"
+#include "tally-server/host/online/service/notices.h"
 
 #include "common/audit/result.h"
 #include "common/base/clock.h"
@@ -11,14 +11,15 @@
 #include "tally-server/host/conductor/embargo.h"
 #include "tally-server/host/conductor/objection.h"
 #include "tally-server/host/online/joint/partners.h"
-#include "tally-server/host/online/mail/personal.h"
-#include "tally-server/host/online/members/delivery.h"
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/api_result.h"
+#include "tally-server/host/online/service/personal.h"
 #include "tally-server/host/online/service/propose.h"
+#include "tally-server/host/online/service/service.h"
 #include "tally-server/host/online/service/statements.h"
 #include "tally-server/host/partners/wanted.h"
 #include "tally-server/host/pictures/election_pictures.h"
+#include "tally-server/host/state/delivery.h"
 
 #include <string.h>
 
@@ -506,7 +507,7 @@ enum status delete_personal_data(struct online *o, struct fault *fault)
 
 	if (st != ST_OK || !facts_is(&o->dir.work, FACT_DELETING))
 		return st;
-	service_stop_nodes(o);
+	online_stop_nodes(o);
 	outbox_stop(o);
 	if (o->hosted != NULL || o->answer[ANSWER_PORT][0] != '\0')
 		st = web_configure(o, fault);

@@ -4,8 +4,8 @@
  * Invariant: the server keeps only the public half of the recovery key, so it cannot read its own
  * backups.
  */
-#ifndef KALPIS_HOST_ONLINE_SERVICE_BACKUP_H
-#define KALPIS_HOST_ONLINE_SERVICE_BACKUP_H
+#ifndef KALPIS_HOST_ONLINE_BACKUP_H
+#define KALPIS_HOST_ONLINE_BACKUP_H
 
 #include "tally-server/host/backup/sealed_file.h"
 #include "tally-server/host/base/layout.h"

@@ -5,8 +5,8 @@
  * code away, and from then on it accounts for one number of the pile.  A caller that saves holds
  * the election's lock.
  */
-#ifndef KALPIS_HOST_ONLINE_PAPER_ENVELOPES_H
-#define KALPIS_HOST_ONLINE_PAPER_ENVELOPES_H
+#ifndef KALPIS_HOST_STATE_ENVELOPES_H
+#define KALPIS_HOST_STATE_ENVELOPES_H
 
 #include "tally-server/host/base/layout.h"
 

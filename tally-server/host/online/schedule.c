@@ -140,3 +140,8 @@ size_t schedule_reminders(uint64_t out[static 2], const char *zone, uint64_t ope
 	out[1] = by_day(zone, closes - DAY_MIN);
 	return out[0] < out[1] ? 2 : 1;
 }
+
+bool schedule_is_late_lists_turn(uint64_t since)
+{
+	return (clock_unix_min() - since + HOUR_MIN) / PROPOSE_LATE_LIST_TURN_MIN % 2 == 0;
+}

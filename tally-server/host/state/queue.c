@@ -5,12 +5,13 @@
  * each notice's key, so that the notice is queued only once; `failed-NAME` for a message's last
  * failure; and `seen-N` if member N's queued code may already have reached somebody.
  */
-#include "tally-server/host/online/mail/queue.h"
+#include "tally-server/host/state/queue.h"
 
 #include "common/base/alloc.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "tally-server/host/base/format.h"
+#include "tally-server/host/base/program.h"
 #include "tally-server/officer/cards/bulk.h"
 
 #include <dirent.h>
@@ -367,4 +368,13 @@ enum status queue_failure_put(const struct election_dir *dir, struct queue_entry
 	                               failure->reason);
 
 	return st == ST_OK ? move(dir, e, stage, fault) : st;
+}
+
+bool queue_is_intervention(const char *name)
+{
+	for (const char *const *kind = ARGV("printed", "moved", "blocked", "removed", "over-listed");
+	     *kind != NULL; kind++)
+		if (strstr(name, FORMAT("a-%s-", *kind)) == name)
+			return true;
+	return false;
 }

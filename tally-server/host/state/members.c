@@ -1,7 +1,7 @@
 /*
  * members.c: reads, writes and searches the stored list of members.
  */
-#include "tally-server/host/online/members/members.h"
+#include "tally-server/host/state/members.h"
 
 #include "common/base/alloc.h"
 #include "common/text/fold.h"

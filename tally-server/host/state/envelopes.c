@@ -1,7 +1,7 @@
 /*
  * envelopes.c: reads and writes the list of checked-in envelopes.
  */
-#include "tally-server/host/online/paper/envelopes.h"
+#include "tally-server/host/state/envelopes.h"
 
 #include "common/base/alloc.h"
 

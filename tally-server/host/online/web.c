@@ -7,7 +7,6 @@
 #include "common/text/hex.h"
 #include "crypto/rng.h"
 #include "tally-server/host/system/caddy.h"
-#include "tally-server/host/online/joint/awaited.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -50,7 +49,7 @@ enum status web_configure(struct online *o, struct fault *fault)
 		(void)fputs(o->conductor.fingerprint, d.f);
 	else
 		(void)fprintf(d.f, "%064d", 0);
-	if (awaited_are_keys_lost(o) || facts_is(work, FACT_ABANDONED))
+	if (o->are_keys_lost || facts_is(work, FACT_ABANDONED))
 		(void)fputs("\ncancelled = 1", d.f);
 	if (o->is_test)
 		(void)fputs("\ndiscard_waiting = 1", d.f);

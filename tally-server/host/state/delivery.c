@@ -5,11 +5,12 @@
  * The marker file `changes/STATE-N` records a state of member N. derive() applies its sources in
  * turn, and a later source overrides an earlier one.
  */
-#include "tally-server/host/online/members/delivery.h"
+#include "tally-server/host/state/delivery.h"
 
 #include "common/base/alloc.h"
-#include "tally-server/host/online/mail/queue.h"
+#include "tally-server/host/state/envelopes.h"
 #include "tally-server/host/state/facts.h"
+#include "tally-server/host/state/queue.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -181,4 +182,21 @@ enum status delivery_reset(const struct election_dir *dir, struct fault *fault)
 			(void)dir_remove(&dir->work, FORMAT(STATE_CHANGES "/%s", files.name[i]));
 	file_names_free(&files);
 	return ST_OK;
+}
+
+size_t delivery_unreached(struct delivery *d, const struct election_dir *dir)
+{
+	size_t count = d->total[DELIVERY_WAITING] + d->total[DELIVERY_REFUSED];
+	struct envelopes list;
+
+	if (envelopes_read(&list, dir, 0, NULL) == ST_OK)
+		for (const struct paper_envelope *e = list.at; e < list.at + list.count; e++)
+			if (e->state == ENVELOPE_ACCEPTED && e->member <= d->members.count &&
+			    delivery_is_unsent(d->state[e->member - 1])) {
+				d->total[d->state[e->member - 1]]--;
+				d->state[e->member - 1] = DELIVERY_SENT;
+				count--;
+			}
+	envelopes_free(&list);
+	return count;
 }

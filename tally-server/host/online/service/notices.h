@@ -1,8 +1,8 @@
 /*
  * notices.h: the mails that the service sends on its own, and the deletion of personal data.
  */
-#ifndef KALPIS_HOST_ONLINE_MAIL_NOTICES_H
-#define KALPIS_HOST_ONLINE_MAIL_NOTICES_H
+#ifndef KALPIS_HOST_ONLINE_SERVICE_NOTICES_H
+#define KALPIS_HOST_ONLINE_SERVICE_NOTICES_H
 
 #include "tally-server/host/online/online.h"
 #include "tally-server/host/online/service/restores.h"

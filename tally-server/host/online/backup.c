@@ -4,7 +4,7 @@
  * The nodes are paused during packing, so the backup has their files as a power failure would leave
  * them.
  */
-#include "tally-server/host/online/service/backup.h"
+#include "tally-server/host/online/backup.h"
 
 #include "common/base/clock.h"
 #include "common/base/crash.h"

@@ -10,8 +10,8 @@
  *
  * Members count from 1. A caller that changes the queue holds the election's lock.
  */
-#ifndef KALPIS_HOST_ONLINE_MAIL_QUEUE_H
-#define KALPIS_HOST_ONLINE_MAIL_QUEUE_H
+#ifndef KALPIS_HOST_STATE_QUEUE_H
+#define KALPIS_HOST_STATE_QUEUE_H
 
 #include "tally-server/host/base/layout.h"
 #include "tally-server/officer/mail/message.h"
@@ -130,5 +130,7 @@ void queue_failure_get(struct queue_failure *out, const struct election_dir *dir
 MUST_USE enum status queue_failure_put(const struct election_dir *dir, struct queue_entry *e,
                                        enum queue_stage stage, const struct queue_failure *failure,
                                        struct fault *fault);
+/* Does the mail with this name report an intervention, or go to a member's original address? */
+bool queue_is_intervention(const char *name);
 
 #endif
