@@ -100,7 +100,8 @@ def in_view(o, selector, edge="innerHeight"):
 
 
 def above_the_buttons(o, selector):
-    return in_view(o, selector, "document.querySelector('.foot').getBoundingClientRect().top")
+    return in_view(o, selector,
+                   "document.querySelector('.start, .foot').getBoundingClientRect().top")
 
 
 def few_words_come_before_the_first_candidate(o):

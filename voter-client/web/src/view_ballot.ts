@@ -80,9 +80,9 @@ const startPage = (s: Session, polls: Polls, entry: Child[], start: () => unknow
     ...entry,
     ...(s.turn === null ? [secrecy(polls.m)] : meetingTrust(polls.m)),
     polls.m.description && introduction(textOf(polls.m.description)),
+    el("div", { class: "start" }, button("start", "go", say("Start"), start)),
     s.turn === null ? safeguards(polls, paperNote(polls.m)) : null,
   ],
-  foot: [button("start", "go", say("Start"), start)],
 });
 
 export function welcome(

@@ -85,8 +85,10 @@ const isolated = (name: string): string => `\u2068${name}\u2069`;
 
 /** What protects the vote, and then who could read it all the same. */
 export function secrecy(m: Manifest): Child {
+  const encrypted = say("Your vote is encrypted on this device before it is sent.");
   const protection = {
-    server: say("Your vote is encrypted on this device before it is sent."),
+    server: encrypted,
+    mixed: encrypted,
     people: say("Your vote is encrypted on this device, and trustees share the key."),
     servers: say("Your vote is encrypted on this device, and several servers share the key."),
   }[holdersOf(m).kind];

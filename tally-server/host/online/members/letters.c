@@ -48,7 +48,8 @@ static void draw_code(struct pdf *p, const struct manifest *m, const char *tag,
 	double y;
 
 	pdf_space(p, GAP_MM);
-	pdf_paragraph(p, &PDF_HEADING, words_in(tag, "To vote, scan this QR code with a phone's camera:"));
+	pdf_paragraph(p, &PDF_HEADING,
+	              words_in(tag, "To vote, scan this QR code with a phone's camera:"));
 	card_link(link, m, 0, card->code);
 	pdf_qr(p, pdf_left(p), pdf_y(p), QR_MM, link);
 	mem_wipe(link, sizeof(link));
