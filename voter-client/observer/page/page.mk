@@ -14,7 +14,7 @@ $(PAGE_TOOLS): $(PAGE)/package-lock.json | $(BUILD)/.has-page
 	@touch $@
 
 PAGE_EXPORTS := __heap_base curve_begin curve_room curve_sum curve_derive curve_is_key \
-                curve_edwards hash_begin hash_sha256 hash_sha512
+                curve_part curve_edwards hash_begin hash_sha256 hash_sha512
 
 # The same source is built twice: with relaxed SIMD, and with instructions that every browser has.
 PAGE_FUSED := -Os -msimd128 -mrelaxed-simd

@@ -145,13 +145,9 @@ export class Audit {
       }
       this.order(kind, record.kind);
       kind = record.kind;
-      try {
-        this.take(record);
-      } finally {
-        // The ballots are added up while their last proofs are checked. An invalid ballot can make
-        // that throw, and is then reported instead.
-        if (isEnd(record)) await this.awaitProofs();
-      }
+      // The tally needs valid group elements, so finish checking the ballots first.
+      if (isEnd(record)) await this.awaitProofs();
+      this.take(record);
       if (this.backlog !== null) await this.backlog;
       this.backlog = null;
       this.tell(records.at);
@@ -266,7 +262,7 @@ export class Audit {
     const wasOpen = chain.state.votes !== null;
     chain.add(bytes, this.inCheck, (tx, height) => this.onTx(tx, height));
     if (!wasOpen && chain.state.votes !== null)
-      this.prover.begin(this.manifestBytes, chain.state.signers.y);
+      this.prover.begin(this.manifestBytes, chain.state.signers.y, chain.state.votes.subtotals);
   }
 
   private onTx(tx: Tx, height: number): void {

@@ -1,6 +1,6 @@
 /** Parses the transactions of cast ballots and of audited ballots, which the code calls tests
  * (formats.md 3; protocol.md 7.7, 7.9). */
-import { concat, isZero, NOTHING, Reader, u16 } from "./bytes.ts";
+import { isZero, NOTHING, Reader, u16 } from "./bytes.ts";
 import { refuse } from "./fault.ts";
 import type { Layout } from "./layout.ts";
 import type { Manifest } from "./manifest.ts";
@@ -58,18 +58,16 @@ function encrypted(r: Reader, layout: Layout) {
 }
 
 const trackerOf = (maths: Maths, m: Manifest, b: Omit<Body, "tracker" | "layout">): Uint8Array =>
-  maths.h(
+  maths.hJoined(
     "tracker",
-    concat(
-      m.id,
-      u16(b.style),
-      b.commitment,
-      b.device,
-      b.replacement,
-      b.slipKey,
-      b.ciphertexts,
-      b.proof,
-    ),
+    m.id,
+    u16(b.style),
+    b.commitment,
+    b.device,
+    b.replacement,
+    b.slipKey,
+    b.ciphertexts,
+    b.proof,
   );
 
 /** Parses a cast ballot. `payload` is the transaction without its type byte. */

@@ -10,6 +10,8 @@ import type { Manifest } from "./manifest.ts";
 import type { Maths } from "./maths.ts";
 import { Bases, equationsOf } from "./statement.ts";
 import type { Equation } from "./statement.ts";
+import { Subtotals } from "./subtotals.ts";
+import type { Subtotal } from "./subtotals.ts";
 
 /** A source of random 128-bit factors, drawn from a buffer that is refilled when it runs out. */
 export class Factors {
@@ -29,6 +31,7 @@ export class Factors {
 class Sum {
   private readonly shared: bigint[] = [];
   private readonly terms = new Terms();
+  private readonly subtotals = new Subtotals();
 
   constructor(
     private readonly maths: Maths,
@@ -36,14 +39,21 @@ class Sum {
   ) {}
 
   add(equation: Equation, factor: bigint): void {
+    const { halves } = equation;
+    if (halves) this.subtotals.note(halves.of, halves.side, this.terms.length);
     for (const [at, k] of equation.bases) this.shared[at] = (this.shared[at] ?? 0n) + factor * k;
     for (const [k, p] of equation.elements) this.terms.add(k === 1n ? factor : mod(factor * k), p);
   }
 
-  isZero(): boolean {
+  /** If the sum is the identity, the subtotals are appended to `found`. */
+  isZero(found?: Subtotal[]): boolean {
     this.shared.forEach((k, at) => this.terms.add(mod(k), this.bases.get(at)));
-    const sum = this.maths.engine.sum(this.terms);
-    return sum !== null && isZero(sum);
+    const { engine } = this.maths;
+    const sums = found && engine.sums?.(this.terms, this.subtotals.parts());
+    const sum = sums?.[0] ?? engine.sum(this.terms);
+    if (sum === null || !isZero(sum)) return false;
+    if (sums) found.push(...this.subtotals.finish(sums.slice(1)));
+    return true;
   }
 }
 
@@ -78,7 +88,7 @@ export class Batches {
     });
   }
 
-  private allHold(txs: readonly Uint8Array[]): boolean {
+  private allHold(txs: readonly Uint8Array[], found?: Subtotal[]): boolean {
     if (txs.length === 1) return this.holds(txs[0] as Uint8Array);
     const sum = new Sum(this.maths, this.bases);
     for (const tx of txs) {
@@ -86,13 +96,13 @@ export class Batches {
       if (equations === null) return false;
       for (const equation of equations) sum.add(equation, this.factors.next());
     }
-    return sum.isZero();
+    return sum.isZero(found);
   }
 
   /** The index of the first invalid cast or audited ballot, found by bisection; -1 if all are
-   * valid. */
-  firstFalse(txs: readonly Uint8Array[]): number {
-    if (txs.length === 0 || this.allHold(txs)) return -1;
+   * valid. Their subtotals may then have been appended to `found`. */
+  firstFalse(txs: readonly Uint8Array[], found?: Subtotal[]): number {
+    if (txs.length === 0 || this.allHold(txs, found)) return -1;
     let [low, high] = [0, txs.length]; // the first invalid one is in [low, high)
     while (high - low > 1) {
       const middle = (low + high) >> 1;

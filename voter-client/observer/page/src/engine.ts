@@ -10,6 +10,9 @@ export interface Engine {
   /** Multi-scalar multiplication in ristretto255. Returns the encoded sum, or null if a point is
    * not a canonical encoding. */
   sum(terms: Terms): Uint8Array | null;
+  /** Like `sum`, followed by the plain sum of the points at each list of distinct indices. This
+   * saves decoding those points again. */
+  sums?(terms: Terms, parts: readonly (readonly number[])[]): Uint8Array[] | null;
   /** The element that RFC 9496 §4.3.4 derives from 64 bytes. */
   derive(uniform: Uint8Array): Uint8Array;
   /** Whether an Ed25519 key is canonical, in the prime-order subgroup, and not the identity. */

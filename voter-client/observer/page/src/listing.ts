@@ -33,7 +33,7 @@ export class Listing {
 
   addTx({ kind, ballot, test }: Tx): void {
     const tracker = (ballot ?? test)?.tracker;
-    const number = tracker === undefined ? "" : lettersOf(tracker.subarray(0, NUMBER_BYTES));
+    const number = tracker === undefined ? "" : lettersOf(tracker.slice(0, NUMBER_BYTES));
     this.items.push(number === "" ? ` ${kind}` : ` ${kind}:${number}`);
     if (test !== null) this.openings.push({ number, style: test.style, values: test.selection });
   }

@@ -55,6 +55,12 @@ export class Maths {
     return this.digest("sha256", frames([purposeOf(purpose), ...fields], scratch));
   }
 
+  /** H of a single field, which is given in parts. */
+  hJoined(purpose: string, ...parts: readonly Uint8Array[]): Uint8Array {
+    const len = parts.reduce((sum, p) => sum + p.length, 0);
+    return this.sha256(frames([purposeOf(purpose)]), u32(len), ...parts);
+  }
+
   h64(purpose: string, ...fields: readonly Uint8Array[]): Uint8Array {
     return this.digest("sha512", frames([purposeOf(purpose), ...fields], scratch));
   }

@@ -24,6 +24,8 @@ type Elements = readonly (readonly [bigint, Uint8Array])[];
 export interface Equation {
   readonly bases: readonly (readonly [number, bigint])[];
   readonly elements: Elements;
+  /** Set if `elements` begins with this half of each of a ballot's ciphertexts. */
+  readonly halves?: { readonly of: Body; readonly side: 0 | 1 };
 }
 
 /** An election's shared bases. The proof's generators are derived on first use
@@ -112,13 +114,14 @@ function proofEquations(maths: Maths, m: Manifest, y: Uint8Array, body: Body): E
   return [
     { bases: [...each((fk) => -fk), [AT_H, -zA]], elements: [[x, b], ...with1(a)] },
     { bases: [...each((fk) => (fk * (fk - x)) % Q), [AT_H, -zC]], elements: [[x, c], ...with1(d)] },
-    { bases: [[AT_G, -z]], elements: [...side(0), ...with1(t1)] },
+    { bases: [[AT_G, -z]], elements: [...side(0), ...with1(t1)], halves: { of: body, side: 0 } },
     {
       bases: [
         [AT_Y, -z],
         [AT_G, -value],
       ],
       elements: [...side(1), ...with1(t2)],
+      halves: { of: body, side: 1 },
     },
   ];
 }

@@ -18,6 +18,12 @@ export class Rows {
     return this.bytes.subarray(this.width * row, this.width * (row + 1));
   }
 
+  equals(row: number, key: Uint8Array): boolean {
+    const { bytes, width } = this;
+    for (let i = 0; i < width; i++) if (bytes[width * row + i] !== key[i]) return false;
+    return true;
+  }
+
   push(row: Uint8Array): number {
     if (this.width * (this.length + 1) > this.bytes.length) {
       const larger = new Uint8Array(2 * this.bytes.length);
@@ -61,14 +67,8 @@ export class Keys {
       Math.imul(word(0) ^ this.salt, 0x9e3779b1) ^ Math.imul(word(4) + this.salt, 0x85ebca6b);
     for (let slot = (hash ^ (hash >>> 15)) & mask; ; slot = (slot + 1) & mask) {
       const n = this.table[slot] as number;
-      if (n === 0 || this.isAt(n - 1, key)) return slot;
+      if (n === 0 || this.rows.equals(n - 1, key)) return slot;
     }
-  }
-
-  private isAt(n: number, key: Uint8Array): boolean {
-    const row = this.rows.at(n);
-    for (let i = 0; i < row.length; i++) if (row[i] !== key[i]) return false;
-    return true;
   }
 
   /** Returns the key's number, or -1 if it is not in the set. */
@@ -129,7 +129,9 @@ export class Tree {
     this.levels.push(rows);
     for (let below = rows; below.length > 1;) {
       const above = new Rows(32, (below.length + 1) >> 1);
-      for (let i = 0; i < below.length; i += 2) above.push(this.parent(below, i));
+      const usual = this.parent(below, 0); // only a level's last node can differ
+      for (let i = 0; i < below.length; i += 2)
+        above.push(i + 2 < below.length ? usual : this.parent(below, i));
       this.levels.push(above);
       below = above;
     }

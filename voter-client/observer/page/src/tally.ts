@@ -57,13 +57,16 @@ export const ways = (c: Contest): readonly ("heads" | "weight")[] =>
 
 /** A running sum of weighted group elements, evaluated in batches (protocol.md 3.2). */
 class Sum {
-  private terms = new Terms();
+  private readonly terms = new Terms();
 
   constructor(private readonly maths: Maths) {}
 
   add(k: bigint, p: Uint8Array): void {
     this.terms.add(k, p);
-    if (this.terms.length >= FLUSH) this.terms = Terms.of([1n, this.value()]);
+    if (this.terms.length < FLUSH) return;
+    const sum = this.value();
+    this.terms.length = 0;
+    this.terms.add(1n, sum);
   }
 
   value(): Uint8Array {
@@ -200,16 +203,16 @@ export class Tally {
     const groupOf = new Map(
       this.groups.flatMap((g, i) => g.units.map((u) => [`${g.contest} ${u}`, i] as const)),
     );
-    for (const { entry, first } of votes.counted()) {
+    for (const { entry, cipher } of votes.summands()) {
       const style = this.m.styles[entry.style];
       style?.contests.forEach((contest, place) => {
         const group = sums[groupOf.get(`${contest} ${style.unit}`) as number] ?? [];
-        const start = first + (style.layout.starts[place] as number);
+        const start = style.layout.starts[place] as number;
         group.forEach((slots, way) => {
           const isHeads = ways(this.m.contests[contest] as Contest)[way] === "heads";
           const k = isHeads ? 1n : BigInt(entry.weight);
           slots.forEach((sum, slot) =>
-            votes.cipher(start + slot).forEach((p, side) => sum[side as 0 | 1].add(k, p)),
+            cipher(start + slot).forEach((p, side) => sum[side as 0 | 1].add(k, p)),
           );
         });
       });

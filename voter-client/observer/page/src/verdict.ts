@@ -1,6 +1,7 @@
 /** The types for the inputs and the verdict of a verification (protocol.md 10.2). */
 import type { Contradiction } from "./attachments.ts";
 import type { Check, Refused } from "./fault.ts";
+import type { Subtotal } from "./subtotals.ts";
 
 export type Verdict = "yes" | "no" | "cannot tell";
 export type Cause =
@@ -22,7 +23,8 @@ export interface Failure {
 
 /** Verifies the proofs of cast and audited ballots in batches, possibly in other threads. */
 export interface Prover {
-  begin(manifest: Uint8Array, y: Uint8Array): void;
+  /** It may append the subtotals of valid ballots to `found`. */
+  begin(manifest: Uint8Array, y: Uint8Array, found: Subtotal[]): void;
   /** Queues a transaction. If a promise is returned, await it before adding the next. */
   add(tx: Uint8Array): Promise<void> | null;
   /** Waits for all queued checks. Gives the index of the first invalid transaction, or −1. */

@@ -4,9 +4,10 @@ import { isZero, same } from "./bytes.ts";
 import type { Ballot, Body } from "./ballot.ts";
 import { demand, refuse } from "./fault.ts";
 import * as limits from "./limits.ts";
-import type { Maths } from "./maths.ts";
+import type { Maths, Pair } from "./maths.ts";
 import type { Entry, Roll } from "./roll.ts";
 import { Keys, Rows, Tree } from "./store.ts";
+import type { Subtotal } from "./subtotals.ts";
 
 /** The ballot number on a slip is the first 10 bytes (80 bits) of the tracker. */
 const SHORT = 10;
@@ -36,6 +37,7 @@ export class Votes {
   private readonly fingerprints = new Map<string, number>();
   private readonly tree: Tree;
   liveCount = 0;
+  readonly subtotals: Subtotal[] = [];
   readonly changed = new Set<number>();
 
   constructor(
@@ -212,6 +214,22 @@ export class Votes {
       const n = this.live[place] as number;
       if (n >= 0) yield { place, entry: this.entry(place), first: this.first[n] as number };
     }
+  }
+
+  /** Yields each live ballot once: in a subtotal whose ballots are all live and of equal weight,
+   * or else alone. `entry` gives the style and the weight. */
+  *summands(): Generator<{ entry: Entry; cipher: (n: number) => Pair }> {
+    const left = new Map(Array.from(this.counted(), ({ first, entry }) => [first, entry]));
+    for (const { ballots, sums } of this.subtotals) {
+      const firsts = Array.from({ length: ballots.length / 32 }, (_, i) =>
+        this.alphas.find(ballots.subarray(32 * i, 32 * (i + 1))),
+      );
+      const entry = left.get(firsts[0] ?? -1);
+      if (entry === undefined || firsts.some((n) => left.get(n)?.weight !== entry.weight)) continue;
+      for (const first of firsts) left.delete(first);
+      yield { entry, cipher: (n) => sums[n] as Pair };
+    }
+    for (const [first, entry] of left) yield { entry, cipher: (n) => this.cipher(first + n) };
   }
 
   /** Yields every ballot number, with the ballot's style and status. */

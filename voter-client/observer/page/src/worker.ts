@@ -5,6 +5,7 @@
 import type { Source } from "./archive.ts";
 import { Audit } from "./audit.ts";
 import { Batches } from "./batch.ts";
+import { concat, Reader } from "./bytes.ts";
 import { compareArchives, sideOf } from "./compare.ts";
 import type { Comparison, Side } from "./compare.ts";
 import type { Engine } from "./engine.ts";
@@ -18,6 +19,7 @@ import { copyOf, reportOf } from "./report.ts";
 import type { Report } from "./report.ts";
 import { isSigned } from "./signed.ts";
 import type { Signed } from "./signed.ts";
+import type { Subtotal } from "./subtotals.ts";
 import type { Typed } from "./typed.ts";
 import type { Asked, Prover } from "./verdict.ts";
 import { bestEngine } from "./wasm.ts";
@@ -63,11 +65,12 @@ const sourceOfFile = (file: File): Source => ({
   read: async (at, len) => new Uint8Array(await file.slice(at, at + len).arrayBuffer()),
 });
 
-/** Batches that may wait for each proof worker, which keep it busy during the tally. */
-const BACKLOG = 4;
+/** Batches that may wait for each proof worker, so that it stays busy while a block is read. */
+const BACKLOG = 2;
 
 /** Sends batches to the proof workers in turn. */
 class RemoteProver implements Prover {
+  private found: Subtotal[] = [];
   private waiting: Uint8Array[] = [];
   /** The number of transactions sent to the workers so far. */
   private given = 0;
@@ -85,12 +88,13 @@ class RemoteProver implements Prover {
     this.busy = ports.map(() => []);
   }
 
-  begin(manifest: Uint8Array, y: Uint8Array): void {
+  begin(manifest: Uint8Array, y: Uint8Array, found: Subtotal[]): void {
+    this.found = found;
     for (const port of this.ports) port.postMessage({ manifest, y } satisfies ToProver);
   }
 
   add(tx: Uint8Array): Promise<void> | null {
-    this.waiting.push(tx.slice());
+    this.waiting.push(tx);
     return this.waiting.length < BATCH ? null : this.send(this.waiting.splice(0));
   }
 
@@ -102,14 +106,17 @@ class RemoteProver implements Prover {
     this.next = (this.next + 1) % this.ports.length;
     const answer = new Promise<void>((resolve) => {
       const { port1, port2 } = new MessageChannel();
-      port1.onmessage = ({ data }: MessageEvent<number>) => {
-        if (data >= 0) this.bad = Math.min(this.bad, first + data);
+      port1.onmessage = ({ data: [bad, found] }: MessageEvent<[number, Subtotal[]]>) => {
+        this.found.push(...found);
+        if (bad >= 0) this.bad = Math.min(this.bad, first + bad);
         if (this.bad === Infinity) this.checked += txs.length;
         this.onChecked();
         port1.close();
         resolve();
       };
-      port.postMessage({ txs } satisfies ToProver, [port2]);
+      const joined = new Reader(concat(...txs)); // one buffer is much cheaper to pass on
+      const message: ToProver = { txs: txs.map((tx) => joined.take(tx.length)) };
+      port.postMessage(message, [port2, joined.bytes.buffer]);
     });
     busy.push(answer);
     if (busy.length > BACKLOG) await busy.shift();
@@ -126,9 +133,10 @@ class RemoteProver implements Prover {
 function prove(port: MessagePort, maths: Maths): void {
   let batches: Batches | null = null;
   port.onmessage = ({ data, ports }: MessageEvent<ToProver>) => {
+    const found: Subtotal[] = [];
     if ("manifest" in data)
       batches = new Batches(maths, readManifest(maths, data.manifest), data.y);
-    else ports[0]?.postMessage(batches?.firstFalse(data.txs) ?? 0);
+    else ports[0]?.postMessage([batches?.firstFalse(data.txs, found) ?? 0, found]);
   };
 }
 

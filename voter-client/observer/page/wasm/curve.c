@@ -120,6 +120,24 @@ bool curve_sum(uint8_t out[static 32], size_t count, const uint8_t *points, cons
 	return true;
 }
 
+void curve_part(uint8_t out[static 32], size_t count, const uint32_t *indices, const void *room)
+{
+	const struct work *w = room;
+	struct stored_point sum = IDENTITY, *to[LANES];
+	const struct summand *from[LANES];
+	struct point p;
+
+	for (size_t i = 0; i < count; i++) {
+		for (int lane = 0; lane < LANES; lane++) {
+			to[lane] = &sum;
+			from[lane] = &w->summands[indices[i]];
+		}
+		add(to, from, 0);
+	}
+	p = broadcast(&sum);
+	encode(out, &p);
+}
+
 /* The function MAP of RFC 9496 4.3.4, which maps 32 bytes to a point. */
 static struct point map(const uint8_t bytes[static 32])
 {

@@ -28,6 +28,9 @@ size_t curve_room(size_t count);
 bool curve_sum(uint8_t out[static 32], size_t count, const uint8_t *points, const uint8_t *scalars,
                void *room);
 
+/* Adds up some points of the curve_sum that has just succeeded in `room`, without their scalars. */
+void curve_part(uint8_t out[static 32], size_t count, const uint32_t *indices, const void *room);
+
 /* Derives a ristretto255 element from 64 uniform bytes (RFC 9496 4.3.4). */
 void curve_derive(uint8_t out[static 32], const uint8_t uniform[static 64]);
 
