@@ -269,7 +269,7 @@ static uint64_t pause_ms(const struct online *o)
 	    (online_phase(o) == ONLINE_CLOSED && clock_unix_min() < online_closes(o) + WARN_AFTER_MIN))
 		return USUAL_MS;
 	return conductor_is_idle(c) && !c->has_partners && o->problem_since == 0 &&
-	       o->outbox.sender.pid == 0 ? MINUTE_MS : IDLE_MS;
+	       o->outbox.sender.pid == 0 && !is_mailing(o) ? MINUTE_MS : IDLE_MS;
 }
 
 /* Returns a number that changes with every file from a browser, a partner or the supervisor. */
@@ -290,6 +290,7 @@ static void await_event(const struct online *o, uint64_t length, uint64_t inbox_
 	const int watches[] = {
 		idle_watch(o->dir.work.path, false), idle_watch(o->dir.inbox.path, false),
 		idle_watch(dir_path(&o->dir.home, WANTED_FOLDER).text, false),
+		idle_watch(dir_path(&o->dir.work, BOUNCE_INBOX).text, false),
 		idle_watch(o->hosted->folder.path, false),
 		idle_watch(dir_path(&o->hosted->folder, HOSTED_ACCOUNT).text, false),
 		length > IDLE_MS ? nodes_watch(&o->dir.work) : -1,
