@@ -1649,7 +1649,7 @@ components:
         | `decide-nomination` | `nomination`, `version`, `decision`, `reason` | `waive` accepts despite `lacks`; `keep` refuses only the changes |
         | `add` | `address`, `name`, `identifier`, `postal`, `like`, `now` | adds a member; without an address or identifier, they get a letter |
         | `resend` | `member`, `address`, `identifier`, `now` | replaces an unused code; with the identifier "", the member gets a link or a letter |
-        | `resend-by-letter` | `member`, `now` | replaces a code that bounced; `letters` then prints the new one |
+        | `resend-by-letter` | `member`, `postal`, `now` | replaces a code that bounced; `letters` then prints the new one |
         | `remove` | `member`, `now` | invalidates an unused link |
         | `rename` | `member`, `name` | corrects a member's name |
         | `readdress` | `member`, `postal` | corrects a postal address |

@@ -218,11 +218,11 @@ def bounce(life, first=ANYBODY, kind=("failed", "failed", "delayed", "forged")):
 
 @step(VOTING, needs=["bounce"], weight=3, most=1)
 def resend_by_letter(life):
-    for m in (m for m in life.model.yet_to_vote() if m.has_bounced and m.number <= MEMBERS):
+    for m in (m for m in life.model.yet_to_vote() if m.has_bounced):
         m.cancel_code("online")
         life.can_repeat_orders = False
-        life.order("resend-by-letter", member=m.number, now=True)
-        return print_pack(life, m, "Elm Street")
+        life.order("resend-by-letter", member=m.number, postal="3 Mill Lane\nEly", now=True)
+        return print_pack(life, m, "3 Mill Lane")
     return SKIPPED
 
 

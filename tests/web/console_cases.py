@@ -6,6 +6,8 @@ from testlib import expect
 from organiser import KIM, REFUSED
 import coop
 from api_cases import code_of, vote, wait_mail
+from bounces import hand_in, last_mail, report_on
+from server_elections import member_list, prepare
 from server_harness import Election
 
 MARKUP = "<b>Owen</b> Pryce"
@@ -323,6 +325,22 @@ def a_tie_gives_a_run_off_which_people_hold_and_cancel(o):
     o.press(f"election-{o.id}", "result")
 
 
+def a_bounced_invitation_becomes_a_letter(o):
+    e = prepare(o.server.login(KIM), "Rule change", member_list("rower", 6), minimum=5)
+    e.order("start")
+    hand_in(o.server, report_on(last_mail(o.server, "rower2@")))
+    wait_mail(o.server, KIM, "did not get the invitation")
+    o.go(f"#/elections/{e.id}", "running")
+    o.press("correct")
+    o.sees("the address does not exist")
+    o.sees("does not notice emails that come back")
+    o.look("bounced")
+    o.open_dialog("letter-2", "letter-instead")
+    o.press("f-now")
+    o.close_dialog()
+    o.sees("1 letter is waiting")
+
+
 def a_lot_settles_the_tie_and_the_list_is_deleted(o):
     o.open_dialog("lot-0", "lot")
     o.press("f-winners-2")
@@ -351,4 +369,5 @@ EVERY_SCREEN = [*PREPARING, a_draft_survives_a_reload_and_an_expired_login,
                 an_order_is_asked_again_after_another_organisers_change,
                 the_result_is_shown_after_a_new_login,
                 a_tie_gives_a_run_off_which_people_hold_and_cancel,
-                a_lot_settles_the_tie_and_the_list_is_deleted]
+                a_lot_settles_the_tie_and_the_list_is_deleted,
+                a_bounced_invitation_becomes_a_letter]

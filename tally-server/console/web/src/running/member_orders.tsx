@@ -112,13 +112,15 @@ function ResendDialog({ member, ...p }: OrderProps & { member: Member }) {
 
 /** A code that came back may have been read, so the letter gets a new one. */
 function NewLetterDialog({ member, ...p }: OrderProps & { member: Member }) {
+  const [postal, setPostal] = useState(member.postal?.replaceAll("|", "\n") ?? "");
   const [isNow, setNow] = useState(false);
   return (
     <OrderDialog
       {...p}
       title={say("Send %s a letter instead?", nameOf(member))}
       action={say("Prepare the letter")}
-      order={() => ({ order: "resend-by-letter", member: member.member, now: isNow })}>
+      order={() => ({ order: "resend-by-letter", member: member.member, postal, now: isNow })}>
+      <PostalField value={postal} set={setPostal} />
       <p>
         {say(
           "The letter gets a new code, and the link that came back stops working. " +
