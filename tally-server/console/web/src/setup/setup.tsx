@@ -129,10 +129,11 @@ function useDefaults(editor: Editor): void {
     const missing: Draft = {
       ...(draft.language ? {} : { language: language.page as Language }),
       ...(draft.format ? {} : { format: 5 }),
-      ...(draft.counting_rules ? {} : { counting_rules: 7 }),
+      ...(draft.counting_rules
+        ? {}
+        : { counting_rules: 7, remind_non_voters: draft.remind_non_voters ?? true }),
       ...(draft.list_checks ? {} : { list_checks: 2, strict_minimum: true }),
       ...(draft.page_size || !USES_US_LETTER ? {} : { page_size: "letter" }),
-      ...(draft.remind_non_voters === undefined ? { remind_non_voters: true } : {}),
       ...(draft.zone ? {} : { zone: OWN_ZONE }),
       ...(draft.contact === undefined ? { contact: address } : {}),
       ...(draft.questions?.length ? {} : { questions: [newQuestion()] }),
