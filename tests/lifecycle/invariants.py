@@ -10,6 +10,7 @@ import re
 import subprocess
 
 from testlib import write_file
+import file_rows
 import keystream
 import pictures
 import views
@@ -33,6 +34,7 @@ LOST_NOTHING = "a command that fails lost nothing"
 ENDS = "the election reaches a verified result or an announced cancellation"
 ERASED = "an erasure reaches every copy"
 VIEWS = "every view agrees with the model"
+ROWS = "every file has a row in tally-server/host/state/files.c"
 
 
 def require(invariant, faults):
@@ -182,6 +184,11 @@ def check_photographs_erased(life):
 
 # --- after each step ----------------------------------------------------------------------------
 
+def check_rows(life):
+    for folder in pathlib.Path(life.site.path("home", "elections")).glob("[0-9]*"):
+        require(ROWS, file_rows.without_row(folder))
+
+
 def progress(life):
     """The public state costs no process, so it is polled before the other views."""
     model, state = life.model, life.fetch("/state").json
@@ -221,4 +228,5 @@ def settle(life):
         check_one_count(life, life.api.get("/downloads/election.kalpis").body)
     if model.stage == "held":
         life.eventually(SECRET, lambda: check_secret(life))
+    check_rows(life)
     life.is_settled = True

@@ -11,6 +11,7 @@ import time
 
 from testlib import read
 import bounces
+import invariants
 import restoring
 import views
 from invariants import (CAN_VOTE, DID_ITS_JOB, ENDS, ERASED, ONCE, VIEWS, check_end, check_erased,
@@ -514,6 +515,7 @@ def perform(life, name, values):
     life.was_settled, life.is_settled = life.is_settled, False
     if STEPS[name](life, **values) is not SKIPPED:
         life.taken.append(name)
+    invariants.check_rows(life)
 
 
 def follow(life, plan):

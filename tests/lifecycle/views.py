@@ -90,6 +90,7 @@ def public(life):
     found = schedule("/state", model, life.fetch("/state").json)
     page = life.fetch("/status/").body.decode().split("</style>")[-1]
     wanted = {"cancelled": model.stage == "cancelled",
+              "Members:": False,   # the turnout has the only number of members
               "Go to the voting page": model.stage == "voting",
               "is due by": model.announce_by and model.stage not in ("cancelled", "published")}
     if model.stage != "cancelled":

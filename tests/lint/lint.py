@@ -24,6 +24,8 @@ import linters  # noqa: E402
 import rules  # noqa: E402
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+with open(os.path.join(HERE, "../..", rules.STATE, "names.h"), encoding="utf-8") as names:
+    STATE_NAMES = set(re.findall(r'^#define \w+ +"([^"]*)"', names.read(), re.M))
 
 
 class Lint:
@@ -133,6 +135,8 @@ class Lint:
         self.check_functions(path, code)
         if permits(rules.NAMED_STATE, path):
             self.check_file_names(path, text, code)
+            if not path.startswith((rules.STATE, *rules.STATE_EXEMPT)):
+                self.check_state_names(path, text, code)
         if fnmatch.fnmatch(path, "tests/unit/*/test_*.c") and not re.search(r"\bassert_\w+\s*\(",
                                                                             code):
             self.say("no-assert", path, 1, "a test that cannot fail")
@@ -216,6 +220,24 @@ class Lint:
                         and re.search("[A-Za-z]", re.sub(r"%[\d.*lz]*[sudx]", "", literal))):
                     self.say("file-name", path, line_of(code, call.start()),
                              f"{literal}: use a constant, with a comment on what the file holds")
+
+    def check_state_names(self, path, text, code):
+        """A plain word such as "members" is a file's name only where it is used as one."""
+        for m in re.finditer(r'" +"', code):
+            name = text[m.start() + 1:m.end() - 1]
+            if re.search("[-./]", name) and name.removeprefix("private/") in STATE_NAMES:
+                self.say("state-name", path, line_of(code, m.start()),
+                         f'"{name}": use its constant from {rules.STATE}names.h')
+        header = path[:-1] + "h"
+        known = text + (self.read(header).decode() if header in self.files else "")
+        folder = r"\b(work|public)" if path.startswith(rules.HOST) else r"dir(\.|->)work"
+        for name in re.findall(r'(?:#define |char )([A-Z_]+)(?: +|\[\] = )"[a-z]', known):
+            if m := re.search(rf"\b(dir_\w+|json_read|json_save|draft_save)\((&\w+, )?[^;(),]*"
+                              rf"{folder}, ((\w+|sizeof\(\w+\)),\s+)*(FORMAT\()?{name}\b", code):
+                self.say("state-name", path, line_of(code, m.start()),
+                         f"{name}: name the file in {rules.STATE}names.h, and give it a row")
+        for m in re.finditer(rules.FACT_FILES, code):
+            self.say("facts", path, line_of(code, m.start()), f"ask {rules.STATE}facts.h")
 
     def check_functions(self, path, code):
         flat = blank_directives(code)

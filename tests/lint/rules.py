@@ -281,6 +281,12 @@ FILE_ARGUMENTS = {
     **dict.fromkeys(["dir_write", "dir_put", "dir_mark", "dir_make", "draft_save"], [2]),
     "dir_get": [3], "dir_refuse": [3], "dir_rename": [2, 3], "dir_publish": [2, 4],
 }
+# Only this folder spells the names of an election's files, and reads those that hold its facts.
+STATE = HOST + "state/"
+# `kalpis online --json` may print status.json as it is.
+FACT_FILES = (r"\b(dir_(has|number|get|read|changed_ns)|json_read)\([^;)]*\b"
+              r"(?<!json \? )STATE_(STARTED|OPENED|ABANDONED|OVER|DELETING|STATUS_JSON)\b")
+STATE_EXEMPT = [HOST + "online/service/rehearse.c"]   # it adds files to a throwaway election
 
 # Folders whose memory may hold group elements, which ask for more than calloc's alignment.
 ALIGNED = ["common/belenios/", "common/define/", "common/ballot/", "common/rules/", "common/audit/",

@@ -22,10 +22,10 @@ static const struct {
 	           NULL },
 	[BLANK] = { "paper-ballot.pdf", "application/pdf", NULL },
 	[LETTERS] = { "letters.pdf", "application/pdf", NULL },
-	[VOTED] = { "voted.csv", "text/csv; charset=utf-8", NULL },
+	[VOTED] = { TURNOUT_LIST, "text/csv; charset=utf-8", NULL },
 	[REPORT] = { "report.pdf", "application/pdf", "result.pdf" },
 	[TABLE] = { "result.csv", "text/csv; charset=utf-8", "results.csv" },
-	[ARCHIVE] = { "election.kalpis", "application/octet-stream", LAYOUT_ARCHIVE },
+	[ARCHIVE] = { LAYOUT_ARCHIVE, "application/octet-stream", LAYOUT_ARCHIVE },
 	[BUNDLE] = { "result.zip", "application/zip", LAYOUT_INDEX },
 };
 

@@ -249,6 +249,8 @@
 #define STATE_MEETING_VIEW "chair/view"     /* a meeting's state for the API, once it starts */
 #define API_RECORD "election.json"   /* from the console: the started draft, minus personal data */
 #define API_RESULT "outcome.json"   /* the result as the console shows it */
+/* In an election's folder: 1 if the other copy's files were kept, and that copy's server part. */
+#define MERGED_WITH "merged-with"
 #define STATE_LOGO "logo.png"
 /* A folder in an election's: exists from the exchange until the restore has finished. */
 #define PARTS_UNFINISHED "restore-unfinished"

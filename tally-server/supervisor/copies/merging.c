@@ -20,8 +20,6 @@
 #include <string.h>
 #include <unistd.h>
 
-/* In an election's folder: 1 if the other copy's files were kept, and that copy's server part. */
-#define MERGED_WITH   "merged-with"
 #define OTHER_FOLDER  "election"   /* in the scratch folder */
 
 struct history {

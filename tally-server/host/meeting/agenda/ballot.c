@@ -112,8 +112,8 @@ static void fill_election(struct plan *p, const struct meeting *h)
 	p->trustee[p->trustees++] = "trustee-2.card";
 	p->trustee[p->trustees++] = "trustee-3.card";
 	p->threshold = MEETING_THRESHOLD;
-	p->registrar = "registrar.card";
-	p->officer = "officer.card";
+	p->registrar = LAYOUT_REGISTRAR_CARD;
+	p->officer = LAYOUT_OFFICER_CARD;
 	p->publish_min = MEETING_VOTES_MIN;
 	p->has_finish = true;
 	p->counting_rules = MANIFEST_FORMAT_7;

@@ -166,7 +166,7 @@ static void copy_to_start_folder(const struct meeting *h, const struct dir *work
 
 	for (unsigned int i = 1; i <= MEETING_ROUNDS && st == ST_EXISTS; i++)
 		st = copy_archive(&h->start_folder,
-		                  i == 1 ? "election.kalpis" : FORMAT("election-%u.kalpis", i), work);
+		                  i == 1 ? LAYOUT_ARCHIVE : FORMAT("election-%u.kalpis", i), work);
 }
 
 /* Returns the folder of a round's result page, relative to the take-home folder. The server does

@@ -94,9 +94,9 @@ static json_t *describe_draft(const struct call *c)
 static json_t *list_downloads(const json_t *view)
 {
 	if (api_is(view, "phase", "ready") || api_is(view, "phase", "open"))
-		return json_pack("[s, s, s]", "cards.pdf", "sign-in.pdf", "minutes.pdf");
+		return json_pack("[s, s, s]", "cards.pdf", MEETING_SIGN_IN, "minutes.pdf");
 	return api_is(view, "phase", "final") && json_object_get(view, "is_deleted") == NULL ?
-	       json_pack("[s, s]", "minutes.pdf", "minutes.txt") : json_array();
+	       json_pack("[s, s]", "minutes.pdf", LAYOUT_MINUTES) : json_array();
 }
 
 static void add_server_problems(json_t *view, const struct call *c)

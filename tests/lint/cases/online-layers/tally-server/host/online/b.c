@@ -1,0 +1,2 @@
+/* b.c: includes a subfolder. */
+#include "tally-server/host/online/paper/a.h"

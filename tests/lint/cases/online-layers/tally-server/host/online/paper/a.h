@@ -1,0 +1,2 @@
+/* a.h: is in a middle layer. */
+int a(void);

@@ -1,0 +1,2 @@
+/* a.c: spells a state file's name again. */
+#define ENVELOPES "paper-envelopes"
