@@ -92,7 +92,7 @@ struct pdf_reserve {
  * zeros release the space. */
 void pdf_reserve(struct pdf *p, struct pdf_reserve reserve);
 void pdf_space(struct pdf *p, double high);   /* leaves a vertical gap */
-/* Begins a page with a stripe, the logo, the organisation's name, which may be "", and a divider. */
+/* Begins a page with a stripe, the logo, the organisation's name (or ""), and a divider. */
 void pdf_masthead(struct pdf *p, const char *organisation);
 void pdf_divider(struct pdf *p);   /* draws a light line across the page */
 /* Writes a heading.  Starts a new page if the heading would be left alone at the bottom. */

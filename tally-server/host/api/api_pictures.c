@@ -12,7 +12,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { GRACE_S = 3600 };   /* between an upload and the draft that names it */
+/* The time allowed between an upload and the draft that names it. */
+static const uint64_t GRACE_NS = 3600 * UINT64_C(1000000000);
 
 const char *api_pictures_hash(const json_t *object, const char *key)
 {
@@ -40,7 +41,7 @@ static bool find_as(struct picture *out, const struct api *a, const char *hash,
 	return find(out, a, hash) && picture_kind_of(out) == kind;
 }
 
-static void prune(const struct api *a, uint64_t grace_s)
+static void prune(const struct api *a, uint64_t before_ns)
 {
 	json_t *kept = json_pack("{sn}", json_text(a->draft, "logo"));
 	const json_t *q, *option;
@@ -52,7 +53,7 @@ static void prune(const struct api *a, uint64_t grace_s)
 			is_complete = is_complete &&
 			              json_object_set(kept, json_text(option, "picture"), json_null()) == 0;
 	if (is_complete)
-		picture_store_prune(&a->o->dir.work, kept, grace_s);
+		picture_store_prune(&a->o->dir.work, kept, before_ns);
 	json_decref(kept);
 }
 
@@ -63,7 +64,6 @@ static enum status upload(struct api *a, enum picture_kind kind, struct fault *f
 	struct picture p;
 	enum status st = picture_encode(&p, kind, a->request.body, a->request.len, fault);
 
-	prune(a, GRACE_S);
 	if (st == ST_OK)
 		st = picture_store_put(&a->o->dir.work, p.bytes, p.len, fault);
 	return st != ST_OK ? st : api_reply(a, API_OK, json_pack("{ss}", "sha256", p.hash), fault);
@@ -206,9 +206,11 @@ static enum status save_brand(struct brand *b, const struct api *a, struct fault
 
 enum status api_pictures_follow(struct api *a, struct fault *fault)
 {
+	const uint64_t saved_ns = dir_changed_ns(&a->o->dir.work, API_DRAFT);
 	struct brand b;
 
-	prune(a, GRACE_S);
+	if (saved_ns > GRACE_NS)
+		prune(a, saved_ns - GRACE_NS);
 	return has_brand(a) || dir_has(&a->o->dir.work, STATE_BRAND) ? save_brand(&b, a, fault) : ST_OK;
 }
 
@@ -223,7 +225,7 @@ enum status api_pictures_prepare(struct api *a, const struct manifest *m, bool i
 		st = save_brand(&b, a, fault);
 	if (st != ST_OK || is_test)
 		return st;
-	prune(a, 0);
+	prune(a, UINT64_MAX);
 	if (b.logo_len > 0)
 		return dir_write(&a->o->dir.home, fault, STATE_LOGO, b.logo, b.logo_len, FILE_PRIVATE);
 	(void)dir_remove(&a->o->dir.home, STATE_LOGO);   /* an interrupted start may have left one */

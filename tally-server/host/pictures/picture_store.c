@@ -3,8 +3,6 @@
  */
 #include "tally-server/host/pictures/picture_store.h"
 
-#include "common/base/clock.h"
-
 #include <string.h>
 
 enum { STORED_MAX = 600, LISTED_MAX = 10 * STORED_MAX };
@@ -24,7 +22,7 @@ enum status picture_store_put(const struct dir *work, const uint8_t *bytes, size
 		return st;
 	if (is_full) {
 		(void)fault_set(fault, ST_QUOTA, "too many pictures were uploaded for this election");
-		fault_next(fault, "Try again in an hour, when the unused ones have been deleted.");
+		fault_next(fault, "Wait an hour, and then edit the draft. That deletes the unused ones.");
 		return ST_QUOTA;
 	}
 	picture_hash(hash, bytes, len);
@@ -44,7 +42,7 @@ bool picture_store_get(struct picture *out, const struct dir *work, const char *
 	return strcmp(out->hash, hash) == 0;
 }
 
-void picture_store_prune(const struct dir *work, const json_t *kept, uint64_t grace_s)
+void picture_store_prune(const struct dir *work, const json_t *kept, uint64_t before_ns)
 {
 	const struct dir store = dir_child(work, STATE_PICTURES);
 	struct file_names names;
@@ -54,8 +52,7 @@ void picture_store_prune(const struct dir *work, const json_t *kept, uint64_t gr
 		return;
 	for (size_t i = 0; i < names.count; i++)
 		if (json_object_get(kept, names.name[i]) == NULL &&
-		    (grace_s == 0 ||
-		     dir_changed_ns(&store, names.name[i]) / 1000000000 + grace_s < clock_unix_s()))
+		    dir_changed_ns(&store, names.name[i]) < before_ns)
 			(void)dir_remove(&store, names.name[i]);
 	file_names_free(&names);
 }

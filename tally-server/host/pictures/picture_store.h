@@ -13,8 +13,8 @@ MUST_USE enum status picture_store_put(const struct dir *work, const uint8_t *by
                                        struct fault *fault);
 /* Returns false if the picture is missing or damaged. `hash` may be untrusted. */
 bool picture_store_get(struct picture *out, const struct dir *work, const char *hash);
-/* Deletes the pictures that are not keys of the object `kept`, except those of the last grace_s
- * seconds. */
-void picture_store_prune(const struct dir *work, const json_t *kept, uint64_t grace_s);
+/* Deletes the pictures that are not keys of the object `kept`, and were stored before this
+ * time (dir_changed_ns). */
+void picture_store_prune(const struct dir *work, const json_t *kept, uint64_t before_ns);
 
 #endif

@@ -38,7 +38,7 @@ static const uint8_t *upright_pixel(const struct raster *r, size_t x, size_t y)
 	return r->pixels + RASTER_CHANNELS * (row * r->width + column);
 }
 
-/* How much old pixel i and new pixel k overlap, when `from` pixels become `to`, in units of 1/to. */
+/* The overlap of old pixel i and new pixel k when `from` pixels become `to`, in units of 1/to. */
 static size_t overlap(size_t i, size_t k, size_t from, size_t to)
 {
 	return MIN((i + 1) * to, (k + 1) * from) - MAX(i * to, k * from);

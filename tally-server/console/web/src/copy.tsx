@@ -44,7 +44,7 @@ export function CopyDialog({ of, close }: { of: Summary; close: () => void }) {
           value={candidates}
           choices={[
             ["new", say("New candidates")],
-            ["same", say("The same candidates")],
+            ["same", say("Same as before")],
           ]}
           set={setCandidates}
         />
