@@ -17,7 +17,6 @@
 #include "tally-server/host/online/service/propose.h"
 #include "tally-server/host/online/service/service.h"
 #include "tally-server/host/online/service/statements.h"
-#include "tally-server/host/partners/wanted.h"
 #include "tally-server/host/pictures/election_pictures.h"
 #include "tally-server/host/state/delivery.h"
 
