@@ -134,7 +134,8 @@ static enum status make_call(struct api *a, struct nominations *n, struct fault 
 {
 	const uint32_t words = api_number(a->body, "words"), needed = api_number(a->body, "supporters");
 	char *message = api_text_plain(json_text(a->body, "message"));
-	json_t *call = json_pack("{so so ss s[]}", "words", api_integer(words > 0 ? words : USUAL_WORDS),
+	json_t *call = json_pack("{so so ss s[]}",
+	                         "words", api_integer(words > 0 ? words : USUAL_WORDS),
 	                         "supporters", api_integer(needed), "message", message, "posts");
 	enum status st = api_blame(a, "/message", answer_check_message(message, fault));
 	uint32_t closes;

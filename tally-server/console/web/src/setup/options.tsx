@@ -1,5 +1,6 @@
 /** A question's candidates or options. Typing in the empty last row adds one. */
-import { focusField, Group, idOf, Select, Text } from "../fields.tsx";
+import { useRef } from "preact/hooks";
+import { focusField, Group, idOf, Select, Text, Tick } from "../fields.tsx";
 import { LINE_BYTES } from "../text_limit.ts";
 import type { Option } from "../types.ts";
 import { Button } from "../ui.tsx";
@@ -129,6 +130,24 @@ export const Options = (p: QuestionProps) => (
     </div>
   </Group>
 );
+
+/** Nominations refer to a post by its number, so ticking the box again must restore that. */
+export function PostField({ q, at, edit }: QuestionProps) {
+  const last = useRef(q);
+  const set = (isOn: boolean): void => {
+    const earlier = last.current.text === q.text && last.current.post;
+    last.current = q;
+    edit({ post: isOn ? earlier || 1 + Math.floor(Math.random() * 1e9) : 0 });
+  };
+  return (
+    <Tick
+      at={`${at}/post`}
+      label={say("Members nominate the candidates")}
+      isOn={Boolean(q.post)}
+      set={set}
+    />
+  );
+}
 
 const ORDERS = ["fixed", "drawn", "rotated", "shuffled"] as const;
 

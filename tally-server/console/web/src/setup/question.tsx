@@ -1,5 +1,4 @@
 /** The editor of one question. */
-import { useRef } from "preact/hooks";
 import { Choice, Group, idOf, Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
 import { LINE_BYTES } from "../text_limit.ts";
 import type { Majority, Method, Question } from "../types.ts";
@@ -7,7 +6,7 @@ import { Button, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { say } from "../words.ts";
 import { Groups } from "./groups.tsx";
-import { NameOrder, Options } from "./options.tsx";
+import { NameOrder, Options, PostField } from "./options.tsx";
 import { ReopenField, ReopenNotice } from "./reopen.tsx";
 import {
   baseName,
@@ -65,24 +64,6 @@ const Seats = ({ q, at, edit }: QuestionProps) => (
     />
   </div>
 );
-
-/** Nominations refer to a post by its number, so ticking the box again must restore that. */
-function PostField({ q, at, edit }: QuestionProps) {
-  const last = useRef(q);
-  const set = (isOn: boolean): void => {
-    const earlier = last.current.text === q.text && last.current.post;
-    last.current = q;
-    edit({ post: isOn ? earlier || 1 + Math.floor(Math.random() * 1e9) : 0 });
-  };
-  return (
-    <Tick
-      at={`${at}/post`}
-      label={say("Members nominate the candidates")}
-      isOn={Boolean(q.post)}
-      set={set}
-    />
-  );
-}
 
 const Points = ({ q, at, edit }: QuestionProps) => (
   <Numeric
