@@ -69,15 +69,12 @@ function useCall(editor: Editor, old?: NominationCall) {
 
 export function NewCall({ editor }: { editor: Editor }) {
   const { fields, submit } = useCall(editor);
+  if (postsOf(editor).length === 0) return null;
   return (
     <Card title={say("Call for nominations")}>
-      {postsOf(editor).length === 0 ? (
-        <p>{say('First tick "Members nominate the candidates" in a question of the ballot.')}</p>
-      ) : (
-        <Form action={say("Email the call to all members")} submit={submit}>
-          {fields}
-        </Form>
-      )}
+      <Form action={say("Email the call to all members")} submit={submit}>
+        {fields}
+      </Form>
     </Card>
   );
 }
@@ -174,8 +171,9 @@ function Delivery({ editor, mail }: { editor: Editor; mail: NonNullable<Nominati
 }
 
 const Explanation = () => (
-  <Card title={say("How it works")}>
+  <Card title={say("How nominations work")}>
     <ol class="how">
+      <li>{say('On the ballot, you tick "Members nominate the candidates" for each post.')}</li>
       <li>{say("Members get a personal link. They stand, or propose another member.")}</li>
       <li>{say("Candidates write their statement, add a photograph and find supporters.")}</li>
       <li>{say("You accept or refuse each nomination. Accepted ones go on the ballot.")}</li>

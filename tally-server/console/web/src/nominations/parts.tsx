@@ -1,12 +1,10 @@
 /** What the organiser's and the members' screens share. */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { holdPicture } from "vote/pictures.ts";
-import { Question as Answer } from "vote/question.ts";
-import { questionView } from "vote/view_question.ts";
 import { held } from "../held_pictures.ts";
 import { useObserved } from "../hooks.ts";
 import { Icon } from "../icons.tsx";
-import { contestOf } from "../setup/preview.tsx";
+import { drawQuestion } from "../setup/preview.tsx";
 import type { Candidacy, Option, Pictures } from "../types.ts";
 import type { Sign } from "../ui.tsx";
 import { count, language, listOf, momentOf, say, zoneName } from "../words.ts";
@@ -32,10 +30,8 @@ export function AsOnBallot({ option, tag }: { option: Option; tag: string }) {
   const box = useRef<HTMLDivElement>(null);
   useObserved(held);
   useLayoutEffect(() => {
-    language.ballot = [tag];
-    const contest = contestOf({ kind: "people", options: [option] }, tag);
-    const names = contest.options.map(({ name }) => name);
-    const row = questionView(new Answer(contest, names), "").fieldset.querySelector(".option");
+    const { fieldset } = drawQuestion({ kind: "people", options: [option] }, tag);
+    const row = fieldset.querySelector(".option");
     row?.querySelector("input")?.remove();
     row?.querySelector("details")?.setAttribute("open", "");
     box.current?.replaceChildren(row ?? "");

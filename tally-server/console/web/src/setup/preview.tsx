@@ -31,7 +31,7 @@ function outcomeOf(q: Question): Contest["outcome"] {
 }
 
 /** Converts a draft question to a manifest contest, with the fields that the voting page draws. */
-export function contestOf(q: Question, tag: string): Contest {
+function contestOf(q: Question, tag: string): Contest {
   const names = (text = "") => new Map([[tag, text || "…"]]);
   const details = (text = "", link = "") => ({
     description: text ? names(text) : null,
@@ -78,6 +78,13 @@ export function contestOf(q: Question, tag: string): Contest {
   return contest as Contest;
 }
 
+export function drawQuestion(q: Question, tag: string, caption = "") {
+  language.ballot = [tag];
+  const contest = contestOf(q, tag);
+  const names = contest.options.map((option) => option.name);
+  return { contest, ...questionView(new Answer(contest, names), caption) };
+}
+
 export function Preview(p: {
   store: Store;
   draft: Draft;
@@ -91,16 +98,8 @@ export function Preview(p: {
   const screen = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (q === undefined) return screen.current?.replaceChildren();
-    language.ballot = [tag];
-    const contest = contestOf(q, tag);
-    const answer = new Answer(
-      contest,
-      contest.options.map((option) => option.name),
-    );
-    const { fieldset, status } = questionView(
-      answer,
-      say("Question %u of %u", index + 1, questions.length),
-    );
+    const caption = say("Question %u of %u", index + 1, questions.length);
+    const { contest, fieldset, status } = drawQuestion(q, tag, caption);
     // The preview's heading ranks below the console's own heading.
     fieldset.querySelector("h1")?.setAttribute("aria-level", "2");
     screen.current?.replaceChildren(fieldset, status);
