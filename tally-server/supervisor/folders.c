@@ -158,7 +158,16 @@ void folders_remove_election(const struct dir *home, uint64_t id)
 {
 	const struct dir election = folders_of(home, FOLDERS_ELECTIONS, id);
 	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id);
+	struct stat info;
 
+	/* A draft's mailer or test may still run, and would put new files under the old path. */
+	if (lstat(election.path, &info) == 0 &&
+	    dir_make(home, NULL, FOLDERS_DISCARDED, FILE_PUBLIC) == ST_OK) {
+		const struct dir moved = folders_of(home, FOLDERS_DISCARDED, info.st_ino);
+
+		if (rename(election.path, moved.path) == 0)
+			folders_discard(home, &moved);
+	}
 	folders_discard(home, &election);
 	folders_remove(&hosted);
 }
