@@ -154,6 +154,7 @@ DOORS = [
                                   "tally-server/start/trustee_link.c", "tally-server/try/setup.c",
                                   "tests/fuzz/fuzz_sign_in.c", "tests/fuzz/fuzz_server.c",
                                   "tests/unit/server/test_supervisor_*.c",
+                                  "tests/unit/server/test_carried.c",
                                   "tally-server/console/", "common/http/envelope.[ch]",
                                   "common/define/jnode.c", "common/define/jnode.h",
                                   "common/define/card.c", "common/define/definition.c",
