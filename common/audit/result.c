@@ -72,7 +72,7 @@ static void add_up(struct result *r, struct result_contest *c)
 /* --- seats ----------------------------------------------------------------------------------- */
 
 /* Returns the number, or the total weight, of the voters eligible for this contest (protocol.md
- * 8.7, protocol-format5.md 6.2). with_removed: at least as many as when voting opened (6.3). */
+ * 8.7, protocol.md 7.25). with_removed: at least as many as when voting opened (6.3). */
 static uint64_t count_roll(const struct result_contest *c, bool by_weight, bool with_removed)
 {
 	const struct manifest *m = c->result->manifest;
@@ -116,7 +116,7 @@ static void allocate_by_votes(const struct result_contest *c, struct outcome *ou
 	                c->is_passed_over, def->options_len);
 }
 
-/* protocol-format5.md 7.2. */
+/* outcomes.md 1.5. */
 static struct result_quorum find_quorum(const struct result_contest *c, bool by_weight,
                                         bool with_removed)
 {
@@ -137,7 +137,7 @@ static void apply_quorums(struct outcome *out, struct result_quorum heads,
 		outcome_miss_quorum(out);
 }
 
-/* protocol-format5.md 6.3.  A quorum that was missed is also missed with a larger base. */
+/* outcomes.md 1.6.  A quorum that was missed is also missed with a larger base. */
 static bool is_changed_by_removals(const struct result_contest *c)
 {
 	struct outcome other = c->outcome;

@@ -101,7 +101,7 @@ struct result_contest {
 	bool has_outcome;            /* the definition has a rule, and the total is published */
 	struct outcome outcome;      /* what the count alone gives, before decisions */
 	struct result_quorum quorum, quorum_weight;
-	bool is_changed_by_removals; /* protocol-format5.md 6.3 */
+	bool is_changed_by_removals; /* outcomes.md 1.6 */
 	struct outcome settled;      /* the outcome after lots are applied, if result_has_rules */
 	struct result_option option[LIMIT_OPTIONS];
 	uint8_t lots;                /* how many lots took effect */

@@ -1,6 +1,6 @@
 /*
  * count.h: the registry of rules for ranked contests, and the trace that each of them returns
- * (docs/spec/ranked.md, protocol-format6.md).
+ * (docs/spec/ranked.md).
  *
  * Voting devices and the chain see only a rule's encoding, and outputs only its trace. A count
  * depends on nothing but its input, and uses integers only.

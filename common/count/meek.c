@@ -1,5 +1,5 @@
 /*
- * meek.c: the single transferable vote by Meek's method (docs/spec/protocol-format6.md §2).
+ * meek.c: the single transferable vote by Meek's method (docs/spec/ranked.md 2.10 to 2.13).
  *
  * Ballots that pass through the same sequence of elected options share a node of a tree, so a round
  * divides once for each node and not for each ballot. A pile's value is the index of its node.
@@ -72,7 +72,7 @@ static enum status move_piles(struct meek *m)
 	return ST_OK;
 }
 
-/* 2.2, and the quota of 2.3. */
+/* 2.11, and the quota of 2.12. */
 static void count_votes(struct meek *m)
 {
 	const struct count_input *in = m->t.in;
@@ -98,7 +98,7 @@ static void count_votes(struct meek *m)
 	now->quota = sum / (in->outcome->seats + 1) + 1;
 }
 
-/* Step 1 of 2.4. The sets that qualify are nested, so their union is the largest. */
+/* Step 1 of 2.13. The sets that qualify are nested, so their union is the largest. */
 static uint64_t find_losers(const struct transfer *t, uint64_t above)
 {
 	const uint64_t *votes = t->now.votes, unprotected = t->continuing & ~t->out->protected;
@@ -120,7 +120,7 @@ static uint64_t find_losers(const struct transfer *t, uint64_t above)
 	return losers;
 }
 
-/* Step 3 of 2.4. Returns whether a keep factor changed. */
+/* Step 3 of 2.13. Returns whether a keep factor changed. */
 static bool update(struct count_round *now, uint64_t above)
 {
 	bool has_changed = false;
@@ -135,7 +135,7 @@ static bool update(struct count_round *now, uint64_t above)
 	return has_changed;
 }
 
-/* 2.4. */
+/* 2.13. */
 static enum status begin_round(struct meek *m)
 {
 	struct transfer *t = &m->t;

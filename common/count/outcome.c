@@ -171,7 +171,7 @@ void outcome_find_vacant(struct outcome *out, const struct outcome_rule *rule, u
 	explain_vacant(out, rule, most, trace);
 	for (enum outcome_vacancy cause = 0; cause < VACANT_CAUSES; cause++)
 		out->vacant[cause] = rule->is_format7 ? out->explained[cause] :
-		                     take_seats(&left, most[cause]);   /* protocol-format6.md 5.2 */
+		                     take_seats(&left, most[cause]);   /* protocol.md D3 */
 }
 
 /* Fills the flags and totals from the reasons. */
@@ -350,7 +350,7 @@ void outcome_from_places(struct outcome *out, const struct outcome_rule *rule, c
 	summarise(out, rule, options);
 }
 
-/* protocol-format5.md 7.1.  The product is below 2^50. */
+/* outcomes.md 1.4.  The product is below 2^50. */
 uint64_t outcome_quorum(uint32_t number, struct quorum_share share, uint64_t base)
 {
 	const uint64_t product = base * share.numerator;
@@ -360,7 +360,7 @@ uint64_t outcome_quorum(uint32_t number, struct quorum_share share, uint64_t bas
 	return (share.is_more_than || product == 0 ? product : product - 1) / share.denominator + 1;
 }
 
-/* protocol-format5.md 7.3. */
+/* outcomes.md 1.5. */
 void outcome_miss_quorum(struct outcome *out)
 {
 	elect_nobody(out, OUTCOME_NO_QUORUM);

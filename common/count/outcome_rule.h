@@ -64,7 +64,7 @@ struct outcome_apportion {
 	const uint8_t *list_of;       /* each candidate's list; NULL if the options are the lists */
 };
 
-/* A quorum or majority as a fraction (protocol-format5.md 7.1); all zero if there is none. */
+/* A quorum or majority as a fraction (outcomes.md 1.4); all zero if there is none. */
 enum { QUORUM_DENOMINATOR_MAX = 10000 };
 struct quorum_share {
 	uint32_t numerator, denominator;

@@ -41,7 +41,7 @@ static bool has_preference(const struct count_rule *rule, const struct count_inp
 	return false;
 }
 
-/* protocol-format6.md 3.2, 4.4: re-open nominations bars only those who did not win the count. */
+/* protocol.md D1, D2: re-open nominations bars only those who did not win the count. */
 static void seat_by_order(struct count *c, const struct count_input *in)
 {
 	const struct outcome_rule *rule = in->outcome;

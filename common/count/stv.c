@@ -47,7 +47,7 @@ static void begin_stage(struct transfer *t)
 	move_ballots(t, count_source(&t->now));
 }
 
-/* 2.4, and protocol-format6.md 4.5. */
+/* 2.4, and protocol.md D2. */
 static void elect_before_format7(struct transfer *t)
 {
 	const struct outcome_rule *rule = t->in->outcome;

@@ -6,7 +6,7 @@
 
 #include "common/define/manifest.h"
 
-/* Does this format have the additions of docs/spec/protocol-format5.md? */
+/* Does this format have the additions of format 5 (formats-files.md 2.13)? */
 static inline bool format_number_includes_5(long long format)
 {
 	return format >= MANIFEST_FORMAT_5;

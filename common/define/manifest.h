@@ -204,7 +204,7 @@ struct manifest_remote {
 	struct manifest_text help;      /* whom voters can contact */
 };
 
-/* What voters are told, and no verifier can check (protocol-format5.md §3); zero where absent. */
+/* What voters are told, and no verifier can check (formats-files.md 2.16); zero where absent. */
 enum { MANIFEST_ANNOUNCE_MINUTES = 30 * 24 * 60 };
 struct manifest_claims {
 	const char *organisation;
@@ -339,13 +339,13 @@ static inline bool manifest_decrypts_lot(const struct manifest *m, const struct 
 	return m->format >= MANIFEST_FORMAT_4 && manifest_is_stv(c);
 }
 
-/* May one `card-change` hold several changes (protocol-format5.md 4.2)? */
+/* May one `card-change` hold several changes (protocol.md 7.24)? */
 static inline bool manifest_has_change_lists(const struct manifest *m)
 {
 	return m->format >= MANIFEST_FORMAT_5;
 }
 
-/* May tellers enter paper ballots (protocol-format5.md §5)? */
+/* May tellers enter paper ballots (protocol.md 7.25, 7.26)? */
 static inline bool manifest_has_paper(const struct manifest *m)
 {
 	return m->day.card_changes[CARD_PAPER - 1] > 0;

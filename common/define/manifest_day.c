@@ -15,7 +15,7 @@ enum { FINISH_MINUTES_MAX = 1440, ARCHIVE_DAYS_MAX = 36500, DECIMALS_MAX = 6, EA
 /* The supported consensus engines.  Format 1 always uses the first. */
 static const char *const ENGINES[] = { "kalpis", "cometbft", NULL };
 static const char *const CHANGE_KEYS[] = { "lost", "proxy_given", "proxy_withdrawn", NULL };
-/* The optional limits, in the order of enum card_reason (protocol-format5.md 4.1). */
+/* The optional limits, in the order of enum card_reason (protocol.md 7.24). */
 static const char *const MORE_CHANGE_KEYS[] = { "added", "paper", "removed", NULL };
 
 enum status load_choice(unsigned int *out, const struct jnode *parent, const char *key,

@@ -1,6 +1,6 @@
 /*
  * manifest_format5.c: recognises the additions of format 5, and loads the election-wide ones
- * (docs/spec/protocol-format5.md §1, §3, 5.1).
+ * (docs/spec/formats-files.md 2.13, 2.16; protocol.md 7.26).
  */
 #include "common/define/manifest_load.h"
 
@@ -50,7 +50,7 @@ static const char *find_contest_addition(const json_t *contest)
 	return has_word(contest, "order", "shuffled") ? "order" : NULL;
 }
 
-/* protocol-format5.md 1.1.  Long descriptions are refused where they are loaded. */
+/* formats-files.md 2.13.  Long descriptions are refused where they are loaded. */
 static enum status refuse_additions(const struct jnode *root, bool is_belenios)
 {
 	struct jnode changes = jnode_child(root, "card_changes");
@@ -70,7 +70,7 @@ static enum status refuse_additions(const struct jnode *root, bool is_belenios)
 	return ST_OK;
 }
 
-/* protocol-format5.md 1.2. */
+/* formats-files.md 2.13. */
 enum status load_format5_allowed(const struct manifest *m, const struct jnode *root)
 {
 	const bool is_belenios = belenios_group_name(m->suite) != NULL;
@@ -122,7 +122,7 @@ bool load_find_format5_key(char path[static REFUSAL_PATH_BYTES], const struct jn
 
 /* --- loading ---------------------------------------------------------------------------------- */
 
-/* protocol-format5.md 3.1. */
+/* formats-files.md 2.16. */
 static enum status load_name(struct manifest_box *box, const char **out, const struct jnode *root,
                              const char *key)
 {
@@ -138,7 +138,7 @@ static enum status load_name(struct manifest_box *box, const char **out, const s
 	return *out == NULL ? ST_NO_MEMORY : ST_OK;
 }
 
-/* protocol-format5.md 3.2, 3.3. */
+/* formats-files.md 2.16. */
 static enum status load_claims(struct manifest_box *box, const struct jnode *root)
 {
 	static const char *const readers[] = { "organisers", NULL };
@@ -162,7 +162,7 @@ static enum status load_claims(struct manifest_box *box, const struct jnode *roo
 	return ST_OK;
 }
 
-/* protocol-format5.md 5.1. */
+/* protocol.md 7.26. */
 static enum status load_paper(struct manifest *m, const struct jnode *root)
 {
 	struct jnode changes = jnode_child(root, "card_changes");

@@ -1,6 +1,6 @@
 /*
  * manifest_format6.c: recognises the additions of format 6, and loads a contest's seats and its
- * option to re-open nominations (docs/spec/protocol-format6.md §1, 4.1).
+ * option to re-open nominations (docs/spec/formats-files.md 2.13; outcomes.md 1.7).
  */
 #include "common/define/manifest_load.h"
 

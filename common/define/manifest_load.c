@@ -77,7 +77,7 @@ enum status load_text(struct manifest_box *box, struct manifest_text *out, const
 	return load_localised(box, out, at, false);
 }
 
-/* protocol-format5.md 2.2. */
+/* outcomes.md 9.1. */
 enum status load_description(struct manifest_box *box, struct manifest_text *out,
                              const struct jnode *at)
 {

@@ -51,7 +51,7 @@ static enum status load_base(struct manifest_contest *c, const struct jnode *at)
 	return ST_OK;
 }
 
-/* protocol-format5.md 7.1. */
+/* outcomes.md 1.4. */
 static enum status load_fraction(struct quorum_share *share, const struct jnode *at)
 {
 	struct jnode pair, numerator, denominator;

@@ -116,7 +116,7 @@ MUST_USE enum status roll_weights_check(const struct manifest *m, struct refusal
 bool roll_has_card(const struct roll *r, const struct roll_card *card);
 
 /* The base of turnout and majorities: the roll without its vacant and removed places
- * (protocol.md 7.21, protocol-format5.md 6.2). */
+ * (protocol.md 7.21, 7.25). */
 static inline uint32_t roll_voters(const struct roll *r)
 {
 	return r->count - r->vacant - r->removed;
@@ -129,7 +129,7 @@ static inline uint64_t roll_voters_weight(const struct roll *r)
 
 /* Is this place still vacant?  index < count. */
 bool roll_is_vacant(const struct roll *r, uint32_t index);
-/* Is it a paper place, or a removed place (protocol-format5.md 4.4)? */
+/* Is it a paper place, or a removed place (protocol.md 7.25)? */
 bool roll_is_paper(const struct roll *r, uint32_t index);
 bool roll_is_removed(const struct roll *r, uint32_t index);
 

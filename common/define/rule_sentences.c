@@ -105,7 +105,7 @@ static void offer_category(struct picker *p, const struct manifest_contest *c, u
 		      k->max, name.text);
 }
 
-/* ranked.md §8 and §9; protocol-format6.md §3 to §5. */
+/* ranked.md §8 and §9; protocol.md D1 to D3. */
 static void offer_seats(struct picker *p, const struct manifest_contest *c)
 {
 	const struct outcome_rule *rule = &c->outcome;

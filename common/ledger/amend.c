@@ -83,7 +83,7 @@ static enum status read_change(struct reader *r, struct amend_card *out)
 	return reader_u8(r, &out->reason);
 }
 
-/* protocol-format5.md 4.2. */
+/* protocol.md 7.24. */
 enum status amend_card_decode(struct amend_card *out, const struct tx *tx)
 {
 	struct reader r = tx_payload(tx);

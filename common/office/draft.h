@@ -58,7 +58,7 @@ struct draft_place {
 enum { DRAFT_PLACE_BYTES = 9 + 2 * ROLL_CARD_BYTES };   /* per change; tx needs one byte more */
 
 /*
- * Drafts 1 to AMEND_CHANGES_MAX changes as one transaction (protocol-format5.md 4.2), and sorts
+ * Drafts 1 to AMEND_CHANGES_MAX changes as one transaction (protocol.md 7.24), and sorts
  * `changes` by place.  The chain accepts all of them or none.  ST_VOTED: one of the places has a
  * ballot or was checked in.  ST_ROLL: one was removed.  ST_QUOTA: they exceed the limit.
  */

@@ -113,7 +113,7 @@ static enum status check_roll_change(const struct amendment *l)
 	return roll_chunk_check(l->p->manifest, NULL, msg.added, msg.added_len);
 }
 
-/* protocol.md 7.6, protocol-format5.md 4.1. */
+/* protocol.md 7.6, 7.24. */
 static enum status check_card_change(const struct amendment *l)
 {
 	const struct manifest *m = l->p->manifest;
@@ -153,7 +153,7 @@ static enum status check_extend(const struct amendment *l)
 	if (st != ST_OK)
 		return st;
 	if ((msg.members_close != 0) != manifest_has_paper(l->p->manifest))
-		return ST_FORMAT;   /* protocol-format5.md 5.3 */
+		return ST_FORMAT;   /* protocol.md 7.27 */
 	if (!mem_is_equal(msg.anchor, l->p->anchor, sizeof(l->p->anchor)))
 		return ST_HASH;
 	return cosigned(l, &msg.by);
@@ -195,7 +195,7 @@ static enum status check_notice(const struct amendment *l)
 	                      msg.option == AMEND_WHOLE) ||
 	                     (msg.kind == NOTICE_CALLED_OFF && msg.option != AMEND_WHOLE)))
 		return ST_RANGE;
-	if (!is_decision && msg.kind == NOTICE_WITHDRAWAL &&   /* protocol-format6.md 4.2 */
+	if (!is_decision && msg.kind == NOTICE_WITHDRAWAL &&   /* protocol.md 7.16 */
 	    outcome_is_reopen(&m->contests[msg.contest].outcome, msg.option))
 		return ST_RANGE;
 	if ((st = official_signed(l, msg.body, msg.body_len, &msg.officer, m->officer,

@@ -284,7 +284,7 @@ static void take_run(struct election *e, enum tx_type type, const uint8_t id[sta
 		state_run(e->now.run.cards, id);
 		break;
 	case TX_EXTEND:
-		if (manifest_has_paper(e->m))   /* protocol-format5.md 5.3 */
+		if (manifest_has_paper(e->m))   /* protocol.md 7.27 */
 			state_run(e->now.run.cards, id);
 		break;
 	case TX_DEVICE:
@@ -519,7 +519,7 @@ static uint16_t first_option(const struct manifest *m, const uint8_t *open_block
 	return (uint16_t)(n % named);
 }
 
-/* protocol-format5.md 8.1. */
+/* formats-files.md 2.12. */
 void option_order(uint16_t out[static LIMIT_OPTIONS], const struct manifest *m,
                   const uint8_t *open_block, const uint8_t *key, uint16_t contest, uint16_t named)
 {

@@ -116,7 +116,7 @@ void election_day(const struct election *e, struct election_day *out)
 		.struck = e->now.struck, .added = e->now.added,
 		.notices = e->now.notices, .decisions = e->now.decisions,
 		.called_off = e->now.called_off,
-		/* protocol-format5.md 5.4 */
+		/* protocol.md 10.3 */
 		.members_close = e->now.members_close, .papers_entered = e->now.papers_entered,
 		.papers_received = e->now.roll == NULL ? 0 : e->now.roll->papers,
 	};

@@ -98,7 +98,7 @@ enum status rule_roll_change(struct election *e, const struct tx *tx)
 	return ST_OK;
 }
 
-/* protocol.md 7.6, protocol-format5.md 4.4. */
+/* protocol.md 7.6, 7.25. */
 static enum status change_card(struct election *e, struct amend_card msg)
 {
 	struct roll_entry entry;
@@ -131,7 +131,7 @@ static enum status change_card(struct election *e, struct amend_card msg)
 	return ST_OK;
 }
 
-/* protocol-format5.md 4.3. */
+/* protocol.md 7.24. */
 enum status rule_card_change(struct election *e, const struct tx *tx)
 {
 	struct amend_card msg;
@@ -144,7 +144,7 @@ enum status rule_card_change(struct election *e, const struct tx *tx)
 
 /* --- closing time and late ballots ----------------------------------------------------------- */
 
-/* protocol.md 7.13, protocol-format5.md 5.3. */
+/* protocol.md 7.13, 7.27. */
 enum status rule_extend(struct election *e, const struct tx *tx)
 {
 	struct amend_extend msg;
@@ -185,7 +185,7 @@ enum status rule_late(const struct election *e, const uint8_t tracker[static 32]
 	return index_find(&e->listed, tracker) != NULL ? ST_OK : ST_PHASE;
 }
 
-/* protocol-format5.md 5.2. */
+/* protocol.md 7.26. */
 bool election_is_closed_to_members(const struct election *e, uint64_t minutes)
 {
 	return manifest_has_paper(e->m) && e->now.members_close < e->now.closes &&
@@ -196,7 +196,7 @@ bool election_is_closed_to_members(const struct election *e, uint64_t minutes)
 void rule_room(struct election *e)
 {
 	if (election_is_closed_to_members(e, e->now.time))
-		return;   /* protocol-format5.md 5.5 */
+		return;   /* formats-evidence.md 2.5 */
 	if (e->now.alone || (e->now.phase != PHASE_OPEN && e->now.phase != PHASE_CLOSED))
 		return;
 	e->now.listed_time = e->now.time;

@@ -485,7 +485,7 @@ enum status rule_ballot(struct election *e, const struct ballot *b, const struct
 	struct ciphertext *own = NULL;
 	enum status st;
 
-	if (voter == ROLL_NONE || roll_is_removed(e->now.roll, voter))   /* protocol-format5.md 6.1 */
+	if (voter == ROLL_NONE || roll_is_removed(e->now.roll, voter))   /* protocol.md 7.25 */
 		return ST_ROLL;
 	if (election_is_closed_to_members(e, e->now.time) && !roll_is_paper(e->now.roll, voter))
 		return ST_PHASE;

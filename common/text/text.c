@@ -88,7 +88,7 @@ enum text_flaw text_flaw(const char *text, size_t len, size_t *at)
 	return find_flaw(text, len, at, false);
 }
 
-/* protocol-format5.md 2.1. */
+/* formats-files.md 1.7. */
 enum text_flaw text_long_flaw(const char *text, size_t len, size_t *at)
 {
 	return find_flaw(text, len, at, true);

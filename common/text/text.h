@@ -28,7 +28,7 @@ enum text_flaw {
 /* The first flaw of len bytes.  *at, if not NULL, is the offset of the flawed character (0 for
  * TEXT_NOT_NFC).  The empty text is fine. */
 enum text_flaw text_flaw(const char *text, size_t len, size_t *at);
-/* The same for a long text, in which line feeds are allowed (protocol-format5.md 2.1). */
+/* The same for a long text, in which line feeds are allowed (formats-files.md 1.7). */
 enum text_flaw text_long_flaw(const char *text, size_t len, size_t *at);
 /* A phrase for a message: "holds a control character".  Static. */
 const char *text_flaw_phrase(enum text_flaw flaw);

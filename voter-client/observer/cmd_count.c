@@ -138,7 +138,7 @@ static void note_unmarked_option(struct ballot_file *f)
 	}
 }
 
-/* protocol-format6.md 4.1, ranked.md 4.3 */
+/* outcomes.md 1.7, ranked.md 4.3 */
 static enum status choose_limits(struct recount *r, struct fault *fault)
 {
 	const struct ballot_file *f = &r->file;

@@ -1,5 +1,5 @@
 /*
- * api_format5.h: the parts of a draft that need format 5 (docs/spec/protocol-format5.md).
+ * api_format5.h: the parts of a draft that need format 5 (docs/spec/formats-files.md 2.13).
  *
  * Invariant: a draft that neither asks for format 5 nor uses one of its additions keeps its format.
  */

@@ -18,7 +18,7 @@ void api_text_locate_flaw(json_t *problem, const json_t *draft);
 
 /* One line, with white space collapsed and trimmed. */
 const char *api_text_line(struct plan *p, const json_t *object, const char *key);
-/* A long text (protocol-format5.md §2). If it has several lines, it keeps their indentation. */
+/* A long text (formats-files.md 1.7). If it has several lines, it keeps their indentation. */
 const char *api_text_long(struct plan *p, const json_t *object, const char *key);
 
 #endif

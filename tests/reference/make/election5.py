@@ -1,4 +1,4 @@
-"""Builds an election of format 5, playing every party (protocol-format5.md)."""
+"""Builds an election of format 5, playing every party."""
 from verify.hashing import h, u8, u32
 from verify.rules import CARD_CHANGE, EXTEND
 
@@ -29,7 +29,7 @@ class Election5(Election4):
                              (1, 2))
 
     def shuffled(self, name, contest):
-        """protocol-format5.md 8.1; only while the polls are open."""
+        """formats-files.md 2.12; only while the polls are open."""
         block, key = self.state.anchor.id, self.voters[name][0].public
         order = sorted(range(len(self.value["contests"][contest]["options"])),
                        key=lambda option: h("shuffle", block, key, u32(contest), u32(option)))

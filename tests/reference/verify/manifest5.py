@@ -1,4 +1,4 @@
-"""The keys that format 5 adds to the manifest (protocol-format5.md)."""
+"""The keys that format 5 adds to the manifest (formats-files.md 2.13)."""
 from typing import Any
 
 from . import limits, quorum
@@ -17,7 +17,7 @@ class Manifest5(Manifest4):
     OPTIONAL_REASONS = (*Manifest4.OPTIONAL_REASONS, "paper", "removed")
 
     def _check_description(self, value: Any) -> dict[str, Any]:
-        """§2.  Returns a copy of the object without its description."""
+        """formats-files.md 1.7.  Returns a copy of the object without its description."""
         require(isinstance(value, dict), "an object is expected")
         rest = dict(value)
         if "description" in rest:
@@ -28,7 +28,7 @@ class Manifest5(Manifest4):
         return rest
 
     def _contest(self, value: Any) -> Any:
-        """Reads the additions (2.2, 7.1, 7.4, 8.1); the rest must be a contest of format 4."""
+        """Reads the additions; the rest must be a contest of format 4."""
         rest = self._check_description(value)
         if isinstance(rest.get("options"), list):
             rest["options"] = [self._check_description(option) for option in rest["options"]]
@@ -57,7 +57,7 @@ class Manifest5(Manifest4):
         require(("members_close" in value) == (paper > 0),
                 "members_close must be present if and only if paper ballots are allowed")
         self.members_close = 0
-        if paper:                              # 5.1
+        if paper:                              # protocol.md 7.26
             require(self.closes, "paper ballots need a closing time")
             require(not self.revote and not self.weights_accepted,
                     "paper ballots allow neither revotes nor weights")
@@ -65,7 +65,7 @@ class Manifest5(Manifest4):
                                         "members_close")
 
     def _check_claims(self, value: Any) -> None:
-        """§3: checks the organisation, the operator, `voted_list` and `announce_by`."""
+        """formats-files.md 2.16: checks the claims that voters are shown."""
         for key in ("organisation", "operator"):
             if key in value:
                 text(value[key])

@@ -1,4 +1,4 @@
-"""The keys that format 6 adds to contests (protocol-format6.md §1, 4.1)."""
+"""The keys that format 6 adds to contests (formats-files.md 2.13; outcomes.md 1.7)."""
 from typing import Any
 
 from . import limits
@@ -23,7 +23,7 @@ class Ranked6(Ranked4):
 
 
 def read_reopen(c: Any, value: Any) -> int:
-    """4.1: the index of the option that re-opens nominations."""
+    """outcomes.md 1.7: the index of the option that re-opens nominations."""
     named = [ident for ident, _ in c.options[:c.sure]]
     index = named.index(one_of(value["reopen"], named, "reopen"))
     require(len(c.options) > 1, "a contest has no candidate")

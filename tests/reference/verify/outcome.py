@@ -19,7 +19,7 @@ SHARES = {"two-thirds": Fraction(2, 3), "three-quarters": Fraction(3, 4)}
 
 
 def needed(word: Any, base: int) -> int:
-    """The number of votes needed to win (protocol.md 8.7, protocol-format5.md 7.4)."""
+    """The number of votes needed to win (protocol.md 8.7, outcomes.md 1.4)."""
     if not isinstance(word, str):
         return quorum.required(word, base)
     if word == "most":
@@ -74,7 +74,7 @@ def allocate(case: Case, sizes: Sequence[int],
 def seat_options(case: Case, votes: Sequence[int], enough: int,
                  winners: Sequence[int] = ()) -> list[str]:
     """§3, §4 and §6: the reason of each option.  Without new keys this is protocol.md 8.8."""
-    bar = votes[case["reopen"]] if "reopen" in case else -1    # protocol-format6.md 4.3, 4.4
+    bar = votes[case["reopen"]] if "reopen" in case else -1    # outcomes.md 1.8; protocol.md D2
     barred = ["withdrawn" if case["withdrawn"][i] else "reopen" if i == case.get("reopen") else
               "too-few-votes" if n < enough else
               "below-reopen" if n <= bar and i not in winners else "" for i, n in enumerate(votes)]
@@ -175,7 +175,7 @@ def from_votes(case: Case) -> Case:
 
 
 def without_quorum(case: Case, options: int, answer: Case | None) -> Case:
-    """protocol-format5.md 7.3: replaces the answer, if any, when the quorum is missed."""
+    """outcomes.md 1.5: replaces the answer, if any, when the quorum is missed."""
     answer = answer or {"least": [], "most": [], "lists": []}
     return {**answer, **_answer(case, "no-quorum", ["undecided"] * options, answer["lists"])}
 
@@ -188,7 +188,7 @@ def from_places(case: Case, places: Sequence[int], winners: Sequence[int] = ()) 
 
 
 def without_ballots(case: Case, withdrawn: Sequence[bool]) -> Case:
-    """protocol-format6.md 4.3: the outcome of a ranked contest in which nobody was ranked."""
+    """outcomes.md 1.8: the outcome of a ranked contest in which nobody was ranked."""
     reasons = ["withdrawn" if gone else "reopen" if i == case.get("reopen") else "outvoted"
                for i, gone in enumerate(withdrawn)]
     return {**_answer(case, "decided", reasons, []), "least": [], "most": []}
@@ -207,7 +207,7 @@ def _from_last_count(case: Case, count: Any) -> Case:
 
 
 def from_rounds(case: Case, count: Any) -> Case:
-    """protocol-format6.md 3.2: the outcome of a count in rounds."""
+    """protocol.md D1: the outcome of a count in rounds."""
     order, options = count.order(), range(len(count.votes))
     if not order:
         return without_ballots(case, [o not in count.standing for o in options])
@@ -218,7 +218,7 @@ def from_rounds(case: Case, count: Any) -> Case:
 
 
 def vacancies(case: Case, answer: Case) -> dict[str, int]:
-    """11.2, or protocol-format6.md 5.2: the vacant seats, by cause."""
+    """11.2, or protocol.md D3: the vacant seats, by cause."""
     if answer["kind"] != "decided" or answer["level"] or case.keys() & {"budget", "apportion"}:
         return {}
     reasons, left = answer["reasons"], case["seats"] - len(answer["elected"])

@@ -1,4 +1,4 @@
-"""A contest's quorums, by number of ballots and by weight (protocol-format5.md §7)."""
+"""A contest's quorums, by number of ballots and by weight (outcomes.md 1.4, 1.5)."""
 from typing import Any
 
 from . import limits
@@ -10,7 +10,7 @@ DENOMINATOR_MAX = 10_000
 
 
 def read(key: str, value: Any) -> Any:
-    """7.1: an integer, or (is_strict, n, d)."""
+    """1.4: an integer, or (is_strict, n, d)."""
     if not isinstance(value, dict):
         return number(value, 1, MAXIMUM[key], key)
     members(value, (), ("at_least", "more_than"))
@@ -22,7 +22,7 @@ def read(key: str, value: Any) -> Any:
 
 
 def required(rule: Any, base: int) -> int:
-    """7.1: the least count that meets a quorum, which is a number or a share of `base`."""
+    """1.4: the least count that meets a quorum, which is a number or a share of `base`."""
     if isinstance(rule, int):
         return rule
     is_strict, n, d = rule
@@ -30,13 +30,13 @@ def required(rule: Any, base: int) -> int:
 
 
 def base(state: Any, contest: int, is_weighted: bool, with_removed: bool) -> int:
-    """6.2; with_removed: 6.3."""
+    """protocol.md 7.25; with_removed: outcomes.md 1.6."""
     return max(sum(v.weight if is_weighted else 1 for v in state.electorate(contest, at_opening))
                for at_opening in {False, with_removed})
 
 
 def figures(state: Any, contest: int, with_removed: bool = False) -> dict[str, list[int]]:
-    """7.2: [needed, reached] for each quorum that the contest has."""
+    """1.5: [needed, reached] for each quorum that the contest has."""
     voters, out = state.electorate(contest), {}
     for key, rule in state.m.contests[contest].quorums.items():
         weights = {v.index: v.weight if key == "quorum_weight" else 1 for v in voters}

@@ -44,7 +44,7 @@ def bits(trustees):
 class State:
     """Each format says PHASES, by kind; PHASE_CHANGES; ALONE, in their block; CEREMONY; REPORTS."""
 
-    removed = frozenset()                      # places (protocol-format5.md §6)
+    removed = frozenset()                      # places (protocol.md 7.25)
 
     def __init__(self, manifest, genesis):
         self.m = manifest

@@ -357,7 +357,7 @@ class State3(State):
         n = self._announce(r, self.notices, self.NOTICES, False)
         self._by_officer_and_trustees(r, NOTICE)
         require(n.kind != WITHDRAWAL or n.option != ALL, "a withdrawal names no option")
-        require(n.kind != WITHDRAWAL or self.m.format < 6 or     # protocol-format6.md 4.2
+        require(n.kind != WITHDRAWAL or self.m.format < 6 or     # protocol.md 7.16
                 n.option != self.m.contests[n.contest].rules.get("reopen"),
                 "the option that re-opens nominations is withdrawn")
         require(n.kind != CALLED_OFF or n.option == ALL, "an option is called off")
@@ -390,7 +390,7 @@ class State3(State):
     # --- statistics that accompany the verdict --------------------------------------------------
 
     def electorate(self, contest, at_opening=False):
-        """The voters of a contest (7.21; protocol-format5.md 6.2)."""
+        """The voters of a contest (7.21; protocol.md 7.25)."""
         return [v for key, v in self.voters.items()
                 if key not in self.m.vacant_keys and contest in self.m.styles[v.style].contests
                 and v.index not in (self.vacant_at_open if at_opening else self.removed)]

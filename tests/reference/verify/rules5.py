@@ -1,4 +1,4 @@
-"""The rules of the chain that format 5 changes (protocol-format5.md §4 to §6, §8)."""
+"""The rules of the chain that format 5 changes (protocol.md 7.24 to 7.27)."""
 from .errors import require
 from .hashing import h, u32
 from .rules import CARD_CHANGE, EXTEND
@@ -18,7 +18,7 @@ class State5(State4):
     # ------------------------------------------------------------ card changes
 
     def _read_changes(self, r):
-        """4.2: reads card changes, which share one reason and ascend by roll index."""
+        """7.24: reads card changes, which share one reason and ascend by roll index."""
         changes = super()._read_changes(r)
         while len(r.data) - r.at > BOTH_BYTES:
             require(len(changes) < CHANGES_MAX, "a transaction has too many card changes")
@@ -29,7 +29,7 @@ class State5(State4):
         return changes
 
     def _change_card(self, place, old, new, reason):
-        """4.4: a card change may also check in a paper ballot or remove a member."""
+        """7.25: a card change may also check in a paper ballot or remove a member."""
         require(place not in self.removed, "a removed place is changed")
         require(place not in self.paper or reason == REMOVED, "a paper place can only be removed")
         super()._change_card(place, old, new, reason)
@@ -40,7 +40,7 @@ class State5(State4):
             self.removed.add(place)
 
     def sound_ballot(self, b):
-        """6.1.  Such a ballot cannot prove a broken promise either."""
+        """7.25.  Such a ballot cannot prove a broken promise either."""
         voter, pairs = super().sound_ballot(b)
         require(voter.index not in self.removed, "a removed member has a ballot")
         return voter, pairs
@@ -48,22 +48,22 @@ class State5(State4):
     # ------------------------------------------------------------ the members' deadline
 
     def is_closed_to_members(self):
-        """5.2: has an earlier deadline for members passed, including the time to finish?"""
+        """7.26: has an earlier deadline for members passed, including the time to finish?"""
         return 0 < self.members_close < self.closes and \
             self.block.time >= self.members_close + self.m.finish_minutes
 
     def _takes_its_place(self, voter, b):
-        """5.2: after the members' deadline, only paper ballots are accepted."""
+        """7.26: after the members' deadline, only paper ballots are accepted."""
         require(voter.index in self.paper or not self.is_closed_to_members(),
                 "a member's ballot comes after the members' deadline")
         super()._takes_its_place(voter, b)
 
     def has_room(self):
-        """5.5: also false after the members' deadline."""
+        """formats-evidence.md 2.5: also false after the members' deadline."""
         return super().has_room() and not self.is_closed_to_members()
 
     def _extend(self, r):
-        """5.3: moves the closing time, the members' deadline or both later."""
+        """7.27: moves the closing time, the members' deadline or both later."""
         if not self.members_close:
             super()._extend(r)
             return
@@ -79,11 +79,11 @@ class State5(State4):
 
     def apply(self, tx):
         super().apply(tx)
-        if tx.kind == EXTEND and self.members_close:   # 5.3
+        if tx.kind == EXTEND and self.members_close:   # 7.27
             self.running[CARD_CHANGE] = h("run", self.running[CARD_CHANGE], tx.id)
 
     def papers(self):
-        """5.4: how many paper ballots were checked in, and how many of them were entered."""
+        """10.3: how many paper ballots were checked in, and how many of them were entered."""
         return {"received": len(self.paper), "entered": len(self.paper & self.live.keys())}
 
     # ------------------------------------------------------------ shuffled order
@@ -93,6 +93,6 @@ class State5(State4):
         self.open_block = self.block
 
     def shuffled(self, credential, contest):
-        """8.1: the options in the order in which this voter sees them."""
+        """formats-files.md 2.12: the options in the order in which this voter sees them."""
         return sorted(range(self.named(contest)), key=lambda option: h(
             "shuffle", self.open_block.id, credential, u32(contest), u32(option)))

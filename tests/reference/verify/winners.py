@@ -111,7 +111,7 @@ def outcomes(audit: Any, with_removed: bool = False) -> dict[str, Json]:
 
 
 def changed_by_removals(audit: Any) -> list[str]:
-    """protocol-format5.md 6.3: contest ids.  Removals affect STV only through the quorum."""
+    """outcomes.md 1.6: contest ids.  Removals affect STV only through the quorum."""
     if not audit.state.removed:
         return []
     actual, other = ({ident: (x["kind"], x["elected"], x["level"])

@@ -132,7 +132,7 @@ void words_code(const struct session *s, struct screen *out)
 
 /* --- is this your ballot? -------------------------------------------------------------------- */
 
-/* The election's description and signed claims (protocol-format5.md 2.2 and 3). */
+/* The election's description and signed claims (outcomes.md 9.1; formats-files.md 2.16). */
 static void words_introduction(const struct session *s, struct screen *out)
 {
 	const struct manifest *m = s->c.manifest;

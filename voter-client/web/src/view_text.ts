@@ -1,4 +1,4 @@
-/** Shows a long text with all its characters and line breaks: protocol-format5.md §2. */
+/** Shows a long text with all its characters and line breaks: formats-files.md 1.7. */
 import { redline } from "verifier/redline.ts";
 import { el } from "./dom.ts";
 import type { Child } from "./dom.ts";

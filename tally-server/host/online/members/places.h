@@ -19,7 +19,7 @@ MUST_USE enum status places_change(struct online *o, struct draft_place *changes
 
 /* Notes that a member was removed whose code had reached nobody. */
 MUST_USE enum status places_note_removal(const struct election_dir *dir, struct fault *fault);
-/* Takes those members off the roll, if the manifest allows it (protocol-format5.md 4). */
+/* Takes those members off the roll, if the manifest allows it (protocol.md 7.24, 7.25). */
 online_step step_removals;
 
 #endif

@@ -33,7 +33,7 @@ def _in_format_5(change):
     return both
 
 
-# protocol-format5.md 1.1, 1.2.  Under "blocks" the manifest is valid, but is another election's.
+# formats-files.md 2.13.  Under "blocks" the manifest is valid, but is another election's.
 RULE = {"needed": "most", "seats": 1, "tie": "again"}   # a minimal outcome rule
 ADDITIONS = {   # manifest changes that need format 5
     "a_description_of_the_election": _described("Hello"),
@@ -59,7 +59,7 @@ mutants("outage", "manifest", {
     "a_fraction_as_quorum_without_a_rule": _in_format_5(_quorum(at_least=[1, 2])),
 })
 
-# protocol-format5.md 2.1, 2.2, 3.1 to 3.3, 4.1, 5.1, 7.1, 8.1
+# formats-files.md 1.7, 2.16, 2.12; outcomes.md 9.1, 1.4; protocol.md 7.24, 7.26
 mutants("postal", "manifest", {
     "a_long_text_of_32001_bytes": _described("é\n" * 10_667),
     "an_empty_long_text": _described(""),
@@ -138,7 +138,7 @@ def _one_key_twice(e):
     return e.joined(e.change("ann", PAPER), e.change("bob", PAPER, new=e.voters["ann"][0].public))
 
 
-# protocol-format5.md 4.1 to 4.4
+# protocol.md 7.24, 7.25
 mutants("postal", "roll", {
     "reason_7": _first(lambda e: e.changes(7, "ann")),
     "no_change_at_all": _first(lambda e: e.joined()),
@@ -169,7 +169,7 @@ mutants("online", "roll", {
         e, *(Election5.change(e, "ann", 4, old=key) for key in sorted(e.m.vacant_keys)))),
 })
 
-# protocol-format5.md 5.3
+# protocol.md 7.27
 mutants("postal", "phases", {
     "an_extension_without_the_deadline": _then(lambda e: e.extend(CLOSES + 1, (1, 2))),
     "an_extension_of_neither_time": _then(lambda e: e.extend_both(CLOSES, DEADLINE)),
@@ -192,7 +192,7 @@ def _listed_ballot(c):
         later.time += FINISH
 
 
-# protocol-format5.md 5.2, 6.1
+# protocol.md 7.26, 7.25
 mutants("postal", "ballots", {
     "a_listed_ballot_after_the_members_deadline": _listed_ballot,
     "an_online_vote_after_the_check_in":
@@ -223,6 +223,6 @@ def _promised(minute):   # evidence that node 1, party (2, 1), broke an inclusio
     return lambda e: ((2, 1), e.breach(1, minute, e.vote("ida", VOTE)[0]))
 
 
-# protocol-format5.md 5.5
+# formats-evidence.md 2.5
 _with_evidence("breach", "postal", a_promise_in_time_for_members=_promised(DEADLINE + FINISH - 11))
 _with_evidence(None, "postal", a_promise_too_late_for_members=_promised(DEADLINE + FINISH - 10))

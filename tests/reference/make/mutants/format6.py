@@ -26,7 +26,7 @@ def _only(contest, number=6, **changes):
                      styles=[{"id": "all", "unit": "all", "contests": ["board"]}])
 
 
-# protocol-format6.md 1.1, 1.2
+# formats-files.md 2.13
 ADDITIONS = {
     "a_cap_under_stv": {**STV, "categories": [CAP]},
     "reopening_by_rank": {**BORDA, "reopen": "grace"},
@@ -38,7 +38,7 @@ mutants("foundation", "manifest", {f"{k}_in_format_5": _only(v, 5) for k, v in A
 mutants("foundation", "blocks", {f"{k}_in_format_6": _only(v) for k, v in ADDITIONS.items()})
 mutants("foundation", "manifest", {"meek_in_format_5": _only(MEEK, 5)}, verdict="cannot tell")
 
-# protocol-format6.md 1.1, 1.3, 4.1, 5.1
+# formats-files.md 2.13, 2.11; ranked.md 2.1; outcomes.md 1.7
 mutants("foundation", "manifest", {
     "41_ranked_seats": _only(STV, seats=41),
     "129_seats": _only(VOTES, seats=129),
@@ -65,7 +65,7 @@ mutants("foundation", "blocks", {
     "reopening_beside_a_placeholder": _only(VOTES, reopen="alan", options=SPARE[1:]),
 })
 
-# protocol-format6.md 4.2
+# protocol.md 7.16
 mutants("foundation", "phases", {
     "a_withdrawal_of_reopen_nominations": lambda c: c.put(
         NOTICE, 0, c.e.opened.notice(WITHDRAWAL, 3, 2, ["It is withdrawn."], (1, 2))),

@@ -1,4 +1,4 @@
-"""Meek STV (protocol-format6.md §2)."""
+"""Meek STV (ranked.md 2.10 to 2.13)."""
 from collections import Counter
 
 from .rounds import Rounds
@@ -31,7 +31,7 @@ class Count(Rounds):
         return self.is_stable or self.updates == UPDATES_MAX
 
     def paths(self, papers):
-        """2.2: {(elected options..., option): the ballots that reach it through them}."""
+        """2.11: {(elected options..., option): the ballots that reach it through them}."""
         found = Counter()
         for order, n in papers.items():
             path = ()
@@ -52,14 +52,14 @@ class Count(Rounds):
         self.quota = sum(self.votes) // (self.seats + 1) + 1
 
     def winners(self):
-        """2.3."""
+        """2.12."""
         if len(self.continuing) <= self.open_seats():
             return sorted(self.continuing)
         reached = [o for o in sorted(self.continuing) if self.votes[o] >= self.quota]
         return reached if len(reached) <= self.open_seats() else []
 
     def begin_round(self):
-        """2.4.  Returns the last arguments of record()."""
+        """2.13.  Returns the last arguments of record()."""
         votes, over = self.votes, self.above_quota()
         s = sum(votes[o] - self.quota for o in over)
         lowest = sorted(self.unprotected(), key=lambda o: votes[o])

@@ -102,7 +102,7 @@ class Rounds:
         return now, not (self.limits and option == self.reopen), before, self.drawn(0, option)
 
     def order(self):
-        """ranked.md 7.4 and 9.4; protocol-format6.md 3.1."""
+        """ranked.md 7.4 and 9.4; protocol.md D1."""
         def key(o):
             won, out = (next((n for n, s in enumerate(self.stages, 1) if o in s[event]), None)
                         for event in ("elected", "eliminated"))

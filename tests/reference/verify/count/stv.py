@@ -1,4 +1,4 @@
-"""Scottish STV (ranked.md §2), with re-open nominations (§8; protocol-format6.md 4.5)."""
+"""Scottish STV (ranked.md §2), with re-open nominations (§8; protocol.md D2)."""
 from .rounds import Rounds
 
 ENCODING, FORMAT = "rankings", 3

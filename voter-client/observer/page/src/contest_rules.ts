@@ -77,7 +77,7 @@ export const NO_RULES: ContestRules = {
 export function readDetails(f: Fields, languages: readonly string[], format: number): Details {
   const link = f.has("link") ? f.text("link") : null;
   demand(link === null || (link.length <= 256 && LINK.test(link)), `${f.where}.link is no link`);
-  // protocol-format5.md 2.2
+  // outcomes.md 9.1
   const description = f.has("description") ? f.names("description", languages, format >= 5) : null;
   return { description, link };
 }

@@ -127,7 +127,7 @@ interface Change {
 
 const TWO_SIGNATURES_BYTES = 130;
 
-/** Parses up to `most` card changes, which share one reason (protocol-format5.md 4.2). */
+/** Parses up to `most` card changes, which share one reason (protocol.md 7.24). */
 function readChanges(r: Reader, most: number): Change[] {
   const changes: Change[] = [];
   do {
@@ -154,7 +154,7 @@ function applyChange(s: State, { place, oldKey, newKey, reason }: Change, at: Pl
   demand(at.maths.isPublic(newKey), "the new card's key is invalid");
   const votes = s.votes as Votes;
   votes.change(s.roll, place, oldKey, newKey);
-  // protocol-format5.md 4.4
+  // protocol.md 7.25
   demand(
     !s.removed.has(place) && (!s.papers.has(place) || reason === REMOVED),
     "a card was replaced after the member was removed, or had voted on paper",
@@ -166,7 +166,7 @@ function applyChange(s: State, { place, oldKey, newKey, reason }: Change, at: Pl
   changesOf(s, votes.entry(place).style).changed.push(place);
 }
 
-/** Applies card changes signed by the registrar and the officer (protocol-format5.md 4.3). */
+/** Applies card changes signed by the registrar and the officer (protocol.md 7.24). */
 export function cardChange(s: State, tx: Tx, r: Reader, at: Place): void {
   const changes = readChanges(r, s.m.format >= 5 ? limits.CHANGES : 1);
   both(s, tx, r, s.signers.y);

@@ -1,12 +1,12 @@
-/** What format 5 adds to the manifest (protocol-format5.md 1.1). In earlier formats these keys are
- * not read, so Fields.end() rejects them (protocol-format5.md 1.2). */
+/** What format 5 adds to the manifest (formats-files.md 2.13). In earlier formats these keys are
+ * not read, so Fields.end() rejects them (formats-files.md 2.13). */
 import { compare, u32 } from "./bytes.ts";
 import { demand } from "./fault.ts";
 import * as limits from "./limits.ts";
 import type { Maths } from "./maths.ts";
 import type { Fields } from "./members.ts";
 
-/** The zero-based reason codes of the new card changes (protocol-format5.md 4.1). */
+/** The zero-based reason codes of the new card changes (protocol.md 7.24). */
 export const PAPER = 4;
 export const REMOVED = 5;
 
@@ -23,7 +23,7 @@ export interface Claims {
   readonly announceBy: number;
 }
 
-/** protocol-format5.md 3.1 to 3.3. */
+/** formats-files.md 2.16. */
 export function readClaims(f: Fields, format: number, closes: number): Claims {
   const has = (key: string): boolean => format >= 5 && f.has(key);
   const latest = Math.min(closes + ANNOUNCE_MINUTES, U32_MAX);
@@ -37,7 +37,7 @@ export function readClaims(f: Fields, format: number, closes: number): Claims {
   };
 }
 
-/** The members' deadline of an election with paper ballots (protocol-format5.md 5.1). */
+/** The members' deadline of an election with paper ballots (protocol.md 7.26). */
 export function readMembersClose(f: Fields, opens: number, closes: number): number {
   f.word("revote", "never");
   f.word("weights_reveal", "refused");
@@ -64,7 +64,7 @@ function readFraction(share: Fields): Fraction {
   return { numerator, denominator, isMoreThan };
 }
 
-/** Parses a required majority (protocol-format5.md 7.4). */
+/** Parses a required majority (outcomes.md 1.4). */
 export const readNeeded = (f: Fields, format: number) =>
   format >= 5 && f.get("needed") instanceof Map
     ? readFraction(f.inner("needed"))
@@ -77,7 +77,7 @@ export interface Quorums {
   readonly quorumWeight: Quorum;
 }
 
-/** Parses a contest's quorums, by number and by weight (protocol-format5.md 7.1). */
+/** Parses a contest's quorums, by number and by weight (outcomes.md 1.4). */
 export const readQuorums = (f: Fields, hasWeights: boolean): Quorums => ({
   quorum: readQuorum(f, "quorum", limits.VOTERS),
   quorumWeight: hasWeights ? readQuorum(f, "quorum_weight", U32_MAX) : 0,
@@ -90,7 +90,7 @@ export function requiredBy(quorum: Quorum, base: () => bigint): number {
   return Math.max(1, Number(quorum.isMoreThan ? product / d + 1n : (product + d - 1n) / d));
 }
 
-/** The order in which one voter sees a contest's named options (protocol-format5.md 8.1). */
+/** The order in which one voter sees a contest's named options (formats-files.md 2.12). */
 export function shuffled(
   maths: Pick<Maths, "h">,
   openBlock: Uint8Array,

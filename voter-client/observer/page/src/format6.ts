@@ -1,4 +1,4 @@
-/** Parses what format 6 adds to a contest (protocol-format6.md 1.1, 4.1). */
+/** Parses what format 6 adds to a contest (formats-files.md 2.13; outcomes.md 1.7). */
 import { SEATS_MAX } from "./contest_rules.ts";
 import type { ContestRules } from "./contest_rules.ts";
 import type { Contest } from "./contests.ts";

@@ -110,7 +110,7 @@ function seatOptions(
   const votesOf = (i: number): bigint => votes[i] ?? 0n;
   const barred = votes.map((n, i): Reason | null => {
     if (withdrawn[i]) return "withdrawn";
-    if (i === limits.reopen) return "reopen"; // protocol-format6.md 4.3, 4.4
+    if (i === limits.reopen) return "reopen"; // outcomes.md 1.8; protocol.md D2
     if (n < needed) return "too-few-votes";
     return n > votesOf(limits.reopen ?? -1) || winners.includes(i) ? null : "below-reopen";
   });
@@ -189,7 +189,7 @@ export function outcomeWith(limits: Limits, reasons: readonly Reason[]): Outcome
   return { kind: "decided", least: [], most: [], elected, level, reasons, spent, lists: [] };
 }
 
-/** The same outcome, but with nobody elected or tied (protocol-format5.md 7.3). */
+/** The same outcome, but with nobody elected or tied (outcomes.md 1.5). */
 export const undecided = (outcome: Outcome, kind: Outcome["kind"]): Outcome => ({
   ...outcome,
   ...{ kind, elected: [], level: [], spent: 0 },

@@ -115,7 +115,7 @@ function figuresFor(maths: Maths, m: Manifest, state: State, language: string) {
       given: state.cardChanges[3] ?? 0,
       voted: counted.filter((b) => state.roll.isVacant(b.entry)).length,
     },
-    // protocol-format5.md 5.4
+    // protocol.md 10.3
     papers: {
       received: state.papers.size,
       entered: [...state.papers].filter((place) => state.votes?.hasVoted(place)).length,

@@ -30,7 +30,7 @@ interface Counted {
   readonly ranked: Outcome | null;
 }
 
-/** The outcome if each base is taken from the largest of these rolls (protocol-format5.md 7.2). */
+/** The outcome if each base is taken from the largest of these rolls (outcomes.md 1.5). */
 function outcomeAmong(rolls: (readonly Entry[])[], { m, tally }: State, counted: Counted) {
   const { contest, counts, isWithdrawn, ranked } = counted;
   const c = m.contests[contest] as Contest;
@@ -69,7 +69,7 @@ function outcomeAmong(rolls: (readonly Entry[])[], { m, tally }: State, counted:
 const summaryOf = ({ outcome }: Pick<ContestOutcome, "outcome">): string =>
   JSON.stringify([outcome?.kind, outcome?.elected, outcome?.level]);
 
-/** A contest's outcome, and whether removing members changed it (protocol-format5.md 6.3). */
+/** A contest's outcome, and whether removing members changed it (outcomes.md 1.6). */
 export function outcomeOf(state: State, counted: Counted): ContestOutcome {
   const { voters, roll, removed } = state;
   const actual = outcomeAmong([voters], state, counted);

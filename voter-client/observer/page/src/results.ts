@@ -91,7 +91,7 @@ export interface Result extends Settled, ContestOutcome {
   /** Wording that the publisher may choose: "chosen" for "elected", and "were tied" for "are". */
   readonly hasThings?: boolean;
   readonly isTiePast?: boolean;
-  /** The vacant seats for each cause (protocol-format6.md 5.2). */
+  /** The vacant seats for each cause (protocol.md D3). */
   readonly vacant: readonly number[];
   /** The same seats by the five rows of outcomes.md 11.2, which the sentences follow. */
   readonly vacancyRows: readonly number[];

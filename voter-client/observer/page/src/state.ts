@@ -129,7 +129,7 @@ export class State {
     return time < (this.closes || this.closeTime) + this.m.day.finishMinutes;
   }
 
-  /** Whether a block with this time accepts only paper ballots (protocol-format5.md 5.2). */
+  /** Whether a block with this time accepts only paper ballots (protocol.md 7.26). */
   isClosedToMembers(time: number): boolean {
     const isEarlier = this.membersClose > 0 && this.membersClose < this.closes;
     return isEarlier && time >= this.membersClose + this.m.day.finishMinutes;
@@ -148,7 +148,7 @@ export class State {
   }
 
   /** The roll entries that count towards turnout and majorities: all except unused placeholders for
-   * late voters (protocol.md 7.21), and removed members (protocol-format5.md 6.2). */
+   * late voters (protocol.md 7.21), and removed members (protocol.md 7.25). */
   get voters(): readonly Entry[] {
     return this.roll.entries.filter(
       (entry, place) =>
@@ -168,7 +168,7 @@ export class State {
   /** Records a block that could have contained ballots, for couldHold(). The caller skips a block
    * that holds a transaction which may not share its block. */
   hold(height: number, time: number): void {
-    if (this.isClosedToMembers(time)) return; // protocol-format5.md 5.5
+    if (this.isClosedToMembers(time)) return; // formats-evidence.md 2.5
     if (this.phase === Phase.open || this.phase === Phase.closed) {
       this.polls.push({ height, time, isInTime: this.isInTime(time) });
     }

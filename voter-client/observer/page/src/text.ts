@@ -49,7 +49,7 @@ export function demandText(s: string, least = 1): void {
   demandCharacters(s);
 }
 
-/** The same for a long text, which may have line feeds (protocol-format5.md 2.1). */
+/** The same for a long text, which may have line feeds (formats-files.md 1.7). */
 export function demandLongText(s: string): void {
   demand(s !== "" && encode(s).length <= limits.LONG_TEXT_BYTES, "a text is empty, or too long");
   s.split("\n").forEach(demandCharacters);

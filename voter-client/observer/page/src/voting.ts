@@ -27,7 +27,7 @@ export function ballot(s: State, tx: Tx, _: Reader, at: Place): void {
   demand(!at.voters.has(voter), "this voter has another ballot in the same block");
   at.voters.add(voter);
   const place = (s.votes as Votes).placeNow(b.credential.key);
-  // protocol-format5.md 6.1
+  // protocol.md 7.25
   demand(!s.removed.has(place), "the ballot comes from a card that is not on the voter list");
   demand(!s.isClosedToMembers(at.time) || s.papers.has(place), "the ballot arrived too late");
   (s.votes as Votes).add(b);
@@ -74,7 +74,7 @@ export function close(s: State, tx: Tx, r: Reader, at: Place): void {
 export function extend(s: State, tx: Tx, r: Reader): void {
   demandAnchor(s, r.hash());
   const closes = r.u32();
-  const membersClose = s.membersClose > 0 ? r.u32() : 0; // protocol-format5.md 5.3
+  const membersClose = s.membersClose > 0 ? r.u32() : 0; // protocol.md 7.27
   const by = readCosigned(r);
   r.end();
   const gains = [closes - s.closes, membersClose - s.membersClose];

@@ -22,7 +22,7 @@ function format({ numerator = 0, denominator = 0 }: Share): string {
   return `${(numerator / 10 ** decimals).toFixed(decimals)}%`;
 }
 
-/** The ballots that the quorum needs, or 0: protocol-format5.md 7.1. */
+/** The ballots that the quorum needs, or 0: outcomes.md 1.4. */
 export function ballotsNeeded({ quorum = 0, quorum_share: share }: Draft, members: number): number {
   if (!share) return quorum;
   const exact = (members * (share.numerator ?? 0)) / (share.denominator || 1);

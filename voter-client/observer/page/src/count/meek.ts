@@ -1,4 +1,4 @@
-/** Meek STV (protocol-format6.md §2). */
+/** Meek STV (ranked.md 2.10 to 2.13). */
 import { elect, pickLoser, unprotected, type Election } from "./electing.ts";
 import type { Pile, Rankings, Rounds, Stage, Transfer } from "./rule.ts";
 import { NO_TRANSFER, standing, total } from "./stages.ts";
@@ -28,7 +28,7 @@ function treeOf(piles: readonly Pile[], keep: readonly bigint[], continuing: num
   return root;
 }
 
-/** 2.2. */
+/** 2.11. */
 function votesOf(root: Branch, keep: readonly bigint[]): bigint[] {
   const votes = keep.map(() => 0n);
   const queue: [Branch, bigint][] = [[root, U]];
@@ -42,7 +42,7 @@ function votesOf(root: Branch, keep: readonly bigint[]): bigint[] {
   return votes;
 }
 
-/** 2.3. */
+/** 2.12. */
 function electBefore7({ votes, quota }: Stage, before: number[], open: number): Election {
   const reached = before.filter((o) => before.length <= open || (votes[o] ?? 0n) >= quota);
   const elected = reached.length <= open ? reached : [];
@@ -54,7 +54,7 @@ const isSettled = (stages: readonly Stage[]): boolean =>
   stages.at(-1)?.keep?.join() === stages.at(-2)?.keep?.join() ||
   stages.slice(-UPDATES_MAX).every((s) => s.isSurplus);
 
-/** 2.4. */
+/** 2.13. */
 function nextStep(input: Rankings, stages: Stage[], continuing: number[], open: number): Transfer {
   const { votes, quota } = stages.at(-1) as Stage;
   const of = (o = -1): bigint => votes[o] ?? 0n;

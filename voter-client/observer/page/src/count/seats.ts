@@ -16,7 +16,7 @@ export const fromPairs = (limits: Limits, before: Pairs, places: readonly number
     ? fromPlaces(limits, places)
     : withoutBallots(limits, places.map((place) => place === 0));
 
-/** ranked.md 9.5; protocol-format6.md 3.2. */
+/** ranked.md 9.5; protocol.md D1. */
 export function fromStages(
   limits: Limits,
   { stages, order, earlier }: LastCount,
@@ -71,7 +71,7 @@ export function vacancyRowsOf(limits: Limits, outcome: Outcome, stv: LastCount |
 }
 
 /** The seats that are reported as vacant for lack of candidates, by re-open nominations, by a cap,
- * and for lack of votes (outcomes.md 11.2; protocol-format6.md 5.2). */
+ * and for lack of votes (outcomes.md 11.2; protocol.md D3). */
 export function vacanciesOf(limits: Limits, outcome: Outcome, stv: LastCount | null): number[] {
   if (limits.isFormat7) {
     const [taken = 0, few = 0, cap = 0, behind = 0, rest = 0] = vacancyRowsOf(limits, outcome, stv);

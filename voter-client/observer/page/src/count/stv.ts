@@ -1,4 +1,4 @@
-/** Scottish STV (ranked.md §2), with re-open nominations (§8; protocol-format6.md 4.5). */
+/** Scottish STV (ranked.md §2), with re-open nominations (§8; protocol.md D2). */
 import { elect, pickLoser, type Election } from "./electing.ts";
 import type { Rounds, Stage, Transfer } from "./rule.ts";
 import { NO_TRANSFER, pick, standing, total } from "./stages.ts";
