@@ -18,6 +18,12 @@ static const char *votes_text(char out[static DIGITS_TEXT], const struct result_
 	return c->table.decimals == 0 ? digits_text(out, tag, n / 100, 0) : digits_text(out, tag, n, 2);
 }
 
+const char *result_chart_votes(char out[static DIGITS_TEXT], const struct result_contest *c,
+                               uint64_t votes, const char *tag)
+{
+	return votes_text(out, c, hundredths(&c->count, votes), tag);
+}
+
 /* The round, from 0, whose votes decided about the option. */
 static unsigned int deciding_round(const struct count *count, uint16_t option)
 {

@@ -24,6 +24,9 @@ struct result_bar {
 /* Fills in the bar at this position in the order of the count, which is below c->table.options. */
 void result_chart_bar(struct result_bar *out, const struct result_contest *c, uint16_t position,
                       const char *tag);
+/* Formats votes, given in the count's units, as the chart does. */
+const char *result_chart_votes(char out[static DIGITS_TEXT], const struct result_contest *c,
+                               uint64_t votes, const char *tag);
 /* Says how to read the chart. Its only number is the quota. */
 const char *result_chart_caption(char out[static RESULT_TEXT], const struct result_contest *c,
                                  const char *tag);

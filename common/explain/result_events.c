@@ -176,11 +176,10 @@ static void name_cases(char out[static STATED_TEXT], const struct result *r, con
 	} cases[] = {
 		{ result_doubt_is_unbounded(r), WORDS("server outages") },
 		{ r->papers_received > 0 || n[STATED_UNOPENED] > 0, WORDS("paper ballots") },
-		{ n[STATED_PRINTED] > 0, WORDS("codes sent by letter") },
-		{ n[STATED_REDIRECTED] > 0 || n[STATED_BLOCKED] > 0, WORDS("changed codes") },
+		{ n[STATED_PRINTED] > 0, WORDS("letters by post") },
 		{ n[STATED_UNREACHED] > 0 || n[STATED_UNCONFIRMED] > 0, WORDS("undelivered codes") },
-		{ r->late.given > 0, WORDS("added voters") },
-		{ r->removed > 0 || n[STATED_REMOVED] > 0, WORDS("removed voters") },
+		{ r->late.given > 0 || r->removed > 0 || n[STATED_REMOVED] > 0 ||
+		  n[STATED_REDIRECTED] > 0 || n[STATED_BLOCKED] > 0, WORDS("list changes") },
 	};
 
 	out[0] = '\0';
@@ -208,8 +207,8 @@ const char *result_events_effect(char out[static RESULT_TEXT], const struct resu
 	name_cases(cases, c->result, tag);
 	(void)snprintf(out, RESULT_TEXT, !result_contest_may_depend(c) ?
 	               words_in(tag, "The special cases (%s) could not have changed this outcome.") :
-	               is_untested ? words_in(tag, "Whether the special cases (%s) mattered is not "
-	                                      "worked out for this kind of count.") :
+	               is_untested ? words_in(tag, "The effect of the special cases (%s) is not "
+	                                      "calculated for this kind of count.") :
 	               words_in(tag, "The special cases (%s) may have mattered to this outcome."),
 	               cases);
 	return out;

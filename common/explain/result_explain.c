@@ -6,6 +6,7 @@
 
 #include "common/audit/ties.h"
 #include "common/define/rule_words.h"
+#include "common/explain/result_chart.h"
 #include "common/explain/result_events.h"
 #include "common/explain/result_rule_words.h"
 #include "common/explain/sentence.h"
@@ -65,19 +66,19 @@ static void explain_stage_tie(const struct result_sentences *to, const struct re
 {
 	const struct count_round *s = &c->count.round[stage];
 	const struct bidi_text from = result_name(c, count_source(s), l);
-	const uint64_t each = result_cell(c, count_source(s), stage - 1).figure;
+	const uint64_t each = c->count.round[stage - 1].votes[count_source(s)];
 	char names[RESULT_TEXT], votes[DIGITS_TEXT];
 
-	say(to, "broken-ties", words_in(l.tag, "In round %u, %s were tied at %s each."), stage,
-	    result_set_names(names, c, s->tied, l), digits_text(votes, l.tag, each, c->table.decimals));
+	say(to, "round-ties", words_in(l.tag, "In round %u, %s were tied at %s each."), stage,
+	    result_set_names(names, c, s->tied, l), result_chart_votes(votes, c, each, l.tag));
 	if (s->tie_round > 0)
-		say(to, "broken-ties", s->surplus != 0 ?
+		say(to, "round-ties", s->surplus != 0 ?
 		    words_in(l.tag, "By the rules, the latest round in which they differed decides: %s had "
 		             "more votes in round %u, so that surplus was transferred first.") :
 		    words_in(l.tag, "By the rules, the latest round in which they differed decides: %s had "
 		             "fewer votes in round %u, and was eliminated."), from.text, s->tie_round);
 	else
-		say(to, "broken-ties", s->surplus != 0 ?
+		say(to, "round-ties", s->surplus != 0 ?
 		    words_in(l.tag, "Earlier rounds did not settle it, so an automatic lot did: the "
 		             "surplus of %s was transferred first.") :
 		    words_in(l.tag, "Earlier rounds did not settle it, so an automatic lot did: %s was "

@@ -106,7 +106,7 @@ void pdf_format(struct pdf *p, const struct pdf_type *type, const char *format, 
 __attribute__((format(printf, 4, 5)))
 void pdf_statement(struct pdf *p, const struct pdf_type *type, const char *name, const char *format,
                    ...);
-/* Draws signature lines with a name under each: two per row, or three if there are more than six
+/* Draws signature lines with a name under each: two per row, or three if there are more than four
  * names or two per row would not fit on the page. */
 void pdf_signatures(struct pdf *p, const char *const *names, size_t len);
 /* Returns the height of those signature lines, assuming that they fit on one page. */

@@ -181,13 +181,13 @@ static struct signing signing_of(struct pdf *p, const char *const *names, size_t
 {
 	struct signing s = signing_across(p, 2);
 
-	return len > 6 || p->y + signings_height(p, &s, names, len) > pdf_bottom(p) ?
+	return len > 4 || p->y + signings_height(p, &s, names, len) > pdf_bottom(p) ?
 	       signing_across(p, 3) : s;
 }
 
 double pdf_signatures_height(struct pdf *p, const char *const *names, size_t len)
 {
-	struct signing s = signing_across(p, len > 6 ? 3 : 2);
+	struct signing s = signing_across(p, len > 4 ? 3 : 2);
 
 	return signings_height(p, &s, names, len);
 }

@@ -8,6 +8,7 @@
  */
 #include "common/print/result_impl.h"
 
+#include "common/audit/result_doubt.h"
 #include "common/explain/result_events.h"
 #include "common/office/key_holders.h"
 #include "common/office/sign_in_name.h"
@@ -143,6 +144,7 @@ static void say_reconciliation(struct pdf *p, const struct result_sheet *s)
 /* Lists the problem reports and mismatches on the chain, which readers might otherwise overlook. */
 static void say_reports(struct pdf *p, const struct result_sheet *s)
 {
+	static const struct pdf_type NOTE = { .points = 9 };
 	unsigned int proofs = 0, claims = 0;
 
 	for (size_t i = 0; i < s->a->reports_len; i++) {
@@ -151,7 +153,7 @@ static void say_reports(struct pdf *p, const struct result_sheet *s)
 		if (r->type == TX_EVIDENCE || r->is_proven)
 			proofs++;
 		else if (result_events_note(s->m, r) != NULL)
-			pdf_format(p, &PDF_TEXT, words_in(s->tag, "Note from the organiser, %s"),
+			pdf_format(p, &NOTE, words_in(s->tag, "Note from the organiser, %s"),
 			           result_events_note(s->m, r));
 		else if (s->risk.is_remote && r->by.role == PARTY_OFFICER && r->text[0] != '\0')
 			pdf_format(p, &PDF_TEXT, words_in(s->tag, "Note in the public record: %s"), r->text);
@@ -311,19 +313,29 @@ static void sign_overflowing_page(struct pdf *p, void *ctx)
 	say_signed(p, s);
 }
 
+/* Were members kept from voting, or ballots not counted as cast? Signers must see that. */
+static bool has_gone_wrong(const struct result *r)
+{
+	const uint32_t *n = r->stated.count;
+
+	return result_doubt_is_unbounded(r) || n[STATED_UNREACHED] > 0 || n[STATED_UNCONFIRMED] > 0 ||
+	       n[STATED_UNTYPED] > 0 || n[STATED_SURPLUS] > 0;
+}
+
 /* The signatures stay on page 1, whatever else has to leave it. */
 static void say_summary(struct pdf *p, struct result_sheet *s)
 {
 	const bool is_continued = s->layout == LAYOUT_CONTINUED;
+	const bool has_events_first = is_continued && has_gone_wrong(s->result);
 
 	s->has_overflowed = false;
 	pdf_reserve(p, (struct pdf_reserve){ signed_height(p, s) + (is_continued ? NOTE_HEIGHT : 0),
 	                                     sign_overflowing_page, s });
 	result_preamble(p, s);
-	if (!is_continued)
+	if (!has_events_first)
 		result_outcomes(p, s, 0);
 	result_events(p, s);
-	if (is_continued)
+	if (has_events_first)
 		result_outcomes(p, s, 0);
 	say_reports(p, s);
 	pdf_reserve(p, (struct pdf_reserve){ 0 });

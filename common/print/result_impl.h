@@ -13,7 +13,7 @@
 enum result_layout {
 	LAYOUT_ROOMY,
 	LAYOUT_COMPACT,     /* smaller type and spacing */
-	LAYOUT_CONTINUED    /* the same, with the table of events before the outcomes */
+	LAYOUT_CONTINUED    /* the same, with a pointer to the next page */
 };
 
 struct result_sheet {

@@ -173,9 +173,11 @@ void result_preamble(struct pdf *p, const struct result_sheet *s)
 	const struct result_sentences sentences = result_paragraphs(&m.paragraph, &lines);
 	char text[RESULT_TEXT];
 
-	put(&m, &m.style->title, result_turnout(text, s->result, s->tag));
+	(void)snprintf(m.paragraph.text, sizeof(m.paragraph.text), "%.1000s.",
+	               result_turnout(text, s->result, s->tag));
 	if (result_has_one_quorum(s->result, m.l))
 		result_explain_quorum(&sentences, s->result->contests, m.l);
+	sentences.end_paragraph(sentences.ctx);
 	result_decisions(&lines, s->result, m.l);
 }
 

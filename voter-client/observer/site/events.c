@@ -8,25 +8,23 @@
 #include "common/words/words.h"
 
 struct table {
-	struct html_prose prose;   /* first, because the callbacks get its address */
-	bool has_source, has_row;
+	const struct site *s;
+	bool has_source;
 };
 
-static void end_row(struct table *t)
+static void end_row(void *table)
 {
-	html(t->prose.s, t->has_row ? "</td></tr>\n" : "");
-	t->has_row = false;
+	html(((struct table *)table)->s, "</td></tr>\n");
 }
 
 static void begin_source(void *table, const char *heading, bool is_stated)
 {
 	struct table *t = table;
 
-	end_row(t);
-	html_format(t->prose.s, "%s<tbody%s><tr><th scope=\"rowgroup\" colspan=\"2\">",
+	html_format(t->s, "%s<tbody%s><tr><th scope=\"rowgroup\" colspan=\"2\">",
 	            t->has_source ? "</tbody>" : "", is_stated ? " data-fact=\"stated\"" : "");
-	html_text(t->prose.s, heading);
-	html(t->prose.s, "</th></tr>\n");
+	html_text(t->s, heading);
+	html(t->s, "</th></tr>\n");
 	t->has_source = true;
 }
 
@@ -34,23 +32,25 @@ static void begin_row(void *table, const char *topic)
 {
 	struct table *t = table;
 
-	end_row(t);
-	html(t->prose.s, "<tr><th scope=\"row\">");
-	html_text(t->prose.s, topic);
-	html(t->prose.s, "</th><td>");
-	t->has_row = true;
+	html(t->s, "<tr><th scope=\"row\">");
+	html_text(t->s, topic);
+	html(t->s, "</th><td>");
+}
+
+static void put_sentence(void *table, const char *fact, const char *text)
+{
+	html_paragraph(((struct table *)table)->s, fact, text);
 }
 
 static void draw_table(const struct site *s)
 {
-	struct table t = { 0 };
-	const struct result_events rows = { html_prose_begin(&t.prose, s), begin_source, begin_row };
+	struct table t = { .s = s };
+	const struct result_events rows = { { put_sentence, end_row, &t }, begin_source, begin_row };
 
 	html(s, "<div class=\"card events\" id=\"events\"><h2>");
 	html_text(s, words_in(s->tag, "What happened during the election"));
 	html(s, "</h2>\n<table>");
 	result_events_list(&rows, s->result, site_locale(s));
-	end_row(&t);
 	html(s, "</tbody></table>\n");
 	html_paragraph(s, "effect", result_events_conclusion(s->result, s->tag));
 	html(s, "</div>\n");

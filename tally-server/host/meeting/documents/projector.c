@@ -5,6 +5,7 @@
 #include "tally-server/host/meeting/documents/projector.h"
 
 #include "common/base/file.h"
+#include "common/design/design.h"
 #include "common/desk/talk.h"
 #include "common/paper/qr.h"
 #include "common/text/bidi.h"
@@ -171,16 +172,18 @@ static void put_html(FILE *f, const struct meeting *h, const uint8_t *print, con
 	} else {
 		(void)fputs("<meta http-equiv=refresh content=2>", f);
 	}
-	(void)fprintf(f, "<style>body{font:%uvmin/1.25 sans-serif;"
+	(void)fprintf(f, "<style>%sbody{font:%uvmin/1.25 var(--sans);background:var(--paper);"
+	              "color:var(--ink);"
 	              "margin:3vmin 4vmin;display:grid;grid-template-columns:1fr auto;gap:0 4vmin}"
-	              "h1{grid-column:1/3;font-size:4vmin;color:#555}h2{font-size:1.15em;margin:0}"
+	              "h1{grid-column:1/3;font-size:4vmin;color:var(--soft)}h2{font-size:1.15em;margin:0}"
 	              "main{columns:%u}section{break-inside:avoid;padding-bottom:.8em}p{margin:.3em 0}"
 	              "div{display:grid;grid-template-columns:4fr 3fr 6em;gap:.5em;"
 	              "align-items:center}"
-	              "i{height:.75em;background:#174f86}aside{width:36vmin;font-size:3vmin}"
+	              "i{height:.75em;background:var(--lead)}aside{width:36vmin;font-size:3vmin}"
 	              "header{grid-column:1/3;margin-bottom:3vmin}footer{position:fixed;inset:auto 0 0}"
 	              "header,footer{padding:2vmin 4vmin;font-size:4vmin;"
-	              "background:#fde68a}svg{shape-rendering:crispEdges}</style>\n",
+	              "background:var(--warn)}svg{shape-rendering:crispEdges;background:var(--on)}"
+	              "</style>\n", design_tokens,
 	              1 + (lines < 14 ? 5 : 60 * columns / (lines + 4 * columns * columns)), columns);
 	meeting_put_html(f, "title", h->title);
 	meeting_put_html(f, "h1", h->title);

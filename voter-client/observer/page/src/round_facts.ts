@@ -31,12 +31,15 @@ function figuresOf(rounds: Rounds): (n?: bigint) => string {
   return (n = 0n) => number(Number(n) / 10 ** (rounds.decimals - decimals), decimals);
 }
 
+/** The same with at most two decimals. */
+function roundedOf(rounds: Rounds): (n?: bigint) => string {
+  const [one, places] = [BigInt(10 ** rounds.decimals), hasFractions(rounds) ? 2 : 0];
+  return (n = 0n) => number(Number((BigInt(10 ** places) * n + one / 2n) / one), places);
+}
+
 /** The chart of common/explain/result_chart.h. */
 function chartFacts(r: Result, rounds: Rounds): Fact[] {
-  const [{ stages, order }, one] = [rounds, BigInt(10 ** rounds.decimals)];
-  const places = hasFractions(rounds) ? 2 : 0;
-  const rounded = (n = 0n): string =>
-    number(Number((BigInt(10 ** places) * n + one / 2n) / one), places);
+  const [{ stages, order }, rounded] = [rounds, roundedOf(rounds)];
   const cells = (o: number): Value[] => {
     const won = stages.findIndex((s) => s.elected.includes(o));
     const out = stages.findIndex((s) => eliminates(s, o));
@@ -182,16 +185,18 @@ export function roundFacts(r: Result, rounds: Rounds): Fact[] {
     inSentence("only-withdrawn", number(rounds.onlyWithdrawn)),
     inSentence("transfers", ...shownOf(stages).flatMap((s) => transferValues(r, rounds, ...s))),
     inSentence("recounts", ...recountValues(r, rounds)),
+    inSentence("round-ties", ...brokenTies(r, rounds, roundedOf)),
     inSentence("reopen-ties", ...reopenTieValues(r, rounds)),
     inSentence("new-rules", ...newRuleValues(r, rounds)),
     ...orderFacts(r, rounds),
   ];
 }
 
-/** The values of the sentences that say how the count broke its ties. */
-export const brokenTies = (r: Result, rounds: Rounds): Value[] =>
+/** The values of the sentences that say how the count broke its ties. Older pages have exact
+ * figures there. */
+export const brokenTies = (r: Result, rounds: Rounds, format = figuresOf): Value[] =>
   rounds.stages.flatMap(({ sources: [from = -1], tied, tieStage }, at) => {
     if (tied.length === 0) return [];
-    const each = figuresOf(rounds)(rounds.stages[at - 1]?.votes[from]);
+    const each = format(rounds)(rounds.stages[at - 1]?.votes[from]);
     return [at, ...namesOf(r, tied), each, r.options[from], tieStage > 0 && tieStage];
   });

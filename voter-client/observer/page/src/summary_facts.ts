@@ -59,7 +59,7 @@ export function contestEffect(isHarmless = false): Fact {
   const harmless = say("The special cases (%s) could not have changed this outcome.", "");
   const open = [
     say("The special cases (%s) may have mattered to this outcome.", ""),
-    say("Whether the special cases (%s) mattered is not worked out for this kind of count.", ""),
+    say("The effect of the special cases (%s) is not calculated for this kind of count.", ""),
   ];
   return { ...exactly("effect", isHarmless ? harmless : open[0]), or: open, hasAside: true };
 }
