@@ -65,7 +65,11 @@ class Election(online_cases.Server):
         return Connection(urllib.parse.urlsplit(self.origin).netloc, timeout=20)
 
     def fetch(self, path, body=None):
-        status, answer = self.request(path, body)
+        """Under load, Caddy 2.6 sometimes cuts off the long answer to a POST."""
+        for _ in range(5 if path == "/trustee-chain" else 1):
+            status, answer = self.request(path, body)
+            if status != 0:
+                break
         if status != 200:
             raise AssertionError(f"{path}: {status}")
         return answer

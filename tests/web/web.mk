@@ -21,6 +21,17 @@ $(BUILD)/tests/web/kiosk_texts: $(BUILD)/obj/tests/web/kiosk_texts.o $(ALL_AR)
 bench-vote-page: $(WEB_BUILT) | $(BUILD)/.has-test   ## measure the voting page: its size, and one ballot in Chromium
 	$(Q)BUILD=$(BUILD) tests/bench/vote_page
 
+.PHONY: pictures
+pictures: test-build   ## make the manual's pictures again; with GALLERY=FOLDER, save every screen there instead
+ifdef GALLERY
+	$(Q)BUILD=$(BUILD) tests/web/full_gallery --gallery "$(GALLERY)"
+else
+	$(Q)BUILD=$(BUILD) tests/web/full_gallery --docs
+	$(Q)BUILD=$(BUILD) /usr/bin/python3 -B tests/screens/picture.py docs/run/screens
+	$(Q)BUILD=$(BUILD) /usr/bin/python3 -B tests/screens/papers.py docs/run/papers
+	$(Q)+$(SUBMAKE) animation
+endif
+
 # The OpenID provider of full_sign_in_browser.
 OIDC_TOOLS := tests/web/oidc/node_modules/.package-lock.json
 PAGE_BUILT += $(OIDC_TOOLS)
