@@ -72,6 +72,21 @@ static void preview(const struct site *s)
 	tag(s, "name=\"twitter:card\"", "summary_large_image");
 }
 
+/* Writes a style sheet without its comments, and without the spaces after punctuation. */
+static void put_style(const struct site *s, const char *css)
+{
+	while (*css != '\0') {
+		const char *end = strncmp(css, "/*", 2) == 0 ? strstr(css, "*/") : NULL;
+
+		if (end != NULL) {
+			css = end + 2;
+			continue;
+		}
+		(void)fputc(*css, s->out);
+		css += 1 + (strchr("{};:\n", *css) != NULL ? strspn(css + 1, " ") : 0);
+	}
+}
+
 void site_head(const struct site *s)
 {
 	struct election_day day;
@@ -85,8 +100,8 @@ void site_head(const struct site *s)
 	html(s, "</title>\n");
 	preview(s);
 	html(s, "<style>\n");
-	html(s, design_tokens);
-	html(s, site_style);
+	put_style(s, design_tokens);
+	put_style(s, site_style);
 	html(s, "</style>\n");
 	brand_put_style(s->out, s->publisher.brand);
 	html_format(s, "</head>\n<body%s>\n",
