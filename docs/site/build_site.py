@@ -28,6 +28,8 @@ GENERATED = {API: Path("spec/openapi.md"), DOCS / "man": Path("man/index.md")}
 def site_path(source: Path) -> Path:
     if source in GENERATED:
         return GENERATED[source]
+    if source.parent == DOCS / "man":
+        return Path(f"man/{source.name}.md")
     return source.relative_to(DOCS) if DOCS in source.parents else "source" / source
 
 
@@ -76,7 +78,7 @@ def write_reference(folder: Path) -> None:
     index = "# Manual pages\n\n"
     for source in sorted(DOCS.glob("man/*.[1-8]")):
         summary, page = manual_page(source)
-        (folder / f"man/{source.name}.md").write_text(page)
+        (folder / site_path(source)).write_text(page)
         index += f"- [{source.stem}]({source.name}.md): {summary}\n"
     (folder / "man/index.md").write_text(index)
 

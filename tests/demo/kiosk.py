@@ -1,5 +1,5 @@
 """
-kiosk.py: types at the real voter-client --plain, as docs/run/kiosk.md describes it, for any
+kiosk.py: types at the real voter-client --plain, as docs/man/voter-client.1 describes it, for any
 number of voters one after the other.
 """
 import os

@@ -1,5 +1,5 @@
 /*
- * profiles.c: the providers' profiles, and OpenID Connect Discovery. docs/run/sign-in.md names the
+ * profiles.c: the providers' profiles, and OpenID Connect Discovery. kalpis-server(1) names the
  * documentation from which each profile is written.
  */
 #include "tally-server/supervisor/signin/profiles.h"

@@ -1,6 +1,6 @@
 /*
  * plain.h: the kiosk as a conversation in lines: for those who hear it through their own screen
- * reader, and for scripts (docs/run/kiosk.md).
+ * reader, and for scripts (docs/man/voter-client.1).
  *
  * One question, one answer, one line back; nothing is repeated unless asked for.
  *
