@@ -2,6 +2,7 @@
 """
 Regenerates the elections in tests/vectors/verify/ (see its README.md), with every intermediate hash
 and their mutants (copies with one change). make/ builds them, and verify/ computes the values.
+Arguments name the elections to regenerate; the default is all.
 """
 import json
 import os
@@ -211,7 +212,8 @@ def text(value, depth=1):
 
 
 def main():
-    elections = {name: make(SEED) for name, make in ELECTIONS.items()}
+    elections = {name: make(SEED) for name, make in ELECTIONS.items()
+                 if name in (sys.argv[1:] or ELECTIONS)}
     values = {name: election(e) for name, e in elections.items()}
     memo.remember()
     for name, value in values.items():

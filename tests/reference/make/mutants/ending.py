@@ -271,3 +271,27 @@ def a_certificate_before_the_signatures(c):
         size = 5 + int.from_bytes(data[end + 1:end + 5], "big")
         return data[:at] + data[end:end + size] + data[at:end] + data[end + size:]
     c.finish = move
+
+
+# protocol.md 10.1. "town" is not among the stored vectors, so these checks also use "owners".
+mutants("owners", "fingerprint", {
+    "a_wrong_fingerprint": lambda c: setattr(c, "fingerprint", flipped(c.fingerprint, -1)),
+})
+mutants("owners", "constitution", {
+    "an_invalid_signature_on_the_manifest":
+        lambda c: setattr(c, "signatures", flipped(c.signatures, 70)),
+})
+mutants("owners", "log", {
+    "a_wrong_log_root": header(CLOSE, log_root=bytes(32)),
+    "a_wrong_state_hash": header(CLOSE, state=bytes(32)),
+})
+mutants("owners", "certificates", {
+    "a_certificate_with_an_invalid_signature": _certificates(
+        lambda c, d: [flipped(c.final(d)[0], -1)]),
+    "a_view_that_is_both_nullified_and_final": _certificates(
+        lambda c, d: [c.certificate(NULLIFY, d[-1].view, NONE)] + c.final(d)),
+})
+mutants("owners", "cosignatures", {
+    "an_invalid_cosignature": _words(lambda e, end, _: [flipped(e.cosign(1, 0, *end), -1)]),
+    "a_cosignature_of_another_log": _words(lambda e, end, _: [e.cosign(1, 0, end[0], bytes(32))]),
+})
