@@ -37,7 +37,7 @@ class RecordingAudit(Traced):
 
     def _first(self, block):
         block.open_body()
-        block.read_items(3)
+        block.read_items(7)
         super()._first(block)
         block.items[0].read(self.m)
 

@@ -5,7 +5,7 @@ hall: a valid late complaint restarts the key ceremony during enrolment, another
 late, and ballots arrive after the closing time.
 choir: two ranked contests, one counted by rankings and one pairwise.
 chamber: a placeholder candidate is named, and a trustee drops out of the mix.
-small: the minimal election of docs/spec/example.md.
+small: the minimal election of docs/spec/example.md, in the newest format.
 annex: cancelled during enrolment, with confirmations missing.
 unmade (format 2): cancelled during the ceremony's complaint step.
 """
@@ -47,7 +47,7 @@ CHAMBER = {
 # Pairwise ballots: blank, then whether 0 beats 1 and 2, 1 beats 0 and 2, and 2 beats 0 and 1.
 FIRST_TO_LAST, TWO_ARE_EQUAL, NOBODY = [0, 1, 1, 0, 1, 0, 0], [0, 1, 1, 0, 0, 0, 0], [1] + [0] * 6
 SMALL = {
-    **PARISH, "format": "kalpis/v3/manifest", "title": {"en": "Example"},
+    **PARISH, "format": "kalpis/v7/manifest", "title": {"en": "Example"},
     "contests": [_one_of("well", ["yes", "no"], order="fixed")],
     "styles": [{"id": "all", "unit": "all", "contests": ["well"]}],
 }
