@@ -1,6 +1,11 @@
 /*
  * stick.c: reads and merges the election's files from the USB drive ("stick") and from the laptop's
  * copy.  The files are archives and workflow files (see usb_file.h).
+ *
+ * Of two files of one kind and author, the drive keeps the newer, unless the laptop holds that
+ * person's key, or its file `not-on-the-stick` lists the other by its last 32 bytes. An official
+ * retracts a file with a memo that names those bytes (memo.h). A new file is synced and read back
+ * before the old one is deleted.
  */
 #include "common/desk/stick.h"
 

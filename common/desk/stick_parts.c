@@ -2,6 +2,11 @@
  * stick_parts.c: splits a large archive into pieces for the USB drive, because FAT32 files must be
  * smaller than 4 GiB, and reassembles the pieces on the laptop.
  *
+ * Each part contains, in order: `kalpis-part---1` and a line feed; the election_id and the id of
+ * the last block (32 bytes each); the archive's height and size (u64 each); the number of this
+ * part, counted from 1, and the number of parts (u32 each); and the data. Any laptop that has the
+ * whole archive rewrites a missing part.
+ *
  * Invariant: a reassembled archive is verified like any other.
  */
 #include "common/desk/stick_impl.h"

@@ -1,6 +1,17 @@
 /*
  * dkg.c: the deal and its commit (protocol-ceremony §4, §5): make, encode, decode, check.
  *
+ * For each ceremony, the program generates a random 32-byte seed, which it stores encrypted until
+ * the ceremony ends. It derives its secrets as SECRET(label, u8 k) = H2S(`dkg-secret`, suite,
+ * election_id, u8 n, u8 t, u8 i, seed, p_i, label, u8 k, T_round). The coefficient a_k is
+ * SECRET(`coefficient`, k), and the ephemeral secret e for recipient j is SECRET(`ephemeral`, j).
+ *
+ * The nonce of each proof of knowledge is H2S(`nonce`, seed, u32 0, x, tag, suite, K, g, A), so an
+ * interrupted program reproduces exactly the deal to which it committed.
+ *
+ * A stored deal could be lost or rolled back, leading to two deals or a reused nonce. p_i protects
+ * against a weak random generator.
+ *
  * Invariant: whoever decodes a deal has its exact layout and canonical members; whoever has
  * checked it knows that its dealer knew every exponent it uses.
  */

@@ -4,6 +4,14 @@
  * Unlike the step's other secrets, the permutation is not handled in constant time.  It decides
  * which rows are read and written, so an attacker who observes this machine's memory accesses may
  * learn it.  Ballot secrecy needs only one honest mixer who is not observed.
+ *
+ * The prover derives every secret as H2S(`mix-secret`, x_j, P, E, fresh, label, u32 i). P is
+ * H64(`mix-input`, the fields of D up to the last input beta). E is empty for the first group of
+ * secrets: the permutation, the r_i and the k_i. For the second group, which consists of all later
+ * secrets, E is D. fresh is 32 random bytes, drawn separately for each group. Two runs therefore
+ * produce different steps, and no mask is ever used with two challenges. Deterministic masks could
+ * repeat in a new turn, or after a hardware fault that changes the challenge. Hashing x_j and the
+ * statement protects against a weak generator.
  */
 #include "crypto/mem.h"
 #include "crypto/mix/mix_impl.h"

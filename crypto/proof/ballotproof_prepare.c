@@ -2,6 +2,14 @@
  * ballotproof_prepare.c: precomputes the parts of a ballot that do not depend on the voter's
  * choices (ballotproof.h; protocol-ballotproof.md §7).
  *
+ * A kiosk prepares each beta_i for both 0 and 1, and the signature's nonce, while the voter reads.
+ * Seed and nonce depend on a unique name: the kiosk's number, the sequence number and hash chain of
+ * its next record, the time, and a counter. A precomputation is marked as spent before its one use,
+ * and always erased afterwards.
+ *
+ * Repeating both the random bytes and the name would reveal both selections. Mixing in the
+ * selection later would invalidate everything precomputed.
+ *
  * Invariant: timing and memory accesses depend on no secret.  As a defence against hardware faults,
  * a preparation is ready only after its points have passed a checksum and each encoding was
  * computed twice.

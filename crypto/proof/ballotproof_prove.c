@@ -1,6 +1,29 @@
 /*
  * ballotproof_prove.c: the prover; see ballotproof.h (protocol-ballotproof.md §7).
  *
+ * For each attempt the prover draws 64 fresh random bytes e, and derives every random scalar as
+ * H2S(tag, seed, u32 index). The tags are `ballot-secret-r` (with index i - 1),
+ * `ballot-secret-mask` (with index k - 1) and, with index 0, `ballot-secret-blind-b`, `-blind-a`,
+ * `-blind-c`, `-blind-d` and `ballot-secret-s`. The seed is one of:
+ *
+ *     H64(`ballot-seed`, ctx, u32 attempt, bits, e, device secret)
+ *     H64(`ballot-seed-ahead`, name, e, device secret)
+ *
+ * The first form is for a known selection, with bit k in byte (k - 1) div 8, at position (k - 1)
+ * mod 8 from the least significant bit. The second is for precomputation. Even if e repeats, the
+ * scalars repeat only if the other inputs do too. The seed, masks, blinding scalars and s are
+ * erased before the prover returns.
+ *
+ * The checks against hardware faults:
+ *
+ * - A linear combination of all precomputed points is compared with the value that their scalars
+ *   predict.
+ * - Each element is encoded twice, from different coordinates.
+ * - B and C are computed once by adding the bases of the one-bits, and once by subtracting those of
+ *   the zero-bits from the sum of all bases.
+ * - T_2 is computed twice.
+ * - t_1, rho, x and the responses are recomputed from the encoded bytes.
+ *
  * Invariant: time and memory access do not depend on the values, on r or on any mask: digits by
  * masked compare and subtract, sums by masked select, every multiple by a constant-time function.
  * Nothing of an attempt outlives the call but its openings, when it succeeds.  What is given out

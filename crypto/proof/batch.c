@@ -2,6 +2,10 @@
  * batch.c: weighs each equation and adds it to one sum; if that is not zero, halves name the bad
  * item (protocol-ballotproof.md §6).
  *
+ * Each second half is obtained by subtraction. With k invalid items among s, bisection adds at most
+ * min(k, log2(s) / 2) times the batch's cost. The scalars cannot be shorter: with 2^128 possible
+ * coefficients, an equation's m scalars need 128 + 253 * (m - 1) bits in total.
+ *
  * Invariant: the terms of an item, weighed, stand in terms from first_term on, and its multiples of
  * bases[0..row) in rows from first_row on; items follow each other without gaps, so that any run of
  * items is one run of terms.
