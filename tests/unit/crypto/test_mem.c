@@ -17,6 +17,12 @@ static const int is_sanitized = 1;
 static const int is_sanitized = 0;
 #endif
 
+/* qemu-user ignores MADV_DONTDUMP. */
+static bool is_emulated(void)
+{
+	return getenv("UNDER_QEMU") != NULL;
+}
+
 static void starting_twice_is_harmless(void **state)
 {
 	assert_int_equal(crypto_init(), ST_OK);
@@ -86,7 +92,7 @@ static void locked_memory_is_neither_swapped_nor_dumped(void **state)
 	unsigned char *secret;
 	char flags[512];
 
-	if (is_sanitized)
+	if (is_sanitized || is_emulated())
 		skip();
 	flags_of(flags, sizeof(flags), page);
 	assert_null(strstr(flags, " lo"));
@@ -113,7 +119,8 @@ static void secret_memory_is_zeroed_aligned_and_locked(void **state)
 		flags_of(flags, sizeof(flags), p);
 		if (!is_sanitized)
 			assert_non_null(strstr(flags, " lo"));
-		assert_non_null(strstr(flags, " dd"));
+		if (!is_emulated())
+			assert_non_null(strstr(flags, " dd"));
 		mem_secret_free(p);
 	}
 	mem_secret_free(NULL);
