@@ -16,14 +16,22 @@ const folder = dirname(fileURLToPath(import.meta.url));
 const [, , out, ...inputs] = process.argv;
 const read = (path) => readFileSync(path, "utf8");
 
-/** A line for each language: its tag, a space, and JSON of the type Packed in src/catalogues.ts. */
-function pack(catalogues) {
-  const lineOf = ([tag, { plurals, texts }]) => {
-    const keys = keysOf(Object.keys(texts));
-    const lines = Object.values(texts).map((forms) => forms.join("\t"));
-    return `${tag} ${JSON.stringify({ plurals, keys: keys.join(""), texts: lines.join("\n") })}\n`;
+/**
+ * Two lines for a language: the page's texts, and those of the screens that load on demand. A line
+ * has a name, a space, and JSON of the type Packed in src/catalogues.ts.
+ */
+function pack([tag, { plurals, texts }]) {
+  const english = Object.keys(texts);
+  const isOnDemand = english.map(
+    (text) => !script.includes(text) && (meeting.includes(text) || nominations.includes(text)),
+  );
+  const lineOf = (name, wanted) => {
+    const isWanted = (_, i) => isOnDemand[i] === wanted;
+    const keys = keysOf(english).filter(isWanted).join("");
+    const lines = english.filter(isWanted).map((text) => texts[text].join("\t"));
+    return `${name} ${JSON.stringify({ plurals, keys, texts: lines.join("\n") })}\n`;
   };
-  return catalogues.map(lineOf).join("");
+  return lineOf(tag, false) + lineOf(`${tag}-on-demand`, true);
 }
 
 /** The voting page's rules apply only inside the preview. */
@@ -100,7 +108,7 @@ const noScript = catalogues
 
 writeFileSync(
   join(out, "catalogues.txt"),
-  `${pack(catalogues)}meeting ${JSON.stringify(meeting)}\n` +
+  `${catalogues.map(pack).join("")}meeting ${JSON.stringify(meeting)}\n` +
     `nominations ${JSON.stringify(nominations)}\n`,
 );
 writeFileSync(

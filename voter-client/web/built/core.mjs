@@ -22,10 +22,12 @@ function wording(text2) {
 // ../observer/page/src/bytes.ts
 var utf8 = new TextEncoder();
 var text = (s) => utf8.encode(s);
-function concat(...parts) {
+var fresh = (len) => new Uint8Array(len);
+var concat = (...parts) => join(parts, fresh);
+function join(parts, allocate) {
   let len = 0;
   for (const p of parts) len += p.length;
-  const out = new Uint8Array(len);
+  const out = allocate(len);
   let at = 0;
   for (const p of parts) {
     out.set(p, at);
@@ -46,10 +48,10 @@ var u8 = (v) => uint(v, 1);
 var u16 = (v) => uint(v, 2);
 var u32 = (v) => uint(v, 4);
 var frame = (x) => concat(u32(x.length), x);
-function frames(fields) {
+function frames(fields, allocate = fresh) {
   let len = 0;
   for (const f of fields) len += 4 + f.length;
-  const out = new Uint8Array(len);
+  const out = allocate(len);
   let at = 0;
   for (const f of fields) {
     out[at] = f.length >>> 24;
@@ -141,18 +143,16 @@ function encrypted(r, layout) {
     // the size is from protocol-ballotproof.md
   };
 }
-var trackerOf = (maths2, m, b) => maths2.h(
+var trackerOf = (maths2, m, b) => maths2.hJoined(
   "tracker",
-  concat(
-    m.id,
-    u16(b.style),
-    b.commitment,
-    b.device,
-    b.replacement,
-    b.slipKey,
-    b.ciphertexts,
-    b.proof
-  )
+  m.id,
+  u16(b.style),
+  b.commitment,
+  b.device,
+  b.replacement,
+  b.slipKey,
+  b.ciphertexts,
+  b.proof
 );
 function readBallot(maths2, m, payload) {
   const r = new Reader(payload);
@@ -484,6 +484,10 @@ var SUITE = text("ristretto255");
 var PREFIX = "kalpis/v1/";
 var LEAF = u8(0);
 var NODE = u8(1);
+var ZERO_BLOCK = new Uint8Array(128);
+var CHALLENGE = text("FROST-RISTRETTO255-SHA512-v1chal");
+var SCRATCH = new Uint8Array(1 << 16);
+var scratch = (len) => len <= SCRATCH.length ? SCRATCH.subarray(0, len) : new Uint8Array(len);
 var purposes = /* @__PURE__ */ new Map();
 function purposeOf(purpose) {
   const known = purposes.get(purpose) ?? text(PREFIX + purpose);
@@ -499,30 +503,40 @@ var Maths = class {
     __publicField(this, "engine", engine);
   }
   // ------------------------------------------------------------------------------ hashes
+  /** Wipes the input, which on the voting page may be a secret. */
+  digest(hash, input) {
+    const out = this.engine[hash](input);
+    input.fill(0);
+    return out;
+  }
   sha256(...parts) {
-    return this.engine.sha256(concat(...parts));
+    return this.digest("sha256", join(parts, scratch));
+  }
+  sha512(...parts) {
+    return this.digest("sha512", join(parts, scratch));
   }
   /** H of protocol.md 2.2: SHA-256 of a domain-separation tag and length-prefixed fields. */
   h(purpose, ...fields) {
-    return this.engine.sha256(frames([purposeOf(purpose), ...fields]));
+    return this.digest("sha256", frames([purposeOf(purpose), ...fields], scratch));
+  }
+  /** H of a single field, which is given in parts. */
+  hJoined(purpose, ...parts) {
+    const len = parts.reduce((sum3, p) => sum3 + p.length, 0);
+    return this.sha256(frames([purposeOf(purpose)]), u32(len), ...parts);
   }
   h64(purpose, ...fields) {
-    return this.engine.sha512(frames([purposeOf(purpose), ...fields]));
+    return this.digest("sha512", frames([purposeOf(purpose), ...fields], scratch));
   }
   /** expand_message_xmd of RFC 9380 with SHA-512 (protocol.md 2.3). */
   expand(message, dst, len) {
     const prime = concat(dst, u8(dst.length));
-    const b0 = this.engine.sha512(concat(new Uint8Array(128), message, u16(len), u8(0), prime));
-    let b = this.engine.sha512(concat(b0, u8(1), prime));
+    const b0 = this.sha512(ZERO_BLOCK, message, u16(len), u8(0), prime);
+    let b = this.sha512(b0, u8(1), prime);
+    if (len === b.length) return b;
     const out = [b];
     for (let i = 2; 64 * out.length < len; i++) {
-      b = this.engine.sha512(
-        concat(
-          b0.map((x, j) => x ^ b[j]),
-          u8(i),
-          prime
-        )
-      );
+      const mixed = b0.map((x, j) => x ^ b[j]);
+      b = this.sha512(mixed, u8(i), prime);
       out.push(b);
     }
     return concat(...out).subarray(0, len);
@@ -545,27 +559,27 @@ var Maths = class {
   sum(...terms) {
     return this.engine.sum(Terms.of(...terms));
   }
-  /** Whether p is the canonical encoding of a group element. */
-  isElement(p) {
-    return p.length === 32 && this.sum([1n, p]) !== null;
+  /** Whether each point is the canonical encoding of a group element. */
+  isElement(...points) {
+    const terms = points.map((p) => [0n, p]);
+    return points.every((p) => p.length === 32) && this.sum(...terms) !== null;
   }
-  /** Whether p is a canonical group element other than the identity. */
-  isPublic(p) {
-    return !isZero(p) && this.isElement(p);
+  /** Whether each point is a canonical group element other than the identity. */
+  isPublic(...points) {
+    return !points.some(isZero) && this.isElement(...points);
   }
   /** Verifies an Ed25519 signature (protocol.md 5.2). */
   signed(key, message, signature) {
     const r = signature.subarray(0, 32);
     const s = scalar(signature.subarray(32));
     if (signature.length !== 64 || s === null) return false;
-    const k = mod(number(this.engine.sha512(concat(r, key, message))));
+    const k = mod(number(this.sha512(r, key, message)));
     const point = this.engine.edwards(s, k, key);
     return point !== null && same(point, r);
   }
   /** The challenge of a Schnorr signature over ristretto255 (protocol.md 5.3). */
   challenge(r, key, message) {
-    const purpose = text("FROST-RISTRETTO255-SHA512-v1chal");
-    return mod(number(this.engine.sha512(concat(purpose, r, key, message))));
+    return mod(number(this.sha512(CHALLENGE, r, key, message)));
   }
   /** Verifies a Schnorr proof c ‖ z of knowledge of the discrete logarithm of `a`
    * (protocol-ceremony.md 1.6; protocol.md 2.4). */
@@ -594,7 +608,7 @@ var Maths = class {
     const ctx = concat(purposeOf(purpose), all);
     const str = (x) => concat(u16(x.length), x);
     const toScalar = (x) => mod(number(this.expand(x, concat(text("HashToScalar-"), ctx), 64)));
-    const seed = this.engine.sha512(concat(str(b), str(concat(text("Seed-"), ctx))));
+    const seed = this.sha512(str(b), str(concat(text("Seed-"), ctx)));
     const d = pairs.map(
       ([x, y], i) => toScalar(concat(str(seed), u16(i), str(x), str(y), text("Composite")))
     );
@@ -608,7 +622,7 @@ var Maths = class {
     return c === toScalar(concat(...[b, m, z, t2, t3].map(str), text("Challenge")));
   }
 };
-var signedText = (purpose, suite, election, y, body, ...more) => concat(...[purposeOf(purpose), suite, election, y, body, ...more].map(frame));
+var signedText = (purpose, suite, election, y, body, ...more) => frames([purposeOf(purpose), suite, election, y, body, ...more]);
 
 // ../observer/page/src/characters.ts
 var CHARACTERS = `
@@ -4472,12 +4486,15 @@ var ANSWER_MAX = {
   phase: 41,
   open: 4 << 20,
   voter: 35,
+  weight: 4,
   ballot: 0,
   receipt: 8192,
   opening: 0,
   check: 2 << 20,
   invitation: 16 << 10,
-  paper: 0
+  paper: 0,
+  brand: 4 + (40 << 10),
+  photographs: 8 << 20
 };
 var REFUSAL_MAX = 1024;
 var TIMEOUT_MS = 3e4;
@@ -4747,6 +4764,14 @@ var Card = class {
     r.end();
     if (voter.style >= this.m.styles.length) throw new Error("the ballot style does not exist");
     return voter;
+  }
+  /** The card's weight as a gateway reports it, or 0. It is only for display. */
+  weight() {
+    const { gateways, credential } = this;
+    const asked = gateways.first(
+      async (origin) => new Reader(await gateways.ask(origin, "weight", credential)).u32()
+    );
+    return Promise.race([asked.catch(() => 0), gateways.host.sleep(FALLBACK_MS).then(() => 0)]);
   }
   /** Fetches and verifies the ballot's receipt. Throws unless the gateway has a valid one. */
   async receipt(origin, tracker) {
@@ -5038,13 +5063,13 @@ var Question = class {
   }
   /** Takes the notices that were published meanwhile, and returns those that are new. */
   updateNotices(notices) {
-    const fresh = notices.slice(this.notices.length);
-    if (fresh.length === 0) return [];
+    const fresh2 = notices.slice(this.notices.length);
+    if (fresh2.length === 0) return [];
     this.notices = notices;
     this.setAside = null;
     for (const option of this.shown) if (this.isBarred(option)) this.values[option] = 0;
     if (this.kind === "order" && !this.isBlank) this.rank(this.ranking);
-    return fresh;
+    return fresh2;
   }
   setBlank(isBlank) {
     if (isBlank === this.isBlank || !this.contest.blank) return;
@@ -5148,6 +5173,8 @@ var Voter = class {
     __publicField(this, "mayHaveVoted", false);
     /** The notices that appeared while this ballot was being filled in. */
     __publicField(this, "news", /* @__PURE__ */ new Set());
+    /** 0: not known, or all votes count alike. */
+    __publicField(this, "weight", 0);
     __publicField(this, "style", -1);
     this.card = new Card(polls.m, polls.gateways, credential);
   }
@@ -5156,6 +5183,7 @@ var Voter = class {
     const { gateways } = this.polls;
     const { style, tracker } = await gateways.first((origin) => this.card.voter(origin));
     this.mayHaveVoted ||= tracker !== null;
+    if (this.polls.m.weights && tracker === null) this.weight ||= await this.card.weight();
     if (tracker === null) return { style, tracker };
     const found = gateways.first((origin) => this.card.receipt(origin, tracker));
     return { style, tracker, receipt: await found.catch(() => null) };
@@ -5177,11 +5205,11 @@ var Voter = class {
     const opened = await Promise.race([this.polls.opened().catch(() => null), late]);
     if (opened === null) return false;
     const { contests } = m.styles[this.style];
-    const fresh = questionsOf(m, opened, this.card.credential, contests).flatMap(
+    const fresh2 = questionsOf(m, opened, this.card.credential, contests).flatMap(
       ({ notices }, i) => this.questions[i]?.updateNotices(notices) ?? []
     );
-    for (const notice of fresh) this.news.add(notice);
-    return fresh.length > 0;
+    for (const notice of fresh2) this.news.add(notice);
+    return fresh2.length > 0;
   }
   /** Encrypts the answers, and clears them: from here on only the prover knows them. */
   async encrypt() {

@@ -4,9 +4,11 @@
  * together with the page.
  */
 import { noAnswer } from "./api.ts";
+import { loadCatalogue, neededParts } from "./catalogues.ts";
 import type * as meeting from "./meeting/meeting.tsx";
 import { SHARED } from "./meeting/shared.ts";
 import type * as nominations from "./nominations/nominations.ts";
+import { language } from "./words.ts";
 
 interface Bundles {
   meeting: typeof meeting;
@@ -23,6 +25,8 @@ interface Script extends HTMLScriptElement {
 const loaded: Record<keyof Bundles, { exports?: unknown }> = { meeting: {}, nominations: {} };
 
 async function run(name: keyof Bundles): Promise<void> {
+  neededParts.add("-on-demand");
+  await loadCatalogue(language.page);
   const text = (await (await fetch(`/${name}.json`)).json()) as string;
   const { trustedTypes } = window as {
     trustedTypes?: { createPolicy: (name: string, rules: Policy) => Policy };
