@@ -406,7 +406,7 @@ const char *const site_said[] = {
 	WORDS("Together, the members concerned could not have changed any outcome."),
 	WORDS("The special cases (%s) could not have changed this outcome."),
 	WORDS("The special cases (%s) may have mattered to this outcome."),
-	WORDS("Whether the special cases (%s) mattered is not worked out for this kind of "
+	WORDS("The effect of the special cases (%s) is not calculated for this kind of "
 	      "count."),
 	WORDS("From the publisher’s own records, which the checks do not cover"),
 	WORDS("What the publisher says (not checked):"),
