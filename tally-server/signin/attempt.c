@@ -1,5 +1,10 @@
 /*
  * attempt.c: makes and checks the cookie of a sign-in, and the values that are derived from it.
+ *
+ * The cookie __Host-kalpis-signin (Secure, HttpOnly, SameSite=Lax) is ELECTION.SECONDS.SECRET. On
+ * localhost it has neither the prefix nor Secure. The nonce, the PKCE verifier (S256) and the state
+ * are H(purpose, cookie) with three purposes, in base64url. The state is prefixed with "ELECTION.",
+ * so that a page without the cookie can lead back.
  */
 #include "tally-server/signin/attempt.h"
 

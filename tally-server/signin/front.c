@@ -2,6 +2,12 @@
  * front.c: the sign-in front's loop. Requests wait in a queue, so that a crowd neither overloads
  * the supervisor nor is turned away. No provider and no client can fill the queue, and a client
  * with many requests does not delay the others.
+ *
+ * At most 12 workers run for one provider, and 48 requests in all. A request to a provider may take
+ * 15 seconds. Of the 1,500 places, one provider gets 1,200, and one network address 500. Those
+ * beyond 1,000 are kept for addresses that have none, and an address without a running request goes
+ * first. Within each group, requests older than 25 seconds go last, because their authorisation
+ * code may have expired. That member signs in again.
  */
 #include "tally-server/signin/front.h"
 

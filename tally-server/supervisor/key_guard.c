@@ -1,6 +1,11 @@
 /*
  * key_guard.c: decides which files of an election's folder its API process may use.
  *
+ * Landlock cannot exclude some names from a folder, so it lets the API process only list and delete
+ * files. A broker process opens, creates and renames them on request. It refuses keys and
+ * passphrases, the folders of the nodes, the gateway and the automatic trustees, the stored codes
+ * of members who sign in, and any change to a page that the election serves.
+ *
  * Invariant: a guarded name is never opened, created, or either side of a rename. So the API
  * process cannot give a key another name, under which it or the service would read the key later.
  * A file that begins like a key or a passphrase is refused whatever its name.

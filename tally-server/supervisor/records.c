@@ -1,6 +1,11 @@
 /*
  * records.c: reads elections' rows in the database, builds their summaries for the API, reserves
  * ports for their nodes, and provides locks between processes.
+ *
+ * Port leases survive restarts, and overlap (docs/spec/server.md 4.5). Nodes listen on the lower 16
+ * of each 32 ports, at a loopback address of the election's own; a node with partners takes the
+ * first upper 16, on all addresses. Nothing overlaps a lease from release 0.5.0 or earlier. On a
+ * machine whose only loopback address is 127.0.0.1, nodes use that, and no leases overlap.
  */
 #include "tally-server/supervisor/records.h"
 

@@ -3,6 +3,17 @@
  * It collects the policy's inputs (struct auto_facts) from the manifest or the chain, and performs
  * the requested task if the policy allows it (docs/spec/auto-trustee.md).
  *
+ * A clause that asks writes the file `question` beside the keys. Its first line is an ID of twelve
+ * hexadecimal digits, and the file `reply-ID` says "approved" or "refused". The ID is a hash of the
+ * clause and the fingerprint. At a meeting, the first trustee's key replaces the fingerprint, so
+ * that one reply serves all rounds. The hash also covers:
+ *
+ * - for small-groups, the smallest group, and for few-online, that number of ballots;
+ * - for interruption, the end of the gap and the block with `end`;
+ * - for home-first, extend, cancel, announcement and late-list, the proposal's bytes;
+ * - for drops-ballots, the servers concerned;
+ * - for missing-cosigner, the missing server and the block with `end`.
+ *
  * Invariant: the policy judges the very manifest, chain and proposal that are then signed.
  */
 #include "tally-server/trustee/auto.h"

@@ -1,5 +1,24 @@
 # The consensus simulator (tests/sim) runs the production consensus code and logs on a virtual
 # clock.
+#
+# A run injects these faults (docs/develop/simulation.md):
+#
+# - Network: up to 60% loss; duplicated, reordered and very late messages; partitions into up to
+#   three groups, in one or both directions; congestion; uplinks of 20 to 100 Mbit/s.
+# - Clocks: errors of up to 5 s; drift of up to 1%; all processes down for 15 minutes or more.
+# - Crashes: before, during and after each write, sync, signature and message; also of all nodes.
+# - Disks: power cuts that truncate unsynced data at any byte or leave zeros; full disks; syncs that
+#   fail or are slow.
+# - Lost state: lost logs, a flipped bit in synced data, or a restored older disk or copy.
+#
+# Slow links or disks, and Twins with seven nodes, get more time to recover (`patience` in sim.c).
+# In one mode, only the Byzantine nodes and a bare quorum recover. tests/sim/corpus holds runs that
+# once exposed a bug, and sim-mutants allows 5,000 seeds for each mutant.
+#
+# sim-ablation shows that of twelve recovery mechanisms, only status messages and logged
+# certificates are indispensable by themselves. Four pairs are too: retransmission with the
+# standstill procedure, and the empty block after skipped views with join-leader, announce or
+# late-notarize.
 SEEDS ?= 5000
 SEED  ?= 1
 

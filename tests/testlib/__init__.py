@@ -3,6 +3,21 @@ testlib: what all Python tests, demos and benchmarks share: cases, assertions, p
 
 Each folder of scripts has a symbolic link to this package, so a script runs without any setup.
 Import it before other test modules, because it makes those of the other folders importable.
+
+A new folder needs `ln -s ../testlib`.
+
+    run_cases(start, cases)            runs cases that share a server or an election
+    run_checks([(name, function)])     runs functions that return their faults
+    holds, report, subtest, finish     record cases one by one
+    expect(got, wanted, what)          asserts inside a case
+    wait_for(what, condition)          waits for another process
+    ROOT, BUILD, random_seed, effort   find files, choose a seed and size a loop
+    terminal.py, mail.py, qr.py        type at a program, receive mail and read QR codes
+    once.py, jobs.py                   make something once for each run; split a program into jobs
+    tests/demo/election.py             holds an election
+    cases.bash, tests/e2e/town.bash    do the same for shell scripts
+
+Pass the result of run_cases, run_checks or finish to sys.exit.
 """
 import os
 import sys

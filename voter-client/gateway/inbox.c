@@ -1,6 +1,15 @@
 /*
  * inbox.c: accepts trustees' uploads for an online election. It checks the token from the trustee's
  * invitation, numbers the uploads, and stores each one atomically.
+ *
+ * With ID for the hexadecimal SHA-256 of a token's 32 characters, the files are:
+ *
+ *     public/invitation-ID      makes the token valid, and is the answer to /invitation
+ *     inbox/ID.card             the service deletes it only if it is invalid
+ *     inbox/ID.NUMBER           a paper; eight digits, one more than the last waiting paper's
+ *     inbox/closing-1.proposal  our close-of-poll report, if it needs the trustees' signatures
+ *
+ * The service deletes a paper once it is used or refused, but not while the node is busy or silent.
  */
 #include "voter-client/gateway/inbox.h"
 

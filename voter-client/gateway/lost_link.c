@@ -2,6 +2,16 @@
  * lost_link.c: serves the pages on which a member asks for a new voting link. Each request or
  * confirmation is passed to the election service as an empty file in the inbox, whose name holds
  * the data.
+ *
+ *     GET /lost          a form with the field `address`
+ *     POST /lost         up to 1,024 bytes; creates inbox/lost-HASH, the SHA-256 of the address
+ *                        in ASCII lower case; 503 while the inbox has 1,000 files
+ *     GET /lost/TOKEN    a page with a button; 404 unless public/renew-HASH exists for its hash
+ *     POST /lost/TOKEN   creates inbox/renew-TOKEN, which the service checks again; 404 likewise
+ *
+ * The service writes the pages, which need no script. Unless voting is open, they redirect to
+ * /status/. The gateway has no list of members; those who share an address get their tokens in one
+ * mail.
  */
 #include "voter-client/gateway/lost_link.h"
 

@@ -1,6 +1,22 @@
 /*
  * calls.c: handles CometBFT's ABCI requests (docs/spec/engines.md §3).
  *
+ *     Info             the height that the store is known to have; CometBFT replays the rest
+ *     InitChain        an error, unless the chain id and the validators match the manifest
+ *     CheckTx          whether a batch is pending. The node then wakes CometBFT with an eight-byte
+ *                      dummy transaction ("bell"), which never enters a block
+ *     PrepareProposal  one Kalpis block, or none
+ *     ProcessProposal  whether the block is valid
+ *     FinalizeBlock    the same; a known block is recognised by id, and an invalid one halts us
+ *     Commit           the block is decided (votes.c)
+ *     Query            whether a peer may connect; only the manifest's nodes may
+ *
+ * CometBFT's time is the median timestamp of the votes for the previous block. If that is over a
+ * minute old, the proposer first proposes an empty block. Blocks have no age limit, because locked
+ * nodes propose them again at any age. A node votes against a proposal that is over 60 seconds
+ * ahead of its clock, but accepts it once committed. block_time_tolerance is ten years,
+ * because 0.38.25 applies it to decided blocks too, and would panic on a slow clock.
+ *
  * Invariant: a block is accepted, proposed or finalised only if it extends the newest block and the
  * state-transition function accepts it. A response is delayed until the block's proofs are
  * verified.

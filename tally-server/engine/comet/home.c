@@ -11,6 +11,10 @@
  * with a random validator key until a new block is decided, and uses its real key only above that
  * height.
  *
+ * A block counts as new if its CometBFT time is at least a minute after the restart, and less than
+ * ten minutes ahead of the node's clock. Half the votes for its parent then followed the restart,
+ * so the node signed nothing above it. An older copy of the folder counts as lost.
+ *
  * Invariant: the real validator key is present only together with a complete vote record.
  */
 #include "tally-server/engine/comet/comet.h"

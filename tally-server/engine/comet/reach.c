@@ -9,6 +9,9 @@
  * seconds. If our links have a quorum and still no block is decided, a restart makes it dial all
  * peers at once.
  *
+ * That happens after a minute with pending transactions. The wait doubles with each restart, up to
+ * 15 minutes.
+ *
  * Invariant: the running process was configured with c->reach.host.
  */
 #include "tally-server/engine/comet/comet.h"

@@ -3,6 +3,15 @@
  *
  * The codes are replaced atomically. An account is written in place under a lock, so a crash can
  * leave an incomplete last record, which is ignored and later overwritten.
+ *
+ *     file                     writer    contents
+ *     provider, provider-name  API       the public part of the provider's settings
+ *     withheld-N               API       member N's code is not released
+ *     election                 service   the title, contact, phase and gateways, for the pages
+ *     codes                    service   identifier's hash, member's number, code and fingerprint
+ *     worker/accounts          workers   for each released code: the hash of `sub`, and the time
+ *                                        and nonce hash of the latest sign-in
+ *     worker/keys              workers   the provider's public keys
  */
 #include "tally-server/host/accounts/code_store.h"
 

@@ -1,5 +1,16 @@
 /*
  * generations.c: the retention rules of a server's backup.
+ *
+ * The backup's folder is "kalpis-server-" and 12 hexadecimal digits of a hash of the public key. A
+ * part is named SUBJECT.SECONDS.STAMP.DIGEST:
+ *
+ * - SUBJECT is an election's number, or "server".
+ * - SECONDS is when packing began, since 1970.
+ * - STAMP has three fields, separated by hyphens: a hash of the files' names, sizes and times; a
+ *   hash of those with unsent codes or an uploaded list, or zeros; and the stage, followed by "a"
+ *   for a state that was set aside or "d" for a damaged folder. Parts of 0.4.0 have only the first.
+ *   It ignores the status and the trustees' clock record, so an idle election uploads nothing.
+ * - DIGEST is the first 16 bytes of a SHA-256 of the public key, the other fields and the file.
  */
 #include "tally-server/host/backup/generations.h"
 

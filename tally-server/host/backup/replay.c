@@ -1,5 +1,9 @@
 /*
  * replay.c: runs the nodes of an unpacked backup, and submits the orders that its chain lacks.
+ *
+ * The nodes are repaired first, and run without a gateway or waiting ballots.
+ * KALPIS_KEEP_POLLS_OPEN keeps them from closing the polls. After the restore, private/restored has
+ * the backup's time, and makes the service announce what private/restore-log records.
  */
 #include "tally-server/host/backup/replay.h"
 

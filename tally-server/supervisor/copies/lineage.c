@@ -1,5 +1,13 @@
 /*
  * lineage.c: stores, compares and authenticates the marks of a server's uploads.
+ *
+ * The secret is a hash of the backup's public key at the first start, or random if there was no
+ * key. A text's MAC is H("server-lineage", secret, context, text).
+ *
+ * A mark has an epoch, a serial number, a random tag and the name of the part `server`. Its time
+ * and machine name are only for people. It is saved in private/lineage, and uploaded with its MAC
+ * to kalpis-lineage-*. A copy knows the marks of its epoch up to its own serial number; of the last
+ * 1,024, the tag must match too.
  */
 #include "tally-server/supervisor/copies/lineage.h"
 

@@ -1,5 +1,11 @@
 /*
  * usernames.c: starts `kalpis-signin lookup`, and remembers the pauses that it reports.
+ *
+ * The lookup gets the client's secret and no election's files. Each upload, decision or order
+ * allows it eight seconds. It makes one request at a time, at most 860 a minute, and pauses as
+ * GitHub's headers say, or for a minute after a failure; repeated refusals double the pause, up to
+ * an hour. The answers stay in the sign-in folder's `usernames` until the opening, and a new upload
+ * reuses found accounts for a day.
  */
 #include "tally-server/supervisor/signin/usernames.h"
 

@@ -2,6 +2,25 @@
  * controller.c: turns key presses on the full-screen interface into session events, and redraws the
  * screen. pace.h filters out held keys, and press.h gives each key its meaning. Barcode scans and
  * single-switch scanning are handled here.
+ *
+ * The focus cycles through the question, the options, More, the button that continues, the previous
+ * page, Find, Back and Help. It starts on the button that continues, except on:
+ *
+ * - a new contest or page of candidates: the question, so that an accidental Enter selects nobody;
+ * - the review of a ranking, where + and - move a candidate: its summary;
+ * - language and code entry: the language, or the wrong or next character.
+ *
+ * These rules protect against accidental input:
+ *
+ * - On a new screen, selection keys act only after the voter has moved the focus or paused for 750
+ *   ms. After an automatic move, they are ignored for 250 ms.
+ * - A held key selects, turns a page or opens help only once; only speech rate and volume repeat. A
+ *   second press counts as held if a third follows within 120 ms.
+ * - After a selection, the focus stays on that candidate. Only automatic focus moves on.
+ * - The review's button reads More until the last page has been shown, except with audio.
+ * - Characters that arrive faster than a person types are a scan, even with switches. It replaces
+ *   earlier input, and is decoded for German, French or US layouts. Screens that ask for no code
+ *   delay each character by 40 ms to ignore scans.
  */
 #include "voter-client/kiosk/full/controller.h"
 
