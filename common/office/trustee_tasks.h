@@ -9,7 +9,7 @@
 #ifndef KALPIS_OFFICE_TRUSTEE_TASKS_H
 #define KALPIS_OFFICE_TRUSTEE_TASKS_H
 
-enum { TASKS_FD = 3, TASKS_NAME_BYTES = 16 };
+enum { TASKS_FD = 3, TASKS_NAME_BYTES = 16, TASKS_PICTURES_BYTES = 8 << 20 };
 
 /* Written by kalpis. The first three are the invitation's values of those names. */
 #define TASKS_NAME      "name"
@@ -18,8 +18,11 @@ enum { TASKS_FD = 3, TASKS_NAME_BYTES = 16 };
 #define TASKS_MANIFEST  "manifest"
 #define TASKS_CHAIN     "chain"
 #define TASKS_PROPOSAL  "proposal"
+#define TASKS_BRAND       "brand"
+#define TASKS_PHOTOGRAPHS "photographs"
 /* Written by tally-trustee. Answers count from 0, and an objection ends the visit. */
 #define TASKS_ANSWER    "answer-%u"
 #define TASKS_OBJECTION "objection"
+#define TASKS_PICTURE_PAGE "pictures.html"
 
 #endif

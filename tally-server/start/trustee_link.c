@@ -150,6 +150,20 @@ static enum status upload_file(const struct courier *c, const char *path, const 
 	return st;
 }
 
+/* Only the offline program knows whether there are pictures, and it reports missing ones. */
+static enum status download_ballot(const struct courier *c, struct fault *fault)
+{
+	const char *origin = c->server.origin;
+	struct fault ignored;
+
+	(void)!fetch_file(in_folder(c, TASKS_BRAND).text, origin, "/brand", NULL, TASKS_PICTURES_BYTES,
+	                  &ignored);
+	(void)!fetch_file(in_folder(c, TASKS_PHOTOGRAPHS).text, origin, "/photographs", NULL,
+	                  TASKS_PICTURES_BYTES, &ignored);
+	return fetch_file(in_folder(c, TASKS_MANIFEST).text, origin, "/manifest", NULL,
+	                  LIMIT_MANIFEST_BYTES, fault);
+}
+
 /* While a result is held, only trustees get the chain beyond `end`. */
 static enum status download(const struct courier *c, struct fault *fault)
 {
@@ -160,8 +174,7 @@ static enum status download(const struct courier *c, struct fault *fault)
 	if (is(own_entry(c), "task", "card"))
 		return ST_OK;
 	if (is(own_entry(c), "task", "sign"))
-		return fetch_file(in_folder(c, TASKS_MANIFEST).text, origin, "/manifest", NULL,
-		                  LIMIT_MANIFEST_BYTES, fault);
+		return download_ballot(c, fault);
 	if (is(own_entry(c), "task", "approve"))
 		st = fetch_file(in_folder(c, TASKS_PROPOSAL).text, origin, "/proposal", NULL, PAPER_BYTES,
 		                fault);
@@ -273,6 +286,9 @@ static enum status perform(struct courier *c, struct fault *fault)
 	(void)fflush(stdout);
 	c->has_ended = send(c->offline.fd, task, strlen(task) + 1, MSG_NOSIGNAL) < 0 ||
 	               read(c->offline.fd, &count, sizeof(count)) != sizeof(count);
+	/* Photographs are personal data. Most tasks have none. */
+	(void)unlink(in_folder(c, TASKS_PHOTOGRAPHS).text);
+	(void)unlink(in_folder(c, TASKS_PICTURE_PAGE).text);
 	for (uint32_t i = 0; st == ST_OK && i < count; i++) {
 		char name[32];
 

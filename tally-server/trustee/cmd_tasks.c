@@ -19,6 +19,7 @@
 #include "common/text/hex.h"
 #include "common/wire/pubfile.h"
 #include "crypto/mem.h"
+#include "tally-server/trustee/picture_page.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -225,6 +226,8 @@ static enum status agree_to_ballot(struct tasks *t, struct fault *fault)
 	t->objection = "ballot";
 	if ((st = read_ballot(m)) != ST_OK)
 		return fault_set(fault, st, "you did not type yes");
+	if ((st = picture_page_offer(m, opt.file, fault)) != ST_OK)
+		return st;
 	smallest = consent_groups(&consent, NULL);
 	if (len > 0)
 		talk_say(TALK_PLAIN, "The ballot has changed since you last agreed to it.");
