@@ -279,9 +279,7 @@ static void make_room_to_sign(struct pdf *p, const struct result_sheet *s)
 {
 	if (!s->is_picture && pdf_y(p) + signed_height(p, s) > pdf_bottom(p)) {
 		pdf_new_page(p);
-		if (s->has_logo)
-		pdf_masthead(p, s->m->claims.organisation != NULL ? s->m->claims.organisation : "");
-	say_verdict(p, s);
+		say_verdict(p, s);
 		pdf_space(p, 4);
 		result_outcomes(p, s, signed_height(p, s));
 	}
@@ -359,8 +357,8 @@ static void draw(struct pdf *p, void *ctx)
 	const struct result_sentences remarks = result_paragraphs(&paragraph, &soft);
 	double below = signed_height(p, s) + (s->is_picture ? 0 : REST_HEIGHT);
 
-	if (s->has_summary && s->m->claims.organisation != NULL)
-		pdf_masthead(p, s->m->claims.organisation);
+	if ((s->has_logo && !s->is_picture) || (s->has_summary && s->m->claims.organisation != NULL))
+		pdf_masthead(p, s->m->claims.organisation != NULL ? s->m->claims.organisation : "");
 	say_verdict(p, s);
 	if (s->has_summary) {
 		pdf_space(p, 4);
