@@ -184,6 +184,7 @@ void mailbox_watch(struct mailbox_watch *w, struct problems *found, const struct
 	const bool has_failed = s->has_mailbox &&
 	                        dir_get(&s->home, fault.what, sizeof(fault.what), PROBLEM_FILE);
 
+	reports_pass_on_held(&s->home);
 	if (has_failed)
 		problems_add(found, PROBLEM_BOUNCES, &fault);
 	if (w->reader > 0 && waitpid(w->reader, NULL, WNOHANG) != 0)

@@ -20,7 +20,7 @@ struct mailbox_watch {
 };
 
 /* For the monitor: runs mailbox_read in a child process, every minute if is_urgent and otherwise
- * hourly, and adds its last failure to `found`. */
+ * hourly, and adds its last failure to `found`. It also passes on held reports (reports.h). */
 void mailbox_watch(struct mailbox_watch *w, struct problems *found, const struct settings *s,
                    bool is_urgent);
 

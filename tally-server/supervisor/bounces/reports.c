@@ -3,6 +3,7 @@
  */
 #include "tally-server/supervisor/bounces/reports.h"
 
+#include "common/base/clock.h"
 #include "common/base/subprocess.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
@@ -10,10 +11,14 @@
 #include "tally-server/host/base/layout.h"
 #include "tally-server/host/mail/bounce_inbox.h"
 
+#include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #define SERVER_KEY_FILE FOLDERS_PRIVATE "/" BOUNCE_KEY_FILE
+#define HELD_FOLDER     FOLDERS_HOSTED "/bounces"   /* each file has a time and a verdict */
+
+enum { HELD_MIN = 14 * 24 * 60, HELD_MAX = 1 << 22 };
 
 enum status reports_key(struct bounce_key *out, const struct dir *home, uint32_t election,
                         struct fault *fault)
@@ -78,12 +83,59 @@ enum status reports_classify(struct bounce *out, const char *message, size_t len
 	return ST_IO;
 }
 
+static struct dir work_of(const struct dir *home, const struct bounce *b)
+{
+	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, bounce_id_election(b->id));
+
+	return dir_child(&folder, LAYOUT_WORK);
+}
+
+/* The mail is about to be deleted, and the election may yet be restored. */
+static enum status hold(const struct dir *home, const struct bounce *b, struct fault *fault)
+{
+	const enum status st = dir_make(home, fault, HELD_FOLDER, FILE_PRIVATE);
+	char text[BOUNCE_TEXT];
+
+	return st != ST_OK ? st :
+	       dir_put(home, fault, FORMAT(HELD_FOLDER "/%s", b->id + strlen(BOUNCE_ID_PREFIX)),
+	               "%llu\n%s", (unsigned long long)clock_unix_min(), bounce_format(text, b));
+}
+
+/* Returns whether the held report can be removed. */
+static bool pass_on(const struct dir *home, const char *file)
+{
+	char text[2 * BOUNCE_TEXT];
+	struct bounce b;
+	struct dir work;
+
+	if (!dir_get(home, text, sizeof(text), file) ||
+	    !bounce_parse(&b, text + strspn(text, "0123456789\n")))
+		return true;
+	work = work_of(home, &b);
+	return dir_has(&work, BOUNCE_INBOX) ? bounce_inbox_put(&work, &b, NULL) == ST_OK :
+	       clock_unix_min() > dir_number(home, file) + HELD_MIN;
+}
+
+void reports_pass_on_held(const struct dir *home)
+{
+	struct file_names held;
+
+	if (!dir_has(home, HELD_FOLDER) || dir_list(home, HELD_FOLDER, &held, HELD_MAX) != ST_OK)
+		return;
+	for (size_t i = 0; i < held.count; i++) {
+		const char *file = FORMAT(HELD_FOLDER "/%s", held.name[i]);
+
+		if (pass_on(home, file))
+			(void)dir_remove(home, file);
+	}
+	file_names_free(&held);
+}
+
 enum status reports_file(bool *is_ours, const struct dir *home, const struct bounce *b,
                          struct fault *fault)
 {
 	const uint32_t election = bounce_id_election(b->id);
-	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, election);
-	const struct dir work = dir_child(&folder, LAYOUT_WORK);
+	const struct dir work = work_of(home, b);
 	struct bounce_key key;
 	struct bounce_id id;
 	const enum status st = reports_key(&key, home, election, fault);
@@ -94,6 +146,8 @@ enum status reports_file(bool *is_ours, const struct dir *home, const struct bou
 		return st;
 	if (election == 0)
 		return dir_put(home, fault, REPORTS_TEST_FILE, "%s", b->id);
+	if (id.topic != BOUNCE_OF_NOTICE && !dir_has(&work, BOUNCE_INBOX))
+		return hold(home, b, fault);
 	return id.topic == BOUNCE_OF_NOTICE && !bounce_blames_sender(b) ? ST_OK :
 	       bounce_inbox_put(&work, b, fault);
 }

@@ -24,5 +24,8 @@ MUST_USE enum status reports_file(bool *is_ours, const struct dir *home, const s
                                   struct fault *fault);
 /* Does both for the message on standard input. */
 MUST_USE enum status reports_take_input(const struct dir *home, struct fault *fault);
+/* A failed invitation is held for two weeks while its election's folder is missing. This passes on
+ * those whose folder is back. */
+void reports_pass_on_held(const struct dir *home);
 
 #endif
