@@ -912,7 +912,7 @@ components:
         picture: {type: string}
         state: {type: string, enum: [waiting, accepted, refused, withdrawn]}
         supporters: {type: array, items: {type: string}}
-        lacks: {type: array, items: {type: string, enum: [post, membership, supporters, length]}}
+        lacks: {type: array, items: {type: string, enum: [post, membership, supporters, length, name]}}
         reason: {type: string}
         ballot: {$ref: "#/components/schemas/Option"}
         is_public: {type: boolean}
@@ -1916,6 +1916,7 @@ components:
             voters: {type: integer}
             is_closed: {type: boolean}
         busy: {type: string, description: The order that is being carried out.}
+        sees_bounces: {type: boolean, description: The server reads mail that comes back.}
         is_down: {type: boolean, description: The meeting's process is being restarted.}
         messages:
           type: array

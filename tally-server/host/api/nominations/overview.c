@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/api/nominations/overview.h"
 
+#include "common/define/names.h"
 #include "common/text/number.h"
 #include "common/words/words.h"
 #include "crypto/base64.h"
@@ -23,7 +24,7 @@ json_t *overview_call(const struct api *a, const struct nominations *n)
 	return call;
 }
 
-json_t *overview_lacks(const struct api *a, const struct nominations *n, const json_t *entry)
+static json_t *open_lacks(const struct api *a, const struct nominations *n, const json_t *entry)
 {
 	const bool is_member = api_number(entry, "post") != 0;
 	json_t *supporters = nominations_supporters(n, entry), *lacks = json_array();
@@ -40,6 +41,42 @@ json_t *overview_lacks(const struct api *a, const struct nominations *n, const j
 	return lacks;
 }
 
+static const char *in_lower_case(char out[static FORMAT_BYTES], const char *text)
+{
+	(void)format_into(out, "%s", text);
+	for (char *c = out; *c != '\0'; c++)
+		*c = (char)tolower((unsigned char)*c);
+	return out;
+}
+
+/* Only a member who has no name on the list can type one. */
+static bool has_anothers_name(const struct nominations *n, const json_t *entry)
+{
+	const char *address = json_text(entry, "address");
+	const char *name = in_lower_case(FORMAT_BUFFER, json_text(entry, "name"));
+
+	if (!api_is(entry, "member", address))
+		return false;
+	for (size_t i = 0; i < n->members.count; i++) {
+		const struct member *m = &n->members.at[i];
+
+		if (m->name[0] != '\0' && strcmp(m->address, address) != 0 &&
+		    names_are_alike(in_lower_case(FORMAT_BUFFER, m->name), name))
+			return true;
+	}
+	return false;
+}
+
+/* The candidate sees only open_lacks, or they could try out who is on the list. */
+json_t *overview_lacks(const struct api *a, const struct nominations *n, const json_t *entry)
+{
+	json_t *lacks = open_lacks(a, n, entry);
+
+	if (has_anothers_name(n, entry))
+		api_append(lacks, json_string("name"));
+	return lacks;
+}
+
 json_t *overview_candidacy(const struct api *a, const struct nominations *n, const json_t *entry)
 {
 	static const char *const KEYS[] = { "id", "post", "title", "name", "statement", "picture",
@@ -50,21 +87,13 @@ json_t *overview_candidacy(const struct api *a, const struct nominations *n, con
 	json_object_foreach(supporters, person, name)
 		api_append(names, json_incref(name));
 	json_decref(supporters);
-	out = json_pack("{so so}", "supporters", names, "lacks", overview_lacks(a, n, entry));
+	out = json_pack("{so so}", "supporters", names, "lacks", open_lacks(a, n, entry));
 	for (const char *const *key = KEYS; *key != NULL; key++)
 		(void)json_object_set(out, *key, json_object_get(entry, *key));   /* skips a missing one */
 	return out;
 }
 
 /* --- requests --------------------------------------------------------------------------------- */
-
-static const char *in_lower_case(char out[static FORMAT_BYTES], const char *address)
-{
-	(void)format_into(out, "%s", address);
-	for (char *c = out; *c != '\0'; c++)
-		*c = (char)tolower((unsigned char)*c);
-	return out;
-}
 
 /* Returns, for each address that was proposed, the members who have it. */
 static json_t *index_proposed(const struct nominations *n)
@@ -114,6 +143,7 @@ static json_t *describe_all(const struct api *a, const struct nominations *n)
 	json_array_foreach(n->entries, i, item) {
 		json_t *candidacy = overview_candidacy(a, n, item);
 
+		api_put(candidacy, "lacks", overview_lacks(a, n, item));
 		api_put(candidacy, "address", json_string(json_text(item, "address")));
 		api_put(candidacy, "is_own_name",
 		        json_boolean(api_is(item, "member", json_text(item, "address"))));

@@ -12,7 +12,7 @@ api_handler overview_get, overview_get_pictures;
 void overview_describe(struct api *a, json_t *election);
 /* Returns the API's Candidacy: the part of an entry that its candidate sees too. */
 json_t *overview_candidacy(const struct api *a, const struct nominations *n, const json_t *entry);
-/* Returns the Candidacy's `lacks`. */
+/* Returns the Candidacy's `lacks`, as only the organiser may see them. */
 json_t *overview_lacks(const struct api *a, const struct nominations *n, const json_t *entry);
 /* Returns the API's NominationCall, or NULL if there is none. */
 json_t *overview_call(const struct api *a, const struct nominations *n);

@@ -108,6 +108,7 @@ const obstacles = (c: Candidacy): string[] =>
         membership: say("This name and address are no longer on the list of members."),
         supporters: say("There are too few supporters."),
         length: say("The statement is too long."),
+        name: say("On your list, this name belongs to a member with another address."),
       })[lack],
   );
 
