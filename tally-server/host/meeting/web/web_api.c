@@ -136,6 +136,9 @@ static json_t *describe(const struct call *c)
 	(void)json_object_update_missing_new(view, json_pack("{s:O, s:[], s:o}", "draft", c->settings,
 	                                                     "problems", "downloads",
 	                                                     list_downloads(view)));
+	if (is_active)
+		(void)json_object_set(json_object_get(view, "meeting"), "sees_bounces",
+		                      json_object_get(c->request->head, "sees_bounces"));
 	if (is_active && dir_has(c->home, WEB_ABANDON)) {
 		(void)json_object_set_new(json_object_get(view, "meeting"), "busy", json_string("abandon"));
 		(void)json_object_del(json_object_get(view, "meeting"), "prompt");

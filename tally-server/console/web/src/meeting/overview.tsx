@@ -30,6 +30,14 @@ function Cards({ store, meeting }: Chair) {
           )}
         </p>
       )}
+      {mails("sent") > 0 && meeting.sees_bounces === false && (
+        <Note>
+          {say(
+            "This server does not notice emails that come back later, so they count as sent. " +
+              "Its operator can change that.",
+          )}
+        </Note>
+      )}
       <div class="ticks">
         <Button look="word" icon="printer" id="cards" act={get("cards.pdf")}>
           {say("Cards to print")}
