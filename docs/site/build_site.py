@@ -102,9 +102,14 @@ def navigation(index: str) -> list[dict[str, str | list[str]]]:
 def write_search_script(site: Path) -> None:
     """The index and the worker's code, for theme/main.html."""
     worker, = site.glob("assets/javascripts/workers/search*.js")
-    index = (site / "search/search_index.json").read_text()
+    index = json.loads((site / "search/search_index.json").read_text())
+    guides = LINK.findall((DOCS / "README.md").read_text().split("## Without the console")[0])
+    for section in index["docs"]:
+        # Tags have the highest weight, so the main guides come before the reference.
+        if re.sub(r"html(#.*)?$", "md", section["location"]) in guides:
+            section["tags"] = [section["title"]]
     (site / "search/search_index.js").write_text(
-        f"var __index = {index}, searchWorker = {json.dumps(worker.read_text())};\n")
+        f"var __index = {json.dumps(index)}, searchWorker = {json.dumps(worker.read_text())};\n")
 
 
 def main(mermaid: Path, site: Path) -> None:
