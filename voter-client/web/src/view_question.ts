@@ -187,7 +187,7 @@ class QuestionView {
       this.label(option),
       el("div", { class: "controls" }, up, remove),
     );
-    return this.box(option, row, "on");
+    return this.box(option, row, "on ranked");
   }
 
   private unranked(option: number, at: number, rest: readonly number[]): HTMLElement {
