@@ -188,12 +188,10 @@ function Other({ visit, other }: { visit: Visit; other: ItemOf<NominationPage["o
       <p class="grow">
         <bdi class="block strong">{name}</bdi> <span class="soft">{title}</span>
       </p>
+      {support === "given" && <Chip sign={["yes", "tick", say("Has your support")]} />}
       <div class="deeds">
-        {support === "given" ? (
-          <Chip sign={["yes", "tick", say("Has your support")]} />
-        ) : (
-          button("support", look, say("Give my support"), say("You support %s.", name))
-        )}
+        {support !== "given" &&
+          button("support", look, say("Give my support"), say("You support %s.", name))}
         {support !== "none" &&
           button("refuse-support", "word", refusal, say("You are not supporting %s.", name))}
       </div>

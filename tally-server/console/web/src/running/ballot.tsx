@@ -3,26 +3,68 @@ import { useState } from "preact/hooks";
 import { Address } from "../address.tsx";
 import { OrderDialog } from "../dialog.tsx";
 import { Select, Text } from "../fields.tsx";
+import { held } from "../held_pictures.ts";
+import { Portrait } from "../nominations/parts.tsx";
+import { Redlined } from "../redlined.tsx";
 import { mistake } from "../refusal.ts";
-import { QuestionDetails, FoldedText } from "../setup/texts.tsx";
+import { optionNames, ruleSentences } from "../setup/sentences.ts";
+import { FoldedText, SHORT_TEXT } from "../setup/texts.tsx";
 import type { Store } from "../store.ts";
 import { LINE_BYTES } from "../text_limit.ts";
-import type { Election } from "../types.ts";
+import type { Question } from "../types.ts";
 import { Button, Card, Inset, Note } from "../ui.tsx";
 import { count, momentOf, say, zoneName } from "../words.ts";
 import { Approval } from "./orders.tsx";
 import type { OrderProps } from "./orders.tsx";
 
-export function SignedBallot({ election, correct }: { election: Election; correct: () => void }) {
-  const { ballot = [], draft, form, state, phase } = election;
+function SignedOptions(p: { store: Store; q: Question | undefined; names: readonly string[] }) {
+  const options = p.q?.kind === "motion" ? [] : (p.q?.options ?? []);
+  const hasPhotographs = options.some(({ picture }) => picture);
+  for (const { picture } of options) held.urlOf(p.store.path, picture);
+  return (
+    <ul class="rows signed">
+      {(p.q ? optionNames(p.q) : p.names).map((name, i) => {
+        const { statement, link, picture } = options[i] ?? {};
+        const text = [statement, link].filter(Boolean).join("\n");
+        return (
+          <li key={i}>
+            {hasPhotographs && <Portrait hash={picture} />}
+            <div class="grow">
+              <bdi class="strong">{name}</bdi>
+              {text.length > SHORT_TEXT ? (
+                <FoldedText title={say("Statement of %s", name)} parts={[text]} />
+              ) : (
+                text && <Redlined text={text} />
+              )}
+            </div>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+const Rules = ({ q }: { q: Question }) => (
+  <div class="lead">
+    <Note>{ruleSentences(q).join(" ")}</Note>
+    <FoldedText title={say("Full text")} parts={[q.description, q.link]} />
+  </div>
+);
+
+export function SignedBallot({ store, correct }: { store: Store; correct: () => void }) {
+  const { ballot = [], draft, form, state, phase, stage } = store.election;
   const { description, questions = [] } = form ? {} : draft;
   return (
-    <Card title={say("Ballot")}>
-      <FoldedText title={say("Introduction")} parts={[description]} />
+    <>
+      {description && (
+        <Card>
+          <FoldedText title={say("Introduction")} parts={[description]} />
+        </Card>
+      )}
       {ballot.map(({ text, options }, i) => (
-        <div key={i}>
-          <h3>{text}</h3>
-          {questions[i] ? <QuestionDetails q={questions[i]} /> : <p>{options.join(", ")}</p>}
+        <Card key={i} title={text}>
+          {questions[i] && <Rules q={questions[i]} />}
+          <SignedOptions store={store} q={questions[i]} names={options} />
           {state?.corrections
             ?.filter(({ question }) => question === i)
             .map((c, k) => (
@@ -30,14 +72,14 @@ export function SignedBallot({ election, correct }: { election: Election; correc
                 {say('Correction about "%s": %s', options[c.option ?? -1] ?? text, c.text)}
               </Inset>
             ))}
-        </div>
+        </Card>
       ))}
-      {phase === "open" && election.stage !== "typing" && (
+      {phase === "open" && stage !== "typing" && (
         <Button id="correct-ballot" look="btn small" act={correct}>
           {say("Publish a correction")}
         </Button>
       )}
-    </Card>
+    </>
   );
 }
 

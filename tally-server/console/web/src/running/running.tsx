@@ -202,7 +202,7 @@ function pagesOf(store: Store, open: Open, listing: Listing, show: (delivery: De
     ["overview", say("Overview"), <Overview store={store} />],
     ["members", say("Members"), members],
     ["paper", say("Paper ballots"), hasPaper && <PaperCard store={store} />],
-    ["ballot", say("Ballot"), <SignedBallot election={election} correct={() => open("correct")} />],
+    ["ballot", say("Ballot"), <SignedBallot store={store} correct={() => open("correct")} />],
     ["share", say("Announcement"), share],
     ["manage", say("Manage"), manage],
   ] as const;

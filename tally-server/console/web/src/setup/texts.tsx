@@ -9,10 +9,12 @@ import { optionNames, ruleSentences } from "./sentences.ts";
 
 type Props = Parameters<typeof Text>[0];
 
+export const SHORT_TEXT = 200;
+
 export const LongField = (p: Props) => (
   <Text
     hint={say("(optional)")}
-    rows={(p.value ?? "").length > 200 ? 8 : 3}
+    rows={(p.value ?? "").length > SHORT_TEXT ? 8 : 3}
     maxBytes={LONG_TEXT_BYTES}
     {...p}
   />
@@ -32,7 +34,7 @@ export function FoldedText({ title, parts }: { title: string; parts: (string | u
   const text = parts.filter(Boolean).join("\n");
   if (text === "") return null;
   return (
-    <details open={text.length <= 200}>
+    <details open={text.length <= SHORT_TEXT}>
       <summary>{title}</summary>
       <Redlined text={text} />
     </details>
