@@ -127,13 +127,13 @@ static void details(const struct site *s)
 {
 	const bool has_problem = s->a->reports_len + s->a->incidents_len > site_notes(s);
 
+	html_fold(s, words_in(s->tag, "Check that your ballot was counted"));
+	site_slip(s);
+	html_fold_end(s);
 	html_fold(s, words_in(s->tag, "What you have to take on trust"));
 	if (s->a->verdict == AUDIT_GOOD)
 		site_risks(s);
 	site_trust(s);
-	html_fold_end(s);
-	html_fold(s, words_in(s->tag, "Check that your ballot was counted"));
-	site_slip(s);
 	html_fold_end(s);
 	html_fold(s, words_in(s->tag, "The public record, block by block"));
 	site_chain(s);
