@@ -167,10 +167,12 @@ static const char *put_line(struct layout *l, const char *text)
 	return next;
 }
 
-void mail_html_head(struct writer *w)
+void mail_html_head(struct writer *w, const char *language)
 {
-	put(&(struct layout){ .w = w, .is_dark = true },
-	    "<!doctype html>\n<html><head><meta charset=\"utf-8\">\n"
+	const struct layout l = { .w = w, .is_dark = true };
+
+	put_between(&l, "<!doctype html>\n<html lang=\"", language, strlen(language), "\">");
+	put(&l, "<head><meta charset=\"utf-8\">\n"
 	    "<meta name=\"viewport\" content=\"width=device-width\">\n"
 	    "<meta name=\"color-scheme\" content=\"light dark\">\n"
 	    "<style>@media (prefers-color-scheme:dark){"

@@ -10,8 +10,8 @@
 
 #include "tally-server/officer/mail/message.h"
 
-/* Begins the document, up to its body. */
-void mail_html_head(struct writer *w);
+/* Begins the document, up to its body. `language` is that of the first text. */
+void mail_html_head(struct writer *w, const char *language);
 /* Writes the text of one language. Its first link becomes a button, unless `button` is NULL. */
 void mail_html_write(struct writer *w, const struct mail_message *message, const char *text,
                      const char *language, const char *button);

@@ -78,7 +78,7 @@ void mail_logo_image(struct writer *w, const struct brand *brand, bool is_previe
 		return;
 	shown = MAX(1, MIN(SHOWN_HEIGHT, SHOWN_WIDTH * height / width));
 	(void)snprintf(start, sizeof(start), "<img alt=\"\" width=\"%u\" height=\"%u\" "
-	               "style=\"vertical-align:middle;margin-right:12px\" src=\"",
+	               "style=\"vertical-align:middle;margin-right:12px;border-radius:4px\" src=\"",
 	               shown * width / height, shown);
 	put(w, start);
 	put(w, is_preview ? "data:image/png;base64," : "cid:");

@@ -301,20 +301,25 @@ static void put_body(const struct body *b, const struct mail_message *message)
 	mem_wipe(text, strlen(text));
 }
 
-static void put_html_head(struct writer *w)
+static const char *language_tag(const struct mail_message *message, uint16_t language)
+{
+	return message->kind == MAIL_NOTICE ? message->language : message->m->languages[language];
+}
+
+static void put_html_head(struct writer *w, const struct mail_message *message)
 {
 	char html[LINE_BYTES] = "";
 	struct writer part;
 
 	writer_init(&part, (uint8_t *)html, sizeof(html) - 1);
-	mail_html_head(&part);
+	mail_html_head(&part, language_tag(message, 0));
 	put_quoted_printable(w, html);
 }
 
 static void put_html(const struct body *b, const struct mail_message *message, uint16_t language)
 {
 	const bool is_notice = message->kind == MAIL_NOTICE;
-	const char *tag = is_notice ? message->language : message->m->languages[language];
+	const char *tag = language_tag(message, language);
 	/* Overflow needs no check here: a full buffer also overflows b->w, which is checked. */
 	char text[MAIL_MESSAGE_BYTES] = "", html[MAIL_MESSAGE_BYTES] = "";
 	struct writer part;
@@ -343,7 +348,7 @@ void mail_message_write(struct writer *w, const struct mail_message *message)
 	put(w, "\n--" BOUNDARY "\n");
 	mail_logo_open(w, message->brand);
 	put(w, PART_HEADERS("html"));
-	put_html_head(w);
+	put_html_head(w, message);
 	for (uint16_t i = 0; i < (message->kind == MAIL_NOTICE ? 1 : message->m->languages_len); i++)
 		put_html(&(struct body){ w, put_quoted_printable }, message, i);
 	put(w, "</body></html>\n");
