@@ -28,6 +28,7 @@ struct layout {
 	bool is_dark;
 	const char *button;   /* the label that the next link gets, or NULL */
 	const char *target;   /* the button's line in the text, once it has been written */
+	const char *outcome;  /* the line below a heading that precedes a notice's button */
 };
 
 static void put_token(const struct layout *l, const char *name)
@@ -152,6 +153,7 @@ static const char *put_line(struct layout *l, const char *text)
 	if (is_underlined(text, MAIL_HEADING "\n")) {
 		put_between(l, "<h2 dir=\"auto\" style=\"" DIVIDER "font-size:[text-s]\">", text, len,
 		            "</h2>\n");
+		l->outcome = l->message->kind == MAIL_NOTICE && l->button != NULL ? next_line(next) : NULL;
 		return next_line(next);
 	}
 	if (strncmp(text, "> ", 2) == 0)
@@ -159,6 +161,8 @@ static const char *put_line(struct layout *l, const char *text)
 		            "<br></div>\n");
 	else if (l->button != NULL && is_link(l->message, text, len))
 		put_button(l, text, len);
+	else if (text == l->outcome)
+		put_sentence(l, LINE("font-size:[text-l];font-weight:bold;line-height:1.25"), text, len);
 	else if (len > 0)
 		put_sentence(l, l->target == NULL ? LINE("") : l->message->kind == MAIL_NOTICE ?
 		             LINE("font-size:[text-s]") : SOFT(SMALL), text, len);
