@@ -37,9 +37,10 @@ function image(style: string, hash: Uint8Array | null | undefined): HTMLElement 
 
 export const logo = (m: Manifest | undefined): HTMLElement | null => image("logo", m?.logo);
 
-/** An option's photograph, or a blank of the same size. Null for all of a contest's options if any
+/** An option's photograph, or a blank for a candidate. Null for all of a contest's options if any
  * photograph is missing, because leaving one out could sway the vote. */
 export function photograph(contest: Contest, option: number): HTMLElement | null {
   if (!hasPhotographs(contest) || lacksPhotograph(contest)) return null;
-  return image("photo", contest.options[option]?.picture) ?? el("span", { class: "photo" });
+  const blank = option === contest.reopen ? null : el("span", { class: "photo" });
+  return image("photo", contest.options[option]?.picture) ?? blank;
 }

@@ -24,11 +24,11 @@ function SignedOptions(p: { store: Store; q: Question | undefined; names: readon
   return (
     <ul class="rows signed">
       {(p.q ? optionNames(p.q) : p.names).map((name, i) => {
-        const { statement, link, picture } = options[i] ?? {};
+        const { statement, link, picture, is_reopen } = options[i] ?? {};
         const text = [statement, link].filter(Boolean).join("\n");
         return (
           <li key={i}>
-            {hasPhotographs && <Portrait hash={picture} />}
+            {hasPhotographs && !is_reopen && <Portrait hash={picture} />}
             <div class="grow">
               <bdi class="strong">{name}</bdi>
               {text.length > SHORT_TEXT ? (
