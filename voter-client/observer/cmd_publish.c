@@ -343,7 +343,7 @@ static void load_logo(struct brand *b, const struct manifest *m)
 		return;
 	b->logo_len = 0;
 	(void)fprintf(stderr, "%s: %s\n", opt.logo, words_in(words_user_language(), "The logo is left "
-	              "out. It must be the PNG file that the election signs, within 480 by 160 pixels "
+	              "out. It must be the PNG file signed for this election, within 480 by 160 pixels "
 	              "and 40 KB."));
 }
 

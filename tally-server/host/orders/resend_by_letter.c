@@ -17,7 +17,7 @@ enum status order_resend_by_letter(struct order_call *c, struct fault *fault)
 
 	if (!dir_has(&c->o->dir.work, FORMAT(DELIVERY_BOUNCED, member)) ||
 	    members_signs_in(&r->delivery.members.at[c->member]))
-		return fault_set(fault, ST_PHASE, "no voting link has come back from this member");
+		return fault_set(fault, ST_PHASE, "no voting link sent to this member has bounced");
 	if (!postal_from_text(postal, json_text(c->keys, "postal")))
 		return api_blame(c->api, "/postal", fault_set(fault, ST_FORMAT, "the answer is too long"));
 	if ((st = reissue_resend(r, &c->outcome, c->member, "", order_flag(c, "now"), fault)) != ST_OK)

@@ -41,7 +41,8 @@ enum status visit_open(struct visit *out, struct api *a, struct fault *fault)
 	if (out->n.record == NULL || out->n.members.count > 0)
 		return fault_set(fault, ST_NOT_FOUND, "there is no such nomination");
 	(void)fault_set(fault, ST_AGAIN, "the organiser is updating the list of members");
-	fault_next(fault, "Try again later. If this lasts, reply to the email with your link.");
+	fault_next(fault, "Try again later. If this lasts, reply to the email that contains "
+	           "your link.");
 	return ST_AGAIN;
 }
 

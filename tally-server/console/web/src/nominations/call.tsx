@@ -39,7 +39,7 @@ function useCall(editor: Editor, old?: NominationCall) {
       <div class="two">
         <Numeric
           at="/words"
-          label={say("Most words in a statement")}
+          label={say("Word limit for statements")}
           placeholder={String(USUAL_WORDS)}
           max={2000}
           value={words}
@@ -213,7 +213,7 @@ export function CallCard({ editor, all: { call, mail } }: { editor: Editor; all:
       )}
       {call.is_open && mail && <Delivery editor={editor} mail={mail} />}
       <div class="lines">
-        {button("change", call.is_open ? say("Extend or change the call") : say("Call again"))}
+        {button("change", call.is_open ? say("Extend or change the call") : say("Make a new call"))}
         {call.is_open && button("resend", say("Send a member's link again"))}
         {call.is_open && button("close", say("Close nominations now"))}
       </div>
