@@ -1,5 +1,6 @@
 /*
  * wanted.c: the file has the interval in seconds, and then the name of each wanted file on a line.
+ * A name is the server's number, from 1, and a kind of WANTED_SOURCES, such as 2.peer.
  */
 #include "tally-server/host/partners/wanted.h"
 
