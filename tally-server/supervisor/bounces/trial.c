@@ -23,7 +23,8 @@ void trial_offer(const struct settings *s)
 	if (s->bounces.server[0] != '\0')
 		return;
 	(void)snprintf(text, sizeof(text), "%s", talk_word("Kalpis can show organisers which "
-	               "invitations bounced. To turn that on, run: sudo kalpis server setup --bounces"));
+	               "invitations bounced. To turn that on, run: "
+	               "sudo kalpis server setup --bounces"));
 	container_adapt(text, sizeof(text));
 	talk_say(TALK_PLAIN, "%s", text);
 }
