@@ -10,20 +10,20 @@
 #include "crypto/rng.h"
 #include "tally-server/host/base/layout.h"
 #include "tally-server/host/mail/bounce_inbox.h"
+#include "tally-server/supervisor/copies/stale.h"
 
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-#define SERVER_KEY_FILE FOLDERS_PRIVATE "/" BOUNCE_KEY_FILE
-#define HELD_FOLDER     FOLDERS_HOSTED "/bounces"   /* each file has a time and a verdict */
+#define HELD_FOLDER FOLDERS_HOSTED "/bounces"   /* each file has a time and a verdict */
 
 enum { HELD_MIN = 14 * 24 * 60, HELD_MAX = 1 << 22 };
 
 enum status reports_key(struct bounce_key *out, const struct dir *home, uint32_t election,
                         struct fault *fault)
 {
-	const struct path file = dir_path(home, SERVER_KEY_FILE);
+	const struct path file = dir_path(home, REPORTS_KEY_FILE);
 	struct hash h;
 	size_t len;
 	enum status st = ST_OK;
@@ -34,7 +34,7 @@ enum status reports_key(struct bounce_key *out, const struct dir *home, uint32_t
 		st = file_write(file.text, out->bytes, sizeof(out->bytes), FILE_NEW, FILE_PRIVATE);
 	}
 	if (st != ST_OK && st != ST_EXISTS)
-		return dir_refuse(home, fault, st, SERVER_KEY_FILE);
+		return dir_refuse(home, fault, st, REPORTS_KEY_FILE);
 	st = file_read_into(file.text, out->bytes, &len, sizeof(out->bytes));
 	if (st != ST_OK || len != sizeof(out->bytes))
 		return fault_set(fault, ST_IO, "%s cannot be read: %s", file.text,
@@ -138,8 +138,10 @@ enum status reports_file(bool *is_ours, const struct dir *home, const struct bou
 	const struct dir work = work_of(home, b);
 	struct bounce_key key;
 	struct bounce_id id;
-	const enum status st = reports_key(&key, home, election, fault);
+	enum status st = stale_check(home, fault);   /* the report must wait for the newest copy */
 
+	if (st == ST_OK)
+		st = reports_key(&key, home, election, fault);
 	*is_ours = st == ST_OK && b->verdict != BOUNCE_NONE && bounce_id_open(&id, &key, b->id);
 	mem_wipe(&key, sizeof(key));
 	if (!*is_ours || !bounce_is_failure(b))

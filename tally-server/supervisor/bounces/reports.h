@@ -8,6 +8,7 @@
 #include "tally-server/host/mail/bounce.h"
 #include "tally-server/supervisor/folders.h"
 
+#define REPORTS_KEY_FILE  FOLDERS_PRIVATE "/" BOUNCE_KEY_FILE
 #define REPORTS_TEST_FILE FOLDERS_HOSTED "/bounce-test"   /* the id of the last test that bounced */
 
 /* Derives an election's key, and creates the server's if there is none. Wipe *out afterwards. */

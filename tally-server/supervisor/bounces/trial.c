@@ -9,6 +9,7 @@
 #include "tally-server/host/base/container.h"
 #include "tally-server/supervisor/bounces/mailbox.h"
 #include "tally-server/supervisor/bounces/reports.h"
+#include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/operator/notice.h"
 
 #include <string.h>
@@ -73,6 +74,7 @@ static enum status await_bounce(const struct settings *s, const char *id, struct
 enum status trial_run(const struct settings *s, struct fault *fault)
 {
 	const char *to = conf_text(&s->conf, "bounces", "test_address");
+	const bool is_stopped = stale_is_set(&s->home);   /* the mailbox belongs to another copy */
 	char id[BOUNCE_ID_TEXT];
 	struct bounce unused;
 	enum status st;
@@ -82,11 +84,11 @@ enum status trial_run(const struct settings *s, struct fault *fault)
 	if ((st = folders_make(&s->home, fault)) != ST_OK ||
 	    (st = reports_classify(&unused, "", 0, fault)) != ST_OK)
 		return st;
-	if ((st = mailbox_read(s, fault)) != ST_OK) {
+	if (!is_stopped && (st = mailbox_read(s, fault)) != ST_OK) {
 		fault_next(fault, "Check the server's name, the user, the password and the folder.");
 		return st;
 	}
-	if (to[0] == '\0') {
+	if (is_stopped || to[0] == '\0') {
 		talk_say(TALK_WAIT, "No test message was sent, so it is not known whether bounces arrive.");
 		return ST_OK;
 	}
