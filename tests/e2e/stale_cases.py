@@ -77,6 +77,18 @@ def unreachable_backups(s):
         os.rename(s.path("unreachable"), s.path("offsite"))
 
 
+@contextlib.contextmanager
+def second_history(s, disk):
+    """The rolled-back server runs until it reaches its backups again."""
+    s.operate("backup")
+    s.crash()
+    with unreachable_backups(s):
+        s.roll_back(disk)
+        yield
+    s.pass_minutes(1)
+    wait_stale(s)
+
+
 def is_interrupted(s, e):
     """Members get a notice in place of the voting page, and no gateway runs."""
     return (s.fetch(e.origin + "/").status == 303 and s.fetch(e.origin + "/open").status != 200 and
@@ -111,6 +123,7 @@ def a_rolled_back_server_stops_and_deletes_nothing(s):
     expect(s.fetch(s.console + "/health?only=voting").status, 503, "the health")
     for words in ["backup"], ["move"], ["election", "erase", str(e.id), "--yes"]:
         s.operate(*words, codes=[73])
+    s.operate("bounce", codes=[75])
     s.operate("recover", typed="5a" * 32, codes=[66])
     expect((copy_state(s), len(alerts(s)), mails_to_members(s)), ("stale", 1, mailed), "the stop")
     expect(backup_files(s) == newer, True, "an unchanged backup")

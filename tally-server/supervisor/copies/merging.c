@@ -11,7 +11,9 @@
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/lost_time.h"
+#include "tally-server/host/mail/mailer_state.h"
 #include "tally-server/host/partners/offer.h"
+#include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/packing.h"
@@ -152,7 +154,22 @@ static bool has_newer_end(const struct job *j, const struct history *h)
 	       memcmp(j->own.chain.end_block, j->other.chain.end_block, BLOCK_ID_BYTES) != 0;
 }
 
-enum { CRITERIA = 14 };
+/* Members' actions leave the database unchanged, so these are read from the draft's files. */
+static uint64_t count_nominations(const struct history *h)
+{
+	json_t *record = json_read(&h->dir.work, STATE_NOMINATION_RECORD);
+	const uint64_t count = json_array_size(json_object_get(record, "entries"));
+
+	json_decref(record);
+	return count;
+}
+
+static uint64_t nominations_changed_s(const struct history *h)
+{
+	return dir_changed_ns(&h->dir.work, STATE_NOMINATION_RECORD) / 1000000000;
+}
+
+enum { CRITERIA = 15 };
 
 struct rank {
 	uint64_t of[CRITERIA];   /* the first that differs decides */
@@ -167,7 +184,9 @@ static struct rank rank_of(const struct job *j, const struct history *h,
 		h->stage != GENERATIONS_DRAFT, election_files_is_too_early(&rival->dir.home, &h->dir.home),
 		h->lead.card_change_min, h->lead.order_min,
 		h->lead.ballots > 0 || (h->chain.count > rival->chain.count && rival->lead.ballots == 0),
-		h->stage == GENERATIONS_DRAFT ? 0 : election_files_last_order_s(&h->dir.home)
+		h->stage == GENERATIONS_DRAFT ? count_nominations(h) : 0,
+		h->stage == GENERATIONS_DRAFT ? nominations_changed_s(h) :
+		                                election_files_last_order_s(&h->dir.home)
 	} };
 }
 
@@ -254,6 +273,16 @@ static bool may_lack_ballots(const struct job *j)
 	       !is_over(j, j->kept);
 }
 
+/* If the abandoned draft has changes of its own, the loss begins where the copies diverged. */
+static enum status prepare_draft(const struct job *j, uint64_t backup_min, struct fault *fault)
+{
+	const uint64_t fork_min = stale_read(j->m->is_newer ? j->own.home : j->other.home).own.unix_min;
+	const bool has_diverged = fork_min != 0 && nominations_changed_s(j->left) / 60 >= fork_min;
+
+	return mailer_state_note_restore(&j->result.work, j->m->is_complete ? &j->left->dir.work : NULL,
+	                                 has_diverged ? fork_min : backup_min, fault);
+}
+
 /* With partners, the other servers have every ballot. STATE_RESTORED makes the service fetch them,
  * and give up its key. */
 static enum status prepare(struct job *j, struct fault *fault)
@@ -266,7 +295,9 @@ static enum status prepare(struct job *j, struct fault *fault)
 	};
 	enum status st;
 
-	if (j->kept->stage == GENERATIONS_DRAFT || j->kept->stage == GENERATIONS_NO_MEMBERS ||
+	if (j->kept->stage == GENERATIONS_DRAFT)
+		return prepare_draft(j, entry.backup_min, fault);
+	if (j->kept->stage == GENERATIONS_NO_MEMBERS ||
 	    (has_partners && (j->kept == &j->own || dir_has(work, HOSTED_NODES_OFF))))
 		return ST_OK;
 	if (j->is_meeting)

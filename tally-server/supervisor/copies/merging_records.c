@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "tally-server/host/system/tools.h"
+#include "tally-server/supervisor/bounces/reports.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/pins.h"
@@ -110,6 +111,41 @@ static void take_organisers(struct store *store, uint64_t id, uint64_t other)
 	          "changed_by FROM other.elections WHERE id = ?) WHERE id = ?", "nn", other, id);
 }
 
+static void keep_common(struct store *store, const char *table, uint64_t id, uint64_t other)
+{
+	json_t *rows = store_rows(store, FORMAT("SELECT address FROM (SELECT address FROM main.%s "
+		"WHERE election = ? UNION ALL SELECT address FROM other.%s WHERE election = ?) GROUP BY "
+		"address HAVING count(*) = 1", table, table), "nn", id, other);
+
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		const char *address = json_text(json_array_get(rows, i), "address");
+
+		store_run(store, FORMAT("DELETE FROM main.%s WHERE election = ? AND address = ?", table),
+		          "nt", id, address);
+		talk_say(TALK_WAIT, "Election %llu: %s had a role in only one copy, and has lost it. An "
+		         "organiser can add them again.", (unsigned long long)id, address);
+	}
+	json_decref(rows);
+}
+
+/* Somebody who was removed in the newer copy must not return by changing the older one. Without an
+ * organiser in common, the newer copy decides. */
+static void merge_roles(struct merging *m, const struct merging_election *e)
+{
+	const uint64_t id = e->own->id, other = e->other->id;
+	struct store *store = &m->store;
+
+	if (e->is_other_changed_last != m->is_newer &&
+	    store_number(store, "SELECT count(*) FROM main.organisers a JOIN other.organisers b USING "
+	                 "(address) WHERE a.election = ? AND b.election = ?", "nn", id, other) > 0) {
+		keep_common(store, "organisers", id, other);
+		keep_common(store, "tellers", id, other);
+	} else if (m->is_newer || store_number(store, "SELECT count(*) FROM main.organisers WHERE "
+	                                       "election = ?", "n", id) == 0) {
+		take_organisers(store, id, other);
+	}
+}
+
 /* The other copy's generations join this one's, so that the next upload does not delete them. */
 static enum status adopt_parts(const struct merging *m, uint64_t id, struct fault *fault)
 {
@@ -132,9 +168,9 @@ static enum status merge_present(struct merging *m, const struct record *own,
 	const struct dir *home = &m->s->home;
 	struct store *store = &m->store;
 	struct merging_election e = { .own = own, .other = other, .is_other_changed_last =
-		store_number(store, "SELECT (b.changed, b.revision) > (a.changed, a.revision) FROM "
-		             "main.elections a, other.elections b WHERE a.id = ? AND b.id = ?", "nn",
-		             own->id, other->id) != 0 };
+		store_number(store, "SELECT (b.changed, b.revision, ?) > (a.changed, a.revision, 0) FROM "
+		             "main.elections a, other.elections b WHERE a.id = ? AND b.id = ?", "nnn",
+		             (uint64_t)m->is_newer, own->id, other->id) != 0 };
 	enum status st;
 
 	if ((st = replacing_settle(store, home, own->id, fault)) != ST_OK ||
@@ -145,8 +181,7 @@ static enum status merge_present(struct merging *m, const struct record *own,
 	store_run(store, "BEGIN IMMEDIATE", "");
 	if (e.takes_other)
 		take_record(store, own->id, other);
-	if (e.is_other_changed_last)
-		take_organisers(store, own->id, other->id);
+	merge_roles(m, &e);
 	if (m->is_newer || !own->is_started)
 		take_takedown(store, own->id, other->id);
 	store_run(store, "UPDATE main.elections SET revision = 1 + max(revision, ?), is_stale = 1, "
@@ -239,6 +274,9 @@ static enum status take_settings(struct merging *m, struct fault *fault)
 		if (dir_changed_ns(&m->home, *name) > dir_changed_ns(&m->s->home, *name))
 			st = tool_run(&m->home, fault, ARGV("rsync", "-rptI", "--delete", "--", *name,
 			                                    m->s->home.path));
+	if (st == ST_OK && dir_has(&m->home, REPORTS_KEY_FILE))   /* it may be newer than this disk */
+		st = dir_rename(&m->s->home, fault, dir_path(&m->home, REPORTS_KEY_FILE).text,
+		                REPORTS_KEY_FILE);
 	return st == ST_OK ? check_store(m, fault) : st;
 }
 

@@ -8,6 +8,7 @@
 #include "tally-server/host/backup/histories.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/base/program.h"
+#include "tally-server/host/mail/mailer_state.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/supervisor/copies/challenge.h"
 #include "tally-server/supervisor/copies/destination.h"
@@ -317,6 +318,8 @@ static enum status note_overruling(struct store *store, const struct dir *home,
 	};
 	enum status st;
 
+	if (!r->is_started)
+		return mailer_state_note_restore(&work, NULL, entry.backup_min, fault);
 	if (!dir_has(&work, ".") || facts_is(&work, FACT_OVER))
 		return ST_OK;
 	/* With partners, the other servers have every ballot, and the node has guards of its own. */
@@ -332,8 +335,8 @@ static enum status overrule(const struct settings *s, struct fault *fault)
 	struct store store;
 	struct record r;
 	enum status st = store_connect(&store, &s->home, fault);
-	json_t *rows = store_rows(&store, "SELECT * FROM elections WHERE is_started AND service = ?",
-	                          "n", (uint64_t)RECORDS_ALWAYS);
+	json_t *rows = store_rows(&store, "SELECT * FROM elections WHERE NOT is_started OR "
+	                          "service = ?", "n", (uint64_t)RECORDS_ALWAYS);
 
 	if (st == ST_OK && rows == NULL)
 		st = dir_refuse(&s->home, fault, store.st, STORE_FILE);

@@ -141,17 +141,34 @@ enum status stale_each_election(const struct dir *home, stale_action *act, struc
 static enum status await_election(struct store *store, const struct dir *home, const json_t *row,
                                   struct fault *fault)
 {
-	const int lock = records_lock(home, store_number_of(row, "id"), AWAIT_MS);
-
-	if (lock < 0)
-		return fault_set(fault, ST_AGAIN, "the service is busy; try again in a minute");
-	(void)close(lock);
 	return takedown_await(store, home, store_number_of(row, "id"), fault);
+}
+
+/* Drafts and finished elections have no service, but a request may be changing them too. */
+static enum status await_changes(const struct dir *home, struct fault *fault)
+{
+	struct store store;
+	enum status st = store_connect(&store, home, fault);
+	json_t *rows = store_rows(&store, "SELECT id FROM elections", "");
+
+	store_disconnect(&store);
+	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++) {
+		const uint64_t id = store_number_of(json_array_get(rows, i), "id");
+		const int lock = records_lock(home, id, AWAIT_MS);
+
+		if (lock < 0)
+			st = fault_set(fault, ST_AGAIN, "the service is busy; try again in a minute");
+		else
+			(void)close(lock);
+	}
+	json_decref(rows);
+	return st;
 }
 
 enum status stale_await(const struct dir *home, struct fault *fault)
 {
 	const uint64_t deadline = clock_mono_ms() + AWAIT_MS;
+	enum status st;
 
 	while (!dir_has(home, STALE_IDLE) && site_check_is_running(home)) {
 		if (clock_mono_ms() >= deadline) {
@@ -161,7 +178,8 @@ enum status stale_await(const struct dir *home, struct fault *fault)
 		}
 		(void)usleep(PAUSE_US);
 	}
-	return stale_each_election(home, await_election, fault);
+	st = await_changes(home, fault);
+	return st == ST_OK ? stale_each_election(home, await_election, fault) : st;
 }
 
 static enum status add_notice(struct store *store, const struct dir *home, const json_t *row,
