@@ -40,7 +40,7 @@ static char program_alias[ALIAS_BYTES], command_alias[ALIAS_BYTES];
 
 void cli_set_alias(const char *name, bool is_command)
 {
-	(void)setenv(is_command ? COMMAND_ALIAS : PROGRAM_ALIAS, name, 1);   /* only help needs it */
+	(void)setenv(is_command ? COMMAND_ALIAS : PROGRAM_ALIAS, name, 1);   /* only for messages */
 }
 
 /* The variable is removed, because it does not apply to this program's children. */
@@ -643,6 +643,8 @@ int cli_main(const struct cli_program *program, int argc, char **argv)
 	program_name = program->name;
 	take_alias(program_alias, PROGRAM_ALIAS, program->name);
 	take_alias(command_alias, COMMAND_ALIAS, "");
+	if (isatty(STDERR_FILENO))   /* scripts may match the program's own name in an error */
+		program_name = command_alias[0] != '\0' ? command_alias : program_alias;
 	if (!settle_arithmetic())
 		return CLI_MISUSE;
 	if (c != NULL && c != otherwise && for_files != NULL && cli_is_regular_file(first) &&
