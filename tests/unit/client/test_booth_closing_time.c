@@ -209,7 +209,7 @@ static void a_promised_ballot_that_missed_the_close_counts(void **state)
 	booths_choose_and_lock(&b, 1);
 	booths_command(&b, CMD_CAST);
 	booths_run(&b, 2 * SESSION_PATIENCE_MS);
-	assert_end(END_RECORDED, "Your vote is recorded");
+	assert_end(END_RECORDED, "Your ballot is waiting to be sent");
 	booths_command(&b, CMD_DONE);
 	close_polls();
 	townport_mine(&b.port);   /* an empty block: it is too late */
@@ -238,7 +238,7 @@ static void many_late_ballots_all_count(void **state)
 		b.told_len = 0;   /* discards the kiosk's output so far */
 		booths_command(&b, CMD_CAST);
 		booths_run(&b, 2 * SESSION_PATIENCE_MS);
-		assert_end(END_RECORDED, "Your vote is recorded");
+		assert_end(END_RECORDED, "Your ballot is waiting to be sent");
 		booths_command(&b, CMD_DONE);
 	}
 	close_polls();

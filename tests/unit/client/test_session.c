@@ -219,13 +219,13 @@ static void cast_is_said_only_with_a_receipt(void **state)
 		else
 			assert_null(strstr(screen->title, "You have voted"));
 		if (kind == EV_DISMISS) {
-			assert_string_equal(screen->title, "Your vote is recorded");
+			assert_string_equal(screen->title, "Your ballot is waiting to be sent");
 		} else if (kind != EV_CAST && kind != EV_REJECTED && kind != EV_FAILED) {
 			assert_int_equal(s->at, AT_CASTING);
 			assert_int_equal(later(SESSION_PATIENCE_MS), EFFECT_LATE | EFFECT_FORGET);
-			assert_string_equal(screen->title, "Your vote is recorded");
+			assert_string_equal(screen->title, "Your ballot is waiting to be sent");
 			assert_int_equal(does(EV_CAST, 0), 0);
-			assert_string_equal(screen->title, "Your vote is recorded");
+			assert_string_equal(screen->title, "Your ballot is waiting to be sent");
 		}
 	}
 }

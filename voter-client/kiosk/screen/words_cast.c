@@ -222,14 +222,14 @@ static const struct ending ENDING[END_COUNT] = {
 		WORDS("Keep your paper slip. You can use its number to check that your ballot is counted."),
 		WORDS("Thank you. You can go now.") },
 	[END_RECORDED] = {
-		SIGN_VOTED, WORDS("Your vote is recorded"),
+		SIGN_VOTED, WORDS("Your ballot is waiting to be sent"),
 		WORDS("Do not vote again. You have done all you need to do."),
 		WORDS("The connection to the election office is down. This machine will keep your ballot "
 		      "safe and send it as soon as it can.\n\n"
 		      "Keep your paper slip. Look up its number tomorrow."),
 		WORDS("Waiting to be sent. Do not vote again.") },
 	[END_KEPT] = {
-		SIGN_VOTED, WORDS("Your vote is recorded"),
+		SIGN_VOTED, WORDS("Your ballot is waiting to be sent"),
 		WORDS("You already voted with this card. Do not vote again."),
 		WORDS("This machine will keep your ballot safe and send it as soon as it can. Keep your "
 		      "paper slip.\n\n"
