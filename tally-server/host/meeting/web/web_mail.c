@@ -137,6 +137,13 @@ static enum status send_link(struct web_mail *m, const struct meeting *h, struct
 	                         "link or code can vote in your place, so do not forward this message "
 	                         "or reply to it. If you need help, ask the chair.\n\n%s\n"),
 	               h->title, h->member[m->card].label, link, code, meeting_trust_sentence(h, 0));
+	len = strlen(text);
+	/* Unlike in MAIL_CHECK_STEPS, there is no Start button, and the next vote replaces the page. */
+	(void)snprintf(text + len, sizeof(text) - len, "\n%s\n",
+	               talk_word("After voting, write down your ballot number. Later, find it in the "
+	                         "result.\nOptional check: while the vote is open, open your link on "
+	                         "another device. It must show that number. Only then request the "
+	                         "first device's check code. Report any problem."));
 	st = submit(m, h, address_of(m, m->card), subject, text, fault);
 	mem_wipe(code, sizeof(code));
 	mem_wipe(link, sizeof(link));
