@@ -78,27 +78,42 @@ static enum status offer_message(void *context, uint32_t uid, const char *messag
 	return st;
 }
 
-/* A message that cannot be deleted does not hold up the others, and is tried again next time. */
+/* Some servers hang up when they cannot read a message. */
+static bool reconnect(struct imap **m, uint32_t validity, const struct imap_account *account)
+{
+	struct fault ignored;   /* the first failure is reported */
+	uint32_t now = 0;
+
+	imap_close(*m);
+	return imap_open(m, &now, account, &ignored) == ST_OK && now == validity;
+}
+
+/* A message that cannot be fetched or deleted does not hold up the others that were listed. The
+ * reading still fails, so the operator is told and the message is tried again. */
 static enum status collect(struct cursor *cursor, int parent, const struct imap_account *account,
                            struct fault *fault)
 {
 	const struct cursor before = *cursor;
 	struct reading r = { .parent = parent };
 	struct imap *m;
-	enum status deleted = ST_OK, st = imap_open(&m, &cursor->validity, account, fault);
+	enum status outcome, st = imap_open(&m, &cursor->validity, account, fault);
 
 	r.after = r.last = cursor->validity == before.validity ? before.last : 0;
 	if (st == ST_OK)
 		st = imap_fetch(m, FORMAT("%u:*", r.after + 1), HEADERS, note_candidate, &r, fault);
-	for (size_t i = r.count; st == ST_OK && i-- > 0;) {
+	outcome = st;
+	for (size_t i = r.count; st != ST_IO && i-- > 0;) {
+		if (st == ST_AGAIN && !reconnect(&m, cursor->validity, account))
+			break;
 		r.is_ours = false;
 		st = imap_fetch(m, FORMAT("%u", r.uid[i]), "", offer_message, &r, fault);
-		if (st == ST_OK && r.is_ours && imap_delete(m, r.uid[i], fault) != ST_OK)
-			deleted = ST_DENIED;
+		if (st == ST_OK && r.is_ours)
+			st = imap_delete(m, r.uid[i], fault);
+		outcome = st != ST_OK ? st : outcome;
 	}
 	imap_close(m);
 	cursor->last = r.last;
-	return st == ST_OK ? deleted : st;
+	return outcome;
 }
 
 static void run_child(int parent, const struct imap_account *account, struct cursor cursor)
