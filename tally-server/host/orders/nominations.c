@@ -348,5 +348,6 @@ static enum status decide(struct api *a, struct nominations *n, struct fault *fa
 enum status order_decide_nomination(struct order_call *c, struct fault *fault)
 {
 	return order_confirm(c, carry_out(c, decide, fault),
-	                     WORDS("The candidate is told by email."));
+	                     WORDS("The candidate is told by email, unless you have removed their "
+	                           "address from the list."));
 }

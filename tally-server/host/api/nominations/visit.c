@@ -5,20 +5,7 @@
 
 #include "tally-server/host/pictures/picture_store.h"
 
-#include <strings.h>
-
 enum { REQUESTS_EACH = 10, REQUESTS_PER_SUPPORTER = 3 };
-
-/* A candidate keeps their link if the list corrects their name, but not their address: the old one
- * may be a stranger's. */
-static bool keeps_link(const struct nominations *n, const json_t *entry)
-{
-	bool is_listed = false;
-
-	for (size_t i = 0; i < n->members.count; i++)
-		is_listed |= strcasecmp(n->members.at[i].address, json_text(entry, "address")) == 0;
-	return is_listed || api_number(entry, "post") == 0;
-}
 
 enum status visit_open(struct visit *out, struct api *a, struct fault *fault)
 {
@@ -34,7 +21,7 @@ enum status visit_open(struct visit *out, struct api *a, struct fault *fault)
 	if ((out->member = nominations_member(&out->n, out->person)) != NULL)
 		out->name = members_name(out->member);
 	json_array_foreach(out->n.entries, i, entry)
-		if (api_is(entry, "person", out->person) && keeps_link(&out->n, entry))
+		if (api_is(entry, "person", out->person) && nominations_keeps_link(&out->n, entry))
 			out->name = json_text(entry, "member");
 	if (out->name != NULL)
 		return ST_OK;

@@ -24,6 +24,11 @@ bool mail_id_is_invitation(const struct queue_entry *e)
 	       strstr(e->name, "member-returned-") == e->name;
 }
 
+bool mail_id_is_about_nominations(const struct queue_entry *e)
+{
+	return strstr(e->name, "a-" QUEUE_NOMINATION_KEY) == e->name;
+}
+
 const char *mail_id_make(char out[BOUNCE_ID_TEXT], const struct online *o,
                          const struct queue_entry *e, const char *to)
 {

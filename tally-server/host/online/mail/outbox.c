@@ -140,7 +140,7 @@ static bool is_optional(const struct queue_entry *e)
 static bool is_for_member(const struct queue_entry *e)
 {
 	return e->kind != QUEUE_OFFICIAL || queue_is_intervention(e->name) ||
-	       strstr(e->name, "a-" QUEUE_NOMINATION_KEY) == e->name;
+	       mail_id_is_about_nominations(e);
 }
 
 static enum status postpone(const struct online *o, struct queue_entry *e,

@@ -4,6 +4,7 @@
 #include "tally-server/host/online/nominations/nomination_mail.h"
 
 #include "crypto/mem.h"
+#include "tally-server/host/online/mail/mail_id.h"
 #include "tally-server/host/online/nominations/nomination_texts.h"
 
 #include <string.h>
@@ -123,12 +124,39 @@ static enum status put_request(struct pass *p, size_t index, struct fault *fault
 	return st == ST_OK ? queue_key_mark(p->n->dir, done, fault) : st;
 }
 
+static bool may_mail(const struct nominations *n, const char *address)
+{
+	const json_t *entry;
+	size_t i;
+
+	json_array_foreach(n->entries, i, entry)
+		if (strcmp(json_text(entry, "address"), address) == 0 && nominations_keeps_link(n, entry))
+			return true;
+	return nominations_is_listed(n, address);
+}
+
+/* The key is freed, so that the mail is queued again if the address returns to the list. */
+static void drop_if_unlisted(const struct queue_entry *e, void *context)
+{
+	const struct nominations *n = ((const struct pass *)context)->n;
+	struct queue_message message;
+
+	if (mail_id_is_about_nominations(e) && queue_read(&message, n->dir, e) &&
+	    !may_mail(n, message.to)) {
+		(void)dir_remove(&n->dir->work, FORMAT(STATE_QUEUED "/%s", e->name + strlen("a-")));
+		queue_remove(n->dir, e);
+	}
+	mem_wipe(&message, sizeof(message));
+}
+
 static enum status tell_candidates(struct pass *p, struct fault *fault)
 {
-	enum status st = ST_OK;
+	enum status st = p->n->members.count == 0 ? ST_OK :
+	                 queue_scan(p->n->dir, drop_if_unlisted, p, fault);
 
 	for (size_t i = 0; st == ST_OK && i < json_array_size(p->n->entries); i++)
-		st = put_notices(p, json_array_get(p->n->entries, i), fault);
+		if (nominations_keeps_link(p->n, json_array_get(p->n->entries, i)))
+			st = put_notices(p, json_array_get(p->n->entries, i), fault);
 	return st;
 }
 

@@ -188,6 +188,21 @@ bool nominations_stands(const json_t *entry)
 	return nominations_is(entry, "waiting") || nominations_is(entry, "accepted");
 }
 
+bool nominations_is_listed(const struct nominations *n, const char *address)
+{
+	bool is_listed = false;
+
+	for (size_t i = 0; i < n->members.count; i++)
+		is_listed |= strcasecmp(n->members.at[i].address, address) == 0;
+	return is_listed;
+}
+
+bool nominations_keeps_link(const struct nominations *n, const json_t *entry)
+{
+	return nominations_number(entry, "post") == 0 ||
+	       nominations_is_listed(n, json_text(entry, "address"));
+}
+
 static void add_supporter(json_t *names, const struct nominations *n, const char *person)
 {
 	const struct member *m = nominations_member(n, person);

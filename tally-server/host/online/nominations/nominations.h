@@ -74,6 +74,10 @@ MUST_USE enum status nominations_add(struct nominations *n, json_t **entry, stru
 /* state: "waiting" for a decision, "accepted", "refused" or "withdrawn". */
 bool nominations_is(const json_t *entry, const char *state);
 bool nominations_stands(const json_t *entry);
+bool nominations_is_listed(const struct nominations *n, const char *address);
+/* A candidate keeps their link and their mail if the list corrects their name, but not their
+ * address: the old one may be a stranger's. */
+bool nominations_keeps_link(const struct nominations *n, const json_t *entry);
 /* The supporters and proposers who are on the list, as names by PERSON. The caller releases it. */
 json_t *nominations_supporters(const struct nominations *n, const json_t *entry);
 /* Does this request still wait for an answer from this member? */
