@@ -26,9 +26,10 @@
 
 enum step {
 	DOMAIN, PROXY, UPSTREAM, TRUSTED, PROXY_CERTIFICATE, PROXY_KEY, CERTIFICATE, OPERATOR,
-	ORGANISERS, FROM, SERVER, USER, PASSWORD, PER_HOUR, PER_DAY, CONTACT, BACKUP_PORT, BACKUP,
-	/* Scripts answer the questions above in order, so these are asked only with --bounces. */
-	BOUNCE_SERVER, BOUNCE_USER, BOUNCE_PASSWORD, BOUNCE_ADDRESS, BOUNCE_TEST, STEPS
+	ORGANISERS, FROM, SERVER, USER, PASSWORD, PER_HOUR, PER_DAY, CONTACT,
+	/* Scripts answer the other questions in order, so these five are asked only on request. */
+	BOUNCE_SERVER, BOUNCE_USER, BOUNCE_PASSWORD, BOUNCE_ADDRESS, BOUNCE_TEST,
+	BACKUP_PORT, BACKUP, STEPS
 };
 enum { KEY_TEXT = 2 * SEALED_FILE_KEY_BYTES + 1 };
 
@@ -82,6 +83,7 @@ struct setup {
 	struct dir home, work;
 	bool is_installed, is_asking;
 	bool asks_proxy;        /* there is one, or another program has the ports */
+	bool asks_bounces;      /* the operator has just requested those questions */
 	const char *proxy;      /* as in the request */
 	bool is_given[STEPS];
 };
@@ -288,6 +290,9 @@ static void introduce(const struct setup *u, enum step step)
 		mail_provider_advise(provider_of(u));
 	if (step == BACKUP && offsite_ssh_key(&u->work, key, NULL) == ST_OK)
 		prompts_advise_backup(key);
+	if (step == BACKUP && u->s.bounces.server[0] == '\0')
+		talk_say(TALK_PLAIN, "Kalpis can also tell organisers whose invitation bounced. To set "
+		         "that up before the backups, type: %s", "bounces");
 	if (step == BOUNCE_SERVER)
 		talk_say(TALK_PLAIN, "Kalpis looks in a mailbox for bounces of its own messages, and "
 		         "deletes them. Other mail stays as it is. Type local if a mail server on this "
@@ -359,6 +364,10 @@ static enum status ask(struct setup *u, enum step step, struct fault *fault)
 		if ((is_secret ? prompts_ask_hidden(line, prompt) : talk_ask(line, "%s", prompt)) != ST_OK)
 			return ST_DENIED;
 	while (line[0] == '\0' && shown == NULL && empty == NULL);
+	if (step == BACKUP)
+		u->asks_bounces = strcmp(line, "bounces") == 0;
+	if (step == BACKUP && u->asks_bounces)
+		return ST_OK;
 	if (line[0] == '\0')
 		(void)snprintf(line, sizeof(line), "%s", suggested);
 	/* The earlier key belongs to the earlier certificate. */
@@ -434,6 +443,8 @@ static bool is_relevant(const struct setup *u, enum step step)
 		return proxy->kind != PROXY_NONE;
 	if (step == CERTIFICATE)
 		return proxy->kind == PROXY_NONE && !site_is_under_localhost(&u->s);
+	if (step >= BOUNCE_SERVER && step <= BOUNCE_TEST && !u->asks_bounces)
+		return false;
 	if (step == BOUNCE_USER || step == BOUNCE_PASSWORD)
 		return u->s.has_mailbox && (step == BOUNCE_USER || value_of(u, BOUNCE_USER)[0] != '\0');
 	if (step == BOUNCE_ADDRESS || step == BOUNCE_TEST)
@@ -452,6 +463,10 @@ static enum status ask_all(struct setup *u, enum step first, enum step last, con
 		                              ask(u, step, fault);
 		const bool is_tested = st == ST_OK;
 
+		if (is_tested && step == BACKUP && u->asks_bounces) {
+			step = BOUNCE_SERVER;
+			continue;
+		}
 		if (is_tested)
 			st = test_answer(u, step, domain, fault);
 		if (st == ST_DENIED && fault->st == ST_OK)
@@ -568,7 +583,7 @@ enum status questions_answer(const struct questions_request *request, bool *has_
 
 enum status questions_ask_bounces(const struct dir *home, struct fault *fault)
 {
-	struct setup u = { .home = *home, .is_asking = true };
+	struct setup u = { .home = *home, .is_asking = true, .asks_bounces = true };
 	enum status st = read_file(&u, dir_path(home, SETTINGS_FILE).text, false, fault);
 
 	if (st == ST_OK &&
