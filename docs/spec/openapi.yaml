@@ -938,8 +938,18 @@ components:
               state: {type: string, enum: [asked, declined, unknown]}
         mail:
           type: object
-          required: [uninvited, without_address, waiting, refused]
+          required: [uninvited, without_address, waiting, refused, is_paused, bounced]
           properties:
+            is_paused: {type: boolean}
+            bounced:
+              type: array
+              items:
+                type: object
+                required: [address, reason, is_retried]
+                properties:
+                  address: {type: string}
+                  reason: {type: string}
+                  is_retried: {type: boolean}
             uninvited: {type: integer}
             without_address: {type: integer}
             waiting: {type: integer}

@@ -6,6 +6,7 @@
 #include "common/base/log.h"
 #include "tally-server/host/base/layout.h"
 #include "tally-server/host/mail/mailer_state.h"
+#include "tally-server/supervisor/bounces/mailbox.h"
 #include "tally-server/supervisor/delegate.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/takedown.h"
@@ -48,6 +49,7 @@ static void start_if_due(struct mailers *m, const struct settings *s, const stru
 	if (e == NULL || !mailer_state_is_due(&work))
 		return;
 	m->last_id = e->id = r->id;
+	mailbox_expect(&s->home);
 	child_begin(&e->child, delegate_start_mailer(s, run, r));
 	if (e->child.pid != 0)   /* without this file, a backup cannot pause it, and tries again */
 		(void)!dir_put(&s->home, NULL, FORMAT(FOLDERS_MAILER, (unsigned long long)r->id), "%d",

@@ -23,7 +23,7 @@ struct bounce_inbox {
 	void *context;
 };
 
-/* Drops the report if the election has not started, or has been erased. */
+/* Drops the report if the election has sent no mail, or has been erased. */
 MUST_USE enum status bounce_inbox_put(const struct dir *work, const struct bounce *b,
                                       struct fault *fault);
 /* Offers each waiting report whose id has not counted yet. A crash may repeat one. */

@@ -12,7 +12,8 @@ enum { FILE_BYTES = 64 << 20 };
 
 uint64_t mailer_state_stamp(const struct dir *work)
 {
-	return dir_changed_ns(work, STATE_NOMINATION_RECORD) + dir_changed_ns(work, STATE_MEMBERS);
+	return dir_changed_ns(work, STATE_NOMINATION_RECORD) + dir_changed_ns(work, STATE_MEMBERS) +
+	       dir_changed_ns(work, BOUNCE_INBOX);
 }
 
 enum status mailer_state_rest(const struct dir *work, uint64_t stamp, uint64_t until_s,

@@ -7,7 +7,7 @@
 
 #include "tally-server/host/base/dir.h"
 
-/* Returns a number that changes with the nominations and the member list. */
+/* Returns a number that changes with the nominations, the member list and the waiting bounces. */
 uint64_t mailer_state_stamp(const struct dir *work);
 /* Records that, while the stamp stays the same, nothing is due before this Unix time. */
 MUST_USE enum status mailer_state_rest(const struct dir *work, uint64_t stamp, uint64_t until_s,

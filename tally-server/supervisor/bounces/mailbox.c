@@ -18,6 +18,7 @@
 
 #define CURSOR_FILE  FOLDERS_HOSTED "/bounce-cursor"    /* struct cursor, then the mailbox's name */
 #define PROBLEM_FILE FOLDERS_HOSTED "/bounce-problem"   /* why the last reading failed */
+#define EXPECT_FILE  FOLDERS_HOSTED "/bounce-expect"    /* when a draft's mailer last started */
 #define HEADERS "HEADER.FIELDS (From Return-Path Content-Type Auto-Submitted X-Failed-Recipients)"
 
 /* One reading downloads at most BATCH messages, and leaves the rest for the next. */
@@ -192,6 +193,11 @@ enum status mailbox_read(const struct settings *s, struct fault *fault)
 	       dir_put(&s->home, fault, CURSOR_FILE, "%u %u %s", cursor.validity, cursor.last, name);
 }
 
+void mailbox_expect(const struct dir *home)
+{
+	(void)!dir_mark(home, NULL, EXPECT_FILE);   /* or the hourly reading finds them */
+}
+
 void mailbox_watch(struct mailbox_watch *w, struct problems *found, const struct settings *s,
                    bool is_urgent)
 {
@@ -199,6 +205,7 @@ void mailbox_watch(struct mailbox_watch *w, struct problems *found, const struct
 	const bool has_failed = s->has_mailbox &&
 	                        dir_get(&s->home, fault.what, sizeof(fault.what), PROBLEM_FILE);
 
+	is_urgent = is_urgent || clock_unix_min() < dir_number(&s->home, EXPECT_FILE) + IDLE_EVERY_MIN;
 	reports_pass_on_held(&s->home);
 	if (has_failed)
 		problems_add(found, PROBLEM_BOUNCES, &fault);

@@ -13,6 +13,9 @@
  * mailbox in the settings, it does nothing. */
 MUST_USE enum status mailbox_read(const struct settings *s, struct fault *fault);
 
+/* Makes mailbox_watch urgent for the next hour, because a draft is sending mail. */
+void mailbox_expect(const struct dir *home);
+
 /* All zeros at first. */
 struct mailbox_watch {
 	pid_t reader;

@@ -7,6 +7,7 @@
 #include "common/text/number.h"
 #include "common/words/words.h"
 #include "crypto/base64.h"
+#include "tally-server/host/online/nominations/call_bounces.h"
 #include "tally-server/host/online/nominations/nomination_mail.h"
 #include "tally-server/host/pictures/picture_store.h"
 
@@ -134,6 +135,21 @@ static json_t *proposal_of(const struct nominations *n, const json_t *request, c
 	                 api_string(members_name(from)), "state", state);
 }
 
+static json_t *describe_bounces(const struct api *a, const struct nominations *n)
+{
+	json_t *all = json_array(), *index;
+	struct call_bounce mark;
+	const char *person;
+
+	json_object_foreach(n->people, person, index)
+		if (call_bounces_get(&mark, n, person))
+			api_append(all, json_pack(
+				"{ss ss sb}", "address", nominations_member(n, person)->address,
+				"reason", bounce_inbox_reason(FORMAT_BUFFER, &mark.bounce, a->language),
+				"is_retried", mark.retry_at != 0));
+	return all;
+}
+
 static json_t *describe_all(const struct api *a, const struct nominations *n)
 {
 	json_t *entries = json_array(), *proposals = json_array(), *index = index_proposed(n), *item;
@@ -156,8 +172,10 @@ static json_t *describe_all(const struct api *a, const struct nominations *n)
 	json_decref(index);
 	for (i = 0; i < n->members.count; i++)
 		without_address += n->members.at[i].address[0] == '\0';
-	return json_pack("{so* so so s{so so so so}}", "call", overview_call(a, n),
+	return json_pack("{so* so so s{so sb so so so so}}", "call", overview_call(a, n),
 	                 "nominations", entries, "proposals", proposals, "mail",
+	                 "bounced", describe_bounces(a, n),
+	                 "is_paused", bounce_inbox_is_paused(&n->dir->work),
 	                 "uninvited", api_integer(nomination_mail_uninvited(n)),
 	                 "without_address", api_integer(without_address),
 	                 "waiting", api_integer(queued.fresh), "refused", api_integer(queued.refused));

@@ -41,6 +41,8 @@ const char *mail_id_make(char out[BOUNCE_ID_TEXT], const struct online *o,
 		id.topic = BOUNCE_OF_INVITATION;
 		id.member = (uint32_t)e->member;
 		id.card = mail_id_card(o, e->member);
+	} else if (strstr(e->name, "a-" QUEUE_NOMINATION_KEY "call-") == e->name) {
+		id.topic = BOUNCE_OF_INVITATION;   /* members have no number or card yet */
 	} else if (strstr(e->name, "a-invitation-") == e->name) {
 		id.topic = BOUNCE_OF_TRUSTEE;
 	}

@@ -429,7 +429,8 @@ static enum status send_due(struct online *o, struct throttle *t, struct fault *
 			struct queue_entry *e = &q->at[i];
 
 			if (e->stage == QUEUE_REFUSED || rank(e, is_paused) != turn ||
-			    (!may_invite && invites_to_vote(e)) || (has_bounces && e->kind != QUEUE_OFFICIAL))
+			    (!may_invite && invites_to_vote(e)) ||
+			    (has_bounces && (e->kind != QUEUE_OFFICIAL || mail_id_is_about_nominations(e))))
 				continue;
 			throttle_advance(t, clock_unix_min());
 			if (st != ST_OK || o->outbox.sender.is_busy ||

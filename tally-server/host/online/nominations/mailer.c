@@ -9,6 +9,8 @@
 #include "common/base/cli.h"
 #include "common/words/words.h"
 #include "tally-server/host/mail/mailer_state.h"
+#include "tally-server/host/online/mail/mail_id.h"
+#include "tally-server/host/online/nominations/call_bounces.h"
 #include "tally-server/host/online/nominations/nomination_mail.h"
 
 #include <signal.h>
@@ -23,7 +25,8 @@ struct mailer {
 	struct nominations n;
 	void *cursor;
 	uint64_t next_s;
-	size_t fresh, later;   /* the messages in the queue */
+	size_t fresh, later;   /* the messages in the queue that may be sent */
+	bool is_paused;        /* by bounces */
 };
 
 static volatile sig_atomic_t must_stop;
@@ -51,6 +54,8 @@ static void count_entry(const struct queue_entry *e, void *context)
 {
 	struct mailer *m = context;
 
+	if (m->is_paused && mail_id_is_about_nominations(e))
+		return;
 	m->fresh += e->stage == QUEUE_FRESH;
 	m->later += e->stage == QUEUE_LATER;
 }
@@ -64,13 +69,20 @@ static enum status count_queue(struct mailer *m, struct fault *fault)
 /* Refusals are reported by the round after the last message, so that one must run too. */
 static enum status take_round(struct mailer *m, bool *is_done, struct fault *fault)
 {
-	enum status st = count_queue(m, fault);
+	enum status st = call_bounces_read(m->o, &m->n, fault);
 
-	while (st == ST_OK && m->cursor != NULL && m->fresh < BATCH)
+	if (m->is_paused && !bounce_inbox_is_paused(&m->o->dir.work))
+		m->next_s = 0;   /* the next run repeats the calls that came back */
+	m->is_paused = bounce_inbox_is_paused(&m->o->dir.work);
+	if (st == ST_OK)
+		st = count_queue(m, fault);
+	while (st == ST_OK && !m->is_paused && m->cursor != NULL && m->fresh < BATCH)
 		if ((st = nomination_mail_everybody(m->o, &m->n, &m->cursor, BATCH, fault)) == ST_OK)
 			st = count_queue(m, fault);
 	*is_done = m->fresh == 0;
-	if (st == ST_OK && (st = step_send(m->o, fault)) == ST_OK)
+	if (st == ST_OK)
+		st = step_send(m->o, fault);
+	if (st == ST_OK || (st == ST_AGAIN && m->is_paused))
 		st = count_queue(m, fault);
 	*is_done = *is_done && m->fresh == 0;
 	return st;
@@ -117,13 +129,14 @@ static enum status run(struct mailer *m, struct fault *fault)
 	if ((st = nominations_open(&m->n, dir, fault)) == ST_OK &&
 	    (st = nominations_read_members(&m->n, fault)) == ST_OK &&
 	    (st = use_sender(m->o, json_object_get(m->n.record, "sender"), fault)) == ST_OK) {
+		m->is_paused = bounce_inbox_is_paused(&dir->work);
 		m->cursor = json_object_iter(m->n.people);
 		st = send_all(m, fault);
 	}
 	outbox_stop(m->o);
 	nominations_close(&m->n);
 	wait_s = st != ST_OK ? RETRY_S : must_stop != 0 || m->fresh > 0 ? LIMITED_S :
-	         m->later > 0 ? RETRY_S : 0;
+	         m->later > 0 || m->is_paused ? RETRY_S : 0;
 	if (wait_s != 0 && begun_s + wait_s < m->next_s)
 		m->next_s = begun_s + wait_s;
 	return mailer_state_rest(&dir->work, stamp, m->next_s, fault) == ST_OK ? st : fault->st;

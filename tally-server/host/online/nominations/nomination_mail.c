@@ -5,6 +5,7 @@
 
 #include "crypto/mem.h"
 #include "tally-server/host/online/mail/mail_id.h"
+#include "tally-server/host/online/nominations/call_bounces.h"
 #include "tally-server/host/online/nominations/nomination_texts.h"
 
 #include <string.h>
@@ -25,6 +26,8 @@ static enum status put(const struct nomination_mail *m, const char *key, const c
 	     m->person[0] == '\0' ? outbox_tell_organiser(m->o, key, text, fault) :
 	                            queue_notice(m->n->dir, key, to, text, fault);
 	mem_wipe(text, sizeof(text));
+	if (st == ST_OK && strcmp(m->kind, "call") == 0)
+		call_bounces_clear(m->n, m->person);
 	return st;
 }
 
@@ -160,6 +163,18 @@ static enum status tell_candidates(struct pass *p, struct fault *fault)
 	return st;
 }
 
+static enum status repeat_call(struct pass *p, const char *person, struct fault *fault)
+{
+	const struct member *to = nominations_member(p->n, person);
+	const struct nomination_mail m = { p->o, p->n, "call", person, members_name(to), NULL };
+	struct call_bounce mark;
+
+	if (!call_bounces_get(&mark, p->n, person) || mark.retry_at == 0 ||
+	    bounce_inbox_is_paused(&p->n->dir->work) || !is_due(p, 60 * mark.retry_at))
+		return ST_OK;
+	return put(&m, call_bounces_retry_key(FORMAT_BUFFER, p->n, person), to->address, fault);
+}
+
 enum status nomination_mail_notices(const struct online *o, const struct nominations *n,
                                     uint64_t *next_s, struct fault *fault)
 {
@@ -167,12 +182,15 @@ enum status nomination_mail_notices(const struct online *o, const struct nominat
 	const bool takes_requests = nominations_are_open(n) && n->members.count > 0;
 	struct pass p = { o, n, clock_unix_s(), *next_s };
 	enum status st = tell_candidates(&p, fault);
-	const json_t *resent;
+	const json_t *resent, *index;
 	const char *person;
 
 	json_object_foreach(json_object_get(n->record, "resent"), person, resent)
 		if (st == ST_OK && nominations_member(n, person) != NULL)
 			st = put_notices(&p, resent, fault);
+	json_object_foreach(n->people, person, index)
+		if (st == ST_OK && takes_requests)
+			st = repeat_call(&p, person, fault);
 	for (size_t i = 0; st == ST_OK && takes_requests && i < json_array_size(n->requests); i++)
 		st = put_request(&p, i, fault);
 	if (st == ST_OK && closes != 0 && closes == nominations_deadline(n) && is_due(&p, closes))
@@ -244,6 +262,7 @@ enum status nomination_mail_finish(const struct online *o, const struct nominati
 	void *cursor = json_object_iter(n->people);
 	enum status st = queue_scan(&dir, drop_if_outdated, &dir, fault);
 
+	dir_empty(&dir.work, BOUNCE_RECORDS);   /* the call's pause could outlast a short election */
 	if (st == ST_OK)
 		st = tell_candidates(&(struct pass){ o, n, UINT64_MAX, 0 }, fault);
 	return st == ST_OK ? nomination_mail_everybody(o, n, &cursor, SIZE_MAX, fault) : st;

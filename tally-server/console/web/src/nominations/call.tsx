@@ -134,12 +134,36 @@ const CloseCall = ({ editor, call, close }: DialogProps) => (
   </Dialog>
 );
 
-function Delivery({ editor, mail }: { editor: Editor; mail: NonNullable<Nominations["mail"]> }) {
+type Mail = NonNullable<Nominations["mail"]>;
+
+const Bounced = ({ bounced }: Pick<Mail, "bounced">) => (
+  <Inset icon="mail" isWarning>
+    <details>
+      <summary id="bounced">
+        {count(
+          "%u member did not get the call.",
+          "%u members did not get the call.",
+          bounced.length,
+        )}
+      </summary>
+      <p>{say("If an address is wrong, correct it in the list of members.")}</p>
+      {bounced.map(({ address, reason, is_retried }, i) => (
+        <p key={i}>
+          <b>{address}</b> {reason} {is_retried && say("Another one will be sent automatically.")}
+        </p>
+      ))}
+    </details>
+  </Inset>
+);
+
+function Delivery({ editor, mail }: { editor: Editor; mail: Mail }) {
   const { uninvited, refused, waiting, without_address: postal } = mail;
   const { run, error } = useAction();
   const invite = () => run(() => give(editor, { order: "resend-call" }));
   const notes = [
-    waiting && say("Emails are being sent."),
+    mail.is_paused && say("Emails cannot be sent at the moment."),
+    mail.is_paused && say("They are tried again. If this lasts, tell the server's operator."),
+    !mail.is_paused && waiting && say("Emails are being sent."),
     refused && count("%u email could not be sent.", "%u emails could not be sent.", refused),
     postal &&
       count(
@@ -165,6 +189,7 @@ function Delivery({ editor, mail }: { editor: Editor; mail: NonNullable<Nominati
           <Failure error={error} />
         </Inset>
       )}
+      {mail.bounced.length > 0 && <Bounced bounced={mail.bounced} />}
       {notes.length > 0 && <Inset icon="mail">{notes.join(" ")}</Inset>}
     </>
   );
