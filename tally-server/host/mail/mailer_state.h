@@ -13,9 +13,5 @@ uint64_t mailer_state_stamp(const struct dir *work);
 MUST_USE enum status mailer_state_rest(const struct dir *work, uint64_t stamp, uint64_t until_s,
                                        struct fault *fault);
 bool mailer_state_is_due(const struct dir *work);
-/* Has the mailer announce a restore, unless the replaced folder had the same nominations.
- * `replaced` is NULL if the server was lost. */
-MUST_USE enum status mailer_state_note_restore(const struct dir *work, const struct dir *replaced,
-                                               uint64_t backup_min, struct fault *fault);
 
 #endif

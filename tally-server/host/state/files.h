@@ -16,6 +16,7 @@ enum files_flag {
 	CARRIED_PAPERS = 1 << 3,      /* if, in addition, no ballot is dropped */
 	CARRIED_LOSSES = 1 << 4,      /* unless a restore is being undone */
 	CARRIED_PARTNER = 1 << 5,     /* with partners, if the chain is kept */
+	CARRIED_DRAFT = 1 << 22,      /* for a draft with nominations (draft_restore.h) */
 	ORDER_RECORD = 1 << 6,        /* only erasure removes it, and a change is backed up at once */
 	MADE_ONCE = 1 << 7,           /* a restore avoids states from before it existed */
 

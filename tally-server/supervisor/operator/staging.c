@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/words/words.h"
+#include "tally-server/host/backup/draft_restore.h"
 #include "tally-server/host/backup/election_files.h"
 #include "tally-server/host/backup/histories.h"
 #include "tally-server/host/backup/meeting_voters.h"
@@ -13,7 +14,6 @@
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/conductor/embargo.h"
 #include "tally-server/host/hosted.h"
-#include "tally-server/host/mail/mailer_state.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/host/system/home.h"
 #include "tally-server/supervisor/child.h"
@@ -407,8 +407,8 @@ static enum status prepare(struct staging *s, struct fault *fault)
 	}
 	is_meeting = dir_has(&s->dir.home, STATE_MEETING_VIEW);
 	if (!is_meeting && !facts_is(&s->dir.work, FACT_STARTED))
-		return mailer_state_note_restore(&s->dir.work, s->r->is_server_lost ? NULL : &s->own.work,
-		                                 entry->backup_min, fault);
+		return draft_restore_finish(&s->dir, s->r->is_server_lost ? NULL : &s->own,
+		                            entry->backup_min, fault);
 	entry->orders_min = entry->backup_min;
 	if ((st = read_later_parts(s, fault)) != ST_OK ||
 	    (!s->r->is_server_lost && (st = read_own_folder(s, fault)) != ST_OK) ||

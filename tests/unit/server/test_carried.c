@@ -8,6 +8,7 @@
 #include "tally-server/host/accounts/code_store.h"
 #include "tally-server/host/api/api_files.h"
 #include "tally-server/host/backup/chains.h"
+#include "tally-server/host/backup/draft_restore.h"
 #include "tally-server/host/backup/restore_log.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/conductor/embargo.h"
@@ -16,6 +17,7 @@
 #include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/members/lost_links.h"
 #include "tally-server/host/online/members/places.h"
+#include "tally-server/host/online/nominations/nominations.h"
 #include "tally-server/host/online/paper/pile.h"
 #include "tally-server/host/online/service/notices.h"
 #include "tally-server/host/online/service/propose.h"
@@ -463,6 +465,27 @@ static void see_partner(void)
 	chains_free(&chain);
 }
 
+static void nominate(void)
+{
+	struct nominations n;
+	json_t *entry;
+
+	(void)dir_remove(work, STATE_STARTED);
+	OK(nominations_open(&n, &o.dir, &fault));
+	OK(nominations_add(&n, &entry, &fault));
+	OK(nominations_save(&n, &fault));
+	OK(queue_notice(&o.dir, nominations_notice_key(FORMAT_BUFFER, entry, "decided"),
+	                NON_VOTER_ADDRESS, "Accepted", &fault));
+	nominations_close(&n);
+}
+
+static void see_nominations(void)
+{
+	note_json("nominations", json_read(work, STATE_NOMINATION_RECORD));
+	note("announced", dir_has(work, STATE_NOMINATION_RESTORED) ? "a loss" : NULL);
+	read_mail();
+}
+
 static const struct scenario {
 	const char *name;
 	void (*before_backup)(void), (*after_backup)(void), (*observe)(void);
@@ -487,6 +510,7 @@ static const struct scenario {
 	{ "a_missing_check_keeps_its_text", NULL, report_missing_check, see_service },
 	{ "a_count_stays_held", invite_trustee, end_voting, see_held_count },
 	{ "a_partner_keeps_its_key_and_decisions", omit_key, act_as_partner, see_partner },
+	{ "a_draft_keeps_its_nominations", nominate, nominate, see_nominations },
 };
 
 /* --- the restore ------------------------------------------------------------------------------ */
@@ -530,6 +554,7 @@ static void run_scenario(void **state)
 {
 	const struct scenario *s = *state;
 	const struct dir later = copy(STORED "3", "later");
+	struct election_dir draft;
 	struct dir restored;
 	char *wanted, *got, *stale;
 
@@ -539,8 +564,12 @@ static void run_scenario(void **state)
 	copy("later", "backup");
 	restored = copy("later", "restored");
 	s->after_backup();
-	OK(files_carry(&restored, &later, CARRIED | CARRIED_ANSWER | CARRIED_VOTING | CARRIED_PAPERS |
-	                                  CARRIED_LOSSES | CARRIED_PARTNER, &fault));
+	layout_online(&draft, &restored);
+	if (facts_is(work, FACT_STARTED))
+		OK(files_carry(&restored, &later, CARRIED | CARRIED_ANSWER | CARRIED_VOTING |
+		               CARRIED_PAPERS | CARRIED_LOSSES | CARRIED_PARTNER, &fault));
+	else
+		OK(draft_restore_finish(&draft, &o.dir, NOW, &fault));
 	wanted = transcript(s, "later");
 	got = transcript(s, "restored");
 	stale = transcript(s, "backup");

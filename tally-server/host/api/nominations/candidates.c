@@ -109,17 +109,29 @@ static void clean_options(json_t *options, const struct nominations *n)
 }
 
 /* A member who was taken off the ballot needs a new decision, and so gets a reason. */
-static void follow(const struct api *a, const struct nominations *n, json_t *entry)
+static bool follow(const struct api *a, const struct nominations *n, json_t *entry)
 {
 	json_t *before = json_copy(entry);
+	bool has_changed;
 
 	candidates_remember(a, entry);
-	if (nominations_stands(entry) && !json_equal(before, entry)) {
+	has_changed = !json_equal(before, entry);
+	if (nominations_stands(entry) && has_changed) {
 		nominations_notify(n, entry, "changed", EDITING_S);
 		if (json_object_get(entry, "ballot") == NULL && api_number(entry, "post") != 0)
 			api_put(entry, "state", json_string("waiting"));
 	}
 	json_decref(before);
+	return has_changed;
+}
+
+bool candidates_compare(const struct api *a, struct nominations *n)
+{
+	bool has_changed = false;
+
+	for (size_t i = 0; a->record == NULL && i < json_array_size(n->entries); i++)
+		has_changed |= follow(a, n, json_array_get(n->entries, i));
+	return has_changed;
 }
 
 void candidates_follow(struct api *a, struct nominations *n)
@@ -129,8 +141,7 @@ void candidates_follow(struct api *a, struct nominations *n)
 
 	json_array_foreach(json_object_get(a->draft, "questions"), i, item)
 		clean_options(json_object_get(item, "options"), n);
-	json_array_foreach(n->entries, i, item)
-		follow(a, n, item);
+	(void)candidates_compare(a, n);   /* the caller saves them either way */
 }
 
 enum status candidates_save(struct api *a, struct nominations *n, struct fault *fault)

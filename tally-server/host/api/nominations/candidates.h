@@ -27,6 +27,9 @@ json_t *candidates_line(const json_t *object, const char *key);
 
 /* Records the entry's option and question as they are now, without telling the candidate. */
 void candidates_remember(const struct api *a, json_t *entry);
+/* Adapts the entries, in memory, to a ballot that has changed, as after a restore. Returns whether
+ * it had. */
+bool candidates_compare(const struct api *a, struct nominations *n);
 /* Takes refused and withdrawn candidates off the ballot, and notices the organiser's edits. */
 void candidates_follow(struct api *a, struct nominations *n);
 /* Does that, and saves the nominations and then the draft. The next call repairs an interruption

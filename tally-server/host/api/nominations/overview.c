@@ -189,8 +189,10 @@ enum status overview_get(struct api *a, struct fault *fault)
 	if (!nominations_exist(&a->o->dir))
 		return api_reply(a, API_OK, json_pack("{s[] s[]}", "nominations", "proposals"), fault);
 	if ((st = nominations_open(&n, &a->o->dir, fault)) == ST_OK &&
-	    (st = nominations_read_members(&n, fault)) == ST_OK)
+	    (st = nominations_read_members(&n, fault)) == ST_OK) {
+		(void)candidates_compare(a, &n);   /* add_problems reports a difference */
 		st = api_reply(a, API_OK, describe_all(a, &n), fault);
+	}
 	nominations_close(&n);
 	return st;
 }
@@ -237,13 +239,17 @@ enum status overview_get_pictures(struct api *a, struct fault *fault)
 
 /* --- the draft's problems --------------------------------------------------------------------- */
 
-static void add_problems(struct api *a, const struct nominations *n)
+static void add_problems(struct api *a, struct nominations *n)
 {
 	unsigned int waiting = 0;
 	const json_t *entry;
 	struct fault fault;
 	size_t i;
 
+	(void)fault_set(&fault, ST_FORMAT, "the ballot does not match the nominations");
+	fault_next(&fault, "This can happen after a restore. Check the candidates and the members.");
+	if (candidates_compare(a, n))
+		api_add_problem(a, "restored", FIELD, false, &fault);
 	json_array_foreach(n->entries, i, entry)
 		waiting += nominations_is(entry, "waiting");
 	(void)fault_set(&fault, ST_FORMAT, words_count(a->language,

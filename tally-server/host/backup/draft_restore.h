@@ -1,0 +1,15 @@
+/*
+ * draft_restore.h: keeps a draft's nominations, and the mail about them, through a restore.
+ */
+#ifndef KALPIS_HOST_BACKUP_DRAFT_RESTORE_H
+#define KALPIS_HOST_BACKUP_DRAFT_RESTORE_H
+
+#include "tally-server/host/base/layout.h"
+
+/* Carries them over from the replaced folder, if they are complete there and not older. Otherwise
+ * it has the mailer announce the restore. `replaced` is NULL if the server was lost. */
+MUST_USE enum status draft_restore_finish(const struct election_dir *dir,
+                                          const struct election_dir *replaced, uint64_t backup_min,
+                                          struct fault *fault);
+
+#endif
