@@ -149,7 +149,8 @@ const Bounced = ({ bounced }: Pick<Mail, "bounced">) => (
       <p>{say("If an address is wrong, correct it in the list of members.")}</p>
       {bounced.map(({ address, reason, is_retried }, i) => (
         <p key={i}>
-          <b>{address}</b> {reason} {is_retried && say("Another one will be sent automatically.")}
+          <b class="own-words">{address}</b> {reason}{" "}
+          {is_retried && say("Another one will be sent automatically.")}
         </p>
       ))}
     </details>
