@@ -146,7 +146,9 @@ static void drop_if_unlisted(const struct queue_entry *e, void *context)
 
 	if (mail_id_is_about_nominations(e) && queue_read(&message, n->dir, e) &&
 	    !may_mail(n, message.to)) {
-		(void)dir_remove(&n->dir->work, FORMAT(STATE_QUEUED "/%s", e->name + strlen("a-")));
+		const char *key = strstr(e->name, NOMINATIONS_TO_MEMBER);
+
+		(void)dir_remove(&n->dir->work, FORMAT(STATE_QUEUED "/%s", key));
 		queue_remove(n->dir, e);
 	}
 	mem_wipe(&message, sizeof(message));
