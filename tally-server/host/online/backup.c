@@ -101,9 +101,9 @@ static enum status run_tar(const struct online *o, struct fault *fault)
 {
 	const bool keeps_password = o->answer[ANSWER_MAIL_USER][0] != '\0' &&
 	                            strcmp(o->answer[ANSWER_BACKUP_PASSWORD], "no") != 0;
-	const char *argv[TAR_ARGS] = { "tar", "-cf", BACKUP_TAR };
+	const char *argv[TAR_ARGS] = { "tar", "-cf", BACKUP_TAR, "--no-wildcards-match-slash" };
 	char option[TAR_ARGS][FORMAT_BYTES];
-	size_t n = 3;
+	size_t n = 4;
 
 	for (const struct files_row *row = FILES_TABLE; row->path != NULL; row++)
 		if ((row->flags & BACKUP_NOT_ONLINE) != 0) {
