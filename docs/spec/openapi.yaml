@@ -41,7 +41,7 @@ paths:
   /login:
     post:
       operationId: requestLogin
-      summary: Mail a login link
+      summary: Mail a login link, as plain text
       description: >-
         The answer is the same whether or not the address may log in. The link is
         `CONSOLE/#login=SECRET`, and works once, for 15 minutes.

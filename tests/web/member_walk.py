@@ -106,7 +106,6 @@ def above_the_buttons(o, selector):
 
 def few_words_come_before_the_first_candidate(o):
     o.kim = o.server.login(KIM)
-    read_mail(o, "login", KIM, "#login=")
     o.e = start(o, "annual", 1)
     o.trustees = scripted_trustees(o, o.e, "annual", range(3))
     play(o, o.e, o.trustees, "open")

@@ -121,8 +121,6 @@ static const char *send_link(struct call *c, const char *address)
 		               "email."), link);
 		outcome = send_mail(c, &(struct mail_message){
 			.kind = MAIL_NOTICE, .from = s->from, .to = address, .text = text,
-			.origin = s->console, .language = c->language,
-			.button = words_in(c->language, "Log in"),
 			.subject = words_in(c->language, "Your login link for Kalpis"), .unix_s = clock_unix_s()
 		});
 	}
