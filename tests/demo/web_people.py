@@ -65,7 +65,8 @@ class Election(online_cases.Server):
         return Connection(urllib.parse.urlsplit(self.origin).netloc, timeout=20)
 
     def fetch(self, path, body=None):
-        """Under load, Caddy 2.6 sometimes cuts off the long answer to a POST."""
+        """Under load, Caddy 2.6 sometimes cuts off the long answer to a POST over HTTP/1.1, from
+        any upstream server.  Real trustees' programs ask again too."""
         for _ in range(5 if path == "/trustee-chain" else 1):
             status, answer = self.request(path, body)
             if status != 0:

@@ -43,15 +43,19 @@ async function firstVisit(node) {
 }
 
 await run({
-  async the_chain_of_a_held_result_is_fetched_with_the_token() {
+  async the_chain_of_a_held_result_is_fetched_with_the_token_until_it_is_whole() {
+    const cutOff = [new ReadableStream({ pull: (stream) => stream.error(new TypeError()) })];
+    const sleep = async () => {};
     const fetch = async (url, { body = [] }) => {
+      if (url.endsWith("chain") && cutOff.length > 0) return new Response(cutOff.pop());
       if (url.endsWith("chain")) return new Response(`${url} ${Buffer.from(body)}`);
       const state = { announce_by: 1, trustees: [{ task: "decrypt" }] };
       return new Response(JSON.stringify(url.endsWith("/state") ? state : { trustee: 1 }));
     };
     const { chain } = await new Promise((resolve) => {
       const show = (s) => (["files", "stop"].includes(s.name) ? resolve(s) : s.answer?.("files"));
-      new page.Session(hostOf({ fetch, show }), { server: "http://127.0.0.1", token: TOKEN }).run();
+      const host = hostOf({ fetch, show, sleep });
+      new page.Session(host, { server: "http://127.0.0.1", token: TOKEN }).run();
     });
     assert.equal(String(Buffer.from(await chain())), `http://127.0.0.1/trustee-chain ${TOKEN}`);
   },
