@@ -110,30 +110,36 @@ void api_paper_warn_of_blanks(struct api *a, const struct manifest *m)
 
 /* --- the state -------------------------------------------------------------------------------- */
 
-json_t *api_paper_member(const struct members *m, size_t member)
+json_t *api_paper_member(const struct api *a, const struct members *m, size_t member)
 {
+	struct member who = m->at[member - 1];
+	bool hides_address = api_is(a->request.head, "role", "teller") && who.name[0] != '\0';
 	char name[MEMBERS_DESCRIPTION_BYTES];
 
+	for (size_t i = 0; hides_address && i < m->count; i++)
+		hides_address = i + 1 == member || strcasecmp(m->at[i].name, who.name) != 0;
+	if (hides_address)
+		who.address = "";
 	return json_pack("{so so}", "member", api_integer(member), "name",
-	                 api_string(members_describe(name, &m->at[member - 1])));
+	                 api_string(members_describe(name, &who)));
 }
 
-static void put_envelopes(json_t *paper, const struct election_dir *dir)
+static void put_envelopes(json_t *paper, const struct api *a)
 {
 	json_t *waiting = json_array(), *accepted = json_array(), *refused = json_array(), *one;
 	json_t *mistaken = json_array();
 	struct members m = { .count = 0 };
 	struct envelopes list;
-	const bool is_read = envelopes_read(&list, dir, 0, NULL) == ST_OK &&
-	                     members_read(&m, dir, NULL) == ST_OK;
+	const bool is_read = envelopes_read(&list, &a->o->dir, 0, NULL) == ST_OK &&
+	                     members_read(&m, &a->o->dir, NULL) == ST_OK;
 
 	for (const struct paper_envelope *e = list.at; is_read && e < list.at + list.count; e++)
 		if (e->state <= ENVELOPE_ACCEPTED) {
 			api_append(e->state == ENVELOPE_WAITING ? waiting : accepted, api_integer(e->member));
 		} else if (e->member <= m.count && e->state == ENVELOPE_MISTAKEN) {
-			api_append(mistaken, api_paper_member(&m, e->member));
+			api_append(mistaken, api_paper_member(a, &m, e->member));
 		} else if (e->member <= m.count && e->state < ENVELOPE_MISTAKEN) {
-			one = api_paper_member(&m, e->member);
+			one = api_paper_member(a, &m, e->member);
 			api_put(one, "reason", json_string(REASONS[e->state]));
 			api_append(refused, one);
 		}
@@ -162,7 +168,7 @@ void api_paper_describe(json_t *state, struct api *a)
 	                  "received", api_integer(n.received), "entered", api_integer(n.entered),
 	                  "spoiled", api_integer(n.spoiled), "untyped", api_integer(n.untyped),
 	                  "confirmed_by", pile_confirmers(dir, n));
-	put_envelopes(paper, dir);
+	put_envelopes(paper, a);
 	if (pile_is_open(pile) && pile_secret(secret, dir, NULL) == ST_OK)
 		api_put(paper, "link", json_sprintf("%s/#tellers.%s.%s", a->o->answer[ANSWER_ADDRESS],
 		                                    secret, json_text(state, "fingerprint")));

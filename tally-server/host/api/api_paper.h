@@ -17,7 +17,8 @@ void api_paper_describe(json_t *state, struct api *a);
 /* Parses the end of typing, which must be within four weeks after `closes`, unless that is 0. */
 MUST_USE enum status api_paper_check_end(uint32_t *until, const struct api *a, const char *text,
                                          uint64_t closes, struct fault *fault);
-json_t *api_paper_member(const struct members *m, size_t member);   /* its number and name */
+/* A member's number and name. A teller gets the address only if the name is missing or shared. */
+json_t *api_paper_member(const struct api *a, const struct members *m, size_t member);
 
 bool api_paper_has_ballot(const struct api *a);   /* can a blank ballot be printed now? */
 /* Makes the blank ballot the response's body. */

@@ -11,17 +11,17 @@
 /* A search for a name reads the whole list, so one order stops after this time. */
 enum { FIND_MS = 3000 };
 
-static json_t *find_line(const struct members *m, const char *line)
+static json_t *find_line(const struct api *a, const struct members *m, const char *line)
 {
 	struct fault fault = { 0 };
 	size_t index[SENDERS_NEAR_MAX];
 	json_t *answer, *near;
 
 	if (senders_find(index, m, line, &fault) == ST_OK)
-		return api_paper_member(m, index[0] + 1);
+		return api_paper_member(a, m, index[0] + 1);
 	near = json_array();
 	for (size_t i = 0, count = senders_near(index, m, line); i < count; i++)
-		api_append(near, api_paper_member(m, index[i] + 1));
+		api_append(near, api_paper_member(a, m, index[i] + 1));
 	api_put(answer = api_explain(&fault), "near", near);
 	return answer;
 }
@@ -53,7 +53,7 @@ enum status order_find_members(struct order_call *c, struct fault *fault)
 
 		hide_released(&m, &c->o->dir);
 		for (size_t i = 0; i < json_array_size(lines) && (i == 0 || clock_mono_ms() < end_ms); i++)
-			api_append(found, find_line(&m, json_string_value(json_array_get(lines, i))));
+			api_append(found, find_line(c->api, &m, json_string_value(json_array_get(lines, i))));
 		api_put(c->receipt, "found", found);
 	}
 	members_free(&m);
