@@ -67,13 +67,17 @@ static enum status withdraw(const struct order_call *c, struct amendment a, stru
 	return amendments_write(&list, &c->o->dir, fault);
 }
 
+enum status order_withdraw_check(struct order_call *c, struct fault *fault)
+{
+	return api_is(c->keys, "reason", "") ? ST_OK :
+	       order_check_reason(c, json_text(c->keys, "reason"), fault);
+}
+
 enum status order_withdraw(struct order_call *c, struct fault *fault)
 {
 	const char *reason = reason_of(c, WORDS("This candidate can no longer be elected."));
-	enum status st = order_check_reason(c, reason, fault);
+	enum status st = withdraw(c, amendment_of(c, TX_NOTICE, reason), fault);
 
-	if (st == ST_OK)
-		st = withdraw(c, amendment_of(c, TX_NOTICE, reason), fault);
 	st = api_blame(c->api, st == ST_FORMAT || st == ST_LIMIT ? "/reason" : "/option", st);
 	return order_confirm_request(c, st, WORDS("The candidate is being marked as withdrawn."));
 }
@@ -88,8 +92,6 @@ static enum status correct(const struct order_call *c, const char *text, struct 
 	a.is_correction = true;
 	amendments_read(&list, &c->o->dir);
 	election_day(c->chain.election, &day);
-	if (names_is_blank(text) || text_check(text, strlen(text), LIMIT_REPORT_TEXT) != ST_OK)
-		return fault_set(fault, ST_FORMAT, "write the correction as one short paragraph");
 	if (!amendments_is_on_ballot(c->chain.manifest, &a))
 		return fault_set(fault, ST_NOT_FOUND, "there is no such candidate on the ballot");
 	if (amendments_find(c->chain.election, &a) != 0)
@@ -98,6 +100,16 @@ static enum status correct(const struct order_call *c, const char *text, struct 
 		return fault_set(fault, ST_QUOTA, "this election cannot have any more corrections");
 	list.at[list.count++] = a;
 	return amendments_write(&list, &c->o->dir, fault);
+}
+
+enum status order_correct_check(struct order_call *c, struct fault *fault)
+{
+	const char *text = json_text(c->keys, "text");
+
+	if (!names_is_blank(text) && text_check(text, strlen(text), LIMIT_REPORT_TEXT) == ST_OK)
+		return ST_OK;
+	return api_blame(c->api, "/text",
+	                 fault_set(fault, ST_FORMAT, "write the correction as one short paragraph"));
 }
 
 enum status order_correct(struct order_call *c, struct fault *fault)
@@ -142,8 +154,6 @@ static enum status settle(const struct order_call *c, struct amendment a, struct
 	struct result *r;
 	enum status st;
 
-	if (count == 0)
-		return fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing");
 	if ((st = result_new(&r, c->chain.election, false)) != ST_OK)
 		return fault_set(fault, st, "not enough memory");
 	amendments_read(&list, &c->o->dir);
@@ -158,6 +168,13 @@ static enum status settle(const struct order_call *c, struct amendment a, struct
 		st = try_winners(&list, list.count - count, &r->contests[a.contest], fault);
 	result_free(r);
 	return st == ST_OK ? amendments_write(&list, &c->o->dir, fault) : st;
+}
+
+enum status order_lot_check(struct order_call *c, struct fault *fault)
+{
+	return json_array_size(json_object_get(c->keys, "winners")) > 0 ? ST_OK :
+	       api_blame(c->api, "/winners", fault_set(fault, ST_USAGE, "nothing was changed, because "
+	                                               "an answer is missing"));
 }
 
 enum status order_lot(struct order_call *c, struct fault *fault)

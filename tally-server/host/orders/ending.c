@@ -13,6 +13,12 @@ static bool can_be_counted(const struct online *o)
 	return list.of[PROBLEM_KEYS_LOST].since == 0;
 }
 
+enum status order_cancel_check(struct order_call *c, struct fault *fault)
+{
+	return !api_is(c->keys, "reason", "") ? ST_OK : api_blame(c->api, "/reason",
+		fault_set(fault, ST_USAGE, "nothing was changed, because an answer is missing"));
+}
+
 /* Until the codes are sent there are no votes, so the organiser decides alone.  The same holds if
  * the trustees never count: otherwise the personal data could never be deleted. */
 enum status order_cancel(struct order_call *c, struct fault *fault)
@@ -24,9 +30,6 @@ enum status order_cancel(struct order_call *c, struct fault *fault)
 	const bool needs_approval = has_votes && c->facts.stage == STAGE_VOTING;
 	enum status st;
 
-	if (reason[0] == '\0')
-		return api_blame(c->api, "/reason", fault_set(fault, ST_USAGE, "nothing was changed, "
-		                                              "because an answer is missing"));
 	if ((st = order_check_reason(c, reason, fault)) != ST_OK && (needs_approval || st != ST_LIMIT))
 		return st;
 	if (has_votes && !needs_approval &&

@@ -15,36 +15,35 @@
 /* The officer has 16 reports, and restores need some. The category takes part of the text. */
 enum { NOTES_MAX = 8, NOTE_BYTES = LIMIT_REPORT_TEXT - 12 };
 
-static enum status store(const struct dir *work, const char *name, const char *text,
-                         struct fault *fault)
+enum status order_note_check(struct order_call *c, struct fault *fault)
 {
+	const char *name = json_text(c->keys, "name"), *text = json_text(c->keys, "text");
 	char note[NOTE_BYTES + 2];
-	unsigned int number = 1;
-	enum status st;
 
 	(void)snprintf(note, sizeof(note), "%s: %s", name, text);
-	if (names_is_blank(name) || names_is_blank(text) ||
-	    text_check(note, strlen(note), NOTE_BYTES) != ST_OK)
-		return fault_set(fault, ST_FORMAT, "give your name, and write the note as one paragraph of "
-		                 "at most 60 words");
-	while (dir_has(work, FORMAT(NOTE_FILE, number)))
-		number++;
-	if (number > NOTES_MAX)
-		return fault_set(fault, ST_QUOTA, "a report can have at most %d notes", NOTES_MAX);
-	st = dir_mark(work, fault, STATE_NOTES_DUE);
-	return st == ST_OK ? dir_put(work, fault, FORMAT(NOTE_FILE, number), "%s", note) : st;
+	if (!names_is_blank(name) && !names_is_blank(text) &&
+	    text_check(note, strlen(note), NOTE_BYTES) == ST_OK)
+		return ST_OK;
+	return api_blame(c->api, "/text", fault_set(fault, ST_FORMAT, "give your name, and write the "
+	                                            "note as one paragraph of at most 60 words"));
 }
 
 enum status order_note(struct order_call *c, struct fault *fault)
 {
 	const struct dir *work = &c->o->dir.work;
+	unsigned int number = 1;
 	/* Partners stop their nodes after the count. */
 	enum status st = online_has_partners(c->o) ? order_check_stage(c, IN(VOTING), fault) : ST_OK;
 
 	if (!facts_is(work, FACT_OPENED) || facts_is(work, FACT_ABANDONED))
 		return fault_set(fault, ST_PHASE, "the election is already over");
-	if (st == ST_OK)
-		st = store(work, json_text(c->keys, "name"), json_text(c->keys, "text"), fault);
+	while (dir_has(work, FORMAT(NOTE_FILE, number)))
+		number++;
+	if (st == ST_OK && number > NOTES_MAX)
+		st = fault_set(fault, ST_QUOTA, "a report can have at most %d notes", NOTES_MAX);
+	if (st == ST_OK && (st = dir_mark(work, fault, STATE_NOTES_DUE)) == ST_OK)
+		st = dir_put(work, fault, FORMAT(NOTE_FILE, number), "%s: %s", json_text(c->keys, "name"),
+		             json_text(c->keys, "text"));
 	return order_confirm(c, api_blame(c->api, "/text", st),
 	                     WORDS("The note is being added to the report."));
 }

@@ -38,12 +38,12 @@ enum status order_check_stage(const struct order_call *c, unsigned int stages, s
 	                               fault_set(fault, ST_PHASE, "the election is already over");
 }
 
-static enum status read_facts(struct order_call *c, struct fault *fault)
+static enum status read_facts(struct order_call *c, unsigned int stages, struct fault *fault)
 {
 	c->facts = facts_load(&c->o->dir);
 	return api_state_is_deleted(c->api) ?
 	       fault_set(fault, ST_PHASE, "the election is already over") :
-	       order_check_stage(c, c->order->stages, fault);
+	       order_check_stage(c, stages, fault);
 }
 
 enum status order_check_reason(struct order_call *c, const char *text, struct fault *fault)
@@ -78,7 +78,8 @@ enum status order_begin(struct order_call *c, const struct order *order, enum or
 	                          .lock = -1, .receipt = json_pack("{ss sn}", "what", "", "due") };
 	if ((order->roles & role) == 0)
 		return fault_set(fault, ST_ROLE, "only an organiser can do this");
-	return read_facts(c, fault);
+	return read_facts(c, role == BY_TERMINAL || (order->stages & IN(DRAFT)) != 0 ? order->stages :
+	                     AFTER_START, fault);
 }
 
 static enum status read_pile(struct order_call *c, struct fault *fault)
@@ -97,16 +98,16 @@ enum status order_lock(struct order_call *c, struct fault *fault)
 {
 	const enum order_access access = c->order->access;
 	const struct dir *work = &c->o->dir.work;
-	enum status st = ST_OK;
+	enum status st = order_check_stage(c, c->order->stages, fault);
 	int lock;
 
-	if (access == ORDER_MEMBERS && c->members.o == NULL)
+	if (st == ST_OK && access == ORDER_MEMBERS && c->members.o == NULL)
 		st = reissue_begin(&c->members, c->o, fault);
 	if (st != ST_OK || access == ORDER_UNLOCKED ||
 	    (st = home_lock(&c->o->dir, &lock, fault)) != ST_OK)
 		return st;
 	c->lock = lock;
-	if ((st = read_facts(c, fault)) != ST_OK ||
+	if ((st = read_facts(c, c->order->stages, fault)) != ST_OK ||
 	    (c->facts.stage != STAGE_DRAFT &&
 	     (st = dir_mark(work, fault, STATE_ORDERED)) != ST_OK))
 		return st;
@@ -118,18 +119,21 @@ enum status order_lock(struct order_call *c, struct fault *fault)
 enum status order_give(struct order_call *c, struct fault *fault)
 {
 	const struct order *order = c->order;
-	enum status st = order_lock(c, fault);
+	bool needs_member = false;
+	enum status st;
 
-	for (size_t i = 0; st == ST_OK && i < sizeof(order->needs) / sizeof(order->needs[0]); i++) {
+	for (size_t i = 0; i < sizeof(order->needs) / sizeof(order->needs[0]); i++) {
 		const char *key = order->needs[i];
 
-		if (key != NULL && json_object_get(c->keys, key) == NULL)
-			st = api_blame(c->api, FORMAT("/%s", key),
-			               fault_set(fault, ST_FORMAT, "the key \"%s\" is missing", key));
-		else if (key != NULL && order->access == ORDER_MEMBERS && strcmp(key, "member") == 0)
-			st = order_find_member(c, &c->member, key, fault);
+		if (key != NULL && order->access == ORDER_MEMBERS && strcmp(key, "member") == 0)
+			needs_member = true;
+		else if (key != NULL && json_object_get(c->keys, key) == NULL)
+			return api_blame(c->api, FORMAT("/%s", key),
+			                 fault_set(fault, ST_FORMAT, "the key \"%s\" is missing", key));
 	}
-	if (st != ST_OK)
+	if ((order->check != NULL && (st = order->check(c, fault)) != ST_OK) ||
+	    (st = order_lock(c, fault)) != ST_OK ||
+	    (needs_member && (st = order_find_member(c, &c->member, "member", fault)) != ST_OK))
 		return st;
 	c->conflict = pending_conflict(pending_read(&c->o->dir, c->member + 1), order->waits);
 	if (c->conflict == NULL || c->conflict->outcome != PENDING_REFUSED)

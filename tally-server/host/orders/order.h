@@ -27,6 +27,7 @@ struct order_call {
 	struct reissue members;           /* with ORDER_MEMBERS */
 	size_t member;                    /* the same: the index of a required key `member` */
 	struct audit chain;               /* with ORDER_CHAIN: verified */
+	uint32_t until;                   /* the new deadline of an extension */
 	json_t *pile;                     /* with ORDER_PILE: papers can still be typed */
 
 	json_t *receipt;                  /* the API's Receipt */
@@ -43,15 +44,18 @@ struct order {
 	unsigned int roles, stages;
 	enum order_access access;
 	const char *needs[3];             /* required keys */
+	order_handler *check;             /* refuses values that are wrong at any stage */
 	enum pending_kind waits;          /* 0: it conflicts with no other order */
 	online_step *step;                /* runs in each round of the service, while nodes run */
 };
 
-#define ORDER_DECLARE(name, handler, ...) order_handler handler; online_step handler##_step;
+#define ORDER_DECLARE(name, handler, ...) \
+	order_handler handler, handler##_check; online_step handler##_step;
 ORDER_TABLE(ORDER_DECLARE)
 extern const struct order ORDERS[];   /* ends with a row without a name */
 
-/* Checks the role (ST_ROLE) and the stage (ST_PHASE). Call order_end afterwards in any case. */
+/* Checks the role (ST_ROLE) and the stage (ST_PHASE). After the start, the API's scripts expect
+ * `needs` and `check` to come before the stage. Call order_end afterwards in any case. */
 MUST_USE enum status order_begin(struct order_call *c, const struct order *order,
                                  enum order_role role, struct api *a, struct fault *fault);
 /* order_lock takes the lock, checks the stage again, and reads what the row's `access` asks for.

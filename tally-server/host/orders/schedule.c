@@ -27,18 +27,26 @@ static enum status check_reminder_is_due(const struct online *o, struct fault *f
 	return ST_PHASE;
 }
 
+enum status order_remind_check(struct order_call *c, struct fault *fault)
+{
+	char *message = api_text_plain(json_text(c->keys, "message"));
+
+	json_put_text(c->keys, "message", message);
+	free(message);
+	return api_blame(c->api, "/message",
+	                 answer_check_message(json_text(c->keys, "message"), fault));
+}
+
 enum status order_remind(struct order_call *c, struct fault *fault)
 {
 	const struct dir *work = &c->o->dir.work;
 	const bool is_limited = order_flag(c, "only_non_voters");
-	char *message = api_text_plain(json_text(c->keys, "message"));
-	enum status st = api_blame(c->api, "/message", answer_check_message(message, fault));
+	const char *message = json_text(c->keys, "message");
+	enum status st = check_reminder_is_due(c->o, fault);
 
-	if (st == ST_OK && (st = check_reminder_is_due(c->o, fault)) == ST_OK &&
-	    (st = dir_put(work, fault, PERSONAL_NON_VOTERS, "%d", is_limited)) == ST_OK &&
+	if (st == ST_OK && (st = dir_put(work, fault, PERSONAL_NON_VOTERS, "%d", is_limited)) == ST_OK &&
 	    (st = dir_put(work, fault, STATE_REMIND_MESSAGE, "%s", message)) == ST_OK)
 		st = dir_mark(work, fault, STATE_REMIND);
-	free(message);
 	return order_confirm(c, st, !is_limited ? WORDS("All members will get a reminder.") :
 	                     WORDS("Members who have not voted will get a reminder."));
 }
@@ -84,21 +92,23 @@ static enum status extend(struct order_call *c, uint64_t old, uint32_t until, co
 		"not see the result first. It will be published as soon as it is counted."));
 }
 
+enum status order_extend_check(struct order_call *c, struct fault *fault)
+{
+	return api_blame(c->api, "/closes",
+	                 answer_moment(c->o, &c->until, json_text(c->keys, "closes"), fault));
+}
+
 enum status order_extend(struct order_call *c, struct fault *fault)
 {
-	uint32_t until;
-	const enum status st = answer_moment(c->o, &until, json_text(c->keys, "closes"), fault);
-
-	return api_blame(c->api, "/closes", st != ST_OK ? st : extend(c, c->facts.closes, until,
+	return api_blame(c->api, "/closes", extend(c, c->facts.closes, c->until,
 	                 WORDS("Voting is being extended. The new time appears in a moment."), fault));
 }
 
 enum status order_extend_typing(struct order_call *c, struct fault *fault)
 {
-	uint32_t until = 0;
-	const enum status st = api_paper_check_end(&until, c->api, json_text(c->keys, "closes"),
+	const enum status st = api_paper_check_end(&c->until, c->api, json_text(c->keys, "closes"),
 	                                           c->facts.closes, fault);
 
-	return api_blame(c->api, "/closes", st != ST_OK ? st : extend(c, c->facts.typing_ends, until,
+	return api_blame(c->api, "/closes", st != ST_OK ? st : extend(c, c->facts.typing_ends, c->until,
 	                 WORDS("Typing is being extended. The new time appears in a moment."), fault));
 }

@@ -82,13 +82,19 @@ static enum status replace_partner(struct online *o, const char *old, const char
 	return answer_save(o, ANSWER_PARTNERS, fault);
 }
 
+enum status order_replace_partner_check(struct order_call *c, struct fault *fault)
+{
+	return api_blame(c->api, "/with",
+	                 api_format5_check_replacement(c->api, json_text(c->keys, "with"), fault));
+}
+
 /* The new host may be the old one. All servers then make new keys (partners.md 5.1). */
 enum status order_replace_partner(struct order_call *c, struct fault *fault)
 {
 	const char *old = json_text(c->keys, "partner"), *with = json_text(c->keys, "with");
-	enum status st = api_format5_check_replacement(c->api, with, fault);
+	enum status st = replace_partner(c->o, old, with, fault);
 
-	if (st != ST_OK || (st = replace_partner(c->o, old, with, fault)) != ST_OK)
+	if (st != ST_OK)
 		return api_blame(c->api, "/with", st);
 	if (api_draft_replace_partner(c->api, old, with, fault) != ST_OK)
 		return ST_INTERNAL;   /* not a refusal, because the partner has been replaced */

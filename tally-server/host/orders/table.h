@@ -2,8 +2,8 @@
  * table.h: every order of an online election, for the API and the terminal. Columns:
  *
  *	name       in the schema Order of docs/spec/openapi.yaml
- *	handler    in this folder. The row declares it, and HANDLER_step too. With order_in_terminal,
- *	           the dialogue does the work.
+ *	handler    in this folder. The row declares it, HANDLER_check and HANDLER_step. With
+ *	           order_in_terminal, the dialogue does the work.
  *	dialogue   in online/terminal/orders.c, or NULL
  *	roles      who may give the order
  *	stages     when
@@ -33,7 +33,7 @@ enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2, BY_TELLER = 4 };
 	ORDER("decide-nomination", order_decide_nomination, NULL, BY_ORGANISER, IN(DRAFT), \
 	      .needs = { "nomination", "version", "decision" }) \
 	ORDER("replace-partner", order_replace_partner, NULL, BY_ORGANISER, IN(PREPARING), \
-	      .needs = { "partner", "with" }) \
+	      .needs = { "partner", "with" }, .check = order_replace_partner_check) \
 	ORDER("add", order_add, &ADD, BY_BOTH, UNTIL_CLOSE, .access = ORDER_MEMBERS) \
 	ORDER("resend", order_resend, &RESEND, BY_BOTH, UNTIL_CLOSE, .access = ORDER_MEMBERS, \
 	      .needs = { "member" }, .waits = PENDING_CODE) \
@@ -46,10 +46,12 @@ enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2, BY_TELLER = 4 };
 	ORDER("readdress", order_readdress, NULL, BY_ORGANISER, UNTIL_CLOSE, .access = ORDER_MEMBERS, \
 	      .needs = { "postal", "member" }) \
 	ORDER("letters", order_letters, &LETTERS, BY_BOTH, UNTIL_CLOSE, .access = ORDER_MEMBERS) \
-	ORDER("remind", order_remind, &REMIND, BY_BOTH, IN(VOTING), .waits = PENDING_REMINDER) \
+	ORDER("remind", order_remind, &REMIND, BY_BOTH, IN(VOTING), .waits = PENDING_REMINDER, \
+	      .check = order_remind_check) \
 	ORDER("remind-trustee", order_remind_trustee, &INVITE, BY_BOTH, AFTER_START, \
 	      .needs = { "trustee" }) \
-	ORDER("extend", order_extend, &EXTEND, BY_BOTH, IN(VOTING), .waits = PENDING_EXTENSION) \
+	ORDER("extend", order_extend, &EXTEND, BY_BOTH, IN(VOTING), .waits = PENDING_EXTENSION, \
+	      .check = order_extend_check) \
 	ORDER("extend-typing", order_extend_typing, NULL, BY_ORGANISER, WHILE_TYPING, \
 	      .access = ORDER_PILE, .waits = PENDING_EXTENSION) \
 	ORDER("find-members", order_find_members, NULL, BY_ORGANISER | BY_TELLER, AFTER_START, \
@@ -61,17 +63,19 @@ enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2, BY_TELLER = 4 };
 	ORDER("confirm-papers", order_confirm_papers, NULL, BY_ORGANISER, WHILE_TYPING, \
 	      .access = ORDER_PILE, .needs = { "entered", "spoiled" }) \
 	ORDER("withdraw", order_withdraw, &WITHDRAW, BY_BOTH, IN(VOTING), .access = ORDER_CHAIN, \
-	      .needs = { "question", "option" }, .waits = PENDING_NOTICE) \
+	      .needs = { "question", "option" }, .waits = PENDING_NOTICE, \
+	      .check = order_withdraw_check) \
 	ORDER("correct", order_correct, NULL, BY_ORGANISER, IN(VOTING), .access = ORDER_CHAIN, \
-	      .needs = { "question", "text" }, .waits = PENDING_NOTICE) \
+	      .needs = { "question", "text" }, .waits = PENDING_NOTICE, .check = order_correct_check) \
 	ORDER("note", order_note, NULL, BY_ORGANISER, AFTER_START & ~IN(PREPARING), \
-	      .needs = { "name", "text" }, .waits = PENDING_NOTE, .step = order_note_step) \
+	      .needs = { "name", "text" }, .waits = PENDING_NOTE, .step = order_note_step, \
+	      .check = order_note_check) \
 	ORDER("lot", order_lot, &LOT, BY_BOTH, IN(PUBLISHED), .access = ORDER_CHAIN, \
-	      .needs = { "question" }, .waits = PENDING_LOT) \
+	      .needs = { "question" }, .waits = PENDING_LOT, .check = order_lot_check) \
 	ORDER("run-off", order_lot, NULL, BY_ORGANISER, IN(PUBLISHED), .access = ORDER_CHAIN, \
-	      .needs = { "question" }, .waits = PENDING_LOT) \
+	      .needs = { "question" }, .waits = PENDING_LOT, .check = order_lot_check) \
 	ORDER("cancel", order_cancel, &CANCEL, BY_BOTH, UNTIL_CLOSE | IN(TYPING) | IN(COUNTING), \
-	      .waits = PENDING_CANCELLATION) \
+	      .waits = PENDING_CANCELLATION, .check = order_cancel_check) \
 	ORDER("announce", order_announce, NULL, BY_ORGANISER, IN(HELD)) \
 	ORDER("delete", order_delete, &DELETE, BY_BOTH, IN(PUBLISHED) | IN(CANCELLED), \
 	      .waits = PENDING_DELETION) \
