@@ -112,8 +112,9 @@ static enum status handle(struct api *a, struct fault *fault)
 		return ST_INTERNAL;
 	api_draft_load(a);
 	api_files_expire_letters(a);
-	if ((r->use != ROUTE_ALWAYS && (st = api_check_phase(a, true, fault)) != ST_OK) ||
-	    (r->keys != NULL && (st = parse_body(a, r->keys, fault)) != ST_OK) ||
+	if (r->use != ROUTE_ALWAYS && a->record != NULL)
+		return fault_set(fault, ST_PHASE, "the election has already started");
+	if ((r->keys != NULL && (st = parse_body(a, r->keys, fault)) != ST_OK) ||
 	    (st = r->handle(a, fault)) != ST_OK)
 		return st;
 	if (strcmp(r->method, "GET") == 0 || r->handle == api_copy_export ||

@@ -14,8 +14,6 @@
 
 #include "common/base/broker.h"
 #include "common/base/sandbox.h"
-#include "tally-server/host/accounts/code_store.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/host/base/program.h"
 
 #include <fcntl.h>

@@ -7,7 +7,6 @@
 #include "common/base/clock.h"
 #include "common/base/idle.h"
 #include "common/base/log.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/supervisor/api/elections.h"
 #include "tally-server/supervisor/api/tokens.h"
 #include "tally-server/supervisor/counts.h"

@@ -50,14 +50,6 @@ enum status api_refuse_members(const struct api *a, struct fault *fault)
 	return ST_QUOTA;
 }
 
-enum status api_check_phase(const struct api *a, bool needs_draft, struct fault *fault)
-{
-	if (needs_draft == (a->record == NULL))
-		return ST_OK;
-	return needs_draft ? fault_set(fault, ST_PHASE, "the election has already started") :
-	                     fault_set(fault, ST_PHASE, "the election has not started yet");
-}
-
 enum status api_reply(struct api *a, unsigned int status, json_t *value, struct fault *fault)
 {
 	if (value == NULL)

@@ -65,8 +65,5 @@ void api_merge_problems(struct api *a, json_t *problems);
 /* Returns ST_QUOTA, with an error message that states the operator's limit on the number of
  * members. */
 enum status api_refuse_members(const struct api *a, struct fault *fault);
-/* Returns ST_PHASE if needs_draft is true and the election has started, or if it is false and the
- * election is still a draft. */
-MUST_USE enum status api_check_phase(const struct api *a, bool needs_draft, struct fault *fault);
 
 #endif

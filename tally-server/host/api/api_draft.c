@@ -19,7 +19,6 @@
 #include "tally-server/host/api/nominations/overview.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/conductor/embargo.h"
-#include "tally-server/host/conductor/local_trustees.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/members/letters.h"
 #include "tally-server/host/online/service/test_ballot.h"

@@ -7,7 +7,6 @@
 #include "common/table/zip.h"
 #include "tally-server/host/api/api_paper.h"
 #include "tally-server/host/conductor/embargo.h"
-#include "tally-server/host/online/members/turnout.h"
 
 #include <stdlib.h>
 #include <string.h>

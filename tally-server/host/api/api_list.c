@@ -9,7 +9,6 @@
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_github.h"
 #include "tally-server/host/base/format.h"
-#include "tally-server/host/online/members/letters.h"
 #include "tally-server/host/online/members/sign_in.h"
 
 #include <stdlib.h>

@@ -8,7 +8,6 @@
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "tally-server/host/base/format.h"
 #include "tally-server/host/online/members/letters.h"
 #include "tally-server/host/online/paper/pile.h"
 #include "tally-server/officer/operations/define.h"

@@ -6,7 +6,6 @@
 
 #include "crypto/hash.h"
 #include "crypto/mem.h"
-#include "tally-server/host/base/layout.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -7,7 +7,6 @@
 #include "tally-server/host/api/api_text.h"
 #include "tally-server/host/conductor/embargo.h"
 #include "tally-server/host/online/service/notices.h"
-#include "tally-server/host/online/service/personal.h"
 
 #include <stdlib.h>
 
@@ -44,7 +43,8 @@ enum status order_remind(struct order_call *c, struct fault *fault)
 	const char *message = json_text(c->keys, "message");
 	enum status st = check_reminder_is_due(c->o, fault);
 
-	if (st == ST_OK && (st = dir_put(work, fault, PERSONAL_NON_VOTERS, "%d", is_limited)) == ST_OK &&
+	if (st == ST_OK &&
+	    (st = dir_put(work, fault, PERSONAL_NON_VOTERS, "%d", is_limited)) == ST_OK &&
 	    (st = dir_put(work, fault, STATE_REMIND_MESSAGE, "%s", message)) == ST_OK)
 		st = dir_mark(work, fault, STATE_REMIND);
 	return order_confirm(c, st, !is_limited ? WORDS("All members will get a reminder.") :

@@ -569,15 +569,12 @@ unsigned int elections_create(struct call *c)
 /* A partner's election has no API, so this sets the facts from the presence of its files. */
 static unsigned int refresh_partner(struct call *c)
 {
-	const struct dir folder = folders_of(&c->settings.home, FOLDERS_ELECTIONS, c->election.id);
+	const struct election_dir dir = folders_of_election(&c->settings.home, c->election.id);
 	const enum status st = c->election.is_started ? offers_unpack(c, NULL) : ST_OK;
-	struct election_dir dir;
-	enum hosted_need need;
+	const enum hosted_need need = hosted_need(&dir);
 
 	if (st != ST_OK)
 		return call_fail(c, "folder-failed", st);
-	layout_online(&dir, &folder);
-	need = hosted_need(&dir);
 	c->response.head = json_pack("{s{ss sb}}", "facts", "service", need == HOSTED_ALWAYS ?
 	                             "always" : need == HOSTED_DAILY ? "daily" : "never",
 	                             "keeps_ports", hosted_needs_ports(&dir));

@@ -5,8 +5,6 @@
 
 #include "common/base/crash.h"
 #include "tally-server/host/base/container.h"
-#include "tally-server/host/base/layout.h"
-#include "tally-server/host/partners/offer.h"
 #include "tally-server/host/system/tools.h"
 #include "tally-server/supervisor/copies/destination.h"
 #include "tally-server/supervisor/copies/stale.h"

@@ -10,7 +10,6 @@
 #include "common/base/log.h"
 #include "common/desk/talk.h"
 #include "tally-server/host/backup/election_files.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/host/base/program.h"
 #include "tally-server/supervisor/copies/destination.h"
 #include "tally-server/supervisor/copies/stale.h"

@@ -6,7 +6,6 @@
 
 #include "common/base/crash.h"
 #include "common/desk/talk.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/store.h"
 

@@ -7,7 +7,6 @@
 #include "common/base/clock.h"
 #include "tally-server/host/backup/chains.h"
 #include "tally-server/host/backup/election_files.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/supervisor/copies/lineage.h"
 #include "tally-server/supervisor/counts.h"

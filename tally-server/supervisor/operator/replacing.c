@@ -8,7 +8,6 @@
 #include "common/base/crash.h"
 #include "common/words/words.h"
 #include "tally-server/host/base/container.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/packing.h"

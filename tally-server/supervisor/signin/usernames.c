@@ -11,7 +11,6 @@
 
 #include "common/base/clock.h"
 #include "tally-server/host/accounts/code_store.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/signin/worker.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/folders.h"

@@ -7,7 +7,6 @@
 #include "common/words/words.h"
 #include "tally-server/host/meeting/agenda/ballot.h"
 #include "tally-server/host/meeting/agenda/body.h"
-#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/meeting.h"
 #include "tally-server/host/meeting/logic/record.h"

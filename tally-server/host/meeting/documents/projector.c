@@ -18,7 +18,6 @@
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/outcomes.h"
 #include "tally-server/host/meeting/agenda/restored.h"
-#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/logic/record.h"

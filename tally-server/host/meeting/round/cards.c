@@ -22,7 +22,6 @@
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/round/card_change.h"
-#include "tally-server/host/meeting/round/phones.h"
 #include "tally-server/officer/papers/papers.h"
 
 #include <stdio.h>

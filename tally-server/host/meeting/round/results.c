@@ -14,7 +14,6 @@
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/amendments.h"
-#include "tally-server/host/meeting/agenda/rules.h"
 #include "tally-server/host/meeting/agenda/seats.h"
 #include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/projector.h"

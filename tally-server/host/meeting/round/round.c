@@ -18,7 +18,6 @@
 #include "tally-server/host/meeting/agenda/ballot.h"
 #include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/round/abandon.h"
 #include "tally-server/host/meeting/round/cards.h"

@@ -20,7 +20,6 @@
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/seats.h"
 #include "tally-server/host/meeting/agenda/state.h"
-#include "tally-server/host/meeting/documents/documents.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"

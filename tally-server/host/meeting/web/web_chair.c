@@ -13,7 +13,6 @@
 #include "crypto/rng.h"
 #include "tally-server/host/api/api.h"
 #include "tally-server/host/meeting/agenda/restored.h"
-#include "tally-server/host/meeting/agenda/state.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"

@@ -6,7 +6,6 @@
 #include "common/text/number.h"
 #include "common/text/text.h"
 #include "tally-server/host/base/format.h"
-#include "tally-server/host/meeting/actions/acceptance.h"
 #include "tally-server/host/meeting/actions/hands.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/body.h"

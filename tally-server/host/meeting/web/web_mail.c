@@ -11,7 +11,6 @@
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/mail/bounce_inbox.h"
 #include "tally-server/host/meeting/round/cards.h"
-#include "tally-server/host/meeting/round/phones.h"
 #include "tally-server/host/meeting/round/trustees.h"
 #include "tally-server/host/meeting/web/web_folder.h"
 #include "tally-server/host/problems.h"

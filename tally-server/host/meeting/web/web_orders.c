@@ -21,7 +21,6 @@
 #include "tally-server/host/meeting/agenda/amendments.h"
 #include "tally-server/host/meeting/agenda/seats.h"
 #include "tally-server/host/meeting/agenda/state.h"
-#include "tally-server/host/meeting/documents/documents.h"
 #include "tally-server/host/meeting/documents/projector.h"
 #include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"

@@ -14,7 +14,6 @@
 #include "tally-server/host/mail/bounce_inbox.h"
 #include "tally-server/host/online/mail/compose.h"
 #include "tally-server/host/online/mail/kept_codes.h"
-#include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/mail/mail_id.h"
 #include "tally-server/host/online/mail/subject.h"
 #include "tally-server/host/state/members.h"

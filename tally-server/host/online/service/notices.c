@@ -14,7 +14,6 @@
 #include "tally-server/host/online/service/amendments.h"
 #include "tally-server/host/online/service/api_result.h"
 #include "tally-server/host/online/service/personal.h"
-#include "tally-server/host/online/service/propose.h"
 #include "tally-server/host/online/service/service.h"
 #include "tally-server/host/online/service/statements.h"
 #include "tally-server/host/pictures/election_pictures.h"

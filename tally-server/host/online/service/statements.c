@@ -6,7 +6,6 @@
 #include "tally-server/host/lost_time.h"
 #include "tally-server/host/online/joint/partners.h"
 #include "tally-server/host/online/members/interventions.h"
-#include "tally-server/host/online/members/letters.h"
 #include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/service/restores.h"
 
