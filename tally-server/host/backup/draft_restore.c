@@ -57,17 +57,29 @@ static bool can_carry(const struct dir *work, const struct dir *from)
 	       dir_changed_ns(work, STATE_NOMINATION_RECORD);
 }
 
+/* The announcement of an earlier restore may be unfinished, and must not get lost. */
+enum status draft_restore_announce(const struct dir *work, const struct dir *abandoned,
+                                   uint64_t backup_min, struct fault *fault)
+{
+	(void)dir_remove(work, STATE_NOMINATION_MAILED);
+	if (!dir_has(work, STATE_NOMINATION_RECORD) ||
+	    (abandoned != NULL && have_same(work, abandoned, STATE_NOMINATION_RECORD) &&
+	     (!dir_has(abandoned, STATE_NOMINATION_RESTORED) ||
+	      have_same(work, abandoned, STATE_NOMINATION_RESTORED))))
+		return ST_OK;
+	return dir_put(work, fault, STATE_NOMINATION_RESTORED, "%llu-%llu",
+	               (unsigned long long)backup_min, (unsigned long long)clock_unix_s());
+}
+
 enum status draft_restore_finish(const struct election_dir *dir,
                                  const struct election_dir *replaced, uint64_t backup_min,
                                  struct fault *fault)
 {
-	enum status st = ST_OK;
+	enum status st;
 
-	if (replaced != NULL && can_carry(&dir->work, &replaced->work))
-		st = files_carry(&dir->home, &replaced->home, CARRIED_DRAFT, fault);
-	else if (dir_has(&dir->work, STATE_NOMINATION_RECORD))
-		st = dir_put(&dir->work, fault, STATE_NOMINATION_RESTORED, "%llu-%llu",
-		             (unsigned long long)backup_min, (unsigned long long)clock_unix_s());
+	if (replaced == NULL || !can_carry(&dir->work, &replaced->work))
+		return draft_restore_announce(&dir->work, NULL, backup_min, fault);
+	st = files_carry(&dir->home, &replaced->home, CARRIED_DRAFT, fault);
 	(void)dir_remove(&dir->work, STATE_NOMINATION_MAILED);
 	return st;
 }

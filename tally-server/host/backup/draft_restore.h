@@ -11,5 +11,9 @@
 MUST_USE enum status draft_restore_finish(const struct election_dir *dir,
                                           const struct election_dir *replaced, uint64_t backup_min,
                                           struct fault *fault);
+/* For copies that may have diverged: carries nothing, and has the mailer announce a loss unless the
+ * abandoned working folder had the same nominations. `abandoned` is NULL if it is unknown. */
+MUST_USE enum status draft_restore_announce(const struct dir *work, const struct dir *abandoned,
+                                            uint64_t backup_min, struct fault *fault);
 
 #endif

@@ -6,12 +6,12 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "common/words/words.h"
+#include "tally-server/host/backup/draft_restore.h"
 #include "tally-server/host/backup/election_files.h"
 #include "tally-server/host/backup/histories.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/hosted.h"
 #include "tally-server/host/lost_time.h"
-#include "tally-server/host/mail/mailer_state.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/counts.h"
@@ -279,8 +279,8 @@ static enum status prepare_draft(const struct job *j, uint64_t backup_min, struc
 	const uint64_t fork_min = stale_read(j->m->is_newer ? j->own.home : j->other.home).own.unix_min;
 	const bool has_diverged = fork_min != 0 && nominations_changed_s(j->left) / 60 >= fork_min;
 
-	return mailer_state_note_restore(&j->result.work, j->m->is_complete ? &j->left->dir.work : NULL,
-	                                 has_diverged ? fork_min : backup_min, fault);
+	return draft_restore_announce(&j->result.work, j->m->is_complete ? &j->left->dir.work : NULL,
+	                              has_diverged ? fork_min : backup_min, fault);
 }
 
 /* With partners, the other servers have every ballot. STATE_RESTORED makes the service fetch them,

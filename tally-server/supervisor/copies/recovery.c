@@ -5,10 +5,10 @@
 
 #include "common/base/clock.h"
 #include "common/base/crash.h"
+#include "tally-server/host/backup/draft_restore.h"
 #include "tally-server/host/backup/histories.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/base/program.h"
-#include "tally-server/host/mail/mailer_state.h"
 #include "tally-server/host/partners/offer.h"
 #include "tally-server/supervisor/copies/challenge.h"
 #include "tally-server/supervisor/copies/destination.h"
@@ -319,7 +319,7 @@ static enum status note_overruling(struct store *store, const struct dir *home,
 	enum status st;
 
 	if (!r->is_started)
-		return mailer_state_note_restore(&work, NULL, entry.backup_min, fault);
+		return draft_restore_announce(&work, NULL, entry.backup_min, fault);
 	if (!dir_has(&work, ".") || facts_is(&work, FACT_OVER))
 		return ST_OK;
 	/* With partners, the other servers have every ballot, and the node has guards of its own. */
