@@ -8,6 +8,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+bool api_is(const json_t *object, const char *key, const char *text)
+{
+	return strcmp(json_text(object, key), text) == 0;
+}
+
 void api_put(json_t *object, const char *key, json_t *value)
 {
 	(void)json_object_set_new(object, key, value);

@@ -7,6 +7,7 @@
 #include "tally-server/host/base/json.h"
 #include "tally-server/host/problems.h"
 
+bool api_is(const json_t *object, const char *key, const char *text);   /* object[key] == text */
 /* These two take over the reference to value. If memory runs out, they omit it. */
 void api_put(json_t *object, const char *key, json_t *value);
 void api_append(json_t *array, json_t *value);

@@ -184,9 +184,7 @@ enum status hosted_read(struct hosted *out, const struct dir *folder, bool needs
 
 void hosted_free(struct hosted *h)
 {
-	if (h->storage != NULL)
-		mem_wipe(h->storage, STORAGE_BYTES);
-	free(h->storage);
+	wipe_and_free(h->storage, STORAGE_BYTES);
 	mem_wipe(&h->bounce_key, sizeof(h->bounce_key));
 	*h = (struct hosted){ .storage = NULL };
 }

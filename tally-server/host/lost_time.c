@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 enum { RECENT_BITS = 64, STATED_PERCENT = 1, ALWAYS_OFFERED = 5 };
 
@@ -30,11 +31,6 @@ enum status lost_time_save(const struct lost_time *t, const struct dir *work)
 	return dir_overwrite(work, LOST_TIME_FILE, text, strlen(text));
 }
 
-static uint64_t later(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
-
 static uint64_t shift_left(uint64_t bits, uint64_t by)
 {
 	return by < RECENT_BITS ? bits << by : 0;
@@ -42,7 +38,7 @@ static uint64_t shift_left(uint64_t bits, uint64_t by)
 
 void lost_time_add(struct lost_time *t, struct lost_time_span outage, struct lost_time_span voting)
 {
-	const uint64_t from = later(later(outage.from, voting.from), t->until);
+	const uint64_t from = MAX(MAX(outage.from, voting.from), t->until);
 	const uint64_t to = outage.to < voting.to ? outage.to : voting.to;
 
 	if (from >= to)
@@ -50,7 +46,7 @@ void lost_time_add(struct lost_time *t, struct lost_time_span outage, struct los
 	t->total += to - from;
 	t->recent = shift_left(t->recent, to - t->until) | ~shift_left(UINT64_MAX, to - from);
 	t->until = to;
-	t->fair_close = later(t->fair_close, voting.to) + to - from;
+	t->fair_close = MAX(t->fair_close, voting.to) + to - from;
 }
 
 uint64_t lost_time_in_last_hour(const struct lost_time *t, uint64_t closes)
@@ -65,13 +61,13 @@ uint64_t lost_time_in_last_hour(const struct lost_time *t, uint64_t closes)
 
 bool lost_time_is_stated(const struct lost_time *t, struct lost_time_span voting)
 {
-	return 100 * t->total > STATED_PERCENT * (later(voting.to, voting.from) - voting.from) ||
+	return 100 * t->total > STATED_PERCENT * (MAX(voting.to, voting.from) - voting.from) ||
 	       lost_time_in_last_hour(t, voting.to) > 0;
 }
 
 uint64_t lost_time_to_make_up(const struct lost_time *t, struct lost_time_span voting)
 {
-	const uint64_t minutes = later(t->fair_close, voting.to) - voting.to;
+	const uint64_t minutes = MAX(t->fair_close, voting.to) - voting.to;
 
 	return minutes >= ALWAYS_OFFERED || lost_time_is_stated(t, voting) ? minutes : 0;
 }

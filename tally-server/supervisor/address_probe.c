@@ -7,7 +7,6 @@
 #include "crypto/base64.h"
 #include "crypto/hash.h"
 #include "tally-server/host/base/json.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/host/base/program.h"
 
 #include <string.h>

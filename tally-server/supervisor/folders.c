@@ -24,6 +24,11 @@ struct dir folders_of(const struct dir *home, const char *parent, uint64_t id)
 	return dir_child(home, FORMAT("%s/%llu", parent, (unsigned long long)id));
 }
 
+struct dir folders_work(const struct dir *home, uint64_t id)
+{
+	return dir_child(home, FORMAT(FOLDERS_ELECTIONS "/%llu/" LAYOUT_WORK, (unsigned long long)id));
+}
+
 struct election_dir folders_of_election(const struct dir *home, uint64_t id)
 {
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);

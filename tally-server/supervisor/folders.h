@@ -31,6 +31,7 @@ extern const char *const FOLDERS_GATEWAY_READS[], *const FOLDERS_GATEWAY_WRITES[
 
 /* Returns the folder HOME/parent/ID, where ID is an election's number. */
 struct dir folders_of(const struct dir *home, const char *parent, uint64_t id);
+struct dir folders_work(const struct dir *home, uint64_t id);
 struct election_dir folders_of_election(const struct dir *home, uint64_t id);
 /* Returns the folder with the static pages of the election `name`. */
 struct dir folders_site(const struct dir *home, const char *name);

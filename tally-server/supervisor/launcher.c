@@ -10,7 +10,6 @@
 #include "common/base/sibling.h"
 #include "common/http/unix_socket.h"
 #include "tally-server/host/gateway_check.h"
-#include "tally-server/host/partners/offer.h"
 #include "tally-server/host/partners/partner_list.h"
 #include "tally-server/host/system/tools.h"
 #include "tally-server/supervisor/child.h"

@@ -4,7 +4,6 @@
 #include "tally-server/supervisor/mailers.h"
 
 #include "common/base/log.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/host/mail/mailer_state.h"
 #include "tally-server/supervisor/bounces/mailbox.h"
 #include "tally-server/supervisor/delegate.h"
@@ -34,7 +33,7 @@ static struct mailer *find_free(struct mailers *m, uint64_t id)
 static bool is_listed(const json_t *drafts, uint64_t id)
 {
 	for (size_t i = 0; i < json_array_size(drafts); i++)
-		if (store_number_of(json_array_get(drafts, i), "id") == id)
+		if (json_uint(json_array_get(drafts, i), "id") == id)
 			return true;
 	return false;
 }
@@ -42,8 +41,7 @@ static bool is_listed(const json_t *drafts, uint64_t id)
 static void start_if_due(struct mailers *m, const struct settings *s, const struct dir *run,
                          const struct record *r)
 {
-	const struct dir folder = folders_of(&s->home, FOLDERS_ELECTIONS, r->id);
-	const struct dir work = dir_child(&folder, LAYOUT_WORK);
+	const struct dir work = folders_work(&s->home, r->id);
 	struct mailer *e = find_free(m, r->id);
 
 	if (e == NULL || !mailer_state_is_due(&work))

@@ -11,7 +11,6 @@
 #include "common/http/https.h"
 #include "common/words/words.h"
 #include "tally-server/host/hosted.h"
-#include "tally-server/host/lost_time.h"
 #include "tally-server/supervisor/address_probe.h"
 #include "tally-server/supervisor/alerts.h"
 #include "tally-server/supervisor/bounces/mailbox.h"
@@ -222,7 +221,7 @@ static void read_settings(struct monitor *m, struct problems *found, const struc
 
 static void watch(struct monitor *m, const json_t *row)
 {
-	const uint64_t id = store_number_of(row, "id");
+	const uint64_t id = json_uint(row, "id");
 	struct watched *unused = NULL;
 
 	for (struct watched *w = m->election; w < m->election + m->count; w++) {
@@ -272,7 +271,7 @@ static bool is_meeting(const struct watched *w)
 
 static bool checks_address(const struct monitor *m, const struct watched *w)
 {
-	return m->s->checks_address && store_number_of(w->row, "is_unpublished") == 0;
+	return m->s->checks_address && json_uint(w->row, "is_unpublished") == 0;
 }
 
 static bool is_last_hour(const struct monitor *m, const struct watched *w)

@@ -50,18 +50,18 @@ bool records_parse(struct record *out, const json_t *row)
 	const char *kind = json_text(row, "kind");
 
 	*out = (struct record){
-		.id = store_number_of(row, "id"), .revision = store_number_of(row, "revision"),
+		.id = json_uint(row, "id"), .revision = json_uint(row, "revision"),
 		.kind = strcmp(kind, RECORDS_PARTNER.name) == 0 ? &RECORDS_PARTNER : records_kind(kind),
-		.is_named = store_number_of(row, "is_named") != 0,
-		.is_changing = store_number_of(row, "is_changing") != 0,
-		.is_stale = store_number_of(row, "is_stale") != 0,
-		.is_started = store_number_of(row, "is_started") != 0,
-		.service = (enum records_service)store_number_of(row, "service"),
-		.ran = store_number_of(row, "ran"), .port = (unsigned int)store_number_of(row, "port"),
-		.has_lease = store_number_of(row, "has_lease") != 0,
+		.is_named = json_uint(row, "is_named") != 0,
+		.is_changing = json_uint(row, "is_changing") != 0,
+		.is_stale = json_uint(row, "is_stale") != 0,
+		.is_started = json_uint(row, "is_started") != 0,
+		.service = (enum records_service)json_uint(row, "service"),
+		.ran = json_uint(row, "ran"), .port = (unsigned int)json_uint(row, "port"),
+		.has_lease = json_uint(row, "has_lease") != 0,
 	};
 	out->has_expired = !out->is_started &&
-	                   store_number_of(row, "changed") + RECORDS_DRAFT_S <= clock_unix_s();
+	                   json_uint(row, "changed") + RECORDS_DRAFT_S <= clock_unix_s();
 	(void)snprintf(out->creator, sizeof(out->creator), "%s", json_text(row, "creator"));
 	(void)snprintf(out->name, sizeof(out->name), "%s", json_text(row, "name"));
 	return out->kind != NULL;
@@ -106,8 +106,7 @@ void records_describe(struct store *store, json_t *object, const struct settings
 	/* These fail only without memory, or if the election has just been deleted. */
 	(void)json_object_update(object, json_array_get(rows, 0));
 	if (strcmp(json_text(object, "phase"), "draft") == 0)
-		(void)json_object_set_new(object, "deletes", json_integer(
-			(json_int_t)store_number_of(object, "changed") + RECORDS_DRAFT_S));
+		json_put_number(object, "deletes", json_uint(object, "changed") + RECORDS_DRAFT_S);
 	(void)json_object_set_new(object, "origin", json_string(origin));
 	put_people(store, object, "organisers", id);
 	put_people(store, object, "tellers", id);
@@ -200,11 +199,11 @@ static unsigned int find_ports(struct store *store, const struct settings *setti
 
 		for (size_t i = 0; !is_taken && i < json_array_size(leases); i++) {
 			const json_t *lease = json_array_get(leases, i);
-			const int distance = abs((int)store_number_of(lease, "port") - (int)port);
+			const int distance = abs((int)json_uint(lease, "port") - (int)port);
 
 			is_taken = distance < SETTINGS_LEASE_PORTS &&
 			           (is_exclusive || distance == 0 || distance % NODE_PORTS != 0 ||
-			            store_number_of(lease, "has_lease") != LEASE_SHARED);
+			            json_uint(lease, "has_lease") != LEASE_SHARED);
 		}
 		found = !is_taken && are_free(port) ? port : 0;
 	}

@@ -48,7 +48,7 @@ enum status services_open(struct services *s, struct fault *fault)
 	for (size_t i = 0; i < json_array_size(rows); i++)
 		if (!sites_is_published(s->home, json_text(json_array_get(rows, i), "name")))
 			store_run(&store, "UPDATE elections SET is_stale = 1 WHERE id = ?", "n",
-			          store_number_of(json_array_get(rows, i), "id"));
+			          json_uint(json_array_get(rows, i), "id"));
 	if (st == ST_OK && takedown_publish(&store, s->home, 0, NULL) != ST_OK)
 		log_event(LOG_LEVEL_ERROR, "publishing-failed", 0, 0);
 	json_decref(rows);

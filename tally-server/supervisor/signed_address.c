@@ -3,11 +3,8 @@
  */
 #include "tally-server/supervisor/signed_address.h"
 
-#include "tally-server/host/base/layout.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/records.h"
-
-#include <string.h>
 
 /* Each vote of a meeting has its own manifest, but the cards have the address of the first. */
 #define MEETING_MANIFEST "waiting-1/" LAYOUT_MANIFEST
@@ -63,7 +60,7 @@ enum status signed_address_check_all(const struct settings *s, const struct dir 
 	store_disconnect(&store);
 	for (size_t i = 0; st != ST_EXISTS && i < json_array_size(rows); i++) {
 		const json_t *row = json_array_get(rows, i);
-		const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, store_number_of(row, "id"));
+		const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, json_uint(row, "id"));
 		const enum status found = signed_address_check(origin, s, &folder, json_text(row, "name"),
 		                                               fault);
 

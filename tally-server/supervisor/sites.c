@@ -25,7 +25,7 @@ enum status sites_write_list(struct store *store, const struct dir *home, struct
 	st = draft_open(&d, fault);
 	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++)
 		(void)fprintf(d.f, "%s %llu\n", json_text(json_array_get(rows, i), "name"),
-		              (unsigned long long)store_number_of(json_array_get(rows, i), "id"));
+		              (unsigned long long)json_uint(json_array_get(rows, i), "id"));
 	json_decref(rows);
 	return st != ST_OK ? st : draft_save(&d, home, SITES_LIST, FILE_PUBLIC, fault);
 }

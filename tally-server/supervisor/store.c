@@ -206,8 +206,3 @@ void store_run(struct store *s, const char *sql, const char *types, ...)
 	json_decref(query(s, sql, types, args));
 	va_end(args);
 }
-
-uint64_t store_number_of(const json_t *row, const char *column)
-{
-	return (uint64_t)json_integer_value(json_object_get(row, column));
-}

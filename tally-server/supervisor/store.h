@@ -46,7 +46,5 @@ json_t *store_rows(struct store *s, const char *sql, const char *types, ...);
 uint64_t store_number(struct store *s, const char *sql, const char *types, ...);
 void store_run(struct store *s, const char *sql, const char *types, ...);
 
-/* A column of one of store_rows' rows; 0 if it is missing.  json_text reads a text. */
-uint64_t store_number_of(const json_t *row, const char *column);
 
 #endif

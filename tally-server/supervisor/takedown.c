@@ -70,7 +70,7 @@ enum status takedown_write_notice(const struct dir *home, const json_t *row, con
 	(void)fputs("<main>\n", d.f);
 	put_element(d.f, "h1", title);
 	put_element(d.f, "p",
-	            words_local_date(day, tag, (uint32_t)(store_number_of(row, "time") / 60)));
+	            words_local_date(day, tag, (uint32_t)(json_uint(row, "time") / 60)));
 	put_element(d.f, "p", words_in(tag, sentence));
 	put_element(d.f, "blockquote", json_text(row, "reason"));
 	put_element(d.f, "p", words_in(tag, "If you have questions, ask the election's organiser."));
@@ -89,7 +89,7 @@ enum status takedown_publish(struct store *store, const struct dir *home, uint64
 		const json_t *row = json_array_get(rows, i);
 
 		st = takedown_write_notice(home, row, WORDS("This election is not available"),
-		                           takedown_sentence((enum takedown)store_number_of(row, "state")),
+		                           takedown_sentence((enum takedown)json_uint(row, "state")),
 		                           fault);
 	}
 	json_decref(rows);
@@ -133,15 +133,10 @@ enum status takedown_note_stop(struct store *store, const struct dir *home, uint
 
 static bool has_service(const struct dir *home, uint64_t id)
 {
-	int lock;
-
 	if (!file_is_there(folders_of(home, FOLDERS_RUNNING, id).path) &&
 	    !dir_has(home, FORMAT(FOLDERS_MAILER, (unsigned long long)id)))
 		return false;
-	if (file_lock(&lock, dir_path(home, FOLDERS_LOCK).text) != ST_OK)
-		return true;
-	file_unlock(lock);
-	return false;
+	return dir_probe_lock(home, FOLDERS_LOCK) != ST_OK;
 }
 
 static bool has_gateway(const struct dir *home, uint64_t id)

@@ -127,8 +127,7 @@ enum status code_store_replace(const struct dir *folder, size_t member,
 		kept[count++] = *code;
 	if (code != NULL || count < old.count)
 		st = code_store_write(folder, kept, count, fault);
-	mem_wipe(kept, count * sizeof(*kept));
-	free(kept);
+	wipe_and_free(kept, count * sizeof(*kept));
 	return st;
 }
 

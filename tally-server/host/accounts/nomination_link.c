@@ -7,7 +7,6 @@
 #include "common/text/hex.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
-#include "crypto/rng.h"
 
 #include <string.h>
 
@@ -23,11 +22,8 @@ enum status nomination_link_create(struct nomination_secret *out, const struct d
                                    struct fault *fault)
 {
 	const enum status st = dir_make(work, fault, STATE_NOMINATIONS, FILE_PRIVATE);
-	uint8_t bytes[sizeof(out->text) / 2];
 
-	rng_bytes(bytes, sizeof(bytes));
-	hex_encode(out->text, bytes, sizeof(bytes));
-	mem_wipe(bytes, sizeof(bytes));
+	format_random_hex(out->text, sizeof(out->text) / 2);
 	return st != ST_OK ? st : dir_write(work, fault, STATE_NOMINATION_SECRET, out->text,
 	                                    sizeof(out->text) - 1, FILE_PRIVATE);
 }

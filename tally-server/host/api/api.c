@@ -17,11 +17,6 @@ uint32_t api_number(const json_t *object, const char *key)
 	return number < 0 || number > UINT32_MAX ? 0 : (uint32_t)number;
 }
 
-bool api_is(const json_t *object, const char *key, const char *text)
-{
-	return strcmp(json_text(object, key), text) == 0;
-}
-
 const char *api_query(const struct api *a, const char *key)
 {
 	return json_text(json_object_get(a->request.head, "query"), key);

@@ -36,7 +36,6 @@ typedef enum status api_handler(struct api *a, struct fault *fault);
 /* --- reading JSON: a missing value or one of another type is 0 -------------------------------- */
 
 uint32_t api_number(const json_t *object, const char *key);
-bool api_is(const json_t *object, const char *key, const char *text);   /* object[key] == text */
 const char *api_query(const struct api *a, const char *key);   /* a query parameter's value */
 /* Parses the query parameter `key` as a number. *out is unchanged if the parameter is missing. */
 MUST_USE enum status api_query_number(size_t *out, const struct api *a, const char *key,

@@ -322,7 +322,7 @@ static json_t *plan_of(struct api *a)
 static void check_weights(struct api *a, const struct manifest *m, const json_t *plan)
 {
 	const json_t *weights = json_object_get(plan, "weights");
-	const uint64_t total = (uint64_t)json_integer_value(json_object_get(weights, "total")) +
+	const uint64_t total = json_uint(weights, "total") +
 	                       (uint64_t)manifest_vacant_count(m) * api_number(weights, "most");
 	struct refusal why;
 	struct fault fault;

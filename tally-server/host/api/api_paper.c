@@ -6,7 +6,6 @@
 
 #include "common/define/names.h"
 #include "common/text/text.h"
-#include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/online/members/letters.h"
 #include "tally-server/host/online/paper/pile.h"

@@ -144,7 +144,7 @@ static void copy_keys(json_t *to, const json_t *from, const char *const keys[])
 
 static json_t *time_in(const json_t *status, const char *key)
 {
-	return api_time((uint64_t)json_integer_value(json_object_get(status, key)));
+	return api_time(json_uint(status, key));
 }
 
 /* Returns the turnout over time as [time, ballots] pairs. It reads the lines "MINUTES BALLOTS" of

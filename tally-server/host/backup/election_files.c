@@ -6,7 +6,6 @@
 
 #include "common/text/hex.h"
 #include "crypto/hash.h"
-#include "crypto/mem.h"
 #include "tally-server/host/backup/meeting_voters.h"
 #include "tally-server/host/state/facts.h"
 #include "tally-server/host/system/tools.h"
@@ -54,8 +53,7 @@ static const char *checksum_line(char out[static FORMAT_BYTES], const struct dir
 	    dir_read(home, name, &bytes, &len, TEXT_BYTES_MAX) != ST_OK)
 		return "";
 	hash256(digest, bytes, len);
-	mem_wipe(bytes, len);
-	free(bytes);
+	wipe_and_free(bytes, len);
 	hex_encode(text, digest, sizeof(digest));
 	return format_into(out, "%s %s\n", text, name);
 }

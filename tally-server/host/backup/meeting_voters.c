@@ -7,7 +7,6 @@
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 enum { FILE_BYTES_MAX = 1 << 24 };
@@ -44,9 +43,7 @@ static void open_lines(struct lines *out, const struct dir *home, const char *na
 
 static void close_lines(struct lines *lines)
 {
-	if (lines->text != NULL)
-		mem_wipe(lines->text, lines->len);
-	free(lines->text);
+	wipe_and_free(lines->text, lines->len);
 }
 
 static bool begins_with(const struct lines *lines, const char *keyword)

@@ -101,10 +101,9 @@ static enum status advise(const struct dir *dir, struct fault *fault)
 	return fault->st;
 }
 
-/* Downloads into `folder`, or uploads if that is NULL. The backup server's host key is recorded at
- * the first contact. */
-static enum status transfer(const struct offsite *o, const char *name, const char *folder,
-                            const char *const options[], struct fault *fault)
+/* The backup server's host key is recorded at the first contact. */
+enum status offsite_transfer(const struct offsite *o, const char *name, const char *folder,
+                             const char *const options[], struct fault *fault)
 {
 	const bool is_upload = folder == NULL;
 	char ssh[2 * TALK_LINE], remote[DIR_TEXT];
@@ -129,19 +128,13 @@ static enum status transfer(const struct offsite *o, const char *name, const cha
 enum status offsite_upload(const struct offsite *o, const char *name, const char *const options[],
                            struct fault *fault)
 {
-	return transfer(o, name, NULL, options, fault);
+	return offsite_transfer(o, name, NULL, options, fault);
 }
 
 enum status offsite_download(const struct offsite *o, const char *name, const char *const options[],
                              struct fault *fault)
 {
-	return transfer(o, name, ".", options, fault);
-}
-
-enum status offsite_download_to(const struct offsite *o, const char *name, const char *folder,
-                                const char *const options[], struct fault *fault)
-{
-	return transfer(o, name, folder, options, fault);
+	return offsite_transfer(o, name, ".", options, fault);
 }
 
 enum status offsite_test(const struct offsite *o, struct fault *fault)

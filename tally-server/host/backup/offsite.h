@@ -31,10 +31,9 @@ MUST_USE enum status offsite_upload(const struct offsite *o, const char *name,
                                     const char *const options[], struct fault *fault);
 MUST_USE enum status offsite_download(const struct offsite *o, const char *name,
                                       const char *const options[], struct fault *fault);
-/* Downloads into a subfolder of o->dir. */
-MUST_USE enum status offsite_download_to(const struct offsite *o, const char *name,
-                                         const char *folder, const char *const options[],
-                                         struct fault *fault);
+/* Downloads into this subfolder of o->dir, or uploads if it is NULL. */
+MUST_USE enum status offsite_transfer(const struct offsite *o, const char *name, const char *folder,
+                                      const char *const options[], struct fault *fault);
 /* Tests the destination by uploading a small file and downloading it again. */
 MUST_USE enum status offsite_test(const struct offsite *o, struct fault *fault);
 

@@ -49,8 +49,7 @@ static enum status convert(FILE *out, FILE *in, const uint8_t *key, bool is_seal
 		if (st == ST_OK && (ferror(in) != 0 || fwrite(to, 1, to_len, out) != to_len))
 			st = ST_IO;
 	}
-	mem_wipe(from, 2 * (size_t)SEALED_BYTES);
-	free(from);
+	wipe_and_free(from, 2 * (size_t)SEALED_BYTES);
 	return st;
 }
 

@@ -142,9 +142,7 @@ enum status dir_write(const struct dir *d, struct fault *fault, const char *name
 	                     memcmp(old, bytes, len) == 0;
 	enum status st;
 
-	if (old != NULL)
-		mem_wipe(old, old_len);
-	free(old);
+	wipe_and_free(old, old_len);
 	if (is_same)
 		return ST_OK;
 	errno = 0;
@@ -250,7 +248,24 @@ enum status dir_lock(const struct dir *d, int *lock, const char *name, int retri
 	return st;
 }
 
+enum status dir_probe_lock(const struct dir *d, const char *name)
+{
+	int lock;
+	const enum status st = file_lock(&lock, dir_path(d, name).text);
+
+	if (st == ST_OK)
+		file_unlock(lock);
+	return st;
+}
+
 /* --- drafts ----------------------------------------------------------------------------------- */
+
+void wipe_and_free(void *bytes, size_t len)
+{
+	if (bytes != NULL)
+		mem_wipe(bytes, len);
+	free(bytes);
+}
 
 enum status draft_open(struct draft *draft, struct fault *fault)
 {
@@ -266,8 +281,6 @@ enum status draft_save(struct draft *draft, const struct dir *d, const char *nam
 	                       dir_write(d, fault, name, draft->text, draft->len, access) :
 	                       fault_set(fault, ST_NO_MEMORY, "not enough memory");
 
-	if (draft->text != NULL)
-		mem_wipe(draft->text, draft->len);
-	free(draft->text);
+	wipe_and_free(draft->text, draft->len);
 	return st;
 }

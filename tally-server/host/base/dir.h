@@ -81,9 +81,14 @@ void dir_empty(const struct dir *d, const char *name);
 /* Calls file_lock, and retries after each pause while another process holds the lock. */
 MUST_USE enum status dir_lock(const struct dir *d, int *lock, const char *name, int retries,
                               unsigned int pause_us);
+/* Takes a lock and releases it at once. ST_AGAIN: another process holds it. */
+MUST_USE enum status dir_probe_lock(const struct dir *d, const char *name);
 /* Sets the fault for a file that cannot be written. The cause is taken from errno if that matches
  * st, so call this function directly after the failure. Returns st. */
 enum status dir_refuse(const struct dir *d, struct fault *fault, enum status st, const char *name);
+
+/* Frees a buffer that may hold secrets, such as the contents of a file. It may be NULL. */
+void wipe_and_free(void *bytes, size_t len);
 
 /* A text that is built in memory. */
 struct draft {

@@ -3,6 +3,11 @@
  */
 #include "tally-server/host/base/format.h"
 
+#include "common/text/hex.h"
+#include "crypto/mem.h"
+#include "crypto/rng.h"
+
+#include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -14,4 +19,14 @@ const char *format_into(char out[static FORMAT_BYTES], const char *format, ...)
 	(void)vsnprintf(out, FORMAT_BYTES, format, args);
 	va_end(args);
 	return out;
+}
+
+void format_random_hex(char *out, size_t len)
+{
+	uint8_t bytes[FORMAT_BYTES];
+
+	assert(len <= sizeof(bytes));
+	rng_bytes(bytes, len);
+	hex_encode(out, bytes, len);
+	mem_wipe(bytes, len);
 }

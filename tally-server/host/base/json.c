@@ -17,6 +17,11 @@ const char *json_text(const json_t *object, const char *key)
 	return text == NULL ? "" : text;
 }
 
+uint64_t json_uint(const json_t *object, const char *key)
+{
+	return (uint64_t)json_integer_value(json_object_get(object, key));
+}
+
 json_t *json_read(const struct dir *d, const char *name)
 {
 	uint8_t *bytes;

@@ -10,6 +10,8 @@
 
 /* Returns the string under `key`, or "" if it is missing or not a string. object may be NULL. */
 const char *json_text(const json_t *object, const char *key);
+/* Returns the integer under `key`, or 0 if there is none. */
+uint64_t json_uint(const json_t *object, const char *key);
 /* Returns a value that the caller releases, or NULL if the file is missing or damaged. */
 json_t *json_read(const struct dir *d, const char *name);
 /* Writes a private file. The caller keeps its reference. ST_NO_MEMORY if value is NULL. */

@@ -6,7 +6,6 @@
 #include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "tally-server/host/base/format.h"
-#include "tally-server/host/base/layout.h"
 
 #include <fcntl.h>
 #include <poll.h>

@@ -8,7 +8,6 @@
 #include "common/office/auto_record.h"
 #include "common/office/office.h"
 #include "common/text/hex.h"
-#include "crypto/rng.h"
 
 #include <string.h>
 
@@ -95,7 +94,6 @@ static bool may_have_counted(const struct dir *work)
 /* Automatic trustees ask by themselves if their clock record has a gap or is missing. */
 enum status count_guard_note_restore(const struct dir *work, struct fault *fault)
 {
-	uint8_t random[AUTO_ID_BYTES];
 	char id[AUTO_ID_TEXT];
 	struct auto_clock last;
 	enum status st = ST_OK;
@@ -108,8 +106,7 @@ enum status count_guard_note_restore(const struct dir *work, struct fault *fault
 			(void)dir_remove(work, LAYOUT_AUTOMATIC_CLOCK);
 		return ST_OK;
 	}
-	rng_bytes(random, sizeof(random));
-	hex_encode(id, random, sizeof(random));
+	format_random_hex(id, AUTO_ID_BYTES);
 	/* "Not counted" may be out of date, but "counted" also answers the new question. */
 	for (unsigned int i = 0; st == ST_OK && i < LIMIT_TRUSTEES; i++)
 		if (count_guard_answer(work, i) == COUNT_GUARD_COUNTED)

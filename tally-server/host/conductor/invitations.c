@@ -5,7 +5,6 @@
 
 #include "common/text/hex.h"
 #include "crypto/hash.h"
-#include "crypto/rng.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/base/json.h"
 #include "tally-server/host/conductor/nodes.h"
@@ -36,12 +35,10 @@ static bool read_token(char out[static TOKEN_TEXT], const struct dir *dir, unsig
 enum status invitation_make_token(const struct dir *dir, unsigned int trustee, struct fault *fault)
 {
 	char token[TOKEN_TEXT];
-	uint8_t random[TOKEN_BYTES];
 
 	if (read_token(token, dir, trustee))
 		return ST_OK;
-	rng_bytes(random, sizeof(random));
-	hex_encode(token, random, sizeof(random));
+	format_random_hex(token, TOKEN_BYTES);
 	return dir_put(dir, fault, layout_name(TRUSTEE_TOKEN, trustee).text, "%s", token);
 }
 

@@ -4,7 +4,6 @@
 #include "tally-server/host/mail/mail_provider.h"
 
 #include "common/desk/talk.h"
-#include "common/words/words.h"
 #include "tally-server/officer/mail/message.h"
 
 #include <fnmatch.h>

@@ -6,7 +6,6 @@
 #include "common/base/alloc.h"
 #include "common/office/office.h"
 #include "common/words/words.h"
-#include "crypto/mem.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -46,8 +45,7 @@ void online_free(struct online *o)
 		hosted_free(o->hosted);
 	free(o->hosted);
 	form_free(o->form);
-	mem_wipe(o, sizeof(*o));
-	free(o);
+	wipe_and_free(o, sizeof(*o));
 }
 
 bool online_is_rehearsal(const struct online *o)

@@ -4,8 +4,6 @@
  */
 #include "tally-server/host/online/online.h"
 
-#include "common/text/hex.h"
-#include "crypto/rng.h"
 #include "tally-server/host/system/caddy.h"
 
 #include <stdlib.h>
@@ -88,11 +86,9 @@ static enum status probe(const struct online *o, struct fault *fault)
 {
 	const struct dir *work = &o->dir.work;
 	char name[17], url[ONLINE_TEXT], got[sizeof(name)];
-	uint8_t random[8];
 	enum status st;
 
-	rng_bytes(random, sizeof(random));
-	hex_encode(name, random, sizeof(random));
+	format_random_hex(name, sizeof(name) / 2);
 	(void)snprintf(url, sizeof(url), "%s/status/%s", o->answer[ANSWER_ADDRESS], name);
 	if ((st = dir_write(&o->dir.status, fault, name, name, strlen(name), FILE_PUBLIC)) != ST_OK)
 		return st;

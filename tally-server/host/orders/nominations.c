@@ -4,7 +4,6 @@
 #include "tally-server/host/orders/order.h"
 
 #include "common/define/names.h"
-#include "common/words/words.h"
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_text.h"
 #include "tally-server/host/api/nominations/overview.h"
@@ -117,7 +116,7 @@ static enum status read_deadline(uint32_t *minutes, struct api *a, struct fault 
 
 static enum status adopt_call(struct nominations *n, json_t *call, struct fault *fault)
 {
-	const uint64_t round = nominations_number(n->record, "round");
+	const uint64_t round = json_uint(n->record, "round");
 
 	api_put(n->record, "list", json_string(n->list));
 	if (json_equal(call, n->call) && nominations_are_open(n))
@@ -261,7 +260,7 @@ static enum status request_statement(struct api *a, struct nominations *n, struc
 			"member", candidates_line(option, "name"), "name", candidates_line(option, "name"),
 			"statement", json_text(json_object_get(entry, "ballot"), "statement"),
 			"picture", json_text(option, "picture"), "post", 0, "state", "accepted",
-			"version", api_integer(nominations_number(entry, "version") + 1)));
+			"version", api_integer(json_uint(entry, "version") + 1)));
 	api_put(entry, "typed", api_integer(clock_unix_s()));
 	return send_link(n, entry, "statement", fault);
 }

@@ -7,7 +7,6 @@
 #include "common/text/hex.h"
 #include "common/text/text.h"
 #include "crypto/hash.h"
-#include "crypto/rng.h"
 #include "tally-server/host/state/facts.h"
 #include "tally-server/host/system/home.h"
 
@@ -161,11 +160,9 @@ static bool add_partner(struct offer *offer, const char *host, size_t host_len)
 enum status offer_name_servers(struct offer *offer, const char *home_origin, const char *partners,
                                struct fault *fault)
 {
-	uint8_t id[OFFER_ID_BYTES];
 	bool is_valid;
 
-	rng_bytes(id, sizeof(id));
-	hex_encode(offer->id, id, sizeof(id));
+	format_random_hex(offer->id, OFFER_ID_BYTES);
 	offer->count = 0;
 	is_valid = add_server(offer, home_origin);
 	for (const char *at = partners; is_valid && *(at += strspn(at, " ")) != '\0';

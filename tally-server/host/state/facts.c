@@ -64,20 +64,15 @@ void facts_derive(struct facts *f, const struct election_dir *dir)
 	                 (f->stage >= STAGE_COUNTING || !f->is_postponed) ? promised : 0;
 }
 
-static uint64_t number(const json_t *object, const char *key)
-{
-	return (uint64_t)json_integer_value(json_object_get(object, key));
-}
-
 /* Releases `status`. */
 static struct facts parse(json_t *status, const struct election_dir *dir)
 {
 	const json_t *schedule = json_object_get(status, "schedule");
 	struct facts f = {
-		.opens = number(status, "opens") / 60, .closes = number(status, "closes") / 60,
-		.typing_ends = number(schedule, "typing_ends") / 60, .quorum = number(schedule, "quorum"),
-		.members = number(status, "voters"), .vacant = number(status, "vacant"),
-		.ballots = number(status, "ballots")
+		.opens = json_uint(status, "opens") / 60, .closes = json_uint(status, "closes") / 60,
+		.typing_ends = json_uint(schedule, "typing_ends") / 60,
+		.members = json_uint(status, "voters"), .vacant = json_uint(status, "vacant"),
+		.ballots = json_uint(status, "ballots"), .quorum = json_uint(schedule, "quorum"),
 	};
 
 	for (enum online_phase phase = ONLINE_KEYS; phase <= ONLINE_FAILED; phase++)

@@ -4,7 +4,6 @@
 #include "tally-server/host/state/files.h"
 
 #include "common/base/crash.h"
-#include "tally-server/host/base/program.h"
 #include "tally-server/host/system/tools.h"
 
 #include <errno.h>

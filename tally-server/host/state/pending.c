@@ -5,7 +5,6 @@
 
 #include "common/base/clock.h"
 #include "common/office/draft.h"
-#include "common/words/words.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -107,6 +107,17 @@ enum status queue_for_member(const struct election_dir *dir, const char *key, si
 	return put_message(dir, FORMAT(STATE_OUTBOX "/member-%s-%zu", key, member), to, text, fault);
 }
 
+enum status queue_draft(const struct election_dir *dir, const char *key, size_t member,
+                        const char *to, struct draft *d, enum status st, struct fault *fault)
+{
+	if (fclose(d->f) != 0)
+		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	if (st == ST_OK)
+		st = queue_for_member(dir, key, member, to, d->text, fault);
+	wipe_and_free(d->text, d->len);
+	return st;
+}
+
 /* --- codes ------------------------------------------------------------------------------------ */
 
 /* Returns the name of a file in which a member's unsent code may be stored. An index below STAGES

@@ -73,6 +73,10 @@ MUST_USE enum status queue_notice(const struct election_dir *dir, const char *ke
 MUST_USE enum status queue_for_member(const struct election_dir *dir, const char *key,
                                       size_t member, const char *to, const char *text,
                                       struct fault *fault);
+/* Queues the draft for a member if `st`, the status so far, is ST_OK. Always wipes and frees it. */
+MUST_USE enum status queue_draft(const struct election_dir *dir, const char *key, size_t member,
+                                 const char *to, struct draft *d, enum status st,
+                                 struct fault *fault);
 /* Between these two calls, messages and codes are queued without waiting for the disk each time.
  * The second takes and returns the status so far. Only if it returns ST_OK have all reached the
  * disk; until that is recorded, the caller must queue them again after a crash. */

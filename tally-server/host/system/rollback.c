@@ -4,12 +4,10 @@
 #include "tally-server/host/system/rollback.h"
 
 #include "common/desk/talk.h"
-#include "crypto/mem.h"
 #include "tally-server/host/system/tools.h"
 
 #include <assert.h>
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -101,9 +99,7 @@ bool rollback_end(struct rollback *r, bool must_undo)
 			talk_fault(&fault);
 			is_complete = false;
 		}
-		if (f->bytes != NULL)
-			mem_wipe(f->bytes, f->len);
-		free(f->bytes);
+		wipe_and_free(f->bytes, f->len);
 	}
 	for (; r->unit_count > 0; r->unit_count--)
 		if (must_undo && restore_unit(&r->unit[r->unit_count - 1], &fault) != ST_OK) {

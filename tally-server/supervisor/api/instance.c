@@ -3,8 +3,6 @@
  */
 #include "tally-server/supervisor/api/instance.h"
 
-#include "common/text/hex.h"
-#include "crypto/rng.h"
 #include "tally-server/supervisor/copies/copy_check.h"
 #include "tally-server/supervisor/folders.h"
 
@@ -14,13 +12,10 @@ static char instance[INSTANCE_TEXT_BYTES];
 
 enum status instance_create(const struct dir *home, struct fault *fault)
 {
-	uint8_t bytes[INSTANCE_TEXT_BYTES / 2];
-
 	/* Reusing it lets the server start on a full disk. */
 	if (instance_read(home, instance))
 		return ST_OK;
-	rng_bytes(bytes, sizeof(bytes));
-	hex_encode(instance, bytes, sizeof(bytes));
+	format_random_hex(instance, INSTANCE_TEXT_BYTES / 2);
 	return dir_put(home, fault, INSTANCE_FILE, "%s", instance);
 }
 

@@ -9,7 +9,6 @@
 #include "common/base/clock.h"
 #include "common/text/number.h"
 #include "tally-server/host/accounts/nomination_link.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/supervisor/api/login.h"
 #include "tally-server/supervisor/api/tokens.h"
 #include "tally-server/supervisor/delegate.h"
@@ -37,13 +36,12 @@ static bool is_authentic(struct call *c, char person[static NOMINATION_PERSON_TE
 {
 	const char *token = login_token(c);
 	const size_t len = strcspn(token, "-");
-	struct dir folder, work;
+	struct dir work;
 	uint64_t id;
 
 	if (token[len] != '-' || number_decode(&id, token, len, INT64_MAX) != ST_OK)
 		return false;
-	folder = folders_of(&c->settings.home, FOLDERS_ELECTIONS, id);
-	work = dir_child(&folder, LAYOUT_WORK);
+	work = folders_work(&c->settings.home, id);
 	return nomination_link_check(person, &work, token + len + 1) &&
 	       records_load(&c->store, &c->election, id);
 }

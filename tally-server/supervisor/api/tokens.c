@@ -6,8 +6,6 @@
 #include "common/base/clock.h"
 #include "common/text/hex.h"
 #include "crypto/hash.h"
-#include "crypto/mem.h"
-#include "crypto/rng.h"
 
 #include <string.h>
 
@@ -59,11 +57,8 @@ uint64_t tokens_issue(struct store *store, char out[static TOKENS_TEXT_BYTES],
                       enum tokens_kind kind, const char *address, uint64_t lifetime_s)
 {
 	const uint64_t now = clock_unix_s();
-	uint8_t secret[TOKENS_TEXT_BYTES / 2];
 
-	rng_bytes(secret, sizeof(secret));
-	hex_encode(out, secret, sizeof(secret));
-	mem_wipe(secret, sizeof(secret));
+	format_random_hex(out, TOKENS_TEXT_BYTES / 2);
 	return store_number(store, "INSERT INTO tokens (hash, kind, address, created, expires) "
 	                    "VALUES (?, ?, ?, ?, ?) RETURNING id", "tntnn", digest_of("", out).text,
 	                    (uint64_t)kind, address, now, now + lifetime_s);

@@ -8,7 +8,6 @@
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/host/mail/bounce_inbox.h"
 #include "tally-server/supervisor/copies/stale.h"
 
@@ -83,13 +82,6 @@ enum status reports_classify(struct bounce *out, const char *message, size_t len
 	return ST_IO;
 }
 
-static struct dir work_of(const struct dir *home, const struct bounce *b)
-{
-	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, bounce_id_election(b->id));
-
-	return dir_child(&folder, LAYOUT_WORK);
-}
-
 /* The mail is about to be deleted, and the election may yet be restored. */
 static enum status hold(const struct dir *home, const struct bounce *b, struct fault *fault)
 {
@@ -111,7 +103,7 @@ static bool pass_on(const struct dir *home, const char *file)
 	if (!dir_get(home, text, sizeof(text), file) ||
 	    !bounce_parse(&b, text + strspn(text, "0123456789\n")))
 		return true;
-	work = work_of(home, &b);
+	work = folders_work(home, bounce_id_election(b.id));
 	return dir_has(&work, BOUNCE_INBOX) ? bounce_inbox_put(&work, &b, NULL) == ST_OK :
 	       clock_unix_min() > dir_number(home, file) + HELD_MIN;
 }
@@ -135,7 +127,7 @@ enum status reports_file(bool *is_ours, const struct dir *home, const struct bou
                          struct fault *fault)
 {
 	const uint32_t election = bounce_id_election(b->id);
-	const struct dir work = work_of(home, b);
+	const struct dir work = folders_work(home, bounce_id_election(b->id));
 	struct bounce_key key;
 	struct bounce_id id;
 	enum status st = stale_check(home, fault);   /* the report must wait for the newest copy */

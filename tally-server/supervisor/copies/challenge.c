@@ -4,8 +4,6 @@
 #include "tally-server/supervisor/copies/challenge.h"
 
 #include "common/http/https.h"
-#include "common/text/hex.h"
-#include "crypto/rng.h"
 #include "tally-server/supervisor/copies/stale.h"
 
 #include <string.h>
@@ -33,15 +31,13 @@ bool challenge_finds_other(struct lineage_mark *other, char nonce[static CHALLEN
 	const struct https_policy policy = { .hosts = FORMAT("*.%s", s->host),
 	                                     .exceptions = "0.0.0.0/0 ::/0" };
 	struct https_request request = { .max_bytes = ANSWER_BYTES, .timeout_ms = ANSWER_MS };
-	uint8_t random[CHALLENGE_NONCE_TEXT / 2];
 	json_t *answer = NULL;
 	struct lineage l;
 	bool is_found;
 
 	if (!s->checks_address)
 		return false;
-	rng_bytes(random, sizeof(random));
-	hex_encode(nonce, random, sizeof(random));
+	format_random_hex(nonce, CHALLENGE_NONCE_TEXT / 2);
 	lineage_read(&l, s);
 	request.url = FORMAT("%s/api/v1/instance?nonce=%s&mac=%s", s->console, nonce,
 	                     lineage_mac(FORMAT_BUFFER, &l, FORMAT(ASKING, s->console), nonce));

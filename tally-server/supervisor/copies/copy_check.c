@@ -6,7 +6,6 @@
 
 #include "common/base/clock.h"
 #include "common/base/idle.h"
-#include "common/words/words.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/copies/challenge.h"

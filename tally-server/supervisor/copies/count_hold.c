@@ -5,9 +5,6 @@
 
 #include "common/base/clock.h"
 #include "common/office/auto_record.h"
-#include "common/text/hex.h"
-#include "crypto/rng.h"
-#include "tally-server/host/backup/histories.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/supervisor/copies/lineage.h"
@@ -19,16 +16,10 @@
 
 enum { WAIT_MIN = 60 };
 
-static struct dir work_of(const struct dir *home, uint64_t id)
-{
-	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
-
-	return dir_child(&folder, LAYOUT_WORK);
-}
-
 enum status count_hold_set(const struct dir *home, const struct record *r)
 {
-	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, r->id), work = work_of(home, r->id);
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, r->id);
+	const struct dir work = folders_work(home, r->id);
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);
 
 	if (r->kind != records_kind("meeting") && !facts_is(&work, FACT_OVER) &&
@@ -40,7 +31,7 @@ enum status count_hold_set(const struct dir *home, const struct record *r)
 
 bool count_hold_is_waiting(const struct dir *home, uint64_t id)
 {
-	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = work_of(home, id);
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = folders_work(home, id);
 
 	return count_guard_is_held(&hosted, &work) && counts_ends(home, id) > 0;
 }
@@ -56,7 +47,7 @@ bool count_hold_awaits_operator(const struct dir *home, uint64_t id)
 
 void count_hold_release(const struct dir *home, uint64_t id)
 {
-	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = work_of(home, id);
+	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, id), work = folders_work(home, id);
 	struct fault ignored;
 
 	(void)!auto_record_ask(hosted.path, NULL, &ignored);
@@ -67,12 +58,10 @@ void count_hold_release(const struct dir *home, uint64_t id)
 static void ask(const struct settings *s, const struct dir *hosted, uint64_t id)
 {
 	char machine[LINEAGE_MACHINE_BYTES], text[AUTO_QUESTION_TEXT + DIR_TEXT];
-	uint8_t random[AUTO_ID_BYTES];
 	struct auto_question q;
 	struct fault ignored;
 
-	rng_bytes(random, sizeof(random));
-	hex_encode(q.id, random, sizeof(random));
+	format_random_hex(q.id, AUTO_ID_BYTES);
 	(void)snprintf(q.text, sizeof(q.text), talk_word("Election %llu is ready to be counted. The "
 	               "server on %s has not reached its backups since it started, so it cannot tell "
 	               "whether it is the newest copy. Refuse if its disk was rolled back, or if "
@@ -91,7 +80,7 @@ static void ask(const struct settings *s, const struct dir *hosted, uint64_t id)
 void count_hold_ask(const struct settings *s, uint64_t id)
 {
 	const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, id);
-	const struct dir work = work_of(&s->home, id);
+	const struct dir work = folders_work(&s->home, id);
 	const bool is_late = clock_unix_min() >= dir_number(&hosted, ASKED) + WAIT_MIN;
 	struct auto_question q;
 

@@ -6,7 +6,6 @@
 #include "common/base/crash.h"
 #include "tally-server/host/base/program.h"
 #include "tally-server/supervisor/copies/stale.h"
-#include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/backups.h"
 
 #include <fnmatch.h>
@@ -40,7 +39,7 @@ static enum status download(int *lock, const struct offsite *place, const char *
 	}
 	dir_empty(place->dir, DOWNLOAD);
 	if ((st = dir_make(place->dir, fault, DOWNLOAD, FILE_PRIVATE)) != ST_OK ||
-	    (st = offsite_download_to(place, "", DOWNLOAD, options, fault)) == ST_OK)
+	    (st = offsite_transfer(place, "", DOWNLOAD, options, fault)) == ST_OK)
 		return st;
 	/* The fault begins with the program's name. These words must be rsync's own, and not ssh's. */
 	return fnmatch("*rsync*rsync*No such file*", fault->what, 0) == 0 ? ST_NOT_FOUND : st;

@@ -18,7 +18,6 @@
 #include "crypto/mem.h"
 #include "crypto/rng.h"
 #include "tally-server/supervisor/folders.h"
-#include "tally-server/supervisor/store.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -43,9 +42,9 @@ json_t *lineage_mark_encode(const struct lineage_mark *mark)
 
 struct lineage_mark lineage_mark_decode(const json_t *object)
 {
-	struct lineage_mark mark = { .epoch = store_number_of(object, "epoch"),
-	                             .serial = store_number_of(object, "serial"),
-	                             .unix_min = (uint32_t)store_number_of(object, "minute") };
+	struct lineage_mark mark = { .epoch = json_uint(object, "epoch"),
+	                             .serial = json_uint(object, "serial"),
+	                             .unix_min = (uint32_t)json_uint(object, "minute") };
 
 	(void)snprintf(mark.tag, sizeof(mark.tag), "%s", json_text(object, "tag"));
 	(void)snprintf(mark.part.text, sizeof(mark.part.text), "%s", json_text(object, "part"));
@@ -80,10 +79,7 @@ void lineage_adopt(struct lineage *l, const struct lineage_mark *mark)
 
 void lineage_advance(struct lineage *l, const char *part)
 {
-	uint8_t tag[LINEAGE_TAG_DIGITS / 2];
-
-	rng_bytes(tag, sizeof(tag));
-	hex_encode(l->last.tag, tag, sizeof(tag));
+	format_random_hex(l->last.tag, LINEAGE_TAG_DIGITS / 2);
 	l->last.serial++;
 	l->last.unix_min = clock_unix_min();
 	(void)snprintf(l->last.part.text, sizeof(l->last.part.text), "%s", part);

@@ -197,7 +197,7 @@ static enum status merge_present(struct merging *m, const struct record *own,
 static enum status merge_row(struct merging *m, const json_t *row, struct fault *fault)
 {
 	struct store *store = &m->store;
-	uint64_t id = find_own(store, store_number_of(row, "id"));
+	uint64_t id = find_own(store, json_uint(row, "id"));
 	struct record own, other;
 	enum status st;
 
@@ -209,7 +209,7 @@ static enum status merge_row(struct merging *m, const json_t *row, struct fault 
 	}
 	if (!records_load(store, &own, id) || takedown_state(store, id) == TAKEDOWN_ERASED)
 		return check_store(m, fault);
-	if (store_number_of(row, "state") != TAKEDOWN_ERASED)
+	if (json_uint(row, "state") != TAKEDOWN_ERASED)
 		return merge_present(m, &own, &other, fault);
 	if ((st = erase(m, id, fault)) == ST_OK) {
 		take_record(store, id, &other);
@@ -222,7 +222,7 @@ static enum status merge_row(struct merging *m, const json_t *row, struct fault 
  * them. The one from the backup then stays stopped. */
 static enum status check_conflict(struct merging *m, const json_t *row, struct fault *fault)
 {
-	const unsigned long long id = find_own(&m->store, store_number_of(row, "id"));
+	const unsigned long long id = find_own(&m->store, json_uint(row, "id"));
 	const unsigned long long rival = store_number(&m->store, "SELECT b.id FROM main.elections a, "
 		"main.elections b WHERE a.id = ? AND b.id != a.id AND a.is_started AND b.is_started AND "
 		"a.has_lease AND (b.name = ? OR (b.has_lease AND a.port = b.port AND b." TAKEDOWN_MAY_RUN
@@ -238,11 +238,11 @@ static enum status check_conflict(struct merging *m, const json_t *row, struct f
 
 static enum status delete_draft(struct merging *m, const json_t *row, struct fault *fault)
 {
-	const enum status st = erase(m, store_number_of(row, "id"), fault);
+	const enum status st = erase(m, json_uint(row, "id"), fault);
 
 	if (st == ST_OK)
 		store_run(&m->store, "DELETE FROM main.elections WHERE id = ?", "n",
-		          store_number_of(row, "id"));
+		          json_uint(row, "id"));
 	return st;
 }
 

@@ -30,7 +30,7 @@ static enum status check_partners(const struct dir *home, struct fault *fault)
 		st = dir_refuse(home, fault, store.st, STORE_FILE);
 	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++) {
 		const json_t *row = json_array_get(rows, i);
-		const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, store_number_of(row, "id"));
+		const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, json_uint(row, "id"));
 
 		if (!dir_has(&folder, LAYOUT_WORK "/" OFFER_FILE))
 			continue;
@@ -50,7 +50,7 @@ static enum status check_partners(const struct dir *home, struct fault *fault)
 static enum status copy_spool(struct store *store, const struct dir *home, const json_t *row,
                               struct fault *fault)
 {
-	const unsigned long long id = store_number_of(row, "id");
+	const unsigned long long id = json_uint(row, "id");
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
 	const struct dir copy = dir_child(&folder, SPOOL);
 

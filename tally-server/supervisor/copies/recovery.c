@@ -3,13 +3,10 @@
  */
 #include "tally-server/supervisor/copies/recovery.h"
 
-#include "common/base/clock.h"
 #include "common/base/crash.h"
 #include "tally-server/host/backup/draft_restore.h"
-#include "tally-server/host/backup/histories.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/base/program.h"
-#include "tally-server/host/partners/offer.h"
 #include "tally-server/supervisor/copies/challenge.h"
 #include "tally-server/supervisor/copies/destination.h"
 #include "tally-server/supervisor/copies/merging.h"
@@ -170,8 +167,8 @@ enum status recovery_begin(const struct settings *s, bool *needs_merge, bool has
 /* Downloads the other copy's parts, and unpacks its database and settings. */
 static enum status fetch(struct merging *m, const struct offsite *from, struct fault *fault)
 {
-	enum status st = offsite_download_to(from, m->other.name, PARTS_SCRATCH,
-	                                     ARGV("-r", "--ignore-existing", "--delete"), fault);
+	enum status st = offsite_transfer(from, m->other.name, PARTS_SCRATCH,
+	                                  ARGV("-r", "--ignore-existing", "--delete"), fault);
 
 	file_names_free(&m->names);
 	if (st != ST_OK && strstr(fault->what, "No such file") == NULL)

@@ -4,7 +4,6 @@
 #include "tally-server/supervisor/copies/stale.h"
 
 #include "common/base/clock.h"
-#include "common/words/words.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/site_check.h"
@@ -25,8 +24,8 @@ bool stale_is_set(const struct dir *home)
 struct stale stale_read(const struct dir *home)
 {
 	json_t *file = json_read(home, STALE_FILE);
-	const uint64_t cause = store_number_of(file, "cause");
-	const uint32_t since_min = (uint32_t)store_number_of(file, "since");
+	const uint64_t cause = json_uint(file, "cause");
+	const uint32_t since_min = (uint32_t)json_uint(file, "since");
 	const struct stale stale = {
 		.cause = cause <= STALE_MERGING ? (enum stale_cause)cause : STALE_BACKUP,
 		.since_min = since_min != 0 ? since_min : clock_unix_min(),
@@ -141,7 +140,7 @@ enum status stale_each_election(const struct dir *home, stale_action *act, struc
 static enum status await_election(struct store *store, const struct dir *home, const json_t *row,
                                   struct fault *fault)
 {
-	return takedown_await(store, home, store_number_of(row, "id"), fault);
+	return takedown_await(store, home, json_uint(row, "id"), fault);
 }
 
 /* Drafts and finished elections have no service, but a request may be changing them too. */
@@ -153,7 +152,7 @@ static enum status await_changes(const struct dir *home, struct fault *fault)
 
 	store_disconnect(&store);
 	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++) {
-		const uint64_t id = store_number_of(json_array_get(rows, i), "id");
+		const uint64_t id = json_uint(json_array_get(rows, i), "id");
 		const int lock = records_lock(home, id, AWAIT_MS);
 
 		if (lock < 0)

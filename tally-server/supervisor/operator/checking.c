@@ -37,7 +37,7 @@ static enum status download(struct parts *remote, const struct parts *p, const s
 		(void)!link(dir_path(&p->folder, own.name[i]).text,
 		            dir_path(&remote->folder, own.name[i]).text);
 	file_names_free(&own);
-	st = offsite_download_to(from, p->name, PARTS_SCRATCH, ARGV("-r", "--checksum"), fault);
+	st = offsite_transfer(from, p->name, PARTS_SCRATCH, ARGV("-r", "--checksum"), fault);
 	if (st == ST_OK || strstr(fault->what, "No such file") == NULL)
 		return st;
 	return parts_refuse_missing(p, from->place, fault);

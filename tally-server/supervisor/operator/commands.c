@@ -4,7 +4,6 @@
  */
 #include "tally-server/supervisor/operator/commands.h"
 
-#include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/text/number.h"
 #include "crypto/mem.h"
@@ -30,7 +29,6 @@
 #include "tally-server/supervisor/signin/command.h"
 
 #include <fnmatch.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -324,10 +322,9 @@ static void list_tokens(struct store *store)
 	for (size_t i = 0; i < json_array_size(rows); i++) {
 		const json_t *row = json_array_get(rows, i);
 
-		clock_format(expires, store_number_of(row, "expires"), true);
+		clock_format(expires, json_uint(row, "expires"), true);
 		printf("number=%llu address=%s expires=%s\n",
-		       (unsigned long long)store_number_of(row, "id"), json_text(row, "address"),
-		       expires);
+		       (unsigned long long)json_uint(row, "id"), json_text(row, "address"), expires);
 	}
 	json_decref(rows);
 }

@@ -39,7 +39,7 @@ static enum status read_elections(json_t **rows, const struct settings *s, struc
 
 static struct dir trustee_folder(const struct settings *s, const json_t *row)
 {
-	const struct dir election = folders_of(&s->home, FOLDERS_ELECTIONS, store_number_of(row, "id"));
+	const struct dir election = folders_of(&s->home, FOLDERS_ELECTIONS, json_uint(row, "id"));
 
 	return folders_keys(&election);
 }
@@ -47,7 +47,7 @@ static struct dir trustee_folder(const struct settings *s, const json_t *row)
 /* The supervisor's own question (count_hold.h) comes before any that the trustees have. */
 static struct dir question_folder(const struct settings *s, const json_t *row)
 {
-	const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, store_number_of(row, "id"));
+	const struct dir hosted = folders_of(&s->home, FOLDERS_HOSTED, json_uint(row, "id"));
 	struct auto_question q;
 
 	return auto_record_question(&q, hosted.path) ? hosted : trustee_folder(s, row);
@@ -148,10 +148,10 @@ static bool show_server(const struct settings *s)
 
 static bool show_election_problems(const struct settings *s, const json_t *row)
 {
-	const unsigned long long id = store_number_of(row, "id");
+	const unsigned long long id = json_uint(row, "id");
 	const struct problems list = monitor_election(&s->home, id);
 
-	if (store_number_of(row, "service") != RECORDS_ALWAYS || show_problems(&list, false))
+	if (json_uint(row, "service") != RECORDS_ALWAYS || show_problems(&list, false))
 		return true;
 	talk_say(TALK_PLAIN, "Its log is %s/elections/%llu/private/server.log.", s->home.path, id);
 	return false;
@@ -181,15 +181,15 @@ static bool show_elections(const struct settings *s, const json_t *rows)
 	for (size_t i = 0; i < json_array_size(rows); i++) {
 		const json_t *row = json_array_get(rows, i);
 		const struct dir trustee = trustee_folder(s, row);
-		const char *state = store_number_of(row, "is_started") == 0 ? talk_word("draft") :
-		                    store_number_of(row, "service") == RECORDS_ALWAYS ?
+		const char *state = json_uint(row, "is_started") == 0 ? talk_word("draft") :
+		                    json_uint(row, "service") == RECORDS_ALWAYS ?
 		                    talk_word("running") : talk_word("finished");
 
-		printf("%4llu  %-10s %-28s %s\n", (unsigned long long)store_number_of(row, "id"), state,
+		printf("%4llu  %-10s %-28s %s\n", (unsigned long long)json_uint(row, "id"), state,
 		       json_text(row, "name"), json_text(row, "creator"));
-		if (store_number_of(row, "state") != TAKEDOWN_NONE)
+		if (json_uint(row, "state") != TAKEDOWN_NONE)
 			talk_say(TALK_LIST, "%s",
-			         talk_word(takedown_sentence((enum takedown)store_number_of(row, "state"))));
+			         talk_word(takedown_sentence((enum takedown)json_uint(row, "state"))));
 		show_end(&trustee);
 		is_healthy = show_election_problems(s, row) && is_healthy;
 		if (auto_record_pending(&q, question_folder(s, row).path)) {

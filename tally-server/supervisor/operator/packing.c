@@ -206,8 +206,7 @@ static enum status read_database(json_t **rows, const struct dir *home, struct f
 	for (size_t i = 0; i < json_array_size(*rows); i++) {
 		json_t *row = json_array_get(*rows, i);
 
-		(void)json_object_set_new(row, "counts", json_integer(
-			(json_int_t)counts_changed_ns(home, store_number_of(row, "id"))));
+		json_put_number(row, "counts", counts_changed_ns(home, json_uint(row, "id")));
 	}
 	if (st == ST_OK)
 		st = store_copy(&store, home, DATABASE_COPY, fault);

@@ -164,7 +164,7 @@ static const char *shared_with(const struct task *t, size_t index, const char *h
 {
 	const json_t *row = json_array_get(t->elections, index);
 	const struct dir folder = folders_of(&t->s->home, FOLDERS_ELECTIONS,
-	                                     store_number_of(row, "id"));
+	                                     json_uint(row, "id"));
 	const struct dir public = dir_child(&folder, LAYOUT_PUBLIC);
 	struct offer offer;
 

@@ -4,7 +4,6 @@
 #include "tally-server/supervisor/operator/pins.h"
 
 #include "common/base/clock.h"
-#include "tally-server/supervisor/store.h"
 
 json_t *pins_read(const struct dir *home)
 {
@@ -22,7 +21,7 @@ void pins_set(json_t *pins, const char *part, uint64_t kept_s)
 {
 	const uint64_t until_s = clock_unix_s() + kept_s;
 
-	if (part[0] != '\0' && store_number_of(pins, part) < until_s)
+	if (part[0] != '\0' && json_uint(pins, part) < until_s)
 		(void)json_object_set_new(pins, part, json_integer((json_int_t)until_s));
 }
 

@@ -21,7 +21,6 @@
 #include "tally-server/supervisor/operator/site_check.h"
 #include "tally-server/supervisor/signed_address.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 enum step {
@@ -151,8 +150,7 @@ static enum status set(struct setup *u, size_t index, const char *value, struct 
 	if (fclose(d.f) != 0)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	st = replace_settings(u, SETTINGS_FILE, d.text, d.len, fault);
-	mem_wipe(d.text, d.len);
-	free(d.text);
+	wipe_and_free(d.text, d.len);
 	if (st == ST_OK && strcmp(u->s.conf.value[index].text, value) != 0)
 		return fault_set(fault, ST_FORMAT, "this cannot be stored, because it has both kinds of "
 		                 "quotation marks");
@@ -187,8 +185,7 @@ static enum status read_file(struct setup *u, const char *path, bool is_input, s
 		conf_warn(&u->s.conf);
 	else
 		fault_next(fault, "Correct %s.", path);
-	mem_wipe(text, len);
-	free(text);
+	wipe_and_free(text, len);
 	return st;
 }
 

@@ -4,7 +4,6 @@
 #include "tally-server/supervisor/operator/site.h"
 
 #include "tally-server/host/base/container.h"
-#include "tally-server/host/base/format.h"
 #include "tally-server/host/system/caddy.h"
 #include "tally-server/host/system/tools.h"
 

@@ -25,12 +25,7 @@ static const struct dir ROOT = { "/" };
 
 bool site_check_is_running(const struct dir *home)
 {
-	int lock;
-	const enum status st = file_lock(&lock, dir_path(home, FOLDERS_LOCK).text);
-
-	if (st == ST_OK)
-		file_unlock(lock);
-	return st == ST_AGAIN;
+	return dir_probe_lock(home, FOLDERS_LOCK) == ST_AGAIN;
 }
 
 /* Without D-Bus, systemctl answers only root, so systemd's own links are read as well. */

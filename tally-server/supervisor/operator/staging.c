@@ -14,7 +14,6 @@
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/conductor/embargo.h"
 #include "tally-server/host/hosted.h"
-#include "tally-server/host/partners/offer.h"
 #include "tally-server/host/system/home.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/counts.h"

@@ -5,13 +5,10 @@
 #include "tally-server/supervisor/signin/command.h"
 
 #include "common/base/clock.h"
-#include "common/text/hex.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
-#include "crypto/rng.h"
 #include "tally-server/host/accounts/code_store.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/host/system/home.h"
 #include "tally-server/host/system/prompts.h"
 #include "tally-server/signin/worker.h"
@@ -105,9 +102,7 @@ static enum status read_options(json_t *out, struct fault *fault)
 			continue;
 		st = put(out, COMMAND_PROVIDER_OPTIONS[i].name,
 		         pem != NULL ? (char *)pem : given[i] + strspn(given[i], " "), fault);
-		if (pem != NULL)
-			mem_wipe(pem, len);
-		free(pem);
+		wipe_and_free(pem, len);
 	}
 	return st;
 }
@@ -166,7 +161,7 @@ static enum status check_unused(const struct settings *s, const char *name, stru
 	if (st == ST_OK && rows == NULL)
 		st = fault_set(fault, ST_IO, "the store cannot be read");
 	json_array_foreach(rows, i, row) {
-		const struct dir home = folders_of(&s->home, FOLDERS_ELECTIONS, store_number_of(row, "id"));
+		const struct dir home = folders_of(&s->home, FOLDERS_ELECTIONS, json_uint(row, "id"));
 
 		if (!dir_get(&home, used, sizeof(used), LAYOUT_WORK "/" CODE_STORE_FOLDER "/"
 		             CODE_STORE_PROVIDER) || strcmp(used, name) != 0)
@@ -268,13 +263,11 @@ static enum status test(const json_t *p, const struct settings *s, struct fault 
 	const struct dir tests = dir_child(&s->home, PROVIDERS_TESTS);
 	char name[sizeof(PROVIDERS_TEST_PREFIX) + (size_t)2 * TEST_NAME_BYTES] = PROVIDERS_TEST_PREFIX;
 	char origin[SETTINGS_ORIGIN_BYTES];
-	uint8_t random[TEST_NAME_BYTES];
 	json_t *result;
 	struct dir folder;
 	enum status st;
 
-	rng_bytes(random, sizeof(random));
-	hex_encode(name + strlen(name), random, sizeof(random));
+	format_random_hex(name + strlen(name), TEST_NAME_BYTES);
 	folder = dir_child(&tests, name);
 	settings_origin(origin, s, "signin");
 	dir_empty(&tests, ".");

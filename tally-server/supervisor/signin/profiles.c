@@ -7,6 +7,7 @@
 #include "common/http/https.h"
 #include "common/text/text.h"
 #include "tally-server/host/accounts/github_account.h"
+#include "tally-server/host/api_json.h"
 
 #include <string.h>
 
@@ -45,21 +46,11 @@ static const struct profile {
 		{ "example", "EE60001019906" } } },
 };
 
-static void put(json_t *object, const char *key, const char *text)
-{
-	(void)json_object_set_new(object, key, json_string(text));
-}
-
-static bool has(const json_t *object, const char *key, const char *value)
-{
-	return strcmp(json_text(object, key), value) == 0;
-}
-
 static json_t *apply(json_t *provider, const struct profile *p)
 {
 	for (size_t i = 0; i < DEFAULTS_MAX && p->setting[i][0] != NULL; i++)
-		put(provider, p->setting[i][0], p->setting[i][1]);
-	put(provider, "profile", p->name);
+		json_put_text(provider, p->setting[i][0], p->setting[i][1]);
+	json_put_text(provider, "profile", p->name);
 	return provider;
 }
 
@@ -130,17 +121,18 @@ static enum status derive(json_t *p, struct fault *fault)
 		              "parameters that Kalpis sets itself."), fault);
 	if (!add_pairs(required, json_text(p, "require"), "acr"))
 		return refuse("require", FAULT_TEXT("Give words like groups=staff."), fault);
-	if (has(p, "profile", "google"))
-		put(required, "hd", json_text(p, "domains"));
+	if (api_is(p, "profile", "google"))
+		json_put_text(required, "hd", json_text(p, "domains"));
 	if (scope[0] != '\0' && !identifier_is_among(scope, "openid"))
 		return refuse("scope", FAULT_TEXT("The scope must include openid."), fault);
-	if (has(p, "profile", "tara") && strchr(scope, ' ') != NULL && has(required, "amr", ""))
+	if (api_is(p, "profile", "tara") && strchr(scope, ' ') != NULL && api_is(required, "amr", ""))
 		return refuse("require", FAULT_TEXT("A scope can be changed by the member, so require the "
 		              "methods too, like amr=idcard."), fault);
 	if (providers_is_github(p))
 		return ST_OK;
-	put(query, "scope", scope[0] != '\0' ? scope : has(p, "claim", "email") ? "openid email" :
-	                    has(p, "claim", "sub") ? "openid" : "openid profile");
+	json_put_text(query, "scope", scope[0] != '\0' ? scope :
+	              api_is(p, "claim", "email") ? "openid email" :
+	              api_is(p, "claim", "sub") ? "openid" : "openid profile");
 	return ST_OK;
 }
 
@@ -166,7 +158,7 @@ static bool are_domains(const json_t *p)
 	const char *domains = json_text(p, "domains");
 
 	if (strcmp(domains, "*") == 0)
-		return !has(p, "profile", "google");
+		return !api_is(p, "profile", "google");
 	return strchr(domains, '.') != NULL &&
 	       domains[strspn(domains, "abcdefghijklmnopqrstuvwxyz0123456789.- ")] == '\0';
 }
@@ -177,11 +169,11 @@ static enum status check_claim(const json_t *p, struct fault *fault)
 {
 	const char *claim = json_text(p, "claim");
 
-	if (claim[0] == '\0' || strcmp(claim, "phone_number") == 0 || (has(p, "profile", "entra") &&
+	if (claim[0] == '\0' || strcmp(claim, "phone_number") == 0 || (api_is(p, "profile", "entra") &&
 	    identifier_is_among("email preferred_username upn unique_name name", claim)))
 		return refuse("claim", FAULT_TEXT("Name a claim that identifies a member and never "
 		              "changes."), fault);
-	if (identifier_is_among("email sub oid", claim) || has(p, "assigned", claim))
+	if (identifier_is_among("email sub oid", claim) || api_is(p, "assigned", claim))
 		return ST_OK;
 	(void)fault_set(fault, ST_USAGE, "whoever can edit their own %s could vote as another member",
 	                claim);
@@ -199,7 +191,7 @@ static enum status check_github_options(const json_t *p, struct fault *fault)
 	enum status st = ST_OK;
 
 	for (size_t i = 0; st == ST_OK && i < sizeof(FIXED) / sizeof(FIXED[0]); i++)
-		if (!has(p, FIXED[i], json_text(defaults, FIXED[i])))
+		if (!api_is(p, FIXED[i], json_text(defaults, FIXED[i])))
 			st = refuse(FIXED[i], FAULT_TEXT("Leave this option out for GitHub."), fault);
 	json_decref(defaults);
 	return st;
@@ -234,7 +226,7 @@ enum status profiles_check(json_t *p, const struct settings *s, struct fault *fa
 	                               (st = take_github_endpoints(p, s, fault)) != ST_OK))
 		return st;
 	if (!is_secure(issuer, s) || strchr(issuer, '?') != NULL)
-		return refuse("issuer", has(p, "profile", "entra") ?
+		return refuse("issuer", api_is(p, "profile", "entra") ?
 		              FAULT_TEXT("Give https://login.microsoftonline.com/TENANT-ID/v2.0.") :
 		              FAULT_TEXT("Give the provider's address, like https://login.example.org."),
 		              fault);
@@ -243,10 +235,10 @@ enum status profiles_check(json_t *p, const struct settings *s, struct fault *fa
 		              fault);
 	if ((st = check_claim(p, fault)) != ST_OK)
 		return st;
-	if ((has(p, "claim", "email") || has(p, "profile", "google")) && !are_domains(p))
+	if ((api_is(p, "claim", "email") || api_is(p, "profile", "google")) && !are_domains(p))
 		return refuse("domains", FAULT_TEXT("Give the domains whose addresses this provider "
 		              "manages, in lower case and separated by spaces."), fault);
-	if (has(p, "profile", "tara") && has(p, "ca", ""))
+	if (api_is(p, "profile", "tara") && api_is(p, "ca", ""))
 		return refuse("ca", FAULT_TEXT("Give a file with the root certificates that TARA's "
 		              "specification names."), fault);
 	if (organisers[0] != '\0' && strchr(organisers, '@') == NULL)
@@ -283,18 +275,18 @@ static enum status take_endpoints(json_t *p, const json_t *document, const struc
 	                                         "userinfo_endpoint" };
 	enum { OPTIONAL_INDEX = 3, COUNT };
 
-	put(p, "hosts", "");
+	json_put_text(p, "hosts", "");
 	for (size_t i = 0; i < COUNT; i++) {
 		const char *url = json_text(document, ENDPOINTS[i]);
 
 		if (!is_secure(url, s) && (i != OPTIONAL_INDEX || url[0] != '\0'))
 			return fault_set(fault, ST_CONFIG, "the provider gives no HTTPS address as %s",
 			                 ENDPOINTS[i]);
-		put(p, ENDPOINTS[i], url);
+		json_put_text(p, ENDPOINTS[i], url);
 		(void)json_object_set_new(p, "hosts", json_sprintf("%s %s", json_text(p, "hosts"),
 		                                                   providers_host(url, true).text));
 	}
-	put(p, "sends-issuer", json_is_true(json_object_get(document,
+	json_put_text(p, "sends-issuer", json_is_true(json_object_get(document,
 	                       "authorization_response_iss_parameter_supported")) ? "yes" : "no");
 	return ST_OK;
 }
@@ -304,7 +296,7 @@ static enum status take_document(json_t *p, const json_t *document, const struct
 {
 	enum status st;
 
-	if (!has(document, "issuer", json_text(p, "issuer"))) {
+	if (!api_is(document, "issuer", json_text(p, "issuer"))) {
 		(void)fault_set(fault, ST_CONFIG, "the provider calls itself \"%s\"",
 		                json_text(document, "issuer"));
 		fault_next(fault, "If that is the provider that you mean, give exactly this as --issuer.");
@@ -316,8 +308,9 @@ static enum status take_document(json_t *p, const json_t *document, const struct
 	                        json_text(p, "algorithm"), "algorithm", fault)) != ST_OK ||
 	    (st = check_support(document, "token_endpoint_auth_methods_supported",
 	                        json_text(p, "auth"), "auth", fault)) != ST_OK ||
-	    (has(p, "pkce", "yes") && (st = check_support(document, "code_challenge_methods_supported",
-	                                                  "S256", "pkce", fault)) != ST_OK))
+	    (api_is(p, "pkce", "yes") &&
+	     (st = check_support(document, "code_challenge_methods_supported", "S256", "pkce",
+	                         fault)) != ST_OK))
 		return st;
 	return take_endpoints(p, document, s, fault);
 }
@@ -328,7 +321,7 @@ enum status profiles_discover(json_t *p, const struct settings *s, struct fault 
 {
 	const char *issuer = json_text(p, "issuer");
 	const struct path host = providers_host(issuer, true), name = providers_host(issuer, false);
-	const struct https_policy policy = { host.text, name.text, has(p, "ca", "") ? NULL :
+	const struct https_policy policy = { host.text, name.text, api_is(p, "ca", "") ? NULL :
 	                                     json_text(p, "ca"), false };
 	struct path url;
 	struct https_request r = { .url = url.text, .max_bytes = DOCUMENT_BYTES,
@@ -338,7 +331,7 @@ enum status profiles_discover(json_t *p, const struct settings *s, struct fault 
 
 	(void)snprintf(url.text, sizeof(url.text), "%s%s.well-known/openid-configuration", issuer,
 	               issuer[strlen(issuer) - 1] == '/' ? "" : "/");
-	put(p, "exceptions", name.text);
+	json_put_text(p, "exceptions", name.text);
 	if ((st = https_fetch(&policy, &r)) != ST_OK)
 		*fault = r.fault;
 	else if (r.status != 200 || (document = json_loadb(r.response, r.len, 0, NULL)) == NULL)

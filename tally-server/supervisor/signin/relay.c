@@ -6,7 +6,6 @@
 
 #include "common/base/clock.h"
 #include "tally-server/host/accounts/code_store.h"
-#include "tally-server/host/base/layout.h"
 #include "tally-server/signin/worker.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/folders.h"
@@ -22,11 +21,6 @@ struct target {
 	json_t *provider;
 	bool is_test;
 };
-
-static void put(json_t *object, const char *key, const char *text)
-{
-	(void)json_object_set_new(object, key, json_string(text));
-}
 
 static bool find_test(struct target *t, const struct call *c)
 {
@@ -52,7 +46,7 @@ static bool find_election(struct target *t, struct call *c)
 	if (id == 0)
 		return false;
 	settings_origin(origin, &c->settings, c->path);
-	put(c->response.head, "origin", origin);
+	json_put_text(c->response.head, "origin", origin);
 	t->folder = dir_child(&home, LAYOUT_WORK "/" CODE_STORE_FOLDER);
 	if (!dir_get(&t->folder, name, sizeof(name), CODE_STORE_PROVIDER))
 		return false;
@@ -67,9 +61,9 @@ static json_t *describe(const json_t *p)
 	json_t *query = json_object();
 
 	(void)json_object_update(query, json_object_get(p, "query"));
-	put(query, "response_type", "code");
-	put(query, "client_id", json_text(p, "client-id"));
-	put(query, "redirect_uri", json_text(p, "redirect"));
+	json_put_text(query, "response_type", "code");
+	json_put_text(query, "client_id", json_text(p, "client-id"));
+	json_put_text(query, "redirect_uri", json_text(p, "redirect"));
 	if (acr[0] != '\0' && json_object_get(query, "acr_values") == NULL)
 		(void)json_object_set_new(query, "acr_values", json_stringn(acr, strcspn(acr, " ")));
 	return json_pack("{ss ss ss ss so}", "name", json_text(p, "name"), "label",
@@ -112,11 +106,11 @@ unsigned int relay_answer(struct call *c)
 		return status;
 	}
 	(void)dir_get(&t.folder, election, sizeof(election), CODE_STORE_ELECTION);
-	put(c->response.head, "election", election);
+	json_put_text(c->response.head, "election", election);
 	if (t.provider == NULL)
 		return status;
 	name = json_text(t.provider, "name");
-	put(t.provider, "redirect", providers_redirect(&c->settings, name).text);
+	json_put_text(t.provider, "redirect", providers_redirect(&c->settings, name).text);
 	(void)json_object_set_new(c->response.head, "provider", describe(t.provider));
 	if (strcmp(envelope_text(&c->request, "method"), "POST") == 0 &&
 	    strcmp(envelope_text(&c->request, "provider"), name) == 0 &&

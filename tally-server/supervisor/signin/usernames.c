@@ -46,12 +46,12 @@ static void save_pause(const struct dir *home, const char *file, json_t *result,
 {
 	const bool is_refused = json_text(result, "outcome")[0] == '\0' &&
 	                        json_object_size(json_object_get(result, "accounts")) == 0;
-	uint64_t wait_s = store_number_of(result, "wait_s");
+	uint64_t wait_s = json_uint(result, "wait_s");
 	json_t *pause;
 
 	if (is_refused && wait_s < 2 * refused_s)
 		wait_s = 2 * refused_s < WORKER_WAIT_MAX_S ? 2 * refused_s : WORKER_WAIT_MAX_S;
-	(void)json_object_set_new(result, "wait_s", json_integer((json_int_t)wait_s));
+	json_put_number(result, "wait_s", wait_s);
 	pause = json_pack("{sI ss sI}", "until", (json_int_t)clock_unix_s() + (json_int_t)wait_s,
 	                  "outcome", json_text(result, "outcome"), "refused_s",
 	                  is_refused ? (json_int_t)wait_s : 0);
@@ -63,15 +63,15 @@ static json_t *run_unless_paused(const struct dir *home, const char *file, json_
                                  json_t *names)
 {
 	json_t *pause = json_read(home, file), *result;
-	uint64_t wait_s = store_number_of(pause, "until") - clock_unix_s();   /* wraps if it is over */
+	uint64_t wait_s = json_uint(pause, "until") - clock_unix_s();   /* wraps if it is over */
 
 	if (wait_s > 0 && wait_s <= WORKER_WAIT_MAX_S) {
-		(void)json_object_set_new(pause, "wait_s", json_integer((json_int_t)wait_s));
+		json_put_number(pause, "wait_s", wait_s);
 		return pause;
 	}
 	result = run_worker(provider, names);
-	if (store_number_of(result, "wait_s") > 0)
-		save_pause(home, file, result, store_number_of(pause, "refused_s"));
+	if (json_uint(result, "wait_s") > 0)
+		save_pause(home, file, result, json_uint(pause, "refused_s"));
 	else
 		(void)dir_remove(home, file);
 	json_decref(pause);

@@ -57,7 +57,7 @@ static void note_change(const struct visit *v, json_t *entry, const char *state)
 	const uint64_t sent = nominations_notified(entry, "saved");
 
 	api_put(entry, "state", json_string(state));
-	api_put(entry, "version", api_integer(nominations_number(entry, "version") + 1));
+	api_put(entry, "version", api_integer(json_uint(entry, "version") + 1));
 	(void)json_object_del(entry, "reason");
 	nominations_notify(&v->n, entry, "saved", (uint64_t)CONFIRM_S <<
 	                   (sent < CONFIRM_DOUBLINGS ? sent : CONFIRM_DOUBLINGS));

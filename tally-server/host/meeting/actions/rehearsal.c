@@ -12,7 +12,6 @@
 #include "tally-server/host/meeting/logic/members.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 enum { MADE_UP = 12, CODES_MAX = MEETING_MEMBERS * CREDENTIAL_CODE_TEXT, INPUT_MAX = 4096 };
 
@@ -71,7 +70,6 @@ enum status meeting_cast_rehearsal_ballots(struct meeting *h, struct fault *faul
 		chair_say(TALK_OK, "Member %u has voted.", i + 1);
 	}
 	(void)dir_remove(&h->dir.work, MEETING_KIOSK_INPUT);
-	mem_wipe(codes, len);
-	free(codes);
+	wipe_and_free(codes, len);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "a made-up member could not vote");
 }

@@ -4,7 +4,6 @@
 #include "tally-server/host/meeting/agenda/body.h"
 
 #include "common/text/text.h"
-#include "tally-server/host/meeting/agenda/rules.h"
 #include "tally-server/host/meeting/logic/chair.h"
 
 #include <string.h>

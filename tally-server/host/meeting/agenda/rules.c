@@ -8,7 +8,6 @@
 #include "tally-server/host/meeting/agenda/ballot.h"
 #include "tally-server/host/meeting/agenda/body.h"
 #include "tally-server/host/meeting/logic/chair.h"
-#include "tally-server/host/meeting/logic/meeting.h"
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/officer/form/form_ask.h"
 

@@ -12,7 +12,6 @@
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/amendments.h"
 #include "tally-server/host/meeting/agenda/rules.h"
-#include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/record.h"
 
 #include <assert.h>

@@ -15,7 +15,6 @@
 #include "common/text/hex.h"
 #include "common/words/words.h"
 #include "tally-server/host/base/format.h"
-#include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/outcomes.h"
 #include "tally-server/host/meeting/agenda/restored.h"
 #include "tally-server/host/meeting/agenda/state.h"
@@ -302,47 +301,45 @@ static enum status write_front_page(const struct meeting *h, const struct dir *f
 {
 	const struct meeting_question *q[MEETING_QUESTIONS];
 	const unsigned int count = meeting_list_decided(q, h);
-	char *text = NULL;
-	size_t len = 0;
-	FILE *f = open_memstream(&text, &len);
+	struct draft d;
 	bool is_whole;
 	enum status st = ST_NO_MEMORY;
 
-	if (f == NULL)
+	if (draft_open(&d, NULL) != ST_OK)
 		return ST_NO_MEMORY;
-	(void)fprintf(f, "<!doctype html>\n<html lang=%s><meta charset=utf-8><meta name=viewport "
+	(void)fprintf(d.f, "<!doctype html>\n<html lang=%s><meta charset=utf-8><meta name=viewport "
 	              "content=\"width=device-width\"><style>body{font:18px/1.5 sans-serif;"
 	              "max-width:42em;margin:2em auto;padding:0 1em}"
 	              "h2{font-size:1.15em;margin:1.4em 0 0}h3{font-size:1em}"
 	              "h3,p,ul{margin:.4em 0}blockquote{white-space:pre-wrap}</style>\n",
 	              words_user_language());
-	meeting_put_html(f, "title", h->title);
-	meeting_put_html(f, "h1", h->title);
-	meeting_put_html(f, "p", today(FORMAT_BUFFER));
+	meeting_put_html(d.f, "title", h->title);
+	meeting_put_html(d.f, "h1", h->title);
+	meeting_put_html(d.f, "p", today(FORMAT_BUFFER));
 	meeting_put_html(
-		f, "p",
+		d.f, "p",
 		talk_word("These are the results of the meeting. You can check each "
 	              "secret ballot yourself: open it, and compare its fingerprint with the one "
 	              "that was shown in the room. A show of hands cannot be checked this way."));
 	for (const struct meeting_event *e = h->event; e < h->event + h->events; e++)
 		if (meeting_is_restore(e))
-			meeting_put_html(f, "p", e->text);
-	is_whole = meeting_offices_html(f, h);
+			meeting_put_html(d.f, "p", e->text);
+	is_whole = meeting_offices_html(d.f, h);
 	for (unsigned int i = 0; i < count; i++) {
-		(void)fputs(i == 0 ? "<hr>\n" : "", f);
-		meeting_put_html(f, "h2", q[i]->text);
-		meeting_put_html(f, "p", meeting_outcome(h, q[i]));
+		(void)fputs(i == 0 ? "<hr>\n" : "", d.f);
+		meeting_put_html(d.f, "h2", q[i]->text);
+		meeting_put_html(d.f, "p", meeting_outcome(h, q[i]));
 		if (q[i]->rules.body[0] != '\0')
-			meeting_put_html(f, "blockquote", q[i]->rules.body);
+			meeting_put_html(d.f, "blockquote", q[i]->rules.body);
 		if (q[i]->round > 0 && meeting_successors(h, q[i]) != 0)
-			meeting_put_html(f, "p", meeting_successor_remark());
+			meeting_put_html(d.f, "p", meeting_successor_remark());
 		if (q[i]->round > 0)
-			put_links(f, h, folder, q[i]->round);
+			put_links(d.f, h, folder, q[i]->round);
 	}
-	put_uncounted(f, h);
-	if (fclose(f) == 0 && is_whole)
-		st = file_write(dir_path(folder, LAYOUT_INDEX).text, text, len, FILE_NEW, FILE_PUBLIC);
-	free(text);
+	put_uncounted(d.f, h);
+	if (fclose(d.f) == 0 && is_whole)
+		st = file_write(dir_path(folder, LAYOUT_INDEX).text, d.text, d.len, FILE_NEW, FILE_PUBLIC);
+	free(d.text);
 	return st;
 }
 

@@ -7,13 +7,10 @@
 #include "common/base/file.h"
 #include "common/design/design.h"
 #include "common/desk/talk.h"
-#include "common/paper/qr.h"
 #include "common/text/bidi.h"
-#include "common/text/hex.h"
 #include "common/text/text.h"
 #include "common/text/wordlist.h"
 #include "common/words/words.h"
-#include "crypto/rng.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/outcomes.h"
@@ -155,16 +152,14 @@ static void put_html(FILE *f, const struct meeting *h, const uint8_t *print, con
                      char *text)
 {
 	unsigned int lines = 6, columns;
-	uint8_t random[16];
-	char nonce[2 * sizeof(random) + 1] = "";
+	char nonce[2 * 16 + 1] = "";
 
 	for (const char *c = text; *c != '\0'; c++)
 		lines += *c == '\n' ? 1u : *c == MEETING_NEW_PAGE[0] ? 2u : 0u;
 	columns = lines > 70 ? 3 : lines > 28 ? 2 : 1;
 	(void)fprintf(f, "<!doctype html>\n<html lang=%s><meta charset=utf-8>", words_user_language());
 	if (h->is_hosted) {
-		rng_bytes(random, sizeof(random));
-		hex_encode(nonce, random, sizeof(random));
+		format_random_hex(nonce, sizeof(nonce) / 2);
 		(void)fprintf(f, "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src "
 		              "'none'; style-src 'unsafe-inline'; connect-src 'self'; script-src "
 		              "'nonce-%s'\">", nonce);
@@ -270,20 +265,18 @@ static void post_outcomes(const struct meeting *h, const struct meeting_question
 {
 	const struct meeting_question *q[MEETING_QUESTIONS];
 	const unsigned int count = meeting_list_decided(q, h);
-	char *text = NULL;
-	size_t len = 0;
-	FILE *f = open_memstream(&text, &len);
+	struct draft d;
 
-	if (f == NULL)
+	if (draft_open(&d, NULL) != ST_OK)
 		return;
 	if (first != NULL)
-		(void)fprintf(f, "%s" MEETING_NEW_PAGE, first);
+		(void)fprintf(d.f, "%s" MEETING_NEW_PAGE, first);
 	for (unsigned int i = 0; i < count; i++)
 		if (only == NULL || q[i] == only)
-			(void)fprintf(f, "%s\n\n%s" MEETING_NEW_PAGE, q[i]->text, meeting_outcome(h, q[i]));
-	if (fclose(f) == 0)
-		meeting_project(h, len > 0 ? text : talk_word("Waiting for the first vote."));
-	free(text);
+			(void)fprintf(d.f, "%s\n\n%s" MEETING_NEW_PAGE, q[i]->text, meeting_outcome(h, q[i]));
+	if (fclose(d.f) == 0)
+		meeting_project(h, d.len > 0 ? d.text : talk_word("Waiting for the first vote."));
+	free(d.text);
 }
 
 void meeting_project_outcomes(const struct meeting *h, const struct meeting_question *only)

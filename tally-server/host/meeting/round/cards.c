@@ -9,7 +9,6 @@
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
-#include "common/define/credential.h"
 #include "common/text/bidi.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
@@ -43,9 +42,7 @@ static enum status read_codes(const struct meeting *h, const char *name, char **
 
 static void free_codes(char *codes, size_t len)
 {
-	if (codes != NULL)
-		mem_wipe(codes, len);
-	free(codes);
+	wipe_and_free(codes, len);
 }
 
 /* Writes a file of `count` codes: the first `staying` are copied from `stay`, and the rest are
@@ -129,8 +126,7 @@ static enum status write_pdf(struct meeting *h, const struct print_card *cards, 
 	if ((st = print_cards(&bytes, &len, &m, cards, count, PDF_A4, fault)) != ST_OK)
 		return st;
 	st = meeting_write_document(h, path, MEETING_CARDS, bytes, len, fault);
-	mem_wipe(bytes, len);
-	free(bytes);
+	wipe_and_free(bytes, len);
 	if (st == ST_OK && !h->is_rehearsal)
 		chair_view()->show_cards(path);
 	return st;
@@ -169,9 +165,7 @@ enum status meeting_print_cards(struct meeting *h, struct fault *fault)
 	}
 	st = st == ST_OK ? write_pdf(h, cards, count, fault) :
 	     fault_set(fault, st, "the codes of the cards cannot be read");
-	if (cards != NULL)
-		mem_wipe(cards, (h->members + reserves) * sizeof(*cards));
-	free(cards);
+	wipe_and_free(cards, (h->members + reserves) * sizeof(*cards));
 	return st;
 }
 

@@ -12,7 +12,6 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/base/format.h"
-#include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/round/phone_trustees.h"
 #include "tally-server/host/meeting/round/phones.h"

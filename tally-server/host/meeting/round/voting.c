@@ -182,24 +182,22 @@ void meeting_describe_turnout(char out[static MEETING_TEXT], const struct meetin
 
 void meeting_project_turnout(const struct meeting *h, unsigned long count)
 {
-	char *text = NULL;
-	size_t len = 0;
-	FILE *f = h->is_single ? NULL : open_memstream(&text, &len);
+	struct draft d;
 
-	if (f == NULL)
+	if (h->is_single || draft_open(&d, NULL) != ST_OK)
 		return;
 	meeting_show_phones_the_ballots(h, count);
-	(void)fprintf(f, talk_word("%lu of %u have voted."), count, meeting_present_count(h));
+	(void)fprintf(d.f, talk_word("%lu of %u have voted."), count, meeting_present_count(h));
 	if (h->origin[0] != '\0' && count < meeting_present_count(h))
-		(void)fprintf(f, "\n%s", talk_word("To vote on your phone, scan your own card."));
+		(void)fprintf(d.f, "\n%s", talk_word("To vote on your phone, scan your own card."));
 	for (const struct meeting_question *q = h->question; q < h->question + h->questions; q++)
 		if (q->state == MEETING_OPEN) {
-			(void)fputs("\n\n", f);
-			meeting_put_question(f, h, q, meeting_shown_page(h, q));
+			(void)fputs("\n\n", d.f);
+			meeting_put_question(d.f, h, q, meeting_shown_page(h, q));
 		}
-	if (fclose(f) == 0)
-		meeting_project_question(h, text);
-	free(text);
+	if (fclose(d.f) == 0)
+		meeting_project_question(h, d.text);
+	free(d.text);
 }
 
 void meeting_follow_turnout(char out[static MEETING_TEXT], const struct meeting *h)

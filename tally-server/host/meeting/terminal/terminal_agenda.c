@@ -19,7 +19,6 @@
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/logic/quorum.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
-#include "tally-server/host/meeting/terminal/terminal_commands.h"
 #include "tally-server/host/meeting/terminal/terminal_rules.h"
 
 #include <string.h>

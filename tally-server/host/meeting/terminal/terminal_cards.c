@@ -10,7 +10,6 @@
 #include "tally-server/host/meeting/logic/members.h"
 #include "tally-server/host/meeting/round/cards.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
-#include "tally-server/host/meeting/terminal/terminal_commands.h"
 #include "tally-server/host/meeting/terminal/terminal_members.h"
 
 #include <string.h>

@@ -5,7 +5,6 @@
 
 #include "common/text/fold.h"
 #include "crypto/mem.h"
-#include "tally-server/host/meeting/terminal/terminal.h"
 
 #include <string.h>
 

@@ -14,7 +14,6 @@
 #include "tally-server/host/meeting/logic/record.h"
 #include "tally-server/host/meeting/round/phone_trustees.h"
 #include "tally-server/host/meeting/round/trustees.h"
-#include "tally-server/host/meeting/round/voting.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
 
 #include <string.h>

@@ -9,7 +9,6 @@
 
 #include "common/desk/answer.h"
 #include "tally-server/host/meeting/agenda/keywords.h"
-#include "tally-server/host/meeting/logic/chair.h"
 #include "tally-server/host/meeting/terminal/terminal.h"
 #include "tally-server/host/meeting/terminal/terminal_screen.h"
 #include "tally-server/host/meeting/terminal/terminal_trustees.h"

@@ -9,8 +9,6 @@
 #include "tally-server/host/meeting/round/abandon.h"
 #include "tally-server/host/meeting/round/phone_trustees.h"
 #include "tally-server/host/meeting/round/voting.h"
-#include "tally-server/host/meeting/web/web_chair.h"
-#include "tally-server/host/meeting/web/web_folder.h"
 
 #include <signal.h>
 #include <string.h>

@@ -67,16 +67,6 @@ static void refuse_phase(const struct call *c)
 
 /* --- the view -------------------------------------------------------------------------------- */
 
-static bool is_running(const struct dir *home)
-{
-	int lock;
-	const enum status st = file_lock(&lock, dir_path(home, WEB_RUNNING).text);
-
-	if (st == ST_OK)
-		file_unlock(lock);
-	return st == ST_AGAIN;
-}
-
 static json_t *describe_draft(const struct call *c)
 {
 	struct web_draft d;
@@ -143,7 +133,7 @@ static json_t *describe(const struct call *c)
 		(void)json_object_set_new(json_object_get(view, "meeting"), "busy", json_string("abandon"));
 		(void)json_object_del(json_object_get(view, "meeting"), "prompt");
 	}
-	if (is_active && !is_running(c->home))
+	if (is_active && dir_probe_lock(c->home, WEB_RUNNING) != ST_AGAIN)
 		(void)json_object_set_new(json_object_get(view, "meeting"), "is_down", json_true());
 	return view;
 }

@@ -6,7 +6,6 @@
 
 #include "common/text/text.h"
 #include "common/words/words.h"
-#include "tally-server/host/api/api.h"
 #include "tally-server/host/api/api_list.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/agenda/agenda.h"

@@ -9,7 +9,6 @@
 #include "tally-server/host/meeting/agenda/state.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 enum { ENTRIES_MAX = 4 * MEETING_ROUNDS };
 

@@ -11,9 +11,7 @@
 #include "common/base/clock.h"
 #include "common/base/file.h"
 #include "common/http/unix_socket.h"
-#include "common/text/hex.h"
 #include "crypto/mem.h"
-#include "crypto/rng.h"
 #include "tally-server/host/api/api.h"
 #include "tally-server/host/base/program.h"
 #include "tally-server/host/hosted.h"
@@ -62,12 +60,10 @@ static enum status announce(struct web_chair *c, struct fault *fault)
 /* This changes directory, because the absolute path may be too long for a socket address. */
 static enum status listen_for_orders(int *listener, const struct dir *home, struct fault *fault)
 {
-	uint8_t random[WEB_TOKEN_TEXT / 2];
 	char token[WEB_TOKEN_TEXT];
 	enum status st;
 
-	rng_bytes(random, sizeof(random));
-	hex_encode(token, random, sizeof(random));
+	format_random_hex(token, WEB_TOKEN_TEXT / 2);
 	if (!dir_has(home, WEB_TOKEN) && (st = dir_put(home, fault, WEB_TOKEN, "%s", token)) != ST_OK)
 		return st;
 	return chdir(dir_path(home, WEB_FOLDER).text) == 0 &&

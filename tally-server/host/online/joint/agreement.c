@@ -429,8 +429,7 @@ enum status agreement_put(json_t *doc, const struct online *o, struct fault *fau
 	(void)json_array_append_new(json_object_get(kept, "approvals"), approval);
 	(void)json_object_update(doc, kept);
 	(void)json_object_set_new(doc, "late", own_late_list(o));
-	(void)json_object_set_new(doc, "refused",
-	                          json_integer((json_int_t)dir_number(&o->dir.work, PEER_REFUSED)));
+	json_put_number(doc, "refused", dir_number(&o->dir.work, PEER_REFUSED));
 	free(c.bytes);
 	json_decref(pending);
 	json_decref(kept);

@@ -175,7 +175,7 @@ void exchange_add_stated(struct stated *s, const struct online *o)
 	const json_int_t unsent = json_integer_value(json_object_get(home->doc, "unsent"));
 	struct state_summary roll;
 
-	s->things = (uint64_t)json_integer_value(json_object_get(home->doc, "things"));
+	s->things = json_uint(home->doc, "things");
 	if (unsent > 0 && unsent <= LIMIT_VOTERS)
 		s->count[home->time > online_closes(o) ? STATED_UNREACHED : STATED_UNCONFIRMED] =
 			(uint32_t)unsent;
@@ -244,7 +244,7 @@ static enum status write_peer(const struct online *o, struct fault *fault)
 		                      delivery_unreached(&d, &o->dir) : 0;
 
 		delivery_free(&d);
-		(void)json_object_set_new(doc, "things", json_integer((json_int_t)online_things(o)));
+		json_put_number(doc, "things", online_things(o));
 		json_put_number(doc, "unsent",
 		                facts_is(&o->dir.work, FACT_OPENED) ? unsent : o->offer.members);
 	}

@@ -152,12 +152,7 @@ static enum status queue_link(const struct online *o, size_t index, const struct
 	(void)fprintf(d.f, words_in(o->language, "Voting closes: %s"), closes);
 	(void)fputs("\n\n", d.f);
 	(void)fprintf(d.f, words_in(o->language, "Help: %s"), o->answer[ANSWER_ORGANISER]);
-	if (fclose(d.f) != 0)
-		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	if (st == ST_OK)
-		st = queue_for_member(&o->dir, "returned", index + 1, who->address, d.text, fault);
-	free(d.text);
-	return st;
+	return queue_draft(&o->dir, "returned", index + 1, who->address, &d, st, fault);
 }
 
 static enum status mail_again(const struct reissue *r, size_t index, struct fault *fault)

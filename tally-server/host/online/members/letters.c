@@ -362,9 +362,7 @@ enum status letters_confirm(const struct letters *l, const struct reissue *r, st
 
 void letters_free(struct letters *l)
 {
-	if (l->pdf != NULL)
-		mem_wipe(l->pdf, l->len);
-	free(l->pdf);
+	wipe_and_free(l->pdf, l->len);
 	free(l->index);
 	free(l->has_code);
 	*l = (struct letters){ .pdf = NULL };

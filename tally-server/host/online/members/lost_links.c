@@ -14,7 +14,6 @@
 #include "common/words/words.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
-#include "crypto/rng.h"
 #include "tally-server/host/base/html.h"
 #include "tally-server/host/online/members/reissue.h"
 #include "tally-server/host/online/members/sign_in.h"
@@ -127,17 +126,14 @@ static enum status make_link(FILE *mail, const struct online *o, size_t index,
                              const struct member *who, struct fault *fault)
 {
 	char token[2 * TOKEN_BYTES + 1];
-	uint8_t random[TOKEN_BYTES];
 	struct digest d;
 	enum status st;
 
-	rng_bytes(random, sizeof(random));
-	hex_encode(token, random, sizeof(random));
+	format_random_hex(token, TOKEN_BYTES);
 	d = digest_of(token);
 	if (who->name[0] != '\0')
 		(void)fprintf(mail, "%s:\n", who->name);
 	(void)fprintf(mail, "%s/lost/%s\n\n", o->answer[ANSWER_ADDRESS], token);
-	mem_wipe(random, sizeof(random));
 	mem_wipe(token, sizeof(token));
 	st = dir_put(&o->dir.work, fault, FORMAT(STATE_LINKS "/%s", d.text), "%llu %zu %s",
 	             (unsigned long long)clock_unix_min(), index, digest_of(who->address).text);
@@ -169,15 +165,12 @@ static struct digest reminder_token(const struct online *o, size_t index, const 
 enum status lost_links_put_personal(FILE *mail, const struct online *o, size_t index,
                                     const struct member *who, struct fault *fault)
 {
-	uint8_t random[TOKEN_BYTES];
 	struct digest token;
 	const char *mark;
 	enum status st = ST_OK;
 
 	if (!dir_has(&o->dir.work, STATE_LINK_SECRET)) {
-		rng_bytes(random, sizeof(random));
-		hex_encode(token.text, random, sizeof(random));
-		mem_wipe(random, sizeof(random));
+		format_random_hex(token.text, TOKEN_BYTES);
 		st = dir_put(&o->dir.work, fault, STATE_LINK_SECRET, "%s", token.text);
 	}
 	token = reminder_token(o, index, who);
@@ -237,15 +230,8 @@ static enum status mail_links(const struct reissue *r, size_t first, const char 
 		}
 	(void)fputs(words_in(o->language, "If it was not you, do nothing. Your voting link stays "
 	                     "valid."), d.f);
-	if (fclose(d.f) != 0)
-		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	if (st == ST_OK &&
-	    (st = queue_for_member(&o->dir, "link", first + 1, to, d.text, fault)) == ST_OK)
-		st = queue_key_mark(&o->dir, key, fault);
-	if (d.text != NULL)
-		mem_wipe(d.text, d.len);
-	free(d.text);
-	return st;
+	st = queue_draft(&o->dir, "link", first + 1, to, &d, st, fault);
+	return st == ST_OK ? queue_key_mark(&o->dir, key, fault) : st;
 }
 
 /* A member who signs in needs no new code, and gets the invitation again. */

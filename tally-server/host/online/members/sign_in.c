@@ -11,7 +11,6 @@
 #include "tally-server/host/accounts/code_store.h"
 #include "tally-server/host/accounts/identifier.h"
 #include "tally-server/host/base/html.h"
-#include "tally-server/host/base/json.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/state/delivery.h"
 #include "tally-server/officer/cards/card_files.h"
@@ -172,8 +171,7 @@ enum status sign_in_store_all(const struct online *o, const struct members *m,
 	identifier_rule_free(&rule);
 	if (st == ST_OK && (st = dir_make(&folder, fault, CODE_STORE_WORKER, FILE_PRIVATE)) == ST_OK)
 		st = code_store_write(&folder, codes, count, fault);
-	mem_wipe(codes, count * sizeof(*codes));
-	free(codes);
+	wipe_and_free(codes, count * sizeof(*codes));
 	return st;
 }
 
@@ -208,16 +206,6 @@ enum status sign_in_withhold(const struct election_dir *dir, size_t member, bool
 
 /* --- mail and pages --------------------------------------------------------------------------- */
 
-static enum status queue_draft(const struct online *o, const char *key, size_t member,
-                               const char *to, struct draft *d, struct fault *fault)
-{
-	const enum status st = fclose(d->f) != 0 ? fault_set(fault, ST_NO_MEMORY, "not enough memory") :
-	                       queue_for_member(&o->dir, key, member, to, d->text, fault);
-
-	free(d->text);
-	return st;
-}
-
 enum status sign_in_invite(const struct online *o, size_t member, const struct member *who,
                            bool is_replacement, struct fault *fault)
 {
@@ -249,7 +237,7 @@ enum status sign_in_invite(const struct online *o, size_t member, const struct m
 	voter_text_safeguards(&w, o->conductor.chain.manifest, &roll, l);
 	if (writer_end(&w, &len) == ST_OK)
 		(void)fprintf(d.f, "\n%.*s", (int)len, safeguards);
-	return queue_draft(o, "signin", member, who->address, &d, fault);
+	return queue_draft(&o->dir, "signin", member, who->address, &d, ST_OK, fault);
 }
 
 const char *sign_in_registrar(const struct online *o, const char *name)
@@ -338,7 +326,7 @@ static enum status report_account(const struct online *o, const struct members *
 	              "that was not you, somebody else can vote in your place: write to %s at "
 	              "once.\n\nTo vote, or to check that your vote is recorded, sign in again "
 	              "here:\n\n%s"), name, when, o->answer[ANSWER_ORGANISER], sign_in_url(o).text);
-	return queue_draft(o, "signedin", member, m->at[member - 1].address, &d, fault);
+	return queue_draft(&o->dir, "signedin", member, m->at[member - 1].address, &d, ST_OK, fault);
 }
 
 /* The file `reported` has the number of accounts whose member has been told. */

@@ -47,7 +47,7 @@ static enum status put_once(struct nomination_mail m, const char *kind, const ch
 
 static const char *round_of(char out[static FORMAT_BYTES], const struct nominations *n)
 {
-	return format_into(out, "%llu", (unsigned long long)nominations_number(n->record, "round"));
+	return format_into(out, "%llu", (unsigned long long)json_uint(n->record, "round"));
 }
 
 static enum status tell_of_restore(struct nomination_mail m, const char *to, struct fault *fault)
@@ -82,7 +82,7 @@ static enum status put_notices(struct pass *p, const json_t *owner, struct fault
 	const json_t *notice;
 
 	json_object_foreach(json_object_get(owner, "notices"), m.kind, notice)
-		if (st == ST_OK && is_due(p, nominations_number(notice, "due")))
+		if (st == ST_OK && is_due(p, json_uint(notice, "due")))
 			st = put(&m, nominations_notice_key(FORMAT_BUFFER, owner, m.kind), to, fault);
 	return st;
 }
@@ -107,8 +107,8 @@ static enum status ask(const struct pass *p, const json_t *request, const char *
 	if (sent == REQUEST_MAILS_MAX || was_sent(p->n, "proposed", from, person) ||
 	    was_sent(p->n, "support", from, person))
 		return ST_OK;
-	st = put_once(m, nominations_number(request, "entry") == 0 ? "proposed" : "support", from,
-	              to->address, fault);
+	st = put_once(m, json_uint(request, "entry") == 0 ? "proposed" : "support", from, to->address,
+	              fault);
 	return st != ST_OK ? st : queue_key_mark(p->n->dir, key_of(FORMAT_BUFFER, "asked",
 	                                                           FORMAT("%u", sent), person), fault);
 }
@@ -119,7 +119,7 @@ static enum status put_request(struct pass *p, size_t index, struct fault *fault
 	const char *done = FORMAT(NOMINATIONS_TO_MEMBER "request-%zu", index), *person;
 	enum status st = ST_OK;
 
-	if (!is_due(p, nominations_number(request, "due")) || queue_key_time(p->n->dir, done) != 0)
+	if (!is_due(p, json_uint(request, "due")) || queue_key_time(p->n->dir, done) != 0)
 		return ST_OK;
 	json_object_foreach(p->n->people, person, value)
 		if (st == ST_OK && nominations_is_asked(p->n, request, person))
@@ -180,7 +180,7 @@ static enum status repeat_call(struct pass *p, const char *person, struct fault 
 enum status nomination_mail_notices(const struct online *o, const struct nominations *n,
                                     uint64_t *next_s, struct fault *fault)
 {
-	const uint64_t closes = nominations_number(n->call, "closes");
+	const uint64_t closes = json_uint(n->call, "closes");
 	const bool takes_requests = nominations_are_open(n) && n->members.count > 0;
 	struct pass p = { o, n, clock_unix_s(), *next_s };
 	enum status st = tell_candidates(&p, fault);
@@ -233,7 +233,7 @@ static enum status tell_member(const struct online *o, const struct nominations 
 
 	if (!is_invited(n, person))
 		return ST_OK;
-	if (nominations_are_open(n) || nominations_number(n->record, "ended") != 0)
+	if (nominations_are_open(n) || json_uint(n->record, "ended") != 0)
 		st = put_once(m, nominations_are_open(n) ? "call" : "ended", round_of(FORMAT_BUFFER, n),
 		              to->address, fault);
 	return st == ST_OK ? tell_of_restore(m, to->address, fault) : st;

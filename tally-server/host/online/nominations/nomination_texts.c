@@ -52,7 +52,7 @@ static void write_call(FILE *f, const struct nomination_mail *m)
 	const json_t *post;
 	size_t i;
 
-	if (nominations_number(m->n->record, "round") > 1)
+	if (json_uint(m->n->record, "round") > 1)
 		say(f, m, WORDS("The call for nominations has changed."));
 	say(f, m, WORDS("You can stand for election, or propose another member, for:"));
 	json_array_foreach(json_object_get(m->n->call, "posts"), i, post)
@@ -86,10 +86,9 @@ static void write_restored(FILE *f, const struct nomination_mail *m)
 static void write_request(FILE *f, const struct nomination_mail *m)
 {
 	const char *from = members_name(nominations_member(m->n, json_text(m->about, "from")));
-	const char *post = json_text(nominations_post(m->n, nominations_number(m->about, "post")),
-	                             "title");
+	const char *post = json_text(nominations_post(m->n, json_uint(m->about, "post")), "title");
 
-	if (nominations_number(m->about, "entry") == 0)
+	if (json_uint(m->about, "entry") == 0)
 		say(f, m, WORDS("%s has proposed you as a candidate for \"%s\". You only stand if you "
 		    "agree."), from, post);
 	else

@@ -9,7 +9,6 @@
 #include "common/text/text.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
-#include "tally-server/host/state/queue.h"
 
 #include <string.h>
 #include <strings.h>
@@ -83,16 +82,11 @@ void nominations_close(struct nominations *n)
 
 /* --- the call --------------------------------------------------------------------------------- */
 
-uint64_t nominations_number(const json_t *object, const char *key)
-{
-	return (uint64_t)json_integer_value(json_object_get(object, key));
-}
-
 uint64_t nominations_deadline(const struct nominations *n)
 {
-	const uint64_t ended = nominations_number(n->record, "ended");
+	const uint64_t ended = json_uint(n->record, "ended");
 
-	return ended != 0 ? ended : nominations_number(n->call, "closes");
+	return ended != 0 ? ended : json_uint(n->call, "closes");
 }
 
 bool nominations_are_open(const struct nominations *n)
@@ -102,12 +96,12 @@ bool nominations_are_open(const struct nominations *n)
 
 bool nominations_may_edit(const struct nominations *n, const json_t *entry)
 {
-	return nominations_are_open(n) || nominations_number(entry, "typed") > nominations_deadline(n);
+	return nominations_are_open(n) || json_uint(entry, "typed") > nominations_deadline(n);
 }
 
 uint64_t nominations_word_limit(const struct nominations *n)
 {
-	const uint64_t words = nominations_number(n->call, "words");
+	const uint64_t words = json_uint(n->call, "words");
 
 	return words != 0 ? words : WORDS_WITHOUT_CALL;
 }
@@ -140,7 +134,7 @@ const json_t *nominations_post(const struct nominations *n, uint64_t post)
 	size_t i;
 
 	json_array_foreach(json_object_get(n->call, "posts"), i, item)
-		if (nominations_number(item, "post") == post)
+		if (json_uint(item, "post") == post)
 			return item;
 	return NULL;
 }
@@ -159,7 +153,7 @@ json_t *nominations_entry_of(const struct nominations *n, const char *person, ui
 
 	json_array_foreach(n->entries, i, entry)
 		if (strcmp(json_text(entry, "person"), person) == 0 &&
-		    nominations_number(entry, "post") == post)
+		    json_uint(entry, "post") == post)
 			return entry;
 	return NULL;
 }
@@ -199,7 +193,7 @@ bool nominations_is_listed(const struct nominations *n, const char *address)
 
 bool nominations_keeps_link(const struct nominations *n, const json_t *entry)
 {
-	return nominations_number(entry, "post") == 0 ||
+	return json_uint(entry, "post") == 0 ||
 	       nominations_is_listed(n, json_text(entry, "address"));
 }
 
@@ -219,8 +213,8 @@ json_t *nominations_supporters(const struct nominations *n, const json_t *entry)
 
 	json_array_foreach(n->requests, i, value)
 		if (strcasecmp(json_text(value, "to"), address) == 0 &&
-		    nominations_number(value, "entry") == 0 &&
-		    nominations_number(value, "post") == nominations_number(entry, "post"))
+		    json_uint(value, "entry") == 0 &&
+		    json_uint(value, "post") == json_uint(entry, "post"))
 			add_supporter(names, n, json_text(value, "from"));
 	json_object_foreach(json_object_get(entry, "supporters"), person, value)
 		if (json_is_true(value))
@@ -235,8 +229,8 @@ static const char *answer_key(char out[static FORMAT_BYTES], const json_t *reque
                               const char *person)
 {
 	return format_into(out, "%s %llu %llu", person,
-	                   (unsigned long long)nominations_number(request, "post"),
-	                   (unsigned long long)nominations_number(request, "entry"));
+	                   (unsigned long long)json_uint(request, "post"),
+	                   (unsigned long long)json_uint(request, "entry"));
 }
 
 bool nominations_is_asked(const struct nominations *n, const json_t *request, const char *person)
@@ -247,8 +241,8 @@ bool nominations_is_asked(const struct nominations *n, const json_t *request, co
 
 	if (m == NULL || strcasecmp(m->address, json_text(request, "to")) != 0)
 		return false;
-	entry = nominations_entry(n, nominations_number(request, "entry"));
-	post = nominations_number(request, "post");
+	entry = nominations_entry(n, json_uint(request, "entry"));
+	post = json_uint(request, "post");
 	if (strcmp(json_text(request, "from"), person) == 0 || nominations_post(n, post) == NULL ||
 	    nominations_member(n, json_text(request, "from")) == NULL ||
 	    json_object_get(json_object_get(n->record, "declined"),
@@ -269,7 +263,7 @@ void nominations_decline(struct nominations *n, const json_t *request, const cha
 
 uint64_t nominations_notified(const json_t *owner, const char *kind)
 {
-	return nominations_number(json_object_get(json_object_get(owner, "notices"), kind), "count");
+	return json_uint(json_object_get(json_object_get(owner, "notices"), kind), "count");
 }
 
 const char *nominations_notice_key(char out[static FORMAT_BYTES], const json_t *owner,
@@ -279,7 +273,7 @@ const char *nominations_notice_key(char out[static FORMAT_BYTES], const json_t *
 
 	return format_into(out, "%s%s-%s-%llu-%llu",
 	                   person[0] != '\0' ? NOMINATIONS_TO_MEMBER : NOMINATIONS_TO_ORGANISER, kind,
-	                   person, (unsigned long long)nominations_number(owner, "id"),
+	                   person, (unsigned long long)json_uint(owner, "id"),
 	                   (unsigned long long)nominations_notified(owner, kind));
 }
 
@@ -288,7 +282,7 @@ void nominations_notify(const struct nominations *n, json_t *owner, const char *
 {
 	json_t *notices = json_object_get(owner, "notices");
 	const uint64_t now = clock_unix_s();
-	const uint64_t due = nominations_number(json_object_get(notices, kind), "due");
+	const uint64_t due = json_uint(json_object_get(notices, kind), "due");
 	const bool is_pending = due != 0 && queue_key_time(n->dir, nominations_notice_key(
 		FORMAT_BUFFER, owner, kind)) == 0;
 

@@ -53,8 +53,6 @@ MUST_USE enum status nominations_read_members(struct nominations *n, struct faul
 MUST_USE enum status nominations_save(const struct nominations *n, struct fault *fault);
 void nominations_close(struct nominations *n);
 
-/* A missing value is 0. */
-uint64_t nominations_number(const json_t *object, const char *key);
 /* The deadline in Unix time; 0 if there is no call. */
 uint64_t nominations_deadline(const struct nominations *n);
 bool nominations_are_open(const struct nominations *n);

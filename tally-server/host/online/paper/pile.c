@@ -7,7 +7,6 @@
 #include "common/define/credential.h"
 #include "common/text/hex.h"
 #include "crypto/mem.h"
-#include "crypto/rng.h"
 #include "tally-server/host/conductor/uploads.h"
 #include "tally-server/host/online/mail/mail.h"
 
@@ -33,11 +32,7 @@ enum status pile_secret(char out[static PILE_SECRET_TEXT], const struct election
 static enum status make_secret(char out[static PILE_SECRET_TEXT], const struct election_dir *dir,
                                struct fault *fault)
 {
-	uint8_t bytes[SECRET_BYTES];
-
-	rng_bytes(bytes, sizeof(bytes));
-	hex_encode(out, bytes, sizeof(bytes));
-	mem_wipe(bytes, sizeof(bytes));
+	format_random_hex(out, SECRET_BYTES);
 	return dir_write(&dir->work, fault, PILE_SECRET, out, strlen(out), FILE_PRIVATE);
 }
 
@@ -114,7 +109,7 @@ struct pile_counts pile_count(const json_t *pile)
 
 uint64_t pile_end(const json_t *pile)
 {
-	return (uint64_t)json_integer_value(json_object_get(pile, "until")) / 60;
+	return json_uint(pile, "until") / 60;
 }
 
 bool pile_is_open(const json_t *pile)

@@ -6,7 +6,6 @@
 
 #include "common/base/alloc.h"
 #include "common/words/words.h"
-#include "tally-server/host/backup/histories.h"
 #include "tally-server/host/conductor/nodes.h"
 #include "tally-server/host/state/members.h"
 #include "tally-server/officer/register/voters.h"

@@ -12,7 +12,6 @@
 #include "tally-server/host/online/service/statements.h"
 #include "tally-server/host/state/envelopes.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -52,12 +51,7 @@ static enum status remind_member(const struct online *o, const struct reminder *
 	}
 	(void)fprintf(d.f, "\n\n%s\n", words_in(l, r->is_for_all ? PERSONAL_TO_ALL : PERSONAL_TO_SOME));
 	(void)fprintf(d.f, words_in(l, "Help: %s"), o->answer[ANSWER_ORGANISER]);
-	if (fclose(d.f) != 0)
-		st = fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	if (st == ST_OK)
-		st = queue_for_member(&o->dir, r->key, index + 1, who->address, d.text, fault);
-	free(d.text);
-	return st;
+	return queue_draft(&o->dir, r->key, index + 1, who->address, &d, st, fault);
 }
 
 /* A reminder refers to the code, so it is not for a member who has yet to get one. */

@@ -21,7 +21,6 @@
 #include "tally-server/host/online/service/status_page.h"
 #include "tally-server/host/online/service/watch.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 static const char *const PHASES[] = {

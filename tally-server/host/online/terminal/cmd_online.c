@@ -29,12 +29,7 @@ static bool is_action(const char *const *words, const char *name)
 
 static bool is_service_running(const struct online *o)
 {
-	int lock;
-
-	if (file_lock(&lock, dir_path(&o->dir.home, STATE_SERVICE_LOCK).text) != ST_OK)
-		return true;
-	file_unlock(lock);
-	return false;
+	return dir_probe_lock(&o->dir.home, STATE_SERVICE_LOCK) != ST_OK;
 }
 
 static void warn_if_stopped(const struct online *o)
