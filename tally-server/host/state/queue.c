@@ -44,6 +44,12 @@ void queue_begin_mailing(void)
 	mailing.count = 0;
 }
 
+void queue_expect(size_t count)
+{
+	if (count > SYNCED_SINGLY)
+		mailing.count += SYNCED_SINGLY;
+}
+
 enum status queue_end_mailing(const struct election_dir *dir, enum status st, struct fault *fault)
 {
 	const enum status synced = mailing.count > SYNCED_SINGLY ? bulk_sync(dir->work.path) : ST_OK;

@@ -94,6 +94,7 @@ static enum status queue_codes(const struct online *o, struct fault *fault)
 	if (st == ST_OK)
 		st = sign_in_store_all(o, &m, &cards, fault);
 	queue_begin_mailing();
+	queue_expect(cards.count);
 	for (size_t i = 0; st == ST_OK && i < cards.count; i++) {
 		const size_t member = strtoul(cards.list[i].note, NULL, 10);
 
