@@ -50,6 +50,8 @@ export class Checker {
   private files: readonly File[] = [];
   private workers: readonly Worker[] = [];
   private ready: Promise<readonly Worker[]> | undefined;
+  /** Errors of workers that failed before their check began. */
+  private readonly earlyErrors = new WeakMap<Worker, ErrorEvent>();
   private typed = "";
   private readonly status = make("div", { role: "status" });
   private readonly chosen = make("span", {}, say("or choose the file election.kalpis"));
@@ -123,7 +125,7 @@ export class Checker {
     if (blob === null || method === "HEAD") return;
     this.start(await this.prepare(), [new File([blob], ARCHIVE)], typed, began);
     this.isUnasked = true;
-    showProgress(0);
+    if (this.workers.length > 0) showProgress(0);
   }
 
   private choose(files: FileList | null): void {
@@ -172,9 +174,15 @@ export class Checker {
   private prepare(): Promise<readonly Worker[]> {
     const provers = Math.min(Math.max(navigator.hardwareConcurrency, 1), 8);
     this.ready ??= workerUrl().then((url) =>
-      Array.from({ length: provers + 1 }, () => new Worker(url)),
+      Array.from({ length: provers + 1 }, () => this.spawn(url)),
     );
     return this.ready;
+  }
+
+  private spawn(url: string): Worker {
+    const worker = new Worker(url);
+    worker.onerror = (event) => this.earlyErrors.set(worker, event);
+    return worker;
   }
 
   /** Starts a check. The first worker reads the archive, and the others verify proofs. */
@@ -196,8 +204,12 @@ export class Checker {
     });
     this.workers = workers;
     this.status.replaceChildren();
-    reader.onmessage = ({ data }: MessageEvent<WorkerMessage>) => this.onMessage(data, began);
-    for (const worker of this.workers) worker.onerror = (event) => this.fail(event.message);
+    for (const worker of workers) {
+      worker.onmessage = ({ data }: MessageEvent<WorkerMessage>) => this.onMessage(data, began);
+      worker.onerror = (event) => this.fail(event.message);
+      const error = this.earlyErrors.get(worker);
+      if (error !== undefined) worker.onerror(error);
+    }
     const task = { files, typed, provers: ports };
     this.typed = typed.fingerprint === null ? "" : hex(typed.fingerprint);
     // An untranslated page is in English, but names still use the selected language.
