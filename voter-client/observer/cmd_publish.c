@@ -291,7 +291,7 @@ static enum status put_wall(struct publication *p, uint16_t language, struct fau
 	char *page = NULL;
 	size_t len = 0;
 
-	if (site_wall_result(&page, &len, p->result, language) != ST_OK)
+	if (site_wall_result(&page, &len, p->result, &p->brand, language) != ST_OK)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	return put_named(p, language, "wall", "html", (uint8_t *)page, len, fault);
 }

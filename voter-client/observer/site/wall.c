@@ -12,11 +12,28 @@
 #include <assert.h>
 #include <stdlib.h>
 
+/* With more contests or options than this, the votes do not fit on the screen. */
+enum { FEW = 3 };
+
 static const char HEAD[] =
 	"<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, "
 	"initial-scale=1\">\n<meta http-equiv=\"refresh\" content=\"60\">\n<meta "
 	"http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
-	"'unsafe-inline'\">\n<title>";
+	"'unsafe-inline'; img-src data:\">\n<title>";
+
+static void draw_title(const struct site *s)
+{
+	brand_put_logo(s->out, s->publisher.brand);
+	html(s, "<div>");
+	if (s->m->claims.organisation != NULL)
+		html_paragraph(s, NULL, s->m->claims.organisation);
+	html(s, "<h1>");
+	html_in(s, &s->m->title);
+	html(s, "</h1>");
+	if (s->m->rehearsal)
+		html_small(s, "rehearsal", words_in(s->tag, "REHEARSAL: this is not an election."));
+	html(s, "</div>");
+}
 
 static void draw_head(const struct site *s, const char *headline)
 {
@@ -30,7 +47,11 @@ static void draw_head(const struct site *s, const char *headline)
 	html(s, "</title>\n<style>\n");
 	html(s, design_tokens);
 	html(s, site_wall_style);
-	html_format(s, "</style>\n</head>\n<body>\n<header%s><strong>",
+	html(s, "</style>\n");
+	brand_put_style(s->out, s->publisher.brand);
+	html(s, "</head>\n<body>\n<header>");
+	draw_title(s);
+	html_format(s, "<p%s><strong>",
 	            s->live == NULL && !s->result->is_annulled ? " class=\"yes\"" : "");
 	html_text(s, headline);
 	if (s->live != NULL && s->live->phase == PHASE_OPEN && s->live->closes > 0) {
@@ -38,13 +59,7 @@ static void draw_head(const struct site *s, const char *headline)
 		html(s, " ");
 		html_say(s, words_in(s->tag, "The polls close at %.5s."), closes + 11);
 	}
-	html(s, "</strong><h1>");
-	html_in(s, &s->m->title);
-	if (s->m->rehearsal) {
-		html(s, ". ");
-		html_text(s, words_in(s->tag, "REHEARSAL: this is not an election."));
-	}
-	html(s, "</h1></header>\n<main>");
+	html(s, "</strong></p></header>\n<main>");
 }
 
 static void draw_clock(const struct site *s, const char *place, uint64_t unix_s)
@@ -101,6 +116,25 @@ static void draw_turnout(const struct site *s)
 	draw_day(s);
 }
 
+/* Ranked and weighted totals need the explanations of the result page, and are left out. */
+static void draw_votes(const struct site *s, const struct result_contest *c)
+{
+	uint16_t order[LIMIT_OPTIONS], len = result_order(c, 0, order);
+	char votes[HTML_NUMBER], caption[RESULT_TEXT];
+
+	if (len > FEW || c->ways != 1 || s->result->is_weighted || manifest_is_ranked(c->contest))
+		return;
+	html(s, "<p>");
+	for (uint16_t i = 0; i < len; i++) {
+		html(s, "<span>");
+		html_in(s, &c->contest->options[order[i]].name);
+		html_format(s, ": <strong>%s</strong></span> ",
+		            html_number(votes, s, result_votes(c, 0, order[i]), c->view[0].decimals));
+	}
+	html_text(s, result_caption(caption, c, &c->view[0], site_locale(s)));
+	html(s, "</p>");
+}
+
 static void draw_contest(const struct site *s, const struct result_contest *c)
 {
 	uint16_t elected[LIMIT_OPTIONS], len = result_with_status(c, RESULT_ELECTED, elected);
@@ -108,24 +142,31 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 
 	html(s, "<li><small>");
 	html_in(s, &c->contest->title);
-	html(s, "</small><b>");
+	html(s, "</small><div><b>");
 	html_text(s, result_headline(text, c, site_locale(s)));
 	html(s, "</b>");
 	for (uint16_t i = 0; len > RESULT_NAMES_MAX && i < len; i++) {
 		html(s, i == 0 ? "" : ", ");
 		html_in(s, &c->contest->options[elected[i]].name);
 	}
-	html(s, "</li>\n");
+	if (s->result->contests_len <= FEW && !c->is_annulled)
+		draw_votes(s, c);
+	html(s, "</div></li>\n");
 }
 
 static void draw_results(const struct site *s)
 {
-	html(s, "<ol class=\"results\">\n");
+	char turnout[RESULT_TEXT];
+
+	html_format(s, "<div class=\"result\"><ol%s>\n",
+	            s->result->contests_len <= FEW ? " class=\"few\"" : "");
 	for (uint16_t c = 0; c < s->result->contests_len; c++)
 		draw_contest(s, &s->result->contests[c]);
-	html(s, "</ol><div class=\"decided\">");
+	html(s, "</ol>");
+	html_paragraph(s, NULL, result_turnout(turnout, s->result, s->tag));
+	html(s, "<div class=\"decided\">");
 	site_decisions(s);
-	html(s, "</div>");
+	html(s, "</div></div>");
 }
 
 static void draw_foot(const struct site *s)
@@ -137,10 +178,10 @@ static void draw_foot(const struct site *s)
 	html_text(s, s->live != NULL ? words_in(s->tag, "After the election, anybody can check the "
 	                                "count.") :
 	          words_in(s->tag, "You can check this result yourself, on the election’s web page."));
-	html(s, "<br>");
+	html(s, "</p><p>");
 	site_words_label(s);
 	wordlist_text(words, s->m->election_id);
-	html_format(s, "</p><b>%s</b></footer>\n</body>\n</html>\n", words);
+	html_format(s, " <b>%s</b></p></footer>\n</body>\n</html>\n", words);
 }
 
 static enum status draw_wall(char **out, size_t *len, struct site *s)
@@ -176,8 +217,9 @@ enum status site_wall_make(char **out, size_t *len, const struct audit *a,
 	                                           .language = language });
 }
 
-enum status site_wall_result(char **out, size_t *len, const struct result *r, uint16_t language)
+enum status site_wall_result(char **out, size_t *len, const struct result *r,
+                             const struct brand *brand, uint16_t language)
 {
 	return draw_wall(out, len, &(struct site){ .m = r->manifest, .result = r,
-	                                           .language = language });
+	                                           .publisher.brand = brand, .language = language });
 }
