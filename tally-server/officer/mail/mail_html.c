@@ -15,17 +15,19 @@
 #define LINE(style)  "<div dir=\"auto\" style=\"white-space:pre-wrap;" style "\">"
 #define SOFT(style)  "<div dir=\"auto\" class=\"soft\" style=\"color:[soft];" style "\">"
 #define DIVIDER      "margin:[s4] 0 [s1];padding-top:[s4];border-top:1px solid [hair];"
-#define SMALL        "font-size:[text-xs];margin-top:[s1]"
+#define SMALL        "font-size:[text-s];margin-top:[s2]"
+#define BOX          "border-radius:[radius];font-weight:bold;"
 #define TITLE        "<h1 dir=\"auto\" style=\"margin:0 0 [s2];font-size:[text-xl];" \
                      "line-height:1.15\">"
 
-enum { REM_PX = 16, CODE_MIN = 14 };
+enum { REM_PX = 16, CODE_MIN = 14, VOTING_CODE_MIN = 29 };
 
 struct layout {
 	struct writer *w;
 	const struct mail_message *message;
 	uint32_t accent;
 	bool is_dark;
+	const char *warning;  /* the line that marks a rehearsal */
 	const char *button;   /* the label that the next link gets, or NULL */
 	const char *target;   /* the button's line in the text, once it has been written */
 	const char *outcome;  /* the line below a heading that precedes a notice's button */
@@ -110,6 +112,11 @@ static void put_sentence(const struct layout *l, const char *before, const char 
 	if (is_link(l->message, word, len)) {
 		put_between(l, "<a href=\"", word, len, "\" dir=\"ltr\" style=\"color:inherit\">");
 		put_between(l, "", word, len, "</a></div>\n");
+	} else if (is_code(word, len) && len >= VOTING_CODE_MIN) {
+		put_between(l, "<span dir=\"ltr\" class=\"code\" style=\"display:block;" BOX
+		            "margin:[s1] 0;padding:[s3] [s2];background:[wash];color:[ink];"
+		            "font-family:[mono];font-size:[text-m];text-align:center\">", word, len,
+		            "</span></div>\n");
 	} else if (is_code(word, len)) {
 		put_between(l, "<span dir=\"ltr\" style=\"display:inline-block;font-family:[mono]\">", word,
 		            len, "</span></div>\n");
@@ -151,9 +158,10 @@ static const char *put_line(struct layout *l, const char *text)
 		return next_line(next);
 	}
 	if (is_underlined(text, MAIL_HEADING "\n")) {
-		put_between(l, "<h2 dir=\"auto\" style=\"" DIVIDER "font-size:[text-s]\">", text, len,
-		            "</h2>\n");
 		l->outcome = l->message->kind == MAIL_NOTICE && l->button != NULL ? next_line(next) : NULL;
+		put(l, "<h2 dir=\"auto\" style=\"" DIVIDER);
+		put_between(l, l->outcome != NULL ? "font-size:[text-s];font-weight:normal\">" :
+		            "font-size:[text-m]\">", text, len, "</h2>\n");
 		return next_line(next);
 	}
 	if (strncmp(text, "> ", 2) == 0)
@@ -161,6 +169,9 @@ static const char *put_line(struct layout *l, const char *text)
 		            "<br></div>\n");
 	else if (l->button != NULL && is_link(l->message, text, len))
 		put_button(l, text, len);
+	else if (len == strlen(l->warning) && strncmp(text, l->warning, len) == 0)
+		put_sentence(l, LINE(BOX "margin-bottom:[s3];padding:[s2] [s3];background:[warn];"
+		                     "color:[warn-ink];font-size:[text-s]"), text, len);
 	else if (text == l->outcome)
 		put_sentence(l, LINE("font-size:[text-l];font-weight:bold;line-height:1.25"), text, len);
 	else if (len > 0)
@@ -181,6 +192,7 @@ void mail_html_head(struct writer *w, const char *language)
 	    "<meta name=\"color-scheme\" content=\"light dark\">\n"
 	    "<style>@media (prefers-color-scheme:dark){"
 	    "body,.sheet{background:[paper]!important;color:[ink]!important}"
+	    ".code{background:[wash]!important;color:[ink]!important}"
 	    ".soft{color:[soft]!important}h2,.masthead{border-color:[hair]!important}}</style>\n"
 	    "</head><body style=\"margin:0\">\n");
 }
@@ -189,6 +201,7 @@ void mail_html_write(struct writer *w, const struct mail_message *message, const
                      const char *language, const char *button)
 {
 	struct layout l = { .w = w, .message = message, .button = button,
+	                    .warning = words_in(language, "REHEARSAL: this is not an election."),
 	                    .accent = brand_accent(message->brand, design_colour("accent")) };
 	const char *name = message->organisation;
 
