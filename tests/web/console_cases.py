@@ -163,7 +163,7 @@ def the_result_is_shown_after_a_new_login(o):
                          "[li.querySelector('bdi').innerText, Number(li.children[2].innerText)])")
     expect(rows, [*([name, CHOICES.count(i)] for i, name in enumerate(CANDIDATES)),
                   ["Yes", 9], ["No", 3]], "the result")
-    o.sees("Passed")
+    o.sees("Carried\n")   # the badge, not the headline
     # The clock skips the batch with the late member's link, unless the run took that long anyway.
     is_reached = bool(o.server.mailbox.texts("late@example.org", "voting code:"))
     if not is_reached:

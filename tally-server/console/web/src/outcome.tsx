@@ -136,7 +136,7 @@ function signOf(outcome: string | undefined, kind: string | undefined, at: numbe
   if (kind === "motion") {
     if (at > 0) return null;
     return outcome === "elected"
-      ? ["yes", "tick", say("Passed")]
+      ? ["yes", "tick", say("Carried")]
       : ["no", "cross", say("Not passed")];
   }
   if (outcome === "elected")

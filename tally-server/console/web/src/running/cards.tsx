@@ -135,7 +135,7 @@ export function Backup({ election: { state, zone } }: { election: Election }) {
   const time = state?.backup;
   const { contact, operator } = useServer();
   return (
-    <Card title={say("Backup")}>
+    <Card title={say("Backup")} look={time ? "" : "warn"}>
       <Note>
         {time ? (
           say("The last copy was made on %s.", momentOf(time, zone))

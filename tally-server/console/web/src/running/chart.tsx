@@ -1,7 +1,10 @@
 /** Turnout over the voting period. */
 import type { Election, Pair } from "../types.ts";
-import { share } from "../ui.tsx";
+import { Meter, share } from "../ui.tsx";
 import { clockOf, DAY, dayOf, now, number, say } from "../words.ts";
+
+/** Until this part of the period has passed, a curve is too narrow to read, so a bar is shown. */
+const EARLY = 0.03;
 
 export function Chart({ election, quorum }: { election: Election; quorum: number }) {
   const { state, zone, members = 0, ballots = 0 } = election;
@@ -10,6 +13,8 @@ export function Chart({ election, quorum }: { election: Election; quorum: number
   const present = Math.max(now(), history.at(-1)?.[0] ?? 0);
   const start = election.opens ?? history[0]?.[0] ?? present;
   const end = Math.max(election.closes ?? present, start + 1);
+  if (present - start < EARLY * (end - start))
+    return <Meter look="thick" part={ballots} whole={members} mark={quorum} />;
   const x = (time: number): string => share(time - start, end - start);
   const y = (n: number): string => share(members - n, members);
   const points: Pair[] = [[start, 0], ...history, [present, ballots]];

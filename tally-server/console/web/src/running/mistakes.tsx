@@ -56,14 +56,16 @@ export function Mistaken({ store }: { store: Store }) {
   return (
     <>
       {state?.paper?.mistaken?.map((one) => (
-        <Note key={one.member}>
-          {say("Checked in by mistake")}: <b>{one.name}</b>{" "}
+        <div key={one.member} class="inset">
+          <Note>
+            {say("Checked in by mistake")}: <b>{one.name}</b>
+          </Note>
           {now() < (closes ?? 0) && (
             <Button id={`new-code-${one.member}`} look="word" act={() => choose(one)}>
               {say("Send new link")}
             </Button>
           )}
-        </Note>
+        </div>
       ))}
       {chosen && (
         <OrderDialog

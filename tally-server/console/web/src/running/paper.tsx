@@ -8,7 +8,8 @@ import { mistake } from "../refusal.ts";
 import type { Store } from "../store.ts";
 import type { Election, Paper } from "../types.ts";
 import { Button, Card, Failure, Note } from "../ui.tsx";
-import { DAY, listOf, localTime, momentOf, say, zoneName } from "../words.ts";
+import type { Parent } from "../ui.tsx";
+import { DAY, listOf, localTime, momentOf, number, say, zoneName } from "../words.ts";
 import { CheckInDialog, refusalOf } from "./check_in.tsx";
 import { Approval, LateResult, Replaces } from "./orders.tsx";
 import { MistakeDialog, Mistaken } from "./mistakes.tsx";
@@ -80,11 +81,25 @@ const DIALOGS = {
   tellers: TellersDialog,
 };
 
-const Progress = ({ paper: p, zone }: { paper: Paper; zone: string | undefined }) => (
+const Figure = ({ label, value }: { label: string; value: number }) => (
+  <li>
+    {label} <b>{number(value)}</b>
+  </li>
+);
+
+/** The children are the tellers' main buttons. */
+const Progress = ({
+  paper: p,
+  zone,
+  children,
+}: Parent & { paper: Paper; zone: string | undefined }) => (
   <>
-    <p id="papers">
-      <b>{say("Received: %u · Entered: %u · Spoiled: %u", p.received, p.entered, p.spoiled)}</b>
-    </p>
+    <ul id="papers">
+      <Figure label={say("Received")} value={p.received} />
+      <Figure label={say("Entered")} value={p.entered} />
+      <Figure label={say("Spoiled")} value={p.spoiled} />
+    </ul>
+    {children}
     {!p.link && p.untyped > 0 && (
       <p class="bad">{say("Not typed, and not counted: %u", p.untyped)}</p>
     )}
@@ -111,21 +126,32 @@ type Open = (dialog: keyof typeof DIALOGS) => void;
 
 const OrganiserButtons = ({ store, paper, open }: { store: Store; paper: Paper; open: Open }) => (
   <>
-    {paper.received > 0 && paper.untyped === 0 && (
-      <Button id="confirm-papers" look="btn small" act={() => open("confirm")}>
-        {say("Confirm the numbers")}
-      </Button>
-    )}
-    <Button id="extend-typing" look="btn small" act={() => open("time")}>
+    <Button id="extend-typing" look="word" icon="clock" act={() => open("time")}>
       {say("Give more time")}
     </Button>
     {paper.accepted.length > 0 && (
-      <Button id="mistake" look="word" act={() => open("mistake")}>
+      <Button id="mistake" look="word" icon="cross" act={() => open("mistake")}>
         {say("Checked in by mistake")}
       </Button>
     )}
     <NoteButton store={store} />
   </>
+);
+
+const MainButtons = ({ store, paper, open }: { store: Store; paper: Paper; open: Open }) => (
+  <div class="line wrap">
+    <Button id="check-in" look="btn go small" act={() => open("checkIn")}>
+      {say("Check envelopes in")}
+    </Button>
+    <a class="btn small" id="type-papers" href={paper.link ?? ""} target="_blank" rel="noreferrer">
+      {say("Type the paper ballots")}
+    </a>
+    {!store.election.role && paper.received > 0 && paper.untyped === 0 && (
+      <Button id="confirm-papers" look="btn small" act={() => open("confirm")}>
+        {say("Confirm the numbers")}
+      </Button>
+    )}
+  </div>
 );
 
 export function PaperCard({ store }: { store: Store }) {
@@ -137,35 +163,32 @@ export function PaperCard({ store }: { store: Store }) {
   const canPrint = downloads.includes("paper-ballot.pdf");
   if (!paper && !canPrint) return null;
   const print = () => run(() => store.download("paper-ballot.pdf"));
-  const printButton = (
-    <Button id="paper-ballot" look="word" icon="printer" act={print}>
-      {say("Print the blank ballot")}
-    </Button>
-  );
+  const canType = /^https?:/.test(paper?.link ?? "");
   return (
-    <Card title={say("Paper ballots")} beside={canPrint && printButton}>
-      <Failure error={error} />
-      {paper && <Progress paper={paper} zone={zone} />}
-      {!role && <Mistaken store={store} />}
-      {paper?.link && /^https?:/.test(paper.link) && (
-        <div class="line wrap">
-          <Button id="check-in" look="btn go small" act={() => setDialog("checkIn")}>
-            {say("Check envelopes in")}
-          </Button>
-          <a class="btn small" id="type-papers" href={paper.link} target="_blank" rel="noreferrer">
-            {say("Type the paper ballots")}
-          </a>
-          {!role && <OrganiserButtons store={store} paper={paper} open={setDialog} />}
-        </div>
+    <Card title={say("Paper ballots")}>
+      {paper && (
+        <Progress paper={paper} zone={zone}>
+          {canType && <MainButtons store={store} paper={paper} open={setDialog} />}
+        </Progress>
       )}
-      {!role && (canPrint || tellers.length > 0) && (
-        <div class="line wrap">
-          {tellers.length > 0 && <Note>{say("Tellers: %s", listOf(tellers))}</Note>}
+      {!role && <Mistaken store={store} />}
+      <Failure error={error} />
+      <div class="rows links">
+        {canPrint && (
+          <Button id="paper-ballot" look="word" icon="printer" act={print}>
+            {say("Print the blank ballot")}
+          </Button>
+        )}
+        {!role && paper && canType && (
+          <OrganiserButtons store={store} paper={paper} open={setDialog} />
+        )}
+        {!role && (canPrint || tellers.length > 0) && (
           <Button id="tellers" look="word" icon="people" act={() => setDialog("tellers")}>
             {say("Add or remove tellers")}
           </Button>
-        </div>
-      )}
+        )}
+      </div>
+      {!role && tellers.length > 0 && <Note>{say("Tellers: %s", listOf(tellers))}</Note>}
       {Dialog && <Dialog store={store} close={() => setDialog(null)} />}
     </Card>
   );
