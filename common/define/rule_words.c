@@ -91,7 +91,7 @@ static void say_quorum(char out[static RULE_WORDS_TEXT], const struct manifest_c
 	char text[DIGITS_TEXT];
 
 	if (c->outcome.quorum > 0)
-		say(out, words_in(l, "With fewer than %u ballots nobody is elected."), c->outcome.quorum);
+		say(out, words_in(l, "With fewer than %u ballots nothing is decided."), c->outcome.quorum);
 	if (heads.denominator > 0)
 		say(out, heads.is_more_than ?
 		    words_in(l, "More than %u/%u of the eligible voters must take part.") :

@@ -119,7 +119,7 @@ static void signers_see_the_outcome_rule(void **state)
 	end_capture();
 	assert_non_null(strstr(said, "The rule: two thirds of all ballots, including blank ones. A "
 	                             "tie for the last seat is decided by lot. With fewer than 4 "
-	                             "ballots nobody is elected. The name that appears first on "
+	                             "ballots nothing is decided. The name that appears first on "
 	                             "the ballot varies from one voting card to another."));
 	acts_town_free(t);
 }

@@ -40,9 +40,13 @@ export function welcomeView(
     body: [
       heading(say("You are a trustee of %s", title)),
       p(say("Each trustee keeps a key. Nobody can count the votes with one key alone.")),
-      fact(say("Trustee"), name),
-      fact(say("Invited by"), organiser),
-      fact(say("Election server"), new URL(server).host),
+      el(
+        "div",
+        { class: "card" },
+        fact(say("Trustee"), name),
+        fact(say("Invited by"), organiser),
+        fact(say("Election server"), new URL(server).host),
+      ),
       p(
         say("Go on only if your browser shows the address that you were told. Bookmark this page."),
       ),
