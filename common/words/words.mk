@@ -38,7 +38,7 @@ $(BUILD)/$(WORDS_IN)/%.mo: common/words/%.po common/words/compile.sh | $(BUILD)/
 .PHONY: $(WORDS_POT) words
 $(WORDS_POT): | $(BUILD)/.has-core
 	@mkdir -p $(@D)
-	$(Q)find crypto common voter-client tally-server -name '*.c' | LC_ALL=C sort | xgettext \
+	$(Q)find crypto common voter-client tally-server -name '*.[ch]' | LC_ALL=C sort | xgettext \
 		--files-from=- --output=$@ --force-po --from-code=UTF-8 --language=C --add-comments=Translators: \
 		--add-location=file --width=100 --package-name=Kalpis --keyword --keyword=WORDS \
 		--keyword=words_in:2 --keyword=words_count:2,3 \
