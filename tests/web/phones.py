@@ -88,8 +88,8 @@ class Voter:
         look("welcome")
         self.mark(contests, votes, look)
 
-    def mark(self, contests, votes, look=lambda state: None):
-        self.activate("start", "question")
+    def mark(self, contests, votes, look=lambda state: None, button="start"):
+        self.activate(button, "question")
         for contest in contests:
             self.answer(contest, votes[contest["id"]])
             look(contest["id"])
