@@ -51,11 +51,17 @@ const Rules = ({ q }: { q: Question }) => (
   </div>
 );
 
+const correctionEffect = (): string =>
+  say(
+    "The original text stays. Your correction appears on the ballot and with the result, " +
+      "and members get it by email.",
+  );
+
 export function SignedBallot({ store, correct }: { store: Store; correct: () => void }) {
   const { ballot = [], draft, form, state, phase, stage } = store.election;
   const { description, questions = [] } = form ? {} : draft;
-  return (
-    <>
+  const cards = (
+    <div class="stack">
       {description && (
         <Card>
           <FoldedText title={say("Introduction")} parts={[description]} />
@@ -74,12 +80,20 @@ export function SignedBallot({ store, correct }: { store: Store; correct: () => 
             ))}
         </Card>
       ))}
+    </div>
+  );
+  return (
+    <div class="split">
+      {cards}
       {phase === "open" && stage !== "typing" && (
-        <Button id="correct-ballot" look="btn small" act={correct}>
-          {say("Publish a correction")}
-        </Button>
+        <Card look="sticky" title={say("If plans change")}>
+          <Button id="correct-ballot" look="btn small" act={correct}>
+            {say("Publish a correction")}
+          </Button>
+          <Note>{correctionEffect()}</Note>
+        </Card>
       )}
-    </>
+    </div>
   );
 }
 
@@ -116,11 +130,8 @@ export function CorrectDialog(p: OrderProps) {
         set={setText}
       />
       <p>
-        {say(
-          "The original text stays. Your correction appears on the ballot and with the result, " +
-            "and members get it by email.",
-        )}{" "}
-        <b>{say("Members who have voted cannot vote again.")}</b> {say("This cannot be undone.")}
+        {correctionEffect()} <b>{say("Members who have voted cannot vote again.")}</b>{" "}
+        {say("This cannot be undone.")}
       </p>
       <Approval election={election} />
     </OrderDialog>
@@ -130,17 +141,16 @@ export function CorrectDialog(p: OrderProps) {
 export function Announcement({ store }: { store: Store }) {
   const { title, origin, closes, zone, members = 0, state, sign_in: signIn } = store.election;
   if (!state?.fingerprint || !state.words) return null;
-  const text = [
+  const words = state.words.replace(/ +/g, " ");
+  const lines = [
     title,
-    closes && say("Voting closes on %s.", `${momentOf(closes, zone)} (${zoneName(zone)})`),
+    closes ? say("Voting closes on %s.", `${momentOf(closes, zone)} (${zoneName(zone)})`) : "",
     count("%u member can vote at %s", "%u members can vote at %s", members, signIn?.url ?? origin),
-    say("Vote only if the voting page shows these six words: %s", state.words.replace(/ +/g, " ")),
+    say("Vote only if the voting page shows these six words: %s", words),
     say("Fingerprint: %s", state.fingerprint.replace(/.{4}\B/g, "$& ")),
-  ]
-    .filter(Boolean)
-    .join("\n\n");
+  ].filter(Boolean);
   const copy = () =>
-    navigator.clipboard.writeText(text).then(
+    navigator.clipboard.writeText(lines.join("\n\n")).then(
       () => store.tell(say("The announcement is copied.")),
       () => store.tell(say("Copying is blocked. Select the text, and copy it yourself.")),
     );
@@ -153,10 +163,14 @@ export function Announcement({ store }: { store: Store }) {
             "vote in the same election.",
         )}
       </Note>
-      <p class="pasted" id="announcement">
-        {text}
-      </p>
-      <Button id="copy-announcement" look="btn small" icon="copy" act={copy}>
+      <div class="pasted" id="announcement">
+        {lines.map((line, i) => (
+          <p key={i} dir="auto">
+            {line.split(words).map((part, k) => [k > 0 && <b>{words}</b>, part])}
+          </p>
+        ))}
+      </div>
+      <Button id="copy-announcement" look="btn go small" icon="copy" act={copy}>
         {say("Copy the announcement")}
       </Button>
     </Card>

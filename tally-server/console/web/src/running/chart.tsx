@@ -13,8 +13,11 @@ export function Chart({ election, quorum }: { election: Election; quorum: number
   const present = Math.max(now(), history.at(-1)?.[0] ?? 0);
   const start = election.opens ?? history[0]?.[0] ?? present;
   const end = Math.max(election.closes ?? present, start + 1);
-  if (present - start < EARLY * (end - start))
-    return <Meter look="thick" part={ballots} whole={members} mark={quorum} />;
+  if (present - start < EARLY * (end - start)) {
+    const minimum = election.plan?.minimum ?? 0;
+    const target = Math.max(quorum, ballots < minimum ? minimum : 0);
+    return <Meter look="thick" part={ballots} whole={members} mark={target} />;
+  }
   const x = (time: number): string => share(time - start, end - start);
   const y = (n: number): string => share(members - n, members);
   const points: Pair[] = [[start, 0], ...history, [present, ballots]];

@@ -41,12 +41,12 @@ function Turnout({ election }: { election: Election }) {
         </h2>
         {quorum > 0 && (missing > 0 || !needsWeights) && <Chip sign={sign} />}
       </div>
+      <Chart election={election} quorum={quorum} />
       {ballots < minimum && quorum < minimum && (
         <Inset icon="warning" isWarning>
           {say("If fewer than %u members vote, there is no result.", minimum)}
         </Inset>
       )}
-      <Chart election={election} quorum={quorum} />
       {papers > 0 && <Note>{say("Paper ballots still to be typed: %u", papers)}</Note>}
       {needsWeights && <Note>{say("The quorum by weight is checked at the count.")}</Note>}
       {added > 0 && (
