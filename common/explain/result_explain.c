@@ -334,14 +334,6 @@ void result_explain_count(const struct result_sentences *to, const struct result
 	explain_rules(to, c, l);
 }
 
-void result_explain_contest(const struct result_sentences *to, const struct result_contest *c,
-                            struct result_locale l)
-{
-	result_explain_quorum(to, c, l);
-	result_explain_count(to, c, l);
-	result_explain_ties(to, c, l);
-}
-
 /* --- the whole election ---------------------------------------------------------------------- */
 
 void result_explain_remote(const struct result_sentences *to, const struct result *r,
@@ -423,7 +415,9 @@ void result_explain(const struct result_lines *to, const struct result_contest *
 	struct result_paragraph p;
 	const struct result_sentences sentences = result_paragraphs(&p, to);
 
-	result_explain_contest(&sentences, c, l);
+	result_explain_quorum(&sentences, c, l);
+	result_explain_count(&sentences, c, l);
+	result_explain_ties(&sentences, c, l);
 	result_explain_seats(&sentences, c, l);
 }
 

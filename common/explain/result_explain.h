@@ -19,9 +19,7 @@ struct result_sentences {
 	void *ctx;
 };
 
-/* These emit the sentences of result_explain and result_remarks, each with its identifier. */
-void result_explain_contest(const struct result_sentences *to, const struct result_contest *c,
-                            struct result_locale l);
+/* Emits the sentences of result_remarks, each with its identifier. */
 void result_explain_election(const struct result_sentences *to, const struct result *r,
                              struct result_locale l);
 
@@ -29,7 +27,7 @@ void result_explain_election(const struct result_sentences *to, const struct res
 void result_explain_seats(const struct result_sentences *to, const struct result_contest *c,
                           struct result_locale l);
 
-/* The three parts of result_explain_contest. */
+/* The first three parts of result_explain. */
 void result_explain_quorum(const struct result_sentences *to, const struct result_contest *c,
                            struct result_locale l);
 void result_explain_count(const struct result_sentences *to, const struct result_contest *c,
