@@ -181,8 +181,8 @@ const char *bounce_inbox_reason(char out[static FORMAT_BYTES], const struct boun
 		[BOUNCE_FULL] = WORDS("The email came back, because the mailbox is full."),
 		[BOUNCE_FAILED] = WORDS("The email came back undelivered."),
 		[BOUNCE_SENDER] = WORDS("The email came back, because mail from this server was blocked."),
-		[BOUNCE_QUOTA] = WORDS("The email came back, because this server sent more than its mail "
-		                       "provider allows."),
+		[BOUNCE_QUOTA] = WORDS(
+			"The email came back, because this server sent more than its mail provider allows."),
 	};
 	const char *text = words_in(language, REASONS[bounce_is_failure(b) ? b->verdict :
 	                                                                     BOUNCE_FAILED]);

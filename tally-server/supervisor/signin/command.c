@@ -95,7 +95,7 @@ static enum status read_options(json_t *out, struct fault *fault)
 
 	for (size_t i = 0; st == ST_OK && i < STORED; i++) {
 		uint8_t *pem = NULL;
-		size_t len;
+		size_t len = 0;
 
 		if (given[i] == NULL || (i >= FILES && given[i][0] != '\0' &&
 		    (st = home_read_input(&pem, &len, given[i], PEM_BYTES, fault)) != ST_OK))

@@ -45,7 +45,7 @@ static void on_signal(int number)
 {
 	if (number != SIGCHLD)
 		must_stop = 1;
-	idle_wake(getpid());
+	idle_wake(getpid());   /* NOLINT(bugprone-signal-handler,cert-sig30-c): it only calls kill */
 }
 
 /* Configures the gateway and keeps it running. In an installed or hosted election it is only
