@@ -321,8 +321,9 @@ class Server:
     def fetch(self, url, method="GET", body=None, headers=None):
         parts, connection = urllib.parse.urlsplit(url), self.connect(url)
         try:
-            connection.request(method, (parts.path or "/") + (parts.query and "?" + parts.query),
-                               body, headers or {})
+            target = (parts.path or "/") + (parts.query and "?" + parts.query)
+            with contextlib.suppress(BrokenPipeError):   # a refusal can come before the body
+                connection.request(method, target, body, headers or {})
             return Response(connection.getresponse())
         finally:
             connection.close()
