@@ -143,7 +143,8 @@ def polling_shows_votes_and_does_not_disturb_typing(o):
     o.sees(REFUSED, ".member")
     o.look("running-members")
     o.turn_to("overview")
-    o.sees(f"{len(CHOICES)} of 18", "#turnout")
+    o.browser.wait(rf"/\b{len(CHOICES)}\sof 18/"
+                   ".test(document.querySelector('#turnout')?.innerText)")
     o.sees("Quorum reached")
     expect("there is no result" in o.browser.text(), False, "the warning after twelve votes")
     o.unreached = f"Maria Tan, {REFUSED}"
