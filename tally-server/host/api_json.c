@@ -13,16 +13,6 @@ bool api_is(const json_t *object, const char *key, const char *text)
 	return strcmp(json_text(object, key), text) == 0;
 }
 
-void api_put(json_t *object, const char *key, json_t *value)
-{
-	(void)json_object_set_new(object, key, value);
-}
-
-void api_append(json_t *array, json_t *value)
-{
-	(void)json_array_append_new(array, value);
-}
-
 json_t *api_integer(uint64_t number)
 {
 	return json_integer((json_int_t)number);

@@ -8,9 +8,6 @@
 #include "tally-server/host/problems.h"
 
 bool api_is(const json_t *object, const char *key, const char *text);   /* object[key] == text */
-/* These two take over the reference to value. If memory runs out, they omit it. */
-void api_put(json_t *object, const char *key, json_t *value);
-void api_append(json_t *array, json_t *value);
 json_t *api_integer(uint64_t number);
 /* Returns a Unix time as a JSON number, or JSON null if it is 0. */
 json_t *api_time(uint64_t seconds);

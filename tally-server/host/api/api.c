@@ -89,10 +89,10 @@ void api_add_problem(struct api *a, const char *code, const char *field, bool bl
 {
 	json_t *problem = api_explain(fault);
 
-	api_put(problem, "code", json_string(code));
+	json_put(problem, "code", json_string(code));
 	if (field[0] != '\0') {
-		api_put(problem, "field", json_string(field));
-		api_put(problem, "blocks", json_boolean(blocks));
+		json_put(problem, "field", json_string(field));
+		json_put(problem, "blocks", json_boolean(blocks));
 	}
 	insert_problem(a, problem);
 }

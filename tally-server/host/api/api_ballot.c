@@ -460,14 +460,14 @@ static json_t *read_form(struct api *a, const void *argument)
 	form_note_seats(a->o->form);
 	found = &a->o->form->found;
 	for (size_t i = 0; i < found->mistakes && i < FINDINGS_KEPT; i++)
-		api_append(mistakes, json_sprintf("%s (%s)", found->mistake[i].text,
-		                                  found->mistake[i].cell));
+		json_append(mistakes, json_sprintf("%s (%s)", found->mistake[i].text,
+		                                   found->mistake[i].cell));
 	for (size_t i = 0; i < found->notes; i++)
-		api_append(notes, api_string(found->note[i]));
+		json_append(notes, api_string(found->note[i]));
 	if (found->mistakes == 0 &&
 	    (complete(a, u->is_test, u->members, &fault) != ST_OK ||
 	     plan_write(&text, &len, &a->o->form->plan) != ST_OK))
-		api_append(mistakes, api_string(fault.what));
+		json_append(mistakes, api_string(fault.what));
 	return json_pack("{so so ss*}", "mistakes", mistakes, "notes", notes, "definition", text);
 }
 
@@ -603,8 +603,8 @@ json_t *api_ballot_questions(const struct manifest *m)
 
 		/* sure_len counts the options without placeholder candidates. */
 		for (uint16_t i = 0; i < c->sure_len; i++)
-			api_append(names, json_string(c->options[i].name.in[0]));
-		api_append(questions, json_pack("{ss so}", "text", c->title.in[0], "options", names));
+			json_append(names, json_string(c->options[i].name.in[0]));
+		json_append(questions, json_pack("{ss so}", "text", c->title.in[0], "options", names));
 	}
 	return questions;
 }
@@ -615,15 +615,15 @@ json_t *api_ballot_lines(const struct manifest *m, const char *language)
 	char text[RULE_SENTENCE_TEXT];
 
 	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++) {
-		api_append(lines, json_string(c->title.in[0]));
+		json_append(lines, json_string(c->title.in[0]));
 		for (uint16_t i = 0; i < c->sure_len; i++)
-			api_append(lines, json_sprintf("– %s", c->options[i].name.in[0]));
+			json_append(lines, json_sprintf("– %s", c->options[i].name.in[0]));
 		if (rule_words_signed(text, c, language)[0] != '\0')
-			api_append(lines, json_string(text));
+			json_append(lines, json_string(text));
 		for (unsigned int i = 0; rule_sentence(text, c, i, 0, language); i++)
-			api_append(lines, json_string(text));
+			json_append(lines, json_string(text));
 	}
-	api_append(lines, json_string(words_in(language, "The dates, the trustees and the fewest "
-	                                       "votes for a result are not taken from the form.")));
+	json_append(lines, json_string(words_in(language, "The dates, the trustees and the fewest "
+	                                        "votes for a result are not taken from the form.")));
 	return lines;
 }

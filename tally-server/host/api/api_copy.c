@@ -85,7 +85,7 @@ static json_t *keep_paper_only(const struct reissue *r)
 			continue;
 		next++;
 		if (!reissue_is_removed(r, i))
-			api_append(rows, api_integer(row));
+			json_append(rows, api_integer(row));
 	}
 	json_decref(members);
 	return json_pack("{so ss}", "rows", rows, "choice", "paper");
@@ -126,7 +126,7 @@ static json_t *put_members(FILE *f, const struct api *a, const struct reissue *r
 		if (weights != NULL)
 			put_weight(f, who->weight, api_number(weights, "decimals"));
 		(void)fputc('\n', f);
-		api_append(rows, api_integer(json_array_size(rows) + 2));
+		json_append(rows, api_integer(json_array_size(rows) + 2));
 	}
 	return json_pack("{si s{si si si so* so*} s[{so ss} o*]}", "heading_row", 1, "columns",
 	                 "name", 1, "email", 2, "number", 3,
@@ -140,8 +140,8 @@ static void export_csv(json_t *out, const char *name, struct draft *csv, json_t 
 {
 	json_t *list = fclose(csv->f) == 0 ? file_of(name, csv->text, csv->len) : NULL;
 
-	api_put(list, "decisions", decisions);
-	api_put(out, "list", list);
+	json_put(list, "decisions", decisions);
+	json_put(out, "list", list);
 	free(csv->text);
 }
 
@@ -164,8 +164,8 @@ static void export_upload(json_t *out, const struct api *a)
 	json_t *findings = json_read(&a->o->dir.work, API_FINDINGS);
 	json_t *list = stored_file(a, API_LIST, json_text(findings, "file"));
 
-	api_put(list, "decisions", json_incref(json_object_get(findings, "decisions")));
-	api_put(out, "list", list);
+	json_put(list, "decisions", json_incref(json_object_get(findings, "decisions")));
+	json_put(out, "list", list);
 	json_decref(findings);
 }
 
@@ -189,10 +189,10 @@ static json_t *run_off_option(const json_t *counted, const json_t *typed, const 
 
 	(void)json_object_update(option, json_array_get(json_object_get(typed, "options"), index));
 	(void)json_object_del(option, "group");
-	api_put(option, "name", json_string(json_text(counted, "name")));
+	json_put(option, "name", json_string(json_text(counted, "name")));
 	json_array_foreach(groups, i, group)
 		if (has_option(group, index))
-			api_put(option, "group", json_string(json_text(group, "name")));
+			json_put(option, "group", json_string(json_text(group, "name")));
 	return option;
 }
 
@@ -209,7 +209,7 @@ static json_t *run_off_of(const json_t *counted, const json_t *typed)
 		groups = json_deep_copy(json_object_get(tie, "groups"));
 	json_array_foreach(json_object_get(counted, "options"), i, item)
 		if (tie != NULL ? has_option(tie, i) : api_is(item, "outcome", "tied"))
-			api_append(options, run_off_option(item, typed, groups, i));
+			json_append(options, run_off_option(item, typed, groups, i));
 	json_array_foreach(groups, i, item)
 		(void)json_object_del(item, "options");
 	return json_pack("[{ss ss sO* sO* sO* so so so*}]", "kind", api_is(typed, "kind", "options") ?
@@ -237,10 +237,10 @@ static enum status export_run_off(json_t *draft, struct api *a, size_t index, st
 	} else {
 		(void)json_object_del(draft, "message");
 		(void)json_object_del(draft, "description");
-		api_put(draft, "questions", api_is(typed, "kind", "motion") ?
-		        json_pack("[o]", json_deep_copy(typed)) : run_off_of(counted, typed));
-		api_put(draft, "title", json_sprintf(words_in(json_text(draft, "language"), "Run-off: %s"),
-		                                     json_text(a->record, "title")));
+		json_put(draft, "questions", api_is(typed, "kind", "motion") ?
+		         json_pack("[o]", json_deep_copy(typed)) : run_off_of(counted, typed));
+		json_put(draft, "title", json_sprintf(words_in(json_text(draft, "language"), "Run-off: %s"),
+		                                      json_text(a->record, "title")));
 	}
 	json_decref(result);
 	return st;
@@ -257,11 +257,11 @@ static void export_key(json_t *draft, const struct api *a)
 		size_t i;
 
 		json_array_foreach(json_object_get(state, "trustees"), i, trustee)
-			api_append(people, json_pack("{ss}", "name", json_text(trustee, "name")));
-		api_put(key, "people", people);
+			json_append(people, json_pack("{ss}", "name", json_text(trustee, "name")));
+		json_put(key, "people", people);
 		json_decref(state);
 	}
-	api_put(draft, "key", key);
+	json_put(draft, "key", key);
 }
 
 /* The option that re-opens nominations is a rule, so it stays. */
@@ -292,7 +292,7 @@ enum status api_copy_export(struct api *a, struct fault *fault)
 		(void)json_object_del(draft, *key);
 	(void)json_object_del(json_object_get(draft, "paper"), "until");
 	if (json_is_string(json_object_get(draft, "announce_by")))
-		api_put(draft, "announce_by", json_string(""));   /* the copy asks for a new date */
+		json_put(draft, "announce_by", json_string(""));   /* the copy asks for a new date */
 	if (api_query(a, "with_trustees")[0] != '\0')
 		export_key(draft, a);
 	if (api_query(a, "without_candidates")[0] != '\0')
@@ -302,8 +302,8 @@ enum status api_copy_export(struct api *a, struct fault *fault)
 	if (st == ST_OK && run_off != SIZE_MAX)
 		st = export_run_off(draft, a, run_off, fault);
 	else if (dir_get(&a->o->dir.work, name, sizeof(name), API_FORM_NAME))
-		api_put(out, "form", stored_file(a, API_FORM, name));
-	api_put(out, "pictures", api_pictures_export(draft, a));
+		json_put(out, "form", stored_file(a, API_FORM, name));
+	json_put(out, "pictures", api_pictures_export(draft, a));
 	if (a->record == NULL)
 		export_upload(out, a);
 	else if (st == ST_OK && !api_state_is_deleted(a))
@@ -376,9 +376,9 @@ enum status api_copy_create(struct api *a, struct fault *fault)
 	const json_t *form = json_object_get(all, "form"), *list = json_object_get(all, "list");
 	enum status st;
 
-	api_put(a->draft, "language", json_string(a->language));
+	json_put(a->draft, "language", json_string(a->language));
 	(void)json_object_update(a->draft, json_object_get(all, "draft"));   /* if copying */
-	api_put(a->draft, "contact", json_string(envelope_text(&a->request, "organiser")));
+	json_put(a->draft, "contact", json_string(envelope_text(&a->request, "organiser")));
 	if ((st = api_schema_check(a, a->draft, API_DRAFT_KEYS, fault)) == ST_OK &&
 	    (st = api_pictures_import(a, json_object_get(all, "pictures"), fault)) == ST_OK)
 		st = api_draft_save(a, fault);
@@ -411,7 +411,7 @@ static json_t *put_meeting(FILE *f, const struct members *m, unsigned int decima
 		if (has_shares)
 			put_weight(f, m->at[i].weight, decimals);
 		(void)fputc('\n', f);
-		api_append(rows, api_integer(i + 2));
+		json_append(rows, api_integer(i + 2));
 	}
 	return json_pack("{si s{si si so so*} s[{so ss}]}", "heading_row", 1, "columns", "name", 1,
 	                 "email", 2, "number",

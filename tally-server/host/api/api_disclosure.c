@@ -66,7 +66,7 @@ void api_disclosure_describe(struct api *a, json_t *result)
 	if (result == NULL || !embargo_holds_result(&a->o->dir))
 		return;
 	(void)json_object_del(result, "url");
-	api_put(result, "held_until", api_time(60 * (until != 0 ? until : clock_unix_min())));
+	json_put(result, "held_until", api_time(60 * (until != 0 ? until : clock_unix_min())));
 	(void)fault_set(&fault, ST_PHASE, "the result has not been announced yet");
 	api_add_problem(a, "held", "", false, &fault);
 }

@@ -296,7 +296,7 @@ static json_t *plan_of(struct api *a)
 	struct fault fault;
 
 	for (size_t i = 0; i < schedule_reminders(times, o->answer[ANSWER_ZONE], from, closes); i++)
-		api_append(reminders, api_time(60 * times[i]));
+		json_append(reminders, api_time(60 * times[i]));
 	(void)fault_set(&fault, ST_FORMAT, "voting would close before all members have their email");
 	fault_next(&fault, "Choose a later day or time.");
 	if (closes > from && minutes > closes - from)
@@ -310,9 +310,9 @@ static json_t *plan_of(struct api *a)
 	                 "mail_minutes", api_integer(minutes), "reminders", reminders, "keep_days",
 	                 ONLINE_KEEP_DAYS);
 	if (members > 0 && json_object_get(findings, "sign_in") != NULL)
-		api_put(plan, "sign_in", api_integer(api_number(findings, "sign_in")));
+		json_put(plan, "sign_in", api_integer(api_number(findings, "sign_in")));
 	if (members > 0 && json_object_get(findings, "weights") != NULL)
-		api_put(plan, "weights", json_incref(json_object_get(findings, "weights")));
+		json_put(plan, "weights", json_incref(json_object_get(findings, "weights")));
 	json_decref(findings);
 	return plan;
 }
@@ -359,17 +359,17 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 		api_format5_check_partners(a, b->manifest);
 	}
 	overview_describe(a, out);
-	api_put(out, "plan", plan_of(a));
+	json_put(out, "plan", plan_of(a));
 	if (b->manifest != NULL)
 		check_weights(a, b->manifest, json_object_get(out, "plan"));
 	if (b->is_whole) {
-		api_put(out, "ballot", api_ballot_questions(b->manifest));
+		json_put(out, "ballot", api_ballot_questions(b->manifest));
 		api_format5_describe(json_object_get(out, "plan"), a, b->manifest);
 	}
 	(void)dir_get(&o->dir.work, name, sizeof(name), API_FORM_NAME);
 	if (has_form)
-		api_put(out, "form", json_pack("{so so}", "name", api_string(name), "lines", b->is_whole ?
-		                               api_ballot_lines(b->manifest, a->language) : json_array()));
+		json_put(out, "form", json_pack("{so so}", "name", api_string(name), "lines", b->is_whole ?
+		                                api_ballot_lines(b->manifest, a->language) : json_array()));
 	return out;
 }
 
@@ -516,8 +516,8 @@ enum status api_draft_replace_partner(struct api *a, const char *old, const char
 	json_array_foreach(json_object_get(key, "partners"), i, partner)
 		if (strcmp(json_string_value(partner), old) == 0)
 			(void)json_string_set(partner, with);
-	api_put(json_object_get(json_object_get(a->record, "draft"), "key"), "partners",
-	        json_incref(json_object_get(key, "partners")));
+	json_put(json_object_get(json_object_get(a->record, "draft"), "key"), "partners",
+	         json_incref(json_object_get(key, "partners")));
 	st = api_draft_save(a, fault);
 	return st == ST_OK ? json_save(&a->o->dir.home, API_RECORD, a->record, fault) : st;
 }
@@ -558,9 +558,9 @@ static enum status save_record(struct api *a, json_t *record, const struct manif
 	(void)json_object_del(draft, "message");
 	(void)json_object_del(draft, "letter_help");
 	(void)json_object_del(json_object_get(draft, "key"), "people");
-	api_put(record, "draft", draft);
-	api_put(record, "phase", json_string("keys"));
-	api_put(record, "is_uniform", json_boolean(m->styles_len == 1 && !m->weights_reveal));
+	json_put(record, "draft", draft);
+	json_put(record, "phase", json_string("keys"));
+	json_put(record, "is_uniform", json_boolean(m->styles_len == 1 && !m->weights_reveal));
 	return json_save(&a->o->dir.home, API_RECORD, record, fault);
 }
 
@@ -614,7 +614,7 @@ static enum status draw_order(struct api_ballot *b, json_t *record, struct api *
 		return st;
 	if (!b->is_whole)
 		return refuse_first_problem(a, fault);
-	api_put(record, "ballot", api_ballot_questions(b->manifest));
+	json_put(record, "ballot", api_ballot_questions(b->manifest));
 	return api_draft_save(a, fault);
 }
 

@@ -50,7 +50,7 @@ json_t *api_files_list(const struct api *a)
 
 	for (enum file file = 0; file < FILES; file++)
 		if (is_available(a, file))
-			api_append(names, json_string(FILE_OF[file].name));
+			json_append(names, json_string(FILE_OF[file].name));
 	return names;
 }
 
@@ -157,8 +157,8 @@ enum status api_files_get(struct api *a, struct fault *fault)
 		return fault_set(fault, ST_IO, "%s cannot be read: %s", name, fault_reason(st));
 	if (file == LETTERS && !dir_has(&a->o->dir.work, API_LETTERS_FETCHED))
 		st = dir_mark(&a->o->dir.work, fault, API_LETTERS_FETCHED);
-	api_put(a->response.head, "status", json_integer(API_OK));
-	api_put(a->response.head, "type", json_string(FILE_OF[file].type));
-	api_put(a->response.head, "filename", json_string(name));
+	json_put(a->response.head, "status", json_integer(API_OK));
+	json_put(a->response.head, "type", json_string(FILE_OF[file].type));
+	json_put(a->response.head, "filename", json_string(name));
 	return st;
 }

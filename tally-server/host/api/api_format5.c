@@ -23,26 +23,37 @@ static bool is_format6_asked(const struct api *a)
 	return format_number_includes_6(api_number(a->draft, "format"));
 }
 
+/* Returns the English explanation of the draft's format, or NULL if it needs none. */
+static const char *format_note(const struct api *a, const struct manifest *m)
+{
+	const bool is_asked = api_number(a->draft, "format") == m->format;
+
+	if (manifest_has_outdated_count(m))
+		return WORDS("This draft gets format 6, whose counting rules can elect a candidate whom "
+		             "most voters rejected. Set \"counting_rules\" to 7.");
+	if (api_pictures_are_used(a) && !is_asked)
+		return WORDS("Pictures and colours need format 7, with its counting rules. Kalpis 0.6.0 "
+		             "cannot verify it.");
+	if (format_number_includes_7(m->format) && !is_asked)
+		return WORDS("The counting rules of this draft need format 7. Kalpis 0.6.0 cannot verify "
+		             "it.");
+	if (format_number_includes_6(m->format) && !is_format6_asked(a))
+		return WORDS("The counting rules of this draft need format 6. Kalpis 0.5.0 cannot verify "
+		             "it.");
+	if (format_number_includes_5(m->format) && !api_format5_is_asked(a))
+		return WORDS("This draft needs format 5, for example because a text has a line break. "
+		             "Kalpis 0.4.0 cannot verify it.");
+	return NULL;
+}
+
 void api_format5_describe(json_t *plan, const struct api *a, const struct manifest *m)
 {
-	api_put(plan, "format", api_integer(m->format));
-	api_put(plan, "counts_removed", json_boolean(m->day.card_changes[CARD_REMOVED - 1] == 0));
-	if (manifest_has_outdated_count(m))
-		api_put(plan, "format_note", json_string(words_in(a->language, "This draft gets format 6, "
-		        "whose counting rules can elect a candidate whom most voters rejected. Set "
-		        "\"counting_rules\" to 7.")));
-	else if (api_pictures_are_used(a) && api_number(a->draft, "format") != m->format)
-		api_put(plan, "format_note", json_string(words_in(a->language, "Pictures and colours need "
-		        "format 7, with its counting rules. Kalpis 0.6.0 cannot verify it.")));
-	else if (format_number_includes_7(m->format) && api_number(a->draft, "format") != m->format)
-		api_put(plan, "format_note", json_string(words_in(a->language, "The counting rules of this "
-		        "draft need format 7. Kalpis 0.6.0 cannot verify it.")));
-	else if (format_number_includes_6(m->format) && !is_format6_asked(a))
-		api_put(plan, "format_note", json_string(words_in(a->language, "The counting rules of this "
-		        "draft need format 6. Kalpis 0.5.0 cannot verify it.")));
-	else if (format_number_includes_5(m->format) && !api_format5_is_asked(a))
-		api_put(plan, "format_note", json_string(words_in(a->language, "This draft needs format 5, "
-		        "for example because a text has a line break. Kalpis 0.4.0 cannot verify it.")));
+	const char *note = format_note(a, m);
+
+	json_put(plan, "format", api_integer(m->format));
+	json_put(plan, "counts_removed", json_boolean(m->day.card_changes[CARD_REMOVED - 1] == 0));
+	if (note != NULL)
+		json_put(plan, "format_note", json_string(words_in(a->language, note)));
 }
 
 /* --- partners --------------------------------------------------------------------------------- */

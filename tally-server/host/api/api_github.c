@@ -41,8 +41,8 @@ static void ask_supervisor(struct api *a, json_t *unknown)
 
 	json_object_foreach(unknown, name, value)
 		if (json_array_size(names) < BATCH_MAX && github_account_is_username(name))
-			api_append(names, json_string(name));
-	api_put(a->response.head, "usernames", names);
+			json_append(names, json_string(name));
+	json_put(a->response.head, "usernames", names);
 }
 
 /* --- in the sandboxed reader, which frees nothing --------------------------------------------- */
@@ -80,7 +80,7 @@ static json_t *read_rows(struct api *a, const void *argument)
 		answer = read_elekto(a, in, text, len);
 	else
 		answer = api_rows_read(a, &in);
-	api_put(answer, "unknown", in.rule.unknown);
+	json_put(answer, "unknown", in.rule.unknown);
 	return answer;
 }
 
@@ -97,9 +97,9 @@ static void note_unknown(json_t *findings, const struct api *a, size_t count)
 	advise(a, &fault);
 	doubt = api_explain(&fault);
 	(void)json_object_update_new(doubt, json_pack("{ss sb}", "topic", "error", "is_open", true));
-	api_append(json_object_get(findings, "doubts"), doubt);
-	api_put(findings, "lookup", json_pack("{so so}", "left", api_integer(count), "wait_s",
-	                                      api_integer(api_number(lookup_of(a), "wait_s"))));
+	json_append(json_object_get(findings, "doubts"), doubt);
+	json_put(findings, "lookup", json_pack("{so so}", "left", api_integer(count), "wait_s",
+	                                       api_integer(api_number(lookup_of(a), "wait_s"))));
 }
 
 enum status api_github_read_list(json_t **answer, struct api *a, struct api_rows_input *in,
@@ -170,7 +170,7 @@ static enum status resolve(struct api *a, struct identifier_rule *rule, const ch
 	           identifier_key(rule, identifier) != identifier) {
 		st = fault_set(fault, ST_FORMAT, "give either the username or the account ID, not both");
 	} else if (st == ST_OK) {
-		api_put(a->body, "identifier", json_string(identifier));
+		json_put(a->body, "identifier", json_string(identifier));
 	}
 	json_decref(rule->unknown);
 	return st;

@@ -64,9 +64,9 @@ static enum status check_findings(struct api *a, const json_t *answer,
 	}
 	if (api_number(findings, "voters") > api_number(a->request.head, "members_max"))
 		return api_refuse_members(a, fault);
-	api_put(findings, "file", api_string(in->name));
-	api_put(findings, "language", json_string(a->language));
-	api_put(findings, "decisions", json_incref(in->decisions));
+	json_put(findings, "file", api_string(in->name));
+	json_put(findings, "language", json_string(a->language));
+	json_put(findings, "decisions", json_incref(in->decisions));
 	return ST_OK;
 }
 
@@ -278,7 +278,7 @@ static json_t *rows_of(const json_t *doubt)
 	size_t i;
 
 	json_array_foreach(json_object_get(doubt, "rows"), i, id)
-		api_put(set, FORMAT("%lld", json_integer_value(id)), json_true());
+		json_put(set, FORMAT("%lld", json_integer_value(id)), json_true());
 	return set;
 }
 
@@ -296,7 +296,7 @@ static json_t *select_rows(char *text, const struct api *a, const json_t *only, 
 		    (only != NULL && json_object_get(only, id) == NULL))
 			continue;
 		if (total++ >= offset && json_array_size(rows) < ROWS_SHOWN)
-			api_append(rows, json_loads(line, 0, NULL));
+			json_append(rows, json_loads(line, 0, NULL));
 	}
 	return json_pack("{so so}", "total", api_integer(total), "rows", rows);
 }

@@ -133,18 +133,18 @@ static void put_envelopes(json_t *paper, const struct api *a)
 
 	for (const struct paper_envelope *e = list.at; is_read && e < list.at + list.count; e++)
 		if (e->state <= ENVELOPE_ACCEPTED) {
-			api_append(e->state == ENVELOPE_WAITING ? waiting : accepted, api_integer(e->member));
+			json_append(e->state == ENVELOPE_WAITING ? waiting : accepted, api_integer(e->member));
 		} else if (e->member <= m.count && e->state == ENVELOPE_MISTAKEN) {
-			api_append(mistaken, api_paper_member(a, &m, e->member));
+			json_append(mistaken, api_paper_member(a, &m, e->member));
 		} else if (e->member <= m.count && e->state < ENVELOPE_MISTAKEN) {
 			one = api_paper_member(a, &m, e->member);
-			api_put(one, "reason", json_string(REASONS[e->state]));
-			api_append(refused, one);
+			json_put(one, "reason", json_string(REASONS[e->state]));
+			json_append(refused, one);
 		}
-	api_put(paper, "waiting", waiting);
-	api_put(paper, "accepted", accepted);
-	api_put(paper, "refused", refused);
-	api_put(paper, "mistaken", mistaken);
+	json_put(paper, "waiting", waiting);
+	json_put(paper, "accepted", accepted);
+	json_put(paper, "refused", refused);
+	json_put(paper, "mistaken", mistaken);
 	envelopes_free(&list);
 	members_free(&m);
 }
@@ -159,7 +159,7 @@ void api_paper_describe(json_t *state, struct api *a)
 	struct fault fault;
 
 	if (early > 0)
-		api_put(state, "early_letters", api_integer(early));
+		json_put(state, "early_letters", api_integer(early));
 	if (pile == NULL)
 		return;
 	paper = json_pack("{so so so so so so}", "until", api_time(60 * pile_end(pile)),
@@ -168,10 +168,10 @@ void api_paper_describe(json_t *state, struct api *a)
 	                  "confirmed_by", pile_confirmers(dir, n));
 	put_envelopes(paper, a);
 	if (pile_is_open(pile) && pile_secret(secret, dir, NULL) == ST_OK)
-		api_put(paper, "link", json_sprintf("%s/#tellers.%s.%s", a->o->answer[ANSWER_ADDRESS],
-		                                    secret, json_text(state, "fingerprint")));
+		json_put(paper, "link", json_sprintf("%s/#tellers.%s.%s", a->o->answer[ANSWER_ADDRESS],
+		                                     secret, json_text(state, "fingerprint")));
 	mem_wipe(secret, sizeof(secret));
-	api_put(state, "paper", paper);
+	json_put(state, "paper", paper);
 	(void)fault_set(&fault, ST_FORMAT, "typing ends soon, and some papers have not been typed");
 	fault_next(&fault, "Only typed papers are counted. Type them, or give the tellers more time.");
 	if (pile_is_open(pile) && pile_is_urgent(pile))

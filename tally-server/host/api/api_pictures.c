@@ -90,9 +90,9 @@ enum status api_pictures_get(struct api *a, struct fault *fault)
 		return api_no_memory(fault);
 	out->len = p.len;
 	memcpy(out->body, p.bytes, p.len);
-	api_put(out->head, "status", json_integer(API_OK));
-	api_put(out->head, "type",
-	        json_string(picture_kind_of(&p) == PICTURE_LOGO ? "image/png" : "image/jpeg"));
+	json_put(out->head, "status", json_integer(API_OK));
+	json_put(out->head, "type",
+	         json_string(picture_kind_of(&p) == PICTURE_LOGO ? "image/png" : "image/jpeg"));
 	return ST_OK;
 }
 
@@ -243,7 +243,7 @@ static void export_picture(json_t *all, json_t *object, const char *key, const s
 		(void)json_object_del(object, key);
 	} else if (json_array_size(all) <= ELECTION_PHOTOGRAPHS_MAX) {
 		hex_encode(hex, p.bytes, p.len);
-		api_append(all, json_string(hex));
+		json_append(all, json_string(hex));
 	}
 }
 

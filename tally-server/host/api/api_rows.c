@@ -214,15 +214,15 @@ static json_t *find_doubt(struct sorting *s, unsigned int topic, const char *det
 	text_mask(key);
 	if ((doubt = json_object_get(s->doubts, key)) != NULL)
 		return doubt;
-	api_put(s->doubts, key, json_pack("{ss so sb s[] s[]}", "topic", TOPICS[topic], "what",
-	                                  api_sentence(what), "is_open", false, "rows", "sample"));
+	json_put(s->doubts, key, json_pack("{ss so sb s[] s[]}", "topic", TOPICS[topic], "what",
+	                                   api_sentence(what), "is_open", false, "rows", "sample"));
 	return json_object_get(s->doubts, key);
 }
 
 static void open_doubt(struct sorting *s, json_t *doubt)
 {
 	if (s->is_final)
-		api_put(doubt, "is_open", json_true());
+		json_put(doubt, "is_open", json_true());
 	s->is_open = s->is_open || s->is_final;
 }
 
@@ -233,16 +233,16 @@ static void list_row(struct sorting *s, json_t *doubt, unsigned int topic, size_
 	if ((s->row[row].topics >> topic & 1) != 0)
 		return;
 	s->row[row].topics |= (uint16_t)(1U << topic);
-	api_append(json_object_get(doubt, "rows"), api_integer(s->row[row].id));
+	json_append(json_object_get(doubt, "rows"), api_integer(s->row[row].id));
 	if (json_array_size(json_object_get(doubt, "sample")) < DOUBT_SAMPLE_ROWS)
-		api_append(json_object_get(doubt, "sample"), api_integer(row));
+		json_append(json_object_get(doubt, "sample"), api_integer(row));
 }
 
 static json_t *ask_for_column(struct sorting *s, unsigned int topic, enum column column)
 {
 	json_t *doubt = find_doubt(s, topic, COLUMNS[column].key, fault_word(COLUMNS[column].question));
 
-	api_put(doubt, "column", json_string(COLUMNS[column].key));
+	json_put(doubt, "column", json_string(COLUMNS[column].key));
 	return doubt;
 }
 
@@ -271,13 +271,13 @@ static void ask_about_weights(struct sorting *s)
 		return;
 	doubt = find_doubt(s, VOTERS_WEIGHTS, "", fault_word("Do some members have more votes than "
 	                                                     "others?"));
-	api_put(doubt, "column", json_string(COLUMNS[COLUMN_WEIGHT].key));
+	json_put(doubt, "column", json_string(COLUMNS[COLUMN_WEIGHT].key));
 	if (s->v.ignored_weights == 0)
 		return;
 	columns_title(title, s->v.table, &s->v.columns, s->v.ignored_weights - 1);
 	(void)snprintf(next, sizeof(next), fault_word("The column \"%s\" looks like voting weights. "
 	               "Choose it, or give everybody one vote."), title);
-	api_put(doubt, "next", api_sentence(next));
+	json_put(doubt, "next", api_sentence(next));
 	open_doubt(s, doubt);
 }
 
@@ -332,7 +332,7 @@ static void note_suspect(void *context, size_t row, const char *reason, const ch
 	if (!has_room && json_object_get(s->doubts, key) == NULL)
 		what = fault_word("these rows are unusual too. May they vote?");
 	list_row(s, doubt = find_doubt(s, VOTERS_ROWS, what, what), VOTERS_ROWS, row);
-	api_put(doubt, "reason", json_string(reason));
+	json_put(doubt, "reason", json_string(reason));
 	s->has_suspects = true;
 }
 
@@ -437,7 +437,7 @@ static void note_identifier(struct sorting *s, size_t row, bool is_open, const c
 	if (!is_open)
 		return;
 	if (json_object_get(doubt, "next") == NULL && why != NULL)
-		api_put(doubt, "next", api_sentence(why->what));
+		json_put(doubt, "next", api_sentence(why->what));
 	open_doubt(s, doubt);
 	s->v.fate[row] = FATE_UNDECIDED;
 }
@@ -488,8 +488,8 @@ static void ask_for_identifiers(struct sorting *s)
 	(void)snprintf(what, sizeof(what), fault_word("In which column is the identifier by which %s "
 	               "knows each member?"), json_text(s->in->rule.provider, "label"));
 	doubt = find_doubt(s, VOTERS_COLUMN, "identifier", what);
-	api_put(doubt, "column", json_string("identifier"));
-	api_put(doubt, "is_open", json_boolean(!json_is_integer(chosen)));
+	json_put(doubt, "column", json_string("identifier"));
+	json_put(doubt, "is_open", json_boolean(!json_is_integer(chosen)));
 	s->is_open = !json_is_integer(chosen);
 	if (json_is_integer(chosen))
 		s->identifier_column = (uint32_t)json_integer_value(chosen);
@@ -630,7 +630,7 @@ static json_t *row_of(const struct sorting *s, size_t row)
 
 	voters_name(name, &s->v, &(struct voter){ .row = (uint32_t)row });
 	for (unsigned int i = 0; i < t->row[row].count; i++)
-		api_append(cells, cell_of(t, row, i));
+		json_append(cells, cell_of(t, row, i));
 	return json_pack("{so ss so so so* so so*}", "row", api_integer(s->row[row].id), "fate",
 	                 FATES[fate_of(s, row)], "name", api_string(name), "address",
 	                 cell_of(t, row, s->v.columns.at[COLUMN_EMAIL]), "identifier",
@@ -648,26 +648,26 @@ static void put_table(json_t *findings, const struct sorting *s)
 
 	for (uint32_t i = 0; i < width; i++) {
 		columns_title(title, s->v.table, c, i);
-		api_append(headings, api_string(title));
+		json_append(headings, api_string(title));
 	}
 	for (enum column i = 0; i < COLUMN_COUNT; i++)
-		api_put(columns, COLUMNS[i].key, c->at[i] == COLUMNS_NONE ? json_null() :
-		                                 api_integer(c->at[i]));
+		json_put(columns, COLUMNS[i].key, c->at[i] == COLUMNS_NONE ? json_null() :
+		                                  api_integer(c->at[i]));
 	if (s->config.signs_in != NULL)
-		api_put(columns, "identifier", s->identifier_column == COLUMNS_NONE ? json_null() :
-		                               api_integer(s->identifier_column));
+		json_put(columns, "identifier", s->identifier_column == COLUMNS_NONE ? json_null() :
+		                                api_integer(s->identifier_column));
 	for (unsigned int i = 0; i < c->names; i++)
-		api_append(names, api_integer(c->name[i]));
+		json_append(names, api_integer(c->name[i]));
 	for (size_t row = c->first; row < s->rows && row < c->first + SAMPLE_ROWS; row++)
-		api_append(sample, row_of(s, row));
+		json_append(sample, row_of(s, row));
 	for (unsigned int i = 0; i < s->postal.first.count; i++)
-		api_append(postal, api_integer(s->postal.first.column[i]));
-	api_put(findings, "postal_columns", postal);
-	api_put(findings, "sheet", api_string(s->v.table->name));
-	api_put(findings, "headings", headings);
-	api_put(findings, "columns", columns);
-	api_put(findings, "name_columns", names);
-	api_put(findings, "sample", sample);
+		json_append(postal, api_integer(s->postal.first.column[i]));
+	json_put(findings, "postal_columns", postal);
+	json_put(findings, "sheet", api_string(s->v.table->name));
+	json_put(findings, "headings", headings);
+	json_put(findings, "columns", columns);
+	json_put(findings, "name_columns", names);
+	json_put(findings, "sample", sample);
 }
 
 static void put_totals(json_t *findings, const struct sorting *s)
@@ -678,7 +678,7 @@ static void put_totals(json_t *findings, const struct sorting *s)
 	fates_count(count, &s->v);
 	count[FATE_UNDECIDED] += s->rows - s->v.rows;
 	for (enum fate fate = 0; fate < FATE_COUNT; fate++) {
-		api_put(totals, FATES[fate], api_integer(count[fate]));
+		json_put(totals, FATES[fate], api_integer(count[fate]));
 		rows += count[fate];
 	}
 	for (size_t row = 0, member = 0; row < s->v.rows; row++) {
@@ -686,20 +686,20 @@ static void put_totals(json_t *findings, const struct sorting *s)
 
 		member += fate_of(s, row) == FATE_VOTER;
 		if (s->row[row].wants_paper && strcmp(access, "letter") == 0)
-			api_append(paper, api_integer(member));
+			json_append(paper, api_integer(member));
 
 		letters += strcmp(access, "letter") == 0;
 		signing_in += strcmp(access, "sign-in") == 0;
 	}
 	if (s->identifier_column != COLUMNS_NONE)
-		api_put(findings, "sign_in", api_integer(signing_in));
+		json_put(findings, "sign_in", api_integer(signing_in));
 	if (json_array_size(paper) > 0)
-		api_put(findings, "paper_only", paper);
-	api_put(findings, "totals", totals);
-	api_put(findings, "rows", api_integer(rows));
-	api_put(findings, "voters", api_integer(count[FATE_VOTER]));
-	api_put(findings, "decimals", api_integer(s->v.count > 0 ? s->v.list[0].decimals : 0));
-	api_put(findings, "letters", api_integer(letters));
+		json_put(findings, "paper_only", paper);
+	json_put(findings, "totals", totals);
+	json_put(findings, "rows", api_integer(rows));
+	json_put(findings, "voters", api_integer(count[FATE_VOTER]));
+	json_put(findings, "decimals", api_integer(s->v.count > 0 ? s->v.list[0].decimals : 0));
+	json_put(findings, "letters", api_integer(letters));
 }
 
 /* Builds the Findings object (openapi.yaml). The parser's notes are omitted while a doubt is open,
@@ -715,13 +715,13 @@ static json_t *findings_of(const struct sorting *s)
 
 		json_array_foreach(sample, i, index)
 			(void)json_array_set_new(sample, i, row_of(s, (size_t)json_integer_value(index)));
-		api_append(json_object_get(findings, "doubts"), json_incref(doubt));
+		json_append(json_object_get(findings, "doubts"), json_incref(doubt));
 	}
 	for (i = 0; !s->is_open && i < s->v.found.notes; i++)
-		api_append(json_object_get(findings, "notes"), api_sentence(s->v.found.note[i]));
+		json_append(json_object_get(findings, "notes"), api_sentence(s->v.found.note[i]));
 	/* `book` is the parsed workbook. A text file (BOOK_TEXT) has no sheets to choose from. */
 	for (i = 0; s->v.book->kind != BOOK_TEXT && i < s->v.book->sheets; i++)
-		api_append(json_object_get(findings, "sheets"), api_string(s->v.book->sheet[i].name));
+		json_append(json_object_get(findings, "sheets"), api_string(s->v.book->sheet[i].name));
 	if (s->v.table != NULL)
 		put_table(findings, s);
 	if (s->understood.plain != NULL)

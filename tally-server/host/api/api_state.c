@@ -36,7 +36,7 @@ json_t *api_state_result(const struct api *a)
 	json_t *result = json_incref(json_object_get(all, a->language));
 
 	json_decref(all);
-	api_put(result, "url", json_sprintf("%s/result/", a->o->answer[ANSWER_ADDRESS]));
+	json_put(result, "url", json_sprintf("%s/result/", a->o->answer[ANSWER_ADDRESS]));
 	return result;
 }
 
@@ -84,7 +84,7 @@ static void add_server_problems(struct api *a, const json_t *status, const struc
 	json_array_foreach(json_object_get(status, "servers"), i, server)
 		if (!api_is(server, "state", "ready") && !api_is(server, "state", "working") &&
 		    (!api_is(server, "state", "offered") || since != 0))
-			api_append(a->problems, json_pack(
+			json_append(a->problems, json_pack(
 				"{ss ss so* ss ss}", "code", "partner", "actor", problem_actor(PROBLEM_PARTNER),
 				"since", since == 0 ? NULL : api_time(60 * since),
 				"what", json_text(server, "text"), "next",
@@ -105,7 +105,7 @@ static void add_saved_problems(struct api *a, const json_t *status)
 	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
 		if (list.of[k].since != 0 && k != PROBLEM_PARTNER &&
 		    (k != PROBLEM_QUESTION || !online_has_partners(a->o)))
-			api_append(a->problems, api_problem(&list, k, a->language));
+			json_append(a->problems, api_problem(&list, k, a->language));
 	add_server_problems(a, status, &list);
 }
 
@@ -139,7 +139,7 @@ static void copy_keys(json_t *to, const json_t *from, const char *const keys[])
 {
 	for (; *keys != NULL; keys++)
 		if (json_object_get(from, *keys) != NULL)
-			api_put(to, *keys, json_incref(json_object_get(from, *keys)));
+			json_put(to, *keys, json_incref(json_object_get(from, *keys)));
 }
 
 static json_t *time_in(const json_t *status, const char *key)
@@ -164,8 +164,8 @@ static json_t *turnout_of(const struct api *a)
 		if (minutes / HOUR_MIN == hour && json_array_size(points) > 1)
 			(void)json_array_remove(points, json_array_size(points) - 1);
 		hour = minutes / HOUR_MIN;
-		api_append(points, json_pack("[oo]", api_integer(60 * minutes),
-		                             api_integer(strtoull(line, NULL, 10))));
+		json_append(points, json_pack("[oo]", api_integer(60 * minutes),
+		                              api_integer(strtoull(line, NULL, 10))));
 	}
 	free(text);
 	return points;
@@ -184,11 +184,11 @@ static void put_members(json_t *state, const struct api *a)
 
 		for (enum delivery_state s = 0; s <= DELIVERY_SIGN_IN; s++)
 			if (s != DELIVERY_SIGN_IN || sign_in_is_used(&a->o->dir))
-				api_put(mail, delivery_state_name(s), api_integer(d.total[s]));
-		api_put(state, "mail", mail);
-		api_put(state, "letters", api_integer(d.letters));
-		api_put(state, "vacant", api_integer(dir_number(work, STATE_VACANT) -
-		                                     (enrolled == 0 ? 0 : d.members.count - enrolled)));
+				json_put(mail, delivery_state_name(s), api_integer(d.total[s]));
+		json_put(state, "mail", mail);
+		json_put(state, "letters", api_integer(d.letters));
+		json_put(state, "vacant", api_integer(dir_number(work, STATE_VACANT) -
+		                                      (enrolled == 0 ? 0 : d.members.count - enrolled)));
 	}
 	delivery_free(&d);
 }
@@ -202,20 +202,20 @@ static void put_trustees(json_t *state, const json_t *status)
 	json_t *waiting, *proposal;
 	size_t i, agreed;
 
-	api_put(state, "trustees", json_incref(trustees));
+	json_put(state, "trustees", json_incref(trustees));
 	if (request != NULL) {
 		waiting = json_array();
 		json_array_foreach(trustees, i, t)
 			if (api_is(t, "task", "approve"))
-				api_append(waiting, json_string(json_text(t, "name")));
+				json_append(waiting, json_string(json_text(t, "name")));
 		agreed = json_array_size(waiting) == 0 ? 0 : count - json_array_size(waiting);
 		json_array_foreach(json_object_get(status, "servers"), i, t)
 			if (!api_is(t, "state", "ready"))
-				api_append(waiting, json_string(json_text(t, "host")));
+				json_append(waiting, json_string(json_text(t, "host")));
 		proposal = json_pack("{ss so so}", "kind", json_text(request, "kind"), "needed",
 		                     api_integer(count > 0 && agreed < threshold ? threshold - agreed : 0),
 		                     "waiting_for", waiting);
-		api_put(state, "proposal", proposal);
+		json_put(state, "proposal", proposal);
 	}
 	json_decref(trustees);
 }
@@ -229,7 +229,7 @@ static void put_fingerprint_words(json_t *state)
 	if (hex_decode(fingerprint, sizeof(fingerprint), digits, strlen(digits)) != ST_OK)
 		return;
 	wordlist_text(words, fingerprint);
-	api_put(state, "words", json_string(words));
+	json_put(state, "words", json_string(words));
 }
 
 static json_t *state_of(const struct api *a, const json_t *status)
@@ -245,7 +245,7 @@ static json_t *state_of(const struct api *a, const json_t *status)
 	                              "corrections", "schedule"));
 	copy_keys(state, a->request.head, ARGV("sees_bounces"));
 	put_fingerprint_words(state);
-	api_put(state, "replacements_left", api_integer(api_number(status, "replacements_left")));
+	json_put(state, "replacements_left", api_integer(api_number(status, "replacements_left")));
 	put_trustees(state, status);
 	if (!api_state_is_deleted(a))
 		put_members(state, a);
@@ -259,7 +259,7 @@ static json_t *result_urls(const json_t *servers)
 	size_t i;
 
 	json_array_foreach(servers, i, server)
-		api_append(urls, json_sprintf("%s/result/", json_text(server, "origin")));
+		json_append(urls, json_sprintf("%s/result/", json_text(server, "origin")));
 	return urls;
 }
 
@@ -273,7 +273,7 @@ static void translate_servers(json_t *servers, const char *language)
 	json_array_foreach(servers, i, server) {
 		awaited_sentence(text, language, json_text(server, "host"), json_text(server, "state"),
 		                 json_text(server, "clause"));
-		api_put(server, "text", api_sentence(text));
+		json_put(server, "text", api_sentence(text));
 	}
 }
 
@@ -289,22 +289,22 @@ static json_t *describe_started(struct api *a)
 	copy_keys(out, status, ARGV("phase", "closes", "ballots"));
 	copy_keys(out, json_object_get(status, "schedule"), ARGV("stage"));
 	if (json_object_get(status, "voters") != NULL)
-		api_put(out, "members", api_integer(api_number(status, "voters")));
+		json_put(out, "members", api_integer(api_number(status, "voters")));
 	if (facts_is(&dir->work, FACT_OPENED))
-		api_put(out, "opens", api_time(60 * facts_since(&dir->work, FACT_OPENED)));
+		json_put(out, "opens", api_time(60 * facts_since(&dir->work, FACT_OPENED)));
 	if (api_is(out, "phase", "final") && (result = api_state_result(a)) != NULL)
-		api_put(out, "result", result);
+		json_put(out, "result", result);
 	else if (api_is(out, "phase", "final"))
-		api_put(out, "phase", json_string("counting"));   /* until the result is published */
+		json_put(out, "phase", json_string("counting"));   /* until the result is published */
 	if (json_array_size(json_object_get(state, "servers")) > 0)
-		api_put(json_object_get(out, "result"), "urls",
-		        result_urls(json_object_get(state, "servers")));
+		json_put(json_object_get(out, "result"), "urls",
+		          result_urls(json_object_get(state, "servers")));
 	api_disclosure_describe(a, json_object_get(out, "result"));
-	api_put(out, "deletes", time_in(status, "deletion"));
-	api_put(out, "is_deleted", json_boolean(api_state_is_deleted(a)));
+	json_put(out, "deletes", time_in(status, "deletion"));
+	json_put(out, "is_deleted", json_boolean(api_state_is_deleted(a)));
 	api_paper_describe(state, a);
 	add_problems(a, status, state);
-	api_put(out, "state", state);
+	json_put(out, "state", state);
 	json_decref(status);
 	return out;
 }
@@ -322,14 +322,14 @@ static enum status describe(json_t **out, struct api *a, struct fault *fault)
 	else if ((st = api_draft_describe(out, a, fault)) != ST_OK)
 		return st;
 	if (json_array_size(a->problems) > 0)
-		api_put(*out, "problem", json_incref(json_array_get(a->problems, 0)));
+		json_put(*out, "problem", json_incref(json_array_get(a->problems, 0)));
 	summary = json_object();
 	copy_keys(summary, *out, ARGV("title", "organisation", "phase", "zone", "opens", "closes",
 	                              "members", "ballots", "deletes", "is_deleted", "problem",
 	                              "stage"));
-	api_put(a->response.head, "facts",
-	        json_pack("{so ss sb}", "summary", summary, "service", NEEDS[hosted_need(&a->o->dir)],
-	                  "keeps_ports", hosted_needs_ports(&a->o->dir)));
+	json_put(a->response.head, "facts",
+	         json_pack("{so ss sb}", "summary", summary, "service", NEEDS[hosted_need(&a->o->dir)],
+	                   "keeps_ports", hosted_needs_ports(&a->o->dir)));
 	return st;
 }
 
@@ -349,10 +349,10 @@ enum status api_state_get(struct api *a, struct fault *fault)
 
 	if (st != ST_OK)
 		return st;
-	api_put(election, "draft", json_incref(a->draft));
-	api_put(election, "problems", json_incref(a->problems));
-	api_put(election, "sign_in", api_sign_in_describe(a));
-	api_put(election, "downloads", api_files_list(a));
+	json_put(election, "draft", json_incref(a->draft));
+	json_put(election, "problems", json_incref(a->problems));
+	json_put(election, "sign_in", api_sign_in_describe(a));
+	json_put(election, "downloads", api_files_list(a));
 	return api_reply(a, API_OK, election, fault);
 }
 
@@ -402,7 +402,7 @@ static void add_votes(json_t *members, const struct api *a)
 	json_array_foreach(members, i, member) {
 		const size_t number = api_number(member, "member");
 
-		api_put(member, "has_voted", json_boolean(number <= len && voted[number - 1] == '1'));
+		json_put(member, "has_voted", json_boolean(number <= len && voted[number - 1] == '1'));
 	}
 	free(voted);
 }
@@ -427,7 +427,7 @@ static json_t *search(const struct api *a, const struct delivery *d, size_t offs
 		    !matches(who, q))
 			continue;
 		if (total++ >= offset && json_array_size(members) < MEMBERS_SHOWN)
-			api_append(members, member_of(a, d, i));
+			json_append(members, member_of(a, d, i));
 	}
 	search_key(key, q, SEARCH_SHORT);
 	if (strlen(key) >= SEARCH_MIN && total <= VOTED_SHOWN)

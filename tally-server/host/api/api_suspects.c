@@ -151,10 +151,10 @@ static void find_domains(const struct api_suspects *s)
 		if (!get_address(address, s->v, row))
 			continue;
 		domain = strchr(address, '@') + 1;
-		api_put(rows, domain, api_integer(api_number(rows, domain) + 1));
+		json_put(rows, domain, api_integer(api_number(rows, domain) + 1));
 		if (api_number(rows, domain) == COMMON_ROWS &&
 		    json_object_size(common) < COMMON_DOMAINS_MAX)
-			api_put(common, domain, json_true());
+			json_put(common, domain, json_true());
 	}
 	for (size_t row = 0; row < s->v->rows; row++) {
 		if (!get_address(address, s->v, row))

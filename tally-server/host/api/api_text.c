@@ -89,7 +89,7 @@ void api_text_locate_flaw(json_t *problem, const json_t *draft)
 		line[text_fit(line, strlen(line), QUOTED_BYTES)] = '\0';
 		fault_next(&fault, "Type line %u again instead of pasting it. It begins with \"%s\".",
 		           number, line);
-		api_put(problem, "next", api_string(fault.next));
+		json_put(problem, "next", api_string(fault.next));
 		break;
 	}
 	free(text);

@@ -30,10 +30,10 @@ bool api_understood_add_letter(struct api_understood *u, size_t row, uint32_t id
 		voters_name(name, d->v, &(struct voter){ .row = (uint32_t)row });
 		postal_get(address, d->postal, d->v->table, row);
 		while (rest != NULL && rest[0] != '\0')
-			api_append(lines, api_string(strsep(&rest, "|")));
-		api_append(list, json_pack("{so so so so*}", "row", api_integer(id), "name",
-		                           api_string(name), "lines", lines, "doubt",
-		                           is_doubtful ? api_sentence(what) : NULL));
+			json_append(lines, api_string(strsep(&rest, "|")));
+		json_append(list, json_pack("{so so so so*}", "row", api_integer(id), "name",
+		                            api_string(name), "lines", lines, "doubt",
+		                            is_doubtful ? api_sentence(what) : NULL));
 	}
 	return is_doubtful && d->has_columns;
 }
@@ -48,10 +48,10 @@ static void add_column(json_t *unused, const struct voters *v, uint32_t column, 
 	values_count(&all, v, column);
 	for (unsigned int i = 0; i < all.count && json_array_size(values) < examples; i++)
 		if (all.of[i].text[0] != '\0')
-			api_append(values, api_string(values_text(text, &all, i)));
+			json_append(values, api_string(values_text(text, &all, i)));
 	if (json_array_size(values) > 0)
-		api_append(unused, json_pack("{so ss sO}", "column", api_integer(column), "kind", kind,
-		                             "values", values));
+		json_append(unused, json_pack("{so ss sO}", "column", api_integer(column), "kind", kind,
+		                              "values", values));
 	json_decref(values);
 }
 
@@ -73,8 +73,8 @@ void api_understood_put(json_t *findings, const struct api_understood *u, bool i
 			add_column(unused, v, i, "status", STATUSES);
 	}
 	(void)json_array_extend(u->doubtful, u->plain);
-	api_put(findings, "envelopes", u->doubtful);
-	api_put(findings, "unused", unused);
+	json_put(findings, "envelopes", u->doubtful);
+	json_put(findings, "unused", unused);
 }
 
 void api_understood_put_weights(json_t *findings, const struct voters *v)
@@ -88,7 +88,7 @@ void api_understood_put_weights(json_t *findings, const struct voters *v)
 		most = v->list[i].weight > most ? v->list[i].weight : most;
 	}
 	if (most > 1)
-		api_put(findings, "weights", json_pack("{so so so so}", "total", api_integer(total),
-		        "least", api_integer(least), "most", api_integer(most), "decimals",
-		        api_integer(v->list[0].decimals)));
+		json_put(findings, "weights", json_pack("{so so so so}", "total", api_integer(total),
+		         "least", api_integer(least), "most", api_integer(most), "decimals",
+		         api_integer(v->list[0].decimals)));
 }

@@ -76,8 +76,12 @@ json_t *json_of_text(const char *text)
 
 json_t *json_put(json_t *parent, const char *key, json_t *value)
 {
-	return (key == NULL ? json_array_append_new(parent, value) :
-	                      json_object_set_new(parent, key, value)) == 0 ? value : NULL;
+	return json_object_set_new(parent, key, value) == 0 ? value : NULL;
+}
+
+json_t *json_append(json_t *array, json_t *value)
+{
+	return json_array_append_new(array, value) == 0 ? value : NULL;
 }
 
 void json_put_text(json_t *parent, const char *key, const char *text)

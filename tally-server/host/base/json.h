@@ -23,8 +23,9 @@ MUST_USE enum status json_publish(const struct dir *d, const char *name, const j
 
 /* Returns null for NULL. Unlike json_string, it masks invalid UTF-8 instead of failing. */
 json_t *json_of_text(const char *text);
-/* Sets a member or, if key is NULL, appends to an array. The parent takes the reference to `value`.
- * Returns `value`, or NULL if memory ran out. */
+/* In these two, the object or array takes the reference to `value`. They return `value`, or omit it
+ * and return NULL if memory ran out. */
+json_t *json_append(json_t *array, json_t *value);
 json_t *json_put(json_t *parent, const char *key, json_t *value);
 void json_put_text(json_t *parent, const char *key, const char *text);
 void json_put_number(json_t *parent, const char *key, uint64_t number);

@@ -46,7 +46,7 @@ static const char *link_sentence(const struct reissue_outcome *outcome, bool sig
 
 static enum status confirm_change(struct order_call *c, enum status st, const char *what)
 {
-	api_put(c->receipt, "due", api_time(60 * c->outcome.due));
+	json_put(c->receipt, "due", api_time(60 * c->outcome.due));
 	return st == ST_FORMAT || st == ST_DUPLICATE ? api_blame(c->api, "/address", st) :
 	       st == ST_NOT_FOUND ? api_blame(c->api, "/member", st) : order_confirm(c, st, what);
 }

@@ -41,7 +41,7 @@ static enum status note_sender(struct api *a, struct nominations *n, struct faul
 		if (api_is(problem, "field", "/contact") || api_is(problem, "field", "/zone") ||
 		    api_is(problem, "field", "/organisation"))
 			return refuse(a, json_text(problem, "field"), json_text(problem, "what"), NULL, fault);
-	api_put(n->record, "sender", json_pack(
+	json_put(n->record, "sender", json_pack(
 		"{so ss ss ss ss}", "title", candidates_line(a->draft, "title"),
 		"organisation", o->answer[ANSWER_ORGANISATION], "contact", o->answer[ANSWER_ORGANISER],
 		"zone", o->answer[ANSWER_ZONE], "language", o->language));
@@ -76,7 +76,7 @@ static void recover_post(json_t *question, const struct api *a, const struct nom
 		if (nominations_post(n, candidates_post(question)) == NULL &&
 		    names_are_alike(json_text(old, "title"), json_text(question, "text")) &&
 		    candidates_question_of_post(a, api_number(old, "post")) == NULL)
-			api_put(question, "post", api_integer(api_number(old, "post")));
+			json_put(question, "post", api_integer(api_number(old, "post")));
 }
 
 static enum status list_posts(json_t *posts, struct api *a, const struct nominations *n,
@@ -95,8 +95,8 @@ static enum status list_posts(json_t *posts, struct api *a, const struct nominat
 			return refuse(a, FORMAT("/questions/%zu/post", i),
 			              FAULT_TEXT("each post needs a number of its own"), NULL, fault);
 		recover_post(q, a, n);
-		api_append(posts, json_pack("{so so}", "post", api_integer(candidates_post(q)), "title",
-		                            candidates_line(q, "text")));
+		json_append(posts, json_pack("{so so}", "post", api_integer(candidates_post(q)), "title",
+		                             candidates_line(q, "text")));
 	}
 	return json_array_size(posts) > 0 ? ST_OK :
 	       refuse(a, "/questions", FAULT_TEXT("choose at least one post"), NULL, fault);
@@ -118,13 +118,13 @@ static enum status adopt_call(struct nominations *n, json_t *call, struct fault 
 {
 	const uint64_t round = json_uint(n->record, "round");
 
-	api_put(n->record, "list", json_string(n->list));
+	json_put(n->record, "list", json_string(n->list));
 	if (json_equal(call, n->call) && nominations_are_open(n))
 		return ST_OK;
 	if (round >= ROUNDS_MAX)
 		return fault_set(fault, ST_QUOTA, "a call can be emailed to the members at most %d times",
 		                 ROUNDS_MAX);
-	api_put(n->record, "round", api_integer(round + 1));
+	json_put(n->record, "round", api_integer(round + 1));
 	(void)json_object_del(n->record, "ended");
 	return json_object_update(n->call, call) == 0 ? ST_OK : api_no_memory(fault);
 }
@@ -148,7 +148,7 @@ static enum status make_call(struct api *a, struct nominations *n, struct fault 
 		            "many supporters"), NULL, fault);
 	if (st == ST_OK && (st = list_posts(json_object_get(call, "posts"), a, n, fault)) == ST_OK &&
 	    (st = read_deadline(&closes, a, fault)) == ST_OK) {
-		api_put(call, "closes", api_integer(60ULL * closes));
+		json_put(call, "closes", api_integer(60ULL * closes));
 		st = adopt_call(n, call, fault);
 	}
 	json_decref(call);
@@ -172,7 +172,7 @@ static enum status close_call(struct api *a, struct nominations *n, struct fault
 	const enum status st = check_open(n, fault);
 
 	(void)a;
-	api_put(n->record, "ended", api_integer(clock_unix_s()));
+	json_put(n->record, "ended", api_integer(clock_unix_s()));
 	return st;
 }
 
@@ -211,7 +211,7 @@ static enum status resend_call(struct api *a, struct nominations *n, struct faul
 	size_t found = 0;
 
 	if (json_object_get(a->body, "address") == NULL) {
-		api_put(n->record, "list", json_string(n->list));
+		json_put(n->record, "list", json_string(n->list));
 		return st;
 	}
 	if (st != ST_OK || (st = read_address(address, a, fault)) != ST_OK)
@@ -222,8 +222,8 @@ static enum status resend_call(struct api *a, struct nominations *n, struct faul
 		if (st != ST_OK || strcasecmp(m->address, address) != 0)
 			continue;
 		if (json_object_get(resent, person) == NULL)
-			api_put(resent, person, json_pack("{ss ss so s{}}", "person", person, "address",
-			        m->address, "member", api_string(members_name(m)), "notices"));
+			json_put(resent, person, json_pack("{ss ss so s{}}", "person", person, "address",
+			         m->address, "member", api_string(members_name(m)), "notices"));
 		st = send_link(n, json_object_get(resent, person), "call", fault);
 		found++;
 	}
@@ -251,7 +251,7 @@ static enum status request_statement(struct api *a, struct nominations *n, struc
 		              fault);
 	if (st != ST_OK || (entry == NULL && (st = nominations_add(n, &entry, fault)) != ST_OK))
 		return st;
-	api_put(option, "nomination", api_integer(api_number(entry, "id")));
+	json_put(option, "nomination", api_integer(api_number(entry, "id")));
 	candidates_remember(a, entry);
 	nomination_link_person(person, &n->secret, address, FORMAT("\n%u", api_number(entry, "id")));
 	if (!api_is(entry, "person", person))
@@ -261,7 +261,7 @@ static enum status request_statement(struct api *a, struct nominations *n, struc
 			"statement", json_text(json_object_get(entry, "ballot"), "statement"),
 			"picture", json_text(option, "picture"), "post", 0, "state", "accepted",
 			"version", api_integer(json_uint(entry, "version") + 1)));
-	api_put(entry, "typed", api_integer(clock_unix_s()));
+	json_put(entry, "typed", api_integer(clock_unix_s()));
 	return send_link(n, entry, "statement", fault);
 }
 
@@ -281,7 +281,7 @@ static enum status add_option(json_t **option, struct api *a, const json_t *entr
 	size_t place;
 
 	if (json_object_get(q, "options") == NULL)
-		api_put(q, "options", json_array());
+		json_put(q, "options", json_array());
 	options = json_object_get(q, "options");
 	if ((place = json_array_size(options)) >= LIMIT_OPTIONS)
 		return refuse(a, "/nomination", FAULT_TEXT("this question cannot have any more candidates"),
@@ -310,12 +310,12 @@ static enum status admit(struct api *a, const struct nominations *n, json_t *ent
 	if (option == NULL && (st = add_option(&option, a, entry, fault)) != ST_OK)
 		return st;
 	if (api_is(entry, "member", json_text(entry, "address")))   /* the candidate typed the name */
-		api_put(option, "name", json_string(json_text(entry, "name")));
-	api_put(option, "statement", json_string(json_text(entry, "statement")));
+		json_put(option, "name", json_string(json_text(entry, "name")));
+	json_put(option, "statement", json_string(json_text(entry, "statement")));
 	(void)json_object_del(option, "picture");
 	if (candidates_photograph(&p, a, entry)) {
 		st = picture_store_put(&a->o->dir.work, p.bytes, p.len, fault);
-		api_put(option, "picture", json_string(p.hash));
+		json_put(option, "picture", json_string(p.hash));
 	}
 	candidates_remember(a, entry);
 	return st;
@@ -337,9 +337,9 @@ static enum status decide(struct api *a, struct nominations *n, struct fault *fa
 	}
 	if ((is_refusal || keeps_old) && names_is_blank(json_text(a->body, "reason")))
 		return refuse(a, "/reason", FAULT_TEXT("give the candidate a reason"), NULL, fault);
-	api_put(entry, "state", json_string(is_refusal ? "refused" : "accepted"));
-	api_put(entry, "reason", is_refusal || keeps_old ? candidates_line(a->body, "reason") :
-	                                                   json_string(""));
+	json_put(entry, "state", json_string(is_refusal ? "refused" : "accepted"));
+	json_put(entry, "reason", is_refusal || keeps_old ? candidates_line(a->body, "reason") :
+	                                                    json_string(""));
 	nominations_notify(n, entry, "decided", 0);
 	return is_refusal || keeps_old ? ST_OK : admit(a, n, entry, fault);
 }

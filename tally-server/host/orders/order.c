@@ -177,8 +177,8 @@ enum status order_confirm(struct order_call *c, enum status st, const char *what
 {
 	const char *before = json_text(c->receipt, "what");
 
-	api_put(c->receipt, "what", json_sprintf("%s%s%s", before, before[0] == '\0' ? "" : " ",
-	                                         words_in(c->api->language, what)));
+	json_put(c->receipt, "what", json_sprintf("%s%s%s", before, before[0] == '\0' ? "" : " ",
+	                                          words_in(c->api->language, what)));
 	return st;
 }
 
@@ -204,7 +204,7 @@ enum status order_post(struct api *a, struct fault *fault)
 		                                        "this value is not allowed here"));
 	if ((st = order_begin(&c, order, is_teller ? BY_TELLER : BY_ORGANISER, a, fault)) == ST_OK &&
 	    (st = order_give(&c, fault)) == ST_OK && c.conflict != NULL) {
-		api_put(c.receipt, "replaces", json_boolean(c.conflict->outcome == PENDING_REPLACES));
+		json_put(c.receipt, "replaces", json_boolean(c.conflict->outcome == PENDING_REPLACES));
 		st = order_confirm(&c, st, c.conflict->what);
 	}
 	if (st == ST_OK)

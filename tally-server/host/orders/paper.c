@@ -21,8 +21,8 @@ static json_t *find_line(const struct api *a, const struct members *m, const cha
 		return api_paper_member(a, m, index[0] + 1);
 	near = json_array();
 	for (size_t i = 0, count = senders_near(index, m, line); i < count; i++)
-		api_append(near, api_paper_member(a, m, index[i] + 1));
-	api_put(answer = api_explain(&fault), "near", near);
+		json_append(near, api_paper_member(a, m, index[i] + 1));
+	json_put(answer = api_explain(&fault), "near", near);
 	return answer;
 }
 
@@ -53,8 +53,8 @@ enum status order_find_members(struct order_call *c, struct fault *fault)
 
 		hide_released(&m, &c->o->dir);
 		for (size_t i = 0; i < json_array_size(lines) && (i == 0 || clock_mono_ms() < end_ms); i++)
-			api_append(found, find_line(c->api, &m, json_string_value(json_array_get(lines, i))));
-		api_put(c->receipt, "found", found);
+			json_append(found, find_line(c->api, &m, json_string_value(json_array_get(lines, i))));
+		json_put(c->receipt, "found", found);
 	}
 	members_free(&m);
 	return order_confirm(c, st, WORDS("Compare these members with the envelopes."));
@@ -70,8 +70,8 @@ static bool add_envelope(struct envelopes *list, json_t *already, size_t member)
 	if (e != NULL && e->state > ENVELOPE_MISTAKEN)
 		return false;
 	if (e != NULL && e->state <= ENVELOPE_ACCEPTED) {
-		api_append(already, json_pack("{so so}", "member", api_integer(member), "time",
-		                              api_time(60 * e->time)));
+		json_append(already, json_pack("{so so}", "member", api_integer(member), "time",
+		                               api_time(60 * e->time)));
 		return true;
 	}
 	if (e == NULL)
@@ -99,7 +99,7 @@ enum status order_check_in(struct order_call *c, struct fault *fault)
 	}
 	if (st == ST_OK)
 		st = envelopes_save(&list, &c->o->dir, fault);
-	api_put(c->receipt, "already", already);
+	json_put(c->receipt, "already", already);
 	envelopes_free(&list);
 	members_free(&m);
 	return order_confirm(c, st, WORDS("Keep each envelope closed until it is shown as accepted."));

@@ -28,7 +28,7 @@ enum status order_resend_by_letter(struct order_call *c, struct fault *fault)
 		return ST_INTERNAL;   /* not a refusal, because the new code has been requested */
 	change = *saved;
 	change.is_letter = true;
-	api_put(c->receipt, "due", api_time(60 * c->outcome.due));
+	json_put(c->receipt, "due", api_time(60 * c->outcome.due));
 	return order_confirm(c, changes_save(&r->delivery.changes, &c->o->dir, &change, fault),
 	                     WORDS("A new code is being made. This page will ask you to print its "
 	                           "letter."));

@@ -37,7 +37,7 @@ enum status order_start(struct order_call *c, struct fault *fault)
 	const enum status kept = save_kinds(c->api, fault);
 	const enum status st = kept == ST_OK ? api_draft_start(c->api, fault) : kept;
 
-	api_put(c->receipt, "due", api_time(60ULL * answer_time(c->o, ANSWER_OPENS)));
+	json_put(c->receipt, "due", api_time(60ULL * answer_time(c->o, ANSWER_OPENS)));
 	return order_confirm(c, st, online_has_partners(c->o) ? ASKING_PARTNERS :
 		online_has_people(c->o) ?
 		WORDS("The trustees are being invited. Voting can open once they are ready.") :

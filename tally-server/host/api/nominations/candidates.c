@@ -85,11 +85,11 @@ void candidates_remember(const struct api *a, json_t *entry)
 
 	(void)json_object_del(entry, "ballot");
 	if (option != NULL) {
-		api_put(entry, "title", candidates_line(question, "text"));
-		api_put(entry, "ballot", json_pack("{so ss so ss}", "name", candidates_line(option, "name"),
-		                                   "statement", statement,
-		                                   "link", candidates_line(option, "link"),
-		                                   "picture", json_text(option, "picture")));
+		json_put(entry, "title", candidates_line(question, "text"));
+		json_put(entry, "ballot",
+		         json_pack("{so ss so ss}", "name", candidates_line(option, "name"), "statement",
+		                   statement, "link", candidates_line(option, "link"), "picture",
+		                   json_text(option, "picture")));
 	}
 	free(statement);
 }
@@ -119,7 +119,7 @@ static bool follow(const struct api *a, const struct nominations *n, json_t *ent
 	if (nominations_stands(entry) && has_changed) {
 		nominations_notify(n, entry, "changed", EDITING_S);
 		if (json_object_get(entry, "ballot") == NULL && api_number(entry, "post") != 0)
-			api_put(entry, "state", json_string("waiting"));
+			json_put(entry, "state", json_string("waiting"));
 	}
 	json_decref(before);
 	return has_changed;

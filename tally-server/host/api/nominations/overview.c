@@ -20,8 +20,8 @@ json_t *overview_call(const struct api *a, const struct nominations *n)
 {
 	json_t *call = json_object_size(n->call) == 0 ? NULL : json_copy(n->call);
 
-	api_put(call, "closes", api_integer(nominations_deadline(n)));
-	api_put(call, "is_open", json_boolean(a->record == NULL && nominations_are_open(n)));
+	json_put(call, "closes", api_integer(nominations_deadline(n)));
+	json_put(call, "is_open", json_boolean(a->record == NULL && nominations_are_open(n)));
 	return call;
 }
 
@@ -31,13 +31,13 @@ static json_t *open_lacks(const struct api *a, const struct nominations *n, cons
 	json_t *supporters = nominations_supporters(n, entry), *lacks = json_array();
 
 	if (candidates_question(a, entry) == NULL)
-		api_append(lacks, json_string("post"));
+		json_append(lacks, json_string("post"));
 	if (is_member && nominations_member(n, json_text(entry, "person")) == NULL)
-		api_append(lacks, json_string("membership"));
+		json_append(lacks, json_string("membership"));
 	if (is_member && json_object_size(supporters) < api_number(n->call, "supporters"))
-		api_append(lacks, json_string("supporters"));
+		json_append(lacks, json_string("supporters"));
 	if (nominations_count_words(json_text(entry, "statement")) > nominations_word_limit(n))
-		api_append(lacks, json_string("length"));
+		json_append(lacks, json_string("length"));
 	json_decref(supporters);
 	return lacks;
 }
@@ -74,7 +74,7 @@ json_t *overview_lacks(const struct api *a, const struct nominations *n, const j
 	json_t *lacks = open_lacks(a, n, entry);
 
 	if (has_anothers_name(n, entry))
-		api_append(lacks, json_string("name"));
+		json_append(lacks, json_string("name"));
 	return lacks;
 }
 
@@ -86,7 +86,7 @@ json_t *overview_candidacy(const struct api *a, const struct nominations *n, con
 	const char *person;
 
 	json_object_foreach(supporters, person, name)
-		api_append(names, json_incref(name));
+		json_append(names, json_incref(name));
 	json_decref(supporters);
 	out = json_pack("{so so}", "supporters", names, "lacks", open_lacks(a, n, entry));
 	for (const char *const *key = KEYS; *key != NULL; key++)
@@ -104,11 +104,11 @@ static json_t *index_proposed(const struct nominations *n)
 	size_t i;
 
 	json_array_foreach(n->requests, i, value)
-		api_put(index, in_lower_case(FORMAT_BUFFER, json_text(value, "to")), json_array());
+		json_put(index, in_lower_case(FORMAT_BUFFER, json_text(value, "to")), json_array());
 	json_object_foreach(n->people, person, value)
-		api_append(json_object_get(index, in_lower_case(FORMAT_BUFFER,
-		                                                nominations_member(n, person)->address)),
-		           json_string(person));
+		json_append(json_object_get(index, in_lower_case(FORMAT_BUFFER,
+		                                                 nominations_member(n, person)->address)),
+		            json_string(person));
 	return index;
 }
 
@@ -143,7 +143,7 @@ static json_t *describe_bounces(const struct api *a, const struct nominations *n
 
 	json_object_foreach(n->people, person, index)
 		if (call_bounces_get(&mark, n, person))
-			api_append(all, json_pack(
+			json_append(all, json_pack(
 				"{ss ss sb}", "address", nominations_member(n, person)->address,
 				"reason", bounce_inbox_reason(FORMAT_BUFFER, &mark.bounce, a->language),
 				"is_retried", mark.retry_at != 0));
@@ -159,15 +159,15 @@ static json_t *describe_all(const struct api *a, const struct nominations *n)
 	json_array_foreach(n->entries, i, item) {
 		json_t *candidacy = overview_candidacy(a, n, item);
 
-		api_put(candidacy, "lacks", overview_lacks(a, n, item));
-		api_put(candidacy, "address", json_string(json_text(item, "address")));
-		api_put(candidacy, "is_own_name",
-		        json_boolean(api_is(item, "member", json_text(item, "address"))));
-		api_append(entries, candidacy);
+		json_put(candidacy, "lacks", overview_lacks(a, n, item));
+		json_put(candidacy, "address", json_string(json_text(item, "address")));
+		json_put(candidacy, "is_own_name",
+		         json_boolean(api_is(item, "member", json_text(item, "address"))));
+		json_append(entries, candidacy);
 	}
 	json_array_foreach(n->requests, i, item)
 		if (api_number(item, "entry") == 0)
-			api_append(proposals, proposal_of(n, item, json_object_get(
+			json_append(proposals, proposal_of(n, item, json_object_get(
 				index, in_lower_case(FORMAT_BUFFER, json_text(item, "to")))));
 	json_decref(index);
 	for (i = 0; i < n->members.count; i++)
@@ -202,7 +202,7 @@ void overview_put_picture(json_t *pictures, const struct picture *p)
 	char text[BASE64_CHARS(sizeof(p->bytes))];
 
 	base64_encode(text, p->bytes, p->len);
-	api_put(pictures, p->hash, json_string(text));
+	json_put(pictures, p->hash, json_string(text));
 }
 
 void overview_put_pictures(json_t *pictures, const struct api *a, const json_t *entry)
@@ -278,6 +278,6 @@ void overview_describe(struct api *a, json_t *election)
 		add_problems(a, &n);
 	else
 		api_add_problem(a, "invalid", FIELD, true, &fault);
-	api_put(election, "nominations", api_integer(json_array_size(n.entries)));
+	json_put(election, "nominations", api_integer(json_array_size(n.entries)));
 	nominations_close(&n);
 }

@@ -56,8 +56,8 @@ static void note_change(const struct visit *v, json_t *entry, const char *state)
 {
 	const uint64_t sent = nominations_notified(entry, "saved");
 
-	api_put(entry, "state", json_string(state));
-	api_put(entry, "version", api_integer(json_uint(entry, "version") + 1));
+	json_put(entry, "state", json_string(state));
+	json_put(entry, "version", api_integer(json_uint(entry, "version") + 1));
 	(void)json_object_del(entry, "reason");
 	nominations_notify(&v->n, entry, "saved", (uint64_t)CONFIRM_S <<
 	                   (sent < CONFIRM_DOUBLINGS ? sent : CONFIRM_DOUBLINGS));
@@ -140,14 +140,14 @@ static enum status stand(struct visit *v, uint32_t post, struct fault *fault)
 		st = api_blame(v->a, "/statement", check_statement(v, statement, fault));
 	if (st == ST_OK && (!nominations_stands(entry) || !api_is(entry, "statement", statement) ||
 	                    (needs_name && !api_is(entry, "name", name)))) {
-		api_put(entry, "statement", json_string(statement));
+		json_put(entry, "statement", json_string(statement));
 		if (needs_name)
-			api_put(entry, "name", json_string(name));
+			json_put(entry, "name", json_string(name));
 		note_change(v, entry, "waiting");
 	}
 	if (st == ST_OK)
-		api_put(entry, "is_public",
-		        json_boolean(json_is_true(json_object_get(v->a->body, "is_public"))));
+		json_put(entry, "is_public",
+		         json_boolean(json_is_true(json_object_get(v->a->body, "is_public"))));
 	free(typed);
 	free(typed_name);
 	return st;
@@ -163,7 +163,7 @@ static enum status withdraw(struct visit *v, uint32_t post, struct fault *fault)
 	note_change(v, entry, "withdrawn");
 	if (candidates_option(v->a, entry) == NULL)
 		return ST_OK;
-	api_put(v->a->response.head, "changes_draft", json_true());
+	json_put(v->a->response.head, "changes_draft", json_true());
 	return candidates_save(v->a, &v->n, fault);
 }
 
@@ -179,7 +179,7 @@ static enum status set_photograph(struct visit *v, uint64_t post, const struct p
 	if (st != ST_OK || api_is(entry, "picture", p->hash))
 		return st;
 	(void)candidates_photograph_file(old, entry);
-	api_put(entry, "picture", json_string(p->hash));
+	json_put(entry, "picture", json_string(p->hash));
 	note_change(v, entry, "waiting");
 	if (p->len > 0)
 		st = dir_write(work, fault, candidates_photograph_file(FORMAT_BUFFER, entry), p->bytes,
@@ -273,7 +273,7 @@ static enum status answer(struct visit *v, uint32_t post, struct fault *fault)
 	}
 	if (old == NULL && json_object_size(answers) >= ANSWERS_MAX)
 		return fault_set(fault, ST_QUOTA, "this nomination cannot take any more supporters");
-	api_put(answers, v->person, json_boolean(supports));
+	json_put(answers, v->person, json_boolean(supports));
 	return ST_OK;
 }
 

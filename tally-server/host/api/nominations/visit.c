@@ -72,9 +72,9 @@ static json_t *own_requests(const struct visit *v)
 
 	json_array_foreach(v->n.requests, i, request)
 		if (api_is(request, "from", v->person))
-			api_append(all, json_pack("{ss so sb}", "address", json_text(request, "to"),
-			                          "post", api_integer(api_number(request, "post")),
-			                          "is_proposal", api_number(request, "entry") == 0));
+			json_append(all, json_pack("{ss so sb}", "address", json_text(request, "to"),
+			                           "post", api_integer(api_number(request, "post")),
+			                           "is_proposal", api_number(request, "entry") == 0));
 	return all;
 }
 
@@ -97,7 +97,7 @@ static json_t *proposers_for(const struct visit *v, uint32_t post)
 	json_array_foreach(v->n.requests, i, request)
 		if (api_number(request, "post") == post && api_number(request, "entry") == 0 &&
 		    nominations_is_asked(&v->n, request, v->person))
-			api_append(names, api_string(members_name(
+			json_append(names, api_string(members_name(
 				nominations_member(&v->n, json_text(request, "from")))));
 	return names;
 }
@@ -113,11 +113,11 @@ static json_t *describe_posts(const struct visit *v)
 		const uint32_t seats = api_number(q, "seats");
 
 		if (q != NULL && v->member != NULL)
-			api_append(posts, json_pack("{so ss ss so so}", "post", api_integer(post),
-			                            "title", json_text(item, "title"),
-			                            "description", json_text(q, "description"),
-			                            "seats", api_integer(seats > 0 ? seats : 1),
-			                            "proposers", proposers_for(v, post)));
+			json_append(posts, json_pack("{so ss ss so so}", "post", api_integer(post),
+			                             "title", json_text(item, "title"),
+			                             "description", json_text(q, "description"),
+			                             "seats", api_integer(seats > 0 ? seats : 1),
+			                             "proposers", proposers_for(v, post)));
 	}
 	return posts;
 }
@@ -130,11 +130,11 @@ static void put_entry(json_t *page, const struct visit *v, const json_t *entry)
 	if (api_is(entry, "person", v->person)) {
 		json_t *own = overview_candidacy(v->a, &v->n, entry);
 
-		api_put(own, "may_edit", json_boolean(visit_may_edit(v, entry)));
-		api_append(json_object_get(page, "own"), own);
+		json_put(own, "may_edit", json_boolean(visit_may_edit(v, entry)));
+		json_append(json_object_get(page, "own"), own);
 		overview_put_pictures(json_object_get(page, "pictures"), v->a, entry);
 	} else if (visit_may_support(v, entry)) {
-		api_append(json_object_get(page, "others"), json_pack(
+		json_append(json_object_get(page, "others"), json_pack(
 			"{so ss ss ss}", "id", api_integer(api_number(entry, "id")),
 			"name", json_text(entry, "member"), "title", json_text(entry, "title"),
 			"support", json_is_true(answer) ? "given" : is_asked_for(v, entry) ? "asked" : "none"));
@@ -158,7 +158,7 @@ enum status visit_reply(const struct visit *v, struct fault *fault)
 		put_entry(page, v, entry);
 	if (picture_store_get(&logo, &v->a->o->dir.work, json_text(draft, "logo")))
 		overview_put_picture(json_object_get(page, "pictures"), &logo);
-	api_put(v->a->response.head, "facts", json_object());   /* the supervisor needs none */
+	json_put(v->a->response.head, "facts", json_object());   /* the supervisor needs none */
 	return api_reply(v->a, API_OK, page, fault);
 }
 

@@ -26,7 +26,7 @@ static void put_cancelled(json_t *list, const struct meeting *h)
 			continue;
 		meeting_locate(&round, h, (unsigned int)e->n[0]);
 		if (layout_fingerprint_hex(digits, &round.work, NULL) == ST_OK)
-			json_put_text(list, NULL, digits);
+			json_append(list, json_of_text(digits));
 	}
 }
 
@@ -37,8 +37,8 @@ static void put_results(json_t *list, const struct meeting *h)
 	const unsigned int count = meeting_list_decided(q, h);
 
 	for (unsigned int i = 1; i <= count && i <= RESULTS_SHOWN; i++)
-		json_put(list, NULL, json_pack("{so so}", "question", json_of_text(q[count - i]->text),
-		                               "outcome", json_of_text(meeting_outcome(h, q[count - i]))));
+		json_append(list, json_pack("{so so}", "question", json_of_text(q[count - i]->text),
+		                            "outcome", json_of_text(meeting_outcome(h, q[count - i]))));
 }
 
 static enum status publish(const struct meeting *h, const char *state, struct fault *fault)

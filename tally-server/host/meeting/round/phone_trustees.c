@@ -53,7 +53,7 @@ static enum status publish_state(const struct meeting *h, const struct board *b,
 	enum status st;
 
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++) {
-		json_t *trustee = json_put(json_object_get(state, "trustees"), NULL, json_object());
+		json_t *trustee = json_append(json_object_get(state, "trustees"), json_object());
 
 		json_put_text(trustee, "name", h->trustee[i]);
 		json_put_text(trustee, "task", conductor_task_name(b->task[i]));

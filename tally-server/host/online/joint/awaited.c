@@ -190,7 +190,7 @@ void awaited_put_json(json_t *to, const struct online *o)
 	for (unsigned int i = 0; i < o->offer.count; i++) {
 		const struct server s = describe(o, i);
 
-		json_put(to, NULL, json_pack("{ss ss ss so sI so}", "host", o->offer.servers[i].host,
+		json_append(to, json_pack("{ss ss ss so sI so}", "host", o->offer.servers[i].host,
 			"origin", o->offer.servers[i].origin, "state", STATES[s.state].name,
 			"clause", json_of_text(s.clause),
 			"since", (json_int_t)(s.state == SILENT ? 60 * o->partners->peer[i].time : 0),

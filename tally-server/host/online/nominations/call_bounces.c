@@ -57,8 +57,8 @@ static json_t *index_people(const struct nominations *n, const struct bounce_key
 		const char *digest = FORMAT("%u", bounce_digest(key, address));
 
 		if (json_object_get(index, digest) == NULL)
-			api_put(index, digest, json_array());
-		api_append(json_object_get(index, digest), json_string(person));
+			json_put(index, digest, json_array());
+		json_append(json_object_get(index, digest), json_string(person));
 	}
 	return index;
 }

@@ -59,7 +59,7 @@ enum status nominations_read_members(struct nominations *n, struct fault *fault)
 		if (m->address[0] == '\0')
 			continue;
 		nomination_link_person(person, &n->secret, m->address, m->name);
-		api_put(n->people, person, api_integer(i));
+		json_put(n->people, person, api_integer(i));
 		hash_field_text(&h, person);
 	}
 	hash256_final(&h, digest);
@@ -202,7 +202,7 @@ static void add_supporter(json_t *names, const struct nominations *n, const char
 	const struct member *m = nominations_member(n, person);
 
 	if (m != NULL)
-		api_put(names, person, api_string(members_name(m)));
+		json_put(names, person, api_string(members_name(m)));
 }
 
 json_t *nominations_supporters(const struct nominations *n, const json_t *entry)
@@ -255,8 +255,8 @@ bool nominations_is_asked(const struct nominations *n, const json_t *request, co
 
 void nominations_decline(struct nominations *n, const json_t *request, const char *person)
 {
-	api_put(json_object_get(n->record, "declined"), answer_key(FORMAT_BUFFER, request, person),
-	        json_true());
+	json_put(json_object_get(n->record, "declined"), answer_key(FORMAT_BUFFER, request, person),
+	         json_true());
 }
 
 /* --- notices ---------------------------------------------------------------------------------- */
@@ -287,7 +287,7 @@ void nominations_notify(const struct nominations *n, json_t *owner, const char *
 		FORMAT_BUFFER, owner, kind)) == 0;
 
 	if (!is_pending || due <= now + SAVING_S)
-		api_put(notices, kind, json_pack("{so so}", "count",
-		                                 api_integer(nominations_notified(owner, kind) + 1), "due",
-		                                 api_integer(is_pending ? due : now + delay_s)));
+		json_put(notices, kind, json_pack("{so so}", "count",
+		                                  api_integer(nominations_notified(owner, kind) + 1), "due",
+		                                  api_integer(is_pending ? due : now + delay_s)));
 }

@@ -15,7 +15,7 @@
 static void add_line(void *lines, const char *text)
 {
 	if (text[0] != '\0')
-		api_append(lines, json_string(text));
+		json_append(lines, json_string(text));
 }
 
 /* The option's votes in each STV round in which it took part. NULL without transfers. */
@@ -47,12 +47,12 @@ static json_t *chart_of(const struct result_contest *c, const char *language)
 
 		result_chart_bar(&bar, c, i, language);
 		for (unsigned int k = 0; k < bar.ends; k++)
-			api_append(ends, api_integer(bar.end[k]));
-		api_append(bars, json_pack("{si ss ss so}", "option", bar.option, "votes", bar.votes,
-		                           "note", bar.note, "ends", ends));
+			json_append(ends, api_integer(bar.end[k]));
+		json_append(bars, json_pack("{si ss ss so}", "option", bar.option, "votes", bar.votes,
+		                            "note", bar.note, "ends", ends));
 	}
 	for (uint16_t i = 0; i < c->table.columns; i++)
-		api_append(rounds, api_integer(c->table.column[i] + 1U));
+		json_append(rounds, api_integer(c->table.column[i] + 1U));
 	return json_pack("{so so so ss}", "bars", bars, "rounds", rounds, "quota",
 	                 api_integer(bar.quota), "caption", result_chart_caption(text, c, language));
 }
@@ -92,8 +92,8 @@ static void add_event(void *ctx, const char *text)
 {
 	const struct event_rows *rows = ctx;
 
-	api_append(rows->all, json_pack("{ss ss ss}", "source", rows->source, "topic", rows->topic,
-	                                "text", text));
+	json_append(rows->all, json_pack("{ss ss ss}", "source", rows->source, "topic", rows->topic,
+	                                 "text", text));
 }
 
 static json_t *events_of(const struct result *r, struct result_locale l)
@@ -119,12 +119,13 @@ static json_t *limits_of(const struct tie *tie, const struct result_contest *c)
 
 		for (uint16_t i = 0; i < tie->len; i++)
 			if (c->contest->outcome.categories[k].has[tie->options[i]])
-				api_append(members, api_integer(tie->options[i]));
+				json_append(members, api_integer(tie->options[i]));
 		len = json_array_size(members);
 		if ((tie->max[k] < len && tie->max[k] < tie->seats) || (tie->min[k] > 0 && len < tie->len))
-			api_append(all, json_pack("{ss sO so so}", "name", c->contest->categories[k].name.in[0],
-			                          "options", members, "min", api_integer(tie->min[k]), "max",
-			                          api_integer(tie->max[k])));
+			json_append(all,
+			            json_pack("{ss sO so so}", "name", c->contest->categories[k].name.in[0],
+			                      "options", members, "min", api_integer(tie->min[k]), "max",
+			                      api_integer(tie->max[k])));
 		json_decref(members);
 	}
 	return all;
@@ -140,9 +141,9 @@ static void put_tie(json_t *question, const struct result_contest *c)
 		return;
 	options = json_array();
 	for (uint16_t i = 0; i < tie.len; i++)
-		api_append(options, api_integer(tie.options[i]));
-	api_put(question, "tie", json_pack("{so so so}", "seats", api_integer(tie.seats), "options",
-	                                   options, "groups", limits_of(&tie, c)));
+		json_append(options, api_integer(tie.options[i]));
+	json_put(question, "tie", json_pack("{so so so}", "seats", api_integer(tie.seats), "options",
+	                                    options, "groups", limits_of(&tie, c)));
 }
 
 static void put_vacancies(json_t *question, const struct result_contest *c)
@@ -155,7 +156,7 @@ static void put_vacancies(json_t *question, const struct result_contest *c)
 		seats += c->settled.vacant[cause];
 	if (seats > 0 && c->outcome.kind == OUTCOME_DECIDED && !c->is_annulled &&
 	    format_number_includes_6(c->result->manifest->format))
-		api_put(question, "vacant_seats", api_integer(seats));
+		json_put(question, "vacant_seats", api_integer(seats));
 }
 
 static json_t *option_of(const struct result_contest *c, uint16_t i, struct result_locale l)
@@ -190,27 +191,27 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 	result_notices(&(struct result_lines){ add_line, lines }, c, l);
 	/* sure_len counts the named options, without the spare ones. */
 	for (uint16_t i = 0; i < c->contest->sure_len; i++)
-		api_append(options, option_of(c, i, l));
+		json_append(options, option_of(c, i, l));
 	if (c->ways > 0 && c->view[0].decimals > 0)
-		api_put(out, "decimals", api_integer(c->view[0].decimals));
-	api_put(out, "summary", summary_of(c, l));
+		json_put(out, "decimals", api_integer(c->view[0].decimals));
+	json_put(out, "summary", summary_of(c, l));
 	if (c->table.has_transfers)
-		api_put(out, "chart", chart_of(c, l.tag));
+		json_put(out, "chart", chart_of(c, l.tag));
 	if (!c->has_outcome)
 		return out;
 	elected = result_with_status(c, RESULT_ELECTED, which);
-	api_put(out, "has_quorum", json_boolean(c->outcome.kind != OUTCOME_NO_QUORUM));
-	api_put(out, "tied_seats", api_integer(result_with_status(c, RESULT_TIED, which) > 0 &&
-	                                       rule->seats > elected ? rule->seats - elected : 0));
+	json_put(out, "has_quorum", json_boolean(c->outcome.kind != OUTCOME_NO_QUORUM));
+	json_put(out, "tied_seats", api_integer(result_with_status(c, RESULT_TIED, which) > 0 &&
+	                                        rule->seats > elected ? rule->seats - elected : 0));
 	put_tie(out, c);
 	put_vacancies(out, c);
 	if (result_adopted_text(c, l) != NULL)
-		api_put(out, "adopted", json_string(result_adopted_text(c, l)));
+		json_put(out, "adopted", json_string(result_adopted_text(c, l)));
 	if (c->contest->blank && !manifest_is_ranked(c->contest))
-		api_put(out, "blank", api_integer(c->total[0].counts[0]));
+		json_put(out, "blank", api_integer(c->total[0].counts[0]));
 	/* is_told: the number of ballots may be published. */
 	if (rule->needed != NEEDED_MOST && c->outcome.kind == OUTCOME_DECIDED && c->view[0].is_told)
-		api_put(out, "needed", api_integer(c->outcome.least[0]));
+		json_put(out, "needed", api_integer(c->outcome.least[0]));
 	return out;
 }
 
@@ -225,7 +226,7 @@ static json_t *result_of(const struct result *r, const char *language)
 	bool is_withheld = false;
 
 	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
-		api_append(questions, question_of(c, l));
+		json_append(questions, question_of(c, l));
 		is_withheld = is_withheld || c->state == RESULT_WITHHELD;
 	}
 	result_decisions(&lines, r, l);
@@ -254,7 +255,7 @@ enum status api_result_save(const struct election_dir *dir, const struct electio
 	r->stated = *stated;
 	all = json_object();
 	for (size_t i = 0; (language = words_language(i)) != NULL; i++)
-		api_put(all, language, result_of(r, language));
+		json_put(all, language, result_of(r, language));
 	st = json_save(&dir->home, API_RESULT, all, fault);
 	json_decref(all);
 	result_free(r);

@@ -60,7 +60,7 @@ static void put_trustees(json_t *list, const struct online *o)
 	char name[TALK_LINE], address[MAIL_ADDRESS_BYTES];
 
 	for (unsigned int i = 0; i < online_trustees(o); i++) {
-		json_t *trustee = json_put(list, NULL, json_object());
+		json_t *trustee = json_append(list, json_object());
 
 		(void)answer_trustee(o, i, name, address);
 		json_put_text(trustee, "name", name);
@@ -92,7 +92,7 @@ static void put_schedule(json_t *to, const struct online *o, const struct facts 
 	to = json_put(to, "awaited", json_array());
 	for (unsigned int i = 0; i < online_trustees(o); i++)
 		if (online_awaits(o, i) && answer_trustee(o, i, name, address))
-			json_put_text(to, NULL, name);
+			json_append(to, json_of_text(name));
 }
 
 static void put_state(json_t *to, const struct online *o, const struct facts *s)
@@ -160,9 +160,9 @@ static void put_notices(json_t *to, const struct election *e)
 
 	for (size_t i = 0; e != NULL && election_notice_at(e, i, 0, &n); i++)
 		if (n.kind == NOTICE_WITHDRAWAL)
-			json_put(withdrawn, NULL, json_pack("[ii]", (int)n.contest, (int)n.option));
+			json_append(withdrawn, json_pack("[ii]", (int)n.contest, (int)n.option));
 		else if (n.kind == NOTICE_CORRECTION)
-			json_put(corrections, NULL, json_pack("{si so so*}", "question", (int)n.contest,
+			json_append(corrections, json_pack("{si so so*}", "question", (int)n.contest,
 				"text", json_of_text(n.text),
 				"option", n.option == AMEND_WHOLE ? NULL : json_integer(n.option)));
 }
@@ -174,11 +174,11 @@ static void put_requests(json_t *to, const struct online *o)
 	struct amendments list;
 
 	if (pending != NULL && (strcmp(pending, "extend") == 0 || strcmp(pending, "cancel") == 0))
-		json_put(to, NULL, json_pack("{ss sI}", "kind", pending, "closes", pending[0] == 'c' ? 0 :
+		json_append(to, json_pack("{ss sI}", "kind", pending, "closes", pending[0] == 'c' ? 0 :
 			60 * (json_int_t)dir_number(&o->dir.work, STATE_EXTEND_UNTIL)));
 	amendments_read(&list, &o->dir);
 	for (const struct amendment *a = list.at; a < list.at + list.count; a++)
-		json_put(to, NULL, json_pack("{ss sI sI}", "kind", amendments_order(a),
+		json_append(to, json_pack("{ss sI sI}", "kind", amendments_order(a),
 			"contest", (json_int_t)a->contest, "option", (json_int_t)a->option));
 }
 

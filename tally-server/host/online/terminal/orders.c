@@ -62,7 +62,7 @@ static enum status invite(struct order_call *c, struct fault *fault)
 		           "change");
 		return ST_NOT_FOUND;
 	}
-	api_put(c->keys, "trustee", api_integer(trustee));
+	json_put(c->keys, "trustee", api_integer(trustee));
 	if ((st = order_give(c, fault)) == ST_OK)
 		talk_say(TALK_OK, "The invitation is being sent to %s.",
 		         o->answer[ANSWER_TRUSTEE_1 + trustee]);
@@ -111,9 +111,9 @@ static enum status amend(struct order_call *c, struct fault *fault)
 		         m->contests[a.contest].options[a.option].name.in[0],
 		         m->contests[a.contest].title.in[0]);
 	manifest_free(m);
-	api_put(c->keys, "question", api_integer(a.contest));
-	api_put(c->keys, "option", api_integer(a.option));
-	api_put(c->keys, "winners", json_pack("[i]", a.option));
+	json_put(c->keys, "question", api_integer(a.contest));
+	json_put(c->keys, "option", api_integer(a.option));
+	json_put(c->keys, "winners", json_pack("[i]", a.option));
 	return st == ST_OK && (st = terminal_order_confirm(c, fault)) == ST_OK ? give(c, fault) : st;
 }
 
@@ -235,7 +235,7 @@ enum status terminal_order_give(struct online *o, const char *const *words, stru
 		return fault_set(fault, ST_FORMAT, "the answer contains a control character");
 	a.body = json_object();
 	for (unsigned int i = 0; i < 2 && d->argument[i].key != NULL; i++)
-		api_put(a.body, d->argument[i].key, json_string_nocheck(typed[i]));
+		json_put(a.body, d->argument[i].key, json_string_nocheck(typed[i]));
 	if ((st = order_begin(&c, order, BY_TERMINAL, &a, fault)) == ST_OK &&
 	    (st = d->run(&c, fault)) == ST_OK && c.conflict != NULL)
 		talk_say(TALK_PLAIN, "%s", talk_word(c.conflict->what));

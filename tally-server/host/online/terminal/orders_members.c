@@ -47,7 +47,7 @@ static void put_member(const struct online *o, const struct delivery *d, size_t 
 		printf("%-8s  %s%s%s\n", state, text, failure.tries > 0 ? ": " : "", failure.reason);
 		return;
 	}
-	json_put(list, NULL, json_pack("{sI so so so ss so}", "line", (json_int_t)i + 1,
+	json_append(list, json_pack("{sI so so so ss so}", "line", (json_int_t)i + 1,
 		"number", json_of_text(who->label), "name", json_of_text(who->name),
 		"address", json_of_text(who->address), "state", state,
 		"reason", json_of_text(failure.tries > 0 ? failure.reason : NULL)));
@@ -157,8 +157,8 @@ static enum status identify(struct order_call *c, struct fault *fault)
 	if (st == ST_OK)
 		st = members_identify(&c->member, &c->members.delivery.members, json_text(c->keys, "who"),
 		                      fault);
-	api_put(c->keys, "member", api_integer(c->member + 1));
-	api_put(c->keys, "now", json_boolean(host_opt.now));
+	json_put(c->keys, "member", api_integer(c->member + 1));
+	json_put(c->keys, "now", json_boolean(host_opt.now));
 	return st;
 }
 
