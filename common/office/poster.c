@@ -8,6 +8,7 @@
  */
 #include "common/office/poster.h"
 
+#include "common/base/file.h"
 #include "common/define/credential.h"
 #include "common/office/office.h"
 #include "common/text/wordlist.h"
@@ -70,6 +71,42 @@ bool poster_is_words(const char *typed)
 	return read_words(number, typed);
 }
 
+/* Names the first word that is not in the list, if the text has six words of only letters. */
+static void explain_words(struct fault *fault, const char *text)
+{
+	const char *unknown = NULL;
+	size_t count = 0, unknown_len = 0;
+
+	for (size_t len; *(text += strspn(text, " ,-")) != '\0'; text += len, count++) {
+		for (len = 0; isalpha((unsigned char)text[len]);)
+			len++;
+		if (len == 0)
+			return;
+		if (unknown == NULL && wordlist_find(WORDLIST_ENGLISH, text, len) == WORDLIST_NONE) {
+			unknown = text;
+			unknown_len = len;
+		}
+	}
+	if (count == WORDLIST_POSTER && unknown != NULL)
+		fault_why(fault, "Check the spelling of \"%.*s\", which is not in the list of words.",
+		          (int)unknown_len, unknown);
+}
+
+/* Adapts the error of office_fingerprint, which accepts no words and is meant for officials. */
+static void explain(struct fault *fault, const char *typed)
+{
+	if (typed[strspn(typed, "0123456789abcdefABCDEF -:")] != '\0') {
+		fault_why(fault, "A fingerprint is 64 letters and digits, or exactly six words.");
+		explain_words(fault, typed);
+	}
+	if (strlen(typed) == CREDENTIAL_FINGERPRINT_TEXT - 1 && typed[4] == '-')
+		fault_why(fault, "That looks like the fingerprint of a voting code. The election has "
+		                 "its own: 64 letters and digits, or six words.");
+	if (!file_is_there(typed))
+		fault_next(fault, "Copy it from the election's announcement or poster, not from its "
+		                  "result page.");
+}
+
 enum status poster_match(uint8_t out[static 32], const char *typed,
                          const uint8_t candidate[static 32], struct fault *fault)
 {
@@ -79,12 +116,8 @@ enum status poster_match(uint8_t out[static 32], const char *typed,
 	if (!read_words(number, typed)) {
 		enum status st = office_fingerprint(out, typed, fault);
 
-		if (st != ST_OK && typed[strspn(typed, "0123456789abcdefABCDEF -:")] != '\0')
-			fault_why(fault, "64 letters and digits, or six words. Copy them from the "
-			                 "election's announcement, not from its result page.");
-		if (st != ST_OK && strlen(typed) == CREDENTIAL_FINGERPRINT_TEXT - 1 && typed[4] == '-')
-			fault_why(fault, "That looks like the fingerprint of a voting code. The election has "
-			                 "its own: 64 letters and digits, or six words.");
+		if (st != ST_OK)
+			explain(fault, typed);
 		return st;
 	}
 	memcpy(out, candidate, 32);

@@ -172,6 +172,12 @@ static enum status take_voters(struct trial *t, const struct manifest *m, const 
 		return number_voters(t, m, count, fault);
 	if (file_is_there(questions_path(answer).text))
 		return read_members(t, m, questions_path(answer).text, is_typed, fault);
+	if (answer[strspn(answer, "0123456789,.' ")] == '\0') { /* "1,000" is not two names */
+		(void)fault_set(fault, ST_FORMAT, "\"%.60s\" is neither a number nor a list of names",
+		                answer);
+		fault_why(fault, "Type the number with digits only, like 1000.");
+		return ST_FORMAT;
+	}
 	questions_split(&names, answer);
 	if (!questions_are_distinct(&names))
 		return fault_set(fault, ST_DUPLICATE, "two voters have the same name");

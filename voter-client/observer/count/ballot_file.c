@@ -189,6 +189,12 @@ static void note_cases(struct ballot_file *f)
 	if (f->skipped.ballots > 0)
 		ballot_file_note(f, "Where a ballot skips a rank, as on line %u, its later choices move "
 		                 "up.", f->skipped.line);
+	if (f->too_high.ballots > 0)
+		ballot_file_note(f,
+		                 "A rank is higher than the number of candidates on %u of the ballots, "
+		                 "first on line %u. They were counted. Check for a typing error, or a row "
+		                 "of totals.",
+		                 f->too_high.ballots, f->too_high.line);
 	if (f->equal.ballots > 0)
 		ballot_file_note(f, "Candidates share a rank on %u of the ballots, first on line %u. %s",
 		                 f->equal.ballots, f->equal.line, fault_word(EFFECTS[f->options->equal]));

@@ -70,7 +70,7 @@ struct ballot_file {
 	uint32_t ballots;                    /* 1 to LIMIT_VOTERS, including duplicates */
 	struct ballot_row *row;
 	size_t rows, row_cap;
-	struct ballot_cases equal, repeated, skipped, no_opinion;
+	struct ballot_cases equal, repeated, skipped, too_high, no_opinion;
 	uint32_t duplicate_line;             /* the first row with has_earlier, or 0 */
 	char duplicate_id[BALLOT_FILE_NAME_BYTES];
 	char note[BALLOT_FILE_NOTES][FAULT_TEXT_BYTES];
@@ -126,6 +126,8 @@ void ballot_marks_add(struct ballot_marks *m, unsigned int candidate, uint32_t r
 /* Appends a row to f, unless the number of ballots is 0. */
 MUST_USE enum status ballot_marks_store(struct ballot_file *f, const struct ballot_marks *m,
                                         struct fault *fault);
+/* Records the ballot in f->too_high if it has a rank above the number of candidates. */
+void ballot_marks_find_high_rank(struct ballot_file *f, const struct ballot_marks *m);
 /* Records the ballot in f->skipped if its ranks, counted from 1, leave a gap. */
 void ballot_marks_find_gap(struct ballot_file *f, const struct ballot_marks *m);
 

@@ -136,6 +136,8 @@ static enum status read_row(struct ballot_sheet *s, size_t at)
 		                 "to the headings.", m.line);
 	if (s->layout == COLUMN_RANK)
 		ballot_marks_find_gap(s->file, &m);
+	if (s->layout == COLUMN_CANDIDATE && s->file->options->best != BEST_HIGHEST)
+		ballot_marks_find_high_rank(s->file, &m);
 	return ballot_marks_store(s->file, &m, s->fault);
 }
 

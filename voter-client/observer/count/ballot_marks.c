@@ -34,6 +34,12 @@ void ballot_marks_find_gap(struct ballot_file *f, const struct ballot_marks *m)
 	         m->count > 0 && m->count <= BALLOT_MARKS_MAX && m->rank[m->count - 1] > m->count);
 }
 
+void ballot_marks_find_high_rank(struct ballot_file *f, const struct ballot_marks *m)
+{
+	add_case(&f->too_high, m,
+	         m->count > 0 && m->count <= BALLOT_MARKS_MAX && m->rank[m->count - 1] > f->candidates);
+}
+
 enum status ballot_file_advise_equal(struct fault *fault)
 {
 	fault_next(fault, "Follow the election's rules: --equal stop ends such a ballot before that "
