@@ -4,6 +4,7 @@
 #include "voter-client/watch/canvas.h"
 
 #include "common/text/text.h"
+#include "common/text/unicode.h"
 #include "voter-client/kiosk/full/bidi.h"
 
 #include <curses.h>
@@ -21,7 +22,7 @@ static const char KEEP_ORDER[] = "\033[8l", REORDER[] = "\033[8h";
 
 volatile sig_atomic_t canvas_must_stop;
 static SCREEN *terminal;
-static bool has_unicode, keeps_order;
+static bool has_symbols, has_letters, keeps_order;
 static attr_t attributes[STYLES];
 
 static void on_signal(int number)
@@ -67,13 +68,24 @@ static void choose_attributes(void)
 	}
 }
 
+/* The C locale says nothing about the terminal, and is the default in containers.  It gets ASCII
+ * symbols, but names keep their letters so that they stay distinct, as at the kiosk. */
+static void choose_characters(void)
+{
+	const char *locale = setlocale(LC_CTYPE, "");
+	const bool is_c = locale != NULL && strcmp(locale, "C") == 0;
+
+	if (locale == NULL || is_c) /* NULL: the user's locale is not installed */
+		(void)setlocale(LC_CTYPE, "C.UTF-8");
+	has_letters = strcmp(nl_langinfo(CODESET), "UTF-8") == 0;
+	has_symbols = has_letters && !is_c;
+}
+
 bool canvas_open(void)
 {
 	if (isatty(STDIN_FILENO) != 1 || isatty(STDOUT_FILENO) != 1)
 		return false;
-	if (setlocale(LC_CTYPE, "") == NULL)   /* the user's locale is not installed */
-		(void)setlocale(LC_CTYPE, "C.UTF-8");
-	has_unicode = strcmp(nl_langinfo(CODESET), "UTF-8") == 0;
+	choose_characters();
 	if ((terminal = newterm(NULL, stdout, stdin)) == NULL)
 		return false;
 	if (tigetstr("cup") == NULL) {
@@ -148,12 +160,21 @@ static char to_ascii(const char *cluster)
 	return text_ascii(cluster, strlen(cluster));
 }
 
+/* The middle dot, the multiplication sign, or anything from general punctuation to dingbats. */
+static bool is_symbol(const char *text, size_t len)
+{
+	uint32_t code = 0;
+
+	return unicode_next(&code, text, len) > 0 &&
+	       (code == 0xb7 || code == 0xd7 || (code >= 0x2000 && code < 0x27c0));
+}
+
 static void put_cluster(int row, int column, const char *text, size_t len)
 {
 	char cluster[CLUSTER_BYTES] = "";
 
 	memcpy(cluster, text, text_fit(text, len, sizeof(cluster) - 1));
-	if (len > 1 && !has_unicode) {
+	if (len > 1 && !(is_symbol(text, len) ? has_symbols : has_letters)) {
 		(void)mvaddch(row, column, (chtype)to_ascii(cluster));
 		return;
 	}

@@ -55,6 +55,7 @@ static void draw(enum palette_contrast contrast, unsigned int size, const struct
 	}
 	draw_focus(2);
 	put(4, 2, GRID_LINE, "┌────┐");
+	put(4, 20, GRID_CODE, "█▀▄█");
 	put(5, 20, GRID_NORMAL, "[ ] نجيب محفوظ");
 	put(6, 20, GRID_NORMAL, "[ ] גולדה מאיר");
 	put(7, 20, GRID_NORMAL, "[ ] 山本 Ñandú Jiří");

@@ -303,6 +303,12 @@ static void turn_half(wchar_t *text, const struct grid_cell *c)
 	(void)attrset((int)(look_of(GRID_EDGE) ^ A_REVERSE));
 }
 
+static bool can_draw_codes(void)
+{
+	return !is_ascii && font_instead(UPPER_HALF) == UPPER_HALF &&
+	       font_instead(LOWER_HALF) == LOWER_HALF;
+}
+
 static void show_cell(int row, int column, const struct grid_cell *c, bool is_line)
 {
 	wchar_t wide[GRID_CELL_BYTES + 1];
@@ -312,6 +318,8 @@ static void show_cell(int row, int column, const struct grid_cell *c, bool is_li
 	(void)attrset((int)look_of((enum grid_attr)c->attr));
 	if (is_line) {
 		(void)mvaddch(row, column, '=');
+	} else if (c->attr == GRID_CODE && !can_draw_codes()) { /* no phone could read it */
+		(void)mvaddch(row, column, ' ' | look_of(GRID_NORMAL));
 	} else if (wide_text(wide, c)) {
 		turn_half(wide, c);
 		(void)mvaddwstr(row, column, wide);
