@@ -529,9 +529,9 @@ static int unknown_command(const struct cli_program *program, const char *name)
 		(void)fault_set(&fault, ST_USAGE, "%s is an election archive, not a command", name);
 		fault_next(&fault, "To check it: voter-observer %s", cli_typed(typed, name));
 	} else if (nearest_best(&near) != NULL) {
-		fault_next(&fault, "did you mean \"%s %s\"?", program->name, nearest_best(&near));
+		fault_next(&fault, "did you mean \"%s %s\"?", program_name, nearest_best(&near));
 	} else if (access(name, F_OK) == 0) {
-		fault_next(&fault, "Put a command before the file name: %s --help", program->name);
+		fault_next(&fault, "Put a command before the file name: %s --help", program_name);
 	}
 	return cli_misuse(&fault);
 }

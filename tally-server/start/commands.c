@@ -6,6 +6,7 @@
 #include "common/base/cli.h"
 #include "common/base/sibling.h"
 #include "common/base/subprocess.h"
+#include "common/text/nearest.h"
 #include "common/words/words.h"
 #include "tally-server/start/archive_url.h"
 #include "tally-server/start/trustee_link.h"
@@ -135,6 +136,21 @@ static bool names_a_file(int argc, char *const *argv)
 bool commands_is_forwarded(int argc, char *const *argv)
 {
 	return argc > 1 && find_forwarded(argv[1]) != NULL && !names_a_file(argc, argv);
+}
+
+bool commands_exists(const char *name)
+{
+	return strcmp(name, "start") == 0 || find_forwarded(name) != NULL;
+}
+
+const char *commands_suggest(const char *word)
+{
+	struct nearest near;
+
+	nearest_init(&near, word);
+	for (size_t i = 0; i < COMMANDS_LEN; i++)
+		nearest_offer(&near, COMMANDS[i].name);
+	return commands_exists(word) ? NULL : nearest_best(&near);
 }
 
 int commands_forward(char **argv)

@@ -15,6 +15,9 @@ int commands_help(void);
  * release 0.3.0 already accepted without arguments.
  */
 bool commands_is_forwarded(int argc, char *const *argv);
+bool commands_exists(const char *name);
+/* The subcommand that this word is a misspelling of, or NULL. */
+const char *commands_suggest(const char *word);
 /*
  * Replace this process by the program behind the forwarded subcommand argv[1], with the remaining
  * arguments. Returns an exit code if that program cannot be started, or had to run as a child.

@@ -5,6 +5,7 @@
  * Invariant: it opens no key and signs nothing.
  */
 #include "common/base/cli.h"
+#include "common/base/file.h"
 #include "common/base/sandbox.h"
 #include "common/base/subprocess.h"
 #include "common/desk/workflow.h"   /* struct desk: the USB workflow's state */
@@ -251,16 +252,39 @@ static const struct cli_command COMMANDS[] = {
 	{ NULL, NULL, NULL, NULL, NULL, NULL }
 };
 
+/* Is it a word that cli_main would call an unknown command, rather than an option or a file? */
+static bool is_misspelt_command(const char *word)
+{
+	return word[0] != '-' && strpbrk(word, "./") == NULL && !file_is_there(word) &&
+	       commands_suggest(word) != NULL;
+}
+
+static int suggest_command(const char *word)
+{
+	struct fault fault;
+
+	(void)fault_set(&fault, ST_USAGE, "there is no command \"%s\"", word);
+	fault_next(&fault, "did you mean \"%s %s\"?", "kalpis", commands_suggest(word));
+	return cli_misuse(&fault);
+}
+
 int main(int argc, char **argv)
 {
 	static const struct cli_program program = {
 		.name = "kalpis", .commands = COMMANDS, .otherwise = "start", .for_files = "start",
 		.summary = "Secret elections with a result that anybody can verify.",
 	};
+	char help[] = "--help";
 
-	if (argc == 2 && (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0 ||
-	                  strcmp(argv[1], "help") == 0))
-		return commands_help();
+	if (argc > 1 && (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0 ||
+	                 strcmp(argv[1], "help") == 0)) {
+		if (argc != 3 || !commands_exists(argv[2]))
+			return commands_help();
+		argv[1] = argv[2];
+		argv[2] = help;
+	}
+	if (argc > 1 && is_misspelt_command(argv[1]))
+		return suggest_command(argv[1]);
 	if (commands_is_forwarded(argc, argv))
 		return commands_forward(argv);
 	if (sandbox_start() != ST_OK || crypto_init() != ST_OK)
