@@ -1,5 +1,6 @@
 """
-papers.py FOLDER: makes the manual's pictures of printed documents, from a stored election.
+papers.py FOLDER: makes the manual's pictures of printed documents, from a stored election, and of
+a slip, from a kiosk with a mock printer.
 """
 import os
 import runpy
@@ -7,7 +8,7 @@ import subprocess
 import sys
 import tempfile
 
-from testlib import ROOT
+from testlib import ROOT, write_file
 
 test = runpy.run_path(os.path.join(ROOT, "tests/e2e/test_paper"))
 with tempfile.TemporaryDirectory() as folder:
@@ -20,3 +21,11 @@ with tempfile.TemporaryDirectory() as folder:
                                    ("card", "cards.pdf", "-r", "96", "-W", "397", "-H", "561")):
         subprocess.run(["pdftoppm", "-png", "-singlefile", *(options or ["-r", "48"]),
                         f"{folder}/{source}", os.path.join(sys.argv[1], name)], check=True)
+
+with tempfile.TemporaryDirectory() as folder:
+    day = runpy.run_path(os.path.join(ROOT, "tests/e2e/test_kiosk_paper"))["Day"](folder)
+    try:
+        day.vote()
+    finally:
+        day.e.stop_nodes()
+    write_file(os.path.join(sys.argv[1], "slip.png"), day.printer.papers[0])
