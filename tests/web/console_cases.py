@@ -273,8 +273,12 @@ def the_orders_of_a_running_election_are_carried_out(o):
     o.open_dialog("withdraw", "withdraw")
     o.press("confirm")
     o.browser.wait("document.activeElement.matches('#f-option[aria-invalid]')")
-    for _ in CANDIDATES:
+    for reason, option in ("Ill", "1"), ("Moved away", "3"):
+        o.reach("f-option")
         o.browser.key("ArrowDown")
+        o.browser.key("ArrowDown")
+        o.fill("f-reason", reason)
+        expect(o.value("f-option"), option, "the candidate after the dialog was drawn again")
     o.close_dialog()
     jun = other_organiser(o)
     o.server.wait_for("the withdrawal", lambda: jun.get()["state"]["withdrawn"] == [[0, 3]])
@@ -331,6 +335,8 @@ def a_bounced_invitation_becomes_a_letter(o):
     e.order("start")
     hand_in(o.server, report_on(last_mail(o.server, "rower2@")))
     wait_mail(o.server, KIM, "did not get the invitation")
+    o.log_in()
+    o.browser.wait("document.getElementById('log-out') !== null")
     o.go(f"#/elections/{e.id}", "running")
     o.press("correct")
     o.sees("the address does not exist")

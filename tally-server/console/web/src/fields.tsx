@@ -4,7 +4,7 @@
  */
 import { createContext } from "preact";
 import type { ComponentChildren } from "preact";
-import { useContext, useState } from "preact/hooks";
+import { useContext, useRef, useState } from "preact/hooks";
 import { Icon } from "./icons.tsx";
 import { pasteWithMeaning } from "./paste.ts";
 import { measure } from "./text_limit.ts";
@@ -160,6 +160,10 @@ interface ChoiceProps<T> extends Labelled {
 export function Select<T>(p: ChoiceProps<T>) {
   const { control, message } = useField(p.at);
   const index = p.choices.findIndex(([value]) => value === p.value);
+  // The prompt stays after a choice. If the options moved up, WebKit would show the next one that
+  // is chosen without sending an event for it.
+  const hasPrompt = useRef(false);
+  hasPrompt.current ||= index < 0;
   const onChange = (event: Event): void => {
     const choice = p.choices[Number((event.target as HTMLSelectElement).value)];
     if (choice) p.set(choice[0]);
@@ -167,7 +171,11 @@ export function Select<T>(p: ChoiceProps<T>) {
   return (
     <Field {...p}>
       <select {...control} value={String(index)} onChange={onChange}>
-        {index < 0 && <option value="-1">{say("Please choose")}</option>}
+        {hasPrompt.current && (
+          <option value="-1" disabled={index >= 0}>
+            {say("Please choose")}
+          </option>
+        )}
         {p.choices.map(([, text], i) => (
           <option key={i} value={String(i)}>
             {text}
