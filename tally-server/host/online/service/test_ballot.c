@@ -14,10 +14,14 @@ enum { CLOSES_AFTER_MIN = 2 * TEST_BALLOT_MINUTES, PLACES = 100 };
 
 enum status test_ballot_complete(struct online *o, struct fault *fault)
 {
+	const uint32_t closes = (uint32_t)clock_unix_min() + CLOSES_AFTER_MIN;
+
 	o->is_test = true;
 	(void)snprintf(o->answer[ANSWER_KEY_HOLDERS], TALK_LINE, "server");
 	o->answer[ANSWER_OPENS][0] = o->answer[ANSWER_MINIMUM][0] = '\0';
-	clock_format(o->answer[ANSWER_CLOSES], 60 * (clock_unix_min() + CLOSES_AFTER_MIN), 1);
+	clock_format(o->answer[ANSWER_CLOSES], 60 * (uint64_t)closes, 1);
+	if (o->paper.until != 0 && o->paper.until < closes) /* typing cannot end before the close */
+		o->paper.until = closes;
 	return setup_complete(o, PLACES, fault);
 }
 
