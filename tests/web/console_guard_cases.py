@@ -76,6 +76,32 @@ def the_review_shows_statements_and_the_key_holders_addresses(o):
     o.look("review-details")
 
 
+def a_member_who_is_listed_twice_keeps_one_vote(o):
+    e = kim(o).create()
+    e.put("/draft", draft(o.server, list_checks=2))
+    e.put("/files/members", b"Number,Name,Email\n1,Ann Bo,ann@example.org\n"
+          b"2,Ann Bo,ann@example.org\n3,Ian Fenn,fenns@example.org\n4,Mo Fenn,fenns@example.org\n")
+    o.go(f"#/elections/{e.id}/members", "members")
+    o.sees("Leave them all out")
+    expect(o.each("input[id$=-once]", "id"), ["f-doubts-0-once"], "who may be one person")
+    o.press("f-doubts-0-once")
+    o.sees("1 member can vote")
+    expect(o.each(".doubt input:checked", "id"), ["f-doubts-0-once"], "the answer")
+    expect([row["row"] for row in e.get("/rows?fate=excluded")["rows"]], [3], "the rows left out")
+
+
+def copying_says_that_the_members_are_copied(o):
+    e = kim(o).create()
+    e.put("/draft", draft(o.server))
+    e.put("/files/members", member_list(6))
+    with answering(o, {"/elections": {"elections": [e.get().json | {"phase": "final"}]}}):
+        o.go(f"#/elections/{e.id}/review", "review")
+        o.go("#/", "list")
+        o.press(f"copy-{e.id}")
+        o.sees("The list of members is copied too", "dialog")
+        o.close_dialog("close")
+
+
 def the_trustees_card_gives_the_threshold_before_all_are_named(o):
     for holders in [], [{"name": "Ruth"}]:
         e = kim(o).create()
@@ -214,4 +240,5 @@ GUARDS = [the_trustees_card_gives_the_threshold_before_all_are_named,
           a_dialog_sends_nothing_while_a_number_is_refused,
           a_dialog_does_not_act_on_the_question_that_took_its_number,
           a_meetings_draft_can_be_deleted, a_failed_download_of_the_cards_is_reported,
+          a_member_who_is_listed_twice_keeps_one_vote, copying_says_that_the_members_are_copied,
           a_close_at_midnight_gets_a_warning, logging_out_does_not_wait_for_the_server]

@@ -50,6 +50,12 @@ export function CopyDialog({ of, close }: { of: Summary; close: () => void }) {
         />
       )}
       {source?.form && <Note>{say("To change the candidates, upload a new form.")}</Note>}
+      {source && !source.is_deleted && (
+        <Note>
+          {say("The list of members is copied too, so check that it is up to date.")}{" "}
+          {say("Deleting the original does not delete the copy.")}
+        </Note>
+      )}
       {source?.is_deleted && (
         <Note>
           {say("Members, email addresses and photographs have been deleted, so add them again.")}

@@ -146,7 +146,10 @@ const Bounced = ({ bounced }: Pick<Mail, "bounced">) => (
           bounced.length,
         )}
       </summary>
-      <p>{say("If an address is wrong, correct it in the list of members.")}</p>
+      <p>
+        {say("If an address is wrong, correct it in your own file.")}{" "}
+        {say('Then choose "Use another list" under Members, and answer the questions again.')}
+      </p>
       {bounced.map(({ address, reason, is_retried }, i) => (
         <p key={i}>
           <b class="own-words">{address}</b> {reason}{" "}

@@ -11,15 +11,20 @@ import { columnNames, headingOf, SheetChoice } from "./columns.tsx";
 import type { ListProps } from "./members.tsx";
 import { RowPages, rowText, withDecision } from "./rows.tsx";
 
-type Answer = RowDecision["choice"];
+/** "once" keeps the first of several rows, and leaves out the others. */
+type Answer = RowDecision["choice"] | "once";
 type DoubtProps = ListProps & { doubt: Doubt; at: string };
 
-function answersOf({ topic, reason }: Doubt, canCorrect: boolean): Choices<Answer> {
-  if (topic === "identifier")
-    return [
-      ["link", say("Send a link or letter instead")],
-      ["leave-out", say("Leave out")],
-    ];
+/** Rows with one name and one address, which differ elsewhere, as in the member number. */
+const mayBeOnePerson = ({ topic, rows = [], sample = [] }: Doubt): boolean =>
+  topic === "shared-address" &&
+  sample.length === rows.length &&
+  new Set(sample.map((row) => rowText(row).toLowerCase())).size === 1;
+
+function answersOf(doubt: Doubt, isSeveral: boolean, hasEmail: boolean): Choices<Answer> {
+  const { topic, reason } = doubt;
+  const leaveOut = ["leave-out", isSeveral ? say("Leave them all out") : say("Leave out")] as const;
+  if (topic === "identifier") return [["link", say("Send a link or letter instead")], leaveOut];
   if (reason === "duplicate")
     return [
       ["leave-out", say("Same person: count once")],
@@ -29,16 +34,19 @@ function answersOf({ topic, reason }: Doubt, canCorrect: boolean): Choices<Answe
   const keep = {
     rows: isAboutAddress ? say("It is right") : say("Let them vote"),
     "no-address": say("Print a letter"),
-    "shared-address": say("Send a link each"),
+    "shared-address": isSeveral ? say("Send a link each") : say("Let them vote"),
   }[topic as string];
   const address = topic === "no-address" ? say("Add an address") : say("Change the address");
   return [
+    ...(isSeveral && mayBeOnePerson(doubt)
+      ? [["once", say("Same person: count once")] as const]
+      : []),
     ...(keep === undefined ? [] : [["keep", keep] as const]),
     ...(topic === "no-address" ? [["paper", say("Paper ballot only")] as const] : []),
-    ...(canCorrect && (topic !== "rows" || isAboutAddress)
+    ...(hasEmail && !isSeveral && (topic !== "rows" || isAboutAddress)
       ? [["address", address] as const]
       : []),
-    ["leave-out", say("Leave out")],
+    leaveOut,
   ];
 }
 
@@ -64,12 +72,20 @@ function RowChoice({
     decide(withDecision(decisions, rows, decision));
   const choose = (choice: Answer): void => {
     setTyped(choice === "address" ? address : null);
-    store(choice === "address" ? null : { choice });
+    if (choice === "once") {
+      const first = withDecision(decisions, rows.slice(0, 1), { choice: "keep" });
+      decide(withDecision(first, rows.slice(1), { choice: "leave-out" }));
+    } else store(choice === "address" ? null : { choice });
   };
   const commit = (): void => {
     if (typed !== null) store(typed.trim() ? { choice: "address", address: typed.trim() } : null);
   };
-  const answer = typed !== null ? "address" : isUniform ? made[0]?.choice : null;
+  const isOnce =
+    mayBeOnePerson(doubt) &&
+    rows.every((row, i) =>
+      made.some((d) => d.rows?.includes(row) && d.choice === (i === 0 ? "keep" : "leave-out")),
+    );
+  const answer = typed !== null ? "address" : isUniform ? made[0]?.choice : isOnce ? "once" : null;
   return (
     <div class="tight">
       <Pick
@@ -77,7 +93,7 @@ function RowChoice({
         label={label}
         look="bare"
         value={answer}
-        choices={answersOf(doubt, rows.length === 1 && findings.columns?.email !== null)}
+        choices={answersOf(doubt, rows.length > 1, findings.columns?.email !== null)}
         set={choose}
       />
       {answer === "address" && (

@@ -10,7 +10,7 @@ export const paperLines = ({ paper }: Draft): string[] =>
   paper
     ? [
         say("Members may send a paper ballot to: %s", paper.address ?? "–"),
-        say("Typing ends on %s.", paper.until ? localMomentOf(paper.until) : "–"),
+        ...(paper.until ? [say("Typing ends on %s.", localMomentOf(paper.until))] : []),
       ]
     : ["–"];
 
