@@ -4,7 +4,6 @@
 #include "tally-server/officer/screening/namesakes.h"
 
 #include "common/base/alloc.h"
-#include "common/text/search.h"
 #include "tally-server/officer/register/heading.h"
 #include "tally-server/officer/register/numbers.h"
 #include "tally-server/officer/screening/dates.h"
@@ -28,17 +27,25 @@ static const char *number_of(const struct search *s, size_t row)
 	return table_text(s->v->table, row, s->v->columns.at[COLUMN_NUMBER]);
 }
 
-/* "Ann Lee" and "LEE, Ann" have the same hash. A row without a name is known by its email address.
- * Returns 0 if it has neither. */
-static uint64_t name_hash(const struct voters *v, size_t row)
+uint64_t namesakes_hash(const char *name, enum search_form form)
 {
-	char name[VOTERS_NAME_BYTES], folded[FOLD_BYTES], *rest = folded;
+	char folded[FOLD_BYTES], *rest = folded;
 	uint64_t sum = 0;
 
-	voters_name(name, v, &(struct voter){ .row = (uint32_t)row });
-	search_words(folded, name, SEARCH_SHORT);
+	search_words(folded, name, form);
 	for (const char *word; (word = strsep(&rest, " ")) != NULL && word[0] != '\0';)
 		sum += numbers_hash(0, word);
+	return sum;
+}
+
+/* A row without a name is known by its email address. Returns 0 if it has neither. */
+static uint64_t name_hash(const struct voters *v, size_t row)
+{
+	char name[VOTERS_NAME_BYTES], folded[FOLD_BYTES];
+	uint64_t sum;
+
+	voters_name(name, v, &(struct voter){ .row = (uint32_t)row });
+	sum = namesakes_hash(name, SEARCH_SHORT);
 	for (unsigned int i = 0; sum == 0 && i < v->table->row[row].count; i++)
 		if (strchr(table_text(v->table, row, i), '@') != NULL) {
 			fold(folded, table_text(v->table, row, i));

@@ -4,6 +4,7 @@
 #ifndef KALPIS_OFFICER_NAMESAKES_H
 #define KALPIS_OFFICER_NAMESAKES_H
 
+#include "common/text/search.h"
 #include "tally-server/officer/register/voters.h"
 
 /* What two rows have in common. Names match in any word order. */
@@ -21,6 +22,9 @@ enum namesakes_standing {
 	NAMESAKES_LEFT_OUT,
 	NAMESAKES_IGNORED
 };
+
+/* "Ann Lee" and "LEE, Ann" have the same hash. It is 0 for a name without any word. */
+uint64_t namesakes_hash(const char *name, enum search_form form);
 
 typedef void namesakes_report(void *context, size_t row, size_t original);
 

@@ -3,13 +3,13 @@
  */
 #include "tally-server/host/api/nominations/overview.h"
 
-#include "common/define/names.h"
 #include "common/text/number.h"
 #include "common/words/words.h"
 #include "crypto/base64.h"
 #include "tally-server/host/online/nominations/call_bounces.h"
 #include "tally-server/host/online/nominations/nomination_mail.h"
 #include "tally-server/host/pictures/picture_store.h"
+#include "tally-server/officer/screening/namesakes.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -54,16 +54,19 @@ static const char *in_lower_case(char out[static FORMAT_BYTES], const char *text
 static bool has_anothers_name(const struct nominations *n, const json_t *entry)
 {
 	const char *address = json_text(entry, "address");
-	const char *name = in_lower_case(FORMAT_BUFFER, json_text(entry, "name"));
 
 	if (!api_is(entry, "member", address))
 		return false;
-	for (size_t i = 0; i < n->members.count; i++) {
-		const struct member *m = &n->members.at[i];
+	for (enum search_form form = 0; form < SEARCH_FORMS; form++) {
+		const uint64_t hash = namesakes_hash(json_text(entry, "name"), form);
 
-		if (m->name[0] != '\0' && strcmp(m->address, address) != 0 &&
-		    names_are_alike(in_lower_case(FORMAT_BUFFER, m->name), name))
-			return true;
+		for (size_t i = 0; hash != 0 && i < n->members.count; i++) {
+			const struct member *m = &n->members.at[i];
+
+			if (m->name[0] != '\0' && strcmp(m->address, address) != 0 &&
+			    namesakes_hash(m->name, form) == hash)
+				return true;
+		}
 	}
 	return false;
 }
