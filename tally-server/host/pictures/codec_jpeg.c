@@ -40,13 +40,14 @@ static void on_error(j_common_ptr info)
 }
 
 /* libjpeg only warns of lost pixels, and paints them grey. Other warnings are common for the files
- * of ordinary cameras. */
+ * of ordinary cameras. A progressive file that ends between two scans would be blurred. */
 static void on_message(j_common_ptr info, int level)
 {
 	const int code = info->err->msg_code;
 
-	if (level < 0 && (code == JWRN_HIT_MARKER || code == JWRN_HUFF_BAD_CODE ||
-	                  code == JWRN_MUST_RESYNC))
+	if (level < 0 &&
+	    (code == JWRN_HIT_MARKER || code == JWRN_HUFF_BAD_CODE || code == JWRN_MUST_RESYNC ||
+	     (code == JWRN_JPEG_EOF && ((j_decompress_ptr)info)->progressive_mode)))
 		on_error(info);
 }
 
