@@ -128,9 +128,11 @@ struct bounce classify_mail(const struct excerpt *e)
 {
 	/* The notice may list every possible cause, so the remote server's own reply is preferred. */
 	const char *diagnosis = strstr(e->fields, "diagnostic-code:");
+	const char *status = strstr(e->fields, "status:"); /* a host's name can look like a code */
 	struct bounce b = { .verdict = BOUNCE_NONE };
 
 	memcpy(b.id, e->id, sizeof(b.id));
+	find_status(b.status, status != NULL ? status : "");
 	find_status(b.status, e->fields);
 	find_status(b.status, e->notice);
 	if ((b.verdict = find_outcome(e, b.status)) == BOUNCE_FAILED)
