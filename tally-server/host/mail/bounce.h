@@ -51,7 +51,7 @@ bool bounce_blames_sender(const struct bounce *b);
 #define BOUNCE_KEY_FILE "bounce-key"
 
 struct bounce_key {
-	uint32_t election;   /* 0: the setup's test */
+	uint32_t election; /* its label in ids, which is not its number; 0: the setup's test */
 	uint8_t bytes[BOUNCE_KEY_BYTES];
 };
 
@@ -73,7 +73,7 @@ uint32_t bounce_digest(const struct bounce_key *key, const char *text);
 /* Each call gives a different id. */
 void bounce_id_make(char out[static BOUNCE_ID_TEXT], const struct bounce_key *key,
                     const struct bounce_id *id);
-/* The election whose key must open this id. */
+/* The label of the election whose key must open this id. */
 uint32_t bounce_id_election(const char *text);
 /* False unless the id was made with this key. */
 bool bounce_id_open(struct bounce_id *out, const struct bounce_key *key, const char *text);

@@ -11,15 +11,22 @@
 #include "tally-server/host/mail/bounce_inbox.h"
 #include "tally-server/supervisor/copies/stale.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #define HELD_FOLDER FOLDERS_HOSTED "/bounces"   /* each file has a time and a verdict */
 
+/* Ids name an election by its tag, because a recovery can change its number, and a restored server
+ * can use a number again. An election from release 0.6.0 has no tag, or minus its first number. */
+#define LABELS \
+	"(SELECT id, coalesce(abs(tag % 4294967296), id) AS label FROM elections " \
+	"LEFT JOIN origins ON election = id)"
+
 enum { HELD_MIN = 14 * 24 * 60, HELD_MAX = 1 << 22 };
 
-enum status reports_key(struct bounce_key *out, const struct dir *home, uint32_t election,
+enum status reports_key(struct bounce_key *out, const struct dir *home, uint32_t label,
                         struct fault *fault)
 {
 	const struct path file = dir_path(home, REPORTS_KEY_FILE);
@@ -27,7 +34,7 @@ enum status reports_key(struct bounce_key *out, const struct dir *home, uint32_t
 	size_t len;
 	enum status st = ST_OK;
 
-	out->election = election;
+	out->election = label;
 	if (!file_is_there(file.text)) {
 		rng_bytes(out->bytes, sizeof(out->bytes));
 		st = file_write(file.text, out->bytes, sizeof(out->bytes), FILE_NEW, FILE_PRIVATE);
@@ -40,7 +47,7 @@ enum status reports_key(struct bounce_key *out, const struct dir *home, uint32_t
 		                 fault_reason(st == ST_OK ? ST_FORMAT : st));
 	hash256_purpose(&h, "bounce-key");
 	hash_field(&h, out->bytes, sizeof(out->bytes));
-	hash_field_u32(&h, election);
+	hash_field_u32(&h, label);
 	hash256_final(&h, out->bytes);
 	return ST_OK;
 }
@@ -49,10 +56,32 @@ void reports_share_key(const struct dir *home, uint64_t election)
 {
 	const struct dir hosted = folders_of(home, FOLDERS_HOSTED, election);
 	struct bounce_key key;
+	struct fault ignored;
+	struct store store;
+	uint64_t label = 0;
 
-	if (reports_key(&key, home, (uint32_t)election, NULL) == ST_OK)   /* or the disk is full */
+	if (store_connect(&store, home, &ignored) == ST_OK)
+		label = store_number(&store, "SELECT label FROM " LABELS " WHERE id = ?", "n", election);
+	store_disconnect(&store);
+	if (label != 0 && reports_key(&key, home, (uint32_t)label, NULL) == ST_OK)
 		(void)!dir_write(&hosted, NULL, BOUNCE_KEY_FILE, &key, sizeof(key), FILE_PRIVATE);
 	mem_wipe(&key, sizeof(key));
+}
+
+/* If the database does not have the report's election, *work is a folder that does not exist. */
+static enum status find_work(struct dir *work, const struct dir *home, const struct bounce *b,
+                             struct fault *fault)
+{
+	struct store store;
+	enum status st = store_connect(&store, home, fault);
+
+	*work = folders_work(home,
+	                     store_number(&store, "SELECT max(id) FROM " LABELS " WHERE label = ?", "n",
+	                                  (uint64_t)bounce_id_election(b->id)));
+	if (st == ST_OK && store.st != ST_OK)
+		st = dir_refuse(home, fault, store.st, STORE_FILE);
+	store_disconnect(&store);
+	return st;
 }
 
 enum status reports_classify(struct bounce *out, const char *message, size_t len,
@@ -97,15 +126,17 @@ static enum status hold(const struct dir *home, const struct bounce *b, struct f
 static bool pass_on(const struct dir *home, const char *file)
 {
 	char text[2 * BOUNCE_TEXT];
+	struct fault ignored;
 	struct bounce b;
 	struct dir work;
 
 	if (!dir_get(home, text, sizeof(text), file) ||
 	    !bounce_parse(&b, text + strspn(text, "0123456789\n")))
 		return true;
-	work = folders_work(home, bounce_id_election(b.id));
+	if (find_work(&work, home, &b, &ignored) != ST_OK)
+		return false;
 	return dir_has(&work, BOUNCE_INBOX) ? bounce_inbox_put(&work, &b, NULL) == ST_OK :
-	       clock_unix_min() > dir_number(home, file) + HELD_MIN;
+	                                      clock_unix_min() > strtoull(text, NULL, 10) + HELD_MIN;
 }
 
 void reports_pass_on_held(const struct dir *home)
@@ -126,20 +157,22 @@ void reports_pass_on_held(const struct dir *home)
 enum status reports_file(bool *is_ours, const struct dir *home, const struct bounce *b,
                          struct fault *fault)
 {
-	const uint32_t election = bounce_id_election(b->id);
-	const struct dir work = folders_work(home, bounce_id_election(b->id));
+	const uint32_t label = bounce_id_election(b->id);
+	struct dir work;
 	struct bounce_key key;
 	struct bounce_id id;
 	enum status st = stale_check(home, fault);   /* the report must wait for the newest copy */
 
 	if (st == ST_OK)
-		st = reports_key(&key, home, election, fault);
+		st = reports_key(&key, home, label, fault);
 	*is_ours = st == ST_OK && b->verdict != BOUNCE_NONE && bounce_id_open(&id, &key, b->id);
 	mem_wipe(&key, sizeof(key));
 	if (!*is_ours || !bounce_is_failure(b))
 		return st;
-	if (election == 0)
+	if (label == 0)
 		return dir_put(home, fault, REPORTS_TEST_FILE, "%s", b->id);
+	if ((st = find_work(&work, home, b, fault)) != ST_OK)
+		return st;
 	if (id.topic != BOUNCE_OF_NOTICE && !dir_has(&work, BOUNCE_INBOX))
 		return hold(home, b, fault);
 	return id.topic == BOUNCE_OF_NOTICE && !bounce_blames_sender(b) ? ST_OK :

@@ -11,8 +11,8 @@
 #define REPORTS_KEY_FILE  FOLDERS_PRIVATE "/" BOUNCE_KEY_FILE
 #define REPORTS_TEST_FILE FOLDERS_HOSTED "/bounce-test"   /* the id of the last test that bounced */
 
-/* Derives an election's key, and creates the server's if there is none. Wipe *out afterwards. */
-MUST_USE enum status reports_key(struct bounce_key *out, const struct dir *home, uint32_t election,
+/* Derives the key for a label, and creates the server's if there is none. Wipe *out afterwards. */
+MUST_USE enum status reports_key(struct bounce_key *out, const struct dir *home, uint32_t label,
                                  struct fault *fault);
 /* Leaves the key for the election's service. Without it, mail is sent, but without ids. */
 void reports_share_key(const struct dir *home, uint64_t election);
@@ -20,7 +20,7 @@ void reports_share_key(const struct dir *home, uint64_t election);
 /* Runs kalpis-bounce. A message that makes it crash or run too long gets BOUNCE_NONE. */
 MUST_USE enum status reports_classify(struct bounce *out, const char *message, size_t len,
                                       struct fault *fault);
-/* Sets *is_ours if this reports on a message of ours. The mail may then be deleted. */
+/* Sets *is_ours if this reports on a message of ours. */
 MUST_USE enum status reports_file(bool *is_ours, const struct dir *home, const struct bounce *b,
                                   struct fault *fault);
 /* Does both for the message on standard input. */
