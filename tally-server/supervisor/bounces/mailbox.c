@@ -1,6 +1,6 @@
 /*
  * mailbox.c: a confined child speaks IMAP and has each likely bounce classified. It has no key and
- * no election's files, so it asks its parent whether a message is ours.
+ * no election's files, so it asks its parent whether to delete a message.
  */
 #include "tally-server/supervisor/bounces/mailbox.h"
 
@@ -8,6 +8,7 @@
 #include "common/text/text.h"
 #include "tally-server/supervisor/bounces/reports.h"
 #include "tally-server/supervisor/child.h"
+#include "tally-server/supervisor/copies/destination.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -41,7 +42,7 @@ struct reading {
 	uint32_t after, last;
 	uint32_t uid[BATCH];
 	size_t count;
-	bool is_ours;
+	bool may_delete;
 };
 
 static enum status note_candidate(void *context, uint32_t uid, const char *headers, size_t len,
@@ -73,8 +74,9 @@ static enum status offer_message(void *context, uint32_t uid, const char *messag
 
 	(void)uid;
 	(void)bounce_format(p.verdict, &b);
-	if (st == ST_OK && b.id[0] != '\0' && (send(r->parent, &p, sizeof(p), MSG_NOSIGNAL) < 0 ||
-	                                       recv(r->parent, &r->is_ours, sizeof(bool), 0) <= 0))
+	if (st == ST_OK && b.id[0] != '\0' &&
+	    (send(r->parent, &p, sizeof(p), MSG_NOSIGNAL) < 0 ||
+	     recv(r->parent, &r->may_delete, sizeof(bool), 0) <= 0))
 		_exit(EXIT_FAILURE);
 	return st;
 }
@@ -106,9 +108,9 @@ static enum status collect(struct cursor *cursor, int parent, const struct imap_
 	for (size_t i = r.count; st != ST_IO && i-- > 0;) {
 		if (st == ST_AGAIN && !reconnect(&m, cursor->validity, account))
 			break;
-		r.is_ours = false;
+		r.may_delete = false;
 		st = imap_fetch(m, FORMAT("%u", r.uid[i]), "", offer_message, &r, fault);
-		if (st == ST_OK && r.is_ours)
+		if (st == ST_OK && r.may_delete)
 			st = imap_delete(m, r.uid[i], fault);
 		outcome = st != ST_OK ? st : outcome;
 	}
@@ -132,24 +134,46 @@ static void run_child(int parent, const struct imap_account *account, struct cur
 
 /* --- the parent ------------------------------------------------------------------------------- */
 
-static enum status serve_child(struct cursor *out, int child, const struct dir *home,
-                               struct fault *fault)
+/* All copies of a server read the same mailbox, and a stale one may not have noticed yet. The
+ * setup does not ask, because the destination in its settings may be new. */
+static bool is_newest_copy(const struct settings *s, bool is_setup)
+{
+	struct lineage_mark other;
+	struct fault ignored; /* the backups report it */
+
+	return s->backup[0] == '\0' || !s->has_backup_key ||
+	       (!is_setup && destination_check(&other, s, &ignored) == ST_OK);
+}
+
+/* If a report must stay in the mailbox, so does the cursor, and the next reading finds it again. */
+static enum status serve_child(struct cursor *cursor, int child, const struct settings *s,
+                               bool is_setup, struct fault *fault)
 {
 	struct packet p;
 	struct bounce b;
-	bool is_ours;
+	bool is_ours, has_checked = false, must_keep = false;
 	enum status st;
 
 	while (recv(child, &p, sizeof(p), 0) == sizeof(p)) {
 		p.verdict[sizeof(p.verdict) - 1] = p.failure[sizeof(p.failure) - 1] = '\0';
 		if (!bounce_parse(&b, p.verdict)) {
-			*out = p.cursor;
+			*cursor = must_keep ? *cursor : p.cursor;
 			text_mask(p.failure);
 			return p.failure[0] == '\0' ? ST_OK : fault_set(fault, ST_AGAIN, "%s", p.failure);
 		}
-		if ((st = reports_file(&is_ours, home, &b, fault)) != ST_OK)
+		if ((st = reports_file(&is_ours, &s->home, &b, fault)) != ST_OK)
 			return st;
-		(void)send(child, &is_ours, sizeof(is_ours), MSG_NOSIGNAL);   /* recv notices a failure */
+
+		const bool is_test = bounce_id_election(b.id) == 0;
+
+		if (is_ours && !is_test && !has_checked) {
+			must_keep = !is_newest_copy(s, is_setup);
+			has_checked = true;
+		}
+
+		const bool may_delete = is_ours && (is_test || !must_keep);
+
+		(void)send(child, &may_delete, sizeof(bool), MSG_NOSIGNAL); /* recv notices a failure */
 	}
 	return fault_set(fault, ST_AGAIN, "the mailbox stopped answering");
 }
@@ -165,7 +189,7 @@ static struct cursor read_cursor(const struct dir *home, const char *name)
 	return strcmp(at + (*at == ' '), name) == 0 ? cursor : (struct cursor){ 0 };
 }
 
-enum status mailbox_read(const struct settings *s, struct fault *fault)
+enum status mailbox_read(const struct settings *s, bool is_setup, struct fault *fault)
 {
 	const char *name = FORMAT("%s %s %s", s->bounces.server, s->bounces.user, s->bounces.folder);
 	struct cursor cursor = read_cursor(&s->home, name);
@@ -185,7 +209,7 @@ enum status mailbox_read(const struct settings *s, struct fault *fault)
 		_exit(EXIT_FAILURE);
 	}
 	(void)close(ends[1]);
-	st = serve_child(&cursor, ends[0], &s->home, fault);
+	st = serve_child(&cursor, ends[0], s, is_setup, fault);
 	(void)close(ends[0]);
 	if (pid > 0 && kill(pid, SIGKILL) == 0)
 		(void)waitpid(pid, NULL, 0);
@@ -218,7 +242,7 @@ void mailbox_watch(struct mailbox_watch *w, struct problems *found, const struct
 	if ((w->reader = fork()) != 0)
 		return;
 	(void)child_detach(-1);
-	if (mailbox_read(s, &fault) == ST_OK)
+	if (mailbox_read(s, false, &fault) == ST_OK)
 		(void)dir_remove(&s->home, PROBLEM_FILE);
 	else   /* a full disk is reported anyway */
 		(void)!dir_put(&s->home, NULL, PROBLEM_FILE, "%.*s", FAULT_TEXT_BYTES - 2, fault.what);

@@ -10,8 +10,9 @@
 #include <sys/types.h>
 
 /* Handles the mail that has arrived since the last call. It can take minutes. Without an IMAP
- * mailbox in the settings, it does nothing. */
-MUST_USE enum status mailbox_read(const struct settings *s, struct fault *fault);
+ * mailbox in the settings, it does nothing. A server with backups deletes an election's reports
+ * only after their destination has shown that this is the newest copy, and not in the setup. */
+MUST_USE enum status mailbox_read(const struct settings *s, bool is_setup, struct fault *fault);
 
 /* Makes mailbox_watch urgent for the next hour, because a draft is sending mail. */
 void mailbox_expect(const struct dir *home);

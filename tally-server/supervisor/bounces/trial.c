@@ -57,7 +57,7 @@ static enum status await_bounce(const struct settings *s, const char *id, struct
 	for (unsigned int pause_s = 1; clock_unix_s() - began_s < WAIT_S;
 	     pause_s += pause_s < PAUSE_MAX_S) {
 		(void)sleep(pause_s);
-		if ((st = mailbox_read(s, fault)) != ST_OK)
+		if ((st = mailbox_read(s, true, fault)) != ST_OK)
 			return st;
 		if (dir_get(&s->home, returned, sizeof(returned), REPORTS_TEST_FILE) &&
 		    strcmp(returned, id) == 0) {
@@ -84,7 +84,7 @@ enum status trial_run(const struct settings *s, struct fault *fault)
 	if ((st = folders_make(&s->home, fault)) != ST_OK ||
 	    (st = reports_classify(&unused, "", 0, fault)) != ST_OK)
 		return st;
-	if (!is_stopped && (st = mailbox_read(s, fault)) != ST_OK) {
+	if (!is_stopped && (st = mailbox_read(s, true, fault)) != ST_OK) {
 		fault_next(fault, "Check the server's name, the user, the password and the folder.");
 		return st;
 	}
