@@ -260,10 +260,12 @@ enum status records_lease(struct store *store, struct record *r, const struct se
 
 /* --- locks ----------------------------------------------------------------------------------- */
 
+enum { REQUESTS_BYTE = 0 };   /* elections are numbered from 1 */
+
 /* Each lock is one byte of an empty file. */
-static int lock_byte(const struct dir *home, uint64_t offset)
+static int lock_byte(const struct dir *home, uint64_t offset, short type)
 {
-	const struct flock byte = { .l_type = F_WRLCK, .l_start = (off_t)offset, .l_len = 1 };
+	const struct flock byte = { .l_type = type, .l_start = (off_t)offset, .l_len = 1 };
 	const int fd = open(dir_path(home, LOCKS_FILE).text,
 	                    O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 
@@ -278,7 +280,7 @@ int records_lock(const struct dir *home, uint64_t id, uint64_t wait_ms)
 	const uint64_t deadline = clock_mono_ms() + wait_ms;
 	int lock;
 
-	while ((lock = lock_byte(home, id)) < 0 && clock_mono_ms() < deadline)
+	while ((lock = lock_byte(home, id, F_WRLCK)) < 0 && clock_mono_ms() < deadline)
 		(void)usleep(LOCK_PAUSE_US);
 	return lock;
 }
@@ -293,6 +295,16 @@ int records_lock_slot(const struct dir *home, const char *subject, unsigned int 
 	for (size_t i = 0; i < 7; i++)
 		offset = offset << 8 | hash[i];
 	for (unsigned int i = 0; lock < 0 && i < slots; i++)
-		lock = lock_byte(home, offset + i);
+		lock = lock_byte(home, offset + i, F_WRLCK);
 	return lock;
+}
+
+int records_lock_request(const struct dir *home)
+{
+	return lock_byte(home, REQUESTS_BYTE, F_RDLCK);
+}
+
+int records_lock_all_requests(const struct dir *home, uint64_t wait_ms)
+{
+	return records_lock(home, REQUESTS_BYTE, wait_ms);
 }

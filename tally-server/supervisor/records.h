@@ -77,5 +77,8 @@ MUST_USE enum status records_lease(struct store *store, struct record *r,
  */
 int records_lock(const struct dir *home, uint64_t id, uint64_t wait_ms);
 int records_lock_slot(const struct dir *home, const char *subject, unsigned int slots);
+/* Any number of requests share the first of these locks. The second waits until none has it. */
+int records_lock_request(const struct dir *home);
+int records_lock_all_requests(const struct dir *home, uint64_t wait_ms);
 
 #endif

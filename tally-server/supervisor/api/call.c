@@ -18,6 +18,7 @@ enum status call_open(struct call *c, const struct dir *home, const struct dir *
 	const enum status st = settings_read(&c->settings, home->path, fault);
 
 	c->run = *run;
+	c->request_lock = -1;
 	c->language = "en";
 	return st != ST_OK ? st : store_connect(&c->store, home, fault);
 }
@@ -37,6 +38,9 @@ void call_send(struct call *c)
 
 	if (c->socket < 0)
 		return;
+	if (c->request_lock >= 0)
+		(void)close(c->request_lock);
+	c->request_lock = -1;
 	(void)json_object_del(c->response.head, "facts");   /* internal state, not for the client */
 	st = envelope_write(&c->response, c->socket, clock_mono_ms() + SEND_MS);
 	(void)st;   /* a failure means that the HTTP front end has gone */

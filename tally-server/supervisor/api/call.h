@@ -20,6 +20,7 @@ struct call {
 	struct dir run;                      /* the folder of running services */
 	struct store store;
 	int socket;                          /* to the HTTP front end; -1 after the response */
+	int request_lock;                    /* records_lock_request, until the response; or -1 */
 	struct envelope request, response;
 	const char *language;
 	json_t *json;                        /* the request's body, after call_parse */

@@ -94,14 +94,21 @@ static const struct route {
 	bool is_public;
 } ROUTES[] = { SERVER_ROUTES(ROW) };
 
+/* The lock is taken before the check, so a copy that stops either refuses this request or waits for
+ * its response (stale_await). */
+static bool is_stopped(struct call *c)
+{
+	c->request_lock = records_lock_request(&c->settings.home);
+	return copy_check_state(&c->settings.home) == COPY_CHECK_STOPPED;
+}
+
 static unsigned int follow(struct call *c, const struct route *route)
 {
 	const struct dir *home = &c->settings.home;
 	unsigned int status;
 	enum status st;
 
-	if (copy_check_state(home) == COPY_CHECK_STOPPED && route->handler != check_health &&
-	    route->handler != instance_describe)
+	if (route->handler != check_health && route->handler != instance_describe && is_stopped(c))
 		return call_refuse(c, HTTP_UNAVAILABLE, "interrupted",
 		                   WORDS("Voting is interrupted, because the server is being moved or must "
 		                         "be restored."),

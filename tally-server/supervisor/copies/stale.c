@@ -143,23 +143,29 @@ static enum status await_election(struct store *store, const struct dir *home, c
 	return takedown_await(store, home, json_uint(row, "id"), fault);
 }
 
-/* Drafts and finished elections have no service, but a request may be changing them too. */
+static enum status release(int lock, struct fault *fault)
+{
+	if (lock < 0)
+		return fault_set(fault, ST_AGAIN, "the service is busy; try again in a minute");
+	(void)close(lock);
+	return ST_OK;
+}
+
+/* Drafts and finished elections have no service, but something may be changing them too. A request
+ * that began before the stop may still be waiting for its election, or may create a new one. */
 static enum status await_changes(const struct dir *home, struct fault *fault)
 {
+	enum status st = release(records_lock_all_requests(home, AWAIT_MS), fault);
 	struct store store;
-	enum status st = store_connect(&store, home, fault);
-	json_t *rows = store_rows(&store, "SELECT id FROM elections", "");
+	json_t *rows;
 
+	if (st != ST_OK)
+		return st;
+	st = store_connect(&store, home, fault);
+	rows = store_rows(&store, "SELECT id FROM elections", "");
 	store_disconnect(&store);
-	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++) {
-		const uint64_t id = json_uint(json_array_get(rows, i), "id");
-		const int lock = records_lock(home, id, AWAIT_MS);
-
-		if (lock < 0)
-			st = fault_set(fault, ST_AGAIN, "the service is busy; try again in a minute");
-		else
-			(void)close(lock);
-	}
+	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++)
+		st = release(records_lock(home, json_uint(json_array_get(rows, i), "id"), AWAIT_MS), fault);
 	json_decref(rows);
 	return st;
 }
