@@ -119,3 +119,20 @@ void address_probe_finish(struct address_probe *p, const struct dir *election)
 	https_release(&p->identity);
 	https_release(&p->page);
 }
+
+enum status address_probe_run(struct address_probe *p, const struct dir *election)
+{
+	const char *slash = strrchr(p->origin, '/');
+	const struct https_policy policy = { .hosts = slash == NULL ? "" : slash + 1,
+		                                 .exceptions = ADDRESS_PROBE_EXCEPTIONS };
+	struct https *client = https_new(&policy);
+
+	if (client == NULL)
+		return fault_set(&p->failure, ST_NO_MEMORY, "not enough memory");
+	address_probe_start(p, client, election, clock_unix_min());
+	while (!https_wait(client, TIMEOUT_MS))
+		continue;
+	https_free(client);
+	address_probe_finish(p, election);
+	return p->failure.st;
+}

@@ -10,6 +10,9 @@
 
 enum { ADDRESS_PROBE_REQUESTS = 2 };   /* the most that one probe has pending */
 
+/* For https_policy: the operator's own domain may lead to a private address. */
+#define ADDRESS_PROBE_EXCEPTIONS "0.0.0.0/0 ::/0"
+
 /* All zeros at first. The caller sets `origin` and is_meeting. Times are minutes since 1970. */
 struct address_probe {
 	char origin[SETTINGS_ORIGIN_BYTES];
@@ -25,5 +28,7 @@ void address_probe_start(struct address_probe *p, struct https *client, const st
                          uint64_t now);
 /* Judges the answers, once none is pending. */
 void address_probe_finish(struct address_probe *p, const struct dir *election);
+/* Starts a probe, waits for it, and returns its outcome. */
+MUST_USE enum status address_probe_run(struct address_probe *p, const struct dir *election);
 
 #endif

@@ -291,10 +291,10 @@ static bool is_probe_due(const struct monitor *m, const struct watched *w)
 	       (dir_has(&hosted, HOSTED_UNREACHED) && w->moved.st != ST_EXISTS);
 }
 
-/* The address filter is off, because the operator's own domain may lead to a private address. */
 static void start_probes(struct monitor *m)
 {
-	const struct https_policy policy = { .hosts = m->hosts, .exceptions = "0.0.0.0/0 ::/0" };
+	const struct https_policy policy = { .hosts = m->hosts,
+		                                 .exceptions = ADDRESS_PROBE_EXCEPTIONS };
 	size_t started = 0;
 
 	for (struct watched *w = m->election; w < m->election + m->count; w++) {

@@ -68,12 +68,15 @@ static int with_settings(enum status (*command)(const struct settings *, struct 
 {
 	static struct settings s;
 	struct fault fault = { 0 };
-	struct dir home;
+	const bool is_root = geteuid() == 0;
+	struct dir home = { 0 };
 	enum status st = open_home(&home, false, &fault);
 
 	home_drop_root();
 	if (st == ST_OK && (st = settings_read(&s, home.path, &fault)) == ST_OK)
 		st = command(&s, &fault);
+	else if (st == ST_DENIED && is_root)
+		(void)!site_check_owners(&home, &fault); /* it may replace the explanation */
 	settings_release(&s);
 	return finish(st, &fault);
 }

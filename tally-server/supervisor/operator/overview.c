@@ -11,6 +11,7 @@
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/host/base/container.h"
+#include "tally-server/supervisor/address_probe.h"
 #include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/folders.h"
@@ -18,6 +19,7 @@
 #include "tally-server/supervisor/operator/parts.h"
 #include "tally-server/supervisor/operator/site_check.h"
 #include "tally-server/supervisor/records.h"
+#include "tally-server/supervisor/signed_address.h"
 #include "tally-server/supervisor/takedown.h"
 
 #include <string.h>
@@ -29,8 +31,10 @@ static enum status read_elections(json_t **rows, const struct settings *s, struc
 	struct store store;
 	enum status st = store_connect(&store, &s->home, fault);
 
-	*rows = store_rows(&store, "SELECT id, name, creator, is_started, service, state FROM "
-	                   "elections LEFT JOIN takedowns ON election = id ORDER BY id", "");
+	*rows = store_rows(&store,
+	                   "SELECT id, name, kind, creator, is_started, service, state "
+	                   "FROM elections LEFT JOIN takedowns ON election = id ORDER BY id",
+	                   "");
 	if (st == ST_OK && (st = store.st) != ST_OK)
 		(void)fault_set(fault, st, "%s cannot be read: %s", STORE_FILE, fault_reason(st));
 	store_disconnect(&store);
@@ -85,6 +89,9 @@ static bool show_services(const struct settings *s)
 	} else if (site_check_console(s, false, &fault) != ST_OK) {
 		container_adapt(fault.next, sizeof(fault.next));
 		talk_fault(&fault);
+		if (s->proxy.kind == PROXY_NONE && !container_is_inside())
+			talk_say(TALK_PLAIN, "If the Caddyfile was replaced, run: %s",
+			         "sudo kalpis server setup");
 	} else {
 		talk_say(TALK_OK, "The console answers at %s", s->console);
 		return true;
@@ -157,6 +164,25 @@ static bool show_election_problems(const struct settings *s, const json_t *row)
 	return false;
 }
 
+/* The monitor needs minutes to report an address, so it is tried now. A failure may only mean that
+ * the gateway is starting, and therefore does not change the exit code. */
+static bool show_address(const struct settings *s, const json_t *row)
+{
+	const struct dir folder = folders_of(&s->home, FOLDERS_ELECTIONS, json_uint(row, "id"));
+	struct address_probe p = { .is_meeting = strcmp(json_text(row, "kind"), "meeting") == 0 };
+
+	if (s->is_local || !s->checks_address || json_uint(row, "is_started") == 0 ||
+	    json_uint(row, "service") != RECORDS_ALWAYS || json_uint(row, "state") != TAKEDOWN_NONE ||
+	    signed_address_check(p.origin, s, &folder, json_text(row, "name"), NULL) == ST_EXISTS ||
+	    address_probe_run(&p, &folder) == ST_OK)
+		return true;
+	talk_say(TALK_WAIT, "The voting page does not work at %s just now.", p.origin);
+	say_lines(TALK_PLAIN, p.failure.what);
+	talk_say(TALK_NEXT, "If that lasts for a minute, read: %s",
+	         container_advice("journalctl -u caddy -u kalpis-web").text);
+	return false;
+}
+
 /* Prints the id of the block that ended voting. Operators compare it if a cosignature is
  * missing. */
 static void show_end(const struct dir *trustee)
@@ -171,7 +197,8 @@ static void show_end(const struct dir *trustee)
 	talk_say(TALK_PLAIN, "The end of voting has the fingerprint %s.", digest);
 }
 
-static bool show_elections(const struct settings *s, const json_t *rows)
+/* While *is_reachable, the elections' addresses are tried. The first failure clears it. */
+static bool show_elections(const struct settings *s, bool *is_reachable, const json_t *rows)
 {
 	struct auto_question q;
 	bool is_healthy = true;
@@ -191,6 +218,7 @@ static bool show_elections(const struct settings *s, const json_t *rows)
 			talk_say(TALK_LIST, "%s",
 			         talk_word(takedown_sentence((enum takedown)json_uint(row, "state"))));
 		show_end(&trustee);
+		*is_reachable = *is_reachable && show_address(s, row);
 		is_healthy = show_election_problems(s, row) && is_healthy;
 		if (auto_record_pending(&q, question_folder(s, row).path)) {
 			say_advice(TALK_STOP, FORMAT(talk_word("This election is waiting for you. Run: sudo "
@@ -204,7 +232,8 @@ static bool show_elections(const struct settings *s, const json_t *rows)
 enum status overview_status(const struct settings *s, bool *is_healthy, struct fault *fault)
 {
 	json_t *rows;
-	struct fault stopped;
+	struct fault stopped, owners = { 0 };
+	bool is_reachable;
 	const enum status st = read_elections(&rows, s, fault);
 
 	if (stale_check(&s->home, &stopped) != ST_OK) {
@@ -213,10 +242,15 @@ enum status overview_status(const struct settings *s, bool *is_healthy, struct f
 		json_decref(rows);
 		return st;
 	}
-	*is_healthy = show_services(s);
+	*is_healthy = is_reachable = show_services(s);
 	*is_healthy = show_server(s) && *is_healthy;
 	talk_gap();
-	*is_healthy = st == ST_OK && show_elections(s, rows) && *is_healthy;
+	*is_healthy = st == ST_OK && show_elections(s, &is_reachable, rows) && *is_healthy;
+	if (!(*is_healthy && is_reachable) && site_check_owners(&s->home, &owners) != ST_OK) {
+		talk_gap();
+		talk_fault(&owners);
+		*is_healthy = false;
+	}
 	json_decref(rows);
 	return st;
 }

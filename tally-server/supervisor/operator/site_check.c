@@ -4,6 +4,7 @@
 #include "tally-server/supervisor/operator/site_check.h"
 
 #include "common/base/clock.h"
+#include "common/text/text.h"
 #include "tally-server/host/base/container.h"
 #include "tally-server/host/system/caddy.h"
 #include "tally-server/host/system/home.h"
@@ -12,7 +13,10 @@
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/site.h"
 
+#include <fts.h>
+#include <grp.h>
 #include <netdb.h>
+#include <pwd.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -26,6 +30,15 @@ static const struct dir ROOT = { "/" };
 bool site_check_is_running(const struct dir *home)
 {
 	return dir_probe_lock(home, FOLDERS_LOCK) == ST_AGAIN;
+}
+
+/* SETTINGS_HOME may be a symbolic link to another disk. */
+static bool is_under_systemd(const struct dir *home)
+{
+	struct dir installed;
+
+	return dir_open(&installed, SETTINGS_HOME, NULL) == ST_OK &&
+	       strcmp(home->path, installed.path) == 0 && dir_has(&ROOT, SYSTEMD_RUNNING);
 }
 
 /* Without D-Bus, systemctl answers only root, so systemd's own links are read as well. */
@@ -65,7 +78,7 @@ enum status site_check_services(const struct settings *s, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	if (strcmp(s->home.path, SETTINGS_HOME) == 0 && dir_has(&ROOT, SYSTEMD_RUNNING)) {
+	if (is_under_systemd(&s->home)) {
 		st = check_units(s, fault);
 	} else if (!site_check_is_running(&s->home)) {
 		st = fault_set(fault, ST_CONFIG, "the service %s is not running", "kalpis-server");
@@ -117,6 +130,53 @@ enum status site_check_ports(const struct settings *s, struct fault *fault)
 	else
 		fault_next(fault, "Kalpis can run behind that program: see %s.",
 		           container_is_inside() ? "docs/run/container.md" : "docs/run/proxy.md");
+	return st;
+}
+
+/* --- owners ----------------------------------------------------------------------------------- */
+
+static bool has_package_owners(const struct stat *home)
+{
+	const struct passwd *user = getpwnam("kalpis-server");
+	const struct group *group = getgrnam("kalpis-web");
+
+	return user == NULL || group == NULL ||
+	       (home->st_uid == user->pw_uid && home->st_gid == group->gr_gid);
+}
+
+/* The web user must be able to write a gateway's files. After a move, it does so as the group. */
+static bool has_wrong_owner(const FTSENT *e, const struct stat *home, bool has_web_user)
+{
+	const struct stat *info = e->fts_statp;
+
+	if (e->fts_level == FTS_ROOTLEVEL)
+		return has_web_user && !has_package_owners(home);
+	if (info->st_uid != home->st_uid)
+		return info->st_uid == 0;
+	return has_web_user && strstr(e->fts_path, "/" LAYOUT_GATEWAY_DATA "/") != NULL &&
+	       (info->st_gid != home->st_gid || (info->st_mode & S_IWGRP) == 0);
+}
+
+enum status site_check_owners(const struct dir *home, struct fault *fault)
+{
+	const bool has_web_user = is_under_systemd(home);
+	struct dir root = *home;
+	enum status st = ST_OK;
+	struct stat top;
+	FTS *tree;
+
+	if (stat(home->path, &top) != 0 ||
+	    (tree = fts_open((char *[]){ root.path, NULL }, FTS_PHYSICAL | FTS_NOCHDIR, NULL)) == NULL)
+		return ST_OK;
+	for (const FTSENT *e; st == ST_OK && (e = fts_read(tree)) != NULL;)
+		if (e->fts_info != FTS_NS && e->fts_info != FTS_ERR &&
+		    has_wrong_owner(e, &top, has_web_user)) {
+			st = fault_set(fault, ST_DENIED, "%s has the wrong owner", e->fts_path);
+			text_mask(fault->what); /* the web user chooses some names */
+			fault_next(fault, "Correct the owners as described in %s.",
+			           "docs/run/troubleshooting.md");
+		}
+	(void)fts_close(tree);
 	return st;
 }
 

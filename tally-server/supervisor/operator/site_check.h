@@ -11,6 +11,9 @@
 bool site_check_is_running(const struct dir *home);
 /* Checks that the server is running and, under systemd, that all of it runs and starts at boot. */
 MUST_USE enum status site_check_services(const struct settings *s, struct fault *fault);
+/* Finds a file in `home` whose owner could explain a failure, as after a copy or an edit by root.
+ * The server may not need that file, so this is no test of its health. fault is not NULL. */
+MUST_USE enum status site_check_owners(const struct dir *home, struct fault *fault);
 /* Another program that has a port which these settings need, if there is one. For an installed
  * server or a container. */
 struct listener site_check_rival(const struct settings *s);
