@@ -66,6 +66,9 @@ def ended_memberships_are_questions_or_notes(s):
         f = with_column(s.checked, heading, cells)
         expect((questions(f), [u["column"] for u in f["unused"]]), ([(reason, [4, 7])], [2]),
                heading)
+    expect(f["unused"][0]["values"], ['"TRUE" (4)', '"FALSE" (2)'], "nobody is left out yet")
+    f = s.checked.put("/findings", {"rows": [{"rows": [4], "choice": "leave-out"}]})
+    expect(f["unused"][0]["values"][1], '"FALSE" (2, left out: 1)', "after one answer")
     f = with_column(s.plain, heading, cells)
     expect(questions(f), [], "another client")
     has(" ".join(f["notes"]), "Check row 7")

@@ -42,6 +42,7 @@ void values_count(struct values *out, const struct voters *v, uint32_t column)
 		if (i == out->count)
 			out->of[out->count++].text = text;
 		(*(v->fate[row] == FATE_VOTER ? &out->of[i].voters : &out->of[i].others))++;
+		out->of[i].excluded += v->fate[row] == FATE_EXCLUDED;
 	}
 }
 
@@ -49,14 +50,15 @@ const char *values_text(char out[static FINDING_BYTES], const struct values *all
                         unsigned int index)
 {
 	const char *text = all->of[index].text;
-	const size_t others = all->of[index].others, rows = all->of[index].voters + others;
+	const size_t rows = all->of[index].voters + all->of[index].others;
+	const size_t excluded = all->of[index].excluded;
 	const int len = (int)text_fit(text, strlen(text), VALUE_BYTES);
 
-	if (others == 0)
+	if (excluded == 0)
 		(void)snprintf(out, FINDING_BYTES, "\"%.*s\" (%zu)", len, text, rows);
 	else
 		(void)snprintf(out, FINDING_BYTES, fault_word("\"%.*s\" (%zu, left out: %zu)"), len, text,
-		               rows, others);
+		               rows, excluded);
 	return out;
 }
 

@@ -13,6 +13,7 @@ struct values {
 	struct {
 		const char *text;   /* borrowed from the table; "" for empty cells */
 		size_t voters, others;   /* rows with this value that are voters, and that are not */
+		size_t excluded;         /* those others that the organiser has left out */
 	} of[VALUES_MAX];       /* in order of appearance */
 	unsigned int count;
 	size_t rest;            /* rows not counted because `of` was full */
