@@ -88,7 +88,7 @@ def show_body(mail):
     """The HTML comes from the demo's own server, which has escaped all text."""
     if not mail.html:
         return f'<p class="mail">{linked(mail.text)}</p>'
-    body = mail.html.partition("<body>")[2].partition("</body>")[0]
+    body = re.search(r"<body[^>]*>(.*)</body>", mail.html, re.S)[1]
     return body.replace("<a ", '<a target="_blank" ').replace("<h1", "<h4").replace("h1>", "h4>")
 
 
