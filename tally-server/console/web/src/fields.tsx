@@ -160,9 +160,7 @@ interface ChoiceProps<T> extends Labelled {
 export function Select<T>(p: ChoiceProps<T>) {
   const { control, message } = useField(p.at);
   const index = p.choices.findIndex(([value]) => value === p.value);
-  // The prompt stays after a choice. If the options moved up, WebKit would show the next one that
-  // is chosen without sending an event for it.
-  const hasPrompt = useRef(false);
+  const hasPrompt = useRef(false); // It stays, because WebKit drops a change event if options move.
   hasPrompt.current ||= index < 0;
   const onChange = (event: Event): void => {
     const choice = p.choices[Number((event.target as HTMLSelectElement).value)];
