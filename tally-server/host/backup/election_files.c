@@ -93,6 +93,15 @@ static bool is_unfinished(const struct dir *home)
 	       !facts_is(&work, FACT_ABANDONED) && !facts_is(&work, FACT_DELETING);
 }
 
+/* With partners, the members are enrolled before the keys are made, and replacing a partner
+ * discards some keys again. Until they are made, only the organiser's input can be missing. */
+static bool is_due(const struct dir *home, const struct files_row *row, unsigned int i)
+{
+	return dir_has(home, FORMAT(row->needed_after, i)) &&
+	       ((row->flags & KEPT_BY_CHANGE) != 0 || dir_has(home, IN_WORK(LAYOUT_KEYS_MADE)) ||
+	        dir_has(home, IN_WORK(LAYOUT_MANIFEST)) || dir_has(home, IN_WORK(LAYOUT_ARCHIVE)));
+}
+
 /* An essential row with %u stands for one file of each node or trustee. */
 static unsigned int essential_count(const struct files_row *row)
 {
@@ -107,8 +116,8 @@ const char *election_files_find_damage(char out[static FORMAT_BYTES], const stru
 		return NULL;
 	for (const struct files_row *row = FILES_TABLE; row->path != NULL; row++)
 		for (unsigned int i = 0; i < essential_count(row); i++)
-			if (dir_has(home, FORMAT(row->needed_after, i)) &&
-			    !is_sound(home, format_into(out, row->path, i)) && is_needed(home, out))
+			if (is_due(home, row, i) && !is_sound(home, format_into(out, row->path, i)) &&
+			    is_needed(home, out))
 				return out;
 	return NULL;
 }

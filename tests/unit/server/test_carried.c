@@ -9,6 +9,7 @@
 #include "tally-server/host/api/api_files.h"
 #include "tally-server/host/backup/chains.h"
 #include "tally-server/host/backup/draft_restore.h"
+#include "tally-server/host/backup/election_files.h"
 #include "tally-server/host/backup/restore_log.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/conductor/embargo.h"
@@ -580,6 +581,21 @@ static void run_scenario(void **state)
 	free(stale);
 }
 
+static void keys_that_are_still_to_be_made_are_not_damage(void **state)
+{
+	const struct dir home = copy(STORED "3", "offered");
+
+	(void)state;
+	assert_true(dir_remove(&home, IN_WORK(LAYOUT_OFFICER_KEY)));
+	assert_string_equal(election_files_find_damage(FORMAT_BUFFER, &home),
+	                    IN_WORK(LAYOUT_OFFICER_KEY));
+	OK(files_remove(&home, LAYOUT_WORK, RESET_OFFER, true, &fault));
+	OK(dir_put(&home, &fault, IN_WORK(STATE_ENROLLED), "1"));   /* as the next offer does */
+	assert_null(election_files_find_damage(FORMAT_BUFFER, &home));
+	assert_true(dir_remove(&home, IN_WORK(STATE_MEMBERS)));
+	assert_string_equal(election_files_find_damage(FORMAT_BUFFER, &home), IN_WORK(STATE_MEMBERS));
+}
+
 static int set_up(void **state)
 {
 	const char *tmp = getenv("TMPDIR");
@@ -610,9 +626,12 @@ static int tear_down(void **state)
 
 int main(void)
 {
-	struct CMUnitTest tests[sizeof(SCENARIOS) / sizeof(SCENARIOS[0])];
+	enum { COUNT = sizeof(SCENARIOS) / sizeof(SCENARIOS[0]) };
+	struct CMUnitTest tests[COUNT + 1] = {
+		[COUNT] = cmocka_unit_test(keys_that_are_still_to_be_made_are_not_damage),
+	};
 
-	for (size_t i = 0; i < sizeof(tests) / sizeof(tests[0]); i++)
+	for (size_t i = 0; i < COUNT; i++)
 		tests[i] = (struct CMUnitTest){ .name = SCENARIOS[i].name, .test_func = run_scenario,
 		                                .initial_state = (void *)&SCENARIOS[i] };
 	return cmocka_run_group_tests(tests, set_up, tear_down);
