@@ -35,10 +35,10 @@ def portrait(number):
     return image
 
 
-def from_phone(image, orientation):
+def from_phone(image, orientation, kind="JPEG"):
     exif = Image.Exif()
     exif[ORIENTATION], exif[GPS] = orientation, {1: "N", 2: (52.0, 24.0, 1.0), 18: PLACE}
-    return saved(image, "JPEG", exif=exif.tobytes())
+    return saved(image, kind, exif=exif.tobytes())
 
 
 def photograph(number):

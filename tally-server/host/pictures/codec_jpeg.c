@@ -4,11 +4,11 @@
 #include "tally-server/host/pictures/codec.h"
 
 #include "common/base/library.h"
+#include "tally-server/host/pictures/exif.h"
 
 #include <jpeglib.h>
 
 #include <jerror.h>
-#include <libexif/exif-data.h>
 #include <stdlib.h>
 #include <sys/param.h>
 #include <unistd.h>
@@ -21,16 +21,12 @@ enum { MEGAPIXELS = 110, QUALITY = 82, REDUCTION_MAX = 8, EXIF_MARKER = JPEG_APP
 	F(jpeg_, CreateCompress) F(jpeg_, stdio_dest) F(jpeg_, set_defaults) F(jpeg_, set_quality) \
 	F(jpeg_, start_compress) F(jpeg_, write_scanlines) F(jpeg_, finish_compress) \
 	F(jpeg_, destroy_compress)
-#define EXIF_FUNCTIONS(F) \
-	F(exif_, data_new) F(exif_, data_unset_option) F(exif_, data_load_data) \
-	F(exif_, data_get_byte_order) F(exif_, content_get_entry) F(exif_, get_short)
 static LIBRARY_TABLE(jpeg_functions, JPEG_FUNCTIONS) jpeg;
-static LIBRARY_TABLE(exif_functions, EXIF_FUNCTIONS) exif;
 
 static void load(void)
 {
 	LIBRARY_LOAD(jpeg, JPEG_FUNCTIONS, JPEG_LIB_VERSION < 80 ? "libjpeg.so.62" : "libjpeg.so.8");
-	LIBRARY_LOAD(exif, EXIF_FUNCTIONS, "libexif.so.12");
+	exif_load();
 }
 
 static void on_error(j_common_ptr info)
@@ -53,18 +49,11 @@ static void on_message(j_common_ptr info, int level)
 
 static unsigned int orientation_of(const struct jpeg_marker_struct *marker)
 {
-	for (ExifData *data; marker != NULL && (data = exif.data_new()) != NULL;
-	     marker = marker->next) {
-		const ExifEntry *entry;
+	unsigned int orientation = 0;
 
-		/* That option would add missing dates, for which it reads the system's time zone. */
-		exif.data_unset_option(data, EXIF_DATA_OPTION_FOLLOW_SPECIFICATION);
-		exif.data_load_data(data, marker->data, marker->data_length);
-		entry = exif.content_get_entry(data->ifd[EXIF_IFD_0], EXIF_TAG_ORIENTATION);
-		if (entry != NULL && entry->size >= sizeof(ExifShort))
-			return exif.get_short(entry->data, exif.data_get_byte_order(data));
-	}
-	return 1;
+	for (; marker != NULL && orientation == 0; marker = marker->next)
+		orientation = exif_orientation(marker->data, marker->data_length);
+	return orientation;
 }
 
 /* Files for print have inverted CMYK values, which libjpeg does not convert. */

@@ -4,10 +4,14 @@
 #include "tally-server/host/pictures/codec.h"
 
 #include "common/base/library.h"
+#include "tally-server/host/pictures/exif.h"
 
 #include <png.h>
+#include <string.h>
+#include <sys/param.h>
 
-enum { MEGAPIXELS = 40 };
+enum { MEGAPIXELS = 40, SIGNATURE_BYTES = 8 };
+enum { CHUNK_TYPE_AT = 4, CHUNK_DATA_AT = 8, CHUNK_OVERHEAD = 12 };
 
 #define PNG_FUNCTIONS(F) \
 	F(png_, image_begin_read_from_memory) F(png_, image_finish_read) F(png_, image_write_to_stdio)
@@ -16,6 +20,25 @@ static LIBRARY_TABLE(png_functions, PNG_FUNCTIONS) png;
 static void load(void)
 {
 	LIBRARY_LOAD(png, PNG_FUNCTIONS, "libpng16.so.16");
+	exif_load();
+}
+
+/* The simplified API gives no access to chunks. PNG stores Exif data without their header. */
+static unsigned int orientation_of(const uint8_t *bytes, size_t len)
+{
+	static uint8_t exif[UINT16_MAX] = EXIF_HEADER;
+	size_t size;
+
+	for (size_t at = SIGNATURE_BYTES; at + CHUNK_OVERHEAD <= len; at += CHUNK_OVERHEAD + size) {
+		if ((size = png_get_uint_32(bytes + at)) > len - at - CHUNK_OVERHEAD)
+			break;
+		if (memcmp(bytes + at + CHUNK_TYPE_AT, "eXIf", strlen("eXIf")) == 0) {
+			size = MIN(size, sizeof(exif) - sizeof(EXIF_HEADER));
+			memcpy(exif + sizeof(EXIF_HEADER), bytes + at + CHUNK_DATA_AT, size);
+			return exif_orientation(exif, sizeof(EXIF_HEADER) + size);
+		}
+	}
+	return 0;
 }
 
 static enum status decode(struct raster *out, const uint8_t *bytes, size_t len, size_t side_min)
@@ -32,6 +55,7 @@ static enum status decode(struct raster *out, const uint8_t *bytes, size_t len, 
 	image.flags |= PNG_IMAGE_FLAG_16BIT_sRGB;   /* as browsers assume */
 	if (!png.image_finish_read(&image, NULL, out->pixels, 0, NULL))
 		return ST_FORMAT;
+	out->orientation = orientation_of(bytes, len);
 	raster_flatten(out);
 	return ST_OK;
 }
