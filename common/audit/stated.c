@@ -112,8 +112,8 @@ static const char *format_of(enum stated_count which, uint32_t n, const char *ta
 		                   "The organiser had %u voting codes sent to other addresses.", n);
 	case STATED_BLOCKED:
 		return words_count(
-			tag, "The organiser blocked %u voting code, for example to replace a lost one.",
-			"The organiser blocked %u voting codes, for example to replace lost ones.", n);
+			tag, "The organiser blocked %u voting code. Replacing a code always blocks it.",
+			"The organiser blocked %u voting codes. Replacing a code always blocks it.", n);
 	case STATED_SPOILED:
 		return words_count(tag, "%u paper ballot was spoiled.", "%u paper ballots were spoiled.",
 		                   n);
