@@ -128,6 +128,14 @@ enum status poster_match(uint8_t out[static 32], const char *typed,
 	return ST_OK;
 }
 
+enum status poster_check_form(const char *typed, struct fault *fault)
+{
+	const uint8_t none[32] = { 0 };
+	uint8_t unused[32];
+
+	return poster_match(unused, typed, none, fault);
+}
+
 enum status poster_read(uint8_t out[static 32], const char *typed, const char *archive,
                         struct fault *fault)
 {

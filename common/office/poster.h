@@ -22,6 +22,8 @@ bool poster_peek_id(FILE *file, uint8_t id[static 32]);
 
 MUST_USE enum status poster_match(uint8_t out[static 32], const char *typed,
                                   const uint8_t candidate[static 32], struct fault *fault);
+/* Checks only that the text has the form of a fingerprint. */
+MUST_USE enum status poster_check_form(const char *typed, struct fault *fault);
 /* The candidate is the election in this archive. */
 MUST_USE enum status poster_read(uint8_t out[static 32], const char *typed, const char *archive,
                                  struct fault *fault);

@@ -69,8 +69,6 @@ static enum status refuse(struct fault *fault, enum status st, const char *path)
 
 static enum status prepare(struct publication *p, struct fault *fault)
 {
-	const uint8_t none[32] = { 0 };
-	uint8_t print[32];
 	enum status st;
 
 	p->stated = (struct stated){ .count[STATED_UNREACHED] = (uint32_t)opt.unreached,
@@ -80,8 +78,7 @@ static enum status prepare(struct publication *p, struct fault *fault)
 	if (opt.colour != NULL && !brand_set_colour(&p->brand, opt.colour))
 		return fault_set(fault, ST_USAGE, "write the colour like #1a6b4f");
 	/* Report a mistyped fingerprint before a large archive is copied. */
-	if (opt.fingerprint != NULL &&
-	    (st = poster_match(print, opt.fingerprint, none, fault)) != ST_OK)
+	if (opt.fingerprint != NULL && (st = poster_check_form(opt.fingerprint, fault)) != ST_OK)
 		return st;
 	st = file_make_folder(opt.out, FILE_PUBLIC);
 	if (st != ST_OK && (st != ST_EXISTS || !file_is_folder(opt.out)))

@@ -425,12 +425,10 @@ int run_together(void)
 {
 	struct fault fault = { 0 };
 	struct together t = { .sums = 0 };
-	const uint8_t none[ID_BYTES] = { 0 };
-	uint8_t print[ID_BYTES];
 	enum status st;
 	int code;
 
-	if (opt.fingerprint != NULL && poster_match(print, opt.fingerprint, none, &fault) != ST_OK) {
+	if (opt.fingerprint != NULL && poster_check_form(opt.fingerprint, &fault) != ST_OK) {
 		fault_next(&fault, "Put the whole fingerprint in quotes: --fingerprint \"1a2b 3c4d ...\"");
 		return cli_misuse(&fault);   /* unquoted groups of digits were taken for files */
 	}
