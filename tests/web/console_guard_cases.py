@@ -87,6 +87,7 @@ def a_member_who_is_listed_twice_keeps_one_vote(o):
     o.press("f-doubts-0-once")
     o.sees("1 member can vote")
     expect(o.each(".doubt input:checked", "id"), ["f-doubts-0-once"], "the answer")
+    o.look("listed-twice")
     expect([row["row"] for row in e.get("/rows?fate=excluded")["rows"]], [3], "the rows left out")
 
 

@@ -68,15 +68,23 @@ function PhotographField({ hash, set }: { hash: string; set: (photograph: Photog
 }
 
 function Statement(p: { value: string; limit: number; set: (text: string) => void }) {
-  const left = p.limit - (p.value.match(/\S+/g)?.length ?? 0);
+  const leftAfter = (text: string): number => p.limit - (text.match(/\S+/g)?.length ?? 0);
+  const left = leftAfter(p.value);
+  const set = (text: string): string | null => {
+    const excess = -leftAfter(text);
+    p.set(text);
+    return excess > 0
+      ? count("You have %u word too many.", "You have %u words too many.", excess)
+      : null;
+  };
   return (
-    <div class="tight">
-      <Text at="/statement" label={say("Your statement")} rows={8} value={p.value} set={p.set} />
-      <p id="words" class={left < 0 ? "error" : "note"} role={left < 0 ? "status" : undefined}>
-        {left < 0
-          ? count("You have %u word too many.", "You have %u words too many.", -left)
-          : count("You have %u word left.", "You have %u words left.", left)}
-      </p>
+    <div class="tight" aria-live={left < 0 ? "polite" : undefined}>
+      <Text at="/statement" label={say("Your statement")} rows={8} value={p.value} set={set} />
+      {left >= 0 && (
+        <p id="words" class="note">
+          {count("You have %u word left.", "You have %u words left.", left)}
+        </p>
+      )}
     </div>
   );
 }
