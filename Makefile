@@ -198,7 +198,7 @@ $(BUILDS_ALONE): | $(FIRST_STAMP)
 
 export PATH := $(PATH):$(abspath $(BUILD))/tools
 .PHONY: api-schema cometbft format
-api-schema:   ## after changing a request in openapi.yaml: generate api_schema.c again
+api-schema: | $(BUILD)/.has-test   ## after changing a request in openapi.yaml: generate api_schema.c again
 	$(Q).ci/api_schema.py
 
 cometbft:   ## build CometBFT, the optional consensus engine, into build/tools; needs Go

@@ -45,7 +45,7 @@ CLIENT_PARTS := $(call obj,$(filter-out %/main.c voter-client/core/% voter-clien
                 $(wildcard voter-client/*/*.c voter-client/*/*/*.c)) $(HTTPD_SRC))
 # Install cmocka and valgrind before a test that needs them is compiled. The demos need neither.
 $(call obj,$(filter-out %/cheap_seal.c,$(wildcard tests/*/*.c tests/*/*/*.c tests/*/*/*/*.c))): \
-	| $(BUILD)/.has-unit
+	| $(BUILD)/.has-server+unit
 $(call obj,$(wildcard tests/ct/*.c)): | $(BUILD)/.has-ct
 
 # cmocka passes each test a state argument, which few use.
@@ -317,7 +317,7 @@ test-full: export OTHER_LIBS ?= $(DEBIAN_13_LIBS)
 test-full: export TEST_TIMEOUT ?= 14400
 test-full: export BARE_CACHE ?= $(abspath $(BUILD))/full
 test-full:   ## all tests at full effort, resuming the last run; takes MINUTES=20, ONLY="crash demo" or WITHOUT="bare"
-	$(Q).ci/deps.sh install build test page remote try deb emulate cross full
+	$(Q).ci/deps.sh install build test page remote try deb emulate cross full site
 	$(Q)$(GET_BELENIOS_2)
 	$(Q)+$(SUBMAKE) all test-build $(PAGE_BUILT) $(BUILD)/belenios-tool-3
 	$(Q)SEED=$${SEED:-new} EFFORT=$${EFFORT:-1} SHOW_OUTPUT=1 $(RUN_TESTS)-full $(FULL_CHOSEN)

@@ -17,6 +17,8 @@ from testlib import ROOT, read_text
 
 # The packages that the README assumes to be installed.
 BARE = ("apt", "git", "make")
+# The programs that make leaves out if their libraries are missing.
+OPTIONAL = re.search(r'^OPTIONAL="(.*)"', read_text(ROOT, ".ci/deps.sh"), re.M)[1].split()
 BUILTIN = {"kill", "time", "GET", "POST", "column"}   # the last three are data here, not programs
 # Fixed owners, because Node.js may have been installed without dpkg.
 FIXED_OWNERS = {"npm": "npm", "npx": "npm", "node": "nodejs"}
@@ -149,7 +151,7 @@ def modules():
 def installs(text):
     """The groups of .ci/deps.sh that a script asks for."""
     return {g for output in re.findall(r"deps\.sh\W+install\W(.*)", text)
-            for g in re.findall(r"\w+", output)}
+            for g in re.findall(r"\w[\w-]*", output)}
 
 
 @functools.lru_cache(None)
@@ -202,10 +204,11 @@ def headers(path):
 
 
 @functools.lru_cache(None)
-def target(name):
+def target(name, left_out=None):
     """Returns (groups that the target installs, {program, header or library: its user})."""
+    options = [f"LEFT_OUT={left_out}"] if left_out else []
     with tempfile.TemporaryDirectory() as build:
-        output = subprocess.run(["make", "-rn", "V=1", f"BUILD={build}", "JOBS=1", "-W",
+        output = subprocess.run(["make", "-rn", "V=1", f"BUILD={build}", "JOBS=1", *options, "-W",
                                  "voter-client/observer/page/package-lock.json", name], cwd=ROOT,
                                 capture_output=True, text=True, check=True).stdout
     # WebAssembly is compiled without the system's headers.
@@ -226,5 +229,8 @@ def missing(name, without=(), **where):
     groups, starts = target(name)
     there = with_dependencies(set(listed(sorted(groups))) - set(without))
     owner = owners(**where)
+    absent = {owner.get(word) for word in starts} - there
+    if left_out := " ".join(program for program in OPTIONAL if absent & set(listed([program]))):
+        starts = target(name, left_out)[1]
     return sorted(f"{word} of the package {owner[word]}, for {by}" for word, by in starts.items()
                   if owner.get(word) and owner[word] not in there)

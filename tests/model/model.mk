@@ -10,5 +10,5 @@ model-full:   ## check larger models, which takes minutes and several gigabytes
 
 # The protocol's symbolic models (docs/check/proofs.md).
 .PHONY: proofs
-proofs:   ## prove the trust table with ProVerif 2.05 from the PATH; ONLY=changed skips recorded cases
+proofs: | $(BUILD)/.has-core+demo   ## prove the trust table with ProVerif 2.05 from the PATH; ONLY=changed skips recorded cases
 	$(Q)tests/model/proofs.py $(BUILD)/proofs $(ONLY)
