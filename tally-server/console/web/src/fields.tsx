@@ -29,14 +29,15 @@ export function focusField(at: string): void {
 }
 
 /** The attributes of the control at this pointer, and the element that shows its problems.
- * `own` is an error that the control found itself, which replaces them. */
+ * `own` is an error that the control found itself, which replaces them. It appears while the user
+ * types, so a screen reader announces it. */
 export function useField(at: string, own = "") {
   const found = useContext(Problems).filter((problem) => problem.field === at);
   const text = own || found.map((problem) => `${problem.what} ${problem.next ?? ""}`).join(" ");
   const id = idOf(at);
   const attributes = { id, "aria-describedby": text ? `${id}.error` : undefined };
   const message = text && (
-    <p class="error said" id={`${id}.error`}>
+    <p class="error said" id={`${id}.error`} role={own ? "alert" : undefined}>
       <Icon shape="warning" />
       <span>{text}</span>
     </p>

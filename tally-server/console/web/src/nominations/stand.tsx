@@ -78,7 +78,7 @@ function Statement(p: { value: string; limit: number; set: (text: string) => voi
       : null;
   };
   return (
-    <div class="tight" aria-live={left < 0 ? "polite" : undefined}>
+    <div class="tight">
       <Text at="/statement" label={say("Your statement")} rows={8} value={p.value} set={set} />
       {left >= 0 && (
         <p id="words" class="note">

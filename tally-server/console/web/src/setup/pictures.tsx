@@ -96,11 +96,7 @@ export function PictureField(p: PictureProps) {
         )}
         {crop && <CropDialog {...p} crop={crop} close={() => setCrop(null)} />}
       </div>
-      {message && (
-        <div class="picture-error" role="alert">
-          {message}
-        </div>
-      )}
+      {message && <div class="picture-error">{message}</div>}
     </>
   );
 }
