@@ -117,15 +117,18 @@ async function visit(session, choices) {
   await session.start();
   await reach("ready", () => null);
   if (choices === null) return "ready";
-  session.voter.questions.forEach((q, i) => {
-    if (choices[i].length === 0) q.setBlank(true);
-    else if (q.kind === "order") q.rank(choices[i].slice(0, q.max));
-    else for (const option of choices[i]) q.set(option, 1);
-  });
-  session.go({ name: "review" });
-  const cast = () => reach("voted", () => session.cast());
+  const cast = () => {
+    session.voter.questions.forEach((q, i) => {
+      if (choices[i].length === 0) q.setBlank(true);
+      else if (q.kind === "order") q.rank(choices[i].slice(0, q.max));
+      else for (const option of choices[i]) q.set(option, 1);
+    });
+    session.go({ name: "review" });
+    return reach("voted", () => session.cast());
+  };
   await cast().catch((failure) => {
-    // After a new notice, such as a withdrawal, the page asks the member to confirm again.
+    // After a new notice the page asks again, and has dropped any withdrawn choice.  Entering the
+    // choices again makes the ballot the same whenever the notice arrives.
     if (failure.message !== "review" || session.voter.news.size === 0) throw failure;
     return cast();
   });

@@ -75,10 +75,17 @@ async function vote(link, answers) {
     page.readLink(link),
   );
   const end = Date.now() + PATIENCE_MS;
+  let votes;
+  const cast = () => {
+    for (const q of session.voter.questions) q.clear();
+    votes = session.voter.questions.flatMap((q, i) => answer(q, answers?.[i]));
+    session.go({ name: "review" });
+    void session.cast();
+  };
   const until = async (wanted) => {
     for (let name; (name = session.screen.name) !== wanted; await setTimeout(50)) {
-      // A new notice sends the voter back to the review, to confirm again.
-      if (name === "review" && Date.now() <= end) void session.cast();
+      // A new notice sends the voter back to the review, without any withdrawn choice.
+      if (name === "review" && Date.now() <= end) cast();
       else if (!TRANSIENT_SCREENS.includes(name) || Date.now() > end) throw new Error(name);
       if (name === "unreachable") await setTimeout(1000).then(() => void session.retry());
     }
@@ -87,9 +94,7 @@ async function vote(link, answers) {
   await until("welcome");
   await session.start();
   await until("ready");
-  const votes = session.voter.questions.flatMap((q, i) => answer(q, answers?.[i]));
-  session.go({ name: "review" });
-  void session.cast();
+  cast();
   await until("voted");
   return { votes, receipt_ms: Date.now() - sent };
 }
