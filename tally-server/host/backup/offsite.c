@@ -7,8 +7,11 @@
 #include "tally-server/host/system/tools.h"
 
 #include <string.h>
+#include <unistd.h>
 
-enum { OPTIONS_MAX = 8 };
+#define RRSYNC_BUSY "Another instance of rrsync"
+
+enum { OPTIONS_MAX = 8, LONGEST_PAUSE_S = 32 };
 
 /* rsync takes a name for a local path if a slash comes before the first colon. */
 bool offsite_is_place(const char *place)
@@ -73,6 +76,8 @@ static enum status advise(const struct dir *dir, struct fault *fault)
 		{ "command not found", WORDS("Install rsync on the backup server."), ST_IO },
 		{ "No space left", WORDS("Free some space where the backups go."), ST_IO },
 		{ "quota exceeded", WORDS("Free some space where the backups go."), ST_IO },
+		{ RRSYNC_BUSY, WORDS("Try again later, or add -no-lock after rrsync in the backup server's "
+		                     "authorized_keys."), ST_IO },
 		{ "rsync: [", WORDS("Check that the backup folder exists and can be written."), ST_IO },
 	};
 	char key[DIR_TEXT];
@@ -101,6 +106,23 @@ static enum status advise(const struct dir *dir, struct fault *fault)
 	return fault->st;
 }
 
+/* rrsync refuses a second connection to its folder, but a backup, the check for a stale copy and an
+ * operator's command can overlap. A refused transfer is therefore retried for about a minute. */
+static enum status run_rsync(const struct dir *dir, const char *const argv[], struct fault *fault)
+{
+	for (unsigned int pause_s = 1;; pause_s *= 2) {
+		struct fault attempt = { 0 };
+
+		if (tool_run(dir, &attempt, argv) == ST_OK)
+			return ST_OK;
+		if (pause_s > LONGEST_PAUSE_S || strstr(attempt.what, RRSYNC_BUSY) == NULL) {
+			*fault = attempt;
+			return advise(dir, fault);
+		}
+		(void)sleep(pause_s);
+	}
+}
+
 /* The backup server's host key is recorded at the first contact. */
 enum status offsite_transfer(const struct offsite *o, const char *name, const char *folder,
                              const char *const options[], struct fault *fault)
@@ -109,7 +131,6 @@ enum status offsite_transfer(const struct offsite *o, const char *name, const ch
 	char ssh[2 * TALK_LINE], remote[DIR_TEXT];
 	const char *argv[OPTIONS_MAX + 9] = { "rsync", "--whole-file", "--timeout=30", "-e", ssh };
 	size_t count = 5;
-	enum status st;
 
 	(void)snprintf(ssh, sizeof(ssh), "ssh -F none -i ssh-key -p %u -o IdentitiesOnly=yes "
 	               "-o BatchMode=yes -o ConnectTimeout=10 -o UserKnownHostsFile=known-hosts "
@@ -121,8 +142,7 @@ enum status offsite_transfer(const struct offsite *o, const char *name, const ch
 	argv[count++] = "--";
 	argv[count++] = is_upload ? name : remote;
 	argv[count] = is_upload ? remote : folder;
-	st = tool_run(o->dir, fault, argv);
-	return st == ST_OK ? ST_OK : advise(o->dir, fault);
+	return run_rsync(o->dir, argv, fault);
 }
 
 enum status offsite_upload(const struct offsite *o, const char *name, const char *const options[],
