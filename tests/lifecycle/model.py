@@ -53,10 +53,10 @@ def first_choices(ballots, standing):
 
 
 def runoff_winners(ballots, standing):
-    """Everybody who wins an instant run-off under some way of breaking its ties."""
-    if len(standing) <= 1:
-        return standing
+    """(winner, votes when elected) of an instant run-off, for each way of breaking its ties."""
     votes = first_choices(ballots, standing)
+    if majority := {(i, votes[i]) for i in standing if 2 * votes[i] > sum(votes)}:
+        return majority
     return {winner for last in standing if votes[last] == min(votes[i] for i in standing)
             for winner in runoff_winners(ballots, standing - {last})}
 
@@ -183,15 +183,15 @@ class Model:
             self.counted(), set(range(len(CANDIDATES))) - struck)
 
     def winners(self):
-        """Nobody wins without a result or a quorum, or after a tie.  For one seat, Meek's rule is
-        an instant run-off, which elects any one of those returned."""
+        """(winner, votes) pairs.  Nobody wins without a result or a quorum, or after a tie.  For
+        one seat, Meek's rule is an instant run-off, which ends in any one of those returned."""
         if not (totals := self.totals()) or self.turnout() < self.quorum():
             return []
         to_beat = totals[REOPEN] if "reopen" in self.options else 0
         votes = {i: n for i, n in enumerate(totals) if i not in self.withdrawn and n > to_beat}
         if "many_seats" in self.options:
-            return list(votes)
+            return list(votes.items())
         if "meek" in self.options:
             return sorted(runoff_winners(self.counted(), set(votes)))
-        best = [i for i in votes if votes[i] == max(votes.values())]
+        best = [(i, n) for i, n in votes.items() if n == max(votes.values())]
         return best if len(best) == 1 else []

@@ -41,7 +41,7 @@ def result(model, seen):
         return found
     options = seen["questions"][0]["options"]
     elected = [i for i, option in enumerate(options) if option.get("outcome") == "elected"]
-    winners = model.winners()
+    winners = [i for i, _ in model.winners()]
     if "meek" in model.options:
         winners = [i for i in winners if i in elected][:1] or winners
     if "many_seats" in model.options and model.turnout() >= model.quorum():
@@ -139,8 +139,13 @@ def report(life):
         wanted["operator stopped"] = model.was_stopped
     if model.has_lost_ballots or wanted.get("operator stopped"):
         wanted["could not have changed"] = False
+    if any(votes > model.totals()[i] for i, votes in model.winners()):
+        wanted["include transferred votes"] = True
     found = phrases("page 1 of the report", page, wanted)
     found += phrases("the report", text, dict.fromkeys(model.notes, True))
-    return found + [f"page 1 of the report lacks a winner's {model.totals()[i]} votes: {page}"
-                    for i in model.winners()
-                    if not re.search(rf"{CANDIDATES[i]}\D*\b{model.totals()[i]}\b", page)]
+    missing = [(i, votes) for i, votes in model.winners()
+               if not re.search(rf"{CANDIDATES[i]}\D*\b{votes}\b", page)]
+    if "meek" in model.options and missing != model.winners():
+        missing = []
+    return found + [f"page 1 of the report lacks a winner's {votes} votes: {page}"
+                    for _, votes in missing]
