@@ -210,24 +210,36 @@ enum status step_restored(struct online *o, struct fault *fault)
 	return st;
 }
 
-/* A report whose text cannot be attached must not keep the result from being published. */
-const char *restores_attach(const struct online *o)
+static bool attach(const struct dir *work, const char *const texts[], size_t count)
 {
 	const char *argv[REPORTS_MAX + 6] = { "voter-observer", "attach", "--out", STATE_ATTACHED,
 	                                      LAYOUT_ARCHIVE };
+	struct fault ignored = { 0 };
+
+	memcpy(&argv[5], texts, count * sizeof(*texts));
+	(void)dir_remove(work, STATE_ATTACHED);
+	return count > 0 && program_run(work, NULL, argv, &ignored) == ST_OK;
+}
+
+/* A backup can have a report's text although its chain does not have the report yet. Each text is
+ * tried alone first, so that such a text blocks neither the others nor the result. */
+const char *restores_attach(const struct online *o)
+{
+	const char *texts[REPORTS_MAX] = { NULL };
 	struct file_names files;
-	struct fault fault = { 0 };
 	size_t count = 0;
 	bool is_attached;
 
 	if (dir_list(&o->dir.work, ".", &files, ONLINE_FILES_MAX) != ST_OK)
 		return LAYOUT_ARCHIVE;
-	for (size_t i = 0; i < files.count && count < REPORTS_MAX; i++)
-		if (strlen(files.name[i]) > 6 &&
-		    strcmp(files.name[i] + strlen(files.name[i]) - 6, ".words") == 0)
-			argv[5 + count++] = files.name[i];
-	(void)dir_remove(&o->dir.work, STATE_ATTACHED);
-	is_attached = count > 0 && program_run(&o->dir.work, NULL, argv, &fault) == ST_OK;
+	for (size_t i = 0; i < files.count && count < REPORTS_MAX; i++) {
+		const char *name = files.name[i];
+
+		if (strlen(name) > 6 && strcmp(name + strlen(name) - 6, ".words") == 0 &&
+		    attach(&o->dir.work, &name, 1))
+			texts[count++] = name;
+	}
+	is_attached = attach(&o->dir.work, texts, count);
 	file_names_free(&files);
 	return is_attached ? STATE_ATTACHED : LAYOUT_ARCHIVE;
 }
