@@ -389,6 +389,21 @@ static enum status finish_meeting(struct staging *s, struct fault *fault)
 	return st == ST_OK ? restore_log_add(&s->dir.work, &s->out->entry, fault) : st;
 }
 
+/* An undo discards the log entries since its state was set aside, but it brings back only the
+ * ballots that the oldest of them dropped. Returns true if they record any other loss. */
+static bool undo_leaves_loss(const struct staging *s)
+{
+	const struct dir *replaced = &s->orders.work;
+	const uint64_t kept_s = restore_log_get(&s->dir.work, 0).unix_s;
+	struct restore_log_entry entry;
+
+	for (size_t i = 0; (entry = restore_log_get(replaced, i)).unix_s > kept_s; i++)
+		if (entry.loss == RESTORE_LOG_UNKNOWN ||
+		    (entry.dropped > 0 && restore_log_get(replaced, i + 1).unix_s > kept_s))
+			return true;
+	return false;
+}
+
 static enum status prepare(struct staging *s, struct fault *fault)
 {
 	struct restore_log_entry *entry = &s->out->entry;
@@ -415,7 +430,8 @@ static enum status prepare(struct staging *s, struct fault *fault)
 	    (st = is_meeting ? compare_meeting(s, fault) : compare_election(s, fault)) != ST_OK)
 		return st;
 	entry->dropped = s->missing.ballots;
-	if (!s->has_stores && !s->kept.has_end && !s->kept.is_cancelled && !has_partners(s))
+	if ((!s->has_stores && !s->kept.has_end && !s->kept.is_cancelled && !has_partners(s)) ||
+	    (s->r->is_undo && s->has_orders && undo_leaves_loss(s)))
 		entry->loss = RESTORE_LOG_UNKNOWN;
 	if (s->r->is_trial)
 		return ST_OK;
