@@ -29,8 +29,7 @@ export function focusField(at: string): void {
 }
 
 /** The attributes of the control at this pointer, and the element that shows its problems.
- * `own` is an error that the control found itself, which replaces them. It appears while the user
- * types, so a screen reader announces it. */
+ * `own` is an error that the control found itself. It replaces them, and is a live alert. */
 export function useField(at: string, own = "") {
   const found = useContext(Problems).filter((problem) => problem.field === at);
   const text = own || found.map((problem) => `${problem.what} ${problem.next ?? ""}`).join(" ");
