@@ -106,6 +106,13 @@ static void try_url(const uint8_t *data, size_t len)
 		must(file.size == 4 && close(file.fd) == 0);
 }
 
+/* libFuzzer learns the other voters' credentials from comparisons, and may look them up. */
+static bool is_lookup(enum api_endpoint endpoint, const uint8_t *body, size_t len)
+{
+	return (endpoint == API_VOTER || endpoint == API_WEIGHT) && len == valid[endpoint].len &&
+	       roll_find(election_roll(g.town.e), body) != ROLL_NONE;
+}
+
 /* The body is on the heap, with its exact length, so that a sanitizer sees a read beyond it. */
 static void try_body(enum api_endpoint endpoint, bool is_mask, const uint8_t *data, size_t len)
 {
@@ -117,7 +124,9 @@ static void try_body(enum api_endpoint endpoint, bool is_mask, const uint8_t *da
 	must(body != NULL);
 	for (size_t i = 0; i < body_len; i++)
 		body[i] = (uint8_t)((is_mask ? v->wire[i] : 0) ^ (i < len ? data[i] : 0));
-	if (!api_is_post(endpoint) || body_len != v->len || memcmp(body, v->wire, v->len) != 0) {
+	if (is_lookup(endpoint, body, body_len)) {
+		must(gateways_ask(&g, endpoint, body, body_len) == 200);
+	} else if (!api_is_post(endpoint) || body_len != v->len || memcmp(body, v->wire, v->len) != 0) {
 		code = gateways_ask(&g, endpoint, body, body_len);
 		must(api_is_post(endpoint) ? code >= 400 && code < 500 && g.answer_len <= 31 : code == 200);
 	}
