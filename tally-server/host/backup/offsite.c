@@ -108,16 +108,17 @@ static enum status advise(const struct dir *dir, struct fault *fault)
 
 /* rrsync refuses a second connection to its folder, but a backup, the check for a stale copy and an
  * operator's command can overlap. A refused transfer is therefore retried for about a minute. */
-static enum status run_rsync(const struct dir *dir, const char *const argv[], struct fault *fault)
+static enum status run_rsync(const struct offsite *o, const char *const argv[], struct fault *fault)
 {
 	for (unsigned int pause_s = 1;; pause_s *= 2) {
 		struct fault attempt = { 0 };
 
-		if (tool_run(dir, &attempt, argv) == ST_OK)
+		if (tool_run(o->dir, &attempt, argv) == ST_OK)
 			return ST_OK;
-		if (pause_s > LONGEST_PAUSE_S || strstr(attempt.what, RRSYNC_BUSY) == NULL) {
+		if (!o->waits_if_busy || pause_s > LONGEST_PAUSE_S ||
+		    strstr(attempt.what, RRSYNC_BUSY) == NULL) {
 			*fault = attempt;
-			return advise(dir, fault);
+			return advise(o->dir, fault);
 		}
 		(void)sleep(pause_s);
 	}
@@ -142,7 +143,7 @@ enum status offsite_transfer(const struct offsite *o, const char *name, const ch
 	argv[count++] = "--";
 	argv[count++] = is_upload ? name : remote;
 	argv[count] = is_upload ? remote : folder;
-	return run_rsync(o->dir, argv, fault);
+	return run_rsync(o, argv, fault);
 }
 
 enum status offsite_upload(const struct offsite *o, const char *name, const char *const options[],

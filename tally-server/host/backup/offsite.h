@@ -11,6 +11,7 @@ struct offsite {
 	const struct dir *dir;   /* has the SSH key, the known hosts and the local files */
 	const char *place;       /* USER@HOST:FOLDER, or an absolute path */
 	unsigned int port;
+	bool waits_if_busy;      /* only for a process that may block for a minute */
 };
 
 /* Would rsync read `place` as a folder on another host, or as an absolute path? */

@@ -57,8 +57,10 @@ static enum status encrypt(const struct online *o, struct fault *fault)
 
 static struct offsite destination(const struct online *o)
 {
-	return (struct offsite){ &o->dir.work, o->answer[ANSWER_BACKUP],
-	                         (unsigned int)strtoul(o->answer[ANSWER_BACKUP_PORT], NULL, 10) };
+	return (struct offsite){
+		.dir = &o->dir.work, .place = o->answer[ANSWER_BACKUP],
+		.port = (unsigned int)strtoul(o->answer[ANSWER_BACKUP_PORT], NULL, 10)
+	};
 }
 
 static enum status upload(const struct online *o, struct fault *fault)

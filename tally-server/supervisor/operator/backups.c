@@ -47,7 +47,7 @@ struct offsite backups_destination(const struct settings *s, const struct dir *w
 {
 	const uint64_t port = conf_number(&s->conf, "backup", "port");
 
-	return (struct offsite){ work, s->backup, (unsigned int)port };
+	return (struct offsite){ work, s->backup, (unsigned int)port, .waits_if_busy = true };
 }
 
 enum status backups_check_settings(const struct settings *s, struct fault *fault)

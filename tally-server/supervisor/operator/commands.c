@@ -163,8 +163,8 @@ static enum status with_recovery_key(restore_action *act, const struct dir *home
 	const struct dir work = dir_child(home, PARTS_WORK);
 	char key[DIR_TEXT];
 	const struct restore_request request = {
-		home, s, { &work, opt->operand, (unsigned int)opt->port }, key, opt->at, opt->election,
-		opt->yes, opt->undo, &is_move
+		home, s, { &work, opt->operand, (unsigned int)opt->port, .waits_if_busy = true }, key,
+		opt->at, opt->election, opt->yes, opt->undo, &is_move
 	};
 	enum status st = dir_make(&work, fault, ".", FILE_PRIVATE);
 
