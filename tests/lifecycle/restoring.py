@@ -137,7 +137,7 @@ def restore(life, *words, safe_before=math.inf, loses_orders=False, may_refuse=F
     if loses_orders or not was_settled:
         repeat_proposals(life)
     if lost:
-        model.has_lost_ballots = True
+        model.once_lost += lost
         losers = [m.address for m in model.members
                   if m.address and m.ballot in lost and (m.is_backed_up or not loses_orders)]
         life.eventually(RECEIPT, lambda: not_told([ORGANISER, *losers], "restored"))

@@ -133,11 +133,12 @@ def report(life):
     page = text.split("\f")[0]
     wanted = {f"{model.turnout()} of {model.base()} ": True,
               "checked in by mistake": model.having("mistake")}
-    if model.has_lost_ballots or model.restores == 0:
-        wanted["restored from a backup"] = model.has_lost_ballots
+    has_lost_ballots = any(not ballot.counts for ballot in model.once_lost)
+    if has_lost_ballots or model.restores == 0:
+        wanted["restored from a backup"] = has_lost_ballots
     if model.restores == 0 or not model.was_stopped:   # a lost server may take the record with it
         wanted["operator stopped"] = model.was_stopped
-    if model.has_lost_ballots or wanted.get("operator stopped"):
+    if has_lost_ballots or wanted.get("operator stopped"):
         wanted["could not have changed"] = False
     if any(votes > model.totals()[i] for i, votes in model.winners()):
         wanted["include transferred votes"] = True

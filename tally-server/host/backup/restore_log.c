@@ -35,15 +35,19 @@ struct restore_log_entry restore_log_get(const struct dir *work, size_t index)
 	return entry;
 }
 
+static const char *format_entry(char out[static FORMAT_BYTES], const struct restore_log_entry *e)
+{
+	return format_into(out, "%" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64 " %d\n", e->unix_s,
+	                   e->backup_min, e->orders_min, e->dropped, (int)e->loss);
+}
+
 enum status restore_log_put(const struct dir *work, const struct restore_log_entry *entry,
                             struct fault *fault)
 {
 	char text[LOG_BYTES];
 	const char *older = read_from(text, work, restore_log_get(work, 0).unix_s == entry->unix_s);
 
-	return dir_put(work, fault, RESTORE_LOG,
-	               "%" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64 " %d\n%s", entry->unix_s,
-	               entry->backup_min, entry->orders_min, entry->dropped, (int)entry->loss, older);
+	return dir_put(work, fault, RESTORE_LOG, "%s%s", format_entry(FORMAT_BUFFER, entry), older);
 }
 
 enum status restore_log_add(const struct dir *work, struct restore_log_entry *entry,
@@ -54,4 +58,58 @@ enum status restore_log_add(const struct dir *work, struct restore_log_entry *en
 	if (entry->unix_s <= last_s)
 		entry->unix_s = last_s + 1;
 	return restore_log_put(work, entry, fault);
+}
+
+/* 0 stands for no time. */
+static uint64_t earlier(uint64_t a, uint64_t b)
+{
+	return a == 0 || (b != 0 && b < a) ? b : a;
+}
+
+/* With partners, the other servers have every ballot, so there is no loss to cover. */
+enum status restore_log_announce(const struct dir *work, const struct dir *replaced,
+                                 struct restore_log_entry *entry, struct fault *fault)
+{
+	const struct restore_log_entry last = restore_log_get(replaced, 0);
+	struct restore_log_entry stored = *entry;
+	enum status st;
+
+	if (dir_has(replaced, STATE_RESTORED) && last.loss != RESTORE_LOG_NOTHING &&
+	    !dir_has(work, OFFER_FILE)) {
+		stored.backup_min = earlier(stored.backup_min, dir_number(replaced, STATE_RESTORED));
+		stored.orders_min = earlier(stored.orders_min, last.orders_min);
+		if (last.loss == RESTORE_LOG_UNKNOWN)
+			stored.loss = RESTORE_LOG_UNKNOWN;
+	}
+	st = restore_log_add(work, &stored, fault);
+	entry->unix_s = stored.unix_s;
+	return st == ST_OK ? dir_put(work, fault, STATE_RESTORED, "%" PRIu64, stored.backup_min) : st;
+}
+
+uint64_t restore_log_dropped(const struct dir *work)
+{
+	struct restore_log_entry entry;
+	uint64_t sum = 0;
+
+	for (size_t i = 0; (entry = restore_log_get(work, i)).unix_s != 0; i++)
+		sum += entry.dropped;
+	return sum;
+}
+
+enum status restore_log_limit_dropped(const struct dir *work, uint64_t limit, struct fault *fault)
+{
+	struct restore_log_entry entry;
+	char text[LOG_BYTES] = "";
+
+	if (restore_log_dropped(work) <= limit)
+		return ST_OK;
+	for (size_t i = 0; (entry = restore_log_get(work, i)).unix_s != 0; i++) {
+		const size_t len = strlen(text);
+
+		if (entry.dropped > limit)
+			entry.dropped = limit;
+		limit -= entry.dropped;
+		(void)snprintf(text + len, sizeof(text) - len, "%s", format_entry(FORMAT_BUFFER, &entry));
+	}
+	return dir_put(work, fault, RESTORE_LOG, "%s", text);
 }

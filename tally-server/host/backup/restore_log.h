@@ -30,6 +30,15 @@ MUST_USE enum status restore_log_put(const struct dir *work, const struct restor
 /* Appends an entry, after raising its unix_s above the last one's if necessary. */
 MUST_USE enum status restore_log_add(const struct dir *work, struct restore_log_entry *entry,
                                      struct fault *fault);
+/* Appends an election's entry as restore_log_add does, and marks it for the service to announce.
+ * If `replaced` has a loss that is still unannounced, the stored entry covers that one too. */
+MUST_USE enum status restore_log_announce(const struct dir *work, const struct dir *replaced,
+                                          struct restore_log_entry *entry, struct fault *fault);
+/* Returns the sum of all entries' dropped ballots. */
+uint64_t restore_log_dropped(const struct dir *work);
+/* Lowers that sum to at most `limit`, after ballots have been recovered. */
+MUST_USE enum status restore_log_limit_dropped(const struct dir *work, uint64_t limit,
+                                               struct fault *fault);
 /* Returns the entry with this index, counted back from the newest. */
 struct restore_log_entry restore_log_get(const struct dir *work, size_t index);
 

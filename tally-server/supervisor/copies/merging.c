@@ -256,13 +256,12 @@ enum status merging_note_loss(const struct dir *folder, struct restore_log_entry
 
 	entry.unix_s = clock_unix_s();
 	entry.orders_min = entry.loss == RESTORE_LOG_UNKNOWN ? entry.backup_min : 0;
-	if ((st = restore_log_add(&work, &entry, fault)) != ST_OK ||
-	    dir_has(folder, STATE_MEETING_VIEW) ||
-	    (entry.loss == RESTORE_LOG_UNKNOWN &&
-	     (st = count_guard_note_restore(&work, fault)) != ST_OK))
+	if (dir_has(folder, STATE_MEETING_VIEW))
+		return restore_log_add(&work, &entry, fault);
+	if (entry.loss == RESTORE_LOG_UNKNOWN && (st = count_guard_note_restore(&work, fault)) != ST_OK)
 		return st;
 	(void)dir_remove(&work, STATE_RESULT_CURRENT);
-	return dir_put(&work, fault, STATE_RESTORED, "%llu", (unsigned long long)entry.backup_min);
+	return restore_log_announce(&work, &work, &entry, fault);
 }
 
 static bool may_lack_ballots(const struct job *j)

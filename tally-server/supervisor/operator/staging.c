@@ -35,6 +35,7 @@ struct staging {
 	bool has_orders;                   /* false: there is none after the chosen part */
 	struct chains_copy kept, newest;
 	struct replay_missing missing;
+	struct replay_missing recovered;   /* what `kept` has and `newest` lacks */
 	bool has_stores;                   /* `newest` has every ballot that got a receipt */
 };
 
@@ -280,6 +281,8 @@ static enum status compare_election(struct staging *s, struct fault *fault)
 		return advise_later(fault_set(fault, ST_PHASE, "that backup is from before the list of "
 		                              "voters that the partners have"), fault);
 	s->out->keeps_chain = takes_newest && s->has_stores;
+	if (goes_back(s) && (st = replay_count(&s->recovered, &s->kept, newest, fault)) != ST_OK)
+		return st;
 	return replay_count(&s->missing, newest, &s->kept, fault);
 }
 
@@ -352,11 +355,17 @@ static bool has_counted(const struct dir *work)
 	return false;
 }
 
-/* The service announces the restore when it finds STATE_RESTORED (restores.h). */
+/* Ballots that an earlier restore dropped, and this one brings back, no longer count as lost. */
+static enum status discount_recovered(const struct staging *s, struct fault *fault)
+{
+	const uint64_t lost = restore_log_dropped(&s->orders.work), back = s->recovered.ballots;
+
+	return restore_log_limit_dropped(&s->dir.work, lost > back ? lost - back : 0, fault);
+}
+
 static enum status finish_election(struct staging *s, struct fault *fault)
 {
 	const struct dir *work = &s->dir.work;
-	struct restore_log_entry *entry = &s->out->entry;
 	const bool is_awaited = count_guard_awaited(FORMAT_BUFFER, &s->own.work) != NULL;
 	const bool lacks_record = s->r->is_server_lost || is_awaited ||
 	                          (!s->has_stores && counts_changed_ns(s->r->home, s->r->id) == 0);
@@ -374,9 +383,10 @@ static enum status finish_election(struct staging *s, struct fault *fault)
 	if (keeps_partner_key(s) ||
 	    (lacks_record && (st = count_guard_note_restore(work, fault)) != ST_OK))
 		return st;
-	st = restore_log_add(work, entry, fault);
-	return st != ST_OK ? st :
-	       dir_put(work, fault, STATE_RESTORED, "%llu", (unsigned long long)entry->backup_min);
+	if (goes_back(s) && s->has_orders && (st = discount_recovered(s, fault)) != ST_OK)
+		return st;
+	return restore_log_announce(work, s->has_orders && !s->r->is_undo ? &s->orders.work : work,
+	                            &s->out->entry, fault);
 }
 
 /* A meeting announces the new entries of its log. */

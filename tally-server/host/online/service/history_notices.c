@@ -19,16 +19,14 @@ enum { FILE_BYTES_MAX = 1 << 26, LIST_BYTES = ONLINE_TEXT / 2 };
 typedef enum status announcer(struct online *o, const char *key, char *text, struct fault *fault);
 
 /* A report whose number another one has taken is signed again in the next round. */
-static enum status report(struct online *o, const char *key, const char *text, struct fault *fault)
+enum status history_notices_file_report(struct online *o, const char *key, const char *text,
+                                        struct fault *fault)
 {
 	const struct report_wish request = { .category = "equipment", .text = text };
 	const struct dir *work = &o->dir.work;
 	const char *tx = FORMAT("%s.tx", key);
-	enum status st = outbox_tell_organiser(o, FORMAT("own-%s", key), text, fault);
+	enum status st;
 
-	if (st != ST_OK || !facts_is(work, FACT_OPENED) || online_phase(o) > ONLINE_FINAL ||
-	    (st = conductor_refresh(&o->conductor, fault)) != ST_OK)
-		return st;
 	if (!dir_has(work, tx) && (st = officials_report(&o->conductor, &request, tx, fault)) != ST_OK)
 		return st == ST_QUOTA ? ST_OK : st;
 	if ((st = nodes_offer(work, tx, fault)) == ST_DENIED) {
@@ -37,7 +35,18 @@ static enum status report(struct online *o, const char *key, const char *text, s
 		return fault_set(fault, ST_AGAIN, "the nodes do not answer");
 	}
 	(void)dir_remove(work, STATE_RESULT_CURRENT);
-	return st == ST_OK ? conductor_refresh(&o->conductor, fault) : st;
+	return st;
+}
+
+static enum status report(struct online *o, const char *key, const char *text, struct fault *fault)
+{
+	enum status st = outbox_tell_organiser(o, FORMAT("own-%s", key), text, fault);
+
+	if (st != ST_OK || !facts_is(&o->dir.work, FACT_OPENED) || online_phase(o) > ONLINE_FINAL ||
+	    (st = conductor_refresh(&o->conductor, fault)) != ST_OK ||
+	    (st = history_notices_file_report(o, key, text, fault)) != ST_OK)
+		return st;
+	return conductor_refresh(&o->conductor, fault);
 }
 
 /* --- members with two ballots ----------------------------------------------------------------- */

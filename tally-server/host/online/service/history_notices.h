@@ -9,5 +9,8 @@
 
 /* Mails those concerned, and files a report on the chain. This can be repeated. */
 MUST_USE enum status history_notices_announce(struct online *o, struct fault *fault);
+/* Files one report, which `key` identifies. A chain that takes no more reports is no failure. */
+MUST_USE enum status history_notices_file_report(struct online *o, const char *key,
+                                                 const char *text, struct fault *fault);
 
 #endif

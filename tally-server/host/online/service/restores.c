@@ -11,7 +11,6 @@
 #include "common/words/words.h"
 #include "tally-server/host/backup/restore_log.h"
 #include "tally-server/host/base/program.h"
-#include "tally-server/host/conductor/nodes.h"
 #include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/service/history_notices.h"
 #include "tally-server/host/online/service/notices.h"
@@ -86,10 +85,9 @@ struct restores_loss restores_loss(const struct online *o)
 	struct restore_log_entry entry;
 	struct restore r;
 
-	for (size_t i = 0; (entry = restore_log_get(&o->dir.work, i)).unix_s != 0; i++) {
-		loss.ballots += (uint32_t)entry.dropped;
+	for (size_t i = 0; (entry = restore_log_get(&o->dir.work, i)).unix_s != 0; i++)
 		loss.restores += entry.dropped > 0 && entry.loss == RESTORE_LOG_COUNTED;
-	}
+	loss.ballots = (uint32_t)restore_log_dropped(&o->dir.work);
 	(void)dir_get(&o->dir.work, list, sizeof(list), STATE_RESTORES);
 	while (read_next(&r, &at))
 		if (r.effect != EFFECT_NONE && !is_counted(&o->dir.work, &r)) {
@@ -126,21 +124,6 @@ static enum status record(struct restore *r, const struct online *o, struct faul
 		return ST_OK;
 	return dir_put(&o->dir.work, fault, STATE_RESTORES, "%s%llu %d\n", list, r->made,
 	               (int)r->effect);
-}
-
-static enum status file_report(struct online *o, const char *key, const char *text,
-                               struct fault *fault)
-{
-	/* report_wish: a report's requested contents. */
-	const struct report_wish request = { .category = "equipment", .text = text };
-	const char *tx = FORMAT("%s.tx", key);
-	enum status st = ST_OK;
-
-	if (!dir_has(&o->dir.work, tx))
-		st = officials_report(&o->conductor, &request, tx, fault);
-	if (st == ST_QUOTA)   /* the chain takes no more reports; the result still states the loss */
-		return ST_OK;
-	return st == ST_OK ? nodes_submit(&o->dir.work, tx, fault) : st;
 }
 
 static const char *advice_to_members(const struct online *o, const struct restore *r)
@@ -204,7 +187,7 @@ enum status step_restored(struct online *o, struct fault *fault)
 	               papers[0] != '\0' ? "\n\n" : "", papers);
 	if (r.effect != EFFECT_NONE && (st = notices_tell_members(o, key, text, fault)) == ST_OK &&
 	    has_opened && !is_over)
-		st = file_report(o, key, fact, fault);
+		st = history_notices_file_report(o, key, fact, fault);
 	if (st == ST_OK)
 		(void)dir_remove(work, STATE_RESTORED);
 	return st;
@@ -221,25 +204,32 @@ static bool attach(const struct dir *work, const char *const texts[], size_t cou
 	return count > 0 && program_run(work, NULL, argv, &ignored) == ST_OK;
 }
 
-/* A backup can have a report's text although its chain does not have the report yet. Each text is
- * tried alone first, so that such a text blocks neither the others nor the result. */
-const char *restores_attach(const struct online *o)
+static bool attach_listed(const struct dir *work, const struct file_names *files, bool tries_each)
 {
 	const char *texts[REPORTS_MAX] = { NULL };
-	struct file_names files;
 	size_t count = 0;
-	bool is_attached;
 
-	if (dir_list(&o->dir.work, ".", &files, ONLINE_FILES_MAX) != ST_OK)
-		return LAYOUT_ARCHIVE;
-	for (size_t i = 0; i < files.count && count < REPORTS_MAX; i++) {
-		const char *name = files.name[i];
+	for (size_t i = 0; i < files->count && count < REPORTS_MAX; i++) {
+		const char *name = files->name[i];
 
 		if (strlen(name) > 6 && strcmp(name + strlen(name) - 6, ".words") == 0 &&
-		    attach(&o->dir.work, &name, 1))
+		    (!tries_each || attach(work, &name, 1)))
 			texts[count++] = name;
 	}
-	is_attached = attach(&o->dir.work, texts, count);
+	return attach(work, texts, count);
+}
+
+/* A backup can have a report's text although its chain does not have the report yet. Such a text
+ * makes attaching fail, and the second attempt leaves it out. */
+const char *restores_attach(const struct online *o)
+{
+	const struct dir *work = &o->dir.work;
+	struct file_names files;
+	bool is_attached;
+
+	if (dir_list(work, ".", &files, ONLINE_FILES_MAX) != ST_OK)
+		return LAYOUT_ARCHIVE;
+	is_attached = attach_listed(work, &files, false) || attach_listed(work, &files, true);
 	file_names_free(&files);
 	return is_attached ? STATE_ATTACHED : LAYOUT_ARCHIVE;
 }
