@@ -44,7 +44,8 @@ SERVER_PARTS := $(call obj,$(filter-out %/main.c tally-server/supervisor/% tally
 CLIENT_PARTS := $(call obj,$(filter-out %/main.c voter-client/core/% voter-client/web/%, \
                 $(wildcard voter-client/*/*.c voter-client/*/*/*.c)) $(HTTPD_SRC))
 # Install cmocka and valgrind before a test that needs them is compiled. The demos need neither.
-$(call obj,$(filter-out %/cheap_seal.c,$(wildcard tests/*/*.c tests/*/*/*.c tests/*/*/*/*.c))): \
+$(call obj,$(filter-out %/cheap_seal.c %/quick_start.c, \
+           $(wildcard tests/*/*.c tests/*/*/*.c tests/*/*/*/*.c))): \
 	| $(BUILD)/.has-server+unit
 $(call obj,$(wildcard tests/ct/*.c)): | $(BUILD)/.has-ct
 
@@ -212,6 +213,11 @@ NEEDED_BY-lzmq := $(patsubst %,-l:lib%.a,pgm norm protokit stdc++) -static-libgc
                   $(GSSAPI:%=-Wl,--defsym=%=0)
 NEEDED_BY-lsqlite3 := -lm
 static = $(foreach l,$(1),$(if $(filter $(l),$(STATIC_LIBS)),$(l:-l%=-l:lib%.a) $(NEEDED_BY$(l)),$(l)))
+# With STATIC_LIBS, they also start without relocation and without the self-tests.
+QUICK_START := $(if $(STATIC_LIBS),$(call obj,tests/testlib/quick_start.c))
+QUICK_WRAPPED := arithmetic_defer arithmetic_start fast_init sign_known_answers
+QUICK_LDFLAGS := -no-pie -Wl,-z,lazy $(QUICK_WRAPPED:%=-Wl,--wrap=%)
+CHEAP_LDFLAGS = $(if $(QUICK_START),$(filter-out -pie,$(LDFLAGS_ALL)) $(QUICK_LDFLAGS),$(LDFLAGS_ALL))
 
 # A stamp that has the programs linked again when that choice changes.
 LINKAGE := $(BUILD)/.linked-$(if $(STATIC_LIBS),static,dynamic)
@@ -219,10 +225,10 @@ $(LINKAGE):
 	@mkdir -p $(@D) && rm -f $(@D)/.linked-* && touch $@
 
 define cheap
-$(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(PARTS_$(1)) $(LINKAGE)
+$(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(QUICK_START) $(PARTS_$(1)) $(LINKAGE)
 	@mkdir -p $$(@D)
 	$$(call step,link,$$@)
-	$$(Q)$$(CC) $$(LDFLAGS_ALL) -o $$@ $$(filter %.o %.a,$$^) $(call static,$(LIBS_$(1)))
+	$$(Q)$$(CC) $$(CHEAP_LDFLAGS) -o $$@ $$(filter %.o %.a,$$^) $(call static,$(LIBS_$(1)))
 endef
 $(foreach p,$(PROGRAMS),$(eval $(call cheap,$(notdir $(p)))))
 

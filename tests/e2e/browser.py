@@ -221,11 +221,13 @@ class Chromium(Browser):
 
 class ResultReader(Chromium):
     """For result pages.  After its answer, such a page verifies a small archive again with its slow
-    arithmetic.  At EFFORT=0 that is skipped, unless the test sets window.wantsRecheck."""
+    arithmetic.  At EFFORT=0 that is skipped, unless the test sets window.wantsRecheck, and one
+    worker verifies all proofs."""
 
     def __init__(self):
         super().__init__()
         if not EFFORT:
+            self.say("Emulation.setHardwareConcurrencyOverride", hardwareConcurrency=1)
             self.say("Page.enable")
             self.say("Page.addScriptToEvaluateOnNewDocument", source=SKIP_RECHECK)
 

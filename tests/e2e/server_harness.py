@@ -29,6 +29,7 @@ import urllib.parse
 
 from testlib import BUILD, EFFORT, expect, read, wait_for, write_file
 from testlib.mail import MailServer
+from testlib.once import copy_shared
 import ports
 import server_users
 
@@ -168,6 +169,12 @@ def install_file(source, target):
     os.chmod(target, 0o755)
 
 
+def install_programs(folder):
+    for source in [os.path.join(BUILD, "cheap", name) for name in PROGRAMS] + \
+            [os.path.join(BUILD, "tests", "e2e", "shifted.so")]:
+        install_file(source, os.path.join(folder, os.path.basename(source)))
+
+
 class Server:
     """settings: {"limits": {"running": 1}} adds to server.ini.  All of example.org may organise."""
     has_own_users = server_users.ARE_SEPARATE
@@ -204,9 +211,7 @@ class Server:
             os.mkdir(copy := self.path(os.path.relpath(at, BUILD)))
             for name in names:
                 install_file(os.path.join(at, name), os.path.join(copy, name))
-        for source in [os.path.join(BUILD, "cheap", name) for name in PROGRAMS] + \
-                [os.path.join(BUILD, "tests", "e2e", "shifted.so")]:
-            install_file(source, self.path("bin", os.path.basename(source)))
+        copy_shared(self.path("bin"), (BUILD, PROGRAMS), install_programs, install_file)
         write_file(self.path("bin", "clock"), bytes(8))
 
     def configure(self, settings):

@@ -19,6 +19,7 @@ A new folder needs `ln -s ../testlib`.
 
 Pass the result of run_cases, run_checks or finish to sys.exit.
 """
+import gc
 import os
 import sys
 
@@ -38,6 +39,8 @@ PROGRAMS = os.path.join(BUILD, "cheap")   # built with a low Argon2id cost, to u
 
 sys.path += [os.path.join(ROOT, "tests", folder)
              for folder in ("demo", "e2e", "web", "compat", "reference", "sim")]
+
+gc.set_threshold(50_000)   # imports and parsers create many objects, and few cycles
 
 _CURVE = os.path.join(BUILD, "tests", "curve.so")
 if not EFFORT and os.path.exists(_CURVE) and "verify" not in sys.modules:

@@ -24,15 +24,15 @@ def once(folder, make):
     return folder
 
 
-def copy_shared(folder, inputs, make):
+def copy_shared(folder, inputs, make, copy=shutil.copy2):
     """Fills the folder as make(folder) does.  Under tests/run, only the first caller with these
-    inputs runs make, and each gets a copy that it may change."""
+    inputs runs make, and each gets its files through copy(source, target)."""
     if "RUN_CACHE" not in os.environ:
         make(folder)
         return
     name = hashlib.sha256(repr(inputs).encode()).hexdigest()
     shutil.copytree(once(os.path.join(os.environ["RUN_CACHE"], name), make), folder,
-                    dirs_exist_ok=True)
+                    copy_function=copy, dirs_exist_ok=True)
 
 
 def current_code(root=ROOT):
