@@ -194,7 +194,7 @@ bool fast_sum_terms(const struct fast_backend *backend, struct fast_point *out,
 	struct shape s = { 0 };
 	size_t most = 0;
 
-	if (len <= backend->few_max && work_bytes >= few_bytes(len)) {
+	if (backend->few != NULL && len <= backend->few_max && work_bytes >= few_bytes(len)) {
 		backend->few(out, terms, len, work);
 		return true;
 	}

@@ -216,6 +216,8 @@ static void check_terms(const struct group *g, size_t room)
 		if (!group_is_equal(g, &sum, &right))
 			fail_msg("%s: terms %zu to %zu of %zu", group_name(g), first, end, room);
 	}
+	group_terms_sum_var(&t, &sum, room, 0, work, work_len);
+	assert_true(group_is_identity(g, &sum));
 	free(mem);
 }
 
@@ -225,6 +227,16 @@ static void terms_that_are_kept_have_the_same_sums(void **state)
 	check_terms(group_ristretto255(), 40);
 	check_terms(group_ristretto255(), 1000);
 	check_terms(group_belenios2048(), 12);
+}
+
+/* This backend lacks Straus's method, which the others use for an empty sum. */
+static void the_portable_backend_sums_kept_terms_too(void **state)
+{
+	const char *usual = group_arithmetic();
+
+	assert_int_equal(group_arithmetic_choose("portable"), ST_OK);
+	check_terms(group_ristretto255(), 100);
+	assert_int_equal(group_arithmetic_choose(usual), ST_OK);
 }
 
 int main(void)
@@ -237,6 +249,7 @@ int main(void)
 		cmocka_unit_test(equal_and_opposite_terms_sum_up),
 		cmocka_unit_test(the_sum_may_replace_a_term),
 		cmocka_unit_test(terms_that_are_kept_have_the_same_sums),
+		cmocka_unit_test(the_portable_backend_sums_kept_terms_too),
 	};
 	int failed;
 
