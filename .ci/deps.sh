@@ -72,6 +72,7 @@ packages() {
 	test  fonts-noto-cjk     Chinese names in reports and letters
 	test  fonts-noto-color-emoji emoji in reports and letters
 	test  binutils           readelf: what is really in the binaries
+	unit  xz-utils           unpacks the stored servers of earlier releases
 	ct    valgrind           the constant-time check (make ct)
 	test  python3            the lint, the reference verifier, whole elections
 	test  spin               searches the model of consensus
