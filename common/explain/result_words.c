@@ -524,6 +524,16 @@ const char *result_margin(char out[static RESULT_TEXT], const struct result_cont
 
 /* --- tables ---------------------------------------------------------------------------------- */
 
+const char *result_summary_caption(char out[static RESULT_TEXT], const struct result_contest *c,
+                                   const struct view *v, struct result_locale l)
+{
+	if (!c->table.has_transfers)
+		return result_caption(out, c, v, l);
+	(void)snprintf(out, RESULT_TEXT, "%s",
+	               words_in(l.tag, "The totals include transferred votes."));
+	return out;
+}
+
 const char *result_caption(char out[static RESULT_TEXT], const struct result_contest *c,
                            const struct view *v, struct result_locale l)
 {

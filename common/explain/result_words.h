@@ -71,6 +71,9 @@ const char *result_margin(char out[static RESULT_TEXT], const struct result_cont
 /* Returns the caption that says what a table's numbers mean, such as "First choices." */
 const char *result_caption(char out[static RESULT_TEXT], const struct result_contest *c,
                            const struct view *v, struct result_locale l);
+/* The same for a summary, which gives STV's final totals instead of the first choices. */
+const char *result_summary_caption(char out[static RESULT_TEXT], const struct result_contest *c,
+                                   const struct view *v, struct result_locale l);
 /* States the base of a table's percentages: "Percentages are of 5,897 ballots." */
 const char *result_shares(char out[static RESULT_TEXT], const struct view *v, const char *tag);
 /* The first half of result_round: whose votes are transferred before this stage. */

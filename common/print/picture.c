@@ -30,11 +30,8 @@ static void draw_head(struct pdf *p, const struct result_contest *c, struct resu
 	char text[2 * RESULT_TEXT], caption[RESULT_TEXT] = "", day[WORDS_DATE];
 
 	(void)pdf_fit(p, LEFT, 6, WIDTH, 6, &TITLE, result_title(c, l).text);
-	if (c->ways > 0 && c->table.has_transfers)
-		(void)snprintf(caption, sizeof(caption), "%s",
-		               words_in(l.tag, "The totals include transferred votes."));
-	else if (c->ways > 0)   /* way: unweighted or weighted */
-		(void)result_caption(caption, c, &c->view[0], l);
+	if (c->ways > 0)   /* way: unweighted or weighted */
+		(void)result_summary_caption(caption, c, &c->view[0], l);
 	(void)snprintf(text, sizeof(text), "%s, %s%s%s",
 	               bidi_isolate(c->result->manifest->title.in[l.names]).text,
 	               words_local_date(day, l.tag, c->result->end_time),

@@ -86,10 +86,7 @@ static void draw_totals(struct minutes *m, const struct result_contest *c, unsig
 	char text[2 * RESULT_TEXT], name[RESULT_TEXT];
 	size_t at = 0;
 
-	if (c->table.has_transfers)
-		put(m, &m->style->small, words_in(m->l.tag, "The totals include transferred votes."));
-	else
-		put(m, &m->style->small, result_caption(text, c, &c->view[way], m->l));
+	put(m, &m->style->small, result_summary_caption(text, c, &c->view[way], m->l));
 	for (uint16_t i = 0; i < len; i++) {
 		struct result_bar bar = { .option = order[i] };
 
