@@ -43,9 +43,9 @@ static enum status add_server(struct card *draft, const struct dummy_keys *s, un
 	return address_parse(&draft->address, address, strlen(address));
 }
 
-static enum status make_card(void *ctx, const char *name, uint8_t *out, size_t cap, size_t *len)
+static enum status make_card(const struct dummy_keys *s, const char *name, uint8_t *out, size_t cap,
+                             size_t *len)
 {
-	const struct dummy_keys *s = ctx;
 	struct card draft = { .role = CARD_TRUSTEE };
 	struct sign_secret secret;
 	struct refusal why;
@@ -73,6 +73,38 @@ static enum status make_card(void *ctx, const char *name, uint8_t *out, size_t c
 	st = card_make(out, cap, len, &why, &draft, &secret,
 	               draft.role == CARD_TRUSTEE ? &s->key->enc : NULL);
 	sign_secret_wipe(&secret);
+	return st;
+}
+
+/* One command compiles a definition several times, so the cards are kept. Not thread-safe. */
+static enum status get_card(void *ctx, const char *name, uint8_t *out, size_t cap, size_t *len)
+{
+	static struct kept_card {
+		char name[32];
+		struct definition_glance needs;
+		size_t len;
+		uint8_t bytes[CARD_BYTES_MAX];
+	} kept[LIMIT_TRUSTEES + 2];
+	static size_t count;
+	const struct dummy_keys *s = ctx;
+	struct kept_card *k;
+	enum status st;
+
+	for (k = kept; k < kept + count; k++)
+		if (strcmp(k->name, name) == 0 && k->needs.suite == s->needs.suite &&
+		    k->needs.needs_engine_keys == s->needs.needs_engine_keys && k->len <= cap) {
+			*len = k->len;
+			memcpy(out, k->bytes, k->len);
+			return ST_OK;
+		}
+	st = make_card(s, name, out, cap, len);
+	if (st == ST_OK && count < sizeof(kept) / sizeof(kept[0]) && *len <= sizeof(k->bytes)) {
+		(void)snprintf(k->name, sizeof(k->name), "%s", name);
+		k->needs = s->needs;
+		k->len = *len;
+		memcpy(k->bytes, out, *len);
+		count++;
+	}
 	return st;
 }
 
@@ -107,7 +139,7 @@ static enum status compile(struct manifest **out, struct refusal *why, const cha
                            size_t len)
 {
 	struct dummy_keys s = { .key = mem_secret_alloc(sizeof(*s.key)) };
-	const struct card_source cards = { .read = make_card, .ctx = &s };
+	const struct card_source cards = { .read = get_card, .ctx = &s };
 	struct manifest *m = NULL;
 	enum status st = ST_NO_MEMORY;
 
