@@ -86,8 +86,9 @@ static const char *format_of(enum stated_count which, uint32_t n, const char *ta
 		return words_in(tag, "The server was restored from a backup, and votes may have been "
 		                "lost.");
 	case STATED_LOST:
-		return words_count(tag, "At least %u ballot was lost, and had to be cast again to count.",
-		                   "At least %u ballots were lost, and had to be cast again to count.", n);
+		return words_count(tag, "At least %u ballot was lost. Its voter may have cast another that "
+		                   "counts.", "At least %u ballots were lost. Their voters may have cast "
+		                   "others that count.", n);
 	case STATED_STOPPED:
 		return words_in(tag, "The server's operator stopped the election for a time, which may "
 		                "have kept members from voting.");

@@ -96,6 +96,13 @@ uint64_t restore_log_dropped(const struct dir *work)
 	return sum;
 }
 
+static void append_entry(char text[static LOG_BYTES], const struct restore_log_entry *entry)
+{
+	const size_t len = strlen(text);
+
+	(void)snprintf(text + len, LOG_BYTES - len, "%s", format_entry(FORMAT_BUFFER, entry));
+}
+
 enum status restore_log_limit_dropped(const struct dir *work, uint64_t limit, struct fault *fault)
 {
 	struct restore_log_entry entry;
@@ -104,12 +111,52 @@ enum status restore_log_limit_dropped(const struct dir *work, uint64_t limit, st
 	if (restore_log_dropped(work) <= limit)
 		return ST_OK;
 	for (size_t i = 0; (entry = restore_log_get(work, i)).unix_s != 0; i++) {
-		const size_t len = strlen(text);
-
 		if (entry.dropped > limit)
 			entry.dropped = limit;
 		limit -= entry.dropped;
-		(void)snprintf(text + len, sizeof(text) - len, "%s", format_entry(FORMAT_BUFFER, &entry));
+		append_entry(text, &entry);
+	}
+	return dir_put(work, fault, RESTORE_LOG, "%s", text);
+}
+
+static bool is_own_drop(const struct restore_log_entry *entry, const struct dir *other)
+{
+	uint64_t unix_s;
+
+	for (size_t i = 0; (unix_s = restore_log_get(other, i).unix_s) != 0; i++)
+		if (unix_s == entry->unix_s)
+			return false;
+	return entry->dropped > 0;
+}
+
+bool restore_log_has_own_drops(const struct dir *work, const struct dir *other)
+{
+	struct restore_log_entry entry;
+
+	for (size_t i = 0; (entry = restore_log_get(work, i)).unix_s != 0; i++)
+		if (is_own_drop(&entry, other))
+			return true;
+	return false;
+}
+
+/* The log does not say which ballots were dropped, so only a lower bound remains. */
+enum status restore_log_discount(const struct dir *work, const struct dir *other, uint64_t ballots,
+                                 struct fault *fault)
+{
+	struct restore_log_entry entry;
+	char text[LOG_BYTES] = "";
+
+	if (ballots == 0 || !restore_log_has_own_drops(work, other))
+		return ST_OK;
+	for (size_t i = 0; (entry = restore_log_get(work, i)).unix_s != 0; i++) {
+		if (is_own_drop(&entry, other)) {
+			const uint64_t found = entry.dropped < ballots ? entry.dropped : ballots;
+
+			ballots -= found;
+			entry.dropped -= found;
+			entry.loss = RESTORE_LOG_UNKNOWN;
+		}
+		append_entry(text, &entry);
 	}
 	return dir_put(work, fault, RESTORE_LOG, "%s", text);
 }

@@ -39,6 +39,12 @@ uint64_t restore_log_dropped(const struct dir *work);
 /* Lowers that sum to at most `limit`, after ballots have been recovered. */
 MUST_USE enum status restore_log_limit_dropped(const struct dir *work, uint64_t limit,
                                                struct fault *fault);
+/* Returns true if ballots were dropped by a restore that the other history's log lacks. */
+bool restore_log_has_own_drops(const struct dir *work, const struct dir *other);
+/* Before a merge: the other history has `ballots` that this one lacks, and they may be the ones
+ * that such restores dropped. Subtracts them, and marks those losses as unknown. */
+MUST_USE enum status restore_log_discount(const struct dir *work, const struct dir *other,
+                                          uint64_t ballots, struct fault *fault);
 /* Returns the entry with this index, counted back from the newest. */
 struct restore_log_entry restore_log_get(const struct dir *work, size_t index);
 

@@ -227,8 +227,12 @@ enum status officials_report(struct conductor *c, const struct report_wish *requ
 	const struct report_party by = { .role = PARTY_OFFICER };
 	struct report_made made = { .wire = NULL };
 	struct official o;
-	enum status st = open_official(&o, c, false, fault);
+	enum status st;
 
+	if (dir_has(&c->dir.work, tx))
+		return ST_OK;
+	(void)dir_remove(&c->dir.work, FORMAT(STATE_REPORT, tx));   /* left by a crash or a refusal */
+	st = open_official(&o, c, false, fault);
 	if (st == ST_OK && (st = report_draft(&made, &by, request, &c->chain, fault)) == ST_OK)
 		st = report_finish(&made, &o.secret, &c->chain, PATH_OF(c, tx), fault);
 	official_forget(&o);

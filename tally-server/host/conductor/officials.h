@@ -41,8 +41,8 @@ MUST_USE enum status officials_reserve(const struct conductor *c, unsigned int c
  * ignored. */
 MUST_USE enum status officials_change_card(const struct conductor *c, struct card_change change,
                                            const char *tx, struct fault *fault);
-/* Writes the officer's report to the file `tx`, and the report's text to TX.words. The report is
- * not submitted. */
+/* Unless the file `tx` exists, writes the officer's report to it, and the report's text to
+ * TX.words. The report is not submitted. */
 MUST_USE enum status officials_report(struct conductor *c, const struct report_wish *request,
                                       const char *tx, struct fault *fault);
 

@@ -70,12 +70,8 @@ static enum status submit(struct online *o, unsigned int number, const char *not
 {
 	const struct report_wish request = { .category = "other", .text = note };
 	const char *tx = FORMAT(NOTE_TX, number);
-	enum status st = ST_OK;
+	enum status st = officials_report(&o->conductor, &request, tx, fault);
 
-	if (!dir_has(&o->dir.work, tx)) {
-		(void)dir_remove(&o->dir.work, FORMAT(NOTE_WORDS, number));
-		st = officials_report(&o->conductor, &request, tx, fault);
-	}
 	if (st != ST_OK || (st = nodes_offer(&o->dir.work, tx, fault)) == ST_AGAIN)
 		return st;
 	if (conductor_refresh(&o->conductor, fault) != ST_OK)

@@ -240,6 +240,7 @@ static enum status merge_chains(struct job *j, struct fault *fault)
 	enum status st;
 
 	if ((st = save_ballots(j, fault)) != ST_OK || (st = take_lost_time(j, fault)) != ST_OK ||
+	    (st = restore_log_discount(work, &j->left->dir.work, left->ballots, fault)) != ST_OK ||
 	    (st = histories_list_orders(work, &j->kept->chain, &j->left->dir.work, &j->left->chain,
 	                                fault)) != ST_OK ||
 	    left->ballots + left->card_change_min + left->order_min == 0)
@@ -302,7 +303,10 @@ static enum status prepare(struct job *j, struct fault *fault)
 	else if (!has_partners && (st = merge_chains(j, fault)) != ST_OK)
 		return st;
 	entry.dropped = j->ballots.lost;
-	if (has_partners || may_lack_ballots(j) || j->ballots.lost + j->ballots.invalid > 0)
+	if (!is_over(j, j->kept) && restore_log_has_own_drops(&j->left->dir.work, work))
+		entry.loss = RESTORE_LOG_UNKNOWN;   /* those ballots may be in neither chain */
+	if (has_partners || entry.loss == RESTORE_LOG_UNKNOWN ||
+	    j->ballots.lost + j->ballots.invalid > 0)
 		return merging_note_loss(&j->result.home, entry, fault);
 	return dir_has(work, HISTORIES_MERGED) ? dir_mark(work, fault, STATE_NOTES_DUE) : ST_OK;
 }

@@ -144,11 +144,12 @@ static enum status keep_spool(const struct replacing *j, struct fault *fault)
 {
 	const struct dir *old = &j->request.folder, work = dir_child(&j->folder, LAYOUT_WORK);
 	struct restore_log_entry entry = j->outcome.entry;
+	const struct restore_log_entry logged = restore_log_get(&work, 0);
 
 	for (const char *const *name = FOLDERS_GATEWAY_WRITES; *name != NULL; name++)
 		if (dir_rename(old, NULL, *name, dir_path(&j->folder, *name).text) != ST_OK)
 			return ST_OK;
-	if (restore_log_get(&work, 0).unix_s != entry.unix_s ||
+	if (logged.unix_s != entry.unix_s || logged.loss == RESTORE_LOG_UNKNOWN ||
 	    (dir_has(old, LAYOUT_WORK "/" STATE_RESTORED) &&
 	     restore_log_get(&work, 1).loss != RESTORE_LOG_NOTHING))
 		return ST_OK;

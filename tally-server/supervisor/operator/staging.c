@@ -35,7 +35,6 @@ struct staging {
 	bool has_orders;                   /* false: there is none after the chosen part */
 	struct chains_copy kept, newest;
 	struct replay_missing missing;
-	struct replay_missing recovered;   /* what `kept` has and `newest` lacks */
 	bool has_stores;                   /* `newest` has every ballot that got a receipt */
 };
 
@@ -164,8 +163,9 @@ static enum status read_own_folder(struct staging *s, struct fault *fault)
 	struct chains_copy own = { .digests = NULL };
 	enum status st = chains_gather(&own, &s->own.work, &s->r->scratch, fault);
 	const bool has_stores = 2 * own.stores > own.nodes || (has_partners(s) && own.stores > 0);
+	const bool is_same_history = !goes_back(s) || is_current_history(s, generations_parse(s->part));
 	const bool is_behind = has_stores && (own.count < s->newest.count ||
-	                                      (!goes_back(s) && own.count < s->kept.count));
+	                                      (is_same_history && own.count < s->kept.count));
 
 	if (st == ST_OK && !dir_has(&s->dir.home, STATE_MEETING_VIEW))
 		st = chains_consider(&own, dir_path(&s->own.public, LAYOUT_PUBLIC_CHAIN).text, fault);
@@ -281,8 +281,6 @@ static enum status compare_election(struct staging *s, struct fault *fault)
 		return advise_later(fault_set(fault, ST_PHASE, "that backup is from before the list of "
 		                              "voters that the partners have"), fault);
 	s->out->keeps_chain = takes_newest && s->has_stores;
-	if (goes_back(s) && (st = replay_count(&s->recovered, &s->kept, newest, fault)) != ST_OK)
-		return st;
 	return replay_count(&s->missing, newest, &s->kept, fault);
 }
 
@@ -358,9 +356,12 @@ static bool has_counted(const struct dir *work)
 /* Ballots that an earlier restore dropped, and this one brings back, no longer count as lost. */
 static enum status discount_recovered(const struct staging *s, struct fault *fault)
 {
-	const uint64_t lost = restore_log_dropped(&s->orders.work), back = s->recovered.ballots;
+	const uint64_t lost = restore_log_dropped(&s->orders.work);
+	struct replay_missing back = { .ballots = 0 };
+	const enum status st = lost == 0 ? ST_OK : replay_count(&back, &s->kept, &s->newest, fault);
+	const uint64_t still_lost = lost > back.ballots ? lost - back.ballots : 0;
 
-	return restore_log_limit_dropped(&s->dir.work, lost > back ? lost - back : 0, fault);
+	return st == ST_OK ? restore_log_limit_dropped(&s->dir.work, still_lost, fault) : st;
 }
 
 static enum status finish_election(struct staging *s, struct fault *fault)
@@ -374,6 +375,8 @@ static enum status finish_election(struct staging *s, struct fault *fault)
 
 	if (st == ST_OK && goes_back(s))   /* members who voted in both states are told */
 		st = histories_compare(&ballots, work, &s->kept, &s->newest, false, fault);
+	if (st == ST_OK && goes_back(s) && s->has_orders)
+		st = discount_recovered(s, fault);
 	/* A damaged folder may have newer answers, but must not lift a stop that the backup has. */
 	if (st == ST_OK && is_awaited && (has_counted(&s->own.work) || !has_counted(work)))
 		st = files_carry(&s->dir.home, &s->own.home, CARRIED_ANSWER, fault);
@@ -382,8 +385,6 @@ static enum status finish_election(struct staging *s, struct fault *fault)
 	(void)dir_remove(work, STATE_RESULT_CURRENT);
 	if (keeps_partner_key(s) ||
 	    (lacks_record && (st = count_guard_note_restore(work, fault)) != ST_OK))
-		return st;
-	if (goes_back(s) && s->has_orders && (st = discount_recovered(s, fault)) != ST_OK)
 		return st;
 	return restore_log_announce(work, s->has_orders && !s->r->is_undo ? &s->orders.work : work,
 	                            &s->out->entry, fault);

@@ -25,12 +25,11 @@ enum status history_notices_file_report(struct online *o, const char *key, const
 	const struct report_wish request = { .category = "equipment", .text = text };
 	const struct dir *work = &o->dir.work;
 	const char *tx = FORMAT("%s.tx", key);
-	enum status st;
+	enum status st = officials_report(&o->conductor, &request, tx, fault);
 
-	if (!dir_has(work, tx) && (st = officials_report(&o->conductor, &request, tx, fault)) != ST_OK)
+	if (st != ST_OK)
 		return st == ST_QUOTA ? ST_OK : st;
 	if ((st = nodes_offer(work, tx, fault)) == ST_DENIED) {
-		(void)dir_remove(work, FORMAT(STATE_REPORT, tx));
 		(void)dir_remove(work, tx);
 		return fault_set(fault, ST_AGAIN, "the nodes do not answer");
 	}

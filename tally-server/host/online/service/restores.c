@@ -141,10 +141,13 @@ static enum status tell_organiser(const struct online *o, const struct restore *
                                   const char *fact, struct fault *fault)
 {
 	const uint64_t missing_from = r->logged.unix_s != 0 ? r->logged.orders_min : r->made;
-	const unsigned long long dropped = r->logged.dropped;
+	const unsigned long long dropped = r->logged.dropped, total = restore_log_dropped(&o->dir.work);
 	char when[WORDS_MOMENT], lost[TALK_LINE] = "", orders[TALK_LINE], text[2 * ONLINE_TEXT];
 
-	if (dropped > 0)
+	if (total > dropped)
+		(void)snprintf(lost, sizeof(lost), words_in(o->language, "Recorded ballots that were "
+		               "dropped: %llu by this restore, and %llu in all."), dropped, total);
+	else if (dropped > 0)
 		(void)snprintf(lost, sizeof(lost), words_count(o->language, "%llu recorded ballot was "
 		               "dropped.", "%llu recorded ballots were dropped.", dropped), dropped);
 	online_time_in_words(when, o, missing_from);
