@@ -44,7 +44,7 @@ SERVER_PARTS := $(call obj,$(filter-out %/main.c tally-server/supervisor/% tally
 CLIENT_PARTS := $(call obj,$(filter-out %/main.c voter-client/core/% voter-client/web/%, \
                 $(wildcard voter-client/*/*.c voter-client/*/*/*.c)) $(HTTPD_SRC))
 # Install cmocka and valgrind before a test that needs them is compiled. The demos need neither.
-$(call obj,$(filter-out %/cheap_seal.c %/quick_start.c, \
+$(call obj,$(filter-out %/cheap_seal.c %/quick_start.c %/verify_once.c, \
            $(wildcard tests/*/*.c tests/*/*/*.c tests/*/*/*/*.c))): \
 	| $(BUILD)/.has-server+unit
 $(call obj,$(wildcard tests/ct/*.c)): | $(BUILD)/.has-ct
@@ -172,11 +172,6 @@ CLUSTER_AR := $(CLUSTER_WRAPPED:%=-Wl,--wrap=%) $(CLUSTER) $(LIBTEST) $(LIBCLIEN
 	$(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 $(BUILD)/tests/unit/client/test_day_end: TEST_AR := $(CLUSTER_AR)
 
-$(E2E_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(LIBTEST) $(LIBSERVER) $(ONLINE_AR)
-	@mkdir -p $(@D)
-	$(call step,link,$@)
-	$(Q)$(CC) $(LDFLAGS_ALL) $(TEST_LDFLAGS) -o $@ $< $(LIBTEST) $(LIBSERVER) $(ONLINE_AR) $(ONLINE_LIBS) -lcmocka
-
 # Libraries for LD_PRELOAD that replace a process's clock, ports, sound card or key derivation, or
 # test its confinement.
 LATE := $(patsubst tests/e2e/late/%.c,$(BUILD)/tests/e2e/%.so, \
@@ -205,7 +200,7 @@ endif
 # only the tests' packages bring in libstdc++.a.
 DEBIAN_ARCHIVES := $(filter /usr/% /lib/%,$(shell for l in stdc++ protokit; do \
                    $(CC) -print-file-name=lib$$l.a; done 2>/dev/null))
-STATIC_LIBS ?= $(if $(word 2,$(DEBIAN_ARCHIVES)),-lzmq -lsqlite3 -linih -lunistring -ldecaf)
+STATIC_LIBS ?= $(if $(word 2,$(DEBIAN_ARCHIVES)),-lzmq -lsqlite3 -linih -lunistring -ldecaf -lgmp -lexpat)
 GSSAPI := GSS_C_NT_HOSTBASED_SERVICE GSS_C_NT_USER_NAME $(addprefix gss_,accept_sec_context \
           acquire_cred delete_sec_context display_name import_name init_sec_context release_buffer \
           release_cred release_name unwrap wrap)
@@ -213,9 +208,10 @@ NEEDED_BY-lzmq := $(patsubst %,-l:lib%.a,pgm norm protokit stdc++) -static-libgc
                   $(GSSAPI:%=-Wl,--defsym=%=0)
 NEEDED_BY-lsqlite3 := -lm
 static = $(foreach l,$(1),$(if $(filter $(l),$(STATIC_LIBS)),$(l:-l%=-l:lib%.a) $(NEEDED_BY$(l)),$(l)))
-# With STATIC_LIBS, they also start without relocation and without the self-tests.
-QUICK_START := $(if $(STATIC_LIBS),$(call obj,tests/testlib/quick_start.c))
-QUICK_WRAPPED := arithmetic_defer arithmetic_start fast_init sign_known_answers
+# With STATIC_LIBS, they also start without relocation and self-tests, and can share verdicts on signatures.
+QUICK_START := $(if $(STATIC_LIBS),$(call obj,$(addprefix tests/testlib/,quick_start.c verify_once.c)))
+QUICK_WRAPPED := arithmetic_defer arithmetic_start fast_init sign_known_answers \
+                 sign_key_check sign_verify sign_verify_all pok_verify
 QUICK_LDFLAGS := -no-pie -Wl,-z,lazy $(QUICK_WRAPPED:%=-Wl,--wrap=%)
 CHEAP_LDFLAGS = $(if $(QUICK_START),$(filter-out -pie,$(LDFLAGS_ALL)) $(QUICK_LDFLAGS),$(LDFLAGS_ALL))
 
@@ -231,6 +227,13 @@ $(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(QUICK_START) $(P
 	$$(Q)$$(CC) $$(CHEAP_LDFLAGS) -o $$@ $$(filter %.o %.a,$$^) $(call static,$(LIBS_$(1)))
 endef
 $(foreach p,$(PROGRAMS),$(eval $(call cheap,$(notdir $(p)))))
+
+$(E2E_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(LIBTEST) $(LIBSERVER) $(ONLINE_AR) \
+                               $(QUICK_START) $(LINKAGE)
+	@mkdir -p $(@D)
+	$(call step,link,$@)
+	$(Q)$(CC) $(CHEAP_LDFLAGS) $(TEST_LDFLAGS) -o $@ $< $(QUICK_START) $(LIBTEST) $(LIBSERVER) \
+		$(ONLINE_AR) $(call static,$(ONLINE_LIBS)) -lcmocka
 
 # A Byzantine node: the production node, with wrappers that alter its messages. It is built in the
 # same folder as a tally-signer, which it starts.
