@@ -228,6 +228,7 @@ $(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(QUICK_START) $(P
 endef
 $(foreach p,$(PROGRAMS),$(eval $(call cheap,$(notdir $(p)))))
 
+# The helper programs are linked in the same way.
 $(E2E_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(LIBTEST) $(LIBSERVER) $(ONLINE_AR) \
                                $(QUICK_START) $(LINKAGE)
 	@mkdir -p $(@D)

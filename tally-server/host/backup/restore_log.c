@@ -119,37 +119,39 @@ enum status restore_log_limit_dropped(const struct dir *work, uint64_t limit, st
 	return dir_put(work, fault, RESTORE_LOG, "%s", text);
 }
 
-static bool is_own_drop(const struct restore_log_entry *entry, const struct dir *other)
+static bool is_own_loss(const struct restore_log_entry *entry, const struct dir *other)
 {
 	uint64_t unix_s;
 
 	for (size_t i = 0; (unix_s = restore_log_get(other, i).unix_s) != 0; i++)
 		if (unix_s == entry->unix_s)
 			return false;
-	return entry->dropped > 0;
+	return entry->loss != RESTORE_LOG_NOTHING;
 }
 
-bool restore_log_has_own_drops(const struct dir *work, const struct dir *other)
+uint64_t restore_log_first_own_drop(const struct dir *work, const struct dir *other)
 {
 	struct restore_log_entry entry;
+	uint64_t first_min = 0;
 
 	for (size_t i = 0; (entry = restore_log_get(work, i)).unix_s != 0; i++)
-		if (is_own_drop(&entry, other))
-			return true;
-	return false;
+		if (entry.dropped > 0 && is_own_loss(&entry, other))
+			first_min = earlier(first_min, entry.backup_min);
+	return first_min;
 }
 
-/* The log does not say which ballots were dropped, so only a lower bound remains. */
+/* The log does not say which ballots were dropped, so only a lower bound remains. Entries that
+ * dropped none are marked too, because their announcement may cover an earlier restore. */
 enum status restore_log_discount(const struct dir *work, const struct dir *other, uint64_t ballots,
                                  struct fault *fault)
 {
 	struct restore_log_entry entry;
 	char text[LOG_BYTES] = "";
 
-	if (ballots == 0 || !restore_log_has_own_drops(work, other))
+	if (ballots == 0 || restore_log_first_own_drop(work, other) == 0)
 		return ST_OK;
 	for (size_t i = 0; (entry = restore_log_get(work, i)).unix_s != 0; i++) {
-		if (is_own_drop(&entry, other)) {
+		if (is_own_loss(&entry, other)) {
 			const uint64_t found = entry.dropped < ballots ? entry.dropped : ballots;
 
 			ballots -= found;

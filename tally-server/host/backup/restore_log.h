@@ -39,8 +39,9 @@ uint64_t restore_log_dropped(const struct dir *work);
 /* Lowers that sum to at most `limit`, after ballots have been recovered. */
 MUST_USE enum status restore_log_limit_dropped(const struct dir *work, uint64_t limit,
                                                struct fault *fault);
-/* Returns true if ballots were dropped by a restore that the other history's log lacks. */
-bool restore_log_has_own_drops(const struct dir *work, const struct dir *other);
+/* Returns the earliest backup_min of the restores that dropped ballots and are not in the other
+ * history's log, or 0 if there are none. */
+uint64_t restore_log_first_own_drop(const struct dir *work, const struct dir *other);
 /* Before a merge: the other history has `ballots` that this one lacks, and they may be the ones
  * that such restores dropped. Subtracts them, and marks those losses as unknown. */
 MUST_USE enum status restore_log_discount(const struct dir *work, const struct dir *other,

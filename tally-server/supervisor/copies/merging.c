@@ -287,6 +287,7 @@ static enum status prepare(struct job *j, struct fault *fault)
 {
 	const struct dir *work = &j->result.work;
 	const bool has_partners = dir_has(work, OFFER_FILE);
+	const uint64_t dropped_min = restore_log_first_own_drop(&j->left->dir.work, work);
 	struct restore_log_entry entry = {
 		.backup_min = parts_minutes(j->m->server.text),
 		.loss = may_lack_ballots(j) ? RESTORE_LOG_UNKNOWN : RESTORE_LOG_COUNTED
@@ -303,8 +304,10 @@ static enum status prepare(struct job *j, struct fault *fault)
 	else if (!has_partners && (st = merge_chains(j, fault)) != ST_OK)
 		return st;
 	entry.dropped = j->ballots.lost;
-	if (!is_over(j, j->kept) && restore_log_has_own_drops(&j->left->dir.work, work))
-		entry.loss = RESTORE_LOG_UNKNOWN;   /* those ballots may be in neither chain */
+	if (dropped_min != 0 && !is_over(j, j->kept)) {   /* those ballots may be in neither chain */
+		entry.loss = RESTORE_LOG_UNKNOWN;
+		entry.backup_min = dropped_min < entry.backup_min ? dropped_min : entry.backup_min;
+	}
 	if (has_partners || entry.loss == RESTORE_LOG_UNKNOWN ||
 	    j->ballots.lost + j->ballots.invalid > 0)
 		return merging_note_loss(&j->result.home, entry, fault);

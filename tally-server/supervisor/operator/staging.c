@@ -66,6 +66,14 @@ static bool is_current_history(const struct staging *s, struct generations_part 
 	       part.unix_s >= counts_history_begins(s->r->home, s->r->id);
 }
 
+/* False if the chosen part is from before an earlier --at, --undo or merge, or from that second. */
+static bool stays_in_history(const struct staging *s)
+{
+	const struct generations_part part = generations_parse(s->part);
+
+	return !s->r->is_undo && part.unix_s > counts_history_begins(s->r->home, s->r->id);
+}
+
 static bool is_candidate(const struct staging *s, char *const *name)
 {
 	const struct staging_request *r = s->r;
@@ -163,13 +171,13 @@ static enum status read_own_folder(struct staging *s, struct fault *fault)
 	struct chains_copy own = { .digests = NULL };
 	enum status st = chains_gather(&own, &s->own.work, &s->r->scratch, fault);
 	const bool has_stores = 2 * own.stores > own.nodes || (has_partners(s) && own.stores > 0);
-	const bool is_same_history = !goes_back(s) || is_current_history(s, generations_parse(s->part));
+	const bool lacks_part = own.count < s->kept.count && (!goes_back(s) || stays_in_history(s));
 	const bool is_behind = has_stores && (own.count < s->newest.count ||
-	                                      (is_same_history && own.count < s->kept.count));
+	                                      (lacks_part && (!goes_back(s) || !s->has_orders)));
 
 	if (st == ST_OK && !dir_has(&s->dir.home, STATE_MEETING_VIEW))
 		st = chains_consider(&own, dir_path(&s->own.public, LAYOUT_PUBLIC_CHAIN).text, fault);
-	s->has_stores = has_stores && !is_behind;
+	s->has_stores = has_stores && !is_behind && !lacks_part;
 	s->out->has_own_orders = !is_behind && (own.count > 0 || s->kept.count == 0) &&
 	                         election_files_has_orders(&s->own.home,
 	                                                   s->has_orders ? &s->orders.home :
@@ -375,7 +383,7 @@ static enum status finish_election(struct staging *s, struct fault *fault)
 
 	if (st == ST_OK && goes_back(s))   /* members who voted in both states are told */
 		st = histories_compare(&ballots, work, &s->kept, &s->newest, false, fault);
-	if (st == ST_OK && goes_back(s) && s->has_orders)
+	if (st == ST_OK && goes_back(s) && s->has_orders && !stays_in_history(s))
 		st = discount_recovered(s, fault);
 	/* A damaged folder may have newer answers, but must not lift a stop that the backup has. */
 	if (st == ST_OK && is_awaited && (has_counted(&s->own.work) || !has_counted(work)))

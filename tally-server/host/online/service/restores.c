@@ -141,20 +141,23 @@ static enum status tell_organiser(const struct online *o, const struct restore *
                                   const char *fact, struct fault *fault)
 {
 	const uint64_t missing_from = r->logged.unix_s != 0 ? r->logged.orders_min : r->made;
-	const unsigned long long dropped = r->logged.dropped, total = restore_log_dropped(&o->dir.work);
+	const unsigned long long dropped = r->logged.dropped;
+	const unsigned long long earlier = restore_log_dropped(&o->dir.work) - dropped;
 	char when[WORDS_MOMENT], lost[TALK_LINE] = "", orders[TALK_LINE], text[2 * ONLINE_TEXT];
+	char before[TALK_LINE] = "";
 
-	if (total > dropped)
-		(void)snprintf(lost, sizeof(lost), words_in(o->language, "Recorded ballots that were "
-		               "dropped: %llu by this restore, and %llu in all."), dropped, total);
-	else if (dropped > 0)
+	if (dropped > 0)
 		(void)snprintf(lost, sizeof(lost), words_count(o->language, "%llu recorded ballot was "
 		               "dropped.", "%llu recorded ballots were dropped.", dropped), dropped);
+	if (earlier > 0 && r->effect != EFFECT_NONE)
+		(void)snprintf(before, sizeof(before), words_in(o->language, "Recorded ballots that "
+		               "earlier restores dropped: at least %llu."), earlier);
 	online_time_in_words(when, o, missing_from);
 	(void)snprintf(orders, sizeof(orders), words_in(o->language, "Repeat the commands that you "
 	               "gave from %s on, because they may be missing. Begin with the list of members."),
 	               when);
-	(void)snprintf(text, sizeof(text), "%s %s\n\n%s", fact, lost, missing_from != 0 ? orders :
+	(void)snprintf(text, sizeof(text), "%s %s%s%s\n\n%s", fact, lost,
+	               before[0] != '\0' ? "\n\n" : "", before, missing_from != 0 ? orders :
 	               words_in(o->language, "Your changes to the list of members still apply, and "
 	                        "cancelled codes stay cancelled."));
 	return outbox_tell_organiser(o, FORMAT("own-%s", key), text, fault);
