@@ -10,6 +10,7 @@ import re
 import shutil
 import socket
 import subprocess
+import sys
 import tempfile
 import threading
 
@@ -31,6 +32,10 @@ QUIET = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--d
          "WebUIReloadButton"]
 if not EFFORT:   # without a GPU, each frame of a spinner is costly
     QUIET += ["--force-prefers-reduced-motion", "--disable-smooth-scrolling"]
+# Without screenshots, pages need layout but no drawing.
+if not EFFORT and os.path.basename(sys.argv[0]).startswith("test_") and "SCREENS" not in os.environ:
+    QUIET += ["--disable-gl-drawing-for-tests", "--disable-threaded-animation",
+              "--disable-threaded-compositing"]
 # Adds to the result page's worker script, so that it ends after its last answer.  From outside, a
 # busy worker cannot be stopped at once.
 SKIP_RECHECK = """{

@@ -2,46 +2,36 @@
  * verify_once.c: lets the programs of one test verify each signature and public key only once.
  *
  * Every command verifies the election's definition again, and many verify the whole chain. If
- * VERIFIED_INPUTS names a file, the programs in build/cheap/ keep there the hashes of the exact
- * inputs that they have found valid. tests/run sets it only at EFFORT=0. The proofs of ballots and
- * of decryption are verified every time.
+ * VERIFY_ONCE is set, the programs in build/cheap/ and the tests' helper programs share the hashes
+ * of the exact inputs that they have found valid. tests/run sets it only at EFFORT=0, in an IPC
+ * namespace of the test's own. The proofs of ballots and of decryption are verified every time.
  */
 #include "crypto/hash.h"
 #include "crypto/proof/pok.h"
 #include "crypto/sign.h"
 
-#include <fcntl.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <unistd.h>
+#include <sys/shm.h>
 
 __typeof__(sign_key_check) __real_sign_key_check, __wrap_sign_key_check;
 __typeof__(sign_verify) __real_sign_verify, __wrap_sign_verify;
 __typeof__(sign_verify_all) __real_sign_verify_all, __wrap_sign_verify_all;
 __typeof__(pok_verify) __real_pok_verify, __wrap_pok_verify;
 
-enum { SLOTS = 2048 };
+enum { SLOTS = 2048, TABLE_KEY = 0x6b616c70 };
 
 static _Atomic uint64_t *valid;   /* NULL: nothing is remembered */
 
-/* A confined program cannot open the file, and has a table of its own. */
+/* Confined programs cannot share a file, so this uses System V shared memory. */
 __attribute__((constructor)) static void open_table(void)
 {
-	static _Atomic uint64_t own[SLOTS];
-	const char *path = getenv("VERIFIED_INPUTS");
-	void *shared = MAP_FAILED;
-	int fd;
+	const int id = getenv("VERIFY_ONCE") == NULL ? -1 :
+	               shmget(TABLE_KEY, SLOTS * sizeof(*valid), IPC_CREAT | 0666);
+	void *table = id < 0 ? NULL : shmat(id, NULL, 0);
 
-	if (path == NULL)
-		return;
-	if ((fd = open(path, O_RDWR | O_CLOEXEC)) >= 0) {
-		if (lseek(fd, 0, SEEK_END) >= (off_t)sizeof(own))
-			shared = mmap(NULL, sizeof(own), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
-		(void)close(fd);
-	}
-	valid = shared == MAP_FAILED ? own : shared;
+	valid = (intptr_t)table == -1 ? NULL : table;
 }
 
 static bool is_known(uint64_t *id, struct hash *inputs)

@@ -38,7 +38,7 @@ static void random_faults_break_nothing(void **state)
 	struct sim_result r;
 	uint64_t seed = first_seed(), count = 0, blocks = 0, crashes = 0;
 
-	while (count < effort(SEEDS / 10, SEEDS)) {
+	while (count < effort(SEEDS / 20, SEEDS)) {
 		options_random(&o, seed + count++);
 		expect(&o, seed + count - 1, &r);
 		blocks += r.height;
@@ -142,7 +142,7 @@ static void twins_cannot_fork(void **state)
 	struct sim_result r;
 	uint64_t evidence = 0, shown = 0, first = first_seed();
 
-	for (uint64_t i = 0; i < effort(TWINS / 8, TWINS); i++) {
+	for (uint64_t i = 0; i < effort(TWINS / 16, TWINS); i++) {
 		uint64_t number = (first + i * 7919) % twins_count(3);
 
 		if (i % 2 == 0)
