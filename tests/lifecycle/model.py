@@ -57,6 +57,8 @@ def runoff_winners(ballots, standing):
     votes = first_choices(ballots, standing)
     if majority := {(i, votes[i]) for i in standing if 2 * votes[i] > sum(votes)}:
         return majority
+    if len(standing) == 2:   # the last candidate is elected without another transfer
+        return {(i, votes[i]) for i in standing}
     return {winner for last in standing if votes[last] == min(votes[i] for i in standing)
             for winner in runoff_winners(ballots, standing - {last})}
 
