@@ -210,10 +210,15 @@ NEEDED_BY-lsqlite3 := -lm
 static = $(foreach l,$(1),$(if $(filter $(l),$(STATIC_LIBS)),$(l:-l%=-l:lib%.a) $(NEEDED_BY$(l)),$(l)))
 # With STATIC_LIBS, they also start without relocation and self-tests, and can share verdicts on signatures.
 QUICK_START := $(if $(STATIC_LIBS),$(call obj,$(addprefix tests/testlib/,quick_start.c verify_once.c)))
-QUICK_WRAPPED := arithmetic_defer arithmetic_start fast_init sign_known_answers \
-                 sign_key_check sign_verify sign_verify_all pok_verify
+CACHED_CHECKS := sign_key_check sign_verify sign_verify_all pok_verify
+QUICK_WRAPPED := arithmetic_defer arithmetic_start fast_init sign_known_answers $(CACHED_CHECKS)
 QUICK_LDFLAGS := -no-pie -Wl,-z,lazy $(QUICK_WRAPPED:%=-Wl,--wrap=%)
 CHEAP_LDFLAGS = $(if $(QUICK_START),$(filter-out -pie,$(LDFLAGS_ALL)) $(QUICK_LDFLAGS),$(LDFLAGS_ALL))
+
+# The only unit test that uses that cache.
+$(BUILD)/tests/unit/crypto/test_verify_once: $(call obj,tests/testlib/verify_once.c)
+$(BUILD)/tests/unit/crypto/test_verify_once: TEST_AR := $(CACHED_CHECKS:%=-Wl,--wrap=%) \
+	$(call obj,tests/testlib/verify_once.c) $(LIBTEST) $(LIBCRYPTO)
 
 # A stamp that has the programs linked again when that choice changes.
 LINKAGE := $(BUILD)/.linked-$(if $(STATIC_LIBS),static,dynamic)
