@@ -25,6 +25,8 @@ static enum status add_to_lead(void *ctx, const struct block_header *h, const st
 {
 	struct histories_lead *lead = ctx;
 
+	if (lead->first_min == 0)
+		lead->first_min = h->time_min;
 	if (tx->type == TX_CARD_CHANGE)
 		lead->card_change_min = h->time_min;
 	if (tx->type == TX_EXTEND || tx->type == TX_NOTICE)

@@ -10,6 +10,7 @@
 /* What one chain has and another lacks. Times are those of the last such block, or 0. */
 struct histories_lead {
 	uint64_t card_change_min, order_min;   /* order: an extension or a notice */
+	uint64_t first_min;                    /* of the first transaction of any kind */
 	uint64_t ballots;
 	bool has_count;                        /* a decryption share or a mix step */
 };

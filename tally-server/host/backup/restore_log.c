@@ -70,7 +70,7 @@ static uint64_t earlier(uint64_t a, uint64_t b)
 enum status restore_log_announce(const struct dir *work, const struct dir *replaced,
                                  struct restore_log_entry *entry, struct fault *fault)
 {
-	const struct restore_log_entry last = restore_log_get(replaced, 0);
+	const struct restore_log_entry last = restore_log_get(work, 0);
 	struct restore_log_entry stored = *entry;
 	enum status st;
 
@@ -96,46 +96,23 @@ uint64_t restore_log_dropped(const struct dir *work)
 	return sum;
 }
 
-static void append_entry(char text[static LOG_BYTES], const struct restore_log_entry *entry)
-{
-	const size_t len = strlen(text);
-
-	(void)snprintf(text + len, LOG_BYTES - len, "%s", format_entry(FORMAT_BUFFER, entry));
-}
-
-enum status restore_log_limit_dropped(const struct dir *work, uint64_t limit, struct fault *fault)
-{
-	struct restore_log_entry entry;
-	char text[LOG_BYTES] = "";
-
-	if (restore_log_dropped(work) <= limit)
-		return ST_OK;
-	for (size_t i = 0; (entry = restore_log_get(work, i)).unix_s != 0; i++) {
-		if (entry.dropped > limit)
-			entry.dropped = limit;
-		limit -= entry.dropped;
-		append_entry(text, &entry);
-	}
-	return dir_put(work, fault, RESTORE_LOG, "%s", text);
-}
-
 static bool is_own_loss(const struct restore_log_entry *entry, const struct dir *other)
 {
 	uint64_t unix_s;
 
-	for (size_t i = 0; (unix_s = restore_log_get(other, i).unix_s) != 0; i++)
+	for (size_t i = 0; other != NULL && (unix_s = restore_log_get(other, i).unix_s) != 0; i++)
 		if (unix_s == entry->unix_s)
 			return false;
 	return entry->loss != RESTORE_LOG_NOTHING;
 }
 
-uint64_t restore_log_first_own_drop(const struct dir *work, const struct dir *other)
+uint64_t restore_log_first_own_loss(const struct dir *work, const struct dir *other)
 {
 	struct restore_log_entry entry;
 	uint64_t first_min = 0;
 
 	for (size_t i = 0; (entry = restore_log_get(work, i)).unix_s != 0; i++)
-		if (entry.dropped > 0 && is_own_loss(&entry, other))
+		if ((entry.dropped > 0 || entry.loss == RESTORE_LOG_UNKNOWN) && is_own_loss(&entry, other))
 			first_min = earlier(first_min, entry.backup_min);
 	return first_min;
 }
@@ -148,9 +125,11 @@ enum status restore_log_discount(const struct dir *work, const struct dir *other
 	struct restore_log_entry entry;
 	char text[LOG_BYTES] = "";
 
-	if (ballots == 0 || restore_log_first_own_drop(work, other) == 0)
+	if (ballots == 0 || restore_log_first_own_loss(work, other) == 0)
 		return ST_OK;
 	for (size_t i = 0; (entry = restore_log_get(work, i)).unix_s != 0; i++) {
+		const size_t len = strlen(text);
+
 		if (is_own_loss(&entry, other)) {
 			const uint64_t found = entry.dropped < ballots ? entry.dropped : ballots;
 
@@ -158,7 +137,7 @@ enum status restore_log_discount(const struct dir *work, const struct dir *other
 			entry.dropped -= found;
 			entry.loss = RESTORE_LOG_UNKNOWN;
 		}
-		append_entry(text, &entry);
+		(void)snprintf(text + len, sizeof(text) - len, "%s", format_entry(FORMAT_BUFFER, &entry));
 	}
 	return dir_put(work, fault, RESTORE_LOG, "%s", text);
 }

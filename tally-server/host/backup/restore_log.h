@@ -31,19 +31,17 @@ MUST_USE enum status restore_log_put(const struct dir *work, const struct restor
 MUST_USE enum status restore_log_add(const struct dir *work, struct restore_log_entry *entry,
                                      struct fault *fault);
 /* Appends an election's entry as restore_log_add does, and marks it for the service to announce.
- * If `replaced` has a loss that is still unannounced, the stored entry covers that one too. */
+ * `work` must have the log of `replaced`. If that has a loss which is still unannounced, the stored
+ * entry covers it too. */
 MUST_USE enum status restore_log_announce(const struct dir *work, const struct dir *replaced,
                                           struct restore_log_entry *entry, struct fault *fault);
 /* Returns the sum of all entries' dropped ballots. */
 uint64_t restore_log_dropped(const struct dir *work);
-/* Lowers that sum to at most `limit`, after ballots have been recovered. */
-MUST_USE enum status restore_log_limit_dropped(const struct dir *work, uint64_t limit,
-                                               struct fault *fault);
-/* Returns the earliest backup_min of the restores that dropped ballots and are not in the other
- * history's log, or 0 if there are none. */
-uint64_t restore_log_first_own_drop(const struct dir *work, const struct dir *other);
-/* Before a merge: the other history has `ballots` that this one lacks, and they may be the ones
- * that such restores dropped. Subtracts them, and marks those losses as unknown. */
+/* Returns the earliest backup_min of the restores that may have lost ballots, or 0 if there are
+ * none. Those that are also in the log of `other`, which may be NULL, are left out. */
+uint64_t restore_log_first_own_loss(const struct dir *work, const struct dir *other);
+/* Another history has `ballots` that may be the ones that such restores dropped. Subtracts them,
+ * and marks those losses as unknown. */
 MUST_USE enum status restore_log_discount(const struct dir *work, const struct dir *other,
                                           uint64_t ballots, struct fault *fault);
 /* Returns the entry with this index, counted back from the newest. */

@@ -40,6 +40,7 @@ struct job {
 	bool is_meeting;
 	struct histories_ballots ballots;
 	uint64_t saved;
+	bool has_abandoned_loss; /* a restore in the abandoned history may have lost ballots */
 };
 
 /* --- reading both ----------------------------------------------------------------------------- */
@@ -287,7 +288,7 @@ static enum status prepare(struct job *j, struct fault *fault)
 {
 	const struct dir *work = &j->result.work;
 	const bool has_partners = dir_has(work, OFFER_FILE);
-	const uint64_t dropped_min = restore_log_first_own_drop(&j->left->dir.work, work);
+	const uint64_t loss_min = restore_log_first_own_loss(&j->left->dir.work, work);
 	struct restore_log_entry entry = {
 		.backup_min = parts_minutes(j->m->server.text),
 		.loss = may_lack_ballots(j) ? RESTORE_LOG_UNKNOWN : RESTORE_LOG_COUNTED
@@ -304,9 +305,10 @@ static enum status prepare(struct job *j, struct fault *fault)
 	else if (!has_partners && (st = merge_chains(j, fault)) != ST_OK)
 		return st;
 	entry.dropped = j->ballots.lost;
-	if (dropped_min != 0 && !is_over(j, j->kept)) {   /* those ballots may be in neither chain */
+	j->has_abandoned_loss = loss_min != 0 && !is_over(j, j->kept);
+	if (j->has_abandoned_loss) {
 		entry.loss = RESTORE_LOG_UNKNOWN;
-		entry.backup_min = dropped_min < entry.backup_min ? dropped_min : entry.backup_min;
+		entry.backup_min = loss_min < entry.backup_min ? loss_min : entry.backup_min;
 	}
 	if (has_partners || entry.loss == RESTORE_LOG_UNKNOWN ||
 	    j->ballots.lost + j->ballots.invalid > 0)
@@ -374,6 +376,8 @@ static void report(const struct job *j)
 	                      "dropped.", j->ballots.lost), j->ballots.lost);
 	if (may_lack_ballots(j))
 		talk_say(TALK_PLAIN, "Any ballots cast after the newest readable copy are lost.");
+	if (j->has_abandoned_loss)
+		talk_say(TALK_PLAIN, "An earlier restore may have lost ballots that neither copy has.");
 	if (j->left->lead.has_count && memcmp(j->own.chain.end_block, j->other.chain.end_block,
 	                                      sizeof(j->own.chain.end_block)) != 0)
 		talk_say(TALK_STOP, "Both copies have counted this election, which could reveal votes. "

@@ -165,19 +165,24 @@ static enum status read_later_parts(struct staging *s, struct fault *fault)
 }
 
 /* The election's own folder is the newest state, unless its nodes are behind a backup, as after a
- * rollback of the disk. With --at, the operator has already chosen between forks. */
+ * rollback of the disk. If it has been in use since the rollback, it has the newest orders, but may
+ * lack others from the fork on. With --at, the operator has already chosen between forks. */
 static enum status read_own_folder(struct staging *s, struct fault *fault)
 {
 	struct chains_copy own = { .digests = NULL };
 	enum status st = chains_gather(&own, &s->own.work, &s->r->scratch, fault);
 	const bool has_stores = 2 * own.stores > own.nodes || (has_partners(s) && own.stores > 0);
-	const bool lacks_part = own.count < s->kept.count && (!goes_back(s) || stays_in_history(s));
+	const bool is_same_history = !goes_back(s) || stays_in_history(s);
+	const bool lacks_part = is_same_history && own.count < s->kept.count;
 	const bool is_behind = has_stores && (own.count < s->newest.count ||
 	                                      (lacks_part && (!goes_back(s) || !s->has_orders)));
+	struct histories_lead part = { .first_min = 0 }; /* what the folder should have, but lacks */
 
+	if (st == ST_OK && has_stores && is_same_history)
+		st = histories_lead(&part, &s->kept, &own, fault);
 	if (st == ST_OK && !dir_has(&s->dir.home, STATE_MEETING_VIEW))
 		st = chains_consider(&own, dir_path(&s->own.public, LAYOUT_PUBLIC_CHAIN).text, fault);
-	s->has_stores = has_stores && !is_behind && !lacks_part;
+	s->has_stores = has_stores && !is_behind && part.first_min == 0;
 	s->out->has_own_orders = !is_behind && (own.count > 0 || s->kept.count == 0) &&
 	                         election_files_has_orders(&s->own.home,
 	                                                   s->has_orders ? &s->orders.home :
@@ -185,7 +190,7 @@ static enum status read_own_folder(struct staging *s, struct fault *fault)
 	if (s->out->has_own_orders) {
 		s->orders = s->own;
 		s->has_orders = true;
-		s->out->entry.orders_min = 0;
+		s->out->entry.orders_min = part.first_min;
 	}
 	if (st == ST_OK && (st = chains_consider(&own, s->newest.archive.text, fault)) == ST_FORK &&
 	    goes_back(s))
@@ -368,8 +373,11 @@ static enum status discount_recovered(const struct staging *s, struct fault *fau
 	struct replay_missing back = { .ballots = 0 };
 	const enum status st = lost == 0 ? ST_OK : replay_count(&back, &s->kept, &s->newest, fault);
 	const uint64_t still_lost = lost > back.ballots ? lost - back.ballots : 0;
+	const uint64_t logged = restore_log_dropped(&s->dir.work); /* an undo has an older log */
 
-	return st == ST_OK ? restore_log_limit_dropped(&s->dir.work, still_lost, fault) : st;
+	return st != ST_OK || logged <= still_lost ?
+	           st :
+	           restore_log_discount(&s->dir.work, NULL, logged - still_lost, fault);
 }
 
 static enum status finish_election(struct staging *s, struct fault *fault)

@@ -80,7 +80,7 @@ static bool is_counted(const struct dir *work, const struct restore *r)
 
 struct restores_loss restores_loss(const struct online *o)
 {
-	struct restores_loss loss = { .is_exact = true };
+	struct restores_loss loss = { .restores = 0 };
 	char list[ONLINE_TEXT], *at = list;
 	struct restore_log_entry entry;
 	struct restore r;
@@ -90,10 +90,7 @@ struct restores_loss restores_loss(const struct online *o)
 	loss.ballots = (uint32_t)restore_log_dropped(&o->dir.work);
 	(void)dir_get(&o->dir.work, list, sizeof(list), STATE_RESTORES);
 	while (read_next(&r, &at))
-		if (r.effect != EFFECT_NONE && !is_counted(&o->dir.work, &r)) {
-			loss.restores++;
-			loss.is_exact = false;
-		}
+		loss.restores += r.effect != EFFECT_NONE && !is_counted(&o->dir.work, &r);
 	return loss;
 }
 

@@ -18,7 +18,6 @@ online_step step_restored;
 struct restores_loss {
 	uint32_t restores;   /* that lost recorded ballots, or may have */
 	uint32_t ballots;    /* known to be lost; their voters may have voted again */
-	bool is_exact;       /* otherwise more may be lost */
 };
 struct restores_loss restores_loss(const struct online *o);
 
