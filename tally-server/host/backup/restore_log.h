@@ -11,7 +11,7 @@
 
 /* The log stores these numbers. */
 enum restore_log_loss {
-	RESTORE_LOG_UNKNOWN = 0,   /* the replaced chain may have had more ballots than any copy */
+	RESTORE_LOG_UNKNOWN = 0,   /* `dropped` is only a lower bound */
 	RESTORE_LOG_COUNTED = 1,   /* `dropped` is exact; ballots without a receipt are lost too */
 	RESTORE_LOG_NOTHING = 2    /* the chain and the gateway's spool were kept */
 };

@@ -305,7 +305,7 @@ static enum status prepare(struct job *j, struct fault *fault)
 	else if (!has_partners && (st = merge_chains(j, fault)) != ST_OK)
 		return st;
 	entry.dropped = j->ballots.lost;
-	j->has_abandoned_loss = loss_min != 0 && !is_over(j, j->kept);
+	j->has_abandoned_loss = loss_min != 0 && !has_partners && !is_over(j, j->kept);
 	if (j->has_abandoned_loss) {
 		entry.loss = RESTORE_LOG_UNKNOWN;
 		entry.backup_min = loss_min < entry.backup_min ? loss_min : entry.backup_min;
