@@ -53,10 +53,11 @@ def result(model, seen):
 
 
 def bounced(life, count):
-    """Only members with a code are compared: the others need no invitation."""
-    wanted = {m.number for m in life.model.having("online") if m.has_bounced}
+    """Only members with an unused code are compared: the others need no invitation."""
+    waiting = [m for m in life.model.having("online") if not m.ballot.counts]
+    wanted = {m.number for m in waiting if m.has_bounced}
     listed = life.api.get("/members?delivery=refused")["members"] if count else []
-    seen = {row["member"] for row in listed} & {m.number for m in life.model.having("online")}
+    seen = {row["member"] for row in listed} & {m.number for m in waiting}
     return mismatches("the console", {"bounced": seen}, bounced=wanted)
 
 

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #define REPORT_FILE  BOUNCE_INBOX "/%s"
-#define COUNTED_FILE BOUNCE_RECORDS "/%s"
+#define COUNTED_FILE BOUNCE_RECORDS "/%s"       /* a copy of the report */
 #define PAUSE_FILE   BOUNCE_RECORDS "/pause"    /* the numbers of struct pause, then its cause */
 #define BLAMED_FILE  BOUNCE_RECORDS "/blamed"   /* the last two recipients, each with a time */
 
@@ -34,6 +34,31 @@ enum status bounce_inbox_put(const struct dir *work, const struct bounce *b, str
 	if (!dir_has(work, BOUNCE_INBOX) || dir_has(work, FORMAT(COUNTED_FILE, digits_of(b))))
 		return ST_OK;
 	return dir_put(work, fault, FORMAT(REPORT_FILE, digits_of(b)), "%s", bounce_format(text, b));
+}
+
+static enum status put_all(const struct dir *work, const struct dir *other, const char *folder,
+                           struct fault *fault)
+{
+	struct file_names names;
+	char text[BOUNCE_TEXT];
+	struct bounce b;
+	enum status st = ST_OK;
+
+	if (dir_list(other, folder, &names, REPORTS_MAX) != ST_OK)
+		return ST_OK;   /* it has sent no mail, or is damaged */
+	for (size_t i = 0; st == ST_OK && i < names.count; i++)
+		if (dir_get(other, text, sizeof(text), FORMAT("%s/%s", folder, names.name[i])) &&
+		    bounce_parse(&b, text) && b.id[0] != '\0')
+			st = bounce_inbox_put(work, &b, fault);
+	file_names_free(&names);
+	return st;
+}
+
+enum status bounce_inbox_merge(const struct dir *work, const struct dir *other, struct fault *fault)
+{
+	const enum status st = put_all(work, other, BOUNCE_INBOX, fault);
+
+	return st == ST_OK ? put_all(work, other, BOUNCE_RECORDS, fault) : st;
 }
 
 /* --- the pause -------------------------------------------------------------------------------- */
@@ -150,7 +175,7 @@ static enum status read_report(const struct bounce_inbox *inbox, const char *nam
 		if (st == ST_OK && bounce_blames_sender(&b))
 			st = count_blame(inbox, &b, &id, fault);
 		if (st == ST_OK)
-			st = dir_put(inbox->work, fault, counted, "%s", "");
+			st = dir_put(inbox->work, fault, counted, "%s", text);
 	}
 	if (st == ST_OK)
 		(void)dir_remove(inbox->work, file);

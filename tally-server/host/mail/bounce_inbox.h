@@ -26,6 +26,9 @@ struct bounce_inbox {
 /* Drops the report if the election has sent no mail, or has been erased. */
 MUST_USE enum status bounce_inbox_put(const struct dir *work, const struct bounce *b,
                                       struct fault *fault);
+/* Puts in every report that another copy of the election has received, as if it arrived now. */
+MUST_USE enum status bounce_inbox_merge(const struct dir *work, const struct dir *other,
+                                        struct fault *fault);
 /* Offers each waiting report whose id has not counted yet. A crash may repeat one. */
 MUST_USE enum status bounce_inbox_read(const struct bounce_inbox *inbox, struct fault *fault);
 /* Whether mail to members must wait. */

@@ -11,6 +11,7 @@
 #include "tally-server/host/backup/histories.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/lost_time.h"
+#include "tally-server/host/mail/bounce_inbox.h"
 #include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/counts.h"
 #include "tally-server/supervisor/folders.h"
@@ -295,6 +296,9 @@ static enum status prepare(struct job *j, struct fault *fault)
 	};
 	enum status st;
 
+	if (j->left->stage == j->kept->stage &&   /* a draft's bounces do not concern the voting */
+	    (st = bounce_inbox_merge(work, &j->left->dir.work, fault)) != ST_OK)
+		return st;
 	if (j->kept->stage == GENERATIONS_DRAFT)
 		return prepare_draft(j, entry.backup_min, fault);
 	if (j->kept->stage == GENERATIONS_NO_MEMBERS ||
