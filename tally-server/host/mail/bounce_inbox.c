@@ -18,7 +18,7 @@ enum { REPORTS_MAX = 1 << 22, ROUND_MS = 3000 };
 enum { BLAME_WINDOW_MIN = 60, SHORT_PAUSE_MIN = 15, QUOTA_PAUSE_MIN = 180, WAIT_LEAST_MIN = 10 };
 
 struct pause {
-	unsigned long long until, began_s, account_version;
+	unsigned long long until, began_s, account_version;   /* a merge also sets began_s */
 	struct bounce cause;
 };
 
@@ -34,31 +34,6 @@ enum status bounce_inbox_put(const struct dir *work, const struct bounce *b, str
 	if (!dir_has(work, BOUNCE_INBOX) || dir_has(work, FORMAT(COUNTED_FILE, digits_of(b))))
 		return ST_OK;
 	return dir_put(work, fault, FORMAT(REPORT_FILE, digits_of(b)), "%s", bounce_format(text, b));
-}
-
-static enum status put_all(const struct dir *work, const struct dir *other, const char *folder,
-                           struct fault *fault)
-{
-	struct file_names names;
-	char text[BOUNCE_TEXT];
-	struct bounce b;
-	enum status st = ST_OK;
-
-	if (dir_list(other, folder, &names, REPORTS_MAX) != ST_OK)
-		return ST_OK;   /* it has sent no mail, or is damaged */
-	for (size_t i = 0; st == ST_OK && i < names.count; i++)
-		if (dir_get(other, text, sizeof(text), FORMAT("%s/%s", folder, names.name[i])) &&
-		    bounce_parse(&b, text) && b.id[0] != '\0')
-			st = bounce_inbox_put(work, &b, fault);
-	file_names_free(&names);
-	return st;
-}
-
-enum status bounce_inbox_merge(const struct dir *work, const struct dir *other, struct fault *fault)
-{
-	const enum status st = put_all(work, other, BOUNCE_INBOX, fault);
-
-	return st == ST_OK ? put_all(work, other, BOUNCE_RECORDS, fault) : st;
 }
 
 /* --- the pause -------------------------------------------------------------------------------- */
@@ -160,6 +135,22 @@ static enum status prepare(const struct bounce_inbox *inbox, struct fault *fault
 	return save_pause(inbox->work, &p, fault);
 }
 
+static enum status list_reports(struct file_names *out, const struct dir *work, const char *folder,
+                                struct fault *fault)
+{
+	const enum status st = dir_list(work, folder, out, REPORTS_MAX);
+
+	return st == ST_OK ? st :
+	                     fault_set(fault, st, "%s cannot be read: %s", folder, fault_reason(st));
+}
+
+static bool get_report(struct bounce *out, const struct dir *work, const char *file)
+{
+	char text[BOUNCE_TEXT];
+
+	return dir_get(work, text, sizeof(text), file) && bounce_parse(out, text) && out->id[0] != '\0';
+}
+
 static enum status read_report(const struct bounce_inbox *inbox, const char *name,
                                struct fault *fault)
 {
@@ -169,13 +160,13 @@ static enum status read_report(const struct bounce_inbox *inbox, const char *nam
 	struct bounce b;
 	enum status st = ST_OK;
 
-	if (dir_get(inbox->work, text, sizeof(text), file) && bounce_parse(&b, text) &&
-	    bounce_id_open(&id, inbox->key, b.id) && !dir_has(inbox->work, counted)) {
+	if (get_report(&b, inbox->work, file) && bounce_id_open(&id, inbox->key, b.id) &&
+	    !dir_has(inbox->work, counted)) {
 		st = inbox->take(inbox->context, &b, &id, fault);
 		if (st == ST_OK && bounce_blames_sender(&b))
 			st = count_blame(inbox, &b, &id, fault);
 		if (st == ST_OK)
-			st = dir_put(inbox->work, fault, counted, "%s", text);
+			st = dir_put(inbox->work, fault, counted, "%s", bounce_format(text, &b));
 	}
 	if (st == ST_OK)
 		(void)dir_remove(inbox->work, file);
@@ -188,14 +179,41 @@ enum status bounce_inbox_read(const struct bounce_inbox *inbox, struct fault *fa
 	struct file_names reports;
 	enum status st = prepare(inbox, fault);
 
-	if (st != ST_OK)
+	if (st != ST_OK || (st = list_reports(&reports, inbox->work, BOUNCE_INBOX, fault)) != ST_OK)
 		return st;
-	if ((st = dir_list(inbox->work, BOUNCE_INBOX, &reports, REPORTS_MAX)) != ST_OK)
-		return fault_set(fault, st, "%s cannot be read: %s", BOUNCE_INBOX, fault_reason(st));
 	for (size_t i = 0; st == ST_OK && i < reports.count && clock_mono_ms() < until_ms; i++)
 		st = read_report(inbox, reports.name[i], fault);
 	file_names_free(&reports);
 	return st;
+}
+
+static enum status put_all(const struct dir *work, const struct dir *other, const char *folder,
+                           struct fault *fault)
+{
+	struct file_names names = { .count = 0 };
+	struct bounce b;
+	enum status st = dir_has(other, folder) ? list_reports(&names, other, folder, fault) : ST_OK;
+
+	for (size_t i = 0; st == ST_OK && i < names.count; i++)
+		if (get_report(&b, other, FORMAT("%s/%s", folder, names.name[i])))
+			st = bounce_inbox_put(work, &b, fault);
+	file_names_free(&names);
+	return st;
+}
+
+/* The reports may be days apart, but are read at once, so they must not count towards a pause. */
+enum status bounce_inbox_merge(const struct dir *work, const struct dir *other, struct fault *fault)
+{
+	struct pause p = read_pause(work);
+	enum status st;
+
+	if (!dir_has(work, BOUNCE_RECORDS))
+		return ST_OK;
+	p.began_s = clock_unix_s();
+	if ((st = save_pause(work, &p, fault)) != ST_OK ||
+	    (st = put_all(work, other, BOUNCE_RECORDS, fault)) != ST_OK)
+		return st;
+	return put_all(work, other, BOUNCE_INBOX, fault);
 }
 
 const char *bounce_inbox_reason(char out[static FORMAT_BYTES], const struct bounce *b,

@@ -26,7 +26,8 @@ struct bounce_inbox {
 /* Drops the report if the election has sent no mail, or has been erased. */
 MUST_USE enum status bounce_inbox_put(const struct dir *work, const struct bounce *b,
                                       struct fault *fault);
-/* Puts in every report that another copy of the election has received, as if it arrived now. */
+/* Puts in every report that another copy of the election has received. Mail that was sent until now
+ * can then no longer start a pause. */
 MUST_USE enum status bounce_inbox_merge(const struct dir *work, const struct dir *other,
                                         struct fault *fault);
 /* Offers each waiting report whose id has not counted yet. A crash may repeat one. */

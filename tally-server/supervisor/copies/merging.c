@@ -283,6 +283,17 @@ static enum status prepare_draft(const struct job *j, uint64_t backup_min, struc
 	                              has_diverged ? fork_min : backup_min, fault);
 }
 
+/* A draft's bounces do not concern the voting. Damage in the abandoned copy stops no recovery. */
+static void merge_bounces(const struct job *j)
+{
+	struct fault fault;
+
+	if (j->left->stage == j->kept->stage &&
+	    bounce_inbox_merge(&j->result.work, &j->left->dir.work, &fault) != ST_OK)
+		talk_say(TALK_WAIT, "Election %llu may show some bounced emails as sent (%s).",
+		         (unsigned long long)j->own.r->id, fault.what);
+}
+
 /* With partners, the other servers have every ballot. STATE_RESTORED makes the service fetch them,
  * and give up its key. */
 static enum status prepare(struct job *j, struct fault *fault)
@@ -296,9 +307,7 @@ static enum status prepare(struct job *j, struct fault *fault)
 	};
 	enum status st;
 
-	if (j->left->stage == j->kept->stage &&   /* a draft's bounces do not concern the voting */
-	    (st = bounce_inbox_merge(work, &j->left->dir.work, fault)) != ST_OK)
-		return st;
+	merge_bounces(j);
 	if (j->kept->stage == GENERATIONS_DRAFT)
 		return prepare_draft(j, entry.backup_min, fault);
 	if (j->kept->stage == GENERATIONS_NO_MEMBERS ||
