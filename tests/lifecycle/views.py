@@ -53,8 +53,10 @@ def result(model, seen):
 
 
 def bounced(life, count):
-    """Only members with an unused code are compared: the others need no invitation."""
-    waiting = [m for m in life.model.having("online") if not m.ballot.counts]
+    """Only members with a code are compared: the others need no invitation. After a merge, a ballot
+    can precede its member's bounce, which is then ignored."""
+    waiting = [m for m in life.model.having("online")
+               if not (m.ballot.counts and life.model.restores)]
     wanted = {m.number for m in waiting if m.has_bounced}
     listed = life.api.get("/members?delivery=refused")["members"] if count else []
     seen = {row["member"] for row in listed} & {m.number for m in waiting}
