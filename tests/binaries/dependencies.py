@@ -39,7 +39,7 @@ def owners(lists="/var/lib/dpkg/info"):
     {program, <header.h> or -llibrary: package}, of the packages that .ci/deps.sh can bring.  Others
     are ignored: any word of a script might be the name of a program in one of them.
     """
-    found, ours = {}, with_dependencies(listed(["all"]))
+    found, ours = {}, with_dependencies(listed("all"))
     for path in sorted(glob.glob(f"{lists}/*.list")):
         package = os.path.basename(path)[:-5].split(":")[0]
         if package not in ours:
@@ -86,7 +86,8 @@ def with_dependencies(packages):
     return known
 
 
-def listed(groups):
+@functools.lru_cache(None)
+def listed(*groups):
     return subprocess.run([os.path.join(ROOT, ".ci", "deps.sh"), "list", *groups], text=True,
                           capture_output=True, check=True).stdout.split()
 
@@ -227,10 +228,10 @@ def target(name, left_out=None):
 def missing(name, without=(), **where):
     """What the target uses but does not install, on a Debian with only git and make."""
     groups, starts = target(name)
-    there = with_dependencies(set(listed(sorted(groups))) - set(without))
+    there = with_dependencies(set(listed(*sorted(groups))) - set(without))
     owner = owners(**where)
     absent = {owner.get(word) for word in starts} - there
-    if left_out := " ".join(program for program in OPTIONAL if absent & set(listed([program]))):
+    if left_out := " ".join(program for program in OPTIONAL if absent & set(listed(program))):
         starts = target(name, left_out)[1]
     return sorted(f"{word} of the package {owner[word]}, for {by}" for word, by in starts.items()
                   if owner.get(word) and owner[word] not in there)

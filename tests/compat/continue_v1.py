@@ -7,7 +7,8 @@ import json
 import os
 import tarfile
 
-from testlib import BUILD, EFFORT, read_text, run_checks, write_file
+from testlib import BUILD, read_text, run_checks, write_file
+from testlib.once import derive_keys_once
 import day
 import promises
 from definition import ELECTIONS
@@ -45,8 +46,7 @@ def main(name):
     with reserve_subnet(subnet) as folder:
         with tarfile.open(os.path.join(V1, name, "town.tar.xz")) as tar:
             tar.extractall(folder)
-        t = Town(folder, os.path.join(BUILD, "cheap"), subnet, None if EFFORT else {
-            "LD_PRELOAD": f"{BUILD}/tests/e2e/derive_once.so", "DERIVED_KEYS": folder})
+        t = Town(folder, os.path.join(BUILD, "cheap"), subnet, derive_keys_once(folder))
         noted = t.load_notes()
         kept = promises.parse(read_text(os.path.join(V1, "said")))   # that release's outputs
         try:

@@ -5,7 +5,7 @@ import os
 import shutil
 import subprocess
 
-from . import BUILD, ROOT
+from . import BUILD, EFFORT, ROOT
 
 KEPT = os.path.join(BUILD, "full")   # what `make test-full` keeps between runs
 
@@ -33,6 +33,13 @@ def copy_shared(folder, inputs, make, copy=shutil.copy2):
     name = hashlib.sha256(repr(inputs).encode()).hexdigest()
     shutil.copytree(once(os.path.join(os.environ["RUN_CACHE"], name), make), folder,
                     copy_function=copy, dirs_exist_ok=True)
+
+
+def derive_keys_once(folder):
+    """Returns the environment in which programs at EFFORT=0 pay for each key file's Argon2id only
+    once. The derived keys are kept in the folder."""
+    return {} if EFFORT else {"LD_PRELOAD": f"{BUILD}/tests/e2e/derive_once.so",
+                              "DERIVED_KEYS": folder}
 
 
 def current_code(root=ROOT):
