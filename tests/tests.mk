@@ -4,7 +4,7 @@
 
 TEST_CRYPTO := $(wildcard tests/unit/crypto/test_*.c)
 TEST_COMMON := $(wildcard tests/unit/base/test_*.c tests/unit/common/test_*.c \
-                          tests/unit/attacks/test_*.c)
+                          tests/unit/count/test_*.c tests/unit/attacks/test_*.c)
 TEST_NET    := $(wildcard tests/unit/net/test_*.c)
 TEST_SERVER := $(wildcard tests/unit/server/test_*.c)
 TEST_CLIENT := $(wildcard tests/unit/client/test_*.c)
@@ -13,7 +13,7 @@ TESTS := $(call test_bin,$(TEST_CRYPTO) $(TEST_COMMON) $(TEST_NET) $(TEST_SERVER
 
 # Tests of whole programs: executables that print cmocka's lines or end with "N passed, N failed".
 # They find the programs in $BUILD.
-TEST_SCRIPTS := $(wildcard tests/belenios/test_* tests/binaries/test_* tests/ct/test_* tests/e2e/test_* tests/model/test_* tests/compat/test_*)
+TEST_SCRIPTS := $(wildcard tests/*/test_*)
 
 # These wait for real timeouts, so they start first and other tests run meanwhile.
 LONGEST := $(call test_bin,$(TEST_NET))
@@ -273,7 +273,7 @@ test-unit: $(TESTS) $(REPLAYS)   ## build and run the unit tests and the replay 
 	$(Q)BUILD=$(BUILD) tests/run $(TESTS) $(REPLAYS)
 
 # $(call chosen,PROGRAMS,PREFIX): those that ONLY names, or all.  A name may lack its prefix, and
-# may begin with folders: mix, test_mix and e2e/test_mix.
+# may begin with folders: mix, test_mix and verifiers/test_mix.
 chosen = $(if $(ONLY),$(foreach n,$(ONLY),$(or $(filter $(n) %/$(n) %/$(2)$(n),$(1)), \
          $(error no test is named $(n); see the files $(2)* in the folders of tests/))),$(1))
 # $(call needed_by,PROGRAMS): what they need built.  A script gets everything except the unit tests
@@ -377,10 +377,10 @@ day-mutants: $(BUILD)/tests/unit/client/test_day_end   ## mutation tests: disabl
 
 .PHONY: outcome-mutants
 OUTCOME_TESTED := $(addprefix $(BUILD)/tests/,e2e/outcome e2e/elect e2e/ranked e2e/mix \
-	unit/crypto/test_mix_wide unit/common/test_count_rules) \
+	unit/crypto/test_mix_wide unit/count/test_count_rules) \
 	$(addprefix $(BUILD)/page/,core.mjs whole.wasm)
 outcome-mutants: $(OUTCOME_TESTED)   ## remove each outcome and ranking rule in turn: a test must fail
-	$(Q)python3 tests/e2e/outcome_mutants.py --cc "$(CC)" --cflags "$(CPPFLAGS_ALL) $(CFLAGS_ALL)" \
+	$(Q)python3 tests/counting/outcome_mutants.py --cc "$(CC)" --cflags "$(CPPFLAGS_ALL) $(CFLAGS_ALL)" \
 		--ldflags "$(LDFLAGS_ALL)" --ar "$(LIBTEST) $(LIBSERVER) $(ONLINE_AR)" \
 		--libs "$(ONLINE_LIBS) -lcmocka" --build $(BUILD)
 
@@ -424,5 +424,5 @@ asan-election:   ## whole elections, every process under AddressSanitizer and UB
 	$(Q)+$(SUBMAKE) $(SANITIZED) all test-build
 	$(Q)rm -f $(ASAN_SAYS).*
 	$(Q)BUILD=$(BUILD)/asan ASAN_OPTIONS=log_path=$(ASAN_SAYS) UBSAN_OPTIONS=log_path=$(ASAN_SAYS) \
-		tests/run tests/e2e/test_election_one_option tests/e2e/test_kiosk tests/e2e/test_crash
+		tests/run tests/e2e/test_election_one_option tests/kiosk/test_kiosk tests/chain/test_crash
 	$(Q)! cat $(ASAN_SAYS).* 2>/dev/null

@@ -1,6 +1,6 @@
 /*
  * properties.h: the fairness properties that a counting rule can declare (docs/spec/outcomes.md
- * §12). tests/unit/common/test_count_properties.c checks each declared property, and must find a
+ * §12). tests/unit/count/test_count_properties.c checks each declared property, and must find a
  * counterexample to each one that a rule does not declare.
  */
 #ifndef KALPIS_COUNT_PROPERTIES_H

@@ -6,7 +6,7 @@
  * lines. They differ only in layout.
  *
  * Invariant: changing any field of the manifest changes the displayed text, unless
- * tests/web/test_trustee_consent lists that field with the reason why it need not be shown.
+ * tests/trustees/test_trustee_consent lists that field with the reason why it need not be shown.
  */
 #ifndef KALPIS_OFFICE_CONSENT_H
 #define KALPIS_OFFICE_CONSENT_H

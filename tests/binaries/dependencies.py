@@ -3,7 +3,7 @@ dependencies.py: finds the programs, headers and libraries that a make target us
 packages that provide them.
 
 It scans the output of `make -n` and the scripts named there, and asks dpkg who owns each file.
-tests/e2e/full_bare checks the same by running the targets on a minimal Debian.
+tests/install/full_bare checks the same by running the targets on a minimal Debian.
 """
 import ast
 import functools

@@ -10,7 +10,7 @@ import tarfile
 from testlib import BUILD, read_text, run_checks, write_file
 from testlib.once import derive_keys_once
 import day
-import promises
+from testlib.releases import promises
 from definition import ELECTIONS
 from town import Town, reserve_subnet
 

@@ -11,10 +11,10 @@ import os
 import re
 
 from testlib import PROGRAMS
-from stored import V4, Machine, node_ports
-from desk import Person, Place, Stuck, codes_of
+from testlib.releases.stored import V4, Machine, node_ports
+from testlib.polls.desk import Person, Place, Stuck, codes_of
 from meeting import ORDINALS
-from released import reworded
+from testlib.releases.released import reworded
 
 NEW_QUESTIONS_MAX = 6    # in a row
 PATIENCE_S = 300

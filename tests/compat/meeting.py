@@ -6,8 +6,7 @@ it.
 import os
 import re
 
-import testlib  # noqa: F401
-from desk import Person, codes_of
+from testlib.polls.desk import Person, codes_of
 
 TRUSTEES = ["Lea Winter", "Paul Novak", "Amy Stone"]
 ORDINALS = ["first", "second", "third", "fourth", "fifth"]

@@ -6,7 +6,7 @@ import tempfile
 from PIL import Image
 
 from testlib.screen import picture
-from trial import Trial
+from testlib.polls.trial import Trial
 
 BYTES_MAX = 500_000
 COLOURS = 63   # and one more, for transparency

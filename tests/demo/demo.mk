@@ -24,7 +24,7 @@ demo-partners:   ## four servers on localhost hold an election and lose one; LOS
 DEMO_DEPS = $(WORDS_MO) $(addprefix $(BUILD)/cheap/,kalpis voter-client voter-observer tally-server \
                           tally-signer tally-officer tally-trustee)
 
-# What tests/e2e/server_harness.py runs. The simulated voters use the committed build of the voting
+# What tests/testlib/servers/server_harness.py runs. The simulated voters use the committed build of the voting
 # page's logic, so they need no npm.
 SERVER_GROUPS := core server kalpis-signin fonts demo web
 SERVER_PROGRAMS := kalpis-server kalpis-console kalpis-host voter-gateway kalpis-signin \

@@ -12,7 +12,7 @@ import signal
 import threading
 
 from testlib import read, wait_for, write_file
-from desk import Place, Stuck, codes_of
+from testlib.polls.desk import Place, Stuck, codes_of
 from election import Election, Failure
 
 TRUSTEES = ("Ruth Okafor", "Tom Reyes", "Mina Sato", "Karl Brandt", "Lea Winter", "Paul Novak",

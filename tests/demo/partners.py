@@ -10,10 +10,9 @@ import re
 import signal
 import textwrap
 
-from testlib import expect
-import coop   # the sample election of a housing co-operative
-from partner_elections import SharedElection
-from partner_harness import Partners
+from testlib import Partners, expect
+from testlib.servers import coop   # the sample election of a housing co-operative
+from testlib.servers.partner_elections import SharedElection
 
 LOSE, VOTERS = int(os.environ.get("LOSE", 1)), int(os.environ.get("VOTERS", 12))
 WITHDRAWN = 66   # the exit code if the question has been withdrawn meanwhile

@@ -20,9 +20,9 @@ import time
 
 from testlib.mail import html_of
 import ports
-from hall import Hall
-from web_people import TRUSTEE_LINK, VOTING_LINK, Election, vote
-from server_harness import Server
+from testlib.meetings.hall import Hall
+from testlib.servers.web_people import TRUSTEE_LINK, VOTING_LINK, Election, vote
+from testlib.servers.server_harness import Server
 import web_mailbox
 
 Mail = collections.namedtuple("Mail", "to subject text html")

@@ -7,8 +7,7 @@ import json
 import re
 import time
 
-import testlib  # noqa: F401
-import coop   # the sample election of a housing co-operative
+from testlib.servers import coop   # the sample election of a housing co-operative
 
 OTHER_MAILS_SHOWN = 100
 PAGE = """<!doctype html><html lang="en"><meta charset="utf-8"><title>Kalpis demo</title>

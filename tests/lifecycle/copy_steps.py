@@ -10,7 +10,7 @@ import time
 
 import restoring
 from invariants import BACKUP_KEPT, DID_ITS_JOB, STALE_STOPS, require, settle
-from stale_cases import second_machine, unreachable_backups
+from testlib.servers.stale_cases import second_machine, unreachable_backups
 from steps import (ALWAYS, ANYBODY, EITHER, SKIPPED, VOTING, WAITING, cast, lose_server,
                    make_backup, remove, restart, step)
 

@@ -11,10 +11,10 @@ import subprocess
 
 from testlib import write_file
 import file_rows
-import keystream
-import pictures
+from testlib.releases import keystream
+from testlib.servers import pictures
 import views
-from held_results import blocks_after_end, blocks_from_end
+from testlib.servers.held_results import blocks_after_end, blocks_from_end
 from life import Violation
 from model import CANDIDATES, MINIMUM, PHASES
 from parties import has_stopped

@@ -8,13 +8,13 @@ import time
 import zoneinfo
 
 from testlib import polling
-import coop   # the sample election of a housing co-operative
+from testlib.servers import coop   # the sample election of a housing co-operative
 import nomination_steps
-import pictures
+from testlib.servers import pictures
 from model import CANDIDATES, MANY_SEATS, MINIMUM, REOPEN, Model
 from parties import Trustees
-from server_harness import Election, Organiser
-from web_people import VOTING_LINK
+from testlib.servers.server_harness import Election, Organiser
+from testlib.servers.web_people import VOTING_LINK
 
 ORGANISER, ZONE = "kim@example.org", "America/St_Johns"
 PATIENCE_S = int(os.environ.get("PATIENCE", 240))

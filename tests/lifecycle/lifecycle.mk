@@ -1,6 +1,4 @@
 # The model-based test of an election's life on a server (docs/develop/testing.md).
-TEST_SCRIPTS += tests/lifecycle/test_lifecycle
-
 .PHONY: test-lifecycle
 test-lifecycle:   ## drawn elections with orders, crashes and restores, checked against a model; ELECTIONS=300 SEED=1
 	$(Q).ci/deps.sh install build test

@@ -8,9 +8,9 @@ import re
 
 import copy_steps
 from invariants import CAN_VOTE, CANCELLED, ENDS, ONE_RESULT, RECEIPT, STALE_STOPS, require, verify
-from operated_server import remove as remove_folder
+from testlib.servers.operated_server import remove as remove_folder
 from parties import has_stopped
-from server_meetings import Meeting
+from testlib.meetings.server_meetings import Meeting
 from steps import EITHER, SKIPPED, make_backup, perform, step
 from views import mismatches
 

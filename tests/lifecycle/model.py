@@ -14,8 +14,7 @@ import dataclasses
 import itertools
 import math
 
-import testlib  # noqa: F401
-import coop   # the sample election of a housing co-operative
+from testlib.servers import coop   # the sample election of a housing co-operative
 
 OPTIONS = ["people", "paper", "weights", "quorum", "held", "voted_list", "format_5", "as_console",
            "single_entry", "paper_only", "listed_twice", "format_6", "reopen", "many_seats", "meek",

@@ -7,10 +7,10 @@ and photograph never become public. The further options lose that withdrawal in 
 import base64
 
 from testlib import expect
-import pictures
-from api_cases import wait_mail
-from nominating import Nominator, decide, on_ballot
-from operated_server import remove as remove_folder
+from testlib.servers import pictures
+from testlib.servers.api_cases import wait_mail
+from testlib.servers.nominating import Nominator, decide, on_ballot
+from testlib.servers.operated_server import remove as remove_folder
 
 POST, WORDS, PRIVATE_WORDS = 1, "I would mend the roof.", "I may move away in spring."
 

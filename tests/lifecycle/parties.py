@@ -7,9 +7,9 @@ import re
 import shutil
 
 from testlib import read
-import hall
-import web_people
-from partner_harness import OperatedServer
+from testlib.meetings import hall
+from testlib.servers import web_people
+from testlib.servers.partner_harness import OperatedServer
 
 
 def has_stopped(server):
@@ -17,7 +17,7 @@ def has_stopped(server):
     return os.path.exists(server.path("home", "private", "stale"))
 
 
-class Site(OperatedServer):
+class LifecycleServer(OperatedServer):
     """A server with backups and without Caddy."""
 
     def __init__(self, folder):

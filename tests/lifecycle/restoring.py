@@ -7,7 +7,7 @@ import re
 from invariants import (CAN_VOTE, DID_ITS_JOB, LOST_NOTHING, RECEIPT, VIEWS, require, settle,
                         try_cancelled_codes)
 from life import ORGANISER, Violation, local_time
-from operated_server import backup_times, seconds_of
+from testlib.servers.operated_server import backup_times, seconds_of
 
 REASON = "The notice was sent too late."
 

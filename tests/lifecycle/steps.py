@@ -10,7 +10,7 @@ import re
 import time
 
 from testlib import read
-import bounces
+from testlib.servers import bounces
 import invariants
 import restoring
 import views
@@ -19,7 +19,7 @@ from invariants import (CAN_VOTE, DID_ITS_JOB, ENDS, ERASED, ONCE, VIEWS, check_
                         try_cancelled_codes)
 from life import local_time
 from model import CANDIDATES, HOUR_S, MEMBERS, MINIMUM, REOPEN, Ballot
-from operated_server import backup_times, remove as remove_folder, seconds_of
+from testlib.servers.operated_server import backup_times, remove as remove_folder, seconds_of
 
 STEPS, SKIPPED = {}, "skipped"
 ANYBODY, EITHER = range(MEMBERS + 2), (False, True)

@@ -16,7 +16,7 @@ import meeting_steps
 import ports
 import steps
 from life import PATIENCE_S, Life, Violation
-from parties import Browsers, Site
+from parties import Browsers, LifecycleServer
 
 BEGINS = calendar.timegm((2027, 6, 7, 1, 0, 0))   # which backups are kept depends on the hour
 
@@ -27,7 +27,7 @@ def time_out(*_):
 
 def run_plan(plan, folder, browsers, without):
     """Returns the steps that were taken, and a description of the failure or None."""
-    site = Site(folder)
+    site = LifecycleServer(folder)
     site.pass_minutes((BEGINS - site.now()) / 60)
     life, failure = Life(site, browsers, plan["options"], without), None
     signal.alarm(10 * PATIENCE_S)

@@ -72,11 +72,13 @@ class Lint:
         return self.found
 
     def check_folders(self):
-        for folder, count in collections.Counter(map(os.path.dirname, self.files)).items():
+        tests = {p for p in linters.files(self.root) if p.startswith("tests/")}
+        counted = (set(self.files) | tests) - (tests & set(linters.before(self.root)))
+        for folder, count in collections.Counter(map(os.path.dirname, counted)).items():
             most = longest(rules.FOLDER_FILES, folder + "/")
             if most is not None and count > most:
                 self.say("folder-size", folder, 1,
-                         f"{count} source files; the cap is {most}: group them by subject")
+                         f"{count} files; the cap is {most}: group them by subject")
 
     def check_exports(self):
         # What WebAssembly exports is used by scripts, and named to the linker.

@@ -12,9 +12,9 @@ SKIP = ["tests/lint/cases/", "build/", ".git/", "tally-server/console/web/genera
 # Scripts and makefiles, by pattern.
 SCRIPTS = ["Makefile", ".ci/*", "tests/*.mk", "tests/*/*.mk", "common/words/*.mk",
            "common/*/*.sh", "debian/rules", "debian/release.sh",
-           "tests/run", "tests/*/*.py", "tests/*/*.sh", "tests/*/run", "tests/belenios/*", "tests/binaries/*", "tests/e2e/*",
-           "tests/compat/*", "tests/ct/test_*", "tests/model/test_*", "tests/model/*.pml",
-           "tests/bench/nodes", "tests/bench/peer"]
+           "tests/run", "tests/*/*.py", "tests/testlib/*/*.py", "tests/*/*.sh", "tests/*/run",
+           "tests/*/test_*", "tests/*/full_*", "tests/belenios/*", "tests/binaries/*", "tests/e2e/*",
+           "tests/compat/*", "tests/model/*.pml", "tests/bench/nodes", "tests/bench/peer"]
 
 # The staircase: who may reach whom.  "-" takes away again.
 
@@ -115,6 +115,7 @@ STAIRCASE = {
     "tests/unit/crypto/": ["crypto/"] + TEST_AIDS,
     "tests/unit/base/": OFF_NET + TEST_AIDS,
     "tests/unit/common/": OFF_NET + TEST_AIDS,
+    "tests/unit/count/": OFF_NET + TEST_AIDS,
     "tests/unit/attacks/": OFF_NET + TEST_AIDS,
     "tests/unit/net/": ALL_COMMON + TEST_AIDS,
     "tests/unit/server/": ALL_COMMON + ["tally-server/", "tests/sim/", "tests/model/",
@@ -170,7 +171,7 @@ DOORS = [
                                   "tests/e2e/mix.c", "tests/e2e/outcome.c", "tests/e2e/ranked.c",
                                   "tests/e2e/elect.c", "tests/e2e/vectors.c",
                                   "tests/unit/crypto/test_sign_rule.c",
-                                  "tests/unit/common/test_doubt.c"]),
+                                  "tests/unit/count/test_doubt.c"]),
     ("fribidi", r"/fribidi(/|\.h$)", ["common/view/bidi_line.c", "common/paper/pdf*.c"]),
     ("fontconfig", r"/fontconfig/", ["voter-client/kiosk/full/font_desktop.c",
                                      "common/paper/font_cache.c"]),
@@ -307,7 +308,9 @@ CLOCK_FILE = "common/base/clock.c"
 # memcmp tells where two strings differ: in crypto/ mem_is_equal, except on what is public.
 MEMCMP_ALLOWED = {}
 
-FOLDER_FILES = {"tally-server/": 45}   # .c and .h files in any one folder below it
+# The most files in any one folder: in the product .c and .h, and in tests/ all outside before.txt.
+FOLDER_FILES = {"tally-server/": 45, "tests/": 50,
+                **dict.fromkeys(["tests/fuzz/corpus/", "tests/screens/", "tests/vectors/"])}
 FILE_LINES = 800
 FUNCTION_LINES = 70
 COLUMNS = 100

@@ -10,7 +10,7 @@ import tempfile
 
 from testlib import ROOT, write_file
 
-test = runpy.run_path(os.path.join(ROOT, "tests/e2e/test_paper"))
+test = runpy.run_path(os.path.join(ROOT, "tests/desk/test_paper"))
 with tempfile.TemporaryDirectory() as folder:
     papers = test["Papers"](folder)
     papers.cards()
@@ -23,7 +23,7 @@ with tempfile.TemporaryDirectory() as folder:
                         f"{folder}/{source}", os.path.join(sys.argv[1], name)], check=True)
 
 with tempfile.TemporaryDirectory() as folder:
-    day = runpy.run_path(os.path.join(ROOT, "tests/e2e/test_kiosk_paper"))["Day"](folder)
+    day = runpy.run_path(os.path.join(ROOT, "tests/kiosk/test_kiosk_paper"))["Day"](folder)
     try:
         day.vote()
     finally:

@@ -10,7 +10,7 @@ import sys
 import time
 
 from testlib import BUILD, read_text, screen
-from kiosk_inputs import Keyboard, Kiosk, Translator
+from testlib.polls.kiosk_inputs import Keyboard, Kiosk, Translator
 
 BOOTH = BUILD + "/tests/unit/client/test_face_full"
 COLUMNS = 80

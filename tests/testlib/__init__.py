@@ -2,10 +2,11 @@
 testlib: what all Python tests, demos and benchmarks share: cases, assertions, polling and paths.
 
 Each folder of scripts has a symbolic link to this package, so a script runs without any setup.
-Import it before other test modules, because it makes those of the other folders importable.
+A new folder needs `ln -s ../testlib`. A helper that one folder uses stays beside its tests.
 
-A new folder needs `ln -s ../testlib`.
-
+    Election                           an election at polling places, with real nodes and kiosks
+    Server, Partners                   a Kalpis server in a temporary folder, or several
+    Browser                            headless Chromium or Firefox
     run_cases(start, cases)            runs cases that share a server or an election
     run_checks([(name, function)])     runs functions that return their faults
     holds, report, subtest, finish     record cases one by one
@@ -14,12 +15,13 @@ A new folder needs `ln -s ../testlib`.
     ROOT, BUILD, random_seed, effort   find files, choose a seed and size a loop
     terminal.py, mail.py, qr.py        type at a program, receive mail and read QR codes
     once.py, jobs.py                   make something once for each run; split a program into jobs
-    tests/demo/election.py             holds an election
     cases.bash, tests/e2e/town.bash    do the same for shell scripts
+    */__init__.py                      says what each subpackage holds
 
 Pass the result of run_cases, run_checks or finish to sys.exit.
 """
 import gc
+import importlib
 import os
 import sys
 
@@ -37,8 +39,22 @@ ROOT = os.path.realpath(os.path.join(__file__, "..", "..", ".."))
 BUILD = os.path.abspath(os.environ.get("BUILD", "build"))
 PROGRAMS = os.path.join(BUILD, "cheap")   # built with a low Argon2id cost, to unlock keys quickly
 
-sys.path += [os.path.join(ROOT, "tests", folder)
-             for folder in ("demo", "e2e", "web", "compat", "reference", "sim")]
+# The modules in tests/lint/before.txt keep their places, and import each other by their bare names.
+# The last folder is for a Python that is not Debian's.
+sys.path += [*(f"{ROOT}/tests/{folder}" for folder in ("demo", "e2e", "reference", "sim")),
+             "/usr/lib/python3/dist-packages"]
+
+_CLASSES = {"Browser": "testlib.browsers.browser", "Election": "election",
+            "Partners": "testlib.servers.partner_harness",
+            "Server": "testlib.servers.server_harness"}
+
+
+def __getattr__(name):
+    """Imports a class on first use, so that a script needs only the packages for what it uses."""
+    if name not in _CLASSES:
+        raise AttributeError(name)
+    return getattr(importlib.import_module(_CLASSES[name]), name)
+
 
 gc.set_threshold(50_000)   # imports and parsers create many objects, and few cycles
 

@@ -8,16 +8,14 @@ import logging
 import os
 import socket
 import ssl
-import sys
 import threading
 import time
 import warnings
 
+from aiosmtpd.smtp import SMTP, AuthResult
+
 from .files import write_file
 from .waiting import TIMEOUT_S
-
-sys.path.append("/usr/lib/python3/dist-packages")   # for a Python that is not Debian's
-from aiosmtpd.smtp import SMTP, AuthResult  # noqa: E402
 
 warnings.filterwarnings("ignore", module="aiosmtpd")
 logging.getLogger("mail.log").setLevel(logging.CRITICAL)

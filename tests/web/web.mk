@@ -2,7 +2,6 @@
 # (tally-server/trustee/web).
 KIOSK_ANSWERS := $(BUILD)/tests/web/kiosk_answers
 
-TEST_SCRIPTS += $(wildcard tests/web/test_*)
 PAGE_BUILT += $(WEB_BUILT) $(TRUSTEE_BUILT) $(KIOSK_ANSWERS)
 
 $(KIOSK_ANSWERS): $(BUILD)/obj/tests/web/kiosk_answers.o \
@@ -24,9 +23,9 @@ bench-vote-page: $(WEB_BUILT) | $(BUILD)/.has-test   ## measure the voting page:
 .PHONY: pictures
 pictures: test-build   ## make the manual's pictures again; with GALLERY=FOLDER, save every screen there instead
 ifdef GALLERY
-	$(Q)BUILD=$(BUILD) tests/web/full_gallery --gallery "$(GALLERY)"
+	$(Q)BUILD=$(BUILD) tests/console/full_gallery --gallery "$(GALLERY)"
 else
-	$(Q)BUILD=$(BUILD) tests/web/full_gallery --docs
+	$(Q)BUILD=$(BUILD) tests/console/full_gallery --docs
 	$(Q)BUILD=$(BUILD) /usr/bin/python3 -B tests/screens/picture.py docs/run/screens
 	$(Q)BUILD=$(BUILD) /usr/bin/python3 -B tests/screens/papers.py docs/run/papers
 	$(Q)+$(SUBMAKE) animation

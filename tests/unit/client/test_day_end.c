@@ -9,7 +9,7 @@
  * trustees waited, there is no evidence against an honest node. The same days are then run with
  * automatic closing, which must lose no ballot or audit.
  *
- * WORLDS sets the number of days (tests/e2e/full_day_end).
+ * WORLDS sets the number of days (tests/kiosk/full_day_end).
  */
 #include "tests/unit/client/cluster/cluster.h"
 

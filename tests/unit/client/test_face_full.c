@@ -3,7 +3,7 @@
  *
  * With the argument "booth" or "start" it is itself a small kiosk without any election behind it:
  * every code is good, every ballot is taken.  "start" begins with the screen of languages; a second
- * argument is a definition to vote by.  tests/e2e/test_kiosk_screen sits down at it, with a code
+ * argument is a definition to vote by.  tests/kiosk/test_kiosk_screen sits down at it, with a code
  * that the argument "code" prints.  With TYPED_CLOCK in the environment time passes by keys alone:
  * "~" is a tenth of a second, "`" a hundredth.  So a busy machine changes nothing.
  */

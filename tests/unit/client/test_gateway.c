@@ -1,6 +1,6 @@
 /*
  * test_gateway.c: a gateway's endpoints against nodes that fail or lie, with full disks and closing
- * polls (remote.md §3, §4, §6).  tests/e2e/test_gateway covers HTTP and real processes.
+ * polls (remote.md §3, §4, §6).  tests/web/test_gateway covers HTTP and real processes.
  */
 #include "common/base/file.h"
 #include "common/office/draft.h"

@@ -6,7 +6,7 @@
  * A second test alternates two keys blindly. Nothing unseen may be locked, nothing unlocked may be
  * cast, and afterwards the voter must still be able to cast the intended ballot.
  *
- * KEYS=1000000 (tests/e2e/full_keys) sets the length, cycles through three keys, and turns speech
+ * KEYS=1000000 (tests/kiosk/full_keys) sets the length, cycles through three keys, and turns speech
  * on for every other voter.
  */
 #include "crypto/mem.h"

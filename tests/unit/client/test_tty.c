@@ -2,7 +2,7 @@
  * test_tty.c: every cell attribute on a real terminal.
  *
  * With the argument "sheet" it draws one row per attribute and per font size, for
- * tests/e2e/test_terminal. Then "c" changes the contrast, "s" changes the size, and "q" quits.
+ * tests/kiosk/test_terminal. Then "c" changes the contrast, "s" changes the size, and "q" quits.
  */
 #include "common/text/text.h"
 #include "tests/unit/lib/test.h"

@@ -1,6 +1,6 @@
 /*
  * test_mix_wide.c: mix steps over ballots of several ciphertexts (protocol-mix.md §7).
- * tests/e2e/test_mix has the forgeries.
+ * tests/verifiers/test_mix has the forgeries.
  */
 #include "crypto/mem.h"
 #include "tests/unit/lib/mixforge.h"

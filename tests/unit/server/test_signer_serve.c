@@ -2,7 +2,7 @@
  * test_signer_serve.c: a signer in a process of its own, asked through its socket: the same answers
  * as signer.h gives; what it remembers of itself; requests that make no sense; and its death.
  *
- * The sandbox and the program around it are tests/e2e/test_signer's.
+ * The sandbox and the program around it are tests/chain/test_signer's.
  */
 #include "common/base/file.h"
 #include "common/base/writer.h"

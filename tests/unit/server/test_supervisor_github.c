@@ -1,6 +1,6 @@
 /*
  * test_supervisor_github.c: the profile for GitHub, its identifiers, and Elekto's lists. Nothing
- * here makes a request; tests/e2e/test_sign_in_github has a mock.
+ * here makes a request; tests/sign_in/test_sign_in_github has a mock.
  */
 #include "tally-server/host/accounts/elekto.h"
 #include "tally-server/host/accounts/identifier.h"

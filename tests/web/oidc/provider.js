@@ -1,5 +1,5 @@
 /*
- * provider.js: oidc-provider on loopback, for tests/web/sign_in_walk.py.
+ * provider.js: oidc-provider on loopback, for tests/testlib/browsers/sign_in_walk.py.
  *
  *     node provider.js SETTINGS.json
  *

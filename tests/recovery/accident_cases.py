@@ -1,0 +1,526 @@
+"""
+accident_cases.py: an operator's accidents, and their right outcomes (docs/spec/server-copies.md).
+
+Five members vote before the snapshot, and Ada leads 3 to 2. Three more make Ben win 5 to 3.
+"""
+import contextlib
+import html
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import time
+
+from testlib import expect, read, read_text, write_file
+from testlib.terminal import Terminal
+from testlib.servers.api_cases import draft, has, in_days, member_list, people, wait_mail
+from testlib.servers.last_steps import skip_to_count, verify_result
+from testlib.servers.nominating import Nominator, decide, on_ballot
+from testlib.servers.operated_server import restore
+from testlib.servers.partner_harness import OperatedServer, Partners
+from testlib.servers.restore_cases import (ADA, BEN, backed_up_server, start_election, vote,
+                                           wait_open)
+from testlib.servers.server_elections import member_list as named_members, prepare
+from testlib.meetings.server_meetings import Meeting
+from testlib.servers.stale_cases import (address_leads_to, alerts, copy_state, recover, result_page,
+                                         second_history, second_machine, site_at_address,
+                                         unreachable_backups, wait_challenge, wait_stale)
+
+EARLY, LATE = {1: ADA, 2: ADA, 3: ADA, 4: BEN, 5: BEN}, {6: BEN, 7: BEN, 8: BEN}
+ALL = {**EARLY, **LATE}
+LOST, UNCHECKED, RESTORED = "may have been lost", "without a check", "Was this machine restored"
+
+
+def opened(s):
+    e = start_election(s)
+    vote(s, e, EARLY)
+    wait_mail(s, "member12@", e.origin)
+    if s.recovery_key:
+        s.operate("backup")
+    return e
+
+
+def copy_folder(source, target):
+    shutil.rmtree(target, ignore_errors=True)
+    subprocess.run(["cp", "-a", source, target], check=True)
+
+
+def expect_result(s, e, ballots, warnings=(), approves=False):
+    """The count has these ballots, and the result has exactly these warnings."""
+    def is_final():
+        for question in s.questions() if approves else ():
+            s.operate("approve", question, "--yes")
+        return e.get()["phase"] == "final"
+
+    skip_to_count(e)
+    s.wait_for("the result", is_final)
+    verify_result(e, list(ballots.values()))
+    text = " ".join(html.unescape(re.sub(r"<[^>]+>", " ", result_page(s, e))).split())
+    expect([w for w in (LOST, UNCHECKED) if w in text], list(warnings), "the result's warnings")
+    expect("special cases (possibly lost ballots" in text or "special cases (lost ballots" in text,
+           LOST in warnings, "the loss beside the winners")
+    expect(LOST in " ".join(wait_mail(s, "member1@", "have been counted").split()),
+           LOST in warnings, "the loss in the result's mail")
+
+
+def minute(unix_s):
+    return time.strftime("%Y-%m-%dT%H:%MZ", time.gmtime(unix_s))
+
+
+def gap_question(s):
+    """Returns the id of the question, and the time that its mail gives for --rolled-back."""
+    mail = " ".join(wait_mail(s, "operator@", RESTORED).split())
+    return re.search(r"approve (\w{12})", mail)[1], re.search(r"--rolled-back (\S+)", mail)[1]
+
+
+@contextlib.contextmanager
+def server_with_second_disk():
+    s = OperatedServer()
+    other = next(folder for folder in ("/dev/shm", "/var/tmp")
+                 if os.stat(folder).st_dev != os.stat(s.folder).st_dev)
+    with tempfile.TemporaryDirectory(dir=other) as disk:
+        s.use_backups()
+        os.rmdir(s.path("offsite"))
+        os.symlink(disk, s.path("offsite"))
+        s.give(disk)
+        s.set_up()
+        with s:
+            yield s
+
+
+# --- a snapshot that boots after the close -------------------------------------------------------
+
+def boot_after_the_close(s, e, disk):
+    """The old disk ends its own chain before it reaches its backups."""
+    s.operate("backup")
+    s.crash()
+    s.pass_minutes(7 * 60)
+    with unreachable_backups(s):
+        s.roll_back(disk)
+        s.wait_for("the held count", lambda: e.get()["phase"] == "counting")
+    s.pass_minutes(1)
+    wait_stale(s)
+
+
+def an_end_that_was_never_counted_costs_no_ballot():
+    with backed_up_server() as s:
+        e = opened(s)
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        boot_after_the_close(s, e, disk)
+        output = recover(s)
+        for fact in ("On this disk: Voting has ended, but nothing has been counted. It has 5",
+                     "In the backup: Voting has not ended. It has 8 ballots"):
+            has(output, fact)
+        expect_result(s, e, ALL, [LOST], approves=True)
+        has(read_text(s.path("home", "operator.log")), "recover (merge): done")
+
+
+def an_extended_election_goes_on():
+    with backed_up_server() as s:
+        e = opened(s)
+        disk, closes = s.snapshot(), e.get()["closes"]
+        e.order("extend", closes=in_days(s, 0.6), reason="The post was late.", now=True)
+        s.wait_for("the extension", lambda: e.get()["closes"] > closes)
+        vote(s, e, LATE)
+        boot_after_the_close(s, e, disk)
+        recover(s)
+        has(" ".join(wait_mail(s, "kim@", "was restored from").split()), "you can extend it")
+        vote(s, e, {9: BEN}, refused=[8])
+        expect_result(s, e, {**ALL, 9: BEN}, [LOST])
+
+
+def wiping_the_disk_and_restoring_gives_the_same_result():
+    with backed_up_server() as s:
+        e = opened(s)
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        boot_after_the_close(s, e, disk)
+        s.lose()
+        s.restore()
+        expect_result(s, e, ALL, [LOST], approves=True)
+
+
+def an_ended_old_machine_does_not_end_its_replacement():
+    with backed_up_server() as s, address_leads_to(s):
+        e = opened(s)
+        disk, closes = s.snapshot(), e.get()["closes"]
+        e.order("extend", closes=in_days(s, 0.6), reason="The post was late.", now=True)
+        s.wait_for("the extension", lambda: e.get()["closes"] > closes)
+        vote(s, e, LATE)
+        s.operate("backup")
+        s.halt()
+        s.pass_minutes(7 * 60)
+        with second_machine(s, disk) as old:
+            with unreachable_backups(s):
+                old.start()
+                s.wait_for("the old chain's end",
+                           lambda: os.listdir(f"{old.home}/private/counts/{e.id}/tallies"))
+            s.start()
+            s.pass_minutes(1)
+            wait_stale(old)
+            recover(old, codes=[73])
+            has(recover(s, f"{old.home}/backup"), "keeps this disk's state")
+        vote(s, e, {9: BEN})
+        expect_result(s, e, {**ALL, 9: BEN})
+
+
+def a_held_end_is_counted_only_after_asking_about_the_replacement():
+    """The replacement's last backup is from before its own end, so it may have counted since."""
+    with backed_up_server() as s:
+        e = opened(s)
+        s.halt()
+        with unreachable_backups(s):
+            s.start()
+            vote(s, e, LATE)
+            has(s.operate("recover", "--rolled-back", minute(s.now() - 60), codes=[77]),
+                "could not be checked")
+            skip_to_count(e)
+            s.wait_for("the held count", lambda: s.pass_minutes(0.2) or s.questions())
+            disk = s.snapshot()
+            s.lose()
+        restore(s, s.path("offsite"))
+        s.operate("backup")
+        s.roll_back(disk)
+        wait_stale(s)
+        has(recover(s), "keeps this disk's state")
+        s.wait_for("the question", lambda: s.pass_minutes(0.2) or
+                   "no record of running" in " ".join(s.operate("approve").split()))
+        expect(e.get()["phase"], "counting", "the phase before the answer")
+        expect_result(s, e, ALL, [LOST], approves=True)
+
+
+def dropping_a_ballot_needs_consent_and_can_be_undone():
+    """This disk's ballot has a code that the backup lacks, and the backup has the later change."""
+    with backed_up_server() as s:
+        e = opened(s)
+        s.halt()
+        early = s.snapshot()
+        with unreachable_backups(s):
+            s.start()
+            wait_open(s, e)
+            e.get()
+            e.order("resend", member=7, address="member77@example.org", now=True)
+            vote(s, e, {77: BEN})
+            disk = s.snapshot()
+            s.crash()
+        s.pass_minutes(2)
+        s.roll_back(early)
+        wait_open(s, e)
+        e.get()
+        e.order("resend", member=8, address="member88@example.org", now=True)
+        wait_mail(s, "member88@", e.origin)
+        s.operate("backup")
+        s.roll_back(disk)
+        wait_stale(s)
+        has(recover(s, codes=[77]), "1 recorded ballot would be dropped")
+        with Terminal(s.command("recover"), env={**s.env, "LC_ALL": "C"}) as terminal:
+            terminal.answer("recovery key", s.recovery_key)
+            terminal.answer("would be dropped.*change nothing", 1)
+            terminal.sees("--undo")
+            expect(terminal.wait(), 0, terminal.screen)
+        wait_mail(s, "member1@", "vote again")
+        restore(s, "--election", e.id, "--undo", "--yes")
+        expect_result(s, e, {**EARLY, 77: BEN}, [LOST])
+
+
+def with_one_partner_the_loss_of_the_key_needs_consent():
+    with Partners(2, backups=[0]) as p:
+        s, e = p[0], p.prepare("Board", named_members("member", 12), days=0.25, minimum=5)
+        e.order("start")
+        e.origin = e.get()["origin"]
+        wait_mail(s, "member12@", e.origin)
+        disk = s.snapshot()
+        vote(s, e, EARLY)
+        s.wait_for("the ballots", lambda: s.fetch(e.origin + "/state")["ballots"] == len(EARLY))
+        s.operate("backup")
+        s.roll_back(disk)
+        wait_stale(s)
+        has(recover(s, codes=[77]), "could then never be counted")
+        has(recover(s, "--yes"), "STOP This election can no longer be counted")
+
+
+# --- a rollback that no backup shows -------------------------------------------------------------
+
+def declare_a_rollback(s, has_backups):
+    e = opened(s)
+    if has_backups:
+        s.halt()
+        copy_folder(s.path("offsite"), s.path("earlier"))
+        s.start()
+    disk = s.snapshot()
+    vote(s, e, LATE)
+    s.crash()
+    s.pass_minutes(60)
+    if has_backups:
+        copy_folder(s.path("earlier"), s.path("offsite"))
+    s.roll_back(disk)
+    _, since = gap_question(s)
+    has(s.attempt("status")[1], RESTORED)
+    expect(copy_state(s), "unchecked", "the server")
+    has(s.operate("recover", codes=[0 if has_backups else 78]), "cannot confirm")
+    has(s.operate("recover", "--overrule", "--yes", codes=range(1, 99)), "--rolled-back")
+    for wrong in "yesterday", "2027-02-30T10:00Z", minute(s.now() + 3600):
+        s.operate("recover", "--rolled-back", wrong, "--yes", codes=[2])
+    has(s.operate("recover", "--rolled-back", since, codes=[77]), "--yes")
+    s.operate("recover", "--rolled-back", since, "--yes")
+    has(" ".join(wait_mail(s, "member6@", "vote again").split()), since[11:16])
+    vote(s, e, LATE)
+    expect_result(s, e, ALL, [LOST])
+
+
+def the_operator_declares_a_rollback_without_backups():
+    with OperatedServer() as s:
+        declare_a_rollback(s, has_backups=False)
+
+
+def the_operator_declares_a_rollback_that_included_the_backups():
+    with backed_up_server() as s:
+        has(s.operate("setup", "--config", s.path("home", "server.ini")), "own disk")
+        declare_a_rollback(s, has_backups=True)
+
+
+def an_unchecked_copy_counts_only_after_the_answer_and_a_late_declaration_is_stated():
+    with OperatedServer() as s:
+        e = opened(s)
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        s.crash()
+        s.pass_minutes(60)
+        s.roll_back(disk)
+        question, since = gap_question(s)
+        skip_to_count(e)
+        s.wait_for("the organiser's notice", lambda: s.pass_minutes(0.2) or
+                   "operator" in [problem["code"] for problem in e.get()["problems"]])
+        expect((e.get()["phase"], s.questions()), ("counting", [question]), "hours later")
+        s.operate("approve", question, "--yes")
+        expect_result(s, e, EARLY, [UNCHECKED])
+        s.wait_for("the end", lambda: "finished" in s.attempt("status")[1])
+        s.operate("recover", "--rolled-back", since, "--yes")
+        s.wait_for("the loss", lambda: LOST in result_page(s, e))
+        wait_mail(s, "member6@", "Voting has closed")
+
+
+def an_empty_destination_is_no_evidence():
+    with backed_up_server() as s:
+        e = opened(s)
+        disk = s.snapshot()
+        vote(s, e, LATE)
+        s.operate("backup")
+        s.crash()
+        os.rename(s.path("offsite"), s.path("detached"))
+        os.mkdir(s.path("offsite"))
+        s.give(s.path("offsite"))
+        s.roll_back(disk)
+        wait_open(s, e)
+        s.operate("backup")   # its own new mark proves nothing
+        expect(copy_state(s), "unchecked", "the server")
+        expect_result(s, e, EARLY, [UNCHECKED])
+
+
+def a_full_destination_is_no_evidence():
+    """A mock of rsync refuses every upload."""
+    with backed_up_server() as s:
+        e = opened(s)
+        s.halt()
+        write_file(s.path("bin", "rsync"), f"""#!/bin/sh
+for last; do :; done
+case $last in */offsite/) echo "rsync: No space left on device" >&2; exit 11;; esac
+exec {shutil.which("rsync")} "$@"
+""")
+        os.chmod(s.path("bin", "rsync"), 0o755)
+        s.env["PATH"] = f"{s.path('bin')}:{s.env['PATH']}"
+        disk = s.snapshot()
+        s.start()
+        vote(s, e, LATE)
+        s.pass_minutes(8)
+        s.roll_back(disk)
+        wait_open(s, e)
+        s.operate("backup", codes=[74])
+        expect(copy_state(s), "unchecked", "the server")
+        expect_result(s, e, EARLY, [UNCHECKED])
+
+
+def a_former_destination_says_where_the_newer_backup_is():
+    with backed_up_server() as s:
+        e = opened(s)
+        disk = s.snapshot()
+        os.mkdir(s.path("other"))
+        s.give(s.path("other"))
+        s.configure({"backup": {"target": s.path("other")}})
+        vote(s, e, LATE)
+        s.operate("backup")
+        s.roll_back(disk)
+        wait_stale(s)
+        has(recover(s, codes=[73]), f"recover {s.path('other')}")
+        recover(s, s.path("other"))
+        expect_result(s, e, ALL, [LOST])
+
+
+def a_healthy_server_waits_for_nobody():
+    """After a short reboot nobody is asked, and after a long one the question lapses."""
+    with server_with_second_disk() as s:
+        e = opened(s)
+        for minutes in 8, 45:
+            expect((s.questions(), s.operator_mail(RESTORED)), ([], []), "the questions")
+            s.crash()
+            s.pass_minutes(minutes)
+            s.start()
+            wait_open(s, e)
+            s.operate("backup")
+            has(s.operate("recover"), "This is the newest copy")
+        gap_question(s)
+        vote(s, e, LATE)
+        expect_result(s, e, ALL)
+
+
+# --- two machines --------------------------------------------------------------------------------
+
+def calling_off_a_move_asks_whether_the_new_machine_ran():
+    with backed_up_server() as s:
+        e = opened(s)
+        s.operate("move")
+        old = s.snapshot()
+        copy_folder(s.path("offsite"), s.path("old-disk"))
+        s.lose()
+        s.restore()
+        vote(s, e, LATE)
+        s.operate("backup")
+        s.crash()
+        os.rename(s.path("offsite"), s.path("new-disk"))
+        os.rename(s.path("old-disk"), s.path("offsite"))
+        s.roll_back(old)
+        has(s.operate("recover", codes=[77]), "recover FOLDER")
+        with Terminal(s.command("recover"), env={**s.env, "LC_ALL": "C"}) as terminal:
+            terminal.answer("never started.*change nothing", 2)
+            expect((terminal.wait(), copy_state(s)), (77, "moved"), "the answer no")
+        recover(s, s.path("new-disk"))
+        expect_result(s, e, ALL, [LOST])
+
+
+def a_move_warns_of_the_close():
+    with backed_up_server() as s:
+        e = opened(s)
+        s.pass_minutes((e.get()["closes"] - s.now()) / 60 - 20)
+        with Terminal(s.command("move"), env={**s.env, "LC_ALL": "C"}) as terminal:
+            terminal.answer("closes at.*change nothing", 2)
+            expect(terminal.wait(), 77, "the exit code")
+        vote(s, e, {6: BEN})
+
+
+@contextlib.contextmanager
+def lost_server_returns(s, e, frees_ports=False):
+    """Its SSH key is revoked, and the replacement has the old DNS answer. Yields the old machine,
+    a list whose item is the machine that the address leads to, and the requests."""
+    disk = s.snapshot()
+    s.lose()
+    s.restore()
+    vote(s, e, LATE)
+    s.operate("backup")
+    if frees_ports:   # the nodes of both machines use the same ones
+        s.halt()
+    with second_machine(s, disk) as old:
+        leads_to, ini = [old], old.path("home", "server.ini")
+        write_file(old.path("revoked"), "")
+        write_file(ini, read(ini).replace(s.path("offsite").encode(), old.path("revoked").encode()))
+        with site_at_address(s, lambda path: leads_to[0].fetch(s.console + path).body) as asked:
+            wait_open(old.start(), e)
+            yield old, leads_to, asked
+
+
+def the_copy_that_lacks_ballots_stops_and_a_clone_makes_no_backup():
+    """Both copies also have a meeting in progress, whose ballots they cannot compare."""
+    with backed_up_server() as s:
+        e = opened(s)
+        m = Meeting(e.organiser, "Assembly", ["Ann Bo", "Cem Da", "Zoë Fu", "Gus Hi", "Al Jo"])
+        m.order("start")
+        s.operate("backup")
+        with lost_server_returns(s, e) as (old, leads_to, asked):
+            wait_challenge(s, asked)
+            s.wait_for("both challenges", lambda: len(asked) >= 2)
+            leads_to[0] = s
+            s.pass_minutes(1)
+            wait_stale(old)
+            with second_machine(s, s.snapshot()) as clone:
+                has(clone.operate("backup", codes=[73]), "another copy")
+            expect((copy_state(s), len(alerts(s)) <= 1), ("newest", True), "the replacement")
+        expect_result(s, e, ALL, [LOST])
+
+
+def a_replacement_stops_if_the_lost_server_takes_a_ballot():
+    with backed_up_server() as s:
+        e = opened(s)
+        with lost_server_returns(s, e, frees_ports=True) as (old, _, _):
+            vote(old, e, {9: ADA})
+            wait_stale(s.start())
+            has(recover(s, codes=[73]), "another copy")
+
+
+def a_counted_election_does_not_hide_a_missing_ballot_in_another():
+    five = dict.fromkeys(range(101, 106), ADA)
+    with OperatedServer() as s:
+        counted = opened(s)
+        e = prepare(counted.organiser, "Motion", named_members("member10", 6), days=0.3, minimum=5)
+        e.order("start")
+        e.origin = e.get()["origin"]
+        vote(s, e, five)
+        early = s.snapshot()
+        vote(s, e, {106: BEN})
+        disk = s.snapshot()
+        s.roll_back(early)
+        expect_result(s, counted, EARLY)
+        with second_machine(s, disk) as old, address_leads_to(old):
+            old.start()
+            s.wait_for("the question", lambda: s.pass_minutes(0.2) or
+                       s.operator_mail("may have ballots"))
+        skip_to_count(e)
+        s.wait_for("the organiser's notice", lambda: s.pass_minutes(0.2) or
+                   "operator" in [problem["code"] for problem in e.get()["problems"]])
+        expect_result(s, e, five, [UNCHECKED], approves=True)
+
+
+def an_upgrade_can_be_repeated_after_its_rollback():
+    from testlib.releases.released import build   # it needs the repository's history
+    from testlib.releases.stored_servers import continued
+    old_server = os.environ.get("OLD_SERVER") or os.path.join(
+        build("0d9a1513", "build/kalpis-server"), "kalpis-server")
+    with continued("0.6.0", count=0) as p:
+        s = p[0]
+        s.prepare_folders()
+        disk = s.snapshot()
+        s.start().operate("backup")
+        s.crash()
+        copy_folder(disk, s.home)
+        s.pass_minutes(2)
+        subprocess.run([shutil.copy(old_server, s.path("bin", "old-server")), "backup", "--home",
+                        s.home], env=s.env, check=True)
+        s.start().operate("backup")
+        p.vote("paper", 5, 6)
+        expect((copy_state(s), alerts(s)), ("newest", []), "the server")
+
+
+# --- nominations ---------------------------------------------------------------------------------
+
+def a_withdrawal_outlasts_a_merge_and_a_lost_nomination_is_named():
+    with backed_up_server() as s:
+        e = s.login().create()
+        e.put("/draft", draft(s, closes=in_days(s, 9), questions=[people(post=7)]))
+        e.put("/files/members", member_list(4))
+        e.order("call-nominations", closes=in_days(s, 2), words=5, supporters=0)
+        first, *others, last = (Nominator(s, f"member{i}@example.org") for i in range(1, 5))
+        first.act("stand", post=7)
+        e.get()
+        decide(e, first, "accept")
+        s.operate("backup")
+        disk = s.snapshot()
+        first.act("withdraw", post=7)
+        last.act("stand", post=7)
+        with second_history(s, disk):
+            for member in others:
+                s.wait_for("the nomination", lambda: member.act("stand", 0, post=7).status == 200)
+        has(recover(s, codes=[77]), "nomination of Member 4")
+        expect(copy_state(s), "stale", "the server without consent")
+        recover(s, "--yes")
+        expect((on_ballot(e), [n["state"] for n in e.get("/nominations")["nominations"]]),
+               ([], ["withdrawn", "waiting", "waiting"]), "the nominations")

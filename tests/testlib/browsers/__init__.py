@@ -1,0 +1,1 @@
+"""Browsers, and the people who use the pages in them."""

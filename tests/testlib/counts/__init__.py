@@ -1,0 +1,1 @@
+"""Drawn contests and elections, with their plain counts."""

@@ -1,0 +1,1 @@
+"""A meeting's chair, members and network."""

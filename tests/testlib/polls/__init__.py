@@ -1,0 +1,1 @@
+"""The officials, devices and papers of an election at polling places."""

@@ -1,0 +1,1 @@
+"""Earlier releases, their stored data, and installed systems."""

@@ -1,0 +1,131 @@
+"""
+making_servers.py: fills a release's servers with elections, and stores them for stored_servers.py.
+"""
+import json
+import os
+import shutil
+import time
+
+from testlib import BUILD, expect, read_text, write_file
+from testlib.releases import keystream
+from testlib.releases import promises
+from testlib.releases import stored
+from network import enter_loopback
+from testlib.releases.stored_servers import StoredServers
+from testlib.servers import coop   # a sample cooperative's draft, members and ballots
+from testlib.servers import last_steps
+from testlib.servers.api_cases import wait_mail
+from testlib.servers.operated_server import backup_times
+from testlib.servers.paper_cases import outcomes, paper_of
+from testlib.meetings.server_meetings import Meeting
+from testlib.servers.web_people import TRUSTEE_LINK
+
+TRUSTEES = [{"name": name, "address": f"trustee{i}@example.org"}
+            for i, name in enumerate(["Ruth Okafor", "Zoë D'Arcy", "Trần Văn Minh"])]
+MAILED, VOTED = 10, 6
+
+
+def in_hours(p, hours):
+    return time.strftime("%Y-%m-%dT%H:%M", time.gmtime(p.now() + hours * 3600))
+
+
+def create(p, name, hours, **changes):
+    draft = coop.draft(title=f"{coop.TITLE} ({name})", closes=in_hours(p, hours), **changes)
+    p.notes[name] = {"id": p.client("create", json.dumps(draft), p.notes["members"])}
+
+
+def begin(p, name, hours, voted=VOTED, edit=None, **changes):
+    create(p, name, hours, **changes)
+    if edit:
+        edit(p.election(name))
+    p.client("order", p.notes[name]["id"], "start")
+    if name == "people":
+        p.notes[name]["tokens"] = [TRUSTEE_LINK.search(p.wait_for(
+            "an invitation", lambda: p[0].mailbox.texts(t["address"], "#token="))[0])[2]
+            for t in TRUSTEES]
+        p.play_trustees(until="open")
+    e = p.election(name)
+    e.wait_phase("open")
+    p[0].operate("backup")   # the codes wait for one
+    links = last_steps.mailed_links(p[0], e.get()["origin"], MAILED)
+    p.notes[name]["links"] = [link for m in coop.MEMBERS[:MAILED] for link in links
+                              if m.name in "".join(p[0].mailbox.texts(m.email, link))]
+    expect(len(p.notes[name]["links"]), MAILED, "the links in the members' order")
+    p.vote(name, 0, voted)
+    print(name, "is open", flush=True)
+
+
+def hold_result(p, format_number):
+    begin(p, "held", 1, format=format_number, announce_by=in_hours(p, 240), voted_list=True,
+          quorum_share={"numerator": 1, "denominator": 2})
+    p.vote("held", VOTED)
+    last_steps.skip_to_count(p.election("held"))
+    p.election("held").wait_phase("final")
+    p.align_clocks()
+
+
+def begin_paper(p, format_number):
+    begin(p, "paper", 5, voted=5, format=format_number, voted_list=True,
+          paper={"until": in_hours(p, 6), "address": "The office, 12 Ropers' Quay"})
+    kept, e = p.notes["paper"], p.election("paper")
+    if format_number >= 6:   # from 0.6.0 on, a new code ends the history while letters wait
+        p.client("order", e.id, "letters")
+        e.get("/downloads/letters.pdf")
+        p.pass_minutes(61)
+        p.wait_for("the erasure", lambda: e.get("/downloads/letters.pdf", status=0).status == 404)
+    p[0].operate("backup")
+    kept["earlier"] = backup_times(p[0], e)[-1]
+    p.pass_minutes(61)
+    p.client("order", e.id, "remove", '{"member": 10, "now": true}')
+    p.client("order", e.id, "resend", '{"member": 6, "address": "kjaer@example.net", "now": true}')
+    wait_mail(p[0], "kjaer@example.net", "voting code:")
+    kept["cancelled"] = [kept["links"][5], kept["links"].pop()]
+    kept["links"][5] = last_steps.mailed_links(p[0], e.get()["origin"], MAILED + 1)[-1]
+    p.client("check-in", e.id, *(member.name for member in coop.MEMBERS[6:9]))
+    outcomes(e, [])
+    kept["tellers"] = paper_of(e)["link"]
+    p.type_papers(1)
+    p.wait_for("the paper", lambda: paper_of(e)["entered"] == 1)
+
+
+def begin_meeting(p):
+    m = Meeting(p.election("draft").organiser, "General meeting 🏡", ["Ann Bo", "Cem Dag", "Jo Li"])
+    coop.upload_members(m.api)
+    m.api.order("agenda", text="Shall we repair the roof?\n\nWho shall chair?\n" +
+                "".join(f"- {name}\n" for name in coop.CANDIDATES[:3]))
+    m.order("start")
+    m.order("begin")
+    m.hold(1, {card: [int(card > 8)] for card in range(1, 11)})
+    p.notes["meeting"] = {"id": m.api.id, "links": [m.link(card) for card in range(1, 11)]}
+
+
+def store_options(release):
+    offered = promises.parse(read_text(stored.ROOT, "tests/compat/0.4.0/offered"))
+    write_file(os.path.join(stored.COMPAT, release, "offered"),
+               promises.lines(promises.offered(BUILD, {name.split()[0] for name in offered})))
+
+
+def store(release, fill, *more):
+    """Packs what fill(servers) leaves, and these further files."""
+    enter_loopback("the servers are stored")
+    os.mkdir(stored.FOLDER)
+    p = StoredServers(stored.FOLDER, release)
+    p[0].configure({"ports": {"first": 4096, "last": 8191}})
+    p.set_clock(stored.MADE_AT)
+    try:
+        p.start(is_paired=len(p.servers) > 1)
+        p.notes.update(token=p.organiser().token, recovery_key=p[0].recovery_key, voted=VOTED,
+                       ports=[s.port for s in p], ballots=coop.BALLOTS[:MAILED],
+                       members=coop.member_list().decode())
+        fill(p)
+        p[0].operate("backup")
+    finally:
+        p.stop()
+    with open(os.path.join(stored.FOLDER, "notes.json"), "w") as f:
+        json.dump({**p.notes, "time": int(p.now())}, f, indent=1)
+    keystream.toggle(stored.FOLDER, p.notes["recovery_key"])
+    os.environ["XZ_OPT"] = "-8"
+    stored.pack(p.archive, "notes.json", "trustees", "a/offsite", *more,
+                *(os.path.relpath(s.path(name), stored.FOLDER)
+                  for s in p for name in ("home", "Caddyfile")))
+    shutil.rmtree(stored.FOLDER)

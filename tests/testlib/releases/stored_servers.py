@@ -1,0 +1,192 @@
+"""
+stored_servers.py: runs the servers in a release's folder (see its README.md) at the time when they
+were stored.  Their manifests fix their ports, so they need a network namespace.
+"""
+import base64
+import contextlib
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+
+from testlib import expect
+from testlib.releases import keystream
+from testlib.releases import stored
+from testlib.meetings import hall
+from testlib.servers import last_steps
+from testlib.servers import pictures
+import ports
+from testlib.servers import web_people
+from testlib.servers.paper_cases import outcomes, skip_to_result
+from testlib.servers.partner_harness import Partners
+from testlib.servers.server_harness import Election, Organiser
+from testlib.servers.sign_in_harness import DOMAIN, MockProvider, sign_in, wait_open
+
+SERVERS = {"0.4.0": 4, "0.5.0": 1, "0.6.0": 4, "0.7.0": 1}
+PROVIDER_PORT = 9443
+# Sentences for people, and values that change while a server runs.
+NOT_PROMISED = {"what", "next", "notes", "problems", "now", "outcome", "rule", "revision", "backup"}
+
+
+def differences(old, new, where=""):
+    """An object may gain members; everything else must stay as it was."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        return [d for key in old for d in (
+            [f"{where}/{key} is gone"] if key not in new else
+            [] if key in NOT_PROMISED else differences(old[key], new[key], f"{where}/{key}"))]
+    if isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        return [d for i, pair in enumerate(zip(old, new))
+                for d in differences(*pair, f"{where}/{i}")]
+    return [] if old == new else [f"{where}: {new!r} instead of {old!r}"]
+
+
+class StoredServers(Partners):
+    """`notes` has what people kept: tokens, links, the recovery key and the ballots to cast."""
+
+    def __init__(self, folder, release):
+        super().__init__(SERVERS[release], folder, backups=[0])
+        self.notes, self.release = {}, os.path.join(stored.COMPAT, release)
+        self.archive = os.path.join(self.release, "servers.tar.xz")
+
+    def set_clock(self, now):
+        self.pass_minutes((now - self.now()) / 60)
+
+    def align_clocks(self):
+        for s in self[1:]:
+            s.pass_minutes((self[0].shift - s.shift) / 60)
+
+    def client(self, *words):
+        return json.loads(subprocess.run(
+            [sys.executable, os.path.join(self.release, "client.py"), str(self[0].port),
+             self.notes["token"], *map(str, words)], stdout=subprocess.PIPE, check=True).stdout)
+
+    def election(self, name):
+        e = Election(Organiser(self[0], self.notes["token"]), self.notes[name]["id"])
+        e.get()   # for the current revision
+        return e
+
+    def play_trustees(self, until):
+        """The people who hold a key do their tasks, until their election is in this phase."""
+        e = self.election("people")
+        people = web_people.Election(e.get()["origin"], self.folder, self[0].env)
+        if not os.path.exists(kept := os.path.join(self.folder, "trustees")):
+            os.rename(people.folder, kept)
+        people.folder = kept
+        people.tokens = dict(enumerate(t.encode() for t in self.notes["people"]["tokens"]))
+
+        def step():
+            people.known = people.state()
+            try:
+                if people.known:
+                    people.play_trustees()
+            except AssertionError as refusal:   # the election can move on while a trustee works
+                print(f"    a trustee tries again after: {refusal}")
+            return e.get()["phase"] == until
+        self.wait_for(f"the trustees to reach {until}", step)
+
+    def vote(self, name, first, last=None):
+        origin = self.election(name).get()["origin"]
+        self.wait_for("the gateway", lambda: self.fetch(origin + "/open").status == 200)
+        last_steps.vote_on_page(self.notes[name]["links"][first:last],
+                                self.notes["ballots"][first:last])
+
+    def type_papers(self, *numbers):
+        """Paper 1 has the seventh ballot, and so on."""
+        for number in numbers:
+            typed = ["".join(str(option + 1) for option in chosen)
+                     for chosen in self.notes["ballots"][5 + number]]
+            news = hall.cast([(self.notes["paper"]["tellers"], [number, *typed])])
+            expect(list(news.values()), ["entered"], f"paper {number}")
+
+    def sign_in(self, count):
+        """Returns the voting links of the first members."""
+        e = self.election("sign-in")
+        e.url = e.get()["sign_in"]["url"]
+        wait_open(e)
+        with MockProvider(self[0], PROVIDER_PORT) as provider:
+            return [sign_in(provider, e.url, f"member{i + 1}@{DOMAIN}").links[0]
+                    for i in range(count)]
+
+    def finish_paper(self, *untyped):
+        e, kept = self.election("paper"), self.notes["paper"]
+        self.vote("paper", 5, 6)
+        refusals = hall.cast([(link, [[0], [0]]) for link in kept["cancelled"] + kept["links"][8:]])
+        expect(list(refusals.values()), ["unknown card"] * 2 + ["on paper"], "the cancelled codes")
+        self.client("check-in", e.id, "111")
+        expect(outcomes(e, [7, 8, 9, 11]), ["accepted"] * 4, "the envelopes")
+        self.type_papers(*untyped, 4)
+        skip_to_result(self[0], e)
+        self.verify("paper")
+
+    def announce(self):
+        e = self.election("held")
+        expect(self.fetch(e.get()["origin"] + "/result/").status == 200, False, "a public result")
+        self.client("order", e.id, "announce")
+        self.verify("held")
+
+    def verify(self, name):
+        """Of a ranking, the first choices are compared."""
+        ranks = 1 if self.notes[name].get("is_ranked") else None
+        last_steps.verify_result(self.election(name),
+                                 [[board[:ranks], rest] for board, rest in self.notes["ballots"]])
+
+    def compare_answers(self, *names):
+        for name in names:
+            kept = self.notes[name]
+            expect(differences(kept["answers"], self.client("read", kept["id"])), [],
+                   f"what the stored client reads of {name}")
+
+    def check_pictures(self, name):
+        e = self.election(name)
+        draft = e.get()["draft"]
+        for digest in [draft["logo"], *(o["picture"] for o in draft["questions"][0]["options"])]:
+            expect(pictures.sha256(e.get(f"/pictures/{digest}").body), digest, "a picture")
+
+    def continue_nominations(self):
+        """The candidate who was waiting uses her link, and is accepted with her photograph."""
+        kept, e = self.notes["nominations"], self.election("nominations")
+        expect(differences(kept["entries"], e.get("/nominations")["nominations"]), [],
+               "the nominations")
+        page = Organiser(self[0], kept["link"]).get("/nomination").json
+        digest = page["own"][0]["picture"]
+        expect(pictures.sha256(base64.b64decode(page["pictures"][digest])), digest, "the picture")
+        waiting, = (entry for entry in kept["entries"] if entry["state"] == "waiting")
+        e.order("decide-nomination", nomination=waiting["id"], version=waiting["version"],
+                decision="accept")
+        expect(e.get()["draft"]["questions"][0]["options"][-1]["picture"], digest, "the ballot")
+        self.check_pictures("nominations")
+
+    def unpack(self, from_backup):
+        ports.release()   # they might be the stored ones
+        subprocess.run(["tar", "-xpf", self.archive, "-C", self.folder, "-m"], check=True)
+        self.notes = json.loads(pathlib.Path(self.folder, "notes.json").read_bytes())
+        keystream.toggle(self.folder, self.notes["recovery_key"])
+        stored.relocate(self.folder)
+        self.set_clock(self.notes["time"] + 60)
+        if from_backup:
+            shutil.rmtree(self[0].home)
+            self[0].operate("restore", self[0].path("offsite"), typed=self.notes["recovery_key"])
+            stored.relocate(self.folder)
+        for s, port in zip(self, self.notes["ports"]):
+            s.port, s.host = port, f"localhost:{port}"
+            s.console = f"http://console.{s.host}"
+            ini = pathlib.Path(s.home, "server.ini")
+            ini.write_text(re.sub(r"127\.0\.0\.1:\d+", s.settings["mail"]["server"],
+                                  ini.read_text()))
+
+
+@contextlib.contextmanager
+def continued(release, from_backup=False, count=4):
+    """Today's programs run the first `count` servers."""
+    with stored.new_folder() as folder:
+        p = StoredServers(folder, release)
+        try:
+            p.unpack(from_backup)
+            for s in p[:count]:
+                s.start()
+            yield p
+        finally:
+            p.stop()

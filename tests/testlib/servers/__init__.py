@@ -1,0 +1,1 @@
+"""A Kalpis server, its partners, and the people who use them."""
