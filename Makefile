@@ -325,7 +325,7 @@ deb:   ## build packages for this Debian: build/deb/*.deb; RELEASE=trixie: for t
 	$(Q)tar -c --exclude=./build --exclude=./$(BUILD) --exclude-vcs --exclude=node_modules \
 		--exclude=__pycache__ . | tar -x -C $(DEB)/source
 	$(Q)$(MAKE) --no-print-directory $(if $(RELEASE),deb-there,deb-here)
-	$(Q)ls $(DEB)/*.deb
+	$(Q)debian/repository.sh $(DEB) && ls $(DEB)/*.deb
 
 deb-here:
 	@echo "  dpkg-buildpackage, for some minutes; what it says is in $(DEB)/log"
@@ -345,7 +345,7 @@ deb-there:
 
 RELEASES ?= bookworm trixie
 .PHONY: release
-release:   ## build this commit's release files in build/release; TAG=1 also tags it
+release:   ## build this commit's release files in build/release; TAG=1 tags it, and APT_KEY=ID signs its APT repository
 	$(Q).ci/deps.sh install build deb release
 	$(Q)BUILD="$(BUILD)" RELEASES="$(RELEASES)" TAG="$(TAG)" debian/release.sh
 

@@ -81,6 +81,8 @@ packages() {
 	test  python3-pil        pictures of those screens
 	test  fonts-dejavu-core  the font of those pictures
 	test  procps             pgrep, which finds the processes under test
+	test  dpkg-dev           indexes an APT repository (test_apt_repository)
+	test  gnupg              signs that repository
 	test  iproute2           nodes in network namespaces of their own
 	test  nftables           simulates packet loss and network partitions
 	test  wireguard-go       trustees on separate networks, joined by a VPN

@@ -3,7 +3,7 @@
 # in RELEASES, the stand-alone verifiers, the trustee's page and the voting page, what users find
 # changed, checksums.  `make release` starts it.  The same commit gives the same bytes, wherever it is
 # built; the static verifier also needs the same versions of the compiler and its libraries.  TAG=1
-# tags the commit at the end; nothing is pushed.
+# tags the commit at the end; nothing is pushed. The folder is also an APT repository (repository.sh).
 set -eu
 umask 022
 build=$(mkdir -p "${BUILD:-build}" && cd "${BUILD:-build}" && pwd)
@@ -34,6 +34,8 @@ for release in $RELEASES; do
 			"the same with sudo, or make release RELEASES=$here"
 done
 [ -z "${TAG:-}" ] || git var GIT_COMMITTER_IDENT >/dev/null
+[ -z "${APT_KEY:-}" ] || gpg --list-secret-keys "$APT_KEY" >/dev/null ||
+	refuse "GnuPG has no secret key $APT_KEY." "gpg --list-secret-keys"
 
 rm -rf "$out" "$build/unpacked" && mkdir "$out" "$build/unpacked"
 git -c tar.umask=0022 archive --format=tar --prefix="kalpis-$version/" HEAD |
@@ -61,6 +63,8 @@ for release in $RELEASES; do
 	mv "$build/unpacked/kalpis-$version/build/$debs"/*.deb "$out"
 done
 rm -r "$build/unpacked"
-(cd "$out" && sha256sum -- * >"$build/sums" && mv "$build/sums" SHA256SUMS)
+debian/repository.sh "$out"
+(cd "$out" && find -- * -type f -print0 | xargs -0 sha256sum >"$build/sums" &&
+	mv "$build/sums" SHA256SUMS)
 [ -z "${TAG:-}" ] || [ -n "$tagged" ] || git tag -a "v$version" -m "Kalpis $version"
 cat "$out/SHA256SUMS"

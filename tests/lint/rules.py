@@ -11,7 +11,7 @@ SKIP = ["tests/lint/cases/", "build/", ".git/", "tally-server/console/web/genera
 
 # Scripts and makefiles, by pattern.
 SCRIPTS = ["Makefile", ".ci/*", "tests/*.mk", "tests/*/*.mk", "common/words/*.mk",
-           "common/*/*.sh", "debian/rules", "debian/release.sh",
+           "common/*/*.sh", "debian/rules", "debian/*.sh",
            "tests/run", "tests/*/*.py", "tests/testlib/*/*.py", "tests/*/*.sh", "tests/*/run",
            "tests/*/test_*", "tests/*/full_*", "tests/belenios/*", "tests/binaries/*", "tests/e2e/*",
            "tests/compat/*", "tests/model/*.pml", "tests/bench/nodes", "tests/bench/peer"]
