@@ -349,7 +349,7 @@ release:   ## build this commit's release files in build/release; TAG=1 tags it,
 	$(Q).ci/deps.sh install build deb release
 	$(Q)BUILD="$(BUILD)" RELEASES="$(RELEASES)" TAG="$(TAG)" debian/release.sh
 
-EVERYDAY := deps all demo-web demo test-quick test lint format page words install clean
+EVERYDAY := deps all demo-web demo test-quick test test-all lint format page words install clean
 HELP := sed -n 's/^\([a-z][a-z-]*\):[^\#]*\#\# *\(.*\)/  make \1\t\2/p'
 
 help:   ## this list

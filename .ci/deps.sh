@@ -11,11 +11,11 @@
 # deps.sh cppflags|ldflags   the compiler options that locate the libraries
 #
 # The group `build` stands for core (every program), server (meetings and HTTP), fonts, and a group
-# for each optional program. The others are test (make lint, make test), unit (tests in C), ct, page,
-# demo, web (make demo-web), fuzz, format, deb, release, try (tests of packages), emulate and cross
-# (tests on other processors), remote (full_remote and full_online), online (make install-online),
-# full (the rest of make test-full), site, and all. tests/binaries/test_dependencies compares them
-# with what the targets use.
+# for each optional program. The others are short (make test), test (also make test-all and make
+# lint), unit (tests in C), ct, page, demo, web (make demo-web), fuzz, format, deb, release, try
+# (tests of packages), emulate and cross (tests on other processors), remote (full_remote and
+# full_online), online (make install-online), full (the rest of make test-full), site, and all.
+# tests/binaries/test_dependencies compares them with what the targets use.
 set -eu
 
 is_ubuntu() {
@@ -69,42 +69,42 @@ packages() {
 	core  gettext            compiles the translations
 	fonts fonts-noto-core    fonts for PDF documents
 	fonts fonts-noto-mono    the font for codes and fingerprints
-	test  fonts-noto-cjk     Chinese names in reports and letters
-	test  fonts-noto-color-emoji emoji in reports and letters
-	test  binutils           readelf: what is really in the binaries
+	short fonts-noto-cjk     Chinese names in reports and letters
+	short fonts-noto-color-emoji emoji in reports and letters
+	short binutils           readelf: what is really in the binaries
 	unit  xz-utils           unpacks the stored servers of earlier releases
 	ct    valgrind           the constant-time check (make ct)
-	test  python3            the lint, the reference verifier, whole elections
+	short python3            the lint, the reference verifier, whole elections
 	test  spin               searches the model of consensus
-	test  tmux               the full screen of the kiosk on a real terminal
-	test  python3-pyte       a terminal emulator, for the screens of kalpis try and watch
-	test  python3-pil        pictures of those screens
-	test  fonts-dejavu-core  the font of those pictures
-	test  procps             pgrep, which finds the processes under test
+	short tmux               the full screen of the kiosk on a real terminal
+	short python3-pyte       a terminal emulator, for the screens of kalpis try and watch
+	short python3-pil        pictures of those screens
+	short fonts-dejavu-core  the font of those pictures
+	short procps             pgrep, which finds the processes under test
 	test  dpkg-dev           indexes an APT repository (test_apt_repository)
 	test  gnupg              signs that repository
-	test  iproute2           nodes in network namespaces of their own
+	short iproute2           nodes in network namespaces of their own
 	test  nftables           simulates packet loss and network partitions
 	test  wireguard-go       trustees on separate networks, joined by a VPN
 	test  wireguard-tools    configures that VPN
 	test  groff-base         the manual pages, read for faults
-	test  poppler-utils      papers turned into text and pictures
-	test  zbar-tools         reads the QR codes in documents
+	short poppler-utils      papers turned into text and pictures
+	short zbar-tools         reads the QR codes in documents
 	test  cups-daemon        CUPS itself, for slips on its printers
-	test  belenios-tool      tests interoperability with Belenios
+	short belenios-tool      tests interoperability with Belenios
 	test  clang-tidy         mistakes in new C
 	test  flake8             mistakes in new Python
 	test  mypy               the types of Python that ships
-	test  clang              compiles the pages' WebAssembly
+	short clang              compiles the pages' WebAssembly
 	page  clang              compiles the pages' WebAssembly
-	test  lld                links the pages' WebAssembly
-	test  zopfli             compresses the result page's verifier
+	short lld                links the pages' WebAssembly
+	short zopfli             compresses the result page's verifier
 	page  lld                links the pages' WebAssembly
 	page  zopfli             compresses the result page's verifier
-	test  chromium           tests the pages in a browser
+	short chromium           tests the pages in a browser
 	test  wabt               instruments the voting page's WebAssembly (test_prover_trace)
-	test  curl               tests the address of a meeting with phones
-	test  openssl            makes and reads certificates for browsers
+	short curl               tests the address of a meeting with phones
+	short openssl            makes and reads certificates for browsers
 	page  python3            generates parts of libdecaf's source, for the voting page
 	page  wasi-libc          the C library of the WebAssembly in trustee.html
 	page  libclang-rt-dev-wasm32 the compiler runtime for WebAssembly
@@ -116,14 +116,14 @@ packages() {
 	online curl              tests that the address leads to this server
 	online ca-certificates   lets curl and libcurl check certificates
 	online tzdata            the organiser's time zone
-	test  openssh-client     makes the backup key that a server shows during setup
-	test  rsync              copies the backup of a stored online election
-	test  python3-aiosmtpd   mail servers on loopback
+	short openssh-client     makes the backup key that a server shows during setup
+	short rsync              copies the backup of a stored online election
+	short python3-aiosmtpd   mail servers on loopback
 	test  python3-hypothesis draws the elections of the lifecycle test
-	test  python3-yaml       reads the description of the server's API
-	test  caddy              gives the console and its elections their host names (test_console)
+	short python3-yaml       reads the description of the server's API
+	short caddy              gives the console and its elections their host names (test_console)
 	full  python3-venv       installs Schemathesis, which fuzzes the server's API
-	test  tzdata             times that daylight saving skips (test_online)
+	short tzdata             times that daylight saving skips (test_online)
 	remote rsync             copies the backups of full_online
 	remote openssh-server    receives the backups of full_online
 	remote pebble            a certificate authority that refuses (full_server_outages)
@@ -168,10 +168,10 @@ packages() {
 	release python3          packs the Python verifier into one file
 	END
 	is_ubuntu || echo "test firefox-esr tests the pages in a second browser"
-	is_ubuntu || echo "test chromium-headless-shell makes the browser tests faster"
+	is_ubuntu || echo "short chromium-headless-shell makes the browser tests faster"
 	# Debian 12 has these names in tzdata.
 	if dpkg --compare-versions "$(dpkg-query -W -f='${Version}' base-files 2>/dev/null)" ge 13 2>/dev/null; then
-		for group in online test web; do
+		for group in online short web; do
 			echo "$group tzdata-legacy names of time zones that browsers still use, such as Asia/Calcutta"
 		done
 	fi
@@ -183,7 +183,7 @@ packages() {
 	fi
 	# The page's TypeScript brings its tools itself.  Who has npm has Node.js, from wherever.
 	if [ "$action" = list ] || ! command -v npm >/dev/null; then
-		for group in test page site; do
+		for group in short page site; do
 			echo "$group nodejs builds and tests the pages"
 			echo "$group npm installs the pages' build tools"
 		done
@@ -340,7 +340,8 @@ action=${1:?install, check, probe, list, left-out, cppflags or ldflags}
 shift
 groups=$*
 ! contains "$groups" build || groups="$groups core server fonts $OPTIONAL"
-! contains "$groups" test || groups="$groups unit ct"
+! contains "$groups" test || groups="$groups short"
+! contains "$groups" short || groups="$groups unit ct"
 ! contains "$groups" fuzz || groups="$groups unit"
 case $action in
 left-out) left_out; exit ;;

@@ -15,6 +15,16 @@ TESTS := $(call test_bin,$(TEST_CRYPTO) $(TEST_COMMON) $(TEST_NET) $(TEST_SERVER
 # They find the programs in $BUILD.
 TEST_SCRIPTS := $(wildcard tests/*/test_*)
 
+# What `make test` runs beside the unit tests: one script for each subject. test_kills has dead
+# nodes, test_console a browser, and test_outputs_of_releases the stored elections.
+SHORT_SCRIPTS := $(addprefix tests/,belenios/test_belenios_made_here binaries/test_entry_point \
+	chain/test_late_trustee compat/test_outputs_of_releases console/test_console \
+	counting/test_ranked_count desk/test_desk e2e/test_kills install/test_server_proxy \
+	join/test_join_one_computer kiosk/test_kiosk_screen mail/test_server_mail meetings/test_meeting \
+	online/test_online_orders partners/test_partners recovery/test_server_restore \
+	results/test_results scrutineer/test_false_page server/test_api_election \
+	sign_in/test_sign_in_github trustees/test_terminal_users verifiers/test_vectors web/test_gateway)
+
 # These wait for real timeouts, so they start first and other tests run meanwhile.
 LONGEST := $(call test_bin,$(TEST_NET))
 
@@ -52,9 +62,16 @@ $(call obj,$(wildcard tests/ct/*.c)): | $(BUILD)/.has-ct
 # cmocka passes each test a state argument, which few use.
 $(BUILD)/obj/tests/unit/%.o: CFLAGS_ALL += -Wno-unused-parameter
 
+# Optimising a test's own code takes longer than it saves, except in the arithmetic of crypto/.
+ifeq ($(SAN)$(filter-out file,$(origin OPT)),)
+$(call obj,$(TEST_COMMON) $(TEST_NET) $(TEST_SERVER) $(TEST_CLIENT)): \
+	CFLAGS_ALL += -O0 -g0 -U_FORTIFY_SOURCE
+endif
+
 # Debug data makes the test programs several times larger and slower to link, so they have it only
-# under a sanitizer, or when OPT is given.
-TEST_LDFLAGS := $(if $(SAN)$(filter-out file,$(origin OPT)),,-Xlinker --strip-debug)
+# under a sanitizer, or when OPT is given. Without it, gold links them in half the time.
+GOLD := $(if $(shell command -v ld.gold),-fuse-ld=gold)
+TEST_LDFLAGS := $(if $(SAN)$(filter-out file,$(origin OPT)),,-Xlinker --strip-debug $(GOLD))
 
 # Helpers shared by the unit tests.
 TEST_LIB := $(call obj,$(wildcard tests/unit/lib/*.c))
@@ -265,7 +282,7 @@ $(TESTS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(CASE_FILTER) | $(WORDS_MO)
 	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) $(TEST_LDFLAGS) -o $@ $< $(CASE_FILTER) $(TEST_AR) $(ALL_LIBS) -lcmocka
 
-.PHONY: test test-build test-full test-quick test-unit asan asan-election
+.PHONY: test test-all test-build test-full test-quick test-rest test-unit asan asan-election
 SCRIPT_AIDS := $(E2E_AIDS) $(LATE) $(CURVE) $(CHEAP) $(ADVERSARY) $(LYING_KIOSK) $(CORE)
 test-build: $(TESTS) $(REPLAYS) $(SCRIPT_AIDS)
 
@@ -284,15 +301,23 @@ needed_by_scripts = $(if $(strip $(1)),all $(SCRIPT_AIDS) $(PAGE_BUILT) $(filter
                     $(shell grep -ohE '(test|fuzz)_[a-z0-9_]+' $(1))),$(TESTS) $(REPLAYS)) \
                     $(if $(filter %/test_words,$(1)),$(WORDS_POT)) $(if $(filter tests/ct/%,$(1)),$(CT)))
 # Unset ONLY and MAKEFLAGS: some tests read ONLY themselves, and some start make.
-RUN_TESTS := env -u ONLY -u MAKEFLAGS BUILD=$(BUILD) tests/run
+RUN_TESTS := env -u ONLY -u SUITE_PART -u MAKEFLAGS BUILD=$(BUILD) tests/run
 
 TEST_ALL = $(LONGEST) $(filter-out $(LONGEST),$(TEST_SCRIPTS) $(TESTS)) $(REPLAYS)
-TEST_CHOSEN = $(call chosen,$(TEST_ALL),test_)
+TEST_SHORT = $(filter-out $(filter-out $(SHORT_SCRIPTS),$(TEST_SCRIPTS)),$(TEST_ALL))
+TEST_REST = $(filter-out $(TEST_SHORT),$(TEST_ALL))
+TEST_CHOSEN = $(call chosen,$(TEST_$(if $(ONLY),ALL,$(SUITE_PART))),test_)
 
-test:   ## build and run the tests; ONLY="online mix" selects programs, and CASE=NAME one case
-	$(Q).ci/deps.sh install build test
+test: SUITE_PART := SHORT
+test-all: SUITE_PART := ALL
+test-rest: SUITE_PART := REST
+test:   ## the unit tests, and one end-to-end test of each subject; ONLY="online mix" selects any programs, and CASE=NAME one case
+test-all:   ## the whole suite: make test and make test-rest
+test-rest:   ## the end-to-end tests that make test leaves out
+test test-all test-rest:
+	$(Q).ci/deps.sh install build $(if $(ONLY)$(filter-out test,$@),test,short)
 	$(Q)$(GET_BELENIOS_2)
-	$(Q)+$(MAKE) --no-print-directory test-chosen
+	$(Q)+$(MAKE) --no-print-directory test-chosen SUITE_PART=$(SUITE_PART)
 
 # A new make chooses the tests, because it sees the optional libraries that were just installed.
 .PHONY: test-chosen
@@ -340,7 +365,7 @@ test-full: export BARE_CACHE ?= $(abspath $(BUILD))/full
 test-full:   ## all tests at full effort, resuming the last run; takes MINUTES=20, ONLY="crash demo" or WITHOUT="bare"
 	$(Q).ci/deps.sh install build test page remote try deb emulate cross full site
 	$(Q)$(GET_BELENIOS_2)
-	$(Q)+$(SUBMAKE) all test-build $(PAGE_BUILT) $(BUILD)/belenios-tool-3
+	$(Q)+$(SUBMAKE) all test-build $(PAGE_BUILT) $(OIDC_TOOLS) $(BUILD)/belenios-tool-3
 	$(Q)SEED=$${SEED:-new} EFFORT=$${EFFORT:-1} SHOW_OUTPUT=1 $(RUN_TESTS)-full $(FULL_CHOSEN)
 
 ceremony-mutants mixing-mutants policy-mutants day-mutants outcome-mutants: export EFFORT ?= 1

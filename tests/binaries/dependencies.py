@@ -13,7 +13,7 @@ import re
 import subprocess
 import tempfile
 
-from testlib import ROOT, read_text
+from testlib import CLASSES, ROOT, read_text
 
 # The packages that the README assumes to be installed.
 BARE = ("apt", "git", "make")
@@ -121,7 +121,7 @@ def calls_and_lists(tree):
 def python_commands(text):
     """Strings that may be commands: first in a list, or first argument of a function in RUNS."""
     found, asked = set(), set()
-    if not re.search(r"^import (?:subprocess|pty)|^from \w+ import", text, re.M):
+    if not re.search(r"^import (?:subprocess|pty)|^from [\w.]+ import", text, re.M):
         return found            # it starts no programs
     for node in calls_and_lists(ast.parse(text)):
         called = getattr(node.func, "attr", getattr(node.func, "id", "")) \
@@ -139,7 +139,12 @@ def script_names(text):
 
 
 def imported(text):
-    return re.findall(r"^\s*(?:from|import) (\w+)", text, re.M)
+    """The last part of each module's name, and the modules that come from testlib's packages."""
+    names = re.findall(r"^\s*(?:from|import) (?:\w+\.)*(\w+)", text, re.M)
+    for listed_names in re.findall(r"^from testlib(?:\.\w+)? import (\([^)]*|.*)", text, re.M):
+        names += [CLASSES.get(name, name).split(".")[-1]
+                  for name in re.findall(r"\w+", listed_names)]
+    return names
 
 
 @functools.lru_cache(None)

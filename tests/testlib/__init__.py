@@ -44,16 +44,16 @@ PROGRAMS = os.path.join(BUILD, "cheap")   # built with a low Argon2id cost, to u
 sys.path += [*(f"{ROOT}/tests/{folder}" for folder in ("demo", "e2e", "reference", "sim")),
              "/usr/lib/python3/dist-packages"]
 
-_CLASSES = {"Browser": "testlib.browsers.browser", "Election": "election",
-            "Partners": "testlib.servers.partner_harness",
-            "Server": "testlib.servers.server_harness"}
+CLASSES = {"Browser": "testlib.browsers.browser", "Election": "election",
+           "Partners": "testlib.servers.partner_harness",
+           "Server": "testlib.servers.server_harness"}
 
 
 def __getattr__(name):
     """Imports a class on first use, so that a script needs only the packages for what it uses."""
-    if name not in _CLASSES:
+    if name not in CLASSES:
         raise AttributeError(name)
-    return getattr(importlib.import_module(_CLASSES[name]), name)
+    return getattr(importlib.import_module(CLASSES[name]), name)
 
 
 gc.set_threshold(50_000)   # imports and parsers create many objects, and few cycles

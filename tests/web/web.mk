@@ -33,7 +33,6 @@ endif
 
 # The OpenID provider of full_sign_in_browser.
 OIDC_TOOLS := tests/web/oidc/node_modules/.package-lock.json
-PAGE_BUILT += $(OIDC_TOOLS)
 $(OIDC_TOOLS): tests/web/oidc/package-lock.json | $(BUILD)/.has-page
 	$(if $(V),,@echo "  npm   $(<D)")
 	$(Q)cd $(<D) && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
