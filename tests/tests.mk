@@ -84,89 +84,16 @@ $(LIBSERVER): $(SERVER_PARTS)
 $(LIBCLIENT): $(CLIENT_PARTS)
 $(LIBTEST): $(TEST_LIB)
 ALL_AR   := $(LIBTEST) $(LIBSERVER) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-ALL_LIBS := $(NET_LIBS) $(COMMON_LIBS) $(TABLE_LIBS) $(KIOSK_LIBS) $(PAPER_LIBS) $(CRYPTO_LIBS) -ledit -lcurl
+ALL_LIBS := $(NET_LIBS) $(COMMON_LIBS) $(TABLE_LIBS) $(KIOSK_LIBS) $(PAPER_LIBS) $(CRYPTO_LIBS) \
+            -ledit -lcurl -lmicrohttpd -lm
 
-$(call test_bin,$(TEST_CRYPTO)): TEST_AR := $(LIBTEST) $(LIBCRYPTO)
-$(call test_bin,$(TEST_COMMON)): TEST_AR := $(LIBTEST) $(LIBPAPER) $(LIBCOMMON) $(LIBCRYPTO)
-$(call test_bin,$(TEST_NET)):    TEST_AR := $(LIBTEST) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-$(call test_bin,$(TEST_SERVER)): TEST_AR := $(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-$(call test_bin,$(TEST_CLIENT)): TEST_AR := $(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-
-# These need the production Argon2id cost. Some linkers take a symbol from the first library that
-# has it, which must therefore not be $(LIBTEST).
-$(addprefix $(BUILD)/tests/unit/,crypto/test_seal_cost common/test_keyfile_kept): \
-	TEST_AR := $(LIBCRYPTO) $(LIBTEST) $(LIBCOMMON) $(LIBCRYPTO)
-$(BUILD)/tests/unit/crypto/test_seal_cost: $(LIBCOMMON)
-# Simulates a libunistring that knows characters newer than Unicode 14.
-$(BUILD)/tests/unit/base/test_unicode_newer: TEST_AR := -Wl,--wrap=uc_is_general_category_withtable \
-	-Wl,--wrap=u8_normalize $(LIBTEST) $(LIBCOMMON) $(LIBCRYPTO)
-# Injects a hardware fault into signing.
-$(BUILD)/tests/unit/crypto/test_sign_fault: TEST_AR := -Wl,--wrap=crypto_sign_detached $(LIBTEST) $(LIBCRYPTO)
-# Controls libsodium's verdict on keys and signatures.
-$(BUILD)/tests/unit/crypto/test_sign_rule: TEST_AR := -Wl,--wrap=crypto_core_ed25519_is_valid_point \
-	-Wl,--wrap=crypto_sign_verify_detached $(LIBTEST) $(LIBCRYPTO)
-# Simulates a file system without hard links and similar features.
-$(BUILD)/tests/unit/base/test_file_plain: TEST_AR := -Wl,--wrap=link,--wrap=renameat2 \
-	$(LIBTEST) $(LIBCOMMON) $(LIBCRYPTO)
-# Adds and removes USB drives while the code waits.
-$(BUILD)/tests/unit/common/test_usb_mount: TEST_AR := -Wl,--wrap=usleep \
-	$(LIBTEST) $(LIBCOMMON) $(LIBCRYPTO)
-# Controls which peer libzmq reports as a message's sender.
-$(BUILD)/tests/unit/net/test_link_names: TEST_AR := -Wl,--wrap=zmq_msg_gets \
-	$(LIBTEST) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Replaces the network.
-$(BUILD)/tests/unit/server/test_cosign_late: TEST_AR := -Wl,--wrap=link_broadcast \
-	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Simulates the Linux console.
-$(BUILD)/tests/unit/client/test_font: TEST_AR := -Wl,--wrap=ioctl -Wl,--wrap=access \
-	-Wl,--wrap=subprocess_run $(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Computing contrast ratios needs libm.
-$(BUILD)/tests/unit/client/test_palette: ALL_LIBS += -lm
-# Captures the node's replies to submissions.
-$(BUILD)/tests/unit/server/test_admit: TEST_AR := -Wl,--wrap=link_reply,--wrap=link_broadcast \
-	-Wl,--wrap=remote_promise,--wrap=engine_certificate \
-	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Controls the time of day.
-$(BUILD)/tests/unit/server/test_early_open: TEST_AR := -Wl,--wrap=link_broadcast,--wrap=branch_minutes \
-	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Replaces the node and the operator's answers.
-$(BUILD)/tests/unit/server/test_stick_open: TEST_AR := -Wl,--wrap=submit_files,--wrap=export_file \
-	-Wl,--wrap=desk_take_chain,--wrap=answer_word,--wrap=status_ask \
-	-Wl,--wrap=usleep,--wrap=clock_mono_ms \
-	$(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-$(BUILD)/tests/unit/server/test_stick_cards: TEST_AR := -Wl,--wrap=keyring_open,--wrap=spare_put \
-	-Wl,--wrap=workflow_save,--wrap=viewer_show,--wrap=answer_word \
-	$(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-$(BUILD)/tests/unit/server/test_stick_result: TEST_AR := -Wl,--wrap=keyring_open,--wrap=answer_word \
-	$(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-$(BUILD)/tests/unit/server/test_stick_lists: TEST_AR := -Wl,--wrap=keyring_open \
-	$(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-$(BUILD)/tests/unit/server/test_unknown_requests: TEST_AR := -Wl,--wrap=link_reply \
-	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Replaces the clock and the network.
-$(BUILD)/tests/unit/server/test_clocks: TEST_AR := -Wl,--wrap=link_broadcast,--wrap=clock_unix_s \
-	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Supplies the connection statistics.
-$(BUILD)/tests/unit/server/test_kiosk_capacity: TEST_AR := -Wl,--wrap=link_stats \
-	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Records the generated voting codes.
-$(BUILD)/tests/unit/client/test_unused_cards: TEST_AR := -Wl,--wrap=credential_code_generate \
-	$(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Controls the clock and the keyboard.
-$(BUILD)/tests/unit/client/test_face_full: TEST_AR := -Wl,--wrap=clock_mono_ms,--wrap=tty_next \
-	-Wl,--wrap=tty_flush $(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# Replaces the audio process and the clock.
-$(BUILD)/tests/unit/client/test_voice: TEST_AR := -Wl,--wrap=sibling_start,--wrap=sibling_end,--wrap=clock_mono_ms \
-	$(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# The clock advances when the monitor waits.
-$(BUILD)/tests/unit/client/test_follow_once: TEST_AR := -Wl,--wrap=clock_mono_ms \
-	$(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-# The clock advances when the node waits.
-$(BUILD)/tests/unit/server/test_catch_up: TEST_AR := -Wl,--wrap=clock_mono_ms,--wrap=work_start \
-	$(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-
-# Further link rules are kept beside the tests that need them.
-include $(wildcard tests/unit/*/*.mk tests/unit/*/*/*.mk)
+# $(call wraps,FILES): linker options that redirect calls of NAME to __wrap_NAME, for each such
+# function that the objects among FILES define.
+wraps = $(if $(filter %.o,$(1)),$$(nm -g $(filter %.o,$(1)) | sed -n 's/.* T __wrap_/-Xlinker --wrap=/p'))
+# In a recipe: the objects among its prerequisites, with those options, and then its archives.
+LINK_ORDER = $(LIBSIM) $(LIBTEST) $(LIBSUPERVISOR) $(LIBHOST) $(LIBOFFICER) $(LIBSERVER) \
+             $(LIBCLIENT) $(LIBPAPER) $(ONLINE_AR)
+LINKED = $(call wraps,$^) $(filter %.o,$^) $(filter $^,$(LINK_ORDER))
 
 $(call test_bin,$(TEST_CRYPTO)): $(LIBTEST) $(LIBCRYPTO)
 $(call test_bin,$(TEST_COMMON)): $(LIBTEST) $(LIBPAPER) $(LIBCOMMON) $(LIBCRYPTO)
@@ -174,20 +101,22 @@ $(call test_bin,$(TEST_NET)):    $(LIBTEST) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 $(call test_bin,$(TEST_SERVER)): $(LIBTEST) $(LIBSERVER) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 $(call test_bin,$(TEST_CLIENT)): $(LIBTEST) $(LIBCLIENT) $(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 
-# A whole node with a simulated network and a disk that can fail. These objects replace system
-# calls, so only test_durability links them.
-OUTPOST := $(call obj,$(wildcard tests/unit/server/outpost/*.c))
-$(BUILD)/tests/unit/server/test_durability: $(OUTPOST)
-$(BUILD)/tests/unit/server/test_durability: TEST_AR := -Wl,--wrap=clock_mono_ms $(OUTPOST) $(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-
-# Four nodes without network, signer and consensus, and two kiosks.
+# What single tests link beyond their layer. The first two need the production Argon2id cost.
+UNIT_BIN := $(BUILD)/tests/unit
 CLUSTER := $(call obj,$(wildcard tests/unit/client/cluster/*.c))
-CLUSTER_WRAPPED := clock_mono_ms link_reply link_broadcast remote_promise engine_certificate \
-	engine_info
-$(BUILD)/tests/unit/client/test_day_end: $(CLUSTER) $(LIBSERVER)
-CLUSTER_AR := $(CLUSTER_WRAPPED:%=-Wl,--wrap=%) $(CLUSTER) $(LIBTEST) $(LIBCLIENT) $(LIBSERVER) \
-	$(LIBPAPER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
-$(BUILD)/tests/unit/client/test_day_end: TEST_AR := $(CLUSTER_AR)
+LIBSUPERVISOR := $(BUILD)/lib/libksupervisor.a
+$(LIBSUPERVISOR): $(call obj,$(filter-out %/main.c,$(SUPERVISOR_SRC)))
+$(UNIT_BIN)/crypto/test_seal_cost: $(call obj,crypto/seal_cost.c crypto/seal_floor.c) $(LIBCOMMON)
+$(UNIT_BIN)/common/test_keyfile_kept: $(call obj,crypto/seal_floor.c)
+$(UNIT_BIN)/crypto/test_verify_once: $(call obj,tests/testlib/verify_once.c)
+$(UNIT_BIN)/client/test_day_end: $(CLUSTER) $(LIBSERVER)
+$(UNIT_BIN)/server/test_carried: $(LIBHOST) $(LIBOFFICER)
+$(UNIT_BIN)/server/test_durability: $(call obj,$(wildcard tests/unit/server/outpost/*.c))
+$(UNIT_BIN)/server/test_meeting_walk: $(call obj,$(wildcard tests/unit/server/meeting_sim/*.c))
+$(filter $(UNIT_BIN)/server/test_supervisor_%,$(TESTS)): $(LIBSUPERVISOR)
+$(UNIT_BIN)/server/test_conductor: | $(addprefix $(BUILD)/cheap/,tally-server tally-signer \
+	tally-trustee voter-client)
+include $(wildcard tests/unit/*/*.mk)
 
 # Libraries for LD_PRELOAD that replace a process's clock, ports, sound card or key derivation, or
 # test its confinement.
@@ -227,15 +156,7 @@ NEEDED_BY-lsqlite3 := -lm
 static = $(foreach l,$(1),$(if $(filter $(l),$(STATIC_LIBS)),$(l:-l%=-l:lib%.a) $(NEEDED_BY$(l)),$(l)))
 # With STATIC_LIBS, they also start without relocation and self-tests, and can share verdicts on signatures.
 QUICK_START := $(if $(STATIC_LIBS),$(call obj,$(addprefix tests/testlib/,quick_start.c verify_once.c)))
-CACHED_CHECKS := sign_key_check sign_verify sign_verify_all pok_verify
-QUICK_WRAPPED := arithmetic_defer arithmetic_start fast_init sign_known_answers $(CACHED_CHECKS)
-QUICK_LDFLAGS := -no-pie -Wl,-z,lazy $(QUICK_WRAPPED:%=-Wl,--wrap=%)
-CHEAP_LDFLAGS = $(if $(QUICK_START),$(filter-out -pie,$(LDFLAGS_ALL)) $(QUICK_LDFLAGS),$(LDFLAGS_ALL))
-
-# The only unit test that uses that cache.
-$(BUILD)/tests/unit/crypto/test_verify_once: $(call obj,tests/testlib/verify_once.c)
-$(BUILD)/tests/unit/crypto/test_verify_once: TEST_AR := $(CACHED_CHECKS:%=-Wl,--wrap=%) \
-	$(call obj,tests/testlib/verify_once.c) $(LIBTEST) $(LIBCRYPTO)
+CHEAP_LDFLAGS = $(if $(QUICK_START),$(filter-out -pie,$(LDFLAGS_ALL)) -no-pie -z lazy,$(LDFLAGS_ALL))
 
 # A stamp that has the programs linked again when that choice changes.
 LINKAGE := $(BUILD)/.linked-$(if $(STATIC_LIBS),static,dynamic)
@@ -246,7 +167,7 @@ define cheap
 $(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(QUICK_START) $(PARTS_$(1)) $(LINKAGE)
 	@mkdir -p $$(@D)
 	$$(call step,link,$$@)
-	$$(Q)$$(CC) $$(CHEAP_LDFLAGS) -o $$@ $$(filter %.o %.a,$$^) $(call static,$(LIBS_$(1)))
+	$$(Q)$$(CC) $$(CHEAP_LDFLAGS) -o $$@ $$(LINKED) $(call static,$(LIBS_$(1)))
 endef
 $(foreach p,$(PROGRAMS),$(eval $(call cheap,$(notdir $(p)))))
 
@@ -255,32 +176,28 @@ $(E2E_AIDS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(LIBTEST) $(LIBSERVER) $(
                                $(QUICK_START) $(LINKAGE)
 	@mkdir -p $(@D)
 	$(call step,link,$@)
-	$(Q)$(CC) $(CHEAP_LDFLAGS) $(TEST_LDFLAGS) -o $@ $< $(QUICK_START) $(LIBTEST) $(LIBSERVER) \
-		$(ONLINE_AR) $(call static,$(ONLINE_LIBS)) -lcmocka
+	$(Q)$(CC) $(CHEAP_LDFLAGS) $(TEST_LDFLAGS) -o $@ $(LINKED) $(call static,$(ONLINE_LIBS)) -lcmocka
 
 # A Byzantine node: the production node, with wrappers that alter its messages. It is built in the
 # same folder as a tally-signer, which it starts.
 ADVERSARY := $(BUILD)/cheap/adversary
-ADVERSARY_OBJ := $(call obj,$(wildcard tests/adversary/*.c))
-ADVERSARY_WRAPPED := link_poll link_send link_broadcast link_reply socket_next socket_answer
-$(ADVERSARY): $(ADVERSARY_OBJ) $(LIBTEST) $(LIBSERVER) $(ONLINE_AR)
+$(ADVERSARY): $(call obj,$(wildcard tests/adversary/*.c)) $(LIBTEST) $(LIBSERVER) $(ONLINE_AR)
 	@mkdir -p $(@D)
 	$(call step,link,$@)
-	$(Q)$(CC) $(LDFLAGS_ALL) $(ADVERSARY_WRAPPED:%=-Wl,--wrap=%) -o $@ $^ $(ONLINE_LIBS)
+	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $(LINKED) $(ONLINE_LIBS)
 
 # A kiosk that shows one choice and encrypts another.
 LYING_KIOSK := $(BUILD)/cheap/lying-kiosk
 $(LYING_KIOSK): $(call obj,tests/adversary/kiosk/swap.c tests/unit/lib/cheap_seal.c) $(PARTS_voter-client)
 	@mkdir -p $(@D)
 	$(call step,link,$@)
-	$(Q)$(CC) $(LDFLAGS_ALL) -Wl,--wrap=session_selections,--wrap=ballot_test_selection -o $@ $^ \
-		$(LIBS_voter-client)
+	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $(LINKED) $(LIBS_voter-client)
 
 CASE_FILTER := $(BUILD)/obj/tests/unit/lib/case_filter.o
 $(TESTS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(CASE_FILTER) | $(WORDS_MO)
 	@mkdir -p $(@D)
 	$(call step,link,$@)
-	$(Q)$(CC) $(LDFLAGS_ALL) $(TEST_LDFLAGS) -o $@ $< $(CASE_FILTER) $(TEST_AR) $(ALL_LIBS) -lcmocka
+	$(Q)$(CC) $(LDFLAGS_ALL) $(TEST_LDFLAGS) -o $@ $(LINKED) $(ALL_LIBS) -lcmocka
 
 .PHONY: test test-all test-build test-full test-quick test-rest test-unit asan asan-election
 SCRIPT_AIDS := $(E2E_AIDS) $(LATE) $(CURVE) $(CHEAP) $(ADVERSARY) $(LYING_KIOSK) $(CORE)
@@ -398,7 +315,15 @@ day-mutants: $(BUILD)/tests/unit/client/test_day_end   ## mutation tests: disabl
 	$(Q)WORLDS=400 python3 tests/unit/day_mutants.py --cc "$(CC)" \
 		--cflags "$(CPPFLAGS_ALL) $(CFLAGS_ALL)" --ldflags "$(LDFLAGS_ALL)" \
 		--main $(BUILD)/obj/tests/unit/client/test_day_end.o \
-		--ar "$(CLUSTER_AR)" --libs "$(ALL_LIBS) -lcmocka" --build $(BUILD)
+		--ar "$(call wraps,$(CLUSTER)) $(CLUSTER) $(filter-out $(LIBSIM),$(ALL_AR))" \
+		--libs "$(ALL_LIBS) -lcmocka" --build $(BUILD)
+
+.PHONY: carried-mutants
+carried-mutants: $(WORDS_MO) $(call obj,tests/unit/server/test_carried.c) $(LIBTEST) $(LIBHOST) $(LIBOFFICER) \
+                 $(LIBPAPER) $(OFFLINE_AR)
+carried-mutants:   ## mutation tests: let a restore drop each carried file, and expect a test to fail
+	$(Q)python3 tests/unit/carried_mutants.py $(CC) $(CPPFLAGS_ALL) $(CFLAGS_ALL) $(LDFLAGS_ALL) \
+		-- $(LINKED) $(ALL_LIBS) -lcmocka
 
 .PHONY: outcome-mutants
 OUTCOME_TESTED := $(addprefix $(BUILD)/tests/,e2e/outcome e2e/elect e2e/ranked e2e/mix \

@@ -7,7 +7,6 @@ UNIT    := $(BUILD)/obj/tests/bench/unit.o
 # Instrumented builds of the node and its signer, which count disk operations and network messages.
 COUNTED := $(addprefix $(BUILD)/tests/bench/,tally-server tally-signer)
 COUNT   := $(addprefix $(BUILD)/obj/tests/bench/,count.o count_logs.o)
-COUNT_WRAP := -Wl,--wrap=wal_sync -Wl,--wrap=wal_open_again
 
 $(WAITS): MORE := $(LIBPAPER) $(LIBNET)
 $(WAITS): $(LIBPAPER) $(LIBNET)
@@ -17,11 +16,10 @@ $(BENCHES) $(PROBE) $(WAITS): $(BUILD)/tests/bench/%: $(BUILD)/obj/tests/bench/%
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $< $(UNIT) $(LIBTEST) $(LIBSERVER) $(MORE) $(LIBCOMMON) $(LIBCRYPTO) $(COMMON_LIBS) $(if $(MORE),$(NET_LIBS) $(PAPER_LIBS)) $(CRYPTO_LIBS) -lcmocka
 
 $(BUILD)/tests/bench/tally-server: $(BUILD)/obj/tests/bench/count_messages.o
-$(BUILD)/tests/bench/tally-server: COUNT_WRAP += -Wl,--wrap=zmq_msg_send
 $(COUNTED): $(BUILD)/tests/bench/%: $(COUNT) $(BUILD)/obj/tests/unit/lib/cheap_seal.o
 	@mkdir -p $(@D)
 	$(if $(V),,@echo "  link  $@")
-	$(Q)$(CC) $(LDFLAGS_ALL) $(COUNT_WRAP) -o $@ $(filter %.o %.a,$^) $(LIBS_$*)
+	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $(LINKED) $(LIBS_$*)
 $(BUILD)/tests/bench/tally-server: $(PARTS_tally-server)
 $(BUILD)/tests/bench/tally-signer: $(PARTS_tally-signer)
 

@@ -26,24 +26,19 @@ LIBSIM := $(BUILD)/lib/libksim.a
 $(LIBSIM): $(call obj,$(filter-out tests/sim/main.c,$(wildcard tests/sim/*.c)))
 
 # The logs' system calls, and signing, are redirected to tests/sim/wrap.c.
-SIM_WRAPPED := open close read pread write pwrite fsync fdatasync ftruncate fstat fchmod flock \
-               rename renameat2 unlink faccessat sign_message wal_wants_compaction
-comma := ,
-SIM_WRAP := -Wl,-u,__wrap_open $(SIM_WRAPPED:%=-Wl$(comma)--wrap=%)
+SIM_WRAP := $(call obj,tests/sim/wrap.c)
 
 # The consensus unit tests use the simulator's library.
-TEST_CONSENSUS := $(call test_bin,$(wildcard tests/unit/server/test_consensus*.c))
-SIM_AR := $(LIBSIM) $(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
+$(filter $(UNIT_BIN)/server/test_consensus%,$(TESTS)): $(SIM_WRAP) $(LIBSIM)
+SIM_AR := $(SIM_WRAP) $(LIBSIM) $(LIBTEST) $(LIBSERVER) $(LIBNET) $(LIBCOMMON) $(LIBCRYPTO)
 SIM_LIBS := $(NET_LIBS) $(COMMON_LIBS) $(CRYPTO_LIBS)
-$(TEST_CONSENSUS): TEST_AR := $(SIM_WRAP) $(SIM_AR)
-$(TEST_CONSENSUS): $(LIBSIM)
 # The consensus fuzzer uses it too.
 ALL_AR := $(LIBSIM) $(ALL_AR)
 
 $(BUILD)/tests/sim/sim: $(BUILD)/obj/tests/sim/main.o $(SIM_AR)
 	@mkdir -p $(@D)
 	$(if $(V),,@echo "  link  $@")
-	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $< $(SIM_WRAP) $(SIM_AR) $(SIM_LIBS)
+	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $(LINKED) $(SIM_LIBS)
 
 # Failing seeds are appended to a file, with the commit.
 SIM_COMMIT = $$(git describe --always --dirty 2>/dev/null || echo unknown)
@@ -84,7 +79,7 @@ sim-same: $(BUILD)/tests/sim/sim | $(BUILD)/.has-test   ## the digests of 100 ru
 	@echo "100 runs: the same, again, at -O0 and -O3, by gcc and clang"
 
 MUTATE = python3 tests/sim/mutants.py --cc "$(CC)" --cflags "$(CPPFLAGS_ALL) $(CFLAGS_ALL)" \
-	--ldflags "$(LDFLAGS_ALL)" --main $(BUILD)/obj/tests/sim/main.o --ar "$(SIM_WRAP) $(SIM_AR)" \
+	--ldflags "$(LDFLAGS_ALL)" --main $(BUILD)/obj/tests/sim/main.o --ar "$(call wraps,$(SIM_AR)) $(SIM_AR)" \
 	--libs "$(SIM_LIBS)" --build $(BUILD) --jobs $(JOBS) $(if $(ONLY),--only $(ONLY))
 
 sim-mutants: $(BUILD)/tests/sim/sim | $(BUILD)/.has-test   ## mutation tests: disable each rule of consensus and its logs, and expect the simulator to notice
