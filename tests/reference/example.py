@@ -13,15 +13,14 @@ import os
 import re
 import sys
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from make import scenarios3                                                 # noqa: E402
-from verify import ballotproof, group, proofs                               # noqa: E402
-from verify.chain import FINALIZE                                           # noqa: E402
-from verify.codec import Reader                                             # noqa: E402
-from verify.decryption import lagrange                                      # noqa: E402
-from verify.field import total                                              # noqa: E402
-from verify.hashing import h, h64, message, sha256, sha512, u8, u32, u64    # noqa: E402
-from vectors import NAMES, Traced                                           # noqa: E402
+from make.elections.polling_day import small
+from verify import ballotproof, group, proofs
+from verify.chain import FINALIZE
+from verify.codec import Reader
+from verify.decryption import lagrange
+from verify.field import total
+from verify.hashing import h, h64, message, sha256, sha512, u8, u32, u64
+from vectors import NAMES, Traced
 
 SEED = "docs/spec/example.md"
 NAME = 20                                      # width of the column of names
@@ -211,7 +210,7 @@ class Figures(dict):
 
 
 def figures(e=None):   # e: an election; by default the example
-    e = e or scenarios3.small(SEED)
+    e = e or small(SEED)
     return Figures(e.archive(), e.id)
 
 
@@ -241,7 +240,7 @@ def main():
     parser.add_argument("--archive", metavar="FILE", help="write the election")
     parser.add_argument("--page", metavar="FILE", help="put the figures into the page")
     args = parser.parse_args()
-    e = scenarios3.small(SEED)
+    e = small(SEED)
     if args.archive:
         with open(args.archive, "wb") as f:
             f.write(e.archive())

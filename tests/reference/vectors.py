@@ -8,14 +8,13 @@ import json
 import os
 import sys
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from make import corpus, memo, mutants                                      # noqa: E402
-from make.copy2 import copy_of                                              # noqa: E402
-from verify import group, hashing                                           # noqa: E402
-from verify.audit import Audit                                              # noqa: E402
-from verify.chain import MAGIC                                              # noqa: E402
-from verify.decryption import lagrange                                      # noqa: E402
-from verify.field import total                                              # noqa: E402
+from make import corpus, memo, mutants
+from make.editing import copy_of
+from verify import group, hashing
+from verify.audit import Audit
+from verify.chain import MAGIC
+from verify.decryption import lagrange
+from verify.field import total
 
 FOLDER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "vectors", "verify")
 ELECTIONS = {make.__name__: make for make in corpus.SCENARIOS

@@ -1,20 +1,22 @@
 """
 Generates the corpus on which verifiers are compared: every scenario's election and every mutant (a
-copy with one error), each with its expected verdict and failing check.
+copy with one error), each with its expected verdict and failing check. A mutant of the manifest that
+fails the check "blocks" has a valid manifest, which the later blocks do not belong to.
 """
 import json
 import os
 
-from . import memo, mutants, scenarios, scenarios2, scenarios3, scenarios4, scenarios5, scenarios6
-from . import scenarios7
-from .copy2 import copy_of
+from . import memo, mutants, scenarios
+from .editing import copy_of
+from .elections import (cancellation, ceremonies, gateways, groups, paper_and_quorums, polling_day,
+                        rankings, seats)
 
 SCENARIOS = (scenarios.town, scenarios.hamlet, scenarios.deserted, scenarios.uneasy,
-             scenarios.quarrel, scenarios2.borough, scenarios2.parish, scenarios2.moot,
-             scenarios2.scattered, scenarios2.bazaar, scenarios3.hall, scenarios3.choir,
-             scenarios3.chamber, scenarios3.annex, scenarios3.unmade, scenarios4.online,
-             scenarios4.outage, scenarios4.unfilled, scenarios5.postal, scenarios5.owners,
-             scenarios6.foundation, scenarios7.guild)
+             scenarios.quarrel, polling_day.borough, ceremonies.parish, cancellation.moot,
+             groups.scattered, polling_day.bazaar, ceremonies.hall, rankings.choir,
+             rankings.chamber, cancellation.annex, cancellation.unmade, gateways.online,
+             gateways.outage, gateways.unfilled, paper_and_quorums.postal,
+             paper_and_quorums.owners, seats.foundation, seats.guild)
 
 
 def corpus(seed, scenarios_wanted=None, only=None):

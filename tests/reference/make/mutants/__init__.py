@@ -7,5 +7,6 @@ from . import incident_reports, ceremony_rounds, deadlines, manifest_settings   
 from . import roll_changes, notices    # noqa: F401 (the same of format 2)
 from . import manifest_contests, late_messages, mixing    # noqa: F401 (and of format 3)
 from . import placeholders, rankings                      # noqa: F401
-from . import format4, format5, format6, format7                   # noqa: F401
+from . import automatic_closing, card_changes, details, gateways   # noqa: F401
+from . import manifest_keys, paper_ballots, quorums, reopen, seats # noqa: F401
 from .registry import MUTANTS, WEIGHED                             # noqa: F401

@@ -1,7 +1,7 @@
 """
 Mutants of the key ceremony (protocol.md §6). In "borough", the first round excludes trustee 2. A
 "list" is a trustee's complaints or confirmation, and a "parcel" is an encrypted share. Each mutant
-edits a copy `c` of an election `e` from ../scenarios*.py, and names the check that must fail
+edits a copy `c` of an election `e` from ../elections/, and names the check that must fail
 (registry.py).
 """
 import contextlib

@@ -1,14 +1,14 @@
 """
 Mutants of closing times, late ballots, kiosks' close-of-poll reports ("closings") and the result
-(protocol.md 7.13, A3). Each mutant edits a copy `c` of an election `e` from ../scenarios*.py, and
+(protocol.md 7.13, A3). Each mutant edits a copy `c` of an election `e` from ../elections/, and
 names the check that must fail (registry.py).
 """
 from verify.hashing import sha256, u8, u16
 from verify.rules import (BALLOT, CANCEL, CLOSE, CLOSING, DECISION, END, EXTEND, OPEN, REPORT,
                           RESULT, SHARE)
 
-from ..copy2 import election_at
-from ..scenarios2 import START
+from ..editing import election_at
+from ..elections.base import START
 from .registry import mutant, mutants
 
 

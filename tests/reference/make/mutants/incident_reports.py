@@ -1,7 +1,7 @@
 """
 Mutants of incident reports in format 2, and of the texts and attachments "behind" the blocks of
 an archive (protocol.md 7.15). Each mutant edits a copy `c` of an election `e` from
-../scenarios*.py, and names the check that must fail (registry.py).
+../elections/, and names the check that must fail (registry.py).
 """
 from verify.chain import ATTACHMENT, REPORT_TEXT
 from verify.hashing import sha256, u8, u32
@@ -12,7 +12,7 @@ from verify.rules import COMPLAIN as DKG_COMPLAIN
 
 from .. import provers
 from ..copy import flipped
-from ..scenarios2 import OFFICE
+from ..elections.polling_day import OFFICE
 from .registry import WEIGHED, mutant, mutants   # WEIGHED: the cases with evidence
 
 

@@ -1,6 +1,6 @@
 """
 Mutants of trustees' late complaints or confirmations ("lists"), and of ballots after the closing
-time (protocol.md 6.9, 7.13). Each mutant edits a copy `c` of an election `e` from ../scenarios*.py,
+time (protocol.md 6.9, 7.13). Each mutant edits a copy `c` of an election `e` from ../elections/,
 and names the check that must fail (registry.py).
 """
 from verify.hashing import u8, u32
@@ -8,8 +8,8 @@ from verify.rules import (ADVANCE, BALLOT, CLOSE, CLOSING, COMPLAIN, DEVICE, END
                           ROLL_CHANGE)
 
 from ..copy import flipped
-from ..copy2 import election_at
-from ..scenarios3 import START
+from ..editing import election_at
+from ..elections.base import START
 from .incident_reports import SECOND_LISTS, _signed_message, _with_evidence
 from .deadlines import _at
 from .registry import mutant, mutants

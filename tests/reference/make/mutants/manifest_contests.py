@@ -1,6 +1,6 @@
 """
 Mutants of the manifest of format 3, and of the format number (protocol.md 1.3, A1; formats-files.md
-2.11 to 2.13, 3.1). Each mutant edits a copy `c` of an election `e` from ../scenarios*.py, and names
+2.11 to 2.13, 3.1). Each mutant edits a copy `c` of an election `e` from ../elections/, and names
 the check that must fail (registry.py).
 """
 from verify import group

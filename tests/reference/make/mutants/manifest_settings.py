@@ -1,6 +1,6 @@
 """
 Mutants of the manifest of format 2 (protocol.md 1.3, formats-files.md §2). Each mutant edits a copy
-`c` of an election `e` from ../scenarios*.py, and names the check that must fail (registry.py).
+`c` of an election `e` from ../elections/, and names the check that must fail (registry.py).
 """
 from verify.manifest import canonical
 

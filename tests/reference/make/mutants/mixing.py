@@ -1,13 +1,17 @@
 """
-Invalid mix steps and invalid restarts of the mix (ranked.md §6, protocol-mix.md).
+Invalid mix steps and invalid restarts of the mix (ranked.md §6, protocol-mix.md), and mutants of
+the lot that is decrypted with it (ranked.md 2.8).
 
 A layer is one trustee's mix step. A turn is one attempt to mix all ballots, and a MIXERS
 transaction starts the next turn. Each mutant edits a copy `c` of an election `e` from
-../scenarios*.py, and names the check that must fail (registry.py).
+../elections/, and names the check that must fail (registry.py).
 """
-from verify.rules import MIX, MIXERS, RESULT
+from verify.rules import MIX, MIXERS, RESULT, SHARE
 
 from ..copy import flipped
+from ..elections.gateways import ONLINE, OUTAGE
+from ..scenarios import _named
+from .definition import _manifest
 from .registry import mutant, mutants
 
 LAYER = 6                                      # offset after turn, layer, contest and list
@@ -53,3 +57,36 @@ mutants("chamber", "shares", {   # "open": decrypted; "answer": a response in th
 @mutant("chamber", "result")
 def a_result_before_the_last_layer(c):
     c.drop(MIX, 2)
+
+
+def _sums(options):
+    """An `stv` contest, and 127 * 128 + `options` sums in two others."""
+    units = [f"u{i}" for i in range(127)]
+    wide, rest = ({**OUTAGE["contests"][0], "id": name, "blank": False,
+                   "options": [_named(f"o{i}") for i in range(count)]}
+                  for name, count in (("wide", 128), ("rest", options)))
+    return _manifest(
+        contests=[wide, rest, *ONLINE["contests"]],
+        units=[_named("all"), *({**_named(unit), "merge_into": "all"} for unit in units)],
+        styles=[{"id": "all", "unit": "all", "contests": ["rest", "board"]},
+                *({"id": unit, "unit": unit, "contests": ["wide"]} for unit in units)])
+
+
+def _named_mixers(members, by):   # members: the trustees named to mix; by: those who sign
+    return lambda c: c.put(MIXERS, 0, c.e.begun.named_mixers(members, by))
+
+
+mutants("outage", "manifest", {"no_room_to_decrypt_the_lot": _sums(128)})
+mutants("outage", "blocks", {"just_room_to_decrypt_the_lot": _sums(127)})
+mutants("online", "shares", {
+    "a_member_who_has_not_signed": _named_mixers((1, 3), by=(1, 2)),
+    "too_few_members": _named_mixers((1,), by=(1, 3)),
+    "too_many_members": _named_mixers((1, 2, 3), by=(1, 2, 3)),
+    "a_member_who_is_no_trustee": _named_mixers((1, 16), by=(1, 3)),
+    "mixers_without_names": lambda c: c.put(MIXERS, 0, c.e.begun.mixers((1, 3))),
+})
+
+
+@mutant("online", "result")
+def a_result_before_the_lot_is_decrypted(c):
+    c.drop(SHARE, 1)

@@ -1,13 +1,13 @@
 """
 Mutants of notices, decisions and cancellation (protocol.md 7.16, 7.17). Each mutant edits a copy
-`c` of an election `e` from ../scenarios*.py, and names the check that must fail (registry.py).
+`c` of an election `e` from ../elections/, and names the check that must fail (registry.py).
 """
 from verify.rules import CANCEL, CLOSE, COMMIT, DEAL, DECISION, END, EXTEND, NOTICE, OPEN, RESULT
 from verify.notices import ALL, CALLED_OFF, CORRECTION, WITHDRAWAL
 
 from ..chain import Draft
-from ..copy2 import election_at
-from ..scenarios2 import LOT, OTHER
+from ..editing import election_at
+from ..elections.polling_day import LOT, OTHER
 from .registry import mutant, mutants
 
 TEXT = ["It is so."]

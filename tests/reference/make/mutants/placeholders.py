@@ -1,6 +1,6 @@
 """
 Mutants of notices that name a placeholder candidate during enrolment (protocol.md 7.16,
-formats-files.md 2.14). Each mutant edits a copy `c` of an election `e` from ../scenarios*.py, and
+formats-files.md 2.14). Each mutant edits a copy `c` of an election `e` from ../elections/, and
 names the check that must fail (registry.py).
 """
 from verify.rules import NOTICE, OPEN

@@ -1,12 +1,12 @@
 """
 Mutants with ballots that encode no valid ranking (ranked.md §5, protocol-ballotproof.md 2.7). Each
-mutant edits a copy `c` of an election `e` from ../scenarios*.py, and names the check that must fail
+mutant edits a copy `c` of an election `e` from ../elections/, and names the check that must fail
 (registry.py).
 """
 from verify.rules import CLOSE
 
 from .. import provers
-from ..scenarios3 import FIRST_TO_LAST, TWO_ARE_EQUAL, song
+from ..elections.base import FIRST_TO_LAST, TWO_ARE_EQUAL, song
 from .registry import mutants
 
 

@@ -1,13 +1,13 @@
 """
 Mutants of roll corrections and of replaced voting cards (protocol.md 7.4, 7.6). Each mutant edits a
-copy `c` of an election `e` from ../scenarios*.py, and names the check that must fail (registry.py).
+copy `c` of an election `e` from ../elections/, and names the check that must fail (registry.py).
 """
 from verify import group
 from verify.hashing import u8, u16, u32
 from verify.rules import BALLOT, CARD_CHANGE, CLOSE, DEVICE, OPEN, ROLL, ROLL_CHANGE
 
 from .. import provers
-from ..scenarios2 import LOST, PROXY_GIVEN
+from ..parties import LOST, PROXY_GIVEN
 from .registry import mutant, mutants
 
 

@@ -1,25 +1,27 @@
 """
-Builds an election of format 2, playing every party.  Written from docs/spec/protocol.md alone.
+Builds an election of any format but the first, playing every party. Written from docs/spec/ alone.
 """
 import copy
 
+from verify.card_changes import ADDED
 from verify.chain import ATTACHMENT, REPORT_TEXT
 from verify.hashing import h, leaf_hash, sha256, tree_root, u8, u16, u32, u64
 from verify.rules import (ADVANCE, CANCEL, CARD_CHANGE, CLOSING, COMMIT, COMPLAIN, DEAL, DECISION,
-                          END, EXTEND, MIX, MIXERS, NOTICE, REPORT, ROLL_CHANGE, SHARE)
+                          END, EXTEND, MIX, MIXERS, NOTICE, REPORT, ROLL_CHANGE, SHARE, bits)
 
 from . import provers
 from .election import NONE, Election
 
 ROUND = (COMMIT, DEAL, COMPLAIN, ADVANCE)      # their signatures cover the ceremony's step
 NOBODY = (1, 0)                                # the subject of a report that accuses nobody
+LOST, PROXY_GIVEN, PAPER, REMOVED = 1, 2, 5, 6   # reasons for a card change
 
 
 def sized(data, width=4):   # prefixes the length, in `width` bytes
     return len(data).to_bytes(width, "big") + data
 
 
-class Election2(Election):
+class Parties(Election):
     def __init__(self, definition, seed, trustees=4, deputies=()):
         self.OFFICIALS = (*Election.OFFICIALS, *deputies)
         self.step = None  # overrides the ceremony step or end block that signatures cover
@@ -101,6 +103,12 @@ class Election2(Election):
         self.voters[name] = (key, styles.index(style))
         return key.public + u32(weight) + u16(styles.index(style))
 
+    def whole_roll(self, people, vacant=None):
+        """One chunk, with these (name, weight, style) and this many vacant places, or all."""
+        entries = sorted([self.entry(*person) for person in people] +
+                         [key + u32(1) + u16(0) for key in sorted(self.m.vacant_keys)[:vacant]])
+        return self.roll_chunk(0, 1, entries, tree_root(map(leaf_hash, entries)))
+
     def roll_change(self, struck=(), added=(), deputies=(False, False), **other):
         """Removes the voters named in `struck`, and adds the entries in `added`."""
         s = self.state
@@ -125,10 +133,41 @@ class Election2(Election):
         return self.by_both(CARD_CHANGE, u32(f["place"]) + sized(f["old"], 2) +
                             sized(f["new"], 2) + u8(reason), deputies)
 
+    def add_voter(self, name, old=None, reason=ADDED, key=None):
+        """Gives the place of the key `old`, by default a vacant one, to a new card or to `key`."""
+        old = old or min(self.m.vacant_keys & set(self.state.voters))
+        self.voters[name] = (None, self.state.voters[old].style)
+        return self.joined(self.change(name, reason, old, key))
+
+    def change(self, name, reason, old=None, new=None):
+        """Encodes one card change. The voter's name then refers to the new card."""
+        card, style = self.voters[name]
+        old = old or card.public
+        self.voters[name] = (provers.Schnorr(self.chance), style)
+        return u32(self.state.voters[old].index) + sized(old, 2) + \
+            sized(new or self.voters[name][0].public, 2) + u8(reason)
+
+    def joined(self, *changes, reverse=False):   # one transaction with these card changes
+        return self.by_both(CARD_CHANGE, b"".join(sorted(changes, reverse=reverse)))
+
+    def changes(self, reason, *names):
+        return self.joined(*(self.change(name, reason) for name in names))
+
     # --- voting and counting --------------------------------------------------------------------
 
     def extend(self, closes, by, anchor=None):   # by, here and below: the trustees who sign
         return self.cosigned(EXTEND, (anchor or self.state.anchor.id) + u32(closes), by)
+
+    def extend_both(self, closes, members_close):   # moves closing time and members' deadline
+        return self.cosigned(EXTEND, self.state.anchor.id + u32(closes) + u32(members_close),
+                             (1, 2))
+
+    def shuffled(self, name, contest):
+        """formats-files.md 2.12; only while the polls are open."""
+        block, key = self.state.anchor.id, self.voters[name][0].public
+        order = sorted(range(len(self.value["contests"][contest]["options"])),
+                       key=lambda option: h("shuffle", block, key, u32(contest), u32(option)))
+        return {"open": block.hex(), "credential": key.hex(), "contest": contest, "order": order}
 
     def closing(self, number, cast, tested, voided, root=NONE, waiting=(), by=(), **other):
         f = {"key": self.kiosks[number].public, "signer": self.kiosks[number], **other}
@@ -159,6 +198,10 @@ class Election2(Election):
     def mixers(self, by, turn=None, end=None):   # restarts the mix; end: the end block's id
         turn = self.state.mixing.turn + 1 if turn is None else turn
         return self.cosigned(MIXERS, (end or self.state.decryption.end.id) + u8(turn), by)
+
+    def named_mixers(self, members, by):   # restarts the mix with `members`, signed by `by`
+        return self.cosigned(MIXERS, self.state.decryption.end.id +
+                             u8(self.state.mixing.turn + 1) + u16(bits(members)), by)
 
     # --- notices, decisions and reports ---------------------------------------------------------
 

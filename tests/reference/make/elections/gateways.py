@@ -1,13 +1,11 @@
 """
-Elections of format 4.
-
 online: a gateway and a kiosk, automatic closing, a late voter, a second turn of mixing with named
-members, and a tie that the lot breaks.  outage: the gateway never reports, so trustees sign `end`.
+members, and a tie that the lot breaks.
+outage: the gateway never reports, so trustees sign `end`.
 unfilled: the roll still lacks a vacant place.
 """
-from .election4 import Election4
-from .scenarios import _named
-from .scenarios2 import PARISH, START, _one_of
+from ..scenarios import _named
+from .base import PARISH, START, _one_of, with_key
 
 ORIGIN = "https://vote.example.org"
 GATEWAY, KIOSK = 0, 1   # device numbers
@@ -29,9 +27,8 @@ ONLY = (1, 42, 83, 124)                        # the rankings that name just ada
 
 
 def _enrolled(definition, seed, vacant=2):
-    e = Election4(definition, seed, trustees=3)
-    e.whole_round((1, 2, 3))
-    e.block(e.roll_with(("ann", "bob", "cid"), sorted(e.m.vacant_keys)[:vacant]),
+    e = with_key(definition, seed)
+    e.block(e.whole_roll([(name, 1, "all") for name in ("ann", "bob", "cid")], vacant),
             e.device(GATEWAY, ORIGIN.encode()), e.device(KIOSK, b"Office"))
     e.enrolled = e.moment()
     return e

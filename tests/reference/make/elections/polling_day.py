@@ -1,43 +1,19 @@
 """
-Elections that together use every feature of format 2 (protocol.md A1 to A3).
-
 borough: an invalid share excludes a trustee; the roll is corrected, cards are replaced, and
 deputies sign; ballots arrive late or never; small groups are merged; one contest is withheld and
 one called off; incidents are reported.
-parish: one trustee after another fails to respond, and nobody votes.
-moot: cancelled during voting.
-scattered: random units, contests and voters, to test how ballots are grouped.
 bazaar: the kiosks' reports disagree with the chain.
+small: the minimal election of docs/spec/example.md.
 """
-import random
-
-from verify.hashing import h
-from verify.reports import KIOSK, NODE, OFFICER, REGISTRAR, TRUSTEE
 from verify.notices import ALL, CALLED_OFF, CORRECTION, WITHDRAWAL
+from verify.reports import KIOSK, NODE, OFFICER, REGISTRAR, TRUSTEE
 
-from .election2 import Election2
-from .scenarios import _contest, _named
+from ..parties import LOST, PROXY_GIVEN
+from ..scenarios import _named
+from .base import _USUAL, PARISH, START, _counted, _one_of, begin, with_key
 
-START = 29_000_000  # a time just before the first block, in minutes since 1970
 OFFICE = (OFFICER, 0)   # the officer as a party to a report: (role, number)
-LOST, PROXY_GIVEN = 1, 2                       # why a card is changed
 LOT, DECLINED, ANNULLED, OTHER = range(1, 5)   # kinds of decisions
-
-_USUAL = {"languages": ["en"], "suite": "ristretto255", "rehearsal": False, "revote": "never",
-          "weights_reveal": "refused", "publish_min": 1, "tests_per_kiosk": 1,
-          "dkg_min_minutes": 60, "batch_min": 1, "batch_wait_ms": 100, "archive_days": 0,
-          "archive_readers": "anybody", "engine": "kalpis", "finish_minutes": 30,
-          "card_changes": {"lost": 1, "proxy_given": 2, "proxy_withdrawn": 0}}
-
-
-def _counted(ident, kind, options, count="heads", too_small="withhold", **more):
-    return _contest(ident, kind, options, count=count, too_small=too_small, **more)
-
-
-def _one_of(ident, options, *counted, **more):
-    return _counted(ident, "choose", options, *counted, min=1, max=1, **more)
-
-
 BOROUGH = {
     **_USUAL, "title": {"en": "Borough"}, "threshold": 2, "revote": "last",
     "weights_reveal": "accepted", "publish_min": 3, "opens": START + 20, "closes": START + 100,
@@ -55,28 +31,15 @@ BOROUGH = {
                {"id": "south", "unit": "south", "contests": ["mayor", "well"]},
                {"id": "west", "unit": "west", "contests": ["mayor", "budget", "mill"]}],
 }
-
-PARISH = {
-    **_USUAL, "title": {"en": "Parish"}, "threshold": 2, "rehearsal": True, "dkg_min_minutes": 5,
-    "finish_minutes": 0, "units": [_named("all")],
-    "contests": [_counted("bell", "choose", ["yes", "no"], max=1)],
-    "styles": [{"id": "all", "unit": "all", "contests": ["bell"]}],
+SMALL = {
+    **PARISH, "format": "kalpis/v7/manifest", "title": {"en": "Example"},
+    "contests": [_one_of("well", ["yes", "no"], order="fixed")],
+    "styles": [{"id": "all", "unit": "all", "contests": ["well"]}],
 }
 
 
-def _bilingual(value):
-    """Each text in a second language too."""
-    if isinstance(value, dict):
-        return {**value, "fr": value["en"]} if set(value) == {"en"} else \
-            {k: _bilingual(v) for k, v in value.items()}
-    return [_bilingual(v) for v in value] if isinstance(value, list) else value
-
-
-MOOT = {**_bilingual(PARISH), "title": {"en": "Moot", "fr": "Assemblée"}, "languages": ["en", "fr"]}
-
-
 def borough(seed):
-    e = Election2(BOROUGH, seed, deputies=("officer_deputy", "registrar_deputy"))
+    e = begin(BOROUGH, seed, deputies=("officer_deputy", "registrar_deputy"))
     every, left = (1, 2, 3, 4), (1, 3, 4)
     e.block(*e.commits(every), e.tell(OFFICE, None, 0, "It begins."))
     e.block(*e.deals(every, {2: (3,)}))
@@ -150,89 +113,29 @@ def _finish(e):
     e.block(e.closing(10, 0, 0, 0))
 
 
-def parish(seed):
-    e = Election2(PARISH, seed, trustees=6)
-    e.block(*e.commits((1, 2, 3, 4, 5)))
-    e.block(e.advance((1, 2)), minutes=5)                  # 6 was silent
-    e.block(*e.deals((1, 2, 3, 4)))
-    e.block(e.advance((1, 3)), minutes=5)                  # 5 was silent: a second round
-    e.block(*e.commits((1, 2, 3, 4)))
-    e.block(*e.deals((1, 2, 3, 4), {4: (1,)}))
-    e.block(e.complain(1, e.complaint(1, 4)))
-    e.block(e.advance((2, 3)), minutes=5)                  # one complaint forces a third round
-    e.block(*e.commits((1, 2, 3)))
-    e.block(*e.deals((1, 2, 3)))
-    e.block(e.complain(1), e.complain(2))
-    e.block(e.advance((1, 2)), minutes=5)                  # 3 is silent, but not excluded
-    e.take_shares()
-    e.block(*e.roll([("una", 1, "all")]))
-    e.block(e.open((1, 3)))
-    e.block(e.close((1, 2)))
-    e.block(e.end((2, 3)))
-    e.block(e.result())
-    return e
-
-
-def moot(seed):
-    e = Election2(MOOT, seed, trustees=3)
-    e.whole_round((1, 2, 3))
-    e.block(*e.roll([("una", 1, "all"), ("vic", 1, "all")]), e.device(0))
-    e.block(e.open((1, 2)))
-    e.block(e.vote("una", [1, 0])[0])
-    e.block(e.cancel(["The hall has burnt down.", "La salle a brûlé."], (1, 3),
-                     h("body", b"the next one")))
-    e.block(e.decision(ANNULLED, ALL, ALL, ["It is void.", "C'est nul."], (2, 3)),
-            e.tell(OFFICE, (TRUSTEE, 1), 0, "Il était là."))
-    return e
-
-
-def _scattered(rng):
-    """A random definition: one tree of units, with each contest on some ballot styles."""
-    units = [_named(f"u{i}", **({"merge_into": f"u{rng.randrange(i)}"} if i else {}))
-             for i in range(6)]
-    contests = []
-    for ident in ("red", "green", "blue"):
-        count = rng.choice(("heads", "weight", "both"))
-        contests.append(_one_of(ident, ["yes", "no"], count, rng.choice(("withhold", "publish")),
-                                **({} if count == "heads" else {"weight_decimals": 0})))
-    styles = [{"id": "all", "unit": "u1", "contests": ["red", "green", "blue"]}]
-    styles += [{"id": f"s{i}", "unit": f"u{rng.randrange(6)}",
-                "contests": [c["id"] for c in contests if rng.random() < 0.6] or ["red"]}
-               for i in range(7)]
-    return {**PARISH, "title": {"en": "Scattered"}, "dkg_min_minutes": 0, "publish_min": 3,
-            "weights_reveal": "accepted", "units": rng.sample(units, 6), "contests": contests,
-            "styles": styles}
-
-
-def scattered(seed):
-    rng = random.Random(seed)
-    e = Election2(_scattered(rng), seed, trustees=3)
-    e.whole_round((1, 2, 3))
-    people = [(f"v{i}", rng.randint(1, 3), rng.choice(e.value["styles"])) for i in range(14)]
-    e.block(*e.roll([(name, weight, style["id"]) for name, weight, style in people]))
-    e.block(e.open((1, 2)))
-    e.block(*(e.vote(name, [x for _ in style["contests"] for x in rng.choice(([1, 0], [0, 1]))])[0]
-              for name, _, style in people if rng.random() < 0.8))
-    if rng.random() < 0.3:
-        e.block(e.notice(CALLED_OFF, rng.randrange(3), ALL, ["It is called off."], (1, 3)))
-    e.block(e.close((1, 2)))
-    e.block(e.end((1, 2)))
-    if e.state.tally.opened:
-        e.block(e.share(1), e.share(3))
-    e.block(e.result())
-    return e
-
-
 def bazaar(seed):
     """The kiosks claim 900 ballots and one audit too many each. The single real ballot is too few
     to publish."""
-    e = Election2({**PARISH, "title": {"en": "Bazaar"}, "publish_min": 2}, seed, trustees=3)
-    e.whole_round((1, 2, 3))
+    e = with_key({**PARISH, "title": {"en": "Bazaar"}, "publish_min": 2}, seed)
     e.block(*e.roll([("una", 1, "all"), ("vic", 1, "all")]), *map(e.device, range(20)))
     e.block(e.open((1, 2)))
     e.block(e.vote("una", [1, 0])[0])
     e.block(e.close((1, 2)))
     e.block(*(e.closing(k, 50, 1, 0) for k in range(18)))
     e.block(e.end((1, 2), kiosks=(18, 19)))
+    e.block(e.result())
+    return e
+
+
+def small(seed):
+    """Three trustees, two of whom are enough; two voters say yes at one kiosk."""
+    e = with_key(SMALL, seed)
+    e.block(*e.roll([("una", 1, "all"), ("vic", 1, "all")]), e.device(0, b"Hall"))
+    e.block(e.open((1, 2)))
+    e.block(*(e.vote(name, [1, 0])[0] for name in ("una", "vic")))
+    e.block(e.close((1, 2)))
+    e.block(e.closing(0, 2, 0, 0))
+    e.block(e.end((1, 2)))
+    e.block(e.share(1), e.share(3))
     e.block(e.result())
     return e

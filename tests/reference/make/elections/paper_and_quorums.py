@@ -1,19 +1,14 @@
 """
-Elections of format 5.  Each has `reported`: what verifiers must say besides the counts.
-
 postal: long texts, claims, paper ballots, extended deadlines, and removals that decide contests.
 owners: quorums by weight.
 """
-from verify.hashing import leaf_hash, tree_root, u16, u32
 from verify.notices import ALL, CORRECTION
 
-from .election5 import PAPER, REMOVED, Election5
-from .scenarios2 import LOST, PARISH, START, _one_of
-from .scenarios3 import FIRST_TO_LAST, _ranked
+from ..parties import LOST, PAPER, REMOVED
+from .base import (ADA, CLOSES, DEADLINE, FINISH, FIRST_TO_LAST, PARISH, START, YES, _count,
+                   _one_of, _opened, _ranked)
 
-DEADLINE, CLOSES, FINISH = START + 100, START + 200, 5   # after the extensions
 LIMITS = {"lost": 3, "proxy_given": 0, "proxy_withdrawn": 0}   # on card changes, by reason
-YES, ADA = [1, 0], [0, 1, 0, 0]   # selections for a motion and for the contest "board"
 VOTE = YES + ADA + FIRST_TO_LAST
 
 
@@ -52,26 +47,6 @@ OWNERS = {
     "styles": [{"id": "all", "unit": "all", "contests": ["roof", "lift", "board", "gate"]},
                {"id": "shop", "unit": "all", "contests": ["roof"]}],
 }
-
-
-def _opened(definition, seed, people):
-    e = Election5(definition, seed, trustees=3)
-    e.whole_round((1, 2, 3))
-    entries = sorted([e.entry(*person) for person in people] +
-                     [key + u32(1) + u16(0) for key in e.m.vacant_keys])
-    e.block(e.roll_chunk(0, 1, entries, tree_root(map(leaf_hash, entries))), e.device(0))
-    e.block(e.open((1, 2)))
-    e.opened = e.moment()
-    return e
-
-
-def _count(e, ballots):   # closes and tallies; ballots: the number that the kiosk reports
-    e.block(e.close((1, 2)), minutes=CLOSES - e.minute)
-    e.block(e.closing(0, ballots, 0, 0))
-    e.block(e.end((1, 2)))
-    e.block(e.share(1), e.share(2))
-    e.block(e.result())
-    return e
 
 
 def postal(seed):

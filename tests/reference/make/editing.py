@@ -1,5 +1,5 @@
 """
-Extends the editable election copies of copy.py to format 2, so that a mutant can change a
+Extends the election copies of copy.py to the elections of parties.py, so that a mutant can change a
 transaction and sign it again. S identifies a step of the key ceremony in signatures. A draft is an
 unsigned block, and an anchor is the block of the last phase change.
 """
@@ -9,7 +9,7 @@ from verify.rules import (ADVANCE, CANCEL, CARD_CHANGE, CLOSE, CLOSING, COMPLAIN
                           EXTEND, NOTICE, OPEN, REPORT, RESULT, ROLL_CHANGE, SHARE)
 
 from .copy import Copy, spliced
-from .election2 import ROUND
+from .parties import ROUND
 
 COSIGNED = (ADVANCE, OPEN, CLOSE, END, CANCEL, EXTEND)   # signed by several trustees
 ANCHORED = {ADVANCE: 2, **dict.fromkeys((OPEN, CLOSE, END, CANCEL, EXTEND, RESULT), 1)}  # offsets
@@ -47,7 +47,7 @@ def _size(kind, payload, languages):
     return r.at
 
 
-class Copy2(Copy):
+class EditableCopy(Copy):
     def __init__(self, election):
         super().__init__(election)
         # Ceremony messages, which must be signed again when their step's S changes.
@@ -134,4 +134,4 @@ def election_at(c, kind, n=0):
 
 
 def copy_of(election):
-    return (Copy if election.m.format == 1 else Copy2)(election)
+    return (Copy if election.m.format == 1 else EditableCopy)(election)
