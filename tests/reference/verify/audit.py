@@ -9,7 +9,6 @@ from . import (ed25519, format1, formats, group, incident_reports, notices, post
                winners)
 from .chain import (ATTACHMENT, BLOCK, CERTIFICATE, COSIGNATURE, FINALIZE, MAGIC, NOTARIZE, NULLIFY,
                     REPORT_TEXT, SIGNATURES, Block, Certificate, Cosignature, Transaction, records)
-from .count import caps
 from .errors import Missing, Refused, require
 from .groups import PUBLISHED, WITHHELD
 from .hashing import Tree
@@ -51,7 +50,8 @@ class Audit:
         self.last = (0, 0)                     # view and type of the certificate before
         self.vouched = (0, 0)                  # head and node of the cosignature before
         self.words = {1: 0, 2: 0}              # how many nodes vouch for end and for result
-        self.traces = {}                       # contest: its count in rounds
+        self.traces = {}                       # winners.py: each count in rounds
+        self.slate = None                      # winners.py: the posts after all decisions
         self.heads = {}                        # size and root of the log after end and result
 
     def run(self):
@@ -253,21 +253,21 @@ class Audit:
         """Of a contest that was mixed: how many ballots have each ranking."""
         return Counter(order or () for order in self.state.mixing.rankings(number))
 
+    def ballots_of(self, number):
+        """Of a published ranked contest: how many ballots have each ranking, or each ordered pair."""
+        contest = self.m.contests[number]
+        if contest.is_mixed:
+            return self._papers(number)
+        counts = next(g["counts"] for g in self.result() if g["contest"] == contest.id)
+        return {order: x["count"] or 0 for order, x in zip(contest.orders[1:], counts[1:])}
+
     def rounds(self, is_compared=False):
         """ranked.md §2 of each ranked contest that was published, as voter-observer tells it."""
-        counts, out = iter(self.state.counts or ()), []
-        for g in self.state.tally.groups if self.m.format >= 3 and self.state.tally else ():
-            contest = self.m.contests[g.contest]
-            own = [next(counts, 0) for _ in range(len(contest.slots) * contest.sets)
-                   if g.fate == PUBLISHED]
-            if contest.is_mixed and g.fate == PUBLISHED and not is_compared:
-                out.append({"contest": contest.id,
-                            **self._elect(g.contest, self._papers(g.contest))})
-            if own and contest.is_ranked and contest.is_compared == is_compared:
-                said = self._place(g.contest, own) if is_compared else \
-                    self._elect(g.contest, dict(zip(contest.orders, [0, *own[1:]])))
-                out.append({"contest": contest.id, **said})
-        return out
+        groups = self.state.tally.groups if self.m.format >= 3 and self.state.tally else ()
+        contests = [(g.contest, self.m.contests[g.contest]) for g in groups if g.fate == PUBLISHED]
+        describe = winners.of_places if is_compared else winners.of_rounds
+        return [{"contest": c.id, **describe(self, number)} for number, c in contests
+                if c.is_ranked and c.is_compared == is_compared]
 
     def places(self):
         """ranked.md §3 of each contest in which options are compared."""
@@ -277,24 +277,7 @@ class Audit:
         """Nobody is elected there: withdrawn, or a place without a name."""
         return {n.option for n in self.state.notices
                 if n.kind == notices.WITHDRAWAL and n.contest == number} | \
-            set(range(self.state.named(number), len(self.m.contests[number].options)))
-
-    def _place(self, number, counts):
-        contest = self.m.contests[number]
-        n = len(contest.options)
-        before = [[0] * n for _ in range(n)]
-        for (i, j), count in zip(contest.orders[1:], counts[1:]):
-            before[i][j] = count
-        places = contest.rule.count(before, set(range(n)) - self.passed_over(number))
-        return {"places": {contest.options[i][0]: place for i, place in places.items()}}
-
-    def _elect(self, number, papers):
-        contest = self.m.contests[number]
-        if number not in self.traces:
-            self.traces[number] = caps.count(
-                contest.rule, papers, len(contest.options), winners.limits_of(contest),
-                self.passed_over(number), (self.m.id, self.state.lot_seed(), number))
-        return winners.of_rounds(self, number)
+            set(range(self.state.named(number), len(self.m.posts[number].options)))
 
     def incomplete(self):
         """Ids of contests of which something is withheld (protocol.md 8.3)."""

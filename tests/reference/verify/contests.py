@@ -9,6 +9,7 @@ from .errors import require
 from .layout import COMPARED, Group
 from .manifest import Contest, boolean, ident, members, number, one_of, read_options
 from .manifest_keys import keys_of
+from .manifest_slate import read_persons
 from .ranked import bound, ranking, size, width
 
 
@@ -137,6 +138,7 @@ def read(m, value):
     require(not c.quorums or is_ranked or c.needed, "a contest without an outcome has a quorum")
     c.rules = manifest_allocation.read(c, value, m._every_language)
     reopen.read(c, value)
+    c.is_uncontested, c.persons = False, read_persons(value)
     details.check(m, value)
     for i, option in enumerate(value["options"]):
         details.check(m, option, i >= c.sure)

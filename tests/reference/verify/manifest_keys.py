@@ -6,6 +6,7 @@ from .manifest import Contest, Manifest
 
 # The object, the format, the keys that it requires from then on, and those that it allows.
 # "marked" and "ranked" are the two kinds of contest, and "contest" stands for both.
+# "unopposed" is an option of an uncontested post.
 KEYS = (
     ("election", 1, Manifest.KEYS, Manifest.OPTIONAL),
     ("election", 2, ("archive_days", "archive_readers", "card_changes", "engine", "finish_minutes"),
@@ -14,6 +15,7 @@ KEYS = (
     ("election", 5, (), ("description", "organisation", "operator", "voted_list", "announce_by",
                          "members_close")),
     ("election", 7, (), ("logo",)),
+    ("election", 8, (), ("uncontested", "if_declined")),
     # These are in the order of the reasons' codes (protocol.md 7.24).
     ("card_changes", 2, ("lost", "proxy_given", "proxy_withdrawn"), ()),
     ("card_changes", 4, (), ("added",)),
@@ -32,6 +34,9 @@ KEYS = (
     ("option", 3, (), ("spare",)),
     ("option", 4, (), ("cost", "size", "description", "link")),
     ("option", 7, (), ("picture",)),
+    ("option", 8, (), ("person",)),
+    ("uncontested", 8, ("id", "title", "seats", "options"), ("before", "description", "link")),
+    ("unopposed", 8, ("id", "name"), ("person", "description", "link")),
 )
 
 

@@ -21,17 +21,18 @@ class Notices(State):
     def _texts(self, r):
         return {language: read_text(r) for language in self.m.languages}
 
-    def _announce(self, r, announced, kinds, may_be_all):
+    def _announce(self, r, announced, kinds, is_decision):
         """7.16: reads and records what notices and decisions have in common."""
         number, kind, contest, option = r.u16(), r.u8(), r.u16(), r.u16()
         texts = self._texts(r)
         require(number == len(announced) + 1, "a number is left out or comes twice")
         require(kind in kinds, "a notice or decision of an unknown kind")
-        if contest == ALL and may_be_all:
+        if contest == ALL and is_decision:
             require(option == ALL, "an option of no contest")
         else:
-            require(contest < len(self.m.contests), "there is no such contest")
-            require(option == ALL or option < len(self.m.contests[contest].options),
+            contests = self.m.posts if is_decision else self.m.contests
+            require(contest < len(contests), "there is no such contest")
+            require(option == ALL or option < len(contests[contest].options),
                     "there is no such option")
         announced.append(Announcement(kind, contest, option, texts))
         return announced[-1]
@@ -54,7 +55,7 @@ class Notices(State):
     def named(self, contest):
         """7.16: how many options have a name."""
         # sure: the number of options that are not placeholders
-        return self.m.contests[contest].sure + sum(
+        return self.m.posts[contest].sure + sum(
             n.kind == NAMED and n.contest == contest for n in self.notices)
 
     def called_off(self):

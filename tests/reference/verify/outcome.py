@@ -52,7 +52,7 @@ def spent(case: Case, won: Sequence[int]) -> int:
 def allocate(case: Case, sizes: Sequence[int],
              claim: Callable[[int, int], Fraction]) -> tuple[list[int], list[int], list[int]]:
     """2.1: the seats of each item, the tied items, and those that ended the count by their cost."""
-    won = [0] * len(sizes)
+    won = [int(i in case.get("protected", ())) for i in range(len(sizes))]
     ignored = (None, "over-budget") if case.get("budget", {}).get("overrun") == "stop" else (None,)
 
     def plus(items: Sequence[int]) -> list[int]:
@@ -75,18 +75,23 @@ def seat_options(case: Case, votes: Sequence[int], enough: int,
                  winners: Sequence[int] = ()) -> list[str]:
     """§3, §4 and §6: the reason of each option.  Without new keys this is protocol.md 8.8."""
     bar = votes[case["reopen"]] if "reopen" in case else -1    # outcomes.md 1.8; protocol.md D2
-    barred = ["withdrawn" if case["withdrawn"][i] else "reopen" if i == case.get("reopen") else
+    protected = case.get("protected", ())      # slate.md 3.3
+    barred = ["" if i in protected else
+              "withdrawn" if case["withdrawn"][i] else "reopen" if i == case.get("reopen") else
               "too-few-votes" if n < enough else
               "below-reopen" if n <= bar and i not in winners else "" for i, n in enumerate(votes)]
     sizes = [int(not why) for why in barred]
-    won, tied, overrun = allocate(case, sizes, lambda i, _: Fraction(votes[i]))
+    claims = [Fraction(sum(votes) + 1 if i in protected else n) for i, n in enumerate(votes)]
+    for place, i in enumerate(case.get("drawn", ()), 2):       # 2.3
+        claims[i] += Fraction(1, place)
+    won, tied, overrun = allocate(case, sizes, lambda i, _: claims[i])
 
     def reason(i: int) -> str:
         if not sizes[i]:
             return barred[i]
         if won[i] or i in tied:
             return "elected" if won[i] else "tied"
-        at_its_turn = [int(k == i or (n and votes[k] > votes[i])) for k, n in enumerate(won)]
+        at_its_turn = [int(k == i or (n and claims[k] > claims[i])) for k, n in enumerate(won)]
         limit = exceeded(case, sizes, at_its_turn)
         if overrun and votes[i] < votes[overrun[0]] and limit in (None, "over-budget"):
             return "stopped"
@@ -98,9 +103,15 @@ def seat_options(case: Case, votes: Sequence[int], enough: int,
 
 def seat_by_counts(case: Case, enough: Sequence[int]) -> list[str]:
     """1.3: with two counts an option has the worse of its two results."""
-    found = [seat_options(case, way["votes"], n) for way, n in zip(case["ways"], enough)]
-    return [min(reasons, key=lambda r: {"elected": 2, "tied": 1}.get(r, 0))
-            for reasons in zip(*found)]
+    if len(enough) == 1:
+        return seat_options(case, case["ways"][0]["votes"], enough[0])
+    found = [seat_options({**case, "drawn": ()}, way["votes"], n)
+             for way, n in zip(case["ways"], enough)]
+    worse = ["elected" if i in case.get("drawn", ()) else      # 2.3
+             min(reasons, key=lambda r: {"elected": 2, "tied": 1}.get(r, 0))
+             for i, reasons in enumerate(zip(*found))]
+    is_full = worse.count("elected") == case["seats"]
+    return ["outvoted" if is_full and r == "tied" else r for r in worse]
 
 
 def claim_of(case: Case, votes: int, held: int, total: int) -> Fraction:
@@ -174,10 +185,10 @@ def from_votes(case: Case) -> Case:
     return {**_answer(case, kind, reasons, lists), "least": least, "most": most}
 
 
-def without_quorum(case: Case, options: int, answer: Case | None) -> Case:
-    """outcomes.md 1.5: replaces the answer, if any, when the quorum is missed."""
+def undecided(case: Case, options: int, answer: Case, kind: str) -> Case:
+    """Replaces the answer, if any, when the quorum is missed (1.5) or a post waits."""
     answer = answer or {"least": [], "most": [], "lists": []}
-    return {**answer, **_answer(case, "no-quorum", ["undecided"] * options, answer["lists"])}
+    return {**answer, **_answer(case, kind, ["undecided"] * options, answer["lists"])}
 
 
 def from_places(case: Case, places: Sequence[int], winners: Sequence[int] = ()) -> Case:
@@ -187,9 +198,9 @@ def from_places(case: Case, places: Sequence[int], winners: Sequence[int] = ()) 
     return {**_answer(case, "decided", reasons, []), "least": [], "most": []}
 
 
-def without_ballots(case: Case, withdrawn: Sequence[bool]) -> Case:
-    """outcomes.md 1.8: the outcome of a ranked contest in which nobody was ranked."""
-    reasons = ["withdrawn" if gone else "reopen" if i == case.get("reopen") else "outvoted"
+def without_ballots(case: Case, withdrawn: Sequence[bool], reason: str = "outvoted") -> Case:
+    """The outcome if no ballot ranks anybody (1.8), or of an uncontested post."""
+    reasons = ["withdrawn" if gone else "reopen" if i == case.get("reopen") else reason
                for i, gone in enumerate(withdrawn)]
     return {**_answer(case, "decided", reasons, []), "least": [], "most": []}
 

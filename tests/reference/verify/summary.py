@@ -7,7 +7,7 @@ NOTICES = ("", "correction", "withdrawal", "called off", "named")
 
 def _announcements(audit, announced, kinds):
     for number, s in enumerate(announced, 1):
-        contest = None if s.contest == ALL else audit.m.contests[s.contest]
+        contest = None if s.contest == ALL else audit.m.posts[s.contest]
         place = [contest.id] if contest else []
         place += [contest.options[s.option][0]] if contest and s.option != ALL else []
         yield " ".join((f"{number}, {kinds[s.kind]}", *place)) + ": " + \

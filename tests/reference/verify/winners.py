@@ -2,9 +2,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from functools import partial
 from typing import Any
 
-from . import outcome, quorum
+from . import outcome, quorum, slate
+from .count import caps
 from .groups import for_each_set
 from .names import option as name_of
 from .notices import ALL
@@ -41,14 +43,38 @@ def _of_stage(s: Json, names: list[str], is_detailed: bool) -> Json:
     return one
 
 
+def _places(audit: Any, number: int, gone: set[int]) -> dict[int, int]:
+    c, pairs = audit.m.contests[number], audit.ballots_of(number)
+    options = range(len(c.options))
+    before = [[pairs.get((i, j), 0) for j in options] for i in options]
+    return c.rule.count(before, set(options) - gone)
+
+
+def of_places(audit: Any, number: int) -> Json:
+    """A pairwise count, as `voter-observer verify --json` reports it."""
+    places = _places(audit, number, _last_count(audit, number)[0])
+    return {"places": {audit.m.contests[number].options[i][0]: n for i, n in places.items()}}
+
+
+def _trace(audit: Any, number: int, gone: set[int], terms: Json) -> Any:
+    c, key = audit.m.contests[number], (number, frozenset(gone), str(terms.get("protected")))
+    if key not in audit.traces:
+        audit.traces[key] = caps.count(
+            c.rule, audit.ballots_of(number), len(c.options), {**limits_of(c), **terms}, gone,
+            (audit.m.id, audit.state.lot_seed(), number))
+    return audit.traces[key]
+
+
 def of_rounds(audit: Any, number: int) -> Json:
     """A count in rounds, as `voter-observer verify --json` reports it."""
-    c, count = audit.m.contests[number], audit.traces[number]
+    c, count = audit.m.contests[number], _trace(audit, number, *_last_count(audit, number))
     names, order = [ident for ident, _ in c.options], count.order()
     seated = [] if quorum.is_missed(audit.state, number) else \
         outcome.from_rounds(limits_of(c), count)["elected"]
     void = {d.option for d in audit.state.decisions if d.contest in (number, ALL) and
             DECISIONS[d.kind] in (("annulled",) if d.option == ALL else ("annulled", "declined"))}
+    if post := posts_of(audit).get(number):
+        void = set(seated) - post.having("elected")
     eliminated = [o for s in reversed(count.stages) for o in s["eliminated"]]
     elected = [o for s in count.stages for o in s["elected"]]
     by_round = dict.fromkeys(elected + sorted(count.continuing) + eliminated)
@@ -66,49 +92,60 @@ def of_rounds(audit: Any, number: int) -> Json:
     return {**found, "decimals": count.DECIMALS, "order": [names[o] for o in order]}
 
 
-def _of_ranked(audit: Any, number: int, groups: list[Json]) -> Json | None:
-    c = audit.m.contests[number]
-    places = {x["contest"]: x["places"] for x in audit.places()}.get(c.id)
-    if places is not None and any(x["count"] for x in groups[0]["counts"][1:]):
-        return outcome.from_places(limits_of(c), [places.get(ident, 0) for ident, _ in c.options])
-    if audit.m.format < 6:
+def _count(audit: Any, number: int, gone: set[int], terms: Json, with_removed: bool) -> Json | None:
+    """The outcome of one count, which leaves out `gone`. For `terms`, see slate.Post."""
+    c = audit.m.posts[number]
+    groups = [g for g in audit.result() if g["contest"] == c.id]
+    if not all(g["counts"] for g in groups):
         return None
-    if places is not None:
-        return outcome.without_ballots(c.rules, [ident not in places for ident, _ in c.options])
-    audit.rounds()   # fills audit.traces
-    return outcome.from_rounds(limits_of(c), audit.traces[number])
+    withdrawn = [i in gone for i in range(len(c.options))]
+    if c.is_uncontested:
+        answer = outcome.without_ballots({}, withdrawn, "elected")
+    elif c.is_ranked and c.is_compared and any(audit.ballots_of(number).values()):
+        places = _places(audit, number, gone)
+        answer = outcome.from_places({**limits_of(c), **terms},
+                                     [places.get(i, 0) for i in range(len(c.options))])
+    elif c.is_ranked and audit.m.format >= 6:
+        answer = outcome.without_ballots(c.rules, withdrawn) if c.is_compared else \
+            outcome.from_rounds(limits_of(c), _trace(audit, number, gone, terms))
+    elif c.is_ranked or c.needed is None:
+        answer = {}
+    else:
+        answer = outcome.from_votes({
+            "needed": c.needed, "of": c.needed_of or "votes", "seats": c.seats, "quorum": 0,
+            "ballots": sum(g["ballots"] for g in groups), "withdrawn": withdrawn,
+            "ways": list(_ways(audit, number, groups, with_removed)), **c.rules, **terms})
+    if not c.is_uncontested and quorum.is_missed(audit.state, number, with_removed):
+        return outcome.undecided(c.rules, len(c.options), answer, "no-quorum")
+    if terms.get("waits"):
+        return outcome.undecided(c.rules, len(c.options), answer, "depends")
+    return answer or None
 
 
-def _of_contest(audit: Any, number: int, groups: list[Json], with_removed: bool) -> Json | None:
-    """The outcome if the quorum is reached."""
-    c = audit.m.contests[number]
-    if c.is_ranked:
-        return _of_ranked(audit, number, groups)
-    if c.needed is None:
-        return None
-    gone = audit.passed_over(number)
-    return outcome.from_votes({
-        "needed": c.needed, "of": c.needed_of or "votes", "seats": c.seats, "quorum": 0,
-        "ballots": sum(g["ballots"] for g in groups),
-        "ways": list(_ways(audit, number, groups, with_removed)),
-        "withdrawn": [i in gone for i in range(len(c.options))], **c.rules})
+def posts_of(audit: Any) -> dict[int, slate.Post]:
+    """The posts of slate.md after all decisions, by index."""
+    if audit.slate is None:
+        posts = [slate.Post(i, audit.m.posts[i], audit.passed_over(i),
+                            partial(_count, audit, i, with_removed=False))
+                 for i in (audit.m.slate if audit.state.counts is not None else ())]
+        audit.slate = slate.settle(posts, audit.m.counts_again, (
+            (DECISIONS[d.kind], d.contest, d.option) for d in audit.state.decisions))
+    return audit.slate
+
+
+def _last_count(audit: Any, number: int) -> tuple[set[int], Json]:
+    """Whom a contest's last count leaves out, and its terms before any lot."""
+    post = posts_of(audit).get(number)
+    return (post.left_out, {**post.terms, "drawn": []}) if post else (audit.passed_over(number), {})
 
 
 def outcomes(audit: Any, with_removed: bool = False) -> dict[str, Json]:
-    """By contest id, for published contests; before format 6, STV only if its quorum is missed."""
+    """By id, for published contests and uncontested posts; before format 6, STV only if its quorum
+    is missed."""
     if audit.m.format < 3 or audit.state.counts is None:
         return {}
-    found, result = {}, audit.result()
-    for number, c in enumerate(audit.m.contests):
-        groups = [g for g in result if g["contest"] == c.id]
-        if not all(g["counts"] for g in groups):
-            continue
-        answer = _of_contest(audit, number, groups, with_removed)
-        if quorum.is_missed(audit.state, number, with_removed):
-            answer = outcome.without_quorum(c.rules, len(c.options), answer)
-        if answer:
-            found[c.id] = answer
-    return found
+    return {c.id: answer for number, c in enumerate(audit.m.posts)
+            if (answer := _count(audit, number, *_last_count(audit, number), with_removed))}
 
 
 def changed_by_removals(audit: Any) -> list[str]:
@@ -142,7 +179,14 @@ def settle(status: Json, seats: int, decisions: Iterable[tuple[str, str | None]]
 
 
 def _settled(audit: Any, number: int, reasons: list[str]) -> Iterator[str]:
-    c, gone = audit.m.contests[number], audit.passed_over(number)
+    c, gone = audit.m.posts[number], audit.passed_over(number)
+    if post := posts_of(audit).get(number):
+        yield f"outcome of {c.id} in the slate, by count {post.counts}" + \
+            (f", which waits for {post.waits_for.c.id}:" if post.waits_for else ":")
+        for i, (ident, _) in enumerate(c.options):
+            won = f" (won {post.other_post[i].c.id})" if i in post.other_post else ""
+            yield f"    {ident}: {post.status(i) + won:<14} {name_of(audit, c, ident)}"
+        return
     decisions = [(DECISIONS[d.kind], None if d.option == ALL else c.options[d.option][0])
                  for d in audit.state.decisions if d.contest in (number, ALL)]
     if not decisions or c.rules:
@@ -158,11 +202,11 @@ def _settled(audit: Any, number: int, reasons: list[str]) -> Iterator[str]:
 def lines(audit: Any) -> Iterator[str]:
     """What the command prints."""
     found, changed = outcomes(audit), changed_by_removals(audit)
-    for number, c in enumerate(audit.m.contests):
+    for number, c in enumerate(audit.m.posts):
         if c.is_mixed and audit.state.counts is not None:
             invalid = audit.state.mixing.rankings(number).count(None)
             yield from [f"invalid rankings in {c.id}, counted as blank: {invalid}"] * (invalid > 0)
-        if audit.m.format >= 5:
+        if audit.m.format >= 5 and not c.is_uncontested:
             for key, (needed, reached) in quorum.figures(audit.state, number).items():
                 yield f"{key} of {c.id}: {needed} needed, {reached} reached"
         if c.id in changed:

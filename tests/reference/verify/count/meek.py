@@ -65,7 +65,9 @@ class Count(Rounds):
         votes, over = self.votes, self.above_quota()
         s = sum(votes[o] - self.quota for o in over)
         lowest = sorted(self.unprotected(), key=lambda o: votes[o])
-        for j in range(len(lowest) - self.free_seats(), 0, -1):
+        for j in () if self.have_room() else range(len(lowest) - self.free_seats(), 0, -1):
+            if self.has_approval and len(set(lowest[j:]) - {self.reopen}) < self.free_seats():
+                continue                       # 8.6
             if sum(votes[o] for o in lowest[:j]) + s < votes[lowest[j]]:
                 return self.eliminate(lowest[:j], False)
         if s == 0 or self.is_settled():

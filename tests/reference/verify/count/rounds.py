@@ -15,7 +15,7 @@ class Rounds:
                  limits=None, earlier=()):
         self.lot, self.seats, self.reopen = lot, seats, reopen
         self.limits, self.earlier, self.has_ended = limits, earlier, False
-        self.protected = earlier[-1]["kept"] if earlier else []
+        self.protected = earlier[-1]["kept"] if earlier else (limits or {}).get("protected", [])
         self.passed_over = earlier[-1]["passed_over"] if earlier else []
         self.standing = sorted(set(range(options)).difference(withdrawn, self.passed_over))
         self.continuing = set(self.standing)
@@ -23,8 +23,27 @@ class Rounds:
         self.votes, self.quota, self.set_aside = [0] * options, 0, 0
         papers = {order: n for order, n in papers.items() if self.continuing & set(order)}
         self.papers = sum(papers.values())
-        if self.papers > 0 or earlier:
+        self.has_approval = reopen is not None and (limits or {}).get("format", 0) >= 8
+        self.beat_reopen = {o for o in self.standing
+                            if self.has_approval and self.lead(o, papers) > 0}
+        if self.papers > 0 or earlier or self.protected:
             self.run(papers)
+
+    def lead(self, option, papers):
+        """ranked.md 8.5: how many more ballots rank the option above R than below it."""
+        firsts = ((next((o for o in order if o in (option, self.reopen)), None), n)
+                  for order, n in papers.items())
+        return sum(-n if first == self.reopen else n for first, n in firsts if first is not None)
+
+    def unapproved(self):
+        """ranked.md 8.5: the continuing candidates who are not approved."""
+        allowance = self.papers * len(self.elected) * 10 ** (self.DECIMALS - 5)
+        return {o for o in self.unprotected() - self.beat_reopen - {self.reopen}
+                if self.has_approval and self.votes[o] + allowance < self.stages[0]["quota"]}
+
+    def have_room(self):
+        """Whether ranked.md 8.7 applies."""
+        return self.has_approval and len(self.continuing - {self.reopen}) <= self.open_seats()
 
     def open_seats(self):
         return self.seats - len(self.elected)
@@ -53,9 +72,10 @@ class Rounds:
         return min(those, key=lambda o: self.drawn(len(self.stages) + 1, o)), len(those) > 1
 
     def pick_loser(self):
-        """The same for the fewest votes, with ranked.md 8.2 and 9.3."""
-        fewest = min(self.votes[o] for o in self.unprotected())
-        tied = {o for o in self.unprotected() if self.votes[o] == fewest}
+        """The same for the fewest votes, with ranked.md 8.2, 8.7 and 9.3."""
+        those = self.unapproved() if self.have_room() else self.unprotected()
+        fewest = min(self.votes[o] for o in those)
+        tied = {o for o in those if self.votes[o] == fewest}
         return self.pick(tied - {self.reopen} if self.limits and len(tied) > 1 else tied, min)
 
     def seat(self, options):
@@ -70,13 +90,21 @@ class Rounds:
         reached = {o for o in self.continuing if self.votes[o] >= self.quota}
         if len(reached) > self.open_seats():
             reached = set()
+        if self.seats == 1:
+            reached -= self.unapproved()       # 8.6
         self.seat(reached.intersection(self.protected))
         for o in sorted(reached & self.continuing, key=self.by_votes)[:self.free_seats()]:
             self.seat([o])
             if o == self.reopen and self.limits.get("no_further_places"):
+                self.seat(self.continuing.intersection(self.protected))
                 self.has_ended = True
                 return
-        if len(self.continuing) <= self.open_seats() and self.reopen not in self.continuing:
+        if self.have_room():
+            is_pending = self.reopen in self.stages[-1]["elected"] or \
+                (self.above_quota() and not is_settled)
+            if not is_pending and not self.unapproved():
+                self.seat(self.continuing - {self.reopen})
+        elif len(self.continuing) <= self.open_seats() and self.reopen not in self.continuing:
             left = self.continuing.union(self.elected)
             is_crowded = any("max" in x and len(left.intersection(x["options"])) > x["max"]
                              for x in self.limits.get("categories", ()))

@@ -18,6 +18,10 @@ export interface Limits {
   readonly reopen?: number;
   /** Whether ranked.md §7 to §9 and outcomes.md §11 apply. */
   readonly isFormat7?: boolean;
+  /** Whether ranked.md 8.5 to 8.7 apply. */
+  readonly isFormat8?: boolean;
+  /** Only in a recount: the protected options (ranked.md 9.2; slate.md 3.3). */
+  readonly kept?: readonly number[] | undefined;
   readonly noFurtherPlaces?: boolean;
   readonly categories?: readonly Category[];
   readonly budget?: Budget | null;
@@ -66,7 +70,7 @@ export function allocate(
   sizes: readonly number[],
   claimOf: (item: number, held: number) => Claim,
 ): Allocation {
-  let seats = sizes.map(() => 0);
+  let seats = sizes.map((_, i): number => (limits.kept?.includes(i) ? 1 : 0));
   const plus = (items: readonly number[]): number[] =>
     seats.map((n, i) => n + Number(items.includes(i)));
   const limitOf = (...items: number[]): Exceeded => exceeded(limits, sizes, plus(items));

@@ -20,7 +20,7 @@ import { readReopen } from "./reopen.ts";
 import { rootOf } from "./units.ts";
 import type { Unit } from "./units.ts";
 
-export type Format = 1 | 2 | 3 | 4 | 5 | 6 | 7;
+export type Format = 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8;
 
 /** Maps each contest type to whether voters award points in it. */
 export const TYPES = new Map([
@@ -37,6 +37,8 @@ export interface Contest extends ContestRules, Details, Quorums {
   readonly sure: number;
   /** The number of choices that are tallied: options, rankings or pairs (ranked.md 5.1). */
   readonly choices: number;
+  /** True only among Slate.posts, for a post that needs no vote. */
+  readonly isUncontested: boolean;
   readonly isRanked: boolean;
   /** Whether a ranking may have ties. */
   readonly mayBeEqual: boolean;
@@ -192,6 +194,7 @@ export function readContest(
     options,
     sure,
     choices,
+    isUncontested: false,
     isRanked,
     mayBeEqual: f.members.get("equal") === true,
     isRotated: order === "rotated",
@@ -221,7 +224,8 @@ export function readContest(
   const allocation = readRules(f, context);
   const hasMinimum = allocation.categories.some((category) => category.min > 0);
   demand(!isRanked || ranked.isCompared || !hasMinimum, `${f.where} reserves too many seats`);
-  const rules = { ...readReopen(f, contest, allocation), isFormat7: format >= 7 };
+  const since = { isFormat7: format >= 7, isFormat8: format >= 8 };
+  const rules = { ...readReopen(f, contest, allocation), ...since };
   const details = readDetails(f, languages, format);
   f.end();
   const rule = outcome && { ...outcome, ...rules };

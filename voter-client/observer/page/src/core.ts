@@ -28,6 +28,8 @@ export { decodeRanking, encodeRanking, rankingOf, rankings } from "./ranked.ts";
 export { bestEngine, wasmEngine } from "./wasm.ts";
 export { G, Q, Terms } from "./engine.ts";
 export { readContest } from "./contests.ts";
+export { readSlate } from "./manifest_slate.ts";
+export { resultsOf } from "./results.ts";
 export { parse } from "./json.ts";
 export { Fields } from "./members.ts";
 export { doubtOf, hasBound, isHarmless } from "./doubt.ts";

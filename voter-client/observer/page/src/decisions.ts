@@ -33,9 +33,9 @@ export interface Counted {
   readonly byRules: { readonly settled: Outcome; readonly drawn: readonly number[] } | null;
 }
 
-const LOT = 1;
-const DECLINED = 2;
-const ANNULLED = 3;
+export const LOT = 1;
+export const DECLINED = 2;
+export const ANNULLED = 3;
 
 export const annulsAll = ({ kind, contest }: Notice): boolean =>
   kind === ANNULLED && contest === WHOLE;

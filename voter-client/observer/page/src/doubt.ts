@@ -1,6 +1,7 @@
 /** Whether the doubtful members could have changed an outcome (outcomes.md §10). */
 import { COUNTERS } from "./count/registry.ts";
 import type { Pairs } from "./count/rule.ts";
+import { personsOf } from "./manifest_slate.ts";
 import { requiredBy } from "./quorum.ts";
 import type { Quorum } from "./quorum.ts";
 import { computeOutcome, fromPlaces } from "./outcome.ts";
@@ -13,7 +14,7 @@ type Votes = Pick<Count, "isWeighted" | "votes" | "blank" | "decimals">;
 
 /** The same as struct doubt_contest in common/count/doubt.h. */
 interface Doubt {
-  readonly method: string; // "votes", "order" or a counting rule
+  readonly method: string; // "votes", "order", a counting rule, or "" (slate.md 3.5)
   readonly rule: Rule;
   readonly quorum: Quorum;
   readonly quorumWeight: Quorum;
@@ -122,14 +123,15 @@ function membersOf(state: State, contest: number, isWeighted: boolean): Members 
   return { ...m, doubtful: m.counted + m.missing };
 }
 
-/** The input of outcomes.md §10, or null if the contest was called off. */
+/** The input of outcomes.md §10, or null if the contest was called off or needs no vote. */
 export function doubtOf(state: State, r: Result, index: number, members = membersOf): Doubt | null {
   const c = state.m.contests[index];
   if (c === undefined || r.isCalledOff) return null;
   const seats = c.isRanked ? c.seats : 1;
+  const method = c.isRanked ? c.method : c.outcome || c.max === 1 ? "votes" : "order";
   return {
     ...c,
-    method: c.isRanked ? c.method : c.outcome || c.max === 1 ? "votes" : "order",
+    method: r.previous || r.waitsFor >= 0 ? "" : method,
     rule: c.outcome ?? { ...c, seats, needed: "most", of: "votes", quorum: 0n },
     withdrawn: r.isWithdrawn,
     minimum: c.tooSmall === "publish" ? 0 : state.m.publishMin,
@@ -144,5 +146,14 @@ export function doubtOf(state: State, r: Result, index: number, members = member
 export function areDoubtsHarmless(state: State, results: readonly Result[]): boolean[] {
   if (state.removed.size + state.papers.size + (state.cardChanges[3] ?? 0) === 0)
     return results.map(() => true);
-  return results.map((r, i) => doubtOf(state, r, i)).map((d) => d === null || isHarmless(d));
+  const { posts, countingOrder } = state.m;
+  const harmless = results.map((r, i) => doubtOf(state, r, i)).map((d) => !d || isHarmless(d));
+  const persons = posts.map(personsOf);
+  // slate.md 3.5
+  countingOrder.forEach((i, at) => {
+    for (const k of countingOrder.slice(0, at))
+      if (harmless[k] === false && persons[k]?.some((p) => persons[i]?.includes(p)))
+        harmless[i] = false;
+  });
+  return harmless;
 }

@@ -16,6 +16,8 @@ import { canonical, parse } from "./json.ts";
 import type { Json } from "./json.ts";
 import * as limits from "./limits.ts";
 import { demandKeys } from "./manifest_keys.ts";
+import { readSlate } from "./manifest_slate.ts";
+import type { Slate } from "./manifest_slate.ts";
 import type { Maths } from "./maths.ts";
 import { demandDifferent, Fields } from "./members.ts";
 import type { Names } from "./members.ts";
@@ -37,7 +39,7 @@ export interface Day {
   readonly registrarDeputy: Official | null;
 }
 
-export interface Manifest {
+export interface Manifest extends Slate {
   readonly id: Uint8Array;
   readonly format: Format;
   readonly title: Names;
@@ -65,7 +67,7 @@ export interface Manifest {
 }
 
 const MINUTES = 2 ** 32 - 1;
-const FORMATS: readonly Format[] = [1, 2, 3, 4, 5, 6, 7];
+const FORMATS: readonly Format[] = [1, 2, 3, 4, 5, 6, 7, 8];
 
 /** Returns the manifest's format. Throws Unknown for an unsupported format, engine or contest type,
  * before the fields are validated (protocol.md 1.3, A1, B1; formats-files.md 3.1). */
@@ -188,10 +190,7 @@ export function readManifest(maths: Maths, bytes: Uint8Array): Manifest {
   const contests = f
     .each("contests", 1, limits.CONTESTS)
     .map((c) => readContest(c, format, weights, languages));
-  demandDifferent(
-    contests.map((c) => c.id),
-    "contests",
-  );
+  const slate = readSlate(f, format, languages, contests);
   const styles = readStyles(maths, f, units, contests);
   demandTallyLimits(format, units, contests, styles);
   f.int("batch_min", 1, limits.BLOCK_ITEMS);
@@ -212,6 +211,7 @@ export function readManifest(maths: Maths, bytes: Uint8Array): Manifest {
     weights,
     units,
     contests,
+    ...slate,
     styles,
     day,
     remote: f.has("remote") ? readRemote(f, languages) : null,

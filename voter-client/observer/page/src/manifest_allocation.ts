@@ -20,6 +20,8 @@ export interface Option extends Details {
   /** The number of candidates on a closed party list; Infinity if it is not given. */
   readonly size: number;
   readonly picture: Uint8Array | null;
+  /** Options with the same value are one person, who can hold only one post. */
+  readonly person: string | null;
 }
 
 /** A category or a party list. */
@@ -34,6 +36,7 @@ export interface ContestRules {
   /** The option that re-opens nominations, or -1. */
   readonly reopen: number;
   readonly isFormat7: boolean;
+  readonly isFormat8: boolean;
   readonly noFurtherPlaces: boolean;
   readonly categories: readonly (Subset & Category)[];
   readonly budget: (Budget & { readonly unit: Names }) | null;
@@ -55,10 +58,11 @@ export interface Context {
   readonly isOpenEnded: boolean;
 }
 
-const NO_RULES: ContestRules = {
+export const NO_RULES: ContestRules = {
   minVotes: 0,
   reopen: -1,
   isFormat7: false,
+  isFormat8: false,
   noFurtherPlaces: false,
   categories: [],
   budget: null,
@@ -82,6 +86,7 @@ export const readOptionKeys = (
   ...readDetails(f, languages, format),
   cost: f.has("cost") ? f.int("cost", 1, AMOUNT_MAX) : 0,
   size: sizeOf(f),
+  person: f.has("person") ? f.id("person") : null,
 });
 
 function readSubsets<T>(

@@ -3,7 +3,8 @@
 import { demand } from "./fault.ts";
 import type { Fields } from "./members.ts";
 
-/** "marked" and "ranked" are the two kinds of contest, and "contest" stands for both. */
+/** "marked" and "ranked" are the two kinds of contest, and "contest" stands for both.
+ * "unopposed" is an option of an uncontested post. */
 const KEYS = [
   ["election", 1, `batch_min batch_wait_ms contests dkg_min_minutes format languages officer
     publish_min registrar rehearsal revote styles suite tests_per_kiosk threshold title trustees
@@ -13,6 +14,7 @@ const KEYS = [
   ["election", 4, "closing remote"],
   ["election", 5, "announce_by description members_close operator organisation voted_list"],
   ["election", 7, "logo"],
+  ["election", 8, "if_declined uncontested"],
   ["card_changes", 2, "lost proxy_given proxy_withdrawn"],
   ["card_changes", 4, "added"],
   ["card_changes", 5, "paper removed"],
@@ -32,6 +34,8 @@ const KEYS = [
   ["option", 3, "spare"],
   ["option", 4, "cost description link size"],
   ["option", 7, "picture"],
+  ["option", 8, "person"],
+  ["unopposed", 8, "description id link name person"],
 ] as const;
 
 /** Rejects a key that the object cannot have in this format. Fields.end later rejects the keys

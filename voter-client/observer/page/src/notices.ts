@@ -40,8 +40,8 @@ function readNotice(s: State, tx: Tx, r: Reader, kinds: number, before: readonly
   return notice;
 }
 
-function demandOption(s: State, { contest, option }: Notice): void {
-  const there = s.m.contests[contest] ?? refuse("there is no such contest");
+function demandOption(contests: State["m"]["contests"], { contest, option }: Notice): void {
+  const there = contests[contest] ?? refuse("there is no such contest");
   demand(option === WHOLE || option < there.options.length, "there is no such option");
 }
 
@@ -49,7 +49,7 @@ function demandOption(s: State, { contest, option }: Notice): void {
  * candidate (protocol.md 7.16). */
 export function notice(s: State, tx: Tx, r: Reader): void {
   const said = readNotice(s, tx, r, s.m.format > 2 ? NAMED : CalledOff, s.notices);
-  demandOption(s, said);
+  demandOption(s.m.contests, said);
   demand(said.kind !== WITHDRAWAL || said.option !== WHOLE,
     "a withdrawal does not say which option is withdrawn",
   );
@@ -76,7 +76,7 @@ export function decision(s: State, tx: Tx, r: Reader): void {
   if (said.contest === WHOLE) demand(said.option === WHOLE,
     "a decision names an option but no contest",
   );
-  else demandOption(s, said);
+  else demandOption(s.m.posts, said);
   s.decisions.push(said);
   s.run("notices", tx.id);
 }

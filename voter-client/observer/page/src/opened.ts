@@ -59,7 +59,7 @@ export function openedText(
   openings: readonly Opening[],
 ): string {
   if (openings.length === 0) return "";
-  const contests = results.map(({ title, options, named }, i) => {
+  const contests = results.slice(0, m.contests.length).map(({ title, options, named }, i) => {
     const { isRanked, arePoints } = m.contests[i] as Contest;
     const names = options.map((name, option) => (option < named ? name : ""));
     return [isRanked ? "places" : arePoints ? "points" : "marks", title, ...names].join("\t");

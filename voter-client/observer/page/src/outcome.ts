@@ -107,8 +107,10 @@ function seatOptions(
   withdrawn: readonly boolean[],
   winners: readonly number[] = [],
 ): Reason[] {
-  const votesOf = (i: number): bigint => votes[i] ?? 0n;
+  const { kept = [] } = limits;
+  const votesOf = (i: number): bigint => (kept.includes(i) ? total(votes) + 1n : (votes[i] ?? 0n));
   const barred = votes.map((n, i): Reason | null => {
+    if (kept.includes(i)) return null;
     if (withdrawn[i]) return "withdrawn";
     if (i === limits.reopen) return "reopen"; // outcomes.md 1.8; protocol.md D2
     if (n < needed) return "too-few-votes";

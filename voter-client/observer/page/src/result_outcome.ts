@@ -24,16 +24,18 @@ export interface ContestOutcome {
 
 interface Counted {
   readonly contest: number;
+  /** The contest, with the options that this count protects. */
+  readonly c: Contest;
+  readonly isWaiting: boolean;
   readonly counts: readonly Count[];
   readonly isWithdrawn: readonly boolean[];
-  /** The outcome of a ranked contest, if its quorum is ignored. */
+  /** The outcome of a ranked contest or an uncontested post, if its quorum is ignored. */
   readonly ranked: Outcome | null;
 }
 
 /** The outcome if each base is taken from the largest of these rolls (outcomes.md 1.5). */
 function outcomeAmong(rolls: (readonly Entry[])[], { m, tally }: State, counted: Counted) {
-  const { contest, counts, isWithdrawn, ranked } = counted;
-  const c = m.contests[contest] as Contest;
+  const { contest, c, counts, isWithdrawn, isWaiting, ranked } = counted;
   const sizeOf = (voters: readonly Entry[], isWeighted: boolean): number => {
     let sum = 0;
     for (const { style, weight } of voters)
@@ -63,7 +65,8 @@ function outcomeAmong(rolls: (readonly Entry[])[], { m, tally }: State, counted:
     reached: groups.reduce((sum, g) => sum + g.weight, 0),
   };
   const isMissed = [quorum, quorumWeight].some((q) => q.reached < q.needed);
-  return { outcome: isMissed ? undecided(outcome, "no-quorum") : outcome, quorum, quorumWeight };
+  const kind = isMissed ? "no-quorum" : isWaiting && "depends";
+  return { outcome: kind ? undecided(outcome, kind) : outcome, quorum, quorumWeight };
 }
 
 const summaryOf = ({ outcome }: Pick<ContestOutcome, "outcome">): string =>

@@ -1,6 +1,7 @@
 /** Applies tie-breaking lots in contests with categories, budgets or party lists. It mirrors
  * common/audit/result_rules.c. */
 import { sum } from "./allocation.ts";
+import type { Limits } from "./allocation.ts";
 import type { ContestRules } from "./manifest_allocation.ts";
 import { fromPlaces } from "./outcome.ts";
 import type { ListResult, Outcome, Reason } from "./outcome.ts";
@@ -8,6 +9,7 @@ import type { ListResult, Outcome, Reason } from "./outcome.ts";
 /** The rules of a contest, with their names in the language of the page. */
 export interface Rules extends ContestRules {
   readonly seats: number;
+  readonly kept: Limits["kept"];
   readonly unit: string;
   readonly categoryNames: readonly string[];
   /** The names of the party lists. For closed lists, these are the options' names. */

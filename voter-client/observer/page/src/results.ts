@@ -1,15 +1,18 @@
 /** Computes each contest's result as plain data. It mirrors common/audit/result.c. */
+import type { Limits } from "./allocation.ts";
 import { isolate } from "./bidi.ts";
 import type { Contest } from "./contests.ts";
 import { lotsOf, settle, vacateLists } from "./decisions.ts";
 import type { Settled } from "./decisions.ts";
 import type { Manifest } from "./manifest.ts";
+import { isPost } from "./manifest_slate.ts";
 import type { Names } from "./members.ts";
 import { countWithCaps, type LastCount } from "./count/caps.ts";
 import { COUNTERS } from "./count/registry.ts";
 import type { Pairs } from "./count/rule.ts";
 import { fromPairs, fromStages, vacanciesOf, vacancyRowsOf } from "./count/seats.ts";
 import { standing } from "./count/stages.ts";
+import { outcomeWith } from "./outcome.ts";
 import type { Outcome } from "./outcome.ts";
 import { namesOf, WITHDRAWAL } from "./notices.ts";
 import { countsOf, pilesOf, together } from "./result_counts.ts";
@@ -17,6 +20,8 @@ import { outcomeOf } from "./result_outcome.ts";
 import type { ContestOutcome } from "./result_outcome.ts";
 import { drawLots, hasRules } from "./result_rules.ts";
 import type { Rules } from "./result_rules.ts";
+import { countSlate } from "./slate.ts";
+import type { Terms } from "./slate.ts";
 import type { Notice, State } from "./state.ts";
 import { CALLED_OFF, ways } from "./tally.ts";
 import type { Tally } from "./tally.ts";
@@ -47,6 +52,8 @@ export interface NoticeText {
 export interface Rounds extends LastCount {
   /** In format 6 with caps or re-open nominations: whom format 7 would elect, in its order. */
   readonly format7Winners: readonly number[] | null;
+  /** In formats 6 and 7 with re-open nominations: the same for format 8. */
+  readonly format8Winners: readonly number[] | null;
   /** The ballots whose first choice withdrew: `redirected` ones went to a later choice, and
    * `onlyWithdrawn` ones had none. */
   readonly redirected: number;
@@ -54,7 +61,13 @@ export interface Rounds extends LastCount {
 }
 
 /** One contest's result. Right-to-left names and texts are wrapped in Unicode bidi isolates. */
-export interface Result extends Settled, ContestOutcome {
+export interface Result extends Settled, ContestOutcome, Terms {
+  /** Whether slate.md applies, and whether it then counts again after a decline. */
+  readonly isPost: boolean;
+  readonly countsAgain: boolean;
+  readonly isUncontested: boolean;
+  /** For each winner, the later post that they gave up for this one; otherwise -1. */
+  readonly movedFrom: readonly number[];
   readonly title: string;
   readonly options: readonly string[];
   /** The description of the contest and then of each option, or "". These are not isolated. */
@@ -69,6 +82,7 @@ export interface Result extends Settled, ContestOutcome {
   readonly isByWeight: boolean;
   readonly weightName: string | null;
   readonly notices: readonly NoticeText[];
+  /** The options that the count leaves out, for whatever reason. */
   readonly isWithdrawn: readonly boolean[];
   readonly isCalledOff: boolean;
   readonly isWithheld: boolean;
@@ -125,8 +139,13 @@ export type Lot = (contest: number, stage: number, option: number) => Uint8Array
 const sumsOf = ({ tally, counts }: State, contest: number): number[] =>
   counts.filter((_, i) => tally?.groups[tally.aggregates[i]?.group ?? -1]?.contest === contest);
 
-function roundsOf(state: State, contest: number, isWithdrawn: boolean[], lot: Lot): Rounds | null {
-  const c = state.m.contests[contest] as Contest;
+function roundsOf(
+  state: State,
+  c: Contest,
+  contest: number,
+  isWithdrawn: boolean[],
+  lot: Lot,
+): Rounds | null {
   const count = COUNTERS[c.method]?.rounds;
   if (count === undefined) return null;
   const piles = pilesOf(c, sumsOf(state, contest), state, contest);
@@ -136,12 +155,16 @@ function roundsOf(state: State, contest: number, isWithdrawn: boolean[], lot: Lo
       .filter(({ ranking }) => ranking.some((o) => !isWithdrawn[o]) === hasNext)
       .reduce((sum, p) => sum + Number(p.papers), 0);
   const input = { ...c, piles, withdrawn: isWithdrawn, lot: lot.bind(null, contest) };
-  const newer = { ...input, isFormat7: true };
-  const again = !c.isFormat7 && hasRules(c) ? countWithCaps(count, newer) : null;
-  const winners = again ? fromStages(newer, again, isWithdrawn).elected : [];
+  const winnersUnder = (isFormat8: boolean): number[] => {
+    const newer = { ...input, isFormat7: true, isFormat8 };
+    const again = countWithCaps(count, newer);
+    const { elected } = fromStages(newer, again, isWithdrawn);
+    return again.order.filter((o) => elected.includes(o));
+  };
   return {
     ...countWithCaps(count, input),
-    format7Winners: again?.order.filter((o) => winners.includes(o)) ?? null,
+    format7Winners: !c.isFormat7 && hasRules(c) ? winnersUnder(false) : null,
+    format8Winners: !c.isFormat8 && c.reopen >= 0 ? winnersUnder(true) : null,
     redirected: ballots(true),
     onlyWithdrawn: ballots(false),
   };
@@ -174,13 +197,14 @@ function totalOf(c: Contest, groups: Result["groups"]): Count[] {
   return ways(c).map((_, w) => groups.flatMap((g) => g.counts[w] ?? []).reduce(together));
 }
 
-function rulesOf(c: Contest, language: string): Rules | null {
+function rulesOf(c: Contest & Limits, language: string): Rules | null {
   const names = (all: readonly { name: Names }[]): string[] =>
     all.map(({ name }) => nameIn(language, name));
   const { minVotes, reopen, categories, budget, apportion, lists, isFormat7, noFurtherPlaces } = c;
   if (!hasRules(c)) return null;
   return {
     ...{ minVotes, reopen, categories, budget, apportion, lists, isFormat7, noFurtherPlaces },
+    ...{ isFormat8: c.isFormat8, kept: c.kept },
     seats: c.outcome?.seats ?? c.seats,
     unit: budget === null ? "" : nameIn(language, budget.unit),
     categoryNames: names(categories),
@@ -191,36 +215,48 @@ function rulesOf(c: Contest, language: string): Rules | null {
 const invalidOf = (c: Contest, state: State, contest: number): number =>
   c.width > 1 ? (state.mixing?.rankingsOf(contest) ?? []).filter((r) => r === null).length : 0;
 
-function resultOf(m: Manifest, state: State, contest: number, language: string, lot: Lot): Result {
-  const [c, tally] = [m.contests[contest] as Contest, state.tally as Tally];
+function resultOf(state: State, language: string, lot: Lot, contest: number, terms: Terms): Result {
+  const [{ m }, tally, { kept }] = [state, state.tally as Tally, terms];
+  const post = m.posts[contest] as Contest;
+  const c = { ...post, kept, outcome: post.outcome && { ...post.outcome, kept } };
   const names = namesOf(state, contest);
   const named = c.sure + names.length;
   const notices = state.notices.filter((n) => n.contest === contest && !names.includes(n));
-  const isWithdrawn = c.options.map(
-    (_, i) => i >= named || notices.some((n) => n.kind === WITHDRAWAL && n.option === i),
+  const isAbsent = terms.otherPost.map(
+    (won, i) =>
+      won >= 0 || i >= named || notices.some((n) => n.kind === WITHDRAWAL && n.option === i),
   );
+  const isWithdrawn = isAbsent.map((isOut, i) => isOut || terms.removed.includes(i));
   const own = tally.groups.flatMap((g, at) => (g.contest === contest ? [{ g, at }] : []));
   const groups = own.map(({ g, at }) => ({
     units: g.units.map((u) => nameIn(language, m.units[u]?.name ?? new Map())),
     counts: countsOf(m, state, tally, at),
   }));
   const counts = totalOf(c, groups);
-  const rounds = counts.length > 0 ? roundsOf(state, contest, isWithdrawn, lot) : null;
+  const rounds = counts.length > 0 ? roundsOf(state, c, contest, isWithdrawn, lot) : null;
   const compared = comparedOf(c, sumsOf(state, contest), isWithdrawn);
   const byPairs = compared && fromPairs(c, compared.before, compared.place);
-  const ranked = rounds ? fromStages(c, rounds, isWithdrawn) : byPairs;
-  const { outcome, ...quorums } = outcomeOf(state, { contest, counts, isWithdrawn, ranked });
+  const unopposed = c.isUncontested && isWithdrawn.map((out) => (out ? "withdrawn" : "elected"));
+  const byRanks = rounds ? fromStages(c, rounds, isWithdrawn) : byPairs;
+  const ranked = unopposed ? outcomeWith(c, unopposed) : byRanks;
+  const input = { contest, c, counts, isWithdrawn, isWaiting: terms.waitsFor >= 0, ranked };
+  const { outcome, ...quorums } = outcomeOf(state, input);
   const seats = c.outcome?.seats ?? c.seats;
   const shown = counts.map((count) => byOption(count, rounds, compared));
   const rules = rulesOf(c, language);
   const hasBoth = c.count === "both"; // then settle() applies the lots, not drawLots()
-  const lots = hasBoth ? [] : lotsOf(contest, state.decisions);
+  const lots = hasBoth ? [] : lotsOf(contest, terms.decisions);
   const votes = shown[0]?.votes ?? [];
   const byRules = rules && outcome && drawLots(rules, outcome, votes, lots);
-  const counted = { outcome, isWithdrawn, named, seats, byRules: hasBoth ? null : byRules };
-  const decisions = settle(counted, contest, state.decisions);
+  const counted = { outcome, named, seats, byRules: hasBoth ? null : byRules };
+  const decisions = settle({ ...counted, isWithdrawn: isAbsent }, contest, terms.decisions);
   const final = byRules?.settled ?? outcome;
   return {
+    ...terms,
+    isPost: isPost(m, c),
+    countsAgain: m.countsAgain,
+    isUncontested: c.isUncontested,
+    movedFrom: [],
     title: nameIn(language, c.title),
     options: c.options.map((o, i) => {
       const given = names[i - c.sure];
@@ -238,7 +274,7 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
     notices: notices.map((n) => ({ ...n, text: textIn(m, language, n) })),
     isWithdrawn,
     isCalledOff: own.some(({ g }) => g.fate === CALLED_OFF),
-    isWithheld: groups.every((g) => g.counts.length === 0),
+    isWithheld: !c.isUncontested && groups.every((g) => g.counts.length === 0),
     counts: shown,
     groups,
     rule: c.outcome,
@@ -260,4 +296,6 @@ function resultOf(m: Manifest, state: State, contest: number, language: string, 
 }
 
 export const resultsOf = (m: Manifest, state: State, language: string, lot: Lot): Result[] =>
-  state.tally === null ? [] : m.contests.map((_, i) => resultOf(m, state, i, language, lot));
+  state.tally === null
+    ? []
+    : countSlate(m, state.decisions, resultOf.bind(null, state, language, lot));

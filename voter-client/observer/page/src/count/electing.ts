@@ -1,6 +1,6 @@
 /** Who is elected in a round of STV since format 7, and who can be eliminated (ranked.md §7-9). */
-import type { Rankings, Stage, Transfer } from "./rule.ts";
-import { byVotes, pick } from "./stages.ts";
+import type { Pile, Rankings, Stage, Transfer } from "./rule.ts";
+import { byVotes, pick, standing, total } from "./stages.ts";
 
 export interface Election {
   readonly elected: number[];
@@ -11,19 +11,44 @@ export interface Election {
 export const unprotected = ({ kept = [] }: Rankings, options: readonly number[]): number[] =>
   options.filter((o) => !kept.includes(o));
 
+/** The candidates whom more ballots rank above re-open nominations than below it (8.5). */
+export function beatingReopen({ piles, withdrawn, reopen }: Rankings): number[] {
+  const lead = (o: number, { ranking, papers }: Pile): bigint => {
+    const first = ranking.find((k) => k === o || k === reopen);
+    return first === undefined ? 0n : first === reopen ? -papers : papers;
+  };
+  return standing(withdrawn).filter((o) => total(piles.map((pile) => lead(o, pile))) > 0n);
+}
+
+/** The candidates among `options` who are not approved in the last of these stages (8.5). `now`
+ * seats were filled that it does not record yet. */
+function unapproved(input: Rankings, stages: readonly Stage[], options: number[], now = 0) {
+  const { votes, lost, setAside = 0n } = stages.at(-1) as Stage;
+  const filled = BigInt(stages.flatMap((s) => s.elected).length + now);
+  const least = (stages[0]?.quota ?? 0n) - ((total(votes) + lost + setAside) / 100000n) * filled;
+  return unprotected(input, options)
+    .filter((o) => o !== input.reopen && input.beatsReopen?.includes(o) === false)
+    .filter((o) => (votes[o] ?? 0n) < least);
+}
+
+/** Whether 8.7 applies: the open seats suffice for the continuing candidates. */
+export const haveRoom = ({ beatsReopen, reopen }: Rankings, continuing: number[], open: number) =>
+  beatsReopen !== undefined && continuing.filter((o) => o !== reopen).length <= open;
+
 /** 7.2. The last of `stages` is this round, with nobody elected yet. `isSettled` says that Meek's
  * updates have stopped. */
 export function elect(
   input: Rankings,
   stages: readonly Stage[],
-  before: readonly number[],
+  before: number[],
   isSettled: boolean,
 ): Election {
   const { seats, reopen, kept = [], categories = [] } = input;
   const { votes, quota } = stages.at(-1) as Stage;
   const earlier = stages.flatMap((s) => s.elected);
   const open = seats - earlier.length;
-  const reached = before.filter((o) => (votes[o] ?? 0n) >= quota);
+  const barred = seats === 1 ? unapproved(input, stages, before) : []; // 8.6
+  const reached = before.filter((o) => (votes[o] ?? 0n) >= quota && !barred.includes(o));
   const withQuota = reached.length > open ? [] : reached;
   const reserved = before.filter((o) => kept.includes(o));
   const free = open - reserved.length;
@@ -33,23 +58,31 @@ export function elect(
     continuing: [],
   });
   if (input.noFurtherPlaces && others.includes(reopen))
-    return endWith(others.slice(0, others.indexOf(reopen) + 1));
+    return endWith([...others.slice(0, others.indexOf(reopen) + 1), ...reserved]);
 
   const elected = withQuota.filter((o) => kept.includes(o) || others.includes(o));
   const continuing = before.filter((o) => o === reopen || !elected.includes(o));
   const canMove = !isSettled && [...earlier, ...elected].some((o) => (votes[o] ?? 0n) > quota);
   const isIn = (o: number): boolean => earlier.includes(o) || before.includes(o);
   const waits = canMove && categories.some(({ options, max }) => options.filter(isIn).length > max);
-  if (before.length <= open && !before.includes(reopen) && !waits) return endWith(before);
+  if (haveRoom(input, continuing, open - elected.length)) {
+    const isPending = canMove || elected.includes(reopen);
+    if (!isPending && unapproved(input, stages, continuing, elected.length).length === 0)
+      return endWith(before.filter((o) => o !== reopen));
+  } else if (before.length <= open && !before.includes(reopen) && !waits) return endWith(before);
   if (others.length === free || unprotected(input, continuing).every((o) => o === reopen))
     return endWith([...others, ...reserved]);
   return { elected, continuing };
 }
 
-/** Picks the option with the fewest votes, apart from those that 8.2 and 9.3 exempt. */
+/** Picks the option with the fewest votes, apart from those that 8.2, 8.7 and 9.3 exempt. */
 export function pickLoser(input: Rankings, stages: Stage[], continuing: number[]): Transfer {
   const { reopen, isFormat7 } = input;
   const { votes } = stages.at(-1) as Stage;
+  if (haveRoom(input, continuing, input.seats - stages.flatMap((s) => s.elected).length)) {
+    const rejected = unapproved(input, stages, continuing);
+    return { ...pick(input, stages, rejected, false), isRejection: true };
+  }
   const options = unprotected(input, continuing);
   const isTied = isFormat7 && options.some((o) => o !== reopen && votes[o] === votes[reopen]);
   return pick(input, stages, isTied ? options.filter((o) => o !== reopen) : options, false);

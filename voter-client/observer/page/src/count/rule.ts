@@ -10,6 +10,8 @@ export interface Transfer {
   readonly tied: readonly number[];
   /** The stage, from 1, whose votes broke that tie; 0 if the lot did. */
   readonly tieStage: number;
+  /** Whether the source was eliminated for not being approved (ranked.md 8.7). */
+  readonly isRejection?: boolean;
 }
 
 export interface Stage extends Transfer {
@@ -42,8 +44,8 @@ export const margin = (of: Pairs, i: number, j: number): number => cell(of, i, j
 export interface Rankings extends Limits {
   readonly piles: readonly Pile[];
   readonly withdrawn: readonly boolean[];
-  /** Only in a recount: the protected options (ranked.md 9.2). */
-  readonly kept?: readonly number[];
+  /** Only if ranked.md 8.5 applies: the candidates who beat re-open nominations. */
+  readonly beatsReopen?: readonly number[] | undefined;
   /** The option that re-opens nominations, or -1. */
   readonly reopen: number;
   /** Of the options that no earlier stage separates, the one with the smallest value is picked. */

@@ -1,0 +1,112 @@
+"""Counts the posts of a slate in order, and again as the decisions require (slate.md §2, §3)."""
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable
+from typing import Any
+
+from .notices import ALL
+
+Json = dict[str, Any]
+OPEN = ("level", "undecided")
+RUNNING = ("elected", *OPEN)
+STATUS = {"elected": "elected", "tied": "level", "undecided": "undecided"}   # by reason
+
+
+class Post:
+    """count(left_out, terms) returns an outcome, or None if the ballots are not all published."""
+
+    def __init__(self, index: int, c: Any, withdrawn: Collection[int],
+                 count: Callable[[set[int], Json], Any]) -> None:
+        self.index, self.c, self.withdrawn, self.count = index, c, withdrawn, count
+        self.won: set[int] = set()             # 2.1: even those who no longer hold their seats
+        self.removed: dict[int, str] = {}      # "declined" or "annulled", by option
+        self.other_post: dict[int, Post] = {}  # the earlier post that an option is left out for
+        self.left_out = set(withdrawn)
+        self.terms: Json = {}                  # "protected", "drawn" (by lot) and "waits"
+        self.waits_for: Post | None = None
+        self.is_annulled, self.counts = False, 1
+        self.outcome = count(self.left_out, self.terms)
+
+    def status(self, option: int) -> str:
+        if option in self.withdrawn or option in self.other_post:
+            return "withdrawn"
+        if self.is_annulled:
+            return "annulled"
+        if option in self.removed:
+            return self.removed[option]
+        if self.outcome["kind"] == "no-quorum":
+            return "not elected"
+        return STATUS.get(self.outcome["reasons"][option], "not elected")
+
+    def having(self, *statuses: str) -> set[int]:
+        return {i for i in range(len(self.c.options)) if self.status(i) in statuses}
+
+    def shared(self, other: Post, options: Iterable[int]) -> set[int]:
+        """The options of this post whose persons have these options in the other."""
+        persons = {other.c.persons.get(i) for i in options}
+        return {i for i, person in self.c.persons.items() if person in persons}
+
+    def winners_of(self, earlier: list[Post]) -> dict[int, Post]:
+        """The options whose persons have won an earlier post, each with the first such post."""
+        return {i: post for post in reversed(earlier) for i in self.shared(post, post.won)}
+
+    def update(self, **terms: Any) -> None:
+        self.terms = terms
+        self.outcome = self.count(self.left_out, terms)
+        self.won |= self.having("elected")
+
+    def leave_out(self, earlier: list[Post], counts_again: bool) -> list[int]:
+        """2.2. Returns the options that hold a seat."""
+        moved = self.winners_of(earlier)
+        holding = {i for i in self.won if self.removed.get(i) != "declined" and i not in moved}
+        self.other_post = {i: post for i, post in moved.items()
+                           if i not in self.withdrawn and i not in self.removed}
+        self.left_out = {*self.withdrawn, *self.other_post,
+                         *(self.removed.keys() - holding if counts_again else ())}
+        return sorted(holding)
+
+    def count_first(self, earlier: list[Post], counts_again: bool) -> None:
+        """2.3."""
+        self.leave_out(earlier, counts_again)
+        awaited = (x for x in earlier if self.shared(x, x.having(*OPEN)) - self.left_out)
+        self.waits_for = None if self.outcome["kind"] == "no-quorum" else next(awaited, None)
+        self.update(waits=self.waits_for is not None)
+
+    def apply(self, kind: str, option: int) -> bool:
+        """3.1. Returns whether the decision is a decline that 3.2 does not ignore."""
+        if option == ALL:
+            self.is_annulled |= kind == "annulled"
+            return False
+        status = self.status(option)
+        if status not in (*RUNNING, "not elected") or option == self.c.rules.get("reopen"):
+            return False
+        if kind == "lot" and status == "level":
+            self.update(**{**self.terms, "drawn": [*self.terms.get("drawn", ()), option]})
+        elif kind in ("declined", "annulled"):
+            self.removed[option] = kind
+        return kind == "declined" and status in RUNNING
+
+    def follow(self, earlier: list[Post], counts_again: bool, has_declined: bool) -> None:
+        """3.2 and 3.3."""
+        if self.is_annulled:
+            return
+        if self.waits_for:
+            self.count_first(earlier, counts_again)
+        elif (counts_again and has_declined) or \
+                self.having(*RUNNING) & self.winners_of(earlier).keys():
+            self.counts += 1
+            self.update(protected=self.leave_out(earlier, counts_again))
+
+
+def settle(posts: list[Post], counts_again: bool,
+           decisions: Iterable[tuple[str, int, int]]) -> dict[int, Post]:
+    """Takes the posts in counting order, and each decision's kind, contest and option. Returns
+    the posts that have an outcome, by index."""
+    posts = [post for post in posts if post.outcome]
+    for at, post in enumerate(posts):
+        post.count_first(posts[:at], counts_again)
+    for kind, contest, option in decisions:
+        for at, post in enumerate(posts):
+            has_declined = contest in (post.index, ALL) and post.apply(kind, option)
+            post.follow(posts[:at], counts_again, has_declined)
+    return {post.index: post for post in posts}

@@ -1,0 +1,132 @@
+/** Counts the posts of a slate in order, and again as the decisions require (slate.md §2, §3). */
+import type { Contest } from "./contests.ts";
+import { ANNULLED, annulsAll, DECLINED, LOT } from "./decisions.ts";
+import type { Status } from "./decisions.ts";
+import { isPost } from "./manifest_slate.ts";
+import type { Slate } from "./manifest_slate.ts";
+import { WHOLE } from "./notices.ts";
+import type { Result } from "./results.ts";
+import type { Notice } from "./state.ts";
+
+/** What the slate determines about one count. Posts are indices into Slate.posts, or -1. */
+export interface Terms {
+  /** For each option, the earlier post because of which it is left out. */
+  readonly otherPost: readonly number[];
+  /** The options that are left out because they declined or were annulled. */
+  readonly removed: readonly number[];
+  /** Only if the post is counted again: the protected options. */
+  readonly kept?: readonly number[];
+  /** The earlier post whose tie must be settled first. */
+  readonly waitsFor: number;
+  /** The count that this one replaces, as it stood last. */
+  readonly previous: Result | null;
+  /** The number of the decision that caused this count, from 1; otherwise 0. */
+  readonly afterDecision: number;
+  /** The decisions that take effect on this count. */
+  readonly decisions: readonly Notice[];
+}
+
+interface Post {
+  readonly index: number;
+  readonly c: Contest;
+  /** The options that have won it, even if they no longer hold their seats (2.1). */
+  readonly won: Set<number>;
+  result: Result;
+}
+
+type Count = (post: number, terms: Terms) => Result;
+
+const isOpen = (status?: Status): boolean => status === "level" || status === "undecided";
+const isRunning = (status?: Status): boolean => status === "elected" || isOpen(status);
+const hasWon = (p: Post, option: number): boolean => p.won.has(option);
+
+/** The first of these posts in which the person's option passes the test. */
+const find = (posts: readonly Post[], person: string | null, test: typeof hasWon): number =>
+  posts.find((p) => p.c.options.some((o, i) => person && o.person === person && test(p, i)))
+    ?.index ?? -1;
+
+/** For each option, the first of `others` that its person has won. */
+const otherPostsOf = ({ c }: Post, others: readonly Post[]): number[] =>
+  c.options.map((o) => find(others, o.person, hasWon));
+
+function update(p: Post, count: Count, changes: Partial<Terms>): void {
+  p.result = count(p.index, { ...p.result, ...changes });
+  for (const [i, status] of p.result.status.entries()) if (status === "elected") p.won.add(i);
+}
+
+/** Whom a new count leaves out (2.2) and protects (3.3), and which decisions outlast it. */
+function termsOf(slate: Slate, p: Post, earlier: readonly Post[]) {
+  const { status, otherPost: before } = p.result;
+  const won = otherPostsOf(p, earlier);
+  const all = [...status.keys()];
+  const kept = all.filter((i) => p.won.has(i) && status[i] !== "declined" && won[i] === -1);
+  const isRemoved = (i: number): boolean => status[i] === "declined" || status[i] === "annulled";
+  const isWithdrawn = (i: number): boolean => status[i] === "withdrawn" && before[i] === -1;
+  return {
+    kept,
+    removed: all.filter((i) => slate.countsAgain && isRemoved(i) && !kept.includes(i)),
+    otherPost: won.map((post, i) => (isWithdrawn(i) || isRemoved(i) ? -1 : post)),
+    decisions: p.result.decisions.filter((d) => d.kind !== LOT),
+  };
+}
+
+/** A post's first count, which may have to wait (2.3). */
+function countFirst(slate: Slate, p: Post, earlier: readonly Post[], count: Count): void {
+  const { removed, otherPost, decisions } = termsOf(slate, p, earlier);
+  const isLeftOut = (i: number): boolean =>
+    p.result.status[i] === "withdrawn" || removed.includes(i) || otherPost[i] !== -1;
+  const isAwaited = (e: Post): boolean =>
+    p.c.options.some(
+      (o, i) => !isLeftOut(i) && find([e], o.person, (_, k) => isOpen(e.result.status[k])) >= 0,
+    );
+  const awaited = p.result.outcome?.kind === "no-quorum" ? undefined : earlier.find(isAwaited);
+  update(p, count, { removed, otherPost, decisions, waitsFor: awaited?.index ?? -1 });
+}
+
+/** 3.1. */
+function takesEffect(d: Notice, { index, c, result }: Post): boolean {
+  if (result.isAnnulled || (d.contest !== index && !annulsAll(d))) return false;
+  if (d.option === WHOLE) return d.kind === ANNULLED;
+  const status = result.status[d.option];
+  if (d.kind === LOT) return status === "level";
+  const isCounted = d.option !== c.reopen && (isRunning(status) || status === "not elected");
+  return isCounted && (d.kind === DECLINED || d.kind === ANNULLED);
+}
+
+/** Applies the nth decision to the posts, in order (3.2). */
+function decide(slate: Slate, posts: readonly Post[], count: Count, d: Notice, n: number): void {
+  if (!posts.some((p) => takesEffect(d, p))) return;
+  posts.forEach((p, at) => {
+    const [earlier, applies] = [posts.slice(0, at), takesEffect(d, p)];
+    const isVacated = applies && d.kind === DECLINED && isRunning(p.result.status[d.option]);
+    if (applies) update(p, count, { decisions: [...p.result.decisions, d] });
+    const { status, isAnnulled, waitsFor } = p.result;
+    const hasMover = otherPostsOf(p, earlier).some((post, i) => post >= 0 && isRunning(status[i]));
+    if (isAnnulled) return;
+    if (waitsFor >= 0) countFirst(slate, p, earlier, count);
+    else if (hasMover || (isVacated && slate.countsAgain))
+      update(p, count, { ...termsOf(slate, p, earlier), previous: p.result, afterDecision: n });
+  });
+}
+
+/** The last count of each of slate.posts. */
+export function countSlate(slate: Slate, decisions: readonly Notice[], count: Count): Result[] {
+  const all = slate.posts.map((c, index): Post => {
+    const alone = { removed: [], waitsFor: -1, previous: null, afterDecision: 0, decisions };
+    const terms = { ...alone, otherPost: c.options.map(() => -1) };
+    return { index, c, won: new Set(), result: count(index, terms) };
+  });
+  const posts = slate.countingOrder
+    .flatMap((i) => all[i] ?? [])
+    .filter(({ c, result }) => isPost(slate, c) && result.outcome !== null);
+  posts.forEach((p, at) => {
+    p.result = count(p.index, { ...p.result, decisions: [] });
+    countFirst(slate, p, posts.slice(0, at), count);
+  });
+  decisions.forEach((d, i) => decide(slate, posts, count, d, i + 1));
+  return all.map((p) => {
+    const later = posts.slice(posts.indexOf(p) + 1);
+    const movedFrom = otherPostsOf(p, later).map((post, i) => (p.won.has(i) ? post : -1));
+    return { ...p.result, movedFrom };
+  });
+}
