@@ -9,7 +9,6 @@ Generates the fixed election of docs/spec/example.md, and every value on that pa
 The election is made by make/ and read by verify/; the latter computes the values.
 """
 import argparse
-import os
 import re
 import sys
 

@@ -1,7 +1,7 @@
 """
 Generates the corpus on which verifiers are compared: every scenario's election and every mutant (a
-copy with one error), each with its expected verdict and failing check. A mutant of the manifest that
-fails the check "blocks" has a valid manifest, which the later blocks do not belong to.
+copy with one error), each with its expected verdict and failing check. A mutant of the manifest
+that fails the check "blocks" has a valid manifest, which the later blocks do not belong to.
 """
 import json
 import os

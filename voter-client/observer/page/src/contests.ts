@@ -155,10 +155,7 @@ function readOptions(
     o.end();
     return { ...option, picture };
   });
-  demandDifferent(
-    options.map((o) => o.id),
-    "options",
-  );
+  demandDifferent(options.map((o) => o.id), "options");
   return { options, sure };
 }
 

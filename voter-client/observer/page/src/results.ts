@@ -7,17 +7,16 @@ import type { Settled } from "./decisions.ts";
 import type { Manifest } from "./manifest.ts";
 import { isPost } from "./manifest_slate.ts";
 import type { Names } from "./members.ts";
-import { countWithCaps, type LastCount } from "./count/caps.ts";
-import { COUNTERS } from "./count/registry.ts";
+import type { LastCount } from "./count/caps.ts";
 import type { Pairs } from "./count/rule.ts";
 import { fromPairs, fromStages, vacanciesOf, vacancyRowsOf } from "./count/seats.ts";
-import { standing } from "./count/stages.ts";
 import { outcomeWith } from "./outcome.ts";
 import type { Outcome } from "./outcome.ts";
 import { namesOf, WITHDRAWAL } from "./notices.ts";
-import { countsOf, pilesOf, together } from "./result_counts.ts";
+import { countsOf, together } from "./result_counts.ts";
 import { outcomeOf } from "./result_outcome.ts";
 import type { ContestOutcome } from "./result_outcome.ts";
+import { byOption, comparedOf, roundsOf, sumsOf } from "./result_ranked.ts";
 import { drawLots, hasRules } from "./result_rules.ts";
 import type { Rules } from "./result_rules.ts";
 import { countSlate } from "./slate.ts";
@@ -135,63 +134,6 @@ export const textIn = (m: Manifest, language: string, n: Notice): string =>
 /** The value that breaks an STV tie which no earlier stage resolves (ranked.md 2.7). */
 export type Lot = (contest: number, stage: number, option: number) => Uint8Array;
 
-/** The decrypted totals of a ranked contest, which has only one group. */
-const sumsOf = ({ tally, counts }: State, contest: number): number[] =>
-  counts.filter((_, i) => tally?.groups[tally.aggregates[i]?.group ?? -1]?.contest === contest);
-
-function roundsOf(
-  state: State,
-  c: Contest,
-  contest: number,
-  isWithdrawn: boolean[],
-  lot: Lot,
-): Rounds | null {
-  const count = COUNTERS[c.method]?.rounds;
-  if (count === undefined) return null;
-  const piles = pilesOf(c, sumsOf(state, contest), state, contest);
-  const skipping = piles.filter(({ ranking }) => isWithdrawn[ranking[0] ?? -1]);
-  const ballots = (hasNext: boolean): number =>
-    skipping
-      .filter(({ ranking }) => ranking.some((o) => !isWithdrawn[o]) === hasNext)
-      .reduce((sum, p) => sum + Number(p.papers), 0);
-  const input = { ...c, piles, withdrawn: isWithdrawn, lot: lot.bind(null, contest) };
-  const winnersUnder = (isFormat8: boolean): number[] => {
-    const newer = { ...input, isFormat7: true, isFormat8 };
-    const again = countWithCaps(count, newer);
-    const { elected } = fromStages(newer, again, isWithdrawn);
-    return again.order.filter((o) => elected.includes(o));
-  };
-  return {
-    ...countWithCaps(count, input),
-    format7Winners: !c.isFormat7 && hasRules(c) ? winnersUnder(false) : null,
-    format8Winners: !c.isFormat8 && c.reopen >= 0 ? winnersUnder(true) : null,
-    redirected: ballots(true),
-    onlyWithdrawn: ballots(false),
-  };
-}
-
-function comparedOf(c: Contest, own: number[], isWithdrawn: readonly boolean[]): Compared | null {
-  const places = COUNTERS[c.method]?.places;
-  if (places === undefined || own.length === 0) return null;
-  const before = c.options.map(() => c.options.map(() => 0));
-  c.orders.forEach(([i = 0, j], at) => {
-    const row = before[i];
-    if (row !== undefined && j !== undefined) row[j] = own[at] ?? 0;
-  });
-  return { before, place: places(before, standing(isWithdrawn)) };
-}
-
-/** The figure shown for each option of a ranked contest: under STV its first-stage votes, and under
- * Schulze or Borda the number of options placed below it. */
-function byOption(c: Count, rounds: Rounds | null, compared: Compared | null): Count {
-  const first = (rounds?.earlier[0] ?? rounds)?.stages[0]?.votes ?? [];
-  const one = 10 ** (rounds?.decimals ?? 0);
-  const place = compared?.place ?? [];
-  if (rounds !== null) return { ...c, votes: c.votes.map((_, i) => Number(first[i] ?? 0n) / one) };
-  if (compared === null) return c;
-  return { ...c, votes: place.map((p) => (p === 0 ? 0 : place.filter((q) => q > p).length)) };
-}
-
 function totalOf(c: Contest, groups: Result["groups"]): Count[] {
   if (groups.length === 0 || groups.some((g) => g.counts.length === 0)) return [];
   return ways(c).map((_, w) => groups.flatMap((g) => g.counts[w] ?? []).reduce(together));
@@ -214,6 +156,25 @@ function rulesOf(c: Contest & Limits, language: string): Rules | null {
 
 const invalidOf = (c: Contest, state: State, contest: number): number =>
   c.width > 1 ? (state.mixing?.rankingsOf(contest) ?? []).filter((r) => r === null).length : 0;
+
+/** What the ballot says of a contest. `names` are the notices that named its placeholders. */
+const ballotOf = (m: Manifest, c: Contest, names: readonly Notice[], language: string) => ({
+  isPost: isPost(m, c),
+  countsAgain: m.countsAgain,
+  isUncontested: c.isUncontested,
+  title: nameIn(language, c.title),
+  options: c.options.map((o, i) => {
+    const given = names[i - c.sure];
+    return given === undefined ? nameIn(language, o.name) : textIn(m, language, given);
+  }),
+  texts: [c, ...c.options].map(({ description }) => plainIn(language, description)),
+  arePoints: c.arePoints,
+  max: c.max,
+  eachMax: c.eachMax,
+  hasBlank: c.blank,
+  isByWeight: c.count !== "heads",
+  weightName: c.weightName === null ? null : nameIn(language, c.weightName),
+});
 
 function resultOf(state: State, language: string, lot: Lot, contest: number, terms: Terms): Result {
   const [{ m }, tally, { kept }] = [state, state.tally as Tally, terms];
@@ -253,24 +214,10 @@ function resultOf(state: State, language: string, lot: Lot, contest: number, ter
   const final = byRules?.settled ?? outcome;
   return {
     ...terms,
-    isPost: isPost(m, c),
-    countsAgain: m.countsAgain,
-    isUncontested: c.isUncontested,
+    ...ballotOf(m, c, names, language),
     movedFrom: [],
-    title: nameIn(language, c.title),
-    options: c.options.map((o, i) => {
-      const given = names[i - c.sure];
-      return given === undefined ? nameIn(language, o.name) : textIn(m, language, given);
-    }),
-    texts: [c, ...c.options].map(({ description }) => plainIn(language, description)),
     named,
-    arePoints: c.arePoints,
-    max: c.max,
-    eachMax: c.eachMax,
-    hasBlank: c.blank,
     hasBoth,
-    isByWeight: c.count !== "heads",
-    weightName: c.weightName === null ? null : nameIn(language, c.weightName),
     notices: notices.map((n) => ({ ...n, text: textIn(m, language, n) })),
     isWithdrawn,
     isCalledOff: own.some(({ g }) => g.fate === CALLED_OFF),
