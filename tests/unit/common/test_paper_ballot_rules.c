@@ -1,6 +1,6 @@
 /*
  * test_paper_ballot_rules.c: paper ballots and the rest of format 5, from a plan to block building.
- * tests/reference/make/mutants/format5.py has a refusal for each clause.
+ * tests/reference/make/mutants/paper_ballots.py has a refusal for each clause.
  */
 #include "tests/unit/lib/test.h"
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
