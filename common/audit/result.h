@@ -14,6 +14,7 @@
 #include "common/audit/result_table.h"
 #include "common/audit/stated.h"
 #include "common/audit/view.h"
+#include "common/ledger/amend.h"
 
 /* How much of a contest, or of one group of its ballots, is published. */
 enum result_state {
@@ -43,7 +44,7 @@ enum result_reason {
 	RESULT_BY_PLACE,             /* Schulze, Borda; STV: in place of a capped winner */
 	RESULT_BY_QUOTA,             /* STV */
 	RESULT_AS_LAST_LEFT,         /* STV: no more candidates were left than seats */
-	RESULT_AS_PROTECTED,         /* STV: a seat from an earlier count (ranked.md 9.2) */
+	RESULT_AS_PROTECTED,         /* a seat from an earlier count (ranked.md 9.2, slate.md 3.3) */
 	RESULT_BY_ELIMINATION,       /* STV */
 	RESULT_BY_LOT,               /* a decision settled a tie */
 	RESULT_BY_QUORUM,            /* too few people voted */
@@ -54,7 +55,9 @@ enum result_reason {
 	RESULT_BY_STOP,              /* a project with more votes overran the budget */
 	RESULT_BY_THRESHOLD,
 	RESULT_AS_REOPEN,            /* it is the option "re-open nominations" */
-	RESULT_BY_REOPEN             /* it did not finish ahead of that option */
+	RESULT_BY_REOPEN,            /* it did not finish ahead of that option */
+	RESULT_BY_OTHER_POST,        /* withdrawn, because the person won an earlier post */
+	RESULT_AS_UNOPPOSED
 };
 
 struct result_option {
@@ -97,7 +100,9 @@ struct result_contest {
 	 */
 	struct view view[2];
 
-	bool is_passed_over[LIMIT_OPTIONS];   /* withdrawn or unused: left out of the count */
+	bool is_passed_over[LIMIT_OPTIONS];   /* left out of the count (slate.md 2.2) */
+	struct outcome_rule rule;    /* the manifest's, with the protected options */
+	uint64_t roll[2][2];         /* [by weight][with removed members], if the rule needs it */
 	bool has_outcome;            /* the definition has a rule, and the total is published */
 	struct outcome outcome;      /* what the count alone gives, before decisions */
 	struct result_quorum quorum, quorum_weight;
@@ -111,11 +116,22 @@ struct result_contest {
 	bool has_rounds, has_pairs;  /* it is ranked, and its rankings or its pairs were counted */
 	struct count count;
 	uint64_t changed_in_format7; /* format 6: the set that would gain or lose a seat */
+	uint64_t changed_in_format8; /* formats 6 and 7: the same, by ranked.md 8.5 to 8.7 */
+	struct count_pile *piles;    /* under STV, as from result_piles */
+	size_t piles_len;
 	struct count_pairs pairs;
 	struct result_table table;
 	uint32_t invalid_rankings;   /* they count as blank (ranked.md 1.3) */
 	uint32_t redirected;         /* ballots that skipped a withdrawn first choice */
 	uint32_t only_withdrawn;     /* ballots that ranked only withdrawn candidates; not counted */
+
+	/* A slate of posts (slate.md). Posts are indices into result->contests, or MANIFEST_NONE. */
+	uint16_t waits_for;
+	uint16_t other_post[LIMIT_OPTIONS];   /* with RESULT_BY_OTHER_POST: the one that was won */
+	uint16_t moved_from[LIMIT_OPTIONS];   /* the later one that a winner gave up */
+	uint32_t won_in[LIMIT_OPTIONS];       /* 0: never won; 1: by the count; n + 1: by decision n */
+	uint32_t after_decision;              /* the one that caused this count, from 1; or 0 */
+	struct result_contest *previous;      /* the count that this one replaced, or NULL */
 
 	/* Storage for the pointers in total and view. */
 	uint64_t total_counts[VIEW_COUNTS];
@@ -140,6 +156,9 @@ struct result {
 	uint32_t members_close;      /* after any extension; 0 without paper ballots */
 	struct result_contest *contests;   /* in the manifest's order */
 	uint16_t contests_len;             /* 0 unless the election is in PHASE_FINAL */
+	uint16_t posts_len;                /* with the uncontested posts, which have no counts */
+	uint32_t decisions;                /* how many have been applied */
+	struct count_lot lot;
 	struct result_group *groups;       /* in the tally's order */
 };
 
@@ -149,6 +168,13 @@ void result_free(struct result *r);
 /* Updates the statuses as a decision would that settles a tie in favour of the option. Does nothing
  * unless the option is tied. */
 void result_apply_lot(struct result_contest *c, uint16_t option);
+/* Applies one more decision, which need not be on the chain, and counts again where slate.md 3.2
+ * says so. Its contest and option must exist. After ST_NO_MEMORY, only result_free may follow. */
+MUST_USE enum status result_decide(struct result *r, enum decision_kind kind, uint16_t contest,
+                                   uint16_t option);
+/* Steps to the next winner whom the last decision moved up from a later post, in counting order.
+ * Start with *post = MANIFEST_NONE. Returns false after the last. */
+bool result_next_mover(const struct result *r, uint16_t *post, uint16_t *option);
 
 uint64_t result_votes(const struct result_contest *c, unsigned int way, uint16_t option);
 /* Lists the options that take part in the count, most votes first, then in ballot order. `way` is

@@ -87,6 +87,7 @@ static bool is_unaffected(const struct result_contest *c, enum result_doubt whic
 		.options = def->options_len, .withdrawn = c->is_passed_over,
 		.rule = c->has_outcome ? def->outcome : (struct outcome_rule){ .seats = 1 },
 		.each_max = def->each_max, .counts_len = c->ways, .pairs = &c->pairs,
+		.has_no_bound = c->previous != NULL || c->waits_for != MANIFEST_NONE,
 		.minimum = def->publish_small ? 0 : c->result->manifest->publish_min,
 	};
 
@@ -122,7 +123,32 @@ bool result_may_depend_on(const struct result *r, enum result_doubt which)
 	return false;
 }
 
+static bool shares_person(const struct manifest_contest *a, const struct manifest_contest *b)
+{
+	for (uint16_t i = 0; i < a->options_len; i++)
+		if (manifest_find_person(b, a->options[i].person) != MANIFEST_NONE)
+			return true;
+	return false;
+}
+
+/* slate.md 3.5: goes back through the posts on which this one depends. */
 bool result_contest_may_depend(const struct result_contest *c)
 {
-	return result_doubt_is_unbounded(c->result) || !is_unaffected(c, RESULT_DOUBT_ALL);
+	const struct result *r = c->result;
+	const struct manifest *m = r->manifest;
+	uint64_t needed = UINT64_C(1) << c->index;
+
+	for (uint16_t at = r->posts_len; at-- > 0;) {
+		const struct result_contest *post = &r->contests[m->counting_order[at]];
+
+		if (!count_has(needed, post->index))
+			continue;
+		if (!post->contest->is_uncontested &&
+		    (result_doubt_is_unbounded(r) || !is_unaffected(post, RESULT_DOUBT_ALL)))
+			return true;
+		for (uint16_t k = 0; k < at; k++)
+			if (shares_person(post->contest, &m->contests[m->counting_order[k]]))
+				needed |= UINT64_C(1) << m->counting_order[k];
+	}
+	return false;
 }

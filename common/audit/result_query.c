@@ -35,6 +35,8 @@ uint16_t result_rows(const struct result_contest *c, unsigned int way,
 {
 	uint16_t len = result_order(c, way, out);
 
+	for (; c->contest->is_uncontested && len < c->contest->options_len; len++)
+		out[len] = len;
 	for (uint16_t i = 0; c->ways > 0 && i < c->contest->options_len; i++)
 		if (c->is_passed_over[i] &&
 		    (c->option[i].status != RESULT_UNUSED || result_votes(c, way, i) > 0))
@@ -172,6 +174,7 @@ const char *result_reason_name(enum result_reason reason)
 		[RESULT_BY_BUDGET] = "over-budget", [RESULT_BY_STOP] = "stopped",
 		[RESULT_BY_THRESHOLD] = "below-threshold", [RESULT_AS_REOPEN] = "reopen",
 		[RESULT_BY_REOPEN] = "below-reopen", [RESULT_AS_PROTECTED] = "protected",
+		[RESULT_BY_OTHER_POST] = "other-post", [RESULT_AS_UNOPPOSED] = "unopposed",
 	};
 
 	return NAME[reason];

@@ -66,9 +66,12 @@ size_t result_piles(struct count_pile **out, const struct result_contest *c)
 	                  pile_counts(*out, c->contest, c->total[0].counts);
 }
 
-static void count_withdrawn(struct result_contest *c, const struct count_pile *piles, size_t len)
+static void count_withdrawn(struct result_contest *c)
 {
-	for (size_t i = 0; i < len; i++) {
+	const struct count_pile *piles = c->piles;
+
+	c->only_withdrawn = c->redirected = 0;
+	for (size_t i = 0; i < c->piles_len; i++) {
 		const struct ranking *ranking = &piles[i].ranking;
 		unsigned int skipped = 0;
 
@@ -92,6 +95,7 @@ static void make_option_view(struct result_contest *c)
 	c->by_option.max = 1;
 	c->by_option.choices = c->contest->options;
 	c->by_option.ciphertexts_len = (uint16_t)(c->contest->options_len + 1);
+	memset(c->option_counts, 0, sizeof(c->option_counts));
 	c->option_counts[0] = c->total[0].counts[0];
 	c->view[0].contest = &c->by_option;
 	c->view[0].counts = c->option_counts;
@@ -104,40 +108,35 @@ static void make_option_view(struct result_contest *c)
 	}
 }
 
-static enum status compare_with_format7(struct result_contest *c, struct count_input in)
+/* Finds the options that would gain or lose a seat by the rules of format 7 or 8. */
+static enum status compare_with(uint64_t *changed, const struct result_contest *c,
+                                struct count_input in, bool is_format8)
 {
 	struct outcome_rule rule = *in.outcome;
 	struct count other;
 	enum status st;
 
 	rule.is_format7 = true;
+	rule.is_format8 = is_format8;
 	in.outcome = &rule;
 	st = count_run(&other, c->contest->rule, &in);
 	for (unsigned int i = 0; i < in.options; i++)
 		if (other.outcome.is_elected[i] != c->count.outcome.is_elected[i])
-			c->changed_in_format7 |= UINT64_C(1) << i;
+			*changed |= UINT64_C(1) << i;
 	count_free(&other);
 	return st;
 }
 
-enum status result_count_ranked(struct result_contest *c)
+enum status result_read_ranked(struct result_contest *c)
 {
 	const struct manifest_contest *def = c->contest;
-	struct count_input in = { def->options_len, c->is_passed_over, &def->outcome,
-	                          .pairs = &c->pairs, .lot.contest = c->index };
-	enum status st;
 
 	switch (def->rule->encoding) {
 	case ENCODING_RANKINGS:
 		c->has_rounds = true;
 		c->invalid_rankings = election_invalid_rankings(c->result->election, c->index);
-		memcpy(in.lot.election_id, c->result->manifest->election_id, ELECTION_ID_BYTES);
-		in.lot.seed = election_lot_seed(c->result->election, &in.lot.seed_len);
-		in.piles_len = result_piles(&in.piles, c);
-		if (in.piles == NULL)
-			return ST_NO_MEMORY;
-		count_withdrawn(c, in.piles, in.piles_len);
-		break;
+		c->piles_len = result_piles(&c->piles, c);
+		return c->piles == NULL ? ST_NO_MEMORY : ST_OK;
 	case ENCODING_PAIRS:
 		c->has_pairs = true;
 		for (uint16_t pair = 0, i, j; pair + 1 < def->ciphertexts_len; pair++) {
@@ -146,10 +145,24 @@ enum status result_count_ranked(struct result_contest *c)
 		}
 		break;
 	}
+	return ST_OK;
+}
+
+enum status result_count_ranked(struct result_contest *c)
+{
+	const struct manifest_contest *def = c->contest;
+	struct count_input in = { def->options_len, c->is_passed_over, &c->rule, c->piles, c->piles_len,
+	                          &c->pairs, c->result->lot };
+	enum status st;
+
+	in.lot.contest = c->index;
+	count_withdrawn(c);
+	count_free(&c->count);
 	st = count_run(&c->count, def->rule, &in);
-	if (st == ST_OK && count_is_outdated(def->rule, &def->outcome))
-		st = compare_with_format7(c, in);
-	free(in.piles);
+	if (st == ST_OK && count_is_outdated(def->rule, &c->rule))
+		st = compare_with(&c->changed_in_format7, c, in, false);
+	if (st == ST_OK && c->has_rounds && c->rule.has_reopen && !c->rule.is_format8)
+		st = compare_with(&c->changed_in_format8, c, in, true);
 	if (st != ST_OK)
 		return st;
 	c->outcome = c->count.outcome;

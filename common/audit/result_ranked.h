@@ -9,7 +9,9 @@
 /* Lists each distinct ranking of a published STV contest, including the blank one, in lexicographic
  * order. Returns how many. The caller frees *out, which is NULL if memory runs out. */
 size_t result_piles(struct count_pile **out, const struct result_contest *c);
-/* For result.c: fills c->count, c->outcome, c->view and c->table from c->total. */
+/* For result.c: fills c->piles or c->pairs from c->total. */
+MUST_USE enum status result_read_ranked(struct result_contest *c);
+/* For result_count.c: fills c->count, c->outcome, c->view and c->table from those. */
 MUST_USE enum status result_count_ranked(struct result_contest *c);
 
 #endif

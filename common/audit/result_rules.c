@@ -4,14 +4,24 @@
  */
 #include "common/audit/result_rules.h"
 
-#include "common/ledger/amend.h"
-
 bool result_has_rules(const struct result_contest *c)
 {
 	const struct outcome_rule *rule = &c->contest->outcome;
 
 	return rule->categories_len > 0 || rule->budget.amount > 0 || rule->min_votes > 0 ||
 	       rule->apportion.method != METHOD_NONE || rule->has_reopen;
+}
+
+bool result_is_out(const struct result_contest *c, uint16_t option)
+{
+	return c->is_passed_over[option] || c->option[option].status == RESULT_DECLINED ||
+	       c->option[option].status == RESULT_ANNULLED;
+}
+
+enum result_reason result_usual_reason(const struct result_contest *c, uint16_t option)
+{
+	return c->rule.is_protected[option] ? RESULT_AS_PROTECTED :
+	       c->has_pairs ? RESULT_BY_PLACE : RESULT_BY_VOTES;
 }
 
 /* --- lots ------------------------------------------------------------------------------------ */
@@ -40,7 +50,7 @@ static void allocate_again(struct result_contest *c, const uint8_t *drawn)
 			place[i] = (uint8_t)(place[i] + (other > own || (other == own && is_earlier)));
 		}
 	}
-	outcome_from_places(&c->settled, &c->contest->outcome, place, options);
+	outcome_from_places(&c->settled, &c->rule, place, options);
 	for (uint16_t i = 0; i < options; i++)
 		if (place[i] == 0)
 			c->settled.reason[i] = reason[i];
@@ -70,8 +80,7 @@ static void give_seat(struct result_contest *c, uint16_t option)
 
 static struct result_option status_of(const struct result_contest *c, uint16_t option, bool by_lot)
 {
-	const enum result_reason usual = by_lot ? RESULT_BY_LOT :
-	                                 c->has_pairs ? RESULT_BY_PLACE : RESULT_BY_VOTES;
+	const enum result_reason usual = by_lot ? RESULT_BY_LOT : result_usual_reason(c, option);
 
 	switch (c->settled.reason[option]) {
 	case REASON_UNDECIDED:
@@ -103,10 +112,10 @@ static struct result_option status_of(const struct result_contest *c, uint16_t o
 	return (struct result_option){ RESULT_NOT_ELECTED, usual };
 }
 
-static void set_statuses(struct result_contest *c)
+void result_set_statuses(struct result_contest *c)
 {
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
-		if (!c->is_passed_over[i])
+		if (!result_is_out(c, i))
 			c->option[i] = status_of(c, i, c->drawn[i] > 0);
 		c->is_tied_later[i] |= c->settled.reason[i] == REASON_TIED && !c->outcome.is_tied[i];
 	}
@@ -118,18 +127,7 @@ void result_rules_draw(struct result_contest *c, uint16_t option)
 		allocate_again(c, c->drawn);
 	else
 		give_seat(c, option);
-	set_statuses(c);
-}
-
-void result_settle_rules(struct result_contest *c)
-{
-	struct election_notice d;
-
-	set_statuses(c);
-	for (size_t i = 0; result_rules_apply_lots(c) &&
-	     election_decision_at(c->result->election, i, 0, &d); i++)
-		if (d.contest == c->index && d.kind == DECISION_LOT && d.option != AMEND_WHOLE)
-			result_apply_lot(c, d.option);
+	result_set_statuses(c);
 }
 
 /* --- lists that a decision removed ----------------------------------------------------------- */

@@ -11,15 +11,18 @@
 
 /* Does the contest use categories, a budget, party lists, min_votes or re-open nominations? */
 bool result_has_rules(const struct result_contest *c);
-/* Are the contest's lots applied by result_settle_rules? True if result_has_rules holds, unless the
- * contest has both an unweighted and a weighted count. Otherwise a lot simply elects its option. */
+/* Does a lot continue the allocation? True if result_has_rules holds, unless the contest has both
+ * an unweighted and a weighted count. Otherwise a lot simply elects its option. */
 bool result_rules_apply_lots(const struct result_contest *c);
-/* For result.c: applies the contest's lots to c->settled, and sets the options' statuses from
- * it. */
-void result_settle_rules(struct result_contest *c);
+/* Is the option left out of the count, or removed by a decision? */
+bool result_is_out(const struct result_contest *c, uint16_t option);
+/* The reason for an option's status in a count without rounds, unless a rule or a lot decided. */
+enum result_reason result_usual_reason(const struct result_contest *c, uint16_t option);
+/* Sets the statuses from c->settled, except those of the options that are out. */
+void result_set_statuses(struct result_contest *c);
 /* For result_apply_lot: continues the allocation after the option was drawn. */
 void result_rules_draw(struct result_contest *c, uint16_t option);
-/* For result.c, after all decisions: a list that is annulled or declined loses its seats. */
+/* After a decision: a list that is annulled or declined loses its seats. */
 void result_vacate_lists(struct result_contest *c);
 /* For tables: "annulled", "declined", or the reason that the allocation gave the list. */
 const char *result_list_reason(const struct result_contest *c, uint16_t list);

@@ -27,6 +27,7 @@ void result_table_make(struct result_contest *c)
 {
 	struct result_table *t = &c->table;
 
+	*t = (struct result_table){ .rows = 0 };
 	for (uint16_t i = 0, at; i < c->contest->options_len; i++) {
 		if (c->is_passed_over[i])
 			continue;

@@ -121,6 +121,9 @@ void allocation_run(struct allocation *out, const struct allocation_items *items
 
 	memset(out, 0, sizeof(*out));
 	start_usage(&u, items);
+	for (uint16_t i = 0; i < items->len; i++)
+		if ((out->seats[i] = items->rule->is_protected[i]) > 0)
+			add_seat(&u, items->rule, i);
 	while ((len = find_best(best, out, items, &u)) > 0) {
 		struct usage together = u;
 

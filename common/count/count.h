@@ -70,6 +70,8 @@ struct count {
 	unsigned int rounds_len;
 	unsigned int elected_in[RANKING_OPTIONS_MAX], eliminated_in[RANKING_OPTIONS_MAX];   /* from 1 */
 	uint64_t placed_by_lot;      /* the set that only the lot put behind the preceding place */
+	/* Re-open nominations in format 8 (ranked.md 8.5, 8.7). */
+	uint64_t beats_reopen, rejected;   /* rejected: eliminated at the end, for lack of approval */
 	/* Caps in format 7 (ranked.md §9). The fields above describe the last count. */
 	uint64_t protected, passed_over;   /* the sets with which this count began */
 	uint64_t kept, over_cap;     /* its winning candidates who fit the caps, and the others */
@@ -123,6 +125,8 @@ uint64_t count_quota(const struct count *c);
 uint8_t count_source(const struct count_round *r);
 /* Did the option win with a quota, rather than as one of the last left? */
 bool count_has_quota(const struct count *c, unsigned int option);
+/* Returns the set that had a quota when only the seats of protected options were left. */
+uint64_t count_without_seat(const struct count *c, const struct outcome_rule *rule);
 
 static inline bool count_has(uint64_t set, unsigned int option)
 {

@@ -20,6 +20,7 @@ struct doubt_members {
 struct doubt_contest {
 	const struct count_rule *ranked;   /* NULL unless the contest is ranked */
 	bool is_order;               /* no rule names winners, so the whole order is the outcome */
+	bool has_no_bound;           /* it waits, or was counted again (slate.md 3.5) */
 	struct outcome_rule rule;
 	uint16_t options;
 	const bool *withdrawn;       /* one flag per option */

@@ -99,9 +99,10 @@ static void seat_options(struct outcome *out, const struct outcome_rule *rule,
 	struct allocation a;
 
 	for (uint16_t i = 0; i < options; i++) {
-		items.votes[i] = votes[i];
+		items.votes[i] = rule->is_protected[i] ? INT64_MAX : votes[i];   /* slate.md 3.3 */
 		out->reason[i] = withdrawn[i] ? REASON_WITHDRAWN :
 		                 outcome_is_reopen(rule, i) ? REASON_REOPEN :
+		                 rule->is_protected[i] ? REASON_ELECTED :
 		                 votes[i] < needed ? REASON_TOO_FEW_VOTES :
 		                 has_reopen && votes[i] <= votes[rule->reopen] ? REASON_BELOW_REOPEN :
 		                 REASON_UNDECIDED;

@@ -27,7 +27,8 @@ struct outcome_count {
 enum outcome_kind {
 	OUTCOME_DECIDED,
 	OUTCOME_NO_QUORUM,            /* nobody is elected */
-	OUTCOME_DEPENDS               /* it depends on the unknown number of voting cards issued */
+	OUTCOME_DEPENDS               /* on the unknown number of voting cards issued, or on an earlier
+	                               * post (slate.md 2.3) */
 };
 
 /* Why an option has a seat or has none (outcomes.md §6). */

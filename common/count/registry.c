@@ -93,6 +93,8 @@ enum status count_run(struct count *out, const struct count_rule *rule,
 
 	assert(in->options <= RANKING_OPTIONS_MAX);
 	*out = (struct count){ .outcome.kind = OUTCOME_DECIDED };
+	for (unsigned int i = 0; i < in->options; i++)
+		out->protected |= (uint64_t)in->outcome->is_protected[i] << i;
 	if ((st = rule->count(out, in)) != ST_OK)
 		return st;
 	if (out->rounds_len > 0)
@@ -149,4 +151,19 @@ bool count_has_quota(const struct count *c, unsigned int option)
 	const unsigned int round = c->elected_in[option];
 
 	return round > 0 && c->round[round - 1].votes[option] >= c->round[round - 1].quota;
+}
+
+uint64_t count_without_seat(const struct count *c, const struct outcome_rule *rule)
+{
+	const struct count_round *last;
+	uint64_t set = 0;
+
+	if (c->protected == 0 || c->rounds_len == 0)
+		return 0;
+	last = &c->round[c->rounds_len - 1];
+	if (rule->no_further_places && count_has(last->elected, rule->reopen))
+		return 0;
+	for (unsigned int i = 0; i < RANKING_OPTIONS_MAX; i++)
+		set |= (uint64_t)(last->votes[i] >= last->quota) << i;
+	return set & ~c->kept & ~last->elected;
 }

@@ -15,6 +15,26 @@ void transfer_advance(struct count_pile *p, uint64_t set)
 	p->at = p->next < p->ranking.len ? p->ranking.option[p->next++] : COUNT_NOBODY;
 }
 
+/* 8.5: returns the options that more ballots rank above re-open nominations than below it. */
+static uint64_t find_beating(const struct count_input *in)
+{
+	int64_t above[RANKING_OPTIONS_MAX] = { 0 }, with_reopen = 0;
+	uint64_t set = 0;
+
+	for (const struct count_pile *p = in->piles; p < in->piles + in->piles_len; p++) {
+		const uint8_t *first = p->ranking.option;
+		const uint8_t *reopen = memchr(first, in->outcome->reopen, p->ranking.len);
+
+		/* A ballot that ranks it counts against everybody, so those above it get that back. */
+		with_reopen += reopen != NULL ? p->papers : 0;
+		for (const uint8_t *at = first; at < first + p->ranking.len && at != reopen; at++)
+			above[*at] += (int64_t)p->papers * (reopen != NULL ? 2 : 1);
+	}
+	for (unsigned int i = 0; i < in->options; i++)
+		set |= (uint64_t)(above[i] > with_reopen) << i;
+	return set;
+}
+
 void transfer_begin(struct transfer *t, struct count *out, const struct count_input *in,
                     uint32_t one)
 {
@@ -25,12 +45,16 @@ void transfer_begin(struct transfer *t, struct count *out, const struct count_in
 	t->continuing &= ~out->passed_over;
 	if (in->outcome->is_format7 && in->outcome->has_reopen)
 		t->reopen = UINT64_C(1) << in->outcome->reopen;
+	t->needs_approval = in->outcome->is_format8 && (t->continuing & t->reopen) != 0;
+	if (t->needs_approval)
+		out->beats_reopen = find_beating(in);
 	for (size_t i = 0; i < in->piles_len; i++) {
 		in->piles[i].value = in->piles[i].next = 0;
 		transfer_advance(&in->piles[i], t->continuing);
 		out->papers += in->piles[i].at == COUNT_NOBODY ? 0 : in->piles[i].papers;
 	}
-	t->seats = out->papers == 0 && out->earlier_len == 0 ? 0 : in->outcome->seats;
+	t->seats = out->papers > 0 || out->earlier_len > 0 || out->protected != 0 ?
+	           in->outcome->seats : 0;
 }
 
 uint64_t transfer_reaching(const struct transfer *t, uint64_t set, uint64_t votes)
@@ -102,11 +126,35 @@ uint64_t transfer_pick(struct transfer *t, uint64_t set, bool is_most)
 	return draw_lot(&t->in->lot, set, t->out->rounds_len + 1);
 }
 
+/* 8.5: returns the continuing candidates who are not approved. */
+static uint64_t find_unapproved(const struct transfer *t)
+{
+	const struct count *c = t->out;
+	const uint64_t quota = c->rounds_len > 0 ? c->round[0].quota : t->now.quota;
+	/* With at most 40 seats, this is far below the quota. */
+	const uint64_t allowance = (uint64_t)c->papers * (t->in->outcome->seats - t->seats) *
+	                           (c->one / 100000);
+	const uint64_t approved = c->protected | c->beats_reopen |
+	                          transfer_reaching(t, UINT64_MAX, quota - allowance);
+
+	return t->needs_approval ? t->continuing & ~t->reopen & ~approved : 0;
+}
+
+bool transfer_is_ending(const struct transfer *t)
+{
+	return t->needs_approval && __builtin_popcountll(t->continuing & ~t->reopen) <= (int)t->seats;
+}
+
 uint64_t transfer_pick_loser(struct transfer *t)
 {
-	const uint64_t lowest = narrow(t->continuing & ~t->out->protected, t->now.votes, false);
+	const bool is_ending = transfer_is_ending(t);
+	const uint64_t set = is_ending ? find_unapproved(t) : t->continuing & ~t->out->protected;
+	const uint64_t lowest = narrow(set, t->now.votes, false);
+	const uint64_t loser = transfer_pick(t, lowest == t->reopen ? lowest : lowest & ~t->reopen,
+	                                     false);
 
-	return transfer_pick(t, lowest == t->reopen ? lowest : lowest & ~t->reopen, false);
+	t->out->rejected |= is_ending ? loser : 0;
+	return loser;
 }
 
 unsigned int transfer_free_seats(const struct transfer *t)
@@ -141,11 +189,19 @@ static uint64_t find_leaders(const struct transfer *t, uint64_t set, const uint6
 	return set;
 }
 
+static void end_count(struct transfer *t)
+{
+	transfer_elect(t, t->continuing & t->out->protected);
+	t->seats = 0;
+}
+
 /* Steps 1 and 2 of 7.2. */
 static void elect_by_quota(struct transfer *t)
 {
 	uint64_t set = transfer_reaching(t, t->continuing, t->now.quota), equals = 0;
 
+	if (t->in->outcome->seats == 1)
+		set &= ~find_unapproved(t);   /* 8.6 */
 	if (__builtin_popcountll(set) > (int)t->seats)
 		return;
 	transfer_elect(t, set & t->out->protected);
@@ -158,7 +214,7 @@ static void elect_by_quota(struct transfer *t)
 		set &= ~next;
 		t->continuing |= next & t->reopen;
 		if (next == t->reopen && t->in->outcome->no_further_places)
-			t->seats = 0;
+			end_count(t);
 	}
 	t->out->placed_by_lot |= set & equals;   /* the lot gave the last free seat to another */
 }
@@ -186,12 +242,14 @@ void transfer_elect_round(struct transfer *t, bool may_transfer)
 
 	elect_by_quota(t);
 	has_surplus = may_transfer && transfer_reaching(t, ~t->continuing, t->now.quota + 1) != 0;
-	if ((t->continuing & t->reopen) == 0 && !(has_surplus && would_exceed_cap(t)))
+	if (t->needs_approval) {
+		if (!has_surplus && (t->now.elected & t->reopen) == 0 && find_unapproved(t) == 0)
+			transfer_elect(t, t->continuing & ~t->reopen);   /* 8.7 */
+	} else if ((t->continuing & t->reopen) == 0 && !(has_surplus && would_exceed_cap(t))) {
 		transfer_elect(t, t->continuing);
-	if (transfer_free_seats(t) == 0 || (t->continuing & ~t->out->protected & ~t->reopen) == 0) {
-		transfer_elect(t, t->continuing & t->out->protected);
-		t->seats = 0;
 	}
+	if (transfer_free_seats(t) == 0 || (t->continuing & ~t->out->protected & ~t->reopen) == 0)
+		end_count(t);
 }
 
 static void place_next(struct count *c, uint64_t *placed, unsigned int option)
@@ -213,11 +271,12 @@ static void place_set(struct transfer *t, uint64_t *placed, uint64_t set, unsign
 	}
 }
 
-/* Gives the next places to the set, in the order of the previous count. */
+/* Gives the next places to the set, in the order of the previous count, or of the options. */
 static void place_as_before(struct count *c, uint64_t *placed, uint64_t set)
 {
 	for (unsigned int place = 1; set != 0 && place <= RANKING_OPTIONS_MAX; place++) {
-		const uint8_t option = count_option_at(&c->earlier[c->earlier_len - 1], place);
+		const uint8_t option = c->earlier_len == 0 ? (uint8_t)(place - 1) :
+		                       count_option_at(&c->earlier[c->earlier_len - 1], place);
 
 		if (option != COUNT_NOBODY && count_has(set, option))
 			place_next(c, placed, option);

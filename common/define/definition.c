@@ -115,7 +115,7 @@ static enum status read_format(unsigned int *format, const struct jnode *root)
 	struct jnode node = jnode_child(root, "format");
 	uint32_t value = USUAL_FORMAT;
 	enum status st = node.json == NULL ? ST_OK :
-	                 jnode_uint(&node, &value, MANIFEST_FORMAT_1, MANIFEST_FORMAT_7);
+	                 jnode_uint(&node, &value, MANIFEST_FORMAT_1, MANIFEST_FORMAT_NEWEST);
 
 	*format = value;
 	return st;
@@ -444,7 +444,7 @@ static enum status compile_tree(struct manifest **out, const struct jnode *root,
 	unsigned int format;
 	enum status st;
 
-	if ((st = load_keys(root, IN_ELECTION, MANIFEST_FORMAT_7, REQUIRED_KEYS)) != ST_OK ||
+	if ((st = load_keys(root, IN_ELECTION, MANIFEST_FORMAT_NEWEST, REQUIRED_KEYS)) != ST_OK ||
 	    (st = read_format(&format, root)) != ST_OK ||
 	    (st = refuse_for_now(root)) != ST_OK ||
 	    (st = complete_root(root, format)) != ST_OK ||

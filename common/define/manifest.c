@@ -26,10 +26,25 @@ uint16_t manifest_find_style(const struct manifest *m, const char *id)
 	return MANIFEST_NONE;
 }
 
+uint16_t manifest_find_post(const struct manifest *m, const char *id)
+{
+	for (uint16_t i = 0; i < m->contests_len || i < m->posts_len; i++)
+		if (strcmp(m->contests[i].id, id) == 0)
+			return i;
+	return MANIFEST_NONE;
+}
+
 uint16_t manifest_find_contest(const struct manifest *m, const char *id)
 {
-	for (uint16_t i = 0; i < m->contests_len; i++)
-		if (strcmp(m->contests[i].id, id) == 0)
+	const uint16_t index = manifest_find_post(m, id);
+
+	return index < m->contests_len ? index : MANIFEST_NONE;
+}
+
+uint16_t manifest_find_person(const struct manifest_contest *c, const char *person)
+{
+	for (uint16_t i = 0; person != NULL && i < c->options_len; i++)
+		if (c->options[i].person != NULL && strcmp(c->options[i].person, person) == 0)
 			return i;
 	return MANIFEST_NONE;
 }

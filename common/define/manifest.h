@@ -61,6 +61,7 @@ struct manifest_option {
 	struct manifest_text name;
 	struct manifest_details details;
 	const uint8_t *picture;         /* the SHA-256 of its photograph, or NULL */
+	const char *person;             /* the same in all options of one person, or NULL */
 	bool is_spare;                  /* nobody's: a place for a name that comes later */
 };
 
@@ -125,6 +126,8 @@ struct manifest_contest {
 	const struct manifest_subset *categories;   /* outcome.categories_len of them */
 	const struct manifest_subset *lists;        /* with panachage; else NULL */
 	struct manifest_text budget_unit;           /* "EUR" */
+	bool is_post;                   /* slate.md 1.5 */
+	bool is_uncontested;            /* then it has only id, title, details, options and seats */
 };
 
 struct manifest_unit {
@@ -167,7 +170,9 @@ enum manifest_format {
 	MANIFEST_FORMAT_4 = 4,
 	MANIFEST_FORMAT_5 = 5,
 	MANIFEST_FORMAT_6 = 6,
-	MANIFEST_FORMAT_7 = 7           /* the newest that this program knows */
+	MANIFEST_FORMAT_7 = 7,
+	MANIFEST_FORMAT_8 = 8,
+	MANIFEST_FORMAT_NEWEST = MANIFEST_FORMAT_8
 };
 
 enum manifest_readers { READERS_ANYBODY = 0, READERS_VOTERS = 1, READERS_OFFICIALS = 2 };
@@ -247,10 +252,13 @@ struct manifest {
 
 	const struct manifest_unit *units;
 	const struct manifest_style *styles;
-	const struct manifest_contest *contests;
+	const struct manifest_contest *contests;   /* followed by the uncontested posts */
 	uint16_t units_len;
 	uint16_t styles_len;
 	uint16_t contests_len;
+	uint16_t posts_len;             /* the contests and the uncontested posts together */
+	uint8_t counting_order[LIMIT_CONTESTS];   /* their indices, as on the ballot (slate.md 1.2) */
+	bool counts_again;              /* if a winner declines */
 	uint32_t value_max;             /* K: the largest value of one selection of any contest */
 
 	struct manifest_belenios belenios;
@@ -423,6 +431,8 @@ uint16_t manifest_find_unit(const struct manifest *m, const char *id);
 uint16_t manifest_find_style(const struct manifest *m, const char *id);
 uint16_t manifest_find_contest(const struct manifest *m, const char *id);
 uint16_t manifest_find_option(const struct manifest_contest *c, const char *id);
+uint16_t manifest_find_post(const struct manifest *m, const char *id);   /* even if uncontested */
+uint16_t manifest_find_person(const struct manifest_contest *c, const char *person);   /* or NULL */
 uint16_t manifest_find_language(const struct manifest *m, const char *language);
 uint16_t manifest_find_trustee(const struct manifest *m, const uint8_t key[static CARD_KEY_BYTES]);
 uint16_t manifest_find_node(const struct manifest *m, const uint8_t key[static CARD_KEY_BYTES]);

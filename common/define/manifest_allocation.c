@@ -335,5 +335,6 @@ enum status load_allocation(struct manifest_box *box, struct manifest_contest *c
 	    (st = load_reopen(c, at)) != ST_OK)
 		return st;
 	c->outcome.is_format7 = box->m.format >= MANIFEST_FORMAT_7;
+	c->outcome.is_format8 = box->m.format >= MANIFEST_FORMAT_8;
 	return check_option_keys(c, &options);
 }

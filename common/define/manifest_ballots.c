@@ -23,7 +23,7 @@ static const char *const UNIT_KEYS[] = { "id", "name", NULL };
 static const char *const UNIT_MORE_KEYS[] = { "merge_into", NULL };
 static const char *const STYLE_KEYS[] = { "contests", "id", "unit", NULL };
 
-static enum status refuse_twice(const struct jnode *at, const char *id)
+enum status load_refuse_twice(const struct jnode *at, const char *id)
 {
 	return jnode_refuse(at, ST_DEFINITION, "the id \"%s\" is used twice", id);
 }
@@ -42,7 +42,7 @@ static enum status load_unit(struct manifest_box *box, struct manifest_unit *out
 	    (st = load_id(box, &out->id, &id)) != ST_OK)
 		return st;
 	if (manifest_find_unit(&box->m, out->id) != MANIFEST_NONE)
-		return refuse_twice(&id, out->id);
+		return load_refuse_twice(&id, out->id);
 	return load_text(box, &out->name, &name);
 }
 
@@ -187,12 +187,12 @@ static enum status load_options(struct manifest_box *box, struct manifest_contes
 		struct jnode id = jnode_child(&item, "id");
 		struct jnode name = jnode_child(&item, "name");
 
-		if ((st = load_keys(&item, IN_OPTION, MANIFEST_FORMAT_7, NULL)) != ST_OK ||
+		if ((st = load_keys(&item, IN_OPTION, MANIFEST_FORMAT_NEWEST, NULL)) != ST_OK ||
 		    (st = load_id(box, &options[i].id, &id)) != ST_OK ||
 		    (st = load_spare(&box->m, c, &options[i], &item)) != ST_OK)
 			return st;
 		if (manifest_find_option(c, options[i].id) != MANIFEST_NONE)
-			return refuse_twice(&id, options[i].id);
+			return load_refuse_twice(&id, options[i].id);
 		if ((st = load_text(box, &options[i].name, &name)) != ST_OK ||
 		    (st = load_picture(box, &options[i].picture, &item, "picture")) != ST_OK ||
 		    (st = load_details(box, &options[i].details, &item)) != ST_OK)
@@ -276,7 +276,7 @@ static enum status load_contest(struct manifest_box *box, struct manifest_contes
 	    (st = load_id(box, &c->id, &id)) != ST_OK)
 		return st;
 	if (manifest_find_contest(&box->m, c->id) != MANIFEST_NONE)
-		return refuse_twice(&id, c->id);
+		return load_refuse_twice(&id, c->id);
 	if ((st = load_text(box, &c->title, &title)) != ST_OK ||
 	    (st = load_options(box, c, at)) != ST_OK ||
 	    (st = manifest_is_ranked(c) ? load_ranked(box, c, at) : load_rule(c, at)) != ST_OK ||
@@ -298,7 +298,7 @@ static enum status load_contests(struct manifest_box *box, const struct jnode *r
 
 	if ((st = jnode_list(&list, &len, LIMIT_CONTESTS)) != ST_OK)
 		return st;
-	if ((contests = arena_alloc(&box->arena, len, sizeof(*contests))) == NULL)
+	if ((contests = arena_alloc(&box->arena, LIMIT_CONTESTS, sizeof(*contests))) == NULL)
 		return ST_NO_MEMORY;
 	m->contests = contests;
 	for (size_t i = 0; i < len; i++) {
@@ -310,7 +310,7 @@ static enum status load_contests(struct manifest_box *box, const struct jnode *r
 		if (contests[i].each_max > m->value_max)
 			m->value_max = contests[i].each_max;
 	}
-	return ST_OK;
+	return load_slate(box, contests, root);
 }
 
 /* --- styles -------------------------------------------------------------------------------- */
@@ -422,7 +422,7 @@ static enum status load_style(struct manifest_box *box, struct manifest_style *s
 	    (st = load_id(box, &s->id, &id)) != ST_OK)
 		return st;
 	if (manifest_find_style(&box->m, s->id) != MANIFEST_NONE)
-		return refuse_twice(&id, s->id);
+		return load_refuse_twice(&id, s->id);
 	if ((st = jnode_string(&unit, &text, LIMIT_ID_BYTES)) != ST_OK)
 		return st;
 	s->unit = manifest_find_unit(&box->m, text);

@@ -30,6 +30,7 @@ static const struct row {
 	{ IN_ELECTION, 5, OPTIONAL, {
 		"announce_by", "description", "members_close", "operator", "organisation", "voted_list" } },
 	{ IN_ELECTION, 7, OPTIONAL, { "logo" } },
+	{ IN_ELECTION, 8, OPTIONAL, { "if_declined", "uncontested" } },
 	/* These are in the order of enum card_reason (protocol.md 7.24). */
 	{ IN_CARD_CHANGES, 2, REQUIRED, { "lost", "proxy_given", "proxy_withdrawn" } },
 	{ IN_CARD_CHANGES, 4, OPTIONAL, { "added" } },
@@ -53,6 +54,7 @@ static const struct row {
 	{ IN_OPTION, 3, OPTIONAL, { "spare" } },
 	{ IN_OPTION, 4, OPTIONAL, { "cost", "description", "link", "size" } },
 	{ IN_OPTION, 7, OPTIONAL, { "picture" } },
+	{ IN_OPTION, 8, OPTIONAL, { "person" } },
 };
 #define KEYS_END (KEYS + sizeof(KEYS) / sizeof(KEYS[0]))
 
@@ -194,7 +196,7 @@ static enum status refuse_addition(const struct jnode *root, const struct search
 
 enum status load_refuse_additions(const struct manifest *m, const struct jnode *root)
 {
-	struct search s = { MANIFEST_FORMAT_7, m->suite != group_ristretto255(), false };
+	struct search s = { MANIFEST_FORMAT_NEWEST, m->suite != group_ristretto255(), false };
 	enum status st = ST_OK;
 
 	for (; st == ST_OK && s.format >= MANIFEST_FORMAT_4; s.format--)
@@ -208,7 +210,7 @@ unsigned int load_find_format(char path[static REFUSAL_PATH_BYTES], const struct
 	struct refusal found;
 	const struct jnode probe = { .json = root->json, .why = &found };
 
-	for (struct search s = { MANIFEST_FORMAT_7, false, true }; s.format > 1; s.format--)
+	for (struct search s = { MANIFEST_FORMAT_NEWEST, false, true }; s.format > 1; s.format--)
 		if (refuse_addition(&probe, &s) != ST_OK) {
 			memcpy(path, found.path, REFUSAL_PATH_BYTES);
 			return s.format;

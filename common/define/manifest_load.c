@@ -184,7 +184,7 @@ static enum status load_format(struct manifest *m, const struct jnode *root)
 	if (number == 0)
 		return jnode_refuse(&node, ST_DEFINITION, "this must be \"kalpis/v1/manifest\" or the name "
 		                    "of another format");
-	if (number > MANIFEST_FORMAT_7)
+	if (number > MANIFEST_FORMAT_NEWEST)
 		return jnode_refuse(&node, ST_VERSION, "the election was made by a later release");
 	m->format = (enum manifest_format)number;
 	return ST_OK;

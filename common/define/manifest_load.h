@@ -66,6 +66,12 @@ MUST_USE enum status load_seats(const struct manifest *m, struct manifest_contes
                                 const struct jnode *at);
 /* Loads "reopen" and "no_further_places".  After the contest's other rules. */
 MUST_USE enum status load_reopen(struct manifest_contest *c, const struct jnode *at);
+/* manifest_slate.c: loads the keys of slate.md §1. `contests` are the manifest's, with room for the
+ * uncontested posts. */
+MUST_USE enum status load_slate(struct manifest_box *box, struct manifest_contest *contests,
+                                const struct jnode *root);
+/* Refuses an id that another item of its list has. */
+MUST_USE enum status load_refuse_twice(const struct jnode *at, const char *id);
 /* Loads the hash of a picture, if the object has this key. */
 MUST_USE enum status load_picture(struct manifest_box *box, const uint8_t **out,
                                   const struct jnode *at, const char *key);

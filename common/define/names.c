@@ -138,21 +138,29 @@ static enum status check_all(const struct jnode *root, const char *key, const ch
 	return st;
 }
 
-static enum status check_tree(const struct jnode *root)
+static enum status check_contests(const struct jnode *root, const char *key)
 {
-	struct jnode title = jnode_child(root, "title"), contests = jnode_child(root, "contests");
-	enum status st;
+	struct jnode contests = jnode_child(root, key);
+	enum status st = check_all(root, key, "title");
 
-	if ((st = check_text(&title)) != ST_OK ||
-	    (st = check_all(root, "units", "name")) != ST_OK ||
-	    (st = check_all(root, "contests", "title")) != ST_OK)
-		return st;
 	for (size_t i = 0; i < json_array_size(contests.json) && st == ST_OK; i++) {
 		struct jnode contest = jnode_item(&contests, i);
 
 		st = check_options(&contest);
 	}
 	return st;
+}
+
+static enum status check_tree(const struct jnode *root)
+{
+	struct jnode title = jnode_child(root, "title");
+	enum status st;
+
+	if ((st = check_text(&title)) != ST_OK ||
+	    (st = check_all(root, "units", "name")) != ST_OK ||
+	    (st = check_contests(root, "contests")) != ST_OK)
+		return st;
+	return check_contests(root, "uncontested");
 }
 
 enum status names_check(struct refusal *why, const void *text, size_t len)

@@ -166,7 +166,7 @@ static json_t *style_of(const struct plan *p, const struct plan_style *s)
 	json_t *contests = json_array();
 
 	for (uint16_t i = 0; i < p->contests; i++)
-		if ((s->contests >> i & 1) != 0)
+		if ((s->contests >> i & 1) != 0 && !p->contest[i].is_uncontested)
 			(void)json_array_append_new(contests, json_string(p->contest[i].id));
 	return json_pack("{s:s, s:s, s:o}", "id", s->id, "unit", p->unit[s->unit].id, "contests",
 	                 contests);
@@ -247,10 +247,19 @@ static bool is_corrected_in_format7(const struct plan_contest *c)
 static bool needs_format7(const struct plan *p)
 {
 	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
-		if (c->rules.no_further_places || (p->counting_rules == MANIFEST_FORMAT_7 &&
+		if (c->rules.no_further_places || (p->counting_rules >= MANIFEST_FORMAT_7 &&
 		    (is_corrected_in_format7(c) || (c->rules.reopen > 0 && c->rules.categories.len > 0))))
 			return true;
-	return p->format_min == MANIFEST_FORMAT_7;
+	return p->format_min >= MANIFEST_FORMAT_7;
+}
+
+static bool needs_format8(const struct plan *p)
+{
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
+		if (p->counting_rules >= MANIFEST_FORMAT_8 && c->rules.reopen > 0 && c->ranked != NULL &&
+		    !plan_is_compared(c))
+			return true;
+	return p->format_min >= MANIFEST_FORMAT_8;
 }
 
 bool plan_is_outdated(const struct plan *p)
@@ -268,6 +277,8 @@ static enum manifest_format format_for(const struct plan *p, json_t *definition)
 	char path[REFUSAL_PATH_BYTES];
 	const unsigned int by_keys = load_find_format(path, &root);
 
+	if (by_keys == MANIFEST_FORMAT_8 || needs_format8(p))
+		return MANIFEST_FORMAT_8;
 	if (needs_format7(p))
 		return MANIFEST_FORMAT_7;
 	if (by_keys >= MANIFEST_FORMAT_5 || p->format_min >= MANIFEST_FORMAT_5)
@@ -293,8 +304,11 @@ static json_t *write_all(const struct plan *p)
 	for (uint16_t i = 0; i < p->styles; i++)
 		(void)json_array_append_new(styles, style_of(p, &p->style[i]));
 	for (uint16_t i = 0; i < p->contests; i++) {
-		json_t *contest = contest_of(p, &p->contest[i]);
+		json_t *contest;
 
+		if (p->contest[i].is_uncontested)
+			continue;
+		contest = contest_of(p, &p->contest[i]);
 		plan_rules_add(contest, p, &p->contest[i]);
 		(void)json_array_append_new(contests, contest);
 	}

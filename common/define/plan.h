@@ -18,6 +18,7 @@ struct plan_option {
 	struct manifest_text name;
 	struct manifest_details details;
 	uint32_t cost, size;                   /* 0: not set */
+	uint32_t person;                       /* 0, or the same in all options of one person */
 	const char *picture;                   /* its photograph's hash in hexadecimal, or NULL */
 };
 
@@ -76,6 +77,7 @@ struct plan_contest {
 	struct manifest_details details;
 	struct plan_rules rules;
 	enum contest_order order;
+	bool is_uncontested;                   /* no vote is held: only its seats and names count */
 };
 
 struct plan_unit {   /* a district */
@@ -117,7 +119,9 @@ struct plan {
 	bool rehearsal, has_weights, may_change;   /* may_change: voters may vote again */
 	uint32_t weight_decimals;
 	enum manifest_format format_min;       /* a later one is chosen only if the plan needs it */
-	uint32_t counting_rules;               /* 7: choose format 7 if it changes a count */
+	uint32_t counting_rules;               /* 7 or 8: choose up to this format if it changes a
+	                                        * count */
+	bool counts_again;                     /* if a winner declines */
 	bool closes_automatically;
 	uint32_t late_voters;                  /* places on the roll kept for late voters */
 	uint32_t lost_codes;                   /* most replaceable voting codes; 0: the default */

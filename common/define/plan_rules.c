@@ -63,6 +63,13 @@ static void put_details(json_t *object, const struct plan *p, const struct manif
 		put(object, "link", json_string(d->link));
 }
 
+static void put_option(json_t *option, const struct plan *p, const struct plan_option *o)
+{
+	put_details(option, p, &o->details);
+	if (o->person > 0)
+		put(option, "person", json_sprintf("person-%u", o->person));
+}
+
 static json_t *subset_of(const struct plan *p, const struct plan_contest *c,
                          const struct plan_subset *s, json_t *id)
 {
@@ -199,14 +206,45 @@ void plan_rules_add(json_t *contest, const struct plan *p, const struct plan_con
 	for (uint16_t i = 0; i < c->options; i++) {
 		json_t *option = json_array_get(options, i);
 
-		put_details(option, p, &c->option[i].details);
+		put_option(option, p, &c->option[i]);
 		put_number(option, "cost", c->option[i].cost);
 		put_number(option, "size", c->option[i].size);
 	}
 }
 
+static json_t *uncontested_of(const struct plan *p, const struct plan_contest *c)
+{
+	const struct plan_contest *next = c, *end = p->contest + p->contests;
+	json_t *options = json_array(), *out;
+
+	for (uint16_t i = 0; i < c->options; i++)
+		if (i + 1u != c->rules.reopen) {
+			json_t *option = json_pack("{s:s, s:o}", "id", c->option[i].id, "name",
+			                           text_of(p, &c->option[i].name));
+
+			put_option(option, p, &c->option[i]);
+			(void)json_array_append_new(options, option);
+		}
+	while (next < end && next->is_uncontested)
+		next++;
+	out = json_pack("{s:s, s:o, s:i, s:o, s:s*}", "id", c->id, "title", text_of(p, &c->title),
+	                "seats", (int)(c->rules.seats > 0 ? c->rules.seats : c->max),
+	                "options", options, "before", next < end ? next->id : NULL);
+	put_details(out, p, &c->details);
+	return out;
+}
+
 void plan_rules_add_election(json_t *definition, const struct plan *p)
 {
+	json_t *uncontested = json_array();
+
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
+		if (c->is_uncontested)
+			(void)json_array_append_new(uncontested, uncontested_of(p, c));
+	if (json_array_size(uncontested) > 0)
+		put(definition, "uncontested", json_incref(uncontested));
+	json_decref(uncontested);
+	put_string(definition, "if_declined", p->counts_again ? "count-again" : NULL);
 	put_details(definition, p, &(struct manifest_details){ .description = p->description });
 	put_string(definition, "organisation", p->claims.organisation);
 	put_string(definition, "operator", p->claims.operator);

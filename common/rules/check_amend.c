@@ -163,11 +163,12 @@ static enum status check_extend(const struct amendment *l)
 
 /* Checks that the notice's contest and option exist.  Either may be AMEND_WHOLE, but if the contest
  * is, the option must be too. */
-static enum status check_subject(const struct manifest *m, const struct amend_notice *n)
+static enum status check_subject(const struct manifest *m, const struct amend_notice *n,
+                                 bool is_decision)
 {
 	if (n->contest == AMEND_WHOLE)
 		return n->option == AMEND_WHOLE ? ST_OK : ST_RANGE;
-	if (n->contest >= m->contests_len)
+	if (n->contest >= (is_decision ? m->posts_len : m->contests_len))   /* slate.md 1.1 */
 		return ST_RANGE;
 	return n->option == AMEND_WHOLE || n->option < m->contests[n->contest].options_len ? ST_OK
 	                                                                                   : ST_RANGE;
@@ -188,7 +189,7 @@ static enum status check_notice(const struct amendment *l)
 	enum status st;
 
 	if ((st = amend_notice_decode(&msg, l->tx, m->languages_len)) != ST_OK ||
-	    (st = check_subject(m, &msg)) != ST_OK ||
+	    (st = check_subject(m, &msg, is_decision)) != ST_OK ||
 	    (st = check_texts(&msg.texts)) != ST_OK)
 		return st;
 	if (msg.kind < 1 || msg.kind > (is_decision ? (int)DECISION_OTHER : max_notice_kind(m)))

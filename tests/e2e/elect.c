@@ -5,7 +5,8 @@
  *	elect load      for each manifest, prints "ok", or the path and reason of its refusal
  *	elect run FILE  reads a definition with one style, then the selections of each ballot; writes
  *	                the archive to FILE and prints the fingerprint.  Further arguments are options
- *	                of the first contest that are drawn by lot after the count.
+ *	                of the first contest that are drawn by lot after the count, or any decisions,
+ *	                written KIND:CONTEST:OPTION.
  *
  * The definition has four trustees with a threshold of 3, named as town.h says.
  */
@@ -80,16 +81,23 @@ static void change_phase(enum tx_type type)
 	town_block_one(&town, acts_sign(&town, &p, by));
 }
 
-static void draw(const char *option)
+static void decide(char *word)
 {
 	const unsigned int by[] = { 1, 2, 3, ACT_OFFICER, 0 };
-	const struct draft_request request = {
-		.kind = "lot", .contest = town.m->contests[0].id, .option = option,
-		.texts = (const char *[]){ "en=Drawn in public." }, .texts_len = 1 };
+	const char *text = "en=Drawn in public.";
+	struct draft_request request = {
+		.kind = "lot", .contest = town.m->contests[0].id, .option = word,
+		.texts = &text, .texts_len = 1 };
 	struct fault fault = { 0 };
 	struct proposal p;
 	uint8_t tx[4096];
 
+	if (strchr(word, ':') != NULL) {
+		request.kind = strsep(&word, ":");
+		request.contest = strsep(&word, ":");
+		request.option = word;
+		text = "en=As announced.";
+	}
 	must_ok(draft_make(&p, tx, sizeof(tx), TX_DECISION, &request, town.e, &fault));
 	town_block_one(&town, acts_sign(&town, &p, by));
 }
@@ -117,7 +125,7 @@ static void run(FILE *archive, char **drawn)
 	change_phase(TX_END);
 	town_finish(&town);
 	while (*drawn != NULL)
-		draw(*drawn++);
+		decide(*drawn++);
 	town_archive(&town, archive, TRUSTEES - 1);
 	hex_encode(fingerprint, town.m->election_id, sizeof(town.m->election_id));
 	(void)puts(fingerprint);

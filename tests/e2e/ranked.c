@@ -100,7 +100,7 @@ static size_t run(struct count *out, const char *rule, const json_t *of)
 	const struct outcome_rule limits = {
 		.seats = papers != NULL ? number(of, "seats") : 1, .reopen = (uint16_t)number(of, "reopen"),
 		.has_reopen = json_object_get(of, "reopen") != NULL,
-		.is_format7 = number(of, "format") >= 7,
+		.is_format7 = number(of, "format") >= 7, .is_format8 = number(of, "format") >= 8,
 		.no_further_places = json_is_true(json_object_get(of, "no_further_places")),
 		.categories = categories, .categories_len = (uint16_t)json_array_size(caps)
 	};

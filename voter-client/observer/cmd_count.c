@@ -15,7 +15,7 @@ enum { LIST_MAX = TABLE_COLUMNS_MAX };
 
 static const char *columns[LIST_MAX], *ignored[LIST_MAX], *blanks[LIST_MAX], *aliases[LIST_MAX];
 static const char *candidates[LIST_MAX], *best, *equal, *repeated, *duplicates, *after_id;
-static bool no_further_places;
+static bool no_further_places, has_old_reopen;
 static struct ballot_options reading = {
 	.columns = { columns, 0, LIST_MAX }, .ignore = { ignored, 0, LIST_MAX },
 	.blank = { blanks, 0, LIST_MAX }, .alias = { aliases, 0, LIST_MAX },
@@ -31,6 +31,8 @@ const struct cli_option COUNT_OPTIONS[] = {
 	  0, 0, false },
 	{ "no-further-places", 0, CLI_FLAG, &no_further_places, NULL,
 	  "end an STV count as soon as that option is elected", 0, 0, false },
+	{ "old-reopen-rule", 0, CLI_FLAG, &has_old_reopen, NULL,
+	  "count that option under STV as elections of format 7 do", 0, 0, false },
 	{ "sheet", 0, CLI_TEXT, &reading.sheet, "NAME", "the sheet with the ballots", 0, 0, false },
 	{ "question", 0, CLI_TEXT, &reading.question, "TITLE",
 	  "the question to count, by its title or number", 0, 0, false },
@@ -148,6 +150,7 @@ static enum status choose_limits(struct recount *r, struct fault *fault)
 		return fault_set(fault, ST_FORMAT, "%s does not say how many seats there are, so add "
 		                 "--seats", f->path);
 	r->limits.is_format7 = true;
+	r->limits.is_format8 = !has_old_reopen;
 	r->limits.no_further_places = no_further_places;
 	if (no_further_places && (opt.reopen == NULL || r->rule->encoding != ENCODING_RANKINGS))
 		return fault_set(fault, ST_FORMAT, "--no-further-places needs --reopen and an STV rule");

@@ -192,6 +192,7 @@ static json_t *outcome(const struct result_contest *c)
 	const struct manifest_contest *def = c->contest;
 
 	return json_pack("{s:s, s:s, s:s, s:o, s:o, s:o}", "contest", def->id, "rule",
+	                 def->is_uncontested ? "uncontested" :
 	                 manifest_is_ranked(def) ? def->rule->name :
 	                 def->outcome.needed == NEEDED_OTHER ? "fraction" :
 	                 RULE_NEEDED[def->outcome.needed],
@@ -202,6 +203,11 @@ static json_t *outcome(const struct result_contest *c)
 
 /* --- "contests": every option with its figure and status ------------------------------------- */
 
+static json_t *post_id(const struct result_contest *c, uint16_t post)
+{
+	return json_string(c->result->manifest->contests[post].id);
+}
+
 static json_t *option(const struct result_contest *c, uint16_t i)
 {
 	json_t *out = json_pack("{s:s, s:s}", "option", c->contest->options[i].id,
@@ -209,6 +215,8 @@ static json_t *option(const struct result_contest *c, uint16_t i)
 
 	if (c->option[i].reason != RESULT_NO_REASON)
 		put(out, "reason", json_string(result_reason_name(c->option[i].reason)));
+	if (c->option[i].reason == RESULT_BY_OTHER_POST)
+		put(out, "post", post_id(c, c->other_post[i]));
 	if (c->option[i].reason == RESULT_BY_CAP)
 		put(out, "category", json_string(c->contest->categories[c->settled.category[i]].id));
 	if (c->contest->outcome.budget.amount > 0)
@@ -268,6 +276,30 @@ static json_t *contest(const struct result_contest *c)
 	put_quorum(out, "quorum_weight", c->quorum_weight);
 	if (c->has_outcome && c->result->removed > 0)
 		put(out, "changed_by_removals", json_boolean(c->is_changed_by_removals));
+	if (c->waits_for != MANIFEST_NONE)
+		put(out, "waits_for", post_id(c, c->waits_for));
+	if (c->previous != NULL)
+		put(out, "after_decision", number(c->after_decision));
+	if (c->contest->is_uncontested)
+		put(out, "seats", number(c->rule.seats));
+	return out;
+}
+
+static json_t *contest_with_history(const struct result_contest *c, bool compares_rules)
+{
+	json_t *out = contest(c), *previous = json_array();
+
+	for (const struct result_contest *old = c->previous; old != NULL; old = old->previous) {
+		json_t *one = contest(old);
+
+		if (old->has_rounds)
+			put(one, "count", rounds(old));
+		(void)json_array_insert_new(previous, 0, one);
+	}
+	put_unless_empty(out, "previous", previous);
+	if (compares_rules)
+		put(out, "changed_by_newest_rules",
+		    ids_in(c, c->rule.has_reopen ? c->changed_in_format8 : c->changed_in_format7));
 	return out;
 }
 
@@ -291,13 +323,13 @@ static json_t *announcements(const struct result *r, enum tx_type type)
 	return list;
 }
 
-static void put_contests(json_t *root, const struct result *r)
+static void put_contests(json_t *root, const struct result *r, bool compares_rules)
 {
 	json_t *groups = json_array(), *stv = json_array(), *compared = json_array();
-	json_t *outcomes = json_array(), *contests = json_array();
+	json_t *outcomes = json_array(), *contests = json_array(), *uncontested = json_array();
 	char date[RESULT_DATE];
 
-	for (uint16_t i = 0; i < r->contests_len; i++) {
+	for (uint16_t i = 0; i < r->posts_len; i++) {
 		const struct result_contest *c = &r->contests[i];
 
 		for (uint16_t g = 0; g < c->groups_len; g++)
@@ -308,13 +340,15 @@ static void put_contests(json_t *root, const struct result *r)
 			append(compared, places(c));
 		if (c->has_outcome)
 			append(outcomes, outcome(c));
-		append(contests, contest(c));
+		append(i < r->contests_len ? contests : uncontested,
+		       contest_with_history(c, compares_rules));
 	}
 	put(root, "result", groups);
 	put_unless_empty(root, "rounds", stv);
 	put_unless_empty(root, "places", compared);
 	put(root, "outcome", outcomes);
 	put(root, "contests", contests);
+	put_unless_empty(root, "uncontested", uncontested);
 	put(root, "annulled", json_boolean(r->is_annulled));
 	put(root, "date", json_string(result_date(date, r->end_time)));
 }
@@ -358,7 +392,7 @@ static void put_claims(json_t *root, const struct manifest_claims *c)
 		put(root, "announce_by", number(c->announce_by));
 }
 
-void json_result_add(json_t *root, const struct result *r)
+void json_result_add(json_t *root, const struct result *r, bool compares_rules)
 {
 	const enum election_phase phase = election_phase(r->election);
 	json_t *gateways = json_array();
@@ -370,7 +404,7 @@ void json_result_add(json_t *root, const struct result *r)
 	put_unless_empty(root, "notices", announcements(r, TX_NOTICE));
 	put_unless_empty(root, "decisions", announcements(r, TX_DECISION));
 	if (phase == PHASE_FINAL)
-		put_contests(root, r);
+		put_contests(root, r, compares_rules);
 	if (phase == PHASE_CANCELLED)
 		put(root, "result", json_array());
 	if ((phase >= PHASE_OPEN && phase <= PHASE_FINAL) || phase == PHASE_CANCELLED)

@@ -8,7 +8,8 @@
 
 #include <jansson.h>
 
-/* Adds what is known in the election's phase: nothing, the turnout, or the whole result. */
-void json_result_add(json_t *root, const struct result *r);
+/* Adds what is known in the election's phase: nothing, the turnout, or the whole result. With
+ * compares_rules, each contest also lists whom the newest format would seat or unseat. */
+void json_result_add(json_t *root, const struct result *r, bool compares_rules);
 
 #endif

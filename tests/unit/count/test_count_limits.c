@@ -1,6 +1,6 @@
 /*
  * test_count_limits.c: the properties of caps and re-open nominations (outcomes.md 12.3) hold in
- * format 7, and the same search finds counterexamples in format 6.
+ * formats 7 and 8, and the same search finds counterexamples in format 6.
  *
  * Format 6 lacks its guarantees 3 and 5. Without re-opening or a recount, both formats must elect
  * the same candidates.
@@ -15,7 +15,7 @@ static const char *const NAMES[PROPERTIES] = {
 	"proportionality", "ahead of R", "true causes"
 };
 
-static bool is_format7;
+static bool is_format7, is_format8;
 static unsigned int broken[PROPERTIES], broken_by_caps_alone, elections, recounts;
 
 /* Returns how many more seats the option's fullest category permits; negative if it is exceeded. */
@@ -89,7 +89,7 @@ static void check_against_uncapped(bool *fails, struct trial e, const struct cou
 		excluded |= e.withdrawn[i] ? only(i) : 0;
 	fails[DROOP] = kept == all && !e.limits.no_further_places &&
 	               !is_proportional(&e, won, excluded);
-	e.limits.is_format7 = false;
+	e.limits.is_format7 = e.limits.is_format8 = false;
 	fails[AS_BEFORE] = kept == all && !e.limits.has_reopen && trial_winners(&e) != won;
 }
 
@@ -138,11 +138,12 @@ static void check(struct trial e)
 	    is_stv && o->has_reopen && e.rule->reopens_one_seat && o->seats > 1)
 		return;
 	e.limits.is_format7 = is_format7;
+	e.limits.is_format8 = is_format8;
 	won = trial_count(&c, e);
 	check_options(fails, &e, &c, won);
 	if (c.rounds_len > 0) {
 		check_against_uncapped(fails, e, &c, won);
-		fails[AHEAD] = o->has_reopen && !is_ahead_of_reopen(&e, &c, won);
+		fails[AHEAD] = o->has_reopen && !is_format8 && !is_ahead_of_reopen(&e, &c, won);
 		for (unsigned int i = 0; i < e.piles; i++)
 			fails[BLOC] |= !follows_bloc(&e, &e.pile[i], won);
 	}
@@ -219,9 +220,21 @@ static void format_7_has_every_property(void **state)
 	} while (*rule++ != NULL);
 }
 
+static void format_8_keeps_those_of_stv(void **state)
+{
+	is_format7 = is_format8 = true;
+	for (const struct count_rule *const *rule = COUNT_RULES; *rule != NULL; rule++) {
+		if ((*rule)->encoding != ENCODING_RANKINGS)
+			continue;
+		search(*rule, effort(2000, 100000));
+		for (unsigned int i = 0; i < PROPERTIES; i++)
+			assert_int_equal(broken[i], 0);
+	}
+}
+
 static void format_6_ignores_ballots_under_a_cap_and_elects_rejected_candidates(void **state)
 {
-	is_format7 = false;
+	is_format7 = is_format8 = false;
 	search(count_find("stv"), 3000);
 	assert_true(broken_by_caps_alone > 0 && broken[ABOVE_REOPEN] > 0 && broken[CAUSES] > 0);
 	search(count_find("meek"), 3000);
@@ -232,6 +245,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(format_7_has_every_property),
+		cmocka_unit_test(format_8_keeps_those_of_stv),
 		cmocka_unit_test(format_6_ignores_ballots_under_a_cap_and_elects_rejected_candidates),
 	};
 

@@ -180,11 +180,12 @@ static inline void trial_enumerate(void (*check)(struct trial), const struct cou
 }
 
 /* Does every solid coalition with k Droop quotas get k seats, or all its candidates? Coalitions
- * that include an option of `excluded` are not checked. Against re-open nominations, one more
- * ballot must make up for rounding. */
+ * that include an option of `excluded` are not checked. Against re-open nominations before
+ * format 8, one more ballot must make up for rounding. */
 static inline bool is_proportional(const struct trial *e, uint64_t winners, uint64_t excluded)
 {
 	const uint32_t quota = ballots_of(e) / (e->limits.seats + 1) + 1;
+	const bool needs_more = e->limits.has_reopen && !e->limits.is_format8;
 	uint32_t solid[1 << OPTIONS] = { 0 };
 
 	for (const struct count_pile *p = e->pile; p < e->pile + e->piles; p++)
@@ -192,7 +193,7 @@ static inline bool is_proportional(const struct trial *e, uint64_t winners, uint
 			set |= only(p->ranking.option[i]);
 			solid[set] += p->papers;
 			if ((set & excluded) == 0 && (set & ~winners) != 0 &&
-			    size_of(set & winners) < (solid[set] - e->limits.has_reopen) / quota)
+			    size_of(set & winners) < (solid[set] - needs_more) / quota)
 				return false;
 		}
 	return true;

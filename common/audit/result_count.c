@@ -1,0 +1,170 @@
+/*
+ * result_count.c: allocates one contest's seats by the signed rule, and applies its lots.
+ */
+#include "common/audit/result_count.h"
+
+#include "common/audit/result_ranked.h"
+#include "common/audit/result_rules.h"
+
+#include <string.h>
+
+static void allocate_by_votes(const struct result_contest *c, struct outcome *out,
+                              bool with_removed)
+{
+	const struct manifest_contest *def = c->contest;
+	struct outcome_count counts[2];
+
+	for (unsigned int w = 0; w < c->ways; w++) {
+		const struct view *v = &c->view[w];
+
+		counts[w] = (struct outcome_count){
+			/* view_first: the first option's index in counts */
+			.votes = v->counts + view_first(def), .ballots = v->power, .decimals = v->decimals,
+			.valid = v->power - (def->blank ? v->counts[0] : 0),
+			.roll = c->roll[v->is_weighted][with_removed],
+		};
+	}
+	outcome_compute(out, &c->rule, counts, c->ways, c->view[0].ballots,
+	                c->is_passed_over, def->options_len);
+}
+
+/* What the contest's quorum requires and what was reached, in ballots or by weight (outcomes.md
+ * 1.5). */
+static struct result_quorum find_quorum(const struct result_contest *c, bool by_weight,
+                                        bool with_removed)
+{
+	const struct outcome_rule *rule = &c->contest->outcome;
+	const struct quorum_share share = by_weight ? rule->quorum_weight_share : rule->quorum_share;
+	const uint64_t base = c->roll[by_weight][with_removed];
+
+	return (struct result_quorum){
+		.needed = outcome_quorum(by_weight ? rule->quorum_weight : rule->quorum, share, base),
+		.reached = by_weight ? c->total[0].weight : c->total[0].ballots,
+	};
+}
+
+static void apply_quorums(struct outcome *out, struct result_quorum heads,
+                          struct result_quorum weight)
+{
+	if (heads.reached < heads.needed || weight.reached < weight.needed)
+		outcome_miss_quorum(out);
+}
+
+/* outcomes.md 1.6.  A quorum that was missed is also missed with a larger base. */
+static bool is_changed_by_removals(const struct result_contest *c)
+{
+	struct outcome other = c->outcome;
+
+	if (!manifest_is_ranked(c->contest))
+		allocate_by_votes(c, &other, true);
+	apply_quorums(&other, find_quorum(c, false, true), find_quorum(c, true, true));
+	return other.kind != c->outcome.kind ||
+	       memcmp(other.is_elected, c->outcome.is_elected, sizeof(other.is_elected)) != 0 ||
+	       memcmp(other.is_tied, c->outcome.is_tied, sizeof(other.is_tied)) != 0;
+}
+
+static void elect_unopposed(struct result_contest *c)
+{
+	uint8_t place[LIMIT_OPTIONS];
+
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		place[i] = !c->is_passed_over[i];
+	outcome_from_places(&c->outcome, &c->rule, place, c->contest->options_len);
+}
+
+static enum status allocate(struct result_contest *c)
+{
+	enum status st;
+
+	if (c->contest->is_uncontested) {
+		c->has_outcome = true;
+		elect_unopposed(c);
+		return ST_OK;
+	}
+	c->has_outcome = c->ways > 0 && (c->contest->has_outcome || manifest_is_ranked(c->contest));
+	if (!c->has_outcome)
+		return ST_OK;
+	if (!manifest_is_ranked(c->contest))
+		allocate_by_votes(c, &c->outcome, false);
+	else if ((st = result_count_ranked(c)) != ST_OK)
+		return st;
+	c->quorum = find_quorum(c, false, false);
+	c->quorum_weight = find_quorum(c, true, false);
+	apply_quorums(&c->outcome, c->quorum, c->quorum_weight);
+	c->is_changed_by_removals = c->result->removed > 0 && is_changed_by_removals(c);
+	return ST_OK;
+}
+
+static enum result_reason reason_of(const struct result_contest *c, uint16_t option)
+{
+	if (c->outcome.kind == OUTCOME_NO_QUORUM)
+		return RESULT_BY_QUORUM;
+	if (c->contest->is_uncontested)
+		return RESULT_AS_UNOPPOSED;
+	if (!c->has_rounds)
+		return result_usual_reason(c, option);
+	if (c->outcome.reason[option] == REASON_REOPEN)
+		return RESULT_AS_REOPEN;
+	if (c->outcome.reason[option] == REASON_CAP)
+		return RESULT_BY_CAP;
+	if (c->outcome.is_elected[option] && c->count.elected_in[option] == 0)
+		return RESULT_BY_PLACE;
+	if (c->outcome.is_elected[option])
+		return count_has_quota(&c->count, option) ? RESULT_BY_QUOTA :
+		       count_has(c->count.protected, option) ? RESULT_AS_PROTECTED : RESULT_AS_LAST_LEFT;
+	return c->count.eliminated_in[option] > 0 ? RESULT_BY_ELIMINATION : RESULT_BY_VOTES;
+}
+
+static struct result_option status_by_count(const struct result_contest *c, uint16_t option)
+{
+	if (!c->has_outcome || c->outcome.kind == OUTCOME_DEPENDS)
+		return (struct result_option){ .status = RESULT_UNDECIDED };
+	if (c->outcome.is_tied[option])
+		return (struct result_option){ .status = RESULT_TIED };
+	return (struct result_option){
+		.status = c->outcome.is_elected[option] ? RESULT_ELECTED : RESULT_NOT_ELECTED,
+		.reason = reason_of(c, option),
+	};
+}
+
+enum status result_count(struct result_contest *c, uint16_t waits_for)
+{
+	const enum status st = allocate(c);
+
+	if (st != ST_OK)
+		return st;
+	c->waits_for = c->outcome.kind == OUTCOME_NO_QUORUM ? MANIFEST_NONE : waits_for;
+	if (c->waits_for != MANIFEST_NONE) {
+		outcome_miss_quorum(&c->outcome);
+		c->outcome.kind = OUTCOME_DEPENDS;
+		c->is_changed_by_removals = false;
+	}
+	c->settled = c->outcome;
+	c->lots = 0;
+	for (uint16_t i = 0; i < c->contest->options_len; i++) {
+		c->drawn[i] = c->is_tied_later[i] = false;
+		if (!result_is_out(c, i))
+			c->option[i] = status_by_count(c, i);
+	}
+	if (result_has_rules(c) && c->has_outcome && c->outcome.kind == OUTCOME_DECIDED &&
+	    !c->has_rounds)   /* STV leaves no ties */
+		result_set_statuses(c);
+	return ST_OK;
+}
+
+void result_apply_lot(struct result_contest *c, uint16_t option)
+{
+	if (c->option[option].status != RESULT_TIED)
+		return;
+	c->drawn[option] = ++c->lots;
+	if (result_rules_apply_lots(c)) {
+		result_rules_draw(c, option);
+		return;
+	}
+	c->option[option] = (struct result_option){ RESULT_ELECTED, RESULT_BY_LOT };
+	if ((uint32_t)c->outcome.elected + c->lots < c->contest->outcome.seats)
+		return;
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		if (c->option[i].status == RESULT_TIED)
+			c->option[i] = (struct result_option){ RESULT_NOT_ELECTED, RESULT_BY_LOT };
+}

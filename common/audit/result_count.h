@@ -1,0 +1,18 @@
+/*
+ * result_count.h: the steps from a result's counts to its seats. They read no election, so tests
+ * can supply the counts themselves.
+ */
+#ifndef KALPIS_AUDIT_RESULT_COUNT_H
+#define KALPIS_AUDIT_RESULT_COUNT_H
+
+#include "common/audit/result.h"
+
+/* Gives r the contests and uncontested posts of its manifest, without counts. */
+MUST_USE enum status result_begin_contests(struct result *r);
+/* Counts them all, once their totals, rolls and withdrawn options are filled in. */
+MUST_USE enum status result_count_all(struct result *r);
+/* Counts one contest afresh. Options that are out keep their status. `waits_for` is an earlier post
+ * that leaves it undecided, or MANIFEST_NONE. */
+MUST_USE enum status result_count(struct result_contest *c, uint16_t waits_for);
+
+#endif

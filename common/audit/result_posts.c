@@ -1,0 +1,220 @@
+/*
+ * result_posts.c: counts the contests in order, applies decisions, and counts posts again
+ * (docs/spec/slate.md §2, §3; protocol.md 8.10).
+ *
+ * Invariant: a count never takes back an option that an earlier count left out, so a post is
+ * counted again at most once for each option.
+ */
+#include "common/audit/result_count.h"
+
+#include "common/audit/result_rules.h"
+#include "common/base/alloc.h"
+
+#include <stdlib.h>
+
+enum status result_begin_contests(struct result *r)
+{
+	const struct manifest *m = r->manifest;
+
+	if ((r->contests = alloc_zero(m->posts_len, sizeof(*r->contests))) == NULL)
+		return ST_NO_MEMORY;
+	r->contests_len = m->contests_len;
+	r->posts_len = m->posts_len;
+	for (struct result_contest *c = r->contests; c < r->contests + r->posts_len; c++) {
+		c->result = r;
+		c->index = (uint16_t)(c - r->contests);
+		c->contest = &m->contests[c->index];
+		c->rule = c->contest->outcome;
+		for (uint16_t i = 0; i < LIMIT_OPTIONS; i++)
+			c->other_post[i] = c->moved_from[i] = MANIFEST_NONE;
+	}
+	return ST_OK;
+}
+
+/* 1.5 */
+static bool is_counted_post(const struct result_contest *c)
+{
+	return c->contest->is_post && (c->ways > 0 || c->contest->is_uncontested);
+}
+
+static bool has_won(const struct result_contest *c, uint16_t option)
+{
+	return c->won_in[option] > 0;
+}
+
+static bool is_unsettled(const struct result_contest *c, uint16_t option)
+{
+	return c->option[option].status == RESULT_TIED || c->option[option].status == RESULT_UNDECIDED;
+}
+
+static bool has_claim(const struct result_contest *c, uint16_t option)
+{
+	return c->option[option].status == RESULT_ELECTED || is_unsettled(c, option);
+}
+
+/* Returns the first post before c in which `test` holds for this option's person, or for that of
+ * any option in the count if `option` is AMEND_WHOLE. Returns MANIFEST_NONE if there is none. */
+static uint16_t find_earlier(const struct result_contest *c, uint16_t option,
+                             bool (*test)(const struct result_contest *, uint16_t))
+{
+	for (const uint8_t *at = c->result->manifest->counting_order; *at != c->index; at++) {
+		const struct result_contest *earlier = &c->result->contests[*at];
+
+		for (uint16_t i = 0; is_counted_post(earlier) && i < c->contest->options_len; i++) {
+			const uint16_t same = i == option || (option == AMEND_WHOLE && !c->is_passed_over[i]) ?
+				manifest_find_person(earlier->contest, c->contest->options[i].person) :
+				MANIFEST_NONE;
+
+			if (same != MANIFEST_NONE && test(earlier, same))
+				return *at;
+		}
+	}
+	return MANIFEST_NONE;
+}
+
+/* 2.2 and 3.3: decides which options the next count leaves out, and which it protects. */
+static void prepare_count(struct result *r, struct result_contest *c)
+{
+	for (uint16_t i = 0; i < c->contest->options_len; i++) {
+		const enum result_status status = c->option[i].status;
+		const uint16_t other = find_earlier(c, i, has_won);
+		const bool holds = has_won(c, i) && status != RESULT_DECLINED && other == MANIFEST_NONE;
+
+		if (other != MANIFEST_NONE && status == RESULT_ELECTED) {
+			struct result_contest *won = &r->contests[other];
+
+			won->moved_from[manifest_find_person(won->contest, c->contest->options[i].person)] =
+				c->index;
+		}
+		if (other != MANIFEST_NONE && (!result_is_out(c, i) || c->other_post[i] != MANIFEST_NONE)) {
+			c->option[i] = (struct result_option){ RESULT_WITHDRAWN, RESULT_BY_OTHER_POST };
+			c->other_post[i] = other;
+		}
+		c->is_passed_over[i] |= other != MANIFEST_NONE ||
+		                        (r->manifest->counts_again && result_is_out(c, i) && !holds);
+		c->rule.is_protected[i] = holds;
+	}
+}
+
+static enum status count_first(struct result *r, struct result_contest *c)
+{
+	if (!is_counted_post(c))
+		return result_count(c, MANIFEST_NONE);
+	prepare_count(r, c);
+	return result_count(c, find_earlier(c, AMEND_WHOLE, is_unsettled));
+}
+
+static enum status count_again(struct result *r, struct result_contest *c)
+{
+	struct result_contest *old = malloc(sizeof(*old));
+
+	if (old == NULL)
+		return ST_NO_MEMORY;
+	*old = *c;
+	if (manifest_is_ranked(c->contest)) {
+		old->view[0].contest = &old->by_option;
+		old->view[0].counts = old->option_counts;
+	}
+	c->count = (struct count){ .round = NULL };   /* `old` owns its rounds now */
+	c->previous = old;
+	c->after_decision = r->decisions;
+	prepare_count(r, c);
+	return result_count(c, MANIFEST_NONE);
+}
+
+static bool has_lost_candidate(const struct result_contest *c)
+{
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		if (has_claim(c, i) && find_earlier(c, i, has_won) != MANIFEST_NONE)
+			return true;
+	return false;
+}
+
+static void note_winners(struct result_contest *c)
+{
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		if (c->option[i].status == RESULT_ELECTED && !has_won(c, i))
+			c->won_in[i] = c->result->decisions + 1;
+}
+
+enum status result_count_all(struct result *r)
+{
+	enum status st = ST_OK;
+
+	for (uint16_t i = 0; st == ST_OK && i < r->posts_len; i++) {
+		struct result_contest *c = &r->contests[r->manifest->counting_order[i]];
+
+		st = count_first(r, c);
+		note_winners(c);
+	}
+	return st;
+}
+
+/* --- decisions ------------------------------------------------------------------------------- */
+
+/* protocol.md 8.10, and 3.1. Returns whether the decision is a decline that needs a new count. */
+static bool apply(struct result_contest *c, enum decision_kind kind, uint16_t option)
+{
+	bool is_due;
+
+	if (option == AMEND_WHOLE) {
+		c->is_annulled |= kind == DECISION_ANNULLED;
+		for (uint16_t i = 0; c->is_annulled && i < c->contest->options_len; i++)
+			if (!c->is_passed_over[i])
+				c->option[i] = (struct result_option){ .status = RESULT_ANNULLED };
+		return false;
+	}
+	if (kind == DECISION_OTHER || c->is_annulled || c->is_passed_over[option] ||
+	    (is_counted_post(c) && (result_is_out(c, option) || outcome_is_reopen(&c->rule, option))))
+		return false;
+	is_due = kind == DECISION_DECLINED && c->result->manifest->counts_again && has_claim(c, option);
+	if (kind == DECISION_LOT)
+		result_apply_lot(c, option);
+	else
+		c->option[option] = (struct result_option){
+			.status = kind == DECISION_DECLINED ? RESULT_DECLINED : RESULT_ANNULLED };
+	return is_due;
+}
+
+enum status result_decide(struct result *r, enum decision_kind kind, uint16_t contest,
+                          uint16_t option)
+{
+	enum status st = ST_OK;
+
+	r->decisions++;
+	r->is_annulled |= kind == DECISION_ANNULLED && contest == AMEND_WHOLE;
+	for (uint16_t i = 0; st == ST_OK && i < r->posts_len; i++) {
+		struct result_contest *c = &r->contests[r->manifest->counting_order[i]];
+		const bool is_due = (contest == c->index || contest == AMEND_WHOLE) &&
+		                    apply(c, kind, option);
+
+		result_vacate_lists(c);
+		if (!is_counted_post(c) || c->is_annulled)
+			continue;
+		if (c->waits_for != MANIFEST_NONE)
+			st = count_first(r, c);
+		else if (is_due || has_lost_candidate(c))
+			st = count_again(r, c);
+		note_winners(c);
+	}
+	return st;
+}
+
+bool result_next_mover(const struct result *r, uint16_t *post, uint16_t *option)
+{
+	bool is_past = *post == MANIFEST_NONE;
+
+	for (uint16_t i = 0; i < r->posts_len; i++) {
+		const struct result_contest *c = &r->contests[r->manifest->counting_order[i]];
+
+		for (uint16_t k = 0; k < c->contest->options_len; k++) {
+			if (is_past && c->won_in[k] == r->decisions + 1 && c->moved_from[k] != MANIFEST_NONE) {
+				*post = c->index;
+				*option = k;
+				return true;
+			}
+			is_past = is_past || (c->index == *post && k == *option);
+		}
+	}
+	return false;
+}
