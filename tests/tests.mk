@@ -32,7 +32,7 @@ LONGEST := $(call test_bin,$(TEST_NET))
 TEST_FULL := $(wildcard tests/*/full_*)
 
 # Helper programs for the test scripts.
-E2E_AIDS := $(patsubst %.c,$(BUILD)/%,$(wildcard tests/belenios/*.c tests/e2e/*.c))
+E2E_AIDS := $(patsubst %.c,$(BUILD)/%,$(wildcard tests/belenios/*.c tests/e2e/*.c tests/counting/*.c))
 
 # The programs for end-to-end tests: the same objects, but with a low Argon2id cost for key files,
 # because an election unlocks about fifty. `make install` never copies them.

@@ -9,6 +9,7 @@
 #include "common/desk/talk.h"
 #include "common/ledger/amend.h"
 #include "common/office/show.h"
+#include "common/office/succession.h"
 #include "common/words/words.h"
 
 #include <stdlib.h>
@@ -49,8 +50,14 @@ static void say_decision(unsigned int kind, const char *contest, const char *opt
 	         option == NULL ? "" : option);
 }
 
-static enum status show_notice(const struct manifest *m, const struct tx *tx)
+static void say_sentence(const char *text)
 {
+	talk_say(TALK_PLAIN, "%s", text);
+}
+
+static enum status show_notice(const struct election *e, const struct tx *tx)
+{
+	const struct manifest *m = election_manifest(e);
 	const struct manifest_contest *c;
 	const char *contest, *option;
 	struct amend_notice n;
@@ -66,7 +73,7 @@ static enum status show_notice(const struct manifest *m, const struct tx *tx)
 	else
 		say_decision(n.kind, contest, option);
 	show_texts(m, &n.texts);
-	return ST_OK;
+	return tx->type == TX_DECISION ? succession_tell(e, &n, say_sentence) : ST_OK;
 }
 
 static enum status show_cancel(const struct manifest *m, const struct tx *tx)
@@ -171,7 +178,7 @@ enum status pages_motion(const struct election *e, const struct proposal *p)
 	enum status st = act_unsigned(&tx, &wire, m, p);
 
 	if (st == ST_OK && (tx.type == TX_NOTICE || tx.type == TX_DECISION))
-		st = show_notice(m, &tx);
+		st = show_notice(e, &tx);
 	else if (st == ST_OK && tx.type == TX_CANCEL)
 		st = show_cancel(m, &tx);
 	else if (st == ST_OK && tx.type == TX_EXTEND)

@@ -122,14 +122,16 @@ static enum status draft_extend(struct writer *w, const struct draft_request *re
 }
 
 static enum status find_place(struct amend_notice *n, const struct draft_request *request,
-                              const struct manifest *m, struct fault *fault)
+                              const struct manifest *m, enum tx_type type, struct fault *fault)
 {
 	n->contest = AMEND_WHOLE;
 	n->option = AMEND_WHOLE;
 	if (request->contest == NULL)
 		return request->option == NULL ? ST_OK :
 		       fault_set(fault, ST_USAGE, "--option needs --contest");
-	if ((n->contest = manifest_find_contest(m, request->contest)) == MANIFEST_NONE)
+	n->contest = type == TX_DECISION ? manifest_find_post(m, request->contest) :
+	                                   manifest_find_contest(m, request->contest);
+	if (n->contest == MANIFEST_NONE)
 		return fault_set(fault, ST_USAGE, "there is no contest \"%s\"", request->contest);
 	if (request->option != NULL &&
 	    (n->option = manifest_find_option(&m->contests[n->contest],
@@ -169,7 +171,7 @@ static enum status draft_notice(struct writer *w, enum tx_type type,
 	election_day(e, &day);
 	n.number = (uint16_t)((type == TX_DECISION ? day.decisions : day.notices) + 1);
 	if ((st = find_kind(&n.kind, type, request->kind, fault)) != ST_OK ||
-	    (st = find_place(&n, request, m, fault)) != ST_OK ||
+	    (st = find_place(&n, request, m, type, fault)) != ST_OK ||
 	    (st = read_texts(&n.texts, request, m, fault)) != ST_OK)
 		return st;
 	if (type == TX_NOTICE && n.kind == NOTICE_NAMED &&

@@ -9,6 +9,7 @@
 #include "common/define/credential.h"
 #include "common/ledger/amend.h"
 #include "common/office/draft.h"
+#include "common/office/succession.h"
 #include "common/office/trustee_list.h"
 #include "common/rules/mixing.h"
 #include "common/words/digits.h"
@@ -169,6 +170,11 @@ static void show_words(const struct manifest *m, const struct amend_texts *t)
 		          (const char *)t->text[i]);
 }
 
+static void show_sentence(const char *text)
+{
+	cli_words("", "%s", text);
+}
+
 static enum status show_notice(const struct election *e, const struct tx *tx)
 {
 	const struct manifest *m = election_manifest(e);
@@ -189,7 +195,7 @@ static enum status show_notice(const struct election *e, const struct tx *tx)
 		show_indented("this contest will NEVER be counted");
 	cli_say("public text");
 	show_words(m, &n.texts);
-	return ST_OK;
+	return tx->type == TX_DECISION ? succession_tell(e, &n, show_sentence) : ST_OK;
 }
 
 static enum status show_cancel(const struct election *e, const struct tx *tx)

@@ -170,6 +170,7 @@ DOORS = [
                                   "voter-client/observer/table_nist.c",
                                   "tests/e2e/mix.c", "tests/e2e/outcome.c", "tests/e2e/ranked.c",
                                   "tests/e2e/elect.c", "tests/e2e/vectors.c",
+                                  "tests/counting/slate.c",
                                   "tests/unit/crypto/test_sign_rule.c",
                                   "tests/unit/count/test_doubt.c"]),
     ("fribidi", r"/fribidi(/|\.h$)", ["common/view/bidi_line.c", "common/paper/pdf*.c"]),

@@ -115,7 +115,7 @@ static void print_option(const struct result_contest *c, uint16_t i)
 static void print_names(const struct result *r)
 {
 	(void)fflush(stdout);
-	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
+	for (const struct result_contest *c = r->contests; c < r->contests + r->posts_len; c++) {
 		uint16_t rows[LIMIT_OPTIONS];
 		const uint16_t count = result_rows(c, 0, rows);
 
@@ -138,7 +138,7 @@ static int print_result(const struct election *e)
 		(void)fputs("There is not enough memory to compute the result.\n", stderr);
 		return CLI_OS;
 	}
-	for (uint16_t c = 0; c < r->contests_len; c++)
+	for (uint16_t c = 0; c < r->posts_len; c++)
 		print_contest(&r->contests[c]);
 	if (manifest_has_paper(r->manifest))
 		printf("papers received=%u entered=%u\n", r->papers_received, r->papers_entered);

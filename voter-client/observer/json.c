@@ -156,7 +156,7 @@ enum status print_json(const struct audit *a, const struct result *r)
 	if (a->verdict == AUDIT_PROBLEM)
 		json_add_failure(root, a);
 	if (r != NULL)
-		json_result_add(root, r);
+		json_result_add(root, r, opt.compares_rules);
 	if (r != NULL && !manifest_is_first(a->manifest) &&
 	    (r->contests_len > 0 || election_phase(a->election) == PHASE_CANCELLED))
 		json_add_beside(root, a);

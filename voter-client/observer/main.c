@@ -32,6 +32,8 @@ struct observer_options opt = {
 
 static const struct cli_option VERIFY[] = {
 	OPT_PRINT(false), OPT_GAMMA, OPT_JOBS, OPT_JSON,
+	{ "compare-rules", 0, CLI_FLAG, &opt.compares_rules, NULL,
+	  "with --json, list whom the newest counting rules would seat or unseat", 0, 0, false },
 	{ "fingerprints", 'F', CLI_TEXT, &opt.list, "LIST",
 	  "a file with one fingerprint per line, for elections that belong together", 0, 0, false },
 	OPT_END

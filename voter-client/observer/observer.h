@@ -46,7 +46,7 @@ struct observer_options {
 	struct cli_list files;
 	const char *both[2];      /* to be compared */
 	const char *list;         /* of fingerprints */
-	bool json;
+	bool json, compares_rules;
 	bool replace;
 	const char *stated;       /* see common/audit/stated.h */
 	uint64_t unreached;       /* members who never got a code */

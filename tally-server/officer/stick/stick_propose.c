@@ -95,16 +95,19 @@ static enum status choose_topic(const struct topic **out, const struct desk *d)
 
 /* --- asking for the details ------------------------------------------------------------------ */
 
-static enum status choose_contest(const struct manifest_contest **out, const struct manifest *m)
+/* Only a decision can concern an uncontested post, and they come last. */
+static enum status choose_contest(const struct manifest_contest **out, const struct manifest *m,
+                                  enum tx_type type)
 {
+	const unsigned int count = type == TX_DECISION ? m->posts_len : m->contests_len;
 	unsigned int chosen = 1;
 	enum status st = ST_OK;
 
-	for (unsigned int i = 0; m->contests_len > 1 && i < m->contests_len; i++)
+	for (unsigned int i = 0; count > 1 && i < count; i++)
 		talk_say(TALK_LIST, "%u  %s", i + 1, m->contests[i].title.in[0]);
-	if (m->contests_len > 1)
-		st = talk_choose(&chosen, m->contests_len, "Which question on the ballot is affected? Type "
-		                 "its number");
+	if (count > 1)
+		st = talk_choose(&chosen, count, "Which question on the ballot is affected? Type its "
+		                 "number");
 	*out = chosen == 0 ? NULL : &m->contests[chosen - 1];
 	return st;
 }
@@ -129,14 +132,14 @@ static enum status ask_subject(struct draft_request *request, const struct topic
                                const struct manifest *m)
 {
 	const struct manifest_contest *c = NULL;
-	enum status st = t->has_contest ? choose_contest(&c, m) : ST_OK;
+	enum status st = t->has_contest ? choose_contest(&c, m, t->type) : ST_OK;
 
 	if (st != ST_OK || !t->has_contest)
 		return st;
 	if (c == NULL)
 		return ST_AGAIN;
 	request->contest = c->id;
-	return t->has_option ? choose_option(request, c, t->needs_option) : ST_OK;
+	return t->has_option && c->options_len > 0 ? choose_option(request, c, t->needs_option) : ST_OK;
 }
 
 /* Ask for an extension in minutes, and format the new closing time like "2026-11-03T21:00Z". */

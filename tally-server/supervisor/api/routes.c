@@ -78,14 +78,15 @@ static unsigned int check_health(struct call *c)
 		list.of[PROBLEM_DISK].since = 0;   /* an early warning: everything still works */
 	if (strcmp(only, "console") == 0 || problems_since(&list, failing) == 0)
 		return envelope_reply(&c->response, HTTP_OK,
-		                      json_pack("{ss si}", "health", "ok", "format", MANIFEST_FORMAT_7));
+		                      json_pack("{ss si}", "health", "ok", "format",
+		                                MANIFEST_FORMAT_NEWEST));
 	codes = json_array();
 	for (enum problem_kind k = 0; k < PROBLEM_KINDS; k++)
 		if (list.of[k].since != 0 && problem_has(k, failing))
 			(void)json_array_append_new(codes, json_string(problem_name(k)));
 	return envelope_reply(&c->response, HTTP_UNAVAILABLE,
 	                      json_pack("{ss so si}", "health", "election-failing", "problems", codes,
-	                                "format", MANIFEST_FORMAT_7));
+	                                "format", MANIFEST_FORMAT_NEWEST));
 }
 
 #define ROW(...) { __VA_ARGS__ },
