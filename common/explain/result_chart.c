@@ -86,7 +86,8 @@ const char *result_chart_caption(char out[static RESULT_TEXT], const struct resu
 	char quota[DIGITS_TEXT];
 
 	(void)snprintf(out, RESULT_TEXT, words_in(tag, "Each bar starts with the first choices, and "
-	               "adds the votes gained in later rounds. The line is the final quota, %s."),
+	               "adds the votes transferred in later rounds, so the sum of the bars can exceed "
+	               "the number of ballots. The line is the final quota, %s."),
 	               votes_text(quota, c, last_quota(&c->count), tag));
 	return out;
 }

@@ -4,6 +4,7 @@
 #include "common/explain/result_events.h"
 
 #include "common/audit/result_doubt.h"
+#include "common/audit/result_rules.h"
 #include "common/explain/sentence.h"
 #include "common/words/words.h"
 
@@ -156,14 +157,31 @@ void result_events_list(const struct result_events *to, const struct result *r,
 
 /* --- the effect ------------------------------------------------------------------------------ */
 
-const char *result_events_conclusion(const struct result *r, const char *tag)
+/* Were all candidates elected, with no requirement that fewer or more ballots could have missed? */
+static bool has_no_rival(const struct result_contest *c)
 {
-	if (r->contests_len == 0 || !result_has_doubt(r))
-		return "";
-	return result_may_depend_on(r, RESULT_DOUBT_ALL) ?
-	       words_in(tag, "Each question says whether these special cases could have mattered "
-	                "to it, had all the members concerned voted differently.") :
-	       words_in(tag, "Together, the members concerned could not have changed any outcome.");
+	const struct outcome_rule *rule = &c->contest->outcome;
+	uint16_t running[LIMIT_OPTIONS];
+
+	return c->has_outcome && !result_has_rules(c) && rule->needed == NEEDED_MOST &&
+	       c->quorum.needed + c->quorum_weight.needed == 0 &&
+	       result_order(c, 0, running) == c->outcome.elected;
+}
+
+enum result_effect result_events_effect_of(const struct result_contest *c)
+{
+	const struct outcome_rule *rule = &c->contest->outcome;
+
+	if (!result_has_doubt(c->result) || c->state == RESULT_CALLED_OFF ||
+	    !result_contest_may_depend(c))
+		return EFFECT_NONE;
+	if (result_doubt_is_unbounded(c->result))
+		return EFFECT_UNBOUNDED;
+	if (has_no_rival(c))
+		return EFFECT_NO_RIVAL;
+	/* outcomes.md 10.3, step 4. */
+	return c->has_rounds || rule->has_reopen || rule->apportion.method != METHOD_NONE ?
+	       EFFECT_UNTESTED : EFFECT_CLOSE;
 }
 
 /* Names the kinds of doubtful members (outcomes.md 10.1) that this election has. */
@@ -197,23 +215,64 @@ static void name_cases(char out[static STATED_TEXT], const struct result *r, con
 const char *result_events_effect(char out[static RESULT_TEXT], const struct result_contest *c,
                                  const char *tag)
 {
-	const struct outcome_rule *rule = &c->contest->outcome;
-	/* outcomes.md 10.3, step 4. */
-	const bool is_untested = !result_doubt_is_unbounded(c->result) &&
-		(c->has_rounds || rule->has_reopen || rule->apportion.method != METHOD_NONE);
 	char cases[STATED_TEXT];
 
 	out[0] = '\0';
-	if (!result_has_doubt(c->result) || c->state == RESULT_CALLED_OFF)
+	if (!result_doubt_is_unbounded(c->result) || c->state == RESULT_CALLED_OFF)
 		return out;
 	name_cases(cases, c->result, tag);
-	(void)snprintf(out, RESULT_TEXT, !result_contest_may_depend(c) ?
-	               words_in(tag, "The special cases (%s) could not have changed this outcome.") :
-	               is_untested ? words_in(tag, "The effect of the special cases (%s) is not "
-	                                      "calculated for this kind of count.") :
+	(void)snprintf(out, RESULT_TEXT,
 	               words_in(tag, "The special cases (%s) may have mattered to this outcome."),
 	               cases);
 	return out;
+}
+
+/* Names a set of contests after an introduction, unless the set is empty. */
+static void name_contests(const struct result_sentences *to, const struct result *r, uint64_t set,
+                          const char *introduction, struct result_locale l)
+{
+	enum { TITLES_PER_PARAGRAPH = 4 };   /* the longest titles of all lists fit in RESULT_TEXT */
+
+	if (set != 0)
+		say(to, "effect", "%s", introduction);
+	for (unsigned int n = 1; set != 0; n++) {
+		const struct result_contest *c = &r->contests[__builtin_ctzll(set)];
+
+		set &= set - 1;
+		say(to, "effect", set != 0 ? words_in(l.tag, "“%s”,") : words_in(l.tag, "“%s”."),
+		    result_title(c, l).text);
+		if (n % TITLES_PER_PARAGRAPH == 0 && set != 0)
+			end_paragraph(to);
+	}
+}
+
+/* The page's script checks this word for word (summary_facts.ts). */
+void result_events_conclusion(const struct result_sentences *to, const struct result *r,
+                              struct result_locale l)
+{
+	uint64_t with[EFFECT_UNBOUNDED + 1] = { 0 };
+	char cases[STATED_TEXT];
+
+	if (r->contests_len == 0 || !result_has_doubt(r))
+		return;
+	for (uint16_t i = 0; i < r->contests_len; i++)
+		with[result_events_effect_of(&r->contests[i])] |= UINT64_C(1) << i;
+	name_cases(cases, r, l.tag);
+	say(to, "effect", words_in(l.tag, "This election had special cases (%s)."), cases);
+	name_contests(to, r, with[EFFECT_CLOSE],
+	              words_count(l.tag, "This outcome is close enough for them to matter:",
+	                          "These outcomes are close enough for them to matter:",
+	                          (unsigned int)__builtin_popcountll(with[EFFECT_CLOSE])), l);
+	name_contests(to, r, with[EFFECT_UNTESTED],
+	              words_in(l.tag, "Their effect is not calculated for the kind of count in:"), l);
+	name_contests(to, r, with[EFFECT_NO_RIVAL], words_in(l.tag, "Nobody else could have won:"), l);
+	if (with[EFFECT_UNBOUNDED] != 0)
+		say(to, "effect", "%s", words_in(l.tag, "They may have mattered to every outcome."));
+	else if (__builtin_popcountll(with[EFFECT_NONE]) == r->contests_len)
+		say(to, "effect", "%s", words_in(l.tag, "They could not have changed any outcome."));
+	else if (with[EFFECT_NONE] != 0)
+		say(to, "effect", "%s", words_in(l.tag, "They could not have changed any other outcome."));
+	end_paragraph(to);
 }
 
 /* --- plain paragraphs and notes -------------------------------------------------------------- */
@@ -235,11 +294,7 @@ void result_events_explain(const struct result_sentences *to, const struct resul
 		if (is_stated(r, i))
 			say(to, NULL, "%s", stated_sentence(text, &r->stated, i, l.tag));
 	end_paragraph(to);
-	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
-		if (result_events_effect(text, c, l.tag)[0] != '\0')
-			say(to, NULL, words_in(l.tag, "%s: %s"), result_title(c, l).text, text);
-		end_paragraph(to);
-	}
+	result_events_conclusion(to, r, l);
 }
 
 const char *result_events_note(const struct manifest *m, const struct audit_report *report)

@@ -1,6 +1,6 @@
 /*
  * result_events.h: the table of what happened to the list of voters, their codes and paper ballots,
- * and whether that could have mattered to a contest (outcomes.md 10.7).
+ * and which outcomes that could have mattered to (outcomes.md 10.7).
  */
 #ifndef KALPIS_EXPLAIN_RESULT_EVENTS_H
 #define KALPIS_EXPLAIN_RESULT_EVENTS_H
@@ -20,12 +20,23 @@ struct result_events {
 bool result_has_events(const struct result *r);
 void result_events_list(const struct result_events *to, const struct result *r,
                         struct result_locale l);
-/* The sentence below the table, and the one beside a contest. Both are "" unless something happened
- * that raises the question. */
-const char *result_events_conclusion(const struct result *r, const char *tag);
+
+/* Could the special cases have mattered to a contest? */
+enum result_effect {
+	EFFECT_NONE,
+	EFFECT_CLOSE,
+	EFFECT_UNTESTED,    /* no bound is known for its kind of count */
+	EFFECT_NO_RIVAL,    /* they could only have left seats vacant */
+	EFFECT_UNBOUNDED    /* see result_doubt_is_unbounded */
+};
+enum result_effect result_events_effect_of(const struct result_contest *c);
+/* The one statement on all outcomes. It is empty unless something raises the question. */
+void result_events_conclusion(const struct result_sentences *to, const struct result *r,
+                              struct result_locale l);
+/* The warning beside a contest's winners. It is "" unless the effect is EFFECT_UNBOUNDED. */
 const char *result_events_effect(char out[static RESULT_TEXT], const struct result_contest *c,
                                  const char *tag);
-/* The table and each contest's sentence, as plain paragraphs. */
+/* The table and the statement, as plain paragraphs. */
 void result_events_explain(const struct result_sentences *to, const struct result *r,
                            struct result_locale l);
 

@@ -120,6 +120,26 @@ static void explain_earlier_count(const struct result_sentences *to, const struc
 	end_paragraph(to);
 }
 
+/* ranked.md 9.3: in a recount, the protected winners may hold all seats. */
+static void explain_no_free_seat(const struct result_sentences *to, const struct result_contest *c,
+                                 struct result_locale l)
+{
+	const struct count *count = &c->count;
+	char names[RESULT_TEXT];
+	uint64_t set = 0;
+
+	for (unsigned int s = 0; count->protected != 0 && s < count->rounds_len; s++)
+		for (unsigned int i = 0; i < c->contest->options_len; i++)
+			if (count->elected_in[i] == 0 && count->round[s].votes[i] > 0 &&
+			    count->round[s].votes[i] >= count->round[s].quota)
+				set |= UINT64_C(1) << i;
+	if (set != 0)
+		say(to, "no-free-seat", words_in(l.tag, "No seat was free for %s, despite a full quota: "
+		                                 "the winners of an earlier count keep their seats."),
+		    result_set_names(names, c, set, l));
+	end_paragraph(to);
+}
+
 static void explain_format7(const struct result_sentences *to, const struct result_contest *c,
                             struct result_locale l)
 {
@@ -245,6 +265,7 @@ void result_explain_seats(const struct result_sentences *to, const struct result
 	if (c->count.rounds_len > 0)
 		explain_order(to, c, l);
 	explain_categories(to, c, l);
+	explain_no_free_seat(to, c, l);
 	if (c->has_rounds && (len = with_reason(those, c, RESULT_BY_PLACE, 0)) > 0)
 		say(to, "replacements",
 		    words_count(l.tag, "%s is next in the order of the count, and wins instead.",

@@ -428,6 +428,9 @@ static void say_seats(const struct draft *t)
 	const struct draft winners = begin(won, t->c, t->l), tie = begin(tied, t->c, t->l);
 	const struct draft certain = begin(anyway, t->c, t->l);
 
+	for (uint16_t i = 0, n = 0; t->c->table.has_transfers && i < t->c->table.options; i++)
+		if (t->c->option[t->c->table.by_place[i]].status == RESULT_ELECTED)
+			those[n++] = t->c->table.by_place[i];   /* the chart's order */
 	if (result_rules_headline(won, t->c, t->l)[0] == '\0' && len > 0)
 		say(&winners, result_has_things(t->c) ?
 		    words_count(t->tag, "%s is chosen", "%s are chosen", len) :
@@ -529,8 +532,8 @@ const char *result_summary_caption(char out[static RESULT_TEXT], const struct re
 {
 	if (!c->table.has_transfers)
 		return result_caption(out, c, v, l);
-	(void)snprintf(out, RESULT_TEXT, "%s",
-	               words_in(l.tag, "The totals include transferred votes."));
+	(void)snprintf(out, RESULT_TEXT, "%s", words_in(l.tag, "The totals include transferred votes, "
+	               "so their sum can exceed the number of ballots."));
 	return out;
 }
 

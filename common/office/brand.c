@@ -108,6 +108,13 @@ uint32_t brand_accent(const struct brand *b, uint32_t usual)
 	return b != NULL && b->has_colour ? adjust(b->colour, BLACK) : usual;
 }
 
+bool brand_shows_name(const struct brand *b)
+{
+	uint32_t width, height;
+
+	return brand_logo_size(b, &width, &height) && 2 * width >= 5 * height;
+}
+
 /* --- HTML ------------------------------------------------------------------------------------- */
 
 void brand_put_style(FILE *f, const struct brand *b)
@@ -124,5 +131,6 @@ void brand_put_logo(FILE *f, const struct brand *b)
 	if (b == NULL || b->logo_len == 0)
 		return;
 	base64_encode(text, b->logo, b->logo_len);
-	(void)fprintf(f, "<img class=\"logo\" alt=\"\" src=\"data:image/png;base64,%s\">", text);
+	(void)fprintf(f, "<img class=\"logo%s\" alt=\"\" src=\"data:image/png;base64,%s\">",
+	              brand_shows_name(b) ? " named" : "", text);
 }

@@ -31,6 +31,9 @@ bool brand_matches(const struct brand *b, const struct manifest *m);
 /* Reads the logo's size in pixels from its header. False without a logo of an allowed size. */
 bool brand_logo_size(const struct brand *b, uint32_t *width, uint32_t *height);
 
+/* A wide logo is taken to spell out the organisation's name, so the name is not shown beside it. */
+bool brand_shows_name(const struct brand *b);
+
 /* The colour, darkened as far as text on white needs; `usual` if there is none. */
 uint32_t brand_accent(const struct brand *b, uint32_t usual);
 /* Writes a <style> element that overrides the accents. It must follow the design tokens. */

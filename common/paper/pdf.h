@@ -40,6 +40,7 @@ struct pdf_about {
 	uint32_t accent;          /* the organisation's colour, as 0xRRGGBB; 0: the design's */
 	const uint8_t *logo;      /* a PNG file for pdf_masthead, unless logo_len is 0 */
 	size_t logo_len;
+	bool is_name_in_logo;     /* pdf_masthead then leaves the organisation's name out */
 	bool needs_all_fonts;     /* fail instead of showing "?" for a character without a font */
 };
 
@@ -126,8 +127,6 @@ struct pdf_column {
 };
 /* Starts a table.  The columns are borrowed until the next call of pdf_table. */
 void pdf_table(struct pdf *p, const struct pdf_column *columns, size_t len);
-/* Sets the title shown above the table when it continues on a new page; NULL for none. */
-void pdf_repeat_title(struct pdf *p, const char *title);
 /* Writes a row, with one text per column.  A row is never split across pages. */
 void pdf_row(struct pdf *p, const struct pdf_type *type, const char *const *cells);
 

@@ -38,7 +38,7 @@ void pdf_masthead(struct pdf *p, const char *organisation)
 	if (organisation[0] == '\0' && logo <= 0)
 		return;
 	p->y += pdf_fit(p, PDF_MARGIN + indent, p->y - 2, pdf_wide(p) - indent, 18, &NAME,
-	                organisation) + 2;
+	                logo > 0 && p->about->is_name_in_logo ? "" : organisation) + 2;
 	pdf_divider(p);
 	p->y += 4;
 }
@@ -274,7 +274,6 @@ void pdf_table(struct pdf *p, const struct pdf_column *columns, size_t len)
 	assert(len <= PDF_COLUMNS);
 	p->columns = columns;
 	p->columns_len = len;
-	p->table_title = NULL;
 	for (size_t i = 0; i < len; i++) {
 		left -= columns[i].wide;
 		open += columns[i].wide <= 0;
@@ -286,19 +285,12 @@ void pdf_table(struct pdf *p, const struct pdf_column *columns, size_t len)
 	write_head(p);
 }
 
-void pdf_repeat_title(struct pdf *p, const char *title)
-{
-	p->table_title = title;
-}
-
 void pdf_row(struct pdf *p, const struct pdf_type *type, const char *const *cells)
 {
 	double baseline;
 
 	if (p->y + row_height(p, type, cells, &baseline) + 2 > pdf_bottom(p)) {
 		pdf_new_page(p);
-		if (p->table_title != NULL)
-			p->y += pdf_write(p, PDF_MARGIN, p->y, pdf_wide(p), &PDF_STRONG, p->table_title) + 1;
 		write_head(p);
 	}
 	write_row(p, type, cells, "TD");

@@ -31,7 +31,6 @@ struct pdf {
 	bool is_mirrored;
 	const struct pdf_column *columns;
 	size_t columns_len;
-	const char *table_title;             /* see pdf_repeat_title */
 	double column_wide[PDF_COLUMNS];
 	const char *tag;                     /* structure tag of the next text, for screen readers */
 	bool in_table;

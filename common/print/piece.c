@@ -66,6 +66,7 @@ struct pdf_about *piece_brand(const struct brand *brand, struct pdf_about *about
 	if (brand_logo_size(brand, &width, &height)) {
 		about->logo = brand->logo;
 		about->logo_len = brand->logo_len;
+		about->is_name_in_logo = brand_shows_name(brand);
 	}
 	return about;
 }

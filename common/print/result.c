@@ -8,7 +8,6 @@
  */
 #include "common/print/result_impl.h"
 
-#include "common/audit/result_doubt.h"
 #include "common/explain/result_events.h"
 #include "common/office/key_holders.h"
 #include "common/office/sign_in_name.h"
@@ -301,46 +300,73 @@ static void say_soft(void *ctx, const char *text)
 enum { REST_HEIGHT = 110 };        /* height of reconciliation and risks, in millimetres */
 enum { NOTE_HEIGHT = 7 };          /* of the line that points to page 2 */
 
+static const struct pdf_type LOSSES = { .points = 9, .is_bold = true };
+
+/* Says how members were kept from voting, or ballots not counted as cast. Signers must see that. */
+static const char *losses_text(char out[static RESULT_TEXT], const struct result_sheet *s)
+{
+	static const enum stated_count KINDS[] = {
+		STATED_RESTORES, STATED_LOST, STATED_STOPPED, STATED_INTERRUPTED, STATED_LAST_HOUR,
+		STATED_UNREACHED, STATED_UNCONFIRMED, STATED_UNTYPED, STATED_SURPLUS
+	};
+	char text[STATED_TEXT];
+
+	out[0] = '\0';
+	for (size_t i = 0, len = 0; i < sizeof(KINDS) / sizeof(*KINDS); i++, len = strlen(out))
+		if (stated_sentence(text, &s->result->stated, KINDS[i], s->tag)[0] != '\0')
+			(void)snprintf(out + len, RESULT_TEXT - len, "%s ", text);
+	return out;
+}
+
+static void sign_first_page(struct pdf *p, const struct result_sheet *s, const char *pointer)
+{
+	char losses[RESULT_TEXT];
+
+	if (losses_text(losses, s)[0] != '\0')
+		pdf_paragraph(p, &LOSSES, losses);
+	pdf_paragraph(p, s->has_overflowed ? &PDF_STRONG : &PDF_SOFT, pointer);
+	say_signed(p, s);
+}
+
 static void sign_overflowing_page(struct pdf *p, void *ctx)
 {
 	struct result_sheet *s = ctx;
 
 	s->has_overflowed = true;
-	pdf_paragraph(p, &PDF_STRONG, words_in(s->tag, "Continued on the next page. Read on before you "
-	                                               "sign."));
-	say_signed(p, s);
-}
-
-/* Were members kept from voting, or ballots not counted as cast? Signers must see that. */
-static bool has_gone_wrong(const struct result *r)
-{
-	const uint32_t *n = r->stated.count;
-
-	return result_doubt_is_unbounded(r) || n[STATED_UNREACHED] > 0 || n[STATED_UNCONFIRMED] > 0 ||
-	       n[STATED_UNTYPED] > 0 || n[STATED_SURPLUS] > 0;
+	if (s->layout == LAYOUT_CONTINUED)   /* any other layout is discarded */
+		sign_first_page(p, s, words_in(s->tag, "Continued on the next page. Read on before you "
+		                                       "sign."));
 }
 
 /* The signatures stay on page 1, whatever else has to leave it. */
 static void say_summary(struct pdf *p, struct result_sheet *s)
 {
 	const bool is_continued = s->layout == LAYOUT_CONTINUED;
-	const bool has_events_first = is_continued && has_gone_wrong(s->result);
+	double foot = signed_height(p, s);
+	char losses[RESULT_TEXT];
 
+	if (is_continued)
+		foot += NOTE_HEIGHT + (losses_text(losses, s)[0] == '\0' ? 0 :
+		                       pdf_measure(p, pdf_wide(p), &LOSSES, losses) + 1.5);
 	s->has_overflowed = false;
-	pdf_reserve(p, (struct pdf_reserve){ signed_height(p, s) + (is_continued ? NOTE_HEIGHT : 0),
-	                                     sign_overflowing_page, s });
+	pdf_reserve(p, (struct pdf_reserve){ foot, sign_overflowing_page, s });
 	result_preamble(p, s);
-	if (!has_events_first)
-		result_outcomes(p, s, 0);
-	result_events(p, s);
-	if (has_events_first)
-		result_outcomes(p, s, 0);
+	result_outcomes(p, s, 0);
+	result_conclusion(p, s);
+	if (!is_continued)
+		result_events(p, s);
 	say_reports(p, s);
 	pdf_reserve(p, (struct pdf_reserve){ 0 });
-	if (s->has_overflowed)
-		return;
-	say_signed(p, s);
-	pdf_new_page(p);
+	if (!s->has_overflowed) {
+		if (is_continued)
+			sign_first_page(p, s, words_in(s->tag, "The next page lists what happened during the "
+			                                       "election."));
+		else
+			say_signed(p, s);
+		pdf_new_page(p);
+	}
+	if (is_continued)
+		result_events(p, s);
 }
 
 static bool needs_other_layout(const struct result_sheet *s)

@@ -12,8 +12,8 @@
 /* The layouts of the page that officials sign. The first that fits is used. */
 enum result_layout {
 	LAYOUT_ROOMY,
-	LAYOUT_COMPACT,     /* smaller type and spacing */
-	LAYOUT_CONTINUED    /* the same, with a pointer to the next page */
+	LAYOUT_COMPACT,     /* smaller type and spacing, and short titles beside the outcomes */
+	LAYOUT_CONTINUED    /* the same, but of the events only the losses stay on that page */
 };
 
 struct result_sheet {
@@ -43,6 +43,8 @@ void result_contests(struct pdf *p, const struct result_sheet *s, double bottom)
 void result_outcomes(struct pdf *p, const struct result_sheet *s, double room);
 /* Draws the turnout, a common quorum, and the decisions after the count. */
 void result_preamble(struct pdf *p, const struct result_sheet *s);
+/* Draws the statement on which outcomes the events could have mattered to. */
+void result_conclusion(struct pdf *p, const struct result_sheet *s);
 /* Draws the table of what happened during the election. */
 void result_events(struct pdf *p, const struct result_sheet *s);
 /* Draws the adopted texts, the voting period, and who held the vote. */

@@ -15,6 +15,8 @@
 #include <stdio.h>
 #include <string.h>
 
+enum { TITLE_COLUMN = 32 };   /* millimetres */
+
 struct style {
 	struct pdf_type outcome, title, text, small;
 	double spacing;      /* millimetres, added after each paragraph */
@@ -53,14 +55,23 @@ struct minutes {
 	struct pdf *p;
 	struct result_locale l;
 	const struct style *style;
+	double indent;                       /* millimetres */
 	const char *topic;                   /* of the current row of events */
 };
 
 static void put(const struct minutes *m, const struct pdf_type *type, const char *text)
 {
+	const double wide = pdf_wide(m->p) - m->indent, high = pdf_measure(m->p, wide, type, text);
+
 	if (text[0] == '\0')
 		return;
-	pdf_paragraph(m->p, type, text);
+	if (m->indent > 0 && high < pdf_bottom(m->p) / 2) {
+		pdf_need(m->p, high);
+		pdf_space(m->p, 1.5 + pdf_write(m->p, pdf_left(m->p) + m->indent, pdf_y(m->p), wide, type,
+		                                text));
+	} else {
+		pdf_paragraph(m->p, type, text);
+	}
 	pdf_space(m->p, m->style->spacing);
 }
 
@@ -104,6 +115,8 @@ static void draw_totals(struct minutes *m, const struct result_contest *c, unsig
 		}
 		at += (size_t)snprintf(text + at, sizeof(text) - at, "%s%s:\u00a0%s", at == 0 ? "" : " · ",
 		                       result_labelled_name(name, c, bar.option, m->l), bar.votes);
+		if (c->table.has_transfers && c->count.eliminated_in[bar.option] > 0)
+			at += (size_t)snprintf(text + at, sizeof(text) - at, " (%s)", bar.note);
 	}
 	if (at > 0)
 		draw_line(m, text);
@@ -117,12 +130,21 @@ static void draw_outcome(struct pdf *p, const struct result_sheet *s,
 	struct minutes m = { .p = p, .l = l, .style = style };
 	const struct result_lines lines = { draw_line, &m };
 	const struct result_sentences sentences = result_paragraphs(&m.paragraph, &lines);
+	const struct bidi_text title = result_title(c, l);
+	const double side = pdf_measure(p, TITLE_COLUMN - 2, &style->text, title.text);
 	char text[RESULT_TEXT];
+	double top;
 
 	(void)result_headline(text, c, l);
 	pdf_need(p, pdf_measure(p, pdf_wide(p), &style->outcome, text) + style->title_room + room);
-	draw_rule(p, 1.5);
-	put(&m, &PDF_SOFT, result_title(c, l).text);
+	draw_rule(p, style == &ROOMY ? 1.5 : 1);
+	top = pdf_y(p);
+	if (style == &COMPACT && side < style->title_room + 3) {   /* at most three lines */
+		(void)pdf_write(p, pdf_left(p), top + 0.7, TITLE_COLUMN - 2, &style->text, title.text);
+		m.indent = TITLE_COLUMN;
+	} else {
+		put(&m, style == &ROOMY ? &PDF_SOFT : &style->text, title.text);
+	}
 	put(&m, &style->outcome, text);
 	for (unsigned int way = 0; way < c->ways; way++)
 		draw_totals(&m, c, way);
@@ -133,7 +155,18 @@ static void draw_outcome(struct pdf *p, const struct result_sheet *s,
 		result_explain_quorum(&sentences, c, l);
 	result_explain_ties(&sentences, c, l);
 	result_notices(&lines, c, l);
-	put(&m, &style->small, result_events_effect(text, c, l.tag));
+	if (m.indent > 0 && pdf_y(p) > top && pdf_y(p) < top + side)
+		pdf_set_y(p, top + side);
+}
+
+void result_conclusion(struct pdf *p, const struct result_sheet *s)
+{
+	struct minutes m = { .p = p, .l = { s->language, s->tag }, .style = style_of(s) };
+	const struct result_lines lines = { draw_line, &m };
+	const struct result_sentences sentences = result_paragraphs(&m.paragraph, &lines);
+
+	draw_rule(p, 1.5);
+	result_events_conclusion(&sentences, s->result, m.l);
 }
 
 void result_outcomes(struct pdf *p, const struct result_sheet *s, double room)
@@ -199,7 +232,7 @@ static void draw_event(void *minutes, const char *text)
 {
 	const struct minutes *m = minutes;
 	struct pdf *p = m->p;
-	const double indent = 32, wide = pdf_wide(p) - indent;
+	const double indent = TITLE_COLUMN, wide = pdf_wide(p) - indent;
 	const double high = pdf_measure(p, wide, &m->style->text, text);
 
 	pdf_need(p, high + 1);
@@ -215,7 +248,7 @@ void result_events(struct pdf *p, const struct result_sheet *s)
 	const struct result_events rows = { result_paragraphs(&m.paragraph, &lines), draw_source,
 	                                    set_topic };
 
-	pdf_space(p, 3);
+	pdf_space(p, 2);
 	if (!result_has_events(s->result))
 		return;
 	pdf_need(p, 2 * m.style->title_room);

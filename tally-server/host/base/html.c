@@ -25,8 +25,9 @@ void html_put_branded_head(FILE *f, const char *language, const char *title,
 	brand_put_style(f, brand);
 	(void)fputs("<header><p class=\"masthead\">", f);
 	brand_put_logo(f, brand);
+	(void)fputs("<span>", f);
 	html_put_text(f, organisation);
-	(void)fputs("</p><h1>", f);
+	(void)fputs("</span></p><h1>", f);
 	html_put_text(f, title);
 	(void)fputs("</h1></header>\n", f);
 }

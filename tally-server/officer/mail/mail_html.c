@@ -203,7 +203,9 @@ void mail_html_write(struct writer *w, const struct mail_message *message, const
 	struct layout l = { .w = w, .message = message, .button = button,
 	                    .warning = words_in(language, "REHEARSAL: this is not an election."),
 	                    .accent = brand_accent(message->brand, design_colour("accent")) };
-	const char *name = message->organisation;
+	const char *name = message->organisation != NULL && message->organisation[0] != '\0' ?
+	                   message->organisation : "Kalpis";
+	const size_t in_logo = brand_shows_name(message->brand) ? strlen(name) : 0;
 
 	put_between(&l, "<div lang=\"", language, strlen(language), "\" class=\"sheet\" "
 	            "style=\"max-width:520px;margin:0 auto;padding:0 20px [s6];"
@@ -212,9 +214,10 @@ void mail_html_write(struct writer *w, const struct mail_message *message, const
 	            "<div dir=\"auto\" class=\"masthead\" style=\"margin-bottom:[s5];padding:[s4] 0;"
 	            "border-bottom:1px solid [hair];font-size:[text-s];font-weight:bold\">");
 	put(&l, "<div style=\"display:table-cell;vertical-align:middle\">");
-	mail_logo_image(w, message->brand, message->to == NULL);
-	put_if_set(&l, "</div><div style=\"display:table-cell;vertical-align:middle\">",
-	           name != NULL && name[0] != '\0' ? name : "Kalpis", "</div></div>\n");
+	if (mail_logo_image(w, message->brand, message->to == NULL))
+		put_between(&l, "", name, in_logo, "\">");
+	put_between(&l, "</div><div style=\"display:table-cell;vertical-align:middle\">", name,
+	            strlen(name) - in_logo, "</div></div>\n");
 	if (message->kind == MAIL_NOTICE) {
 		put_if_set(&l, SOFT(""), message->caption, "</div>\n");
 		put_if_set(&l, TITLE, message->heading != NULL ? message->heading : message->subject,

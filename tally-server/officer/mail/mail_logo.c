@@ -69,15 +69,15 @@ void mail_logo_close(struct writer *w, const struct brand *brand)
 }
 
 /* Outlook ignores sizes in styles, so they are attributes. */
-void mail_logo_image(struct writer *w, const struct brand *brand, bool is_preview)
+bool mail_logo_image(struct writer *w, const struct brand *brand, bool is_preview)
 {
 	uint32_t width, height, shown;
 	char start[128];
 
 	if (!brand_logo_size(brand, &width, &height))
-		return;
+		return false;
 	shown = MAX(1, MIN(SHOWN_HEIGHT, SHOWN_WIDTH * height / width));
-	(void)snprintf(start, sizeof(start), "<img alt=\"\" width=\"%u\" height=\"%u\" "
+	(void)snprintf(start, sizeof(start), "<img width=\"%u\" height=\"%u\" "
 	               "style=\"vertical-align:middle;margin-right:12px;border-radius:4px\" src=\"",
 	               shown * width / height, shown);
 	put(w, start);
@@ -86,5 +86,6 @@ void mail_logo_image(struct writer *w, const struct brand *brand, bool is_previe
 		put_base64(w, brand, "");
 	else
 		put_id(w, brand);
-	put(w, "\">");
+	put(w, "\" alt=\"");
+	return true;
 }

@@ -10,7 +10,8 @@
 /* These two enclose the HTML part with its headers, which must be quoted-printable. */
 void mail_logo_open(struct writer *w, const struct brand *brand);
 void mail_logo_close(struct writer *w, const struct brand *brand);
-/* Writes the <img> element. A preview has no parts, so it gets a data URL. */
-void mail_logo_image(struct writer *w, const struct brand *brand, bool is_preview);
+/* Begins the <img> element, up to the value of `alt`, or returns false without a logo. A preview
+ * has no parts, so it gets a data URL. */
+bool mail_logo_image(struct writer *w, const struct brand *brand, bool is_preview);
 
 #endif

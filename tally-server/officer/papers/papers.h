@@ -30,6 +30,8 @@ void print_ballot_rule(struct pdf *p, const struct manifest_contest *c, const ch
 void print_ballot_limits(struct pdf *p, const struct manifest_contest *c, uint16_t language,
                          const char *tag);
 
+/* Returns the millimetres for pdf_need that keep a question with its boxes. */
+double print_question_room(struct pdf *p, void (*draw)(struct pdf *p, void *ctx), void *ctx);
 /* Writes a name with its description and link, if it has either. */
 void print_statement(struct pdf *p, const struct pdf_type *type, const char *name,
                      const struct manifest_details *d, uint16_t language);

@@ -69,6 +69,16 @@ void print_statement(struct pdf *p, const struct pdf_type *type, const char *nam
 		              d->link == NULL ? "" : d->link);
 }
 
+double print_question_room(struct pdf *p, void (*draw)(struct pdf *p, void *ctx), void *ctx)
+{
+	enum { LONG_QUESTION_START = 110 };   /* for one that is longer than a sheet */
+
+	if (pdf_count_breaks(p, pdf_y(p), draw, ctx) == 0)
+		return 0;
+	return pdf_count_breaks(p, pdf_left(p), draw, ctx) > 0 ? LONG_QUESTION_START :
+	                                                         pdf_page_height(p);
+}
+
 static bool is_long(const struct manifest_details *d, uint16_t language)
 {
 	return d->description.in[language] != NULL &&
@@ -93,21 +103,35 @@ static void say_option(struct pdf *p, const char *box, const char *name, const c
 		pdf_row(p, &OPTION, (const char *[]){ box, text });
 }
 
-static void say_contest(struct pdf *p, const struct manifest_contest *c, uint16_t language,
-                        const char *tag)
+struct question {
+	const struct manifest_contest *contest;
+	uint16_t language;
+	const char *tag;
+};
+
+static void repeat_title(struct pdf *p, void *question)
+{
+	const struct question *q = question;
+
+	pdf_format(p, &PDF_HEADING, words_in(q->tag, "%s (continued)"),
+	           q->contest->title.in[q->language]);
+}
+
+static void say_question(struct pdf *p, void *question)
 {
 	static const struct pdf_column COLUMNS[] = { { 6, PDF_BEGIN, NULL }, { 0, PDF_BEGIN, NULL } };
-	const char *box = manifest_has_points(c) || manifest_is_ranked(c) ? "__" : "☐";
+	const struct question *q = question;
+	const struct manifest_contest *c = q->contest;
+	const uint16_t language = q->language;
+	const char *tag = q->tag, *box = manifest_has_points(c) || manifest_is_ranked(c) ? "__" : "☐";
 	char facts[RULE_SENTENCE_TEXT];
 
-	if (is_long(&c->details, language))
-		print_statement(p, &PDF_HEADING, c->title.in[language], &c->details, language);
-	else
+	if (!is_long(&c->details, language))
 		pdf_heading(p, c->title.in[language]);
+	pdf_on_new_page(p, repeat_title, question);
 	print_ballot_rule(p, c, tag);
 	print_ballot_limits(p, c, language, tag);
 	pdf_table(p, COLUMNS, 2);
-	pdf_repeat_title(p, c->title.in[language]);
 	say_option(p, "", "", NULL, &c->details, language);
 	for (uint16_t i = 0; i < manifest_named(c); i++)
 		say_option(p, box, c->options[i].name.in[language], rule_option(facts, c, i, language, tag),
@@ -115,6 +139,22 @@ static void say_contest(struct pdf *p, const struct manifest_contest *c, uint16_
 	if (c->blank)
 		say_option(p, "☐", words_in(tag, "Leave this contest blank"), NULL,
 		           &(struct manifest_details){ .link = NULL }, language);
+	pdf_on_new_page(p, NULL, NULL);
+}
+
+static void say_contest(struct pdf *p, const struct manifest_contest *c, uint16_t language,
+                        const char *tag)
+{
+	struct question q = { c, language, tag };
+	double room;
+
+	if (is_long(&c->details, language))
+		print_statement(p, &PDF_HEADING, c->title.in[language], &c->details, language);
+	room = print_question_room(p, say_question, &q);
+	if (is_long(&c->details, language))
+		pdf_on_new_page(p, repeat_title, &q);
+	pdf_need(p, room);
+	say_question(p, &q);
 	for (uint16_t i = 0; i < manifest_named(c); i++)
 		if (is_long(&c->options[i].details, language))
 			print_statement(p, &PDF_STRONG, c->options[i].name.in[language], &c->options[i].details,

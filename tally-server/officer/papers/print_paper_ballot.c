@@ -24,9 +24,6 @@ struct sheet {
 	unsigned int number, sheets;              /* of the ballot, without the instructions */
 };
 
-/* A question that is longer than a sheet begins only where this many millimetres are left. */
-enum { LONG_QUESTION_START = 110 };
-
 static const struct pdf_type BODY = { .points = 13 }, BOLD = { .points = 13, .is_bold = true };
 
 static void draw_title(struct pdf *p, const struct sheet *s)
@@ -165,13 +162,11 @@ static void draw_contests(struct pdf *p, void *context)
 
 	begin_sheet(p, &s);
 	for (uint16_t i = 0; i < of->contests_len; i++) {
-		double need = 0;
+		double need;
 
 		s.contest = &s.m->contests[of->contests[i].contest];
 		pdf_on_new_page(p, NULL, NULL);
-		if (s.sheets != 1 && pdf_count_breaks(p, pdf_y(p), draw_contest, &s) > 0)
-			need = pdf_count_breaks(p, pdf_left(p), draw_contest, &s) > 0 ? LONG_QUESTION_START :
-			                                                               pdf_page_height(p);
+		need = s.sheets == 1 ? 0 : print_question_room(p, draw_contest, &s);
 		pdf_on_new_page(p, begin_sheet, &s);
 		pdf_need(p, need);
 		draw_contest(p, &s);

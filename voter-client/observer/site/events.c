@@ -4,6 +4,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/audit/result_doubt.h"
 #include "common/explain/result_events.h"
 #include "common/words/words.h"
 
@@ -51,8 +52,20 @@ static void draw_table(const struct site *s)
 	html_text(s, words_in(s->tag, "What happened during the election"));
 	html(s, "</h2>\n<table>");
 	result_events_list(&rows, s->result, site_locale(s));
-	html(s, "</tbody></table>\n");
-	html_paragraph(s, "effect", result_events_conclusion(s->result, s->tag));
+	html(s, "</tbody></table></div>\n");
+}
+
+void site_conclusion(const struct site *s)
+{
+	struct html_prose prose;
+	const struct result_sentences sentences = html_prose_begin(&prose, s);
+
+	if (!result_has_doubt(s->result))
+		return;
+	html_format(s, "<div class=\"effect%s\" id=\"effect\">",
+	            result_doubt_is_unbounded(s->result) ? " warn" : "");
+	result_events_conclusion(&sentences, s->result, site_locale(s));
+	html_link(s, "#events", words_in(s->tag, "[See what happened]"));
 	html(s, "</div>\n");
 }
 

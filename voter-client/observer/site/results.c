@@ -221,7 +221,7 @@ static void draw_effect(const struct site *s, const struct result_contest *c)
 
 	if (result_events_effect(text, c, s->tag)[0] == '\0')
 		return;
-	html_format(s, "<p class=\"effect%s\">", result_doubt_is_unbounded(s->result) ? " warn" : "");
+	html(s, "<p class=\"effect warn\">");
 	html_fact(s, "effect", "%s", text);
 	html(s, " ");
 	html_link(s, "#events", words_in(s->tag, "[See what happened]"));
@@ -246,8 +246,9 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 	char text[RESULT_TEXT];
 
 	html_format(s, "<article class=\"contest card\" id=\"c%u\" aria-labelledby=\"h-c%u\" "
-	            "data-of=\"c%u\"%s%s><p class=\"kicker\" data-fact=\"title\">", c->index, c->index,
-	            c->index, result_has_things(c) ? " data-options=\"things\"" : "",
+	            "data-of=\"c%u\" data-effect=\"%d\"%s%s><p class=\"kicker\" "
+	            "data-fact=\"title\">", c->index, c->index, c->index, result_events_effect_of(c),
+	            result_has_things(c) ? " data-options=\"things\"" : "",
 	            s->publisher.is_meeting ? " data-tie=\"past\"" : "");
 	html_in(s, &c->contest->title);
 	html_format(s, "</p>\n<h2 id=\"h-c%u\" data-fact=\"outcome\">", c->index);
@@ -351,6 +352,8 @@ void site_results(const struct site *s)
 {
 	/* A public election leads with its main contest. */
 	const uint16_t listed_from = s->has_summary ? 0 : 1;
+	const bool has_list = s->m->contests_len > UNLISTED_CONTESTS ||
+	                      (s->has_summary && s->m->contests_len > 1 && result_has_doubt(s->result));
 
 	html(s, "<section id=\"results\" class=\"wrap\" aria-labelledby=\"h-c0\"><div "
 	     "class=\"decided\">");
@@ -358,10 +361,14 @@ void site_results(const struct site *s)
 	html(s, "</div>\n");
 	draw_turnout(s);
 	for (uint16_t c = 0; c < s->m->contests_len; c++) {
-		if (c == listed_from && s->m->contests_len > UNLISTED_CONTESTS)
+		if (c == listed_from && has_list) {
 			draw_outcomes(s, c);
+			site_conclusion(s);
+		}
 		draw_contest(s, &s->result->contests[c]);
 	}
+	if (!has_list)
+		site_conclusion(s);
 	site_events(s);
 	draw_remarks(s);
 	site_introduction(s);

@@ -177,6 +177,8 @@ void site_reconciliation(const struct site *s);   /* what happened to the ballot
 void site_results(const struct site *s);
 /* The table of what happened during the election, and the organiser's notes. */
 void site_events(const struct site *s);
+/* The statement on which outcomes those events could have mattered to. */
+void site_conclusion(const struct site *s);
 /* The text of a report that site_events shows as a note, or NULL; and how many there are. */
 const char *site_note(const struct site *s, const struct audit_report *report);
 size_t site_notes(const struct site *s);

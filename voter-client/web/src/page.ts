@@ -1,11 +1,12 @@
 /** The voting page's entry point: connects the page's logic (class Tab) to the browser's DOM. */
+import { hex } from "verifier/bytes.ts";
 import { keep, recall } from "./card_store.ts";
 import { CHECK } from "./check_site.ts";
 import { el, named, quoted } from "./dom.ts";
 import { languageMenu } from "./language_menu.ts";
 import { SHARED, TELLERS } from "./link.ts";
 import { afterPictures } from "./picture_loader.ts";
-import { logo } from "./pictures.ts";
+import { logo, showsName } from "./pictures.ts";
 import { MINUTE_MS } from "./polls.ts";
 import type { Screen } from "./screen.ts";
 import { Tab } from "./tab.ts";
@@ -97,8 +98,10 @@ function draw(keepsTyped: boolean): void {
   const organisation = m?.claims.organisation ? quoted(m.claims.organisation) : occasion;
   const title = hasOwnTitle ? organisation : named(m.title);
   const menu = languageMenu(() => draw(true));
+  const isInLogo = hasOwnTitle && m?.logo && showsName(hex(m.logo));
+  const name = el("p", {}, isInLogo ? el("span", { class: "unseen" }, title) : title);
   header.replaceChildren(
-    el("div", { class: "top" }, logo(m), el("p", {}, title), menu),
+    el("div", { class: "top" }, logo(m), name, menu),
     ...steps(),
     ...whoseTurn(),
     warning,

@@ -9,6 +9,10 @@ import { el } from "./dom.ts";
 import { textOf } from "./words.ts";
 
 const urls = new Map<string, string>();
+const wide = new Set<string>();
+
+/** Whether a logo is taken to spell out the organisation's name, as in brand.h. */
+export const showsName = (hash: string): boolean => wide.has(hash);
 
 /** Keeps a picture under its hash, unless the browser cannot draw it. Returns its URL, or null. */
 export function holdPicture(hash: string, bytes: Uint8Array): Promise<string | null> {
@@ -20,6 +24,7 @@ export function holdPicture(hash: string, bytes: Uint8Array): Promise<string | n
     probe.onerror = () => resolve(null);
     probe.onload = () => {
       urls.set(hash, src);
+      if (2 * probe.naturalWidth >= 5 * probe.naturalHeight) wide.add(hash);
       resolve(src);
     };
   });

@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/online/service/personal.h"
 
+#include "common/explain/result_events.h"
 #include "common/explain/result_summary.h"
 #include "common/words/words.h"
 #include "tally-server/host/online/members/interventions.h"
@@ -83,6 +84,15 @@ enum status personal_remind(const struct online *o, const char *key, const char 
 	return st == ST_OK ? dir_mark(&o->dir.work, fault, STATE_REMINDED) : st;
 }
 
+/* Appends to the text of the result, as far as it leaves room for the link. */
+static void add_paragraph(void *out, const char *text)
+{
+	const size_t len = strlen(out);
+
+	if (len + strlen(text) < PERSONAL_RESULT_BYTES - ONLINE_TEXT)
+		(void)snprintf((char *)out + len, PERSONAL_RESULT_BYTES - len, "%s\n\n", text);
+}
+
 void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const struct online *o,
                               const char *link)
 {
@@ -90,6 +100,9 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 	const size_t size = PERSONAL_RESULT_BYTES;
 	size_t len = (size_t)snprintf(out, size, "%s\n\n",
 	                              words_in(l.tag, "The votes have been counted."));
+	const struct result_lines lines = { add_paragraph, out };
+	struct result_paragraph paragraph;
+	const struct result_sentences sentences = result_paragraphs(&paragraph, &lines);
 	char headline[RESULT_TEXT];
 	struct result *r;
 
@@ -101,13 +114,14 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 			len += (size_t)snprintf(out + len, size - len, "%s\n" MAIL_HEADING "\n%s\n\n",
 			                        result_title(c, l).text, headline);
 		if (c < end)
-			len += (size_t)snprintf(out + len, size - len, "%s\n\n", words_in(l.tag,
-			                        "The other questions are on the result page."));
-		len += (size_t)snprintf(out + len, size - len, "%s\n\n",
-		                        result_turnout(headline, r, l.tag));
+			add_paragraph(out, words_in(l.tag, "The other questions are on the result page."));
+		add_paragraph(out, result_turnout(headline, r, l.tag));
 		for (enum stated_count i = STATED_RESTORES; i <= STATED_LAST_HOUR; i++)
 			if (stated_sentence(headline, &r->stated, i, l.tag)[0] != '\0')
-				len += (size_t)snprintf(out + len, size - len, "%s\n\n", headline);
+				add_paragraph(out, headline);
+		if (c == end)   /* otherwise it might be cut short */
+			result_events_conclusion(&sentences, r, l);
+		len = strlen(out);
 		result_free(r);
 	}
 	(void)snprintf(out + len, size - len,

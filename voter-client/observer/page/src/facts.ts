@@ -17,7 +17,7 @@ import { decisionsOf, headlineOf } from "./outcome_words.ts";
 import type { Report } from "./report.ts";
 import { riskFacts } from "./risk.ts";
 import { number, say } from "./say.ts";
-import { contestEffect, quorumFacts, summaryFacts, textFacts } from "./summary_facts.ts";
+import { lossWarning, quorumFacts, summaryFacts, textFacts } from "./summary_facts.ts";
 import { turnoutFacts } from "./turnout.ts";
 import { grouped } from "./words.ts";
 
@@ -184,7 +184,7 @@ export const factsOf = (r: Report, d: Day, isSure: boolean, hasNotes: boolean): 
   ...r.results.flatMap((one, i) =>
     [contestFacts(one, r.publishMin, isSure), textFacts(one), quorumFacts(one)]
       .flat()
-      .concat(riskFacts(r.risk, one), contestEffect(r.areDoubtsHarmless[i]))
+      .concat(riskFacts(r.risk, one), lossWarning())
       .map((fact) => ({ ...fact, key: `c${i}.${fact.key}` })),
   ),
   ...headFacts(r, d, isSure),

@@ -223,7 +223,10 @@ function motionText(r: Result, c: Count, approval: number): string {
 
 function winnersText(r: Result): string {
   const { rules } = r;
+  const { order = [], stages = [], earlier = [] } = r.rounds ?? {};
+  const hasChart = stages.length > 1 || earlier.length > 0;
   const elected = withStatus(r, "elected");
+  if (hasChart) elected.sort((a, b) => order.indexOf(a) - order.indexOf(b));
   const n = elected.length;
   const lists = listsOf(r).flatMap(({ name, seats }) => (seats > 0 ? [`${name} ${seats}`] : []));
   if (lists.length > 0) {

@@ -168,6 +168,7 @@ function orderFacts(r: Result, rounds: Rounds): Fact[] {
   const replacements = withStatus(r, "elected").filter((o) => wonIn(o) === 0);
   return [
     inSentence("order", ...winners.flatMap((o, i) => [i + 1, r.options[o]])),
+    inSentence("no-free-seat", ...inBallotOrder(r, order.filter((o) => !wonIn(o) && hasQuota(o)))),
     inSentence("order-lot", ...byLot),
     inSentence("order-round", ...byRound),
     inSentence("replacements", ...namesOf(r, replacements)),

@@ -12,7 +12,7 @@ import { findWhole, readPage, tidy, wordsAround } from "./page_text.ts";
 import type { PageText, Passage } from "./page_text.ts";
 import type { Report } from "./report.ts";
 import { say } from "./say.ts";
-import { statedSentences } from "./summary_facts.ts";
+import { effectFacts, statedSentences } from "./summary_facts.ts";
 
 /** A fact as computed and as shown on the page. The two strings are equal if the page agrees. */
 export interface Row {
@@ -142,7 +142,10 @@ export class Shown {
     if (!isCopy && this.decisions !== r.decisions.length)
       return { ...nothing, page: "other decisions" };
     const facts = factsOf(this.worded(r), day, this.isSure, this.text.facts.has("note"));
-    const found = this.compareFacts(r, facts, isCopy);
+    const effects = r.results.map((_, i) =>
+      Number(this.text.byId.get(`c${i}`)?.getAttribute("data-effect")),
+    );
+    const found = this.compareFacts(r, [...facts, ...effectFacts(r, effects)], isCopy);
     const rows = [...found.rows, ...this.falseBars, ...this.lookUp(r, day, isCopy)];
     const page = rows.every((row) => row.counted === row.shown) ? "agrees" : "differs";
     return { ...found, page, hasResult: true, isCopy, rows };

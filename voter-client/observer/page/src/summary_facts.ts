@@ -5,8 +5,9 @@ import type { Fact } from "./fact.ts";
 import { isCarried } from "./outcome_words.ts";
 import { tidy } from "./page_text.ts";
 import type { Report } from "./report.ts";
+import { orderOf } from "./result_query.ts";
 import type { Result } from "./results.ts";
-import { number, say } from "./say.ts";
+import { counted, number, say } from "./say.ts";
 
 export function textFacts(r: Result): Fact[] {
   const [text, ...statements] = r.texts;
@@ -38,31 +39,53 @@ function removalFacts({ removed, results }: Report): Fact[] {
   return [inSentence("removed", removed), ...effects.map((e) => exactly("removed-effect", e))];
 }
 
-/** The publisher may know of further doubts, so a page may always withhold the reassurance. */
-function effectFact(r: Report): Fact {
-  const open = say(
-    "Each question says whether these special cases could have mattered to it, had all the " +
-      "members concerned voted differently.",
+/** The values of enum result_effect. */
+const [NONE, CLOSE, UNTESTED, NO_RIVAL, UNBOUNDED] = [0, 1, 2, 3, 4];
+
+const hasNoRival = (r: Result): boolean =>
+  r.rules === null &&
+  (r.rule?.needed ?? "most") === "most" &&
+  r.quorum.needed + r.quorumWeight.needed === 0 &&
+  r.counts.some((c) => orderOf(r, c).length === r.outcome?.elected.length);
+
+/** The statement on all outcomes. `stated` has the page's effect for each contest. The publisher
+ * may know of further doubts, so a page may always withhold a reassurance. */
+export function effectFacts(r: Report, stated: readonly number[]): Fact[] {
+  const effects = r.results.map((one, i) => {
+    const effect = stated[i] ?? CLOSE;
+    const isProved = effect === NO_RIVAL ? hasNoRival(one) : r.areDoubtsHarmless[i];
+    return isProved || effect === UNTESTED || effect === UNBOUNDED ? effect : CLOSE;
+  });
+  const having = (effect: number): Result[] => r.results.filter((_, i) => effects[i] === effect);
+  const named = (effect: number, introduction: string): string[] =>
+    having(effect).flatMap(({ title }, i, all) => [
+      ...(i === 0 ? [introduction] : []),
+      i + 1 < all.length ? say("“%s”,", title) : say("“%s”.", title),
+    ]);
+  const close = counted(
+    "This outcome is close enough for them to matter:",
+    "These outcomes are close enough for them to matter:",
+    having(CLOSE).length,
   );
-  const older = say(
-    "The count does not rule out that the members concerned could have changed an outcome.",
-  );
-  const harmless = say("Together, the members concerned could not have changed any outcome.");
-  return {
-    ...exactly("effect", r.areDoubtsHarmless.every(Boolean) ? harmless : open),
-    or: [open, older],
-    isRequired: r.removed + r.papers.received > 0,
-  };
+  const rest = effects.includes(UNBOUNDED)
+    ? say("They may have mattered to every outcome.")
+    : effects.every((effect) => effect === NONE)
+      ? say("They could not have changed any outcome.")
+      : effects.includes(NONE) && say("They could not have changed any other outcome.");
+  const isRequired = r.removed + r.papers.received > 0;
+  return [
+    say("This election had special cases (%s).", ""),
+    ...named(CLOSE, say(close)),
+    ...named(UNTESTED, say("Their effect is not calculated for the kind of count in:")),
+    ...named(NO_RIVAL, say("Nobody else could have won:")),
+    ...(rest ? [rest] : []),
+  ].map((text, i) => ({ ...exactly("effect", text), hasAside: i === 0, isRequired }));
 }
 
-export function contestEffect(isHarmless = false): Fact {
-  const harmless = say("The special cases (%s) could not have changed this outcome.", "");
-  const open = [
-    say("The special cases (%s) may have mattered to this outcome.", ""),
-    say("The effect of the special cases (%s) is not calculated for this kind of count.", ""),
-  ];
-  return { ...exactly("effect", isHarmless ? harmless : open[0]), or: open, hasAside: true };
-}
+export const lossWarning = (): Fact => ({
+  ...exactly("effect", say("The special cases (%s) may have mattered to this outcome.", "")),
+  hasAside: true,
+});
 
 /** The publisher's own statements without their headings; null unless they are labelled as such. */
 export function statedSentences(text: string): string | null {
@@ -87,7 +110,6 @@ export const summaryFacts = (r: Report): Fact[] =>
   ]
     .map(required)
     .concat(
-      effectFact(r),
       inSentence("added", r.late.given, r.late.voted),
       exactly("organisation", isolate(r.claims[0] ?? "")),
     );
