@@ -213,6 +213,14 @@ bool result_has_things(const struct result_contest *c)
 	return c->result->stated.things >> c->index & 1;
 }
 
+bool result_elects_people(const struct result_contest *c)
+{
+	const struct outcome_rule *rule = &c->contest->outcome;
+
+	return !result_has_things(c) && rule->budget.amount == 0 &&
+	       rule->apportion.method == METHOD_NONE && !is_motion(c, (struct result_locale){ 0 });
+}
+
 const char *result_label(const struct result_contest *c, uint16_t option, struct result_locale l)
 {
 	const char *by_rules = result_rules_label(c, option, l);

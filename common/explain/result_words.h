@@ -33,6 +33,8 @@ struct result_lines {
 
 /* Does the publisher say that the options are things, which are "chosen" and not "elected"? */
 bool result_has_things(const struct result_contest *c);
+/* Does the contest fill seats with people, as opposed to a motion, things, projects or lists? */
+bool result_elects_people(const struct result_contest *c);
 /* Is the contest a motion that was carried? */
 bool result_is_carried(const struct result_contest *c, struct result_locale l);
 

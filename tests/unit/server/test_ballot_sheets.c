@@ -1,6 +1,6 @@
 /*
- * test_ballot_sheets.c: on drawn paper ballots, every box is below its question's title on the same
- * sheet, and the sheets are numbered. pdftotext reads the pages back.
+ * test_ballot_sheets.c: on drawn paper and sample ballots, every box is below its question's title
+ * on the same sheet, and the sheets are numbered. pdftotext reads the pages back.
  */
 #include "common/base/file.h"
 #include "common/base/subprocess.h"
@@ -44,14 +44,15 @@ static void draw_questions(struct prng *r)
 }
 
 /* The caller frees *text. */
-static void print_as_text(uint8_t **text, const struct print_paper *paper)
+static void print_as_text(uint8_t **text, const struct print_paper *paper, bool is_sample)
 {
 	char *path = strdup(scratch_path("ballot.pdf"));
 	struct fault fault;
 	uint8_t *bytes;
 	size_t len;
 
-	assert_int_equal(print_paper_ballot(&bytes, &len, paper, &fault), ST_OK);
+	assert_int_equal(is_sample ? print_ballot(&bytes, &len, paper->m, 0, paper->size, &fault) :
+	                 print_paper_ballot(&bytes, &len, paper, &fault), ST_OK);
 	assert_int_equal(file_write(path, bytes, len, FILE_REPLACE, FILE_PUBLIC), ST_OK);
 	free(bytes);
 	assert_int_equal(subprocess_run(&(struct subprocess){
@@ -97,6 +98,17 @@ static void check_ballot(char *text, const char *language)
 		assert_int_equal(seen[i], contests[i].options_len);
 }
 
+/* The rules that follow the questions repeat their titles. */
+static void check_sample(char *text)
+{
+	unsigned int seen[QUESTIONS] = { 0 };
+
+	while (seen[QUESTIONS - 1] < contests[QUESTIONS - 1].options_len) {
+		assert_non_null(text);
+		check_sheet(strsep(&text, "\f"), seen);
+	}
+}
+
 static void no_box_is_apart_from_its_title(void **state)
 {
 	struct town *t = acts_town(ACTS_TOWN, PHASE_COMMIT, 0, 0);
@@ -125,7 +137,10 @@ static void no_box_is_apart_from_its_title(void **state)
 
 		m.languages[0] = words_language(i / 2 % languages);
 		draw_questions(&r);
-		print_as_text(&text, &paper);
+		print_as_text(&text, &paper, true);
+		check_sample((char *)text);
+		free(text);
+		print_as_text(&text, &paper, false);
 		check_ballot((char *)text, m.languages[0]);
 		free(text);
 	}
