@@ -9,14 +9,14 @@ import os
 from . import memo, mutants, scenarios
 from .editing import copy_of
 from .elections import (cancellation, ceremonies, gateways, groups, paper_and_quorums, polling_day,
-                        rankings, seats)
+                        rankings, seats, slate)
 
 SCENARIOS = (scenarios.town, scenarios.hamlet, scenarios.deserted, scenarios.uneasy,
              scenarios.quarrel, polling_day.borough, ceremonies.parish, cancellation.moot,
              groups.scattered, polling_day.bazaar, ceremonies.hall, rankings.choir,
              rankings.chamber, cancellation.annex, cancellation.unmade, gateways.online,
              gateways.outage, gateways.unfilled, paper_and_quorums.postal,
-             paper_and_quorums.owners, seats.foundation, seats.guild)
+             paper_and_quorums.owners, seats.foundation, seats.guild, slate.union)
 
 
 def corpus(seed, scenarios_wanted=None, only=None):

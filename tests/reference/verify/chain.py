@@ -6,15 +6,15 @@ from .ballot import Ballot, Test
 from .codec import Reader
 from .errors import Missing, require
 from .hashing import h, leaf_hash, u8, u32, u64
-from .rules import BALLOT, NAMES, TEST, TYPES
+from .rules import BALLOT, FORMATS, NAMES, TEST, TYPES
 
 MAGIC = b"KALPIS1\n"
 HEADER = 207
 BLOCK, SIGNATURES, CERTIFICATE, COSIGNATURE, END_OF_FILE, REPORT_TEXT, ATTACHMENT = range(1, 8)
 # Kinds of records in the order in which they come, by format of the election.
 _WITH_TEXTS = (BLOCK, SIGNATURES, CERTIFICATE, COSIGNATURE, REPORT_TEXT, ATTACHMENT, END_OF_FILE)
-ORDER = {1: (BLOCK, SIGNATURES, CERTIFICATE, COSIGNATURE, END_OF_FILE), 2: _WITH_TEXTS,
-         3: _WITH_TEXTS, 4: _WITH_TEXTS, 5: _WITH_TEXTS, 6: _WITH_TEXTS, 7: _WITH_TEXTS}
+ORDER = {**dict.fromkeys(FORMATS, _WITH_TEXTS),
+         1: (BLOCK, SIGNATURES, CERTIFICATE, COSIGNATURE, END_OF_FILE)}
 NOTARIZE, NULLIFY, FINALIZE = 1, 2, 3
 MAX_RECORD = HEADER + 4 + limits.TX_BYTES
 NONE = bytes(32)

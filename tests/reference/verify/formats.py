@@ -9,8 +9,8 @@ from .count import RULES
 from .errors import Missing, Refused, require
 from .manifest import MARKED, TYPES, Manifest, canonical, number, one_of, parse
 from .manifest_keys import keys_of
+from .rules import FORMATS
 
-FORMATS = range(1, 9)
 ENGINES = ("kalpis", "cometbft")
 
 

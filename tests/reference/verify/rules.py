@@ -23,7 +23,8 @@ NAMES = ("", "genesis", "dkg-commit", "dkg-deal", "dkg-complain", "dkg-confirm",
          "cancel", "report", "decision", "mixers", "mix")
 # By format.
 _WITHOUT_EVIDENCE = (*range(GENESIS, RESULT + 1), *range(ROLL_CHANGE, DECISION + 1))
-TYPES = {1: range(GENESIS, INCIDENT + 1), **dict.fromkeys(range(2, 9), _WITHOUT_EVIDENCE),
+FORMATS = range(1, 9)                          # all that this verifier knows
+TYPES = {**dict.fromkeys(FORMATS, _WITHOUT_EVIDENCE), 1: range(GENESIS, INCIDENT + 1),
          "mixed": (*_WITHOUT_EVIDENCE, MIXERS, MIX)}
 REPORTS = (EVIDENCE, COMPLAINT, INCIDENT)
 (P_COMMIT, P_DEAL, P_COMPLAIN, P_CONFIRM, P_ENROLMENT, P_OPEN, P_CLOSED, P_ENDED, P_FINAL,

@@ -30,7 +30,7 @@ class Post:
     def status(self, option: int) -> str:
         if option in self.withdrawn or option in self.other_post:
             return "withdrawn"
-        if self.is_annulled:
+        if self.is_annulled and option not in self.left_out:
             return "annulled"
         if option in self.removed:
             return self.removed[option]

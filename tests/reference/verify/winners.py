@@ -179,14 +179,7 @@ def settle(status: Json, seats: int, decisions: Iterable[tuple[str, str | None]]
 
 
 def _settled(audit: Any, number: int, reasons: list[str]) -> Iterator[str]:
-    c, gone = audit.m.posts[number], audit.passed_over(number)
-    if post := posts_of(audit).get(number):
-        yield f"outcome of {c.id} in the slate, by count {post.counts}" + \
-            (f", which waits for {post.waits_for.c.id}:" if post.waits_for else ":")
-        for i, (ident, _) in enumerate(c.options):
-            won = f" (won {post.other_post[i].c.id})" if i in post.other_post else ""
-            yield f"    {ident}: {post.status(i) + won:<14} {name_of(audit, c, ident)}"
-        return
+    c, gone = audit.m.contests[number], audit.passed_over(number)
     decisions = [(DECISIONS[d.kind], None if d.option == ALL else c.options[d.option][0])
                  for d in audit.state.decisions if d.contest in (number, ALL)]
     if not decisions or c.rules:
@@ -197,6 +190,21 @@ def _settled(audit: Any, number: int, reasons: list[str]) -> Iterator[str]:
     yield f"outcome of {c.id} after the decisions:"
     for ident, settled in settle(status, c.seats, decisions).items():
         yield f"    {ident}: {settled:<14} {name_of(audit, c, ident)}"
+
+
+def _vacancies(c: Any, answer: Json) -> Iterator[str]:
+    for cause, seats in outcome.vacancies(limits_of(c), answer).items() if c.format >= 6 else ():
+        yield f"    vacant seats, {cause}: {seats}"
+
+
+def _of_post(audit: Any, post: slate.Post) -> Iterator[str]:
+    c, waits = post.c, f", and waits for {post.waits_for.c.id}" if post.waits_for else ""
+    yield f"outcome of {c.id} after count {post.counts} and the decisions: " + \
+        ("annulled" if post.is_annulled else post.outcome["kind"] + waits)
+    for i, (ident, _) in enumerate(c.options):
+        status = f"won {post.other_post[i].c.id}" if i in post.other_post else post.status(i)
+        yield f"    {ident}: {status:<14} {name_of(audit, c, ident)}"
+    yield from () if post.is_annulled else _vacancies(c, post.outcome)
 
 
 def lines(audit: Any) -> Iterator[str]:
@@ -211,14 +219,14 @@ def lines(audit: Any) -> Iterator[str]:
                 yield f"{key} of {c.id}: {needed} needed, {reached} reached"
         if c.id in changed:
             yield f"removals changed the outcome of {c.id}"
-        if c.id not in found:
+        if post := posts_of(audit).get(number):
+            yield from _of_post(audit, post)
+        if post or c.id not in found:
             continue
         yield f"outcome of {c.id} by the count: {found[c.id]['kind']}"
         for (ident, _), reason in zip(c.options, found[c.id]["reasons"]):
             yield f"    {ident}: {reason:<14} {name_of(audit, c, ident)}"
         for index, x in enumerate(found[c.id]["lists"], 1):
             yield f"    list {index}: votes {x['votes']}, seats {x['seats']}, {x['reason']}"
-        if audit.m.format >= 6:
-            for cause, seats in outcome.vacancies(limits_of(c), found[c.id]).items():
-                yield f"    vacant seats, {cause}: {seats}"
+        yield from _vacancies(c, found[c.id])
         yield from _settled(audit, number, found[c.id]["reasons"])

@@ -26,6 +26,8 @@ export interface Settled {
 export interface Counted {
   readonly outcome: Outcome | null;
   readonly isWithdrawn: readonly boolean[];
+  /** The options that the count left out because they declined or were annulled (slate.md 2.2). */
+  readonly removed?: readonly number[];
   readonly named: number;
   readonly seats: number;
   /** Set for contests with the rules of outcomes.md §3 to §5: the outcome with the lots already
@@ -56,7 +58,7 @@ function statusOf({ outcome, isWithdrawn, named, byRules }: Counted, option: num
 
 /** Applies the decisions to one contest. `decisions` lists those of all contests, in order. */
 export function settle(counted: Counted, contest: number, decisions: readonly Notice[]): Settled {
-  const { isWithdrawn, outcome, seats, byRules } = counted;
+  const { isWithdrawn, outcome, seats, byRules, removed = [] } = counted;
   let status = isWithdrawn.map((_, i) => statusOf(counted, i));
   let isAnnulled = decisions.some(annulsAll);
   const byLot = [...(byRules?.drawn ?? [])];
@@ -71,7 +73,8 @@ export function settle(counted: Counted, contest: number, decisions: readonly No
       status[option] = kind === DECLINED ? "declined" : "annulled";
     }
   }
-  if (isAnnulled) status = status.map((s, i) => (isWithdrawn[i] ? s : "annulled"));
+  if (isAnnulled)
+    status = status.map((s, i) => (isWithdrawn[i] || removed.includes(i) ? s : "annulled"));
   return { status, byLot, isAnnulled };
 }
 

@@ -209,8 +209,9 @@ function resultOf(state: State, language: string, lot: Lot, contest: number, ter
   const lots = hasBoth ? [] : lotsOf(contest, terms.decisions);
   const votes = shown[0]?.votes ?? [];
   const byRules = rules && outcome && drawLots(rules, outcome, votes, lots);
-  const counted = { outcome, named, seats, byRules: hasBoth ? null : byRules };
-  const decisions = settle({ ...counted, isWithdrawn: isAbsent }, contest, terms.decisions);
+  const counted = { outcome, named, seats, isWithdrawn: isAbsent, removed: terms.removed };
+  const afterLots = hasBoth ? null : byRules;
+  const decisions = settle({ ...counted, byRules: afterLots }, contest, terms.decisions);
   const final = byRules?.settled ?? outcome;
   return {
     ...terms,

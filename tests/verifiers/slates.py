@@ -1,0 +1,210 @@
+"""
+Draws small slates with decisions (docs/spec/slate.md), and compares how the three verifiers count
+them. The cases have totals in place of encrypted ballots; ../counting/slate.c has their format.
+"""
+import json
+from collections import Counter
+from types import SimpleNamespace
+
+from testlib import BUILD, ROOT, report
+from testlib.counts.ranked_count import ZEROS, ask
+from verify import contests, manifest_slate, outcome, winners
+from verify.notices import ALL, Announcement
+
+PEOPLE = ("ada", "ben", "cy", "dan", "eve", "fay", "gil")
+METHODS = ("plurality", "approval", "points", "stv", "meek", "schulze", "borda")
+CAUSES = ("too-few-candidates", "reopen", "cap", "too-few-votes")
+FEATURES = (*METHODS, "uncontested", "weight", "both", "categories", "reopen", "no_further_places",
+            "withheld", "no-quorum", "waits", "level", "lot", "won", "declined", "annulled",
+            "second count", "third count")
+
+
+def named(ident, key="name", **more):
+    return {"id": ident, key: {"en": ident}, **more}
+
+
+def draw_options(r, count):
+    return [named(name, **({"person": name} if r.random() < 0.8 else {}))
+            for name in r.sample(PEOPLE, count)]
+
+
+def draw_contest(r, ident, method):
+    options, seats = draw_options(r, r.randint(2, 5)), r.choice((1, 1, 2, 2, 3, 4))
+    c = named(ident, "title", options=options, seats=seats, count="heads", order="fixed",
+              too_small="withhold", **({"quorum": 6} if r.random() < 0.05 else {}))
+    candidates, is_stv = [o["id"] for o in options], method in ("stv", "meek")
+    if r.random() < 0.45:
+        options.insert(r.randint(0, len(options)), named("r"))
+        c["reopen"] = "r"
+        if is_stv and (r.random() < 0.15 or (method == "meek" and seats > 1)):
+            c["no_further_places"] = True
+    if method in ("plurality", "approval", "points"):
+        c.update(type="choose", min=1, max=1 if method == "plurality" else len(options), blank=True,
+                 needed="most", tie="lot", count=r.choice(("heads", "heads", "weight", "both")))
+        if c["count"] != "heads":
+            c["weight_decimals"] = 0
+        if method == "points":
+            c.update(type="score", each_max=2)
+        elif r.random() < 0.2:
+            c.update(needed="half", needed_of=r.choice(("votes", "ballots", "roll")))
+    else:
+        c.update(type="ranked", rule=method, ranks=len(options) - 1)
+    if r.random() < 0.35 and c["count"] != "both" and "no_further_places" not in c:
+        c["categories"] = [named("acme", options=candidates[:2], max=1)]
+        if candidates[2:]:
+            bound = "max" if is_stv or r.random() < 0.5 else "min"
+            c["categories"].append(named("rest", options=candidates[2:], **{bound: 1}))
+    return c
+
+
+def draw_counts(r, c, weights, ballots):
+    """The totals of the first `ballots` voters."""
+    n = len(c["options"])
+    counts = {"roll": [len(weights), sum(weights)], "ballots": [ballots, sum(weights[:ballots])],
+              "withdrawn": [i for i, o in enumerate(c["options"])
+                            if o["id"] != "r" and r.random() < 0.04]}
+    most = c.get("ranks") or c["max"]
+    kinds = [r.sample(range(n), r.randint(r.random() > 0.05, most)) for _ in range(r.randint(1, 7))]
+    orders = r.choices(kinds, k=ballots)
+    if c.get("rule") in ("stv", "meek"):
+        return {**counts, "papers": [[k, *o] for o, k in Counter(map(tuple, orders)).items()]}
+    if "rule" in c:
+        return {**counts, "before": [[sum(i in o and j not in o[:o.index(i) + 1] for o in orders)
+                                      for j in range(n)] for i in range(n)]}
+    ways = {"heads": [[1] * ballots], "weight": [weights], "both": [[1] * ballots, weights]}
+    marks = [(o[:1] + o)[:most] if "each_max" in c else o for o in orders]
+    return {**counts,
+            "blank": [sum(w for w, o in zip(way, marks) if not o) for way in ways[c["count"]]],
+            "votes": [[sum(w * o.count(i) for w, o in zip(way, marks)) for i in range(n)]
+                      for way in ways[c["count"]]]}
+
+
+def draw_decision(r, posts):
+    """Mostly one that takes effect."""
+    def having(*statuses):
+        return [(p, i) for p, post in posts.items() for i, s in enumerate(post["status"])
+                if not statuses or s in statuses]
+
+    kind, targets = r.choices([
+        ("lot", having("level")), ("declined", having("elected")), ("declined", having()),
+        ("annulled", having()), ("lot", having()), ("annulled", [(p, ALL) for p in [*posts, ALL]])],
+        (12 * bool(having("level")), 8, 4, 1.5, 0.5, 0.4))[0]
+    return [kind, *r.choice(targets)] if targets else ["other", ALL, ALL]
+
+
+def draw(r, method):
+    """Returns a case, in which most contests use this method, and the Python verifier's answer."""
+    methods = [method if r.random() < 0.7 else r.choice(METHODS) for _ in range(r.randint(2, 3))]
+    definition = {"contests": [draw_contest(r, f"c{i}", m) for i, m in enumerate(methods)]}
+    if r.random() < 0.75:
+        definition["if_declined"] = "count-again"
+    for i in range(r.choice((0, 0, 1, 2))):
+        before = {"before": f"c{r.randrange(len(methods))}"} if r.random() < 0.7 else {}
+        definition.setdefault("uncontested", []).append(
+            named(f"u{i}", "title", seats=2, options=draw_options(r, r.randint(0, 2)), **before))
+    ballots = r.choice((2, 4, 5, 8, 12, 40))
+    weights = r.choices((1, 1, 2, 3), k=ballots + 1)
+    case = {"methods": methods, "definition": definition, "weights": weights, "decisions": [],
+            "counts": [draw_counts(r, c, weights, ballots) if r.random() < 0.97 else None
+                       for c in definition["contests"]]}
+    audit = Totals(case)
+    for _ in range(r.randint(0, 5)):
+        case["decisions"].append(draw_decision(r, in_python(audit)))
+        audit.decide(*case["decisions"][-1])
+    return case, in_python(audit)
+
+
+class Totals:
+    """Stands in for the Python verifier's Audit of a finished election."""
+
+    def __init__(self, case):
+        self.counts, self.traces, self.slate = case["counts"], {}, None
+        m = self.m = SimpleNamespace(format=8, id=ZEROS, languages=["en"], weights_accepted=True,
+                                     _every_language=dict)
+        m.contests = [contests.read(m, c) for c in case["definition"]["contests"]]
+        manifest_slate.read(m, case["definition"])
+        voters = [SimpleNamespace(index=i, weight=w) for i, w in enumerate(case["weights"])]
+        self.state = SimpleNamespace(m=m, counts=(), decisions=[], live=range(len(voters) - 1),
+                                     electorate=lambda *_: voters, lot_seed=lambda: ZEROS)
+
+    def decide(self, kind, contest, option):
+        self.state.decisions.append(
+            Announcement(winners.DECISIONS.index(kind), contest, option, {}))
+        self.slate = None
+
+    def passed_over(self, number):
+        x = number < len(self.counts) and self.counts[number]
+        return set(x["withdrawn"] if x else ())
+
+    def ballots_of(self, number):
+        x = self.counts[number]
+        return {tuple(order): n for n, *order in x["papers"]} if "papers" in x else \
+            {(i, j): n for i, row in enumerate(x["before"]) for j, n in enumerate(row)}
+
+    def result(self):
+        def group(x):
+            if x is None:
+                return {"counts": []}
+            sums = [n for blank, votes in zip(x.get("blank", [0]), x.get("votes", [[]]))
+                    for n in (blank, *votes)]
+            return {"ballots": x["ballots"][0], "weight": x["ballots"][1],
+                    "counts": [{"count": n} for n in sums]}
+        return [{"contest": c.id, **group(x)} for c, x in zip(self.m.contests, self.counts)]
+
+
+def in_python(audit):
+    """By index, the posts to which slate.md applies."""
+    def describe(post):
+        vacant = outcome.vacancies(winners.limits_of(post.c), post.outcome)
+        return {"kind": post.outcome["kind"], "counts": post.counts,
+                "status": [f"won {post.other_post[i].index}" if i in post.other_post else
+                           post.status(i) for i in range(len(post.c.options))],
+                "vacant": [vacant.get(cause, 0) for cause in CAUSES],
+                "waits_for": post.waits_for and post.waits_for.index}
+    return {index: describe(post) for index, post in winners.posts_of(audit).items()}
+
+
+def in_typescript(cases):
+    return ask(["node", f"{ROOT}/tests/verifiers/slates.mjs", f"{BUILD}/page/core.mjs"], cases)
+
+
+def in_c(cases):
+    def describe(post):
+        parts = [option.split("/") for option in post.pop("options")]
+        return {**post, "status": [f"won {p[2]}" if p[2:] else p[0] for p in parts]}
+    return [[describe(post) for post in answer["steps"][-1]]
+            for answer in ask([f"{BUILD}/tests/counting/slate"], cases)]
+
+
+def agrees(ours, theirs):
+    """`theirs` is by C, which has no kind or vacant seats for an annulled or withheld post."""
+    keys = ("status", "counts") if theirs["kind"] in ("annulled", None) else ours
+    return all(ours[key] == theirs[key] for key in keys)
+
+
+def features_of(case, posts):
+    yield from case["methods"] + [*case["definition"]]
+    yield None in case["counts"] and "withheld"
+    for c in case["definition"]["contests"]:
+        yield from (*c, c["count"])
+    for index, post in enumerate(posts):
+        yield from (post["kind"], post["waits_for"] is not None and "waits")
+        yield from ("second count", "third count")[:post["counts"] - 1]
+        yield from (status.split()[0] for status in post["status"])
+        yield from ("lot" for i, status in enumerate(post["status"])
+                    if status == "elected" and ["lot", index, i] in case["decisions"])
+
+
+def check_slates(r, count):
+    cases, python = zip(*(draw(r, METHODS[i % len(METHODS)]) for i in range(count)))
+    by_c = in_c(cases)
+    typescript = [dict(enumerate(posts)) for posts in in_typescript(cases)]
+    for who, answers in ("Python", python), ("TypeScript", typescript):
+        wrong = [json.dumps([case, index, post, theirs[index]])
+                 for case, ours, theirs in zip(cases, answers, by_c, strict=True)
+                 for index, post in ours.items() if not agrees(post, theirs[index])]
+        report(f"{who}_agrees_with_C_on_{count}_slates",
+               wrong and [f"{len(wrong)} posts differ", min(wrong, key=len)])
+    seen = Counter(name for x in zip(cases, by_c) for name in set(features_of(*x)))
+    print("slates with:", ", ".join(f"{name} {seen[name]}" for name in FEATURES))
+    report("the_slates_cover_every_feature", [name for name in FEATURES if not seen[name]])
