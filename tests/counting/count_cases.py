@@ -106,7 +106,7 @@ def check_vectors():
                [case["name"] for case, a, b in zip(cases, answers, results, strict=True) if a != b])
 
 
-def check_rules(r, count, formats=(6, 7)):
+def check_rules(r, count, formats=(6, 7, 8)):
     names = [name for name in RULES for _ in range(1 if RULES[name].ENCODING == "pairs" else 4)]
     cases = [draw(r, names[i % len(names)], r.choice(formats)) for i in range(count)]
     answers = count_all(cases, in_python)

@@ -52,27 +52,31 @@ function stateOf({ definition, counts, decisions, weights }) {
   };
 }
 
-async function resultsOf(given) {
+/** A drawn slate has results after the count and after each decision; an archive only the last. */
+async function stepsOf(given) {
   if (given.archive === undefined) {
     const state = stateOf(given);
-    return core.resultsOf(state.m, state, "en", lot);
+    return Array.from({ length: state.decisions.length + 1 }, (_, n) =>
+      core.resultsOf(state.m, { ...state, decisions: state.decisions.slice(0, n) }, "en", lot),
+    );
   }
   const asked = { fingerprint: core.unhex(given.fingerprint), gamma: 0 };
   const source = core.sourceOf(core.unhex(given.archive));
   const audit = new core.Audit(maths, source, asked, new core.LocalProver(maths));
   await audit.run();
-  return core.reportOf(audit, maths, "en").results;
+  return [core.reportOf(audit, maths, "en").results];
 }
 
 const countsOf = (r) => (r === null ? 0 : 1 + countsOf(r.previous));
+const describe = (r) => ({
+  kind: r.outcome?.kind ?? null,
+  status: r.status.map((status, i) => (r.otherPost[i] < 0 ? status : `won ${r.otherPost[i]}`)),
+  vacant: r.vacant,
+  waits_for: r.waitsFor < 0 ? null : r.waitsFor,
+  counts: countsOf(r),
+});
 
 for await (const line of createInterface({ input: process.stdin })) {
-  const posts = (await resultsOf(JSON.parse(line))).map((r) => ({
-    kind: r.outcome?.kind ?? null,
-    status: r.status.map((status, i) => (r.otherPost[i] < 0 ? status : `won ${r.otherPost[i]}`)),
-    vacant: r.vacant,
-    waits_for: r.waitsFor < 0 ? null : r.waitsFor,
-    counts: countsOf(r),
-  }));
-  console.log(JSON.stringify(posts));
+  const steps = await stepsOf(JSON.parse(line));
+  console.log(JSON.stringify(steps.map((results) => results.map(describe))));
 }

@@ -93,7 +93,8 @@ def draw_decision(r, posts):
 
 
 def draw(r, method):
-    """Returns a case, in which most contests use this method, and the Python verifier's answer."""
+    """Returns a case, in which most contests use this method, and the Python verifier's answers
+    after the count and after each decision."""
     methods = [method if r.random() < 0.7 else r.choice(METHODS) for _ in range(r.randint(2, 3))]
     definition = {"contests": [draw_contest(r, f"c{i}", m) for i, m in enumerate(methods)]}
     if r.random() < 0.75:
@@ -108,10 +109,12 @@ def draw(r, method):
             "counts": [draw_counts(r, c, weights, ballots) if r.random() < 0.97 else None
                        for c in definition["contests"]]}
     audit = Totals(case)
-    for _ in range(r.randint(0, 5)):
-        case["decisions"].append(draw_decision(r, in_python(audit)))
+    steps = [in_python(audit)]
+    for _ in range(r.randint(0, 4)):
+        case["decisions"].append(draw_decision(r, steps[-1]))
         audit.decide(*case["decisions"][-1])
-    return case, in_python(audit)
+        steps.append(in_python(audit))
+    return case, steps
 
 
 class Totals:
@@ -172,7 +175,7 @@ def in_c(cases):
     def describe(post):
         parts = [option.split("/") for option in post.pop("options")]
         return {**post, "status": [f"won {p[2]}" if p[2:] else p[0] for p in parts]}
-    return [[describe(post) for post in answer["steps"][-1]]
+    return [[list(map(describe, posts)) for posts in answer["steps"]]
             for answer in ask([f"{BUILD}/tests/counting/slate"], cases)]
 
 
@@ -182,12 +185,12 @@ def agrees(ours, theirs):
     return all(ours[key] == theirs[key] for key in keys)
 
 
-def features_of(case, posts):
+def features_of(case, steps):
     yield from case["methods"] + [*case["definition"]]
     yield None in case["counts"] and "withheld"
     for c in case["definition"]["contests"]:
         yield from (*c, c["count"])
-    for index, post in enumerate(posts):
+    for index, post in (x for posts in steps for x in enumerate(posts)):
         yield from (post["kind"], post["waits_for"] is not None and "waits")
         yield from ("second count", "third count")[:post["counts"] - 1]
         yield from (status.split()[0] for status in post["status"])
@@ -198,10 +201,11 @@ def features_of(case, posts):
 def check_slates(r, count):
     cases, python = zip(*(draw(r, METHODS[i % len(METHODS)]) for i in range(count)))
     by_c = in_c(cases)
-    typescript = [dict(enumerate(posts)) for posts in in_typescript(cases)]
+    typescript = [[dict(enumerate(posts)) for posts in steps] for steps in in_typescript(cases)]
     for who, answers in ("Python", python), ("TypeScript", typescript):
-        wrong = [json.dumps([case, index, post, theirs[index]])
-                 for case, ours, theirs in zip(cases, answers, by_c, strict=True)
+        wrong = [json.dumps([case, step, index, post, theirs[index]])
+                 for case, *both in zip(cases, answers, by_c, strict=True)
+                 for step, (ours, theirs) in enumerate(zip(*both, strict=True))
                  for index, post in ours.items() if not agrees(post, theirs[index])]
         report(f"{who}_agrees_with_C_on_{count}_slates",
                wrong and [f"{len(wrong)} posts differ", min(wrong, key=len)])
