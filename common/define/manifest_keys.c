@@ -205,6 +205,17 @@ enum status load_refuse_additions(const struct manifest *m, const struct jnode *
 	return st;
 }
 
+enum status load_without_group(const struct manifest *m, const struct jnode *root)
+{
+	const bool is_first = m->format == MANIFEST_FORMAT_1;
+	struct search s = { is_first ? MANIFEST_FORMAT_5 : MANIFEST_FORMAT_8, true, false };
+
+	for (; s.format <= MANIFEST_FORMAT_NEWEST; s.format++)
+		if (s.format > m->format && refuse_in(root, IN_ELECTION, &s) != ST_OK)
+			return ST_DEFINITION;
+	return ST_VERSION;
+}
+
 unsigned int load_find_format(char path[static REFUSAL_PATH_BYTES], const struct jnode *root)
 {
 	struct refusal found;

@@ -203,7 +203,7 @@ static enum status load_suite(struct manifest_box *box, const struct jnode *root
 	box->m.suite = group_by_name(name);
 	if (box->m.suite == NULL)
 		return jnode_refuse(&node, ST_DEFINITION, "the group \"%s\" is not allowed", name);
-	return group_is_here(box->m.suite) ? ST_OK : ST_VERSION;
+	return group_is_here(box->m.suite) ? ST_OK : load_without_group(&box->m, root);
 }
 
 static enum status load_number(uint32_t *out, const struct jnode *root, const char *key,

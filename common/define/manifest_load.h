@@ -47,6 +47,9 @@ MUST_USE enum status load_keys(const struct jnode *at, unsigned int object,
 const char *load_key_at(unsigned int object, size_t index);
 /* Refuses an addition since format 4 in an earlier format, or with a Belenios suite. */
 MUST_USE enum status load_refuse_additions(const struct manifest *m, const struct jnode *root);
+/* The answer of a program that lacks the suite's group: ST_VERSION, or a refusal of an election key
+ * that is too new, where release 0.7.0 refused that key too. */
+MUST_USE enum status load_without_group(const struct manifest *m, const struct jnode *root);
 /* The newest format whose additions a definition uses, and the path of one; 0 if it uses none. */
 unsigned int load_find_format(char path[static REFUSAL_PATH_BYTES], const struct jnode *root);
 
