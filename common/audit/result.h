@@ -117,7 +117,7 @@ struct result_contest {
 	struct count count;
 	uint64_t changed_in_format7; /* format 6: the set that would gain or lose a seat */
 	uint64_t changed_in_format8; /* formats 6 and 7: the same, by ranked.md 8.5 to 8.7 */
-	struct count_pile *piles;    /* under STV, as from result_piles */
+	struct count_pile *piles;    /* STV: each distinct ranking, even the blank one, in order */
 	size_t piles_len;
 	struct count_pairs pairs;
 	struct result_table table;

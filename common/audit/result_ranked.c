@@ -55,17 +55,6 @@ static size_t pile_counts(struct count_pile *out, const struct manifest_contest 
 	return piles;
 }
 
-size_t result_piles(struct count_pile **out, const struct result_contest *c)
-{
-	const bool is_mixed = manifest_is_mixed(c->contest);
-	const size_t most = is_mixed ? c->total[0].ballots : c->contest->ciphertexts_len;
-
-	if ((*out = malloc((most + 1) * sizeof(**out))) == NULL)
-		return 0;
-	return is_mixed ? pile_mixed(*out, c->result->election, c->index) :
-	                  pile_counts(*out, c->contest, c->total[0].counts);
-}
-
 static void count_withdrawn(struct result_contest *c)
 {
 	const struct count_pile *piles = c->piles;
@@ -130,21 +119,21 @@ static enum status compare_with(uint64_t *changed, const struct result_contest *
 enum status result_read_ranked(struct result_contest *c)
 {
 	const struct manifest_contest *def = c->contest;
+	const size_t most = manifest_is_mixed(def) ? c->total[0].ballots : def->ciphertexts_len;
 
-	switch (def->rule->encoding) {
-	case ENCODING_RANKINGS:
-		c->has_rounds = true;
-		c->invalid_rankings = election_invalid_rankings(c->result->election, c->index);
-		c->piles_len = result_piles(&c->piles, c);
-		return c->piles == NULL ? ST_NO_MEMORY : ST_OK;
-	case ENCODING_PAIRS:
-		c->has_pairs = true;
-		for (uint16_t pair = 0, i, j; pair + 1 < def->ciphertexts_len; pair++) {
-			manifest_pair_of(def, pair, &i, &j);
-			c->pairs.before[i][j] = (uint32_t)c->total[0].counts[1 + pair];
-		}
-		break;
+	c->has_pairs = manifest_is_compared(def);
+	c->has_rounds = !c->has_pairs;
+	for (uint16_t pair = 0, i, j; c->has_pairs && pair + 1 < def->ciphertexts_len; pair++) {
+		manifest_pair_of(def, pair, &i, &j);
+		c->pairs.before[i][j] = (uint32_t)c->total[0].counts[1 + pair];
 	}
+	if (c->has_pairs)
+		return ST_OK;
+	if ((c->piles = malloc((most + 1) * sizeof(*c->piles))) == NULL)
+		return ST_NO_MEMORY;
+	c->piles_len = manifest_is_mixed(def) ? pile_mixed(c->piles, c->result->election, c->index) :
+	                                        pile_counts(c->piles, def, c->total[0].counts);
+	c->invalid_rankings = election_invalid_rankings(c->result->election, c->index);
 	return ST_OK;
 }
 

@@ -6,9 +6,6 @@
 
 #include "common/audit/result.h"
 
-/* Lists each distinct ranking of a published STV contest, including the blank one, in lexicographic
- * order. Returns how many. The caller frees *out, which is NULL if memory runs out. */
-size_t result_piles(struct count_pile **out, const struct result_contest *c);
 /* For result.c: fills c->piles or c->pairs from c->total. */
 MUST_USE enum status result_read_ranked(struct result_contest *c);
 /* For result_count.c: fills c->count, c->outcome, c->view and c->table from those. */

@@ -169,8 +169,8 @@ static enum status check_named(const struct manifest_contest *c, const struct jn
 	return ST_OK;
 }
 
-static enum status load_options(struct manifest_box *box, struct manifest_contest *c,
-                                const struct jnode *at)
+enum status load_options(struct manifest_box *box, struct manifest_contest *c,
+                         const struct jnode *at)
 {
 	struct jnode list = jnode_child(at, "options");
 	struct manifest_option *options;

@@ -73,6 +73,8 @@ MUST_USE enum status load_reopen(struct manifest_contest *c, const struct jnode 
  * uncontested posts. */
 MUST_USE enum status load_slate(struct manifest_box *box, struct manifest_contest *contests,
                                 const struct jnode *root);
+MUST_USE enum status load_options(struct manifest_box *box, struct manifest_contest *c,
+                                  const struct jnode *at);
 /* Refuses an id that another item of its list has. */
 MUST_USE enum status load_refuse_twice(const struct jnode *at, const char *id);
 /* Loads the hash of a picture, if the object has this key. */

@@ -60,33 +60,21 @@ static enum status load_people(struct manifest_box *box, struct manifest_contest
 }
 
 static enum status load_candidates(struct manifest_box *box, struct manifest_contest *c,
-                                   const struct jnode *list)
+                                   const struct jnode *at)
 {
-	size_t len = json_array_size(list->json);
-	enum status st;
+	const struct jnode list = jnode_child(at, "options");
+	const size_t len = json_array_size(list.json);
+	enum status st = ST_OK;
 
 	if (len > c->outcome.seats)
-		return jnode_refuse(list, ST_DEFINITION, "this post has more candidates than seats, so it "
+		return jnode_refuse(&list, ST_DEFINITION, "this post has more candidates than seats, so it "
 		                    "needs a vote: move it to \"contests\"");
-	if (!json_is_array(list->json))
-		return jnode_list(list, &len, LIMIT_OPTIONS);
-	if ((c->options = arena_alloc(&box->arena, len + 1, sizeof(*c->options))) == NULL)
-		return ST_NO_MEMORY;
-	for (; c->options_len < len; c->options_len++) {
-		const struct jnode item = jnode_item(list, c->options_len);
-		const struct jnode id = jnode_child(&item, "id"), name = jnode_child(&item, "name");
-		struct manifest_option *o = &c->options[c->options_len];
+	for (size_t i = 0; st == ST_OK && i < len; i++) {
+		const struct jnode item = jnode_item(&list, i);
 
-		if ((st = jnode_keys(&item, OPTION_KEYS, OPTION_MORE_KEYS)) != ST_OK ||
-		    (st = load_id(box, &o->id, &id)) != ST_OK ||
-		    (st = load_text(box, &o->name, &name)) != ST_OK ||
-		    (st = load_details(box, &o->details, &item)) != ST_OK)
-			return st;
-		if (manifest_find_option(c, o->id) != MANIFEST_NONE)
-			return load_refuse_twice(&id, o->id);
+		st = jnode_keys(&item, OPTION_KEYS, OPTION_MORE_KEYS);
 	}
-	c->sure_len = c->options_len;
-	return ST_OK;
+	return st != ST_OK || (len == 0 && json_is_array(list.json)) ? st : load_options(box, c, at);
 }
 
 /* Sets *position to the index of the contest that follows the post, or to contests_len. */
@@ -94,8 +82,7 @@ static enum status load_post(struct manifest_box *box, struct manifest_contest *
                              uint16_t *position, const struct jnode *at)
 {
 	const struct jnode id = jnode_child(at, "id"), title = jnode_child(at, "title");
-	const struct jnode seats = jnode_child(at, "seats"), options = jnode_child(at, "options");
-	const struct jnode before = jnode_child(at, "before");
+	const struct jnode seats = jnode_child(at, "seats"), before = jnode_child(at, "before");
 	const char *next;
 	enum status st;
 
@@ -109,7 +96,7 @@ static enum status load_post(struct manifest_box *box, struct manifest_contest *
 	if ((st = load_text(box, &c->title, &title)) != ST_OK ||
 	    (st = load_details(box, &c->details, at)) != ST_OK ||
 	    (st = jnode_uint(&seats, &c->outcome.seats, 1, LIMIT_OPTIONS)) != ST_OK ||
-	    (st = load_candidates(box, c, &options)) != ST_OK ||
+	    (st = load_candidates(box, c, at)) != ST_OK ||
 	    (st = load_people(box, c, at)) != ST_OK || before.json == NULL ||
 	    (st = jnode_string(&before, &next, LIMIT_ID_BYTES)) != ST_OK)
 		return st;

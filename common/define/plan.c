@@ -253,15 +253,6 @@ static bool needs_format7(const struct plan *p)
 	return p->format_min >= MANIFEST_FORMAT_7;
 }
 
-static bool needs_format8(const struct plan *p)
-{
-	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
-		if (p->counting_rules >= MANIFEST_FORMAT_8 && c->rules.reopen > 0 && c->ranked != NULL &&
-		    !plan_is_compared(c))
-			return true;
-	return p->format_min >= MANIFEST_FORMAT_8;
-}
-
 bool plan_is_outdated(const struct plan *p)
 {
 	for (uint16_t i = 0; i < p->contests; i++)
@@ -277,7 +268,11 @@ static enum manifest_format format_for(const struct plan *p, json_t *definition)
 	char path[REFUSAL_PATH_BYTES];
 	const unsigned int by_keys = load_find_format(path, &root);
 
-	if (by_keys == MANIFEST_FORMAT_8 || needs_format8(p))
+	for (const struct plan_contest *c = p->contest; c < p->contest + p->contests; c++)
+		if (p->counting_rules >= MANIFEST_FORMAT_8 && c->rules.reopen > 0 && c->ranked != NULL &&
+		    !plan_is_compared(c))
+			return MANIFEST_FORMAT_8;
+	if (by_keys == MANIFEST_FORMAT_8 || p->format_min == MANIFEST_FORMAT_8)
 		return MANIFEST_FORMAT_8;
 	if (needs_format7(p))
 		return MANIFEST_FORMAT_7;

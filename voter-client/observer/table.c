@@ -117,7 +117,7 @@ static void put_row(struct table *t, const struct row *row)
 	put_number(t, has_share, has_share ? view_share(row->share_of, row->count) : 0, 1);
 	put_text(t, row->outcome);
 	put_text(t, row->reason);
-	put_number(t, def->has_outcome || manifest_is_ranked(def), def->outcome.seats, 0);
+	put_number(t, def->outcome.seats > 0, def->outcome.seats, 0);
 	put_text(t, t->date);
 	t->sheet->end_row(t->sheet);
 }
@@ -246,10 +246,11 @@ static void put_order_and_vacancies(struct table *t, const struct result_contest
 			                          .reason = outcome_vacancy_name(i) });
 }
 
+/* Writes each option's status: with its place, or alone if the post is uncontested. */
 static void put_places(struct table *t, const struct result_contest *c)
 {
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
-		struct row row = option_row(t, c, i, "place");
+		struct row row = option_row(t, c, i, c->has_pairs ? "place" : "no vote");
 
 		row.has_count = c->count.place[i] > 0;
 		row.count = c->count.place[i];
@@ -294,7 +295,7 @@ static void put_costs(struct table *t, const struct result_contest *c)
 
 enum status table_write(struct sheet *s, const struct result *r, uint16_t language)
 {
-	const struct result_contest *const end = r->contests + r->contests_len;
+	const struct result_contest *const end = r->contests + r->posts_len;
 	struct table t = { .sheet = s, .result = r, .language = language,
 	                   .tag = r->manifest->languages[language], .st = ST_OK };
 
@@ -315,7 +316,7 @@ enum status table_write(struct sheet *s, const struct result *r, uint16_t langua
 	for (const struct result_contest *c = r->contests; c < end; c++) {
 		if (c->has_rounds)
 			put_rounds(&t, c);
-		if (c->has_pairs)
+		if (c->has_pairs || c->contest->is_uncontested)
 			put_places(&t, c);
 		if (c->has_outcome)
 			put_lists(&t, c);

@@ -5,8 +5,6 @@
  */
 #include "voter-client/observer/table.h"
 
-#include "common/audit/result_ranked.h"
-
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -33,14 +31,14 @@ static void put_withdrawn(FILE *f, const struct result_contest *c)
 		(void)fputc('\n', f);
 }
 
-static void put_all(FILE *f, const struct result_contest *contest, const struct count_pile *piles,
-                    size_t piles_len, uint16_t language)
+static void put_all(FILE *f, const struct result_contest *contest, uint16_t language)
 {
+	const struct count_pile *piles = contest->piles;
 	const struct manifest_contest *c = contest->contest;
 
 	(void)fprintf(f, "%u %u\n", c->options_len, c->outcome.seats);
 	put_withdrawn(f, contest);
-	for (size_t k = 0; k < piles_len; k++) {
+	for (size_t k = 0; k < contest->piles_len; k++) {
 		(void)fprintf(f, "%u", piles[k].papers);
 		for (unsigned int i = 0; i < piles[k].ranking.len; i++)
 			(void)fprintf(f, " %u", piles[k].ranking.option[i] + 1u);
@@ -54,21 +52,18 @@ static void put_all(FILE *f, const struct result_contest *contest, const struct 
 
 enum status table_blt(uint8_t **out, size_t *len, const struct result_contest *c, uint16_t language)
 {
-	struct count_pile *piles = NULL;
-	size_t piles_len = c->has_rounds ? result_piles(&piles, c) : 0;
 	char *bytes = NULL;
 	bool failed = true;
 	FILE *f;
 
 	*out = NULL;
-	if (piles == NULL)
+	if (!c->has_rounds)
 		return ST_NOT_FOUND;
 	if ((f = open_memstream(&bytes, len)) != NULL) {
-		put_all(f, c, piles, piles_len, language);
+		put_all(f, c, language);
 		failed = ferror(f) != 0;
 		failed = fclose(f) != 0 || failed;
 	}
-	free(piles);
 	if (failed) {
 		free(bytes);
 		return ST_NO_MEMORY;

@@ -377,7 +377,7 @@ static json_t *contest(const struct report *r, const struct result_contest *c)
 	put(out, "BallotTitle", texts(r->m, &def->title, NULL));
 	put(out, "SequenceOrder", json_integer(c->index + 1));
 	put(out, "VotesAllowed", json_integer(def->max));
-	if (def->has_outcome || manifest_is_ranked(def))
+	if (def->outcome.seats > 0)
 		put(out, "NumberElected", json_integer(def->outcome.seats));
 	put_variation(out, def);
 	put(out, "CountStatus", count_status(c));
@@ -410,7 +410,7 @@ static json_t *election(const struct report *r, const struct chronicle *day)
 	put_text(ballots, "Type", "total");
 	put(ballots, "BallotsCast", json_integer(r->result->sum.live));
 	put(out, "BallotCounts", json_pack("[o]", ballots));
-	for (uint16_t i = 0; i < r->result->contests_len; i++) {
+	for (uint16_t i = 0; i < r->result->posts_len; i++) {
 		add_candidates(candidates, r, &r->result->contests[i]);
 		(void)json_array_append_new(contests, contest(r, &r->result->contests[i]));
 	}

@@ -133,6 +133,10 @@ static void print_outcome(const struct recount *r)
 	else
 		print_vacancies(r);
 	print_names(r, r->tied);
+	if (r->count.rejected != 0)
+		tell(words_in(tongue, "Not elected, because they have no quota, and were not ranked above "
+		              "re-opening nominations more often than below it:"));
+	print_names(r, r->count.rejected);
 }
 
 static void print_ballot(const struct ballot_file *f, const struct ballot_row *row)
