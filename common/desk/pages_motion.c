@@ -9,7 +9,6 @@
 #include "common/desk/talk.h"
 #include "common/ledger/amend.h"
 #include "common/office/show.h"
-#include "common/office/succession.h"
 #include "common/words/words.h"
 
 #include <stdlib.h>
@@ -50,11 +49,6 @@ static void say_decision(unsigned int kind, const char *contest, const char *opt
 	         option == NULL ? "" : option);
 }
 
-static void say_sentence(const char *text)
-{
-	talk_say(TALK_PLAIN, "%s", text);
-}
-
 static enum status show_notice(const struct election *e, const struct tx *tx)
 {
 	const struct manifest *m = election_manifest(e);
@@ -73,7 +67,7 @@ static enum status show_notice(const struct election *e, const struct tx *tx)
 	else
 		say_decision(n.kind, contest, option);
 	show_texts(m, &n.texts);
-	return tx->type == TX_DECISION ? succession_tell(e, &n, say_sentence) : ST_OK;
+	return tx->type == TX_DECISION ? show_succession(e, &n) : ST_OK;
 }
 
 static enum status show_cancel(const struct manifest *m, const struct tx *tx)

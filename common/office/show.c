@@ -4,12 +4,12 @@
  */
 #include "common/office/show.h"
 
+#include "common/audit/result.h"
 #include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/define/credential.h"
 #include "common/ledger/amend.h"
 #include "common/office/draft.h"
-#include "common/office/succession.h"
 #include "common/office/trustee_list.h"
 #include "common/rules/mixing.h"
 #include "common/words/digits.h"
@@ -170,9 +170,46 @@ static void show_words(const struct manifest *m, const struct amend_texts *t)
 		          (const char *)t->text[i]);
 }
 
-static void show_sentence(const char *text)
+static void show_new_winners(const struct result *r, const struct result_contest *c)
 {
-	cli_words("", "%s", text);
+	const char *post = c->contest->title.in[0];
+
+	if (c->after_decision == r->decisions && !c->contest->is_uncontested)
+		cli_words("", fault_word(WORDS("\"%s\" will be counted again. Its other winners keep "
+		                               "their seats.")), post);
+	for (uint16_t i = 0; i < c->contest->options_len; i++) {
+		const char *name = c->contest->options[i].name.in[0];
+
+		if (c->won_in[i] != r->decisions + 1)
+			continue;
+		cli_words("", fault_word(WORDS("%s will be elected in \"%s\".")), name, post);
+		if (c->moved_from[i] != MANIFEST_NONE)
+			cli_words("", fault_word(WORDS("Ask %s first, because they would give up \"%s\". If "
+			          "they would rather keep it, do not sign this yet: first record that they "
+			          "decline \"%s\".")), name,
+			          r->manifest->contests[c->moved_from[i]].title.in[0], post);
+	}
+}
+
+enum status show_succession(const struct election *e, const struct amend_notice *d)
+{
+	const struct manifest *m = election_manifest(e);
+	struct result *r;
+	enum status st;
+
+	if (d->contest == AMEND_WHOLE || !m->contests[d->contest].is_post)
+		return ST_OK;
+	if ((st = result_new(&r, e, false)) == ST_OK)
+		st = result_decide(r, (enum decision_kind)d->kind, d->contest, d->option);
+	for (uint16_t i = 0; st == ST_OK && i < r->posts_len; i++)
+		show_new_winners(r, &r->contests[m->counting_order[i]]);
+	if (st == ST_OK && r->posts_len > 0 && d->kind == DECISION_DECLINED &&
+	    d->option != AMEND_WHOLE && r->contests[d->contest].won_in[d->option] > 0 &&
+	    m->contests[d->contest].options[d->option].person != NULL)
+		cli_words("", "%s", fault_word(WORDS("A winner who declines cannot take a post further "
+		          "down the ballot instead. Make sure that they know this.")));
+	result_free(r);
+	return st;
 }
 
 static enum status show_notice(const struct election *e, const struct tx *tx)
@@ -195,7 +232,7 @@ static enum status show_notice(const struct election *e, const struct tx *tx)
 		show_indented("this contest will NEVER be counted");
 	cli_say("public text");
 	show_words(m, &n.texts);
-	return tx->type == TX_DECISION ? succession_tell(e, &n, show_sentence) : ST_OK;
+	return tx->type == TX_DECISION ? show_succession(e, &n) : ST_OK;
 }
 
 static enum status show_cancel(const struct election *e, const struct tx *tx)

@@ -20,6 +20,8 @@ struct roll_counts {
 MUST_USE enum status count_roll_change(struct roll_counts *out, const struct election *e,
                                        const struct amend_roll *c);
 
+/* Prints whom a decision would seat in a slate of posts, and whom to ask first (slate.md §3). */
+MUST_USE enum status show_succession(const struct election *e, const struct amend_notice *decision);
 /* Prints what a proposal would do, and who has signed it. act_judge must have accepted the
  * proposal. After a failure it has not been shown completely, and must not be signed. */
 MUST_USE enum status show_proposal(const struct election *e, const struct proposal *p);
