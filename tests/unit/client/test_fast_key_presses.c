@@ -4,27 +4,13 @@
 #include "crypto/mem.h"
 #include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/precinct.h"   /* a sample election */
-#include "tests/unit/lib/ui_sim.h"
+#include "tests/unit/lib/ui_case.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/session/votes.h"
 
 #include <string.h>
 
-enum { SECOND_MS = 1000 };
-
 static struct manifest *m;
-static struct ui_sim p;
-
-static void go(enum session_command c)
-{
-	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
-}
-
-static void press(enum press_kind kind)
-{
-	ui_sim_press(&p, SECOND_MS, kind, 0);
-	ui_sim_wait(&p, PACE_HELD_MS);   /* lets a deferred key press take effect */
-}
 
 /* In "Choose 2 to 3", the fourth and fifth choices are refused with a message. */
 static void repeating_down_and_enter_removes_no_choice(void **state)

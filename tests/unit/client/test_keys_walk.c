@@ -14,7 +14,7 @@
 #include "tests/unit/lib/parties.h"
 #include "tests/unit/lib/precinct.h"   /* a sample election */
 #include "tests/unit/lib/prng.h"
-#include "tests/unit/lib/ui_sim.h"
+#include "tests/unit/lib/ui_case.h"
 #include "tests/unit/lib/test.h"
 #include "voter-client/kiosk/voice/spoken.h"
 #include "voter-client/kiosk/session/votes.h"
@@ -25,7 +25,6 @@
 /* PAUSE_MS is the required pause of 750 ms, less 50 ms for the test's delay in seeing a change. */
 enum { KEYS_SHORT = 6000, KEYS_A_VOTER = 400, PAUSE_MS = 700 };
 
-static struct ui_sim p;
 static struct prng r;
 
 /* The test's own record of timing, independent of pace.c. */
@@ -363,11 +362,6 @@ static void press_and_check(uint64_t wait, struct press key)
 	check_end();
 }
 
-static void command(enum session_command c)
-{
-	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
-}
-
 /* Acts as an attentive voter: chooses the minimum number of options, from the top of each
  * contest. */
 static void choose_as_wanted(void)
@@ -381,7 +375,7 @@ static void choose_as_wanted(void)
 		ui_sim_step(&p, (struct session_event){ .kind = EV_EDIT, .number = place });
 		ui_sim_step(&p, (struct session_event){ .kind = EV_ANSWER, .values = values,
 		                                        .values_len = c->ciphertexts_len });
-		command(CMD_REVIEW);
+		go(CMD_REVIEW);
 		assert_int_equal(votes_of(p.s, place, 0), values[c->blank ? 1 : 0]);
 	}
 }
@@ -396,17 +390,17 @@ static void advance(void)
 
 	if (p.s->over != OVER_NONE) {
 		/* OVER_STILL: the inactivity warning */
-		command(p.s->over == OVER_STILL ? CMD_STILL : p.s->over == OVER_HELP ||
+		go(p.s->over == OVER_STILL ? CMD_STILL : p.s->over == OVER_HELP ||
 		        p.s->over == OVER_CALLED || p.s->over == OVER_FIND || p.s->over == OVER_FOUND ?
 		        CMD_CLOSE : CMD_STAY);
 	} else if (p.s->at == AT_END) {
-		command(CMD_VOTE_NOW);
+		go(CMD_VOTE_NOW);
 		if (p.s->at == AT_END)
-			command(CMD_DONE);
+			go(CMD_DONE);
 	} else if (p.s->at == AT_CREDENTIAL || p.s->at == AT_OLD_SLIP) {
 		ui_sim_enter(&p);
 	} else {
-		command(way[p.s->at]);
+		go(way[p.s->at]);
 	}
 }
 
@@ -421,8 +415,8 @@ static void cast_what_is_wanted(void)
 		advance();
 	}
 	choose_as_wanted();
-	command(CMD_LOCK);
-	command(CMD_CAST);
+	go(CMD_LOCK);
+	go(CMD_CAST);
 	assert_int_equal(p.casts, casts + 1);
 	assert_int_equal(p.s->end, END_VOTED);
 }
@@ -436,7 +430,7 @@ static void repeat_keys(struct manifest *m, const struct press *sequence, size_t
 	ui_sim_enter(&p);
 	is_checked = !is_checked;
 	while (is_checked && p.s->at == AT_CONTEST)
-		command(CMD_NEXT);
+		go(CMD_NEXT);
 	if (is_checked)
 		choose_as_wanted();
 	w = (struct watch){ .at = AT_COUNT };

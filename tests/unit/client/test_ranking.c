@@ -5,31 +5,18 @@
 #include "crypto/mem.h"
 #include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/precinct.h"   /* a sample election */
-#include "tests/unit/lib/ui_sim.h"
+#include "tests/unit/lib/ui_case.h"
 #include "tests/unit/lib/test.h"
-#include "voter-client/kiosk/plain/plain.h"
 #include "voter-client/kiosk/session/votes.h"
 #include "voter-client/kiosk/voice/spoken.h"
 
 #include <stdio.h>
 #include <string.h>
 
-enum { EMMY, KURT, SOFIA, EVARISTE, SECOND_MS = 1000 };
+enum { EMMY, KURT, SOFIA, EVARISTE };
 
 static struct manifest *m;
-static struct ui_sim p;
 static char said[1 << 14];
-
-static void go(enum session_command c)
-{
-	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
-}
-
-static void press(enum press_kind kind)
-{
-	ui_sim_press(&p, SECOND_MS, kind, 0);
-	ui_sim_wait(&p, PACE_HELD_MS);   /* lets a deferred key press take effect */
-}
 
 static void choose(uint32_t option)
 {
@@ -310,15 +297,6 @@ static void a_first_choice_is_changed_with_audio(void **state)
 }
 
 /* --- line mode -------------------------------------------------------------------------------- */
-
-static void type(const char *line)
-{
-	static uint32_t values[LIMIT_CHOICES + 1];
-	struct session_event ev;
-
-	assert_int_equal(plain_parse(&ev, values, p.s, false, line, strlen(line)), PLAIN_EVENT);
-	ui_sim_step(&p, ev);
-}
 
 static void a_whole_ranking_is_typed_in_one_line(void **state)
 {

@@ -6,34 +6,21 @@
 #include "tests/unit/lib/test.h"
 #include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/precinct.h"   /* a sample election */
-#include "tests/unit/lib/ui_sim.h"
+#include "tests/unit/lib/ui_case.h"
 
 #include "common/count/ranking.h"
-#include "voter-client/kiosk/plain/plain.h"
 #include "voter-client/kiosk/session/votes.h"
 
 #include <stdio.h>
 #include <string.h>
 
-enum { CHAIR = PRECINCT_CHAIR, SECOND_MS = 1000 };
+enum { CHAIR = PRECINCT_CHAIR };
 
 static const struct { unsigned int options, ranks; uint16_t columns, rows; } SIZES[] = {
 	{ 14, 9, 80, 24 }, { 14, 9, 40, 12 }, { 40, 5, 80, 24 }, { 40, 5, 120, 33 },
 };
 
-static struct ui_sim p;
 static struct manifest *m;
-
-static void go(enum session_command c)
-{
-	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
-}
-
-static void press(enum press_kind kind)
-{
-	ui_sim_press(&p, SECOND_MS, kind, 0);
-	ui_sim_wait(&p, PACE_HELD_MS);   /* lets a deferred key press take effect */
-}
 
 static void begin(size_t size)
 {
@@ -141,15 +128,6 @@ static void all_ranks_are_set_and_cleared_by_touch(void **state)
 		assert_order(want);
 		manifest_free(m);
 	}
-}
-
-static void type(const char *line)
-{
-	static uint32_t values[LIMIT_CHOICES + 1];
-	struct session_event ev;
-
-	assert_int_equal(plain_parse(&ev, values, p.s, false, line, strlen(line)), PLAIN_EVENT);
-	ui_sim_step(&p, ev);
 }
 
 static void a_ranking_is_typed_and_reviewed(void **state)

@@ -32,14 +32,6 @@ static enum status try(const struct town_tx *tx)
 	return town_try(t, tx);
 }
 
-static enum status try_once(struct town_tx tx)
-{
-	enum status st = town_try(t, &tx);
-
-	town_tx_free(&tx);
-	return st;
-}
-
 static struct town_tx commit(unsigned int i)
 {
 	return town_message(t, TX_DKG_COMMIT, i, c.commit[i - 1], DKG_COMMIT_BYTES);
@@ -118,8 +110,8 @@ static void complaint_lists_are_accepted_until_the_polls_open(void **state)
 	assert_int_equal(election_confirmed(t->e), IN_TIME);
 	due_of(&due, t->e);
 	assert_int_equal(due.lists, 1u << (LATE - 1));
-	assert_int_equal(try_once(complain_of(LATE, 1)), ST_REFUTED);   /* its share is valid */
-	assert_int_equal(try_once(list(1)), ST_DUPLICATE);
+	assert_int_equal(acts_try(t, complain_of(LATE, 1)), ST_REFUTED);   /* its share is valid */
+	assert_int_equal(acts_try(t, list(1)), ST_DUPLICATE);
 	town_block_one(t, town_tx_copy(&late));
 	election_summary(t->e, &after);
 	assert_int_equal(after.acted, ALL);
@@ -206,7 +198,7 @@ static void a_late_true_complaint_brings_a_new_round(void **state)
 	town_block_one(t, second);
 	assert_non_null(election_roll(t->e));
 	open = town_phase(t, TX_OPEN, 0xe);
-	assert_int_equal(try_once(open), ST_OK);
+	assert_int_equal(acts_try(t, open), ST_OK);
 	town_free(t);
 }
 
@@ -222,8 +214,8 @@ static void open_is_void_after_a_new_round(void **state)
 	town_block_one(t, late);
 	assert_int_equal(try(&open), ST_PHASE);
 	town_ceremony(t, 0xe);
-	assert_int_equal(try_once(open), ST_KEY);
-	assert_int_equal(try_once(town_phase(t, TX_OPEN, 0xe)), ST_OK);
+	assert_int_equal(acts_try(t, open), ST_KEY);
+	assert_int_equal(acts_try(t, town_phase(t, TX_OPEN, 0xe)), ST_OK);
 	town_free(t);
 }
 
@@ -296,7 +288,7 @@ static enum status try_end(void)
 
 	assert_int_equal(act_propose(t->e, TX_END, tx, sizeof(tx), &p.tx_len), ST_OK);
 	memcpy(p.election_id, t->m->election_id, sizeof(p.election_id));
-	return try_once(acts_sign(t, &p, two));
+	return acts_try(t, acts_sign(t, &p, two));
 }
 
 /* finish_minutes lets voters finish. Format 3 skips it once all kiosks have closed. */

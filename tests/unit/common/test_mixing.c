@@ -38,14 +38,6 @@ static struct town town, *t = &town;
 static struct prng seed;
 static uint32_t cast[VOTERS];
 
-static enum status try_once(struct town_tx tx)
-{
-	enum status st = town_try(t, &tx);
-
-	town_tx_free(&tx);
-	return st;
-}
-
 /* Sets up an election and opens the polls. */
 static void begin(const char *more, bool has_mayor, uint32_t voters)
 {
@@ -165,16 +157,16 @@ static void a_council_is_mixed_and_one_trustee_disappears(void **state)
 	assert_due(DUE_MIX, 0x08);
 	late = town_layer(t, 0);
 
-	assert_int_equal(try_once(town_mixers(t, 1, 0x03)), ST_THRESHOLD);
-	assert_int_equal(try_once(town_mixers(t, 2, 0x13)), ST_PHASE);
-	assert_int_equal(try_once(town_mixers(t, 0, 0x13)), ST_PHASE);
+	assert_int_equal(acts_try(t, town_mixers(t, 1, 0x03)), ST_THRESHOLD);
+	assert_int_equal(acts_try(t, town_mixers(t, 2, 0x13)), ST_PHASE);
+	assert_int_equal(acts_try(t, town_mixers(t, 0, 0x13)), ST_PHASE);
 	town_block_one(t, town_mixers(t, 1, 0x13));
 	assert_due(DUE_MIX, 0x13);
 	assert_int_equal(town_try(t, &late), ST_PHASE);
 	town_tx_free(&late);
 	town_block_one(t, town_share(t, 2));
 	town_mix(t);
-	assert_int_equal(try_once(town_mixers(t, 2, 0x13)), ST_PHASE);   /* already decrypted */
+	assert_int_equal(acts_try(t, town_mixers(t, 2, 0x13)), ST_PHASE);   /* already decrypted */
 	town_block_one(t, town_result(t, 0));
 	assert_counted(VOTERS);
 	assert_int_equal(town_count(t, "mayor", 0, 0), 14);
@@ -221,11 +213,11 @@ static void a_layer_for_another_position_is_refused(void **state)
 		const uint8_t l = (uint8_t)layer;
 		const unsigned int me = layer + 1;
 
-		assert_int_equal(try_once(town_layer_at(t, 0, 1, l, 1, 0, me)), ST_PHASE);
-		assert_int_equal(try_once(town_layer_at(t, 0, 0, l + 1, 1, 0, me)), ST_PHASE);
-		assert_int_equal(try_once(town_layer_at(t, 0, 0, l, 0, 0, me)), ST_TALLY);
-		assert_int_equal(try_once(town_layer_at(t, 0, 0, l, 1, 1, me)), ST_TALLY);
-		assert_int_equal(try_once(town_layer_at(t, 0, 0, l, 1, 0, me % 3 + 1)), ST_SIGNATURE);
+		assert_int_equal(acts_try(t, town_layer_at(t, 0, 1, l, 1, 0, me)), ST_PHASE);
+		assert_int_equal(acts_try(t, town_layer_at(t, 0, 0, l + 1, 1, 0, me)), ST_PHASE);
+		assert_int_equal(acts_try(t, town_layer_at(t, 0, 0, l, 0, 0, me)), ST_TALLY);
+		assert_int_equal(acts_try(t, town_layer_at(t, 0, 0, l, 1, 1, me)), ST_TALLY);
+		assert_int_equal(acts_try(t, town_layer_at(t, 0, 0, l, 1, 0, me % 3 + 1)), ST_SIGNATURE);
 		good = town_layer(t, 0);
 		bad = town_tx_copy(&good);
 		bad.wire[300] ^= 1;
@@ -267,7 +259,7 @@ static void a_withheld_contest_is_not_mixed(void **state)
 		vote(i, true, i);
 	end_by(0x07);
 	assert_int_equal(election_tally(t->e)->lists_len, 0);
-	assert_int_equal(try_once(town_mixers(t, 1, 0x07)), ST_PHASE);
+	assert_int_equal(acts_try(t, town_mixers(t, 1, 0x07)), ST_PHASE);
 	town_free(t);
 }
 

@@ -379,33 +379,6 @@ static void a_card_is_changed_while_the_polls_are_open(void **state)
 	acts_town_free(t);
 }
 
-/* Which of two transactions, submitted in this order, comes first in the next block? */
-static enum tx_type first_of(const struct town_tx *one, const struct town_tx *other)
-{
-	const struct town_tx *both[2] = { one, other };
-	const struct election_params *p = election_params(t->e);
-	struct block_header h = { .version = BLOCK_VERSION, .height = election_height(t->e) + 1,
-		                      .time_min = (uint32_t)t->minutes };
-	uint8_t *body = malloc(BLOCK_BODY_BYTES_MAX);
-	struct chain_candidate c[2];
-	struct tx tx;
-
-	assert_non_null(body);
-	for (size_t i = 0; i < 2; i++) {
-		struct verdict v;
-
-		assert_int_equal(tx_decode(&tx, both[i]->wire, both[i]->len), ST_OK);
-		assert_int_equal(election_check(p, &tx, &v), ST_OK);
-		assert_int_equal(chain_candidate_init(&c[i], t->m, &tx, &v), ST_OK);
-	}
-	params_unref(p);
-	assert_int_equal(chain_build(t->e, c, 2, &h, body), ST_OK);
-	assert_int_equal(h.n_items, 1);   /* a card change needs its own block */
-	assert_int_equal(election_pop(t->e), ST_OK);
-	free(body);
-	return c[0].taken == ST_OK ? c[0].tx.type : c[1].tx.type;
-}
-
 /* protocol.md 7.6: a voter who has voted keeps the vote, whatever becomes of the card. */
 static void no_change_of_a_card_overtakes_its_ballot(void **state)
 {
@@ -422,14 +395,14 @@ static void no_change_of_a_card_overtakes_its_ballot(void **state)
 	change = acts_sign(t, &p, BOTH);
 	own = town_ballot(t, 1, 0, ADA, 3);
 	other = town_ballot(t, 2, 0, ADA, 3);
-	assert_int_equal(first_of(&own, &change), TX_BALLOT);
-	assert_int_equal(first_of(&change, &own), TX_BALLOT);
-	assert_int_equal(first_of(&other, &change), TX_BALLOT);
-	assert_int_equal(first_of(&change, &other), TX_CARD_CHANGE);   /* it is never starved */
+	assert_int_equal(acts_first(t, &own, &change), TX_BALLOT);
+	assert_int_equal(acts_first(t, &change, &own), TX_BALLOT);
+	assert_int_equal(acts_first(t, &other, &change), TX_BALLOT);
+	assert_int_equal(acts_first(t, &change, &other), TX_CARD_CHANGE);   /* it is never starved */
 	t->minutes = ACTS_CLOSES;
 	close = town_phase(t, TX_CLOSE, 0x3);
-	assert_int_equal(first_of(&change, &close), TX_CARD_CHANGE);   /* in order of arrival */
-	assert_int_equal(first_of(&close, &change), TX_CLOSE);
+	assert_int_equal(acts_first(t, &change, &close), TX_CARD_CHANGE);   /* in order of arrival */
+	assert_int_equal(acts_first(t, &close, &change), TX_CLOSE);
 	town_tx_free(&close);
 	town_tx_free(&change);
 	town_tx_free(&own);

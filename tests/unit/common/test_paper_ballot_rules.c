@@ -188,30 +188,6 @@ static void a_thousand_papers_are_checked_in_together_or_not_at_all(void **state
 	town_free(t);
 }
 
-/* Which of two waiting transactions does the next block take? */
-static enum tx_type taken_of(const struct town_tx waiting[static 2])
-{
-	static uint8_t block[BLOCK_BODY_BYTES_MAX];
-	const struct election_params *p = election_params(t->e);
-	struct block_header h = { .version = BLOCK_VERSION, .height = election_height(t->e) + 1,
-		                      .time_min = (uint32_t)t->minutes };
-	struct chain_candidate c[2];
-
-	for (size_t i = 0; i < 2; i++) {
-		struct verdict v;
-		struct tx tx;
-
-		assert_int_equal(tx_decode(&tx, waiting[i].wire, waiting[i].len), ST_OK);
-		assert_int_equal(election_check(p, &tx, &v), ST_OK);
-		assert_int_equal(chain_candidate_init(&c[i], t->m, &tx, &v), ST_OK);
-	}
-	params_unref(p);
-	assert_int_equal(chain_build(t->e, c, 2, &h, block), ST_OK);
-	assert_int_equal(h.n_items, 1);
-	assert_int_equal(election_pop(t->e), ST_OK);
-	return c[c[0].taken == ST_OK ? 0 : 1].tx.type;
-}
-
 static void a_waiting_ballot_beats_a_check_in_until_the_members_deadline(void **state)
 {
 	const struct draft_request later = { .members_close = "2025-02-20T20:00+00:00" };
@@ -225,10 +201,9 @@ static void a_waiting_ballot_beats_a_check_in_until_the_members_deadline(void **
 	change = acts_sign(t, &proposal, OFFICIALS);
 	t->minutes = DEADLINE + FINISH - 1;
 	for (uint32_t i = 0; i < 5; i++)
-		assert_int_equal(taken_of((struct town_tx[]){ change, ballots[i] }),
-		                 i < 4 ? TX_BALLOT : TX_CARD_CHANGE);
+		assert_int_equal(acts_first(t, &change, &ballots[i]), i < 4 ? TX_BALLOT : TX_CARD_CHANGE);
 	t->minutes++;
-	assert_int_equal(taken_of((struct town_tx[]){ ballots[0], change }), TX_CARD_CHANGE);
+	assert_int_equal(acts_first(t, &ballots[0], &change), TX_CARD_CHANGE);
 	town_block(t, ballots, 0);   /* town_try uses the time of the last block */
 	assert_int_equal(town_try(t, &ballots[4]), ST_PHASE);
 	assert_int_equal(draft_make(&proposal, body, sizeof(body), TX_EXTEND, &later, t->e, &fault),

@@ -39,14 +39,6 @@ static const unsigned int OFFICIALS[] = { ACT_REGISTRAR, ACT_OFFICER, 0 };
 
 static struct town town, *t = &town;
 
-static enum status try_once(struct town_tx tx)
-{
-	enum status st = town_try(t, &tx);
-
-	town_tx_free(&tx);
-	return st;
-}
-
 static void make_key(unsigned int format, const char *more, trustee_set present)
 {
 	char text[sizeof(DEFINITION) + 256];
@@ -127,11 +119,11 @@ static void a_trustee_cannot_sign_itself_into_a_turn(void **state)
 	open_and_vote(4, "", 0x1f);
 	close_and_end();
 	assert_int_equal(mixing_suggest(t->e->now.params), 0x0e);
-	assert_int_equal(try_once(town_named_mixers(t, 1, 0x0e, 0x07)), ST_THRESHOLD);
-	assert_int_equal(try_once(town_named_mixers(t, 1, 0x06, 0x0e)), ST_THRESHOLD);
-	assert_int_equal(try_once(town_named_mixers(t, 1, 0x1e, 0x1e)), ST_THRESHOLD);
-	assert_int_equal(try_once(town_named_mixers(t, 1, 0x26, 0x0e)), ST_THRESHOLD);
-	assert_int_not_equal(try_once(town_mixers(t, 1, 0x0e)), ST_OK);
+	assert_int_equal(acts_try(t, town_named_mixers(t, 1, 0x0e, 0x07)), ST_THRESHOLD);
+	assert_int_equal(acts_try(t, town_named_mixers(t, 1, 0x06, 0x0e)), ST_THRESHOLD);
+	assert_int_equal(acts_try(t, town_named_mixers(t, 1, 0x1e, 0x1e)), ST_THRESHOLD);
+	assert_int_equal(acts_try(t, town_named_mixers(t, 1, 0x26, 0x0e)), ST_THRESHOLD);
+	assert_int_not_equal(acts_try(t, town_mixers(t, 1, 0x0e)), ST_OK);
 	town_block_one(t, town_named_mixers(t, 1, 0x0e, 0x0f));
 	assert_int_equal(t->e->now.mixing.is.members, 0x0e);
 	assert_int_equal(mixing_suggest(t->e->now.params), 0x1c);   /* if 2 stalls as well */
@@ -237,15 +229,15 @@ static void nodes_close_and_end_at_the_signed_hours(void **state)
 {
 	open_and_vote(4, "\"rehearsal\": true, " AUTOMATIC, 0x1d);   /* trustee 2 is excluded */
 	t->minutes = CLOSES - 1;
-	assert_int_equal(try_once(town_phase(t, TX_CLOSE, 0)), ST_EARLY);
+	assert_int_equal(acts_try(t, town_phase(t, TX_CLOSE, 0)), ST_EARLY);
 	t->minutes = CLOSES;
-	assert_int_equal(try_once(town_phase(t, TX_CLOSE, 0x1d)), ST_FORMAT);
+	assert_int_equal(acts_try(t, town_phase(t, TX_CLOSE, 0x1d)), ST_FORMAT);
 	town_block_one(t, town_phase(t, TX_CLOSE, 0));
 	town_block_one(t, acts_closing(t, NULL, 0));
 	t->minutes = CLOSES + FINISH - 1;
-	assert_int_equal(try_once(end_of(false, 0)), ST_EARLY);
+	assert_int_equal(acts_try(t, end_of(false, 0)), ST_EARLY);
 	t->minutes = CLOSES + FINISH;
-	assert_int_equal(try_once(end_of(false, 0x1d)), ST_FORMAT);
+	assert_int_equal(acts_try(t, end_of(false, 0x1d)), ST_FORMAT);
 	town_block_one(t, end_of(false, 0));
 	assert_int_equal(t->e->now.mixing.is.members, 0x0d);
 	town_finish(t);
@@ -257,8 +249,8 @@ static void only_trustees_give_up_on_a_device_that_owes_ballots(void **state)
 	open_and_vote(4, AUTOMATIC, 0x1f);
 	t->minutes = CLOSES + FINISH;   /* the nodes were down until now */
 	town_block_one(t, town_phase(t, TX_CLOSE, 0));
-	assert_int_equal(try_once(end_of(false, 0)), ST_OWING);
-	assert_int_equal(try_once(end_of(true, 0)), ST_THRESHOLD);
+	assert_int_equal(acts_try(t, end_of(false, 0)), ST_OWING);
+	assert_int_equal(acts_try(t, end_of(true, 0)), ST_THRESHOLD);
 	town_block_one(t, end_of(true, 0x1c));
 	assert_int_equal(t->e->now.mixing.is.members, 0x1c);
 	town_free(t);
@@ -268,10 +260,10 @@ static void without_automatic_closing_steps_need_signatures(void **state)
 {
 	open_and_vote(4, "\"closes\": 29001000, ", 0x1f);
 	t->minutes = CLOSES + FINISH;
-	assert_int_equal(try_once(town_phase(t, TX_CLOSE, 0)), ST_THRESHOLD);
+	assert_int_equal(acts_try(t, town_phase(t, TX_CLOSE, 0)), ST_THRESHOLD);
 	town_block_one(t, town_phase(t, TX_CLOSE, 0x07));
 	town_block_one(t, acts_closing(t, NULL, 0));
-	assert_int_equal(try_once(end_of(false, 0)), ST_THRESHOLD);
+	assert_int_equal(acts_try(t, end_of(false, 0)), ST_THRESHOLD);
 	town_free(t);
 }
 
@@ -335,8 +327,8 @@ static void a_late_voter_takes_a_vacant_place(void **state)
 	open_and_vote(4, LATE, 0x1f);
 	assert_turnout(3, 0, 0);
 	assert_false(checklist_has(TX_CLOSE, READY_NOTE, "late voters"));
-	assert_int_equal(try_once(change(t->m->vacant_keys, 3, CARD_LOST)), ST_FORMAT);
-	assert_int_equal(try_once(change(t->voter[2].key_bytes, 3, CARD_ADDED)), ST_FORMAT);
+	assert_int_equal(acts_try(t, change(t->m->vacant_keys, 3, CARD_LOST)), ST_FORMAT);
+	assert_int_equal(acts_try(t, change(t->voter[2].key_bytes, 3, CARD_ADDED)), ST_FORMAT);
 	town_block_one(t, change(t->m->vacant_keys, 3, CARD_ADDED));
 	assert_turnout(4, 1, 0);
 	town_block_one(t, change(t->voter[3].key_bytes, 3, CARD_LOST));   /* still a late voter */
@@ -370,9 +362,9 @@ static void the_polls_open_only_with_every_vacant_place(void **state)
 	t->vacant_left_out = 1;
 	town_enrol(t, NULL, NULL, 3);
 	t->vacant_left_out = 0;
-	assert_int_equal(try_once(town_phase(t, TX_OPEN, 0x07)), ST_ROLL);
+	assert_int_equal(acts_try(t, town_phase(t, TX_OPEN, 0x07)), ST_ROLL);
 	assert_true(checklist_has(TX_OPEN, READY_RED, "lacks 1 of the 2 vacant places"));
-	assert_int_equal(try_once(correct_roll(&(struct draft_change){
+	assert_int_equal(acts_try(t, correct_roll(&(struct draft_change){
 		.struck = t->m->vacant_keys, .struck_count = 1 })), ST_ROLL);
 	writer_init(&w, missing, sizeof(missing));
 	roll_entry_write(&w, t->m->suite, &(struct roll_entry){
@@ -428,16 +420,16 @@ static void a_gateway_is_named_in_the_manifest_and_has_no_audits(void **state)
 	struct params_device device;
 
 	make_key(4, REMOTE, 0x1f);
-	assert_int_equal(try_once(town_labelled_device(t, 0, ORIGIN "/")), ST_ROLE);
-	assert_int_equal(try_once(town_labelled_device(t, 0, "http://vote.example.org")), ST_ROLE);
-	assert_int_equal(try_once(town_labelled_device(t, 0, "Office")), ST_OK);
+	assert_int_equal(acts_try(t, town_labelled_device(t, 0, ORIGIN "/")), ST_ROLE);
+	assert_int_equal(acts_try(t, town_labelled_device(t, 0, "http://vote.example.org")), ST_ROLE);
+	assert_int_equal(acts_try(t, town_labelled_device(t, 0, "Office")), ST_OK);
 	town_block_one(t, town_labelled_device(t, 0, ORIGIN));
 	assert_int_equal(election_device(t->e, 0, &device), ST_OK);
 	assert_true(device.is_gateway);
 	town_block_one(t, town_roll(t, NULL, NULL, 1));
 	town_open(t);
 	town_block_one(t, town_phase(t, TX_CLOSE, 0x07));
-	assert_int_equal(try_once(town_test(t, 0, 0, &ranking, 1)), ST_ROLE);
+	assert_int_equal(acts_try(t, town_test(t, 0, 0, &ranking, 1)), ST_ROLE);
 	town_free(t);
 }
 
@@ -445,7 +437,7 @@ static void a_web_address_is_an_ordinary_label_before_format_4(void **state)
 {
 	for (unsigned int format = 3; format <= 4; format++) {
 		make_key(format, "", 0x1f);
-		assert_int_equal(try_once(town_labelled_device(t, 0, ORIGIN)),
+		assert_int_equal(acts_try(t, town_labelled_device(t, 0, ORIGIN)),
 		                 format == 3 ? ST_OK : ST_ROLE);
 		town_free(t);
 	}

@@ -5,7 +5,7 @@
 #include "tests/unit/lib/ceremony.h"
 #include "tests/unit/lib/recover.h"
 #include "tests/unit/lib/test.h"
-#include "tests/unit/lib/town.h"   /* town: an election in memory */
+#include "tests/unit/lib/acts.h"   /* town: an election in memory */
 
 #include "common/rules/judge.h"
 #include "common/rules/state.h"
@@ -122,14 +122,6 @@ static enum status try_late(struct town_tx tx)
 	return st;
 }
 
-static enum status try_now(struct town_tx tx)
-{
-	enum status st = town_try(t, &tx);
-
-	town_tx_free(&tx);
-	return st;
-}
-
 static void assert_step(unsigned int round, enum election_phase phase, trustee_set excluded)
 {
 	assert_int_equal(t->e->now.round, round);
@@ -209,12 +201,12 @@ static void a_silent_dealer_brings_another_round(void **state)
 	submit(commit, ALL);
 	submit(deal, 0x1d);
 	assert_step(1, PHASE_DEAL, 0);
-	assert_int_equal(try_now(town_phase(t, TX_ADVANCE, 0x1d)), ST_EARLY);
+	assert_int_equal(acts_try(t, town_phase(t, TX_ADVANCE, 0x1d)), ST_EARLY);
 	advance(0x1d);
 	assert_step(2, PHASE_COMMIT, 0x02);
 	load();
 	assert_int_equal(dkg_deal_len(&c.p) + 128, dkg_deal_len(&old.p));
-	assert_int_equal(try_now(commit(1)), ST_OK);
+	assert_int_equal(acts_try(t, commit(1)), ST_OK);
 	town_ceremony(t, 0x1d);
 	assert_step(2, PHASE_ENROL, 0x02);
 	end();
@@ -259,7 +251,7 @@ static void t_lists_without_complaints_are_enough(void **state)
 	submit(honest_list, 0x03);
 	assert_int_equal(try_late(town_phase(t, TX_ADVANCE, 0x07)), ST_THRESHOLD);
 	submit(honest_list, 0x04);
-	assert_int_equal(try_now(town_phase(t, TX_ADVANCE, 0x07)), ST_EARLY);
+	assert_int_equal(acts_try(t, town_phase(t, TX_ADVANCE, 0x07)), ST_EARLY);
 	assert_int_equal(try_late(town_phase(t, TX_ADVANCE, 0x07)), ST_OK);
 	advance(0x07);
 	assert_step(1, PHASE_ENROL, 0);
@@ -289,10 +281,10 @@ static void a_list_that_confirms_other_keys_is_refused(void **state)
 	submit(deal, ALL);
 	memcpy(bytes + 1, t->e->now.confirm_hash, 32);
 	bytes[32] ^= 1;
-	assert_int_equal(try_now(town_message(t, TX_DKG_COMPLAIN, 1, bytes, 33)), ST_HASH);
+	assert_int_equal(acts_try(t, town_message(t, TX_DKG_COMPLAIN, 1, bytes, 33)), ST_HASH);
 	bytes[32] ^= 1;
-	assert_int_equal(try_now(town_message(t, TX_DKG_COMPLAIN, 1, bytes, 1)), ST_FORMAT);
-	assert_int_equal(try_now(town_message(t, TX_DKG_COMPLAIN, 1, bytes, 33)), ST_OK);
+	assert_int_equal(acts_try(t, town_message(t, TX_DKG_COMPLAIN, 1, bytes, 1)), ST_FORMAT);
+	assert_int_equal(acts_try(t, town_message(t, TX_DKG_COMPLAIN, 1, bytes, 33)), ST_OK);
 	end();
 }
 
@@ -307,10 +299,10 @@ static void a_complaint_about_a_non_member_is_refused(void **state)
 	submit(deal, 0x07);
 	cheat_complaint(&old, &about, 1, 4);
 	dkg_complaints_encode(&c.p, bytes, &about, 1);
-	assert_int_equal(try_now(town_message(t, TX_DKG_COMPLAIN, 1, bytes,
-	                                      dkg_complaints_len(&c.p, 1))), ST_EXCLUDED);
-	assert_int_equal(try_now(town_complain(t, 1)), ST_OK);
-	assert_int_equal(try_now(town_message(t, TX_DKG_COMPLAIN, 4, bytes, 1)), ST_EXCLUDED);
+	assert_int_equal(acts_try(t, town_message(t, TX_DKG_COMPLAIN, 1, bytes,
+	                                          dkg_complaints_len(&c.p, 1))), ST_EXCLUDED);
+	assert_int_equal(acts_try(t, town_complain(t, 1)), ST_OK);
+	assert_int_equal(acts_try(t, town_message(t, TX_DKG_COMPLAIN, 4, bytes, 1)), ST_EXCLUDED);
 	end();
 }
 
@@ -324,8 +316,8 @@ static void a_commit_serves_one_round(void **state)
 	first = commit(1);
 	assert_int_equal(town_try(t, &first), ST_OK);
 	lose_two();
-	assert_int_equal(try_now(first), ST_SIGNATURE);
-	assert_int_equal(try_now(commit(1)), ST_OK);
+	assert_int_equal(acts_try(t, first), ST_SIGNATURE);
+	assert_int_equal(acts_try(t, commit(1)), ST_OK);
 	end();
 }
 
@@ -378,15 +370,15 @@ static void a_deal_serves_one_round(void **state)
 	cheat_proof(&c, 1, &coeffs[0]);
 	cheat_commit(&c, 1);
 	submit(commit, 0x0f);
-	assert_int_equal(try_now(first), ST_SIGNATURE);
+	assert_int_equal(acts_try(t, first), ST_SIGNATURE);
 	dkg_deal_encode(&old.p, bytes, &old.deal[0]);
-	assert_int_equal(try_now(town_message(t, TX_DKG_DEAL, 1, bytes, dkg_deal_len(&old.p))),
+	assert_int_equal(acts_try(t, town_message(t, TX_DKG_DEAL, 1, bytes, dkg_deal_len(&old.p))),
 	                 ST_FORMAT);
 	first = deal(1);
 	assert_int_equal(town_try_check(t, &first), ST_OK);
 	assert_int_equal(judge(&first, NULL), ST_OPENING);   /* nobody is accused of it */
-	assert_int_equal(try_now(first), ST_COPIED);
-	assert_int_equal(try_now(deal(2)), ST_OK);
+	assert_int_equal(acts_try(t, first), ST_COPIED);
+	assert_int_equal(acts_try(t, deal(2)), ST_OK);
 	end();
 }
 

@@ -154,3 +154,37 @@ void acts_step(struct town *t, enum tx_type type)
 {
 	town_block_one(t, acts_next(t, type));
 }
+
+enum status acts_try(struct town *t, struct town_tx tx)
+{
+	const enum status st = town_try(t, &tx);
+
+	town_tx_free(&tx);
+	return st;
+}
+
+enum tx_type acts_first(struct town *t, const struct town_tx *one, const struct town_tx *other)
+{
+	const struct town_tx *both[2] = { one, other };
+	const struct election_params *p = election_params(t->e);
+	struct block_header h = { .version = BLOCK_VERSION, .height = election_height(t->e) + 1,
+		                      .time_min = (uint32_t)t->minutes };
+	uint8_t *body = malloc(BLOCK_BODY_BYTES_MAX);
+	struct chain_candidate c[2];
+	struct tx tx;
+
+	assert_non_null(body);
+	for (size_t i = 0; i < 2; i++) {
+		struct verdict v;
+
+		assert_int_equal(tx_decode(&tx, both[i]->wire, both[i]->len), ST_OK);
+		assert_int_equal(election_check(p, &tx, &v), ST_OK);
+		assert_int_equal(chain_candidate_init(&c[i], t->m, &tx, &v), ST_OK);
+	}
+	params_unref(p);
+	assert_int_equal(chain_build(t->e, c, 2, &h, body), ST_OK);
+	assert_int_equal(h.n_items, 1);   /* a card change needs its own block */
+	assert_int_equal(election_pop(t->e), ST_OK);
+	free(body);
+	return c[0].taken == ST_OK ? c[0].tx.type : c[1].tx.type;
+}

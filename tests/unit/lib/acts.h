@@ -32,5 +32,9 @@ struct town_tx acts_late_closing(struct town *t, const uint8_t (*trackers)[32], 
 struct town_tx acts_next(struct town *t, enum tx_type type);
 /* Like acts_next, and adds it to the chain. */
 void acts_step(struct town *t, enum tx_type type);
+/* Like town_try, but frees the transaction. */
+enum status acts_try(struct town *t, struct town_tx tx);
+/* Which of two transactions, submitted in this order, does the next block take? */
+enum tx_type acts_first(struct town *t, const struct town_tx *one, const struct town_tx *other);
 
 #endif

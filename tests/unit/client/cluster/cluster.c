@@ -9,6 +9,7 @@
 #include "common/wire/message.h"
 #include "tally-server/node/node.h"
 #include "tests/unit/lib/chainlet.h"   /* block stores and certificates for tests */
+#include "tests/unit/lib/lone.h"
 #include "tests/unit/lib/scratch.h"
 #include "tests/unit/lib/test.h"
 
@@ -386,20 +387,6 @@ static struct node *node_new(struct cluster *h, unsigned int self)
 	return n;
 }
 
-static void node_free(struct node *n)
-{
-	branch_free(n->branch);
-	wal_close(n->pool_log);
-	intake_free(n->intake);
-	free(n->frame);
-	free(n->answer);
-	free(n->asks);
-	work_free(n->work);
-	pool_free(n->pool);
-	store_close(n->store);
-	free(n);
-}
-
 struct cluster *cluster_new(struct town *t, const uint16_t number[static CLUSTER_KIOSKS])
 {
 	struct cluster *h = alloc_zero(1, sizeof(*h));
@@ -432,7 +419,8 @@ struct cluster *cluster_new(struct town *t, const uint16_t number[static CLUSTER
 void cluster_free(struct cluster *h)
 {
 	for (unsigned int i = 0; i < CLUSTER_NODES; i++) {
-		node_free(h->node[i]);
+		free(h->node[i]->answer);
+		lone_free(h->node[i]);
 		election_free(h->state[i]);
 	}
 	for (unsigned int i = 0; i < CLUSTER_KIOSKS; i++) {
