@@ -24,15 +24,17 @@ demo-partners:   ## four servers on localhost hold an election and lose one; LOS
 DEMO_DEPS = $(WORDS_MO) $(addprefix $(BUILD)/cheap/,kalpis voter-client voter-observer tally-server \
                           tally-signer tally-officer tally-trustee)
 
-# What tests/testlib/servers/server_harness.py runs. The simulated voters use the committed build of the voting
-# page's logic, so they need no npm.
+# What tests/testlib/servers/server_harness.py runs. The simulated voters take their logic from the
+# committed voting page, so they need no npm.
 SERVER_GROUPS := core server kalpis-signin fonts demo web
 SERVER_PROGRAMS := kalpis-server kalpis-console kalpis-host voter-gateway kalpis-signin \
                    voter-observer tally-server tally-signer tally-officer tally-trustee
 .PHONY: server-deps
 server-deps: $(WORDS_MO) $(BUILD)/tests/e2e/shifted.so \
              $(addprefix $(BUILD)/cheap/,$(filter-out $(LEFT_OUT),$(SERVER_PROGRAMS)))
-demo-web demo-partners bench-server: export VOTING_CORE := $(abspath $(WEB)/built/core.mjs)
+demo-web demo-partners bench-server: export VOTING_PAGE := $(abspath $(WEB)/built/vote.html)
+# People type into the demos, so a truncated text is only logged (tests/testlib/truncation.c).
+demo demo-web demo-partners: export TRUNCATIONS := $(abspath $(BUILD))/truncations
 
 .PHONY: bench-server
 bench-server:   ## the server's figures with their goals; PARTS="start idle search console meeting partners signin paper" selects

@@ -6,7 +6,21 @@ import { report } from "../testlib/cases.mjs";
 
 export const BUILD = process.env.BUILD ?? "build";
 export const PROVER = new URL("../../voter-client/web/built/prover.wasm", import.meta.url);
-export const page = await import(process.env.VOTING_CORE ?? resolve(BUILD, "web/core.mjs"));
+
+/** The logic inside a built voting page (voter-client/web/src/simulation.ts). */
+function logicOf(html) {
+  const script = new Function("takeLogic", /<script>(.*)<\/script>/s.exec(html)[1]);
+  return new Promise((take) =>
+    script((logic) => {
+      take(logic);
+      throw new Error("The rest of the script needs a browser.");
+    }),
+  );
+}
+
+export const page = await (process.env.VOTING_PAGE
+  ? logicOf(readFileSync(process.env.VOTING_PAGE, "utf8"))
+  : import(resolve(BUILD, "web/core.mjs")));
 export const module = await WebAssembly.compile(readFileSync(PROVER));
 
 // The result page's arithmetic is several times faster. The voting page keeps its own in the

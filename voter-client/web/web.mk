@@ -88,7 +88,7 @@ $(WEB_OUT)/vote.html: $(WEB_SRC) $(WEB)/style.css $(WEB)/built/prover.wasm $(WEB
 	$(if $(V),,@echo "  page  $@")
 	$(Q)node $(WEB)/build.js page $@ $(WEB_PO)
 
-# The page's logic without its screens, for tests and for the simulated voters of the demos.
+# The page's logic without its screens, for tests.
 $(WEB_OUT)/core.mjs: $(WEB_SRC) | $(WEB_TOOLS)
 	@mkdir -p $(@D)
 	$(Q)node $(WEB)/build.js core $@
@@ -97,7 +97,7 @@ $(WEB_OUT)/core.mjs: $(WEB_SRC) | $(WEB_TOOLS)
 vote-prover: $(WEB_OUT)/prover.wasm   ## after changing the prover's C: rebuild the voting page's WebAssembly
 	$(Q)cp $< $(WEB)/built/prover.wasm
 
-vote-page: $(WEB_BUILT)   ## after changing the voting page or its translations: rebuild vote.html
+vote-page: $(WEB_OUT)/vote.html   ## after changing the voting page or its translations: rebuild vote.html
 	$(Q)cp $^ $(WEB)/built/
 
 # `make page` rebuilds both.  The page contains the prover, so the prover comes first.
