@@ -54,7 +54,7 @@ SERVER_PARTS := $(call obj,$(filter-out %/main.c tally-server/supervisor/% tally
 CLIENT_PARTS := $(call obj,$(filter-out %/main.c voter-client/core/% voter-client/web/%, \
                 $(wildcard voter-client/*/*.c voter-client/*/*/*.c)) $(HTTPD_SRC))
 # Install cmocka and valgrind before a test that needs them is compiled. The demos need neither.
-$(call obj,$(filter-out %/cheap_seal.c %/quick_start.c %/verify_once.c, \
+$(call obj,$(filter-out %/cheap_seal.c %/quick_start.c %/verify_once.c %/truncation.c, \
            $(wildcard tests/*/*.c tests/*/*/*.c tests/*/*/*/*.c))): \
 	| $(BUILD)/.has-server+unit
 $(call obj,$(wildcard tests/ct/*.c)): | $(BUILD)/.has-ct
@@ -72,6 +72,9 @@ endif
 # under a sanitizer, or when OPT is given. Without it, gold links them in half the time.
 GOLD := $(if $(shell command -v ld.gold),-fuse-ld=gold)
 TEST_LDFLAGS := $(if $(SAN)$(filter-out file,$(origin OPT)),,-Xlinker --strip-debug $(GOLD))
+
+# Makes the unit tests and the programs in build/cheap/ abort when snprintf truncates a text.
+TRUNCATION := $(call obj,tests/testlib/truncation.c)
 
 # Helpers shared by the unit tests.
 TEST_LIB := $(call obj,$(wildcard tests/unit/lib/*.c))
@@ -164,7 +167,8 @@ $(LINKAGE):
 	@mkdir -p $(@D) && rm -f $(@D)/.linked-* && touch $@
 
 define cheap
-$(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(QUICK_START) $(PARTS_$(1)) $(LINKAGE)
+$(BUILD)/cheap/$(1): $(BUILD)/obj/tests/unit/lib/cheap_seal.o $(QUICK_START) $(TRUNCATION) \
+                     $(PARTS_$(1)) $(LINKAGE)
 	@mkdir -p $$(@D)
 	$$(call step,link,$$@)
 	$$(Q)$$(CC) $$(CHEAP_LDFLAGS) -o $$@ $$(LINKED) $(call static,$(LIBS_$(1)))
@@ -194,7 +198,7 @@ $(LYING_KIOSK): $(call obj,tests/adversary/kiosk/swap.c tests/unit/lib/cheap_sea
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $(LINKED) $(LIBS_voter-client)
 
 CASE_FILTER := $(BUILD)/obj/tests/unit/lib/case_filter.o
-$(TESTS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(CASE_FILTER) | $(WORDS_MO)
+$(TESTS): $(BUILD)/tests/%: $(BUILD)/obj/tests/%.o $(CASE_FILTER) $(TRUNCATION) | $(WORDS_MO)
 	@mkdir -p $(@D)
 	$(call step,link,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) $(TEST_LDFLAGS) -o $@ $(LINKED) $(ALL_LIBS) -lcmocka

@@ -6,25 +6,10 @@
 
 #include "common/audit/ties.h"
 #include "common/define/rule_words.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 
-#include <stdarg.h>
-#include <stdio.h>
-#include <string.h>
-
-/* Appends formatted text to out, preceded by the separator `between` unless out is empty. */
-__attribute__((format(printf, 3, 4)))
-static void append(char out[static RESULT_TEXT], const char *between, const char *format, ...)
-{
-	size_t len = strlen(out);
-	va_list args;
-
-	if (len > 0 && len + strlen(between) < RESULT_TEXT)
-		len += (size_t)snprintf(out + len, RESULT_TEXT - len, "%s", between);
-	va_start(args, format);
-	(void)vsnprintf(out + len, RESULT_TEXT - len, format, args);
-	va_end(args);
-}
+#define append(out, ...) bounded_append(out, RESULT_TEXT, __VA_ARGS__)
 
 static struct bidi_text list_name(const struct result_contest *c, uint16_t list,
                                   struct result_locale l)

@@ -7,10 +7,10 @@
 #include "common/audit/ties.h"
 #include "common/explain/result_rule_words.h"
 #include "common/ledger/amend.h"
+#include "common/text/bounded.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -29,19 +29,7 @@ static struct draft begin(char *out, const struct result_contest *c, struct resu
 	return (struct draft){ .c = c, .l = l, .tag = l.tag, .out = out };
 }
 
-/* Appends a sentence. */
-__attribute__((format(printf, 2, 3)))
-static void say(const struct draft *t, const char *format, ...)
-{
-	size_t len = strlen(t->out);
-	va_list args;
-
-	if (len > 0 && len + 1 < RESULT_TEXT)
-		t->out[len++] = ' ';
-	va_start(args, format);
-	(void)vsnprintf(t->out + len, RESULT_TEXT - len, format, args);
-	va_end(args);
-}
+#define say(draft, ...) bounded_append((draft)->out, RESULT_TEXT, " ", __VA_ARGS__)
 
 /* Emits the draft, unless it is empty, and clears it. */
 static void flush(const struct draft *t, const struct result_lines *to)
@@ -99,11 +87,9 @@ static const char *list(char out[static RESULT_TEXT], const struct draft *t,
 {
 	const unsigned int before = (len <= RESULT_NAMES_MAX ? len : RESULT_NAMES_MAX) - 1u;
 	char first[RESULT_NAMES_MAX * (sizeof(struct bidi_text) + 2)] = "";
-	size_t at = 0;
 
 	for (unsigned int i = 0; i < before; i++)
-		at += (size_t)snprintf(first + at, sizeof(first) - at, "%s%s", i == 0 ? "" : ", ",
-		                       name(t, option[i]).text);
+		bounded_append(first, sizeof(first), ", ", "%s", name(t, option[i]).text);
 	if (len > RESULT_NAMES_MAX)
 		(void)snprintf(out, RESULT_TEXT, words_in(t->tag, "%s and %u more"), first, len - before);
 	else if (len > 1)

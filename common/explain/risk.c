@@ -6,11 +6,10 @@
 #include "common/explain/risk.h"
 
 #include "common/audit/result_rules.h"
+#include "common/text/bounded.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
 void risk_make(struct risk *out, const struct election *e, const struct chronicle *day,
@@ -42,19 +41,7 @@ void risk_make(struct risk *out, const struct election *e, const struct chronicl
 	out->machine[out->machines++] = (struct odds_machine){ .ballots = out->unaccounted };
 }
 
-/* Appends a sentence. */
-__attribute__((format(printf, 2, 3)))
-static void say(char out[static RESULT_TEXT], const char *format, ...)
-{
-	size_t len = strlen(out);
-	va_list args;
-
-	if (len > 0)
-		out[len++] = ' ';
-	va_start(args, format);
-	(void)vsnprintf(out + len, RESULT_TEXT - len, format, args);
-	va_end(args);
-}
+#define say(out, ...) bounded_append(out, RESULT_TEXT, " ", __VA_ARGS__)
 
 const char *risk_summary(char out[static RESULT_TEXT], const struct risk *r, const char *tag)
 {

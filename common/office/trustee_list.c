@@ -3,6 +3,8 @@
  */
 #include "common/office/trustee_list.h"
 
+#include "common/text/bounded.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,13 +13,10 @@
 const char *trustee_list_format(char out[static TRUSTEE_LIST_TEXT], const struct manifest *m,
                                 trustee_set set)
 {
-	size_t len = 0;
-
 	out[0] = '\0';
-	for (unsigned int i = 1; i <= m->trustees_len && len < TRUSTEE_LIST_TEXT; i++)
+	for (unsigned int i = 1; i <= m->trustees_len; i++)
 		if (trustee_in(set, i))
-			len += (size_t)snprintf(out + len, TRUSTEE_LIST_TEXT - len, "%s%s",
-			                        len == 0 ? "" : "; ", m->trustees[i - 1].name);
+			bounded_append(out, TRUSTEE_LIST_TEXT, "; ", "%s", m->trustees[i - 1].name);
 	return out;
 }
 

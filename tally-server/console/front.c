@@ -8,6 +8,7 @@
 #include "common/base/file.h"
 #include "common/http/static_file.h"
 #include "common/http/unix_socket.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 #include "tally-server/console/forward.h"
 
@@ -234,7 +235,7 @@ static const char *repair_link(char out[static LINK_BYTES], const char *path)
 {
 	const size_t skip = strncmp(path, "/#", 2) == 0 ? 2 : strncmp(path, "/%23", 4) == 0 ? 4 : 0;
 
-	if (skip == 0 || snprintf(out, LINK_BYTES, "/#%s", path + skip) >= LINK_BYTES)
+	if (skip == 0 || !bounded_printf(out, LINK_BYTES, "/#%s", path + skip))
 		return "/";
 	if (skip > 2)
 		(void)MHD_http_unescape(out);

@@ -5,6 +5,7 @@
  * Invariant: it has no voting codes, uses no network, and records neither who came nor in which
  * order. Each sealed envelope can be handed out only once, so several desks need no coordination.
  */
+#include "common/text/bounded.h"
 #include "tally-server/officer/officer.h"
 #include "tally-server/officer/register/find.h"
 
@@ -22,13 +23,12 @@ enum { SHOWN_MAX = 8, ROW_BYTES = 512, SCANNER_MS = 2000, SCANNER_LINES = 6 };
 static void say_voter(enum talk_sign sign, const struct voters *v, const struct voter *who)
 {
 	char row[ROW_BYTES] = "";
-	size_t at = 0;
 
 	for (unsigned int k = 0; v->table != NULL && k < v->table->row[who->row].count; k++) {
 		const char *cell = table_shown(v->table, who->row, k);
 
-		if (cell[0] != '\0' && at < sizeof(row))
-			at += (size_t)snprintf(row + at, sizeof(row) - at, "%s%s", at == 0 ? "" : ", ", cell);
+		if (cell[0] != '\0')
+			bounded_append(row, sizeof(row), ", ", "%s", cell);
 	}
 	talk_say(sign, "Envelope %s: %s", who->note, row);
 }

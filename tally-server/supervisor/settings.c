@@ -5,6 +5,7 @@
 
 #include "common/base/address_filter.h"
 #include "common/base/punycode.h"
+#include "common/text/bounded.h"
 #include "common/text/hex.h"
 #include "tally-server/host/backup/offsite.h"
 #include "tally-server/host/partners/partner_list.h"
@@ -82,22 +83,21 @@ const struct conf_key SETTINGS_KEYS[] = {
 	{ NULL, NULL, CONF_TEXT, NULL, 0, 0, NULL }
 };
 
-static int format_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct settings *s,
-                         const char *name)
+static bool format_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct settings *s,
+                          const char *name)
 {
 	char port[16] = "";
 
 	if (s->port != 0)
 		(void)snprintf(port, sizeof(port), ":%u", s->port);
-	return snprintf(out, SETTINGS_ORIGIN_BYTES, "%s://%s.%s%s", s->is_local ? "http" : "https",
-	                name,
-	                s->domain, port);
+	return bounded_printf(out, SETTINGS_ORIGIN_BYTES, "%s://%s.%s%s",
+	                      s->is_local ? "http" : "https", name, s->domain, port);
 }
 
 void settings_origin(char out[static SETTINGS_ORIGIN_BYTES], const struct settings *s,
                      const char *name)
 {
-	if (format_origin(out, s, name) >= SETTINGS_ORIGIN_BYTES)
+	if (!format_origin(out, s, name))
 		out[0] = '\0';
 }
 
@@ -131,7 +131,8 @@ bool settings_is_path(const char *text)
 
 static enum status check_domain(struct settings *s, struct fault *fault)
 {
-	const size_t taken = (size_t)format_origin(s->console, s, "");
+	const size_t taken = format_origin(s->console, s, "") ? strlen(s->console) :
+	                     SETTINGS_ORIGIN_BYTES;
 
 	if (s->domain[strspn(s->domain, SETTINGS_HOST_CHARACTERS)] != '\0' ||
 	    strstr(s->console, "..") != NULL || s->domain[strlen(s->domain) - 1] == '.' ||

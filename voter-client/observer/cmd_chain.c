@@ -6,6 +6,7 @@
 #include "voter-client/observer/observer.h"   /* tongue: the user's language */
 
 #include "common/office/key_holders.h"
+#include "common/text/bounded.h"
 #include "common/text/hex.h"
 #include "common/words/words.h"
 #include "voter-client/observer/site/site.h"
@@ -24,12 +25,10 @@ static enum status read_listing(void *listing, const struct audit *a, FILE *file
 /* Formats node numbers as "1,2,4". */
 static const char *signers_text(char out[static SIGNERS_TEXT], trustee_set signers)
 {
-	size_t len = 0;
-
 	out[0] = '\0';
 	for (unsigned int i = 1; i <= LIMIT_TRUSTEES; i++)
 		if (trustee_in(signers, i))
-			len += (size_t)snprintf(out + len, SIGNERS_TEXT - len, "%s%u", len > 0 ? "," : "", i);
+			bounded_append(out, SIGNERS_TEXT, ",", "%u", i);
 	return out;
 }
 

@@ -6,6 +6,7 @@
 #include "common/base/broker.h"
 #include "common/base/clock.h"
 #include "common/base/crash.h"
+#include "common/text/bounded.h"
 #include "crypto/mem.h"
 
 #include <errno.h>
@@ -37,15 +38,15 @@ enum status dir_open(struct dir *out, const char *path, struct fault *fault)
 struct path dir_path(const struct dir *d, const char *name)
 {
 	struct path p;
-	int len = -1;
+	bool fits = false;
 
 	if (name[0] == '/')
-		len = snprintf(p.text, sizeof(p.text), "%s", name);
+		fits = bounded_printf(p.text, sizeof(p.text), "%s", name);
 	else if (strcmp(name, ".") == 0)
-		len = snprintf(p.text, sizeof(p.text), "%s", d->path);
+		fits = bounded_printf(p.text, sizeof(p.text), "%s", d->path);
 	else if (d->path[0] != '\0')
-		len = snprintf(p.text, sizeof(p.text), "%s/%s", d->path, name);
-	if (len < 0 || (size_t)len >= sizeof(p.text))
+		fits = bounded_printf(p.text, sizeof(p.text), "%s/%s", d->path, name);
+	if (!fits)
 		p.text[0] = '\0';
 	return p;
 }
@@ -172,15 +173,12 @@ enum status dir_put(const struct dir *d, struct fault *fault, const char *name, 
 	char text[2 * DIR_TEXT];
 	va_list args;
 	enum status st;
-	int len;
 
 	va_start(args, format);
-	len = vsnprintf(text, sizeof(text), format, args);
+	st = bounded_vprintf(text, sizeof(text), format, args) ?
+	     dir_write(d, fault, name, text, strlen(text), FILE_PRIVATE) :
+	     dir_refuse(d, fault, ST_LIMIT, name);
 	va_end(args);
-	if (len < 0 || (size_t)len >= sizeof(text))
-		st = dir_refuse(d, fault, ST_LIMIT, name);
-	else
-		st = dir_write(d, fault, name, text, (size_t)len, FILE_PRIVATE);
 	mem_wipe(text, sizeof(text));
 	return st;
 }

@@ -8,6 +8,7 @@
 #include "common/desk/answer.h"
 #include "common/desk/network.h"
 #include "common/desk/private_address.h"
+#include "common/text/bounded.h"
 #include "common/wire/address.h"
 
 #include <errno.h>
@@ -42,7 +43,7 @@ static void find_host(char out[static HOST])
 static void with_port(char address[static ADDRESS_TEXT_MAX + 1], const char *host,
                       unsigned int port)
 {
-	if (snprintf(address, ADDRESS_TEXT_MAX + 1, "%s:%u", host, port) > ADDRESS_TEXT_MAX)
+	if (!bounded_printf(address, ADDRESS_TEXT_MAX + 1, "%s:%u", host, port))
 		address[0] = '\0';
 }
 

@@ -1,10 +1,10 @@
 /*
  * form_remote.c: the rows of the sheet "Election" that turn on remote voting.
  */
+#include "common/text/bounded.h"
 #include "tally-server/officer/form/form_impl.h"
 
 #include <ctype.h>
-#include <stdio.h>
 #include <string.h>
 
 static const char HOST_AND_PORT[] = "abcdefghijklmnopqrstuvwxyz0123456789.-:";
@@ -14,13 +14,14 @@ static const char HOST_AND_PORT[] = "abcdefghijklmnopqrstuvwxyz0123456789.-:";
  * example because it has a path. */
 static bool make_origin(char out[static MANIFEST_ORIGIN_BYTES + 1], const char *typed)
 {
-	int len = snprintf(out, MANIFEST_ORIGIN_BYTES + 1, "%s%s",
-	                   strstr(typed, "://") == NULL ? "https://" : "", typed);
+	const bool fits = bounded_printf(out, MANIFEST_ORIGIN_BYTES + 1, "%s%s",
+	                                 strstr(typed, "://") == NULL ? "https://" : "", typed);
+	const size_t len = strlen(out);
 	const char *host;
 
-	if (len > MANIFEST_ORIGIN_BYTES)
+	if (!fits)
 		return false;
-	for (int i = 0; i < len; i++)
+	for (size_t i = 0; i < len; i++)
 		out[i] = (char)tolower((unsigned char)out[i]);
 	if (out[len - 1] == '/')
 		out[len - 1] = '\0';

@@ -7,6 +7,7 @@
 #include "common/base/alloc.h"
 #include "common/base/fault.h"
 #include "common/define/jnode.h"
+#include "common/text/bounded.h"
 #include "common/text/plain.h"
 #include "common/text/text.h"
 
@@ -147,7 +148,7 @@ static enum status add_full_text(struct reading *r, struct plan_contest *c, cons
 	for (uint16_t i = 0; st == ST_OK && i < r->p->languages; i++) {
 		if (more.in[i] == NULL || c->title.in[i] == NULL)
 			continue;
-		if (snprintf(both, sizeof(both), "%s: %s", c->title.in[i], more.in[i]) >= (int)sizeof(both))
+		if (!bounded_printf(both, sizeof(both), "%s: %s", c->title.in[i], more.in[i]))
 			st = ST_LIMIT;
 		else if ((more.in[i] = arena_text(&r->p->arena, both)) == NULL)
 			return ST_NO_MEMORY;

@@ -8,6 +8,7 @@
 #include "common/office/due.h"
 #include "common/office/office.h"
 #include "common/rules/genesis.h"
+#include "common/text/bounded.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -145,13 +146,11 @@ static enum status name_missing(const struct manifest *m, trustee_set signed_by,
 {
 	char names[FAULT_TEXT_BYTES] = "";
 	unsigned int count = 0;
-	size_t at = 0;
 
 	for (unsigned int i = 0; i < m->trustees_len; i++) {
 		count += trustee_in(signed_by, i + 1);
-		if (!trustee_in(signed_by, i + 1) && at < sizeof(names))
-			at += (size_t)snprintf(names + at, sizeof(names) - at, "%s%s",
-			                       at == 0 ? "" : ", ", m->trustees[i].name);
+		if (!trustee_in(signed_by, i + 1))
+			bounded_append(names, sizeof(names), ", ", "%s", m->trustees[i].name);
 	}
 	(void)fault_set(fault, stray != NULL ? ST_SIGNATURE : ST_THRESHOLD, "%u of %u trustees have "
 	                "signed this manifest; still missing: %s", count, m->trustees_len, names);

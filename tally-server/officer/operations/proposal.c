@@ -4,6 +4,7 @@
 #include "tally-server/officer/operations/proposal.h"
 
 #include "common/office/office.h"
+#include "common/text/bounded.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -103,7 +104,7 @@ static void name_missing(struct fault *fault, const struct election_params *para
 	const struct manifest *m = params->manifest;
 	char names[FAULT_TEXT_BYTES] = "";
 	trustee_set seen = 0;
-	size_t at = 0, count = 0;
+	size_t count = 0;
 
 	for (size_t i = 0; i < len; i++) {
 		if (approvals[i].signer > LIMIT_TRUSTEES)
@@ -111,10 +112,9 @@ static void name_missing(struct fault *fault, const struct election_params *para
 		seen |= (trustee_set)(1u << (approvals[i].signer - 1));
 		count++;
 	}
-	for (unsigned int i = 1; i <= m->trustees_len && at < sizeof(names); i++)
+	for (unsigned int i = 1; i <= m->trustees_len; i++)
 		if (!trustee_in(seen, i) && !trustee_in(params->excluded, i))
-			at += (size_t)snprintf(names + at, sizeof(names) - at, "%s%s", at == 0 ? "" : ", ",
-			                       m->trustees[i - 1].name);
+			bounded_append(names, sizeof(names), ", ", "%s", m->trustees[i - 1].name);
 	(void)fault_set(fault, ST_THRESHOLD, "%zu of %u trustees have signed", count,
 	                m->threshold);
 	fault_next(fault, "Get the approvals of %zu more: %s", m->threshold - count, names);

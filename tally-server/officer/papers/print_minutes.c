@@ -9,6 +9,7 @@
 #include "common/ledger/archive.h"
 #include "common/office/office.h"
 #include "common/print/piece.h"   /* elements shared by printed documents */
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 
 #include <stdio.h>
@@ -70,16 +71,14 @@ static void say_item(struct pdf *p, const struct minutes *s, const char *when, c
 	struct tx_cosigned by = { .count = 0 };
 	const char *what = read_step(&by, s->m, tx);
 	char names[NAMES] = "";
-	size_t at = 0;
 
 	if (tx->type == TX_SHARE && tx_trustee_message_decode(&share, tx) == ST_OK) {
 		by.count = 1;
 		by.trustee[0] = share.trustee;
 		what = WORDS("to decrypt the totals");
 	}
-	for (unsigned int i = 0; i < by.count && at < sizeof(names); i++)
-		at += (size_t)snprintf(names + at, sizeof(names) - at, "%s%s", i > 0 ? "; " : "",
-		                       s->m->trustees[by.trustee[i] - 1].name);
+	for (unsigned int i = 0; i < by.count; i++)
+		bounded_append(names, sizeof(names), "; ", "%s", s->m->trustees[by.trustee[i] - 1].name);
 	if (what != NULL)
 		pdf_row(p, &PDF_TEXT, (const char *[]){ when, words_in(s->language, what), names });
 }

@@ -6,6 +6,7 @@
  */
 #include "tally-server/officer/register/heading.h"
 
+#include "common/text/bounded.h"
 #include "common/text/fold.h"
 
 #include <ctype.h>
@@ -175,7 +176,6 @@ static bool drop_words(char out[static FOLD_BYTES], const char *text, const char
 {
 	char folded[FOLD_BYTES], *rest = folded;
 	bool has_listed = false;
-	size_t len = 0;
 
 	fold(out, text);
 	for (char *at = out; (at = strpbrk(at, "([")) != NULL;)
@@ -186,7 +186,7 @@ static bool drop_words(char out[static FOLD_BYTES], const char *text, const char
 		if (is_in(list, word))
 			has_listed = true;
 		else if (!is_in(LINKS, word))
-			len += (size_t)snprintf(out + len, FOLD_BYTES - len, "%s%s", len > 0 ? " " : "", word);
+			bounded_append(out, FOLD_BYTES, " ", "%s", word);
 	return has_listed;
 }
 

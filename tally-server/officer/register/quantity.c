@@ -6,6 +6,7 @@
 
 #include "common/base/limits.h"
 #include "common/table/value.h"
+#include "common/text/bounded.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -131,9 +132,8 @@ static enum status from_scientific(char out[static QUANTITY_BYTES], const char *
 {
 	char value[VALUE_BYTES], point[VALUE_BYTES];
 	enum cell_kind kind;
-	int len = snprintf(point, sizeof(point), "%s", text);
 
-	if (len >= (int)sizeof(point))
+	if (!bounded_printf(point, sizeof(point), "%s", text))
 		return ST_RANGE;
 	if (point[1] == ',')
 		point[1] = '.';

@@ -6,6 +6,7 @@
 
 #include "common/base/alloc.h"
 #include "common/table/book.h"
+#include "common/text/bounded.h"
 #include "common/text/fold.h"
 #include "common/words/words.h"
 #include "tally-server/officer/register/heading.h"
@@ -147,7 +148,7 @@ static bool read_weight(struct reading *r, struct voter *v)
 	}
 	if (table_kind(r->t, r->row, r->columns.at[COLUMN_WEIGHT]) == CELL_NUMBER &&
 	    !r->marks.is_percent && r->marks.denominator == 0)
-		st = snprintf(plain, sizeof(plain), "%s", text) < (int)sizeof(plain) ? ST_OK : ST_RANGE;
+		st = bounded_printf(plain, sizeof(plain), "%s", text) ? ST_OK : ST_RANGE;
 	else
 		st = quantity_plain(plain, text, &r->marks);
 	if (st == ST_CONFLICT) {

@@ -3,9 +3,9 @@
  */
 #include "tally-server/officer/register/remarks.h"
 
+#include "common/text/bounded.h"
 #include "common/text/fold.h"
 
-#include <stdio.h>
 #include <string.h>
 
 static bool is_letter_or_digit(char c)
@@ -58,18 +58,18 @@ bool remarks_is_comment(const char *text)
 void remarks_text(char out[static REMARKS_BYTES], const struct table *t, size_t row)
 {
 	size_t len = 0;
+	bool fits = true;
 
 	out[0] = '\0';
 	for (unsigned int i = 0; i < t->row[row].count && len < REMARKS_BYTES - 1; i++) {
 		const char *text = table_text(t, row, i);
 
 		if (text[0] != '\0')
-			len += (size_t)snprintf(out + len, REMARKS_BYTES - len, "%s%s", len > 0 ? ", " : "",
-			                        text);
+			fits = bounded_printf(out + len, REMARKS_BYTES - len, len > 0 ? ", %s" : "%s", text);
+		len = strlen(out);
 	}
-	if (len < REMARKS_BYTES)
+	if (fits)
 		return;
-	len = REMARKS_BYTES - 1;
 	while (len > 0 && ((unsigned char)out[len - 1] & 0xc0) == 0x80)   /* do not cut a UTF-8
 	                                                                   * character */
 		len--;

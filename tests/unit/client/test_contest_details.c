@@ -5,11 +5,10 @@
 #include "tests/unit/lib/test.h"
 #include "tests/unit/lib/snapshot.h"
 #include "tests/unit/lib/parties.h"
-#include "tests/unit/lib/ui_sim.h"
+#include "tests/unit/lib/ui_case.h"
 
 #include "common/count/ranking.h"
 #include "common/ledger/amend.h"
-#include "voter-client/kiosk/plain/plain.h"
 #include "voter-client/kiosk/session/votes.h"
 #include "voter-client/kiosk/voice/spoken.h"
 
@@ -42,7 +41,6 @@ static const char CAPPED[] =
 	NAMED("ada", "Ada Lovelace") "}," NAMED("alan", "Alan Turing") "},"
 	NAMED("emmy", "Emmy Noether") "}]";
 
-static struct ui_sim p;
 static struct manifest *m;
 
 static void begin_with(const char *keys, const char *contest, uint16_t columns, uint16_t rows)
@@ -66,11 +64,6 @@ static void begin_with(const char *keys, const char *contest, uint16_t columns, 
 static void begin(const char *contest, uint16_t columns, uint16_t rows)
 {
 	begin_with("\"format\":4", contest, columns, rows);
-}
-
-static void go(enum session_command c)
-{
-	ui_sim_step(&p, (struct session_event){ .kind = EV_COMMAND, .number = c });
 }
 
 static const struct screen *screen(void)

@@ -7,6 +7,7 @@
  */
 #include "voter-client/observer/site/site.h"
 
+#include "common/text/bounded.h"
 #include "common/words/date.h"
 #include "common/words/words.h"
 
@@ -120,12 +121,10 @@ static void why_checked(const struct site *s)
 static void missing(const struct site *s)
 {
 	char names[512] = "";
-	size_t at = 0;
 
 	for (int i = 0; i < AUDIT_CHECKS; i++)
 		if (s->a->lines[i].outcome != AUDIT_HELD)
-			at += (size_t)snprintf(names + at, sizeof(names) - at, "%s%s", at == 0 ? "" : ", ",
-			                       audit_check_name((enum audit_check)i));
+			bounded_append(names, sizeof(names), ", ", "%s", audit_check_name((enum audit_check)i));
 	html_say(s, words_in(s->tag, "Missing: %s."), names);
 	html(s, " ");
 }

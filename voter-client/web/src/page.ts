@@ -1,4 +1,5 @@
 /** The voting page's entry point: connects the page's logic (class Tab) to the browser's DOM. */
+import "./simulation.ts";
 import { hex } from "verifier/bytes.ts";
 import { keep, recall } from "./card_store.ts";
 import { CHECK } from "./check_site.ts";

@@ -6,6 +6,7 @@
 #include "tally-server/host/meeting/actions/acceptance.h"
 
 #include "common/text/bidi.h"
+#include "common/text/bounded.h"
 #include "common/text/text.h"
 #include "common/words/words.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
@@ -136,9 +137,8 @@ static void add_holders(char text[static MEETING_TEXT], const struct meeting *h,
 
 	meeting_name_holders(holders, h, q, next, 1u << who);
 	text[len] = ' ';
-	if (len + 1 + (size_t)snprintf(text + len + 1, MEETING_TEXT - len - 1,
-	                               talk_word("With this decision, the meeting has elected %s."),
-	                               holders) >= MEETING_TEXT)
+	if (!bounded_printf(text + len + 1, MEETING_TEXT - len - 1,
+	                    talk_word("With this decision, the meeting has elected %s."), holders))
 		text[len] = '\0';
 }
 

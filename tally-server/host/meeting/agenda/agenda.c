@@ -4,6 +4,7 @@
 #include "tally-server/host/meeting/agenda/agenda.h"
 
 #include "common/define/rule_words.h"
+#include "common/text/bounded.h"
 #include "common/text/fold.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
@@ -208,10 +209,10 @@ const char *meeting_named_method(const struct meeting_question *q)
 static void append_candidate(struct meeting_question *q)
 {
 	char text[MEETING_TEXT];
-	int len = snprintf(text, sizeof(text), "%s %s", q->text, q->candidate);
 
-	if (strstr(q->text, q->candidate) == NULL && len > 0 && (size_t)len < sizeof(text))
-		memcpy(q->text, text, (size_t)len + 1);
+	if (strstr(q->text, q->candidate) == NULL &&
+	    bounded_printf(text, sizeof(text), "%s %s", q->text, q->candidate))
+		memcpy(q->text, text, strlen(text) + 1);
 }
 
 void meeting_make_motion(struct meeting_question *q)

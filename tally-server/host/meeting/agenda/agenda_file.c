@@ -10,6 +10,7 @@
 
 #include "common/base/file.h"
 #include "common/table/encoding.h"
+#include "common/text/bounded.h"
 #include "common/text/clean.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
@@ -243,7 +244,7 @@ static bool resembles_setting(const struct line *l, const char *key, const char 
 static enum status read_cap(struct meeting_question *q, const char *value, struct fault *fault)
 {
 	char text[(MEETING_OPTIONS + 2) * MEETING_NAME], *names = text;
-	const bool fits = snprintf(text, sizeof(text), "%s", value) < (int)sizeof(text);
+	const bool fits = bounded_printf(text, sizeof(text), "%s", value);
 	const char *number = strsep(&names, " ");
 	char *name = strsep(&names, ":");
 	unsigned long max;

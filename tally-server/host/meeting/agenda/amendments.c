@@ -6,6 +6,7 @@
  */
 #include "tally-server/host/meeting/agenda/amendments.h"
 
+#include "common/text/bounded.h"
 #include "common/text/text.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
 #include "tally-server/host/meeting/agenda/body.h"
@@ -79,18 +80,16 @@ static void warn_about_numbers(const struct meeting_question *motion, const char
 static enum status write_headline(struct meeting_question *a, const struct meeting_question *motion,
                                   const char *wording, struct fault *fault)
 {
-	int len;
+	const char *format = talk_word("Amendment: change the motion to \"%s\"");
 
 	if (strcmp(wording, motion->text) == 0) {
 		(void)snprintf(a->text, MEETING_TEXT, talk_word("Amendment to the text of \"%.*s\""),
 		               (int)text_fit(wording, strlen(wording), MEETING_TEXT * 3 / 4), wording);
 		return ST_OK;
 	}
-	len = snprintf(a->text, MEETING_TEXT, talk_word("Amendment: change the motion to \"%s\""),
-	               wording);
-	if (len >= MEETING_TEXT)
+	if (!bounded_printf(a->text, MEETING_TEXT, format, wording))
 		return chair_refuse(fault, "Please type ordinary text of at most %zu characters.",
-		                    MEETING_TEXT - 1 - ((size_t)len - strlen(wording)));
+		                    MEETING_TEXT - 1 - (strlen(format) - strlen("%s")));
 	memcpy(a->wording, wording, strlen(wording) + 1);
 	quote(a->rules.details[0].description, motion->text);
 	return ST_OK;

@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/meeting/agenda/body.h"
 
+#include "common/text/bounded.h"
 #include "common/text/clean.h"
 #include "common/text/text.h"
 #include "tally-server/host/meeting/logic/chair.h"
@@ -50,7 +51,7 @@ enum status meeting_set_body(char body[static MEETING_BODY], const char *text, s
 {
 	char given[MEETING_BODY], checked[MEETING_BODY] = "", *at = given;
 
-	if (snprintf(given, sizeof(given), "%s", text) >= MEETING_BODY)
+	if (!bounded_printf(given, MEETING_BODY, "%s", text))
 		return refuse_length(fault);
 	for (const char *line; (line = strsep(&at, "\n")) != NULL;)
 		if (meeting_add_body_line(checked, line, fault) != ST_OK)
@@ -70,8 +71,8 @@ enum status meeting_replace_passage(char body[static MEETING_BODY], const char *
 	if (strstr(at + 1, old) != NULL)
 		return chair_refuse(fault, "These words occur more than once. Add some of those around "
 		                    "them.");
-	if (snprintf(text, sizeof(text), "%.*s%s%s", (int)(at - body), body, new, at + strlen(old)) >=
-	    MEETING_BODY)
+	if (!bounded_printf(text, MEETING_BODY, "%.*s%s%s", (int)(at - body), body, new,
+	                    at + strlen(old)))
 		return refuse_length(fault);
 	return meeting_set_body(body, text, fault);
 }
@@ -116,9 +117,8 @@ const char *meeting_ballot_body(char text[static MANIFEST_LONG_TEXT_BYTES + 1],
 	                                    quoted[0] != '\0' && body[0] != '\0' ? "\n\n" : "", body);
 
 	if (len > 0 && q->new_body[0] != '\0' &&
-	    len + (size_t)snprintf(text + len, size - len, "\n\n%s\n\n%s",
-	                           talk_word("With this amendment, the whole text reads:"),
-	                           q->new_body) >= size)
+	    !bounded_printf(text + len, size - len, "\n\n%s\n\n%s",
+	                    talk_word("With this amendment, the whole text reads:"), q->new_body))
 		text[len] = '\0';
 	return text;
 }

@@ -7,6 +7,7 @@
 #include "tally-server/host/meeting/agenda/changes.h"
 
 #include "common/desk/talk.h"
+#include "common/text/bounded.h"
 #include "tally-server/host/meeting/agenda/body.h"
 
 #include <string.h>
@@ -62,8 +63,7 @@ static bool append(char out[static MEETING_BODY], const char *text, ptrdiff_t le
 {
 	const size_t used = strlen(out);
 
-	return used + (size_t)snprintf(out + used, MEETING_BODY - used, "%.*s", (int)len, text) <
-	       MEETING_BODY;
+	return bounded_printf(out + used, MEETING_BODY - used, "%.*s", (int)len, text);
 }
 
 /* Appends a line with a passage of `text` in brackets, and a few words on either side. It begins
@@ -74,7 +74,6 @@ static bool append_passage(char out[static MEETING_BODY], const char *label, con
 	const char *before, *after = to, *first = from == to ? to : from + strspn(from, SPACES);
 	const char *paragraph = from, *opening_end;
 	const size_t used = strlen(out);
-	size_t len;
 
 	while (paragraph > text && paragraph[-1] != '\n')
 		paragraph--;
@@ -85,12 +84,11 @@ static bool append_passage(char out[static MEETING_BODY], const char *label, con
 		opening_end = skip_word(opening_end);
 	while (*after != '\0' && *after != '\n' && skip_word(after) - to <= CONTEXT_BYTES)
 		after = skip_word(after);
-	len = (size_t)snprintf(out + used, MEETING_BODY - used, "%s %.*s%s%.*s%s[%.*s]%.*s%s", label,
-	                       (int)(opening_end - paragraph), paragraph,
-	                       before > opening_end ? " …" : "", (int)(first - before), before,
-	                       from == to && from > text ? " " : "", (int)(to - first), first,
-	                       (int)(after - to), to, *after != '\0' ? " …" : "");
-	return used + len < MEETING_BODY && append(out, "\n", 1);
+	return bounded_printf(out + used, MEETING_BODY - used, "%s %.*s%s%.*s%s[%.*s]%.*s%s\n", label,
+	                      (int)(opening_end - paragraph), paragraph,
+	                      before > opening_end ? " …" : "", (int)(first - before), before,
+	                      from == to && from > text ? " " : "", (int)(to - first), first,
+	                      (int)(after - to), to, *after != '\0' ? " …" : "");
 }
 
 bool meeting_list_changes(char out[static MEETING_BODY], const char *old, const char *new)

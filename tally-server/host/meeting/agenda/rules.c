@@ -4,6 +4,7 @@
 #include "tally-server/host/meeting/agenda/rules.h"
 
 #include "common/define/rule_words.h"
+#include "common/text/bounded.h"
 #include "common/words/words.h"
 #include "tally-server/host/meeting/agenda/ballot.h"
 #include "tally-server/host/meeting/agenda/body.h"
@@ -59,11 +60,6 @@ void meeting_rules_write(FILE *f, const struct meeting_rules *r)
 	}
 }
 
-static bool copy(char *out, size_t size, const char *text)
-{
-	return snprintf(out, size, "%s", text) < (int)size;
-}
-
 static bool read_rules(struct meeting_rules *r, const char *text)
 {
 	static const unsigned int most[] = { LIMIT_VOTERS, OUTCOME_AMOUNT_MAX, 1, METHOD_HARE,
@@ -80,7 +76,7 @@ static bool read_rules(struct meeting_rules *r, const char *text)
 	r->list_seats = n[4];
 	r->threshold = n[5];
 	r->first_divisor = n[6];
-	return copy(r->unit, sizeof(r->unit), text);
+	return bounded_printf(r->unit, sizeof(r->unit), "%s", text);
 }
 
 bool meeting_rules_read(struct meeting_rules *r, const char *word, const char *text)
@@ -100,16 +96,16 @@ bool meeting_rules_read(struct meeting_rules *r, const char *word, const char *t
 	if (strcmp(word, "group") == 0 && r->groups < MEETING_OPTIONS &&
 	    meeting_read_numbers(n, group, 3, &text)) {
 		r->group[r->groups] = (struct meeting_group){ .members = n[0], .min = n[1], .max = n[2] };
-		return copy(r->group[r->groups++].name, MEETING_NAME, text);
+		return bounded_printf(r->group[r->groups++].name, MEETING_NAME, "%s", text);
 	}
 	if (strcmp(word, "cost") == 0 && meeting_read_numbers(n, cost, 2, &text)) {
 		r->cost[n[0]] = n[1];
 		return *text == '\0';
 	}
 	if (strcmp(word, "description") == 0 && meeting_read_numbers(n, &details, 1, &text))
-		return copy(r->details[n[0]].description, MEETING_TEXT, text);
+		return bounded_printf(r->details[n[0]].description, MEETING_TEXT, "%s", text);
 	return strcmp(word, "link") == 0 && meeting_read_numbers(n, &details, 1, &text) &&
-	       copy(r->details[n[0]].link, MANIFEST_LINK_BYTES + 1, text);
+	       bounded_printf(r->details[n[0]].link, MANIFEST_LINK_BYTES + 1, "%s", text);
 }
 
 /* --- validation ------------------------------------------------------------------------------ */

@@ -5,6 +5,7 @@
 #include "tally-server/host/meeting/agenda/state.h"
 
 #include "common/base/file.h"
+#include "common/text/bounded.h"
 #include "common/text/number.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/meeting/agenda/agenda.h"
@@ -145,7 +146,7 @@ enum status meeting_save(const struct meeting *h, struct fault *fault)
 /* False: it does not fit. */
 static bool copy(char *out, size_t size, const char *text)
 {
-	return snprintf(out, size, "%s", text) < (int)size;
+	return bounded_printf(out, size, "%s", text);
 }
 
 static bool read_settings(struct meeting_question *q, const char *text)

@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/meeting/logic/quorum.h"
 
+#include "common/text/bounded.h"
 #include "common/text/fold.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
@@ -84,8 +85,7 @@ static bool read_word(struct meeting_quorum *rule, const char *word)
 	const size_t len = strlen(rule->amount);
 
 	if (len == 0 ? strspn(word, DIGITS) > 0 : strcmp(word, "%") == 0)
-		return len + (size_t)snprintf(rule->amount + len, MEETING_AMOUNT - len, "%s", word) <
-		       MEETING_AMOUNT;
+		return bounded_printf(rule->amount + len, MEETING_AMOUNT - len, "%s", word);
 	if (fold_is_same(word, "more"))
 		rule->is_strict = true;
 	else if (fold_is_same(word, "shares"))
@@ -104,7 +104,7 @@ enum status meeting_parse_quorum(struct meeting_question *q, const char *text, s
 	struct meeting_quorum rule = { .amount = "" };
 	char line[MEETING_NAME], *at = line;
 	unsigned long number = 0;
-	bool is_valid = snprintf(line, sizeof(line), "%s", text) < MEETING_NAME;
+	bool is_valid = bounded_printf(line, MEETING_NAME, "%s", text);
 
 	if (text[0] == '\0' || talk_number(&number, text, "")) {
 		is_valid = number <= MEETING_MEMBERS;

@@ -4,6 +4,7 @@
 #include "tally-server/host/meeting/logic/record.h"
 
 #include "common/base/clock.h"
+#include "common/text/bounded.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
 
@@ -168,7 +169,7 @@ bool meeting_read_event(struct meeting *h, const char *text)
 			return false;
 		text += len + (text[len] == ' ');
 	}
-	if (snprintf(e.text, MEETING_TEXT, "%s", text) >= MEETING_TEXT || !is_valid(h, &e))
+	if (!bounded_printf(e.text, MEETING_TEXT, "%s", text) || !is_valid(h, &e))
 		return false;
 	e.minute = h->events == 0 ? 0 : h->event[h->events - 1].minute;
 	h->event[h->events++] = e;

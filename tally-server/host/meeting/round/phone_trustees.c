@@ -10,6 +10,7 @@
 
 #include "common/base/clock.h"
 #include "common/office/due.h"
+#include "common/text/bounded.h"
 #include "common/text/text.h"
 #include "tally-server/host/conductor/invitations.h"
 #include "tally-server/host/conductor/objection.h"
@@ -144,13 +145,11 @@ static trustee_set assign_tasks(struct board *b, const struct conductor *c)
 
 static void name_awaited(const struct meeting *h, trustee_set awaited)
 {
-	char names[MEETING_TRUSTEES * (MEETING_NAME + 2)];
-	size_t len = 0;
+	char names[MEETING_TRUSTEES * (MEETING_NAME + 2)] = "";
 
 	for (unsigned int i = 0; i < MEETING_TRUSTEES; i++)
 		if (trustee_in(awaited, i + 1))
-			len += (size_t)snprintf(names + len, sizeof(names) - len, "%s%s", len > 0 ? ", " : "",
-			                        h->trustee[i]);
+			bounded_append(names, sizeof(names), ", ", "%s", h->trustee[i]);
 	chair_say(TALK_WAIT, "%s %s", talk_word("Waiting for:"), names);
 }
 

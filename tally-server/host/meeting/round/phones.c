@@ -9,6 +9,7 @@
 
 #include "common/base/alloc.h"
 #include "common/base/file.h"
+#include "common/text/bounded.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "tally-server/host/base/format.h"
@@ -278,9 +279,9 @@ static bool read_origin(char out[static MANIFEST_ORIGIN_BYTES + 1], const char *
 	size_t len;
 
 	typed += strncasecmp(typed, "https://", scheme) == 0 ? scheme : 0;
-	len = (size_t)snprintf(out, MANIFEST_ORIGIN_BYTES + 1, "https://%s", typed);
-	if (len > MANIFEST_ORIGIN_BYTES)
+	if (!bounded_printf(out, MANIFEST_ORIGIN_BYTES + 1, "https://%s", typed))
 		return false;
+	len = strlen(out);
 	if (len > scheme && out[len - 1] == '/')
 		out[--len] = '\0';
 	for (char *c = out; *c != '\0'; c++)

@@ -3,6 +3,7 @@
  */
 #include "tally-server/host/meeting/web/web_item.h"
 
+#include "common/text/bounded.h"
 #include "common/text/number.h"
 #include "common/text/text.h"
 #include "tally-server/host/base/format.h"
@@ -130,7 +131,7 @@ static bool read_quorum_rule(struct meeting_quorum *rule, json_t *given)
 		return false;
 	*rule = (struct meeting_quorum){ "", is_strict != 0, is_shares != 0,
 	                                 (enum meeting_quorum_of)find_word(QUORUMS, of) };
-	return snprintf(rule->amount, MEETING_AMOUNT, "%s", amount) < MEETING_AMOUNT;
+	return bounded_printf(rule->amount, MEETING_AMOUNT, "%s", amount);
 }
 
 enum status web_item_read(struct meeting_question *q, json_t *item, struct fault *fault)

@@ -15,6 +15,7 @@
 #include "tally-server/host/online/members/places.h"
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/state/envelopes.h"
+#include "tally-server/officer/register/numbers.h"
 #include "tally-server/officer/register/voters.h"
 
 #include <stdlib.h>
@@ -22,13 +23,6 @@
 #include <strings.h>
 
 /* --- who has voted ---------------------------------------------------------------------------- */
-
-static int compare_prints(const void *a, const void *b)
-{
-	const uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
-
-	return (x > y) - (x < y);
-}
 
 /* The sorted fingerprints of the cards that have a ballot.  The caller frees them. */
 static uint64_t *list_used_cards(size_t *count, const struct election *e)
@@ -43,7 +37,7 @@ static uint64_t *list_used_cards(size_t *count, const struct election *e)
 	for (uint32_t place = 0; place < roll->count; place++)
 		if (election_find_voter(e, place, &ballot) == ST_OK)
 			prints[(*count)++] = codes_print_at(roll, place);
-	qsort(prints, *count, sizeof(*prints), compare_prints);
+	qsort(prints, *count, sizeof(*prints), numbers_compare);
 	return prints;
 }
 
@@ -59,12 +53,12 @@ static void mark_voters(struct reissue *r, const struct voters *issued, const ui
 
 		if (member >= 1 && member <= count)
 			r->has_voted[member - 1] = bsearch(&issued->list[i].print, used, used_count,
-			                                   sizeof(*used), compare_prints) != NULL;
+			                                   sizeof(*used), numbers_compare) != NULL;
 	}
 	for (size_t i = 0; i < count; i++)
 		if (dir_get(&r->o->dir.work, text, sizeof(text), FORMAT(STATE_MEMBER_CARD, i + 1)) &&
 		    credential_fingerprint_parse(&print, text) == ST_OK)
-			r->has_voted[i] = bsearch(&print, used, used_count, sizeof(*used), compare_prints) !=
+			r->has_voted[i] = bsearch(&print, used, used_count, sizeof(*used), numbers_compare) !=
 			                  NULL;
 }
 
