@@ -3,16 +3,21 @@ copy_steps.py: steps in which a server has more than one copy: a snapshot and it
 machine that is switched on again, and a move.  Meetings share the functions in the first part.
 """
 import contextlib
+import os
 import pathlib
 import re
 import shutil
 import time
 
 import restoring
-from invariants import BACKUP_KEPT, DID_ITS_JOB, STALE_STOPS, require, settle
-from testlib.servers.stale_cases import second_machine, unreachable_backups
-from steps import (ALWAYS, ANYBODY, EITHER, SKIPPED, VOTING, WAITING, cast, lose_server,
-                   make_backup, remove, restart, step)
+from invariants import BACKUP_KEPT, DID_ITS_JOB, ENDS, STALE_STOPS, require, settle
+from parties import has_stopped
+from testlib.servers.stale_cases import (copy_folder, full_backups, old_dns_answer, second_machine,
+                                         send_backups_to, unreachable_backups)
+from steps import (ALWAYS, ANYBODY, EITHER, OPEN, SKIPPED, VOTING, WAITING, cast, last_votes,
+                   lose_server, make_backup, remove, restart, step)
+
+FATES = ("silent", "empty", "full", "rolled back", "changed")   # of a destination
 
 
 def back_up_a_new_draft(life):
@@ -22,10 +27,10 @@ def back_up_a_new_draft(life):
     return draft
 
 
-def check_stale(life, server, draft):
+def check_stale(life, server, draft, place="offsite"):
     """A stale server refuses even a backup that its operator asks for."""
     code, output = server.attempt("backup")
-    parts = pathlib.Path(life.site.path("offsite")).glob(f"kalpis-server-*/{draft.id}.*")
+    parts = pathlib.Path(life.site.path(place)).glob(f"kalpis-server-*/{draft.id}.*")
     require(BACKUP_KEPT, not any(parts) and f"a later election is gone from the backup: {output}")
     require(STALE_STOPS, (code == 0 or server.attempt("status")[0] == 0) and output)
 
@@ -45,6 +50,41 @@ def start_old_machine(life, disk, backs_up):
     life.site.old_machine.start()
     if backs_up:
         check_stale(life, life.site.old_machine, draft)
+
+
+@contextlib.contextmanager
+def other_destination(life):
+    """Afterwards the backups go to `offsite` again, where the other steps expect them."""
+    site = life.site
+    os.mkdir(place := site.path("elsewhere"))
+    site.give(place)
+    send_backups_to(site, place)
+    yield place
+    send_backups_to(site, site.path("offsite"))
+    make_backup(life)
+    shutil.rmtree(place)
+
+
+@contextlib.contextmanager
+def destination_becomes(life, fate):
+    """The server is off. An earlier state of the destination is in the folder `earlier`."""
+    site = life.site
+    if fate == "empty":
+        shutil.rmtree(site.path("offsite"))
+        os.mkdir(site.path("offsite"))
+    elif fate == "rolled back":
+        copy_folder(site.path("earlier"), site.path("offsite"))
+    shutil.rmtree(site.path("earlier"))
+    with (unreachable_backups(site) if fate == "silent" else full_backups(site) if fate == "full"
+          else other_destination(life) if fate == "changed" else contextlib.nullcontext()):
+        yield
+
+
+def keep_destination(life):
+    """Switches the server off, and copies its destination to `earlier`."""
+    make_backup(life)
+    life.site.crash()
+    copy_folder(life.site.path("offsite"), life.site.path("earlier"))
 
 
 def move_home(life):
@@ -72,6 +112,44 @@ def roll_back(life, unsaved_votes=(0, 0, 1)):
         check_no_voting(life)
     restoring.restore(life, "--yes", command="recover", safe_before=life.backed_up_at)
     draft.get()
+
+
+@step(ALWAYS, needs=["snapshot"], weight=7, most=1)
+def roll_back_to_former_destination(life):
+    site = life.site
+    with other_destination(life) as place:
+        draft = back_up_a_new_draft(life)
+        site.roll_back(life.snapshot)
+        check_stale(life, site, draft, "elsewhere")
+        code, output = site.attempt("recover", "--yes", typed=site.recovery_key)
+        require(BACKUP_KEPT, (code == 0 or f"recover {place}" not in output) and output)
+        restoring.restore(life, place, "--yes", command="recover", safe_before=life.backed_up_at)
+        draft.get()
+
+
+@step(OPEN, needs=["snapshot"], leads_to="counting", earliest=3, weight=14)
+def boot_after_the_close(life):
+    """The snapshot ends its own chain before it reaches its backups, which have every ballot."""
+    site, model = life.site, life.model
+    last_votes(life, is_busy=True)
+    settle(life)
+    draft, life.is_settled = back_up_a_new_draft(life), False
+    site.crash()
+    life.skip_to(max(model.closes, model.typing_ends) + 3600)
+    with unreachable_backups(site):
+        site.roll_back(life.snapshot)
+        life.eventually(ENDS, lambda: still_voting(life), is_attended=False)
+    check_stale(life, site, draft)
+    model.stage = "counting"
+    restoring.restore(life, "--yes", command="recover", safe_before=life.backed_up_at)
+
+
+def still_voting(life):
+    """A snapshot from before the opening has no vote to end."""
+    life.site.pass_minutes(0.5)
+    seen = life.read_console()
+    state = f"{seen['phase']}: {seen['problems']}"
+    return seen["phase"] != "counting" and "before voting could open" not in state and state
 
 
 @step(VOTING, weight=2, most=1)
@@ -106,6 +184,26 @@ def old_machine_returns(life, backs_up=EITHER):
     start_old_machine(life, disk, backs_up)
 
 
+@step(VOTING, weight=3, most=1)
+def old_dns(life, later_votes=(0, 1, 2)):
+    """The replacement meets the lost server at its own address, and only the lost one may stop."""
+    site = life.site
+    make_backup(life)
+    disk = site.snapshot()
+    lose_server(life, goes_back=False)
+    cast(life, life.model.yet_to_vote()[:later_votes])
+    life.is_settled = False
+    with old_dns_answer(site, disk) as (old, leads_to, asked):
+        while len(set(asked)) < 4:   # two from each copy
+            count = len(asked)
+            site.pass_minutes(1)
+            life.eventually(STALE_STOPS, lambda: len(asked) == count and "no challenge", False)
+            require(STALE_STOPS, has_stopped(site) and "the replacement has stopped")
+        leads_to[0] = site
+        life.eventually(STALE_STOPS, lambda: not has_stopped(old) and "the lost server runs")
+    settle(life)
+
+
 @step(WAITING + ALWAYS, weight=3, most=1, can_hurry=True)
 def move(life):
     """The model does not change, so nothing may be lost, and the report may name no restore."""
@@ -125,44 +223,58 @@ def call_off_move(life):
     settle(life)
 
 
-@step(VOTING, weight=3, most=1)
-def reboot(life, destination=("sound", "silent", "empty", "rolled back"), minutes=(2, 15)):
+@step(VOTING, weight=2, most=1)
+def call_off_finished_move(life, later_votes=(0, 2)):
+    """The new machine has run, and its ballots must come back to the old one."""
+    site = life.site
+    site.operate("move")
+    disk = site.snapshot()
+    site.lose()
+    site.restore()
+    restoring.wait_for_gateway(life)
+    cast(life, life.model.yet_to_vote()[:later_votes])
+    make_backup(life)
+    site.roll_back(disk)
+    restoring.restore(life, "--yes", command="recover", safe_before=life.backed_up_at)
+
+
+@step(VOTING, weight=5, most=1)
+def reboot(life, destination=("sound", *FATES), minutes=(2, 15)):
     """Nothing is lost, so the server must not stop, whatever has become of its backups."""
-    site, offsite = life.site, pathlib.Path(life.site.path("offsite"))
+    site = life.site
     if life.model.closes - site.now() < 3600:
         return SKIPPED
-    mark, = offsite.glob("kalpis-lineage-*")
-    earlier = mark.read_bytes()
-    back_up_a_new_draft(life)
-    site.crash()
+    keep_destination(life)
+    if destination == "rolled back":
+        site.start()
+        back_up_a_new_draft(life)
+        site.crash()
     site.pass_minutes(minutes)
-    if destination == "empty":
-        mark.unlink()
-        for folder in offsite.glob("kalpis-server-*"):
-            shutil.rmtree(folder)
-    elif destination == "rolled back":
-        mark.write_bytes(earlier)
-    with unreachable_backups(site) if destination == "silent" else contextlib.nullcontext():
+    with destination_becomes(life, destination):
         site.start()
         restoring.wait_for_gateway(life)
     make_backup(life)
     return settle(life)
 
 
-@step(VOTING, weight=2, most=1)
-def declare_rollback(life, unsaved_votes=(0, 2)):
-    """No backup has seen the later votes, so only the operator knows."""
+@step(VOTING, weight=4, most=1)
+def declare_rollback(life, destination=FATES[:4], unsaved_votes=(0, 2)):
+    """The destination does not show the later votes, so only the operator knows."""
     site = life.site
-    make_backup(life)
-    site.crash()
+    keep_destination(life)
     disk, since = site.snapshot(), site.now()
-    with unreachable_backups(site):
+    with (contextlib.nullcontext() if destination in ("empty", "rolled back") else
+          full_backups(site) if destination == "full" else unreachable_backups(site)):
         restart(life)
         cast(life, life.model.yet_to_vote()[:unsaved_votes])
+        site.attempt("backup")
         site.crash()
-    site.roll_back(disk)
-    restoring.restore(life, "--rolled-back", time.strftime("%Y-%m-%dT%H:%MZ", time.gmtime(since)),
-                      "--yes", command="recover", safe_before=since)
+    with destination_becomes(life, destination):
+        site.roll_back(disk)
+        restoring.restore(life, "--rolled-back",
+                          time.strftime("%Y-%m-%dT%H:%MZ", time.gmtime(since)), "--yes",
+                          command="recover", safe_before=since)
+    make_backup(life)
 
 
 @step(ALWAYS, most=1)

@@ -19,7 +19,8 @@ from testlib.servers import coop   # the sample election of a housing co-operati
 OPTIONS = ["people", "paper", "weights", "quorum", "held", "voted_list", "format_5", "as_console",
            "single_entry", "paper_only", "listed_twice", "format_6", "reopen", "many_seats", "meek",
            "rankings", "scheduled", "format_7", "no_further_places", "pictures",
-           "nominations", "draft_folder_lost", "draft_server_lost"]
+           "nominations", "draft_folder_lost", "draft_server_lost", "two_drafts",
+           "longer_old_draft"]
 CANDIDATES = ["Zoë D'Arcy", "Trần Văn Minh", "Ruth Okafor"]
 MEMBERS, MINIMUM, HOUR_S = 9, 5, 3600
 REOPEN, MANY_SEATS = 2, 4   # the option that can re-open nominations; more seats than options
@@ -37,7 +38,9 @@ def allowed(options):
     else:
         refused += ["rankings", "no_further_places"]
     if "nominations" not in options:
-        refused += ["draft_folder_lost", "draft_server_lost"]
+        refused += ["draft_folder_lost", "draft_server_lost", "two_drafts"]
+    if not {"nominations", "two_drafts"} <= set(options):
+        refused += ["longer_old_draft"]
     return [option for option in options if option not in refused]
 
 

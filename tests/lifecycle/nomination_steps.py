@@ -2,7 +2,8 @@
 nomination_steps.py: what happens to a draft with the option "nominations", before its start.
 
 One member becomes the first candidate. Another is accepted and then withdraws, so that their words
-and photograph never become public. The further options lose that withdrawal in a restore.
+and photograph never become public. The further options lose that withdrawal in a restore, or
+merge it with other nominations after a rollback.
 """
 import base64
 
@@ -11,6 +12,7 @@ from testlib.servers import pictures
 from testlib.servers.api_cases import wait_mail
 from testlib.servers.nominating import Nominator, decide, on_ballot
 from testlib.servers.operated_server import remove as remove_folder
+from testlib.servers.stale_cases import recover, second_history
 
 POST, WORDS, PRIVATE_WORDS = 1, "I would mend the roof.", "I may move away in spring."
 
@@ -33,6 +35,31 @@ def withdraw_and_restore(life, member, loss):
     expect(own["picture"] in member.page()["pictures"], True, "the photograph after a restore")
 
 
+def nominate_in_two_copies(life, member):
+    """The withdrawal holds whichever draft is kept. Any loss is named, and needs consent."""
+    site, api, count = life.site, life.api, 2 * ("longer_old_draft" in life.model.options) + 1
+    names = {m.address: m.name for m in life.model.members[4:5 + count]}
+    first, *later = (Nominator(site, address) for address in names)
+    site.operate("backup")
+    disk = site.snapshot()
+    member.act("withdraw", post=POST)
+    first.act("stand", post=POST, statement=PRIVATE_WORDS)
+    with second_history(site, disk):
+        for one in later:
+            site.wait_for("the nomination", lambda: one.act("stand", 0, post=POST).status == 200)
+    preview = recover(site, codes=[77])
+    recover(site, "--yes")
+    kept = {entry["address"]: entry["state"] for entry in api.get("/nominations")["nominations"]}
+    expect((kept[member.address], len(on_ballot(api))), ("withdrawn", 1), "the withdrawal")
+    for one in first, *later:
+        expect(one.address in kept, f"nomination of {names[one.address]}" not in preview, preview)
+        if one.address in kept:
+            one.act("withdraw", post=POST)
+        else:
+            wait_mail(site, one.address, "were restored")
+    member.act("stand", post=POST, statement=PRIVATE_WORDS)
+
+
 def collect(life, closes):
     site, api, draft = life.site, life.api, life.api.get()["draft"]
     question = draft["questions"][0]
@@ -48,6 +75,8 @@ def collect(life, closes):
     life.order("resend-call", address=third.address)
     decide(api, first, "accept")
     decide(api, second, "waive")
+    if "two_drafts" in life.model.options:
+        nominate_in_two_copies(life, second)
     for loss in "draft_folder_lost", "draft_server_lost":
         if loss in life.model.options:
             withdraw_and_restore(life, second, loss)
