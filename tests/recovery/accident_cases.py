@@ -4,15 +4,17 @@ accident_cases.py: an operator's accidents, and their right outcomes (docs/spec/
 Five members vote before the snapshot, and Ada leads 3 to 2. Three more make Ben win 5 to 3.
 """
 import contextlib
+import glob
 import html
 import os
 import re
 import shutil
+import struct
 import subprocess
 import tempfile
 import time
 
-from testlib import expect, read, read_text, write_file
+from testlib import expect, read_text, wait_for
 from testlib.terminal import Terminal
 from testlib.servers.api_cases import draft, has, in_days, member_list, people, wait_mail
 from testlib.servers.last_steps import skip_to_count, verify_result
@@ -23,8 +25,9 @@ from testlib.servers.restore_cases import (ADA, BEN, backed_up_server, start_ele
                                            wait_open)
 from testlib.servers.server_elections import member_list as named_members, prepare
 from testlib.meetings.server_meetings import Meeting
-from testlib.servers.stale_cases import (address_leads_to, alerts, copy_state, recover, result_page,
-                                         second_history, second_machine, site_at_address,
+from testlib.servers.stale_cases import (address_leads_to, alerts, boot_after_the_close,
+                                         copy_folder, copy_state, full_backups, old_dns_answer,
+                                         recover, result_page, second_history, second_machine,
                                          unreachable_backups, wait_challenge, wait_stale)
 
 EARLY, LATE = {1: ADA, 2: ADA, 3: ADA, 4: BEN, 5: BEN}, {6: BEN, 7: BEN, 8: BEN}
@@ -32,18 +35,13 @@ ALL = {**EARLY, **LATE}
 LOST, UNCHECKED, RESTORED = "may have been lost", "without a check", "Was this machine restored"
 
 
-def opened(s):
-    e = start_election(s)
+def opened(s, **changes):
+    e = start_election(s, **changes)
     vote(s, e, EARLY)
     wait_mail(s, "member12@", e.origin)
     if s.recovery_key:
         s.operate("backup")
     return e
-
-
-def copy_folder(source, target):
-    shutil.rmtree(target, ignore_errors=True)
-    subprocess.run(["cp", "-a", source, target], check=True)
 
 
 def expect_result(s, e, ballots, warnings=(), approves=False):
@@ -90,18 +88,6 @@ def server_with_second_disk():
 
 
 # --- a snapshot that boots after the close -------------------------------------------------------
-
-def boot_after_the_close(s, e, disk):
-    """The old disk ends its own chain before it reaches its backups."""
-    s.operate("backup")
-    s.crash()
-    s.pass_minutes(7 * 60)
-    with unreachable_backups(s):
-        s.roll_back(disk)
-        s.wait_for("the held count", lambda: e.get()["phase"] == "counting")
-    s.pass_minutes(1)
-    wait_stale(s)
-
 
 def an_end_that_was_never_counted_costs_no_ballot():
     with backed_up_server() as s:
@@ -272,6 +258,7 @@ def declare_a_rollback(s, has_backups):
 
 def the_operator_declares_a_rollback_without_backups():
     with OperatedServer() as s:
+        has(s.operate("setup", "--config", s.path("home", "server.ini")), "cannot notice")
         declare_a_rollback(s, has_backups=False)
 
 
@@ -320,26 +307,45 @@ def an_empty_destination_is_no_evidence():
 
 
 def a_full_destination_is_no_evidence():
-    """A mock of rsync refuses every upload."""
     with backed_up_server() as s:
         e = opened(s)
         s.halt()
-        write_file(s.path("bin", "rsync"), f"""#!/bin/sh
-for last; do :; done
-case $last in */offsite/) echo "rsync: No space left on device" >&2; exit 11;; esac
-exec {shutil.which("rsync")} "$@"
-""")
-        os.chmod(s.path("bin", "rsync"), 0o755)
-        s.env["PATH"] = f"{s.path('bin')}:{s.env['PATH']}"
         disk = s.snapshot()
-        s.start()
-        vote(s, e, LATE)
-        s.pass_minutes(8)
-        s.roll_back(disk)
-        wait_open(s, e)
-        s.operate("backup", codes=[74])
+        with full_backups(s):
+            s.start()
+            vote(s, e, LATE)
+            s.pass_minutes(8)
+            s.roll_back(disk)
+            wait_open(s, e)
+            s.operate("backup", codes=[74])
+            expect(copy_state(s), "unchecked", "the server")
+            expect_result(s, e, EARLY, [UNCHECKED])
+
+
+def a_destination_that_loses_its_mark_needs_no_restart_to_be_no_evidence():
+    """A snapshot that is resumed with its memory finds this, too."""
+    with server_with_second_disk() as s:
+        e = opened(s)
+        os.unlink(*glob.glob(s.path("offsite", "kalpis-lineage-*")))
+        s.operate("backup")
         expect(copy_state(s), "unchecked", "the server")
         expect_result(s, e, EARLY, [UNCHECKED])
+
+
+def a_snapshot_with_its_memory_is_asked_about_once_its_clock_is_set():
+    """Its processes see only a jump of the clock, which takes ten real minutes to be accepted."""
+    with OperatedServer() as s:
+        e = opened(s)
+        resumed_s = s.now()
+        with open(s.path("bin", "clock"), "r+b") as f:
+            f.write(struct.pack("3q", s.shift, 7200, 1))
+        wait_for("the question", lambda: s.operator_mail(RESTORED), 900, 2)
+        _, since = gap_question(s)
+        expect(since in [minute(resumed_s + late) for late in (-60, 0, 60)], True, since)
+        s.operate("recover", "--rolled-back", since, "--yes")
+        vote(s, e, LATE)
+        s.now = lambda: time.time() + s.shift + 7200
+        expect_result(s, e, ALL, [LOST])
 
 
 def a_former_destination_says_where_the_newer_backup_is():
@@ -373,6 +379,28 @@ def a_healthy_server_waits_for_nobody():
         gap_question(s)
         vote(s, e, LATE)
         expect_result(s, e, ALL)
+
+
+def a_short_reboot_needs_no_separate_backups():
+    for make in OperatedServer, backed_up_server:
+        with make() as s:
+            e = opened(s)
+            s.crash()
+            s.pass_minutes(8)
+            vote(s.start(), e, LATE)
+            expect_result(s, e, ALL)
+            expect(s.operator_mail("server approve"), [], "the questions")
+
+
+def a_day_without_the_backup_server_needs_no_answer():
+    with server_with_second_disk() as s:
+        e = opened(s, closes=in_days(s, 1.2))
+        e.organiser.token = s.operate("token", e.organiser.address).split("token=")[1]
+        with unreachable_backups(s):
+            s.pass_minutes(24 * 60)
+            vote(s, e, LATE)
+            expect_result(s, e, ALL)
+        expect(s.operator_mail("server approve"), [], "the questions")
 
 
 # --- two machines --------------------------------------------------------------------------------
@@ -411,8 +439,6 @@ def a_move_warns_of_the_close():
 
 @contextlib.contextmanager
 def lost_server_returns(s, e, frees_ports=False):
-    """Its SSH key is revoked, and the replacement has the old DNS answer. Yields the old machine,
-    a list whose item is the machine that the address leads to, and the requests."""
     disk = s.snapshot()
     s.lose()
     s.restore()
@@ -420,17 +446,13 @@ def lost_server_returns(s, e, frees_ports=False):
     s.operate("backup")
     if frees_ports:   # the nodes of both machines use the same ones
         s.halt()
-    with second_machine(s, disk) as old:
-        leads_to, ini = [old], old.path("home", "server.ini")
-        write_file(old.path("revoked"), "")
-        write_file(ini, read(ini).replace(s.path("offsite").encode(), old.path("revoked").encode()))
-        with site_at_address(s, lambda path: leads_to[0].fetch(s.console + path).body) as asked:
-            wait_open(old.start(), e)
-            yield old, leads_to, asked
+    with old_dns_answer(s, disk) as (old, leads_to, asked):
+        wait_open(old, e)
+        yield old, leads_to, asked
 
 
 def the_copy_that_lacks_ballots_stops_and_a_clone_makes_no_backup():
-    """Both copies also have a meeting in progress, whose ballots they cannot compare."""
+    """Both copies also have a meeting in progress."""
     with backed_up_server() as s:
         e = opened(s)
         m = Meeting(e.organiser, "Assembly", ["Ann Bo", "Cem Da", "Zoë Fu", "Gus Hi", "Al Jo"])
@@ -455,6 +477,28 @@ def a_replacement_stops_if_the_lost_server_takes_a_ballot():
             vote(old, e, {9: ADA})
             wait_stale(s.start())
             has(recover(s, codes=[73]), "another copy")
+
+
+def of_two_copies_of_a_meeting_the_one_with_more_ballots_or_counts_runs():
+    """Without backups the marks are equal, so the copy that asks would stop if nothing differed."""
+    with OperatedServer() as s:
+        m = Meeting(s.login(), "Assembly", ["Ann Bo", "Cem Da", "Zoë Fu", "Gus Hi", "Al Jo"])
+        m.api.order("agenda", text="Buy a boat?\n")
+        m.order("start")
+        m.order("begin")
+        number = m.open(1)
+        m.vote({1: [0], 2: [0], 3: [1]})
+        early = s.snapshot()
+        m.vote({4: [1]})
+        with second_machine(s, early) as old:
+            with address_leads_to(old.start()) as asked:
+                for _ in range(2):   # the second challenge follows the verdict on the first
+                    wait_challenge(s, asked)
+                m.order("close", round=number, confirmed=True)
+            with address_leads_to(s):
+                s.pass_minutes(1)
+                wait_stale(old)
+        expect(m.question(1)["state"], "done", "the vote")
 
 
 def a_counted_election_does_not_hide_a_missing_ballot_in_another():
