@@ -18,6 +18,7 @@ enum { TOLERANCE_S = 600, SYNCHRONISED_WAIT_MS = 600000, DAY_S = 86400, WAIT_MS 
 static int64_t accepted_boot_s;
 static uint64_t accepted_ms;   /* when the clock last agreed with it; 0: never checked */
 static bool is_resuming;       /* accepted_boot_s assumes that the server was never down */
+static uint64_t jump_min;
 
 bool clock_guard_is_synchronised(void)
 {
@@ -55,10 +56,17 @@ uint64_t clock_guard_check(void)
 	    (is_resuming ? jump_s > DAY_S && !is_synchronised : llabs(jump_s) > TOLERANCE_S) &&
 	    now_ms < accepted_ms + (is_synchronised ? SYNCHRONISED_WAIT_MS : WAIT_MS))
 		return jump_s > 0 ? (uint64_t)(jump_s + 30) / 60 : 0;
+	if (accepted_ms != 0 && !is_resuming && jump_s > TOLERANCE_S)
+		jump_min = ((uint64_t)accepted_boot_s + accepted_ms / 1000) / 60;
 	is_resuming = false;
 	accepted_boot_s = boot_s;
 	accepted_ms = now_ms;
 	return 0;
+}
+
+uint64_t clock_guard_last_jump_min(void)
+{
+	return jump_min;
 }
 
 bool clock_guard_export(void)

@@ -19,6 +19,8 @@ void clock_guard_save(const struct dir *home);
 /* Returns the minutes by which the clock is ahead of the accepted time; 0 if it can be used. Call
  * it every few seconds. */
 uint64_t clock_guard_check(void);
+/* The last trusted minute before the latest jump ahead that was accepted while running, or 0. */
+uint64_t clock_guard_last_jump_min(void);
 /* Before an exec: makes the program and its children exit if the clock jumps ahead. Returns false
  * if memory ran out. */
 bool clock_guard_export(void);

@@ -16,7 +16,7 @@
  *   the votes have been counted (server-backup.md, "One count only"), and get a true answer.
  * - A restored server leaves its mark at the destination before it takes a ballot.
  * - A lost server returns after more than ten minutes, and only if its count had not been released.
- * - A snapshot is booted, not resumed with its memory, and the clock is right.
+ * - The clock is right. For a snapshot with its memory, setting the clock takes the boot's place.
  *
  * Moves, orders, nominations, meetings and partners are left out. RULE selects one rule's
  * assertions. OLD selects the decisions of release 0.7.0.

@@ -195,7 +195,6 @@ bool chains_find_ballots(struct chains_ballots *out, const struct dir *work, con
 	const bool is_prefix = hex_decode(prefix, sizeof(prefix), wanted, strlen(wanted)) == ST_OK;
 	uint64_t seen = 0;   /* the length of the longest log so far */
 
-	*out = (struct chains_ballots){ .has_wanted = wanted[0] == '\0' };
 	for (unsigned int i = 0; i < LIMIT_TRUSTEES; i++) {
 		const char *path = FORMAT(NODE_STORE, layout_name(NODE_FOLDER, i).text);
 		struct store *store = NULL;

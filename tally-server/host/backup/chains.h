@@ -42,7 +42,7 @@ struct chains_ballots {
 	bool has_wanted;
 };
 
-/* Looks these up in the nodes' stores, which may be in use. Returns false if none can be read. */
+/* Adds to *out from the nodes' stores, which may be in use. Returns false if none can be read. */
 bool chains_find_ballots(struct chains_ballots *out, const struct dir *work, const char *wanted);
 
 typedef enum status chains_visitor(void *ctx, const struct block_header *h, const struct tx *tx);

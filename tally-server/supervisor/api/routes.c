@@ -119,11 +119,15 @@ static unsigned int follow(struct call *c, const struct route *route)
 		return relay_answer(c);
 	if (route->handler == nominating_answer)   /* its token is a member's */
 		return nominating_answer(c);
-	if (route->handler == instance_describe &&   /* for another copy, it reads the chains */
-	    challenge_is_authentic(&c->settings, json_object_get(c->request.head, "query")))
-		return instance_describe(c);
 	if (route->is_public) {
-		st = child_confine(ARGV(dir_path(home, FOLDERS_PRIVATE).text,
+		/* A challenge is answered from the nodes' stores, and SQLite's readers need to write. */
+		const bool is_challenge = route->handler == instance_describe &&
+			challenge_is_authentic(&c->settings, json_object_get(c->request.head, "query"));
+
+		st = is_challenge ? child_confine(ARGV(dir_path(home, FOLDERS_ELECTIONS).text),
+		                                  ARGV(dir_path(home, FOLDERS_PRIVATE).text,
+		                                       dir_path(home, FOLDERS_HOSTED).text), false) :
+		     child_confine(ARGV(dir_path(home, FOLDERS_PRIVATE).text,
 		                        dir_path(home, FOLDERS_MAIL).text),
 		                   ARGV(dir_path(home, FOLDERS_PARTNERS).text,
 		                        dir_path(home, FOLDERS_RUNNING).text), true);

@@ -1,8 +1,8 @@
 /*
  * challenge.c: sends and answers the nonce by which two copies of a server recognise each other.
  *
- * The answer has the copy's last mark, and for each election its last ballot. A copy
- * whose chain has that ballot has the earlier ones too.
+ * The answer has the copy's last mark, and for each election its last ballot and the number of
+ * counts that may have begun. A copy that has that ballot has the earlier ones too.
  */
 #include "tally-server/supervisor/copies/challenge.h"
 
@@ -22,35 +22,45 @@
 #define STARTING "starting %s"
 #define BALLOTS  "ballots %s"
 
-/* These take the place of an election's last ballot. */
-#define COUNTED "counted"   /* it may have been */
-#define UNKNOWN "unknown"   /* a meeting that is in progress, or a damaged chain */
+#define DAMAGED "unknown"   /* in place of the last ballot */
 
 enum { ANSWER_BYTES = 1 << 17, ANSWER_MS = 10000 };
+enum { ALL_COUNTS = INT32_MAX };   /* a meeting has one for each vote */
 
 /* --- the ballots ------------------------------------------------------------------------------ */
 
 /* With partners, the other servers have every ballot, and prevent a second count. */
-static struct chains_ballots read_ballots(const struct dir *home, uint64_t id, const char *wanted)
+static uint64_t read_counts(const struct dir *home, uint64_t id)
 {
 	const struct election_dir dir = folders_of_election(home, id);
 	json_t *view = json_read(&dir.home, STATE_MEETING_VIEW);
+	const bool is_meeting = view != NULL;
+	const bool is_over = dir_has(&dir.home, STATE_FINAL) ||
+	                     strcmp(json_text(view, "phase"), "final") == 0;
+	const uint64_t ends = dir_has(&dir.work, OFFER_FILE) || count_hold_is_unbroken(home, id) ? 0 :
+	                      counts_ends(home, id);
+
+	json_decref(view);
+	return is_over || (ends > 0 && !is_meeting) ? ALL_COUNTS : ends;
+}
+
+static struct chains_ballots read_ballots(const struct dir *home, uint64_t id, const char *wanted)
+{
+	const struct election_dir dir = folders_of_election(home, id);
 	struct chains_ballots b = { .has_wanted = wanted[0] == '\0' };
 
-	if (view != NULL)
-		(void)snprintf(b.last, sizeof(b.last), "%s",
-		               strcmp(json_text(view, "phase"), "final") == 0 ? COUNTED : UNKNOWN);
-	else if (dir_has(&dir.home, STATE_FINAL) || (!dir_has(&dir.work, OFFER_FILE) &&
-	         counts_ends(home, id) > 0 && !count_hold_is_unbroken(home, id)))
-		(void)snprintf(b.last, sizeof(b.last), COUNTED);
-	else if (!dir_has(&dir.work, OFFER_FILE) && dir_has(&dir.work, LAYOUT_ARCHIVE) &&
-	         !chains_find_ballots(&b, &dir.work, wanted))
-		(void)snprintf(b.last, sizeof(b.last), UNKNOWN);
-	json_decref(view);
+	if (!dir_has(&dir.work, OFFER_FILE) && dir_has(&dir.work, LAYOUT_ARCHIVE) &&
+	    !chains_find_ballots(&b, &dir.work, wanted))
+		(void)snprintf(b.last, sizeof(b.last), DAMAGED);
+	for (unsigned int i = 1; dir_has(&dir.home, FORMAT(MEETING_ROUND, i)); i++) {
+		const struct dir round = dir_child(&dir.home, FORMAT(MEETING_ROUND, i));
+
+		(void)chains_find_ballots(&b, &round, wanted);   /* its opening may have been interrupted */
+	}
 	return b;
 }
 
-/* Returns an object with the last ballot of each election, by its number; or NULL. */
+/* Returns an object with each election's counts and last ballot, by its number; or NULL. */
 static json_t *list_ballots(const struct dir *home)
 {
 	struct file_names names;
@@ -60,36 +70,39 @@ static json_t *list_ballots(const struct dir *home)
 		return NULL;
 	list = json_object();
 	for (size_t i = 0; i < names.count; i++) {
-		const struct chains_ballots b = read_ballots(home, strtoull(names.name[i], NULL, 10), "");
+		const uint64_t id = strtoull(names.name[i], NULL, 10), counts = read_counts(home, id);
+		json_t *entry = json_put(list, names.name[i], json_object());
 
-		json_put_text(list, names.name[i], b.last);
+		json_put_number(entry, "n", counts);
+		if (counts != ALL_COUNTS)
+			json_put_text(entry, "last", read_ballots(home, id, "").last);
 	}
 	file_names_free(&names);
 	return list;
 }
 
-/* The evidence sums up all elections, except those for which both copies give the same answer, and
- * counted ones that a copy may have erased. This copy may run on although it lacks ballots, if it
- * has counted another election, so that lack is recorded. */
+/* The evidence sums up all elections, except counted ones that a copy may have erased. This copy
+ * may run on although it lacks ballots, if it has counted another election, so that lack is
+ * recorded. */
 static void compare(struct decision_evidence *e, const struct dir *home, json_t *theirs)
 {
-	json_t *own = list_ballots(home), *all = json_copy(own), *value;
+	json_t *own = list_ballots(home), *all = json_copy(own), *either;
 	const char *id;
 
 	if (json_object_update(all, theirs) != 0)
 		e->other.ballots++;   /* nothing is known */
-	json_object_foreach(all, id, value) {
-		const char *mine = json_text(own, id), *other = json_text(theirs, id);
-		const bool has_one = json_object_get(own, id) == NULL ||
-		                     json_object_get(theirs, id) == NULL;
+	json_object_foreach(all, id, either) {
+		const json_t *mine = json_object_get(own, id), *other = json_object_get(theirs, id);
+		const char *last = json_text(other, "last");
 
-		if (strcmp(mine, other) == 0 || (has_one && strcmp(json_text(all, id), COUNTED) == 0))
+		if ((mine == NULL || other == NULL) && json_uint(either, "n") == ALL_COUNTS)
 			continue;
-		if (strcmp(mine, COUNTED) == 0) {
-			e->own.stage = DECISION_RELEASED;
-		} else if (strcmp(other, COUNTED) == 0) {
-			e->other.stage = DECISION_RELEASED;
-		} else if (read_ballots(home, strtoull(id, NULL, 10), other).has_wanted) {
+		if (json_uint(mine, "n") != json_uint(other, "n")) {
+			(json_uint(mine, "n") > json_uint(other, "n") ? &e->own : &e->other)->stage =
+				DECISION_RELEASED;
+		} else if (strcmp(json_text(mine, "last"), last) == 0) {
+			continue;
+		} else if (read_ballots(home, strtoull(id, NULL, 10), last).has_wanted) {
 			e->own.ballots++;
 		} else {
 			e->other.ballots++;
@@ -173,21 +186,6 @@ enum status challenge_check(const struct settings *s, struct fault *fault)
 	return ST_EXISTS;
 }
 
-static void add_ballots(json_t *answer, const struct dir *home, const struct lineage *l,
-                        const char *nonce)
-{
-	json_t *list = list_ballots(home);
-	char *text = list == NULL ? NULL : json_dumps(list, JSON_COMPACT);
-
-	if (text != NULL) {
-		json_put_text(answer, "ballots", text);
-		json_put_text(answer, "ballots_mac",
-		              lineage_mac(FORMAT_BUFFER, l, FORMAT(BALLOTS, nonce), text));
-	}
-	free(text);
-	json_decref(list);
-}
-
 bool challenge_is_authentic(const struct settings *s, const json_t *query)
 {
 	const char *nonce = json_text(query, "nonce");
@@ -205,16 +203,22 @@ json_t *challenge_answer(const struct settings *s, const json_t *query, const ch
                          bool is_starting)
 {
 	const char *nonce = json_text(query, "nonce");
-	json_t *answer;
+	json_t *answer, *list;
 	struct lineage l;
+	char *text;
 
-	if (!challenge_is_authentic(s, query) || stale_is_set(&s->home) ||
-	    memcmp(nonce, own_nonce, CHALLENGE_NONCE_TEXT - 1) == 0)
+	if (!challenge_is_authentic(s, query) || strcmp(nonce, own_nonce) == 0)
 		return NULL;
 	lineage_read(&l, s);
 	answer = lineage_sign(&l, FORMAT(is_starting ? STARTING : RUNNING, nonce));
-	if (answer != NULL)
-		add_ballots(answer, &s->home, &l, nonce);
+	list = list_ballots(&s->home);
+	if ((text = json_dumps(list, JSON_COMPACT)) != NULL) {
+		json_put_text(answer, "ballots", text);
+		json_put_text(answer, "ballots_mac",
+		              lineage_mac(FORMAT_BUFFER, &l, FORMAT(BALLOTS, nonce), text));
+	}
+	free(text);
+	json_decref(list);
 	lineage_wipe(&l);
 	return answer;
 }

@@ -20,8 +20,8 @@ struct decision_evidence challenge_ask(struct lineage_mark *other,
 MUST_USE enum status challenge_check(const struct settings *s, struct fault *fault);
 /* Does a request's query have a nonce with another copy's MAC, or with this one's? */
 bool challenge_is_authentic(const struct settings *s, const json_t *query);
-/* Returns the answer to a request's query, or NULL if the query does not come from another copy, or
- * if this one has stopped. own_nonce is that of this copy's own last challenge. */
+/* Returns the answer to a request's query, or NULL if the query does not come from another copy.
+ * own_nonce is that of this copy's own last challenge. */
 json_t *challenge_answer(const struct settings *s, const json_t *query, const char *own_nonce,
                          bool is_starting);
 

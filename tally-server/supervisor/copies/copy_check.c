@@ -37,7 +37,8 @@ static struct {
 
 struct checker {
 	uint64_t checked_min, checked_ms, mailed_min;
-	uint64_t gap_from_min;            /* the last record before the start; 0: it has been noted */
+	uint64_t gap_from_min;            /* the last record before a gap; 0: it has been noted */
+	uint64_t jump_min;                /* the last jump of the clock that has been dealt with */
 	size_t running;
 	struct {
 		uint64_t id;
@@ -117,7 +118,7 @@ static struct decision_evidence ask_witnesses(const struct settings *s)
 	} else if (!stale_is_set(&s->home) && has_destination(s) &&
 	           (backups_have_begun(&s->home) || questions_has_elections(&s->home))) {
 		has_answer = destination_check(&other, s, &ignored) == ST_OK;
-		if (!destination_is_known(s, &other))
+		if (!lineage_knows(s, &other))
 			e.destination = DECISION_NEWER;
 	}
 	shared->must_stop = decision_take(&e).must_stop && !stale_is_set(&s->home);
@@ -187,13 +188,17 @@ static bool is_check_due(const struct checker *c)
 	        clock_mono_ms() >= c->checked_ms + RETRY_MS);
 }
 
-/* The start is recorded before the first check, and so before any service or backup runs. */
+/* The start is recorded before the first check, and so before any service or backup runs. A
+ * snapshot that is resumed with its memory does not start, but its clock jumps ahead. */
 static void check(struct checker *c, const struct settings *s)
 {
 	struct decision_evidence e;
 
 	c->checked_min = clock_unix_min();
-	if (!shared->has_checked)
+	if (c->jump_min != clock_guard_last_jump_min() && c->gap_from_min == 0)
+		c->gap_from_min = stale_last_record_min(&s->home, clock_guard_last_jump_min());
+	c->jump_min = clock_guard_last_jump_min();
+	if (!shared->has_checked || c->gap_from_min != 0)
 		(void)!dir_mark(&s->home, NULL, PARTS_WORK "/" DESTINATION_RESTARTED);
 	if (c->gap_from_min != 0 && clock_guard_check() == 0) {
 		count_hold_note_gap(s, c->gap_from_min);
@@ -241,7 +246,8 @@ pid_t copy_check_start(const struct dir *home)
 	fault_speak(talk_word);
 	(void)idle_open();
 	if (!shared->has_checked && !stale_is_set(home))
-		c.gap_from_min = stale_last_record_min(home);
+		c.gap_from_min = stale_last_record_min(home, 0);
+	c.jump_min = clock_guard_last_jump_min();
 	for (;; (void)idle_wait(RETRY_MS)) {
 		const bool is_stale = stale_is_set(home);
 		struct fault ignored;

@@ -14,7 +14,7 @@ MUST_USE enum status copy_check_open(struct fault *fault);
 pid_t copy_check_start(const struct dir *home);   /* 0: it failed */
 /* COPY_CHECK_STARTING lasts until the first check has ended, and at most 90 seconds. */
 enum copy_check_state copy_check_state(const struct dir *home);
-/* Calls challenge_answer for this supervisor. */
+/* Calls challenge_answer for this supervisor, unless it has stopped. */
 json_t *copy_check_answer(const struct settings *s, const json_t *query);
 
 #endif

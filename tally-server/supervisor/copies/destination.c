@@ -117,7 +117,6 @@ static enum status find_unmarked(struct lineage_mark *out, const struct settings
 	struct parts own, remote;
 	struct part_name sent, later[LATER_MAX] = { 0 };
 	struct stat newest = { .st_size = 0 };
-	struct lineage l;
 	uint64_t known_s;
 	enum status st;
 	int lock;
@@ -128,10 +127,8 @@ static enum status find_unmarked(struct lineage_mark *out, const struct settings
 	    (st = parts_list(&own, &names, fault)) != ST_OK)
 		return st;
 	/* An upload of 0.6.0 may have been cut off before it was recorded. */
-	lineage_read(&l, s);
-	known_s = l.last.serial != 0 ? 0 :
+	known_s = lineage_last(s).serial != 0 ? 0 :
 	          generations_parse(parts_find(&names, PARTS_SERVER).text).unix_s;
-	lineage_wipe(&l);
 	(void)stat(dir_path(&own.folder, parts_find(&names, PARTS_SERVER).text).text, &newest);
 	file_names_free(&names);
 	if (known_s < generations_parse(sent.text).unix_s)
@@ -152,18 +149,6 @@ static enum status find_unmarked(struct lineage_mark *out, const struct settings
 	return st;
 }
 
-/* The lineage is read after the download, because a backup may add a mark meanwhile. */
-bool destination_is_known(const struct settings *s, const struct lineage_mark *found)
-{
-	struct lineage l;
-
-	lineage_read(&l, s);
-	const bool is_known = found->serial != 0 ? lineage_knows(&l, found) : found->unix_min == 0;
-
-	lineage_wipe(&l);
-	return is_known;
-}
-
 bool destination_is_separate(const struct settings *s)
 {
 	struct stat home, place;
@@ -179,26 +164,14 @@ bool destination_is_current(const struct settings *s, const struct lineage_mark 
 {
 	json_t *accepted = json_read(&s->home, PARTS_WORK "/" ACCEPTED);
 	const uint64_t serial = json_uint(accepted, "serial");
-	struct lineage l;
 
 	json_decref(accepted);
-	lineage_read(&l, s);
-	lineage_wipe(&l);
 	return found->serial != 0 ? found->serial >= serial :
-	       l.last.serial == 0 || !dir_has(&s->home, PARTS_WORK "/" PARTS_SAVED);
+	       lineage_last(s).serial == 0 || !dir_has(&s->home, PARTS_WORK "/" PARTS_SAVED);
 }
 
 /* If an upgrade was rolled back, a release without marks has since replaced the backup that the
- * mark belongs to. */
-static bool is_obsolete(const struct settings *s, const struct lineage_mark *found)
-{
-	struct lineage l;
-
-	lineage_read(&l, s);
-	lineage_wipe(&l);
-	return l.last.serial == 0 && dir_number(&s->home, PARTS_WORK "/" PARTS_SAVED) > found->unix_min;
-}
-
+ * mark belongs to. The lineage is read after the download, because a backup may add a mark. */
 enum status destination_check(struct lineage_mark *out, const struct settings *s,
                               struct fault *fault)
 {
@@ -207,11 +180,11 @@ enum status destination_check(struct lineage_mark *out, const struct settings *s
 	enum status st = destination_read(out, s, &place, fault);
 	bool is_known;
 
-	if (is_obsolete(s, out))
+	if (lineage_last(s).serial == 0 && dir_number(&work, PARTS_SAVED) > out->unix_min)
 		*out = (struct lineage_mark){ 0 };
 	if (st == ST_OK && out->serial == 0)
 		st = find_unmarked(out, s, &place, fault);
-	is_known = destination_is_known(s, out);
+	is_known = lineage_knows(s, out);
 	if (!is_known && !stale_is_set(&s->home) &&
 	    (st = stale_set(s, STALE_BACKUP, out, fault)) != ST_OK)
 		return st;
@@ -261,7 +234,7 @@ static enum status leave(const struct offsite *former, const struct settings *s,
 
 	if (destination_read(&there, s, former, &ignored) != ST_OK || there.serial == 0)
 		return ST_OK;
-	if (!destination_is_known(s, &there))
+	if (!lineage_knows(s, &there))
 		return stale_set(s, STALE_BACKUP, &there, fault) == ST_OK ? stale_check(&s->home, fault) :
 		                                                            fault->st;
 	lineage_read(&l, s);
@@ -273,7 +246,8 @@ static enum status leave(const struct offsite *former, const struct settings *s,
 	return ST_OK;
 }
 
-/* The lack of evidence is recorded first, because the new mark would later pass for evidence. */
+/* The lack of evidence is recorded first, because the new mark would later pass for evidence. It
+ * needs no start, since a snapshot may be resumed with its memory. */
 enum status destination_claim(const struct settings *s, const char *part, struct fault *fault)
 {
 	const struct dir work = dir_child(&s->home, PARTS_WORK);
@@ -290,7 +264,7 @@ enum status destination_claim(const struct settings *s, const char *part, struct
 		st = is_same || former.place[0] == '\0' ? ST_OK : leave(&former, s, fault);
 	json_decref(accepted);
 	has_restarted = dir_has(&work, DESTINATION_RESTARTED);
-	if (st != ST_OK || (has_restarted && !destination_is_current(s, &there) &&
+	if (st != ST_OK || ((has_restarted || is_same) && !destination_is_current(s, &there) &&
 	                    (st = count_hold_note_unconfirmed(&s->home, fault)) != ST_OK))
 		return st;
 	lineage_read(&l, s);

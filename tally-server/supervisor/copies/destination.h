@@ -24,14 +24,12 @@ MUST_USE enum status destination_read(struct lineage_mark *out, const struct set
 MUST_USE enum status destination_check(struct lineage_mark *out, const struct settings *s,
                                        struct fault *fault);
 /* Checks the destination, and uploads a new mark unless the last one is there and names this part.
- * After a start it always does, and notes any lack of evidence. A former destination gets a last
- * mark. The caller holds the backup's lock. */
+ * After a start it always does. It notes any lack of evidence, and gives a former destination a
+ * last mark. The caller holds the backup's lock. */
 MUST_USE enum status destination_claim(const struct settings *s, const char *part,
                                        struct fault *fault);
 /* Saves the lineage, and uploads its last mark without any check. */
 MUST_USE enum status destination_write(const struct settings *s, const struct lineage *l,
                                        struct fault *fault);
-/* Is what destination_check found part of this disk's own history? True if it found nothing. */
-bool destination_is_known(const struct settings *s, const struct lineage_mark *found);
 
 #endif

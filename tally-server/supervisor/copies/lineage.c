@@ -59,16 +59,22 @@ bool lineage_is_before(const struct lineage_mark *a, const struct lineage_mark *
 	return a->epoch != b->epoch ? a->epoch < b->epoch : a->serial < b->serial;
 }
 
-bool lineage_knows(const struct lineage *l, const struct lineage_mark *mark)
+bool lineage_knows(const struct settings *s, const struct lineage_mark *mark)
 {
-	const uint64_t age = l->last.serial - mark->serial;
+	struct lineage l;
 
-	if (mark->epoch < l->last.epoch ||
-	    (l->restored.text[0] != '\0' && strcmp(l->restored.text, mark->part.text) == 0))
+	lineage_read(&l, s);
+	lineage_wipe(&l);
+	const uint64_t age = l.last.serial - mark->serial;
+
+	if (mark->serial == 0)
+		return mark->unix_min == 0;
+	if (mark->epoch < l.last.epoch ||
+	    (l.restored.text[0] != '\0' && strcmp(l.restored.text, mark->part.text) == 0))
 		return true;
-	return !lineage_is_before(&l->last, mark) &&
-	       (age >= strlen(l->tags) / LINEAGE_TAG_DIGITS ||
-	        strncmp(l->tags + age * LINEAGE_TAG_DIGITS, mark->tag, LINEAGE_TAG_DIGITS) == 0);
+	return !lineage_is_before(&l.last, mark) &&
+	       (age >= strlen(l.tags) / LINEAGE_TAG_DIGITS ||
+	        strncmp(l.tags + age * LINEAGE_TAG_DIGITS, mark->tag, LINEAGE_TAG_DIGITS) == 0);
 }
 
 void lineage_adopt(struct lineage *l, const struct lineage_mark *mark)
@@ -135,6 +141,15 @@ void lineage_read(struct lineage *out, const struct settings *s)
 void lineage_wipe(struct lineage *l)
 {
 	mem_wipe(l->secret, sizeof(l->secret));
+}
+
+struct lineage_mark lineage_last(const struct settings *s)
+{
+	struct lineage l;
+
+	lineage_read(&l, s);
+	lineage_wipe(&l);
+	return l.last;
 }
 
 enum status lineage_save(const struct lineage *l, const struct dir *home, struct fault *fault)

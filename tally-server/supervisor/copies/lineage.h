@@ -44,8 +44,10 @@ MUST_USE enum status lineage_save(const struct lineage *l, const struct dir *hom
 /* Saves the secret, unless the file exists. This needs no lock. */
 MUST_USE enum status lineage_create(const struct settings *s, struct fault *fault);
 
-/* Did this disk write that mark, descend from it, or settle it? */
-bool lineage_knows(const struct lineage *l, const struct lineage_mark *mark);
+struct lineage_mark lineage_last(const struct settings *s);
+/* Did this disk write that mark, descend from it, or settle it? True for all zeros, and false for
+ * one that has only a time. */
+bool lineage_knows(const struct settings *s, const struct lineage_mark *mark);
 bool lineage_is_before(const struct lineage_mark *a, const struct lineage_mark *b);
 /* Continues from this mark, unless it is older than the last one. */
 void lineage_adopt(struct lineage *l, const struct lineage_mark *mark);

@@ -20,6 +20,7 @@
 /* The last number that a database has given to an election or a token. */
 #define LAST_ID(db, table) \
 	"coalesce((SELECT seq FROM " db ".sqlite_sequence WHERE name = '" table "'), 0)"
+#define TAKEDOWN_COLUMNS "?, state, time, reason"
 
 enum { KEPT_S = 7 * 24 * 3600 };
 
@@ -79,11 +80,13 @@ static enum status erase(struct merging *m, uint64_t id, struct fault *fault)
 	return ST_OK;
 }
 
-static void take_takedown(struct store *store, uint64_t id, uint64_t other)
+/* Replaces an election's rows in a table with the other copy's. In `columns`, ? is `id`. */
+static void take_rows(struct store *store, const char *table, const char *columns, uint64_t id,
+                      uint64_t other)
 {
-	store_run(store, "DELETE FROM main.takedowns WHERE election = ?", "n", id);
-	store_run(store, "INSERT INTO main.takedowns SELECT ?, state, time, reason FROM "
-	          "other.takedowns WHERE election = ?", "nn", id, other);
+	store_run(store, FORMAT("DELETE FROM main.%s WHERE election = ?", table), "n", id);
+	store_run(store, FORMAT("INSERT INTO main.%s SELECT %s FROM other.%s WHERE election = ?", table,
+	                        columns, table), "nn", id, other);
 }
 
 /* A draft gives up its name to the other copy's election. */
@@ -98,18 +101,6 @@ static void take_record(struct store *store, uint64_t id, const struct record *o
 	          "summary, language) = (SELECT is_named, is_started, service, port, has_lease, "
 	          "summary, language FROM other.elections WHERE id = ?) WHERE id = ?", "nn", other->id,
 	          id);
-}
-
-static void take_organisers(struct store *store, uint64_t id, uint64_t other)
-{
-	store_run(store, "DELETE FROM main.organisers WHERE election = ?", "n", id);
-	store_run(store, "INSERT INTO main.organisers SELECT address, ? FROM other.organisers WHERE "
-	          "election = ?", "nn", id, other);
-	store_run(store, "DELETE FROM main.tellers WHERE election = ?", "n", id);
-	store_run(store, "INSERT INTO main.tellers SELECT address, ? FROM other.tellers WHERE "
-	          "election = ?", "nn", id, other);
-	store_run(store, "UPDATE main.elections SET (changed, changed_by) = (SELECT changed, "
-	          "changed_by FROM other.elections WHERE id = ?) WHERE id = ?", "nn", other, id);
 }
 
 static void keep_common(struct store *store, const char *table, uint64_t id, uint64_t other)
@@ -143,7 +134,10 @@ static void merge_roles(struct merging *m, const struct merging_election *e)
 		keep_common(store, "tellers", id, other);
 	} else if (m->is_newer || store_number(store, "SELECT count(*) FROM main.organisers WHERE "
 	                                       "election = ?", "n", id) == 0) {
-		take_organisers(store, id, other);
+		take_rows(store, "organisers", "address, ?", id, other);
+		take_rows(store, "tellers", "address, ?", id, other);
+		store_run(store, "UPDATE main.elections SET (changed, changed_by) = (SELECT changed, "
+		          "changed_by FROM other.elections WHERE id = ?) WHERE id = ?", "nn", other, id);
 	}
 }
 
@@ -206,7 +200,7 @@ static enum status merge_present(struct merging *m, const struct record *own,
 		take_record(store, own->id, other);
 	merge_roles(m, &e);
 	if (m->is_newer || !own->is_started)
-		take_takedown(store, own->id, other->id);
+		take_rows(store, "takedowns", TAKEDOWN_COLUMNS, own->id, other->id);
 	store_run(store, "UPDATE main.elections SET revision = 1 + max(revision, ?), is_stale = 1, "
 	          "ran = 0 WHERE id = ?", "nn", other->revision, own->id);
 	store_run(store, "COMMIT", "");
@@ -236,7 +230,7 @@ static enum status merge_row(struct merging *m, const json_t *row, struct fault 
 		return merge_present(m, &own, &other, fault);
 	if ((st = erase(m, id, fault)) == ST_OK) {
 		take_record(store, id, &other);
-		take_takedown(store, id, other.id);
+		take_rows(store, "takedowns", TAKEDOWN_COLUMNS, id, other.id);
 	}
 	return st;
 }

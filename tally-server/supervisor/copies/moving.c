@@ -12,39 +12,29 @@
 #include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/operator/backups.h"
-#include "tally-server/supervisor/records.h"
 
 #include <string.h>
 #include <sys/stat.h>
 
-#define SPOOL IN_WORK(MOVED_SPOOL "/")
+#define SPOOL    IN_WORK(MOVED_SPOOL "/")
+#define MAY_SIGN "has_lease"   /* an election keeps its ports while its node may have to sign */
 
 enum { SSH_PORT = 22, LAST_HOUR_MIN = 60 };
 
-/* An election keeps its ports for as long as its node may have to sign. */
-static enum status check_partners(const struct dir *home, struct fault *fault)
+static enum status check_partners(struct store *store, const struct dir *home, const json_t *row,
+                                  struct fault *fault)
 {
-	struct store store;
-	enum status st = store_connect(&store, home, fault);
-	json_t *rows = store_rows(&store, "SELECT id, name FROM elections WHERE has_lease", "");
+	const struct dir work = folders_work(home, json_uint(row, "id"));
 
-	if (st == ST_OK && rows == NULL)
-		st = dir_refuse(home, fault, store.st, STORE_FILE);
-	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++) {
-		const json_t *row = json_array_get(rows, i);
-		const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, json_uint(row, "id"));
-
-		if (!dir_has(&folder, LAYOUT_WORK "/" OFFER_FILE))
-			continue;
-		st = fault_set(fault, ST_DENIED, "the server cannot move before the election %s has "
-		               "finished", json_text(row, "name"));
-		fault_why(fault, "That election has partners, and no backup has this server's part of its "
-		          "key.");
-		fault_next(fault, "Wait until it is counted and any tie is settled, or have it cancelled.");
-	}
-	json_decref(rows);
-	store_disconnect(&store);
-	return st;
+	(void)store;
+	if (!dir_has(&work, OFFER_FILE))
+		return ST_OK;
+	(void)fault_set(fault, ST_DENIED, "the server cannot move before the election %s has finished",
+	                json_text(row, "name"));
+	fault_why(fault, "That election has partners, and no backup has this server's part of its "
+	          "key.");
+	fault_next(fault, "Wait until it is counted and any tie is settled, or have it cancelled.");
+	return ST_DENIED;
 }
 
 /* A script gets only the warning. */
@@ -112,19 +102,19 @@ static void explain(const struct settings *s)
 /* A first backup shows that the last one will work, before voting is interrupted. */
 enum status moving_leave(const struct settings *s, struct fault *fault)
 {
-	enum status st = check_partners(&s->home, fault);
+	enum status st = stale_each_election(&s->home, MAY_SIGN, check_partners, fault);
 
 	if (st == ST_OK && stale_read(&s->home).cause != STALE_MOVED &&
-	    (st = stale_each_election(&s->home, check_closing, fault)) == ST_OK &&
+	    (st = stale_each_election(&s->home, STALE_RUNNING, check_closing, fault)) == ST_OK &&
 	    (st = backups_make(s, fault)) == ST_OK)
 		st = stale_set(s, STALE_MOVED, NULL, fault);
 	if (st != ST_OK)
 		return st;
 	crash_point("move-stopped");
 	if ((st = stale_await(&s->home, fault)) == ST_OK &&
-	    (st = stale_each_election(&s->home, copy_spool, fault)) == ST_OK &&
+	    (st = stale_each_election(&s->home, STALE_RUNNING, copy_spool, fault)) == ST_OK &&
 	    (st = backups_pack_final(s, fault)) == ST_OK &&
-	    (st = check_partners(&s->home, fault)) == ST_OK &&
+	    (st = stale_each_election(&s->home, MAY_SIGN, check_partners, fault)) == ST_OK &&
 	    (st = backups_send_final(s, fault)) == ST_OK)
 		explain(s);
 	else if (st != ST_EXISTS)

@@ -141,6 +141,13 @@ static enum status with_lock(const struct settings *s,
 	return st;
 }
 
+static enum status advise_overruling(enum status st, struct fault *fault)
+{
+	talk_say(TALK_PLAIN, "If the backup cannot be used, you can give up the other state with: %s",
+	         container_advice("sudo kalpis server recover --overrule").text);
+	return fault->st = st;
+}
+
 static enum status call_off_move(const struct settings *s, struct fault *fault)
 {
 	const enum status st = destination_claim(s, "", fault);
@@ -164,16 +171,8 @@ static enum status confirm_call_off(const struct settings *s, bool is_marked, bo
 	talk_say(TALK_PLAIN, "If it has run, it may have ballots. Switch it off, copy its backup "
 	         "folder here, give that to the user kalpis-server, and run: %s",
 	         container_advice("sudo kalpis server recover FOLDER").text);
-	talk_say(TALK_PLAIN, "If the backup cannot be used, you can give up the other state with: %s",
-	         container_advice("sudo kalpis server recover --overrule").text);
+	(void)advise_overruling(ST_OK, fault);   /* only for its sentence */
 	return recovery_ask(fault);
-}
-
-static enum status advise_overruling(enum status st, struct fault *fault)
-{
-	talk_say(TALK_PLAIN, "If the backup cannot be used, you can give up the other state with: %s",
-	         container_advice("sudo kalpis server recover --overrule").text);
-	return fault->st = st;
 }
 
 /* --- continuing without the other state ------------------------------------------------------- */
@@ -200,10 +199,10 @@ static enum status restate_result(struct store *store, const struct dir *work, u
 }
 
 /* With partners, the other servers have every ballot, and the node has guards of its own. */
-static enum status note_loss(struct store *store, const struct dir *home, const struct record *r,
+static enum status note_loss(struct store *store, const struct dir *home, const json_t *row,
                              struct fault *fault)
 {
-	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);
+	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, json_uint(row, "id"));
 	const struct dir work = dir_child(&folder, LAYOUT_WORK);
 	const struct stale stale = stale_read(home);
 	const uint64_t declared = declared_min(home), over_min = facts_since(&work, FACT_OVER);
@@ -212,41 +211,33 @@ static enum status note_loss(struct store *store, const struct dir *home, const 
 		              stale.own.unix_min != 0 ? stale.own.unix_min : stale.since_min,
 		.loss = RESTORE_LOG_UNKNOWN
 	};
+	struct record r;
 	enum status st = ST_OK;
 
-	if (count_hold_is_unbroken(home, r->id) &&
-	    (st = count_guard_note_held_end(&work, entry.backup_min, fault)) != ST_OK)
+	if (!records_parse(&r, row) ||
+	    (count_hold_is_unbroken(home, r.id) &&
+	     (st = count_guard_note_held_end(&work, entry.backup_min, fault)) != ST_OK))
 		return st;
-	count_hold_forget(home, r->id);
-	if (!r->is_started)
+	count_hold_forget(home, r.id);
+	if (!r.is_started)
 		return draft_restore_announce(&work, NULL, entry.backup_min, fault);
-	if (!dir_has(&work, ".") || (over_min == 0 ? r->service != RECORDS_ALWAYS :
+	if (!dir_has(&work, ".") || (over_min == 0 ? r.service != RECORDS_ALWAYS :
 	                                             declared == 0 || over_min < declared))
 		return ST_OK;
 	if ((declared == 0 && (st = dir_mark(&work, fault, HISTORIES_OVERRULED)) != ST_OK) ||
 	    dir_has(&work, OFFER_FILE) ||
-	    (over_min != 0 && (st = restate_result(store, &work, r->id, declared, fault)) != ST_OK) ||
+	    (over_min != 0 && (st = restate_result(store, &work, r.id, declared, fault)) != ST_OK) ||
 	    (st = merging_note_loss(&folder, entry, fault)) != ST_OK ||
-	    !replacing_asks_chair(home, r->id))
+	    !replacing_asks_chair(home, r.id))
 		return st;
-	return takedown_set(store, home, r, TAKEDOWN_STOPPED, "", fault);
+	return takedown_set(store, home, &r, TAKEDOWN_STOPPED, "", fault);
 }
 
 /* A declared rollback begins no epoch, so a newer backup that turns up can still be merged. */
 static enum status give_up(const struct settings *s, struct fault *fault)
 {
-	struct store store;
-	struct record r;
-	enum status st = store_connect(&store, &s->home, fault);
-	json_t *rows = store_rows(&store, "SELECT * FROM elections", "");
+	enum status st = stale_each_election(&s->home, "TRUE", note_loss, fault);
 
-	if (st == ST_OK && rows == NULL)
-		st = dir_refuse(&s->home, fault, store.st, STORE_FILE);
-	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++)
-		if (records_parse(&r, json_array_get(rows, i)))
-			st = note_loss(&store, &s->home, &r, fault);
-	json_decref(rows);
-	store_disconnect(&store);
 	if (st == ST_OK && declared_min(&s->home) == 0)
 		st = take_over(s, false, fault);
 	return st == ST_OK ? resume(s, fault) : st;
@@ -401,18 +392,15 @@ static enum status continue_lineage(const struct merging *m, const struct offsit
 {
 	const struct offsite destination = backups_destination(m->s, from->dir);
 	struct lineage_mark there;
-	struct lineage l;
 	enum status st;
 	bool is_move;
 
 	if ((st = moving_arrive(&is_move, &m->home, m->server.text, from, fault)) != ST_OK ||
 	    (st = dir_rename(&m->s->home, fault, dir_path(&m->home, LINEAGE_FILE).text,
 	                     LINEAGE_FILE)) != ST_OK || destination.place[0] == '\0' ||
-	    destination_read(&there, m->s, &destination, fault) != ST_OK || there.serial == 0)
+	    destination_read(&there, m->s, &destination, fault) != ST_OK)
 		return st;
-	lineage_read(&l, m->s);
-	lineage_wipe(&l);
-	return lineage_knows(&l, &there) ? ST_OK : stale_check(&m->s->home, fault);
+	return lineage_knows(m->s, &there) ? ST_OK : stale_check(&m->s->home, fault);
 }
 
 /* Shows what a merge would keep and lose, and gets the operator's consent to any loss. */

@@ -42,16 +42,13 @@ enum status stale_set(const struct settings *s, enum stale_cause cause,
                       const struct lineage_mark *other, struct fault *fault)
 {
 	struct stale stale = stale_read(&s->home);
-	struct lineage l;
 	enum status st;
 	json_t *file;
 
 	if (!stale_is_set(&s->home)) {
-		lineage_read(&l, s);
-		stale.own = l.last;
-		if (l.last.serial == 0)
+		stale.own = lineage_last(s);
+		if (stale.own.serial == 0)
 			stale.own.unix_min = dir_number(&s->home, PARTS_WORK "/" PARTS_SAVED);
-		lineage_wipe(&l);
 		(void)dir_remove(&s->home, STALE_TOLD);
 		(void)dir_remove(&s->home, STALE_IDLE);
 	}
@@ -121,12 +118,13 @@ enum status stale_check(const struct dir *home, struct fault *fault)
 
 /* --- the elections ---------------------------------------------------------------------------- */
 
-enum status stale_each_election(const struct dir *home, stale_action *act, struct fault *fault)
+enum status stale_each_election(const struct dir *home, const char *condition, stale_action *act,
+                                struct fault *fault)
 {
 	struct store store;
 	enum status st = store_connect(&store, home, fault);
-	json_t *rows = store_rows(&store, "SELECT id, name, language, ? AS time FROM elections WHERE "
-	                          "service = ? AND id NOT IN (SELECT election FROM takedowns)", "nn",
+	json_t *rows = store_rows(&store, FORMAT("SELECT *, ? AS time, service = ? AS has_service FROM "
+	                                         "elections WHERE %s", condition), "nn",
 	                          60 * stale_read(home).since_min, (uint64_t)RECORDS_ALWAYS);
 
 	if (st == ST_OK && (st = folders_make(home, fault)) == ST_OK)
@@ -152,25 +150,15 @@ static enum status release(int lock, struct fault *fault)
 	return ST_OK;
 }
 
-/* Drafts and finished elections have no service, but something may be changing them too. A request
- * that began before the stop may still be waiting for its election, or may create a new one. */
-static enum status await_changes(const struct dir *home, struct fault *fault)
+static enum status await_change(struct store *store, const struct dir *home, const json_t *row,
+                                struct fault *fault)
 {
-	enum status st = release(records_lock_all_requests(home, AWAIT_MS), fault);
-	struct store store;
-	json_t *rows;
-
-	if (st != ST_OK)
-		return st;
-	st = store_connect(&store, home, fault);
-	rows = store_rows(&store, "SELECT id FROM elections", "");
-	store_disconnect(&store);
-	for (size_t i = 0; st == ST_OK && i < json_array_size(rows); i++)
-		st = release(records_lock(home, json_uint(json_array_get(rows, i), "id"), AWAIT_MS), fault);
-	json_decref(rows);
-	return st;
+	(void)store;
+	return release(records_lock(home, json_uint(row, "id"), AWAIT_MS), fault);
 }
 
+/* Drafts and finished elections have no service, but something may be changing them too. A request
+ * that began before the stop may still be waiting for its election, or may create a new one. */
 enum status stale_await(const struct dir *home, struct fault *fault)
 {
 	const uint64_t deadline = clock_mono_ms() + AWAIT_MS;
@@ -184,8 +172,10 @@ enum status stale_await(const struct dir *home, struct fault *fault)
 		}
 		(void)usleep(PAUSE_US);
 	}
-	st = await_changes(home, fault);
-	return st == ST_OK ? stale_each_election(home, await_election, fault) : st;
+	if ((st = release(records_lock_all_requests(home, AWAIT_MS), fault)) != ST_OK ||
+	    (st = stale_each_election(home, "TRUE", await_change, fault)) != ST_OK)
+		return st;
+	return stale_each_election(home, STALE_RUNNING, await_election, fault);
 }
 
 static enum status add_notice(struct store *store, const struct dir *home, const json_t *row,
@@ -199,7 +189,7 @@ static enum status add_notice(struct store *store, const struct dir *home, const
 
 enum status stale_publish(const struct dir *home, struct fault *fault)
 {
-	return stale_each_election(home, add_notice, fault);
+	return stale_each_election(home, STALE_RUNNING, add_notice, fault);
 }
 
 static enum status remove_notice(struct store *store, const struct dir *home, const json_t *row,
@@ -213,9 +203,9 @@ static enum status remove_notice(struct store *store, const struct dir *home, co
 	return ST_OK;
 }
 
-uint64_t stale_last_record_min(const struct dir *home)
+uint64_t stale_last_record_min(const struct dir *home, uint64_t jump_min)
 {
-	const uint64_t monitored = dir_number(home, LAST_MONITORED);
+	const uint64_t monitored = jump_min != 0 ? jump_min : dir_number(home, LAST_MONITORED);
 	const uint64_t resumed = dir_number(home, RESUMED);
 
 	return monitored > resumed ? monitored : resumed;
@@ -226,7 +216,7 @@ enum status stale_clear(const struct dir *home, struct fault *fault)
 	const unsigned long long since_min = stale_read(home).since_min;
 	enum status st;
 
-	if ((st = stale_each_election(home, remove_notice, fault)) != ST_OK ||
+	if ((st = stale_each_election(home, STALE_RUNNING, remove_notice, fault)) != ST_OK ||
 	    (st = dir_mark(home, fault, RESUMED)) != ST_OK ||
 	    (st = dir_put(home, fault, LAST_MONITORED, "%llu", since_min)) != ST_OK)
 		return st;

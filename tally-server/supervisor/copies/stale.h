@@ -41,15 +41,19 @@ MUST_USE enum status stale_check(const struct dir *home, struct fault *fault);
 MUST_USE enum status stale_await(const struct dir *home, struct fault *fault);
 /* Replaces the pages of the running elections with a notice, and has their gateways stopped. */
 MUST_USE enum status stale_publish(const struct dir *home, struct fault *fault);
-/* The last minute in which this disk is known to have been in use, or 0. */
-uint64_t stale_last_record_min(const struct dir *home);
+/* The last minute in which this disk is known to have been in use, or 0. Unless jump_min is 0,
+ * the clock jumped ahead then, and only a recovery counts after that. */
+uint64_t stale_last_record_min(const struct dir *home, uint64_t jump_min);
 /* Lets the copy run again. The time since its stop counts as lost voting time. */
 MUST_USE enum status stale_clear(const struct dir *home, struct fault *fault);
 
+/* The condition for the elections that have a gateway while the copy runs. */
+#define STALE_RUNNING "has_service AND id NOT IN (SELECT election FROM takedowns)"
+
 typedef enum status stale_action(struct store *store, const struct dir *home, const json_t *row,
                                  struct fault *fault);
-/* Acts on each election that has a gateway while the copy runs. `row` has its id and name. */
-MUST_USE enum status stale_each_election(const struct dir *home, stale_action *act,
-                                         struct fault *fault);
+/* Acts on the row of each election that meets an SQL condition. */
+MUST_USE enum status stale_each_election(const struct dir *home, const char *condition,
+                                         stale_action *act, struct fault *fault);
 
 #endif

@@ -172,14 +172,14 @@ static enum status read_own_folder(struct staging *s, struct fault *fault)
 	struct chains_copy own = { .digests = NULL };
 	enum status st = chains_gather(&own, &s->own.work, &s->r->scratch, fault);
 	const bool has_stores = 2 * own.stores > own.nodes || (has_partners(s) && own.stores > 0);
-	const bool is_same_history = !goes_back(s) || stays_in_history(s);
-	const bool lacks_part = is_same_history && own.count < s->kept.count;
-	const bool is_behind = has_stores && (own.count < s->newest.count ||
-	                                      (lacks_part && (!goes_back(s) || !s->has_orders)));
 	struct histories_lead part = { .first_min = 0 }; /* what the folder should have, but lacks */
 
-	if (st == ST_OK && has_stores && is_same_history)
+	if (st == ST_OK && has_stores && (!goes_back(s) || stays_in_history(s)))
 		st = histories_lead(&part, &s->kept, &own, fault);
+	const bool is_behind = (has_stores && own.count < s->newest.count) ||
+	                       (part.first_min != 0 && own.count < s->kept.count &&
+	                        (!goes_back(s) || !s->has_orders));
+
 	if (st == ST_OK && !dir_has(&s->dir.home, STATE_MEETING_VIEW))
 		st = chains_consider(&own, dir_path(&s->own.public, LAYOUT_PUBLIC_CHAIN).text, fault);
 	s->has_stores = has_stores && !is_behind && part.first_min == 0;

@@ -1,8 +1,8 @@
 /*
  * shifted.c: an LD_PRELOAD library that lets a test move the wall clock. The file $SHIFTED_CLOCK
  * holds the seconds to add, as an int64_t, which simulates elapsed time. An optional second number
- * simulates a wrongly set clock, which clock_boot_time_s can detect. Monotonic clocks are
- * unchanged.
+ * simulates a wrongly set clock, which clock_boot_time_s can detect, and a third says that it is
+ * synchronised all the same. Monotonic clocks are unchanged.
  */
 #include <dlfcn.h>
 #include <fcntl.h>
@@ -23,7 +23,7 @@ __attribute__((constructor)) static void map_shift(void)
 	const char *path = getenv("SHIFTED_CLOCK");
 	int fd = path == NULL ? -1 : open(path, O_RDONLY | O_CLOEXEC);
 	void *mapped = fd < 0 ? MAP_FAILED :
-	               mmap(NULL, 2 * sizeof(*shift), PROT_READ, MAP_SHARED, fd, 0);
+	               mmap(NULL, 3 * sizeof(*shift), PROT_READ, MAP_SHARED, fd, 0);
 
 	*(void **)&real_gettime = dlsym(RTLD_NEXT, "clock_gettime");
 	if (mapped != MAP_FAILED)
@@ -35,7 +35,7 @@ __attribute__((constructor)) static void map_shift(void)
 /* A clock that was set wrongly is not synchronised, whatever this machine's own is. */
 int adjtimex(struct timex *state)
 {
-	state->status = shift != NULL && shift[1] != 0 ? STA_UNSYNC : 0;
+	state->status = shift != NULL && shift[1] != 0 && shift[2] == 0 ? STA_UNSYNC : 0;
 	return state->status != 0 ? TIME_ERROR : TIME_OK;
 }
 

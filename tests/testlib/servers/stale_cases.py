@@ -10,11 +10,12 @@ import glob
 import http.server
 import os
 import re
+import shutil
 import subprocess
 import tempfile
 import threading
 
-from testlib import expect, read, write_file
+from testlib import expect, read, read_text, write_file
 from testlib.servers.api_cases import has, wait_mail
 from testlib.servers.last_steps import skip_to_count, verify_result
 from testlib.servers.restore_cases import ADA, BEN, parts, start_election, vote, wait_open
@@ -82,6 +83,36 @@ def unreachable_backups(s):
 
 
 @contextlib.contextmanager
+def full_backups(s):
+    """A mock of rsync refuses every upload, for the programs that start from now on."""
+    write_file(mock := s.path("bin", "rsync"), f"""#!/bin/sh
+for last; do :; done
+case $last in */offsite/) echo "rsync: No space left on device" >&2; exit 11;; esac
+exec {shutil.which("rsync")} "$@"
+""")
+    os.chmod(mock, 0o755)
+    s.env["PATH"] = f"{s.path('bin')}:{os.environ['PATH']}"
+    try:
+        yield
+    finally:
+        os.unlink(mock)
+
+
+def copy_folder(source, target):
+    shutil.rmtree(target, ignore_errors=True)
+    subprocess.run(["cp", "-a", source, target], check=True)
+
+
+def send_backups_to(s, place):
+    """Changes only this line of server.ini, which a restore may have replaced."""
+    ini = s.path("home", "server.ini")
+    write_file(s.path("new.ini"), re.sub(r"(?m)^target = .*", f"target = {place}", read_text(ini)))
+    os.chmod(s.path("new.ini"), 0o600)
+    s.give(s.path("new.ini"))
+    os.rename(s.path("new.ini"), ini)
+
+
+@contextlib.contextmanager
 def second_history(s, disk):
     """The rolled-back server runs until it reaches its backups again."""
     s.operate("backup")
@@ -115,6 +146,18 @@ def address_leads_to(s):
     return site_at_address(s, lambda path: s.fetch(s.console + path).body)
 
 
+@contextlib.contextmanager
+def old_dns_answer(s, disk):
+    """A lost server returns without access to the backups, and the address leads to it. Yields
+    that machine, a list whose item is the machine that the address leads to, and the requests."""
+    with second_machine(s, disk) as old:
+        leads_to = [old]
+        write_file(old.path("revoked"), "")
+        send_backups_to(old, old.path("revoked"))
+        with site_at_address(s, lambda path: leads_to[0].fetch(s.console + path).body) as asked:
+            yield old.start(), leads_to, asked
+
+
 def wait_challenge(s, asked):
     asked.clear()
     s.pass_minutes(1)
@@ -125,6 +168,19 @@ def is_interrupted(s, e):
     """Members get a notice in place of the voting page, and no gateway runs."""
     return (s.fetch(e.origin + "/").status == 303 and s.fetch(e.origin + "/open").status != 200 and
             b"interrupted" in s.fetch(e.origin + "/status/").body)
+
+
+def boot_after_the_close(s, e, disk):
+    """The old disk ends its own chain before it reaches its backups."""
+    s.operate("backup")
+    s.crash()
+    s.pass_minutes(7 * 60)
+    with unreachable_backups(s):
+        s.roll_back(disk)
+        s.wait_for("the held count", lambda: e.get(status=0).status == 200 and
+                   e.get()["phase"] == "counting")
+    s.pass_minutes(1)
+    wait_stale(s)
 
 
 def result_page(s, e):
