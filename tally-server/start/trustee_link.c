@@ -45,6 +45,7 @@ struct courier {
 	json_t *state;
 	char step[STEP_BYTES];      /* identifies the task in `state` */
 	char restore[STEP_BYTES];   /* the ID of the restore about which the trustee has answered */
+	char absent[LIMIT_TEXT_BYTES + 1];   /* without whom the trustee was offered to count */
 	struct sibling offline;
 	bool has_ended;             /* the offline program stopped, and has said why */
 };
@@ -349,6 +350,27 @@ static enum status ask_about_restore(struct courier *c, struct fault *fault)
 	return ST_DENIED;
 }
 
+/* online.md 3.9. The question must not block, because a task may arrive before the answer. */
+static enum status offer_to_count(struct courier *c, struct fault *fault)
+{
+	static const char REQUEST[] = "kalpis-count-now";
+	const char *absent = text_of(own_entry(c), "count_without");
+	const bool is_new = strcmp(absent, c->absent) != 0;
+	struct pollfd keyboard = { .fd = STDIN_FILENO, .events = POLLIN };
+
+	(void)snprintf(c->absent, sizeof(c->absent), "%s", absent);
+	if (absent[0] == '\0' || text_check(absent, strlen(absent), LIMIT_TEXT_BYTES) != ST_OK)
+		return ST_OK;
+	if (is_new) {
+		url_discard_input();
+		talk_say(TALK_NEXT, "To count without %s, press Enter.", absent);
+	}
+	if (poll(&keyboard, 1, 0) <= 0 || keyboard.revents != POLLIN)
+		return ST_OK;
+	url_discard_input();
+	return upload(c, "/paper", REQUEST, strlen(REQUEST), fault);
+}
+
 /* While the key is being made and during the count, the next task may come at any moment. */
 static bool is_last_task(const struct courier *c)
 {
@@ -374,6 +396,7 @@ static enum status serve(struct courier *c, struct fault *fault)
 				talk_say(TALK_WAIT, "It is the others' turn. You can wait here, or leave with "
 				         "Ctrl-C. You get an email when you are needed.");
 			has_said_wait = true;
+			st = offer_to_count(c, fault);
 		} else if (st == ST_OK &&
 		           (strcmp(done, c->step) != 0 || clock_mono_ms() > done_ms + REPEAT_MS)) {
 			st = download_and_perform(c, fault);
@@ -383,6 +406,7 @@ static enum status serve(struct courier *c, struct fault *fault)
 			(void)snprintf(done, sizeof(done), "%s", st == ST_OK ? c->step : "");
 			done_ms = clock_mono_ms();
 			has_said_wait = false;
+			c->absent[0] = '\0';
 		}
 		if (st != ST_OK && st != ST_AGAIN && st != ST_TIMEOUT && st != ST_NOT_FOUND)
 			return st;

@@ -39,6 +39,7 @@ void proposal_drop(const struct conductor *c)
 {
 	(void)dir_remove(&c->dir.public, LAYOUT_PROPOSAL);
 	(void)dir_remove(&c->dir.work, LAYOUT_PROPOSAL_TX);
+	(void)dir_remove(&c->dir.work, LAYOUT_PROPOSAL_ASKED);
 	for (unsigned int i = 0; i < c->trustees; i++)
 		(void)dir_remove(&c->dir.work, layout_name(TRUSTEE_APPROVAL, i).text);
 	(void)dir_remove(&c->dir.work, LAYOUT_PROPOSAL);

@@ -181,6 +181,7 @@ static bool is_from_trustee(uint8_t type)
 static enum status take_document(struct conductor *c, bool *has_grown, unsigned int trustee,
                                  const uint8_t *bytes, size_t len, struct fault *fault)
 {
+	static const char COUNT_REQUEST[] = "kalpis-count-now";
 	const struct election *e = c->chain.election;
 	struct approval approval;
 	enum status st;
@@ -189,6 +190,8 @@ static enum status take_document(struct conductor *c, bool *has_grown, unsigned 
 		return objection_take(&c->dir, trustee, bytes, len, fault);
 	if (count_guard_is_answer(&c->dir.work, bytes, len))
 		return count_guard_take_answer(&c->dir.work, trustee, bytes, len, fault);
+	if (len == strlen(COUNT_REQUEST) && memcmp(bytes, COUNT_REQUEST, len) == 0)
+		return dir_mark(&c->dir.work, fault, FORMAT(STATE_COUNT_REQUEST, trustee + 1));
 	if (len == SIGN_BYTES)
 		return uploads_take_signature(c, trustee, bytes, fault);
 	if (e == NULL)

@@ -72,6 +72,23 @@ enum status order_remind_trustee(struct order_call *c, struct fault *fault)
 	                     WORDS("Their link is being sent again."));
 }
 
+enum status order_ask_to_count(struct order_call *c, struct fault *fault)
+{
+	const struct dir *work = &c->o->dir.work;
+	const unsigned int trustee = api_number(c->keys, "trustee");
+	json_t *status = json_read(work, STATE_STATUS_JSON);
+	const bool is_offered = !api_is(json_array_get(json_object_get(status, "trustees"), trustee),
+	                                "count_without", "");
+	enum status st;
+
+	json_decref(status);
+	if (!is_offered)
+		return api_blame(c->api, "/trustee", fault_set(fault, ST_FORMAT, "this trustee cannot take "
+		                                               "another's place in the count right now"));
+	st = dir_mark(work, fault, FORMAT(STATE_COUNT_REQUEST, trustee + 1));
+	return st == ST_OK ? order_remind_trustee(c, fault) : st;
+}
+
 /* Requests that the deadline `old` moves to `until`. The count moves by as much. */
 static enum status extend(struct order_call *c, uint64_t old, uint32_t until, const char *what,
                           struct fault *fault)

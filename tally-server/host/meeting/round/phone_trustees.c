@@ -175,12 +175,15 @@ static trustee_set name_objectors(const struct meeting *h, trustee_set named)
 static enum status ask_chair(const struct meeting *h, struct fault *fault)
 {
 	const struct chair_choices choices = meeting_offer_trustees(h, CHAIR_YES_OR_NO);
+	const bool is_mixing = conductor_is_in(h->conductor, PHASE_ENDED) &&
+	                       !election_is_mixed(h->conductor->chain.election);
 	unsigned int answer;
 	enum status st;
 
-	chair_say(TALK_PLAIN, "The trustee's page must be in front, on an unlocked phone with "
-	          "internet. A trustee who has closed it scans the same code again, and types the "
-	          "five words.");
+	chair_say(TALK_PLAIN, "%s%s%s", talk_word("The trustee's page must be in front, on an unlocked "
+	          "phone with internet. A trustee who has closed it scans the same code again, and "
+	          "types the five words."), is_mixing ? " " : "", is_mixing ? talk_word("To count "
+	          "without a trustee, stop waiting and count again.") : "");
 	if ((st = chair_ask(&answer, ASK_KEEP_WAITING, &choices, fault)) != ST_OK ||
 	    answer == CHAIR_YES)
 		return st;

@@ -20,6 +20,7 @@
 #include "tally-server/host/online/members/turnout.h"
 #include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/service/amendments.h"
+#include "tally-server/host/online/service/count_requests.h"
 #include "tally-server/host/online/service/expiry.h"
 #include "tally-server/host/online/service/notices.h"
 #include "tally-server/host/online/service/propose.h"
@@ -154,9 +155,9 @@ static void log_problem(struct fault problem)
 /* The backup comes before the mail, so that codes which were sent can be restored. */
 static online_step *const STEPS[] = {
 	step_disk, step_answers, step_ordered, step_page, step_conduct, step_partners, step_propose,
-	step_exchange, step_awaited, step_gateway, step_bounces, step_codes, step_restored,
-	step_lost_links, step_changes, step_removals, step_paper, step_sign_in, step_remind,
-	step_orders, step_result, step_server_keys, step_amendments, step_objections,
+	step_count_requests, step_exchange, step_awaited, step_gateway, step_bounces, step_codes,
+	step_restored, step_lost_links, step_changes, step_removals, step_paper, step_sign_in,
+	step_remind, step_orders, step_result, step_server_keys, step_amendments, step_objections,
 	step_mail_trustees, step_problem, step_turnout, step_scrutineer, step_status, step_backup,
 	step_send, step_expire, step_stop_nodes, step_delete, NULL
 };

@@ -15,6 +15,7 @@
 #include "tally-server/host/online/members/sign_in.h"
 #include "tally-server/host/online/paper/paper.h"
 #include "tally-server/host/online/service/amendments.h"
+#include "tally-server/host/online/service/count_requests.h"
 #include "tally-server/host/online/service/notices.h"
 #include "tally-server/host/online/service/restores.h"
 #include "tally-server/host/online/service/server_keys.h"
@@ -67,6 +68,7 @@ static void put_trustees(json_t *list, const struct online *o)
 		json_put_text(trustee, "task", conductor_task_name(online_task(o, i)));
 		objection_put_json(trustee, &o->dir, i);
 		count_guard_put_json(trustee, &o->dir.work, i);
+		count_requests_put_json(trustee, o, i);
 	}
 }
 

@@ -44,7 +44,11 @@ function draw(): void {
 /** Polling and progress must not move the focus, or make a screen reader start again. */
 function updateInPlace(next: Screen): boolean {
   if (next.name === "waiting" && screen.name === "waiting")
-    return next.election === screen.election && next.awaited.join() === screen.awaited.join();
+    return (
+      next.election === screen.election &&
+      next.awaited.join() === screen.awaited.join() &&
+      next.absent === screen.absent
+    );
   if (next.name === "objected" && screen.name === "objected")
     return next.isDelivered === screen.isDelivered;
   if (next.name !== "busy" || screen.name !== "busy" || next.work !== screen.work) return false;

@@ -117,5 +117,8 @@ export type Screen =
       readonly awaited: readonly string[];
       readonly election: Election | null;
       readonly line: string | null;
+      /** The trustee without whom `countNow` asks to count, if that is possible. */
+      readonly absent: string | undefined;
+      readonly countNow: () => Promise<void>;
     }
   | { readonly name: "done"; readonly election: Election | null; readonly isHeld: boolean };

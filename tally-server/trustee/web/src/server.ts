@@ -36,6 +36,8 @@ export interface State {
     readonly objection?: Objection;
     /** Identifies a restore, after which this trustee must say whether they have counted. */
     readonly restore?: string;
+    /** The trustee whose mix step is due, if this one may ask to count without them. */
+    readonly count_without?: string;
   }[];
 }
 
@@ -111,6 +113,11 @@ export class Server {
   /** "none" withdraws an objection. The format is in tally-server/host/conductor/objection.h. */
   async object(kind: Objection | "none", reason = ""): Promise<void> {
     await this.upload("/paper", text(`kalpis-objection ${kind}\n${reason}`));
+  }
+
+  /** Asks the server to propose new mixers: docs/spec/online.md 3.9. */
+  async countNow(): Promise<void> {
+    await this.upload("/paper", text("kalpis-count-now"));
   }
 
   /** Returns null if the server does not know the token. */

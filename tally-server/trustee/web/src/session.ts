@@ -195,7 +195,9 @@ export class Session extends Unlocking {
       .map(({ name }) => name);
     const subject = election?.facts.phase === Phase.ended ? "totals" : "election";
     const line = election === null ? null : lineAbout(subject, election);
-    this.host.show({ name: "waiting", schedule, awaited, election, line });
+    const absent = this.entryIn(state)?.count_without;
+    const countNow = (): Promise<void> => this.server.countNow();
+    this.host.show({ name: "waiting", schedule, awaited, election, line, absent, countNow });
   }
 
   private async perform(module: AsyncModule, invitation: Invitation, state: State): Promise<void> {

@@ -66,12 +66,16 @@ export class Unlocking {
     this.host.show({ name: "busy", work, done });
   }
 
+  protected entryIn(state: State): State["trustees"][number] | undefined {
+    return state.trustees[(this.invitation?.trustee ?? 0) - 1];
+  }
+
   protected taskIn(state: State): string {
-    return state.trustees[(this.invitation?.trustee ?? 0) - 1]?.task ?? "wait";
+    return this.entryIn(state)?.task ?? "wait";
   }
 
   protected objectionIn(state: State): Objection | undefined {
-    return state.trustees[(this.invitation?.trustee ?? 0) - 1]?.objection;
+    return this.entryIn(state)?.objection;
   }
 
   /** Lets the trustee send an objection. Returns when they go back, or the server drops it. */
@@ -101,7 +105,7 @@ export class Unlocking {
 
   /** docs/spec/online.md 3.8. It needs no key. Returns whether the trustee was asked. */
   protected async askAboutRestore(state: State): Promise<boolean> {
-    const id = state.trustees[(this.invitation?.trustee ?? 0) - 1]?.restore;
+    const id = this.entryIn(state)?.restore;
     if (id === undefined || id === this.answeredRestore || this.taskIn(state) === "done")
       return false;
     const hasCounted = await this.ask<boolean>((answer) => ({ name: "restored", answer }));

@@ -2,7 +2,7 @@
 import { Phase } from "verifier/state.ts";
 import { browserAdvice } from "vote/browser.ts";
 import { band, button, el, field, heading, note, p } from "vote/dom.ts";
-import type { View } from "vote/dom.ts";
+import type { Child, View } from "vote/dom.ts";
 import { say } from "vote/words.ts";
 import { deadlines, scheduleOf } from "./schedule.ts";
 import type { Reason, Screen, Stop, Work } from "./screen.ts";
@@ -113,13 +113,27 @@ function stopView({ reason, detail }: Stop, isMeeting: boolean): View {
   };
 }
 
-function waitingView({ schedule, awaited, election, line }: Screen & { name: "waiting" }): View {
+function countWithout({ absent, election, countNow }: Screen & { name: "waiting" }): Child[] {
+  if (absent === undefined || election === null) return [];
+  const { threshold } = election.m;
+  const ask = button("count-without", "go", say("Count without %s", absent), () => {
+    ask.textContent = say("Please wait");
+    return countNow();
+  });
+  return [
+    p(say("You need not wait for %s. Any %u trustees can count the votes.", absent, threshold)),
+    ask,
+  ];
+}
+
+function waitingView(screen: Screen & { name: "waiting" }): View {
+  const { schedule, awaited, election, line } = screen;
   const phase = election?.facts.phase ?? 0;
   const later = p(say("Leave this page open, or come back when you get an email."));
   const card = line === null ? null : lineCard(say("Your line for the other trustees"), line);
   if (election === null || phase < Phase.enrolment || phase > Phase.open) {
     const title = awaited.length > 0 ? say("Waiting for %s", listOf(awaited)) : say("Please wait");
-    return { body: [band("wait", title), later, card] };
+    return { body: [band("wait", title), ...countWithout(screen), later, card] };
   }
   const { opens } = election.m.day;
   const [hours, ...more] = [
