@@ -38,7 +38,7 @@ static void decode(const uint8_t *data, size_t len)
 	const struct codec *codec = data[0] == 0xff ? &CODEC_JPEG : &CODEC_PNG;
 
 	codec->load();
-	if (codec->decode(&whole, &(struct codec_input){ data, len, 16, give_up }) != ST_OK)
+	if (codec->decode(&whole, &(struct codec_input){ data, len, 16, give_up, true }) != ST_OK)
 		return;
 	must(whole.width * whole.height <= CODEC_IMAGE_BYTES / RASTER_CHANNELS);
 	check_fit((struct raster_frame){ 24, 8, false });

@@ -17,6 +17,7 @@ struct codec_input {
 	size_t len;
 	size_t side_min;   /* an ordinary image is reduced to no less than this on its shorter side */
 	void (*give_up)(enum status st);   /* for errors within libjpeg; it must not return */
+	bool is_logo;      /* see raster_flatten */
 };
 
 struct codec {

@@ -68,7 +68,7 @@ static size_t strip(uint8_t *out, unsigned int *orientation, const uint8_t *byte
 	return kept;
 }
 
-static enum status read_pixels(struct raster *out, png_image *image)
+static enum status read_pixels(struct raster *out, png_image *image, bool is_logo)
 {
 	if ((uint64_t)image->width * image->height > MEGAPIXELS * UINT64_C(1000000))
 		return ST_LIMIT;
@@ -78,7 +78,7 @@ static enum status read_pixels(struct raster *out, png_image *image)
 	image->flags |= PNG_IMAGE_FLAG_16BIT_sRGB;   /* as browsers assume */
 	if (!png.image_finish_read(image, NULL, out->pixels, 0, NULL))
 		return ST_FORMAT;
-	raster_flatten(out);
+	raster_flatten(out, is_logo);
 	return ST_OK;
 }
 
@@ -91,7 +91,7 @@ static enum status decode(struct raster *out, const struct codec_input *in)
 	if (copy != NULL) {
 		const size_t len = strip(copy, &out->orientation, in->bytes, in->len);
 
-		st = png.image_begin_read_from_memory(&image, copy, len) ? read_pixels(out, &image) :
+		st = png.image_begin_read_from_memory(&image, copy, len) ? read_pixels(out, &image, in->is_logo) :
 		                                                           ST_FORMAT;
 	}
 	png.image_free(&image);

@@ -70,7 +70,8 @@ static void give_up(enum status st)
 static void decode(struct envelope *answer, const void *argument)
 {
 	const struct upload *u = argument;
-	const struct codec_input in = { u->bytes, u->len, 2 * u->frame.height, give_up };
+	const struct codec_input in = { u->bytes, u->len, 2 * u->frame.height, give_up,
+	                                !u->frame.is_square };
 	struct raster whole = { 0 }, fitted;
 	const enum status st = u->codec->decode(&whole, &in);
 

@@ -5,9 +5,10 @@
 
 #include "common/base/alloc.h"
 
+#include <stdlib.h>
 #include <sys/param.h>
 
-enum { ALPHA = 3, FULL = 255, PALE = 225, DARK = 40 };
+enum { ALPHA = 3, FULL = 255, INK = 128, CONTRAST = 45 };
 
 /* A rectangle of the upright image. */
 struct area {
@@ -82,17 +83,44 @@ bool raster_fit(struct raster *out, const struct raster *in, struct raster_frame
 	return true;
 }
 
-void raster_flatten(struct raster *r)
+static bool is_outline(const struct raster *r, size_t i)
+{
+	const size_t around[] = { i - 1, i + 1, i - r->width, i + r->width };
+	bool has_gap = false;
+
+	for (size_t k = 0; k < sizeof(around) / sizeof(around[0]); k++)
+		has_gap = has_gap || (around[k] < r->width * r->height &&
+		                      r->pixels[RASTER_CHANNELS * around[k] + ALPHA] < INK);
+	return has_gap && r->pixels[RASTER_CHANNELS * i + ALPHA] >= INK;
+}
+
+/* The first grey against which hardly more of the outline vanishes than against the best one. The
+ * console's preview has the same rule (backgroundFor in picture_file.ts). */
+static int logo_background(const struct raster *r)
+{
+	static const int GREYS[] = { FULL, 40, 150 };
+	size_t outline = 0, lost[] = { 0, 0, 0 }, k;
+
+	for (size_t i = 0; i < r->width * r->height; i++) {
+		const uint8_t *p = r->pixels + RASTER_CHANNELS * i;
+
+		if (!is_outline(r, i))
+			continue;
+		outline++;
+		for (k = 0; k < sizeof(lost) / sizeof(lost[0]); k++)
+			lost[k] += abs(p[0] - GREYS[k]) < CONTRAST && abs(p[1] - GREYS[k]) < CONTRAST &&
+			           abs(p[2] - GREYS[k]) < CONTRAST;
+	}
+	for (k = 0; lost[k] > MIN(MIN(lost[0], lost[1]), lost[2]) + outline / 50;)
+		k++;
+	return GREYS[k];
+}
+
+void raster_flatten(struct raster *r, bool is_logo)
 {
 	const uint8_t *end = r->pixels + RASTER_CHANNELS * r->width * r->height;
-	uint64_t covered = 0, pale = 0;
-	int background;
+	const int background = is_logo ? logo_background(r) : FULL;
 
-	for (const uint8_t *p = r->pixels; p < end; p += RASTER_CHANNELS) {
-		covered += p[ALPHA];
-		pale += p[0] > PALE && p[1] > PALE && p[2] > PALE ? p[ALPHA] : 0;
-	}
-	background = 10 * pale > 9 * covered ? DARK : FULL;
 	for (uint8_t *p = r->pixels; p < end; p += RASTER_CHANNELS) {
 		for (size_t c = 0; p[ALPHA] != FULL && c < ALPHA; c++)
 			p[c] = (uint8_t)((p[c] * p[ALPHA] + background * (FULL - p[ALPHA])) / FULL);

@@ -25,7 +25,7 @@ struct raster_frame {
 bool raster_allocate(struct raster *r, size_t width, size_t height);
 /* Makes an upright copy that fits the frame. It never enlarges. */
 bool raster_fit(struct raster *out, const struct raster *in, struct raster_frame frame);
-/* Removes transparency. The background is white, or dark if the image would vanish on white. */
-void raster_flatten(struct raster *r);
+/* Removes transparency. The background is white, unless a logo would vanish on white. */
+void raster_flatten(struct raster *r, bool is_logo);
 
 #endif
