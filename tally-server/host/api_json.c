@@ -4,7 +4,6 @@
 #include "tally-server/host/api_json.h"
 
 #include "common/text/clean.h"
-#include "common/text/text.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -41,8 +40,7 @@ json_t *api_string(const char *text)
 
 	if (copy == NULL)
 		return NULL;
-	copy[clean_text(copy, strlen(copy))] = '\0';
-	text_mask(copy);
+	(void)clean_line(copy);   /* the checks of each field report forbidden characters */
 	value = json_string(copy);
 	free(copy);
 	return value;

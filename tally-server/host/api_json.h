@@ -11,7 +11,7 @@ bool api_is(const json_t *object, const char *key, const char *text);   /* objec
 json_t *api_integer(uint64_t number);
 /* Returns a Unix time as a JSON number, or JSON null if it is 0. */
 json_t *api_time(uint64_t seconds);
-/* Returns a JSON string in which each unprintable character is replaced by "?". */
+/* Returns a JSON string on one line, without forbidden characters (clean.h). */
 json_t *api_string(const char *text);
 /* Returns an error message as a JSON string that ends with punctuation. Its first letter is
  * capitalised, unless the first word is an address or a file name. */

@@ -4,6 +4,7 @@
  */
 #include "tally-server/host/conductor/objection.h"
 
+#include "common/text/clean.h"
 #include "common/text/text.h"
 #include "tally-server/host/base/format.h"
 
@@ -42,7 +43,7 @@ bool objection_find(struct objection *out, const struct election_dir *dir, unsig
 	*out = (struct objection){ .kind = OBJECTION_BALLOT };
 	if (reason != NULL)
 		memcpy(out->reason, reason, text_fit(reason, strlen(reason), LIMIT_TEXT_BYTES));
-	text_mask(out->reason);
+	(void)clean_line(out->reason);   /* the upload cannot be refused any more */
 	while (out->kind < OBJECTION_KINDS && strcmp(kind, KIND_NAMES[out->kind]) != 0)
 		out->kind++;
 	return out->kind < OBJECTION_KINDS;
