@@ -76,7 +76,7 @@ enum status order_ask_to_count(struct order_call *c, struct fault *fault)
 {
 	const struct dir *work = &c->o->dir.work;
 	const unsigned int trustee = api_number(c->keys, "trustee");
-	json_t *status = json_read(work, STATE_STATUS_JSON);
+	json_t *status = facts_load_status(&c->o->dir);
 	const bool is_offered = !api_is(json_array_get(json_object_get(status, "trustees"), trustee),
 	                                "count_without", "");
 	enum status st;

@@ -91,8 +91,8 @@ static enum status decode(struct raster *out, const struct codec_input *in)
 	if (copy != NULL) {
 		const size_t len = strip(copy, &out->orientation, in->bytes, in->len);
 
-		st = png.image_begin_read_from_memory(&image, copy, len) ? read_pixels(out, &image, in->is_logo) :
-		                                                           ST_FORMAT;
+		st = png.image_begin_read_from_memory(&image, copy, len) ?
+		     read_pixels(out, &image, in->is_logo) : ST_FORMAT;
 	}
 	png.image_free(&image);
 	free(copy);

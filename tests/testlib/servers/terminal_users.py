@@ -32,8 +32,9 @@ def keep_screen(name, text):
 
 
 class TrusteeVisit(Terminal):
-    def __init__(self, env, link, words=None):
-        super().__init__([KALPIS, "trustee", "online"], env=env, size=(24, 80))
+    def __init__(self, env, link, words=None, key=None):
+        super().__init__([KALPIS, "trustee", "online", *(["--key", key] if key else [])], env=env,
+                         size=(24, 80))
         self.answer("Paste the link", link)
         if words is not None:
             self.sees("type your five words.*: ")

@@ -7,6 +7,7 @@
 #ifndef KALPIS_HOST_ONLINE_SERVICE_COUNT_REQUESTS_H
 #define KALPIS_HOST_ONLINE_SERVICE_COUNT_REQUESTS_H
 
+#include "tally-server/host/base/json.h"
 #include "tally-server/host/online/online.h"
 
 /* Acts on the requests that trustees and the organiser have made, and deletes them. */

@@ -5,7 +5,7 @@ import type { Comparison } from "./lines.ts";
 import type { MeetingScreen } from "./meeting_screen.ts";
 import type { Facts, NewKey, Proposal } from "./module.ts";
 import type { Schedule } from "./schedule.ts";
-import type { Objection } from "./server.ts";
+import type { Objection, Server } from "./server.ts";
 
 /** A manifest that the WebAssembly module accepted, or a chain that it verified. */
 export interface Election {
@@ -117,8 +117,8 @@ export type Screen =
       readonly awaited: readonly string[];
       readonly election: Election | null;
       readonly line: string | null;
-      /** The trustee without whom `countNow` asks to count, if that is possible. */
+      /** The trustee without whom this one may ask to count. */
       readonly absent: string | undefined;
-      readonly countNow: () => Promise<void>;
+      readonly server: Pick<Server, "countNow">;
     }
   | { readonly name: "done"; readonly election: Election | null; readonly isHeld: boolean };

@@ -187,8 +187,7 @@ export class Session extends Unlocking {
   }
 
   private showWaiting(state: State): void {
-    const { election } = this;
-    const { schedule } = state;
+    const [{ election, server }, { schedule }] = [this, state];
     const awaited = state.trustees
       .filter((_, i) => i + 1 !== this.invitation?.trustee)
       .filter(({ name, task }) => schedule?.awaited.includes(name) ?? task !== "wait")
@@ -196,8 +195,7 @@ export class Session extends Unlocking {
     const subject = election?.facts.phase === Phase.ended ? "totals" : "election";
     const line = election === null ? null : lineAbout(subject, election);
     const absent = this.entryIn(state)?.count_without;
-    const countNow = (): Promise<void> => this.server.countNow();
-    this.host.show({ name: "waiting", schedule, awaited, election, line, absent, countNow });
+    this.host.show({ name: "waiting", schedule, awaited, election, line, absent, server });
   }
 
   private async perform(module: AsyncModule, invitation: Invitation, state: State): Promise<void> {

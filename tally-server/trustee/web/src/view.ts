@@ -113,12 +113,12 @@ function stopView({ reason, detail }: Stop, isMeeting: boolean): View {
   };
 }
 
-function countWithout({ absent, election, countNow }: Screen & { name: "waiting" }): Child[] {
+function countWithout({ absent, election, server }: Screen & { name: "waiting" }): Child[] {
   if (absent === undefined || election === null) return [];
   const { threshold } = election.m;
   const ask = button("count-without", "go", say("Count without %s", absent), () => {
     ask.textContent = say("Please wait");
-    return countNow();
+    return server.countNow();
   });
   return [
     p(say("You need not wait for %s. Any %u trustees can count the votes.", absent, threshold)),
