@@ -1531,6 +1531,7 @@ components:
             properties:
               name: {type: string}
               task: {type: string, description: As in online.md 4.3.}
+              count_without: {type: string, description: As in online.md 3.9.}
         servers:
           type: array
           description: With partners. This server comes first.
@@ -1680,6 +1681,7 @@ components:
         | `letters` | `member`, `packs` | makes `letters.pdf` for all without an address, or for this member. `packs` also works before a scheduled opening, and adds any paper ballot, for 100 members at a time |
         | `remind` | `message`, `only_non_voters` | reminds all members, or those who have not voted |
         | `remind-trustee` | `trustee` | mails a trustee their link again |
+        | `ask-to-count` | `trustee` | asks a trustee who has `count_without` to count now |
         | `replace-partner` | `partner`, `with` | before voting opens, starts the setup again with another or the same server |
         | `extend` | `closes` | proposes a later closing time |
         | `find-members` | `lines` | looks members up by name, number or address, and changes nothing |
@@ -1699,7 +1701,7 @@ components:
         order:
           type: string
           enum: [test, start, add, resend, remove, rename, letters, remind, remind-trustee,
-                 find-members, check-in, extend-typing, confirm-papers,
+                 ask-to-count, find-members, check-in, extend-typing, confirm-papers,
                  mistaken-check-in, note, readdress, resend-by-letter,
                  call-nominations, resend-call, close-nominations, request-statement,
                  decide-nomination,

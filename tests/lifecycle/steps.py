@@ -352,6 +352,13 @@ def first_share(life):
     check_one_count(life)
 
 
+@step(["counting"], needs=["people"], most=1)
+def ask_to_count(life):
+    """These ballots are not mixed, so no trustee can take another's place."""
+    status = life.api.order("ask-to-count", trustee=2, status=0).status
+    require(ONCE, status not in (409, 422) and f"ask-to-count gave {status}")
+
+
 @step(["counting"], leads_to="held", weight=16)
 def count(life):
     if life.trustees:

@@ -6,6 +6,7 @@
 
 #include "common/define/names.h"
 #include "common/define/roll.h"
+#include "common/text/clean.h"
 #include "common/text/fold.h"
 #include "common/text/text.h"
 #include "tally-server/host/api/api_disclosure.h"
@@ -426,7 +427,7 @@ const char *api_draft_file_name(const struct api *a)
 
 	(void)snprintf(name, sizeof(name), "%.*s", (int)text_fit(given, strlen(given), FILE_NAME_BYTES),
 	               given);
-	text_mask(name);
+	(void)clean_line(name);   /* the name is only shown */
 	return name;
 }
 

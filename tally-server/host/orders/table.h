@@ -50,6 +50,8 @@ enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2, BY_TELLER = 4 };
 	      .check = order_remind_check) \
 	ORDER("remind-trustee", order_remind_trustee, &INVITE, BY_BOTH, AFTER_START, \
 	      .needs = { "trustee" }) \
+	ORDER("ask-to-count", order_ask_to_count, NULL, BY_ORGANISER, IN(COUNTING), \
+	      .needs = { "trustee" }) \
 	ORDER("extend", order_extend, &EXTEND, BY_BOTH, IN(VOTING), .waits = PENDING_EXTENSION, \
 	      .check = order_extend_check) \
 	ORDER("extend-typing", order_extend_typing, NULL, BY_ORGANISER, WHILE_TYPING, \

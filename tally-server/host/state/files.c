@@ -44,7 +44,7 @@ const struct files_row FILES_TABLE[] = {
 	WORK("address-%u", 0), WORK("token-%u", 0), WORK("answer-%u", 0), WORK(LAYOUT_ROLL ".part", 0),
 	WORK(LAYOUT_MINUTES, 0), WORK(STATE_OFFERED, 0), WORK(STATE_STALLED, 0), WORK(STATE_REPAIR, 0),
 	WORK(STATE_UNREPAIRED, 0), WORK(STATE_UPLOAD, 0), WORK(STATE_PLACES_TX, 0),
-	WORK(OBJECTION_FILE, 0), WORK(STATE_LAST_DEALER, 0),
+	WORK(OBJECTION_FILE, 0), WORK(STATE_LAST_DEALER, 0), WORK(STATE_COUNT_REQUEST, 0),
 	WORK(LAYOUT_PROPOSAL "*", CARRIED_VOTING | RESET_OFFER), WORK(LAYOUT_PROPOSED, CARRIED_VOTING),
 	WORK("approval-%u", CARRIED_VOTING | RESET_OFFER), WORK(STATE_ENDED, CARRIED_VOTING),
 	WORK(COUNT_GUARD_ASKED "*", CARRIED_ANSWER),
@@ -166,13 +166,10 @@ static bool matches(const char *row, const char *path, int how)
 }
 
 /* A folder's row covers its contents, unless they need rows of their own. */
-static bool has_row(const char *path)
+static bool covers(const struct files_row *row, const char *path)
 {
-	for (const struct files_row *row = FILES_TABLE; row->path != NULL; row++)
-		if (matches(row->path, path, FNM_LEADING_DIR) &&
-		    (matches(row->path, path, 0) || !files_have(FILES_TABLE, row->path, HAS_ROWS)))
-			return true;
-	return false;
+	return matches(row->path, path, FNM_LEADING_DIR) &&
+	       (matches(row->path, path, 0) || !files_have(FILES_TABLE, row->path, HAS_ROWS));
 }
 
 static bool denies_api(const struct files_row *row, const char *path, bool is_change)
@@ -203,14 +200,17 @@ static size_t final_len(const char *path)
 bool files_allow_api(const char *path, bool is_change)
 {
 	char name[LIMIT_PATH_BYTES];
+	bool has_row = false;
 
 	if (strlen(path) >= sizeof(name))
 		return false;
 	(void)snprintf(name, sizeof(name), "%.*s", (int)final_len(path), path);
-	for (const struct files_row *row = FILES_TABLE; row->path != NULL; row++)
+	for (const struct files_row *row = FILES_TABLE; row->path != NULL; row++) {
 		if (denies_api(row, name, is_change))
 			return false;
-	return has_row(name);
+		has_row = has_row || covers(row, name);
+	}
+	return has_row;
 }
 
 enum status files_remove(const struct dir *home, const char *folder, unsigned int flags,

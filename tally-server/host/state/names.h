@@ -64,6 +64,7 @@
 #define LAYOUT_PROPOSAL    "proposal"         /* the pending proposal; copied to `public` */
 #define LAYOUT_PROPOSED    "proposed"         /* the time when that proposal was made */
 #define LAYOUT_PROPOSAL_TX "proposal.tx"      /* the proposal combined with its approvals */
+#define LAYOUT_PROPOSAL_ASKED "proposal.asked"   /* `mixers`: the members known to be present */
 
 /* Written by the conductor, in the working folder unless noted. */
 #define STATE_EMBARGO "embargo"   /* time: when it ends; written by the console */
@@ -83,6 +84,7 @@
 #define STATE_UNREPAIRED "repair-failed"   /* the time of that attempt, unless it succeeded */
 #define OBJECTION_FILE "objection-%u"   /* the trustee's message */
 #define OBJECTION_REQUEST "objection-%u.request"   /* which request was objected to */
+#define STATE_COUNT_REQUEST "count-request-%u"   /* time: this trustee is ready to mix */
 #define STATE_UPLOAD "paper.tx"   /* a trustee's transaction, copied here to be submitted */
 #define ONLINE_GATEWAY_KEYS "gateway/gateway.pub"   /* the gateway's public keys */
 #define STATE_GATEWAY_TX "gateway.tx"   /* its admission */

@@ -148,7 +148,8 @@ static enum column_role ranking_role(struct ballot_column *c)
 
 	if (is_rank_column(c))
 		return c->value <= BALLOT_MARKS_MAX ? COLUMN_RANK : COLUMN_UNDECIDED;
-	if (2 * c->lists > c->filled && c->addresses == 0 && strpbrk(c->heading, ";>") == NULL) {
+	if ((2 * c->lists > c->filled || (c->lists > 0 && fold_is_same(c->heading, "Ranking"))) &&
+	    c->addresses == 0 && strpbrk(c->heading, ";>") == NULL) {
 		ballot_file_copy(c->question, c->heading);
 		return COLUMN_LIST;
 	}

@@ -138,7 +138,7 @@ static enum status read_book(struct ballot_file *f, const void *bytes, size_t le
 	return st;
 }
 
-/* Is the name in the text, with only spaces between it and a semicolon or the end of a line? */
+/* Is the name in the text, with only spaces between it and a separator or the end of a line? */
 static bool has_name(const char *text, const char *name)
 {
 	for (const char *at = text; (at = strstr(at, name)) != NULL; at++) {
@@ -146,8 +146,8 @@ static bool has_name(const char *text, const char *name)
 
 		while (before > text && before[-1] == ' ')
 			before--;
-		if ((before == text || strchr(";\r\n", before[-1]) != NULL) &&
-		    strchr(";\r\n", after[strspn(after, " ")]) != NULL)
+		if ((before == text || strchr(";>\r\n", before[-1]) != NULL) &&
+		    strchr(";>\r\n", after[strspn(after, " ")]) != NULL)
 			return true;
 	}
 	return false;
@@ -163,7 +163,7 @@ static bool has_recurring_names(const char *line)
 	uint32_t rank;
 
 	for (size_t at = 0, n; at < len && names <= RANKING_OPTIONS_MAX; at += n + 1) {
-		n = strcspn(line + at, ";\r\n");
+		n = strcspn(line + at, ";>\r\n");
 		(void)snprintf(name, sizeof(name), "%.*s", (int)n, line + at);
 		const char *word = ballot_text_trim(name);
 
@@ -176,8 +176,8 @@ static bool has_recurring_names(const char *line)
 	return 2 * recurring > names;
 }
 
-/* Is the text one column of rankings such as Ada;Ben, under a heading or none? A CSV reader would
- * take the semicolons for delimiters. */
+/* Is the text one column of rankings such as Ada;Ben or Ada>Ben, under a heading or none? A CSV
+ * reader would take semicolons for delimiters, and any first line for a heading. */
 static bool is_one_column(const char *text)
 {
 	const char *line = text + strspn(text, " \r\n");
@@ -187,11 +187,11 @@ static bool is_one_column(const char *text)
 	for (const char *at = text; (at = strpbrk(at, ";\n")) != NULL; at++)
 		if (at[1] >= '0' && at[1] <= '9')
 			return false;
-	if (line[strcspn(line, ",;\r\n")] == ',')
+	if (line[strcspn(line, ",;>\r\n")] == ',' || strpbrk(line, ";>") == NULL)
 		return false;
-	if (strchr(line, ';') == NULL)
-		return false;
-	if (line[strcspn(line, ";\r\n")] != ';') {
+	/* Below any other first line, a lone name that does not recur may be the real heading. */
+	for (const char *first = line; strcspn(line, ",;>") > strcspn(line, "\r\n") &&
+	                               (line == first || strncmp(first, "Ranking", 7) == 0);) {
 		line += strcspn(line, "\r\n");
 		line += strspn(line, "\r\n");
 	}
@@ -206,7 +206,7 @@ static enum status read_column(struct ballot_file *f, char *text, struct fault *
 	struct table t = { .rows = 0 };
 	enum status st = ST_OK;
 
-	if (strchr(line, ';') != NULL || has_name(text, line)) {
+	if (strpbrk(line, ";>") != NULL || (has_name(text, line) && !fold_is_same(line, "Ranking"))) {
 		ballot_file_note(f, "The file has no heading, so its first line was counted as a ballot.");
 		if ((st = table_begin_row(&t, 0, false)) == ST_OK)
 			st = table_put(&t, 0, CELL_TEXT, "A", 1);

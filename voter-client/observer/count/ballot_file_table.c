@@ -263,6 +263,11 @@ static void note_columns(const struct ballot_sheet *s)
 		else if (c->role == COLUMN_WEIGHT)
 			ballot_file_note(s->file, "The column \"%.60s\" gives each row's number of ballots.",
 			                 c->heading);
+		else if (c->role == COLUMN_LIST && s->width == 1 && s->line > 0 &&
+		         !fold_is_same(c->heading, "Ranking"))
+			ballot_file_note(s->file, "\"%.60s\" in line %u was not counted, but taken for the "
+			                 "heading of names in order of preference. If it is a ballot, add the "
+			                 "line \"Ranking\" above it.", c->heading, s->line);
 		else if (c->role == COLUMN_LIST)
 			ballot_file_note(s->file, "This count assumes that the column \"%.60s\" lists names in "
 			                 "order of preference.", c->heading);

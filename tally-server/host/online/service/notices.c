@@ -100,8 +100,8 @@ static void describe_turn(char out[static TURN_TEXT], const struct online *o, un
 	const char *l = o->language, *request = "";
 	char reason[TALK_LINE], cancellation[2 * TALK_LINE], link[ONLINE_TEXT] = "";
 
-	if (step == NULL) {
-		request = task != TASK_DECRYPT ? "" :
+	if (step == NULL || strcmp(step, "mixers") == 0) {
+		request = step == NULL && task != TASK_DECRYPT ? "" :
 		          words_in(l, "Voting has closed. Please count the votes.");
 	} else if (strcmp(step, "cancel") == 0 &&
 	           dir_get(&o->dir.work, reason, sizeof(reason), STATE_CANCEL_REASON)) {

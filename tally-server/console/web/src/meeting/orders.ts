@@ -52,12 +52,9 @@ export function numberOf(store: MeetingStore, q: Question): number {
 /** Text as the server takes it: one line, in Unicode's composed form. */
 export const tidy = (text: string): string => text.normalize("NFC").replace(/\s+/g, " ").trim();
 
-/** Like `tidy`, but keeps line breaks, and one empty line between paragraphs. It also removes
- * soft hyphens and zero-width spaces, and replaces Word's private-use bullets. */
+/** Like `tidy`, but keeps line breaks, and one empty line between paragraphs. */
 export const tidyLines = (text: string): string =>
   text
-    .replace(/[\u00ad\u200b]/g, "")
-    .replace(/^\s*?[\uf020-\uf0ff](?=\t)|[\uf0a7\uf0b7]/gm, (bullet) => `${bullet.slice(0, -1)}•`)
     .split(/\r\n|[\n\r\v\u2028\u2029]/)
     .map(tidy)
     .join("\n")

@@ -99,6 +99,7 @@ export function KeyHolders({ store }: { store: Store }) {
   const { run, error } = useAction();
   const { trustees = [], threshold = 0 } = store.election.state ?? {};
   const { key } = store.election.draft;
+  const absent = trustees.find((trustee) => trustee.count_without)?.count_without;
   if (key?.holder === "partners") return <Servers store={store} />;
   if (key?.holder === "server")
     return (
@@ -109,7 +110,7 @@ export function KeyHolders({ store }: { store: Store }) {
   return (
     <Card title={say("Trustees")}>
       <ul class="tight">
-        {trustees.map(({ name, task }, trustee) => (
+        {trustees.map(({ name, task, count_without }, trustee) => (
           <li key={trustee} class="line wrap">
             <span class="grow">{name}</span>
             <Chip sign={taskSign(task)} />
@@ -122,11 +123,24 @@ export function KeyHolders({ store }: { store: Store }) {
                 {say("Remind")}
               </Button>
             )}
+            {count_without && (
+              <Button
+                id={`ask-to-count-${trustee}`}
+                look="word"
+                label={say("Ask to count: %s", name)}
+                act={() => run(() => store.order({ order: "ask-to-count", trustee }))}>
+                {say("Ask to count")}
+              </Button>
+            )}
           </li>
         ))}
       </ul>
       <Failure error={error} />
-      <Note>{say("After the close, %u of them unlock the count.", threshold)}</Note>
+      <Note>
+        {absent
+          ? say("You need not wait for %s. Any %u trustees can count the votes.", absent, threshold)
+          : say("After the close, %u of them unlock the count.", threshold)}
+      </Note>
     </Card>
   );
 }
