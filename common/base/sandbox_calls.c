@@ -138,7 +138,15 @@ static const struct rule NO_TCP[] = {
 	{ SYS_socket, EACCES, 1, SOCKET_TYPE_MASK, SOCK_STREAM },
 };
 
-_Static_assert(FILTER_MAX >= 6 + 6 * (sizeof(REFUSED) + sizeof(NO_TCP)) / sizeof(struct rule),
+/* A pair of datagram sockets could send to any address.  SOCK_RAW makes such a pair too. */
+static const struct rule NO_UNIX[] = {
+	{ SYS_socket, EACCES, 0, UINT32_MAX, AF_UNIX },
+	{ SYS_socketpair, 0, 1, SOCKET_TYPE_MASK, SOCK_STREAM },
+	{ SYS_socketpair, 0, 1, SOCKET_TYPE_MASK, SOCK_SEQPACKET },
+	{ SYS_socketpair, EACCES, 0, 0, 0 },
+};
+
+_Static_assert(FILTER_MAX >= 6 + 6 * (sizeof(REFUSED) + sizeof(NO_UNIX)) / sizeof(struct rule),
                "six instructions for each rule, and six more");
 
 static void add_rule(struct filter *f, const struct rule *r)
@@ -151,7 +159,7 @@ static void add_rule(struct filter *f, const struct rule *r)
 	put(f, BPF_RET | BPF_K, r->error != 0 ? SECCOMP_RET_ERRNO | r->error : SECCOMP_RET_ALLOW, 0, 0);
 }
 
-enum status sandbox_child_calls(bool has_tcp)
+static enum status refuse(const struct rule *rules, size_t count)
 {
 	struct filter f = { .len = 0 };
 
@@ -162,8 +170,18 @@ enum status sandbox_child_calls(bool has_tcp)
 	put(&f, BPF_RET | BPF_K, SECCOMP_RET_KILL_PROCESS, 0, 0);
 	for (size_t i = 0; i < sizeof(REFUSED) / sizeof(REFUSED[0]); i++)
 		add_rule(&f, &REFUSED[i]);
-	for (size_t i = 0; !has_tcp && i < sizeof(NO_TCP) / sizeof(NO_TCP[0]); i++)
-		add_rule(&f, &NO_TCP[i]);
+	for (size_t i = 0; i < count; i++)
+		add_rule(&f, &rules[i]);
 	put(&f, BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
 	return install(&f);
+}
+
+enum status sandbox_child_calls(bool has_tcp)
+{
+	return refuse(NO_TCP, has_tcp ? 0 : sizeof(NO_TCP) / sizeof(NO_TCP[0]));
+}
+
+enum status sandbox_no_unix_sockets(void)
+{
+	return refuse(NO_UNIX, sizeof(NO_UNIX) / sizeof(NO_UNIX[0]));
 }

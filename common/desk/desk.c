@@ -7,6 +7,7 @@
 #include "common/base/file.h"
 #include "common/base/reader.h"
 #include "common/base/writer.h"
+#include "common/desk/handover.h"
 #include "common/desk/memo.h"
 #include "common/desk/motion.h"
 #include "common/office/office.h"
@@ -124,6 +125,20 @@ static bool is_needed(const struct desk *d, const struct usb_file *s)
 	return true;
 }
 
+void desk_drop_other_ends(struct desk *d)
+{
+	uint8_t tx[2 * TX_HASH_BYTES + 2 * LIMIT_KIOSKS];
+	struct desk_approval a;
+	size_t len;
+
+	if (!d->has_chain || act_propose(d->audit.election, TX_END, tx, sizeof(tx), &len) != ST_OK)
+		return;
+	for (size_t i = 0; i < d->stick.count; i++)
+		if (desk_approval_read(&a, &d->stick.items[i].is) == ST_OK && a.proposal.tx[0] == TX_END &&
+		    (a.proposal.tx_len != len || memcmp(a.proposal.tx, tx, len) != 0))
+			d->stick.items[i].is_gone = true;
+}
+
 static void drop_obsolete(struct desk *d)
 {
 	unsigned int blocks;
@@ -133,6 +148,8 @@ static void drop_obsolete(struct desk *d)
 	for (size_t i = 0; i < d->stick.count; i++)
 		if (!d->stick.items[i].is_gone && !is_needed(d, &d->stick.items[i].is))
 			d->stick.items[i].is_gone = true;
+	if (handover_is_on())
+		desk_drop_other_ends(d);
 }
 
 /* --- the chain ------------------------------------------------------------------------------- */

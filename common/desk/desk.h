@@ -66,6 +66,9 @@ MUST_USE enum status desk_add(struct desk *d, enum usb_file_kind kind, const voi
 /* Verifies the archive at path and makes it the current chain.  Ignores an archive that is shorter
  * than the current chain, as one from a lagging server is. */
 MUST_USE enum status desk_take_chain(struct desk *d, const char *path, struct fault *fault);
+/* Discards the approvals of any `end` but the one that the chain calls for.  Over a network, a
+ * trustee could otherwise show each of the others a different one, and split their approvals. */
+void desk_drop_other_ends(struct desk *d);
 /* Creates block 0 if all trustees have signed the manifest.  Otherwise does nothing. */
 MUST_USE enum status desk_make_genesis(struct desk *d, struct fault *fault);
 /* Writes the current state to both the laptop's copy and the USB drive. */

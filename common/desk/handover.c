@@ -4,6 +4,7 @@
 #include "common/desk/handover.h"
 
 #include "common/base/clock.h"
+#include "common/text/hex.h"
 #include "crypto/hash.h"
 
 #include <poll.h>
@@ -26,6 +27,11 @@ static enum handover_task task_of(char letter)
 {
 	return letter == HANDOVER_STEP || letter == HANDOVER_MORE || letter == HANDOVER_UNATTENDED ?
 	       (enum handover_task)letter : HANDOVER_NONE;
+}
+
+void handover_compared(char out[static HANDOVER_NAME_BYTES], const uint8_t election_id[static 32])
+{
+	hex_encode(stpcpy(out, "compared-"), election_id, 32);
 }
 
 void handover_code(uint8_t out[static 32], const uint8_t election_id[static 32], const void *keys,

@@ -24,6 +24,14 @@ enum { HANDOVER_FD = 3 };
 /* A file in the folder, with the keys of the trustees' computers. */
 #define HANDOVER_KEYS "computers"
 
+/* A file in the program's home folder, with the keys of this computer.  It is saved with the spare
+ * key, and the election's workflow id replaces its first bytes. */
+#define HANDOVER_COMPUTER "computer"
+
+enum { HANDOVER_NAME_BYTES = 80 };
+
+/* Names the file in the election's home folder that keeps HANDOVER_KEYS as they were compared. */
+void handover_compared(char out[static HANDOVER_NAME_BYTES], const uint8_t election_id[static 32]);
 /* The code that trustees compare before they sign.  It covers the manifest and those keys. */
 void handover_code(uint8_t out[static 32], const uint8_t election_id[static 32], const void *keys,
                    size_t len);

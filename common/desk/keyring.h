@@ -77,6 +77,10 @@ MUST_USE enum status spare_put(const struct keyring *s, const void *bytes, size_
 /* Reads and decrypts the backup that spare_put wrote.  The caller frees *out.  Returns ST_NOT_FOUND
  * if there is no backup. */
 MUST_USE enum status spare_get(struct keyring *s, uint8_t **out, size_t *len, struct fault *fault);
+/* Asks for the red drive, unless `folder` names it, and for the secret words.  Then decrypts the
+ * HANDOVER_COMPUTER that was saved with them, which must have len bytes.  The caller wipes it. */
+MUST_USE enum status spare_get_computer(void *out, size_t len, const char *folder,
+                                        struct fault *fault);
 /* Was the key file at this path restored from a spare drive? */
 bool spare_is_used(const char *key);
 

@@ -107,6 +107,12 @@ const struct person *people_find(const struct people *p, enum desk_role role, un
 	return NULL;
 }
 
+bool people_is_gateway(const struct person *p)
+{
+	return p->role == DESK_MACHINE &&
+	       (strncmp(p->name, "https://", 8) == 0 || strncmp(p->name, "http://", 7) == 0);
+}
+
 bool people_has_one_official(const struct people *p)
 {
 	return fold_is_same(people_find(p, DESK_OFFICER, 1)->name,

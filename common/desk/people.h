@@ -52,6 +52,8 @@ void people_free(struct people *p);
 const char *people_role_name(enum desk_role role);
 /* Returns the person with this role and number, or NULL. */
 const struct person *people_find(const struct people *p, enum desk_role role, unsigned int number);
+/* Under `kalpis new`, a gateway is listed as a voting machine, with its web address as its name. */
+bool people_is_gateway(const struct person *p);
 /* Are the officer and the registrar the same person? */
 bool people_has_one_official(const struct people *p);
 /* Returns the entry for a voting machine's location.  A replacement machine takes the old number

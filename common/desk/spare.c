@@ -7,8 +7,10 @@
 
 #include "common/base/file.h"
 #include "common/desk/answer.h"
+#include "common/desk/handover.h"
 #include "common/desk/usb_mount.h"
 #include "common/text/hex.h"
+#include "crypto/mem.h"
 #include "crypto/seal.h"
 
 #include <stdio.h>
@@ -17,7 +19,9 @@
 
 #define FOLDER "kalpis-spare"
 
-enum { KEYFILE_MAX = 1 << 16 };
+enum { KEYFILE_MAX = 1 << 16, COMPUTER_BYTES = 512, SPARES_MAX = 1024 };
+
+static const char COMPUTER[] = ".computer";   /* a file's suffix, and the purpose of its seal */
 
 static const char *const MAIN_FOLDERS[] = { "kalpis", NULL };
 
@@ -85,9 +89,36 @@ static bool is_same(const char *one, const char *other)
 	return same;
 }
 
-static bool put_copy(const struct keyring *s, const char *path)
+/* Under `kalpis join`, encrypts the computer's own keys into a file beside the person's key. */
+static enum status seal_computer(const struct keyring *s)
 {
-	return copy(s->path, path, FILE_REPLACE) == ST_OK && is_same(s->path, path);
+	uint8_t plain[COMPUTER_BYTES], sealed[COMPUTER_BYTES + SEAL_OVERHEAD_BYTES];
+	char path[LIMIT_PATH_BYTES + sizeof(COMPUTER)];
+	size_t len = 0;
+	enum status st = file_join(path, sizeof(path), s->flow.home, HANDOVER_COMPUTER);
+
+	if (st == ST_OK && (st = file_read_into(path, plain, &len, sizeof(plain))) == ST_OK) {
+		memcpy(plain, s->desk->stick.desk, USB_FILE_DESK_BYTES);
+		st = seal_close(sealed, plain, len, COMPUTER, s->words->text, s->words->len);
+	}
+	mem_wipe(plain, sizeof(plain));
+	(void)snprintf(path, sizeof(path), "%s%s", s->path, COMPUTER);
+	return st == ST_OK ? file_write(path, sealed, seal_len(len), FILE_REPLACE, FILE_PRIVATE) : st;
+}
+
+/* Copies the key, and the computer's keys if there are any.  Only compares them unless `writes`. */
+static bool put_copy(const struct keyring *s, const char *path, bool writes)
+{
+	char from[LIMIT_PATH_BYTES + sizeof(COMPUTER)], to[sizeof(from)];
+	bool is_there = true;
+
+	for (int i = 0; i < 2 && is_there; i++) {
+		(void)snprintf(from, sizeof(from), "%s%s", s->path, i == 0 ? "" : COMPUTER);
+		(void)snprintf(to, sizeof(to), "%s%s", path, i == 0 ? "" : COMPUTER);
+		if (i == 0 || file_is_there(from))
+			is_there = (!writes || copy(from, to, FILE_REPLACE) == ST_OK) && is_same(from, to);
+	}
+	return is_there;
 }
 
 enum status spare_make(const struct keyring *s, struct fault *fault)
@@ -95,6 +126,8 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 	char red[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
 	enum status st;
 
+	if (handover_is_on() && (st = seal_computer(s)) != ST_OK)
+		return fault_set(fault, st, "you do not have a spare key yet");
 	talk_gap();
 	talk_say(TALK_PLAIN, "Next, a spare copy of your key is saved on the red USB drive.");
 	st = find_spare_drive(s, red);
@@ -105,7 +138,7 @@ enum status spare_make(const struct keyring *s, struct fault *fault)
 	}
 	if (st != ST_OK)
 		return fault_set(fault, st, "you do not have a spare key yet");
-	if (path_on(s->desk, red, true, path) != ST_OK || !put_copy(s, path))
+	if (path_on(s->desk, red, true, path) != ST_OK || !put_copy(s, path, true))
 		talk_say(TALK_WAIT, "Cannot write to the red USB drive. You do not have a spare key yet.");
 	else
 		talk_say(TALK_OK, "Your spare key is on the red USB drive. Unplug it and keep it with "
@@ -127,9 +160,9 @@ enum status spare_test(const struct keyring *s, struct fault *fault)
 		talk_say(TALK_WAIT, "Your spare key has not been tested.");
 		return ST_OK;
 	}
-	if (is_same(s->path, path))
+	if (put_copy(s, path, false))
 		talk_say(TALK_OK, "Your spare key works too.");
-	else if (put_copy(s, path))
+	else if (put_copy(s, path, true))
 		talk_say(TALK_OK, "The spare key was missing or damaged. A new copy has been saved on the "
 		         "red USB drive.");
 	else
@@ -207,6 +240,50 @@ enum status spare_get(struct keyring *s, uint8_t **out, size_t *len, struct faul
 }
 
 /* --- recovery from a lost laptop ------------------------------------------------------------- */
+
+/* A drive may hold the spare keys of several people and elections, each with their own words. */
+static enum status open_computer(void *out, size_t len, const char *folder,
+                                 const struct passphrase *words)
+{
+	struct file_names names = { .count = 0 };
+	enum status st = ST_NOT_FOUND;
+
+	if (file_list(&names, folder, SPARES_MAX) != ST_OK)
+		return st;
+	for (size_t i = 0; i < names.count && st != ST_OK; i++) {
+		const char *suffix = strrchr(names.name[i], '.');
+		uint8_t sealed[COMPUTER_BYTES + SEAL_OVERHEAD_BYTES];
+		char path[LIMIT_PATH_BYTES];
+		size_t got;
+
+		if (suffix != NULL && strcmp(suffix, COMPUTER) == 0 &&
+		    file_join(path, sizeof(path), folder, names.name[i]) == ST_OK &&
+		    file_read_into(path, sealed, &got, sizeof(sealed)) == ST_OK && got == seal_len(len))
+			st = seal_open(out, &(size_t){ 0 }, sealed, got, COMPUTER, words->text, words->len);
+	}
+	file_names_free(&names);
+	return st;
+}
+
+enum status spare_get_computer(void *out, size_t len, const char *folder, struct fault *fault)
+{
+	const struct keyring s = { .spare = folder, .words = mem_secret_alloc(sizeof(*s.words)) };
+	char red[LIMIT_PATH_BYTES], path[LIMIT_PATH_BYTES];
+	enum status st = s.words == NULL ? ST_NO_MEMORY : find_spare_drive(&s, red);
+
+	if (st == ST_OK && (st = file_join(path, sizeof(path), red, FOLDER)) == ST_OK) {
+		talk_say(TALK_PLAIN, "%s", talk_word(KEYRING_CONTINUE));
+		if ((st = talk_secret(s.words)) == ST_OK)
+			st = open_computer(out, len, path, s.words);
+	}
+	mem_secret_free(s.words);
+	if (st == ST_OK)
+		return ST_OK;
+	(void)fault_set(fault, st, "no spare key was opened");
+	fault_next(fault, "Check that you have your own red USB drive and secret words. Then run the "
+	           "same command again.");
+	return st;
+}
 
 static enum status mark_path(const char *key, char out[static LIMIT_PATH_BYTES])
 {

@@ -283,6 +283,9 @@ static bool lacks_gateway(const struct desk *d)
 
 	if (!manifest_is_remote(d->manifest) || d->params->phase != PHASE_ENROL)
 		return false;
+	for (size_t i = 0; i < d->people.count; i++)
+		if (people_is_gateway(&d->people.list[i]))   /* it is awaited like any other machine */
+			return false;
 	for (unsigned int i = 0; i < LIMIT_KIOSKS; i++)
 		if (election_device(d->audit.election, i, &known) == ST_OK && known.is_gateway)
 			return false;

@@ -11,6 +11,7 @@
 #include "common/wire/address.h"
 #include "crypto/rng.h"
 
+#include <arpa/inet.h>
 #include <assert.h>
 #include <errno.h>
 #include <inttypes.h>
@@ -28,27 +29,47 @@
 
 /* --- names and descriptors -------------------------------------------------------------------- */
 
-void gate_plain_name(const struct gate *g, uint32_t target, char out[static GATE_NAME_BYTES])
+static bool uses_loopback;
+
+void gate_use_loopback(void)
 {
+	uses_loopback = true;
+}
+
+/* On loopback, each target has its own address in 127.128.0.0/9.  Otherwise it has an abstract
+ * name, which begins with a NUL and ends with the socket. */
+struct lookup_result gate_address(const struct gate *g, uint32_t target)
+{
+	struct sockaddr_in in = { .sin_family = AF_INET, .sin_port = g->port };
+	struct sockaddr_un un = { .sun_family = AF_UNIX };
+	struct lookup_result at = { .len = sizeof(in) };
 	uint64_t tag;
-	int n;
 
 	memcpy(&tag, g->tag, sizeof(tag));
-	n = snprintf(out, GATE_NAME_BYTES, "kalpis-%016" PRIx64 "-%" PRIu32, tag, target);
-	assert(n > 0 && n < GATE_NAME_BYTES);
-	(void)n;
+	if (g->port_holder >= 0) {
+		in.sin_addr.s_addr = htonl((uint32_t)(0x7f800000 + (tag & 0x3fffff) + target));
+		memcpy(&at.addr, &in, sizeof(in));
+		return at;
+	}
+	(void)snprintf(un.sun_path + 1, GATE_NAME_BYTES, "kalpis-%016" PRIx64 "-%" PRIu32, tag, target);
+	at.len = (socklen_t)(offsetof(struct sockaddr_un, sun_path) + 1 + strlen(un.sun_path + 1));
+	memcpy(&at.addr, &un, sizeof(un));
+	return at;
 }
 
 void gate_name(const struct gate *g, uint32_t target, char out[static GATE_NAME_BYTES])
 {
-	char plain[GATE_NAME_BYTES];
-	int n;
+	const struct lookup_result at = gate_address(g, target);
+	const char *bytes = (const char *)&at.addr;
+	char host[INET_ADDRSTRLEN];
 
 	assert(target < g->target_count);
-	gate_plain_name(g, target, plain);
-	n = snprintf(out, GATE_NAME_BYTES, "ipc://@%.*s", GATE_NAME_BYTES - 8, plain);
-	assert(n > 0 && n < GATE_NAME_BYTES);
-	(void)n;
+	if (g->port_holder < 0)
+		(void)snprintf(out, GATE_NAME_BYTES, "ipc://@%.*s", GATE_NAME_BYTES - 8,
+		               bytes + offsetof(struct sockaddr_un, sun_path) + 1);
+	else if (inet_ntop(AF_INET, bytes + offsetof(struct sockaddr_in, sin_addr), host,
+	                   sizeof(host)) != NULL)
+		(void)snprintf(out, GATE_NAME_BYTES, "tcp://%s:%u", host, ntohs(g->port));
 }
 
 void end_want(struct gate *g, struct end *e, uint32_t interest)
@@ -84,6 +105,20 @@ static void wake(struct gate *g)
 
 /* --- opening ---------------------------------------------------------------------------------- */
 
+/* Lets the kernel choose a free port, and keeps other programs from binding it on all addresses. */
+static bool hold_port(struct gate *g)
+{
+	struct sockaddr_in at = { .sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
+	socklen_t len = sizeof(at);
+
+	if ((g->port_holder = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) < 0 ||
+	    bind(g->port_holder, (struct sockaddr *)&at, len) != 0 ||
+	    getsockname(g->port_holder, (struct sockaddr *)&at, &len) != 0)
+		return false;
+	g->port = at.sin_port;
+	return true;
+}
+
 enum status gate_open(struct gate **out)
 {
 	struct gate *g = calloc(1, sizeof(*g));
@@ -94,13 +129,14 @@ enum status gate_open(struct gate **out)
 		return ST_NO_MEMORY;
 	rng_bytes(g->tag, sizeof(g->tag));
 	g->wake = (struct end){ .kind = END_WAKE, .fd = -1 };
+	g->port_holder = -1;
 	g->epoll = epoll_create1(EPOLL_CLOEXEC);
 	fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
 	if (fd >= 0 && !listener_add(g, &g->wake, fd)) {
 		(void)close(fd);
 		g->wake.fd = -1;
 	}
-	if (g->epoll < 0 || g->wake.fd < 0) {
+	if (g->epoll < 0 || g->wake.fd < 0 || (uses_loopback && !hold_port(g))) {
 		gate_close(g);
 		return ST_IO;
 	}
@@ -237,11 +273,9 @@ enum status gate_inward(struct gate *g, uint32_t *first, struct fault *fault,
 enum status gate_outward(struct gate *g, uint32_t *target, const char *host, uint16_t port,
 			 const struct gate_rule *rule)
 {
-	struct sockaddr_un un = { .sun_family = AF_UNIX };
 	struct gate_route *r = route_add(g, rule, 1);
-	char name[GATE_NAME_BYTES];
+	struct lookup_result at;
 	enum status st;
-	socklen_t len;
 	int fd;
 
 	if (r == NULL)
@@ -250,13 +284,11 @@ enum status gate_outward(struct gate *g, uint32_t *target, const char *host, uin
 	r->is_outward = true;
 	if ((st = resolve_open(&r->resolve, host, port)) != ST_OK)
 		return st;
-	gate_plain_name(g, r->first, name);
-	memcpy(un.sun_path + 1, name, strlen(name));
-	len = (socklen_t)(offsetof(struct sockaddr_un, sun_path) + 1 + strlen(name));
-	fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+	at = gate_address(g, r->first);
+	fd = socket(at.addr.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 	if (fd < 0)
 		return ST_IO;
-	if (bind(fd, (struct sockaddr *)&un, len) != 0 || listen(fd, 8) != 0 ||
+	if (bind(fd, (struct sockaddr *)&at.addr, at.len) != 0 || listen(fd, 8) != 0 ||
 	    !listener_add(g, &r->listener, fd)) {
 		(void)close(fd);
 		r->listener.fd = -1;
@@ -470,7 +502,7 @@ static void accept_one(struct gate *g, struct gate_route *r, uint64_t now_ms)
 		return;
 	}
 	source_of(source, &from);
-	if (!r->is_outward || is_own_process(fd))
+	if (!r->is_outward || g->port_holder >= 0 || is_own_process(fd))
 		c = admit(g, r, r->rule.kept > 0 && is_from_here(fd, &from), source, now_ms);
 	if (c == NULL) {
 		atomic_fetch_add(&g->refused, 1);
@@ -668,6 +700,8 @@ void gate_close(struct gate *g)
 	}
 	if (g->wake.fd >= 0)
 		(void)close(g->wake.fd);
+	if (g->port_holder >= 0)
+		(void)close(g->port_holder);
 	if (g->epoll >= 0)
 		(void)close(g->epoll);
 	free(g);

@@ -62,6 +62,9 @@ struct gate_stats {
 
 struct gate;
 
+/* For a process that cannot make Unix sockets: the gates that it opens from now on reach libzmq by
+ * TCP on loopback.  Other users of this machine can then bypass their limits, but not CURVE. */
+void gate_use_loopback(void);
 MUST_USE enum status gate_open(struct gate **out);
 /* Closes every connection and joins the thread.  NULL is harmless. */
 void gate_close(struct gate *g);

@@ -15,7 +15,6 @@
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 /* --- budget ----------------------------------------------------------------------------------- */
@@ -131,7 +130,8 @@ void conn_end(struct gate *g, struct gate_conn *c, uint64_t now_ms)
 		conn_reap(g, c);
 		return;
 	}
-	end_want(g, &c->inner, 0);   /* that libzmq has closed it we are told all the same */
+	/* A Unix socket reports its end unasked.  TCP does so only after the unread bytes. */
+	end_want(g, &c->inner, g->port_holder >= 0 ? EPOLLIN : 0);
 }
 
 /* --- both ends -------------------------------------------------------------------------------- */
@@ -140,6 +140,8 @@ static bool end_add(struct gate *g, struct end *e, int fd)
 {
 	struct epoll_event ev = { .events = 0, .data = { .ptr = e } };
 
+	if (e->kind == END_INNER && g->port_holder >= 0)
+		(void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &(int){ 1 }, sizeof(int));
 	e->fd = fd;
 	e->interest = 0;
 	return epoll_ctl(g->epoll, EPOLL_CTL_ADD, fd, &ev) == 0;
@@ -160,9 +162,7 @@ static void tcp_tune(int fd)
 
 void conn_begin_inward(struct gate *g, struct gate_conn *c, int fd)
 {
-	struct sockaddr_un un = { .sun_family = AF_UNIX };
-	char name[GATE_NAME_BYTES];
-	socklen_t len;
+	const struct lookup_result at = gate_address(g, c->target);
 	int inner;
 
 	tcp_tune(fd);
@@ -170,13 +170,9 @@ void conn_begin_inward(struct gate *g, struct gate_conn *c, int fd)
 		conn_kill(g, c);
 		return;
 	}
-	/* Abstract: the name begins with a NUL and lives and dies with the socket. */
-	gate_plain_name(g, c->target, name);
-	memcpy(un.sun_path + 1, name, strlen(name));
-	len = (socklen_t)(offsetof(struct sockaddr_un, sun_path) + 1 + strlen(name));
-	inner = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+	inner = socket(at.addr.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 	if (inner < 0 || !end_add(g, &c->inner, inner) ||
-	    connect(inner, (struct sockaddr *)&un, len) != 0) {
+	    (connect(inner, (const struct sockaddr *)&at.addr, at.len) != 0 && errno != EINPROGRESS)) {
 		conn_kill(g, c);
 		return;
 	}
@@ -367,6 +363,8 @@ void conn_event(struct gate *g, struct gate_conn *c, struct end *e, uint32_t eve
 	bool is_alive = true;
 
 	if (c->is_ending && e->kind == END_INNER) {
+		if (g->port_holder >= 0 && recv(e->fd, c->outward.bytes, GATE_BUFFER_BYTES, 0) > 0)
+			return;
 		c->must_reap = true;   /* libzmq has closed it itself */
 		g->has_dead = true;
 	}

@@ -124,6 +124,8 @@ struct gate_source {
 
 struct gate {
 	uint8_t tag[8];                 /* in the names of our local sockets */
+	int port_holder;                /* on loopback, reserves `port`; otherwise -1 */
+	uint16_t port;                  /* of all local sockets, in network order; 0: Unix sockets */
 	int epoll;
 	struct end wake;
 	pthread_t thread;
@@ -146,8 +148,8 @@ struct gate {
 	struct gate_conn conns[GATE_CONNS_MAX];
 };
 
-/* The name of a target without the scheme, as in an abstract socket address. */
-void gate_plain_name(const struct gate *g, uint32_t target, char out[static GATE_NAME_BYTES]);
+/* The address of a target's local socket. */
+struct lookup_result gate_address(const struct gate *g, uint32_t target);
 /* Tell epoll what to wait for. */
 void end_want(struct gate *g, struct end *e, uint32_t interest);
 

@@ -54,13 +54,33 @@ static size_t resolve(struct lookup_result out[static LOOKUP_MAX], const char *h
 	return count;
 }
 
+static size_t resolve_moved(struct lookup_result out[static LOOKUP_MAX], const char *host,
+                            const char *port)
+{
+	const char *path = getenv(LOOKUP_MOVED);
+	const size_t len = strlen(host);
+	char line[2 * ADDRESS_TEXT_MAX + 8], *rest;
+	FILE *f = path == NULL ? NULL : fopen(path, "re");
+
+	while (f != NULL && fgets(line, sizeof(line), f) != NULL)
+		if (strncmp(line, host, len) == 0 && line[len] == ' ' &&
+		    strtoul(port, NULL, 10) - strtoul(line + len, &rest, 10) < ADDRESS_PORTS) {
+			rest[strcspn(rest, "\r\n")] = '\0';
+			host = rest + strspn(rest, " ");
+			break;
+		}
+	if (f != NULL)
+		(void)fclose(f);
+	return resolve(out, host, port, 0);
+}
+
 /* --- the helper process ---------------------------------------------------------------------- */
 
 static void *answer(void *arg)
 {
 	struct request *q = arg;
 	struct lookup_result found[LOOKUP_MAX];
-	size_t count = resolve(found, q->host, q->port, 0);
+	size_t count = resolve_moved(found, q->host, q->port);
 
 	/* A failure is ignored: the requester may have gone. */
 	(void)send(q->answer, found, count * sizeof(found[0]), MSG_NOSIGNAL);
@@ -163,13 +183,13 @@ size_t lookup_name(struct lookup_result out[static LOOKUP_MAX], const char *host
 	ssize_t got;
 
 	if (helper < 0 || socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, pair) != 0)
-		return resolve(out, host, port, 0);
+		return resolve_moved(out, host, port);
 	is_asked = ask(host, port, pair[1]);
 	(void)close(pair[1]);
 	got = is_asked ? recv(pair[0], out, LOOKUP_MAX * sizeof(out[0]), 0) : 0;
 	(void)close(pair[0]);
 	if (!is_asked)
-		return resolve(out, host, port, 0);   /* the helper has exited */
+		return resolve_moved(out, host, port);   /* the helper has exited */
 	return got > 0 ? (size_t)got / sizeof(out[0]) : 0;
 }
 

@@ -19,6 +19,10 @@
 
 enum { LOOKUP_MAX = 8 };   /* addresses per name */
 
+/* This environment variable can name a file of nodes that have moved, with lines "HOST BASE-PORT
+ * NEW-HOST".  lookup_name reads it each time, so it can change while a program runs. */
+#define LOOKUP_MOVED "KALPIS_MOVED"
+
 struct lookup_result {
 	struct sockaddr_storage addr;
 	socklen_t len;

@@ -57,7 +57,7 @@ void resolve_again(struct resolve *r)
 {
 	pthread_t thread;
 
-	if (r->is_numeric)
+	if (r->is_numeric && getenv(LOOKUP_MOVED) == NULL)
 		return;
 	pthread_mutex_lock(&r->lock);
 	if (!r->is_looking) {

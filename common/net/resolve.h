@@ -25,7 +25,7 @@ void resolve_close(struct resolve *r);
  * nothing does.  Any thread. */
 size_t resolve_get(struct resolve *r, struct lookup_result out[static LOOKUP_MAX]);
 
-/* Look the name up again, unless that is under way or the host is numeric. */
+/* Look the name up again, unless that is under way or the host is numeric and cannot have moved. */
 void resolve_again(struct resolve *r);
 
 #endif

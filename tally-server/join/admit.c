@@ -152,7 +152,9 @@ static void call_organiser(struct call_result *out, const struct member *m,
 	                   (const uint8_t *)"?", 1);
 	memcpy(q.secret, i->secret, sizeof(q.secret));
 	memcpy(q.signing, m->own.signing, sizeof(q.signing));
-	if (out->has_key && is_pinned(i, out->key))
+	if (out->has_key && i->is_spare)
+		out->has_admission = exchange_fetch_once(m, secret, &i->address, out->key) == ST_OK;
+	else if (out->has_key && is_pinned(i, out->key))
 		out->has_admission = ask(out->admission, sizeof(out->admission), secret, i->address,
 		                         PORT_EXCHANGE, out->key, bytes, request_write(bytes, &q));
 }
@@ -198,8 +200,11 @@ enum status admit_request(struct member *m, char own_host[static ADDRESS_HOST_MA
 	struct call_result o = { .has_key = false };
 	struct admission a;
 
-	if (!call_in_child(&o, m, i) || !o.has_key || (is_pinned(i, o.key) && !o.has_admission)) {
-		(void)fault_set(fault, ST_TIMEOUT, "the organiser's computer does not answer at %s",
+	if (!call_in_child(&o, m, i) || !o.has_key ||
+	    ((i->is_spare || is_pinned(i, o.key)) && !o.has_admission)) {
+		(void)fault_set(fault, ST_TIMEOUT, i->is_spare ?
+		                FAULT_TEXT("no computer of your election answers at %s") :
+		                FAULT_TEXT("the organiser's computer does not answer at %s"),
 		                i->address.host);
 		fault_why(fault, "All computers must be on one network, have public addresses, or share a "
 		          "VPN such as WireGuard.");
@@ -208,6 +213,10 @@ enum status admit_request(struct member *m, char own_host[static ADDRESS_HOST_MA
 		           i->address.base + PORT_BLOCK - 1);
 		return ST_TIMEOUT;
 	}
+	memcpy(own_host, o.own_host, sizeof(o.own_host));
+	m->organiser_address = i->address;
+	if (i->is_spare)
+		return ST_OK;
 	if (!is_pinned(i, o.key) || admission_read(&a, o.admission, sizeof(o.admission)) != ST_OK) {
 		(void)fault_set(fault, ST_DENIED, "the computer at %s is not the one that made this "
 		                "invitation", i->address.host);
@@ -217,10 +226,8 @@ enum status admit_request(struct member *m, char own_host[static ADDRESS_HOST_MA
 	if (a.verdict != ADMISSION_YES)
 		return refuse(a.verdict, fault);
 	m->slot = a.slot;
-	m->organiser_address = i->address;
 	memcpy(m->desk, a.desk, sizeof(m->desk));
 	memcpy(m->organiser.transport, o.key, sizeof(o.key));
 	memcpy(m->organiser.signing, a.signing, sizeof(a.signing));
-	memcpy(own_host, o.own_host, sizeof(o.own_host));
 	return ST_OK;
 }

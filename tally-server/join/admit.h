@@ -12,7 +12,7 @@
 
 #include "tally-server/join/member.h"
 
-/* --- the organiser's exchange process -------------------------------------------------------- */
+/* --- a host's exchange process --------------------------------------------------------------- */
 
 MUST_USE enum status admit_start_key_port(const struct member *m, struct fault *fault);
 /* Judges a request from this transport key, and records the claim if it succeeds. */
@@ -23,7 +23,8 @@ MUST_USE enum status admit_answer(uint8_t out[static ADMISSION_BYTES],
 /* --- the newcomer ---------------------------------------------------------------------------- */
 
 /* Uses the invitation, in a confined child process.  Fills in the member's slot, election and
- * organiser.  own_host is the address from which this computer reached the organiser. */
+ * organiser.  own_host is the address from which this computer reached the organiser.  With a
+ * spare key, it only fetches the election's files into the member's in/. */
 MUST_USE enum status admit_request(struct member *m, char own_host[static ADDRESS_HOST_MAX + 1],
                                    const struct invitation *i, struct fault *fault);
 

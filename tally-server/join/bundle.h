@@ -17,6 +17,7 @@
 
 enum {
 	BUNDLE_SMALL_BYTES = 256 << 10,   /* a kiosk's limit, and the most that a request carries */
+	BUNDLE_USUAL_BYTES = 16 << 20,    /* the most that is fetched, except for a roll or a mix */
 	BUNDLE_BYTES = 256 << 20
 };
 
@@ -33,7 +34,8 @@ struct bundle {
 	uint64_t version;                 /* a higher one replaces a lower one; never 0 */
 	struct address address;           /* no host for a kiosk */
 	uint8_t ballot[32];               /* checksum of the manifest file that it has, or zeros */
-	struct reach reach[SLOT_HOSTS];   /* only the trustees' slots are encoded */
+	struct reach reach[SLOT_HOSTS];   /* only the trustees' slots are encoded; REACH_NO in the
+	                                   * author's own slot: its node is lost */
 	struct roster roster;             /* only from the organiser */
 	const uint8_t *files;             /* borrowed; read them with bundle_next_file */
 	size_t files_len;

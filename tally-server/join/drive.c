@@ -8,7 +8,6 @@
 #include "common/desk/route.h"
 #include "common/desk/usb_copy.h"
 #include "common/ledger/archive.h"
-#include "common/rules/genesis.h"
 #include "common/text/hex.h"
 
 #include <errno.h>
@@ -17,11 +16,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#define OWN_FILES   "work/files-%u"
 #define OWN_ARCHIVE "work/archive-%u"
 #define OWN_CARD    "work/card"
 #define PINNED      "work/pinned"
-#define COMPARED    "work/compared-%s"
 #define TAKEN       "work/service/taken"
 #define FORK        "contradiction"
 #define SUFFIX      ".kalpis"
@@ -57,7 +54,7 @@ struct snapshot *snapshot_load(const struct member *m)
 			memset(&s->bundle[i], 0, sizeof(s->bundle[i]));
 	}
 	for (unsigned int user = 0; user < DRIVE_USERS; user++)
-		read_bytes(&s->own[user], member_path(m, OWN_FILES, user).text, BUNDLE_BYTES);
+		read_bytes(&s->own[user], member_path(m, MEMBER_OWN_FILES, user).text, BUNDLE_BYTES);
 	read_bytes(&s->pinned, member_path(m, PINNED).text, BUNDLE_BYTES);
 	return s;
 }
@@ -178,13 +175,6 @@ static enum status fill(const struct snapshot *s, const char *folder)
 	return st == ST_NOT_FOUND ? ST_OK : st;
 }
 
-static enum status cannot_write(const struct member *m, enum status st, struct fault *fault)
-{
-	(void)fault_set(fault, st, "%s cannot be written", m->dir);
-	fault_next(fault, "Check that this laptop's disk is not full.");
-	return st;
-}
-
 struct member_path drive_root(const struct member *m, enum drive_user user)
 {
 	return member_path(m, user == DRIVE_SERVER ? MEMBER_WORK "/server" : MEMBER_WORK "/files");
@@ -209,7 +199,7 @@ enum status drive_fill(const struct snapshot *s, enum drive_user user, struct fa
 	    (st = fill(s, folder)) == ST_OK && user == DRIVE_PERSON &&
 	    (st = file_join(keys, sizeof(keys), folder, HANDOVER_KEYS)) == ST_OK)
 		st = member_update(keys, &s->roster.slot[1], ROSTER_TRUSTEE_BYTES);
-	return st == ST_OK ? ST_OK : cannot_write(s->member, st, fault);
+	return member_written(s->member, st, fault);
 }
 
 /* --- the desk -------------------------------------------------------------------------------- */
@@ -274,14 +264,17 @@ static enum status describe(struct snapshot *s, struct fault *fault)
 	s->has_desk = true;
 	for (unsigned int i = 1; i <= s->desk.people.trustees; i++)
 		route_set_absent(&s->desk, people_find(&s->desk.people, DESK_SERVER, i),
-		                 s->report.result[i] == REACH_NO);
+		                 s->report.result[i] == REACH_NO || snapshot_has_lost_node(s, i));
 	for (size_t i = 0; i < s->desk.stick.count; i++) {
 		const struct stick_item *item = &s->desk.stick.items[i];
 
 		if (!item->is_gone && item->is.kind == USB_FILE_MANIFEST)
 			memcpy(s->ballot, item->bytes + item->len - CHECKSUM, CHECKSUM);
 	}
-	s->lacks_my_key = slot_is_trustee(slot) && s->desk.manifest != NULL && !has_my_key(s);
+	/* On a replacement, the trustee's program compares the fingerprint with the poster instead. */
+	s->lacks_my_key = slot_is_trustee(slot) && s->desk.manifest != NULL &&
+	                  !s->member->is_replacement && !has_my_key(s);
+	desk_drop_other_ends(&s->desk);
 	return ST_OK;
 }
 
@@ -314,23 +307,28 @@ enum status snapshot_open(struct snapshot *s, const char *scratch, bool takes_ar
 	if ((st = make_folder(home.text)) != ST_OK ||
 	    (st = make_folder(member_path(m, MEMBER_WORK "/%s/%s", scratch, hex).text)) != ST_OK ||
 	    (st = fill(s, store.text)) != ST_OK)
-		return cannot_write(m, st, fault);
+		return member_written(m, st, fault);
 	if (takes_archives)
 		take_archives(m, store.text);
 	st = desk_open(&s->desk, "", home.text, m->desk, fault);
+	/* Failing with a manifest but no chain means an invalid archive that nodes have signed.  One
+	 * node can make such a thing, so it must not stop this computer.  The first one is kept. */
+	if (st != ST_OK && takes_archives && s->desk.manifest != NULL && !s->desk.has_chain) {
+		(void)rename(store.text, member_path(m, MEMBER_EVIDENCE).text);
+		desk_close(&s->desk);
+		*fault = (struct fault){ .st = ST_OK };
+		if ((st = fill(s, store.text)) != ST_OK)
+			return member_written(m, st, fault);
+		st = desk_open(&s->desk, "", home.text, m->desk, fault);
+	}
 	if (st == ST_FORK && rename(store.text, member_path(m, FORK).text) == 0)
 		return refuse_fork(m, fault);
 	return st == ST_OK ? describe(s, fault) : st;
 }
 
-bool snapshot_has_moved(const struct snapshot *s, unsigned int trustee)
+bool snapshot_has_lost_node(const struct snapshot *s, unsigned int trustee)
 {
-	const struct desk *d = &s->desk;
-	const struct address *now = trustee == s->member->slot ? &s->member->address :
-	                                                         &s->bundle[trustee].address;
-
-	return d->has_chain && trustee <= d->manifest->trustees_len && now->host[0] != '\0' &&
-	       !roster_is_same_address(now, &d->manifest->trustees[trustee - 1].address);
+	return s->bundle[trustee].reach[trustee].result == REACH_NO;
 }
 
 static void append(FILE *list, const uint8_t *file, size_t len)
@@ -344,26 +342,19 @@ static void append(FILE *list, const uint8_t *file, size_t len)
 	(void)fwrite(file, 1, len, list);
 }
 
-/* Holds the roster as it was when this trustee compared the code and signed the desk's manifest. */
-static struct member_path compared(const struct snapshot *s)
-{
-	char hex[2 * CHECKSUM + 1];
-
-	hex_encode(hex, s->desk.manifest->election_id, CHECKSUM);
-	return member_path(s->member, COMPARED, hex);
-}
-
 enum status snapshot_pin(struct snapshot *s)
 {
 	const struct stick *files = &s->desk.stick;
-	struct roster then;
+	uint8_t then[ROSTER_TRUSTEE_BYTES];
+	char name[HANDOVER_NAME_BYTES];
 	char *bytes = NULL;
 	size_t len;
 	FILE *list;
 	enum status st;
 
-	if (member_read(&then, sizeof(then), compared(s).text))
-		memcpy(&s->roster.slot[1], &then.slot[1], ROSTER_TRUSTEE_BYTES);
+	handover_compared(name, s->desk.manifest->election_id);
+	if (member_read(then, sizeof(then), drive_home_file(s->member, DRIVE_PERSON, name).text))
+		memcpy(&s->roster.slot[1], then, sizeof(then));
 	st = member_update(member_path(s->member, MEMBER_ROSTER).text, &s->roster, sizeof(s->roster));
 	if (st != ST_OK)
 		return st;
@@ -397,27 +388,6 @@ static bool is_archive(const char *path)
 	return archive_is(head, len);
 }
 
-static enum status keep_compared(const struct snapshot *s)
-{
-	return s->desk.manifest == NULL || s->desk.has_chain ? ST_OK :
-	       member_update(compared(s).text, &s->roster, sizeof(s->roster));
-}
-
-/* Did this trustee sign the desk's manifest in the dialogue that has just ended? */
-static bool is_new_signature(const struct snapshot *s, const struct usb_file *is)
-{
-	const struct desk *d = &s->desk;
-	struct signable message;
-
-	if (is->kind != USB_FILE_SIGNATURE || is->len != SIGN_BYTES || d->manifest == NULL ||
-	    d->has_chain || is->number > d->manifest->trustees_len ||
-	    stick_find(&d->stick, is->kind, is->role, is->number) != NULL)
-		return false;
-	message = genesis_message(d->manifest);
-	return sign_verify(d->manifest->trustees[is->number - 1].sign_key, is->bytes,
-	                   &message) == ST_OK;
-}
-
 static enum status collect_file(void *ctx, const char *path)
 {
 	const struct collection *c = ctx;
@@ -428,11 +398,8 @@ static enum status collect_file(void *ctx, const char *path)
 
 	if (strcmp(strrchr(path, '/'), "/election" SUFFIX) == 0)   /* the program was given this one */
 		return ST_OK;
-	if (is_archive(path)) {
-		if (c->user == DRIVE_PERSON)   /* the last signer leaves block 0 in place of a signature */
-			st = keep_compared(c->snapshot);
-		return st == ST_OK ? drive_link(path, member_path(m, OWN_ARCHIVE, c->user).text) : st;
-	}
+	if (is_archive(path))
+		return drive_link(path, member_path(m, OWN_ARCHIVE, c->user).text);
 	read_bytes(&file, path, USB_FILE_BYTES_MAX);
 	if (usb_file_decode(&is, file.bytes, file.len) == ST_OK &&
 	    slot_may_send(&c->snapshot->roster, m->slot, &is) &&
@@ -440,8 +407,6 @@ static enum status collect_file(void *ctx, const char *path)
 		append(c->list, file.bytes, file.len);
 		if (is.kind == USB_FILE_CARD && is.role == DESK_TRUSTEE)
 			st = member_update(member_path(m, OWN_CARD).text, is.bytes, is.len);
-		if (is_new_signature(c->snapshot, &is))
-			st = keep_compared(c->snapshot);
 	}
 	free(file.bytes);
 	return st;
@@ -461,7 +426,7 @@ enum status drive_collect(const struct snapshot *s, enum drive_user user, struct
 	if (c.list != NULL && fclose(c.list) != 0)
 		st = ST_NO_MEMORY;
 	if (st == ST_OK)
-		st = member_update(member_path(s->member, OWN_FILES, user).text, bytes, len);
+		st = member_update(member_path(s->member, MEMBER_OWN_FILES, user).text, bytes, len);
 	free(bytes);
-	return st == ST_OK ? ST_OK : cannot_write(s->member, st, fault);
+	return member_written(s->member, st, fault);
 }

@@ -41,8 +41,8 @@ struct snapshot *snapshot_load(const struct member *m);
  * takes_archives, it also judges and removes the archives that have arrived. */
 MUST_USE enum status snapshot_open(struct snapshot *s, const char *scratch, bool takes_archives,
                                    struct fault *fault);
-/* Is this trustee's computer no longer at the address that the chain has for its node? */
-bool snapshot_has_moved(const struct snapshot *s, unsigned int trustee);
+/* Does this trustee use a replacement computer? */
+bool snapshot_has_lost_node(const struct snapshot *s, unsigned int trustee);
 /* Makes the desk's list of people and manifest final, with the keys that a trustee compared. */
 MUST_USE enum status snapshot_pin(struct snapshot *s);
 void snapshot_free(struct snapshot *s);

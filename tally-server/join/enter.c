@@ -4,11 +4,14 @@
 #include "tally-server/join/enter.h"
 
 #include "common/base/alloc.h"
+#include "common/desk/keyring.h"
 #include "common/desk/network.h"
 #include "common/desk/talk.h"
+#include "crypto/mem.h"
 #include "tally-server/join/admit.h"
 #include "tally-server/join/exchange.h"
 #include "tally-server/join/next.h"
+#include "tally-server/join/publish.h"
 #include "tally-server/join/service.h"
 
 #include <stdio.h>
@@ -32,8 +35,8 @@ static enum status lock_terminal(const struct member *m, struct fault *fault)
 	return ST_EXISTS;
 }
 
-/* Finds the member that has tried this invitation, or with NULL one that `kalpis new` did not
- * finish.  Otherwise creates one. */
+/* Finds the member that has tried this invitation or has this signing key, or with NULL one that
+ * `kalpis new` did not finish.  Otherwise creates one. */
 static enum status find_or_create(struct member *m, const char *home, const uint8_t *digest,
                                   struct fault *fault)
 {
@@ -46,7 +49,9 @@ static enum status find_or_create(struct member *m, const char *home, const uint
 		uint8_t used[32];
 
 		*m = all[i];
-		if (member_read(used, sizeof(used), member_path(m, USED_INVITATION).text))
+		if (digest != NULL && memcmp(m->own.signing, digest, sizeof(used)) == 0)
+			is_found = true;
+		else if (member_read(used, sizeof(used), member_path(m, USED_INVITATION).text))
 			is_found = digest != NULL && memcmp(used, digest, sizeof(used)) == 0;
 		else
 			is_found = digest == NULL && !member_has_election(m) &&
@@ -57,7 +62,7 @@ static enum status find_or_create(struct member *m, const char *home, const uint
 		return st;
 	if (digest != NULL && (st = member_update(member_path(m, USED_INVITATION).text, digest, 32)) !=
 	    ST_OK)
-		return fault_set(fault, st, "%s cannot be written", m->dir);
+		return member_written(m, st, fault);
 	return lock_terminal(m, fault);
 }
 
@@ -103,7 +108,7 @@ enum status enter_new(struct member *m, const struct enter_options *o, struct fa
 		return st;
 	m->organiser = m->own;
 	m->organiser_address = m->address;
-	if ((st = member_save(m, fault)) != ST_OK)
+	if ((st = member_save(m, fault)) != ST_OK || (st = member_back_up(m, fault)) != ST_OK)
 		return st;
 	if ((s = snapshot_load(m)) == NULL)
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
@@ -135,9 +140,57 @@ static enum status move(struct member *m, const struct enter_options *o, struct 
 	if ((st = set_address(m, o, found, fault)) != ST_OK ||
 	    roster_is_same_address(&before, &m->address))
 		return st;
-	talk_say(TALK_WAIT, "This computer has a new address, %s. The others may not learn of it "
-	         "while this computer has large files to send.", m->address.host);
+	talk_say(TALK_WAIT, "This computer has a new address, %s, and is telling the others.",
+	         m->address.host);
 	return service_stop(m, fault);
+}
+
+/* Continues from the lost computer's last bundle, and saves the member if there is a chain. */
+static enum status restore_files(struct member *m, struct fault *fault)
+{
+	struct snapshot *s = NULL;
+	enum status st = ST_NOT_FOUND;
+
+	if (rename(member_path(m, MEMBER_BUNDLE, m->slot).text,
+	           member_path(m, MEMBER_OWN_BUNDLE).text) == 0 && (s = snapshot_load(m)) != NULL &&
+	    (st = member_update(member_path(m, MEMBER_OWN_FILES, DRIVE_PERSON).text,
+	                        s->bundle[m->slot].files, s->bundle[m->slot].files_len)) == ST_OK)
+		st = member_update(member_path(m, MEMBER_ROSTER).text, &s->bundle[SLOT_ORGANISER].roster,
+		                   sizeof(struct roster));
+	snapshot_free(s);
+	s = st == ST_OK ? publish_refresh(m, fault) : NULL;
+	st = s != NULL && s->has_desk && s->desk.has_chain ? ST_OK : ST_NOT_FOUND;
+	snapshot_free(s);
+	if (st == ST_OK)
+		return member_save(m, fault);
+	(void)fault_set(fault, st, "that computer has no signed ballot of your election");
+	fault_next(fault, "If the trustees have not all signed yet, you need no spare key: ask for a "
+	           "new invitation. An organiser starts again with: kalpis new");
+	return st;
+}
+
+/* A node's key is never restored, because two nodes with one key could sign a fork. */
+static enum status replace_computer(struct member *m, const struct enter_options *o,
+                                    const struct invitation *i, struct computer_keys *k,
+                                    struct fault *fault)
+{
+	char host[ADDRESS_HOST_MAX + 1];
+	enum status st;
+
+	if ((st = spare_get_computer(k, sizeof(*k), o->visit.spare, fault)) != ST_OK ||
+	    (st = find_or_create(m, o->home, k->own.signing, fault)) != ST_OK)
+		return st;
+	if (member_has_election(m))
+		return move(m, o, fault);
+	if ((st = member_written(m, member_restore(m, k), fault)) != ST_OK ||
+	    (st = admit_request(m, host, i, fault)) != ST_OK ||
+	    (st = set_address(m, o, host, fault)) != ST_OK)
+		return st;
+	memcpy(m->desk, k->desk, sizeof(m->desk));
+	if ((st = restore_files(m, fault)) == ST_OK)
+		talk_say(TALK_OK, "This computer has taken the place of the lost one. If you find the old "
+		         "one, do not use it. Keep the red USB drive at hand for your next step.");
+	return st;
 }
 
 static enum status accept_invitation(struct member *m, const struct enter_options *o,
@@ -156,13 +209,21 @@ static enum status accept_invitation(struct member *m, const struct enter_option
 		           "slash, and eight groups of five characters.");
 		return ST_FORMAT;
 	}
+	if (i.is_spare) {
+		struct computer_keys k;
+
+		st = replace_computer(m, o, &i, &k, fault);
+		mem_wipe(&k, sizeof(k));
+		return st;
+	}
 	invitation_digest(digest, i.secret);
 	if ((st = find_or_create(m, o->home, digest, fault)) != ST_OK)
 		return st;
 	if (member_has_election(m))
 		return move(m, o, fault);
 	if ((st = admit_request(m, host, &i, fault)) != ST_OK ||
-	    (m->slot < SLOT_HOSTS && (st = set_address(m, o, host, fault)) != ST_OK) ||
+	    (m->slot < SLOT_HOSTS && ((st = member_back_up(m, fault)) != ST_OK ||
+	                              (st = set_address(m, o, host, fault)) != ST_OK)) ||
 	    (st = member_save(m, fault)) != ST_OK)
 		return st;
 	talk_say(TALK_OK, "Your invitation has been accepted.");

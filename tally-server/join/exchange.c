@@ -6,6 +6,7 @@
 #include "common/base/clock.h"
 #include "common/base/sandbox.h"
 #include "common/base/subprocess.h"
+#include "common/net/gate.h"
 #include "common/net/lookup.h"
 #include "crypto/mem.h"
 #include "crypto/rng.h"
@@ -29,11 +30,12 @@ struct held {
 
 enum status exchange_confine(const struct member *m)
 {
-	const struct member_path in = m == NULL ? (struct member_path){ "" } :
-	                                          member_path(m, MEMBER_IN);
-	const struct member_path out = m == NULL ? in : member_path(m, MEMBER_OUT);
-	const enum status st = lookup_start();
+	const struct member_path in = member_path(m, MEMBER_IN), out = member_path(m, MEMBER_OUT);
+	enum status st = lookup_start();
 
+	gate_use_loopback();
+	if (st == ST_OK)
+		st = sandbox_no_unix_sockets();
 	return st != ST_OK ? st : sandbox_child(ARGV("/dev/null", in.text),
 	                                        ARGV("/usr", "/lib", "/lib64", "/dev/urandom",
 	                                             out.text), true);
@@ -139,6 +141,16 @@ static void send_chunk(const struct exchange *x, const struct link_event *e,
 	(void)link_reply(x->link, &e->token, chunk, len > 0 ? (size_t)len : 1);
 }
 
+/* The sender's bundle has its address too, but may be too large to come with a request. */
+static void note_address(struct exchange *x, unsigned int slot, const struct address *a)
+{
+	(void)pthread_mutex_lock(&x->mutex);
+	if (!roster_is_same_address(&x->address[slot], a))
+		(void)pthread_cond_broadcast(&x->changed);
+	x->address[slot] = *a;
+	(void)pthread_mutex_unlock(&x->mutex);
+}
+
 /* Only this thread changes x->plan, so it can read it without the mutex. */
 static void answer(struct exchange *x, struct held held[static SLOTS], const struct link_event *e)
 {
@@ -159,6 +171,8 @@ static void answer(struct exchange *x, struct held held[static SLOTS], const str
 		send_chunk(x, e, &q);
 	if (slot == SLOTS || q.kind != REQUEST_INDEX)
 		return;
+	if (slot < SLOT_HOSTS && q.address.host[0] != '\0')
+		note_address(x, slot, &q.address);
 	if (q.bundle_len > 0)
 		(void)exchange_accept(x, q.bundle, q.bundle_len);   /* the index shows the outcome */
 	held[slot] = (struct held){ e->token, q.seen, clock_mono_ms() + EXCHANGE_HOLD_MS };
@@ -224,7 +238,7 @@ static enum status listen_for_members(struct exchange *x, struct fault *fault)
 	self.address.base += PORT_EXCHANGE;
 	memcpy(self.key, m->own.transport, sizeof(self.key));
 	st = link_open(&x->link, fault, &config);
-	return st == ST_OK && m->slot == SLOT_ORGANISER ? admit_start_key_port(m, fault) : st;
+	return st == ST_OK ? admit_start_key_port(m, fault) : st;
 }
 
 enum status exchange_run(const struct member *m, struct fault *fault)

@@ -32,13 +32,16 @@ struct exchange {
 /* Runs until it is killed.  Returns only if it cannot start or the network library fails. */
 MUST_USE enum status exchange_run(const struct member *m, struct fault *fault);
 
-/* Restricts this process to the member's in/ and out/, or with m == NULL to no folder of its own.
- * ST_NOT_FOUND: the kernel lacks Landlock. */
+/* Restricts this process to the member's in/ and out/, and keeps it from other processes' Unix
+ * sockets.  ST_NOT_FOUND: the kernel lacks Landlock. */
 MUST_USE enum status exchange_confine(const struct member *m);
 /* Stores a bundle if it verifies and is newer than the stored one.  Any thread. */
 bool exchange_accept(struct exchange *x, const uint8_t *bytes, size_t len);
 /* Starts one thread for each other host, which fetches from it (exchange_fetch.c). */
 MUST_USE enum status exchange_start_fetching(struct exchange *x);
+/* Stores the hosts' bundles and the archive that the host with this key has, unverified. */
+MUST_USE enum status exchange_fetch_once(const struct member *m, const uint8_t *secret,
+                                         const struct address *at, const uint8_t key[static 32]);
 
 /* --- connection tests (probe.c) -------------------------------------------------------------- */
 

@@ -85,12 +85,12 @@ static enum status ask(const struct peer *p, const uint8_t **answer, size_t *len
 	return client_request(p->client, answer, len, 0, bytes, request_write(bytes, q), timeout_ms);
 }
 
-/* Also hands over our own bundle if the host lacks it.  That is how it hears from kiosks, and
- * learns our address. */
+/* Also hands over our own bundle if the host lacks it.  That is how it hears from kiosks. */
 static enum status ask_for_index(struct peer *p)
 {
 	struct exchange *x = p->x;
-	struct request q = { .kind = REQUEST_INDEX, .seen = p->index.generation };
+	struct request q = { .kind = REQUEST_INDEX, .seen = p->index.generation,
+	                     .address = x->member.address };
 	const uint8_t *answer;
 	uint8_t *own = NULL;
 	size_t len;
@@ -156,6 +156,7 @@ static bool is_wanted(const struct peer *p, unsigned int object)
 		        memcmp(&offered, &p->archive, sizeof(offered)) != 0;
 	else
 		wants = object != x->member.slot && roster_has(&x->plan.roster, object) &&
+		        offered.size <= (x->plan.may_be_large[object] ? BUNDLE_BYTES : BUNDLE_USUAL_BYTES) &&
 		        offered.size <= bundle_limit(object) &&
 		        offered.version > x->index.object[object].version;
 	(void)pthread_mutex_unlock(&x->mutex);
@@ -223,6 +224,28 @@ static void *follow(void *argument)
 		pause_ms(has_failed ? FAILED_MS : PAUSE_MS);
 	}
 	return NULL;
+}
+
+enum status exchange_fetch_once(const struct member *m, const uint8_t *secret,
+                                const struct address *at, const uint8_t key[static 32])
+{
+	static struct exchange x = { .mutex = PTHREAD_MUTEX_INITIALIZER };
+	struct peer p = { .x = &x };
+	enum status st;
+
+	x.member = *m;
+	x.secret = secret;
+	x.address[p.slot] = *at;
+	memcpy(x.plan.roster.slot[p.slot].transport, key, LINK_KEY_BYTES);
+	x.plan.wants_archives = true;
+	st = connect_to(&p) ? ask_for_index(&p) : ST_IO;
+	for (unsigned int slot = 0; slot < SLOT_HOSTS && st == ST_OK; slot++) {
+		char temp[LIMIT_PATH_BYTES] = "";
+
+		if (p.index.object[slot].size <= BUNDLE_BYTES && (st = download(&p, temp, slot)) == ST_OK)
+			st = file_name(temp, member_path(m, MEMBER_BUNDLE, slot).text, FILE_REPLACE);
+	}
+	return st == ST_OK && is_wanted(&p, OBJECT_ARCHIVE) ? fetch(&p, OBJECT_ARCHIVE) : st;
 }
 
 enum status exchange_start_fetching(struct exchange *x)

@@ -4,6 +4,7 @@
 #include "tally-server/join/invitation.h"
 
 #include "common/text/base32.h"
+#include "common/text/fold.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
 #include "tally-server/join/roster.h"
@@ -70,11 +71,16 @@ enum status invitation_parse(struct invitation *out, const char *text)
 {
 	const char *from = text + strspn(text, " "), *slash = strchr(from, '/');
 	uint8_t typed[CODE_BYTES], code[CODE_BYTES];
-	struct invitation i;
+	struct invitation i = { .is_spare = slash != NULL && fold_is_same(slash, INVITATION_SPARE) };
 
 	if (slash == NULL || address_parse(&i.address, from, (size_t)(slash - from)) != ST_OK ||
-	    i.address.base > PORT_BASE_MAX ||
-	    base32_decode(typed, sizeof(typed), slash + 1, strlen(slash + 1)) != ST_OK)
+	    i.address.base > PORT_BASE_MAX)
+		return ST_FORMAT;
+	if (i.is_spare) {
+		*out = i;
+		return ST_OK;
+	}
+	if (base32_decode(typed, sizeof(typed), slash + 1, strlen(slash + 1)) != ST_OK)
 		return ST_FORMAT;
 	memcpy(i.pin, typed, sizeof(i.pin));
 	memcpy(i.secret, typed + sizeof(i.pin), sizeof(i.secret));

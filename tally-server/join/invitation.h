@@ -10,6 +10,9 @@
 
 #include "common/wire/address.h"
 
+/* In place of "/CODE": the person has a spare key, and the address is that of any other host. */
+#define INVITATION_SPARE "/spare"
+
 enum {
 	INVITATION_PIN_BYTES = 12,
 	INVITATION_SECRET_BYTES = 10,
@@ -20,6 +23,7 @@ struct invitation {
 	struct address address;
 	uint8_t pin[INVITATION_PIN_BYTES];
 	uint8_t secret[INVITATION_SECRET_BYTES];
+	bool is_spare;                       /* then it has only the address */
 };
 
 void invitation_pin(uint8_t out[static INVITATION_PIN_BYTES], const uint8_t key[static 32]);

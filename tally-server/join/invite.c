@@ -62,10 +62,10 @@ void invite_plan(struct open_invitation out[static SLOTS], struct roster *joined
 	struct claim claim;
 
 	invite_load(&all, m);
-	memset(joined, 0, sizeof(*joined));
 	for (unsigned int i = 1; i < SLOTS; i++) {
 		if (all.slot[i].expires_s == 0)
 			continue;
+		memset(&joined->slot[i], 0, sizeof(joined->slot[i]));
 		invitation_digest(out[i].digest, all.slot[i].secret);
 		out[i].expires_s = all.slot[i].expires_s;
 		if (member_read(&claim, sizeof(claim), member_path(m, MEMBER_CLAIM, i).text) &&

@@ -22,7 +22,8 @@ MUST_USE enum status invite_renew(const struct member *m, unsigned int slot, uin
                                   struct fault *fault);
 void invite_format(char out[static INVITATION_TEXT], const struct invitations *all,
                    const struct member *m, unsigned int slot);
-/* Fills in the plan's invitations, and the keys of those who have used them. */
+/* Fills in the plan's invitations, and the keys of those who have used them.  Slots without an
+ * invitation keep their keys: a replacement computer has none of the old invitations. */
 void invite_plan(struct open_invitation out[static SLOTS], struct roster *joined,
                  const struct member *m);
 

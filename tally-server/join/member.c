@@ -7,6 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/nonstring.h"
 #include "common/base/subprocess.h"
+#include "common/desk/handover.h"
 #include "common/net/link.h"
 #include "common/net/ports.h"
 #include "crypto/mem.h"
@@ -39,25 +40,50 @@ struct member_path member_path(const struct member *m, const char *format, ...)
 	return path;
 }
 
+static enum status put_keys(struct member *m, const struct computer_keys *k)
+{
+	const enum status st = file_write(member_path(m, MEMBER_TRANSPORT_KEY).text, k->transport,
+	                                  sizeof(k->transport), FILE_REPLACE, FILE_PRIVATE);
+
+	m->own = k->own;
+	return st != ST_OK ? st : file_write(member_path(m, MEMBER_SIGNING_KEY).text, k->seed,
+	                                     sizeof(k->seed), FILE_REPLACE, FILE_PRIVATE);
+}
+
 static enum status make_keys(struct member *m)
 {
-	struct {
-		uint8_t transport[LINK_KEY_BYTES], seed[SIGN_SEED_BYTES];
-		struct sign_secret signing;
-	} *k = mem_secret_alloc(sizeof(*k));
+	struct sign_secret signing;
+	struct computer_keys k;
 	enum status st;
 
-	if (k == NULL)
-		return ST_NO_MEMORY;
-	link_keygen(m->own.transport, k->transport);
-	rng_bytes(k->seed, sizeof(k->seed));
-	sign_from_seed(&k->signing, m->own.signing, k->seed);
-	if ((st = file_write(member_path(m, MEMBER_TRANSPORT_KEY).text, k->transport,
-	                     sizeof(k->transport), FILE_NEW, FILE_PRIVATE)) == ST_OK)
-		st = file_write(member_path(m, MEMBER_SIGNING_KEY).text, k->seed, sizeof(k->seed),
-		                FILE_NEW, FILE_PRIVATE);
-	mem_secret_free(k);
+	link_keygen(k.own.transport, k.transport);
+	rng_bytes(k.seed, sizeof(k.seed));
+	sign_from_seed(&signing, k.own.signing, k.seed);
+	st = put_keys(m, &k);
+	sign_secret_wipe(&signing);
+	mem_wipe(&k, sizeof(k));
 	return st;
+}
+
+enum status member_back_up(const struct member *m, struct fault *fault)
+{
+	struct computer_keys k = { .slot = (uint8_t)m->slot, .own = m->own, .organiser = m->organiser };
+	enum status st = ST_KEY;
+
+	if (member_read(k.transport, sizeof(k.transport), member_path(m, MEMBER_TRANSPORT_KEY).text) &&
+	    member_read(k.seed, sizeof(k.seed), member_path(m, MEMBER_SIGNING_KEY).text))
+		st = file_write(member_path(m, MEMBER_KEYS "/" HANDOVER_COMPUTER).text, &k, sizeof(k),
+		                FILE_REPLACE, FILE_PRIVATE);
+	mem_wipe(&k, sizeof(k));
+	return member_written(m, st, fault);
+}
+
+enum status member_restore(struct member *m, const struct computer_keys *k)
+{
+	m->slot = k->slot % SLOT_HOSTS;
+	m->organiser = k->organiser;
+	m->is_replacement = true;
+	return put_keys(m, k);
 }
 
 enum status member_create(struct member *m, const char *home, struct fault *fault)
@@ -94,18 +120,19 @@ enum status member_save(const struct member *m, struct fault *fault)
 	writer_u8(&w, (uint8_t)m->slot);
 	writer_bytes(&w, m->desk, sizeof(m->desk));
 	writer_u8(&w, m->has_given_address);
+	writer_u8(&w, m->is_replacement);
 	roster_put_address(&w, &m->address);
 	roster_put_address(&w, &m->organiser_address);
 	writer_bytes(&w, &m->own, sizeof(m->own));
 	writer_bytes(&w, &m->organiser, sizeof(m->organiser));
 	if ((st = writer_end(&w, &len)) == ST_OK)
 		st = member_update(member_path(m, MEMBER_SETTINGS).text, bytes, len);
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s cannot be written", m->dir);
+	return member_written(m, st, fault);
 }
 
 enum status member_load(struct member *m, const char *dir)
 {
-	uint8_t bytes[SETTINGS_BYTES], slot, is_given;
+	uint8_t bytes[SETTINGS_BYTES], slot, is_given, is_replacement;
 	struct reader r;
 	size_t len;
 	enum status st;
@@ -121,6 +148,7 @@ enum status member_load(struct member *m, const char *dir)
 	    (st = reader_u8(&r, &slot)) != ST_OK || (st = limit_check(slot, SLOTS - 1)) != ST_OK ||
 	    (st = reader_bytes(&r, m->desk, sizeof(m->desk))) != ST_OK ||
 	    (st = reader_u8(&r, &is_given)) != ST_OK ||
+	    (st = reader_u8(&r, &is_replacement)) != ST_OK ||
 	    (st = roster_get_address(&r, &m->address)) != ST_OK ||
 	    (st = roster_get_address(&r, &m->organiser_address)) != ST_OK ||
 	    (st = reader_bytes(&r, &m->own, sizeof(m->own))) != ST_OK ||
@@ -128,6 +156,7 @@ enum status member_load(struct member *m, const char *dir)
 		return st;
 	m->slot = slot;
 	m->has_given_address = is_given != 0;
+	m->is_replacement = is_replacement != 0;
 	return reader_end(&r);
 }
 
@@ -152,6 +181,11 @@ size_t member_list(struct member **out, const char *home)
 bool member_has_election(const struct member *m)
 {
 	return !mem_is_zero(m->desk, sizeof(m->desk));
+}
+
+bool member_is_voting(const struct member *m)
+{
+	return member_read(&(char){ 0 }, 1, member_path(m, MEMBER_IS_VOTING).text);
 }
 
 bool member_is_locked(const struct member *m, const char *name)
@@ -235,6 +269,22 @@ enum status member_set_address(struct member *m, const char *home, const char *t
 }
 
 /* --- files that other processes watch -------------------------------------------------------- */
+
+enum status member_not_started(const char *program, enum status st, struct fault *fault)
+{
+	(void)fault_set(fault, st, "%s cannot be started", program);
+	fault_next(fault, "Install it beside this program.");
+	return st;
+}
+
+enum status member_written(const struct member *m, enum status st, struct fault *fault)
+{
+	if (st == ST_OK)
+		return ST_OK;
+	(void)fault_set(fault, st, "%s cannot be written", m->dir);
+	fault_next(fault, "Check that this laptop's disk is not full.");
+	return st;
+}
 
 enum status member_update(const char *path, const void *bytes, size_t len)
 {

@@ -22,12 +22,16 @@
 #define MEMBER_ROSTER        "roster"
 #define MEMBER_INVITATIONS   "invitations"
 #define MEMBER_STOP          "stop"            /* asks the service to end */
+#define MEMBER_EVIDENCE      "evidence"        /* has an invalid archive that nodes signed */
 #define MEMBER_KEYS          "keys"
 #define MEMBER_NODE          "node"
 #define MEMBER_WORK          "work"
 #define MEMBER_OUT           "out"
 #define MEMBER_IN            "in"
 #define MEMBER_LOG           "work/service.log"
+#define MEMBER_MOVED         "work/moved"      /* the nodes' new addresses (lookup.h) */
+#define MEMBER_IS_VOTING     "work/voting"     /* one byte while this kiosk is in use */
+#define MEMBER_OWN_FILES     "work/files-%u"
 #define MEMBER_PROBLEM       "out/problem"     /* why the service cannot go on */
 #define MEMBER_TRANSPORT_KEY "out/transport.key"
 #define MEMBER_PLAN          "out/plan"
@@ -48,8 +52,16 @@ struct member {
 	uint8_t desk[USB_FILE_DESK_BYTES];   /* zeros until the election is known */
 	struct address address;              /* own; no host for a kiosk */
 	bool has_given_address;              /* it was not found automatically, so it is kept */
-	struct address organiser_address;    /* as in the invitation */
+	bool is_replacement;                 /* restored from a spare key; a trustee's has no node */
+	struct address organiser_address;    /* the one that this member joined at */
 	struct member_keys own, organiser;
+};
+
+/* HANDOVER_COMPUTER.  It has only bytes, so it is stored as it is. */
+struct computer_keys {
+	uint8_t desk[USB_FILE_DESK_BYTES], slot;
+	struct member_keys own, organiser;
+	uint8_t transport[32], seed[SIGN_SEED_BYTES];   /* secret */
 };
 
 struct member_path {
@@ -64,10 +76,16 @@ struct member_path member_path(const struct member *m, const char *format, ...);
 MUST_USE enum status member_create(struct member *m, const char *home, struct fault *fault);
 MUST_USE enum status member_load(struct member *m, const char *dir);
 MUST_USE enum status member_save(const struct member *m, struct fault *fault);
+/* Leaves the member's keys where the person's program finds them for the spare key. */
+MUST_USE enum status member_back_up(const struct member *m, struct fault *fault);
+/* Makes the member a replacement, with these keys. */
+MUST_USE enum status member_restore(struct member *m, const struct computer_keys *k);
 /* Loads up to MEMBERS_MAX members from home, oldest first, and returns how many.  The caller frees
  * *out. */
 size_t member_list(struct member **out, const char *home);
 bool member_has_election(const struct member *m);
+/* Is this a kiosk that voters are using?  It then does not fetch the growing archive. */
+bool member_is_voting(const struct member *m);
 /* Does another process hold this lock file? */
 bool member_is_locked(const struct member *m, const char *name);
 /* Like file_lock, but waits up to a minute. */
@@ -78,6 +96,9 @@ MUST_USE enum status member_wait_for_lock(int *lock, const char *path);
 MUST_USE enum status member_set_address(struct member *m, const char *home, const char *text,
                                         struct fault *fault);
 
+/* Both return st.  The second sets the fault only if st is a failure. */
+enum status member_not_started(const char *program, enum status st, struct fault *fault);
+enum status member_written(const struct member *m, enum status st, struct fault *fault);
 /* Writes a file unless it already has these bytes, so that those who watch it are not woken. */
 MUST_USE enum status member_update(const char *path, const void *bytes, size_t len);
 /* Adds a folder to an inotify descriptor, which is made if *fd is negative.  It reports files that
@@ -100,6 +121,7 @@ struct exchange_plan {
 	struct roster roster;
 	struct open_invitation invitation[SLOTS];
 	struct object_version archive;       /* of MEMBER_ARCHIVE */
+	bool may_be_large[SLOTS];            /* this slot's bundle */
 	bool wants_archives;
 	bool tests_ports;                    /* no node runs yet, so test its ports in its place */
 };

@@ -17,6 +17,7 @@ size_t request_write(uint8_t out[static REQUEST_BYTES], const struct request *q)
 		break;
 	case REQUEST_INDEX:
 		writer_u64(&w, q->seen);
+		roster_put_address(&w, &q->address);
 		writer_vec32(&w, q->bundle, q->bundle_len);
 		break;
 	case REQUEST_CHUNK:
@@ -35,7 +36,7 @@ static bool read_fields(struct request *q, struct reader *r)
 		return reader_bytes(r, q->secret, sizeof(q->secret)) == ST_OK &&
 		       reader_bytes(r, q->signing, sizeof(q->signing)) == ST_OK;
 	case REQUEST_INDEX:
-		return reader_u64(r, &q->seen) == ST_OK &&
+		return reader_u64(r, &q->seen) == ST_OK && roster_get_address(r, &q->address) == ST_OK &&
 		       reader_vec32(r, &q->bundle, &q->bundle_len, BUNDLE_SMALL_BYTES) == ST_OK;
 	case REQUEST_CHUNK:
 		return reader_u8(r, &q->object) == ST_OK && reader_u64(r, &q->size) == ST_OK &&

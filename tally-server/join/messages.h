@@ -12,7 +12,7 @@ enum {
 	OBJECT_ARCHIVE = SLOTS,           /* the objects before it are the slots' bundles */
 	OBJECTS = SLOTS + 1,
 	OBJECT_CHUNK_BYTES = 1 << 20,
-	REQUEST_BYTES = BUNDLE_SMALL_BYTES + 64,
+	REQUEST_BYTES = BUNDLE_SMALL_BYTES + ADDRESS_TEXT_MAX + 64,
 	INDEX_BYTES = 8 + 16 * OBJECTS,
 	ADMISSION_BYTES = 2 + USB_FILE_DESK_BYTES + 32
 };
@@ -28,6 +28,7 @@ struct request {
 	uint8_t secret[INVITATION_SECRET_BYTES];   /* JOIN */
 	uint8_t signing[32];                       /* JOIN: the new member's key for bundles */
 	uint64_t seen;                             /* INDEX: the generation that the sender has */
+	struct address address;                    /* INDEX: the sender's own, if it has one */
 	const uint8_t *bundle;                     /* INDEX: the sender's own, or empty; borrowed */
 	size_t bundle_len;
 	uint8_t object;                            /* CHUNK */

@@ -80,17 +80,26 @@ static bool awaits_officer(const struct snapshot *s)
 	return desk_awaits(d, &d->me);
 }
 
-/* Returns the number of this kiosk's key, or 0 if it has none. */
-static unsigned int kiosk_number(const struct snapshot *s)
+static struct member_path machine_file(const struct snapshot *s, unsigned int n, const char *end)
 {
 	char name[32];
 
-	for (unsigned int n = s->desk.me.number; n <= UINT8_MAX; n += PEOPLE_MACHINES) {
-		(void)snprintf(name, sizeof(name), "%s-%u.key", people_role_name(DESK_MACHINE), n);
-		if (file_is_there(drive_home_file(s->member, DRIVE_PERSON, name).text))
+	(void)snprintf(name, sizeof(name), "%s-%u.%s", people_role_name(DESK_MACHINE), n, end);
+	return drive_home_file(s->member, DRIVE_PERSON, name);
+}
+
+/* Returns the number of this kiosk's key, or 0 if it has none. */
+static unsigned int kiosk_number(const struct snapshot *s)
+{
+	for (unsigned int n = s->desk.me.number; n <= UINT8_MAX; n += PEOPLE_MACHINES)
+		if (file_is_there(machine_file(s, n, "key").text))
 			return n;
-	}
 	return 0;
+}
+
+struct member_path next_machine_config(const struct snapshot *s)
+{
+	return machine_file(s, kiosk_number(s), "ini");
 }
 
 bool next_is_admitted(const struct snapshot *s)
@@ -109,7 +118,8 @@ static bool awaits_kiosk(const struct snapshot *s)
 	if (!d->has_chain || d->params->phase < PHASE_ENROL || d->params->phase > PHASE_CLOSED)
 		return false;
 	if (next_is_admitted(s))
-		return !election_has_closed(d->audit.election, kiosk_number(s) - 1);
+		return !people_is_gateway(&d->me) &&
+		       !election_has_closed(d->audit.election, kiosk_number(s) - 1);
 	return desk_takes_machines(d) && s->own[DRIVE_PERSON].len == 0;
 }
 

@@ -28,6 +28,7 @@ enum reach_result next_reach(const struct snapshot *s, unsigned int from, unsign
 bool next_has_other_ballot(const struct snapshot *s, unsigned int trustee);
 /* Is this kiosk admitted to the election? */
 bool next_is_admitted(const struct snapshot *s);
+struct member_path next_machine_config(const struct snapshot *s);
 /* Does this computer have the registrar's role, alone or with the officer's? */
 bool next_is_registrar(const struct snapshot *s);
 bool next_is_over(const struct snapshot *s);

@@ -7,6 +7,7 @@
 #include "crypto/mem.h"
 #include "tally-server/join/invite.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -38,7 +39,7 @@ static void drop_unlisted(struct roster *offered, const struct snapshot *s)
 static bool update_roster(struct snapshot *s, struct exchange_plan *plan)
 {
 	const struct member *m = s->member;
-	struct roster offered = s->bundle[SLOT_ORGANISER].roster;
+	struct roster offered = m->slot == SLOT_ORGANISER ? s->roster : s->bundle[SLOT_ORGANISER].roster;
 	bool has_changed = false;
 
 	if (m->slot == SLOT_ORGANISER)
@@ -56,17 +57,32 @@ static bool update_roster(struct snapshot *s, struct exchange_plan *plan)
 	return has_changed;
 }
 
-/* The last trustee to sign makes block 0, but two may sign at the same moment. */
-static enum status make_genesis(struct snapshot *s, struct fault *fault)
+/* Lists the trustees who announce another host than the manifest has, for this computer's node or
+ * kiosk.  A node keeps its ports. */
+static enum status write_moved(const struct snapshot *s)
 {
-	return s->desk.manifest == NULL || s->desk.has_chain ? ST_OK :
-	       desk_make_genesis(&s->desk, fault);
+	char text[LIMIT_TRUSTEES * (2 * ADDRESS_TEXT_MAX + 8)];
+	size_t len = 0;
+
+	for (unsigned int i = 1; i <= s->desk.manifest->trustees_len; i++) {
+		const struct address *then = &s->desk.manifest->trustees[i - 1].address;
+		const char *now = s->bundle[i].address.host;
+		const char *from = then->host + (then->host[0] == '['), *to = now + (now[0] == '[');
+
+		if (i != s->member->slot && now[0] != '\0' && strcmp(now, then->host) != 0)
+			len += (size_t)snprintf(text + len, sizeof(text) - len, "%.*s %u %.*s\n",
+			                        (int)strcspn(from, "]"), from, then->base,
+			                        (int)strcspn(to, "]"), to);
+	}
+	return member_update(member_path(s->member, MEMBER_MOVED).text, text, len);
 }
 
 static enum status keep_chain(struct snapshot *s)
 {
-	const enum status st = s->pinned.len > 0 ? ST_OK : snapshot_pin(s);
+	enum status st = s->pinned.len > 0 ? ST_OK : snapshot_pin(s);
 
+	if (st == ST_OK)
+		st = write_moved(s);
 	return st == ST_OK ? drive_link(s->desk.chain.path,
 	                                member_path(s->member, MEMBER_ARCHIVE).text) : st;
 }
@@ -160,9 +176,20 @@ static enum status publish_bundle(struct snapshot *s, bool has_chain)
 			b.reach[i] = s->bundle[m->slot].reach[i];
 		else if (s->report.result[i] <= REACH_NO)
 			b.reach[i] = (struct reach){ s->report.tag[i], (enum reach_result)s->report.result[i] };
+	if (m->is_replacement && slot_is_trustee(m->slot))
+		b.reach[m->slot].result = REACH_NO;
 	st = write_bundle(s, &b);
 	free(files);
 	return st;
+}
+
+/* Only a roll and a mix are large, and each has its own author and step. */
+static void plan_sizes(struct exchange_plan *plan, const struct desk *d)
+{
+	plan->may_be_large[people_has_one_official(&d->people) ? SLOT_ORGANISER : SLOT_REGISTRAR] =
+		d->due.act <= DUE_OPEN;
+	for (unsigned int i = 1; i <= d->people.trustees; i++)
+		plan->may_be_large[i] = d->due.act == DUE_MIX;
 }
 
 struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
@@ -182,24 +209,25 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 	if (s == NULL)
 		return NULL;
 	d = &s->desk;
+	/* The last trustee to sign makes block 0, but two may sign at the same moment. */
 	if (snapshot_open(s, "service", true, fault) == ST_OK && s->has_desk && !s->lacks_my_key &&
-	    make_genesis(s, fault) == ST_OK && d->has_chain && st == ST_OK &&
-	    (st = keep_chain(s)) == ST_OK)
+	    (d->manifest == NULL || d->has_chain || desk_make_genesis(&s->desk, fault) == ST_OK) &&
+	    d->has_chain && st == ST_OK && (st = keep_chain(s)) == ST_OK)
 		plan.archive = (struct object_version){ d->chain.height, d->chain.size };
 	has_chain = plan.archive.size > 0 || s->pinned.len > 0;
 	memcpy(&plan.member, m, sizeof(*m));
 	plan.roster = s->roster;
 	plan.tests_ports = !has_chain;
-	/* A trustee's own node is a better source, if the others can find it.  But until block 1,
-	 * its workflow waits for the other servers' files, which those drop as soon as they have it. */
-	plan.wants_archives = d->manifest != NULL &&
+	if (s->has_desk && d->has_chain)
+		plan_sizes(&plan, d);
+	/* A trustee's own node is a better source.  But until block 1, its workflow waits for the other
+	 * servers' files, which those drop as soon as they have it. */
+	plan.wants_archives = d->manifest != NULL && !member_is_voting(m) &&
 	                      (!slot_is_trustee(m->slot) || plan.archive.version == 0 ||
-	                       snapshot_has_moved(s, m->slot));
+	                       m->is_replacement);
 	if (st == ST_OK && (st = publish_bundle(s, has_chain)) == ST_OK)
 		st = member_update(member_path(m, MEMBER_PLAN).text, &plan, sizeof(plan));
-	if (st != ST_OK && fault->st == ST_OK) {
-		(void)fault_set(fault, st, "%s cannot be written", m->dir);
-		fault_next(fault, "Check that this laptop's disk is not full.");
-	}
+	if (fault->st == ST_OK)
+		(void)member_written(m, st, fault);
 	return s;
 }

@@ -9,6 +9,7 @@
 #include "common/desk/motion.h"
 #include "common/desk/route.h"
 #include "common/net/ports.h"
+#include "tally-server/join/next.h"
 #include "tally-server/join/publish.h"
 
 #include <poll.h>
@@ -37,7 +38,7 @@ struct service {
 	struct snapshot *now;
 	int files, node_files, signals;      /* inotify, inotify and signalfd */
 	int node_watch;
-	pid_t exchange, server;
+	pid_t exchange, server;              /* `server` can also be a gateway */
 	uint64_t exchange_at_ms;             /* when to start it again */
 	uint64_t server_at_ms, server_began_ms, server_rests_ms;
 	uint64_t server_saw;                 /* what it was last given: see inputs_of */
@@ -67,11 +68,7 @@ static enum status start_server(pid_t *pid, const struct snapshot *s, const char
 			.error = SUBPROCESS_FD(STDOUT_FILENO), .group = SUBPROCESS_OWN_GROUP,
 			.orphan_signal = SIGKILL,
 		});
-	if (st == ST_OK)
-		return ST_OK;
-	(void)fault_set(fault, st, "%s cannot be started", "tally-server");
-	fault_next(fault, "Install it beside this program.");
-	return st;
+	return st == ST_OK ? ST_OK : member_not_started("tally-server", st, fault);
 }
 
 static struct member_path node_file(const struct member *m, const char *end)
@@ -122,7 +119,7 @@ static uint64_t server_due_ms(const struct service *v, const char *address_line)
 	uint64_t due_ms = v->server_at_ms;
 
 	if (!slot_is_trustee(v->member->slot) || v->server != 0 || v->trouble.st != ST_OK ||
-	    !s->has_desk || (s->lacks_my_key && s->desk.has_chain))
+	    !s->has_desk || (s->lacks_my_key && s->desk.has_chain) || v->member->is_replacement)
 		return UINT64_MAX;
 	if (!s->desk.has_chain)
 		return has_published_address(s, address_line) ? UINT64_MAX : v->server_rests_ms;
@@ -141,12 +138,31 @@ static void await_ports(const struct member *m)
 		(void)usleep(POLL_MS * 1000);
 }
 
+/* A gateway's failure is reported until it has survived a start. */
+static uint64_t tend_gateway(struct service *v)
+{
+	if (clock_mono_ms() < v->server_rests_ms)
+		return v->server_rests_ms;
+	if (v->server != 0)
+		v->server_trouble.st = ST_OK;
+	if (v->server != 0 || !next_is_admitted(v->now))
+		return UINT64_MAX;
+	if (subprocess_start(&v->server, &(struct subprocess){
+		    .argv = ARGV("voter-gateway", "--config", next_machine_config(v->now).text),
+		    .is_sibling = true, .group = SUBPROCESS_OWN_GROUP, .orphan_signal = SIGTERM,
+	    }) != ST_OK)
+		(void)member_not_started("voter-gateway", ST_IO, &v->server_trouble);
+	return v->server_rests_ms = clock_mono_ms() + RESTART_MS;
+}
+
 static uint64_t tend_server(struct service *v)
 {
 	const struct snapshot *s = v->now;
 	char address[ADDRESS_TEXT_MAX + 1], answers[2 * sizeof(address) + 1];
 	uint64_t due_ms;
 
+	if (s->has_desk && people_is_gateway(&s->desk.me))
+		return tend_gateway(v);
 	address_format(address, &v->member->address);
 	(void)snprintf(answers, sizeof(answers), "%s\n", address);
 	if ((due_ms = server_due_ms(v, answers)) > clock_mono_ms())
@@ -168,6 +184,7 @@ static uint64_t tend_server(struct service *v)
 
 static void end_server(struct service *v, bool has_succeeded)
 {
+	const bool is_trustee = slot_is_trustee(v->member->slot);
 	const uint64_t now_ms = clock_mono_ms();
 	const int watch = inotify_add_watch(v->node_files,
 	                                     node_file(v->member, "data/chain.db-wal").text, IN_MODIFY);
@@ -184,10 +201,11 @@ static void end_server(struct service *v, bool has_succeeded)
 		v->server_rests_ms += VOTING_MS + VOTING_SHARE * (now_ms - v->server_began_ms);
 	if (v->server_at_ms < v->server_rests_ms)
 		v->server_at_ms = v->server_rests_ms;
-	if (drive_collect(v->now, DRIVE_SERVER, &v->server_trouble) == ST_OK && !has_succeeded) {
+	if (!is_trustee ||
+	    (drive_collect(v->now, DRIVE_SERVER, &v->server_trouble) == ST_OK && !has_succeeded)) {
 		(void)fault_set(&v->server_trouble, ST_IO, "your server has a problem");
 		fault_next(&v->server_trouble, "The reason is at the end of the log file %s",
-		           member_path(v->member, SERVER_LOG).text);
+		           member_path(v->member, is_trustee ? SERVER_LOG : MEMBER_LOG).text);
 	}
 	if (v->server_trouble.st != ST_OK)
 		v->server_rests_ms = now_ms + RESTART_MS;
@@ -325,7 +343,7 @@ enum status service_serve(const struct member *m, struct fault *fault)
 	}
 	if (v.exchange != 0 && kill(v.exchange, SIGKILL) == 0)
 		(void)subprocess_wait(v.exchange);
-	if (v.server != 0 && kill(v.server, SIGKILL) == 0)
+	if (v.server != 0 && kill(v.server, slot_is_trustee(m->slot) ? SIGKILL : SIGTERM) == 0)
 		(void)subprocess_wait(v.server);
 	snapshot_free(v.now);
 	return st == ST_OK ? ST_OK : fault_set(fault, st, "%s", fault_reason(st));

@@ -5,6 +5,7 @@
 
 #include "common/base/subprocess.h"
 #include "common/desk/answer.h"
+#include "common/net/lookup.h"
 #include "common/text/fold.h"
 #include "common/text/hex.h"
 #include "common/text/text.h"
@@ -108,16 +109,23 @@ static void draw(struct session *s)
 
 /* --- dialogues ------------------------------------------------------------------------------- */
 
-/* A kiosk that is in use needs only the nodes, so it stops fetching the growing archive. */
+static enum status set_voting(const struct member *m, bool is_voting, struct fault *fault)
+{
+	return member_written(m, member_update(member_path(m, MEMBER_IS_VOTING).text, "1", is_voting),
+	                      fault);
+}
+
 static enum status visit(struct session *s, enum desk_role role, enum handover_task task,
                          struct fault *fault)
 {
-	enum status st = next_is_admitted(s->now) ? service_stop(s->member, fault) : ST_OK;
+	enum status st = set_voting(s->member, next_is_admitted(s->now), fault);
 
 	take_down(s, false);
 	if (task != HANDOVER_UNATTENDED)
 		talk_gap();
-	return st == ST_OK ? visit_run(&s->visitor, s->now, role, task, fault) : st;
+	if (st == ST_OK)
+		st = visit_run(&s->visitor, s->now, role, task, fault);
+	return st == ST_OK ? set_voting(s->member, false, fault) : st;
 }
 
 static struct occasion occasion_of(const struct session *s)
@@ -232,7 +240,8 @@ static enum status do_stop(struct session *s, struct fault *fault)
 {
 	enum status st = service_stop(s->member, fault);
 
-	if (st == ST_OK && slot_is_trustee(s->member->slot) && next_is_over(s->now))
+	if (st == ST_OK && slot_is_trustee(s->member->slot) && !s->member->is_replacement &&
+	    next_is_over(s->now))
 		st = service_stop_node(s->member, fault);
 	if (st == ST_OK)
 		talk_say(TALK_OK, "This computer has stopped taking part. Its files are kept. To start "
@@ -314,7 +323,8 @@ static enum status invite_everybody(const struct session *s, struct fault *fault
 		return ST_OK;
 	invite_load(&all, s->member);
 	for (unsigned int slot = 1; slot < SLOTS && st == ST_OK; slot++)
-		if (all.slot[slot].expires_s == 0 && slot_person(&s->now->desk.people, slot) != NULL)
+		if (all.slot[slot].expires_s == 0 && !roster_has(&s->now->roster, slot) &&
+		    slot_person(&s->now->desk.people, slot) != NULL)
 			st = invite_renew(s->member, slot, s->minutes, fault);
 	return st;
 }
@@ -343,6 +353,8 @@ enum status session_run(const struct member *m, const struct visit_options *opti
 	if ((st = member_watch(&s.changes, member_path(m, MEMBER_IN).text)) != ST_OK ||
 	    (st = member_watch(&s.changes, member_path(m, MEMBER_OUT).text)) != ST_OK)
 		return fault_set(fault, st, "%s cannot be read", m->dir);
+	(void)setenv(LOOKUP_MOVED, member_path(m, MEMBER_MOVED).text, 1);   /* for nodes and kiosks */
+	st = set_voting(m, false, fault);
 	while (st == ST_OK && !s.is_done)
 		st = step(&s, fault);
 	take_down(&s, true);

@@ -64,6 +64,8 @@ static void say_invitation(const struct snapshot *s, const struct invitations *a
 	invite_format(text, all, s->member, slot);
 	talk_say(TALK_PLAIN, slot_is_trustee(slot) ? WORDS("Invitation for %s, trustee:") :
 	         slot == SLOT_REGISTRAR ? WORDS("Invitation for %s, who keeps the list of voters:") :
+	         people_is_gateway(slot_person(&s->desk.people, slot)) ?
+	         WORDS("Invitation for the server of the voting website %s:") :
 	         WORDS("Invitation for the voting machine \"%s\":"), name_of(s, slot));
 	printf("kalpis join %s\n", text);
 }
@@ -118,14 +120,15 @@ static void say_connections(const struct snapshot *s)
 static void say_silent(const struct snapshot *s)
 {
 	const unsigned int trustees = s->desk.people.trustees;
+	char own[ADDRESS_TEXT_MAX + 1];
 	unsigned int silent = 0;
+	bool has_any = false;
 
+	address_format(own, &s->member->address);
 	for (unsigned int i = 1; i <= trustees; i++)
-		if (s->desk.manifest != NULL && snapshot_has_moved(s, i) &&
-		    s->report.result[i] != REACH_NO) {
-			talk_say(TALK_WAIT, "The computer of %s has a new address. That trustee can still sign "
-			         "and count, but the server can be reached only at %s.", name_of(s, i),
-			         s->desk.manifest->trustees[i - 1].address.host);
+		if (snapshot_has_lost_node(s, i) && s->report.result[i] != REACH_NO) {
+			talk_say(TALK_WAIT, "%s uses a replacement computer, which has no server.",
+			         name_of(s, i));
 			silent++;
 		}
 	for (unsigned int slot = 0; slot < SLOT_HOSTS; slot++) {
@@ -134,6 +137,11 @@ static void say_silent(const struct snapshot *s)
 			continue;
 		talk_say(TALK_WAIT, "The computer of %s does not answer.", name_of(s, slot));
 		silent += slot_is_trustee(slot);
+		has_any = true;
+	}
+	if (has_any && s->desk.has_chain && s->member->slot < SLOT_HOSTS) {
+		talk_say(TALK_PLAIN, "If a computer is lost for good, its owner types this on another:");
+		printf("kalpis join %s" INVITATION_SPARE "\n", own);
 	}
 	if (s->desk.has_chain && silent > (trustees - 1) / 3)
 		talk_say(TALK_STOP, "Too few trustees' computers answer. If their servers are off, "
@@ -166,12 +174,19 @@ static void say_trouble(const struct snapshot *s)
 {
 	struct fault trouble;
 
+	if (member_is_voting(s->member))
+		talk_say(TALK_WAIT, "While this machine is in use, what follows may be out of date.");
 	if (!member_is_locked(s->member, MEMBER_SERVICE_LOCK) && !next_is_over(s))
 		talk_say(TALK_STOP, "This computer is not connected to the others, so what follows may be "
 		         "out of date. To connect it, type: kalpis join");
 	else if (member_read(&trouble, sizeof(trouble), member_path(s->member, MEMBER_PROBLEM).text) &&
 	         trouble.st != ST_OK)
 		talk_fault(&trouble);
+	if (file_is_there(member_path(s->member, MEMBER_EVIDENCE).text)) {
+		talk_say(TALK_STOP, "A server has signed a false record of this election, which this "
+		         "computer ignores. Call the observers, and give them this folder:");
+		printf("%s\n", member_path(s->member, MEMBER_EVIDENCE).text);
+	}
 	if (s->report.is_unconfined != 0)
 		talk_say(TALK_WAIT, "This computer's Linux lacks Landlock, so the program that talks to "
 		         "the network is not kept away from your files.");
@@ -205,7 +220,8 @@ void view_state(const struct snapshot *s)
 		return;
 	}
 	view_heading(d);
-	talk_say(TALK_PLAIN, d->me.role == DESK_MACHINE ? WORDS("This is the voting machine \"%s\".") :
+	talk_say(TALK_PLAIN, people_is_gateway(&d->me) ? WORDS("This is the server of %s.") :
+	         d->me.role == DESK_MACHINE ? WORDS("This is the voting machine \"%s\".") :
 	         d->me.role == DESK_TRUSTEE ? WORDS("You are %s, a trustee.") :
 	         d->me.role == DESK_OFFICER ? WORDS("You are %s, the organiser.") :
 	         WORDS("You are %s, and keep the list of voters."), d->me.name);
@@ -225,6 +241,11 @@ void view_state(const struct snapshot *s)
 		talk_say(TALK_PLAIN, "Anybody can verify the election from this file:");
 		printf("%s\n", member_path(s->member, MEMBER_ARCHIVE).text);
 		return;
+	}
+	if (people_is_gateway(&d->me) && next_is_admitted(s)) {
+		talk_say(TALK_PLAIN, "This server is approved. Voters can reach it only if your web server "
+		         "forwards to it, by default at 127.0.0.1:8440. Its settings are in this file:");
+		printf("%s\n", next_machine_config(s).text);
 	}
 	say_absent(s);
 	if (!d->has_chain)
@@ -250,7 +271,8 @@ const char *view_more(const struct snapshot *s)
 	const struct desk *d = &s->desk;
 
 	if (d->me.role == DESK_MACHINE)
-		return next_is_admitted(s) ? WORDS("start this machine, or set up its printer") : NULL;
+		return next_is_admitted(s) && !people_is_gateway(&d->me) ?
+		       WORDS("start this machine, or set up its printer") : NULL;
 	if (d->me.role == DESK_TRUSTEE)
 		return d->has_chain && (d->due.act <= DUE_CONFIRM || d->due.act == DUE_MIX) ?
 		       WORDS("go on without a trustee who is missing") : NULL;

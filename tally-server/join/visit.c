@@ -65,11 +65,7 @@ static enum status start(struct visitor *v, const struct member *m, enum desk_ro
 		if (st != ST_OK)
 			(void)close(ends[0]);
 	}
-	if (st == ST_OK)
-		return ST_OK;
-	(void)fault_set(fault, st, "%s cannot be started", argv[0]);
-	fault_next(fault, "Install it beside this program.");
-	return st;
+	return st == ST_OK ? ST_OK : member_not_started(argv[0], st, fault);
 }
 
 void visit_finish(struct visitor *v)

@@ -31,7 +31,7 @@ enum status stick_compare_fingerprint(const struct desk *d)
 {
 	enum { SAME = 1, DIFFERENT = 2 };
 	const struct manifest *m = d->manifest;
-	char rest[TALK_LINE], path[LIMIT_PATH_BYTES];
+	char rest[TALK_LINE], path[LIMIT_PATH_BYTES], name[HANDOVER_NAME_BYTES];
 	uint8_t keys[LIMIT_TRUSTEES * 64], code[32];
 	size_t len;
 	unsigned int which;
@@ -41,9 +41,8 @@ enum status stick_compare_fingerprint(const struct desk *d)
 	if (people_has_one_official(&d->people))
 		talk_say(TALK_WAIT, "The organiser also makes the voting cards, and could vote with cards "
 		         "that nobody uses. Only a separate keeper of the list would prevent that.");
-	talk_say(TALK_WAIT, "Keep this computer until the result: the red USB drive cannot bring "
-	         "another one into this election. Your key is online, and an attacker who takes over "
-	         "the network program may be able to steal it.");
+	talk_say(TALK_WAIT, "Your key is on a computer that is online. Somebody who breaks into this "
+	         "computer could steal it.");
 	if (m->trustees_len < 2)
 		return ST_OK;
 	if ((st = file_join(path, sizeof(path), d->stick.folder, HANDOVER_KEYS)) != ST_OK ||
@@ -62,7 +61,11 @@ enum status stick_compare_fingerprint(const struct desk *d)
 	if (st == ST_OK && which == DIFFERENT)
 		talk_say(TALK_STOP, "Nothing was signed, and the election cannot start without you. Tell "
 		         "all the other trustees not to sign.");
-	return st == ST_OK && which != SAME ? ST_AGAIN : st;
+	if (st != ST_OK || which != SAME)
+		return st == ST_OK ? ST_AGAIN : st;
+	handover_compared(name, m->election_id);
+	st = file_join(path, sizeof(path), d->home, name);
+	return st == ST_OK ? file_write(path, keys, len, FILE_REPLACE, FILE_PRIVATE) : st;
 }
 
 /* --- steps that need no decision ------------------------------------------------------------- */
@@ -179,9 +182,11 @@ static enum status act(struct keyring *s, struct agreement *a, enum handover_tas
 
 	if (task == HANDOVER_UNATTENDED)
 		return act_unattended(s, a, fault);
+	if (is_ceremony_over(d) && !keyring_has_key(s) && (st = spare_take(s, fault)) != ST_OK)
+		return st;
 	if (task == HANDOVER_MORE && motion_for(&request, d, &d->me))
 		return stick_motions(s, &was_due, &is_done, fault);
-	if (is_ceremony_over(d) && keyring_has_key(s))
+	if (is_ceremony_over(d))
 		return task == HANDOVER_STEP ? act_on_step(s, a, fault) :
 		       d->due.act == DUE_MIX ? stick_serve(s, fault) : ST_OK;
 	/* Once the share is confirmed, stick_serve would go on to opening the polls. */

@@ -29,6 +29,25 @@ static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk 
 	return len < 0 || len >= LIMIT_PATH_BYTES ? ST_LIMIT : ST_OK;
 }
 
+static bool is_gateway(const struct desk *d)
+{
+	return handover_is_on() && people_is_gateway(&d->me);
+}
+
+/* A gateway restarts unattended, so its random passphrase is stored beside its key. */
+static enum status make_gateway_key(struct keyring *s, struct fault *fault)
+{
+	char path[LIMIT_PATH_BYTES];
+	enum status st = path_of(path, s->desk, "pass");
+
+	(void)remove(s->path);   /* an interrupted run may have left one, which was never sent */
+	passphrase_make_key(s->words);
+	if (st == ST_OK)
+		st = file_write(path, s->words->text, s->words->len, FILE_REPLACE, FILE_PRIVATE);
+	return st == ST_OK ? keyring_second_key(s, fault) :
+	       fault_set(fault, st, "%s cannot be written", path);
+}
+
 static enum status write_files(const struct desk *d, struct fault *fault)
 {
 	char path[LIMIT_PATH_BYTES], text[1024], print[65];
@@ -42,6 +61,10 @@ static enum status write_files(const struct desk *d, struct fault *fault)
 	               "key = machine-%u.key\nspool = machine-%u.spool\n"
 	               "receipts = machine-%u.receipts\nslips = machine-%u.slips\n", n - 1, n, print, n,
 	               n, n, n);
+	if (is_gateway(d))
+		len = snprintf(text, sizeof(text), "[gateway]\nnumber = %u\nmanifest = machine-%u.json\n"
+		               "fingerprint = %s\nkey = machine-%u.key\n"
+		               "passphrase_file = machine-%u.pass\n", n - 1, n, print, n, n);
 	if ((st = path_of(path, d, "json")) == ST_OK &&
 	    (st = file_write(path, d->manifest->bytes, d->manifest->len, FILE_REPLACE,
 	                     FILE_PUBLIC)) == ST_OK && (st = path_of(path, d, "ini")) == ST_OK &&
@@ -113,7 +136,9 @@ static enum status set_up(struct keyring *s, struct fault *fault)
 	size_t len;
 	enum status st;
 
-	if (keyring_has_key(s))
+	if (is_gateway(s->desk))
+		st = make_gateway_key(s, fault);
+	else if (keyring_has_key(s))
 		st = keyring_open(s, "To go on, type the five secret words of this machine.", fault);
 	else
 		st = keyring_new_key(s, NULL, fault);
@@ -122,7 +147,8 @@ static enum status set_up(struct keyring *s, struct fault *fault)
 	if ((st = pubfile_of(&pub, s->key)) != ST_OK ||
 	    (st = pubfile_format(&pub, text, sizeof(text), &len)) != ST_OK)
 		return fault_set(fault, st, "the public keys cannot be written");
-	if ((st = desk_add(s->desk, USB_FILE_MACHINE, text, len, fault)) == ST_OK) {
+	if ((st = desk_add(s->desk, USB_FILE_MACHINE, text, len, fault)) == ST_OK &&
+	    !is_gateway(s->desk)) {
 		talk_say(TALK_OK, "The key for this voting machine has been made.");
 		talk_say(TALK_PLAIN, "Put the paper into an envelope. You need it on the morning of the "
 		         "election.");

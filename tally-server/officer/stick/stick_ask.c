@@ -28,8 +28,8 @@ static void put_person(FILE *f, const char *role, const char *name, const char *
 	              (int)text_fit(text, strlen(text), PEOPLE_PHONE_MAX), text);
 }
 
-/* List the people in the order in which they get the USB drive. */
-static void put_people(FILE *f, const struct form *form)
+/* List the people in the order in which they get the USB drive, and any invited gateways. */
+static void put_people(FILE *f, const struct form *form, const struct manifest *invited)
 {
 	(void)fprintf(f, "title\t%s\n", form->plan.title.in[0]);
 	put_person(f, "officer", form->officer.name, form->officer.phone);
@@ -39,6 +39,8 @@ static void put_people(FILE *f, const struct form *form)
 		put_person(f, "trustee", form->trustee[i].name, form->trustee[i].phone);
 	for (unsigned int i = 0; i < form->machines; i++)
 		put_person(f, "machine", form->machine[i], "");
+	for (unsigned int i = 0; invited != NULL && i < invited->remote.gateways_len; i++)
+		put_person(f, "machine", invited->remote.gateways[i], "");
 	put_person(f, "registrar", form->registrar.name, form->registrar.phone);
 	(void)fputc('\n', f);
 }
@@ -62,15 +64,19 @@ static enum status write_all(char **people, size_t *len, const struct form *form
 {
 	char *definition;
 	size_t definition_len;
+	struct manifest *m = NULL;
 	enum status st = make_definition(&definition, &definition_len, form, fault);
 	FILE *f = st == ST_OK ? open_memstream(people, len) : NULL;
 
 	if (f == NULL)
 		return ST_NO_MEMORY;
-	put_people(f, form);
+	if (handover_is_on())
+		st = form_compile_text(&m, definition, definition_len, fault);
+	put_people(f, form, m);
+	manifest_free(m);
 	(void)fwrite(definition, 1, definition_len, f);   /* errors are reported by fclose */
 	free(definition);
-	return fclose(f) == 0 ? ST_OK : ST_NO_MEMORY;
+	return fclose(f) == 0 ? st : ST_NO_MEMORY;
 }
 
 /* Each trustee's signing key is tied to a position in the list of trustees, so a form may correct
@@ -108,7 +114,8 @@ static void keep_people(struct form *f, const struct people *known)
 			f->officer = is;
 		else if (p->role == DESK_REGISTRAR && f->registrar.name[0] == '\0')
 			f->registrar = is;
-		else if (p->role == DESK_MACHINE && !has_machines && f->machines < FORM_MACHINES)
+		else if (p->role == DESK_MACHINE && !people_is_gateway(p) && !has_machines &&
+		         f->machines < FORM_MACHINES)
 			f->machine[f->machines++] = p->name;
 		else if (p->role == DESK_TRUSTEE && !has_trustees)
 			f->trustee[f->trustees++] = is;

@@ -140,7 +140,7 @@ enum status stick_define(struct keyring *s, struct fault *fault)
 enum { SUFFIX_BYTES = 4 };   /* length of the longest suffix, ", 16" */
 
 /* A machine's label: its location, cut to fit the transaction. A replacement machine gets a suffix
- * such as ", 2". */
+ * such as ", 2". A gateway's label is its exact address. */
 static void name_machine(char out[static TX_LABEL_BYTES + 1], const struct people *people,
                          unsigned int number)
 {
@@ -148,7 +148,11 @@ static void name_machine(char out[static TX_LABEL_BYTES + 1], const struct peopl
 	unsigned int nth = (number - 1) / PEOPLE_MACHINES + 1;
 	size_t len = text_fit(name, strlen(name), TX_LABEL_BYTES - SUFFIX_BYTES);
 
-	(void)snprintf(out, TX_LABEL_BYTES + 1, nth == 1 ? "%.*s" : "%.*s, %u", (int)len, name, nth);
+	if (people_is_gateway(people_machine(people, number)))
+		(void)snprintf(out, TX_LABEL_BYTES + 1, "%s", name);
+	else
+		(void)snprintf(out, TX_LABEL_BYTES + 1, nth == 1 ? "%.*s" : "%.*s, %u", (int)len, name,
+		               nth);
 }
 
 static enum status admit(struct keyring *s, const struct usb_file *keys, struct fault *fault)
@@ -209,7 +213,7 @@ static enum status admit_machines(struct keyring *s, struct fault *fault)
 enum status stick_admit(struct keyring *s, struct fault *fault)
 {
 	const struct desk *d = s->desk;
-	bool has_machines = false, has_gateways;
+	bool has_machines = false, has_gateways = false;
 	enum status st;
 
 	if (d->params->phase == PHASE_ENROL) {
@@ -222,7 +226,7 @@ enum status stick_admit(struct keyring *s, struct fault *fault)
 	for (size_t i = 0; i < d->stick.count; i++)
 		has_machines = has_machines || desk_is_new_machine(d, &d->stick.items[i]);
 	if ((has_machines && (st = admit_machines(s, fault)) != ST_OK) ||
-	    (st = stick_admit_gateways(s, &has_gateways, fault)) != ST_OK)
+	    (!handover_is_on() && (st = stick_admit_gateways(s, &has_gateways, fault)) != ST_OK))
 		return st;
 	return has_machines || has_gateways ? ST_OK : ST_AGAIN;
 }

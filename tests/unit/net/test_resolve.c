@@ -12,6 +12,7 @@
 #include <arpa/inet.h>
 #include <sched.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
@@ -105,6 +106,25 @@ static void a_confined_process_sees_the_new_hosts(void **state)
 	assert_int_equal(WEXITSTATUS(status), FOUND);
 }
 
+static void a_moved_node_is_followed_on_its_own_ports(void **state)
+{
+	struct resolve *r, *neighbour;
+
+	memcpy(etc, scratch_path("moves"), sizeof(etc));
+	assert_int_equal(mkdir(etc, 0755), 0);
+	replace("moved", "");
+	assert_int_equal(setenv(LOOKUP_MOVED, scratch_path("moves/moved"), 1), 0);
+	assert_int_equal(resolve_open(&r, "127.0.0.5", 4027), ST_OK);
+	assert_int_equal(resolve_open(&neighbour, "127.0.0.5", 4032), ST_OK);
+	replace("moved", "127.0.0.55 4000 127.0.0.9\n127.0.0.5 4000 127.0.0.6\n"
+	                 "127.0.0.5 4032 127.0.0.7\n");
+	assert_true(becomes(r, "127.0.0.6") && becomes(neighbour, "127.0.0.7"));
+	replace("moved", "");
+	assert_true(becomes(r, "127.0.0.5"));
+	resolve_close(r);
+	resolve_close(neighbour);
+}
+
 static void a_number_needs_no_lookup(void **state)
 {
 	struct lookup_result known[LOOKUP_MAX];
@@ -121,6 +141,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_confined_process_sees_the_new_hosts),
 		cmocka_unit_test(a_number_needs_no_lookup),
+		cmocka_unit_test(a_moved_node_is_followed_on_its_own_ports),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, scratch_end);

@@ -2,6 +2,7 @@
  * test_join_drive.c: what `kalpis join` accepts from the process with the sockets, and from other
  * trustees.
  */
+#include "common/desk/handover.h"
 #include "common/desk/motion.h"
 #include "tally-server/join/drive.h"
 #include "tally-server/join/exchange.h"
@@ -11,7 +12,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -72,16 +75,30 @@ static void put(const char *name, size_t without)
 	assert_int_equal(fclose(f), 0);
 }
 
-/* Returns 0 if a process that is confined like the exchange can read the file, or its errno. */
-static int error_of_reading(const char *name)
+static int open_file(const void *name)
+{
+	return open(member_path(&organiser, "%s", (const char *)name).text, O_RDONLY);
+}
+
+static int make_socket(const void *family)
+{
+	return socket(*(const int *)family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+}
+
+static int make_pair(const void *type)
+{
+	return socketpair(AF_UNIX, *(const int *)type | SOCK_CLOEXEC, 0, (int[2]){ 0 });
+}
+
+/* Returns 0 if the call succeeds in a process that is confined like the exchange, or its errno. */
+static int error_of(int (*call)(const void *argument), const void *argument)
 {
 	const pid_t pid = fork();
 	int how = 0;
 
 	assert_true(pid >= 0);
 	if (pid == 0)
-		_exit(exchange_confine(&organiser) != ST_OK ? ENOSYS :
-		      open(member_path(&organiser, "%s", name).text, O_RDONLY) >= 0 ? 0 : errno);
+		_exit(exchange_confine(&organiser) != ST_OK ? ENOSYS : call(argument) >= 0 ? 0 : errno);
 	assert_int_equal(waitpid(pid, &how, 0), pid);
 	assert_true(WIFEXITED(how));
 	return WEXITSTATUS(how);
@@ -91,10 +108,19 @@ static void the_exchange_can_open_only_its_transport_key(void **state)
 {
 	put(MEMBER_KEYS "/trustee-1.key", 0);
 	put(MEMBER_NODE "/server-1.key", 0);
-	assert_int_equal(error_of_reading(MEMBER_TRANSPORT_KEY), 0);
-	assert_int_equal(error_of_reading(MEMBER_SIGNING_KEY), EACCES);
-	assert_int_equal(error_of_reading(MEMBER_KEYS "/trustee-1.key"), EACCES);
-	assert_int_equal(error_of_reading(MEMBER_NODE "/server-1.key"), EACCES);
+	assert_int_equal(error_of(open_file, MEMBER_TRANSPORT_KEY), 0);
+	assert_int_equal(error_of(open_file, MEMBER_SIGNING_KEY), EACCES);
+	assert_int_equal(error_of(open_file, MEMBER_KEYS "/trustee-1.key"), EACCES);
+	assert_int_equal(error_of(open_file, MEMBER_NODE "/server-1.key"), EACCES);
+}
+
+static void the_exchange_can_make_no_unconnected_unix_socket(void **state)
+{
+	assert_int_equal(error_of(make_socket, &(int){ AF_INET }), 0);
+	assert_int_equal(error_of(make_socket, &(int){ AF_UNIX }), EACCES);
+	assert_int_equal(error_of(make_pair, &(int){ SOCK_SEQPACKET }), 0);
+	assert_int_equal(error_of(make_pair, &(int){ SOCK_DGRAM }), EACCES);
+	assert_int_equal(error_of(make_pair, &(int){ SOCK_RAW }), EACCES);
 }
 
 static void a_folder_in_place_of_an_archive_is_ignored(void **state)
@@ -118,6 +144,18 @@ static void a_restart_keeps_the_evidence_of_a_fork(void **state)
 		assert_non_null(strstr(fault.why, member_path(&organiser, "contradiction").text));
 		assert_true(file_is_there(member_path(&organiser, "contradiction/arrived-1.kalpis").text));
 		assert_true(file_is_there(member_path(&organiser, "contradiction/arrived-2.kalpis").text));
+	}
+}
+
+static void an_invalid_signed_archive_is_kept_and_stops_nothing(void **state)
+{
+	put(MEMBER_ARCHIVE, 1);
+	t->block[t->blocks - 1].header.state_hash[0] ^= 1;
+	put("in/archive-1", 0);
+	for (int i = 0; i < 2; i++) {
+		assert_int_equal(restart(), ST_OK);
+		assert_int_equal(s->desk.chain.height, t->block[t->blocks - 2].header.height);
+		assert_true(file_is_there(member_path(&organiser, "evidence/arrived-1.kalpis").text));
 	}
 }
 
@@ -160,14 +198,47 @@ static void each_trustee_counts_once_and_for_one_proposal(void **state)
 			assert_int_equal(d->stick.items[i].is_gone, d->stick.items[i].is.number == 2);
 }
 
+/* With a USB drive, the others would adopt trustee 1's `end`, which names a kiosk needlessly. */
+static void over_a_network_only_the_end_that_is_due_counts(void **state)
+{
+	const struct person first = { .role = DESK_TRUSTEE, .number = 1 };
+	uint8_t body[256];
+	struct proposal other = { .tx = body };
+	struct writer w;
+	struct desk *d;
+
+	town_block_one(t, acts_closing(t, NULL, 0));
+	put("in/archive-1", 0);
+	assert_int_equal(restart(), ST_OK);
+	d = &s->desk;
+	memcpy(other.election_id, t->m->election_id, sizeof(other.election_id));
+	writer_init(&w, body, sizeof(body));
+	tx_begin(&w, TX_END);
+	tx_step_body(&w, d->params->anchor);
+	tx_end_kiosks(&w, (const uint16_t[]){ 0 }, 1);
+	assert_int_equal(writer_end(&w, &other.tx_len), ST_OK);
+	approve(&other, 1, 1);
+	assert_int_equal(desk_take_chain(d, d->chain.path, &fault), ST_OK);
+	assert_int_equal(desk_count(d, TX_END), 1);
+	assert_false(desk_awaits_step(d, &first));
+	handover_set(DESK_TRUSTEE, 2, HANDOVER_STEP);
+	assert_int_equal(desk_take_chain(d, d->chain.path, &fault), ST_OK);
+	assert_int_equal(unsetenv("KALPIS_HANDOVER"), 0);
+	assert_int_equal(desk_count(d, TX_END), 0);
+	assert_true(desk_awaits_step(d, &first));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 #define JOINED(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
 		JOINED(the_exchange_can_open_only_its_transport_key),
+		JOINED(the_exchange_can_make_no_unconnected_unix_socket),
 		JOINED(a_folder_in_place_of_an_archive_is_ignored),
 		JOINED(a_restart_keeps_the_evidence_of_a_fork),
+		JOINED(an_invalid_signed_archive_is_kept_and_stops_nothing),
 		JOINED(each_trustee_counts_once_and_for_one_proposal),
+		JOINED(over_a_network_only_the_end_that_is_due_counts),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
