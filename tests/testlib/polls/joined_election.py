@@ -5,9 +5,12 @@ know only their screens, their secret words, and what they tell each other.
 """
 import contextlib
 import glob
+import hashlib
 import json
 import os
 import re
+import socket
+import struct
 import subprocess
 import threading
 
@@ -49,6 +52,15 @@ def votes(count):
     """(mayor, ranking) for each voter, numbered as on the kiosk. Candidates 2 and 5 win."""
     return [(1 + (i % 3 == 0), ["2 1 3", "5 8", "2 7", "5 4 6 1", "3 2"][i % 5])
             for i in range(count)]
+
+
+def add_memo(path, like, content):
+    """Adds the organiser's memo to a list of workflow files (common/desk/usb_file.h). `like` is
+    any workflow file of the election."""
+    memo = like[:32] + bytes([11, 1, 1]) + struct.pack(">I", len(content)) + content
+    memo += hashlib.sha256(memo).digest()
+    replace(path, read(path) + struct.pack(">I", len(memo)) + memo)
+    return memo
 
 
 def replace(path, data):
@@ -106,6 +118,10 @@ class Computer:
     def programs(self):
         return {os.path.basename(command[0]) for command in self.processes().values()}
 
+    def is_connected_to(self, address, port):
+        remote = f"{socket.inet_aton(address)[::-1].hex()}:{port:04x} 01".upper()
+        return remote in read(f"/proc/{self.init.pid}/net/tcp").decode()
+
     def command(self, *words, term="dumb"):
         """nsenter stays as the parent, and must survive Ctrl-C as a shell would."""
         return ["env", "--ignore-signal=INT", *self.inside(),
@@ -126,7 +142,7 @@ class Person:
         self.answers = {
             "Then they disappear": "", "Secret words": lambda: self.words,
             "Passphrase:": lambda: self.words, "type same": self.compare, "For page": "",
-            "To go on, press Enter": "", "To start it": "start"}
+            "To go on, press Enter": "", "To start it": "start", "Plug in the red": ""}
 
     @property
     def screen(self):
@@ -235,6 +251,8 @@ class Person:
 
 
 class Town:
+    Computer = Computer
+
     def __init__(self, root, trustees=4, voters=30, is_one_computer=False):
         self.is_one_computer = is_one_computer
         self.root, self.people, self.cards, self.cast = root, [], [], []
@@ -262,9 +280,15 @@ class Town:
 
     def person(self, name):
         shares = self.is_one_computer and self.people
-        computer = self.people[0].computer if shares else Computer(self, len(self.people) + 1)
+        computer = self.people[0].computer if shares else self.Computer(self, len(self.people) + 1)
         self.people.append(Person(self, name, computer))
         return self.people[-1]
+
+    def replace_computer(self, person, helper):
+        """The person types the line that the helper's screen shows, on a new computer."""
+        line = helper.sees(r"kalpis join (\S+/spare)")[1]
+        person.computer = self.Computer(self, person.computer.number + 50)
+        person.join(line)
 
     def print_cards(self):
         screens = "".join(p.screen for p in self.people)
@@ -290,6 +314,18 @@ class Town:
             trustee.follow("open")
             trustee.sees("You have agreed")
         self.trustees[0].sees("type: close")
+
+    def propose(self, topic, answers, trustees, shown):
+        """The organiser picks a topic under `more`, and these trustees agree to her request."""
+        anna = self.organiser
+        anna.answers.update({
+            "has lost a card": "", **answers,
+            "If nothing has happened": lambda: re.findall(rf"(\d+)  {topic}", anna.screen)[-1]})
+        anna.type("more")
+        for trustee in trustees:
+            trustee.answers["If they are to close now"] = ""
+            trustee.follow("more")
+            trustee.sees(f"{shown}.*You have agreed")
 
     def vote(self, count):
         for mayor, ranking in self.votes[len(self.cast):][:count]:
