@@ -31,7 +31,7 @@ static enum handover_task task_of(char letter)
 
 void handover_compared(char out[static HANDOVER_NAME_BYTES], const uint8_t election_id[static 32])
 {
-	hex_encode(stpcpy(out, "compared-"), election_id, 32);
+	hex_encode(out + snprintf(out, HANDOVER_NAME_BYTES, "compared-"), election_id, 32);
 }
 
 void handover_code(uint8_t out[static 32], const uint8_t election_id[static 32], const void *keys,

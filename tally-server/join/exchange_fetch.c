@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 enum { ANSWER_MS = EXCHANGE_HOLD_MS + 5000, CHUNK_MS = 60000 };
-enum { PAUSE_MS = 20, FAILED_MS = 1000 };
+enum { PAUSE_US = 20000, FAILED_US = 1000000 };
 
 static const uint64_t ARCHIVE_BYTES = UINT64_C(4) << 30;
 
@@ -26,11 +26,6 @@ struct peer {
 	struct object_version archive;       /* the last that was fetched from it */
 	bool has_open_ports;
 };
-
-static void pause_ms(unsigned int ms)
-{
-	(void)usleep(ms * 1000);
-}
 
 static void report(const struct peer *p, enum reach_result result)
 {
@@ -156,7 +151,7 @@ static bool is_wanted(const struct peer *p, unsigned int object)
 		        memcmp(&offered, &p->archive, sizeof(offered)) != 0;
 	else
 		wants = object != x->member.slot && roster_has(&x->plan.roster, object) &&
-		        offered.size <= (x->plan.may_be_large[object] ? BUNDLE_BYTES : BUNDLE_USUAL_BYTES) &&
+		        (x->plan.may_be_large[object] || offered.size <= BUNDLE_USUAL_BYTES) &&
 		        offered.size <= bundle_limit(object) &&
 		        offered.version > x->index.object[object].version;
 	(void)pthread_mutex_unlock(&x->mutex);
@@ -204,14 +199,14 @@ static void *follow(void *argument)
 		bool has_failed = false;
 
 		if (!connect_to(p)) {
-			pause_ms(FAILED_MS);
+			(void)usleep(FAILED_US);
 			continue;
 		}
 		if (ask_for_index(p) != ST_OK) {
 			p->index = (struct object_index){ .generation = 0 };
 			p->has_open_ports = false;
 			report(p, REACH_NO);
-			pause_ms(FAILED_MS);
+			(void)usleep(FAILED_US);
 			continue;
 		}
 		for (unsigned int object = 0; object < OBJECTS; object++)
@@ -221,7 +216,7 @@ static void *follow(void *argument)
 				has_failed |= st != ST_OK && st != ST_AGAIN;
 			}
 		report(p, reaches_node(p) ? REACH_YES : REACH_NO);
-		pause_ms(has_failed ? FAILED_MS : PAUSE_MS);
+		(void)usleep(has_failed ? FAILED_US : PAUSE_US);
 	}
 	return NULL;
 }

@@ -4,6 +4,7 @@
 #include "tally-server/join/next.h"
 
 #include "common/desk/motion.h"
+#include "common/office/decrypt_policy.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -61,6 +62,10 @@ static enum next_kind trustee_next(const struct snapshot *s)
 		return may_sign(s) ? NEXT_DIALOGUE : NEXT_NOTHING;
 	if (d->due.act <= DUE_CONFIRM || desk_awaits_list(d, &d->me))
 		return NEXT_DIALOGUE;
+	/* Whoever ends the voting has to mix, which a spare key may do only if enough nodes cosign. */
+	if (s->member->is_replacement && d->due.act >= DUE_CLOSE &&
+	    decrypt_policy_cosigners(d->audit.election) >= d->people.trustees)
+		return NEXT_NOTHING;
 	return d->due.act == DUE_OPEN ? NEXT_OPEN : d->due.act == DUE_CLOSE ? NEXT_CLOSE : NEXT_COUNT;
 }
 

@@ -39,10 +39,11 @@ static void drop_unlisted(struct roster *offered, const struct snapshot *s)
 static bool update_roster(struct snapshot *s, struct exchange_plan *plan)
 {
 	const struct member *m = s->member;
-	struct roster offered = m->slot == SLOT_ORGANISER ? s->roster : s->bundle[SLOT_ORGANISER].roster;
+	const bool is_organiser = m->slot == SLOT_ORGANISER;
+	struct roster offered = is_organiser ? s->roster : s->bundle[SLOT_ORGANISER].roster;
 	bool has_changed = false;
 
-	if (m->slot == SLOT_ORGANISER)
+	if (is_organiser)
 		invite_plan(plan->invitation, &offered, m);
 	else if (s->bundle[SLOT_ORGANISER].version == 0)
 		return false;

@@ -17,6 +17,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/inotify.h>
+#include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -40,7 +41,7 @@ struct service {
 	int node_watch;
 	pid_t exchange, server;              /* `server` can also be a gateway */
 	uint64_t exchange_at_ms;             /* when to start it again */
-	uint64_t server_at_ms, server_began_ms, server_rests_ms;
+	uint64_t server_at_ms, server_rests_ms;
 	uint64_t server_saw;                 /* what it was last given: see inputs_of */
 	bool has_node_changed;
 	struct fault trouble, exchange_trouble, server_trouble;
@@ -171,10 +172,9 @@ static uint64_t tend_server(struct service *v)
 	(void)snprintf(answers, sizeof(answers), "%s\n%s\n", address, address);
 	if (s->desk.has_chain)
 		await_ports(v->member);
-	v->server_began_ms = clock_mono_ms();
-	v->server_at_ms = v->server_began_ms + (v->has_node_changed ? FOLLOW_UP_MS :
-	                                        has_pending(s) ? PENDING_MS : ROUTINE_MS);
-	v->server_rests_ms = v->server_began_ms + RESTART_MS;
+	v->server_at_ms = clock_mono_ms() + (v->has_node_changed ? FOLLOW_UP_MS :
+	                                     has_pending(s) ? PENDING_MS : ROUTINE_MS);
+	v->server_rests_ms = clock_mono_ms() + RESTART_MS;
 	v->server_saw = inputs_of(s);
 	v->has_node_changed = false;
 	(void)member_drain(v->node_files);
@@ -182,7 +182,12 @@ static uint64_t tend_server(struct service *v)
 	       ST_OK ? UINT64_MAX : v->server_rests_ms;
 }
 
-static void end_server(struct service *v, bool has_succeeded)
+static uint64_t ms_of(struct timeval t)
+{
+	return (uint64_t)(t.tv_sec * 1000 + t.tv_usec / 1000);
+}
+
+static void end_server(struct service *v, bool has_succeeded, const struct rusage *used)
 {
 	const bool is_trustee = slot_is_trustee(v->member->slot);
 	const uint64_t now_ms = clock_mono_ms();
@@ -198,7 +203,8 @@ static void end_server(struct service *v, bool has_succeeded)
 		v->has_node_changed = true;
 	v->node_watch = watch;
 	if (is_only_voting(v->now))
-		v->server_rests_ms += VOTING_MS + VOTING_SHARE * (now_ms - v->server_began_ms);
+		v->server_rests_ms += VOTING_MS + VOTING_SHARE * (ms_of(used->ru_utime) +
+		                                                  ms_of(used->ru_stime));
 	if (v->server_at_ms < v->server_rests_ms)
 		v->server_at_ms = v->server_rests_ms;
 	if (!is_trustee ||
@@ -253,14 +259,15 @@ static uint64_t tend_exchange(struct service *v)
 static void reap(struct service *v)
 {
 	struct signalfd_siginfo info;
+	struct rusage used;
 	int status;
 	pid_t pid;
 
 	while (read(v->signals, &info, sizeof(info)) > 0)
 		continue;
-	while ((pid = waitpid(-1, &status, WNOHANG)) > 0)
+	while ((pid = wait4(-1, &status, WNOHANG, &used)) > 0)
 		if (pid == v->server)
-			end_server(v, WIFEXITED(status) && WEXITSTATUS(status) == 0);
+			end_server(v, WIFEXITED(status) && WEXITSTATUS(status) == 0, &used);
 		else if (pid == v->exchange)
 			end_exchange(v);
 }
