@@ -1,7 +1,7 @@
 /*
  * rule_sentences.c: describes each rule of docs/spec/outcomes.md in one plain sentence, for the
  * officials who sign the definition and for the result.
- * voter-client/web/src/view_rules.ts repeats those about caps and reserved seats.
+ * voter-client/web/src/view_rules.ts repeats those that concern voters.
  */
 #include "common/define/rule_words.h"
 
@@ -123,9 +123,42 @@ static void offer_seats(struct picker *p, const struct manifest_contest *c)
 		      manifest_is_stv(c) ? words_in(p->tag, "A seat that “%s” wins stays vacant.") :
 		      words_in(p->tag, "Only candidates who finish ahead of “%s” can win."),
 		      bidi_isolate(c->options[rule->reopen].name.in[p->names]).text);
+	if (rule->has_reopen && rule->is_format8 && manifest_is_stv(c))
+		offer(p, "%s", words_in(p->tag, "A candidate without a quota wins only if more voters rank "
+		                        "them above that option than below it."));
 	if (rule->apportion.method == METHOD_NONE && rule->seats + rule->has_reopen > c->options_len)
 		offer(p, "%s", words_in(p->tag, "There are fewer candidates than seats, so not every seat "
 		                        "can be filled."));
+}
+
+static bool has_person(const struct manifest_contest *c)
+{
+	for (uint16_t i = 0; i < c->options_len; i++)
+		if (c->options[i].person != NULL)
+			return true;
+	return false;
+}
+
+bool rule_concerns_voters(const struct manifest_contest *c)
+{
+	return c->outcome.categories_len > 0 || c->outcome.has_reopen || has_person(c);
+}
+
+const char *rule_uncontested(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
+                             const char *tag)
+{
+	const unsigned int vacant = c->outcome.seats - c->options_len;
+	const size_t len = (size_t)snprintf(out, RULE_WORDS_TEXT, "%s", c->options_len == 0 ?
+		words_in(tag, "Nobody is standing, so no vote is held and the post stays vacant.") :
+		words_in(tag, "Unopposed, so no vote is held."));
+
+	if (c->options_len > 0 && vacant > 0) {
+		out[len] = ' ';
+		(void)snprintf(out + len + 1, RULE_WORDS_TEXT - len - 1,
+		               words_count(tag, "%u seat stays vacant.", "%u seats stay vacant.", vacant),
+		               vacant);
+	}
+	return out;
 }
 
 bool rule_sentence(char out[static RULE_SENTENCE_TEXT], const struct manifest_contest *c,
@@ -144,6 +177,9 @@ bool rule_sentence(char out[static RULE_SENTENCE_TEXT], const struct manifest_co
 	for (uint16_t i = 0; i < c->outcome.categories_len; i++)
 		offer_category(&p, c, i);
 	offer_seats(&p, c);
+	if (has_person(c))
+		offer(&p, "%s", words_in(tag, "A person can hold one post only. Whoever wins a post is not "
+		                         "counted for the later ones."));
 	return index < p.offered;
 }
 
@@ -165,14 +201,28 @@ static void append(char out[static RULE_SENTENCE_TEXT], const char *text)
 		(void)snprintf(out + len, RULE_SENTENCE_TEXT - len, "%s%s", len == 0 ? "" : ", ", text);
 }
 
-const char *rule_option(char out[static RULE_SENTENCE_TEXT], const struct manifest_contest *c,
-                        uint16_t option, uint16_t names, const char *tag)
+const char *rule_option(char out[static RULE_SENTENCE_TEXT], const struct manifest *m,
+                        const struct manifest_contest *c, uint16_t option, uint16_t names,
+                        const char *tag)
 {
 	const struct outcome_rule *rule = &c->outcome;
 	const uint16_t list = c->lists == NULL ? option : rule->apportion.list_of[option];
 	char text[RULE_WORDS_TEXT];
+	bool is_earlier = true;
 
 	out[0] = '\0';
+	for (uint16_t i = 0; i < m->posts_len; i++) {
+		const struct manifest_contest *other = &m->contests[m->counting_order[i]];
+
+		is_earlier = is_earlier && other != c;
+		if (other == c || manifest_find_person(other, c->options[option].person) == MANIFEST_NONE)
+			continue;
+		(void)snprintf(text, sizeof(text), is_earlier ?
+		               words_in(tag, "also stands for “%s”, which is counted first") :
+		               words_in(tag, "also stands for “%s”"),
+		               bidi_isolate(other->title.in[names]).text);
+		append(out, text);
+	}
 	if (rule->budget.amount > 0)
 		append(out, rule_amount(text, c, rule->budget.costs[option], names, tag));
 	if (c->lists != NULL)

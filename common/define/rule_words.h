@@ -32,9 +32,15 @@ bool rule_sentence(char out[static RULE_SENTENCE_TEXT], const struct manifest_co
 /* Formats an amount with the budget's unit: "12,000 EUR". */
 const char *rule_amount(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
                         uint64_t amount, uint16_t names, const char *tag);
-/* Lists an option's cost, list and categories, for display beside its name.  Returns "" if there
- * are none.  Items that do not fit are left out. */
-const char *rule_option(char out[static RULE_SENTENCE_TEXT], const struct manifest_contest *c,
-                        uint16_t option, uint16_t names, const char *tag);
+/* Do those sentences say what effect a vote has, so that voters must see them? */
+bool rule_concerns_voters(const struct manifest_contest *c);
+/* Lists an option's other posts, cost, list and categories, for display beside its name.  Returns
+ * "" if there are none.  Items that do not fit are left out. */
+const char *rule_option(char out[static RULE_SENTENCE_TEXT], const struct manifest *m,
+                        const struct manifest_contest *c, uint16_t option, uint16_t names,
+                        const char *tag);
+/* Says why an uncontested post has no question, and how many of its seats stay vacant. */
+const char *rule_uncontested(char out[static RULE_WORDS_TEXT], const struct manifest_contest *c,
+                             const char *tag);
 
 #endif

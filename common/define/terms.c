@@ -173,6 +173,9 @@ static void say_record(struct terms *t, const struct manifest *m)
 
 	say(t, words_in(l, "Counting"), words_in(l, "needs %u of the %u trustees"), m->threshold,
 	    m->trustees_len);
+	if (m->counts_again)
+		say(t, words_in(l, "If a winner declines"), "%s",
+		    words_in(l, "the ballots are counted again without them"));
 	say(t, words_in(l, "Small groups"), terms_smallest_group(m) > 1 ?
 	    words_in(l, "no separate result is published for fewer than %u ballots") :
 	    words_in(l, "results are published even for a single ballot"), m->publish_min);

@@ -161,11 +161,13 @@ void result_events_list(const struct result_events *to, const struct result *r,
 static bool has_no_rival(const struct result_contest *c)
 {
 	const struct outcome_rule *rule = &c->contest->outcome;
-	uint16_t running[LIMIT_OPTIONS];
+	unsigned int standing = 0;
 
+	for (uint16_t i = 0; i < c->contest->options_len; i++)
+		standing += !c->is_passed_over[i] || c->option[i].status == RESULT_DECLINED ||
+		            c->option[i].reason == RESULT_BY_OTHER_POST;
 	return c->has_outcome && !result_has_rules(c) && rule->needed == NEEDED_MOST &&
-	       c->quorum.needed + c->quorum_weight.needed == 0 &&
-	       result_order(c, 0, running) == c->outcome.elected;
+	       c->quorum.needed + c->quorum_weight.needed == 0 && standing == c->outcome.elected;
 }
 
 enum result_effect result_events_effect_of(const struct result_contest *c)
@@ -180,8 +182,8 @@ enum result_effect result_events_effect_of(const struct result_contest *c)
 	if (has_no_rival(c))
 		return EFFECT_NO_RIVAL;
 	/* outcomes.md 10.3, step 4. */
-	return c->has_rounds || rule->has_reopen || rule->apportion.method != METHOD_NONE ?
-	       EFFECT_UNTESTED : EFFECT_CLOSE;
+	return c->has_rounds || rule->has_reopen || rule->apportion.method != METHOD_NONE ||
+	       c->previous != NULL ? EFFECT_UNTESTED : EFFECT_CLOSE;
 }
 
 /* Names the kinds of doubtful members (outcomes.md 10.1) that this election has. */
@@ -218,7 +220,8 @@ const char *result_events_effect(char out[static RESULT_TEXT], const struct resu
 	char cases[STATED_TEXT];
 
 	out[0] = '\0';
-	if (!result_doubt_is_unbounded(c->result) || c->state == RESULT_CALLED_OFF)
+	if (!result_doubt_is_unbounded(c->result) || c->state == RESULT_CALLED_OFF ||
+	    c->contest->is_uncontested)
 		return out;
 	name_cases(cases, c->result, tag);
 	(void)snprintf(out, RESULT_TEXT,
@@ -255,7 +258,7 @@ void result_events_conclusion(const struct result_sentences *to, const struct re
 
 	if (r->contests_len == 0 || !result_has_doubt(r))
 		return;
-	for (uint16_t i = 0; i < r->contests_len; i++)
+	for (uint16_t i = 0; i < r->posts_len; i++)
 		with[result_events_effect_of(&r->contests[i])] |= UINT64_C(1) << i;
 	name_cases(cases, r, l.tag);
 	say(to, "effect", words_in(l.tag, "This election had special cases (%s)."), cases);
@@ -268,7 +271,7 @@ void result_events_conclusion(const struct result_sentences *to, const struct re
 	name_contests(to, r, with[EFFECT_NO_RIVAL], words_in(l.tag, "Nobody else could have won:"), l);
 	if (with[EFFECT_UNBOUNDED] != 0)
 		say(to, "effect", "%s", words_in(l.tag, "They may have mattered to every outcome."));
-	else if (__builtin_popcountll(with[EFFECT_NONE]) == r->contests_len)
+	else if (__builtin_popcountll(with[EFFECT_NONE]) == r->posts_len)
 		say(to, "effect", "%s", words_in(l.tag, "They could not have changed any outcome."));
 	else if (with[EFFECT_NONE] != 0)
 		say(to, "effect", "%s", words_in(l.tag, "They could not have changed any other outcome."));

@@ -35,13 +35,18 @@ static void explain_rounds(const struct result_sentences *to, const struct resul
 		    digits_text(text, l.tag, quota, 0));
 	}
 	if (c->redirected > 0)
-		say(to, "redirected",
+		say(to, "redirected", c->contest->is_post ?
+		    words_count(l.tag, "%s ballot starts with somebody who is not counted here, and goes "
+		                "to its next choice.", "%s ballots start with somebody who is not counted "
+		                "here, and go to their next choice.", c->redirected) :
 		    words_count(l.tag, "%s ballot had a withdrawn candidate first, and counts for its next "
 		                "choice.", "%s ballots had a withdrawn candidate first, and count for "
 		                "their next choice.", c->redirected),
 		    digits_text(text, l.tag, c->redirected, 0));
 	if (c->only_withdrawn > 0)
-		say(to, "only-withdrawn",
+		say(to, "only-withdrawn", c->contest->is_post ?
+		    words_count(l.tag, "%s ballot ranked nobody who is counted here.",
+		                "%s ballots ranked nobody who is counted here.", c->only_withdrawn) :
 		    words_count(l.tag, "%s ballot ranked only withdrawn candidates.",
 		                "%s ballots ranked only withdrawn candidates.", c->only_withdrawn),
 		    digits_text(text, l.tag, c->only_withdrawn, 0));
@@ -106,6 +111,7 @@ static void explain_reopen_ties(const struct result_sentences *to, const struct 
 		    (out > 0 ? reopen_out == 0 || reopen_out > out : count_has(r->elected, rule->reopen)))
 			set |= UINT64_C(1) << i;
 	}
+	set &= ~count->rejected;
 	if (set != 0)
 		say(to, "reopen-ties", words_in(l.tag, "%s had as many votes as “%s”. By the rules, a "
 		                                "candidate loses such a tie."),
@@ -247,8 +253,9 @@ static void explain_needed(const struct result_sentences *to, const struct resul
 	case OUTCOME_NO_QUORUM:
 		break;
 	case OUTCOME_DEPENDS:
-		say(to, NULL, "%s", words_in(l.tag, "The outcome depends on how many voting cards were "
-		                             "handed out, which the public record does not show."));
+		if (c->waits_for == MANIFEST_NONE)
+			say(to, NULL, "%s", words_in(l.tag, "The outcome depends on how many voting cards were "
+			                             "handed out, which the public record does not show."));
 		break;
 	case OUTCOME_DECIDED:
 		if (!c->has_pairs && c->ways == 1 && c->view[0].is_told &&
@@ -289,7 +296,8 @@ static void explain_winners(const struct result_sentences *to, const struct resu
 		                "%s win although no ballot ranked them above anybody.", len) :
 		    words_count(l.tag, "%s wins without a single vote.", "%s win without a single vote.",
 		                len), result_names(names, c, those, len, l));
-	if (result_with_status(c, RESULT_DECLINED, those) > 0)
+	if (!(c->result->manifest->counts_again && c->contest->is_post) &&
+	    result_with_status(c, RESULT_DECLINED, those) > 0)
 		say(to, NULL, "%s", words_in(l.tag, "The count does not pass a declined seat on. If a "
 		                             "decision names a successor, the tables still show what the "
 		                             "count gave that person."));
@@ -317,6 +325,8 @@ void result_explain_count(const struct result_sentences *to, const struct result
 {
 	char rule[RULE_WORDS_TEXT];
 
+	if (c->contest->is_uncontested)
+		return;
 	if (c->state == RESULT_WITHHELD)
 		say(to, "minimum", words_in(l.tag, "With fewer than %u ballots no result is published, "
 		                            "because it could reveal how somebody voted."),
@@ -427,7 +437,8 @@ void result_explain_rules(const struct result_lines *to, const struct result_con
 	struct result_paragraph p;
 	const struct result_sentences sentences = result_paragraphs(&p, to);
 
-	explain_rules(&sentences, c, l);
+	if (!c->contest->is_uncontested)
+		explain_rules(&sentences, c, l);
 	result_explain_seats(&sentences, c, l);
 }
 

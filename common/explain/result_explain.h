@@ -27,6 +27,10 @@ void result_explain_election(const struct result_sentences *to, const struct res
 void result_explain_seats(const struct result_sentences *to, const struct result_contest *c,
                           struct result_locale l);
 
+/* The start of result_explain_seats: who is left out for another post, and earlier counts. */
+void result_explain_slate(const struct result_sentences *to, const struct result_contest *c,
+                          struct result_locale l);
+
 /* The first three parts of result_explain. */
 void result_explain_quorum(const struct result_sentences *to, const struct result_contest *c,
                            struct result_locale l);

@@ -8,8 +8,6 @@
 #include "common/words/digits.h"
 #include "common/words/words.h"
 
-enum { NAMES_PER_PARAGRAPH = 12 };   /* the longest names then fit in RESULT_TEXT */
-
 /* --- categories, budgets and party lists ----------------------------------------------------- */
 
 /* Lists the options that have this reason, and returns how many.  With RESULT_BY_CAP, lists
@@ -120,19 +118,21 @@ static void explain_earlier_count(const struct result_sentences *to, const struc
 	end_paragraph(to);
 }
 
-/* ranked.md 9.3: in a recount, the protected winners may hold all seats. */
-static void explain_no_free_seat(const struct result_sentences *to, const struct result_contest *c,
-                                 struct result_locale l)
+/* Names those who lost although they had a quota, or were among the last left. */
+static void explain_losers(const struct result_sentences *to, const struct result_contest *c,
+                           struct result_locale l)
 {
-	const struct count *count = &c->count;
+	const uint64_t set = count_without_seat(&c->count, &c->contest->outcome);
+	const uint64_t rejected = c->count.rejected;
 	char names[RESULT_TEXT];
-	uint64_t set = 0;
 
-	for (unsigned int s = 0; count->protected != 0 && s < count->rounds_len; s++)
-		for (unsigned int i = 0; i < c->contest->options_len; i++)
-			if (count->elected_in[i] == 0 && count->round[s].votes[i] > 0 &&
-			    count->round[s].votes[i] >= count->round[s].quota)
-				set |= UINT64_C(1) << i;
+	if (rejected != 0)
+		say(to, "rejected",
+		    words_count(l.tag, "%s lost, because at least as many voters ranked them below “%s” as "
+		                "above it.", "%s lost, because at least as many voters ranked them below "
+		                "“%s” as above it.", (unsigned int)__builtin_popcountll(rejected)),
+		    result_set_names(names, c, rejected, l),
+		    result_name(c, c->contest->outcome.reopen, l).text);
 	if (set != 0)
 		say(to, "no-free-seat", words_in(l.tag, "No seat was free for %s, despite a full quota: "
 		                                 "the winners of an earlier count keep their seats."),
@@ -140,17 +140,19 @@ static void explain_no_free_seat(const struct result_sentences *to, const struct
 	end_paragraph(to);
 }
 
-static void explain_format7(const struct result_sentences *to, const struct result_contest *c,
-                            struct result_locale l)
+static void explain_new_rules(const struct result_sentences *to, const struct result_contest *c,
+                              struct result_locale l)
 {
-	uint64_t gain = c->changed_in_format7, loss;
+	const uint64_t changed = c->contest->outcome.has_reopen && c->has_rounds ?
+	                         c->changed_in_format8 : c->changed_in_format7;
+	uint64_t gain = changed, loss;
 	char names[RESULT_TEXT];
 
 	if (gain == 0)
 		return;
 	for (unsigned int i = 0; i < c->contest->options_len; i++)
 		gain &= ~((uint64_t)c->outcome.is_elected[i] << i);
-	loss = c->changed_in_format7 & ~gain;
+	loss = changed & ~gain;
 	say(to, NULL, "%s", words_in(l.tag, "This result follows the counting rules that were signed "
 	                             "for this vote. Kalpis has since corrected them."));
 	if (loss != 0)
@@ -258,14 +260,17 @@ void result_explain_seats(const struct result_sentences *to, const struct result
 	uint16_t those[LIMIT_OPTIONS], len;
 	char names[RESULT_TEXT];
 
-	if (!c->has_outcome || c->outcome.kind != OUTCOME_DECIDED || c->is_annulled)
+	if (!c->has_outcome || c->is_annulled)
+		return;
+	result_explain_slate(to, c, l);
+	if (c->outcome.kind != OUTCOME_DECIDED)
 		return;
 	for (unsigned int i = 0; i < c->count.earlier_len; i++)
 		explain_earlier_count(to, c, i, l);
 	if (c->count.rounds_len > 0)
 		explain_order(to, c, l);
 	explain_categories(to, c, l);
-	explain_no_free_seat(to, c, l);
+	explain_losers(to, c, l);
 	if (c->has_rounds && (len = with_reason(those, c, RESULT_BY_PLACE, 0)) > 0)
 		say(to, "replacements",
 		    words_count(l.tag, "%s is next in the order of the count, and wins instead.",
@@ -280,5 +285,5 @@ void result_explain_seats(const struct result_sentences *to, const struct result
 		say(to, "vacant", words_count(l.tag, "%u seat stays vacant.", "%u seats stay vacant.",
 		                              vacant), vacant);
 	end_paragraph(to);
-	explain_format7(to, c, l);
+	explain_new_rules(to, c, l);
 }

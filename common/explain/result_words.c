@@ -39,6 +39,11 @@ static void flush(const struct draft *t, const struct result_lines *to)
 	t->out[0] = '\0';
 }
 
+const struct result_contest *result_post(const struct result *r, uint16_t position)
+{
+	return &r->contests[r->manifest->counting_order[position]];
+}
+
 struct bidi_text result_title(const struct result_contest *c, struct result_locale l)
 {
 	return bidi_isolate(c->contest->title.in[l.names]);
@@ -224,7 +229,8 @@ const char *result_label(const struct result_contest *c, uint16_t option, struct
 	case RESULT_TIED:
 		return words_in(l.tag, "tied");
 	case RESULT_WITHDRAWN:
-		return words_in(l.tag, "withdrawn");
+		return c->option[option].reason == RESULT_BY_OTHER_POST ?
+		       words_in(l.tag, "elected to another post") : words_in(l.tag, "withdrawn");
 	case RESULT_DECLINED:
 		return words_in(l.tag, "declined");
 	case RESULT_ANNULLED:
@@ -370,6 +376,8 @@ static void say_no_winner(const struct draft *t)
 	else if (len > 0)
 		say(t, words_count(t->tag, "%s has declined the seat", "%s have declined their seats", len),
 		    list(names, t, those, len));
+	else if (t->c->contest->is_uncontested)
+		say(t, "%s", words_in(t->tag, "The post is vacant"));
 	else if (result_has_things(t->c))
 		say(t, "%s", words_in(t->tag, "Nothing is chosen"));
 	else
@@ -382,7 +390,8 @@ static void say_tie(const struct draft *t)
 {
 	uint16_t those[LIMIT_OPTIONS], len = 0;
 	const bool is_past = t->c->result->stated.is_meeting ||
-	                     result_with_status(t->c, RESULT_DECLINED, those) > 0;
+	                     (t->c->previous == NULL &&
+	                      result_with_status(t->c, RESULT_DECLINED, those) > 0);
 	const uint16_t tied = result_with_status(t->c, RESULT_TIED, those);
 	char names[RESULT_TEXT];
 
@@ -426,7 +435,9 @@ static void say_seats(const struct draft *t)
 		if (t->c->option[t->c->table.by_place[i]].status == RESULT_ELECTED)
 			those[n++] = t->c->table.by_place[i];   /* the chart's order */
 	if (result_rules_headline(won, t->c, t->l)[0] == '\0' && len > 0)
-		say(&winners, result_has_things(t->c) ?
+		say(&winners, t->c->contest->is_uncontested ?
+		    words_count(t->tag, "%s is elected unopposed", "%s are elected unopposed", len) :
+		    result_has_things(t->c) ?
 		    words_count(t->tag, "%s is chosen", "%s are chosen", len) :
 		    words_count(t->tag, "%s is elected", "%s are elected", len),
 		    list(names, t, those, len));
@@ -458,13 +469,18 @@ const char *result_headline(char out[static RESULT_TEXT], const struct result_co
 		say(&t, "%s", words_in(l.tag, "No overall result: some ballots are not published"));
 	else if (!c->has_outcome)
 		say_first(&t);
+	else if (c->waits_for != MANIFEST_NONE)
+		say(&t, words_in(l.tag, "The outcome waits for a decision on “%s”"),
+		    result_title(&c->result->contests[c->waits_for], l).text);
 	else if (c->outcome.kind == OUTCOME_DEPENDS)
 		say(&t, "%s", words_in(l.tag, "The count alone does not decide the outcome"));
 	else if (is_motion(c, l))
 		say_motion(&t);
 	else
 		say_seats(&t);
-	if (c->result->is_provisional && c->ways > 0)
+	if (c->contest->is_uncontested)
+		say(&whole, words_in(l.tag, "%s (no vote was held)"), text);
+	else if (c->result->is_provisional && c->ways > 0)
 		say(&whole, words_in(l.tag, "Provisional: %s"), text);
 	else
 		say(&whole, "%s", text);

@@ -31,6 +31,8 @@ struct result_lines {
 	void *ctx;
 };
 
+/* Returns the contest or uncontested post at this position on the ballot, below r->posts_len. */
+const struct result_contest *result_post(const struct result *r, uint16_t position);
 /* Does the publisher say that the options are things, which are "chosen" and not "elected"? */
 bool result_has_things(const struct result_contest *c);
 /* Does the contest fill seats with people, as opposed to a motion, things, projects or lists? */

@@ -9,6 +9,8 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+enum { NAMES_PER_PARAGRAPH = 12 };   /* the longest names then fit in RESULT_TEXT */
+
 __attribute__((format(printf, 3, 4)))
 static inline void say(const struct result_sentences *to, const char *fact, const char *format, ...)
 {

@@ -188,6 +188,20 @@ static void put_picture(const struct consent *c, enum consent_kind kind, const u
 	put(c, kind, "", words_in(c->language, "Picture with the SHA-256 hash %s"), digits);
 }
 
+/* Linking two different people would leave one of them out of a count, so signers must see it. */
+static void put_other_names(const struct consent *c, const struct manifest_option *option)
+{
+	for (uint16_t i = 0; i < c->m->posts_len; i++) {
+		const struct manifest_contest *other = &c->m->contests[i];
+		const uint16_t same = manifest_find_person(other, option->person);
+		const char *name = same == MANIFEST_NONE ? NULL : other->options[same].name.in[c->names];
+
+		if (name != NULL && strcmp(name, option->name.in[c->names]) != 0)
+			put(c, CONSENT_OPTION_NOTE, "", words_in(c->language, "In “%s”, this person is called "
+			    "%s."), bidi_isolate(other->title.in[c->names]).text, bidi_isolate(name).text);
+	}
+}
+
 static void put_option(const struct consent *c, const struct manifest_contest *contest, uint16_t i)
 {
 	const struct manifest_option *option = &contest->options[i];
@@ -202,7 +216,9 @@ static void put_option(const struct consent *c, const struct manifest_contest *c
 	if (option->is_spare)
 		put(c, CONSENT_OPTION_NOTE, "", "%s", words_in(c->language, "A placeholder: officials can "
 		    "enter a name here before voting begins."));
-	put(c, CONSENT_OPTION_NOTE, "", "%s", rule_option(rules, contest, i, c->names, c->language));
+	put(c, CONSENT_OPTION_NOTE, "", "%s",
+	    rule_option(rules, c->m, contest, i, c->names, c->language));
+	put_other_names(c, option);
 	/* rule_option leaves out the categories that do not fit into its text. */
 	for (uint16_t k = 0; k < contest->outcome.categories_len; k++) {
 		const struct bidi_text name = bidi_isolate(contest->categories[k].name.in[c->names]);
@@ -235,14 +251,28 @@ static void put_contest(const struct consent *c, uint16_t index)
 		put_option(c, contest, i);
 }
 
+static void put_uncontested(const struct consent *c, const struct manifest_contest *post)
+{
+	char text[RULE_WORDS_TEXT];
+
+	put(c, CONSENT_CONTEST, post->title.in[c->names], "%s",
+	    rule_uncontested(text, post, c->language));
+	put_details(c, CONSENT_NOTE, &post->details);
+	for (uint16_t i = 0; i < post->options_len; i++)
+		put_option(c, post, i);
+}
+
 void consent_ballot(const struct consent *c)
 {
 	const struct manifest *m = c->m;
 
 	put_details(c, CONSENT_NOTE, &m->details);
 	put_picture(c, CONSENT_NOTE, m->logo);
-	for (uint16_t i = 0; i < m->contests_len; i++)
-		put_contest(c, i);
+	for (const uint8_t *i = m->counting_order; i < m->counting_order + m->posts_len; i++)
+		if (m->contests[*i].is_uncontested)
+			put_uncontested(c, &m->contests[*i]);
+		else
+			put_contest(c, *i);
 	if (m->languages_len == 1)
 		return;   /* consent_terms has already shown the texts below */
 	for (uint16_t u = 0; m->units_len > 1 && u < m->units_len; u++)

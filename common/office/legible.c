@@ -38,7 +38,7 @@ bool legible_check(struct legible_gap *gap, const struct manifest *m,
 	check_text(&s, &m->title);
 	for (uint16_t i = 0; i < m->units_len; i++)
 		check_text(&s, &m->units[i].name);
-	for (uint16_t i = 0; i < m->contests_len; i++) {
+	for (uint16_t i = 0; i < m->posts_len; i++) {
 		check_text(&s, &m->contests[i].title);
 		for (uint16_t k = 0; k < m->contests[i].options_len; k++)
 			check_text(&s, &m->contests[i].options[k].name);

@@ -441,7 +441,8 @@ static void contest(struct layout *l, const struct result_contest *c)
 	put(l, column_left(l), column_wide(l), &TITLE, title);
 	go_down(l, high + 0.3);
 	l->contest = title;
-	line(l, &HEADLINE, result_headline(text, c, l->locale));
+	line(l, &HEADLINE, c == &c->result->contests[c->index] ? result_headline(text, c, l->locale) :
+	     words_in(l->s->tag, "The earlier count, which no longer applies"));
 	line(l, &CAPTION, result_margin(text, c, l->locale));
 	if (l->has_details && !l->s->has_summary)
 		result_notices(&captions, c, l->locale);
@@ -467,8 +468,14 @@ static unsigned int lay_out(struct layout *l, double bottom, bool draws)
 	l->draws = draws;
 	l->contest = NULL;
 	l->top = l->y = l->lowest = pdf_y(l->p);
-	for (uint16_t c = 0; c < l->s->m->contests_len; c++)
-		contest(l, &l->s->result->contests[c]);
+	for (uint16_t i = 0; i < l->s->result->posts_len; i++) {
+		const struct result_contest *c = result_post(l->s->result, i);
+
+		if (!c->contest->is_uncontested || !l->s->has_summary)
+			contest(l, c);
+		while (l->s->has_summary && c->ways > 0 && (c = c->previous) != NULL)
+			contest(l, c);
+	}
 	return l->pages;
 }
 

@@ -171,8 +171,8 @@ void result_conclusion(struct pdf *p, const struct result_sheet *s)
 
 void result_outcomes(struct pdf *p, const struct result_sheet *s, double room)
 {
-	for (uint16_t i = 0; i < s->result->contests_len; i++)
-		draw_outcome(p, s, &s->result->contests[i], i + 1 == s->result->contests_len ? room : 0);
+	for (uint16_t i = 0; i < s->result->posts_len; i++)
+		draw_outcome(p, s, result_post(s->result, i), i + 1 == s->result->posts_len ? room : 0);
 }
 
 /* Says when members could vote, and how many voted before the ballot was last amended. */
@@ -300,8 +300,8 @@ void result_appendix(struct pdf *p, const struct result_sheet *s)
 	bool has_begun = false;
 
 	append(p, &has_begun, s, s->m->title.in[l.names], s->m->details.description.in[l.names]);
-	for (uint16_t i = 0; i < s->result->contests_len; i++) {
-		const struct result_contest *c = &s->result->contests[i];
+	for (uint16_t i = 0; i < s->result->posts_len; i++) {
+		const struct result_contest *c = result_post(s->result, i);
 
 		if (result_adopted_text(c, l) == NULL)
 			append(p, &has_begun, s, result_title(c, l).text,

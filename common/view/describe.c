@@ -338,10 +338,11 @@ static void add_result(struct pane *out, const struct result *r, struct result_l
 {
 	char text[RESULT_TEXT];
 
-	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
+	for (uint16_t i = 0; i < r->posts_len; i++) {
+		const struct result_contest *c = result_post(r, i);
 		const struct bidi_text title = result_title(c, l);
 
-		if (c > r->contests)
+		if (i > 0)
 			pane_add(out, STYLE_PLAIN, "");
 		pane_add(out, STYLE_ACCENT,
 		         phrase("%s%s %s", title.text, strchr(title.text, '?') != NULL ? "" : ":",

@@ -187,24 +187,37 @@ static void print_group(const struct result_contest *c, const struct result_grou
 		print_counts(c, &g->view[w], l);
 }
 
+static void print_steps(const struct result_contest *c, struct result_locale l)
+{
+	if (c->has_rounds)
+		print_rounds(c, l);
+	if (c->has_pairs)
+		print_places(c, l);
+	if (c->has_outcome && (result_has_rules(c) || (c->contest->is_post && !c->has_rounds)))
+		print_by_rules(c, l);
+}
+
 static void print_contest(const struct result_contest *c, struct result_locale l)
 {
 	const struct result_lines indented = labelled("  ");
 
+	if (c->contest->is_uncontested) {
+		printf("\n");
+		cli_words(words_in(tongue, "contest: "), "%s", result_title(c, l).text);
+	}
 	if (c->ways > 0 && c->groups_len > 1)
 		print_heading(c, words_in(tongue, "total"), c->total[0].ballots, c->total[0].weight, l);
 	for (unsigned int w = 0; c->groups_len > 1 && w < c->ways; w++)
 		print_counts(c, &c->total[w], l);
 	for (uint16_t g = 0; g < c->groups_len; g++)
 		print_group(c, &c->groups[g], l);
-	if (c->has_rounds)
-		print_rounds(c, l);
-	if (c->has_pairs)
-		print_places(c, l);
-	if (c->has_outcome && result_has_rules(c))
-		print_by_rules(c, l);
+	print_steps(c, l);
 	result_notices(&indented, c, l);
 	result_explain(&indented, c, l);
+	while (c->ways > 0 && (c = c->previous) != NULL) {
+		cli_words("  ", "%s:", words_in(tongue, "The earlier count, which no longer applies"));
+		print_steps(c, l);
+	}
 }
 
 /* --- the election ---------------------------------------------------------------------------- */
@@ -255,8 +268,8 @@ void print_result(const struct audit *a, const struct result *r)
 		print_turnout(r);
 	if (phase == PHASE_FINAL)
 		print_beside(a);   /* roll corrections and late ballots */
-	for (uint16_t c = 0; c < r->contests_len; c++)
-		print_contest(&r->contests[c], locale_of(r->manifest));
+	for (uint16_t c = 0; c < r->posts_len; c++)
+		print_contest(result_post(r, c), locale_of(r->manifest));
 }
 
 void print_outcomes(const struct result *r)
@@ -269,8 +282,8 @@ void print_outcomes(const struct result *r)
 
 	result_remarks(&notes, r, l);
 	result_decisions(&decisions, r, l);
-	for (uint16_t i = 0; i < r->contests_len; i++) {
-		const struct result_contest *c = &r->contests[i];
+	for (uint16_t i = 0; i < r->posts_len; i++) {
+		const struct result_contest *c = result_post(r, i);
 		const uint16_t len = result_with_status(c, RESULT_ELECTED, elected);
 
 		cli_words(words_in(tongue, "outcome: "), words_in(tongue, "%s: %s"),

@@ -30,6 +30,12 @@ void print_ballot_rule(struct pdf *p, const struct manifest_contest *c, const ch
 void print_ballot_limits(struct pdf *p, const struct manifest_contest *c, uint16_t language,
                          const char *tag);
 
+/* Lists a style's contests and the uncontested posts in the ballot's order, and returns how many. */
+uint16_t print_ballot_posts(const struct manifest_contest *out[static LIMIT_CONTESTS],
+                            const struct manifest *m, uint16_t style);
+/* Writes the candidates of an uncontested post, and why it has no boxes. */
+void print_uncontested(struct pdf *p, const struct manifest *m, const struct manifest_contest *c,
+                       uint16_t language);
 /* Returns the millimetres for pdf_need that keep a question with its boxes. */
 double print_question_room(struct pdf *p, void (*draw)(struct pdf *p, void *ctx), void *ctx);
 /* Writes a name with its description and link, if it has either. */

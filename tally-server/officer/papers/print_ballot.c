@@ -53,7 +53,7 @@ void print_ballot_limits(struct pdf *p, const struct manifest_contest *c, uint16
 {
 	char text[RULE_SENTENCE_TEXT];
 
-	if (c->outcome.categories_len == 0 && !c->outcome.has_reopen)
+	if (c->is_uncontested || !rule_concerns_voters(c))
 		return;
 	for (unsigned int i = 0; rule_sentence(text, c, i, language, tag); i++)
 		pdf_paragraph(p, &PDF_TEXT, text);
@@ -67,6 +67,29 @@ void print_statement(struct pdf *p, const struct pdf_type *type, const char *nam
 	if (description != NULL || d->link != NULL)
 		pdf_statement(p, type, name, "%s\n%s", description == NULL ? "" : description,
 		              d->link == NULL ? "" : d->link);
+}
+
+uint16_t print_ballot_posts(const struct manifest_contest *out[static LIMIT_CONTESTS],
+                            const struct manifest *m, uint16_t style)
+{
+	uint16_t len = 0;
+
+	for (const uint8_t *i = m->counting_order; i < m->counting_order + m->posts_len; i++)
+		if (m->contests[*i].is_uncontested || manifest_style_contest(m, style, *i) != NULL)
+			out[len++] = &m->contests[*i];
+	return len;
+}
+
+void print_uncontested(struct pdf *p, const struct manifest *m, const struct manifest_contest *c,
+                       uint16_t language)
+{
+	const char *tag = m->languages[language];
+	char text[RULE_SENTENCE_TEXT];
+
+	for (uint16_t i = 0; i < c->options_len; i++)
+		pdf_format(p, &PDF_STRONG, rule_option(text, m, c, i, language, tag)[0] == '\0' ? "%s%s" :
+		           "%s · %s", c->options[i].name.in[language], text);
+	pdf_paragraph(p, &PDF_TEXT, rule_uncontested(text, c, tag));
 }
 
 double print_question_room(struct pdf *p, void (*draw)(struct pdf *p, void *ctx), void *ctx)
@@ -104,6 +127,7 @@ static void say_option(struct pdf *p, const char *box, const char *name, const c
 }
 
 struct question {
+	const struct manifest *m;
 	const struct manifest_contest *contest;
 	uint16_t language;
 	const char *tag;
@@ -129,23 +153,26 @@ static void say_question(struct pdf *p, void *question)
 	if (!is_long(&c->details, language))
 		pdf_heading(p, c->title.in[language]);
 	pdf_on_new_page(p, repeat_title, question);
-	print_ballot_rule(p, c, tag);
+	if (c->is_uncontested)
+		print_uncontested(p, q->m, c, language);
+	else
+		print_ballot_rule(p, c, tag);
 	print_ballot_limits(p, c, language, tag);
 	pdf_table(p, COLUMNS, 2);
 	say_option(p, "", "", NULL, &c->details, language);
-	for (uint16_t i = 0; i < manifest_named(c); i++)
-		say_option(p, box, c->options[i].name.in[language], rule_option(facts, c, i, language, tag),
-		           &c->options[i].details, language);
+	for (uint16_t i = 0; !c->is_uncontested && i < manifest_named(c); i++)
+		say_option(p, box, c->options[i].name.in[language],
+		           rule_option(facts, q->m, c, i, language, tag), &c->options[i].details, language);
 	if (c->blank)
 		say_option(p, "☐", words_in(tag, "Leave this contest blank"), NULL,
 		           &(struct manifest_details){ .link = NULL }, language);
 	pdf_on_new_page(p, NULL, NULL);
 }
 
-static void say_contest(struct pdf *p, const struct manifest_contest *c, uint16_t language,
-                        const char *tag)
+static void say_contest(struct pdf *p, const struct manifest *m, const struct manifest_contest *c,
+                        uint16_t language)
 {
-	struct question q = { c, language, tag };
+	struct question q = { m, c, language, m->languages[language] };
 	double room;
 
 	if (is_long(&c->details, language))
@@ -156,7 +183,7 @@ static void say_contest(struct pdf *p, const struct manifest_contest *c, uint16_
 	pdf_need(p, room);
 	say_question(p, &q);
 	for (uint16_t i = 0; i < manifest_named(c); i++)
-		if (is_long(&c->options[i].details, language))
+		if (c->is_uncontested || is_long(&c->options[i].details, language))
 			print_statement(p, &PDF_STRONG, c->options[i].name.in[language], &c->options[i].details,
 			                language);
 }
@@ -165,6 +192,7 @@ static void say_ballot(struct pdf *p, const struct sample *s, uint16_t language)
 {
 	const struct manifest_style *style = &s->m->styles[s->style];
 	const char *tag = s->m->languages[language];
+	const struct manifest_contest *posts[LIMIT_CONTESTS];
 
 	pdf_set_language(p, tag);
 	pdf_paragraph(p, &PDF_SOFT, words_in(tag, "Sample ballot. It cannot be used to vote."));
@@ -173,8 +201,8 @@ static void say_ballot(struct pdf *p, const struct sample *s, uint16_t language)
 	pdf_paragraph(p, &PDF_HEADING, s->m->units[style->unit].name.in[language]);
 	if (s->m->details.description.in[language] != NULL)
 		pdf_paragraph(p, &PDF_TEXT, s->m->details.description.in[language]);
-	for (uint16_t i = 0; i < style->contests_len; i++)
-		say_contest(p, &s->m->contests[style->contests[i].contest], language, tag);
+	for (uint16_t i = 0, len = print_ballot_posts(posts, s->m, s->style); i < len; i++)
+		say_contest(p, s->m, posts[i], language);
 }
 
 /* --- what trustees sign ---------------------------------------------------------------------- */

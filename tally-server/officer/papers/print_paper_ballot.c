@@ -112,6 +112,11 @@ static void draw_contest(struct pdf *p, void *context)
 
 	pdf_heading(p, c->title.in[s->language]);
 	s->has_title = true;
+	if (c->is_uncontested) {
+		print_uncontested(p, s->m, c, s->language);
+		s->has_title = false;
+		return;
+	}
 	draw_seats_and_majority(p, s, c);
 	if (manifest_is_ranked(c) && !c->may_be_equal)
 		pdf_format(p, &PDF_TEXT, words_in(s->tag, "Write 1 beside your favourite, 2 beside the "
@@ -127,7 +132,7 @@ static void draw_contest(struct pdf *p, void *context)
 		                                       "ballot is spoiled."));
 	pdf_table(p, COLUMNS, 2);
 	for (uint16_t i = 0; i < options; i++) {
-		const char *more = rule_option(facts, c, i, s->language, s->tag);
+		const char *more = rule_option(facts, s->m, c, i, s->language, s->tag);
 
 		(void)snprintf(box, sizeof(box), "☐  %u", i + 1u);
 		(void)snprintf(name, sizeof(name), "%s%s%s", c->options[i].name.in[s->language],
@@ -158,13 +163,13 @@ static void begin_sheet(struct pdf *p, void *context)
 static void draw_contests(struct pdf *p, void *context)
 {
 	struct sheet s = *(const struct sheet *)context;
-	const struct manifest_style *of = &s.m->styles[s.style];
+	const struct manifest_contest *posts[LIMIT_CONTESTS];
 
 	begin_sheet(p, &s);
-	for (uint16_t i = 0; i < of->contests_len; i++) {
+	for (uint16_t i = 0, len = print_ballot_posts(posts, s.m, s.style); i < len; i++) {
 		double need;
 
-		s.contest = &s.m->contests[of->contests[i].contest];
+		s.contest = posts[i];
 		pdf_on_new_page(p, NULL, NULL);
 		need = s.sheets == 1 ? 0 : print_question_room(p, draw_contest, &s);
 		pdf_on_new_page(p, begin_sheet, &s);
@@ -218,15 +223,15 @@ void print_paper_sheets(struct pdf *p, const struct print_paper *paper, uint16_t
                         uint16_t language)
 {
 	const struct manifest *m = paper->m;
-	const struct manifest_style *of = &m->styles[style];
+	const struct manifest_contest *posts[LIMIT_CONTESTS];
 	struct sheet s = { .m = m, .paper = paper, .style = style, .language = language,
 	                   .tag = m->languages[language] };
 
 	pdf_set_language(p, s.tag);
 	draw_instructions(p, &s);
 	print_statement(p, &PDF_STRONG, words_in(s.tag, "From the organiser"), &m->details, language);
-	for (uint16_t i = 0; i < of->contests_len; i++)
-		draw_descriptions(p, &m->contests[of->contests[i].contest], language);
+	for (uint16_t i = 0, len = print_ballot_posts(posts, m, style); i < len; i++)
+		draw_descriptions(p, posts[i], language);
 	pdf_new_page(p);
 	draw_title(p, &s);
 	pdf_paragraph(p, &BODY, paper->is_invalid_blank ?

@@ -406,6 +406,30 @@ static void choosing_a_withdrawn_option_gives_a_warning(void **state)
 	manifest_free(m);
 }
 
+static void expect_shown_and_spoken(const char *snapshot, const char *phrase)
+{
+	compare(snapshot, 80, 24);
+	output[0] = '\0';
+	spoken_say(&SINK, INPUT_KEYS, p.s, NULL, &p.h->screen);
+	assert_non_null(strstr(output, phrase));
+}
+
+static void a_slate_has_one_post_each_and_posts_without_a_question(void **state)
+{
+	begin_with("\"uncontested\":[{\"id\":\"a\"," EN("title", "Treasurer") ",\"seats\":1,"
+	           "\"before\":\"one\",\"options\":[" NAMED("wei", "Wei Zhang") ",\"person\":\"w\"}]},"
+	           "{\"id\":\"b\"," EN("title", "Equality officer") ",\"seats\":1,\"options\":[]}]",
+	           EN("title", "Committee") ",\"type\":\"choose\",\"max\":1,\"needed\":\"most\","
+	           "\"options\":[" NAMED("wei", "Wei Zhang") ",\"person\":\"w\"},"
+	           NAMED("ada", "Ada") "}," NAMED("amy", "Amy") "}]", 80, 24);
+	assert_int_equal(votes_places(p.s), 1);
+	expect_shown_and_spoken("one-post", "A person can hold one post only.");
+	p.s->at = AT_BALLOT;
+	expect_shown_and_spoken("uncontested", "Unopposed, so no vote is held.");
+	assert_non_null(strstr(output, "the post stays vacant"));
+	manifest_free(m);
+}
+
 static int setup(void **state)
 {
 	return test_start(state) == 0 && ui_sim_make(&p) ? 0 : -1;
@@ -431,6 +455,7 @@ int main(void)
 		cmocka_unit_test(a_contest_without_descriptions_offers_none),
 		cmocka_unit_test(a_cap_and_the_category_of_each_candidate_are_shown),
 		cmocka_unit_test(a_ranking_that_can_leave_seats_vacant_says_so),
+		cmocka_unit_test(a_slate_has_one_post_each_and_posts_without_a_question),
 		cmocka_unit_test(the_budget_screens_match_their_snapshots),
 		cmocka_unit_test(forty_candidates_are_all_ranked),
 		cmocka_unit_test(names_with_a_comma_are_separated_by_semicolons),

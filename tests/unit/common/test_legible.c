@@ -20,7 +20,7 @@ static void make(void)
 	unit = (struct manifest_unit){ .name = { { "North", "Nord" } } };
 	m = (struct manifest){ .title = { { "Council", "Conseil" } }, .languages_len = 2,
 	                       .units = &unit, .units_len = 1, .contests = &contest,
-	                       .contests_len = 1 };
+	                       .contests_len = 1, .posts_len = 1 };
 }
 
 static void a_console_shows_european_names(void **state)

@@ -118,12 +118,14 @@ static void no_box_is_apart_from_its_title(void **state)
 	size_t languages = 0;
 	struct prng r;
 
-	for (unsigned int i = 0; i < QUESTIONS; i++)
-		order[i] = (struct manifest_style_contest){ .contest = (uint16_t)i };
+	for (uint8_t i = 0; i < QUESTIONS; i++) {
+		order[i] = (struct manifest_style_contest){ .contest = i };
+		m.counting_order[i] = i;
+	}
 	style.contests = order;
 	m.contests = contests;
 	m.styles = &style;
-	m.contests_len = style.contests_len = QUESTIONS;
+	m.posts_len = m.contests_len = style.contests_len = QUESTIONS;
 	m.styles_len = m.languages_len = 1;
 	assert_int_equal(words_start(), ST_OK);
 	while (words_language(languages) != NULL)

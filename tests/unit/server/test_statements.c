@@ -102,7 +102,7 @@ static void no_name_is_apart_from_its_statement(void **state)
 	assert_int_equal(style.contests[0].contest, 0);
 	m.contests = &contest;
 	m.styles = &style;
-	m.contests_len = m.styles_len = m.languages_len = style.contests_len = 1;
+	m.posts_len = m.contests_len = m.styles_len = m.languages_len = style.contests_len = 1;
 	for (unsigned int seed = 1; seed <= effort(2, 200); seed++) {
 		const struct print_paper paper = { &m, "", "", "Here",
 		                                   .size = seed % 2 == 0 ? PDF_A4 : PDF_LETTER };

@@ -41,6 +41,8 @@ const char *screen_language(const struct session *s);
 void words_out(const struct session *s, struct screen *out);
 void words_start_screen(const struct session *s, struct screen *out);
 void words_code(const struct session *s, struct screen *out);
+/* Adds a line for each post that needs no vote. */
+void words_uncontested(const struct session *s, struct screen *out);
 void words_ballot(const struct session *s, struct screen *out);
 void words_contest(const struct session *s, struct screen *out);
 void words_review(const struct session *s, struct screen *out);

@@ -260,7 +260,7 @@ const char *words_option(const struct session *s, struct screen *out, uint16_t o
 	const char *text = notices_text(s, out, option);
 	char facts[RULE_SENTENCE_TEXT];
 
-	(void)rule_option(facts, c, option, s->set.language, screen_language(s));
+	(void)rule_option(facts, s->c.manifest, c, option, s->set.language, screen_language(s));
 	text = add_line(out, text, facts);
 	if (!session_opens_statements(s))
 		return s->shows_details ? add_details(s, out, text, &c->options[option].details) : text;
@@ -347,7 +347,7 @@ static void say_effect(const struct session *s, struct screen *out)
 	const struct manifest_contest *c = votes_contest(s, s->place);
 	char sentence[RULE_SENTENCE_TEXT];
 	const char *l = screen_language(s), *text;
-	const bool has_rules = c->outcome.categories_len > 0 || c->outcome.has_reopen;
+	const bool has_rules = rule_concerns_voters(c);
 
 	if (s->in_order)
 		return;

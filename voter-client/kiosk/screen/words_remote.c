@@ -101,6 +101,7 @@ static void election_screen(const struct session *s, struct screen *out)
 	                                         words_in(l, ": "), s->fingerprint));
 	if (description != NULL)
 		screen_say(out, LINE_PLAIN, description);
+	words_uncontested(s, out);
 	if (s->closes == 0)
 		return;
 	clock_format_here(time, s->closes);

@@ -5,6 +5,7 @@
 #include "voter-client/kiosk/screen/screen_impl.h"
 
 #include "common/base/clock.h"
+#include "common/define/rule_words.h"
 #include "common/words/date.h"
 
 /* --- out of service -------------------------------------------------------------------------- */
@@ -132,6 +133,23 @@ void words_code(const struct session *s, struct screen *out)
 
 /* --- is this your ballot? -------------------------------------------------------------------- */
 
+void words_uncontested(const struct session *s, struct screen *out)
+{
+	const struct manifest *m = s->c.manifest;
+	const char *l = screen_language(s);
+	char text[RULE_WORDS_TEXT];
+
+	for (uint16_t i = m->contests_len; i < m->posts_len; i++) {
+		const struct manifest_contest *c = &m->contests[i];
+
+		screen_say(out, LINE_PLAIN, screen_print(out, "%s%s",
+		           bidi_isolate(screen_text(s, &c->title)).text, words_in(l, ": ")));
+		for (uint16_t k = 0; k < c->options_len; k++)
+			screen_append_name(out, k == 0 ? "" : ", ", screen_text(s, &c->options[k].name));
+		screen_append(out, c->options_len == 0 ? "" : ". ", rule_uncontested(text, c, l));
+	}
+}
+
 /* The election's description and signed claims (outcomes.md 9.1; formats-files.md 2.16). */
 static void words_introduction(const struct session *s, struct screen *out)
 {
@@ -159,6 +177,7 @@ static void words_introduction(const struct session *s, struct screen *out)
 	}
 	if (description != NULL)
 		screen_say(out, LINE_PLAIN, description);
+	words_uncontested(s, out);
 }
 
 void words_ballot(const struct session *s, struct screen *out)

@@ -238,6 +238,19 @@ static void draw_figures(const struct site *s, const struct result_contest *c)
 		site_ranked(s, c);
 }
 
+/* The counts that a decline has replaced, latest first. */
+static void draw_earlier(const struct site *s, const struct result_contest *c)
+{
+	for (unsigned int n = 1; c->ways > 0 && (c = c->previous) != NULL; n++) {
+		html_details(s, words_in(s->tag, "The earlier count, which no longer applies"));
+		html_format(s, "<div data-of=\"c%up%u\">", c->index, n);
+		if (c->table.has_transfers)
+			site_chart(s, c);
+		draw_figures(s, c);
+		html(s, "</div></details>\n");
+	}
+}
+
 static void draw_contest(const struct site *s, const struct result_contest *c)
 {
 	const struct result_locale l = site_locale(s);
@@ -270,6 +283,7 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 		draw_rule(s, c);
 		html(s, "</details>\n");
 	}
+	draw_earlier(s, c);
 	site_texts(s, c);
 	site_districts(s, c);
 	html(s, "</article>\n");
@@ -308,12 +322,14 @@ static void draw_outcomes(const struct site *s, uint16_t first)
 	html(s, "<nav class=\"card no-print\" aria-label=\"");
 	html_text(s, words_in(s->tag, "Results"));
 	html(s, "\"><ul class=\"also\">\n");
-	for (uint16_t c = first; c < s->m->contests_len; c++) {
-		html_format(s, "<li><a href=\"#c%u\" data-fact=\"%s\"><small>", c,
-		            c == 0 ? "first-summary" : "summary");
-		html_in(s, &s->m->contests[c].title);
+	for (uint16_t i = first; i < s->m->posts_len; i++) {
+		const struct result_contest *c = result_post(s->result, i);
+
+		html_format(s, "<li><a href=\"#c%u\" data-of=\"c%u\" data-fact=\"summary\"><small>",
+		            c->index, c->index);
+		html_in(s, &c->contest->title);
 		html(s, "</small><b>");
-		html_text(s, result_headline(text, &s->result->contests[c], site_locale(s)));
+		html_text(s, result_headline(text, c, site_locale(s)));
 		html(s, "</b></a></li>\n");
 	}
 	html(s, "</ul></nav>\n");
@@ -352,20 +368,20 @@ void site_results(const struct site *s)
 {
 	/* A public election leads with its main contest. */
 	const uint16_t listed_from = s->has_summary ? 0 : 1;
-	const bool has_list = s->m->contests_len > UNLISTED_CONTESTS ||
-	                      (s->has_summary && s->m->contests_len > 1 && result_has_doubt(s->result));
+	const bool has_list = s->m->posts_len > UNLISTED_CONTESTS ||
+	                      (s->has_summary && s->m->posts_len > 1 && result_has_doubt(s->result));
 
 	html(s, "<section id=\"results\" class=\"wrap\" aria-labelledby=\"h-c0\"><div "
 	     "class=\"decided\">");
 	site_decisions(s);
 	html(s, "</div>\n");
 	draw_turnout(s);
-	for (uint16_t c = 0; c < s->m->contests_len; c++) {
+	for (uint16_t c = 0; c < s->m->posts_len; c++) {
 		if (c == listed_from && has_list) {
 			draw_outcomes(s, c);
 			site_conclusion(s);
 		}
-		draw_contest(s, &s->result->contests[c]);
+		draw_contest(s, result_post(s->result, c));
 	}
 	if (!has_list)
 		site_conclusion(s);

@@ -149,7 +149,7 @@ static void draw_contest(const struct site *s, const struct result_contest *c)
 		html(s, i == 0 ? "" : ", ");
 		html_in(s, &c->contest->options[elected[i]].name);
 	}
-	if (s->result->contests_len <= FEW && !c->is_annulled)
+	if (s->result->posts_len <= FEW && !c->is_annulled && !c->contest->is_uncontested)
 		draw_votes(s, c);
 	html(s, "</div></li>\n");
 }
@@ -159,9 +159,9 @@ static void draw_results(const struct site *s)
 	char turnout[RESULT_TEXT];
 
 	html_format(s, "<div class=\"result\"><ol%s>\n",
-	            s->result->contests_len <= FEW ? " class=\"few\"" : "");
-	for (uint16_t c = 0; c < s->result->contests_len; c++)
-		draw_contest(s, &s->result->contests[c]);
+	            s->result->posts_len <= FEW ? " class=\"few\"" : "");
+	for (uint16_t c = 0; c < s->result->posts_len; c++)
+		draw_contest(s, result_post(s->result, c));
 	html(s, "</ol>");
 	html_paragraph(s, NULL, result_turnout(turnout, s->result, s->tag));
 	html(s, "<div class=\"decided\">");

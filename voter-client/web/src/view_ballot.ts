@@ -14,7 +14,7 @@ import type { Question } from "./question.ts";
 import { inGroups } from "./receipt.ts";
 import type { Session } from "./session.ts";
 import { questionView } from "./view_question.ts";
-import { noticesOf, ownWeight, tooFew, weightRisk } from "./view_rules.ts";
+import { noticesOf, ownWeight, tooFew, uncontestedPosts, weightRisk } from "./view_rules.ts";
 import { introduction } from "./view_text.ts";
 import { fingerprint, fold, safeguards, secrecy } from "./view_trust.ts";
 import type { Voter } from "./voter.ts";
@@ -81,6 +81,7 @@ const startPage = (s: Session, polls: Polls, entry: Child[], start: () => unknow
     ...(s.turn === null ? [secrecy(polls.m)] : meetingTrust(polls.m)),
     polls.m.description && introduction(textOf(polls.m.description)),
     el("div", { class: "start" }, button("start", "go", say("Start"), start)),
+    uncontestedPosts(polls.m),
     s.turn === null ? safeguards(polls, paperNote(polls.m)) : null,
   ],
 });
@@ -124,7 +125,7 @@ export function question(s: Session, voter: Voter, index: number, isFromReview: 
   const { questions } = voter;
   const position = say("Question %u of %u", index + 1, questions.length);
   const [q, isMeeting] = [questions[index] as Question, s.turn !== null];
-  const { fieldset, status, accept } = questionView(q, position, isMeeting);
+  const { fieldset, status, accept } = questionView(q, position, isMeeting, s.polls?.m);
   if (s.polls?.m.weights && q.contest.count !== "heads")
     fieldset.querySelector("legend")?.after(note(ownWeight(q, voter.weight), " ", weightRisk()));
   const isFirst = index === 0 && !isFromReview;
@@ -229,6 +230,7 @@ export function review(s: Session, polls: Polls, voter: Voter): View {
       newsOf(voter),
       p(say("Check your choices, then cast your vote. You cannot change your vote afterwards.")),
       summary(questions, (index) => ask(s, index, true)),
+      uncontestedPosts(polls.m),
       // A meeting has no start screen.
       ...(s.turn === null
         ? [codeCheck(polls.m, voter)]

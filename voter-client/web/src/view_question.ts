@@ -1,5 +1,6 @@
 /** The screen of one contest. */
 import type { Details } from "verifier/details.ts";
+import type { Manifest } from "verifier/manifest.ts";
 import type { Names } from "verifier/members.ts";
 import { el, heading, named, note, p, quoted, roundButton, setDimmed } from "./dom.ts";
 import type { Child } from "./dom.ts";
@@ -15,6 +16,8 @@ import {
   lastPlace,
   majority,
   noticesOf,
+  onePostRule,
+  otherPosts,
   progress,
   reopenRule,
   rule,
@@ -36,7 +39,7 @@ class QuestionView {
   /** The options' descriptions, cached so that they stay expanded when a ranking is redrawn. */
   private readonly statements: (Child[] | undefined)[] = [];
 
-  constructor(private readonly q: Question) {}
+  constructor(private readonly q: Question, private readonly m?: Manifest) {}
 
   /** `message` confirms the last action; `problem` explains why it was refused. */
   update(message = "", problem = ""): void {
@@ -65,6 +68,7 @@ class QuestionView {
       "span",
       { class: "name" },
       quoted(this.nameOf(option)),
+      ...(this.m ? otherPosts(this.m, this.q.contest, option) : []),
       ...categories
         .filter((category) => category.options.includes(option))
         .map(({ name }) => el("span", { class: "note" }, " ", named(name))),
@@ -255,7 +259,7 @@ class QuestionView {
       c.budget === null
         ? null
         : p(say("The budget is %s.", amount(c.budget.amount, c.budget.unit))),
-      ...[majority, bothCounts, categoryRules, reopenRule].flatMap((rules) =>
+      ...[majority, bothCounts, categoryRules, reopenRule, onePostRule].flatMap((rules) =>
         rules(q).map((s) => note(s)),
       ),
       el("p", { id: "rule" }, [...seatsToFill(q), rule(q)].join(" ")),
@@ -280,8 +284,9 @@ export function questionView(
   q: Question,
   position: string,
   isMeeting = false,
+  m?: Manifest,
 ): { fieldset: HTMLElement; status: HTMLElement; accept: () => boolean } {
-  const view = new QuestionView(q);
+  const view = new QuestionView(q, m);
   const accept = (): boolean => {
     // Below a long motion, the voter may not have seen the options yet.
     const top = (element: Element): number => element.getBoundingClientRect().top;

@@ -1,7 +1,9 @@
 /** What a contest's screen says besides its options: rules, progress, notices and details. */
+import type { Contest } from "verifier/contests.ts";
 import type { Details } from "verifier/details.ts";
+import type { Manifest } from "verifier/manifest.ts";
 import type { Names } from "verifier/members.ts";
-import { el, quoted } from "./dom.ts";
+import { card, el, named, note, p, quoted } from "./dom.ts";
 import type { Child } from "./dom.ts";
 import { NoticeKind } from "./election.ts";
 import type { Question } from "./question.ts";
@@ -45,11 +47,54 @@ export function reopenRule({ contest: c, names }: Question): string[] {
   const marked = names[c.reopen];
   if (marked === undefined) return [];
   const name = `\u2068${textOf(marked)}\u2069`;
-  if (c.noFurtherPlaces)
-    return [say("If “%s” wins a seat, that seat and all later ones stay vacant.", name)];
-  return c.isRanked && !c.isCompared
-    ? [say("A seat that “%s” wins stays vacant.", name)]
-    : [say("Only candidates who finish ahead of “%s” can win.", name)];
+  if (!c.isRanked || c.isCompared)
+    return [say("Only candidates who finish ahead of “%s” can win.", name)];
+  const vacancy = c.noFurtherPlaces
+    ? say("If “%s” wins a seat, that seat and all later ones stay vacant.", name)
+    : say("A seat that “%s” wins stays vacant.", name);
+  const approval = say(
+    "A candidate without a quota wins only if more voters rank them above that option than " +
+      "below it.",
+  );
+  return [c.isFormat8 ? `${vacancy} ${approval}` : vacancy];
+}
+
+export const onePostRule = ({ contest }: Question): string[] =>
+  contest.options.some((o) => o.person)
+    ? [say("A person can hold one post only. Whoever wins a post is not counted for the later ones.")]
+    : [];
+
+/** The other posts for which this option's person stands. */
+export function otherPosts(m: Manifest, contest: Contest, option: number): HTMLElement[] {
+  const posts = m.countingOrder.flatMap((i) => m.posts[i] ?? []);
+  const person = contest.options[option]?.person;
+  return posts.flatMap((other, at) => {
+    if (!person || other === contest || !other.options.some((o) => o.person === person)) return [];
+    const title = `\u2068${textOf(other.title)}\u2069`;
+    const text =
+      at < posts.indexOf(contest)
+        ? say("also stands for “%s”, which is counted first", title)
+        : say("also stands for “%s”", title);
+    return [el("span", { class: "note" }, " ", text)];
+  });
+}
+
+function uncontested(m: Manifest, post: Contest): Child[] {
+  const vacant = post.seats - post.options.length;
+  const rest = vacant > 0 ? count("%u seat stays vacant.", "%u seats stay vacant.", vacant) : "";
+  return [
+    el("h3", {}, named(post.title)),
+    ...details(post),
+    ...post.options.flatMap((o, i) => [p(named(o.name), ...otherPosts(m, post, i)), ...details(o)]),
+    post.options.length === 0
+      ? note(say("Nobody is standing, so no vote is held and the post stays vacant."))
+      : note(say("Unopposed, so no vote is held."), " ", rest),
+  ];
+}
+
+export function uncontestedPosts(m: Manifest): Child {
+  const all = m.posts.filter((c) => c.isUncontested).flatMap((post) => uncontested(m, post));
+  return all.length === 0 ? null : card("", say("Posts without a vote"), ...all);
 }
 
 /** States the majority that is needed, in the words of rule_words.c, unless the contest's title

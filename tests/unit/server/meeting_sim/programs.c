@@ -511,7 +511,9 @@ static void fill(const char *text, uint16_t names, const struct sim_chain *now)
 	read_custom_majority(&def->outcome, text);
 	def->outcome.base = word_of(text, "\"needed_of\": \"", RULE_NEEDED_OF);
 	count_free(&c->count);
-	*c = (struct result_contest){ .result = &result, .contest = def, .index = index, .ways = 1 };
+	*c = (struct result_contest){ .result = &result, .contest = def, .index = index, .ways = 1,
+	                              .waits_for = MANIFEST_NONE };
+	memset(c->moved_from, 0xff, sizeof(c->moved_from));   /* MANIFEST_NONE */
 	c->view[0] = (struct view){ .counts = c->option_counts, .ballots = now->ballots,
 	                            .power = now->ballots };
 	for (uint16_t i = 0; i < names; i++)

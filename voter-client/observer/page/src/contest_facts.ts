@@ -18,7 +18,9 @@ import {
   noticesOf,
   shareText,
 } from "./outcome_words.ts";
-import { columnsOf, orderOf, partOf, rowsOf, votes, wholeOf, withStatus } from "./result_query.ts";
+import type { Report } from "./report.ts";
+import { columnsOf, earlierCounts, hasOtherPost, orderOf, partOf } from "./result_query.ts";
+import { rowsOf, votes, wholeOf, withStatus } from "./result_query.ts";
 import { isEligible } from "./result_rules.ts";
 import type { Rules } from "./result_rules.ts";
 import type { Compared, Count, Result } from "./results.ts";
@@ -212,17 +214,44 @@ function outcomeFacts(r: Result): Fact[] {
   ];
 }
 
-/** All facts of a contest. The caller prefixes their data-fact keys with the contest's index, as in
- * "c0.". `isSure` is true if the page says that every check passed. */
-export const contestFacts = (r: Result, publishMin: number, isSure: boolean): Fact[] => [
-  required(exactly("title", r.title)),
-  row(r, "outcome", [headlineOf(r, isSure)]),
+/** The sentences of common/explain/result_slate.c. */
+function slateFacts(r: Result, posts: readonly Result[]): Fact[] {
+  const all = [...r.options.keys()];
+  const others = all.flatMap((i) => {
+    const gaveUp = r.status[i] === "elected" ? r.movedFrom[i] : -1;
+    const post = posts[(hasOtherPost(r, i) ? r.otherPost[i] : gaveUp) ?? -1];
+    return post ? [r.options[i], post.title] : [];
+  });
+  const counts = [r, ...earlierCounts(r)].reverse();
+  const recounts = counts.flatMap(({ previous, isWithdrawn }) => [
+    ...namesOf(r, all.filter((i) => previous?.outcome?.elected.includes(i))),
+    ...namesOf(r, all.filter((i) => isWithdrawn[i] && previous?.isWithdrawn[i] === false)),
+  ]);
+  return [
+    inSentence("other-posts", ...others),
+    inSentence("earlier-counts", ...recounts),
+    inSentence("unopposed", ...withStatus(r, "elected").map((i) => r.options[i])),
+  ];
+}
+
+/** The charts and tables of one count. */
+export const figureFacts = (r: Result): Fact[] => [
   ...marginFacts(r),
   ...tableFacts(r),
   ...(r.rounds === null ? [] : roundFacts(r, r.rounds)),
   ...(r.compared === null ? [] : pairFacts(r, r.compared)),
+];
+
+/** All facts of a contest. The caller prefixes their data-fact keys with the contest's index, as in
+ * "c0.". `isSure` is true if the page says that every check passed. */
+export const contestFacts = (r: Result, all: Report, isSure: boolean): Fact[] => [
+  required(exactly("title", r.title)),
+  row(r, "outcome", [headlineOf(r, all.results, isSure)]),
+  exactly("summary", r.title, headlineOf(r, all.results, isSure)),
+  ...figureFacts(r),
+  ...slateFacts(r, all.results),
   ...noticesOf(r).map((text) => required(exactly("notice", text))),
-  inSentence("minimum", publishMin),
+  inSentence("minimum", all.publishMin),
   ...outcomeFacts(r),
   ...tieFacts(r),
   ...districtFacts(r),

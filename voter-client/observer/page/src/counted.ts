@@ -38,14 +38,14 @@ function votesTable(caption: string, rows: readonly string[][]): HTMLElement[] {
   return rows.length === 0 ? [] : [table(caption, cells)];
 }
 
-function contest(r: Result, isSure: boolean): HTMLElement {
+function contest(r: Result, posts: readonly Result[], isSure: boolean): HTMLElement {
   const figure = r.compared !== null ? say("Candidates placed lower") :
     r.rounds !== null ? say("First choices.") : r.arePoints ? say("Points") : say("Votes");
   return make(
     "div",
     { class: "block" },
     make("p", { class: "kicker" }, r.title),
-    make("p", {}, make("strong", {}, headlineOf(r, isSure))),
+    make("p", {}, make("strong", {}, headlineOf(r, posts, isSure))),
     ...votesTable(say("List"), listRows(r)),
     ...r.counts.flatMap((c) =>
       votesTable(r.hasBoth && c.isWeighted ? say("Weighted") : figure, voteRows(r, c)),
@@ -60,7 +60,7 @@ export function countedResult(r: Report): Child[] {
   if (r.results.length === 0) return [];
   return [
     ...paragraphs(decisionsOf(r.results, r.decisions)),
-    ...r.results.map((one) => contest(one, r.verdict === "yes")),
+    ...r.results.map((one) => contest(one, r.results, r.verdict === "yes")),
     make("p", { class: "block" }, say("%s: %s", say("Turnout"), turnout)),
   ];
 }

@@ -7,7 +7,7 @@
 import { sum } from "./allocation.ts";
 import { isolate } from "./bidi.ts";
 import { checkOutcome } from "./checked.ts";
-import { contestFacts } from "./contest_facts.ts";
+import { contestFacts, figureFacts } from "./contest_facts.ts";
 import type { Day } from "./day.ts";
 import { exactly, inSentence, labelled, ofCopy, required } from "./fact.ts";
 import type { Fact } from "./fact.ts";
@@ -15,6 +15,7 @@ import { hostOf, keyHolders, signInHost } from "./key_holders.ts";
 import { daysAround } from "./moment.ts";
 import { decisionsOf, headlineOf } from "./outcome_words.ts";
 import type { Report } from "./report.ts";
+import { earlierCounts } from "./result_query.ts";
 import { riskFacts } from "./risk.ts";
 import { number, say } from "./say.ts";
 import { lossWarning, quorumFacts, summaryFacts, textFacts } from "./summary_facts.ts";
@@ -24,12 +25,12 @@ import { grouped } from "./words.ts";
 const MISMATCHES_LISTED = 16;
 
 function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
-  const [first, ...others] = r.results;
+  const [first] = r.results;
   const days = daysAround(d.endTime);
   const older = decisionsOf(r.results, r.decisions, ".");
   return [
     ...[
-      exactly("tab", `${r.title}${say(": ")}${first ? headlineOf(first, isSure) : ""}`),
+      exactly("tab", `${r.title}${say(": ")}${first ? headlineOf(first, r.results, isSure) : ""}`),
       exactly("title", r.title),
       labelled(say("Date"), { ...exactly("date", days[0]), or: days }),
       ...(r.isRehearsal ? [inSentence("rehearsal")] : []),
@@ -41,9 +42,7 @@ function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
       exactly("words", r.words), // beside the fingerprint
       exactly("fingerprint", grouped(r.fingerprint)),
     ].map(required),
-    ...others.map((one) => exactly("summary", one.title, headlineOf(one, isSure))),
-    exactly("first-summary", first?.title, first && headlineOf(first, isSure)),
-    ...r.results.map((one) => exactly("picture", one.title)),
+    ...r.results.flatMap((one) => (one.isUncontested ? [] : exactly("picture", one.title))),
     inSentence("gateways", ...r.gateways),
     inSentence("websites", r.gateways.length),
     inSentence("hosts", d.hosts),
@@ -182,10 +181,15 @@ export const KEYS_OF_COPY = ["report-text", "note"];
  * `hasNotes` if it shows the organiser's notes apart from the other reports. */
 export const factsOf = (r: Report, d: Day, isSure: boolean, hasNotes: boolean): Fact[] => [
   ...r.results.flatMap((one, i) =>
-    [contestFacts(one, r.publishMin, isSure), textFacts(one), quorumFacts(one)]
+    [contestFacts(one, r, isSure), textFacts(one), quorumFacts(one)]
       .flat()
       .concat(riskFacts(r.risk, one), lossWarning())
       .map((fact) => ({ ...fact, key: `c${i}.${fact.key}` })),
+  ),
+  ...r.results.flatMap((one, i) =>
+    (one.isUncontested ? [] : earlierCounts(one)).flatMap((count, k) =>
+      figureFacts(count).map((fact) => ({ ...fact, key: `c${i}p${k + 1}.${fact.key}` })),
+    ),
   ),
   ...headFacts(r, d, isSure),
   ...summaryFacts(r),

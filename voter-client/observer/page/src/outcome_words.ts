@@ -6,7 +6,7 @@
 import { sum } from "./allocation.ts";
 import { WHOLE } from "./notices.ts";
 import type { ListResult, Reason } from "./outcome.ts";
-import { orderOf, partOf, votes, withStatus } from "./result_query.ts";
+import { hasOtherPost, orderOf, partOf, votes, withStatus } from "./result_query.ts";
 import type { Rules } from "./result_rules.ts";
 import type { Count, Result, NoticeText } from "./results.ts";
 import { counted, number, say } from "./say.ts";
@@ -105,7 +105,7 @@ export function labelOf(r: Result, option: number): string {
   return {
     elected: approvalOf(r) >= 0 ? "" : elected,
     level: say("tied"),
-    withdrawn: say("withdrawn"),
+    withdrawn: hasOtherPost(r, option) ? say("elected to another post") : say("withdrawn"),
     declined: say("declined"),
     annulled: r.isAnnulled ? "" : say("annulled"),
     undecided: "",
@@ -170,7 +170,8 @@ function tiedText(r: Result, those: readonly number[]): string {
 /** Names the tied options; in the past tense if a declined seat may since have gone to them. */
 function seatTieText(r: Result): string {
   const tied = withStatus(r, "level").filter((i) => r.prospects[i] !== "wins");
-  return tied.length > 1 && (r.isTiePast || withStatus(r, "declined").length > 0)
+  const mayHaveSeat = r.previous === null && withStatus(r, "declined").length > 0;
+  return tied.length > 1 && (r.isTiePast || mayHaveSeat)
     ? say("%s were tied in the count", listed(r, tied))
     : tiedText(r, tied);
 }
@@ -234,6 +235,8 @@ function winnersText(r: Result): string {
     return say("Seats: %s", more > 0 ? say("%s and %u more", first, more) : first);
   }
   if (n === 0) return "";
+  if (r.isUncontested)
+    return say(counted("%s is elected unopposed", "%s are elected unopposed", n), listed(r, elected));
   const won = r.hasThings
     ? counted("%s is chosen", "%s are chosen", n)
     : counted("%s is elected", "%s are elected", n);
@@ -247,17 +250,21 @@ function winnersText(r: Result): string {
 function noWinnerText(r: Result): string {
   const declined = withStatus(r, "declined");
   if (r.rules?.budget) return say("No project is funded");
+  if (declined.length === 0 && r.isUncontested) return say("The post is vacant");
   if (declined.length === 0)
     return r.hasThings ? say("Nothing is chosen") : say("Nobody is elected");
   const form = counted("%s has declined the seat", "%s have declined their seats", declined.length);
   return say(form, listed(r, declined));
 }
 
-function outcomeText(r: Result): string {
+function outcomeText(r: Result, posts: readonly Result[]): string {
   const [c] = r.counts;
   if (r.isCalledOff) return say("This contest was called off");
   if (r.isAnnulled) return say("The result was annulled");
   if (r.isWithheld) return say("Too few ballots to publish a result");
+  if (r.isUncontested) return winnersText(r) || noWinnerText(r);
+  const awaited = posts[r.waitsFor];
+  if (awaited) return say("The outcome waits for a decision on “%s”", awaited.title);
   if (c === undefined) return say("No overall result: some ballots are not published");
   if (r.outcome === null) return firstText(r, c);
   if (r.outcome.kind === "depends") return say("The count alone does not decide the outcome");
@@ -269,8 +276,11 @@ function outcomeText(r: Result): string {
 }
 
 /** A contest's headline, which is marked provisional unless `isSure` (every check passed). */
-export const headlineOf = (r: Result, isSure: boolean): string =>
-  isSure || r.counts.length === 0 ? outcomeText(r) : say("Provisional: %s", outcomeText(r));
+export function headlineOf(r: Result, posts: readonly Result[], isSure: boolean): string {
+  const text = outcomeText(r, posts);
+  if (r.isUncontested) return say("%s (no vote was held)", text);
+  return isSure || r.counts.length === 0 ? text : say("Provisional: %s", text);
+}
 
 const announcement = (kind: string, r: Result | undefined, { option, text }: NoticeText): string =>
   option === WHOLE

@@ -22,8 +22,17 @@ export const rowsOf = (r: Result, c: Count): number[] => [
   ...[...c.votes.keys()].filter((i) => r.isWithdrawn[i] && isShown(r, c, i)),
 ];
 
-export const withStatus = (r: Result, status: Status): number[] =>
-  r.counts[0] === undefined ? [] : rowsOf(r, r.counts[0]).filter((i) => r.status[i] === status);
+export function withStatus(r: Result, status: Status): number[] {
+  const all = r.counts[0] ? rowsOf(r, r.counts[0]) : r.isUncontested ? [...r.options.keys()] : [];
+  return all.filter((i) => r.status[i] === status);
+}
+
+export const hasOtherPost = (r: Result, option: number): boolean =>
+  r.status[option] === "withdrawn" && r.otherPost[option] !== -1;
+
+/** The counts that this one has replaced, latest first. */
+export const earlierCounts = ({ previous, hasThings = false }: Result): Result[] =>
+  previous === null ? [] : [previous, ...earlierCounts(previous)].map((r) => ({ ...r, hasThings }));
 
 /** The denominator of percentages, or 0 if no percentages may be shown. */
 export function wholeOf(r: Result, c: Count): number {

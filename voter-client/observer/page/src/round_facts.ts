@@ -9,8 +9,8 @@ import type { Result, Rounds } from "./results.ts";
 import { number, say } from "./say.ts";
 
 /** The protected options of the last count, and those that it leaves out (ranked.md 9.2). */
-const recountOf = ({ earlier }: Rounds): Record<"kept" | "passedOver", readonly number[]> =>
-  earlier.at(-1) ?? { kept: [], passedOver: [] };
+const recountOf = (rounds: Rounds): Record<"kept" | "passedOver", readonly number[]> =>
+  rounds.earlier.at(-1) ?? { kept: rounds.protected, passedOver: [] };
 
 const inBallotOrder = (r: Result, options: readonly number[]): Value[] =>
   namesOf(r, [...options].sort((a, b) => a - b));
@@ -115,7 +115,7 @@ const recountValues = (r: Result, { earlier, decimals }: Rounds): Value[] =>
   earlier.flatMap(({ stages, order, overTheCap }, k) => {
     const winners = order.flatMap((o) => {
       const at = stages.findIndex((s) => s.elected.includes(o));
-      if (at < 0 || o === r.rules?.reopen || earlier[k - 1]?.kept.includes(o)) return [];
+      if (at < 0 || o === r.rules?.reopen || (earlier[k - 1] ?? r).kept?.includes(o)) return [];
       const [n, one] = [Number(stages[at]?.votes[o]), 10 ** decimals];
       return [r.options[o], n % one === 0 ? number(n / one) : number(n, decimals), at + 1];
     });
@@ -123,25 +123,36 @@ const recountValues = (r: Result, { earlier, decimals }: Rounds): Value[] =>
   });
 
 /** The candidates who lost a tie with re-open nominations (ranked.md 7.3, 8.2). */
-function reopenTieValues(r: Result, { stages }: Rounds): Value[] {
+function reopenTieValues(r: Result, { stages, rejected }: Rounds): Value[] {
   const reopen = r.rules?.reopen ?? -1;
   const outIn = (o: number): number => stages.findIndex((s) => eliminates(s, o));
   const losers = standing(r.isWithdrawn).filter((o) => {
     const out = outIn(o);
     const last = stages.at(out < 0 ? -1 : out - 1);
     if (!last || last.votes[o] !== last.votes[reopen]) return false;
-    if (stages.some((s) => s.elected.includes(o))) return false;
+    if (rejected.includes(o) || stages.some((s) => s.elected.includes(o))) return false;
     return out < 0 ? last.elected.includes(reopen) : outIn(reopen) < 0 || outIn(reopen) > out;
   });
   return losers.length > 0 ? [...namesOf(r, losers), r.options[reopen]] : [];
 }
 
-/** Who would lose a seat under format 7, and who would gain one. */
-function newRuleValues(r: Result, { format7Winners }: Rounds): Value[] {
+/** Who would lose a seat under the newest rules, and who would gain one. */
+function newRuleValues(r: Result, { format7Winners, format8Winners }: Rounds): Value[] {
   const now = r.outcome?.elected ?? [];
-  const then = format7Winners ?? now;
+  const then = format8Winners ?? format7Winners ?? now;
   const changes = [now.filter((o) => !then.includes(o)), then.filter((o) => !now.includes(o))];
   return changes.flatMap((options) => inBallotOrder(r, options));
+}
+
+/** Those who lost although they had a quota, or were among the last left. */
+function loserFacts(r: Result, { stages, order, rejected }: Rounds): Fact[] {
+  const { votes = [], quota = 0n, elected = [] } = stages.at(-1) ?? {};
+  const hasSeat = (o: number) => elected.includes(o) || r.outcome?.elected.includes(o);
+  const unseated = order.filter((o) => (votes[o] ?? 0n) >= quota && !hasSeat(o));
+  return [
+    inSentence("rejected", ...inBallotOrder(r, rejected), r.options[r.rules?.reopen ?? -1]),
+    inSentence("no-free-seat", ...inBallotOrder(r, unseated)),
+  ];
 }
 
 function orderFacts(r: Result, rounds: Rounds): Fact[] {
@@ -168,7 +179,6 @@ function orderFacts(r: Result, rounds: Rounds): Fact[] {
   const replacements = withStatus(r, "elected").filter((o) => wonIn(o) === 0);
   return [
     inSentence("order", ...winners.flatMap((o, i) => [i + 1, r.options[o]])),
-    inSentence("no-free-seat", ...inBallotOrder(r, order.filter((o) => !wonIn(o) && hasQuota(o)))),
     inSentence("order-lot", ...byLot),
     inSentence("order-round", ...byRound),
     inSentence("replacements", ...namesOf(r, replacements)),
@@ -189,6 +199,7 @@ export function roundFacts(r: Result, rounds: Rounds): Fact[] {
     inSentence("round-ties", ...brokenTies(r, rounds, roundedOf)),
     inSentence("reopen-ties", ...reopenTieValues(r, rounds)),
     inSentence("new-rules", ...newRuleValues(r, rounds)),
+    ...loserFacts(r, rounds),
     ...orderFacts(r, rounds),
   ];
 }

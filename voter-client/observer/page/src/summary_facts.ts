@@ -5,7 +5,7 @@ import type { Fact } from "./fact.ts";
 import { isCarried } from "./outcome_words.ts";
 import { tidy } from "./page_text.ts";
 import type { Report } from "./report.ts";
-import { orderOf } from "./result_query.ts";
+import { hasOtherPost } from "./result_query.ts";
 import type { Result } from "./results.ts";
 import { counted, number, say } from "./say.ts";
 
@@ -46,7 +46,8 @@ const hasNoRival = (r: Result): boolean =>
   r.rules === null &&
   (r.rule?.needed ?? "most") === "most" &&
   r.quorum.needed + r.quorumWeight.needed === 0 &&
-  r.counts.some((c) => orderOf(r, c).length === r.outcome?.elected.length);
+  r.isWithdrawn.filter((out, i) => !out || r.status[i] === "declined" || hasOtherPost(r, i))
+    .length === r.outcome?.elected.length;
 
 /** The statement on all outcomes. `stated` has the page's effect for each contest. The publisher
  * may know of further doubts, so a page may always withhold a reassurance. */

@@ -1,0 +1,93 @@
+/*
+ * result_slate.c: explains how the posts of a slate affect each other, and the counts that a decline
+ * caused (docs/spec/slate.md).
+ */
+#include "common/explain/sentence.h"
+
+#include "common/words/words.h"
+
+static void explain_other_posts(const struct result_sentences *to, const struct result_contest *c,
+                                struct result_locale l)
+{
+	const struct result_contest *posts = c->result->contests;
+
+	for (uint16_t i = 0; i < c->contest->options_len; i++) {
+		if (c->option[i].reason == RESULT_BY_OTHER_POST)
+			say(to, "other-posts", words_in(l.tag, "%s: Elected as %s, so not counted here."),
+			    result_name(c, i, l).text, result_title(&posts[c->other_post[i]], l).text);
+		else if (c->option[i].status == RESULT_ELECTED && c->moved_from[i] != MANIFEST_NONE)
+			say(to, "other-posts", words_in(l.tag, "%s gives up the post of %s to take this one."),
+			    result_name(c, i, l).text, result_title(&posts[c->moved_from[i]], l).text);
+		end_paragraph(to);
+	}
+}
+
+/* Says whom the count before this one elected, and why it was replaced. */
+static void explain_recount(const struct result_sentences *to, const struct result_contest *c,
+                            struct result_locale l)
+{
+	const struct result_contest *before = c->previous;
+	uint16_t won[LIMIT_OPTIONS], out[LIMIT_OPTIONS], won_len = 0, out_len = 0;
+	char names[RESULT_TEXT];
+	bool have_all_declined = true;
+
+	for (uint16_t i = 0; i < c->contest->options_len; i++) {
+		if (before->outcome.is_elected[i])
+			won[won_len++] = i;
+		if (c->is_passed_over[i] && !before->is_passed_over[i]) {
+			out[out_len++] = i;
+			have_all_declined &= c->option[i].status == RESULT_DECLINED;
+		}
+	}
+	if (won_len > 0)
+		say(to, "earlier-counts", before->previous == NULL ?
+		    words_in(l.tag, "The first count elected %s.") :
+		    words_in(l.tag, "The next count elected %s."), result_names(names, c, won, won_len, l));
+	if (out_len > 0)
+		say(to, "earlier-counts", have_all_declined ?
+		    words_count(l.tag, "%s declined, so the ballots were counted again.",
+		                "%s declined, so the ballots were counted again.", out_len) :
+		    words_in(l.tag, "The ballots were counted again without %s."),
+		    result_names(names, c, out, out_len, l));
+	end_paragraph(to);
+}
+
+/* An uncontested post has no table, and its headline names only a few. */
+static void list_unopposed(const struct result_sentences *to, const struct result_contest *c,
+                           struct result_locale l)
+{
+	uint16_t elected[LIMIT_OPTIONS];
+	const uint16_t len = result_with_status(c, RESULT_ELECTED, elected);
+
+	for (uint16_t i = 0; len > RESULT_NAMES_MAX && i < len; i++) {
+		say(to, "unopposed", "%s%s", result_name(c, elected[i], l).text, i + 1 < len ? "," : ".");
+		if (i % NAMES_PER_PARAGRAPH == NAMES_PER_PARAGRAPH - 1 || i + 1 == len)
+			end_paragraph(to);
+	}
+}
+
+void result_explain_slate(const struct result_sentences *to, const struct result_contest *c,
+                          struct result_locale l)
+{
+	const struct result_contest *told = c;
+
+	if (c->waits_for != MANIFEST_NONE)
+		say(to, NULL, "%s", words_in(l.tag, "Somebody who stands here may still win that post, and "
+		                             "would then not be counted here."));
+	end_paragraph(to);
+	explain_other_posts(to, c, l);
+	if (c->contest->is_uncontested) {
+		list_unopposed(to, c, l);
+		return;
+	}
+	while (told->previous != NULL)
+		told = told->previous;
+	while (told != c) {   /* oldest first */
+		const struct result_contest *next = c;
+
+		while (next->previous != told)
+			next = next->previous;
+		explain_recount(to, next, l);
+		told = next;
+	}
+}
