@@ -164,7 +164,7 @@ bool meeting_show_rules(const struct meeting *h, const struct meeting_question *
 	if (meeting_has_long_text(q))
 		meeting_show_body(q->rules.body);
 	for (uint16_t i = 0; i < q->names; i++)
-		show_details(q->name[i], rule_option(text, &m->contests[0], i, 0, tag),
+		show_details(q->name[i], rule_option(text, m, &m->contests[0], i, 0, tag),
 		             &q->rules.details[1 + i]);
 	manifest_free(m);
 	return true;
