@@ -107,19 +107,26 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 	struct result *r;
 
 	if (result_new(&r, o->conductor.chain.election, false) == ST_OK) {
-		const struct result_contest *c = r->contests, *end = c + r->contests_len;
+		uint16_t told = 0;
 
 		r->stated = statements_collect(o);
-		for (; c < end && len + strlen(result_headline(headline, c, l)) < size / 2; c++)
-			len += (size_t)snprintf(out + len, size - len, "%s\n" MAIL_HEADING "\n%s\n\n",
-			                        result_title(c, l).text, headline);
-		if (c < end)
+		for (; told < r->posts_len; told++) {
+			const struct result_contest *c = result_post(r, told);
+
+			if (len + strlen(result_headline(headline, c, l)) >= size / 2)
+				break;
+			(void)snprintf(out + len, size - len, "%s\n" MAIL_HEADING "\n%s\n\n",
+			               result_title(c, l).text, headline);
+			result_explain_slate(&sentences, c, l);
+			len = strlen(out);
+		}
+		if (told < r->posts_len)
 			add_paragraph(out, words_in(l.tag, "The other questions are on the result page."));
 		add_paragraph(out, result_turnout(headline, r, l.tag));
 		for (enum stated_count i = STATED_RESTORES; i <= STATED_LAST_HOUR; i++)
 			if (stated_sentence(headline, &r->stated, i, l.tag)[0] != '\0')
 				add_paragraph(out, headline);
-		if (c == end)   /* otherwise it might be cut short */
+		if (told == r->posts_len)   /* otherwise it might be cut short */
 			result_events_conclusion(&sentences, r, l);
 		len = strlen(out);
 		result_free(r);
