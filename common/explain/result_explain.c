@@ -35,20 +35,15 @@ static void explain_rounds(const struct result_sentences *to, const struct resul
 		    digits_text(text, l.tag, quota, 0));
 	}
 	if (c->redirected > 0)
-		say(to, "redirected", c->contest->is_post ?
+		say(to, "redirected",
 		    words_count(l.tag, "%s ballot starts with somebody who is not counted here, and goes "
 		                "to its next choice.", "%s ballots start with somebody who is not counted "
-		                "here, and go to their next choice.", c->redirected) :
-		    words_count(l.tag, "%s ballot had a withdrawn candidate first, and counts for its next "
-		                "choice.", "%s ballots had a withdrawn candidate first, and count for "
-		                "their next choice.", c->redirected),
+		                "here, and go to their next choice.", c->redirected),
 		    digits_text(text, l.tag, c->redirected, 0));
 	if (c->only_withdrawn > 0)
-		say(to, "only-withdrawn", c->contest->is_post ?
+		say(to, "only-withdrawn",
 		    words_count(l.tag, "%s ballot ranked nobody who is counted here.",
-		                "%s ballots ranked nobody who is counted here.", c->only_withdrawn) :
-		    words_count(l.tag, "%s ballot ranked only withdrawn candidates.",
-		                "%s ballots ranked only withdrawn candidates.", c->only_withdrawn),
+		                "%s ballots ranked nobody who is counted here.", c->only_withdrawn),
 		    digits_text(text, l.tag, c->only_withdrawn, 0));
 	end_paragraph(to);
 	for (const uint16_t *s = c->table.column; s < c->table.column + c->table.columns; s++) {

@@ -220,7 +220,8 @@ static void explain_order(const struct result_sentences *to, const struct result
 static void explain_vacancies(const struct result_sentences *to, const struct result_contest *c,
                               struct result_locale l)
 {
-	const struct bidi_text reopen = result_name(c, c->contest->outcome.reopen, l);
+	const struct bidi_text reopen = !c->contest->outcome.has_reopen ? bidi_isolate("") :
+	                                result_name(c, c->contest->outcome.reopen, l);
 	const uint32_t *vacant = c->settled.explained;
 	uint32_t n;
 

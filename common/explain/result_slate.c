@@ -1,6 +1,6 @@
 /*
- * result_slate.c: explains how the posts of a slate affect each other, and the counts that a decline
- * caused (docs/spec/slate.md).
+ * result_slate.c: explains how the posts of a slate affect each other, and the counts that a
+ * decline caused (docs/spec/slate.md).
  */
 #include "common/explain/sentence.h"
 
@@ -22,7 +22,7 @@ static void explain_other_posts(const struct result_sentences *to, const struct 
 	}
 }
 
-/* Says whom the count before this one elected, and why it was replaced. */
+/* Says why the count before this one was replaced, and whom it had elected. */
 static void explain_recount(const struct result_sentences *to, const struct result_contest *c,
                             struct result_locale l)
 {
@@ -39,16 +39,15 @@ static void explain_recount(const struct result_sentences *to, const struct resu
 			have_all_declined &= c->option[i].status == RESULT_DECLINED;
 		}
 	}
-	if (won_len > 0)
-		say(to, "earlier-counts", before->previous == NULL ?
-		    words_in(l.tag, "The first count elected %s.") :
-		    words_in(l.tag, "The next count elected %s."), result_names(names, c, won, won_len, l));
 	if (out_len > 0)
 		say(to, "earlier-counts", have_all_declined ?
 		    words_count(l.tag, "%s declined, so the ballots were counted again.",
 		                "%s declined, so the ballots were counted again.", out_len) :
 		    words_in(l.tag, "The ballots were counted again without %s."),
 		    result_names(names, c, out, out_len, l));
+	if (won_len > 0)
+		say(to, "earlier-counts", words_in(l.tag, "The count before that had elected %s."),
+		    result_names(names, c, won, won_len, l));
 	end_paragraph(to);
 }
 
@@ -69,25 +68,13 @@ static void list_unopposed(const struct result_sentences *to, const struct resul
 void result_explain_slate(const struct result_sentences *to, const struct result_contest *c,
                           struct result_locale l)
 {
-	const struct result_contest *told = c;
-
 	if (c->waits_for != MANIFEST_NONE)
 		say(to, NULL, "%s", words_in(l.tag, "Somebody who stands here may still win that post, and "
 		                             "would then not be counted here."));
 	end_paragraph(to);
 	explain_other_posts(to, c, l);
-	if (c->contest->is_uncontested) {
+	if (c->contest->is_uncontested)
 		list_unopposed(to, c, l);
-		return;
-	}
-	while (told->previous != NULL)
-		told = told->previous;
-	while (told != c) {   /* oldest first */
-		const struct result_contest *next = c;
-
-		while (next->previous != told)
-			next = next->previous;
-		explain_recount(to, next, l);
-		told = next;
-	}
+	for (; c->previous != NULL && !c->contest->is_uncontested; c = c->previous)
+		explain_recount(to, c, l);
 }

@@ -193,7 +193,7 @@ static void print_steps(const struct result_contest *c, struct result_locale l)
 		print_rounds(c, l);
 	if (c->has_pairs)
 		print_places(c, l);
-	if (c->has_outcome && (result_has_rules(c) || (c->contest->is_post && !c->has_rounds)))
+	if (c->has_outcome && result_has_rules(c))
 		print_by_rules(c, l);
 }
 
@@ -214,7 +214,7 @@ static void print_contest(const struct result_contest *c, struct result_locale l
 	print_steps(c, l);
 	result_notices(&indented, c, l);
 	result_explain(&indented, c, l);
-	while (c->ways > 0 && (c = c->previous) != NULL) {
+	while ((c->has_rounds || c->has_pairs) && (c = c->previous) != NULL) {
 		cli_words("  ", "%s:", words_in(tongue, "The earlier count, which no longer applies"));
 		print_steps(c, l);
 	}

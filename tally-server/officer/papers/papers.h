@@ -30,7 +30,7 @@ void print_ballot_rule(struct pdf *p, const struct manifest_contest *c, const ch
 void print_ballot_limits(struct pdf *p, const struct manifest_contest *c, uint16_t language,
                          const char *tag);
 
-/* Lists a style's contests and the uncontested posts in the ballot's order, and returns how many. */
+/* Lists a style's contests and the uncontested posts in the ballot's order. Returns how many. */
 uint16_t print_ballot_posts(const struct manifest_contest *out[static LIMIT_CONTESTS],
                             const struct manifest *m, uint16_t style);
 /* Writes the candidates of an uncontested post, and why it has no boxes. */

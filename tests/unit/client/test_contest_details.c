@@ -424,6 +424,7 @@ static void a_slate_has_one_post_each_and_posts_without_a_question(void **state)
 	           NAMED("ada", "Ada") "}," NAMED("amy", "Amy") "}]", 80, 24);
 	assert_int_equal(votes_places(p.s), 1);
 	expect_shown_and_spoken("one-post", "A person can hold one post only.");
+	ui_sim_step(&p, (struct session_event){ .kind = EV_FOCUS, .number = 1 });
 	p.s->at = AT_BALLOT;
 	expect_shown_and_spoken("uncontested", "Unopposed, so no vote is held.");
 	assert_non_null(strstr(output, "the post stays vacant"));

@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/define/rule_words.h"
+#include "common/text/bidi.h"
 #include "common/words/date.h"
 
 /* --- out of service -------------------------------------------------------------------------- */

@@ -9,18 +9,14 @@ import { photograph } from "./pictures.ts";
 import type { Question } from "./question.ts";
 import {
   amount,
-  bothCounts,
-  categoryRules,
   descriptionOf,
   details,
   lastPlace,
-  majority,
   noticesOf,
-  onePostRule,
   otherPosts,
   progress,
-  reopenRule,
   rule,
+  ruleNotes,
   seatsToFill,
   splitTitle,
   tooFew,
@@ -259,9 +255,7 @@ class QuestionView {
       c.budget === null
         ? null
         : p(say("The budget is %s.", amount(c.budget.amount, c.budget.unit))),
-      ...[majority, bothCounts, categoryRules, reopenRule, onePostRule].flatMap((rules) =>
-        rules(q).map((s) => note(s)),
-      ),
+      ...ruleNotes(q).map((text) => note(text)),
       el("p", { id: "rule" }, [...seatsToFill(q), rule(q)].join(" ")),
       this.list,
       c.blank ? el("div", { class: "option apart" }, blank) : null,

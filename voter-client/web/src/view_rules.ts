@@ -59,11 +59,6 @@ export function reopenRule({ contest: c, names }: Question): string[] {
   return [c.isFormat8 ? `${vacancy} ${approval}` : vacancy];
 }
 
-export const onePostRule = ({ contest }: Question): string[] =>
-  contest.options.some((o) => o.person)
-    ? [say("A person can hold one post only. Whoever wins a post is not counted for the later ones.")]
-    : [];
-
 /** The other posts for which this option's person stands. */
 export function otherPosts(m: Manifest, contest: Contest, option: number): HTMLElement[] {
   const posts = m.countingOrder.flatMap((i) => m.posts[i] ?? []);
@@ -134,6 +129,15 @@ export const bothCounts = ({ contest }: Question): string[] =>
   contest.count === "both" && contest.outcome !== null
     ? [say("To win, a choice must pass both by members and by shares.")]
     : [];
+
+/** Everything that decides what effect a vote has. */
+export const ruleNotes = (q: Question): string[] => [
+  ...[majority, bothCounts, categoryRules, reopenRule].flatMap((rules) => rules(q)),
+  ...(q.contest.options.some((o) => o.person) ? [onePost()] : []),
+];
+
+const onePost = (): string =>
+  say("A person can hold one post only. Whoever wins a post is not counted for the later ones.");
 
 export const weightRisk = (): string =>
   say("Votes have different weights, so the totals can reveal how somebody voted.");

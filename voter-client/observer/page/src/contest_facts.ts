@@ -24,7 +24,7 @@ import { rowsOf, votes, wholeOf, withStatus } from "./result_query.ts";
 import { isEligible } from "./result_rules.ts";
 import type { Rules } from "./result_rules.ts";
 import type { Compared, Count, Result } from "./results.ts";
-import { brokenTies, roundFacts } from "./round_facts.ts";
+import { roundFacts } from "./round_facts.ts";
 import { counted, number, say } from "./say.ts";
 import { listTie } from "./ties.ts";
 
@@ -182,7 +182,7 @@ function tieFacts(r: Result): Fact[] {
   const later = orderOf(r, c).filter((i) => r.tiedLater.includes(i));
   const laterWith = (n: number): Value[] => namesOf(r, later.filter((i) => votes(c, i) === n));
   return [
-    inSentence("broken-ties", ...(r.rounds === null ? [] : brokenTies(r, r.rounds)), ...inLists),
+    inSentence("broken-ties", ...inLists),
     inSentence("later-ties", ...[...new Set(later.map((i) => votes(c, i)))].flatMap(laterWith)),
   ];
 }
@@ -222,10 +222,9 @@ function slateFacts(r: Result, posts: readonly Result[]): Fact[] {
     const post = posts[(hasOtherPost(r, i) ? r.otherPost[i] : gaveUp) ?? -1];
     return post ? [r.options[i], post.title] : [];
   });
-  const counts = [r, ...earlierCounts(r)].reverse();
-  const recounts = counts.flatMap(({ previous, isWithdrawn }) => [
-    ...namesOf(r, all.filter((i) => previous?.outcome?.elected.includes(i))),
+  const recounts = [r, ...earlierCounts(r)].flatMap(({ previous, isWithdrawn }) => [
     ...namesOf(r, all.filter((i) => isWithdrawn[i] && previous?.isWithdrawn[i] === false)),
+    ...namesOf(r, all.filter((i) => previous?.outcome?.elected.includes(i))),
   ]);
   return [
     inSentence("other-posts", ...others),

@@ -27,17 +27,13 @@ const MISMATCHES_LISTED = 16;
 function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
   const [first] = r.results;
   const days = daysAround(d.endTime);
-  const older = decisionsOf(r.results, r.decisions, ".");
   return [
     ...[
       exactly("tab", `${r.title}${say(": ")}${first ? headlineOf(first, r.results, isSure) : ""}`),
       exactly("title", r.title),
       labelled(say("Date"), { ...exactly("date", days[0]), or: days }),
       ...(r.isRehearsal ? [inSentence("rehearsal")] : []),
-      ...decisionsOf(r.results, r.decisions).map((text, i) => ({
-        ...exactly("decision", text),
-        or: older.slice(i, i + 1),
-      })),
+      ...decisionsOf(r.results, r.decisions).map((text) => exactly("decision", text)),
       exactly("words", r.words), // below the contests
       exactly("words", r.words), // beside the fingerprint
       exactly("fingerprint", grouped(r.fingerprint)),
@@ -46,7 +42,6 @@ function headFacts(r: Report, d: Day, isSure: boolean): Fact[] {
     inSentence("gateways", ...r.gateways),
     inSentence("websites", r.gateways.length),
     inSentence("hosts", d.hosts),
-    inSentence("late-voters", ...[r.late.places, r.late.given, r.late.voted].map((n) => number(n))),
   ];
 }
 

@@ -225,9 +225,8 @@ function motionText(r: Result, c: Count, approval: number): string {
 function winnersText(r: Result): string {
   const { rules } = r;
   const { order = [], stages = [], earlier = [] } = r.rounds ?? {};
-  const hasChart = stages.length > 1 || earlier.length > 0;
   const elected = withStatus(r, "elected");
-  if (hasChart) elected.sort((a, b) => order.indexOf(a) - order.indexOf(b));
+  if (stages[1] || earlier[0]) elected.sort((a, b) => order.indexOf(a) - order.indexOf(b));
   const n = elected.length;
   const lists = listsOf(r).flatMap(({ name, seats }) => (seats > 0 ? [`${name} ${seats}`] : []));
   if (lists.length > 0) {
@@ -235,8 +234,8 @@ function winnersText(r: Result): string {
     return say("Seats: %s", more > 0 ? say("%s and %u more", first, more) : first);
   }
   if (n === 0) return "";
-  if (r.isUncontested)
-    return say(counted("%s is elected unopposed", "%s are elected unopposed", n), listed(r, elected));
+  const unopposed = counted("%s is elected unopposed", "%s are elected unopposed", n);
+  if (r.isUncontested) return say(unopposed, listed(r, elected));
   const won = r.hasThings
     ? counted("%s is chosen", "%s are chosen", n)
     : counted("%s is elected", "%s are elected", n);
@@ -257,14 +256,13 @@ function noWinnerText(r: Result): string {
   return say(form, listed(r, declined));
 }
 
-function outcomeText(r: Result, posts: readonly Result[]): string {
+function outcomeText(r: Result, awaited: Result | undefined): string {
   const [c] = r.counts;
   if (r.isCalledOff) return say("This contest was called off");
   if (r.isAnnulled) return say("The result was annulled");
   if (r.isWithheld) return say("Too few ballots to publish a result");
-  if (r.isUncontested) return winnersText(r) || noWinnerText(r);
-  const awaited = posts[r.waitsFor];
   if (awaited) return say("The outcome waits for a decision on “%s”", awaited.title);
+  if (r.isUncontested) return winnersText(r) || noWinnerText(r);
   if (c === undefined) return say("No overall result: some ballots are not published");
   if (r.outcome === null) return firstText(r, c);
   if (r.outcome.kind === "depends") return say("The count alone does not decide the outcome");
@@ -277,7 +275,7 @@ function outcomeText(r: Result, posts: readonly Result[]): string {
 
 /** A contest's headline, which is marked provisional unless `isSure` (every check passed). */
 export function headlineOf(r: Result, posts: readonly Result[], isSure: boolean): string {
-  const text = outcomeText(r, posts);
+  const text = outcomeText(r, posts[r.waitsFor]);
   if (r.isUncontested) return say("%s (no vote was held)", text);
   return isSure || r.counts.length === 0 ? text : say("Provisional: %s", text);
 }
@@ -292,16 +290,11 @@ export function noticesOf(r: Result): string[] {
   return r.notices.map((n) => announcement(kinds[n.kind] ?? "", r, n));
 }
 
-/** `afterQuestion` follows a title that ends in a question mark. Up to 0.4.0 it was a full stop. */
-export function decisionsOf(
-  results: readonly Result[],
-  decisions: readonly NoticeText[],
-  afterQuestion = "",
-): string[] {
+export function decisionsOf(results: readonly Result[], decisions: readonly NoticeText[]) {
   const kinds = ["", say("Tie settled"), say("Declined"), say("Annulled"), say("Decision")];
   return decisions.map((d) => {
     const r = results[d.contest];
-    const title = r ? r.title + (/\?\p{Cf}*$/u.test(r.title) ? afterQuestion : ".") : "";
+    const title = r ? r.title + (/\?\p{Cf}*$/u.test(r.title) ? "" : ".") : "";
     return joined(" ", title, announcement(kinds[d.kind] ?? "", r, d));
   });
 }

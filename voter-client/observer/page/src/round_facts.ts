@@ -196,7 +196,7 @@ export function roundFacts(r: Result, rounds: Rounds): Fact[] {
     inSentence("only-withdrawn", number(rounds.onlyWithdrawn)),
     inSentence("transfers", ...shownOf(stages).flatMap((s) => transferValues(r, rounds, ...s))),
     inSentence("recounts", ...recountValues(r, rounds)),
-    inSentence("round-ties", ...brokenTies(r, rounds, roundedOf)),
+    inSentence("round-ties", ...brokenTies(r, rounds)),
     inSentence("reopen-ties", ...reopenTieValues(r, rounds)),
     inSentence("new-rules", ...newRuleValues(r, rounds)),
     ...loserFacts(r, rounds),
@@ -204,11 +204,10 @@ export function roundFacts(r: Result, rounds: Rounds): Fact[] {
   ];
 }
 
-/** The values of the sentences that say how the count broke its ties. Older pages have exact
- * figures there. */
-export const brokenTies = (r: Result, rounds: Rounds, format = figuresOf): Value[] =>
+/** The values of the sentences that say how the count broke its ties. */
+const brokenTies = (r: Result, rounds: Rounds): Value[] =>
   rounds.stages.flatMap(({ sources: [from = -1], tied, tieStage }, at) => {
     if (tied.length === 0) return [];
-    const each = format(rounds)(rounds.stages[at - 1]?.votes[from]);
+    const each = roundedOf(rounds)(rounds.stages[at - 1]?.votes[from]);
     return [at, ...namesOf(r, tied), each, r.options[from], tieStage > 0 && tieStage];
   });

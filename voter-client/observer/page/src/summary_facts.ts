@@ -17,10 +17,7 @@ export function textFacts(r: Result): Fact[] {
       statement ? [exactly("statement", r.options[i]), exactly("statement", statement)] : [],
     ),
   ];
-  return [
-    ...texts.map((fact) => labelled(r.title, required(fact))),
-    ...["adopted", "quorum", "ties", "notices"].map((part) => exactly(`${part}-title`, r.title)),
-  ];
+  return texts.map((fact) => labelled(r.title, required(fact)));
 }
 
 export function quorumFacts({ quorum, quorumWeight, counts }: Result): Fact[] {
@@ -90,13 +87,8 @@ export const lossWarning = (): Fact => ({
 
 /** The publisher's own statements without their headings; null unless they are labelled as such. */
 export function statedSentences(text: string): string | null {
-  const label = [
-    say("From the publisher’s own records, which the checks do not cover"),
-    say("What the publisher says (not checked):"), // on older pages
-  ]
-    .map(tidy)
-    .find((one) => text.startsWith(one));
-  if (label === undefined) return null;
+  const label = tidy(say("From the publisher’s own records, which the checks do not cover"));
+  if (!text.startsWith(label)) return null;
   return [say("Server outages"), say("List of voters"), say("Voting codes"), say("Paper ballots")]
     .map(tidy)
     .reduce((rest, topic) => rest.replace(topic, ""), text.slice(label.length));
