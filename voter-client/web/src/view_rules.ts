@@ -23,7 +23,7 @@ export function seatsToFill({ contest }: Question): string[] {
 }
 
 /** The contest's caps and reserved seats, in the words of rule_sentences.c. */
-export function categoryRules({ contest }: Question): string[] {
+function categoryRules({ contest }: Question): string[] {
   return contest.categories.flatMap(({ name, min, max }) => {
     const isolated = `\u2068${textOf(name)}\u2069`;
     const reserved = count(
@@ -43,7 +43,7 @@ export function categoryRules({ contest }: Question): string[] {
   });
 }
 
-export function reopenRule({ contest: c, names }: Question): string[] {
+function reopenRule({ contest: c, names }: Question): string[] {
   const marked = names[c.reopen];
   if (marked === undefined) return [];
   const name = `\u2068${textOf(marked)}\u2069`;
@@ -94,7 +94,7 @@ export function uncontestedPosts(m: Manifest): Child {
 
 /** States the majority that is needed, in the words of rule_words.c, unless the contest's title
  * already does, as at a meeting. */
-export function majority({ contest: { outcome, title } }: Question): string[] {
+function majority({ contest: { outcome, title } }: Question): string[] {
   if (outcome === null || outcome.needed === "most") return [];
   const { needed: n } = outcome;
   const names = {
@@ -125,7 +125,7 @@ export function majority({ contest: { outcome, title } }: Question): string[] {
   return isInTitle ? [] : [say("The rule: %s%s%s.", share, " ", base)];
 }
 
-export const bothCounts = ({ contest }: Question): string[] =>
+const bothCounts = ({ contest }: Question): string[] =>
   contest.count === "both" && contest.outcome !== null
     ? [say("To win, a choice must pass both by members and by shares.")]
     : [];
