@@ -862,6 +862,7 @@ components:
                 properties:
                   text: {type: string}
                   options: {type: array, items: {type: string}}
+                  draft_question: {type: integer, description: "Its index there, if that differs."}
             sign_in:
               type: object
               description: Present if members sign in, until the personal data is deleted.
@@ -1036,7 +1037,7 @@ components:
         format:
           type: integer
           minimum: 0
-          maximum: 7
+          maximum: 8
           description: >-
             From 5 on, the organisation and the operator are signed, removed members leave the base
             of turnout and quorum, and `quorum` applies to ranked questions. Otherwise the election
@@ -1045,10 +1046,11 @@ components:
         counting_rules:
           type: integer
           minimum: 0
-          maximum: 7
+          maximum: 8
           description: >-
-            Set it to 7, which gives format 7 where that corrects a count with groups or `is_reopen`.
-            Otherwise such a draft keeps format 6, and for STV its `plan.format_note` has a warning.
+            Set it to 8, which gives format 7 or 8 where that corrects a count with groups or `is_reopen`.
+            Below 7 such a draft keeps format 6, and for STV its `plan.format_note` has a warning.
+        slate: {$ref: "#/components/schemas/Slate"}
         list_checks: {$ref: "#/components/schemas/ListChecks"}
         description: {$ref: "#/components/schemas/BallotText"}   # on the first screen
         organisation: {$ref: "#/components/schemas/Text"}
@@ -1118,6 +1120,19 @@ components:
           properties:
             name: {$ref: "#/components/schemas/Text"}
             address: {$ref: "#/components/schemas/Address"}
+    Slate:
+      type: object
+      additionalProperties: false
+      description: >-
+        Rules for the questions of kind `people`. Using one gives format 8. If the candidates need
+        a rule that is missing, the problem `undecided` asks for it. A form has its own rules.
+      properties:
+        one_post: {type: boolean, description: A winner is not counted in later questions.}
+        recount: {type: boolean, description: The order `decline` counts again.}
+        unopposed:
+          type: string
+          enum: [elected, vote]
+          description: With no more candidates than seats. `vote` adds an option with `is_reopen`.
     Question:
       type: object
       required: [kind]
@@ -1167,6 +1182,7 @@ components:
         min_votes: {type: integer, minimum: 0, maximum: 1000000}
         allows_blank: {type: boolean, default: true}
         post: {$ref: "#/components/schemas/Post"}
+        is_vacant: {type: boolean, description: "With `slate`, it may have no candidates."}
     Option:
       type: object
       additionalProperties: false
@@ -1217,6 +1233,23 @@ components:
       description: What follows from the draft, for the review before the start.
       properties:
         format: {type: integer, description: The format that the election gets.}
+        slate:
+          type: object
+          description: Present with the draft's `slate`. Numbers are indices of its `questions`.
+          required: [twice, unopposed, no_vote]
+          properties:
+            twice:
+              type: array
+              description: Those who stand for several posts, by their name or their nominations.
+              items:
+                type: object
+                required: [name, questions]
+                properties:
+                  name: {type: string}
+                  questions: {type: array, items: {type: integer}}
+            unopposed: {type: array, items: {type: integer}}
+            no_vote: {type: array, items: {type: integer}, description: "`ballot` leaves these out."}
+            declaration: {type: array, items: {type: string}, description: It replaces the election.}
         rows_left_out: {type: integer}
         weights: {$ref: "#/components/schemas/Weights"}
         letters: {type: integer, description: Members who get a printed letter.}
@@ -1588,75 +1621,95 @@ components:
             type: object
             required: [source, topic, text]
             properties: {source: {type: string}, topic: {type: string}, text: {type: string}}
-        questions:
+        questions: {type: array, items: {$ref: "#/components/schemas/Outcome"}}
+        posts:
           type: array
+          description: With the draft's `slate`, all outcomes in order, also those without a vote.
           items:
             type: object
-            required: [text]
+            required: [question, text, outcome, winners]
             properties:
+              question: {type: integer, description: Posts without a vote follow on from `questions`.}
               text: {type: string}
-              lines: {type: array, items: {type: string}, description: The outcome in sentences.}
-              summary: {type: array, items: {type: string}, description: To show with the figures.}
-              chart:
-                type: object
-                description: With STV. `quota` and each round's `ends` are thousandths of its width.
-                required: [bars, rounds, quota, caption]
-                properties:
-                  rounds: {type: array, items: {type: integer}, description: Those that `lines` show.}
-                  quota: {type: integer}
-                  caption: {type: string}
-                  bars:
-                    type: array
-                    items:
-                      type: object
-                      required: [option, votes, note, ends]
-                      properties:
-                        option: {type: integer}
-                        votes: {type: string}
-                        note: {type: string}
-                        ends: {type: array, items: {type: integer}}
-              adopted: {type: string, description: The text of a motion that was carried.}
-              blank: {type: integer}
-              needed: {type: integer, description: The votes that the majority required.}
-              decimals: {type: integer, description: "Implied in weighted `votes`, `blank` and `needed`."}
-              has_quorum: {type: boolean}
-              vacant_seats: {type: integer, description: "Format 6: several seats, or `is_reopen`."}
-              tied_seats: {type: integer, description: All seats that are open while there is a tie.}
-              tie:
-                type: object
-                description: What a lot or a run-off has to decide next. Another tie may follow.
-                required: [seats, options, groups]
-                properties:
-                  seats: {type: integer, description: How many of these options win.}
-                  options: {type: array, items: {type: integer}}
-                  groups:
-                    type: array
-                    description: The categories that limit which options can win together.
-                    items:
-                      type: object
-                      required: [name, options, min, max]
-                      properties:
-                        name: {type: string}
-                        options: {type: array, items: {type: integer}}
-                        min: {type: integer}
-                        max: {type: integer}
-              options:
+              outcome: {type: string}
+              winners:
                 type: array
-                description: In the order of the ballot.
                 items:
                   type: object
-                  required: [name]
-                  properties:
-                    name: {type: string}
-                    votes: {type: [integer, "null"]}
-                    place: {type: integer, description: With Schulze and Borda.}
-                    rounds:
-                      type: array
-                      items: {type: string}
-                      description: With STV, its votes in each round that `lines` show, for people.
-                    wins_anyway: {type: boolean, description: It wins however the tie is settled.}
-                    label: {type: string, description: "The outcome in words, if any."}
-                    outcome: {type: string, enum: [elected, tied, not-elected, withdrawn]}
+                  required: [option, name]
+                  properties: {option: {type: integer}, name: {type: string}}
+        effect: {type: array, items: {type: string}, description: "With `posts`: which are close."}
+    Outcome:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string}
+        lines: {type: array, items: {type: string}, description: The outcome in sentences.}
+        summary: {type: array, items: {type: string}, description: To show with the figures.}
+        chart:
+          type: object
+          description: With STV. `quota` and each round's `ends` are thousandths of its width.
+          required: [bars, rounds, quota, caption]
+          properties:
+            rounds: {type: array, items: {type: integer}, description: Those that `lines` show.}
+            quota: {type: integer}
+            caption: {type: string}
+            bars:
+              type: array
+              items:
+                type: object
+                required: [option, votes, note, ends]
+                properties:
+                  option: {type: integer}
+                  votes: {type: string}
+                  note: {type: string}
+                  ends: {type: array, items: {type: integer}}
+        previous:
+          type: array
+          description: The counts before a winner declined, oldest first.
+          items: {$ref: "#/components/schemas/Outcome"}
+        adopted: {type: string, description: The text of a motion that was carried.}
+        blank: {type: integer}
+        needed: {type: integer, description: The votes that the majority required.}
+        decimals: {type: integer, description: "Implied in weighted `votes`, `blank` and `needed`."}
+        has_quorum: {type: boolean}
+        vacant_seats: {type: integer, description: "Format 6: several seats, or `is_reopen`."}
+        tied_seats: {type: integer, description: All seats that are open while there is a tie.}
+        tie:
+          type: object
+          description: What a lot or a run-off has to decide next. Another tie may follow.
+          required: [seats, options, groups]
+          properties:
+            seats: {type: integer, description: How many of these options win.}
+            options: {type: array, items: {type: integer}}
+            groups:
+              type: array
+              description: The categories that limit which options can win together.
+              items:
+                type: object
+                required: [name, options, min, max]
+                properties:
+                  name: {type: string}
+                  options: {type: array, items: {type: integer}}
+                  min: {type: integer}
+                  max: {type: integer}
+        options:
+          type: array
+          description: In the order of the ballot.
+          items:
+            type: object
+            required: [name]
+            properties:
+              name: {type: string}
+              votes: {type: [integer, "null"]}
+              place: {type: integer, description: With Schulze and Borda.}
+              rounds:
+                type: array
+                items: {type: string}
+                description: With STV, its votes in each round that `lines` show, for people.
+              wins_anyway: {type: boolean, description: It wins however the tie is settled.}
+              label: {type: string, description: "The outcome in words, if any."}
+              outcome: {type: string, enum: [elected, tied, not-elected, withdrawn]}
     Order:
       x-table: API_ORDER_KEYS
       type: object
@@ -1694,6 +1747,7 @@ components:
         | `correct` | `question`, `option`, `text` | proposes a public correction; without `option`, to the question |
         | `lot` | `question`, `winners`, `reason` | proposes to record a lot that was drawn |
         | `run-off` | `question`, `winners`, `reason` | the same for the winners of a run-off |
+        | `decline` | `question`, `option`, `reason`, `keeps`, `preview` | proposes to record that a winner in `result.posts` declines; not with partners |
         | `announce` | | publishes a result that `announce_by` holds back |
         | `cancel` | `reason` | proposes to cancel the election |
         | `delete` | | deletes the personal data of a finished election now |
@@ -1705,7 +1759,8 @@ components:
                  mistaken-check-in, note, readdress, resend-by-letter,
                  call-nominations, resend-call, close-nominations, request-statement,
                  decide-nomination,
-                 replace-partner, extend, withdraw, correct, lot, run-off, cancel, delete, announce]
+                 replace-partner, extend, withdraw, correct, lot, run-off, cancel, delete, announce,
+                 decline]
         member: {type: integer, minimum: 1}
         members: {type: array, maxItems: 500, items: {type: integer, minimum: 1}}
         lines: {type: array, maxItems: 500, items: {type: string, maxLength: 254}}
@@ -1733,6 +1788,18 @@ components:
         closes: {$ref: "#/components/schemas/LocalTime"}
         question: {type: integer, minimum: 0, maximum: 63}
         option: {type: integer, minimum: 0, maximum: 127}
+        preview: {type: boolean, description: Only the Receipt says what `decline` would do.}
+        keeps:
+          type: array
+          maxItems: 16
+          description: The Receipt's `movers` who keep their later post, in the order of asking.
+          items:
+            type: object
+            required: [question, option]
+            additionalProperties: false
+            properties:
+              question: {type: integer, minimum: 0, maximum: 63}
+              option: {type: integer, minimum: 0, maximum: 127}
         winners: {type: array, maxItems: 128, items: {type: integer, minimum: 0, maximum: 127}}
         text: {$ref: "#/components/schemas/Text"}
         reason: {$ref: "#/components/schemas/Text"}
@@ -1755,6 +1822,26 @@ components:
               what: {type: string}
               next: {type: string}
               near: {$ref: "#/components/schemas/NamedMembers"}   # whom the line may mean
+        changes:
+          type: array
+          description: "For `decline`: the new outcomes."
+          items:
+            type: object
+            required: [text, outcome]
+            properties: {text: {type: string}, outcome: {type: string}}
+        later: {type: array, items: {type: string}, description: Posts that the winner also gives up.}
+        movers:
+          type: array
+          description: Successors who would leave a later post. Ask them first.
+          items:
+            type: object
+            required: [question, option, name, from, to]
+            properties:
+              question: {type: integer}
+              option: {type: integer}
+              name: {type: string}
+              from: {type: string}
+              to: {type: string}
         already:
           type: array
           description: "For `check-in`: the members who were checked in before, and when."

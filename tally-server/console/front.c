@@ -265,6 +265,8 @@ static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const
 		return send_catalogue(c, "meeting");
 	if (strcmp(path, "/nominations.json") == 0)
 		return send_catalogue(c, "nominations");
+	if (strcmp(path, "/slate.json") == 0)
+		return send_catalogue(c, "slate");
 	if (strcmp(path, "/") != 0)
 		return redirect(c, repair_link(link, path));
 	return peers_respond(c, MHD_HTTP_OK, peers_constant(front_page, strlen(front_page)),

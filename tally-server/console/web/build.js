@@ -1,6 +1,6 @@
 /*
  * build.js: bundles the console into console.html. What it loads on demand goes into
- * catalogues.txt: its translations, and the screens of meetings and nominations. The same sources
+ * catalogues.txt: its translations, and the screens in PARTS. The same sources
  * give the same bytes.
  *
  *   node build.js FOLDER STYLE.css... LANGUAGE.po...
@@ -23,7 +23,7 @@ const read = (path) => readFileSync(path, "utf8");
 function pack([tag, { plurals, texts }]) {
   const english = Object.keys(texts);
   const isOnDemand = english.map(
-    (text) => !script.includes(text) && (meeting.includes(text) || nominations.includes(text)),
+    (text) => !script.includes(text) && parts.some(([, code]) => code.includes(text)),
   );
   const lineOf = (name, wanted) => {
     const isWanted = (_, i) => isOnDemand[i] === wanted;
@@ -84,8 +84,9 @@ const onDemand = {
   footer: { js: "};" },
   plugins: [leaveOutShared],
 };
-const meeting = await bundle(folder, "meeting/meeting.tsx", onDemand);
-const nominations = await bundle(folder, "nominations/nominations.ts", onDemand);
+const PARTS = ["meeting/meeting.tsx", "nominations/nominations.ts", "slate/slate.ts"];
+const parts = [];
+for (const entry of PARTS) parts.push([dirname(entry), await bundle(folder, entry, onDemand)]);
 const script = await bundle(folder, "page.tsx", {
   format: "iife",
   minify: true,
@@ -96,7 +97,8 @@ const script = await bundle(folder, "page.tsx", {
 const style = await styleSheet(withEnding(".css"));
 const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 const policy =
-  `default-src 'none'; script-src ${hash(script)} ${hash(meeting)} ${hash(nominations)}; ` +
+  "default-src 'none'; " +
+  `script-src ${hash(script)} ${parts.map(([, code]) => hash(code)).join(" ")}; ` +
   `style-src ${hash(style)}; ` +
   "connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; " +
   "require-trusted-types-for 'script'";
@@ -108,8 +110,8 @@ const noScript = catalogues
 
 writeFileSync(
   join(out, "catalogues.txt"),
-  `${catalogues.map(pack).join("")}meeting ${JSON.stringify(meeting)}\n` +
-    `nominations ${JSON.stringify(nominations)}\n`,
+  catalogues.map(pack).join("") +
+    parts.map(([name, code]) => `${name} ${JSON.stringify(code)}\n`).join(""),
 );
 writeFileSync(
   join(out, "console.html"),

@@ -15,11 +15,13 @@
 #include "tally-server/host/api/api_quorum.h"
 #include "tally-server/host/api/api_reader.h"
 #include "tally-server/host/api/api_scrutineer.h"
+#include "tally-server/host/api/api_slate.h"
 #include "tally-server/host/api/api_text.h"
 #include "tally-server/host/api/nominations/candidates.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/online/service/test_ballot.h"
 #include "tally-server/officer/form/form_ask.h"
+#include "tally-server/officer/form/form_slate.h"
 
 #include <fnmatch.h>
 #include <stdlib.h>
@@ -32,6 +34,7 @@ static const char PLACEHOLDER[] = "…";
 /* The state of converting a draft to a struct plan, across attempts that omit faulty parts. */
 struct filling {
 	struct api *a;
+	struct api_ballot *b;
 	uint64_t left_out;                     /* bit i: question i has a problem */
 	bool has_title, has_bad_description;
 	uint8_t question_of[LIMIT_CONTESTS];   /* the draft's question index for each contest */
@@ -94,6 +97,8 @@ static void find_missing(struct filling *f, size_t index, const json_t *q)
 	if (names_is_blank(json_text(q, "text")))
 		add_missing(f, index, "text", FAULT_TEXT("write the question"));
 	if (api_is(q, "kind", "motion"))
+		return;
+	if (json_array_size(options) == 0 && api_slate_is_vacant(f->a, q))
 		return;
 	if (json_array_size(options) == 0 && candidates_post(q) != 0) {
 		add_empty_post(f, index);
@@ -240,9 +245,12 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 			f->question_of[p->contests] = (uint8_t)i;
 			fill_contest(f->a, q);
 		}
-	if (p->contests == 0) {
-		p->contest[0].title.in[0] = p->contest[0].option[0].name.in[0] = PLACEHOLDER;
-		p->contests = p->contest[0].options = 1;
+	api_slate_apply(f->b, f->a, f->question_of);
+	f->b->lacks_vote = !form_has_vote(p);
+	if (f->b->lacks_vote) {   /* the rest can only be checked in an election with a contest */
+		p->contests += p->contests < LIMIT_CONTESTS;
+		p->contest[p->contests - 1] = (struct plan_contest){
+			.title.in = { PLACEHOLDER }, .option[0].name.in = { PLACEHOLDER }, .options = 1 };
 	}
 	return ST_OK;
 }
@@ -377,7 +385,7 @@ static void refuse_weighted_rankings(const struct filling *f)
 	(void)fault_set(&fault, ST_FORMAT, "a ranked question cannot have weighted votes");
 	fault_next(&fault, "Choose another counting method, or give every member one vote.");
 	for (uint16_t i = 0; p->has_weights && i < p->contests; i++)
-		if (p->contest[i].ranked != NULL)
+		if (p->contest[i].ranked != NULL && !p->contest[i].is_uncontested)
 			api_add_problem(f->a, "invalid", FORMAT("/questions/%u/method", f->question_of[i]),
 			                true, &fault);
 }
@@ -402,7 +410,8 @@ static enum status define_questions(struct api_ballot *b, struct api *a, bool is
                                     struct fault *fault)
 {
 	const json_t *questions = json_object_get(a->draft, "questions"), *q;
-	struct filling f = { .a = a, .has_title = !names_is_blank(json_text(a->draft, "title")) };
+	struct filling f = { .a = a, .b = b,
+	                     .has_title = !names_is_blank(json_text(a->draft, "title")) };
 	struct fault problem;
 	size_t i, len;
 
@@ -594,20 +603,34 @@ void api_ballot_free(struct api_ballot *b)
 {
 	manifest_free(b->manifest);
 	free(b->definition);
+	json_decref(b->slate);
 	*b = (struct api_ballot){ .definition = NULL };
 }
 
-json_t *api_ballot_questions(const struct manifest *m)
+size_t api_ballot_question(const struct api_ballot *b, size_t contest)
+{
+	const json_t *skipped;
+	size_t i;
+
+	json_array_foreach(json_object_get(b->slate, "no_vote"), i, skipped)
+		contest += (size_t)json_integer_value(skipped) <= contest;
+	return contest;
+}
+
+json_t *api_ballot_questions(const struct api_ballot *b)
 {
 	json_t *questions = json_array();
 
-	for (const struct manifest_contest *c = m->contests; c < m->contests + m->contests_len; c++) {
+	for (size_t k = 0; k < b->manifest->contests_len && !b->lacks_vote; k++) {
+		const struct manifest_contest *c = &b->manifest->contests[k];
+		const size_t index = api_ballot_question(b, k);
 		json_t *names = json_array();
 
 		/* sure_len counts the options without placeholder candidates. */
 		for (uint16_t i = 0; i < c->sure_len; i++)
 			json_append(names, json_string(c->options[i].name.in[0]));
-		json_append(questions, json_pack("{ss so}", "text", c->title.in[0], "options", names));
+		json_append(questions, json_pack("{ss so so*}", "text", c->title.in[0], "options", names,
+		                                 "draft_question", index == k ? NULL : api_integer(index)));
 	}
 	return questions;
 }

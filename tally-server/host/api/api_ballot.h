@@ -13,6 +13,8 @@ struct api_ballot {
 	char *definition;
 	struct manifest *manifest;   /* with placeholder keys; NULL if the definition is invalid */
 	bool is_whole;               /* false: faulty parts were omitted or replaced */
+	bool lacks_vote;             /* its only contest is a placeholder */
+	json_t *slate;               /* Plan.slate, or NULL */
 };
 
 /* Builds the definition from the draft and the settings in a->o, and adds any problems to
@@ -29,7 +31,9 @@ MUST_USE enum status api_ballot_check_form(struct api *a, const char *name, cons
 
 /* Returns the questions and their options as JSON, for the field Election.ballot in
  * openapi.yaml. */
-json_t *api_ballot_questions(const struct manifest *m);
+json_t *api_ballot_questions(const struct api_ballot *b);
+/* The index in the draft of one of the manifest's contests, which omit the posts without a vote. */
+size_t api_ballot_question(const struct api_ballot *b, size_t contest);
 /* Returns a JSON array of text lines that describe the ballot and its rules. */
 json_t *api_ballot_lines(const struct manifest *m, const char *language);
 

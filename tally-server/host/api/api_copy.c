@@ -22,6 +22,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 /* --- exporting -------------------------------------------------------------------------------- */
 
@@ -225,8 +226,10 @@ static enum status export_run_off(json_t *draft, struct api *a, size_t index, st
 {
 	json_t *result = api_state_result(a);
 	const json_t *counted = json_array_get(json_object_get(result, "questions"), index);
+	const json_t *asked = json_array_get(json_object_get(a->record, "ballot"), index);
 	const json_t *typed = json_object_get(a->record, "form") != NULL ? NULL :
-	                      json_array_get(json_object_get(a->draft, "questions"), index);
+	                      json_array_get(json_object_get(a->draft, "questions"),
+	                                     MAX(index, api_number(asked, "draft_question")));
 	enum status st = ST_OK;
 
 	if (api_number(counted, "tied_seats") == 0) {
@@ -267,12 +270,13 @@ static void export_key(json_t *draft, const struct api *a)
 /* The option that re-opens nominations is a rule, so it stays. */
 static void drop_candidates(json_t *draft)
 {
-	const json_t *q;
+	json_t *q;
 	size_t i;
 
 	json_array_foreach(json_object_get(draft, "questions"), i, q) {
 		json_t *options = api_is(q, "kind", "people") ? json_object_get(q, "options") : NULL;
 
+		(void)json_object_del(q, "is_vacant");
 		for (size_t k = json_array_size(options); k-- > 0;)
 			if (!json_is_true(json_object_get(json_array_get(options, k), "is_reopen")))
 				(void)json_array_remove(options, k);

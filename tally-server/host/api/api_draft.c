@@ -16,6 +16,7 @@
 #include "tally-server/host/api/api_pictures.h"
 #include "tally-server/host/api/api_scrutineer.h"
 #include "tally-server/host/api/api_sign_in.h"
+#include "tally-server/host/api/api_slate.h"
 #include "tally-server/host/api/api_state.h"
 #include "tally-server/host/api/api_text.h"
 #include "tally-server/host/api/nominations/overview.h"
@@ -23,6 +24,7 @@
 #include "tally-server/host/conductor/embargo.h"
 #include "tally-server/host/online/mail/mail.h"
 #include "tally-server/host/online/members/letters.h"
+#include "tally-server/host/online/service/statements.h"
 #include "tally-server/host/online/service/test_ballot.h"
 #include "tally-server/host/online/setup/unprintable.h"
 #include "tally-server/host/partners/partner_list.h"
@@ -360,7 +362,7 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 	if (b->manifest != NULL) {
 		warn_of_ballot(a, b->manifest);
 		warn_of_approval(a, b->manifest);
-		api_paper_warn_of_blanks(a, b->manifest);
+		api_paper_warn_of_blanks(a, b);
 		api_format_check_partners(a, b->manifest);
 	}
 	overview_describe(a, out);
@@ -368,9 +370,10 @@ static json_t *describe(struct api *a, const struct api_ballot *b)
 	if (b->manifest != NULL)
 		check_weights(a, b->manifest, json_object_get(out, "plan"));
 	if (b->is_whole) {
-		json_put(out, "ballot", api_ballot_questions(b->manifest));
+		json_put(out, "ballot", api_ballot_questions(b));
 		api_format_describe(json_object_get(out, "plan"), a, b->manifest);
 	}
+	api_slate_describe(json_object_get(out, "plan"), a, b);
 	(void)dir_get(&o->dir.work, name, sizeof(name), API_FORM_NAME);
 	if (has_form)
 		json_put(out, "form", json_pack("{so so}", "name", api_string(name), "lines", b->is_whole ?
@@ -545,6 +548,8 @@ enum status api_draft_test(struct api *a, struct fault *fault)
 
 	if (st == ST_OK && !b.is_whole)
 		st = refuse_first_problem(a, fault);
+	else if (st == ST_OK && b.lacks_vote)
+		st = fault_set(fault, ST_FORMAT, "no post is contested, so no election is needed");
 	if (st == ST_OK && (st = api_pictures_prepare(a, b.manifest, true, fault)) == ST_OK) {
 		d = definition_of(&b);
 		st = test_ballot_start(a->o, &d, envelope_text(&a->request, "organiser"), fault);
@@ -568,6 +573,17 @@ static enum status save_record(struct api *a, json_t *record, const struct manif
 	json_put(record, "phase", json_string("keys"));
 	json_put(record, "is_uniform", json_boolean(m->styles_len == 1 && !m->weights_reveal));
 	return json_save(&a->o->dir.home, API_RECORD, record, fault);
+}
+
+/* Returns, as a bit mask, the contests whose options are things and not people. */
+static uint64_t things_of(const struct api *a, const struct api_ballot *b)
+{
+	uint64_t things = 0;
+
+	for (size_t i = 0; i < b->manifest->contests_len; i++)
+		things |= (uint64_t)api_is(json_array_get(candidates_questions(a), api_ballot_question(b, i)),
+		                           "kind", "options") << i;
+	return things;
 }
 
 /* Saves the settings and starts the election. Then deletes the uploaded member list, which may have
@@ -594,7 +610,8 @@ static enum status start(struct api *a, const struct api_ballot *b, json_t *reco
 	for (enum answer which = 0; st == ST_OK && which < ANSWERS; which++)
 		if (is_from_draft(which))
 			st = answer_save(a->o, which, fault);
-	if (st != ST_OK || (st = save_record(a, record, b->manifest, fault)) != ST_OK ||
+	if (st != ST_OK || (st = statements_keep_things(a->o, things_of(a, b), fault)) != ST_OK ||
+	    (st = save_record(a, record, b->manifest, fault)) != ST_OK ||
 	    (st = api_pictures_prepare(a, b->manifest, false, fault)) != ST_OK ||
 	    (st = embargo_set(&a->o->dir, b->manifest->claims.announce_by, fault)) != ST_OK ||
 	    (st = setup_start_with(a->o, &d, fault)) != ST_OK)
@@ -620,7 +637,7 @@ static enum status draw_order(struct api_ballot *b, json_t *record, struct api *
 		return st;
 	if (!b->is_whole)
 		return refuse_first_problem(a, fault);
-	json_put(record, "ballot", api_ballot_questions(b->manifest));
+	json_put(record, "ballot", api_ballot_questions(b));
 	return api_draft_save(a, fault);
 }
 

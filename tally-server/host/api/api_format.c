@@ -31,6 +31,9 @@ static const char *format_note(const struct api *a, const struct manifest *m)
 	if (manifest_has_outdated_count(m))
 		return WORDS("This draft gets format 6, whose counting rules can elect a candidate whom "
 		             "most voters rejected. Set \"counting_rules\" to 7.");
+	if (m->format == MANIFEST_FORMAT_8 && !is_asked)
+		return WORDS("The counting rules of this draft need format 8. Kalpis 0.7.0 cannot verify "
+		             "it.");
 	if (api_pictures_are_used(a) && !is_asked)
 		return WORDS("Pictures and colours need format 7, with its counting rules. Kalpis 0.6.0 "
 		             "cannot verify it.");
@@ -97,7 +100,10 @@ static void check_partner(struct api *a, const char *host, uint32_t needed)
 
 	if (lacks(a, host, needed)) {
 		(void)refuse_partner(host, &fault);
-		if (api_pictures_are_used(a))
+		if (needed == MANIFEST_FORMAT_8)
+			fault_next(&fault, "Ask its operator to upgrade, or do without one post each, posts "
+			           "without a vote, and re-opened nominations with transferable votes.");
+		else if (api_pictures_are_used(a))
 			fault_next(&fault, "Ask its operator to upgrade, or do without a logo, a colour and "
 			           "photographs.");
 		else if (!lacks(a, host, MANIFEST_FORMAT_6) && api_number(a->draft, "format") != needed)
@@ -163,15 +169,17 @@ static const char *keep_name(struct plan *p, const json_t *object, const char *k
 
 void api_format_request(const struct api *a)
 {
+	const uint32_t rules = api_number(a->draft, "counting_rules");
 	struct plan *p = &a->o->form->plan;
 
 	if (is_format6_asked(a))
 		p->format_min = (enum manifest_format)api_number(a->draft, "format");
 	p->logo = api_pictures_hash(a->draft, "logo");
-	if (p->logo != NULL || !api_is(a->draft, "colour", ""))
+	if ((p->logo != NULL || !api_is(a->draft, "colour", "")) && p->format_min < MANIFEST_FORMAT_7)
 		p->format_min = MANIFEST_FORMAT_7;
-	if (p->counting_rules == 0)   /* a form may have its own */
-		p->counting_rules = api_number(a->draft, "counting_rules");
+	/* A form may have its own rules. Those of an empty form, 7, give way to later ones. */
+	if (p->counting_rules == 0 || (p->counting_rules == MANIFEST_FORMAT_7 && rules > MANIFEST_FORMAT_7))
+		p->counting_rules = rules;
 }
 
 void api_format_complete(const struct api *a)

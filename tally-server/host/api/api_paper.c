@@ -90,21 +90,22 @@ void api_paper_check_draft(struct api *a)
 	free(address);
 }
 
-void api_paper_warn_of_blanks(struct api *a, const struct manifest *m)
+void api_paper_warn_of_blanks(struct api *a, const struct api_ballot *b)
 {
 	struct fault fault;
 
 	if (!api_is(json_object_get(a->draft, "paper"), "invalid_answers", "blank"))
 		return;
-	for (unsigned int i = 0; i < m->contests_len; i++) {
-		const struct manifest_contest *c = &m->contests[i];
+	for (unsigned int i = 0; i < b->manifest->contests_len; i++) {
+		const struct manifest_contest *c = &b->manifest->contests[i];
+		const unsigned int number = (unsigned int)api_ballot_question(b, i) + 1;
 
 		if (!c->blank && c->min > 0)
 			(void)fault_set(&fault, ST_FORMAT, "question %u cannot be left blank, so an invalid or "
-			                "missing answer to it spoils the whole paper", i + 1);
+			                "missing answer to it spoils the whole paper", number);
 		else if (c->outcome.needed != NEEDED_MOST && c->outcome.base != BASE_VOTES)
 			(void)fault_set(&fault, ST_FORMAT, "an invalid answer on paper counts as blank, and in "
-			                "question %u a blank makes the majority harder to reach", i + 1);
+			                "question %u a blank makes the majority harder to reach", number);
 		else
 			continue;
 		api_add_problem(a, "blank", "/paper/invalid_answers", false, &fault);

@@ -4,14 +4,14 @@
 #ifndef KALPIS_HOST_API_API_PAPER_H
 #define KALPIS_HOST_API_API_PAPER_H
 
-#include "tally-server/host/api/api.h"
+#include "tally-server/host/api/api_ballot.h"
 #include "tally-server/host/state/members.h"
 
 /* Checks the draft's key `paper`, after the times and the trustees.  Sets a->o->paper if it is
  * valid, and adds problems if not. */
 void api_paper_check_draft(struct api *a);
 /* Warns where an invalid answer cannot become blank, or where a blank affects a majority. */
-void api_paper_warn_of_blanks(struct api *a, const struct manifest *m);
+void api_paper_warn_of_blanks(struct api *a, const struct api_ballot *b);
 /* Adds `paper` to the state of an election that has opened with paper ballots, and its problems. */
 void api_paper_describe(json_t *state, struct api *a);
 /* Parses the end of typing, which must be within four weeks after `closes`, unless that is 0. */

@@ -36,6 +36,10 @@ json_t *api_state_result(const struct api *a)
 	json_t *result = json_incref(json_object_get(all, a->language));
 
 	json_decref(all);
+	if (json_object_get(a->draft, "slate") == NULL) {
+		(void)json_object_del(result, "posts");
+		(void)json_object_del(result, "effect");
+	}
 	json_put(result, "url", json_sprintf("%s/result/", a->o->answer[ANSWER_ADDRESS]));
 	return result;
 }

@@ -37,7 +37,7 @@ static enum status add(struct amendments *list, const struct manifest *m, struct
 		return fault_set(fault, ST_NOT_FOUND, "there is no such candidate on the ballot");
 	for (size_t i = 0; i < list->count; i++)
 		if (list->at[i].type == a.type && list->at[i].contest == a.contest &&
-		    list->at[i].option == a.option && !list->at[i].is_correction)
+		    list->at[i].option == a.option && list->at[i].kind == AMENDMENT_PLAIN)
 			return fault_set(fault, ST_DUPLICATE, "this was already requested for %s",
 			                 m->contests[a.contest].options[a.option].name.in[0]);
 	if (list->count == AMENDMENTS_MAX)
@@ -89,7 +89,7 @@ static enum status correct(const struct order_call *c, const char *text, struct 
 	struct election_day day;
 	struct amendments list;
 
-	a.is_correction = true;
+	a.kind = AMENDMENT_CORRECTION;
 	amendments_read(&list, &c->o->dir);
 	election_day(c->chain.election, &day);
 	if (!amendments_is_on_ballot(c->chain.manifest, &a))
@@ -131,7 +131,7 @@ static enum status try_winners(struct amendments *list, size_t first, struct res
 	for (size_t i = 0; i < count; i++) {
 		const struct amendment a = list->at[i];
 
-		if (a.type != TX_DECISION || a.contest != c->index || a.option >= c->contest->options_len)
+		if (!amendment_is_lot(&a) || a.contest != c->index || a.option >= c->contest->options_len)
 			continue;
 		if (i >= first && c->option[a.option].status == RESULT_TIED) {
 			list->at[list->count++] = a;

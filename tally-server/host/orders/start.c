@@ -5,7 +5,6 @@
 
 #include "tally-server/host/api/api_draft.h"
 #include "tally-server/host/api/api_format.h"
-#include "tally-server/host/online/service/statements.h"
 
 #include <string.h>
 
@@ -20,22 +19,9 @@ enum status order_test(struct order_call *c, struct fault *fault)
 	                     "test ballot in a minute. It is not counted."));
 }
 
-/* Records, as a bit mask, the questions whose options are things and not people. */
-static enum status save_kinds(const struct api *a, struct fault *fault)
-{
-	const json_t *question;
-	uint64_t things = 0;
-	size_t i;
-
-	json_array_foreach(json_object_get(a->draft, "questions"), i, question)
-		things |= (uint64_t)api_is(question, "kind", "options") << i;
-	return statements_keep_things(a->o, dir_has(&a->o->dir.work, API_FORM) ? 0 : things, fault);
-}
-
 enum status order_start(struct order_call *c, struct fault *fault)
 {
-	const enum status kept = save_kinds(c->api, fault);
-	const enum status st = kept == ST_OK ? api_draft_start(c->api, fault) : kept;
+	const enum status st = api_draft_start(c->api, fault);
 
 	json_put(c->receipt, "due", api_time(60ULL * answer_time(c->o, ANSWER_OPENS)));
 	return order_confirm(c, st, online_has_partners(c->o) ? ASKING_PARTNERS :

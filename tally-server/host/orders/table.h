@@ -76,6 +76,8 @@ enum order_role { BY_ORGANISER = 1, BY_TERMINAL = 2, BY_TELLER = 4 };
 	      .needs = { "question" }, .waits = PENDING_LOT, .check = order_lot_check) \
 	ORDER("run-off", order_lot, NULL, BY_ORGANISER, IN(PUBLISHED), .access = ORDER_CHAIN, \
 	      .needs = { "question" }, .waits = PENDING_LOT, .check = order_lot_check) \
+	ORDER("decline", order_decline, NULL, BY_ORGANISER, IN(PUBLISHED), .access = ORDER_CHAIN, \
+	      .needs = { "question", "option" }, .check = order_withdraw_check) \
 	ORDER("cancel", order_cancel, &CANCEL, BY_BOTH, UNTIL_CLOSE | IN(TYPING) | IN(COUNTING), \
 	      .waits = PENDING_CANCELLATION, .check = order_cancel_check) \
 	ORDER("announce", order_announce, NULL, BY_ORGANISER, IN(HELD)) \

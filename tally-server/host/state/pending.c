@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A line of the amendments begins with the transaction type, or with this number. */
-enum { STORED_CORRECTION = 256, LINE_BYTES = LIMIT_REPORT_TEXT + 64 };
+/* A line of the amendments begins with the transaction type, or with STORED_KIND plus its kind. */
+enum { STORED_KIND = 255, LINE_BYTES = LIMIT_REPORT_TEXT + 64 };
 enum { NOTE_WAIT_MIN = 60 };   /* a note that the nodes do not take must not prevent the deletion */
 enum { REQUEST = PENDING_EXTENSION | PENDING_CANCELLATION, CARD = PENDING_CODE | PENDING_REMOVAL };
 
@@ -77,7 +77,7 @@ unsigned int pending_read(const struct election_dir *dir, size_t member)
 
 	amendments_read(&list, dir);
 	for (size_t i = 0; i < list.count; i++)
-		kinds |= list.at[i].type == TX_DECISION ? PENDING_LOT : PENDING_NOTICE;
+		kinds |= amendment_is_lot(&list.at[i]) ? PENDING_LOT : PENDING_NOTICE;
 	if (changes_read(&changes, dir, NULL) == ST_OK &&
 	    (change = changes_find(&changes, member)) != NULL)
 		kinds |= change->is_removal ? PENDING_REMOVAL : PENDING_CODE;
@@ -99,8 +99,9 @@ void amendments_read(struct amendments *out, const struct election_dir *dir)
 		struct amendment *a = &out->at[out->count];
 		const unsigned long type = strtoul(line, &line, 10);
 
-		a->is_correction = type == STORED_CORRECTION;
-		a->type = type == TX_DECISION ? TX_DECISION : TX_NOTICE;
+		a->kind = type > STORED_KIND && type <= STORED_KIND + AMENDMENT_KEEP ?
+		          (enum amendment_kind)(type - STORED_KIND) : AMENDMENT_PLAIN;
+		a->type = type == TX_DECISION || a->kind >= AMENDMENT_DECLINE ? TX_DECISION : TX_NOTICE;
 		a->contest = (uint16_t)strtoul(line, &line, 10);
 		a->option = (uint16_t)strtoul(line, &line, 10);
 		a->asked = strtoull(line, &line, 10);
@@ -122,8 +123,8 @@ enum status amendments_write(const struct amendments *list, const struct electio
 		return st;
 	for (const struct amendment *a = list->at; a < list->at + list->count; a++)
 		(void)fprintf(d.f, "%d %u %u %llu %s\n",
-		              a->is_correction ? STORED_CORRECTION : (int)a->type, a->contest, a->option,
-		              (unsigned long long)a->asked, a->text);
+		              a->kind != AMENDMENT_PLAIN ? STORED_KIND + (int)a->kind : (int)a->type,
+		              a->contest, a->option, (unsigned long long)a->asked, a->text);
 	return draft_save(&d, &dir->work, STATE_AMENDMENTS, FILE_PRIVATE, fault);
 }
 

@@ -10,7 +10,7 @@
 enum pending_kind {
 	PENDING_EXTENSION = 1 << 0,      /* of voting or of typing */
 	PENDING_CANCELLATION = 1 << 1,
-	PENDING_NOTICE = 1 << 2,         /* a withdrawal or a correction */
+	PENDING_NOTICE = 1 << 2,         /* a withdrawal, a correction or a declined seat */
 	PENDING_LOT = 1 << 3,
 	PENDING_CODE = 1 << 4,           /* a new code for one member */
 	PENDING_REMOVAL = 1 << 5,        /* of one member */
@@ -33,13 +33,20 @@ unsigned int pending_read(const struct election_dir *dir, size_t member);
 /* Returns the first rule that applies, or NULL if the orders do not affect each other. */
 const struct pending_rule *pending_conflict(unsigned int waiting, enum pending_kind second);
 
-/* The trustees approve one proposal at a time, so withdrawals, corrections and settlements of ties
- * ("amendments") wait in the order in which they were given. */
+/* The trustees approve one proposal at a time, so withdrawals, corrections, settlements of ties and
+ * declined seats ("amendments") wait in the order in which they were given. */
 enum { AMENDMENTS_MAX = 64 };
 
+enum amendment_kind {
+	AMENDMENT_PLAIN,               /* TX_NOTICE: a withdrawal.  TX_DECISION: the winner of a tie. */
+	AMENDMENT_CORRECTION,          /* a TX_NOTICE whose option may be AMEND_WHOLE */
+	AMENDMENT_DECLINE,             /* a TX_DECISION: a winner declines */
+	AMENDMENT_KEEP                 /* the same by a successor who keeps a later post */
+};
+
 struct amendment {
-	enum tx_type type;             /* TX_NOTICE: a withdrawal.  TX_DECISION: the winner of a tie. */
-	bool is_correction;            /* a TX_NOTICE that corrects; option may be AMEND_WHOLE */
+	enum tx_type type;
+	enum amendment_kind kind;
 	uint16_t contest, option;      /* indices into the manifest */
 	uint64_t asked;                /* in minutes since 1970 */
 	char text[LIMIT_REPORT_TEXT + 1];
@@ -49,6 +56,11 @@ struct amendments {
 	struct amendment at[AMENDMENTS_MAX];
 	size_t count;
 };
+
+static inline bool amendment_is_lot(const struct amendment *a)
+{
+	return a->type == TX_DECISION && a->kind == AMENDMENT_PLAIN;
+}
 
 void amendments_read(struct amendments *out, const struct election_dir *dir);
 MUST_USE enum status amendments_write(const struct amendments *list, const struct election_dir *dir,

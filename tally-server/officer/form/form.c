@@ -152,10 +152,17 @@ static bool read_rule(struct form_reading *r, const char *question, const char *
 	else if (form_asks(question, "trustees who can count"))
 		form_keep_number(r, &p->threshold, answer, LIMIT_TRUSTEES);
 	else if (form_asks(question, "version of the counting rules"))
-		form_keep_number(r, &p->counting_rules, answer, MANIFEST_FORMAT_7);
+		form_keep_number(r, &p->counting_rules, answer, MANIFEST_FORMAT_NEWEST);
+	else if (form_asks(question, "one post each"))
+		form_keep_yes(r, &r->is_one_post, answer);
+	else if (form_asks(question, "count again if a winner declines"))
+		form_keep_yes(r, &p->counts_again, answer);
+	else if (form_asks(question, "unopposed candidates need a vote"))
+		form_keep_yes(r, &r->needs_vote, answer);
 	else
 		return false;
 	p->has_finish = p->finish_minutes > 0;
+	r->has_unopposed_rule |= form_asks(question, "unopposed candidates need a vote");
 	return true;
 }
 
@@ -376,6 +383,7 @@ static enum status read_sheets(struct form *f, const struct book *b, const char 
 	form_read_ballot(&r);
 	if ((r.t = r.rules) != NULL)
 		form_read_rules(&r);
+	form_apply_slate(&r);
 	form_note_vacancies(f);
 	if ((r.t = people) != NULL)
 		read_people(&r);

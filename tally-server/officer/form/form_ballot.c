@@ -7,6 +7,7 @@
 #include "tally-server/officer/register/remarks.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 static void read_district(struct form_reading *r, const char *text, unsigned int contest)
 {
@@ -215,6 +216,8 @@ static void check_contests(struct form_reading *r, unsigned int question, unsign
 
 		r->row = r->contest_row[i];
 		r->column = names == 0 || choose == TABLE_COLUMNS_MAX ? question : choose;
+		if (r->has_unopposed_rule && names <= MAX(c->max, 1))
+			continue;   /* it may be vacant or unopposed */
 		if (names == 0)
 			form_mistake(r, "\"%s\" has no names to choose from.  Add them under \"Name on the "
 			             "ballot\", or delete this row", table_text(r->t, r->row, question));

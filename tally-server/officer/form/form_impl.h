@@ -23,6 +23,8 @@ struct form_reading {
 	size_t contest_row[LIMIT_CONTESTS];          /* each contest's first row in "Ballot" */
 	const struct table *ballot;                  /* the sheet "Ballot" */
 	const struct table *rules;                   /* the sheet "Rules"; NULL if it is absent */
+	bool is_one_post;
+	bool has_unopposed_rule, needs_vote;         /* whether unopposed candidates need a vote */
 };
 
 /* --- form_words.c ---------------------------------------------------------------------------- */
@@ -92,6 +94,8 @@ void form_read_ballot(struct form_reading *r);
  * from the current row. form_read_rules reads the sheet "Rules". Both are in form_rules.c. */
 void form_read_option_rules(struct form_reading *r, size_t heading, struct plan_contest *c);
 void form_read_rules(struct form_reading *r);
+/* Applies the rules for posts on the sheet "Election", after all others (form_slate.c). */
+void form_apply_slate(const struct form_reading *r);
 /* Notes seats that must stay vacant, and names that seem meant to leave one vacant. */
 void form_note_vacancies(struct form *f);
 

@@ -508,7 +508,7 @@ void form_note_vacancies(struct form *f)
 	for (uint16_t i = 0; i < f->plan.contests; i++) {
 		const struct plan_contest *c = &f->plan.contest[i];
 
-		if (c->options > 0 && plan_lacks_candidates(c))
+		if (c->options > 0 && !c->is_uncontested && plan_lacks_candidates(c))
 			findings_note(&f->found, "question %u has more seats than candidates", i + 1U);
 		for (uint16_t k = 0; c->rules.reopen == 0 && k < c->options; k++)
 			if (plan_declares_winners(c) && plan_is_reopen_name(c->option[k].name.in[0]))

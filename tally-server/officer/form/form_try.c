@@ -135,6 +135,22 @@ static void say_why(struct fault *fault, enum status st, const struct refusal *w
 	                place[0] == '\0' ? "" : ": ", why->reason);
 }
 
+/* A definition lists uncontested posts apart, so its indices are translated to the plan's. */
+static void locate_in_plan(struct refusal *why, const struct plan *p)
+{
+	const bool is_uncontested = strncmp(why->path, "uncontested[", strlen("uncontested[")) == 0;
+	char given[REFUSAL_PATH_BYTES], *rest;
+	unsigned long index;
+
+	if (!is_uncontested && strncmp(why->path, "contests[", strlen("contests[")) != 0)
+		return;
+	memcpy(given, why->path, sizeof(given));
+	index = strtoul(given + strcspn(given, "[") + 1, &rest, 10);
+	for (uint16_t i = 0; i < p->contests; i++)
+		if (p->contest[i].is_uncontested == is_uncontested && index-- == 0)
+			(void)snprintf(why->path, sizeof(why->path), "contests[%u%s", i, rest);
+}
+
 static enum status compile(struct manifest **out, struct refusal *why, const char *definition,
                            size_t len)
 {
@@ -160,6 +176,8 @@ static enum status try_text(struct manifest **out, const char *definition, size_
 	struct refusal why = { "", "", 0 };
 	const enum status st = compile(out, &why, definition, len);
 
+	if (st != ST_OK && f != NULL)
+		locate_in_plan(&why, &f->plan);
 	if (st != ST_OK)
 		say_why(fault, st, &why, f);
 	return st;
@@ -174,6 +192,7 @@ enum status form_try_key(struct refusal *why, const struct form *f)
 	*why = (struct refusal){ "", "", 0 };
 	if (st == ST_OK)
 		st = compile(NULL, why, text, len);
+	locate_in_plan(why, &f->plan);
 	free(text);
 	return st;
 }

@@ -1,5 +1,5 @@
 /**
- * Downloads the screens of meetings or nominations when they are needed. The page's
+ * Downloads the screens of meetings, nominations or slates when they are needed. The page's
  * Content-Security-Policy has their hashes, so the browser runs only the scripts that were built
  * together with the page.
  */
@@ -8,11 +8,13 @@ import { loadCatalogue, neededParts } from "./catalogues.ts";
 import type * as meeting from "./meeting/meeting.tsx";
 import { SHARED } from "./meeting/shared.ts";
 import type * as nominations from "./nominations/nominations.ts";
+import type * as slate from "./slate/slate.ts";
 import { language } from "./words.ts";
 
 interface Bundles {
   meeting: typeof meeting;
   nominations: typeof nominations;
+  slate: typeof slate;
 }
 interface Policy {
   createScript: (text: string) => string;
@@ -22,7 +24,8 @@ interface Script extends HTMLScriptElement {
   start?: (require: (path: string) => unknown, module: { exports?: unknown }) => void;
 }
 
-const loaded: Record<keyof Bundles, { exports?: unknown }> = { meeting: {}, nominations: {} };
+const loaded: Partial<Record<keyof Bundles, { exports?: unknown }>> = {};
+const loading: Partial<Record<keyof Bundles, Promise<unknown> | undefined>> = {};
 
 async function run(name: keyof Bundles): Promise<void> {
   neededParts.add("-on-demand");
@@ -35,12 +38,17 @@ async function run(name: keyof Bundles): Promise<void> {
   const script: Script = document.createElement("script");
   script.text = policy?.createScript("") ?? text;
   document.head.append(script);
-  script.start?.((path) => SHARED[path], loaded[name]);
+  script.start?.((path) => SHARED[path], (loaded[name] = {}));
 }
+
+export const loadedScreens = <Name extends keyof Bundles>(name: Name) =>
+  loaded[name]?.exports as Bundles[Name] | undefined;
 
 /** After an upgrade of the server, this fails until the page is reloaded. */
 export async function loadScreens<Name extends keyof Bundles>(name: Name): Promise<Bundles[Name]> {
-  if (!loaded[name].exports) await run(name).catch(() => null);
-  if (!loaded[name].exports) throw noAnswer(0);
-  return loaded[name].exports as Bundles[Name];
+  await (loading[name] ??= run(name).catch(() => null));
+  const screens = loadedScreens(name);
+  if (screens) return screens;
+  loading[name] = undefined;
+  throw noAnswer(0);
 }

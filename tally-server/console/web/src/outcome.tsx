@@ -9,6 +9,7 @@ import { Redlined } from "./redlined.tsx";
 import { mistake } from "./refusal.ts";
 import { RoundsBar, RoundsTable } from "./rounds.tsx";
 import { Approval } from "./running/orders.tsx";
+import { SlatePart } from "./slate_part.tsx";
 import type { Store } from "./store.ts";
 import type { Outcome } from "./types.ts";
 import { Button, Card, Chip, Failure, Meter, Note, Paragraphs } from "./ui.tsx";
@@ -168,7 +169,7 @@ const hasRounds = ({ options = [] }: Outcome): boolean => options.some((option) 
 const castIn = ({ options = [] }: Outcome): number =>
   options.reduce((sum, option) => sum + (option.votes ?? 0), 0);
 
-function Tally({ outcome, kind }: { outcome: Outcome; kind: string | undefined }) {
+export function Tally({ outcome, kind }: { outcome: Outcome; kind: string | undefined }) {
   const { needed, decimals, chart } = outcome;
   const isMotion = kind === "motion";
   const options = optionsOf(outcome).map((option) => {
@@ -218,10 +219,10 @@ function Tally({ outcome, kind }: { outcome: Outcome; kind: string | undefined }
 
 export function OutcomeCard(p: OutcomeProps) {
   const { outcome } = p;
-  const { draft, form } = p.store.election;
+  const { draft, form, ballot } = p.store.election;
   const { text, blank, needed, decimals, vacant_seats: vacant, summary = [] } = outcome;
   const [headline, ...lines] = outcome.lines ?? [];
-  const question = form ? undefined : draft.questions?.[p.index];
+  const question = form ? undefined : draft.questions?.[ballot?.[p.index]?.draft_question ?? p.index];
   const kind = form ? "options" : question?.kind;
   const cast = weightOf(castIn(outcome), decimals);
   const notes = [
@@ -248,6 +249,9 @@ export function OutcomeCard(p: OutcomeProps) {
       {hasTie(outcome) && <Tie {...p} />}
       <div class="folds">
         <Adopted outcome={outcome} />
+        {outcome.previous && (
+          <SlatePart draw={({ EarlierCounts }) => <EarlierCounts outcome={outcome} />} />
+        )}
         {/* A result that an older release saved has neither a summary nor a chart. */}
         <details open={!outcome.summary}>
           <summary>

@@ -11,6 +11,7 @@ import { hasTie, OutcomeCard } from "./outcome.tsx";
 import { PaperCard } from "./running/paper.tsx";
 import { ProposalAlert } from "./running/running.tsx";
 import { NoteButton } from "./running/note.tsx";
+import { SlatePart } from "./slate_part.tsx";
 import type { Store } from "./store.ts";
 import type { Delivery, Election, Members } from "./types.ts";
 import { Alert, Button, Card, Failure, Note, Paragraphs } from "./ui.tsx";
@@ -252,6 +253,9 @@ export function Finished({ store }: { store: Store }) {
       <div class={questions.length > 0 ? "split" : "stack"}>
         {questions.length > 0 && (
           <div class="stack">
+            {election.result?.posts && (
+              <SlatePart draw={({ Winners }) => <Winners store={store} />} />
+            )}
             {questions.map((outcome, i) => (
               <OutcomeCard key={i} store={store} outcome={outcome} index={i} />
             ))}

@@ -14,4 +14,3 @@ export type Majority = NonNullable<api.Question["majority"]>;
 export type Decisions = { [K in keyof api.Decisions]?: api.Decisions[K] | undefined };
 export type RowDecision = ItemOf<api.Decisions["rows"]> & { rows: number[] };
 export type Member = ItemOf<api.Members["members"]>;
-export type Outcome = ItemOf<api.Result["questions"]>;

@@ -7,18 +7,19 @@
 #include "common/words/words.h"
 #include "tally-server/host/online/joint/awaited.h"
 #include "tally-server/host/online/service/notices.h"
+#include "tally-server/host/online/service/personal.h"
 #include "tally-server/host/online/service/propose.h"
 
 #include <string.h>
 
 enum { LOT_EXPECTED_MIN = 2 };
 
-bool amendments_is_correction_next(const struct election_dir *dir)
+enum amendment_kind amendments_next_kind(const struct election_dir *dir)
 {
 	struct amendments list;
 
 	amendments_read(&list, dir);
-	return list.count > 0 && list.at[0].is_correction;
+	return list.count > 0 ? list.at[0].kind : AMENDMENT_PLAIN;
 }
 
 bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t option)
@@ -31,25 +32,35 @@ bool amendments_is_tied(const struct result *r, uint16_t contest, uint16_t optio
 
 const char *amendments_order(const struct amendment *a)
 {
-	return a->is_correction ? "correct" : a->type == TX_NOTICE ? "withdraw" : "lot";
+	return a->kind == AMENDMENT_CORRECTION ? "correct" : a->type == TX_NOTICE ? "withdraw" :
+	       amendment_is_lot(a) ? "lot" : "decline";
 }
 
 bool amendments_is_on_ballot(const struct manifest *m, const struct amendment *a)
 {
+	if (a->kind >= AMENDMENT_DECLINE)
+		return a->contest < m->posts_len && a->option < m->contests[a->contest].options_len;
 	/* sure_len counts the named options, without the spare ones. */
-	return a->contest < m->contests_len && (a->option < m->contests[a->contest].sure_len ||
-	                                        (a->is_correction && a->option == AMEND_WHOLE));
+	return a->contest < m->contests_len &&
+	       (a->option < m->contests[a->contest].sure_len ||
+	        (a->kind == AMENDMENT_CORRECTION && a->option == AMEND_WHOLE));
+}
+
+static uint8_t kind_on_chain(const struct amendment *a)
+{
+	if (a->type == TX_DECISION)
+		return amendment_is_lot(a) ? DECISION_LOT : DECISION_DECLINED;
+	return a->kind == AMENDMENT_CORRECTION ? NOTICE_CORRECTION : NOTICE_WITHDRAWAL;
 }
 
 size_t amendments_find(const struct election *e, const struct amendment *a)
 {
-	const bool is_lot = a->type == TX_DECISION;
-	const int notice = a->is_correction ? NOTICE_CORRECTION : NOTICE_WITHDRAWAL;
+	const bool is_notice = a->type == TX_NOTICE;
 	struct election_notice n;
 
-	for (size_t i = 0; (is_lot ? election_decision_at : election_notice_at)(e, i, 0, &n); i++)
-		if (n.kind == (is_lot ? DECISION_LOT : notice) && n.contest == a->contest &&
-		    n.option == a->option && (!a->is_correction || strcmp(n.text, a->text) == 0))
+	for (size_t i = 0; (is_notice ? election_notice_at : election_decision_at)(e, i, 0, &n); i++)
+		if (n.kind == kind_on_chain(a) && n.contest == a->contest && n.option == a->option &&
+		    (a->kind != AMENDMENT_CORRECTION || strcmp(n.text, a->text) == 0))
 			return i + 1;
 	return 0;
 }
@@ -59,7 +70,7 @@ static bool has_lapsed(const struct online *o, const struct amendment *a)
 	struct result *r = NULL;
 	bool is_possible = online_phase(o) == (a->type == TX_NOTICE ? ONLINE_OPEN : ONLINE_FINAL);
 
-	if (is_possible && a->type == TX_DECISION &&
+	if (is_possible && amendment_is_lot(a) &&
 	    result_new(&r, o->conductor.chain.election, false) == ST_OK)
 		is_possible = amendments_is_tied(r, a->contest, a->option) && !awaited_is_refused(o);
 	result_free(r);
@@ -82,12 +93,18 @@ static enum status announce(const struct online *o, const struct amendment *a, s
 {
 	const struct manifest_contest *c = &o->conductor.chain.manifest->contests[a->contest];
 	const char *name = a->option == AMEND_WHOLE ? c->title.in[0] : c->options[a->option].name.in[0];
-	char key[64], text[ONLINE_TEXT];
+	char key[64], text[ONLINE_TEXT + PERSONAL_RESULT_BYTES];
 	enum status st;
 
-	(void)snprintf(key, sizeof(key), "%s-%u-%u", a->type == TX_NOTICE ? "withdrawn" : "lot",
-	               a->contest, a->option);
-	if (a->is_correction) {
+	(void)snprintf(key, sizeof(key), "%s-%u-%u", a->type == TX_NOTICE ? "withdrawn" :
+	               amendments_order(a), a->contest, a->option);
+	if (a->kind == AMENDMENT_DECLINE) {
+		(void)snprintf(text, ONLINE_TEXT, words_in(o->language, "%s has declined the seat in "
+		               "\"%s\".\n\nThe organiser's statement is: %s\n\n"), name, c->title.in[0],
+		               a->text);
+		personal_describe_result(text + strlen(text), o,
+		                         FORMAT("%s/result/", o->answer[ANSWER_ADDRESS]));
+	} else if (a->kind == AMENDMENT_CORRECTION) {
 		(void)snprintf(key, sizeof(key), "corrected-%zu",
 		               amendments_find(o->conductor.chain.election, a));
 		(void)snprintf(text, sizeof(text), words_in(o->language, "The organiser has published a "
@@ -111,8 +128,7 @@ static enum status propose(struct online *o, const struct amendment *a, struct f
 	const struct manifest_contest *c = &o->conductor.chain.manifest->contests[a->contest];
 	const struct proposal_request r = {
 		.type = a->type, .text = a->text,
-		.details = { .kind = a->is_correction ? "correction" :
-		                     a->type == TX_NOTICE ? "withdrawal" : "lot", .contest = c->id,
+		.details = { .kind = draft_kind_name(a->type, kind_on_chain(a)), .contest = c->id,
 		             .option = a->option == AMEND_WHOLE ? NULL : c->options[a->option].id }
 	};
 
@@ -135,7 +151,7 @@ enum status step_amendments(struct online *o, struct fault *fault)
 		                 fault_reason(ST_FORMAT));
 	pending = proposal_pending(&o->conductor);
 	if (amendments_find(o->conductor.chain.election, a) != 0)
-		st = announce(o, a, fault);
+		st = a->kind == AMENDMENT_KEEP ? ST_OK : announce(o, a, fault);
 	else if (has_lapsed(o, a))
 		st = propose_tell_lapse(o, amendments_order(a),
 		                        FORMAT("%llu-%u-%u", (unsigned long long)a->asked, a->contest,

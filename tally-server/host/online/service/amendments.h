@@ -11,7 +11,7 @@
 
 /* Is a lot that was just entered still on its way to the chain? */
 bool amendments_expect_lot(const struct online *o);
-bool amendments_is_correction_next(const struct election_dir *dir);
+enum amendment_kind amendments_next_kind(const struct election_dir *dir);
 /* Returns the name of the order that requested it. */
 const char *amendments_order(const struct amendment *a);
 bool amendments_is_on_ballot(const struct manifest *m, const struct amendment *a);

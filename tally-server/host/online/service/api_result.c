@@ -215,6 +215,39 @@ static json_t *question_of(const struct result_contest *c, struct result_locale 
 	return out;
 }
 
+/* The counts before a winner declined, oldest first; NULL if there are none. */
+static json_t *previous_of(const struct result_contest *c, struct result_locale l)
+{
+	json_t *all = c->previous == NULL ? NULL : json_array();
+
+	for (c = c->previous; c != NULL; c = c->previous)
+		(void)json_array_insert_new(all, 0, question_of(c, l));
+	return all;
+}
+
+static void put_posts(json_t *result, const struct result *r, struct result_locale l)
+{
+	const struct result_lines effect = { add_line, json_put(result, "effect", json_array()) };
+	json_t *posts = json_put(result, "posts", json_array());
+	struct result_paragraph paragraph;
+	const struct result_sentences sentences = result_paragraphs(&paragraph, &effect);
+
+	result_events_conclusion(&sentences, r, l);
+	for (uint16_t k = 0; k < r->posts_len; k++) {
+		const struct result_contest *c = &r->contests[r->manifest->counting_order[k]];
+		json_t *winners = json_array();
+		char text[RESULT_TEXT];
+
+		for (uint16_t i = 0; result_elects_people(c) && i < c->contest->options_len; i++)
+			if (c->option[i].status == RESULT_ELECTED)
+				json_append(winners, json_pack("{si ss}", "option", i, "name",
+				                               c->contest->options[i].name.in[0]));
+		json_append(posts, json_pack("{si ss ss so}", "question", c->index, "text",
+		                             c->contest->title.in[0], "outcome",
+		                             result_headline(text, c, l), "winners", winners));
+	}
+}
+
 static json_t *result_of(const struct result *r, const char *language)
 {
 	json_t *questions = json_array(), *notes = json_array();
@@ -226,7 +259,7 @@ static json_t *result_of(const struct result *r, const char *language)
 	bool is_withheld = false;
 
 	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++) {
-		json_append(questions, question_of(c, l));
+		json_put(json_append(questions, question_of(c, l)), "previous", previous_of(c, l));
 		is_withheld = is_withheld || c->state == RESULT_WITHHELD;
 	}
 	result_decisions(&lines, r, l);
@@ -255,7 +288,8 @@ enum status api_result_save(const struct election_dir *dir, const struct electio
 	r->stated = *stated;
 	all = json_object();
 	for (size_t i = 0; (language = words_language(i)) != NULL; i++)
-		json_put(all, language, result_of(r, language));
+		put_posts(json_put(all, language, result_of(r, language)), r,
+		          (struct result_locale){ 0, language });
 	st = json_save(&dir->home, API_RESULT, all, fault);
 	json_decref(all);
 	result_free(r);

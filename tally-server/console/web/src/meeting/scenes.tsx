@@ -5,6 +5,7 @@ import { CloseDialog, ConfirmDialog, ExcludeDialog, MissingDialog } from "./dial
 import { actionButtons, finishAction, handsAction, projectorAction } from "./actions.tsx";
 import { AmendDialog, DropDialog } from "./agenda_dialogs.tsx";
 import { Body, Changes } from "./body.tsx";
+import { EarlierWinners } from "./earlier_winners.tsx";
 import { ItemDialog } from "./item_form.tsx";
 import { amendmentOf, awaitsAcceptance, nextQuestion, numberOf, termsOf } from "./orders.ts";
 import { Figures } from "./result.tsx";
@@ -103,6 +104,7 @@ export function waitingScene(chair: Chair, q: Question): Scene {
       <>
         <p class="lead">{termsOf(q, meeting)}</p>
         <Approval meeting={meeting} />
+        <EarlierWinners chair={chair} q={q} />
         {meeting.has_shares && (q.count === "shares" || q.count === "both") && (
           <Inset icon="warning" isWarning>
             {say("Votes have different weights, so the totals can reveal how somebody voted.")}

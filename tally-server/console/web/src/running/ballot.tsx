@@ -23,7 +23,8 @@ function SignedOptions(p: { store: Store; q: Question | undefined; names: readon
   for (const { picture } of options) held.urlOf(p.store.path, picture);
   return (
     <ul class="rows signed">
-      {(p.q ? optionNames(p.q) : p.names).map((name, i) => {
+      {p.names.map((signed, i) => {
+        const name = (p.q && optionNames(p.q)[i]) ?? signed;
         const { statement, link, picture, is_reopen } = options[i] ?? {};
         const text = [statement, link].filter(Boolean).join("\n");
         return (
@@ -59,7 +60,8 @@ const correctionEffect = (): string =>
 
 export function SignedBallot({ store, correct }: { store: Store; correct: () => void }) {
   const { ballot = [], draft, form, state, phase, stage } = store.election;
-  const { description, questions = [] } = form ? {} : draft;
+  const { description, questions: typed = [] } = form ? {} : draft;
+  const questions = ballot.map(({ draft_question: index }, i) => typed[index ?? i]);
   const cards = (
     <div class="stack">
       {description && (

@@ -6,6 +6,7 @@ import { focusField, Numeric, Select, Text, useField } from "../fields.tsx";
 import { FileButton } from "../file_button.tsx";
 import { linkTo } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
+import { SlatePart } from "../slate_part.tsx";
 import type { Store } from "../store.ts";
 import { LINE_BYTES } from "../text_limit.ts";
 import type { Question } from "../types.ts";
@@ -213,6 +214,16 @@ function BallotEditor({ editor }: { editor: Editor }) {
           )}
         </Card>
         {!hasForm && <Questions editor={editor} onFocus={setCurrent} />}
+        {!hasForm && draft.questions?.some((q) => q.kind === "people" && q.text) && (
+          <SlatePart
+            draw={({ Rules, Declaration }) => (
+              <>
+                <Rules editor={editor} />
+                <Declaration editor={editor} />
+              </>
+            )}
+          />
+        )}
         {!hasForm && draft.questions?.some((q) => q.kind === "people" && q.options?.length) && (
           <a id="ask-candidates" class="word" href={linkTo(store.election.id, "nominations")}>
             {say("Let candidates write their own statements")}

@@ -7,7 +7,7 @@ import { localMomentOf, say } from "../words.ts";
 import { announcementOf, readersOfList } from "./disclosure.tsx";
 import { paperLines } from "./paper.tsx";
 import { quorumSentences } from "./quorum.tsx";
-import { keySentence, questionLines } from "./sentences.ts";
+import { keySentence, questionLines, slateSentences } from "./sentences.ts";
 
 function describe(draft: Draft, field: keyof Draft): string[] {
   if (field === "questions") return (draft.questions ?? []).flatMap(questionLines);
@@ -17,6 +17,7 @@ function describe(draft: Draft, field: keyof Draft): string[] {
       `${say("Word limit for statements")}${say(": ")}${draft.last_call?.words ?? "–"}`,
       `${say("Supporters needed")}${say(": ")}${draft.last_call?.supporters ?? "–"}`,
     ];
+  if (field === "slate") return slateSentences(draft.slate);
   if (field === "paper") return paperLines(draft);
   if (field === "announce_by") return [announcementOf(draft)];
   if (field === "voted_list" || field === "scrutineer") return [readersOfList(draft) || "–"];

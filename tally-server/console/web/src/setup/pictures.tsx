@@ -122,6 +122,7 @@ export function BrandFields({ editor }: { editor: Editor }) {
           hash={logo}
           set={(hash) => editor.edit({ logo: hash })}
         />
+        {logo && <p class="note">{say("A wide logo is shown in place of your organisation’s name.")}</p>}
       </Group>
       <Group at="/colour" label={say("Colour")}>
         <div class="line">

@@ -96,16 +96,18 @@ export function Preview(p: {
   const { questions = [], language: tag = "en" } = p.draft;
   const index = Math.min(p.current, questions.length - 1);
   const q = questions[index];
+  const noVote = p.store.election.plan?.slate?.no_vote.includes(index);
   const screen = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (q === undefined) return screen.current?.replaceChildren();
+    if (noVote) return screen.current?.replaceChildren(say("No vote is held for this post."));
     const caption = say("Question %u of %u", index + 1, questions.length);
     const { contest, fieldset, status } = drawQuestion(q, tag, caption);
     // The preview's heading ranks below the console's own heading.
     fieldset.querySelector("h1")?.setAttribute("aria-level", "2");
     screen.current?.replaceChildren(fieldset, status);
     screen.current?.classList.toggle("bare", contest.options.length < 2);
-  }, [JSON.stringify(q), index, questions.length, tag, language.page, held.urls.size]);
+  }, [JSON.stringify(q), noVote, index, questions.length, tag, language.page, held.urls.size]);
   return (
     <aside class="tight sticky preview" aria-label={say("Preview")}>
       <div class="handset branded" style={brandStyle(p.draft.colour)}>

@@ -1,7 +1,7 @@
 /** The editor of one question. */
 import { Choice, Group, idOf, Numeric, Pick, Select, Text, Tick } from "../fields.tsx";
 import { LINE_BYTES } from "../text_limit.ts";
-import type { Majority, Method, Question } from "../types.ts";
+import type { Majority, Question } from "../types.ts";
 import { Button, Note } from "../ui.tsx";
 import type { Parent } from "../ui.tsx";
 import { say } from "../words.ts";
@@ -22,6 +22,7 @@ import {
   ranked,
   seatsOf,
   ticksOf,
+  withMethod,
 } from "./sentences.ts";
 import { LinkField, LongField } from "./texts.tsx";
 
@@ -76,17 +77,7 @@ const Points = ({ q, at, edit }: QuestionProps) => (
   />
 );
 
-/** Selects the voting method. Changing it resets the settings that depend on the method. */
 function Methods({ q, at, edit }: QuestionProps) {
-  const choose = (method: Method): void =>
-    edit({
-      method,
-      choices: 0,
-      majority: "most",
-      min_votes: 0,
-      allows_blank: true,
-      allows_equal: false,
-    });
   return (
     <Group at={`${at}/method`} label={say("How are the winners found?")} look="rule">
       <div class="three">
@@ -97,7 +88,7 @@ function Methods({ q, at, edit }: QuestionProps) {
             group={`${at}/method`}
             label={methodName(method)}
             isOn={methodOf(q) === method}
-            set={() => choose(method)}>
+            set={() => edit(withMethod(method))}>
             <span>{methodSentence(method === methodOf(q) ? q : { ...q, choices: 0 }, method)}</span>
           </Choice>
         ))}

@@ -19,6 +19,7 @@ import {
   defaultOpeningOf,
   keySentence,
   signInCaveat,
+  slateSentences,
 } from "./sentences.ts";
 import type { Step } from "./steps.ts";
 import { QuestionDetails, FoldedText } from "./texts.tsx";
@@ -129,6 +130,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const quorum = quorumSentences(hasQuorum ? draft : { quorum: plan?.minimum ?? 0 }).join(". ");
   const turnout = hasQuorum ? say("Quorum") : say("Minimum turnout");
   const needed = draft.quorum_share && say("%u of %u", ballotsNeeded(draft, members), members);
+  const slate = slateSentences(draft.slate).join(" ");
   const minimumNote = plan?.minimum ? (
     <Note>{say("If fewer than %u members vote, there is no result.", plan.minimum)}</Note>
   ) : null;
@@ -151,9 +153,10 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
           <>
             {draft.questions?.map((q, i) => (
               <Fact key={i} label={say("Question %u", i + 1)} value={q.text} change={to("ballot")}>
-                <QuestionDetails q={q} />
+                <QuestionDetails q={q} noVote={plan?.slate?.no_vote.includes(i)} />
               </Fact>
             ))}
+            {slate && <Fact label={say("Posts")} value={slate} change={to("ballot")} />}
             <Fact label={turnout} value={quorum} change={to("ballot")}>
               {needed && <p>{needed}</p>}
               {minimumNote}

@@ -1,5 +1,5 @@
 /** A draft's rules in words, for the editor and the review. */
-import type { Group, Key, Majority, Method, Question, Server } from "../types.ts";
+import type { Group, Key, Majority, Method, Question, Server, Slate } from "../types.ts";
 import { count, language, listOf, say } from "../words.ts";
 
 /** The server's counting rules for ranked questions. They are known from the login on. */
@@ -18,6 +18,24 @@ export const isRanked = (q: Question): boolean => !["most", "points"].includes(m
 /** Whether the ranking is counted in pairs, which allows equal ranks. */
 export const isPairwise = (q: Question): boolean => ruleOf(methodOf(q))?.is_pairwise === true;
 export const isStv = (q: Question): boolean => isRanked(q) && !isPairwise(q);
+
+/** The changes that select a method. They reset the settings that depend on it. */
+export const withMethod = (method: Method): Partial<Question> => ({
+  method,
+  choices: 0,
+  majority: "most",
+  min_votes: 0,
+  allows_blank: true,
+  allows_equal: false,
+});
+
+export const slateSentences = ({ one_post: isOne, unopposed, recount }: Slate = {}): string[] =>
+  [
+    isOne === undefined ? "" : isOne ? say("One post each.") : say("One person may hold several."),
+    unopposed === "elected" ? say("Unopposed candidates are elected without a vote.") : "",
+    unopposed === "vote" ? say("Unopposed candidates need a vote.") : "",
+    recount ? say("If a winner declines, the votes are counted again.") : "",
+  ].filter(Boolean);
 
 export const orderName = (order: Question["order"] = "fixed"): string =>
   ({

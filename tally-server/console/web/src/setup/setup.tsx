@@ -6,6 +6,7 @@ import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
 import { useLoaded } from "../hooks.ts";
 import { Icon } from "../icons.tsx";
 import { loadScreens } from "../on_demand.ts";
+import { SlatePart } from "../slate_part.tsx";
 import type { Draft, Language, Problem } from "../types.ts";
 import { Button, Failure } from "../ui.tsx";
 import { language, OWN_ZONE, say } from "../words.ts";
@@ -129,9 +130,8 @@ function useDefaults(editor: Editor): void {
     const missing: Draft = {
       ...(draft.language ? {} : { language: language.page as Language }),
       ...(draft.format ? {} : { format: 5 }),
-      ...(draft.counting_rules
-        ? {}
-        : { counting_rules: 7, remind_non_voters: draft.remind_non_voters ?? true }),
+      ...(draft.counting_rules ? {} : { remind_non_voters: draft.remind_non_voters ?? true }),
+      ...(draft.slate ? {} : { counting_rules: 8, slate: {} }),
       ...(draft.list_checks ? {} : { list_checks: 2, strict_minimum: true }),
       ...(draft.page_size || !USES_US_LETTER ? {} : { page_size: "letter" }),
       ...(draft.zone ? {} : { zone: OWN_ZONE }),
@@ -212,6 +212,9 @@ export function Setup({ editor, page }: { editor: Editor; page: string }) {
       <Conflict editor={editor} />
       {shown.length > 0 && <ProblemList problems={shown} show={show} />}
       <Problems.Provider value={atFields}>
+        {election.plan?.slate?.declaration && step !== "ballot" && (
+          <SlatePart draw={({ Declaration }) => <Declaration editor={editor} />} />
+        )}
         {step === "ballot" && <Ballot editor={editor} />}
         {step === "members" && <Access editor={editor} />}
         {step === "members" && <Members store={editor.store} />}

@@ -14,6 +14,7 @@ const FIELDS: Record<Step, readonly string[]> = {
     "colour",
     "language",
     "questions",
+    "slate",
     "quorum",
     "quorum_weight_share",
     "minimum",

@@ -48,7 +48,7 @@ function MissingStatements({ q: { options = [] } }: { q: Question }) {
   return <p>{say("There is no statement for %s.", missing.map(({ name }) => name).join("; "))}</p>;
 }
 
-export const QuestionDetails = ({ q }: { q: Question }) => (
+export const QuestionDetails = ({ q, noVote }: { q: Question; noVote: boolean | undefined }) => (
   <>
     <FoldedText title={say("Full text")} parts={[q.description, q.link]} />
     <p>
@@ -59,6 +59,6 @@ export const QuestionDetails = ({ q }: { q: Question }) => (
         <FoldedText key={i} title={say("Statement of %s", name)} parts={[statement, link]} />
       ))}
     {q.kind !== "motion" && <MissingStatements q={q} />}
-    <Note>{ruleSentences(q).join(" ")}</Note>
+    <Note>{noVote ? say("No vote is held for this post.") : ruleSentences(q).join(" ")}</Note>
   </>
 );

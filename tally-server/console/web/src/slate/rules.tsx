@@ -1,0 +1,146 @@
+/** Asks for the rules that connect a ballot's posts, once the candidates make them matter. */
+import type { Editor } from "../editor.ts";
+import { Pick, Tick } from "../fields.tsx";
+import { isRanked, withMethod } from "../setup/sentences.ts";
+import { withItem } from "../setup/steps.ts";
+import type { Question, Slate } from "../types.ts";
+import { Button, Card, Inset, Note, Paragraphs } from "../ui.tsx";
+import { listOf, say } from "../words.ts";
+
+interface Props {
+  readonly editor: Editor;
+}
+
+const setRule = (editor: Editor, rule: Slate): void =>
+  editor.edit({ slate: { ...editor.draft.slate, ...rule } });
+const editPost = (editor: Editor, index: number, changes: Partial<Question>): void =>
+  editor.edit({ questions: withItem(editor.draft.questions ?? [], index, changes) });
+const postName = ({ draft }: Editor, index: number): string =>
+  draft.questions?.[index]?.text || say("Question %u", index + 1);
+const postNames = (editor: Editor, indices: readonly number[]): string =>
+  listOf(indices.map((index) => `“${postName(editor, index)}”`));
+
+/** Without a ranking, a vote for somebody who has won an earlier post cannot pass to another. */
+function WastedVotes({ editor, index }: Props & { index: number }) {
+  const { plan } = editor.store.election;
+  const q = editor.draft.questions?.[index];
+  if (!q || isRanked(q) || plan?.slate?.no_vote.includes(index)) return null;
+  return (
+    <Inset icon="warning" isWarning>
+      <p>
+        {say("In “%s”, votes for somebody who wins an earlier post are wasted.", q.text ?? "")}{" "}
+        {!plan?.weights && say("With a ranking, they go to the voter's next choice.")}
+      </p>
+      {!plan?.weights && (
+        <Button id={`rank-${index}`} look="word" act={() => editPost(editor, index, withMethod("stv"))}>
+          {say("Let members rank the candidates")}
+        </Button>
+      )}
+    </Inset>
+  );
+}
+
+function OnePost({ editor }: Props) {
+  const twice = editor.store.election.plan?.slate?.twice ?? [];
+  const isOne = editor.draft.slate?.one_post;
+  const later = new Set(twice.flatMap(({ questions }) => questions.slice(1)));
+  if (twice.length === 0 && isOne === undefined) return null;
+  return (
+    <div class="tight">
+      <Pick
+        at="/slate/one_post"
+        label={say("May one person hold several of these posts?")}
+        value={isOne === undefined ? null : isOne ? "one" : "several"}
+        choices={[
+          ["one", say("No, one post each")],
+          ["several", say("Yes")],
+        ]}
+        set={(answer) => setRule(editor, { one_post: answer === "one" })}
+      />
+      <Paragraphs
+        texts={twice.map((p) => say("%s stands for %s.", p.name, postNames(editor, p.questions)))}
+      />
+      {isOne !== false && (
+        <Note>
+          {say("With one post each, whoever wins a post is not counted for those further down.")}{" "}
+          {say("Write one person's name the same way each time, and different people's differently.")}
+        </Note>
+      )}
+      {isOne && [...later].map((index) => <WastedVotes key={index} editor={editor} index={index} />)}
+    </div>
+  );
+}
+
+function Unopposed({ editor }: Props) {
+  const posts = editor.store.election.plan?.slate?.unopposed ?? [];
+  const rule = editor.draft.slate?.unopposed;
+  if (posts.length === 0 && !rule) return null;
+  return (
+    <div class="tight">
+      <Pick
+        at="/slate/unopposed"
+        label={say("What do your rules say about unopposed candidates?")}
+        value={rule}
+        choices={[
+          ["elected", say("They are elected without a vote")],
+          ["vote", say("Members vote for them, or to re-open nominations")],
+        ]}
+        set={(unopposed) => setRule(editor, { unopposed })}
+      />
+      {posts.length > 0 && (
+        <p>{say("There are no more candidates than seats for %s.", postNames(editor, posts))}</p>
+      )}
+    </div>
+  );
+}
+
+/** A post with nominations needs no tick, because its call shows that nobody stands. */
+const lacksNames = (q: Question): boolean =>
+  q.kind === "people" && !q.post && Boolean(q.text) && !q.options?.some((o) => !o.is_reopen);
+
+export const Rules = ({ editor }: Props) => (
+  <Card title={say("Rules for the posts")}>
+    <OnePost editor={editor} />
+    <Unopposed editor={editor} />
+    {editor.draft.questions?.map(
+      (q, i) =>
+        lacksNames(q) && (
+          <Tick
+            key={i}
+            at={`/questions/${i}/is_vacant`}
+            label={say("Nobody stands for “%s”, so it stays vacant", postName(editor, i))}
+            isOn={q.is_vacant ?? false}
+            set={(isOn) => editPost(editor, i, { is_vacant: isOn })}
+          />
+        ),
+    )}
+    <Tick
+      at="/slate/recount"
+      label={say("If a winner declines, count again without them. Otherwise the seat stays vacant.")}
+      isOn={editor.draft.slate?.recount ?? false}
+      set={(recount) => setRule(editor, { recount })}
+    />
+  </Card>
+);
+
+/** Takes the place of the election if there is nothing to vote on. */
+export function Declaration({ editor: { store } }: Props) {
+  const lines = store.election.plan?.slate?.declaration;
+  if (!lines) return null;
+  const copy = () =>
+    navigator.clipboard.writeText(lines.join("\n\n")).then(
+      () => store.tell(say("The announcement is copied.")),
+      () => store.tell(say("Copying is blocked. Select the text, and copy it yourself.")),
+    );
+  return (
+    <Card title={say("No election is needed")}>
+      <p>{say("No post is contested. Send your members this declaration.")}</p>
+      <div class="pasted" id="declaration">
+        <Paragraphs texts={lines} />
+      </div>
+      <Button id="copy-declaration" look="btn go small" icon="copy" act={copy}>
+        {say("Copy the declaration")}
+      </Button>
+    </Card>
+  );
+}
