@@ -126,10 +126,9 @@ enum status order_decline(struct order_call *c, struct fault *fault)
 		                 "cannot be added to it");
 	if ((pending_read(&c->o->dir, 0) & (PENDING_LOT | PENDING_NOTICE | PENDING_DELETION)) != 0)
 		return fault_set(fault, ST_PHASE, "an earlier request must be decided first");
-	(void)snprintf(a.text, sizeof(a.text), "%s", !api_is(c->keys, "reason", "") ?
-	               json_text(c->keys, "reason") : words_in(c->o->language,
-	               c->chain.manifest->counts_again ? WORDS("The votes are counted again without "
-	               "this candidate.") : WORDS("The seat stays vacant.")));
+	(void)snprintf(a.text, sizeof(a.text), "%s", api_is(c->keys, "reason", "") ?
+	               words_in(c->o->language, "This candidate does not take up the seat.") :
+	               json_text(c->keys, "reason"));
 	if (result_new(&before, c->chain.election, false) != ST_OK)
 		return api_no_memory(fault);
 	if ((st = check_winner(c, before, &a, fault)) == ST_OK)

@@ -158,7 +158,7 @@ static void note_post(struct form *f, const struct plan_contest *c)
 	char text[FORM_DECLARATION_BYTES];
 
 	if (c->is_uncontested)
-		findings_note(&f->found, "no vote is held for %s",
+		findings_note(&f->found, "no vote is held. %s",
 		              form_declare(text, p, c, words_locale()));
 	for (const struct plan_option *o = c->option; o < c->option + c->options; o++)
 		for (const struct plan_contest *earlier = p->contest; earlier < c; earlier++)

@@ -10,16 +10,14 @@ export const Address = ({ url, id }: { url: string; id?: string }) =>
     </a>
   ) : null;
 
-export function CopyButton({ store, url }: { store: Store; url: string }) {
-  const refused = say("Copying is blocked. Select the link, and copy it yourself.");
-  const copy = () =>
-    navigator.clipboard.writeText(url).then(
-      () => store.tell(say("The link is copied.")),
-      () => store.tell(refused),
-    );
-  return (
-    <Button id="copy-link" look="btn go" icon="copy" act={copy}>
-      {say("Copy the link")}
-    </Button>
+export const copier = (store: Store, text: string, done: string) => () =>
+  navigator.clipboard.writeText(text).then(
+    () => store.tell(done),
+    () => store.tell(say("Copying is blocked. Select the text, and copy it yourself.")),
   );
-}
+
+export const CopyButton = ({ store, url }: { store: Store; url: string }) => (
+  <Button id="copy-link" look="btn go" icon="copy" act={copier(store, url, say("The link is copied."))}>
+    {say("Copy the link")}
+  </Button>
+);

@@ -1,6 +1,6 @@
 /** A running election's ballot with its corrections, and the announcement that identifies it. */
 import { useState } from "preact/hooks";
-import { Address } from "../address.tsx";
+import { Address, copier } from "../address.tsx";
 import { OrderDialog } from "../dialog.tsx";
 import { Select, Text } from "../fields.tsx";
 import { held } from "../held_pictures.ts";
@@ -151,11 +151,7 @@ export function Announcement({ store }: { store: Store }) {
     say("Vote only if the voting page shows these six words: %s", words),
     say("Fingerprint: %s", state.fingerprint.replace(/.{4}\B/g, "$& ")),
   ].filter(Boolean);
-  const copy = () =>
-    navigator.clipboard.writeText(lines.join("\n\n")).then(
-      () => store.tell(say("The announcement is copied.")),
-      () => store.tell(say("Copying is blocked. Select the text, and copy it yourself.")),
-    );
+  const copy = copier(store, lines.join("\n\n"), say("The announcement is copied."));
   return (
     <Card title={say("Announce the election")}>
       <Address id="voting-address" url={origin} />

@@ -215,14 +215,7 @@ function BallotEditor({ editor }: { editor: Editor }) {
         </Card>
         {!hasForm && <Questions editor={editor} onFocus={setCurrent} />}
         {!hasForm && draft.questions?.some((q) => q.kind === "people" && q.text) && (
-          <SlatePart
-            draw={({ Rules, Declaration }) => (
-              <>
-                <Rules editor={editor} />
-                <Declaration editor={editor} />
-              </>
-            )}
-          />
+          <SlatePart draw={({ Rules }) => <Rules editor={editor} />} />
         )}
         {!hasForm && draft.questions?.some((q) => q.kind === "people" && q.options?.length) && (
           <a id="ask-candidates" class="word" href={linkTo(store.election.id, "nominations")}>

@@ -212,7 +212,7 @@ export function Setup({ editor, page }: { editor: Editor; page: string }) {
       <Conflict editor={editor} />
       {shown.length > 0 && <ProblemList problems={shown} show={show} />}
       <Problems.Provider value={atFields}>
-        {election.plan?.slate?.declaration && step !== "ballot" && (
+        {election.plan?.slate?.declaration && step === "review" && (
           <SlatePart draw={({ Declaration }) => <Declaration editor={editor} />} />
         )}
         {step === "ballot" && <Ballot editor={editor} />}

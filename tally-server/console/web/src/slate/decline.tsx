@@ -1,7 +1,7 @@
 /** Records that a winner declines, after showing what follows and whom to ask first. */
 import { useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
-import { Pick, Select, Text } from "../fields.tsx";
+import { Pick, Select } from "../fields.tsx";
 import { useLoaded } from "../hooks.ts";
 import { mistake } from "../refusal.ts";
 import { Approval } from "../running/orders.tsx";
@@ -50,7 +50,6 @@ export function DeclineDialog(p: { store: Store; winners: Winner[]; close: () =>
   const [chosen, setChosen] = useState<number | null>(null);
   const [winners] = useState(p.winners);
   const [answers, setAnswers] = useState<readonly Answer[]>([]);
-  const [reason, setReason] = useState("");
   const winner = winners[chosen ?? -1];
   const keeps = answers.filter((a) => a.keeps).map(({ question, option }) => ({ question, option }));
   const order = { order: "decline", question: winner?.question, option: winner?.option, keeps };
@@ -65,7 +64,7 @@ export function DeclineDialog(p: { store: Store; winners: Winner[]; close: () =>
     if (!winner) throw mistake("/option", say("Please choose"));
     if (asked) throw mistake(`/keeps/${asked.question}/${asked.option}`, say("Please choose"));
     if (!preview) throw mistake("", error?.what ?? say("Loading…"));
-    await p.store.order({ ...order, reason: reason.trim() });
+    await p.store.order(order);
   };
   return (
     <Dialog title={say("A winner declines")} action={say("Record this")} submit={submit} close={p.close}>
@@ -94,13 +93,6 @@ export function DeclineDialog(p: { store: Store; winners: Winner[]; close: () =>
         />
       ))}
       {preview && !asked && <Changes {...preview} />}
-      <Text
-        at="/reason"
-        label={say("The reason, for all to read")}
-        hint={say("(optional)")}
-        value={reason}
-        set={setReason}
-      />
       <Note>
         {say("It becomes part of this election's public result.")} {say("This cannot be undone.")}
       </Note>

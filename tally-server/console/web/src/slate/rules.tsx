@@ -1,4 +1,5 @@
 /** Asks for the rules that connect a ballot's posts, once the candidates make them matter. */
+import { copier } from "../address.tsx";
 import type { Editor } from "../editor.ts";
 import { Pick, Tick } from "../fields.tsx";
 import { isRanked, withMethod } from "../setup/sentences.ts";
@@ -120,6 +121,7 @@ export const Rules = ({ editor }: Props) => (
       isOn={editor.draft.slate?.recount ?? false}
       set={(recount) => setRule(editor, { recount })}
     />
+    <Declaration editor={editor} />
   </Card>
 );
 
@@ -127,11 +129,7 @@ export const Rules = ({ editor }: Props) => (
 export function Declaration({ editor: { store } }: Props) {
   const lines = store.election.plan?.slate?.declaration;
   if (!lines) return null;
-  const copy = () =>
-    navigator.clipboard.writeText(lines.join("\n\n")).then(
-      () => store.tell(say("The announcement is copied.")),
-      () => store.tell(say("Copying is blocked. Select the text, and copy it yourself.")),
-    );
+  const copy = copier(store, lines.join("\n\n"), say("The announcement is copied."));
   return (
     <Card title={say("No election is needed")}>
       <p>{say("No post is contested. Send your members this declaration.")}</p>
