@@ -248,7 +248,7 @@ static enum status fill_plan(struct filling *f, struct fault *fault)
 	api_slate_apply(f->b, f->a, f->question_of);
 	f->b->lacks_vote = !form_has_vote(p);
 	if (f->b->lacks_vote) {   /* the rest can only be checked in an election with a contest */
-		p->contests += p->contests < LIMIT_CONTESTS;
+		p->contests = p->contests < LIMIT_CONTESTS ? p->contests + 1 : LIMIT_CONTESTS;
 		p->contest[p->contests - 1] = (struct plan_contest){
 			.title.in = { PLACEHOLDER }, .option[0].name.in = { PLACEHOLDER }, .options = 1 };
 	}

@@ -63,7 +63,7 @@ static uint32_t seats_of(const struct plan_contest *c)
 
 static unsigned int candidates_of(const struct plan_contest *c)
 {
-	return c->options - (c->rules.reopen > 0);
+	return c->options - (c->rules.reopen > 0 ? 1U : 0U);
 }
 
 bool form_is_unopposed(const struct plan_contest *c)
