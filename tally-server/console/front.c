@@ -248,6 +248,10 @@ static const char *repair_link(char out[static LINK_BYTES], const char *path)
 static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const char *method)
 {
 	const struct front *f = ctx;
+	static const char *const PARTS[][2] = {
+		{ "/meeting.json", "meeting" }, { "/nominations.json", "nominations" },
+		{ "/result.json", "result" }, { "/slate.json", "slate" },
+	};
 	char site[NAME_BYTES], link[LINK_BYTES];
 
 	if (c->was_suspended)   /* no response could be queued */
@@ -261,12 +265,9 @@ static enum MHD_Result answer(void *ctx, struct peer *c, const char *path, const
 		return send_site(f, c, site, path);
 	if (strncmp(path, "/words/", strlen("/words/")) == 0)
 		return send_catalogue(c, path + strlen("/words/"));
-	if (strcmp(path, "/meeting.json") == 0)
-		return send_catalogue(c, "meeting");
-	if (strcmp(path, "/nominations.json") == 0)
-		return send_catalogue(c, "nominations");
-	if (strcmp(path, "/slate.json") == 0)
-		return send_catalogue(c, "slate");
+	for (size_t i = 0; i < sizeof(PARTS) / sizeof(PARTS[0]); i++)
+		if (strcmp(path, PARTS[i][0]) == 0)
+			return send_catalogue(c, PARTS[i][1]);
 	if (strcmp(path, "/") != 0)
 		return redirect(c, repair_link(link, path));
 	return peers_respond(c, MHD_HTTP_OK, peers_constant(front_page, strlen(front_page)),

@@ -84,7 +84,8 @@ const onDemand = {
   footer: { js: "};" },
   plugins: [leaveOutShared],
 };
-const PARTS = ["meeting/meeting.tsx", "nominations/nominations.ts", "slate/slate.ts"];
+const PARTS =
+  ["meeting/meeting.tsx", "nominations/nominations.ts", "result/result.tsx", "slate/rules.tsx"];
 const parts = [];
 for (const entry of PARTS) parts.push([dirname(entry), await bundle(folder, entry, onDemand)]);
 const script = await bundle(folder, "page.tsx", {

@@ -1,5 +1,5 @@
 /**
- * Downloads the screens of meetings, nominations or slates when they are needed. The page's
+ * Downloads the screens of meetings, nominations, slates or results when they are needed. The page's
  * Content-Security-Policy has their hashes, so the browser runs only the scripts that were built
  * together with the page.
  */
@@ -8,12 +8,14 @@ import { loadCatalogue, neededParts } from "./catalogues.ts";
 import type * as meeting from "./meeting/meeting.tsx";
 import { SHARED } from "./meeting/shared.ts";
 import type * as nominations from "./nominations/nominations.ts";
-import type * as slate from "./slate/slate.ts";
+import type * as result from "./result/result.tsx";
+import type * as slate from "./slate/rules.tsx";
 import { language } from "./words.ts";
 
-interface Bundles {
+export interface Bundles {
   meeting: typeof meeting;
   nominations: typeof nominations;
+  result: typeof result;
   slate: typeof slate;
 }
 interface Policy {

@@ -10,13 +10,13 @@
 import { render } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { call, session } from "./api.ts";
+import { Downloaded } from "./downloaded.tsx";
 import { Editor } from "./editor.ts";
 import { Head, Page, ServerContext, useServer } from "./frame.tsx";
 import { useLoaded, useObserved, usePolling } from "./hooks.ts";
 import { List } from "./list.tsx";
 import { Login, LoginLink } from "./login.tsx";
 import { loadScreens } from "./on_demand.ts";
-import { Finished } from "./result.tsx";
 import { Running } from "./running/running.tsx";
 import { TellerPage } from "./running/teller.tsx";
 import { ranked } from "./setup/sentences.ts";
@@ -53,7 +53,8 @@ function Online({ store, page }: { store: Store; page: string }) {
   useEffect(() => void store.reload(), [language.page]);
   if (store.election.role === "teller") return <TellerPage store={store} />;
   if (phase === "draft") return <Setup editor={editor} page={page} />;
-  return isOver(phase) ? <Finished store={store} /> : <Running editor={editor} page={page} />;
+  if (!isOver(phase)) return <Running editor={editor} page={page} />;
+  return <Downloaded from="result" draw={({ Finished }) => <Finished store={store} />} />;
 }
 
 function OneElection({ id, page }: { id: string; page: string }) {

@@ -1,8 +1,8 @@
 /** The setup's step for nominations: the call, and each post with its candidates. */
 import { useState } from "preact/hooks";
+import { Downloaded } from "../downloaded.tsx";
 import type { Editor } from "../editor.ts";
 import { useLoaded, usePolling } from "../hooks.ts";
-import { SlatePart } from "../slate_part.tsx";
 import type { Nominations, Question } from "../types.ts";
 import { Card, Failure, Inset, Note } from "../ui.tsx";
 import { count, language, say } from "../words.ts";
@@ -79,7 +79,7 @@ export function NominationsStep({ editor }: { editor: Editor }) {
         {shown.map((q, i) => (
           <Post key={i} editor={editor} all={all} q={q} index={questions.indexOf(q)} />
         ))}
-        {all.call && <SlatePart draw={({ Rules }) => <Rules editor={editor} />} />}
+        {all.call && <Downloaded from="slate" draw={(slate) => <slate.Rules editor={editor} />} />}
         {others.length > 0 && (
           <Card title={say("No longer part of the ballot")}>
             <ul class="nominees">

@@ -1,12 +1,12 @@
 /** Step 1 of the setup: editing the ballot's questions, beside a preview. */
 import { useState } from "preact/hooks";
 import { Dialog } from "../dialog.tsx";
+import { Downloaded } from "../downloaded.tsx";
 import type { Editor } from "../editor.ts";
 import { focusField, Numeric, Select, Text, useField } from "../fields.tsx";
 import { FileButton } from "../file_button.tsx";
 import { linkTo } from "../frame.tsx";
 import { useAction } from "../hooks.ts";
-import { SlatePart } from "../slate_part.tsx";
 import type { Store } from "../store.ts";
 import { LINE_BYTES } from "../text_limit.ts";
 import type { Question } from "../types.ts";
@@ -215,7 +215,7 @@ function BallotEditor({ editor }: { editor: Editor }) {
         </Card>
         {!hasForm && <Questions editor={editor} onFocus={setCurrent} />}
         {!hasForm && draft.questions?.some((q) => q.kind === "people" && q.text) && (
-          <SlatePart draw={({ Rules }) => <Rules editor={editor} />} />
+          <Downloaded from="slate" draw={(slate) => <slate.Rules editor={editor} />} />
         )}
         {!hasForm && draft.questions?.some((q) => q.kind === "people" && q.options?.length) && (
           <a id="ask-candidates" class="word" href={linkTo(store.election.id, "nominations")}>

@@ -1,14 +1,12 @@
 /** The setup wizard for a draft election: its steps, navigation, and whether the draft is saved. */
 import { useEffect, useState } from "preact/hooks";
+import { Downloaded } from "../downloaded.tsx";
 import type { Editor } from "../editor.ts";
 import { focusField, Problems } from "../fields.tsx";
 import { go, Head, linkTo, Notices, Page, useServer } from "../frame.tsx";
-import { useLoaded } from "../hooks.ts";
 import { Icon } from "../icons.tsx";
-import { loadScreens } from "../on_demand.ts";
-import { SlatePart } from "../slate_part.tsx";
 import type { Draft, Language, Problem } from "../types.ts";
-import { Button, Failure } from "../ui.tsx";
+import { Button } from "../ui.tsx";
 import { language, OWN_ZONE, say } from "../words.ts";
 import { Access } from "./access.tsx";
 import { Ballot, newQuestion } from "./ballot.tsx";
@@ -41,11 +39,6 @@ function stepsOf({ draft, store }: Editor, current: Step): Step[] {
 function neighbour(editor: Editor, step: Step, offset: number): Step | undefined {
   const steps = stepsOf(editor, step);
   return steps[steps.indexOf(step) + offset];
-}
-
-function Nominations({ editor }: { editor: Editor }) {
-  const { value, error } = useLoaded(() => loadScreens("nominations"), []);
-  return value ? <value.NominationsStep editor={editor} /> : <Failure error={error} />;
 }
 
 const StepBar = ({ editor, step }: { editor: Editor; step: Step }) => (
@@ -213,12 +206,14 @@ export function Setup({ editor, page }: { editor: Editor; page: string }) {
       {shown.length > 0 && <ProblemList problems={shown} show={show} />}
       <Problems.Provider value={atFields}>
         {election.plan?.slate?.declaration && step === "review" && (
-          <SlatePart draw={({ Declaration }) => <Declaration editor={editor} />} />
+          <Downloaded from="slate" draw={(slate) => <slate.Declaration editor={editor} />} />
         )}
         {step === "ballot" && <Ballot editor={editor} />}
         {step === "members" && <Access editor={editor} />}
         {step === "members" && <Members store={editor.store} />}
-        {step === "nominations" && <Nominations editor={editor} />}
+        {step === "nominations" && (
+          <Downloaded from="nominations" draw={(own) => <own.NominationsStep editor={editor} />} />
+        )}
         {step === "key" && <KeyAndDates editor={editor} />}
         {step === "review" && <Review editor={editor} />}
       </Problems.Provider>

@@ -1,7 +1,7 @@
 /** A count in rounds: one bar of its chart, and the table of exact figures. */
-import type { Outcome } from "./types.ts";
-import { share } from "./ui.tsx";
-import { say } from "./words.ts";
+import type { Outcome } from "../types.ts";
+import { share } from "../ui.tsx";
+import { say } from "../words.ts";
 
 const FULL = 1000;
 

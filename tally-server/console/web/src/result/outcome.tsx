@@ -1,20 +1,19 @@
 /** The result of one question, and the ways to settle a tie. */
 import { useState } from "preact/hooks";
-import { OrderDialog } from "./dialog.tsx";
-import { Group, Text, Tick, toggled } from "./fields.tsx";
-import { useServer } from "./frame.tsx";
-import { useAction } from "./hooks.ts";
-import { create } from "./list.tsx";
-import { Redlined } from "./redlined.tsx";
-import { mistake } from "./refusal.ts";
+import { OrderDialog } from "../dialog.tsx";
+import { Group, Text, Tick, toggled } from "../fields.tsx";
+import { useServer } from "../frame.tsx";
+import { useAction } from "../hooks.ts";
+import { create } from "../list.tsx";
+import { Redlined } from "../redlined.tsx";
+import { mistake } from "../refusal.ts";
 import { RoundsBar, RoundsTable } from "./rounds.tsx";
-import { Approval } from "./running/orders.tsx";
-import { SlatePart } from "./slate_part.tsx";
-import type { Store } from "./store.ts";
-import type { Outcome } from "./types.ts";
-import { Button, Card, Chip, Failure, Meter, Note, Paragraphs } from "./ui.tsx";
-import type { Sign } from "./ui.tsx";
-import { count, listOf, say, weightOf } from "./words.ts";
+import { Approval } from "../running/orders.tsx";
+import type { Store } from "../store.ts";
+import type { Outcome } from "../types.ts";
+import { Button, Card, Chip, Failure, Meter, Note, Paragraphs } from "../ui.tsx";
+import type { Sign } from "../ui.tsx";
+import { count, listOf, say, weightOf } from "../words.ts";
 
 interface OutcomeProps {
   readonly store: Store;
@@ -169,7 +168,7 @@ const hasRounds = ({ options = [] }: Outcome): boolean => options.some((option) 
 const castIn = ({ options = [] }: Outcome): number =>
   options.reduce((sum, option) => sum + (option.votes ?? 0), 0);
 
-export function Tally({ outcome, kind }: { outcome: Outcome; kind: string | undefined }) {
+function Tally({ outcome, kind }: { outcome: Outcome; kind: string | undefined }) {
   const { needed, decimals, chart } = outcome;
   const isMotion = kind === "motion";
   const options = optionsOf(outcome).map((option) => {
@@ -249,9 +248,14 @@ export function OutcomeCard(p: OutcomeProps) {
       {hasTie(outcome) && <Tie {...p} />}
       <div class="folds">
         <Adopted outcome={outcome} />
-        {outcome.previous && (
-          <SlatePart draw={({ EarlierCounts }) => <EarlierCounts outcome={outcome} />} />
-        )}
+        {outcome.previous?.map((earlier, i) => (
+          <details key={i}>
+            <summary id={`count-${p.index}-${i}`}>
+              {say("Count %u, before a winner declined", i + 1)}
+            </summary>
+            <Tally outcome={earlier} kind={kind} />
+          </details>
+        ))}
         {/* A result that an older release saved has neither a summary nor a chart. */}
         <details open={!outcome.summary}>
           <summary>

@@ -1,21 +1,21 @@
 /** An election that is over: its result, its files, and the deletion of personal data. */
 import { useState } from "preact/hooks";
-import { Address, CopyButton } from "./address.tsx";
-import { CopyDialog } from "./copy.tsx";
-import { OrderDialog } from "./dialog.tsx";
-import { Notices, Page, titleOf, useServer } from "./frame.tsx";
-import { useAction, useLoaded } from "./hooks.ts";
-import { Icon } from "./icons.tsx";
-import { OrganisersDialog } from "./organisers.tsx";
+import { Address, CopyButton } from "../address.tsx";
+import { CopyDialog } from "../copy.tsx";
+import { OrderDialog } from "../dialog.tsx";
+import { Notices, Page, titleOf, useServer } from "../frame.tsx";
+import { useAction, useLoaded } from "../hooks.ts";
+import { Icon } from "../icons.tsx";
+import { OrganisersDialog } from "../organisers.tsx";
+import { PaperCard } from "../running/paper.tsx";
+import { ProposalAlert } from "../running/running.tsx";
+import { NoteButton } from "../running/note.tsx";
+import type { Store } from "../store.ts";
+import type { Delivery, Election, Members } from "../types.ts";
+import { Alert, Button, Card, Failure, Note, Paragraphs } from "../ui.tsx";
+import { count, dateOf, momentOf, percent, say } from "../words.ts";
 import { hasTie, OutcomeCard } from "./outcome.tsx";
-import { PaperCard } from "./running/paper.tsx";
-import { ProposalAlert } from "./running/running.tsx";
-import { NoteButton } from "./running/note.tsx";
-import { SlatePart } from "./slate_part.tsx";
-import type { Store } from "./store.ts";
-import type { Delivery, Election, Members } from "./types.ts";
-import { Alert, Button, Card, Failure, Note, Paragraphs } from "./ui.tsx";
-import { count, dateOf, momentOf, percent, say } from "./words.ts";
+import { Winners } from "./winners.tsx";
 
 function headline({ phase, result }: Election): string {
   const ties = result?.questions?.filter(hasTie).length ?? 0;
@@ -253,9 +253,7 @@ export function Finished({ store }: { store: Store }) {
       <div class={questions.length > 0 ? "split" : "stack"}>
         {questions.length > 0 && (
           <div class="stack">
-            {election.result?.posts && (
-              <SlatePart draw={({ Winners }) => <Winners store={store} />} />
-            )}
+            {election.result?.posts && <Winners store={store} />}
             {questions.map((outcome, i) => (
               <OutcomeCard key={i} store={store} outcome={outcome} index={i} />
             ))}

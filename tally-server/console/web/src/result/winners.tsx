@@ -1,8 +1,6 @@
-/** Every outcome in the ballot's order, for the chair to read out, and the counts before a decline. */
+/** Every outcome in the ballot's order, for the chair to read out. */
 import { useState } from "preact/hooks";
-import { Tally } from "../outcome.tsx";
 import type { Store } from "../store.ts";
-import type { Outcome } from "../types.ts";
 import { Button, Card, Paragraphs } from "../ui.tsx";
 import { say } from "../words.ts";
 import { DeclineDialog } from "./decline.tsx";
@@ -34,14 +32,3 @@ export function Winners({ store }: { store: Store }) {
     </Card>
   );
 }
-
-export const EarlierCounts = ({ outcome }: { outcome: Outcome }) =>
-  outcome.previous?.map((count, i) => (
-    <details key={i}>
-      <summary id={`earlier-count-${i}`}>{say("Count %u, before a winner declined", i + 1)}</summary>
-      <Tally outcome={count} kind="people" />
-      <div class="lines note">
-        <Paragraphs texts={count.lines} />
-      </div>
-    </details>
-  ));
