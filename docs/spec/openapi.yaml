@@ -1125,7 +1125,7 @@ components:
       additionalProperties: false
       description: >-
         Rules for the questions of kind `people`. Using one gives format 8. If the candidates need
-        a rule that is missing, the problem `undecided` asks for it. A form has its own rules.
+        a rule that is absent, the problem `missing` asks for it. A form has its own rules.
       properties:
         one_post: {type: boolean, description: A winner is not counted in later questions.}
         recount: {type: boolean, description: The order `decline` counts again.}

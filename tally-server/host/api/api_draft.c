@@ -581,8 +581,9 @@ static uint64_t things_of(const struct api *a, const struct api_ballot *b)
 	uint64_t things = 0;
 
 	for (size_t i = 0; i < b->manifest->contests_len; i++)
-		things |= (uint64_t)api_is(json_array_get(candidates_questions(a), api_ballot_question(b, i)),
-		                           "kind", "options") << i;
+		if (api_is(json_array_get(candidates_questions(a), api_ballot_question(b, i)), "kind",
+		           "options"))
+			things |= 1ULL << i;
 	return things;
 }
 

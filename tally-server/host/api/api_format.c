@@ -31,7 +31,7 @@ static const char *format_note(const struct api *a, const struct manifest *m)
 	if (manifest_has_outdated_count(m))
 		return WORDS("This draft gets format 6, whose counting rules can elect a candidate whom "
 		             "most voters rejected. Set \"counting_rules\" to 7.");
-	if (m->format == MANIFEST_FORMAT_8 && !is_asked)
+	if (format_number_includes_8(m->format) && !is_asked)
 		return WORDS("The counting rules of this draft need format 8. Kalpis 0.7.0 cannot verify "
 		             "it.");
 	if (api_pictures_are_used(a) && !is_asked)
@@ -100,7 +100,7 @@ static void check_partner(struct api *a, const char *host, uint32_t needed)
 
 	if (lacks(a, host, needed)) {
 		(void)refuse_partner(host, &fault);
-		if (needed == MANIFEST_FORMAT_8)
+		if (format_number_includes_8(needed))
 			fault_next(&fault, "Ask its operator to upgrade, or do without one post each, posts "
 			           "without a vote, and re-opened nominations with transferable votes.");
 		else if (api_pictures_are_used(a))
@@ -175,10 +175,12 @@ void api_format_request(const struct api *a)
 	if (is_format6_asked(a))
 		p->format_min = (enum manifest_format)api_number(a->draft, "format");
 	p->logo = api_pictures_hash(a->draft, "logo");
-	if ((p->logo != NULL || !api_is(a->draft, "colour", "")) && p->format_min < MANIFEST_FORMAT_7)
+	if ((p->logo != NULL || !api_is(a->draft, "colour", "")) &&
+	    !format_number_includes_7(p->format_min))
 		p->format_min = MANIFEST_FORMAT_7;
 	/* A form may have its own rules. Those of an empty form, 7, give way to later ones. */
-	if (p->counting_rules == 0 || (p->counting_rules == MANIFEST_FORMAT_7 && rules > MANIFEST_FORMAT_7))
+	if (p->counting_rules == 0 ||
+	    (format_number_includes_7(p->counting_rules) && format_number_includes_8(rules)))
 		p->counting_rules = rules;
 }
 

@@ -153,13 +153,14 @@ void api_slate_describe(json_t *plan, struct api *a, const struct api_ballot *b)
 		api_add_blocker(a, "invalid", b->slate != NULL ? "/slate/recount" : "/form",
 		                FAULT_TEXT("with partners, the votes cannot be counted again for a winner "
 		                           "who declines, because their servers stop after the result"));
-	(void)fault_set(&fault, ST_FORMAT, "%s stands for more than one post", json_text(twice, "name"));
+	(void)fault_set(&fault, ST_FORMAT, "%s stands for more than one post",
+	                json_text(twice, "name"));
 	fault_next(&fault, "Say whether one person may hold several.");
 	if (twice != NULL && json_object_get(rules_of(a), "one_post") == NULL)
-		api_add_problem(a, "undecided", "/slate/one_post", true, &fault);
+		api_add_problem(a, "missing", "/slate/one_post", true, &fault);
 	if (json_array_size(json_object_get(b->slate, "unopposed")) > 0 &&
 	    api_is(rules_of(a), "unopposed", ""))
-		api_add_blocker(a, "undecided", "/slate/unopposed",
+		api_add_blocker(a, "missing", "/slate/unopposed",
 		                FAULT_TEXT("say whether unopposed candidates need a vote"));
 	if (!b->is_whole || is_ballot_unfinished(a))
 		(void)json_object_del(b->slate, "declaration");

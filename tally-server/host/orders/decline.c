@@ -23,7 +23,8 @@ static enum status suppose(struct result **out, const struct order_call *c,
 
 	for (const struct amendment *a = keeps->at; st == ST_OK && a < keeps->at + keeps->count; a++)
 		st = result_decide(*out, DECISION_DECLINED, a->contest, a->option);
-	return st == ST_OK ? result_decide(*out, DECISION_DECLINED, winner->contest, winner->option) : st;
+	return st != ST_OK ? st :
+	       result_decide(*out, DECISION_DECLINED, winner->contest, winner->option);
 }
 
 /* Only somebody whom the decline would move up can be recorded as keeping their post. */
@@ -37,8 +38,8 @@ static enum status add_keeper(struct amendments *list, const struct result *r, c
 			struct amendment *a = &list->at[list->count++];
 
 			*a = amendment_of(post, option, AMENDMENT_KEEP);
-			(void)snprintf(a->text, sizeof(a->text), "%s",
-			               words_in(language, "This candidate keeps the other post that they won."));
+			(void)snprintf(a->text, sizeof(a->text), "%s", words_in(language, "This candidate "
+			               "keeps the other post that they won."));
 			return ST_OK;
 		}
 	return fault_set(fault, ST_FORMAT, "this candidate would not move up from another post");
@@ -68,8 +69,8 @@ static void describe(json_t *receipt, const struct result *before, const struct 
 		is_later = is_later || i == winner->contest;
 	}
 	while (result_next_mover(after, &post, &option))
-		json_append(movers, json_pack("{si si ss ss ss}", "question", post, "option", option, "name",
-			posts[post].options[option].name.in[0], "to", posts[post].title.in[0], "from",
+		json_append(movers, json_pack("{si si ss ss ss}", "question", post, "option", option,
+			"name", posts[post].options[option].name.in[0], "to", posts[post].title.in[0], "from",
 			posts[after->contests[post].moved_from[option]].title.in[0]));
 }
 
@@ -99,8 +100,8 @@ static enum status decline(struct order_call *c, const struct result *before,
 		if (suppose(&after, c, &list, winner) != ST_OK)
 			st = api_no_memory(fault);
 		else if (i < json_array_size(keeps))
-			st = api_blame(c->api, "/keeps",
-			               add_keeper(&list, after, json_array_get(keeps, i), c->o->language, fault));
+			st = api_blame(c->api, "/keeps", add_keeper(&list, after, json_array_get(keeps, i),
+			                                            c->o->language, fault));
 	}
 	if (st == ST_OK) {
 		after->stated = before->stated;

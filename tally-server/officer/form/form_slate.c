@@ -14,12 +14,12 @@ enum { ALL_OPTIONS = LIMIT_CONTESTS * LIMIT_OPTIONS };
 
 /* --- one post each ---------------------------------------------------------------------------- */
 
-const struct plan_option *form_person_in(const struct plan_contest *c, uint32_t person)
+static bool stands_in(const struct plan_contest *c, uint32_t person)
 {
 	for (uint16_t i = 0; person != 0 && i < c->options; i++)
 		if (c->option[i].person == person)
-			return &c->option[i];
-	return NULL;
+			return true;
+	return false;
 }
 
 void form_find_persons(struct plan *p, uint64_t posts)
@@ -43,7 +43,7 @@ void form_find_persons(struct plan *p, uint64_t posts)
 		}
 	for (struct candidate *c = all; c < all + count; c++) {
 		for (size_t k = 0; c->option->person == 0 && c->name != 0 && k < count; k++)
-			if (all[k].name == c->name && form_person_in(c->post, all[k].option->person) == NULL)
+			if (all[k].name == c->name && !stands_in(c->post, all[k].option->person))
 				c->option->person = all[k].option->person;
 		if (c->option->person == 0)
 			c->option->person = (uint32_t)(FORM_KNOWN_PERSONS + (c - all));
@@ -121,7 +121,7 @@ const char *form_declare(char out[static FORM_DECLARATION_BYTES], const struct p
 	for (uint16_t i = 0; i < c->options; i++) {
 		const struct plan_contest *first = p->contest;
 
-		while (first < c && form_person_in(first, c->option[i].person) == NULL)
+		while (first < c && !stands_in(first, c->option[i].person))
 			first++;
 		if (i + 1U == c->rules.reopen || (first < c && first->is_uncontested))
 			continue;
@@ -140,7 +140,8 @@ const char *form_declare(char out[static FORM_DECLARATION_BYTES], const struct p
 /* A form does not say which questions elect people, so the notes show what was understood. */
 static bool is_post(const struct plan_contest *c)
 {
-	static const char *const ASSENT[] = { "For", "In favour", "Approve", "Dafür", "Pour", "A favor" };
+	static const char *const ASSENT[] = { "For", "In favour", "Approve", "Dafür", "Pour",
+	                                      "A favor" };
 	bool is_motion = false, answer;
 
 	for (uint16_t i = 0; i < c->options && c->option[i].name.in[0] != NULL; i++) {
@@ -162,7 +163,7 @@ static void note_post(struct form *f, const struct plan_contest *c)
 		              form_declare(text, p, c, words_locale()));
 	for (const struct plan_option *o = c->option; o < c->option + c->options; o++)
 		for (const struct plan_contest *earlier = p->contest; earlier < c; earlier++)
-			if (form_person_in(earlier, o->person) != NULL)
+			if (stands_in(earlier, o->person))
 				findings_note(&f->found, "if %s wins \"%s\", they are not counted for \"%s\"",
 				              o->name.in[0], earlier->title.in[0], c->title.in[0]);
 }

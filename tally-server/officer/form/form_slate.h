@@ -14,8 +14,6 @@ enum { FORM_KNOWN_PERSONS = 1000, FORM_DECLARATION_BYTES = 8192 };
  * Names match in any case and word order. The caller may first number people whom it can tell
  * apart, below FORM_KNOWN_PERSONS; two of those never match by name. */
 void form_find_persons(struct plan *p, uint64_t posts);
-/* Returns the person's option, or NULL. */
-const struct plan_option *form_person_in(const struct plan_contest *c, uint32_t person);
 
 /* Can all candidates have a seat? Not if the organiser has put re-opening on the ballot. */
 bool form_is_unopposed(const struct plan_contest *c);

@@ -46,10 +46,12 @@ static const char *const ELECTION[][FORM_COLUMNS] = {
 	{ WORDS("Help for voters"), "", "~" WORDS("With a website: whom voters can call or write to") },
 	{ WORDS("Introduction for voters"), "", "~" WORDS("Voters read it before the first question") },
 	{ WORDS("Version of the counting rules"), "7",
-	  "~" WORDS("Write 8 if a ranked question can re-open nominations. Kalpis 0.7 cannot check that") },
+	  "~" WORDS("Write 8 if a ranked question can re-open nominations. Kalpis 0.7 cannot "
+	            "check that") },
 	{ WORDS("One post each"), "",
 	  "~" WORDS("yes: whoever wins a post is not counted for those further down the ballot") },
-	{ WORDS("Count again if a winner declines"), "", "~" WORDS("no or empty: the seat stays vacant") },
+	{ WORDS("Count again if a winner declines"), "",
+	  "~" WORDS("no or empty: the seat stays vacant") },
 	{ WORDS("Unopposed candidates need a vote"), "",
 	  "~" WORDS("no: they are elected without one. yes: members can vote to re-open nominations. "
 	            "With either, a post without names is vacant") },

@@ -17,7 +17,11 @@ export const copier = (store: Store, text: string, done: string) => () =>
   );
 
 export const CopyButton = ({ store, url }: { store: Store; url: string }) => (
-  <Button id="copy-link" look="btn go" icon="copy" act={copier(store, url, say("The link is copied."))}>
+  <Button
+    id="copy-link"
+    look="btn go"
+    icon="copy"
+    act={copier(store, url, say("The link is copied."))}>
     {say("Copy the link")}
   </Button>
 );

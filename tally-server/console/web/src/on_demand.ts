@@ -1,5 +1,5 @@
 /**
- * Downloads the screens of meetings, nominations, slates or results when they are needed. The page's
+ * Downloads the less common screens when they are needed. The page's
  * Content-Security-Policy has their hashes, so the browser runs only the scripts that were built
  * together with the page.
  */

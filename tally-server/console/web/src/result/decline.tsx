@@ -51,7 +51,7 @@ export function DeclineDialog(p: { store: Store; winners: Winner[]; close: () =>
   const [winners] = useState(p.winners);
   const [answers, setAnswers] = useState<readonly Answer[]>([]);
   const winner = winners[chosen ?? -1];
-  const keeps = answers.filter((a) => a.keeps).map(({ question, option }) => ({ question, option }));
+  const keeps = answers.flatMap((a) => (a.keeps ? { question: a.question, option: a.option } : []));
   const order = { order: "decline", question: winner?.question, option: winner?.option, keeps };
   const key = JSON.stringify(order);
   const { value, error } = useLoaded(async () => {
@@ -67,7 +67,7 @@ export function DeclineDialog(p: { store: Store; winners: Winner[]; close: () =>
     await p.store.order(order);
   };
   return (
-    <Dialog title={say("A winner declines")} action={say("Record this")} submit={submit} close={p.close}>
+    <Dialog {...p} title={say("A winner declines")} action={say("Record this")} submit={submit}>
       <Select
         at="/option"
         label={say("Who declines?")}

@@ -221,7 +221,8 @@ export function OutcomeCard(p: OutcomeProps) {
   const { draft, form, ballot } = p.store.election;
   const { text, blank, needed, decimals, vacant_seats: vacant, summary = [] } = outcome;
   const [headline, ...lines] = outcome.lines ?? [];
-  const question = form ? undefined : draft.questions?.[ballot?.[p.index]?.draft_question ?? p.index];
+  const typed = ballot?.[p.index]?.draft_question ?? p.index;
+  const question = form ? undefined : draft.questions?.[typed];
   const kind = form ? "options" : question?.kind;
   const cast = weightOf(castIn(outcome), decimals);
   const notes = [

@@ -122,7 +122,7 @@ export function BrandFields({ editor }: { editor: Editor }) {
           hash={logo}
           set={(hash) => editor.edit({ logo: hash })}
         />
-        {logo && <p class="note">{say("A wide logo is shown in place of your organisation’s name.")}</p>}
+        {logo && <Note>{say("A wide logo is shown in place of your organisation’s name.")}</Note>}
       </Group>
       <Group at="/colour" label={say("Colour")}>
         <div class="line">

@@ -50,6 +50,7 @@ function contestOf(q: Question, tag: string): Contest {
       ...details(o.statement, o.link),
       cost: 0,
       size: 0,
+      person: null,
       picture: o.picture && held.urls.has(o.picture) ? unhex(o.picture) : null,
     })),
     categories: (isMotion ? [] : (q.groups ?? [])).map(({ name, min, max }) => ({

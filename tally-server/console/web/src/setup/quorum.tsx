@@ -102,3 +102,6 @@ export function QuorumFields({ editor }: { editor: Editor }) {
     </div>
   );
 }
+
+export const MinimumNote = ({ minimum: n }: { minimum: number | undefined }) =>
+  n ? <Note>{say("If fewer than %u members vote, there is no result.", n)}</Note> : null;

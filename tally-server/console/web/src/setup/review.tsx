@@ -12,7 +12,7 @@ import { DraftActions } from "./draft_actions.tsx";
 import { AddressIsPublic, HostDialog } from "./host_dialog.tsx";
 import { Mail } from "./mail.tsx";
 import { paperLines } from "./paper.tsx";
-import { ballotsNeeded, quorumSentences } from "./quorum.tsx";
+import { ballotsNeeded, MinimumNote, quorumSentences } from "./quorum.tsx";
 import {
   caveatOf,
   collusionRisk,
@@ -47,9 +47,8 @@ const Fact = (
 
 const period = ({ opens, closes }: Draft): string => {
   if (!closes) return "";
-  return opens
-    ? say("From %s until %s", localMomentOf(opens), localMomentOf(closes))
-    : say("Until %s", localMomentOf(closes));
+  const end = localMomentOf(closes);
+  return opens ? say("From %s until %s", localMomentOf(opens), end) : say("Until %s", end);
 };
 
 function MemberNotes({ election: { plan = {} } }: { election: Election }) {
@@ -131,9 +130,7 @@ function Facts({ editor: { draft, store } }: { editor: Editor }) {
   const turnout = hasQuorum ? say("Quorum") : say("Minimum turnout");
   const needed = draft.quorum_share && say("%u of %u", ballotsNeeded(draft, members), members);
   const slate = slateSentences(draft.slate).join(" ");
-  const minimumNote = plan?.minimum ? (
-    <Note>{say("If fewer than %u members vote, there is no result.", plan.minimum)}</Note>
-  ) : null;
+  const minimumNote = <MinimumNote minimum={plan?.minimum} />;
   return (
     <Card title={say("You cannot change these after the start")}>
       <ul class="rows facts">

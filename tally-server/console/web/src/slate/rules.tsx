@@ -25,6 +25,7 @@ const postNames = (editor: Editor, indices: readonly number[]): string =>
 function WastedVotes({ editor, index }: Props & { index: number }) {
   const { plan } = editor.store.election;
   const q = editor.draft.questions?.[index];
+  const rank = () => editPost(editor, index, withMethod("stv"));
   if (!q || isRanked(q) || plan?.slate?.no_vote.includes(index)) return null;
   return (
     <Inset icon="warning" isWarning>
@@ -33,7 +34,7 @@ function WastedVotes({ editor, index }: Props & { index: number }) {
         {!plan?.weights && say("With a ranking, they go to the voter's next choice.")}
       </p>
       {!plan?.weights && (
-        <Button id={`rank-${index}`} look="word" act={() => editPost(editor, index, withMethod("stv"))}>
+        <Button id={`rank-${index}`} look="word" act={rank}>
           {say("Let members rank the candidates")}
         </Button>
       )}
@@ -61,13 +62,11 @@ function OnePost({ editor }: Props) {
       <Paragraphs
         texts={twice.map((p) => say("%s stands for %s.", p.name, postNames(editor, p.questions)))}
       />
-      {isOne !== false && (
-        <Note>
-          {say("With one post each, whoever wins a post is not counted for those further down.")}{" "}
-          {say("Write one person's name the same way each time, and different people's differently.")}
-        </Note>
-      )}
-      {isOne && [...later].map((index) => <WastedVotes key={index} editor={editor} index={index} />)}
+      <Note>
+        {say("With one post each, whoever wins a post is not counted for those further down.")}{" "}
+        {say("Write one person's name the same way each time, and different people's differently.")}
+      </Note>
+      {isOne && [...later].map((i) => <WastedVotes key={i} editor={editor} index={i} />)}
     </div>
   );
 }
@@ -117,7 +116,7 @@ export const Rules = ({ editor }: Props) => (
     )}
     <Tick
       at="/slate/recount"
-      label={say("If a winner declines, count again without them. Otherwise the seat stays vacant.")}
+      label={say("If a winner declines, count again instead of leaving the seat vacant")}
       isOn={editor.draft.slate?.recount ?? false}
       set={(recount) => setRule(editor, { recount })}
     />
