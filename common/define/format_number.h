@@ -22,6 +22,11 @@ static inline bool format_number_includes_7(long long format)
 	return format >= MANIFEST_FORMAT_7;
 }
 
+static inline bool format_number_includes_8(long long format)
+{
+	return format >= MANIFEST_FORMAT_8;
+}
+
 /* Does a contest use a counting rule that format 7 corrects? */
 static inline bool manifest_has_outdated_count(const struct manifest *m)
 {

@@ -44,7 +44,10 @@ def draft(model):
         "scheduled": {"opens": local_time(model.opens)},
         "format_5": {"format": 5},
         "format_6": {"format": 6},
-        "format_7": {"format": 7, "counting_rules": 7}}
+        "format_7": {"format": 7, "counting_rules": 7},
+        "slate": {"counting_rules": 8,
+                  "slate": {"one_post": True, "recount": True, "unopposed": "elected"}}}
+    unopposed = {"kind": "people", "text": "Treasurer", "options": [{"name": "Wei Zhang"}]}
     question = {"kind": "people", "text": "Who shall chair?",
                 "options": [{"name": name} for name in CANDIDATES]}
     if "reopen" in model.options:
@@ -58,7 +61,7 @@ def draft(model):
     chosen = {key: value for option in model.options
               for key, value in additions.get(option, {}).items()}
     return coop.draft(zone=ZONE, closes=local_time(model.closes), minimum=MINIMUM,
-                      questions=[question], **chosen)
+                      questions=[question] + [unopposed] * ("slate" in model.options), **chosen)
 
 
 class Life:

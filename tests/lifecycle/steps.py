@@ -294,6 +294,14 @@ def announce(life, by_itself=EITHER):
     life.model.stage, life.model.announce_by = "published", 0
 
 
+@step(["published"], needs=["slate"], weight=6, most=1)
+def decline(life):
+    """By the unopposed treasurer, which leaves the model's count as it is."""
+    life.order("decline", question=1, option=0)
+    life.can_repeat_orders = False
+    life.eventually(DID_ITS_JOB, lambda: life.read_console()["result"]["posts"][1]["winners"])
+
+
 @step(OVER, leads_to="gone", weight=6)
 def delete_members(life):
     check_end(life)

@@ -26,6 +26,7 @@ static const struct {
 	{ "a-late-", WORDS("A trustee has not responded") },
 	{ "a-letter", WORDS("Please print and post the letters") },
 	{ "a-lost-key-", WORDS("A trustee has lost their key") },
+	{ "a-decline-", WORDS("A winner has declined") },
 	{ "a-lot-", WORDS("A tie was settled") },
 	{ "a-corrected-", WORDS("A correction to the ballot") },
 	{ "a-moved-", WORDS("Your email address was changed") },
@@ -66,6 +67,7 @@ static const struct {
 	{ "member-corrected-", WORDS("A correction to the ballot") },
 	{ "member-extended-", WORDS("Voting was extended") },
 	{ "member-link-", WORDS("Did you ask for a new voting link?") },
+	{ "member-decline-", WORDS("A winner has declined") },
 	{ "member-lot-", WORDS("A tie was settled") },
 	{ "member-mistake-", WORDS("Correction: no paper ballot has arrived from you") },
 	{ "member-paper-", WORDS("Your paper ballot has arrived") },
@@ -99,7 +101,7 @@ void subject_of(char out[static SUBJECT_BYTES], const struct online *o, const ch
 const char *subject_button(const struct online *o, const char *name, const char *text)
 {
 	if (strstr(name, "member-result-") == name || strstr(name, "member-lot-") == name ||
-	    strstr(name, "a-over") == name)
+	    strstr(name, "member-decline-") == name || strstr(name, "a-over") == name)
 		return words_in(o->language, "See the result");
 	if (strstr(name, "a-" QUEUE_NOMINATION_KEY) == name)
 		return words_in(o->language, "Open my nomination page");

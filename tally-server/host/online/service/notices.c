@@ -111,11 +111,14 @@ static void describe_turn(char out[static TURN_TEXT], const struct online *o, un
 	} else if (strcmp(step, "extend") == 0) {
 		request = words_in(l, "The organiser asks you to extend the voting period.");
 	} else if (strcmp(step, "notice") == 0) {
-		request = amendments_is_correction_next(&o->dir) ?
+		request = amendments_next_kind(&o->dir) == AMENDMENT_CORRECTION ?
 		          words_in(l, "The organiser asks you to confirm a correction.") :
 		          words_in(l, "The organiser asks you to confirm a candidate's withdrawal.");
 	} else if (strcmp(step, "decision") == 0) {
-		request = words_in(l, "The organiser asks you to confirm how a tie was settled.");
+		request = amendments_next_kind(&o->dir) != AMENDMENT_PLAIN ?
+		          words_in(l, "The organiser asks you to confirm that a candidate declines a "
+		                      "seat.") :
+		          words_in(l, "The organiser asks you to confirm how a tie was settled.");
 	}
 	(void)invitation_link(link, o, trustee);
 	(void)snprintf(out, TURN_TEXT, "%s\n\n%s\n\n%s", request[0] != '\0' ? request :

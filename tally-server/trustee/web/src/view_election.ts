@@ -185,7 +185,7 @@ const textsOf = (lines: string): string[] => [...new Set(lines.split("\n"))];
 /** A notice or a decision. `detail` is its kind, contest and option, then its texts: module.h. */
 export function noticeCard({ m }: Election, proposal: Proposal): HTMLElement {
   const [kind, contestAt, optionAt, ...words] = proposal.detail.split(" ");
-  const contest = m.contests[Number(contestAt)];
+  const contest = m.posts[Number(contestAt)];
   const option = contest?.options[Number(optionAt)];
   const name = option === undefined ? null : named(option.name);
   const calledOff = say("This contest is cancelled and will NOT count");
