@@ -5,15 +5,12 @@
 #include "common/base/file.h"
 #include "common/desk/pages.h"
 #include "common/text/wordlist.h"
-#include "tests/unit/lib/attack.h"
-#include "tests/unit/lib/scratch.h"
+#include "tests/unit/lib/town_case.h"
 #include "tests/unit/lib/test.h"
 
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
-
-static struct town *t;   /* town: an election in memory */
 
 /* Runs the dialogue. %s in `typed` stands for all six words, since any of them may be asked for. */
 static enum status run_dialogue(const char *typed)
@@ -56,19 +53,6 @@ static void another_poster_is_refused(void **state)
 	(void)snprintf(typed, sizeof(typed), "%s\n%s\n%%s\n", WORDLIST_ENGLISH[other],
 	               WORDLIST_ENGLISH[other]);
 	assert_int_equal(run_dialogue(typed), ST_ELECTION);
-}
-
-static int start(void **state)
-{
-	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);   /* an election without revoting */
-	return 0;
-}
-
-static int finish(void **state)
-{
-	attack_town_free(t);
-	scratch_remove();
-	return 0;
 }
 
 int main(void)

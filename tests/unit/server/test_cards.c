@@ -2,16 +2,13 @@
  * test_cards.c: voting cards round-trip, both as separate files and as one file.
  */
 #include "tally-server/officer/cards/cards.h"
-#include "tests/unit/lib/attack.h"
-#include "tests/unit/lib/scratch.h"
+#include "tests/unit/lib/town_case.h"
 
 #include "common/base/file.h"
 #include "tests/unit/lib/test.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-static struct town *t;   /* town: an election in memory */
 
 static const struct voter VOTERS[] = {
 	{ .style = ATTACK_STYLE_NORTH, .weight = 1, .note = "A-1" },
@@ -104,19 +101,6 @@ static void other_text_is_refused(void **state)
 		assert_int_equal(cards_next(&face, &at), ST_FORMAT);
 		assert_ptr_equal(at, BAD[i]);
 	}
-}
-
-static int start(void **state)
-{
-	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);   /* an election without revoting */
-	return 0;
-}
-
-static int finish(void **state)
-{
-	attack_town_free(t);
-	scratch_remove();
-	return 0;
 }
 
 int main(void)

@@ -2,16 +2,13 @@
  * test_register_ask.c: the user is asked only about what a voter list leaves unclear.
  */
 #include "tally-server/officer/register/voters.h"
-#include "tests/unit/lib/attack.h"
-#include "tests/unit/lib/scratch.h"
+#include "tests/unit/lib/town_case.h"
 
 #include "common/base/file.h"
 #include "tests/unit/lib/test.h"
 
 #include <stdio.h>
 #include <string.h>
-
-static struct town *t;   /* town: an election in memory */
 
 /* Writes the list to a file, and redirects standard input to the answers in `typed`. */
 static void type(const char *text, const char *typed)
@@ -131,19 +128,6 @@ static void aborting_gives_no_list(void **state)
 	type("Who;Key\nLee;A\n", "");
 	assert_int_equal(voters_read(&v, t->m, scratch_path("register"), &config, &fault), ST_DENIED);
 	voters_free(&v);
-}
-
-static int start(void **state)
-{
-	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);   /* an election without revoting */
-	return 0;
-}
-
-static int finish(void **state)
-{
-	attack_town_free(t);
-	scratch_remove();
-	return 0;
 }
 
 int main(void)

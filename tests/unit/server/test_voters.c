@@ -2,15 +2,13 @@
  * test_voters.c: a list of voters is read completely, or is refused with the line's number.
  */
 #include "tally-server/officer/register/voters.h"
-#include "tests/unit/lib/attack.h"
-#include "tests/unit/lib/scratch.h"
+#include "tests/unit/lib/town_case.h"
 
 #include "common/base/file.h"
 #include "tests/unit/lib/test.h"
 
 #include <string.h>
 
-static struct town *t;   /* town: an election in memory */
 static const struct voters_config DEFAULTS;
 static struct manifest weighted;   /* t's manifest, with weights allowed */
 
@@ -183,18 +181,11 @@ static void duplicate_register_numbers_are_reported(void **state)
 	voters_free(&v);
 }
 
-static int start(void **state)
+static int start_weighted(void **state)
 {
-	t = attack_town(ATTACK_NEVER, PHASE_COMMIT);   /* an election without revoting */
+	(void)start(state);
 	weighted = *t->m;
 	weighted.weights_reveal = true;
-	return 0;
-}
-
-static int finish(void **state)
-{
-	attack_town_free(t);
-	scratch_remove();
 	return 0;
 }
 
@@ -211,5 +202,5 @@ int main(void)
 		cmocka_unit_test(duplicate_register_numbers_are_reported),
 	};
 
-	return cmocka_run_group_tests(tests, start, finish);
+	return cmocka_run_group_tests(tests, start_weighted, finish);
 }
