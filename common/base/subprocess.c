@@ -13,6 +13,8 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
+#include <string.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -114,4 +116,22 @@ int subprocess_run(const struct subprocess *s)
 	pid_t pid;
 
 	return subprocess_start(&pid, s) == ST_OK ? subprocess_wait(pid) : SUBPROCESS_NOT_STARTED;
+}
+
+void *subprocess_fork(int *exit_code, void *result, size_t size)
+{
+	void *shared = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	pid_t pid;
+
+	*exit_code = SUBPROCESS_NOT_STARTED;
+	if (shared == MAP_FAILED)
+		return NULL;
+	memcpy(shared, result, size);
+	if ((pid = fork()) == 0)
+		return shared;
+	if (pid > 0)
+		*exit_code = subprocess_wait(pid);
+	memcpy(result, shared, size);
+	(void)munmap(shared, size);
+	return NULL;
 }

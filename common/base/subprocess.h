@@ -1,5 +1,5 @@
 /*
- * subprocess.h: runs another program, without a shell and without confining it.
+ * subprocess.h: runs another program or a job, without a shell and without confining it.
  *
  * The child inherits the environment, and every descriptor that lacks close-on-exec. The server
  * confines its children with tally-server/supervisor/child.h instead.
@@ -50,5 +50,10 @@ MUST_USE enum status subprocess_start(pid_t *pid, const struct subprocess *s);
 int subprocess_wait(pid_t pid);
 /* Starts a child and waits for it. Returns as subprocess_wait, or SUBPROCESS_NOT_STARTED. */
 int subprocess_run(const struct subprocess *s);
+
+/* Runs a job in a forked child, and waits for it. In the child, it returns a copy of the `size`
+ * bytes at `result`; the child does its job there, and calls _exit. In the parent, it copies those
+ * bytes back, sets *exit_code as subprocess_run would, and returns NULL. */
+void *subprocess_fork(int *exit_code, void *result, size_t size);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "common/base/punycode.h"
 #include "common/text/base32.h"
+#include "common/text/bounded.h"
 #include "crypto/mem.h"
 
 #include <ctype.h>
@@ -123,10 +124,10 @@ static bool set_origin(struct url *out, const char *scheme, const char *host, si
 	char name[URL_ORIGIN_BYTES], ascii[URL_ORIGIN_BYTES];
 
 	if (strcspn(host, ".:") >= len || strcspn(host, "@") < len ||
-	    snprintf(name, sizeof(name), "@%.*s", (int)name_len, host) >= (int)sizeof(name) ||
+	    !bounded_printf(name, sizeof(name), "@%.*s", (int)name_len, host) ||
 	    !punycode_address(ascii, sizeof(ascii), name) ||
-	    snprintf(out->origin, sizeof(out->origin), "%s://%s%.*s", scheme, ascii + 1,
-	             (int)(len - name_len), host + name_len) >= (int)sizeof(out->origin))
+	    !bounded_printf(out->origin, sizeof(out->origin), "%s://%s%.*s", scheme, ascii + 1,
+	                    (int)(len - name_len), host + name_len))
 		return false;
 	for (char *c = out->origin; *c != '\0'; c++)
 		*c = (char)tolower((uint8_t)*c);

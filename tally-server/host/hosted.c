@@ -202,24 +202,24 @@ void hosted_free(struct hosted *h)
 
 bool hosted_is_cleaning_up(const struct election_dir *dir)
 {
-	return dir_has(&dir->work, HOSTED_NODES_OFF) && !dir_has(&dir->work, STATE_RESTORED) &&
-	       !dir_has(&dir->work, STATE_AMENDMENTS) && !dir_has(&dir->work, STATE_NOTES_DUE);
+	return dir_has(&dir->work, HOSTED_NODES_OFF) && !facts_is(&dir->work, FACT_RESTORED) &&
+	       !facts_is(&dir->work, FACT_AMENDMENTS) && !facts_is(&dir->work, FACT_NOTES_DUE);
 }
 
 static bool test_ballot_exists(const struct dir *home)
 {
-	return dir_has(home, STATE_TEST_CURRENT) || facts_is_in(home, STATE_TEST_NEXT, FACT_STARTED);
+	return facts_is(home, FACT_TEST_CURRENT) || facts_is_in(home, STATE_TEST_NEXT, FACT_STARTED);
 }
 
 enum hosted_need hosted_need(const struct election_dir *dir)
 {
 	if (!facts_is(&dir->work, FACT_STARTED))
 		return test_ballot_exists(&dir->home) ? HOSTED_ALWAYS : HOSTED_NEVER;
-	return hosted_is_cleaning_up(dir) && !dir_has(&dir->work, STATE_ORDERED) ? HOSTED_DAILY :
+	return hosted_is_cleaning_up(dir) && !facts_is(&dir->work, FACT_ORDERED) ? HOSTED_DAILY :
 	                                                                           HOSTED_ALWAYS;
 }
 
 bool hosted_needs_ports(const struct election_dir *dir)
 {
-	return hosted_need(dir) == HOSTED_ALWAYS || dir_has(&dir->work, STATE_TIED);
+	return hosted_need(dir) == HOSTED_ALWAYS || facts_is(&dir->work, FACT_TIED);
 }

@@ -162,23 +162,16 @@ static void call_organiser(struct call_result *out, const struct member *m,
 static bool call_in_child(struct call_result *out, const struct member *m,
                           const struct invitation *i)
 {
-	int ends[2];
-	pid_t child;
-	bool has_answer;
+	struct call_result *shared;
+	int code;
 
 	(void)fflush(stdout);
-	if (pipe2(ends, O_CLOEXEC) != 0)
-		return false;
-	if ((child = fork()) == 0) {
-		call_organiser(out, m, i);
-		_exit(write(ends[1], out, sizeof(*out)) == sizeof(*out) ? 0 : 1);
+	if ((shared = subprocess_fork(&code, out, sizeof(*out))) != NULL) {
+		call_organiser(shared, m, i);
+		_exit(0);
 	}
-	(void)close(ends[1]);
-	has_answer = child > 0 && read(ends[0], out, sizeof(*out)) == sizeof(*out);
-	(void)close(ends[0]);
-	(void)subprocess_wait(child > 0 ? child : 0);
 	out->own_host[ADDRESS_HOST_MAX] = '\0';
-	return has_answer;
+	return code == 0;
 }
 
 static enum status refuse(enum admission_verdict verdict, struct fault *fault)

@@ -26,26 +26,20 @@
 
 enum { NOT_STARTED = 127, AWAIT_US = 10000 };
 enum { PAUSE_FIRST_MS = 250, DOUBLINGS_MAX = 4, EXIT_MS = 2000 };
-enum { CHECK_PASSED, CHECK_NO_LANDLOCK, CHECK_READABLE };
 
 /* --- confinement ----------------------------------------------------------------------------- */
 
-enum status child_confine(const char *const *write, const char *const *read, bool has_tcp)
-{
-	return confinement_enter(&(struct confinement){ write, read, NULL, has_tcp });
-}
-
 enum status child_check(const struct dir *home, struct fault *fault)
 {
-	const pid_t pid = fork();
-	int how = -1;
+	bool is_readable = false, *shared;
+	int code;
 
-	if (pid == 0)
-		_exit(child_confine(NULL, NULL, true) != ST_OK ? CHECK_NO_LANDLOCK :
-		      open(home->path, O_RDONLY | O_CLOEXEC) >= 0 ? CHECK_READABLE : CHECK_PASSED);
-	if (pid > 0 && waitpid(pid, &how, 0) == pid && how == 0)
+	if ((shared = subprocess_fork(&code, &is_readable, sizeof(is_readable))) != NULL)
+		_exit(confinement_enter(&(struct confinement){ .has_tcp = true }) != ST_OK ||
+		      (*shared = open(home->path, O_RDONLY | O_CLOEXEC) >= 0));
+	if (code == 0)
 		return ST_OK;
-	if (WIFEXITED(how) && WEXITSTATUS(how) == CHECK_READABLE) {
+	if (is_readable) {
 		(void)fault_set(fault, ST_CONFIG, "every process could read %s", home->path);
 		fault_next(fault, "Move the server's folder out of the system's folders, such as /usr.");
 	} else {

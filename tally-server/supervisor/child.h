@@ -28,8 +28,6 @@ pid_t child_start(const struct child *c);
  * c.socket is ignored. */
 MUST_USE enum status child_ask(struct envelope *response, const struct envelope *request,
                                struct child c, uint64_t deadline_ms);
-/* Confines the calling process with Landlock, as child_start confines a child. */
-MUST_USE enum status child_confine(const char *const *write, const char *const *read, bool has_tcp);
 /* Checks that the kernel can confine a child, and that a confined child cannot read `home`. */
 MUST_USE enum status child_check(const struct dir *home, struct fault *fault);
 

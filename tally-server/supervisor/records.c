@@ -154,30 +154,13 @@ bool records_is_draft(const json_t *facts)
 
 /* --- ports ----------------------------------------------------------------------------------- */
 
-static bool can_bind(uint32_t address, unsigned int first, unsigned int count)
-{
-	bool is_free = true;
-
-	for (unsigned int port = first; is_free && port < first + count; port++) {
-		const struct sockaddr_in at = { .sin_family = AF_INET, .sin_port = htons((uint16_t)port),
-		                                .sin_addr.s_addr = htonl(address) };
-		const int on = 1, fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-
-		is_free = fd >= 0 && setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on)) == 0 &&
-		          bind(fd, (const struct sockaddr *)&at, sizeof(at)) == 0;
-		if (fd >= 0)
-			(void)close(fd);
-	}
-	return is_free;
-}
-
 /* hosted.h says which ports nodes use. The last of an upper half is left to pairing.c. */
 static bool are_free(unsigned int first)
 {
 	for (unsigned int port = first; port < first + SETTINGS_LEASE_PORTS; port += NODE_PORTS)
-		if (!can_bind(hosted_node_address(first), port, HOSTED_HALF_PORTS))
+		if (!nodes_can_bind(hosted_node_address(first), port, HOSTED_HALF_PORTS, true))
 			return false;
-	return can_bind(INADDR_LOOPBACK, first + HOSTED_HALF_PORTS, HOSTED_HALF_PORTS - 1);
+	return nodes_can_bind(INADDR_LOOPBACK, first + HOSTED_HALF_PORTS, HOSTED_HALF_PORTS - 1, true);
 }
 
 static uint64_t lease_kind(unsigned int first)

@@ -277,7 +277,8 @@ FILE_ARGUMENTS = {
 STATE = HOST + "state/"
 # `kalpis online --json` may print status.json as it is.
 FACT_FILES = (r"\b(dir_(has|number|get|read|changed_ns)|json_read)\([^;)]*\b"
-              r"(?<!json \? )STATE_(STARTED|OPENED|ABANDONED|OVER|DELETING|STATUS_JSON)\b")
+              r"(?<!json \? )STATE_(STARTED|OPENED|ABANDONED|OVER|DELETING|STATUS_JSON)\b"
+              r"|\bdir_has\([^;,]*, (IN_WORK\()?STATE_")
 STATE_EXEMPT = [HOST + "online/service/rehearse.c"]   # it adds files to a throwaway election
 
 # Folders whose memory may hold group elements, which ask for more than calloc's alignment.

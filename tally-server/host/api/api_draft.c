@@ -185,7 +185,7 @@ static void answer_members(struct api *a)
 	const uint32_t minimum = api_number(a->draft, "minimum");
 	const struct dir *work = &a->o->dir.work;
 
-	if (dir_has(work, STATE_LISTED))
+	if (facts_is(work, FACT_LISTED))
 		try_answer(a, ANSWER_MINIMUM, "/minimum", minimum == 0 ? "" : FORMAT("%u", minimum),
 		           NULL, FAULT_TEXT("Change the fewest votes for which a result is published."));
 	else if (dir_has(work, API_FINDINGS))

@@ -221,7 +221,7 @@ enum status api_list_members(struct members *out, unsigned int *decimals, const 
 		return fault_set(fault, ST_NOT_FOUND, "add the list of members");
 	*decimals = api_number(findings, "decimals");
 	json_decref(findings);
-	return dir_has(&dir.work, STATE_LISTED) ? members_read(out, &dir, fault) :
+	return facts_is(&dir.work, FACT_LISTED) ? members_read(out, &dir, fault) :
 	       fault_set(fault, ST_INCOMPLETE, "answer the open questions about the list of members");
 }
 

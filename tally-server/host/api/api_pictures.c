@@ -220,7 +220,7 @@ enum status api_pictures_follow(struct api *a, struct fault *fault)
 
 	if (saved_ns > GRACE_NS)
 		prune(a, saved_ns - GRACE_NS);
-	return has_brand(a) || dir_has(&a->o->dir.work, STATE_BRAND) ? save_brand(&b, a, fault) : ST_OK;
+	return has_brand(a) || facts_is(&a->o->dir.work, FACT_BRAND) ? save_brand(&b, a, fault) : ST_OK;
 }
 
 /* Pages ask every election of format 7 for its brand, so an empty one is saved too. */

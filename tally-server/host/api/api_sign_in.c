@@ -56,7 +56,7 @@ void api_sign_in_check(struct api *a)
 		api_add_problem(a, "invalid", "/provider", true, &fault);
 		return;
 	}
-	if (!is_wanted || !dir_has(&a->o->dir.work, STATE_LISTED))
+	if (!is_wanted || !facts_is(&a->o->dir.work, FACT_LISTED))
 		return;
 	findings = json_read(&a->o->dir.work, API_FINDINGS);
 	(void)fault_set(&fault, ST_FORMAT, "nobody on the list can sign in");

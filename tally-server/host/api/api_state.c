@@ -445,7 +445,7 @@ enum status api_state_search(struct api *a, struct fault *fault)
 	size_t offset = 0;
 	enum status st = api_query_number(&offset, a, "offset", fault);
 
-	if (st == ST_OK && dir_has(&a->o->dir.work, STATE_MEMBERS))
+	if (st == ST_OK && facts_is(&a->o->dir.work, FACT_MEMBERS))
 		st = delivery_read(&d, &a->o->dir, fault);
 	if (st == ST_OK)
 		st = api_reply(a, API_OK, search(a, &d, offset), fault);

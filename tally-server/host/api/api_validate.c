@@ -5,6 +5,7 @@
 #include "tally-server/host/api/api_schema.h"
 
 #include "common/count/count.h"
+#include "common/text/bounded.h"
 
 #include <string.h>
 
@@ -26,7 +27,7 @@ static bool is_listed(const char *words, const char *text)
 	char word[SHORT_TEXT];
 
 	return strchr(text, '|') == NULL &&
-	       snprintf(word, sizeof(word), "|%s|", text) < (int)sizeof(word) &&
+	       bounded_printf(word, sizeof(word), "|%s|", text) &&
 	       strstr(words, word) != NULL;
 }
 

@@ -32,8 +32,8 @@ static bool is_complete(const struct dir *work)
 {
 	json_t *record = json_read(work, STATE_NOMINATION_RECORD), *entry;
 	const json_t *entries = json_object_get(record, "entries");
-	bool has_all = json_is_array(entries) && dir_has(work, STATE_NOMINATION_SECRET) &&
-	               dir_has(work, STATE_OUTBOX) && dir_has(work, STATE_QUEUED);
+	bool has_all = json_is_array(entries) && facts_is(work, FACT_NOMINATION_SECRET) &&
+	               facts_is(work, FACT_OUTBOX) && facts_is(work, FACT_QUEUED);
 	size_t i;
 
 	json_array_foreach(entries, i, entry) {
@@ -52,7 +52,7 @@ static bool is_complete(const struct dir *work)
 static bool can_carry(const struct dir *work, const struct dir *from)
 {
 	return !facts_is(from, FACT_STARTED) && is_complete(from) &&
-	       (!dir_has(work, STATE_NOMINATION_SECRET) ||
+	       (!facts_is(work, FACT_NOMINATION_SECRET) ||
 	        have_same(work, from, STATE_NOMINATION_SECRET)) &&
 	       dir_changed_ns(from, STATE_NOMINATION_RECORD) >=
 	       dir_changed_ns(work, STATE_NOMINATION_RECORD);
@@ -63,9 +63,9 @@ enum status draft_restore_announce(const struct dir *work, const struct dir *aba
                                    uint64_t backup_min, struct fault *fault)
 {
 	(void)dir_remove(work, STATE_NOMINATION_MAILED);
-	if (!dir_has(work, STATE_NOMINATION_RECORD) ||
+	if (!facts_is(work, FACT_NOMINATION_RECORD) ||
 	    (abandoned != NULL && have_same(work, abandoned, STATE_NOMINATION_RECORD) &&
-	     (!dir_has(abandoned, STATE_NOMINATION_RESTORED) ||
+	     (!facts_is(abandoned, FACT_NOMINATION_RESTORED) ||
 	      have_same(work, abandoned, STATE_NOMINATION_RESTORED))))
 		return ST_OK;
 	return dir_put(work, fault, STATE_NOMINATION_RESTORED, "%llu-%llu",

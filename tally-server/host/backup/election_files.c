@@ -81,7 +81,8 @@ static bool is_sound(const struct dir *home, const char *name)
 static bool is_needed(const struct dir *home, const char *name)
 {
 	return !is_trustee_key(name) ||
-	       !(dir_has(home, IN_WORK(OFFER_FILE)) || dir_has(home, IN_WORK(STATE_KEYS_ERASED)) ||
+	       !(dir_has(home, IN_WORK(OFFER_FILE)) ||
+	         facts_is_in(home, LAYOUT_WORK, FACT_KEYS_ERASED) ||
 	         dir_has(home, FORMAT(IN_WORK("%s"), layout_name(TRUSTEE_TOKEN, 0).text)));
 }
 
@@ -110,7 +111,7 @@ static unsigned int essential_count(const struct files_row *row)
 
 const char *election_files_find_damage(char out[static FORMAT_BYTES], const struct dir *home)
 {
-	if (dir_has(home, STATE_MEETING_VIEW))
+	if (facts_is(home, FACT_MEETING_VIEW))
 		return dir_has(home, LAYOUT_CODES) && !is_sound(home, MEETING_STATE) ? MEETING_STATE : NULL;
 	if (!is_unfinished(home))
 		return NULL;
@@ -127,8 +128,9 @@ enum status election_files_note_checksums(const struct dir *home, struct fault *
 	struct draft d;
 	enum status st;
 
-	if (dir_has(home, IN_WORK(STATE_CHECKSUMS)) || !facts_is_in(home, LAYOUT_WORK, FACT_OPENED) ||
-	    !is_unfinished(home) || election_files_find_damage(FORMAT_BUFFER, home) != NULL)
+	if (facts_is_in(home, LAYOUT_WORK, FACT_CHECKSUMS) ||
+	    !facts_is_in(home, LAYOUT_WORK, FACT_OPENED) || !is_unfinished(home) ||
+	    election_files_find_damage(FORMAT_BUFFER, home) != NULL)
 		return ST_OK;
 	if ((st = draft_open(&d, fault)) != ST_OK)
 		return st;
@@ -162,8 +164,9 @@ bool election_files_has_orders(const struct dir *home, const struct dir *earlier
 		    !is_sound(home, row->path))
 			return false;
 	return is_sound(home, MEETING_STATE) ||
-	       (facts_is_in(home, LAYOUT_WORK, FACT_STARTED) && dir_has(home, IN_WORK(STATE_OUTBOX)) &&
-	        dir_has(home, IN_WORK(STATE_QUEUED)));
+	       (facts_is_in(home, LAYOUT_WORK, FACT_STARTED) &&
+	        facts_is_in(home, LAYOUT_WORK, FACT_OUTBOX) &&
+	        facts_is_in(home, LAYOUT_WORK, FACT_QUEUED));
 }
 
 uint64_t election_files_orders_stamp(const struct dir *home)

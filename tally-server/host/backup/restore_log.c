@@ -4,6 +4,8 @@
  */
 #include "tally-server/host/backup/restore_log.h"
 
+#include "tally-server/host/state/facts.h"
+
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -74,7 +76,7 @@ enum status restore_log_announce(const struct dir *work, const struct dir *repla
 	struct restore_log_entry stored = *entry;
 	enum status st;
 
-	if (dir_has(replaced, STATE_RESTORED) && last.loss != RESTORE_LOG_NOTHING &&
+	if (facts_is(replaced, FACT_RESTORED) && last.loss != RESTORE_LOG_NOTHING &&
 	    !dir_has(work, OFFER_FILE)) {
 		stored.backup_min = earlier(stored.backup_min, dir_number(replaced, STATE_RESTORED));
 		stored.orders_min = earlier(stored.orders_min, last.orders_min);

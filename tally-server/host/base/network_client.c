@@ -4,19 +4,18 @@
 #include "tally-server/host/base/network_client.h"
 
 #include "common/base/clock.h"
+#include "common/base/subprocess.h"
 #include "tally-server/host/base/confinement.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-enum { ENDED_FD = 3, WAIT_MS = 500 };
+enum { WAIT_MS = 500 };
 
 struct network_outcome {
 	enum status st;
@@ -31,18 +30,17 @@ bool network_client_confine(const char *const *write, const char *const *read)
 	return st == ST_OK || st == ST_NOT_FOUND;
 }
 
-/* Gives up the terminal, saved root privileges, the caller's descriptors and its files. */
-static bool isolate(int ended, pid_t parent, const struct network_job *job)
+bool network_client_isolate(int keep, pid_t parent)
 {
 	const uid_t user = geteuid();
-	const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
 
 	if (setsid() < 0 || setresuid(user, user, user) != 0 || prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 ||
-	    getppid() != parent || dup2(null, STDIN_FILENO) < 0 || dup2(null, STDOUT_FILENO) < 0 ||
-	    dup2(ended, ENDED_FD) < 0 || fcntl(ENDED_FD, F_SETFD, FD_CLOEXEC) != 0)
+	    getppid() != parent || dup2(keep, NETWORK_CLIENT_FD) < 0 ||
+	    fcntl(NETWORK_CLIENT_FD, F_SETFD, FD_CLOEXEC) != 0 ||
+	    dup2(open("/dev/null", O_RDWR), STDIN_FILENO) < 0 || dup2(STDIN_FILENO, STDOUT_FILENO) < 0)
 		return false;
-	closefrom(ENDED_FD + 1);
-	return network_client_confine(job->write, job->read);
+	closefrom(NETWORK_CLIENT_FD + 1);
+	return true;
 }
 
 void network_client_start(struct network_client *c, const struct network_job *job)
@@ -65,7 +63,8 @@ void network_client_start(struct network_client *c, const struct network_job *jo
 	if ((c->pid = fork()) == 0) {
 		struct fault fault = { 0 };
 
-		if (isolate(ends[1], parent, job)) {
+		if (network_client_isolate(ends[1], parent) &&
+		    network_client_confine(job->write, job->read)) {
 			out->st = job->work(out->answer, job->argument, &fault);
 			out->fault = fault;
 		}
@@ -113,8 +112,7 @@ enum status network_client_finish(struct network_client *c, void *answer, struct
 		continue;
 	if (c->pid > 0) {
 		(void)kill(c->pid, SIGKILL);
-		while (waitpid(c->pid, NULL, 0) < 0 && errno == EINTR)
-			continue;
+		(void)subprocess_wait(c->pid);
 		(void)close(c->ended);
 	}
 	if (answer != NULL)

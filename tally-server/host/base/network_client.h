@@ -46,7 +46,11 @@ void network_client_cancel(struct network_client *c);
 /* Starts a job and finishes it. */
 MUST_USE enum status network_client_run(const struct network_job *job, void *answer,
                                         struct fault *fault);
-/* Confines a child that the caller has forked itself. False: it must exit. */
+
+/* For a child that the caller has forked itself; on false, it must exit. The first gives up the
+ * terminal, saved root privileges, and all descriptors but stderr and `keep`, which it moves. */
+enum { NETWORK_CLIENT_FD = 3 };
+bool network_client_isolate(int keep, pid_t parent);
 bool network_client_confine(const char *const *write, const char *const *read);
 
 #endif

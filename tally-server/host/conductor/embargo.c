@@ -18,7 +18,7 @@ uint64_t embargo_until(const struct election_dir *dir)
 {
 	const uint64_t until = dir_number(&dir->work, STATE_EMBARGO);
 
-	return until == 0 && dir_has(&dir->work, STATE_EMBARGO) ? UINT32_MAX : until;
+	return until == 0 && facts_is(&dir->work, FACT_EMBARGO) ? UINT32_MAX : until;
 }
 
 /* Trustees see the end of voting only after this succeeds, so STATE_ENDED has no mix step or
@@ -34,9 +34,9 @@ enum status embargo_publish_chain(const struct election_dir *dir, const struct e
 		(void)dir_remove(&dir->public, STATE_TRUSTEE_CHAIN);
 		return dir_publish(&dir->public, fault, LAYOUT_PUBLIC_CHAIN, work, LAYOUT_ARCHIVE);
 	}
-	if (phase == PHASE_ENDED && !dir_has(work, STATE_ENDED))
+	if (phase == PHASE_ENDED && !facts_is(work, FACT_ENDED))
 		st = dir_publish(work, fault, STATE_ENDED, work, LAYOUT_ARCHIVE);
-	if (st == ST_OK && dir_has(work, STATE_ENDED))
+	if (st == ST_OK && facts_is(work, FACT_ENDED))
 		st = dir_publish(&dir->public, fault, LAYOUT_PUBLIC_CHAIN, work, STATE_ENDED);
 	return st != ST_OK ? st :
 	       dir_publish(&dir->public, fault, STATE_TRUSTEE_CHAIN, work, LAYOUT_ARCHIVE);
@@ -63,7 +63,7 @@ struct dir embargo_folder(const struct election_dir *dir)
 bool embargo_holds_result(const struct election_dir *dir)
 {
 	return !facts_is(&dir->work, FACT_OVER) &&
-	       (dir_has(&dir->work, STATE_HELD_RESULT) ||
+	       (facts_is(&dir->work, FACT_HELD_RESULT) ||
 	        (embargo_until(dir) != 0 && dir_has(&dir->home, API_RESULT)));
 }
 

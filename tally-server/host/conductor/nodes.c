@@ -10,6 +10,7 @@
 #include "crypto/rng.h"
 #include "tally-server/host/base/format.h"
 #include "tally-server/host/base/program.h"
+#include "tally-server/host/state/facts.h"
 
 #include <arpa/inet.h>
 #include <assert.h>
@@ -36,18 +37,17 @@ static unsigned int contact;
 
 /* --- ports and settings ----------------------------------------------------------------------- */
 
-static bool are_free(unsigned int from, unsigned int count)
+bool nodes_can_bind(uint32_t address, unsigned int first, unsigned int count, bool is_reusing)
 {
 	bool is_free = true;
 
-	for (unsigned int i = 0; i < count && is_free; i++) {
-		const struct sockaddr_in at = {
-			.sin_family = AF_INET, .sin_port = htons((uint16_t)(from + i)),
-			.sin_addr.s_addr = htonl(INADDR_LOOPBACK),
-		};
-		int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	for (unsigned int port = first; is_free && port < first + count; port++) {
+		const struct sockaddr_in at = { .sin_family = AF_INET, .sin_port = htons((uint16_t)port),
+		                                .sin_addr.s_addr = htonl(address) };
+		const int on = is_reusing, fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
-		is_free = fd >= 0 && bind(fd, (const struct sockaddr *)&at, sizeof(at)) == 0;
+		is_free = fd >= 0 && setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on)) == 0 &&
+		          bind(fd, (const struct sockaddr *)&at, sizeof(at)) == 0;
 		if (fd >= 0)
 			(void)close(fd);
 	}
@@ -63,7 +63,8 @@ unsigned int nodes_choose_ports(unsigned int count, unsigned int avoided)
 		rng_bytes(&random, sizeof(random));
 		from = PORT_FROM + (unsigned int)random % (PORT_BLOCKS - count + 1) * NODE_PORTS;
 	} while ((avoided >= from && avoided < from + count * NODE_PORTS) ||
-	         (++tries < PORT_TRIES && !are_free(from, count * NODE_PORTS)));
+	         (++tries < PORT_TRIES &&
+	          !nodes_can_bind(INADDR_LOOPBACK, from, count * NODE_PORTS, false)));
 	return from;
 }
 
@@ -243,7 +244,7 @@ bool nodes_are_stalled(const struct dir *work)
 {
 	char stalled[NODES_VALUE];
 
-	if (!dir_has(work, STATE_STALLED))
+	if (!facts_is(work, FACT_STALLED))
 		return false;
 	nodes_status(work, "stalled", stalled);
 	if (strcmp(stalled, "no") != 0)

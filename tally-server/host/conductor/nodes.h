@@ -15,6 +15,8 @@ enum { NODE_PORTS = 32, NODES_VALUE = 64, NODES_ADDRESS = 320 };   /* ports per 
 
 #define NODES_LOOPBACK "127.0.0.1"
 
+/* Can these ports be bound? With is_reusing, closed connections in TIME_WAIT do not count. */
+bool nodes_can_bind(uint32_t address, unsigned int first, unsigned int count, bool is_reusing);
 /* Looks for count * NODE_PORTS consecutive free ports that do not include `avoided`, and returns
  * the first. If several tries find none, the ports returned may be in use. The range is random,
  * because another election's stopped nodes may need their ports again. */

@@ -4,6 +4,7 @@
 #include "tally-server/host/mail/mailer_state.h"
 
 #include "common/base/clock.h"
+#include "tally-server/host/state/facts.h"
 
 #include <stdlib.h>
 
@@ -24,7 +25,7 @@ bool mailer_state_is_due(const struct dir *work)
 {
 	char text[FORMAT_BYTES], *rest;
 
-	if (!dir_has(work, STATE_NOMINATION_RECORD))
+	if (!facts_is(work, FACT_NOMINATION_RECORD))
 		return false;
 	(void)dir_get(work, text, sizeof(text), STATE_NOMINATION_MAILED);
 	return strtoull(text, &rest, 10) != mailer_state_stamp(work) ||

@@ -14,19 +14,17 @@
 #include "tally-server/officer/mail/sendmail.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <stddef.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <sysexits.h>
 #include <unistd.h>
 
-enum { CHILD_SOCKET = 3, IDLE_MS = 20000, QUIT_MS = 200 };
+enum { IDLE_MS = 20000, QUIT_MS = 200 };
 /* An attempt has stalled only after STALLED_S on the wall clock and STALLED_MS on the monotonic
  * clock, so that a clock change does not end a healthy attempt. */
 enum { STALLED_S = 300, STALLED_MS = 5000 };
@@ -79,11 +77,11 @@ static void serve(const struct sender_settings *settings)
 	struct smtp_result result;
 
 	while (e != NULL) {
-		if (smtp != NULL && !is_readable(CHILD_SOCKET, IDLE_MS)) {
+		if (smtp != NULL && !is_readable(NETWORK_CLIENT_FD, IDLE_MS)) {
 			smtp_free(smtp);
 			smtp = NULL;
 		}
-		if (recv(CHILD_SOCKET, e, sizeof(*e), 0) <= 0)
+		if (recv(NETWORK_CLIENT_FD, e, sizeof(*e), 0) <= 0)
 			break;
 		if (settings->account.server[0] == '\0')
 			run_sendmail(&result, settings->sendmail, e);
@@ -92,27 +90,11 @@ static void serve(const struct sender_settings *settings)
 		else
 			break;
 		mem_wipe(e->bytes, e->len);
-		if (send(CHILD_SOCKET, &result, sizeof(result), MSG_NOSIGNAL) < 0)
+		if (send(NETWORK_CLIENT_FD, &result, sizeof(result), MSG_NOSIGNAL) < 0)
 			break;
 	}
 	smtp_free(smtp);
 	mail_envelope_free(e);
-}
-
-/* What sendmail prints names the recipient, so it goes to a file in memory, not to the journal. */
-static bool isolate(int socket, pid_t parent, const struct dir *dir)
-{
-	const uid_t user = geteuid();
-
-	if (setsid() < 0 || setresuid(user, user, user) != 0 || prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 ||
-	    getppid() != parent || chdir(dir->path) != 0 || dup2(socket, CHILD_SOCKET) < 0 ||
-	    fcntl(CHILD_SOCKET, F_SETFD, FD_CLOEXEC) != 0 ||
-	    dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO) < 0 ||
-	    dup2(memfd_create("sendmail", MFD_CLOEXEC), STDERR_FILENO) < 0 ||
-	    dup2(STDERR_FILENO, STDOUT_FILENO) < 0)
-		return false;
-	closefrom(CHILD_SOCKET + 1);
-	return true;
 }
 
 /* --- the parent ------------------------------------------------------------------------------- */
@@ -132,7 +114,10 @@ static enum status start(struct sender *s, const struct sender_settings *setting
 	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, end) != 0)
 		return cannot_start(fault);
 	if ((pid = fork()) == 0) {
-		if (isolate(end[1], parent, settings->dir) &&
+		/* What sendmail prints names the recipient, so it must not reach the journal. */
+		if (network_client_isolate(end[1], parent) && chdir(settings->dir->path) == 0 &&
+		    dup2(memfd_create("sendmail", MFD_CLOEXEC), STDERR_FILENO) >= 0 &&
+		    dup2(STDERR_FILENO, STDOUT_FILENO) >= 0 &&
 		    (settings->account.server[0] == '\0' ||
 		     network_client_confine(ARGV(settings->account.lock_folder), NULL)))
 			serve(settings);

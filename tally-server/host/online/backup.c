@@ -164,7 +164,7 @@ bool backup_delays_codes(const struct online *o)
 	const struct dir *work = &o->dir.work;
 
 	return (o->hosted != NULL ? o->hosted->has_backup && !o->is_test : has_destination(o)) &&
-	       facts_is(work, FACT_OPENED) && !dir_has(work, STATE_OPENING_BACKED_UP) &&
+	       facts_is(work, FACT_OPENED) && !facts_is(work, FACT_OPENING_BACKED_UP) &&
 	       dir_number(work, STATE_BACKED_UP) <= facts_since(work, FACT_OPENED);
 }
 

@@ -27,7 +27,8 @@ enum status web_configure(struct online *o, struct fault *fault)
 
 	if (o->hosted == NULL && o->answer[ANSWER_PORT][0] == '\0')
 		return step_answers(o, fault);
-	if (!has_election && dir_has(work, o->own == 0 ? STATE_ENROLLED : LAYOUT_GENESIS) &&
+	if (!has_election &&
+	    (o->own == 0 ? facts_is(work, FACT_ENROLLED) : dir_has(work, LAYOUT_GENESIS)) &&
 	    !facts_is(work, FACT_DELETING) && dir_has(gateway, LAYOUT_GATEWAY_SETTINGS))
 		return ST_OK;   /* keep the settings until the chain has been read after a restart */
 	if (o->hosted != NULL && (st = dir_make(&o->dir.result, fault, ".", FILE_PUBLIC)) != ST_OK)

@@ -90,8 +90,8 @@ enum status order_note_step(struct online *o, struct fault *fault)
 	char note[NOTE_BYTES + 2];
 	enum status st;
 
-	if (!dir_has(work, STATE_NOTES_DUE) || o->conductor.chain.election == NULL ||
-	    dir_has(work, STATE_RESTORED))
+	if (!facts_is(work, FACT_NOTES_DUE) || o->conductor.chain.election == NULL ||
+	    facts_is(work, FACT_RESTORED))
 		return ST_OK;
 	for (unsigned int n = 1; dir_get(work, note, sizeof(note), FORMAT(NOTE_FILE, n)); n++)
 		if (!is_on_chain(o, n) && (st = submit(o, n, note, fault)) != ST_OK)

@@ -4,6 +4,7 @@
  */
 #include "tally-server/host/partners/partner_list.h"
 
+#include "common/text/bounded.h"
 #include "common/text/number.h"
 
 #include <string.h>
@@ -84,8 +85,8 @@ struct partner_name partner_list_origin(const char *host, const char *name)
 	struct partner_name origin;
 
 	if (name[0] == '\0' || name[strspn(name, LABEL)] != '\0' ||
-	    snprintf(origin.text, sizeof(origin.text), "%s://%s.%s", is_local(host) ? "http" : "https",
-	             name, host) >= (int)sizeof(origin.text))
+	    !bounded_printf(origin.text, sizeof(origin.text), "%s://%s.%s",
+	                    is_local(host) ? "http" : "https", name, host))
 		origin.text[0] = '\0';
 	return origin;
 }

@@ -3,6 +3,8 @@
  */
 #include "tally-server/host/pictures/picture_store.h"
 
+#include "tally-server/host/state/facts.h"
+
 #include <string.h>
 
 enum { STORED_MAX = 600, LISTED_MAX = 10 * STORED_MAX };
@@ -47,7 +49,7 @@ void picture_store_prune(const struct dir *work, const json_t *kept, uint64_t be
 	const struct dir store = dir_child(work, STATE_PICTURES);
 	struct file_names names;
 
-	if (!dir_has(work, STATE_PICTURES) ||
+	if (!facts_is(work, FACT_PICTURES) ||
 	    dir_list_all(work, STATE_PICTURES, &names, LISTED_MAX) != ST_OK)
 		return;
 	for (size_t i = 0; i < names.count; i++)

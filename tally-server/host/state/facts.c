@@ -9,14 +9,21 @@
 
 #include <string.h>
 
+#define ROW(name) [FACT_##name] = STATE_##name
 static const char *const MARKERS[] = {
-	[FACT_STARTED] = STATE_STARTED, [FACT_OPENED] = STATE_OPENED, [FACT_OVER] = STATE_OVER,
-	[FACT_ABANDONED] = STATE_ABANDONED, [FACT_DELETING] = STATE_DELETING,
+	ROW(STARTED), ROW(OPENED), ROW(ABANDONED), ROW(OVER), ROW(DELETING), ROW(EMBARGO),
+	ROW(HELD_RESULT), ROW(ENDED), ROW(STALLED), ROW(PORT_ANSWER), ROW(AGREED), ROW(LANGUAGE),
+	ROW(MEMBERS), ROW(LISTED), ROW(PICTURES), ROW(BRAND), ROW(ORDERED), ROW(CLOSE_NOW),
+	ROW(DELETE_NOW), ROW(AMENDMENTS), ROW(NOTES_DUE), ROW(REMOVALS), ROW(ENROLLED),
+	ROW(CODES_ACCOUNTED), ROW(RESULT_CURRENT), ROW(TIED), ROW(KEYS_ERASED), ROW(OUTBOX),
+	ROW(QUEUED), ROW(REFUSALS), ROW(LINK_SECRET), ROW(OPENING_BACKED_UP), ROW(RESTORED),
+	ROW(CHECKSUMS), ROW(WAS_STOPPED), ROW(NOMINATION_RECORD), ROW(NOMINATION_SECRET),
+	ROW(NOMINATION_RESTORED), ROW(PHOTOGRAPHS), ROW(FINAL), ROW(MEETING_VIEW), ROW(TEST_CURRENT),
 };
 
-bool facts_is(const struct dir *work, enum facts_milestone milestone)
+bool facts_is(const struct dir *folder, enum facts_milestone milestone)
 {
-	return dir_has(work, MARKERS[milestone]);
+	return dir_has(folder, MARKERS[milestone]);
 }
 
 bool facts_is_in(const struct dir *home, const char *work, enum facts_milestone milestone)

@@ -43,9 +43,21 @@ void facts_derive(struct facts *f, const struct election_dir *dir);
 uint64_t facts_count_time(const struct facts *f);
 const char *facts_phase_name(enum online_phase phase);
 
-/* A step of the service may pass a milestone, so the next step asks again. names.h defines each. */
-enum facts_milestone { FACT_STARTED, FACT_OPENED, FACT_ABANDONED, FACT_OVER, FACT_DELETING };
-bool facts_is(const struct dir *work, enum facts_milestone milestone);
+/* FACT_NAME holds while the file STATE_NAME of names.h exists. A step of the service may change
+ * that, so the next step asks again. */
+enum facts_milestone {
+	FACT_STARTED, FACT_OPENED, FACT_ABANDONED, FACT_OVER, FACT_DELETING, FACT_EMBARGO,
+	FACT_HELD_RESULT, FACT_ENDED, FACT_STALLED, FACT_PORT_ANSWER, FACT_AGREED, FACT_LANGUAGE,
+	FACT_MEMBERS, FACT_LISTED, FACT_PICTURES, FACT_BRAND, FACT_ORDERED, FACT_CLOSE_NOW,
+	FACT_DELETE_NOW, FACT_AMENDMENTS, FACT_NOTES_DUE, FACT_REMOVALS, FACT_ENROLLED,
+	FACT_CODES_ACCOUNTED, FACT_RESULT_CURRENT, FACT_TIED, FACT_KEYS_ERASED, FACT_OUTBOX,
+	FACT_QUEUED, FACT_REFUSALS, FACT_LINK_SECRET, FACT_OPENING_BACKED_UP, FACT_RESTORED,
+	FACT_CHECKSUMS, FACT_WAS_STOPPED, FACT_NOMINATION_RECORD, FACT_NOMINATION_SECRET,
+	FACT_NOMINATION_RESTORED,
+	FACT_PHOTOGRAPHS,   /* of the public folder */
+	FACT_FINAL, FACT_MEETING_VIEW, FACT_TEST_CURRENT   /* of the home folder */
+};
+bool facts_is(const struct dir *folder, enum facts_milestone milestone);
 bool facts_is_in(const struct dir *home, const char *work, enum facts_milestone milestone);
 uint64_t facts_since(const struct dir *work, enum facts_milestone milestone);   /* 0: not yet */
 

@@ -4,6 +4,7 @@
  */
 #include "tally-server/host/system/home.h"
 
+#include "common/base/subprocess.h"
 #include "common/office/office.h"
 #include "common/text/text.h"
 
@@ -12,9 +13,7 @@
 #include <pwd.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 enum { LOCK_TRIES = 6000, LOCK_PAUSE_US = 20000 };
@@ -68,45 +67,30 @@ enum status home_read_input(uint8_t **out, size_t *len, const char *path, size_t
 	return st;
 }
 
-/* Copies the child's error report and sanitises it, because the child may have been compromised by
- * the file that it parsed. */
-static enum status take_result(struct fault *out, const struct fault *shared)
-{
-	char *const texts[] = { out->what, out->why, out->next };
-
-	*out = *shared;
-	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
-		texts[i][FAULT_TEXT_BYTES - 1] = '\0';
-		text_mask(texts[i]);
-	}
-	if ((unsigned int)out->st >= ST_COUNT)
-		out->st = ST_INTERNAL;
-	return out->st;
-}
-
+/* The child may have been compromised by the file that it parsed, so its report is sanitised. */
 enum status home_run_unprivileged(home_job *job, void *context, struct fault *fault)
 {
-	struct fault *shared = mmap(NULL, sizeof(*shared), PROT_READ | PROT_WRITE,
-	                            MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	enum status st;
-	int how = -1;
-	pid_t pid;
+	char *const texts[] = { fault->what, fault->why, fault->next };
+	struct fault *shared;
+	int code;
 
-	if (shared == MAP_FAILED)
-		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
+	*fault = (struct fault){ 0 };
 	(void)fflush(NULL);
-	if ((pid = fork()) == 0) {
+	if ((shared = subprocess_fork(&code, fault, sizeof(*fault))) != NULL) {
 		home_drop_root();
 		shared->st = job(context, shared);
 		(void)fflush(NULL);
 		_exit(0);
 	}
-	if (pid > 0 && waitpid(pid, &how, 0) == pid && how == 0)
-		st = take_result(fault, shared);
-	else
-		st = fault_set(fault, ST_IO, "the process that reads the file ended unexpectedly");
-	(void)munmap(shared, sizeof(*shared));
-	return st;
+	if (code != 0)
+		return fault_set(fault, ST_IO, "the process that reads the file ended unexpectedly");
+	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
+		texts[i][FAULT_TEXT_BYTES - 1] = '\0';
+		text_mask(texts[i]);
+	}
+	if ((unsigned int)fault->st >= ST_COUNT)
+		fault->st = ST_INTERNAL;
+	return fault->st;
 }
 
 /* --- the folder ------------------------------------------------------------------------------- */

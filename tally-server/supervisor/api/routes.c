@@ -5,15 +5,16 @@
 
 #include "common/base/clock.h"
 #include "common/base/log.h"
+#include "common/base/subprocess.h"
 #include "common/count/count.h"
 #include "common/define/manifest.h"
 #include "common/words/words.h"
+#include "tally-server/host/base/confinement.h"
 #include "tally-server/host/route_table.h"
 #include "tally-server/supervisor/api/elections.h"
 #include "tally-server/supervisor/api/instance.h"
 #include "tally-server/supervisor/api/login.h"
 #include "tally-server/supervisor/api/nominating.h"
-#include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/copies/challenge.h"
 #include "tally-server/supervisor/copies/copy_check.h"
 #include "tally-server/supervisor/folders.h"
@@ -124,13 +125,13 @@ static unsigned int follow(struct call *c, const struct route *route)
 		const bool is_challenge = route->handler == instance_describe &&
 			challenge_is_authentic(&c->settings, json_object_get(c->request.head, "query"));
 
-		st = is_challenge ? child_confine(ARGV(dir_path(home, FOLDERS_ELECTIONS).text),
-		                                  ARGV(dir_path(home, FOLDERS_PRIVATE).text,
-		                                       dir_path(home, FOLDERS_HOSTED).text), false) :
-		     child_confine(ARGV(dir_path(home, FOLDERS_PRIVATE).text,
-		                        dir_path(home, FOLDERS_MAIL).text),
-		                   ARGV(dir_path(home, FOLDERS_PARTNERS).text,
-		                        dir_path(home, FOLDERS_RUNNING).text), true);
+		st = confinement_enter(is_challenge ? &(struct confinement){
+			ARGV(dir_path(home, FOLDERS_ELECTIONS).text),
+			ARGV(dir_path(home, FOLDERS_PRIVATE).text, dir_path(home, FOLDERS_HOSTED).text),
+			.has_tcp = false } : &(struct confinement){
+			ARGV(dir_path(home, FOLDERS_PRIVATE).text, dir_path(home, FOLDERS_MAIL).text),
+			ARGV(dir_path(home, FOLDERS_PARTNERS).text, dir_path(home, FOLDERS_RUNNING).text),
+			.has_tcp = true });
 		return st == ST_OK ? route->handler(c) : call_fail(c, "confining-failed", st);
 	}
 	if ((status = login_check(c)) != 0)

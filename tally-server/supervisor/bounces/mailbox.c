@@ -6,6 +6,7 @@
 
 #include "common/base/clock.h"
 #include "common/text/text.h"
+#include "tally-server/host/base/confinement.h"
 #include "tally-server/supervisor/bounces/reports.h"
 #include "tally-server/supervisor/child.h"
 #include "tally-server/supervisor/copies/destination.h"
@@ -156,7 +157,7 @@ static void run_child(int parent, const struct imap_account *account, struct cur
 	struct fault fault = { 0 };
 
 	(void)alarm(READING_S);
-	if (child_confine(NULL, NULL, true) != ST_OK)
+	if (confinement_enter(&(struct confinement){ .has_tcp = true }) != ST_OK)
 		_exit(EXIT_FAILURE);
 	if (collect(&p.cursor, parent, account, &fault) != ST_OK)
 		memcpy(p.failure, fault.what, sizeof(p.failure));

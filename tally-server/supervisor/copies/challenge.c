@@ -7,6 +7,7 @@
 #include "tally-server/supervisor/copies/challenge.h"
 
 #include "tally-server/host/backup/chains.h"
+#include "tally-server/host/state/facts.h"
 #include "tally-server/supervisor/clients/confined_https.h"
 #include "tally-server/supervisor/copies/count_hold.h"
 #include "tally-server/supervisor/copies/stale.h"
@@ -35,7 +36,7 @@ static uint64_t read_counts(const struct dir *home, uint64_t id)
 	const struct election_dir dir = folders_of_election(home, id);
 	json_t *view = json_read(&dir.home, STATE_MEETING_VIEW);
 	const bool is_meeting = view != NULL;
-	const bool is_over = dir_has(&dir.home, STATE_FINAL) ||
+	const bool is_over = facts_is(&dir.home, FACT_FINAL) ||
 	                     strcmp(json_text(view, "phase"), "final") == 0;
 	const uint64_t ends = dir_has(&dir.work, OFFER_FILE) || count_hold_is_unbroken(home, id) ? 0 :
 	                      counts_ends(home, id);

@@ -311,7 +311,7 @@ enum status merging_note_loss(const struct dir *folder, struct restore_log_entry
 
 	entry.unix_s = clock_unix_s();
 	entry.orders_min = entry.loss == RESTORE_LOG_UNKNOWN ? entry.backup_min : 0;
-	if (dir_has(folder, STATE_MEETING_VIEW))
+	if (facts_is(folder, FACT_MEETING_VIEW))
 		return restore_log_add(&work, &entry, fault);
 	if (entry.loss == RESTORE_LOG_UNKNOWN && (st = count_guard_note_restore(&work, fault)) != ST_OK)
 		return st;

@@ -33,7 +33,7 @@ static enum status check_election(struct store *store, const struct dir *home, u
 {
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, id);
 	const bool is_started = facts_is_in(&folder, LAYOUT_WORK, FACT_STARTED) ||
-	                        dir_has(&folder, STATE_MEETING_VIEW);
+	                        facts_is(&folder, FACT_MEETING_VIEW);
 
 	if (id == 0 || store_number(store, "SELECT 1 FROM elections WHERE id = ? AND is_started >= ?",
 	                            "nn", id, (uint64_t)is_started) == 1)

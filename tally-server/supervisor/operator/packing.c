@@ -41,7 +41,7 @@ static bool is_deleted(const struct dir *folder)
 	return !facts_is_in(folder, LAYOUT_WORK, FACT_STARTED) &&
 	       !dir_has(folder, LAYOUT_PUBLIC "/" LAYOUT_PUBLIC_STATE) &&
 	       !dir_has(folder, LAYOUT_GATEWAY "/" LAYOUT_GATEWAY_KEY) &&
-	       (dir_has(folder, STATE_FINAL) ||
+	       (facts_is(folder, FACT_FINAL) ||
 	        dir_has(folder, LAYOUT_GATEWAY "/" LAYOUT_GATEWAY_SETTINGS));
 }
 
@@ -61,16 +61,16 @@ bool packing_stage(enum generations_stage *out, const struct dir *home, const st
 {
 	const struct dir folder = folders_of(home, FOLDERS_ELECTIONS, r->id);
 	const bool has_work = facts_is_in(&folder, LAYOUT_WORK, FACT_STARTED);
-	const bool is_meeting = r->is_started && dir_has(&folder, STATE_MEETING_VIEW);
-	const bool is_election = dir_has(&folder, API_RECORD) || dir_has(&folder, STATE_FINAL) ||
+	const bool is_meeting = r->is_started && facts_is(&folder, FACT_MEETING_VIEW);
+	const bool is_election = dir_has(&folder, API_RECORD) || facts_is(&folder, FACT_FINAL) ||
 	                         r->kind == &RECORDS_PARTNER;
 
 	if (is_meeting)
 		*out = meeting_stage(&folder);
 	else if (r->is_started && is_election && is_deleted(&folder))
 		*out = GENERATIONS_NO_MEMBERS;
-	else if (dir_has(&folder, IN_WORK(STATE_KEYS_ERASED)) ||
-	         (dir_has(&folder, STATE_FINAL) && r->service == RECORDS_DAILY))
+	else if (facts_is_in(&folder, LAYOUT_WORK, FACT_KEYS_ERASED) ||
+	         (facts_is(&folder, FACT_FINAL) && r->service == RECORDS_DAILY))
 		*out = GENERATIONS_NO_KEY;
 	else
 		*out = r->is_started || has_work ? GENERATIONS_STARTED : GENERATIONS_DRAFT;

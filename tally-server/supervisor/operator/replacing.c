@@ -111,7 +111,7 @@ static enum status prepare(struct replacing *j, bool is_trial, struct fault *fau
 {
 	struct staging_request request = j->request;
 	struct file_names names = { 0 };
-	enum status st = j->options[0] == '\0' && dir_has(&j->folder, STATE_MEETING_VIEW) ?
+	enum status st = j->options[0] == '\0' && facts_is(&j->folder, FACT_MEETING_VIEW) ?
 	                 pack(j, fault) : ST_OK;
 
 	request.is_trial = is_trial;
@@ -150,7 +150,7 @@ static enum status keep_spool(const struct replacing *j, struct fault *fault)
 		if (dir_rename(old, NULL, *name, dir_path(&j->folder, *name).text) != ST_OK)
 			return ST_OK;
 	if (logged.unix_s != entry.unix_s || logged.loss == RESTORE_LOG_UNKNOWN ||
-	    (dir_has(old, LAYOUT_WORK "/" STATE_RESTORED) &&
+	    (facts_is_in(old, LAYOUT_WORK, FACT_RESTORED) &&
 	     restore_log_get(&work, 1).loss != RESTORE_LOG_NOTHING))
 		return ST_OK;
 	entry.loss = RESTORE_LOG_NOTHING;

@@ -11,6 +11,7 @@
 #include "tally-server/host/backup/histories.h"
 #include "tally-server/host/backup/meeting_voters.h"
 #include "tally-server/host/backup/replay.h"
+#include "tally-server/host/base/confinement.h"
 #include "tally-server/host/conductor/count_guard.h"
 #include "tally-server/host/conductor/embargo.h"
 #include "tally-server/host/hosted.h"
@@ -22,8 +23,6 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 struct staging {
@@ -106,7 +105,7 @@ static enum status try_part(struct staging *s, const char *name, bool accepts_da
 	damaged = s->kept.count == 0 && dir_has(&s->dir.work, LAYOUT_ARCHIVE) ? LAYOUT_ARCHIVE :
 	          election_files_find_damage(FORMAT_BUFFER, &s->dir.home);
 	if (s->r->is_undo && s->r->stage == GENERATIONS_STARTED &&
-	    !facts_is(&s->dir.work, FACT_STARTED) && !dir_has(&s->dir.home, STATE_MEETING_VIEW))
+	    !facts_is(&s->dir.work, FACT_STARTED) && !facts_is(&s->dir.home, FACT_MEETING_VIEW))
 		damaged = LAYOUT_WORK;
 	return damaged == NULL || accepts_damage ? ST_OK : parts_refuse(damaged, fault);
 }
@@ -180,7 +179,7 @@ static enum status read_own_folder(struct staging *s, struct fault *fault)
 	                       (part.first_min != 0 && own.count < s->kept.count &&
 	                        (!goes_back(s) || !s->has_orders));
 
-	if (st == ST_OK && !dir_has(&s->dir.home, STATE_MEETING_VIEW))
+	if (st == ST_OK && !facts_is(&s->dir.home, FACT_MEETING_VIEW))
 		st = chains_consider(&own, dir_path(&s->own.public, LAYOUT_PUBLIC_CHAIN).text, fault);
 	s->has_stores = has_stores && !is_behind && part.first_min == 0;
 	s->out->has_own_orders = !is_behind && (own.count > 0 || s->kept.count == 0) &&
@@ -303,27 +302,22 @@ static enum status compare_election(struct staging *s, struct fault *fault)
 enum status staging_replay(const struct dir *work, const struct chains_copy *newest,
                            const struct chains_copy *kept, struct fault *fault)
 {
-	struct fault *shared = mmap(NULL, sizeof(*shared), PROT_READ | PROT_WRITE,
-	                            MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	int how = -1;
-	pid_t pid;
+	const char *archive = newest->count > 0 ? newest->archive.text : NULL;
+	const struct confinement limits = { ARGV(work->path), ARGV(archive), .has_tcp = true };
+	struct fault result, *shared;
+	int code;
 
-	if (shared == MAP_FAILED)
-		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
-	(void)fault_set(shared, ST_IO, "a server cannot be started");
-	if ((pid = fork()) == 0) {
-		const char *archive = newest->count > 0 ? newest->archive.text : NULL;
-
+	(void)fault_set(&result, ST_IO, "a server cannot be started");
+	if ((shared = subprocess_fork(&code, &result, sizeof(result))) != NULL) {
 		home_drop_root();
 		(void)child_detach(-1);
 		program_end_with_parent(SIGKILL);
-		_exit(child_confine(ARGV(work->path), ARGV(archive), true) != ST_OK ||
+		_exit(confinement_enter(&limits) != ST_OK ||
 		      replay_run(work, newest, kept, shared) != ST_OK);
 	}
-	if (pid < 0 || waitpid(pid, &how, 0) != pid || how != 0)
-		*fault = *shared;
-	(void)munmap(shared, sizeof(*shared));
-	return how == 0 ? ST_OK : fault->st;
+	if (code != 0)
+		*fault = result;
+	return code == 0 ? ST_OK : fault->st;
 }
 
 static enum status install_chain(const struct staging *s, struct fault *fault)
@@ -446,7 +440,7 @@ static enum status prepare(struct staging *s, struct fault *fault)
 		entry->loss = RESTORE_LOG_NOTHING;
 		return ST_OK;
 	}
-	is_meeting = dir_has(&s->dir.home, STATE_MEETING_VIEW);
+	is_meeting = facts_is(&s->dir.home, FACT_MEETING_VIEW);
 	if (!is_meeting && !facts_is(&s->dir.work, FACT_STARTED))
 		return draft_restore_finish(&s->dir, s->r->is_server_lost ? NULL : &s->own,
 		                            entry->backup_min, fault);

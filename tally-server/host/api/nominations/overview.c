@@ -267,7 +267,7 @@ static void add_problems(struct api *a, struct nominations *n)
 		api_add_problem(a, "nominating", FIELD, true, &fault);
 	(void)fault_set(&fault, ST_FORMAT, "the nominations were restored from a backup");
 	fault_next(&fault, "Later changes may be missing. Members were asked to check.");
-	if (dir_has(&n->dir->work, STATE_NOMINATION_RESTORED))
+	if (facts_is(&n->dir->work, FACT_NOMINATION_RESTORED))
 		api_add_problem(a, "restored", FIELD, false, &fault);
 }
 

@@ -175,16 +175,14 @@ static enum key find_key(const char *word)
 static enum status refuse_value(enum key key, const char *value, struct fault *fault)
 {
 	char list[MEETING_NAME] = "";
-	size_t len = 0;
 
 	for (int i = 0; i < 4 && SETTINGS[key].values[i] != NULL; i++)
-		len += (size_t)snprintf(list + len, sizeof(list) - len, "%s%.*s", i > 0 ? ", " : "",
-		                        (int)strcspn(SETTINGS[key].values[i], "|"),
-		                        SETTINGS[key].values[i]);
+		bounded_append(list, sizeof(list), ", ", "%.*s", (int)strcspn(SETTINGS[key].values[i], "|"),
+		               SETTINGS[key].values[i]);
 	for (const struct count_rule *const *r = COUNT_RULES; key == BALLOT && *r != NULL; r++)
-		if (meeting_find_method((*r)->name) != NULL && len < sizeof(list))
-			len += (size_t)snprintf(list + len, sizeof(list) - len, ", %s", (*r)->name);
-	if (len == 0)
+		if (meeting_find_method((*r)->name) != NULL)
+			bounded_append(list, sizeof(list), ", ", "%s", (*r)->name);
+	if (list[0] == '\0')
 		return chair_refuse(fault, "Type a whole number from %u to %u, with digits only.",
 		                    0u, (unsigned int)MEETING_MEMBERS);
 	return chair_refuse(fault, "The value \"%.60s\" is not known. Use one of these: %s.",

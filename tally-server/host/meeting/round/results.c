@@ -8,6 +8,7 @@
 #include "common/desk/pages.h"
 #include "common/explain/result_rule_words.h"
 #include "common/office/office.h"
+#include "common/text/bounded.h"
 #include "common/text/text.h"
 #include "common/words/digits.h"
 #include "common/words/words.h"
@@ -197,25 +198,22 @@ static void format_motion(char *out, const struct meeting_question *q, const str
 {
 	const char *verdict = c->outcome.is_elected[0] ? talk_word("Carried") :
 	                                                 talk_word("Not carried");
-	size_t len = c->ways == 1 ? 0 : (size_t)snprintf(out, MEETING_OUTCOME_BYTES, "%s. ", verdict);
 
+	(void)snprintf(out, MEETING_OUTCOME_BYTES, "%s", c->ways == 1 ? "" : FORMAT("%s.", verdict));
 	for (unsigned int i = 0; i < c->ways; i++) {
 		const struct meeting_figures *w = &c->way[i];
 		const uint64_t needed = meeting_votes_needed(q, c, i);
 
-		len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len, "%s", i > 0 ? " " : "");
-		len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
-		                        talk_word("%s: %s yes, %s no, %s blank."),
-		                        c->ways == 1 ? verdict : weighting_name(w),
-		                        figure(FORMAT_BUFFER, w, w->votes[0]),
-		                        figure(FORMAT_BUFFER, w, w->votes[1]),
-		                        figure(FORMAT_BUFFER, w, w->blank));
+		bounded_append(out, MEETING_OUTCOME_BYTES, " ", talk_word("%s: %s yes, %s no, %s blank."),
+		               c->ways == 1 ? verdict : weighting_name(w),
+		               figure(FORMAT_BUFFER, w, w->votes[0]), figure(FORMAT_BUFFER, w, w->votes[1]),
+		               figure(FORMAT_BUFFER, w, w->blank));
 		if (needed > 0)
-			len += (size_t)snprintf(out + len, MEETING_OUTCOME_BYTES - len,
-			                        w->is_shares ? talk_word(" %s shares were needed.") :
-			                        words_count(words_locale(), " %s vote was needed.",
-			                                    " %s votes were needed.", needed),
-			                        figure(FORMAT_BUFFER, w, needed));
+			bounded_append(out, MEETING_OUTCOME_BYTES, "",
+			               w->is_shares ? talk_word(" %s shares were needed.") :
+			               words_count(words_locale(), " %s vote was needed.",
+			                           " %s votes were needed.", needed),
+			               figure(FORMAT_BUFFER, w, needed));
 	}
 }
 

@@ -166,7 +166,7 @@ enum status partners_prepare(struct online *o, struct fault *fault)
 	if (st == ST_OK && (o->offer.count == 0 || o->hosted == NULL ||
 	                    strcmp(o->offer.servers[o->own].origin, o->hosted->origin) != 0))
 		st = fault_set(fault, ST_CONFIG, "the offer does not name this server's address");
-	if (st == ST_OK && dir_has(work, STATE_RESTORED))
+	if (st == ST_OK && facts_is(work, FACT_RESTORED))
 		st = restore(o, fault);
 	if (st != ST_OK) {
 		partners_free(o);
@@ -234,7 +234,7 @@ bool partners_need_node(const struct online *o)
 		if (o->partners->peer[i].has_node && o->partners->peer[i].height < election_height(e) &&
 		    clock_unix_min() < election_time(e) + DAY_MIN)
 			return true;
-	return dir_has(work, STATE_TIED);
+	return facts_is(work, FACT_TIED);
 }
 
 /* --- giving up -------------------------------------------------------------------------------- */

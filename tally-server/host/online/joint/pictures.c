@@ -17,9 +17,9 @@ void pictures_want(struct wanted *w, const struct online *o)
 	if (o->own == 0 || m == NULL || !format_number_includes_7(m->format) ||
 	    online_phase(o) > ONLINE_OPEN)
 		return;
-	w->is_wanted[0][WANTED_BRAND] = !dir_has(&o->dir.work, STATE_BRAND);
+	w->is_wanted[0][WANTED_BRAND] = !facts_is(&o->dir.work, FACT_BRAND);
 	w->is_wanted[0][WANTED_PHOTOGRAPHS] = election_pictures_count_photographs(m) > 0 &&
-	                                      !dir_has(&o->dir.public, STATE_PHOTOGRAPHS);
+	                                      !facts_is(&o->dir.public, FACT_PHOTOGRAPHS);
 }
 
 static enum status take_brand(const struct online *o, const struct dir *fetched,

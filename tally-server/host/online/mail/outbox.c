@@ -569,7 +569,7 @@ static enum status report_refusals(const struct online *o, struct queue *q, stru
 	const uint64_t since = reported != 0 ? reported : facts_since(&o->dir.work, FACT_OPENED);
 	const bool is_overdue = since != 0 && clock_unix_min() >= since + RETRY_MAX_MIN;
 	struct queue_failure failure;
-	bool has_news = dir_has(&o->dir.work, STATE_REFUSALS);
+	bool has_news = facts_is(&o->dir.work, FACT_REFUSALS);
 
 	for (size_t i = 0; i < q->count; i++) {
 		const struct queue_entry *e = &q->at[i];
@@ -663,7 +663,7 @@ bool outbox_continue(struct online *o)
 	struct fault fault;
 
 	if (age_ms >= o->outbox.listed.count / LISTED_PER_REUSE_MS || age_ms >= LISTED_MAX_MS ||
-	    o->problem_since != 0 || dir_has(&o->dir.work, STATE_ORDERED) ||
+	    o->problem_since != 0 || facts_is(&o->dir.work, FACT_ORDERED) ||
 	    (online_phase(o) == ONLINE_OPEN &&
 	     (!outbox_may_invite(o) || clock_unix_min() >= online_closes(o))))
 		return false;

@@ -61,7 +61,7 @@ bool bounces_explain(char out[static FAULT_TEXT_BYTES], const struct election_di
 	if (!read_mark(&m, dir, member))
 		return false;
 	len = strlen(bounce_reason(out, &m.bounce, language));
-	if (m.retry_at != 0 && !dir_has(&dir->work, STATE_CODES_ACCOUNTED))
+	if (m.retry_at != 0 && !facts_is(&dir->work, FACT_CODES_ACCOUNTED))
 		(void)snprintf(out + len, FAULT_TEXT_BYTES - len, " %s",
 		               words_in(language, "Another one will be sent automatically."));
 	return true;
@@ -113,7 +113,7 @@ static enum status take_report(void *context, const struct bounce *b, const stru
 	if (id->topic == BOUNCE_OF_TRUSTEE)
 		return report_trustee(o, b, id, fault);
 	if (id->topic != BOUNCE_OF_INVITATION || !facts_is(&o->dir.work, FACT_OPENED) ||
-	    dir_has(&o->dir.work, STATE_CODES_ACCOUNTED))
+	    facts_is(&o->dir.work, FACT_CODES_ACCOUNTED))
 		return ST_OK;
 	/* The mail server's acceptance must be recorded first, because that removes the mark. */
 	if (o->conductor.chain.election == NULL ||

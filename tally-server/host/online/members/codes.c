@@ -179,7 +179,7 @@ enum status step_codes(struct online *o, struct fault *fault)
 		return ST_PHASE;
 	}
 	if (online_phase(o) > ONLINE_OPEN && facts_is(work, FACT_OPENED) &&
-	    !dir_has(work, STATE_CODES_ACCOUNTED))
+	    !facts_is(work, FACT_CODES_ACCOUNTED))
 		return account_for_codes(o, fault);
 	if (online_phase(o) != ONLINE_OPEN)
 		return ST_OK;

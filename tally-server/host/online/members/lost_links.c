@@ -169,7 +169,7 @@ enum status lost_links_put_personal(FILE *mail, const struct online *o, size_t i
 	const char *mark;
 	enum status st = ST_OK;
 
-	if (!dir_has(&o->dir.work, STATE_LINK_SECRET)) {
+	if (!facts_is(&o->dir.work, FACT_LINK_SECRET)) {
 		format_random_hex(token.text, TOKEN_BYTES);
 		st = dir_put(&o->dir.work, fault, STATE_LINK_SECRET, "%s", token.text);
 	}

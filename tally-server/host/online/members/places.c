@@ -157,7 +157,7 @@ enum status step_removals(struct online *o, struct fault *fault)
 	struct delivery d;
 	enum status st;
 
-	if (online_phase(o) != ONLINE_OPEN || !dir_has(&o->dir.work, STATE_REMOVALS))
+	if (online_phase(o) != ONLINE_OPEN || !facts_is(&o->dir.work, FACT_REMOVALS))
 		return ST_OK;
 	if ((st = delivery_read(&d, &o->dir, fault)) == ST_OK &&
 	    (st = places_find(&places, o, d.members.count, fault)) == ST_OK)

@@ -170,7 +170,7 @@ static enum reissue_way way_of(const struct reissue *r, size_t index)
 {
 	const struct election_dir *dir = &r->o->dir;
 
-	if (dir_has(&dir->work, STATE_ENROLLED) && !changes_has_card(dir, index + 1))
+	if (facts_is(&dir->work, FACT_ENROLLED) && !changes_has_card(dir, index + 1))
 		return REISSUE_FIRST_CARD;
 	if (!facts_is(&dir->work, FACT_OPENED))
 		return delivery_is_printed(dir, index + 1) ? REISSUE_NEW_CARD : REISSUE_AT_OPENING;
@@ -231,7 +231,7 @@ static enum status request(struct reissue *r, struct reissue_outcome *out, struc
 
 static enum status count_listed(const struct reissue *r, size_t removed, struct fault *fault)
 {
-	if (dir_has(&r->o->dir.work, STATE_ENROLLED))
+	if (facts_is(&r->o->dir.work, FACT_ENROLLED))
 		return ST_OK;
 	return dir_put(&r->o->dir.work, fault, STATE_LISTED, "%zu",
 	               r->delivery.members.count - removed);

@@ -7,6 +7,7 @@
 #include "common/text/hex.h"
 #include "crypto/hash.h"
 #include "crypto/mem.h"
+#include "tally-server/host/state/facts.h"
 
 #include <string.h>
 #include <strings.h>
@@ -17,7 +18,7 @@ enum { SAVING_S = 10 };
 
 bool nominations_exist(const struct election_dir *dir)
 {
-	return dir_has(&dir->work, STATE_NOMINATION_RECORD);
+	return facts_is(&dir->work, FACT_NOMINATION_RECORD);
 }
 
 enum status nominations_open(struct nominations *out, const struct election_dir *dir,
@@ -44,7 +45,7 @@ enum status nominations_open(struct nominations *out, const struct election_dir 
 
 enum status nominations_read_members(struct nominations *n, struct fault *fault)
 {
-	const enum status st = dir_has(&n->dir->work, STATE_MEMBERS) ?
+	const enum status st = facts_is(&n->dir->work, FACT_MEMBERS) ?
 	                       members_read(&n->members, n->dir, fault) : ST_OK;
 	char person[NOMINATION_PERSON_TEXT];
 	uint8_t digest[HASH256_BYTES];

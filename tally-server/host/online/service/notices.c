@@ -356,7 +356,7 @@ static enum status publish_result(const struct online *o, char link[static ONLIN
 
 	(void)snprintf(link, ONLINE_TEXT, "%s/result/", o->answer[ANSWER_ADDRESS]);
 	/* Lots that are entered together are published together. */
-	if (dir_has(&o->dir.work, STATE_RESULT_CURRENT) || amendments_expect_lot(o))
+	if (facts_is(&o->dir.work, FACT_RESULT_CURRENT) || amendments_expect_lot(o))
 		return ST_OK;
 	stated = statements_collect(o);
 	st = write_site(o, &stated, fault);
@@ -389,7 +389,7 @@ static void advise_on_result(char *text, size_t size, const struct online *o)
 	if (is_withheld)
 		append(text, size, words_in(o->language, "Too few members voted, so a result is withheld "
 		                            "to keep their votes secret."));
-	if (dir_has(&o->dir.work, STATE_TIED))
+	if (facts_is(&o->dir.work, FACT_TIED))
 		append(text, size, online_advice(o, WORDS("There is a tie. Settle it as your bylaws say. "
 		       "To record the winner and tell the members, run within 30 days: kalpis online lot "
 		       "NAME"), WORDS("There is a tie. Settle it as your bylaws say, and record the winner "
@@ -542,7 +542,7 @@ enum status step_delete(struct online *o, struct fault *fault)
 		return ST_OK;
 	if (o->own != 0)   /* a partner has no personal data, so it announces nothing */
 		return now < due ? ST_OK : delete_personal_data(o, fault);
-	if (dir_has(&o->dir.work, STATE_DELETE_NOW) ||
+	if (facts_is(&o->dir.work, FACT_DELETE_NOW) ||
 	    (queue_key_time(&o->dir, "deletion") != 0 && now >= due))
 		return must_wait(o, due) ? ST_OK : delete_personal_data(o, fault);
 	if (now + NOTICE_MIN + (o->hosted != NULL ? DAY_MIN : 0) < due)   /* hosted: daily runs */

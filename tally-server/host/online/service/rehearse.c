@@ -293,7 +293,7 @@ static enum status play_phase(struct online *o, enum online_phase phase,
 		return facts_is(&o->dir.work, FACT_OVER) && has_pressed_enter(o) ? ST_AGAIN : ST_OK;
 	if (phase == ONLINE_OPEN && dir_number(&o->dir.work, VOTES_CAST) < OTHER_VOTERS)
 		return play_voter(o, mails, fault);
-	if (phase == ONLINE_OPEN && !dir_has(&o->dir.work, STATE_CLOSE_NOW) && has_pressed_enter(o))
+	if (phase == ONLINE_OPEN && !facts_is(&o->dir.work, FACT_CLOSE_NOW) && has_pressed_enter(o))
 		return dir_mark(&o->dir.work, fault, STATE_CLOSE_NOW);
 	/* Close the kiosk if its close-of-poll report or ballots are not on the chain yet. */
 	if (phase == ONLINE_CLOSED && election_is_owing(o->conductor.chain.election, 0))

@@ -22,7 +22,7 @@ bool server_keys_question(struct auto_question *out, const struct online *o)
 
 bool server_keys_remain(const struct online *o)
 {
-	return !online_has_people(o) && !dir_has(&o->dir.work, STATE_KEYS_ERASED);
+	return !online_has_people(o) && !facts_is(&o->dir.work, FACT_KEYS_ERASED);
 }
 
 /* Other servers can cause any number of questions, and must not use up this server's mail limits.

@@ -127,8 +127,8 @@ static enum status step_stop_nodes(struct online *o, struct fault *fault)
 	const uint64_t over = facts_since(work, FACT_OVER);
 	enum status st;
 
-	if (o->hosted == NULL || over == 0 || dir_has(work, STATE_RESTORED) || server_keys_remain(o) ||
-	    dir_has(work, STATE_NOTES_DUE) ||
+	if (o->hosted == NULL || over == 0 || facts_is(work, FACT_RESTORED) || server_keys_remain(o) ||
+	    facts_is(work, FACT_NOTES_DUE) ||
 	    amendments_are_pending(&o->dir) || conductor_awaits_cosignatures(&o->conductor) ||
 	    (o->conductor.chain.election == NULL && !facts_is(work, FACT_ABANDONED)) || is_mailing(o) ||
 	    (o->problem_since != 0 && clock_unix_min() < over + DAY_MIN) || partners_need_node(o))
@@ -304,7 +304,7 @@ static void await_event(const struct online *o, uint64_t length, uint64_t inbox_
 		if (inbox_time_ns(o) != inbox_ns && length > USUAL_MS)
 			length = USUAL_MS;
 		if ((slept = clock_mono_ms() - begun_ms) >= length || clock_unix_min() != began_min ||
-		    dir_has(&o->dir.work, STATE_ORDERED) || test_ballot_is_replaced(&o->dir.home) ||
+		    facts_is(&o->dir.work, FACT_ORDERED) || test_ballot_is_replaced(&o->dir.home) ||
 		    (holds_codes && !backup_delays_codes(o)))
 			break;
 		wait_ms = o->is_test || watches[0] < 0 ? POLL_MS : MINUTE_MS - clock_unix_s() % 60 * 1000;

@@ -35,7 +35,7 @@ struct stated statements_collect(const struct online *o)
 	interventions_count(&s, o);
 	s.count[STATED_RESTORES] = loss.restores;
 	s.count[STATED_LOST] = loss.ballots;
-	s.count[STATED_STOPPED] = dir_has(&o->dir.work, STATE_WAS_STOPPED);
+	s.count[STATED_STOPPED] = facts_is(&o->dir.work, FACT_WAS_STOPPED);
 	add_lost_time(&s, o);
 	if (delivery_read(&d, &o->dir, NULL) == ST_OK) {
 		if (s.count[STATED_PRINTED] < d.total[DELIVERY_PRINTED] &&   /* printed by release 0.4.0 */

@@ -197,7 +197,7 @@ static void put_private_state(json_t *to, const struct online *o)
 	json_put_number(to, "next_reminder", 60 * next_reminder(o));
 	json_put_number(to, "next_batch", 60 * next_batch(o));
 	json_put_number(to, "deletion", 60 * notices_deletion_time(o));
-	json_put(to, "tied", json_boolean(dir_has(&o->dir.work, STATE_TIED)));
+	json_put(to, "tied", json_boolean(facts_is(&o->dir.work, FACT_TIED)));
 	put_notices(to, o->conductor.chain.election);
 	put_requests(json_put(to, "requests", json_array()), o);
 	json_put_text(to, "question", server_keys_question(&q, o) ? q.text : NULL);

@@ -73,7 +73,7 @@ enum status test_ballot_start(const struct online *o, const struct setup_definit
 bool test_ballot_is_replaced(const struct dir *home)
 {
 	return facts_is_in(home, STATE_TEST_NEXT, FACT_STARTED) ||
-	       (dir_has(home, STATE_TEST_CURRENT) && facts_is_in(home, LAYOUT_WORK, FACT_STARTED));
+	       (facts_is(home, FACT_TEST_CURRENT) && facts_is_in(home, LAYOUT_WORK, FACT_STARTED));
 }
 
 /* Deletes the current test. Its folder is removed last, so that the service repeats an interrupted
@@ -99,7 +99,7 @@ enum status test_ballot_follow(struct online *o, struct fault *fault)
 	const uint64_t ends = facts_since(&test, FACT_STARTED) + TEST_BALLOT_MINUTES;
 	enum status st = ST_OK;
 
-	if (dir_has(&home, STATE_TEST_CURRENT) &&
+	if (facts_is(&home, FACT_TEST_CURRENT) &&
 	    (test_ballot_is_replaced(&home) || clock_unix_min() >= ends))
 		st = discard(o, fault);
 	if (facts_is_in(&home, LAYOUT_WORK, FACT_STARTED))
@@ -107,7 +107,7 @@ enum status test_ballot_follow(struct online *o, struct fault *fault)
 	else if (st == ST_OK && facts_is_in(&home, STATE_TEST_NEXT, FACT_STARTED))
 		st = dir_rename(&home, fault, STATE_TEST_NEXT, STATE_TEST_CURRENT);
 	layout_online(&o->dir, &home);
-	if ((o->is_test = dir_has(&home, STATE_TEST_CURRENT)))
+	if ((o->is_test = facts_is(&home, FACT_TEST_CURRENT)))
 		o->dir.work = test;
 	return st;
 }

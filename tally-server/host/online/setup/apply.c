@@ -62,7 +62,7 @@ static enum status apply_members(struct online *o, enum answer which, struct fau
 	st = setup_with_ballot(o, import_members, &source, fault);
 	o->reviews_members = false;
 	free(bytes);
-	if (st != ST_OK || !dir_has(&o->dir.work, STATE_LANGUAGE)) /* the election never started */
+	if (st != ST_OK || !facts_is(&o->dir.work, FACT_LANGUAGE)) /* the election never started */
 		return st;
 	dir_empty(&o->dir.work, STATE_CHANGES);   /* card changes refer to positions in the old list */
 	talk_say(TALK_WAIT, "This list replaces the old one. Repeat any add, remove or resend command "

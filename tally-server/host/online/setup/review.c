@@ -287,7 +287,7 @@ enum status setup_ask(struct online *o, struct fault *fault)
 {
 	enum status st = ST_OK;
 
-	if (!dir_has(&o->dir.work, STATE_AGREED)) {
+	if (!facts_is(&o->dir.work, FACT_AGREED)) {
 		talk_say(TALK_PLAIN, "Whoever controls this server could vote for absent members, or serve "
 		         "a page that reads votes. Anybody can check the published count.");
 		if ((st = setup_ask_word(talk_word("To go on, type"), "agreed", fault)) != ST_OK ||

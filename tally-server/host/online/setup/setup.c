@@ -159,7 +159,7 @@ enum status setup_reopen(struct online *o, struct fault *fault)
 	                        !facts_is(work, FACT_ABANDONED);
 	enum status st = ST_OK;
 
-	if (facts_is(work, FACT_OPENED) || dir_has(work, STATE_RESTORED) ||
+	if (facts_is(work, FACT_OPENED) || facts_is(work, FACT_RESTORED) ||
 	    facts_is(work, FACT_DELETING)) {
 		(void)fault_set(fault, ST_PHASE, "the setup cannot be changed once voting may have opened");
 		fault_next(fault, "To see what you can still do, run: kalpis online");
@@ -232,7 +232,7 @@ bool setup_is_unfinished(const struct online *o)
 	const struct dir *work = &o->dir.work;
 
 	return !facts_is(work, FACT_STARTED) &&
-	       (dir_has(work, STATE_PORT_ANSWER) || dir_has(work, STATE_MEMBERS) ||
+	       (facts_is(work, FACT_PORT_ANSWER) || facts_is(work, FACT_MEMBERS) ||
 	        dir_has(work, SETUP_TOUCHED));
 }
 

@@ -82,7 +82,7 @@ static enum status set_up(struct online *o, struct fault *fault)
 {
 	enum status st;
 
-	if (dir_has(&o->dir.work, STATE_RESTORED)) {
+	if (facts_is(&o->dir.work, FACT_RESTORED)) {
 		(void)fault_set(fault, ST_EXISTS, "the restore of an election was not finished");
 		fault_next(fault, "Run kalpis online restore again, or kalpis online delete.");
 		return ST_EXISTS;

@@ -189,7 +189,7 @@ static const struct dialogue *const DIALOGUES[] = { ORDER_TABLE(DIALOGUE) };
 const char *terminal_order_names(const struct online *o)
 {
 	if (facts_is(&o->dir.work, FACT_OVER))
-		return dir_has(&o->dir.work, STATE_TIED) ? "lot, members, mail, delete" :
+		return facts_is(&o->dir.work, FACT_TIED) ? "lot, members, mail, delete" :
 		                                           "members, mail, delete";
 	return "members, add, resend, replace, remove, letters, invite, remind, extend, withdraw, "
 	       "cancel, mail";

@@ -209,7 +209,7 @@ enum status terminal_remove(struct order_call *c, struct fault *fault)
 		say_change(&c->members, c->outcome.due);
 	else
 		talk_say(TALK_OK, "%s", json_text(c->receipt, "what"));
-	if (c->outcome.way != REISSUE_FIRST_CARD && dir_has(&c->o->dir.work, STATE_ENROLLED))
+	if (c->outcome.way != REISSUE_FIRST_CARD && facts_is(&c->o->dir.work, FACT_ENROLLED))
 		talk_say(TALK_PLAIN, "The published number of voters is already fixed, and still includes "
 		         "this member.");
 	return ST_OK;
