@@ -54,6 +54,8 @@ uint64_t stick_weights(const struct voters *v);
 MUST_USE enum status stick_folder(char out[static LIMIT_PATH_BYTES], const struct desk *d,
                                   unsigned int nth);
 unsigned int stick_folders(const struct desk *d);
+MUST_USE enum status stick_file(char out[static LIMIT_PATH_BYTES], const struct desk *d,
+                                unsigned int nth, const char *name);   /* a file in that folder */
 /* Whether the nth folder's list of cards matches the roll on the chain. */
 bool stick_is_issued(const struct desk *d, unsigned int nth);
 /* Delete the cards of the nth folder, whose correction was withdrawn, and retire the folder. */
@@ -63,8 +65,9 @@ MUST_USE enum status stick_resume_lists(struct keyring *s, struct fault *fault);
 /* Back up the registrar's lists beside the spare key, and restore them (stick_lists.c). */
 MUST_USE enum status stick_keep_lists(struct keyring *s, struct fault *fault);
 MUST_USE enum status stick_take_lists(struct keyring *s, struct fault *fault);
-/* Copy the nth folder's correction proposals to the drive, for the officer to sign. */
-MUST_USE enum status stick_take_changes(struct desk *d, unsigned int nth, struct fault *fault);
+/* Copy the nth folder's roll (USB_FILE_TX) or corrections (USB_FILE_PROPOSAL) to the drive. */
+MUST_USE enum status stick_take_files(struct desk *d, unsigned int nth, enum usb_file_kind kind,
+                                      struct fault *fault);
 /* Offer to correct the roll or replace a lost card. The officer must sign either change too. */
 MUST_USE enum status stick_correct_roll(struct keyring *s, struct fault *fault);
 

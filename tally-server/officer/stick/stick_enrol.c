@@ -20,7 +20,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { ROLLS_MAX = 512, RESERVE_MIN = 2 };
+enum { RESERVE_MIN = 2 };
 
 static const char CARDS_PDF[] = "cards.pdf";
 
@@ -197,25 +197,6 @@ static enum status print_and_delete(const struct desk *d, const char *folder, st
 	return ST_OK;
 }
 
-/* Adds the roll's transactions (roll-NNNN.tx in folder) to the election. */
-static enum status take_roll(struct desk *d, const char *folder, struct fault *fault)
-{
-	char path[LIMIT_PATH_BYTES], name[32];
-	uint8_t *tx;
-	size_t len;
-	enum status st = ST_OK;
-
-	for (unsigned int i = 0; i < ROLLS_MAX && st == ST_OK; i++) {
-		(void)snprintf(name, sizeof(name), "roll-%04u.tx", i);
-		if ((st = file_join(path, sizeof(path), folder, name)) != ST_OK || !file_is_there(path))
-			break;
-		if ((st = office_read(&tx, &len, path, LIMIT_TX_BYTES, fault)) == ST_OK)
-			st = desk_add(d, USB_FILE_TX, tx, len, fault);
-		free(tx);
-	}
-	return st;
-}
-
 static bool has_cards(const char *folder)
 {
 	char cards[LIMIT_PATH_BYTES];
@@ -237,7 +218,7 @@ static enum status offer_again(struct desk *d, unsigned int nth, struct fault *f
 {
 	return nth == stick_folders(d) && !motion_waits(d, TX_ROLL_CHANGE) &&
 	       check_is_of_phase(d->manifest, TX_ROLL_CHANGE, d->params->phase) ?
-	       stick_take_changes(d, nth, fault) : ST_OK;
+	       stick_take_files(d, nth, USB_FILE_PROPOSAL, fault) : ST_OK;
 }
 
 /* Offers unprinted cards for printing. A card is useless unless it is on the roll, so the first
@@ -298,7 +279,7 @@ enum status stick_enrol(struct keyring *s, struct fault *fault)
 	enum status st = file_join(out, sizeof(out), d->home, "voters");
 
 	if (st == ST_OK && file_is_there(out)) {   /* an earlier run has made the cards */
-		st = take_roll(d, out, fault);
+		st = stick_take_files(d, 1, USB_FILE_TX, fault);
 		return st == ST_OK ? stick_cards(s, fault) : st;
 	}
 	if (st != ST_OK || (st = stick_ask_list(&v, d->manifest, path, fault)) != ST_OK)
@@ -316,7 +297,7 @@ enum status stick_enrol(struct keyring *s, struct fault *fault)
 		st = enrol_make(NULL, d->audit.election, &request, &v, s->key, fault);
 	}
 	voters_free(&v);
-	if (st != ST_OK || (st = take_roll(d, out, fault)) != ST_OK ||
+	if (st != ST_OK || (st = stick_take_files(d, 1, USB_FILE_TX, fault)) != ST_OK ||
 	    (st = stick_keep_lists(s, fault)) != ST_OK)
 		return st;
 	return stick_cards(s, fault);

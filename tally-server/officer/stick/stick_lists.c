@@ -20,15 +20,6 @@ static const char BACKUP_DUE[] = "lists-backup-due";
 static const char *const FILES[] = { FOLDER_ISSUED, FOLDER_RESERVE };
 enum { FILES_LEN = sizeof(FILES) / sizeof(FILES[0]), HEAD_BYTES = 6, FILE_MAX = 64 << 20 };
 
-static enum status path_of(char out[static LIMIT_PATH_BYTES], const struct desk *d,
-                           unsigned int nth, size_t which)
-{
-	char folder[LIMIT_PATH_BYTES];
-	enum status st = stick_folder(folder, d, nth);
-
-	return st == ST_OK ? file_join(out, LIMIT_PATH_BYTES, folder, FILES[which]) : st;
-}
-
 static enum status append(uint8_t **all, size_t *len, const struct desk *d, unsigned int nth,
                           size_t which)
 {
@@ -36,7 +27,7 @@ static enum status append(uint8_t **all, size_t *len, const struct desk *d, unsi
 	uint8_t *bytes = NULL, *more;
 	struct writer w;
 	size_t file_len, written;
-	enum status st = path_of(path, d, nth, which);
+	enum status st = stick_file(path, d, nth, FILES[which]);
 
 	if (st != ST_OK || !file_is_there(path))
 		return st;
@@ -111,7 +102,7 @@ static enum status unpack(const struct desk *d, const uint8_t *all, size_t len)
 		if ((st = stick_folder(folder, d, nth)) == ST_OK &&
 		    (st = file_make_folder(folder, FILE_PRIVATE)) == ST_EXISTS)
 			st = ST_OK;
-		if (st == ST_OK && (st = path_of(path, d, nth, which)) == ST_OK)
+		if (st == ST_OK && (st = stick_file(path, d, nth, FILES[which])) == ST_OK)
 			st = file_write(path, bytes, file_len, FILE_REPLACE, FILE_PRIVATE);
 	}
 	return st;

@@ -40,8 +40,8 @@ unsigned int stick_folders(const struct desk *d)
 	return count;
 }
 
-static enum status name_file(char out[static LIMIT_PATH_BYTES], const struct desk *d,
-                             unsigned int nth, const char *name)
+enum status stick_file(char out[static LIMIT_PATH_BYTES], const struct desk *d, unsigned int nth,
+                       const char *name)
 {
 	char folder[LIMIT_PATH_BYTES];
 	enum status st = stick_folder(folder, d, nth);
@@ -65,7 +65,7 @@ bool stick_is_issued(const struct desk *d, unsigned int nth)
 	struct fault none = { 0 };
 	struct roll_entry entry;
 	uint64_t *prints = NULL, print;
-	bool matches = roll != NULL && name_file(path, d, nth, FOLDER_ISSUED) == ST_OK &&
+	bool matches = roll != NULL && stick_file(path, d, nth, FOLDER_ISSUED) == ST_OK &&
 	               voters_read_issued(&issued, d->manifest, path, &none) == ST_OK &&
 	               issued.count == roll_voters(roll) &&
 	               (prints = alloc_zero(issued.count + 1, sizeof(*prints))) != NULL;
@@ -107,19 +107,22 @@ static enum status confirm_changes(void *ctx, const struct correction *what, str
 	return keyring_open(c->keyring, KEYRING_AGREE, fault);
 }
 
-enum status stick_take_changes(struct desk *d, unsigned int nth, struct fault *fault)
+enum status stick_take_files(struct desk *d, unsigned int nth, enum usb_file_kind kind,
+                             struct fault *fault)
 {
+	const bool is_roll = kind == USB_FILE_TX;
+	const size_t max = is_roll ? LIMIT_TX_BYTES : PROPOSAL_BYTES_MAX;
 	char path[LIMIT_PATH_BYTES], name[32];
 	uint8_t *bytes;
 	size_t len;
 	enum status st = ST_OK;
 
 	for (unsigned int i = 0; st == ST_OK; i++) {
-		(void)snprintf(name, sizeof(name), "change-%04u.proposal", i);
-		if ((st = name_file(path, d, nth, name)) != ST_OK || !file_is_there(path))
+		(void)snprintf(name, sizeof(name), is_roll ? "roll-%04u.tx" : "change-%04u.proposal", i);
+		if ((st = stick_file(path, d, nth, name)) != ST_OK || !file_is_there(path))
 			break;
-		if ((st = office_read(&bytes, &len, path, PROPOSAL_BYTES_MAX, fault)) == ST_OK)
-			st = desk_add(d, USB_FILE_PROPOSAL, bytes, len, fault);
+		if ((st = office_read(&bytes, &len, path, max, fault)) == ST_OK)
+			st = desk_add(d, kind, bytes, len, fault);
 		free(bytes);
 	}
 	return st;
@@ -138,11 +141,11 @@ static enum status correct(struct keyring *s, const struct voters *v, struct fau
 	opt.issued = issued;
 	/* The newest correction may never have reached the chain, so try older lists too. */
 	for (unsigned int i = count; i > 0; i--)
-		if ((st = name_file(issued, d, i, FOLDER_ISSUED)) != ST_OK ||
+		if ((st = stick_file(issued, d, i, FOLDER_ISSUED)) != ST_OK ||
 		    (st = correct_with(&d->audit, d->params, v, &ask, fault)) != ST_ROLL)
 			break;
 	opt.out = opt.issued = NULL;
-	if (st != ST_OK || (st = stick_take_changes(d, count + 1, fault)) != ST_OK ||
+	if (st != ST_OK || (st = stick_take_files(d, count + 1, USB_FILE_PROPOSAL, fault)) != ST_OK ||
 	    (st = stick_keep_lists(s, fault)) != ST_OK)
 		return st;
 	if (!handover_is_on())
@@ -200,13 +203,13 @@ static enum status find_card(const struct desk *d, struct proposal *p,
                              uint8_t tx[static CARD_BYTES], struct fault *fault)
 {
 	char issued[LIMIT_PATH_BYTES], reserve[LIMIT_PATH_BYTES];
-	enum status st = name_file(reserve, d, 1, FOLDER_RESERVE);
+	enum status st = stick_file(reserve, d, 1, FOLDER_RESERVE);
 
 	opt.archive = d->chain.path;
 	opt.issued = issued;
 	opt.reserve = reserve;
 	for (unsigned int i = stick_folders(d); i > 0; i--)
-		if ((st = name_file(issued, d, i, FOLDER_ISSUED)) != ST_OK ||
+		if ((st = stick_file(issued, d, i, FOLDER_ISSUED)) != ST_OK ||
 		    ((st = change_card(p, tx, CARD_BYTES, &d->audit, fault)) != ST_ROLL &&
 		     st != ST_NOT_FOUND))
 			break;
