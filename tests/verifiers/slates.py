@@ -11,7 +11,8 @@ from testlib.counts.ranked_count import ZEROS, ask
 from verify import contests, manifest_slate, outcome, winners
 from verify.notices import ALL, Announcement
 
-PEOPLE = ("ada", "ben", "cy", "dan", "eve", "fay", "gil")
+PEOPLE = ("amara", "bruno", "chloe", "dmitri", "elena", "farid", "greta")
+CONTESTS = ("president", "secretary", "committee")
 METHODS = ("plurality", "approval", "points", "stv", "meek", "schulze", "borda")
 CAUSES = ("too-few-candidates", "reopen", "cap", "too-few-votes")
 FEATURES = (*METHODS, "uncontested", "weight", "both", "categories", "reopen", "no_further_places",
@@ -20,7 +21,7 @@ FEATURES = (*METHODS, "uncontested", "weight", "both", "categories", "reopen", "
 
 
 def named(ident, key="name", **more):
-    return {"id": ident, key: {"en": ident}, **more}
+    return {"id": ident, key: {"en": ident.capitalize()}, **more}
 
 
 def draw_options(r, count):
@@ -34,8 +35,8 @@ def draw_contest(r, ident, method):
               too_small="withhold", **({"quorum": 6} if r.random() < 0.05 else {}))
     candidates, is_stv = [o["id"] for o in options], method in ("stv", "meek")
     if r.random() < 0.45:
-        options.insert(r.randint(0, len(options)), named("r"))
-        c["reopen"] = "r"
+        options.insert(r.randint(0, len(options)), named("reopening"))
+        c["reopen"] = "reopening"
         if is_stv and (r.random() < 0.15 or (method == "meek" and seats > 1)):
             c["no_further_places"] = True
     if method in ("plurality", "approval", "points"):
@@ -58,24 +59,24 @@ def draw_contest(r, ident, method):
 
 
 def draw_counts(r, c, weights, ballots):
-    """The totals of the first `ballots` voters."""
+    """The marks or rankings of the first `ballots` voters, and their totals."""
     n = len(c["options"])
     counts = {"roll": [len(weights), sum(weights)], "ballots": [ballots, sum(weights[:ballots])],
               "withdrawn": [i for i, o in enumerate(c["options"])
-                            if o["id"] != "r" and r.random() < 0.04]}
+                            if o["id"] != "reopening" and r.random() < 0.04]}
     most = c.get("ranks") or c["max"]
     kinds = [r.sample(range(n), r.randint(r.random() > 0.05, most)) for _ in range(r.randint(1, 7))]
-    orders = r.choices(kinds, k=ballots)
+    orders = counts["marks"] = [(o[:1] + o)[:most] if "each_max" in c else o
+                                for o in r.choices(kinds, k=ballots)]
     if c.get("rule") in ("stv", "meek"):
         return {**counts, "papers": [[k, *o] for o, k in Counter(map(tuple, orders)).items()]}
     if "rule" in c:
         return {**counts, "before": [[sum(i in o and j not in o[:o.index(i) + 1] for o in orders)
                                       for j in range(n)] for i in range(n)]}
     ways = {"heads": [[1] * ballots], "weight": [weights], "both": [[1] * ballots, weights]}
-    marks = [(o[:1] + o)[:most] if "each_max" in c else o for o in orders]
     return {**counts,
-            "blank": [sum(w for w, o in zip(way, marks) if not o) for way in ways[c["count"]]],
-            "votes": [[sum(w * o.count(i) for w, o in zip(way, marks)) for i in range(n)]
+            "blank": [sum(w for w, o in zip(way, orders) if not o) for way in ways[c["count"]]],
+            "votes": [[sum(w * o.count(i) for w, o in zip(way, orders)) for i in range(n)]
                       for way in ways[c["count"]]]}
 
 
@@ -96,13 +97,13 @@ def draw(r, method):
     """Returns a case, in which most contests use this method, and the Python verifier's answers
     after the count and after each decision."""
     methods = [method if r.random() < 0.7 else r.choice(METHODS) for _ in range(r.randint(2, 3))]
-    definition = {"contests": [draw_contest(r, f"c{i}", m) for i, m in enumerate(methods)]}
+    definition = {"contests": [draw_contest(r, *x) for x in zip(CONTESTS, methods)]}
     if r.random() < 0.75:
         definition["if_declined"] = "count-again"
-    for i in range(r.choice((0, 0, 1, 2))):
-        before = {"before": f"c{r.randrange(len(methods))}"} if r.random() < 0.7 else {}
+    for ident in ("treasurer", "auditors")[:r.choice((0, 0, 1, 2))]:
+        before = {"before": r.choice(CONTESTS[:len(methods)])} if r.random() < 0.7 else {}
         definition.setdefault("uncontested", []).append(
-            named(f"u{i}", "title", seats=2, options=draw_options(r, r.randint(0, 2)), **before))
+            named(ident, "title", seats=2, options=draw_options(r, r.randint(0, 2)), **before))
     ballots = r.choice((2, 4, 5, 8, 12, 40))
     weights = r.choices((1, 1, 2, 3), k=ballots + 1)
     case = {"methods": methods, "definition": definition, "weights": weights, "decisions": [],
