@@ -93,7 +93,7 @@ static uint64_t count_roll(const struct result_contest *c, bool by_weight, bool 
 	return at_opening > now ? at_opening : now;
 }
 
-static enum status read_contest(struct result *r, struct result_contest *c)
+static enum status read_contest(struct result *r, struct result_contest *c, bool with_removed)
 {
 	const struct outcome_rule *rule = &c->contest->outcome;
 	const bool needs_roll = rule->base == BASE_CARDS || rule->base == BASE_ROLL ||
@@ -106,14 +106,14 @@ static enum status read_contest(struct result *r, struct result_contest *c)
 		if (c->is_passed_over[i])
 			c->option[i].status = i < named ? RESULT_WITHDRAWN : RESULT_UNUSED;
 	for (unsigned int i = 0; needs_roll && i < 4; i++)
-		c->roll[i / 2][i % 2] = count_roll(c, i / 2, i % 2);
+		c->roll[i / 2][i % 2] = count_roll(c, i / 2, with_removed || i % 2);
 	add_up(r, c);
 	return c->ways > 0 && manifest_is_ranked(c->contest) ? result_read_ranked(c) : ST_OK;
 }
 
 /* --- the whole election ---------------------------------------------------------------------- */
 
-static enum status count_contests(struct result *r)
+static enum status count_contests(struct result *r, bool with_removed)
 {
 	enum status st = result_begin_contests(r);
 
@@ -124,7 +124,7 @@ static enum status count_contests(struct result *r)
 	r->lot.seed = election_lot_seed(r->election, &r->lot.seed_len);
 	read_groups(r);
 	for (uint16_t i = 0; st == ST_OK && i < r->contests_len; i++)
-		st = read_contest(r, &r->contests[i]);
+		st = read_contest(r, &r->contests[i], with_removed);
 	return st == ST_OK ? result_count_all(r) : st;
 }
 
@@ -150,6 +150,31 @@ static enum status apply_decisions(struct result *r)
 	return st;
 }
 
+/* outcomes.md 1.6 and slate.md 3.7: counts everything again, if a removal has lowered a base. */
+static enum status compare_removals(struct result *r)
+{
+	struct result *other;
+	bool is_needed = false;
+	enum status st;
+
+	for (const struct result_contest *c = r->contests; c < r->contests + r->contests_len; c++)
+		is_needed |= c->roll[0][0] != c->roll[0][1] || c->roll[1][0] != c->roll[1][1];
+	if (!is_needed || (other = malloc(sizeof(*other))) == NULL)
+		return is_needed ? ST_NO_MEMORY : ST_OK;
+	*other = (struct result){ .election = r->election, .manifest = r->manifest };
+	if ((st = count_contests(other, true)) == ST_OK)
+		st = apply_decisions(other);
+	for (uint16_t i = 0; st == ST_OK && i < r->contests_len; i++) {
+		const struct outcome *a = &r->contests[i].outcome, *b = &other->contests[i].outcome;
+
+		r->contests[i].is_changed_by_removals = a->kind != b->kind ||
+			memcmp(a->is_elected, b->is_elected, sizeof(a->is_elected)) != 0 ||
+			memcmp(a->is_tied, b->is_tied, sizeof(a->is_tied)) != 0;
+	}
+	result_free(other);
+	return st;
+}
+
 enum status result_new(struct result **out, const struct election *e, bool is_provisional)
 {
 	struct result *r = alloc_zero(1, sizeof(*r));
@@ -171,8 +196,8 @@ enum status result_new(struct result **out, const struct election *e, bool is_pr
 	r->papers_entered = day.papers_entered;
 	r->members_close = day.members_close;
 	r->may_tell_weight = view_voted_weight(e, &r->voted_weight);
-	if ((election_phase(e) == PHASE_FINAL && count_contests(r) != ST_OK) ||
-	    apply_decisions(r) != ST_OK) {
+	if ((election_phase(e) == PHASE_FINAL && count_contests(r, false) != ST_OK) ||
+	    apply_decisions(r) != ST_OK || (r->removed > 0 && compare_removals(r) != ST_OK)) {
 		result_free(r);
 		return ST_NO_MEMORY;
 	}

@@ -6,10 +6,7 @@
 #include "common/audit/result_ranked.h"
 #include "common/audit/result_rules.h"
 
-#include <string.h>
-
-static void allocate_by_votes(const struct result_contest *c, struct outcome *out,
-                              bool with_removed)
+static void allocate_by_votes(struct result_contest *c)
 {
 	const struct manifest_contest *def = c->contest;
 	struct outcome_count counts[2];
@@ -21,46 +18,25 @@ static void allocate_by_votes(const struct result_contest *c, struct outcome *ou
 			/* view_first: the first option's index in counts */
 			.votes = v->counts + view_first(def), .ballots = v->power, .decimals = v->decimals,
 			.valid = v->power - (def->blank ? v->counts[0] : 0),
-			.roll = c->roll[v->is_weighted][with_removed],
+			.roll = c->roll[v->is_weighted][0],
 		};
 	}
-	outcome_compute(out, &c->rule, counts, c->ways, c->view[0].ballots,
+	outcome_compute(&c->outcome, &c->rule, counts, c->ways, c->view[0].ballots,
 	                c->is_passed_over, def->options_len);
 }
 
 /* What the contest's quorum requires and what was reached, in ballots or by weight (outcomes.md
  * 1.5). */
-static struct result_quorum find_quorum(const struct result_contest *c, bool by_weight,
-                                        bool with_removed)
+static struct result_quorum find_quorum(const struct result_contest *c, bool by_weight)
 {
 	const struct outcome_rule *rule = &c->contest->outcome;
 	const struct quorum_share share = by_weight ? rule->quorum_weight_share : rule->quorum_share;
-	const uint64_t base = c->roll[by_weight][with_removed];
+	const uint64_t base = c->roll[by_weight][0];
 
 	return (struct result_quorum){
 		.needed = outcome_quorum(by_weight ? rule->quorum_weight : rule->quorum, share, base),
 		.reached = by_weight ? c->total[0].weight : c->total[0].ballots,
 	};
-}
-
-static void apply_quorums(struct outcome *out, struct result_quorum heads,
-                          struct result_quorum weight)
-{
-	if (heads.reached < heads.needed || weight.reached < weight.needed)
-		outcome_miss_quorum(out);
-}
-
-/* outcomes.md 1.6.  A quorum that was missed is also missed with a larger base. */
-static bool is_changed_by_removals(const struct result_contest *c)
-{
-	struct outcome other = c->outcome;
-
-	if (!manifest_is_ranked(c->contest))
-		allocate_by_votes(c, &other, true);
-	apply_quorums(&other, find_quorum(c, false, true), find_quorum(c, true, true));
-	return other.kind != c->outcome.kind ||
-	       memcmp(other.is_elected, c->outcome.is_elected, sizeof(other.is_elected)) != 0 ||
-	       memcmp(other.is_tied, c->outcome.is_tied, sizeof(other.is_tied)) != 0;
 }
 
 static void elect_unopposed(struct result_contest *c)
@@ -85,13 +61,13 @@ static enum status allocate(struct result_contest *c)
 	if (!c->has_outcome)
 		return ST_OK;
 	if (!manifest_is_ranked(c->contest))
-		allocate_by_votes(c, &c->outcome, false);
+		allocate_by_votes(c);
 	else if ((st = result_count_ranked(c)) != ST_OK)
 		return st;
-	c->quorum = find_quorum(c, false, false);
-	c->quorum_weight = find_quorum(c, true, false);
-	apply_quorums(&c->outcome, c->quorum, c->quorum_weight);
-	c->is_changed_by_removals = c->result->removed > 0 && is_changed_by_removals(c);
+	c->quorum = find_quorum(c, false);
+	c->quorum_weight = find_quorum(c, true);
+	if (c->quorum.reached < c->quorum.needed || c->quorum_weight.reached < c->quorum_weight.needed)
+		outcome_miss_quorum(&c->outcome);
 	return ST_OK;
 }
 
@@ -137,7 +113,6 @@ enum status result_count(struct result_contest *c, uint16_t waits_for)
 	if (c->waits_for != MANIFEST_NONE) {
 		outcome_miss_quorum(&c->outcome);
 		c->outcome.kind = OUTCOME_DEPENDS;
-		c->is_changed_by_removals = false;
 	}
 	c->settled = c->outcome;
 	c->lots = 0;
@@ -152,19 +127,22 @@ enum status result_count(struct result_contest *c, uint16_t waits_for)
 	return ST_OK;
 }
 
+/* In a post, a lot can also draw an option that has declined or is annulled (slate.md 3.1). */
 void result_apply_lot(struct result_contest *c, uint16_t option)
 {
-	if (c->option[option].status != RESULT_TIED)
+	const uint32_t left = c->contest->outcome.seats - c->outcome.elected - c->lots;
+
+	if (c->option[option].status != RESULT_TIED &&
+	    !(c->contest->is_post && c->settled.is_tied[option] && c->drawn[option] == 0 && left > 0))
 		return;
 	c->drawn[option] = ++c->lots;
 	if (result_rules_apply_lots(c)) {
 		result_rules_draw(c, option);
 		return;
 	}
-	c->option[option] = (struct result_option){ RESULT_ELECTED, RESULT_BY_LOT };
-	if ((uint32_t)c->outcome.elected + c->lots < c->contest->outcome.seats)
-		return;
-	for (uint16_t i = 0; i < c->contest->options_len; i++)
+	if (!result_is_out(c, option))
+		c->option[option] = (struct result_option){ RESULT_ELECTED, RESULT_BY_LOT };
+	for (uint16_t i = 0; left <= 1 && i < c->contest->options_len; i++)
 		if (c->option[i].status == RESULT_TIED)
 			c->option[i] = (struct result_option){ RESULT_NOT_ELECTED, RESULT_BY_LOT };
 }

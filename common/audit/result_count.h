@@ -14,5 +14,7 @@ MUST_USE enum status result_count_all(struct result *r);
 /* Counts one contest afresh. Options that are out keep their status. `waits_for` is an earlier post
  * that leaves it undecided, or MANIFEST_NONE. */
 MUST_USE enum status result_count(struct result_contest *c, uint16_t waits_for);
+/* Returns the set of c and the posts on which it depends (slate.md 3.5). */
+uint64_t result_depends_on(const struct result_contest *c);
 
 #endif

@@ -3,6 +3,7 @@
  */
 #include "common/audit/result_doubt.h"
 
+#include "common/audit/result_count.h"
 #include "common/count/doubt.h"
 #include "common/define/roll.h"
 
@@ -123,32 +124,14 @@ bool result_may_depend_on(const struct result *r, enum result_doubt which)
 	return false;
 }
 
-static bool shares_person(const struct manifest_contest *a, const struct manifest_contest *b)
-{
-	for (uint16_t i = 0; i < a->options_len; i++)
-		if (manifest_find_person(b, a->options[i].person) != MANIFEST_NONE)
-			return true;
-	return false;
-}
-
-/* slate.md 3.5: goes back through the posts on which this one depends. */
 bool result_contest_may_depend(const struct result_contest *c)
 {
 	const struct result *r = c->result;
-	const struct manifest *m = r->manifest;
-	uint64_t needed = UINT64_C(1) << c->index;
+	const uint64_t needed = result_depends_on(c);
 
-	for (uint16_t at = r->posts_len; at-- > 0;) {
-		const struct result_contest *post = &r->contests[m->counting_order[at]];
-
-		if (!count_has(needed, post->index))
-			continue;
-		if (!post->contest->is_uncontested &&
-		    (result_doubt_is_unbounded(r) || !is_unaffected(post, RESULT_DOUBT_ALL)))
+	for (uint16_t i = 0; i < r->contests_len; i++)
+		if (count_has(needed, i) &&
+		    (result_doubt_is_unbounded(r) || !is_unaffected(&r->contests[i], RESULT_DOUBT_ALL)))
 			return true;
-		for (uint16_t k = 0; k < at; k++)
-			if (shares_person(post->contest, &m->contests[m->counting_order[k]]))
-				needed |= UINT64_C(1) << m->counting_order[k];
-	}
 	return false;
 }

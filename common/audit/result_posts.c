@@ -47,9 +47,11 @@ static bool is_unsettled(const struct result_contest *c, uint16_t option)
 	return c->option[option].status == RESULT_TIED || c->option[option].status == RESULT_UNDECIDED;
 }
 
-static bool has_claim(const struct result_contest *c, uint16_t option)
+/* 2.1: an annulled option can hold a seat too. */
+static bool holds_seat(const struct result_contest *c, uint16_t option)
 {
-	return c->option[option].status == RESULT_ELECTED || is_unsettled(c, option);
+	return (c->settled.is_elected[option] || c->drawn[option] > 0) &&
+	       c->option[option].status != RESULT_DECLINED;
 }
 
 /* Returns the first post before c in which `test` holds for this option's person, or for that of
@@ -78,7 +80,6 @@ static void prepare_count(struct result *r, struct result_contest *c)
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
 		const enum result_status status = c->option[i].status;
 		const uint16_t other = find_earlier(c, i, has_won);
-		const bool holds = has_won(c, i) && status != RESULT_DECLINED && other == MANIFEST_NONE;
 
 		if (other != MANIFEST_NONE && status == RESULT_ELECTED) {
 			struct result_contest *won = &r->contests[other];
@@ -91,8 +92,8 @@ static void prepare_count(struct result *r, struct result_contest *c)
 			c->other_post[i] = other;
 		}
 		c->is_passed_over[i] |= other != MANIFEST_NONE ||
-		                        (r->manifest->counts_again && result_is_out(c, i) && !holds);
-		c->rule.is_protected[i] = holds;
+		                        (r->manifest->counts_again && status == RESULT_DECLINED);
+		c->rule.is_protected[i] = other == MANIFEST_NONE && holds_seat(c, i);
 	}
 }
 
@@ -125,7 +126,8 @@ static enum status count_again(struct result *r, struct result_contest *c)
 static bool has_lost_candidate(const struct result_contest *c)
 {
 	for (uint16_t i = 0; i < c->contest->options_len; i++)
-		if (has_claim(c, i) && find_earlier(c, i, has_won) != MANIFEST_NONE)
+		if ((holds_seat(c, i) || is_unsettled(c, i)) &&
+		    find_earlier(c, i, has_won) != MANIFEST_NONE)
 			return true;
 	return false;
 }
@@ -165,9 +167,11 @@ static bool apply(struct result_contest *c, enum decision_kind kind, uint16_t op
 		return false;
 	}
 	if (kind == DECISION_OTHER || c->is_annulled || c->is_passed_over[option] ||
-	    (is_counted_post(c) && (result_is_out(c, option) || outcome_is_reopen(&c->rule, option))))
+	    (is_counted_post(c) && kind != DECISION_LOT &&
+	     (result_is_out(c, option) || outcome_is_reopen(&c->rule, option))))
 		return false;
-	is_due = kind == DECISION_DECLINED && c->result->manifest->counts_again && has_claim(c, option);
+	is_due = kind == DECISION_DECLINED && c->result->manifest->counts_again &&
+	         c->option[option].status != RESULT_NOT_ELECTED;
 	if (kind == DECISION_LOT)
 		result_apply_lot(c, option);
 	else

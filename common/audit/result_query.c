@@ -3,6 +3,7 @@
  */
 #include "common/audit/result.h"
 
+#include "common/audit/result_count.h"
 #include "common/audit/result_rules.h"
 #include "common/base/clock.h"
 #include "common/define/roll.h"
@@ -100,7 +101,22 @@ bool result_shows_slot(const struct result_contest *c, const uint64_t *counts, u
 	return true;
 }
 
-uint64_t result_narrowest(const struct result_contest *c)
+uint64_t result_depends_on(const struct result_contest *c)
+{
+	const struct manifest_contest *posts = c->result->manifest->contests;
+	const uint8_t *order = c->result->manifest->counting_order;
+	uint64_t set = UINT64_C(1) << c->index;
+
+	for (uint16_t at = c->result->posts_len; at-- > 0;)
+		for (uint16_t i = 0; count_has(set, order[at]) && i < posts[order[at]].options_len; i++)
+			for (const uint8_t *k = order; k < order + at; k++)
+				if (manifest_find_person(&posts[*k], posts[order[at]].options[i].person) !=
+				    MANIFEST_NONE)
+					set |= UINT64_C(1) << *k;
+	return set;
+}
+
+static uint64_t own_margin(const struct result_contest *c)
 {
 	const uint16_t seats = c->has_outcome ? (uint16_t)c->contest->outcome.seats : 1;
 	const uint64_t swing = 2 * (uint64_t)c->contest->each_max;   /* one ballot's effect on a lead */
@@ -124,6 +140,22 @@ uint64_t result_narrowest(const struct result_contest *c)
 		least = distance < least ? distance : least;
 	}
 	return least == UINT64_MAX ? 0 : least;
+}
+
+/* slate.md 3.6 */
+uint64_t result_narrowest(const struct result_contest *c)
+{
+	const uint64_t needed = result_depends_on(c);
+	uint64_t least = own_margin(c);
+
+	for (uint16_t i = 0; i < c->result->posts_len; i++) {
+		const struct result_contest *post = &c->result->contests[i];
+		const uint64_t margin = post->previous != NULL ? 0 :
+		                        post->contest->is_uncontested ? least : own_margin(post);
+
+		least = count_has(needed, i) && margin < least ? margin : least;
+	}
+	return least;
 }
 
 /* `entries` keeps the keys that the places had at `open`. */

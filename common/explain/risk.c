@@ -109,7 +109,8 @@ const char *risk_why_unknown(const struct result_contest *c)
 		return WORDS("Too few people voted.");
 	if (c->has_outcome && c->outcome.kind == OUTCOME_DEPENDS)
 		return WORDS("The count alone does not decide the outcome.");
-	return WORDS("There was only one option.");
+	return c->contest->is_post ? WORDS("The outcome depends on another count.") :
+	                             WORDS("There was only one option.");
 }
 
 /* A gateway counts the ballots in its on-disk spool.  Backups do not include the spool, so the

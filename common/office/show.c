@@ -177,6 +177,9 @@ static void show_new_winners(const struct result *r, const struct result_contest
 	if (c->after_decision == r->decisions && !c->contest->is_uncontested)
 		cli_words("", fault_word(WORDS("\"%s\" will be counted again. Its other winners keep "
 		                               "their seats.")), post);
+	if (c->after_decision == r->decisions && c->rule.seats > 1 && c->ways > 0)
+		cli_words("", "%s", fault_word(WORDS("If several winners decline, the order can change who "
+		          "replaces them. Record the declines in the order in which they were received.")));
 	for (uint16_t i = 0; i < c->contest->options_len; i++) {
 		const char *name = c->contest->options[i].name.in[0];
 

@@ -5,11 +5,32 @@
 #include "tally-server/officer/officer.h"
 #include "tally-server/officer/official.h"
 
+#include "common/audit/result.h"
 #include "common/office/show.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+bool moves_successor(const struct election *e, const struct proposal *p)
+{
+	const struct manifest *m = election_manifest(e);
+	uint16_t post = MANIFEST_NONE, option = 0;
+	struct amend_notice d;
+	struct result *r = NULL;
+	uint8_t *wire = NULL;
+	struct tx tx;
+	const bool moves = m->counts_again && p->tx[0] == TX_DECISION &&
+		(act_unsigned(&tx, &wire, m, p) != ST_OK ||
+		 amend_notice_decode(&d, &tx, m->languages_len) != ST_OK ||
+		 result_new(&r, e, false) != ST_OK ||
+		 result_decide(r, (enum decision_kind)d.kind, d.contest, d.option) != ST_OK ||
+		 result_next_mover(r, &post, &option));
+
+	result_free(r);
+	free(wire);
+	return moves;
+}
 
 /* Shows the drafted proposal, signs it as the officer or registrar, and writes it to opt.out. */
 static enum status finish(struct proposal *p, const struct election_params *params,
@@ -20,6 +41,9 @@ static enum status finish(struct proposal *p, const struct election_params *para
 
 	if (st != ST_OK)
 		return fault_set(fault, st, "the proposal cannot be shown: %s", fault_reason(st));
+	if (!opt.may_move_up && moves_successor(a->election, p))
+		return fault_set(fault, ST_USAGE, "nothing was signed, because a successor would give up "
+		                 "another post for good. If everybody named above agrees, add --move-up");
 	if ((st = official_open(&o, params->manifest, GIVEN_KEY, is_registrar, fault)) == ST_OK)
 		official_sign(&o, params, p);
 	official_forget(&o);

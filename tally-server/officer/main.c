@@ -202,6 +202,8 @@ static const struct cli_option NOTICE[] = {
 
 static const struct cli_option DECIDE[] = {
 	OPT_KEY, OPT_PASS, OPT_ARCHIVE, OPT_PRINT,
+	{ "move-up", 0, CLI_FLAG, &opt.may_move_up, NULL,
+	  "the successors have agreed to give up their other posts", 0, 0, false },
 	OPT_WORDS("lot, declined, annulled or other"), OPT_OUT("the proposal"), OPT_END
 };
 

@@ -70,6 +70,7 @@ struct officer_options {
 	const char *addresses;
 	bool is_letter;          /* paper as in North America */
 	struct draft_request wish;
+	bool may_move_up;
 	struct report_wish report;
 	struct workflow_options flow;
 	bool rehearse;
@@ -110,6 +111,8 @@ MUST_USE enum status correct_with(const struct audit *a, const struct election_p
 /* Another card for a lost one, as --envelope, --issued, --reserve and --card say. */
 MUST_USE enum status change_card(struct proposal *p, uint8_t *tx, size_t cap, const struct audit *a,
                                  struct fault *fault);
+/* Would it move somebody up from a later post (slate.md 3.4)? True if that cannot be computed. */
+bool moves_successor(const struct election *e, const struct proposal *p);
 
 /* readable.c: what voters could not read at a kiosk: languages and letters. */
 void print_readable(const struct manifest *m);

@@ -6,7 +6,7 @@
  *	elect run FILE  reads a definition with one style, then the selections of each ballot; writes
  *	                the archive to FILE and prints the fingerprint.  Further arguments are options
  *	                of the first contest that are drawn by lot after the count, or any decisions,
- *	                written KIND:CONTEST:OPTION.
+ *	                written KIND:CONTEST:OPTION. A ballot that is null removes its member instead.
  *
  * The definition has four trustees with a threshold of 3, named as town.h says.
  */
@@ -69,6 +69,21 @@ static void cast(uint32_t voter, const json_t *ballot)
 	town_block_one(&town, town_ballot(&town, voter, 0, selections, len));
 }
 
+static void remove_member(uint32_t voter)
+{
+	const unsigned int by[] = { ACT_REGISTRAR, ACT_OFFICER, 0 };
+	struct draft_place change = {
+		.place = roll_find(election_roll(town.e), town.voter[voter].key_bytes) };
+	struct fault fault = { 0 };
+	struct proposal p;
+	uint8_t tx[1 + DRAFT_PLACE_BYTES];
+
+	town_credential(&town, &town.voter[voter]);
+	memcpy(change.new_key, town.voter[voter].key_bytes, sizeof(change.new_key));
+	must_ok(draft_cards(&p, tx, sizeof(tx), town.e, &change, 1, CARD_REMOVED, &fault));
+	town_block_one(&town, acts_sign(&town, &p, by));
+}
+
 static void change_phase(enum tx_type type)
 {
 	const unsigned int by[LIMIT_TRUSTEES + 1] = { 1, 2, 3 };
@@ -113,13 +128,16 @@ static void run(FILE *archive, char **drawn)
 	town_new(&town, TRUSTEES, line);
 	for (; next_line() > 0; weights[voters++] = 1) {
 		must(voters < BALLOTS_MAX);
-		must(json_array_append_new(ballots, json_loads(line, 0, NULL)) == 0);
+		must(json_array_append_new(ballots, json_loads(line, JSON_DECODE_ANY, NULL)) == 0);
 	}
 	town_ceremony(&town, town_everyone(&town));
 	town_enrol(&town, styles, weights, voters);
 	town_open(&town);
 	for (uint32_t i = 0; i < voters; i++)
-		cast(i, json_array_get(ballots, i));
+		if (json_is_null(json_array_get(ballots, i)))
+			remove_member(i);
+		else
+			cast(i, json_array_get(ballots, i));
 	change_phase(TX_CLOSE);
 	town_block_one(&town, acts_closing(&town, NULL, 0));
 	change_phase(TX_END);

@@ -162,6 +162,10 @@ static enum status make_blt(uint8_t **out, size_t *len, const struct result *r, 
 	if (st == ST_OK && result_has_rules(&r->contests[contest]))
 		(void)fprintf(stderr, "%s\n", words_in(tongue, "note: a BLT file cannot express caps or "
 		              "re-open nominations, so a recount from it alone may give other winners"));
+	if (st == ST_OK && r->contests[contest].previous != NULL)
+		(void)fprintf(stderr, "%s\n", words_in(tongue, "note: this post was counted again, and its "
+		              "other winners kept their seats. A BLT file cannot express that, so a "
+		              "recount from it alone may give other winners"));
 	return st;
 }
 

@@ -195,12 +195,18 @@ static enum status confirm_and_save(struct keyring *s, const struct topic *t, st
 {
 	struct desk *d = s->desk;
 	struct official o = { .signer = 0 };
+	bool agrees = !moves_successor(d->audit.election, p);
 	enum status st;
 
 	talk_gap();
 	talk_say(TALK_PLAIN, "You are about to ask the trustees to approve this:");
 	if ((st = pages_motion(d->audit.election, p)) != ST_OK)
 		return fault_set(fault, st, "this cannot be shown");
+	if (!agrees)
+		st = answer_word(&agrees, "If everybody named above has agreed to give up their other post "
+		                 "for good, type [agreed]. Otherwise press Enter");
+	if (!agrees)
+		return fault_set(fault, st == ST_OK ? ST_AGAIN : st, "nothing was sent");
 	if ((st = keyring_open(s, KEYRING_AGREE, fault)) != ST_OK)
 		return st;
 	if (act_needs(d->manifest, t->type).officer &&

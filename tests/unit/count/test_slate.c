@@ -195,6 +195,122 @@ static void nobody_holds_two_posts_or_loses_one_by_a_decline(void **state)
 	}
 }
 
+/* Draws a lot for every option, once for each seat. */
+static void draw_all_lots(struct result *r)
+{
+	for (unsigned int at = 0; at < POSTS; at++) {
+		const uint8_t p = manifest.counting_order[at];
+
+		for (unsigned int k = 0; k < contest[p].outcome.seats * contest[p].options_len; k++)
+			assert_int_equal(result_decide(r, DECISION_LOT, p,
+			                               (uint16_t)(k % contest[p].options_len)), ST_OK);
+	}
+}
+
+static void lots_end_every_wait(void **state)
+{
+	waits = 0;
+	for (unsigned int n = effort(2100, 70000); n > 0; n--) {
+		struct result *r;
+
+		draw_slate((enum method)(n % METHODS));
+		r = count_slate();
+		for (uint16_t p = 0; p < POSTS; p++)
+			for (uint16_t i = 0; i < contest[p].options_len; i++)
+				if (r->contests[p].option[i].status == RESULT_TIED)
+					assert_int_equal(result_decide(r, below(2) ? DECISION_DECLINED :
+					                               DECISION_ANNULLED, p, i), ST_OK);
+		for (uint16_t p = 0; p < POSTS; p++)
+			waits += r->contests[p].waits_for != MANIFEST_NONE;
+		draw_all_lots(r);
+		for (uint16_t p = 0; p < POSTS; p++) {
+			assert_int_equal(r->contests[p].waits_for, MANIFEST_NONE);
+			for (uint16_t i = 0; i < contest[p].options_len; i++)
+				assert_int_not_equal(r->contests[p].option[i].status, RESULT_UNDECIDED);
+		}
+		result_free(r);
+	}
+	assert_true(waits > 0);
+}
+
+/* Two copies of a slate get the same lots and declines, and one also gets an annulment. A tied
+ * option that is annulled causes no new count if it moves up, so such a run stops there. */
+static unsigned int annul_in_one_copy(uint16_t post, uint16_t annulled)
+{
+	struct result *plain = count_slate(), *r = count_slate();
+	const struct result_option *was = plain->contests[post].option;
+	unsigned int vacated = 0;
+
+	for (unsigned int k = 0, when = below(3); k < DECISIONS; k++) {
+		const uint16_t p = (uint16_t)below(manifest.contests_len);
+		const enum decision_kind kind = below(2) ? DECISION_LOT : DECISION_DECLINED;
+		const uint16_t subject = draw_option(&plain->contests[p], kind);
+		const enum result_status status = was[annulled].status;
+
+		if (k == when)
+			assert_int_equal(result_decide(r, DECISION_ANNULLED, post, annulled), ST_OK);
+		if (p == post && subject == annulled && kind == DECISION_DECLINED)
+			continue;
+		assert_int_equal(result_decide(plain, kind, p, subject), ST_OK);
+		assert_int_equal(result_decide(r, kind, p, subject), ST_OK);
+		if (was[annulled].status == RESULT_WITHDRAWN && status != RESULT_ELECTED)
+			break;
+		vacated += k >= when && status != RESULT_ELECTED && was[annulled].status == RESULT_ELECTED;
+		for (uint16_t i = 0; i < contest[post].options_len; i++)
+			assert_true(i == annulled || r->contests[post].option[i].status == was[i].status);
+	}
+	result_free(plain);
+	result_free(r);
+	return vacated;
+}
+
+static void an_annulment_elects_nobody_else(void **state)
+{
+	unsigned int vacated = 0;
+
+	for (unsigned int n = effort(2100, 70000); n > 0; n--) {
+		uint16_t post;
+
+		draw_slate((enum method)(n % METHODS));
+		post = (uint16_t)below(manifest.contests_len);
+		vacated += annul_in_one_copy(post, (uint16_t)below(contest[post].options_len));
+	}
+	assert_true(vacated > 0);
+}
+
+/* Post 2 shares a person only with post 1, and post 1 with post 0. Post 3 shares none. */
+static void a_margin_is_the_least_of_the_linked_posts(void **state)
+{
+	static const uint64_t LEADER[POSTS] = { 12, 40, 60, 80 };
+	struct result *r = calloc(1, sizeof(*r));
+
+	assert_non_null(r);
+	manifest = (struct manifest){ .contests = contest, .contests_len = POSTS, .posts_len = POSTS,
+	                              .counts_again = true, .counting_order = { 0, 1, 2, 3 } };
+	r->manifest = &manifest;
+	for (unsigned int p = 0; p < POSTS; p++) {
+		contest[p] = (struct manifest_contest){
+			.type = CONTEST_CHOOSE, .has_outcome = true, .is_post = true, .outcome.seats = 1,
+			.each_max = 1, .options = option[p], .options_len = 2, .ciphertexts_len = 2 };
+		option[p][0].person = PERSON[p + p / 3];
+		option[p][1].person = PERSON[p + p / 3 + 1];
+	}
+	assert_int_equal(result_begin_contests(r), ST_OK);
+	for (struct result_contest *c = r->contests; c < r->contests + POSTS; c++) {
+		c->ways = 1;
+		c->total_counts[0] = LEADER[c->index];
+		c->total_counts[1] = 8;
+		c->view[0] = (struct view){ .contest = c->contest, .counts = c->total_counts };
+	}
+	assert_int_equal(result_count_all(r), ST_OK);
+	for (unsigned int p = 0; p < POSTS; p++)
+		assert_int_equal(result_narrowest(&r->contests[p]), p < 3 ? 2 : 36);
+	assert_int_equal(result_decide(r, DECISION_DECLINED, 1, 0), ST_OK);
+	for (unsigned int p = 0; p < POSTS; p++)
+		assert_int_equal(result_narrowest(&r->contests[p]), p == 0 ? 2 : p == 3 ? 36 : 0);
+	result_free(r);
+}
+
 static void without_a_double_candidate_nothing_changes(void **state)
 {
 	static char names[POSTS][OPTIONS][3];
@@ -223,6 +339,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(nobody_holds_two_posts_or_loses_one_by_a_decline),
+		cmocka_unit_test(lots_end_every_wait),
+		cmocka_unit_test(an_annulment_elects_nobody_else),
+		cmocka_unit_test(a_margin_is_the_least_of_the_linked_posts),
 		cmocka_unit_test(without_a_double_candidate_nothing_changes),
 	};
 
