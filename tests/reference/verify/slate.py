@@ -38,6 +38,16 @@ class Post:
             return "not elected"
         return STATUS.get(self.outcome["reasons"][option], "not elected")
 
+    def counted_as(self, reason: str) -> set[int]:
+        """By the last count and its lots, even if the options have declined or are annulled."""
+        if self.outcome["kind"] != "decided":
+            return set()
+        return {i for i, found in enumerate(self.outcome["reasons"]) if found == reason}
+
+    def holders(self) -> set[int]:
+        """2.1."""
+        return self.counted_as("elected") - self.having("declined")
+
     def having(self, *statuses: str) -> set[int]:
         return {i for i in range(len(self.c.options)) if self.status(i) in statuses}
 
@@ -58,11 +68,11 @@ class Post:
     def leave_out(self, earlier: list[Post], counts_again: bool) -> list[int]:
         """2.2. Returns the options that hold a seat."""
         moved = self.winners_of(earlier)
-        holding = {i for i in self.won if self.removed.get(i) != "declined" and i not in moved}
+        holding = self.holders() - moved.keys()
         self.other_post = {i: post for i, post in moved.items()
                            if i not in self.withdrawn and i not in self.removed}
-        self.left_out = {*self.withdrawn, *self.other_post,
-                         *(self.removed.keys() - holding if counts_again else ())}
+        self.left_out = {*self.withdrawn, *moved,
+                         *(self.having("declined") if counts_again else ())}
         return sorted(holding)
 
     def count_first(self, earlier: list[Post], counts_again: bool) -> None:
@@ -77,12 +87,12 @@ class Post:
         if option == ALL:
             self.is_annulled |= kind == "annulled"
             return False
+        if kind == "lot" and not self.is_annulled and option in self.counted_as("tied"):
+            self.update(**{**self.terms, "drawn": [*self.terms.get("drawn", ()), option]})
         status = self.status(option)
         if status not in (*RUNNING, "not elected") or option == self.c.rules.get("reopen"):
             return False
-        if kind == "lot" and status == "level":
-            self.update(**{**self.terms, "drawn": [*self.terms.get("drawn", ()), option]})
-        elif kind in ("declined", "annulled"):
+        if kind in ("declined", "annulled"):
             self.removed[option] = kind
         return kind == "declined" and status in RUNNING
 
@@ -93,7 +103,7 @@ class Post:
         if self.waits_for:
             self.count_first(earlier, counts_again)
         elif (counts_again and has_declined) or \
-                self.having(*RUNNING) & self.winners_of(earlier).keys():
+                (self.holders() | self.having(*OPEN)) & self.winners_of(earlier).keys():
             self.counts += 1
             self.update(protected=self.leave_out(earlier, counts_again))
 

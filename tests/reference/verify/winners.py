@@ -122,20 +122,25 @@ def _count(audit: Any, number: int, gone: set[int], terms: Json, with_removed: b
     return answer or None
 
 
+def _count_slate(audit: Any, with_removed: bool) -> dict[int, slate.Post]:
+    posts = [slate.Post(i, audit.m.posts[i], audit.passed_over(i),
+                        partial(_count, audit, i, with_removed=with_removed))
+             for i in (audit.m.slate if audit.state.counts is not None else ())]
+    return slate.settle(posts, audit.m.counts_again, (
+        (DECISIONS[d.kind], d.contest, d.option) for d in audit.state.decisions))
+
+
 def posts_of(audit: Any) -> dict[int, slate.Post]:
     """The posts of slate.md after all decisions, by index."""
     if audit.slate is None:
-        posts = [slate.Post(i, audit.m.posts[i], audit.passed_over(i),
-                            partial(_count, audit, i, with_removed=False))
-                 for i in (audit.m.slate if audit.state.counts is not None else ())]
-        audit.slate = slate.settle(posts, audit.m.counts_again, (
-            (DECISIONS[d.kind], d.contest, d.option) for d in audit.state.decisions))
+        audit.slate = _count_slate(audit, False)
     return audit.slate
 
 
-def _last_count(audit: Any, number: int) -> tuple[set[int], Json]:
+def _last_count(audit: Any, number: int,
+                posts: dict[int, slate.Post] | None = None) -> tuple[set[int], Json]:
     """Whom a contest's last count leaves out, and its terms before any lot."""
-    post = posts_of(audit).get(number)
+    post = (posts or posts_of(audit)).get(number)
     return (post.left_out, {**post.terms, "drawn": []}) if post else (audit.passed_over(number), {})
 
 
@@ -144,8 +149,9 @@ def outcomes(audit: Any, with_removed: bool = False) -> dict[str, Json]:
     is missed."""
     if audit.m.format < 3 or audit.state.counts is None:
         return {}
+    posts = _count_slate(audit, True) if with_removed else None   # slate.md 3.7
     return {c.id: answer for number, c in enumerate(audit.m.posts)
-            if (answer := _count(audit, number, *_last_count(audit, number), with_removed))}
+            if (answer := _count(audit, number, *_last_count(audit, number, posts), with_removed))}
 
 
 def changed_by_removals(audit: Any) -> list[str]:

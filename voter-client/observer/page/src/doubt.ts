@@ -1,7 +1,6 @@
 /** Whether the doubtful members could have changed an outcome (outcomes.md §10). */
 import { COUNTERS } from "./count/registry.ts";
 import type { Pairs } from "./count/rule.ts";
-import { personsOf } from "./manifest_slate.ts";
 import { requiredBy } from "./quorum.ts";
 import type { Quorum } from "./quorum.ts";
 import { computeOutcome, fromPlaces } from "./outcome.ts";
@@ -146,14 +145,6 @@ export function doubtOf(state: State, r: Result, index: number, members = member
 export function areDoubtsHarmless(state: State, results: readonly Result[]): boolean[] {
   if (state.removed.size + state.papers.size + (state.cardChanges[3] ?? 0) === 0)
     return results.map(() => true);
-  const { posts, countingOrder } = state.m;
   const harmless = results.map((r, i) => doubtOf(state, r, i)).map((d) => !d || isHarmless(d));
-  const persons = posts.map(personsOf);
-  // slate.md 3.5
-  countingOrder.forEach((i, at) => {
-    for (const k of countingOrder.slice(0, at))
-      if (harmless[k] === false && persons[k]?.some((p) => persons[i]?.includes(p)))
-        harmless[i] = false;
-  });
-  return harmless;
+  return results.map((r) => r.dependsOn.every((i) => harmless[i]));
 }

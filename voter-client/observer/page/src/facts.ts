@@ -178,7 +178,7 @@ export const factsOf = (r: Report, d: Day, isSure: boolean, hasNotes: boolean): 
   ...r.results.flatMap((one, i) =>
     [contestFacts(one, r, isSure), textFacts(one), quorumFacts(one)]
       .flat()
-      .concat(riskFacts(r.risk, one), lossWarning())
+      .concat(riskFacts(r.risk, one, r.results), lossWarning())
       .map((fact) => ({ ...fact, key: `c${i}.${fact.key}` })),
   ),
   ...r.results.flatMap((one, i) =>

@@ -27,6 +27,8 @@ interface Counted {
   /** The contest, with the options that this count protects. */
   readonly c: Contest;
   readonly isWaiting: boolean;
+  /** Whether each base is at least what it was at the opening (outcomes.md 1.6). */
+  readonly isRaised: boolean;
   readonly counts: readonly Count[];
   readonly isWithdrawn: readonly boolean[];
   /** The outcome of a ranked contest or an uncontested post, if its quorum is ignored. */
@@ -69,15 +71,11 @@ function outcomeAmong(rolls: (readonly Entry[])[], { m, tally }: State, counted:
   return { outcome: kind ? undecided(outcome, kind) : outcome, quorum, quorumWeight };
 }
 
-const summaryOf = ({ outcome }: Pick<ContestOutcome, "outcome">): string =>
+export const summaryOf = ({ outcome }: Pick<ContestOutcome, "outcome">): string =>
   JSON.stringify([outcome?.kind, outcome?.elected, outcome?.level]);
 
-/** A contest's outcome, and whether removing members changed it (outcomes.md 1.6). */
 export function outcomeOf(state: State, counted: Counted): ContestOutcome {
-  const { voters, roll, removed } = state;
-  const actual = outcomeAmong([voters], state, counted);
-  if (removed.size === 0) return { ...actual, isChangedByRemovals: false };
-  const atOpening = roll.entries.filter((entry) => !roll.isVacant(entry));
-  const other = outcomeAmong([voters, atOpening], state, counted);
-  return { ...actual, isChangedByRemovals: summaryOf(other) !== summaryOf(actual) };
+  const { voters, roll } = state;
+  const atOpening = counted.isRaised ? roll.entries.filter((entry) => !roll.isVacant(entry)) : [];
+  return { ...outcomeAmong([voters, atOpening], state, counted), isChangedByRemovals: false };
 }

@@ -14,7 +14,7 @@ import { outcomeWith } from "./outcome.ts";
 import type { Outcome } from "./outcome.ts";
 import { namesOf, WITHDRAWAL } from "./notices.ts";
 import { countsOf, together } from "./result_counts.ts";
-import { outcomeOf } from "./result_outcome.ts";
+import { outcomeOf, summaryOf } from "./result_outcome.ts";
 import type { ContestOutcome } from "./result_outcome.ts";
 import { byOption, comparedOf, roundsOf, sumsOf } from "./result_ranked.ts";
 import { drawLots, hasRules } from "./result_rules.ts";
@@ -67,6 +67,8 @@ export interface Result extends Settled, ContestOutcome, Terms {
   readonly isUncontested: boolean;
   /** For each winner, the later post that they gave up for this one; otherwise -1. */
   readonly movedFrom: readonly number[];
+  /** This post and those on which it depends (slate.md 3.5). */
+  readonly dependsOn: readonly number[];
   readonly title: string;
   readonly options: readonly string[];
   /** The description of the contest and then of each option, or "". These are not isolated. */
@@ -176,7 +178,10 @@ const ballotOf = (m: Manifest, c: Contest, names: readonly Notice[], language: s
   weightName: c.weightName === null ? null : nameIn(language, c.weightName),
 });
 
-function resultOf(state: State, language: string, lot: Lot, contest: number, terms: Terms): Result {
+type Setting = Readonly<{ state: State; language: string; lot: Lot; isRaised: boolean }>;
+
+function resultOf(setting: Setting, contest: number, terms: Terms): Result {
+  const { state, language, lot, isRaised } = setting;
   const [{ m }, tally, { kept }] = [state, state.tally as Tally, terms];
   const post = m.posts[contest] as Contest;
   const c = { ...post, kept, outcome: post.outcome && { ...post.outcome, kept } };
@@ -201,7 +206,7 @@ function resultOf(state: State, language: string, lot: Lot, contest: number, ter
   const byRanks = rounds ? fromStages(c, rounds, isWithdrawn) : byPairs;
   const ranked = unopposed ? outcomeWith(c, unopposed) : byRanks;
   const input = { contest, c, counts, isWithdrawn, isWaiting: terms.waitsFor >= 0, ranked };
-  const { outcome, ...quorums } = outcomeOf(state, input);
+  const { outcome, ...quorums } = outcomeOf(state, { ...input, isRaised });
   const seats = c.outcome?.seats ?? c.seats;
   const shown = counts.map((count) => byOption(count, rounds, compared));
   const rules = rulesOf(c, language);
@@ -217,6 +222,7 @@ function resultOf(state: State, language: string, lot: Lot, contest: number, ter
     ...terms,
     ...ballotOf(m, c, names, language),
     movedFrom: [],
+    dependsOn: [],
     named,
     hasBoth,
     notices: notices.map((n) => ({ ...n, text: textIn(m, language, n) })),
@@ -243,7 +249,14 @@ function resultOf(state: State, language: string, lot: Lot, contest: number, ter
   };
 }
 
-export const resultsOf = (m: Manifest, state: State, language: string, lot: Lot): Result[] =>
-  state.tally === null
-    ? []
-    : countSlate(m, state.decisions, resultOf.bind(null, state, language, lot));
+export function resultsOf(m: Manifest, state: State, language: string, lot: Lot): Result[] {
+  if (state.tally === null) return [];
+  const count = (isRaised: boolean): Result[] =>
+    countSlate(m, state.decisions, resultOf.bind(null, { state, language, lot, isRaised }));
+  // outcomes.md 1.6 and slate.md 3.7
+  const raised = state.removed.size > 0 ? count(true) : [];
+  return count(false).map((r, i) => ({
+    ...r,
+    isChangedByRemovals: !r.isUncontested && summaryOf(raised[i] ?? r) !== summaryOf(r),
+  }));
+}

@@ -56,9 +56,12 @@ export const auditFacts = ({ tests, kiosks, least, unaccounted }: Risk): Fact[] 
 
 /** The facts about one contest's audit coverage. The caller prefixes their data-fact keys with the
  * contest's index. */
-export function riskFacts({ machines }: Risk, r: Result): Fact[] {
+export function riskFacts({ machines }: Risk, r: Result, all: readonly Result[]): Fact[] {
   const title = exactly("risk-title", r.title);
-  const changed = narrowestOf(r);
+  // slate.md 3.6
+  const posts = r.dependsOn.flatMap((i) => all[i] ?? []);
+  const margins = posts.filter((p) => r.isUncontested || !p.isUncontested).map(narrowestOf);
+  const changed = posts.some((p) => p.previous) ? 0 : Math.min(...margins);
   if (changed === 0) return [title];
   return [
     title,

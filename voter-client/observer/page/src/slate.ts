@@ -2,7 +2,7 @@
 import type { Contest } from "./contests.ts";
 import { ANNULLED, annulsAll, DECLINED, LOT } from "./decisions.ts";
 import type { Status } from "./decisions.ts";
-import { isPost } from "./manifest_slate.ts";
+import { isPost, personsOf } from "./manifest_slate.ts";
 import type { Slate } from "./manifest_slate.ts";
 import { WHOLE } from "./notices.ts";
 import type { Result } from "./results.ts";
@@ -38,6 +38,9 @@ type Count = (post: number, terms: Terms) => Result;
 
 const isOpen = (status?: Status): boolean => status === "level" || status === "undecided";
 const isRunning = (status?: Status): boolean => status === "elected" || isOpen(status);
+/** 2.1: an annulled option can hold a seat too. */
+const holdsSeat = ({ settled, outcome, byLot, status }: Result, i: number): boolean =>
+  status[i] !== "declined" && [...((settled ?? outcome)?.elected ?? []), ...byLot].includes(i);
 const hasWon = (p: Post, option: number): boolean => p.won.has(option);
 
 /** The first of these posts in which the person's option passes the test. */
@@ -59,12 +62,14 @@ function termsOf(slate: Slate, p: Post, earlier: readonly Post[]) {
   const { status, otherPost: before } = p.result;
   const won = otherPostsOf(p, earlier);
   const all = [...status.keys()];
-  const kept = all.filter((i) => p.won.has(i) && status[i] !== "declined" && won[i] === -1);
+  const kept = all.filter((i) => holdsSeat(p.result, i) && won[i] === -1);
   const isRemoved = (i: number): boolean => status[i] === "declined" || status[i] === "annulled";
   const isWithdrawn = (i: number): boolean => status[i] === "withdrawn" && before[i] === -1;
   return {
     kept,
-    removed: all.filter((i) => slate.countsAgain && isRemoved(i) && !kept.includes(i)),
+    removed: all.filter(
+      (i) => isRemoved(i) && (won[i] !== -1 || (slate.countsAgain && status[i] === "declined")),
+    ),
     otherPost: won.map((post, i) => (isWithdrawn(i) || isRemoved(i) ? -1 : post)),
     decisions: p.result.decisions.filter((d) => d.kind !== LOT),
   };
@@ -88,7 +93,7 @@ function takesEffect(d: Notice, { index, c, result }: Post): boolean {
   if (result.isAnnulled || (d.contest !== index && !annulsAll(d))) return false;
   if (d.option === WHOLE) return d.kind === ANNULLED;
   const status = result.status[d.option];
-  if (d.kind === LOT) return status === "level";
+  if (d.kind === LOT) return (result.settled ?? result.outcome)?.level.includes(d.option) ?? false;
   const isCounted = d.option !== c.reopen && (isRunning(status) || status === "not elected");
   return isCounted && (d.kind === DECLINED || d.kind === ANNULLED);
 }
@@ -99,14 +104,27 @@ function decide(slate: Slate, posts: readonly Post[], count: Count, d: Notice, n
   posts.forEach((p, at) => {
     const [earlier, applies] = [posts.slice(0, at), takesEffect(d, p)];
     const isVacated = applies && d.kind === DECLINED && isRunning(p.result.status[d.option]);
-    if (applies) update(p, count, { decisions: [...p.result.decisions, d] });
+    // Lots are sorted first, because they can draw an option that has declined or is annulled.
+    const decisions = [...p.result.decisions, d].sort((a, b) => a.kind - b.kind);
+    if (applies) update(p, count, { decisions });
     const { status, isAnnulled, waitsFor } = p.result;
-    const hasMover = otherPostsOf(p, earlier).some((post, i) => post >= 0 && isRunning(status[i]));
+    const hasMover = otherPostsOf(p, earlier).some(
+      (post, i) => post >= 0 && (holdsSeat(p.result, i) || isOpen(status[i])),
+    );
     if (isAnnulled) return;
     if (waitsFor >= 0) countFirst(slate, p, earlier, count);
     else if (hasMover || (isVacated && slate.countsAgain))
       update(p, count, { ...termsOf(slate, p, earlier), previous: p.result, afterDecision: n });
   });
+}
+
+/** 3.5: a post and those on which it depends. */
+function dependenciesOf({ posts, countingOrder }: Slate, post: number): number[] {
+  const persons = posts.map(personsOf);
+  const found = [post];
+  for (const i of countingOrder.slice(0, countingOrder.indexOf(post)).reverse())
+    if (found.some((k) => persons[k]?.some((p) => persons[i]?.includes(p)))) found.push(i);
+  return found;
 }
 
 /** The last count of each of slate.posts. */
@@ -127,6 +145,6 @@ export function countSlate(slate: Slate, decisions: readonly Notice[], count: Co
   return all.map((p) => {
     const later = posts.slice(posts.indexOf(p) + 1);
     const movedFrom = otherPostsOf(p, later).map((post, i) => (p.won.has(i) ? post : -1));
-    return { ...p.result, movedFrom };
+    return { ...p.result, movedFrom, dependsOn: dependenciesOf(slate, p.index) };
   });
 }
