@@ -7,7 +7,7 @@
 #include "common/audit/audit.h"
 #include "common/audit/audit_attachments.h"
 #include "common/audit/cache.h"
-#include "common/audit/quorums.h"
+#include "common/audit/certificate_batch.h"
 #include "common/audit/readahead.h"
 
 struct closing {

@@ -4,7 +4,7 @@
  */
 #include "common/define/manifest_load.h"
 
-#include "common/define/derived.h"
+#include "common/define/derived_keys.h"
 
 #include <stdlib.h>
 #include <string.h>

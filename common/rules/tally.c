@@ -7,7 +7,7 @@
 #include "common/rules/tally.h"
 
 #include "common/base/alloc.h"
-#include "common/define/derived.h"
+#include "common/define/derived_keys.h"
 #include "crypto/hash.h"
 #include "crypto/mix/mix.h"
 

@@ -27,7 +27,8 @@ def files(root):
     for tree in rules.TREES:
         for folder, dirs, names in os.walk(os.path.join(root, tree)):
             rel = os.path.relpath(folder, root) + "/"
-            dirs[:] = [d for d in dirs if rel + d + "/" not in rules.SKIP and d != "node_modules"]
+            dirs[:] = [d for d in dirs if rel + d + "/" not in rules.SKIP and
+                       d not in ("node_modules", "__pycache__")]
             yield from (rel + name for name in names)
 
 

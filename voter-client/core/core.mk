@@ -10,7 +10,7 @@ CORE_SRC += $(patsubst %,common/rules/%.c, \
 CORE_SRC += $(patsubst %,common/wire/%.c, \
             address promise)
 CORE_SRC += $(patsubst %,common/audit/%.c, \
-            audit audit_attachments audit_report certified quorums \
+            audit audit_attachments audit_report certificate_batch certified \
             result result_count result_posts result_query result_ranked result_rules \
             result_table view)
 CORE_SRC += $(patsubst %,common/base/%.c, \
@@ -19,7 +19,7 @@ CORE_SRC += $(patsubst %,common/ledger/%.c, \
             amend archive block certificate checkpoint evidence evidence_check receipt report \
             transaction)
 CORE_SRC += $(patsubst %,common/define/%.c, \
-            arena card credential derived jnode manifest manifest_allocation manifest_details \
+            arena card credential derived_keys jnode manifest manifest_allocation manifest_details \
             manifest_ballots manifest_belenios manifest_card_changes manifest_cards \
             manifest_claims manifest_day manifest_deadlines manifest_gateways manifest_keys \
             manifest_load manifest_outcome manifest_paper_ballots manifest_quorum manifest_ranked \

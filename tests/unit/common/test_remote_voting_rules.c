@@ -6,7 +6,7 @@
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
 
 #include "common/base/marshal.h"
-#include "common/define/derived.h"
+#include "common/define/derived_keys.h"
 #include "common/ledger/amend.h"
 #include "common/office/ready.h"
 #include "common/rules/mixing.h"

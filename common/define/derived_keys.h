@@ -1,11 +1,11 @@
 /*
- * derived.h: group elements that are hashed from an election's id, so that nobody knows their
+ * derived_keys.h: group elements that are hashed from an election's id, so that nobody knows their
  * discrete logarithm (docs/spec/ranked.md 2.8; protocol.md 7.20).
  *
  * Both functions return ST_INTERNAL for a suite other than ristretto255.
  */
-#ifndef KALPIS_DEFINE_DERIVED_H
-#define KALPIS_DEFINE_DERIVED_H
+#ifndef KALPIS_DEFINE_DERIVED_KEYS_H
+#define KALPIS_DEFINE_DERIVED_KEYS_H
 
 #include "common/define/manifest.h"
 

@@ -1,6 +1,6 @@
-/* quorums.c: splits a batch of quorum certificates among threads, each of which uses batch
- * signature verification. */
-#include "common/audit/quorums.h"
+/* certificate_batch.c: splits a batch of quorum certificates among threads, each of which uses
+ * batch signature verification. */
+#include "common/audit/certificate_batch.h"
 
 #include "common/belenios/crew.h"   /* crew: worker threads */
 #include "crypto/mem.h"

@@ -1,12 +1,12 @@
 /*
- * quorums.h: verifies the signatures of an archive's quorum certificates in batches, on several
- * threads.  An archive has one or two certificates for nearly every block.
+ * certificate_batch.h: verifies the signatures of an archive's quorum certificates in batches, on
+ * several threads.  An archive has one or two certificates for nearly every block.
  *
  * Each batch is identified by its hash.  A batch that an earlier run found valid is not verified
  * again (see audit_cache.c).
  */
-#ifndef KALPIS_AUDIT_QUORUMS_H
-#define KALPIS_AUDIT_QUORUMS_H
+#ifndef KALPIS_AUDIT_CERTIFICATE_BATCH_H
+#define KALPIS_AUDIT_CERTIFICATE_BATCH_H
 
 #include "common/ledger/archive.h"
 #include "common/ledger/certificate.h"

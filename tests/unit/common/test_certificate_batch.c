@@ -1,9 +1,9 @@
 /*
- * test_quorums.c: verifying quorum certificates in batches, on several threads or from the cache
- * gives the same result as verifying them one by one, and an invalid one is located.
+ * test_certificate_batch.c: verifying quorum certificates in batches, on several threads or from
+ * the cache gives the same result as verifying them one by one, and an invalid one is located.
  */
 #include "common/audit/audit.h"
-#include "common/audit/quorums.h"
+#include "common/audit/certificate_batch.h"
 #include "common/base/file.h"
 #include "crypto/mem.h"
 #include "tests/unit/lib/effort.h"
@@ -226,5 +226,5 @@ int main(void)
 
 	if (crypto_init() != ST_OK)
 		return 1;
-	return cmocka_run_group_tests_name("test_quorums", tests, setup, teardown);
+	return cmocka_run_group_tests_name("test_certificate_batch", tests, setup, teardown);
 }

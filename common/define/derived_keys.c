@@ -1,7 +1,7 @@
 /*
- * derived.c: hashes an election's id to group elements, as in protocol-ballotproof.md 3.1.
+ * derived_keys.c: hashes an election's id to group elements, as in protocol-ballotproof.md 3.1.
  */
-#include "common/define/derived.h"
+#include "common/define/derived_keys.h"
 
 #include "crypto/transcript.h"
 
