@@ -86,10 +86,13 @@ def draw_decision(r, posts):
         return [(p, i) for p, post in posts.items() for i, s in enumerate(post["status"])
                 if not statuses or s in statuses]
 
-    kind, targets = r.choices([
-        ("lot", having("level")), ("declined", having("elected")), ("declined", having()),
-        ("annulled", having()), ("lot", having()), ("annulled", [(p, ALL) for p in [*posts, ALL]])],
-        (12 * bool(having("level")), 8, 4, 1.5, 0.5, 0.4))[0]
+    tied, wholes = having("level"), [(p, ALL) for p in [*posts, ALL]]
+    choices = [(8, "declined", having("elected")), (4, "declined", having()),
+               (2, "annulled", having()), (0.5, "lot", having()), (0.4, "annulled", wholes)]
+    if tied:
+        choices += [(12, "lot", tied), (8, "lot", having("declined", "annulled") or tied),
+                    (4, "declined", tied), (6, "annulled", tied)]
+    _, kind, targets = r.choices(choices, [weight for weight, *_ in choices])[0]
     return [kind, *r.choice(targets)] if targets else ["other", ALL, ALL]
 
 
