@@ -1,5 +1,6 @@
 /** The page that a member's link opens. It is in the election's colours, and has no login. */
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { showsName } from "vote/pictures.ts";
 import { Head, LanguageMenu } from "../frame.tsx";
 import { brandStyle, held } from "../held_pictures.ts";
 import { useLoaded, useObserved } from "../hooks.ts";
@@ -26,8 +27,8 @@ function Frame(p: Parent & { screen: string; title: string; page?: NominationPag
   return (
     <div class="nominate branded" style={brandStyle(colour)}>
       <header class="top">
-        {url && <img alt="" src={url} />}
-        <b class="grow">{election?.organisation}</b>
+        {url && <img alt={(showsName(logo) && election?.organisation) || ""} src={url} />}
+        <b class="grow">{!showsName(logo) && election?.organisation}</b>
         <LanguageMenu />
       </header>
       <main data-screen={p.screen}>

@@ -190,7 +190,7 @@ function Tally({ outcome, kind }: { outcome: Outcome; kind: string | undefined }
         const sign = isMotion && votes === null ? null : signOf(status, kind, at);
         const look = sign?.[0] || "pale";
         // First choices could put a loser ahead of a winner.
-        const n = hasRounds(outcome) ? null : (votes ?? null);
+        const n = hasRounds(outcome) || (own === "withdrawn" && !votes) ? null : (votes ?? null);
         return (
           <li key={at}>
             <span class={sign?.[0] ? "strong" : ""}>

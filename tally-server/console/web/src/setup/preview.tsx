@@ -31,7 +31,7 @@ function outcomeOf(q: Question): Contest["outcome"] {
 }
 
 /** Converts a draft question to a manifest contest, with the fields that the voting page draws. */
-function contestOf(q: Question, tag: string): Contest {
+function contestOf(q: Question, tag: string, person: string | null): Contest {
   const names = (text = "") => new Map([[tag, text || "…"]]);
   const details = (text = "", link = "") => ({
     description: text ? names(text) : null,
@@ -50,7 +50,7 @@ function contestOf(q: Question, tag: string): Contest {
       ...details(o.statement, o.link),
       cost: 0,
       size: 0,
-      person: null,
+      person,
       picture: o.picture && held.urls.has(o.picture) ? unhex(o.picture) : null,
     })),
     categories: (isMotion ? [] : (q.groups ?? [])).map(({ name, min, max }) => ({
@@ -60,6 +60,7 @@ function contestOf(q: Question, tag: string): Contest {
       max: max ?? Infinity,
       options: given.flatMap((o, i) => (o.group === name ? [i] : [])),
     })),
+    isFormat8: true,
     isRanked: isRanked(q),
     isCompared: isPairwise(q),
     reopen: isMotion ? -1 : (q.options ?? []).findIndex((o) => o.is_reopen),
@@ -80,9 +81,9 @@ function contestOf(q: Question, tag: string): Contest {
   return contest as Contest;
 }
 
-export function drawQuestion(q: Question, tag: string, caption = "") {
+export function drawQuestion(q: Question, tag: string, caption = "", isOnePost = false) {
   language.ballot = [tag];
-  const contest = contestOf(q, tag);
+  const contest = contestOf(q, tag, isOnePost ? "any" : null);
   const names = contest.options.map((option) => option.name);
   return { contest, ...questionView(new Answer(contest, names), caption) };
 }
@@ -97,18 +98,21 @@ export function Preview(p: {
   const { questions = [], language: tag = "en" } = p.draft;
   const index = Math.min(p.current, questions.length - 1);
   const q = questions[index];
-  const noVote = p.store.election.plan?.slate?.no_vote.includes(index);
+  const { no_vote: skipped, twice } = p.store.election.plan?.slate ?? {};
+  const noVote = skipped?.includes(index);
+  const isOnePost = p.draft.slate?.one_post && twice?.some((t) => t.questions.includes(index));
   const screen = useRef<HTMLDivElement>(null);
+  const shown = JSON.stringify([q, noVote, isOnePost, index, questions.length, tag]);
   useLayoutEffect(() => {
     if (q === undefined) return screen.current?.replaceChildren();
     if (noVote) return screen.current?.replaceChildren(say("No vote is held for this post."));
     const caption = say("Question %u of %u", index + 1, questions.length);
-    const { contest, fieldset, status } = drawQuestion(q, tag, caption);
+    const { contest, fieldset, status } = drawQuestion(q, tag, caption, isOnePost);
     // The preview's heading ranks below the console's own heading.
     fieldset.querySelector("h1")?.setAttribute("aria-level", "2");
     screen.current?.replaceChildren(fieldset, status);
     screen.current?.classList.toggle("bare", contest.options.length < 2);
-  }, [JSON.stringify(q), noVote, index, questions.length, tag, language.page, held.urls.size]);
+  }, [shown, language.page, held.urls.size]);
   return (
     <aside class="tight sticky preview" aria-label={say("Preview")}>
       <div class="handset branded" style={brandStyle(p.draft.colour)}>

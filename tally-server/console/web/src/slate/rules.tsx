@@ -1,7 +1,7 @@
 /** Asks for the rules that connect a ballot's posts, once the candidates make them matter. */
 import { copier } from "../address.tsx";
 import type { Editor } from "../editor.ts";
-import { Pick, Tick } from "../fields.tsx";
+import { idOf, Pick, Tick } from "../fields.tsx";
 import { isRanked, withMethod } from "../setup/sentences.ts";
 import { withItem } from "../setup/steps.ts";
 import type { Question, Slate } from "../types.ts";
@@ -135,7 +135,7 @@ export function Declaration({ editor: { store } }: Props) {
       <div class="pasted" id="declaration">
         <Paragraphs texts={lines} />
       </div>
-      <Button id="copy-declaration" look="btn go small" icon="copy" act={copy}>
+      <Button id={idOf("/slate")} look="btn go small" icon="copy" act={copy}>
         {say("Copy the declaration")}
       </Button>
     </Card>
