@@ -340,7 +340,7 @@ static enum status explain(enum status st, struct fault *fault)
 		(void)fault_set(fault, st, "the copies of the chain contradict each other");
 		fault_next(fault, "Keep all files, and find out which of them were replaced.");
 	} else if (st == ST_INCOMPLETE) {
-		(void)fault_set(fault, st, "no node has the whole chain any more");
+		(void)fault_set(fault, st, "no complete copy of the election's record is left");
 		fault_next(fault, "Restore the election from a backup.");
 	} else {
 		(void)fault_set(fault, st, "the nodes cannot be repaired: %s", status_text(st));

@@ -179,7 +179,9 @@ static enum status list_order(void *ctx, const struct block_header *h, const str
 	struct fault ignored;
 	enum status st = ST_OK;
 
-	if (replay_describe(tx) == NULL)
+	/* Unless the organiser has written a note, every report is the server's own. */
+	if (replay_describe(tx) == NULL ||
+	    (tx->type == TX_REPORT && !dir_has(l->work, FORMAT(NOTE_FILE, 1U))))
 		return ST_OK;
 	if (has_members && l->audit.manifest == NULL)
 		st = office_archive(&l->audit, l->chain->archive.text, NULL, &ignored);

@@ -158,7 +158,8 @@ static enum status explain_repair(const struct dir *work, struct fault *fault)
 	(void)program_explain(work, STATE_REPAIR, "tally-server", 0, &cause);
 	(void)fault_set(fault, ST_IO, "the election's files are damaged, and the repair failed: %s",
 	                cause.what);
-	fault_next(fault, "Check the disk. If the files are lost, restore the election from a backup.");
+	fault_next(fault, "Check the disk. If the files are lost, restore the election from a backup. "
+	           "On a server, use: sudo kalpis server restore --election NUMBER");
 	return ST_IO;
 }
 

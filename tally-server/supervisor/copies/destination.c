@@ -264,6 +264,8 @@ enum status destination_claim(const struct settings *s, const char *part, struct
 		st = is_same || former.place[0] == '\0' ? ST_OK : leave(&former, s, fault);
 	json_decref(accepted);
 	has_restarted = dir_has(&work, DESTINATION_RESTARTED);
+	if (st == ST_OK && is_same && !destination_is_current(s, &there))
+		st = dir_mark(&work, fault, DESTINATION_LACKED);
 	if (st != ST_OK || ((has_restarted || is_same) && !destination_is_current(s, &there) &&
 	                    (st = count_hold_note_unconfirmed(&s->home, fault)) != ST_OK))
 		return st;

@@ -10,6 +10,7 @@
 
 /* In PARTS_WORK, from each start until the destination has accepted a new mark. */
 #define DESTINATION_RESTARTED "restarted"
+#define DESTINATION_LACKED "lacked"   /* in PARTS_WORK: when it last lacked an accepted mark */
 
 /* Is there a destination, and is it on another file system than the home folder? */
 bool destination_is_separate(const struct settings *s);

@@ -494,10 +494,16 @@ static enum status preview(struct job *j, struct fault *fault)
 	                                 "%llu ballots will be added from the other state.", b.savable),
 	          b.savable);
 	say_invalid(TALK_LIST, b.invalid);
+	say_count(TALK_WAIT, words_count(tag, "%llu member voted in both states. Only the ballot in "
+	          "the kept state counts, even if it is the earlier one.", "%llu members voted in both "
+	          "states. Only their ballots in the kept state count, even if those are the earlier "
+	          "ones.", b.doubles), b.doubles);
+	j->m->has_doubles = j->m->has_doubles || b.doubles > 0;
 	if (left->card_change_min + left->order_min != 0)
 		talk_say(TALK_LIST, "The organiser will get a list of changes that no longer apply.");
 	if (may_lack_ballots(j))
-		talk_say(TALK_LIST, "Any ballots cast after the newest readable copy are lost.");
+		talk_say(TALK_LIST, "Ballots that were cast after the last backup may be missing from both "
+		         "states. This command does not drop them, but it cannot bring them back.");
 	if (may_lack_ballots(j) || dropped + b.invalid > 0)
 		talk_say(TALK_LIST, "The organiser and the members will be told, and so will everybody "
 		         "who reads the result.");

@@ -403,7 +403,8 @@ static enum status continue_lineage(const struct merging *m, const struct offsit
 	return lineage_knows(m->s, &there) ? ST_OK : stale_check(&m->s->home, fault);
 }
 
-/* Shows what a merge would keep and lose, and gets the operator's consent to any loss. */
+/* Shows what a merge would keep and lose, and gets the operator's consent to any loss. Only one of
+ * a member's two ballots can ever count, so a script need not agree to that. */
 static enum status preview(struct merging *m, bool is_confirmed, struct fault *fault)
 {
 	struct decision_evidence e = { .has_consent = is_confirmed };
@@ -412,9 +413,15 @@ static enum status preview(struct merging *m, bool is_confirmed, struct fault *f
 	m->is_preview = true;
 	st = merging_run(m, fault);
 	m->is_preview = false;
-	e.losses = m->losses;
+	e.losses = m->losses + (m->has_doubles && talk_is_terminal());
 	m->accepted = is_confirmed ? UINT64_MAX : m->losses;
 	return st != ST_OK || decision_take(&e).may_recover ? st : recovery_ask(fault);
+}
+
+static enum status say_unchanged(enum status st)
+{
+	talk_say(TALK_PLAIN, "This attempt has not changed any election. You can repeat it.");
+	return st;
 }
 
 /* The backup is fetched again once the other copy can no longer add to it. */
@@ -429,7 +436,7 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
 	if ((st = dir_make(&m->own.work, fault, PARTS_SCRATCH, FILE_PRIVATE)) != ST_OK ||
 	    (st = dir_make(&m->scratch, fault, ".", FILE_PRIVATE)) != ST_OK ||
 	    (st = fetch(m, from, fault)) != ST_OK || (st = check_lineage(m, from, fault)) != ST_OK)
-		return m->is_newer ? advise_overruling(st, fault) : st;
+		return m->is_newer ? advise_overruling(say_unchanged(st), fault) : say_unchanged(st);
 	(void)setenv("XDG_STATE_HOME", m->scratch.path, 1);   /* for the verifier's cache */
 	if ((st = preview(m, is_confirmed, fault)) != ST_OK)
 		return st;
@@ -438,7 +445,7 @@ static enum status merge(struct merging *m, const struct offsite *from, bool is_
 	    (st = stale_await(&s->home, fault)) != ST_OK ||
 	    (m->is_newer && is_destination && (st = take_over(s, true, fault)) != ST_OK) ||
 	    (st = fetch(m, from, fault)) != ST_OK)
-		return st;
+		return say_unchanged(st);
 	m->is_complete = m->is_complete && is_complete;
 	crash_point("recover-fetched");
 	if ((st = merging_run(m, fault)) != ST_OK ||

@@ -195,7 +195,8 @@ static enum status finish_test(const struct dir *home, struct fault *fault)
 
 	if (st == ST_OK && (st = site_write(&s, fault)) == ST_OK)
 		talk_say(TALK_NEXT, "If you are only testing the backup, start nothing, and delete this "
-		         "folder. It holds keys and member lists.");
+		         "folder. It holds keys and member lists. To replace a lost server, repeat the "
+		         "command on the new machine with sudo, and without --home.");
 	settings_release(&s);
 	return st;
 }

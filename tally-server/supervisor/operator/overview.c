@@ -14,6 +14,7 @@
 #include "tally-server/supervisor/address_probe.h"
 #include "tally-server/supervisor/clock_guard.h"
 #include "tally-server/supervisor/copies/count_hold.h"
+#include "tally-server/supervisor/copies/destination.h"
 #include "tally-server/supervisor/copies/stale.h"
 #include "tally-server/supervisor/folders.h"
 #include "tally-server/supervisor/monitor.h"
@@ -126,11 +127,31 @@ static bool show_problems(const struct problems *list, bool is_server_wide)
 	return is_healthy;
 }
 
+/* Backups also succeed in a mount point whose disk is missing. Returns true after a warning. */
+static bool warn_of_destination(const struct settings *s)
+{
+	enum { SHOWN_MIN = 7 * 24 * 60 };
+	const uint64_t lacked = dir_number(&s->home, PARTS_WORK "/" DESTINATION_LACKED);
+	const bool has_lacked = lacked != 0 && clock_unix_min() < lacked + SHOWN_MIN;
+	const bool is_here = file_is_folder(s->backup) && !destination_is_separate(s);
+	char when[CLOCK_TEXT_BYTES];
+
+	clock_format_here(when, lacked);
+	if (is_here)
+		talk_say(TALK_WAIT, "The backups in %s are on this server's own disk, and would be lost "
+		         "with it. If they belong on another disk, mount it.", s->backup);
+	if (has_lacked)
+		talk_say(TALK_WAIT, "At %s, earlier backups were missing from %s. Check that the right "
+		         "disk is mounted there.", when, s->backup);
+	return is_here || has_lacked;
+}
+
 /* The disk and the backups are checked again, because the monitor may not be running. */
 static bool show_server(const struct settings *s)
 {
 	const uint64_t saved = dir_number(&s->home, PARTS_WORK "/" PARTS_SAVED);
 	struct problems list = monitor_summary(&s->home), found = list;
+	const bool is_in_doubt = s->backup[0] != '\0' && warn_of_destination(s);
 	char when[CLOCK_TEXT_BYTES];
 
 	found.of[PROBLEM_DISK].since = found.of[PROBLEM_BACKUP].since = 0;
@@ -143,7 +164,7 @@ static bool show_server(const struct settings *s)
 		talk_say(list.of[PROBLEM_BACKUP].since == 0 ? TALK_WAIT : TALK_STOP,
 		         "No backup has been made yet.");
 	else
-		talk_say(list.of[PROBLEM_BACKUP].since == 0 ? TALK_OK : TALK_STOP,
+		talk_say(list.of[PROBLEM_BACKUP].since != 0 ? TALK_STOP : is_in_doubt ? TALK_WAIT : TALK_OK,
 		         "The last complete backup is from %s.", when);
 	talk_say(list.of[PROBLEM_DISK].since == 0 ? TALK_OK : TALK_STOP,
 	         "Free space on the disk: %llu MB", (unsigned long long)monitor_free_mb(&s->home));
