@@ -265,6 +265,7 @@ def the_operator_declares_a_rollback_without_backups():
 def the_operator_declares_a_rollback_that_included_the_backups():
     with backed_up_server() as s:
         has(s.operate("setup", "--config", s.path("home", "server.ini")), "own disk")
+        has(s.attempt("status")[1], "own disk")
         declare_a_rollback(s, has_backups=True)
 
 
@@ -326,8 +327,11 @@ def a_destination_that_loses_its_mark_needs_no_restart_to_be_no_evidence():
     """A snapshot that is resumed with its memory finds this, too."""
     with server_with_second_disk() as s:
         e = opened(s)
+        has(s.attempt("status")[1], "OK The last complete backup")
         os.unlink(*glob.glob(s.path("offsite", "kalpis-lineage-*")))
         s.operate("backup")
+        for fact in "earlier backups were missing", "WAIT The last complete backup":
+            has(s.attempt("status")[1], fact)
         expect(copy_state(s), "unchecked", "the server")
         expect_result(s, e, EARLY, [UNCHECKED])
 

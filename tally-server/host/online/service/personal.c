@@ -10,6 +10,7 @@
 #include "tally-server/host/online/members/lost_links.h"
 #include "tally-server/host/online/members/reissue.h"
 #include "tally-server/host/online/members/sign_in.h"
+#include "tally-server/host/online/service/restores.h"
 #include "tally-server/host/online/service/statements.h"
 #include "tally-server/host/state/envelopes.h"
 
@@ -137,7 +138,8 @@ void personal_describe_result(char out[static PERSONAL_RESULT_BYTES], const stru
 
 /* Papers are shuffled, so nobody knows whether a particular one was counted. */
 static void describe_ballot(char out[static ONLINE_TEXT], const struct reissue *r, size_t index,
-                            const struct envelopes *envelopes, const struct election_day *day)
+                            const struct envelopes *envelopes, const struct election_day *day,
+                            bool has_loss)
 {
 	const struct paper_envelope *envelope = envelopes_find(envelopes, index + 1);
 	const struct member *who = &r->delivery.members.at[index];
@@ -154,6 +156,10 @@ static void describe_ballot(char out[static ONLINE_TEXT], const struct reissue *
 	(void)snprintf(out, ONLINE_TEXT, r->has_voted[index] ?
 	               words_in(l, "A ballot was cast in the name of %s. If you did not vote, tell %s "
 	                        "and somebody else who oversees this election.") :
+	               has_loss ?
+	               words_in(l, "No ballot was counted in the name of %s. If you did vote, your "
+	                        "ballot may have been lost when the server was restored. Please tell "
+	                        "%s and somebody else who oversees this election.") :
 	               words_in(l, "No ballot was cast in the name of %s. If you did vote, tell %s "
 	                        "and somebody else who oversees this election."),
 	               members_name(who), r->o->answer[ANSWER_ORGANISER]);
@@ -169,6 +175,7 @@ enum status personal_tell_result(const struct online *o, char own[static ONLINE_
                                  const char *text, struct fault *fault)
 {
 	const bool is_due = queue_key_time(&o->dir, "result") == 0;
+	const bool has_loss = restores_loss(o).restores > 0;
 	char ballot[ONLINE_TEXT], all[QUEUE_TEXT_BYTES], listed[MAIL_ADDRESS_BYTES];
 	struct envelopes envelopes = { .at = NULL };
 	struct election_day day;
@@ -185,7 +192,7 @@ enum status personal_tell_result(const struct online *o, char own[static ONLINE_
 
 		if (to[0] == '\0' || (r.delivery.state[i] == DELIVERY_REMOVED && !r.has_voted[i]))
 			continue;
-		describe_ballot(ballot, &r, i, &envelopes, &day);
+		describe_ballot(ballot, &r, i, &envelopes, &day, has_loss);
 		(void)snprintf(all, sizeof(all), "%s\n\n%s", text, ballot);
 		if (own[0] == '\0' && strcasecmp(to, o->answer[ANSWER_ORGANISER]) == 0)
 			memcpy(own, ballot, strlen(ballot) + 1);
