@@ -52,8 +52,9 @@ static void say_hours(struct terms *t, const struct manifest *m)
 		say(t, words_in(l, "Closing"), "%s", words_in(l, "is automatic; the trustees can extend "
 		                                                 "voting only before it closes"));
 	if (m->day.finish_minutes > 0)
-		say(t, words_in(l, "After the close"), words_in(l, "voters who have started get %u minutes "
-		                                                "to finish"), m->day.finish_minutes);
+		say(t, words_in(l, "After the close"), words_count(l, "voters who have started get %u "
+		    "minute to finish", "voters who have started get %u minutes to finish",
+		    m->day.finish_minutes), m->day.finish_minutes);
 }
 
 static void say_remote(struct terms *t, const struct manifest *m)

@@ -298,7 +298,7 @@ static const char *consent_text(enum tx_type type)
 {
 	if (type == TX_OPEN)
 		return talk_word("You are about to open the polls for these voters. Check the numbers "
-		                 "against the published register.");
+		                 "against what you know about who may vote.");
 	if (type == TX_CLOSE)
 		return talk_word("You are about to close the polls. After that, nobody can start voting.");
 	if (type == TX_END)

@@ -83,6 +83,7 @@ static const char *const REWORDED[][2] = {
 	  "There are too few candidates. Type a name for one of the free places" },
 	{ ". If they do it themselves, press Enter",
 	  ": type a name, or press Enter if they run it themselves" },
+	{ "First name on the ballot", "First name on the ballot (or answer, such as Yes)" },
 	{ "Where will the first voting machine be?", "Where will the first voting machine be?" },
 	{ "When the polls close, how many minutes may those who are voting still take? If 15 are "
 	  "right, press Enter",

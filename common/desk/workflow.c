@@ -470,13 +470,18 @@ void workflow_awaited(const struct desk *d)
 		         words_count(words_locale(),
 		                     "    Any %u of these trustees is enough.",
 		                     "    Any %u of these trustees are enough.", need), need);
-	for (size_t i = 0; i < d->people.count && said < NAMES_MAX; i++)
-		if (desk_awaits(d, &d->people.list[i])) {
-			talk_say(TALK_LIST, d->people.list[i].role == DESK_SERVER ?
-			         WORDS("    We are waiting for the server that %s runs.") :
-			         WORDS("    We are waiting for %s."), d->people.list[i].name);
-			said++;
-		}
+	for (size_t i = 0; i < d->people.count && said < NAMES_MAX; i++) {
+		const struct person *p = &d->people.list[i];
+		bool is_new = desk_awaits(d, p), is_mine = strcmp(p->name, d->me.name) == 0;
+
+		for (const struct person *q = d->people.list; q < p && p->role != DESK_SERVER; q++)
+			is_new = is_new && (strcmp(q->name, p->name) != 0 || !desk_awaits(d, q));
+		if (is_new)
+			talk_say(TALK_LIST, p->role != DESK_SERVER ? WORDS("    We are waiting for %s.") :
+			         is_mine ? WORDS("    We are waiting for your server.") :
+			         WORDS("    We are waiting for the server that %s runs."), p->name);
+		said += is_new;
+	}
 }
 
 /* Does this person have a second role, such as trustee and server operator?  Then the instruction

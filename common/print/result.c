@@ -235,7 +235,8 @@ static size_t signers(const struct result_sheet *s, const char *names[static LIM
 	names[len++] = words_in(s->tag, "Place and date");
 	names[len++] = s->m->officer->name;
 	/* A server cannot sign on paper. */
-	names[len++] = strstr(registrar, server) == registrar ? words_in(s->tag, "Witness") : registrar;
+	names[len] = strstr(registrar, server) == registrar ? words_in(s->tag, "Witness") : registrar;
+	len += strcmp(names[len], s->m->officer->name) != 0;   /* one line for both offices */
 	for (uint16_t i = 0; i < s->m->trustees_len; i++)
 		if (!key_holders_is_server(s->m, i))
 			names[len++] = s->m->trustees[i].name;

@@ -199,7 +199,8 @@ static enum status ask_contest(struct form *f, struct plan_contest *c)
 {
 	const struct list names = { .text = &c->option[0].name.in[0], .size = sizeof(c->option[0]),
 	                            .max = LIMIT_OPTIONS, .least = 2,
-	                            .first = WORDS("First name on the ballot"),
+	                            .first = c->options > 0 ? WORDS("First name on the ballot") :
+	                                     WORDS("First name on the ballot (or answer, such as Yes)"),
 	                            .next = WORDS("Next name"), .may_keep = c->options > 0 };
 	unsigned int count = 0, max = 0;
 	enum status st = ask_list(f, &count, &names);

@@ -50,7 +50,8 @@ static enum status make_cards(struct keyring *s, struct fault *fault)
 	if ((st = keyring_take(s, fault)) == ST_OK && !keyring_has_key(s)) {
 		talk_gap();
 		talk_say(TALK_PLAIN, "You also keep the list of voters. That takes a second key, which has "
-		         "the same secret words.");
+		         "the same secret words. The trustees will be warned that you could vote with "
+		         "cards that nobody uses. Only a separate keeper of the list would prevent that.");
 		if ((st = keyring_second_key(s, fault)) == ST_OK)
 			st = make_card(s, fault);
 	}

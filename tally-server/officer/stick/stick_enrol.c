@@ -83,8 +83,9 @@ enum status stick_ask_list(struct voters *v, const struct manifest *m, char path
 	enum status st;
 
 	for (;;) {
-		if ((st = talk_ask(path, "Which file is the list of voters? Drag it into this window")) !=
-		    ST_OK)
+		if ((st = talk_ask(path, "Which file is the list of voters? Use a spreadsheet (.xlsx, "
+		                   ".ods or .csv) with a heading row and a column of voter numbers. "
+		                   "Drag it into this window")) != ST_OK)
 			return fault_set(fault, st, "no cards were made");
 		if (path[0] == '\0')
 			return ST_AGAIN;
@@ -177,6 +178,7 @@ static enum status print_and_delete(const struct desk *d, const char *folder, st
 	if (st != ST_OK || (st = print_all_cards(d, folder, pdf, fault)) != ST_OK)
 		return st;
 	viewer_show("The voting cards are ready.", pdf);
+	talk_say(TALK_PLAIN, "Seal each card in an envelope, for the voter whose number it shows.");
 	if (has_reserve(folder))
 		talk_say(TALK_PLAIN, "The last cards are reserves for voters who lose theirs. Seal each "
 		         "one in an envelope, and write its number on the outside.");
