@@ -152,12 +152,12 @@ enum status spare_test(const struct keyring *s, struct fault *fault)
 	enum status st;
 
 	talk_gap();
-	talk_say(TALK_PLAIN, "Next, your spare key is tested.");
+	talk_say(TALK_PLAIN, "If you have a spare key, it is tested now. If not, you can make one.");
 	st = find_spare_drive(s, red);
 	if (st != ST_OK && st != ST_AGAIN)
 		return fault_set(fault, st, "your spare key has not been tested");
 	if (st == ST_AGAIN || path_on(s->desk, red, true, path) != ST_OK) {
-		talk_say(TALK_WAIT, "Your spare key has not been tested.");
+		talk_say(TALK_WAIT, "No spare key was tested or made.");
 		return ST_OK;
 	}
 	if (put_copy(s, path, false))

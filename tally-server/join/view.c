@@ -3,11 +3,13 @@
  */
 #include "tally-server/join/view.h"
 
+#include "common/base/cli.h"
 #include "common/base/clock.h"
 #include "common/desk/handover.h"
 #include "common/desk/pages.h"
 #include "common/desk/talk.h"
 #include "common/desk/workflow.h"
+#include "common/text/hex.h"
 #include "common/words/words.h"
 #include "crypto/mem.h"
 #include "tally-server/join/invite.h"
@@ -160,14 +162,13 @@ static void say_ballot(const struct snapshot *s)
 			talk_say(TALK_STOP, "%s has been shown a different ballot. Nobody can sign while this "
 			         "is so. Unless the organiser has just made a correction, call the other "
 			         "trustees.", name_of(s, i));
-	if (!d->has_chain && d->me.role == DESK_TRUSTEE) {
-		handover_code(code, d->manifest->election_id, &s->roster.slot[1], ROSTER_TRUSTEE_BYTES);
-		talk_say(TALK_PLAIN, "Before they sign, the trustees compare these 64 characters:");
-		pages_digits(code);
-		return;
-	}
 	talk_say(TALK_PLAIN, "The election's fingerprint:");
 	pages_digits(d->manifest->election_id);
+	if (!d->has_chain && d->me.role == DESK_TRUSTEE) {
+		handover_code(code, d->manifest->election_id, &s->roster.slot[1], ROSTER_TRUSTEE_BYTES);
+		talk_say(TALK_PLAIN, "Before they sign, the trustees compare this code of 64 characters:");
+		pages_digits(code);
+	}
 }
 
 static void say_trouble(const struct snapshot *s)
@@ -212,6 +213,7 @@ static void say_awaited(const struct snapshot *s)
 void view_state(const struct snapshot *s)
 {
 	const struct desk *d = &s->desk;
+	char file[CLI_TYPED_BYTES], fingerprint[65];
 
 	say_trouble(s);
 	/* A trustee who replaces another sees the old ballot until their own server has its key. */
@@ -238,8 +240,10 @@ void view_state(const struct snapshot *s)
 		talk_say(TALK_PLAIN, "To start again with the same answers, type quit, and then: kalpis "
 		         "new --again");
 	if (next_is_over(s)) {
-		talk_say(TALK_PLAIN, "Anybody can verify the election from this file:");
-		printf("%s\n", member_path(s->member, MEMBER_ARCHIVE).text);
+		hex_encode(fingerprint, d->manifest->election_id, 32);
+		talk_say(TALK_PLAIN, "Anybody who has a copy of this file can verify the election:");
+		printf("kalpis verify %s --fingerprint %s\n",
+		       cli_typed(file, member_path(s->member, MEMBER_ARCHIVE).text), fingerprint);
 		return;
 	}
 	if (people_is_gateway(&d->me) && next_is_admitted(s)) {

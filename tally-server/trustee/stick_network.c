@@ -43,6 +43,8 @@ enum status stick_compare_fingerprint(const struct desk *d)
 		         "that nobody uses. Only a separate keeper of the list would prevent that.");
 	talk_say(TALK_WAIT, "Your key is on a computer that is online. Somebody who breaks into this "
 	         "computer could steal it.");
+	talk_say(TALK_PLAIN, "The election's fingerprint:");
+	pages_digits(m->election_id);
 	if (m->trustees_len < 2)
 		return ST_OK;
 	if ((st = file_join(path, sizeof(path), d->stick.folder, HANDOVER_KEYS)) != ST_OK ||
@@ -54,7 +56,8 @@ enum status stick_compare_fingerprint(const struct desk *d)
 	for (unsigned int i = 1; i <= m->trustees_len; i++)
 		if (i != d->me.number)
 			talk_say(TALK_LIST, "    %s", m->trustees[i - 1].name);
-	talk_say(TALK_PLAIN, "Each of them must see this code. Compare all 64 characters:");
+	talk_say(TALK_PLAIN, "Each of them must see this code, which is made from the fingerprint and "
+	         "the keys of the trustees' computers. Compare all 64 characters:");
 	pages_digits(code);
 	st = answer_menu(&which, rest, "If all of them have the same, type [same]. If not, type "
 	                 "[different]. To do this later, press Enter");

@@ -339,10 +339,11 @@ class Town:
 
     def check_result(self, person):
         """Verifies the archive that this person's screen names, with all three verifiers."""
-        archive = person.sees(r"counted this result.*?from this file:\n(\S+)\n")[1]
-        fingerprint = person.fingerprint()
+        line = person.sees(r"counted this result.*?\nkalpis (verify \S+ --fingerprint \w+)\n")[1]
+        _, archive, _, fingerprint = line.split()
+        expect(fingerprint, person.fingerprint(), "the fingerprint in the command")
         report = json.loads(subprocess.check_output(
-            [f"{PROGRAMS}/voter-observer", "verify", "--json", "-f", fingerprint, archive]))
+            [f"{PROGRAMS}/kalpis", *line.split(), "--json"]))
         mayor, *councils = report["contests"]
         expect([o["votes"] for o in mayor["options"]],
                [sum(m == i for m, _ in self.cast) for i in (1, 2)], "the votes for mayor")
