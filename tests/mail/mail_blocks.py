@@ -126,11 +126,12 @@ def one_domain_that_blocks_holds_up_no_other(s):
     m.until("the others' mail", lambda: m.is_paused() and len(m.delivered) == s.members * 2 // 3,
             by_one)
     all_are_told_of_the_large_domain(s, m.e, "large")
+    before = s.mailbox.texts(m.addresses[2], "voting code:")   # the pause may hold the first too
     for member in 3, 2:
         m.e.order("resend", member=member, now=True)
     wait_mail(s, m.addresses[1], "voting code:", 2)
-    expect((warns(m.e, MOST_HELD), len(s.mailbox.texts(m.addresses[2], "voting code:"))),
-           (False, 1), "the warning about all mail, and mail to the paused domain")
+    expect((warns(m.e, MOST_HELD), s.mailbox.texts(m.addresses[2], "voting code:")),
+           (False, before), "the warning about all mail, and mail to the paused domain")
     m.everybody_gets_a_code(by_one)
     s.wait_for("the warning to go", lambda: not warns(m.e, SOME_HELD))
 
