@@ -189,6 +189,35 @@ def agrees(ours, theirs):
     return all(ours[key] == theirs[key] for key in keys)
 
 
+def check_vacancy_after_lot():
+    """outcomes.md 11.1. With `both`, only option 3 is tied, so a lot fills one of two seats."""
+    counts = {"roll": [8, 15], "ballots": [7, 14], "withdrawn": [], "blank": [0, 0],
+              "marks": [[2, 3], [2, 3], [3], [0, 1, 2, 3], [0, 1], [0, 1], [0, 1]],
+              "votes": [[4, 4, 3, 4], [5, 5, 7, 10]]}
+    options = [named(name, person=name) for name in PEOPLE[:4]]
+    contest = named("committee", "title", seats=2, count="both", weight_decimals=0, order="fixed",
+                    too_small="withhold", type="choose", min=1, max=4, blank=True, needed="most",
+                    tie="lot", options=options)
+    with_reopen = {**contest, "reopen": "reopening",
+                   "options": [*options[:2], named("reopening"), options[3]]}
+    for name, c, cause, decisions in (
+            ("with_reopen", with_reopen, "reopen", [["lot", 0, 3]]),
+            ("without_reopen", contest, "too-few-votes", [["lot", 0, 3]]),
+            ("for_an_annulled_option", with_reopen, "reopen", [["annulled", 0, 3], ["lot", 0, 3]])):
+        case = {"definition": {"contests": [c]}, "weights": [3, 3, 3, 1, 2, 1, 1, 1],
+                "counts": [counts], "decisions": decisions}
+        audit = Totals(case)
+        python = [in_python(audit)]
+        for decision in decisions:
+            audit.decide(*decision)
+            python.append(in_python(audit))
+        expected = [[0] * len(CAUSES)] * len(decisions) + [[int(x == cause) for x in CAUSES]]
+        for who, steps in (("C", in_c([case])[0]), ("Python", python),
+                           ("TypeScript", in_typescript([case])[0])):
+            found = [posts[0]["vacant"] for posts in steps]
+            report(f"{who}_reports_the_vacant_seat_after_a_lot_{name}", found != expected and found)
+
+
 def features_of(case, steps):
     yield from case["methods"] + [*case["definition"]]
     yield None in case["counts"] and "withheld"

@@ -178,6 +178,13 @@ const ballotOf = (m: Manifest, c: Contest, names: readonly Notice[], language: s
   weightName: c.weightName === null ? null : nameIn(language, c.weightName),
 });
 
+/** With `both`, lots can elect every tied option and leave seats vacant (outcomes.md 11.1). */
+const electDrawn = (outcome: Outcome, drawn: readonly number[]): Outcome => ({
+  ...outcome,
+  elected: [...outcome.elected, ...drawn],
+  level: outcome.level.filter((i) => !drawn.includes(i)),
+});
+
 type Setting = Readonly<{ state: State; language: string; lot: Lot; isRaised: boolean }>;
 
 function resultOf(setting: Setting, contest: number, terms: Terms): Result {
@@ -217,7 +224,7 @@ function resultOf(setting: Setting, contest: number, terms: Terms): Result {
   const counted = { outcome, named, seats, isWithdrawn: isAbsent, removed: terms.removed };
   const afterLots = hasBoth ? null : byRules;
   const decisions = settle({ ...counted, byRules: afterLots }, contest, terms.decisions);
-  const final = byRules?.settled ?? outcome;
+  const final = afterLots?.settled ?? (outcome && electDrawn(outcome, decisions.byLot));
   return {
     ...terms,
     ...ballotOf(m, c, names, language),
