@@ -140,6 +140,12 @@ void result_apply_lot(struct result_contest *c, uint16_t option)
 		result_rules_draw(c, option);
 		return;
 	}
+	/* With `both`, the tied options can be fewer than the seats left (outcomes.md 11.1). */
+	if (c->lots == c->outcome.tied) {
+		c->settled.elected = (uint16_t)(c->outcome.elected + c->lots);
+		c->settled.tied = 0;
+		outcome_find_vacant(&c->settled, &c->contest->outcome, c->contest->options_len, NULL);
+	}
 	if (!result_is_out(c, option))
 		c->option[option] = (struct result_option){ RESULT_ELECTED, RESULT_BY_LOT };
 	for (uint16_t i = 0; left <= 1 && i < c->contest->options_len; i++)
