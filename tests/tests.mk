@@ -13,7 +13,7 @@ TESTS := $(call test_bin,$(TEST_CRYPTO) $(TEST_COMMON) $(TEST_NET) $(TEST_SERVER
 
 # Tests of whole programs: executables that print cmocka's lines or end with "N passed, N failed".
 # They find the programs in $BUILD.
-TEST_SCRIPTS := $(wildcard tests/*/test_*)
+TEST_SCRIPTS := $(filter-out %.cc,$(wildcard tests/*/test_*))
 
 # What `make test` runs beside the unit tests: one script for each subject. test_kills has dead
 # nodes, test_console a browser, and test_outputs_of_releases the stored elections.

@@ -61,7 +61,7 @@ mutants("foundation", "manifest", {f"{k}_in_format_6": _only(v) for k, v in ADDI
 mutants("guild", "blocks", {f"{k}_in_format_7": _only(v, 7) for k, v in ADDITIONS.items()})
 
 mutants("outage", "manifest", {
-    "keys_of_format_4_in_format_3": _manifest(format="kalpis/v3/manifest"),
+    "keys_of_format_4_in_format_3": _manifest(format="kalpis/v3/manifest"),   # protocol.md C1
     "a_fraction_as_quorum_without_a_rule": _in_format_5(_quorum(at_least=[1, 2])),
 })
 mutants("postal", "manifest", {"an_unknown_order_in_format_5": _contest(0, order="drawn")})
