@@ -106,8 +106,9 @@ enum status stick_ceremony(struct keyring *s, struct fault *fault)
 /* --- phase changes ---------------------------------------------------------------------------- */
 
 /* Makes the proposal that the chain calls for.  If nobody has approved that one, but somebody has
- * approved another (an `end` that names more kiosks), takes that instead. */
-static enum status propose(const struct desk *d, enum tx_type type, struct proposal *p, uint8_t *tx)
+ * approved another (an `end` that names more kiosks), takes that instead and sets *is_adopted. */
+static enum status propose(const struct desk *d, enum tx_type type, struct proposal *p, uint8_t *tx,
+                           bool *is_adopted)
 {
 	struct desk_approval a;
 	enum status st;
@@ -123,6 +124,7 @@ static enum status propose(const struct desk *d, enum tx_type type, struct propo
 		    (enum tx_type)a.proposal.tx[0] == type && a.proposal.tx_len <= LIMIT_TX_BYTES) {
 			memcpy(tx, a.proposal.tx, a.proposal.tx_len);
 			p->tx_len = a.proposal.tx_len;
+			*is_adopted = true;
 			return act_judge(d->audit.election, p);
 		}
 	return ST_OK;
@@ -166,9 +168,13 @@ enum status stick_agree(struct keyring *s, enum tx_type type, struct fault *faul
 	struct desk *d = s->desk;
 	uint8_t *tx = malloc(LIMIT_TX_BYTES);
 	struct proposal p;
-	bool is_red = false;
-	enum status st = tx == NULL ? ST_NO_MEMORY : propose(d, type, &p, tx);
+	bool is_red = false, is_adopted = false;
+	enum status st = tx == NULL ? ST_NO_MEMORY : propose(d, type, &p, tx, &is_adopted);
 
+	if (is_adopted && s->is_agreed) {   /* an earlier consent does not cover it */
+		free(tx);
+		return ST_OK;
+	}
 	if (st == ST_OK)
 		st = type == TX_RESULT ? pages_counts(d->audit.election, &p) :
 		                         pages_ready(d, type, &is_red);
