@@ -212,7 +212,7 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 	d = &s->desk;
 	/* The last trustee to sign makes block 0, but two may sign at the same moment. */
 	if (snapshot_open(s, "service", true, fault) == ST_OK && s->has_desk && !s->lacks_my_key &&
-	    (d->manifest == NULL || d->has_chain || desk_make_genesis(&s->desk, fault) == ST_OK) &&
+	    d->manifest != NULL && (d->has_chain || desk_make_genesis(&s->desk, fault) == ST_OK) &&
 	    d->has_chain && st == ST_OK && (st = keep_chain(s)) == ST_OK)
 		plan.archive = (struct object_version){ d->chain.height, d->chain.size };
 	has_chain = plan.archive.size > 0 || s->pinned.len > 0;
