@@ -605,12 +605,23 @@ static void a_line_without_an_end_and_one_without_measure(void **state)
 	booths_free(&b);
 }
 
+/* Reads all that was written so far. A terminal delivers it in parts, so a marker ends it. */
+static void read_terminal(char *out, size_t cap, int master, int terminal)
+{
+	size_t len = 0;
+
+	assert_int_equal(write(terminal, "\1", 1), 1);
+	do
+		assert_true(len < cap && read(master, &out[len], 1) == 1);
+	while (out[len++] != '\1');
+	out[len - 1] = '\0';
+}
+
 /* What the face writes to a terminal when the last screen of a voter gives way to `next`. */
 static void show_after_the_end(char *out, size_t cap, enum session_at next)
 {
 	int master = posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC), terminal;
 	struct face face;
-	ssize_t len;
 
 	assert_true(master >= 0 && grantpt(master) == 0 && unlockpt(master) == 0);
 	terminal = open(ptsname(master), O_RDWR | O_NOCTTY | O_CLOEXEC);
@@ -619,12 +630,11 @@ static void show_after_the_end(char *out, size_t cap, enum session_at next)
 	at(AT_END, 0);
 	s->end = END_VOTED;
 	face.show(face.ctx, s);
-	assert_true(read(master, out, cap) > 0);
+	read_terminal(out, cap, master, terminal);
+	assert_true(out[0] != '\0');
 	at(next, 0);
 	face.show(face.ctx, s);
-	assert_int_equal(fcntl(master, F_SETFL, O_NONBLOCK), 0);
-	len = read(master, out, cap - 1);
-	out[len > 0 ? len : 0] = '\0';   /* nothing is said twice */
+	read_terminal(out, cap, master, terminal);
 	face.end(face.ctx);
 	(void)close(terminal);
 	(void)close(master);
