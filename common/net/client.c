@@ -121,9 +121,9 @@ void client_close(struct client *c)
 		pending_free(&c->pending[i]);
 	for (uint32_t i = 0; i < c->slot_count; i++)
 		sock_close(&c->slots[i].sock);
-	gate_close(c->gate);   /* after the sockets: its connections end whatever they hold */
 	if (c->ctx != NULL)
 		(void)zmq_ctx_term(c->ctx);
+	gate_close(c->gate);
 	watch_close(&c->watch);
 	mem_secret_free(c->keys);
 	free(c);

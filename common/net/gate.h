@@ -66,7 +66,8 @@ struct gate;
  * TCP on loopback.  Other users of this machine can then bypass their limits, but not CURVE. */
 void gate_use_loopback(void);
 MUST_USE enum status gate_open(struct gate **out);
-/* Closes every connection and joins the thread.  NULL is harmless. */
+/* Closes every connection and joins the thread.  NULL is harmless.  Call it after zmq_ctx_term:
+ * until then, libzmq can abort if a connection with a full queue hangs up. */
 void gate_close(struct gate *g);
 
 /*

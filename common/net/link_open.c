@@ -286,12 +286,12 @@ void link_close(struct link *l)
 		sock_close(&l->sources[i].sock);
 	if (l->zap != NULL)
 		zap_set_gate(l->zap, NULL, 0);
-	gate_close(l->gate);   /* after the sockets: its connections end whatever they hold */
 	if (l->ctx != NULL) {
 		(void)zmq_ctx_shutdown(l->ctx);
 		zap_stop(l->zap);
 		(void)zmq_ctx_term(l->ctx);
 	}
+	gate_close(l->gate);
 	if (l->wake >= 0)
 		(void)close(l->wake);
 	watch_close(&l->watch);

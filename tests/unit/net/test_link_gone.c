@@ -8,6 +8,7 @@
  */
 #include "common/net/link.h"
 
+#include "common/net/socket.h"
 #include "tests/unit/lib/links.h"
 #include "tests/unit/lib/test.h"
 
@@ -22,6 +23,7 @@
 enum {
 	COMINGS = 30,              /* of each attacker */
 	MESSAGES = 40,             /* more than any queue but that of votes holds */
+	HEARTBEAT_PASSED_MS = 2500,
 	BUSY_MS = 60               /* the node looks so seldom */
 };
 
@@ -88,8 +90,8 @@ static void set_int(void *s, int option, int value)
 	assert_int_equal(zmq_setsockopt(s, option, &value, sizeof(value)), 0);
 }
 
-/* Comes, says much, with heartbeats in between, and is gone. */
-static void come_and_go(void *ctx, const char *url, const uint8_t *key, const uint8_t *secret)
+/* Connects and sends more messages than the node queues, with heartbeats in between. */
+static void *fill_queue(void *ctx, const char *url, const uint8_t *key, const uint8_t *secret)
 {
 	static const uint8_t message[64] = "12345678";
 	void *s = zmq_socket(ctx, ZMQ_DEALER);
@@ -109,8 +111,7 @@ static void come_and_go(void *ctx, const char *url, const uint8_t *key, const ui
 		if (zmq_send(s, message, sizeof(message), 0) < 0)
 			break;
 	(void)usleep(10000);
-	(void)zmq_close(s);
-	(void)usleep(100000);
+	return s;
 }
 
 static void attack(const char *url, const uint8_t *key, const uint8_t *secret)
@@ -120,8 +121,10 @@ static void attack(const char *url, const uint8_t *key, const uint8_t *secret)
 	if (!child())
 		return;
 	ctx = zmq_ctx_new();
-	for (int i = 0; i < COMINGS; i++)
-		come_and_go(ctx, url, key, secret);
+	for (int i = 0; i < COMINGS; i++) {
+		(void)zmq_close(fill_queue(ctx, url, key, secret));
+		(void)usleep(100000);
+	}
 	_exit(0);
 }
 
@@ -159,10 +162,59 @@ static void who_fills_a_queue_and_goes_ends_no_node(void **state)
 	client_close(client);
 }
 
+/* libzmq closes a socket later, in its own thread. These wrappers delay that by a heartbeat. */
+static void *late[SOCK_MAX];
+static size_t late_count;
+static bool is_closing_late;
+
+int __real_zmq_close(void *socket);
+int __wrap_zmq_close(void *socket);
+int __real_zmq_ctx_shutdown(void *ctx);
+int __wrap_zmq_ctx_shutdown(void *ctx);
+
+int __wrap_zmq_close(void *socket)
+{
+	if (!is_closing_late)
+		return __real_zmq_close(socket);
+	late[late_count++] = socket;
+	return 0;
+}
+
+int __wrap_zmq_ctx_shutdown(void *ctx)
+{
+	if (is_closing_late)
+		(void)usleep(HEARTBEAT_PASSED_MS * 1000);
+	is_closing_late = false;
+	while (late_count > 0)
+		(void)__real_zmq_close(late[--late_count]);
+	return __real_zmq_ctx_shutdown(ctx);
+}
+
+static void a_node_with_a_full_queue_stops_cleanly(void **state)
+{
+	char url[WORLD_URL_BYTES];
+	int status;
+
+	world_url_read(url, &world, 0);
+	if (child()) {
+		world_up(&world, 0);
+		(void)fill_queue(zmq_ctx_new(), url, kiosk_key, kiosk_secret);
+		(void)usleep(200000);
+		is_closing_late = true;
+		world_down(&world, 0);
+		_exit(is_closing_late);
+	}
+	child_count = 0;
+	assert_int_equal(waitpid(children[0], &status, 0), children[0]);
+	assert_int_equal(status, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(who_fills_a_queue_and_goes_ends_no_node, setup,
+		                                teardown),
+		cmocka_unit_test_setup_teardown(a_node_with_a_full_queue_stops_cleanly, setup,
 		                                teardown),
 	};
 
