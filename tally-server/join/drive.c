@@ -8,6 +8,7 @@
 #include "common/desk/route.h"
 #include "common/desk/usb_copy.h"
 #include "common/ledger/archive.h"
+#include "common/office/office.h"
 #include "common/text/hex.h"
 
 #include <errno.h>
@@ -109,9 +110,10 @@ static bool is_pinned_kind(enum usb_file_kind kind)
 	return kind == USB_FILE_PEOPLE || kind == USB_FILE_MANIFEST;
 }
 
-/* The folder is filled again before each use, so its files need not be synced. */
-static enum status put_files(const char *folder, unsigned int *count, const uint8_t *list,
-                             size_t len, bool skips_pinned)
+/* The folder is filled again before each use, so its files need not be synced.  The organiser's
+ * bundle was judged by her own roster, so each file is checked against this computer's too. */
+static enum status put_files(const char *folder, unsigned int *count, const struct snapshot *s,
+                             unsigned int author, const uint8_t *list, size_t len)
 {
 	struct bundle_file file;
 	struct reader r;
@@ -123,7 +125,8 @@ static enum status put_files(const char *folder, unsigned int *count, const uint
 		bool is_written;
 		FILE *f;
 
-		if (skips_pinned && is_pinned_kind(file.is.kind))
+		if (!slot_may_send(&s->roster, author, &file.is) ||
+		    (s->pinned.len > 0 && list != s->pinned.bytes && is_pinned_kind(file.is.kind)))
 			continue;
 		(void)snprintf(path, sizeof(path), "%s/%06u" SUFFIX, folder, (*count)++);
 		if ((f = fopen(path, "wbe")) == NULL)
@@ -156,20 +159,20 @@ static enum status make_folder(const char *path)
 
 static enum status fill(const struct snapshot *s, const char *folder)
 {
-	const bool is_pinned = s->pinned.len > 0;
 	char path[LIMIT_PATH_BYTES];
 	unsigned int count = 0;
 	enum status st;
 
 	if ((st = make_folder(folder)) != ST_OK ||
 	    (st = each_file(folder, remove_file, NULL)) != ST_OK ||
-	    (st = put_files(folder, &count, s->pinned.bytes, s->pinned.len, false)) != ST_OK)
+	    (st = put_files(folder, &count, s, SLOT_ORGANISER, s->pinned.bytes,
+	                    s->pinned.len)) != ST_OK)
 		return st;
 	for (size_t i = 0; i < DRIVE_USERS && st == ST_OK; i++)
-		st = put_files(folder, &count, s->own[i].bytes, s->own[i].len, is_pinned);
-	for (size_t i = 0; i < SLOTS && st == ST_OK; i++)
+		st = put_files(folder, &count, s, s->member->slot, s->own[i].bytes, s->own[i].len);
+	for (unsigned int i = 0; i < SLOTS && st == ST_OK; i++)
 		if (i != s->member->slot)
-			st = put_files(folder, &count, s->bundle[i].files, s->bundle[i].files_len, is_pinned);
+			st = put_files(folder, &count, s, i, s->bundle[i].files, s->bundle[i].files_len);
 	if (st == ST_OK && (st = file_join(path, sizeof(path), folder, "election" SUFFIX)) == ST_OK)
 		st = drive_link(member_path(s->member, MEMBER_ARCHIVE).text, path);
 	return st == ST_NOT_FOUND ? ST_OK : st;
@@ -240,15 +243,17 @@ static void take_archives(const struct member *m, const char *folder)
 static bool has_my_key(const struct snapshot *s)
 {
 	const struct manifest *m = s->desk.manifest;
-	const unsigned int number = s->member->slot;
+	const unsigned int slot = s->member->slot;
+	const struct card *named = slot == SLOT_REGISTRAR ? m->registrar :
+	                           slot <= m->trustees_len ? &m->trustees[slot - 1] : NULL;
 	struct file_bytes mine;
 	struct card card;
 	bool has;
 
 	read_bytes(&mine, member_path(s->member, OWN_CARD).text, CARD_BYTES_MAX);
-	has = m->trustees_len == s->desk.people.trustees && mine.len > 0 &&
+	has = m->trustees_len == s->desk.people.trustees && named != NULL && mine.len > 0 &&
 	      card_read(&card, NULL, mine.bytes, mine.len) == ST_OK &&
-	      memcmp(card.sign_key, m->trustees[number - 1].sign_key, sizeof(card.sign_key)) == 0;
+	      memcmp(card.sign_key, named->sign_key, sizeof(card.sign_key)) == 0;
 	free(mine.bytes);
 	return has;
 }
@@ -272,8 +277,8 @@ static enum status describe(struct snapshot *s, struct fault *fault)
 			memcpy(s->ballot, item->bytes + item->len - CHECKSUM, CHECKSUM);
 	}
 	/* On a replacement, the trustee's program compares the fingerprint with the poster instead. */
-	s->lacks_my_key = slot_is_trustee(slot) && s->desk.manifest != NULL &&
-	                  !s->member->is_replacement && !has_my_key(s);
+	s->lacks_my_key = (slot_is_trustee(slot) || (slot == SLOT_REGISTRAR && !s->desk.has_chain)) &&
+	                  s->desk.manifest != NULL && !s->member->is_replacement && !has_my_key(s);
 	desk_drop_other_ends(&s->desk);
 	return ST_OK;
 }
@@ -286,6 +291,40 @@ static enum status refuse_fork(const struct member *m, struct fault *fault)
 	          member_path(m, FORK).text);
 	fault_next(fault, "Keep both, and call the election officer and the observers.");
 	return ST_FORK;
+}
+
+/* Anybody can put a real certificate behind a forged block, so a contradiction shows misbehaviour
+ * only if a quorum has signed the archive's own blocks. */
+static bool is_evidence(const struct audit *a)
+{
+	return a->failed == AUDIT_COSIGNATURES ? a->certified_height + 1 == a->blocks :
+	       a->failed != AUDIT_CERTIFICATES;
+}
+
+/* Removes the archives that contradict themselves, and returns whether there were any.  One member
+ * can make such a thing, so it must neither stop this computer nor hide the other archives.  The
+ * first evidence is kept.  Evidence that also contradicts a valid archive stays, as a fork. */
+static bool set_aside_contradictions(const struct snapshot *s)
+{
+	const struct audit_options o = { .fingerprint = s->desk.manifest->election_id };
+	bool has_any = false;
+
+	for (size_t i = 0; i < s->desk.stick.chains_len; i++) {
+		const char *path = s->desk.stick.chains[i].path;
+		const struct member_path kept = member_path(s->member, MEMBER_EVIDENCE "%s",
+		                                            strrchr(path, '/'));
+		struct audit a;
+
+		if (office_archive_with(&a, path, &o, &(struct fault){ .st = ST_OK }) != ST_OK &&
+		    a.cause == CAUSE_CONTRADICTION && !(is_evidence(&a) && s->desk.has_chain)) {
+			const bool keeps = is_evidence(&a) && file_make_folder(
+				member_path(s->member, MEMBER_EVIDENCE).text, FILE_PRIVATE) == ST_OK;
+
+			has_any |= (keeps ? rename(path, kept.text) : unlink(path)) == 0;
+		}
+		audit_free(&a);
+	}
+	return has_any;
 }
 
 /* The files go where a laptop keeps its own copy, so that desk_open need not copy the archive. */
@@ -311,14 +350,9 @@ enum status snapshot_open(struct snapshot *s, const char *scratch, bool takes_ar
 	if (takes_archives)
 		take_archives(m, store.text);
 	st = desk_open(&s->desk, "", home.text, m->desk, fault);
-	/* Failing with a manifest but no chain means an invalid archive that nodes have signed.  One
-	 * node can make such a thing, so it must not stop this computer.  The first one is kept. */
-	if (st != ST_OK && takes_archives && s->desk.manifest != NULL && !s->desk.has_chain) {
-		(void)rename(store.text, member_path(m, MEMBER_EVIDENCE).text);
+	if (st != ST_OK && takes_archives && s->desk.manifest != NULL && set_aside_contradictions(s)) {
 		desk_close(&s->desk);
 		*fault = (struct fault){ .st = ST_OK };
-		if ((st = fill(s, store.text)) != ST_OK)
-			return member_written(m, st, fault);
 		st = desk_open(&s->desk, "", home.text, m->desk, fault);
 	}
 	if (st == ST_FORK && rename(store.text, member_path(m, FORK).text) == 0)
@@ -405,7 +439,7 @@ static enum status collect_file(void *ctx, const char *path)
 	    slot_may_send(&c->snapshot->roster, m->slot, &is) &&
 	    (is.role == DESK_SERVER) == (c->user == DRIVE_SERVER)) {
 		append(c->list, file.bytes, file.len);
-		if (is.kind == USB_FILE_CARD && is.role == DESK_TRUSTEE)
+		if (is.kind == USB_FILE_CARD && m->slot != SLOT_ORGANISER)
 			st = member_update(member_path(m, OWN_CARD).text, is.bytes, is.len);
 	}
 	free(file.bytes);

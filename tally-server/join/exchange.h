@@ -26,6 +26,7 @@ struct exchange {
 	struct exchange_plan plan;
 	struct object_index index;
 	struct address address[SLOT_HOSTS];  /* from the hosts' bundles */
+	uint64_t offered[SLOT_HOSTS];        /* the size of the archive that each host last had */
 	struct exchange_report report;
 };
 
@@ -37,6 +38,8 @@ MUST_USE enum status exchange_run(const struct member *m, struct fault *fault);
 MUST_USE enum status exchange_confine(const struct member *m);
 /* Stores a bundle if it verifies and is newer than the stored one.  Any thread. */
 bool exchange_accept(struct exchange *x, const uint8_t *bytes, size_t len);
+/* The size of the largest archive that is fetched now.  The caller holds the mutex. */
+uint64_t exchange_archive_limit(const struct exchange *x);
 /* Starts one thread for each other host, which fetches from it (exchange_fetch.c). */
 MUST_USE enum status exchange_start_fetching(struct exchange *x);
 /* Stores the hosts' bundles and the archive that the host with this key has, unverified. */

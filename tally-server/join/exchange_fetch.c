@@ -9,6 +9,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 enum { ANSWER_MS = EXCHANGE_HOLD_MS + 5000, CHUNK_MS = 60000 };
@@ -138,6 +139,23 @@ static bool is_longer(struct object_version a, struct object_version than)
 	return a.version > than.version || (a.version == than.version && a.size > than.size);
 }
 
+/* An archive can be verified only after it has been stored.  So the limit follows from a size that
+ * is known to be real: our own archive's, or one that more than f trustees reach. */
+uint64_t exchange_archive_limit(const struct exchange *x)
+{
+	uint64_t real = x->plan.archive.size;
+
+	for (unsigned int i = 1; i <= LIMIT_TRUSTEES; i++) {
+		unsigned int witnesses = 0;
+
+		for (unsigned int k = 1; k <= LIMIT_TRUSTEES; k++)
+			witnesses += x->offered[k] >= x->offered[i];
+		if (witnesses > x->plan.faulty)
+			real = MAX(real, x->offered[i]);
+	}
+	return MIN(2 * MIN(real, ARCHIVE_BYTES) + BUNDLE_USUAL_BYTES, ARCHIVE_BYTES);
+}
+
 static bool is_wanted(const struct peer *p, unsigned int object)
 {
 	const struct object_version offered = p->index.object[object];
@@ -145,8 +163,9 @@ static bool is_wanted(const struct peer *p, unsigned int object)
 	bool wants;
 
 	(void)pthread_mutex_lock(&x->mutex);
+	x->offered[p->slot] = p->index.object[OBJECT_ARCHIVE].size;
 	if (object == OBJECT_ARCHIVE)
-		wants = x->plan.wants_archives && offered.size <= ARCHIVE_BYTES &&
+		wants = x->plan.wants_archives && offered.size <= exchange_archive_limit(x) &&
 		        is_longer(offered, x->plan.archive) &&
 		        memcmp(&offered, &p->archive, sizeof(offered)) != 0;
 	else
@@ -225,7 +244,7 @@ enum status exchange_fetch_once(const struct member *m, const uint8_t *secret,
                                 const struct address *at, const uint8_t key[static 32])
 {
 	static struct exchange x = { .mutex = PTHREAD_MUTEX_INITIALIZER };
-	struct peer p = { .x = &x };
+	struct peer p = { .x = &x, .slot = 1 };   /* the user chose this host, so it is believed */
 	enum status st;
 
 	x.member = *m;

@@ -78,12 +78,16 @@ enum status member_back_up(const struct member *m, struct fault *fault)
 	return member_written(m, st, fault);
 }
 
-enum status member_restore(struct member *m, const struct computer_keys *k)
+enum status member_restore(struct member *m, struct computer_keys *k)
 {
+	const enum status st = put_keys(m, k);
+
+	mem_wipe(k->transport, sizeof(k->transport));
+	mem_wipe(k->seed, sizeof(k->seed));
 	m->slot = k->slot % SLOT_HOSTS;
 	m->organiser = k->organiser;
 	m->is_replacement = true;
-	return put_keys(m, k);
+	return st;
 }
 
 enum status member_create(struct member *m, const char *home, struct fault *fault)

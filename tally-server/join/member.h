@@ -78,8 +78,9 @@ MUST_USE enum status member_load(struct member *m, const char *dir);
 MUST_USE enum status member_save(const struct member *m, struct fault *fault);
 /* Leaves the member's keys where the person's program finds them for the spare key. */
 MUST_USE enum status member_back_up(const struct member *m, struct fault *fault);
-/* Makes the member a replacement, with these keys. */
-MUST_USE enum status member_restore(struct member *m, const struct computer_keys *k);
+/* Makes the member a replacement, with these keys.  Wipes the secret ones from *k, because the
+ * child that connects next has a copy of this process's memory. */
+MUST_USE enum status member_restore(struct member *m, struct computer_keys *k);
 /* Loads up to MEMBERS_MAX members from home, oldest first, and returns how many.  The caller frees
  * *out. */
 size_t member_list(struct member **out, const char *home);
@@ -123,6 +124,7 @@ struct exchange_plan {
 	struct object_version archive;       /* of MEMBER_ARCHIVE */
 	bool may_be_large[SLOTS];            /* this slot's bundle */
 	bool wants_archives;
+	unsigned int faulty;                 /* how many trustees may be dishonest: f */
 	bool tests_ports;                    /* no node runs yet, so test its ports in its place */
 };
 

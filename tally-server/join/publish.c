@@ -218,6 +218,7 @@ struct snapshot *publish_refresh(const struct member *m, struct fault *fault)
 	has_chain = plan.archive.size > 0 || s->pinned.len > 0;
 	memcpy(&plan.member, m, sizeof(*m));
 	plan.roster = s->roster;
+	plan.faulty = d->manifest == NULL ? 0 : (d->manifest->trustees_len - 1u) / 3;
 	plan.tests_ports = !has_chain;
 	if (s->has_desk && d->has_chain)
 		plan_sizes(&plan, d);

@@ -217,7 +217,8 @@ void view_state(const struct snapshot *s)
 
 	say_trouble(s);
 	/* A trustee who replaces another sees the old ballot until their own server has its key. */
-	if (!s->has_desk || (s->lacks_my_key && !d->has_chain && s->own[DRIVE_PERSON].len == 0)) {
+	if (!s->has_desk || (s->lacks_my_key && d->me.role == DESK_TRUSTEE && !d->has_chain &&
+	                     s->own[DRIVE_PERSON].len == 0)) {
 		talk_say(TALK_WAIT, "Waiting for the election's files from the organiser's computer.");
 		return;
 	}
@@ -229,8 +230,7 @@ void view_state(const struct snapshot *s)
 	         WORDS("You are %s, and keep the list of voters."), d->me.name);
 	if (s->lacks_my_key) {
 		talk_say(TALK_STOP, "The ballot that the organiser sent does not have your key. Somebody "
-		         "else could act in your name. Call the other trustees now, and tell them not to "
-		         "sign.");
+		         "else could act in your name. Call the trustees now, and tell them not to sign.");
 		return;
 	}
 	if (d->manifest != NULL)

@@ -45,6 +45,10 @@ enum status stick_compare_fingerprint(const struct desk *d)
 	         "computer could steal it.");
 	talk_say(TALK_PLAIN, "The election's fingerprint:");
 	pages_digits(m->election_id);
+	if (!people_has_one_official(&d->people))
+		talk_say(TALK_PLAIN, "Ask %s, who keeps the list of voters, whether their screen shows "
+		         "this fingerprint. If it does not, do not sign: somebody else could be making the "
+		         "voting cards.", people_find(&d->people, DESK_REGISTRAR, 1)->name);
 	if (m->trustees_len < 2)
 		return ST_OK;
 	if ((st = file_join(path, sizeof(path), d->stick.folder, HANDOVER_KEYS)) != ST_OK ||

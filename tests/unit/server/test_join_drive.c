@@ -4,6 +4,7 @@
  */
 #include "common/desk/handover.h"
 #include "common/desk/motion.h"
+#include "crypto/mem.h"
 #include "tally-server/join/drive.h"
 #include "tally-server/join/exchange.h"
 #include "tests/unit/lib/acts.h"   /* town: an election in memory */
@@ -159,6 +160,106 @@ static void an_invalid_signed_archive_is_kept_and_stops_nothing(void **state)
 	}
 }
 
+static void an_invalid_archive_does_not_hide_one_that_arrives_with_it(void **state)
+{
+	put(MEMBER_ARCHIVE, 2);
+	put("in/archive-1", 1);
+	t->block[t->blocks - 1].header.state_hash[0] ^= 1;
+	put("in/archive-2", 0);
+	assert_int_equal(restart(), ST_OK);
+	assert_int_equal(s->desk.chain.height, t->block[t->blocks - 2].header.height);
+	assert_true(file_is_there(member_path(&organiser, "evidence/arrived-2.kalpis").text));
+}
+
+/* Like put, but the last block has another time, and the certificate is still the real block's.
+ * That takes no key. */
+static void put_forged(const char *name, size_t without)
+{
+	enum { CERTIFICATE_AND_END = 400 };   /* the rest of it is the same in both archives */
+	const struct member_path path = member_path(&organiser, "%s", name);
+	struct block_header *last = &t->block[t->blocks - 1 - without].header;
+	struct file_bytes real, forged;
+
+	put(name, without);
+	assert_int_equal(file_read(path.text, &real.bytes, &real.len, BUNDLE_BYTES), ST_OK);
+	last->time_min++;
+	put(name, without);
+	last->time_min--;
+	assert_int_equal(file_read(path.text, &forged.bytes, &forged.len, real.len), ST_OK);
+	memcpy(real.bytes, forged.bytes, real.len - CERTIFICATE_AND_END);
+	assert_int_equal(member_update(path.text, real.bytes, real.len), ST_OK);
+	free(real.bytes);
+	free(forged.bytes);
+}
+
+static void a_forged_block_is_not_a_fork(void **state)
+{
+	put(MEMBER_ARCHIVE, 0);
+	put_forged("in/archive-0", 1);
+	assert_int_equal(restart(), ST_OK);
+	t->block[t->blocks - 2].header.time_min++;
+	put("in/archive-0", 1);
+	assert_int_equal(restart(), ST_FORK);   /* the nodes have signed this one */
+}
+
+static void a_forged_block_accuses_no_server(void **state)
+{
+	put(MEMBER_ARCHIVE, 2);
+	put_forged("in/archive-0", 1);
+	assert_int_equal(restart(), ST_OK);
+	assert_true(s->desk.has_chain);
+	assert_false(file_is_there(member_path(&organiser, MEMBER_EVIDENCE).text));
+}
+
+static void a_large_archive_needs_more_than_f_trustees(void **state)
+{
+	const uint64_t large = UINT64_C(1) << 30, slack = BUNDLE_USUAL_BYTES;
+	static struct exchange x = { .plan = { .faulty = 1, .archive.size = 1000 } };
+
+	x.offered[SLOT_ORGANISER] = x.offered[SLOT_REGISTRAR] = x.offered[3] = UINT64_MAX;
+	assert_int_equal(exchange_archive_limit(&x), 2000 + slack);
+	x.offered[1] = large;
+	assert_int_equal(exchange_archive_limit(&x), 2 * large + slack);
+	x.offered[2] = UINT64_MAX;
+	assert_int_equal(exchange_archive_limit(&x), 4 * large);
+}
+
+static void a_spare_key_does_not_stay_in_memory(void **state)
+{
+	struct computer_keys k;
+	uint8_t stored[sizeof(k.seed)];
+
+	memset(&k, 7, sizeof(k));
+	assert_int_equal(member_restore(&organiser, &k), ST_OK);
+	assert_true(member_read(stored, sizeof(stored),
+	                        member_path(&organiser, MEMBER_SIGNING_KEY).text));
+	assert_int_equal(stored[0], 7);
+	assert_true(mem_is_zero(k.seed, sizeof(k.seed)) &&
+	            mem_is_zero(k.transport, sizeof(k.transport)));
+}
+
+/* The organiser's bundle verifies if its own roster leaves the registrar out. */
+static void the_organiser_cannot_send_a_separate_registrars_files(void **state)
+{
+	static uint8_t list[256];
+	struct usb_file memo = { .kind = USB_FILE_MEMO, .role = DESK_REGISTRAR, .number = 1,
+	                         .bytes = (const uint8_t *)"\1", .len = 1 };
+	struct member registrar = organiser;
+	size_t len;
+
+	memcpy(memo.desk, organiser.desk, sizeof(memo.desk));
+	assert_int_equal(usb_file_encode(&memo, list + 4, sizeof(list) - 4, &len), ST_OK);
+	list[3] = (uint8_t)len;
+	registrar.slot = SLOT_REGISTRAR;
+	snapshot_free(s);
+	s = snapshot_load(&registrar);
+	s->bundle[SLOT_ORGANISER] = (struct bundle){ .files = list, .files_len = 4 + len };
+	assert_int_equal(drive_fill(s, DRIVE_PERSON, &fault), ST_OK);
+	assert_int_equal(drive_collect(s, DRIVE_PERSON, &fault), ST_OK);
+	assert_false(member_read(list, 4 + len,
+	                         member_path(&registrar, MEMBER_OWN_FILES, DRIVE_PERSON).text));
+}
+
 /* Adds a trustee's approval, in a file that claims to be from trustee `author`. */
 static void approve(const struct proposal *p, unsigned int signer, unsigned int author)
 {
@@ -237,6 +338,12 @@ int main(void)
 		JOINED(a_folder_in_place_of_an_archive_is_ignored),
 		JOINED(a_restart_keeps_the_evidence_of_a_fork),
 		JOINED(an_invalid_signed_archive_is_kept_and_stops_nothing),
+		JOINED(an_invalid_archive_does_not_hide_one_that_arrives_with_it),
+		JOINED(a_forged_block_is_not_a_fork),
+		JOINED(a_forged_block_accuses_no_server),
+		JOINED(a_large_archive_needs_more_than_f_trustees),
+		JOINED(a_spare_key_does_not_stay_in_memory),
+		JOINED(the_organiser_cannot_send_a_separate_registrars_files),
 		JOINED(each_trustee_counts_once_and_for_one_proposal),
 		JOINED(over_a_network_only_the_end_that_is_due_counts),
 	};
