@@ -1,5 +1,6 @@
 /* scrutineer_cases.mjs: the scrutineer's page without its screens, on made-up elections. */
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { BUILD, below, run } from "../web/cases.mjs";
 
@@ -46,19 +47,56 @@ const HEADING = "name,number,email,voted\r\n";
 const listOf = (...rows) =>
   page.readVotedList([{ name: "voted.csv", text: HEADING + rows.join("\r\n") }]);
 
-function differences(register, rows, ballots, decimals = null) {
+function differences(register, rows, ballots, decimals = null, papers = 0) {
   const list = listOf(...rows);
   const election = {
     roll: list.filter((row) => row.voted !== "removed").length,
     districts: [["All"]],
     decimals,
+    papers,
     ballots: ballots.map((b) => ({ district: 0, weight: 1, isPaper: false, ...b })),
   };
   const found = page.compare(election, list, page.readRegister(register)).differences;
   return found.map(({ kind, isSerious }) => kind + (isSerious ? "!" : ""));
 }
 
+async function verified(name) {
+  const vector = JSON.parse(readFileSync(new URL(`../vectors/verify/${name}.json`, import.meta.url)));
+  const engine = new Uint8Array(readFileSync(resolve(BUILD, "page/whole.wasm")));
+  return page.verify(engine, new Uint8Array(Buffer.from(vector.archive, "hex")), vector.fingerprint);
+}
+
+/** The contest as if 100 members had given these votes for one seat. */
+function withVotes(contest, votes) {
+  const all = { ...contest.doubt.heads, roll: 100, ballots: 100 };
+  const counts = [{ isWeighted: false, votes, blank: 0, decimals: 0 }];
+  const rule = { seats: 1, needed: "most", of: "votes", quorum: 0n };
+  const plain = { method: "votes", rule, withdrawn: [false, false], heads: all, weight: all, counts };
+  return { ...contest, hasRule: true, doubt: { ...contest.doubt, ...plain } };
+}
+
 await run({
+  async a_post_is_safe_only_if_the_posts_that_it_depends_on_are() {
+    const [president, committee] = (await verified("union")).contests;
+    const verdict = (votes) => {
+      const earlier = committee.earlier?.map((post) => withVotes(post, votes));
+      const post = { ...withVotes(committee, [95, 5]), earlier };
+      return check(everybodyVoted(Array(100).fill(1), [post]), 30, () => true).verdicts[0];
+    };
+    assert.deepEqual([verdict([95, 5]), verdict([51, 49])], ["safe", "cannot tell"]);
+    assert.deepEqual(committee.earlier, [president]);
+  },
+
+  async a_quorum_by_weight_needs_the_registers_weights() {
+    const { contests } = await verified("owners");
+    assert.deepEqual(contests.map((c) => c.isWeighted), [true, true, true, false]);
+  },
+
+  async the_votes_are_shown_with_the_winner_first() {
+    const { votes } = (await verified("union")).contests[0];
+    assert.equal(votes.replace(/\p{Cf}/gu, ""), "✓ Alan 2, Ada 3"); // Ada has declined
+  },
+
   the_bound_is_the_largest_number_that_the_sample_does_not_rule_out() {
     const sizes = range(25).flatMap((n) => range(n + 1).map((size) => [n, size]));
     for (const [n, size] of [...sizes, [300, 30], [300, 80], [100_000, 50]])
@@ -196,7 +234,16 @@ await run({
   },
 
   a_spoiled_paper_gives_no_room_for_an_online_ballot() {
-    const found = differences("a@example.org", [",,a@example.org,paper"], [{}]);
+    const found = differences("a@example.org", [",,a@example.org,paper"], [{}], null, 1);
     assert.deepEqual(found, ["extra!", "short"]);
+  },
+
+  a_paper_that_the_archive_never_received_is_not_harmless() {
+    assert.deepEqual(differences("a@example.org", [",,a@example.org,paper"], []), ["short!"]);
+  },
+
+  // This would take hours if the time grew with the square of a line's length.
+  a_long_blank_line_in_the_list_is_skipped() {
+    assert.equal(listOf(" ".repeat(5_000_000), ",,a@example.org,no").length, 1);
   },
 });

@@ -74,8 +74,10 @@ function verdictOf(c: Comparison, contest: Contest, ballots: number, weight: num
   const each = doubt.weight.ballots / Math.max(doubt.heads.ballots, 1);
   const weighed = c.totalWeight === null ? Math.ceil(ballots * each) : weight;
   const heads = doubting(doubt.heads, ballots);
-  if (isHarmless({ ...doubt, heads, weight: doubting(doubt.weight, weighed) })) return "safe";
-  return contest.hasRule ? "could matter" : "cannot tell";
+  if (!isHarmless({ ...doubt, heads, weight: doubting(doubt.weight, weighed) }))
+    return contest.hasRule ? "could matter" : "cannot tell";
+  const isFirm = contest.earlier.every((post) => verdictOf(c, post, ballots, weight) === "safe");
+  return isFirm ? "safe" : "cannot tell";
 }
 
 /** The largest bound at which the contest is safe, even if the heaviest ballots are the false ones.

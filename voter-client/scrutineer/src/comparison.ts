@@ -122,12 +122,19 @@ function nameDifferences(
   ];
 }
 
-/** Only a missing paper ballot is often harmless, because it may have been spoiled. */
-function countDifferences(ballots: readonly Counted[], voters: readonly Voter[]): Difference[] {
+/** Only a missing paper ballot is often harmless, because it may have been spoiled. But the archive
+ * must then record that it was received. */
+function countDifferences(
+  ballots: readonly Counted[],
+  voters: readonly Voter[],
+  papers: number,
+): Difference[] {
+  const haveArrived = voters.filter((v) => v.isPaper).length <= papers;
   const of = (kind: "extra" | "short", items: readonly Group[]): Difference[] =>
     [...groupBy(items, groupKey).values()].map((all) => {
       const group = all[0] as Group;
-      return { kind, group, size: all.length, isSerious: kind === "extra" || !group.isPaper };
+      const isSerious = kind === "extra" || !group.isPaper || !haveArrived;
+      return { kind, group, size: all.length, isSerious };
     });
   return [...of("extra", surplus(ballots, voters)), ...of("short", surplus(voters, ballots))];
 }
@@ -163,7 +170,7 @@ export function compare(election: Election, list: readonly Listed[], r: Register
       .filter((member) => districtOf(member) === -1)
       .map((person) => ({ kind: "district", person, isSerious: true }) as const),
     ...nameDifferences(list, members, matches),
-    ...countDifferences(ballots, voters),
+    ...countDifferences(ballots, voters, election.papers),
     ...(listed === election.roll ? [] : [{ kind: "roll", listed, isSerious: false } as const]),
   ];
   const named = new Set(voters.map((voter) => voter.member));

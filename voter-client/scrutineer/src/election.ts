@@ -11,6 +11,7 @@ import {
   unhex,
 } from "verifier/core.ts";
 import type { isHarmless } from "verifier/core.ts";
+import { rowsOf, votes, withStatus } from "verifier/result_query.ts";
 import { ballotNumber } from "vote/receipt.ts";
 
 type Doubt = Parameters<typeof isHarmless>[0];
@@ -27,6 +28,8 @@ export interface Ballot {
 
 export interface Contest {
   readonly title: string;
+  /** The options with their votes, winners first, for comparing with the announced result. */
+  readonly votes: string;
   /** The input of outcomes.md §10, as yet without doubtful members. */
   readonly doubt: Doubt;
   /** Whether that rule can decide contests of this kind. */
@@ -34,6 +37,8 @@ export interface Contest {
   readonly isWeighted: boolean;
   /** Who votes in it: everybody, whole districts, or only some members of a district. */
   readonly voters: "all" | "districts" | "some";
+  /** The earlier posts whose winners can change this one's (slate.md 3.5). */
+  readonly earlier: readonly Contest[];
 }
 
 export interface Election {
@@ -41,6 +46,8 @@ export interface Election {
   readonly title: string;
   readonly isRehearsal: boolean;
   readonly roll: number;
+  /** The paper ballots that were received, including spoiled ones. */
+  readonly papers: number;
   /** Each district's names in the election's languages, and then its id. */
   readonly districts: readonly (readonly string[])[];
   /** The decimal places of weights; null if no contest uses weights. */
@@ -65,6 +72,16 @@ function ballotsOf({ votes, m, papers }: State): Ballot[] {
   }));
 }
 
+function votesOf(r: Result): string {
+  const count = r.counts.find((c) => c.isWeighted === r.isByWeight) ?? r.counts[0];
+  const winners = withStatus(r, "elected");
+  const lines = [...new Set([...winners, ...(count ? rowsOf(r, count) : [])])].map((i) => {
+    const n = count ? ` ${votes(count, i) / 10 ** count.decimals}` : "";
+    return `${winners.includes(i) ? "✓ " : ""}${r.options[i] ?? ""}${n}`;
+  });
+  return lines.join(", ");
+}
+
 function contestOf(state: State, result: Result, index: number): Contest[] {
   const { styles, contests, weights } = state.m;
   const c = contests[index];
@@ -80,8 +97,9 @@ function contestOf(state: State, result: Result, index: number): Contest[] {
   const without = styles.filter((_, i) => !asks(i)).map(({ unit }) => unit);
   const isSplit = styles.some(({ unit }, i) => asks(i) && without.includes(unit));
   const voters = isSplit ? "some" : without.length > 0 ? "districts" : "all";
-  const isWeighted = weights && c.count !== "heads";
-  return [{ title: result.title, doubt, hasRule, isWeighted, voters }];
+  const isWeighted = weights && (c.count !== "heads" || c.quorumWeight !== 0);
+  const { title } = result;
+  return [{ title, votes: votesOf(result), doubt, hasRule, isWeighted, voters, earlier: [] }];
 }
 
 /** `engine` is the verifier's whole.wasm, and `fingerprint` is in hexadecimal. */
@@ -99,17 +117,24 @@ export async function verify(
   const state = audit.chain?.state;
   if (audit.verdict !== "yes" || state === undefined) return "no result";
   const { m } = state;
-  const { title, isRehearsal, turnout, results } = reportOf(audit, maths, m.languages[0] ?? "");
+  const report = reportOf(audit, maths, m.languages[0] ?? "");
+  const { title, isRehearsal, turnout, results } = report;
   if (results.length === 0) return "no result";
-  const weighted = m.weights ? m.contests.find((c) => c.count !== "heads") : undefined;
+  const contests = results.map((result, index) => contestOf(state, result, index));
+  const earlier = (index: number): Contest[] =>
+    (results[index]?.dependsOn ?? []).flatMap((i) => (i === index ? [] : (contests[i] ?? [])));
+  const weighted =
+    m.contests.find((c) => m.weights && c.count !== "heads") ??
+    m.contests.find((c) => c.quorumWeight !== 0);
   return {
     fingerprint,
     title,
     isRehearsal,
     roll: turnout.roll,
+    papers: report.papers.received,
     districts: m.units.map(({ name, id }) => [...name.values(), id]),
     decimals: weighted?.weightDecimals ?? null,
     ballots: ballotsOf(state),
-    contests: results.flatMap((result, index) => contestOf(state, result, index)),
+    contests: contests.flatMap((own, index) => own.map((c) => ({ ...c, earlier: earlier(index) }))),
   };
 }

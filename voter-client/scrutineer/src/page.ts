@@ -133,9 +133,14 @@ function storageFields(): Child[] {
     if (work) replaceWork(work);
     else alert(say("That is not work that this page saved. Choose the file scrutineer.json."));
   });
+  const sharing = say(
+    "Other pages from the same disk or website may be able to read and change your work. Open " +
+      "saved pages from the organiser or the server only in another browser.",
+  );
   const erase = button("erase", "plain", say("Delete everything"), () => replaceWork(emptyWork()));
   return [
     hint(say("This browser keeps your work, which shows who voted. Delete it when you are done.")),
+    hint(sharing),
     el("div", { class: "ways" }, button("save", "plain", say("Save to a file"), save), erase),
     labelled(say("Continue from a saved file"), "", open),
   ];

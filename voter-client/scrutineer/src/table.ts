@@ -20,7 +20,7 @@ export function decode(bytes: Uint8Array): string {
 
 /** The first of tab and semicolon that at least half of the lines have, or else the comma. */
 function separatorOf(text: string): string {
-  const lines = text.replace(/\x22[^\x22]*\x22/g, "x").match(/.*\S.*/g) ?? [];
+  const lines = text.replace(/\x22[^\x22]*\x22/g, "x").split("\n").filter((line) => line.trim());
   const isUsual = (s: string): boolean =>
     2 * lines.filter((line) => line.includes(s)).length >= lines.length;
   return ["\t", ";"].find(isUsual) ?? ",";

@@ -61,8 +61,14 @@ export function filesView({ election, list, problems }: Check): Child[] {
     "The numbers of ballots and voters differ. A spoiled paper ballot, for example, has a voter " +
       "but is not counted. Step 5 shows the likely cause.",
   );
+  const compare = say(
+    "Compare these votes with the result that the members were told. If they differ, your check " +
+      "says nothing about that result: report the difference.",
+  );
+  const results = election?.contests.map((c) => `${c.title}${say(": ")}${c.votes}`);
   return [
-    election && p(verified(election)),
+    election && p(verified(election), " ", compare),
+    results ? bullets(results) : null,
     election?.isRehearsal ? problem(rehearsal) : null,
     list.length === 0 ? null : p(say("Names on the list: %u. Voted: %u.", list.length, voted)),
     election && list[0] && voted !== election.ballots.length ? hint(mismatch) : null,
@@ -113,8 +119,8 @@ const explanations = (): Record<Difference["kind"], readonly [string, string]> =
   short: [
     say("Voters without a ballot"),
     say(
-      "On paper, the ballot was probably spoiled. Online, it was lost, or the member's district " +
-        "or weight differs from your register.",
+      "A paper ballot that the archive records as received was probably spoiled. Any other " +
+        "ballot was lost, or the member's district or weight differs from your register.",
     ),
   ],
   roll: [

@@ -12,7 +12,7 @@ import { bullets, hint, problem } from "./parts.ts";
 import { gaps, summaries } from "./view_inputs.ts";
 import { mailsOf } from "./view_messages.ts";
 
-/** The contests' titles are cut to this many characters in all, so that they fit on the sheet. */
+/** The contests' titles and votes are cut to this many characters in all, to fit on the sheet. */
 const TITLES_LENGTH = 900;
 
 const section = (title: string, ...children: Child[]): HTMLElement =>
@@ -68,10 +68,13 @@ function outcomes({ election: { contests } }: Comparison, { verdicts }: Assessme
     "cannot tell": say("This check cannot tell"),
   };
   const room = Math.floor(TITLES_LENGTH / contests.length);
+  const cut = (text: string, most: number): HTMLElement =>
+    el("bdi", {}, text.length > most ? `${text.slice(0, most)}…` : text);
   const lines = Object.entries(words).map(([verdict, word]) => {
-    const titles = contests.flatMap(({ title }, i) => {
-      const short = title.length > room ? `${title.slice(0, room)}…` : title;
-      return verdicts[i] === verdict ? [el("span", {}, ` ${i + 1}. `, el("bdi", {}, short))] : [];
+    const titles = contests.flatMap(({ title, votes }, i) => {
+      const name = cut(title, Math.max(room - votes.length, room / 2));
+      const count = votes === "" ? [] : [" (", cut(votes, room - name.textContent.length), ")"];
+      return verdicts[i] === verdict ? [el("span", {}, ` ${i + 1}. `, name, ...count)] : [];
     });
     const label = el("b", {}, word, " –");
     return titles.length === 0 ? null : el("p", { class: "titles" }, label, ...titles);
@@ -102,7 +105,7 @@ function basis(check: Check, c: Comparison, a: Assessment): HTMLElement {
   return section(
     say("What the limit rests on"),
     bullets([
-      say("The archive is valid: the result matches the recorded ballots."),
+      say("A valid archive with the votes above. The announced result must have the same votes."),
       drawn,
       others.some((n) => n > 0) ? outside : null,
       say("Ballots counted as false because no known member accounts for them: %u.", unnamed),
