@@ -34,7 +34,7 @@ struct smtp {
 	unsigned int connections;
 	const char *lock_folder;
 	char return_path[MAIL_ADDRESS_BYTES];
-	bool has_user;
+	bool has_user, has_tried_login;
 	struct oauth_client oauth;
 	struct oauth_token token;
 
@@ -59,6 +59,7 @@ static void note_command(struct smtp *s, const char *line, size_t len)
 	if ((s->is_quitting = has_prefix(line, len, "QUIT\r")))
 		return;
 	s->refusal[0] = '\0';
+	s->has_tried_login |= has_prefix(line, len, "AUTH ");
 	s->stage = has_prefix(line, len, "RCPT TO:") ? STAGE_RECIPIENT :
 	           has_prefix(line, len, "DATA\r") ? STAGE_DATA : STAGE_SESSION;
 	if (has_prefix(line, len, "EHLO "))
@@ -256,11 +257,12 @@ static CURLcode perform_with_new_token(struct smtp *s)
 	CURLcode code;
 
 	s->refusal[0] = '\0';
+	s->stage = STAGE_SESSION;
+	s->has_tried_login = false;
 	if (!s->has_user)
 		(void)fault_set(&fault, ST_AGAIN, "OAuth needs the mailbox's address as the user name");
 	if (!s->has_user || oauth_fetch(&s->token, &s->oauth, &fault) != ST_OK) {
 		memcpy(s->refusal, fault.what, sizeof(s->refusal));
-		s->stage = STAGE_SESSION;
 		return CURLE_LOGIN_DENIED;
 	}
 	if ((code = curl.easy_setopt(s->curl, CURLOPT_XOAUTH2_BEARER, s->token.text)) == CURLE_OK &&
@@ -271,6 +273,8 @@ static CURLcode perform_with_new_token(struct smtp *s)
 		(void)fault_set(&fault, ST_AGAIN, "the mail server refused the OAuth token. Check that the "
 		                "application may use this mailbox: %s",
 		                s->refusal[0] != '\0' ? s->refusal : curl.easy_strerror(code));
+		if (!s->has_tried_login)
+			(void)fault_set(&fault, ST_AGAIN, "the mail server does not accept OAuth");
 		if (s->refusal[0] != '4')
 			memcpy(s->refusal, fault.what, sizeof(s->refusal));
 	}

@@ -25,10 +25,10 @@ struct imap {
 	CURL *curl;
 	curl_socket_t socket;
 	char error[CURL_ERROR_SIZE];
-	char refusal[REFUSAL_BYTES];   /* the server's reason for the first NO or BYE, or "" */
+	char refusal[REFUSAL_BYTES];   /* the server's reason for its first refusal, or "" */
 	uint32_t validity, commands;
 	uint32_t after, next;          /* for imap_next_uid */
-	bool is_empty, has_tried_login, forbids_login, is_leaving;
+	bool is_empty, has_tried_login, forbids_login, is_logged_in, is_leaving;
 	char input[INPUT_BYTES];
 	size_t input_at, input_len;
 	/* The last response. Whatever does not fit is dropped. */
@@ -114,14 +114,17 @@ static uint32_t number_after(const char *line, const char *label, uint32_t other
 	return at == NULL ? otherwise : (uint32_t)strtoul(at + strlen(label), NULL, 10);
 }
 
-/* Takes a response without its line end. A BAD response is not kept, because it may repeat a
- * command that has the password. */
+/* Takes a response without its line end. Until the login has succeeded, a BAD response is not kept,
+ * because it may repeat a command that has the password. Afterwards, it is how Microsoft reports a
+ * mailbox that the user may not open. */
 static void note_refusal(struct imap *m, const char *line, size_t len)
 {
 	const char *space = memchr(line, ' ', len);
 	const size_t left = space != NULL ? len - (size_t)(space - line) : 0;
 	const size_t skip = left > 4 && line[0] != '*' && strncasecmp(space, " NO ", 4) == 0 ? 4 :
-	                    left > 5 && strncasecmp(space, " BYE ", 5) == 0 ? 5 : 0;
+	                    left > 5 && (strncasecmp(space, " BYE ", 5) == 0 ||
+	                                 (m->is_logged_in && strncasecmp(space, " BAD ", 5) == 0)) ?
+	                    5 : 0;
 
 	if (skip == 0 || m->refusal[0] != '\0')
 		return;
@@ -296,6 +299,7 @@ enum status imap_open(struct imap **out, uint32_t *validity, const struct imap_a
 		return fault_set(fault, ST_NO_MEMORY, "not enough memory");
 	if ((st = log_in(m, account, fault)) != ST_OK)
 		return st;
+	m->is_logged_in = true;
 	st = run(m, FORMAT("SELECT \"%s\"", account->folder), NULL, NULL, fault);
 	*validity = m->validity;
 	return st;

@@ -5,6 +5,7 @@ import threading
 
 REFUSES, HANGS_UP, ENDS_THE_LIST = "refuses", "hangs up", "ends the list"
 REFUSAL = "This login is turned off"
+NOT_CONNECTED = "User is authenticated but not connected"   # Microsoft's, for the wrong mailbox
 
 
 class Session(socketserver.StreamRequestHandler):
@@ -38,6 +39,8 @@ class Session(socketserver.StreamRequestHandler):
                 self.wfile.write(f"* CAPABILITY IMAP4rev1 UIDPLUS {offers or ''}\r\n".encode())
             elif words[0] in (b"AUTHENTICATE", b"LOGIN"):
                 outcome = outcome if self.log_in(words) else b"NO " + REFUSAL.encode()
+            elif words[0] == b"SELECT" and b"Unreachable" in line:
+                outcome = b"BAD " + NOT_CONNECTED.encode()
             elif b":*" in line:
                 if not self.list_from(int(words[2].split(b":")[0]), b"HEADER" in line):
                     return

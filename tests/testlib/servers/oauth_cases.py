@@ -9,8 +9,10 @@ import pathlib
 import re
 
 from testlib import expect, read, write_file
+from testlib.mail import MailServer
 from testlib.servers.api_cases import code_of, has
 from testlib.servers.bounces import last_mail, not_reached, report_on
+from testlib.servers.imap_mock import NOT_CONNECTED
 from testlib.servers.oauth_provider import CLIENT, MAILBOX, SECRET, TokenServer
 from testlib.servers.outages import operate
 from testlib.servers.server_elections import member_list, prepare
@@ -82,6 +84,20 @@ def the_setup_names_what_is_wrong(s):
     s.tokens.has_consent = True
     code, output = s.set_up(mail_settings(s))
     expect(code, 0, output)
+
+
+def the_setup_blames_the_token_only_if_it_was_sent(s):
+    other = MailServer(password="only passwords")
+    try:
+        text = mail_settings(s).replace(s.provider.smtp, f"127.0.0.1:{other.port}")
+        has(s.set_up(text)[1], "does not accept OAuth")
+    finally:
+        other.stop()
+
+
+def the_setup_quotes_why_a_folder_is_refused_after_the_login(s):
+    text = mail_settings(s).replace("[bounces]\n", "[bounces]\nfolder = Unreachable\n")
+    has(s.set_up(text)[1], NOT_CONNECTED)
 
 
 def the_dialogue_moves_a_mailbox_from_its_password_to_oauth(s):
