@@ -13,6 +13,7 @@
 #include "common/text/hex.h"
 #include "crypto/mem.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -30,6 +31,8 @@ static const char HELP[] =
 	"  --version    show the version\n\n"
 	"Exit code 0: all checks passed. 1: a check failed. 3: something could not be\n"
 	"checked, for example because no fingerprint was given.\n";
+
+#define GET_ARCHIVE "Next: download election.kalpis from the result page, and give its path.\n"
 
 static void print_counts(const struct result_contest *c, const struct result_group *g)
 {
@@ -162,10 +165,18 @@ static const char *why_undecided(const struct audit *a)
 	return "no fingerprint was given. Add the one from the election's poster";
 }
 
+/* Like the names, advice goes to standard error. */
+static void advise(const char *text)
+{
+	(void)fflush(stdout);
+	(void)fputs(text, stderr);
+}
+
 static int answer(const struct audit *a)
 {
 	if (a->cause == CAUSE_NO_ARCHIVE) {
 		puts("This file is not an election archive.");
+		advise("Nothing was checked.\n" GET_ARCHIVE);
 		return CLI_DATA;
 	}
 	for (int i = 0; i < AUDIT_CHECKS; i++)
@@ -175,6 +186,9 @@ static int answer(const struct audit *a)
 	case AUDIT_GOOD:
 		return print_result(a->election);
 	case AUDIT_PROBLEM:
+		if (a->cause == CAUSE_STRANGER)
+			advise("This archive does not have the fingerprint that you gave. Check your typing.\n"
+			       "If that is right, the archive belongs to another election.\n");
 		printf("NO: the check %s failed (%s), block %llu.\n", audit_check_name(a->failed),
 		       status_name(a->failed_st), (unsigned long long)a->failed_height);
 		return CLI_NO;
@@ -231,17 +245,25 @@ static int misuse(const char *text)
 	return CLI_MISUSE;
 }
 
+static int unreadable(const char *path, const char *reason, int code)
+{
+	(void)fprintf(stderr, "Cannot read %s, so nothing was checked: %s\n" GET_ARCHIVE, path, reason);
+	return code;
+}
+
 static int verify(FILE *f, const char *path, const uint8_t *fingerprint)
 {
 	const struct audit_options o = { .jobs = 1, .fingerprint = fingerprint };
 	struct audit a;
 	const enum status st = audit_run(&a, f, &o);
-	const int code = st == ST_OK ? answer(&a) : CLI_IO;
+	const int code = st == ST_OK ? answer(&a) : unreadable(path, status_text(st), CLI_IO);
 
-	if (st != ST_OK)
-		(void)fprintf(stderr, "%s could not be read: %s\n", path, status_name(st));
 	audit_free(&a);
-	return code;
+	if (fflush(stdout) == 0 && !ferror(stdout))
+		return code;
+	advise("Cannot write the answer, so it is incomplete.\n"
+	       "Next: check that the disk is not full, and run the command again.\n");
+	return CLI_IO;
 }
 
 int main(int argc, char **argv)
@@ -264,10 +286,8 @@ int main(int argc, char **argv)
 		(void)fputs("The cryptographic library could not be started.\n", stderr);
 		return CLI_IO;
 	}
-	if ((f = fopen(path, "rb")) == NULL) {
-		perror(path);
-		return CLI_NO_INPUT;
-	}
+	if ((f = fopen(path, "rb")) == NULL)
+		return unreadable(path, strerror(errno), CLI_NO_INPUT);
 	if (typed != NULL && poster_is_words(typed) && !read_words(fingerprint, typed, f))
 		code = misuse("Six words do not work with a pipe. Save the archive as a file first.\n");
 	else

@@ -12,7 +12,7 @@ if __name__ == "__main__":   # run() imports this file again, as a module of its
 
 from . import poster
 from .audit import CHECKS, Audit
-from .command import read_archive
+from .command import GET_ARCHIVE, read_archive
 from .figures import figures, words
 from .format1 import show_format1
 from .summary import show_result
@@ -60,6 +60,17 @@ def show_reports(audit):
             print("    |", line)
 
 
+def advise(audit):
+    """Explains the usual mistakes on standard error, because scripts parse standard output."""
+    sys.stdout.flush()
+    if audit.verdict == "no" and audit.check == "fingerprint":
+        print("\nThis archive does not have the fingerprint that you gave. Check your typing.\n"
+              "If that is right, the archive belongs to another election.", file=sys.stderr)
+    elif audit.reason in ("this is no archive", "there is no block"):
+        print("\nThis file is empty, cut short or not an election archive. Nothing was checked.\n"
+              + GET_ARCHIVE, file=sys.stderr)
+
+
 def main():
     parser = argparse.ArgumentParser(
         prog=os.path.basename(os.path.normpath(sys.argv[0])), description="Checks a whole election.",
@@ -81,6 +92,7 @@ def main():
             print("incident:", words(figure))
         show_reports(audit)
         (show_format1 if audit.m.format == 1 else show_result)(audit)
+    advise(audit)
     incomplete = ", ".join(audit.incomplete())
     print(f"\n{audit.verdict.upper()}" + (f": {audit.check}: {audit.reason}" if audit.reason else "") +
           (f"; incomplete: {incomplete}" if incomplete else ""))

@@ -198,8 +198,8 @@ class Audit:
     # protocol.md 10.2
     def _conclude(self):
         if self.m is None:
-            self.missing["manifest"] = "there is no block"
-            return
+            self._at("manifest")
+            raise Missing("there is no block")
         if not self.constituted:
             self.missing["constitution"] = "the trustees' signatures are not here"
         if self.final != self.head.height:

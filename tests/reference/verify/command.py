@@ -7,6 +7,7 @@ import sys
 import traceback
 
 NO_INPUT, UNAVAILABLE, INTERNAL, OUTPUT = 66, 69, 70, 74
+GET_ARCHIVE = "Next: download election.kalpis from the result page, and give its path."
 
 
 def read_archive(path: str) -> bytes:
@@ -14,8 +15,7 @@ def read_archive(path: str) -> bytes:
         with open(path, "rb") as f:
             return f.read()
     except OSError as error:
-        print(f"Cannot read {path}: {error.strerror}. Nothing was checked.\n"
-              "Next: download election.kalpis from the result page, and give its path.",
+        print(f"Cannot read {path}: {error.strerror}. Nothing was checked.\n{GET_ARCHIVE}",
               file=sys.stderr)
         sys.exit(NO_INPUT)
 
@@ -32,7 +32,8 @@ def run() -> int:
         sys.stdout.flush()
         return code
     except OSError as error:
-        print(f"Cannot write the answer: {error.strerror}.", file=sys.stderr)
+        print(f"Cannot write the answer: {error.strerror}.\n"
+              "Next: check that the disk is not full, and run the command again.", file=sys.stderr)
         os.dup2(os.open(os.devnull, os.O_WRONLY), 1)   # Python flushes again when it exits
         return OUTPUT
     except Exception:
