@@ -182,6 +182,7 @@ enum status workflow_begin(struct workflow *m, const struct workflow_options *o,
 	m->next = NULL;
 	if (!talk_is_terminal() && !handover_is_on()) {
 		(void)fault_set(fault, ST_USAGE, "this command needs a terminal");
+		fault_why(fault, "It asks questions, but its input or output is redirected.");
 		fault_next(fault, "Run it in a terminal window. In scripts, use the other commands.");
 		return ST_USAGE;
 	}

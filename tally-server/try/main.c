@@ -40,7 +40,7 @@ static enum status make_out_folder(struct trial *t, struct fault *fault)
 static enum status refuse_terminal(struct fault *fault)
 {
 	(void)fault_set(fault, ST_NOT_FOUND, "there is no terminal to show the screen on");
-	fault_why(fault, "TERM tells the program what type of terminal it is drawing on.");
+	fault_why(fault, "A rehearsal draws a live view, so it needs a terminal window and TERM.");
 	fault_next(fault, "For a rehearsal in plain lines, type: kalpis meeting --rehearse --plain");
 	return ST_NOT_FOUND;
 }

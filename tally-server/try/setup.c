@@ -179,6 +179,12 @@ static enum status take_voters(struct trial *t, const struct manifest *m, const 
 		return ST_FORMAT;
 	}
 	questions_split(&names, answer);
+	if (names.count == 1) {
+		(void)fault_set(fault, ST_FORMAT, "\"%.60s\" is neither a file nor a list of names",
+		                answer);
+		fault_next(fault, "Check the file's name, or give the number of voters.");
+		return ST_FORMAT;
+	}
 	if (!questions_are_distinct(&names))
 		return fault_set(fault, ST_DUPLICATE, "two voters have the same name");
 	st = number_voters(t, m, names.count, fault);

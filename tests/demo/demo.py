@@ -6,6 +6,7 @@ decryption and verification. The result is compared with a plain count of the vo
 Settings come from the environment: VOTERS, TRUSTEES, THRESHOLD, DEFINITION, ENGINE, SEED, FOLDER,
 BUILD.
 """
+import errno
 import glob
 import json
 import os
@@ -313,6 +314,8 @@ def main():
         return 0
     except (Failure, OSError) as e:
         show(f"\nThe demo failed: {e}")
+        if getattr(e, "errno", None) == errno.ENOSPC:
+            show("The disk is full. Free some space, and run it again.")
         return 1
     except KeyboardInterrupt:
         show("\nstopped")

@@ -15,6 +15,7 @@ import signal
 import sqlite3
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 
@@ -27,6 +28,7 @@ import web_mailbox
 
 Mail = collections.namedtuple("Mail", "to subject text html")
 FINISH_S = 5 * 60   # after the close, for ballots that are under way
+FREE_BYTES = 64 << 20
 
 
 class Demo(Server):
@@ -149,6 +151,9 @@ class Demo(Server):
 def main():
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.default_int_handler)
+    if shutil.disk_usage(tempfile.gettempdir()).free < FREE_BYTES:
+        sys.exit(f"The demo cannot start, because the disk that holds {tempfile.gettempdir()} is "
+                 "full.\nFree some space, or name a folder on another disk with TMPDIR.")
     demo, port = Demo(), ports.free_base()
     try:
         demo.start()

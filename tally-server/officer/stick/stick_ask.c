@@ -194,8 +194,9 @@ enum status stick_ask_election(char **people, size_t *len, const struct people *
 	*fault = (struct fault){ .st = ST_OK };
 	if (opt.definition != NULL)   /* validate it before the user types all the names */
 		st = make_definition(&definition, len, NULL, fault);
-	if (definition != NULL && st == ST_OK)
-		st = form_try_text(definition, *len, fault);
+	if (definition != NULL && st == ST_OK && (st = form_try_text(definition, *len, fault)) != ST_OK)
+		fault_next(fault, "Correct %s, or leave out --definition to type the ballot or use a form.",
+		           opt.definition);
 	free(definition);
 	if (st != ST_OK)
 		return st;
