@@ -4,6 +4,7 @@
 #include "tally-server/join/enter.h"
 
 #include "common/base/alloc.h"
+#include "common/base/cli.h"
 #include "common/desk/keyring.h"
 #include "common/desk/network.h"
 #include "common/desk/talk.h"
@@ -89,8 +90,18 @@ static enum status copy_answers(const struct member *m, const char *home, struct
 		st = member_update(member_path(m, MEMBER_KEYS "/" ANSWERS).text, bytes, len);
 	free(bytes);
 	free(all);
-	return st == ST_OK ? ST_OK : fault_set(fault, st, "there are no earlier answers on this "
-	                                       "computer");
+	if (st == ST_OK)
+		return ST_OK;
+	(void)fault_set(fault, st, "there are no earlier answers on this computer");
+	fault_next(fault, "To answer the questions, type: kalpis new");
+	return st;
+}
+
+/* Why tally-officer made no election, according to its exit code.  It has already told the user. */
+static enum status status_of_officer(int code)
+{
+	return code == CLI_NO_INPUT ? ST_NOT_FOUND : code == CLI_DATA ? ST_FORMAT :
+	       code == CLI_IO ? ST_IO : ST_AGAIN;
 }
 
 enum status enter_new(struct member *m, const struct enter_options *o, struct fault *fault)
@@ -115,7 +126,7 @@ enum status enter_new(struct member *m, const struct enter_options *o, struct fa
 	st = visit_run(&officer, s, DESK_OFFICER, HANDOVER_STEP, fault);
 	snapshot_free(s);
 	if (desk_list(desks, drive_root(m, DRIVE_PERSON).text, "") == 0)
-		return st == ST_OK ? ST_AGAIN : st;
+		return st == ST_OK ? status_of_officer(officer.code) : st;
 	memcpy(m->desk, desks[0], sizeof(m->desk));
 	saved = member_save(m, fault);
 	return saved == ST_OK ? st : saved;

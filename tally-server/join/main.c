@@ -50,6 +50,7 @@ static int take_part(bool is_new)
 
 	if (!talk_is_terminal()) {
 		(void)fault_set(&fault, ST_USAGE, "this command needs a terminal");
+		fault_why(&fault, "It asks questions, but its input or output is redirected.");
 		fault_next(&fault, "Run it in a terminal window. In scripts, use the other commands.");
 		return cli_misuse(&fault);
 	}

@@ -108,8 +108,7 @@ enum status member_create(struct member *m, const char *home, struct fault *faul
 		st = file_make_folder(member_path(m, "%s", *inside).text, FILE_PRIVATE);
 	if (st == ST_OK)
 		st = make_keys(m);
-	return st == ST_OK ? member_save(m, fault) :
-	       fault_set(fault, st, "the folder %s cannot be made", m->dir);
+	return st == ST_OK ? member_save(m, fault) : member_written(m, st, fault);
 }
 
 enum status member_save(const struct member *m, struct fault *fault)

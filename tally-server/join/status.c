@@ -13,7 +13,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-static void print_member(const struct member *m)
+/* Returns the status of the fault that it has shown, if any. */
+static enum status print_member(const struct member *m)
 {
 	struct fault fault = { .st = ST_OK };
 	struct snapshot *s = snapshot_load(m);
@@ -21,7 +22,7 @@ static void print_member(const struct member *m)
 
 	/* Two of these commands at once would share the scratch folder. */
 	if (member_wait_for_lock(&lock, member_path(m, MEMBER_WORK "/status.lock").text) != ST_OK)
-		(void)fault_set(&fault, ST_IO, "%s cannot be written", m->dir);
+		(void)member_written(m, ST_IO, &fault);
 	else if (s == NULL)
 		(void)fault_set(&fault, ST_NO_MEMORY, "not enough memory");
 	else if (snapshot_open(s, "status", false, &fault) == ST_OK)
@@ -33,6 +34,7 @@ static void print_member(const struct member *m)
 	snapshot_free(s);
 	if (lock >= 0)
 		file_unlock(lock);
+	return fault.st;
 }
 
 static int ask_server(const char *const *argv, bool is_quiet)
@@ -96,6 +98,7 @@ enum status status_print(const char *home, struct fault *fault)
 	struct member *members;
 	const size_t count = member_list(&members, home);
 	size_t printed = 0;
+	enum status st = ST_OK, shown;
 
 	for (size_t i = 0; i < with_drive + count; i++) {
 		if (i >= with_drive && !member_has_election(&members[i - with_drive]))
@@ -104,12 +107,12 @@ enum status status_print(const char *home, struct fault *fault)
 			talk_gap();
 		if (i < with_drive)
 			print_desk(home, desks[i]);
-		else
-			print_member(&members[i - with_drive]);
+		else if ((shown = print_member(&members[i - with_drive])) != ST_OK)
+			st = shown;
 	}
 	free(members);
 	if (printed > 0)
-		return ST_OK;
+		return st;
 	(void)fault_set(fault, ST_NOT_FOUND, "this computer takes part in no election");
 	fault_next(fault, "To organise one, type \"kalpis new\". With an invitation, type \"kalpis "
 	           "join\".");

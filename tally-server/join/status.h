@@ -6,7 +6,8 @@
 
 #include "common/base/fault.h"
 
-/* Prints the state of every election in this home folder.  ST_NOT_FOUND if there is none. */
+/* Prints the state of every election in this home folder.  ST_NOT_FOUND if there is none.  Other
+ * faults are printed, and only their status is returned. */
 MUST_USE enum status status_print(const char *home, struct fault *fault);
 
 #endif
